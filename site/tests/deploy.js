@@ -4,21 +4,14 @@
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync, statSync } from "node:fs";
 import { createServer } from "node:http";
-import { extname, join } from "node:path";
+import { join } from "node:path";
 import { unescape } from "node:querystring"; // takes a malformed "%" as it stands
 
 import { dist } from "./dist.js";
 import { POLICY } from "./policy.js";
+import { typeOf } from "./types.js";
 
 /** @import { Fault } from "./server.js" */
-
-const TYPES = /** @type {Record<string, string>} */ ({
-  ".css": "text/css; charset=utf-8", ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8", ".mjs": "text/javascript; charset=utf-8",
-  ".json": "application/json", ".png": "image/png", ".svg": "image/svg+xml",
-  ".txt": "text/plain; charset=utf-8", ".wasm": "application/wasm",
-  ".webmanifest": "application/manifest+json",
-});
 
 /** Files by path below the site's root. @typedef {Map<string, Buffer>} Build */
 
@@ -133,7 +126,7 @@ export async function host() {
     const name = path.slice(root.length).replace(/(^|\/)$/, "$1index.html");
     const body = sites.get(root)?.get(name);
     let answer = { status: body ? 200 : 404, body: body ?? Buffer.from("none\n"), headers: {
-      "content-type": body ? TYPES[extname(name)] ?? "application/octet-stream" : "text/plain",
+      "content-type": body ? typeOf(name) : "text/plain",
       "content-security-policy": POLICY.includes("manifest-src") ? POLICY
         : `${POLICY}; manifest-src 'self'`,
       "cache-control": name.startsWith("assets/") ? "public, max-age=31536000, immutable"

@@ -3,11 +3,12 @@
 
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
-import { extname, resolve } from "node:path";
+import { resolve } from "node:path";
 
 import { dist } from "./dist.js";
 import { test as base } from "./disk.js";
 import { serve } from "./server.js";
+import { typeOf } from "./types.js";
 
 /** @import { FrameLocator, Page } from "@playwright/test" */
 /** @import { Answer, Fault, Site } from "./server.js" */
@@ -113,10 +114,6 @@ export const bare = ({ headers, ...answer }) =>
 export const shared = ({ headers, ...answer }) =>
   ({ ...answer, headers: { ...headers, "access-control-allow-origin": "*" } });
 
-const TYPES = /** @type {Record<string, string>} */ ({
-  ".css": "text/css", ".html": "text/html; charset=utf-8", ".js": "text/javascript",
-});
-
 /**
  * Puts a file on a server, and gives its address.
  * @param {Site} site
@@ -126,9 +123,8 @@ const TYPES = /** @type {Record<string, string>} */ ({
  */
 export function put(site, path, body, headers = {}) {
   const name = path.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
-  const type = TYPES[extname(path)] ?? "application/octet-stream";
   site.spoil(new RegExp(`^/${name}$`), () => ({
-    status: 200, headers: { "content-type": type, ...headers }, body: Buffer.from(body),
+    status: 200, headers: { "content-type": typeOf(path), ...headers }, body: Buffer.from(body),
   }));
   return site.url + path;
 }

@@ -330,6 +330,6 @@ test("where the browser has too little room, that is said before anything is fet
     await foot.save.click();
     await expect(foot.alert).toContainText(
       /has room for 1\.0 MB here, and the course takes \d+\.\d MB/);
-    // The icon may come late; it is none of the course.
-    expect(server.requests.filter((path) => !/offline-|favicon/.test(path))).toEqual([]);
+    // An icon may come late; it is none of the course.
+    expect(server.requests.filter((path) => !/offline-|icon/.test(path))).toEqual([]);
   });

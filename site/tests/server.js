@@ -3,25 +3,13 @@
 
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { extname, join, normalize } from "node:path";
+import { join, normalize } from "node:path";
 import { unescape } from "node:querystring"; // takes a malformed "%" as it stands
 import { gzipSync } from "node:zlib";
 
 import { dist } from "./dist.js";
 import { POLICY } from "./policy.js";
-
-const TYPES = /** @type {Record<string, string>} */ ({
-  ".css": "text/css; charset=utf-8",
-  ".html": "text/html; charset=utf-8",
-  ".js": "text/javascript; charset=utf-8",
-  ".json": "application/json",
-  ".mjs": "text/javascript; charset=utf-8",
-  ".png": "image/png",
-  ".svg": "image/svg+xml",
-  ".txt": "text/plain; charset=utf-8",
-  ".wasm": "application/wasm",
-  ".webmanifest": "application/manifest+json",
-});
+import { typeOf } from "./types.js";
 
 /**
  * What is sent.
@@ -136,7 +124,7 @@ export function pack(path, { status, headers, body }) {
 async function answerFor(path) {
   const name = path?.endsWith("/") ? `${path}index.html` : path ?? "";
   const headers = {
-    "content-type": TYPES[extname(name)] ?? "application/octet-stream",
+    "content-type": typeOf(name),
     "content-security-policy": POLICY,
     "cache-control": "no-store",
     "x-content-type-options": "nosniff",
