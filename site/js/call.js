@@ -1,6 +1,5 @@
 // A run of the engine, with what is said on the way to it.
 
-import { callDemo } from "../embed/calls.js";
 import { toPlain } from "../embed/error.js";
 import { words } from "./words.js";
 
@@ -36,7 +35,7 @@ export function contextOf(engine, lang, progress, page) {
 /**
  * Runs a demo.
  *
- * Errors: as callDemo.
+ * Errors: as LateEngine.demo.
  * @param {Context} context
  * @param {string} demo
  * @param {object} options
@@ -45,7 +44,7 @@ export function contextOf(engine, lang, progress, page) {
  * @returns {Promise<DemoResult>}
  */
 export function runDemo(context, demo, options, signal, say) {
-  return callDemo(context.engine, demo, options, telling(context, signal, say));
+  return context.engine.demo(demo, options, telling(context, signal, say));
 }
 
 /**

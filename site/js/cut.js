@@ -1,7 +1,6 @@
 // Cut anywhere, then append: where the file is cut, whether it is truncated, and what the engine
 // reads back, drawn to scale and told in a sentence.
 
-import { callExperiment } from "../embed/calls.js";
 import { allIn, find, whenSent } from "../embed/find.js";
 import { fill } from "../embed/gloss.js";
 import { letScroll } from "./slider.js";
@@ -117,7 +116,7 @@ export class Cut {
     window.clearTimeout(this.rest);
     const given = { at: this.range.value, truncate: this.truncate.checked };
     void this.trial.run([async (call) => {
-      const result = await callExperiment(this.context.engine, "cut", given, call);
+      const result = await this.context.engine.experiment("cut", given, call);
       // Meanwhile the handle may have moved on.
       if (this.range.value === given.at && !call.signal.aborted) this.draw(result);
       return this.sentence(result);

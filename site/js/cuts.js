@@ -1,7 +1,6 @@
 // Every cut: the log recovered from each of its lengths, as a staircase to be read off and a
 // table of what it comes to.
 
-import { callExperiment } from "../embed/calls.js";
 import { allIn, find, make } from "../embed/find.js";
 import { commas } from "../embed/format.js";
 import { fill } from "../embed/gloss.js";
@@ -71,7 +70,7 @@ export class Cuts {
     let ms = 0;
     for (let from = 0; from < all; from += AT_ONCE) {
       const to = Math.min(from + AT_ONCE - 1, this.size);
-      const some = await callExperiment(engine, "every-cut", { from, to },
+      const some = await engine.experiment("every-cut", { from, to },
         from === 0 ? call : { signal });
       if (signal.aborted) return "";
       ms += some.elapsedMs;

@@ -7,7 +7,7 @@ import { REFUSED, scriptURL, trustIsRefused } from "../embed/trusted.js";
 
 /** @import { Engine, EngineOptions } from "../embed/engine.js" */
 /** @import { Method } from "../embed/internal.js" */
-/** @import { CallOptions } from "../embed/klog.mjs" */
+/** @import { CallOptions, ExperimentName } from "../embed/klog.mjs" */
 /** @import { Tools } from "./tools.js" */
 
 /**
@@ -67,7 +67,49 @@ export class LateEngine {
    * @param {unknown[]} args
    * @param {CallOptions} [call]
    */
-  async call(method, args, call = {}) {
+  call(method, args, call = {}) {
+    return this.onceHere(call, (engine) => engine.call(method, args, call));
+  }
+
+  /**
+   * Runs a demo. Errors: as call and callDemo.
+   * @param {string} name
+   * @param {object} options
+   * @param {CallOptions} call
+   */
+  demo(name, options, call) {
+    return this.onceHere(call, (engine, tools) => tools.callDemo(engine, name, options, call));
+  }
+
+  /**
+   * Gives the pictures of a demo's run. Errors: as demo.
+   * @param {string} name
+   * @param {object} options
+   */
+  draw(name, options) {
+    return this.onceHere({}, (engine, tools) => tools.callDraw(engine, name, options));
+  }
+
+  /**
+   * Makes an experiment. Errors: as call and callExperiment.
+   * @template {ExperimentName} Name
+   * @param {Name} name
+   * @param {object} options
+   * @param {CallOptions} call
+   */
+  experiment(name, options, call) {
+    return this.onceHere(call, (engine, tools) =>
+      tools.callExperiment(engine, name, options, call));
+  }
+
+  /**
+   * Does something with the engine, which is fetched where it has not come yet.
+   * @private
+   * @template T
+   * @param {CallOptions} call
+   * @param {(engine: Engine, tools: Tools) => Promise<T>} deed
+   */
+  async onceHere(call, deed) {
     this.count(1);
     try {
       if (!this.engine) {
@@ -76,7 +118,7 @@ export class LateEngine {
         const { signal } = call;
         this.engine = await (signal ? Promise.race([this.coming, rejectOn(signal)]) : this.coming);
       }
-      return await this.engine.call(method, args, call);
+      return await deed(this.engine, /** @type {Tools} */ (this.tools));
     } finally {
       this.count(-1);
     }

@@ -1,6 +1,5 @@
 // Plays stories of lost arrows with the engine.
 
-import { callExperiment } from "../embed/calls.js";
 import { find } from "../embed/find.js";
 import { Trial } from "./trial.js";
 
@@ -59,7 +58,7 @@ export class Player {
    */
   play(stories, ways, sum) {
     const deeds = stories.map((story, i) => /** @type {Deed} */ (async (call) => {
-      const result = await callExperiment(this.context.engine, "resend",
+      const result = await this.context.engine.experiment("resend",
         { ...story, moves: story.moves.join() }, call);
       if (call.signal.aborted) return "";
       const told = this.part.show(result, story);

@@ -1,7 +1,6 @@
 // Pictures of runs: gone through step by step, from the HTML alone; and after a run drawn anew
 // (redraw.js) from the engine's own list of shapes, which must be the one that is in the HTML.
 
-import { callDraw } from "../embed/calls.js";
 import { Picture } from "../embed/picture.js";
 
 /** @import { Context } from "./call.js" */
@@ -36,7 +35,7 @@ export function takePictures(figures, context) {
 async function redraw(pictures, { engine }, { demo, flags, golden }) {
   const own = pictures.filter((picture) => picture.demo === demo);
   if (!golden || own.length === 0) return;
-  const drawn = await callDraw(engine, demo, flags).catch(() => null);
+  const drawn = await engine.draw(demo, flags).catch(() => null);
   // Where this fails the run itself was answered; its pictures stay as they were built.
   if (!drawn || !engine.tools) return;
   for (const picture of own) {

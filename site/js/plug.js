@@ -1,7 +1,6 @@
 // Pull the plug: where the power fails, which answer is asked for, whether the broker syncs; and
 // what the engine says of it, told in a sentence and gathered in a table.
 
-import { callExperiment } from "../embed/calls.js";
 import { find, whenSent } from "../embed/find.js";
 import { fill } from "../embed/gloss.js";
 import { lostIn, Tries } from "./plug-table.js";
@@ -144,7 +143,7 @@ export class Plug {
    */
   run(setups, areAll = false) {
     const deeds = setups.map((setup, i) => /** @type {Deed} */ (async (call) => {
-      const result = await callExperiment(this.context.engine, "power-cut", setup, call);
+      const result = await this.context.engine.experiment("power-cut", setup, call);
       if (call.signal.aborted) return "";
       this.tries.add(result);
       return areAll && i === setups.length - 1 ? this.tries.sum() : this.sentence(result);
