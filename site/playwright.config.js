@@ -55,7 +55,7 @@ const ONCE = ["shown", "bytes"];
  * and policies may do.
  */
 const EVERYWHERE = ["access-keyboard", "access-modes", "access-narrow", "authors", "embed-hosts",
-  "matrix", "module", "pages-plain", "pages-thai", "run"];
+  "matrix", "module", "pages-plain", "pages-thai", "run", "unfold"];
 
 /** What Firefox looks at besides: drawings step by step, requests, bytes told apart, the API. */
 const FIREFOX = ["http", "manners", "pages-bytes", "pictures"];

@@ -161,6 +161,34 @@ func (b *builder) scripts() error {
 	}
 	engine.PriceMB = megabytes(price)
 	b.rest = append(b.rest, b.http...)
+	if err := b.pageAssets(bundles); err != nil {
+		return err
+	}
+	b.assets.Build = b.version()
+	module, err := bundles.module("embed/klog.js", map[string]any{
+		"__KLOG_ASSETS__": map[string]any{
+			"worker":     b.assets.EngineManifest.WorkerJS,
+			"wasm":       b.assets.EngineManifest.Wasm,
+			"wasmSize":   b.assets.EngineManifest.WasmRawSize,
+			"wasmSha256": sumOf(b.out[b.assets.EngineManifest.Wasm]),
+			"version":    b.assets.Build,
+		},
+	})
+	if err != nil {
+		return err
+	}
+	if err := b.weigh("klog.mjs", module); err != nil {
+		return err
+	}
+	return b.out.add("klog.mjs", module)
+}
+
+// pageAssets bundles the scripts and styles of the pages themselves.
+func (b *builder) pageAssets(bundles *bundler) (err error) {
+	b.assets.Unfold, err = b.bundle(bundles.classic, "js/unfold.js", "assets/unfold", ".js")
+	if err != nil {
+		return err
+	}
 	b.assets.Offline = map[string]string{}
 	for _, lang := range page.Languages() {
 		forLang := func(entry string) ([]byte, error) { return bundles.classicOf(entry, lang) }
@@ -190,23 +218,7 @@ func (b *builder) scripts() error {
 		}
 		b.assets.Kinds[kind] = own
 	}
-	b.assets.Build = b.version()
-	module, err := bundles.module("embed/klog.js", map[string]any{
-		"__KLOG_ASSETS__": map[string]any{
-			"worker":     b.assets.EngineManifest.WorkerJS,
-			"wasm":       b.assets.EngineManifest.Wasm,
-			"wasmSize":   b.assets.EngineManifest.WasmRawSize,
-			"wasmSha256": sumOf(b.out[b.assets.EngineManifest.Wasm]),
-			"version":    b.assets.Build,
-		},
-	})
-	if err != nil {
-		return err
-	}
-	if err := b.weigh("klog.mjs", module); err != nil {
-		return err
-	}
-	return b.out.add("klog.mjs", module)
+	return nil
 }
 
 // bundle makes one bundle of its entry, named by its contents, and gives its name.
@@ -229,6 +241,7 @@ func (b *builder) version() string {
 	e := b.assets.EngineManifest
 	api := b.assets.HTTP
 	all := e.Wasm + " " + e.WorkerJS + " " + e.EngineJS + " " + api.Wasm + " " + api.WorkerJS
+	all += " " + b.assets.Unfold
 	for _, kind := range page.Kinds() {
 		for _, lang := range page.Languages() {
 			all += " " + b.assets.Kinds[kind].JS[lang]

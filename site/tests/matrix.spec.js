@@ -25,8 +25,8 @@ async function seenIn(root) {
   const [run, status, alert] = [demo.getByRole("button", { name: "Run", exact: true }),
     demo.locator(".status"), demo.getByRole("alert")];
   await expect(demo).toContainText("== broker restart"); // the golden output can be read
-  const noStyle = root.locator(".no-style");
-  const first = await noStyle.isVisible() ? [await noStyle.innerText()] : [];
+  await expect(run).toBeVisible();
+  const first = await root.locator(".no-style:visible, .scripts-refused:visible").allInnerTexts();
   if (await run.isDisabled()) {
     return { kind: "read", words: quoted(...first, await status.innerText()) };
   }

@@ -1,8 +1,9 @@
 // The course saved, as a reader sees it: the foot's buttons and what is said there.
 
-import { test as base, expect } from "@playwright/test";
+import { expect } from "@playwright/test";
 
 import { built, courseOf, host } from "./deploy.js";
+import { test as base } from "./fixture.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Build, Host } from "./deploy.js" */

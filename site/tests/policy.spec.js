@@ -149,6 +149,7 @@ for (const [how, set] of /** @type {[string, (site: Site, policy: string) => voi
       for (const lang of langs) {
         const demo = await open({ page, site }, lang, "recovery");
         await expect(demo.status).toHaveText(notLoaded[lang]);
+        await expect(page.getByText(/'self' (in the|ใน) script-src/)).toBeVisible();
         await expect(demo.run).toBeDisabled();
         await expect(demo.region).toContainText("== broker restart");
       }
@@ -159,9 +160,9 @@ for (const [how, set] of /** @type {[string, (site: Site, policy: string) => voi
     for (const lang of langs) {
       const demo = await open({ page, site }, lang, "recovery");
       await expect(page.getByText(lang === "th"
-        ? "style ของหน้านี้ไม่โหลด หน้าจึงไม่สวย แต่อ่านได้ครบ"
-        : "This page's style sheet has not loaded, so it looks plain. All of its text is here.",
-      { exact: true })).toBeVisible();
+        ? /^style ของหน้านี้ไม่โหลด หน้าจึงไม่สวย แต่อ่านได้ครบ .*'self' ใน style-src/
+        : /^This page's style sheet has not loaded, .*'self' in the style-src/)).toBeVisible();
+      await expect(page.getByText("script-src")).toBeHidden();
       await demo.run.click();
       await expect(demo.status).toHaveText(languages[lang].identical(sizes.recovery));
     }
