@@ -41,7 +41,7 @@ test("the views' style sheet names no colour that there is not", () => {
   const all = [views, ...others].join("");
   const asked = [...all.matchAll(/var\(--_?([a-z]+)\)/g)].map(([, name]) => name);
   assert.deepEqual([...new Set(asked)].filter((name) => !known.has(name ?? "")).sort(),
-    ["cell", "columns"]); // which are sizes, and set there
+    ["cell", "columns", "width"]); // which are sizes, and set there
   const mapped = [...views.matchAll(/--([a-z]+): var\(--_([a-z]+)\);/g)];
   assert.deepEqual(mapped.filter(([, name, of]) => name !== of), []);
   assert.deepEqual(new Set(mapped.map(([, name]) => name)), known);
