@@ -35,7 +35,7 @@ function place({ byte, line, column, codePoints, causes: why }) {
 export const english = {
   ...faults,
   same: (n) => `Identical: ${bytes(n)}, every one as in the golden output.`,
-  sectionSame: (n, total) => `identical: ${bytes(n)} of ${commas(total)}`,
+  sectionSame: (n, total) => `identical: ${bytes(n)} (whole demo: ${commas(total)})`,
   own: (n, lines) => `Your run: ${bytes(n)}; no golden output for these flags; `
     + `${counted(lines, "line")} changed.`,
   sectionOwn: (n, lines) => `your run: ${bytes(n)}; ${counted(lines, "line")} changed`,
@@ -62,6 +62,6 @@ export const english = {
     missing: "golden text on this page; this run printed no such line:",
     extra: "this run printed one more line:",
   },
-  asked: "this run, the line that was asked about:",
+  asked: "the line in question:",
   region: (title) => `This run's lines of “${title}”, scrolls sideways`,
 };

@@ -32,7 +32,7 @@ function place({ byte, line, column, codePoints, causes: why }) {
 export const thai = {
   ...faults,
   same: (n) => `ตรงกัน: ${commas(n)} byte เหมือน golden ทุก byte`,
-  sectionSame: (n, total) => `ตรงกัน: ${commas(n)} จาก ${commas(total)} byte`,
+  sectionSame: (n, total) => `ตรงกัน: ${commas(n)} byte (ทั้ง demo มี ${commas(total)})`,
   own: (n, lines) => `ผลของคุณ: ${commas(n)} byte · flag ชุดนี้ไม่มี golden ให้เทียบ · `
     + `เปลี่ยน ${commas(lines)} บรรทัด`,
   sectionOwn: (n, lines) => `ผลของคุณ: ${commas(n)} byte · เปลี่ยน ${commas(lines)} บรรทัด`,

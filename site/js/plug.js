@@ -171,8 +171,6 @@ export class Plug {
   /** @private */
   reset() {
     this.trial.abort();
-    this.form.reset();
-    this.draw();
     this.tries.clear();
     this.trial.say("ready", this.words.ready ?? "");
   }

@@ -56,7 +56,8 @@ test("a letter of the page's golden text is another", async ({ page, site }) => 
     .filter({ visible: true })).toHaveCount(1);
   await expect(section).toContainText("this run printed:");
   await expect(section.getByText("log end offset สุดท้าย 9", { exact: true })).toBeVisible();
-  await expect(demo.section(/12 byte แรก/)).toContainText("identical: 629 bytes of 4,664");
+  await expect(demo.section(/12 byte แรก/))
+    .toContainText("identical: 629 bytes (whole demo: 4,664)");
 });
 
 test("a byte inside a Thai letter of the page's golden text is another", async ({ page, site }) => {

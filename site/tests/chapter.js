@@ -17,7 +17,7 @@ export const TOTAL = "4,664";
 /** What is said of a section. */
 export const says = {
   th: {
-    same: (/** @type {string} */ bytes) => `ตรงกัน: ${bytes} จาก ${TOTAL} byte`,
+    same: (/** @type {string} */ bytes) => `ตรงกัน: ${bytes} byte (ทั้ง demo มี ${TOTAL})`,
     notRun: (/** @type {string} */ bytes) => `ยังไม่ได้รัน · ${bytes} byte`,
     before: (/** @type {string} */ bytes) => `browser นี้เคยรันได้ตรงแล้ว · ${bytes} byte`,
     stopped: "หยุดแล้ว · กด Run เพื่อเริ่มใหม่",
@@ -30,7 +30,7 @@ export const says = {
     guessed: /คุณเดาว่า 987,654,321 · engine ได้ (\S+)$/, guessedRight: /^ถูกต้อง: คุณเดาว่า/,
   },
   en: {
-    same: (/** @type {string} */ bytes) => `identical: ${bytes} bytes of ${TOTAL}`,
+    same: (/** @type {string} */ bytes) => `identical: ${bytes} bytes (whole demo: ${TOTAL})`,
     notRun: (/** @type {string} */ bytes) => `Not run yet: ${bytes} bytes.`,
     before: (/** @type {string} */ bytes) => `Reproduced in this browser before: ${bytes} bytes.`,
     stopped: "Stopped. Press Run to start again.",
@@ -39,7 +39,7 @@ export const says = {
     chooseFirst: "Choose an answer first.", quiz: /^Question/, predict: /^Predict/,
     runGuess: "Run and compare", guessNumber: "The answer is a number.",
     guess: "Your guess", guessFirst: "Write down a guess first; then the engine runs.",
-    asked: "this run, the line that was asked about:",
+    asked: "the line in question:",
     guessed: /^You said 987,654,321; the engine says (\S+)\.$/, guessedRight: /^Right: you said/,
   },
 };

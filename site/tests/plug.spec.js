@@ -20,9 +20,9 @@ const words = {
     stopped: /^หยุดแล้ว/, cannot: "รันไม่ได้", loading: /^กำลังโหลด engine/,
     pageCache: "ไฟดับทันทีที่เขียนลง page cache",
     receive: "ไฟดับทันทีที่ broker อ่าน frame ครบ",
-    nothing: "ไม่มี record นี้เลย", whole: "record อยู่ครบแน่นอน", ways: /disk อาจเหลือได้ 273 แบบ/,
+    nothing: "ไม่มี record นี้เลย", whole: "record อยู่ครบแน่นอน", ways: /disk เป็นไปได้ 273 แบบ/,
     waits: "ไม่รู้ว่าเขียนแล้วหรือยัง", believes: "producer เชื่อว่าเขียนแล้ว",
-    bad: /นี่คือช่องที่แย่: .* หายได้ 272 จาก 273 แบบ/, broken: "ตอบแล้ว แต่หาย",
+    bad: /ตกช่องที่แย่: .* หายได้ 272 จาก 273 แบบ/, broken: "ตอบแล้ว แต่หาย",
     acks0: /client library จะรายงานว่าสำเร็จ \(offset -1\)/,
     none: "ยังไม่เจอ", written: /^เขียนแล้ว/, unanswered: /^ไม่รู้ ไม่มีคำตอบมา/,
     tried: "ลองแล้ว 36 จาก 36 วิธี",
@@ -45,7 +45,7 @@ const words = {
     acks0: /client libraries report success .*\(offset -1\)/,
     none: "not seen yet", written: /^written/, unanswered: /^nothing for sure no answer came/,
     tried: "Tried: 36 of 36 cuts",
-    done: /^All 36 cuts tried, .* with the sync 0 of them are in the bad cell, without it 272\.$/,
+    done: /^All 36 cuts tried, .* with the sync, 0 are in the bad cell; without it, 272\.$/,
     kafka: /^By default Kafka does not wait for a sync/, details: "Every cut, as a table",
     with: "The broker syncs before it answers", without: "The broker does not sync",
     off: /nothing can be dragged/, table: /the bad cell: answered, and can be gone/,
@@ -162,7 +162,10 @@ for (const lang of /** @type {const} */ (["th", "en"])) {
       await expect(gone).toContainText(String((none ?? NaN) + (torn ?? NaN)));
       await expect(last).toHaveText(says.table);
       await expect(region.getByRole("region", { name: says.with })).not.toHaveText(says.table);
+      const acks0 = region.getByRole("radio", { name: "0", exact: true });
+      await acks0.check();
       await reset.click();
+      await expect(acks0).toBeChecked(); // on a phone the switches are out of sight from there
       await expect(status).toHaveText(says.ready);
       await expect(gone).toHaveText(says.none);
       await expect(region.getByText(says.kafka)).toBeHidden();

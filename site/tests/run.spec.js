@@ -24,8 +24,8 @@ for (const lang of langs) {
       await expect(alert).toBeHidden();
     }
     const says = lang === "th"
-      ? (/** @type {string} */ bytes) => `ตรงกัน: ${bytes} จาก 4,664 byte`
-      : (/** @type {string} */ bytes) => `identical: ${bytes} bytes of 4,664`;
+      ? (/** @type {string} */ bytes) => `ตรงกัน: ${bytes} byte (ทั้ง demo มี 4,664)`
+      : (/** @type {string} */ bytes) => `identical: ${bytes} bytes (whole demo: 4,664)`;
     await expect(demo.section(/12 byte แรก/)).toContainText(says("629"));
     await expect(demo.section(/ท้าย file ที่ขาด/)).toContainText(says("1,124"));
     expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);

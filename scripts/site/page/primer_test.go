@@ -147,24 +147,24 @@ func TestPrimerMapIsTheEnginesHeader(t *testing.T) {
 	for _, l := range langs {
 		end := 0
 		for _, row := range tableRows(primerSection(t, l, "batch")) {
-			pos, err := strconv.Atoi(row[0])
+			pos, err := strconv.Atoi(row[1])
 			if err != nil {
 				continue
 			}
-			size, err := strconv.Atoi(row[1])
+			size, err := strconv.Atoi(row[2])
 			if err != nil || pos != end || pos+size > batch.HeaderSize {
 				t.Fatalf("%s: row %q does not follow the one above: %v", l.code, row, err)
 			}
 			end = pos + size
-			v, known := want[row[2]]
+			v, known := want[row[0]]
 			field := append(make([]byte, 8-size), b[pos:end]...)
 			if got := int64(binary.BigEndian.Uint64(field)); !known || got != v {
-				t.Errorf("%s: %q at %d, %d bytes: want %d, found %d", l.code, row[2], pos, size, v, got)
+				t.Errorf("%s: %q at %d, %d bytes: want %d, found %d", l.code, row[0], pos, size, v, got)
 			}
 			byBroker := string(stamped[pos:end]) != string(b[pos:end])
 			if said := strings.Contains(row[4], "broker"); said != byBroker {
 				t.Errorf("%s: %q: said that the broker writes it: %v; it does: %v",
-					l.code, row[2], said, byBroker)
+					l.code, row[0], said, byBroker)
 			}
 		}
 		if end != batch.HeaderSize {
