@@ -11,12 +11,14 @@ export function keepBeside() {
   const sides = allOf(".part:not(.words-only) > *");
   const hold = () => {
     const most = window.innerHeight - EDGES;
+    const watched = allOf(":focus-visible").filter(isInSight);
     // All are measured before any is changed: the page is laid out once.
     for (const [side, isTall] of sides.map((each) =>
       /** @type {const} */ ([each, each.offsetHeight > most]))) {
       side.classList.toggle("holds-bottom", isTall);
       side.classList.toggle("holds-top", !isTall);
     }
+    watched.forEach(reveal); // a side that is held by its other end has moved
   };
   const observer = new ResizeObserver(hold);
   for (const side of sides) observer.observe(side);
@@ -38,10 +40,15 @@ export function keepBeside() {
  * @param {HTMLElement} focused
  */
 function reveal(focused) {
-  const { top, bottom } = focused.getBoundingClientRect();
-  if (bottom > 0 && top < window.innerHeight) return;
+  if (isInSight(focused)) return;
   focused.closest(".part")?.classList.add("stands-still");
   focused.scrollIntoView({ block: "nearest" });
+}
+
+/** @param {HTMLElement} element */
+function isInSight(element) {
+  const { top, bottom } = element.getBoundingClientRect();
+  return bottom > 0 && top < window.innerHeight;
 }
 
 /** Shows the place that the address names where it stands, and not where it was held. */

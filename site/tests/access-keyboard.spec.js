@@ -115,3 +115,22 @@ test("what has the focus is in sight also where one side is held beside the othe
       expect(await held.count()).toBeGreaterThan(0); // the others stay as they were
     }
   });
+
+test("and stays in sight when its side grows taller than the window", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1280, height: 600 });
+  await page.goto(`${site.url}en/primer.html`);
+  const side = page.locator(".part:has(#varint) > .exhibits");
+  const code = side.getByRole("group");
+  await page.keyboard.press("Tab");
+  await expect(page.getByRole("link", { name: "Skip to content" })).toBeInViewport();
+  await code.scrollIntoViewIfNeeded();
+  await code.focus();
+  await expect(code).toBeInViewport();
+  await page.locator("#varint").evaluate((heading) =>
+    window.scrollBy(0, heading.getBoundingClientRect().top + 650));
+  await expect(side).toHaveClass(/holds-top/);
+  await expect(code).toBeInViewport();
+  await side.evaluate((grows) => grows.append("a long output ".repeat(130)));
+  await expect(side).toHaveClass(/holds-bottom/);
+  await expect(code).toBeInViewport();
+});
