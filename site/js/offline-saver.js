@@ -42,6 +42,8 @@ export class Saver {
     this.needed = 1e6 * Number(offlineMb);
     /** @private @type {State} */
     this.state = "none";
+    /** @private the reader wants no more fetched; a worker that had not begun has not heard it */
+    this.isStopping = false;
     /** @private how much has come, to be said at the next time */
     this.come = "";
     /** @private @type {number | undefined} */
@@ -95,11 +97,12 @@ export class Saver {
           this.newer.moved();
           break;
         case "progress":
-          this.progress(news.loaded, news.total);
+          if (this.isStopping) void this.stop();
+          else this.progress(news.loaded, news.total);
           break;
         case "fault":
-          if (this.state === "saved") this.alert(words.updateFault(news.fault));
-          else this.onFault(news.fault);
+          if (this.state !== "saved") this.onFault(news.fault);
+          else if (news.fault.code !== "stopped") this.alert(words.updateFault(news.fault));
       }
     });
     workers.startMessages();
@@ -212,7 +215,8 @@ export class Saver {
       if (!why && !await saves(this.scope)) return { code: "off" };
       return why ?? { code: "other", message: "no word of why" };
     };
-    const registration = await register(this.scope);
+    const begun = await ownRegistration(this.scope);
+    const registration = begun?.installing ? begun : await register(this.scope);
     const { installing } = registration;
     const outcome = installing && await installed(registration, installing);
     if (outcome === "gone") return null;
@@ -228,6 +232,7 @@ export class Saver {
 
   /** @private */
   async stop() {
+    this.isStopping = true;
     const registration = await ownRegistration(this.scope);
     tell(registration?.installing ?? registration?.active ?? null, "stop");
   }
@@ -235,6 +240,7 @@ export class Saver {
   /** @private */
   async remove() {
     this.show("removing", "");
+    await this.stop(); // a browser removes nothing while a new version is on its way
     await (await ownRegistration(this.scope))?.unregister();
     await this.drop().catch(() => {});
     this.newer.forget();
@@ -284,6 +290,7 @@ export class Saver {
    */
   show(state, said) {
     this.state = state;
+    this.isStopping = false;
     const { stop, remove, mend } = words;
     this.button.textContent = {
       none: this.saveWords, saving: stop, part: mend, saved: remove, removing: remove,

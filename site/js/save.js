@@ -16,6 +16,7 @@ export function addSaving(foot, context) {
   const bring = addLate(foot, context, offline, context.words.save(offlineMb));
   const workers = serviceWorkers();
   if (!offline || !workers) return;
-  if (workers.controller) bring();
+  // Not the controller: a page has none while the course is being saved, or after a forced reload.
+  workers.getRegistration().then((found) => found && bring(), () => {});
   workers.addEventListener("controllerchange", bring);
 }
