@@ -1,9 +1,18 @@
 // Where a reader was on each page of the way here: back and forward lead there again.
 
+import { allOf } from "../embed/find.js";
+
 /** What can have the focus. */
 const FOCUSABLE = "a[href], button, input, select, textarea, summary, [tabindex]";
 
-/** @typedef {{ y: number, focused: number }} Place focused: which of those; -1: none of them */
+/**
+ * A page is made anew when it is come back to, without what was run on it: heights differ.
+ * @typedef {object} Place
+ * @property {number} part which of the page's parts the window began in; -1: above all of them
+ * @property {number} y pixels from the top of that part, or of the page
+ * @property {boolean[]} opened of each `<details>` in the text
+ * @property {number} focused which of all that can have the focus; -1: none of them
+ */
 
 /** The places of all entries of this document's history. */
 export class Places {
@@ -15,15 +24,13 @@ export class Places {
     history.scrollRestoration = "manual";
     // So that a reload comes back there; browsers differ in which of the two may still write.
     for (const leaving of ["beforeunload", "pagehide"]) {
-      window.addEventListener(leaving, () => write(this.entry, scrollY));
+      window.addEventListener(leaving, () => write(this.entry, { ...here(), focused: -1 }));
     }
   }
 
   /** Keeps where the reader is on the entry that is being left. */
   leave() {
-    const all = [...document.querySelectorAll(FOCUSABLE)];
-    const focused = document.activeElement ? all.indexOf(document.activeElement) : -1;
-    this.kept.set(this.entry, { y: scrollY, focused });
+    this.kept.set(this.entry, here());
   }
 
   /**
@@ -31,12 +38,11 @@ export class Places {
    * @returns {Place | null}
    */
   arrive() {
-    /** @type {{ entry?: unknown, y?: unknown } | null} */
+    /** @type {{ entry?: unknown, place?: Place } | null} */
     const state = history.state;
     if (typeof state?.entry === "string") {
       this.entry = state.entry;
-      const y = Number(state.y);
-      return this.kept.get(this.entry) ?? (y >= 0 ? { y, focused: -1 } : null);
+      return this.kept.get(this.entry) ?? state.place ?? null;
     }
     this.entry = `${Date.now()}-${Math.random()}`;
     write(this.entry);
@@ -56,25 +62,43 @@ export class Places {
  * Writes to the entry that is shown; where the browser lets a file have none, only the place is
  * forgotten.
  * @param {string} entry
- * @param {number} [y]
+ * @param {Place} [place]
  * @param {string} [hash] its address from now on
  */
-function write(entry, y, hash = location.hash) {
+function write(entry, place, hash = location.hash) {
   try {
-    history.replaceState({ entry, y }, "", hash);
+    history.replaceState({ entry, place }, "", hash);
   } catch { /* then back leads to a page's top */ }
+}
+
+/** @param {number} part */
+const topOf = (part) => allOf(".part")[part]?.offsetTop ?? 0;
+
+/** @returns {Place} where the reader is */
+function here() {
+  const part = allOf(".part").filter(({ offsetTop }) => offsetTop <= scrollY).length - 1;
+  return {
+    part,
+    y: scrollY - topOf(part),
+    opened: allOf("main details").map((each) => each.hasAttribute("open")),
+    focused: [...document.querySelectorAll(FOCUSABLE)]
+      .findIndex((each) => each === document.activeElement),
+  };
 }
 
 /**
  * Goes to where the reader was.
  * @param {Place} place
  */
-export function goBackTo({ y, focused }) {
+export function goBackTo({ part, y, opened, focused }) {
+  for (const [i, each] of allOf("main details").entries()) {
+    if (opened[i]) each.toggleAttribute("open", true);
+  }
   const element = document.querySelectorAll(FOCUSABLE)[focused];
   if (element instanceof HTMLElement || element instanceof SVGElement) {
     element.focus({ preventScroll: true });
   }
-  scrollTo(0, y);
+  scrollTo(0, topOf(part) + y);
 }
 
 /**

@@ -154,6 +154,18 @@ test("a link to a place goes there, again and again, and back leads to where the
     await expect.poll(y).toBe(leftAt);
   });
 
+test("back leads to the same words where notes above them were open", async ({ page, disk }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto(disk.singleURL("#/en/03-produce.html"));
+  await page.locator(".picture-steps summary").nth(1).click();
+  const heading = page.locator("#torn");
+  await heading.evaluate((each) => each.scrollIntoView({ block: "center" }));
+  await page.evaluate(() => void (location.hash = "#/en/glossary.html"));
+  await expectPage(page, sitePage("en/glossary.html"));
+  await page.goBack();
+  await expect(heading).toBeInViewport();
+});
+
 for (const lang of /** @type {const} */ (["th", "en"])) {
   const { path, run, identical } = languages[lang];
 
