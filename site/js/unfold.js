@@ -27,14 +27,15 @@ function step() {
 
 /**
  * Says whether somebody looks at the page from its top. To go to a fragment, or to where the reader
- * was before, a browser needs all of it; a tab in the background has no frames.
+ * was before, a browser needs all of it; so does a page that measures its iframe at `load`.
+ * A tab in the background is not drawn, and would never get further.
  */
 function beginsAtTop() {
   const [visit] = /** @type {PerformanceNavigationTiming[]} */ (
     performance.getEntriesByType("navigation"));
   // A fragment that names words to find (#:~:text=) is in the entry alone.
   return visit?.type === "navigate" && !(visit.name + location.hash).includes("#")
-    && !document.hidden;
+    && window.parent === window && !document.hidden;
 }
 
 if (beginsAtTop()) {

@@ -56,7 +56,8 @@ function missing(goldenLines) {
     if (section.closest("section.demo") === null) faults.push(`of no demo: ${near(section)}`);
   }
   if (sections.length > 0) want(all("noscript .no-script").slice(0, 1), 1, "that scripts are off");
-  want(all("main :is(h1, h2, h3), main p").filter((element) =>
+  if (all(".scripts-refused").some(isSeen)) faults.push("the host is blamed for it");
+  want(all("main :is(h1, h2, h3), main p:not(.scripts-refused)").filter((element) =>
     !element.matches(":is(.plug-live, .lose-live, .cut-live, .http-live, .controls) *")), 3,
   "headings and words");
   for (const picture of all("figure.picture")) {

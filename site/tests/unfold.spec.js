@@ -2,6 +2,7 @@
 
 import { expect } from "@playwright/test";
 
+import { put } from "./element.js";
 import { languages, open, sizes, test } from "./fixture.js";
 import { begunWith, gate, missing } from "./server.js";
 
@@ -81,6 +82,12 @@ test("who comes back from the glossary is at the same place", async ({ page, sit
   await page.evaluate(() => window.history.back());
   await expect(page.getByRole("button", { name: "Run", exact: true }).first()).toBeEnabled();
   await expect(lateHeading(page)).toBeInViewport();
+});
+
+test("a page in an iframe is whole at once", async ({ page, site }) => {
+  site.spoil(UNFOLD, oneFrame);
+  await page.goto(put(site, "frame.html", `<!doctype html><iframe src="${CHAPTER}"></iframe>`));
+  await expect(page.frameLocator("iframe").locator("#differences")).toBeVisible();
 });
 
 test("paper has all of it", async ({ page, site, browserName }) => {
