@@ -12,6 +12,12 @@ import { makeRuntime } from "./runtime.js";
 /** @typedef {{ receive: (message: ToHost) => void, close: () => void }} Host */
 
 /**
+ * How often a host that owes an answer wakes up. A worker of WebKitGTK 2.50 sleeps through about
+ * one in 500 of WebAssembly's promises, until a timer or a message wakes it.
+ */
+const WAKE_MS = 100;
+
+/**
  * Makes a host of the lessons' program, which answers through `post`.
  * @param {Post} post
  * @param {MakeGo} makeGo
@@ -80,8 +86,9 @@ export function makeHostFor(post, runtimeFor, load) {
 
   return {
     receive(message) {
-      if (message.type === "open") open(message);
-      else call(message);
+      const waking = setInterval(() => {}, WAKE_MS);
+      const answered = message.type === "open" ? open(message) : call(message);
+      answered.finally(() => clearInterval(waking));
     },
     close() {
       closing.abort();

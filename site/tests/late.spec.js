@@ -92,3 +92,15 @@ test("the client leaves the page's global object as it is", async ({ page, site 
   });
   expect(added).toEqual(["namesBefore"]);
 });
+
+test("a worker that sleeps through the compiling is woken", async ({ page, site }) => {
+  site.spoil(/\/worker\.[^/]*\.js$/, begunWith(`{
+    const [compile, every] = [WebAssembly.compile, setInterval];
+    let wake;
+    self.setInterval = (tick, ms) => every(() => (wake?.(), tick()), ms);
+    WebAssembly.compile = (bytes) => new Promise((tell) => wake = () => tell(compile(bytes)));
+  }`));
+  const demo = await open({ page, site }, "en", "recovery");
+  await demo.run.click();
+  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
+});
