@@ -110,7 +110,8 @@ export class Picture {
     // Not the picture's very end, to which a line's box may reach: there the bar comes loose.
     const end = Math.min(Math.max(...boxes.map(({ bottom }) => bottom)), picture.bottom - 2);
     const above = Math.min(...boxes.map(({ top }) => top)) - ceiling;
-    window.scrollBy(0, Math.min(Math.max(end - floor, 0), above));
+    // Browsers scroll by whole pixels, and may drop the rest.
+    window.scrollBy(0, Math.min(Math.max(Math.ceil(end - floor), 0), above));
   }
 
   /**
