@@ -7,7 +7,7 @@ import (
 	"kaenlog/engine/batch"
 )
 
-// Witness: batches made by Kafka 4.1.0 itself, KAFKA.md §8.
+// Witness: batches encoded by Kafka 4.1.0's own classes, with timestamp 1700000000000.
 const (
 	gb1 = "00000000000000000000003bffffffff02a5fb70ba0000000000000000018bcfe568000000018bcfe568" +
 		"00ffffffffffffffffffffffffffff0000000112000000010676767600"

@@ -11,8 +11,11 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// What Kafka 4.1 does with a batch, what this engine does, and why where they differ:
-// KAFKA.md §1.3, "Batch and record validation" of §6, and §7. A code of 0 is accepted.
+// What Kafka 4.1 does with a batch, what this engine does, and why where they differ.
+// A code of 0 means accepted.
+//
+// Source: ProduceRequest.validateRecords, UnifiedLog.analyzeAndValidateRecords and
+// LogValidator, 4.1.0.
 type kafkaRow struct {
 	name        string
 	input       func(t testing.TB) []byte

@@ -10,7 +10,8 @@ import (
 
 const maxSeq = math.MaxInt32
 
-// Witness: Kafka's own results, KAFKA.md §2.1, and the faults of others in §7.
+// Witness: DefaultRecordBatch.incrementSequence and decrementSequence in Kafka 4.1.0. Rows that
+// name another project cover a wraparound bug reported there.
 func TestSequencesLiveModuloTwoToThe31(t *testing.T) {
 	for _, c := range []struct {
 		story        string

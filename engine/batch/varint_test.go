@@ -9,7 +9,7 @@ import (
 	"kaenlog/engine/batch"
 )
 
-// Witness: the bytes are Kafka's own, KAFKA.md §8.
+// Witness: the bytes were encoded by Kafka 4.1.0's ByteUtils.
 func TestVarintsAreKafkasBytes(t *testing.T) {
 	for _, c := range []struct {
 		v   int32
@@ -35,7 +35,8 @@ func TestVarintsAreKafkasBytes(t *testing.T) {
 	}
 }
 
-// Where Kafka's readers and encoding/binary part ways: KAFKA.md §1.2.
+// Unlike encoding/binary, Kafka 4.1.0's ByteUtils limits a varint to 5 bytes, and silently drops
+// the excess bits of a varint's fifth byte and a varlong's tenth.
 func TestVarintReadersHaveKafkasHabits(t *testing.T) {
 	for _, c := range []struct {
 		name, hex string

@@ -35,8 +35,9 @@ func refused(err error) Result { return Result{Base: -1, Last: -1, Err: err} }
 // On success Base and Last are the offsets of the batch, or of its original where it was a
 // duplicate. With ErrNotEnough it was appended all the same.
 //
-// Errors: in the order of SPEC's table of refusals, nothing written; ErrStopped and what
-// the disk said, then the batch may or may not be in the log.
+// Errors: the first check that fails, in the order batch.ParseProduced, acks,
+// batch.ValidateProduced, sequence; nothing is written. After ErrStopped or an I/O error the
+// batch may or may not be in the log.
 // Durability: everything answered without error survives a crash.
 func (p *Partition) Produce(records []byte, acks int16) Result {
 	//lesson:begin produce-answer

@@ -59,7 +59,7 @@ func TestWithoutAnIDAloneALostAckMakesTwoCopies(t *testing.T) {
 }
 
 // Each row's steps are the verdict, expected/got where they differ, the base offset, the
-// window and the log's end; rows are called after those of KAFKA.md's edge cases.
+// window and the log's end; each row is named after the edge case it covers.
 func TestStories(t *testing.T) {
 	const five = "send,send,send,send,send"
 	for _, c := range []struct {

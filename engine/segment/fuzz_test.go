@@ -92,7 +92,8 @@ func (d fuzzed) start() int64 {
 //     refuses and changes nothing.
 //  6. Doing it again changes no byte of any file, and neither does opening.
 //  7. The indexes that it makes are those of the same batches appended one by one, and the
-//     offset index is the one that SPEC's rule makes of them.
+//     offset index has an entry for each batch that starts more than IndexIntervalBytes after
+//     the last indexed batch, or after the start of the file if there is none.
 //  8. Behind it, append, sync, reopen and read work, up to the last offset that there is.
 func FuzzOpen(f *testing.F) {
 	for _, s := range openSeeds(f) {

@@ -6,8 +6,9 @@ import (
 	"math"
 )
 
-// The fuzz target's own reading of a segment file: SPEC's rule in as few lines as it takes,
-// with nothing of the engine in it.
+// The fuzz target's own segment reader, which shares no code with the engine. It keeps batches
+// up to the first with a bad length, magic, record count or CRC, or with offsets that go
+// backwards or do not fit the segment.
 
 // part is one batch that counts.
 type part struct {

@@ -20,9 +20,9 @@ const scanBuffer = 128 << 10
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// Scanner walks the batches of one segment file from its start, checking each as SPEC's
-// stored validation says: length, size against the file, magic, CRC, count, and that
-// offsets only grow. It stops at the first batch that fails.
+// Scanner walks the batches of one segment file from its start, checking each one's length,
+// size against the file, magic, CRC and count, and that offsets only grow.
+// It stops at the first batch that fails.
 type Scanner struct {
 	r        io.ReaderAt
 	size     int64 // of the file

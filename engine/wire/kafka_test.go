@@ -13,7 +13,7 @@ import (
 	"kaenlog/engine/wire"
 )
 
-// Witness: frames made by Kafka 4.1.0 itself, KAFKA.md §8.
+// Witness: a Produce v13 request and its response, encoded by Kafka 4.1.0's own classes.
 const (
 	kafkaRequest = "000000770000000d0000000700046b61656e0000000100007530020102030405060708090a0b0c0d" +
 		"0e0f1002000000004800000000000000000000003bffffffff02c527a5dd0000000000000000018bcfe56800" +

@@ -171,8 +171,9 @@ func TestWhatOnlyKafkaSendsInAResponseIsReadOver(t *testing.T) {
 	}
 }
 
-// Produce v8 with header v1 and v9 with header v2 carry the same request (KAFKA.md §6). Only
-// version 13 is served here; the headers are read right for both.
+// Produce v8 with header v1 and v9 with header v2 carry the same request: flexible versions
+// start at 9 (ProduceRequest.json, Kafka 4.1.0).
+// Only version 13 is served here; the headers are read right for both.
 func TestHeadersOfOlderProduceVersionsAreReadRight(t *testing.T) {
 	for version, headerVersion := range map[int16]int16{8: 1, 9: 2, 12: 2} {
 		k := kmsgRequest(request(1, demoBatch(t)))
