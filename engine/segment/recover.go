@@ -38,8 +38,9 @@ type Gap struct {
 // Source: LogSegment.recover, 4.1.0.
 //
 // Differs from Kafka: only the last segment is looked at (Kafka: all from the recovery
-// point on), a base offset below the expected one ends the walk (Kafka: no such check), and
-// good messages of magic 0 or 1 are not cut (Kafka reads them).
+// point on), a base offset below the expected one ends the walk (Kafka notices only a last
+// offset below the segment's base, or an index entry out of order), and good messages of
+// magic 0 or 1 are not cut (Kafka reads them).
 func (l *Log) TruncateTail() (Report, error) {
 	if err := l.Writable(); err != nil && !errors.Is(err, ErrTornTail) {
 		return Report{}, err
