@@ -1,0 +1,136 @@
+package compat
+
+import (
+	"fmt"
+	"go/ast"
+	"go/importer"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/txtar"
+	"golang.org/x/exp/apidiff"
+)
+
+// The API is recorded as Go declarations and not as export data, which people cannot review and
+// later toolchains cannot read.
+const goAPIFile = "go-api.txtar"
+
+// jsOnly is the one public package that is empty outside GOOS=js.
+const jsOnly = "kaenlog/wasm/bridge"
+
+func TestGoAPIIsCompatible(t *testing.T) {
+	native, js := compiled(t, nil), compiled(t, []string{"GOOS=js", "GOARCH=wasm"})
+	var snapshot txtar.Archive
+	for path := range strings.FieldsSeq(goCommand(t, nil, "list", "-f",
+		`{{if ne .Name "main"}}{{.ImportPath}}{{end}}`, "./engine/...", "./wasm/...")) {
+		pkg, err := js.Import(path)
+		check(t, err)
+		snapshot.Files = append(snapshot.Files, txtar.File{Name: path, Data: declarations(pkg)})
+	}
+	record(t, goAPIFile, txtar.Format(&snapshot))
+
+	for _, path := range recorded(t, goAPIFile) {
+		archive, err := txtar.ParseFile(path)
+		check(t, err)
+		t.Run("js", func(t *testing.T) { compareAPI(t, archive.Files, js) })
+		files := slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return f.Name == jsOnly })
+		t.Run("native", func(t *testing.T) { compareAPI(t, files, native) })
+	}
+}
+
+func compareAPI(t *testing.T, files []txtar.File, current types.Importer) {
+	old := &released{files, current, map[string]*types.Package{}}
+	for _, file := range files {
+		if strings.Contains(file.Name, "/internal/") {
+			continue
+		}
+		before, err := old.Import(file.Name)
+		check(t, err)
+		after, err := current.Import(file.Name)
+		check(t, err)
+		for _, change := range apidiff.Changes(before, after).Changes {
+			isVersionBump := file.Name == "kaenlog/engine/cli" &&
+				strings.HasPrefix(change.Message, "Version: value changed")
+			if !change.Compatible && !isVersionBump {
+				t.Errorf("%s: %s", file.Name, change.Message)
+			}
+		}
+	}
+}
+
+// compiled imports packages from the working tree, built with env.
+func compiled(t *testing.T, env []string) types.Importer {
+	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
+		file := goCommand(t, env, "list", "-e", "-export", "-f", "{{.Export}}", path)
+		if file == "" {
+			return nil, fmt.Errorf("package %s was removed or does not compile", path)
+		}
+		return os.Open(file)
+	})
+}
+
+// released imports our packages from a record, and their dependencies from the working tree.
+type released struct {
+	files        []txtar.File
+	dependencies types.Importer
+	cache        map[string]*types.Package
+}
+
+func (r *released) Import(path string) (*types.Package, error) {
+	if pkg := r.cache[path]; pkg != nil {
+		return pkg, nil
+	}
+	i := slices.IndexFunc(r.files, func(f txtar.File) bool { return f.Name == path })
+	if i < 0 {
+		return r.dependencies.Import(path)
+	}
+	fset := token.NewFileSet()
+	file, err := parser.ParseFile(fset, path, r.files[i].Data, 0)
+	if err != nil {
+		return nil, err
+	}
+	config := types.Config{Importer: r, IgnoreFuncBodies: true}
+	r.cache[path], err = config.Check(path, fset, []*ast.File{file}, nil)
+	return r.cache[path], err
+}
+
+// declarations prints a package's exported declarations, and the types they may refer to.
+func declarations(pkg *types.Package) []byte {
+	imports := map[string]bool{}
+	qualify := func(other *types.Package) string {
+		if other == pkg {
+			return ""
+		}
+		imports[fmt.Sprintf("import %q", other.Path())] = true
+		return other.Name()
+	}
+	var lines []string
+	for _, name := range pkg.Scope().Names() {
+		object := pkg.Scope().Lookup(name)
+		if _, isType := object.(*types.TypeName); !isType && !object.Exported() {
+			continue
+		}
+		line := types.ObjectString(object, qualify)
+		if constant, ok := object.(*types.Const); ok {
+			line, _, _ = strings.Cut(line, " untyped ")
+			line += " = " + constant.Val().ExactString()
+		}
+		lines = append(lines, line)
+		if named, ok := object.Type().(*types.Named); ok && named.Obj() == object {
+			for method := range named.Methods() {
+				if method.Exported() { // "func (T).M()" becomes "func (T) M()"
+					lines = append(lines, strings.Replace(types.ObjectString(method, qualify), ").", ") ", 1))
+				}
+			}
+		}
+	}
+	lines = slices.Concat([]string{"package " + pkg.Name()}, slices.Sorted(maps.Keys(imports)), lines)
+	return []byte(strings.Join(lines, "\n") + "\n")
+}

@@ -1,0 +1,54 @@
+package compat
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"testing"
+
+	hackos "github.com/hack-pad/hackpadfs/os"
+
+	"kaenlog/engine/partition"
+	"kaenlog/engine/vfs"
+)
+
+func TestReleasedPartitionsOpenWhole(t *testing.T) {
+	for _, stored := range recorded(t, "partitions/*") {
+		t.Run(stored, func(t *testing.T) {
+			p := open(t, copyOf(t, stored))
+			logs, err := filepath.Glob(filepath.Join(stored, "*.log"))
+			check(t, err)
+			if len(logs) != len(p.Segments()) || p.TornBytes() != 0 {
+				t.Fatalf("segments %v of %v, %d torn bytes", p.Segments(), logs, p.TornBytes())
+			}
+			for i, base := range p.Segments() {
+				want, err := os.ReadFile(logs[i])
+				check(t, err)
+				if got, err := p.Read(base, len(want)); err != nil || !bytes.Equal(got, want) {
+					t.Errorf("%s: read %d of %d bytes, error %v", logs[i], len(got), len(want), err)
+				}
+			}
+		})
+	}
+}
+
+func TestAReleasedPartitionStillRecognisesARetry(t *testing.T) {
+	p := open(t, copyOf(t, "testdata/v1/demo/idem"))
+	last, err := p.Read(14, 1<<10)
+	check(t, err)
+	clear(last[:8]) // producers send base offset 0
+	if r := p.Produce(last, 1); r.Err != nil || r.Base != 14 || p.LogEnd() != 15 {
+		t.Errorf("result %+v, log end %d; want offset 14 and log end 15", r, p.LogEnd())
+	}
+}
+
+func open(t *testing.T, dir string) *partition.Partition {
+	disk := hackos.NewFS()
+	name, err := disk.FromOSPath(dir)
+	check(t, err)
+	p, err := partition.Open(vfs.FromHackpad(disk, vfs.Options{}), name,
+		partition.Config{NowMs: func() int64 { return 1_700_000_000_000 }})
+	check(t, err)
+	t.Cleanup(func() { check(t, p.Close()) })
+	return p
+}

@@ -1,0 +1,114 @@
+package compat
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+)
+
+const root = "../.."
+
+func check(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// goCommand runs the go command in the repository root and returns its output.
+func goCommand(t *testing.T, env []string, args ...string) string {
+	t.Helper()
+	var stderr bytes.Buffer
+	cmd := exec.Command("go", args...)
+	cmd.Dir, cmd.Env, cmd.Stderr = root, append(os.Environ(), env...), &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		t.Fatalf("go %s: %v\n%s", strings.Join(args, " "), err, &stderr)
+	}
+	return strings.TrimSpace(string(out))
+}
+
+// record writes a file of the release that RECORD_RELEASE names, if any. It never overwrites.
+func record(t *testing.T, name string, data []byte) {
+	t.Helper()
+	release := os.Getenv("RECORD_RELEASE")
+	if release == "" {
+		return
+	}
+	path := filepath.Join("testdata", release, name)
+	if _, err := os.Stat(path); err == nil {
+		t.Fatalf("%s exists: the record of a release never changes", path)
+	}
+	check(t, os.MkdirAll(filepath.Dir(path), 0o755))
+	check(t, os.WriteFile(path, data, 0o644))
+}
+
+// recorded returns the path of name in every release that has it.
+func recorded(t *testing.T, name string) []string {
+	t.Helper()
+	paths, err := filepath.Glob(filepath.Join("testdata", "*", name))
+	if len(paths) == 0 {
+		t.Fatalf("no release has %s (%v)", name, err)
+	}
+	return paths
+}
+
+// requireReleased fails for each recorded line that features lacks. Additions pass.
+func requireReleased(t *testing.T, name string, features []string) {
+	t.Helper()
+	slices.Sort(features)
+	features = slices.Compact(features)
+	record(t, name, []byte(strings.Join(features, "\n")+"\n"))
+	for _, path := range recorded(t, name) {
+		data, err := os.ReadFile(path)
+		check(t, err)
+		for line := range strings.SplitSeq(strings.TrimSpace(string(data)), "\n") {
+			if !slices.Contains(features, line) {
+				t.Errorf("%s: removed or changed: %s", path, line)
+			}
+		}
+	}
+}
+
+// jsonFields lists the path and type of every value in a JSON document.
+func jsonFields(t *testing.T, prefix string, data []byte) []string {
+	t.Helper()
+	var document any
+	if err := json.Unmarshal(data, &document); err != nil {
+		t.Fatalf("%s: %v\n%s", prefix, err, data)
+	}
+	return appendFields(nil, prefix+" ", document)
+}
+
+func appendFields(fields []string, path string, value any) []string {
+	switch value := value.(type) {
+	case map[string]any:
+		for name, field := range value {
+			fields = appendFields(fields, path+"."+name, field)
+		}
+	case []any:
+		for _, item := range value {
+			fields = appendFields(fields, path+"["+variantOf(item)+"]", item)
+		}
+	default:
+		fields = append(fields, fmt.Sprintf("%s %T", path, value))
+	}
+	return fields
+}
+
+// variantOf returns the value by which programs select an array's item, or "".
+func variantOf(item any) string {
+	object, _ := item.(map[string]any)
+	for _, key := range []string{"type", "id", "name"} {
+		if variant, ok := object[key].(string); ok {
+			return variant
+		}
+	}
+	return ""
+}
