@@ -100,8 +100,7 @@ var tooBig = map[string]map[string]string{
 	},
 }
 
-// The shape of a file. The figures of the style guide are "about": these are where a file has
-// plainly outgrown them.
+// Aim for files of 400 lines and functions of 70. These limits allow a little more.
 const (
 	maxFileLines     = 420
 	maxFunctionLines = 80

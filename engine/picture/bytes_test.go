@@ -142,7 +142,7 @@ func TestTheFrameIsTakenApartAsTheWireAndTheBatchAreLaidOut(t *testing.T) {
 	}
 }
 
-// written is who writes each field, by the page's own words: the groups of the design brief.
+// written is who writes each field, by the page's own words: one colour group for each writer.
 var written = map[string]string{
 	"size": "framing", "api_key": "framing", "api_version": "framing", "correlation_id": "framing",
 	"transactional_id": "framing", "acks": "producer", "timeout_ms": "producer",
