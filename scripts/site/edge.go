@@ -121,6 +121,5 @@ func edgeTable(build string) map[string]any {
 		demos = append(demos, map[string]any{"name": spec.Name, "flags": flags})
 	}
 	return map[string]any{"build": build, "maxQuery": httpapi.MaxQueryBytes,
-		"maxBody": httpapi.MaxSegmentBytes, "runMaxAge": httpapi.RunMaxAge,
-		"listMaxAge": httpapi.ListMaxAge, "demos": demos}
+		"maxBody": httpapi.MaxSegmentBytes, "demos": demos}
 }

@@ -19,10 +19,10 @@ const TEXT = "text/plain", JSON_TYPE = "application/json";
 export function keptAnswer(request, url, edge) {
   const given = request.headers.get("if-none-match");
   if (given === null || request.method !== "GET" && request.method !== "HEAD") return null;
-  const kept = tagOf(url, request.headers.get("accept") ?? "", edge);
-  if (!kept || !matches(given, kept.tag)) return null;
-  return new Response(null, { status: 304, headers: { "etag": kept.tag,
-    "cache-control": `public, max-age=${kept.maxAge}`, "vary": "Accept",
+  const tag = tagOf(url, request.headers.get("accept") ?? "", edge);
+  if (!tag || !matches(given, tag)) return null;
+  return new Response(null, { status: 304, headers: { "etag": tag,
+    "cache-control": "no-cache", "vary": "Accept",
     "access-control-allow-origin": "*", "access-control-expose-headers": "ETag",
     "x-content-type-options": "nosniff" } });
 }
@@ -41,13 +41,13 @@ export function tagOf(url, accept, edge) {
   if (name) {
     const isRight = negotiate(accept, [JSON_TYPE]) && pairs(raw)?.length === 0;
     if (!isRight) return null;
-    return { tag: `"${edge.build}-${name}-${JSON_TYPE}-"`, maxAge: edge.listMaxAge };
+    return `"${edge.build}-${name}-${JSON_TYPE}-"`;
   }
   const demo = edge.demos.find((each) => path === `/v1/demos/${each.name}`);
   const kind = negotiate(accept, [TEXT, JSON_TYPE]);
   const query = demo && canonical(demo.flags, raw);
   if (!demo || !kind || !query) return null;
-  return { tag: `"${edge.build}-${demo.name}-${kind}-${query}"`, maxAge: edge.runMaxAge };
+  return `"${edge.build}-${demo.name}-${kind}-${query}"`;
 }
 
 /**

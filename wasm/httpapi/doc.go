@@ -9,7 +9,7 @@
 // What is to be GET may be HEAD, and every route answers OPTIONS. Errors are problems (RFC 9457):
 // see Problem. Nothing is kept between two requests.
 //
-// Each answer to a GET has a strong entity tag and may be kept: the same query to the same build
+// Each answer to a GET has a strong entity tag to revalidate by: the same query to the same build
 // gives the same bytes. The tag is a text that a host can make by itself, without a run: see Tag.
 //
 // Source: RFC 9110 (methods, Accept in §12.5.1, entity tags in §8.8.3 and §13.1.2), RFC 9457.

@@ -15,8 +15,10 @@ const (
 	MaxSegmentBytes = 1 << 20 // of the body of POST /v1/inspect
 )
 
-// How long an answer may be kept, in seconds. A run is the same as long as the build is; what
-// there is to ask may be more tomorrow.
+// Cache lifetimes in seconds.
+//
+// Deprecated: the handler does not use them. Its URLs name no build, so caches must revalidate
+// every response by its ETag.
 const (
 	RunMaxAge  = 365 * 24 * 60 * 60
 	ListMaxAge = 60 * 60
@@ -174,13 +176,14 @@ func (a *answer) share() {
 	a.header.Set("Access-Control-Expose-Headers", "ETag")
 }
 
-// kept gives an answer to a GET that may be kept so many seconds, or says that who asks has it.
-func kept(
-	r *http.Request, kind, tag string, maxAge int, body func() ([]byte, error),
+// conditionalGet returns 304 if the request names tag, and the body otherwise. Caches must
+// revalidate: the same URL may have another body after a deployment.
+func conditionalGet(
+	r *http.Request, kind, tag string, body func() ([]byte, error),
 ) (answer, error) {
 	a := answer{http.StatusNotModified, http.Header{}, nil}
 	a.header.Set("ETag", tag)
-	a.header.Set("Cache-Control", "public, max-age="+strconv.Itoa(maxAge))
+	a.header.Set("Cache-Control", "no-cache")
 	a.header.Set("Vary", "Accept")
 	if matches(r.Header.Values("If-None-Match"), tag) {
 		return a, nil

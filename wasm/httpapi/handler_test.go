@@ -130,7 +130,7 @@ func TestOtherFlagsGiveOtherNumbers(t *testing.T) {
 	}
 }
 
-func TestAnswersThatMayBeKept(t *testing.T) {
+func TestCachedResponsesAreRevalidated(t *testing.T) {
 	ask := serve(t, httpapi.New("b1"))
 	for _, path := range []string{"/v1/demos", "/openapi.json", "/v1/demos/dedup?resend"} {
 		first := ask("GET", path, nil)
@@ -141,12 +141,12 @@ func TestAnswersThatMayBeKept(t *testing.T) {
 		if v := first.header.Get("Vary"); v != "Accept" {
 			t.Errorf("GET %s: Vary %q", path, v)
 		}
-		if v := first.header.Get("Cache-Control"); !strings.HasPrefix(v, "public, max-age=") {
+		if v := first.header.Get("Cache-Control"); v != "no-cache" {
 			t.Errorf("GET %s: Cache-Control %q", path, v)
 		}
 		second := ask("GET", path, nil, "If-None-Match", `"x", `+tag)
 		if second.status != 304 || len(second.body) > 0 || second.header.Get("ETag") != tag ||
-			second.header.Get("Vary") != "Accept" || second.header.Get("Cache-Control") == "" ||
+			second.header.Get("Vary") != "Accept" || second.header.Get("Cache-Control") != "no-cache" ||
 			second.header.Get("Content-Type") != "" {
 			t.Errorf("GET %s again: %d %v %s", path, second.status, second.header, second.body)
 		}

@@ -21,7 +21,7 @@ func (h *Handler) fixed(r *http.Request, name string, body func() []byte) answer
 	if _, ok := Negotiate(r.Header.Values("Accept"), kinds); !ok {
 		return notAcceptable(kinds)
 	}
-	a, _ := kept(r, kindJSON, Tag(h.build, name, kindJSON, ""), ListMaxAge,
+	a, _ := conditionalGet(r, kindJSON, Tag(h.build, name, kindJSON, ""),
 		func() ([]byte, error) { return body(), nil })
 	return a
 }

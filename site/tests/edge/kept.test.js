@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { canonical, matches, negotiate, tagOf } from "../../edge/kept.js";
+import { canonical, keptAnswer, matches, negotiate, tagOf } from "../../edge/kept.js";
 
 const root = fileURLToPath(new URL("../../../", import.meta.url));
 
@@ -41,7 +41,7 @@ before(async () => {
   const described = await (await fetch(`${origin}/openapi.json`)).json();
   edge = {
     build: /^"([^-]*)-/.exec(first.headers.get("etag") ?? "")?.[1] ?? "",
-    maxQuery: 4096, maxBody: 2 ** 20, runMaxAge: 365 * 24 * 3600, listMaxAge: 3600,
+    maxQuery: 4096, maxBody: 2 ** 20,
     demos: demos.map((/** @type {{ name: string, flags: any[] }} */ { name, flags }) => ({ name,
       flags: flags.map((flag) => ({ ...flag, ...boundsOf(flag.allowed) })) })),
   };
@@ -121,12 +121,12 @@ test("600 requests: the tag made here is the one that the program gives", async 
     const accept = pick(accepts);
     const answer = await fetch(url, { method: "HEAD", headers: { accept } });
     const made = tagOf(url, accept, edge);
-    assert.equal(made?.tag ?? null, answer.headers.get("etag"), `${url} ${accept}`);
+    assert.equal(made, answer.headers.get("etag"), `${url} ${accept}`);
     assert.equal(answer.status === 200, made !== null);
     if (!made) continue;
     right++;
-    assert.equal(answer.headers.get("cache-control"),
-      `public, max-age=${made.maxAge}`);
+    const again = new Request(url, { headers: { accept, "if-none-match": made } });
+    assert.equal(keptAnswer(again, url, edge).headers.get("cache-control"), "no-cache");
   }
   assert.ok(right > 50, `only ${right} were right`);
 });
