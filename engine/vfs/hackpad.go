@@ -6,6 +6,7 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"runtime"
 	"strings"
 	"sync"
 
@@ -33,7 +34,8 @@ func NewMemory() (FS, error) {
 // FromHackpad makes the engine's FS of a hackpadfs file system, which nobody else may
 // write to meanwhile through another adapter of this process.
 func FromHackpad(under hackpadfs.FS, o Options) FS {
-	return &adapter{under: under, durable: o.Durable, open: map[string]*handles{}}
+	return &adapter{under: under, durable: o.Durable, windows: runtime.GOOS == "windows",
+		open: map[string]*handles{}}
 }
 
 // adapter keeps count of the open handles of each name: with hackpadfs/mem a write through
@@ -42,6 +44,7 @@ func FromHackpad(under hackpadfs.FS, o Options) FS {
 type adapter struct {
 	under   hackpadfs.FS
 	durable bool
+	windows bool
 
 	mu   sync.Mutex // also serialises Create, since mem ignores O_EXCL
 	open map[string]*handles
@@ -208,6 +211,9 @@ func (a *adapter) SyncDir(name string) error {
 		return err
 	}
 	err = hackpadfs.SyncFile(d)
+	if a.windows && errors.Is(err, fs.ErrPermission) {
+		err = nil // Windows flushes only writable handles, and Go opens directories read-only
+	}
 	if cerr := d.Close(); err == nil {
 		err = cerr
 	}
@@ -257,7 +263,21 @@ func (f *file) Truncate(size int64) error {
 	if f.under == nil {
 		return ErrClosed.In(f.name, 0)
 	}
-	return hackpadfs.TruncateFile(f.under, size)
+	err := hackpadfs.TruncateFile(f.under, size)
+	if f.fs.windows && f.writer && errors.Is(err, fs.ErrPermission) {
+		return f.truncateByName(size)
+	}
+	return err
+}
+
+// truncateByName truncates through a second handle: on Windows an append handle lacks the right
+// to. The name still refers to this file, because an open file cannot be renamed or removed.
+func (f *file) truncateByName(size int64) error {
+	second, err := hackpadfs.OpenFile(f.fs.under, f.name, hackpadfs.FlagWriteOnly, 0)
+	if err != nil {
+		return err
+	}
+	return errors.Join(hackpadfs.TruncateFile(second, size), second.Close())
 }
 
 func (f *file) Size() (int64, error) {

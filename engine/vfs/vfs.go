@@ -79,7 +79,8 @@ type FS interface {
 	// stands there; ErrInUse while either file, or one below a directory, is open.
 	Rename(from, to string) error
 
-	// SyncDir makes the names in a directory durable.
+	// SyncDir makes the names in a directory durable. Windows refuses to sync a directory, so
+	// there a recent change to a name may be lost in a power cut.
 	//
 	// Errors: whatever the disk said. After an error nothing is known to be durable, and
 	// calling again can't tell.

@@ -21,6 +21,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"kaenlog/scripts/internal/procgroup"
 	"kaenlog/scripts/internal/tree"
 )
 
@@ -195,7 +196,7 @@ func (t *fuzzTarget) run(s *session, each time.Duration, workers int) (output []
 	}
 	cmd := s.cmd(program(append(args, "./"+t.dir)...))
 	// go test takes an interrupt for the end of the time, and takes its own files away with it.
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGINT) }
+	procgroup.CancelWith(cmd, syscall.SIGINT)
 	var out bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &out
 	start := time.Now()

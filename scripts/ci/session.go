@@ -11,6 +11,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"kaenlog/scripts/internal/procgroup"
 )
 
 // session is one run of the checks: where, and until when.
@@ -38,8 +40,7 @@ func (s *session) cmd(c command) *exec.Cmd {
 	} else {
 		cmd.Env = append(os.Environ(), c.env...)
 	}
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
+	procgroup.CancelWith(cmd, syscall.SIGTERM)
 	cmd.WaitDelay = 10 * time.Second
 	return cmd
 }

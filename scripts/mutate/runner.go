@@ -17,6 +17,7 @@ import (
 	"syscall"
 	"time"
 
+	"kaenlog/scripts/internal/procgroup"
 	"kaenlog/scripts/internal/tree"
 )
 
@@ -214,8 +215,7 @@ func (r runner) test(ctx context.Context, dir string, m mutation) (result, error
 	cmd := exec.CommandContext(ctx, "go", append(args, m.packages...)...)
 	cmd.Dir = dir
 	// The go command leaves its test programs running when it is killed: end the whole group.
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
+	procgroup.CancelWith(cmd, syscall.SIGKILL)
 	cmd.WaitDelay = 5 * time.Second
 	var bad bytes.Buffer
 	cmd.Stderr = &bad

@@ -8,6 +8,7 @@ import (
 	"syscall"
 	"time"
 
+	"kaenlog/scripts/internal/procgroup"
 	"kaenlog/scripts/internal/signals"
 )
 
@@ -59,6 +60,6 @@ func program(ctx context.Context, dir, name string, args ...string) *exec.Cmd {
 	if name == "go" {
 		end = syscall.SIGINT // the one after which it tidies up
 	}
-	endTogether(cmd, end)
+	procgroup.CancelWith(cmd, end)
 	return cmd
 }

@@ -1,0 +1,2 @@
+// Package procgroup stops a command together with the processes that it started.
+package procgroup
