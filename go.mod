@@ -11,7 +11,6 @@ require (
 	github.com/twmb/franz-go/pkg/kmsg v1.15.1
 	github.com/yuin/goldmark v1.8.7
 	golang.org/x/exp v0.0.0-20261121134650-e1094eeca1b5
-	golang.org/x/net v0.63.0
 	golang.org/x/sys v0.50.0
 )
 

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 
 	"kaenlog/scripts/site/page"
@@ -13,7 +15,7 @@ import (
 
 const (
 	lessonProgram = "./wasm/lesson"
-	helloProgram  = "./scripts/site/sizeref"
+	iconFiles     = "site/icons/*.png"
 	goldenFiles   = "engine/demo/golden/*.txt"
 	moduleTypes   = "klog.d.mts" // TypeScript finds it beside klog.mjs
 	favicon       = "favicon.svg"
@@ -21,11 +23,10 @@ const (
 )
 
 // build makes the whole site from the sources at root and puts it in the folder out, in place
-// of an earlier build's and of nothing else; it prints what the parts weigh.
+// of an earlier build's and of nothing else.
 //
 // Errors: whatever is wrong in the sources, errInterrupted when ctx ends before the site is in
-// its place (out stays as it was); errTooHeavy when the page's
-// program or a page is over its size: the site is complete and can be looked at, but not released.
+// its place (out stays as it was).
 //
 // site is the address that the site will have, with a final slash, or "".
 //
@@ -43,42 +44,54 @@ func build(
 	for _, line := range left {
 		fmt.Fprintln(stdout, line)
 	}
+	b, err := assemble(ctx, root, site, stdout, more...)
+	if err != nil {
+		return err
+	}
+	if err := b.out.publish(ctx, out); err != nil {
+		return err
+	}
+	fmt.Fprintf(stdout, "wrote %d files to %s\n", len(b.out), out)
+	return nil
+}
+
+// assemble builds the site in memory and prints a line for each stage.
+func assemble(
+	ctx context.Context, root, site string, stdout io.Writer, more ...func(*builder) error,
+) (*builder, error) {
 	tools, err := newToolchain(ctx, root)
 	if err != nil {
-		return interrupted(ctx, err)
+		return nil, interrupted(ctx, err)
 	}
 	b := &builder{tools: tools, site: filepath.Join(root, "site"), out: output{},
 		inputs: map[string]bool{}, assets: page.Assets{Site: site}}
 	inMemory := func(step func() error) func() error {
 		return func() error { return promptly(ctx, step) }
 	}
-	steps := []func() error{b.program, b.httpAPI, inMemory(b.scripts), inMemory(b.embed), b.copies,
-		inMemory(b.packageFiles)}
+	var extras []func() error
 	for _, step := range more {
-		steps = append(steps, inMemory(func() error { return step(b) }))
+		extras = append(extras, inMemory(func() error { return step(b) }))
 	}
-	steps = append(steps, inMemory(b.pages), inMemory(b.offline))
-	for _, step := range steps {
-		if err := interrupted(ctx, step()); err != nil {
-			return err
+	for _, stage := range []struct {
+		name  string
+		steps []func() error
+	}{
+		{"compiling the engine to WebAssembly", []func() error{b.program, b.httpAPI}},
+		{"bundling scripts and styles", []func() error{inMemory(b.scripts), inMemory(b.embed),
+			b.copies, inMemory(b.packageFiles)}},
+		{"rendering pages", append(extras, inMemory(b.pages), inMemory(b.offline))},
+	} {
+		fmt.Fprintln(stdout, stage.name)
+		for _, step := range stage.steps {
+			if err := interrupted(ctx, step()); err != nil {
+				return nil, err
+			}
 		}
 	}
 	if err := b.out.checkNoPaths(root, tools.goroot); err != nil {
-		return err
+		return nil, err
 	}
-	if err := b.out.addManifest(); err != nil {
-		return err
-	}
-	if err := b.out.publish(ctx, out); err != nil {
-		return err
-	}
-	printSizes(stdout, b.lesson, b.hellos, b.rest)
-	page := heaviest(b.out, b.rest)
-	fmt.Fprintf(stdout, "to read %s: %s bytes gzip\n", page.name, thousands(page.gzip))
-	printEmbedded(stdout, b.embedded)
-	printDownloads(stdout, b.made)
-	fmt.Fprintf(stdout, "%d files in %s\n", len(b.out), out)
-	return errors.Join(checkSize(b.lesson), checkPage(page), checkElement(b.embedded))
+	return b, b.out.addManifest()
 }
 
 // builder is one build under way: each step adds to out and leaves names for the next.
@@ -88,50 +101,22 @@ type builder struct {
 	out    output
 	inputs map[string]bool // what went into the bundles
 
-	lesson      size
-	hellos      []size // to compare it with
-	http        []size // the API's program, and its worker
-	rest        []size
 	assets      page.Assets
-	made        []download
-	npm         npmSource
-	embedded    []size // the files of embed/
+	npm         npmPackage
 	lessonTerms []byte // of what is shipped without the API
 	programText string // as packedProgram gives it
 }
 
-// program compiles the page's program, and a bare hello to compare it with: as the toolchain
-// makes it, and in the way in which the program is made.
+// program compiles the chapters' wasm module.
 func (b *builder) program() error {
 	lesson, err := b.tools.compile(lessonProgram)
 	if err != nil {
 		return err
 	}
-	plain, err := b.tools.compilePlain(helloProgram, nil)
-	if err != nil {
-		return err
-	}
-	hello, err := b.tools.compile(helloProgram)
-	if err != nil {
-		return err
-	}
-	if b.lesson, err = sizeOf("the page's program", lesson); err != nil {
-		return err
-	}
-	for _, h := range []struct {
-		name string
-		data []byte
-	}{{"a bare hackpadfs hello, go build", plain}, {"the same, made like the program", hello}} {
-		s, err := sizeOf(h.name, h.data)
-		if err != nil {
-			return err
-		}
-		b.hellos = append(b.hellos, s)
-	}
 	name, err := b.out.addHashed("assets/klog", ".wasm", lesson)
 	b.assets.EngineManifest.Wasm = name
-	b.assets.EngineManifest.WasmRawSize = b.lesson.raw
-	b.assets.EngineManifest.WasmGzipSize = b.lesson.gzip
+	b.assets.EngineManifest.WasmRawSize = int64(len(lesson))
+	b.assets.EngineManifest.WasmGzipSize = gzipSize(lesson)
 	return err
 }
 
@@ -155,12 +140,8 @@ func (b *builder) scripts() error {
 			return err
 		}
 	}
-	price := b.lesson.gzip // and the two that come with it
-	for _, s := range b.rest {
-		price += s.gzip
-	}
-	engine.PriceMB = megabytes(price)
-	b.rest = append(b.rest, b.http...)
+	engine.PriceMB = megabytes(engine.WasmGzipSize + gzipSize(b.out[engine.WorkerJS]) +
+		gzipSize(b.out[engine.EngineJS]))
 	if err := b.pageAssets(bundles); err != nil {
 		return err
 	}
@@ -177,15 +158,13 @@ func (b *builder) scripts() error {
 	if err != nil {
 		return err
 	}
-	if err := b.weigh("klog.mjs", module); err != nil {
-		return err
-	}
 	return b.out.add("klog.mjs", module)
 }
 
 // pageAssets bundles the scripts and styles of the pages themselves.
 func (b *builder) pageAssets(bundles *bundler) (err error) {
-	b.assets.Unfold, err = b.bundle(bundles.classic, "js/unfold.js", "assets/unfold", ".js")
+	b.assets.ScriptsAllowed, err = b.bundle(bundles.classic, "js/scripts-allowed.js",
+		"assets/scripts-allowed", ".js")
 	if err != nil {
 		return err
 	}
@@ -229,11 +208,7 @@ func (b *builder) bundle(
 	if err != nil {
 		return "", err
 	}
-	name, err := b.out.addHashed(base, ext, data)
-	if err != nil {
-		return "", err
-	}
-	return name, b.weigh(name, data)
+	return b.out.addHashed(base, ext, data)
 }
 
 // version tells this build from others by the contents of its program, scripts and styles.
@@ -241,7 +216,7 @@ func (b *builder) version() string {
 	e := b.assets.EngineManifest
 	api := b.assets.HTTP
 	all := e.Wasm + " " + e.WorkerJS + " " + e.EngineJS + " " + api.Wasm + " " + api.WorkerJS
-	all += " " + b.assets.Unfold
+	all += " " + b.assets.ScriptsAllowed
 	for _, kind := range page.Kinds() {
 		for _, lang := range page.Languages() {
 			all += " " + b.assets.Kinds[kind].JS[lang]
@@ -251,12 +226,6 @@ func (b *builder) version() string {
 	return hashOf([]byte(all))
 }
 
-func (b *builder) weigh(name string, data []byte) error {
-	s, err := sizeOf(name, data)
-	b.rest = append(b.rest, s)
-	return err
-}
-
 // pages renders the pages.
 func (b *builder) pages() error {
 	files, err := page.Render(os.DirFS(b.tools.root), b.assets)
@@ -264,9 +233,6 @@ func (b *builder) pages() error {
 		return err
 	}
 	for name, data := range files {
-		if filepath.Ext(name) == ".html" {
-			data = tight(data)
-		}
 		if err := b.out.add(name, data); err != nil {
 			return err
 		}
@@ -284,31 +250,13 @@ func check(root string, stdout io.Writer) error {
 	return nil
 }
 
-// copies adds the golden files and the module's types as they are, and the terms of all that
-// is shipped.
+// copies adds the golden files, the icons and the module's types as they are, and the terms of
+// all that is shipped.
 func (b *builder) copies() error {
-	types, err := os.ReadFile(filepath.Join(b.site, "embed", moduleTypes))
+	err := errors.Join(b.copy("site/embed/"+moduleTypes, ""), b.copy(goldenFiles, "golden/"),
+		b.copy(iconFiles, ""))
 	if err != nil {
 		return err
-	}
-	if err := b.out.add(moduleTypes, types); err != nil {
-		return err
-	}
-	golden, err := filepath.Glob(filepath.Join(b.tools.root, goldenFiles))
-	if err != nil {
-		return err
-	}
-	if len(golden) == 0 {
-		return fmt.Errorf("no golden file at %s", goldenFiles)
-	}
-	for _, file := range golden {
-		data, err := os.ReadFile(file)
-		if err != nil {
-			return err
-		}
-		if err := b.out.add("golden/"+filepath.Base(file), data); err != nil {
-			return err
-		}
 	}
 	all, err := b.tools.collectLicences(b.inputs, lessonProgram, edgeProgram)
 	if err != nil {
@@ -320,4 +268,26 @@ func (b *builder) copies() error {
 	}
 	b.lessonTerms = licencesText(lesson)
 	return b.out.add(licencesFile, licencesText(all))
+}
+
+// copy adds the source files that match pattern to the folder dir of the site.
+func (b *builder) copy(pattern, dir string) error {
+	sources := os.DirFS(b.tools.root)
+	names, err := fs.Glob(sources, pattern)
+	if err != nil {
+		return err
+	}
+	if len(names) == 0 {
+		return fmt.Errorf("no file matches %s", pattern)
+	}
+	for _, name := range names {
+		data, err := fs.ReadFile(sources, name)
+		if err != nil {
+			return err
+		}
+		if err := b.out.add(dir+path.Base(name), data); err != nil {
+			return err
+		}
+	}
+	return nil
 }

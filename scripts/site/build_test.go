@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"errors"
 	"io"
 	"os"
 	"path"
@@ -16,17 +15,14 @@ import (
 
 // TestTheWholeSite builds the real site once and looks at what came out.
 func TestTheWholeSite(t *testing.T) {
-	if testing.Short() {
-		t.Skip("compiles the page's program")
-	}
 	root, err := filepath.Abs("../..")
 	if err != nil {
 		t.Fatal(err)
 	}
 	out := filepath.Join(t.TempDir(), "dist")
 	err = build(t.Context(), root, out, "", io.Discard, (*builder).downloads)
-	if err != nil && !errors.Is(err, errTooHeavy) {
-		t.Fatal(err) // its weight is judged where the site is built for itself
+	if err != nil {
+		t.Fatal(err)
 	}
 	files, err := filesBelow(out)
 	if err != nil {

@@ -1,11 +1,8 @@
 package main
 
 import (
-	"bytes"
-	"compress/gzip"
 	"encoding/base64"
 	"fmt"
-	"io"
 	"os"
 	"strings"
 
@@ -47,7 +44,6 @@ func (b *builder) downloads() error {
 		if err := b.out.add(downloadsDir+made.name+".txt", made.list()); err != nil {
 			return err
 		}
-		b.made = append(b.made, made)
 		b.assets.Downloads = append(b.assets.Downloads, page.Download{
 			Path: downloadsDir + made.name, Name: made.name, MB: megabytes(int64(len(made.data)))})
 	}
@@ -57,41 +53,23 @@ func (b *builder) downloads() error {
 // engineScript makes the engine's script for pages of a disk.
 func (d *diskMaker) engineScript() ([]byte, error) {
 	names := d.assets.EngineManifest
-	program, err := d.packedProgram()
-	if err != nil {
-		return nil, err
-	}
 	return d.bundles.classicWith("js/engine-disk.js", map[string]any{"__KLOG_DISK__": map[string]any{
-		"program": program,
+		"program": d.packedProgram(),
 		"size":    names.WasmRawSize,
 		"worker":  string(d.out[names.WorkerJS]),
 	}})
 }
 
 // packedProgram gives the program as a text that a script can hold; it is packed once.
-func (b *builder) packedProgram() (string, error) {
-	var err error
+func (b *builder) packedProgram() string {
 	if b.programText == "" {
-		b.programText, err = pack(b.out[b.assets.EngineManifest.Wasm])
+		b.programText = pack(b.out[b.assets.EngineManifest.Wasm])
 	}
-	return b.programText, err
+	return b.programText
 }
 
 // pack gives data as a text that a script can hold and unpack: gzip, in base64.
-func pack(data []byte) (string, error) {
-	var b bytes.Buffer
-	z, err := gzip.NewWriterLevel(&b, gzip.BestCompression)
-	if err != nil {
-		return "", err
-	}
-	if _, err := z.Write(data); err != nil {
-		return "", err
-	}
-	if err := z.Close(); err != nil {
-		return "", err
-	}
-	return base64.StdEncoding.EncodeToString(b.Bytes()), nil
-}
+func pack(data []byte) string { return base64.StdEncoding.EncodeToString(gzipped(data)) }
 
 // render makes the pages for a medium of a disk. They have no service worker and are never
 // installed; each kind's style sheet is called as css says, the script of all of them as js does.
@@ -121,14 +99,4 @@ func (d *diskMaker) checkLicences() error {
 		}
 	}
 	return nil
-}
-
-// printDownloads prints what the downloads weigh.
-func printDownloads(w io.Writer, all []download) {
-	for _, one := range all {
-		fmt.Fprintf(w, "%-36s %12s bytes\n", one.name, thousands(int64(len(one.data))))
-		for _, part := range one.weights {
-			fmt.Fprintf(w, "  %-34s %12s\n", part.name, thousands(part.raw))
-		}
-	}
 }

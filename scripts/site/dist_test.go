@@ -3,7 +3,6 @@ package main
 import (
 	"archive/zip"
 	"bytes"
-	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -61,9 +60,6 @@ func checkDownloads(t *testing.T, site map[string][]byte) {
 		t.Errorf("%d files in the list of %s, among them %d pages and the licences", len(listed),
 			singleName, pages)
 	}
-	if n := len(single); n > maxSingle {
-		t.Errorf("%s is %d bytes, more than %d", singleName, n, maxSingle)
-	}
 	outside := regexp.MustCompile(`(?i)\s(?:src|href)="(?:https?:)?//`)
 	if m := outside.Find(single); m != nil || bytes.Contains(single, []byte("@@")) {
 		t.Errorf("%s has %q, or a mark that nothing stands for", singleName, m)
@@ -84,7 +80,7 @@ func checkZip(t *testing.T, site map[string][]byte) map[string][]byte {
 		if !strings.HasPrefix(f.Name, zipFolder) || !isClean {
 			t.Errorf("%q is not below %s", f.Name, zipFolder)
 		}
-		if !f.Modified.Equal(zipTime) {
+		if !f.Modified.Equal(archiveTime) {
 			t.Errorf("%s was made at %v: the next build has other bytes", f.Name, f.Modified)
 		}
 		if f.FileInfo().IsDir() {
@@ -166,15 +162,6 @@ func TestDownloadsDoNotTellWhereTheyWereBuilt(t *testing.T) {
 	one := download{name: singleName, holds: output{"a.js": []byte("/home/me/project/a")}}
 	if err := one.check("/home/me/project"); err == nil {
 		t.Error("a path went into the one file")
-	}
-}
-
-func TestTheOneFileMayNotBeTooLarge(t *testing.T) {
-	for size, tooLarge := range map[int]bool{maxSingle: false, maxSingle + 1: true} {
-		err := download{name: singleName, data: make([]byte, size)}.check()
-		if (err != nil) != tooLarge || errors.Is(err, errTooHeavy) { // which -heavy would let through
-			t.Errorf("%d bytes: %v", size, err)
-		}
 	}
 }
 

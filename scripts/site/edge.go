@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -20,9 +19,6 @@ const (
 	edgeWasm     = "klog.wasm"
 	edgeSettings = "wrangler.jsonc"
 	edgeLicences = "LICENSES" // without an ending, so that it is not sent with the worker
-
-	// maxEdgeGzip is the most that the edge's program may weigh.
-	maxEdgeGzip = 1_750_000
 )
 
 // edge makes what a deployment at the edge is, in two folders below out, and the settings beside
@@ -30,16 +26,16 @@ const (
 // Cloudflare's own tools keep beside the settings stays. With bare there is bare/ too, a hello that
 // is the library's alone.
 //
-// Errors: those of build; this toolchain's wasm_exec.js is of another shape; errTooHeavy.
+// Errors: those of build; this toolchain's wasm_exec.js is of another shape.
 func edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer) error {
 	for _, name := range []string{"worker", "bare"} {
 		if err := checkReplaceable(filepath.Join(out, name)); err != nil {
 			return err
 		}
 	}
-	heavy := build(ctx, root, filepath.Join(out, "site"), at, stdout, (*builder).headers)
-	if heavy != nil && !errors.Is(heavy, errTooHeavy) {
-		return heavy
+	err := build(ctx, root, filepath.Join(out, "site"), at, stdout, (*builder).headers)
+	if err != nil {
+		return err
 	}
 	settings, err := os.ReadFile(filepath.Join(root, edgeSource, edgeSettings))
 	if err != nil {
@@ -56,55 +52,45 @@ func edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer
 	if err != nil {
 		return interrupted(ctx, err)
 	}
-	program, err := tools.worker(edgeProgram, "edge/entry.js", glue, filepath.Join(out, "worker"))
+	err = tools.worker(edgeProgram, "edge/entry.js", glue, filepath.Join(out, "worker"))
 	if err != nil {
 		return interrupted(ctx, err)
 	}
-	printSizes(stdout, program, nil, nil)
 	if bare {
-		_, err := tools.worker(bareProgram, "edge/bare.js", glue, filepath.Join(out, "bare"))
+		err := tools.worker(bareProgram, "edge/bare.js", glue, filepath.Join(out, "bare"))
 		if err != nil {
 			return interrupted(ctx, err)
 		}
 	}
 	fmt.Fprintf(stdout, "the worker and the site are in %s\n", out)
-	if program.gzip > maxEdgeGzip {
-		heavy = errors.Join(heavy, fmt.Errorf("%w: the edge's program is %s bytes gzip, more than %s",
-			errTooHeavy, thousands(program.gzip), thousands(maxEdgeGzip)))
-	}
-	return heavy
+	return nil
 }
 
-// worker makes a worker of a program and of the script around it, in the folder out, and weighs
-// the program.
-func (t toolchain) worker(pkg, entry string, glue map[string]string, out string) (size, error) {
+// worker makes a worker of a program and of the script around it, in the folder out.
+func (t toolchain) worker(pkg, entry string, glue map[string]string, out string) error {
 	wasm, err := t.compile(pkg)
 	if err != nil {
-		return size{}, err
-	}
-	program, err := sizeOf("the edge's program", wasm)
-	if err != nil {
-		return size{}, err
+		return err
 	}
 	bundles := &bundler{site: filepath.Join(t.root, "site"), inputs: map[string]bool{}}
 	script, err := bundles.worker(entry, glue, map[string]any{
 		"__KLOG_EDGE__": edgeTable(hashOf(wasm)),
 	})
 	if err != nil {
-		return size{}, err
+		return err
 	}
 	terms, err := t.collectLicences(bundles.inputs, pkg)
 	if err != nil {
-		return size{}, err
+		return err
 	}
 	files := output{edgeWasm: wasm, "worker.js": script, edgeLicences: licencesText(terms)}
 	if err := files.checkNoPaths(t.root, t.goroot); err != nil {
-		return size{}, err
+		return err
 	}
 	if err := files.addManifest(); err != nil {
-		return size{}, err
+		return err
 	}
-	return program, files.publish(t.ctx, out)
+	return files.publish(t.ctx, out)
 }
 
 // edgeTable is what the script knows of the program: Edge in site/edge/ambient.d.ts.

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -46,7 +47,8 @@ func TestWasmExecIsChangedAsTheLibraryDoes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if tools.isKnown() && strings.TrimSpace(got) != strings.TrimSpace(string(theirs)) {
+	sameRelease := strings.HasPrefix(runtime.Version(), "go1.26") // as the library's copy
+	if sameRelease && strings.TrimSpace(got) != strings.TrimSpace(string(theirs)) {
 		t.Error("the library changes wasm_exec.js in another way: see gluePatch")
 	}
 	for _, other := range []string{got, strings.Replace(own, "[globalThis, 5]", "[self, 5]", 1), ""} {

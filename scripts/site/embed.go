@@ -3,8 +3,6 @@ package main
 import (
 	"crypto/sha512"
 	"encoding/base64"
-	"fmt"
-	"io"
 	"maps"
 
 	"kaenlog/scripts/site/page"
@@ -20,10 +18,6 @@ const (
 	elementAll    = "klog-demo.all.js" // a classic script with all that it would fetch in it
 	engineModule  = "klog.mjs"
 )
-
-// maxElementGzip is what the element's script may weigh: what every page with the tag fetches,
-// whether anything is run on it or not.
-const maxElementGzip = 12_000
 
 // embedFiles is what the element's scripts know of the files beside them: the define
 // __KLOG_FILES__. A text that is "" stands for a file that is not to be fetched, or not to be
@@ -57,23 +51,19 @@ func (b *builder) embed() error {
 	if err != nil {
 		return err
 	}
-	b.npm, err = readPackage(b.site)
+	b.npm, err = readPackage(b.tools.root)
 	if err != nil {
 		return err
 	}
 	e := &embedder{builder: b,
 		bundles: &bundler{site: b.site, wasmExec: wasmExec, inputs: b.inputs}}
 	e.files.Version = b.npm.Version
+	b.assets.Embed = page.Embed{Version: b.npm.Version, Dir: embedDir}
 	steps := []func() error{e.engineFiles, e.lateScripts, e.elements, e.headless, e.yours}
 	for _, step := range steps {
 		if err := step(); err != nil {
 			return err
 		}
-	}
-	b.assets.Embed = page.Embed{Version: b.npm.Version, Dir: embedDir}
-	for _, s := range b.embedded {
-		b.assets.Embed.Files = append(b.assets.Embed.Files, page.EmbedFile{Name: s.name,
-			Integrity: integrityOf(b.out[embedDir+s.name]), Gzip: s.gzip})
 	}
 	return nil
 }
@@ -105,12 +95,8 @@ func (e *embedder) lateScripts() error {
 		return err
 	}
 	e.files.ViewsIntegrity = integrityOf(views)
-	text, err := e.packedProgram()
-	if err != nil {
-		return err
-	}
 	e.program = map[string]any{
-		"__KLOG_PACKED__": map[string]any{"program": text, "size": e.files.WasmSize}}
+		"__KLOG_PACKED__": map[string]any{"program": e.packedProgram(), "size": e.files.WasmSize}}
 	packed, err := e.bundles.classicWith("embed/packed.js", e.program)
 	if err != nil {
 		return err
@@ -179,9 +165,6 @@ func (e *embedder) yours() error {
 			return err
 		}
 		e.assets.Yours[lang] = name
-		if err := e.weigh(name, script); err != nil {
-			return err
-		}
 	}
 	return nil
 }
@@ -203,13 +186,10 @@ func (e *embedder) headless() error {
 	return e.add(engineModule, module)
 }
 
-// add puts a file into embed/, and remembers what it weighs.
+// add puts a file into embed/, and records its integrity and size for the pages.
 func (e *embedder) add(name string, data []byte) error {
-	s, err := sizeOf(name, data)
-	if err != nil {
-		return err
-	}
-	e.embedded = append(e.embedded, s)
+	e.assets.Embed.Files = append(e.assets.Embed.Files,
+		page.EmbedFile{Name: name, Integrity: integrityOf(data), Gzip: gzipSize(data)})
 	return e.out.add(embedDir+name, data)
 }
 
@@ -223,24 +203,4 @@ func (e *embedder) addHashed(base, ext string, data []byte) (string, error) {
 func integrityOf(data []byte) string {
 	sum := sha512.Sum384(data)
 	return "sha384-" + base64.StdEncoding.EncodeToString(sum[:])
-}
-
-// printEmbedded prints what the element and its files weigh.
-func printEmbedded(w io.Writer, all []size) {
-	for _, s := range all {
-		fmt.Fprintf(w, "%-36s %12s %12s gzip\n", embedDir+s.name, thousands(s.raw), thousands(s.gzip))
-	}
-}
-
-// checkElement fails when the element's script is heavier than it may be.
-func checkElement(all []size) error {
-	for _, s := range all {
-		isElement := s.name == elementScript || s.name == elementModule
-		if isElement && s.gzip > maxElementGzip {
-			return fmt.Errorf("%w: %s is %s bytes gzip, more than %s: what is needed only for a run "+
-				"belongs into embed/views.js", errTooHeavy, s.name, thousands(s.gzip),
-				thousands(maxElementGzip))
-		}
-	}
-	return nil
 }

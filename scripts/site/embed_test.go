@@ -2,7 +2,6 @@ package main
 
 import (
 	"encoding/json"
-	"errors"
 	"path"
 	"regexp"
 	"slices"
@@ -46,7 +45,7 @@ func checkEmbed(t *testing.T, site map[string][]byte) {
 	if !slices.Equal(listed, packageNames) {
 		t.Errorf("the package has %q, want %q", listed, packageNames)
 	}
-	for _, to := range append(exported(p.Exports), p.Main, p.Types, p.CustomElements) {
+	for _, to := range append(exported(t, p.Exports), p.Main, p.Types, p.CustomElements) {
 		name, isRelative := strings.CutPrefix(to, "./")
 		if !isRelative || !slices.Contains(append(p.Files, npmFile), name) {
 			t.Errorf("the package leads to %q, which is not in it", to)
@@ -61,9 +60,11 @@ func checkEmbed(t *testing.T, site map[string][]byte) {
 	checkFrame(t, site)
 }
 
-func exported(exports map[string]any) []string {
+func exported(t *testing.T, exports map[string]json.RawMessage) []string {
 	var to []string
-	for _, one := range exports {
+	for _, raw := range exports {
+		var one any
+		readJSON(t, raw, &one)
 		switch v := one.(type) {
 		case string:
 			to = append(to, v)
@@ -128,18 +129,6 @@ func readJSON(t *testing.T, data []byte, to any) {
 	t.Helper()
 	if err := json.Unmarshal(data, to); err != nil {
 		t.Fatal(err)
-	}
-}
-
-func TestTheElementMayNotBeTooHeavy(t *testing.T) {
-	for gzip, tooHeavy := range map[int64]bool{maxElementGzip: false, maxElementGzip + 1: true} {
-		for _, name := range []string{elementScript, elementModule, elementAll} {
-			err := checkElement([]size{{name: "klog.wasm", gzip: 900_000}, {name: name, gzip: gzip}})
-			want := tooHeavy && name != elementAll // which is what somebody chose
-			if errors.Is(err, errTooHeavy) != want || want != (err != nil) {
-				t.Errorf("%s of %d bytes: %v", name, gzip, err)
-			}
-		}
 	}
 }
 

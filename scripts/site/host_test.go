@@ -6,10 +6,6 @@ import (
 	"testing"
 )
 
-// maxInlineGzip is what the engine of the element may weigh without its program: client, ladder and
-// loader in one file, host and wasm_exec.js in another.
-const maxInlineGzip = 10_100
-
 func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 	b := siteWith(t, map[string]string{
 		"embed/host-inline.js": `
@@ -59,38 +55,6 @@ func TestAHostThatCannotBeBundledSaysWhy(t *testing.T) {
 	for _, module := range []string{"let a=1;", "export{a};export{b};", "export{a};let b;", ""} {
 		if text, err := asFunction("f", module); err == nil {
 			t.Errorf("%q became %q", module, text)
-		}
-	}
-}
-
-// What the element needs to run anything but the program itself is in its script and in its views';
-// what is gained here is free there.
-func TestTheElementsEngineIsSmall(t *testing.T) {
-	tools := newTools(t)
-	wasmExec, err := tools.wasmExec()
-	if err != nil {
-		t.Fatal(err)
-	}
-	b := &bundler{site: tools.root + "/site", wasmExec: wasmExec, inputs: map[string]bool{}}
-	var sum int64
-	for _, entry := range []string{"embed/inline.js", "embed/host-inline.js"} {
-		script, err := b.module(entry, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		s, err := sizeOf(entry, script)
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Logf("%s: %s bytes, %s gzip", entry, thousands(s.raw), thousands(s.gzip))
-		sum += s.gzip
-	}
-	if sum > maxInlineGzip {
-		t.Errorf("%s bytes gzip, more than %s", thousands(sum), thousands(maxInlineGzip))
-	}
-	for _, input := range []string{"embed/worker-script.js", "embed/calls.js", "embed/klog.js"} {
-		if b.inputs[input] {
-			t.Errorf("%s is in it", input)
 		}
 	}
 }

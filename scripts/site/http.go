@@ -37,12 +37,7 @@ func (b *builder) httpAPI() error {
 		if *one.name, err = b.out.addHashed(one.base, one.ext, one.data); err != nil {
 			return err
 		}
-		s, err := sizeOf(*one.name, one.data)
-		if err != nil {
-			return err
-		}
-		sum += s.gzip
-		b.http = append(b.http, s)
+		sum += gzipSize(one.data)
 	}
 	api.PriceMB = megabytes(sum)
 	b.assets.HTTP = api

@@ -103,25 +103,9 @@ const bundlerModule = "github.com/evanw/esbuild"
 func (t toolchain) collectLicences(
 	inputs map[string]bool, programs ...string,
 ) ([]licence, error) {
-	own, err := licencesIn(t.root)
+	all, err := t.programLicences(browserEnv, programs...)
 	if err != nil {
 		return nil, err
-	}
-	std, err := t.stdLicence()
-	if err != nil {
-		return nil, err
-	}
-	all := []licence{{name: "kaen-log", why: "pages, scripts, program", files: own}, std}
-	modules, err := t.linkedModules(browserEnv, programs...)
-	if err != nil {
-		return nil, err
-	}
-	for _, m := range modules {
-		files, err := licencesIn(m.Dir)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, licence{name: m.Path + " " + m.Version, why: "program", files: files})
 	}
 	bundler, err := t.bundlerLicence()
 	if err != nil {
@@ -134,12 +118,46 @@ func (t toolchain) collectLicences(
 	return append(append(all, bundler), npm...), nil
 }
 
+// programLicences gathers the licences of everything linked into programs built with env.
+func (t toolchain) programLicences(env []string, programs ...string) ([]licence, error) {
+	own, err := licencesIn(t.root)
+	if err != nil {
+		return nil, err
+	}
+	std, err := t.stdLicence()
+	if err != nil {
+		return nil, err
+	}
+	all := []licence{{name: "kaen-log", why: "pages, scripts, program", files: own}, std}
+	modules, err := t.linkedModules(env, programs...)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range modules {
+		files, err := licencesIn(m.Dir)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, licence{name: m.Path + " " + m.Version, why: "program", files: files})
+	}
+	return all, nil
+}
+
 func (t toolchain) stdLicence() (licence, error) {
 	version, err := t.run(nil, "env", "GOVERSION")
 	if err != nil {
 		return licence{}, err
 	}
-	files, err := licencesIn(t.goroot)
+	dir := t.goroot
+	if _, err := os.Stat(filepath.Join(dir, "LICENSE")); err != nil {
+		// Package managers move it out of GOROOT. This module of the Go project has the same text.
+		m, err := t.module("golang.org/x/sys")
+		if err != nil {
+			return licence{}, err
+		}
+		dir = m.Dir
+	}
+	files, err := licencesIn(dir)
 	if err != nil {
 		return licence{}, err
 	}
@@ -148,13 +166,18 @@ func (t toolchain) stdLicence() (licence, error) {
 		files: files}, nil
 }
 
-func (t toolchain) bundlerLicence() (licence, error) {
-	out, err := t.run(nil, "list", "-m", "-json", bundlerModule)
-	if err != nil {
-		return licence{}, err
+// module finds a required module in the module cache, downloading it if needed.
+func (t toolchain) module(path string) (m goModule, err error) {
+	out, err := t.run(nil, "mod", "download", "-json", path)
+	if err == nil {
+		err = json.Unmarshal(out, &m)
 	}
-	var m goModule
-	if err := json.Unmarshal(out, &m); err != nil {
+	return m, err
+}
+
+func (t toolchain) bundlerLicence() (licence, error) {
+	m, err := t.module(bundlerModule)
+	if err != nil {
 		return licence{}, err
 	}
 	files, err := licencesIn(m.Dir)
@@ -202,7 +225,7 @@ func npmLicences(site string, inputs map[string]bool) ([]licence, error) {
 // licencesText is the page that carries all the terms, as plain text.
 func licencesText(all []licence) []byte {
 	var b bytes.Buffer
-	b.WriteString("What this site ships, and the terms of each part.\n\n")
+	b.WriteString("What kaen-log ships, and the terms of each part.\n\n")
 	for _, l := range all {
 		fmt.Fprintf(&b, "  %s: %s\n", l.name, l.why)
 	}

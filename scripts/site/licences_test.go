@@ -7,7 +7,7 @@ import (
 
 func TestLicencesCoverWhatAProgramLinks(t *testing.T) {
 	tools := newTools(t)
-	all, err := tools.collectLicences(nil, helloProgram)
+	all, err := tools.collectLicences(nil, lessonProgram)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,5 +59,14 @@ func TestLicencesOfBundledPackagesAreFound(t *testing.T) {
 	_, err = npmLicences(b.site, map[string]bool{"node_modules/without/index.js": true})
 	if err == nil || !strings.Contains(err.Error(), "no licence") {
 		t.Fatalf("error %v, want one that says there is no licence", err)
+	}
+}
+
+func TestGoLicenceIsFoundWhenGOROOTLacksIt(t *testing.T) {
+	tools := newTools(t)
+	tools.goroot = t.TempDir()
+	got, err := tools.stdLicence()
+	if err != nil || !strings.Contains(got.files[0].text, "The Go Authors") {
+		t.Errorf("%+v, %v", got, err)
 	}
 }

@@ -9,10 +9,9 @@ import (
 
 // download is a file of its own that a reader takes along.
 type download struct {
-	name    string
-	data    []byte
-	holds   output // what is in it, by the names that it has there
-	weights []size // of its parts, to be printed
+	name  string
+	data  []byte
+	holds output // what is in it, by the names that it has there
 }
 
 // list tells what a download holds: first the line that `sha256sum -c` reads, then, as comments for

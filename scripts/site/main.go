@@ -1,11 +1,4 @@
-// Command site makes the lesson site and serves it while it is written.
-//
-//	go run ./scripts/site build [-out dist] [-heavy] [-at URL]  the whole static site
-//	go run ./scripts/site dist [-out dist] [-heavy] [-at URL]   with its downloads, for a disk
-//	go run ./scripts/site edge [-out .build/edge] [-at URL]     with its worker, for Cloudflare
-//	go run ./scripts/site serve [-host 127.0.0.1] [-port 8080]  build, then serve it
-//	go run ./scripts/site check                                do pages and sources agree?
-//	go run ./scripts/site repro                                the same bytes from two folders?
+// Command site makes the lesson site and serves it while it is written. See usage.
 //
 // Go alone is enough: it compiles the page's program to WebAssembly, bundles scripts and styles
 // with esbuild's Go API, and renders the pages (package page).
@@ -17,7 +10,6 @@ import (
 	"flag"
 	"fmt"
 	"io"
-	"net"
 	"net/url"
 	"os"
 	"path"
@@ -28,12 +20,17 @@ import (
 	"kaenlog/scripts/internal/tree"
 )
 
-const usage = `usage: go run ./scripts/site build [-out DIR] [-heavy] [-at URL]
-       go run ./scripts/site dist [-out DIR] [-heavy] [-at URL]
-       go run ./scripts/site edge [-out DIR] [-at URL] [-bare]
-       go run ./scripts/site serve [-host HOST] [-port PORT] [-out DIR]
-       go run ./scripts/site check
-       go run ./scripts/site repro
+const usage = `usage: go run ./scripts/site COMMAND
+
+  build [-out DIR] [-at URL]                  build the static site
+  dist [-out DIR] [-at URL]                   build it with the offline downloads
+  edge [-out DIR] [-at URL] [-bare]           build it with the Cloudflare worker
+  serve [-host HOST] [-port PORT] [-out DIR]  build it and serve it
+  package [-out DIR]                          write the release files and their checksums
+  check                                       check the pages against the sources
+  repro                                       check that two builds are identical
+  sizes                                       print sizes beside their targets
+  npm-prepare                                 run by npm for a git-URL install
 `
 
 // errUsage marks wrong words on the command line; what was wrong has been printed.
@@ -60,11 +57,11 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet(command, flag.ContinueOnError)
 	flags.SetOutput(stderr)
 	flags.Usage = func() { fmt.Fprint(stderr, usage) }
-	out, host, port, heavy, at, bare := "dist", "127.0.0.1", 8080, false, "", false
+	out, host, port, at, bare := "dist", "127.0.0.1", 8080, "", false
 	switch command {
 	case "build", "dist":
 		flags.StringVar(&out, "out", out, "folder of the site; an earlier build's is replaced")
-		flags.BoolVar(&heavy, "heavy", heavy, "let the page's program be over its size")
+		flags.Bool("heavy", false, "ignored: size never fails a build")
 		flags.StringVar(&at, "at", at, "address that the site will have, for its cards and its 404 page")
 	case "edge":
 		flags.StringVar(&out, "out", ".build/edge", "folder of the deployment")
@@ -74,7 +71,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		flags.StringVar(&out, "out", out, "folder of the site; an earlier build's is replaced")
 		flags.StringVar(&host, "host", host, "address to listen on")
 		flags.IntVar(&port, "port", port, "first port to try; 0: any")
-	case "check", "repro":
+	case "package":
+		flags.StringVar(&out, "out", ".build/release", "folder of the release files")
+	case "check", "repro", "sizes", "npm-prepare":
 	case "":
 		fmt.Fprint(stderr, usage)
 		return errUsage
@@ -104,28 +103,40 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if command == "check" || command == "repro" {
-		return examine(ctx, command, root, stdout)
-	}
 	if out, err = filepath.Abs(out); err != nil {
 		return err
 	}
-	if command == "edge" {
+	switch command {
+	case "build":
+		return build(ctx, root, out, site, stdout)
+	case "dist":
+		return build(ctx, root, out, site, stdout, (*builder).downloads)
+	case "edge":
 		return edge(ctx, root, out, site, bare, stdout)
+	case "package":
+		return release(ctx, root, out, stdout)
+	case "check":
+		return promptly(ctx, func() error { return check(root, stdout) })
+	case "repro":
+		return interrupted(ctx, repro(ctx, root, stdout))
+	case "sizes":
+		return reportSizes(ctx, root, stdout)
+	case "npm-prepare":
+		return npmPrepare(ctx, root, stderr)
 	}
-	var listener net.Listener
-	if command == "serve" { // where it cannot listen, there is nothing to build for
-		if listener, err = listenAloud(host, port, stderr); err != nil {
-			return err
-		}
-		defer listener.Close()
+	return buildAndServe(ctx, root, out, host, port, stdout, stderr)
+}
+
+// buildAndServe listens first, so that a bad address is reported before the build.
+func buildAndServe(
+	ctx context.Context, root, out, host string, port int, stdout, stderr io.Writer,
+) error {
+	listener, err := listenAloud(host, port, stderr)
+	if err != nil {
+		return err
 	}
-	err = build(ctx, root, out, site, stdout, besides(command)...)
-	if errors.Is(err, errTooHeavy) && (heavy || command == "serve") {
-		fmt.Fprintln(stderr, "site:", err) // it is served all the same: here one works on it
-		err = nil
-	}
-	if err != nil || command != "serve" {
+	defer listener.Close()
+	if err := build(ctx, root, out, "", stdout); err != nil {
 		return err
 	}
 	return serve(ctx, listener, out, stdout)
@@ -160,25 +171,6 @@ func siteAddress(at string) (string, error) {
 			at)
 	}
 	return strings.TrimSuffix(u.String(), "/") + "/", nil
-}
-
-// besides gives what a command makes besides the site.
-func besides(command string) []func(*builder) error {
-	if command != "dist" {
-		return nil
-	}
-	return []func(*builder) error{(*builder).downloads}
-}
-
-// examine does what writes nothing.
-func examine(ctx context.Context, command, root string, stdout io.Writer) error {
-	if command == "check" {
-		return promptly(ctx, func() error { return check(root, stdout) })
-	}
-	if err := repro(ctx, root, stdout); err != nil {
-		return interrupted(ctx, err)
-	}
-	return nil
 }
 
 // isPort reports whether an address has no port, or one that there is.

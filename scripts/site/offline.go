@@ -105,18 +105,8 @@ func (o output) addServiceWorker(code []byte) error {
 // offline makes the site one that can be saved and installed. It comes last, as it lists all
 // other files.
 func (b *builder) offline() error {
-	if err := b.out.addIcons(); err != nil {
-		return err
-	}
 	if err := b.out.sayCourseSize(); err != nil {
 		return err
-	}
-	for _, name := range b.out.names() { // as they are now
-		if path.Ext(name) == ".html" && isSaved(name) || name == favicon {
-			if err := b.weigh(name, b.out[name]); err != nil {
-				return err
-			}
-		}
 	}
 	bundles := &bundler{site: b.site, inputs: b.inputs}
 	code, err := bundles.classic("sw/worker.js")
@@ -130,8 +120,5 @@ func (b *builder) offline() error {
 	if err != nil {
 		return err
 	}
-	if err := b.out.add(killSwitch, off); err != nil {
-		return err
-	}
-	return b.weigh(serviceWorker, b.out[serviceWorker])
+	return b.out.add(killSwitch, off)
 }

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 )
 
 // output is a site in the making: every file of dist/, by its path with slashes.
@@ -120,11 +121,13 @@ func (o output) write(dir string) error {
 }
 
 // checkNoPaths refuses an output that tells where it was built: such a byte differs between two
-// folders, and is nobody's business.
+// folders, and is nobody's business. A top-level folder, such as a container's /app or /build, is
+// not looked for: ordinary URLs and Go file names contain it.
 func (o output) checkNoPaths(folders ...string) error {
 	for _, name := range o.names() {
 		for _, folder := range folders {
-			if len(folder) > 3 && bytes.Contains(o[name], []byte(folder)) {
+			if strings.Count(filepath.ToSlash(folder), "/") > 1 &&
+				bytes.Contains(o[name], []byte(folder)) {
 				return fmt.Errorf("dist/%s holds the path %s of the building machine", name, folder)
 			}
 		}

@@ -148,3 +148,10 @@ func TestAFolderThatCannotBeMadeIsNamed(t *testing.T) {
 		t.Errorf("error %v", err)
 	}
 }
+
+func TestACheckoutInATopLevelFolderBuilds(t *testing.T) {
+	o := output{"a": []byte("../apple-touch-icon.png /kaen-log/klog-demo.js engine/batch/build.go")}
+	if err := o.checkNoPaths("/app", "/kaen-log", "/build"); err != nil {
+		t.Error(err)
+	}
+}

@@ -34,12 +34,11 @@ func (s segment) end() int64 { return s.offset + int64(len(s.data)) }
 const maxMemory = 1 << 28
 
 // packData joins the data segments of a program. Memory is all zeros before they are copied,
-// so the zeros between two may as well be copied too: the program is the same, but for what
-// the edits change in the memory that it starts with.
+// so the zeros between two may as well be copied too: the program is the same.
 //
 // Errors: anything but a module whose data segments are active, at constant offsets, and do
-// not overlap; those of the edits.
-func packData(wasm []byte, edits ...func(memory []byte) error) ([]byte, error) {
+// not overlap.
+func packData(wasm []byte) ([]byte, error) {
 	const header = 8
 	if len(wasm) < header || string(wasm[:4]) != "\x00asm" {
 		return nil, errWasm
@@ -53,11 +52,6 @@ func packData(wasm []byte, edits ...func(memory []byte) error) ([]byte, error) {
 			memory, err := readMemory(body)
 			if err != nil {
 				return nil, err
-			}
-			for _, edit := range edits {
-				if err := edit(memory); err != nil {
-					return nil, err
-				}
 			}
 			body = appendSegments(nil, cutMemory(memory))
 		}

@@ -4,50 +4,44 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
 	"strings"
 )
 
-// npmSource is what site/package.json says of the package.
-type npmSource struct{ Name, Version string }
-
-func readPackage(site string) (npmSource, error) {
-	var p npmSource
-	data, err := os.ReadFile(filepath.Join(site, "package.json"))
+// readPackage reads the root package.json, from which the built package's is generated.
+func readPackage(root string) (npmPackage, error) {
+	var p npmPackage
+	data, err := os.ReadFile(filepath.Join(root, npmFile))
 	if err != nil {
 		return p, err
 	}
 	if err := json.Unmarshal(data, &p); err != nil {
-		return p, fmt.Errorf("site/package.json: %w", err)
+		return p, fmt.Errorf("%s: %w", npmFile, err)
 	}
-	if p.Name == "" || p.Version == "" {
-		return p, fmt.Errorf("site/package.json has no name or no version")
+	if p.Name == "" || p.Version == "" || p.Exports == nil {
+		return p, fmt.Errorf("%s needs a name, a version and exports", npmFile)
 	}
 	return p, nil
 }
 
 // npmPackage is the package.json of the package, in the order that a reader looks for things.
+// It has no scripts: a built package runs nothing when it is installed.
 type npmPackage struct {
-	Name           string         `json:"name"`
-	Version        string         `json:"version"`
-	Description    string         `json:"description"`
-	Keywords       []string       `json:"keywords"`
-	License        string         `json:"license"`
-	Type           string         `json:"type"`
-	Main           string         `json:"main"`
-	Types          string         `json:"types"`
-	Exports        map[string]any `json:"exports"`
-	CustomElements string         `json:"customElements"`
-	SideEffects    []string       `json:"sideEffects"`
-	Files          []string       `json:"files"`
-}
-
-// npmModule is what a path that is imported leads to. Whoever reads it takes the first that fits.
-type npmModule struct {
-	Types   string `json:"types"`
-	Default string `json:"default"`
+	Name           string                     `json:"name"`
+	Version        string                     `json:"version"`
+	Description    string                     `json:"description"`
+	Keywords       []string                   `json:"keywords"`
+	License        string                     `json:"license"`
+	Type           string                     `json:"type"`
+	Main           string                     `json:"main"`
+	Types          string                     `json:"types"`
+	Exports        map[string]json.RawMessage `json:"exports"` // raw: the order of conditions matters
+	CustomElements string                     `json:"customElements"`
+	SideEffects    []string                   `json:"sideEffects"`
+	Files          []string                   `json:"files"`
 }
 
 const (
@@ -115,11 +109,11 @@ func (e *embedder) integrity() error {
 
 // packed lists the files of embed/ that the package has: all but the script of the page for frames,
 // which is no part of it.
-func (e *embedder) packed() []string {
+func (b *builder) packed() []string {
 	var names []string
-	for _, full := range e.out.names() {
+	for _, full := range b.out.names() {
 		name, isEmbedded := strings.CutPrefix(full, embedDir)
-		if isEmbedded && full != e.assets.EmbedPage {
+		if isEmbedded && full != b.assets.EmbedPage {
 			names = append(names, name)
 		}
 	}
@@ -142,31 +136,9 @@ func (e *embedder) readme() error {
 }
 
 func (e *embedder) packageJSON() error {
-	engine := npmModule{Types: "./" + engineTypes, Default: "./" + engineModule}
-	p := npmPackage{
-		Name: e.npm.Name, Version: e.npm.Version, License: "Apache-2.0", Type: "module",
-		Description: "A small Kafka broker log in Go, compiled to WebAssembly: an element " +
-			"<klog-demo> for a lesson's page, and the engine alone for scripts",
-		Keywords: []string{"kafka", "log", "webassembly", "custom-element", "web-component",
-			"lesson"},
-		Main: engine.Default, Types: engine.Types,
-		Exports: map[string]any{
-			".":         engine,
-			"./engine":  engine,
-			"./element": npmModule{Types: "./" + elementTypes, Default: "./" + elementModule},
-		},
-		CustomElements: "./" + elementsFile,
-		SideEffects:    []string{"./" + elementScript, "./" + elementModule, "./" + elementAll},
-		Files:          e.packed(),
-	}
-	for _, name := range p.Files {
-		if filepath.Ext(name) == ".wasm" {
-			p.Exports["./wasm"] = "./" + name
-		}
-	}
-	for _, name := range []string{elementsFile, integrityFile, npmFile} {
-		p.Exports["./"+name] = "./" + name
-	}
+	p := e.npm
+	p.Files, p.Exports = e.packed(), maps.Clone(p.Exports)
+	p.Exports["./wasm"] = fmt.Appendf(nil, "%q", "./"+path.Base(e.assets.EngineManifest.Wasm))
 	data, err := indented(p)
 	if err != nil {
 		return err

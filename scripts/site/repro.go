@@ -52,7 +52,7 @@ func buildCopy(ctx context.Context, dir, tool string, env []string) error {
 	if out, err := compile.CombinedOutput(); err != nil {
 		return fmt.Errorf("go build ./scripts/site in %s: %w\n%s", dir, err, out)
 	}
-	cmd := program(ctx, dir, tool, "dist", "-heavy") // the weight is judged by the build itself
+	cmd := program(ctx, dir, tool, "dist")
 	cmd.Env = append(os.Environ(), env...)
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("build of the copy in %s: %w\n%s", dir, err, out)

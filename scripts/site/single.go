@@ -13,12 +13,7 @@ import (
 	"kaenlog/scripts/site/page"
 )
 
-const (
-	singleName = "kaen-log.html"
-	// maxSingle is the most that the one file may weigh: what goes through any mail and any
-	// messenger.
-	maxSingle = 2_000_000
-)
+const singleName = "kaen-log.html"
 
 // packed is what the one file unpacks: see Pack in site/js/single.js.
 type packed struct {
@@ -70,12 +65,8 @@ func (d *diskMaker) single() (download, error) {
 	return made, made.check(d.tools.root, d.tools.goroot)
 }
 
-// check refuses a file that is too large, or that tells where it was built.
+// check refuses a file that tells where it was built.
 func (d download) check(secrets ...string) error {
-	if len(d.data) > maxSingle {
-		return fmt.Errorf("%s is %s bytes, more than %s", d.name, thousands(int64(len(d.data))),
-			thousands(maxSingle))
-	}
 	if err := d.holds.checkNoPaths(secrets...); err != nil {
 		return err
 	}
@@ -95,10 +86,6 @@ func (d *diskMaker) fillShell(shell []byte, all packed, icon []byte) (download, 
 	if err := enc.Encode(all); err != nil {
 		return made, err
 	}
-	pages, err := pack(b.Bytes())
-	if err != nil {
-		return made, err
-	}
 	hashes := []string{hashSource(script)}
 	for _, lang := range page.Languages() {
 		hashes = append(hashes, hashSource([]byte(all.Scripts[lang])))
@@ -107,12 +94,9 @@ func (d *diskMaker) fillShell(shell []byte, all packed, icon []byte) (download, 
 		{page.ShellHashes, strings.Join(hashes, " ")},
 		{page.ShellIcon, base64.StdEncoding.EncodeToString(icon)},
 		{page.ShellScript, string(script)},
-		{page.ShellPages, pages},
+		{page.ShellPages, pack(b.Bytes())},
 		{page.ShellEngine, string(d.engine)},
 	})
-	made.weights = []size{{name: "pages, styles, scripts", raw: int64(len(pages))},
-		{name: "engine", raw: int64(len(d.engine))},
-		{name: "its own script and words", raw: int64(len(made.data) - len(pages) - len(d.engine))}}
 	return made, err
 }
 

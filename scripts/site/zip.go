@@ -1,13 +1,6 @@
 package main
 
 import (
-	"archive/zip"
-	"bytes"
-	"compress/flate"
-	"io"
-	"path"
-	"time"
-
 	"kaenlog/scripts/site/page"
 )
 
@@ -26,9 +19,6 @@ const readFirstText = "Open index.html with a browser. It is in Thai; " +
 	"เปิด index.html ด้วย browser หน้านั้นเป็นภาษาไทย ส่วน en/index.html เป็นภาษาอังกฤษ\r\n" +
 	"เก็บทุก file ใน folder นี้ไว้ด้วยกัน ไม่ต้องต่อเน็ต\r\n" +
 	"licence ของทุกส่วนอยู่ใน licenses.txt\r\n"
-
-// zipTime is when every file in the zip was made: the same sources give the same bytes.
-var zipTime = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
 
 // zip makes the folder of pages that a reader unpacks and opens.
 func (d *diskMaker) zip() (download, error) {
@@ -79,31 +69,7 @@ func zipOf(files output, secrets ...string) (download, error) {
 			return made, err
 		}
 	}
-	var b bytes.Buffer
-	z := zip.NewWriter(&b)
-	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
-		return flate.NewWriter(w, flate.BestCompression)
-	})
-	folders := map[string]bool{}
-	for _, name := range made.holds.names() {
-		dir := path.Dir(name) + "/"
-		if !folders[dir] { // an unpacker that looks for folders finds them before their files
-			folders[dir] = true
-			if _, err := z.CreateHeader(&zip.FileHeader{Name: dir, Modified: zipTime}); err != nil {
-				return made, err
-			}
-		}
-		w, err := z.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: zipTime})
-		if err != nil {
-			return made, err
-		}
-		if _, err := w.Write(made.holds[name]); err != nil {
-			return made, err
-		}
-	}
-	if err := z.Close(); err != nil {
-		return made, err
-	}
-	made.data = b.Bytes()
-	return made, nil
+	var err error
+	made.data, err = zipArchive(made.holds)
+	return made, err
 }

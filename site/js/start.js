@@ -66,9 +66,9 @@ export function start(widgets, contextFor = contextOf) {
     whole(() => addSaving(foot, context));
     whole(() => addLate(foot, context, dataset.yours, context.words.yours));
   }
-  // Scripts do run, even if unfold.js was lost. What says otherwise is hidden by this, not removed:
-  // Chromium finds where a reader was by counting elements.
-  dataset.layout ??= "whole";
+  // In case scripts-allowed.js did not load. The notice is hidden, not removed: Chromium restores
+  // the scroll position by counting elements.
+  dataset.scripts = "allowed";
   sayPrice(context);
   openForPrint();
   keepBeside();

@@ -5,38 +5,14 @@ import { test as base } from "@playwright/test";
 
 import { serve } from "./server.js";
 
-/** @import { BrowserContext, Page } from "@playwright/test" */
+/** @import { Page } from "@playwright/test" */
 /** @import { Site } from "./server.js" */
-
-/**
- * Waits until all parts of a page are laid out: some frames after it has loaded.
- * @param {Page} page
- */
-export const laidOut = (page) =>
-  page.locator("html[data-layout=partial]").waitFor({ state: "detached" });
-
-/**
- * Has `goto` wait for that too, unless it is told what to wait for: a test that measures a page, or
- * looks for faults in it, would pass on a part of it.
- * @param {BrowserContext} context
- */
-export function withWholePages(context) {
-  return context.on("page", (page) => {
-    const goto = page.goto.bind(page);
-    page.goto = async (url, options) => {
-      const response = await goto(url, options);
-      if (!options?.waitUntil) await laidOut(page);
-      return response;
-    };
-  });
-}
 
 /**
  * @type {import("@playwright/test").Fixtures<{ site: Site }, {},
  *   import("@playwright/test").PlaywrightTestArgs>}
  */
 const fixtures = {
-  context: ({ context }, use) => use(withWholePages(context)),
   site: async ({ context: _ }, use) => {
     const site = await serve();
     await use(site);

@@ -59,7 +59,7 @@ test("it depends on nothing and runs nothing when it is installed", () => {
 });
 
 test("its version is that of the sources", () => {
-  const source = fileURLToPath(new URL("../package.json", import.meta.url));
+  const source = fileURLToPath(new URL("../../package.json", import.meta.url));
   const { name, version } = JSON.parse(readFileSync(source, "utf8"));
   const own = JSON.parse(readFileSync(installed("package.json"), "utf8"));
   assert.deepEqual([own.name, own.version], [name, version]);

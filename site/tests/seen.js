@@ -3,7 +3,7 @@
 // driven by WebDriver BiDi, knows none of these there; its preferences do, so each set of them is a
 // Firefox of its own, started once.
 
-import { test as base, withWholePages } from "./fixture.js";
+import { test as base } from "./fixture.js";
 
 /** @import { Browser, Page } from "@playwright/test" */
 
@@ -68,7 +68,7 @@ const fixtures = {
         context = await (await own).newContext(screen);
       }
       contexts.push(context);
-      return withWholePages(context).newPage();
+      return context.newPage();
     });
     for (const context of contexts) await context.close();
   },

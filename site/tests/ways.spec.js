@@ -165,7 +165,7 @@ test("WordPress: a block Custom HTML", async ({ page, author, files }) => {
 
 test("the examples name the versions that are built here", () => {
   const read = (/** @type {string} */ file) => JSON.parse(readFileSync(file, "utf8"));
-  const own = read(fileURLToPath(new URL("../package.json", import.meta.url)));
+  const own = read(fileURLToPath(new URL("../../package.json", import.meta.url)));
   const all = ["docusaurus", "eleventy", "starlight"].map((name) =>
     read(join(examples, name, "package.json")).dependencies);
   for (const dependencies of all) {

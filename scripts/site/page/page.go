@@ -13,8 +13,8 @@ import (
 type Assets struct {
 	// Offline is the script that saves the course, by language; nil: none does.
 	Offline map[string]string
-	// Unfold is the script that has a page laid out part by part; "": it is laid out at once.
-	Unfold string
+	// ScriptsAllowed is the script that hides the notice about blocked scripts; "": no notice.
+	ScriptsAllowed string
 
 	Kinds          map[string]KindAssets // by the kinds of pages that Kinds gives
 	EngineManifest Manifest

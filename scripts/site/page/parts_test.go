@@ -161,7 +161,7 @@ func TestEveryShortTextIsUsed(t *testing.T) {
 	repo := os.DirFS(repoDir)
 	assets := testAssets
 	assets.Downloads = []Download{{"downloads/one.zip", "one.zip", "1.0"}}
-	assets.Unfold = "assets/unfold.js"
+	assets.ScriptsAllowed = "assets/scripts-allowed.js"
 	s, err := read(os.DirFS(siteDir), assets, sourceOf(repo))
 	if err != nil {
 		t.Fatal(err)
