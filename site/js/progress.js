@@ -10,7 +10,7 @@
 
 /**
  * @typedef {object} Record
- * @property {string} build sections and guesses are of this build of the site
+ * @property {string} build the build whose engine reproduced the sections in `proved`
  * @property {string[]} proved "demo#section", each the same as the golden text, byte for byte
  * @property {{ [id: string]: Guess }} guesses
  * @property {{ [id: string]: number }} answers the one that was checked last, from 0
@@ -169,16 +169,14 @@ export class Progress {
     for (const [id, choice] of Object.entries(fieldsOf(answers))) {
       if (typeof choice === "number") record.answers[id] = choice;
     }
-    if (build === this.build) {
-      if (Array.isArray(proved)) {
-        record.proved = proved.filter((name) => typeof name === "string");
+    for (const [id, kept] of Object.entries(fieldsOf(guesses))) {
+      const { guess, value } = fieldsOf(kept);
+      if (typeof guess === "string" && typeof value === "string") {
+        record.guesses[id] = { guess, value };
       }
-      for (const [id, kept] of Object.entries(fieldsOf(guesses))) {
-        const { guess, value } = fieldsOf(kept);
-        if (typeof guess === "string" && typeof value === "string") {
-          record.guesses[id] = { guess, value };
-        }
-      }
+    }
+    if (build === this.build && Array.isArray(proved)) {
+      record.proved = proved.filter((name) => typeof name === "string");
     }
     this.record = record;
   }
