@@ -63,6 +63,7 @@ func edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer
 		}
 	}
 	fmt.Fprintf(stdout, "the worker and the site are in %s\n", out)
+	fmt.Fprintln(stdout, "note: API requests exceed the 10 ms CPU limit of Cloudflare's free plan")
 	return nil
 }
 

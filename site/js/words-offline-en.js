@@ -51,7 +51,8 @@ export const english = {
   saving: (loaded, total) => `Saving: ${mb(loaded)} of ${mb(total)} MB`,
   saved: (files, bytes, isLasting) => `The whole course is saved: ${counted(files, "file")}, `
     + `${counted(bytes, "byte")}. It opens and runs without a network`
-    + (isLasting ? " until you remove it." : "; a browser short of room may drop it."),
+    + (isLasting ? " until you remove it." : "; a browser short of room may drop it.")
+    + " Safari deletes it, and your answers, after seven days of browsing without a visit here.",
   part: "The browser has dropped some of the saved course.",
   removed: "Removed. Your answers are still here.",
   stopped: "Stopped. Nothing is saved.",
