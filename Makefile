@@ -3,10 +3,14 @@
 PORT ?= 8080
 OUT ?= dist
 AT ?=
-BENCH ?= beside,tools,npm,build,site,edge
+PREFIX ?= $(HOME)/.local
+BENCH ?= beside,tools,npm,build,sizes,site,edge
 FUZZTIME ?= 10s
 
-.PHONY: help serve build browsers dist edge edge-dev test lint bench fuzz fmt clean
+# Some shells leave the ~ in PREFIX=~/dir unexpanded.
+BINDIR = $(DESTDIR)$(patsubst ~%,$(HOME)%,$(PREFIX))/bin
+
+.PHONY: help serve build browsers dist edge edge-dev install package test test-all lint bench fuzz fmt clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -32,11 +36,22 @@ edge-dev: edge ## run that worker here in Cloudflare's own runtime (PORT; npm's 
 	@WRANGLER_SEND_METRICS=false exec site/node_modules/.bin/wrangler dev \
 		-c .build/edge/wrangler.jsonc --ip 127.0.0.1 --port $(PORT)
 
-test: ## install what the checks need and run all of them
+install: ## install klog into PREFIX/bin (PREFIX=~/.local, DESTDIR)
+	@go build -o "$(BINDIR)/" ./scripts/klog
+	@echo "installed klog in $(BINDIR)"
+
+package: ## write the npm tarball, offline zip, klog archives and checksums to .build/release/
+	@go run ./scripts/site package
+
+test: ## run the fast tier: lint, types, Go, Node and Chromium smoke tests
 	@go run ./scripts/ci
 
-browsers: ## every browser test in all three browsers; `make test` has a part of them in two
-	@BROWSER_TESTS=all go run ./scripts/ci -only tools,npm,build,browser
+test-all: ## run the full tier: also other browsers, hosts, installs, crash matrices, mutations
+	@go run ./scripts/ci -all
+
+browsers: ## run every browser test in Chromium and Firefox, WebKit's, and all site generators
+	@BROWSER_TESTS=all go run ./scripts/ci -all \
+		-only tools,npm,build,node,browser,firefox,webkit,generators
 
 lint: ## only format, vet, staticcheck, types and lint
 	@go run ./scripts/ci -only npm,gofmt,vet,staticcheck,js

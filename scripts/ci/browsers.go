@@ -14,25 +14,18 @@ import (
 type browser struct {
 	name  string   // as messages say it
 	env   string   // the variable that names another one
-	names []string // how it is called on the PATH, or where it is; * stands for a folder
-	hint  string   // what else helps a person who has none
+	names []string // how it is called on the PATH, or where it is
 }
 
 var (
 	chromium = browser{"Chromium", "CHROME", []string{"chromium", "chromium-browser",
 		"google-chrome", "google-chrome-stable", "chrome",
 		"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
-		"/Applications/Chromium.app/Contents/MacOS/Chromium"}, ""}
+		"/Applications/Chromium.app/Contents/MacOS/Chromium",
+		`C:\Program Files\Google\Chrome\Application\chrome.exe`}}
 	firefox = browser{"Firefox", "FIREFOX", []string{"firefox-esr", "firefox",
-		"/Applications/Firefox.app/Contents/MacOS/firefox"}, ""}
-	// MiniBrowser comes with the libraries and is on no PATH. site/tests/webkit/launch.js looks
-	// into the first three places too.
-	webkit = browser{"WebKitGTK MiniBrowser", "WEBKIT", []string{
-		"/usr/lib/*/webkit2gtk-4.1/MiniBrowser", "/usr/lib/*/webkitgtk-6.0/MiniBrowser",
-		"/usr/lib/*/webkit2gtk-4.0/MiniBrowser", "/usr/lib/webkit*gtk-*/MiniBrowser",
-		"/usr/libexec/webkit*gtk-*/MiniBrowser"},
-		"; only Linux has it, and elsewhere -only runs the checks that do without"}
-	browsers = []browser{chromium, firefox, webkit}
+		"/Applications/Firefox.app/Contents/MacOS/firefox"}}
+	browsers = []browser{chromium, firefox}
 )
 
 // path finds the browser: what its variable says, else by the names that it has on the PATH.
@@ -40,17 +33,11 @@ func (b browser) path() (string, error) {
 	given := os.Getenv(b.env)
 	if given == "" {
 		for _, name := range b.names {
-			places := []string{name}
-			if strings.Contains(name, "*") {
-				places, _ = filepath.Glob(name) // the pattern is ours, and right
-			}
-			for _, place := range places {
-				if path, err := exec.LookPath(place); err == nil {
-					return path, nil
-				}
+			if path, err := exec.LookPath(name); err == nil {
+				return path, nil
 			}
 		}
-		return "", fmt.Errorf("no %s on the PATH, and %s is not set", b.name, b.env)
+		return "", fmt.Errorf("%w: %s", errMissingTool, b.need().by)
 	}
 	path, err := exec.LookPath(given)
 	if err != nil {
@@ -71,8 +58,7 @@ func (b browser) need(packages ...string) need {
 		what:     "a " + b.name,
 		found:    func(*session) bool { _, err := b.path(); return err == nil },
 		packages: packages,
-		by: fmt.Sprintf("install %s, or set %s to the path of one%s", b.name, b.env,
-			b.hint),
+		by:       fmt.Sprintf("install %s, or set %s to the path of one", b.name, b.env),
 	}
 }
 
@@ -88,4 +74,16 @@ func checkGiven() error {
 		}
 	}
 	return errors.Join(faults...)
+}
+
+// downloadChromium installs Playwright's Chromium in the user's cache, which needs no root, and
+// reports whether it runs on this system.
+func (s *session) downloadChromium() (path string, ok bool) {
+	install := command{dir: "site", args: strings.Fields("npx playwright install --no-shell chromium")}
+	if s.show(install) != nil {
+		return "", false
+	}
+	path, err := s.ask(command{dir: "site",
+		args: []string{"node", "-p", `require("@playwright/test").chromium.executablePath()`}})
+	return path, err == nil && s.show(program(path, "--version")) == nil
 }

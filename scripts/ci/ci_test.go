@@ -33,7 +33,7 @@ func TestChoosingStepsKeepsTheirOrder(t *testing.T) {
 }
 
 func TestStepsHaveNamesOfTheirOwn(t *testing.T) {
-	for _, list := range [][]step{checks, benchmarks} {
+	for _, list := range [][]step{slices.Concat(fastChecks, slowChecks), benchmarks} {
 		all := names(list)
 		slices.Sort(all)
 		if unique := slices.Compact(slices.Clone(all)); len(unique) != len(all) {
@@ -56,7 +56,7 @@ func TestTheFirstFailureStopsAndTheSummaryTellsAll(t *testing.T) {
 	}
 	text := out.String()
 	for _, want := range []string{"== a: step a (1 of 3) ==", "-- a: passed after",
-		"-- b: FAILED after", "passed", "FAILED", "not run", "\n1 passed, 1 failed\n"} {
+		"-- b: FAILED after", "passed", "FAILED", "not run", "\n1 passed, 1 failed, 0 skipped\n"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in\n%s", want, text)
 		}
@@ -95,37 +95,6 @@ func TestBrowserComesFromTheEnvironmentFirst(t *testing.T) {
 		if err != nil || got != mine {
 			t.Fatalf("%s: %q, %v; want %q", b.name, got, err, mine)
 		}
-	}
-}
-
-func TestABrowserIsFoundBesideLibrariesOfAnyMachine(t *testing.T) {
-	root := t.TempDir()
-	want := filepath.Join(root, "some-machine", "webkit", "Browser")
-	if err := os.MkdirAll(filepath.Dir(want), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	b := browser{name: "Browser", env: "NO_SUCH_BROWSER",
-		names: []string{filepath.Join(root, "*", "webkit", "Browser")}}
-	if got, err := b.path(); err == nil {
-		t.Fatalf("%q is found where there is none", got)
-	}
-	if err := os.WriteFile(want, []byte("#!/bin/sh\n"), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	if got, err := b.path(); err != nil || got != want {
-		t.Fatalf("%q, %v; want %q", got, err, want)
-	}
-}
-
-func TestWhoeverHasNoBrowserReadsWhatToDo(t *testing.T) {
-	for _, b := range browsers {
-		n := b.need("some-package")
-		if !strings.Contains(n.by, b.name) || !strings.Contains(n.by, b.env+" to the path") {
-			t.Errorf("%s: %q", b.name, n.by)
-		}
-	}
-	if by := webkit.need().by; !strings.Contains(by, "only Linux") || !strings.Contains(by, "-only") {
-		t.Errorf("on other systems: %q", by)
 	}
 }
 
@@ -237,5 +206,43 @@ func TestMissingPackagesAreInstalledInOneGo(t *testing.T) {
 		"noninteractive install -y -q --no-install-recommends one one-more three\n"
 	if err != nil || string(got) != want {
 		t.Fatalf("%v, apt-get was called:\n%swant:\n%s", err, got, want)
+	}
+}
+
+func TestWithoutAnInstalledChromium(t *testing.T) {
+	installed := chromium
+	t.Cleanup(func() { chromium = installed })
+	chromium.names = nil
+	for _, row := range []struct {
+		name, npx, want string
+		strict, fails   bool
+	}{
+		{name: "one is downloaded", npx: "exit 0", want: "testing in downloaded"},
+		{name: "offline, the skip is loud", npx: "exit 1",
+			want: "!!! NOT TESTED: browser (pages): missing tool: install Chromium, or set CHROME"},
+		{name: "offline in CI, the run fails", npx: "exit 1", strict: true, fails: true,
+			want: "0 passed, 1 failed, 0 skipped"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			root := t.TempDir()
+			err := os.MkdirAll(filepath.Join(root, "site", "node_modules"), 0o755)
+			for name, script := range map[string]string{"npx": row.npx, "node": "echo downloaded",
+				"downloaded": "", "npm": "echo testing in $CHROME"} {
+				err = errors.Join(err,
+					os.WriteFile(filepath.Join(root, name), []byte("#!/bin/sh\n"+script), 0o755))
+			}
+			if err != nil {
+				t.Fatal(err)
+			}
+			t.Setenv("PATH", root)
+			t.Setenv("DIST", root)
+			t.Setenv("CHROME", "")
+			var out bytes.Buffer
+			err = runSteps(&session{ctx: t.Context(), root: root, out: &out, strict: row.strict},
+				[]step{{"browser", "pages", (*session).browserTests}})
+			if (err != nil) != row.fails || !strings.Contains(out.String(), row.want) {
+				t.Errorf("error %v, want %q in:\n%s", err, row.want, &out)
+			}
+		})
 	}
 }

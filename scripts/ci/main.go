@@ -1,6 +1,7 @@
-// Command ci installs what the checks need and runs them: `make test`.
+// Command ci installs what the checks need and runs them: `make test`, and with -all
+// `make test-all`.
 //
-//	go run ./scripts/ci [-only NAME,NAME…] [-list]
+//	go run ./scripts/ci [-all] [-only NAME,NAME…] [-list]
 //	go run ./scripts/ci bench
 //	go run ./scripts/ci fuzz [-time 10s] [-only TARGET,TARGET…] [-workers N] [-list]
 //
@@ -17,6 +18,7 @@ import (
 	"os"
 	"os/signal"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 	"time"
@@ -44,18 +46,22 @@ func main() {
 	}
 }
 
+// errMissingTool marks a check that cannot run on this machine. It is skipped, or fails in CI.
+var errMissingTool = errors.New("missing tool")
+
 var errUsage = errors.New("wrong words")
 
 func run(ctx context.Context, args []string, stdout io.Writer) error {
 	if len(args) > 0 && args[0] == "fuzz" {
 		return fuzz(ctx, args[1:], stdout)
 	}
-	all := checks
+	byDefault, all := fastChecks, slices.Concat(fastChecks, slowChecks)
 	if len(args) > 0 && args[0] == "bench" {
-		all, args = benchmarks, args[1:]
+		byDefault, all, args = benchmarks, benchmarks, args[1:]
 	}
 	flags := flag.NewFlagSet("ci", flag.ContinueOnError)
 	only := flags.String("only", "", "names of the checks to run, with commas")
+	full := flags.Bool("all", false, "run the full tier: every check, and every test in each")
 	list := flags.Bool("list", false, "list the checks and run none")
 	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
 		return err
@@ -68,6 +74,9 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		}
 		return nil
 	}
+	if !*full && *only == "" {
+		all = byDefault
+	}
 	chosen, err := choose(all, *only)
 	if err != nil {
 		return err
@@ -76,7 +85,8 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return runSteps(&session{ctx: ctx, root: root, out: stdout}, chosen)
+	strict, _ := strconv.ParseBool(os.Getenv("CI"))
+	return runSteps(&session{ctx: ctx, root: root, out: stdout, full: *full, strict: strict}, chosen)
 }
 
 // choose picks the steps that are named, in the order of all; every one when none is named.
@@ -106,6 +116,7 @@ func runSteps(s *session, steps []step) error {
 	}
 	all := make([]ended, len(steps))
 	var failed error
+	var skipped []string
 	begin := time.Now()
 	for i, one := range steps {
 		if failed != nil {
@@ -116,7 +127,10 @@ func runSteps(s *session, steps []step) error {
 		start := time.Now()
 		err := one.run(s)
 		all[i] = ended{"passed", time.Since(start)}
-		if err != nil {
+		if errors.Is(err, errMissingTool) && !s.strict {
+			all[i].state = "SKIPPED"
+			skipped = append(skipped, fmt.Sprintf("%s (%s): %v", one.name, one.what, err))
+		} else if err != nil {
 			all[i].state = "FAILED"
 			failed = fmt.Errorf("%s: %w", one.name, err)
 			fmt.Fprintf(s.out, "%v\n", failed)
@@ -137,6 +151,9 @@ func runSteps(s *session, steps []step) error {
 		}
 	}
 	fmt.Fprintf(s.out, "%.0f s in all\n", time.Since(begin).Seconds())
-	fmt.Fprintf(s.out, "%d passed, %d failed\n", passed, red)
+	for _, reason := range skipped {
+		fmt.Fprintf(s.out, "\n!!! NOT TESTED: %s\n\n", reason)
+	}
+	fmt.Fprintf(s.out, "%d passed, %d failed, %d skipped\n", passed, red, len(skipped))
 	return failed
 }

@@ -20,6 +20,9 @@ type session struct {
 	ctx  context.Context
 	root string
 	out  io.Writer
+
+	full   bool // the full tier
+	strict bool // a missing tool fails its check
 }
 
 // command is a program to run in a folder of the repository.

@@ -14,23 +14,38 @@ import (
 // staticcheck is run at one version, so that a new release of it turns nothing red.
 const staticcheck = "honnef.co/go/tools/cmd/staticcheck@v0.8.2"
 
-// checks are run in this order: what is cheap and tells most comes first.
-var checks = []step{
-	{"tools", "what the checks need is installed", (*session).installTools},
-	{"npm", "development tools of site/, pinned by its lock file", (*session).installNpm},
-	{"gofmt", "Go files are formatted", (*session).gofmt},
-	{"vet", "go vet, natively and for the browser", (*session).vet},
-	{"staticcheck", "staticcheck, natively and for the browser", (*session).staticcheck},
-	{"build", "the whole site, and what it weighs", (*session).build},
-	{"go", "Go tests, natively", (*session).goTests},
-	{"race", "Go tests with the race detector", (*session).raceTests},
-	{"bench", "the bench's own module, apart from the other logs", (*session).benchTests},
-	{"go-js", "engine and api compiled for the browser, in Node", (*session).jsTests},
-	{"js", "types and lint of the JavaScript", (*session).jsCheck},
-	{"browser", "golden output and the pages, in Node and three browsers", (*session).browserTests},
-	{"edge", "the worker for Cloudflare, in Cloudflare's own runtime", (*session).edgeTests},
-	{"repro", "the same bytes from two folders", (*session).repro},
-	{"mutations", "the tests notice what must not happen", (*session).mutations},
+// nextGo is the newest supported Go release; go.mod names the oldest.
+const nextGo = "go1.27.3"
+
+// fastChecks are `make test`, cheapest first. The full tier runs more tests in go and browser.
+var fastChecks = []step{
+	{"tools", "install missing system packages", (*session).installTools},
+	{"npm", "install the development tools of site/", (*session).installNpm},
+	{"gofmt", "Go formatting", (*session).gofmt},
+	{"js", "JavaScript types and lint", (*session).jsCheck},
+	{"vet", "go vet, native and wasm", (*session).vet},
+	{"staticcheck", "staticcheck, native and wasm", (*session).staticcheck},
+	{"build", "build the site and its downloads", (*session).build},
+	{"go", "Go tests", (*session).goTests},
+	{"compat", "released Go API, CLI, HTTP and stored data", (*session).compatTests},
+	{"race", "concurrent packages under the race detector", (*session).raceTests},
+	{"node", "golden output, JavaScript API and logic in Node", (*session).nodeTests},
+	{"browser", "pages, element and offline use in Chromium", (*session).browserTests},
+}
+
+// slowChecks are what `make test-all` adds.
+var slowChecks = []step{
+	{"firefox", "smoke tests and the hosting matrix in Firefox", (*session).firefoxTests},
+	{"webkit", "smoke tests in WebKitGTK", (*session).webkitTests},
+	{"generators", "the examples for site generators", (*session).generatorTests},
+	{"edge", "the Cloudflare worker in workerd", (*session).edgeTests},
+	{"go-js", "Go tests compiled to wasm, in Node", (*session).jsTests},
+	{"bench", "tests of the benchmark module", (*session).benchTests},
+	{"install", "make install, make package and the git-URL install", (*session).installTests},
+	{"cross", "go vet for macOS and Windows", (*session).crossVet},
+	{"go-next", "golden output built with " + nextGo, (*session).nextGoTests},
+	{"repro", "identical builds from two folders", (*session).repro},
+	{"mutations", "the tests catch injected bugs", (*session).mutations},
 }
 
 // benchmarks measure and judge nothing. `make bench` runs all but those of the engine and of warm
@@ -40,7 +55,8 @@ var benchmarks = []step{
 	{"tools", "what the benchmarks need is installed", (*session).installTools},
 	{"npm", "development tools of site/, pinned by its lock file", (*session).installNpm},
 	{"go", "the engine", (*session).goBench},
-	{"build", "the whole site, and what it weighs", (*session).build},
+	{"build", "build the site and its downloads", (*session).build},
+	{"sizes", "sizes and their targets, into scripts/bench/SIZES.md", (*session).sizesBench},
 	{"site", "the site, into scripts/bench/SITE.md", (*session).siteBench},
 	{"edge", "the edge beside the library's hello, into scripts/bench/EDGE.md", (*session).edgeBench},
 	{"browser", "from Run to the verdict, worker alive", (*session).browserBench},
@@ -49,10 +65,12 @@ var benchmarks = []step{
 // goCode is all Go code of this repository; ./... would also take in what npm packages bring.
 var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 
-// racy is the Go code that starts goroutines, or is called from some. The pages' generator takes a
-// fifth of the race detector's time and has none.
-var racy = []string{"./engine/...", "./wasm/...", "./scripts/ci", "./scripts/klog",
-	"./scripts/mutate", "./scripts/site"}
+// concurrent lists the packages that start goroutines or promise to be safe in several.
+var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
+	"./engine/partition", "./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog"}
+
+// sequentialSweeps are long tests in those packages that use one goroutine.
+const sequentialSweeps = "^TestEveryDamage|^TestRunThatFails"
 
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }
@@ -82,12 +100,19 @@ func (s *session) vet() error {
 		s.show(command{env: browserEnv, args: []string{"go", "vet", "./engine/...", "./wasm/..."}}))
 }
 
-func (s *session) staticcheck() error {
-	dir, err := os.MkdirTemp("", "kaenlog-tools-")
-	if err != nil {
-		return err
+// crossVet uses the flags of a release build, so that both share the build cache.
+func (s *session) crossVet() error {
+	var faults []error
+	for _, goos := range []string{"darwin", "windows"} {
+		vet := onGoCode("go", "vet", "-trimpath")
+		vet.env = []string{"GOOS=" + goos, "GOARCH=amd64", "CGO_ENABLED=0"}
+		faults = append(faults, s.show(vet))
 	}
-	defer os.RemoveAll(dir)
+	return errors.Join(faults...)
+}
+
+func (s *session) staticcheck() error {
+	dir := filepath.Join(s.root, ".build", "tools")
 	// Installed and not `go run`: that would compile the tool itself for the browser.
 	install := program("go", "install", staticcheck)
 	install.env = []string{"GOBIN=" + dir}
@@ -101,10 +126,43 @@ func (s *session) staticcheck() error {
 
 func (s *session) build() error { return s.show(program("go", "run", "./scripts/site", "dist")) }
 
-func (s *session) goTests() error { return s.show(onGoCode("go", "test", "-timeout=5m")) }
+func (s *session) goTests() error {
+	list, err := s.ask(onGoCode("go", "list"))
+	if err != nil {
+		return err
+	}
+	packages := slices.DeleteFunc(strings.Fields(list), func(p string) bool { return p == compat })
+	short := fmt.Sprintf("-short=%t", !s.full)
+	return s.show(program(append([]string{"go", "test", "-vet=off", short}, packages...)...))
+}
+
+// compat compiles what it tests in subprocesses, so Go's test cache cannot tell when to rerun it.
+const compat = "kaenlog/scripts/compat"
+
+func (s *session) compatTests() error { return s.show(program("go", "test", "-count=1", compat)) }
+
+// nextGoTests builds klog and the site with the newest Go and compares their golden output.
+func (s *session) nextGoTests() error {
+	dist := filepath.Join(s.root, ".build", "go-next")
+	for _, args := range [][]string{
+		{"go", "test", "-vet=off", "-run=TestScripts/golden", "./scripts/klog"},
+		{"go", "run", "./scripts/site", "build", "-out", dist},
+		{"node", "--test", "--test-reporter=dot", "site/tests/unit/klog.test.js"},
+	} {
+		env := []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist}
+		if err := s.show(command{env: env, args: args}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
 
 func (s *session) raceTests() error {
-	race := program(append([]string{"go", "test", "-race", "-short"}, racy...)...)
+	if err := s.require(compiler); err != nil {
+		return err
+	}
+	race := program(append([]string{"go", "test", "-vet=off", "-race", "-short",
+		"-skip=" + sequentialSweeps}, concurrent...)...)
 	race.env = []string{"CGO_ENABLED=1"}
 	return s.show(race)
 }
@@ -118,8 +176,8 @@ func (s *session) jsTests() error {
 	}
 	runner := filepath.Join(goroot, "lib", "wasm", "go_js_wasm_exec")
 	return s.show(command{env: append(smallEnv(os.Environ()), browserEnv...), only: true,
-		args: []string{"go", "test", "-exec=" + runner, "./engine/...", "./wasm/api/...",
-			"./wasm/bridge/..."}})
+		args: []string{"go", "test", "-vet=off", "-exec=" + runner, "./engine/...",
+			"./wasm/api/...", "./wasm/bridge/..."}})
 }
 
 // smallEnv keeps what Go and Node need of an environment: wasm_exec.js refuses a program whose
@@ -136,80 +194,6 @@ func smallEnv(env []string) []string {
 		}
 	}
 	return small
-}
-
-func (s *session) jsCheck() error {
-	if err := s.needNpm(); err != nil {
-		return err
-	}
-	return s.show(command{dir: "site", args: []string{"npm", "run", "check"}})
-}
-
-func (s *session) browserTests() error { return s.npmWithBrowser("test") }
-
-func (s *session) browserBench() error { return s.npmWithBrowser("run", "bench") }
-
-func (s *session) siteBench() error { return s.npmWithBrowser("run", "bench:site") }
-
-// npmWithBrowser runs an npm script of site/ that starts browsers.
-func (s *session) npmWithBrowser(args ...string) error {
-	if err := errors.Join(s.needNpm(), s.needSite()); err != nil {
-		return err
-	}
-	return s.npmWith(browsers, nil, args...)
-}
-
-// npmWith runs an npm script of site/ that is told where its browsers are.
-func (s *session) npmWith(used []browser, env []string, args ...string) error {
-	for _, b := range used {
-		path, err := b.path()
-		if err != nil {
-			return err
-		}
-		env = append(env, b.env+"="+path)
-	}
-	return s.show(command{dir: "site", env: env, args: append([]string{"npm"}, args...)})
-}
-
-// needNpm says what to run first where -only left out the step that installs node_modules.
-func (s *session) needNpm() error {
-	if _, err := os.Stat(filepath.Join(s.root, "site", "node_modules")); err != nil {
-		return errors.New("site/node_modules is missing: name npm in -only too, before this")
-	}
-	return nil
-}
-
-// edgeTests runs the tests of the worker.
-func (s *session) edgeTests() error { return s.onEdge("test:edge") }
-
-func (s *session) edgeBench() error { return s.onEdge("bench:edge") }
-
-// onEdge builds the worker in a folder of its own and runs an npm script that looks at it.
-func (s *session) onEdge(script string) error {
-	if err := s.needNpm(); err != nil {
-		return err
-	}
-	dir, err := os.MkdirTemp("", "kaenlog-edge-")
-	if err != nil {
-		return err
-	}
-	defer os.RemoveAll(dir)
-	build := program("go", "run", "./scripts/site", "edge", "-bare", "-out="+dir)
-	if err := s.show(build); err != nil {
-		return err
-	}
-	return s.npmWith([]browser{chromium}, []string{"EDGE=" + dir}, "run", script)
-}
-
-// needSite says what to run first where nothing is built. Whoever sets DIST has a site there.
-func (s *session) needSite() error {
-	if os.Getenv("DIST") != "" {
-		return nil
-	}
-	if _, err := os.Stat(filepath.Join(s.root, "dist", "manifest.json")); err != nil {
-		return errors.New("no built site in dist/: run `make build` first, or name build in -only too")
-	}
-	return nil
 }
 
 func (s *session) repro() error { return s.show(program("go", "run", "./scripts/site", "repro")) }
@@ -242,4 +226,13 @@ func (s *session) besideBench() error {
 		return err
 	}
 	return s.show(command{dir: benchDir, args: []string{"go", "run", "."}})
+}
+
+func (s *session) sizesBench() error {
+	table, err := s.ask(program("go", "run", "./scripts/site", "sizes"))
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(s.out, table)
+	return os.WriteFile(filepath.Join(s.root, benchDir, "SIZES.md"), []byte(table+"\n"), 0o644)
 }

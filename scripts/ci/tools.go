@@ -25,76 +25,61 @@ type need struct {
 	found    func(*session) bool
 	packages []string // Debian's
 	by       string   // what a person does who has no apt-get
-	optional bool
 }
 
-var needs = []need{
-	chromium.need("chromium"),
-	firefox.need("firefox-esr"),
-	webkit.need("webkit2gtk-driver"),
-	{
-		what:     "Xvfb (WebKitGTK needs a display, and nobody looks)",
-		found:    func(*session) bool { _, err := exec.LookPath("Xvfb"); return err == nil },
-		packages: []string{"xvfb"},
-		by:       "install Xvfb",
-	},
-	{
-		what:     "Hugo (a test builds an author's site with it)",
-		found:    (*session).hasHugo,
-		packages: []string{"hugo"},
-		by:       "install Hugo, or name it in HUGO",
-	},
-	{
-		what:     "a C compiler (the race detector links with it)",
-		found:    (*session).hasCompiler,
-		packages: []string{"gcc", "libc6-dev"},
-		by:       "install gcc or clang",
-	},
-	{
-		what:     "Thai fonts (screenshots without them show boxes)",
-		found:    (*session).hasThaiFont,
-		packages: []string{"fonts-thai-tlwg"},
-		by:       "install the TLWG fonts",
-		optional: true,
-	},
+var (
+	compiler = need{"a C compiler", (*session).hasCompiler, []string{"gcc", "libc6-dev"},
+		"install gcc or clang"}
+	thaiFonts = need{"the Thai fonts", (*session).hasThaiFont, []string{"fonts-thai-tlwg"},
+		"install the TLWG fonts"}
+	hugo = need{"Hugo", onPath(cmp.Or(os.Getenv("HUGO"), "hugo")), []string{"hugo"},
+		"install Hugo, or set HUGO to its path"}
+	webkit = need{"WebKitGTK", onPath("WebKitWebDriver", "xvfb-run", "xauth"),
+		[]string{"webkit2gtk-driver", "xvfb", "xauth"},
+		"install WebKitWebDriver and xvfb-run (Linux only)"}
+)
+
+func onPath(programs ...string) func(*session) bool {
+	return func(*session) bool {
+		return !slices.ContainsFunc(programs, func(name string) bool {
+			_, err := exec.LookPath(name)
+			return err != nil
+		})
+	}
 }
 
-// installTools finds what the checks need and installs Debian's packages where something is
-// missing and this user may.
+// require returns errMissingTool, with what to do, unless n is installed.
+func (s *session) require(n need) error {
+	if n.found(s) {
+		return nil
+	}
+	return fmt.Errorf("%w: %s", errMissingTool, n.by)
+}
+
+// installTools tries to install the tier's missing system packages. Each check reports what it
+// still lacks.
 //
-// Errors: Node is missing or too old; CHROME, FIREFOX or WEBKIT names no program (then nothing is
-// installed in its place); something is missing that cannot be installed from here.
-// Each says what to do.
+// Errors: Node is missing or too old; CHROME or FIREFOX names no program.
 func (s *session) installTools() error {
-	if err := s.checkNode(); err != nil {
+	if err := errors.Join(s.checkNode(), checkGiven()); err != nil {
 		return err
 	}
-	if err := checkGiven(); err != nil {
-		return err
+	needs := []need{chromium.need("chromium"), compiler, thaiFonts}
+	if s.full {
+		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo)
 	}
 	missing := missingNeeds(s, needs)
-	if len(missing) > 0 {
-		if err := s.aptInstall(missing); err != nil {
-			return err
-		}
-		missing = missingNeeds(s, missing)
+	if len(missing) == 0 {
+		return nil
 	}
-	var faults []error
-	for _, n := range missing {
-		text := fmt.Sprintf("%s is missing: %s (Debian: apt-get install %s)", n.what, n.by,
-			strings.Join(n.packages, " "))
-		if n.optional {
-			fmt.Fprintln(s.out, "note:", text)
-			continue
-		}
-		faults = append(faults, errors.New(text))
+	if err := s.aptInstall(missing); err != nil {
+		fmt.Fprintln(s.out, "note:", err)
 	}
-	for _, b := range browsers {
-		if path, err := b.path(); err == nil {
-			fmt.Fprintf(s.out, "%s: %s\n", b.name, path)
-		}
+	for _, n := range missingNeeds(s, missing) {
+		fmt.Fprintf(s.out, "note: could not install %s: %s (Debian: apt-get install %s)\n", n.what,
+			n.by, strings.Join(n.packages, " "))
 	}
-	return errors.Join(faults...)
+	return nil
 }
 
 func missingNeeds(s *session, all []need) []need {
@@ -161,11 +146,6 @@ func (s *session) hasCompiler() bool {
 		return false
 	}
 	_, err = exec.LookPath(strings.Fields(cc)[0])
-	return err == nil
-}
-
-func (s *session) hasHugo() bool {
-	_, err := exec.LookPath(cmp.Or(os.Getenv("HUGO"), "hugo"))
 	return err == nil
 }
 

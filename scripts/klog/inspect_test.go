@@ -19,7 +19,7 @@ import (
 
 // dumpsFile holds what klog prints of some files, for the tests in site/ too: there the program
 // of the page must say the same of the same bytes.
-const dumpsFile = "../../site/tests/dumps.json"
+const dumpsFile = "../../site/tests/fixtures/dumps.json"
 
 // dumped is one file, and what klog dump says of it.
 type dumped struct {

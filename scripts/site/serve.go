@@ -17,8 +17,8 @@ import (
 )
 
 // contentSecurityPolicy is the strictest that the pages work under: every script, style, worker
-// and fetch from their own origin, WebAssembly, and one Trusted Types policy. README.md has the
-// same for whoever hosts the site. A page that needs more is to be changed.
+// and fetch from their own origin, WebAssembly, and one Trusted Types policy. The manual has
+// the same for hosts. A page that needs more is to be changed.
 const contentSecurityPolicy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; " +
 	"style-src 'self'; img-src 'self'; connect-src 'self'; manifest-src 'self'; " +
 	"base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; " +

@@ -10,7 +10,7 @@ import { after, before, test } from "node:test";
 import { chromium } from "@playwright/test";
 
 import { chromium as settings } from "../../playwright.config.js";
-import { POLICY } from "../policy.js";
+import { POLICY } from "../support/policy.js";
 import { built, start } from "./edge.js";
 
 /** @type {Awaited<ReturnType<typeof start>>} */

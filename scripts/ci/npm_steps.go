@@ -1,0 +1,109 @@
+package main
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+)
+
+func (s *session) jsCheck() error { return s.npmRun("check", nil) }
+
+func (s *session) nodeTests() error { return s.onSite("test:node") }
+
+func (s *session) browserTests() error {
+	if s.full {
+		return s.onSite("test:browser", chromium)
+	}
+	return s.onSite("test:smoke", chromium)
+}
+
+func (s *session) firefoxTests() error { return s.onSite("test:firefox", firefox) }
+
+func (s *session) webkitTests() error {
+	if err := s.require(webkit); err != nil {
+		return err
+	}
+	return s.onSite("test:webkit")
+}
+
+func (s *session) generatorTests() error {
+	if err := s.require(hugo); err != nil {
+		return err
+	}
+	return s.onSite("test:generators", chromium)
+}
+
+func (s *session) installTests() error { return s.onSite("test:install") }
+
+func (s *session) browserBench() error { return s.onSite("bench", chromium) }
+
+func (s *session) siteBench() error { return s.onSite("bench:site", chromium) }
+
+// onSite runs an npm script that needs the built site.
+func (s *session) onSite(script string, used ...browser) error {
+	if err := errors.Join(s.needNpm(), s.needSite()); err != nil {
+		return err
+	}
+	return s.npmRun(script, nil, used...)
+}
+
+// npmRun runs an npm script of site/, with the paths of its browsers added to env.
+func (s *session) npmRun(script string, env []string, used ...browser) error {
+	if err := s.needNpm(); err != nil {
+		return err
+	}
+	for _, b := range used {
+		path, err := b.path()
+		if errors.Is(err, errMissingTool) && b.name == chromium.name {
+			if downloaded, ok := s.downloadChromium(); ok {
+				path, err = downloaded, nil
+			}
+		}
+		if err != nil {
+			return err
+		}
+		env = append(env, b.env+"="+path)
+	}
+	return s.show(command{dir: "site", env: env, args: []string{"npm", "run", script}})
+}
+
+// needNpm says what to run first where -only left out the step that installs node_modules.
+func (s *session) needNpm() error {
+	if _, err := os.Stat(filepath.Join(s.root, "site", "node_modules")); err != nil {
+		return errors.New("site/node_modules is missing: name npm in -only too, before this")
+	}
+	return nil
+}
+
+// edgeTests runs the tests of the worker.
+func (s *session) edgeTests() error { return s.onEdge("test:edge") }
+
+func (s *session) edgeBench() error { return s.onEdge("bench:edge") }
+
+// onEdge builds the worker in a folder of its own and runs an npm script that looks at it.
+func (s *session) onEdge(script string) error {
+	if err := s.needNpm(); err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "kaenlog-edge-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	build := program("go", "run", "./scripts/site", "edge", "-bare", "-out="+dir)
+	if err := s.show(build); err != nil {
+		return err
+	}
+	return s.npmRun(script, []string{"EDGE=" + dir}, chromium)
+}
+
+// needSite says what to run first where nothing is built. Whoever sets DIST has a site there.
+func (s *session) needSite() error {
+	if os.Getenv("DIST") != "" {
+		return nil
+	}
+	if _, err := os.Stat(filepath.Join(s.root, "dist", "manifest.json")); err != nil {
+		return errors.New("no built site in dist/: run `make build` first, or name build in -only too")
+	}
+	return nil
+}

@@ -1,0 +1,124 @@
+// What was released of the site and the npm package is still in the build. Each folder in
+// fixtures/ is the record of one release and is never edited. See site/docs/compatibility.md.
+
+import assert from "node:assert/strict";
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { fileURLToPath, pathToFileURL } from "node:url";
+
+import { ts } from "@custom-elements-manifest/analyzer";
+
+import { dist } from "../support/dist.js";
+import { pages } from "../support/pages.js";
+
+const fixtures = fileURLToPath(new URL("../fixtures/", import.meta.url));
+const readJSON = (name) => JSON.parse(readFileSync(join(dist, name), "utf8"));
+
+/** Fails for each recorded line that features lacks. Additions pass. */
+function requireReleased(name, features) {
+  const current = new Set(features);
+  if (process.env.RECORD_RELEASE) {
+    const folder = join(fixtures, process.env.RECORD_RELEASE);
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, name), `${[...current].sort().join("\n")}\n`, { flag: "wx" });
+  }
+  for (const release of readdirSync(fixtures).filter((folder) => /^v\d/.test(folder))) {
+    const lines = readFileSync(join(fixtures, release, name), "utf8").trimEnd().split("\n");
+    assert.deepEqual(lines.filter((line) => !current.has(line)), []);
+  }
+}
+
+test("file names, page URLs and anchors", () => {
+  const files = readJSON("manifest.json").files.map(({ path }) => path)
+    .filter((path) => !/\.[0-9a-f]{10}\./.test(path));
+  // Ids that only connect labels, descriptions and SVG fills are not link targets.
+  const anchors = pages.flatMap(({ file, html }) =>
+    [...html.matchAll(/<(?!(?:input|p|figcaption|pattern)\b)\w+[^>]* id="([^"]+)"/g)]
+      .map(([, id]) => `${file}#${id}`));
+  requireReleased("urls.txt", [...files, ...anchors]);
+});
+
+test("package exports and the element's manifest", () => {
+  const { name, exports } = readJSON("embed/package.json");
+  const features = Object.keys(exports).map((path) => `import ${name}${path.slice(1)}`);
+  for (const module of readJSON("embed/custom-elements.json").modules) {
+    features.push(...module.exports.map((each) => `${module.path} ${each.kind} ${each.name}`));
+    for (const element of module.declarations.filter(({ tagName }) => tagName)) {
+      for (const [kind, items] of Object.entries(element)) {
+        if (!Array.isArray(items)) continue;
+        features.push(...items.map((item) => `<${element.tagName}> ${kind} "${item.name}"`));
+      }
+    }
+  }
+  requireReleased("package.txt", features);
+});
+
+/** Flattens a type to one line for each member, parameter and alternative of a union. */
+function* typeLines(checker, file, path, type, expand = false) {
+  const lines = (suffix, inner) => typeLines(checker, file, path + suffix, inner);
+  const typeOf = (symbol) => checker.getTypeOfSymbolAtLocation(symbol, file);
+  if (!expand && type.aliasSymbol) yield `${path}: ${checker.typeToString(type)}`;
+  else if (type.isUnion()) for (const each of type.types) yield* lines("", each);
+  else if (checker.isArrayType(type)) yield* lines("[]", checker.getTypeArguments(type)[0]);
+  else if (type.getCallSignatures().length > 0) {
+    for (const signature of type.getCallSignatures()) {
+      for (const [i, parameter] of signature.parameters.entries()) {
+        yield* lines(`(${i})`, typeOf(parameter));
+      }
+      yield* lines("()", signature.getReturnType());
+    }
+  } else if (expand || type.objectFlags & ts.ObjectFlags.Anonymous) {
+    yield path;
+    for (const member of type.getProperties()) {
+      const isBuiltIn = /\/lib\.[\w.]+$/.test(member.declarations[0].getSourceFile().fileName);
+      if (!isBuiltIn) yield* lines(`.${member.name}`, typeOf(member));
+    }
+  } else yield `${path}: ${checker.typeToString(type)}`;
+}
+
+test("TypeScript declarations", () => {
+  const names = ["klog.d.mts", "element.d.mts"];
+  const program = ts.createProgram(names.map((name) => join(dist, "embed", name)), {
+    strict: true, types: [], target: ts.ScriptTarget.ES2022, module: ts.ModuleKind.NodeNext,
+    noErrorTruncation: true,
+  });
+  const checker = program.getTypeChecker();
+  requireReleased("types.txt", names.flatMap((name) => {
+    const file = program.getSourceFile(join(dist, "embed", name));
+    return checker.getExportsOfModule(checker.getSymbolAtLocation(file)).flatMap((symbol) => {
+      const type = symbol.flags & ts.SymbolFlags.Type ? checker.getDeclaredTypeOfSymbol(symbol)
+        : checker.getTypeOfSymbolAtLocation(symbol, file);
+      return [...typeLines(checker, file, `${name} ${symbol.name}`, type, true)];
+    });
+  }));
+});
+
+/** Lists the path and type of every value in a result. */
+function fieldsOf(path, value) {
+  if (Array.isArray(value)) return value.flatMap((item) => fieldsOf(`${path}[]`, item));
+  if (value?.constructor !== Object) return [`${path}: ${value?.constructor.name ?? value}`];
+  return Object.entries(value).flatMap(([key, field]) => fieldsOf(`${path}.${key}`, field));
+}
+
+test("results of the JavaScript API", async () => {
+  const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")));
+  const klog = await loadKlog({ worker: false });
+  const segment = readFileSync(new URL(
+    "../../../scripts/compat/testdata/v1/demo/produce/00000000000000000000.log", import.meta.url));
+  requireReleased("results.txt", fieldsOf("klog", {
+    version: klog.version,
+    rung: klog.rung,
+    produceDemo: await klog.produceDemo({ acks: 1, batches: 3, truncateTail: true, nowMs: 5 }),
+    dedupDemo: await klog.dedupDemo({ pid: 1000, seq: "7..9", resend: true }),
+    recoveryDemo: await klog.recoveryDemo({ dir: "data" }),
+    run: await klog.run("version"),
+    inspect: await klog.inspect(segment.subarray(0, -9), { records: true, name: "a.log" }),
+    powerCut: await klog.experiment("power-cut", { acks: 1, syncFirst: false, cut: "answer" }),
+    resend: await klog.experiment("resend",
+      { idempotent: true, segmentBytes: 256, moves: "lose-ack,again:1,lose-request,restart" }),
+    cut: await klog.experiment("cut", { at: 300, truncate: false }),
+    everyCut: await klog.experiment("every-cut", { from: 210, to: 215 }),
+    stop: klog.stop(),
+  }));
+});

@@ -1,0 +1,37 @@
+// Each delivery mode prints the golden bytes in WebKitGTK.
+
+import { test } from "node:test";
+
+import { built, host } from "../support/deploy.js";
+import { makeDisk } from "../support/disk.js";
+import { pageOf } from "../support/element.js";
+import { languages, sizes } from "../support/fixture.js";
+import { startBrowser } from "./webdriver.js";
+
+test("WebKitGTK", async (t) => {
+  const server = await host();
+  t.after(server.close);
+  server.deploy("/", built().set("lesson/index.html", Buffer.from(pageOf())));
+  const disk = makeDisk();
+  t.after(disk.remove);
+  const browser = await startBrowser(t);
+
+  async function run(url, demo, scope = `section[data-demo=${demo}]`) {
+    await browser.goto(url);
+    await browser.press(scope, "Run");
+    await browser.expectStatus(scope, languages.en.identical(sizes[demo]));
+  }
+
+  const demos = `${server.origin}/en/demos.html`;
+  for (const demo of Object.keys(sizes)) await t.test(`runs ${demo}`, () => run(demos, demo));
+  await t.test("runs embedded", () => run(`${server.origin}/lesson/`, "recovery", "klog-demo"));
+  await t.test("runs offline", async () => {
+    await browser.goto(`${server.origin}/en/`);
+    await browser.press("footer", "Save the course");
+    await browser.expectStatus("footer", "The whole course is saved");
+    await server.goDown();
+    await run(`${server.origin}/en/07-idem.html`, "dedup");
+  });
+  await t.test("runs from the zip", () => run(disk.urlOf("en/demos.html"), "produce"));
+  await t.test("runs from the single file", () => run(disk.singleURL("#/en/demos.html"), "dedup"));
+});

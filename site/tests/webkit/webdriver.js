@@ -1,0 +1,58 @@
+// A minimal W3C WebDriver client for WebKitGTK, which Playwright cannot drive.
+
+import { spawn } from "node:child_process";
+
+import { expect } from "@playwright/test";
+
+import { freePort } from "../support/free-port.js";
+
+/** Waits until an assertion passes. */
+const eventually = (assertion) => expect(assertion).toPass({ timeout: 60_000 });
+
+/** Starts a browser that ends with the test t. WEBKIT may name another MiniBrowser. */
+export async function startBrowser(t) {
+  const port = await freePort();
+  const driver = spawn("WebKitWebDriver", ["--host=127.0.0.1", `--port=${port}`], {
+    stdio: "ignore",
+    env: { ...process.env, GDK_BACKEND: "x11", WEBKIT_SKIA_ENABLE_CPU_RENDERING: "1" },
+  });
+  let base = `http://127.0.0.1:${port}`;
+  async function send(method, path, body) {
+    const response = await fetch(base + path,
+      { method, body: JSON.stringify(body), signal: AbortSignal.timeout(60_000) });
+    const { value } = await response.json();
+    if (!response.ok) throw new Error(`${path}: ${value.error}: ${value.message}`);
+    return value;
+  }
+  t.after(() => send("DELETE", "").finally(() => driver.kill()));
+
+  await eventually(() => send("GET", "/status"));
+  const binary = process.env.WEBKIT;
+  const { sessionId } = await send("POST", "/session", { capabilities: {
+    alwaysMatch: binary ? { "webkitgtk:browserOptions": { binary, args: ["--automation"] } } : {},
+  } });
+  base += `/session/${sessionId}`;
+
+  /** Waits for an element that contains text, inside scope or its shadow root. */
+  async function find(scope, selector, text) {
+    const script = `const [scope, selector, text] = arguments;
+      const host = document.querySelector(scope);
+      const all = [...(host.shadowRoot ?? host).querySelectorAll(selector)];
+      const found = all.find((each) => each.innerText.includes(text) && !each.disabled);
+      if (!found) throw new Error("no " + text + " in: " + all.map((each) => each.innerText));
+      found.scrollIntoView({ block: "center" });
+      return found;`;
+    let element;
+    await eventually(async () => {
+      element = await send("POST", "/execute/sync", { script, args: [scope, selector, text] });
+    });
+    return Object.values(element)[0];
+  }
+
+  return {
+    goto: (url) => send("POST", "/url", { url }),
+    press: async (scope, name) =>
+      send("POST", `/element/${await find(scope, "button", name)}/click`, {}),
+    expectStatus: (scope, text) => find(scope, "[role=status]", text),
+  };
+}
