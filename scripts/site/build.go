@@ -9,6 +9,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"sync"
 
 	"kaenlog/scripts/site/page"
 )
@@ -76,7 +77,7 @@ func assemble(
 		name  string
 		steps []func() error
 	}{
-		{"compiling the engine to WebAssembly", []func() error{b.program, b.httpAPI}},
+		{"compiling the engine to WebAssembly", []func() error{b.compile, b.program, b.httpAPI}},
 		{"bundling scripts and styles", []func() error{inMemory(b.scripts), inMemory(b.embed),
 			b.copies, inMemory(b.packageFiles)}},
 		{"rendering pages", append(extras, inMemory(b.pages), inMemory(b.offline))},
@@ -104,19 +105,32 @@ type builder struct {
 	assets      page.Assets
 	npm         npmPackage
 	lessonTerms []byte // of what is shipped without the API
-	programText string // as packedProgram gives it
+
+	lessonWasm, edgeWasm wasmModule
 }
 
-// program compiles the chapters' wasm module.
-func (b *builder) program() error {
-	lesson, err := b.tools.compile(lessonProgram)
+// wasmModule is a compiled module and its gzip form.
+type wasmModule struct{ raw, gzip []byte }
+
+// compile builds both wasm modules at once: linking and compressing them dominates a warm build.
+func (b *builder) compile() error {
+	modules, err := b.tools.compile(lessonProgram, edgeProgram)
 	if err != nil {
 		return err
 	}
-	name, err := b.out.addHashed("assets/klog", ".wasm", lesson)
+	var both sync.WaitGroup
+	both.Go(func() { b.lessonWasm = wasmModule{modules[0], gzipped(modules[0])} })
+	both.Go(func() { b.edgeWasm = wasmModule{modules[1], gzipped(modules[1])} })
+	both.Wait()
+	return nil
+}
+
+// program adds the chapters' wasm module.
+func (b *builder) program() error {
+	name, err := b.out.addHashed("assets/klog", ".wasm", b.lessonWasm.raw)
 	b.assets.EngineManifest.Wasm = name
-	b.assets.EngineManifest.WasmRawSize = int64(len(lesson))
-	b.assets.EngineManifest.WasmGzipSize = gzipSize(lesson)
+	b.assets.EngineManifest.WasmRawSize = int64(len(b.lessonWasm.raw))
+	b.assets.EngineManifest.WasmGzipSize = int64(len(b.lessonWasm.gzip))
 	return err
 }
 

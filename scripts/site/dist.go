@@ -60,12 +60,9 @@ func (d *diskMaker) engineScript() ([]byte, error) {
 	}})
 }
 
-// packedProgram gives the program as a text that a script can hold; it is packed once.
+// packedProgram gives the program as a text that a script can hold, as pack does.
 func (b *builder) packedProgram() string {
-	if b.programText == "" {
-		b.programText = pack(b.out[b.assets.EngineManifest.Wasm])
-	}
-	return b.programText
+	return base64.StdEncoding.EncodeToString(b.lessonWasm.gzip)
 }
 
 // pack gives data as a text that a script can hold and unpack: gzip, in base64.

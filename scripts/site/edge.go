@@ -69,10 +69,11 @@ func edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer
 
 // worker makes a worker of a program and of the script around it, in the folder out.
 func (t toolchain) worker(pkg, entry string, glue map[string]string, out string) error {
-	wasm, err := t.compile(pkg)
+	modules, err := t.compile(pkg)
 	if err != nil {
 		return err
 	}
+	wasm := modules[0]
 	bundles := &bundler{site: filepath.Join(t.root, "site"), inputs: map[string]bool{}}
 	script, err := bundles.worker(entry, glue, map[string]any{
 		"__KLOG_EDGE__": edgeTable(hashOf(wasm)),

@@ -9,10 +9,7 @@ import (
 // httpAPI makes what a page needs to ask the demos' API without a server: the program of the edge,
 // and the script of a worker that runs it. Nothing else on the site needs either.
 func (b *builder) httpAPI() error {
-	wasm, err := b.tools.compile(edgeProgram)
-	if err != nil {
-		return err
-	}
+	wasm := b.edgeWasm.raw
 	glue, err := b.tools.glue(pageRuntime)
 	if err != nil {
 		return err
@@ -25,21 +22,13 @@ func (b *builder) httpAPI() error {
 		return err
 	}
 	api := page.HTTP{WasmRawSize: int64(len(wasm)), WasmSHA256: sumOf(wasm)}
-	var sum int64
-	for _, one := range []struct {
-		base, ext string
-		data      []byte
-		name      *string
-	}{
-		{"assets/http", ".wasm", wasm, &api.Wasm},
-		{"assets/http-worker", ".js", script, &api.WorkerJS},
-	} {
-		if *one.name, err = b.out.addHashed(one.base, one.ext, one.data); err != nil {
-			return err
-		}
-		sum += gzipSize(one.data)
+	if api.Wasm, err = b.out.addHashed("assets/http", ".wasm", wasm); err != nil {
+		return err
 	}
-	api.PriceMB = megabytes(sum)
+	if api.WorkerJS, err = b.out.addHashed("assets/http-worker", ".js", script); err != nil {
+		return err
+	}
+	api.PriceMB = megabytes(int64(len(b.edgeWasm.gzip)) + gzipSize(script))
 	b.assets.HTTP = api
 	return nil
 }

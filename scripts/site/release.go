@@ -59,7 +59,7 @@ func release(ctx context.Context, root, out string, stdout io.Writer) error {
 // addKlogArchive adds one platform's binary, packed with its licences, to files.
 func (b *builder) addKlogArchive(files output, goos, goarch string) error {
 	env := targetEnv(goos, goarch)
-	binary, err := b.tools.binary(nativeProgram, env)
+	built, err := b.tools.binaries(env, []string{nativeProgram})
 	if err != nil {
 		return err
 	}
@@ -70,10 +70,10 @@ func (b *builder) addKlogArchive(files output, goos, goarch string) error {
 	name := fmt.Sprintf("klog-%s-%s-%s", b.npm.Version, goos, goarch)
 	contents := output{name + "/" + licencesFile: licencesText(licences)}
 	if goos == "windows" {
-		contents[name+"/klog.exe"] = binary
+		contents[name+"/klog.exe"] = built[0]
 		files[name+".zip"], err = zipArchive(contents)
 	} else {
-		contents[name+"/klog"] = binary
+		contents[name+"/klog"] = built[0]
 		files[name+".tar.gz"], err = tarball(contents, name+"/klog")
 	}
 	return err

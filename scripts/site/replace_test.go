@@ -334,7 +334,7 @@ func TestTheNextBuildTellsOfAKilledOneAndRemovesNothing(t *testing.T) {
 		t.Fatal("a folder without sources was built")
 	}
 	lines := strings.Split(strings.TrimSuffix(said.String(), "\n"), "\n")
-	if len(lines) != 2 ||
+	if len(lines) != 3 || !strings.HasPrefix(lines[2], "compiling") ||
 		!strings.Contains(lines[0], filepath.Join(beside, ".dist-111", workOld)) ||
 		!strings.HasSuffix(lines[1], filepath.Join(beside, ".dist-222")) {
 		t.Errorf("said %q, want a line for each of the two", lines)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -45,37 +46,44 @@ func targetEnv(goos, goarch string) []string {
 
 var browserEnv = targetEnv("js", "wasm")
 
-// compile builds the program pkg (an import path, ./… included) and gives its bytes. The same
+// compile builds the main packages pkgs and returns their wasm modules in order. The same
 // sources and toolchain give the same bytes in any folder: no paths, no version control stamp,
 // no build id.
 //
 // Nothing is inlined (-l): in WebAssembly a copy of a function's body costs more than a call to
 // it, in code and in the tables that the runtime keeps beside it. The program is a twelfth
 // lighter to send, and the demos take as long as before.
-func (t toolchain) compile(pkg string) ([]byte, error) {
-	wasm, err := t.binary(pkg, browserEnv, "-gcflags=all=-l")
-	if err != nil {
-		return nil, err
+func (t toolchain) compile(pkgs ...string) ([][]byte, error) {
+	modules, err := t.binaries(browserEnv, pkgs, "-gcflags=all=-l")
+	for i := 0; err == nil && i < len(modules); i++ {
+		modules[i], err = packData(modules[i])
 	}
-	return packData(wasm)
+	return modules, err
 }
 
-// binary builds pkg, stripped and reproducibly, for the target that env names.
-func (t toolchain) binary(pkg string, env []string, flags ...string) ([]byte, error) {
+// binaries builds pkgs, stripped and reproducibly, for the target that env names.
+func (t toolchain) binaries(env, pkgs []string, flags ...string) ([][]byte, error) {
 	dir, err := os.MkdirTemp("", "kaenlog-build-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	out := filepath.Join(dir, "program")
-	args := append([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid="},
-		flags...)
-	all := []string{"GOTMPDIR=" + dir} // go leaves a folder when it is ended
-	all = append(all, env...)
-	if _, err := t.run(all, append(args, "-o", out, pkg)...); err != nil {
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", dir}
+	env = append([]string{"GOTMPDIR=" + dir}, env...) // go leaves a folder when it is ended
+	if _, err := t.run(env, slices.Concat(args, flags, pkgs)...); err != nil {
 		return nil, err
 	}
-	return os.ReadFile(out)
+	built := make([][]byte, len(pkgs))
+	for i, pkg := range pkgs {
+		name := filepath.Base(pkg)
+		if slices.Contains(env, "GOOS=windows") {
+			name += ".exe"
+		}
+		if built[i], err = os.ReadFile(filepath.Join(dir, name)); err != nil {
+			return nil, err
+		}
+	}
+	return built, nil
 }
 
 // wasmExec gives the toolchain's own support script. It refuses one whose shape is unknown:
