@@ -1,5 +1,7 @@
 // Browser tests of a built site (DIST, or ../dist). See docs/testing.md for the tiers.
 
+import { existsSync } from "node:fs";
+
 import { defineConfig } from "@playwright/test";
 
 /**
@@ -18,11 +20,13 @@ const LEFT_OUT = [
   "ThirdPartyStoragePartitioning", "Translate",
 ];
 
+const SHELL = "/usr/bin/chromium-headless-shell";
+
 /** Chromium as every test and bench starts it. */
 export const chromium = {
   browserName: /** @type {const} */ ("chromium"),
   launchOptions: {
-    executablePath: process.env.CHROME || "/usr/bin/chromium",
+    executablePath: process.env.CHROME || (existsSync(SHELL) ? SHELL : "/usr/bin/chromium"),
     args: ["--disable-gpu", "--disable-quic", "--disable-background-networking",
       `--disable-features=${LEFT_OUT.join(",")}`],
   },
@@ -35,9 +39,9 @@ const firefox = {
   launchOptions: { executablePath: process.env.FIREFOX || "/usr/bin/firefox-esr" },
 };
 
-/** Firefox runs the smoke tests and the hosting matrix; in `make browsers`, everything. */
+/** What Firefox runs outside `make browsers`. The firefox tag marks faults that only it shows. */
 const inFirefox = process.env.BROWSER_TESTS === "all" ? /./
-  : /@smoke|(matrix|embed-hosts|pages-thai)\.spec/;
+  : /@smoke|@firefox|(matrix|embed-hosts)\.spec/;
 
 export default defineConfig({
   testDir: "tests/browser",

@@ -299,6 +299,7 @@ func TestEveryOperationSurvivesEveryCrash(t *testing.T) {
 	skipShort(t)
 	for _, o := range operations(t) {
 		t.Run(o.name, func(t *testing.T) {
+			t.Parallel()
 			seen := map[string]bool{}
 			var c counts
 			for _, way := range []struct {

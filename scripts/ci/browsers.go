@@ -18,8 +18,9 @@ type browser struct {
 }
 
 var (
-	chromium = browser{"Chromium", "CHROME", []string{"chromium", "chromium-browser",
-		"google-chrome", "google-chrome-stable", "chrome",
+	// The headless shell comes first: it runs the tests in a quarter less time.
+	chromium = browser{"Chromium", "CHROME", []string{"chromium-headless-shell", "chromium",
+		"chromium-browser", "google-chrome", "google-chrome-stable", "chrome",
 		"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 		"/Applications/Chromium.app/Contents/MacOS/Chromium",
 		`C:\Program Files\Google\Chrome\Application\chrome.exe`}}

@@ -69,8 +69,9 @@ var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
 	"./engine/partition", "./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog"}
 
-// sequentialSweeps are long tests in those packages that use one goroutine.
-const sequentialSweeps = "^TestEveryDamage|^TestRunThatFails"
+// sequentialSweeps are long tests in those packages that exercise no concurrency.
+const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +
+	"^TestAPageSaysOfAFile|^TestMemoryDoesNotGrow"
 
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }

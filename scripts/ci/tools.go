@@ -64,7 +64,7 @@ func (s *session) installTools() error {
 	if err := errors.Join(s.checkNode(), checkGiven()); err != nil {
 		return err
 	}
-	needs := []need{chromium.need("chromium"), compiler, thaiFonts}
+	needs := []need{chromium.need("chromium-headless-shell"), compiler, thaiFonts}
 	if s.full {
 		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo)
 	}

@@ -26,6 +26,7 @@ type mutation struct {
 	name     string
 	edits    []edit
 	packages []string // the smallest set whose tests must fail, as go test takes them
+	run      string   // a -run pattern, where slow tests would come before the one that fails
 	race     bool     // with the race detector
 }
 
@@ -208,7 +209,7 @@ func (r runner) test(ctx context.Context, dir string, m mutation) (result, error
 	ctx, cancel := context.WithTimeout(ctx, r.timeout+time.Minute)
 	defer cancel()
 	args := []string{"test", "-json", "-vet=off", "-count=1", "-failfast",
-		"-timeout=" + r.timeout.String()}
+		"-timeout=" + r.timeout.String(), "-run=" + m.run}
 	if m.race {
 		args = append(args, "-race")
 	}

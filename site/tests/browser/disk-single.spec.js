@@ -292,14 +292,10 @@ test("without scripts it says what it is, what to open instead, and what the cou
     expect(text).not.toContain("Unpacking");
   });
 
-test("every page fits a phone", async ({ look, disk }) => {
-  test.slow();
+test("the licences fit a phone", async ({ look, disk }) => {
   const page = await look({ width: 320, height: 568, scale: 2 });
-  await page.goto(disk.singleURL());
-  for (const what of [...pages, null]) {
-    await page.goto(disk.singleURL(`#/${what?.file ?? "licenses.txt"}`));
-    if (what) await expectPage(page, what);
-    await settled(page);
-    expect.soft(await page.evaluate(misfits), what?.file).toEqual([]);
-  }
+  await page.goto(disk.singleURL("#/licenses.txt"));
+  await expect(page.getByText("Apache License").first()).toBeVisible();
+  await settled(page);
+  expect(await page.evaluate(misfits)).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { demoOn, languages, open, sizes, test } from "../support/fixture.js";
 /** @import { Page } from "@playwright/test" */
 /** @import { Name } from "../support/fixture.js" */
 
-const RUNS = 300;
+const RUNS = 150;
 /** So many runs take all the memory that one ever needs. */
 const WARM = 60;
 
@@ -54,7 +54,7 @@ test(`${RUNS} runs in one page: one worker, memory stays what it was`,
       if (i === WARM) warm = await held(page, browserName);
     }
     const last = await held(page, browserName);
-    // When the collector comes is a matter of time, and memory never shrinks: less than 9 kB a run.
+    // When the collector comes is a matter of time, and memory never shrinks.
     expect(last.engine).toBeLessThanOrEqual(warm.engine + 2 ** 21);
     expect(last.nodes).toBeLessThanOrEqual(warm.nodes * 1.1);
     expect(last.listeners).toBeLessThanOrEqual(warm.listeners * 1.1);

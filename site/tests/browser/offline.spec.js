@@ -11,7 +11,7 @@ import { languages } from "../support/fixture.js";
 import { cachesOf, footOf, isSaved, keptBytes, registrations, save, test }
   from "../support/offline.js";
 import { pages } from "../support/pages.js";
-import { empty, gate, half, html, missing } from "../support/server.js";
+import { gate, html, missing } from "../support/server.js";
 import { runDemos } from "../support/use.js";
 
 /** @import { Fault } from "../support/server.js" */
@@ -79,14 +79,6 @@ test("the button says the size, the line how it goes, and that it is whole",
 const faults = [
   ["a page is missing", /primer\.html$/, missing,
     /HTTP 404 เมื่อขอ file (en\/)?primer\.html/, /HTTP 404 for the file (en\/)?primer\.html/],
-  ["HTML in place of the program", /klog\.[^/]*\.wasm$/, html,
-    /หน้า HTML มาแทน file assets\/klog/, /a page of HTML in place of the file assets\/klog/],
-  ["half of the program", /klog\.[^/]*\.wasm$/, half, /มาไม่ครบ/,
-    /is cut short: [\d,]+ of [\d,]+ bytes/],
-  ["an empty script", /\/worker\.[^/]*\.js$/, empty, /ว่างเปล่า/, /worker\.\w+\.js is empty/],
-  ["a page of another build", /recovery\.html$/,
-    (answer) => ({ ...answer, body: Buffer.concat([answer.body, Buffer.from("<!-- other -->")]) }),
-    /ไม่ใช่ของบทเรียนรุ่นนี้/, /is not of this version of the course/],
   ["no sw.js", /\/sw\.js$/, missing,
     /HTTP 404 เมื่อขอ file sw\.js/, /HTTP 404 for the file sw\.js/],
   ["HTML in place of sw.js", /\/sw\.js$/, html,

@@ -234,6 +234,7 @@ for (const { path, lang, pictures } of illustrated.filter((each) => each.lang ==
 
 for (const [width, height] of /** @type {const} */ ([[360, 640], [320, 256]])) {
   test(`in a window of ${width} x ${height} a step is seen when it is taken`,
+    { tag: "@firefox" },
     async ({ page, site }) => {
       await page.setViewportSize({ width, height });
       for (const { path, lang, pictures } of illustrated.filter((each) => each.lang === "en")) {

@@ -34,24 +34,19 @@ function state(site, policy) {
  * A page under a policy is of no use to a reader who does not see why.
  * @typedef {object} Lack
  * @property {string} policy
- * @property {{ th: RegExp, en: RegExp }} [fails] it can't be run, and this is why
- * @property {{ th: RegExp, en: RegExp }} [makeshift] it runs in the page, and this is why
+ * @property {{ th: RegExp }} [fails] it can't be run, and this is why
+ * @property {{ th: RegExp }} [makeshift] it runs in the page, and this is why
  */
 
-/** @type {(what: string, token: string, directive: string) => RegExp} */
-const inEnglish = (what, token, directive) => new RegExp(
-  `^This page's policy \\(CSP\\) forbids ${what}: ${token} is missing in its ${directive}\\. `);
 /** @type {(what: string, token: string, directive: string) => RegExp} */
 const inThai = (what, token, directive) => new RegExp(
   `^policy \\(CSP\\) ของหน้านี้ไม่ให้${what} เพราะใน ${directive} ไม่มี ${token} · `);
 
 const worker = {
   th: inThai("เริ่ม worker", "'self'", "worker-src"),
-  en: inEnglish("the worker", "'self'", "worker-src"),
 };
 const script = {
   th: inThai("โหลด file ของ engine \\(engine\\.[^ ]+\\.js\\)", "kaen-log", "trusted-types"),
-  en: inEnglish("the engine's file engine\\.[^ ]+\\.js", "kaen-log", "trusted-types"),
 };
 
 /** @type {Record<string, string>} what nobody need be told of */
@@ -71,21 +66,18 @@ const lacks = {
     policy: policyWithout("script-src", "'wasm-unsafe-eval'"),
     fails: {
       th: inThai("ใช้ WebAssembly", "'wasm-unsafe-eval'", "script-src"),
-      en: inEnglish("WebAssembly", "'wasm-unsafe-eval'", "script-src"),
     },
   },
   "connect-src without 'self'": {
     policy: policyWithout("connect-src", "'self'"),
     fails: {
       th: inThai("โหลด file ของ engine \\(klog\\.[^ ]+\\.wasm\\)", "'self'", "connect-src"),
-      en: inEnglish("the engine's file klog\\.[^ ]+\\.wasm", "'self'", "connect-src"),
     },
   },
   "no connect-src": {
     policy: policyWith("connect-src", null),
     fails: {
       th: inThai("โหลด file ของ engine \\(klog\\.[^ ]+\\.wasm\\)", "'self'", "connect-src"),
-      en: inEnglish("the engine's file klog\\.[^ ]+\\.wasm", "'self'", "connect-src"),
     },
   },
   "worker-src 'none'": { policy: policyWith("worker-src", ["'none'"]), makeshift: worker },
@@ -125,7 +117,7 @@ for (const [name, policy] of Object.entries(harmless)) {
 for (const [name, lack] of Object.entries(lacks)) {
   test(`${name}, in a header`, async ({ page, site }) => {
     site.spoil(EVERYTHING, under(lack.policy));
-    for (const lang of langs) await runs({ page, site }, lang, lack);
+    await runs({ page, site }, "th", lack); // the hosting matrix has the English messages
   });
 }
 

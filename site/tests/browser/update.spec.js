@@ -41,7 +41,7 @@ const savedBuilds = async (page) => Object.keys(await cachesOf(page))
 
 const lang = "th";
 
-test("a new version is offered in all tabs, and taken in all when one takes it @smoke",
+test("a new version is offered in all tabs, and taken in all when one takes it",
   async ({ page, server, context }) => {
     const [first, second] = [built(), next(built())];
     const url = `${server.origin}/${languages[lang].path}`;

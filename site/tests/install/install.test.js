@@ -82,5 +82,5 @@ test("npm install from a git URL", () => {
   git("add", "--all");
   git("commit", "--quiet", "--no-gpg-sign", "--message=Snapshot");
   assert.deepEqual(checkPackage(`git+${pathToFileURL(repository)}`),
-    [...files, "klog.wasm", "package.json"].sort());
+    [...files, "README.th.md", "klog.wasm", "package.json"].sort());
 });
