@@ -27,7 +27,7 @@ func (b *bundler) options(entry string) api.BuildOptions {
 		Write:             false,
 		Metafile:          true,
 		Target:            api.ES2021,
-		Charset:           api.CharsetUTF8,
+		Charset:           api.CharsetASCII, // a classic script is decoded in its page's encoding
 		MinifyWhitespace:  true,
 		MinifyIdentifiers: true,
 		MinifySyntax:      true,

@@ -63,7 +63,8 @@ func TestBundlesAreTheSameFromTwoFolders(t *testing.T) {
 	if results[0] != results[1] {
 		t.Fatalf("two folders, two bundles:\n%s\n%s", results[0], results[1])
 	}
-	for _, want := range []string{"ไทย", `worker:"w.js"`, "import.meta.url", "color:#00f"} {
+	for _, want := range []string{`\u0E44\u0E17\u0E22`, `worker:"w.js"`, "import.meta.url",
+		"color:#00f"} {
 		if !strings.Contains(results[0], want) {
 			t.Errorf("no %q in %s", want, results[0])
 		}

@@ -56,6 +56,13 @@ func checkEmbed(t *testing.T, site map[string][]byte) {
 			t.Errorf("the package has no %s", asked)
 		}
 	}
+	for _, name := range p.Files {
+		nonASCII := regexp.MustCompile(`[^\x00-\x7f]+`)
+		if path.Ext(name) == ".js" && nonASCII.Match(site[embedDir+name]) {
+			t.Errorf("%s breaks in a page that is not UTF-8: escape %q", name,
+				nonASCII.Find(site[embedDir+name]))
+		}
+	}
 	checkIntegrity(t, site)
 	checkFrame(t, site)
 }

@@ -71,7 +71,8 @@ const lang = "th";
 
 test("a golden byte that is another: the place is told, and both texts and bytes",
   async ({ page, site, write }) => {
-    site.spoil(/klog-demo\.all\.js$/, changed("log end offset สุดท้าย 9", 4, 0x45));
+    const escaped = String.raw`log end offset \u0E2A\u0E38\u0E14\u0E17\u0E49\u0E32\u0E22 9`;
+    site.spoil(/klog-demo\.all\.js$/, changed(escaped, 4, 0x45));
     await write({ by: "all", sealed: false, tags: tag(`demo="produce" lang="${lang}"`) });
     const { host, run, status } = elementOn(page, 0, lang);
     await run.click();
