@@ -2,6 +2,7 @@ package demo_test
 
 import (
 	"errors"
+	"io/fs"
 	"path"
 	"strings"
 	"testing"
@@ -253,6 +254,21 @@ func TestRunThatFailsLeavesItsDirectoryUsable(t *testing.T) {
 				break // no call is that late
 			}
 		}
+	}
+}
+
+func TestAFileThatAnotherRunRemovesMeansTheDirectoryIsRefused(t *testing.T) {
+	fsys := vfstest.Memory()
+	do(t, fsys, "d", "produce", "truncate-tail=true")
+	fsys.FailIf(false, func(_ int, c vfstest.Call) error {
+		if c.Op == "open" && path.Ext(c.Name) == ".log" {
+			return fs.ErrNotExist
+		}
+		return nil
+	})
+	spec, o := parse(t, "dedup", "dir=d")
+	if _, err := demo.Do(spec, fsys, o); !errors.Is(err, demo.ErrForeign) {
+		t.Errorf("error %v, want ErrForeign", err)
 	}
 }
 

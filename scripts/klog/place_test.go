@@ -12,7 +12,10 @@ import (
 )
 
 func TestPlaceKeepsTheNameOfADirectoryBelowTheWorkingDirectory(t *testing.T) {
-	work := t.TempDir()
+	work, err := filepath.EvalSymlinks(t.TempDir()) // a link on macOS
+	if err != nil {
+		t.Fatal(err)
+	}
 	t.Chdir(work)
 	abs, err := filepath.Abs(".")
 	if err != nil {
