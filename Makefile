@@ -25,13 +25,13 @@ serve: ## build everything and serve it on 127.0.0.1 (PORT=8080, or the next fre
 build: ## build the complete static site into dist/ (OUT=dist, AT=https://its.address/)
 	@go run ./scripts/site build -out $(OUT) $(if $(AT),-at $(AT))
 
-dist: ## build it with its downloads for a disk: a zip and one file, in dist/downloads/ (OUT, AT)
+dist: ## build it with the offline zip and single file, in dist/downloads/ (OUT, AT)
 	@go run ./scripts/site dist -out $(OUT) $(if $(AT),-at $(AT))
 
 edge: ## build a worker for Cloudflare, the API and the site, into .build/edge/ (AT)
 	@go run ./scripts/site edge $(if $(AT),-at $(AT))
 
-edge-dev: edge ## run that worker here in Cloudflare's own runtime (PORT; npm's network, once)
+edge-dev: edge ## run that worker here in Cloudflare's own runtime (PORT; needs Node)
 	@test -e site/node_modules/.bin/wrangler || npm --prefix site ci --no-audit --no-fund
 	@WRANGLER_SEND_METRICS=false exec site/node_modules/.bin/wrangler dev \
 		-c .build/edge/wrangler.jsonc --ip 127.0.0.1 --port $(PORT)
@@ -40,8 +40,9 @@ install: ## install klog into PREFIX/bin (PREFIX=~/.local, DESTDIR)
 	@go build -o "$(BINDIR)/" ./scripts/klog
 	@echo "installed klog in $(BINDIR)"
 
-package: ## write the npm tarball, offline zip, klog archives and checksums to .build/release/
-	@go run ./scripts/site package
+package: OUT = .build/release
+package: ## write the npm tarball, offline zip, klog archives and checksums to .build/release/ (OUT)
+	@go run ./scripts/site package -out "$(OUT)"
 
 test: ## run the fast tier: lint, types, Go, Node and Chromium smoke tests
 	@go run ./scripts/ci
