@@ -18,12 +18,15 @@ type browser struct {
 }
 
 var (
-	// The headless shell comes first: it runs the tests in a quarter less time.
-	chromium = browser{"Chromium", "CHROME", []string{"chromium-headless-shell", "chromium",
-		"chromium-browser", "google-chrome", "google-chrome-stable", "chrome",
+	// Benchmarks need the browser that readers use: the headless shell gives other scores.
+	desktopChromium = browser{"Chromium", "CHROME", []string{"chromium", "chromium-browser",
+		"google-chrome", "google-chrome-stable", "chrome",
 		"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
 		"/Applications/Chromium.app/Contents/MacOS/Chromium",
 		`C:\Program Files\Google\Chrome\Application\chrome.exe`}}
+	// Tests prefer the headless shell, which runs them in a quarter less time.
+	chromium = browser{"Chromium", "CHROME",
+		append([]string{"chromium-headless-shell"}, desktopChromium.names...)}
 	firefox = browser{"Firefox", "FIREFOX", []string{"firefox-esr", "firefox",
 		"/Applications/Firefox.app/Contents/MacOS/firefox"}}
 	browsers = []browser{chromium, firefox}

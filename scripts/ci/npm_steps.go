@@ -35,9 +35,9 @@ func (s *session) generatorTests() error {
 
 func (s *session) installTests() error { return s.onSite("test:install") }
 
-func (s *session) browserBench() error { return s.onSite("bench", chromium) }
+func (s *session) browserBench() error { return s.onSite("bench", desktopChromium) }
 
-func (s *session) siteBench() error { return s.onSite("bench:site", chromium) }
+func (s *session) siteBench() error { return s.onSite("bench:site", desktopChromium) }
 
 // onSite runs an npm script that needs the built site.
 func (s *session) onSite(script string, used ...browser) error {

@@ -52,7 +52,7 @@ var slowChecks = []step{
 // runs, which print figures alone.
 var benchmarks = []step{
 	{"beside", "this log beside others, into scripts/bench/RESULTS.md", (*session).besideBench},
-	{"tools", "what the benchmarks need is installed", (*session).installTools},
+	{"tools", "what the benchmarks need is installed", (*session).installBenchTools},
 	{"npm", "development tools of site/, pinned by its lock file", (*session).installNpm},
 	{"go", "the engine", (*session).goBench},
 	{"build", "build the site and its downloads", (*session).build},

@@ -56,17 +56,24 @@ func (s *session) require(n need) error {
 	return fmt.Errorf("%w: %s", errMissingTool, n.by)
 }
 
-// installTools tries to install the tier's missing system packages. Each check reports what it
-// still lacks.
-//
-// Errors: Node is missing or too old; CHROME or FIREFOX names no program.
 func (s *session) installTools() error {
-	if err := errors.Join(s.checkNode(), checkGiven()); err != nil {
-		return err
-	}
 	needs := []need{chromium.need("chromium-headless-shell"), compiler, thaiFonts}
 	if s.full {
 		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo)
+	}
+	return s.install(needs...)
+}
+
+func (s *session) installBenchTools() error {
+	return s.install(desktopChromium.need("chromium"), thaiFonts)
+}
+
+// install tries to install the missing system packages. Each check reports what it still lacks.
+//
+// Errors: Node is missing or too old; CHROME or FIREFOX names no program.
+func (s *session) install(needs ...need) error {
+	if err := errors.Join(s.checkNode(), checkGiven()); err != nil {
+		return err
 	}
 	missing := missingNeeds(s, needs)
 	if len(missing) == 0 {
