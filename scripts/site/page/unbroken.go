@@ -34,7 +34,7 @@ func breakable(text string) template.HTML {
 		if len(name) < longName {
 			return name
 		}
-		rest := strings.TrimLeft(name, "_") // a line that ends there has no name in it
+		rest := strings.TrimLeft(name, "_./") // a line that ends there has no name in it
 		return name[:len(name)-len(rest)] + joints.ReplaceAllStringFunc(rest,
 			func(joint string) string { return joint[:1] + "<wbr>" + joint[1:] })
 	}))
