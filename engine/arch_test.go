@@ -52,7 +52,7 @@ var mayImport = map[string]struct {
 	who []string
 	fix string
 }{
-	"os": {[]string{"scripts/", "wasm/lesson", "wasm/edge"},
+	"os": {[]string{"scripts/", "wasm/lesson", "wasm/edge", "engine/vfs"}, // vfs: file locks
 		"the engine takes its file system and its words as parameters; use vfs.FS"},
 	"os/": {[]string{"scripts/", "wasm/lesson", "wasm/edge"},
 		"the engine takes its file system and its words as parameters; use vfs.FS"},
@@ -60,7 +60,7 @@ var mayImport = map[string]struct {
 		"the engine is given bytes and gives bytes back"},
 	"net/": {[]string{"scripts/", "wasm/httpapi", "wasm/edge"},
 		"the engine is given bytes and gives bytes back"},
-	"syscall": {[]string{"scripts/", "engine/vfs"}, // for the name of one error
+	"syscall": {[]string{"scripts/", "engine/vfs"},
 		"the engine runs on any file system; use vfs.FS"},
 	"syscall/js": {[]string{"wasm/bridge", "wasm/lesson", "wasm/edge"},
 		"let wasm/bridge talk to JavaScript"},

@@ -133,13 +133,11 @@ func (c *claimed) removeEarlier() error {
 	if err != nil {
 		return err
 	}
-	for _, name := range files {
-		if err := c.Remove(path.Join(c.dir, name)); err != nil {
-			return fmt.Errorf("removing an earlier demo's file: %w", err)
-		}
+	if err := c.removeFiles(files, dirs); err != nil {
+		return err
 	}
 	for i := len(dirs) - 1; i >= 0; i-- {
-		if err := c.Remove(path.Join(c.dir, dirs[i])); err != nil {
+		if err := c.removeDir(path.Join(c.dir, dirs[i])); err != nil {
 			return fmt.Errorf("removing an earlier demo's directory: %w", err)
 		}
 	}
@@ -167,7 +165,7 @@ func (c *claimed) abandon() error {
 		}
 	}
 	for i := len(c.made) - 1; i >= 0; i-- {
-		_ = c.Remove(c.made[i]) // stays where somebody's file is in it
+		_ = c.removeDir(c.made[i]) // stays where somebody's file is in it
 	}
 	return c.end()
 }
@@ -203,6 +201,7 @@ func tree(fsys vfs.FS, dir string) (files, dirs []string, err error) {
 		for _, e := range entries {
 			name := path.Join(sub, e.Name)
 			switch {
+			case isLockFile(e):
 			case e.Regular:
 				files = append(files, name)
 			case e.Dir:

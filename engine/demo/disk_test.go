@@ -3,6 +3,7 @@
 package demo_test
 
 import (
+	"errors"
 	"sync"
 	"testing"
 
@@ -43,4 +44,24 @@ func TestOfTwoRunsAtOnceOneGetsTheDirectory(t *testing.T) {
 		}
 	}
 	do(t, fsys, root+"/d", "dedup", "")
+}
+
+func TestDemoToleratesLockFilesButNotAWriter(t *testing.T) {
+	fsys, root := onDisk(t)
+	do(t, fsys, root, "dedup", "")
+	write(t, fsys, root+"/.lock", "")
+	write(t, fsys, root+"/idem/.lock", "")
+	before := contents(t, fsys, root)
+	unlock, err := vfs.Lock(fsys, root+"/idem-256", vfs.LockOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	spec, o := parse(t, "dedup", "")
+	o.Dir = root
+	if _, err := demo.Do(spec, fsys, o); !errors.Is(err, vfs.ErrInUse) {
+		t.Errorf("beside a writer: %v", err)
+	}
+	unlock()
+	sameContents(t, contents(t, fsys, root), before)
+	do(t, fsys, root, "dedup", "")
 }

@@ -76,6 +76,21 @@ type Partition struct {
 //
 // Errors: see segment.Open.
 func Open(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
+	if cfg.NowMs == nil {
+		return nil, fmt.Errorf("opening partition %s: a clock is missing", dir)
+	}
+	return load(fsys, dir, cfg, false)
+}
+
+// OpenReadOnly opens an existing partition without locking or changing it, and needs no clock.
+// Produce and TruncateTail return segment.ErrReadOnly.
+//
+// Errors: see segment.OpenReadOnly.
+func OpenReadOnly(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
+	return load(fsys, dir, cfg, true)
+}
+
+func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error) {
 	if cfg.MaxMessageBytes == 0 {
 		cfg.MaxMessageBytes = DefaultMaxMessageBytes
 	}
@@ -85,11 +100,13 @@ func Open(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
 	if cfg.Gate == nil {
 		cfg.Gate = NoReplicas{}
 	}
-	if cfg.NowMs == nil {
-		return nil, fmt.Errorf("opening partition %s: a clock is missing", dir)
-	}
 	p := &Partition{cfg: cfg, table: producer.NewTable()}
-	log, err := segment.Open(fsys, dir, cfg.Config, p.table.Observe)
+	openLog := segment.Open
+	if readOnly {
+		// Stopped, so that not even a duplicate is acknowledged: it may not be durable.
+		openLog, p.stopped = segment.OpenReadOnly, segment.ErrReadOnly
+	}
+	log, err := openLog(fsys, dir, cfg.Config, p.table.Observe)
 	if err != nil {
 		return nil, err
 	}

@@ -13,12 +13,10 @@
 // that of an entry which points into a record's value in which a whole batch stands, with a
 // right CRC and the very offset of the entry.
 //
-// Other files in the directory are left alone. A directory belongs to one process at a time:
-// nothing keeps a second one out, and two that append would each overwrite what the other
-// believes of the file's end.
+// Other files in the directory are left alone. A directory has one writer at a time: on OS
+// files, Open locks it. OpenReadOnly needs no lock.
 //
-// Differs from Kafka: it keeps a .lock in each log directory and locks it with the operating
-// system's means, which the file systems here don't have.
+// Differs from Kafka: it locks a whole data root, not each partition.
 //
 // Opening replays the last segment and writes nothing but what a missing log needs to
 // begin. Bytes after its last whole batch, a torn tail, make the log refuse appends until
@@ -40,7 +38,7 @@
 //	    before (package crashfs, rules 3 to 7).
 //	A4  A sync that says no made nothing durable for certain, and no later sync tells of those
 //	    bytes or names: the page cache takes them for clean (crashfs, rule 8).
-//	A5  One process at a time has the directory.
+//	A5  One process at a time writes to the directory (vfs.Lock).
 //	A6  A batch of which a part is missing has the right CRC-32C by chance only, once in 2^32.
 //	A7  After a sync that failed while a log that was there was opened, and when what a failed
 //	    sync left was not taken back (S3, R4, T3, O3), since that failed too or the process

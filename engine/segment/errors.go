@@ -25,6 +25,9 @@ var (
 	// ErrFull: every offset up to 9223372036854775807 was handed out.
 	ErrFull = kerr.New(kerr.KafkaStorageError, "no offset is left")
 
+	// ErrReadOnly: the log was opened with OpenReadOnly.
+	ErrReadOnly = kerr.New(kerr.KafkaStorageError, "log is read-only")
+
 	// ErrClosed: the log was closed.
 	ErrClosed = kerr.New(kerr.KafkaStorageError, "log is closed")
 

@@ -73,6 +73,9 @@ type Log struct {
 	dir string
 	cfg Config
 
+	readOnly bool
+	unlock   *func() // nil if read-only; a pointer keeps Log comparable
+
 	mu     sync.RWMutex // what readers look at: the list and the active segment's state
 	segs   []*segment   // ascending; the last is the active one
 	end    int64        // offset that the next record gets
@@ -271,7 +274,7 @@ func (t SyncTarget) Sync() error {
 // Concurrency: by the writer, as Append.
 func (l *Log) Break(err error) error { return l.breakBy(err) }
 
-// Close closes the log's files; it syncs nothing.
+// Close closes the log's files and releases its lock; it syncs nothing.
 func (l *Log) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -285,17 +288,22 @@ func (l *Log) Close() error {
 			first = err
 		}
 	}
+	if l.unlock != nil {
+		(*l.unlock)()
+	}
 	return first
 }
 
-// Writable tells whether Append would try to write: ErrTornTail, ErrBroken and ErrClosed say
-// why not.
+// Writable tells whether Append would try to write: ErrTornTail, ErrBroken, ErrReadOnly and
+// ErrClosed say why not.
 func (l *Log) Writable() error {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
 	switch {
 	case errors.Is(l.broken, ErrClosed):
 		return ErrClosed
+	case l.readOnly:
+		return ErrReadOnly
 	case l.broken != nil:
 		return ErrBroken.WithCause(l.broken)
 	case l.torn > 0 && l.old != nil:

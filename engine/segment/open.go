@@ -3,6 +3,7 @@ package segment
 import (
 	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"strconv"
 
@@ -19,11 +20,13 @@ import (
 // Bytes after the last whole batch are left as they are: TornBytes tells them, and the log
 // refuses appends until TruncateTail.
 //
+// On OS files it holds the directory's lock (vfs.Lock) until Close.
+//
 // Durability: what it found is durable when it returns, names included, since readers and
 // resends will be answered from it (O1, O2).
 // Errors: the file system's, and a damaged batch in an older segment where the last one is
 // empty, so that the batches to observe are there. Nothing that was found was changed. After a
-// failed sync see O3.
+// failed sync see O3. vfs.ErrInUse if another writer has the directory.
 func Open(fsys vfs.FS, dir string, cfg Config, observe func(batch.Batch)) (*Log, error) {
 	cfg, err := cfg.withDefaults()
 	if err != nil {
@@ -32,14 +35,33 @@ func Open(fsys vfs.FS, dir string, cfg Config, observe func(batch.Batch)) (*Log,
 	if err := vfs.MkdirAllSync(fsys, dir); err != nil {
 		return nil, fmt.Errorf("making directory %s: %w", dir, err)
 	}
-	l := &Log{fs: fsys, dir: dir, cfg: cfg}
-	if err := l.load(observe); err != nil {
-		for _, s := range l.segs {
-			s.close()
-		}
-		return nil, fmt.Errorf("opening log %s: %w", dir, err)
+	unlock, err := vfs.Lock(fsys, dir, vfs.LockOptions{})
+	if err != nil {
+		return nil, err
 	}
-	cfg.emit(trace.Opened{LogEnd: l.end, TornBytes: l.torn})
+	return open(&Log{fs: fsys, dir: dir, cfg: cfg, unlock: &unlock}, observe)
+}
+
+// OpenReadOnly opens an existing log like Open, but locks, writes and syncs nothing. It sees the
+// batches that are complete at that moment, including any that a writer has not synced yet.
+// Append and TruncateTail return ErrReadOnly.
+//
+// Errors: fs.ErrNotExist if dir has no segment; vfs.ErrInUse if a writer uses the same FS value,
+// so give the reader its own; otherwise as Open.
+func OpenReadOnly(fsys vfs.FS, dir string, cfg Config, observe func(batch.Batch)) (*Log, error) {
+	cfg, err := cfg.withDefaults()
+	if err != nil {
+		return nil, err
+	}
+	return open(&Log{fs: fsys, dir: dir, cfg: cfg, readOnly: true}, observe)
+}
+
+func open(l *Log, observe func(batch.Batch)) (*Log, error) {
+	if err := l.load(observe); err != nil {
+		l.Close()
+		return nil, fmt.Errorf("opening log %s: %w", l.dir, err)
+	}
+	l.cfg.emit(trace.Opened{LogEnd: l.end, TornBytes: l.torn})
 	return l, nil
 }
 
@@ -47,6 +69,12 @@ func (l *Log) load(observe func(batch.Batch)) error {
 	bases, err := listSegments(l.fs, l.dir)
 	if err != nil {
 		return err
+	}
+	if l.readOnly {
+		if len(bases) == 0 {
+			return fmt.Errorf("no segment: %w", fs.ErrNotExist)
+		}
+		return l.loadSegments(bases, observe)
 	}
 	if len(bases) == 0 {
 		s, err := createSegment(l.fs, l.dir, 0, l.cfg)
@@ -102,7 +130,11 @@ func (l *Log) loadSegments(bases []int64, observe func(batch.Batch)) error {
 		l.segs = append(l.segs, s)
 	}
 	s := l.active()
-	log, err := l.fs.OpenAppend(s.name(LogSuffix))
+	openFile := l.fs.OpenAppend
+	if l.readOnly {
+		openFile, s.left = l.fs.Open, true // nothing is left to sync
+	}
+	log, err := openFile(s.name(LogSuffix))
 	if err != nil {
 		return err
 	}

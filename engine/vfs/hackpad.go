@@ -82,7 +82,11 @@ func (a *adapter) CreateLike(name, like string) (File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return a.create(name, ordinary&info.Mode())
+	f, err := a.create(name, ordinary&info.Mode())
+	if err == nil {
+		copyOwner(f.(*file).under, info)
+	}
+	return f, err
 }
 
 // ordinary are the permissions of a file that nobody asked to be any other.
@@ -144,6 +148,9 @@ func (a *adapter) ReadDir(name string) ([]Entry, error) {
 		e := Entry{Name: d.Name(), Dir: d.IsDir(), Regular: d.Type().IsRegular()}
 		if e.Regular {
 			info, err := d.Info()
+			if errors.Is(err, fs.ErrNotExist) {
+				continue // removed since it was listed
+			}
 			if err != nil {
 				return nil, err // names the entry; who lists the directory says so
 			}

@@ -56,6 +56,7 @@ type FS interface {
 	Create(name string) (File, error)
 
 	// CreateLike is Create for a file that no more people may use than the one named like.
+	// It gets the same owner where that is permitted.
 	CreateLike(name, like string) (File, error)
 
 	// ReadDir lists a directory, sorted by name.

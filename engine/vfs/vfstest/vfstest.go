@@ -50,6 +50,9 @@ func Memory() *FS {
 // Durable implements vfs.FS.
 func (f *FS) Durable() bool { return f.durable }
 
+// Lock implements vfs.Locker. It is not recorded as a call.
+func (f *FS) Lock(dir string, o vfs.LockOptions) (func(), error) { return vfs.Lock(f.FS, dir, o) }
+
 // FailIf makes the calls for which fn gives an error fail with it; with short, an append
 // that fails leaves half of its bytes in the file. A nil fn ends it.
 func (f *FS) FailIf(short bool, fn func(n int, c Call) error) {

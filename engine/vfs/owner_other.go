@@ -1,0 +1,7 @@
+//go:build !unix
+
+package vfs
+
+import "io/fs"
+
+func copyOwner(fs.File, fs.FileInfo) {}
