@@ -33,9 +33,10 @@ var below = map[string][]string{
 	"vfs/vfstest": {"vfs"},
 	"crashfs":     {},
 	"producer":    {"kerr", "trace", "batch"},
-	"segment":     {"kerr", "trace", "batch", "vfs"},
+	"segment":     {"kerr", "trace", "batch", "vfs", "internal/kafkafmt"},
+	"codec":       {"batch"},
 	"partition":   {"kerr", "trace", "batch", "wire", "vfs", "producer", "segment"},
-	"inspect":     {"kerr", "trace", "batch", "vfs", "producer", "segment", "partition"},
+	"inspect":     {"kerr", "batch", "vfs", "segment", "internal/kafkafmt", "internal/resync"},
 	"demo":        {"kerr", "trace", "batch", "wire", "vfs", "producer", "segment", "partition"},
 	"demo/golden": {},
 	"power":       {"kerr", "trace", "batch", "wire", "vfs", "crashfs", "segment", "partition"},
@@ -43,7 +44,12 @@ var below = map[string][]string{
 		"demo"},
 	"cut":     {"kerr", "batch", "wire", "vfs", "crashfs", "segment", "partition", "demo"},
 	"picture": {"kerr", "trace", "batch", "wire", "demo"},
-	"cli":     {"kerr", "trace", "batch", "vfs", "segment", "partition", "inspect", "demo"},
+	"cli": {"kerr", "trace", "batch", "vfs", "segment", "partition", "inspect", "demo",
+		"internal/kafkafmt"},
+
+	"internal/kafkafmt": {"kerr", "batch"},
+	"internal/resync":   {"batch"},
+	"internal/logtest":  {"batch"},
 }
 
 // mayImport says who may import what is not for everybody. A key is an import path; with "/"
@@ -88,6 +94,8 @@ const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
 // tooBig are packages that a wasm program may not link, and what to do instead.
 var tooBig = map[string]map[string]string{
 	"./wasm/lesson": {
+		"kaenlog/engine/codec": "pass a decoder in from a program that needs one",
+
 		"net/http":      "keep HTTP in wasm/httpapi",
 		"encoding/json": "write JSON by hand as engine/cli does",
 		"crypto":        "compare bytes; the page has crypto.subtle for a digest",

@@ -1,0 +1,169 @@
+// Package codec decompresses record batches: gzip, snappy (raw and xerial), lz4 and zstd. No
+// other engine package imports it, so only programs that pass it in link the libraries.
+//
+// Source: GzipCompression, SnappyCompression, Lz4Compression and ZstdCompression, 4.1.0.
+//
+// Differs from Kafka: it streams records and has no size limit, and it rejects lz4 frames with
+// linked blocks.
+package codec
+
+import (
+	"bytes"
+	"encoding/binary"
+	"errors"
+	"io"
+
+	"github.com/klauspost/compress/gzip"
+	"github.com/klauspost/compress/snappy"
+	"github.com/klauspost/compress/zstd"
+	"github.com/pierrec/lz4/v4"
+
+	"kaenlog/engine/batch"
+)
+
+// MaxDecompressedBytes limits the decompressed records of one batch.
+const MaxDecompressedBytes = 16 << 20
+
+var errLimit = batch.ErrTooLarge.WithMsg("the batch decompresses to more than 16 MiB")
+
+// Decoder decompresses batches into one reused buffer. The zero value is ready for use.
+//
+// Concurrency: one goroutine at a time.
+type Decoder struct {
+	buf  []byte
+	src  bytes.Reader
+	gzip gzip.Reader
+	lz4  *lz4.Reader
+	zstd *zstd.Decoder
+}
+
+// Records is batch.Batch.Records for any codec. The records are valid until the next call, and
+// their positions refer to the decompressed batch.
+//
+// Errors: those of batch.StoredSize; batch.ErrTooLarge over MaxDecompressedBytes;
+// batch.ErrCompressed for an unknown codec; batch.ErrInvalidRecord for an invalid stream.
+func (d *Decoder) Records(b batch.Batch) (batch.Iter, error) {
+	size, err := batch.StoredSize(b, int64(len(b)))
+	if err != nil {
+		return batch.Iter{}, err
+	}
+	codec := b.Codec()
+	if codec == batch.CodecNone {
+		return b.Records(), nil
+	}
+	if !codec.Known() {
+		return batch.Iter{}, batch.ErrCompressed.WithMsg("unknown " + codec.String())
+	}
+	if d.buf == nil {
+		// Pages that are never written cost no memory. The slack lets the zstd block that
+		// crosses the limit finish; without it, the library reports corruption.
+		const slack = 256 << 10
+		d.buf = make([]byte, batch.HeaderSize+MaxDecompressedBytes+slack)
+	}
+	n, err := d.decompress(codec, d.buf[batch.HeaderSize:], b[batch.HeaderSize:size])
+	if err == errLimit || n > MaxDecompressedBytes {
+		return batch.Iter{}, errLimit
+	} else if err != nil {
+		return batch.Iter{}, batch.ErrInvalidRecord.WithMsg("invalid "+codec.String()+" data").
+			In("", batch.HeaderSize).WithCause(err)
+	}
+	plain := batch.Batch(d.buf[:batch.HeaderSize+n])
+	copy(plain, b[:batch.HeaderSize])
+	binary.BigEndian.PutUint32(plain[batch.PosLength:], uint32(batch.MinLength+n))
+	plain[batch.PosAttributes+1] &^= byte(codec)
+	return plain.Records(), nil
+}
+
+func (d *Decoder) decompress(codec batch.Codec, dst, src []byte) (int, error) {
+	if len(src) == 0 {
+		return 0, nil // valid if the header counts no records
+	}
+	d.src.Reset(src)
+	switch codec {
+	case batch.CodecGzip:
+		if err := d.gzip.Reset(&d.src); err != nil {
+			return 0, err
+		}
+		return readAll(dst, &d.gzip)
+	case batch.CodecLz4:
+		if d.lz4 == nil {
+			d.lz4 = lz4.NewReader(nil)
+		}
+		d.lz4.Reset(&d.src)
+		return readAll(dst, d.lz4)
+	case batch.CodecSnappy:
+		if bytes.HasPrefix(src, xerialMagic) {
+			return decodeXerial(dst, src)
+		}
+		return decodeSnappy(dst, src)
+	default:
+		return d.decodeZstd(dst, src)
+	}
+}
+
+// readAll reads r until it ends or dst is full. Unlike io.ReadFull, it distinguishes a complete
+// stream from a truncated one.
+func readAll(dst []byte, r io.Reader) (n int, err error) {
+	for n < len(dst) && err == nil {
+		var more int
+		more, err = r.Read(dst[n:])
+		n += more
+	}
+	if err == io.EOF {
+		err = nil
+	}
+	return n, err
+}
+
+func (d *Decoder) decodeZstd(dst, src []byte) (n int, err error) {
+	if d.zstd == nil {
+		// The capacity is the limit, not the window: high levels declare up to 128 MiB of it.
+		d.zstd, err = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1),
+			zstd.WithDecodeAllCapLimit(true))
+		if err != nil {
+			return 0, err
+		}
+	}
+	out, err := d.zstd.DecodeAll(src, dst[:0])
+	if errors.Is(err, zstd.ErrDecoderSizeExceeded) {
+		return 0, errLimit
+	}
+	return len(out), err
+}
+
+func decodeSnappy(dst, src []byte) (int, error) {
+	const maxExpansion = 22 // the densest element copies 64 bytes and takes 3
+	n, err := snappy.DecodedLen(src)
+	switch {
+	case err != nil || n/maxExpansion > len(src):
+		return 0, snappy.ErrCorrupt
+	case n > len(dst):
+		return 0, errLimit
+	}
+	out, err := snappy.Decode(dst, src)
+	return len(out), err
+}
+
+var xerialMagic = []byte("\x82SNAPPY\x00")
+
+// decodeXerial decodes snappy-java's framing: the magic and two int32 versions, then raw blocks,
+// each after its int32 length. Streams may be concatenated.
+func decodeXerial(dst, src []byte) (n int, err error) {
+	const headerSize = 16
+	for len(src) > 0 {
+		if len(src) >= headerSize && bytes.HasPrefix(src, xerialMagic) {
+			src = src[headerSize:]
+			continue
+		}
+		if len(src) < 4 || int64(binary.BigEndian.Uint32(src)) > int64(len(src)-4) {
+			return 0, io.ErrUnexpectedEOF
+		}
+		end := 4 + int(binary.BigEndian.Uint32(src))
+		more, err := decodeSnappy(dst[n:], src[4:end])
+		if err != nil {
+			return 0, err
+		}
+		n, src = n+more, src[end:]
+	}
+	return n, nil
+}
