@@ -56,12 +56,12 @@
 // and counts what recovery finds beside what the producer believes. resend loses requests and
 // answers between a producer and a broker, and counts the copies that every resend leaves. cut
 // cuts the recovery demo's torn log at any byte, and appends a batch behind what is left. inspect
-// looks at segment files that anybody may have written, and cuts their torn tails; inspect/doc.go
-// says what is a fault there. cli is the command line over the demos and over inspect.
+// checks, repairs and salvages log directories, including Kafka's, and codec decompresses their
+// records for it. cli is the command line over the demos and over inspect.
 //
 // # What is not here
 //
-// Compression, a second replica, transactions, fencing, expiry, producer snapshots and
-// retention. The engine has no clock, no random source and no file system of its own: all
-// three are given to it.
+// The broker has no compression, second replica, transactions, fencing, expiry, producer
+// snapshots or retention. The engine has no clock, no random source and no file system of its
+// own: all three are given to it.
 package engine

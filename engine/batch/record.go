@@ -1,5 +1,7 @@
 package batch
 
+import "iter"
+
 // Record is one record of a batch, as the walk found it. Its slices are parts of the batch's
 // own bytes: good for as long as those are, and not to be written to.
 type Record struct {
@@ -42,6 +44,19 @@ func (r *Record) Headers() ([]Header, error) {
 		return nil, err
 	}
 	return hs, nil
+}
+
+// AllHeaders iterates over the keys and values of the record's headers without allocating. It
+// stops at a malformed header, which a record from Iter does not have.
+func (r *Record) AllHeaders() iter.Seq2[[]byte, []byte] {
+	return func(yield func(key, value []byte) bool) {
+		c := cursor{b: r.RawHeaders}
+		for range r.HeaderCount {
+			if key, value := c.header(); c.err != nil || !yield(key, value) {
+				return
+			}
+		}
+	}
 }
 
 // parse reads the record that begins at b[pos] into r and gives the position behind it. Every

@@ -11,10 +11,9 @@ import (
 type words struct {
 	given []demo.Set
 
-	plain    string // the one word that is no flag, of a command that takes one
-	hasPlain bool
-	json     bool
-	help     bool
+	paths []string // the arguments of dump, verify and recover
+	json  bool
+	help  bool
 }
 
 // read takes the words after the command apart.
@@ -35,7 +34,7 @@ func read(spec demo.Spec, args []string) (words, error) {
 	for i := 0; i < len(args); i++ {
 		if args[i] == "--" {
 			rest := args[i+1:]
-			if len(rest) > 0 && w.take(spec, rest[0]) {
+			for len(rest) > 0 && w.take(spec, rest[0]) {
 				rest = rest[1:]
 			}
 			if len(rest) > 0 {
@@ -85,13 +84,29 @@ func read(spec demo.Spec, args []string) (words, error) {
 	return w, first
 }
 
-// take takes a tool's first plain word; false for a word that nobody takes.
+// take adds a path; false if the command accepts no more.
 func (w *words) take(spec demo.Spec, word string) bool {
-	if w.hasPlain || !isTool(spec) {
+	if !isTool(spec) || len(w.paths) > 0 && !takesManyPaths(spec) {
 		return false
 	}
-	w.plain, w.hasPlain = word, true
+	w.paths = append(w.paths, word)
 	return true
+}
+
+// value returns the last value given for a flag.
+func (w *words) value(name string) (text string, ok bool) {
+	for _, g := range w.given {
+		if g.Name == name {
+			text, ok = g.Text, true
+		}
+	}
+	return text, ok
+}
+
+// on reports whether a boolean flag is set.
+func (w *words) on(name string) bool {
+	text, _ := w.value(name)
+	return text == "true"
 }
 
 // splitFlag takes -name, --name, -name=text and --name=text apart.

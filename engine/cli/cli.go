@@ -48,6 +48,13 @@ type Env struct {
 
 	// Others are commands that only this host has.
 	Others []Other
+
+	// Decoder decompresses records; see inspect.Target.
+	Decoder inspect.Decoder
+
+	// OpenStream, if set, is offered each PATH of dump and verify before Place. It returns the
+	// bytes of what a vfs.FS cannot open, such as "-" or a pipe, and nil for any other path.
+	OpenStream func(path string) (data *io.SectionReader, done func(), err error)
 }
 
 // Other is a command of a host's own. Run is given the words behind its name, and --help alone

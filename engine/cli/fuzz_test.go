@@ -131,8 +131,8 @@ func runOnce(t *testing.T, args []string, name string, log []byte, shape uint8) 
 //  5. Two runs give the same, and leave the same files.
 //  6. Streamed output is the gathered output; where it can't be written the exit status is 1.
 //  7. Wrong words change no file, dump, verify and recover --dry-run neither; recover keeps every
-//     byte of the log, in it or in a file beside it; no command changes a file that it did not
-//     make, but for the log that recover cuts.
+//     byte of the log but a zero tail, in it or in a file beside it; no command changes a file
+//     that it did not make, but for the log that recover cuts.
 func FuzzCommandLine(f *testing.F) {
 	for _, s := range commandSeeds(f) {
 		f.Add(strings.Join(s.args, between), s.name, s.log, s.shape)
@@ -240,7 +240,7 @@ func changesNothingElse(t *testing.T, args []string, before map[string]string, r
 		if !there || !kept || args[0] != "recover" {
 			t.Fatalf("%q changed %q", args, name)
 		}
-		found := false
+		found := strings.Trim(tail, "\x00") == ""
 		for other, content := range r.tree {
 			_, old := before[other]
 			found = found || !old && strings.HasPrefix(other, name+".cut") && content == tail
@@ -252,8 +252,8 @@ func changesNothingElse(t *testing.T, args []string, before map[string]string, r
 }
 
 func asksForDry(args []string) bool {
-	given := spoken(args).given
-	return len(given) > 0 && given[len(given)-1].Text == "true"
+	w := spoken(args)
+	return w.on("dry-run")
 }
 
 // Invariants: the output is valid JSON that reads as the input, with U+FFFD for each byte that is

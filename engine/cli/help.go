@@ -68,7 +68,7 @@ func commandHelp(spec demo.Spec) string {
 	rows := [][2]string{}
 	for _, f := range spec.Flags {
 		rows = append(rows, [2]string{"--" + f.Name + placeholder(f), f.Help})
-		if f.Kind == demo.KindInt || f.Kind == demo.KindRange {
+		if (f.Kind == demo.KindInt || f.Kind == demo.KindRange) && f.Default != "" {
 			rows = append(rows, [2]string{"", f.Allowed() + ", default " + f.Default})
 		}
 	}
@@ -95,6 +95,9 @@ func usageLine(spec demo.Spec) string {
 	b.WriteString("usage: klog " + spec.Commands[0])
 	if isTool(spec) {
 		b.WriteString(" PATH")
+	}
+	if takesManyPaths(spec) {
+		b.WriteString("...")
 	}
 	for _, f := range spec.Flags {
 		b.WriteString(" [--" + f.Name + placeholder(f) + "]")
@@ -127,6 +130,8 @@ func placeholder(f demo.Flag) string {
 		return " A..B"
 	case demo.KindPath:
 		return " PATH"
+	case demo.KindText:
+		return " TEXT"
 	default:
 		return ""
 	}

@@ -143,25 +143,30 @@ func appendInt(dst []byte, n int64) []byte {
 func AppendString(dst []byte, s string) []byte {
 	dst = append(dst, '"')
 	for _, r := range s {
-		switch {
-		case r == '"' || r == '\\':
-			dst = append(dst, '\\', byte(r))
-		case r == '\n':
-			dst = append(dst, `\n`...)
-		case r == '\t':
-			dst = append(dst, `\t`...)
-		case r == '\r':
-			dst = append(dst, `\r`...)
-		case strconv.IsPrint(r):
-			dst = utf8.AppendRune(dst, r)
-		case r > 0xffff:
-			high, low := utf16.EncodeRune(r)
-			dst = appendEscape(appendEscape(dst, high), low)
-		default:
-			dst = appendEscape(dst, r)
-		}
+		dst = appendRune(dst, r)
 	}
 	return append(dst, '"')
+}
+
+func appendRune(dst []byte, r rune) []byte {
+	switch {
+	case r == '"' || r == '\\':
+		dst = append(dst, '\\', byte(r))
+	case r == '\n':
+		dst = append(dst, `\n`...)
+	case r == '\t':
+		dst = append(dst, `\t`...)
+	case r == '\r':
+		dst = append(dst, `\r`...)
+	case strconv.IsPrint(r):
+		dst = utf8.AppendRune(dst, r)
+	case r > 0xffff:
+		high, low := utf16.EncodeRune(r)
+		dst = appendEscape(appendEscape(dst, high), low)
+	default:
+		dst = appendEscape(dst, r)
+	}
+	return dst
 }
 
 func appendEscape(dst []byte, r rune) []byte {

@@ -3,7 +3,7 @@ package cli
 import (
 	"io"
 	"strconv"
-	"unicode/utf8"
+	"strings"
 )
 
 // flushBytes is how much of a report is gathered before it is written.
@@ -24,7 +24,12 @@ type report struct {
 	err  error // of writing; nothing more is written behind it
 
 	batches    bool // each batch has an item
-	started    int  // items told
+	records    bool // and so has each record
+	filter     filter
+	summary    *summary // set while a partition of a data root is read
+	handled    bool     // the faults were dealt with, so they do not fail the command
+	opened     bool     // a nested JSON object has no member yet
+	started    int      // items told
 	faults     int64
 	firstFault string
 	done       string // what was changed, to be told though the report was not
@@ -61,7 +66,9 @@ var (
 	noteShape  = shape{"note", "note: ", nil}
 	endShape   = shape{"end", "", []named{{"batches", ": batches ", false},
 		{"records", ", records ", false}, {"nextOffset", ", next offset ", false},
-		{"oldMessages", ", messages of magic 0 and 1: ", true}, {"faults", ", faults ", true}}}
+		{"oldMessages", ", messages of magic 0 and 1: ", true}, {"faults", ", faults ", true},
+		{"unreadableBytes", ", unreadable bytes ", true},
+		{"undecodedRecords", ", records not decoded ", true}, {"preallocatedBytes", "", true}}}
 	recovered = shape{"recovered", "", []named{{"batches", ": batches ", false},
 		{"kept", ", bytes kept ", false}, {"dropped", ", bytes behind them ", false},
 		{"nextOffset", ", next offset ", false},
@@ -70,11 +77,14 @@ var (
 		{"laterSegments", ", segments behind this one ", true}}}
 )
 
-func (r *report) begin(command, path string) {
+func (r *report) begin(command string, paths []string) {
 	if r.json {
 		r.say(`{"command":`)
 		r.quote(command)
-		r.field("path", "", path)
+		r.field("path", "", paths[0])
+		if len(paths) > 1 {
+			r.list("paths", "", paths)
+		}
 		r.say(`,"items":[`)
 	}
 }
@@ -93,13 +103,8 @@ func (r *report) told(s *shape, file string, numbers ...int64) {
 		r.field("file", s.lead, file)
 	}
 	for i, n := range numbers {
-		f := &s.numbers[i]
-		if r.json {
-			r.key(f.key)
-			r.buf = appendInt(r.buf, n)
-		} else if f.text != "" && (n != 0 || !f.unlessNil) {
-			r.say(f.text)
-			r.buf = strconv.AppendInt(r.buf, n, 10)
+		if f := &s.numbers[i]; r.json || n != 0 || !f.unlessNil {
+			r.number(f.key, f.text, n)
 		}
 	}
 }
@@ -112,7 +117,10 @@ func (r *report) say(text string) { r.buf = append(r.buf, text...) }
 func (r *report) quote(text string) { r.buf = AppendString(r.buf, text) }
 
 func (r *report) key(key string) {
-	r.say(",")
+	if !r.opened {
+		r.say(",")
+	}
+	r.opened = false
 	r.quote(key)
 	r.say(":")
 }
@@ -139,68 +147,25 @@ func (r *report) mark(key string, on bool) {
 	}
 }
 
-// bytes adds a key or a value: text as it is, other bytes in hex, which JSON tells by the
-// name and the line by the missing quotes, and null.
-func (r *report) bytes(key string, b []byte) {
-	text := asText(b)
+// number adds a number to the item.
+func (r *report) number(key, text string, n int64) {
 	if r.json {
-		if b != nil && !text {
-			key += "Hex"
-		}
 		r.key(key)
-	} else {
-		r.say("  ")
-		r.say(key)
-		r.say(" ")
-	}
-	switch {
-	case b == nil:
-		r.say("null")
-	case r.json && text:
-		r.quote(string(b))
-	case text:
-		r.say(`"`)
-		for _, c := range b {
-			if c == '"' || c == '\\' { // all else shows itself
-				r.buf = append(r.buf, '\\')
-			}
-			r.buf = append(r.buf, c)
-		}
-		r.say(`"`)
-	case r.json:
-		r.say(`"`)
-		r.hex(b)
-		r.say(`"`)
-	default:
-		r.say("0x")
-		r.hex(b)
+		r.buf = appendInt(r.buf, n)
+	} else if text != "" {
+		r.say(text)
+		r.buf = strconv.AppendInt(r.buf, n, 10)
 	}
 }
 
-func (r *report) hex(b []byte) {
-	const digits = "0123456789abcdef"
-	for _, c := range b {
-		r.buf = append(r.buf, digits[c>>4], digits[c&15])
+// list adds file names to the item, if there are any.
+func (r *report) list(key, text string, names []string) {
+	if len(names) > 0 && r.json {
+		r.key(key)
+		r.buf = appendValue(r.buf, names)
+	} else if len(names) > 0 {
+		r.field(key, text, strings.Join(names, ", "))
 	}
-}
-
-// asText tells whether bytes are text that can be shown on one line as it is.
-func asText(b []byte) bool {
-	for len(b) > 0 {
-		if c := b[0]; c < utf8.RuneSelf { // the most of what is in most logs
-			if c < ' ' || c == 0x7f {
-				return false
-			}
-			b = b[1:]
-			continue
-		}
-		r, size := utf8.DecodeRune(b)
-		if r == utf8.RuneError || !strconv.IsPrint(r) {
-			return false
-		}
-		b = b[size:]
-	}
-	return true
 }
 
 // shut ends an item.
@@ -210,6 +175,10 @@ func (r *report) shut() {
 	} else {
 		r.say("\n")
 	}
+	r.flushIfFull()
+}
+
+func (r *report) flushIfFull() {
 	if r.w != nil && len(r.buf) >= flushBytes {
 		r.flush()
 	}
@@ -245,7 +214,7 @@ func (r *report) result(command, failure string) Result {
 	case r.err != nil:
 		what = "writing the output: " + r.err.Error() + r.done
 	case failure != "":
-	case r.faults > 0:
+	case r.faults > 0 && !r.handled:
 		what += "faults " + strconv.FormatInt(r.faults, 10) + ", the first: " + r.firstFault
 	default:
 		return res

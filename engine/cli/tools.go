@@ -3,6 +3,8 @@ package cli
 import (
 	"errors"
 	"io/fs"
+	"math"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -10,33 +12,49 @@ import (
 	"kaenlog/engine/inspect"
 )
 
-// tools are the commands that look at files; their one plain word is PATH. A demo has a
-// function of its own in JavaScript, they have none, which is how they are told apart.
-var tools = []demo.Spec{
-	{Name: "dump", Commands: []string{"dump"},
-		Summary: "the batches of a segment file or a partition's directory",
-		Flags: []demo.Flag{{Name: "records", JSON: "records", Kind: demo.KindBool,
-			Help: "also the records of batches that are not compressed"}}},
-	{Name: "verify", Commands: []string{"verify"},
-		Summary: "checks every batch of a segment file or a partition's directory"},
-	{Name: "recover", Commands: []string{"recover"},
-		Summary: "cuts a torn tail off a segment, and keeps it beside the log",
-		Flags: []demo.Flag{{Name: "dry-run", JSON: "dryRun", Kind: demo.KindBool,
-			Help: "only say what would be cut"}}},
+var filterFlags = []demo.Flag{
+	{Name: "from-offset", JSON: "fromOffset", Kind: demo.KindInt, Max: math.MaxInt64,
+		Help: "select offsets from N on"},
+	{Name: "to-offset", JSON: "toOffset", Kind: demo.KindInt, Max: math.MaxInt64,
+		Help: "select offsets up to and including N"},
+	{Name: "producer", JSON: "producer", Kind: demo.KindInt, Min: -1, Max: math.MaxInt64,
+		Help: "select one producer id; -1 for batches without one"},
+	{Name: "key", JSON: "key", Kind: demo.KindText,
+		Help: "select records with exactly this key, as text or 0xHEX"},
 }
 
-// toolNotes stand at the end of the tools' help, in their order.
-var toolNotes = []string{
-	"A line a batch; a key or value is \"text\", hex as 0x…, or null. Nothing is written. Exit\n" +
-		"status 1 when anything in it is damaged.\n",
-	"A line a fault, with file, position and reason, and exit status 1 when there is one. A gap\n" +
-		"in the offsets, messages of magic 0 and 1 and the state of index files are told, and are\n" +
-		"no faults. Nothing is written.\n",
-	"Of a directory the last segment is cut, before its first bad batch; good ones behind that\n" +
-		"are cut with it, and counted. What is cut is in\n" +
-		"NAME.cut first, or NAME.cut.1 and so on: no file is replaced or removed. Where a walk\n" +
-		"from length to length comes to good messages of magic 0 and 1, nothing is cut.\n",
+// tools are the commands that work on files. Unlike demos, they have no JavaScript function.
+var tools = []demo.Spec{
+	{Name: "dump", Commands: []string{"dump"},
+		Summary: "lists the contents of log files, partitions or a data root",
+		Flags: append([]demo.Flag{{Name: "records", JSON: "records", Kind: demo.KindBool,
+			Help: "also list the records; --key implies it"}}, filterFlags...)},
+	{Name: "verify", Commands: []string{"verify"},
+		Summary: "checks log files, partitions or a data root", Flags: filterFlags},
+	{Name: "recover", Commands: []string{"recover"},
+		Summary: "truncates a torn segment, or salvages a damaged partition",
+		Flags: []demo.Flag{
+			{Name: "dry-run", JSON: "dryRun", Kind: demo.KindBool,
+				Help: "report what would happen, and change nothing"},
+			{Name: "force", JSON: "force", Kind: demo.KindBool,
+				Help: "proceed even if the file is not a torn log"},
+			{Name: "salvage", JSON: "salvage", Kind: demo.KindPath,
+				Help: "copy all intact batches to this new directory instead"}}},
 }
+
+const checkNote = `PATH is a file, a partition directory, a data root, or - for standard input.
+The exit status is 1 for a fault. Offset filters skip segments outside their range; no
+filter hides a fault in a file that is read. A batch may decompress to 16 MiB.
+`
+
+// toolNotes end the tools' help, in their order.
+var toolNotes = []string{checkNote, checkNote,
+	`PATH is a segment, or a partition directory for its last segment. Everything from the
+first bad batch on moves to NAME.cut, including intact batches: try --dry-run first.
+The indexes are rebuilt. It refuses to run beside a broker or another writer.
+`}
+
+func takesManyPaths(spec demo.Spec) bool { return isTool(spec) && spec.Name != "recover" }
 
 func isTool(spec demo.Spec) bool { return spec.Function == "" }
 
@@ -48,46 +66,72 @@ func commands() []demo.Spec {
 const pathAllowed = "the path of a file or a directory, not empty"
 
 func runTool(spec demo.Spec, w words, env Env) Result {
-	command := spec.Name
-	typed := w.plain
-	if _, err := spec.Parse(w.given); err != nil {
-		if bad, ok := errors.AsType[*demo.FlagError](err); ok {
-			return wrong(command+": "+flagMessage("--"+bad.Field, bad), usageLine(spec))
+	if what := usageFault(spec, w); what != "" {
+		return wrong(spec.Name+": "+what, usageLine(spec))
+	}
+	out := &report{w: env.Stdout, json: w.json, batches: spec.Name == "dump", filter: newFilter(w)}
+	out.records = out.batches && (w.on("records") || out.filter.keys != nil)
+	out.begin(spec.Name, w.paths)
+	if spec.Name == "recover" {
+		return out.result(spec.Name, env.recover(w, out))
+	}
+	var failures []string
+	for _, typed := range w.paths {
+		if out.Stop() {
+			break
+		}
+		if failure := env.check(typed, out); failure != "" {
+			failures = append(failures, failure)
 		}
 	}
-	what := PathFault("PATH", typed)
-	if !w.hasPlain {
-		what = "PATH is missing: " + pathAllowed
+	return out.result(spec.Name, strings.Join(failures, "; "))
+}
+
+// usageFault returns what is wrong with a tool's arguments, or "".
+func usageFault(spec demo.Spec, w words) string {
+	_, err := spec.Parse(w.given)
+	if bad, ok := errors.AsType[*demo.FlagError](err); ok {
+		return flagMessage("--"+bad.Field, bad)
 	}
-	if what != "" {
-		return wrong(command+": "+what, usageLine(spec))
+	if len(w.paths) == 0 {
+		return "PATH is missing: " + pathAllowed
 	}
-	out := &report{w: env.Stdout, json: w.json}
-	t := inspect.Target{Label: trimSlashes(typed), Progress: env.Progress, Guard: env.Guard}
-	var err error
-	t.FS, t.Name, err = env.Place(typed)
-	if err == nil && !fs.ValidPath(t.Name) {
+	for i, typed := range w.paths {
+		if what := PathFault("PATH", typed); what != "" {
+			return what
+		} else if typed == "-" && slices.Contains(w.paths[:i], typed) {
+			return "standard input can be read only once"
+		}
+	}
+	if f := newFilter(w); f.from > f.to {
+		return "--from-offset is greater than --to-offset"
+	}
+	if dir, ok := w.value("salvage"); ok {
+		return PathFault("--salvage", dir)
+	}
+	return ""
+}
+
+// target resolves a path. The result is usable for describe even with an error.
+func (env Env) target(typed string) (t *inspect.Target, err error) {
+	t = &inspect.Target{Label: trimSlashes(typed), Progress: env.Progress, Guard: env.Guard,
+		Decoder: env.Decoder}
+	if t.FS, t.Name, err = env.Place(typed); err == nil && !fs.ValidPath(t.Name) {
 		err = fs.ErrInvalid
 	}
+	return t, err
+}
+
+// describe returns an error's text with the path as the user typed it, or "" for nil.
+func describe(t *inspect.Target, err error) string {
 	if err == nil {
-		out.begin(command, typed)
-		on := len(w.given) > 0 && w.given[len(w.given)-1].Text == "true" // they have one flag
-		if command == "recover" {
-			err = recoverLog(&t, on, out)
-		} else {
-			out.batches = command == "dump"
-			err = inspect.Walk(&t, on, out)
-		}
+		return ""
 	}
-	failure := ""
-	if err != nil {
-		var mentioned bool
-		failure, mentioned = retold(typed, t.Name, err)
-		if !mentioned && !strings.Contains(failure, t.Label) {
-			failure = cutPath(typed) + ": " + failure
-		}
+	text, mentioned := retold(t.Label, t.Name, err)
+	if !mentioned && !strings.Contains(text, t.Label) {
+		return cutPath(t.Label) + ": " + text
 	}
-	return out.result(command, failure)
+	return text
 }
 
 // PathFault says what is wrong with a path that was given by this name, which may lead nowhere
@@ -100,29 +144,4 @@ func PathFault(name, typed string) string {
 		return name + " is " + Quote(typed) + ", allowed is a path in UTF-8 without zero bytes"
 	}
 	return ""
-}
-
-// recoverLog cuts a log's tail, or says what would be cut.
-func recoverLog(t *inspect.Target, dry bool, out *report) error {
-	r, err := inspect.Recover(t, dry, out.Gap)
-	if err != nil {
-		return err
-	}
-	out.told(&recovered, r.File, r.Batches, r.Kept, r.Dropped, r.NextOffset,
-		r.Good, r.Older, r.Later)
-	switch {
-	case r.Dropped == 0:
-		out.field("result", "; ", "nothing to cut")
-	case dry:
-		out.field("result", "; ", "would be cut")
-	default:
-		out.field("result", "; ", "cut")
-		out.field("cut", ", and kept in ", r.Cut)
-		out.done = "; " + r.File + " was cut, its tail is in " + r.Cut
-	}
-	if r.Reason != "" {
-		out.field("reason", "; ", r.Reason)
-	}
-	out.shut()
-	return nil
 }

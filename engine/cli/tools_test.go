@@ -85,7 +85,7 @@ func TestKeysAndValuesAreTextOrHexOrNull(t *testing.T) {
 	}
 	fsys := tree(t, "x.log", b)
 	r := Run([]string{"dump", "x.log", "--records"}, Env{Place: InTree(fsys)})
-	for _, want := range []string{`key "ข้าวซอย \"\\"  value ""`, "key 0x00ff  value 0x610a62\n",
+	for _, want := range []string{`key "ข้าวซอย \"\\"  value ""`, `key 0x00ff  value "a\nb"`,
 		`key null  value "0x00ff"`} {
 		if !strings.Contains(string(r.Stdout), want) {
 			t.Errorf("%s is not in\n%s", want, r.Stdout)
@@ -93,7 +93,7 @@ func TestKeysAndValuesAreTextOrHexOrNull(t *testing.T) {
 	}
 	r = Run([]string{"dump", "x.log", "--records", "--format", "json"}, Env{Place: InTree(fsys)})
 	for _, want := range []string{`"key":"ข้าวซอย \"\\","value":""`,
-		`"keyHex":"00ff","valueHex":"610a62"`, `"key":null,"value":"0x00ff"`} {
+		`"keyHex":"00ff","value":"a\nb","valueHex":"610a62"`, `"key":null,"value":"0x00ff"`} {
 		if !strings.Contains(string(r.Stdout), want) || !json.Valid(r.Stdout) {
 			t.Errorf("%s is not in\n%s", want, r.Stdout)
 		}
@@ -115,7 +115,7 @@ func TestMarksOfABatchAreTold(t *testing.T) {
 		}
 	}
 	for key, want := range map[string]string{"\x00\x00\x00\x00": "ABORT",
-		"\x00\x00\x00\x01": "COMMIT", "\x00\x00\x00\x05": "of another type", "x": "of another type"} {
+		"\x00\x00\x00\x01": "COMMIT", "\x00\x00\x00\x05": "KRAFT_VERSION", "x": "of another type"} {
 		if got := markerOf([]byte(key)); got != want {
 			t.Errorf("marker %q is %s, want %s", key, got, want)
 		}
@@ -215,15 +215,15 @@ func TestWhatRecoverDidIsToldWhereItsReportIsNot(t *testing.T) {
 }
 
 func TestTextIsShownAsGoQuotesIt(t *testing.T) {
-	for _, text := range []string{"", `a"b\c`, "ข้าวซอย", "日本 é ␀", "a b", `\"`, "~!"} {
+	for _, text := range []string{"", `a"b\c`, "ข้าวซอย", "日本 é ␀", "a b", `\"`, "~!",
+		"a\n\t\r", "\u00a0", "\u200b", "\ufffd", "\ufeff", "\u009b"} {
 		var r report
 		r.bytes("value", []byte(text))
 		if want := "  value " + strconv.Quote(text); string(r.buf) != want {
 			t.Errorf("%q is shown as %s, want %s", text, r.buf, want)
 		}
 	}
-	for _, other := range []string{"\x00", "a\n", "\x7f", "\u00a0", "\u200b", "\ufffd", "\xff",
-		"\xe0\xb8", "\ufeff"} {
+	for _, other := range []string{"\x00", "\x1b[2J", "\x7f", "\xff", "\xe0\xb8"} {
 		var r report
 		r.bytes("value", []byte(other))
 		if want := "  value 0x" + hex.EncodeToString([]byte(other)); string(r.buf) != want {

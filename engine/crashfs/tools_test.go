@@ -147,3 +147,28 @@ func TestMarkerOfADemoIsTrueAfterAPowerCut(t *testing.T) {
 		}
 	}
 }
+
+type ignoreFaults struct{ inspect.Visitor }
+
+func (ignoreFaults) Fault(*inspect.Fault) {}
+
+func TestSalvageIsCompleteOrMarkedAfterAPowerCut(t *testing.T) {
+	const log = "/00000000000000000000.log"
+	want, err := hackpadfs.ReadFile(durable(t, 2, 0), where+log)
+	if err != nil {
+		t.Fatal(err)
+	}
+	src := &inspect.Target{FS: disk(durable(t, 2, 0, 1, 2, 3)), Name: where}
+	faulty(t, crashfs.New, func(fsys vfs.FS) error {
+		_, err := inspect.Salvage(src, &inspect.Target{FS: fsys, Name: "new"},
+			inspect.SalvageOptions{}, ignoreFaults{})
+		return err
+	}, func(after *crashfs.FS, done bool) {
+		got, missing := hackpadfs.ReadFile(after, "new"+log)
+		_, unmarked := hackpadfs.Stat(after, "new/salvage.incomplete")
+		looksDone := missing == nil && unmarked != nil
+		if done && !looksDone || looksDone && !bytes.Equal(got, want) {
+			t.Fatalf("done %v, %d bytes, marker: %v; %s", done, len(got), unmarked, after.Origin())
+		}
+	})
+}

@@ -27,6 +27,7 @@ const (
 	KindRange             // A..B with Min ≤ A ≤ B ≤ Max
 	KindBool              // present or not; "true" or "false" where a value is given
 	KindPath              // a directory, not empty
+	KindText              // any text, including none
 )
 
 // Flag is one flag of a demo.
@@ -142,6 +143,8 @@ func (f Flag) Allowed() string {
 		return "A..B with " + lo + " <= A <= B <= " + hi
 	case KindBool:
 		return "true or false"
+	case KindText:
+		return "any text"
 	default:
 		return "the path of a directory, not empty"
 	}

@@ -1,22 +1,15 @@
-// Package inspect looks at segment files that somebody else may have written: Kafka of any age,
-// this engine, or nothing of the kind. It takes a file or a partition's directory and tells a
-// Visitor what is there, batch by batch, in constant memory whatever the file's size.
+// Package inspect checks and repairs log directories written by Kafka or by this engine. Files
+// are streamed, so memory does not depend on their size.
 //
-//	Walk      tells everything and writes nothing: dump and verify are made from it
-//	Recover   cuts the tail of one segment, after keeping it beside the log
+//	Walk        reports a file or a partition directory to a Visitor; dump and verify use it
+//	ListRoot    lists the partitions and files of a data root
+//	Repair      truncates one segment at its first damage, in place, and saves the tail
+//	Salvage     copies all intact batches to a new directory
 //
-// # What is a segment here
+// A file's name selects its format. A file that is named directly and has an unknown name is
+// read as a segment, whose base offset comes from its first batch.
 //
-// A directory's segments are its ordinary files with a segment's name. Other names that end in
-// .log are told in a note and not looked at; a link, a directory or a device with a segment's
-// name is a fault, since the log would be without it. A single file is taken whatever its name:
-// its base offset comes from the name, or from its first batch when the name is none.
-//
-// # What is a fault
-//
-// What segment.Scanner stops at, an older segment whose offsets reach into the next one, and
-// a segment's name on no ordinary file. A gap in the offsets is legal and told; so are good
-// messages of magic 0 and 1, which are named and not decoded. Behind a batch that fails, the
-// walk goes on where the file's own lengths lead to another batch, so one bad byte does not
-// hide what comes after it. Index files are derived, so their state is told in notes.
+// A fault is data that does not decode or that contradicts the log. Everything else is a note or
+// a gap: preallocated zeros, missing offsets, leftover files, and a valid CRC over a format that
+// is not decoded.
 package inspect

@@ -26,16 +26,19 @@ const (
 
 // found is a Visitor that holds what it is told to the bytes of the files.
 type found struct {
-	t     *testing.T
-	files map[string][]byte
-	sums  []inspect.Sum
-	now   *inspect.File
-	log   []byte // of the file that is walked
-	told  told
-	wants int64 // records that the batch before counts, and that were not told
-	good  int64 // where the good batches from the file's start end, so far
-	clean bool  // nothing but good batches so far
-	kept  []int64
+	t       *testing.T
+	files   map[string][]byte
+	sums    []inspect.Sum
+	now     *inspect.File
+	log     []byte // of the file that is walked
+	told    told
+	wants   int64 // records that the batch before counts, and that were not told
+	good    int64 // where the good batches from the file's start end, so far
+	clean   bool  // nothing but good batches so far
+	kept    []int64
+	last    int64 // position of the last batch with a valid CRC
+	broken  bool  // a log has a fault in its framing or offsets
+	suspect bool  // a base offset of this file is too high, which the engine does not look for
 }
 
 // told counts a file's visits.
@@ -44,6 +47,7 @@ type told struct{ batches, records, old, faults int64 }
 func (f *found) Begin(file *inspect.File) {
 	name := file.Label
 	f.now, f.log, f.told, f.good, f.clean, f.wants = file, f.files[name], told{}, 0, true, 0
+	f.last, f.suspect = -1, false
 	if int64(len(f.log)) != file.Size {
 		f.t.Fatalf("%s has %d bytes, told are %d", name, len(f.log), file.Size)
 	}
@@ -65,6 +69,7 @@ func (f *found) Batch(pos int64, h batch.Batch, fault error) {
 	}
 	f.told.batches++
 	f.told.records += int64(h.Count())
+	f.last = pos
 	if f.clean && pos == f.good {
 		f.good += h.Size()
 	}
@@ -73,7 +78,7 @@ func (f *found) Batch(pos int64, h batch.Batch, fault error) {
 	}
 }
 
-// records holds the records that were told of a batch to its count; a note may say that they
+// records holds the records that were told of a batch to its count; a fault may say that they
 // are not as they should be.
 func (f *found) records() {
 	if f.wants > 0 {
@@ -91,7 +96,9 @@ func (f *found) Old(pos int64, h batch.Batch) {
 		f.t.Fatalf("%s: the old message at byte %d is told as good", f.now.Label, pos)
 	}
 	f.told.old++
-	f.clean = false
+	if f.clean {
+		f.good += size
+	}
 }
 
 func (f *found) Gap(_ string, pos, first, last int64) {
@@ -102,27 +109,28 @@ func (f *found) Gap(_ string, pos, first, last int64) {
 }
 
 func (f *found) Fault(fault *inspect.Fault) {
+	f.told.faults++
+	if fault.File != f.now.Label || fault.Pos == f.last { // an index, or records
+		f.wants = 0
+		return
+	}
 	f.records()
+	f.suspect = f.suspect || strings.Contains(fault.Reason, "suspect")
 	if fault.Pos < 0 || fault.Unread < 0 || fault.Pos+fault.Unread > int64(len(f.log)) ||
 		!strings.Contains(fault.Reason, fault.File) {
 		f.t.Fatalf("a fault without its place: %+v in %d bytes", fault, len(f.log))
 	}
-	f.told.faults++
-	f.clean = false
+	f.clean, f.broken = false, true
 }
 
-func (f *found) Note(file, text string) {
-	if strings.Contains(text, "not as the header says") {
-		f.wants = 0
-	}
-}
+func (f *found) Note(string, string) {}
 
 func (f *found) End(s *inspect.Sum) {
 	f.records()
 	if got := (told{s.Batches, s.Records, s.Old, s.Faults}); got != f.told {
 		f.t.Fatalf("%s: the sum is %+v, told were %+v", f.now.Label, got, f.told)
 	}
-	if len(f.log) > 0 && f.told == (told{}) {
+	if int64(len(f.log)) > s.PreallocatedBytes && f.told == (told{}) {
 		f.t.Fatalf("%s: nothing is told of %d bytes", f.now.Label, len(f.log))
 	}
 	f.sums = append(f.sums, *s)
@@ -173,15 +181,16 @@ func place(t *testing.T, older, index, last []byte, shape uint8) (fsys vfs.FS, t
 //  1. Nothing panics; walking and a dry recovery fail for nothing but what Recover refuses,
 //     and change no file.
 //  2. What a walk tells stands in the file: a good batch has a right CRC and as many records as
-//     it counts, or a note says why not; faults lie inside the file and name it; nothing of a
+//     it counts, or a fault says why not; faults lie inside the file and name it; nothing of a
 //     file that is not empty goes without a word; the sums are those of what was told.
 //  3. A walk without a fault and without old messages is a log that opens with no torn byte and
 //     gives all of its bytes to a reader, and any other walk is one that does not.
 //  4. Recover keeps the good batches from the start of the last segment, as told by the walk,
-//     and so does the segment's own recovery: same bytes, same next offset, same count. Both
-//     refuse where good old messages would go, and change nothing.
-//  5. What it cuts is in NAME.cut, byte for byte, and no other file has changed; behind it a
-//     walk finds no fault in that file, and a second time cuts nothing.
+//     and so does the segment's own recovery: same bytes, same next offset, same count,
+//     unless there are old messages or suspect offsets.
+//  5. What it cuts is in NAME.cut, unless it is zeros, and only indexes change besides; then a
+//     walk finds no bad batch in that file, and a second time cuts nothing.
+//  6. A salvaged directory has no fault, and holds the batches that the report counts.
 func FuzzInspect(f *testing.F) {
 	for _, s := range inspectSeeds(f) {
 		f.Add(s.older, s.index, s.last, s.shape)
@@ -201,10 +210,13 @@ func FuzzInspect(f *testing.F) {
 		seen := look(t, fsys, target)
 		dry, dryErr := recoverAt(fsys, target, true)
 		unchanged(t, "looking", before, allFiles(t, fsys))
-		agrees(t, seen, dry, dryErr, shape&ownName != 0)
+		agrees(t, seen, dry, dryErr)
+		salvages(t, fsys, target)
 		if shape&ownName == 0 {
 			opensIfClean(t, before, seen)
-			cutsTheSame(t, before, log, dry, dryErr)
+			if dryErr == nil && seen.told.old == 0 && !seen.suspect {
+				cutsTheSame(t, before, log, dry)
+			}
 		}
 		recovers(t, fsys, target, log, dry, dryErr)
 	})
@@ -220,7 +232,7 @@ func look(t *testing.T, fsys vfs.FS, target string) *found {
 }
 
 // agrees holds a dry recovery to the walk of the last file.
-func agrees(t *testing.T, seen *found, r inspect.Report, err error, alone bool) {
+func agrees(t *testing.T, seen *found, r inspect.Report, err error) {
 	sum := seen.sums[len(seen.sums)-1]
 	kept := seen.kept[len(seen.kept)-1]
 	size := sum.File.Size
@@ -230,7 +242,7 @@ func agrees(t *testing.T, seen *found, r inspect.Report, err error, alone bool) 
 			t.Fatalf("recovering refuses, and the walk saw no old message: %v", err)
 		}
 	case errors.Is(err, inspect.ErrNotALog):
-		if !alone || kept > 0 || size == 0 {
+		if kept > 0 || size == 0 {
 			t.Fatalf("recovering refuses %d good bytes of %d: %v", kept, size, err)
 		}
 	case err != nil:
@@ -243,9 +255,12 @@ func agrees(t *testing.T, seen *found, r inspect.Report, err error, alone bool) 
 
 // opensIfClean opens the log and reads all of it.
 func opensIfClean(t *testing.T, files map[string][]byte, seen *found) {
-	clean := true
+	clean := !seen.broken
 	for _, s := range seen.sums {
-		clean = clean && s.Faults == 0 && s.Old == 0
+		if s.PreallocatedBytes > 0 {
+			return // the engine takes zeros for a torn tail
+		}
+		clean = clean && s.Old == 0
 	}
 	fsys := filesOf(t, files)
 	l, err := segment.Open(fsys, dir, segment.Config{}, nil)
@@ -277,8 +292,7 @@ func opensIfClean(t *testing.T, files map[string][]byte, seen *found) {
 }
 
 // cutsTheSame holds the segment's own recovery to the report of a dry one.
-func cutsTheSame(t *testing.T, files map[string][]byte, log string, r inspect.Report,
-	refused error) {
+func cutsTheSame(t *testing.T, files map[string][]byte, log string, r inspect.Report) {
 	fsys := filesOf(t, files)
 	l, err := segment.Open(fsys, dir, segment.Config{}, nil)
 	if err != nil {
@@ -287,12 +301,6 @@ func cutsTheSame(t *testing.T, files map[string][]byte, log string, r inspect.Re
 	own, err := l.TruncateTail()
 	end := l.End()
 	l.Close()
-	if errors.Is(refused, segment.ErrOldFormat) {
-		if !errors.Is(err, segment.ErrOldFormat) || !bytes.Equal(get(t, fsys, log), files[log]) {
-			t.Fatalf("the segment's own recovery cuts what must stay: %v", err)
-		}
-		return
-	}
 	if err != nil || own.Kept != r.Kept || own.Dropped != r.Dropped ||
 		int64(own.Batches) != r.Batches || end != r.NextOffset {
 		t.Fatalf("the segment's own recovery: %+v, end %d, %v; inspect's %+v", own, end, err, r)
@@ -313,10 +321,15 @@ func recovers(t *testing.T, fsys vfs.FS, target, log string, dry inspect.Report,
 		want[name] = content
 	}
 	if err == nil && dry.Dropped > 0 {
-		if r.Cut != log+".cut" {
-			t.Fatalf("the tail is kept in %q", r.Cut)
+		tail := before[log][dry.Kept:]
+		if want[log] = before[log][:dry.Kept]; r.Cut != "" || len(bytes.Trim(tail, "\x00")) > 0 {
+			want[log+".cut"] = tail
 		}
-		want[log], want[r.Cut] = before[log][:dry.Kept], before[log][dry.Kept:]
+		if stem, named := strings.CutSuffix(log, ".log"); named {
+			for _, index := range []string{stem + ".index", stem + ".timeindex"} {
+				want[index] = get(t, fsys, index)
+			}
+		}
 	}
 	unchanged(t, "recovering", want, allFiles(t, fsys))
 	if r.Cut = ""; r != dry {
@@ -326,7 +339,7 @@ func recovers(t *testing.T, fsys vfs.FS, target, log string, dry inspect.Report,
 		return
 	}
 	seen := look(t, fsys, target)
-	if s := seen.sums[len(seen.sums)-1]; s.Faults > 0 || s.Old > 0 || s.File.Size != dry.Kept {
+	if s := seen.sums[len(seen.sums)-1]; !seen.clean || s.File.Size != dry.Kept {
 		t.Fatalf("behind a recovery a walk tells %+v of %d bytes", s, s.File.Size)
 	}
 	after := allFiles(t, fsys)
@@ -334,4 +347,23 @@ func recovers(t *testing.T, fsys vfs.FS, target, log string, dry inspect.Report,
 		t.Fatalf("recovering again: %+v, %v", r, err)
 	}
 	unchanged(t, "recovering again", after, allFiles(t, fsys))
+}
+
+func salvages(t *testing.T, fsys vfs.FS, target string) {
+	dst := &inspect.Target{FS: fresh(t), Name: dir, Label: dir}
+	r, err := inspect.Salvage(&inspect.Target{FS: fsys, Name: target, Label: target}, dst,
+		inspect.SalvageOptions{}, &seen{})
+	if errors.Is(err, inspect.ErrNotALog) {
+		return
+	} else if err != nil {
+		t.Fatalf("salvaging: %v", err)
+	}
+	for _, s := range look(t, dst.FS, dst.Name).sums {
+		if r.Batches -= s.Batches + s.Old; s.Faults > 0 {
+			t.Fatalf("after salvaging: %q", walk(t, dst.FS, dst.Name, false).all)
+		}
+	}
+	if r.Batches != 0 {
+		t.Fatalf("salvage miscounts its batches by %d", r.Batches)
+	}
 }

@@ -2,14 +2,10 @@ package inspect
 
 import (
 	"fmt"
-	"math"
-	"path"
 	"strconv"
-	"strings"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/kerr"
-	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
 
@@ -18,14 +14,11 @@ var (
 	// ErrNoSegment: the directory holds no file with a segment's name.
 	ErrNoSegment = kerr.New(kerr.KafkaStorageError, "no segment in this directory")
 
-	// ErrNotAFile: a link or a device; what it leads to is not followed. Name the file or
-	// the directory itself.
+	// ErrNotAFile: a device, a pipe, or a symbolic link that does not lead to a directory.
 	ErrNotAFile = kerr.New(kerr.KafkaStorageError, "neither an ordinary file nor a directory")
 
-	// ErrNotALog: no segment's name and not one good batch: nothing says that this is a log,
-	// so nothing was cut.
-	ErrNotALog = kerr.New(kerr.KafkaStorageError,
-		"no segment's name and no good batch at its start, so it is not cut")
+	// ErrNotALog: the file is not a torn log, so nothing was changed. The message says why.
+	ErrNotALog = kerr.New(kerr.KafkaStorageError, "not a torn log")
 
 	// ErrChanged: the file grew or shrank between being scanned and being cut. Nothing was
 	// cut; somebody else writes to it.
@@ -48,6 +41,19 @@ type Target struct {
 	// to cut it. The work asks interrupted between its pieces; where it says yes it takes back
 	// what it did, and fails with ErrInterrupted.
 	Guard func(work func(interrupted func() bool) error) error
+
+	// Decoder decompresses records. If it is nil, compressed batches are noted as not decoded.
+	Decoder Decoder
+
+	// SkipSegment, if set, makes Walk skip those segments of a directory for whose range of
+	// offsets it returns true.
+	SkipSegment func(first, last int64) bool
+
+	// Entries makes Walk report the entries of indexes, snapshots and checkpoints as details.
+	Entries bool
+
+	// Quiet omits the notes on files that are in a normal state.
+	Quiet bool
 }
 
 // File is one segment file.
@@ -57,8 +63,10 @@ type File struct {
 	Named bool  // the base offset is the name's; else that of the first batch, or 0
 	Size  int64 // bytes
 
-	name  string // in the file system
-	alone bool   // it was named itself, and not its directory
+	name             string // in the file system
+	regular          bool
+	format, leftover string // see classify
+	limit            int64  // base offset of the next segment, or math.MaxInt64
 }
 
 // Fault is one thing that is wrong with a file.
@@ -67,6 +75,7 @@ type Fault struct {
 	Pos    int64  // where the batch that is wrong begins
 	Unread int64  // bytes from Pos on that the walk could not go over; 0 where it went on
 	Reason string // with file and position of the very field
+	Size   int64  // unreadable bytes from Pos on, including a bad batch that the walk stepped over
 }
 
 // Sum is what a segment's walk came to.
@@ -75,8 +84,12 @@ type Sum struct {
 	Batches    int64 // with a right CRC, and in order
 	Records    int64 // that their headers count
 	Old        int64 // good messages of magic 0 and 1
-	Faults     int64
+	Faults     int64 // reported since Begin, including those of other files
 	NextOffset int64 // the offset after the last good batch; the base for none
+
+	UnreadableBytes   int64 // the total Size of those faults
+	PreallocatedBytes int64 // zeros after the last batch
+	UndecodedRecords  int64 // under a valid CRC, but in a format or of a size that is not decoded
 }
 
 // Visitor is told what a walk finds, in the order of the files. Headers and records are parts
@@ -99,109 +112,23 @@ type Visitor interface {
 	Stop() bool
 }
 
-// Walk visits every batch of every segment of the target, with its records where that is
-// asked for, and writes nothing.
-//
-// Errors: ErrNoSegment, ErrNotAFile, and the file system's own. Damage is no error: it is told
-// to the visitor.
-func Walk(t *Target, records bool, v Visitor) error {
-	list, err := t.segments(v)
-	if err != nil {
-		return err
-	}
-	w := walker{t: t, v: v, records: records}
-	for i, f := range list {
-		sum := Sum{File: f}
-		w.at = Progress{File: f.Label, Number: i + 1, Files: len(list)}
-		if w.next = math.MaxInt64; i+1 < len(list) {
-			w.next = list[i+1].Base
-		}
-		if err := w.file(&sum); err != nil || v.Stop() {
-			return err
-		}
-		if i+1 < len(list) {
-			w.between(&sum, list[i+1])
-		}
-	}
-	return nil
+// DetailVisitor is an optional interface of a Visitor.
+type DetailVisitor interface {
+	// Detail reports an entry of a file that holds no batches, or a range of batches or offsets.
+	// The kinds and their fields are those of the JSON items in site/docs/cli.md.
+	Detail(kind, file string, fields ...Field)
 }
 
-// segments lists the segment files of a target, in order; other names that look like one are
-// told to the visitor, which may be nil.
-func (t *Target) segments(v Visitor) ([]*File, error) {
-	e, err := t.FS.Stat(t.Name)
-	if err != nil {
-		return nil, err
-	}
-	if e.Regular {
-		f := &File{Label: t.Label, Size: e.Size, name: t.Name, alone: true}
-		f.Base, f.Named = segment.ParseFileName(t.Name, segment.LogSuffix)
-		return []*File{f}, nil
-	}
-	if !e.Dir {
-		return nil, labelled(ErrNotAFile, t.Label)
-	}
-	entries, err := t.FS.ReadDir(t.Name)
-	if err != nil {
-		return nil, err
-	}
-	var list []*File
-	found := false
-	for _, e := range entries { // sorted by name, so by base offset
-		label := join(t.Label, e.Name)
-		base, ok := segment.ParseFileName(e.Name, segment.LogSuffix)
-		found = found || ok
-		switch {
-		case ok && e.Regular:
-			list = append(list, &File{Label: label, Base: base, Named: true, Size: e.Size,
-				name: path.Join(t.Name, e.Name)})
-		case ok && v != nil:
-			v.Fault(faultOf(segment.ErrNotAFile, label, 0, 0))
-		case ok:
-			return nil, labelled(segment.ErrNotAFile, label)
-		case v != nil && strings.HasSuffix(e.Name, segment.LogSuffix):
-			v.Note(label, "no segment's name: not looked at")
-		}
-	}
-	if !found {
-		return nil, labelled(ErrNoSegment, t.Label)
-	}
-	return list, nil
+// Field is one value of a detail: an int64 or a string.
+type Field struct {
+	Name  string
+	Value any
 }
 
-func join(dir, name string) string {
-	if dir == "" || strings.HasSuffix(dir, "/") {
-		return dir + name
-	}
-	return dir + "/" + name
-}
-
-// open opens a segment for reading, and settles its base offset where the name tells none.
-func (t *Target) open(f *File) (vfs.File, error) {
-	r, err := t.FS.Open(f.name)
-	if err != nil {
-		return nil, err
-	}
-	if f.Size, err = r.Size(); err == nil && !f.Named {
-		f.Base, err = firstBase(r, f.Size)
-	}
-	if err != nil {
-		r.Close()
-		return nil, doing("reading ", f, err)
-	}
-	return r, nil
-}
-
-// firstBase gives the base offset of a file's first batch; 0 where there is none.
-func firstBase(r vfs.File, size int64) (int64, error) {
-	head := make([]byte, min(size, batch.HeaderSize))
-	if _, err := r.ReadAt(head, 0); err != nil && len(head) > 0 {
-		return 0, err
-	}
-	if _, err := batch.StoredSize(head, size); err != nil {
-		return 0, nil
-	}
-	return max(batch.Batch(head).BaseOffset(), 0), nil
+// Decoder iterates over the records of compressed batches. *codec.Decoder implements it, and
+// documents the errors.
+type Decoder interface {
+	Records(b batch.Batch) (batch.Iter, error)
 }
 
 // doing wraps what a file system said with what was being done.
@@ -210,8 +137,8 @@ func doing(what string, f *File, err error) error {
 }
 
 // faultOf makes a fault of an error that says what is wrong with a file's bytes.
-func faultOf(e *kerr.Error, label string, pos, unread int64) *Fault {
-	return &Fault{File: label, Pos: pos, Unread: unread, Reason: labelled(e, label).Error()}
+func faultOf(e *kerr.Error, label string, pos, size int64) *Fault {
+	return &Fault{File: label, Pos: pos, Size: size, Reason: labelled(e, label).Error()}
 }
 
 // labelled gives the same error in the file that a person knows; kerr moves a position that

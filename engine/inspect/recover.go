@@ -1,18 +1,15 @@
 package inspect
 
 import (
-	"errors"
-	"io"
-	"io/fs"
-	"path"
-	"strconv"
+	"cmp"
+	"fmt"
+	"slices"
 
+	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
-
-// cutPiece is how much of a tail is copied at once.
-const cutPiece = 1 << 20
 
 // Report is what Recover found and did.
 type Report struct {
@@ -28,185 +25,200 @@ type Report struct {
 	Later      int64  // segments behind this one, which was named itself
 }
 
-// Recover cuts the last segment of a directory, or the file that is named, before its first
-// bad batch, and keeps what it cuts in a new file beside it: NAME.cut, or NAME.cut.1 and so on
-// where that is taken. A good log is left byte for byte as it is; index files are left alone,
-// they are made anew by the first append. With dry it only tells. Each gap is told to gap.
+// RepairOptions control Repair.
+type RepairOptions struct {
+	DryRun bool // only report; takes no lock
+	Force  bool // cut a file even if it is not a torn log; never overrides a lock
+
+	// Gap, if set, is called for each hole in the offsets that are kept.
+	Gap func(file string, pos, first, last int64)
+}
+
+// RepairReport is what Repair found and did, or would do.
+type RepairReport struct {
+	Report
+	Preallocated bool     // the dropped bytes are all zeros, so no copy of them is saved
+	Behind       Run      // the dropped batches that Salvage can place
+	Misplaced    int64    // those with a valid CRC that it cannot, after the first bad one
+	Undecodable  int64    // batches that are kept for their valid CRC, although their records are bad
+	Rebuilt      []string // labels of indexes
+	SetAside     []string // labels of producer snapshots, before .cut was added
+}
+
+// Recover is Repair without Force.
+func Recover(t *Target, dry bool, gap func(file string, pos, first, last int64)) (Report, error) {
+	r, err := Repair(t, RepairOptions{DryRun: dry, Gap: gap})
+	return r.Report, err
+}
+
+// Repair truncates a file, or the last segment of a directory, at its first bad batch. It saves
+// the tail as NAME.cut, or NAME.cut.1 and so on, rebuilds the segment's indexes, and sets aside
+// producer snapshots beyond the new log end. It changes nothing in a healthy log. It holds the
+// directory's lock and Kafka's lock of the data root.
 //
-// Durability: the tail's copy and its name are durable before the log is cut, and the cut is
-// when Recover returns.
-// Errors: segment.ErrOldFormat when good messages of magic 0 or 1 would be cut, ErrNotALog,
-// ErrNotAFile, ErrNoSegment, ErrChanged, ErrInterrupted, the file system's own: the log was not
-// cut, unless the error says that syncing the cut failed.
-//
+// Durability: the tail is durable before the log is cut, and all changes are on success. After
+// a crash or an error, calling it again makes the directory consistent.
+// Errors: vfs.ErrInUse if a lock is taken; without Force, ErrNotALog, and segment.ErrOldFormat if
+// valid messages of magic 0 or 1 would be cut; ErrNotAFile, ErrNoSegment, ErrChanged,
+// ErrInterrupted, the file system's. The log was not cut unless the message says so.
 // Source: LogSegment.recover, 4.1.0.
 //
-// Differs from Kafka: the tail is kept, and of a directory the last segment alone is cut.
-func Recover(t *Target, dry bool, gap func(file string, pos, first, last int64)) (Report, error) {
-	list, err := t.segments(nil)
+// Differs from Kafka: the tail is saved, and later segments are never deleted.
+func Repair(t *Target, o RepairOptions) (RepairReport, error) {
+	l, unlock, err := t.lockSegments(o.DryRun)
 	if err != nil {
-		return Report{}, err
+		return RepairReport{}, err
 	}
-	f := list[len(list)-1]
-	r := Report{File: f.Label, Older: int64(len(list) - 1)}
-	if f.alone && f.Named {
-		r.Later = t.later(f)
+	defer unlock()
+	f := l.segments[len(l.segments)-1]
+	p := repair{t: t, RepairOptions: o, cut: cut{f: f, dataEnd: f.Size}}
+	p.File, p.Older = f.Label, int64(len(l.segments)-1)
+	if err = p.scan(); err == nil && f.Named {
+		err = p.planSidecars()
 	}
-	err = t.scan(f, &r, gap)
-	if err != nil || r.Dropped == 0 || dry {
-		return r, err
+	if err == nil && !o.DryRun && (p.Dropped > 0 || len(p.Rebuilt)+len(p.SetAside) > 0) {
+		err = t.guarded(p.apply)
 	}
-	cut := func(interrupted func() bool) error {
-		r.Cut, err = t.cut(f, r.Kept, interrupted)
-		return err
+	return p.RepairReport, err
+}
+
+// lockSegments locks the target's directory, unless dry is set, and lists its segments.
+func (t *Target) lockSegments(dry bool) (l listing, unlock func(), err error) {
+	unlock = func() {}
+	if l, err = t.list(); err == nil && !dry {
+		if unlock, err = vfs.Lock(t.FS, l.dir, vfs.LockOptions{KafkaRoot: true}); err != nil {
+			return l, nil, err
+		}
+		l, err = t.list() // the last writer may have added a segment
 	}
+	if i := slices.IndexFunc(l.others, (*File).isSegment); i >= 0 {
+		err = labelled(segment.ErrNotAFile, l.others[i].Label)
+	} else if err == nil && len(l.segments) == 0 {
+		err = labelled(ErrNoSegment, t.Label)
+	}
+	if err != nil {
+		unlock()
+	}
+	return l, unlock, err
+}
+
+func (t *Target) guarded(work func(interrupted func() bool) error) error {
 	if t.Guard != nil {
-		return r, t.Guard(cut)
+		return t.Guard(work)
 	}
-	return r, cut(func() bool { return false })
+	return work(never)
 }
 
-// later counts the segments behind one that was named itself, as far as they can be seen.
-func (t *Target) later(f *File) (n int64) {
-	entries, _ := t.FS.ReadDir(path.Dir(f.name)) // the file may be all that can be read there
-	for _, e := range entries {
-		if base, ok := segment.ParseFileName(e.Name, segment.LogSuffix); ok && base > f.Base {
-			n++
-		}
-	}
-	return n
+func never() bool { return false }
+
+// repair is the plan for one segment.
+type repair struct {
+	RepairOptions
+	RepairReport
+	t   *Target
+	cut cut
+
+	oldBehind int64 // position of the first old message that would be cut, or 0
+	footer    bool  // the last kept batch ends a KRaft snapshot
+	reindex   bool
+	txnCut    *cut
+	snapshots []*File
 }
 
-func (t *Target) scan(f *File, r *Report, gap func(file string, pos, first, last int64)) error {
-	log, err := t.open(f)
+// scan finds where to cut the segment, and whether that is safe.
+func (p *repair) scan() error {
+	f := p.cut.f
+	indexes := p.t.openIndexes(f)
+	defer indexes.close()
+	r, err := p.t.openReader(f, 1, 1)
 	if err != nil {
 		return err
 	}
-	defer log.Close()
-	read := t.watch(log, 0, Progress{File: f.Label, Size: f.Size, Number: 1, Files: 1})
-	scan := segment.NewScanner(read, f.Size, f.Base)
-	for scan.Next() {
-		r.Batches++
-		if n := scan.Gap(); n > 0 {
-			first := scan.Header().BaseOffset() - n
-			gap(f.Label, scan.Pos(), first, first+n-1)
-		}
+	defer r.log.Close()
+	if p.NextOffset = f.Base; r.wrongName != nil {
+		p.Reason = labelled(r.wrongName, f.Label).Error()
 	}
-	r.Kept, r.Dropped, r.NextOffset = scan.End(), f.Size-scan.End(), scan.NextOffset()
-	err = scan.Err()
-	if err == nil {
-		return nil
+	for r.next() {
+		indexes.compare(&r.extent)
+		p.visit(r)
 	}
-	e, ok := segment.Damage(err)
-	switch {
-	case !ok:
-		return doing("reading ", f, err)
-	case errors.Is(err, segment.ErrOldFormat):
-		return labelled(e, f.Label)
-	case !f.Named && r.Batches == 0:
-		return labelled(ErrNotALog, f.Label)
+	p.Dropped = f.Size - p.Kept
+	p.cut = cut{f, p.Kept, r.find.DataEnd(), !p.Preallocated}
+	for _, index := range indexes {
+		index.finish()
+		p.reindex = p.reindex || p.Dropped > 0 || len(index.faults) > 0
 	}
-	r.Reason = labelled(e, f.Label).Error()
-	old, good, err := scan.OldBehind()
-	r.Good = good
-	if err != nil {
-		return doing("reading ", f, err)
+	refusal := p.refusal(r)
+	if err := cmp.Or(r.err, r.find.Err()); err != nil || refusal == nil || p.Force {
+		return err
 	}
-	if old != nil {
-		return labelled(old, f.Label)
-	}
-	return nil
+	return labelled(refusal, f.Label)
 }
 
-// same tells that a file has the size that it was scanned with.
-func same(log vfs.File, f *File) error {
-	size, err := log.Size()
-	if err == nil && size != f.Size {
-		err = labelled(ErrChanged, f.Label)
+func (p *repair) visit(r *reader) {
+	switch {
+	case p.Reason != "":
+		if r.intact() {
+			p.Behind.add(&r.extent)
+		}
+		switch r.kind {
+		case goodBatch:
+			p.Good++
+		case misplaced:
+			p.Misplaced++
+		case oldMessage:
+			p.oldBehind = cmp.Or(p.oldBehind, r.pos)
+		}
+	case r.kind == goodBatch:
+		if first := r.head.BaseOffset(); r.gap > 0 && p.Gap != nil {
+			p.Gap(p.File, r.pos, first-r.gap, first-1)
+		}
+		p.Batches, p.Kept, p.NextOffset = p.Batches+1, r.end, r.expected
+		p.footer = r.kraft && controlType(r.scan.Buffered()) == kafkafmt.SnapshotFooter
+		if r.decode(p.t.Decoder, nil).fault != nil {
+			p.Undecodable++
+		}
+	case r.kind == oldMessage:
+		p.Kept, p.NextOffset = r.end, max(p.NextOffset, r.head.BaseOffset()+1)
+	case r.kind == zeroTail:
+		p.Preallocated, p.Reason = true, p.File+": "+preallocated(&r.extent)
+	default:
+		p.Reason = labelled(r.fault, p.File).Error()
+	}
+}
+
+var errKRaft = ErrNotALog.WithMsg("this is a KRaft snapshot, which is only valid whole")
+
+// refusal returns why the scanned file is not a torn log, or nil.
+func (p *repair) refusal(r *reader) *kerr.Error {
+	switch {
+	case r.wrongName != nil:
+		return r.wrongName
+	case r.kraft && (p.Dropped > 0 || !p.footer):
+		return errKRaft
+	case p.oldBehind > 0:
+		return segment.ErrOldFormat.In("", p.oldBehind)
+	case p.Kept > 0 || p.Dropped == 0:
+		return nil
+	case r.f.Named && r.startsLikeABatch():
+		return nil
+	case p.Behind.Batches > 0:
+		return ErrNotALog.WithMsg(fmt.Sprintf("not a torn log: no batch at its start, "+
+			"but %d intact from byte %d on", p.Behind.Batches, p.Behind.Pos))
+	}
+	start := r.find.Peek(0)
+	return ErrNotALog.WithMsg(fmt.Sprintf("not a torn log: it starts with %q, not with a batch",
+		start[:min(len(start), 8)]))
+}
+
+func (p *repair) apply(interrupted func() bool) (err error) {
+	if p.Dropped > 0 {
+		if p.Cut, err = p.t.truncate(p.cut, interrupted); err != nil {
+			return err
+		}
+	}
+	if err = p.repairSidecars(); err != nil && p.Dropped > 0 {
+		err = fmt.Errorf("%s was cut; repeat the command to update the files beside it: %w", p.File, err)
 	}
 	return err
-}
-
-// cut keeps the bytes from a position on in a file of their own and then cuts them off.
-func (t *Target) cut(f *File, from int64, interrupted func() bool) (string, error) {
-	log, err := t.FS.OpenAppend(f.name)
-	if err != nil {
-		return "", err
-	}
-	defer log.Close()
-	if err := same(log, f); err != nil {
-		return "", err
-	}
-	suffix, err := t.keep(log, f, from, interrupted)
-	if err != nil {
-		return "", doing("keeping the tail of ", f, err)
-	}
-	kept := f.Label + suffix
-	// Bytes that were added meanwhile are not in the copy, so they must not be cut.
-	err = same(log, f)
-	if err == nil && interrupted() {
-		err = ErrInterrupted
-	}
-	if err != nil {
-		t.FS.Remove(f.name + suffix)
-		return "", err
-	}
-	if err := log.Truncate(from); err != nil {
-		return "", doing("cutting ", f, err)
-	}
-	if err := log.Sync(); err != nil {
-		return "", doing("its tail is in "+kept+", syncing ", f, err)
-	}
-	return kept, nil
-}
-
-// keep copies the tail into a new file, makes it durable, its name too, and gives what its name
-// has behind the log's.
-func (t *Target) keep(log vfs.File, f *File, from int64,
-	interrupted func() bool) (suffix string, err error) {
-	var kept vfs.File
-	suffix = ".cut"
-	for n := 1; ; n++ {
-		kept, err = t.FS.CreateLike(f.name+suffix, f.name)
-		if err == nil {
-			break
-		}
-		if !errors.Is(err, fs.ErrExist) {
-			return "", err
-		}
-		suffix = ".cut." + strconv.Itoa(n)
-	}
-	tail := Progress{File: f.Label + suffix, Size: f.Size - from, Number: 1, Files: 1}
-	err = copyTail(kept, t.watch(log, from, tail), from, f.Size, interrupted)
-	if err == nil {
-		err = kept.Sync()
-	}
-	if cerr := kept.Close(); err == nil {
-		err = cerr
-	}
-	if err == nil && t.FS.Durable() {
-		err = t.FS.SyncDir(path.Dir(f.name))
-	}
-	if err != nil {
-		t.FS.Remove(f.name + suffix) // made here, half made, and the log still has it all
-		return "", err
-	}
-	return suffix, nil
-}
-
-func copyTail(to vfs.File, log io.ReaderAt, from, end int64, interrupted func() bool) error {
-	buf := make([]byte, min(end-from, cutPiece))
-	for pos := from; pos < end; pos += int64(len(buf)) {
-		if interrupted() {
-			return ErrInterrupted
-		}
-		buf = buf[:min(end-pos, cutPiece)]
-		if _, err := log.ReadAt(buf, pos); err != nil {
-			return err
-		}
-		if _, err := to.Append(buf); err != nil {
-			return err
-		}
-	}
-	return nil
 }

@@ -1,159 +1,156 @@
 package inspect
 
 import (
-	"errors"
-	"io"
-	"strconv"
+	"fmt"
+	"math"
+	"slices"
 
-	"kaenlog/engine/batch"
-	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 )
 
-// maxShown is the largest batch whose records are shown: they are read in one piece, and this
-// is many times what a broker takes (max.message.bytes is 1048588 by default).
-const maxShown = 64 << 20
-
-type walker struct {
-	t       *Target
-	v       Visitor
-	records bool
-	next    int64    // where the next segment begins; the largest number for none
-	at      Progress // the file
-	buf     []byte   // of the batch whose records are shown
-}
-
-// file walks one segment.
-func (w *walker) file(sum *Sum) error {
-	f := sum.File
-	r, err := w.t.open(f)
+// Walk checks a file, or every file of a partition directory, and writes and locks nothing. It
+// always decodes the records, and reports them if records is set. A segment's indexes are
+// reported before its End, and the directory's other files before the last End.
+//
+// Errors: ErrNoSegment, ErrNotAFile, the file system's. Damage is reported to v and is no error.
+func Walk(t *Target, records bool, v Visitor) error {
+	l, err := t.list()
 	if err != nil {
 		return err
 	}
-	defer r.Close()
-	w.v.Begin(f)
-	sum.NextOffset = f.Base
-	w.at.Size = f.Size
-	scan := segment.NewScanner(w.t.watch(r, 0, w.at), f.Size, f.Base)
-	sure := true // that the offset expected is right
-	for !w.v.Stop() {
-		if scan.Next() {
-			h := scan.Header()
-			if h.LastOffset() >= w.next {
-				w.reachesOver(scan, sum)
-				sure = false
-				continue
-			}
-			if n := scan.Gap(); n > 0 && sure {
-				w.v.Gap(f.Label, scan.Pos(), h.BaseOffset()-n, h.BaseOffset()-1)
-			}
-			sure = true
-			sum.Batches++
-			sum.Records += int64(h.Count())
-			sum.NextOffset = h.LastOffset() + 1
-			w.v.Batch(scan.Pos(), h, nil)
-			if w.records {
-				w.show(r, f.Label, scan.Pos(), h.Size())
-			}
-			continue
+	w := &walker{t: t, v: v, records: records, listing: l, logEnd: math.MaxInt64}
+	if l.single != nil && !l.single.holdsBatches() {
+		return w.singleFile(l.single)
+	}
+	files := w.batchFiles()
+	if len(files) == 0 {
+		w.otherFiles()
+		if !l.hasSegments() {
+			return labelled(ErrNoSegment, t.Label)
 		}
-		more, err := w.failed(scan, sum)
+	}
+	for i, f := range files {
+		sum, err := w.segment(f, i+1, len(files))
 		if err != nil {
 			return err
 		}
-		if !more {
+		if i == len(files)-1 && !v.Stop() {
+			w.otherFiles()
+		}
+		if v.End(sum); v.Stop() {
 			break
 		}
-		sure = false
+		if f.limit < math.MaxInt64 && sum.NextOffset < f.limit && sum.Faults == 0 && sum.Old == 0 {
+			v.Gap(f.beside(segment.FileName(f.limit, f.format)).Label, 0, sum.NextOffset, f.limit-1)
+		}
 	}
-	w.indexes(f)
-	w.v.End(sum)
 	return nil
 }
 
-// failed tells of what the scanner stopped at, and goes on behind it where it can; false at
-// the end.
-func (w *walker) failed(scan *segment.Scanner, sum *Sum) (bool, error) {
-	err := scan.Err()
-	if err == nil {
-		return false, nil
-	}
-	f := sum.File
-	e, ok := segment.Damage(err)
-	if !ok {
-		return false, doing("reading ", f, err)
-	}
-	pos := scan.Pos()
-	head := scan.Failed()
-	old := errors.Is(err, segment.ErrOldFormat)
-	if head != nil {
-		if old {
-			sum.Old++
-			sum.NextOffset = max(sum.NextOffset, head.BaseOffset()+1)
-			w.v.Old(pos, head)
-		} else if !errors.Is(err, batch.ErrOldMagic) {
-			w.v.Batch(pos, head, err)
+type walker struct {
+	listing
+	t       *Target
+	v       Visitor
+	records bool
+	sum     *Sum  // of the current segment, if any
+	logEnd  int64 // math.MaxInt64 until the last segment was read
+}
+
+// batchFiles returns the KRaft snapshots and the selected segments.
+func (w *walker) batchFiles() (files []*File) {
+	for _, f := range w.others {
+		if f.isSegment() {
+			w.fault(faultOf(segment.ErrNotAFile, f.Label, 0, 0))
+		} else if f.regular && f.format == kraftSuffix && f.leftover == "" {
+			files = append(files, f)
 		}
 	}
-	more := scan.Skip()
-	if old {
-		if !more && head != nil && pos+head.Size() < f.Size {
-			at := pos + head.Size()
-			sum.Faults++
-			w.v.Fault(faultOf(batch.ErrCorrupt.At(at, "", "", ""), f.Label, at, f.Size-at))
+	skipped := 0
+	for _, f := range w.segments {
+		if w.single == nil && w.t.SkipSegment != nil && w.t.SkipSegment(f.Base, f.limit-1) {
+			skipped++
+		} else {
+			files = append(files, f)
 		}
-		return more, nil
 	}
-	unread := f.Size - pos
-	if more {
-		unread = 0
+	if skipped > 0 {
+		w.note(w.t.Label, "segments outside the offset range, not checked: %d", skipped)
 	}
-	sum.Faults++
-	w.v.Fault(faultOf(e, f.Label, pos, unread))
-	return more, nil
+	return files
 }
 
-// show tells the records of a batch that lies open and is sound.
-func (w *walker) show(r io.ReaderAt, label string, pos, size int64) {
-	if size > maxShown {
-		w.v.Note(label, "the batch at byte "+strconv.FormatInt(pos, 10)+" has "+
-			bytesText(size)+": too large to show its records")
-		return
+// otherFiles checks or mentions whatever was not read together with a segment.
+func (w *walker) otherFiles() {
+	bases := map[int64]bool{}
+	for _, f := range w.segments {
+		bases[f.Base] = true
 	}
-	if int64(cap(w.buf)) < size {
-		w.buf = make([]byte, size)
-	}
-	b := batch.Batch(w.buf[:size])
-	if _, err := r.ReadAt(b, pos); err != nil {
-		w.v.Note(label, "reading records: "+err.Error())
-		return
-	}
-	if b.Codec() != batch.CodecNone {
-		return // its line names the codec
-	}
-	it := b.Records()
-	for it.Next() && !w.v.Stop() {
-		w.v.Record(b, it.Record())
-	}
-	if e, ok := errors.AsType[*kerr.Error](it.Err()); ok {
-		w.v.Note(label, "records that are not as the header says: "+e.In("", pos).Error())
+	for _, f := range w.others {
+		isIndex := slices.Contains(indexSuffixes, f.format)
+		switch {
+		case f.leftover != "":
+			w.note(f.Label, "leftover file, not checked: %s", f.leftover)
+		case f.isSegment(), f.regular && f.format == kraftSuffix, isIndex && f.Named && bases[f.Base]:
+		case isIndex:
+			w.note(f.Label, "orphaned index, not checked: it has no segment")
+		case f.holdsBatches() && !w.hasSegments(): // some other directory: do not list it all
+		case f.holdsBatches():
+			w.note(f.Label, "unknown file, not checked")
+		default:
+			w.sidecar(f)
+		}
 	}
 }
 
-// reachesOver tells of a batch that is sound, and whose offsets are those of the next segment:
-// a reader stops at it, since its base offset, which no CRC covers, is not what was written.
-func (w *walker) reachesOver(scan *segment.Scanner, sum *Sum) {
-	h, pos := scan.Header(), scan.Pos()
-	e := segment.ErrOffsetOrder.At(pos, "lastOffset", strconv.FormatInt(h.LastOffset(), 10),
-		"below "+strconv.FormatInt(w.next, 10))
-	w.v.Batch(pos, h, e)
-	sum.Faults++
-	w.v.Fault(faultOf(e, sum.File.Label, pos, 0))
+// singleFile checks a file without batches that was named directly, an index against its log.
+func (w *walker) singleFile(f *File) error {
+	if f.format != segment.IndexSuffix && f.format != segment.TimeIndexSuffix {
+		w.sidecar(f)
+		return nil
+	}
+	index := w.t.openIndex(f)
+	defer index.close()
+	if log, _ := w.t.sibling(f, segment.LogSuffix); f.Named && log.regular {
+		r, err := w.t.openReader(log, 1, 1)
+		if err != nil {
+			return err
+		}
+		defer r.log.Close()
+		for r.next() {
+			index.compare(&r.extent)
+		}
+		if r.err != nil {
+			return r.err
+		}
+	} else {
+		index.noLog = true
+		w.note(f.Label, "orphaned index: there is no segment to compare it with")
+	}
+	w.reportIndex(index)
+	return nil
 }
 
-// between holds a segment's end against the name of the next one.
-func (w *walker) between(s *Sum, next *File) {
-	if s.NextOffset < next.Base && s.Faults == 0 && s.Old == 0 {
-		w.v.Gap(next.Label, 0, s.NextOffset, next.Base-1)
+func (w *walker) fault(f *Fault) {
+	if w.sum != nil {
+		w.sum.Faults++
+		w.sum.UnreadableBytes += f.Size
+	}
+	w.v.Fault(f)
+}
+
+func (w *walker) note(file, format string, args ...any) {
+	w.v.Note(file, fmt.Sprintf(format, args...))
+}
+
+// routine is note for a file in a normal state.
+func (w *walker) routine(file, format string, args ...any) {
+	if !w.t.Quiet {
+		w.note(file, format, args...)
+	}
+}
+
+func (w *walker) detail(kind, file string, fields ...Field) {
+	if v, ok := w.v.(DetailVisitor); ok {
+		v.Detail(kind, file, fields...)
 	}
 }

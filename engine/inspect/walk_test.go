@@ -2,7 +2,6 @@ package inspect_test
 
 import (
 	"bytes"
-	"encoding/binary"
 	"errors"
 	"io/fs"
 	"strings"
@@ -60,8 +59,7 @@ func TestWhatABatchCanBe(t *testing.T) {
 		{"an empty file", nil, []string{"begin 0 0", "end 0 0 0 0 0"}},
 		{"garbage", []byte("Dear Sir or Madam, this is a letter."), []string{"begin 0 36",
 			"fault 0 36 " + name + ": at byte 16: not a record batch", "end 0 0 0 1 0"}},
-		{"zeros", make([]byte, 100), []string{"begin 0 100",
-			"fault 0 100 " + name + ": at byte 8", "end 0 0 0 1 0"}},
+		{"zeros", make([]byte, 100), []string{"begin 0 100", "end 0 0 0 0 0"}},
 		{"compressed, with a right CRC", summed(unhex(t, hx1), 1), []string{"begin 0 71",
 			"batch 0 0..0 gzip", "end 1 1 0 0 1"}},
 		{"compressed, with a wrong one", lone(append(summed(unhex(t, hx1), 4)[:70], 9)),
@@ -82,7 +80,7 @@ func TestWhatABatchCanBe(t *testing.T) {
 		{"a message of magic 1, then a torn one", append(old(0), old(1)[:30]...),
 			[]string{"begin 0 67", "old 0 0", "fault 37 30 ", "end 0 0 1 1 1"}},
 		{"a message of magic 1, then zeros", append(old(0), make([]byte, 40)...),
-			[]string{"begin 0 77", "old 0 0", "fault 37 40 ", "end 0 0 1 1 1"}},
+			[]string{"begin 0 77", "old 0 0", "end 0 0 1 0 1"}},
 		{"a damaged message of magic 1", append(old(0)[:36], 'x'),
 			[]string{"begin 0 37", "fault 0 0 " + name + ": at byte 16: a message of an old format: " +
 				"magic is 1, allowed is 2: at byte 12: the CRC differs: ", "end 0 0 0 1 0"}},
@@ -117,8 +115,8 @@ func TestTheSegmentsOfADirectoryFollowEachOther(t *testing.T) {
 	expect(t, s, "begin 0 220", "batch 0", "batch 71", "batch 152", "end 3 4 0 0 4",
 		"gap 0 4..8", "begin 9 71", "batch 0 9..9", "end 1 1 0 0 10")
 	notes := strings.Join(s.notes, "\n")
-	if !strings.Contains(notes, "old.log: no segment's name") ||
-		!strings.Contains(notes, "more.log: no segment's name") || strings.Contains(notes, "txt") {
+	if !strings.Contains(notes, "old.log: unknown file") ||
+		!strings.Contains(notes, "more.log: unknown file") || !strings.Contains(notes, "txt") {
 		t.Errorf("notes are %s", notes)
 	}
 
@@ -161,34 +159,6 @@ func TestADirectoryWithASegmentsNameIsAFault(t *testing.T) {
 	at := &inspect.Target{FS: fsys, Name: dir, Label: dir}
 	if _, err := inspect.Recover(at, false, nil); err == nil {
 		t.Error("recover took it")
-	}
-}
-
-func TestIndexFilesAreToldAndNeverAFault(t *testing.T) {
-	entry := func(rel, pos uint32) []byte {
-		return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, rel), pos)
-	}
-	for _, c := range []struct {
-		index []byte
-		want  string
-	}{
-		{nil, "entries 0"},
-		{entry(2, 71), "entries 1"},
-		{append(entry(2, 71), make([]byte, 1<<20)...), "entries 1, then 1048576 bytes of zeros"},
-		{append(entry(2, 71), 1, 2), "entries 1, then 2 bytes that are no whole entry"},
-		{append(entry(2, 71), entry(2, 152)...), "entries 2: out of order at entry 1"},
-		{entry(2, 220), "entries 1: entry 0 points past the end of the log"},
-		{entry(1<<31, 0), "entries 1: out of order at entry 0"},
-	} {
-		fsys := fresh(t)
-		put(t, fsys, name, kafka(t))
-		put(t, fsys, strings.TrimSuffix(name, "log")+"index", c.index)
-		s := walk(t, fsys, dir, false)
-		if len(s.notes) != 2 || !strings.HasSuffix(s.notes[0], ".index: index, "+c.want) ||
-			!strings.Contains(s.notes[1], ".timeindex: index missing") ||
-			strings.Contains(strings.Join(s.all, " "), "fault") {
-			t.Errorf("want %s, got %q %q", c.want, s.notes, s.all)
-		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package segment_test
 
 import (
+	"bytes"
 	"errors"
 	"reflect"
 	"testing"
@@ -44,7 +45,7 @@ func (tb *table) try(t *testing.T, fsys vfs.FS, in input) {
 	v := here(in.file)
 	put(t, fsys, file(0, ".log"), in.file)
 	v.openAndRead(t, fsys, in.file)
-	reason := v.lookAt(t, fsys, in.file)
+	reason := v.lookAt(t, memory(t), in)
 
 	r := recoverAndUse(t, fsys, 0, in.file)
 	if r.Batches != len(v.bases) || r.Kept != v.kept || r.HasLast != (len(v.bases) > 0) ||
@@ -54,7 +55,7 @@ func (tb *table) try(t *testing.T, fsys vfs.FS, in input) {
 	if v.kind != nil {
 		wantAt(t, r.Reason, v.kind, file(0, ".log"), v.at)
 	}
-	if got := errorText(r.Reason); got != reason {
+	if got := errorText(r.Reason); reason != "" && got != reason {
 		t.Errorf("recovery says %q, inspect %q", got, reason)
 	}
 	k := inKafka(in.file)
@@ -94,12 +95,23 @@ func (v verdict) openAndRead(t *testing.T, fsys vfs.FS, content []byte) {
 }
 
 // lookAt holds the model against what inspect says of the file and makes of a copy, and gives
-// its reason for what is no part of the log; "" for none.
-func (v verdict) lookAt(t *testing.T, fsys vfs.FS, content []byte) (reason string) {
+// its reason for what is no part of the log; "" for none, or where inspect knows better.
+func (v verdict) lookAt(t *testing.T, fsys vfs.FS, in input) (reason string) {
 	t.Helper()
-	name := file(0, ".log")
+	name, content := file(0, ".log"), in.file
+	put(t, fsys, name, content)
 	s := walkToFault(t, fsys, name)
 	torn := int64(len(content)) - v.kept
+	if s.fault != nil && v.kind == segment.ErrOffsetOrder && s.fault.Pos < v.kept &&
+		(in.wrong < 0 || in.wrong >= s.fault.Pos && in.wrong < s.fault.Pos+8) {
+		return "" // it names a raised base offset, which the engine notices one batch later
+	}
+	if torn >= batch.LengthPrefix && len(bytes.Trim(content[v.kept:], "\x00")) == 0 {
+		if s.fault != nil || s.batches != len(v.bases) {
+			t.Errorf("a walk finds %+v in a preallocated log", s)
+		}
+		return ""
+	}
 	if (s.fault != nil) != (torn > 0) || s.batches != len(v.bases) ||
 		!reflect.DeepEqual(s.gaps, v.gaps) {
 		t.Errorf("a walk finds %+v, the model says %+v", s, v)
@@ -121,10 +133,11 @@ func (v verdict) lookAt(t *testing.T, fsys vfs.FS, content []byte) (reason strin
 			}
 		}
 		var gaps []segment.Gap
-		r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: at, Label: name}, dry,
-			func(_ string, pos, first, last int64) {
-				gaps = append(gaps, segment.Gap{Pos: pos, First: first, Last: last})
-			})
+		r, err := inspect.Repair(&inspect.Target{FS: fsys, Name: at, Label: name},
+			inspect.RepairOptions{DryRun: dry, Force: v.kept == 0,
+				Gap: func(_ string, pos, first, last int64) {
+					gaps = append(gaps, segment.Gap{Pos: pos, First: first, Last: last})
+				}})
 		want := inspect.Report{File: name, Batches: int64(len(v.bases)), NextOffset: v.end,
 			Kept: v.kept, Dropped: torn, Reason: reason, Good: r.Good}
 		if least := int64(batch.HeaderSize + batch.MinRecordSize); r.Good*least > torn {
@@ -133,7 +146,7 @@ func (v verdict) lookAt(t *testing.T, fsys vfs.FS, content []byte) (reason strin
 		if cut != "" {
 			want.Cut = name + ".cut"
 		}
-		if err != nil || r != want || !reflect.DeepEqual(gaps, v.gaps) {
+		if err != nil || r.Report != want || !reflect.DeepEqual(gaps, v.gaps) {
 			t.Errorf("dry %t: %+v, gaps %v, %v; want %+v", dry, r, gaps, err, want)
 		}
 		wantBytes(t, at, get(t, fsys, at), left)

@@ -23,9 +23,10 @@ func TestVerifyAndAReaderNameTheSameDamage(t *testing.T) {
 			flipped := bytes.Clone(good)
 			flipped[at+bit/8] ^= 1 << (bit % 8)
 			put(t, fsys, file(0, ".log"), flipped)
-			verified, read := "", ""
+			verified, read, suspect := "", "", false
 			if s := walkToFault(t, fsys, dir); s.fault != nil {
 				verified = named(s.fault.Reason)
+				suspect = s.fault.Pos == int64(at) && bit < 64 && strings.Contains(verified, "suspect")
 			}
 			l := open(t, fsys, segment.Config{})
 			if err := readThrough(t, l); err != nil {
@@ -34,6 +35,8 @@ func TestVerifyAndAReaderNameTheSameDamage(t *testing.T) {
 			shut(t, l)
 			epoch := bit/8 >= 12 && bit/8 < 16
 			switch {
+			case suspect && read != "": // verify names the raised base offset, a reader the next batch
+				both++
 			case read != verified || epoch != (read == ""):
 				t.Fatalf("bit %d of byte %d of the batch at byte %d: verify says %q, a reader %q",
 					bit%8, bit/8, at, verified, read)

@@ -63,11 +63,15 @@ func newIndexes(base, interval int64) *indexes {
 // note counts a batch that begins at pos. An entry is due when more than interval bytes
 // came since the last one, asked before this batch is counted.
 func (x *indexes) note(b batch.Batch, pos int64) {
-	rel := int32(b.LastOffset() - x.base)
+	x.add(b.LastOffset(), b.MaxTimestamp(), pos, b.Size())
+}
+
+func (x *indexes) add(lastOffset, ts, pos, size int64) {
+	rel := int32(lastOffset - x.base)
 	if !x.any {
-		x.any, x.firstTimestamp = true, b.MaxTimestamp()
+		x.any, x.firstTimestamp = true, ts
 	}
-	if ts := b.MaxTimestamp(); ts > x.maxTimestamp {
+	if ts > x.maxTimestamp {
 		x.maxTimestamp, x.maxTimestampRel = ts, rel
 	}
 	if x.bytesSinceEntry > x.interval {
@@ -75,7 +79,7 @@ func (x *indexes) note(b batch.Batch, pos int64) {
 		x.noteTime()
 		x.bytesSinceEntry = 0
 	}
-	x.bytesSinceEntry += b.Size()
+	x.bytesSinceEntry += size
 }
 
 // noteTime adds a time entry when the largest timestamp grew since the last one.

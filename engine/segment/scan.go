@@ -69,6 +69,20 @@ func (s *Scanner) Next() bool {
 // Header gives the current batch's 61 header bytes, until the next call of Next.
 func (s *Scanner) Header() batch.Batch { return s.head }
 
+// Buffered returns the whole current batch, valid until the next call of Next, or nil if the
+// batch is larger than the Scanner's buffer.
+func (s *Scanner) Buffered() batch.Batch {
+	if s.err != nil || s.head == nil || s.head.Size() > scanBuffer {
+		return nil
+	}
+	return s.head[:s.head.Size()]
+}
+
+// Resume clears the error and makes Next continue at pos, expecting at least nextOffset there.
+func (s *Scanner) Resume(pos, nextOffset int64) {
+	s.next, s.expected, s.head, s.err = pos, nextOffset, nil, nil
+}
+
 // Pos gives the byte position where the current batch, or the one that failed, begins.
 func (s *Scanner) Pos() int64 { return s.pos }
 

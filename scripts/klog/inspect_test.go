@@ -86,7 +86,7 @@ func dumpCases(t *testing.T) []dumped {
 		t.Fatal(err)
 	}
 	batch.Batch(abort).Stamp(3, 0)
-	packed := marked(bytes.Clone(first), 4)
+	packed := marked(bytes.Clone(first), 5) // a codec that neither build decodes
 	batch.Batch(packed).Stamp(9, 0)
 	odd := append(append(append(bytes.Clone(both), marked(abort, 0x30)...), packed...),
 		oldMessage(10)...)

@@ -6,11 +6,13 @@ import (
 	"io"
 	"os"
 	"os/signal"
+	"runtime/debug"
 	"slices"
 	"syscall"
 	"time"
 
 	"kaenlog/engine/cli"
+	"kaenlog/engine/codec"
 )
 
 // streams are the words that only tell what is in a file, and may be much: where their reader
@@ -23,6 +25,11 @@ func main() {
 		// A reader that went away is a failed write like any other, so that klog tells of it
 		// by its exit status and not by a signal.
 		signal.Ignore(syscall.SIGPIPE)
+	}
+	if os.Getenv("GOGC") == "" && len(args) > 0 &&
+		(slices.Contains(streams, args[0]) || args[0] == "recover") {
+		// Their heap is a few large buffers: cheap to collect, and costly to let double.
+		debug.SetGCPercent(25)
 	}
 	line := &progress{w: os.Stderr, columns: func() (int, bool) { return columns(os.Stderr) },
 		now: time.Now}
@@ -42,6 +49,7 @@ func run(args []string, stdout, stderr io.Writer, line *progress, stops *interru
 	line.begin()
 	out := line.above(stdout)
 	r := cli.Run(args, cli.Env{Place: place, Stdout: out, Progress: line.tell, Guard: stops.guard,
+		Decoder: &codec.Decoder{}, OpenStream: openStream,
 		Others: []cli.Other{server{out, stderr, stops}.command()}})
 	if len(r.Stdout) > 0 {
 		if _, err := out.Write(r.Stdout); err != nil {

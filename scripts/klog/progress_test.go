@@ -194,7 +194,7 @@ func TestEachCommandSaysHowFarItIs(t *testing.T) {
 	someBatches(t, "torn.log", 0, 2)
 	someBatches(t, "old.log", 0, 2)
 	for name, tail := range map[string][]byte{"torn.log": bytes.Repeat([]byte{7}, 3<<20),
-		"old.log": oldMessage(2)} {
+		"old.log": append([]byte("damage"), oldMessage(2)...)} {
 		f, err := os.OpenFile(name, os.O_APPEND|os.O_WRONLY, 0)
 		if err != nil {
 			t.Fatal(err)

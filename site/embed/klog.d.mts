@@ -257,7 +257,7 @@ export type ExperimentResult<Name extends ExperimentName> =
 export interface InspectOptions {
   /** also the records of batches that are not compressed, each an item behind its batch */
   records?: OptionValue;
-  /** what the file is called: a segment's name tells the base offset too; default "bytes" */
+  /** the file name, which selects the format and gives the base offset; default "bytes" */
   name?: OptionValue;
 }
 
@@ -306,7 +306,7 @@ export interface OldItem {
   magic: Integer;
 }
 
-/** A record; a key or value that is no text that can be shown is in hex, under the other name. */
+/** A record; binary data is in the Hex field, and text that needs escapes is in both. */
 export interface RecordItem {
   type: "record";
   offset: Integer;
@@ -316,8 +316,15 @@ export interface RecordItem {
   keyHex?: string;
   value?: string | null;
   valueHex?: string;
-  /** of a control batch: "ABORT", "COMMIT" or "of another type" */
+  /** present if there are headers */
+  headerList?: Pick<RecordItem, "key" | "keyHex" | "value" | "valueHex">[];
+  /** of a control batch: Kafka's name, such as "COMMIT", or "of another type" */
   marker?: string;
+  /** of a record of __consumer_offsets; a deleted commit lacks the optional fields */
+  offsetCommit?: {
+    group: string; topic: string; partition: Integer; deleted: boolean;
+    offset?: Integer; leaderEpoch?: Integer; timestamp?: Integer; metadata?: string;
+  };
 }
 
 /** Offsets that are missing before the batch at pos, which is legal. */
@@ -338,6 +345,8 @@ export interface FaultItem {
   unread: Integer;
   /** with the place of the very field */
   reason: string;
+  /** unreadable bytes from pos on, including a bad batch that was stepped over */
+  size?: Integer;
 }
 
 export interface NoteItem {
@@ -355,10 +364,27 @@ export interface EndItem {
   nextOffset: Integer;
   oldMessages: Integer;
   faults: Integer;
+  unreadableBytes?: Integer;
+  /** records under a valid CRC that were not decoded, such as compressed ones */
+  undecodedRecords?: Integer;
+  preallocatedBytes?: Integer;
 }
 
+type Detail<Type, Numbers extends string> = { type: Type; file: string } & Record<Numbers, Integer>;
+
+/** A run of intact batches after a fault, or an entry of a file that is not a segment. */
+export type DetailItem =
+  | Detail<"intact", "pos" | "batches" | "firstOffset" | "lastOffset">
+  | Detail<"indexEntry", "offset" | "pos">
+  | Detail<"timeIndexEntry", "timestamp" | "offset">
+  | Detail<"producerState", "producerId" | "producerEpoch" | "lastSequence" | "lastOffset"
+    | "offsetDelta" | "timestamp" | "coordinatorEpoch" | "currentTxnFirstOffset">
+  | Detail<"abortedTxn", "producerId" | "firstOffset" | "lastOffset" | "lastStableOffset">
+  | Detail<"leaderEpoch", "epoch" | "startOffset">
+  | (Detail<"checkpoint", "partition" | "offset"> & { topic: string });
+
 export type DumpItem = FileItem | BatchItem | OldItem | RecordItem | GapItem | FaultItem
-  | NoteItem | EndItem;
+  | NoteItem | EndItem | DetailItem;
 
 /** What klog dump prints with --format json, in the order of the file. */
 export interface DumpShape {

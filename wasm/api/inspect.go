@@ -3,6 +3,8 @@ package api
 import (
 	"bytes"
 	"errors"
+	"io/fs"
+	"path"
 	"strconv"
 
 	"kaenlog/engine/cli"
@@ -76,7 +78,7 @@ func inspect(data []byte, given []demo.Set, most int) (Inspection, error) {
 type dump struct {
 	flags []string
 	name  string // as it was given
-	file  oneFile
+	file  vfs.FS
 }
 
 // write does it, and gathers at most so many bytes of what it tells.
@@ -84,7 +86,7 @@ func (d dump) write(out *Pages, format string, most int) (cli.Result, error) {
 	w := pageWriter{pages: out, left: most}
 	args := append([]string{"dump", "--format=" + format}, d.flags...)
 	r := cli.Run(append(args, "--", d.name), cli.Env{Stdout: &w,
-		Place: func(string) (vfs.FS, string, error) { return d.file, d.file.name, nil }})
+		Place: func(string) (vfs.FS, string, error) { return d.file, fileName(d.name), nil }})
 	if w.left < 0 {
 		return r, tooLong("what there is to tell of these bytes takes more than ", most)
 	}
@@ -115,8 +117,17 @@ func dumpOf(data []byte, given []demo.Set) (dump, error) {
 	if len(data) > MaxInspectBytes {
 		return d, TooManyBytes(int64(len(data)))
 	}
-	d.file = oneFile{fileName(d.name), data}
+	d.file = vfs.SingleFile(fileName(d.name), bytes.NewReader(data), int64(len(data)))
 	return d, nil
+}
+
+// fileName gives a name that a file system takes for a path that somebody gave, with the same
+// last element.
+func fileName(typed string) string {
+	if name := path.Base(typed); fs.ValidPath(name) {
+		return name
+	}
+	return "bytes"
 }
 
 // TooManyBytes is the error for n bytes, where n is past the limit.

@@ -1,0 +1,232 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/codec"
+	lt "kaenlog/engine/internal/logtest"
+	"kaenlog/engine/vfs/vfstest"
+)
+
+// files maps paths to contents. Here and in steps, "#9" stands for the 20-digit form of 9.
+type files map[string][]byte
+
+// step is a command, its exit status, and what its output has or, after "!", lacks.
+type step struct {
+	command string
+	exit    int
+	output  []string
+}
+
+func ok(command string, output ...string) step    { return step{command, 0, output} }
+func fails(command string, output ...string) step { return step{command, 1, output} }
+
+func expand(text string) string {
+	return regexp.MustCompile(`#\d+`).ReplaceAllStringFunc(text, func(n string) string {
+		return fmt.Sprintf("%020s", n[1:])
+	})
+}
+
+var sharedDecoder codec.Decoder
+
+// play runs the steps in both formats. Only a successful repair in place may change a file.
+func play(t *testing.T, contents files, steps ...step) {
+	t.Helper()
+	for _, format := range []string{"text", "json"} {
+		fsys := vfstest.Empty(t)
+		for name, content := range contents {
+			fsys.MkdirAll(path.Dir(name))
+			f, err := fsys.Create(expand(name))
+			if err != nil {
+				t.Fatal(err)
+			}
+			f.Append(content)
+			f.Close()
+		}
+		for _, s := range steps {
+			args := slices.Insert(strings.Fields(expand(s.command)), 1, "--format="+format)
+			before := treeOf(t, fsys)
+			r := Run(args, Env{Place: InTree(fsys), Decoder: &sharedDecoder})
+			out := string(r.Stdout) + r.Stderr
+			if r.Exit != s.exit || format == "json" && len(r.Stdout) > 0 && !json.Valid(r.Stdout) {
+				t.Errorf("%s: exit %d\n%s", args, r.Exit, out)
+			}
+			for _, want := range s.output {
+				text, absent := strings.CutPrefix(expand(want), "!")
+				if format == "text" && strings.Contains(out, text) == absent {
+					t.Errorf("%s: want %s in\n%s", s.command, want, out)
+				}
+			}
+			writes := args[0] == "recover" && r.Exit == 0 && !asksForDry(args)
+			after, salvages := treeOf(t, fsys), slices.Contains(args, "--salvage")
+			if writes && salvages {
+				maps.DeleteFunc(after, func(name, _ string) bool { return strings.HasPrefix(name, "new") })
+			}
+			if (!writes || salvages) && !maps.Equal(before, after) {
+				t.Errorf("%s changed files", s.command)
+			}
+		}
+	}
+}
+
+func oneLog(parts ...[]byte) files { return files{"p/#0.log": slices.Concat(parts...)} }
+
+func TestZeroTailIsPreallocation(t *testing.T) {
+	zeros := make([]byte, 4096)
+	play(t, oneLog(lt.Log(0, 3), zeros), ok("verify p", "4096 bytes are all zeros", "next offset 9"),
+		ok("recover p", "kept 327", "preallocated", "!.cut"), ok("verify p", "size 327"))
+	play(t, oneLog(zeros), ok("verify p", "all zeros", "next offset 0"))
+	play(t, oneLog(lt.Log(0, 2)[:190], zeros), fails("verify p", "unreadable bytes 109", "zeros"))
+	play(t, files{"p/#0.log": zeros, "p/#9.log": nil}, fails("verify p", "where offsets 0..8"))
+}
+
+func TestIntactBatchesAfterDamage(t *testing.T) {
+	play(t, oneLog(lt.Overwrite(lt.Log(0, 40), 512, make([]byte, 512))),
+		fails("verify p", "pos 1130, batches 30, first offset 30, last offset 119",
+			"faults 1, unreadable bytes 690"),
+		ok("recover p --dry-run", "batches 4,", "damage 30;", "from byte 1130, offsets 30..119"),
+		ok("recover p --salvage new --dry-run", "would be written"),
+		ok("recover p --salvage new", "first offset 12, last offset 29", "lost offsets 18"),
+		ok("verify new", "batches 34,"), fails("recover p --salvage new", "already exists"))
+	play(t, oneLog(lt.Overwrite(lt.Log(0, 20), 200, true)),
+		fails("verify p", "faults 1,", "batches 18,"))
+	raised := lt.Overwrite(lt.Log(0, 20), 109, int64(65539))
+	play(t, oneLog(raised), fails("verify p", "at byte 109: suspect", "faults 1,"),
+		ok("recover p", "kept 109", "damage 18;"))
+	play(t, files{"copy": raised[109:]}, fails("verify copy", "at byte 0: suspect", "faults 1,"))
+	play(t, files{"p/#0.log": lt.Overwrite(lt.Log(0, 3), 200, true), "p/#9.log": lt.Log(9, 2),
+		"p/#9.snapshot": lt.Snapshot()}, fails("verify p"), ok("recover p", "not looked at 1"),
+		ok("recover p/#0.log", "!set aside"), ok("verify p", "missing offsets 3..8"))
+}
+
+func TestRecoverRefusesWhatIsNotATornLog(t *testing.T) {
+	kraft := slices.Concat(lt.Control(0, 3), lt.Batch(1), lt.Control(4, 4))
+	for _, content := range [][]byte{lt.Compress("gzip", lt.Batch(0))[61:], []byte("text"),
+		lt.Snapshot(7), lt.Aborted(7, 4, 7), lt.Pack([]int32{5, 109}), lt.Log(1<<40, 2), kraft,
+		append([]byte("an archive's header"), lt.Log(0, 2)...)} {
+		play(t, oneLog(content), fails("verify p"), fails("recover p", "--force"),
+			fails("recover p --dry-run"), ok("recover p --force", "#0.log.cut"), ok("verify p"))
+	}
+	for _, base := range []string{"#100", "#3"} {
+		play(t, files{"p/" + base + ".log": lt.Log(0, 3)},
+			fails("verify p", "name and contents differ", "batches 3,", "faults 1,"),
+			fails("recover p", "(#0.log)"), ok("recover p --salvage new"), ok("verify new/#0.log"))
+	}
+	play(t, files{"#10-1.checkpoint": kraft, "torn": kraft[:len(kraft)-9],
+		"#20-1.checkpoint": kraft[:len(kraft)-len(lt.Control(4, 4))]},
+		ok("dump --records #10-1.checkpoint", "SNAPSHOT_HEADER", "SNAPSHOT_FOOTER"),
+		fails("verify #20-1.checkpoint", "no footer"), fails("recover #20-1.checkpoint", "KRaft"),
+		fails("recover torn", "KRaft"), fails("recover torn --salvage new", "KRaft"))
+}
+
+func TestRecoverUpdatesTheFilesBesideTheLog(t *testing.T) {
+	torn := files{"p/#0.log": lt.Log(0, 3)[:307], "p/#0.index": lt.Pack([]int32{5, 109, 8, 218}),
+		"p/#0.timeindex": lt.Pack(lt.Time+8, int32(8)),
+		"p/#0.txnindex":  append(lt.Aborted(7, 0, 2), lt.Aborted(8, 3, 8)...),
+		"p/#6.snapshot":  lt.Snapshot(7), "p/#9.snapshot": lt.Snapshot(9), "p/#9.snapshot.cut": nil,
+		"p/partition.metadata": []byte("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAQ")}
+	repaired := []string{"size 218", "timestamp 1700000000005, offset 5", "!pos 218",
+		"transactions 1", "#6.snapshot: producer id 7", "!producer id 9", "topic id A"}
+	play(t, torn, fails("verify p", "faults 1,", "beyond the log end 6"),
+		ok("recover p --dry-run", "would be rebuilt", "would be set aside"),
+		ok("recover p --salvage new"), ok("dump new", repaired...),
+		ok("recover p"), ok("dump p", repaired...), ok("recover p", "!rebuilt"),
+		ok("dump p/#9.snapshot.cut.1 p/#0.txnindex.cut", "producer id 9", "producer id 8"))
+	torn["p/#0.log"] = lt.Log(0, 2) // as after a crash in the middle of the repair
+	play(t, torn, fails("verify p", "faults 3"), ok("recover p"), ok("dump p", repaired...))
+}
+
+func TestOldMessagesStay(t *testing.T) {
+	play(t, oneLog(lt.Old(0), lt.Batch(1)), ok("dump p", "not decoded: magic 1"),
+		ok("recover p", "nothing to cut"))
+	play(t, oneLog(lt.Old(0), lt.Log(1, 2)[:198]), ok("recover p", "kept 146"), ok("verify p"))
+}
+
+func TestRecordsAreChecked(t *testing.T) {
+	miscounted := lt.Seal(lt.Overwrite(lt.Overwrite(lt.Batch(0), 23, int32(4)), 57, int32(5)))
+	for _, bad := range [][]byte{miscounted, lt.Compress("lz4", miscounted),
+		lt.Seal(lt.Compress("gzip", lt.Batch(0))[:86])} {
+		play(t, oneLog(bad, lt.Batch(5)), fails("verify p", fmt.Sprint("unreadable bytes ", len(bad))),
+			ok("recover p", "only --salvage"), ok("recover p --salvage new"), ok("verify new"))
+	}
+	huge := lt.Batch(0, batch.NewRecord{Value: make([]byte, codec.MaxDecompressedBytes)})
+	for _, b := range [][]byte{lt.Compress("snappy", huge),
+		lt.Seal(lt.Overwrite(lt.Batch(0), 21, int16(6)))} {
+		play(t, oneLog(b), ok("verify p", "valid CRC, records not decoded"),
+			ok("recover p --salvage new", "batches 1"))
+	}
+	play(t, oneLog(lt.Seal(lt.Overwrite(lt.Batch(0), 64, int8(18)))), ok("verify p", "out of order"))
+	for name := range lt.Codecs {
+		b := lt.Compress(name, lt.Batch(3))
+		play(t, oneLog(b), ok("dump p --records", `offset 5  timestamp 1700000000005  key "k5"`))
+		r := Run([]string{"dump", "x", "--records"}, Env{Place: InTree(tree(t, "x", b))})
+		if r.Exit != 0 || !strings.Contains(string(r.Stdout), "records not decoded 3") {
+			t.Errorf("%s without a decoder: %s", name, r.Stdout)
+		}
+	}
+}
+
+func TestHeadersAndOffsetCommits(t *testing.T) {
+	key := lt.Pack(int16(1), int16(7), []byte("billing"), int16(6), []byte("orders"), int32(0))
+	play(t, oneLog(lt.Batch(0,
+		batch.NewRecord{Headers: []batch.Header{{Key: "trace", Value: []byte("abc")}, {Key: "\xff"}}},
+		batch.NewRecord{Key: key, Value: lt.Pack(int16(3), int64(42), int32(0), int16(0), lt.Time)},
+		batch.NewRecord{Key: key})),
+		ok("dump p --records", `header "trace"="abc"  header 0xff=null`,
+			"group billing, topic orders, partition 0, offset 42", "partition 0  deleted"),
+		ok("dump p --records --format json", `"headers":2,`, `"offsetCommit":{"group":"billing",`,
+			`"headerList":[{"key":"trace","value":"abc"},{"keyHex":"ff","value":null}]`))
+}
+
+func TestEveryFileOfAPartitionIsCheckedOrMentioned(t *testing.T) {
+	p := files{"p/#3.log": lt.Log(3, 2), "p/#3.txnindex": lt.Aborted(7, 4, 7),
+		"p/#9.snapshot": lt.Snapshot(7, 8), "p/leader-epoch-checkpoint": []byte("0\n1\n0 0\n"),
+		"p/#0.log.deleted": nil, "p/#0.log.swap": {1}, "p/#0.index": nil, "p/partition.metadata": nil}
+	play(t, p, ok("dump p", "producer id 7, first offset 4, last offset 7, last stable offset 8",
+		"crc ok, producers 2", "epoch 0, start offset 0"),
+		ok("verify p", ".deleted: leftover", ".swap: leftover", "#0.index: orphaned", "!producer id"),
+		ok("dump p/#9.snapshot --producer 8", "producer id 8", "!producer id 7"))
+	p["p/#9.snapshot"][20]++
+	p["p/leader-epoch-checkpoint"], p["p/#3.txnindex"] = make([]byte, 8), []byte("x")
+	play(t, p, fails("verify p", "CRC mismatch", "checkpoint: at byte 0: damaged", "faults 3"),
+		ok("recover p --salvage new", "Kafka rebuilds"), ok("verify new", "index missing"))
+	play(t, files{"p/#0.log": nil, "p/partition.metadata": {0}}, ok("recover p --salvage new"),
+		fails("verify new", "new/partition.metadata"))
+	play(t, files{"p/#0.log": nil, "p/salvage.incomplete": nil}, fails("verify p", "did not finish"))
+}
+
+func TestDataRootAndSeveralPaths(t *testing.T) {
+	root := files{"r/a-0/#0.log": lt.Log(0, 2), "r/a-0/#6.log": lt.Log(6, 1),
+		"r/a-1/#0.log": lt.Log(0, 2)[:198], "r/meta.properties": []byte("version=1"), "r/junk/x": nil,
+		"r/replication-offset-checkpoint": []byte("0\n1\na 0 9\n")}
+	summary := []string{"r/a-0: segments 2, size 327, batches 3, records 9,", "verify: faults 1,",
+		"r/junk: not checked", "!index missing", "!r/a-0/"}
+	play(t, root, fails("verify r", summary...), fails("dump r", summary[0], "!pos 0"),
+		fails("dump r --key k7", `"value-7"`), fails("recover r", "name one partition"),
+		fails("verify r/a-0 r/a-1 r/meta.properties r/replication-offset-checkpoint", summary[1]),
+		fails("verify missing r/a-0", "missing: file does not exist", "next offset 9"),
+		ok("verify r/a-0 r/a-0/#6.log --format=json", `"path":"r/a-0","paths":["r/a-0",`))
+	root["r/replication-offset-checkpoint"] = make([]byte, 10)
+	root["r/b-0/#0.index"] = nil
+	play(t, root, fails("verify r", "verify: faults 3,", "r/b-0: no segment"))
+}
+
+func TestFilters(t *testing.T) {
+	ofProducer := lt.Compress("zstd", lt.Seal(lt.Overwrite(lt.Batch(6), 43, int64(7))))
+	play(t, files{"p/#0.log": lt.Log(0, 2), "p/#6.log": ofProducer, "q/#0.log": {1}, "q/#6.log": nil},
+		ok("dump p --records --from-offset 4 --to-offset 6", `"k4"`, `"k6"`, `!"k3"`, `!"k7"`, "!0..2"),
+		ok("dump p --producer 7", "offsets 6..8", "!3..5", "!key"),
+		ok("dump p --producer -1", "!6..8", "3..5"),
+		ok("dump p --key k7", "offsets 6..8", `"value-7"`, "!value-6", "!3..5"),
+		ok("dump p --key 0x6b34", `"value-4"`), ok("dump p --key=", "!value"),
+		ok("verify p --key k7", "matching records 1", "!value"),
+		ok("verify q --from-offset 6", "not checked: 1"), fails("verify q --producer 7"))
+}

@@ -1,0 +1,142 @@
+package cli
+
+import (
+	"cmp"
+	"encoding/hex"
+	"slices"
+	"strconv"
+	"unicode/utf8"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/kafkafmt"
+)
+
+// Record implements inspect.Visitor.
+func (r *report) Record(b batch.Batch, rec *batch.Record) {
+	offset := b.OffsetOf(rec)
+	if !r.filter.hasBatch(offset, offset, b.ProducerID()) || !r.filter.hasKey(rec.Key) {
+		return
+	}
+	if r.filter.matches++; !r.records {
+		return
+	}
+	if r.filter.heldPos >= 0 {
+		r.batch(r.filter.heldPos, b, nil)
+		r.filter.heldPos = -1
+	}
+	r.told(&recordShape, "", offset, b.TimestampOf(rec), int64(rec.HeaderCount))
+	r.bytes("key", rec.Key)
+	r.bytes("value", rec.Value)
+	if rec.HeaderCount > 0 {
+		r.headers(rec)
+	}
+	if b.IsControl() {
+		r.field("marker", "  marker ", markerOf(rec.Key))
+	} else if commit, ok := kafkafmt.ParseOffsetCommit(rec.Key, rec.Value); ok {
+		r.offsetCommit(&commit)
+	}
+	r.shut()
+}
+
+func markerOf(key []byte) string { return cmp.Or(kafkafmt.ControlType(key), "of another type") }
+
+// syntax adds punctuation that only JSON has.
+func (r *report) syntax(text string) {
+	if r.json {
+		r.say(text)
+		r.opened = text[len(text)-1] == '{'
+	}
+}
+
+func (r *report) headers(rec *batch.Record) {
+	open := `,"headerList":[{`
+	for key, value := range rec.AllHeaders() {
+		r.syntax(open)
+		r.labelledBytes("key", "  header ", key)
+		r.labelledBytes("value", "=", value)
+		r.flushIfFull()
+		open = "},{"
+	}
+	r.syntax("}]")
+}
+
+func (r *report) offsetCommit(c *kafkafmt.OffsetCommit) {
+	r.syntax(`,"offsetCommit":{`)
+	r.field("group", "  commit: group ", c.Group)
+	r.field("topic", ", topic ", c.Topic)
+	r.number("partition", ", partition ", c.Partition)
+	if r.mark("deleted", c.Deleted); !c.Deleted {
+		r.number("offset", ", offset ", c.Offset)
+		r.number("leaderEpoch", ", leader epoch ", c.LeaderEpoch)
+		r.number("timestamp", ", timestamp ", c.Timestamp)
+		if r.json || c.Metadata != "" {
+			r.field("metadata", ", metadata ", c.Metadata)
+		}
+	}
+	r.syntax("}")
+}
+
+func (r *report) bytes(key string, b []byte) { r.labelledBytes(key, "  "+key+" ", b) }
+
+// labelledBytes adds null, quoted text or hex. In JSON, hex goes under the key with "Hex" added.
+// Text that needs escapes has both keys there, because released versions gave it only in hex.
+func (r *report) labelledBytes(key, label string, b []byte) {
+	isText, printable := classify(b)
+	if !r.json {
+		r.say(label)
+	} else if isText {
+		r.key(key)
+	}
+	switch {
+	case b == nil:
+		r.say("null")
+	case isText:
+		r.text(b)
+	case !r.json:
+		r.say("0x")
+		r.hex(b)
+	}
+	if r.json && !printable {
+		r.key(key + "Hex")
+		r.say(`"`)
+		r.hex(b)
+		r.say(`"`)
+	}
+}
+
+// classify reports whether b is UTF-8 whose only control characters are tabs and line endings,
+// and whether all of it is printable.
+func classify(b []byte) (isText, printable bool) {
+	printable = true
+	for len(b) > 0 {
+		if ' ' <= b[0] && b[0] <= '~' {
+			b = b[1:]
+			continue
+		}
+		c, size := utf8.DecodeRune(b)
+		if size == 1 && c != '\t' && c != '\n' && c != '\r' {
+			return false, false
+		}
+		printable = printable && c != utf8.RuneError && strconv.IsPrint(c)
+		b = b[size:]
+	}
+	return true, printable
+}
+
+// text adds valid UTF-8 as a JSON string, in either format.
+func (r *report) text(b []byte) {
+	r.say(`"`)
+	for len(b) > 0 {
+		c, size := utf8.DecodeRune(b)
+		r.buf, b = appendRune(r.buf, c), b[size:]
+		r.flushIfFull()
+	}
+	r.say(`"`)
+}
+
+func (r *report) hex(b []byte) {
+	for chunk := range slices.Chunk(b, flushBytes) {
+		r.buf = hex.AppendEncode(r.buf, chunk)
+		r.flushIfFull()
+	}
+}

@@ -1,0 +1,182 @@
+package inspect
+
+import (
+	"math"
+	"path"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/segment"
+	"kaenlog/engine/vfs"
+)
+
+// File formats, identified by the end of a name. Package segment has the other three.
+const (
+	snapshotSuffix   = ".snapshot"
+	txnIndexSuffix   = ".txnindex"
+	kraftSuffix      = ".checkpoint"
+	offsetsSuffix    = "-offset-checkpoint"
+	leaderEpochsName = "leader-epoch-checkpoint"
+	metadataName     = "partition.metadata"
+	incompleteName   = "salvage.incomplete"
+)
+
+var (
+	indexSuffixes = []string{segment.IndexSuffix, segment.TimeIndexSuffix, txnIndexSuffix}
+	formats       = append([]string{segment.LogSuffix, snapshotSuffix, kraftSuffix, offsetsSuffix,
+		leaderEpochsName, metadataName, incompleteName}, indexSuffixes...)
+	// Kafka's files that are recognized but not decoded.
+	uncheckedNames = []string{vfs.LockFileName, ".kafka_cleanshutdown", "meta.properties",
+		"quorum-state"}
+)
+
+// leftovers explains the suffixes that are added to the name of a file that is not in use.
+var leftovers = map[string]string{
+	".deleted": "scheduled for deletion",
+	".cleaned": "from an unfinished compaction",
+	".swap":    "from an unfinished segment swap, which Kafka may complete on startup",
+	".tmp":     "from an unfinished write",
+	".part":    "an unfinished KRaft snapshot",
+	cutSuffix:  "set aside by klog recover",
+}
+
+// classify returns the format of a file, or "", and why it is a leftover, or "".
+func classify(name string) (format, leftover string) {
+	name = path.Base(name)
+	if stem := strings.TrimRight(name, "0123456789"); strings.HasSuffix(stem, cutSuffix+".") {
+		name = strings.TrimSuffix(stem, ".")
+	}
+	if leftover = leftovers[path.Ext(name)]; leftover != "" {
+		name = strings.TrimSuffix(name, path.Ext(name))
+	}
+	for _, suffix := range formats {
+		if strings.HasSuffix(name, suffix) {
+			return suffix, leftover
+		}
+	}
+	if slices.Contains(uncheckedNames, name) {
+		return name, leftover
+	}
+	return "", leftover
+}
+
+func newFile(name, label string, e vfs.Entry) *File {
+	f := &File{Label: label, Size: e.Size, name: name, regular: e.Regular, limit: math.MaxInt64}
+	f.format, f.leftover = classify(name)
+	stem, _, _ := strings.Cut(path.Base(name), ".")
+	if base, ok := segment.ParseFileName(stem, ""); ok {
+		f.Base, f.Named = base, f.format != "" && path.Base(name) == stem+f.format
+	}
+	return f
+}
+
+func (f *File) isSegment() bool { return f.Named && f.format == segment.LogSuffix }
+
+func (f *File) holdsBatches() bool {
+	return f.format == "" || f.format == segment.LogSuffix || f.format == kraftSuffix
+}
+
+// beside returns the file with this name in f's directory. It need not exist.
+func (f *File) beside(name string) *File {
+	label := strings.TrimSuffix(f.Label, path.Base(f.name)) + name
+	return newFile(path.Join(path.Dir(f.name), name), label, vfs.Entry{})
+}
+
+// sibling returns another file of f's segment, and the error of looking it up.
+func (t *Target) sibling(f *File, suffix string) (*File, error) {
+	other := f.beside(segment.FileName(f.Base, suffix))
+	e, err := t.FS.Stat(other.name)
+	other.Size, other.regular = e.Size, e.Regular
+	return other, err
+}
+
+// listing is the content of a target.
+type listing struct {
+	dir      string
+	single   *File   // set if the target is a file; then also its only segment
+	segments []*File // by base offset
+	others   []*File // by name, including directories and links
+}
+
+func (t *Target) list() (listing, error) {
+	e, err := t.FS.Stat(t.Name)
+	if err != nil {
+		return listing{}, err
+	}
+	if e.Regular {
+		f := newFile(t.Name, t.Label, e)
+		return listing{dir: path.Dir(t.Name), single: f, segments: []*File{f}}, nil
+	}
+	entries, err := t.FS.ReadDir(t.Name) // follows a symbolic link
+	if err != nil && !e.Dir {
+		err = labelled(ErrNotAFile.WithCause(err), t.Label)
+	}
+	l := listing{dir: t.Name}
+	for _, e := range entries {
+		f := newFile(path.Join(t.Name, e.Name), join(t.Label, e.Name), e)
+		if !f.isSegment() || !f.regular {
+			l.others = append(l.others, f)
+			continue
+		}
+		if n := len(l.segments); n > 0 {
+			l.segments[n-1].limit = f.Base
+		}
+		l.segments = append(l.segments, f)
+	}
+	return l, err
+}
+
+func (l listing) hasSegments() bool {
+	return len(l.segments) > 0 || slices.ContainsFunc(l.others, (*File).isSegment)
+}
+
+// Root is the content of a data root: a directory that has partitions and no segment of its own.
+type Root struct {
+	Partitions []*Target // including those that cannot be listed, so that walking them fails
+	Files      []*Target // Kafka's own files, such as its offset checkpoints
+	Ignored    []string  // labels of everything else
+}
+
+// ListRoot returns the content of t, following symbolic links to directories, or nil if t is not
+// a readable data root.
+func ListRoot(t *Target) *Root {
+	l, err := t.list()
+	if err != nil || l.hasSegments() {
+		return nil
+	}
+	root, isKafka := &Root{}, false
+	for _, f := range l.others {
+		child := *t
+		child.Name, child.Label = f.name, f.Label
+		switch {
+		case f.regular && f.format != "" && f.format != segment.LogSuffix && f.leftover == "":
+			root.Files = append(root.Files, &child)
+			isKafka = isKafka || f.format == "meta.properties"
+		case !f.regular && child.isPartition():
+			root.Partitions = append(root.Partitions, &child)
+		default:
+			root.Ignored = append(root.Ignored, f.Label)
+		}
+	}
+	if len(root.Partitions) == 0 && !isKafka {
+		return nil
+	}
+	return root
+}
+
+// isPartition goes by the name, TOPIC-N, only where the directory cannot be listed.
+func (t *Target) isPartition() bool {
+	if l, err := t.list(); err == nil {
+		return slices.ContainsFunc(slices.Concat(l.segments, l.others), func(f *File) bool {
+			return f.Named || f.format == leaderEpochsName || f.format == metadataName
+		})
+	}
+	return strings.HasSuffix(strings.TrimRight(t.Name, "0123456789"), "-")
+}
+
+func join(dir, name string) string {
+	if dir == "" || strings.HasSuffix(dir, "/") {
+		return dir + name
+	}
+	return dir + "/" + name
+}

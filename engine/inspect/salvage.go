@@ -1,0 +1,307 @@
+package inspect
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"io/fs"
+	"math"
+	"path"
+	"slices"
+
+	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/segment"
+	"kaenlog/engine/vfs"
+)
+
+// SalvageOptions control Salvage.
+type SalvageOptions struct {
+	DryRun bool // only report; takes no lock
+	Force  bool // also read a KRaft snapshot
+}
+
+// SalvageReport is what Salvage wrote, or would write.
+type SalvageReport struct {
+	Segments     int64
+	Batches      int64 // including messages of magic 0 and 1
+	NextOffset   int64
+	SkippedBytes int64
+	LostOffsets  int64 // in the lost ranges whose end is known
+}
+
+// Salvage copies every intact batch of a file or a partition directory, byte for byte, to dst,
+// which must be missing or empty. It builds indexes and copies the metadata that is still valid.
+// It holds the locks that Repair does, and never changes t.
+//
+// It reports what it leaves out to v as faults and notes, and the offsets as "lost" details. In a
+// compacted log those may include offsets that were already gone.
+//
+// Durability: dst is durable on success. After a crash it holds a marker that Walk reports.
+// Errors: as Repair; ErrNotALog if nothing is intact; vfs.ErrExist if dst is not empty. The files
+// written so far are removed.
+func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error) {
+	l, unlock, err := t.lockSegments(o.DryRun)
+	if err != nil {
+		return SalvageReport{}, err
+	}
+	defer unlock()
+	quiet := *t
+	quiet.Quiet, quiet.Entries = true, false
+	s := salvage{walker: walker{t: &quiet, v: v, listing: l, logEnd: math.MaxInt64},
+		SalvageOptions: o, firstLost: math.MaxInt64}
+	if err := s.sortSources(); err != nil {
+		return SalvageReport{}, err
+	}
+	err = t.guarded(func(interrupted func() bool) error {
+		s.out = &output{Target: dst, dry: o.DryRun, interrupted: interrupted}
+		return s.out.write(s.run)
+	})
+	return s.SalvageReport, err
+}
+
+type salvage struct {
+	walker
+	SalvageOptions
+	SalvageReport
+	out     *output
+	sources []*source
+
+	damagedIn string // label of the file, if data was skipped since the last copied batch
+	tornLast  int64  // the last offset of that data if it is one batch, or else -1
+	firstLost int64
+}
+
+// source is a segment to salvage.
+type source struct {
+	*File
+	base  int64 // see reader.base
+	first int64 // offset of the first intact batch, or else base
+	copy  *File // nil if nothing was copied
+}
+
+// sortSources orders the segments by their contents, because their names may be wrong.
+func (s *salvage) sortSources() error {
+	for i, f := range s.segments {
+		f.limit = math.MaxInt64
+		r, err := s.t.openReader(f, i+1, len(s.segments))
+		if err != nil {
+			return err
+		}
+		src := &source{File: f, base: r.base, first: r.base}
+		for r.next() && !r.intact() {
+		}
+		// A second batch must confirm an offset that is not the name's.
+		if next, ok := r.find.Header(r.end); ok && r.intact() && r.err == nil &&
+			next.First > r.head.BaseOffset() {
+			src.first = max(r.head.BaseOffset(), r.base)
+		}
+		r.log.Close()
+		if r.err != nil {
+			return r.err
+		} else if r.kraft && !s.Force {
+			return labelled(errKRaft, f.Label)
+		}
+		s.sources = append(s.sources, src)
+	}
+	slices.SortStableFunc(s.sources, func(a, b *source) int { return cmp.Compare(a.first, b.first) })
+	s.NextOffset = s.sources[0].base
+	return nil
+}
+
+func (s *salvage) run() error {
+	// The two targets may use different file systems, so their names cannot be compared.
+	if now, err := s.t.list(); err != nil {
+		return err
+	} else if len(now.others) != len(s.others) {
+		return labelled(ErrChanged.WithMsg("choose a directory outside the partition"), s.out.Label)
+	}
+	for i, src := range s.sources {
+		if err := s.copySegment(i, src); err != nil {
+			return err
+		}
+	}
+	if s.Batches == 0 && s.SkippedBytes > 0 {
+		return labelled(ErrNotALog.WithMsg("no intact batch to salvage"), s.t.Label)
+	}
+	if s.damagedIn != "" && s.tornLast >= s.NextOffset {
+		s.lose(s.tornLast + 1)
+	} else if s.damagedIn != "" {
+		s.detail("lost", s.damagedIn, Field{"firstOffset", s.NextOffset})
+	}
+	for _, src := range s.sources {
+		if err := s.index(src); err != nil {
+			return err
+		}
+	}
+	return s.copyMetadata()
+}
+
+// lose reports the offsets below end as lost, if damage explains their absence.
+func (s *salvage) lose(end int64) {
+	if s.damagedIn != "" && end > s.NextOffset {
+		s.detail("lost", s.damagedIn, Field{"firstOffset", s.NextOffset}, Field{"lastOffset", end - 1})
+		s.LostOffsets += end - s.NextOffset
+		s.firstLost = min(s.firstLost, s.NextOffset)
+	}
+	s.damagedIn = ""
+}
+
+func (s *salvage) copySegment(i int, src *source) error {
+	r, err := s.t.openReader(src.File, i+1, len(s.sources))
+	if err != nil {
+		return err
+	}
+	defer r.log.Close()
+	if r.wrongName != nil {
+		s.note(src.Label, "%v", r.wrongName)
+	}
+	if src.base > s.NextOffset {
+		if s.damagedIn == "" {
+			s.v.Gap(src.Label, 0, s.NextOffset, src.base-1)
+		}
+		s.lose(src.base)
+		s.NextOffset = src.base
+	}
+	base, limit := s.NextOffset, int64(math.MaxInt64)
+	if i+1 < len(s.sources) {
+		limit = s.sources[i+1].first
+	}
+	var from, to int64 // intact bytes that are yet to be copied
+	flush := func() error {
+		if src.copy == nil {
+			s.Segments++
+			if src.copy, err = s.out.create(segment.FileName(base, segment.LogSuffix)); err != nil {
+				return err
+			}
+		}
+		return s.out.copy(r.log, from, to)
+	}
+	for r.expected = base; r.next(); {
+		if s.out.interrupted() {
+			return ErrInterrupted
+		}
+		if !s.keep(r, limit) {
+			r.expected = s.NextOffset
+			continue
+		}
+		if r.pos != to {
+			if err := flush(); err != nil {
+				return err
+			}
+			from = r.pos
+		}
+		to = r.end
+	}
+	if r.err != nil || to == 0 && limit < math.MaxInt64 { // an empty last segment marks the log end
+		return r.err
+	}
+	return flush()
+}
+
+// keep reports whether to copy the current extent, and accounts for it. The next source starts
+// at limit.
+func (s *salvage) keep(r *reader, limit int64) bool {
+	if r.kind == zeroTail {
+		if limit < math.MaxInt64 && s.NextOffset < limit {
+			s.damagedIn, s.tornLast = r.f.Label, -1
+		}
+		return false
+	}
+	fault := r.fault
+	if r.intact() {
+		first := r.head.BaseOffset()
+		last, _ := kafkafmt.Span(r.head)
+		if !s.fits(r, first, last, limit) {
+			fault = segment.ErrOffsetOrder.In("", r.pos)
+		} else if r.kind == goodBatch {
+			fault = r.decode(s.t.Decoder, nil).fault
+		}
+		if fault == nil {
+			s.lose(first)
+			s.Batches, s.NextOffset = s.Batches+1, last+1
+			return true
+		}
+	}
+	s.v.Fault(r.faultHere(fault))
+	s.SkippedBytes += r.end - r.pos
+	h, ok := r.find.Header(r.pos)
+	if r.kind == misplaced && h.Last < s.NextOffset && r.base < s.NextOffset && r.wrongName != nil {
+		return false // a stray copy of batches that were already salvaged
+	}
+	if s.tornLast = -1; ok && s.damagedIn == "" && h.First == s.NextOffset && h.End >= r.end {
+		s.tornLast = h.Last
+	}
+	s.damagedIn = r.f.Label
+	return false
+}
+
+// fits reports whether an intact extent's offsets continue the new log. After a gap they need
+// the support of what follows.
+func (s *salvage) fits(r *reader, first, last, limit int64) bool {
+	if first < s.NextOffset || !inSegment(last, r.base) || last == math.MaxInt64 {
+		return false
+	} else if first == s.NextOffset {
+		return true
+	}
+	next, ok := r.find.Header(r.end)
+	if ok && r.kind == oldMessage && s.NextOffset < next.First && next.First <= last {
+		return false // the reader makes this check only for batches
+	}
+	return last < limit || ok && next.First > last
+}
+
+// index gives a copied segment its indexes.
+func (s *salvage) index(src *source) error {
+	if src.copy == nil {
+		return nil
+	}
+	txns, err := s.t.sibling(src.File, txnIndexSuffix)
+	if src.Named && !errors.Is(err, fs.ErrNotExist) {
+		txns.Base = src.copy.Base
+		size, _, err := s.t.txnsBelow(txns, s.NextOffset)
+		if errors.Is(err, kafkafmt.ErrDamaged) {
+			// Source: LogLoader.loadSegmentFiles, 4.1.0.
+			s.note(txns.Label, "damaged: the segment gets no indexes, so that Kafka rebuilds all three")
+			return nil
+		} else if err == nil {
+			err = s.copyFile(txns, segment.FileName(txns.Base, txnIndexSuffix), size)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return s.out.index(src.copy)
+}
+
+// copyMetadata copies the files that belong to the whole partition.
+func (s *salvage) copyMetadata() error {
+	for _, f := range s.others {
+		wanted := f.format == leaderEpochsName || f.format == metadataName ||
+			f.format == kraftSuffix || f.format == "quorum-state" ||
+			// A later snapshot would acknowledge the retry of a batch that was lost.
+			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset)
+		switch {
+		case f.Named && slices.Contains(indexSuffixes, f.format), f.format == vfs.LockFileName:
+		case f.leftover != "":
+			s.note(f.Label, "not copied: %s", f.leftover)
+		case !wanted || !f.regular:
+			s.note(f.Label, "not copied")
+		case f.format != kraftSuffix && !s.sidecar(f) && f.format != metadataName:
+			// Even a damaged partition.metadata is copied: without one, Kafka drops the partition.
+			// Source: LogManager.isStrayKraftReplica, 4.1.0.
+			s.note(f.Label, "not copied")
+		default:
+			if err := s.copyFile(f, path.Base(f.name), f.Size); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *salvage) copyFile(f *File, name string, size int64) error {
+	if _, err := s.out.create(name); err != nil {
+		return err
+	}
+	return s.t.read(f, func(r *io.SectionReader) error { return s.out.copy(r, 0, size) })
+}

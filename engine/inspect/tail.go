@@ -1,0 +1,147 @@
+package inspect
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"io/fs"
+	"path"
+	"strconv"
+
+	"kaenlog/engine/vfs"
+)
+
+const (
+	cutSuffix = ".cut"  // added to the name of whatever a repair sets aside
+	cutPiece  = 1 << 20 // bytes copied at once
+)
+
+// cut describes a truncation.
+type cut struct {
+	f       *File
+	pos     int64 // the new size
+	dataEnd int64 // only zeros were seen from here on
+	save    bool  // copy the tail to a new file first
+}
+
+// unchanged detects a writer that holds no lock: the file has grown, or its preallocated space
+// has been written to.
+func (c cut) unchanged(log vfs.File) error {
+	size, err := log.Size()
+	if err != nil {
+		return err
+	}
+	zeros := make([]byte, min(c.f.Size-c.dataEnd, 64<<10))
+	if size == c.f.Size && len(zeros) > 0 {
+		if _, err := log.ReadAt(zeros, c.dataEnd); err != nil {
+			return err
+		}
+	}
+	if size != c.f.Size || bytes.Count(zeros, []byte{0}) < len(zeros) {
+		return labelled(ErrChanged, c.f.Label)
+	}
+	return nil
+}
+
+// truncate makes a cut durable, and returns the label of the saved tail.
+func (t *Target) truncate(c cut, interrupted func() bool) (saved string, err error) {
+	f := c.f
+	log, err := t.FS.OpenAppend(f.name)
+	if err != nil {
+		return "", err
+	}
+	defer log.Close()
+	if err := c.unchanged(log); err != nil {
+		return "", err
+	}
+	syncing := "syncing "
+	if c.save {
+		suffix, err := t.keep(log, f, c.pos, interrupted)
+		if err != nil {
+			return "", doing("keeping the tail of ", f, err)
+		}
+		// Bytes that were added meanwhile are not in the copy, so they must not be cut.
+		if err = c.unchanged(log); err == nil && interrupted() {
+			err = ErrInterrupted
+		}
+		if err != nil {
+			t.FS.Remove(f.name + suffix)
+			return "", err
+		}
+		saved = f.Label + suffix
+		syncing = "its tail is in " + saved + ", syncing "
+	}
+	if err := log.Truncate(c.pos); err != nil {
+		return "", doing("cutting ", f, err)
+	}
+	if err := log.Sync(); err != nil {
+		return "", doing(syncing, f, err)
+	}
+	return saved, nil
+}
+
+// freeSuffix returns the first of .cut, .cut.1, .cut.2 and so on that gives an unused name.
+func (t *Target) freeSuffix(f *File) (string, error) {
+	for suffix, n := cutSuffix, 1; ; suffix, n = cutSuffix+"."+strconv.Itoa(n), n+1 {
+		if _, err := t.FS.Stat(f.name + suffix); errors.Is(err, fs.ErrNotExist) {
+			return suffix, nil
+		} else if err != nil {
+			return "", err
+		}
+	}
+}
+
+// setAside renames a file to a name that Kafka ignores.
+func (t *Target) setAside(f *File) error {
+	suffix, err := t.freeSuffix(f)
+	if err != nil {
+		return err
+	}
+	return t.FS.Rename(f.name, f.name+suffix)
+}
+
+// keep copies the tail into a new file, makes it durable, its name too, and gives what its name
+// has behind the log's.
+func (t *Target) keep(log vfs.File, f *File, from int64,
+	interrupted func() bool) (suffix string, err error) {
+	if suffix, err = t.freeSuffix(f); err != nil {
+		return "", err
+	}
+	kept, err := t.FS.CreateLike(f.name+suffix, f.name)
+	if err != nil {
+		return "", err
+	}
+	tail := Progress{File: f.Label + suffix, Size: f.Size - from, Number: 1, Files: 1}
+	err = copyRange(kept, t.watch(log, from, tail), from, f.Size, interrupted)
+	if err == nil {
+		err = kept.Sync()
+	}
+	if cerr := kept.Close(); err == nil {
+		err = cerr
+	}
+	if err == nil && t.FS.Durable() {
+		err = t.FS.SyncDir(path.Dir(f.name))
+	}
+	if err != nil {
+		t.FS.Remove(f.name + suffix) // made here, half made, and the log still has it all
+		return "", err
+	}
+	return suffix, nil
+}
+
+func copyRange(to vfs.File, log io.ReaderAt, from, end int64, interrupted func() bool) error {
+	buf := make([]byte, min(end-from, cutPiece))
+	for pos := from; pos < end; pos += int64(len(buf)) {
+		if interrupted() {
+			return ErrInterrupted
+		}
+		buf = buf[:min(end-pos, cutPiece)]
+		if _, err := log.ReadAt(buf, pos); err != nil {
+			return err
+		}
+		if _, err := to.Append(buf); err != nil {
+			return err
+		}
+	}
+	return nil
+}
