@@ -34,7 +34,7 @@ type Decoder struct {
 	src  bytes.Reader
 	gzip gzip.Reader
 	lz4  *lz4.Reader
-	zstd *zstd.Decoder
+	zstd [len(zstdMemory)]*zstd.Decoder
 }
 
 // Records is batch.Batch.Records for any codec. The records are valid until the next call, and
@@ -115,16 +115,25 @@ func readAll(dst []byte, r io.Reader) (n int, err error) {
 	return n, err
 }
 
+// zstdMemory are the library's limits on both output and window, tried in order. The first stops
+// inside the buffer. The second admits the windows that levels 20 to 22 declare, but copies the
+// buffer once before it notices that a batch is too large.
+var zstdMemory = [...]uint64{MaxDecompressedBytes, 512 << 20}
+
 func (d *Decoder) decodeZstd(dst, src []byte) (n int, err error) {
-	if d.zstd == nil {
-		// The capacity is the limit, not the window: high levels declare up to 128 MiB of it.
-		d.zstd, err = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1),
-			zstd.WithDecodeAllCapLimit(true))
-		if err != nil {
-			return 0, err
+	var out []byte
+	for i, memory := range zstdMemory {
+		if d.zstd[i] == nil {
+			d.zstd[i], err = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1),
+				zstd.WithDecoderMaxMemory(memory), zstd.WithDecodeAllCapLimit(true))
+			if err != nil {
+				return 0, err
+			}
+		}
+		if out, err = d.zstd[i].DecodeAll(src, dst[:0]); !errors.Is(err, zstd.ErrWindowSizeExceeded) {
+			break
 		}
 	}
-	out, err := d.zstd.DecodeAll(src, dst[:0])
 	if errors.Is(err, zstd.ErrDecoderSizeExceeded) {
 		return 0, errLimit
 	}
