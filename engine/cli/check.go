@@ -81,6 +81,10 @@ func (r *report) root(root *inspect.Root) {
 	for _, label := range root.Ignored {
 		r.Note(label, "not checked: neither a partition nor a Kafka file")
 	}
+	for _, label := range root.Misnamed {
+		r.Fault(&inspect.Fault{File: label,
+			Reason: label + ": Kafka does not start with a directory that is not named TOPIC-N"})
+	}
 	for _, t := range root.Files {
 		walk(t)
 	}

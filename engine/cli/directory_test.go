@@ -230,3 +230,16 @@ func TestFilters(t *testing.T) {
 		ok("verify p --key k7", "matching records 1", "!value"),
 		ok("verify q --from-offset 6", "not checked: 1"), fails("verify q --producer 7"))
 }
+
+func TestWarningsBeyondTheLogItself(t *testing.T) {
+	const lostTail = "may have lost its tail"
+	play(t, files{"p/#0.log": append(lt.Batch(0), make([]byte, 218)...),
+		"p/#0.index": lt.Pack([]int32{8, 218})}, fails("verify p", lostTail),
+		ok("recover p --salvage new", lostTail), fails("recover p/#0.index", "name the .log"),
+		ok("recover p", lostTail))
+	play(t, oneLog(lt.Batch(0), lt.Control(3, 0)), ok("verify p", "txnindex: missing"))
+	play(t, files{"p/#0.log": nil, "p/quorum-state": nil}, fails("recover p --salvage new", "KRaft"),
+		ok("recover p --salvage new --force"))
+	play(t, files{"r/meta.properties": nil, "r/a-0.bak/#0.log": nil, "r/a-0.1f-delete/#0.log": nil},
+		fails("verify r", "faults 1, the first: r/a-0.bak: Kafka does not start"))
+}

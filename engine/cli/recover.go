@@ -78,6 +78,10 @@ func (r *report) repaired(p *inspect.RepairReport, dry bool) {
 		r.number("undecodable", "\n  batches with bad records, which only --salvage removes: ",
 			p.Undecodable)
 	}
+	if p.IndexedOffset > 0 {
+		r.number("indexedOffset", "\n  the log may have lost its tail: an index referred to offset ",
+			p.IndexedOffset)
+	}
 	r.list("rebuilt", "\n  "+would+"rebuilt: ", p.Rebuilt)
 	r.list("setAside", "\n  "+would+"set aside as NAME.cut: ", p.SetAside)
 	r.shut()

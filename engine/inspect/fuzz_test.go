@@ -238,8 +238,8 @@ func agrees(t *testing.T, seen *found, r inspect.Report, err error) {
 	size := sum.File.Size
 	switch {
 	case errors.Is(err, segment.ErrOldFormat):
-		if sum.Old == 0 {
-			t.Fatalf("recovering refuses, and the walk saw no old message: %v", err)
+		if kept == size {
+			t.Fatalf("recovering refuses, and the walk saw nothing to cut: %v", err)
 		}
 	case errors.Is(err, inspect.ErrNotALog):
 		if kept > 0 || size == 0 {

@@ -22,7 +22,7 @@ func (r *reader) identify() {
 		return
 	}
 	r.base = f.Base
-	if h, ok := r.find.Header(0); !f.Named || ok && inSegment(h.First, f.Base) {
+	if h, ok := r.find.Header(0); !f.Named || f.trustName || ok && inSegment(h.First, f.Base) {
 		return
 	}
 	first, ok := r.firstIntact(0)

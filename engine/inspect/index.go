@@ -44,6 +44,7 @@ type indexCheck struct {
 
 	faults           []*Fault
 	wrong, unchecked int64
+	pastEnd          int64 // the highest offset of an entry past the end of the log, or 0
 }
 
 type indexChecks []*indexCheck
@@ -68,6 +69,17 @@ func (all indexChecks) compare(e *extent) {
 		c.compare(e)
 	}
 }
+
+// finish finishes both checks and returns their highest pastEnd.
+func (all indexChecks) finish() (pastEnd int64) {
+	for _, c := range all {
+		c.finish()
+		pastEnd = max(pastEnd, c.pastEnd)
+	}
+	return pastEnd
+}
+
+const lostTailNote = "the log may have lost its tail: an index refers to offset %d"
 
 func (all indexChecks) close() {
 	for _, c := range all {
@@ -232,6 +244,7 @@ func (c *indexCheck) finish() {
 		case c.afterDamage:
 			c.skip()
 		default:
+			c.pastEnd = max(c.pastEnd, c.current.offset)
 			c.reject("it is past the end of the segment")
 		}
 	}
@@ -273,8 +286,12 @@ func (w *walker) reportIndex(c *indexCheck) {
 	if c.unchecked > 0 {
 		text += fmt.Sprintf(", pointing into damage %d", c.unchecked)
 	}
+	if c.pastEnd > 0 {
+		w.note(label, lostTailNote, c.pastEnd)
+	}
 	if c.wrong > 0 {
-		w.note(label, "%s, wrong %d; klog recover on its .log file rebuilds it", text, c.wrong)
+		w.note(label, "%s, wrong %d; if the log is right, klog recover on it rebuilds the index",
+			text, c.wrong)
 	} else {
 		w.routine(label, "%s", text)
 	}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"kaenlog/engine/segment"
@@ -76,6 +77,10 @@ func (f *File) holdsBatches() bool {
 	return f.format == "" || f.format == segment.LogSuffix || f.format == kraftSuffix
 }
 
+func (f *File) belongsToKRaft() bool {
+	return f.format == kraftSuffix || f.format == "quorum-state"
+}
+
 // beside returns the file with this name in f's directory. It need not exist.
 func (f *File) beside(name string) *File {
 	label := strings.TrimSuffix(f.Label, path.Base(f.name)) + name
@@ -109,7 +114,8 @@ func (t *Target) list() (listing, error) {
 	}
 	entries, err := t.FS.ReadDir(t.Name) // follows a symbolic link
 	if err != nil && !e.Dir {
-		err = labelled(ErrNotAFile.WithCause(err), t.Label)
+		err = labelled(ErrNotAFile.WithMsg(ErrNotAFile.Msg+", but a link or special file").
+			WithCause(err), t.Label)
 	}
 	l := listing{dir: t.Name}
 	for _, e := range entries {
@@ -134,6 +140,7 @@ func (l listing) hasSegments() bool {
 type Root struct {
 	Partitions []*Target // including those that cannot be listed, so that walking them fails
 	Files      []*Target // Kafka's own files, such as its offset checkpoints
+	Misnamed   []string  // labels of partitions whose names stop Kafka, if this root is Kafka's
 	Ignored    []string  // labels of everything else
 }
 
@@ -161,6 +168,11 @@ func ListRoot(t *Target) *Root {
 	if len(root.Partitions) == 0 && !isKafka {
 		return nil
 	}
+	for _, p := range root.Partitions {
+		if isKafka && !isPartitionName(path.Base(p.Name)) {
+			root.Misnamed = append(root.Misnamed, p.Label)
+		}
+	}
 	return root
 }
 
@@ -171,7 +183,16 @@ func (t *Target) isPartition() bool {
 			return f.Named || f.format == leaderEpochsName || f.format == metadataName
 		})
 	}
-	return strings.HasSuffix(strings.TrimRight(t.Name, "0123456789"), "-")
+	return isPartitionName(path.Base(t.Name))
+}
+
+// isPartitionName accepts TOPIC-N, and the names that Kafka gives it while moving or deleting it.
+//
+// Source: LocalLog.parseTopicPartitionName, 4.1.0.
+func isPartitionName(name string) bool {
+	i := strings.LastIndexByte(name, '-')
+	_, err := strconv.ParseUint(name[i+1:], 10, 31)
+	return i > 0 && (err == nil || slices.Contains([]string{"delete", "future", "stray"}, name[i+1:]))
 }
 
 func join(dir, name string) string {

@@ -5,6 +5,7 @@ import (
 	"math"
 	"strconv"
 
+	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/internal/resync"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
@@ -16,7 +17,11 @@ const maxSuspectBytes = 4 << 20
 // checkOffsets compares the base offset, which no CRC covers, with what follows the batch.
 // Believing one that is too high would put all later batches out of order.
 func (r *reader) checkOffsets() *kerr.Error {
-	first, last := r.head.BaseOffset(), r.head.LastOffset()
+	first := r.head.BaseOffset()
+	last, _ := kafkafmt.Span(r.head)
+	if first < r.expected || !inSegment(last, r.base) { // the scanner checks this only for batches
+		return segment.ErrOffsetOrder.At(r.pos, "offset", strconv.FormatInt(first, 10), "")
+	}
 	if last >= r.f.limit {
 		return segment.ErrOffsetOrder.At(r.pos, "lastOffset", strconv.FormatInt(last, 10),
 			"below "+strconv.FormatInt(r.f.limit, 10))
@@ -55,7 +60,7 @@ func (r *reader) contradiction(run resync.Header) int64 {
 		return 0 // the usual case in a compacted log
 	}
 	next, ok := r.firstIntact(run.End)
-	if !ok || next.Old || next.First > run.Last || next.First <= r.expected {
+	if !ok || next.First > run.Last || next.First <= r.expected {
 		return 0
 	}
 	if run.End > r.end { // several batches, such as a block of another file: the longer run wins

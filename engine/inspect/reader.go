@@ -131,7 +131,9 @@ func (r *reader) rejected() error {
 	case r.head == nil:
 		return io.ErrUnexpectedEOF // the header could not be read a second time
 	case r.head.Magic() != batch.Magic:
-		r.kind = oldMessage
+		if r.kind, r.fault = misplaced, r.checkOffsets(); r.fault == nil {
+			r.kind, r.expected = oldMessage, r.head.BaseOffset()+1
+		}
 	default:
 		r.kind, r.fault = misplaced, fault
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
@@ -37,12 +38,13 @@ type RepairOptions struct {
 // RepairReport is what Repair found and did, or would do.
 type RepairReport struct {
 	Report
-	Preallocated bool     // the dropped bytes are all zeros, so no copy of them is saved
-	Behind       Run      // the dropped batches that Salvage can place
-	Misplaced    int64    // those with a valid CRC that it cannot, after the first bad one
-	Undecodable  int64    // batches that are kept for their valid CRC, although their records are bad
-	Rebuilt      []string // labels of indexes
-	SetAside     []string // labels of producer snapshots, before .cut was added
+	Preallocated  bool     // the dropped bytes are all zeros, so no copy of them is saved
+	Behind        Run      // the dropped batches that Salvage can place
+	Misplaced     int64    // those with a valid CRC that it cannot, after the first bad one
+	Undecodable   int64    // batches that are kept for their valid CRC, although their records are bad
+	IndexedOffset int64    // the highest that an index had past the end of the data, or 0
+	Rebuilt       []string // labels of indexes
+	SetAside      []string // labels of producer snapshots, before .cut was added
 }
 
 // Recover is Repair without Force.
@@ -118,8 +120,8 @@ type repair struct {
 	t   *Target
 	cut cut
 
-	oldBehind int64 // position of the first old message that would be cut, or 0
-	footer    bool  // the last kept batch ends a KRaft snapshot
+	oldBehind *kerr.Error // the first old message with a valid CRC that would be cut
+	footer    bool        // the last kept batch ends a KRaft snapshot
 	reindex   bool
 	txnCut    *cut
 	snapshots []*File
@@ -144,8 +146,8 @@ func (p *repair) scan() error {
 	}
 	p.Dropped = f.Size - p.Kept
 	p.cut = cut{f, p.Kept, r.find.DataEnd(), !p.Preallocated}
+	p.IndexedOffset = indexes.finish()
 	for _, index := range indexes {
-		index.finish()
 		p.reindex = p.reindex || p.Dropped > 0 || len(index.faults) > 0
 	}
 	refusal := p.refusal(r)
@@ -166,8 +168,6 @@ func (p *repair) visit(r *reader) {
 			p.Good++
 		case misplaced:
 			p.Misplaced++
-		case oldMessage:
-			p.oldBehind = cmp.Or(p.oldBehind, r.pos)
 		}
 	case r.kind == goodBatch:
 		if first := r.head.BaseOffset(); r.gap > 0 && p.Gap != nil {
@@ -179,11 +179,15 @@ func (p *repair) visit(r *reader) {
 			p.Undecodable++
 		}
 	case r.kind == oldMessage:
-		p.Kept, p.NextOffset = r.end, max(p.NextOffset, r.head.BaseOffset()+1)
+		p.Kept, p.NextOffset = r.end, r.expected
 	case r.kind == zeroTail:
 		p.Preallocated, p.Reason = true, p.File+": "+preallocated(&r.extent)
 	default:
 		p.Reason = labelled(r.fault, p.File).Error()
+	}
+	isOld := r.kind == oldMessage || r.kind == misplaced && r.head.Magic() != batch.Magic
+	if isOld && p.Reason != "" && p.oldBehind == nil {
+		p.oldBehind = segment.ErrOldFormat.In("", r.pos)
 	}
 }
 
@@ -196,10 +200,12 @@ func (p *repair) refusal(r *reader) *kerr.Error {
 		return r.wrongName
 	case r.kraft && (p.Dropped > 0 || !p.footer):
 		return errKRaft
-	case p.oldBehind > 0:
-		return segment.ErrOldFormat.In("", p.oldBehind)
+	case p.oldBehind != nil:
+		return p.oldBehind
 	case p.Kept > 0 || p.Dropped == 0:
 		return nil
+	case !r.f.holdsBatches():
+		return ErrNotALog.WithMsg("not a log: name the .log file or its directory instead")
 	case r.f.Named && r.startsLikeABatch():
 		return nil
 	case p.Behind.Batches > 0:

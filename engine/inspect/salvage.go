@@ -9,6 +9,7 @@ import (
 	"path"
 	"slices"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
@@ -17,7 +18,7 @@ import (
 // SalvageOptions control Salvage.
 type SalvageOptions struct {
 	DryRun bool // only report; takes no lock
-	Force  bool // also read a KRaft snapshot
+	Force  bool // also read a KRaft snapshot or metadata log
 }
 
 // SalvageReport is what Salvage wrote, or would write.
@@ -45,6 +46,10 @@ func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error)
 		return SalvageReport{}, err
 	}
 	defer unlock()
+	if !o.Force && slices.ContainsFunc(l.others, (*File).belongsToKRaft) {
+		return SalvageReport{}, labelled(ErrNotALog.WithMsg(
+			"this is a KRaft metadata log, which must not have holes"), t.Label)
+	}
 	quiet := *t
 	quiet.Quiet, quiet.Entries = true, false
 	s := salvage{walker: walker{t: &quiet, v: v, listing: l, logEnd: math.MaxInt64},
@@ -94,6 +99,8 @@ func (s *salvage) sortSources() error {
 		if next, ok := r.find.Header(r.end); ok && r.intact() && r.err == nil &&
 			next.First > r.head.BaseOffset() {
 			src.first = max(r.head.BaseOffset(), r.base)
+		} else if r.wrongName != nil && r.intact() && !s.hasRoomFor(f, r.base, r.expected) {
+			f.trustName, src.base, src.first = true, f.Base, f.Base
 		}
 		r.log.Close()
 		if r.err != nil {
@@ -106,6 +113,19 @@ func (s *salvage) sortSources() error {
 	slices.SortStableFunc(s.sources, func(a, b *source) int { return cmp.Compare(a.first, b.first) })
 	s.NextOffset = s.sources[0].base
 	return nil
+}
+
+// hasRoomFor reports whether the other segments' names support the offsets, from first to before
+// end, of a lone batch that contradicts the name of its own file.
+func (s *salvage) hasRoomFor(f *File, first, end int64) bool {
+	isLast := first < f.Base
+	for _, other := range s.segments {
+		if other != f && other.Base == end {
+			return true
+		}
+		isLast = isLast && (other == f || other.Base < first)
+	}
+	return isLast || len(s.segments) == 1
 }
 
 func (s *salvage) run() error {
@@ -125,6 +145,7 @@ func (s *salvage) run() error {
 	}
 	if s.damagedIn != "" && s.tornLast >= s.NextOffset {
 		s.lose(s.tornLast + 1)
+		s.note(s.t.Label, "the log ends in damage, so offsets after %d may be lost too", s.tornLast)
 	} else if s.damagedIn != "" {
 		s.detail("lost", s.damagedIn, Field{"firstOffset", s.NextOffset})
 	}
@@ -152,6 +173,8 @@ func (s *salvage) copySegment(i int, src *source) error {
 		return err
 	}
 	defer r.log.Close()
+	indexes := s.t.openIndexes(src.File)
+	defer indexes.close()
 	if r.wrongName != nil {
 		s.note(src.Label, "%v", r.wrongName)
 	}
@@ -180,7 +203,7 @@ func (s *salvage) copySegment(i int, src *source) error {
 		if s.out.interrupted() {
 			return ErrInterrupted
 		}
-		if !s.keep(r, limit) {
+		if indexes.compare(&r.extent); !s.keep(r, limit) {
 			r.expected = s.NextOffset
 			continue
 		}
@@ -191,6 +214,9 @@ func (s *salvage) copySegment(i int, src *source) error {
 			from = r.pos
 		}
 		to = r.end
+	}
+	if last := indexes.finish(); last > 0 && r.err == nil {
+		s.note(src.Label, lostTailNote, last)
 	}
 	if r.err != nil || to == 0 && limit < math.MaxInt64 { // an empty last segment marks the log end
 		return r.err
@@ -224,30 +250,24 @@ func (s *salvage) keep(r *reader, limit int64) bool {
 	}
 	s.v.Fault(r.faultHere(fault))
 	s.SkippedBytes += r.end - r.pos
+	// The header may be the damaged part, so its count must confirm its last offset.
 	h, ok := r.find.Header(r.pos)
-	if r.kind == misplaced && h.Last < s.NextOffset && r.base < s.NextOffset && r.wrongName != nil {
-		return false // a stray copy of batches that were already salvaged
-	}
-	if s.tornLast = -1; ok && s.damagedIn == "" && h.First == s.NextOffset && h.End >= r.end {
+	if s.tornLast = -1; ok && !h.Old && s.damagedIn == "" && h.First == s.NextOffset &&
+		h.End >= r.end && int64(batch.Batch(r.find.Peek(r.pos)).Count()) == h.Last-h.First+1 {
 		s.tornLast = h.Last
 	}
 	s.damagedIn = r.f.Label
 	return false
 }
 
-// fits reports whether an intact extent's offsets continue the new log. After a gap they need
-// the support of what follows.
+// fits reports whether an intact extent's offsets continue the new log. After a gap, only a
+// following batch can justify offsets that belong to the next source.
 func (s *salvage) fits(r *reader, first, last, limit int64) bool {
-	if first < s.NextOffset || !inSegment(last, r.base) || last == math.MaxInt64 {
-		return false
-	} else if first == s.NextOffset {
+	if first == s.NextOffset || last < limit {
 		return true
 	}
 	next, ok := r.find.Header(r.end)
-	if ok && r.kind == oldMessage && s.NextOffset < next.First && next.First <= last {
-		return false // the reader makes this check only for batches
-	}
-	return last < limit || ok && next.First > last
+	return ok && next.First > last
 }
 
 // index gives a copied segment its indexes.
@@ -277,7 +297,7 @@ func (s *salvage) index(src *source) error {
 func (s *salvage) copyMetadata() error {
 	for _, f := range s.others {
 		wanted := f.format == leaderEpochsName || f.format == metadataName ||
-			f.format == kraftSuffix || f.format == "quorum-state" ||
+			f.belongsToKRaft() ||
 			// A later snapshot would acknowledge the retry of a batch that was lost.
 			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset)
 		switch {

@@ -31,6 +31,7 @@ type segmentWalk struct {
 	damaged   bool // a bad extent or batch was reported
 	run       Run  // intact batches since then
 	unordered bool // unordered record offsets were noted
+	aborts    bool // there is an ABORT marker
 	footer    bool // the last batch was a KRaft snapshot's footer
 }
 
@@ -76,7 +77,7 @@ func (s *segmentWalk) visit() {
 		s.batch()
 	case oldMessage:
 		s.sum.Old++
-		s.sum.NextOffset = max(s.sum.NextOffset, r.head.BaseOffset()+1)
+		s.sum.NextOffset = r.expected
 		s.v.Old(r.pos, r.head)
 		s.run.add(&r.extent)
 	case zeroTail:
@@ -128,6 +129,7 @@ func (s *segmentWalk) batch() {
 		s.note(label, "at byte %d: record offsets are out of order or outside their batch", r.pos)
 	}
 	s.run.add(&r.extent)
+	s.aborts = s.aborts || r.head.IsControl() && controlType(r.scan.Buffered()) == "ABORT"
 	if r.kraft {
 		kind := controlType(r.scan.Buffered())
 		s.footer = kind == kafkafmt.SnapshotFooter
@@ -181,5 +183,8 @@ func (s *segmentWalk) txnIndex() {
 			f.limit = s.sum.NextOffset
 		}
 		s.sidecar(f)
+	} else if s.aborts && s.single == nil {
+		s.note(f.Label, "missing, although the log has ABORT markers; "+
+			"Kafka rebuilds it only if the .index is missing too, or during recovery")
 	}
 }

@@ -183,7 +183,7 @@ func (f *Finder) search(pos int64) int64 {
 			// The top bytes of the offset and of the attributes are never both in use. That rules
 			// out nearly all random data before a CRC is needed.
 			if magic <= batch.Magic && plausible(window[i:]) &&
-				(window[i] == 0 || window[i+batch.PosAttributes] == 0) {
+				(magic < batch.Magic || window[i] == 0 || window[i+batch.PosAttributes] == 0) {
 				if _, ok := f.Intact(pos + int64(i)); ok { // the window stays where it is
 					return pos + int64(i)
 				}
