@@ -23,6 +23,9 @@ func (env Env) check(typed string, out *report) string {
 	}
 	t.SkipSegment = func(first, last int64) bool { return !out.filter.hasOffsets(first, last) }
 	if root := inspect.ListRoot(t); root != nil {
+		if len(root.Partitions) == 0 {
+			out.Note(t.Label, "this data root has no partitions")
+		}
 		out.root(root)
 		return ""
 	}

@@ -217,6 +217,7 @@ func TestDataRootAndSeveralPaths(t *testing.T) {
 	root["r/replication-offset-checkpoint"] = make([]byte, 10)
 	root["r/b-0/#0.index"] = nil
 	play(t, root, fails("verify r", "verify: faults 3,", "r/b-0: no segment"))
+	play(t, files{"r/meta.properties": nil}, ok("verify r", "r: this data root has no partitions"))
 }
 
 func TestFilters(t *testing.T) {
