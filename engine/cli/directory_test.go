@@ -238,6 +238,12 @@ func TestWarningsBeyondTheLogItself(t *testing.T) {
 		"p/#0.index": lt.Pack([]int32{8, 218})}, fails("verify p", lostTail),
 		ok("recover p --salvage new", lostTail), fails("recover p/#0.index", "name the .log"),
 		ok("recover p", lostTail))
+	play(t, files{"p/#0.log": lt.Log(0, 10)[:190], "p/#0.timeindex": lt.Pack(lt.Time+29, int32(29)),
+		"p/#30.snapshot": lt.Snapshot()}, fails("verify p", "an index refers to offset 29"),
+		ok("recover p --salvage new", "first offset 3, last offset 29", "lost offsets 27"))
+	play(t, files{"p/#0.log": lt.Log(0, 2), "p/#6.index": nil, "p/#12.snapshot": lt.Snapshot()},
+		ok("verify p", "may have lost its last segment", lostTail),
+		ok("recover p --salvage new", "first offset 6, last offset 11", "#6.index: not copied"))
 	play(t, oneLog(lt.Batch(0), lt.Control(3, 0)), ok("verify p", "txnindex: missing"))
 	play(t, files{"p/#0.log": nil, "p/quorum-state": nil}, fails("recover p --salvage new", "KRaft"),
 		ok("recover p --salvage new --force"))

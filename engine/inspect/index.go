@@ -44,7 +44,7 @@ type indexCheck struct {
 
 	faults           []*Fault
 	wrong, unchecked int64
-	pastEnd          int64 // the highest offset of an entry past the end of the log, or 0
+	pastEnd          int64 // the highest offset of an entry after the last intact batch, or 0
 }
 
 type indexChecks []*indexCheck
@@ -242,6 +242,7 @@ func (c *indexCheck) finish() {
 		case c.noLog:
 			c.accept()
 		case c.afterDamage:
+			c.pastEnd = max(c.pastEnd, c.current.offset)
 			c.skip()
 		default:
 			c.pastEnd = max(c.pastEnd, c.current.offset)

@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"cmp"
 	"math"
 	"path"
 	"slices"
@@ -134,6 +135,14 @@ func (t *Target) list() (listing, error) {
 
 func (l listing) hasSegments() bool {
 	return len(l.segments) > 0 || slices.ContainsFunc(l.others, (*File).isSegment)
+}
+
+// indexesASegment reports whether f is an index of one of the listed segments.
+func (l listing) indexesASegment(f *File) bool {
+	_, found := slices.BinarySearchFunc(l.segments, f, func(a, b *File) int {
+		return cmp.Compare(a.Base, b.Base)
+	})
+	return found && f.Named && slices.Contains(indexSuffixes, f.format)
 }
 
 // Root is the content of a data root: a directory that has partitions and no segment of its own.

@@ -42,7 +42,7 @@ type RepairReport struct {
 	Behind        Run      // the dropped batches that Salvage can place
 	Misplaced     int64    // those with a valid CRC that it cannot, after the first bad one
 	Undecodable   int64    // batches that are kept for their valid CRC, although their records are bad
-	IndexedOffset int64    // the highest that an index had past the end of the data, or 0
+	IndexedOffset int64    // the highest that an index had after the last intact batch, or 0
 	Rebuilt       []string // labels of indexes
 	SetAside      []string // labels of producer snapshots, before .cut was added
 }

@@ -143,18 +143,34 @@ func (s *salvage) run() error {
 	if s.Batches == 0 && s.SkippedBytes > 0 {
 		return labelled(ErrNotALog.WithMsg("no intact batch to salvage"), s.t.Label)
 	}
-	if s.damagedIn != "" && s.tornLast >= s.NextOffset {
-		s.lose(s.tornLast + 1)
-		s.note(s.t.Label, "the log ends in damage, so offsets after %d may be lost too", s.tornLast)
-	} else if s.damagedIn != "" {
-		s.detail("lost", s.damagedIn, Field{"firstOffset", s.NextOffset})
-	}
+	s.loseTail()
 	for _, src := range s.sources {
 		if err := s.index(src); err != nil {
 			return err
 		}
 	}
 	return s.copyMetadata()
+}
+
+// loseTail reports the offsets after the last copied batch. A torn batch's header shows that they
+// existed, and so does a producer snapshot, which is named for the log end of its time.
+func (s *salvage) loseTail() {
+	end := s.NextOffset
+	if s.damagedIn != "" {
+		end = max(end, s.tornLast+1)
+	}
+	for _, f := range s.others {
+		if f.Named && f.format == snapshotSuffix {
+			end = max(end, f.Base)
+		}
+	}
+	if end > s.NextOffset {
+		s.damagedIn = cmp.Or(s.damagedIn, s.t.Label)
+		s.lose(end)
+		s.note(s.t.Label, "the end of the log is lost, so offsets after %d may be lost too", end-1)
+	} else if s.damagedIn != "" {
+		s.detail("lost", s.damagedIn, Field{"firstOffset", s.NextOffset})
+	}
 }
 
 // lose reports the offsets below end as lost, if damage explains their absence.
@@ -301,9 +317,11 @@ func (s *salvage) copyMetadata() error {
 			// A later snapshot would acknowledge the retry of a batch that was lost.
 			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset)
 		switch {
-		case f.Named && slices.Contains(indexSuffixes, f.format), f.format == vfs.LockFileName:
+		case s.indexesASegment(f), f.format == vfs.LockFileName:
 		case f.leftover != "":
 			s.note(f.Label, "not copied: %s", f.leftover)
+		case slices.Contains(indexSuffixes, f.format):
+			s.note(f.Label, "not copied: orphaned index, whose segment is missing")
 		case !wanted || !f.regular:
 			s.note(f.Label, "not copied")
 		case f.format != kraftSuffix && !s.sidecar(f) && f.format != metadataName:

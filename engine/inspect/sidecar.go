@@ -74,7 +74,8 @@ func (w *walker) decodeSidecar(f *File, r *io.SectionReader) (summary string, er
 				Field{"currentTxnFirstOffset", p.TxnFirstOffset})
 		})
 		if f.Base > w.logEnd {
-			w.note(f.Label, "snapshot beyond the log end %d; klog recover sets it aside", w.logEnd)
+			w.note(f.Label, "snapshot beyond the log end %d, so the log may have lost its tail; "+
+				"klog recover sets it aside", w.logEnd)
 		}
 	case txnIndexSuffix:
 		summary = "transaction index, aborted transactions"

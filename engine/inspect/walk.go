@@ -81,16 +81,14 @@ func (w *walker) batchFiles() (files []*File) {
 
 // otherFiles checks or mentions whatever was not read together with a segment.
 func (w *walker) otherFiles() {
-	bases := map[int64]bool{}
-	for _, f := range w.segments {
-		bases[f.Base] = true
-	}
 	for _, f := range w.others {
 		isIndex := slices.Contains(indexSuffixes, f.format)
 		switch {
 		case f.leftover != "":
 			w.note(f.Label, "leftover file, not checked: %s", f.leftover)
-		case f.isSegment(), f.regular && f.format == kraftSuffix, isIndex && f.Named && bases[f.Base]:
+		case f.isSegment(), f.regular && f.format == kraftSuffix, w.indexesASegment(f):
+		case isIndex && f.Base >= w.logEnd:
+			w.note(f.Label, "orphaned index, not checked: the log may have lost its last segment")
 		case isIndex:
 			w.note(f.Label, "orphaned index, not checked: it has no segment")
 		case f.holdsBatches() && !w.hasSegments(): // some other directory: do not list it all
