@@ -247,6 +247,21 @@ func TestWarningsBeyondTheLogItself(t *testing.T) {
 	play(t, oneLog(lt.Batch(0), lt.Control(3, 0)), ok("verify p", "txnindex: missing"))
 	play(t, files{"p/#0.log": nil, "p/quorum-state": nil}, fails("recover p --salvage new", "KRaft"),
 		ok("recover p --salvage new --force"))
-	play(t, files{"r/meta.properties": nil, "r/a-0.bak/#0.log": nil, "r/a-0.1f-delete/#0.log": nil},
-		fails("verify r", "faults 1, the first: r/a-0.bak: Kafka does not start"))
+}
+
+func TestDirectoriesThatStopABrokerAreFaults(t *testing.T) {
+	root := files{"r/meta.properties": nil, "r/a-0.bak/#0.log": nil, "r/a-0.1f-delete/#0.log": nil,
+		"r/lost+found/x": nil, "r/remote-log-index-cache/x": nil, "r/notes.txt": nil}
+	play(t, root, ok("verify r", "r/lost+found: not checked")) // a controller's root
+	root["r/recovery-point-offset-checkpoint"] = nil
+	play(t, root, fails("verify r", "faults 2, the first: r/a-0.bak: Kafka does not start",
+		"r/lost+found: Kafka does not start", "r/a-0.bak: segments 1"))
+}
+
+func TestRecoverKeepsIntactKRaftMetadata(t *testing.T) {
+	log := files{"p/#0.log": lt.Overwrite(lt.Log(0, 3), 200, true), "p/quorum-state": nil}
+	play(t, log, fails("recover p --dry-run", "another controller", "!--salvage"),
+		fails("recover p"), fails("recover p/#0.log"), ok("recover p --force", "kept 109"))
+	log["p/#0.log"] = lt.Log(0, 3)[:300]
+	play(t, log, ok("recover p", "kept 218"))
 }

@@ -32,7 +32,7 @@ func (env Env) recover(w words, out *report) string {
 		out.repaired(&r, dry)
 	case errors.Is(err, inspect.ErrNotALog), errors.Is(err, segment.ErrOldFormat):
 		hint = "; nothing was changed (--force cuts it anyway)"
-		if r.Behind.Batches > 0 {
+		if r.Behind.Batches > 0 && !r.KRaft {
 			hint = "; nothing was changed (--salvage DIR copies what is intact, --force cuts it anyway)"
 		}
 	case t.Label == "-" && errors.Is(err, fs.ErrNotExist):
@@ -66,7 +66,7 @@ func (r *report) repaired(p *inspect.RepairReport, dry bool) {
 		r.number("behindPos", "\n  intact after the damage: from byte ", p.Behind.Pos)
 		r.number("behindFirstOffset", ", offsets ", p.Behind.FirstOffset)
 		r.number("behindLastOffset", "..", p.Behind.LastOffset)
-		if dry && !r.json {
+		if dry && !r.json && !p.KRaft {
 			r.say("; --salvage DIR keeps them")
 		}
 	}

@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"cmp"
+	"errors"
 	"math"
 	"path"
 	"slices"
@@ -137,6 +138,10 @@ func (l listing) hasSegments() bool {
 	return len(l.segments) > 0 || slices.ContainsFunc(l.others, (*File).isSegment)
 }
 
+func (l listing) has(name string) bool {
+	return slices.ContainsFunc(l.others, func(f *File) bool { return path.Base(f.name) == name })
+}
+
 // indexesASegment reports whether f is an index of one of the listed segments.
 func (l listing) indexesASegment(f *File) bool {
 	_, found := slices.BinarySearchFunc(l.segments, f, func(a, b *File) int {
@@ -149,7 +154,7 @@ func (l listing) indexesASegment(f *File) bool {
 type Root struct {
 	Partitions []*Target // including those that cannot be listed, so that walking them fails
 	Files      []*Target // Kafka's own files, such as its offset checkpoints
-	Misnamed   []string  // labels of partitions whose names stop Kafka, if this root is Kafka's
+	Misnamed   []string  // labels of directories whose names stop a broker, if one uses this root
 	Ignored    []string  // labels of everything else
 }
 
@@ -160,29 +165,41 @@ func ListRoot(t *Target) *Root {
 	if err != nil || l.hasSegments() {
 		return nil
 	}
-	root, isKafka := &Root{}, false
+	// A controller's root lacks this file, and may hold any directory.
+	isBroker := l.has("recovery-point" + offsetsSuffix)
+	root := &Root{}
 	for _, f := range l.others {
 		child := *t
 		child.Name, child.Label = f.name, f.Label
+		misnamed := isBroker && !f.regular && child.stopsBroker()
+		if misnamed {
+			root.Misnamed = append(root.Misnamed, f.Label)
+		}
 		switch {
 		case f.regular && f.format != "" && f.format != segment.LogSuffix && f.leftover == "":
 			root.Files = append(root.Files, &child)
-			isKafka = isKafka || f.format == "meta.properties"
 		case !f.regular && child.isPartition():
 			root.Partitions = append(root.Partitions, &child)
-		default:
+		case !misnamed:
 			root.Ignored = append(root.Ignored, f.Label)
 		}
 	}
-	if len(root.Partitions) == 0 && !isKafka {
+	if len(root.Partitions) == 0 && !l.has("meta.properties") {
 		return nil
 	}
-	for _, p := range root.Partitions {
-		if isKafka && !isPartitionName(path.Base(p.Name)) {
-			root.Misnamed = append(root.Misnamed, p.Label)
-		}
-	}
 	return root
+}
+
+// stopsBroker reports whether t is a directory that Kafka refuses in a data root.
+//
+// Source: LogManager.loadLogs, 4.1.0.
+func (t *Target) stopsBroker() bool {
+	name := path.Base(t.Name)
+	if isPartitionName(name) || name == "remote-log-index-cache" {
+		return false
+	}
+	_, err := t.list()
+	return !errors.Is(err, ErrNotAFile)
 }
 
 // isPartition goes by the name, TOPIC-N, only where the directory cannot be listed.

@@ -39,6 +39,7 @@ type RepairOptions struct {
 type RepairReport struct {
 	Report
 	Preallocated  bool     // the dropped bytes are all zeros, so no copy of them is saved
+	KRaft         bool     // a KRaft snapshot or metadata log, which Salvage refuses
 	Behind        Run      // the dropped batches that Salvage can place
 	Misplaced     int64    // those with a valid CRC that it cannot, after the first bad one
 	Undecodable   int64    // batches that are kept for their valid CRC, although their records are bad
@@ -77,6 +78,9 @@ func Repair(t *Target, o RepairOptions) (RepairReport, error) {
 	p.File, p.Older = f.Label, int64(len(l.segments)-1)
 	if err = p.scan(); err == nil && f.Named {
 		err = p.planSidecars()
+	}
+	if err == nil && p.KRaft && p.Behind.Batches > 0 && !o.Force {
+		err = labelled(errMetadataLog, f.Label)
 	}
 	if err == nil && !o.DryRun && (p.Dropped > 0 || len(p.Rebuilt)+len(p.SetAside) > 0) {
 		err = t.guarded(p.apply)
@@ -144,7 +148,7 @@ func (p *repair) scan() error {
 		indexes.compare(&r.extent)
 		p.visit(r)
 	}
-	p.Dropped = f.Size - p.Kept
+	p.Dropped, p.KRaft = f.Size-p.Kept, r.kraft
 	p.cut = cut{f, p.Kept, r.find.DataEnd(), !p.Preallocated}
 	p.IndexedOffset = indexes.finish()
 	for _, index := range indexes {
@@ -191,7 +195,11 @@ func (p *repair) visit(r *reader) {
 	}
 }
 
-var errKRaft = ErrNotALog.WithMsg("this is a KRaft snapshot, which is only valid whole")
+var (
+	errKRaft       = ErrNotALog.WithMsg("this is a KRaft snapshot, which is only valid whole")
+	errMetadataLog = ErrNotALog.WithMsg(
+		"this is a KRaft metadata log, which must not lose batches: restore it from another controller")
+)
 
 // refusal returns why the scanned file is not a torn log, or nil.
 func (p *repair) refusal(r *reader) *kerr.Error {

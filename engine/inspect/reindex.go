@@ -11,7 +11,8 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// planSidecars finds the files that describe more of the log than the repair keeps.
+// planSidecars finds the files that describe more of the log than the repair keeps, and those
+// that show it to be KRaft's metadata log.
 func (p *repair) planSidecars() error {
 	log := p.cut.f
 	entries, err := p.t.FS.ReadDir(path.Dir(log.name))
@@ -19,10 +20,13 @@ func (p *repair) planSidecars() error {
 		return err
 	}
 	for _, e := range entries {
-		if f := log.beside(e.Name); f.isSegment() && f.Base > log.Base {
+		switch f := log.beside(e.Name); {
+		case f.isSegment() && f.Base > log.Base:
 			p.Later++
-		} else if f.Named && f.format == snapshotSuffix && f.Base > p.NextOffset {
+		case f.Named && f.format == snapshotSuffix && f.Base > p.NextOffset:
 			p.snapshots, p.SetAside = append(p.snapshots, f), append(p.SetAside, f.Label)
+		case f.belongsToKRaft():
+			p.KRaft = true
 		}
 	}
 	if p.reindex {

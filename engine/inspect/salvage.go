@@ -47,8 +47,7 @@ func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error)
 	}
 	defer unlock()
 	if !o.Force && slices.ContainsFunc(l.others, (*File).belongsToKRaft) {
-		return SalvageReport{}, labelled(ErrNotALog.WithMsg(
-			"this is a KRaft metadata log, which must not have holes"), t.Label)
+		return SalvageReport{}, labelled(errMetadataLog, t.Label)
 	}
 	quiet := *t
 	quiet.Quiet, quiet.Entries = true, false
