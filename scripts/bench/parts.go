@@ -18,6 +18,9 @@ type part struct {
 }
 
 var parts = []part{
+	// First, while this process is small: see measure.PeakRSS.
+	{"large", "klog on segments of up to 2 GiB", (*bench).largeSegments},
+	{"codecs", "verify of compressed batches", (*bench).codecs},
 	{"one", "produce with sync, 1 producer", func(b *bench) ([]measure.Row, error) {
 		return b.synced(1)
 	}},

@@ -19,6 +19,8 @@ var beside = []string{
 	"github.com/twmb/franz-go/pkg/kmsg",
 	"github.com/segmentio/kafka-go",
 	"github.com/IBM/sarama",
+	"github.com/klauspost/compress",
+	"github.com/pierrec/lz4/v4",
 }
 
 const intro = `# This log beside others
@@ -32,6 +34,11 @@ what it counts.
 `
 
 const notes = `
+- **2 GiB** runs the klog binary on a cached file of 100 × 100 B batches. Damage is every tenth
+  MiB, half zeros and half random bytes. Peak memory is the largest resident set of verify,
+  dump --records, recover and recover --salvage, or of the benchmark itself if that is larger.
+- **compressed batches** hold 100 JSON records of about 150 B. verify reads a cached file, checks
+  each CRC and parses each record. The library only decompresses the same payloads from memory.
 - **produce** takes a batch as a producer sends it, with acks 1: CRC and every record are checked,
   offsets are stamped on a copy, it is appended, synced, and only then answered.
 - **behind a mutex**: both logs want each entry's number from their caller, so writing and
