@@ -42,8 +42,11 @@ test("no request leaves the origin, and nothing of the engine is fetched before 
     const demo = await open({ page, site }, "th", "produce");
     await expect(demo.run).toBeEnabled();
     // The page has come, and there is nothing left that it does by itself.
-    await page.evaluate(() => new Promise((resolve) =>
-      (window.requestIdleCallback ?? setTimeout)(resolve)));
+    // Headless Chromium may never start an idle period, so the wait needs a limit.
+    await page.evaluate(() => new Promise((resolve) => {
+      window.requestIdleCallback?.(resolve);
+      setTimeout(resolve, 2000);
+    }));
     expect(asked.filter((url) => /wasm|worker/.test(url))).toEqual([]);
     await demo.run.click();
     await expect(demo.status).toHaveText(languages.th.identical(sizes.produce));
