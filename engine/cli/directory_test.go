@@ -157,7 +157,7 @@ func TestRecordsAreChecked(t *testing.T) {
 		play(t, oneLog(bad, lt.Batch(5)), fails("verify p", fmt.Sprint("unreadable bytes ", len(bad))),
 			ok("recover p", "only --salvage"), ok("recover p --salvage new"), ok("verify new"))
 	}
-	huge := lt.Batch(0, batch.NewRecord{Value: make([]byte, codec.MaxDecompressedBytes)})
+	huge := lt.Batch(0, batch.NewRecord{Value: lt.Sparse(codec.MaxDecompressedBytes)})
 	for _, b := range [][]byte{lt.Compress("snappy", huge),
 		lt.Seal(lt.Overwrite(lt.Batch(0), 21, int16(6)))} {
 		play(t, oneLog(b), ok("verify p", "valid CRC, records not decoded"),

@@ -76,7 +76,7 @@ func TestDecompressedSizeIsLimited(t *testing.T) {
 	const recordOverhead = 13
 	for _, over := range []int{0, 1, 1 << 20} {
 		size := codec.MaxDecompressedBytes - recordOverhead + over
-		b := logtest.Batch(0, batch.NewRecord{Value: make([]byte, size)})
+		b := logtest.Batch(0, batch.NewRecord{Value: logtest.Sparse(size)})
 		for name := range logtest.Codecs {
 			got, err := values(logtest.Compress(name, b))
 			if over > 0 && !errors.Is(err, batch.ErrTooLarge) ||

@@ -121,3 +121,13 @@ func Compress(name string, b []byte) []byte {
 	header := Overwrite(b[:batch.HeaderSize], batch.PosAttributes, int16(Codecs[name]))
 	return Seal(slices.Concat(header, out.Bytes()))
 }
+
+// Sparse returns size bytes that compress well. They are not all zeros, because snappy's encoder
+// recurses over a long match, which overflows the stack in wasm.
+func Sparse(size int) []byte {
+	b := make([]byte, size)
+	for pos := 0; pos+4 <= size; pos += 16 << 10 {
+		binary.BigEndian.PutUint32(b[pos:], uint32(pos))
+	}
+	return b
+}
