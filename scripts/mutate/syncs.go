@@ -89,7 +89,7 @@ var syncMutations = []mutation{
 	{
 		name: "a failed sync of the directory leaves the first segment's names",
 		edits: []edit{{openFile,
-			"\t\tif len(bases) == 0 {\n", "\t\tif len(bases) < 0 {\n"}},
+			"== 0 {\n\t\t\terr = takenBack(", "< 0 {\n\t\t\terr = takenBack("}},
 		packages: powerCuts,
 		run:      "EveryCrash/^O1",
 	},
@@ -102,24 +102,31 @@ var syncMutations = []mutation{
 	},
 	{
 		name: "the tail of a recovered file is not synced",
-		edits: []edit{{"engine/inspect/recover.go",
+		edits: []edit{{"engine/inspect/tail.go",
 			"\t\terr = kept.Sync()\n", "\t\terr = nil\n"}},
 		packages: powerCuts,
 		run:      "RecoverOfAFile",
 	},
 	{
 		name: "the tail's name is not synced",
-		edits: []edit{{"engine/inspect/recover.go",
+		edits: []edit{{"engine/inspect/tail.go",
 			"\t\terr = t.FS.SyncDir(path.Dir(f.name))\n", "\t\t_ = path.Dir(f.name)\n"}},
 		packages: powerCuts,
 		run:      "RecoverOfAFile",
 	},
 	{
 		name: "the cut of a recovered file is not synced",
-		edits: []edit{{"engine/inspect/recover.go",
+		edits: []edit{{"engine/inspect/tail.go",
 			"\tif err := log.Sync(); err != nil {\n", "\tif err := error(nil); err != nil {\n"}},
 		packages: powerCuts,
 		run:      "RecoverOfAFile",
+	},
+	{
+		name: "a salvaged segment is not synced",
+		edits: []edit{{"engine/inspect/output.go",
+			"errors.Join(file.Sync(), file.Close())", "file.Close()"}},
+		packages: powerCuts,
+		run:      "SalvageIsComplete",
 	},
 	{
 		name: "a demo's marker is not synced",
