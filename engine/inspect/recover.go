@@ -39,7 +39,7 @@ type RepairOptions struct {
 type RepairReport struct {
 	Report
 	Preallocated  bool     // the dropped bytes are all zeros, so no copy of them is saved
-	KRaft         bool     // a KRaft snapshot or metadata log, which Salvage refuses
+	KRaft         bool     // a KRaft snapshot, or a segment of the metadata log
 	Behind        Run      // the dropped batches that Salvage can place
 	Misplaced     int64    // those with a valid CRC that it cannot, after the first bad one
 	Undecodable   int64    // batches that are kept for their valid CRC, although their records are bad

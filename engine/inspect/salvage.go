@@ -18,7 +18,7 @@ import (
 // SalvageOptions control Salvage.
 type SalvageOptions struct {
 	DryRun bool // only report; takes no lock
-	Force  bool // also read a KRaft snapshot or metadata log
+	Force  bool // also read a KRaft snapshot or metadata directory
 }
 
 // SalvageReport is what Salvage wrote, or would write.
