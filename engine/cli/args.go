@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/option"
 )
 
 // words is what a command's line says, before any value is looked at.
@@ -73,15 +74,30 @@ func read(spec demo.Spec, args []string) (words, error) {
 				text = args[i]
 			}
 		}
+		if kind == demo.KindRange {
+			text, i = joinRange(text, args, i)
+		}
 		if name != "format" {
 			w.given = append(w.given, demo.Set{Name: name, Text: text})
-		} else if text == "text" || text == "json" {
-			w.json = text == "json"
+		} else if _, format, ok := option.Choice(text, "text|json"); ok {
+			w.json = format == "json"
 		} else {
-			note("--format is " + Quote(text) + ", allowed is " + allowed(spec, name))
+			note(option.Invalid("--format", text, allowed(spec, name)))
 		}
 	}
 	return w, first
+}
+
+// joinRange puts an unquoted "7 .. 9" together again. text is args[i], or its value. It returns the
+// range and the index of its last word.
+func joinRange(text string, args []string, i int) (string, int) {
+	for n := 0; n <= 2 && i+n < len(args); n++ {
+		joined := strings.Join(append([]string{text}, args[i+1:i+1+n]...), " ")
+		if _, _, ok := option.Range(joined); ok {
+			return joined, i + n
+		}
+	}
+	return text, i
 }
 
 // take adds a path; false if the command accepts no more.
@@ -106,7 +122,8 @@ func (w *words) value(name string) (text string, ok bool) {
 // on reports whether a boolean flag is set.
 func (w *words) on(name string) bool {
 	text, _ := w.value(name)
-	return text == "true"
+	on, _ := option.Bool(text)
+	return on
 }
 
 // splitFlag takes -name, --name, -name=text and --name=text apart.
@@ -152,7 +169,7 @@ func unexpected(spec demo.Spec, args []string) string {
 	if longDash(word) {
 		return what + " (flags begin with two plain hyphens)"
 	}
-	if (word == "true" || word == "false") && len(args) > 1 {
+	if _, isBool := option.Bool(word); isBool && len(args) > 1 {
 		name, _, valued, ok := splitFlag(args[len(args)-2])
 		if kind, known := kindOf(spec, name); ok && known && !valued && kind == demo.KindBool {
 			return what + " (--" + name + "=" + word + " is how to say it)"
@@ -167,7 +184,7 @@ func longDash(word string) bool {
 
 func unknownFlag(spec demo.Spec, name string) string {
 	what := "unknown flag " + Quote("--"+name)
-	if found := near(name, flagWords(spec)); len(found) > 0 {
+	if found := option.Near(name, flagWords(spec)); len(found) > 0 {
 		for i := range found {
 			found[i] = "--" + found[i]
 		}

@@ -117,7 +117,7 @@ func TestAFileSystemThatCantBeReachedIsAFailure(t *testing.T) {
 func TestWrongWordsFoundByTheDemoAreStillWrongWords(t *testing.T) {
 	f := fake{err: &demo.FlagError{Field: "seq", JSON: "seq", Found: "0..9", Allowed: "less"}}
 	r := Run([]string{"idem-demo"}, f.env(t))
-	const want = `klog: idem-demo: --seq is "0..9", allowed is less` + "\n"
+	const want = `klog: idem-demo: invalid --seq "0..9": use less` + "\n"
 	if r.Exit != 2 || !strings.HasPrefix(r.Stderr, want) {
 		t.Fatalf("got %+v", r)
 	}

@@ -68,7 +68,7 @@ func commandHelp(spec demo.Spec) string {
 	rows := [][2]string{}
 	for _, f := range spec.Flags {
 		rows = append(rows, [2]string{"--" + f.Name + placeholder(f), f.Help})
-		if (f.Kind == demo.KindInt || f.Kind == demo.KindRange) && f.Default != "" {
+		if f.Kind != demo.KindBool && f.Default != "" {
 			rows = append(rows, [2]string{"", f.Allowed() + ", default " + f.Default})
 		}
 	}
@@ -132,6 +132,8 @@ func placeholder(f demo.Flag) string {
 		return " PATH"
 	case demo.KindText:
 		return " TEXT"
+	case demo.KindChoice:
+		return " " + f.Choices
 	default:
 		return ""
 	}

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/trace"
 )
 
@@ -70,15 +71,15 @@ func TestIntegersPast53BitsAreDecimalStrings(t *testing.T) {
 		math.MaxInt64: `"9223372036854775807"`, math.MinInt64: `"-9223372036854775808"`,
 		demo.MaxNowMs: `"4611686018427387904"`,
 	} {
-		if got := string(appendInt(nil, n)); got != want {
+		if got := string(jsonenc.AppendInt(nil, n)); got != want {
 			t.Errorf("%d is written %s, want %s", n, got, want)
 		}
 		var f float64
-		if json.Unmarshal(appendInt(nil, n), &f) == nil && int64(f) != n {
+		if json.Unmarshal(jsonenc.AppendInt(nil, n), &f) == nil && int64(f) != n {
 			t.Errorf("%d comes back as %f", n, f)
 		}
 		var s string
-		if json.Unmarshal(appendInt(nil, n), &s) == nil && s != strconv.FormatInt(n, 10) {
+		if json.Unmarshal(jsonenc.AppendInt(nil, n), &s) == nil && s != strconv.FormatInt(n, 10) {
 			t.Errorf("%d comes back as %q", n, s)
 		}
 	}
@@ -132,9 +133,9 @@ func TestStringsComeBackFromEncodingJSON(t *testing.T) {
 
 func TestAValueOfAnUnknownKindIsNotWrittenAsSomethingElse(t *testing.T) {
 	defer func() {
-		if r := recover(); r == nil || !strings.Contains(r.(string), "int64") {
+		if r := recover(); r == nil || !strings.Contains(r.(string), "unsupported") {
 			t.Errorf("recovered %v", r)
 		}
 	}()
-	appendValue(nil, 1.5)
+	jsonenc.Append(nil, 1.5)
 }

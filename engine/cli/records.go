@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/internal/kafkafmt"
 )
 
@@ -128,7 +129,7 @@ func (r *report) text(b []byte) {
 	r.say(`"`)
 	for len(b) > 0 {
 		c, size := utf8.DecodeRune(b)
-		r.buf, b = appendRune(r.buf, c), b[size:]
+		r.buf, b = jsonenc.AppendRune(r.buf, c), b[size:]
 		r.flushIfFull()
 	}
 	r.say(`"`)

@@ -4,6 +4,8 @@ import (
 	"io"
 	"strconv"
 	"strings"
+
+	"kaenlog/engine/internal/jsonenc"
 )
 
 // flushBytes is how much of a report is gathered before it is written.
@@ -151,7 +153,7 @@ func (r *report) mark(key string, on bool) {
 func (r *report) number(key, text string, n int64) {
 	if r.json {
 		r.key(key)
-		r.buf = appendInt(r.buf, n)
+		r.buf = jsonenc.AppendInt(r.buf, n)
 	} else if text != "" {
 		r.say(text)
 		r.buf = strconv.AppendInt(r.buf, n, 10)
@@ -162,7 +164,7 @@ func (r *report) number(key, text string, n int64) {
 func (r *report) list(key, text string, names []string) {
 	if len(names) > 0 && r.json {
 		r.key(key)
-		r.buf = appendValue(r.buf, names)
+		r.buf = jsonenc.Append(r.buf, names)
 	} else if len(names) > 0 {
 		r.field(key, text, strings.Join(names, ", "))
 	}

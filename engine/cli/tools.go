@@ -10,6 +10,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/option"
 )
 
 var filterFlags = []demo.Flag{
@@ -89,7 +90,7 @@ func runTool(spec demo.Spec, w words, env Env) Result {
 
 // usageFault returns what is wrong with a tool's arguments, or "".
 func usageFault(spec demo.Spec, w words) string {
-	_, err := spec.Parse(w.given)
+	_, err := spec.Read(w.given)
 	if bad, ok := errors.AsType[*demo.FlagError](err); ok {
 		return flagMessage("--"+bad.Field, bad)
 	}
@@ -139,9 +140,9 @@ func describe(t *inspect.Target, err error) string {
 func PathFault(name, typed string) string {
 	switch {
 	case typed == "":
-		return name + " is \"\", allowed is " + pathAllowed
+		return option.Invalid(name, typed, pathAllowed)
 	case !utf8.ValidString(typed) || strings.IndexByte(typed, 0) >= 0:
-		return name + " is " + Quote(typed) + ", allowed is a path in UTF-8 without zero bytes"
+		return option.Invalid(name, typed, "a path in UTF-8 without zero bytes")
 	}
 	return ""
 }

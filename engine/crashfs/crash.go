@@ -75,10 +75,7 @@ func (f *FS) uncertain() []*op {
 		seen[n] = true
 		for _, o := range n.ops {
 			if o.state != certain {
-				at := sort.Search(len(all), func(i int) bool { return all[i].seq > o.seq })
-				all = append(all, nil) // at its end, mostly; a generic sort is large in a page
-				copy(all[at+1:], all[at:])
-				all[at] = o
+				all = append(all, o)
 			}
 			visit(o.node)
 		}
@@ -87,6 +84,7 @@ func (f *FS) uncertain() []*op {
 		}
 	}
 	visit(f.root)
+	sort.Slice(all, func(i, j int) bool { return all[i].seq < all[j].seq })
 	return all
 }
 

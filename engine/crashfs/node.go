@@ -2,7 +2,6 @@ package crashfs
 
 import (
 	"slices"
-	"sort"
 	"time"
 
 	"github.com/hack-pad/hackpadfs"
@@ -104,12 +103,10 @@ func (n *node) children() []string { return sortedNames(n.names) }
 
 func sortedNames(m map[string]*node) []string {
 	names := make([]string, 0, len(m))
-	for name := range m { // each put in its place: they are few, and a sort of strings is not small
-		at := sort.SearchStrings(names, name)
-		names = append(names, "")
-		copy(names[at+1:], names[at:])
-		names[at] = name
+	for name := range m {
+		names = append(names, name)
 	}
+	slices.Sort(names)
 	return names
 }
 

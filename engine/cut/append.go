@@ -6,10 +6,9 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/vfs"
-	"kaenlog/engine/wire"
 )
 
 // Batch is a batch in a log's file.
@@ -67,12 +66,12 @@ func Append(cut int64, truncate bool) (*Appended, error) {
 		return nil, err
 	}
 	a := &Appended{Cut: cut, Truncate: truncate}
-	fsys, err := put(log[:cut])
+	c, err := start(log[:cut])
 	if err == nil {
-		err = a.write(fsys)
+		err = a.write(c)
 	}
 	if err == nil {
-		err = a.readBack(fsys)
+		err = a.readBack(c.Leader())
 	}
 	if err != nil {
 		return nil, err
@@ -80,13 +79,9 @@ func Append(cut int64, truncate bool) (*Appended, error) {
 	return a, nil
 }
 
-// write opens the log and appends the batch: by a request, and where that is refused without the
-// broker.
-func (a *Appended) write(fsys vfs.FS) error {
-	p, err := open(fsys)
-	if err != nil {
-		return err
-	}
+// write appends the batch: by a request or, if the broker refuses that, straight to the file.
+func (a *Appended) write(c *sim.Cluster) error {
+	node, p := c.Leader(), c.Leader().Log()
 	a.LogEnd, a.Torn = p.LogEnd(), p.TornBytes()
 	if a.Truncate {
 		if _, err := p.TruncateTail(); err != nil {
@@ -94,15 +89,16 @@ func (a *Appended) write(fsys vfs.FS) error {
 		}
 	}
 	_, a.New.Pos = p.ActiveFile()
-	answer, err := ask(p)
+	r, err := c.NewClient(false).Send(next, partition.AcksLeader, sim.Faults{})
 	if err != nil {
 		return err
 	}
+	answer := r.Result
 	a.Code = answer.Code
 	if answer.ErrorMessage != nil {
 		a.Reason = *answer.ErrorMessage
 	}
-	if err := p.Close(); err != nil {
+	if err := node.Stop(); err != nil {
 		return err
 	}
 	a.Blind = a.Code == kerr.KafkaStorageError
@@ -117,37 +113,17 @@ func (a *Appended) write(fsys vfs.FS) error {
 		return nil
 	}
 	// A writer that knows the log's end and does not ask what stands behind it.
-	f, err := fsys.OpenAppend(logFile)
-	if err != nil {
-		return err
-	}
-	return appendAll(f, b)
-}
-
-// ask sends a produce request with the batch to the partition, and gives its answer.
-func ask(p *partition.Partition) (wire.PartitionResponse, error) {
-	const correlationID = 1
-	r := wire.BatchRequest{CorrelationID: correlationID, ClientID: "kaen-producer",
-		Acks: partition.AcksLeader, Records: next}
-	var conn wire.Pipe
-	conn.ToBroker.Write(r.Frame())
-	if err := p.Serve(&conn); err != nil {
-		return wire.PartitionResponse{}, err
-	}
-	return wire.ReadBatchResponse(&conn.ToClient, correlationID)
+	return node.Damage(node.Active().Size, b)
 }
 
 // readBack opens the log again, as after a restart, reads all that can be read, and has the
 // engine say why it is not more: that is what recovery finds in its way.
-func (a *Appended) readBack(fsys vfs.FS) error {
-	file, err := vfs.ReadFile(fsys, logFile)
-	if err != nil {
+func (a *Appended) readBack(node *sim.Node) error {
+	file, err := node.ReadFile(node.Active().Name())
+	if err = errors.Join(err, node.Start()); err != nil {
 		return err
 	}
-	p, err := open(fsys)
-	if err != nil {
-		return err
-	}
+	p := node.Log()
 	read, err := p.Read(0, readLimit)
 	if err != nil {
 		return err
@@ -174,7 +150,7 @@ func (a *Appended) readBack(fsys vfs.FS) error {
 	if err := fault(file, read, torn, size, r); err != nil {
 		return err
 	}
-	return p.Close()
+	return node.Stop()
 }
 
 func obstacle(err error) Obstacle {

@@ -14,21 +14,12 @@ import (
 	"strconv"
 	"sync"
 
-	"kaenlog/engine/crashfs"
 	"kaenlog/engine/demo"
-	"kaenlog/engine/partition"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/segment"
-	"kaenlog/engine/vfs"
 )
 
-// Where the partition is, and when it happens.
-const (
-	dir       = "orders-0"
-	nowMs     = 1700000000000
-	readLimit = 1 << 20 // bytes, more than the log ever has
-)
-
-var logFile = dir + "/" + segment.FileName(0, segment.LogSuffix)
+const readLimit = 1 << 20 // bytes, more than the log ever has
 
 // The damaged log and the batch that is appended to it: made once, and written to by nobody.
 var (
@@ -67,28 +58,13 @@ func check(field, text string, n, least int64) error {
 	return err
 }
 
-// put makes a file system in memory that holds a log of these bytes and nothing else. It is that of
-// package crashfs, where nobody makes a crash: it is twice as fast as the other.
-func put(b []byte) (vfs.FS, error) {
-	fsys := vfs.FromHackpad(crashfs.New(), vfs.Options{})
-	if err := fsys.MkdirAll(dir); err != nil {
+// start starts a broker whose log consists of these bytes.
+func start(b []byte) (*sim.Cluster, error) {
+	c := sim.New(sim.Config{NowMs: sim.StartMs, IgnoreSyncs: true}) // it never crashes
+	if err := c.Leader().Damage(0, b); err != nil {
 		return nil, err
 	}
-	f, err := fsys.Create(logFile)
-	if err != nil {
-		return nil, err
-	}
-	return fsys, appendAll(f, b)
-}
-
-// appendAll writes behind the file's end, wherever that is, and closes it.
-func appendAll(f vfs.File, b []byte) error {
-	_, err := f.Append(b)
-	return errors.Join(err, f.Close())
-}
-
-func open(fsys vfs.FS) (*partition.Partition, error) {
-	return partition.Open(fsys, dir, partition.Config{NowMs: func() int64 { return nowMs }})
+	return c, c.Leader().Start()
 }
 
 // fault says that a recovery contradicts the bytes that were opened or those that are read

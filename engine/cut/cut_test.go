@@ -225,8 +225,8 @@ func TestLengthsThatThereAreNotAreRefused(t *testing.T) {
 			`to is 1426, allowed is a whole number of bytes from 700 to 1425`},
 		{func() error { _, err := ParseLength("at", "1426"); return err },
 			`at is 1426, allowed is a whole number of bytes from 0 to 1425`},
-		{func() error { _, err := ParseLength("at", "7 "); return err },
-			`at is 7 , allowed is a whole number of bytes from 0 to 1425`},
+		{func() error { _, err := ParseLength("at", "7x"); return err },
+			`at is 7x, allowed is a whole number of bytes from 0 to 1425`},
 		{func() error { _, err := Append(-1, true); return err },
 			`at is -1, allowed is a whole number of bytes from 0 to 1425`},
 		{func() error { _, err := Append(1426, false); return err },
@@ -268,12 +268,12 @@ func TestARecoveryThatContradictsItsFileIsNoticed(t *testing.T) {
 // A file in which the batch does not stand where its writer is said to have put it is noticed.
 func TestABatchThatIsNotAtTheFilesEndIsNoticed(t *testing.T) {
 	for _, pos := range []int64{400, 401} {
-		fsys, err := put(logBytes(t)[:502])
-		if err != nil {
+		c, err := start(logBytes(t)[:502])
+		if err = errors.Join(err, c.Leader().Stop()); err != nil {
 			t.Fatal(err)
 		}
 		a := &Appended{New: Batch{Pos: pos, Size: 102}}
-		if err := a.readBack(fsys); (err == nil) != (pos == 400) {
+		if err := a.readBack(c.Leader()); (err == nil) != (pos == 400) {
 			t.Errorf("at %d: %v", pos, err)
 		}
 	}

@@ -38,14 +38,11 @@ func Every(from, to int64) ([]Outcome, error) {
 // recovered has the engine open a log that consists of these bytes, and recover it.
 func recovered(b []byte) (Outcome, error) {
 	o := Outcome{Length: int64(len(b)), Last: -1}
-	fsys, err := put(b)
+	c, err := start(b)
 	if err != nil {
 		return o, err
 	}
-	p, err := open(fsys)
-	if err != nil {
-		return o, err
-	}
+	p := c.Leader().Log()
 	torn := p.TornBytes()
 	r, err := p.TruncateTail()
 	if err != nil {
@@ -66,5 +63,5 @@ func recovered(b []byte) (Outcome, error) {
 	if err := fault(b, read, torn, size, r); err != nil {
 		return o, err
 	}
-	return o, p.Close()
+	return o, c.Leader().Stop()
 }

@@ -2,18 +2,18 @@ package demo
 
 import (
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
-	"kaenlog/engine/trace"
 )
 
 // dedup is the state of chapter 7's demo: one producer on one partition.
 type dedup struct {
 	*env
-	p     *partition.Partition
-	c     *client
-	first int64 // base offset of the batch whose ack is lost
+	node   *sim.Node
+	client *sim.Client
+	first  int64 // base offset of the batch whose ack is lost
 }
 
 // dedupDemo is chapter 7: the idempotent producer.
@@ -27,24 +27,25 @@ func dedupDemo(e *env) []*Section {
 }
 
 func newDedup(e *env, sub string, segmentBytes int64) *dedup {
-	d := &dedup{env: e}
-	d.reopen(sub, segmentBytes)
-	return d
+	c := e.start(sub, segmentBytes)
+	return &dedup{env: e, node: c.Leader(), client: newClient(c)}
 }
 
-// reopen opens the partition, closing it first where it is open, with a new connection.
-func (d *dedup) reopen(sub string, segmentBytes int64) {
-	if d.p != nil {
-		d.close(d.p)
-	}
-	d.p = d.partition(sub, segmentBytes)
-	d.c = d.client(d.p)
+// reopen restarts the broker. Correlation ids start again on the new connection.
+func (d *dedup) reopen() {
+	must(d.node.Stop())
+	must(d.node.Start())
+	d.client.NextCorrelationID = firstCorrelationID
 }
 
 // send sends a producer's batch with these sequences and acks 1.
 func (d *dedup) send(pid int64, first, last int32) answer {
-	a := d.c.send(partition.AcksLeader, d.batch(
-		batch.Producer{ID: pid, Epoch: 0, BaseSequence: first}, int(last-first)+1, stateAcknowledged))
+	return d.sendWith(sim.Faults{}, pid, first, last)
+}
+
+func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer {
+	b := d.batch(batch.Producer{ID: pid, BaseSequence: first}, int(last-first)+1, stateAcknowledged)
+	a := d.env.send(d.client, d.node, partition.AcksLeader, b, faults)
 	a.claim(a.judged.Verdict != "", "a batch with a producer id is judged")
 	return a
 }
@@ -52,16 +53,20 @@ func (d *dedup) send(pid int64, first, last int32) answer {
 // append sends a batch that must be written.
 func (d *dedup) append(pid int64, first, last int32) answer {
 	a := d.send(pid, first, last)
+	appendClaim(a, first, last)
+	return a
+}
+
+func appendClaim(a answer, first, last int32) {
 	a.claim(a.judged.Verdict == producer.Append.String() && a.code == kerr.None &&
 		a.base == a.before && a.wrote(int64(last-first)+1), "a batch in sequence is written")
-	return a
 }
 
 // lost sends the batch whose ack was lost.
 func (d *dedup) lost() answer { return d.send(d.o.PID, d.o.SeqFirst, d.o.SeqLast) }
 
 func (d *dedup) windowNow() producer.Window {
-	w, ok := d.p.Window(d.o.PID)
+	w, ok := d.node.Log().Window(d.o.PID)
 	claim(ok, "the producer has a window")
 	return w
 }
@@ -80,21 +85,19 @@ func (d *dedup) window() *Section {
 		{head: "   หน้าต่างหลังจากนั้น", left: 3},
 	}}
 	for _, r := range before(d.o.SeqFirst, d.o.SeqLast) {
-		a := d.append(d.o.PID, r[0], r[1])
+		a := d.sendWith(sim.Faults{DropAck: d.o.Resend && r[1] == d.o.SeqLast}, d.o.PID, r[0], r[1])
+		appendClaim(a, r[0], r[1])
 		seq, w := producer.Range(a.judged.FirstSeq, a.judged.LastSeq), d.windowText()
 		t.row("row", []string{seq, a.judged.Verdict, decimal(a.base), w},
 			"seq", seq, "verdict", a.judged.Verdict, "baseOffset", a.base, "window", w)
 		d.first = a.base
-		if d.o.Resend && r[1] == d.o.SeqLast {
-			d.rec.Emit(trace.AckLost{CorrelationID: a.correlationID})
-		}
 	}
 	w := d.windowNow()
 	s := newSection("window", "หน้าต่างกันซ้ำ · {batches} batch ต่อหนึ่ง producer ต่อหนึ่ง partition",
 		producer.WindowSize)
 	s.say("producer", "producer id {producer} · producer epoch {epoch}", d.o.PID, w.Epoch())
 	s.table(t)
-	s.say("log-end", "log end offset {logEnd}", d.p.LogEnd())
+	s.say("log-end", "log end offset {logEnd}", d.node.Log().LogEnd())
 	return s
 }
 
@@ -186,9 +189,9 @@ func (d *dedup) overflow() *Section {
 
 // restart opens the partition again and resends the newest batch.
 func (d *dedup) restart() *Section {
-	d.reopen("idem", 0)
+	d.reopen()
 	var ids []string
-	for _, id := range d.p.ProducerIDs() {
+	for _, id := range d.node.Log().ProducerIDs() {
 		ids = append(ids, decimal(id))
 	}
 	w := d.windowText()

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"
@@ -104,6 +105,9 @@ func (e *env) run(name string) (sections []Section, err error) {
 		return nil, err
 	}
 	for _, s := range made {
+		if e.o.English {
+			s.translate()
+		}
 		sections = append(sections, *s)
 	}
 	return sections, nil
@@ -150,7 +154,7 @@ type env struct {
 	o    Options
 	rec  *trace.Recorder
 	tap  func(sent bool, frame []byte) // sees every frame that crosses a connection
-	open []*partition.Partition
+	open []*sim.Node
 
 	bytes Bytes
 }
@@ -159,35 +163,21 @@ func newEnv(o Options) *env {
 	return &env{root: o.Dir, o: o, rec: &trace.Recorder{}, tap: func(bool, []byte) {}}
 }
 
-// partition opens the partition in a directory below the root, "" for the root itself;
-// segment.bytes 0 is Kafka's default.
-func (e *env) partition(sub string, segmentBytes int64) *partition.Partition {
-	now := e.o.NowMs
-	p, err := partition.Open(e.fs, path.Join(e.root, sub), partition.Config{
-		Config: segment.Config{SegmentBytes: segmentBytes, Label: path.Join(e.name, sub),
-			Trace: e.rec},
-		TopicID: topicID,
-		NowMs:   func() int64 { return now },
-	})
-	must(err)
-	e.open = append(e.open, p)
-	return p
-}
-
-// close closes one partition, as a broker that ends.
-func (e *env) close(p *partition.Partition) {
-	for i, q := range e.open {
-		if q == p {
-			e.open = append(e.open[:i], e.open[i+1:]...)
-		}
-	}
-	must(p.Close())
+// start starts a broker on a directory below the root, "" for the root itself. segmentBytes 0 is
+// Kafka's default.
+func (e *env) start(sub string, segmentBytes int64) *sim.Cluster {
+	c := sim.New(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Dir: path.Join(e.root, sub), Trace: e.rec,
+		Replicas: sim.TooFewReplicas{}, Partition: partition.Config{TopicID: topicID,
+			Config: segment.Config{SegmentBytes: segmentBytes, Label: path.Join(e.name, sub)}}})
+	e.open = append(e.open, c.Leader())
+	must(c.Leader().Start())
+	return c
 }
 
 func (e *env) closeAll() error {
 	var err error
-	for _, p := range e.open {
-		err = errors.Join(err, p.Close())
+	for _, n := range e.open {
+		err = errors.Join(err, n.Stop())
 	}
 	e.open = nil
 	return err

@@ -196,11 +196,13 @@ func TestFlagsAreRefusedByName(t *testing.T) {
 		{"produce", "acks", "+1", "acks"},
 		{"produce", "acks", "01", "acks"},
 		{"produce", "acks", "1e3", "acks"},
-		{"produce", "acks", "๑", "acks"},
+		{"produce", "acks", "al", "acks"},
+		{"produce", "batches", "all", "batches"},
+		{"produce", "lang", "fr", "lang"},
 		{"produce", "batches", "0", "batches"},
 		{"produce", "batches", "65", "batches"},
 		{"produce", "batches", "99999999999999999999", "batches"},
-		{"produce", "truncateTail", "yes", "truncate-tail"},
+		{"produce", "truncateTail", "maybe", "truncate-tail"},
 		{"produce", "now-ms", "-1", "now-ms"},
 		{"produce", "nowMs", "4611686018427387905", "now-ms"},
 		{"produce", "dir", "", "dir"},
@@ -213,7 +215,6 @@ func TestFlagsAreRefusedByName(t *testing.T) {
 		{"dedup", "seq", "..9", "seq"},
 		{"dedup", "seq", "-1..2", "seq"},
 		{"dedup", "seq", "7...9", "seq"},
-		{"dedup", "seq", " 7..9", "seq"},
 		{"dedup", "seq", "0..10000", "seq"},
 		{"dedup", "acks", "1", "acks"},
 		{"recovery", "resend", "true", "resend"},
@@ -224,6 +225,25 @@ func TestFlagsAreRefusedByName(t *testing.T) {
 		var fe *demo.FlagError
 		if !errors.As(err, &fe) || fe.Field != r.field || fe.Found != r.text {
 			t.Errorf("%s --%s=%q: %v", r.demo, r.flag, r.text, err)
+		}
+	}
+}
+
+func TestFlagsAsPeopleTypeThem(t *testing.T) {
+	for _, r := range []struct{ demo, flag, text, want string }{
+		{"produce", "acks", "ALL", "-1"},
+		{"produce", "acks", "–1", "-1"},
+		{"produce", "batches", "๑๒", "12"},
+		{"produce", "truncate-tail", "False", "false"},
+		{"produce", "truncate-tail", "yes", "true"},
+		{"produce", "lang", "EN", "en"},
+		{"dedup", "seq", "1-2", "1..2"},
+		{"dedup", "seq", "๑ .. ๒", "1..2"},
+	} {
+		spec, _ := demo.SpecOf(r.demo)
+		values, err := spec.Read([]demo.Set{{Name: r.flag, Text: r.text}})
+		if err != nil || values[r.flag] != r.want {
+			t.Errorf("--%s=%q is %q (%v), want %q", r.flag, r.text, values[r.flag], err, r.want)
 		}
 	}
 }

@@ -34,7 +34,7 @@ func (d *dedup) newProcess(s *Section) {
 
 // recordsAt reads the bytes of the records of the batch at an offset.
 func (d *dedup) recordsAt(offset int64) []byte {
-	b, err := d.p.Read(offset, 1)
+	b, err := d.node.Log().Read(offset, 1)
 	must(err)
 	claim(len(b) > batch.HeaderSize, "there is a batch at the offset")
 	return b[batch.HeaderSize:]
@@ -46,8 +46,8 @@ func (d *dedup) olderSegments(s *Section) {
 	for seq := range int32(smallBatches) {
 		small.append(d.o.PID, seq, seq)
 	}
-	segments, before := len(small.p.Segments()), small.windowNow()
-	small.reopen("idem-256", smallSegmentBytes)
+	segments, before := len(small.node.Segments()), small.windowNow()
+	small.reopen()
 	after := small.windowNow()
 	claim(segments == smallBatches && after.Len() < before.Len(),
 		"each batch has a segment, and the window is narrower after a restart")

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/wire"
@@ -13,12 +14,12 @@ import (
 
 // produceDemo is chapter 3: from a frame to its answer.
 func produceDemo(e *env) []*Section {
-	p := e.partition("", 0)
-	c := e.client(p)
-	sections := []*Section{frameSection(e), headerSection(e), lengthSection(p),
-		offsetsSection(e, c), acksSection(e, c)}
+	c := e.start("", 0)
+	client := newClient(c)
+	sections := []*Section{frameSection(e), headerSection(e), lengthSection(c),
+		offsetsSection(e, client, c.Leader()), acksSection(e, client, c.Leader())}
 	if e.o.TruncateTail {
-		sections = append(sections, tornSection(e, p))
+		sections = append(sections, tornSection(e, c))
 	}
 	return sections
 }
@@ -59,7 +60,7 @@ func frameSection(e *env) *Section {
 		at += f.size
 	}
 	// What stands between the route and the id itself is the id's length.
-	bits := 8 * (strings.Index(string(frame), clientID) - at)
+	bits := 8 * (strings.Index(string(frame), sim.ClientID) - at)
 	s.say("field-client-id", fmt.Sprintf("  %02d..    %-15s NULLABLE_STRING · ยาว i%d แล้วตามด้วย byte",
 		at, "client_id", bits)).with("from", at)
 	return s
@@ -119,29 +120,27 @@ func headerSection(e *env) *Section {
 
 // lengthSection sends two frames whose length is wrong, each on a connection of its own,
 // and tells why the broker left it.
-func lengthSection(p *partition.Partition) *Section {
+func lengthSection(c *sim.Cluster) *Section {
 	const tooLong, announced, actual = wire.MaxFrameBytes + 1, 8, 3
 	s := newSection("length-check", "ตรวจความยาวก่อนจอง memory")
 	s.say("too-long", "frame ที่อ้างว่ายาว {size} byte ถูกปฏิเสธ · {error}",
-		tooLong, leftConnection(p, tooLong, 0))
+		tooLong, leftConnection(c, tooLong, 0))
 	s.say("short", "frame ที่บอกว่ายาว {announced} byte แต่มีจริง {actual} · {error}",
-		announced, actual, leftConnection(p, announced, actual))
+		announced, actual, leftConnection(c, announced, actual))
 	s.say("check-first", "ความยาวเป็นเลขที่อีกฝั่งเป็นคนบอก · ตรวจก่อน resize ไม่ใช่หลัง")
 	return s
 }
 
 // leftConnection sends a length and some bytes behind it, and gives the kind of error with
 // which the broker left the connection.
-func leftConnection(p *partition.Partition, size int32, actual int) string {
-	var conn wire.Pipe
-	conn.ToBroker.Write(binary.BigEndian.AppendUint32(nil, uint32(size)))
-	conn.ToBroker.Write(make([]byte, actual))
-	kind := wire.KindName(p.Serve(&conn))
-	claim(kind != "" && conn.ToClient.Len() == 0, "a frame of a wrong length has no answer")
+func leftConnection(c *sim.Cluster, size int32, actual int) string {
+	data := append(binary.BigEndian.AppendUint32(nil, uint32(size)), make([]byte, actual)...)
+	kind := wire.KindName(c.SendBytes(data))
+	claim(kind != "", "a frame of a wrong length is refused")
 	return kind
 }
 
-func offsetsSection(e *env, c *client) *Section {
+func offsetsSection(e *env, c *sim.Client, node *sim.Node) *Section {
 	s := newSection("offsets", "broker เป็นคนแจก offset · หนึ่งคำตอบต่อหนึ่ง batch")
 	s.say("acks", "acks ที่ใช้ในหัวข้อนี้ = {acks}", e.o.Acks)
 	t := &table{columns: []column{
@@ -154,9 +153,9 @@ func offsetsSection(e *env, c *client) *Section {
 	for b := range e.o.Batches {
 		n := b + 2
 		records := e.batch(batch.NoProducer, n, stateAcknowledged)
-		a := c.send(e.o.Acks, records)
+		a := e.send(c, node, e.o.Acks, records, sim.Faults{})
 		if b == 0 {
-			e.keep(records, a, c.p)
+			e.keep(records, a, node.Log())
 		}
 		code := "-"
 		if a.heard {
@@ -167,7 +166,7 @@ func offsetsSection(e *env, c *client) *Section {
 			"batch", b, "records", n, "baseOffset", a.base, "logEnd", a.after, "error", code)
 	}
 	s.table(t)
-	s.say("log-end", "log end offset สุดท้าย {logEnd}", c.p.LogEnd())
+	s.say("log-end", "log end offset สุดท้าย {logEnd}", node.Log().LogEnd())
 	s.say("per-batch", "base_offset เป็นของ batch ไม่ใช่ของ record · record ที่เหลือหาเอาจาก offset_delta")
 	return s
 }
@@ -183,7 +182,7 @@ func (e *env) keep(sent []byte, a answer, p *partition.Partition) {
 	e.bytes.Stored = stored
 }
 
-func acksSection(e *env, c *client) *Section {
+func acksSection(e *env, c *sim.Client, node *sim.Node) *Section {
 	s := newSection("acks", "acks เปลี่ยนเวลาที่ตอบ ไม่เคยเปลี่ยนสิ่งที่เขียน")
 	t := &table{columns: []column{
 		{head: "  acks", width: 6},
@@ -193,7 +192,7 @@ func acksSection(e *env, c *client) *Section {
 	records := e.batch(batch.NoProducer, 1, stateAcknowledged)
 	gateSays := ""
 	for _, acks := range []int16{partition.AcksNone, partition.AcksLeader, partition.AcksAll, 2} {
-		a := c.send(acks, records)
+		a := e.send(c, node, acks, records, sim.Faults{})
 		acksClaims(acks, a)
 		moved := decimal(a.before) + " → " + decimal(a.after)
 		values := []any{"acks", acks, "logEndBefore", a.before, "logEndAfter", a.after}

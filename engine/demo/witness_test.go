@@ -9,6 +9,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/vfs"
 )
 
@@ -85,13 +86,13 @@ func logs(t *testing.T, fsys vfs.FS, dir string) []string {
 
 func witnessRequest(t *testing.T, frame []byte) {
 	t.Helper()
-	const header = 4 + 2 + 2 + 4 + 2 + len(clientID) + 1
+	const header = 4 + 2 + 2 + 4 + 2 + len(sim.ClientID) + 1
 	req := kmsg.NewPtrProduceRequest()
 	req.SetVersion(int16(frame[6])<<8 | int16(frame[7]))
 	if err := req.ReadFrom(frame[header:]); err != nil {
 		t.Fatalf("kmsg can't read a request: %v", err)
 	}
-	formatter := kmsg.NewRequestFormatter(kmsg.FormatterClientID(clientID))
+	formatter := kmsg.NewRequestFormatter(kmsg.FormatterClientID(sim.ClientID))
 	correlation := int32(binary.BigEndian.Uint32(frame[8:]))
 	again := formatter.AppendRequest(nil, req, correlation)
 	if !bytes.Equal(again, frame) {

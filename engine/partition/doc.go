@@ -11,6 +11,9 @@
 //	publish log end and high watermark
 //	decide what to say
 //
+// Produce runs these steps in one call. Append, Flush and AdvanceHighWatermark run them one at a
+// time, for a broker that skips the sync or waits for replicas.
+//
 // acks changes when and what is answered, never what is written.
 //
 // A failed write or sync stops the partition: who waits gets that error, later produces

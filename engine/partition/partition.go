@@ -66,7 +66,7 @@ type Partition struct {
 	stopped error       // nil while the partition takes produces
 
 	pubMu     sync.RWMutex
-	published int64 // log end offset that is durable; the high watermark
+	published int64 // the high watermark
 }
 
 // Open opens the partition in dir, or begins it there, and rebuilds the producers' windows
@@ -145,11 +145,22 @@ func (p *Partition) TruncateTail() (segment.Report, error) {
 	return r, err
 }
 
+// Roll starts a new segment: see segment.Log.Roll.
+func (p *Partition) Roll() error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.stopped != nil {
+		return p.stopped
+	}
+	err := p.log.Roll()
+	p.stopIfWriteFailed(err)
+	return err
+}
+
 // LogEnd gives the log end offset: what the next record gets.
 func (p *Partition) LogEnd() int64 { return p.log.End() }
 
-// HighWatermark gives the offset below which readers see records: the published log end,
-// since the leader is the only replica.
+// HighWatermark returns the offset below which readers see records.
 func (p *Partition) HighWatermark() int64 {
 	p.pubMu.RLock()
 	defer p.pubMu.RUnlock()
@@ -220,13 +231,16 @@ func (p *Partition) emit(e trace.Event) {
 	}
 }
 
-// publish moves the durable log end forward; it never goes back.
-func (p *Partition) publish(end int64) {
+// AdvanceHighWatermark lets readers see the offsets below end, or below the log end offset if that
+// is lower. The high watermark never moves back.
+func (p *Partition) AdvanceHighWatermark(end int64) {
 	p.pubMu.Lock()
-	moved := end > p.published
-	if moved {
-		p.published = end
-		p.emit(trace.Published{LogEnd: end, HighWatermark: end})
+	defer p.pubMu.Unlock()
+	if end <= p.published {
+		return
 	}
-	p.pubMu.Unlock()
+	p.published = min(end, p.log.End())
+	if p.cfg.Trace != nil {
+		p.emit(trace.Published{LogEnd: p.published, HighWatermark: p.published})
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/request"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
@@ -41,25 +42,43 @@ func refused(err error) Result { return Result{Base: -1, Last: -1, Err: err} }
 // Durability: everything answered without error survives a crash.
 func (p *Partition) Produce(records []byte, acks int16) Result {
 	//lesson:begin produce-answer
-	b, err := p.validate(records, acks)
-	if err != nil {
-		return p.refuse(err)
-	}
-	r := p.append(b)
+	r := p.Append(records, acks)
 	if r.Err != nil {
 		return r
 	}
-	if err := p.sync.wait(r.Last + 1); err != nil {
+	if err := p.Flush(r.Last + 1); err != nil {
 		r.Base, r.Last, r.Err = -1, -1, err
 		return r
 	}
-	p.publish(p.sync.upTo())
+	p.AdvanceHighWatermark(p.FlushedEnd())
 	if acks == AcksAll && !p.cfg.Gate.Replicated(r.Last) {
 		r.Err = ErrNotEnough
 	}
 	return r
 	//lesson:end produce-answer
 }
+
+// Append is the first step of Produce: it validates, deduplicates and writes a batch. Readers do
+// not see the batch until AdvanceHighWatermark.
+//
+// Errors: as Produce.
+// Durability: none before Flush.
+func (p *Partition) Append(records []byte, acks int16) Result {
+	b, err := p.validate(records, acks)
+	if err != nil {
+		return p.refuse(err)
+	}
+	return p.append(b)
+}
+
+// Flush returns when all offsets below end are durable. Concurrent calls share one sync. end must
+// not be greater than the log end offset.
+//
+// Errors: a failed sync, which stops the partition.
+func (p *Partition) Flush(end int64) error { return p.sync.wait(end) }
+
+// FlushedEnd returns the offset below which Flush or Open has made the log durable.
+func (p *Partition) FlushedEnd() int64 { return p.sync.upTo() }
 
 // validate checks what can be checked outside the lock.
 func (p *Partition) validate(records []byte, acks int16) (batch.Batch, error) {
@@ -103,7 +122,8 @@ func (p *Partition) append(sent batch.Batch) Result {
 	}
 	b := p.assign(sent)
 	if err := p.log.Append(b, p.cfg.NowMs()); err != nil {
-		return p.appendFailed(err)
+		p.stopIfWriteFailed(err)
+		return p.refuse(err)
 	}
 	if judged {
 		p.remember(b)
@@ -113,13 +133,12 @@ func (p *Partition) append(sent batch.Batch) Result {
 	//lesson:end under-lock
 }
 
-// appendFailed tells a refusal, which leaves the log as it was, from a failed write.
-func (p *Partition) appendFailed(err error) Result {
+// stopIfWriteFailed stops the partition after an I/O error. A refusal leaves the log as it was.
+func (p *Partition) stopIfWriteFailed(err error) {
 	if errors.Is(err, segment.ErrWrite) {
 		p.sync.fail(err) // first: what is taken back now is waited for
 		p.stopLocked(err)
 	}
-	return p.refuse(err)
 }
 
 func (p *Partition) judge(b batch.Batch) producer.Verdict {
@@ -160,10 +179,4 @@ func (p *Partition) remember(b batch.Batch) {
 	}
 }
 
-func (p *Partition) refuse(err error) Result {
-	if p.cfg.Trace != nil {
-		code := kerr.CodeOf(err)
-		p.emit(trace.Refused{Code: int16(code), Name: code.String(), Reason: err.Error()})
-	}
-	return refused(err)
-}
+func (p *Partition) refuse(err error) Result { return refused(request.Refuse(p.cfg.Trace, err)) }

@@ -2,10 +2,8 @@
 // found afterwards: of every state that the crash can leave on the disk, what recovery makes of
 // it, beside what the producer has heard by then.
 //
-// The request is a real one: a frame on a connection to a partition. The moment of the failure is
-// taken from what the engine says that it does (package trace), and the states are those of
-// package crashfs, each of them once. They are counted, not weighed: one that is rare in life
-// counts as much as a common one.
+// It runs on the same simulator as scenarios. The states are those of package crashfs, each of
+// them once. They are counted, not weighted: a rare state counts as much as a common one.
 //
 //	station     the power fails right after
 //	receive     the whole frame was read
@@ -23,9 +21,9 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
-	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/trace"
 )
 
@@ -111,24 +109,18 @@ func (o *Outcome) Broken() bool { return o.Belief == Written && o.Lost() > 0 }
 type SetupError struct{ Field, Found, Allowed string }
 
 // Error implements error.
-func (e *SetupError) Error() string {
-	return e.Field + " is " + strconv.Quote(e.Found) + ", allowed is " + e.Allowed
-}
+func (e *SetupError) Error() string { return option.Invalid(e.Field, e.Found, e.Allowed) }
 
-// check refuses a setup that there is not.
-func (s Setup) check() error {
+// check validates the setup, and returns the stage after which the power fails.
+func (s Setup) check() (sim.Stage, error) {
 	if !slices.Contains(Acks(), s.Acks) {
-		return &SetupError{"acks", strconv.Itoa(int(s.Acks)), "0, 1 or -1"}
+		return 0, &SetupError{"acks", strconv.Itoa(int(s.Acks)), "0, 1 or all"}
 	}
-	names := ""
-	for _, station := range Stations() {
-		if station == s.Cut {
-			return nil
-		}
-		names += string(station) + ", "
+	i := slices.Index(Stations(), s.Cut)
+	if i < 0 {
+		return 0, &SetupError{"cut", string(s.Cut), option.Or(sim.StageNames, "or")}
 	}
-	names = strings.TrimSuffix(names, ", "+string(Answer)+", ")
-	return &SetupError{"cut", string(s.Cut), names + " or " + string(Answer)}
+	return sim.Receive + sim.Stage(i), nil
 }
 
 // Run has a broker take one batch and acknowledge it, sends it another one, lets the power fail
@@ -136,57 +128,27 @@ func (s Setup) check() error {
 //
 // Errors: *SetupError; what the engine says, and what it did not do as this package tells it.
 func Run(s Setup) (*Outcome, error) {
-	if err := s.check(); err != nil {
+	stage, err := s.check()
+	if err != nil {
 		return nil, err
 	}
 	disk, earlier, err := prepare()
 	if err != nil {
 		return nil, fmt.Errorf("the batch before: %w", err)
 	}
-	w, err := fail(disk, s)
+	w, err := fail(disk, s, stage)
 	if err != nil {
 		return nil, fmt.Errorf("acks %d, cut at %s: %w", s.Acks, s.Cut, err)
 	}
-	o := &Outcome{Setup: s, BatchBytes: int64(len(w.log) - len(earlier)), Events: w.events}
-	if o.Belief, err = believes(s.Acks, w.heard); err != nil {
+	o := &Outcome{Setup: s, BatchBytes: int64(len(w.stored)), Events: w.events}
+	if o.Belief, err = beliefAfter(w.request); err != nil {
 		return nil, err
 	}
+	full := slices.Concat(earlier, w.stored)
 	for _, left := range w.left {
-		if err := o.count(left, earlier, w.log); err != nil {
+		if err := o.count(left, earlier, full); err != nil {
 			return nil, fmt.Errorf("%w; %s", err, left.Origin())
 		}
 	}
 	return o, nil
-}
-
-// prepare gives a disk with one batch in its log, acknowledged by a broker that syncs and that
-// was shut down in order, and the log's bytes.
-func prepare() (*crashfs.FS, []byte, error) {
-	fs := crashfs.New()
-	b, err := start(fs, true, nil)
-	if err != nil {
-		return nil, nil, err
-	}
-	records, err := batchOf(earlierKey)
-	if err != nil {
-		return nil, nil, err
-	}
-	if err := b.send(1, records); err != nil {
-		return nil, nil, err
-	}
-	if belief, err := believes(1, b.conn.ToClient.Bytes()); err != nil || belief != Written {
-		return nil, nil, fmt.Errorf("it was not acknowledged, %s: %w", belief, err)
-	}
-	log, err := b.p.Read(0, readLimit)
-	if err != nil {
-		return nil, nil, err
-	}
-	if err := b.p.Close(); err != nil {
-		return nil, nil, err
-	}
-	all := make(crashfs.Choice, len(fs.Pending()))
-	for i := range all {
-		all[i] = crashfs.Whole
-	}
-	return fs.Crash(all), log, nil
 }

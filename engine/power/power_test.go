@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/partition"
 )
 
@@ -125,40 +125,37 @@ func TestAfterRecoveryTheBatchCanBeSentAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := fail(disk, Setup{Acks: 1, Cut: Answer})
-	if err != nil {
-		t.Fatal(err)
-	}
-	records, err := batchOf(sentKey)
+	w, err := fail(disk, Setup{Acks: 1}, sim.Answer)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, left := range w.left {
-		b := recovered(t, left)
-		end := b.p.LogEnd()
-		if err := b.send(1, records); err != nil {
+		c := recovered(t, left)
+		end := c.Leader().Log().LogEnd()
+		r, _, err := send(c, sentKey, 1, sim.Faults{})
+		if err != nil {
 			t.Fatal(err, left.Origin())
 		}
-		if belief, err := believes(1, b.conn.ToClient.Bytes()); belief != Written || err != nil {
+		if belief, err := beliefAfter(r); belief != Written || err != nil {
 			t.Fatal(belief, err, left.Origin())
 		}
-		if again := recovered(t, left.Crash(nil)); again.p.LogEnd() != end+1 {
-			t.Fatalf("the log ends at %d, and at %d before it was sent; %s", again.p.LogEnd(), end,
+		if again := recovered(t, left.Crash(nil)).Leader().Log().LogEnd(); again != end+1 {
+			t.Fatalf("the log ends at %d, and at %d before it was sent; %s", again, end,
 				left.Origin())
 		}
 	}
 }
 
-func recovered(t *testing.T, left *crashfs.FS) *broker {
+func recovered(t *testing.T, left *crashfs.FS) *sim.Cluster {
 	t.Helper()
-	b, err := start(left, true, nil)
+	c, err := start(left, true, nil)
 	if err == nil {
-		_, err = b.p.TruncateTail()
+		_, err = c.Leader().Log().TruncateTail()
 	}
 	if err != nil {
 		t.Fatal(err, left.Origin())
 	}
-	return b
+	return c
 }
 
 func TestWhatIsNoSetupIsRefused(t *testing.T) {
@@ -166,8 +163,8 @@ func TestWhatIsNoSetupIsRefused(t *testing.T) {
 		s    Setup
 		want string
 	}{
-		{Setup{Acks: 2, Cut: Sync}, `acks is "2", allowed is 0, 1 or -1`},
-		{Setup{}, `cut is "", allowed is receive, assign, page-cache, sync, publish or answer`},
+		{Setup{Acks: 2, Cut: Sync}, `invalid acks "2": use 0, 1 or all`},
+		{Setup{}, `invalid cut "": use receive, assign, page-cache, sync, publish or answer`},
 	} {
 		o, err := Run(c.s)
 		if bad := (*SetupError)(nil); !errors.As(err, &bad) || err.Error() != c.want || o != nil {
@@ -192,11 +189,7 @@ func TestALossOfTheEarlierBatchAndAStrangersBatchAreNoticed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	records, err := batchOf("a stranger's")
-	if err != nil || batch.Batch(records).Count() != 1 {
-		t.Fatal(err)
-	}
-	if err := b.send(1, records); err != nil {
+	if _, _, err := send(b, "a stranger's", 1, sim.Faults{}); err != nil {
 		t.Fatal(err)
 	}
 	if err := o.count(disk.Crash(nil), earlier, earlier); err == nil {

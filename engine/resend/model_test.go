@@ -153,17 +153,16 @@ func TestAStepThatDeniesItselfIsNoticed(t *testing.T) {
 }
 
 func TestALogThatIsNotWhatWasSentIsNoticed(t *testing.T) {
-	tk, err := begin(Setup{Idempotent: true, Moves: "send,send,send"})
+	tk, err := newPlayer(Setup{Idempotent: true, Moves: "send,send,send"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range 3 {
-		tk.step = &tk.story.Steps[i]
-		if err := tk.move(); err != nil {
+		if err := tk.move(&tk.story.Steps[i]); err != nil {
 			t.Fatal(err)
 		}
 	}
-	step := tk.step
+	step := &tk.story.Steps[2]
 	if wrong, err := tk.count(step, 5); wrong != "" || err != nil { // no copy more than before
 		t.Error(wrong, err)
 	}
@@ -177,18 +176,17 @@ func TestALogThatIsNotWhatWasSentIsNoticed(t *testing.T) {
 }
 
 func TestSegmentsAreThoseOfTheLog(t *testing.T) {
-	tk, err := begin(Setup{SegmentBytes: SmallSegmentBytes,
+	tk, err := newPlayer(Setup{SegmentBytes: SmallSegmentBytes,
 		Moves: "send,restart,lose-ack,send,restart"})
 	if err != nil {
 		t.Fatal(err)
 	}
 	for i := range tk.story.Steps {
-		tk.step = &tk.story.Steps[i]
-		if err := tk.move(); err != nil {
+		if err := tk.move(&tk.story.Steps[i]); err != nil {
 			t.Fatal(err)
 		}
-		if want := len(tk.p.Segments()); tk.step.Segments != want {
-			t.Errorf("after move %d there are %d segments, want %d", i+1, tk.step.Segments, want)
+		if got, want := tk.story.Steps[i].Segments, len(tk.node.Log().Segments()); got != want {
+			t.Errorf("after move %d there are %d segments, want %d", i+1, got, want)
 		}
 	}
 }

@@ -1,10 +1,8 @@
 // Package resend loses requests and answers between a producer and a broker, lets the producer
 // send again, and tells what each side has after every move.
 //
-// Both sides are real: a batch is a frame on a connection to a partition on a file system in
-// memory. What the producer knows is what it put on the wire and what came back, byte for byte;
-// what is in the log is what the engine reads from it. A connection on which something was lost
-// is given up for a new one, as by a client whose request timed out.
+// It runs on the same simulator as scenarios. What the producer knows is what it put on the wire
+// and what came back, byte for byte; what is in the log is what the engine reads from it.
 //
 //	move          what happens
 //	send          the next batch is sent, served and acknowledged
@@ -24,6 +22,8 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/sim"
 )
 
 // Limits of a setup.
@@ -33,7 +33,7 @@ const (
 )
 
 // The producer's id, where it has one; its epoch is 0.
-const ProducerID = 1000
+const ProducerID = sim.FirstProducerID
 
 // Kind is what a move does.
 type Kind uint8
@@ -56,7 +56,7 @@ func (k Kind) String() string { return kinds[k] }
 type Setup struct {
 	Idempotent   bool   // the producer has an id and numbers its records
 	SegmentBytes int64  // 0, which is Kafka's default, or SmallSegmentBytes
-	Moves        string // with commas between them, without spaces
+	Moves        string // with commas between them
 }
 
 // Traffic is what went one way.
@@ -115,23 +115,19 @@ func (s *Setup) steps() (steps []Step, err error) {
 	if s.SegmentBytes != 0 && s.SegmentBytes != SmallSegmentBytes {
 		return nil, refuse("segmentBytes", strconv.FormatInt(s.SegmentBytes, 10), "0 or 256")
 	}
-	sent, rest := int64(0), s.Moves
-	for more := rest != ""; more; {
-		var word string
-		word, rest, more = strings.Cut(rest, ",")
-		name, number, _ := strings.Cut(word, ":")
-		k := Send
-		for k < Restart && kinds[k] != name {
-			k++
-		}
-		name = kinds[k]
-		n, _ := strconv.ParseInt(number, 10, 32)
-		if k == Again {
-			name += ":" + strconv.FormatInt(n, 10)
-		} else if k < Again {
+	if option.Fold(s.Moves) == "" {
+		return nil, nil
+	}
+	sent := int64(0)
+	for word := range strings.SplitSeq(s.Moves, ",") {
+		name, number, numbered := strings.Cut(word, ":")
+		i, _, known := option.Choice(name, strings.Join(kinds[:], "|"))
+		k := Kind(i)
+		n, isNumber := option.Int(number)
+		if k < Again {
 			sent++
 		}
-		if word != name || k == Again && (n < 1 || n > sent) {
+		if !known || numbered != (k == Again) || numbered && (!isNumber || n < 1 || n > sent) {
 			return nil, refuse("moves", word, movesAllowed)
 		}
 		if len(steps) == MaxMoves {
@@ -147,15 +143,14 @@ func (s *Setup) steps() (steps []Step, err error) {
 //
 // Errors: *demo.FlagError; what the engine says, and what it did not do as this package tells it.
 func Run(s Setup) (*Story, error) {
-	t, err := begin(s)
+	t, err := newPlayer(s)
 	if err != nil {
 		return nil, err
 	}
 	for i := range t.story.Steps {
-		t.step = &t.story.Steps[i]
-		if err := t.move(); err != nil {
+		if err := t.move(&t.story.Steps[i]); err != nil {
 			return nil, fmt.Errorf("move %d: %w", i+1, err)
 		}
 	}
-	return t.story, t.p.Close()
+	return t.story, t.node.Stop()
 }

@@ -179,34 +179,40 @@ func TestStepsAreTheMovesInTheirOrder(t *testing.T) {
 	}
 }
 
+func TestMovesAsPeopleTypeThem(t *testing.T) {
+	clean := play(t, true, 0, "send,lose-ack,again:2")
+	if typed := play(t, true, 0, " Send, lose–ack , AGAIN: ๒"); !reflect.DeepEqual(typed.Steps,
+		clean.Steps) {
+		t.Errorf("got %+v, want %+v", typed.Steps, clean.Steps)
+	}
+}
+
 func TestWhatIsNoSetupIsRefused(t *testing.T) {
-	const allowed = ", allowed is " + movesAllowed
+	const allowed = ": use " + movesAllowed
 	tooMany := "send" + strings.Repeat(",send", MaxMoves)
 	for _, c := range []struct {
 		segmentBytes int64
 		moves, want  string
 	}{
-		{1, "", `segmentBytes is "1", allowed is 0 or 256`},
-		{0, "again:1", `moves is "again:1"` + allowed},
-		{0, "send,again:2,send", `moves is "again:2"` + allowed},
-		{0, "send,again:0", `moves is "again:0"` + allowed},
-		{0, "send,again:-1", `moves is "again:-1"` + allowed},
-		{0, "send,again:+1", `moves is "again:+1"` + allowed},
-		{0, "send,again:01", `moves is "again:01"` + allowed},
-		{0, "send,again:4294967297", `moves is "again:4294967297"` + allowed},
-		{0, "send,again", `moves is "again"` + allowed},
-		{0, "send:1", `moves is "send:1"` + allowed},
-		{0, "send:", `moves is "send:"` + allowed},
-		{0, "restart:1", `moves is "restart:1"` + allowed},
-		{0, "send,", `moves is ""` + allowed},
-		{0, "send,,send", `moves is ""` + allowed},
-		{0, "Send", `moves is "Send"` + allowed},
-		{0, "send, send", `moves is " send"` + allowed},
-		{0, tooMany, `moves is "` + tooMany + `", allowed is at most 64 moves`},
+		{1, "", `invalid --segmentBytes "1": use 0 or 256`},
+		{0, "again:1", `invalid --moves "again:1"` + allowed},
+		{0, "send,again:2,send", `invalid --moves "again:2"` + allowed},
+		{0, "send,again:0", `invalid --moves "again:0"` + allowed},
+		{0, "send,again:-1", `invalid --moves "again:-1"` + allowed},
+		{0, "send,again:+1", `invalid --moves "again:+1"` + allowed},
+		{0, "send,again:01", `invalid --moves "again:01"` + allowed},
+		{0, "send,again:4294967297", `invalid --moves "again:4294967297"` + allowed},
+		{0, "send,again", `invalid --moves "again"` + allowed},
+		{0, "send:1", `invalid --moves "send:1"` + allowed},
+		{0, "send:", `invalid --moves "send:"` + allowed},
+		{0, "restart:1", `invalid --moves "restart:1"` + allowed},
+		{0, "send,", `invalid --moves ""` + allowed},
+		{0, "send,,send", `invalid --moves ""` + allowed},
+		{0, tooMany, `invalid --moves "` + tooMany[:60] + `"…: use at most 64 moves`},
 	} {
 		s, err := Run(Setup{true, c.segmentBytes, c.moves})
 		if bad := (*demo.FlagError)(nil); !errors.As(err, &bad) || bad.JSON != bad.Field ||
-			err.Error() != "--"+c.want || s != nil {
+			err.Error() != c.want || s != nil {
 			t.Errorf("%+v: %v, %v", c, s, err)
 		}
 	}

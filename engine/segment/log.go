@@ -203,6 +203,20 @@ func (l *Log) isOld(first, nowMs int64) bool {
 	return first >= 0 && nowMs > first && nowMs-first > l.cfg.SegmentMs
 }
 
+// Roll starts a new segment at the log end offset, unless the active one is empty.
+//
+// Durability: the old segment and the new one's name are durable when it returns.
+// Errors: those of Writable, with nothing changed; ErrWrite, after which the log takes no more.
+func (l *Log) Roll() error {
+	if err := l.Writable(); err != nil || l.active().size == 0 {
+		return err
+	}
+	if err := l.roll(l.end); err != nil {
+		return l.breakBy(err)
+	}
+	return nil
+}
+
 // roll makes a new active segment. The old one is durable before the new one exists, so a
 // torn batch can only be in the last segment (I1, R1 to R4).
 func (l *Log) roll(base int64) error {

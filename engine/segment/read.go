@@ -3,6 +3,7 @@ package segment
 import (
 	"errors"
 	"fmt"
+	"sort"
 	"strconv"
 
 	"kaenlog/engine/batch"
@@ -32,10 +33,7 @@ func (l *Log) Read(offset, limit int64, maxBytes int) ([]byte, error) {
 		return nil, ErrOffsetOutOfRange.At(kerr.NoPos, "offset", strconv.FormatInt(offset, 10),
 			fmt.Sprintf("%d to %d", start, limit))
 	}
-	i := 0
-	for i+1 < len(segs) && segs[i+1].base <= offset {
-		i++
-	}
+	i := sort.Search(len(segs), func(i int) bool { return segs[i].base > offset }) - 1
 	for ; i < len(segs); i++ {
 		out, err := l.readSegment(segs[i], offset, limit, maxBytes)
 		if err != nil || len(out) > 0 {

@@ -58,7 +58,7 @@ var mutations = append(syncMutations, []mutation{
 	},
 	{
 		name: "client id one byte longer",
-		edits: []edit{{"engine/demo/client.go",
+		edits: []edit{{"engine/internal/sim/client.go",
 			`"kaen-producer"`,
 			`"kaen-producers"`}},
 		packages: []string{"./engine/demo"},

@@ -104,7 +104,7 @@ func edgeTable(build string) map[string]any {
 		for _, f := range spec.Flags {
 			flags = append(flags, map[string]any{"name": f.Name, "kind": httpapi.KindName(f.Kind),
 				"default": f.Default, "min": strconv.FormatInt(f.Min, 10),
-				"max": strconv.FormatInt(f.Max, 10)})
+				"max": strconv.FormatInt(f.Max, 10), "choices": f.Choices})
 		}
 		demos = append(demos, map[string]any{"name": spec.Name, "flags": flags})
 	}

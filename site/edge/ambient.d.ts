@@ -12,10 +12,12 @@ export interface Edge {
 /** A demo's flag; numbers as text, since they need more than 53 bits. */
 export interface Flag {
   name: string;
-  kind: "integer" | "range" | "boolean";
+  kind: "integer" | "range" | "boolean" | "choice";
   default: string;
   min: string;
   max: string;
+  /** separated by bars */
+  choices: string;
 }
 
 /** A binding that gives the site's files. */

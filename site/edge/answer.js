@@ -1,7 +1,7 @@
 // The API's answers, at the edge and in a worker of a page: each from a new instance of a Go
 // program (wasm/edge), but for those that are known without one.
 
-import { keptAnswer } from "./kept.js";
+import { keptAnswer, notModified } from "./kept.js";
 import { run } from "./program.js";
 
 /** What of a body is read: one byte more than the program takes, so that it can say so. */
@@ -18,7 +18,8 @@ export const isOfAPI = (path) => /^\/(v1(\/|$)|openapi\.json$)/.test(path);
  * @param {Request} request
  * @param {string | null} path
  */
-export const takesBody = ({ method }, path) => method === "POST" && path === "/v1/inspect";
+export const takesBody = ({ method }, path) =>
+  method === "POST" && (path === "/v1/inspect" || path === "/v1/play");
 
 /**
  * Answers a request.
@@ -48,13 +49,14 @@ async function ask(request, readBody) {
     return problem(request, 400, "Bad Request", "body", "the body did not arrive whole", "bytes");
   }
   const headers = new Headers(request.headers);
-  headers.delete("if-none-match"); // it was no match, and with 304 an instance would not end
+  headers.delete("if-none-match"); // with 304 an instance would not end
   const isHead = request.method === "HEAD";
   // The program gets the body apart from the request: what is read here is limited.
   const asked = new Request(request.url, { method: isHead ? "GET" : request.method, headers });
   try {
     const { status, headers, bytes } = await run(asked, body, __KLOG_EDGE__.build);
-    return new Response(isHead || bytes.byteLength === 0 ? null : bytes, { status, headers });
+    return notModified(request, headers.get("etag"))
+      ?? new Response(isHead || bytes.byteLength === 0 ? null : bytes, { status, headers });
   } catch (error) {
     console.error("klog:", error instanceof Error ? error.message : error);
     return problem(request, 500, "Internal Server Error", "panic",

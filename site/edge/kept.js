@@ -1,7 +1,7 @@
 // Answers that need no program: who asks has the answer already. The entity tag of an answer is a
 // text of the build, the demo, the media type and all flags (wasm/httpapi, Tag), so it can be made
-// here, from the same table of flags. A query that the program would refuse has no tag: it is for
-// the program to say what is wrong with it. wasm/httpapi/testdata holds both to the same cases.
+// here, from the same table of flags. Only canonical spellings get a tag here; the program reads
+// all others ("acks=all"). wasm/httpapi/testdata holds both to the same cases.
 
 import { pathOf } from "./path.js";
 
@@ -17,9 +17,18 @@ const TEXT = "text/plain", JSON_TYPE = "application/json";
  * @param {Edge} edge
  */
 export function keptAnswer(request, url, edge) {
+  if (!request.headers.has("if-none-match")) return null;
+  return notModified(request, tagOf(url, request.headers.get("accept") ?? "", edge));
+}
+
+/**
+ * 304 if the request names the tag; else null.
+ * @param {Request} request
+ * @param {string | null} tag
+ */
+export function notModified(request, tag) {
   const given = request.headers.get("if-none-match");
   if (given === null || request.method !== "GET" && request.method !== "HEAD") return null;
-  const tag = tagOf(url, request.headers.get("accept") ?? "", edge);
   if (!tag || !matches(given, tag)) return null;
   return new Response(null, { status: 304, headers: { "etag": tag,
     "cache-control": "no-cache", "vary": "Accept",
@@ -64,6 +73,7 @@ export function canonical(flags, raw) {
     if (!flag || !takes(flag, value)) return null;
     values.set(name, value);
   }
+  if (values.get("lang") === "th") values.delete("lang");
   return [...values].map(([name, value]) => `${name}=${value}`).join("&");
 }
 
@@ -96,11 +106,11 @@ function unescaped(text) {
 const NUMBER = /^(0|-?[1-9][0-9]*)$/;
 
 /**
- * Says whether a flag takes a value.
+ * Says whether a value is in the canonical spelling of a flag.
  * @param {Flag} flag
  * @param {string} value
  */
-function takes({ kind, min, max }, value) {
+function takes({ kind, min, max, choices }, value) {
   const isBetween = (/** @type {string} */ text) =>
     NUMBER.test(text) && BigInt(text) >= BigInt(min) && BigInt(text) <= BigInt(max);
   switch (kind) {
@@ -111,6 +121,8 @@ function takes({ kind, min, max }, value) {
       const [first, last] = [value.slice(0, at), value.slice(at + 2)];
       return at >= 0 && isBetween(first) && isBetween(last) && BigInt(first) <= BigInt(last);
     }
+    case "choice":
+      return choices.split("|").includes(value);
     default:
       return value === "true" || value === "false";
   }

@@ -3,6 +3,7 @@
 
 import { Life } from "./element-life.js";
 import { attributeOf } from "./names.js";
+import { isOn } from "./switch.js";
 
 /** @import { KlogDemoElement as Element } from "./element.mjs" */
 
@@ -21,8 +22,6 @@ const lifeOf = (/** @type {object} */ host) => /** @type {Life} */ (lives.get(ho
 
 /** @type {Read} */
 const text = (given) => given;
-/** @type {Read} */
-const isOn = (given) => given !== "false";
 /** @type {(...words: string[]) => Read} */
 const oneOf = (...words) => (given) =>
   words.find((word) => word === given?.toLowerCase()) ?? words[0];

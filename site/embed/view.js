@@ -8,6 +8,7 @@ import { judge } from "./judge.js";
 import { cut } from "./output.js";
 import { compare } from "./verdict.js";
 import { dumpOf, hexOf } from "./view-bytes.js";
+import { isOn } from "./switch.js";
 import { flagFields } from "./view-flags.js";
 import { goldenSection, sectionsOf } from "./view-golden.js";
 import { pictureOf } from "./view-pictures.js";
@@ -89,7 +90,7 @@ export class DemoView {
     for (const input of flagsBox.querySelectorAll("input")) {
       const value = flags[input.name];
       if (value === undefined) continue;
-      if (input.type === "checkbox") input.checked = value !== "false";
+      if (input.type === "checkbox") input.checked = isOn(value);
       else input.value = value;
     }
     this.told = this.spelled();

@@ -9,11 +9,11 @@ import (
 	"kaenlog/engine/demo"
 )
 
-// cutSpec and everyCutSpec have the options of cutAndAppend and everyCut.
-var (
-	cutSpec      = demo.Spec{Flags: []demo.Flag{{JSON: "at"}, {JSON: "truncate"}}}
-	everyCutSpec = demo.Spec{Flags: []demo.Flag{{JSON: "from"}, {JSON: "to"}}}
-)
+// lengthFlag returns an option that is a length of the torn log, which has size bytes.
+func lengthFlag(name string, byDefault, size int64) demo.Flag {
+	return demo.Flag{Name: name, JSON: name, Default: strconv.FormatInt(byDefault, 10), Max: size,
+		Use: "a whole number of bytes from 0 to " + strconv.FormatInt(size, 10)}
+}
 
 // cutAndAppend cuts the recovery demo's torn log, opens what is left, cuts off its torn tail or
 // not, appends a batch, and reads everything back, as JSON on one line:
@@ -29,28 +29,19 @@ var (
 //
 // Errors: *Error with code invalid-option, and with code failed when the engine fails.
 func cutAndAppend(given []demo.Set) ([]byte, error) {
-	at, err := cut.Size()
-	truncate := true
-	for _, g := range given {
-		switch {
-		case err != nil:
-		case g.Name == "at":
-			at, err = cut.ParseLength(g.Name, g.Text)
-		case g.Name != "truncate":
-			err = &demo.FlagError{Field: g.Name, Found: g.Text}
-		case g.Text != "true" && g.Text != "false":
-			err = &demo.FlagError{Field: g.Name, JSON: g.Name, Found: g.Text,
-				Allowed: "true or false"}
-		default:
-			truncate = g.Text == "true"
-		}
-	}
+	size, err := cut.Size()
+	spec := demo.Spec{Flags: []demo.Flag{lengthFlag("at", size, size),
+		{Name: "truncate", JSON: "truncate", Kind: demo.KindBool, Default: "true"}}}
+	var v demo.Values
 	var a *cut.Appended
 	if err == nil {
-		a, err = cut.Append(at, truncate)
+		v, err = spec.Read(given)
+	}
+	if err == nil {
+		a, err = cut.Append(v.Int("at"), v.Bool("truncate"))
 	}
 	if err != nil {
-		return nil, errorOf(cutSpec, err)
+		return nil, errorOf(spec, err)
 	}
 	out := cli.AppendValues(nil, []demo.Value{{Name: "truncate", V: a.Truncate},
 		{Name: "codeName", V: a.Code.String()}, {Name: "refusal", V: a.Reason},
@@ -99,25 +90,19 @@ func appendNumbers(dst []byte, names string, values ...int64) []byte {
 //
 // Errors: *Error with code invalid-option, and with code failed when the engine fails.
 func everyCut(given []demo.Set) ([]byte, error) {
-	to, err := cut.Size()
-	from := int64(0)
-	for _, g := range given {
-		switch {
-		case err != nil:
-		case g.Name == "from":
-			from, err = cut.ParseLength(g.Name, g.Text)
-		case g.Name == "to":
-			to, err = cut.ParseLength(g.Name, g.Text)
-		default:
-			err = &demo.FlagError{Field: g.Name, Found: g.Text}
-		}
+	size, err := cut.Size()
+	spec := demo.Spec{Flags: []demo.Flag{lengthFlag("from", 0, size), lengthFlag("to", size, size)}}
+	var v demo.Values
+	if err == nil {
+		v, err = spec.Read(given)
 	}
+	from, to := v.Int("from"), v.Int("to")
 	var all []cut.Outcome
 	if err == nil {
 		all, err = cut.Every(from, to)
 	}
 	if err != nil {
-		return nil, errorOf(everyCutSpec, err)
+		return nil, errorOf(spec, err)
 	}
 	out := append(appendNumbers([]byte{'{'}, "from to", from, to), `,"outcomes":[`...)
 	for i, o := range all {

@@ -101,17 +101,17 @@ func TestEveryCutIsToldAsTheEngineFoundIt(t *testing.T) {
 }
 
 func TestBadOptionsOfCutsSayWhich(t *testing.T) {
-	const bytes = "allowed is a whole number of bytes from "
+	const bytes = "use a whole number of bytes from "
 	for _, c := range []struct{ name, option, field, message string }{
-		{"cut", "at=1426", "at", `at is "1426", ` + bytes + "0 to 1425"},
-		{"cut", "at=-1", "at", `at is "-1", ` + bytes + "0 to 1425"},
-		{"cut", "at=7.5", "at", `at is "7.5", ` + bytes + "0 to 1425"},
-		{"cut", "at", "at", `at is "", ` + bytes + "0 to 1425"},
-		{"cut", "truncate=yes", "truncate", `truncate is "yes", allowed is true or false`},
+		{"cut", "at=1426", "at", `invalid at "1426": ` + bytes + "0 to 1425"},
+		{"cut", "at=-1", "at", `invalid at "-1": ` + bytes + "0 to 1425"},
+		{"cut", "at=7.5", "at", `invalid at "7.5": ` + bytes + "0 to 1425"},
+		{"cut", "at", "at", `invalid at "": ` + bytes + "0 to 1425"},
+		{"cut", "truncate=maybe", "truncate", `invalid truncate "maybe": use true or false`},
 		{"cut", "from=1", "from", `unknown option "from", known are at, truncate`},
-		{"every-cut", "from=1426", "from", `from is "1426", ` + bytes + "0 to 1425"},
-		{"every-cut", "to=x", "to", `to is "x", ` + bytes + "0 to 1425"},
-		{"every-cut", "from=700 to=699", "to", `to is "699", ` + bytes + "700 to 1425"},
+		{"every-cut", "from=1426", "from", `invalid from "1426": ` + bytes + "0 to 1425"},
+		{"every-cut", "to=x", "to", `invalid to "x": ` + bytes + "0 to 1425"},
+		{"every-cut", "from=700 to=699", "to", `invalid to "699": ` + bytes + "700 to 1425"},
 		{"every-cut", "at=1", "at", `unknown option "at", known are from, to`},
 	} {
 		told, err := Experiment(c.name, setsOf(strings.Fields(c.option)))

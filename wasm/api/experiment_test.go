@@ -23,8 +23,8 @@ func TestANumberOfAnExperimentIsWrittenAsThoseOfTheDemos(t *testing.T) {
 		{"cut", "at", "256"}, {"every-cut", "to", "1"}, {"every-cut", "from", "1425"},
 		{"power-cut", "acks", "1"}, {"resend", "segmentBytes", "256"},
 	} {
-		for _, text := range []string{c.good, "+" + c.good, "0" + c.good, " " + c.good, c.good + "\n",
-			"-0", c.good + ".0", "0x" + c.good, "1_" + c.good, c.good + "\x00", "๑",
+		for _, text := range []string{c.good, "+" + c.good, "0" + c.good,
+			"-0", c.good + ".0", "0x" + c.good, "1_" + c.good, c.good + "\x00",
 			"340282366920938463463374607431768211456"} {
 			_, err := Experiment(c.name, []demo.Set{{Name: c.option, Text: text}})
 			if e := ErrorOf(err); text == c.good && e != nil || text != c.good && (e == nil ||

@@ -22,7 +22,10 @@ const (
 const BytesField = "bytes"
 
 // inspectSpec has the options of Inspect.
-var inspectSpec = demo.Spec{Flags: []demo.Flag{{JSON: "records"}, {JSON: "name"}}}
+var inspectSpec = demo.Spec{Flags: []demo.Flag{
+	{Name: "records", JSON: "records", Kind: demo.KindBool, Default: "false"},
+	{Name: "name", JSON: "name", Kind: demo.KindText, Default: "bytes"},
+}}
 
 // Pages are bytes in pieces, so that much can be gathered without being copied again and again.
 type Pages [][]byte
@@ -95,24 +98,13 @@ func (d dump) write(out *Pages, format string, most int) (cli.Result, error) {
 
 // dumpOf reads what was given for it.
 func dumpOf(data []byte, given []demo.Set) (dump, error) {
-	d := dump{name: "bytes"}
-	for _, g := range given {
-		bad := &demo.FlagError{Field: g.Name, JSON: g.Name, Found: g.Text}
-		switch {
-		case g.Name == "records" && (g.Text == "true" || g.Text == "false"):
-			d.flags = append(d.flags, "--records="+g.Text)
-			continue
-		case g.Name == "records":
-			bad.Allowed = "true or false"
-		case g.Name == "name":
-			d.name = g.Text
-			if what := cli.PathFault(g.Name, d.name); what != "" {
-				return d, &Error{Name: ErrorName, Code: CodeInvalidOption,
-					Field: g.Name, Message: what}
-			}
-			continue
-		}
-		return d, errorOf(inspectSpec, bad)
+	v, err := inspectSpec.Read(given)
+	if err != nil {
+		return dump{}, errorOf(inspectSpec, err)
+	}
+	d := dump{name: v["name"], flags: []string{"--records=" + v["records"]}}
+	if what := cli.PathFault("name", d.name); what != "" {
+		return d, &Error{Name: ErrorName, Code: CodeInvalidOption, Field: "name", Message: what}
 	}
 	if len(data) > MaxInspectBytes {
 		return d, TooManyBytes(int64(len(data)))

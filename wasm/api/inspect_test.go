@@ -94,10 +94,10 @@ func TestInspectTakesAnyBytes(t *testing.T) {
 
 func TestBadOptionsOfInspectSayWhich(t *testing.T) {
 	for _, c := range []struct{ name, text, field, message string }{
-		{"records", "yes", "records", `records is "yes", allowed is true or false`},
-		{"records", "", "records", `records is "", allowed is true or false`},
-		{"name", "", "name", `name is "", allowed is the path of a file`},
-		{"name", "a\x00", "name", `name is "a\x00", allowed is a path in UTF-8`},
+		{"records", "maybe", "records", `invalid records "maybe": use true or false`},
+		{"records", "", "records", `invalid records "": use true or false`},
+		{"name", "", "name", `invalid name "": use the path of a file`},
+		{"name", "a\x00", "name", `invalid name "a\x00": use a path in UTF-8`},
 		{"record", "true", "record", `unknown option "record", did you mean records?`},
 		{"dir", "x", "dir", `unknown option "dir", known are records, name`},
 	} {

@@ -62,11 +62,11 @@ func TestAPowerCutWithoutOptionsIsAfterASyncedAnswer(t *testing.T) {
 
 func TestBadOptionsOfAPowerCutSayWhich(t *testing.T) {
 	for _, c := range []struct{ name, text, field, message string }{
-		{"acks", "2", "acks", `acks is "2", allowed is 0, 1 or -1`},
-		{"acks", "65537", "acks", `acks is "65537", allowed is 0, 1 or -1`},
-		{"acks", "", "acks", `acks is "", allowed is 0, 1 or -1`},
-		{"syncFirst", "yes", "syncFirst", `syncFirst is "yes", allowed is true or false`},
-		{"cut", "page cache", "cut", `cut is "page cache", allowed is receive, assign, ` +
+		{"acks", "2", "acks", `invalid acks "2": use 0, 1 or all`},
+		{"acks", "65537", "acks", `invalid acks "65537": use 0, 1 or all`},
+		{"acks", "", "acks", `invalid acks "": use 0, 1 or all`},
+		{"syncFirst", "maybe", "syncFirst", `invalid syncFirst "maybe": use true or false`},
+		{"cut", "page cache", "cut", `invalid cut "page cache": use receive, assign, ` +
 			"page-cache, sync, publish or answer"},
 		{"cuts", "sync", "cuts", `unknown option "cuts", did you mean cut?`},
 		{"seed", "1", "seed", `unknown option "seed", known are acks, syncFirst, cut`},

@@ -7,8 +7,11 @@ import (
 )
 
 // resendSpec has the options of playResend.
-var resendSpec = demo.Spec{Flags: []demo.Flag{{JSON: "idempotent"}, {JSON: "segmentBytes"},
-	{JSON: "moves"}}}
+var resendSpec = demo.Spec{Flags: []demo.Flag{
+	{Name: "idempotent", JSON: "idempotent", Kind: demo.KindBool, Default: "true"},
+	{Name: "segmentBytes", JSON: "segmentBytes", Kind: demo.KindChoice, Choices: "0|256"},
+	{Name: "moves", JSON: "moves", Kind: demo.KindText},
+}}
 
 // playResend plays a story of requests and answers that get lost and batches that are sent again,
 // and gives what each move left on both sides, as JSON on one line:
@@ -27,10 +30,11 @@ var resendSpec = demo.Spec{Flags: []demo.Flag{{JSON: "idempotent"}, {JSON: "segm
 //
 // Errors: *Error with code invalid-option, and with code failed when the engine fails.
 func playResend(given []demo.Set) ([]byte, error) {
-	setup, err := readStory(given)
+	v, err := resendSpec.Read(given)
 	var story *resend.Story
 	if err == nil {
-		story, err = resend.Run(setup)
+		story, err = resend.Run(resend.Setup{Idempotent: v.Bool("idempotent"),
+			SegmentBytes: v.Int("segmentBytes"), Moves: v["moves"]})
 	}
 	if err != nil {
 		return nil, errorOf(resendSpec, err)
@@ -73,31 +77,4 @@ func appendStep(dst []byte, s *resend.Step) []byte {
 		s.Sent.Bytes, int64(s.Sent.Sum), s.Heard.Bytes, int64(s.Heard.Sum), int64(s.Code), s.Base,
 		int64(s.Expected), int64(s.Got), s.LogEnd, int64(s.Segments))
 	return append(dst, '}')
-}
-
-// readStory reads the options; the error is that of the first that can't be read.
-func readStory(given []demo.Set) (s resend.Setup, err error) {
-	s.Idempotent = true
-	for _, g := range given {
-		allowed := ""
-		switch g.Name {
-		case "idempotent":
-			if s.Idempotent = g.Text == "true"; !s.Idempotent && g.Text != "false" {
-				allowed = "true or false"
-			}
-		case "segmentBytes":
-			n, ok := demo.Int(g.Text)
-			if s.SegmentBytes = n; !ok {
-				allowed = "0 or 256"
-			}
-		case "moves":
-			s.Moves = g.Text
-		default:
-			return s, &demo.FlagError{Field: g.Name, Found: g.Text}
-		}
-		if allowed != "" {
-			return s, &demo.FlagError{Field: g.Name, JSON: g.Name, Found: g.Text, Allowed: allowed}
-		}
-	}
-	return s, nil
 }

@@ -100,11 +100,11 @@ func TestAStoryWithoutOptionsIsEmptyAndIdempotent(t *testing.T) {
 func TestBadOptionsOfAStorySayWhich(t *testing.T) {
 	const moves = "send, lose-request, lose-ack, again:N with N a batch sent before, or restart"
 	for _, c := range []struct{ name, text, field, message string }{
-		{"idempotent", "1", "idempotent", `idempotent is "1", allowed is true or false`},
-		{"segmentBytes", "257", "segmentBytes", `segmentBytes is "257", allowed is 0 or 256`},
-		{"segmentBytes", "", "segmentBytes", `segmentBytes is "", allowed is 0 or 256`},
-		{"moves", "sent", "moves", `moves is "sent", allowed is ` + moves},
-		{"moves", "again:1", "moves", `moves is "again:1", allowed is ` + moves},
+		{"idempotent", "2", "idempotent", `invalid idempotent "2": use true or false`},
+		{"segmentBytes", "257", "segmentBytes", `invalid segmentBytes "257": use 0 or 256`},
+		{"segmentBytes", "", "segmentBytes", `invalid segmentBytes "": use 0 or 256`},
+		{"moves", "sent", "moves", `invalid moves "sent": use ` + moves},
+		{"moves", "again:1", "moves", `invalid moves "again:1": use ` + moves},
 		{"move", "send", "move", `unknown option "move", did you mean moves?`},
 		{"pid", "1", "pid", `unknown option "pid", known are idempotent, segmentBytes, moves`},
 	} {

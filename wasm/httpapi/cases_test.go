@@ -75,6 +75,19 @@ func TestCanonicalQueries(t *testing.T) {
 	}
 }
 
+func TestQueriesAsPeopleTypeThemHaveTheCanonicalTag(t *testing.T) {
+	for name, queries := range map[string][2]string{
+		"produce": {"acks=ALL&batches=๕&truncate-tail=Yes", "acks=-1&batches=5&truncate-tail"},
+		"dedup":   {"seq=1+–+2&resend=off&lang=EN", "seq=1..2&lang=en"},
+	} {
+		spec, _ := SpecOf(name)
+		typed, wrong := ParseQuery(spec, queries[0])
+		if clean, _ := ParseQuery(spec, queries[1]); wrong != nil || typed.Canonical != clean.Canonical {
+			t.Errorf("%s is %q (%v), want %q", queries[0], typed.Canonical, wrong, clean.Canonical)
+		}
+	}
+}
+
 // Invariants, for any demo and query:
 //  1. The canonical form of a right query is a right query.
 //  2. It is its own canonical form.

@@ -186,14 +186,14 @@ func TestWrongQueriesAreProblemsWhateverTagIsSent(t *testing.T) {
 	ask := serve(t, httpapi.New("b1"))
 	for query, want := range map[string][3]string{
 		"acks=x": {"invalid-option", "acks",
-			`acks is "x", allowed is a whole number from -32768 to 32767`},
+			`invalid acks "x": use 0, 1 or all`},
 		"dir=a": {"unknown-parameter", "dir", "dir is not taken here: runs are in memory"},
 		"format=js": {"unknown-parameter", "format", "format is not taken here: the header Accept " +
 			"says text/plain or application/json"},
 		"batchs=1": {"unknown-parameter", "batchs", `unknown parameter "batchs", did you mean batches?`},
 		"nowMs=1":  {"unknown-parameter", "nowMs", `unknown parameter "nowMs", did you mean now-ms?`},
 		"zzz": {"unknown-parameter", "zzz",
-			`unknown parameter "zzz", known are acks, batches, truncate-tail, now-ms`},
+			`unknown parameter "zzz", known are acks, batches, truncate-tail, now-ms, lang`},
 		"acks=%": {"invalid-option", "acks", `the query can't be read: invalid URL escape "%"`},
 	} {
 		got := ask("GET", "/v1/demos/produce?"+query, nil, "If-None-Match", "*")

@@ -152,7 +152,7 @@ func (brokenOff) Read([]byte) (int, error) { return 0, io.ErrUnexpectedEOF }
 
 func TestWrongParametersOfInspect(t *testing.T) {
 	ask := serve(t, httpapi.New("b1"))
-	for query, field := range map[string]string{"records=1": "records", "name=": "name",
+	for query, field := range map[string]string{"records=2": "records", "name=": "name",
 		"name=%00": "name", "acks=1": "acks", "format=text": "format", "%zz": "%zz"} {
 		got := ask("POST", "/v1/inspect?"+query, strings.NewReader("x"))
 		if p := problemOf(t, got); got.status != 400 || p.Field != field {

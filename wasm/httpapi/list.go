@@ -79,6 +79,8 @@ func KindName(kind demo.Kind) string {
 		return "integer"
 	case demo.KindRange:
 		return "range"
+	case demo.KindChoice:
+		return "choice"
 	default:
 		return "boolean"
 	}
@@ -86,9 +88,11 @@ func KindName(kind demo.Kind) string {
 
 // goldenQuery is the query of the golden output.
 func goldenQuery(spec demo.Spec) string {
-	var given []demo.Set
+	values := demo.Values{}
 	for _, f := range spec.Flags {
-		given = append(given, demo.Set{Name: f.Name, Text: f.Golden})
+		if f.Golden != "" {
+			values[f.Name] = f.Golden
+		}
 	}
-	return canonical(spec, given)
+	return canonical(spec, values)
 }

@@ -127,7 +127,7 @@ func TestTheDescriptionHasTheDemosAndTheirFlags(t *testing.T) {
 // fault says where a parameter's schema is not what its flag takes.
 func fault(f demo.Flag, p parameter) string {
 	kinds := map[demo.Kind]string{demo.KindInt: "integer", demo.KindBool: "boolean",
-		demo.KindRange: "string"}
+		demo.KindRange: "string", demo.KindChoice: "string"}
 	text := ""
 	switch v := p.Schema.Default.(type) {
 	case json.Number:

@@ -27,7 +27,7 @@ const (
 // Problem is an error as it is sent, as application/problem+json:
 //
 //	{"type":"about:blank","title":"Bad Request","status":400,"reason":"invalid-option",
-//	 "field":"acks","detail":"acks is \"x\", allowed is a whole number from -32768 to 32767"}
+//	 "field":"acks","detail":"invalid acks \"x\": use 0, 1 or all"}
 //
 // Field is a parameter, a header, "demo" or "bytes", where one is at fault; else it is left out.
 type Problem struct {

@@ -14,8 +14,8 @@ import (
 // Flags are the flags of a demo as a query gave them, found right.
 type Flags struct {
 	// Canonical has every flag with its value, as given or by default, in the table's order:
-	// "acks=1&batches=3&truncate-tail=true&now-ms=1700000000000". Two queries of one demo give
-	// the same bytes if their canonical forms are the same.
+	// "acks=1&batches=3&truncate-tail=true&now-ms=1700000000000". The default language is left
+	// out. Two queries of one demo give the same bytes if their canonical forms are the same.
 	Canonical string
 
 	sets []demo.Set
@@ -45,15 +45,16 @@ func ParseQuery(spec demo.Spec, raw string) (Flags, *Problem) {
 			return Flags{}, wrong
 		}
 	}
-	if _, err := spec.Parse(given); err != nil {
+	values, err := spec.Read(given)
+	if err != nil {
 		p := &Problem{Status: http.StatusBadRequest, Reason: ReasonInvalid, Detail: err.Error()}
 		if bad, ok := errors.AsType[*demo.FlagError](err); ok {
 			p.Field = bad.Field
-			p.Detail = bad.Field + " is " + cli.Quote(bad.Found) + ", allowed is " + bad.Allowed
+			p.Detail = "invalid " + bad.Field + " " + cli.Quote(bad.Found) + ": use " + bad.Allowed
 		}
 		return Flags{}, p
 	}
-	return Flags{canonical(spec, given), given}, nil
+	return Flags{canonical(spec, values), given}, nil
 }
 
 // unknown says that there is no such parameter here; nil for one that there is.
@@ -118,19 +119,12 @@ func noParameters(raw string) *Problem {
 }
 
 // canonical is what Flags says of it. Values of flags have no signs that a query would escape.
-func canonical(spec demo.Spec, given []demo.Set) string {
-	var b strings.Builder
-	for i, f := range spec.Flags {
-		value := f.Default
-		for _, g := range given {
-			if g.Name == f.Name {
-				value = g.Text
-			}
+func canonical(spec demo.Spec, values demo.Values) string {
+	var pairs []string
+	for _, f := range spec.Flags {
+		if value, ok := values[f.Name]; ok && (f.Name != "lang" || value != f.Default) {
+			pairs = append(pairs, f.Name+"="+value)
 		}
-		if i > 0 {
-			b.WriteByte('&')
-		}
-		b.WriteString(f.Name + "=" + value)
 	}
-	return b.String()
+	return strings.Join(pairs, "&")
 }

@@ -3,7 +3,7 @@
 // print can come from here.
 package golden
 
-import _ "embed"
+import "embed"
 
 //go:embed 03-produce.txt
 var produce string
@@ -13,6 +13,15 @@ var idem string
 
 //go:embed recovery.txt
 var recovery string
+
+//go:embed en/*.txt
+var english embed.FS
+
+// English returns the English counterpart of Text.
+func English(name string) string {
+	text, _ := english.ReadFile("en/" + name + ".txt")
+	return string(text)
+}
 
 // Names gives the names of the golden files, without ".txt", in the order of the course.
 func Names() []string { return []string{"03-produce", "07-idem", "recovery"} }

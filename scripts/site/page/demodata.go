@@ -117,7 +117,7 @@ func (s *siteSource) oneDemo(g *goldenDemo) (OneDemo, error) {
 		one.Sections, ids = append(one.Sections, section), append(ids, sec.ID)
 	}
 	for _, f := range g.spec.Flags {
-		if f.Kind == demo.KindPath {
+		if !hasField(f) {
 			continue
 		}
 		v := newFlagView(&demoView{}, f)
@@ -149,7 +149,7 @@ func (s *siteSource) demoWords() (map[string]map[string]string, error) {
 	keys := slices.Clone(dataWords)
 	for _, spec := range demo.Specs() {
 		for _, f := range spec.Flags {
-			if f.Kind != demo.KindPath {
+			if hasField(f) {
 				keys = append(keys, "flag."+f.Name)
 			}
 		}

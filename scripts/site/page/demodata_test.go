@@ -58,7 +58,7 @@ func TestTheViewsHaveAFieldForEachFlag(t *testing.T) {
 	for _, spec := range demo.Specs() {
 		var want, got []string
 		for _, f := range spec.Flags {
-			if f.Kind != demo.KindPath {
+			if hasField(f) {
 				want = append(want, f.Name+" "+f.JSON+" "+f.Golden)
 			}
 		}

@@ -74,7 +74,7 @@ func (s *siteSource) demoView(l lang, d *document, label string, ref *goldenRef)
 		v.ID += "-" + ref.section
 	}
 	for _, f := range g.spec.Flags {
-		if f.Kind != demo.KindPath {
+		if hasField(f) {
 			v.Flags = append(v.Flags, newFlagView(v, f))
 		}
 	}
@@ -165,3 +165,6 @@ func lineClass(l demo.Line) string {
 	}
 	return "line"
 }
+
+// hasField reports whether a demo's form shows the flag: those that its golden output depends on.
+func hasField(f demo.Flag) bool { return f.Golden != "" }

@@ -146,7 +146,7 @@ func TestTheElementHasTheDemosFlagsAsAttributes(t *testing.T) {
 	}
 	for _, spec := range demo.Specs() {
 		for _, f := range spec.Flags {
-			if f.Kind == demo.KindPath {
+			if !hasField(f) {
 				continue // there is no disk
 			}
 			i := slices.IndexFunc(element.Attributes, func(a struct{ Name, Default, En string }) bool {

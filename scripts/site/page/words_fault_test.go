@@ -38,7 +38,7 @@ func TestQuestionsWithoutTheirAnswerAreRefused(t *testing.T) {
 		{"a predict with an unknown flag", both("lesson", "--batches 4", "--batchez 4"), thLesson,
 			":::predict", "unknown flag --batchez"},
 		{"a predict with a flag that has no value", both("lesson", "--batches 4", "--batches"), thLesson,
-			":::predict", "--batches is"},
+			":::predict", "invalid --batches"},
 		{"a predict with a value out of bounds", both("lesson", "--batches 4", "--batches 400"), thLesson,
 			":::predict", "a whole number from 1 to 64"},
 		{"a predict of the golden run", both("lesson", "--acks 2 --batches 4",

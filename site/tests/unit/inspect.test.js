@@ -255,11 +255,11 @@ test("wrong options are refused as a demo's are", async () => {
   const bytes = bytesOf("Kafka's own");
   /** @type {[Record<string, any>, string, RegExp][]} */
   const rows = [
-    [{ records: "yes" }, "records", /^records is "yes", allowed is true or false$/],
+    [{ records: "yes" }, "records", /^invalid records "yes": use true or false$/],
     [{ records: 1 }, "records", /^records is "1", allowed/],
     [{ records: null }, "records", /null/],
     [{ record: true }, "record", /did you mean records\?$/],
-    [{ name: "" }, "name", /^name is "", allowed is the path/],
+    [{ name: "" }, "name", /^invalid name "": use the path/],
     [{ name: "a\0b" }, "name", /without zero bytes$/],
     [{ name: "\ud800" }, "name", /half of a surrogate pair/],
     [{ format: "json" }, "format", /known are records, name$/],

@@ -65,9 +65,9 @@ test("without options nothing happens; wrong ones are refused by name", async ()
       { name: "KlogError", code: "usage", field: "name" });
   }
   for (const [options, field, message] of /** @type {[object, string, RegExp][]} */ ([
-    [{ moves: "send,again:2" }, "moves", /^moves is "again:2", allowed is send, .* or restart$/],
-    [{ segmentBytes: 512 }, "segmentBytes", /^segmentBytes is "512", allowed is 0 or 256$/],
-    [{ idempotent: 1 }, "idempotent", /^idempotent is "1", allowed is true or false$/],
+    [{ moves: "send,again:2" }, "moves", /^invalid moves "again:2": use send, .* or restart$/],
+    [{ segmentBytes: 512 }, "segmentBytes", /^invalid segmentBytes "512": use 0 or 256$/],
+    [{ idempotent: 1 }, "idempotent", /^invalid idempotent "1": use true or false$/],
     [{ move: "send" }, "move", /^unknown option "move", did you mean moves\?$/],
   ])) {
     const given = /** @type {ResendOptions} */ (options);

@@ -66,10 +66,10 @@ test("without options the broker syncs, answers, and loses nothing", async () =>
 
 test("options that are wrong are refused by name, and the next call works", async () => {
   for (const [options, field, message] of /** @type {[object, string, RegExp][]} */ ([
-    [{ acks: 2 }, "acks", /^acks is "2", allowed is 0, 1 or -1$/],
+    [{ acks: 2 }, "acks", /^invalid acks "2": use 0, 1 or all$/],
     [{ acks: 0.5 }, "acks", /^acks is 0.5, allowed is a whole number/],
-    [{ syncFirst: 1 }, "syncFirst", /^syncFirst is "1", allowed is true or false$/],
-    [{ cut: "power" }, "cut", /^cut is "power", allowed is receive, .* or answer$/],
+    [{ syncFirst: 1 }, "syncFirst", /^invalid syncFirst "1": use true or false$/],
+    [{ cut: "power" }, "cut", /^invalid cut "power": use receive, .* or answer$/],
     [{ cut: null }, "cut", /^cut is of type null/],
     [{ sync: true }, "sync", /^unknown option "sync"/],
   ])) {

@@ -4,99 +4,62 @@ import (
 	"bytes"
 	"errors"
 	"hash/crc32"
+	"math"
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
-	"kaenlog/engine/trace"
-	"kaenlog/engine/vfs"
-	"kaenlog/engine/wire"
 )
 
-// What stands in the story: where the partition is, when it happens, and what is sent.
-const (
-	dir         = "orders-0"
-	nowMs       = 1700000000000
-	clientID    = "kaen-producer"
-	readLimit   = 1 << 20 // bytes, more than a read ever gives
-	recordValue = `{"item":"khao soi","qty":2,"baht":130,"note":"extra noodles"}`
-)
+const recordValue = `{"item":"khao soi","qty":2,"baht":130,"note":"extra noodles"}`
 
-// talk is a producer, a broker, and what is between them.
-type talk struct {
-	story *Story
+// player makes the moves of a story.
+type player struct {
+	story  *Story
+	node   *sim.Node
+	client *sim.Client
 
-	batches  [][]byte // of the producer, as it sends them
-	records  int      // in them
-	requests int32    // that it has made
-	sent     Traffic
-	heard    Traffic
-
-	conn wire.Pipe
-	end  *partition.Conn // the broker's
-
-	fsys     vfs.FS
-	p        *partition.Partition
-	segments int
-	step     *Step // under way
+	batches     []batch.Batch // as the producer sends them
+	records     int           // in them
+	sent, heard Traffic
 }
 
-func begin(s Setup) (*talk, error) {
+func newPlayer(s Setup) (*player, error) {
 	steps, err := s.steps()
 	if err != nil {
 		return nil, err
 	}
-	t := &talk{story: &Story{Setup: s, Steps: steps}, segments: 1}
-	if t.fsys, err = vfs.NewMemory(); err != nil {
-		return nil, err
-	}
-	return t, t.open()
-}
-
-// open opens the broker's partition, with a new connection.
-func (t *talk) open() (err error) {
-	t.p, err = partition.Open(t.fsys, dir, partition.Config{
-		Config: segment.Config{SegmentBytes: t.story.SegmentBytes, Trace: t},
-		NowMs:  func() int64 { return nowMs }})
-	if err == nil {
-		t.connect()
-	}
-	return err
-}
-
-func (t *talk) connect() {
-	t.conn = wire.Pipe{}
-	t.end = t.p.Attach(&t.conn)
+	c := sim.New(sim.Config{NowMs: sim.StartMs,
+		Partition: partition.Config{Config: segment.Config{SegmentBytes: s.SegmentBytes}}})
+	t := &player{story: &Story{Setup: s, Steps: steps}, node: c.Leader(),
+		client: c.NewClient(s.Idempotent)}
+	return t, t.node.Start()
 }
 
 // window gives what the broker remembers of the producer.
-func (t *talk) window() []string {
-	w, _ := t.p.Window(ProducerID)
+func (t *player) window() []string {
+	w, _ := t.node.Log().Window(ProducerID)
 	return w.Ranges()
 }
 
 // next makes the producer's next batch.
-func (t *talk) next() error {
-	who := batch.NoProducer
-	if t.story.Idempotent {
-		who = batch.Producer{ID: ProducerID, BaseSequence: int32(t.records)}
-	}
+func (t *player) next() error {
 	records := make([]batch.NewRecord, 2-len(t.batches)%2)
 	for i := range records {
 		r := &records[i]
-		r.Timestamp, r.Value = nowMs, []byte(recordValue)
+		r.Timestamp, r.Value = sim.StartMs, []byte(recordValue)
 		r.Key = []byte("order" + strconv.Itoa(100 + t.records)[1:]) // keys of one size
 		t.records++
 	}
-	made, err := batch.Append(nil, who, records)
+	b, err := t.client.NextBatch(records)
 	if err != nil {
 		return err
 	}
-	t.batches = append(t.batches, made)
-	b := batch.Batch(made)
+	t.batches = append(t.batches, b)
 	t.story.Batches = append(t.story.Batches, Batch{FirstSeq: b.BaseSequence(),
 		LastSeq: b.LastSequence(), Records: len(records), Bytes: b.Size()})
 	return nil
@@ -104,20 +67,20 @@ func (t *talk) next() error {
 
 // move makes the move of the step under way, and holds what came of it against what the package
 // says.
-func (t *talk) move() (err error) {
-	step, end := t.step, t.p.LogEnd()
+func (t *player) move(step *Step) (err error) {
+	end := t.node.Log().LogEnd()
 	step.Before = t.window()
 	t.sent.Bytes, t.heard.Bytes = 0, 0
 	if step.Kind != Restart {
 		err = t.send(step)
-	} else if err = t.p.Close(); err == nil {
-		err = t.open()
+	} else if err = t.node.Stop(); err == nil {
+		err = t.node.Start()
 	}
 	if err != nil {
 		return err
 	}
 	step.Sent, step.Heard, step.Window = t.sent, t.heard, t.window()
-	step.LogEnd, step.Segments = t.p.LogEnd(), t.segments
+	step.LogEnd, step.Segments = t.node.Log().LogEnd(), len(t.node.Segments())
 	wrong, err := t.count(step, end)
 	if wrong == "" {
 		wrong = step.wrong(step.LogEnd > end)
@@ -129,7 +92,7 @@ func (t *talk) move() (err error) {
 }
 
 // send has the producer send a batch and hear what reaches it.
-func (t *talk) send(step *Step) error {
+func (t *player) send(step *Step) error {
 	if step.Kind != Again {
 		if err := t.next(); err != nil {
 			return err
@@ -138,28 +101,17 @@ func (t *talk) send(step *Step) error {
 	}
 	sent := &t.story.Batches[step.Batch-1]
 	step.FirstSeq, step.LastSeq = sent.FirstSeq, sent.LastSeq
-	t.requests++
-	r := wire.BatchRequest{CorrelationID: t.requests, ClientID: clientID,
-		Acks: partition.AcksLeader, Records: t.batches[step.Batch-1]}
-	frame := r.Frame()
-	t.sent.add(frame)
-	if step.Kind == LoseRequest {
-		t.connect()
-		return nil
-	}
-	t.conn.ToBroker.Write(frame)
-	if err := t.end.Serve(); err != nil {
+	r, err := t.client.Send(t.batches[step.Batch-1], partition.AcksLeader,
+		sim.Faults{DropRequest: step.Kind == LoseRequest, DropAck: step.Kind == LoseAck})
+	if err != nil {
 		return err
 	}
-	if step.Kind != LoseAck {
-		t.heard.add(t.conn.ToClient.Bytes())
-	}
-	answer, err := wire.ReadBatchResponse(&t.conn.ToClient, t.requests)
-	step.Served, step.Code, step.Base = true, int16(answer.Code), answer.BaseOffset
-	if step.Kind == LoseAck {
-		t.connect()
-	}
-	return err
+	t.sent.add(r.Frame)
+	t.heard.add(r.Response)
+	step.Served, step.Code, step.Base = r.State == sim.Done, int16(r.Result.Code), r.Result.BaseOffset
+	step.Verdict, step.Expected, step.Got = r.Judged.Verdict, r.Judged.Expected, r.Judged.Got
+	step.Evicted = r.Evicted
+	return nil
 }
 
 func (t *Traffic) add(b []byte) {
@@ -167,21 +119,9 @@ func (t *Traffic) add(b []byte) {
 	t.Sum = crc32.Update(t.Sum, crc32.MakeTable(crc32.Castagnoli), b)
 }
 
-// Emit implements trace.Sink: it takes down what the wire does not say.
-func (t *talk) Emit(e trace.Event) {
-	switch e := e.(type) {
-	case trace.Judged:
-		t.step.Verdict, t.step.Expected, t.step.Got = e.Verdict, e.Expected, e.Got
-	case trace.Evicted:
-		t.step.Evicted = e.Batch
-	case trace.Rolled:
-		t.segments++
-	}
-}
-
 // count reads the whole log and counts the copies of each batch that was sent: its records' bytes
 // are in no other. It gives what the log denies: end is where it ended before the step.
-func (t *talk) count(s *Step, end int64) (wrong string, err error) {
+func (t *player) count(s *Step, end int64) (wrong string, err error) {
 	was := 0
 	if s.Batch > 0 {
 		was = t.story.Batches[s.Batch-1].Copies
@@ -189,17 +129,14 @@ func (t *talk) count(s *Step, end int64) (wrong string, err error) {
 	for i := range t.story.Batches {
 		t.story.Batches[i].Copies = 0
 	}
-	var log batch.Batch
-	for at := t.p.Start(); at < s.LogEnd; log = log[log.Size():] {
-		if len(log) == 0 {
-			if log, err = t.p.Read(at, readLimit); err != nil {
-				return "", err
-			}
-		}
-		if len(log) == 0 || !t.found(log[batch.HeaderSize:log.Size()]) {
+	log, err := t.node.Fetch(0, math.MaxInt)
+	if err != nil {
+		return "", err
+	}
+	for _, b := range log {
+		if !t.found(b[batch.HeaderSize:]) {
 			return "a batch is in the log that nobody sent", nil
 		}
-		at = log.LastOffset() + 1
 	}
 	if s.Batch > 0 {
 		sent := &t.story.Batches[s.Batch-1]
@@ -212,7 +149,7 @@ func (t *talk) count(s *Step, end int64) (wrong string, err error) {
 }
 
 // found counts a copy of the batch with these records; false when nobody sent them.
-func (t *talk) found(records []byte) bool {
+func (t *player) found(records []byte) bool {
 	for i, sent := range t.batches {
 		if bytes.Equal(sent[batch.HeaderSize:], records) {
 			t.story.Batches[i].Copies++

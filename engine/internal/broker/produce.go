@@ -1,0 +1,137 @@
+package broker
+
+import (
+	"kaenlog/engine/internal/request"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
+)
+
+// ErrTimedOut is the outcome of an acks=all entry that was not replicated in time. The batch stays
+// in the log.
+var ErrTimedOut = kerr.New(kerr.RequestTimedOut, "appended, but not replicated in time")
+
+// waiting is a request with acks=all that the high watermark has not passed yet.
+//
+// Source: DelayedProduce, 4.1.0.
+type waiting struct {
+	req        *request.Produce
+	partitions []*hosted // by entry; nil once the entry has its outcome
+	deadlineMs int64
+	done       func()
+}
+
+// Produce appends the request's batches and calls done once every entry has its outcome: before it
+// returns, or from a later Poll if the request has to wait for replicas.
+func (b *Broker) Produce(req *request.Produce, done func()) {
+	w := &waiting{req: req, partitions: make([]*hosted, len(req.Entries)), done: done,
+		deadlineMs: b.cfg.NowMs() + int64(req.TimeoutMs)}
+	for i := range req.Entries {
+		e := &req.Entries[i]
+		h, err := b.append(e, req.Acks)
+		if e.Err = err; err == nil && req.Acks == partition.AcksAll {
+			w.partitions[i] = h
+		}
+	}
+	b.mu.Lock()
+	complete := w.tryComplete(b.cfg.NowMs())
+	if !complete {
+		b.waiting = append(b.waiting, w)
+	}
+	b.mu.Unlock()
+	if complete {
+		done()
+	}
+}
+
+// append takes one entry through append, flush and the high watermark.
+func (b *Broker) append(e *request.Entry, acks int16) (*hosted, error) {
+	h, err := b.find(e.Partition)
+	if err == nil && e.Repeated {
+		err = request.ErrTwice
+	}
+	if err != nil {
+		return nil, request.Refuse(b.cfg.Trace, err)
+	}
+	r := h.Append(e.Records, acks)
+	if r.Err != nil {
+		return nil, r.Err
+	}
+	if !b.cfg.SkipSync {
+		if err := h.Flush(r.Last + 1); err != nil {
+			return nil, err
+		}
+	}
+	b.advance(h)
+	e.Base, e.Last, e.LogStart = r.Base, r.Last, h.Start()
+	return h, nil
+}
+
+// advance raises the high watermark to what the leader and all in-sync followers have.
+func (b *Broker) advance(h *hosted) {
+	end := h.FlushedEnd()
+	if b.cfg.SkipSync {
+		end = h.LogEnd()
+	}
+	if h.replicas != nil {
+		end = min(end, h.replicas.End())
+	}
+	h.AdvanceHighWatermark(end)
+}
+
+// tryComplete sets the outcomes that are known by now, and reports whether all are.
+func (w *waiting) tryComplete(nowMs int64) bool {
+	complete := true
+	for i, h := range w.partitions {
+		e := &w.req.Entries[i]
+		switch {
+		case h == nil:
+		case h.HighWatermark() > e.Last:
+			if h.replicas != nil && !h.replicas.Enough() {
+				e.Err = partition.ErrNotEnough
+			}
+		case nowMs >= w.deadlineMs:
+			e.Err = ErrTimedOut
+		default:
+			complete = false
+			continue
+		}
+		w.partitions[i] = nil
+	}
+	return complete
+}
+
+// Poll advances the high watermarks, and completes the waiting requests that have been replicated
+// or have timed out, oldest first.
+func (b *Broker) Poll() {
+	b.mu.Lock()
+	for _, h := range b.partitions {
+		b.advance(h)
+	}
+	var complete []*waiting
+	rest := b.waiting[:0]
+	for _, w := range b.waiting {
+		if w.tryComplete(b.cfg.NowMs()) {
+			complete = append(complete, w)
+		} else {
+			rest = append(rest, w)
+		}
+	}
+	clear(b.waiting[len(rest):])
+	b.waiting = rest
+	b.mu.Unlock()
+	for _, w := range complete {
+		w.done()
+	}
+}
+
+// NextDeadline returns the earliest time at which a waiting request times out.
+func (b *Broker) NextDeadline() (ms int64, ok bool) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, w := range b.waiting {
+		if !ok || w.deadlineMs < ms {
+			ms, ok = w.deadlineMs, true
+		}
+	}
+	return ms, ok
+}

@@ -1,0 +1,123 @@
+// Package jsonenc writes JSON without reflection: encoding/json would add 75 kB to the wasm module.
+package jsonenc
+
+import (
+	"strconv"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"kaenlog/engine/trace"
+)
+
+// maxSafe is JavaScript's Number.MAX_SAFE_INTEGER.
+const maxSafe = 1<<53 - 1
+
+// Object is a JSON object: names and values in turn.
+type Object []any
+
+// List is a JSON array.
+type List []any
+
+// Raw is JSON that is already encoded.
+type Raw []byte
+
+// Event returns the object for one event of a trace.
+func Event(e trace.Entry) Object {
+	o := Object{"step", e.Step, "type", e.Event.Type()}
+	for _, f := range e.Event.Fields() {
+		o = append(o, f.Name, f.Value)
+	}
+	return o
+}
+
+// Append appends a value on one line. Integers beyond JavaScript's safe range become decimal
+// strings. It panics on a type that it does not know, which no input can cause.
+func Append(dst []byte, value any) []byte {
+	switch v := value.(type) {
+	case nil:
+		return append(dst, "null"...)
+	case int:
+		return AppendInt(dst, int64(v))
+	case int64:
+		return AppendInt(dst, v)
+	case string:
+		return AppendString(dst, v)
+	case bool:
+		return strconv.AppendBool(dst, v)
+	case Raw:
+		return append(dst, v...)
+	case []string:
+		dst = append(dst, '[')
+		for i, s := range v {
+			dst = AppendString(comma(dst, i), s)
+		}
+		return append(dst, ']')
+	case List:
+		dst = append(dst, '[')
+		for i, item := range v {
+			dst = Append(comma(dst, i), item)
+		}
+		return append(dst, ']')
+	case Object:
+		dst = append(dst, '{')
+		for i := 0; i < len(v); i += 2 {
+			dst = Append(append(Append(comma(dst, i), v[i]), ':'), v[i+1])
+		}
+		return append(dst, '}')
+	}
+	panic("jsonenc: unsupported type")
+}
+
+func comma(dst []byte, i int) []byte {
+	if i == 0 {
+		return dst
+	}
+	return append(dst, ',')
+}
+
+// AppendInt appends a number or, beyond JavaScript's safe range, a decimal string.
+func AppendInt(dst []byte, n int64) []byte {
+	if n >= -maxSafe && n <= maxSafe {
+		return strconv.AppendInt(dst, n, 10)
+	}
+	dst = append(dst, '"')
+	dst = strconv.AppendInt(dst, n, 10)
+	return append(dst, '"')
+}
+
+// AppendString replaces each invalid UTF-8 byte with U+FFFD, and escapes unprintable characters,
+// because JSON is printed on terminals too.
+func AppendString(dst []byte, s string) []byte {
+	dst = append(dst, '"')
+	for _, r := range s {
+		dst = AppendRune(dst, r)
+	}
+	return append(dst, '"')
+}
+
+// AppendRune appends one character of a string, without quotes.
+func AppendRune(dst []byte, r rune) []byte {
+	switch {
+	case r == '"' || r == '\\':
+		dst = append(dst, '\\', byte(r))
+	case r == '\n':
+		dst = append(dst, `\n`...)
+	case r == '\t':
+		dst = append(dst, `\t`...)
+	case r == '\r':
+		dst = append(dst, `\r`...)
+	case strconv.IsPrint(r):
+		dst = utf8.AppendRune(dst, r)
+	case r > 0xffff:
+		high, low := utf16.EncodeRune(r)
+		dst = appendEscape(appendEscape(dst, high), low)
+	default:
+		dst = appendEscape(dst, r)
+	}
+	return dst
+}
+
+func appendEscape(dst []byte, r rune) []byte {
+	const hex = "0123456789abcdef"
+	return append(dst, '\\', 'u', hex[r>>12&15], hex[r>>8&15], hex[r>>4&15], hex[r&15])
+}

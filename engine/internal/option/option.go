@@ -1,0 +1,117 @@
+// Package option reads values as people type them. Flags, JavaScript options, query parameters,
+// attributes and scenario files all go through it.
+//
+// Every function ignores surrounding space and letter case, and accepts Thai digits and the dashes
+// that editors put in place of a hyphen.
+package option
+
+import (
+	"math"
+	"strconv"
+	"strings"
+	"unicode"
+)
+
+// IsDash reports whether r is a hyphen or something that an editor makes of one.
+func IsDash(r rune) bool {
+	return r == '-' || r >= '\u2010' && r <= '\u2015' || r == '\u2212'
+}
+
+// Fold returns a name or a number in its plain form: trimmed, in lower case, with ASCII digits
+// and hyphens.
+func Fold(text string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r >= 'A' && r <= 'Z':
+			return r - 'A' + 'a'
+		case r >= '๐' && r <= '๙':
+			return r - '๐' + '0'
+		case IsDash(r):
+			return '-'
+		}
+		return r
+	}, strings.TrimFunc(text, unicode.IsSpace))
+}
+
+// Int reads a decimal integer. It refuses a leading zero, which could be meant as octal.
+func Int(text string) (int64, bool) {
+	text = Fold(text)
+	n, err := strconv.ParseInt(text, 10, 64)
+	return n, err == nil && strconv.FormatInt(n, 10) == text
+}
+
+// Acks reads an integer, or "all" for -1.
+func Acks(text string) (int64, bool) {
+	if Fold(text) == "all" {
+		return -1, true
+	}
+	return Int(text)
+}
+
+// Bool reads true, yes, on or 1, and false, no, off or 0.
+func Bool(text string) (value, ok bool) {
+	switch Fold(text) {
+	case "true", "yes", "on", "1":
+		return true, true
+	case "false", "no", "off", "0":
+		return false, true
+	}
+	return false, false
+}
+
+// Range reads "7..9" or "7-9", with or without spaces.
+func Range(text string) (first, last int64, ok bool) {
+	text = Fold(text)
+	a, b, found := strings.Cut(text, "..")
+	if !found {
+		a, b, _ = strings.Cut(text, "-")
+	}
+	first, okFirst := Int(a)
+	last, okLast := Int(b)
+	return first, last, okFirst && okLast
+}
+
+// Choice returns the index of text in a list such as "text|json", and its spelling there.
+func Choice(text, choices string) (index int, name string, ok bool) {
+	text = Fold(text)
+	for i, choice := range strings.Split(choices, "|") {
+		if Fold(choice) == text {
+			return i, choice, true
+		}
+	}
+	return 0, "", false
+}
+
+// Or writes a list such as "a|b|c" as "a, b or c", with the given word for "or".
+func Or(choices, or string) string {
+	last := strings.LastIndexByte(choices, '|')
+	if last < 0 {
+		return choices
+	}
+	return strings.ReplaceAll(choices[:last], "|", ", ") + " " + or + " " + choices[last+1:]
+}
+
+// DurationMs reads a duration such as "500ms", "30s", "1h30m" or "7d", in milliseconds.
+func DurationMs(text string) (ms int64, ok bool) {
+	units := [...]int64{1, 1000, 60_000, 3_600_000, 86_400_000}
+	for text = Fold(text); text != ""; ok = true {
+		var number, unit string
+		number, text = cutFunc(text, func(r rune) bool { return r < '0' || r > '9' })
+		unit, text = cutFunc(text, func(r rune) bool { return r >= '0' && r <= '9' })
+		n, isNumber := Int(number)
+		i, _, isUnit := Choice(unit, "ms|s|m|h|d")
+		if !isNumber || !isUnit || n > (math.MaxInt64-ms)/units[i] {
+			return 0, false
+		}
+		ms += n * units[i]
+	}
+	return ms, ok
+}
+
+// cutFunc splits text before the first rune for which stop is true.
+func cutFunc(text string, stop func(rune) bool) (before, after string) {
+	if i := strings.IndexFunc(text, stop); i >= 0 {
+		return text[:i], text[i:]
+	}
+	return text, ""
+}

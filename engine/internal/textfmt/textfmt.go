@@ -1,0 +1,85 @@
+// Package textfmt lays out plain text for a terminal or a <pre> element.
+package textfmt
+
+import (
+	"strings"
+	"unicode"
+)
+
+// Width estimates the columns that text takes in a monospaced font: none for a combining mark,
+// such as a Thai tone mark, and two for CJK characters and emoji.
+func Width(text string) int {
+	width := 0
+	for _, r := range text {
+		switch {
+		case r < 0x300:
+			width++
+		case unicode.Is(unicode.Mn, r):
+		case r >= 0x2e80 && r <= 0xd7a3, r >= 0xff01 && r <= 0xff60, r >= 0x1f300 && r <= 0x3ffff:
+			width += 2
+		default:
+			width++
+		}
+	}
+	return width
+}
+
+// maxColumn is the widest cell that other rows are padded to, so that one long value does not
+// multiply the size of a table.
+const maxColumn = 40
+
+// Table returns the rows with aligned columns, indented by two spaces. align has one letter a
+// column: l for left, r for right.
+func Table(align string, rows [][]string) []string {
+	widths := make([]int, len(align))
+	for _, row := range rows {
+		for i, cell := range row {
+			if w := Width(cell); w <= maxColumn {
+				widths[i] = max(widths[i], w)
+			}
+		}
+	}
+	lines := make([]string, len(rows))
+	for n, row := range rows {
+		var b strings.Builder
+		for i, cell := range row {
+			pad := strings.Repeat(" ", max(0, widths[i]-Width(cell)))
+			if align[i] == 'r' {
+				b.WriteString("  " + pad + cell)
+			} else {
+				b.WriteString("  " + cell + pad)
+			}
+		}
+		lines[n] = strings.TrimRight(b.String(), " ")
+	}
+	return lines
+}
+
+// Fill replaces each {name} in template with value(name). {name:noun} adds the noun, in the plural
+// unless the value is 1. Values are not searched for placeholders.
+func Fill(template string, value func(name string) string) string {
+	var b strings.Builder
+	for {
+		before, rest, found := strings.Cut(template, "{")
+		b.WriteString(before)
+		if !found {
+			return b.String()
+		}
+		var placeholder string
+		placeholder, template, _ = strings.Cut(rest, "}")
+		name, noun, counted := strings.Cut(placeholder, ":")
+		text := value(name)
+		b.WriteString(text)
+		if !counted {
+			continue
+		}
+		b.WriteString(" " + noun)
+		switch {
+		case text == "1":
+		case strings.HasSuffix(noun, "ch"):
+			b.WriteString("es")
+		default:
+			b.WriteString("s")
+		}
+	}
+}
