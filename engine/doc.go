@@ -22,6 +22,8 @@
 //
 // Each step takes what the one before made; none reaches back. The whole of it is
 // partition/serve.go and partition/produce.go; partition/sync.go is the shared sync.
+// internal/broker runs the same steps one at a time, so that it can skip the sync or let a request
+// wait for replicas.
 //
 // # The read path
 //
@@ -47,7 +49,8 @@
 //  4. segment/doc.go, then log.go, open.go, read.go, recover.go
 //  5. producer/window.go, producer/table.go: the window and the verdicts
 //  6. partition/doc.go, then produce.go, sync.go, serve.go
-//  7. demo/produce.go, demo/dedup.go: the path above, driven from outside
+//  7. internal/broker, internal/sim: the path above, driven with a simulated network and clock
+//  8. scenario/commands.go, demo/produce.go: what users and lessons do with the simulator
 //
 // kerr and trace are leaves: Kafka's error codes with the one error type, and the events
 // that tell what happened. demo/golden holds what the demos print; no program that prints

@@ -3,7 +3,7 @@
 // web page both hand it their file system and print what it gives back.
 //
 // A demo's flags, their bounds and their help all come from the table in engine/demo, so a
-// new one needs nothing here. The commands that look at files are in tools.go.
+// new one needs nothing here. The commands that look at files are in tools.go and play.go.
 package cli
 
 import (
@@ -16,6 +16,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/scenario"
 	"kaenlog/engine/vfs"
 )
 
@@ -55,6 +56,13 @@ type Env struct {
 	// OpenStream, if set, is offered each PATH of dump and verify before Place. It returns the
 	// bytes of what a vfs.FS cannot open, such as "-" or a pipe, and nil for any other path.
 	OpenStream func(path string) (data *io.SectionReader, done func(), err error)
+
+	// OpenScript, if set, opens a file that play reads, or standard input for "-". By default the
+	// file is found through Place.
+	OpenScript func(path string) (io.ReadCloser, error)
+
+	// Prompt, if set, runs play interactively when it has no FILE.
+	Prompt func(*scenario.Session) error
 }
 
 // Other is a command of a host's own. Run is given the words behind its name, and --help alone
@@ -142,6 +150,9 @@ func runCommand(spec demo.Spec, command string, args []string, env Env) Result {
 	}
 	if err != nil {
 		return wrong(command+": "+err.Error(), usageLine(spec))
+	}
+	if spec.Name == playSpec.Name {
+		return env.play(words)
 	}
 	if isTool(spec) {
 		return runTool(spec, words, env)

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/demo"
+	"kaenlog/engine/scenario"
 )
 
 // usage is klog's usage line, without a command.
@@ -78,6 +79,9 @@ func commandHelp(spec demo.Spec) string {
 	b.WriteString("\nA flag is written --name value or --name=value; one hyphen does too. " +
 		"A switch is\n--name, --name=true or --name=false. Of a flag given twice the last " +
 		"counts. -- ends\nthe flags.\n\n")
+	if spec.Name == playSpec.Name {
+		return b.String() + playNote + scenario.NewSession(scenario.Options{}).Help("")
+	}
 	for i, t := range tools {
 		if t.Name == spec.Name {
 			b.WriteString(toolNotes[i])
@@ -93,7 +97,9 @@ func commandHelp(spec demo.Spec) string {
 func usageLine(spec demo.Spec) string {
 	var b strings.Builder
 	b.WriteString("usage: klog " + spec.Commands[0])
-	if isTool(spec) {
+	if spec.Name == playSpec.Name {
+		b.WriteString(" [FILE]")
+	} else if isTool(spec) {
 		b.WriteString(" PATH")
 	}
 	if takesManyPaths(spec) {

@@ -38,7 +38,7 @@ func AppendEvents(dst []byte, events []trace.Entry) []byte {
 func eventList(events []trace.Entry) jsonenc.List {
 	list := make(jsonenc.List, len(events))
 	for i, e := range events {
-		list[i] = jsonenc.Event(e)
+		list[i] = e
 	}
 	return list
 }

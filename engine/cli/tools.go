@@ -55,13 +55,13 @@ first bad batch on moves to NAME.cut, including intact batches: try --dry-run fi
 The indexes are rebuilt. It refuses to run beside a broker or another writer.
 `}
 
-func takesManyPaths(spec demo.Spec) bool { return isTool(spec) && spec.Name != "recover" }
+func takesManyPaths(spec demo.Spec) bool { return spec.Name == "dump" || spec.Name == "verify" }
 
 func isTool(spec demo.Spec) bool { return spec.Function == "" }
 
-// commands gives the demos and the tools.
+// commands returns the demos, play and the tools.
 func commands() []demo.Spec {
-	return append(append([]demo.Spec{}, demo.Specs()...), tools...)
+	return slices.Concat(demo.Specs(), []demo.Spec{playSpec}, tools)
 }
 
 const pathAllowed = "the path of a file or a directory, not empty"

@@ -9,8 +9,8 @@ import (
 // translate rewrites a section in English, line for line, from the values measured for the Thai
 // text. A line without a template has no words, such as a hex dump.
 func (s *Section) translate() {
-	var rows [][]string
-	tableAt := 0
+	table := textfmt.Table{Align: englishAlign[s.ID]}
+	var rows []*Line
 	for i := range s.Lines {
 		l := &s.Lines[i]
 		key := s.ID + "." + l.ID
@@ -26,11 +26,12 @@ func (s *Section) translate() {
 		case l.ID == "title":
 			s.Title, l.Text = l.Text, "== "+l.Text+" =="
 		case strings.Contains(template, "\t"):
-			rows, tableAt = append(rows, strings.Split(l.Text, "\t")), i+1
+			table.Add(strings.Split(l.Text, "\t")...)
+			rows = append(rows, l)
 		}
 	}
-	for i, text := range textfmt.Table(englishAlign[s.ID], rows) {
-		s.Lines[tableAt-len(rows)+i].Text = text
+	for text := range table.Lines() {
+		rows[0].Text, rows = text, rows[1:]
 	}
 }
 

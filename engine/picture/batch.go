@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/layout"
 )
 
 // drawBatch draws the first batch that was appended: as the producer sent it, with what its
@@ -30,23 +31,23 @@ func drawBatch(c *canvas) error {
 type batchDrawing struct {
 	*canvas
 	sent, stored []byte
-	header       walk
-	records      []field // whole records
+	header       layout.Walk
+	records      []layout.Field // whole records
 	grid         *grid
 	y            int // where the next thing may stand
 }
 
 // walk finds the fields of the header and where each record stands.
 func (b *batchDrawing) walk() error {
-	b.header.b = b.sent
-	b.header.header()
-	rest := walk{b: b.sent, at: b.header.at}
-	for rest.err == nil && rest.at < len(b.sent) {
-		from := rest.at
-		rest.record()
-		b.records = append(b.records, field{from: from, size: rest.at - from})
+	b.header.Bytes = b.sent
+	b.header.Header()
+	rest := layout.Walk{Bytes: b.sent, Pos: b.header.Pos}
+	for rest.Err == nil && rest.Pos < len(b.sent) {
+		from := rest.Pos
+		rest.Record()
+		b.records = append(b.records, layout.Field{From: from, Size: rest.Pos - from})
 	}
-	if err := errors.Join(b.header.err, rest.err); err != nil {
+	if err := errors.Join(b.header.Err, rest.Err); err != nil {
 		return fmt.Errorf("the batch can't be taken apart: %w", err)
 	}
 	return nil
@@ -66,16 +67,16 @@ func (b *batchDrawing) before() {
 		batch.HeaderSize, int64(len(b.records)), batch.Batch(b.sent).BaseOffset(),
 		int64(batch.Batch(b.sent).LeaderEpoch()))
 	b.title("sent", itoa(len(b.sent))+" B")
-	b.grid = &grid{canvas: b.canvas, y: b.y, b: b.sent[:batch.HeaderSize], owner: b.header.owner}
+	b.grid = &grid{canvas: b.canvas, y: b.y, b: b.sent[:batch.HeaderSize], owner: b.header.Owner}
 	b.grid.paint()
-	b.grid.edges(b.header.fields)
+	b.grid.edges(b.header.Fields)
 	b.y = b.grid.bottom()
 	for i, r := range b.records {
-		b.text("pos end", gridLeft-6, b.y+12, itoa(r.from))
+		b.text("pos end", gridLeft-6, b.y+12, itoa(r.From))
 		// A row is as wide as the longest record; to scale among each other.
-		w := gridPerRow * gridCell * r.size / b.longest()
+		w := gridPerRow * gridCell * r.Size / b.longest()
 		b.rect("plain", gridLeft, b.y, w, gridHigh)
-		b.text("small", gridLeft+6, b.y+13, "record "+itoa(i)+" · "+itoa(r.size)+" B")
+		b.text("small", gridLeft+6, b.y+13, "record "+itoa(i)+" · "+itoa(r.Size)+" B")
 		b.y += gridPitch
 	}
 }
@@ -83,7 +84,7 @@ func (b *batchDrawing) before() {
 func (b *batchDrawing) longest() int {
 	longest := 1
 	for _, r := range b.records {
-		longest = max(longest, r.size)
+		longest = max(longest, r.Size)
 	}
 	return longest
 }
@@ -110,12 +111,12 @@ func (b *batchDrawing) after() {
 		was.BaseOffset(), int64(is.LeaderEpoch()), int64(was.LeaderEpoch()))
 	b.title("in the log", "offset "+itoa(is.BaseOffset())+".."+itoa(is.LastOffset()))
 	g := &grid{canvas: b.canvas, y: b.y, b: b.stored[:b.changedRows()*gridPerRow],
-		owner: b.header.owner}
+		owner: b.header.Owner}
 	g.paint()
-	g.edges(b.header.fields)
-	for _, f := range b.header.fields {
-		if b.header.owner[f.from] == stamped && f.from < len(g.b) {
-			g.outline("here moves", f.from, f.from+f.size)
+	g.edges(b.header.Fields)
+	for _, f := range b.header.Fields {
+		if b.header.Owner[f.From] == layout.Stamped && f.From < len(g.b) {
+			g.outline("here moves", f.From, f.From+f.Size)
 		}
 	}
 	b.y = g.bottom()
@@ -126,7 +127,7 @@ func (b *batchDrawing) after() {
 func (b *batchDrawing) changedRows() int {
 	last := 0
 	for i := range batch.HeaderSize {
-		if b.sent[i] != b.stored[i] || b.header.owner[i] == stamped {
+		if b.sent[i] != b.stored[i] || b.header.Owner[i] == layout.Stamped {
 			last = i
 		}
 	}

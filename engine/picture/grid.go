@@ -1,6 +1,10 @@
 package picture
 
-import "fmt"
+import (
+	"fmt"
+
+	"kaenlog/engine/internal/layout"
+)
 
 // Where bytes have what, in pixels: eight a row, each a cell, their position before them.
 const (
@@ -20,7 +24,7 @@ type grid struct {
 	*canvas
 	y     int
 	b     []byte
-	owner []group
+	owner []layout.Group
 }
 
 // cell gives the left upper corner of a byte's cell.
@@ -50,7 +54,7 @@ func (g *grid) paint() {
 		tint, under := "", ""
 		for i := 0; i < len(g.b); {
 			end := i
-			for end < len(g.b) && g.owner[end] == group(which) {
+			for end < len(g.b) && g.owner[end] == layout.Group(which) {
 				end++
 			}
 			g.spans(i, end, func(x, y, w int) {
@@ -59,7 +63,7 @@ func (g *grid) paint() {
 			})
 			i = max(end, i+1)
 		}
-		if tint != "" && group(which) != payload {
+		if tint != "" && layout.Group(which) != layout.Payload {
 			c := groups[which].class
 			g.path("tint "+c, tint)
 			g.path("under "+c, under)
@@ -89,11 +93,11 @@ func (g *grid) ascii() {
 }
 
 // edges parts one field from the next.
-func (g *grid) edges(fields []field) {
+func (g *grid) edges(fields []layout.Field) {
 	lines := ""
 	for _, f := range fields {
-		if f.from%gridPerRow > 0 && f.from < len(g.b) {
-			x, y := g.cell(f.from)
+		if f.From%gridPerRow > 0 && f.From < len(g.b) {
+			x, y := g.cell(f.From)
 			lines = data(lines, "M##v#", x, y, gridHigh)
 		}
 	}
@@ -129,7 +133,7 @@ func (c *canvas) legend() int {
 	const wide, swatch = Width / 2, 2 * gridCell
 	for i, g := range groups {
 		x, y := i%2*wide, i/2*legendRow
-		if group(i) == payload {
+		if layout.Group(i) == layout.Payload {
 			c.rect("plain", x, y, swatch, gridHigh)
 		} else {
 			c.path("tint "+g.class, "M##h#v#h#z", x, y, swatch, gridHigh, -swatch)
@@ -139,3 +143,12 @@ func (c *canvas) legend() int {
 	}
 	return (len(groups)+1)/2*legendRow + 8
 }
+
+// groups are the classes of the groups, and what they are called.
+var groups = [...]struct{ class, name string }{
+	{"framing", "framing"}, {"broker", "broker"}, {"producer", "producer"}, {"crc", "CRC"},
+	{"time", "time"}, {"counts", "counts"}, {"payload", "payload"},
+}
+
+// stampedBytes are those of a batch that the broker writes over: base offset and leader epoch.
+const stampedBytes = 8 + 4

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/signal"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -14,6 +15,8 @@ import (
 // for, but for what must not be left half done, which is asked to end and waited for.
 type interrupts struct {
 	whole sync.Mutex // held during such work
+
+	cleanup atomic.Pointer[func()] // if set, runs before a signal ends the process
 
 	once  sync.Once
 	first chan struct{} // made by came
@@ -49,6 +52,9 @@ func (i *interrupts) wait(asked <-chan os.Signal, end func(os.Signal)) {
 	s := <-asked
 	close(i.came())
 	i.whole.Lock()
+	if cleanup := i.cleanup.Load(); cleanup != nil {
+		(*cleanup)()
+	}
 	end(s)
 }
 

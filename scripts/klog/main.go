@@ -49,7 +49,8 @@ func run(args []string, stdout, stderr io.Writer, line *progress, stops *interru
 	line.begin()
 	out := line.above(stdout)
 	r := cli.Run(args, cli.Env{Place: place, Stdout: out, Progress: line.tell, Guard: stops.guard,
-		Decoder: &codec.Decoder{}, OpenStream: openStream,
+		Decoder: &codec.Decoder{}, OpenStream: openStream, OpenScript: openScript,
+		Prompt: prompter(stdout, stops),
 		Others: []cli.Other{server{out, stderr, stops}.command()}})
 	if len(r.Stdout) > 0 {
 		if _, err := out.Write(r.Stdout); err != nil {

@@ -96,9 +96,11 @@ func asked(t *testing.T, origin, line string) string {
 			header.Set(name, value)
 		case "--data-binary":
 			i++
-			data, err := os.ReadFile(strings.TrimPrefix(words[i], "@"))
-			if err != nil {
-				t.Fatal(err)
+			data := []byte(words[i])
+			if file, ok := strings.CutPrefix(words[i], "@"); ok {
+				if data, err = os.ReadFile(file); err != nil {
+					t.Fatal(err)
+				}
 			}
 			method, body = http.MethodPost, bytes.NewReader(data)
 		default:

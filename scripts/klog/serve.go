@@ -51,6 +51,7 @@ routes:
   GET  /v1/demos             the demos and their flags
   GET  /v1/demos/dedup       a run: text, or JSON with the header Accept: application/json;
                              flags as parameters: ?resend&seq=7..9
+  POST /v1/play              the body is a scenario; text or JSON, as for a demo
   POST /v1/inspect           the body is a segment file of up to 1 MiB
   GET  /openapi.json         all this for programs
 `
@@ -86,7 +87,7 @@ func (s server) run(args []string) cli.Result {
 	flags.Func("port", "", func(text string) error {
 		n, ok := demo.Int(text)
 		if o.port = n; !ok || n < 0 || n > 65535 {
-			badPort = "--port is " + cli.Quote(text) + ", allowed is a whole number from 0 to 65535"
+			badPort = "invalid --port " + cli.Quote(text) + ": use a whole number from 0 to 65535"
 		}
 		return nil
 	})
@@ -100,11 +101,11 @@ func (s server) run(args []string) cli.Result {
 	case flags.NArg() > 0:
 		return wrongServe("unexpected word " + cli.Quote(flags.Arg(0)))
 	case o.host == "":
-		return wrongServe("--host is \"\", allowed is an address or a name of this machine")
+		return wrongServe("invalid --host \"\": use an address or a name of this machine")
 	case badPort != "":
 		return wrongServe(badPort)
 	case o.log != "text" && o.log != "json":
-		return wrongServe("--log is " + cli.Quote(o.log) + ", allowed is text or json")
+		return wrongServe("invalid --log " + cli.Quote(o.log) + ": use text or json")
 	}
 	if err := s.serve(o); err != nil {
 		return cli.Result{Exit: cli.ExitFailed,

@@ -52,3 +52,11 @@ func randomAccess(f *os.File, release func()) (*io.SectionReader, func(), error)
 	}
 	return io.NewSectionReader(spool, 0, size), done, nil
 }
+
+// openScript implements cli.Env's OpenScript.
+func openScript(path string) (io.ReadCloser, error) {
+	if path == "-" {
+		return io.NopCloser(os.Stdin), nil
+	}
+	return os.Open(path)
+}

@@ -12,6 +12,9 @@ const (
 // powerCuts are the tests of what survives a crash.
 var powerCuts = []string{"./engine/crashfs"}
 
+// scenarioTests include the property test against a model.
+var scenarioTests = []string{"./engine/scenario"}
+
 // plugTests are those of the lessons' power switch.
 var plugTests = []string{"./engine/power"}
 
@@ -104,6 +107,26 @@ var mutations = append(syncMutations, []mutation{
 			"\tpayload = make([]byte, max(size, 0))\n" +
 				"\tif err := checkSize(size, 0); err != nil {\n"}},
 		packages: []string{"./engine/wire"},
+	},
+	{
+		name: "scenarios: a crash keeps every unsynced byte",
+		edits: []edit{{"engine/internal/sim/disk.go",
+			"\t\t\t\tkeep -= min(keep, change.Size)\n", ""}},
+		packages: scenarioTests,
+		run:      "RandomScenarios",
+	},
+	{
+		name:     "scenarios: window of 6",
+		edits:    []edit{{windowFile, "const WindowSize = 5\n", "const WindowSize = 6\n"}},
+		packages: scenarioTests,
+		run:      "RandomScenarios",
+	},
+	{
+		name: "scenarios: acknowledged without fsync",
+		edits: []edit{{"engine/internal/broker/produce.go",
+			"\tif !b.cfg.SkipSync && ", "\tif false && "}},
+		packages: scenarioTests,
+		run:      "RandomScenarios",
 	},
 	{
 		name: "a third of the torn batch, not half",

@@ -11,6 +11,13 @@ var syncMutations = []mutation{
 		packages: powerCuts,
 	},
 	{
+		name: "Produce answers before the sync",
+		edits: []edit{{produceFile,
+			"\tif err := p.Flush(r.Last + 1); err != nil {\n",
+			"\tif err := error(nil); err != nil {\n"}},
+		packages: powerCuts,
+	},
+	{
 		name: "no sync of the segment that a roll leaves",
 		edits: []edit{{logFile,
 			"\tif err := l.syncLog(old, mark{old.size, l.end}); err != nil {\n",

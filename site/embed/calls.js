@@ -1,12 +1,12 @@
 // The engine's functions as its users call them: options in, the shape of a run out.
 
-import { copyOf } from "./bytes.js";
+import { copyOf, viewOf } from "./bytes.js";
 import { klogError } from "./error.js";
 import { entriesOf, guarded, readCall } from "./given.js";
 
 /** @import { CallOptions, CommandResult, DemoResult } from "./klog.mjs" */
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "./klog.mjs" */
-/** @import { InspectResult, RunShape } from "./klog.mjs" */
+/** @import { InspectResult, PlayResult, PlayShape, RunShape } from "./klog.mjs" */
 /** @import { DrawnShape } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
@@ -69,6 +69,39 @@ export async function callInspect(engine, data, options = {}, call = {}) {
   const { json, bytes, exit = 0, stderr = "", elapsedMs } = answer;
   const shape = /** @type {DumpShape} */ (parsed(json));
   return { ...shape, text: textOf(bytes), bytes, exit, stderr, elapsedMs };
+}
+
+/**
+ * Plays a scenario. A script that does not parse, or whose expectations fail, is no rejection.
+ *
+ * Errors: a KlogError; its field is "script" or names the option that is wrong.
+ * @param {Caller} engine
+ * @param {string | ArrayBufferView | ArrayBufferLike} script
+ * @param {object} [options]
+ * @param {CallOptions} [call]
+ * @returns {Promise<PlayResult>}
+ */
+export async function callPlay(engine, script, options = {}, call = {}) {
+  const given = checked(options);
+  const how = readCall(call);
+  const answer = await engine.call("play", [scriptBytes(script), given], how);
+  const { json, bytes, stderr = "", elapsedMs } = answer;
+  return { .../** @type {PlayShape} */ (parsed(json)), bytes, stderr, elapsedMs };
+}
+
+/**
+ * Copies a script, or just enough of a long one for the engine to refuse it.
+ * @param {unknown} script
+ */
+function scriptBytes(script) {
+  const most = 2 ** 20 + 1;
+  if (typeof script === "string" && LONE_SURROGATE.test(script)) {
+    throw klogError("usage", "the script holds half of a surrogate pair", {}, "script");
+  }
+  const bytes = typeof script === "string"
+    ? new TextEncoder().encode(script.slice(0, most)) : viewOf(script);
+  if (!bytes) throw klogError("usage", "the script must be a string or bytes", {}, "script");
+  return new Uint8Array(bytes.subarray(0, most));
 }
 
 /**

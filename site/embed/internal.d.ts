@@ -66,7 +66,7 @@ export type FromHost =
   | { type: "refusal"; id: number; error: PlainError };
 
 /** The functions of the lessons' program. */
-export type LessonMethod = "demo" | "run" | "inspect" | "draw" | "experiment";
+export type LessonMethod = "demo" | "run" | "play" | "inspect" | "draw" | "experiment";
 /** What is called: one of those, or the function of the API. */
 export type Method = LessonMethod | "fetch";
 
@@ -82,6 +82,7 @@ export interface RawAnswer {
 export interface Exports {
   demo(name: string, options: object): Promise<RawAnswer>;
   run(line: string | readonly string[]): Promise<RawAnswer>;
+  play(script: Uint8Array, options: object): Promise<RawAnswer>;
   inspect(bytes: Uint8Array, options: object): Promise<RawAnswer>;
   draw(name: string, options: object): Promise<RawAnswer>;
   experiment(name: string, options: object): Promise<RawAnswer>;

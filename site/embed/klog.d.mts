@@ -4,7 +4,7 @@
 export type OptionValue = string | number | bigint | boolean | undefined;
 
 export interface ProduceOptions {
-  /** required acks of the section "offsets": 0, 1 or -1; the broker refuses others */
+  /** required acks of the section "offsets": 0, 1 or "all"; the broker refuses others */
   acks?: OptionValue;
   /** batches sent in the section "offsets", 1 to 64 */
   batches?: OptionValue;
@@ -14,6 +14,8 @@ export interface ProduceOptions {
   nowMs?: OptionValue;
   /** a path in the engine's own memory file system */
   dir?: OptionValue;
+  /** language of the output: "th", the default, or "en" */
+  lang?: OptionValue;
 }
 
 export interface DedupOptions {
@@ -25,11 +27,15 @@ export interface DedupOptions {
   resend?: OptionValue;
   nowMs?: OptionValue;
   dir?: OptionValue;
+  /** language of the output: "th", the default, or "en" */
+  lang?: OptionValue;
 }
 
 export interface RecoveryOptions {
   nowMs?: OptionValue;
   dir?: OptionValue;
+  /** language of the output: "th", the default, or "en" */
+  lang?: OptionValue;
 }
 
 /** A measured value; an integer past 53 bits is a decimal string. */
@@ -94,7 +100,7 @@ export type Station = "receive" | "assign" | "page-cache" | "sync" | "publish" |
 export type Belief = "written" | "not-replicated" | "unanswered" | "unasked";
 
 export interface PowerCutOptions {
-  /** 0, 1 or -1; default 1 */
+  /** 0, 1 or "all"; default 1 */
   acks?: OptionValue;
   /** the broker syncs before it answers; default true */
   syncFirst?: OptionValue;
@@ -407,6 +413,113 @@ export interface InspectResult extends DumpShape {
   elapsedMs: number;
 }
 
+export interface PlayOptions {
+  /** language of the transcript and of errors: "en", the default, or "th" */
+  lang?: OptionValue;
+}
+
+/** A problem in a script. An error that the broker returns is not one. */
+export interface PlayError {
+  /** from 1 */
+  line: number;
+  /** from 1, in code points */
+  column: number;
+  code: "syntax" | "limit" | "impossible" | "expect";
+  message: string;
+}
+
+/** A key or a value that is not UTF-8 is also given in hex. */
+export interface PlayRecord {
+  key: string | null;
+  keyHex?: string;
+  value: string | null;
+  valueHex?: string;
+}
+
+/** A broker after a step. Its lists have only what the step changed. */
+export interface PlayBroker {
+  name: string;
+  up: boolean;
+  /** while it is down: the offsets that it would start with */
+  logStart: Integer;
+  logEnd: Integer;
+  highWatermark: Integer;
+  /** bytes from synced on are only in the page cache; a batch that ends after size is gone or torn */
+  segments: { file: string; baseOffset: Integer; size: number; synced: number }[];
+  /** forget all earlier windows before applying these */
+  windowsReset: boolean;
+  /** sequences, oldest first: "0..1" */
+  windows: { producerId: number; window: string[] }[];
+}
+
+/** A produce request. Producer id and sequences are -1 without idempotence. */
+export interface PlayRequest {
+  /** the N of "resend N" */
+  batch: number;
+  producer: string;
+  producerId: number;
+  firstSeq: number;
+  lastSeq: number;
+  acks: number;
+  /** of the batch, in bytes */
+  size: number;
+  /** these three are what "expect" sees */
+  error: string;
+  verdict: "APPEND" | "DUPLICATE" | "OUT_OF_ORDER_SEQUENCE_NUMBER" | "NONE";
+  baseOffset: Integer;
+  /** the producer received a response */
+  responded: boolean;
+  /** where the batch was appended, if it was */
+  written?: { file: string; pos: number; baseOffset: Integer; lastOffset: Integer };
+  /** for a send; a resend has those of its batch */
+  records?: PlayRecord[];
+}
+
+/** One command of a scenario. */
+export interface PlayStep {
+  line: number;
+  /** in canonical spelling */
+  command: string;
+  ok: boolean;
+  /** its part of the transcript */
+  text: string;
+  nowMs: Integer;
+  events: Event[];
+  /** empty for config */
+  brokers: PlayBroker[];
+  /** after producer and send: that producer's new state */
+  producer?: { name: string; id: number; acks: number; nextSeq: number };
+  /** after send and resend */
+  request?: PlayRequest;
+  /** after fetch */
+  fetch?: { offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[] };
+  /** after "show batch": its bytes, and its fields by their position in the file */
+  batch?: {
+    file: string; pos: number; hex: string;
+    fields: { name: string; pos: number; size: number; value: string }[];
+  };
+}
+
+/** What klog play prints with --format json. */
+export interface PlayShape {
+  /** there are no errors */
+  ok: boolean;
+  /** 0; 1 if something went wrong in the run; 2 if the script does not parse, and nothing ran */
+  exit: number;
+  errors: PlayError[];
+  /** the transcript */
+  text: string;
+  steps: PlayStep[];
+}
+
+export interface PlayResult extends PlayShape {
+  /** the transcript, UTF-8 */
+  bytes: Uint8Array;
+  /** the errors, one a line */
+  stderr: string;
+  elapsedMs: number;
+}
+
 /** Bytes of the program that have arrived, of the raw size. */
 export interface Progress {
   loaded: number;
@@ -517,6 +630,12 @@ export interface Klog {
    */
   inspect(bytes: ArrayBufferView | ArrayBufferLike, options?: InspectOptions,
     call?: CallOptions): Promise<InspectResult>;
+  /**
+   * Plays a scenario, given as text or as the bytes of a file. An error in the script is no
+   * rejection: see ok and errors.
+   */
+  play(script: string | ArrayBufferView | ArrayBufferLike, options?: PlayOptions,
+    call?: CallOptions): Promise<PlayResult>;
   /** an experiment of the lessons, on files of its own */
   experiment<Name extends ExperimentName>(name: Name, options?: Experiments[Name]["options"],
     call?: CallOptions): Promise<ExperimentResult<Name>>;

@@ -4,7 +4,7 @@
 import { makeGo } from "virtual:wasm-exec";
 
 import { viewOf } from "./bytes.js";
-import { callDemo, callExperiment, callInspect, callLine } from "./calls.js";
+import { callDemo, callExperiment, callInspect, callLine, callPlay } from "./calls.js";
 import { Engine } from "./engine.js";
 import { klogError } from "./error.js";
 import { readLoad } from "./given.js";
@@ -43,6 +43,7 @@ export async function loadKlog(options = {}) {
     dedupDemo: (flags, how) => callDemo(engine, "dedup", flags, how),
     recoveryDemo: (flags, how) => callDemo(engine, "recovery", flags, how),
     run: (line, how) => callLine(engine, line, how),
+    play: (script, options, how) => callPlay(engine, script, options, how),
     inspect: (bytes, flags, how) => callInspect(engine, bytes, flags, how),
     experiment: (name, options, how) => callExperiment(engine, name, options, how),
     stop: () => engine.stop(),

@@ -3,6 +3,7 @@
 //
 //	GET  /v1/demos              the demos and their flags, JSON
 //	GET  /v1/demos/{demo}       one run, golden text or JSON as Accept asks; flags as parameters
+//	POST /v1/play               the body is a scenario; its transcript, or JSON as Accept asks
 //	POST /v1/inspect            the body is a segment file; what klog dump tells of it, JSON
 //	GET  /openapi.json          all this for programs (openapi.json beside this file)
 //

@@ -12,7 +12,8 @@ import (
 // The limits of a request.
 const (
 	MaxQueryBytes   = 4 << 10 // of what stands behind "?", as sent
-	MaxSegmentBytes = 1 << 20 // of the body of POST /v1/inspect
+	MaxSegmentBytes = 1 << 20 // of the body of a POST
+	MaxPlayBytes    = 4 << 20 // of the log, and of the output, of POST /v1/play
 )
 
 // Cache lifetimes in seconds.
@@ -63,6 +64,7 @@ type route struct {
 var routes = []route{
 	{"/v1/demos", http.MethodGet, (*Handler).list},
 	{"/v1/demos/", http.MethodGet, (*Handler).run},
+	{"/v1/play", http.MethodPost, (*Handler).play},
 	{"/v1/inspect", http.MethodPost, (*Handler).inspect},
 	{"/openapi.json", http.MethodGet, (*Handler).description},
 }

@@ -19,7 +19,7 @@ func (h *Handler) inspect(w http.ResponseWriter, r *http.Request, _ string) answ
 	if _, ok := Negotiate(r.Header.Values("Accept"), kinds); !ok {
 		return notAcceptable(kinds)
 	}
-	data, wrong := segment(w, r)
+	data, wrong := readBody(w, r, api.BytesField, "; klog dump has no limit")
 	if wrong != nil {
 		return problem(*wrong)
 	}
@@ -46,12 +46,12 @@ func (h *Handler) inspect(w http.ResponseWriter, r *http.Request, _ string) answ
 // 128 MB in all, can hold twice.
 const maxReportBytes = 24 << 20
 
-// segment reads the body; of one that says it is too large, nothing. The request's own body stays
+// readBody reads the body; of one that says it is too large, nothing. The request's own body stays
 // where it is: the server looks at it to know whether to wait for the rest.
-func segment(w http.ResponseWriter, r *http.Request) ([]byte, *Problem) {
+func readBody(w http.ResponseWriter, r *http.Request, field, advice string) ([]byte, *Problem) {
 	tooLarge := &Problem{Status: http.StatusRequestEntityTooLarge, Reason: ReasonTooLong,
-		Field: api.BytesField, Detail: "the body is larger than " +
-			strconv.Itoa(MaxSegmentBytes) + " bytes; klog dump has no limit"}
+		Field: field, Detail: "the body is larger than " + strconv.Itoa(MaxSegmentBytes) +
+			" bytes" + advice}
 	if r.ContentLength > MaxSegmentBytes {
 		return nil, tooLarge
 	}
@@ -66,7 +66,7 @@ func segment(w http.ResponseWriter, r *http.Request) ([]byte, *Problem) {
 		return nil, tooLarge
 	}
 	// What the reader says of it names sockets, which are nobody's business.
-	broken := &Problem{Status: http.StatusBadRequest, Reason: ReasonBody, Field: api.BytesField,
+	broken := &Problem{Status: http.StatusBadRequest, Reason: ReasonBody, Field: field,
 		Detail: "the body did not arrive whole"}
 	var waited interface{ Timeout() bool }
 	if errors.As(err, &waited) && waited.Timeout() {

@@ -115,7 +115,7 @@ func TestTheDescriptionHasTheDemosAndTheirFlags(t *testing.T) {
 			t.Errorf("%s has the parameters %v, want %v", spec.Name, flags, want)
 		}
 	}
-	want := []string{string(httpapi.ReasonUnknown), api.CodeInvalidOption,
+	want := []string{string(httpapi.ReasonUnknown), api.CodeInvalidOption, "invalid-script",
 		string(httpapi.ReasonTooLong), string(httpapi.ReasonBody), string(httpapi.ReasonNotFound),
 		string(httpapi.ReasonMethod), string(httpapi.ReasonNotAcceptable), api.CodeFailed,
 		api.CodePanic}
@@ -179,7 +179,7 @@ func TestTheDescriptionHasTheAnswers(t *testing.T) {
 				}
 				seen[status+" "+kind] = true
 			}
-			body := func() *strings.Reader { return strings.NewReader("no batch") }
+			body := func() *strings.Reader { return strings.NewReader("# no batch") }
 			note(ask(method, path, body()))
 			note(ask(method, path, body(), "Accept", "application/json"))
 			note(ask(method, path, body(), "Accept", "image/png"))
@@ -210,7 +210,7 @@ func TestTheDescriptionHasTheAnswers(t *testing.T) {
 			}
 		}
 	}
-	if len(d.Paths) != len(demo.Specs())+3 {
+	if len(d.Paths) != len(demo.Specs())+4 {
 		t.Errorf("%d paths are described", len(d.Paths))
 	}
 }

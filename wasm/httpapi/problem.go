@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"fmt"
 	"net/http"
 	"strconv"
 
@@ -15,6 +16,7 @@ type Reason string
 const (
 	ReasonUnknown       Reason = "unknown-parameter"
 	ReasonInvalid       Reason = api.CodeInvalidOption
+	ReasonScript        Reason = "invalid-script"
 	ReasonTooLong       Reason = "too-long"
 	ReasonBody          Reason = "body" // it did not arrive whole
 	ReasonNotFound      Reason = "not-found"
@@ -29,12 +31,14 @@ const (
 //	{"type":"about:blank","title":"Bad Request","status":400,"reason":"invalid-option",
 //	 "field":"acks","detail":"invalid acks \"x\": use 0, 1 or all"}
 //
-// Field is a parameter, a header, "demo" or "bytes", where one is at fault; else it is left out.
+// Field is a parameter, a header, "demo", "script" or "bytes"; it is left out if none is at fault.
 type Problem struct {
 	Status int
 	Reason Reason
 	Field  string
 	Detail string
+
+	Line, Column int // in a script, from 1; 0 for other problems
 }
 
 func problem(p Problem) answer {
@@ -44,6 +48,9 @@ func problem(p Problem) answer {
 	body = field(body, "reason", string(p.Reason))
 	if p.Field != "" {
 		body = field(body, "field", p.Field)
+	}
+	if p.Line > 0 {
+		body = fmt.Appendf(body, `"line":%d,"column":%d,`, p.Line, p.Column)
 	}
 	body = append(cli.AppendString(append(body, `"detail":`...), p.Detail), "}\n"...)
 	a := answer{p.Status, http.Header{}, body}

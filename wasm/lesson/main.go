@@ -14,6 +14,7 @@
 //	                                           stderr: string}>
 //	klog.inspect(bytes, options)   -> Promise<{json: Uint8Array, bytes: Uint8Array, exit: number,
 //	                                           stderr: string}>
+//	klog.play(bytes, options)      -> as inspect
 //	klog.draw(name, options)       -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.version                   -> string
@@ -49,6 +50,9 @@ func main() {
 	}))
 	host.Set("inspect", bridge.Func("inspect", func(args []js.Value) (any, error) {
 		return inspect(argument(args, 0), argument(args, 1))
+	}))
+	host.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
+		return play(argument(args, 0), argument(args, 1))
 	}))
 	host.Set("draw", bridge.Func("draw", func(args []js.Value) (any, error) {
 		return drawn(argument(args, 0), argument(args, 1), engine.Draw)
@@ -145,6 +149,28 @@ func inspect(v, options js.Value) (any, error) {
 	return bridge.Object(map[string]any{
 		"json":   bridge.Bytes(result.JSON...),
 		"bytes":  bridge.Bytes(result.Text...),
+		"exit":   result.Exit,
+		"stderr": result.Stderr,
+	}), nil
+}
+
+// play plays a scenario; an error in the script is no rejection.
+func play(v, options js.Value) (any, error) {
+	sets, err := setsOf(options)
+	if err != nil {
+		return nil, err
+	}
+	script, err := bridge.BytesOf(v, func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	result, err := api.Play(script, sets)
+	if err != nil {
+		return nil, crossing(err)
+	}
+	return bridge.Object(map[string]any{
+		"json":   bridge.Bytes(result.JSON),
+		"bytes":  bridge.Bytes(result.Text),
 		"exit":   result.Exit,
 		"stderr": result.Stderr,
 	}), nil

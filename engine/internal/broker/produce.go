@@ -56,7 +56,7 @@ func (b *Broker) append(e *request.Entry, acks int16) (*hosted, error) {
 	if r.Err != nil {
 		return nil, r.Err
 	}
-	if !b.cfg.SkipSync {
+	if !b.cfg.SkipSync && h.FlushedEnd() <= r.Last {
 		if err := h.Flush(r.Last + 1); err != nil {
 			return nil, err
 		}

@@ -18,16 +18,15 @@ type Object []any
 // List is a JSON array.
 type List []any
 
-// Raw is JSON that is already encoded.
-type Raw []byte
+// Array is a JSON array whose items are encoded as they are added. It suits long ones.
+type Array []byte
 
-// Event returns the object for one event of a trace.
-func Event(e trace.Entry) Object {
-	o := Object{"step", e.Step, "type", e.Event.Type()}
-	for _, f := range e.Event.Fields() {
-		o = append(o, f.Name, f.Value)
+// Add adds an item.
+func (a *Array) Add(value any) {
+	if len(*a) > cap(*a)*3/4 { // append alone grows a large slice by only a quarter
+		*a = append(make(Array, 0, 2*cap(*a)), *a...)
 	}
-	return o
+	*a = Append(comma(*a, len(*a)), value)
 }
 
 // Append appends a value on one line. Integers beyond JavaScript's safe range become decimal
@@ -44,8 +43,15 @@ func Append(dst []byte, value any) []byte {
 		return AppendString(dst, v)
 	case bool:
 		return strconv.AppendBool(dst, v)
-	case Raw:
-		return append(dst, v...)
+	case Array:
+		return append(append(append(dst, '['), v...), ']')
+	case trace.Entry:
+		dst = AppendInt(append(dst, `{"step":`...), int64(v.Step))
+		dst = AppendString(append(dst, `,"type":`...), v.Event.Type())
+		for _, f := range v.Event.Fields() {
+			dst = Append(append(AppendString(append(dst, ','), f.Name), ':'), f.Value)
+		}
+		return append(dst, '}')
 	case []string:
 		dst = append(dst, '[')
 		for i, s := range v {
@@ -89,10 +95,18 @@ func AppendInt(dst []byte, n int64) []byte {
 // because JSON is printed on terminals too.
 func AppendString(dst []byte, s string) []byte {
 	dst = append(dst, '"')
-	for _, r := range s {
-		dst = AppendRune(dst, r)
+	plain := 0 // where the ASCII text that needs no escape begins
+	for i := 0; i < len(s); {
+		if c := s[i]; c >= ' ' && c <= '~' && c != '"' && c != '\\' {
+			i++
+			continue
+		}
+		r, size := utf8.DecodeRuneInString(s[i:])
+		dst = AppendRune(append(dst, s[plain:i]...), r)
+		i += size
+		plain = i
 	}
-	return append(dst, '"')
+	return append(append(dst, s[plain:]...), '"')
 }
 
 // AppendRune appends one character of a string, without quotes.

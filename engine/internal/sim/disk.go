@@ -43,7 +43,7 @@ func (n *Node) Disk() *crashfs.FS { return n.disk }
 // listSegments reads the list of segments at a moment when they are all durable.
 func (n *Node) listSegments() error {
 	files, err := n.Files()
-	n.segments, n.logBytes = nil, 0
+	n.segments, n.logBytes, n.stored = nil, 0, nil
 	for _, f := range files {
 		if base, ok := segment.ParseFileName(f.Name, segment.LogSuffix); ok {
 			n.segments = append(n.segments, Segment{base, f.Size, f.Size})
@@ -102,17 +102,18 @@ type Offsets struct{ Start, End, HighWatermark int64 }
 
 // Offsets returns the broker's offsets or, while it is down, those that it would start with.
 func (n *Node) Offsets() (Offsets, error) {
-	log := n.log
-	if log == nil {
-		var err error
-		log, err = partition.OpenReadOnly(n.reader(), n.cluster.cfg.Dir, partition.Config{})
+	if n.Up() {
+		return Offsets{n.log.Start(), n.log.LogEnd(), n.log.HighWatermark()}, nil
+	}
+	if n.stored == nil {
+		log, err := partition.OpenReadOnly(n.reader(), n.cluster.cfg.Dir, partition.Config{})
 		if err != nil {
 			return Offsets{}, err
 		}
 		defer log.Close()
-		n.cluster.work += n.logBytes + fileWork*int64(len(n.segments))
+		n.stored = &Offsets{log.Start(), log.LogEnd(), log.HighWatermark()}
 	}
-	return Offsets{log.Start(), log.LogEnd(), log.HighWatermark()}, nil
+	return *n.stored, nil
 }
 
 // Crash cuts the power. Of the unsynced changes, only the first keep bytes of the active segment

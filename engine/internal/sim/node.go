@@ -28,6 +28,7 @@ type Node struct {
 	fs       vfs.FS
 	segments []Segment
 	logBytes int64
+	stored   *Offsets // cached while the broker is down
 
 	// The running process; nil while down.
 	broker *broker.Broker

@@ -2,6 +2,7 @@
 package textfmt
 
 import (
+	"iter"
 	"strings"
 	"unicode"
 )
@@ -28,32 +29,48 @@ func Width(text string) int {
 // multiply the size of a table.
 const maxColumn = 40
 
-// Table returns the rows with aligned columns, indented by two spaces. align has one letter a
-// column: l for left, r for right.
-func Table(align string, rows [][]string) []string {
-	widths := make([]int, len(align))
-	for _, row := range rows {
-		for i, cell := range row {
-			if w := Width(cell); w <= maxColumn {
-				widths[i] = max(widths[i], w)
-			}
-		}
-	}
-	lines := make([]string, len(rows))
-	for n, row := range rows {
-		var b strings.Builder
-		for i, cell := range row {
-			pad := strings.Repeat(" ", max(0, widths[i]-Width(cell)))
-			if align[i] == 'r' {
-				b.WriteString("  " + pad + cell)
-			} else {
-				b.WriteString("  " + cell + pad)
-			}
-		}
-		lines[n] = strings.TrimRight(b.String(), " ")
-	}
-	return lines
+// Table is a table under construction. It stores its rows as text, so that it needs no more memory
+// than its output.
+type Table struct {
+	Align string // one letter a column: l for left, r for right
+	rows  strings.Builder
 }
+
+// Add adds a row. Cells must not contain tabs or newlines.
+func (t *Table) Add(cells ...string) { t.rows.WriteString(strings.Join(cells, "\t") + "\n") }
+
+// Size returns a lower bound for the bytes of the output.
+func (t *Table) Size() int { return t.rows.Len() }
+
+// Lines yields the rows with aligned columns, indented by two spaces.
+func (t *Table) Lines() iter.Seq[string] {
+	return func(yield func(string) bool) {
+		widths := make([]int, len(t.Align))
+		for row := range strings.Lines(t.rows.String()) {
+			for i, cell := range cells(row) {
+				if w := Width(cell); w <= maxColumn {
+					widths[i] = max(widths[i], w)
+				}
+			}
+		}
+		for row := range strings.Lines(t.rows.String()) {
+			line := ""
+			for i, cell := range cells(row) {
+				pad := strings.Repeat(" ", max(0, widths[i]-Width(cell)))
+				if t.Align[i] == 'r' {
+					line += "  " + pad + cell
+				} else {
+					line += "  " + cell + pad
+				}
+			}
+			if !yield(strings.TrimRight(line, " ")) {
+				return
+			}
+		}
+	}
+}
+
+func cells(row string) []string { return strings.Split(strings.TrimSuffix(row, "\n"), "\t") }
 
 // Fill replaces each {name} in template with value(name). {name:noun} adds the noun, in the plural
 // unless the value is 1. Values are not searched for placeholders.

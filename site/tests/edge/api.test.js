@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 
+import { englishGolden, examples } from "../support/scenarios.js";
 import { start, until } from "./edge.js";
 
 /** @type {Awaited<ReturnType<typeof start>>} */
@@ -41,6 +42,22 @@ test("the three demos are the golden output, byte for byte", async () => {
       section.lines.map((/** @type {any} */ line) => line.text).join("\n")).join("\n\n")}\n`,
     String(golden(name)));
   }
+});
+
+test("every example scenario, and an English demo, is the golden output", async () => {
+  for (const { file, lang, script, golden: want } of examples) {
+    const answer = await ask(`/v1/play?lang=${lang}`, { method: "POST", body: script });
+    assert.deepEqual(Buffer.from(await answer.arrayBuffer()), want, file);
+  }
+  const answer = await ask("/v1/demos/dedup?resend&lang=en");
+  assert.deepEqual(Buffer.from(await answer.arrayBuffer()), englishGolden("07-idem"));
+});
+
+test("a query as people type it revalidates against its canonical tag", async () => {
+  const first = await ask("/v1/demos/produce?acks=-1");
+  await first.arrayBuffer();
+  const headers = { "if-none-match": first.headers.get("etag") ?? "" };
+  assert.equal((await ask("/v1/demos/produce?acks=ALL", { headers })).status, 304);
 });
 
 test("who has the answer is told so, without an instance", async () => {

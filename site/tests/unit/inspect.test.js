@@ -255,8 +255,8 @@ test("wrong options are refused as a demo's are", async () => {
   const bytes = bytesOf("Kafka's own");
   /** @type {[Record<string, any>, string, RegExp][]} */
   const rows = [
-    [{ records: "yes" }, "records", /^invalid records "yes": use true or false$/],
-    [{ records: 1 }, "records", /^records is "1", allowed/],
+    [{ records: "maybe" }, "records", /^invalid records "maybe": use true or false$/],
+    [{ records: 2 }, "records", /^invalid records "2"/],
     [{ records: null }, "records", /null/],
     [{ record: true }, "record", /did you mean records\?$/],
     [{ name: "" }, "name", /^invalid name "": use the path/],

@@ -92,7 +92,7 @@ test("numbers past 53 bits are decimal strings, in both directions", async () =>
 test("bad options reject with name, code and field", async () => {
   /** @type {[Record<string, any>, string, RegExp][]} */
   const rows = [
-    [{ acks: "one" }, "acks", /"one", allowed is a whole number from -32768 to 32767/],
+    [{ acks: "one" }, "acks", /^invalid acks "one": use 0, 1 or all$/],
     [{ acks: 40000 }, "acks", /40000/],
     [{ batches: 0 }, "batches", /from 1 to 64/],
     [{ batches: 1.5 }, "batches", /1\.5/],
@@ -105,8 +105,8 @@ test("bad options reject with name, code and field", async () => {
     [{ ["\ud83d"]: 1 }, "\ud83d", /half of a surrogate pair/],
     [JSON.parse('{"__proto__": 1}'), "__proto__", /unknown/],
     [JSON.parse('{"constructor": 1}'), "constructor", /unknown/],
-    [{ nowMs: 2n ** 63n }, "nowMs", /allowed/],
-    [{ truncateTail: "yes" }, "truncateTail", /true or false/],
+    [{ nowMs: 2n ** 63n }, "nowMs", /use a whole number/],
+    [{ truncateTail: "maybe" }, "truncateTail", /true or false/],
     [{ truncateTail: null }, "truncateTail", /null/],
     [{ acks: () => 1 }, "acks", /function/],
     [{ acks: {} }, "acks", /object/],

@@ -67,7 +67,7 @@ test("without options nothing happens; wrong ones are refused by name", async ()
   for (const [options, field, message] of /** @type {[object, string, RegExp][]} */ ([
     [{ moves: "send,again:2" }, "moves", /^invalid moves "again:2": use send, .* or restart$/],
     [{ segmentBytes: 512 }, "segmentBytes", /^invalid segmentBytes "512": use 0 or 256$/],
-    [{ idempotent: 1 }, "idempotent", /^invalid idempotent "1": use true or false$/],
+    [{ idempotent: 2 }, "idempotent", /^invalid idempotent "2": use true or false$/],
     [{ move: "send" }, "move", /^unknown option "move", did you mean moves\?$/],
   ])) {
     const given = /** @type {ResendOptions} */ (options);

@@ -68,7 +68,7 @@ test("options that are wrong are refused by name, and the next call works", asyn
   for (const [options, field, message] of /** @type {[object, string, RegExp][]} */ ([
     [{ acks: 2 }, "acks", /^invalid acks "2": use 0, 1 or all$/],
     [{ acks: 0.5 }, "acks", /^acks is 0.5, allowed is a whole number/],
-    [{ syncFirst: 1 }, "syncFirst", /^invalid syncFirst "1": use true or false$/],
+    [{ syncFirst: 2 }, "syncFirst", /^invalid syncFirst "2": use true or false$/],
     [{ cut: "power" }, "cut", /^invalid cut "power": use receive, .* or answer$/],
     [{ cut: null }, "cut", /^cut is of type null/],
     [{ sync: true }, "sync", /^unknown option "sync"/],

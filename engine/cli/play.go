@@ -1,0 +1,210 @@
+package cli
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"path"
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/demo"
+	"kaenlog/engine/scenario"
+	"kaenlog/engine/vfs"
+)
+
+// PlayLang returns the option that selects the language of a scenario's transcript.
+func PlayLang() demo.Flag {
+	return demo.Flag{Name: "lang", JSON: "lang", Kind: demo.KindChoice, Choices: "en|th",
+		Default: "en", Help: "language of the transcript"}
+}
+
+var playSpec = demo.Spec{Name: "play", Commands: []string{"play"},
+	Summary: "plays a scenario: your own records, lost acks and crashes",
+	Flags: []demo.Flag{PlayLang(),
+		{Name: "check", JSON: "check", Kind: demo.KindPath, Use: "the path of a file",
+			Help: "compare the output with this file, and show the first difference"},
+		{Name: "export", JSON: "export", Kind: demo.KindPath,
+			Help: "write the resulting Kafka files to this new or empty directory"}}}
+
+const playNote = `FILE is a scenario, or - for standard input. Without it, you get a prompt.
+The exit status is 1 for a failed expect or --check, or an impossible command.
+It is 2 if the script does not parse, and nothing runs. One command a line:
+
+`
+
+// PlayErrors returns a scenario's errors as lines of the form FILE:LINE:COLUMN: MESSAGE.
+func PlayErrors(file string, s *scenario.Session) string {
+	var b strings.Builder
+	for _, e := range s.Errors() {
+		b.WriteString(OneLine(file+":"+e.Error()) + "\n")
+	}
+	return b.String()
+}
+
+func (env Env) play(w words) Result {
+	v, err := playSpec.Read(w.given)
+	if bad, ok := errors.AsType[*demo.FlagError](err); ok {
+		return wrong("play: "+flagMessage("--"+bad.Field, bad), usageLine(playSpec))
+	}
+	file, interactive := "-", len(w.paths) == 0 && env.Prompt != nil
+	if len(w.paths) > 0 {
+		file = w.paths[0]
+	}
+	switch {
+	case interactive && (w.json || v["check"] != ""), len(w.paths) == 0 && env.OpenScript == nil:
+		return wrong("play: FILE is missing", usageLine(playSpec))
+	case file == "-" && v["check"] == "-":
+		return wrong("play: standard input can be read only once", usageLine(playSpec))
+	case PathFault("FILE", file) != "":
+		return wrong("play: "+PathFault("FILE", file), usageLine(playSpec))
+	}
+	var r Result
+	if err := env.playInto(&r, file, interactive, w.json, v); err != nil {
+		r.Exit, r.Stderr = ExitFailed, r.Stderr+"klog: play: "+OneLine(err.Error())+"\n"
+	}
+	return r
+}
+
+func (env Env) playInto(r *Result, file string, interactive, json bool, v demo.Values) error {
+	export, err := env.exporter(v["export"]) // first, so that a session is not played in vain
+	if err != nil {
+		return err
+	}
+	o := scenario.Options{Thai: v["lang"] == "th", JSON: json}
+	if interactive {
+		s := scenario.NewSession(o)
+		return errors.Join(env.Prompt(s), export(s))
+	}
+	script, err := env.readFile(file, scenario.MaxScriptBytes+1)
+	if err != nil {
+		return err
+	}
+	if file == "-" {
+		file = "<stdin>"
+	}
+	s := scenario.Play(script, o)
+	r.Exit, r.Stderr = s.Exit(), PlayErrors(file, s)
+	if json {
+		r.Stdout = append(s.JSON(), '\n')
+	} else {
+		r.Stdout = []byte(s.Text())
+	}
+	if r.Exit == ExitWrong {
+		return nil
+	}
+	return errors.Join(export(s), env.compare(r.Stdout, v["check"]))
+}
+
+// readFile reads at most limit bytes of a file.
+func (env Env) readFile(typed string, limit int64) ([]byte, error) {
+	if env.OpenScript != nil {
+		f, err := env.OpenScript(typed)
+		if err != nil {
+			return nil, err
+		}
+		defer f.Close()
+		return io.ReadAll(io.LimitReader(f, limit))
+	}
+	fsys, name, err := env.Place(typed)
+	if err != nil {
+		return nil, err
+	}
+	data, err := vfs.ReadFile(fsys, name)
+	return data[:min(int64(len(data)), limit)], err
+}
+
+// compare returns the first difference between the output and a golden file, if one is named.
+func (env Env) compare(got []byte, golden string) error {
+	if golden == "" {
+		return nil
+	}
+	const longestLine = 1 << 16 // enough to show a line that the output lacks
+	want, err := env.readFile(golden, int64(len(got))+longestLine)
+	if err != nil || bytes.Equal(got, want) {
+		return err
+	}
+	at := 0
+	for at < len(got) && at < len(want) && got[at] == want[at] {
+		at++
+	}
+	start := bytes.LastIndexByte(got[:at], '\n') + 1
+	what := fmt.Sprintf("%s:%d: the output differs: expected %s, got %s", golden,
+		bytes.Count(got[:at], []byte("\n"))+1, excerpt(want, start, at), excerpt(got, start, at))
+	if at < len(want) && (want[at] == '\r' || at == 0 && want[at] >= 0xef) {
+		what += " (save the file as UTF-8 with LF line endings and no byte order mark)"
+	}
+	return errors.New(what)
+}
+
+// excerpt quotes the line that begins at start, or its part around at if it is long.
+func excerpt(text []byte, start, at int) string {
+	const around = 100
+	if start == len(text) {
+		return "nothing more"
+	}
+	line, end := text[max(start, at-around):min(len(text), at+around)], ""
+	if before, _, found := bytes.Cut(line, []byte("\n")); found {
+		line = before
+	} else if at == len(text) {
+		end = " without a final newline"
+	}
+	return strconv.Quote(string(line)) + end
+}
+
+// exporter checks that dir is new or empty, and returns a function that writes a session's files
+// there. It does nothing if dir is "".
+func (env Env) exporter(dir string) (func(*scenario.Session) error, error) {
+	if dir == "" {
+		return func(*scenario.Session) error { return nil }, nil
+	}
+	t, err := env.target(dir)
+	failure := func(err error) error {
+		if err == nil {
+			return nil
+		}
+		return errors.New("--export " + describe(t, err))
+	}
+	if err == nil {
+		err = requireEmpty(t.FS, t.Name)
+	}
+	return func(s *scenario.Session) error { return failure(export(s, t.FS, t.Name)) }, failure(err)
+}
+
+func requireEmpty(fsys vfs.FS, dir string) error {
+	entries, err := fsys.ReadDir(dir)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return nil
+	case len(entries) > 0:
+		return errors.New("it is not empty: use a new or empty directory")
+	}
+	return err
+}
+
+// export writes all of a session's files, or none. It overwrites nothing.
+func export(s *scenario.Session, fsys vfs.FS, dir string) (err error) {
+	files, err := s.Files()
+	if err == nil {
+		err = errors.Join(requireEmpty(fsys, dir), vfs.MkdirAllSync(fsys, dir))
+	}
+	var created []string
+	for i := 0; i < len(files) && err == nil; i++ {
+		var f vfs.File
+		name := path.Join(dir, files[i].Name)
+		if f, err = fsys.Create(name); err == nil {
+			created = append(created, name)
+			_, err = f.Append(files[i].Data)
+			err = errors.Join(err, f.Sync(), f.Close())
+		}
+	}
+	if err == nil {
+		return fsys.SyncDir(dir)
+	}
+	for _, name := range created {
+		_ = fsys.Remove(name) // the first error is the one to report
+	}
+	return err
+}

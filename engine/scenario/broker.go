@@ -1,0 +1,182 @@
+package scenario
+
+import (
+	"errors"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/segment"
+)
+
+func (s *Session) configure(c *command) *Error {
+	p := &s.config.Partition
+	for _, v := range c.values {
+		switch v.name {
+		case "fsync":
+			s.config.SkipSync = v.n == 0
+		case "segment.bytes":
+			p.SegmentBytes = v.n
+		case "segment.ms":
+			p.SegmentMs = v.n
+		case "segment.index.bytes":
+			p.IndexBytes = v.n
+		case "index.interval.bytes":
+			p.IndexIntervalBytes = v.n
+		case "max.message.bytes":
+			p.MaxMessageBytes = v.n
+		}
+	}
+	if c.has("fsync") && s.config.SkipSync {
+		s.print("broker", skipsSync)
+	}
+	return nil
+}
+
+func (s *Session) fsync(c *command) *Error {
+	log, unsynced := s.node().Log(), s.unsynced()
+	if log == nil {
+		return s.failure(c, sim.ErrDown)
+	}
+	if unsynced == 0 {
+		s.print("disk", nothingToSync)
+		return nil
+	}
+	s.print("disk", synced, unsynced)
+	return s.failure(c, log.Flush(log.LogEnd()))
+}
+
+func (s *Session) unsynced() int64 {
+	active := s.node().Active()
+	return active.Size - active.Synced
+}
+
+func (s *Session) roll(c *command) *Error {
+	log := s.node().Log()
+	switch {
+	case log == nil:
+		return s.failure(c, sim.ErrDown)
+	case log.TornBytes() > 0:
+		return s.impossible(c, errRollTorn)
+	case s.node().Active().Size == 0:
+		s.print("disk", emptySegment)
+	}
+	err := log.Roll()
+	s.tellRoll()
+	return s.failure(c, err)
+}
+
+// tellRoll says so if the command has started a new segment.
+func (s *Session) tellRoll() {
+	if len(s.node().Segments()) > max(s.step.segments, 1) {
+		s.print("disk", rolled, s.node().Active().Name())
+	}
+}
+
+func (s *Session) wait(c *command) *Error {
+	s.cluster.Wait(c.get("DURATION").n)
+	s.print("clock", clock, s.cluster.NowMs())
+	return nil
+}
+
+func (s *Session) crash(c *command) *Error {
+	unsynced := s.unsynced()
+	kept := min(c.get("--keep").n, unsynced)
+	if err := s.node().Crash(kept); err != nil {
+		return s.failure(c, err)
+	}
+	s.tellCrash(unsynced, kept)
+	return nil
+}
+
+func (s *Session) tellCrash(unsynced, kept int64) {
+	s.step.Emit(event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
+	switch {
+	case unsynced == 0:
+		s.print("power", crashLosesNothing)
+	case kept == 0:
+		s.print("power", crashLoses, unsynced)
+	default:
+		s.print("power", crashKeeps, kept, unsynced)
+	}
+}
+
+func (s *Session) tear(c *command) *Error {
+	active, n := s.node().Active(), c.get("BYTES").n
+	if !s.node().Up() && n > active.Size {
+		return s.impossible(c, errTear, n, active.Size)
+	}
+	if err := s.node().Damage(active.Size-n, nil); err != nil {
+		return s.failure(c, err)
+	}
+	s.step.Emit(event{"torn", "file", active.Name(), "from", active.Size, "to", active.Size - n})
+	s.print("disk", torn, active.Name(), active.Size, active.Size-n)
+	return nil
+}
+
+func (s *Session) flip(c *command) *Error {
+	active, pos := s.node().Active(), c.get("POSITION").n
+	switch {
+	case s.node().Up():
+		return s.failure(c, sim.ErrUp)
+	case active.Size == 0:
+		return s.impossible(c, errFlipEmpty)
+	case pos >= active.Size:
+		return s.impossible(c, errFlip, pos, active.Size-1)
+	}
+	data, err := s.node().ReadFile(active.Name())
+	if err != nil {
+		return s.failure(c, err)
+	}
+	field := fieldAt(data, int(pos))
+	data[pos] ^= 1
+	s.step.Emit(event{"flipped", "file", active.Name(), "pos", pos})
+	s.print("disk", flipped, pos, field, hexText([]byte{data[pos] ^ 1}), hexText(data[pos:pos+1]))
+	return s.failure(c, s.node().Damage(pos, data[pos:]))
+}
+
+func (s *Session) restart(c *command) *Error {
+	node := s.node()
+	if node.Up() {
+		if unsynced := s.unsynced(); unsynced > 0 {
+			s.print("broker", stopsAndSyncs, unsynced)
+		} else {
+			s.print("broker", stops)
+		}
+		if err := node.Stop(); err != nil {
+			return s.failure(c, err)
+		}
+		s.step.Emit(event{"stopped"})
+	}
+	if err := node.Start(); err != nil {
+		return s.failure(c, err)
+	}
+	log := node.Log()
+	if tail := log.TornBytes(); tail > 0 && c.has("--no-truncate") {
+		s.print("recovery", leavesTail, tail, node.Active().Size-tail)
+	} else if tail > 0 {
+		report, err := log.TruncateTail()
+		if err != nil {
+			return s.failure(c, err)
+		}
+		s.print("recovery", truncates, report.Kept, s.say(damage(report.Reason)), report.Dropped)
+	}
+	s.print("broker", starts, log.LogEnd(), len(node.Segments()))
+	for _, id := range log.ProducerIDs() {
+		s.print("window", rebuilt, id, s.window(id))
+	}
+	return nil
+}
+
+// damage says what is wrong with a stored batch.
+func damage(err error) message {
+	switch {
+	case errors.Is(err, batch.ErrOldMagic): // its cause is a CRC of the old format
+	case errors.Is(err, batch.ErrTorn):
+		return isIncomplete
+	case errors.Is(err, batch.ErrCRC):
+		return failsCRC
+	case errors.Is(err, segment.ErrOffsetOrder):
+		return isOutOfOrder
+	}
+	return hasBadHeader
+}

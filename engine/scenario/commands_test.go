@@ -1,0 +1,163 @@
+package scenario_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/scenario"
+)
+
+// A batch of one 1-byte value takes 69 bytes.
+func TestCommands(t *testing.T) {
+	const idempotent, unsynced = "producer p --idempotent; ", "config fsync=off; "
+	for story, script := range map[string]string{
+		"an empty log": "expect log-start=0 log-end=0 high-watermark=0 segments=1; " +
+			"fetch 0; expect error=NONE values= offsets=",
+		"acks=0 has a result on the broker's side": "send a; send b --acks 0; " +
+			"expect error=0 base-offset=1 verdict=APPEND",
+		"a refusal with acks=0, and the next request": idempotent +
+			"send a --acks 0 --seq 3; expect error=45 base-offset=-1; send b; expect log-end=1",
+		"a request to a broker that is down": "crash; send a; expect error=LOST verdict=NONE; " +
+			"fetch 0; expect error=LOST values=; restart; resend; expect log-end=1",
+		"a crash before the answer has no result": "send a --crash-after publish; " +
+			"expect error=LOST base-offset=-1 log-end=1",
+		"a crash after the answer has one": unsynced + "send a --crash-after answer; " +
+			"expect error=NONE base-offset=0 log-end=0",
+		"fsync=off passes the sync stage": unsynced + "send a --crash-after sync; expect log-end=0",
+		"fsync=off still publishes":       unsynced + "send a; expect high-watermark=1",
+		"a roll syncs":                    unsynced + "send a; roll; send b; crash; expect log-end=1",
+		"a clean stop syncs":              unsynced + "send a; restart; crash; expect log-end=1",
+		"keep counts across batches": unsynced + "send a; send b; send c; crash --keep 138; " +
+			"restart --no-truncate; send d; fetch 0; expect values=a,b,d",
+		"keep stops at what there is": unsynced + "send a; crash --keep 999; expect log-end=1",
+		"a lost batch leaves the window": unsynced + idempotent +
+			"send a; crash; restart; resend; expect verdict=APPEND",
+		"tear removes whole batches too": "send a; send b; crash; tear 69; expect log-end=1; " +
+			"tear 1; restart; expect log-end=0",
+		"two flips cancel": "send a; crash; flip 67; flip 67; restart; expect log-end=1",
+		"the CRC does not cover the base offset": "send a; crash; flip 7; restart; " +
+			"fetch 0; expect offsets=1",
+		"an empty segment does not roll": "roll; send a; roll; roll; expect segments=2",
+		"a segment rolls by age": "config segment.ms=1000; send a; wait 1s; send b; " +
+			"expect segments=1; wait 1ms; send c; expect segments=2",
+		"a segment rolls when its index is full": "config segment.index.bytes=24 " +
+			"index.interval.bytes=1; send a; send b; send c; expect segments=2",
+		"size limits": "config max.message.bytes=70 segment.bytes=69; send a; send ab; " +
+			"expect error=RECORD_LIST_TOO_LARGE; send abc; expect error=MESSAGE_TOO_LARGE log-end=1",
+		"a fetch skips the start of a batch": "send a b c; send d; fetch 1 --max-bytes 1; " +
+			"expect values=b,c offsets=1,2",
+		"a fetch outside the log": "send a; fetch -1; expect error=1; fetch 2; expect error=1; " +
+			"fetch 1; expect error=NONE values= base-offset=0",
+		"from leaves the current producer": idempotent + "producer q --idempotent; " +
+			"send a --from p; send b; send c --from p --seq 0; expect verdict=DUPLICATE base-offset=0",
+		"a refused seq leaves the counter": idempotent + "send a --seq 5; send b; expect error=NONE",
+		"an accepted seq moves it": idempotent + "send a --drop request; send b --drop request; " +
+			"send c --seq 0; send d; expect error=NONE log-end=2",
+		"resend keeps the old producer id": idempotent + "send a; " + idempotent +
+			"resend; expect verdict=DUPLICATE",
+		"resend keeps acks and can fail too": "send a --acks 2; resend --drop ack; expect error=21",
+	} {
+		t.Run(story, func(t *testing.T) { passes(t, script) })
+	}
+}
+
+func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
+	for _, c := range []struct {
+		exit         int
+		script, want string
+	}{
+		{2, "send a; ; snd b", `3:1: unknown command "snd": did you mean send?`},
+		{2, "launch B", `1:1: unknown command "launch": use config, producer, send,`},
+		{2, "send ชา --dorp ack", `1:9: unknown option "--dorp": did you mean --drop? (if it is`},
+		{2, "send a —dorp ack", `1:8: unknown option "—dorp": did you mean --drop?`},
+		{2, "roll --now", `1:6: unknown option "--now": use roll`},
+		{2, "send a --drop", `1:8: --drop needs a value: use request or ack`},
+		{2, "send a --from --acks 1", `1:8: --from needs a value`},
+		{2, "send a --acks most", `1:15: invalid --acks "most": use 0, 1 or all`},
+		{2, "send a --seq -1", `1:14: invalid --seq "-1": use a whole number from 0 to 2147483647`},
+		{2, "restart --no-truncate=no", `1:23: --no-truncate takes no value`},
+		{2, "send --drop ack", `1:1: missing RECORD: use send RECORD...`},
+		{2, `send a="b c`, `1:8: this quote is not closed`},
+		{2, `send "C:\dir"`, `1:9: unknown escape: write \\ for a backslash`},
+		{2, "send a = b", `1:8: remove the spaces around =`},
+		{2, "send a --drop request --crash-after sync", `1:37: a dropped request reaches no stage`},
+		{2, "config fsync off", `1:8: write fsync=VALUE`},
+		{2, "config segment_bytes=1", `1:8: unknown name "segment_bytes": did you mean segment.bytes?`},
+		{2, "config segment.bytes=0", `1:22: invalid segment.bytes "0": use a whole number from 1`},
+		{2, "send a; config fsync=off", `2:1: config must come before all other commands`},
+		{2, "wait 5", `1:6: invalid DURATION "5": use a duration such as 500ms`},
+		{2, "wait 99999999d", `1:6: invalid DURATION`},
+		{2, "fetch", `1:1: missing OFFSET: use fetch OFFSET [--max-bytes N]`},
+		{2, "crash 5", `1:7: unexpected "5": use crash [--keep BYTES]`},
+		{2, "show batch", `1:1: missing OFFSET: use show batch OFFSET`},
+		{2, "show log 1", `1:10: unexpected 1: use show log`},
+		{2, "expect error=OOPS", `1:14: invalid error "OOPS": use NONE, LOST, PENDING, or`},
+		{2, "expect values=a,,b", `1:15: invalid values "a,,b": use a list such as`},
+		{1, "tear 1; send a", `1:1: tear needs the broker to be down: put crash before it`},
+		{1, "send a; flip 1", `2:1: flip needs the broker to be down`},
+		{1, "crash; crash", `2:1: crash needs a running broker: put restart before it`},
+		{1, "crash; fsync", `2:1: fsync needs a running broker`},
+		{1, "crash; roll", `2:1: roll needs a running broker`},
+		{1, "send a; crash; tear 70", `3:1: cannot remove 70 bytes: the last segment has only 69`},
+		{1, "send a; crash; flip 69", `3:1: the last segment has no byte 69: use a position from 0`},
+		{1, "crash; flip 0", `2:1: the last segment is empty`},
+		{1, "send a; crash; tear 1; restart --no-truncate; roll", `5:1: the log ends in damaged`},
+		{1, "resend", `1:1: there is nothing to resend`},
+		{1, "send a; resend 2", `2:1: there is no batch 2: use a number from 1 to 1`},
+		{1, "producer till; send a --from Till", `2:1: there is no producer Till: did you mean till?`},
+		{1, "send a --seq 1", `1:1: --seq needs a producer id`},
+		{1, "show batch 0", `1:1: no batch holds offset 0`},
+		{1, "send a; expect log-end=1 verdict=none", `2:26: verdict: expected NONE, got APPEND`},
+		{1, `send ""; fetch 0; expect values=null`, `3:15: values: expected null, got ""`},
+		{1, `fetch 0; expect values=""`, `2:15: values: expected "", got no records`},
+		{1, "expect values=", `1:15: values: there has been no fetch yet`},
+		{1, "expect error=NONE", `1:14: error: there has been no send yet`},
+	} {
+		s, thai := play(c.script, scenario.Options{}), play(c.script, scenario.Options{Thai: true})
+		if errs := s.Errors(); s.Exit() != c.exit || len(errs) != 1 ||
+			!strings.HasPrefix(errs[0].Error(), c.want) || (s.Text() == "") != (c.exit == 2) {
+			t.Errorf("%q: exit %d, %v, want %s", c.script, s.Exit(), errs, c.want)
+		} else if thai.Exit() != c.exit || thai.Errors()[0].Message == errs[0].Message {
+			t.Errorf("%q in Thai: %v", c.script, thai.Errors())
+		}
+	}
+}
+
+func TestARunGoesOnAfterAFailedExpectButNotAfterAnImpossibleCommand(t *testing.T) {
+	s := play("expect log-end=1; send a; tear 1; send b", scenario.Options{})
+	if len(s.Errors()) != 2 || !strings.Contains(s.Text(), "> send a") ||
+		strings.Contains(s.Text(), "> send b") {
+		t.Errorf("%v in\n%s", s.Errors(), s.Text())
+	}
+}
+
+func TestASessionSurvivesBadLines(t *testing.T) {
+	s := scenario.NewSession(scenario.Options{})
+	for _, c := range []struct{ line, want string }{
+		{"sned a", "1:1: unknown command"}, {"config fsync=off", "acknowledges"}, {"# a comment", ""},
+		{"tear 1", "4:1: tear needs"}, {"send a", "page cache"}, {"expect log-end=2", "FAILED"},
+		{"expect log-end=1", "  ok\n"},
+	} {
+		got, err := s.Run(c.line)
+		if err != nil {
+			got = err.Error()
+		}
+		if !strings.Contains(got, c.want) || strings.HasPrefix(got, ">") {
+			t.Errorf("%q: got %q, want %q", c.line, got, c.want)
+		}
+	}
+}
+
+func TestCompletion(t *testing.T) {
+	s := play("producer till; producer bar", scenario.Options{})
+	for line, want := range map[string]string{
+		"re": "resend restart", "SEND a --d": "--drop", "send a --drop ": "request ack",
+		"send a --from t": "till", "show ": "log producers files batch", "nothing ": "",
+		"expect log-end=1 log": "log-start= log-end=", "expect verdict=d": "verdict=DUPLICATE",
+	} {
+		if got := s.Complete(line); !slices.Equal(got, strings.Fields(want)) {
+			t.Errorf("%q: got %q, want %q", line, got, want)
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package scenario
+
+// Errors in the text of a script.
+var (
+	errEncoding = message{"the file's encoding is not UTF-8: save it as UTF-8",
+		"encoding ของ file ไม่ใช่ UTF-8 ให้บันทึกใหม่เป็น UTF-8"}
+	errUTF16 = message{"the file's encoding is damaged UTF-16: save it as UTF-8",
+		"encoding ของ file เป็น UTF-16 ที่เสีย ให้บันทึกใหม่เป็น UTF-8"}
+	errQuote = message{`this quote is not closed: add a " at the end of the text`,
+		`ยังไม่ได้ปิดเครื่องหมายคำพูด ให้เติม " ท้ายข้อความ`}
+	errEscape = message{`unknown escape: write \\ for a backslash, or use \", \n, \t, \xFF or \u0E01`,
+		`ไม่รู้จัก escape นี้ ให้เขียน backslash เป็น \\ หรือใช้ \", \n, \t, \xFF, \u0E01`}
+
+	errCommand   = message{"unknown command {0}", "ไม่รู้จักคำสั่ง {0}"}
+	errOption    = message{"unknown option {0}", "ไม่รู้จัก option {0}"}
+	errSetting   = message{"unknown name {0}", "ไม่รู้จักชื่อ {0}"}
+	didYouMean   = message{": did you mean {0}?", " หมายถึง {0} หรือเปล่า"}
+	useOneOf     = message{": use {0}", " ให้ใช้ {0}"}
+	quoteIfValue = message{" (if it is a value, put it in double quotes)",
+		" (ถ้าเป็น value ให้ใส่ในเครื่องหมายคำพูด)"}
+
+	errInvalid  = message{"invalid {0} {1}: use {2}", "{0} เป็น {1} ไม่ได้ ให้ใช้ {2}"}
+	errNoValue  = message{"{0} needs a value: use {1}", "{0} ต้องมีค่าตามหลัง ให้ใช้ {1}"}
+	errSwitch   = message{"{0} takes no value", "{0} ไม่ต้องมีค่าตามหลัง"}
+	errMissing  = message{"missing {0}: use {1}", "ขาด {0} ให้ใช้ {1}"}
+	errExtra    = message{"unexpected {0}: use {1}", "มี {0} เกินมา ให้ใช้ {1}"}
+	errNoEquals = message{"write {0}=VALUE, without spaces around =",
+		"ให้เขียน {0}=VALUE โดยไม่เว้นวรรครอบ ="}
+	errLoneEquals = message{"remove the spaces around =, or put it in double quotes",
+		"ให้ลบช่องว่างรอบ = หรือใส่ไว้ในเครื่องหมายคำพูด"}
+	errLateConfig = message{"config must come before all other commands",
+		"config ต้องมาก่อนคำสั่งอื่นทั้งหมด"}
+	errDropAndCrash = message{"a dropped request reaches no stage: remove --drop or --crash-after",
+		"request ที่หายจะไปไม่ถึงขั้นไหนเลย ให้ลบ --drop หรือ --crash-after ออก"}
+
+	useInt      = message{"a whole number", "จำนวนเต็ม"}
+	useAtLeast  = message{"a whole number from {0} up", "จำนวนเต็มตั้งแต่ {0} ขึ้นไป"}
+	useRange    = message{"a whole number from {0} to {1}", "จำนวนเต็มตั้งแต่ {0} ถึง {1}"}
+	useName     = message{"a name of 1 to 255 bytes", "ชื่อยาว 1 ถึง 255 byte"}
+	useDuration = message{"a duration such as 500ms, 30s, 5m, 2h or 7d, up to 36500d",
+		"ระยะเวลา เช่น 500ms, 30s, 5m, 2h หรือ 7d ไม่เกิน 36500d"}
+	useError = message{"NONE, LOST, PENDING, or the name or number of a Kafka error",
+		"NONE, LOST, PENDING หรือชื่อหรือเลข error ของ Kafka"}
+	useValues = message{`a list such as tea,"khao soi","",null`,
+		`รายการ เช่น tea,"khao soi","",null`}
+	useOffsets = message{"a list such as 0,1,2", "รายการ เช่น 0,1,2"}
+)
+
+// Limits.
+var (
+	errScriptSize = message{"the script exceeds the limit of {0}", "script ใหญ่เกินขีดจำกัด {0}"}
+	errCommands   = message{"the script exceeds the limit of {0} commands",
+		"script ยาวเกินขีดจำกัด {0} คำสั่ง"}
+	errLogSize    = message{"the log exceeds the limit of {0}", "log ใหญ่เกินขีดจำกัด {0}"}
+	errOutputSize = message{"the output exceeds the limit of {0}", "output ใหญ่เกินขีดจำกัด {0}"}
+	errWork       = message{"the bytes sent and read exceed the limit of {0}: " +
+		"resend, fetch or restart less often",
+		"ข้อมูลที่ส่งและอ่านรวมกันเกินขีดจำกัด {0} ให้ลด resend, fetch หรือ restart ลง"}
+)
+
+// Errors in a run.
+var (
+	errDown = message{"{0} needs a running broker: put restart before it",
+		"{0} ใช้ได้ตอน broker ทำงานอยู่เท่านั้น ให้ restart ก่อน"}
+	errUp = message{"{0} needs the broker to be down: put crash before it",
+		"{0} ใช้ได้ตอน broker ดับเท่านั้น ให้ crash ก่อน"}
+	errNoProducer = message{"there is no producer {0}: start it with producer {0}",
+		"ไม่มี producer ชื่อ {0} ให้เริ่มด้วย producer {0} ก่อน"}
+	errMeantProducer = message{"there is no producer {0}: did you mean {1}?",
+		"ไม่มี producer ชื่อ {0} หมายถึง {1} หรือเปล่า"}
+	errSeq = message{"--seq needs a producer id: start one with producer NAME --idempotent",
+		"--seq ต้องมี producer id ให้เริ่มด้วย producer NAME --idempotent ก่อน"}
+	errNothingSent = message{"there is nothing to resend: put send before it",
+		"ยังไม่มีอะไรให้ส่งซ้ำ ให้ send ก่อน"}
+	errNoSuchSend = message{"there is no batch {0}: use a number from 1 to {1}",
+		"ไม่มี batch {0} ให้ใช้เลข 1 ถึง {1}"}
+	errRollTorn = message{"the log ends in damaged bytes: put restart before roll",
+		"ท้าย log ยังมี byte ที่เสียอยู่ ให้ restart ก่อน roll"}
+	errTear = message{"cannot remove {0:byte}: the last segment has only {1}",
+		"ตัด {0} byte ไม่ได้ เพราะ segment สุดท้ายมีแค่ {1} byte"}
+	errFlip = message{"the last segment has no byte {0}: use a position from 0 to {1}",
+		"segment สุดท้ายไม่มี byte {0} ให้ใช้ตำแหน่ง 0 ถึง {1}"}
+	errFlipEmpty = message{"the last segment is empty: send and sync a batch first",
+		"segment สุดท้ายยังว่าง ให้ส่ง batch และ sync ก่อน"}
+	errNoBatch = message{"no batch holds offset {0}: show log lists the offsets",
+		"ไม่มี batch ที่ offset {0} ดู offset ที่มีได้ด้วย show log"}
+
+	errExpect   = message{"{0}: expected {1}, got {2}", "{0}: คาดว่า {1} แต่ได้ {2}"}
+	errTooEarly = message{"{0}: there has been no {1} yet", "{0}: ยังไม่เคย {1}"}
+	noRecords   = message{"no records", "ไม่มี record"}
+)

@@ -1,0 +1,49 @@
+package scenario_test
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"kaenlog/engine/scenario"
+)
+
+// Invariants, for any bytes:
+//  1. Nothing panics, and the JSON is valid.
+//  2. Every error has a position, and a script that does not parse runs nothing.
+//  3. The transcript is printable UTF-8.
+//  4. The commands that the transcript repeats are a script with the same transcript.
+func FuzzPlay(f *testing.F) {
+	for _, script := range examples(f) {
+		f.Add(script, false)
+	}
+	f.Add([]byte(clean), true)
+	f.Fuzz(func(t *testing.T, script []byte, thai bool) {
+		o := scenario.Options{Thai: thai, JSON: true, MaxBytes: 1 << 20}
+		s := scenario.Play(script, o)
+		var r result
+		if data := s.JSON(); !json.Valid(data) {
+			t.Fatalf("invalid JSON: %s", data)
+		} else if json.Unmarshal(data, &r) != nil {
+			return // an offset beyond 2^53 is a string
+		}
+		for _, e := range s.Errors() {
+			if e.Line < 1 || e.Column < 1 || e.Message == "" || s.Exit() == 2 && s.Text() != "" {
+				t.Fatalf("%+v after\n%s", e, s.Text())
+			}
+		}
+		if !utf8.ValidString(s.Text()) ||
+			strings.ContainsFunc(s.Text(), func(r rune) bool { return r < ' ' && r != '\n' }) {
+			t.Fatalf("unprintable: %q", s.Text())
+		}
+		var echo []string
+		for _, step := range r.Steps {
+			echo = append(echo, step.Command)
+		}
+		o.MaxBytes = 0
+		if again := scenario.Play([]byte(strings.Join(echo, "\n")), o); again.Text() != s.Text() {
+			t.Fatalf("%v:\n%s\nwant\n%s", again.Errors(), again.Text(), s.Text())
+		}
+	})
+}

@@ -1,0 +1,140 @@
+package scenario
+
+import (
+	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/textfmt"
+)
+
+// message is a template in English and Thai. {0} is the first argument, and {0:byte} counts a noun:
+// see textfmt.Fill.
+type message struct{ en, th string }
+
+// language picks one side of a message.
+type language struct{ thai bool }
+
+// say fills in a message. Arguments are strings, int or int64.
+func (l language) say(m message, args ...any) string {
+	template := m.en
+	if l.thai {
+		template = m.th
+	}
+	return textfmt.Fill(template, func(index string) string {
+		switch v := args[index[0]-'0'].(type) {
+		case int:
+			return itoa(int64(v))
+		case int64:
+			return itoa(v)
+		default:
+			return v.(string)
+		}
+	})
+}
+
+// or writes "a|b|c" as "a, b or c".
+func (l language) or(choices string) string {
+	return option.Or(choices, l.say(message{"or", "หรือ"}))
+}
+
+// Requests.
+var (
+	verbatim    = message{"{0}", "{0}"}
+	offsetRange = message{"offsets {0}..{1}", "offset {0}..{1}"}
+
+	startsPlain = message{"{0} starts without a producer id, acks={1}",
+		"{0} เริ่มทำงานโดยไม่มี producer id, acks={1}"}
+	startsWithID = message{"{0} starts with producer id {1}, acks={2}",
+		"{0} เริ่มทำงานด้วย producer id {1}, acks={2}"}
+	restartsWithID = message{"{0} restarts with the new producer id {1} and seq 0, acks={2}",
+		"{0} restart แล้วได้ producer id ใหม่ {1} เริ่มนับ seq จาก 0, acks={2}"}
+	sends = message{"{0} sends batch {1}: {2:record}{3}, {4} bytes, acks={5}",
+		"{0} ส่ง batch {1}: {2} record{3}, {4} byte, acks={5}"}
+	resends = message{"{0} resends batch {1}: {2:record}{3}, {4} bytes, acks={5}",
+		"{0} ส่ง batch {1} ซ้ำ: {2} record{3}, {4} byte, acks={5}"}
+
+	requestDropped = message{"drops the request", "request หายระหว่างทาง"}
+	brokerDown     = message{"is down, so the request is lost", "ดับอยู่ request จึงไปไม่ถึง"}
+	reads          = message{"reads the request", "อ่าน request แล้ว"}
+	assigns        = message{"assigns {0}", "แจก {0} แล้ว"}
+	appends        = message{"APPEND at {0}", "APPEND ที่ {0}"}
+	appendsInOrder = message{"APPEND at {0}: seq {1} is the next one expected",
+		"APPEND ที่ {0}: seq {1} ตรงกับที่รออยู่"}
+	appendsAgain = message{"APPEND at {0}: without a producer id, a retry looks new",
+		"APPEND ที่ {0}: ไม่มี producer id จึงไม่รู้ว่าเป็นของซ้ำ"}
+	duplicate = message{"DUPLICATE: the window has seq {0} at {1}; nothing is written",
+		"DUPLICATE: หน้าต่างมี seq {0} อยู่ที่ {1} แล้ว จึงไม่เขียนซ้ำ"}
+	sequenceGap = message{"{0}: expected seq {1}, got {2}, which leaves a gap",
+		"{0}: รอ seq {1} แต่ได้ {2} แปลว่ามี record หายไป"}
+	notInWindow = message{"{0}: expected seq {1}, got {2}, and it is not in the window",
+		"{0}: รอ seq {1} แต่ได้ {2} และไม่มี batch นี้ในหน้าต่าง"}
+	evicts = message{"{0}, which evicts {1}", "{0} ส่วน {1} หลุดออกไป"}
+
+	refusesAcks        = message{"acks must be 0, 1 or all", "acks ต้องเป็น 0, 1 หรือ all"}
+	refusesMessageSize = message{"the batch exceeds max.message.bytes",
+		"batch ใหญ่เกิน max.message.bytes"}
+	refusesSegmentSize = message{"the batch exceeds segment.bytes", "batch ใหญ่เกิน segment.bytes"}
+	refusesTornTail    = message{"the log ends in damaged bytes; restart truncates them",
+		"ท้าย log ยังมี byte ที่เสียอยู่ ต้อง restart เพื่อตัดทิ้งก่อน"}
+
+	writtenAndSynced = message{"{0} bytes at position {1}, synced; log end {2}",
+		"เขียน {0} byte ที่ตำแหน่ง {1} และ sync แล้ว · log end {2}"}
+	writtenToCache = message{"{0} bytes at position {1}, in the page cache only; log end {2}",
+		"เขียน {0} byte ที่ตำแหน่ง {1} แต่ยังอยู่แค่ใน page cache · log end {2}"}
+
+	ackSuccess = message{"success, base offset {0}", "สำเร็จ ได้ base offset {0}"}
+	ackError   = message{"error {1}, {0}", "error {1}, {0}"}
+	ackUnasked = message{"none, because acks=0", "ไม่มี เพราะ acks=0"}
+	ackDropped = message{"dropped: the producer cannot tell what happened",
+		"หายระหว่างทาง producer จึงไม่รู้ผล"}
+	ackMissing = message{"none: the producer cannot tell what happened",
+		"ไม่มา producer จึงไม่รู้ผล"}
+
+	fetched = message{"reads {0:record}; high watermark {1}",
+		"อ่านได้ {0} record · high watermark {1}"}
+	outOfRange = message{"OFFSET_OUT_OF_RANGE: a fetch can start at offsets {0} to {1}",
+		"OFFSET_OUT_OF_RANGE: เริ่ม fetch ได้ที่ offset {0} ถึง {1}"}
+)
+
+// The broker and its disk.
+var (
+	skipsSync = message{"acknowledges a batch without waiting for fsync",
+		"ตอบ ack โดยไม่รอ fsync"}
+	synced        = message{"syncs {0:byte}", "sync แล้ว {0} byte"}
+	nothingToSync = message{"everything is synced already", "sync ครบอยู่แล้ว"}
+	rolled        = message{"syncs the old segment and starts {0}",
+		"sync segment เดิม แล้วขึ้น segment ใหม่ {0}"}
+	emptySegment = message{"the active segment is empty, so it stays",
+		"segment ปัจจุบันยังว่าง จึงใช้อันเดิมต่อ"}
+	clock = message{"is now {0}", "ตอนนี้คือ {0}"}
+
+	crashLosesNothing = message{"fails; everything written was synced",
+		"ไฟดับ แต่ที่เขียนไว้ sync ครบแล้ว"}
+	crashLoses = message{"fails and loses {0:unsynced byte}", "ไฟดับ {0} byte ที่ยังไม่ sync หายไป"}
+	crashKeeps = message{"fails; the disk keeps {0} of {1:unsynced byte}",
+		"ไฟดับ ส่วนที่ยังไม่ sync {1} byte รอดมา {0} byte"}
+	torn    = message{"{0} shrinks from {1} to {2:byte}", "{0} สั้นลงจาก {1} เหลือ {2} byte"}
+	flipped = message{"byte {0} ({1}) changes from 0x{2} to 0x{3}",
+		"byte {0} ({1}) เปลี่ยนจาก 0x{2} เป็น 0x{3}"}
+
+	stops         = message{"stops cleanly", "ปิดตามปกติ"}
+	stopsAndSyncs = message{"syncs {0:byte} and stops cleanly", "sync {0} byte แล้วปิดตามปกติ"}
+	starts        = message{"starts with log end {0} and {1:segment}",
+		"เปิดแล้ว · log end {0}, {1} segment"}
+	rebuilt   = message{"{1} is rebuilt for producer id {0}", "สร้างใหม่ได้ {1} ของ producer id {0}"}
+	truncates = message{"the batch at position {0} {1}; truncates {2:byte} from there",
+		"batch ที่ตำแหน่ง {0} {1} จึงตัดทิ้ง {2} byte ตั้งแต่ตรงนั้น"}
+	leavesTail = message{"is skipped: {0:unreadable byte} stay from position {1} on",
+		"ข้ามไป ยังเหลือ {0} byte ที่อ่านไม่ได้ ตั้งแต่ตำแหน่ง {1}"}
+	isIncomplete = message{"is incomplete", "ไม่ครบ"}
+	failsCRC     = message{"fails its CRC check", "มี CRC ไม่ตรง"}
+	isOutOfOrder = message{"has an offset out of order", "มี offset ผิดลำดับ"}
+	hasBadHeader = message{"has an invalid header", "มี header ผิดรูปแบบ"}
+
+	segmentSize   = message{"{0}, {1:byte}", "{0}, {1} byte"}
+	batchPlace    = message{"{0}, {1:byte} at position {2}", "{0}, {1} byte ที่ตำแหน่ง {2}"}
+	batchIs       = message{"(the batch {0})", "(batch {0})"}
+	stateSynced   = message{"synced", "sync แล้ว"}
+	stateDamaged  = message{"damaged", "เสีย"}
+	unsyncedBytes = message{"{0} in the page cache only", "{0} byte ยังอยู่แค่ใน page cache"}
+	noWindows     = message{"is down, so it has no windows", "ดับอยู่ จึงไม่มีหน้าต่างกันซ้ำ"}
+	noProducers   = message{"none has started yet", "ยังไม่มี"}
+)

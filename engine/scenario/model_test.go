@@ -1,0 +1,147 @@
+package scenario_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// The model predicts a scenario from the rules in the manual. It uses no package of the engine: its
+// log is a list of batches, and a batch's size is arithmetic.
+
+type modelProducer struct{ id, nextSeq int } // id is -1 without idempotence
+
+type modelBatch struct {
+	producer, seq int
+	values        []string // of 4 bytes, and unique in the scenario
+}
+
+func (b *modelBatch) size() int { return 61 + 11*len(b.values) }
+
+type stored struct {
+	*modelBatch
+	offset int
+}
+
+type model struct {
+	fsync        bool
+	segmentBytes int
+
+	up       bool
+	segments [][]stored
+	synced   int              // bytes of the last segment
+	tail     int              // unreadable bytes after its last batch
+	windows  map[int][]stored // by producer id, oldest first
+}
+
+func (m *model) active() []stored { return m.segments[len(m.segments)-1] }
+
+func sizeOf(batches []stored) (size int) {
+	for _, b := range batches {
+		size += b.size()
+	}
+	return size
+}
+
+func (m *model) values() (all []string) {
+	for _, b := range slices.Concat(m.segments...) {
+		all = append(all, b.values...)
+	}
+	return all
+}
+
+func (m *model) roll() {
+	if len(m.active()) > 0 {
+		m.segments, m.synced = append(m.segments, nil), 0
+	}
+}
+
+// shorten keeps the first size bytes of the last segment.
+func (m *model) shorten(size int) {
+	batches := m.active()
+	for sizeOf(batches) > size {
+		batches = batches[:len(batches)-1]
+	}
+	m.segments[len(m.segments)-1], m.tail, m.synced = batches, size-sizeOf(batches), size
+}
+
+func (m *model) crash(keep int) {
+	m.up = false
+	m.shorten(min(m.synced+keep, sizeOf(m.active())+m.tail))
+}
+
+func (m *model) restart(truncate bool) {
+	if truncate {
+		m.tail = 0
+	}
+	m.up, m.synced, m.windows = true, sizeOf(m.active())+m.tail, map[int][]stored{}
+	for _, segment := range slices.Backward(m.segments) {
+		for _, b := range segment {
+			m.remember(b)
+		}
+		if len(segment) > 0 {
+			break
+		}
+	}
+}
+
+func (m *model) remember(b stored) {
+	window := append(m.windows[b.producer], b)
+	m.windows[b.producer] = window[max(0, len(window)-5):]
+}
+
+// judge returns an error or the base offset that a batch gets, and whether it is new.
+func (m *model) judge(b *modelBatch) (err string, offset int, isNew bool) {
+	if b.producer >= 0 {
+		expected := 0
+		for _, old := range m.windows[b.producer] {
+			if old.modelBatch == b {
+				return "NONE", old.offset, false
+			}
+			expected = old.seq + len(old.values)
+		}
+		if b.seq != expected {
+			return "OUT_OF_ORDER_SEQUENCE_NUMBER", -1, false
+		}
+	}
+	if m.tail > 0 {
+		return "KAFKA_STORAGE_ERROR", -1, false
+	}
+	return "NONE", len(m.values()), true
+}
+
+// produce returns the broker's result for a request with a fault such as "--drop ack".
+func (m *model) produce(b *modelBatch, fault string) (err string, offset int) {
+	if !m.up || fault == "--drop request" {
+		return "LOST", -1
+	}
+	stage, crashes := strings.CutPrefix(fault, "--crash-after ")
+	err, offset, isNew := m.judge(b)
+	if isNew && stage != "receive" && stage != "assign" {
+		if sizeOf(m.active())+b.size() > m.segmentBytes {
+			m.roll()
+		}
+		m.segments[len(m.segments)-1] = append(m.active(), stored{b, offset})
+		m.remember(stored{b, offset})
+		if m.fsync && stage != "page-cache" {
+			m.synced = sizeOf(m.active())
+		}
+	}
+	if crashes {
+		m.crash(0)
+	}
+	if crashes && stage != "answer" {
+		return "LOST", -1
+	}
+	return err, offset
+}
+
+// expectations returns the lines that check the whole log against the model.
+func (m *model) expectations() []string {
+	var offsets []string
+	for i := range m.values() {
+		offsets = append(offsets, fmt.Sprint(i))
+	}
+	return []string{"fetch 0", fmt.Sprintf("expect values=%s offsets=%s segments=%d",
+		strings.Join(m.values(), ","), strings.Join(offsets, ","), len(m.segments))}
+}

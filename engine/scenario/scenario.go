@@ -1,0 +1,147 @@
+// Package scenario plays small text scripts against the engine and describes what happens.
+//
+//	producer till --idempotent
+//	send table3="khao soi" table8=tea --drop ack
+//	resend
+//	expect verdict=DUPLICATE base-offset=0 log-end=2
+//
+// A script is decoded (decode.go), split into words (lex.go), checked against the command table
+// (commands.go, parse.go), and run on the simulator. The same script always gives the same bytes.
+// site/docs/scenario-reference.md describes the language.
+package scenario
+
+import (
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/sim"
+)
+
+// The limits of a scenario.
+const (
+	MaxScriptBytes = 1 << 20
+	MaxCommands    = 10_000
+	MaxBytes       = 64 << 20 // of the log, and of the output
+)
+
+// workFactor times the size limit bounds the bytes that a scenario sends, reads and copies.
+const workFactor = 64
+
+// Options control a run.
+type Options struct {
+	Thai     bool  // the transcript and errors are in Thai instead of English
+	JSON     bool  // collect what Session.JSON needs; that then counts as the output
+	MaxBytes int64 // a lower limit for the log and the output; 0 is MaxBytes
+}
+
+// The codes of an Error.
+const (
+	CodeSyntax     = "syntax"     // the script does not parse
+	CodeLimit      = "limit"      // it exceeds a limit
+	CodeImpossible = "impossible" // a command cannot run in this state
+	CodeExpect     = "expect"     // an expectation does not hold
+)
+
+// Error is a problem at one place in a script. An error that the broker returns is not one: it is
+// part of the transcript.
+type Error struct {
+	Line, Column int // from 1; columns count code points
+	Code         string
+	Message      string
+}
+
+// Error implements error.
+func (e *Error) Error() string {
+	return strconv.Itoa(e.Line) + ":" + strconv.Itoa(e.Column) + ": " + e.Message
+}
+
+// Session is a scenario in progress.
+//
+// Concurrency: one goroutine at a time.
+type Session struct {
+	language
+	options Options
+	parser  parser
+
+	config    sim.Config
+	cluster   *sim.Cluster // nil until the first command after config
+	producers []*client    // in the order in which they first started
+	byName    map[string]*client
+	current   *client
+	sends     []sent
+	last      results
+
+	step     step   // the command that is running
+	text     []byte // the transcript
+	steps    jsonenc.Array
+	errors   []*Error
+	rejected bool // the script did not parse
+	spent    bool // a limit was reached
+}
+
+// NewSession returns a session in which nothing has happened yet.
+func NewSession(o Options) *Session {
+	if o.MaxBytes <= 0 || o.MaxBytes > MaxBytes {
+		o.MaxBytes = MaxBytes
+	}
+	s := &Session{language: language{o.Thai}, options: o, byName: map[string]*client{}}
+	s.parser.language = s.language
+	s.config = sim.Config{NowMs: sim.StartMs, Trace: &s.step}
+	return s
+}
+
+// Play parses a whole script and then runs it. Nothing runs if it does not parse. The run goes on
+// after a failed expectation, and stops at any other error.
+func Play(script []byte, o Options) *Session {
+	s := NewSession(o)
+	commands, errs := s.parser.script(script)
+	s.errors, s.rejected = errs, len(errs) > 0
+	for _, c := range commands {
+		before := len(s.errors)
+		s.run(c)
+		if len(s.errors) > before && s.errors[len(s.errors)-1].Code != CodeExpect {
+			break
+		}
+	}
+	return s
+}
+
+// Run runs one more line, as at a prompt, and returns what the transcript says below the command.
+//
+// Errors: *Error if the line does not parse or cannot run. The session is then as it was, unless
+// the code is CodeLimit, after which it takes no more commands.
+func (s *Session) Run(line string) (string, error) {
+	if s.spent {
+		return "", s.errors[len(s.errors)-1]
+	}
+	s.parser.line++
+	c, err := s.parser.command(line)
+	if err != nil {
+		return "", err
+	}
+	if c == nil {
+		return "", nil
+	}
+	before := len(s.errors)
+	s.run(c)
+	if n := len(s.errors); n > before && s.errors[n-1].Code != CodeExpect {
+		return "", s.errors[n-1]
+	}
+	_, text, _ := strings.Cut(s.step.text.String(), "\n")
+	return text, nil
+}
+
+// Text returns the transcript.
+func (s *Session) Text() string { return string(s.text) }
+
+// Errors returns what went wrong, in order.
+func (s *Session) Errors() []*Error { return s.errors }
+
+// Exit returns the exit status: 0, 1 if something went wrong in the run, or 2 if nothing ran.
+func (s *Session) Exit() int {
+	if s.rejected {
+		return 2
+	}
+	return min(len(s.errors), 1)
+}

@@ -1,0 +1,244 @@
+package scenario
+
+import (
+	"fmt"
+	"iter"
+	"strings"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/layout"
+	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/producer"
+)
+
+// show reads the files and not the broker, so that it also works on a damaged log while the broker
+// is down.
+func (s *Session) show(c *command) *Error {
+	switch c.get("WHAT").text {
+	case "log":
+		return s.failure(c, s.showLog())
+	case "files":
+		return s.failure(c, s.showFiles())
+	case "batch":
+		return s.showBatch(c)
+	}
+	s.showProducers()
+	return nil
+}
+
+// batches yields the batches in a segment's bytes by position, damaged or not. The last may be the
+// rest of the file that is not a whole batch, which can be shorter than a header.
+func batches(data []byte) iter.Seq2[int, batch.Batch] {
+	return func(yield func(int, batch.Batch) bool) {
+		for pos := 0; pos < len(data); {
+			size, err := batch.StoredSize(data[pos:], int64(len(data)-pos))
+			if err != nil {
+				size = int64(len(data) - pos)
+			}
+			if !yield(pos, data[pos:pos+int(size)]) {
+				return
+			}
+			pos += int(size)
+		}
+	}
+}
+
+func (s *Session) showLog() error {
+	for _, segment := range s.node().Segments() {
+		data, err := s.node().ReadFile(segment.Name())
+		if err != nil {
+			return err
+		}
+		s.print("segment", segmentSize, segment.Name(), segment.Size)
+		table := newTable("rrrrrll", "pos", "size", "offsets", "producer", "seq", "state", "records")
+		for pos, b := range batches(data) {
+			if table.Add(s.logRow(segment, pos, b)...); s.overflows(table.Size()) {
+				return nil
+			}
+		}
+		if len(data) > 0 {
+			s.printTable(table)
+		}
+	}
+	return nil
+}
+
+func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch) []string {
+	row := []string{itoa(int64(pos)), itoa(int64(len(b))), "-", "-", "-", s.say(stateSynced), ""}
+	if err := batch.CheckStored(b); err != nil {
+		row[5], row[6] = s.say(stateDamaged), s.say(batchIs, s.say(damage(err)))
+		return row
+	}
+	row[2] = itoa(b.BaseOffset()) + ".." + itoa(b.LastOffset())
+	if b.HasProducerID() {
+		row[3], row[4] = itoa(b.ProducerID()), producer.Range(b.BaseSequence(), b.LastSequence())
+	}
+	if int64(pos+len(b)) > segment.Synced {
+		row[5] = "page cache"
+	}
+	var records []string
+	for it := b.Records(); it.Next(); {
+		records = append(records, recordText(it.Record().Key, it.Record().Value))
+	}
+	row[6] = strings.Join(records, " ")
+	return row
+}
+
+func (s *Session) showFiles() error {
+	files, err := s.node().Files()
+	table := newTable("lrl", "file", "bytes")
+	for _, f := range files {
+		row := []string{f.Name, itoa(f.Size), ""}
+		if n := s.unsynced(); n > 0 && f.Name == s.node().Active().Name() {
+			row[2] = s.say(unsyncedBytes, n)
+		}
+		table.Add(row...)
+	}
+	s.printTable(table)
+	return err
+}
+
+// showProducers lists the script's producers, and the old ids that the broker still remembers.
+func (s *Session) showProducers() {
+	if len(s.producers) == 0 {
+		s.print("producer", noProducers)
+		return
+	}
+	log := s.node().Log()
+	table := newTable("lrrrl", "producer", "acks", "id", "next seq", "window")
+	listed := map[int64]bool{}
+	for _, p := range s.producers {
+		row := []string{p.name, acksText(p.acks), "-", "-", "-"}
+		if id := p.Producer.ID; p.Idempotent() {
+			row[2], row[3], listed[id] = itoa(id), itoa(int64(p.Producer.BaseSequence)), true
+			if log != nil {
+				row[4] = s.window(id)
+			}
+		}
+		table.Add(row...)
+	}
+	if log == nil {
+		s.print("broker", noWindows)
+	} else {
+		for _, id := range log.ProducerIDs() {
+			if !listed[id] {
+				table.Add("-", "-", itoa(id), "-", s.window(id))
+			}
+		}
+	}
+	s.printTable(table)
+}
+
+func (s *Session) showBatch(c *command) *Error {
+	offset := c.get("OFFSET").n
+	found, err := s.findBatch(offset)
+	if err != nil {
+		return s.failure(c, err)
+	}
+	if found == nil {
+		return s.impossible(c, errNoBatch, offset)
+	}
+	s.print("segment", batchPlace, found.file, len(found.bytes), found.pos)
+	if err := batch.CheckStored(found.bytes); err != nil {
+		s.print("batch", damage(err))
+	}
+	table := newTable("rlll", "pos", "field", "bytes", "value")
+	var list jsonenc.Array
+	for f := range fields(found.bytes) {
+		const shown = 8
+		pos, hex := found.pos+f.From, hexText(found.bytes[f.From:][:min(f.Size, shown)])
+		if f.Size > shown {
+			hex += " …"
+		}
+		if table.Add(itoa(int64(pos)), f.Name, hex, fieldText(f)); s.options.JSON {
+			list.Add(jsonenc.Object{"name", f.Name, "pos", pos, "size", f.Size, "value", fieldText(f)})
+		}
+		if s.overflows(table.Size() + len(list)) {
+			return nil
+		}
+	}
+	s.printTable(table)
+	s.describe("batch", func() jsonenc.Object {
+		return jsonenc.Object{"file", found.file, "pos", found.pos,
+			"hex", fmt.Sprintf("%x", []byte(found.bytes)), "fields", list}
+	})
+	return nil
+}
+
+// storedBatch is a batch in a file.
+type storedBatch struct {
+	file  string
+	pos   int
+	bytes batch.Batch
+}
+
+// findBatch returns the batch that holds an offset, or nil. A damaged batch that follows the
+// offsets before it counts too, whatever its header says.
+func (s *Session) findBatch(offset int64) (*storedBatch, error) {
+	segments := s.node().Segments()
+	i := len(segments) - 1
+	for i > 0 && segments[i].Base > offset {
+		i--
+	}
+	data, err := s.node().ReadFile(segments[i].Name())
+	next := segments[i].Base
+	for pos, b := range batches(data) {
+		first, last := next, next
+		if len(b) >= batch.HeaderSize {
+			first, last = b.BaseOffset(), b.LastOffset()
+		}
+		if first <= offset && offset <= last || offset == next && batch.CheckStored(b) != nil {
+			return &storedBatch{segments[i].Name(), pos, b}, nil
+		}
+		next = last + 1
+	}
+	return nil, err
+}
+
+// fields yields a batch's fields, as far as they can be read.
+func fields(b batch.Batch) iter.Seq[layout.Field] {
+	return func(yield func(layout.Field) bool) {
+		w := layout.Walk{Bytes: b}
+		for records := w.Header(); ; records-- {
+			for _, f := range w.Fields {
+				if !yield(f) {
+					return
+				}
+			}
+			if records <= 0 || w.Err != nil {
+				return
+			}
+			w.Fields, w.Owner = w.Fields[:0], w.Owner[:0]
+			w.Record()
+		}
+	}
+}
+
+// fieldAt returns the name of the field at a position of a segment, or "?".
+func fieldAt(data []byte, at int) string {
+	for pos, b := range batches(data) {
+		if at >= pos+len(b) {
+			continue
+		}
+		for f := range fields(b) {
+			if at < pos+f.From+f.Size {
+				return f.Name
+			}
+		}
+		break
+	}
+	return "?"
+}
+
+func fieldText(f layout.Field) string {
+	switch v := f.Value.(type) {
+	case int64:
+		return itoa(v)
+	case string:
+		return quote([]byte(v))
+	}
+	return "null"
+}
+
+func hexText(b []byte) string { return fmt.Sprintf("% x", b) }

@@ -1,0 +1,83 @@
+package main
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// startPrompt runs klog play on a new terminal, and waits for its first prompt.
+func startPrompt(t *testing.T, args ...string) (*exec.Cmd, *os.File) {
+	person, program := terminal(t, 120)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	t.Cleanup(cancel)
+	cmd := exec.CommandContext(ctx, "klog", append([]string{"play"}, args...)...)
+	cmd.Env = append(cmd.Environ(), "TERM=xterm")
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = program, program, program
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
+	if err := cmd.Start(); err != nil {
+		t.Fatal(err)
+	}
+	program.Close() // so that reading ends with the command
+	press(t, person, "", "help lists the commands", "> ")
+	return cmd, person
+}
+
+// press types keys, and reads until the terminal has shown the wanted texts in order.
+func press(t *testing.T, person *os.File, keys string, want ...string) {
+	t.Helper()
+	if _, err := person.WriteString(keys); err != nil {
+		t.Fatal(err)
+	}
+	shown := ""
+	for buf := make([]byte, 4096); len(want) > 0; {
+		if _, after, ok := strings.Cut(shown, want[0]); ok {
+			shown, want = after, want[1:]
+			continue
+		}
+		n, err := person.Read(buf)
+		if shown += string(buf[:n]); err != nil {
+			t.Fatalf("after %q the terminal shows %q, want %q (%v)", keys, shown, want, err)
+		}
+	}
+}
+
+func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
+	export := filepath.Join(t.TempDir(), "out")
+	cmd, person := startPrompt(t, "--export", export)
+	press(t, person, "sen\tชาเย็น --d\ta\t\r", "dropped: the producer", "> ")
+	press(t, person, "\x1b[A\r", "APPEND at offset 1", "> ")
+	press(t, person, "tear 1\r", "put crash before it", "> ")
+	press(t, person, "z", "z")
+	press(t, person, "\x03", "^C", "> ")
+	press(t, person, "help cr\t\r", "crash [--keep BYTES]", "> ")
+	press(t, person, "fetch 0\r", "1  null  ชาเย็น", "> ")
+	press(t, person, "\x04")
+	if err := cmd.Wait(); err != nil {
+		t.Fatal(err)
+	}
+	if out, err := exec.Command("klog", "verify", export).Output(); err != nil ||
+		!strings.Contains(string(out), "batches 2") {
+		t.Errorf("the export: %s (%v)", out, err)
+	}
+}
+
+func TestASignalAtThePromptLeavesTheTerminalUsable(t *testing.T) {
+	cmd, person := startPrompt(t)
+	press(t, person, "z", "z")
+	if err := cmd.Process.Signal(syscall.SIGTERM); err != nil || cmd.Wait() == nil {
+		t.Fatal("the signal did not end it: ", err)
+	}
+	const usable = unix.ECHO | unix.ICANON | unix.ISIG
+	if mode, err := unix.IoctlGetTermios(int(person.Fd()), unix.TCGETS); err != nil ||
+		mode.Lflag&usable != usable {
+		t.Errorf("%+v, %v", mode, err)
+	}
+}

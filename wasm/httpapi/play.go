@@ -1,0 +1,54 @@
+package httpapi
+
+import (
+	"fmt"
+	"net/http"
+
+	"kaenlog/engine/cli"
+	"kaenlog/engine/demo"
+	"kaenlog/engine/scenario"
+)
+
+const scriptField = "script"
+
+var playSpec = demo.Spec{Flags: []demo.Flag{cli.PlayLang()}}
+
+// play answers POST /v1/play.
+func (h *Handler) play(w http.ResponseWriter, r *http.Request, _ string) answer {
+	flags, wrong := ParseQuery(playSpec, r.URL.RawQuery)
+	if wrong != nil {
+		return problem(*wrong)
+	}
+	kind, ok := Negotiate(r.Header.Values("Accept"), runKinds)
+	if !ok {
+		return notAcceptable(runKinds)
+	}
+	script, wrong := readBody(w, r, scriptField, ", the 1 MiB limit of a script")
+	if wrong != nil {
+		return problem(*wrong)
+	}
+	v, _ := playSpec.Read(flags.sets)
+	s := scenario.Play(script, scenario.Options{Thai: v["lang"] == "th", JSON: kind == kindJSON,
+		MaxBytes: MaxPlayBytes})
+	for _, e := range s.Errors() {
+		p := Problem{Status: http.StatusBadRequest, Reason: ReasonScript, Field: scriptField,
+			Line: e.Line, Column: e.Column,
+			Detail: fmt.Sprintf("line %d, column %d: %s", e.Line, e.Column, e.Message)}
+		switch e.Code {
+		case scenario.CodeLimit:
+			p.Status, p.Reason = http.StatusRequestEntityTooLarge, ReasonTooLong
+			return problem(p)
+		case scenario.CodeSyntax:
+			return problem(p)
+		}
+	}
+	a := answer{http.StatusOK, http.Header{}, nil}
+	if kind == kindJSON {
+		a.body = append(s.JSON(), '\n')
+	} else {
+		a.body = []byte(s.Text())
+	}
+	a.header.Set("Content-Type", kind)
+	a.header.Set("Cache-Control", "no-store")
+	return a
+}

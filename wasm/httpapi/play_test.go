@@ -1,0 +1,46 @@
+package httpapi_test
+
+import (
+	"strings"
+	"testing"
+
+	"kaenlog/engine/scenario"
+	"kaenlog/wasm/httpapi"
+)
+
+func TestPlayReturnsWhatTheCommandLinePrints(t *testing.T) {
+	ask := serve(t, httpapi.New("b1"))
+	const script = "send ชา\nexpect log-end=2\n"
+	want := scenario.Play([]byte(script), scenario.Options{Thai: true, JSON: true})
+	for accept, body := range map[string]string{
+		"*/*": want.Text(), "application/json": string(want.JSON()) + "\n",
+	} {
+		r := ask("POST", "/v1/play?lang=TH", strings.NewReader(script), "Accept", accept)
+		if r.status != 200 || string(r.body) != body || r.header.Get("Cache-Control") != "no-store" {
+			t.Errorf("Accept %s: %d %s", accept, r.status, r.body)
+		}
+	}
+}
+
+func TestPlayRefusesBadScriptsAndLimitsByName(t *testing.T) {
+	ask := serve(t, httpapi.New("b1"))
+	big := "send " + strings.Repeat("x", 900_000) + "\n"
+	for _, c := range []struct {
+		query, script string
+		status        int
+		want          string
+	}{
+		{"", "send a\n wait 5", 400,
+			`"reason":"invalid-script","field":"script","line":2,"column":7,"detail":"line 2, column 7`},
+		{"?lang=fr", "", 400, `"field":"lang"`},
+		{"", big + big, 413, "the 1 MiB limit of a script"},
+		{"", strings.Repeat("roll\n", 10_001), 413, "limit of 10,000 commands"},
+		{"", big + strings.Repeat("resend\n", 4), 413, "the log exceeds the limit of 4 MiB"},
+		{"", big + strings.Repeat("fetch 0\n", 4), 413, "the output exceeds the limit of 4 MiB"},
+	} {
+		r := ask("POST", "/v1/play"+c.query, strings.NewReader(c.script))
+		if r.status != c.status || !strings.Contains(string(r.body), c.want) {
+			t.Errorf("got %d %.200s, want %d %s", r.status, r.body, c.status, c.want)
+		}
+	}
+}
