@@ -27,6 +27,9 @@ var parts = []part{
 	{"many", "produce with sync, 16 producers", func(b *bench) ([]measure.Row, error) {
 		return b.synced(16)
 	}},
+	{"release", "produce beside the first release", (*bench).besideRelease},
+	{"scenario", "scenarios of 1,000 and 10,000 commands", (*bench).scenarios},
+	{"replay", "a scenario of 50 commands in wasm", (*bench).replay},
 	{"append", "segment append", (*bench).appends},
 	{"visit", "visiting every record", (*bench).visits},
 	{"recovery", "recovery scan", (*bench).recoveries},

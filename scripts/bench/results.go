@@ -41,6 +41,13 @@ const notes = `
   each CRC and parses each record. The library only decompresses the same payloads from memory.
 - **produce** takes a batch as a producer sends it, with acks 1: CRC and every record are checked,
   offsets are stamped on a copy, it is appended, synced, and only then answered.
+- **the first release** is commit c8adfba. The same small program is built against each version,
+  and the two take turns. "From a frame" is Partition.Serve without a sync: CPU time alone.
+- **scenarios** repeat sends, lost acks, retries, fetches, expectations and rolls, and produce text
+  and JSON. Memory is all bytes allocated. A crash copies the simulated disk and a restart scans the
+  active segment, so with them the cost of a command grows with the log.
+- **warm wasm** is the median of 200 calls of klog.play() in Node after 50 others, with a crash
+  and a restart in the script, including the parsing of its JSON.
 - **behind a mutex**: both logs want each entry's number from their caller, so writing and
   counting go together. Each write is synced there, as is their default.
 - **every record visited**: key, value, timestamp and offset are looked at. With the CRC on,

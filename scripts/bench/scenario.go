@@ -1,0 +1,99 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"runtime"
+	"strings"
+
+	"kaenlog/engine/scenario"
+	"kaenlog/scripts/bench/measure"
+	"kaenlog/scripts/internal/tree"
+)
+
+// script returns a scenario of n commands, a multiple of 50.
+func script(n int, restarts bool) []byte {
+	var lines []string
+	for end := 0; len(lines) < n; {
+		lines = append(lines, "producer till --idempotent")
+		for range 9 {
+			lines = append(lines, `send table3="khao soi" table8=tea --drop ack`, "resend",
+				"send table5=coffee", fmt.Sprint("fetch ", end), `expect values="khao soi",tea,coffee`)
+			end += 3
+		}
+		if restarts {
+			lines = append(lines, "roll", "crash", "restart", "wait 30s")
+		} else {
+			lines = append(lines, "roll", "fsync", "expect error=NONE", "wait 30s")
+		}
+	}
+	return []byte(strings.Join(lines, "\n"))
+}
+
+func play(script []byte) error {
+	s := scenario.Play(script, scenario.Options{JSON: true})
+	if s.Exit() != 0 || len(s.JSON()) == 0 {
+		return fmt.Errorf("the scenario failed: %v", s.Errors())
+	}
+	return nil
+}
+
+// allocated returns the bytes that playing a script allocates.
+func allocated(script []byte) (float64, error) {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	err := play(script)
+	runtime.ReadMemStats(&after)
+	return float64(after.TotalAlloc - before.TotalAlloc), err
+}
+
+func (b *bench) scenarios() (rows []measure.Row, err error) {
+	for _, restarts := range []bool{false, true} {
+		small, large := script(1000, restarts), script(10_000, restarts)
+		t, err := b.compare(5, 1, once("small", func() error { return play(small) }),
+			once("large", func() error { return play(large) }))
+		little, errSmall := allocated(small)
+		much, errLarge := allocated(large)
+		if err := errors.Join(err, errSmall, errLarge); err != nil {
+			return nil, err
+		}
+		what, target := " a scenario of 10,000 commands", 12.0
+		if restarts {
+			what += ", with a crash and a restart in every 50"
+		}
+		const beside = "itself with 1,000"
+		rows = append(rows, measure.Row{What: "time of" + what, Beside: beside,
+			Here: rounded(t.Op(1)), There: rounded(t.Op(0)), Ratio: t.Speed(0, 1), Reach: target,
+			AtMost: true}, measure.Row{What: "memory of" + what, Beside: beside,
+			Here: fmt.Sprintf("%.1f MB", much/1e6), There: fmt.Sprintf("%.1f MB", little/1e6),
+			Ratio: exactly(much / little), Reach: target, AtMost: true})
+	}
+	return rows, nil
+}
+
+func exactly(v float64) measure.Spread { return measure.Spread{Median: v, Least: v, Most: v} }
+
+// replay builds the site, and times klog.play() of its module in Node.
+func (b *bench) replay() ([]measure.Row, error) {
+	at, errDir := b.below("replay")
+	module, errRoot := tree.Root()
+	if err := errors.Join(errDir, errRoot); err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(at)
+	root := filepath.Join(module, "..", "..")
+	if err := b.command(root, "go", "run", "./scripts/site", "build", "-out", at).Run(); err != nil {
+		return nil, err
+	}
+	node := b.command(root, "node", "site/tests/bench/bench-play.js", string(script(50, true)))
+	node.Env = append(os.Environ(), "DIST="+at)
+	out, err := node.Output()
+	var ms measure.Spread
+	if err == nil {
+		_, err = fmt.Sscan(string(out), &ms.Median, &ms.Least, &ms.Most)
+	}
+	return []measure.Row{{What: "a scenario of 50 commands in warm wasm", Beside: "–", Here: "–",
+		There: "–", Ratio: ms, Unit: " ms", Reach: 16, AtMost: true}}, err
+}
