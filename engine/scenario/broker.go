@@ -80,15 +80,15 @@ func (s *Session) wait(c *command) *Error {
 
 func (s *Session) crash(c *command) *Error {
 	unsynced := s.unsynced()
-	kept := min(c.get("--keep").n, unsynced)
-	if err := s.node().Crash(kept); err != nil {
+	if err := s.node().Crash(c.get("--keep").n); err != nil {
 		return s.failure(c, err)
 	}
-	s.tellCrash(unsynced, kept)
+	s.tellCrash(unsynced, c.get("--keep").n)
 	return nil
 }
 
-func (s *Session) tellCrash(unsynced, kept int64) {
+func (s *Session) tellCrash(unsynced, keep int64) {
+	kept := min(keep, unsynced)
 	s.step.Emit(event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
 	switch {
 	case unsynced == 0:
@@ -102,7 +102,11 @@ func (s *Session) tellCrash(unsynced, kept int64) {
 
 func (s *Session) tear(c *command) *Error {
 	active, n := s.node().Active(), c.get("BYTES").n
-	if !s.node().Up() && n > active.Size {
+	switch {
+	case s.node().Up() || n <= active.Size:
+	case active.Size == 0:
+		return s.impossible(c, errEmptySegment)
+	default:
 		return s.impossible(c, errTear, n, active.Size)
 	}
 	if err := s.node().Damage(active.Size-n, nil); err != nil {
@@ -119,7 +123,7 @@ func (s *Session) flip(c *command) *Error {
 	case s.node().Up():
 		return s.failure(c, sim.ErrUp)
 	case active.Size == 0:
-		return s.impossible(c, errFlipEmpty)
+		return s.impossible(c, errEmptySegment)
 	case pos >= active.Size:
 		return s.impossible(c, errFlip, pos, active.Size-1)
 	}
@@ -129,7 +133,8 @@ func (s *Session) flip(c *command) *Error {
 	}
 	field := fieldAt(data, int(pos))
 	data[pos] ^= 1
-	s.step.Emit(event{"flipped", "file", active.Name(), "pos", pos})
+	s.step.Emit(event{"flipped", "file", active.Name(), "pos", pos, "field", field,
+		"from", int64(data[pos] ^ 1), "to", int64(data[pos])})
 	s.print("disk", flipped, pos, field, hexText([]byte{data[pos] ^ 1}), hexText(data[pos:pos+1]))
 	return s.failure(c, s.node().Damage(pos, data[pos:]))
 }

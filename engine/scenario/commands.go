@@ -24,6 +24,7 @@ var (
 	acksOption       = param{name: "--acks", kind: kindAcks, hint: "A"}
 	dropOption       = param{name: "--drop", kind: kindChoice, hint: "request|ack"}
 	crashAfterOption = param{name: "--crash-after", kind: kindChoice, hint: sim.StageNames}
+	keepOption       = param{name: "--keep", kind: kindInt, hint: "BYTES"}
 )
 
 var specs = []spec{
@@ -45,20 +46,20 @@ var specs = []spec{
 		args:    []param{{name: "NAME", kind: kindName}},
 		options: []param{{name: "--idempotent"}, acksOption},
 		summary: message{"start or restart a producer, and make it the current one",
-			"เริ่มหรือ restart producer แล้วใช้ตัวนี้ส่งต่อจากนี้"},
+			"เริ่มหรือ restart producer แล้วใช้ตัวนี้ส่ง batch ถัดไป"},
 	},
 	{
 		name: "send", run: (*Session).send, check: checkFaults, records: true,
 		options: []param{{name: "--from", kind: kindName, hint: "NAME"}, acksOption,
 			{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32}, dropOption,
-			crashAfterOption},
+			crashAfterOption, keepOption},
 		summary: message{"send one batch; a record is KEY=VALUE, or VALUE alone",
 			"ส่งหนึ่ง batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
 	},
 	{
 		name: "resend", run: (*Session).resend, check: checkFaults,
 		args:    []param{{name: "N", kind: kindInt, min: 1, optional: true}},
-		options: []param{dropOption, crashAfterOption},
+		options: []param{dropOption, crashAfterOption, keepOption},
 		summary: message{"send the Nth batch again, byte for byte; by default the last",
 			"ส่ง batch ที่ N ซ้ำแบบเดิมทุก byte ถ้าไม่ระบุคือ batch ล่าสุด"},
 	},
@@ -85,7 +86,7 @@ var specs = []spec{
 	},
 	{
 		name: "crash", run: (*Session).crash,
-		options: []param{{name: "--keep", kind: kindInt, hint: "BYTES"}},
+		options: []param{keepOption},
 		summary: message{"cut the power; --keep lets that many unsynced bytes survive",
 			"ดึงปลั๊ก ใช้ --keep กำหนดจำนวน byte ที่ยังไม่ sync แต่รอดมาได้"},
 	},
@@ -109,7 +110,7 @@ var specs = []spec{
 	},
 	{
 		name: "show", run: (*Session).show, check: checkShow,
-		args: []param{{name: "WHAT", kind: kindChoice, hint: "log|producers|files|batch"},
+		args: []param{{name: "argument", kind: kindChoice, hint: "log|producers|files|batch"},
 			{name: "OFFSET", kind: kindInt, optional: true}},
 		summary: message{"print the log, the producers, the files, or the batch at an offset",
 			"แสดง log, producer, file หรือ batch ที่ offset นั้น"},
@@ -132,6 +133,11 @@ var specs = []spec{
 	},
 }
 
+// synonyms are what people try for a command, and the command that does it.
+var synonyms = [][2]string{{"produce", "send"}, {"write", "send"}, {"retry", "resend"},
+	{"consume", "fetch"}, {"read", "fetch"}, {"sleep", "wait"}, {"kill", "crash"},
+	{"start", "restart"}, {"sync", "fsync"}, {"flush", "fsync"}, {"assert", "expect"}}
+
 func checkConfig(p *parser, c *command) *Error {
 	if p.started {
 		return p.fail(c.column, errLateConfig)
@@ -143,15 +149,18 @@ func checkFaults(p *parser, c *command) *Error {
 	if crash := c.get("--crash-after"); crash.param != nil && c.get("--drop").text == "request" {
 		return p.fail(crash.column, errDropAndCrash)
 	}
+	if keep := c.get("--keep"); keep.param != nil && !c.has("--crash-after") {
+		return p.fail(keep.column, errKeep)
+	}
 	return nil
 }
 
 func checkShow(p *parser, c *command) *Error {
-	switch offset, isBatch := c.get("OFFSET"), c.get("WHAT").text == "batch"; {
+	switch offset, isBatch := c.get("OFFSET"), c.get("argument").text == "batch"; {
 	case isBatch && offset.param == nil:
 		return p.fail(c.column, errMissing, "OFFSET", "show batch OFFSET")
 	case !isBatch && offset.param != nil:
-		return p.fail(offset.column, errExtra, offset.text, "show "+c.get("WHAT").text)
+		return p.fail(offset.column, errExtra, offset.text, "show "+c.get("argument").text)
 	}
 	return nil
 }

@@ -30,6 +30,8 @@ func TestCommands(t *testing.T) {
 		"a clean stop syncs":              unsynced + "send a; restart; crash; expect log-end=1",
 		"keep counts across batches": unsynced + "send a; send b; send c; crash --keep 138; " +
 			"restart --no-truncate; send d; fetch 0; expect values=a,b,d",
+		"a crash in mid-write can tear the batch": "send a --crash-after page-cache --keep 30; " +
+			"restart --no-truncate; resend; expect error=56; restart; resend; expect log-end=1",
 		"keep stops at what there is": unsynced + "send a; crash --keep 999; expect log-end=1",
 		"a lost batch leaves the window": unsynced + idempotent +
 			"send a; crash; restart; resend; expect verdict=APPEND",
@@ -71,6 +73,10 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		{2, "launch B", `1:1: unknown command "launch": use config, producer, send,`},
 		{2, "send ชา --dorp ack", `1:9: unknown option "--dorp": did you mean --drop? (if it is`},
 		{2, "send a —dorp ack", `1:8: unknown option "—dorp": did you mean --drop?`},
+		{2, "Produce a", `1:1: unknown command "Produce": did you mean send?`},
+		{2, "send a --idempotent", `1:8: --idempotent is not an option of send: it belongs to producer`},
+		{2, "send a --keep 1", `1:15: --keep needs --crash-after`},
+		{2, "expect values=a b", `1:17: separate list items with commas`},
 		{2, "roll --now", `1:6: unknown option "--now": use roll`},
 		{2, "send a --drop", `1:8: --drop needs a value: use request or ack`},
 		{2, "send a --from --acks 1", `1:8: --from needs a value`},
@@ -92,7 +98,7 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		{2, "crash 5", `1:7: unexpected "5": use crash [--keep BYTES]`},
 		{2, "show batch", `1:1: missing OFFSET: use show batch OFFSET`},
 		{2, "show log 1", `1:10: unexpected 1: use show log`},
-		{2, "expect error=OOPS", `1:14: invalid error "OOPS": use NONE, LOST, PENDING, or`},
+		{2, "expect error=OOPS", `1:14: invalid error "OOPS": use NONE, LOST, or`},
 		{2, "expect values=a,,b", `1:15: invalid values "a,,b": use a list such as`},
 		{1, "tear 1; send a", `1:1: tear needs the broker to be down: put crash before it`},
 		{1, "send a; flip 1", `2:1: flip needs the broker to be down`},
@@ -104,7 +110,7 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		{1, "crash; flip 0", `2:1: the last segment is empty`},
 		{1, "send a; crash; tear 1; restart --no-truncate; roll", `5:1: the log ends in damaged`},
 		{1, "resend", `1:1: there is nothing to resend`},
-		{1, "send a; resend 2", `2:1: there is no batch 2: use a number from 1 to 1`},
+		{1, "send a; resend 2", `2:1: there is no batch 2: the last one sent is batch 1`},
 		{1, "producer till; send a --from Till", `2:1: there is no producer Till: did you mean till?`},
 		{1, "send a --seq 1", `1:1: --seq needs a producer id`},
 		{1, "show batch 0", `1:1: no batch holds offset 0`},
@@ -121,6 +127,27 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		} else if thai.Exit() != c.exit || thai.Errors()[0].Message == errs[0].Message {
 			t.Errorf("%q in Thai: %v", c.script, thai.Errors())
 		}
+	}
+}
+
+func TestTheTranscriptExplainsSurprises(t *testing.T) {
+	const forgotten = "producer p --idempotent; send a; roll; producer q; send b; restart; "
+	for script, want := range map[string]string{
+		`send {"qty":2}`:                                  "note      double quotes are syntax",
+		"send k='khao soi'":                               "note      an apostrophe is a letter",
+		"send a -drop ack":                                "note      -drop is sent as a record",
+		"producer p --idempotent --acks 1":                "note      Kafka's clients allow",
+		"producer p --idempotent; send a; send b --seq 0": "note      only sequences",
+		"producer p --idempotent; send a; producer p --idempotent; resend": "old id 1000, seq 0..0",
+		forgotten + "resend 1":        "APPEND at offset 2: the window has no trace of this batch",
+		forgotten + "send c --from p": "expected seq 0, got 1; there is no window for this id",
+	} {
+		if got := passes(t, script); !strings.Contains(got, want) {
+			t.Errorf("missing %q in\n%s", want, got)
+		}
+	}
+	if got := passes(t, `send "{\"qty\":2}" it's 'a' -5`); strings.Contains(got, "note") {
+		t.Errorf("a needless note in\n%s", got)
 	}
 }
 

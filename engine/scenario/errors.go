@@ -4,6 +4,8 @@ package scenario
 var (
 	errEncoding = message{"the file's encoding is not UTF-8: save it as UTF-8",
 		"encoding ของ file ไม่ใช่ UTF-8 ให้บันทึกใหม่เป็น UTF-8"}
+	errZeroByte = message{"the file's encoding may be UTF-16, as it has a zero byte: save it as UTF-8",
+		"พบ byte ศูนย์ encoding ของ file อาจเป็น UTF-16 ให้บันทึกใหม่เป็น UTF-8"}
 	errUTF16 = message{"the file's encoding is damaged UTF-16: save it as UTF-8",
 		"encoding ของ file เป็น UTF-16 ที่เสีย ให้บันทึกใหม่เป็น UTF-8"}
 	errQuote = message{`this quote is not closed: add a " at the end of the text`,
@@ -19,15 +21,20 @@ var (
 	quoteIfValue = message{" (if it is a value, put it in double quotes)",
 		" (ถ้าเป็น value ให้ใส่ในเครื่องหมายคำพูด)"}
 
-	errInvalid  = message{"invalid {0} {1}: use {2}", "{0} เป็น {1} ไม่ได้ ให้ใช้ {2}"}
-	errNoValue  = message{"{0} needs a value: use {1}", "{0} ต้องมีค่าตามหลัง ให้ใช้ {1}"}
-	errSwitch   = message{"{0} takes no value", "{0} ไม่ต้องมีค่าตามหลัง"}
-	errMissing  = message{"missing {0}: use {1}", "ขาด {0} ให้ใช้ {1}"}
+	errInvalid  = message{"invalid {0} {1}: use {2}", "{0} เป็น {1} ไม่ได้ ค่าที่ใช้ได้: {2}"}
+	errNoValue  = message{"{0} needs a value: use {1}", "{0} ต้องมีค่าตามหลัง ค่าที่ใช้ได้: {1}"}
+	errSwitch   = message{"{0} takes no value", "{0} ไม่รับค่า"}
+	errMissing  = message{"missing {0}: use {1}", "ต้องระบุ {0} รูปแบบคือ {1}"}
 	errExtra    = message{"unexpected {0}: use {1}", "มี {0} เกินมา ให้ใช้ {1}"}
 	errNoEquals = message{"write {0}=VALUE, without spaces around =",
 		"ให้เขียน {0}=VALUE โดยไม่เว้นวรรครอบ ="}
 	errLoneEquals = message{"remove the spaces around =, or put it in double quotes",
 		"ให้ลบช่องว่างรอบ = หรือใส่ไว้ในเครื่องหมายคำพูด"}
+	errListSpace = message{"separate list items with commas, and quote an item that has a space",
+		"ให้คั่นรายการด้วย , และใส่เครื่องหมายคำพูดถ้าค่ามีช่องว่าง"}
+	errOtherOption = message{"{0} is not an option of {1}: it belongs to {2}",
+		"{0} ไม่ใช่ option ของ {1} แต่เป็นของ {2}"}
+	errKeep       = message{"--keep needs --crash-after", "--keep ต้องใช้คู่กับ --crash-after"}
 	errLateConfig = message{"config must come before all other commands",
 		"config ต้องมาก่อนคำสั่งอื่นทั้งหมด"}
 	errDropAndCrash = message{"a dropped request reaches no stage: remove --drop or --crash-after",
@@ -39,8 +46,8 @@ var (
 	useName     = message{"a name of 1 to 255 bytes", "ชื่อยาว 1 ถึง 255 byte"}
 	useDuration = message{"a duration such as 500ms, 30s, 5m, 2h or 7d, up to 36500d",
 		"ระยะเวลา เช่น 500ms, 30s, 5m, 2h หรือ 7d ไม่เกิน 36500d"}
-	useError = message{"NONE, LOST, PENDING, or the name or number of a Kafka error",
-		"NONE, LOST, PENDING หรือชื่อหรือเลข error ของ Kafka"}
+	useError = message{"NONE, LOST, or a Kafka error's name or number (DUPLICATE is a verdict)",
+		"NONE, LOST หรือชื่อหรือเลข error ของ Kafka (DUPLICATE เป็น verdict)"}
 	useValues = message{`a list such as tea,"khao soi","",null`,
 		`รายการ เช่น tea,"khao soi","",null`}
 	useOffsets = message{"a list such as 0,1,2", "รายการ เช่น 0,1,2"}
@@ -72,20 +79,20 @@ var (
 		"--seq ต้องมี producer id ให้เริ่มด้วย producer NAME --idempotent ก่อน"}
 	errNothingSent = message{"there is nothing to resend: put send before it",
 		"ยังไม่มีอะไรให้ส่งซ้ำ ให้ send ก่อน"}
-	errNoSuchSend = message{"there is no batch {0}: use a number from 1 to {1}",
-		"ไม่มี batch {0} ให้ใช้เลข 1 ถึง {1}"}
+	errNoSuchSend = message{"there is no batch {0}: the last one sent is batch {1}",
+		"ไม่มี batch {0} อันล่าสุดที่ส่งคือ batch {1}"}
 	errRollTorn = message{"the log ends in damaged bytes: put restart before roll",
 		"ท้าย log ยังมี byte ที่เสียอยู่ ให้ restart ก่อน roll"}
 	errTear = message{"cannot remove {0:byte}: the last segment has only {1}",
 		"ตัด {0} byte ไม่ได้ เพราะ segment สุดท้ายมีแค่ {1} byte"}
 	errFlip = message{"the last segment has no byte {0}: use a position from 0 to {1}",
 		"segment สุดท้ายไม่มี byte {0} ให้ใช้ตำแหน่ง 0 ถึง {1}"}
-	errFlipEmpty = message{"the last segment is empty: send and sync a batch first",
-		"segment สุดท้ายยังว่าง ให้ส่ง batch และ sync ก่อน"}
+	errEmptySegment = message{"the last segment is empty: send and sync a batch before the crash",
+		"segment สุดท้ายยังว่าง ให้ส่ง batch และ sync ก่อน crash"}
 	errNoBatch = message{"no batch holds offset {0}: show log lists the offsets",
 		"ไม่มี batch ที่ offset {0} ดู offset ที่มีได้ด้วย show log"}
 
-	errExpect   = message{"{0}: expected {1}, got {2}", "{0}: คาดว่า {1} แต่ได้ {2}"}
+	errExpect   = message{"{0}: expected {1}, got {2}", "{0}: ควรเป็น {1} แต่ได้ {2}"}
 	errTooEarly = message{"{0}: there has been no {1} yet", "{0}: ยังไม่เคย {1}"}
 	noRecords   = message{"no records", "ไม่มี record"}
 )

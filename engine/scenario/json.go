@@ -54,14 +54,21 @@ func (s *Session) brokerJSON(n *sim.Node) jsonenc.Object {
 		case trace.WindowRebuilt:
 			id = e.Producer
 		case trace.Judged:
-			id = e.Producer
+			if id = e.Producer; s.last.produce.Written.Size == 0 {
+				continue
+			}
 		default:
 			reset = reset || e.Type() == "opened" || e.Type() == "crashed"
 			continue
 		}
 		if n.Up() {
 			w, _ := n.Log().Window(id)
-			windows = append(windows, jsonenc.Object{"producerId", id, "window", w.Ranges()})
+			var bases jsonenc.List
+			for i := range w.Len() {
+				bases = append(bases, w.At(i).FirstOffset())
+			}
+			windows = append(windows,
+				jsonenc.Object{"producerId", id, "window", w.Ranges(), "baseOffsets", bases})
 		}
 	}
 	offsets, _ := n.Offsets() // a log that cannot be opened is restart's error

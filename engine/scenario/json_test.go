@@ -30,8 +30,9 @@ type result struct {
 				Size, Synced int
 			}
 			Windows []struct {
-				ProducerID int64
-				Window     []string
+				ProducerID  int64
+				Window      []string
+				BaseOffsets []int64
 			}
 		}
 		Request struct {
@@ -39,6 +40,12 @@ type result struct {
 			BaseOffset     int64
 			Responded      bool
 			Records        []record
+		}
+		Log struct {
+			Batches []struct {
+				Pos, Size, BaseOffset int
+				Damaged               bool
+			}
 		}
 		Fetch struct{ Records []record }
 		Batch struct {
@@ -65,15 +72,16 @@ func TestStepsListWhatChanged(t *testing.T) {
 			"[{true true 0 0 [{" + first + " 0 0}] []}]"},
 		{"send a --drop ack",
 			"frame-sent frame-read judged assigned written published answered ack-lost",
-			"[{true false 1 1 [{" + first + " 69 0}] [{1000 [0..0]}]}]"},
+			"[{true false 1 1 [{" + first + " 69 0}] [{1000 [0..0] [0]}]}]"},
+		{"resend", "frame-sent frame-read judged answered", "[{true false 1 1 [] []}]"},
 		{"roll", "synced synced rolled",
 			"[{true false 1 1 [{" + first + " 69 69} {" + second + " 0 0}] []}]"},
 		{"send b --drop request", "frame-sent request-lost", "[{true false 1 1 [] []}]"},
 		{"resend", "frame-sent frame-read judged assigned written published answered",
-			"[{true false 2 2 [{" + second + " 69 0}] [{1000 [0..0 1..1]}]}]"},
+			"[{true false 2 2 [{" + second + " 69 0}] [{1000 [0..0 1..1] [0 1]}]}]"},
 		{"crash --keep 30", "crashed", "[{false true 1 1 [{" + second + " 30 30}] []}]"},
 		{"restart", "synced synced opened window-rebuilt published batch-checked truncated synced",
-			"[{true true 1 1 [{" + second + " 0 0}] [{1000 [0..0]}]}]"},
+			"[{true true 1 1 [{" + second + " 0 0}] [{1000 [0..0] [0]}]}]"},
 	}
 	var script, texts []string
 	for _, row := range rows {
@@ -109,6 +117,14 @@ func TestShowBatchNamesEveryByte(t *testing.T) {
 	files, err := play(script, scenario.Options{}).Files()
 	if err != nil || pos != len(files[1].Data) || b.Hex != fmt.Sprintf("%x", files[1].Data[69:]) {
 		t.Errorf("%+v, %v", b, err)
+	}
+}
+
+func TestShowLogListsWhatDamageHasLeft(t *testing.T) {
+	steps := playJSON(t, "send a\nsend b\nsend c\ncrash\nflip 75\ntear 9\nshow log").Steps
+	const want = "[{0 69 0 false} {69 69 257 false} {138 60 0 true}]"
+	if got := fmt.Sprint(steps[6].Log.Batches); got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }
 

@@ -52,20 +52,26 @@ var (
 		"{0} ส่ง batch {1} ซ้ำ: {2} record{3}, {4} byte, acks={5}"}
 
 	requestDropped = message{"drops the request", "request หายระหว่างทาง"}
-	brokerDown     = message{"is down, so the request is lost", "ดับอยู่ request จึงไปไม่ถึง"}
+	brokerDown     = message{"is down, so the request is lost", "ดับอยู่ จึงรับ request ไม่ได้"}
 	reads          = message{"reads the request", "อ่าน request แล้ว"}
-	assigns        = message{"assigns {0}", "แจก {0} แล้ว"}
+	assigns        = message{"assigns {0}, and has written nothing yet",
+		"กำหนด {0} แล้ว แต่ยังไม่ได้เขียน"}
 	appends        = message{"APPEND at {0}", "APPEND ที่ {0}"}
 	appendsInOrder = message{"APPEND at {0}: seq {1} is the next one expected",
 		"APPEND ที่ {0}: seq {1} ตรงกับที่รออยู่"}
 	appendsAgain = message{"APPEND at {0}: without a producer id, a retry looks new",
 		"APPEND ที่ {0}: ไม่มี producer id จึงไม่รู้ว่าเป็นของซ้ำ"}
 	duplicate = message{"DUPLICATE: the window has seq {0} at {1}; nothing is written",
-		"DUPLICATE: หน้าต่างมี seq {0} อยู่ที่ {1} แล้ว จึงไม่เขียนซ้ำ"}
+		"DUPLICATE: window มี seq {0} อยู่ที่ {1} แล้ว จึงไม่เขียนซ้ำ"}
+	unknownProducer = message{"{0}: expected seq {1}, got {2}; there is no window for this id",
+		"{0}: รอ seq {1} แต่ได้ {2} เพราะไม่มี window ของ producer id นี้"}
+	appendsForgotten = message{"APPEND at {0}: the window has no trace of this batch",
+		"APPEND ที่ {0}: ไม่มี batch นี้ใน window แล้ว"}
+	oldID       = message{", old id {0}", ", id เดิม {0}"}
 	sequenceGap = message{"{0}: expected seq {1}, got {2}, which leaves a gap",
-		"{0}: รอ seq {1} แต่ได้ {2} แปลว่ามี record หายไป"}
+		"{0}: รอ seq {1} แต่ได้ {2} ลำดับจึงขาดช่วง"}
 	notInWindow = message{"{0}: expected seq {1}, got {2}, and it is not in the window",
-		"{0}: รอ seq {1} แต่ได้ {2} และไม่มี batch นี้ในหน้าต่าง"}
+		"{0}: รอ seq {1} แต่ได้ {2} และไม่มี batch นี้ใน window"}
 	evicts = message{"{0}, which evicts {1}", "{0} ส่วน {1} หลุดออกไป"}
 
 	refusesAcks        = message{"acks must be 0, 1 or all", "acks ต้องเป็น 0, 1 หรือ all"}
@@ -84,14 +90,28 @@ var (
 	ackError   = message{"error {1}, {0}", "error {1}, {0}"}
 	ackUnasked = message{"none, because acks=0", "ไม่มี เพราะ acks=0"}
 	ackDropped = message{"dropped: the producer cannot tell what happened",
-		"หายระหว่างทาง producer จึงไม่รู้ผล"}
+		"หายระหว่างทาง ทำให้ producer ไม่รู้ผล"}
 	ackMissing = message{"none: the producer cannot tell what happened",
-		"ไม่มา producer จึงไม่รู้ผล"}
+		"ไม่ได้รับ ack ทำให้ producer ไม่รู้ผล"}
 
 	fetched = message{"reads {0:record}; high watermark {1}",
 		"อ่านได้ {0} record · high watermark {1}"}
 	outOfRange = message{"OFFSET_OUT_OF_RANGE: a fetch can start at offsets {0} to {1}",
 		"OFFSET_OUT_OF_RANGE: เริ่ม fetch ได้ที่ offset {0} ถึง {1}"}
+)
+
+// Notes on what a learner probably did not mean.
+var (
+	notePayload = message{"only sequences are compared, so these records are not stored",
+		"broker เทียบแค่ seq จึงไม่ได้เก็บ record ชุดนี้"}
+	noteAcks = message{"Kafka's clients allow idempotence only with acks=all",
+		"client ของ Kafka เปิด idempotence ได้เฉพาะกับ acks=all"}
+	noteJSON = message{`double quotes are syntax; to keep them, write "a\"b" for a"b`,
+		`เครื่องหมาย " เป็น syntax ถ้าจะเก็บไว้ ให้เขียน a"b เป็น "a\"b"`}
+	noteApostrophe = message{"an apostrophe is a letter; only double quotes join words",
+		"' นับเป็นตัวอักษรธรรมดา ถ้าค่ามีช่องว่างให้ครอบด้วย \""}
+	noteHyphen = message{"{0} is sent as a record; the option is -{0}",
+		"ส่ง {0} ไปเป็น record ถ้าหมายถึง option ให้เขียน -{0}"}
 )
 
 // The broker and its disk.
@@ -108,9 +128,10 @@ var (
 
 	crashLosesNothing = message{"fails; everything written was synced",
 		"ไฟดับ แต่ที่เขียนไว้ sync ครบแล้ว"}
-	crashLoses = message{"fails and loses {0:unsynced byte}", "ไฟดับ {0} byte ที่ยังไม่ sync หายไป"}
+	crashLoses = message{"fails and loses {0:unsynced byte}",
+		"ไฟดับ ข้อมูลที่ยังไม่ sync หายไป {0} byte"}
 	crashKeeps = message{"fails; the disk keeps {0} of {1:unsynced byte}",
-		"ไฟดับ ส่วนที่ยังไม่ sync {1} byte รอดมา {0} byte"}
+		"ไฟดับ ข้อมูลที่ยังไม่ sync เหลือรอด {0} จาก {1} byte"}
 	torn    = message{"{0} shrinks from {1} to {2:byte}", "{0} สั้นลงจาก {1} เหลือ {2} byte"}
 	flipped = message{"byte {0} ({1}) changes from 0x{2} to 0x{3}",
 		"byte {0} ({1}) เปลี่ยนจาก 0x{2} เป็น 0x{3}"}
@@ -119,14 +140,16 @@ var (
 	stopsAndSyncs = message{"syncs {0:byte} and stops cleanly", "sync {0} byte แล้วปิดตามปกติ"}
 	starts        = message{"starts with log end {0} and {1:segment}",
 		"เปิดแล้ว · log end {0}, {1} segment"}
-	rebuilt   = message{"{1} is rebuilt for producer id {0}", "สร้างใหม่ได้ {1} ของ producer id {0}"}
+	rebuilt = message{"{1} is rebuilt for producer id {0}",
+		"สร้าง window ของ producer id {0} ขึ้นใหม่: {1}"}
 	truncates = message{"the batch at position {0} {1}; truncates {2:byte} from there",
 		"batch ที่ตำแหน่ง {0} {1} จึงตัดทิ้ง {2} byte ตั้งแต่ตรงนั้น"}
 	leavesTail = message{"is skipped: {0:unreadable byte} stay from position {1} on",
-		"ข้ามไป ยังเหลือ {0} byte ที่อ่านไม่ได้ ตั้งแต่ตำแหน่ง {1}"}
+		"ข้ามการกู้ log จึงยังเหลือ {0} byte ที่อ่านไม่ได้ ตั้งแต่ตำแหน่ง {1}"}
 	isIncomplete = message{"is incomplete", "ไม่ครบ"}
-	failsCRC     = message{"fails its CRC check", "มี CRC ไม่ตรง"}
-	isOutOfOrder = message{"has an offset out of order", "มี offset ผิดลำดับ"}
+	failsCRC     = message{"fails its CRC check", "ตรวจ CRC ไม่ผ่าน"}
+	isOutOfOrder = message{"has an offset that does not fit with what precedes it",
+		"มี offset ที่ไม่เข้ากับส่วนก่อนหน้า"}
 	hasBadHeader = message{"has an invalid header", "มี header ผิดรูปแบบ"}
 
 	segmentSize   = message{"{0}, {1:byte}", "{0}, {1} byte"}
@@ -135,6 +158,6 @@ var (
 	stateSynced   = message{"synced", "sync แล้ว"}
 	stateDamaged  = message{"damaged", "เสีย"}
 	unsyncedBytes = message{"{0} in the page cache only", "{0} byte ยังอยู่แค่ใน page cache"}
-	noWindows     = message{"is down, so it has no windows", "ดับอยู่ จึงไม่มีหน้าต่างกันซ้ำ"}
+	noWindows     = message{"is down, so it has no windows", "ดับอยู่ จึงไม่มี window"}
 	noProducers   = message{"none has started yet", "ยังไม่มี"}
 )

@@ -77,15 +77,14 @@ func (p *param) read(w word) (v value, ok bool) {
 	case kindError:
 		v.text, ok = errorName(text)
 	case kindVerdict:
-		if text = constantName(text); text == "OUT_OF_ORDER" {
-			text += "_SEQUENCE_NUMBER"
-		}
-		_, v.text, ok = option.Choice(text, verdicts)
+		_, v.text, ok = option.Choice(constantName(text), verdicts)
 	case kindValues, kindOffsets:
 		v.text, ok = p.readList(w)
 	}
 	return v, ok
 }
+
+func (p *param) isList() bool { return p.kind == kindValues || p.kind == kindOffsets }
 
 func (p *param) readList(w word) (string, bool) {
 	if w.is("") {
@@ -171,14 +170,18 @@ func errorName(text string) (string, bool) {
 // codeName returns Kafka's name of a code, or its number if the engine has no name for it.
 func codeName(code kerr.Code) string { return strings.TrimPrefix(code.String(), "CODE_") }
 
-// constantName turns "out-of-order" into "OUT_OF_ORDER".
+// constantName turns "message-too-large" into "MESSAGE_TOO_LARGE", and expands "out-of-order".
 func constantName(text string) string {
-	return strings.Map(func(r rune) rune {
+	name := strings.Map(func(r rune) rune {
 		if r >= 'a' && r <= 'z' {
 			return r - 'a' + 'A'
 		}
 		return r
 	}, strings.ReplaceAll(option.Fold(text), "-", "_"))
+	if name == "OUT_OF_ORDER" {
+		return kerr.OutOfOrderSequenceNumber.String()
+	}
+	return name
 }
 
 func acksText(acks int16) string {

@@ -70,7 +70,8 @@ func (p *parser) script(data []byte) (commands []*command, errs []*Error) {
 			continue
 		}
 		errs = append(errs, err)
-		if len(errs) == maxSyntaxErrors || err.Code == CodeLimit || badEncodingAt(line) > 0 {
+		badEncoding, _ := badEncodingAt(line)
+		if len(errs) == maxSyntaxErrors || err.Code == CodeLimit || badEncoding > 0 {
 			break
 		}
 	}
@@ -80,26 +81,30 @@ func (p *parser) script(data []byte) (commands []*command, errs []*Error) {
 	return commands, nil
 }
 
-// badEncodingAt returns the column of the first byte that shows the line is not UTF-8, or 0. A zero
-// byte is valid UTF-8, but means UTF-16 without a byte order mark.
-func badEncodingAt(line string) int {
+// badEncodingAt finds the first invalid or zero byte of a line. Its column is 0 if there is none.
+func badEncodingAt(line string) (column int, found rune) {
 	for column := 1; line != ""; column++ {
 		r, size := utf8.DecodeRuneInString(line)
 		if r == 0 || r == utf8.RuneError && size == 1 {
-			return column
+			return column, r
 		}
 		line = line[size:]
 	}
-	return 0
+	return 0, 0
 }
 
 // command parses one line. It returns nil for a blank line or a comment.
 func (p *parser) command(line string) (*command, *Error) {
 	line = strings.TrimLeft(line, "\ufeff")
-	if column := badEncodingAt(line); column > 0 {
+	if column, r := badEncodingAt(line); column > 0 && r == 0 {
+		return nil, p.fail(column, errZeroByte)
+	} else if column > 0 {
 		return nil, p.fail(column, errEncoding)
 	}
 	words, err := p.lex(line)
+	if len(words) > 0 && words[0].is(">") { // pasted from a transcript
+		words = words[1:]
+	}
 	if len(words) == 0 {
 		return nil, err
 	}
@@ -108,7 +113,7 @@ func (p *parser) command(line string) (*command, *Error) {
 	case p.commands == MaxCommands:
 		return nil, limit(p.fail(c.column, errCommands, "10,000"))
 	case c.spec == nil:
-		return nil, p.unknown(words[0], errCommand, commandNames())
+		return nil, p.unknownCommand(words[0])
 	}
 	c.echo = []string{c.name}
 	if err := p.arguments(c, words[1:]); err != nil {
@@ -208,7 +213,10 @@ func (p *parser) option(c *command, name string, w word, rest []word) ([]word, *
 func (p *parser) setting(c *command, w word, rest []word) ([]word, *Error) {
 	name, given := w.cut('=')
 	param := findParam(c.settings, option.Fold(name.text()))
+	afterList := len(c.values) > 0 && c.values[len(c.values)-1].isList()
 	switch {
+	case param == nil && given == nil && afterList:
+		return nil, p.fail(w.column(), errListSpace)
 	case param == nil:
 		return nil, p.unknown(name, errSetting, names(c.settings))
 	case given == nil:
@@ -263,7 +271,23 @@ func (p *parser) unknown(w word, m message, known []string) *Error {
 	return err
 }
 
+func (p *parser) unknownCommand(w word) *Error {
+	for _, pair := range synonyms {
+		if pair[0] == option.Fold(w.text()) {
+			err := p.fail(w.column(), errCommand, option.Quote(w.text()))
+			err.Message += p.say(didYouMean, pair[1])
+			return err
+		}
+	}
+	return p.unknown(w, errCommand, commandNames())
+}
+
 func (p *parser) unknownOption(c *command, w word) *Error {
+	for i := range specs {
+		if findParam(specs[i].options, option.Fold(w.text())) != nil {
+			return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, specs[i].synopsis())
+		}
+	}
 	err := p.unknown(w, errOption, names(c.options))
 	if c.records {
 		err.Message += p.say(quoteIfValue)

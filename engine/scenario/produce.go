@@ -7,10 +7,8 @@ import (
 	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/internal/option"
 	"kaenlog/engine/internal/sim"
-	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
-	"kaenlog/engine/trace"
 )
 
 // defaultProducer names the producer of a script that starts none.
@@ -58,6 +56,9 @@ func (s *Session) startProducer(c *command) *Error {
 		s.print("producer", restartsWithID, name, p.Producer.ID, acksText(acks))
 	default:
 		s.print("producer", startsWithID, name, p.Producer.ID, acksText(acks))
+	}
+	if p.Idempotent() && acks != partition.AcksAll {
+		s.print("note", noteAcks)
 	}
 	s.describe("producer", p.json)
 	return nil
@@ -107,8 +108,33 @@ func (s *Session) send(c *command) *Error {
 	if seq.param != nil && s.last.produce.Written.Size == 0 {
 		p.Producer.BaseSequence = next
 	}
+	if s.last.produce.Verdict() == producer.Duplicate.String() {
+		s.print("note", notePayload)
+	}
+	s.noteLikelyMistake(c)
 	s.describe("producer", p.json)
 	return nil
+}
+
+// noteLikelyMistake points out the first record that looks like a slip in quoting. It cannot be an
+// error, because any text is a valid value.
+func (s *Session) noteLikelyMistake(c *command) {
+	for _, r := range c.batch {
+		value := string(r.Value)
+		switch {
+		case strings.HasPrefix(value, "{") && strings.Contains(value, ":") &&
+			!strings.ContainsAny(value, `"'`):
+			s.print("note", noteJSON)
+		case strings.HasPrefix(value, "'") && !strings.HasSuffix(value, "'"),
+			strings.HasPrefix(value, "‘") && !strings.HasSuffix(value, "’"):
+			s.print("note", noteApostrophe)
+		case findParam(c.options, "-"+value) != nil:
+			s.print("note", noteHyphen, value)
+		default:
+			continue
+		}
+		return
+	}
 }
 
 func (s *Session) resend(c *command) *Error {
@@ -132,9 +158,12 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 	if b.HasProducerID() {
 		seq = ", seq " + producer.Range(b.BaseSequence(), b.LastSequence())
 	}
+	if b.HasProducerID() && b.ProducerID() != one.from.Producer.ID {
+		seq = s.say(oldID, b.ProducerID()) + seq
+	}
 	s.print("producer", verb, one.from.name, n, int64(b.Count()), seq, len(b), acksText(one.acks))
 	faults := sim.Faults{DropRequest: c.get("--drop").text == "request",
-		DropAck: c.get("--drop").text == "ack"}
+		DropAck: c.get("--drop").text == "ack", Keep: c.get("--keep").n}
 	if c.has("--crash-after") {
 		faults.CrashAfter = sim.Receive + sim.Stage(c.get("--crash-after").n)
 	}
@@ -156,115 +185,13 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 		s.step.Emit(event{"request-lost", "correlationId", int64(r.CorrelationID)})
 	}
 	if r.Crashed && r.State != sim.Done {
-		s.tellCrash(r.Unsynced, 0)
+		s.tellCrash(r.Unsynced, faults.Keep)
 	}
 	s.tellAck(r)
 	if r.Crashed && r.State == sim.Done {
-		s.tellCrash(r.Unsynced, 0)
+		s.tellCrash(r.Unsynced, faults.Keep)
 	}
 	one.stored = one.stored || r.Written.Size > 0
 	s.describe("request", func() jsonenc.Object { return requestJSON(c, n, one, r) })
 	return nil
-}
-
-// tellDecision says what the broker did with a batch, and why.
-func (s *Session) tellDecision(r *sim.Request, one *sent) {
-	j, verdict := r.Judged, r.Verdict()
-	assigned := s.offsets(r.Assigned.Base, r.Assigned.Last)
-	switch {
-	case verdict == producer.Duplicate.String():
-		s.print("broker", duplicate, producer.Range(j.FirstSeq, j.LastSeq),
-			s.offsets(j.BaseOffset, j.LastOf))
-	case verdict == producer.OutOfOrder.String():
-		why := sequenceGap
-		if j.Got < j.Expected {
-			why = notInWindow
-		}
-		s.print("broker", why, verdict, int64(j.Expected), int64(j.Got))
-	case r.Written.Size > 0 && j.Verdict != "":
-		s.print("broker", appendsInOrder, assigned, int64(j.Got))
-	case r.Written.Size > 0 && one.stored:
-		s.print("broker", appendsAgain, assigned)
-	case r.Written.Size > 0:
-		s.print("broker", appends, assigned)
-	case r.Reached == sim.Assign:
-		s.print("broker", assigns, assigned)
-	default:
-		s.tellRefusal()
-	}
-	if r.Written.Size > 0 && j.Verdict != "" && !r.Crashed {
-		if window := s.window(j.Producer); r.Evicted != "" {
-			s.print("window", evicts, window, r.Evicted)
-		} else {
-			s.print("window", verbatim, window)
-		}
-	}
-}
-
-var refusals = []struct {
-	code kerr.Code
-	why  message
-}{
-	{kerr.InvalidRequiredAcks, refusesAcks},
-	{kerr.MessageTooLarge, refusesMessageSize},
-	{kerr.RecordListTooLarge, refusesSegmentSize},
-	{kerr.KafkaStorageError, refusesTornTail}, // the simulated disk never fails otherwise
-}
-
-func (s *Session) tellRefusal() {
-	for _, e := range s.step.events {
-		refused, ok := e.(trace.Refused)
-		if !ok {
-			continue
-		}
-		why := refused.Reason
-		for _, known := range refusals {
-			if known.code == kerr.Code(refused.Code) {
-				why = s.say(known.why)
-			}
-		}
-		s.print("broker", verbatim, refused.Name+": "+why)
-		return
-	}
-	s.print("broker", reads)
-}
-
-func (s *Session) tellWrite(r *sim.Request) {
-	if r.Written.Size == 0 {
-		return
-	}
-	s.tellRoll()
-	how := writtenAndSynced
-	if s.config.SkipSync || r.Reached < sim.Sync {
-		how = writtenToCache
-	}
-	s.print("disk", how, r.Written.Size, r.Written.Pos, r.Assigned.Last+1)
-}
-
-func (s *Session) tellAck(r *sim.Request) {
-	switch {
-	case r.Acks == partition.AcksNone:
-		s.print("ack", ackUnasked)
-	case r.Response == nil && r.State == sim.Done:
-		s.print("ack", ackDropped)
-	case r.Response == nil:
-		s.print("ack", ackMissing)
-	case r.Result.Code == kerr.None:
-		s.print("ack", ackSuccess, r.Result.BaseOffset)
-	default:
-		s.print("ack", ackError, codeName(r.Result.Code), int64(r.Result.Code))
-	}
-}
-
-// window returns a producer's window as "[0..1 2..2]". The broker must be up.
-func (s *Session) window(id int64) string {
-	w, _ := s.node().Log().Window(id)
-	return "[" + strings.Join(w.Ranges(), " ") + "]"
-}
-
-func (s *Session) offsets(first, last int64) string {
-	if first == last {
-		return "offset " + itoa(first)
-	}
-	return s.say(offsetRange, first, last)
 }

@@ -85,10 +85,16 @@ func NewSession(o Options) *Session {
 	if o.MaxBytes <= 0 || o.MaxBytes > MaxBytes {
 		o.MaxBytes = MaxBytes
 	}
-	s := &Session{language: language{o.Thai}, options: o, byName: map[string]*client{}}
-	s.parser.language = s.language
-	s.config = sim.Config{NowMs: sim.StartMs, Trace: &s.step}
+	s := &Session{options: o}
+	s.Reset()
 	return s
+}
+
+// Reset undoes everything, and keeps the options.
+func (s *Session) Reset() {
+	l := language{s.options.Thai}
+	*s = Session{language: l, options: s.options, parser: parser{language: l},
+		config: sim.Config{NowMs: sim.StartMs, Trace: &s.step}, byName: map[string]*client{}}
 }
 
 // Play parses a whole script and then runs it. Nothing runs if it does not parse. The run goes on

@@ -15,7 +15,7 @@ import (
 // show reads the files and not the broker, so that it also works on a damaged log while the broker
 // is down.
 func (s *Session) show(c *command) *Error {
-	switch c.get("WHAT").text {
+	switch c.get("argument").text {
 	case "log":
 		return s.failure(c, s.showLog())
 	case "files":
@@ -45,6 +45,7 @@ func batches(data []byte) iter.Seq2[int, batch.Batch] {
 }
 
 func (s *Session) showLog() error {
+	var list jsonenc.Array
 	for _, segment := range s.node().Segments() {
 		data, err := s.node().ReadFile(segment.Name())
 		if err != nil {
@@ -53,7 +54,10 @@ func (s *Session) showLog() error {
 		s.print("segment", segmentSize, segment.Name(), segment.Size)
 		table := newTable("rrrrrll", "pos", "size", "offsets", "producer", "seq", "state", "records")
 		for pos, b := range batches(data) {
-			if table.Add(s.logRow(segment, pos, b)...); s.overflows(table.Size()) {
+			if table.Add(s.logRow(segment, pos, b)...); s.options.JSON {
+				list.Add(storedJSON(segment, pos, b))
+			}
+			if s.overflows(table.Size() + len(list)) {
 				return nil
 			}
 		}
@@ -61,7 +65,16 @@ func (s *Session) showLog() error {
 			s.printTable(table)
 		}
 	}
+	s.describe("log", func() jsonenc.Object { return jsonenc.Object{"batches", list} })
 	return nil
+}
+
+func storedJSON(segment sim.Segment, pos int, b batch.Batch) jsonenc.Object {
+	o := jsonenc.Object{"file", segment.Name(), "pos", pos, "size", len(b)}
+	if batch.CheckStored(b) != nil {
+		return append(o, "damaged", true)
+	}
+	return append(o, "damaged", false, "baseOffset", b.BaseOffset(), "lastOffset", b.LastOffset())
 }
 
 func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch) []string {

@@ -14,7 +14,12 @@ import (
 	"kaenlog/engine/scenario"
 )
 
-const promptHint = "help COMMAND gives details. Tab completes, ↑ recalls, and exit leaves.\n"
+const promptHelp = `
+  help COMMAND  show a command's options
+  save FILE     write the commands so far to a new file
+  reset         start again with an empty log
+  exit          leave; Tab completes, and the up arrow recalls a line
+`
 
 // prompter returns cli.Env's Prompt, or nil if standard input is not a terminal.
 func prompter(out io.Writer, stops *interrupts) func(*scenario.Session) error {
@@ -40,8 +45,8 @@ func prompt(s *scenario.Session, out io.Writer) error {
 		head, tail := string(runes[:pos]), string(runes[pos:])
 		return head[:strings.LastIndexByte(head, ' ')+1], complete(s, head), tail
 	})
-	fmt.Fprintln(out, `Try "send tea", then "show log". help lists the commands, and exit leaves.`)
-	for {
+	fmt.Fprintln(out, `Try "send tea", then "show log". help lists the commands.`)
+	for script := ""; ; {
 		line, err := editor.Prompt("> ")
 		switch {
 		case errors.Is(err, liner.ErrPromptAborted): // Ctrl-C drops the line
@@ -52,29 +57,50 @@ func prompt(s *scenario.Session, out io.Writer) error {
 		case err != nil:
 			return fmt.Errorf("prompting: %w", err)
 		}
-		words := append(strings.Fields(strings.ToLower(line)), "", "")
-		if words[0] != "" {
+		if strings.TrimSpace(line) != "" {
 			editor.AppendHistory(line)
 		}
-		switch words[0] {
+		word, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
+		text, rest := "", strings.TrimSpace(rest)
+		switch strings.ToLower(word) {
 		case "exit", "quit":
 			return nil
 		case "help", "?":
-			fmt.Fprint(out, s.Help(words[1]))
-			if words[1] == "" {
-				fmt.Fprint(out, promptHint)
+			if text = s.Help(rest); text == s.Help("") {
+				text += promptHelp
 			}
-			continue
+		case "reset":
+			s.Reset()
+			script = ""
+		case "save":
+			err = saveScript(strings.Trim(rest, `"`), script)
+		default:
+			if text, err = s.Run(line); err == nil {
+				script += line + "\n"
+			}
 		}
-		text, err := s.Run(line)
 		if bad, ok := errors.AsType[*scenario.Error](err); ok {
-			if bad.Code == scenario.CodeLimit {
-				return errors.New(bad.Message)
+			if err = errors.New(bad.Message); bad.Code == scenario.CodeLimit {
+				return err
 			}
-			text = "  ERROR     " + cli.OneLine(bad.Message) + "\n"
+		}
+		if err != nil {
+			text = "  ERROR     " + cli.OneLine(err.Error()) + "\n"
 		}
 		fmt.Fprint(out, text)
 	}
+}
+
+func saveScript(name, script string) error {
+	if name == "" {
+		return errors.New("missing FILE: use save FILE")
+	}
+	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	if err != nil {
+		return err
+	}
+	_, err = f.WriteString(script)
+	return errors.Join(err, f.Close())
 }
 
 // complete adds the prompt's own commands to the scenario's completions.
@@ -83,7 +109,7 @@ func complete(s *scenario.Session, line string) []string {
 		return s.Complete(topic)
 	}
 	words := s.Complete(line)
-	for _, own := range []string{"help", "exit"} {
+	for _, own := range []string{"help", "save", "reset", "exit"} {
 		if strings.HasPrefix(own, line) {
 			words = append(words, own)
 		}

@@ -52,6 +52,8 @@ func press(t *testing.T, person *os.File, keys string, want ...string) {
 func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
 	export := filepath.Join(t.TempDir(), "out")
 	cmd, person := startPrompt(t, "--export", export)
+	press(t, person, "send old\r", "success", "> ")
+	press(t, person, "reset\r", "\n", "> ")
 	press(t, person, "sen\tชาเย็น --d\ta\t\r", "dropped: the producer", "> ")
 	press(t, person, "\x1b[A\r", "APPEND at offset 1", "> ")
 	press(t, person, "tear 1\r", "put crash before it", "> ")
@@ -59,9 +61,15 @@ func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
 	press(t, person, "\x03", "^C", "> ")
 	press(t, person, "help cr\t\r", "crash [--keep BYTES]", "> ")
 	press(t, person, "fetch 0\r", "1  null  ชาเย็น", "> ")
-	press(t, person, "\x04")
+	press(t, person, "save "+export+".klog\r", "\n", "> ")
+	press(t, person, "save "+export+".klog\r", "file exists", "> ")
+	press(t, person, "exit\r")
 	if err := cmd.Wait(); err != nil {
 		t.Fatal(err)
+	}
+	const want = "send ชาเย็น --drop ack \nsend ชาเย็น --drop ack \nfetch 0\n"
+	if saved, err := os.ReadFile(export + ".klog"); string(saved) != want {
+		t.Errorf("saved %q (%v), want %q", saved, err, want)
 	}
 	if out, err := exec.Command("klog", "verify", export).Output(); err != nil ||
 		!strings.Contains(string(out), "batches 2") {

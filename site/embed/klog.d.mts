@@ -448,8 +448,8 @@ export interface PlayBroker {
   segments: { file: string; baseOffset: Integer; size: number; synced: number }[];
   /** forget all earlier windows before applying these */
   windowsReset: boolean;
-  /** sequences, oldest first: "0..1" */
-  windows: { producerId: number; window: string[] }[];
+  /** each remembered batch, oldest first: its sequences ("0..1") and its base offset */
+  windows: { producerId: number; window: string[]; baseOffsets: Integer[] }[];
 }
 
 /** A produce request. Producer id and sequences are -1 without idempotence. */
@@ -484,6 +484,7 @@ export interface PlayStep {
   /** its part of the transcript */
   text: string;
   nowMs: Integer;
+  /** the scenario reference lists their types and fields */
   events: Event[];
   /** empty for config */
   brokers: PlayBroker[];
@@ -493,6 +494,13 @@ export interface PlayStep {
   request?: PlayRequest;
   /** after fetch */
   fetch?: { offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[] };
+  /** after "show log": what is in the files; a damaged batch has no offsets */
+  log?: {
+    batches: {
+      file: string; pos: number; size: number; damaged: boolean;
+      baseOffset?: Integer; lastOffset?: Integer;
+    }[];
+  };
   /** after "show batch": its bytes, and its fields by their position in the file */
   batch?: {
     file: string; pos: number; hex: string;

@@ -28,6 +28,8 @@ func Fold(text string) string {
 			return r - '๐' + '0'
 		case IsDash(r):
 			return '-'
+		case r == '\u200b': // a zero-width space, common in pasted Thai
+			return -1
 		}
 		return r
 	}, strings.TrimFunc(text, unicode.IsSpace))

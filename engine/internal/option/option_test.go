@@ -18,7 +18,7 @@ func TestValuesAsPeopleTypeThem(t *testing.T) {
 	}{
 		"acks": {func(s string) string { n, ok := Acks(s); return show(ok, n) }, map[string][]string{
 			"-1":      {"-1", "all", "ALL", " All ", "–1", "—1", "−1", "\u20111", "-๑"},
-			"10":      {"10", "๑๐", "1๐", "\u00a010\t"},
+			"10":      {"10", "๑๐", "1๐", "\u00a010\t", "10\u200b"},
 			"refused": {"", "al", "01", "-0", "+1", "1.0", "1e3", "1 0", "--1", "9223372036854775808"},
 		}},
 		"bool": {func(s string) string { b, ok := Bool(s); return show(ok, b) }, map[string][]string{

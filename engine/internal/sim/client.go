@@ -159,5 +159,5 @@ func (n *Node) crashFor(r *Request) {
 		r.faults.BeforeCrash(n.disk)
 	}
 	r.Crashed, r.Unsynced = true, n.Active().Size-n.Active().Synced
-	r.err = errors.Join(r.err, n.Crash(0))
+	r.err = errors.Join(r.err, n.Crash(r.faults.Keep))
 }

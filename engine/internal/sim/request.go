@@ -31,6 +31,7 @@ type Faults struct {
 	// CrashAfter cuts the power after a stage. If the request skips it, as a duplicate skips the
 	// write, the power fails before the next stage that it reaches.
 	CrashAfter Stage
+	Keep       int64 // for that crash: see Node.Crash
 
 	// BeforeCrash, if set, sees the disk at that moment, with its unsynced changes.
 	BeforeCrash func(*crashfs.FS)
@@ -63,7 +64,7 @@ type Request struct {
 	Evicted  string         // the sequences that it pushed out of the window, or ""
 
 	Crashed  bool  // Faults.CrashAfter took effect
-	Unsynced int64 // the bytes of the log that this crash lost
+	Unsynced int64 // the bytes of the log that were only in the page cache then
 
 	faults Faults
 	err    error // a failure of the simulation

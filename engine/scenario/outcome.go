@@ -1,0 +1,117 @@
+package scenario
+
+import (
+	"strings"
+
+	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/producer"
+	"kaenlog/engine/trace"
+)
+
+// tellDecision says what the broker did with a batch, and why.
+func (s *Session) tellDecision(r *sim.Request, one *sent) {
+	j, verdict := r.Judged, r.Verdict()
+	assigned := s.offsets(r.Assigned.Base, r.Assigned.Last)
+	switch {
+	case verdict == producer.Duplicate.String():
+		s.print("broker", duplicate, producer.Range(j.FirstSeq, j.LastSeq),
+			s.offsets(j.BaseOffset, j.LastOf))
+	case verdict == producer.OutOfOrder.String():
+		why := sequenceGap
+		if len(j.Window) == 0 {
+			why = unknownProducer
+		} else if j.Got < j.Expected {
+			why = notInWindow
+		}
+		s.print("broker", why, verdict, int64(j.Expected), int64(j.Got))
+	case r.Written.Size > 0 && j.Verdict != "" && one.stored:
+		s.print("broker", appendsForgotten, assigned)
+	case r.Written.Size > 0 && j.Verdict != "":
+		s.print("broker", appendsInOrder, assigned, int64(j.Got))
+	case r.Written.Size > 0 && one.stored:
+		s.print("broker", appendsAgain, assigned)
+	case r.Written.Size > 0:
+		s.print("broker", appends, assigned)
+	case r.Reached == sim.Assign:
+		s.print("broker", assigns, assigned)
+	default:
+		s.tellRefusal()
+	}
+	if r.Written.Size > 0 && j.Verdict != "" && !r.Crashed {
+		if window := s.window(j.Producer); r.Evicted != "" {
+			s.print("window", evicts, window, r.Evicted)
+		} else {
+			s.print("window", verbatim, window)
+		}
+	}
+}
+
+var refusals = []struct {
+	code kerr.Code
+	why  message
+}{
+	{kerr.InvalidRequiredAcks, refusesAcks},
+	{kerr.MessageTooLarge, refusesMessageSize},
+	{kerr.RecordListTooLarge, refusesSegmentSize},
+	{kerr.KafkaStorageError, refusesTornTail}, // the simulated disk never fails otherwise
+}
+
+func (s *Session) tellRefusal() {
+	for _, e := range s.step.events {
+		refused, ok := e.(trace.Refused)
+		if !ok {
+			continue
+		}
+		why := refused.Reason
+		for _, known := range refusals {
+			if known.code == kerr.Code(refused.Code) {
+				why = s.say(known.why)
+			}
+		}
+		s.print("broker", verbatim, refused.Name+": "+why)
+		return
+	}
+	s.print("broker", reads)
+}
+
+func (s *Session) tellWrite(r *sim.Request) {
+	if r.Written.Size == 0 {
+		return
+	}
+	s.tellRoll()
+	where, how := "disk", writtenAndSynced
+	if s.config.SkipSync || r.Reached < sim.Sync {
+		where, how = "cache", writtenToCache
+	}
+	s.print(where, how, r.Written.Size, r.Written.Pos, r.Assigned.Last+1)
+}
+
+func (s *Session) tellAck(r *sim.Request) {
+	switch {
+	case r.Acks == partition.AcksNone:
+		s.print("ack", ackUnasked)
+	case r.Response == nil && r.State == sim.Done:
+		s.print("ack", ackDropped)
+	case r.Response == nil:
+		s.print("ack", ackMissing)
+	case r.Result.Code == kerr.None:
+		s.print("ack", ackSuccess, r.Result.BaseOffset)
+	default:
+		s.print("ack", ackError, codeName(r.Result.Code), int64(r.Result.Code))
+	}
+}
+
+// window returns a producer's window as "[0..1 2..2]". The broker must be up.
+func (s *Session) window(id int64) string {
+	w, _ := s.node().Log().Window(id)
+	return "[" + strings.Join(w.Ranges(), " ") + "]"
+}
+
+func (s *Session) offsets(first, last int64) string {
+	if first == last {
+		return "offset " + itoa(first)
+	}
+	return s.say(offsetRange, first, last)
+}
