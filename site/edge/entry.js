@@ -10,12 +10,16 @@ export default {
   /**
    * @param {Request} request
    * @param {Env} env
+   * @param {{ waitUntil(work: Promise<unknown>): void }} context
    */
-  async fetch(request, env) {
+  async fetch(request, env, context) {
     const url = new URL(request.url);
     const path = pathOf(url);
     if (!isOfAPI(path ?? url.pathname)) return answerFile(request, url, env.ASSETS);
-    return answer(request, url, path, () => bodyOf(request, path));
+    const response = answer(request, url, path, () => bodyOf(request, path));
+    // Otherwise the runtime drops the work of a client that disconnects, and its instance stays.
+    context.waitUntil(response);
+    return response;
   },
 };
 

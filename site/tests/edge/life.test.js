@@ -13,6 +13,9 @@ after(() => edge?.stop());
 
 const noneLives = async () => (await edge.counts()).live === 0;
 
+/** The runtime closes a connection whose body it did not read, so the client must not reuse it. */
+const CLOSE = { connection: "close" };
+
 /** One request of each kind; the number says which. @param {number} i */
 async function one(i) {
   const gone = new AbortController();
@@ -22,11 +25,11 @@ async function one(i) {
     ["/v1/demos/recovery", { method: "HEAD" }],
     ["/v1/demos/dedup?pid=x", {}],
     ["/v1/inspect?records", { method: "POST", body: "x".repeat(i) }],
-    ["/v1/demos/dedup", { method: "POST", body: "unread ".repeat(1000) }],
+    ["/v1/demos/dedup", { method: "POST", body: "unread ".repeat(1000), headers: CLOSE }],
     ["/v1/demos", { method: "OPTIONS" }],
     ["/v1/demos/dedup?resend", { signal: gone.signal }], // goes away before there is an answer
     ["/v1/demos/produce", { signal: gone.signal }], // goes away with half an answer read
-    ["/v1/inspect", { method: "POST", body: new Uint8Array(2 ** 20 + 1) }],
+    ["/v1/inspect", { method: "POST", body: new Uint8Array(2 ** 20 + 1), headers: CLOSE }],
   ]);
   const [path, init] = kinds[i % kinds.length] ?? ["/", {}];
   const answer = fetch(edge.origin + path, init);
