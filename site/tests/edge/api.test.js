@@ -152,7 +152,7 @@ test("every error is a problem", async () => {
     ["/v1/inspect", { method: "POST", body: LARGE }, 413, "too-long", "bytes"],
     ["/v1/inspect", { method: "POST", body: stream(LARGE), duplex: "half" }, 413, "too-long",
       "bytes"],
-    ["/v1/inspect?records=1", { method: "POST", body: "x" }, 400, "invalid-option", "records"],
+    ["/v1/inspect?records=2", { method: "POST", body: "x" }, 400, "invalid-option", "records"],
   ];
   for (const [path, init, status, reason, field] of errors) {
     const answer = await ask(path, init);

@@ -44,6 +44,8 @@ test("answers and problems have the shapes that it gives", async () => {
     ["Run", "/v1/demos/dedup?resend&pid=9223372036854775806", json],
     ["Run", "/v1/demos/recovery", json],
     ["Dump", "/v1/inspect?records", { method: "POST", body: "no batch" }],
+    ["Play", "/v1/play", { method: "POST", body: "send a\nexpect log-end=2", ...json }],
+    ["Problem", "/v1/play", { method: "POST", body: "sned a" }],
     ["Problem", "/v1/demos/dedup?pid=x", {}],
     ["Problem", "/v1/demos/dedup", { headers: { accept: "image/png" } }],
     ["Problem", "/v1/demos/none", {}],
