@@ -1,6 +1,6 @@
 package trace
 
-// FrameSent: the demo's producer put a frame of Size bytes (length prefix included) on the
+// FrameSent: a producer put a frame of Size bytes (length prefix included) on the
 // connection, at Pos bytes from the connection's start.
 type FrameSent struct {
 	CorrelationID int32
@@ -54,7 +54,7 @@ type Synced struct {
 // SyncFailed: a sync of File failed; the partition stops.
 type SyncFailed struct{ File, Reason string }
 
-// Published: readers may see offsets below HighWatermark; LogEnd is durable.
+// Published: readers may see offsets below HighWatermark. LogEnd has the same value.
 type Published struct{ LogEnd, HighWatermark int64 }
 
 // Answered: a response was put on the connection.
@@ -67,7 +67,7 @@ type Answered struct {
 // NoAnswer: acks 0, no response frame exists.
 type NoAnswer struct{ CorrelationID int32 }
 
-// AckLost: the demo's producer never received the answer to this request.
+// AckLost: the producer never received the answer to this request.
 type AckLost struct{ CorrelationID int32 }
 
 // Opened: a log was opened; TornBytes are the bytes after its last whole batch.

@@ -67,7 +67,8 @@ var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 
 // concurrent lists the packages that start goroutines or promise to be safe in several.
 var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
-	"./engine/partition", "./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog"}
+	"./engine/partition", "./engine/internal/broker", "./engine/demo", "./wasm/api",
+	"./wasm/httpapi", "./scripts/klog"}
 
 // sequentialSweeps are long tests in those packages that exercise no concurrency.
 const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +

@@ -16,7 +16,7 @@ var errSpent = errors.New("the call did more than it may do where nothing can st
 // Limit lets each call from now on do no more than so many steps, a step being one call of its
 // file system, and has it pause now and then. It is for a program whose host can't end it while it
 // computes. A demo that comes to the limit fails with CodeBudget, and the file system is empty
-// then; a command line fails as on a full disk. Inspect and Experiment have limits of their own.
+// then; a command line fails as on a full disk. Inspect, Experiment and Play limit themselves.
 func (a *API) Limit(steps int64, pause func()) {
 	a.meter = &meter{most: steps, pause: pause}
 }

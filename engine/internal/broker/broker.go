@@ -39,6 +39,7 @@ type Broker struct {
 
 	mu         sync.Mutex
 	partitions map[request.Partition]*hosted
+	opened     []*hosted // the same in order, so that runs are deterministic
 	waiting    []*waiting
 }
 
@@ -66,7 +67,9 @@ func (b *Broker) Open(fsys vfs.FS, dir string, cfg partition.Config,
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.partitions[request.Partition{Topic: cfg.TopicID, Index: cfg.Index}] = &hosted{p, replicas}
+	h := &hosted{p, replicas}
+	b.partitions[request.Partition{Topic: cfg.TopicID, Index: cfg.Index}] = h
+	b.opened = append(b.opened, h)
 	return p, nil
 }
 
@@ -118,10 +121,10 @@ func (b *Broker) Close() error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	var err error
-	for _, h := range b.partitions {
+	for _, h := range b.opened {
 		err = errors.Join(err, h.Flush(h.LogEnd()), h.Close())
 	}
-	b.waiting = nil
+	b.opened, b.waiting = nil, nil
 	clear(b.partitions)
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"slices"
+	"sync"
 	"testing"
 
 	"kaenlog/engine/batch"
@@ -30,7 +31,9 @@ type fixture struct {
 	nowMs int64
 	disk  *crashfs.FS
 	log   *partition.Partition
-	done  []*request.Produce
+
+	mu   sync.Mutex
+	done []*request.Produce
 }
 
 const batchBytes = 69 // of one record with the value "v"
@@ -65,7 +68,11 @@ func (f *fixture) produce(acks int16, to ...request.Partition) *request.Produce 
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	f.Produce(req, func() { f.done = append(f.done, req) })
+	f.Produce(req, func() {
+		f.mu.Lock()
+		defer f.mu.Unlock()
+		f.done = append(f.done, req)
+	})
 	return req
 }
 
@@ -114,6 +121,23 @@ func TestAcksAllWaitsForTheFollowersOrItsTimeout(t *testing.T) {
 	}
 	if _, waits := f.NextDeadline(); waits || f.log.LogEnd() != 4 {
 		t.Errorf("still waiting: %t, log end %d", waits, f.log.LogEnd())
+	}
+}
+
+func TestConcurrentRequestsEachCompleteOnce(t *testing.T) {
+	f := open(t, false, &followers{end: 1000})
+	var wg sync.WaitGroup
+	for range 50 {
+		wg.Go(func() { f.produce(partition.AcksAll) })
+		wg.Go(f.Poll)
+	}
+	wg.Wait()
+	offsets := map[int64]bool{}
+	for _, req := range f.done {
+		offsets[req.Entries[0].Base] = true
+	}
+	if len(f.done) != 50 || len(offsets) != 50 || f.log.HighWatermark() != 50 {
+		t.Errorf("%d completions at %d offsets", len(f.done), len(offsets))
 	}
 }
 

@@ -104,7 +104,7 @@ func (w *waiting) tryComplete(nowMs int64) bool {
 // or have timed out, oldest first.
 func (b *Broker) Poll() {
 	b.mu.Lock()
-	for _, h := range b.partitions {
+	for _, h := range b.opened {
 		b.advance(h)
 	}
 	var complete []*waiting
