@@ -60,7 +60,7 @@
 // answers between a producer and a broker, and counts the copies that every resend leaves. cut
 // cuts the recovery demo's torn log at any byte, and appends a batch behind what is left. inspect
 // checks, repairs and salvages log directories, including Kafka's, and codec decompresses their
-// records for it. cli is the command line over the demos and over inspect.
+// records for it. cli is the command line over the demos, scenario and inspect.
 //
 // # What is not here
 //

@@ -75,7 +75,7 @@ func (a answer) wrote(records int64) bool {
 	return a.after-a.before == records && (a.bytes > 0) == (records > 0)
 }
 
-// send sends one batch, and checks that the broker responds unless acks is 0.
+// send sends one batch, and checks that a response arrives unless acks is 0 or the ack is dropped.
 func (e *env) send(c *sim.Client, n *sim.Node, acks int16, records []byte, f sim.Faults) answer {
 	before := n.Log().LogEnd()
 	r, err := c.Send(records, acks, f)
@@ -92,6 +92,7 @@ func (e *env) send(c *sim.Client, n *sim.Node, acks int16, records []byte, f sim
 	if acks != partition.AcksNone {
 		a.base = r.Result.BaseOffset
 	}
-	a.claim(a.heard == (acks != partition.AcksNone && !f.DropAck), "acks 0 alone has no answer")
+	a.claim(a.heard == (acks != partition.AcksNone && !f.DropAck),
+		"only acks 0 and a dropped ack have no response")
 	return a
 }

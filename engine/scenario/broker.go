@@ -33,7 +33,7 @@ func (s *Session) configure(c *command) *Error {
 }
 
 func (s *Session) fsync(c *command) *Error {
-	log, unsynced := s.node().Log(), s.unsynced()
+	log, unsynced := s.node().Log(), s.node().Active().Unsynced()
 	if log == nil {
 		return s.failure(c, sim.ErrDown)
 	}
@@ -43,11 +43,6 @@ func (s *Session) fsync(c *command) *Error {
 	}
 	s.print("disk", synced, unsynced)
 	return s.failure(c, log.Flush(log.LogEnd()))
-}
-
-func (s *Session) unsynced() int64 {
-	active := s.node().Active()
-	return active.Size - active.Synced
 }
 
 func (s *Session) roll(c *command) *Error {
@@ -61,12 +56,12 @@ func (s *Session) roll(c *command) *Error {
 		s.print("disk", emptySegment)
 	}
 	err := log.Roll()
-	s.tellRoll()
+	s.printRoll()
 	return s.failure(c, err)
 }
 
-// tellRoll says so if the command has started a new segment.
-func (s *Session) tellRoll() {
+// printRoll says so if the command has started a new segment.
+func (s *Session) printRoll() {
 	if len(s.node().Segments()) > max(s.step.segments, 1) {
 		s.print("disk", rolled, s.node().Active().Name())
 	}
@@ -79,15 +74,15 @@ func (s *Session) wait(c *command) *Error {
 }
 
 func (s *Session) crash(c *command) *Error {
-	unsynced := s.unsynced()
+	unsynced := s.node().Active().Unsynced()
 	if err := s.node().Crash(c.get("--keep").n); err != nil {
 		return s.failure(c, err)
 	}
-	s.tellCrash(unsynced, c.get("--keep").n)
+	s.printCrash(unsynced, c.get("--keep").n)
 	return nil
 }
 
-func (s *Session) tellCrash(unsynced, keep int64) {
+func (s *Session) printCrash(unsynced, keep int64) {
 	kept := min(keep, unsynced)
 	s.step.Emit(event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
 	switch {
@@ -142,7 +137,7 @@ func (s *Session) flip(c *command) *Error {
 func (s *Session) restart(c *command) *Error {
 	node := s.node()
 	if node.Up() {
-		if unsynced := s.unsynced(); unsynced > 0 {
+		if unsynced := s.node().Active().Unsynced(); unsynced > 0 {
 			s.print("broker", stopsAndSyncs, unsynced)
 		} else {
 			s.print("broker", stops)

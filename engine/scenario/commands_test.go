@@ -88,6 +88,7 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		{2, `send "C:\dir"`, `1:9: unknown escape: write \\ for a backslash`},
 		{2, "send a = b", `1:8: remove the spaces around =`},
 		{2, "send a --drop request --crash-after sync", `1:37: a dropped request reaches no stage`},
+		{2, "config replicas=6", `1:8: unknown name "replicas"`},
 		{2, "config fsync off", `1:8: write fsync=VALUE`},
 		{2, "config segment_bytes=1", `1:8: unknown name "segment_bytes": did you mean segment.bytes?`},
 		{2, "config segment.bytes=0", `1:22: invalid segment.bytes "0": use a whole number from 1`},
@@ -173,6 +174,14 @@ func TestASessionSurvivesBadLines(t *testing.T) {
 		if !strings.Contains(got, c.want) || strings.HasPrefix(got, ">") {
 			t.Errorf("%q: got %q, want %q", c.line, got, c.want)
 		}
+	}
+}
+
+func TestASessionTakesNothingAfterALimit(t *testing.T) {
+	s := scenario.NewSession(scenario.Options{MaxBytes: 100})
+	_, first := s.Run("send a")
+	if _, second := s.Run("fsync"); first == nil || second != first || s.Text() != "" {
+		t.Errorf("%v, then %v, in %q", first, second, s.Text())
 	}
 }
 

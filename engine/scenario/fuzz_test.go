@@ -22,11 +22,9 @@ func FuzzPlay(f *testing.F) {
 	f.Fuzz(func(t *testing.T, script []byte, thai bool) {
 		o := scenario.Options{Thai: thai, JSON: true, MaxBytes: 1 << 20}
 		s := scenario.Play(script, o)
-		var r result
-		if data := s.JSON(); !json.Valid(data) {
-			t.Fatalf("invalid JSON: %s", data)
-		} else if json.Unmarshal(data, &r) != nil {
-			return // an offset beyond 2^53 is a string
+		var r struct{ Steps []struct{ Command string } }
+		if err := json.Unmarshal(s.JSON(), &r); err != nil {
+			t.Fatalf("%v in %s", err, s.JSON())
 		}
 		for _, e := range s.Errors() {
 			if e.Line < 1 || e.Column < 1 || e.Message == "" || s.Exit() == 2 && s.Text() != "" {

@@ -10,8 +10,8 @@ import (
 	"kaenlog/engine/trace"
 )
 
-// tellDecision says what the broker did with a batch, and why.
-func (s *Session) tellDecision(r *sim.Request, one *sent) {
+// printDecision says what the broker did with a batch, and why.
+func (s *Session) printDecision(r *sim.Request, one *sent) {
 	j, verdict := r.Judged, r.Verdict()
 	assigned := s.offsets(r.Assigned.Base, r.Assigned.Last)
 	switch {
@@ -37,7 +37,7 @@ func (s *Session) tellDecision(r *sim.Request, one *sent) {
 	case r.Reached == sim.Assign:
 		s.print("broker", assigns, assigned)
 	default:
-		s.tellRefusal()
+		s.printRefusal()
 	}
 	if r.Written.Size > 0 && j.Verdict != "" && !r.Crashed {
 		if window := s.window(j.Producer); r.Evicted != "" {
@@ -58,7 +58,7 @@ var refusals = []struct {
 	{kerr.KafkaStorageError, refusesTornTail}, // the simulated disk never fails otherwise
 }
 
-func (s *Session) tellRefusal() {
+func (s *Session) printRefusal() {
 	for _, e := range s.step.events {
 		refused, ok := e.(trace.Refused)
 		if !ok {
@@ -76,11 +76,11 @@ func (s *Session) tellRefusal() {
 	s.print("broker", reads)
 }
 
-func (s *Session) tellWrite(r *sim.Request) {
+func (s *Session) printWrite(r *sim.Request) {
 	if r.Written.Size == 0 {
 		return
 	}
-	s.tellRoll()
+	s.printRoll()
 	where, how := "disk", writtenAndSynced
 	if s.config.SkipSync || r.Reached < sim.Sync {
 		where, how = "cache", writtenToCache
@@ -88,7 +88,7 @@ func (s *Session) tellWrite(r *sim.Request) {
 	s.print(where, how, r.Written.Size, r.Written.Pos, r.Assigned.Last+1)
 }
 
-func (s *Session) tellAck(r *sim.Request) {
+func (s *Session) printAck(r *sim.Request) {
 	switch {
 	case r.Acks == partition.AcksNone:
 		s.print("ack", ackUnasked)

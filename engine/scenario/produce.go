@@ -151,7 +151,7 @@ func (s *Session) resend(c *command) *Error {
 	return s.transmit(c, int(n), resends)
 }
 
-// transmit sends the nth batch, counted from 1, and tells what becomes of it.
+// transmit sends the nth batch, counted from 1, and prints the outcome.
 func (s *Session) transmit(c *command, n int, verb message) *Error {
 	one, wasUp := &s.sends[n-1], s.node().Up()
 	b, seq := one.batch, ""
@@ -178,18 +178,18 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 	case !wasUp:
 		s.print("broker", brokerDown)
 	default:
-		s.tellDecision(r, one)
-		s.tellWrite(r)
+		s.printDecision(r, one)
+		s.printWrite(r)
 	}
 	if r.Reached == sim.NoStage {
 		s.step.Emit(event{"request-lost", "correlationId", int64(r.CorrelationID)})
 	}
 	if r.Crashed && r.State != sim.Done {
-		s.tellCrash(r.Unsynced, faults.Keep)
+		s.printCrash(r.Unsynced, faults.Keep)
 	}
-	s.tellAck(r)
+	s.printAck(r)
 	if r.Crashed && r.State == sim.Done {
-		s.tellCrash(r.Unsynced, faults.Keep)
+		s.printCrash(r.Unsynced, faults.Keep)
 	}
 	one.stored = one.stored || r.Written.Size > 0
 	s.describe("request", func() jsonenc.Object { return requestJSON(c, n, one, r) })

@@ -77,7 +77,6 @@ type Session struct {
 	steps    jsonenc.Array
 	errors   []*Error
 	rejected bool // the script did not parse
-	spent    bool // a limit was reached
 }
 
 // NewSession returns a session in which nothing has happened yet.
@@ -104,9 +103,7 @@ func Play(script []byte, o Options) *Session {
 	commands, errs := s.parser.script(script)
 	s.errors, s.rejected = errs, len(errs) > 0
 	for _, c := range commands {
-		before := len(s.errors)
-		s.run(c)
-		if len(s.errors) > before && s.errors[len(s.errors)-1].Code != CodeExpect {
+		if s.run(c) != nil {
 			break
 		}
 	}
@@ -115,11 +112,11 @@ func Play(script []byte, o Options) *Session {
 
 // Run runs one more line, as at a prompt, and returns what the transcript says below the command.
 //
-// Errors: *Error if the line does not parse or cannot run. The session is then as it was, unless
-// the code is CodeLimit, after which it takes no more commands.
+// Errors: *Error if the line does not parse or cannot run. The broker and the producers are then
+// unchanged, unless the code is CodeLimit, after which the session takes no more commands.
 func (s *Session) Run(line string) (string, error) {
-	if s.spent {
-		return "", s.errors[len(s.errors)-1]
+	if n := len(s.errors); n > 0 && s.errors[n-1].Code == CodeLimit {
+		return "", s.errors[n-1]
 	}
 	s.parser.line++
 	c, err := s.parser.command(line)
@@ -129,10 +126,8 @@ func (s *Session) Run(line string) (string, error) {
 	if c == nil {
 		return "", nil
 	}
-	before := len(s.errors)
-	s.run(c)
-	if n := len(s.errors); n > before && s.errors[n-1].Code != CodeExpect {
-		return "", s.errors[n-1]
+	if err := s.run(c); err != nil {
+		return "", err
 	}
 	_, text, _ := strings.Cut(s.step.text.String(), "\n")
 	return text, nil

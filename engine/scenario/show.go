@@ -103,7 +103,7 @@ func (s *Session) showFiles() error {
 	table := newTable("lrl", "file", "bytes")
 	for _, f := range files {
 		row := []string{f.Name, itoa(f.Size), ""}
-		if n := s.unsynced(); n > 0 && f.Name == s.node().Active().Name() {
+		if n := s.node().Active().Unsynced(); n > 0 && f.Name == s.node().Active().Name() {
 			row[2] = s.say(unsyncedBytes, n)
 		}
 		table.Add(row...)

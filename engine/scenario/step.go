@@ -44,8 +44,9 @@ func (e event) Fields() (fields []trace.Field) {
 	return fields
 }
 
-// run runs a command and adds it to the output.
-func (s *Session) run(c *command) {
+// run runs a command and adds it to the output. It returns the error that ends a script, if any;
+// a failed expectation does not.
+func (s *Session) run(c *command) *Error {
 	s.step = step{events: s.step.events[:0]}
 	s.step.text.WriteString("> " + strings.Join(c.echo, " ") + "\n")
 	errorsBefore := len(s.errors)
@@ -70,10 +71,12 @@ func (s *Session) run(c *command) {
 	if s.options.JSON {
 		s.appendStep(c, len(s.errors) == errorsBefore)
 	}
-	if err := s.checkLimits(c); err != nil {
+	if exceeded := s.checkLimits(c); exceeded != nil {
 		s.text, s.steps = s.text[:textBefore], s.steps[:stepsBefore]
-		s.errors, s.spent = append(s.errors, limit(err)), true
+		err = limit(exceeded)
+		s.errors = append(s.errors, err)
 	}
+	return err
 }
 
 // start creates the cluster, once config can no longer change it.

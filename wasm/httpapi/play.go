@@ -27,9 +27,8 @@ func (h *Handler) play(w http.ResponseWriter, r *http.Request, _ string) answer 
 	if wrong != nil {
 		return problem(*wrong)
 	}
-	v, _ := playSpec.Read(flags.sets)
-	s := scenario.Play(script, scenario.Options{Thai: v["lang"] == "th", JSON: kind == kindJSON,
-		MaxBytes: MaxPlayBytes})
+	s := scenario.Play(script, scenario.Options{Thai: flags.values["lang"] == "th",
+		JSON: kind == kindJSON, MaxBytes: MaxPlayBytes})
 	for _, e := range s.Errors() {
 		p := Problem{Status: http.StatusBadRequest, Reason: ReasonScript, Field: scriptField,
 			Line: e.Line, Column: e.Column,

@@ -18,7 +18,8 @@ type Flags struct {
 	// out. Two queries of one demo give the same bytes if their canonical forms are the same.
 	Canonical string
 
-	sets []demo.Set
+	sets   []demo.Set
+	values demo.Values
 }
 
 // SpecOf gives a demo as it is here: its runs are in memory, so there is no directory.
@@ -54,7 +55,7 @@ func ParseQuery(spec demo.Spec, raw string) (Flags, *Problem) {
 		}
 		return Flags{}, p
 	}
-	return Flags{canonical(spec, values), given}, nil
+	return Flags{canonical(spec, values), given, values}, nil
 }
 
 // unknown says that there is no such parameter here; nil for one that there is.

@@ -128,7 +128,7 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	}
 	outer := n.current
 	n.current = r
-	frame, unheard := req.Response()
+	frame, refused := req.Response()
 	n.current = outer
 	if r.State != Pending {
 		return
@@ -138,7 +138,7 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	switch {
 	case frame != nil:
 		r.Result, r.err = wire.ReadBatchResponse(bytes.NewReader(frame), r.CorrelationID)
-	case unheard != nil:
+	case refused != nil: // with acks=0, so there is no frame to read the error from
 		message := req.Entries[0].Err.Error()
 		r.Result.Code, r.Result.ErrorMessage = kerr.CodeOf(req.Entries[0].Err), &message
 	default:
@@ -158,6 +158,6 @@ func (n *Node) crashFor(r *Request) {
 	if r.faults.BeforeCrash != nil {
 		r.faults.BeforeCrash(n.disk)
 	}
-	r.Crashed, r.Unsynced = true, n.Active().Size-n.Active().Synced
+	r.Crashed, r.Unsynced = true, n.Active().Unsynced()
 	r.err = errors.Join(r.err, n.Crash(r.faults.Keep))
 }

@@ -23,6 +23,9 @@ type Segment struct {
 // Name returns the file name.
 func (s Segment) Name() string { return segment.FileName(s.Base, segment.LogSuffix) }
 
+// Unsynced returns the number of bytes that are only in the page cache.
+func (s Segment) Unsynced() int64 { return s.Size - s.Synced }
+
 // Segments returns the .log files in order. The slice is valid until the node is next used.
 func (n *Node) Segments() []Segment { return n.segments }
 
@@ -36,9 +39,6 @@ func (n *Node) mount(disk *crashfs.FS) {
 	n.disk = disk
 	n.fs = vfs.FromHackpad(disk, vfs.Options{Durable: !n.cluster.cfg.IgnoreSyncs})
 }
-
-// Disk returns the simulated disk. A crash replaces it.
-func (n *Node) Disk() *crashfs.FS { return n.disk }
 
 // listSegments reads the list of segments at a moment when they are all durable.
 func (n *Node) listSegments() error {
