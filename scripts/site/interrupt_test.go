@@ -15,6 +15,8 @@ import (
 	"time"
 
 	"kaenlog/scripts/internal/signals"
+	"kaenlog/scripts/site/interrupt"
+	"kaenlog/scripts/site/output"
 )
 
 // asSite makes the test's own program the command site, for tests that send it signals.
@@ -65,7 +67,7 @@ func interruptedWhileItCompiles(t *testing.T, s syscall.Signal, args ...string) 
 	if err := <-ended; !errors.As(err, &exit) || exit.ExitCode() != 1 {
 		t.Errorf("it ended with %v", err)
 	}
-	if took := time.Since(begin); took > patience {
+	if took := time.Since(begin); took > interrupt.WaitDelay {
 		t.Errorf("it took %v", took)
 	}
 	if said.String() != "site: interrupted\n" {
@@ -82,11 +84,23 @@ func TestASignalEndsABuildWhichLeavesTheEarlierSite(t *testing.T) {
 	}
 	for _, s := range []syscall.Signal{syscall.SIGINT, syscall.SIGTERM, syscall.SIGHUP} {
 		t.Run(s.String(), func(t *testing.T) {
-			out := earlier(t)
-			before := everything(t, filepath.Dir(out))
+			dir := t.TempDir()
+			out := filepath.Join(dir, "dist")
+			earlier := output.Files{"index.html": []byte("old")}
+			if err := errors.Join(earlier.AddManifest(), earlier.Publish(t.Context(), out)); err != nil {
+				t.Fatal(err)
+			}
 			interruptedWhileItCompiles(t, s, "build", "-out", out)
-			if after := everything(t, filepath.Dir(out)); after != before {
-				t.Errorf("before:\n%s\nafter:\n%s", before, after)
+			for name, want := range earlier {
+				if got, err := os.ReadFile(filepath.Join(out, name)); !bytes.Equal(got, want) {
+					t.Errorf("%s is %q, %v; want %q", name, got, err, want)
+				}
+			}
+			if err := output.CheckReplaceable(out); err != nil {
+				t.Error(err)
+			}
+			if beside, err := os.ReadDir(dir); len(beside) != 1 {
+				t.Errorf("found %v, %v; want only dist", beside, err)
 			}
 		})
 	}
@@ -99,33 +113,16 @@ func TestASignalEndsTheComparisonOfTwoBuilds(t *testing.T) {
 	interruptedWhileItCompiles(t, syscall.SIGTERM, "repro")
 }
 
-func TestASiteThatWasMadeIsNotPublishedAfterASignal(t *testing.T) {
-	out := earlier(t)
-	before := everything(t, filepath.Dir(out))
-	ctx, stop := context.WithCancel(t.Context())
-	stop()
-	o := output{"index.html": []byte("new")}
-	if err := o.addManifest(); err != nil {
-		t.Fatal(err)
-	}
-	if err := o.publish(ctx, out); !errors.Is(err, errInterrupted) {
-		t.Errorf("error %v", err)
-	}
-	if after := everything(t, filepath.Dir(out)); after != before {
-		t.Errorf("before:\n%s\nafter:\n%s", before, after)
-	}
-}
-
 func TestACheckIsNotWaitedForAfterASignal(t *testing.T) {
 	ctx, stop := context.WithCancel(t.Context())
 	stop()
-	err := promptly(ctx, func() error { select {} })
-	if !errors.Is(err, errInterrupted) {
+	err := interrupt.Do(ctx, func() error { select {} })
+	if !errors.Is(err, interrupt.Err) {
 		t.Errorf("error %v", err)
 	}
 	var said strings.Builder
 	if err := run(ctx, []string{"build", "-out", t.TempDir()}, io.Discard, &said); !errors.Is(err,
-		errInterrupted) {
+		interrupt.Err) {
 		t.Errorf("build: error %v, said %q", err, &said)
 	}
 }

@@ -1,7 +1,7 @@
 // Command site makes the lesson site and serves it while it is written. See usage.
 //
-// Go alone is enough: it compiles the page's program to WebAssembly, bundles scripts and styles
-// with esbuild's Go API, and renders the pages (package page).
+// Go alone is enough: package build compiles the engine to WebAssembly (toolchain), bundles scripts
+// and styles (bundle), renders the pages (page) and writes the result (output).
 package main
 
 import (
@@ -12,12 +12,18 @@ import (
 	"io"
 	"net/url"
 	"os"
+	"os/signal"
 	"path"
 	"path/filepath"
 	"strconv"
 	"strings"
 
+	"kaenlog/scripts/internal/signals"
 	"kaenlog/scripts/internal/tree"
+	"kaenlog/scripts/site/build"
+	"kaenlog/scripts/site/interrupt"
+	"kaenlog/scripts/site/release"
+	"kaenlog/scripts/site/server"
 )
 
 const usage = `usage: go run ./scripts/site COMMAND
@@ -108,21 +114,21 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	}
 	switch command {
 	case "build":
-		return build(ctx, root, out, site, stdout)
+		return build.Site(ctx, root, out, site, stdout)
 	case "dist":
-		return build(ctx, root, out, site, stdout, (*builder).downloads)
+		return build.Dist(ctx, root, out, site, stdout)
 	case "edge":
-		return edge(ctx, root, out, site, bare, stdout)
+		return build.Edge(ctx, root, out, site, bare, stdout)
 	case "package":
-		return release(ctx, root, out, stdout)
+		return release.Package(ctx, root, out, stdout)
 	case "check":
-		return promptly(ctx, func() error { return check(root, stdout) })
+		return interrupt.Do(ctx, func() error { return build.Check(root, stdout) })
 	case "repro":
-		return interrupted(ctx, repro(ctx, root, stdout))
+		return interrupt.Cause(ctx, release.Repro(ctx, root, stdout))
 	case "sizes":
-		return reportSizes(ctx, root, stdout)
+		return build.Sizes(ctx, root, stdout)
 	case "npm-prepare":
-		return npmPrepare(ctx, root, stderr)
+		return release.NPMPrepare(ctx, root, stderr)
 	}
 	return buildAndServe(ctx, root, out, host, port, stdout, stderr)
 }
@@ -131,15 +137,15 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 func buildAndServe(
 	ctx context.Context, root, out, host string, port int, stdout, stderr io.Writer,
 ) error {
-	listener, err := listenAloud(host, port, stderr)
+	listener, err := server.Listen(host, port, stderr)
 	if err != nil {
 		return err
 	}
 	defer listener.Close()
-	if err := build(ctx, root, out, "", stdout); err != nil {
+	if err := build.Site(ctx, root, out, "", stdout); err != nil {
 		return err
 	}
-	return serve(ctx, listener, out, stdout)
+	return server.Serve(ctx, listener, out, stdout)
 }
 
 // wrongValue says which flag has a value that it does not take, and what it takes; "" for none.
@@ -177,4 +183,14 @@ func siteAddress(at string) (string, error) {
 func isPort(u *url.URL) bool {
 	n, err := strconv.Atoi(u.Port())
 	return u.Port() == "" || err == nil && n > 0 && n <= 65535
+}
+
+// untilSignal returns a context that ends with the first signal that asks for an end. One that the
+// caller has set to be ignored (nohup) stays ignored.
+func untilSignal() (context.Context, context.CancelFunc) {
+	heeded := signals.Heeded()
+	if len(heeded) == 0 {
+		return context.WithCancel(context.Background()) // Notify would take all signals
+	}
+	return signal.NotifyContext(context.Background(), heeded...)
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"net"
+	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -51,8 +52,10 @@ func TestHelpIsNoError(t *testing.T) {
 
 func TestServeSaysWhatIsWrongWithItsAddressBeforeItBuilds(t *testing.T) {
 	var out, bad bytes.Buffer
-	dir := filepath.Join(t.TempDir(), "dist")
-	put(t, dir, "letter.txt", "the build would refuse this folder")
+	dir := t.TempDir() // with a foreign file in it, the build would refuse it
+	if err := os.WriteFile(filepath.Join(dir, "letter.txt"), nil, 0o644); err != nil {
+		t.Fatal(err)
+	}
 	err := run(t.Context(), []string{"serve", "-host", "bad.host.invalid", "-out", dir}, &out, &bad)
 	if err == nil || !strings.Contains(err.Error(), "bad.host.invalid") || out.Len() > 0 {
 		t.Errorf("error %v, want one that names the host; said %q", err, &out)
@@ -62,7 +65,7 @@ func TestServeSaysWhatIsWrongWithItsAddressBeforeItBuilds(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer taken.Close()
-	port := strconv.Itoa(portOf(taken))
+	port := strconv.Itoa(taken.Addr().(*net.TCPAddr).Port)
 	err = run(t.Context(), []string{"serve", "-port", port, "-out", dir}, &out, &bad)
 	if err == nil || !strings.Contains(bad.String(), "port "+port+" is in use: ") {
 		t.Errorf("error %v, said %q", err, &bad)

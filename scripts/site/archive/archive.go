@@ -1,0 +1,84 @@
+// Package archive writes reproducible gzip, tar and zip files.
+package archive
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"bytes"
+	"compress/flate"
+	"compress/gzip"
+	"io"
+	"path"
+	"slices"
+	"time"
+
+	"kaenlog/scripts/site/output"
+)
+
+// ModTime is the date of every archived file, so that the same sources produce the same bytes.
+var ModTime = time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC)
+
+// Gzip compresses data at the default level, as web servers do.
+func Gzip(data []byte) []byte {
+	var b bytes.Buffer
+	z := gzip.NewWriter(&b)
+	_, _ = z.Write(data) // writing to a buffer cannot fail
+	_ = z.Close()
+	return b.Bytes()
+}
+
+// GzipSize returns the length of Gzip(data).
+func GzipSize(data []byte) int64 { return int64(len(Gzip(data))) }
+
+// TarGz packs files as a .tar.gz, marking the named ones as executable.
+func TarGz(files output.Files, executables ...string) ([]byte, error) {
+	var b bytes.Buffer
+	w := tar.NewWriter(&b)
+	for _, name := range files.Names() {
+		header := &tar.Header{Name: name, Mode: 0o644, Size: int64(len(files[name])),
+			ModTime: ModTime}
+		if slices.Contains(executables, name) {
+			header.Mode = 0o755
+		}
+		if err := w.WriteHeader(header); err != nil {
+			return nil, err
+		}
+		if _, err := w.Write(files[name]); err != nil {
+			return nil, err
+		}
+	}
+	if err := w.Close(); err != nil {
+		return nil, err
+	}
+	return Gzip(b.Bytes()), nil
+}
+
+// Zip packs files, which must all be in folders, as a .zip.
+func Zip(files output.Files) ([]byte, error) {
+	var b bytes.Buffer
+	z := zip.NewWriter(&b)
+	z.RegisterCompressor(zip.Deflate, func(w io.Writer) (io.WriteCloser, error) {
+		return flate.NewWriter(w, flate.BestCompression)
+	})
+	folders := map[string]bool{}
+	for _, name := range files.Names() {
+		dir := path.Dir(name) + "/"
+		if !folders[dir] { // an unpacker that looks for folders finds them before their files
+			folders[dir] = true
+			if _, err := z.CreateHeader(&zip.FileHeader{Name: dir, Modified: ModTime}); err != nil {
+				return nil, err
+			}
+		}
+		w, err := z.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: ModTime})
+		if err != nil {
+			return nil, err
+		}
+		if _, err := w.Write(files[name]); err != nil {
+			return nil, err
+		}
+	}
+	if err := z.Close(); err != nil {
+		return nil, err
+	}
+	return b.Bytes(), nil
+}

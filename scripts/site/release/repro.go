@@ -1,0 +1,105 @@
+package release
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"kaenlog/scripts/internal/tree"
+	"kaenlog/scripts/site/interrupt"
+	"kaenlog/scripts/site/output"
+)
+
+// Repro builds two copies of the sources in different folders and compares the results byte for
+// byte. The second build has an empty cache, so that it cannot reuse the first one's modules.
+func Repro(ctx context.Context, root string, stdout io.Writer) error {
+	temp, err := os.MkdirTemp("", "kaenlog-repro-")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(temp)
+	first := filepath.Join(temp, "a")
+	second := filepath.Join(temp, "another", "with-a-longer-name")
+	for _, dir := range []string{first, second} {
+		if err := interrupt.Cause(ctx, tree.Copy(root, dir)); err != nil {
+			return err
+		}
+	}
+	if err := buildCopy(ctx, first, filepath.Join(temp, "site-1"), nil); err != nil {
+		return err
+	}
+	env := []string{"GOCACHE=" + filepath.Join(temp, "cache"), "TZ=Asia/Bangkok", "LANG=th_TH.UTF-8"}
+	if err := buildCopy(ctx, second, filepath.Join(temp, "site-2"), env); err != nil {
+		return err
+	}
+	n, err := compareFolders(filepath.Join(first, "dist"), filepath.Join(second, "dist"))
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(stdout, "reproducible: %d files of dist/ are the same bytes from two folders\n", n)
+	return nil
+}
+
+// buildCopy compiles the generator of the sources in dir to the file tool and runs it there,
+// with env.
+func buildCopy(ctx context.Context, dir, tool string, env []string) error {
+	compile := interrupt.Command(ctx, dir, "go", "build", "-o", tool, "./scripts/site")
+	compile.Env = append(os.Environ(), "GOTMPDIR="+filepath.Dir(tool)) // of a compile that is ended
+	if out, err := compile.CombinedOutput(); err != nil {
+		return fmt.Errorf("go build ./scripts/site in %s: %w\n%s", dir, err, out)
+	}
+	cmd := interrupt.Command(ctx, dir, tool, "dist")
+	cmd.Env = append(os.Environ(), env...)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("build of the copy in %s: %w\n%s", dir, err, out)
+	}
+	return nil
+}
+
+// compareFolders compares two folders file by file and gives how many files each has.
+//
+// Errors: the first file that only one has, or that differs, with the position.
+func compareFolders(a, b string) (int, error) {
+	filesA, err := output.List(a)
+	if err != nil {
+		return 0, err
+	}
+	filesB, err := output.List(b)
+	if err != nil {
+		return 0, err
+	}
+	if !slices.Equal(filesA, filesB) {
+		return 0, fmt.Errorf("two builds have other files:\n%q\n%q", filesA, filesB)
+	}
+	if len(filesA) == 0 {
+		return 0, fmt.Errorf("no file in %s", a)
+	}
+	for _, name := range filesA {
+		dataA, err := os.ReadFile(filepath.Join(a, name))
+		if err != nil {
+			return 0, err
+		}
+		dataB, err := os.ReadFile(filepath.Join(b, name))
+		if err != nil {
+			return 0, err
+		}
+		if !bytes.Equal(dataA, dataB) {
+			return 0, fmt.Errorf("two builds differ: %s (%d and %d bytes) at byte %d", name,
+				len(dataA), len(dataB), firstDifference(dataA, dataB))
+		}
+	}
+	return len(filesA), nil
+}
+
+func firstDifference(a, b []byte) int {
+	for i := range min(len(a), len(b)) {
+		if a[i] != b[i] {
+			return i
+		}
+	}
+	return min(len(a), len(b))
+}

@@ -1,0 +1,104 @@
+// Package toolchain runs the go command to compile wasm modules and native binaries, and supplies
+// the JavaScript that the modules need.
+package toolchain
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"kaenlog/scripts/site/interrupt"
+)
+
+// Go is the toolchain that supplies both the standard library and the matching wasm_exec.js.
+type Go struct {
+	ctx    context.Context // ends what it runs
+	Root   string          // the module's folder, where go runs
+	GOROOT string
+}
+
+// New returns the go command on PATH, set up to run in root until ctx ends.
+func New(ctx context.Context, root string) (Go, error) {
+	t := Go{ctx: ctx, Root: root}
+	out, err := t.Run(nil, "env", "GOROOT")
+	t.GOROOT = strings.TrimSpace(string(out))
+	return t, err
+}
+
+// Run runs the go command with the extra variables env and returns its standard output.
+func (t Go) Run(env []string, args ...string) ([]byte, error) {
+	cmd := interrupt.Command(t.ctx, t.Root, "go", args...)
+	cmd.Env = append(os.Environ(), env...)
+	var out, bad bytes.Buffer
+	cmd.Stdout, cmd.Stderr = &out, &bad
+	if err := cmd.Run(); err != nil {
+		return nil, fmt.Errorf("go %s: %w\n%s", strings.Join(args, " "), err, bad.Bytes())
+	}
+	return out.Bytes(), nil
+}
+
+// TargetEnv selects a target and resets the user's variables that would change the output.
+func TargetEnv(goos, goarch string) []string {
+	return []string{"GOOS=" + goos, "GOARCH=" + goarch, "GOWASM=", "GOAMD64=", "GOARM64=",
+		"CGO_ENABLED=0", "GOFLAGS=", "GOEXPERIMENT=", "GODEBUG=", "GOFIPS140=off"}
+}
+
+// WasmEnv is the TargetEnv of the wasm modules.
+var WasmEnv = TargetEnv("js", "wasm")
+
+// Compile builds the main packages pkgs reproducibly and returns their wasm modules in order.
+//
+// Nothing is inlined (-l): in WebAssembly a copy of a function's body costs more than a call to
+// it, in code and in the tables that the runtime keeps beside it. The program is a twelfth
+// lighter to send, and the demos take as long as before.
+func (t Go) Compile(pkgs ...string) ([][]byte, error) {
+	modules, err := t.Binaries(WasmEnv, pkgs, "-gcflags=all=-l")
+	for i := 0; err == nil && i < len(modules); i++ {
+		modules[i], err = packData(modules[i])
+	}
+	return modules, err
+}
+
+// Binaries builds pkgs for the target in env, without symbols, paths, VCS stamp or build id.
+func (t Go) Binaries(env, pkgs []string, flags ...string) ([][]byte, error) {
+	dir, err := os.MkdirTemp("", "kaenlog-build-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", dir}
+	env = append([]string{"GOTMPDIR=" + dir}, env...) // go leaves a folder when it is ended
+	if _, err := t.Run(env, slices.Concat(args, flags, pkgs)...); err != nil {
+		return nil, err
+	}
+	built := make([][]byte, len(pkgs))
+	for i, pkg := range pkgs {
+		name := filepath.Base(pkg)
+		if slices.Contains(env, "GOOS=windows") {
+			name += ".exe"
+		}
+		if built[i], err = os.ReadFile(filepath.Join(dir, name)); err != nil {
+			return nil, err
+		}
+	}
+	return built, nil
+}
+
+// WasmExec returns the toolchain's wasm_exec.js, or an error if it does not define the class that
+// package bundle relies on.
+func (t Go) WasmExec() (string, error) {
+	path := filepath.Join(t.GOROOT, "lib", "wasm", "wasm_exec.js")
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return "", err
+	}
+	if !bytes.Contains(data, []byte("globalThis.Go = class")) {
+		return "", fmt.Errorf("%s does not set globalThis.Go: this Go toolchain's wasm_exec.js "+
+			"changed; see makeGo in scripts/site/bundle/bundle.go", path)
+	}
+	return string(data), nil
+}
