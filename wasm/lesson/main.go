@@ -15,6 +15,7 @@
 //	klog.inspect(bytes, options)   -> Promise<{json: Uint8Array, bytes: Uint8Array, exit: number,
 //	                                           stderr: string}>
 //	klog.play(bytes, options)      -> as inspect
+//	klog.files(bytes)              -> Promise<{json: string, bytes: Uint8Array}>
 //	klog.draw(name, options)       -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.version                   -> string
@@ -25,9 +26,12 @@
 package main
 
 import (
+	"strconv"
 	"syscall/js"
 
+	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/scenario"
 	"kaenlog/wasm/api"
 	"kaenlog/wasm/bridge"
 )
@@ -53,6 +57,9 @@ func main() {
 	}))
 	host.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
 		return play(argument(args, 0), argument(args, 1))
+	}))
+	host.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
+		return files(argument(args, 0))
 	}))
 	host.Set("draw", bridge.Func("draw", func(args []js.Value) (any, error) {
 		return drawn(argument(args, 0), argument(args, 1), engine.Draw)
@@ -174,6 +181,33 @@ func play(v, options js.Value) (any, error) {
 		"exit":   result.Exit,
 		"stderr": result.Stderr,
 	}), nil
+}
+
+// files plays a scenario and returns the partition's files: their names and sizes as JSON, and
+// their data concatenated. A script that stops at an error has the files that it left.
+func files(v js.Value) (any, error) {
+	script, err := bridge.BytesOf(v, func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	session := scenario.Play(script, scenario.Options{})
+	if session.Exit() == cli.ExitWrong {
+		return nil, session.Errors()[0]
+	}
+	list, err := session.Files()
+	if err != nil {
+		return nil, err
+	}
+	json, data := []byte("["), make([][]byte, len(list))
+	for i, f := range list {
+		if i > 0 {
+			json = append(json, ',')
+		}
+		json = cli.AppendString(append(json, `{"name":`...), f.Name)
+		json, data[i] = append(json, `,"size":`+strconv.Itoa(len(f.Data))+"}"...), f.Data
+	}
+	return bridge.Object(map[string]any{"json": string(json) + "]", "bytes": bridge.Bytes(data...)}),
+		nil
 }
 
 // setsOf reads an options object.
