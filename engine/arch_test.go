@@ -80,7 +80,7 @@ var mayImport = map[string]struct {
 		"the engine is given bytes and gives bytes back"},
 	"syscall": {[]string{"scripts/", "engine/vfs"},
 		"the engine runs on any file system; use vfs.FS"},
-	"syscall/js": {[]string{"wasm/bridge", "wasm/lesson", "wasm/edge"},
+	"syscall/js": {[]string{"wasm/bridge", "wasm/lesson", "wasm/edge", "wasm/inspector"},
 		"let wasm/bridge talk to JavaScript"},
 	"math/rand": {[]string{"scripts/"},
 		"a run is the same every time: no random source"},
@@ -114,6 +114,7 @@ var tooBig = map[string]map[string]string{
 		"crypto/sha256": "compare bytes; the page has crypto.subtle for a digest",
 		"log/slog":      "return the error",
 	},
+	"./wasm/inspector": {"net/http": "the files are never uploaded"},
 	"./wasm/edge": {
 		"encoding/json": "use engine/internal/jsonenc",
 		"log/slog":      "return the error",

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"kaenlog/engine/demo"
+	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/trace"
 )
@@ -54,6 +55,14 @@ func valuesObject(values []demo.Value) jsonenc.Object {
 		o = append(o, v.Name, v.V)
 	}
 	return o
+}
+
+// AppendItems appends the JSON items of klog dump for whatever visit reports to v, separated by
+// commas. The visitor is also an inspect.DetailVisitor.
+func AppendItems(dst []byte, visit func(v inspect.Visitor)) []byte {
+	r := &report{buf: dst, json: true, batches: true, records: true, filter: filter{heldPos: -1}}
+	visit(r)
+	return r.buf
 }
 
 // AppendString appends a JSON string. Invalid UTF-8 becomes U+FFFD, and unprintable characters are

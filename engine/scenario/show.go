@@ -165,7 +165,7 @@ func (s *Session) showBatch(c *command) *Error {
 			hex += " …"
 		}
 		if table.Add(itoa(int64(pos)), f.Name, hex, fieldText(f)); s.options.JSON {
-			list.Add(jsonenc.Object{"name", f.Name, "pos", pos, "size", f.Size, "value", fieldText(f)})
+			list.Add(fieldJSON(int64(found.pos), f))
 		}
 		if s.overflows(table.Size() + len(list)) {
 			return nil
@@ -173,10 +173,38 @@ func (s *Session) showBatch(c *command) *Error {
 	}
 	s.printTable(table)
 	s.describe("batch", func() jsonenc.Object {
-		return jsonenc.Object{"file", found.file, "pos", found.pos,
-			"hex", fmt.Sprintf("%x", []byte(found.bytes)), "fields", list}
+		return batchJSON(found.file, int64(found.pos), found.bytes, list)
 	})
 	return nil
+}
+
+// AppendBatch appends the JSON that "show batch" has for the bytes at pos of a file. They may be
+// damaged, or only the start of a batch: fields are listed as far as they can be read. Compressed
+// records are one field, and a message of magic 0 or 1 has only the fields that all formats share.
+func AppendBatch(dst []byte, file string, pos int64, b batch.Batch) []byte {
+	var list jsonenc.Array
+	const posMagic = 16
+	old := len(b) > posMagic && (b.Magic() == 0 || b.Magic() == 1)
+	for f := range fields(b) {
+		if !old || f.From < batch.LengthPrefix || f.Name == "magic" {
+			list.Add(fieldJSON(pos, f))
+		}
+		if !old && f.From+f.Size == batch.HeaderSize && b.Codec() != batch.CodecNone {
+			list.Add(fieldJSON(pos, layout.Field{Name: "compressedRecords", From: batch.HeaderSize,
+				Size: len(b) - batch.HeaderSize, Value: b.Codec().String()}))
+			break
+		}
+	}
+	return jsonenc.Append(dst, batchJSON(file, pos, b, list))
+}
+
+func batchJSON(file string, pos int64, b []byte, fields jsonenc.Array) jsonenc.Object {
+	return jsonenc.Object{"file", file, "pos", pos, "hex", fmt.Sprintf("%x", b), "fields", fields}
+}
+
+func fieldJSON(batchPos int64, f layout.Field) jsonenc.Object {
+	return jsonenc.Object{"name", f.Name, "pos", batchPos + int64(f.From), "size", f.Size,
+		"value", fieldText(f)}
 }
 
 // storedBatch is a batch in a file.

@@ -174,7 +174,7 @@ func (w *Walk) Header() int64 {
 	return w.number("recordsCount", 4, Counted)
 }
 
-// Record reads one record without headers.
+// Record reads one record.
 func (w *Walk) Record() {
 	w.varint("recordLength", Counted)
 	w.number("recordAttributes", 1, ByProducer)
@@ -182,7 +182,12 @@ func (w *Walk) Record() {
 	w.varint("offsetDelta", Counted)
 	w.text("key")
 	w.text("value")
-	if n := w.varint("headersCount", Counted); w.Err == nil && n != 0 {
+	n := w.varint("headersCount", Counted)
+	if w.Err == nil && n < 0 {
 		w.Err = fmt.Errorf("a record with %d headers", n)
+	}
+	for ; n > 0 && w.Err == nil; n-- {
+		w.text("headerKey")
+		w.text("headerValue")
 	}
 }
