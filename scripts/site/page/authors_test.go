@@ -12,17 +12,13 @@ import (
 // are the element's own, prints of each demo.
 func TestThePageForAuthorsHasTheSectionsOfEachDemo(t *testing.T) {
 	row := regexp.MustCompile("(?m)^\\| `(\\w+)` \\| (`[^|]+`) \\|$")
-	s, err := read(os.DirFS(siteDir), testAssets, sourceOf(os.DirFS(repoDir)))
-	if err != nil {
-		t.Fatal(err)
-	}
 	want := map[string]string{}
-	for _, g := range s.demos {
+	for name, d := range clientData(t).Content.Demos {
 		var ids []string
-		for _, sec := range g.run.Sections {
-			ids = append(ids, "`"+sec.ID+"`")
+		for _, s := range d.Sections {
+			ids = append(ids, "`"+s.ID+"`")
 		}
-		want[g.spec.Name] = strings.Join(ids, ", ")
+		want[name] = strings.Join(ids, ", ")
 	}
 	for _, l := range langs {
 		file := filepath.Join("content", l.code, "authors.md")

@@ -23,7 +23,8 @@ func writtenSizes(t *testing.T, batches string) (sizes []int64, torn string) {
 	if !ok {
 		t.Fatal("no demo produce")
 	}
-	run, err := runDemo(spec, append(goldenFlags(spec), demo.Set{Name: "batches", Text: batches}))
+	flags := append(goldenValues(spec), demo.Set{Name: "batches", Text: batches})
+	run, err := runDemo(spec, flags, "th")
 	if err != nil {
 		t.Fatal(err)
 	}

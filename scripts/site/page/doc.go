@@ -1,34 +1,37 @@
-// Package page makes the site's HTML: Markdown with directives in, whole pages in two
-// languages out.
+// Package page renders the course: Markdown with directives in, HTML pages in Thai and English out.
 //
-// What a page shows of the engine comes from the engine: a golden directive puts the golden
-// file's text into the HTML itself, with the ids and the measured values of each line taken
-// from a run made while the page is built; a value in a sentence, a picture and the answer to a
-// question come from such a run too, and code from the Go source. The package refuses what does
-// not hold together (a run that differs from its golden file, a page that is not like its
-// translation, a link that leads nowhere, lesson code that no page shows), and each refusal
-// names file and line.
+// Everything that a page shows about the engine comes from running the engine during the build.
+// The build fails, with file and line, if a run differs from its golden file, a translation differs
+// in structure, a link is broken, an exercise is unsolvable, or a reference or excerpt is unused.
 //
-// In Markdown:
+// A page is a sequence of parts. A part has prose, and may have exhibits that are shown beside it:
 //
-//	:::golden FILE#SECTION      golden output with a Run button; FILE alone: all of it, with flags
-//	:::trace DEMO#NAME          a picture of a run
-//	:::plug, :::lose            a widget, once a page: an experiment with the engine
-//	:::quiz ID … :::            a question, then "- [ ] answer" with feedback below; one is [x]
-//	:::predict ID DEMO FLAGS = section.line.value … --- … :::
-//	:::note kafka … :::         where Kafka differs, once below a heading of the second level
-//	:::references :::glossary   the sources that a page names; all terms
-//	:::element WHAT             a table of what site/embed/element.json lists; "files": of the files
-//	```go lesson=NAME           code between //lesson:begin NAME and //lesson:end NAME
-//	{{demo:section.line.value}} a value of the golden run; line[2] is the third of its id; ",id"
-//	                            behind the value leaves the commas out
-//	{{embed:size FILE}}         of a file of the element <klog-demo>; in code blocks too
-//	[^key] [word](term:id)      a source; a word of the glossary
-//	[words](page#id)            a link
+//	:::golden FILE[#SECTION]    a <klog-demo> with the golden output as its content
+//	:::playground NAME [wide]   a <klog-playground> for a preset or a scenario
+//	:::inspector                a <klog-inspector>
+//	:::trace DEMO#NAME          a diagram of a run
+//	:::http                     a form that sends requests to the HTTP API
+//	```go lesson=NAME           the code between //lesson:begin NAME and //lesson:end NAME
 //
-// Read in this order: page.go (what goes in and out), source.go (golden files and runs),
-// pages.go (which pages there are), text.go and document.go (a file), inspect.go, leftover.go and
-// split.go (a file into parts),
-// question.go, lesson.go, glossary.go and sources.go (what stands in them), gloss.go (English
-// under Thai lines), widget.go, view.go and demoview.go (what the templates see).
+// Prose may contain:
+//
+//	:::quiz ID … :::            a question, then "- [ ] answer" items with feedback; one is [x]
+//	:::predict ID DEMO FLAGS = section.line.value
+//	                            a question, a line "---", an explanation and a line ":::"
+//	:::note kafka … :::         how Kafka differs; at most one under each h2
+//	:::references, :::glossary  the sources that the page cites; all terms
+//	:::element [playground] LIST
+//	                            a table from site/embed/element.json or playground.json;
+//	                            "files" and "others" list the element's files
+//	:::anchor ID…               link targets, attached to the next block or else the last
+//	{{demo:section.line.value}} a value of the golden run; line[2] is the third line with that
+//	                            id, and ",id" after the value omits thousands separators
+//	{{embed:size FILE}}         a fact about the element's files; also in code blocks
+//	[^key]                      a citation of site/content/references
+//	[text](page#id)             a link; [text](term:id) links to the glossary
+//
+// Render (page.go) works in phases and stops after the first that finds errors: load the data
+// files, resolve each page's inline markup (walk.go), arrange its blocks into parts (layout.go),
+// and check the pages against each other (pages.go) before writing them out (view.go). ClientData
+// (client.go) returns the data that is bundled into the scripts.
 package page

@@ -1,140 +1,135 @@
 package page
 
 import (
-	"bytes"
-	"io/fs"
+	"html/template"
 	"strings"
 
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/ast"
+
+	"kaenlog/scripts/site/linebreak"
+	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/source"
 )
 
-// document is one Markdown file, taken apart.
+// document is one page in one language. Its exported fields are for the templates.
 type document struct {
-	file        string // as faults name it
-	name        string // of the page, without ".md"
-	title       string // of the window and of search results
-	description string
-	golden      string // file whose chapter this is, or ""
-	goldenLine  int
-	heading     string // the one of the first level, as plain text
-	parts       []part
-	contents    []heading // of the second level
-	shape       []place   // the same in every language
-	targets     map[string]int
-	links       []link
-	sources     []string // keys in the order of their first use
-	sourceLine  int      // of the first of them
-	texts       []place  // what a reader sees as words, for the spelling of terms
-	elements    []place  // those among them that are elementFile's
-}
+	*edition
+	Name, Title, Description string
+	Heading                  string // the h1 as plain text
+	Parts                    []*part
+	Interactive              bool // it has a custom element
 
-// heading is a heading of the second level, as the page's list shows it.
-type heading struct{ ID, Text string }
-
-// place is something that stands on a line.
-type place struct {
-	what string
-	line int
-}
-
-// link is a reference to a page, or to an id on it.
-type link struct {
-	page, to string
 	file     string
-	line     int
+	src      []byte
+	root     ast.Node
+	jsonLine int // if src is a string of a JSON file, its line there
+
+	golden    mention               // the golden file that the page must show in full, if any
+	sections  []*section            // one for each h2
+	outline   []mention             // headings, tables and directives, which translations must share
+	ids       map[string]source.Pos // link targets
+	links     []mention             // "page" or "page#id"
+	citations []mention             // reference keys in order of first use
+	predicts  map[ast.Node]*predict
 }
 
-// part is a stretch of words and the exhibits that stand beside it, if any. Exhibits take all
-// words since the part before.
-type part struct {
-	words    []block
-	label    string // id of the heading that names the exhibits
-	exhibits []exhibit
+// mention is a name and where it occurs.
+type mention struct {
+	source.Pos
+	text string
 }
 
-// block is a piece of a part's words: HTML, or one of the others.
-type block struct {
-	html    []byte
-	quiz    *quiz
-	predict *predict
-	note    []byte
-	list    string // "references" or "glossary"
+// section is an entry of the table of contents.
+type section struct {
+	ID, Title string
+	Golden    string // the golden sections under it: "dedup#resend dedup#gap"
+	hasNote   bool
 }
 
-// exhibit is what stands beside words: one of these.
-type exhibit struct {
-	golden *goldenRef
-	trace  *traceRef
-	lesson *lesson
-	widget *widgetRef
+func (e *edition) newDocument(file, name string) *document {
+	start := source.Start(file)
+	return &document{edition: e, Name: name, file: file, golden: mention{Pos: start},
+		ids: map[string]source.Pos{"content": start}, predicts: map[ast.Node]*predict{}}
 }
 
-// readDocument parses the Markdown file of that name in site.
-//
-// Errors: one *Fault for each thing wrong with the file itself.
-func (s *siteSource) readDocument(l lang, site fs.FS, name string) (*document, []error) {
-	d := &document{file: "site/" + name, targets: map[string]int{"content": 1}}
-	d.name = strings.TrimSuffix(name[strings.LastIndexByte(name, '/')+1:], ".md")
-	src, err := readText(site, name)
-	if err != nil {
-		return nil, []error{err}
+// parseDocument reads a page and resolves its inline markup.
+func (e *edition) parseDocument(file, name string) *document {
+	d := e.newDocument(file, name)
+	src, ok := source.ReadText(e.repo, file, e.errs)
+	if !ok {
+		return d
 	}
-	body, err := d.front(src)
-	if err != nil {
-		return nil, []error{err}
+	head, body, ok := strings.Cut(string(src), "\n---\n")
+	if !ok || !strings.HasPrefix(head, "---\n") {
+		e.errs.Add(source.Start(file), "want front matter: title and description between --- lines")
+		return d
 	}
-	// The front matter becomes blank lines, so that every position keeps its line.
-	blank := bytes.Repeat([]byte{'\n'}, bytes.Count(src[:len(src)-len(body)], []byte{'\n'}))
-	src = append(blank, body...)
-	root := markdown.Parser().Parse(text.NewReader(src))
-	in := &inspector{s: s, lang: l, d: d, src: src}
-	in.walk(root)
-	if len(in.faults) == 0 {
-		in.split(root)
+	lines := strings.Split(head, "\n")
+	d.readFrontMatter(lines[1:])
+	// Blank lines replace the front matter, so that line numbers stay right.
+	d.parse(strings.Repeat("\n", len(lines)+1) + body)
+	if d.Heading == "" {
+		e.errs.Add(source.Start(file), "a page must begin with an h1")
 	}
-	if len(in.faults) == 0 {
-		in.whole()
-	}
-	return d, in.faults
+	return d
 }
 
-// front reads "title:", "description:" and perhaps "golden:" between two lines of dashes.
-func (d *document) front(src []byte) (body []byte, err error) {
-	head, body, ok := bytes.Cut(src, []byte("\n---\n"))
-	if !ok || !bytes.HasPrefix(head, []byte("---\n")) {
-		return nil, faultf(d.file, 1, "want front matter: title and description between --- lines")
-	}
-	for i, l := range strings.Split(string(head[len("---\n"):]), "\n") {
-		key, value, _ := strings.Cut(l, ":")
-		value = strings.TrimSpace(value)
-		switch key {
-		case "title":
-			d.title = value
-		case "description":
-			d.description = value
-		case "golden":
-			d.golden, d.goldenLine = value, i+2
+func (d *document) readFrontMatter(lines []string) {
+	known := map[string]*string{"title": &d.Title, "description": &d.Description,
+		"golden": &d.golden.text}
+	for i, line := range lines {
+		pos := source.Pos{File: d.file, Line: i + 2}
+		key, value, _ := strings.Cut(line, ":")
+		if known[key] == nil {
+			d.errs.Add(pos, "unknown front matter %q: use title, description and golden", line)
 			continue
-		default:
-			return nil, faultf(d.file, i+2,
-				"front matter has title, description and golden, found %q", l)
 		}
-		if err := plainFault(d.file, i+2, value); err != nil {
-			return nil, err
+		*known[key] = strings.TrimSpace(value)
+		source.CheckPlain(pos, value, d.errs)
+		d.checkSpelling(pos, value)
+		if key == "golden" {
+			d.golden.Pos = pos
 		}
-		d.texts = append(d.texts, place{value, i + 2})
 	}
-	if d.title == "" || d.description == "" {
-		return nil, faultf(d.file, 1, "front matter needs both title and description")
+	if d.Title == "" || d.Description == "" {
+		d.errs.Add(source.Start(d.file), "front matter needs both title and description")
 	}
-	return body, nil
 }
 
-// target notes an id of the page.
-func (d *document) target(id string, line int) error {
-	if was := d.targets[id]; was != 0 {
-		return faultf(d.file, line, "id %q stands twice on this page; line %d has it", id, was)
+// inline renders a string of a JSON file as one paragraph of Markdown on this page.
+func (d *document) inline(text *source.Node) template.HTML {
+	sub := d.newDocument(text.File, d.Name)
+	sub.jsonLine = text.Line
+	sub.parse(text.Text)
+	d.links = append(d.links, sub.links...)
+	if sub.root.ChildCount() != 1 || len(sub.citations) > 0 {
+		d.errs.Add(text.Pos, "want one paragraph without citations, found %q", text.Text)
+		return ""
 	}
-	d.targets[id] = line
-	return nil
+	return sub.html(markdown.Children(sub.root.FirstChild())...)
+}
+
+func (d *document) html(nodes ...ast.Node) template.HTML {
+	return linebreak.Prose(markdown.Render(d.src, nodes...))
+}
+
+func (d *document) posAt(offset int) source.Pos {
+	if d.jsonLine != 0 {
+		return source.Pos{File: d.file, Line: d.jsonLine}
+	}
+	return source.At(d.file, d.src, offset)
+}
+
+func (d *document) pos(n ast.Node) source.Pos { return d.posAt(markdown.Offset(n)) }
+
+func (d *document) errorf(n ast.Node, format string, args ...any) {
+	d.errs.Add(d.pos(n), format, args...)
+}
+
+// addID registers a link target. This is also what keeps an exhibit from appearing twice.
+func (d *document) addID(n ast.Node, id string) {
+	if first, ok := d.ids[id]; ok {
+		d.errorf(n, "duplicate id %q: line %d also has it", id, first.Line)
+	}
+	d.ids[id] = d.pos(n)
 }

@@ -13,6 +13,8 @@ import (
 	"kaenlog/engine/demo"
 )
 
+const demoJSON = "embed/element.json"
+
 // testElement is an element with two attributes, one of which has no default.
 const testElement = `{
   "attributes": [
@@ -28,7 +30,10 @@ const testElement = `{
 // withElement puts text before the first demo of the test site's first page.
 func withElement(text string) func(*testing.T, fstest.MapFS) {
 	return func(t *testing.T, site fstest.MapFS) {
-		site[elementFile] = &fstest.MapFile{Data: []byte(testElement)}
+		site[demoJSON] = &fstest.MapFile{Data: []byte(testElement)}
+		site["embed/playground.json"] = &fstest.MapFile{Data: []byte(`{
+			"parts": [{"name": "log", "th": "log", "en": "The log."}],
+			"controls": [{"name": "undo", "th": "ย้อนกลับ", "en": "Undoes a step."}]}`)}
 		both("index", ":::golden 03-produce", text+"\n\n:::golden 03-produce")(t, site)
 	}
 }
@@ -50,7 +55,7 @@ func renderWith(t *testing.T, text string, assets Assets) (th, en string) {
 	t.Helper()
 	site := copySite(t)
 	withElement(text)(t, site)
-	pages, err := render(site, assets, sourceOf(sampleRepo()))
+	pages, err := render(site, assets, sampleRepo())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,13 +65,21 @@ func renderWith(t *testing.T, text string, assets Assets) (th, en string) {
 func TestElementTablesHaveWhatIsWrittenInTheirLanguage(t *testing.T) {
 	th, en := renderWith(t, ":::element attributes\n\n:::element parts", testAssets)
 	wants(t, en, `<th scope="col">attribute</th><th scope="col">type</th>`+
-		`<th scope="col">default</th><th scope="col">what it is</th>`,
+		`<th scope="col">default</th><th scope="col">description</th>`,
 		`<td data-label="attribute"><code lang="en" translate="no">demo</code></td>`,
 		`<code lang="en" translate="no">&quot;a&quot; | &quot;b&quot;</code>`,
 		`Which &amp; why, see <a href="#dedup">here</a>.</td>`,
-		`<td data-label="default">–</td><td data-label="what it is">The language.</td>`,
-		`<th scope="col">part</th><th scope="col">what it is</th></tr>`)
+		`<td data-label="default">–</td><td data-label="description">The language.</td>`,
+		`<th scope="col">part</th><th scope="col">description</th></tr>`)
 	wants(t, th, `<strong>demo</strong>`, `glossary.html#term-batch`, `ภาษา</td>`)
+}
+
+func TestPlaygroundTablesHaveTheirOwnNames(t *testing.T) {
+	_, en := renderWith(t, ":::element parts\n\n:::element playground parts\n\n"+
+		":::element playground controls", testAssets)
+	wants(t, en, `aria-label="Table of part, description;`, "The button.",
+		`aria-label="klog-playground: Table of part, description;`, "The log.",
+		`<th scope="col">control</th>`, "Undoes a step.")
 }
 
 func TestFilesAreToldByTheNamesThatTheBuildGaveThem(t *testing.T) {
@@ -77,7 +90,7 @@ func TestFilesAreToldByTheNamesThatTheBuildGaveThem(t *testing.T) {
 		"integrity=\"{{embed:integrity klog-demo.js}}\">{{< theirs >}}\n```"
 	th, en := renderWith(t, text, withFiles())
 	wants(t, th, `<a href="embed/klog.aaaa000011.wasm" download>`)
-	wants(t, en, `>klog-demo.js</code></a></td><td data-label="size, gzip">12 kB</td>`,
+	wants(t, en, `>klog-demo.js</code></a></td><td data-label="size (gzip)">12 kB</td>`,
 		`<a href="../embed/klog.aaaa000011.wasm" download>`,
 		"It is 12 kB, then 897 kB, or", ">1.2 MB</code>; 1.2.3.",
 		`src=&quot;https://lessons.example/klog-packed.cccc444455.js&quot;`,
@@ -93,31 +106,31 @@ func TestWhatElementsDoNotHaveIsRefused(t *testing.T) {
 	change := func(old, new string) func(*testing.T, fstest.MapFS) {
 		return func(t *testing.T, site fstest.MapFS) {
 			withElement(":::element attributes")(t, site)
-			edit(t, site, elementFile, old, new)
+			edit(t, site, demoJSON, old, new)
 		}
 	}
 	checkFaults(t, []faultCase{
 		{"a table of nothing", withElement(":::element colours"), thIndex, ":::element",
-			`want :::element WHAT, found "colours"; there are attributes, parts, states, files, others`},
+			`has no list "colours": it has attributes, parts, states`},
 		{"a table of none", withElement(":::element states"), thIndex, ":::element",
-			`found "states"`},
+			`no list "states"`},
 		{"a table without an element", both("index", ":::golden 03", ":::element parts\n\n:::golden 03"),
-			elementFile, "", "file does not exist"},
-		{"one in a language only", change(`, "en": "The language."`, ""), elementFile, `"name": "lang"`,
-			"what it does in each language"},
-		{"one without a name", change(`"name": "lang",`, ""), elementFile, `"type": "string"`,
+			demoJSON, "", "file does not exist"},
+		{"one in a language only", change(`, "en": "The language."`, ""), demoJSON, `"name": "lang"`,
+			"a description in each language"},
+		{"one without a name", change(`"name": "lang",`, ""), demoJSON, `"type": "string"`,
 			"want a name"},
-		{"a link to nowhere", change("#dedup", "#nowhere"), elementFile, `"name": "demo"`,
+		{"a link to nowhere", change("#dedup", "#nowhere"), demoJSON, "#nowhere",
 			"link to #nowhere"},
-		{"a spelling that the glossary is against", change("ภาษา", "แบตช์"), elementFile,
+		{"a spelling that the glossary is against", change("ภาษา", "แบตช์"), demoJSON,
 			`"name": "lang"`, `the glossary says "batch"`},
 		{"a table in one language", in(enIndex, ":::golden 03-produce",
 			":::element files\n\n:::golden 03-produce"), enIndex, ":::element",
-			"element files stands here"},
+			"found :::element files"},
 		{"a value of no kind", withElement("{{embed:weight klog.mjs}}"), thIndex, "{{embed",
 			"want {{embed:version}}"},
 		{"a value of a file in code", withElement("```text\n{{embed:size klog.exe}}\n```"), thIndex,
-			"```text", `no file is called "klog.exe"; there are klog-demo.js`},
+			"```text", `unknown file "klog.exe": use klog-demo.js`},
 	})
 }
 
@@ -126,7 +139,7 @@ func TestAFileThatTheBuildDidNotMakeIsRefused(t *testing.T) {
 	withElement("{{embed:size klog.mjs}}")(t, site)
 	assets := withFiles()
 	assets.Embed.Files = assets.Embed.Files[:7]
-	_, err := render(site, assets, sourceOf(sampleRepo()))
+	_, err := render(site, assets, sampleRepo())
 	if err == nil || !strings.Contains(err.Error(), "the build made no file klog.mjs") {
 		t.Errorf("rendered: %v", err)
 	}
@@ -134,7 +147,7 @@ func TestAFileThatTheBuildDidNotMakeIsRefused(t *testing.T) {
 
 // The page for authors names each flag of each demo, as an attribute.
 func TestTheElementHasTheDemosFlagsAsAttributes(t *testing.T) {
-	src, err := os.ReadFile(filepath.Join(siteDir, elementFile))
+	src, err := os.ReadFile(filepath.Join(siteDir, demoJSON))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,10 +158,7 @@ func TestTheElementHasTheDemosFlagsAsAttributes(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, spec := range demo.Specs() {
-		for _, f := range spec.Flags {
-			if !hasField(f) {
-				continue // there is no disk
-			}
+		for _, f := range goldenFlags(spec) {
 			i := slices.IndexFunc(element.Attributes, func(a struct{ Name, Default, En string }) bool {
 				return a.Name == f.Name
 			})

@@ -1,20 +1,22 @@
 package page
 
 import (
-	"errors"
+	"fmt"
 	"strings"
 	"testing"
 	"testing/fstest"
 
-	"kaenlog/engine/demo"
+	"kaenlog/scripts/site/source"
 )
 
 const (
-	thIndex  = "content/th/index.md"
-	enIndex  = "content/en/index.md"
-	thLesson = "content/th/lesson.md"
-	enLesson = "content/en/lesson.md"
-	produce  = "content/en/gloss/produce.json"
+	thIndex    = "content/th/index.md"
+	enIndex    = "content/en/index.md"
+	thLesson   = "content/th/lesson.md"
+	enLesson   = "content/en/lesson.md"
+	thMessages = "content/th/messages.json"
+	enMessages = "content/en/messages.json"
+	playground = ":::playground retry" // a line of the lesson
 )
 
 // lineOf gives where needle stands in a file of the site, as faults write it.
@@ -24,7 +26,7 @@ func lineOf(t *testing.T, site fstest.MapFS, name, needle string) int {
 	if i < 0 {
 		t.Fatalf("%s has no %q", name, needle)
 	}
-	return lineAt(site[name].Data, i)
+	return source.At(name, site[name].Data, i).Line
 }
 
 // faultCase is a story of something wrong, and what is said of it.
@@ -57,7 +59,7 @@ func checkFaults(t *testing.T, cases []faultCase) {
 		t.Run(tc.story, func(t *testing.T) {
 			site := copySite(t)
 			tc.change(t, site)
-			_, err := render(site, testAssets, sourceOf(sampleRepo()))
+			_, err := render(site, testAssets, sampleRepo())
 			if err == nil {
 				t.Fatal("rendered without complaint")
 			}
@@ -65,7 +67,7 @@ func checkFaults(t *testing.T, cases []faultCase) {
 			if tc.needle != "" {
 				line = lineOf(t, site, tc.file, tc.needle)
 			}
-			want := faultf("site/"+tc.file, line, "").Error()
+			want := fmt.Sprintf("site/%s:%d: ", tc.file, line)
 			for _, said := range strings.Split(err.Error(), "\n") {
 				if strings.HasPrefix(said, want) && strings.Contains(said, tc.says) {
 					return
@@ -81,113 +83,62 @@ func TestGoldenOutputThatDoesNotHoldIsRefused(t *testing.T) {
 		{"golden output without a name", both("index", ":::golden recovery", ":::golden"),
 			thIndex, ":::golden\n", "want :::golden FILE"},
 		{"a golden file that is not there", both("index", ":::golden recovery", ":::golden 04-fetch"),
-			thIndex, ":::golden 04-fetch", `no golden file is called "04-fetch"`},
+			thIndex, ":::golden 04-fetch", `unknown golden file "04-fetch"`},
 		{"a section that is not there", both("index", ":::golden recovery", ":::golden recovery#acks"),
 			thIndex, ":::golden recovery#acks", `recovery has no section "acks"`},
 		{"output shown twice", both("index", ":::golden recovery", ":::golden 03-produce#acks"),
-			thIndex, ":::golden 03-produce#acks", `section "acks" of 03-produce is on this page already`},
+			thIndex, ":::golden 03-produce#acks", `duplicate id "produce-acks"`},
 		{"golden output before any heading", both("index", "# ", ":::golden 03-produce#acks\n\n# "),
-			thIndex, ":::golden 03-produce#acks", "needs a heading of the second level"},
+			thIndex, ":::golden 03-produce#acks", "must come after an h2"},
 		{"golden output under the page's own heading",
 			both("index", "\n## ", "\n:::golden 03-produce#acks\n\n## "),
-			thIndex, ":::golden 03-produce#acks", "needs a heading of the second level"},
+			thIndex, ":::golden 03-produce#acks", "must come after an h2"},
 		{"a chapter of no golden file", both("lesson", "golden: recovery", "golden: 04-fetch"),
-			thLesson, "golden:", `no golden file is called "04-fetch"`},
+			thLesson, "golden:", `unknown golden file "04-fetch"`},
 		{"a chapter that leaves a section out", both("lesson", ":::golden recovery#restart\n", ""),
 			thLesson, "golden:", `section "restart" of recovery is not on this page`},
 		{"a chapter that repeats a section",
 			both("lesson", ":::golden recovery#restart", ":::golden recovery#torn-tail"),
-			thLesson, ":::golden recovery#torn-tail\n\n:::plug", "is on this page already"},
-		{"a gloss for no line", in(produce, `"frame.size"`, "\"frame.length\": \"x\",\n  \"frame.size\""),
-			produce, `"frame.length"`, `no golden line is called "frame.length"`},
-		{"a gloss with a value that is not there", in(produce, "{frameBytes}", "{frameSize}"),
-			produce, `"frame.size"`, `{frameSize} is no value of the line`},
-		{"a gloss with a stray brace", in(produce, "{frameBytes}", "{frameBytes} {"),
-			produce, `"frame.size"`, "is no value of the line"},
-		{"a gloss that stands twice", in(produce, `"frame.size"`, `"frame.title"`),
-			produce, `"frame.title": "The whole`, "stands here a second time"},
-		{"a gloss in two files", in("content/en/gloss/idem.json", `{`, "{\n  \"frame.size\": \"x\","),
-			produce, `"frame.size"`, "is glossed in"},
-		{"an empty gloss", in(produce, `"The trap in header v2"`, `""`),
-			produce, `"header-v2.title"`, "is no text"},
-		{"glosses that are no JSON", in(produce, `"The trap in header v2",`, `"The trap in header v2"`),
-			produce, `"header-v2.sizes"`, "invalid character"},
-		{"glosses in a list", func(_ *testing.T, s fstest.MapFS) { s[produce].Data = []byte(`["x"]`) },
-			produce, "", "want an object of strings"},
-		{"glosses after glosses", in(produce, `{`, `[] {`), produce, "", "something stands after"},
-		{"a word in one language only", in("content/th/words.json", `"stop"`, `"halt"`),
-			"content/th/words.json", "", `"stop" is missing`},
-		{"a word that a page needs", func(t *testing.T, s fstest.MapFS) {
-			for _, l := range langs {
-				edit(t, s, "content/"+l.code+"/words.json", `"table"`, `"tables"`)
-			}
-		}, "content/th/words.json", "", `"table" is missing`},
-		{"a word with a value that is not there", in("content/th/words.json", "{columns}", "{column}"),
-			"content/th/words.json", `"table"`, "{column} is no value here"},
+			thLesson, ":::golden recovery#torn-tail\n\n:::play", "duplicate id"},
+		{"a chapter whose section is only an anchor",
+			both("lesson", ":::golden recovery#restart", ":::anchor recovery-restart"),
+			thLesson, "golden:", `section "restart" of recovery is not on this page`},
 	})
 }
 
-func TestAMissingGlossNamesTheGoldenLine(t *testing.T) {
-	site := copySite(t)
-	edit(t, site, produce, `"header-v2.payloads"`, `"header-v2.other"`)
-	_, err := render(site, testAssets, sourceOf(sampleRepo()))
-	// Line 14 of the file, counted by hand: "payload ทั้งอันจึงยาว 186 กับ 187 byte ตามลำดับ".
-	want := `engine/demo/golden/03-produce.txt:14: no gloss "header-v2.payloads"`
-	if err == nil || !strings.Contains(err.Error(), want) {
-		t.Errorf("got %v, want %s", err, want)
+func TestBadMessagesAreRefused(t *testing.T) {
+	inBoth := func(old, new string) func(*testing.T, fstest.MapFS) {
+		return func(t *testing.T, s fstest.MapFS) {
+			edit(t, s, thMessages, old, new)
+			edit(t, s, enMessages, old, new)
+		}
 	}
+	checkFaults(t, []faultCase{
+		{"a duplicate key", in(enMessages, `"page.next"`, `"page.skip"`), enMessages,
+			`"page.skip": "Next`, `duplicate key "page.skip"`},
+		{"malformed JSON", in(enMessages, `"Previous",`, `"Previous"`), enMessages, `"page.next"`,
+			"invalid character"},
+		{"a second value", in(enMessages, `{`, `[] {`), enMessages, "", "after top-level value"},
+		{"a message that a page needs", inBoth(`"page.table"`, `"page.tables"`), thMessages, "",
+			`missing message "page.table"`},
+		{"a flag without a hint", inBoth(`"flag.pid"`, `"flag.pix"`), thMessages, "",
+			`missing message "flag.pid"`},
+		{"an unknown placeholder", inBoth("{columns}", "{column}"), thMessages, `"page.table"`,
+			"unknown placeholder {column}"},
+	})
 }
 
-func TestARunThatIsNotTheGoldenTextIsRefused(t *testing.T) {
-	whole := sourceOf(sampleRepo())
-	for _, tc := range []struct {
-		story  string
-		change func(*demo.Run)
-		says   string
-	}{
-		{"one byte differs", func(r *demo.Run) { r.Sections[1].Lines[2].Text += "x" },
-			`engine/demo/golden/03-produce.txt:13: the run prints`},
-		{"the last section is missing", func(r *demo.Run) { r.Sections = r.Sections[:5] },
-			`03-produce.txt:45: the run ends before this line`},
-		{"a section more", func(r *demo.Run) { r.Sections = append(r.Sections, r.Sections[0]) },
-			`03-produce.txt:57: the run goes on`},
+func TestARunThatDiffersFromItsGoldenFileIsRefused(t *testing.T) {
+	for got, want := range map[string]string{
+		"a\nb\n":    "<nil>",
+		"a\nx\n":    `g.txt:2: the run prints "x\n", but the file has "b\n"`,
+		"a\n":       `g.txt:2: the run prints "", but the file has "b\n"`,
+		"a\nb\nc\n": `g.txt:3: the run prints "c\n", but the file has ""`,
 	} {
-		t.Run(tc.story, func(t *testing.T) {
-			src := whole
-			src.run = func(spec demo.Spec, given []demo.Set) (*demo.Run, error) {
-				r, err := whole.run(spec, given)
-				if err == nil && spec.Name == "produce" {
-					tc.change(r)
-				}
-				return r, err
-			}
-			_, err := render(copySite(t), testAssets, src)
-			if err == nil || !strings.Contains(err.Error(), tc.says) {
-				t.Errorf("got %v, want %s", err, tc.says)
-			}
-		})
-	}
-}
-
-func TestAGoldenFileThatCannotBeHeldAgainstARunIsRefused(t *testing.T) {
-	whole := sourceOf(sampleRepo())
-	for _, tc := range []struct {
-		story string
-		src   source
-		says  string
-	}{
-		{"no golden file", source{text: func(string) string { return "" }, run: whole.run,
-			repo: whole.repo}, "03-produce.txt:1: no such golden file"},
-		{"a demo that fails", source{text: whole.text, repo: whole.repo,
-			run: func(demo.Spec, []demo.Set) (*demo.Run, error) { return nil, errors.New("no room") },
-		}, `07-idem.txt:1: the demo "dedup" failed: no room`},
-	} {
-		t.Run(tc.story, func(t *testing.T) {
-			_, err := render(copySite(t), testAssets, tc.src)
-			if err == nil || !strings.Contains(err.Error(), tc.says) {
-				t.Errorf("got %v, want %s", err, tc.says)
-			}
-		})
+		var errs source.Errors
+		if compareGolden("g.txt", "a\nb\n", got, &errs); fmt.Sprint(errs.Err()) != want {
+			t.Errorf("%q: got %v, want %s", got, errs.Err(), want)
+		}
 	}
 }
 
@@ -196,16 +147,16 @@ func TestAFileThatIsMissingOrBrokenIsOneFault(t *testing.T) {
 		story, says string
 		change      func(fstest.MapFS)
 	}{
-		{"no glosses of a golden file", "site/content/en/gloss/produce.json:1: no such file",
-			func(s fstest.MapFS) { delete(s, produce) }},
+		{"no messages", "site/content/en/messages.json:1: ",
+			func(s fstest.MapFS) { delete(s, enMessages) }},
 		{"a list of pages that is no JSON", "site/content/pages.json:1: ",
-			func(s fstest.MapFS) { s[orderFile].Data = []byte(`["index", "lesson`) }},
+			func(s fstest.MapFS) { s[pageList].Data = []byte(`["index", "lesson`) }},
 		{"no list of pages", "site/content/pages.json:1: ",
-			func(s fstest.MapFS) { delete(s, orderFile) }},
+			func(s fstest.MapFS) { delete(s, pageList) }},
 	} {
 		site := copySite(t)
 		tc.change(site)
-		_, err := render(site, testAssets, sourceOf(sampleRepo()))
+		_, err := render(site, testAssets, sampleRepo())
 		if err == nil || !strings.HasPrefix(err.Error(), tc.says) ||
 			strings.Contains(err.Error(), "\n") {
 			t.Errorf("%s: %v; want one fault %s", tc.story, err, tc.says)

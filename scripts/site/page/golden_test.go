@@ -18,7 +18,7 @@ func TestHTMLOfAGoldenSection(t *testing.T) {
 		"---\ntitle: A test\ndescription: one section\n---\n\n"+
 			"# A test {#top}\n\nBefore `code` & after\n\n"+
 			"## acks {#acks}\n\nWords\n\n:::golden 03-produce#acks\n")
-	pages, err := render(site, testAssets, sourceOf(noCode()))
+	pages, err := render(site, testAssets, noCode())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,91 +1,44 @@
 package page
 
 import (
+	"html/template"
 	"net/http"
 	"net/http/httptest"
-	"strconv"
 
+	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/messages"
 	"kaenlog/wasm/httpapi"
 )
 
-// askView is the widget that asks the demos' API in the page: a request to fill in, and a table of
-// some requests with what they are answered with, for readers without its script.
-type askView struct {
-	Here     bool // the API's program can be had: the page comes from a server
-	API      HTTP
-	Most     int // bytes of a body that the API looks at, and one more
-	Methods  []string
-	Examples []askExample
-	widgetWords
+// httpExamples are the requests that the form offers. Each has a message "http.example.NAME".
+var httpExamples = []struct{ Name, Method, Target, Accept string }{
+	{"list", http.MethodGet, "/v1/demos", ""},
+	{"golden", http.MethodGet, "/v1/demos/dedup?resend", ""},
+	{"json", http.MethodGet, "/v1/demos/produce?acks=0", "application/json"},
+	{"head", http.MethodHead, "/v1/demos/recovery", ""},
+	{"wrong", http.MethodGet, "/v1/demos/produce?acks=x", ""},
+	{"inspect", http.MethodPost, "/v1/inspect", ""},
+	{"openapi", http.MethodGet, "/openapi.json", ""},
 }
 
-// askExample is a request that the reader can choose, with what the API answers to it; one with a
-// file of the reader's has no answer yet.
-type askExample struct {
-	Name, Method, Target, Accept string
-	Status, Type, Bytes          string
-}
-
-// askExamples are the requests, by the key of their name.
-var askExamples = []askExample{
-	{Name: "list", Method: http.MethodGet, Target: "/v1/demos"},
-	{Name: "golden", Method: http.MethodGet, Target: "/v1/demos/dedup?resend"},
-	{Name: "json", Method: http.MethodGet, Target: "/v1/demos/produce?acks=0",
-		Accept: "application/json"},
-	{Name: "head", Method: http.MethodHead, Target: "/v1/demos/recovery"},
-	{Name: "wrong", Method: http.MethodGet, Target: "/v1/demos/produce?acks=x"},
-	{Name: "inspect", Method: http.MethodPost, Target: "/v1/inspect"},
-	{Name: "openapi", Method: http.MethodGet, Target: "/openapi.json"},
-}
-
-// askKeys gives every word of the widget.
-func askKeys() widgetKeys {
-	keys := widgetKeys{
-		html: map[string]string{"price": "mb"},
-		script: map[string]string{"done": "status bytes ms", "cut": "shown bytes", "empty": "",
-			"noFile": "", "noRequest": "why"},
-	}
-	keys.plain(`title lead noScript disk example method target accept file run stop ready
-		answer.headers answer.body details details.about
-		column.request column.status column.type column.bytes`)
-	for _, e := range askExamples {
-		keys.plain("example." + e.Name)
-	}
-	return keys
-}
-
-// askView makes the widget of the directive.
-//
-// Errors: *Fault where words are missing or not used.
-func (s *siteSource) askView(l lang) (*askView, error) {
-	words, err := readWidgetWords(s.site, l, "http", askKeys())
-	if err != nil {
-		return nil, err
-	}
-	v := &askView{widgetWords: words, API: s.assets.HTTP, Here: s.assets.Medium == Site,
-		Most:    httpapi.MaxSegmentBytes + 1,
-		Methods: []string{http.MethodGet, http.MethodHead, http.MethodPost, http.MethodOptions}}
+// httpForm renders ":::http": the form, and the API's responses for readers who cannot use it.
+func (l *layout) httpForm(n *markdown.Directive) template.HTML {
+	l.addID(n, "http-title")
 	api := httpapi.New("0")
-	for _, e := range askExamples {
-		if e.Method != http.MethodPost {
-			e.ask(api)
+	var responses []fields
+	for _, example := range httpExamples {
+		if example.Method == http.MethodPost { // needs a file from the reader
+			continue
 		}
-		v.Examples = append(v.Examples, e)
+		r, w := httptest.NewRequest(example.Method, example.Target, nil), httptest.NewRecorder()
+		if example.Accept != "" {
+			r.Header.Set("Accept", example.Accept)
+		}
+		api.ServeHTTP(w, r)
+		responses = append(responses, fields{"Request": example, "Status": w.Code,
+			"Type": w.Header().Get("Content-Type"), "Bytes": messages.FormatValue(w.Body.Len(), false)})
 	}
-	return v, nil
+	// The script uploads one byte more than the limit, so that the API can refuse a larger file.
+	return l.execute("http", fields{"Hosted": l.assets.Medium == Site, "Examples": httpExamples,
+		"Responses": responses, "MB": l.assets.HTTPDownloadMB, "Most": httpapi.MaxSegmentBytes + 1})
 }
-
-// ask has the API answer.
-func (e *askExample) ask(api http.Handler) {
-	r := httptest.NewRequest(e.Method, e.Target, nil)
-	if e.Accept != "" {
-		r.Header.Set("Accept", e.Accept)
-	}
-	w := httptest.NewRecorder()
-	api.ServeHTTP(w, r)
-	e.Status, e.Type = strconv.Itoa(w.Code), w.Header().Get("Content-Type")
-	e.Bytes = commas(int64(w.Body.Len()))
-}
-
-// ExampleName gives what an example is called.
-func (v *askView) ExampleName(e askExample) string { return v.T("example." + e.Name) }

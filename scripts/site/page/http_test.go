@@ -18,14 +18,14 @@ func TestThePageTellsWhatTheAPIAnswers(t *testing.T) {
 		"head":   {"200", "text/plain; charset=utf-8", "0"},
 		"wrong":  {"400", "application/problem+json", ""},
 	}
-	pages, err := render(os.DirFS(siteDir), testAssets, sourceOf(os.DirFS(repoDir)))
+	pages, err := Render(os.DirFS(repoDir), testAssets)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, name := range []string{"http.html", "en/http.html"} {
 		page := html.UnescapeString(string(pages[name]))
 		_, table, _ := strings.Cut(page, `<div class="http-scroll"`)
-		for _, e := range askExamples {
+		for _, e := range httpExamples {
 			cell := "<code lang=\"en\" translate=\"no\">" + e.Method + " " + e.Target + "</code>"
 			at := strings.Index(table, cell)
 			if e.Name == "inspect" {
@@ -47,20 +47,6 @@ func TestThePageTellsWhatTheAPIAnswers(t *testing.T) {
 		}
 		if !strings.Contains(page, `data-most="1048577"`) || httpapi.MaxSegmentBytes != 1<<20 {
 			t.Errorf("%s: how much of a body is read is another than the API's limit and a byte", name)
-		}
-	}
-}
-
-func TestAPageOfADiskAsksNoAPI(t *testing.T) {
-	s := widgetSite(t, "", "", "http")
-	for _, medium := range downloads {
-		s.assets.Medium = medium
-		v, err := s.askView(langs[1])
-		if err != nil {
-			t.Fatal(err)
-		}
-		if v.Here {
-			t.Errorf("%s: the widget takes requests, and has no program to answer them", medium)
 		}
 	}
 }

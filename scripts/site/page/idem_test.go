@@ -23,7 +23,7 @@ func windowOfTheRun(t *testing.T) (table *producer.Table, lost string) {
 	if !ok {
 		t.Fatal("no demo dedup")
 	}
-	run, err := runDemo(spec, goldenFlags(spec))
+	run, err := runDemo(spec, goldenValues(spec), "th")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,8 +15,7 @@ func TestMissingPageLeadsBack(t *testing.T) {
 			`href="https://example.org/log/index.html"`, `<section lang="en">`,
 			`href="https://example.org/log/en/index.html"`},
 	} {
-		files, err := Render(repo, Assets{Site: site,
-			Kinds: map[string]KindAssets{"": {CSS: "assets/a.css"}}})
+		files, err := Render(repo, Assets{Site: site, CSS: "assets/a.css"})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -1,283 +1,156 @@
 package page
 
 import (
-	"bytes"
-	"errors"
+	"html/template"
 	"io/fs"
+	"strings"
 
-	"kaenlog/engine/demo"
+	"kaenlog/scripts/site/excerpt"
+	"kaenlog/scripts/site/linebreak"
+	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/source"
 )
 
-// Assets are the names of built files, relative to the root of dist, for example
-// "assets/page.1a2b3c4d.js".
+// Assets describes the rest of the build. Paths are relative to the site root.
 type Assets struct {
-	// Offline is the script that saves the course, by language; nil: none does.
-	Offline map[string]string
-	// ScriptsAllowed is the script that hides the notice about blocked scripts; "": no notice.
-	ScriptsAllowed string
-
-	Kinds          map[string]KindAssets // by the kinds of pages that Kinds gives
-	EngineManifest Manifest
-	HTTP           HTTP
-	Site           string // its address, with a final slash; "" where it is not known
-	Build          string // hash of the build: tells a page and an engine of two builds apart
-	Medium         Medium // what the pages are for
+	CSS, JS        string
+	ScriptsAllowed string            // the script that hides the blocked-scripts notice; "" for none
+	Data           map[string]string // written to <html> as data-KEY="value"
+	Installable    bool              // pages link to a web app manifest and have NoCourseSize
+	Site           string            // the site's URL with a final slash; "" if unknown
+	Medium         Medium
 	Downloads      []Download
-	Embed          Embed             // the element's files
-	Yours          map[string]string // the script that shows code for pages of others, by language
-	EmbedPage      string            // the script of the page for frames; "" where there is none
+	Embed          Embed
+	EmbedPage      string // the script of EmbedName
+	HTTPDownloadMB string // what the first request of the :::http form downloads: "1.6"
 }
 
-// Download is a file that a reader may take along, to read from a disk.
+// Download is an offline copy of the course.
 type Download struct {
-	Path string // relative to the root of dist
-	Name string
-	MB   string // its size in millions of bytes: "1.3"
+	Path, Name string
+	MB         string // "1.3"
 }
 
-// KindAssets are what the pages of one kind are read with: a style sheet, and a script for each
-// language, by its code.
-type KindAssets struct {
-	CSS string
-	JS  map[string]string
+// Medium is the form in which the pages are delivered. A message "KEY.zip" or "KEY.single" replaces
+// the message KEY in that medium.
+type Medium string
+
+// The mediums.
+const (
+	Site   Medium = ""       // a web server
+	Zip    Medium = "zip"    // a folder on disk
+	Single Medium = "single" // one file that contains all pages
+)
+
+// Languages returns the language codes. Pages are written in the first, which is served at the
+// site root; the other has a folder.
+func Languages() []string { return []string{"th", "en"} }
+
+// course is the state of one build that both languages share.
+type course struct {
+	repo       fs.FS
+	assets     Assets
+	errs       *source.Errors
+	editions   []*edition // in the order of Languages
+	order      []string   // page names
+	presets    map[string]preset.Preset
+	scenarios  map[string]string
+	terms      map[string]*source.Node
+	references map[string]*source.Node
+	excerpts   map[string]excerpt.Excerpt
+	used       map[source.Pos]bool // references and excerpts that a page uses
 }
 
-// Languages gives the codes of the site's languages.
-func Languages() []string {
-	var codes []string
-	for _, l := range langs {
-		codes = append(codes, l.code)
-	}
-	return codes
+// edition is the course in one language.
+type edition struct {
+	*course
+	Lang      string
+	Dir, Root string // from the site root to the pages and back: "en/" and "../", or both empty
+	messages  messages.Catalogue
+	templates *template.Template
+	demos     map[string]*goldenDemo // by demo name
+	pages     map[string]*document
 }
 
-// Manifest tells where the engine's files are and how large the program is: a server's
-// Content-Length counts compressed bytes, so progress is told from the raw size.
-type Manifest struct {
-	EngineJS, WorkerJS, Wasm  string
-	WasmRawSize, WasmGzipSize int64
-	PriceMB                   string // what a first run fetches, packed: "0.9"; "" where it is there
-}
-
-// HTTP tells where the demos' API is that a page can ask without a server.
-type HTTP struct {
-	WorkerJS, Wasm string
-	WasmRawSize    int64
-	WasmSHA256     string // in hexadecimal
-	PriceMB        string // what the first request fetches, packed: "1.6"
-}
-
-// lang is one language of the site and where its pages are in dist.
-type lang struct {
-	code string
-	dir  string // below dist, "" or with a final slash
-}
-
-// langs begins with the language that pages are written in first.
-var langs = []lang{{"th", ""}, {"en", "en/"}}
-
-// favicon is the one file besides pages that Render gives.
-const favicon = "favicon.svg"
-
-// siteSource is everything that pages are made from, read and checked.
-type siteSource struct {
-	site     fs.FS
-	assets   Assets
-	src      source
-	demos    map[string]*goldenDemo // by golden file
-	glosses  glosses
-	words    map[string]map[string]*entry // by language
-	pictures map[string]map[string]*entry // their words, by language
-	sources  map[string]*reference        // by key
-	terms    []*term
-	lessons  map[string]*lesson // by name
-	order    []place            // names of pages
-	pages    map[string]map[string]*document
-}
-
-func render(site fs.FS, assets Assets, src source) (map[string][]byte, error) {
-	s, err := read(site, assets, src)
-	if err != nil {
-		return nil, err
-	}
-	return s.render()
-}
-
-// render makes the pages of what was read.
-func (s *siteSource) render() (map[string][]byte, error) {
-	tmpl, err := parseTemplates(s.site)
-	if err != nil {
-		return nil, err
-	}
-	out := map[string][]byte{}
-	var faults []error
-	for _, l := range langs {
-		for name, doc := range s.pages[l.code] {
-			v, errs := s.view(l, doc)
-			if len(errs) > 0 {
-				faults = append(faults, errs...)
-				continue
-			}
-			var b bytes.Buffer
-			if err := tmpl.ExecuteTemplate(&b, "page.html", v); err != nil {
-				faults = append(faults, templateFault(err))
-			}
-			out[l.dir+name+".html"] = b.Bytes()
-		}
-	}
-	shell, err := s.shell(tmpl) // always: it has words, which are held against each other too
-	if err != nil {
-		faults = append(faults, err)
-	}
-	if s.assets.Medium == Single {
-		out[ShellName] = shell
-	}
-	missing, err := s.missing(tmpl) // always, as the shell
-	if err != nil {
-		faults = append(faults, err)
-	}
-	if s.assets.Medium == Site {
-		out[MissingName] = missing
-	}
-	framed, err := s.embed(tmpl) // always, as the shell
-	if err != nil {
-		faults = append(faults, err)
-	}
-	if s.assets.Medium == Site {
-		out[EmbedName] = framed
-	}
-	if s.assets.Offline != nil {
-		for _, l := range langs {
-			if out[l.dir+webManifest], err = s.webManifestOf(l); err != nil {
-				return nil, err
-			}
-		}
-	}
-	icon, err := fs.ReadFile(s.site, "templates/"+favicon)
-	if err != nil {
-		faults = append(faults, faultf("site/templates/"+favicon, 1, "%v", err))
-	}
-	out[favicon] = icon
-	if len(faults) > 0 {
-		return nil, errors.Join(sorted(faults)...)
-	}
-	return out, nil
-}
-
-// templateFault gives what a template could not do: a fault of the texts that it asked for, or
-// one of the template.
-func templateFault(err error) error {
-	var f *Fault
-	if errors.As(err, &f) {
-		return f
-	}
-	return faultf("site/templates/page.html", 1, "%v", err)
-}
-
-// read takes in all sources and holds them against each other.
-func read(site fs.FS, assets Assets, src source) (*siteSource, error) {
-	s := &siteSource{site: site, assets: assets, src: src, demos: map[string]*goldenDemo{}}
-	faults := s.readGoldens(site)
-	faults = append(faults, s.readWords(site)...)
-	faults = append(faults, s.readPictures(site)...)
-	var errs []error
-	s.sources, errs = readSources(site)
-	faults = append(faults, errs...)
-	s.terms, errs = readGlossary(site)
-	faults = append(faults, errs...)
-	s.lessons, errs = readLessons(src.repo)
-	faults = append(faults, errs...)
-	if len(faults) > 0 {
-		return nil, errors.Join(faults...) // pages lean on all of them
-	}
-	faults = s.readPages(site)
-	if len(faults) == 0 {
-		faults = append(faults, s.checkLinks()...)
-		faults = append(faults, s.checkSources()...)
-		faults = append(faults, s.unusedSources()...)
-		faults = append(faults, s.unusedLessons()...)
-		faults = append(faults, s.spellings(site)...)
-		faults = append(faults, s.elementSpelling()...)
-	}
-	if len(faults) > 0 {
-		return nil, errors.Join(faults...)
-	}
-	return s, nil
-}
-
-// readGoldens makes the runs, and holds golden files and glosses against them.
-func (s *siteSource) readGoldens(site fs.FS) []error {
-	var faults []error
-	for _, spec := range demo.Specs() {
-		d, err := s.src.load(spec)
-		if err != nil {
-			faults = append(faults, err)
-			continue
-		}
-		s.demos[spec.GoldenName] = d
-	}
-	g, err := readGlosses(site)
-	if err != nil {
-		return append(faults, err)
-	}
-	s.glosses = g
-	for _, spec := range demo.Specs() {
-		if d := s.demos[spec.GoldenName]; d != nil {
-			faults = append(faults, g.check(d)...)
-		}
-	}
-	if len(faults) == 0 {
-		faults = append(faults, g.unused()...)
-	}
-	return faults
-}
-
-// readWords reads the short texts of templates; every language has the same keys.
-func (s *siteSource) readWords(site fs.FS) []error {
-	s.words = map[string]map[string]*entry{}
-	var faults []error
-	for _, l := range langs {
-		w, err := readStrings(site, "content/"+l.code+"/words.json")
-		if err != nil {
-			return []error{err}
-		}
-		s.words[l.code] = w
-	}
-	for _, l := range langs {
-		for _, other := range langs {
-			for key, e := range s.words[other.code] {
-				if s.words[l.code][key] == nil {
-					faults = append(faults, faultf("site/content/"+l.code+"/words.json", 1,
-						"%q is missing; %s:%d has it", key, e.file, e.line))
-				}
-			}
-		}
-	}
-	return sorted(faults)
-}
-
-// word gives a short text in a language, its placeholders filled.
+// Render returns the site's pages and favicon by path, such as "en/index.html". The file system is
+// rooted at the repository. Links within the site are relative.
 //
-// Errors: *Fault when words.json has no such text, or one with another placeholder.
-func (s *siteSource) word(l lang, key string, values ...demo.Value) (string, error) {
-	e := s.words[l.code][key]
-	if e == nil {
-		return "", faultf("site/content/"+l.code+"/words.json", 1, "%q is missing", key)
+// Errors: all problems that one phase found, each as a line "file:line: message".
+func Render(repo fs.FS, assets Assets) (map[string][]byte, error) {
+	c := &course{repo: repo, assets: assets, errs: &source.Errors{}, used: map[source.Pos]bool{}}
+	var files map[string][]byte
+	err := c.run(c.loadClientData, c.loadPageData, c.parsePages, c.layOutPages, c.checkPages,
+		func() { files = c.renderFiles() })
+	if err != nil {
+		return nil, err
 	}
-	e.used = true
-	for _, m := range downloads { // which say it in their own way, or as the site does
-		own := s.words[l.code][key+"."+string(m)]
-		if own == nil {
-			continue
+	return files, nil
+}
+
+// run stops after the first phase that reports errors, since later ones depend on its results.
+func (c *course) run(phases ...func()) error {
+	for _, phase := range phases {
+		phase()
+		if err := c.errs.Err(); err != nil {
+			return err
 		}
-		own.used = true
-		if m == s.assets.Medium {
-			e = own
+	}
+	return nil
+}
+
+// loadClientData loads what both the pages and the scripts need.
+func (c *course) loadClientData() {
+	c.presets, c.scenarios = preset.Load(c.repo, c.errs)
+	catalogues := messages.Load(c.repo, Languages(), c.errs)
+	if catalogues == nil {
+		return
+	}
+	for i, lang := range Languages() {
+		e := &edition{course: c, Lang: lang, messages: catalogues[lang]}
+		if i > 0 {
+			e.Dir, e.Root = lang+"/", "../"
+		}
+		e.loadDemos()
+		e.checkPictureMessages()
+		c.editions = append(c.editions, e)
+	}
+}
+
+func (c *course) loadPageData() {
+	c.loadOrder()
+	c.loadGlossary()
+	c.loadReferences()
+	c.excerpts = excerpt.Find(c.repo, c.errs)
+	for _, e := range c.editions {
+		var err error
+		e.templates, err = template.New("").Option("missingkey=error").Funcs(template.FuncMap{
+			"T": e.T, "breakable": linebreak.Breakable, "unbroken": linebreak.Unbroken,
+			"command": linebreak.Command,
+		}).ParseFS(c.repo, templateDir+"/*.html")
+		if err != nil {
+			c.errs.Add(source.Start(templateDir), "%v", err)
 		}
 	}
-	text, missing := fill(e.text, values)
-	if missing != "" {
-		return "", faultf(e.file, e.line, "%s is no value here; there are %s", missing, names(values))
+}
+
+// T returns a message, with its placeholders filled from pairs of a name and a value.
+func (e *edition) T(key string, pairs ...any) string {
+	if variant := key + "." + string(e.assets.Medium); e.messages.Fields[variant] != nil {
+		key = variant
 	}
-	return text, nil
+	return e.messages.Format(key, pairs...)
+}
+
+const templateDir = "site/templates"
+
+// fields is the data of a template.
+type fields map[string]any
+
+func (e *edition) execute(name string, data any) template.HTML {
+	var b strings.Builder
+	if err := e.templates.ExecuteTemplate(&b, name, data); err != nil {
+		e.errs.Add(source.Start(templateDir), "%v", err)
+	}
+	return template.HTML(b.String())
 }

@@ -4,6 +4,7 @@ import (
 	"html"
 	"os"
 	"path"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -25,12 +26,7 @@ func wants(t *testing.T, page string, pieces ...string) {
 func TestALessonHasItsPartsInOrder(t *testing.T) {
 	page := string(renderTestSite(t)["en/lesson.html"])
 	wants(t, page,
-		`<body class="has-page-rail has-rails">`,
-		`<main id="content" tabindex="-1">`,
-		`<div class="rail-bar" data-demo="recovery" aria-hidden="true">`,
-		`<nav class="rail" data-demo="recovery" aria-label="Sections of recovery;`,
-		`<a href="#recovery-torn-tail" aria-label="`, `data-rail="torn-tail"`,
-		`<a href="#recovery-restart" aria-label="`, `data-rail="restart"`,
+		`<body>`, `<main id="content" tabindex="-1">`,
 		`<noscript><p class="no-script">`,
 		"<div class=\"part has-title has-heading words-only\">\n<div class=\"words\">\n"+
 			"<h1 id=\"top\">What is left?</h1>",
@@ -38,13 +34,15 @@ func TestALessonHasItsPartsInOrder(t *testing.T) {
 		`<sup class="source"><a id="use-crc" href="#ref-crc">[1]</a></sup>`,
 		`<a href="index.html#produce">first page</a>`, `<a href="glossary.html">page two</a>`,
 		`<nav class="toc" aria-label="On this page">`,
-		`<li><a href="#tail">What survives a tear?</a></li>`,
-		`<li><a href="#state">`, `<li><a href="#questions">Questions</a></li>`,
+		`<li data-sections="recovery#torn-tail"><a href="#tail">What survives a tear?</a></li>`,
+		`<li data-sections="recovery#restart"><a href="#state">`,
+		`<li><a href="#questions">Questions</a></li>`,
 		"<div class=\"part has-heading asks\">\n<div class=\"words\">\n<h2 id=\"tail\">",
 		`The cut keeps 1,278 bytes<sup class="source"><a id="use-cut" href="#ref-cut">[2]</a></sup>`,
 		`<code lang="en" translate="no">1278</code>, row 3.`,
-		"</div>\n<div class=\"exhibits\">\n<section class=\"demo\"", `data-part="torn-tail"`,
-		`aria-labelledby="tail recovery-torn-tail"`, `id="picture-torn-tail"`,
+		"</div>\n<div class=\"exhibits\">\n<klog-demo",
+		` demo="recovery" section="torn-tail" preview><span id="recovery-torn-tail" slot="torn-tail">`,
+		`id="picture-torn-tail"`,
 		`<figure class="code"><figcaption lang="en" translate="no">engine/sample/sample.go</figcaption>`,
 		`<span class="k">func</span> <span class="nf">cut</span>(size`,
 		"</code></pre></figure>\n</div>\n</div>",
@@ -54,11 +52,11 @@ func TestALessonHasItsPartsInOrder(t *testing.T) {
 		`<div class="table-scroll" role="region" tabindex="0" aria-label="Table of topic, here, Kafka;`,
 		`<thead><tr><th scope="col">topic</th>`, `<tbody><tr><td data-label="topic">tail</td>`,
 		`<td data-label="here">cut at 1,278</td>`,
-		`<pre class="code" role="group" tabindex="0" aria-label="An example; scrolls sideways">`+
+		`<pre class="code" role="group" tabindex="0" aria-label="Code example; scrolls sideways">`+
 			"<code lang=\"en\" translate=\"no\">$ klog recover orders-0\n</code></pre>",
 		"<h3 id=\"closer\">",
 		"</div>\n</div>\n<div class=\"part has-heading asks\">\n<div class=\"words\">\n<h2 id=\"state\">",
-		`data-part="restart"`, `<section class="plug"`,
+		`section="restart"`, `<klog-playground`,
 	)
 }
 
@@ -67,7 +65,7 @@ func TestAnEmptyCellHeadsNothing(t *testing.T) {
 	for name, old := range map[string]string{enLesson: "| topic |", thLesson: "| เรื่อง |"} {
 		edit(t, site, name, old, "| |")
 	}
-	pages, err := render(site, testAssets, sourceOf(sampleRepo()))
+	pages, err := render(site, testAssets, sampleRepo())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +78,7 @@ func TestQuestionsCanBeReadWithoutScripts(t *testing.T) {
 	wants(t, page,
 		`<section class="quiz" id="quiz-survives" data-quiz="survives" aria-label="Question 1">`,
 		"<div class=\"quiz-question\"><p>What survives a tear?</p>\n<p>Choose one.</p>",
-		`<details class="quiz-answers"><summary>All answers, and why</summary>`,
+		`<details class="quiz-answers"><summary>Show all answers with explanations</summary>`,
 		`<li class="quiz-answer" data-right="false"><div class="quiz-text">Nothing at all.</div>`,
 		`<p class="quiz-mark">Not right.</p>`,
 		`<div class="quiz-feedback"><p>Then the <a href="#recovery-torn-tail">run</a> would say so.</p>`,
@@ -96,13 +94,13 @@ func TestQuestionsCanBeReadWithoutScripts(t *testing.T) {
 		`<code lang="en" translate="no">klog produce-demo <span class="unbroken">--acks</span> 2 `+
 			`<span class="unbroken">--batches</span> 4</code>`,
 		`<details class="predict-answer">`, `The engine prints <strong>0</strong>`,
-		`<span lang="th" translate="no">log end offset สุดท้าย 0</span><br>Final log end offset: 0.`,
+		`<span lang="en" translate="no">The log end offset is now 0.</span></p>`,
 		`<p>It is 0, as nothing was written; the second row says 21.</p>`,
-		`<script type="application/json" class="gloss-templates">{"offsets.acks"`,
 		`<section class="references"><ol>`, `<li id="ref-crc">What the CRC covers.`,
 		`Default<wbr>Record<wbr>Batch.<wbr>java</code>`,
 		`compute<wbr>Checksum</span>, <span class="unbroken">Kafka 4.1.0`, `<a href="#use-crc"`,
 		`<li id="ref-cut">A torn tail is cut.`,
+		`<a href="https://github.com/apache/kafka/blob/4.1.0/storage/src/`, `Kafka 4.1.0, 4.2.0`,
 	)
 	if strings.Contains(page, "<details open") {
 		t.Error("an answer stands open")
@@ -114,7 +112,7 @@ func TestTheGlossaryHasEveryTermAndWhereItIsExplained(t *testing.T) {
 	wants(t, string(pages["en/glossary.html"]), `<dl class="glossary">`,
 		`<div id="term-batch"><dt lang="en" translate="no">batch</dt><dd>Records that travel together, `+
 			`see <a href="#term-offset" class="term">offset</a>. <a href="lesson.html#tail">`+
-			`Read on: What survives a tear?</a></dd></div>`,
+			`See: What survives a tear?</a></dd></div>`,
 		`<div id="term-offset"><dt lang="en" translate="no">offset</dt><dd>A record's number.`)
 	wants(t, string(pages["glossary.html"]), `<div id="term-batch">`, `record ที่เดินทางด้วยกัน`)
 }
@@ -139,55 +137,20 @@ func TestPagesLeadToEachOtherInTheOrderOfTheList(t *testing.T) {
 	}
 }
 
-// A page with the rail of the whole file has none beside its parts, and glosses for each part
-// alone.
-func TestAChapterHasOneRailAndEachGlossOnce(t *testing.T) {
-	pages := renderTestSite(t)
-	page := string(pages["en/lesson.html"])
-	if n := strings.Count(page, `<nav class="rail"`); n != 1 {
-		t.Errorf("%d rails", n)
-	}
-	for _, key := range []string{`"torn-tail.kept"`, `"restart.window"`} {
-		if n := strings.Count(page, key+":"); n != 1 {
-			t.Errorf("%s stands %d times in the page", key, n)
+func TestEveryPageMessageIsUsed(t *testing.T) {
+	goFiles, _ := filepath.Glob("*.go")
+	templates, _ := filepath.Glob(siteDir + "/templates/*.html")
+	var code string
+	for _, file := range append(goFiles, templates...) {
+		if src, err := os.ReadFile(file); err == nil && !strings.HasSuffix(file, "_test.go") {
+			code += string(src)
 		}
 	}
-	if n := strings.Count(string(pages["en/index.html"]), `<nav class="rail"`); n != 3 {
-		t.Errorf("%d rails on a page of three whole files", n)
-	}
-}
-
-func TestEveryShortTextIsUsed(t *testing.T) {
-	repo := os.DirFS(repoDir)
-	assets := testAssets
-	assets.Downloads = []Download{{"downloads/one.zip", "one.zip", "1.0"}}
-	assets.ScriptsAllowed = "assets/scripts-allowed.js"
-	s, err := read(os.DirFS(siteDir), assets, sourceOf(repo))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := s.render(); err != nil {
-		t.Fatal(err)
-	}
-	for _, l := range langs {
-		for key, e := range s.words[l.code] {
-			if !e.used {
-				t.Errorf("%s:%d: no page says %q", e.file, e.line, key)
-			}
-		}
-	}
-}
-
-// The real chapter shows the bytes of its golden file, whatever the order.
-func TestTheChapterHoldsEverySectionOfItsGoldenFile(t *testing.T) {
-	pages := renderSite(t)
-	for _, name := range []string{"03-produce.html", "en/03-produce.html"} {
-		page := string(pages[name])
-		for _, id := range []string{"frame", "header-v2", "length-check", "offsets", "acks",
-			"torn-tail"} {
-			if n := strings.Count(page, `<section class="golden-section" data-section="`+id+`"`); n != 1 {
-				t.Errorf("%s shows section %s %d times", name, id, n)
-			}
+	key := regexp.MustCompile(`"(page\.[^"]+?)(?:\.zip|\.single)?":`)
+	computed := regexp.MustCompile(`^page\.(element|embed)\.`)
+	for _, m := range key.FindAllStringSubmatch(string(copySite(t)[enMessages].Data), -1) {
+		if !computed.MatchString(m[1]) && !strings.Contains(code, `"`+m[1]+`"`) {
+			t.Errorf("nothing uses the message %s", m[1])
 		}
 	}
 }

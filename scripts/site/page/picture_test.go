@@ -11,22 +11,14 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/picture"
-)
-
-const (
-	thPictures = "content/th/pictures.json"
-	enPictures = "content/en/pictures.json"
+	"kaenlog/scripts/site/messages"
 )
 
 // goldenPictures draws what the site draws of a demo.
-func goldenPictures(t *testing.T, name string) []*picture.Picture {
+func goldenPictures(t *testing.T, l lang, name string) []*picture.Picture {
 	t.Helper()
 	spec, _ := demo.SpecOf(name)
-	o, err := spec.Parse(goldenFlags(spec))
-	if err != nil {
-		t.Fatal(err)
-	}
-	run, err := demo.Do(spec, nil, o)
+	run, err := runDemo(spec, goldenValues(spec), l.code)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -89,7 +81,7 @@ func TestEveryPictureIsWholeInThePage(t *testing.T) {
 	pages := renderSite(t)
 	for _, l := range langs {
 		page := string(pages[l.dir+"03-produce.html"])
-		for _, p := range goldenPictures(t, "produce") {
+		for _, p := range goldenPictures(t, l, "produce") {
 			wholeIn(t, l, page, "produce", p)
 		}
 	}
@@ -97,16 +89,16 @@ func TestEveryPictureIsWholeInThePage(t *testing.T) {
 
 func TestEveryDemosPicturesCanBeAskedFor(t *testing.T) {
 	for _, spec := range demo.Specs() {
-		for _, p := range goldenPictures(t, spec.Name) {
+		for i, p := range goldenPictures(t, langs[0], spec.Name) {
 			site := copySite(t)
 			both("lesson", ":::trace produce#torn-tail", ":::trace "+spec.Name+"#"+p.Name)(t, site)
-			pages, err := render(site, testAssets, sourceOf(sampleRepo()))
+			pages, err := render(site, testAssets, sampleRepo())
 			if err != nil {
 				t.Fatal(err)
 			}
 			for _, l := range langs {
 				page := string(pages[l.dir+"lesson.html"])
-				wholeIn(t, l, page, spec.Name, p)
+				wholeIn(t, l, page, spec.Name, goldenPictures(t, l, spec.Name)[i])
 				if !strings.Contains(page, `id="picture-`+p.Name+`"`) {
 					t.Errorf("%s %s: nothing has the picture's id", l.code, p.Name)
 				}
@@ -157,7 +149,8 @@ func sentencesOf(t *testing.T, l lang, p *picture.Picture, figure string) {
 		for _, m := range slots.FindAllStringSubmatch(items[i][2], -1) {
 			at := slices.IndexFunc(s.Values, func(v demo.Value) bool { return v.Name == m[1] })
 			got := html.UnescapeString(m[2])
-			if at < 0 || got != format(s.Values[at].V, true) && got != format(s.Values[at].V, false) {
+			if at < 0 || got != messages.FormatValue(s.Values[at].V, true) &&
+				got != messages.FormatValue(s.Values[at].V, false) {
 				t.Errorf("%s %s: step %d says %s is %q: %v", l.code, p.Name, i+1, m[1], got, s.Values)
 			}
 		}
@@ -170,21 +163,18 @@ func sentencesOf(t *testing.T, l lang, p *picture.Picture, figure string) {
 
 func TestWordsOfPicturesThatDoNotHoldAreRefused(t *testing.T) {
 	checkFaults(t, []faultCase{
-		{"a sentence that is missing", in(enPictures, `"path.read":`, `"path.reads":`), enPictures, "",
-			`"path.read" is missing`},
-		{"a sentence that nobody says", in(thPictures, `"path.read":`, `"path.x": "?",
-  "path.read":`), thPictures, `"path.x"`, `no picture says "path.x"`},
-		{"a value that the step does not carry", in(enPictures, "{batchBytes}", "{batches}"), enPictures,
-			`"path.read"`, `"path.read": "{batches}" is no value here; there are correlationId`},
-		{"a brace too many", in(thPictures, `"path.synced": "`, `"path.synced": "}`), thPictures,
-			`"path.synced"`, "is no value here"},
-		{"a value in a caption", in(enPictures, `"acks.caption": "`, `"acks.caption": "{acks}`),
-			enPictures, `"acks.caption"`, `"{acks}" is no value here`},
-		{"a picture of another demo", both("lesson", ":::trace produce#torn-tail",
-			":::trace recovery#path"), thLesson, ":::trace", "no picture recovery#path; the demo recovery " +
-			"has torn-tail, rebuild"},
-		{"a picture of no demo", both("lesson", ":::trace produce#torn-tail",
-			":::trace fetch#path"), thLesson, ":::trace", `no picture fetch#path: there is no demo "fetch"`},
+		{"a missing message", in(enMessages, `.path.read":`, `.path.reads":`), enMessages, "",
+			`missing message "picture.path.read"`},
+		{"an unused message", in(enMessages, `.path.read":`, `.path.reads":`), enMessages, "path.reads",
+			`no picture uses the message "picture.path.reads"`},
+		{"a value that the step lacks", in(enMessages, "{batchBytes}", "{batches}"), enMessages,
+			`path.read"`, `unknown placeholder {batches}; "picture.path.read" may use [correlationId`},
+		{"a stray brace", in(thMessages, `path.synced": "`, `path.synced": "}`), thMessages,
+			"path.synced", `stray "}"`},
+		{"a picture of another demo", both("lesson", "produce#torn-tail", "recovery#path"), thLesson,
+			":::trace", "unknown picture recovery#path: the demo has torn-tail, rebuild"},
+		{"an unknown demo", both("lesson", "produce#torn-tail", "fetch#path"), thLesson, ":::trace",
+			"with a known demo"},
 	})
 }
 
@@ -197,7 +187,7 @@ func TestPicturesAreWrittenForAnyText(t *testing.T) {
 	if got := string(svg(p)); got != want {
 		t.Errorf("got %s", got)
 	}
-	got := string(sentence("<{a}> {a,id} of {b}", []demo.Value{{Name: "a", V: int64(12345)},
+	got := string(stepSentence("<{a}> {a,id} of {b}", []demo.Value{{Name: "a", V: int64(12345)},
 		{Name: "b", V: "<i>"}}))
 	want = `&lt;<span data-v="a">12,345</span>&gt; <span data-v="a">12345</span> of ` +
 		`<span data-v="b">&lt;i&gt;</span>`

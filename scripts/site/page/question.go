@@ -2,169 +2,125 @@ package page
 
 import (
 	"encoding/json"
-	"regexp"
+	"errors"
+	"fmt"
+	"html/template"
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
 	east "github.com/yuin/goldmark/extension/ast"
 
 	"kaenlog/engine/demo"
+	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/messages"
+	"kaenlog/scripts/site/source"
 )
 
-// quiz is a question with answers, of which one is right.
-type quiz struct {
-	id       string
-	number   int // on its page
-	question []byte
-	answers  []answer
-}
-
 type answer struct {
-	right          bool
-	text, feedback []byte
+	Right          bool
+	Text, Feedback template.HTML
 }
 
-// predict is a question whose answer a run gives: which value stands in it.
-type predict struct {
-	id                    string
-	number                int // on its page
-	spec                  demo.Spec
-	command               string // as typed into a shell
-	flags                 string // JSON, as the functions for JavaScript take them
-	path                  valuePath
-	run                   *demo.Run
-	line                  demo.Line
-	value                 demo.Value
-	question, explanation []byte
-}
-
-var questionID = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
-
-// newID notes the id of a quiz or predict.
-func (in *inspector) newID(n *directive, id string) bool {
-	if !questionID.MatchString(id) {
-		in.fault(n, "want an id of small letters, digits and dashes after :::%s, found %q", n.name, id)
-		return false
+// quiz renders a multiple-choice question: some blocks, then a list of answers.
+func (l *layout) quiz(n *markdown.Directive) template.HTML {
+	source.CheckID(l.pos(n), n.Arg, l.errs)
+	l.addID(n, "quiz-"+n.Arg)
+	blocks := markdown.Children(n)
+	last := len(blocks) - 1
+	if last < 1 || blocks[last].Kind() != ast.KindList {
+		l.errorf(n, "a quiz needs a question, and must end with a list of answers")
+		return ""
 	}
-	err := in.d.target(n.name+"-"+id, in.lineOf(n))
-	in.add(err)
-	return err == nil
-}
-
-// quiz reads a question: words, then one list of answers.
-func (in *inspector) quiz(n *directive) *quiz {
-	if !in.newID(n, n.arg) {
-		return nil
-	}
-	q := &quiz{id: n.arg}
-	children := childrenOf(n)
-	last := len(children) - 1
-	if last < 1 {
-		in.fault(n, "want a question and a list of answers in a quiz")
-		return nil
-	}
-	list, ok := children[last].(*ast.List)
-	if !ok {
-		in.fault(children[last], "a quiz ends with its list of answers")
-		return nil
-	}
-	rights := 0
-	for _, item := range childrenOf(list) {
-		a := in.answer(item)
-		if a.right {
-			rights++
+	var answers []answer
+	right := 0
+	for _, item := range markdown.Children(blocks[last]) {
+		a := l.answer(item)
+		if answers = append(answers, a); a.Right {
+			right++
 		}
-		q.answers = append(q.answers, a)
 	}
-	if rights != 1 || len(q.answers) < 2 {
-		in.fault(n, "quiz %s has %d answers, %d of them right: want two or more, and one [x]",
-			q.id, len(q.answers), rights)
+	if right != 1 || len(answers) < 2 {
+		l.errorf(n, "quiz %s has %d answers, %d of them right: want two or more, and one [x]", n.Arg,
+			len(answers), right)
 	}
-	var err error
-	q.question, err = toHTML(in.src, children[:last]...)
-	in.add(err)
-	return q
+	return l.execute("quiz", fields{"ID": n.Arg, "Number": l.count["quiz"], "Answers": answers,
+		"Question": l.html(blocks[:last]...)})
 }
 
-// answer reads an item: a box, the answer, and below it what is said to whoever chose it.
-func (in *inspector) answer(item ast.Node) answer {
-	var a answer
-	blocks := childrenOf(item)
-	if len(blocks) == 0 || blocks[0].FirstChild() == nil {
-		in.fault(item, "an answer with nothing in it")
-		return a
+// answer reads a list item: a checkbox, the answer, and paragraphs of feedback.
+func (l *layout) answer(item ast.Node) answer {
+	blocks := markdown.Children(item)
+	if len(blocks) == 0 {
+		l.errorf(item, "empty answer")
+		return answer{}
 	}
 	box, ok := blocks[0].FirstChild().(*east.TaskCheckBox)
 	if !ok {
-		in.fault(item, "want - [ ] or - [x] before an answer")
-		return a
+		l.errorf(item, "want - [ ] or - [x] before an answer")
+		return answer{}
 	}
 	if len(blocks) < 2 {
-		in.fault(item, "an answer without feedback: indent a paragraph below it")
+		l.errorf(item, "an answer without feedback: indent a paragraph below it")
 	}
-	a.right = box.IsChecked
-	blocks[0].RemoveChild(blocks[0], box)
-	var err error
-	a.text, err = toHTML(in.src, childrenOf(blocks[0])...)
-	in.add(err)
-	a.feedback, err = toHTML(in.src, blocks[1:]...)
-	in.add(err)
-	return a
+	return answer{box.IsChecked, l.html(markdown.Children(blocks[0])[1:]...), l.html(blocks[1:]...)}
 }
 
-// newPredict reads "ID demo --flag value … = section.line.value" and runs it.
-//
-// Errors: *Fault for other words, flags that the demo does not take, the golden flags, and a
-// value that the run does not print.
-func (s *siteSource) newPredict(arg, file string, line int) (*predict, error) {
-	fail := func(format string, args ...any) (*predict, error) {
-		return nil, faultf(file, line, format, args...)
-	}
-	asked, path, ok := strings.Cut(arg, " = ")
-	words := strings.Fields(asked)
+// predict is a question that a run of a demo answers.
+type predict struct {
+	ID, Demo, Command string
+	Flags             string // as JSON, for the JavaScript API
+	Path              valuePath
+	Answer, Kind      string // Kind is "int" or "text"
+	Line              string // the output line that contains the answer
+	run               *demo.Run
+}
+
+// runPredict parses "ID DEMO FLAGS = section.line.value", runs the demo and finds the answer.
+func runPredict(arg, lang string) (*predict, error) {
+	call, path, ok := strings.Cut(arg, " = ")
+	words := strings.Fields(call)
 	if !ok || len(words) < 2 {
-		return fail("want :::predict ID DEMO FLAGS = section.line.value, found %q", arg)
+		return nil, fmt.Errorf("want :::predict ID DEMO FLAGS = section.line.value, found %q", arg)
 	}
-	p := &predict{id: words[0]}
-	known := false
-	for _, spec := range demo.Specs() {
-		if spec.Name == words[1] {
-			p.spec, known = spec, true
-		}
+	spec, ok := demo.SpecOf(words[1])
+	if !ok {
+		return nil, fmt.Errorf("unknown demo %q", words[1])
 	}
-	if !known {
-		return fail("no demo is called %q", words[1])
-	}
-	given, err := p.readFlags(words[2:])
+	p := &predict{ID: words[0], Demo: spec.Name, Kind: "text",
+		Command: strings.Join(append([]string{"klog", spec.Commands[0]}, words[2:]...), " ")}
+	values, err := p.parseFlags(spec, words[2:])
 	if err != nil {
-		return fail("%v", err)
+		return nil, err
 	}
-	if p.run, err = s.src.run(p.spec, given); err != nil {
-		return fail("%v", err)
+	if p.run, err = runDemo(spec, values, lang); err != nil {
+		return nil, err
 	}
 	if p.run.Golden {
-		return fail("these are the golden flags: the answer stands in the golden output")
+		return nil, errors.New("these are the golden flags, so the page already shows the answer")
 	}
-	if p.path, err = parseValuePath(strings.TrimSpace(path)); err == nil {
-		p.line, p.value, err = p.path.in(p.run)
+	if p.Path, err = parseValuePath(strings.TrimSpace(path)); err != nil {
+		return nil, err
 	}
-	if err != nil {
-		return fail("%v", err)
+	if p.Path.demo != "" {
+		return nil, fmt.Errorf("the answer comes from this run: leave %q out", p.Path.demo+":")
 	}
-	if p.path.demo != "" {
-		return fail("a predict's value is of its own run: leave %q out", p.path.demo+":")
+	value, line, err := p.Path.find(p.run)
+	if _, ok := value.(int64); ok {
+		p.Kind = "int"
 	}
-	return p, nil
+	p.Answer, p.Line = messages.FormatValue(value, p.Path.isID), line
+	return p, err
 }
 
-// readFlags reads flags as on the command line.
-func (p *predict) readFlags(words []string) ([]demo.Set, error) {
-	var given []demo.Set
-	flags := map[string]string{}
+// parseFlags reads command-line flags, and sets p.Flags.
+func (p *predict) parseFlags(spec demo.Spec, words []string) ([]demo.Set, error) {
+	var values []demo.Set
+	byJSONName := map[string]string{}
 	for i := 0; i < len(words); i++ {
-		name := strings.TrimPrefix(words[i], "--")
-		f, ok := p.spec.FlagOf(name)
-		if !ok || f.Name != name || f.Kind == demo.KindPath || name == words[i] {
+		name, dashed := strings.CutPrefix(words[i], "--")
+		f, ok := spec.FlagOf(name)
+		if !ok || !dashed || f.Name != name || f.Kind == demo.KindPath {
 			return nil, &demo.FlagError{Field: name, Found: words[i]}
 		}
 		text := "true"
@@ -174,41 +130,23 @@ func (p *predict) readFlags(words []string) ([]demo.Set, error) {
 			}
 			text = words[i]
 		}
-		given = append(given, demo.Set{Name: name, Text: text})
-		flags[f.JSON] = text
+		values, byJSONName[f.JSON] = append(values, demo.Set{Name: name, Text: text}), text
 	}
-	p.command = strings.Join(append([]string{"klog", p.spec.Commands[0]}, words...), " ")
-	b, err := json.Marshal(flags)
-	p.flags = string(b)
-	return given, err
+	flags, err := json.Marshal(byJSONName)
+	p.Flags = string(flags)
+	return values, err
 }
 
-// predict reads what the directive holds: the question, a line of dashes, the explanation.
-func (in *inspector) predict(n *directive) *predict {
-	p := n.predict
-	if !in.newID(n, p.id) {
-		return nil
+// predict renders a predict directive: the question, a line "---", and the explanation.
+func (l *layout) predict(n *markdown.Directive) template.HTML {
+	p, blocks := l.predicts[n], markdown.Children(n)
+	source.CheckID(l.pos(n), p.ID, l.errs)
+	l.addID(n, "predict-"+p.ID)
+	i := slices.IndexFunc(blocks, func(b ast.Node) bool { return b.Kind() == ast.KindThematicBreak })
+	if i < 1 || i == len(blocks)-1 {
+		l.errorf(n, "a predict needs a question, a line ---, and an explanation")
+		return ""
 	}
-	var before, after []ast.Node
-	cut := false
-	for _, c := range childrenOf(n) {
-		switch {
-		case c.Kind() == ast.KindThematicBreak && !cut:
-			cut = true
-		case cut:
-			after = append(after, c)
-		default:
-			before = append(before, c)
-		}
-	}
-	if !cut || len(before) == 0 || len(after) == 0 {
-		in.fault(n, "want a question, a line ---, and the explanation in a predict")
-		return nil
-	}
-	var err error
-	p.question, err = toHTML(in.src, before...)
-	in.add(err)
-	p.explanation, err = toHTML(in.src, after...)
-	in.add(err)
-	return p
+	return l.execute("predict", fields{"Run": p, "Number": l.count["predict"], "Lang": l.Lang,
+		"Question": l.html(blocks[:i]...), "Explanation": l.html(blocks[i+1:]...)})
 }

@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"
+	"kaenlog/scripts/site/messages"
 )
 
 // What the recovery page says of the torn log stands in its text by hand. These tests hold it to
@@ -67,7 +68,7 @@ func TestRecoveryPagesStairsAreThoseOfEveryCut(t *testing.T) {
 	}
 	var words []string
 	for _, end := range kept {
-		words = append(words, format(end, false))
+		words = append(words, messages.FormatValue(end, false))
 	}
 	last := len(words) - 1
 	lengths := strings.Join(words[:last], " · ")
@@ -82,11 +83,12 @@ func TestRecoveryPagesStairsAreThoseOfEveryCut(t *testing.T) {
 	for _, w := range width {
 		widest = max(widest, w)
 	}
-	recoverySays(t, "every-cut", format(int64(len(log)), false), format(int64(len(log)+1), false),
+	recoverySays(t, "every-cut", messages.FormatValue(int64(len(log)), false),
+		messages.FormatValue(int64(len(log)+1), false),
 		fmt.Sprintf(" %d ", widest), fmt.Sprintf(" %d ", width[edges[last]]))
 	_, end, _ := walkLog(log[:1000])
 	recoverySays(t, "questions", "[x] "+strconv.FormatInt(end, 10), fmt.Sprintf("%d + %d + %d = %d",
-		edges[1], edges[2]-edges[1], edges[3]-edges[2], end), format(edges[4], false))
+		edges[1], edges[2]-edges[1], edges[3]-edges[2], end), messages.FormatValue(edges[4], false))
 }
 
 func TestRecoveryPagesHalfBatchHasAHeaderAndARecord(t *testing.T) {
@@ -131,7 +133,7 @@ func TestRecoveryPagesDamageInTheMiddleTakesWhatIsBehind(t *testing.T) {
 
 func TestRecoveryPagesWindowIsMadeFromAsManyBatches(t *testing.T) {
 	spec, _ := demo.SpecOf("recovery")
-	run, err := runDemo(spec, goldenFlags(spec))
+	run, err := runDemo(spec, goldenValues(spec), "th")
 	if err != nil {
 		t.Fatal(err)
 	}

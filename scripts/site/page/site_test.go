@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"kaenlog/engine/demo"
 	"kaenlog/engine/demo/golden"
 )
 
@@ -18,19 +19,24 @@ const (
 )
 
 // testAssets are names as a build gives them.
-var testAssets = Assets{
-	Kinds: map[string]KindAssets{
-		"": {"assets/page.0a1b2c3d.css", map[string]string{"th": "assets/page-th.4e5f6071.js",
-			"en": "assets/page-en.4e5f6071.js"}},
-		"plug": {"assets/page-plug.1a2b3c4d.css", map[string]string{
-			"th": "assets/page-plug-th.5e6f7081.js", "en": "assets/page-plug-en.5e6f7081.js"}},
-	},
-	EngineManifest: Manifest{
-		EngineJS: "assets/engine.5c6d7e8f.js", WorkerJS: "assets/worker.8293a4b5.js",
-		Wasm:        "assets/klog.c6d7e8f9.wasm",
-		WasmRawSize: 2990000, WasmGzipSize: 850000,
-	},
-	Build: "c6d7e8f9",
+var testAssets = Assets{CSS: "assets/page.0a1b2c3d.css", JS: "assets/page.4e5f6071.js",
+	Data: map[string]string{"wasm": "assets/klog.c6d7e8f9.wasm", "wasm-size": "2990000"}}
+
+type lang struct{ code, dir string }
+
+var langs = []lang{{"th", ""}, {"en", "en/"}}
+
+// Files of the test site, below site/.
+const (
+	pageList = "content/pages.json"
+	termList = "content/glossary.json"
+)
+
+func goldenText(l lang, spec demo.Spec) string {
+	if l.code == "en" {
+		return golden.English(spec.GoldenName)
+	}
+	return golden.Text(spec.GoldenName)
 }
 
 // sampleFile is the file of the test site's lesson code.
@@ -75,12 +81,7 @@ func copySite(t *testing.T) fstest.MapFS {
 	}
 	all := func(string) bool { return true }
 	read(siteDir, "templates", all)
-	read(siteDir, "css", all)
-	read(siteDir, "js", func(name string) bool { return strings.HasPrefix(path.Base(name), "words-") })
-	read(siteDir, "content", func(name string) bool {
-		return path.Ext(name) == ".json" && strings.Count(name, "/") > 1 &&
-			!strings.HasPrefix(name, sourceDir)
-	})
+	read(siteDir, "content", func(name string) bool { return path.Base(name) == "messages.json" })
 	read("testdata/site", "content", all)
 	return out
 }
@@ -90,12 +91,12 @@ func bareSite(t *testing.T, th, en string) fstest.MapFS {
 	t.Helper()
 	site := copySite(t)
 	for name := range site {
-		if path.Ext(name) == ".md" || strings.HasPrefix(name, sourceDir) {
+		if path.Ext(name) == ".md" || strings.HasPrefix(name, "content/references") {
 			delete(site, name)
 		}
 	}
-	delete(site, glossaryFile)
-	site[orderFile].Data = []byte(`["index"]`)
+	site[termList].Data = []byte("{}")
+	site[pageList].Data = []byte(`["index"]`)
 	site["content/th/index.md"] = &fstest.MapFile{Data: []byte(th)}
 	site["content/en/index.md"] = &fstest.MapFile{Data: []byte(en)}
 	return site
@@ -127,13 +128,18 @@ func sampleRepo() fstest.MapFS {
 	return repo
 }
 
-// sourceOf is what Render uses, with a repository of the test's own.
-func sourceOf(repo fs.FS) source { return source{text: golden.Text, run: runDemo, repo: repo} }
+// render renders a repository made of a site folder and some Go code.
+func render(site fstest.MapFS, assets Assets, repo fstest.MapFS) (map[string][]byte, error) {
+	for name, f := range site {
+		repo["site/"+name] = f
+	}
+	return Render(repo, assets)
+}
 
 // renderTestSite renders the test site.
 func renderTestSite(t *testing.T) map[string][]byte {
 	t.Helper()
-	pages, err := render(copySite(t), testAssets, sourceOf(sampleRepo()))
+	pages, err := render(copySite(t), testAssets, sampleRepo())
 	if err != nil {
 		t.Fatal(err)
 	}

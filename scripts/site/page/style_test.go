@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/site/source"
 )
 
 // tokens reads the colours of site/css/tokens.css: those of the light scheme, and the light
@@ -113,7 +115,7 @@ func TestStylesUseTokensOnly(t *testing.T) {
 		}
 		for _, m := range colour.FindAllIndex(css, -1) {
 			t.Errorf("%s:%d: %s: name a colour in tokens.css, whose contrast is computed",
-				f, lineAt(css, m[0]), css[m[0]:m[1]])
+				f, source.At(f, css, m[0]).Line, css[m[0]:m[1]])
 		}
 		for _, banned := range []string{"box-shadow", "break-all"} {
 			if strings.Contains(string(css), banned) {
@@ -122,12 +124,12 @@ func TestStylesUseTokensOnly(t *testing.T) {
 		}
 		for _, m := range wide.FindAllIndex(css, -1) {
 			t.Errorf("%s:%d: %s: a browser works that out anew for all of the page, whenever "+
-				"anything on it changes; ask for a class (view.go, Classes)",
-				f, lineAt(css, m[0]), css[m[0]:m[1]])
+				"anything on it changes; ask for a class (layout.go, Classes)",
+				f, source.At(f, css, m[0]).Line, css[m[0]:m[1]])
 		}
 		for _, m := range gradient.FindAllIndex(css, -1) {
 			if why := badGradient(string(css[m[0]:m[1]])); why != "" {
-				t.Errorf("%s:%d: %s: %s", f, lineAt(css, m[0]), css[m[0]:m[1]], why)
+				t.Errorf("%s:%d: %s: %s", f, source.At(f, css, m[0]).Line, css[m[0]:m[1]], why)
 			}
 		}
 	}

@@ -3,19 +3,22 @@ package page
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/yuin/goldmark/ast"
+
 	"kaenlog/engine/demo"
+	"kaenlog/scripts/site/messages"
 )
 
-// valuePath is where a value is found: {{demo:section.line[index].value,id}}.
+// valuePath locates a value in a run: demo:section.line[index].name,id.
 type valuePath struct {
-	demo          string // "" for the run of the predict that it stands in
-	section, line string
-	index         int // of the line among those of its id; -1 where none is given
-	name          string
-	plain         bool // no commas: it names something
+	demo                string // "" for the run of the enclosing predict
+	Section, Line, Name string
+	Index               int // among the lines with that id
+	hasIndex, isID      bool
 }
 
 var valuePattern = regexp.MustCompile(
@@ -26,86 +29,72 @@ func parseValuePath(text string) (valuePath, error) {
 	if m == nil {
 		return valuePath{}, fmt.Errorf("want {{demo:section.line.value}}, found %q", text)
 	}
-	p := valuePath{demo: m[1], section: m[2], line: m[3], index: -1, name: m[5], plain: m[6] != ""}
-	if m[4] != "" {
-		p.index, _ = strconv.Atoi(m[4])
-	}
-	return p, nil
+	index, _ := strconv.Atoi(m[4])
+	return valuePath{demo: m[1], Section: m[2], Line: m[3], Index: index, hasIndex: m[4] != "",
+		Name: m[5], isID: m[6] != ""}, nil
 }
 
-// in finds the line and the value in a run.
-//
-// Errors: which part of the path names nothing, and what there is in its place.
-func (p valuePath) in(run *demo.Run) (demo.Line, demo.Value, error) {
-	fail := func(format string, args ...any) (demo.Line, demo.Value, error) {
-		return demo.Line{}, demo.Value{}, fmt.Errorf(format, args...)
-	}
-	lines, ids := []demo.Line(nil), []string(nil)
-	found := false
-	for _, sec := range run.Sections {
-		ids = append(ids, sec.ID)
-		if sec.ID != p.section {
-			continue
-		}
-		found, ids = true, nil
-		for _, l := range sec.Lines {
-			ids = append(ids, l.ID)
-			if l.ID == p.line {
-				lines = append(lines, l)
-			}
-		}
-		break
-	}
-	switch {
-	case !found:
-		return fail("this run of %s has no section %q; it has %s", run.Demo, p.section,
-			strings.Join(ids, ", "))
-	case len(lines) == 0:
-		return fail("section %s of %s has no line %q; it has %s", p.section, run.Demo, p.line,
-			strings.Join(ids, ", "))
-	case p.index < 0 && len(lines) > 1:
-		return fail("section %s of %s has %d lines %q: say which, as in %s[0]", p.section, run.Demo,
-			len(lines), p.line, p.line)
-	case p.index >= len(lines):
-		return fail("section %s of %s has lines %s[0] to [%d] only", p.section, run.Demo, p.line,
-			len(lines)-1)
-	}
-	line := lines[max(p.index, 0)]
-	for _, v := range line.Values {
-		if v.Name == p.name {
-			return line, v, nil
+// filterByID returns the items with an id. If there are none, the error lists the ids that exist.
+func filterByID[T any](items []T, kind, id string, idOf func(T) string) (found []T, err error) {
+	var ids []string
+	for _, item := range items {
+		if ids = append(ids, idOf(item)); idOf(item) == id {
+			found = append(found, item)
 		}
 	}
-	return fail("the line %q has no value %q; it has %s", line.Text, p.name, names(line.Values))
+	if found == nil {
+		err = fmt.Errorf("no %s %q: there are %s", kind, id, strings.Join(slices.Compact(ids), ", "))
+	}
+	return found, err
 }
 
-// valueText gives what {{path}} prints; own is the run of the predict that it stands in, or nil.
-func (s *siteSource) valueText(path string, own *demo.Run) (string, error) {
-	if of, ok := strings.CutPrefix(path, "embed:"); ok {
-		return s.assets.Embed.value(of, s.assets.Site)
+// find returns the value and the text of its line.
+func (p valuePath) find(run *demo.Run) (value any, line string, err error) {
+	sections, err := filterByID(run.Sections, "section", p.Section,
+		func(s demo.Section) string { return s.ID })
+	if err != nil {
+		return nil, "", err
+	}
+	lines, err := filterByID(sections[0].Lines, "line", p.Line,
+		func(l demo.Line) string { return l.ID })
+	if err != nil {
+		return nil, "", err
+	}
+	if !p.hasIndex && len(lines) > 1 || p.Index >= len(lines) {
+		return nil, "", fmt.Errorf("choose a line from %s[0] to [%d]", p.Line, len(lines)-1)
+	}
+	values, err := filterByID(lines[p.Index].Values, "value", p.Name,
+		func(v demo.Value) string { return v.Name })
+	if err != nil {
+		return nil, "", err
+	}
+	return values[0].V, lines[p.Index].Text, nil
+}
+
+// value returns the text of {{path}}. Inside a predict directive, run is that directive's run.
+func (d *document) value(n ast.Node, path string, run *demo.Run) string {
+	text, err := d.lookUp(path, run)
+	if err != nil {
+		d.errorf(n, "%v", err)
+	}
+	return text
+}
+
+func (d *document) lookUp(path string, run *demo.Run) (string, error) {
+	if query, ok := strings.CutPrefix(path, "embed:"); ok {
+		return d.assets.Embed.value(query, d.assets.Site)
 	}
 	p, err := parseValuePath(path)
-	if err != nil {
+	switch {
+	case err != nil:
 		return "", err
+	case d.demos[p.demo] != nil:
+		run = d.demos[p.demo].run
+	case p.demo != "":
+		return "", fmt.Errorf("unknown demo %q", p.demo)
+	case run == nil:
+		return "", fmt.Errorf("name the demo, as in {{produce:%s}}", path)
 	}
-	run := own
-	if p.demo != "" {
-		run = nil
-		for _, g := range s.demos {
-			if g.spec.Name == p.demo {
-				run = g.run
-			}
-		}
-		if run == nil {
-			return "", fmt.Errorf("no demo is called %q", p.demo)
-		}
-	}
-	if run == nil {
-		return "", fmt.Errorf("say of which demo %q is: {{demo:%s}}", path, path)
-	}
-	_, v, err := p.in(run)
-	if err != nil {
-		return "", err
-	}
-	return format(v.V, p.plain), nil
+	value, _, err := p.find(run)
+	return messages.FormatValue(value, p.isID), err
 }

@@ -27,21 +27,20 @@ func TestTheManifestHasTheColoursOfThePages(t *testing.T) {
 // TestOnlyASiteThatCanBeSavedSaysSo: pages of a disk have no manifest and no button.
 func TestOnlyASiteThatCanBeSavedSaysSo(t *testing.T) {
 	saved := testAssets
-	saved.Offline = map[string]string{"th": "assets/offline-th.1.js", "en": "assets/offline-en.1.js"}
+	saved.Installable = true
 	for _, assets := range []Assets{testAssets, saved} {
-		files, err := render(copySite(t), assets, sourceOf(sampleRepo()))
+		files, err := render(copySite(t), assets, sampleRepo())
 		if err != nil {
 			t.Fatal(err)
 		}
-		want := assets.Offline != nil
+		want := assets.Installable
 		for _, l := range langs {
-			if got := files[l.dir+webManifest] != nil; got != want {
+			if got := files[l.dir+webManifestName] != nil; got != want {
 				t.Errorf("%s has a manifest: %v", l.code, got)
 			}
 			html := string(files[l.dir+"index.html"])
-			root := strings.TrimPrefix(rootOf(l), "./")
-			for _, part := range []string{NoCourseSize, `rel="manifest" href="` + webManifest + `"`,
-				`data-offline="` + root + `assets/offline-` + l.code + `.1.js"`,
+			root := map[string]string{"en": "../"}[l.code]
+			for _, part := range []string{NoCourseSize, `rel="manifest" href="` + webManifestName + `"`,
 				`href="` + root + `apple-touch-icon.png"`} {
 				if strings.Contains(html, part) != want {
 					t.Errorf("%s: %s stands there: %v", l.code, part, !want)

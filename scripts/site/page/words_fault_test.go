@@ -1,24 +1,25 @@
 package page
 
 import (
-	"errors"
 	"testing"
 	"testing/fstest"
+
+	"kaenlog/scripts/site/source"
 )
 
 func TestQuestionsWithoutTheirAnswerAreRefused(t *testing.T) {
 	checkFaults(t, []faultCase{
 		{"a quiz without an id", both("lesson", ":::quiz survives", ":::quiz"), thLesson, ":::quiz",
-			"want an id of small letters"},
+			"invalid name"},
 		{"two quizzes with one id", both("lesson", ":::predict", ":::quiz survives\n?\n\n- [x] a\n\n"+
 			"  b\n\n- [ ] c\n\n  d\n:::\n\n:::predict"), thLesson, ":::quiz survives\n?",
-			`id "quiz-survives" stands twice`},
+			`duplicate id "quiz-survives"`},
 		{"a quiz without answers", both("lesson", ":::quiz survives",
 			":::quiz none\n?\n:::\n\n:::quiz survives"),
-			thLesson, ":::quiz none", "want a question and a list of answers"},
+			thLesson, ":::quiz none", "a quiz needs a question"},
 		{"a quiz that goes on", both("lesson", "\n:::\n\n:::predict",
 			"\n\nAnd so on.\n:::\n\n:::predict"),
-			thLesson, "And so on", "a quiz ends with its list of answers"},
+			thLesson, ":::quiz", "must end with a list of answers"},
 		{"a quiz without a right answer", both("lesson", "- [x]", "- [ ]"), thLesson, ":::quiz",
 			"has 2 answers, 0 of them right"},
 		{"a quiz with two", both("lesson", "- [ ]", "- [x]"), thLesson, ":::quiz",
@@ -26,15 +27,15 @@ func TestQuestionsWithoutTheirAnswerAreRefused(t *testing.T) {
 		{"an answer without a box", both("lesson", "- [ ] ", "- "), enLesson, "- Nothing",
 			"want - [ ] or - [x] before an answer"},
 		{"an answer with nothing in it", both("lesson", "- [x]", "-\n- [x]"), thLesson, "- [ ]",
-			"an answer with nothing in it"},
+			"empty answer"},
 		{"an answer without feedback", in(enLesson, "\n\n  It does.", ""), enLesson, "- [x]",
 			"an answer without feedback"},
 		{"a predict without a value", both("lesson", " = offsets.log-end.logEnd", ""), thLesson,
 			":::predict", "want :::predict ID DEMO FLAGS = section.line.value"},
 		{"a predict with an odd id", both("lesson", ":::predict more", ":::predict More"), thLesson,
-			":::predict", "want an id of small letters"},
+			":::predict", "invalid name"},
 		{"a predict of no demo", both("lesson", "more produce", "more fetch"), thLesson, ":::predict",
-			`no demo is called "fetch"`},
+			`unknown demo "fetch"`},
 		{"a predict with an unknown flag", both("lesson", "--batches 4", "--batchez 4"), thLesson,
 			":::predict", "unknown flag --batchez"},
 		{"a predict with a flag that has no value", both("lesson", "--batches 4", "--batches"), thLesson,
@@ -52,77 +53,77 @@ func TestQuestionsWithoutTheirAnswerAreRefused(t *testing.T) {
 			":::predict", "want {{demo:section.line.value}}"},
 		{"a predict without an explanation", in(enLesson, "2**?\n---\n", "2**?\n"), enLesson,
 			":::predict",
-			"a line ---, and the explanation"},
+			"a line ---, and an explanation"},
 	})
 }
 
 func TestWrongValuesAreRefused(t *testing.T) {
 	value := func(path string) func(*testing.T, fstest.MapFS) {
-		return beforeIt(":::plug", "Here: {{"+path+"}}.")
+		return beforeIt(playground, "Here: {{"+path+"}}.")
 	}
 	checkFaults(t, []faultCase{
 		{"no path", value("keptBytes"), thLesson, "Here:", "want {{demo:section.line.value}}"},
 		{"no demo", value("fetch:torn-tail.kept.keptBytes"), thLesson, "Here:",
-			`no demo is called "fetch"`},
-		{"a demo left out", value("torn-tail.kept.keptBytes"), thLesson, "Here:", "say of which demo"},
+			`unknown demo "fetch"`},
+		{"a demo left out", value("torn-tail.kept.keptBytes"), thLesson, "Here:", "name the demo"},
 		{"no section", value("produce:tail.kept.keptBytes"), thLesson, "Here:",
-			`has no section "tail"; it has frame`},
+			`no section "tail": there are frame`},
 		{"no line", value("produce:torn-tail.keep.keptBytes"), thLesson, "Here:",
-			`has no line "keep"; it has title`},
+			`no line "keep": there are title`},
 		{"no value", value("produce:torn-tail.kept.bytes"), thLesson, "Here:",
-			`has no value "bytes"; it has keptBytes`},
+			`no value "bytes": there are keptBytes`},
 		{"one of many lines", value("produce:offsets.row.records"), thLesson, "Here:",
-			"has 3 lines \"row\": say which"},
+			"choose a line from row[0] to [2]"},
 		{"a line past the last", value("produce:offsets.row[3].records"), thLesson, "Here:",
-			"has lines row[0] to [2] only"},
+			"from row[0] to [2]"},
 		{"in code", both("lesson", "`{{recovery:torn-tail.kept.keptBytes,id}}`", "`{{recovery:a.b.c}}`"),
-			thLesson, "`{{recovery", `has no section "a"`},
+			thLesson, "`{{recovery", `no section "a"`},
 		{"of the predict's own run, elsewhere", in(enLesson, "It is {{", "{{offsets.row[9].error}} {{"),
-			enLesson, "{{offsets.row[9]", "has lines row[0] to [3] only"},
+			enLesson, "{{offsets.row[9]", "from row[0] to [3]"},
 	})
 }
 
 func TestSourcesAndTermsThatDoNotHoldAreRefused(t *testing.T) {
 	checkFaults(t, []faultCase{
 		{"a source that is not there", both("lesson", "[^cut]", "[^cat]"), thLesson, "[^cat]",
-			`no source is called "cat"`},
+			`unknown reference "cat"`},
 		{"a source that no page names", in(kafkaSources, `"crc": {`,
 			`"idle": {"file": "x", "where": "x", "version": "1", "th": "x", "en": "x"}, `+
 				"\n\"crc\": {"),
-			kafkaSources, `"idle"`, `no page names the source "idle"`},
+			kafkaSources, `"idle"`, `no page cites the reference "idle"`},
 		{"a source in two files", func(_ *testing.T, s fstest.MapFS) {
 			s["content/references/more.json"] = s[kafkaSources]
-		}, "content/references/more.json", `"crc"`, `source "crc" stands in`},
+		}, "content/references/more.json", `"crc"`, `reference "crc" is already defined`},
 		{"a source without a version", in(kafkaSources, `"version": "4.1.0",`, ""), kafkaSources, `"crc"`,
-			`"crc" has no text "version"`},
+			`missing field "version"`},
 		{"a source in one language", in(kafkaSources, `"th": "CRC คุมอะไร",`, ""), kafkaSources, `"crc"`,
-			`"crc" has no text "th"`},
+			`missing field "th"`},
 		{"a source with more than is read", in(kafkaSources, `"version"`, "\"url\": \"x\",\n\"version\""),
-			kafkaSources, `"url"`, `has a field "url" that nothing reads`},
+			kafkaSources, `"url"`, `unknown field "url"`},
 		{"a source with an odd key", in(kafkaSources, `"crc": {`, `"CRC": {`), kafkaSources, `"CRC"`,
-			"want a key of small letters"},
+			"invalid name"},
 		{"a source with sources", in(kafkaSources, "What the CRC covers.", "This[^cut]."), kafkaSources,
-			`"crc"`, "want one paragraph without sources"},
+			"This[^", "want one paragraph without citations"},
 		{"sources without a list", both("lesson", "\n:::references", ""), thLesson, "[^crc]",
-			"no :::references lists them"},
+			"no :::references"},
 		{"a list without sources", both("glossary", ":::glossary", ":::glossary\n\n:::references"),
-			enGlossary, ":::references", "no source is used"},
+			enGlossary, ":::references", "but no citations"},
 		{"two lists", both("lesson", ":::references", ":::references\n\n:::references\n\nx"), thLesson,
-			":::references\n\nx", "a second :::references"},
+			":::references\n\nx", "may appear once"},
 		{"a list with words", both("lesson", ":::references", ":::references all"), thLesson,
-			":::references all", "want :::references alone"},
+			":::references all", "takes no argument"},
 		{"the glossary elsewhere", both("lesson", ":::references", ":::references\n\n:::glossary"),
 			thLesson,
-			":::glossary", ":::glossary stands on the page glossary"},
-		{"a term in one language", in(glossaryFile, `"th": "เลขของ record",`, ""), glossaryFile,
+			":::glossary", ":::glossary belongs on the page"},
+		{"a term in one language", in(termList, `"th": "เลขของ record",`, ""), termList,
 			`"offset": {`,
-			`"offset" has no text "th"`},
-		{"a term without its spelling", in(glossaryFile, `"term": "offset",`, ""), glossaryFile,
-			`"offset": {`, `has no text "term"`},
-		{"a term with an odd id", in(glossaryFile, `"batch": {`, `"Batch": {`), glossaryFile, `"Batch"`,
-			"want an id of small letters"},
-		{"a wrong spelling that is none", in(glossaryFile, `["แบตช์", `, `["", `), glossaryFile, `["",`,
-			"holds what is no text"},
+			`missing field "th"`},
+		{"a term without its spelling", in(termList, `"term": "offset",`, ""), termList,
+			`"offset": {`, `missing field "term"`},
+		{"a term with an odd id", in(termList, `"batch": {`, `"Batch": {`), termList, `"Batch"`,
+			"invalid name"},
+		{"a wrong spelling that is none", in(termList, `["แบตช์", `, `["", `), termList, `["",`,
+			"must be a list of non-empty strings"},
 	})
 }
 
@@ -139,16 +140,9 @@ func TestSpellingsTheGlossarySpeaksAgainstAreRefused(t *testing.T) {
 		{"in a quiz", word(enLesson, "Nothing at all"), enLesson, "Nothing at all", says},
 		{"in Thai", in(thLesson, "เลือกหนึ่ง", "เลือกแบตช์หนึ่ง"), thLesson, "เลือก",
 			`"แบตช์": the glossary says "batch"`},
-		{"in a gloss", word(produce, "The trap in header v2"), produce, `"header-v2.title"`, says},
-		{"in a short text", word("content/en/words.json", "Skip to"), "content/en/words.json",
-			`"skip"`, says},
-		{"in the words of pictures", word("content/en/pictures.json", "Where is a torn tail cut"),
-			"content/en/pictures.json", "torn-tail.caption", says},
+		{"in a message", word(enMessages, "Skip to"), enMessages, `"page.skip"`, says},
 		{"in a source's text", word(kafkaSources, "What the CRC"), kafkaSources, `"en": "batchlet`, says},
-		{"in the glossary itself", word(glossaryFile, "A record's"), glossaryFile, `A record's`, says},
-		{"in the script's words", func(_ *testing.T, s fstest.MapFS) {
-			s["js/words-sample.js"] = &fstest.MapFile{Data: []byte("\nexport const x = `a batchlet`;\n")}
-		}, "js/words-sample.js", "export", says},
+		{"in the glossary itself", word(termList, "A record's"), termList, `A record's`, says},
 	})
 }
 
@@ -161,7 +155,7 @@ func TestSpellingsAreFoundAsWords(t *testing.T) {
 		{"two batchlets, one batchlet", "batchlet", true}, {"subbatchlet", "batchlet", false},
 		{"รับbatchletแล้ว", "batchlet", true}, {"รับแบตช์แล้ว", "แบตช์", true}, {"", "x", false},
 	} {
-		if got := misspelt(tc.text, tc.spelling); got != tc.want {
+		if got := containsWord(tc.text, tc.spelling); got != tc.want {
 			t.Errorf("%q in %q: %v", tc.spelling, tc.text, got)
 		}
 	}
@@ -171,15 +165,18 @@ func TestCodeMayBeSpeltAsItIs(t *testing.T) {
 	site := copySite(t)
 	edit(t, site, enLesson, "`batch`", "`batchlet`")
 	edit(t, site, enLesson, "$ klog", "$ batchlet")
-	if _, err := render(site, testAssets, sourceOf(sampleRepo())); err != nil {
+	if _, err := render(site, testAssets, sampleRepo()); err != nil {
 		t.Error(err)
 	}
 }
 
-func TestFaultsComeInOrderAndOnce(t *testing.T) {
-	a1, a9, b2 := faultf("a.md", 1, "x"), faultf("a.md", 9, "x"), faultf("b.md", 2, "x")
-	got := errors.Join(sorted([]error{b2, faultf("a.md", 9, "x"), a1, a9})...)
-	if want := errors.Join(a1, a9, b2); got.Error() != want.Error() {
-		t.Errorf("got\n%v\nwant\n%v", got, want)
+func TestErrorsAreSortedAndDeduplicated(t *testing.T) {
+	var errs source.Errors
+	for _, line := range []int{10, 9, 10} {
+		errs.Add(source.Pos{File: "b.md", Line: line}, "x")
+	}
+	errs.Add(source.Pos{File: "a.md", Line: 11}, "y")
+	if got := errs.Err().Error(); got != "a.md:11: y\nb.md:9: x\nb.md:10: x" {
+		t.Errorf("got\n%s", got)
 	}
 }

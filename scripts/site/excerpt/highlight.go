@@ -1,0 +1,49 @@
+package excerpt
+
+import (
+	"html/template"
+	"strings"
+
+	"github.com/alecthomas/chroma/v2"
+	"github.com/alecthomas/chroma/v2/lexers"
+)
+
+// classes maps the few token types that are styled to chroma's usual CSS class names.
+var classes = []struct {
+	kind  chroma.TokenType
+	class string
+}{
+	{chroma.KeywordType, "kt"},
+	{chroma.Keyword, "k"},
+	{chroma.NameFunction, "nf"},
+	{chroma.NameBuiltin, "nb"},
+	{chroma.LiteralString, "s"},
+	{chroma.LiteralNumber, "m"},
+	{chroma.Comment, "c"},
+}
+
+// Highlight returns Go code as HTML, with its tokens in spans.
+func Highlight(code string) (template.HTML, error) {
+	tokens, err := chroma.Coalesce(lexers.Get("go")).Tokenise(nil, code)
+	if err != nil {
+		return "", err
+	}
+	var b strings.Builder
+	for t := tokens(); t != chroma.EOF; t = tokens() {
+		text := template.HTMLEscapeString(t.Value)
+		if class := classOf(t.Type); class != "" {
+			text = `<span class="` + class + `">` + text + `</span>`
+		}
+		b.WriteString(text)
+	}
+	return template.HTML(b.String()), nil
+}
+
+func classOf(t chroma.TokenType) string {
+	for _, c := range classes {
+		if t == c.kind || t.SubCategory() == c.kind || t.Category() == c.kind {
+			return c.class
+		}
+	}
+	return ""
+}

@@ -1,0 +1,64 @@
+package markdown
+
+import (
+	"bytes"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/parser"
+	"github.com/yuin/goldmark/text"
+)
+
+// Directive is a line ":::name argument". The directives quiz, predict and note are containers:
+// their children are the blocks up to a line ":::".
+type Directive struct {
+	ast.BaseBlock
+	Name, Arg string
+	Unclosed  bool // a container that lacks its closing line
+	offset    int
+}
+
+var kindDirective = ast.NewNodeKind("Directive")
+
+// Kind implements ast.Node.
+func (*Directive) Kind() ast.NodeKind { return kindDirective }
+
+// Dump implements ast.Node.
+func (d *Directive) Dump(src []byte, level int) { ast.DumpHelper(d, src, level, nil, nil) }
+
+// directiveParser implements parser.BlockParser. It accepts any name, so that a misspelt directive
+// becomes an error and not a paragraph.
+type directiveParser struct{}
+
+func (directiveParser) Trigger() []byte                             { return []byte{':'} }
+func (directiveParser) Close(ast.Node, text.Reader, parser.Context) {}
+func (directiveParser) CanInterruptParagraph() bool                 { return true }
+func (directiveParser) CanAcceptIndentedLine() bool                 { return false }
+
+func (directiveParser) Open(_ ast.Node, r text.Reader, _ parser.Context) (ast.Node, parser.State) {
+	line, segment := r.PeekLine()
+	rest, ok := bytes.CutPrefix(line, []byte(":::"))
+	if !ok {
+		return nil, parser.NoChildren
+	}
+	name, arg, _ := strings.Cut(strings.TrimSpace(string(rest)), " ")
+	r.AdvanceToEOL()
+	d := &Directive{Name: name, Arg: strings.TrimSpace(arg), offset: segment.Start}
+	if d.Unclosed = name == "quiz" || name == "predict" || name == "note"; d.Unclosed {
+		return d, parser.HasChildren
+	}
+	return d, parser.NoChildren
+}
+
+func (directiveParser) Continue(n ast.Node, r text.Reader, _ parser.Context) parser.State {
+	d := n.(*Directive)
+	if !d.Unclosed {
+		return parser.Close
+	}
+	if line, _ := r.PeekLine(); string(bytes.TrimSpace(line)) != ":::" {
+		return parser.Continue | parser.HasChildren
+	}
+	r.AdvanceToEOL()
+	d.Unclosed = false
+	return parser.Close
+}

@@ -1,0 +1,78 @@
+package page
+
+import (
+	"encoding/json"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/demo"
+	"kaenlog/engine/picture"
+)
+
+func clientData(t *testing.T) Client {
+	t.Helper()
+	client, err := ClientData(os.DirFS(repoDir))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return client
+}
+
+func TestClientDataDescribesEachLineOfTheGoldenOutput(t *testing.T) {
+	client := clientData(t)
+	for _, spec := range demo.Specs() {
+		d := client.Content.Demos[spec.Name]
+		for _, l := range langs {
+			if d.Text[l.code] != goldenText(l, spec) {
+				t.Errorf("%s: the %s text is not the golden file", spec.Name, l.code)
+			}
+			var got, want []int
+			for _, s := range d.Sections {
+				got = append(got, len(strings.Fields(s.Lines)))
+			}
+			for _, text := range strings.Split(strings.TrimSuffix(d.Text[l.code], "\n"), "\n\n") {
+				want = append(want, strings.Count(text, "\n")+1)
+			}
+			if !slices.Equal(got, want) {
+				t.Errorf("%s, %s: the sections have %v line ids for %v lines", spec.Name, l.code, got, want)
+			}
+		}
+	}
+}
+
+func TestEveryPictureBelongsToSectionsOfItsDemo(t *testing.T) {
+	for name, d := range clientData(t).Content.Demos {
+		if len(d.Pictures) != len(picture.Names(name)) {
+			t.Errorf("%s has the pictures %v", name, d.Pictures)
+		}
+		for _, p := range d.Pictures {
+			unknown := func(id string) bool {
+				return !slices.ContainsFunc(d.Sections, func(s Section) bool { return s.ID == id })
+			}
+			if len(p.Sections) == 0 || slices.ContainsFunc(p.Sections, unknown) {
+				t.Errorf("%s#%s has the sections %v: fix pictureSections", name, p.Name, p.Sections)
+			}
+		}
+	}
+}
+
+func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages(t *testing.T) {
+	client := clientData(t)
+	dedup, err := json.Marshal(client.Content.Demos["dedup"])
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, string(dedup), `{"text":{"en":"==`, `"th":"==`, `"sections":[{"id":"`, `"lines":"title `,
+		`"flags":[{"name":"pid","json":"pid","kind":"int","golden":"1000","digits":true,"min":"0",`+
+			`"max":"9223372036854775806"}`, `"pictures":[{"name":"`)
+	for _, l := range langs {
+		for key, want := range map[string]bool{"flag.pid": true, "picture.ui.step": true,
+			"http.done": true, "page.skip": false} {
+			if _, got := client.Messages[l.code][key]; got != want {
+				t.Errorf("%s has %s: %v", l.code, key, got)
+			}
+		}
+	}
+}

@@ -1,0 +1,150 @@
+package page
+
+import (
+	"html/template"
+	"strings"
+
+	"kaenlog/engine/demo"
+	"kaenlog/engine/demo/golden"
+	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/source"
+)
+
+// goldenDemo is a demo with the run that reproduces its golden file in one language.
+type goldenDemo struct {
+	demo.Spec
+	run *demo.Run
+}
+
+// goldenFlags returns the flags that a demo's golden output depends on.
+func goldenFlags(spec demo.Spec) (flags []demo.Flag) {
+	for _, f := range spec.Flags {
+		if f.Golden != "" {
+			flags = append(flags, f)
+		}
+	}
+	return flags
+}
+
+func goldenValues(spec demo.Spec) (values []demo.Set) {
+	for _, f := range goldenFlags(spec) {
+		values = append(values, demo.Set{Name: f.Name, Text: f.Golden})
+	}
+	return values
+}
+
+func runDemo(spec demo.Spec, values []demo.Set, lang string) (*demo.Run, error) {
+	options, err := spec.Parse(append(values, demo.Set{Name: "lang", Text: lang}))
+	if err != nil {
+		return nil, err
+	}
+	return demo.Do(spec, nil, options)
+}
+
+// loadDemos runs each demo and compares its output with the golden file.
+func (e *edition) loadDemos() {
+	e.demos = map[string]*goldenDemo{}
+	for _, spec := range demo.Specs() {
+		file, want := "engine/demo/golden/"+e.Dir+spec.GoldenName+".txt", golden.Text(spec.GoldenName)
+		if e.Lang == "en" {
+			want = golden.English(spec.GoldenName)
+		}
+		run, err := runDemo(spec, goldenValues(spec), e.Lang)
+		if err != nil {
+			e.errs.Add(source.Start(file), "running the demo %q: %v", spec.Name, err)
+			continue
+		}
+		compareGolden(file, want, run.Text(), e.errs)
+		e.demos[spec.Name] = &goldenDemo{spec, run}
+		for _, f := range goldenFlags(spec) {
+			e.messages.Require("flag." + f.Name)
+		}
+	}
+}
+
+// compareGolden reports the first line at which a run's output differs from the golden file.
+func compareGolden(file, want, got string, errs *source.Errors) {
+	// The last element has no newline, so neither list can be a proper prefix of the other.
+	wants, gots := strings.SplitAfter(want, "\n"), strings.SplitAfter(got, "\n")
+	for i := range wants {
+		if wants[i] != gots[i] {
+			errs.Add(source.Pos{File: file, Line: i + 1}, "the run prints %q, but the file has %q",
+				gots[i], wants[i])
+			return
+		}
+	}
+}
+
+// goldenByFile returns the demo of a golden file, or reports the name and returns nil.
+func (e *edition) goldenByFile(file mention) *goldenDemo {
+	for _, g := range e.demos {
+		if g.GoldenName == file.text {
+			return g
+		}
+	}
+	e.errs.Add(file.Pos, "unknown golden file %q", file.text)
+	return nil
+}
+
+// command returns the command line that prints the golden output.
+func (g *goldenDemo) command(lang string) string {
+	command := "klog " + g.Commands[0]
+	for _, f := range goldenFlags(g.Spec) {
+		if f.Kind != demo.KindBool {
+			command += " --" + f.Name + " " + f.Golden
+		} else if f.Golden == "true" {
+			command += " --" + f.Name
+		}
+	}
+	if lang == "en" {
+		command += " --lang en"
+	}
+	return command
+}
+
+// goldenOutput renders ":::golden FILE" or ":::golden FILE#SECTION".
+func (l *layout) goldenOutput(n *markdown.Directive) template.HTML {
+	file, only, hasSection := strings.Cut(n.Arg, "#")
+	if file == "" || hasSection && only == "" || strings.ContainsAny(n.Arg, " \t") {
+		l.errorf(n, "want :::golden FILE or :::golden FILE#SECTION, found %q", n.Arg)
+		return ""
+	}
+	g := l.goldenByFile(mention{l.pos(n), file})
+	if g == nil {
+		return ""
+	}
+	var shown []demo.Section
+	for _, s := range g.run.Sections {
+		if !hasSection || s.ID == only {
+			shown = append(shown, s)
+			l.addID(n, g.Name+"-"+s.ID)
+			l.section.Golden = strings.TrimSpace(l.section.Golden + " " + g.Name + "#" + s.ID)
+		}
+	}
+	if shown == nil {
+		l.errorf(n, "%s has no section %q", file, only)
+	}
+	l.Interactive = true
+	return l.execute("demo", fields{"Demo": g.Name, "Only": only, "Sections": shown,
+		"Command": g.command(l.Lang)})
+}
+
+// checkGoldenIsComplete checks that a page with "golden:" front matter shows every section.
+func (d *document) checkGoldenIsComplete() {
+	if d.golden.text == "" {
+		return
+	}
+	g := d.goldenByFile(d.golden)
+	if g == nil {
+		return
+	}
+	var shown string
+	for _, s := range d.sections {
+		shown += " " + s.Golden + " "
+	}
+	for _, s := range g.run.Sections {
+		if !strings.Contains(shown, " "+g.Name+"#"+s.ID+" ") {
+			d.errs.Add(d.golden.Pos, "section %q of %s is not on this page", s.ID, g.GoldenName)
+		}
+	}
+}

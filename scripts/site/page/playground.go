@@ -1,0 +1,37 @@
+package page
+
+import (
+	"cmp"
+	"html/template"
+	"strings"
+
+	"kaenlog/engine/scenario"
+	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/preset"
+)
+
+// playground renders ":::playground NAME" or ":::playground NAME wide".
+func (l *layout) playground(n *markdown.Directive) template.HTML {
+	args := strings.Fields(n.Arg)
+	wide := len(args) == 2 && args[1] == "wide"
+	if len(args) != 1 && !wide {
+		l.errorf(n, "want :::playground NAME or :::playground NAME wide, found %q", n.Arg)
+		return ""
+	}
+	name := args[0]
+	p, isPreset := l.presets[name]
+	if _, isScenario := l.scenarios[name]; !isPreset && !isScenario {
+		l.errorf(n, "unknown playground %q: it is in neither %s nor %s", name, preset.File,
+			preset.ScenarioDir)
+	}
+	l.addID(n, "playground-"+name)
+	l.Interactive, l.part.wide = true, l.part.wide || wide
+	label, fallback := "page.playground.exercise", p.Script+p.Goal
+	if p.Goal == "" {
+		script := cmp.Or(l.scenarios[name], l.scenarios[p.Example], p.Script)
+		session := scenario.Play([]byte(script), scenario.Options{Thai: l.Lang == "th"})
+		label, fallback = "page.playground.transcript", session.Text()
+	}
+	return l.execute("playground", fields{"Name": name, "Label": l.T(label), "Fallback": fallback,
+		"Solution": p.Solution})
+}

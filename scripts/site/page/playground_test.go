@@ -1,0 +1,162 @@
+package page
+
+import (
+	"encoding/json"
+	"html"
+	"io/fs"
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"kaenlog/engine/scenario"
+)
+
+// overlay is the real repository with some files added or replaced.
+type overlay struct {
+	fs.FS
+	files fstest.MapFS
+}
+
+func (o overlay) ReadFile(name string) ([]byte, error) {
+	if f := o.files[name]; f != nil {
+		return f.Data, nil
+	}
+	return fs.ReadFile(o.FS, name)
+}
+
+func (o overlay) Glob(pattern string) ([]string, error) {
+	added, _ := fs.Glob(o.files, pattern)
+	existing, err := fs.Glob(o.FS, pattern)
+	return append(existing, added...), err
+}
+
+func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
+	const script = "send mango --drop ack\nresend\nexpect log-end=2\n"
+	const chapter = "---\ntitle: Mango\ndescription: Mango\n---\n\n# Mango {#top}\n\n" +
+		":::playground mango\n\n## Exercise {#exercise}\n\n:::playground two-mangoes\n"
+	repo := overlay{os.DirFS(repoDir), fstest.MapFS{}}
+	write := func(name, text string) {
+		repo.files["site/content/"+name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	insert := func(name, after, text string) {
+		src, err := repo.ReadFile("site/content/" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		write(name, strings.Replace(string(src), after, after+text, 1))
+	}
+	write("th/mango.md", chapter)
+	write("en/mango.md", chapter)
+	write("scenarios/mango.klog", script)
+	insert("pages.json", `"index"`, `, "mango"`)
+	insert("presets.json", "{", `"two-mangoes": {"script": ["send mango"], "views": "script",
+		"goal": ["expect log-end=2"], "solution": ["send mango", "resend"], "example": "mango"},`)
+
+	pages, err := Render(repo, testAssets)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, l := range langs {
+		transcript := scenario.Play([]byte(script), scenario.Options{Thai: l.code == "th"}).Text()
+		wants(t, html.UnescapeString(string(pages[l.dir+"mango.html"])), `data-page="mango"`,
+			`<a href="mango.html" aria-current="page">Mango</a>`,
+			`<klog-playground id="playground-mango" preset="mango"><p>`, "JavaScript",
+			`<pre class="output"`, `translate="no">`+transcript+"</pre></klog-playground>\n</div>",
+			`<klog-playground id="playground-two-mangoes" preset="two-mangoes">`,
+			">send mango\nexpect log-end=2\n</pre></klog-playground>",
+			`<details class="solution"><summary>`, ">send mango\nresend\n</pre></details>",
+			`rel="prev" href="index.html"`)
+		wants(t, string(pages[l.dir+"index.html"]), `rel="next" href="mango.html"`)
+	}
+	client, err := ClientData(repo)
+	if err != nil {
+		t.Fatal(err)
+	}
+	content, err := json.Marshal(client.Content)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, string(content), `"presets":{`,
+		`"two-mangoes":{"script":"send mango\n","goal":"expect log-end=2\n","views":"script"}`,
+		`"examples":{`, `"mango":"send mango --drop ack\nresend\nexpect log-end=2\n"`)
+}
+
+func TestAPresetShowsTheTranscriptOfItsExample(t *testing.T) {
+	wants(t, string(renderTestSite(t)["en/lesson.html"]), `preset="retry"`,
+		`aria-label="Example transcript" translate="no">&gt; send tea --drop ack`, "&gt; resend")
+}
+
+func TestBadPlaygroundsAreRefused(t *testing.T) {
+	const presets, klog = "content/presets.json", "content/scenarios/lost-ack.klog"
+	arg := func(text string) func(*testing.T, fstest.MapFS) {
+		return both("lesson", playground, ":::playground "+text)
+	}
+	checkFaults(t, []faultCase{
+		{"an unknown name", arg("nothing"), enLesson, ":::playground", `unknown playground "nothing"`},
+		{"no name", arg(""), enLesson, ":::playground", "want :::playground NAME"},
+		{"an unknown option", arg("retry tall"), enLesson, ":::playground", "want :::playground NAME"},
+		{"a name used twice", arg("retry\n\n:::playground retry wide"), enLesson, "retry wide",
+			`duplicate id "playground-retry"`},
+		{"an unknown field", in(presets, `"views"`, `"view"`), presets, `"view"`, `unknown field "view"`},
+		{"a script that is a string", in(presets, `["send tea"]`, `"send tea"`), presets, `"script":`,
+			`"script" must be a list`},
+		{"an unknown example", in(presets, `"lost-ack"`, `"lost"`), presets, `"example"`,
+			`unknown example "lost"`},
+		{"a preset named like a scenario", in(presets, `"exercise"`, `"lost-ack"`), presets,
+			`"lost-ack": {`, "the same name as a scenario"},
+		{"a script that does not run", in(presets, `["send tea"]`, "[\"send tea\",\n\"sned\"]"), presets,
+			"sned", "the script fails"},
+		{"a scenario that does not run", in(klog, "log-end=2", "log-end=9"), klog, "expect",
+			"the scenario fails"},
+		{"an exercise that is already solved", in(presets, `["send tea"]`, `["send a", "send b"]`),
+			presets, `"goal"`, "the goal already passes"},
+		{"a goal that does not parse", in(presets, "expect", "except"), presets, `"goal"`,
+			"the goal does not parse"},
+		{"a wrong solution", in(presets, `"send rice"`, `"roll"`), presets, `"goal"`,
+			"the solution does not reach the goal"},
+		{"an anchor without ids", beforeIt(playground, ":::anchor"), enLesson, ":::anchor",
+			"want :::anchor ID"},
+		{"an anchor with an id in use", beforeIt(playground, ":::anchor tail"), enLesson, ":::anchor",
+			`duplicate id "tail"`},
+	})
+}
+
+// renderBody renders a one-page site, and returns the <main> of the English page.
+func renderBody(t *testing.T, body string, medium Medium) string {
+	t.Helper()
+	page := "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n" + body
+	pages, err := render(bareSite(t, page, page), Assets{Medium: medium}, noCode())
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, main, _ := strings.Cut(string(pages["en/index.html"]), "<main")
+	return main
+}
+
+func TestAnchorsDoNotStartAPart(t *testing.T) {
+	page := renderBody(t, ":::anchor a b\n\nOne [link](#d).\n\n:::playground retry wide\n\n"+
+		":::anchor c\n\n:::playground lost-ack\n\n:::anchor d\n\n## Two {#two}\n\n"+
+		":::playground exercise\n\n:::anchor e\n", Site)
+	wants(t, page, `class="part has-title has-heading wide"`,
+		`<span id="a"></span><span id="b"></span><p>One`, `<div class="exhibits">`,
+		"</klog-playground>\n<span id=\"c\"></span>\n<klog-playground",
+		`class="part has-heading asks"`, `<span id="d"></span><h2`,
+		"</details>\n<span id=\"e\"></span></div>")
+	if n := strings.Count(page, `<div class="part `); n != 2 {
+		t.Errorf("%d parts, want 2", n)
+	}
+}
+
+func TestOnlyTheHostedSiteHasTheInspectorAndTheHTTPForm(t *testing.T) {
+	for _, medium := range []Medium{Site, Zip, Single} {
+		page := renderBody(t, "Text.\n\n## Files {#files}\n\n:::inspector\n\n:::http\n", medium)
+		wants(t, page, `class="part has-heading asks wide"`, `<details class="http-all"`)
+		for piece, onSite := range map[string]bool{"<klog-inspector><p>": true, "data-most": true,
+			"<form": true, "klog dump": false} {
+			if got := strings.Contains(page, piece); got != (onSite == (medium == Site)) {
+				t.Errorf("medium %q has %s: %v", medium, piece, got)
+			}
+		}
+	}
+}
