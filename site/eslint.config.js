@@ -4,9 +4,8 @@ import js from "@eslint/js";
 
 /** What the browser, workers and Node share, and what only some of them have. */
 const globals = Object.fromEntries([
-  "__COURSE__", "__KLOG_ASSETS__", "__KLOG_DEMOS__", "__KLOG_DISK__", "__KLOG_EDGE__",
-  "__KLOG_FILES__",
-  "__KLOG_PACKED__", "__KLOG_YOURS__", "__KLOG_STYLES__", "__PAGE_LANG__",
+  "__COURSE__", "__KLOG_ASSETS__", "__KLOG_CONTENT__", "__KLOG_EDGE__", "__KLOG_FILES__",
+  "__KLOG_MESSAGES__", "__KLOG_PACKED__", "customElements", "HTMLTextAreaElement",
   "AbortController", "AbortSignal", "atob", "btoa", "Blob",
   "BroadcastChannel", "Buffer", "caches", "clearTimeout", "console", "createImageBitmap", "crypto",
   "CustomEvent", "DecompressionStream", "document", "DOMException", "Element", "fetch",
@@ -51,12 +50,13 @@ export default [
       "prefer-const": "error",
     },
   },
-  {
-    // What others' pages get knows nothing of the site's own.
-    files: ["embed/**"],
-    rules: { "no-restricted-imports": ["error", { patterns: [{ group: ["../js/*", "../sw/*"],
-      message: "What pages and the element share belongs into embed/." }] }] },
-  },
+  // Imports point down: js, embed, ui, runtime.
+  ...["embed", "ui", "runtime"].map((layer, i, layers) => ({
+    files: [`${layer}/**`],
+    rules: { "no-restricted-imports": ["error", { patterns: ["js", "sw", ...layers.slice(0, i)]
+      .map((above) => `**/${above}/*`) }] },
+  })),
+  { files: ["runtime/**"], rules: { "no-restricted-globals": ["error", "window", "HTMLElement"] } },
   {
     // A suite is one long function, and the tests look at what the pages must not do.
     files: ["tests/**"],

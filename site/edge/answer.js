@@ -1,7 +1,7 @@
 // The API's answers, at the edge and in a worker of a page: each from a new instance of a Go
 // program (wasm/edge), but for those that are known without one.
 
-import { keptAnswer, notModified } from "./kept.js";
+import { keptAnswer, notModified } from "./conditional-get.js";
 import { run } from "./program.js";
 
 /** What of a body is read: one byte more than the program takes, so that it can say so. */

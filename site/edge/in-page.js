@@ -2,14 +2,14 @@
 // for browsers. The page's engine (site/embed/engine.js) starts this worker, has it load the
 // program and calls its one function, "fetch".
 
-import { makeHostFor } from "../embed/host.js";
-import { loadModule } from "../embed/loader.js";
-import { serve } from "../embed/serve.js";
+import { makeHostFor } from "../runtime/host.js";
+import { loadModule } from "../runtime/loader.js";
+import { serve } from "../runtime/serve.js";
 import { MOST, answer, takesBody } from "./answer.js";
 import { pathOf } from "./path.js";
 
-/** @import { WorkerScope } from "../embed/internal.js" */
-/** @import { Runtime } from "../embed/runtime.js" */
+/** @import { WorkerScope } from "../runtime/internal.js" */
+/** @import { Runtime } from "../runtime/go-runtime.js" */
 /** @import { Asked } from "./ambient.js" */
 
 /** Nothing is sent there: an address has to have a host, and the API looks at none. */

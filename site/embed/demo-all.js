@@ -1,7 +1,7 @@
-// The element with all that it would fetch, in one classic script: for pages of a disk, and for
-// authors who want to look after one file. What hands itself over comes before the element.
+// klog-demo.all.js: the elements and the engine in one classic script.
 
-import "./inside-take.js";
-import "./packed.js";
-import "./views.js";
-import "./demo-classic.js";
+import { currentScript, start } from "./element.js";
+import { packed } from "./klog-packed.mjs";
+import { views } from "./klog-views.mjs";
+
+start(currentScript().url, { loadViews: async () => views, loadPacked: async () => packed });

@@ -1,8 +1,6 @@
-// The element as a classic script: for plain pages, from file:// too.
+// klog-demo.js: the elements as a classic script, which also runs from file://.
 
-import { begin } from "./element.js";
-import { pass } from "./shared.js";
+import { currentScript, start } from "./element.js";
 
-const here = document.currentScript;
-if (here instanceof HTMLScriptElement) pass.nonce = here.nonce;
-begin(here instanceof HTMLScriptElement && here.src || document.baseURI);
+const { url, nonce } = currentScript();
+start(url, { nonce });

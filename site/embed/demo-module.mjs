@@ -1,7 +1,7 @@
-// The element as a module.
+// klog-demo.mjs: the elements as a module.
 
-import { begin } from "./element.js";
+import { start } from "./element.js";
 
-export { KlogDemoElement, define } from "./element.js";
+export { KlogDemoElement, KlogPlaygroundElement, define } from "./element.js";
 
-begin(import.meta.url);
+start(import.meta.url);

@@ -1,18 +1,31 @@
-// kaen-log's element for lesson pages: <klog-demo demo="produce|dedup|recovery">. Importing
-// kaen-log/element defines it.
+// kaen-log's elements, <klog-demo> and <klog-playground>. Importing kaen-log/element defines both.
 
-import type { DemoResult, KlogError, Progress } from "./klog.mjs";
+import type { DemoResult, KlogError, PlayResult, Progress } from "./klog.mjs";
 
 export type KlogDemoName = "produce" | "dedup" | "recovery";
 
-/** How an element is; also its custom states, :state(same) in a style sheet. */
+/** Also the element's custom states, such as :state(same) in a style sheet. */
 export type KlogDemoState = "idle" | "loading" | "running" | "same" | "own" | "differs" | "stopped"
   | "failed";
 
-/** All that came of a run, and the verdict on it. */
+export type KlogPlaygroundState = KlogDemoState | "solved";
+
+/** A run, and the verdict on it. `text` and `bytes` are the Thai output in every language. */
 export interface KlogDemoResult extends DemoResult {
   /** identical to the golden output; no golden output for these flags; not identical */
   state: "same" | "own" | "differs";
+  /** the verdict as the reader sees it */
+  words: string;
+}
+
+export interface KlogPlaygroundResult extends PlayResult {
+  /** the script that ran */
+  script: string;
+  /**
+   * solved: the goal is met; same, differs: compared with the expected output; failed: the script
+   * has errors; own: none of these
+   */
+  state: "solved" | "same" | "differs" | "failed" | "own";
   /** the verdict as the reader sees it */
   words: string;
 }
@@ -26,7 +39,25 @@ export interface KlogDemoEventMap {
   "klog-error": CustomEvent<KlogError>;
 }
 
-/** The attributes are its state: a getter reads one, and never throws. */
+export interface KlogPlaygroundEventMap extends Omit<KlogDemoEventMap, "klog-run" | "klog-result"> {
+  "klog-run": CustomEvent<{ script: string }>;
+  "klog-result": CustomEvent<KlogPlaygroundResult>;
+}
+
+/** What both elements have. A getter reads its attribute, and never throws. */
+export interface KlogElement extends HTMLElement {
+  loading: "click" | "lazy" | "eager";
+  timeout: number;
+  theme: "auto" | "light" | "dark";
+  base: string;
+  workerUrl: string | null;
+  /** Stops a run, or its loading. */
+  stop(): void;
+  /** Stops, and returns to the author's flags or script. */
+  reset(): void;
+}
+
+export interface KlogDemoElement extends KlogElement {}
 export class KlogDemoElement extends HTMLElement {
   /** the run that is shown */
   readonly result: KlogDemoResult | null;
@@ -40,17 +71,9 @@ export class KlogDemoElement extends HTMLElement {
   seq: string | null;
   resend: boolean;
   nowMs: string | null;
-  loading: "click" | "lazy" | "eager";
-  timeout: number;
-  theme: "auto" | "light" | "dark";
-  base: string;
-  workerUrl: string | null;
-  /** Runs the demo; null where nothing came of it. It never rejects: klog-error says why. */
+  preview: boolean;
+  /** Runs the demo. It never rejects: on an error it resolves with null, after klog-error. */
   run(): Promise<KlogDemoResult | null>;
-  /** Ends a run that is under way, or its loading. */
-  stop(): void;
-  /** Stops, puts the flags back to what the attributes say, and takes the result away. */
-  reset(): void;
   addEventListener<K extends keyof KlogDemoEventMap>(type: K,
     listener: (this: KlogDemoElement, event: KlogDemoEventMap[K]) => unknown,
     options?: boolean | AddEventListenerOptions): void;
@@ -63,14 +86,41 @@ export class KlogDemoElement extends HTMLElement {
     options?: boolean | EventListenerOptions): void;
 }
 
+export interface KlogPlaygroundElement extends KlogElement {}
+export class KlogPlaygroundElement extends HTMLElement {
+  /** the last run; its `script` is the reader's */
+  readonly result: KlogPlaygroundResult | null;
+  readonly state: KlogPlaygroundState;
+  script: string | null;
+  src: string | null;
+  preset: string | null;
+  controls: string | null;
+  views: string | null;
+  goal: string | null;
+  expected: string | null;
+  /** Runs the reader's script. It never rejects, and resolves with null if it could not run. */
+  run(): Promise<KlogPlaygroundResult | null>;
+  addEventListener<K extends keyof KlogPlaygroundEventMap>(type: K,
+    listener: (this: KlogPlaygroundElement, event: KlogPlaygroundEventMap[K]) => unknown,
+    options?: boolean | AddEventListenerOptions): void;
+  addEventListener(type: string, listener: EventListenerOrEventListenerObject,
+    options?: boolean | AddEventListenerOptions): void;
+  removeEventListener<K extends keyof KlogPlaygroundEventMap>(type: K,
+    listener: (this: KlogPlaygroundElement, event: KlogPlaygroundEventMap[K]) => unknown,
+    options?: boolean | EventListenerOptions): void;
+  removeEventListener(type: string, listener: EventListenerOrEventListenerObject,
+    options?: boolean | EventListenerOptions): void;
+}
+
 /**
- * Defines the element, by default as klog-demo, unless the name is taken: what was there first
- * stays. Does nothing where there are no custom elements, as in Node.
+ * Defines <klog-demo>, under another name if one is given, unless the name is taken. Does nothing
+ * where there are no custom elements, as in Node.
  */
 export function define(tag?: string, registry?: CustomElementRegistry): void;
 
 declare global {
   interface HTMLElementTagNameMap {
     "klog-demo": KlogDemoElement;
+    "klog-playground": KlogPlaygroundElement;
   }
 }

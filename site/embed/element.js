@@ -1,159 +1,189 @@
-// The element <klog-demo>. Its attributes are its state: a getter reads one and never throws, and
-// what is wrong is told when it is run.
+// The elements <klog-demo> and <klog-playground>. Their attributes are their state: a getter reads
+// one and never throws, and a wrong value is reported when the element runs.
 
-import { Life } from "./element-life.js";
-import { attributeOf } from "./names.js";
-import { isOn } from "./switch.js";
+import { attributeOf, isOn } from "../ui/attributes.js";
+import { Component } from "./component.js";
+import { setup } from "./session.js";
 
-/** @import { KlogDemoElement as Element } from "./element.mjs" */
+/** @import { Kind } from "./component.js" */
+/** @typedef {(text: string | null, host: HTMLElement) => unknown} Parser */
 
-const TAG = "klog-demo";
-/** A run takes some hundredths of a second; one that takes this long never ends. */
+/** A run takes hundredths of a second; one that takes this long will never end. */
 const TIMEOUT_MS = 30_000;
 
-/** Where the element's other files are, unless an attribute says so: the folder of its script. */
-let home = "";
-
-/** @type {WeakMap<object, Life>} */
-const lives = new WeakMap();
-const lifeOf = (/** @type {object} */ host) => /** @type {Life} */ (lives.get(host));
-
-/** @typedef {(text: string | null, host: Element) => unknown} Read */
-
-/** @type {Read} */
-const text = (given) => given;
-/** @type {(...words: string[]) => Read} */
-const oneOf = (...words) => (given) =>
-  words.find((word) => word === given?.toLowerCase()) ?? words[0];
-/** @type {(end: string, instead: () => string | null) => Read} */
-const url = (end, instead) => (given, { baseURI }) => {
+/** @type {Parser} */
+const text = (value) => value;
+/** @type {(...names: string[]) => Parser} the first name is the default */
+const oneOf = (...names) => (value) =>
+  names.find((name) => name === value?.toLowerCase()) ?? names[0];
+/** @type {(suffix: string, fallback: () => string | null) => Parser} */
+const url = (suffix, fallback) => (value, { baseURI }) => {
   try {
-    const { href } = new URL(`${given}${given?.endsWith(end) ? "" : end}`, baseURI);
-    if (given && /^(https?|file):/.test(href)) return href;
-  } catch { /* it is none */ }
-  return instead();
+    const { href } = new URL(`${value}${value?.endsWith(suffix) ? "" : suffix}`, baseURI);
+    if (value && /^(https?|file):/.test(href)) return href;
+  } catch { /* not a URL */ }
+  return fallback();
 };
 
-/**
- * What attributes read as, by their properties' names.
- * @type {Record<string, Read>}
- */
-const PROPERTIES = {
-  demo: oneOf("produce", "dedup", "recovery"),
-  section: text,
-  acks: text,
-  batches: text,
-  truncateTail: isOn,
-  pid: text,
-  seq: text,
-  resend: isOn,
-  nowMs: text,
+/** @type {Record<string, Parser>} */
+const COMMON = {
   loading: oneOf("click", "lazy", "eager"),
-  timeout: (given) => /^\d+$/.test(given ?? "") ? Number(given) : TIMEOUT_MS,
+  timeout: (value) => /^\d+$/.test(value ?? "") ? Number(value) : TIMEOUT_MS,
   theme: oneOf("auto", "light", "dark"),
-  base: url("/", () => home),
+  base: url("/", () => setup.home),
   workerUrl: url("", () => null),
 };
+/** @type {Record<string, Parser>} */
+const FLAGS = {
+  acks: text, batches: text, truncateTail: isOn, pid: text, seq: text, resend: isOn, nowMs: text,
+};
+const FLAG_ATTRIBUTES = Object.keys(FLAGS).map(attributeOf);
+const SOURCE = ["script", "src", "preset", "controls", "views", "goal", "expected"];
 
-/** Node has none, where the module may be imported for a page that is built there. */
-const Base = globalThis.HTMLElement ?? class {};
-
-/** A demo in an author's page. */
-export class KlogDemoElement extends Base {
-  static get observedAttributes() {
-    return ["lang", ...Object.keys(PROPERTIES).map(attributeOf)];
-  }
-
-  constructor() {
-    super();
-    lives.set(this, new Life(/** @type {Element} */ (/** @type {unknown} */ (this))));
-    for (const name of Object.keys(this)) { // what was set before the script came
-      const value = Reflect.get(this, name);
-      Reflect.deleteProperty(this, name);
-      Reflect.set(this, name, value);
-    }
-  }
-
-  connectedCallback() {
-    lifeOf(this).join();
-  }
-
-  /** In a move it is put in again at once. */
-  disconnectedCallback() {
-    queueMicrotask(() => this.isConnected || lifeOf(this).leave());
-  }
-
-  /** It is in another document. */
-  adoptedCallback() {
-    lifeOf(this).dress();
-  }
-
-  /** Nothing is to be done in a move that says that it is one. */
-  connectedMoveCallback() {}
-
-  /** @param {string} name @param {string | null} before @param {string | null} now */
-  attributeChangedCallback(name, before, now) {
-    if (before !== now) lifeOf(this).change(name);
-  }
-
-  run() {
-    return lifeOf(this).run();
-  }
-
-  stop() {
-    lifeOf(this).stop();
-  }
-
-  reset() {
-    lifeOf(this).reset();
-  }
-
-  get result() {
-    return lifeOf(this).result;
-  }
-
-  get state() {
-    return lifeOf(this).state;
-  }
-}
-
-for (const [name, read] of Object.entries(PROPERTIES)) {
-  const attribute = attributeOf(name);
-  Object.defineProperty(KlogDemoElement.prototype, name, {
-    configurable: true,
-    enumerable: true,
-    /** @this {Element} */
-    get() {
-      return read(this.getAttribute(attribute), this);
-    },
-    /** @this {Element} @param {unknown} value */
-    set(value) {
-      if (value === null || value === undefined) this.removeAttribute(attribute);
-      else this.setAttribute(attribute, `${value}`);
-    },
-  });
-}
+/** @type {WeakMap<object, Component>} */
+const components = new WeakMap();
+const componentOf = (/** @type {object} */ host) => /** @type {Component} */ (components.get(host));
 
 /**
- * Defines the element, unless its name is taken: what was there first stays.
+ * Returns an element class with a property for each attribute.
+ * @param {Kind} kind
+ * @param {Record<string, Parser>} own
+ */
+export function elementClass(kind, own) {
+  const parsers = { ...COMMON, ...own };
+  // Server-side rendering imports this module without a DOM.
+  class KlogElement extends (globalThis.HTMLElement ?? Object) {
+    static observedAttributes = ["lang", ...Object.keys(parsers).map(attributeOf)];
+
+    constructor() {
+      super();
+      const component = new Component(/** @type {any} */ (this), kind);
+      components.set(this, component);
+      // The parser, or a framework, may add the content after the element is connected.
+      new MutationObserver(() => this.isConnected && component.connect())
+        .observe(this, { childList: true, characterData: true, subtree: true });
+      for (const [name, value] of Object.entries(this)) { // set before the class was defined
+        Reflect.deleteProperty(this, name);
+        Reflect.set(this, name, value);
+      }
+    }
+
+    connectedCallback() {
+      componentOf(this).connect();
+    }
+
+    /** A move reconnects it at once. */
+    disconnectedCallback() {
+      queueMicrotask(() => this.isConnected || componentOf(this).disconnect());
+    }
+
+    connectedMoveCallback() {}
+
+    /** @type {(name: string, old: string | null, value: string | null) => void} */
+    attributeChangedCallback(name, old, value) {
+      const component = componentOf(this);
+      if (old === value || !component.session) return;
+      if (FLAG_ATTRIBUTES.includes(name)) {
+        component.view?.reset();
+        component.invalidate();
+      } else if (this.isConnected) component.connect();
+    }
+
+    run() {
+      return componentOf(this).run();
+    }
+
+    stop() {
+      componentOf(this).stop();
+    }
+
+    reset() {
+      componentOf(this).reset();
+    }
+
+    get result() {
+      return componentOf(this).result;
+    }
+
+    get state() {
+      return componentOf(this).controller.state;
+    }
+  }
+  for (const [name, parse] of Object.entries(parsers)) {
+    const attribute = attributeOf(name);
+    // React sets a property if the element has one, and otherwise drops an attribute that is
+    // {false}. So "truncate-tail" is a property too.
+    for (const property of new Set([name, attribute])) {
+      Object.defineProperty(KlogElement.prototype, property, {
+        configurable: true,
+        enumerable: property === name,
+        get() {
+          return parse(this.getAttribute(attribute), this);
+        },
+        set(value) {
+          if (value === null || value === undefined) this.removeAttribute(attribute);
+          else this.setAttribute(attribute, `${value}`);
+        },
+      });
+    }
+  }
+  return KlogElement;
+}
+
+export const KlogDemoElement = elementClass({
+  isDemo: true,
+  createView: (views, context) => views.demo(context),
+  label: (host) => `Demo ${host.demo}`,
+  identity: (host) => [host.demo, host.section],
+  input: (host) => ({ demo: host.demo, options: Object.fromEntries(Object.keys(FLAGS)
+    .map((name) => [name, host.getAttribute(attributeOf(name))])
+    .filter(([, value]) => value !== null)) }),
+  showsView: (host) => host.preview,
+}, {
+  demo: oneOf("produce", "dedup", "recovery"), section: text, ...FLAGS,
+  preview: (value) => value !== null && isOn(value),
+});
+
+export const KlogPlaygroundElement = elementClass({
+  createView: (views, context) => views.playground(context),
+  label: () => "Playground",
+  identity: (host) => [host.textContent, SOURCE.map((name) => host[name])],
+  input: (host) => ({ script: host.script ?? "" }),
+  showsView: () => true,
+}, Object.fromEntries(SOURCE.map((name) => [name, text])));
+
+/**
+ * Defines <klog-demo>, under another name if one is given, unless the name is taken.
  * @param {string} [tag]
  * @param {CustomElementRegistry} [registry]
  */
-export function define(tag = TAG, registry = globalThis.customElements) {
+export function define(tag = "klog-demo", registry = globalThis.customElements) {
   if (!registry || registry.get(tag)) return;
-  // A class has one name in a registry.
-  registry.define(tag, tag === TAG ? KlogDemoElement : class extends KlogDemoElement {});
+  // A class can have only one name in a registry.
+  registry.define(tag, tag === "klog-demo" ? KlogDemoElement : class extends KlogDemoElement {});
 }
 
 /**
- * Says where the script is from, and defines <klog-demo>.
- * @param {string} at
+ * Defines both elements.
+ * @param {string} location the URL of the entry script, or of the folder with the files
+ * @param {Partial<typeof setup>} [options]
  */
-export function begin(at) {
+export function start(location, options) {
   try {
-    home = new URL(".", at).href;
-  } catch { // a script that is of no place
-    home = document.baseURI;
+    setup.home = new URL(".", location).href;
+  } catch { // a blob: or data: script has no folder
+    setup.home = globalThis.document?.baseURI ?? "";
   }
+  Object.assign(setup, options);
   define();
+  if (globalThis.customElements && !customElements.get("klog-playground")) {
+    customElements.define("klog-playground", KlogPlaygroundElement);
+  }
+}
+
+/** Returns the URL and the CSP nonce of the classic script that is running. */
+export function currentScript() {
+  const script = document.currentScript;
+  const { src = "", nonce = "" } = script instanceof HTMLScriptElement ? script : {};
+  return { url: src || document.baseURI, nonce };
 }

@@ -1,30 +1,31 @@
-// The page for frames: one element, whose attributes stand in the page's address, as in
-// embed.html#demo=dedup&seq=7..9. It is a classic script with the element in it, since a frame
-// may be of no origin, where modules do not come.
+// The script of embed.html, the page for iframes. The fragment holds the element's attributes, as
+// in embed.html#demo=dedup&seq=7..9 or embed.html#preset=retry.
 
 import "./demo-classic.js";
 
-import { KlogDemoElement } from "./element.js";
+import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
 
-const NAMES = [...KlogDemoElement.observedAttributes, "timeout", "theme"]
-  .filter((name) => name !== "base" && name !== "worker-url"); // no address leads to other files
+/** A link must not make the page load other files. */
+const FORBIDDEN = ["base", "worker-url", "src", "expected"];
 
-const element = document.querySelector("klog-demo");
-const scheme = document.querySelector("meta[name=color-scheme]");
-
-/** Has the element be what the address says; it stays the same one. */
-function take() {
+function update() {
   const given = new URLSearchParams(location.hash.slice(1));
-  document.documentElement.lang = given.get("lang") ?? navigator.language; // theirs, unless said
-  for (const name of NAMES) {
+  const isPlayground = ["preset", "script", "goal", "controls", "views"].some((name) =>
+    given.has(name));
+  const [tag, { observedAttributes }] = isPlayground
+    ? ["klog-playground", KlogPlaygroundElement] : ["klog-demo", KlogDemoElement];
+  document.documentElement.lang = given.get("lang") ?? navigator.language;
+  const element = document.querySelector(tag) ?? document.createElement(tag);
+  for (const name of observedAttributes.filter((each) => !FORBIDDEN.includes(each))) {
     const value = given.get(name);
-    if (value === null) element?.removeAttribute(name);
-    else element?.setAttribute(name, value);
+    if (value === null) element.removeAttribute(name);
+    else element.setAttribute(name, value);
   }
+  if (!element.isConnected) document.getElementById("frame")?.replaceChildren(element);
   const theme = given.get("theme") ?? "";
-  scheme?.setAttribute("content", /^(light|dark)$/.test(theme) ? theme : "light dark");
+  document.querySelector("meta[name=color-scheme]")
+    ?.setAttribute("content", /^(light|dark)$/.test(theme) ? theme : "light dark");
 }
 
-element?.replaceChildren(); // what is said without this script
-globalThis.addEventListener("hashchange", take);
-take();
+window.addEventListener("hashchange", update);
+update();

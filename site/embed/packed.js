@@ -1,14 +1,6 @@
-// The program as a text in a script, for a page that can load scripts and nothing else: one of a
-// disk, or in a sandboxed frame of a server that lets nobody read its files.
+// klog-packed.mjs as a classic script, which file:// pages and sandboxed frames can load.
 
-import { HANDED } from "./handed.js";
-import { compilePacked } from "./unpack.js";
+import { packed } from "./klog-packed.mjs";
+import { provide } from "./script-loader.js";
 
-/** @import { Packed } from "./internal.js" */
-
-const here = document.currentScript;
-const url = here instanceof HTMLScriptElement ? here.src : "";
-
-/** @type {Packed} */
-const detail = { program: () => compilePacked(__KLOG_PACKED__.program, url) };
-here?.dispatchEvent(new CustomEvent(HANDED, { detail }));
+provide(packed);

@@ -1,14 +1,6 @@
-// What shows and judges the runs of the element: a script of its own, which the element fetches
-// when something is run for the first time.
+// klog-views.mjs as a classic script, whose integrity can be checked.
 
-import { withActs } from "./element-late.js";
-import { HANDED } from "./handed.js";
-import { VIEW_COLOURS, VIEW_DARK, VIEW_LIGHT, tokens } from "./tokens.js";
-import { DemoView } from "./view.js";
+import { views } from "./klog-views.mjs";
+import { provide } from "./script-loader.js";
 
-const detail = withActs({
-  styles: tokens(VIEW_COLOURS, VIEW_LIGHT, VIEW_DARK) + __KLOG_STYLES__,
-  make: (place) => new DemoView(place, __KLOG_DEMOS__),
-});
-// Nothing is put on the page's global object: it is handed over where this script stands.
-document.currentScript?.dispatchEvent(new CustomEvent(HANDED, { detail }));
+provide(views);

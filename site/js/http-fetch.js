@@ -1,12 +1,8 @@
 // fetch for the demos' API, in the page: a worker runs the program that answers at the edge, and
 // nothing leaves the browser. The worker and its program come with the first request.
 
-import { klogError, toPlain } from "../embed/error.js";
-import { LateEngine } from "./late.js";
-
 /** @import { CallOptions } from "../embed/klog.mjs" */
-/** @import { Post } from "../embed/host.js" */
-/** @import { Options } from "./late.js" */
+/** @import { Engine } from "../runtime/engine.js" */
 
 /** What a path belongs to. The API looks at no host, and nothing is sent to this one. */
 const ROOT = "https://localhost/";
@@ -22,24 +18,6 @@ const ROOT = "https://localhost/";
  */
 
 /**
- * Makes the engine that answers.
- * @param {string} engineURL of the engine's script, absolute
- * @param {Omit<Options, "makeHost">} options
- */
-export function apiEngine(engineURL, options) {
-  return new LateEngine(engineURL, { ...options, makeHost: notHere });
-}
-
-/**
- * The API runs in a worker or not at all: the library's glue takes the global object for its own.
- * @param {Post} post
- */
-function notHere(post) {
-  const error = klogError("worker-failed", "the API runs in no worker here");
-  return { receive: () => post({ type: "shut", error: toPlain(error) }), close() {} };
-}
-
-/**
  * A request to the API, as the platform's fetch takes it.
  *
  * Throws a TypeError where there can be no such request.
@@ -52,7 +30,7 @@ export function requestOf(input, init) {
 
 /**
  * Makes a fetch that an engine answers.
- * @param {LateEngine} engine
+ * @param {Engine} engine
  * @param {number} most bytes of a body that the API looks at
  * @returns {Fetch}
  */

@@ -1,5 +1,5 @@
-// The script of a page without a widget.
+// The script of every page of the site and of the zip.
 
-import { start } from "./start.js";
+import { startPage } from "./course.js";
 
-start({});
+startPage();

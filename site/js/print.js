@@ -1,13 +1,13 @@
 // Paper has no way to open what is closed: it is open while the page is printed.
 
-import { allOf } from "../embed/find.js";
+import { all } from "./dom.js";
 
 /** Opens what is closed before a print, and closes it again. */
 export function openForPrint() {
   /** @type {HTMLDetailsElement[]} */
   let opened = [];
   const open = () => {
-    for (const each of allOf("details:not([open])")) {
+    for (const each of all("details:not([open])")) {
       if (!(each instanceof HTMLDetailsElement)) continue;
       each.open = true;
       opened.push(each);

@@ -42,27 +42,19 @@ export class Progress {
   }
 
   /**
-   * Says whether a section was reproduced in this browser, with this build.
-   * @param {string} demo
-   * @param {string} section
+   * Reports whether a run in this browser, with this build, reproduced a section.
+   * @param {string} name "demo#section"
    */
-  hasProved(demo, section) {
-    return this.record.proved.includes(`${demo}#${section}`);
-  }
-
-  /** Whether the engine of this build was in this browser before. */
-  get hasRun() {
-    return this.record.proved.length > 0;
+  hasProved(name) {
+    return this.record.proved.includes(name);
   }
 
   /**
-   * @param {string} demo
-   * @param {string} section
-   * @param {boolean} isSame false: it turned out not to be the golden one
+   * @param {string} name
+   * @param {boolean} isSame false if the run differed from the golden text
    */
-  prove(demo, section, isSame) {
-    if (this.hasProved(demo, section) === isSame) return;
-    const name = `${demo}#${section}`;
+  prove(name, isSame) {
+    if (this.hasProved(name) === isSame) return;
     this.change((record) => {
       record.proved = record.proved.filter((each) => each !== name);
       if (isSame) record.proved.push(name);
@@ -105,6 +97,10 @@ export class Progress {
    */
   onClear(listener) {
     this.listeners.add(listener);
+  }
+
+  removeListeners() {
+    this.listeners.clear();
   }
 
   clear() {

@@ -1,132 +1,64 @@
-// A question with answers to choose from: made from the answers that the page has for readers
-// without scripts.
+// A multiple-choice question, built from the answers that the page lists for readers without
+// scripts.
 
-import { find, make, whenSent } from "../embed/find.js";
+import { button } from "../ui/controls.js";
+import { h } from "../ui/dom.js";
+import { all, find, mount } from "./dom.js";
 
-/** @import { Context } from "./call.js" */
-
-/**
- * @typedef {object} Answer
- * @property {HTMLInputElement} radio
- * @property {boolean} isRight
- * @property {Element} feedback
- */
-
-/** A question of the page. */
-export class Quiz {
-  /**
-   * Puts fields in place of the answers, which can be read when the right one was found.
-   * @param {HTMLElement} element
-   * @param {Context} context
-   */
-  constructor(element, { words, progress, page }) {
-    /** @private */
-    this.words = words;
-    /** @private */
-    this.progress = progress;
-    /** @private */
-    this.element = element;
-    /** @private */
-    this.id = `${page}#${element.dataset.quiz ?? ""}`;
-    /** @private */
-    this.answers = [...element.querySelectorAll(".quiz-answers li")].map((item, i) => {
-      const radio = make("input", "");
-      radio.type = "radio";
-      radio.name = `quiz-${element.dataset.quiz}`;
-      radio.value = String(i);
-      return {
-        radio, isRight: item.getAttribute("data-right") === "true",
-        label: make("label", "choice", radio, copyOf(find(item, ".quiz-text", HTMLElement))),
-        feedback: find(item, ".quiz-feedback", HTMLElement),
-      };
-    });
-    const legend = make("legend", "", ...legendOf(find(element, ".quiz-question", HTMLElement)));
-    const fieldset = make("fieldset", "", legend, ...this.answers.map(({ label }) => label));
-    const check = make("button", "check", words.check);
-    /** @private */
-    this.result = make("div", "quiz-result");
-    this.result.setAttribute("role", "status");
-    const form = make("form", "quiz-form", fieldset, make("p", "buttons", check), this.result);
-    form.noValidate = true;
-    form.autocomplete = "off";
-    whenSent(form, () => this.check());
-    form.addEventListener("change", () => this.result.replaceChildren());
-    find(element, ".quiz-answers", HTMLElement).before(form);
-    element.classList.add("asks");
-    this.restore();
-    progress.onClear(() => this.forget());
-  }
-
-  /** @private */
-  get chosen() {
-    return this.answers.findIndex(({ radio }) => radio.checked);
-  }
-
-  /**
-   * Says what is to be said of the answer that is chosen.
-   * @private
-   */
-  check() {
-    const { chosen } = this;
-    if (chosen < 0) {
-      this.result.replaceChildren(make("p", "quiz-mark", this.words.chooseFirst));
-      this.answers[0]?.radio.focus();
-      return;
-    }
-    this.progress.keepAnswer(this.id, chosen);
-    this.show(chosen);
-  }
-
-  /**
-   * @private
-   * @param {number} chosen
-   */
-  show(chosen) {
-    const answer = this.answers[chosen];
-    if (!answer) return;
-    const { isRight, feedback } = answer;
-    const mark = make("p", "quiz-mark", isRight ? this.words.right : this.words.wrong);
-    this.result.dataset.state = isRight ? "right" : "wrong";
-    this.result.replaceChildren(mark, ...copyOf(feedback).childNodes);
-    if (isRight) this.element.classList.add("answered");
-  }
-
-  /** @private */
-  restore() {
-    const chosen = this.progress.answer(this.id);
-    const answer = chosen === null ? undefined : this.answers[chosen];
-    if (chosen === null || !answer) return;
-    answer.radio.checked = true;
-    this.show(chosen);
-  }
-
-  /** @private */
-  forget() {
-    for (const { radio } of this.answers) radio.checked = false;
-    this.result.replaceChildren();
-    this.element.classList.remove("answered");
-  }
-}
+/** @import { Page } from "./course.js" */
 
 /**
- * The question as a legend holds it, which takes no paragraphs: what leads up to it stays
- * where it is.
- * @param {HTMLElement} question
+ * Describes an element with a copy of another's content, without the ids.
+ * @param {string} tag
+ * @param {Element} original
  */
-function legendOf(question) {
-  const last = question.lastElementChild;
-  if (!last) return question.childNodes;
-  last.remove();
-  return last.childNodes;
-}
+const copy = (tag, original) => h(tag, { key: original, mount(/** @type {Element} */ element) {
+  element.append(...original.cloneNode(true).childNodes);
+  for (const each of all("[id]", element)) each.removeAttribute("id");
+} });
 
 /**
- * A copy for a second place on the page, where no id may stand twice.
- * @param {HTMLElement} original
+ * @param {HTMLElement} element
+ * @param {Page} page
  */
-function copyOf(original) {
-  const copy = make("span", "");
-  copy.append(...[...original.childNodes].map((node) => node.cloneNode(true)));
-  for (const each of copy.querySelectorAll("[id]")) each.removeAttribute("id");
-  return copy;
+export function enableQuiz(element, { t, progress, name }) {
+  const id = `${name}#${element.dataset.quiz}`;
+  const answers = all(".quiz-answers li.quiz-answer", element);
+  // A legend takes no paragraphs, so any before the question itself stay where they are.
+  const question = find(element, ".quiz-question > :last-child");
+  question.remove();
+  let chosen = progress.answer(id);
+  let isChecked = chosen !== null;
+
+  const check = () => {
+    isChecked = true;
+    if (chosen === null) find(element, "input").focus();
+    else progress.keepAnswer(id, chosen);
+    update();
+  };
+  const update = mount((form) => find(element, ".quiz-answers").before(form), () => {
+    const answer = isChecked ? answers[chosen ?? -1] : undefined;
+    const isRight = answer?.dataset.right === "true";
+    if (isRight || chosen === null) element.classList.toggle("answered", isRight);
+    return [
+      h("fieldset", null, copy("legend", question), answers.map((each, i) =>
+        h("label", { class: "choice" }, h("input", { type: "radio", name: id, checked: i === chosen,
+          onkeydown: (/** @type {KeyboardEvent} */ { key }) => void (key === "Enter" && check()),
+          onchange() {
+            [chosen, isChecked] = [i, false];
+            update();
+          } }), copy("span", find(each, ".quiz-text"))))),
+      h("p", { class: "row" }, button(t("quiz.check"), check)),
+      h("div", { class: "quiz-result", role: "status", "data-state": isRight ? "right" : "wrong" },
+        isChecked ? [h("p", { class: "quiz-mark" },
+          t(!answer ? "quiz.choose" : isRight ? "quiz.right" : "quiz.wrong")),
+        answer && copy("div", find(answer, ".quiz-feedback"))] : []),
+    ];
+  });
+  update();
+  element.classList.add("asks");
+  progress.onClear(() => {
+    [chosen, isChecked] = [null, false];
+    update();
+  });
 }

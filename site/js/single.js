@@ -1,28 +1,26 @@
 // The script of the one file: it unpacks the pages that are in it, and shows the one that the
 // address names in the place of what the file says of itself.
 
-import { canUnpack, unpack } from "../embed/unpack.js";
-import { make } from "../embed/find.js";
-import { addressOf } from "./single-address.js";
-import { HANDED_PAGE, LEFT } from "./single-events.js";
-import { Places, goBackTo, goTo } from "./single-places.js";
-import { listenUntil } from "./single-scope.js";
-
-/** @import { Memory, StartPage } from "./single-page.js" */
+import { canUnpack, unpack } from "../runtime/unpack.js";
+import { h, render } from "../ui/dom.js";
+import { startPage } from "./course.js";
+import { Progress } from "./progress.js";
+import { addressOf } from "./single/address.js";
+import { listenUntil } from "./single/listeners.js";
+import { Places, goBackTo, goTo } from "./single/scroll-history.js";
 
 /**
  * What is packed.
  * @typedef {object} Pack
  * @property {Record<string, string>} pages by their paths: HTML, and plain text by the name's end
- * @property {Record<string, string>} styles by the names that the pages call them
- * @property {Record<string, string>} scripts by the codes of languages
+ * @property {string} css
  */
 
 /** All pages, of which one is shown. */
 class Book {
   /**
    * @param {Pack} pack
-   * @param {string} engine address of the engine's script
+   * @param {string} engine the wasm module, packed
    */
   constructor(pack, engine) {
     /** @private */
@@ -31,10 +29,8 @@ class Book {
     this.engine = engine;
     /** @private the page that is shown */
     this.page = "";
-    /** @private @type {Map<string, StartPage>} by language */
-    this.starts = new Map();
-    /** @private @type {Memory} */
-    this.memory = new Map();
+    /** @private @type {Progress | null} one for all pages, in case it cannot be stored */
+    this.progress = null;
     /** @private */
     this.turned = new AbortController();
     /** @private */
@@ -86,7 +82,6 @@ class Book {
    * @param {string} page
    */
   turnTo(page) {
-    document.dispatchEvent(new Event(LEFT));
     this.turned.abort();
     this.turned = new AbortController();
     this.page = page;
@@ -95,10 +90,11 @@ class Book {
       : plain(page, text);
     this.putUp(fresh);
     listenUntil(this.turned.signal);
-    if (page.endsWith(".html")) {
-      const name = page.replace(/^.*\//, "").replace(/\.html$/, "");
-      this.startOf(document.documentElement.lang)(name, this.memory);
-    }
+    if (!page.endsWith(".html")) return;
+    const { build = "" } = document.documentElement.dataset;
+    const progress = this.progress ??= new Progress(new URL(".", location.href).pathname, build);
+    progress.removeListeners();
+    startPage({ progress, loadPacked: async () => this.engine });
   }
 
   /**
@@ -110,34 +106,14 @@ class Book {
     const root = document.documentElement;
     for (const name of root.getAttributeNames()) root.removeAttribute(name);
     for (const { name, value } of fresh.documentElement.attributes) root.setAttribute(name, value);
-    root.dataset.engine = this.engine;
     document.title = fresh.title;
     const named = "meta[name=description]";
     const description = fresh.querySelector(named)?.getAttribute("content") ?? "";
     document.querySelector(named)?.setAttribute("content", description);
     const style = document.querySelector("style");
-    const wanted = fresh.querySelector("link[rel=stylesheet]")?.getAttribute("href") ?? "";
-    if (style) style.textContent = this.pack.styles[wanted.replace(/^.*\//, "")] ?? "";
+    if (style && style.textContent !== this.pack.css) style.textContent = this.pack.css;
     for (const each of fresh.querySelectorAll("noscript")) each.remove();
     document.body.replaceWith(document.adoptNode(fresh.body));
-  }
-
-  /**
-   * @private
-   * @param {string} lang
-   * @returns {StartPage}
-   */
-  startOf(lang) {
-    const script = document.createElement("script");
-    script.addEventListener(HANDED_PAGE, (event) => {
-      if (event instanceof CustomEvent) this.starts.set(lang, event.detail);
-    });
-    script.textContent = this.pack.scripts[lang] ?? "";
-    if (!this.starts.has(lang)) document.head.append(script);
-    script.remove();
-    const start = this.starts.get(lang);
-    if (!start) throw new Error(`no script for ${lang}`);
-    return start;
   }
 }
 
@@ -149,18 +125,12 @@ class Book {
 function plain(name, text) {
   const made = document.implementation.createHTMLDocument(name);
   made.documentElement.lang = "en";
-  const style = made.createElement("link");
-  style.setAttribute("rel", "stylesheet");
-  style.setAttribute("href", "page.css");
-  made.head.append(style);
-  const home = make("a", "", "kaen-log");
-  home.href = "#/index.html";
-  const words = make("pre", "", text);
-  words.tabIndex = 0; // it may scroll sideways
-  words.setAttribute("role", "region");
-  words.setAttribute("aria-label", name);
-  made.body.append(make("header", "masthead", make("p", "site-name", home)),
-    make("main", "", make("h1", "", name), words));
+  render(made.body, [
+    h("header", { class: "masthead" },
+      h("p", { class: "site-name" }, h("a", { href: "#/index.html" }, "kaen-log"))),
+    h("main", null, h("h1", null, name),
+      h("pre", { tabindex: 0, role: "region", "aria-label": name }, text)),
+  ]);
   return made;
 }
 
@@ -190,8 +160,7 @@ async function open() {
     say("damaged");
     return;
   }
-  const engine = new Blob([textOf("engine")], { type: "text/javascript" });
-  new Book(pack, URL.createObjectURL(engine)).follow();
+  new Book(pack, textOf("engine")).follow();
 }
 
 document.addEventListener("DOMContentLoaded", open, { once: true });

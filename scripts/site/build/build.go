@@ -24,11 +24,12 @@ import (
 )
 
 const (
-	lessonProgram = "./wasm/lesson"
-	iconFiles     = "site/icons/*.png"
-	goldenFiles   = "engine/demo/golden/*.txt"
-	moduleTypes   = "klog.d.mts" // TypeScript finds it beside klog.mjs
-	favicon       = "favicon.svg"
+	lessonProgram    = "./wasm/lesson"
+	inspectorProgram = "./wasm/inspector"
+	iconFiles        = "site/icons/*.png"
+	goldenFiles      = "engine/demo/golden/*.txt"
+	moduleTypes      = "klog.d.mts" // TypeScript finds it beside klog.mjs
+	favicon          = "favicon.svg"
 )
 
 // Site builds the site into the folder out; site is its address with a final slash, or "".
@@ -83,7 +84,7 @@ func assemble(
 		return nil, interrupt.Cause(ctx, err)
 	}
 	b := &builder{tools: tools, site: filepath.Join(root, "site"), out: output.Files{},
-		inputs: map[string]bool{}, assets: page.Assets{Site: site}}
+		inputs: map[string]bool{}, assets: page.Assets{Site: site, Installable: true}}
 	inMemory := func(step func() error) func() error {
 		return func() error { return interrupt.Do(ctx, step) }
 	}
@@ -95,9 +96,9 @@ func assemble(
 		name  string
 		steps []func() error
 	}{
-		{"compiling the engine to WebAssembly", []func() error{b.compile, b.program, b.httpAPI}},
-		{"bundling scripts and styles", []func() error{inMemory(b.scripts), inMemory(b.embed),
-			b.copies, inMemory(b.packageFiles)}},
+		{"compiling the engine to WebAssembly", []func() error{b.compile}},
+		{"bundling scripts and styles", []func() error{inMemory(b.scripts), b.copies,
+			inMemory(b.packageFiles)}},
 		{"rendering pages", append(extras, inMemory(b.pages), inMemory(b.offline))},
 	} {
 		fmt.Fprintln(stdout, stage.name)
@@ -124,138 +125,29 @@ type builder struct {
 	npm         npm.Package
 	lessonTerms []byte // of what is shipped without the API
 
-	lessonWasm, edgeWasm wasmModule
+	lessonWasm, edgeWasm, inspectorWasm wasmModule
+
+	packedScript []byte // the chapters' module in a classic script
+	bundler      *bundle.Bundler
+	defines      defines // common to all bundles
+	err          error   // the first from bundling or adding a file
 }
 
 // wasmModule is a compiled module and its gzip form.
 type wasmModule struct{ raw, gzip []byte }
 
-// compile builds both wasm modules at once: linking and compressing them dominates a warm build.
+// compile builds the wasm modules together: linking and compressing them dominates a warm build.
 func (b *builder) compile() error {
-	modules, err := b.tools.Compile(lessonProgram, edgeProgram)
+	raw, err := b.tools.Compile(lessonProgram, edgeProgram, inspectorProgram)
 	if err != nil {
 		return err
 	}
-	var both sync.WaitGroup
-	both.Go(func() { b.lessonWasm = wasmModule{modules[0], archive.Gzip(modules[0])} })
-	both.Go(func() { b.edgeWasm = wasmModule{modules[1], archive.Gzip(modules[1])} })
-	both.Wait()
+	var all sync.WaitGroup
+	for i, module := range []*wasmModule{&b.lessonWasm, &b.edgeWasm, &b.inspectorWasm} {
+		all.Go(func() { *module = wasmModule{raw[i], archive.Gzip(raw[i])} })
+	}
+	all.Wait()
 	return nil
-}
-
-// program adds the chapters' wasm module.
-func (b *builder) program() error {
-	name, err := b.out.AddHashed("assets/klog", ".wasm", b.lessonWasm.raw)
-	b.assets.EngineManifest.Wasm = name
-	b.assets.EngineManifest.WasmRawSize = int64(len(b.lessonWasm.raw))
-	b.assets.EngineManifest.WasmGzipSize = int64(len(b.lessonWasm.gzip))
-	return err
-}
-
-// scripts bundles scripts and styles. Those of the pages are named by their contents; klog.mjs,
-// which others import, keeps its name.
-func (b *builder) scripts() error {
-	wasmExec, err := b.tools.WasmExec()
-	if err != nil {
-		return err
-	}
-	bundles := &bundle.Bundler{Site: b.site, WasmExec: wasmExec, Inputs: b.inputs}
-	engine := &b.assets.EngineManifest
-	for _, one := range []struct {
-		entry, base string
-		name        *string
-	}{
-		{"embed/worker.js", "assets/worker", &engine.WorkerJS},
-		{"js/engine.js", "assets/engine", &engine.EngineJS},
-	} {
-		if *one.name, err = b.bundle(bundles.Classic, one.entry, one.base, ".js"); err != nil {
-			return err
-		}
-	}
-	engine.PriceMB = megabytes(engine.WasmGzipSize + archive.GzipSize(b.out[engine.WorkerJS]) +
-		archive.GzipSize(b.out[engine.EngineJS]))
-	if err := b.pageAssets(bundles); err != nil {
-		return err
-	}
-	b.assets.Build = b.version()
-	module, err := bundles.Module("embed/klog.js", map[string]any{
-		"__KLOG_ASSETS__": map[string]any{
-			"worker":     b.assets.EngineManifest.WorkerJS,
-			"wasm":       b.assets.EngineManifest.Wasm,
-			"wasmSize":   b.assets.EngineManifest.WasmRawSize,
-			"wasmSha256": output.SHA256(b.out[b.assets.EngineManifest.Wasm]),
-			"version":    b.assets.Build,
-		},
-	})
-	if err != nil {
-		return err
-	}
-	return b.out.Add("klog.mjs", module)
-}
-
-// pageAssets bundles the scripts and styles of the pages themselves.
-func (b *builder) pageAssets(bundles *bundle.Bundler) (err error) {
-	b.assets.ScriptsAllowed, err = b.bundle(bundles.Classic, "js/scripts-allowed.js",
-		"assets/scripts-allowed", ".js")
-	if err != nil {
-		return err
-	}
-	b.assets.Offline = map[string]string{}
-	for _, lang := range page.Languages() {
-		forLang := func(entry string) ([]byte, error) { return bundles.ClassicLang(entry, lang) }
-		b.assets.Offline[lang], err = b.bundle(forLang, "js/offline.js", "assets/offline-"+lang, ".js")
-		if err != nil {
-			return err
-		}
-	}
-	b.assets.Kinds = map[string]page.KindAssets{}
-	for _, kind := range page.Kinds() {
-		var own page.KindAssets
-		base := "page"
-		if kind != "" {
-			base += "-" + kind
-		}
-		own.JS = map[string]string{}
-		for _, lang := range page.Languages() {
-			forLang := func(entry string) ([]byte, error) { return bundles.ClassicLang(entry, lang) }
-			own.JS[lang], err = b.bundle(forLang, "js/"+base+".js", "assets/"+base+"-"+lang, ".js")
-			if err != nil {
-				return err
-			}
-		}
-		own.CSS, err = b.bundle(bundles.Style, "css/"+base+".css", "assets/"+base, ".css")
-		if err != nil {
-			return err
-		}
-		b.assets.Kinds[kind] = own
-	}
-	return nil
-}
-
-// bundle makes one bundle of its entry, named by its contents, and gives its name.
-func (b *builder) bundle(
-	bundled func(entry string) ([]byte, error), entry, base, ext string,
-) (string, error) {
-	data, err := bundled(entry)
-	if err != nil {
-		return "", err
-	}
-	return b.out.AddHashed(base, ext, data)
-}
-
-// version tells this build from others by the contents of its program, scripts and styles.
-func (b *builder) version() string {
-	e := b.assets.EngineManifest
-	api := b.assets.HTTP
-	all := e.Wasm + " " + e.WorkerJS + " " + e.EngineJS + " " + api.Wasm + " " + api.WorkerJS
-	all += " " + b.assets.ScriptsAllowed
-	for _, kind := range page.Kinds() {
-		for _, lang := range page.Languages() {
-			all += " " + b.assets.Kinds[kind].JS[lang]
-		}
-		all += " " + b.assets.Kinds[kind].CSS
-	}
-	return output.Hash([]byte(all))
 }
 
 // pages renders the pages.
@@ -290,7 +182,7 @@ func (b *builder) copies() error {
 	if err != nil {
 		return err
 	}
-	all, err := licences.ForSite(b.tools, b.inputs, lessonProgram, edgeProgram)
+	all, err := licences.ForSite(b.tools, b.inputs, lessonProgram, edgeProgram, inspectorProgram)
 	if err != nil {
 		return err
 	}

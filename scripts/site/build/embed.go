@@ -4,10 +4,9 @@ import (
 	"crypto/sha512"
 	"encoding/base64"
 	"maps"
+	"strings"
 
 	"kaenlog/scripts/site/archive"
-	"kaenlog/scripts/site/bundle"
-	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
 )
@@ -17,10 +16,12 @@ import (
 const embedDir = "embed/"
 
 const (
-	elementScript = "klog-demo.js"     // a classic script
-	elementModule = "klog-demo.mjs"    // the same as a module
-	elementAll    = "klog-demo.all.js" // a classic script with all that it would fetch in it
-	engineModule  = "klog.mjs"
+	elementScript = "klog-demo.js"  // a classic script
+	elementModule = "klog-demo.mjs" // the same as a module
+
+	// Bundlers follow imports of these two.
+	viewsModule  = "klog-views.mjs"
+	packedModule = "klog-packed.mjs"
 )
 
 // embedFiles is what the element's scripts know of the files beside them: the define
@@ -38,169 +39,65 @@ type embedFiles struct {
 	Version         string `json:"version"`
 }
 
-// embedder makes the files of embed/.
-type embedder struct {
-	*builder
-	bundles *bundle.Bundler
-	files   embedFiles
-
-	// Defines of what is bundled twice: into a script of its own, and into the one that has all.
-	views, program map[string]any
-}
-
-// embed puts in the element's scripts, and what they fetch. It needs the program and the worker's
-// script, and comes before the terms of what is bundled are gathered.
-func (b *builder) embed() error {
-	wasmExec, err := b.tools.WasmExec()
-	if err != nil {
-		return err
-	}
-	b.npm, err = npm.ReadPackage(b.tools.Root)
-	if err != nil {
-		return err
-	}
-	e := &embedder{builder: b,
-		bundles: &bundle.Bundler{Site: b.site, WasmExec: wasmExec, Inputs: b.inputs}}
-	e.files.Version = b.npm.Version
+// embed adds the elements' scripts and the files that they load.
+func (b *builder) embed(worker []byte, messages map[string]map[string]string) {
 	b.assets.Embed = page.Embed{Version: b.npm.Version, Dir: embedDir}
-	steps := []func() error{e.engineFiles, e.lateScripts, e.elements, e.headless, e.yours}
-	for _, step := range steps {
-		if err := step(); err != nil {
-			return err
-		}
+	wasm := b.lessonWasm.raw
+	packed := defines{"__KLOG_PACKED__": b.packedWasm()}
+	views := b.classic("embed/views.js", nil)
+	b.packedScript = b.classic("embed/packed.js", packed)
+	files := embedFiles{
+		Version: b.npm.Version,
+		Worker:  b.addEmbedHashed("klog-worker", ".js", worker),
+		Wasm:    b.addEmbedHashed("klog", ".wasm", wasm),
+		Views:   b.addEmbedHashed("klog-views", ".js", views),
+		Packed:  b.addEmbedHashed("klog-packed", ".js", b.packedScript),
+
+		WasmSize: int64(len(wasm)), WasmSHA256: output.SHA256(wasm),
+		ViewsIntegrity: integrityOf(views), PackedIntegrity: integrityOf(b.packedScript),
 	}
-	return nil
+	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": entryMessages(messages)}
+	engine := b.engineAssets(files.Wasm, files.Worker)
+	script := b.classic("embed/demo-classic.js", entry)
+	lazy := []string{"./" + viewsModule, "./" + packedModule}
+
+	b.addEmbed(elementScript, script)
+	b.addEmbed(elementModule, b.esm("embed/demo-module.mjs", entry))
+	b.addEmbed("klog-demo.all.js", b.classic("embed/demo-all.js", packed))
+	b.addEmbed("klog.mjs", b.esm("embed/klog.js", engine))
+	b.addEmbed("klog-demo.bundler.mjs", b.esm("embed/demo-bundler.mjs", entry, lazy...))
+	b.addEmbed("klog.bundler.mjs", b.esm("embed/klog-bundler.js", engine, lazy...))
+	b.addEmbed(viewsModule, b.esm("embed/"+viewsModule, nil))
+	b.addEmbed(packedModule, b.esm("embed/"+packedModule, packed))
+	b.assets.EmbedPage = embedDir +
+		b.addEmbedHashed("page", ".js", b.classic("embed/embed-page.js", entry))
+	b.assets.Data["embed-integrity"] = integrityOf(script)
 }
 
-// engineFiles puts the program and the worker's script beside the element.
-func (e *embedder) engineFiles() error {
-	program, worker := e.out[e.assets.EngineManifest.Wasm], e.out[e.assets.EngineManifest.WorkerJS]
-	var err error
-	if e.files.Wasm, err = e.addHashed("klog", ".wasm", program); err != nil {
-		return err
+// entryMessages returns the messages that an element needs before its views have loaded.
+func entryMessages(all map[string]map[string]string) map[string]map[string]string {
+	some := map[string]map[string]string{}
+	for lang, messages := range all {
+		some[lang] = maps.Clone(messages)
+		maps.DeleteFunc(some[lang], func(key, _ string) bool {
+			return !strings.HasPrefix(key, "run.") && !strings.HasPrefix(key, "error.")
+		})
 	}
-	e.files.WasmSize, e.files.WasmSHA256 = int64(len(program)), output.SHA256(program)
-	e.files.Worker, err = e.addHashed("klog-worker", ".js", worker)
-	return err
+	return some
 }
 
-// lateScripts puts in the scripts that the element fetches when it needs them: what shows runs, and
-// the program for pages that can fetch nothing but scripts.
-func (e *embedder) lateScripts() error {
-	var err error
-	if e.views, err = viewDefines(e.bundles, e.tools.Root); err != nil {
-		return err
-	}
-	views, err := e.bundles.ClassicWith("embed/views.js", e.views)
-	if err != nil {
-		return err
-	}
-	if e.files.Views, err = e.addHashed("klog-views", ".js", views); err != nil {
-		return err
-	}
-	e.files.ViewsIntegrity = integrityOf(views)
-	e.program = map[string]any{
-		"__KLOG_PACKED__": map[string]any{"program": e.packedProgram(), "size": e.files.WasmSize}}
-	packed, err := e.bundles.ClassicWith("embed/packed.js", e.program)
-	if err != nil {
-		return err
-	}
-	e.files.PackedIntegrity = integrityOf(packed)
-	e.files.Packed, err = e.addHashed("klog-packed", ".js", packed)
-	return err
-}
-
-// elements puts in the element's own scripts, and that of the page for frames.
-func (e *embedder) elements() error {
-	own := map[string]any{"__KLOG_FILES__": e.files}
-	script, err := e.bundles.ClassicWith("embed/demo-classic.js", own)
-	if err != nil {
-		return err
-	}
-	module, err := e.bundles.Module("embed/demo-module.mjs", own)
-	if err != nil {
-		return err
-	}
-	all, err := e.all()
-	if err != nil {
-		return err
-	}
-	for _, one := range []struct {
-		name string
-		data []byte
-	}{{elementScript, script}, {elementModule, module}, {elementAll, all}} {
-		if err := e.add(one.name, one.data); err != nil {
-			return err
-		}
-	}
-	framed, err := e.bundles.ClassicWith("embed/embed-page.js", own)
-	if err != nil {
-		return err
-	}
-	name, err := e.addHashed("page", ".js", framed)
-	e.assets.EmbedPage = embedDir + name
-	return err
-}
-
-// all makes the one script that fetches nothing.
-func (e *embedder) all() ([]byte, error) {
-	defines := maps.Clone(e.views)
-	maps.Copy(defines, e.program)
-	defines["__KLOG_FILES__"] = embedFiles{WasmSize: e.files.WasmSize, Version: e.files.Version}
-	return e.bundles.ClassicWith("embed/demo-all.js", defines)
-}
-
-// yours makes the scripts with which pages show the code for pages of others.
-func (e *embedder) yours() error {
-	e.assets.Yours = map[string]string{}
-	for _, lang := range page.Languages() {
-		script, err := e.bundles.ClassicWith("js/yours.js", map[string]any{"__PAGE_LANG__": lang,
-			"__KLOG_YOURS__": map[string]any{
-				"version":   e.npm.Version,
-				"script":    embedDir + elementScript,
-				"integrity": integrityOf(e.out[embedDir+elementScript]),
-				"frame":     page.EmbedName,
-			}})
-		if err != nil {
-			return err
-		}
-		name, err := e.out.AddHashed("assets/yours-"+lang, ".js", script)
-		if err != nil {
-			return err
-		}
-		e.assets.Yours[lang] = name
-	}
-	return nil
-}
-
-// headless puts in the engine without an element.
-func (e *embedder) headless() error {
-	module, err := e.bundles.Module("embed/klog.js", map[string]any{
-		"__KLOG_ASSETS__": map[string]any{
-			"worker":     e.files.Worker,
-			"wasm":       e.files.Wasm,
-			"wasmSize":   e.files.WasmSize,
-			"wasmSha256": e.files.WasmSHA256,
-			"version":    e.assets.Build,
-		},
-	})
-	if err != nil {
-		return err
-	}
-	return e.add(engineModule, module)
-}
-
-// add puts a file into embed/, and records its integrity and size for the pages.
-func (e *embedder) add(name string, data []byte) error {
-	e.assets.Embed.Files = append(e.assets.Embed.Files,
+// addEmbed adds a file to embed/, and records its integrity and size for the pages.
+func (b *builder) addEmbed(name string, data []byte) {
+	b.assets.Embed.Files = append(b.assets.Embed.Files,
 		page.EmbedFile{Name: name, Integrity: integrityOf(data), Gzip: archive.GzipSize(data)})
-	return e.out.Add(embedDir+name, data)
+	b.record(b.out.Add(embedDir+name, data))
 }
 
-// addHashed does so under a name that carries the contents' hash, and gives that name.
-func (e *embedder) addHashed(base, ext string, data []byte) (string, error) {
+// addEmbedHashed is addEmbed under a name with the data's hash, which it returns.
+func (b *builder) addEmbedHashed(base, ext string, data []byte) string {
 	name := base + "." + output.Hash(data) + ext
-	return name, e.add(name, data)
+	b.addEmbed(name, data)
+	return name
 }
 
 // integrityOf is how a page says which bytes a script must have (Subresource Integrity).

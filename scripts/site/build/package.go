@@ -22,58 +22,42 @@ const (
 	readmeFile    = "README.md"
 )
 
-// packageFiles puts in what makes a package of embed/: types, the description of the element for
-// tools, the terms, what npm and a reader want to know, and what each script's bytes are.
+// packageFiles adds what makes embed/ an npm package: types, manifests, licences and a README.
 func (b *builder) packageFiles() error {
-	e := &embedder{builder: b}
+	read := func(name string) []byte {
+		return b.must(os.ReadFile(filepath.Join(b.site, filepath.FromSlash(name))))
+	}
 	for _, source := range []string{"embed/" + engineTypes, "embed/" + elementTypes, "../LICENSE"} {
-		data, err := os.ReadFile(filepath.Join(b.site, filepath.FromSlash(source)))
-		if err != nil {
-			return err
-		}
-		if err := e.add(path.Base(source), data); err != nil {
-			return err
-		}
+		b.addEmbed(path.Base(source), read(source))
 	}
-	if err := e.add(licences.FileName, b.lessonTerms); err != nil {
-		return err
-	}
-	for _, step := range []func() error{e.manifest, e.integrity, e.readme, e.packageJSON} {
-		if err := step(); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+	b.addEmbed(licences.FileName, b.lessonTerms)
 
-func (e *embedder) manifest() error {
-	manifest, err := npm.ElementsManifest(e.site, elementModule)
-	if err != nil {
-		return err
-	}
-	data, err := indented(manifest)
-	if err != nil {
-		return err
-	}
-	return e.add(elementsFile, data)
-}
+	manifest, err := npm.ElementsManifest(b.site, elementModule)
+	b.record(err)
+	b.addEmbed(elementsFile, b.must(indented(manifest)))
 
-// integrity lists what a page can hold the scripts' bytes against.
-func (e *embedder) integrity() error {
-	list := struct {
+	integrity := struct {
 		Version string            `json:"version"`
 		Files   map[string]string `json:"files"`
-	}{e.npm.Version, map[string]string{}}
-	for _, name := range e.packed() {
+	}{b.npm.Version, map[string]string{}}
+	for _, name := range b.packed() {
 		if ext := filepath.Ext(name); ext == ".js" || ext == ".mjs" || ext == ".wasm" {
-			list.Files[name] = integrityOf(e.out[embedDir+name])
+			integrity.Files[name] = integrityOf(b.out[embedDir+name])
 		}
 	}
-	data, err := indented(list)
+	b.addEmbed(integrityFile, b.must(indented(integrity)))
+
+	readme, err := b.assets.Embed.Fill(string(read("embed/"+readmeFile)), b.assets.Site)
 	if err != nil {
-		return err
+		return fmt.Errorf("site/embed/%s: %w", readmeFile, err)
 	}
-	return e.add(integrityFile, data)
+	b.addEmbed(readmeFile, []byte(readme))
+
+	p := b.npm
+	p.Files, p.Exports = b.packed(), maps.Clone(p.Exports)
+	p.Exports["./wasm"] = fmt.Appendf(nil, "%q", "./"+path.Base(b.assets.Data["wasm"]))
+	b.addEmbed(npm.PackageFile, b.must(indented(p)))
+	return b.err
 }
 
 // packed lists the files of embed/ that the package has: all but the script of the page for frames,
@@ -87,32 +71,6 @@ func (b *builder) packed() []string {
 		}
 	}
 	return names
-}
-
-// readme fills in the package's readme.
-//
-// Errors: a value that there is not.
-func (e *embedder) readme() error {
-	text, err := os.ReadFile(filepath.Join(e.site, "embed", readmeFile))
-	if err != nil {
-		return err
-	}
-	filled, err := e.assets.Embed.Fill(string(text), e.assets.Site)
-	if err != nil {
-		return fmt.Errorf("site/embed/%s: %w", readmeFile, err)
-	}
-	return e.add(readmeFile, []byte(filled))
-}
-
-func (e *embedder) packageJSON() error {
-	p := e.npm
-	p.Files, p.Exports = e.packed(), maps.Clone(p.Exports)
-	p.Exports["./wasm"] = fmt.Appendf(nil, "%q", "./"+path.Base(e.assets.EngineManifest.Wasm))
-	data, err := indented(p)
-	if err != nil {
-		return err
-	}
-	return e.add(npm.PackageFile, data)
 }
 
 // indented writes JSON for a reader, with a line end.

@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"path"
 	"regexp"
 	"strings"
 
+	"kaenlog/scripts/site/archive"
 	"kaenlog/scripts/site/licences"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
@@ -19,53 +19,43 @@ const singleName = "kaen-log.html"
 
 // packed is what the one file unpacks: see Pack in site/js/single.js.
 type packed struct {
-	Pages   map[string]string `json:"pages"`
-	Styles  map[string]string `json:"styles"`
-	Scripts map[string]string `json:"scripts"`
+	Pages map[string]string `json:"pages"`
+	CSS   string            `json:"css"`
 }
 
 // single makes the one file that has all pages in it.
-func (d *diskMaker) single() (download, error) {
-	css := func(kind string) string { return strings.TrimSuffix("page-"+kind, "-") + ".css" }
-	rendered, err := d.render(page.Single, css, func(string) string { return "" }, "")
-	if err != nil {
-		return download{}, err
-	}
-	all := packed{map[string]string{}, map[string]string{}, map[string]string{}}
-	holds := output.Files{}
-	for name, data := range rendered {
-		if path.Ext(name) != ".html" || name == page.ShellName {
-			continue
-		}
-		if data, err = withinOneFile(name, data, rendered); err != nil {
-			return download{}, err
-		}
-		all.Pages[name], holds[name] = string(data), data
-	}
-	terms := d.out[licences.FileName]
-	all.Pages[licences.FileName], holds[licences.FileName] = string(terms), terms
-	for _, kind := range page.Kinds() {
-		style := singleStyle(d.out[d.assets.Kinds[kind].CSS])
-		all.Styles[css(kind)], holds["assets/"+css(kind)] = string(style), style
-	}
-	for _, lang := range page.Languages() {
-		script, err := d.bundles.ClassicLang("js/single-page.js", lang)
-		if err != nil {
-			return download{}, err
-		}
-		all.Scripts[lang], holds["assets/page-"+lang+".js"] = string(script), script
-	}
-	names := d.assets.EngineManifest
-	for _, name := range []string{names.Wasm, names.WorkerJS} {
-		holds[name] = d.out[name]
-	}
-	holds["assets/engine.js"] = d.engine
-	made, err := d.fillShell(rendered[page.ShellName], all, rendered[favicon])
+func (b *builder) single() (download, error) {
+	made := download{name: singleName, holds: output.Files{}}
+	rendered, err := b.render(page.Single, "")
 	if err != nil {
 		return made, err
 	}
-	made.holds = holds
-	return made, made.check(d.tools.Root, d.tools.GOROOT)
+	made.holds[licences.FileName] = b.out[licences.FileName]
+	for name, data := range rendered {
+		if path.Ext(name) == ".html" && name != page.ShellName {
+			made.holds[name] = b.must(withinOneFile(name, data, rendered))
+		}
+	}
+	style, script := singleStyle(b.out[b.assets.CSS]), b.classic("js/single.js", nil)
+	all := packed{Pages: map[string]string{}, CSS: string(style)}
+	for name, data := range made.holds {
+		all.Pages[name] = string(data)
+	}
+	made.holds["assets/page.css"], made.holds["assets/page.js"] = style, script
+	made.holds[b.assets.Data["wasm"]] = b.lessonWasm.raw
+
+	encode := base64.StdEncoding.EncodeToString
+	made.data, err = fill(rendered[page.ShellName], []mark{
+		{page.ShellHashes, hashSource(script)},
+		{page.ShellIcon, encode(rendered[favicon])},
+		{page.ShellScript, string(script)},
+		{page.ShellPages, encode(archive.Gzip(b.must(indented(all))))},
+		{page.ShellEngine, b.packedWasm()},
+	})
+	if err != nil {
+		return made, err
+	}
+	return made, made.check(b.tools.Root, b.tools.GOROOT)
 }
 
 // check refuses a file that tells where it was built.
@@ -74,33 +64,6 @@ func (d download) check(secrets ...string) error {
 		return err
 	}
 	return output.Files{d.name: d.data}.CheckNoPaths(secrets...)
-}
-
-// fillShell puts everything in its place.
-func (d *diskMaker) fillShell(shell []byte, all packed, icon []byte) (download, error) {
-	made := download{name: singleName}
-	script, err := d.bundles.Classic("js/single.js")
-	if err != nil {
-		return made, err
-	}
-	var b bytes.Buffer
-	enc := json.NewEncoder(&b)
-	enc.SetEscapeHTML(false)
-	if err := enc.Encode(all); err != nil {
-		return made, err
-	}
-	hashes := []string{hashSource(script)}
-	for _, lang := range page.Languages() {
-		hashes = append(hashes, hashSource([]byte(all.Scripts[lang])))
-	}
-	made.data, err = fill(shell, []mark{
-		{page.ShellHashes, strings.Join(hashes, " ")},
-		{page.ShellIcon, base64.StdEncoding.EncodeToString(icon)},
-		{page.ShellScript, string(script)},
-		{page.ShellPages, pack(b.Bytes())},
-		{page.ShellEngine, string(d.engine)},
-	})
-	return made, err
 }
 
 type mark struct{ name, text string }

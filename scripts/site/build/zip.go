@@ -26,39 +26,17 @@ const readFirstText = "Open index.html with a browser. It is in Thai; " +
 	"licence ของทุกส่วนอยู่ใน licenses.txt\r\n"
 
 // zip makes the folder of pages that a reader unpacks and opens.
-func (d *diskMaker) zip() (download, error) {
-	files := output.Files{}
-	engine, err := files.AddHashed("assets/engine", ".js", d.engine)
+func (b *builder) zip() (download, error) {
+	engine := "assets/engine." + output.Hash(b.packedScript) + ".js"
+	files, err := b.render(page.Zip, engine)
 	if err != nil {
 		return download{}, err
 	}
-	scripts := map[string]string{}
-	for _, lang := range page.Languages() {
-		script, err := d.bundles.ClassicLang("js/disk.js", lang)
-		if err != nil {
-			return download{}, err
-		}
-		if scripts[lang], err = files.AddHashed("assets/page-"+lang, ".js", script); err != nil {
-			return download{}, err
-		}
+	files[engine], files[readFirst] = b.packedScript, []byte(readFirstText)
+	for _, name := range []string{b.assets.CSS, b.assets.JS, licences.FileName} {
+		files[name] = b.out[name]
 	}
-	css := func(kind string) string { return d.assets.Kinds[kind].CSS }
-	js := func(lang string) string { return scripts[lang] }
-	pages, err := d.render(page.Zip, css, js, engine)
-	if err != nil {
-		return download{}, err
-	}
-	for name, data := range pages {
-		if err := files.Add(name, data); err != nil {
-			return download{}, err
-		}
-	}
-	for _, kind := range page.Kinds() {
-		files[css(kind)] = d.out[css(kind)]
-	}
-	files[licences.FileName] = d.out[licences.FileName]
-	files[readFirst] = []byte(readFirstText)
-	return zipOf(files, d.tools.Root, d.tools.GOROOT)
+	return zipOf(files, b.tools.Root, b.tools.GOROOT)
 }
 
 // zipOf packs files into the zip, below its folder.

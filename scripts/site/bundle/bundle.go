@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/evanw/esbuild/pkg/api"
 )
@@ -16,6 +17,8 @@ type Bundler struct {
 	Site     string          // absolute path of site/
 	WasmExec string          // the toolchain's wasm_exec.js, for entries that import it
 	Inputs   map[string]bool // every source file that went into a bundle, below site/
+
+	mu sync.Mutex // guards Inputs: plugins start builds of their own, concurrently
 }
 
 // options are common to every bundle. The target is what phones of some years ago run. Paths
@@ -36,21 +39,13 @@ func (b *Bundler) options(entry string) api.BuildOptions {
 		Outdir:            b.Site,                // nothing is written; esbuild wants a name
 		LogLevel:          api.LogLevelSilent,    // the errors are returned
 		MangleProps:       ownOfWasmExec,
-		Plugins:           []api.Plugin{b.wasmExecPlugin(), b.hostPlugin()},
+		Plugins:           []api.Plugin{b.wasmExecPlugin(), b.hostPlugin(), b.stylePlugin()},
 		TsconfigRaw:       "{}", // the one on disk is for checking types
 	}
 }
 
 // Classic bundles entry as a classic script, which also runs from file://.
-func (b *Bundler) Classic(entry string) ([]byte, error) { return b.ClassicLang(entry, "") }
-
-// ClassicLang is Classic without the text of languages other than lang.
-func (b *Bundler) ClassicLang(entry, lang string) ([]byte, error) {
-	if lang == "" {
-		return b.ClassicWith(entry, nil)
-	}
-	return b.ClassicWith(entry, map[string]any{"__PAGE_LANG__": lang})
-}
+func (b *Bundler) Classic(entry string) ([]byte, error) { return b.ClassicWith(entry, nil) }
 
 // ClassicWith is Classic with each name in define replaced by its value as JSON.
 func (b *Bundler) ClassicWith(entry string, define map[string]any) ([]byte, error) {
@@ -61,19 +56,33 @@ func (b *Bundler) ClassicWith(entry string, define map[string]any) ([]byte, erro
 }
 
 // Module bundles entry as an ES module for browsers and Node, with define as in ClassicWith.
-func (b *Bundler) Module(entry string, define map[string]any) ([]byte, error) {
+// Imports of the external paths are left as they are.
+func (b *Bundler) Module(entry string, define map[string]any, external ...string) ([]byte, error) {
 	o := b.options(entry)
 	o.Format = api.FormatESModule
 	o.Platform = api.PlatformNeutral
-	o.External = []string{"node:*"}
+	o.External = append([]string{"node:*"}, external...)
 	return b.buildWith(o, define)
 }
 
 // Style bundles a style sheet.
 func (b *Bundler) Style(entry string) ([]byte, error) {
 	o := b.options(entry)
+	o.Plugins = nil
 	o.Loader = map[string]api.Loader{".svg": api.LoaderDataURL, ".woff2": api.LoaderDataURL}
 	return b.build(o)
+}
+
+// stylePlugin lets a script import a style sheet as text, bundled and minified.
+func (b *Bundler) stylePlugin() api.Plugin {
+	return api.Plugin{Name: "style", Setup: func(build api.PluginBuild) {
+		build.OnLoad(api.OnLoadOptions{Filter: `\.css$`},
+			func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+				style, err := b.Style(args.Path)
+				text := string(style)
+				return api.OnLoadResult{Contents: &text, Loader: api.LoaderText}, err
+			})
+	}}
 }
 
 func (b *Bundler) buildWith(o api.BuildOptions, define map[string]any) ([]byte, error) {
@@ -100,8 +109,7 @@ func (b *Bundler) bundled(entry string, result *api.BuildResult) ([]byte, error)
 		return nil, fmt.Errorf("bundle site/%s:\n%s", entry, strings.Join(messages(all), "\n"))
 	}
 	if len(result.OutputFiles) != 1 {
-		return nil, fmt.Errorf("bundle site/%s: %d files came out, want 1: "+
-			"a script may not import styles", entry, len(result.OutputFiles))
+		return nil, fmt.Errorf("bundle site/%s: %d files came out, want 1", entry, len(result.OutputFiles))
 	}
 	var meta struct {
 		Inputs map[string]struct{} `json:"inputs"`
@@ -109,6 +117,8 @@ func (b *Bundler) bundled(entry string, result *api.BuildResult) ([]byte, error)
 	if err := json.Unmarshal([]byte(result.Metafile), &meta); err != nil {
 		return nil, fmt.Errorf("bundle site/%s: metafile: %w", entry, err)
 	}
+	b.mu.Lock()
+	defer b.mu.Unlock()
 	for name := range meta.Inputs {
 		b.Inputs[filepath.ToSlash(name)] = true
 	}
@@ -153,11 +163,11 @@ func (b *Bundler) wasmExecPlugin() api.Plugin {
 }
 
 // hostPlugin answers `import {hostOf} from "virtual:host"`: the engine's host with wasm_exec.js as
-// the body of one function, which gives what embed/host-inline.js exports. It is bundled by itself,
+// the body of one function, which gives what runtime/host-inline.js exports. It is bundled by itself,
 // so nothing in it refers to anything outside: the text of the function is a worker's script, and a
 // call to it makes the same host in the page.
 func (b *Bundler) hostPlugin() api.Plugin {
-	const name, entry = "virtual:host", "embed/host-inline.js"
+	const name, entry = "virtual:host", "runtime/host-inline.js"
 	return api.Plugin{Name: "host", Setup: func(build api.PluginBuild) {
 		build.OnResolve(api.OnResolveOptions{Filter: "^" + name + "$"},
 			func(api.OnResolveArgs) (api.OnResolveResult, error) {
@@ -205,7 +215,7 @@ const ownOfWasmExec = "^_(inst|values|goRefCounts|ids|idPool|exitPromise|resolve
 	"scheduledTimeouts|nextCallbackTimeoutID|resume)$"
 
 // withoutStandIns leaves out of wasm_exec.js what it puts on a global object that lacks something:
-// the one that it gets here lacks nothing (embed/own-global.js). A script of another shape stays
+// the one that it gets here lacks nothing (runtime/go-global.js). A script of another shape stays
 // as it is.
 func withoutStandIns(wasmExec string) string {
 	before, rest, ok := strings.Cut(wasmExec, "const enosys = ")

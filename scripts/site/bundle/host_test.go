@@ -8,7 +8,7 @@ import (
 
 func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 	b := siteWith(t, map[string]string{
-		"embed/host-inline.js": `
+		"runtime/host-inline.js": `
 			import {makeGo} from "virtual:wasm-exec";
 			import {twice} from "./shared.js";
 			const made = () => new (makeGo({console}))().hello();
@@ -38,14 +38,14 @@ func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 			t.Fatalf("alone: %s", alone)
 		}
 	}
-	if !b.Inputs["embed/shared.js"] || !b.Inputs["embed/host-inline.js"] {
+	if !b.Inputs["embed/shared.js"] || !b.Inputs["runtime/host-inline.js"] {
 		t.Errorf("a part of the host is not among %v", b.Inputs)
 	}
 }
 
 func TestAHostThatCannotBeBundledSaysWhy(t *testing.T) {
 	b := siteWith(t, map[string]string{
-		"embed/host-inline.js": "import './missing.js';",
+		"runtime/host-inline.js": "import './missing.js';",
 		"embed/page.js":        `import {hostOf} from "virtual:host"; console.log(hostOf);`,
 	})
 	_, err := b.Classic("embed/page.js")

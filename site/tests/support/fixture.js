@@ -3,6 +3,7 @@
 
 import { test as base } from "@playwright/test";
 
+import { pattern, text } from "./messages.js";
 import { serve } from "./server.js";
 
 /** @import { Page } from "@playwright/test" */
@@ -36,50 +37,61 @@ export function listen(page) {
   return said;
 }
 
-/** What stands on the pages, in either language. */
-export const languages = {
-  th: {
-    path: "", run: "Run", stop: "หยุด", reset: "คืนค่า flag", ready: "พร้อมรัน",
-    heading: { produce: /^ก่อนตอบว่า/, dedup: /^ack หาย/, recovery: /^broker ที่เพิ่งล้ม/ },
-    identical: (/** @type {string} */ bytes) => `ตรงกัน: ${bytes} byte เหมือน golden ทุก byte`,
-  },
-  en: {
-    path: "en/", run: "Run", stop: "Stop", reset: "Reset flags", ready: "Ready.",
-    heading: { produce: /^What should a broker/, dedup: /^The ack is lost/,
-      recovery: /^What can a broker/ },
-    identical: (/** @type {string} */ bytes) =>
-      `Identical: ${bytes} bytes, every one as in the golden output.`,
-  },
-};
-
-/** @typedef {keyof typeof languages} Lang */
+/** @typedef {"th" | "en"} Lang */
 /** @typedef {"produce" | "dedup" | "recovery"} Name */
 
-/** The bytes of each demo's golden file, as the status line says them. */
+/** Each language's folder, and the labels of a demo's buttons. */
+export const languages = Object.fromEntries([["th", ""], ["en", "en/"]].map(([lang, path]) =>
+  [lang, { path, run: text(lang, "run.run"), stop: text(lang, "run.stop"),
+    reset: text(lang, "run.reset") }]));
+
+/** The sizes of the Thai golden files, as the status line prints them. */
 export const sizes = { produce: "4,664", dedup: "6,263", recovery: "1,505" };
 
 /**
- * One demo on a page.
+ * Matches the verdict on a run that is identical to the golden output.
+ * @param {Lang} lang
+ * @param {string} [bytes] of the Thai output
+ */
+export const identical = (lang, bytes) => lang === "th" ? pattern(lang, "demo.same", { bytes })
+  : pattern(lang, "demo.same-both", { thai: bytes });
+
+/**
+ * A <klog-demo> as a reader finds it.
+ * @param {import("@playwright/test").Locator} element
+ * @param {Lang} lang
+ */
+export function demoOf(element, lang) {
+  const button = (name) => element.getByRole("button", { name, exact: true });
+  return {
+    element,
+    run: button(languages[lang].run),
+    stop: button(languages[lang].stop),
+    reset: button(languages[lang].reset),
+    status: element.getByRole("status").first(),
+    alert: element.getByRole("alert"),
+    output: element.getByRole("group", { name: text(lang, "demo.output"), exact: true }),
+    openFlags: () => element.getByText(text(lang, "run.flags"), { exact: true }).click(),
+    /** @param {string} flag with dashes; the flags must be open */
+    flag: (flag) => element.getByLabel(flag),
+  };
+}
+
+/**
+ * The first element of a demo on a page.
  * @param {Page} page
  * @param {Lang} lang
  * @param {Name} name
  */
-export function demoOn(page, lang, name) {
-  const words = languages[lang];
-  const region = page.getByRole("region", { name: words.heading[name] });
-  return {
-    region,
-    run: region.getByRole("button", { name: words.run, exact: true }),
-    stop: region.getByRole("button", { name: words.stop, exact: true }),
-    reset: region.getByRole("button", { name: words.reset, exact: true }),
-    status: region.getByRole("status"),
-    alert: region.getByRole("alert"),
-    /** @param {string} flag with dashes */
-    flag: (flag) => region.getByLabel(flag),
-    /** @param {string | RegExp} title */
-    section: (title) => region.getByRole("region", { name: title }),
-  };
-}
+export const demoOn = (page, lang, name) =>
+  demoOf(page.locator(`klog-demo[demo=${name}]`).first(), lang);
+
+/**
+ * Turns Save-Data on, so that the pages load the engine only on a click.
+ * @param {Page} page
+ */
+export const saveData = (page) => page.addInitScript(() =>
+  Object.defineProperty(navigator, "connection", { value: { saveData: true } }));
 
 /** The page that shows all three demos whole, as the server is asked for it. */
 export const DEMOS = /\/demos\.html$/;

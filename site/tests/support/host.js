@@ -6,12 +6,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { compileFunction } from "node:vm";
 
-import { makeHost as makeHostWith } from "../../embed/host.js";
-import { serve } from "../../embed/serve.js";
+import { makeHost as makeHostWith } from "../../runtime/host.js";
+import { serve } from "../../runtime/serve.js";
 import { dist } from "./dist.js";
 
-/** @import { MakeGo, WorkerScope } from "../../embed/internal.js" */
-/** @import { Post } from "../../embed/host.js" */
+/** @import { MakeGo, WorkerScope } from "../../runtime/internal.js" */
+/** @import { Post } from "../../runtime/host.js" */
 
 const root = execFileSync("go", ["env", "GOROOT"], { encoding: "utf8" }).trim();
 const script = readFileSync(join(root, "lib/wasm/wasm_exec.js"), "utf8");

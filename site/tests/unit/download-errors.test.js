@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { loadModule } from "../../embed/loader.js";
+import { loadModule } from "../../runtime/loader.js";
 import { runWordsFor } from "../../embed/words-run.js";
 import { built } from "../support/deploy.js";
 import { empty, half, html, missing, serve, typed } from "../support/server.js";

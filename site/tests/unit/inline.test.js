@@ -6,10 +6,10 @@ import { resolveObjectURL } from "node:buffer";
 import { createHash } from "node:crypto";
 import { afterEach, before, test } from "node:test";
 
-import { callDemo } from "../../embed/calls.js";
-import { Engine } from "../../embed/engine.js";
-import { isKlogError } from "../../embed/error.js";
-import { makeEngine } from "../../embed/inline.js";
+import { callDemo } from "../../runtime/calls.js";
+import { Engine } from "../../runtime/engine.js";
+import { isKlogError } from "../../runtime/error.js";
+import { makeEngine } from "../../runtime/inline-engine.js";
 import { golden } from "../support/dist.js";
 import { hostOf, makeHost, programBytes, workers } from "../support/host.js";
 
@@ -42,7 +42,7 @@ afterEach(() => {
 function engineOf({ stage, workerURL = null, getModule = async () => module }) {
   Object.assign(globalThis, { origin: page, ...stage && { Worker: stage.Fake } });
   const files = { wasm: "klog.wasm", wasmSize: 1, wasmSha256: "00" };
-  // The function's text is what the bundler is for (scripts/site/host_test.go).
+  // The function's text is what the bundler is for (scripts/site/bundle/host_test.go).
   const engine = makeEngine({
     hostOf: /** @type {any} */ (hostOf), files, base, workerURL, getModule,
   });

@@ -6,11 +6,11 @@ import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 import { gzipSync } from "node:zlib";
 
-import { isKlogError } from "../../embed/error.js";
-import { loadModule } from "../../embed/loader.js";
+import { isKlogError } from "../../runtime/error.js";
+import { loadModule } from "../../runtime/loader.js";
 
 /** @import { ErrorCode } from "../../embed/klog.mjs" */
-/** @import { Program } from "../../embed/internal.js" */
+/** @import { Program } from "../../runtime/internal.js" */
 
 /** A module of no code: a section of 100 bytes of anybody's own, the last of them a letter. */
 const program = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0, 0, 100, 1, 0x61,

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { isOn } from "../../embed/switch.js";
+import { isOn } from "../../ui/attributes.js";
 import { dist } from "../support/dist.js";
 import { englishGolden, examples } from "../support/scenarios.js";
 

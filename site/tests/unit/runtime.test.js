@@ -4,10 +4,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { isKlogError } from "../../embed/error.js";
-import { makeRuntime } from "../../embed/runtime.js";
+import { isKlogError } from "../../runtime/error.js";
+import { makeRuntime } from "../../runtime/go-runtime.js";
 
-/** @import { Exports, GoProgram } from "../../embed/internal.js" */
+/** @import { Exports, GoProgram } from "../../runtime/internal.js" */
 
 const EMPTY = new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));
 

@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { COLOURS, DARK, LIGHT, VIEW_COLOURS, VIEW_DARK, VIEW_LIGHT, tokens }
   from "../../embed/tokens.js";
 
-const css = readFileSync(new URL("../../css/tokens.css", import.meta.url), "utf8");
+const css = readFileSync(new URL("../../ui/css/tokens.css", import.meta.url), "utf8");
 const [light = "", dark = ""] = css.split("@media (prefers-color-scheme: dark)");
 
 /**

@@ -1,0 +1,327 @@
+// The life cycle that all elements share: it loads their view and the engine, runs them through
+// the controller, renders them and dispatches their events.
+
+import { fromPlain, isKlogError, toPlain } from "../runtime/error.js";
+import { Controller } from "../ui/controller.js";
+import { Disclosure, button, statusLine, stopButton } from "../ui/controls.js";
+import shellStyles from "../ui/css/shell.css";
+import { h, render } from "../ui/dom.js";
+import { mainThreadNotice } from "../ui/error-text.js";
+import { languageOf, translator } from "../ui/i18n.js";
+import { adoptStyles, availableHeight, keepKey, reclaimContent } from "./host-page.js";
+import { sessionAt, setup } from "./session.js";
+
+/** @import { Engine } from "../runtime/engine.js" */
+/** @import { Call, Context, Outcome, View } from "../ui/types.js" */
+/** @import { KlogElement } from "./element.mjs" */
+/** @import { Session, Views } from "./session.js" */
+
+/**
+ * What differs between the elements.
+ * @typedef {object} Kind
+ * @property {(views: Views, context: Context) => View} createView
+ * @property {(host: any) => string} label
+ * @property {(host: any) => unknown[]} identity the view starts again when any of these changes
+ * @property {(host: any) => object} input the detail of klog-run before the view has loaded
+ * @property {(host: any) => boolean} showsView whether the view is needed before the first run
+ * @property {boolean} [isDemo] the view has flags, and leaves the buttons to the component
+ */
+
+/** @type {Outcome} */
+const IDLE = { state: "idle", words: "" };
+
+export class Component {
+  /**
+   * @param {KlogElement} host
+   * @param {Kind} kind
+   */
+  constructor(host, kind) {
+    this.host = host;
+    this.kind = kind;
+    this.root = host.attachShadow({ mode: "open" });
+    this.states = host.attachInternals?.().states;
+    this.styles = [shellStyles];
+    this.identity = "";
+    /** @type {Context["lang"]} */
+    this.lang = "en";
+    /** @type {Session | null} */
+    this.session = null;
+    /** @type {View | null} */
+    this.view = null;
+    this.controller = this.createController(true);
+    /** @type {Controller[]} of the view's other tasks */
+    this.others = [];
+    /** @type {Promise<Outcome | null> | null} */
+    this.running = null;
+    /** @type {Outcome | null} */
+    this.result = null;
+    /** klog-ready was dispatched */
+    this.isReady = false;
+    this.isDirty = false;
+    /** @type {IntersectionObserver | null} */
+    this.observer = null;
+    this.flagsPanel = new Disclosure(() => {
+      if (this.flagsPanel.isOpen && !this.view && !this.running) this.showView();
+      this.update();
+    });
+    this.onHashChange = () => this.view?.openLink?.();
+    for (const type of ["keydown", "keypress", "keyup"]) this.root.addEventListener(type, keepKey);
+    // Slide decks would take a drag on a slider or a scroller for a swipe.
+    for (const type of ["pointerdown", "touchstart"]) {
+      this.root.addEventListener(type, (event) => /** @type {Element} */ (event.target)
+        .closest("[part=fallback], [slot]") || event.stopPropagation(), { passive: true });
+    }
+  }
+
+  /** @param {boolean} isMain */
+  createController(isMain) {
+    return new Controller({
+      t: (key, values) => translator(this.lang)(key, values),
+      onChange: () => this.update(),
+      onProgress: ({ loaded, total }) => this.emit("klog-progress", { loaded, total }),
+      onError: (error) => {
+        this.emitError(error);
+        return isMain ? this.explain(error) : null;
+      },
+      notice: () => mainThreadNotice(translator(this.lang), this.session?.engine ?? null),
+    });
+  }
+
+  /** Brings the component up to date with its attributes and its place in the page. */
+  connect() {
+    const { host, kind } = this;
+    reclaimContent(host);
+    const lang = languageOf(host);
+    const identity = JSON.stringify([lang, host.base, host.workerUrl, kind.identity(host)]);
+    if (identity !== this.identity) {
+      this.invalidate();
+      this.stop();
+      const old = this.session;
+      Object.assign(this, { identity, lang, view: null, others: [], isReady: false });
+      this.session = sessionAt(host.base, host.workerUrl);
+      if (old !== this.session) old?.leave(this);
+    }
+    this.session?.users.add(this);
+    window.addEventListener("hashchange", this.onHashChange);
+    adoptStyles(this.root, this.styles);
+    if (!this.view && !this.controller.isBusy && (kind.showsView(host) || this.flagsPanel.isOpen)) {
+      this.showView();
+    }
+    this.watch();
+    this.render();
+  }
+
+  disconnect() {
+    this.stop();
+    this.observer?.disconnect();
+    window.removeEventListener("hashchange", this.onHashChange);
+    this.session?.leave(this);
+  }
+
+  /** Starts the engine now, or when the element nears the window, as `loading` says. */
+  watch() {
+    const { host } = this;
+    this.observer?.disconnect();
+    if (this.isReady || host.loading === "click") return;
+    const preload = async () => {
+      this.observer?.disconnect();
+      if (this.running) return;
+      await this.controller.run(async (call) => {
+        await this.loadView(call);
+        // Nobody has asked for the engine yet, so the reader is not told if it fails.
+        await this.startEngine(call).catch((error) => call.signal.aborted || this.emitError(error));
+        return IDLE;
+      });
+      if (this.isReady && !this.running) this.view?.preloaded?.();
+    };
+    if (host.loading === "eager") void preload();
+    else {
+      this.observer = new IntersectionObserver((entries) => {
+        if (entries.some(({ isIntersecting }) => isIntersecting)) void preload();
+      }, { rootMargin: "100%" });
+      this.observer.observe(host);
+    }
+  }
+
+  showView() {
+    void this.controller.run((call) => this.loadView(call).then(() => IDLE));
+  }
+
+  /** @param {Call} call */
+  async loadView(call) {
+    const views = await /** @type {Session} */ (this.session).load();
+    call.signal.throwIfAborted();
+    if (!this.view) {
+      adoptStyles(this.root, this.styles = [shellStyles, views.styles]);
+      this.view = this.kind.createView(views, this.context());
+    }
+    const { view } = this;
+    await view.load?.(call);
+    return view;
+  }
+
+  /** @param {Call} call */
+  async startEngine(call) {
+    const engine = /** @type {Engine} */ (this.session?.engine);
+    if (engine.rung === null) await engine.start(call);
+    call.signal.throwIfAborted();
+    if (!this.isReady) {
+      this.isReady = true;
+      this.emit("klog-ready", { version: setup.files.version });
+    }
+    return engine;
+  }
+
+  /** @returns {Context} */
+  context() {
+    return {
+      host: this.host, lang: this.lang, course: setup.course, controller: this.controller,
+      engine: { call: async (method, args, call) => {
+        const engine = await this.startEngine(/** @type {Call} */ (call));
+        return engine.call(method, args, { ...call, timeoutMs: this.host.timeout });
+      } },
+      addController: () => {
+        const controller = this.createController(false);
+        this.others.push(controller);
+        return controller;
+      },
+      run: () => this.run(),
+      invalidate: () => this.invalidate(),
+      hint: () => this.hint(),
+      update: () => this.update(),
+    };
+  }
+
+  /** @returns {Promise<Outcome | null>} */
+  async run() {
+    const { host, kind } = this;
+    if (this.running && kind.isDemo) return this.running;
+    if (!host.isConnected || !this.emit("klog-run", this.view?.input() ?? kind.input(host))) {
+      return null;
+    }
+    this.result = null;
+    const running = this.running = this.controller.run(async (call) => {
+      const view = await this.loadView(call);
+      await this.startEngine(call);
+      return view.run(call);
+    });
+    const result = await running;
+    if (this.running === running) this.running = null;
+    this.update();
+    if (result) {
+      this.result = result;
+      this.render(); // so that a listener sees what the reader does
+      this.emit("klog-result", result);
+    }
+    return result;
+  }
+
+  stop() {
+    const { controller, running } = this;
+    const wasPreloading = controller.isBusy && !running;
+    for (const each of [controller, ...this.others]) each.stop();
+    if (wasPreloading) controller.set("idle");
+    if (running || !this.kind.isDemo) this.view?.clear();
+    this.running = null;
+  }
+
+  /** Discards the result. A run that is still loading continues, and will use the new input. */
+  invalidate() {
+    const { controller } = this;
+    this.result = null;
+    this.view?.clear();
+    if (controller.state === "running") this.stop();
+    else if (!controller.isBusy) controller.set("idle");
+    this.update();
+  }
+
+  reset() {
+    this.stop();
+    this.invalidate();
+    this.view?.reset();
+  }
+
+  /**
+   * Lets the view show an error at its field.
+   * @param {unknown} error
+   */
+  explain(error) {
+    const status = this.view?.explain?.(error) ?? null;
+    if (status === null) return null;
+    this.flagsPanel.isOpen = true;
+    this.render();
+    // A run that a script started must not take the focus from elsewhere in the page.
+    const field = this.root.querySelector("[aria-invalid=true]");
+    if (this.root.activeElement && field instanceof HTMLElement) field.focus();
+    return status;
+  }
+
+  /**
+   * @param {string} name
+   * @param {unknown} detail
+   * @returns {boolean} false if a listener cancelled it
+   */
+  emit(name, detail) {
+    return this.host.dispatchEvent(new CustomEvent(name,
+      { bubbles: true, composed: true, cancelable: name === "klog-run", detail }));
+  }
+
+  /** @param {unknown} error */
+  emitError(error) {
+    this.emit("klog-error", isKlogError(error) ? error : fromPlain(toPlain(error)));
+  }
+
+  /** Warns of the download, where the course does not make it ahead of use. */
+  hint() {
+    const mb = setup.course?.downloadMB;
+    return mb && this.host.loading === "click" && !this.session?.engine?.rung
+      ? translator(this.lang)("run.download", { mb }) : "";
+  }
+
+  update() {
+    if (this.isDirty) return;
+    this.isDirty = true;
+    queueMicrotask(() => this.isDirty && this.render());
+  }
+
+  render() {
+    this.isDirty = false;
+    const { host, kind, controller, lang } = this;
+    try {
+      this.states?.clear();
+      this.states?.add(controller.state);
+    } catch { /* old browsers have no custom states */ }
+    const content = this.view?.render() ?? null;
+    render(this.root, h("div", { role: "group", class: "frame", lang,
+      "aria-label": kind.label(host) },
+    (kind.isDemo || !content) && this.controls(),
+    h("div", { part: "fallback", hidden: content !== null }, h("slot")),
+    content && h("div", { class: "ui" }, content)));
+    this.fit();
+  }
+
+  controls() {
+    const { controller, kind: { isDemo }, view } = this;
+    const t = translator(this.lang);
+    const isRunning = this.running !== null;
+    return h("div", { part: "controls", class: "ui task" },
+      h("div", { part: "buttons", class: "row" },
+        button(t("run.run"), () => this.run(),
+          { part: "run", class: "primary", disabled: isRunning }),
+        stopButton(controller, isRunning, () => this.stop()),
+        isDemo && button(t("run.reset"), () => this.reset(), { part: "reset" })),
+      statusLine(controller, this.hint()),
+      isDemo && this.flagsPanel.render(t("run.flags"),
+        () => h("div", { part: "flags" }, view?.flags?.())));
+  }
+
+  /** Makes the element scroll inside if its page would cut it off. */
+  fit() {
+    if (setup.course) return; // which never does, and is spared the forced layout
+    const frame = /** @type {HTMLElement} */ (this.root.firstElementChild);
+    const height = availableHeight(this.host, frame.scrollHeight);
+    frame.classList.toggle("clipped", height < Infinity);
+    // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
+    frame.style.maxHeight = height < Infinity ? `${height}px` : "";
+  }
+}

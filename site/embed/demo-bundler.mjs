@@ -1,0 +1,10 @@
+// "kaen-log/element" for bundlers, which move scripts away from their files but follow import().
+
+import { start } from "./element.js";
+
+export { KlogDemoElement, KlogPlaygroundElement, define } from "./element.js";
+
+start(globalThis.document?.baseURI, {
+  loadViews: async () => (await import("./klog-views.mjs")).views,
+  loadPacked: async () => (await import("./klog-packed.mjs")).packed,
+});

@@ -1,0 +1,63 @@
+// Loads a classic script that provides one value, without a global variable.
+
+import { EVENT_MS, lackOf } from "../runtime/csp.js";
+import { klogError } from "../runtime/error.js";
+import { fetchFile } from "../runtime/fetch-file.js";
+import { rejectOn } from "../runtime/signals.js";
+import { StallTimeout } from "../runtime/stall-timeout.js";
+import { REFUSED, scriptURL, trustIsRefused } from "../runtime/trusted-types.js";
+
+/** @import { ErrorCode, ErrorDetail } from "./klog.mjs" */
+
+const EVENT = "klog-engine";
+
+/**
+ * Passes a value to the loadScript call that started the current script.
+ * @param {unknown} detail
+ */
+export function provide(detail) {
+  document.currentScript?.dispatchEvent(new CustomEvent(EVENT, { detail }));
+}
+
+/**
+ * Errors: a KlogError that says what is wrong with the script.
+ * @param {string} url
+ * @param {{ integrity: string, nonce: string, stallMs: number }} options
+ * @returns {Promise<any>}
+ */
+export async function loadScript(url, { integrity, nonce, stallMs }) {
+  const error = (/** @type {ErrorCode} */ code, /** @type {ErrorDetail} */ detail = {}) =>
+    klogError(code, `${url}: ${code}`, { url, ...detail });
+  const stall = new StallTimeout({ url }, stallMs);
+  const script = document.createElement("script");
+  const listening = new AbortController();
+  try {
+    return await Promise.race([rejectOn(stall.signal), new Promise((resolve, reject) => {
+      const { signal } = listening;
+      document.addEventListener("securitypolicyviolation", (event) => {
+        if (event.disposition !== "report" && /^script/.test(event.effectiveDirective)
+          && url.startsWith(event.blockedURI)) reject(error("policy", lackOf("script-src", url)));
+      }, { signal });
+      script.addEventListener(EVENT, (event) => resolve(Reflect.get(event, "detail")));
+      // The browser gives no reason. A violation event may follow; otherwise a fetch finds out.
+      script.onload = script.onerror = (event) => setTimeout(() => {
+        const isRefused = integrity && /** @type {Event} */ (event).type === "error";
+        if (signal.aborted) return;
+        if (url.startsWith("file:")) reject(error("network"));
+        else {
+          fetchFile(url, signal, "reload").then(({ length }) =>
+            reject(error(length === 0 ? "empty" : isRefused ? "integrity" : "not-wasm")), reject);
+        }
+      }, EVENT_MS);
+      if (integrity) Object.assign(script, { integrity, crossOrigin: "anonymous" });
+      Object.assign(script, { nonce, src: scriptURL(url, integrity) });
+      document.head.append(script);
+    })]);
+  } catch (thrown) {
+    throw trustIsRefused() && !script.src ? error("policy", REFUSED) : thrown;
+  } finally {
+    listening.abort();
+    script.remove();
+    stall.dispose();
+  }
+}

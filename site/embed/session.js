@@ -1,0 +1,105 @@
+// What the elements of a page share: one engine, and the scripts that are loaded on demand.
+
+import { STALL_MS } from "../runtime/stall-timeout.js";
+import { loadScript } from "./script-loader.js";
+
+/** @import { Engine } from "../runtime/engine.js" */
+/** @import { Course } from "../ui/types.js" */
+/** @typedef {typeof import("./klog-views.mjs").views} Views */
+
+/** Where an entry point finds things. It fills this in before it defines the elements. */
+export const setup = {
+  /** the folder of the files, unless an element has the base attribute */
+  home: "",
+  files: __KLOG_FILES__,
+  nonce: "",
+  stallMs: STALL_MS,
+  /** @type {(() => Promise<Views>) | null} replaces files.views */
+  loadViews: null,
+  /** @type {(() => Promise<string>) | null} replaces the engine's files in home */
+  loadPacked: null,
+  /** @type {Course | null} */
+  course: null,
+};
+
+/** @type {Map<string, Session>} */
+const sessions = new Map();
+
+/**
+ * Returns the session of the elements whose files are in one place.
+ * @param {string} base absolute, with a final slash
+ * @param {string | null} workerURL null if the worker's script is with the other files
+ */
+export function sessionAt(base = setup.home, workerURL = null) {
+  const key = `${base} ${workerURL}`;
+  const session = sessions.get(key) ?? new Session(base, workerURL);
+  sessions.set(key, session);
+  return session;
+}
+
+export class Session {
+  /**
+   * @param {string} base
+   * @param {string | null} workerURL
+   */
+  constructor(base, workerURL) {
+    const { files, stallMs } = setup;
+    // On a disk or in a sandboxed frame, a page can run its own server's scripts but not read
+    // them, and so cannot check their integrity.
+    const isOpaque = globalThis.origin === "null" || location.protocol === "file:";
+    const canCheck = !isOpaque || new URL(base).origin !== new URL(location.href).origin;
+    /** @type {(name: string, integrity: string) => (failures: number) => Promise<any>} */
+    const script = (name, integrity) => (failures) => loadScript(
+      // A new URL avoids both a stalled request and a bad cached response.
+      new URL(failures ? `${name}?again=${failures}` : name, base).href,
+      { integrity: canCheck ? integrity : "", nonce: setup.nonce, stallMs });
+
+    const isBundled = setup.loadPacked !== null && (base === setup.home || !files.wasm);
+    const loadPacked = isBundled ? setup.loadPacked : files.packed && (isOpaque || !files.wasm)
+      ? once(script(files.packed, files.packedIntegrity)) : null;
+    const loadViews = setup.loadViews ?? script(files.views, files.viewsIntegrity);
+
+    /** @type {Engine | null} created with the views, and started by its first call */
+    this.engine = null;
+    /** @type {() => Promise<Views>} */
+    this.load = once(async (failures) => {
+      /** @type {Views} */
+      const views = await loadViews(failures);
+      this.engine = views.createEngine({ files, base, stallMs, workerURL: workerURL
+        ?? (files.worker && !isBundled ? new URL(files.worker, base).href : null) }, loadPacked);
+      return views;
+    });
+    /** @type {Set<object>} */
+    this.users = new Set();
+  }
+
+  /** @type {Engine["call"]} */
+  async call(method, args, options) {
+    await this.load();
+    return /** @type {Engine} */ (this.engine).call(method, args, options);
+  }
+
+  /**
+   * The last user to leave ends the worker.
+   * @param {object} user
+   */
+  leave(user) {
+    if (this.users.delete(user) && this.users.size === 0) this.engine?.stop();
+  }
+}
+
+/**
+ * Caches a promise until it rejects.
+ * @template T
+ * @param {(failures: number) => Promise<T>} load
+ */
+function once(load) {
+  /** @type {Promise<T> | null} */
+  let promise = null;
+  let failures = 0;
+  return () => promise ??= load(failures).catch((error) => {
+    promise = null;
+    failures++;
+    throw error;
+  });
+}

@@ -1,0 +1,98 @@
+// Makes a page of the course work. Demos and playgrounds are the elements that authors embed.
+
+import { start } from "../embed/element.js";
+import { views } from "../embed/klog-views.mjs";
+import { sessionAt, setup } from "../embed/session.js";
+import { enableStepper } from "../ui/demo/stepper.js";
+import { translator } from "../ui/i18n.js";
+import { all } from "./dom.js";
+import { enableConsole } from "./http-console.js";
+import { enableInspector } from "./inspector/inspector.js";
+import { enableLanguageLink } from "./language-link.js";
+import { enableSaving } from "./offline/saver.js";
+import { enablePrediction } from "./predict.js";
+import { openForPrint } from "./print.js";
+import { showProgress } from "./progress-view.js";
+import { Progress } from "./progress.js";
+import { enableQuiz } from "./quiz.js";
+import { enableStickyColumns } from "./sticky-columns.js";
+
+/** @import { Session } from "../embed/session.js" */
+/** @import { Translate } from "../ui/types.js" */
+
+/**
+ * What the parts of a page share.
+ * @typedef {object} Page
+ * @property {string} name the same in both languages
+ * @property {URL} root of the site
+ * @property {Translate} t
+ * @property {Progress} progress
+ * @property {Session} session
+ */
+
+/**
+ * The generator describes the build in the data attributes of the html element.
+ * @param {object} [single] what the single file supplies in their place
+ * @param {() => Promise<string>} single.loadPacked
+ * @param {Progress} single.progress
+ */
+export function startPage(single) {
+  const { lang, dataset: data } = document.documentElement;
+  const root = new URL(single ? "." : data.root || ".", document.baseURI);
+  const name = data.page ?? "";
+  const at = (path = "") => new URL(path, root).href;
+  const savesData = Reflect.get(navigator, "connection")?.saveData === true;
+  for (const element of all("klog-demo, klog-playground")) {
+    element.setAttribute("loading", savesData ? "click" : "lazy");
+  }
+  start(root.href, {
+    files: { ...setup.files, wasm: data.wasm ?? "", wasmSize: Number(data.size ?? 0),
+      worker: data.worker ?? "", packed: data.packed ?? "" },
+    stallMs: Number(data.stallMs ?? setup.stallMs),
+    loadViews: async () => views,
+    loadPacked: single?.loadPacked ?? null,
+    course: {
+      scope: root.pathname + name,
+      downloadMB: data.downloadMb ?? "",
+      embed: data.embedIntegrity ? { script: at("embed/klog-demo.js"), frame: at("embed.html"),
+        integrity: data.embedIntegrity } : null,
+    },
+  });
+
+  /** @type {Page} */
+  const page = { name, root, t: translator(lang === "th" ? "th" : "en"), session: sessionAt(),
+    progress: single?.progress ?? new Progress(root.pathname, data.build ?? "") };
+  /** @type {[selector: string, enable: (element: any, page: Page) => unknown][]} */
+  const parts = [
+    ["section.quiz", enableQuiz],
+    ["section.predict", enablePrediction],
+    ["section.http[data-most]", enableConsole],
+    ["klog-inspector", enableInspector],
+    ["figure.picture", enablePicture],
+    [".colophon", showProgress],
+    ["[data-offline-mb] .colophon", enableSaving],
+    ["a.lang-switch", enableLanguageLink],
+    ["main", enableStickyColumns],
+    ["main", openForPrint],
+  ];
+  for (const [selector, enable] of parts) {
+    for (const element of all(selector)) {
+      try {
+        enable(element, page);
+      } catch (error) {
+        reportError(error); // the other parts still work
+      }
+    }
+  }
+  data.scripts = "allowed"; // in case scripts-allowed.js did not load
+}
+
+/**
+ * @param {HTMLElement} figure
+ * @param {Page} page
+ */
+function enablePicture(figure, { t }) {
+  const print = enableStepper(t, figure);
+  window.addEventListener("beforeprint", () => print(true));
+  window.addEventListener("afterprint", () => print(false));
+}

@@ -1,0 +1,217 @@
+// <klog-inspector>, on inspect.html: checks the reader's own segment files in a worker.
+
+import { adoptStyles } from "../../embed/host-page.js";
+import { views } from "../../embed/klog-views.mjs";
+import { batchBlock, bytesView, range } from "../../ui/batch-view.js";
+import { Controller } from "../../ui/controller.js";
+import { CODE, button, select, statusLine, stopButton, table } from "../../ui/controls.js";
+import shellStyles from "../../ui/css/shell.css";
+import { h, render } from "../../ui/dom.js";
+import { download } from "../../ui/export.js";
+import { workerEngine } from "../worker-engine.js";
+
+/** @import { Method } from "../../runtime/internal.js" */
+/** @import { Call, Outcome, Translate } from "../../ui/types.js" */
+/** @import { BatchDetail, BatchPage, Report, Segment } from "./report.js" */
+
+/** @type {(host: HTMLElement, page: { t: Translate }) => Inspector} */
+export const enableInspector = (host, { t }) => new Inspector(host, t);
+
+class Inspector {
+  /**
+   * @param {HTMLElement} host
+   * @param {Translate} t
+   */
+  constructor(host, t) {
+    this.t = t;
+    this.root = host.attachShadow({ mode: "open" });
+    this.engine = workerEngine("inspector", 0);
+    this.controller = new Controller({ t, onChange: () => this.render() });
+    /** @type {File[]} */
+    this.files = [];
+    /** @type {Report | null} */
+    this.report = null;
+    /** @type {Outcome} */
+    this.summary = { state: "idle", words: "" };
+    /** @type {{ segment: Segment, pos: number, page: BatchPage } | null} */
+    this.shown = null;
+    /** @type {BatchDetail | null} */
+    this.detail = null;
+    adoptStyles(this.root, [shellStyles, views.styles]);
+    // A file dropped beside the element would otherwise replace the page.
+    window.addEventListener("dragover", (event) => event.preventDefault());
+    window.addEventListener("drop", (event) => {
+      event.preventDefault();
+      if (event.dataTransfer) this.open(droppedFiles(event.dataTransfer));
+    });
+    this.render();
+  }
+
+  /**
+   * @param {Method} method
+   * @param {unknown[]} args
+   * @param {Call} call
+   */
+  async call(method, args, call) {
+    await this.engine.start(call);
+    const onProgress = (/** @type {object} */ progress) =>
+      call.signal.aborted || this.controller.set("running", this.t("inspect.progress", progress));
+    return JSON.parse(`${(await this.engine.call(method, args, { ...call, onProgress })).json}`);
+  }
+
+  /** @param {File[] | Promise<File[]>} chosen */
+  open(chosen) {
+    this.controller.stop();
+    void this.controller.run(async (call) => {
+      const files = await chosen;
+      if (files.length === 0) return this.summary;
+      this.report = this.shown = this.detail = null;
+      /** @type {Report} */
+      const report = await this.call("report", [files], call);
+      const { faults, segments } = report;
+      Object.assign(this, { files, report });
+      const segment = segments.find(({ repair }) => repair) ?? segments[0];
+      if (segment) await this.loadPage(segment, 0, call);
+      return this.summary = { state: faults ? "differs" : "same", words: this.t(
+        faults ? "inspect.damaged" : "inspect.healthy", { faults, files: files.length }) };
+    });
+  }
+
+  /** @param {string} name */
+  file(name) {
+    return /** @type {File} */ (this.files.find((file) => file.name === name));
+  }
+
+  /**
+   * @param {Segment} segment
+   * @param {number} pos
+   * @param {Call} call
+   */
+  async loadPage(segment, pos, call) {
+    // The report has the first page, unless it ran out of room.
+    const page = pos === 0 && segment.page.next !== 0 ? segment.page
+      : await this.call("batches", [this.file(segment.file.file), pos], call);
+    this.shown = { segment, pos, page };
+  }
+
+  /**
+   * @param {Segment} segment
+   * @param {number} pos
+   */
+  showPage(segment, pos) {
+    this.detail = null;
+    void this.controller.run((call) => this.loadPage(segment, pos, call).then(() => this.summary));
+  }
+
+  /**
+   * @param {string} name
+   * @param {number} pos
+   */
+  async showBatch(name, pos) {
+    await this.controller.run(async (call) => {
+      this.detail = await this.call("batch", [this.file(name), pos], call);
+      return this.summary;
+    });
+    /** @type {HTMLElement | null} */ (this.root.querySelector(".bytes"))?.focus();
+  }
+
+  render() {
+    const { t, controller, report, shown, detail } = this;
+    const onchange = (/** @type {any} */ { target }) => {
+      this.open([...target.files]);
+      target.value = ""; // so that the same file can be chosen again
+    };
+    render(this.root, h("div", { class: "ui inspector" },
+      h("label", { class: "drop" }, t("inspect.choose"),
+        h("input", { type: "file", multiple: true, onchange })),
+      h("div", { class: "task feedback" }, statusLine(controller), stopButton(controller)),
+      report && this.findings(report),
+      report && shown && this.segment(report, shown),
+      detail && h("div", { class: "bytes", role: "group", tabindex: -1,
+        "aria-label": t("play.bytes") },
+      h("p", null, t("bytes.position", detail.batch), " ", h("code", CODE, detail.batch.file)),
+      detail.error && h("p", { class: "alert", lang: "en" }, detail.error),
+      bytesView(t, detail.batch),
+      detail.records.length > 0 && table(t("inspect.records"), ["offset", "key", "value"],
+        detail.records.map(({ offset, key, keyHex, value, valueHex, marker }) => [offset,
+          key ?? keyHex ?? "null", marker ?? value ?? valueHex ?? "null"])))));
+  }
+
+  /** @param {Report} report */
+  findings({ findings, findingCount, segments }) {
+    const { t } = this;
+    return [
+      segments.map(({ file: { file }, repair }) => repair && h("p", { class: "repair" },
+        h("code", CODE, file), " ", "refused" in repair ? t("inspect.refused", repair)
+          : repair.droppedBytes === 0 ? t("inspect.no-repair") : [t("inspect.repair", repair), " ",
+            repair.laterSegments > 0 && `${t("inspect.hole")} `,
+            button(t("inspect.download"), () =>
+              download(file, this.file(file).slice(0, repair.repairedSize)), { class: "primary" }),
+          ])),
+      findings.length > 0 && h("ul", { class: "findings", "aria-label": t("inspect.findings") },
+        findings.map((item) => h("li", { "data-type": item.type }, h("code", CODE, item.file), " ",
+          t(`inspect.${item.type}`, item), " ", item.type === "fault"
+          && segments.some(({ file }) => file.file === item.file && +item.pos < +file.size)
+          && button(t("inspect.show"), () => this.showBatch(item.file, +item.pos),
+            { class: "link" })))),
+      findingCount > findings.length
+        && h("p", null, t("inspect.more", { count: findingCount - findings.length })),
+    ];
+  }
+
+  /**
+   * @param {Report} report
+   * @param {NonNullable<Inspector["shown"]>} shown
+   */
+  segment({ segments }, { segment, pos, page: { batches, next } }) {
+    const { t, detail } = this;
+    const name = segment.file.file;
+    const start = segment.index.findLast((entry) => entry.pos <= pos)?.pos ?? 0;
+    return [
+      h("div", { class: "row" },
+        select(t("inspect.segment"), `${segments.indexOf(segment)}`,
+          segments.map(({ file }, i) => [`${i}`, file.file]),
+          (i) => this.showPage(segments[+i] ?? segment, 0)),
+        segment.index.length > 1 && select(t("inspect.from"), `${start}`,
+          segment.index.map((entry) => [`${entry.pos}`, `${entry.baseOffset}`]),
+          (from) => this.showPage(segment, +from)),
+        (pos > 0 || next !== null) && button(t("inspect.next"),
+          () => this.showPage(segment, next ?? 0), { disabled: next === null })),
+      h("p", null, t("inspect.summary", { ...segment.end, size: segment.file.size })),
+      h("div", { class: "batches" }, batches.map((batch) => {
+        const isOld = batch.type === "old";
+        const state = !isOld && batch.crc !== "ok" ? "corrupt" : "";
+        return batchBlock({ key: `${name} ${batch.pos}`, size: Math.min(+batch.size, 160), state,
+          offsets: isOld ? `${batch.offset}` : range(batch.baseOffset, batch.lastOffset),
+          text: isOld ? `magic ${batch.magic}` : batch.codec === "none" ? "" : batch.codec,
+          note: t(`live.state.${state}`) || t("play.size", batch),
+          isSelected: detail?.batch.file === name && detail.batch.pos === +batch.pos,
+          select: () => this.showBatch(name, +batch.pos) });
+      })),
+    ];
+  }
+}
+
+/**
+ * Returns the dropped files, with those directly inside a dropped folder.
+ * @param {DataTransfer} transfer
+ */
+async function droppedFiles({ items }) {
+  // The items are only readable until the event handler returns.
+  const dropped = [...items].map((item) => [item.webkitGetAsEntry(), item.getAsFile()]);
+  /** @type {File[]} */
+  const files = [];
+  for (const [entry, file] of /** @type {[any, File | null][]} */ (dropped)) {
+    if (!entry?.isDirectory) {
+      if (file) files.push(file);
+      continue;
+    }
+    const reader = entry.createReader();
+    for (let some; (some = await new Promise((...ends) => reader.readEntries(...ends))).length;) {
+      for (const child of some) {
+        if (child.isFile) files.push(await new Promise((...ends) => child.file(...ends)));
+      }
+    }
+  }
+  return files;
+}

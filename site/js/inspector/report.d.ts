@@ -1,0 +1,36 @@
+// What the functions of wasm/inspector return.
+
+import type {
+  BatchItem, EndItem, FaultItem, FileItem, GapItem, Integer, NoteItem, OldItem, RecordItem,
+} from "../../embed/klog.mjs";
+import type { BatchBytes } from "../../ui/batch-view.js";
+
+export interface Report {
+  faults: number;
+  findingCount: number;
+  /** at most 200 */
+  findings: (FaultItem | GapItem | NoteItem | { type: "intact"; file: string; pos: Integer })[];
+  segments: Segment[];
+}
+
+export interface Segment {
+  file: FileItem;
+  end: EndItem;
+  page: BatchPage;
+  /** a sparse index of the batches' positions */
+  index: { number: number; pos: number; baseOffset: Integer }[];
+  repair: null | { refused: string }
+    | { repairedSize: number; droppedBytes: number; droppedBatches: number; laterSegments: number };
+}
+
+export interface BatchPage {
+  batches: (BatchItem | OldItem)[];
+  next: number | null;
+}
+
+export interface BatchDetail {
+  batch: BatchBytes;
+  /** at most 100 */
+  records: RecordItem[];
+  error?: string;
+}

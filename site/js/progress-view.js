@@ -1,0 +1,48 @@
+// Shows the reader's progress: check marks in the table of contents, and a button that clears it.
+
+import { button } from "../ui/controls.js";
+import { h } from "../ui/dom.js";
+import { clearScripts } from "../ui/playground/persistence.js";
+import { all, mount } from "./dom.js";
+
+/** @import { KlogDemoElement, KlogElement } from "../embed/element.mjs" */
+/** @import { Page } from "./course.js" */
+
+/**
+ * @param {HTMLElement} footer
+ * @param {Page} page
+ */
+export function showProgress(footer, { t, progress, root }) {
+  const marks = all(".toc li[data-sections]").map((item) => mount(
+    (mark) => item.firstElementChild?.append(mark),
+    () => item.dataset.sections?.split(" ").every((id) => progress.hasProved(id))
+      && h("small", { class: "verified" }, `✓ ${t("progress.verified")}`)));
+  let status = "";
+  const clear = () => {
+    status = t("progress.cleared");
+    clearScripts(root.pathname);
+    progress.clear();
+  };
+  const form = mount((container) => footer.append(container), () => [
+    h("p", null, t(progress.isStored ? "progress.stored" : "progress.not-stored")),
+    h("p", null, button(t("progress.clear"), clear), " ", h("span", { role: "status" }, status)),
+  ]);
+  const update = progress.onStore = () => [...marks, form].forEach((draw) => draw());
+  update();
+
+  for (const demo of /** @type {KlogDemoElement[]} */ (all("klog-demo"))) {
+    demo.addEventListener("klog-result", ({ detail: { state, sections } }) => {
+      if (state === "own") return;
+      for (const id of demo.section ? [demo.section] : sections.map((section) => section.id)) {
+        progress.prove(`${demo.demo}#${id}`, state === "same");
+      }
+    });
+  }
+  progress.onClear(() => {
+    for (const element of /** @type {KlogElement[]} */ (all("klog-demo, klog-playground"))) {
+      element.reset();
+    }
+    update();
+  });
+  window.addEventListener("storage", (event) => progress.hear(event));
+}

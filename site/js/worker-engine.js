@@ -1,0 +1,22 @@
+// The client of a wasm module that only one page uses, and that needs a worker.
+
+import { setup } from "../embed/session.js";
+import { Engine } from "../runtime/engine.js";
+import { klogError, toPlain } from "../runtime/error.js";
+import { fetchScript } from "../runtime/worker-script.js";
+
+/**
+ * @param {"http" | "inspector"} name the prefix of the module's data attributes on the page
+ * @param {number} timeoutMs 0 for none
+ */
+export function workerEngine(name, timeoutMs) {
+  const data = (/** @type {string} */ key) => document.documentElement.dataset[name + key] ?? "";
+  const error = toPlain(klogError("worker-failed", "this module needs a worker"));
+  return new Engine({
+    workerURL: new URL(data("Worker"), setup.home).href,
+    program: { url: new URL(data("Wasm"), setup.home).href, size: Number(data("Size")),
+      module: null, fresh: false },
+    makeHost: (post) => ({ receive: () => post({ type: "shut", error }), close() {} }),
+    fetchScript, timeoutMs, stallMs: setup.stallMs,
+  });
+}

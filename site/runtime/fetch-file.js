@@ -1,0 +1,37 @@
+// Fetches a small file, and tells apart the ways in which static hosts fail.
+
+import { watchPolicy } from "./csp.js";
+import { isKlogError, klogError } from "./error.js";
+import { STALL_MS, StallTimeout } from "./stall-timeout.js";
+
+/** Hosts with a fallback page send it, with status 200, for a file that is missing. */
+export const HTML = /^\s*<[!?a-z]/i;
+
+/**
+ * Errors: a KlogError with code "network", "policy", "stalled", "http" or "html"; the signal's
+ * reason.
+ * @param {string} url absolute
+ * @param {AbortSignal} [signal]
+ * @param {RequestCache} [cache]
+ */
+export async function fetchFile(url, signal, cache = "default") {
+  const stall = new StallTimeout({ url }, STALL_MS, signal);
+  const policy = watchPolicy(url);
+  try {
+    const response = await fetch(url, { signal: stall.signal, cache });
+    const { ok, status } = response;
+    if (!ok) throw klogError("http", `${url} answers with HTTP status ${status}`, { url, status });
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    if (!HTML.test(new TextDecoder().decode(bytes.subarray(0, 256)))) return bytes;
+    throw klogError("html", `${url} is an HTML page`, { url });
+  } catch (error) {
+    stall.signal.throwIfAborted();
+    if (isKlogError(error)) throw error;
+    const forbidden = await policy.told();
+    throw klogError(forbidden ? "policy" : "network", `${url} cannot be fetched`,
+      forbidden ?? { url });
+  } finally {
+    policy.end();
+    stall.dispose();
+  }
+}

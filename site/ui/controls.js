@@ -1,0 +1,112 @@
+// Small pieces that the views share.
+
+import { h } from "./dom.js";
+
+/** @import { Controller } from "./controller.js" */
+/** @import { Child } from "./dom.js" */
+
+/** Marks code and identifiers for screen readers and translation tools. */
+export const CODE = { lang: "en", translate: "no" };
+
+/**
+ * A disabled button only looks and reads as disabled, so that it keeps the focus.
+ * @param {Child} label
+ * @param {() => unknown} action
+ * @param {{ disabled?: boolean, [attribute: string]: unknown }} [props]
+ */
+export function button(label, action, { disabled = false, ...props } = {}) {
+  const onclick = () => void (disabled || action());
+  return h("button", { type: "button", "aria-disabled": disabled, onclick, ...props }, label);
+}
+
+/**
+ * @param {Child} label
+ * @param {boolean} checked
+ * @param {(checked: boolean) => void} set
+ */
+export function toggle(label, checked, set) {
+  return h("label", { class: "toggle" },
+    h("input", { type: "checkbox", role: "switch", checked,
+      onchange: (/** @type {any} */ event) => set(event.target.checked) }), label);
+}
+
+/**
+ * @param {string} label
+ * @param {string} value
+ * @param {string[][]} options each a value, and its label if that differs
+ * @param {(value: string) => void} set
+ */
+export function select(label, value, options, set) {
+  return h("label", { class: "field" }, label,
+    h("select", { value, onchange: (/** @type {any} */ event) => set(event.target.value) },
+      options.map(([option, text]) => h("option", { value: option }, text ?? option))));
+}
+
+/**
+ * A box that scrolls, and so needs a name and the keyboard's focus.
+ * @param {string} label
+ * @param {...Child} children
+ */
+export const scroller = (label, ...children) =>
+  h("div", { class: "scroller", role: "group", tabindex: 0, "aria-label": label }, children);
+
+/**
+ * @param {string} caption
+ * @param {string[]} columns
+ * @param {Child[][]} rows the first cell of each is its header
+ */
+export const table = (caption, columns, rows) => scroller(caption, h("table", null,
+  h("caption", null, caption),
+  h("thead", null, h("tr", null, columns.map((name) => h("th", { scope: "col" }, name)))),
+  h("tbody", null, rows.map(([head, ...cells]) =>
+    h("tr", null, h("th", { scope: "row" }, head), cells.map((cell) => h("td", null, cell)))))));
+
+/** A details element whose content is only built while it is open. */
+export class Disclosure {
+  /** @param {() => void} onToggle */
+  constructor(onToggle, isOpen = false) {
+    this.onToggle = onToggle;
+    this.isOpen = isOpen;
+  }
+
+  /**
+   * @param {string} summary
+   * @param {() => Child} content
+   * @param {object} [props]
+   */
+  render(summary, content, props) {
+    const ontoggle = (/** @type {any} */ event) => {
+      this.isOpen = event.target.open;
+      this.onToggle();
+    };
+    return h("details", { open: this.isOpen, ontoggle, ...props },
+      h("summary", null, summary), this.isOpen && content());
+  }
+}
+
+/**
+ * The Stop button. When it disappears, the focus moves to the first button near it.
+ * @param {Controller} controller
+ */
+export function stopButton(controller, isShown = controller.isBusy,
+  stop = () => controller.stop()) {
+  return h("button", { type: "button", part: "stop", class: "stop", hidden: !isShown,
+    onclick(/** @type {any} */ { target }) {
+      target.closest(".task")?.querySelector("button:not(.stop)")?.focus();
+      stop();
+    } }, controller.hooks.t("run.stop"));
+}
+
+/**
+ * The status line and the alert. Progress is shown but not announced.
+ * @param {Controller} controller
+ */
+export function statusLine({ state, status, alert }, hint = "") {
+  const isBusy = state === "loading" || state === "running";
+  return [
+    h("p", { part: "status", class: "status", "data-state": state },
+      h("span", { class: isBusy && "busy" }, isBusy ? status : state === "idle" && hint),
+      h("span", { role: "status" }, !isBusy && status)),
+    h("div", { part: "alert", class: "alert", role: "alert", hidden: !alert }, alert),
+  ];
+}

@@ -1,0 +1,87 @@
+// A picture that the reader steps through. Its shapes say in which steps they are visible. The
+// course's pages have the markup already; an element builds the same from the engine's drawing.
+
+import { CODE } from "../controls.js";
+import { h } from "../dom.js";
+
+/** @import { DrawnPicture } from "../../runtime/internal.js" */
+/** @import { Translate } from "../types.js" */
+
+/** The key that matches each button. */
+const KEYS = ["Home", "ArrowLeft", "ArrowRight", "End"];
+
+/**
+ * Makes a picture's buttons work, and shows its first step.
+ * @param {Translate} t
+ * @param {Element} figure
+ * @returns {(isPrinting: boolean) => void} shows the last step for printing, or goes back
+ */
+export function enableStepper(t, figure) {
+  const one = (/** @type {string} */ selector) =>
+    /** @type {HTMLElement} */ (figure.querySelector(selector));
+  const sentences = figure.querySelectorAll(".picture-steps li");
+  const buttons = figure.querySelectorAll("button");
+  const steps = sentences.length;
+  let current = 1;
+
+  /** @param {number} step */
+  function show(step) {
+    for (const shape of one("svg").children) {
+      const from = Number(shape.getAttribute("data-from") ?? 1);
+      const to = Number(shape.getAttribute("data-to") ?? steps);
+      shape.classList.toggle("off", step < from || step > to);
+      shape.classList.toggle("came", step === from && from > 1);
+    }
+    one(".picture-place").textContent = t("picture.ui.step", { step, steps });
+    one(".picture-said").textContent = sentences[step - 1]?.textContent ?? "";
+    buttons.forEach((button, i) =>
+      button.setAttribute("aria-disabled", `${step === (i < 2 ? 1 : steps)}`));
+  }
+
+  /** @param {number} index of the button */
+  function go(index) {
+    const step = [1, current - 1, current + 1, steps][index] ?? 0;
+    if (step < 1 || step > steps || step === current) return;
+    figure.toggleAttribute("data-forward", step === current + 1); // only then do shapes move
+    show(current = step);
+    // A phone shows only part of a tall picture.
+    (figure.querySelector(".came") ?? one("svg > *")).scrollIntoView({ block: "nearest" });
+  }
+
+  buttons.forEach((button, i) => Object.assign(button, { disabled: false, onclick: () => go(i) }));
+  one(".picture-buttons").onkeydown = (event) => {
+    const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+    if (!KEYS.includes(key) || altKey || ctrlKey || metaKey || shiftKey) return;
+    event.preventDefault();
+    go(KEYS.indexOf(key));
+  };
+  show(current);
+  return (isPrinting) => show(isPrinting ? steps : current);
+}
+
+/**
+ * @param {Translate} t
+ * @param {DrawnPicture} picture
+ */
+export function stepperView(t, { name, width, height, steps, shapes }) {
+  const caption = t(`picture.${name}.caption`);
+  const shapeViews = shapes.map(([tag, text, ...list]) => h(tag, Object.fromEntries(
+    list.flatMap((key, i) => i % 2 ? [] : [[key, list[i + 1]]])), text));
+  const buttons = [["first", "|←"], ["back"], ["next"], ["last", "→|"]].map(([key, icon]) => {
+    const label = t(`picture.ui.${key}`);
+    return h("button", { type: "button", "aria-label": icon && label }, icon ?? label);
+  });
+  const mount = (/** @type {Element} */ figure) => enableStepper(t, figure);
+  return h("figure", { class: "picture", key: shapes, mount }, h("figcaption", null, caption),
+    h("div", { class: "picture-body" },
+      h("svg", { viewBox: `0 0 ${width} ${height}`, width, height, role: "img",
+        "aria-label": caption, ...CODE }, shapeViews),
+      h("div", { class: "picture-way" }, h("div", { class: "picture-bar" },
+        h("div", { class: "picture-buttons", role: "group",
+          "aria-label": t("picture.ui.controls", { caption }) }, buttons),
+        h("p", { class: "picture-step", "aria-live": "polite", "aria-atomic": true },
+          h("span", { class: "picture-place" }), " · ", h("span", { class: "picture-said" })))),
+      h("details", { class: "picture-steps" }, h("summary", null, t("picture.ui.all")),
+        h("ol", null, steps.map(({ word, values }) =>
+          h("li", null, t(`picture.${word}`, values)))))));
+}

@@ -1,0 +1,52 @@
+// Explains the engine's errors to the reader.
+
+import { toPlain } from "../runtime/error.js";
+
+/** @import { PlainError } from "../runtime/internal.js" */
+/** @import { Translate } from "./types.js" */
+
+/**
+ * Returns the most specific message key for an error.
+ * @param {PlainError} error
+ */
+function keyOf({ code, detail: { status, missing, opaque, type, url = "" } }) {
+  const isFile = url.startsWith("file:");
+  if (code === "network" && isFile) return "disk";
+  if (code === "network" && opaque) return "sandbox";
+  if (code === "http" && status === 404) return "missing";
+  if (code === "worker-forbidden" && missing) return "worker-policy";
+  if (code === "worker-failed" && type) return "worker-type";
+  if (code === "policy" && missing === "'wasm-unsafe-eval'") return "wasm-policy";
+  return code;
+}
+
+/**
+ * Returns what went wrong, and what to do about it.
+ * @param {Translate} t
+ * @param {unknown} thrown
+ */
+export const errorText = (t, thrown) => plainText(t, toPlain(thrown));
+
+/**
+ * @param {Translate} t
+ * @param {PlainError} error
+ */
+function plainText(t, error) {
+  const { url = "", limitMs = 0 } = error.detail;
+  const values = { ...error.detail, message: error.message, seconds: limitMs / 1000,
+    file: url.replace(/[?#].*$/, "").replace(/^.*\//, "") };
+  return t(`error.${keyOf(error)}`, values) || t("error.failed", values);
+}
+
+/**
+ * Explains why the engine runs on the main thread; "" if it has a worker.
+ * @param {Translate} t
+ * @param {{ rung: string | null, reasons: PlainError[] } | null} engine
+ */
+export function mainThreadNotice(t, engine) {
+  if (engine?.rung !== "main") return "";
+  // A forbidden blob is not the cause if the worker's own file failed first.
+  const reason = engine.reasons.find(({ code }) => code !== "worker-forbidden")
+    ?? engine.reasons[0];
+  return reason ? t("error.main-thread", { reason: plainText(t, reason) }) : "";
+}

@@ -1,0 +1,182 @@
+// Arranges the playground's views, and draws its toolbar and panels.
+
+import { callFiles } from "../../runtime/calls.js";
+import { bytesView } from "../batch-view.js";
+import {
+  CODE, Disclosure, button, scroller, select, statusLine, stopButton,
+} from "../controls.js";
+import { differenceView } from "../difference.js";
+import { h } from "../dom.js";
+import { EmbedPanel, copyBox, download } from "../export.js";
+import { SWEEPS } from "../sweeps/sweeps.js";
+import { actionsView } from "./actions.js";
+import { editorView } from "./editor.js";
+import { shareLink } from "./persistence.js";
+import { pictureView } from "./picture.js";
+import { append } from "./script.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Playground } from "./playground.js" */
+/** @import { Source } from "./source.js" */
+
+/** The transcript shows only the end of a long run. */
+const MAX_TRANSCRIPT = 50_000;
+const MAX_CAPTION_LINES = 12;
+
+export class Layout {
+  /** @param {Playground} playground */
+  constructor(playground) {
+    const { context, t } = playground;
+    this.playground = playground;
+    this.t = t;
+    this.transcriptPanel = new Disclosure(context.update);
+    this.sharePanel = new Disclosure(context.update);
+    this.downloadPanel = new Disclosure(context.update);
+    this.embedPanel = new EmbedPanel(context.update);
+    this.exporter = context.addController();
+    /** @type {{ script: string, list: Awaited<ReturnType<typeof callFiles>> } | null} */
+    this.files = null;
+    /** @type {number | null} the position of the selected byte */
+    this.byte = null;
+    /** @type {Record<string, () => Child>} */
+    this.sweeps = {};
+  }
+
+  /** @param {Source} source */
+  render({ controls, views, goal }) {
+    const { t, playground } = this;
+    const { context, model, difference, warning, steps, cursor } = playground;
+    const shows = (/** @type {string} */ name) => views.includes(name);
+    const has = (/** @type {string} */ name) => controls.includes(name);
+    const selection = { selected: playground.selected, select: playground.select.bind(playground) };
+    const transcript = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
+      steps?.slice(0, cursor).map(({ text }) => text).join("\n").slice(-MAX_TRANSCRIPT)));
+    const isLive = ["picture", "script", "transcript"].some(shows);
+    return [
+      h("div", { class: "alert", role: "alert", hidden: !warning }, warning),
+      isLive && h("div", { class: "playground" },
+        h("div", { class: "task" },
+          goal && h("div", { part: "goal", class: "goal" }, h("b", null, t("play.goal")),
+            h("pre", { translate: "no" }, goal)),
+          shows("picture") && pictureView(t, model, shows("bytes") ? selection : null),
+          h("div", { part: "controls" }, actionsView(playground), this.toolbar(has)),
+          h("div", { class: "feedback" }, statusLine(context.controller, context.hint()),
+            stopButton(context.controller)),
+          shows("picture") && this.caption(),
+          difference && differenceView(t, difference),
+          shows("bytes") && this.bytes()),
+        h("div", { class: "side" },
+          has("examples") && this.gallery(),
+          shows("script") && editorView(playground),
+          shows("transcript") && (shows("picture")
+            ? this.transcriptPanel.render(t("play.transcript"), transcript, { part: "output" })
+            : h("div", { part: "output" }, transcript())),
+          has("share") && this.sharePanel.render(t("play.share"), () =>
+            copyBox(t, t("play.link"), shareLink(location.href, playground.script), 3)),
+          has("download") && this.downloadPanel.render(t("play.download"), () => this.downloads()),
+        )),
+      Object.entries(SWEEPS).map(([name, create]) =>
+        shows(name) && (this.sweeps[name] ??= create(t, context))()),
+      has("embed") && context.course?.embed !== null && this.embedPanel.view(t, context, () => ({
+        script: playground.script, goal, views: views.join(" "), controls: controls.filter((name) =>
+          name !== "embed" && name !== "share").join(" ") || "none" })),
+    ];
+  }
+
+  /** @param {(control: string) => boolean} has */
+  toolbar(has) {
+    const { t, playground } = this;
+    const { script, steps, cursor, playTimer, source } = playground;
+    const isEmpty = script.trim() === "";
+    return h("div", { class: "row toolbar" },
+      has("play") && [
+        button(t(playTimer ? "play.pause" : "play.play"),
+          () => playTimer ? playground.pause() : playground.play(),
+          { part: "run", disabled: isEmpty }),
+        button(t("play.step"), () => {
+          playground.pause();
+          playground.step();
+        }, { disabled: isEmpty }),
+      ],
+      has("undo") && button(t("play.undo"), () => playground.undo(),
+        { disabled: !playground.canUndo }),
+      has("reset") && button(t("play.reset"), () => playground.reset(),
+        { part: "reset", disabled: script === source?.script }),
+      playground.isStepping
+        && h("small", null, t("picture.ui.step", { step: cursor, steps: steps?.length })));
+  }
+
+  /** The transcript of the last step, with each line's actor in a column of its own. */
+  caption() {
+    const lines = this.playground.model.step?.text.trimEnd().split("\n") ?? [];
+    return h("div", { class: "caption", "aria-live": "polite", "aria-atomic": true },
+      lines.slice(0, MAX_CAPTION_LINES).map((line) => {
+        const [, actor, text] = /^ {2}(\S+) +(.*)/.exec(line) ?? [];
+        return actor ? h("p", null, h("b", null, actor), " ", h("span", null, text))
+          : h("pre", { translate: "no" }, line);
+      }), lines.length > MAX_CAPTION_LINES && "…");
+  }
+
+  gallery() {
+    const { t, playground } = this;
+    const { examples } = __KLOG_CONTENT__;
+    const names = Object.keys(examples);
+    return select(t("play.examples"),
+      names.find((name) => examples[name] === playground.script) ?? "",
+      [["", t("play.choose")], ...names.map((name) => [name, t(`example.${name}`) || name])],
+      (name) => {
+        if (!name) return;
+        playground.edit(examples[name] ?? "");
+        playground.play();
+      });
+  }
+
+  bytes() {
+    const { t, playground } = this;
+    const { bytes, selected, end, context } = playground;
+    if (!selected) {
+      return end.batches.length > 0 && h("p", { class: "note" }, t("play.select-batch"));
+    }
+    if (!bytes) return !context.controller.isBusy && h("p", { class: "note" }, t("play.no-bytes"));
+    // flip acts on the last segment, at the end of the script.
+    const canFlip = !playground.isStepping && bytes.file === [...end.segments.keys()].at(-1);
+    const pos = this.byte !== null && this.byte >= bytes.pos
+      && this.byte < bytes.pos + bytes.hex.length / 2 ? this.byte : null;
+    const set = (/** @type {number} */ byte) => {
+      this.byte = byte;
+      context.update();
+    };
+    const flip = () => {
+      const isCached = [...end.segments.values()].some(({ size, synced }) => synced < size);
+      const stop = end.broker.up ? [...isCached ? ["fsync"] : [], "crash"] : [];
+      playground.edit(append(playground.script, [...stop, `flip ${pos}`, "restart"].join("\n")));
+      // The batch and this button are about to disappear.
+      /** @type {HTMLElement | null | undefined} */ (
+        context.host.shadowRoot?.querySelector(".live"))?.focus();
+    };
+    return h("div", { part: "bytes", class: "bytes", role: "group", "aria-label": t("play.bytes") },
+      h("p", null, t("bytes.position", bytes), " ", h("code", CODE, bytes.file)),
+      bytesView(t, bytes, canFlip && { pos, set }),
+      canFlip ? h("div", { class: "flip" }, button(t("play.flip"), flip,
+        { disabled: pos === null, class: "primary" }),
+      h("small", null, t(pos === null ? "play.select-byte" : "play.selected-byte", { pos })))
+        : h("p", { class: "note" }, t("play.cannot-flip")));
+  }
+
+  downloads() {
+    const { t, exporter, playground: { script, context } } = this;
+    const list = this.files?.script === script ? this.files.list : null;
+    const prepare = () => exporter.run(async (call) => {
+      this.files = { script, list: await callFiles(context.engine, script, call) };
+      return { state: "idle", words: t("play.files-ready") };
+    });
+    return h("div", { class: "task" },
+      h("div", { class: "row" },
+        button(t("play.download-script"), () => download("scenario.klog", script)),
+        button(t("play.download-files"), prepare), stopButton(exporter)),
+      (list || exporter.state !== "idle") && statusLine(exporter),
+      h("ul", { class: "files" }, list?.map(({ name, data }) => h("li", null,
+        button(name, () => download(name, data), { class: "link", ...CODE }), " ",
+        t("play.size", { size: data.length })))));
+  }
+}

@@ -1,0 +1,261 @@
+// The state of <klog-playground>. It is a script: buttons, undo, links and reloads only change
+// the text, and the engine replays it.
+
+import { callPlay } from "../../runtime/calls.js";
+import { compare } from "../compare.js";
+import { differenceText } from "../difference.js";
+import { translator } from "../i18n.js";
+import { Layout } from "./layout.js";
+import { modelOf } from "./model.js";
+import {
+  checksum, loadScript, readShareLink, saveScript, storagePrefix, withoutShare,
+} from "./persistence.js";
+import { append } from "./script.js";
+import { readSource } from "./source.js";
+
+/** @import { PlayError, PlayResult, PlayStep } from "../../embed/klog.mjs" */
+/** @import { BatchBytes } from "../batch-view.js" */
+/** @import { Difference } from "../compare.js" */
+/** @import { Call, Context, Outcome, View } from "../types.js" */
+/** @import { Batch } from "./model.js" */
+/** @import { Source } from "./source.js" */
+
+const TYPING_MS = 300;
+const STEP_MS = 1200;
+
+/** @implements {View} */
+export class Playground {
+  /** @param {Context} context */
+  constructor(context) {
+    this.context = context;
+    this.t = translator(context.lang);
+    /** @type {Source | null} */
+    this.source = null;
+    this.storageKey = "";
+    this.script = "";
+    /** @type {string[]} earlier scripts, for undo */
+    this.history = [];
+    this.fields = { record: "", acks: "", stage: "answer", batch: "1", bytes: "30" };
+    /** a problem with a link or with storage */
+    this.warning = "";
+
+    /** @type {PlayStep[] | null} of the last script that parsed */
+    this.steps = null;
+    /** @type {PlayError[]} */
+    this.errors = [];
+    /** @type {Difference | null} from the author's expected output */
+    this.difference = null;
+    /** how many steps are shown */
+    this.cursor = Infinity;
+    /** the state at the cursor, and after the last step */
+    this.model = this.end = modelOf([]);
+
+    /** @type {Pick<Batch, "file" | "pos"> | null} */
+    this.selection = null;
+    /** @type {BatchBytes | null} */
+    this.bytes = null;
+    this.typingTimer = 0;
+    this.playTimer = 0;
+    this.layout = new Layout(this);
+  }
+
+  get controls() {
+    return this.source?.controls ?? [];
+  }
+
+  get isStepping() {
+    return this.cursor < (this.steps?.length ?? 0);
+  }
+
+  get selected() {
+    const { file, pos } = this.selection ?? {};
+    return this.model.batches.find((batch) => batch.file === file && batch.pos === pos);
+  }
+
+  /** @param {Call} call */
+  async load({ signal }) {
+    if (this.source) return;
+    const { host, course } = this.context;
+    const source = this.source = await readSource(this.t, host, signal);
+    this.storageKey = `${storagePrefix(course?.scope ?? location.pathname)} `
+      + (host.id || checksum(JSON.stringify({ ...source, expected: null })));
+    this.script = loadScript(this.storageKey) ?? source.script;
+    this.openLink();
+  }
+
+  /** Shows the script of the page's share link. It is only saved once the reader changes it. */
+  openLink() {
+    const script = this.controls.includes("share") ? readShareLink(location.hash) : undefined;
+    if (script === undefined || script === this.script) return;
+    this.warning = script === null ? this.t("play.broken-link") : "";
+    if (script !== null) {
+      this.history.push(this.script);
+      this.script = script;
+      if (this.steps) this.replay();
+    }
+    this.context.update();
+  }
+
+  preloaded() {
+    if (!this.steps) void this.context.run();
+  }
+
+  input() {
+    return { script: this.script };
+  }
+
+  /**
+   * Replaces the script and runs it.
+   * @param {string} script
+   */
+  edit(script) {
+    if (script !== this.script) this.history.push(this.script);
+    this.save(script);
+    this.replay();
+  }
+
+  /**
+   * Takes text from the editor, and runs it when the typing pauses.
+   * @param {string} script
+   */
+  type(script) {
+    if (!this.typingTimer) this.history.push(this.script);
+    this.save(script);
+    window.clearTimeout(this.typingTimer);
+    this.typingTimer = window.setTimeout(() => this.replay(), TYPING_MS);
+  }
+
+  get canUndo() {
+    return this.history.length > 0 || this.script !== this.source?.script && this.script !== "";
+  }
+
+  /** After a reload there is no history, so the last line goes. */
+  undo() {
+    this.save(this.history.pop() ?? this.script.replace(/.*\s*$/, ""));
+    this.replay();
+  }
+
+  reset() {
+    this.selection = null;
+    if (this.source) this.edit(this.source.script);
+  }
+
+  clear() {
+    this.pause();
+  }
+
+  /** @param {string} script */
+  save(script) {
+    this.script = script;
+    const isSaved = saveScript(this.storageKey, script === this.source?.script ? null : script);
+    this.warning = isSaved ? "" : this.t("play.not-saved");
+    if (this.controls.includes("share") && readShareLink(location.hash) !== undefined) {
+      history.replaceState(history.state, "", withoutShare(location.href)); // or a reload undoes it
+    }
+    this.context.update();
+  }
+
+  replay() {
+    window.clearTimeout(this.typingTimer);
+    this.typingTimer = 0;
+    this.pause();
+    this.cursor = Infinity;
+    void this.context.run();
+  }
+
+  /** Shows the next step; after the last one, the first. */
+  step() {
+    this.cursor = this.isStepping ? this.cursor + 1 : 1;
+    if (!this.isStepping && this.cursor > 1) this.pause();
+    if (this.steps && !this.selection) this.moveTo(this.steps);
+    else void this.context.run();
+  }
+
+  play() {
+    this.playTimer = window.setInterval(() =>
+      this.context.controller.isBusy || (this.isStepping ? this.step() : this.pause()), STEP_MS);
+    this.step();
+  }
+
+  pause() {
+    window.clearInterval(this.playTimer);
+    this.playTimer = 0;
+    this.context.update();
+  }
+
+  /** @param {Batch} batch */
+  select(batch) {
+    this.selection = batch === this.selected ? null : batch;
+    this.bytes = null;
+    void this.context.run();
+  }
+
+  /** @param {PlayStep[]} steps */
+  moveTo(steps) {
+    if (steps !== this.steps) this.end = modelOf(steps);
+    this.steps = steps;
+    this.model = this.isStepping ? modelOf(steps.slice(0, this.cursor)) : this.end;
+    this.context.update();
+  }
+
+  /** @param {Call} call */
+  async run(call) {
+    const { script, context: { engine, lang } } = this;
+    const play = (/** @type {string} */ text) => callPlay(engine, text, { lang }, call);
+    const result = await play(script);
+    this.errors = result.errors;
+    if (result.exit !== 2) this.moveTo(result.steps); // a half-typed line keeps the old picture
+    this.bytes = await this.readSelected(play);
+    return { ...result, script, ...await this.judge(script, result, play) };
+  }
+
+  /**
+   * Returns the bytes of the selected batch as they are at the cursor.
+   * @param {(script: string) => Promise<PlayResult>} play
+   */
+  async readSelected(play) {
+    const { selected, steps, cursor } = this;
+    if (!selected || !steps) return this.selection = null;
+    const commands = steps.slice(0, cursor).filter(({ ok }) => ok).map(({ command }) => command);
+    const ask = async (/** @type {string} */ command) =>
+      (await play([...commands, command].join("\n"))).steps.at(-1);
+    const isSelected = (/** @type {{ file: string, pos: number }} */ { file, pos }) =>
+      file === selected.file && pos === selected.pos;
+    // A flip may have changed its offset.
+    const listed = selected.flips.size > 0 ? (await ask("show log"))?.log?.batches : undefined;
+    const offset = listed?.find(isSelected)?.baseOffset ?? selected.baseOffset;
+    const batch = (await ask(`show batch ${offset}`))?.batch;
+    return batch && isSelected(batch) ? batch : null;
+  }
+
+  /**
+   * Marks a run against the author's goal and expected output.
+   * @param {string} script
+   * @param {PlayResult} result
+   * @param {(script: string) => Promise<PlayResult>} play
+   * @returns {Promise<Outcome>}
+   */
+  async judge(script, { errors: [error], bytes }, play) {
+    const { t } = this;
+    const { goal, expected, script: original } = /** @type {Source} */ (this.source);
+    const isComparable = expected !== null && script === original;
+    const difference = this.difference = isComparable ? compare(expected, bytes) : null;
+    if (difference) {
+      return { state: "differs",
+        words: t("play.differs", { position: differenceText(t, difference) }) };
+    }
+    if (error && !isComparable) return { state: "failed", words: t("play.error", error) };
+    if (goal) {
+      const [unmet] = (await play(append(script, goal))).errors;
+      if (!unmet) return { state: "solved", words: t("play.solved") };
+      return { state: "own", words: t(unmet.code === "syntax" ? "play.bad-goal" : "play.unsolved",
+        { ...unmet }) };
+    }
+    if (isComparable) return { state: "same", words: t("play.same", { bytes: bytes.length }) };
+    return { state: "own", words: expected ? t("play.changed") : "" };
+  }
+
+  render() {
+    return this.source && this.layout.render(this.source);
+  }
+}

@@ -1,0 +1,87 @@
+// Edits to a scenario's text. Only the engine parses it; these recognise just enough.
+
+const DISHES = ["tea", "rice", "soup", "mango", "noodles", "coffee"];
+/** The start of a script: comments, blank lines and config lines. */
+const HEADER = /^(?:[ \t]*(?:#.*|config\b.*)?\n)*/i;
+const PRODUCER = /^[ \t]*producer[ \t]+\S+/im;
+
+/**
+ * Normalises line endings, and removes the indentation and blank lines of the surrounding HTML.
+ * @param {string} text
+ */
+export function dedent(text) {
+  const lines = text.replace(/^\s*\n|\s+$/g, "").split(/\r\n?|\n/);
+  const indent = lines.reduce((least, line) =>
+    line.trim() ? Math.min(least, line.search(/\S/)) : least, Infinity);
+  return append("", lines.map((line) => line.slice(indent)).join("\n"));
+}
+
+/**
+ * @param {string} script
+ * @param {string} lines
+ */
+export const append = (script, lines) =>
+  [script, lines].map((text) => text && text.replace(/\n?$/, "\n")).join("");
+
+/**
+ * Spells the reader's text as a record: KEY=VALUE, or a value. Without text, it picks a dish.
+ * @param {string} text
+ * @param {string} script
+ */
+export function recordOf(text, script) {
+  const sends = script.match(/^\s*send\b/gim)?.length ?? 0;
+  if (text.trim() === "") return DISHES[sends % DISHES.length] ?? "";
+  // The engine takes curly quotes for quotes, so they need an escape.
+  const quote = (/** @type {string} */ word) => /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]*$/u.test(word)
+    ? word : JSON.stringify(word).replace(/[\u201c-\u201f]/g, (mark) =>
+      `\\u${mark.charCodeAt(0).toString(16)}`);
+  const [, key, value = ""] = /^([\p{L}\p{M}\p{N}._-]+)=(.*)$/u.exec(text) ?? [];
+  return key ? `${quote(key)}=${quote(value)}` : quote(text);
+}
+
+/**
+ * A switch that is stored in the script's text.
+ * @typedef {{ get(script: string): boolean, set(script: string, isOn: boolean): string }} Setting
+ */
+
+/**
+ * A switch that is on while a config line has a value for name.
+ * @param {string} name
+ * @param {string} value what switching it on writes
+ * @param {string} pattern the values that count as on
+ * @returns {Setting}
+ */
+function config(name, value, pattern) {
+  const word = (/** @type {string} */ values) =>
+    new RegExp(`^([ \\t]*config\\b[^#\\n]*?)[ \\t]+${name}=${values}`, "gim");
+  return {
+    get: (script) => word(pattern).test(script),
+    set(script, isOn) {
+      const rest = append(script, "").replace(word("\\S*"), "$1")
+        .replace(/^[ \t]*config[ \t]*(#.*)?\n/gim, "");
+      return isOn ? rest.replace(HEADER, `$&config ${name}=${value}\n`) : rest;
+    },
+  };
+}
+
+const fsyncOff = config("fsync", "off", "(off|false|no|0)\\b");
+
+/** @type {Record<string, Setting>} by the names of their controls */
+export const SETTINGS = {
+  "idempotent": {
+    get: (script) => /^[ \t]*producer\b[^#\n]*--idempotent/im.test(script),
+    set(script, isOn) {
+      const rest = append(script, "").replace(/[ \t]+--idempotent\S*/gi, "");
+      if (!isOn) return rest.replace(/^producer app\n/m, "");
+      // The first send needs it, so a producer that is declared later does not count.
+      const first = rest.slice(HEADER.exec(rest)?.[0].length);
+      return first.search(PRODUCER) === 0 ? rest.replace(PRODUCER, "$& --idempotent")
+        : rest.replace(HEADER, "$&producer app --idempotent\n");
+    },
+  },
+  "fsync-setting": {
+    get: (script) => !fsyncOff.get(script),
+    set: (script, isOn) => fsyncOff.set(script, !isOn),
+  },
+  "small-segments": config("segment.bytes", "200", "\\d"),
+};

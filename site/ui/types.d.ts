@@ -1,0 +1,104 @@
+// The contract between an element and the view that it loads on demand.
+
+import type { CallOptions } from "../embed/klog.mjs";
+import type { Engine } from "../runtime/engine.js";
+import type { Controller } from "./controller.js";
+import type { Child } from "./dom.js";
+
+export type Lang = "th" | "en";
+
+/** Returns a message of the catalogue, with its placeholders filled. */
+export type Translate = (key: string, values?: object) => string;
+
+export type State = "idle" | "loading" | "running" | "same" | "own" | "differs" | "solved"
+  | "stopped" | "failed";
+
+/** The result of a task. `words`, the status text, is a released name. */
+export interface Outcome {
+  state: State;
+  words: string;
+}
+
+export type Call = CallOptions & { signal: AbortSignal };
+
+/** What the course's pages tell their elements. */
+export interface Course {
+  /** the site's path and the page's name, which scope saved work */
+  scope: string;
+  /** absolute URLs for "Embed this"; null in the downloads, which have none */
+  embed: { script: string; integrity: string; frame: string } | null;
+  /** the size of the engine; "" if it needs no download */
+  downloadMB: string;
+}
+
+export interface Context {
+  host: HTMLElement & { base: string };
+  lang: Lang;
+  course: Course | null;
+  /** starts the engine if needed */
+  engine: Pick<Engine, "call">;
+  controller: Controller;
+  /** returns a controller for a separate task, with a status line of its own */
+  addController(): Controller;
+  /** calls View.run through the controller */
+  run(): Promise<unknown>;
+  /** discards the result, because its input changed */
+  invalidate(): void;
+  /** what to say while nothing has run */
+  hint(): string;
+  /** schedules a render */
+  update(): void;
+}
+
+export interface View {
+  /** reads the author's input, if that has not been done */
+  load?(call: Call): Promise<void>;
+  /** the engine was started ahead of use */
+  preloaded?(): void;
+  /** the fragment of the page's URL changed */
+  openLink?(): void;
+  /** the detail of the klog-run event */
+  input(): object;
+  run(call: Call): Promise<Outcome>;
+  /** returns the status text for an error that the view shows itself */
+  explain?(error: unknown): string | null;
+  /** returns to the author's input */
+  reset(): void;
+  /** removes the result */
+  clear(): void;
+  /** the fields of the flags, for a demo */
+  flags?(): Child;
+  /** null leaves the author's fallback in place */
+  render(): Child;
+}
+
+export interface Flag {
+  name: string;
+  json: string;
+  kind: "int" | "range" | "bool";
+  golden: string;
+  /** a numeric keyboard is enough */
+  digits: boolean;
+  min: string;
+  max: string;
+}
+
+export interface DemoData {
+  text: Record<Lang, string>;
+  /** lines: the ids of a section's lines, separated by spaces */
+  sections: { id: string; lines: string }[];
+  flags: Flag[];
+  pictures: { name: string; sections: string[] }[];
+}
+
+export type Preset = Partial<Record<"script" | "goal" | "controls" | "views", string>>;
+
+declare global {
+  /** the catalogues, or the part of them that a bundle uses */
+  const __KLOG_MESSAGES__: Record<Lang, Record<string, string>>;
+  const __KLOG_CONTENT__: {
+    demos: Record<string, DemoData>;
+    presets: Record<string, Preset>;
+    examples: Record<string, string>;
+  };
+}
