@@ -1,5 +1,4 @@
-// <klog-demo> in pages of an author's own: such a page, as its author writes it and as its host
-// sends it, and what a reader finds of the element there.
+// Builds and serves an author's page with <klog-demo> on it, and locates the element's controls.
 
 import { createHash } from "node:crypto";
 import { readFileSync, readdirSync } from "node:fs";
@@ -7,6 +6,8 @@ import { resolve } from "node:path";
 
 import { dist } from "./dist.js";
 import { test as base } from "./disk.js";
+import { demoOf } from "./fixture.js";
+import { text } from "./messages.js";
 import { serve } from "./server.js";
 import { typeOf } from "./types.js";
 
@@ -170,42 +171,32 @@ const fixtures = {
 
 export const test = base.extend(fixtures);
 
-/** What the element says, in either language, beside the verdicts of fixture.js. */
-export const words = {
-  en: {
-    run: "Run", stop: "Stop", reset: "Reset", flags: "Flags",
-    stopped: "Stopped. Press Run to start again.", cannotRun: "Can't run.",
-  },
-  th: {
-    run: "Run", stop: "หยุด", reset: "คืนค่า", flags: "flag",
-    stopped: "หยุดแล้ว · กด Run เพื่อเริ่มใหม่", cannotRun: "รันไม่ได้",
-  },
-};
-
 /**
  * One element on a page, as a reader finds it.
  * @param {Page | FrameLocator} root
  * @param {number} [at] which, from 0
- * @param {keyof typeof words} [lang]
+ * @param {"th" | "en"} [lang]
  */
 export function elementOn(root, at = 0, lang = "en") {
   const host = root.locator("klog-demo").nth(at);
-  const says = words[lang];
   return {
+    ...demoOf(host, lang),
     host,
-    run: host.getByRole("button", { name: says.run, exact: true }),
-    stop: host.getByRole("button", { name: says.stop, exact: true }),
-    reset: host.getByRole("button", { name: says.reset, exact: true }),
-    flags: host.getByText(says.flags, { exact: true }).first(),
-    status: host.getByRole("status"),
-    alert: host.getByRole("alert"),
-    /** @param {string | RegExp} flag with dashes */
-    flag: (flag) => host.getByLabel(flag),
+    flags: host.getByText(text(lang, "run.flags"), { exact: true }),
+    /** Returns a property of the element. @param {string} name */
+    read: (name) => host.evaluate((element, key) => element[key], name),
+    /** Sets attributes; null removes one. @param {Record<string, string | null>} attributes */
+    set: (attributes) => host.evaluate((element, entries) => {
+      for (const [name, value] of entries) {
+        if (value === null) element.removeAttribute(name);
+        else element.setAttribute(name, value);
+      }
+    }, Object.entries(attributes)),
   };
 }
 
 /**
- * Keeps what the elements of a page tell by their events, from its beginning on.
+ * Records the elements' events. Returns a function that lists the details of one kind.
  * @param {Page} page
  */
 export async function hear(page) {
@@ -216,9 +207,8 @@ export async function hear(page) {
     for (const name of ["ready", "progress", "run", "result", "error"]) {
       document.addEventListener(`klog-${name}`, (event) => {
         if (!(event instanceof CustomEvent)) return;
-        const { golden, state, code, field, loaded, total, options, text } = event.detail ?? {};
-        heard.push([name, { golden, state, code, field, loaded, total, options,
-          length: text?.length }]);
+        const { golden, state, code, field, loaded, total, options } = event.detail ?? {};
+        heard.push([name, { golden, state, code, field, loaded, total, options }]);
       });
     }
   });
