@@ -85,7 +85,7 @@ func checkComplete(t *testing.T, root string, site map[string][]byte) {
 var tag = regexp.MustCompile(`<[a-z][^>]*>`)
 
 // reference is an attribute of a tag that names a file of the site.
-var reference = regexp.MustCompile(`\s(?:href|src|data-worker|data-wasm)=(?:"([^"]*)"|([^\s>]+))`)
+var reference = regexp.MustCompile(`\s(href|src|data-[a-z-]*(?:worker|wasm))="([^"]*)"`)
 
 func checkLinks(t *testing.T, site map[string][]byte) {
 	for name, data := range site {
@@ -96,7 +96,7 @@ func checkLinks(t *testing.T, site map[string][]byte) {
 		found := 0
 		tags := bytes.Join(tag.FindAll(data, -1), nil)
 		for _, m := range reference.FindAllSubmatch(tags, -1) {
-			target := string(m[1]) + string(m[2])
+			target := string(m[2])
 			if strings.HasPrefix(target, "https://") || strings.HasPrefix(target, "#") ||
 				target == "data:," { // no icon
 				continue
@@ -108,6 +108,9 @@ func checkLinks(t *testing.T, site map[string][]byte) {
 				continue
 			}
 			full := path.Join(path.Dir(name), target)
+			if bytes.HasPrefix(m[1], []byte("data-")) {
+				full = target // scripts resolve these against the site's root
+			}
 			if strings.HasSuffix(target, "/") || target == "" || full == "." || full == ".." {
 				full = path.Join(full, "index.html")
 			}

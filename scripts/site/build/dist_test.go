@@ -211,11 +211,10 @@ func TestWhatIsPutIntoTheShellStaysInItsPlace(t *testing.T) {
 }
 
 func TestPagesOfADiskSaySo(t *testing.T) {
-	d := &diskMaker{builder: &builder{tools: toolchain.Go{Root: "../../.."}, out: output.Files{}}}
-	said := map[page.Medium]string{page.Zip: "lies in this folder", page.Single: "in this one file"}
+	b := &builder{tools: toolchain.Go{Root: "../../.."}}
+	said := map[page.Medium]string{page.Zip: "only from this folder", page.Single: "in this one file"}
 	for medium, words := range said {
-		name := func(string) string { return "x" }
-		pages, err := d.render(medium, name, name, "engine.js")
+		pages, err := b.render(medium, "engine.js")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -223,7 +222,7 @@ func TestPagesOfADiskSaySo(t *testing.T) {
 			if path.Dir(file) != "en" || path.Ext(file) != ".html" {
 				continue
 			}
-			if !bytes.Contains(html, []byte(words)) || bytes.Contains(html, []byte("one server, and")) {
+			if !bytes.Contains(html, []byte(words)) || bytes.Contains(html, []byte("from this server")) {
 				t.Errorf("%s for %q does not say %q", file, medium, words)
 			}
 		}

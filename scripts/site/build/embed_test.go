@@ -19,6 +19,7 @@ var packageNames = []string{
 	"LICENSE", "README.md", "custom-elements.json", "element.d.mts", "integrity.json",
 	"klog-demo.all.js", "klog-demo.js", "klog-demo.mjs", "klog-packed.js", "klog-views.js",
 	"klog-worker.js", "klog.d.mts", "klog.mjs", "klog.wasm", "licenses.txt", "package.json",
+	"klog-demo.bundler.mjs", "klog.bundler.mjs", "klog-views.mjs", "klog-packed.mjs",
 }
 
 // checkEmbed looks at the element and its package in a whole site.
@@ -44,7 +45,7 @@ func checkEmbed(t *testing.T, site map[string][]byte) {
 		}
 	}
 	listed = slices.Sorted(slices.Values(append(listed, npm.PackageFile))) // which npm adds
-	if !slices.Equal(listed, packageNames) {
+	if !slices.Equal(listed, slices.Sorted(slices.Values(packageNames))) {
 		t.Errorf("the package has %q, want %q", listed, packageNames)
 	}
 	for _, to := range append(exported(t, p.Exports), p.Main, p.Types, p.CustomElements) {
@@ -91,7 +92,7 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 		Files   map[string]string
 	}
 	readJSON(t, site[embedDir+integrityFile], &list)
-	if len(list.Files) != 8 || list.Version == "" {
+	if len(list.Files) != 12 || list.Version == "" {
 		t.Errorf("%d files of version %q in %s", len(list.Files), list.Version, integrityFile)
 	}
 	for name, said := range list.Files {
@@ -102,7 +103,7 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 	for _, name := range []string{elementScript, elementModule} {
 		script := string(site[embedDir+name])
 		for file, said := range list.Files {
-			isLate := strings.HasPrefix(file, "klog-views.") || strings.HasPrefix(file, "klog-packed.")
+			isLate := slices.Contains([]string{"klog-views.js", "klog-packed.js"}, withoutHash(file))
 			if isLate && (!strings.Contains(script, file) || !strings.Contains(script, said)) {
 				t.Errorf("%s does not know %s as it is", name, file)
 			}
@@ -111,6 +112,7 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 			}
 		}
 	}
+	const elementAll = "klog-demo.all.js"
 	all := string(site[embedDir+elementAll])
 	for _, other := range []string{"klog-views.", "klog-packed.", "klog-worker."} {
 		if strings.Contains(all, other) {

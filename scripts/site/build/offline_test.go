@@ -144,7 +144,7 @@ func checkOffline(t *testing.T, site map[string][]byte) {
 				continue // no page of the course: it is shown at any address
 			}
 			for _, want := range []string{size, `rel="manifest"`, `rel="apple-touch-icon"`,
-				`data-price-mb="`} {
+				`data-download-mb="`} {
 				if !bytes.Contains(data, []byte(want)) {
 					t.Errorf("%s has no %s", name, want)
 				}

@@ -69,7 +69,9 @@ func (b *builder) engineAssets(wasm, worker string) defines {
 }
 
 // packedWasm returns the chapters' module in the form that a script can hold.
-func (b *builder) packedWasm() string { return base64.StdEncoding.EncodeToString(b.lessonWasm.gzip) }
+func (b *builder) packedWasm() string {
+	return base64.StdEncoding.EncodeToString(b.lessonWasm.gzip)
+}
 
 // The methods below keep their first error in b.err, so that a step can check once.
 

@@ -109,7 +109,8 @@ func (b *Bundler) bundled(entry string, result *api.BuildResult) ([]byte, error)
 		return nil, fmt.Errorf("bundle site/%s:\n%s", entry, strings.Join(messages(all), "\n"))
 	}
 	if len(result.OutputFiles) != 1 {
-		return nil, fmt.Errorf("bundle site/%s: %d files came out, want 1", entry, len(result.OutputFiles))
+		return nil, fmt.Errorf("bundle site/%s: %d files came out, want 1", entry,
+			len(result.OutputFiles))
 	}
 	var meta struct {
 		Inputs map[string]struct{} `json:"inputs"`
@@ -163,9 +164,9 @@ func (b *Bundler) wasmExecPlugin() api.Plugin {
 }
 
 // hostPlugin answers `import {hostOf} from "virtual:host"`: the engine's host with wasm_exec.js as
-// the body of one function, which gives what runtime/host-inline.js exports. It is bundled by itself,
-// so nothing in it refers to anything outside: the text of the function is a worker's script, and a
-// call to it makes the same host in the page.
+// the body of one function, which returns the exports of runtime/host-inline.js. It is bundled
+// separately, so it refers to nothing outside itself: its source text is a worker's script, and
+// calling it creates the same host in the page.
 func (b *Bundler) hostPlugin() api.Plugin {
 	const name, entry = "virtual:host", "runtime/host-inline.js"
 	return api.Plugin{Name: "host", Setup: func(build api.PluginBuild) {

@@ -14,12 +14,12 @@ func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 			const made = () => new (makeGo({console}))().hello();
 			export const makeHost = () => twice(made());
 			export const serve = (scope) => scope(makeHost() + 1);`,
-		"embed/shared.js": `
+		"runtime/shared.js": `
 			class Twice { static factor = 2; }
 			export const twice = (n) => n * Twice.factor;`,
 		"embed/page.js": `
 			import {hostOf} from "virtual:host";
-			import {twice} from "./shared.js";
+			import {twice} from "../runtime/shared.js";
 			console.log(twice(4), hostOf().makeHost());
 			process.stdout.write("(" + hostOf + ")().serve((n) => console.log(n, typeof twice));");`,
 	})
@@ -38,7 +38,7 @@ func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 			t.Fatalf("alone: %s", alone)
 		}
 	}
-	if !b.Inputs["embed/shared.js"] || !b.Inputs["runtime/host-inline.js"] {
+	if !b.Inputs["runtime/shared.js"] || !b.Inputs["runtime/host-inline.js"] {
 		t.Errorf("a part of the host is not among %v", b.Inputs)
 	}
 }
@@ -46,7 +46,7 @@ func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 func TestAHostThatCannotBeBundledSaysWhy(t *testing.T) {
 	b := siteWith(t, map[string]string{
 		"runtime/host-inline.js": "import './missing.js';",
-		"embed/page.js":        `import {hostOf} from "virtual:host"; console.log(hostOf);`,
+		"embed/page.js":          `import {hostOf} from "virtual:host"; console.log(hostOf);`,
 	})
 	_, err := b.Classic("embed/page.js")
 	if err == nil || !strings.Contains(err.Error(), "missing.js") {

@@ -153,7 +153,7 @@ func TestOnlyTheHostedSiteHasTheInspectorAndTheHTTPForm(t *testing.T) {
 		page := renderBody(t, "Text.\n\n## Files {#files}\n\n:::inspector\n\n:::http\n", medium)
 		wants(t, page, `class="part has-heading asks wide"`, `<details class="http-all"`)
 		for piece, onSite := range map[string]bool{"<klog-inspector><p>": true, "data-most": true,
-			"<form": true, "klog dump": false} {
+			`class="http-form"`: true, "klog dump": false} {
 			if got := strings.Contains(page, piece); got != (onSite == (medium == Site)) {
 				t.Errorf("medium %q has %s: %v", medium, piece, got)
 			}

@@ -1,26 +1,14 @@
 package page
 
 import (
-	"os"
 	"strings"
 	"testing"
 )
 
 // TestTheManifestHasTheColoursOfThePages: a program's window begins in the colour of its pages.
 func TestTheManifestHasTheColoursOfThePages(t *testing.T) {
-	template, err := os.ReadFile(siteDir + "/templates/page.html")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !strings.Contains(string(template), `(prefers-color-scheme: light)" content="`+paper+`"`) {
-		t.Errorf("light pages are not of the colour %s", paper)
-	}
-	tokens, err := os.ReadFile(siteDir + "/css/tokens.css")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if !strings.Contains(string(tokens), "--paper: "+paper+";") {
-		t.Errorf("the paper of css/tokens.css is not %s", paper)
+	if light, _ := paperColours(t); light != paper {
+		t.Errorf("the manifest's colour is %s, but --paper in tokens.css is %s", paper, light)
 	}
 }
 
