@@ -1,153 +1,152 @@
-// Objects that a caller gives: read once, before anything is done with them, since to read may
-// run code of the caller's that throws or changes what else was given.
+// Validates option objects. Each is read once, up front, because a getter may throw or modify other
+// arguments.
 
 import { klogError, describe } from "./error.js";
 
 /** @import { CallOptions, LoadOptions } from "../embed/klog.mjs" */
 
-/** @typedef {[allowed: string, isGood: (value: unknown) => boolean]} Rule */
+/** @typedef {[expected: string, isValid: (value: unknown) => boolean]} Rule */
 
 /** @type {Rule} */
 const FUNCTION = ["a function", (value) => typeof value === "function"];
 /** @type {Rule} */
-const LIMIT = ["a number of milliseconds from 0", isCount];
+const DURATION = ["a non-negative number of milliseconds", isNonNegative];
 /** @type {Record<string, Rule>} */
-const CALL = {
+const CALL_RULES = {
   signal: ["an AbortSignal", isSignal],
   onProgress: FUNCTION,
   onPhase: FUNCTION,
-  timeoutMs: LIMIT,
+  timeoutMs: DURATION,
 };
 /** @type {Record<string, Rule>} */
-const LOAD = {
-  wasm: ["the program", () => true], // what else it may be is seen when it is taken
-  wasmSize: ["a number of bytes from 0", isCount],
-  worker: ["an address or false", () => true],
-  timeoutMs: LIMIT,
-  stallMs: LIMIT,
+const LOAD_RULES = {
+  wasm: ["the wasm module", () => true], // validated when it is loaded
+  wasmSize: ["a non-negative number of bytes", isNonNegative],
+  worker: ["a URL or false", () => true],
+  timeoutMs: DURATION,
+  stallMs: DURATION,
   signal: ["an AbortSignal", isSignal],
   onProgress: FUNCTION,
 };
 
 /**
- * Reads the settings of a call.
+ * Validates the options of a call.
  *
- * Errors: a KlogError of code "usage"; its field is the setting that is wrong, or "call".
+ * Errors: KlogError "usage"; `field` is the invalid option, or "call".
  * @param {unknown} call
  * @returns {CallOptions}
  */
 export function readCall(call) {
-  return readSettings(call, "call", "the settings of a call", CALL);
+  return readOptions(call, "call", "the call options", CALL_RULES);
 }
 
 /**
- * Reads the options of loadKlog.
+ * Validates the options of loadKlog.
  *
- * Errors: as readCall, or the field is "options".
+ * Errors: KlogError "usage"; `field` is the invalid option, or "options".
  * @param {unknown} options
  * @returns {LoadOptions}
  */
 export function readLoad(options) {
-  return readSettings(options, "options", "the options of loadKlog", LOAD);
+  return readOptions(options, "options", "the options of loadKlog", LOAD_RULES);
 }
 
 /**
- * @param {unknown} given
+ * @param {unknown} input
  * @param {string} argument
- * @param {string} what
+ * @param {string} label
  * @param {Record<string, Rule>} rules
  */
-function readSettings(given, argument, what, rules) {
-  const entries = entriesOf(given, argument, what);
+function readOptions(input, argument, label, rules) {
+  const entries = plainEntries(input, argument, label);
   for (const [name, value] of entries) {
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
     if (!rule) {
       const known = Object.keys(rules).join(", ");
-      throw klogError("usage", `unknown setting ${JSON.stringify(name)}, known are ${known}`, {},
-        name);
+      throw klogError("usage", `unknown option ${JSON.stringify(name)}: use ${known}`, {}, name);
     }
-    const [allowed, isGood] = rule;
-    if (!isGood(value)) throw klogError("usage", `${name} must be ${allowed}`, {}, name);
+    const [expected, isValid] = rule;
+    if (!isValid(value)) throw klogError("usage", `${name} must be ${expected}`, {}, name);
   }
   return Object.fromEntries(entries);
 }
 
 /**
- * Gives the names and values of a plain object, of any frame, but for those that are undefined.
- * What has a class of its own, a Map or a Date, holds what it holds elsewhere, and would pass
- * for an object without any.
+ * Returns the defined entries of a plain object from any realm. Class instances such as Map and
+ * Date are rejected, because they would look like empty objects.
  *
- * Errors: a KlogError of code "usage"; its field is the argument, or the name whose getter threw.
- * @param {unknown} given
+ * Errors: KlogError "usage"; `field` is the argument, or the property whose getter threw.
+ * @param {unknown} input
  * @param {string} argument
- * @param {string} what
+ * @param {string} label
  * @returns {[string, unknown][]}
  */
-export function entriesOf(given, argument, what) {
-  if (typeof given !== "object" || given === null) {
-    throw klogError("usage", `${what} must be an object`, {}, argument);
+export function plainEntries(input, argument, label) {
+  if (typeof input !== "object" || input === null) {
+    throw klogError("usage", `${label} must be an object`, {}, argument);
   }
-  const object = /** @type {Record<string, unknown>} */ (given);
-  const names = guarded(`${what} can't be read`, argument, () => {
-    const above = Object.getPrototypeOf(object);
-    return above === null || Object.getPrototypeOf(above) === null ? Object.keys(object) : null;
+  const object = /** @type {Record<string, unknown>} */ (input);
+  const names = callUserCode(`${label} can't be read`, argument, () => {
+    const prototype = Object.getPrototypeOf(object);
+    const isPlain = prototype === null || Object.getPrototypeOf(prototype) === null;
+    return isPlain ? Object.keys(object) : null;
   });
   if (names === null) {
-    throw klogError("usage", `${what} must be a plain object; found is ${tagOf(given)}`, {},
+    throw klogError("usage", `${label} must be a plain object, got ${typeName(input)}`, {},
       argument);
   }
   return names.map((name) => /** @type {[string, unknown]} */ (
-    [name, guarded(`${name} can't be read`, name, () => object[name])]))
+    [name, callUserCode(`${name} can't be read`, name, () => object[name])]))
     .filter(([, value]) => value !== undefined);
 }
 
 /**
- * Runs what may run code of the caller's.
+ * Runs a function that may invoke the caller's code.
  *
- * Errors: a KlogError of code "usage" whose cause is what that code threw.
+ * Errors: KlogError "usage", with the thrown value as its `cause`.
  * @template T
- * @param {string} what
+ * @param {string} label
  * @param {string} field
- * @param {() => T} read
+ * @param {() => T} callback
  * @returns {T}
  */
-export function guarded(what, field, read) {
+export function callUserCode(label, field, callback) {
   try {
-    return read();
+    return callback();
   } catch (cause) {
-    throw Object.assign(klogError("usage", `${what}: ${describe(cause)}`, {}, field), { cause });
+    throw Object.assign(klogError("usage", `${label}: ${describe(cause)}`, {}, field), { cause });
   }
 }
 
 /**
- * Says what a value is, in a word that no value can spoil.
+ * Returns a value's type for an error message. Never throws.
  * @param {unknown} value
  */
-export function tagOf(value) {
+export function typeName(value) {
   if (value === null) return "null";
   if (typeof value !== "object") return typeof value;
   try {
     return Object.prototype.toString.call(value);
   } catch {
-    return "an object that can't be read";
+    return "an unreadable object";
   }
 }
 
 /** @param {unknown} value */
-function isCount(value) {
+function isNonNegative(value) {
   return typeof value === "number" && value >= 0;
 }
 
 /**
- * A signal may be of another frame, and no instance of this one's AbortSignal.
+ * Avoids instanceof, which fails for a signal from another realm.
  * @param {unknown} value
  */
 function isSignal(value) {
-  if (tagOf(value) !== "[object AbortSignal]") return false;
+  if (typeName(value) !== "[object AbortSignal]") return false;
   const signal = /** @type {AbortSignal} */ (value);
   try {
     return typeof signal.aborted === "boolean" && typeof signal.addEventListener === "function";
-  } catch { // a proxy's handler throws, or a signal's getter that got a proxy
+  } catch { // a proxy trap threw, or a native getter rejected the proxy
     return false;
   }
 }

@@ -1,15 +1,15 @@
-// The bytes that a caller gives. A view may be of any class and of any frame: what is asked of
-// it goes through the language's own getters, which no subclass can answer for.
+// Reads binary arguments. A view may be a subclass or come from another realm, so it is read
+// through the built-in getters, which cannot be overridden.
 
 import { klogError } from "./error.js";
-import { tagOf } from "./arguments.js";
+import { typeName } from "./arguments.js";
 
-/** What Inspect takes at most: wasm/api has the same limit, and the same words for it. */
-const MOST_BYTES = 2 ** 30;
+/** Inspect's input limit. wasm/api has the same limit and error message. */
+const MAX_BYTES = 2 ** 30;
 
-const typed = Object.getPrototypeOf(Uint8Array.prototype);
-/** Throws on an array that has lost its memory; the getters just say 0 then. */
-const { keys } = typed;
+const typedArrayPrototype = Object.getPrototypeOf(Uint8Array.prototype);
+/** Throws on a detached array, for which the getters just return 0. */
+const { keys } = typedArrayPrototype;
 
 /**
  * @param {object} prototype
@@ -20,26 +20,26 @@ const getter = (prototype, name) => {
   const { get } = Object.getOwnPropertyDescriptor(prototype, name) ?? {};
   return get ?? (() => undefined);
 };
-const ofTyped = [getter(typed, "buffer"), getter(typed, "byteOffset"), getter(typed, "byteLength")];
-const ofData = ["buffer", "byteOffset", "byteLength"].map((name) =>
-  getter(DataView.prototype, name));
-const kindOfTyped = getter(typed, Symbol.toStringTag);
+const VIEW_FIELDS = ["buffer", "byteOffset", "byteLength"];
+const typedArrayGetters = VIEW_FIELDS.map((name) => getter(typedArrayPrototype, name));
+const dataViewGetters = VIEW_FIELDS.map((name) => getter(DataView.prototype, name));
+const typedArrayTag = getter(typedArrayPrototype, Symbol.toStringTag);
 
 /**
- * Gives the bytes of a buffer, or of any view of one, whichever frame made it; null where data
- * is neither, or has lost its memory: it was given away, or shrunk below the view.
+ * Returns a Uint8Array over a buffer or view from any realm. Returns null for other values, and for
+ * a buffer that is detached or has shrunk below the view.
  * @param {unknown} data
  * @returns {Uint8Array | null}
  */
 export function viewOf(data) {
   try {
-    if (kindOfTyped.call(data) !== undefined) {
+    if (typedArrayTag.call(data) !== undefined) {
       keys.call(data);
-      const [buffer, offset, length] = ofTyped.map((get) => get.call(data));
+      const [buffer, offset, length] = typedArrayGetters.map((get) => get.call(data));
       return new Uint8Array(buffer, offset, length);
     }
     const view = ArrayBuffer.isView(data) ? data : new DataView(/** @type {ArrayBuffer} */ (data));
-    const [buffer, offset, length] = ofData.map((get) => get.call(view));
+    const [buffer, offset, length] = dataViewGetters.map((get) => get.call(view));
     return new Uint8Array(buffer, offset, length);
   } catch {
     return null;
@@ -47,25 +47,25 @@ export function viewOf(data) {
 }
 
 /**
- * Copies bytes, so that the caller may go on with them while the call waits for its turn; the
- * copy is moved to a worker.
+ * Copies bytes so that the caller can reuse them while the call is queued. The copy is transferred
+ * to the worker.
  *
- * Errors: a KlogError, its field "bytes"; code "failed" where they are too many.
+ * Errors: a KlogError whose `field` is "bytes"; code "failed" if the input is too large.
  * @param {unknown} data
  */
-export function copyOf(data) {
+export function copyBytes(data) {
   const view = viewOf(data);
   if (view === null) {
     throw klogError("usage", "bytes must be a Uint8Array, another view, or an ArrayBuffer, with "
-      + `its memory; found is ${tagOf(data)}`, {}, "bytes");
+      + `its memory; found is ${typeName(data)}`, {}, "bytes");
   }
-  if (view.length > MOST_BYTES) { // more can't even be posted everywhere
-    throw klogError("failed", `${view.length} bytes are more than the limit of ${MOST_BYTES} `
+  if (view.length > MAX_BYTES) { // some browsers cannot post more
+    throw klogError("failed", `${view.length} bytes are more than the limit of ${MAX_BYTES} `
       + "bytes; klog dump has no limit", {}, "bytes");
   }
   try {
     return view.slice();
   } catch (error) {
-    throw klogError("failed", `no memory for ${view.length} bytes: ${error}`, {}, "bytes");
+    throw klogError("failed", `cannot allocate ${view.length} bytes: ${error}`, {}, "bytes");
   }
 }

@@ -1,8 +1,8 @@
-// The engine's functions as its users call them: options in, the shape of a run out.
+// Typed wrappers for the engine's functions: they validate arguments and parse results.
 
-import { copyOf, viewOf } from "./bytes.js";
+import { copyBytes, viewOf } from "./bytes.js";
 import { klogError } from "./error.js";
-import { entriesOf, guarded, readCall } from "./arguments.js";
+import { plainEntries, callUserCode, readCall } from "./arguments.js";
 
 /** @import { CallOptions, CommandResult, DemoResult } from "../embed/klog.mjs" */
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
@@ -10,16 +10,16 @@ import { entriesOf, guarded, readCall } from "./arguments.js";
 /** @import { DrawnShape } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
-/** @typedef {Pick<Engine, "call">} Caller the engine, or what fetches it first */
+/** @typedef {Pick<Engine, "call">} Caller an engine, or a lazy wrapper around one */
 
-const TYPES = ["string", "number", "bigint", "boolean"];
-/** Half of a character: no UTF-8 holds it, so the engine would get another text. */
+const OPTION_TYPES = ["string", "number", "bigint", "boolean"];
+/** UTF-8 cannot encode a lone surrogate, so the engine would receive different text. */
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
 /**
  * Runs a demo.
  *
- * Errors: a KlogError; code "invalid-option" names the option in its field.
+ * Errors: a KlogError; for "invalid-option", `field` names the option.
  * @param {Caller} engine
  * @param {string} name "produce", "dedup" or "recovery"
  * @param {object} [options]
@@ -27,11 +27,11 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
  * @returns {Promise<DemoResult>}
  */
 export async function callDemo(engine, name, options = {}, call = {}) {
-  const given = checked(options);
-  const how = readCall(call);
-  const { json, bytes, elapsedMs } = await engine.call("demo", [name, given], how);
-  const shape = /** @type {RunShape} */ (parsed(json));
-  return { ...shape, text: textOf(bytes), bytes, elapsedMs };
+  const values = validateOptions(options);
+  const callOptions = readCall(call);
+  const { json, bytes, elapsedMs } = await engine.call("demo", [name, values], callOptions);
+  const shape = /** @type {RunShape} */ (parseJSON(json));
+  return { ...shape, text: decode(bytes), bytes, elapsedMs };
 }
 
 /**
@@ -42,17 +42,18 @@ export async function callDemo(engine, name, options = {}, call = {}) {
  * @returns {Promise<CommandResult>}
  */
 export async function callLine(engine, line, call = {}) {
-  const words = checkedLine(line);
-  const how = readCall(call);
-  const { json, bytes, exit = 0, stderr = "", elapsedMs } = await engine.call("run", [words], how);
-  const shape = /** @type {RunShape | null} */ (parsed(json));
-  return { ...shape, text: textOf(bytes), bytes, exit, stderr, elapsedMs };
+  const args = validateLine(line);
+  const callOptions = readCall(call);
+  const result = await engine.call("run", [args], callOptions);
+  const { json, bytes, exit = 0, stderr = "", elapsedMs } = result;
+  const shape = /** @type {RunShape | null} */ (parseJSON(json));
+  return { ...shape, text: decode(bytes), bytes, exit, stderr, elapsedMs };
 }
 
 /**
- * Tells what is in the bytes of a segment file, as they are when everything else was read.
+ * Inspects a segment file.
  *
- * Errors: a KlogError; its field is "bytes" or names the option that is wrong.
+ * Errors: a KlogError whose `field` is "bytes" or the invalid option.
  * @param {Caller} engine
  * @param {ArrayBufferView | ArrayBufferLike} data
  * @param {object} [options]
@@ -60,21 +61,21 @@ export async function callLine(engine, line, call = {}) {
  * @returns {Promise<InspectResult>}
  */
 export async function callInspect(engine, data, options = {}, call = {}) {
-  const given = checked(options);
-  const how = readCall(call);
-  how.signal?.throwIfAborted();
-  // Last, since what was read before may have run code that changes them.
-  const args = [copyOf(data), given];
-  const answer = await engine.call("inspect", args, how);
-  const { json, bytes, exit = 0, stderr = "", elapsedMs } = answer;
-  const shape = /** @type {DumpShape} */ (parsed(json));
-  return { ...shape, text: textOf(bytes), bytes, exit, stderr, elapsedMs };
+  const values = validateOptions(options);
+  const callOptions = readCall(call);
+  callOptions.signal?.throwIfAborted();
+  // Copy last: a getter in the other arguments may have modified the bytes.
+  const args = [copyBytes(data), values];
+  const result = await engine.call("inspect", args, callOptions);
+  const { json, bytes, exit = 0, stderr = "", elapsedMs } = result;
+  const shape = /** @type {DumpShape} */ (parseJSON(json));
+  return { ...shape, text: decode(bytes), bytes, exit, stderr, elapsedMs };
 }
 
 /**
- * Plays a scenario. A script that does not parse, or whose expectations fail, is no rejection.
+ * Plays a scenario. Parse errors and failed expectations are results, not rejections.
  *
- * Errors: a KlogError; its field is "script" or names the option that is wrong.
+ * Errors: a KlogError whose `field` is "script" or the invalid option.
  * @param {Caller} engine
  * @param {string | ArrayBufferView | ArrayBufferLike} script
  * @param {object} [options]
@@ -82,11 +83,11 @@ export async function callInspect(engine, data, options = {}, call = {}) {
  * @returns {Promise<PlayResult>}
  */
 export async function callPlay(engine, script, options = {}, call = {}) {
-  const given = checked(options);
-  const how = readCall(call);
-  const answer = await engine.call("play", [scriptBytes(script), given], how);
-  const { json, bytes, stderr = "", elapsedMs } = answer;
-  return { .../** @type {PlayShape} */ (parsed(json)), bytes, stderr, elapsedMs };
+  const values = validateOptions(options);
+  const callOptions = readCall(call);
+  const result = await engine.call("play", [scriptBytes(script), values], callOptions);
+  const { json, bytes, stderr = "", elapsedMs } = result;
+  return { .../** @type {PlayShape} */ (parseJSON(json)), bytes, stderr, elapsedMs };
 }
 
 /**
@@ -100,30 +101,29 @@ export async function callPlay(engine, script, options = {}, call = {}) {
 export async function callFiles(engine, script, call) {
   const { json, bytes } = await engine.call("files", [scriptBytes(script)], call);
   let end = 0;
-  return /** @type {{ name: string, size: number }[]} */ (parsed(json)).map(({ name, size }) =>
+  return /** @type {{ name: string, size: number }[]} */ (parseJSON(json)).map(({ name, size }) =>
     ({ name, data: bytes.slice(end, end += size) }));
 }
 
 /**
- * Copies a script, or just enough of a long one for the engine to refuse it.
+ * Copies a script, truncated to one byte over the limit so that the engine still rejects it.
  * @param {unknown} script
  */
 function scriptBytes(script) {
-  const most = 2 ** 20 + 1;
+  const maxLength = 2 ** 20 + 1;
   if (typeof script === "string" && LONE_SURROGATE.test(script)) {
-    throw klogError("usage", "the script holds half of a surrogate pair", {}, "script");
+    throw klogError("usage", "the script contains half of a surrogate pair", {}, "script");
   }
   const bytes = typeof script === "string"
-    ? new TextEncoder().encode(script.slice(0, most)) : viewOf(script);
+    ? new TextEncoder().encode(script.slice(0, maxLength)) : viewOf(script);
   if (!bytes) throw klogError("usage", "the script must be a string or bytes", {}, "script");
-  return new Uint8Array(bytes.subarray(0, most));
+  return new Uint8Array(bytes.subarray(0, maxLength));
 }
 
 /**
- * Makes an experiment of the lessons.
+ * Runs an experiment.
  *
- * Errors: a KlogError; code "usage" where the name is none, "invalid-option" names the option in
- * its field.
+ * Errors: a KlogError; "usage" for an unknown name, or "invalid-option" with the option in `field`.
  * @template {ExperimentName} Name
  * @param {Caller} engine
  * @param {Name} name
@@ -132,17 +132,17 @@ function scriptBytes(script) {
  * @returns {Promise<ExperimentResult<Name>>}
  */
 export async function callExperiment(engine, name, options = {}, call = {}) {
-  if (typeof name !== "string" || LONE_SURROGATE.test(name)) { // which may not even be posted
+  if (typeof name !== "string" || LONE_SURROGATE.test(name)) { // it might not be cloneable
     throw klogError("usage", "the experiment's name must be a string", {}, "name");
   }
-  const given = checked(options);
-  const { json, elapsedMs } = await engine.call("experiment", [name, given], readCall(call));
-  const shape = /** @type {Experiments[Name]["shape"]} */ (parsed(json));
+  const values = validateOptions(options);
+  const { json, elapsedMs } = await engine.call("experiment", [name, values], readCall(call));
+  const shape = /** @type {Experiments[Name]["shape"]} */ (parseJSON(json));
   return { ...shape, elapsedMs };
 }
 
 /**
- * Runs a demo and gives its pictures.
+ * Runs a demo and returns its pictures.
  *
  * Errors: as callDemo.
  * @param {Caller} engine
@@ -152,43 +152,43 @@ export async function callExperiment(engine, name, options = {}, call = {}) {
  * @returns {Promise<DrawnShape>}
  */
 export async function callDraw(engine, name, options = {}, call = {}) {
-  const given = checked(options);
-  const { json } = await engine.call("draw", [name, given], readCall(call));
-  return /** @type {DrawnShape} */ (parsed(json));
+  const values = validateOptions(options);
+  const { json } = await engine.call("draw", [name, values], readCall(call));
+  return /** @type {DrawnShape} */ (parseJSON(json));
 }
 
 /** @param {string | Uint8Array} json */
-function parsed(json) {
-  return JSON.parse(typeof json === "string" ? json : textOf(json));
+function parseJSON(json) {
+  return JSON.parse(typeof json === "string" ? json : decode(json));
 }
 
 /**
- * Refuses a command line that is none.
+ * Validates a command line.
  * @param {unknown} line
  * @returns {string | string[]}
  */
-function checkedLine(line) {
-  const words = guarded("the command line can't be read", "line", () =>
+function validateLine(line) {
+  const args = callUserCode("the command line can't be read", "line", () =>
     typeof line === "string" ? [line] : Array.isArray(line) ? [...line] : [null]);
-  if (!words.every((word) => typeof word === "string")) {
+  if (!args.every((word) => typeof word === "string")) {
     throw klogError("usage", "the command line must be a string or an array of strings");
   }
-  if (words.some((word) => LONE_SURROGATE.test(word))) {
-    throw klogError("usage", "the command line holds half of a surrogate pair");
+  if (args.some((word) => LONE_SURROGATE.test(word))) {
+    throw klogError("usage", "the command line contains half of a surrogate pair");
   }
-  return typeof line === "string" ? line : words;
+  return typeof line === "string" ? line : args;
 }
 
 /**
- * Refuses what would not even reach the engine, or reach it as something else: a function can't
- * be posted to a worker, and a number past 53 bits may not be the one that was meant.
+ * Rejects values that would not reach the engine intact: a function cannot be posted to a worker,
+ * and an unsafe integer may have been rounded. The type and range messages match wasm/bridge.
  * @param {unknown} options
  */
-function checked(options) {
-  const given = entriesOf(options, "options", "options");
-  for (const [name, value] of given) {
+function validateOptions(options) {
+  const entries = plainEntries(options, "options", "options");
+  for (const [name, value] of entries) {
     if (name === "") throw klogError("invalid-option", 'unknown option ""', {}, name);
-    if (!TYPES.includes(typeof value)) {
+    if (!OPTION_TYPES.includes(typeof value)) {
       const type = value === null ? "null" : typeof value;
       throw klogError("invalid-option", `${name} is of type ${type}, allowed is a string, `
         + "a number, a BigInt or a boolean", {}, name);
@@ -199,13 +199,13 @@ function checked(options) {
       {}, name);
     }
     if (LONE_SURROGATE.test(name) || LONE_SURROGATE.test(String(value))) {
-      throw klogError("invalid-option", `${name} holds half of a surrogate pair`, {}, name);
+      throw klogError("invalid-option", `${name} contains half of a surrogate pair`, {}, name);
     }
   }
-  return Object.fromEntries(given); // an option called __proto__ too stays one
+  return Object.fromEntries(entries); // keeps "__proto__" as an ordinary key
 }
 
 /** @param {Uint8Array} bytes */
-function textOf(bytes) {
+function decode(bytes) {
   return new TextDecoder("utf-8", { ignoreBOM: true }).decode(bytes);
 }

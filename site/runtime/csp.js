@@ -1,84 +1,84 @@
-// What a page's policy forbids. Beforehand can be known where a worker may not come from: the
-// page's origin, the policies in its own <meta> elements, a policy in a header once it was broken.
-// That a policy was broken is told by an event, a moment after what it forbids has failed.
+// Content Security Policy checks. A blocked worker can be predicted from the page's origin, its
+// <meta> policies, and header policies that were violated before. The browser reports a violation
+// with an event shortly after the blocked operation fails.
 
 /** @import { ErrorDetail } from "../embed/klog.mjs" */
 
-/** Where worker-src is looked up when it is absent, in this order. */
-const DIRECTIVES = ["worker-src", "child-src", "script-src", "default-src"];
-/** How long the event may take that tells why something failed. */
+/** worker-src and its fallbacks, in order. */
+const WORKER_DIRECTIVES = ["worker-src", "child-src", "script-src", "default-src"];
+/** How long to wait for a violation event after a failure. */
 export const EVENT_MS = 200;
 
-/** @type {Set<string>} policies that showed themselves */
-const learned = new Set();
+/** @type {Set<string>} policies seen in violation events */
+const seenPolicies = new Set();
 
 /**
- * Remembers a policy that a violation told of.
+ * Remembers a policy from a violation event.
  * @param {string} policy
  */
-export function learn(policy) {
-  learned.add(policy);
+export function rememberPolicy(policy) {
+  seenPolicies.add(policy);
 }
 
 /**
- * What is in the way of a worker from a URL, as far as can be known; null: nothing.
+ * Returns why a worker cannot start from a URL, or null if no reason is known.
  * @param {string} url absolute
- * @returns {ErrorDetail | null} without a directive where it is the page's address
+ * @returns {ErrorDetail | null} has no directive if the cause is the page's origin
  */
-export function hindrance(url) {
+export function workerBlockReason(url) {
   const { origin, protocol } = new URL(url);
-  const own = globalThis.origin;
+  const pageOrigin = globalThis.origin;
   const isBlob = protocol === "blob:";
-  const from = isBlob ? "blob:" : own;
-  if (![...metaPolicies(), ...learned].every((policy) => allows(policy, url, from))) {
+  const from = isBlob ? "blob:" : pageOrigin;
+  if (![...metaPolicies(), ...seenPolicies].every((policy) => allows(policy, url, from))) {
     return lackOf("worker-src", url);
   }
-  // Browsers refuse other origins' scripts for workers, and file: counts as other.
-  const isOther = own === "null" || origin !== own || protocol === "file:";
-  return !isBlob && isOther ? { url } : null;
+  // Browsers reject cross-origin worker scripts, and treat file: as cross-origin.
+  const isCrossOrigin = pageOrigin === "null" || origin !== pageOrigin || protocol === "file:";
+  return !isBlob && isCrossOrigin ? { url } : null;
 }
 
 /**
- * What a policy's directive would have to have for a file.
+ * Returns the source that a directive needs in order to allow a URL.
  * @param {string} directive
  * @param {string} url
  * @returns {ErrorDetail}
  */
 export function lackOf(directive, url) {
   const { origin, protocol } = new URL(url);
-  const isOwn = origin === globalThis.location?.origin;
-  return { url, directive, missing: protocol === "blob:" ? protocol : isOwn ? "'self'" : origin };
+  const source = origin === globalThis.location?.origin ? "'self'" : origin;
+  return { url, directive, missing: protocol === "blob:" ? protocol : source };
 }
 
 /**
- * Listens for a policy that forbids to fetch a file, until it is asked: `told` gives what the
- * policy lacks, null where none has forbidden it.
+ * Listens for a connect-src violation for a URL. `told` resolves to the missing source, or to null
+ * if there was no violation.
  * @param {string} url
  */
 export function watchPolicy(url) {
   /** @type {(detail: ErrorDetail | null) => void} */
-  let tell = () => {};
+  let report = () => {};
   /** @type {Promise<ErrorDetail | null>} */
-  const heard = new Promise((resolve) => {
-    tell = resolve;
+  const violation = new Promise((resolve) => {
+    report = resolve;
   });
-  const listening = new AbortController();
+  const listeners = new AbortController();
   globalThis.addEventListener?.("securitypolicyviolation", (event) => {
     const { disposition, effectiveDirective, blockedURI } = event;
     if (disposition !== "report" && effectiveDirective === "connect-src" && blockedURI === url) {
-      tell(lackOf(effectiveDirective, url));
+      report(lackOf(effectiveDirective, url));
     }
-  }, { signal: listening.signal });
+  }, { signal: listeners.signal });
   return {
     told() {
-      setTimeout(tell, EVENT_MS, null);
-      return heard;
+      setTimeout(report, EVENT_MS, null);
+      return violation;
     },
-    end: () => listening.abort(),
+    end: () => listeners.abort(),
   };
 }
 
-/** The policies that the page's own HTML states. */
+/** The policies in the page's <meta> elements. */
 function metaPolicies() {
   if (typeof document === "undefined") return [];
   /** @type {NodeListOf<HTMLMetaElement>} */
@@ -89,26 +89,26 @@ function metaPolicies() {
 /**
  * @param {string} policy
  * @param {string} url
- * @param {string} own the page's origin, or "blob:"
+ * @param {string} pageSource the page's origin, or "blob:"
  */
-function allows(policy, url, own) {
+function allows(policy, url, pageSource) {
   const directives = new Map(policy.split(";").map((text) => {
     const [name = "", ...sources] = text.trim().toLowerCase().split(/\s+/);
     return [name, sources];
   }));
-  const name = DIRECTIVES.find((directive) => directives.has(directive));
+  const name = WORKER_DIRECTIVES.find((directive) => directives.has(directive));
   if (!name) return true;
-  return (directives.get(name) ?? []).some((source) => matches(source, url, own));
+  return (directives.get(name) ?? []).some((source) => matches(source, url, pageSource));
 }
 
 /**
- * Host sources with wildcards and the like are taken as a yes: the browser decides.
+ * Wildcards and bare hosts count as a match and are left to the browser.
  * @param {string} source
  * @param {string} url
- * @param {string} own
+ * @param {string} pageSource
  */
-function matches(source, url, own) {
-  if (own === "blob:") return source === "blob:";
+function matches(source, url, pageSource) {
+  if (pageSource === "blob:") return source === "blob:";
   if (source === "'self'") return true;
   if (source.startsWith("'") || source === "blob:" || source === "data:") return false;
   if (source.includes("*") || !source.includes("/")) return true;

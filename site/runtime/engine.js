@@ -1,11 +1,10 @@
-// The engine's client: calls that are promises. There is one worker at a time, which lives from
-// one call to the next; calls run one after another; Stop ends the worker and the next call
-// starts a new one.
+// The engine's promise-based client. It keeps one worker alive between calls and runs calls in
+// order. Stopping terminates the worker; the next call starts a new one.
 
 import { fromPlain, isKlogError, klogError, describe } from "./error.js";
 import { startWorker } from "./worker-fallback.js";
 import { loadModule } from "./loader.js";
-import { LONGEST_MS, STALL_MS } from "./stall-timeout.js";
+import { MAX_DELAY_MS, STALL_MS } from "./stall-timeout.js";
 import { watchPolicy } from "./csp.js";
 import { joinSignals, rejectOn, whenAborted } from "./signals.js";
 import { ProgressReporter } from "./progress.js";
@@ -13,23 +12,23 @@ import { ProgressReporter } from "./progress.js";
 /** @import { FromHost, Link, Method, PlainError } from "./internal.js" */
 /** @import { Program, RawAnswer, ToHost } from "./internal.js" */
 /** @import { CallOptions, Rung } from "../embed/klog.mjs" */
-/** @import { Ways } from "./worker-fallback.js" */
+/** @import { WorkerOptions } from "./worker-fallback.js" */
 
 /**
- * Where it may run: with neither workerURL nor source only in this context.
- * @typedef {Pick<Ways, "workerURL" | "source" | "fetchScript" | "makeHost">} Places
+ * Where the engine may run. Without workerURL and source, it runs on the current thread.
+ * @typedef {Pick<WorkerOptions, "workerURL" | "source" | "fetchScript" | "makeHost">} WorkerSources
  */
 /**
- * @typedef {object} Settings
+ * @typedef {object} EngineSettings
  * @property {Program} program
- * @property {(signal: AbortSignal) => Promise<WebAssembly.Module>} [getModule] gives the program
- *   where it can't be fetched; not asked again once it has given it
- * @property {number} [steps] what a call may do in this context, in calls of its file system: it
- *   can't be stopped there while it computes; 0, the default: as much as it likes
- * @property {number} [timeoutMs] for calls that set none of their own
- * @property {number} [stallMs] no byte for so long, and loading fails; 0: no limit
+ * @property {(signal: AbortSignal) => Promise<WebAssembly.Module>} [getModule] supplies the module
+ *   where it cannot be fetched; not called again after it succeeds
+ * @property {number} [steps] maximum file system operations per call on the current thread, where a
+ *   call cannot be interrupted; 0 (the default) for no limit
+ * @property {number} [timeoutMs] default call timeout
+ * @property {number} [stallMs] loading fails after this long without data; 0 for no limit
  */
-/** @typedef {Places & Settings} EngineOptions */
+/** @typedef {WorkerSources & EngineSettings} EngineOptions */
 
 /** @typedef {{ link: Link, version: string }} Session */
 /** @typedef {RawAnswer & { elapsedMs: number }} Answer */
@@ -38,10 +37,10 @@ import { ProgressReporter } from "./progress.js";
 export class Engine {
   /** @param {EngineOptions} options */
   constructor({
-    program, getModule, steps = 0, timeoutMs = 0, stallMs = STALL_MS, ...places
+    program, getModule, steps = 0, timeoutMs = 0, stallMs = STALL_MS, ...sources
   }) {
-    /** @private @type {Ways} */
-    this.ways = { ...places, closed: new Map(), stallMs };
+    /** @private @type {WorkerOptions} */
+    this.workerOptions = { ...sources, skip: new Map(), stallMs };
     /** @private */
     this.program = program;
     /** @private */
@@ -52,23 +51,23 @@ export class Engine {
     this.timeoutMs = timeoutMs;
     /** @private @type {Session | null} */
     this.session = null;
-    /** @private @type {Promise<unknown>} what was asked for last */
-    this.last = Promise.resolve();
-    /** @private how many calls have been made and not answered */
+    /** @private @type {Promise<unknown>} tail of the call queue */
+    this.queue = Promise.resolve();
+    /** @private number of unsettled calls */
     this.pending = 0;
-    /** @private ends what is under way, whatever it is */
+    /** @private aborts every pending call */
     this.stopping = new AbortController();
     /** @private */
     this.nextID = 1;
   }
 
-  /** Where the engine runs now; null while it does not. */
+  /** The worker strategy in use, or null if the engine is not running. */
   get rung() {
     return this.session?.link.rung ?? null;
   }
 
   /**
-   * Why it runs on no better rung.
+   * Why the preferred strategies failed.
    * @returns {PlainError[]}
    */
   get reasons() {
@@ -76,92 +75,90 @@ export class Engine {
   }
 
   /**
-   * Starts the engine unless it runs, and gives its version.
+   * Starts the engine if needed and returns its version.
    *
-   * Errors: a KlogError that says what is missing; the signal's reason. The next call tries
-   * everything anew.
+   * Errors: a KlogError, or the signal's reason. The next call retries from scratch.
    * @param {CallOptions} [call]
    * @returns {Promise<string>}
    */
   start(call = {}) {
-    return this.inTurn(call, async (signal, reporter) => {
-      const { version } = await this.opened(reporter, signal);
-      reporter.throwIfFaulty();
+    return this.enqueue(call, async (signal, reporter) => {
+      const { version } = await this.connect(reporter, signal);
+      reporter.throwIfFailed();
       return version;
     });
   }
 
   /**
-   * Calls a function of the engine, after all calls made before, and starts the engine where it
-   * does not run.
+   * Queues a call to an engine function, starting the engine if needed.
    *
-   * Errors: what start says; what the function rejects with; code "usage" when a callback threw,
-   * "failed" when the call can't be sent; code "worker-died", "timeout" or "stopped", after which
-   * the next call starts a new worker; the signal's reason.
+   * Errors: those of start and of the function; "usage" if a callback threw; "failed" if the call
+   * cannot be sent; "worker-died", "timeout" or "stopped", after which the next call starts a new
+   * worker; the signal's reason.
    * @param {Method} method
    * @param {unknown[]} args
    * @param {CallOptions} [call]
    * @returns {Promise<Answer>}
    */
   call(method, args, call = {}) {
-    return this.inTurn(call, async (signal, reporter) => {
-      const { link } = await this.opened(reporter, signal);
+    return this.enqueue(call, async (signal, reporter) => {
+      const { link } = await this.connect(reporter, signal);
       reporter.phase("running");
-      signal.throwIfAborted(); // by that callback
-      return this.ask(link, { method, args, limitMs: call.timeoutMs ?? this.timeoutMs }, reporter,
-        signal);
+      signal.throwIfAborted(); // onPhase may have aborted
+      const limitMs = call.timeoutMs ?? this.timeoutMs;
+      return this.invoke(link, { method, args, limitMs }, reporter, signal);
     });
   }
 
-  /** Ends the worker; calls under way reject with code "stopped". */
+  /** Terminates the worker. Pending calls reject with code "stopped". */
   stop() {
     this.stopping.abort(klogError("stopped", "the engine was stopped"));
     this.stopping = new AbortController();
-    this.drop();
+    this.disconnect();
   }
 
   /** @private */
-  drop() {
+  disconnect() {
     this.session?.link.close();
     this.session = null;
   }
 
   /**
-   * Leaves the engine alone until the next call; should it die meanwhile, that one starts anew.
+   * Watches an idle link, so that the next call reconnects if the worker dies.
    * @private
    * @param {Link} link
    */
-  rest(link) {
-    link.listen({ message: () => {}, died: () => this.drop() });
+  watchIdle(link) {
+    link.listen({ message: () => {}, died: () => this.disconnect() });
   }
 
   /**
-   * Runs `work` when everything asked for before it is done.
+   * Runs `work` after all earlier calls have settled.
    * @private
    * @template T
    * @param {CallOptions} call
    * @param {(signal: AbortSignal, reporter: ProgressReporter) => Promise<T>} work
    * @returns {Promise<T>}
    */
-  async inTurn(call, work) {
-    const either = joinSignals(call.signal, this.stopping.signal);
+  async enqueue(call, work) {
+    const combined = joinSignals(call.signal, this.stopping.signal);
     const reporter = new ProgressReporter(call);
     try {
       if (this.pending > 0) reporter.phase("waiting");
     } catch (error) {
-      either.release();
+      combined.release();
       throw error;
     }
     this.pending++;
-    const turn = this.last.then(() => {
-      either.signal.throwIfAborted();
-      return work(either.signal, reporter);
+    const task = this.queue.then(() => {
+      combined.signal.throwIfAborted();
+      return work(combined.signal, reporter);
     });
-    this.last = turn.catch(() => {}).finally(() => {
+    this.queue = task.catch(() => {}).finally(() => {
       this.pending--;
-      either.release();
+      combined.release();
     });
-    return Promise.race([turn, rejectOn(either.signal)]);
+    return Promise.race([task, rejectOn(combined.signal)]);
   }
 
   /**
@@ -170,17 +167,17 @@ export class Engine {
    * @param {AbortSignal} signal
    * @returns {Promise<Session>}
    */
-  async opened(reporter, signal) {
-    // A makeshift is given up as soon as what it stood in for may be there again.
-    if (this.reasons.some(({ code }) => code !== "worker-forbidden")) this.drop();
+  async connect(reporter, signal) {
+    // Drop a fallback that was caused by a transient failure, to retry the preferred strategy.
+    if (this.reasons.some(({ code }) => code !== "worker-forbidden")) this.disconnect();
     if (this.session) return this.session;
     reporter.phase("loading");
-    signal.throwIfAborted(); // by that callback
-    const link = await startWorker(this.ways, signal);
+    signal.throwIfAborted(); // onPhase may have aborted
+    const link = await startWorker(this.workerOptions, signal);
     try {
       const version = await this.open(link, reporter, signal);
       this.program.fresh = false;
-      this.rest(link);
+      this.watchIdle(link);
       this.session = { link, version };
       return this.session;
     } catch (error) {
@@ -191,16 +188,16 @@ export class Engine {
   }
 
   /**
-   * Has the program loaded and started at the link's end, and gives its version. Once compiled
-   * it is kept, so that no later worker need fetch it. Only a worker from its own file loads it
-   * itself: it may have another policy than this context, and no other has a better way.
+   * Loads and starts the wasm module on the host and returns its version. The compiled module is
+   * cached for later workers. Only a "url" worker fetches the module itself, because only it can
+   * have a different CSP from this context.
    * @private
    * @param {Link} link
    * @param {ProgressReporter} reporter
    * @param {AbortSignal} signal
    */
   async open(link, reporter, signal) {
-    const { program, getModule, ways: { stallMs } } = this;
+    const { program, getModule, workerOptions: { stallMs } } = this;
     if (getModule) {
       program.module ??= await Promise.race([getModule(signal), rejectOn(signal)]);
     } else if (link.rung !== "url") {
@@ -209,127 +206,125 @@ export class Engine {
         ? { ...loading, onProgress: (progress) => reporter.progress(progress) } : loading);
     }
     const steps = link.rung === "main" ? this.steps : 0;
-    // The other end has the same limit and says more; this one is for an end that is not there.
-    const message = await exchange(link, { type: "open", program, stallMs, steps }, {
+    // The host has its own stall timeout with a better error; this one catches a dead host.
+    const message = await sendRequest(link, { type: "open", program, stallMs, steps }, {
       signal, reporter, limitMs: 2 * stallMs,
-      isAnswer(message) {
+      isReply(message) {
         if (message.type === "program") program.module ??= message.module;
         return message.type === "open" || message.type === "shut";
       },
     });
-    if (message.type === "shut") throw await cause(fromPlain(message.error), String(program.url));
-    if (message.type !== "open") throw klogError("worker-failed", "no answer to open");
+    if (message.type === "shut") throw await diagnose(fromPlain(message.error), `${program.url}`);
+    if (message.type !== "open") throw klogError("worker-failed", "unexpected reply to open");
     return message.version;
   }
 
   /**
-   * Sends a call and waits for its answer. A link that never got the call, or answered it, is as
-   * good as before; one that owes an answer is given up.
+   * Sends a call and waits for the reply. The link stays usable if the call was never sent or was
+   * answered; it is closed if a reply is still outstanding.
    * @private
    * @param {Link} link
-   * @param {{ method: Method, args: unknown[], limitMs: number }} what
+   * @param {{ method: Method, args: unknown[], limitMs: number }} request
    * @param {ProgressReporter} reporter
    * @param {AbortSignal} signal
    * @returns {Promise<Answer>}
    */
-  async ask(link, { method, args, limitMs }, reporter, signal) {
+  async invoke(link, { method, args, limitMs }, reporter, signal) {
     const id = this.nextID++;
-    const answer = exchange(link, { type: "call", id, method, args }, {
-      signal, reporter, limitMs, isAnswer: (message) => "id" in message && message.id === id,
+    const reply = sendRequest(link, { type: "call", id, method, args }, {
+      signal, reporter, limitMs, isReply: (message) => "id" in message && message.id === id,
     });
-    const message = await answer.catch((error) => {
-      this.drop();
+    const message = await reply.catch((error) => {
+      this.disconnect();
       throw error;
     });
-    this.rest(link);
-    if (message.type === "refusal") throw fromPlain(message.error);
-    if (message.type !== "answer") throw klogError("worker-failed", "no answer to a call");
+    this.watchIdle(link);
+    if (message.type === "rejection") throw fromPlain(message.error);
+    if (message.type !== "answer") throw klogError("worker-failed", "unexpected reply to a call");
     return { ...message.answer, elapsedMs: message.elapsedMs };
   }
 }
 
 /**
- * Why the program did not come. Some browsers tell a worker nothing of the policy that forbids it
- * to fetch; they tell the page, for which the policy is the same.
- * @param {Error} error what the other end says
- * @param {string} url the program's
+ * Checks whether a network error was really a CSP violation. Some browsers report violations only
+ * to the page, not to its worker, so this repeats the request from the page.
+ * @param {Error} error the host's error
+ * @param {string} url of the wasm module
  * @returns {Promise<Error>}
  */
-async function cause(error, url) {
-  const isLost = isKlogError(error) && error.code === "network";
-  if (!isLost || typeof document !== "object") return error;
+async function diagnose(error, url) {
+  const isNetworkError = isKlogError(error) && error.code === "network";
+  if (!isNetworkError || typeof document !== "object") return error;
   const policy = watchPolicy(url);
   try {
     await fetch(url, { method: "HEAD" });
     return error;
   } catch {
-    const forbidden = await policy.told();
-    if (!forbidden) return error;
-    return klogError("policy", `${error.message} (the page's policy)`, forbidden);
+    const violation = await policy.told();
+    if (!violation) return error;
+    return klogError("policy", `${error.message} (blocked by the page's CSP)`, violation);
   } finally {
     policy.end();
   }
 }
 
 /**
- * Sends a message and waits for the answer; while bytes of the program come the limit begins
- * anew.
+ * Sends a message and waits for the reply. Download progress restarts the timeout.
  *
- * Throws a KlogError of code "failed" when the message can't be sent: it is too large, or there
- * is no memory for it. Errors: the signal's reason; what the link died of; code "timeout".
+ * Throws KlogError "failed" synchronously if the message cannot be sent (too large, or out of
+ * memory). Rejects with the signal's reason, the link's error, or KlogError "timeout".
  * @param {Link} link
- * @param {ToHost} question
- * @param {object} how
- * @param {AbortSignal} how.signal
- * @param {ProgressReporter} how.reporter
- * @param {(message: FromHost) => boolean} how.isAnswer
- * @param {number} how.limitMs 0: none
+ * @param {ToHost} request
+ * @param {object} options
+ * @param {AbortSignal} options.signal
+ * @param {ProgressReporter} options.reporter
+ * @param {(message: FromHost) => boolean} options.isReply
+ * @param {number} options.limitMs 0 for no timeout
  * @returns {Promise<FromHost>}
  */
-function exchange(link, question, { signal, reporter, isAnswer, limitMs }) {
-  let forget = () => {};
+function sendRequest(link, request, { signal, reporter, isReply, limitMs }) {
+  let cleanup = () => {};
   /** @type {Promise<FromHost>} */
-  const answer = new Promise((resolve, reject) => {
+  const reply = new Promise((resolve, reject) => {
     /** @type {ReturnType<typeof setTimeout> | undefined} */
     let timer;
-    const wait = () => {
+    const restartTimer = () => {
       clearTimeout(timer);
       timer = limitMs > 0 ? setTimeout(() => {
-        done();
+        cleanup();
         reject(klogError("timeout", `no answer within ${limitMs} ms`, { limitMs }));
-      }, Math.min(limitMs, LONGEST_MS)) : undefined;
+      }, Math.min(limitMs, MAX_DELAY_MS)) : undefined;
     };
     const release = whenAborted(signal, () => {
-      done();
+      cleanup();
       reject(signal.reason);
     });
-    const done = () => {
+    cleanup = () => {
       clearTimeout(timer);
       release();
     };
-    forget = done;
-    wait();
+    restartTimer();
     link.listen({
       message(message) {
         if (message.type === "progress") {
-          wait();
+          restartTimer();
           reporter.progress(message);
-        } else if (isAnswer(message)) {
-          done();
+        } else if (isReply(message)) {
+          cleanup();
           resolve(message);
         }
       },
       died(error) {
-        done();
+        cleanup();
         reject(error);
       },
     });
   });
   try {
-    link.post(question);
+    link.post(request);
   } catch (error) {
-    forget();
-    throw klogError("failed", `the engine can't be sent what is asked of it: ${describe(error)}`);
+    cleanup();
+    throw klogError("failed", `cannot send the request to the engine: ${describe(error)}`);
   }
-  return answer;
+  return reply;
 }

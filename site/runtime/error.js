@@ -1,4 +1,4 @@
-// The one error that the engine's users see, and its way across a worker's border.
+// KlogError, the only error type of the API, and its serialization for postMessage.
 
 /** @import { ErrorCode, ErrorDetail, KlogError } from "../embed/klog.mjs" */
 /** @import { PlainError } from "./internal.js" */
@@ -7,7 +7,7 @@
 const NAME = "KlogError";
 
 /**
- * Makes a KlogError.
+ * Creates a KlogError.
  * @param {ErrorCode} code
  * @param {string} message
  * @param {ErrorDetail} [detail]
@@ -20,35 +20,35 @@ export function klogError(code, message, detail = {}, field = undefined) {
 }
 
 /**
- * Says whether a value is a KlogError, wherever it was made.
+ * Reports whether a value is a KlogError, whichever script created it.
  * @param {unknown} value
  * @returns {value is KlogError}
  */
 export function isKlogError(value) {
   try {
     return value instanceof Error && value.name === NAME && "code" in value;
-  } catch { // a proxy that was revoked
+  } catch { // revoked proxy
     return false;
   }
 }
 
 /**
- * Gives the words of what was thrown, which may be anything.
+ * Formats any thrown value. Never throws.
  * @param {unknown} thrown
  */
 export function describe(thrown) {
   try {
     return thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   } catch {
-    return "what has no words";
+    return "unprintable value";
   }
 }
 
 /**
- * Gives what was thrown, whatever it is, in a form that survives postMessage. The error made
- * by Go has no detail; one made by the browser has no code of ours.
+ * Serializes any thrown value for postMessage. Errors from Go have no `detail`, and browser errors
+ * have no KlogError code.
  * @param {unknown} thrown
- * @param {ErrorCode} [code] of an error that has none
+ * @param {ErrorCode} [code] default for other errors
  * @returns {PlainError}
  */
 export function toPlain(thrown, code = "failed") {

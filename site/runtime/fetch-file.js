@@ -1,10 +1,10 @@
-// Fetches a small file, and tells apart the ways in which static hosts fail.
+// Fetches a small file and classifies the failures of static hosts.
 
 import { watchPolicy } from "./csp.js";
 import { isKlogError, klogError } from "./error.js";
 import { STALL_MS, StallTimeout } from "./stall-timeout.js";
 
-/** Hosts with a fallback page send it, with status 200, for a file that is missing. */
+/** Detects the fallback page that some hosts send, with status 200, for a missing file. */
 export const HTML = /^\s*<[!?a-z]/i;
 
 /**
@@ -20,16 +20,16 @@ export async function fetchFile(url, signal, cache = "default") {
   try {
     const response = await fetch(url, { signal: stall.signal, cache });
     const { ok, status } = response;
-    if (!ok) throw klogError("http", `${url} answers with HTTP status ${status}`, { url, status });
+    if (!ok) throw klogError("http", `${url} returned HTTP status ${status}`, { url, status });
     const bytes = new Uint8Array(await response.arrayBuffer());
     if (!HTML.test(new TextDecoder().decode(bytes.subarray(0, 256)))) return bytes;
     throw klogError("html", `${url} is an HTML page`, { url });
   } catch (error) {
     stall.signal.throwIfAborted();
     if (isKlogError(error)) throw error;
-    const forbidden = await policy.told();
-    throw klogError(forbidden ? "policy" : "network", `${url} cannot be fetched`,
-      forbidden ?? { url });
+    const violation = await policy.told();
+    throw klogError(violation ? "policy" : "network", `${url} cannot be fetched`,
+      violation ?? { url });
   } finally {
     policy.end();
     stall.dispose();

@@ -1,54 +1,54 @@
-// The global object that the Go program gets: what wasm_exec.js and syscall/js ask for, and
-// nothing that leads to the page.
+// A sandboxed global object for Go: what wasm_exec.js and syscall/js need, with no access to the
+// page.
 
-/** Enough of what a dying program wrote to say why. */
-const KEPT_OUTPUT = 4096;
+/** Enough trailing output to explain a crash. */
+const MAX_OUTPUT_LENGTH = 4096;
 
 /**
- * @typedef {object} OwnGlobal
- * @property {Record<string, unknown>} own hand this to makeGo
- * @property {() => string} output what the program wrote to standard output and error, lately
- * @property {() => void} stop no timer of the program fires from now on
+ * @typedef {object} GoGlobal
+ * @property {Record<string, unknown>} globals pass this to makeGo
+ * @property {() => string} output the most recent stdout and stderr
+ * @property {() => void} stop cancels all of Go's timers
  */
 
 /**
- * Makes a global object for one Go program.
- * @param {(error: unknown) => void} onCrash called when the program throws while no call of
- *   ours is on the stack: in a timer of its own
- * @returns {OwnGlobal}
+ * Creates the global object for one Go instance.
+ * @param {(error: unknown) => void} onCrash called when Go throws inside one of its own timers,
+ *   where no caller can catch it
+ * @returns {GoGlobal}
  */
-export function makeOwnGlobal(onCrash) {
-  const console = makeConsole();
-  const timers = makeTimers(onCrash);
-  const own = {
+export function createGoGlobal(onCrash) {
+  const console = createConsole();
+  const timers = createTimers(onCrash);
+  const globals = {
     Object, Array, Uint8Array, Error, Promise, String, Date, TextEncoder, TextDecoder, crypto,
     performance, console: console.console, fs: console.fs,
-    // wasm_exec.js would make a process of its own where there is none, and a path.
-    process: standIn({ pid: -1, ppid: -1 },
-      (name) => name.endsWith("id") ? -1 : raise(missing(name))),
+    // wasm_exec.js installs its own process and path if these are missing.
+    process: withFallback({ pid: -1, ppid: -1 },
+      (name) => name.endsWith("id") ? -1 : raise(notSupported(name))),
     path: { resolve: (/** @type {string[]} */ ...names) => names.join("/") },
     setTimeout: timers.setTimeout, clearTimeout: timers.clearTimeout,
   };
-  return { own, output: console.output, stop: timers.stop };
+  return { globals, output: console.output, stop: timers.stop };
 }
 
-/** A console and a file system that keep what is written to them, and do nothing else. */
-function makeConsole() {
+/** Creates a console and a file system that only capture output. */
+function createConsole() {
   const decoder = new TextDecoder();
-  let kept = "";
+  let output = "";
   /** @param {string} text */
-  const keep = (text) => {
-    kept = (kept + text).slice(-KEPT_OUTPUT);
+  const append = (text) => {
+    output = (output + text).slice(-MAX_OUTPUT_LENGTH);
   };
-  /** @param {unknown[]} words */
-  const line = (...words) => keep(`${words.join(" ")}\n`);
+  /** @param {unknown[]} args */
+  const log = (...args) => append(`${args.join(" ")}\n`);
   /** @param {number} _fd @param {Uint8Array} bytes */
   const writeSync = (_fd, bytes) => {
-    keep(decoder.decode(bytes, { stream: true }));
+    append(decoder.decode(bytes, { stream: true }));
     return bytes.length;
   };
   const fs = {
-    /** Go asks for the numbers of open's modes at its start, and uses none of them. */
+    /** Go reads the open(2) flags at startup but never uses them. */
     constants: new Proxy({}, { get: () => -1 }),
     writeSync,
     /**
@@ -65,29 +65,29 @@ function makeConsole() {
     },
   };
   return {
-    console: { log: line, warn: line, error: line },
-    fs: standIn(fs, (name, args) => args[args.length - 1](missing(name))),
-    output: () => kept,
+    console: { log, warn: log, error: log },
+    fs: withFallback(fs, (name, args) => args[args.length - 1](notSupported(name))),
+    output: () => output,
   };
 }
 
 /**
- * An object that has every other function too, and one answer for all of those.
- * @param {object} own
- * @param {(name: string, args: any[]) => unknown} answer
+ * Wraps an object so that calls to missing methods go to `fallback`.
+ * @param {object} target
+ * @param {(name: string, args: any[]) => unknown} fallback
  */
-function standIn(own, answer) {
-  return new Proxy(own, {
-    get: (_own, name) => Reflect.get(own, name)
-      ?? ((/** @type {any[]} */ ...args) => answer(String(name), args)),
+function withFallback(target, fallback) {
+  return new Proxy(target, {
+    get: (_target, name) => Reflect.get(target, name)
+      ?? ((/** @type {any[]} */ ...args) => fallback(String(name), args)),
   });
 }
 
 /**
- * The error for a call of a file system that has no files.
+ * Returns the error for an unsupported system call.
  * @param {string} name
  */
-function missing(name) {
+function notSupported(name) {
   return Object.assign(new Error(`there are no files: ${name}`), { code: "ENOSYS" });
 }
 
@@ -100,10 +100,10 @@ function raise(error) {
 }
 
 /**
- * Timers that report what is thrown in them and can all be stopped together.
+ * Creates timers that report exceptions and can be cancelled together.
  * @param {(error: unknown) => void} onCrash
  */
-function makeTimers(onCrash) {
+function createTimers(onCrash) {
   /** @type {Set<ReturnType<typeof setTimeout>>} */
   const pending = new Set();
   return {

@@ -1,32 +1,31 @@
-// Runs the Go program: starts it, calls its functions, notices when it ended, and starts it
-// anew for the next call.
+// Runs the wasm module: starts it, calls its exports, and restarts it on the next call if it exits.
 
 import { klogError } from "./error.js";
-import { makeOwnGlobal } from "./go-global.js";
+import { createGoGlobal } from "./go-global.js";
 
 /** @import { Exports, LessonMethod, MakeGo, Method, RawAnswer } from "./internal.js" */
 
 /**
- * A program that runs.
+ * A running instance of the wasm module.
  * @typedef {object} Instance
  * @property {Exports} exports
- * @property {Promise<never>} ended rejects when the program ends, for whatever reason
+ * @property {Promise<never>} ended rejects when the instance exits or crashes
  * @property {boolean} alive
  * @property {(error: unknown) => void} end
  */
 
 /**
  * @typedef {object} Runtime
- * @property {() => Promise<string>} start starts the program unless it runs; its version
+ * @property {() => Promise<string>} start starts an instance if needed; returns its version
  * @property {(method: Method, args: unknown[]) => Promise<RawAnswer>} call
- * @property {() => void} stop drops the program and its memory
+ * @property {() => void} stop releases the instance and its memory
  */
 
 /**
- * Makes a runtime for a compiled program; nothing runs yet.
+ * Creates a runtime for a compiled module without starting it.
  * @param {WebAssembly.Module} module
  * @param {MakeGo} makeGo
- * @param {number} [steps] what a call may do, in calls of its file system; 0: as much as it likes
+ * @param {number} [steps] maximum file system operations per call; 0 for no limit
  * @returns {Runtime}
  */
 export function makeRuntime(module, makeGo, steps = 0) {
@@ -34,27 +33,27 @@ export function makeRuntime(module, makeGo, steps = 0) {
   let running = null;
 
   /** @returns {Promise<Instance>} */
-  async function alive() {
+  async function ensureRunning() {
     if (!running?.alive) running = await launch(module, makeGo, steps);
     return running;
   }
 
   return {
     async start() {
-      return (await alive()).exports.version;
+      return (await ensureRunning()).exports.version;
     },
     async call(method, args) {
-      const instance = await alive();
+      const instance = await ensureRunning();
       /** @type {Promise<RawAnswer>} */
-      let answer;
+      let result;
       try {
         const name = /** @type {LessonMethod} */ (method);
-        answer = Reflect.apply(instance.exports[name], undefined, args);
+        result = Reflect.apply(instance.exports[name], undefined, args);
       } catch (error) {
-        instance.end(error); // a function of the bridge never throws: the program broke
-        answer = instance.ended;
+        instance.end(error); // bridge functions never throw, so the instance crashed
+        result = instance.ended;
       }
-      return Promise.race([answer, instance.ended]);
+      return Promise.race([result, instance.ended]);
     },
     stop() {
       running?.end(klogError("stopped", "the engine was stopped"));
@@ -64,9 +63,9 @@ export function makeRuntime(module, makeGo, steps = 0) {
 }
 
 /**
- * Starts the program and waits until its functions are there.
+ * Instantiates the module and waits until it has registered its exports.
  *
- * Errors: a KlogError with code "ended" when the program ends instead.
+ * Errors: KlogError "ended" if it exits first.
  * @param {WebAssembly.Module} module
  * @param {MakeGo} makeGo
  * @param {number} steps
@@ -79,8 +78,8 @@ async function launch(module, makeGo, steps) {
   const ended = new Promise((_resolve, reject) => {
     rejectEnded = reject;
   });
-  ended.catch(() => {}); // nobody may be waiting when it happens
-  const { own, output, stop } = makeOwnGlobal((error) => instance.end(error));
+  ended.catch(() => {}); // it may reject while no call is waiting
+  const { globals, output, stop } = createGoGlobal((error) => instance.end(error));
   const exports = /** @type {Exports} */ ({ steps });
   /** @type {Instance} */
   const instance = {
@@ -91,31 +90,32 @@ async function launch(module, makeGo, steps) {
       if (!instance.alive) return;
       instance.alive = false;
       stop();
-      rejectEnded(endOf(error, output()));
+      rejectEnded(exitError(error, output()));
     },
   };
   /** @type {Promise<void>} */
   const ready = new Promise((resolve) => {
     exports.ready = resolve;
   });
-  own.klog = exports;
-  const Go = makeGo(own);
+  globals.klog = exports;
+  const Go = makeGo(globals);
   const go = new Go();
-  go.exit = () => {}; // go.run says so too, when the program's stack is gone
-  const started = await WebAssembly.instantiate(module, go.importObject);
-  go.run(started).then(() => instance.end(null), instance.end);
+  go.exit = () => {}; // go.run also reports the exit, after Go's stack has unwound
+  const wasmInstance = await WebAssembly.instantiate(module, go.importObject);
+  go.run(wasmInstance).then(() => instance.end(null), instance.end);
   await Promise.race([ready, ended]);
   return instance;
 }
 
 /**
- * Says in one line why the program ended.
- * @param {unknown} error what it threw; null when it exited
+ * Returns a one-line error that explains why the instance ended.
+ * @param {unknown} error the thrown value, or null for a normal exit
  * @param {string} output
  */
-function endOf(error, output) {
+function exitError(error, output) {
   if (error instanceof Error && error.name === "KlogError") return error;
-  const last = output.match(/^(?:panic|fatal error): .*$/m)?.[0];
-  const why = last ?? (error === null ? "it exited" : String(error));
-  return klogError(last?.startsWith("panic") ? "panic" : "ended", `the Go program ended: ${why}`);
+  const fatalLine = output.match(/^(?:panic|fatal error): .*$/m)?.[0];
+  const reason = fatalLine ?? (error === null ? "it exited" : String(error));
+  const code = fatalLine?.startsWith("panic") ? "panic" : "ended";
+  return klogError(code, `the wasm module ended: ${reason}`);
 }

@@ -1,16 +1,16 @@
-// The host as it stands inside another script (virtual:host), for a worker made of its text and
-// for the page itself: it gets the program compiled, and has nothing in it that fetches.
+// The host as embedded in another script (virtual:host), for blob workers and the main thread. It
+// receives a compiled module, so it omits the loader.
 
 import { makeGo } from "virtual:wasm-exec";
 
-import { makeHost as hostWith } from "./host.js";
+import { makeHost as makeHostWith } from "./host.js";
 import { serve as serveHost } from "./serve.js";
 
 /** @import { WorkerScope } from "./internal.js" */
 /** @import { Post } from "./host.js" */
 
 /** @param {Post} post */
-export const makeHost = (post) => hostWith(post, makeGo);
+export const makeHost = (post) => makeHostWith(post, makeGo);
 
 /** @param {WorkerScope} scope */
 export const serve = (scope) => serveHost(scope, makeHost);

@@ -1,5 +1,5 @@
-// The engine's side of the border: answers a client's messages with what the Go program says.
-// It is the same in a worker and in the page itself.
+// The host answers the client's messages by calling the wasm module. The same code runs in a worker
+// and on the main thread.
 
 import { klogError, toPlain } from "./error.js";
 import { makeRuntime } from "./go-runtime.js";
@@ -12,16 +12,16 @@ import { makeRuntime } from "./go-runtime.js";
 /** @typedef {{ receive: (message: ToHost) => void, close: () => void }} Host */
 
 /**
- * How often a host that owes an answer wakes up. A worker of WebKitGTK 2.50 sleeps through about
- * one in 500 of WebAssembly's promises, until a timer or a message wakes it.
+ * Wake-up interval while a request is pending. A WebKitGTK 2.50 worker misses about one in 500
+ * WebAssembly promise resolutions until a timer or message wakes it.
  */
 const WAKE_MS = 100;
 
 /**
- * Makes a host of the lessons' program, which answers through `post`.
+ * Creates a host for the lessons' wasm module that replies through `post`.
  * @param {Post} post
  * @param {MakeGo} makeGo
- * @param {typeof loadModule} [load] gets the program, where it does not come compiled
+ * @param {typeof loadModule} [load] loads the module if the client sends no compiled one
  * @returns {Host}
  */
 export function makeHost(post, makeGo, load) {
@@ -29,13 +29,13 @@ export function makeHost(post, makeGo, load) {
 }
 
 /**
- * Makes a host of a program.
+ * Creates a host for any runtime.
  * @param {Post} post
- * @param {(module: WebAssembly.Module, steps: number) => Runtime} runtimeFor
- * @param {typeof loadModule} [load] as makeHost's
+ * @param {(module: WebAssembly.Module, steps: number) => Runtime} createRuntime
+ * @param {typeof loadModule} [load] see makeHost
  * @returns {Host}
  */
-export function makeHostFor(post, runtimeFor, load) {
+export function makeHostFor(post, createRuntime, load) {
   /** @type {Runtime | null} */
   let runtime = null;
   const closing = new AbortController();
@@ -48,10 +48,10 @@ export function makeHostFor(post, runtimeFor, load) {
         signal: closing.signal,
         onProgress: ({ loaded, total }) => post({ type: "progress", loaded, total }),
       });
-      if (!module) throw klogError("ended", "the engine was given no program");
-      runtime = runtimeFor(module, steps);
+      if (!module) throw klogError("ended", "the engine received no wasm module");
+      runtime = createRuntime(module, steps);
       const version = await runtime.start();
-      if (!program.module) give(module);
+      if (!program.module) shareModule(module);
       post({ type: "open", version });
     } catch (error) {
       post({ type: "shut", error: toPlain(error, "ended") });
@@ -59,36 +59,35 @@ export function makeHostFor(post, runtimeFor, load) {
   }
 
   /**
-   * Hands the compiled program over where that can be done, so that the next worker need not
-   * fetch it.
+   * Sends the compiled module to the client, so that the next worker need not fetch it.
    * @param {WebAssembly.Module} module
    */
-  function give(module) {
+  function shareModule(module) {
     try {
       post({ type: "program", module });
-    } catch { /* then each worker has its own */ }
+    } catch { /* not cloneable here: each worker loads its own */ }
   }
 
   /** @param {Extract<ToHost, { type: "call" }>} message */
   async function call({ id, method, args }) {
-    const begun = performance.now();
+    const startTime = performance.now();
     try {
       if (!runtime) throw klogError("ended", "the engine is not open");
       const answer = await runtime.call(method, args);
-      const elapsedMs = performance.now() - begun;
-      const moved = [answer.bytes.buffer];
-      if (typeof answer.json !== "string") moved.push(answer.json.buffer);
-      post({ type: "answer", id, answer, elapsedMs }, moved);
+      const elapsedMs = performance.now() - startTime;
+      const transfer = [answer.bytes.buffer];
+      if (typeof answer.json !== "string") transfer.push(answer.json.buffer);
+      post({ type: "answer", id, answer, elapsedMs }, transfer);
     } catch (error) {
-      post({ type: "refusal", id, error: toPlain(error) });
+      post({ type: "rejection", id, error: toPlain(error) });
     }
   }
 
   return {
     receive(message) {
-      const waking = setInterval(() => {}, WAKE_MS);
-      const answered = message.type === "open" ? open(message) : call(message);
-      answered.finally(() => clearInterval(waking));
+      const wakeTimer = setInterval(() => {}, WAKE_MS);
+      const handled = message.type === "open" ? open(message) : call(message);
+      handled.finally(() => clearInterval(wakeTimer));
     },
     close() {
       closing.abort();

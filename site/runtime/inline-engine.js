@@ -1,5 +1,5 @@
-// The engine of an element. Its worker is made of a part of the element's own script
-// (virtual:host), so that the script's integrity covers it.
+// The engine used by the elements. Its worker is built from part of the element's own script
+// (virtual:host), so that script's integrity hash covers it.
 
 import { Engine } from "./engine.js";
 import { STALL_MS } from "./stall-timeout.js";
@@ -8,30 +8,29 @@ import { STALL_MS } from "./stall-timeout.js";
 /** @import { hostOf } from "virtual:host" */
 
 /**
- * What a run may do in the page itself, counted in calls of its file system: there it can't be
- * stopped while it computes. The longest run that the demos' flags allow makes some hundred.
+ * Maximum file system operations per run on the main thread, where a run cannot be interrupted. The
+ * longest run that the demos' flags allow needs a few hundred.
  */
-export const MAIN_STEPS = 20_000;
+const MAX_MAIN_THREAD_STEPS = 20_000;
 
 /**
  * @typedef {object} InlineOptions
- * @property {typeof hostOf} hostOf the host, whole in the text of a function
+ * @property {typeof hostOf} hostOf a self-contained function that returns the host module
  * @property {Pick<Files, "wasm" | "wasmSize" | "wasmSha256" | "packed">} files
- * @property {string} base where the files are: absolute, with a final slash
- * @property {string | null} workerURL of the worker's own file, absolute: the best rung, which is
- *   tried only where it is of the page's origin; null: it is not tried
- * @property {(signal: AbortSignal) => Promise<WebAssembly.Module>} [getModule] gives the program
- *   where it can't be fetched (klog-packed.mjs); it is not asked again once it has given it
- * @property {number} [timeoutMs] for calls that set none of their own; 0, the default: none
- * @property {number} [stallMs] no byte for so long, and loading fails; 0: no limit
+ * @property {string} base absolute URL of the asset folder, with a trailing slash
+ * @property {string | null} workerURL absolute URL of the worker script, tried first if it is
+ *   same-origin; null to skip it
+ * @property {(signal: AbortSignal) => Promise<WebAssembly.Module>} [getModule] supplies the module
+ *   where it cannot be fetched (klog-packed.mjs); not called again after it succeeds
+ * @property {number} [timeoutMs] default call timeout; 0 (the default) for none
+ * @property {number} [stallMs] loading fails after this long without data; 0 for no limit
  */
 
 /**
- * Makes an engine; nothing is fetched or started before its first call. It has one worker at a
- * time, calls run one after another, and `stop` ends them all.
+ * Creates an engine. Nothing is fetched or started before the first call.
  *
- * In the page itself (`rung` is "main") a run that does too much ends with a KlogError "budget",
- * and `reasons` say why there is no worker.
+ * On the main thread (`rung` is "main"), a run that exceeds MAX_MAIN_THREAD_STEPS rejects with
+ * KlogError "budget", and `reasons` explains why there is no worker.
  * @param {InlineOptions} options
  */
 export function makeEngine({
@@ -39,10 +38,10 @@ export function makeEngine({
 }) {
   const url = new URL(files.wasm, base).href;
   return new Engine({
-    workerURL: workerURL !== null && isOwn(workerURL) ? workerURL : null,
+    workerURL: workerURL !== null && isSameOrigin(workerURL) ? workerURL : null,
     source: workerSource(hostOf),
     makeHost: hostOf().makeHost,
-    steps: MAIN_STEPS,
+    steps: MAX_MAIN_THREAD_STEPS,
     program: { url, size: files.wasmSize, sha256: files.wasmSha256, module: null, fresh: false },
     ...getModule && { getModule },
     timeoutMs, stallMs,
@@ -50,16 +49,16 @@ export function makeEngine({
 }
 
 /**
- * Returns the script of a worker that serves the host.
+ * Returns the source of a worker that serves the host.
  * @param {typeof hostOf} host
  */
 export const workerSource = (host) => `"use strict";(${host})().serve(self)`;
 
 /**
- * Says whether a worker may come from an address: browsers take none from another origin.
+ * Browsers only start workers from same-origin URLs.
  * @param {string} url
  */
-function isOwn(url) {
+function isSameOrigin(url) {
   const { origin, protocol } = new URL(url);
   return protocol !== "file:" && origin === globalThis.origin;
 }

@@ -1,8 +1,8 @@
-// Types that modules of this folder share with each other and with nobody else.
+// Internal types of the runtime. They are not part of the published API.
 
 import type { ErrorCode, ErrorDetail, Progress, Rung } from "../embed/klog.mjs";
 
-/** An error as it crosses between a worker and its page. */
+/** An error serialized for postMessage. */
 export interface PlainError {
   name: string;
   code: ErrorCode;
@@ -11,34 +11,34 @@ export interface PlainError {
   detail: ErrorDetail;
 }
 
-/** What an element needs besides its own script: names of files in one folder. */
+/** The assets that an element loads, as file names in one folder. */
 export interface Files {
-  /** the worker's own file, for a page of the same origin */
+  /** the worker script, for same-origin pages */
   worker: string;
   wasm: string;
-  /** in bytes, not packed */
+  /** uncompressed size in bytes */
   wasmSize: number;
-  /** in hexadecimal */
+  /** hex-encoded */
   wasmSha256: string;
-  /** what shows and judges runs */
+  /** the script that renders and verifies runs */
   views: string;
-  /** as in an integrity attribute, here and below */
+  /** a Subresource Integrity hash, like packedIntegrity */
   viewsIntegrity: string;
-  /** the program in a script, where nothing can be fetched */
+  /** the wasm module embedded in a script, for pages that cannot fetch */
   packed: string;
   packedIntegrity: string;
-  /** of the package */
+  /** the package version */
   version: string;
 }
 
-/** The program: its place, or itself. */
+/** The wasm module: its URL, or the compiled module. */
 export interface Program {
   url: string | null;
   size: number;
-  /** of its bytes, in hexadecimal; absent: whatever comes is taken */
+  /** hex-encoded checksum; if absent, the download is not verified */
   sha256?: string;
   module: WebAssembly.Module | null;
-  /** do not take it from the HTTP cache: what came last time was no good */
+  /** bypass the HTTP cache, because the last download was bad */
   fresh: boolean;
 }
 
@@ -47,20 +47,20 @@ export type ToHost =
   | { type: "call"; id: number; method: Method; args: unknown[] };
 
 export type FromHost =
-  | { type: "up"; lifeline?: string }
+  | { type: "up"; lockName?: string }
   | ({ type: "progress" } & Progress)
   | { type: "program"; module: WebAssembly.Module }
   | { type: "open"; version: string }
   | { type: "shut"; error: PlainError }
   | { type: "answer"; id: number; answer: RawAnswer; elapsedMs: number }
-  | { type: "refusal"; id: number; error: PlainError };
+  | { type: "rejection"; id: number; error: PlainError };
 
-/** The functions of the lessons' program. */
+/** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "files" | "inspect" | "draw" | "experiment";
-/** What is called: one of those, the function of the HTTP API, or one of the inspector. */
+/** An export of the lessons' module, the HTTP API or the inspector. */
 export type Method = LessonMethod | "fetch" | "report" | "batches" | "batch";
 
-/** What the Go program's functions resolve with. */
+/** The result of an exported Go function. */
 export interface RawAnswer {
   json: string | Uint8Array<ArrayBuffer>;
   bytes: Uint8Array;
@@ -68,7 +68,7 @@ export interface RawAnswer {
   stderr?: string;
 }
 
-/** The functions that the Go program puts on its own global object. */
+/** The functions that Go registers on its global object. */
 export interface Exports {
   demo(name: string, options: object): Promise<RawAnswer>;
   run(line: string | readonly string[]): Promise<RawAnswer>;
@@ -79,17 +79,17 @@ export interface Exports {
   experiment(name: string, options: object): Promise<RawAnswer>;
   version: string;
   ready?: () => void;
-  /** the host's, for the program: a limit for each call, in calls of its file system; 0: none */
+  /** set by the host: maximum file system operations per call; 0 for no limit */
   steps?: number;
 }
 
-/** A way to an engine: one worker, or the engine in this very context. */
+/** A connection to a host, in a worker or on the current thread. */
 export interface Link {
   rung: Rung;
-  /** why the rungs before this one were of no use */
+  /** why the preferred strategies failed */
   reasons: PlainError[];
   post(message: ToHost): void;
-  /** one listener at a time */
+  /** replaces the previous listener */
   listen(listener: LinkListener): void;
   close(): void;
 }
@@ -99,24 +99,24 @@ export interface LinkListener {
   died(error: Error): void;
 }
 
-/** The class that wasm_exec.js makes. */
+/** The Go class of wasm_exec.js. */
 export interface GoProgram {
   importObject: WebAssembly.Imports;
   exit: (code: number) => void;
   run(instance: WebAssembly.Instance): Promise<void>;
 }
 
-export type MakeGo = (own: object) => new () => GoProgram;
+export type MakeGo = (globals: object) => new () => GoProgram;
 
-/** What worker.js uses of its global scope; the library for pages has no type for it. */
+/** The parts of a worker's global scope in use; TypeScript's DOM library has no type for it. */
 export interface WorkerScope {
   addEventListener(type: "message", listener: (event: MessageEvent<ToHost>) => void): void;
   postMessage(message: FromHost, transfer?: Transferable[]): void;
 }
 
-/** A demo's pictures, as the engine draws them of a run of its own. */
+/** A demo's pictures, which the engine draws from a separate run. */
 export interface DrawnShape {
-  /** the flags are those of the golden output */
+  /** whether the flags match those of the golden output */
   golden: boolean;
   pictures: DrawnPicture[];
 }
@@ -126,6 +126,6 @@ export interface DrawnPicture {
   width: number;
   height: number;
   steps: { word: string; values: Record<string, string | number | boolean> }[];
-  /** each an element's name, its text, and its attributes, names and values in turn */
+  /** SVG elements: tag name, text, then alternating attribute names and values */
   shapes: [name: string, text: string, ...attributes: string[]][];
 }

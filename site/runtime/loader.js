@@ -1,5 +1,5 @@
-// Fetches the engine's program once and compiles it, and says what is wrong where that fails:
-// static hosts send wrong types, a page of HTML for a missing file, or half of one.
+// Downloads and compiles the wasm module, and classifies failures: static hosts send wrong content
+// types, HTML pages for missing files, and truncated bodies.
 
 import { throwIfForbidden } from "./wasm-support.js";
 import { klogError } from "./error.js";
@@ -12,35 +12,35 @@ import { receive } from "./read-body.js";
 /** @import { ErrorDetail, Progress } from "../embed/klog.mjs" */
 
 const MAGIC = [0x00, 0x61, 0x73, 0x6d];
-/** Enough to know a page of HTML behind white space or a comment's beginning. */
+/** Enough bytes to recognize HTML after leading whitespace or the start of a comment. */
 const HEAD_BYTES = 64;
 
 /**
- * @typedef {object} Loading
+ * @typedef {object} LoaderOptions
  * @property {(progress: Progress) => void} [onProgress]
  * @property {AbortSignal} [signal]
- * @property {number} [stallMs] no byte for so long, and loading fails; 0: no limit
+ * @property {number} [stallMs] loading fails after this long without data; 0 for no limit
  */
 
 /**
- * Gives the compiled program. It is downloaded at most once, whatever happens.
+ * Returns the compiled module, downloading it at most once.
  *
- * Errors: a KlogError whose code says what came instead; the signal's reason.
+ * Errors: a KlogError whose code classifies the failure; the signal's reason.
  * @param {Program} program
- * @param {Loading} [loading]
+ * @param {LoaderOptions} [options]
  * @returns {Promise<WebAssembly.Module>}
  */
 export async function loadModule(program, { onProgress, signal, stallMs = STALL_MS } = {}) {
   if (program.module) return program.module;
   const url = String(program.url);
   await throwIfForbidden(url);
-  // A browser that checks the bytes itself keeps them to itself until the last has come.
-  const limitMs = checksItself(program) ? 10 * stallMs : stallMs;
+  // With Subresource Integrity, the browser delivers no data until the download is complete.
+  const limitMs = needsSRI(program) ? 10 * stallMs : stallMs;
   const stall = new StallTimeout({ url, total: program.size }, limitMs, signal);
   try {
     return await load(program, url, stall, onProgress);
   } catch (error) {
-    stall.signal.throwIfAborted(); // whatever the fetch made of it, this is why it ended
+    stall.signal.throwIfAborted(); // the abort reason takes precedence over the fetch error
     throw error;
   } finally {
     stall.dispose();
@@ -56,24 +56,24 @@ export async function loadModule(program, { onProgress, signal, stallMs = STALL_
 async function load(program, url, stall, onProgress) {
   const response = await request(program, url, stall.signal);
   if (!response.body) throw klogError("empty", `${url} is empty`, { url, loaded: 0 });
-  let kind = "";
+  let fileType = "";
   const { bytes, error } = await receive(response.body, {
     expected: program.size, stall, onProgress, headBytes: HEAD_BYTES,
     onHead(head) {
-      kind = kindOf(head, url);
+      fileType = sniffType(head, url);
     },
   });
-  if (kind === "empty") {
-    // What is said to be packed and is not, or in another way, ends before its first byte.
+  if (fileType === "empty") {
+    // A body with the wrong Content-Encoding fails before its first byte.
     const detail = { url, loaded: 0, total: program.size };
     if (!error) throw klogError("empty", `${url} is empty`, detail);
     const code = response.headers.has("content-encoding") ? "not-wasm" : "network";
-    throw klogError(code, `${url}: ${textOf(error)}`, { url });
+    throw klogError(code, `${url}: ${messageOf(error)}`, { url });
   }
-  if (kind === "gzip") return compile(await gunzip(bytes), program, url);
+  if (fileType === "gzip") return compile(await gunzip(bytes), program, url);
   if (error || bytes.length < Math.max(program.size, MAGIC.length)) {
     const of = program.size ? ` of ${program.size}` : "";
-    throw klogError("cut-short", `${url} is cut short: ${bytes.length}${of} bytes came`,
+    throw klogError("cut-short", `${url} is cut short: ${bytes.length}${of} bytes`,
       { url, loaded: bytes.length, total: program.size });
   }
   return compile(bytes, program, url);
@@ -88,78 +88,77 @@ async function request(program, url, signal) {
   /** @type {Response} */
   let response;
   const policy = watchPolicy(url);
-  const integrity = checksItself(program)
-    ? `sha256-${base64(bytesOf(program.sha256 ?? ""))}` : ""; // which asks for nothing
+  const integrity = needsSRI(program)
+    ? `sha256-${base64(fromHex(program.sha256 ?? ""))}` : ""; // "" disables the check
   try {
     response = await fetch(url, { signal, cache: program.fresh ? "reload" : "default", integrity });
   } catch (error) {
-    signal.throwIfAborted(); // nothing is to be waited for then
-    const forbidden = await policy.told();
-    const message = `${url} cannot be fetched: ${textOf(error)}`;
-    if (forbidden) throw klogError("policy", `${message} (the page's policy)`, forbidden);
-    if (integrity) await throwIfThere(url, signal);
+    signal.throwIfAborted(); // no need to wait for a violation event
+    const violation = await policy.told();
+    const message = `${url} cannot be fetched: ${messageOf(error)}`;
+    if (violation) throw klogError("policy", `${message} (blocked by the page's CSP)`, violation);
+    if (integrity) await diagnoseSRIFailure(url, signal);
     throw klogError("network", message, isOpaque(url) ? { url, opaque: true } : { url });
   } finally {
     policy.end();
   }
-  throwIfBad(response, url);
+  throwIfNotOK(response, url);
   return response;
 }
 
 /**
- * Tells bytes that the browser refused from those that did not come, which it does not.
+ * Distinguishes an integrity mismatch from a network failure, which fetch reports identically.
  * @param {string} url
  * @param {AbortSignal} signal
  */
-async function throwIfThere(url, signal) {
+async function diagnoseSRIFailure(url, signal) {
   const response = await fetch(url, { method: "HEAD", signal }).catch(() => null);
   signal.throwIfAborted();
   if (!response) return;
-  throwIfBad(response, url);
-  if (response.headers.get("content-type")?.includes("html")) throw htmlPage(url);
-  throw others(url);
+  throwIfNotOK(response, url);
+  if (response.headers.get("content-type")?.includes("html")) throw htmlError(url);
+  throw checksumError(url);
 }
 
 /**
  * @param {Response} response
  * @param {string} url
  */
-function throwIfBad({ ok, status, body }, url) {
+function throwIfNotOK({ ok, status, body }, url) {
   if (ok) return;
   body?.cancel().catch(() => {});
-  throw klogError("http", `${url} answers with HTTP status ${status}`, { url, status });
+  throw klogError("http", `${url} returned HTTP status ${status}`, { url, status });
 }
 
 /**
- * Says whether the browser has to compare the bytes: only where pages come on https, or from this
- * machine, can a script do that.
+ * Reports whether the browser must verify the checksum: crypto.subtle exists only in secure
+ * contexts (https or localhost).
  * @param {Program} program
  */
-function checksItself({ sha256 }) {
+function needsSRI({ sha256 }) {
   return !!sha256 && !globalThis.crypto?.subtle;
 }
 
 /**
- * Errors: a KlogError "integrity" where bytes are not those of the program.
+ * Throws KlogError "integrity" if the bytes do not match the module's checksum.
  * @param {Uint8Array<ArrayBuffer>} bytes
  * @param {Program} program
  * @param {string} url
  */
 export async function throwIfOthers(bytes, { sha256 }, url) {
   if (!sha256 || !globalThis.crypto?.subtle) return;
-  const sum = await crypto.subtle.digest("SHA-256", bytes);
-  if (base64(new Uint8Array(sum)) !== base64(bytesOf(sha256))) throw others(url);
+  const digest = await crypto.subtle.digest("SHA-256", bytes);
+  if (base64(new Uint8Array(digest)) !== base64(fromHex(sha256))) throw checksumError(url);
 }
 
 /** @param {string} url */
-function htmlPage(url) {
+function htmlError(url) {
   return klogError("html", `${url} is an HTML page, not the wasm module`, { url });
 }
 
 /** @param {string} url */
-function others(url) {
-  return klogError("integrity", `${url} is not the program that is wanted: its SHA-256 differs`,
-    { url });
+function checksumError(url) {
+  return klogError("integrity", `${url} does not match the expected SHA-256 checksum`, { url });
 }
 
 /** @param {Uint8Array} bytes */
@@ -168,13 +167,12 @@ function base64(bytes) {
 }
 
 /** @param {string} hex */
-function bytesOf(hex) {
+function fromHex(hex) {
   return Uint8Array.from(hex.match(/../g) ?? [], (digits) => parseInt(digits, 16));
 }
 
 /**
- * Says whether this context is of no origin, so that a server may give it nothing: a sandboxed
- * frame, or a file.
+ * Reports whether the origin is opaque (a sandboxed frame or a file), so CORS may block requests.
  * @param {string} url
  */
 function isOpaque(url) {
@@ -182,55 +180,55 @@ function isOpaque(url) {
 }
 
 /**
- * Compiles the program while its sum is made. The whole, and not what comes as it comes: browsers
- * compile a function when it is called first, and two readers of one body take longer than that.
+ * Compiles the module while verifying its checksum. Streaming would be slower: browsers compile
+ * functions lazily, and a second reader of the body costs more than it saves.
  * @param {Uint8Array<ArrayBuffer>} bytes
  * @param {Program} program
  * @param {string} url
  */
 async function compile(bytes, program, url) {
   const compiling = WebAssembly.compile(bytes);
-  compiling.catch(() => {}); // other bytes than those wanted are told first
+  compiling.catch(() => {}); // a checksum mismatch takes precedence
   await throwIfOthers(bytes, program, url);
   try {
     return await compiling;
   } catch (error) {
     const detail = { url, loaded: bytes.length };
-    throw klogError("not-wasm", `${url} does not compile: ${textOf(error)}`, detail);
+    throw klogError("not-wasm", `${url} does not compile: ${messageOf(error)}`, detail);
   }
 }
 
 /**
- * Unpacks a body that was packed twice, or packed and not said to be.
- * @param {Uint8Array<ArrayBuffer>} packed
+ * Decompresses a body that was gzipped twice, or sent without Content-Encoding.
+ * @param {Uint8Array<ArrayBuffer>} compressed
  */
-async function gunzip(packed) {
-  if (typeof DecompressionStream !== "function") return packed;
+async function gunzip(compressed) {
+  if (typeof DecompressionStream !== "function") return compressed;
   try {
-    const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));
+    const stream = new Blob([compressed]).stream().pipeThrough(new DecompressionStream("gzip"));
     return new Uint8Array(await new Response(stream).arrayBuffer());
   } catch {
-    return packed; // does not compile, and that is what is said
+    return compressed; // reported later as a compile error
   }
 }
 
 /**
- * What a file is that begins so: a program, one that is packed, or nothing at all.
+ * Detects a file's type from its first bytes: "wasm", "gzip" or "empty".
  *
- * Throws a KlogError where it is something else.
+ * Throws a KlogError for anything else.
  * @param {Uint8Array} head
  * @param {string} url
  */
-function kindOf(head, url) {
+function sniffType(head, url) {
   const { length } = head;
   if (length === 0) return "empty";
   if (head[0] === 0x1f && head[1] === 0x8b) return "gzip";
   if (head.subarray(0, MAGIC.length).every((byte, i) => byte === MAGIC[i])) return "wasm";
-  throw HTML.test(new TextDecoder().decode(head)) ? htmlPage(url)
-    : klogError("not-wasm", `${url} is no WebAssembly program`, { url });
+  throw HTML.test(new TextDecoder().decode(head)) ? htmlError(url)
+    : klogError("not-wasm", `${url} is not a wasm module`, { url });
 }
 
 /** @param {unknown} error */
-function textOf(error) {
+function messageOf(error) {
   return error instanceof Error ? error.message : String(error);
 }

@@ -1,12 +1,12 @@
-// Tells a caller how a call goes.
+// Reports a call's progress to the caller.
 
-import { guarded } from "./arguments.js";
+import { callUserCode } from "./arguments.js";
 
 /** @import { CallOptions, Phase, Progress } from "../embed/klog.mjs" */
 
 /**
- * The callbacks of one call. One that throws ends that call and nothing else: what it threw is
- * kept until the engine can be left as it is, and none is called again.
+ * The callbacks of one call. If one throws, only that call fails: no callback runs again, and the
+ * error is rethrown once the engine is in a consistent state.
  */
 export class ProgressReporter {
   /** @param {CallOptions} call */
@@ -16,31 +16,31 @@ export class ProgressReporter {
     /** @private */
     this.onProgress = onProgress;
     /** @private @type {{ error: unknown } | null} */
-    this.fault = null;
+    this.failure = null;
   }
 
-  /** Somebody wants to know how loading goes. */
+  /** Whether the caller passed onProgress. */
   get hasProgress() {
     return this.onProgress !== undefined;
   }
 
   /**
-   * Errors: a KlogError of code "usage" when the callback threw.
+   * Errors: KlogError "usage" if a callback threw.
    * @param {Phase} phase
    */
   phase(phase) {
-    this.tell("onPhase", () => this.onPhase?.(phase));
-    this.throwIfFaulty();
+    this.notify("onPhase", () => this.onPhase?.(phase));
+    this.throwIfFailed();
   }
 
   /** @param {Progress} progress */
   progress({ loaded, total }) {
-    this.tell("onProgress", () => this.onProgress?.({ loaded, total }));
+    this.notify("onProgress", () => this.onProgress?.({ loaded, total }));
   }
 
-  /** Errors: a KlogError of code "usage" when a callback threw; its field says which. */
-  throwIfFaulty() {
-    if (this.fault) throw this.fault.error;
+  /** Throws KlogError "usage" if a callback threw; `field` names the callback. */
+  throwIfFailed() {
+    if (this.failure) throw this.failure.error;
   }
 
   /**
@@ -48,12 +48,12 @@ export class ProgressReporter {
    * @param {string} name
    * @param {() => void} callback
    */
-  tell(name, callback) {
-    if (this.fault) return;
+  notify(name, callback) {
+    if (this.failure) return;
     try {
-      guarded(`${name} threw`, name, callback);
+      callUserCode(`${name} threw`, name, callback);
     } catch (error) {
-      this.fault = { error };
+      this.failure = { error };
     }
   }
 }

@@ -1,86 +1,86 @@
-// A response's body as it comes, in one piece of memory: a copy of the body for a second reader,
-// or pieces to be joined at the end, cost more time than the compiling.
+// Reads a response body into one buffer. Teeing the stream or joining chunks at the end would take
+// longer than compiling the module.
 
 /** @import { StallTimeout } from "./stall-timeout.js" */
 /** @import { Progress } from "../embed/klog.mjs" */
 
-/** More room than this is made only for bytes that have come. */
-const MOST_EXPECTED = 2 ** 24;
-const LEAST_ROOM = 2 ** 16;
+/** The buffer grows past this size only as data arrives. */
+const MAX_INITIAL_CAPACITY = 2 ** 24;
+const MIN_CAPACITY = 2 ** 16;
 
-/** Bytes that grow. */
-class Bytes {
-  /** @param {number} expected how many will come; a guess, 0 where there is none */
+/** A growable byte buffer. */
+class ByteBuffer {
+  /** @param {number} expected estimated size, or 0 if unknown */
   constructor(expected) {
-    const room = Math.min(Math.max(expected, LEAST_ROOM), MOST_EXPECTED);
+    const capacity = Math.min(Math.max(expected, MIN_CAPACITY), MAX_INITIAL_CAPACITY);
     /** @private */
-    this.room = new Uint8Array(room);
+    this.buffer = new Uint8Array(capacity);
     this.length = 0;
   }
 
   /** @param {Uint8Array} chunk */
-  add(chunk) {
+  append(chunk) {
     const length = this.length + chunk.length;
-    if (length > this.room.length) {
-      const larger = new Uint8Array(Math.max(length, 2 * this.room.length));
-      larger.set(this.all);
-      this.room = larger;
+    if (length > this.buffer.length) {
+      const larger = new Uint8Array(Math.max(length, 2 * this.buffer.length));
+      larger.set(this.contents);
+      this.buffer = larger;
     }
-    this.room.set(chunk, this.length);
+    this.buffer.set(chunk, this.length);
     this.length = length;
   }
 
-  /** What has come, until the next is added. */
-  get all() {
-    return this.room.subarray(0, this.length);
+  /** A view of the contents, valid until the next append. */
+  get contents() {
+    return this.buffer.subarray(0, this.length);
   }
 }
 
 /**
- * What came of a body.
- * @typedef {object} Received
+ * The bytes received, and the error that interrupted them.
+ * @typedef {object} ReadResult
  * @property {Uint8Array<ArrayBuffer>} bytes
- * @property {unknown} error null when the body came to its end
+ * @property {unknown} error null if the body was read completely
  */
 
 /**
- * Receives a response's body to its end, counts it, and shows its first bytes early.
+ * Reads a body to its end, reporting progress and exposing its first bytes early.
  * @param {ReadableStream<Uint8Array>} body
- * @param {object} how
- * @param {number} how.expected bytes
- * @param {StallTimeout} how.stall
- * @param {number} how.headBytes how many of the first are shown
- * @param {(head: Uint8Array) => void} how.onHead called once, with fewer when the body has fewer;
- *   where it throws, nothing more is received, and this rejects with that
- * @param {((progress: Progress) => void) | undefined} how.onProgress
- * @returns {Promise<Received>}
+ * @param {object} options
+ * @param {number} options.expected bytes
+ * @param {StallTimeout} options.stall
+ * @param {number} options.headBytes number of bytes to pass to onHead
+ * @param {(head: Uint8Array) => void} options.onHead called once, with fewer bytes if the body is
+ *   shorter; if it throws, reading stops and the promise rejects
+ * @param {((progress: Progress) => void) | undefined} options.onProgress
+ * @returns {Promise<ReadResult>}
  */
 export async function receive(body, { expected, stall, headBytes, onHead, onProgress }) {
   const reader = body.getReader();
-  const bytes = new Bytes(expected);
+  const bytes = new ByteBuffer(expected);
   /** @type {unknown} */
   let error = null;
-  let isShown = false;
-  const show = () => {
-    isShown = true;
-    onHead(bytes.all.subarray(0, headBytes));
+  let headSent = false;
+  const sendHead = () => {
+    headSent = true;
+    onHead(bytes.contents.subarray(0, headBytes));
   };
   try {
     for (;;) {
-      const { done, value } = await reader.read().catch((fault) => {
-        error = fault;
+      const { done, value } = await reader.read().catch((cause) => {
+        error = cause;
         return { done: true, value: undefined };
       });
       if (done || !value) break;
-      bytes.add(value);
+      bytes.append(value);
       stall.restart(bytes.length);
-      if (!isShown && bytes.length >= headBytes) show();
+      if (!headSent && bytes.length >= headBytes) sendHead();
       onProgress?.({ loaded: bytes.length, total: expected });
     }
-    stall.cancel(); // what is done with them takes as long as it takes
-    if (!isShown) show();
+    stall.cancel(); // processing the bytes has no time limit
+    if (!headSent) sendHead();
   } finally {
-    reader.cancel().catch(() => {}); // of no effect at the end
+    reader.cancel().catch(() => {}); // no-op if the stream has ended
   }
-  return { bytes: bytes.all, error };
+  return { bytes: bytes.contents, error };
 }

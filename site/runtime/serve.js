@@ -1,6 +1,6 @@
-// What makes a worker of a host: it answers by postMessage.
+// Connects a host to a worker's message port.
 
-import { holdLifeline, lifelineName } from "./worker-liveness.js";
+import { holdLivenessLock, uniqueLockName } from "./worker-liveness.js";
 
 /** @import { WorkerScope } from "./internal.js" */
 /** @import { Host, Post } from "./host.js" */
@@ -13,9 +13,9 @@ import { holdLifeline, lifelineName } from "./worker-liveness.js";
 export function serve(scope, makeHost) {
   const host = makeHost((message, transfer = []) => scope.postMessage(message, transfer));
   scope.addEventListener("message", ({ data }) => host.receive(data));
-  // A page can't know otherwise that this script was found, let in by its policy, and runs. With
-  // this it begins to watch, so that from then on no death goes unnoticed.
-  const lifeline = lifelineName();
-  holdLifeline(lifeline).then((isHeld) =>
-    scope.postMessage(isHeld ? { type: "up", lifeline } : { type: "up" }));
+  // Only this message proves to the page that the script loaded and runs. The lock is acquired
+  // first, so that the page can detect the worker's death from then on.
+  const lockName = uniqueLockName();
+  holdLivenessLock(lockName).then((isHeld) =>
+    scope.postMessage(isHeld ? { type: "up", lockName } : { type: "up" }));
 }

@@ -1,51 +1,51 @@
-// Waiting for signals. Node warns its user when a signal gets its eleventh listener, and many
-// calls may wait for the one of a page, or for Stop: each signal gets one, whoever waits for it.
+// AbortSignal helpers. Many calls can wait on one signal, and Node warns at the eleventh listener,
+// so all waiters share a single listener per signal.
 
-/** @type {WeakMap<AbortSignal, { waiting: Set<() => void>, release: () => void }>} */
+/** @type {WeakMap<AbortSignal, { waiters: Set<() => void>, release: () => void }>} */
 const watched = new WeakMap();
 
 /**
- * Calls `act` when a signal is aborted that is not yet.
+ * Calls `callback` when the signal aborts, unless it has already aborted.
  * @param {AbortSignal} signal
- * @param {() => void} act must not throw
- * @returns {() => void} lets go of it
+ * @param {() => void} callback must not throw
+ * @returns {() => void} unsubscribes
  */
-export function whenAborted(signal, act) {
-  const { waiting, release } = watched.get(signal) ?? watch(signal);
-  const own = () => act(); // the same function may wait twice
-  waiting.add(own);
+export function whenAborted(signal, callback) {
+  const { waiters, release } = watched.get(signal) ?? watch(signal);
+  const waiter = () => callback(); // lets the same function subscribe twice
+  waiters.add(waiter);
   return () => {
-    if (waiting.delete(own) && waiting.size === 0) release();
+    if (waiters.delete(waiter) && waiters.size === 0) release();
   };
 }
 
 /** @param {AbortSignal} signal */
 function watch(signal) {
   /** @type {Set<() => void>} */
-  const waiting = new Set();
-  const tell = () => {
-    for (const act of [...waiting]) {
-      if (waiting.has(act)) act();
+  const waiters = new Set();
+  const onAbort = () => {
+    for (const callback of [...waiters]) {
+      if (waiters.has(callback)) callback();
     }
   };
   const release = () => {
-    signal.removeEventListener("abort", tell);
+    signal.removeEventListener("abort", onAbort);
     watched.delete(signal);
   };
-  signal.addEventListener("abort", tell);
-  const entry = { waiting, release };
+  signal.addEventListener("abort", onAbort);
+  const entry = { waiters, release };
   watched.set(signal, entry);
   return entry;
 }
 
 /**
- * A signal that is aborted when either is, and a way to let go of both.
- * @param {AbortSignal | undefined} one
- * @param {AbortSignal} other
+ * Returns a signal that aborts when either input does, and a function that detaches it.
+ * @param {AbortSignal | undefined} first
+ * @param {AbortSignal} second
  */
-export function joinSignals(one, other) {
+export function joinSignals(first, second) {
   const controller = new AbortController();
-  const releases = [one, other].map((source) => {
+  const releases = [first, second].map((source) => {
     if (!source) return () => {};
     const abort = () => controller.abort(source.reason);
     if (source.aborted) abort();

@@ -1,28 +1,28 @@
-// How long loading may stand still: a server that takes a connection and then sends nothing
-// gives no error of its own.
+// Detects stalled downloads. A server that accepts a connection and then sends nothing causes no
+// error by itself.
 
 import { klogError } from "./error.js";
 
 /** @import { ErrorDetail } from "../embed/klog.mjs" */
 
-/** A phone between two cells is quiet for some seconds; one that is quiet for so long is gone. */
+/** Long enough for a phone to switch cells, which takes a few seconds. */
 export const STALL_MS = 30_000;
-/** A longer delay than this fires at once. */
-export const LONGEST_MS = 2 ** 31 - 1;
+/** setTimeout fires immediately for longer delays. */
+export const MAX_DELAY_MS = 2 ** 31 - 1;
 
-/** Watches one file come, and gives it up when no byte has come for too long. */
+/** Aborts a download that receives no data for too long. */
 export class StallTimeout {
   /**
-   * Waits from now on.
-   * @param {ErrorDetail} detail says which file
-   * @param {number} stallMs 0: for ever
-   * @param {AbortSignal} [signal] also ends the waiting
+   * Starts the timer.
+   * @param {ErrorDetail} detail identifies the file
+   * @param {number} stallMs 0 for no limit
+   * @param {AbortSignal} [signal] also aborts the download
    */
   constructor(detail, stallMs, signal) {
     /** @private */
     this.detail = detail;
     /** @private */
-    this.stallMs = Math.min(stallMs, LONGEST_MS);
+    this.stallMs = Math.min(stallMs, MAX_DELAY_MS);
     /** @private */
     this.controller = new AbortController();
     /** @private @type {ReturnType<typeof setTimeout> | undefined} */
@@ -35,14 +35,14 @@ export class StallTimeout {
     this.restart(0);
   }
 
-  /** What to fetch with; aborted with the reason, or with a KlogError of the code "stalled". */
+  /** Pass this to fetch. It aborts with the caller's reason or KlogError "stalled". */
   get signal() {
     return this.controller.signal;
   }
 
   /**
-   * Begins to wait anew.
-   * @param {number} loaded bytes that have come in all
+   * Restarts the timer.
+   * @param {number} loaded total bytes received
    */
   restart(loaded) {
     clearTimeout(this.timer);
@@ -50,18 +50,18 @@ export class StallTimeout {
     this.timer = setTimeout(() => {
       const { detail, stallMs } = this;
       this.controller.abort(klogError("stalled",
-        `${detail.url} stands still: after ${loaded} bytes none came for ${stallMs} ms`,
+        `${detail.url} stalled: after ${loaded} bytes none came for ${stallMs} ms`,
         { ...detail, loaded, limitMs: stallMs }));
     }, this.stallMs);
   }
 
-  /** Everything has come. */
+  /** Stops the timer for good. */
   cancel() {
     clearTimeout(this.timer);
     this.stallMs = 0;
   }
 
-  /** Lets go of the caller's signal too. */
+  /** Stops the timer and detaches from the caller's signal. */
   dispose() {
     this.cancel();
     this.release();

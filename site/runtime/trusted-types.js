@@ -1,5 +1,5 @@
-// Addresses of scripts as a page wants them that has Trusted Types: made by one policy of the
-// page, "kaen-log", which all scripts and all versions of kaen-log on it share.
+// Creates script URLs for pages that enforce Trusted Types. All kaen-log scripts and versions on a
+// page share one policy, "kaen-log".
 
 /** @typedef {(url: string, integrity?: string) => string} Rule */
 /** @typedef {{ createScriptURL: (...args: Parameters<Rule>) => unknown }} Policy */
@@ -9,63 +9,61 @@
  */
 
 const NAME = "kaen-log";
-/** Where the policy is kept, on the page's own factory: a second one of its name is refused. */
-const KEPT = Symbol.for(NAME);
-/** Addresses that stand for a file, or for what was made here. */
+/** Caches the policy on the page's factory, because a duplicate name would be rejected. */
+const POLICY_KEY = Symbol.for(NAME);
+/** Protocols of files, and of blobs created by this page. */
 const PROTOCOLS = ["http:", "https:", "file:", "blob:"];
 
-/** What the page's policy lacks where it refuses ours. */
+/** The error detail for a CSP that does not allow our policy. */
 export const REFUSED = { directive: "trusted-types", missing: NAME };
 
-/** Whether a policy of the page was seen to refuse ours. */
+/** Whether creating our policy has failed. */
 let isRefused = false;
 
 /**
- * Gives a script's address as `new Worker`, a script's src and serviceWorker.register take it:
- * itself where there are no Trusted Types, or where the page's list of policies has not ours. The
- * last is known by trustIsRefused; whoever is given the address says then whether it minds.
+ * Returns a URL for `new Worker`, script.src or serviceWorker.register. It is the plain string if
+ * Trusted Types are unsupported or the CSP disallows our policy (see trustIsRefused); the sink then
+ * decides whether to accept it.
  *
- * Errors: a TypeError for an address of another origin, where there are Trusted Types; but for one
- * whose script is held against its integrity, which is as much as to have it here.
+ * Errors: with Trusted Types, a TypeError for a cross-origin URL without an integrity hash.
  * @param {string} url absolute
- * @param {string} [integrity] "": none
- * @returns {string} for TypeScript, which knows no other; a TrustedScriptURL
+ * @param {string} [integrity] "" for none
+ * @returns {string} really a TrustedScriptURL, which TypeScript has no type for
  */
 export function scriptURL(url, integrity = "") {
-  const policy = policyOfPage();
+  const policy = getPolicy();
   return policy ? /** @type {string} */ (policy.createScriptURL(url, integrity)) : url;
 }
 
-/** Says whether the page's list of policies (trusted-types) was seen to be without ours. */
+/** Reports whether the page's trusted-types directive has rejected our policy. */
 export function trustIsRefused() {
   return isRefused;
 }
 
 /** @returns {Policy | null} */
-function policyOfPage() {
-  /** @type {(Factory & { [KEPT]?: Policy }) | undefined} */
+function getPolicy() {
+  /** @type {(Factory & { [POLICY_KEY]?: Policy }) | undefined} */
   const factory = Reflect.get(globalThis, "trustedTypes");
   if (!factory || isRefused) return null;
-  const kept = factory[KEPT];
-  if (kept) return kept;
+  const cached = factory[POLICY_KEY];
+  if (cached) return cached;
   try {
-    const made = factory.createPolicy(NAME, { createScriptURL: ownURL });
-    Object.defineProperty(factory, KEPT, { value: made });
-    return made;
+    const policy = factory.createPolicy(NAME, { createScriptURL: validateURL });
+    Object.defineProperty(factory, POLICY_KEY, { value: policy });
+    return policy;
   } catch {
-    isRefused = true; // by the list; or there is one of that name which is nobody's
+    isRefused = true; // the CSP disallows the name, or other code has taken it
     return null;
   }
 }
 
 /**
- * What is let in is what a page without Trusted Types could name in a policy as its own, and
- * scripts of one known content.
+ * Allows same-origin URLs, like CSP's 'self', and scripts pinned by an integrity hash.
  * @type {Rule}
  */
-function ownURL(url, integrity) {
+function validateURL(url, integrity) {
   const { protocol, origin } = new URL(url);
-  const isOwn = origin === location.origin || origin === globalThis.origin;
-  if ((isOwn || integrity) && PROTOCOLS.includes(protocol)) return url;
-  throw new TypeError(`${url} is of another origin`);
+  const isSameOrigin = origin === location.origin || origin === globalThis.origin;
+  if ((isSameOrigin || integrity) && PROTOCOLS.includes(protocol)) return url;
+  throw new TypeError(`${url} is cross-origin`);
 }

@@ -1,46 +1,45 @@
-// Unpacks what stands in a script as text: gzip in base64, which a page of a disk can read when it
-// can read no other file.
+// Decodes data embedded in a script as base64 gzip. A file: page can load scripts but cannot fetch.
 
 import { throwIfForbidden } from "./wasm-support.js";
 import { klogError, describe } from "./error.js";
 
-/** What a browser needs for it. */
-const UNPACKER = "DecompressionStream";
+/** The browser API that decompression needs. */
+const REQUIRED_API = "DecompressionStream";
 
-/** Whether this browser can unpack it. */
+/** Whether this browser can decompress gzip. */
 export const canUnpack = () => typeof DecompressionStream === "function";
 
 /**
- * Unpacks a text.
+ * Decodes base64 and decompresses the result.
  *
- * Errors: where it is anything else, or not whole.
+ * Errors: rejects if the data is malformed or truncated.
  * @param {string} text
  * @returns {Promise<Uint8Array<ArrayBuffer>>}
  */
 export async function unpack(text) {
-  const letters = atob(text);
-  const packed = new Uint8Array(letters.length);
-  for (let i = 0; i < packed.length; i++) packed[i] = letters.charCodeAt(i);
-  const stream = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));
+  const binary = atob(text);
+  const compressed = new Uint8Array(binary.length);
+  for (let i = 0; i < compressed.length; i++) compressed[i] = binary.charCodeAt(i);
+  const stream = new Blob([compressed]).stream().pipeThrough(new DecompressionStream("gzip"));
   return new Uint8Array(await new Response(stream).arrayBuffer());
 }
 
 /**
- * Unpacks and compiles the program.
+ * Unpacks and compiles the wasm module.
  *
- * Errors: a KlogError "no-wasm", its detail's missing being UNPACKER where that is what there is
- * not; "policy", "not-wasm".
+ * Errors: KlogError "policy", "not-wasm" or "no-wasm". For "no-wasm", `detail.missing` is set if
+ * the browser lacks DecompressionStream.
  * @param {string} text
- * @param {string} url of the script that has it
+ * @param {string} url of the script that embeds it
  */
 export async function compilePacked(text, url) {
   await throwIfForbidden(url);
   if (!canUnpack()) {
-    throw klogError("no-wasm", `there is no ${UNPACKER}`, { url, missing: UNPACKER });
+    throw klogError("no-wasm", `${REQUIRED_API} is unsupported`, { url, missing: REQUIRED_API });
   }
   try {
     return await WebAssembly.compile(await unpack(text));
   } catch (error) {
-    throw klogError("not-wasm", `the program in ${url} is damaged: ${describe(error)}`, { url });
+    throw klogError("not-wasm", `corrupt wasm module in ${url}: ${describe(error)}`, { url });
   }
 }

@@ -1,10 +1,10 @@
-// The ways to run the engine, best first: a worker from its own URL, a worker from a blob, the
-// page itself. Each is tried by starting it and waiting for its sign of life: in some browsers
-// a worker that may not run throws nothing and says so later, or never.
+// Strategies for running the engine, in order of preference: a worker from its URL, a worker from a
+// blob, the current thread. Each worker must send an "up" message, because some browsers report a
+// blocked worker late or never.
 
 import { klogError, toPlain, describe } from "./error.js";
-import { watchLifeline } from "./worker-liveness.js";
-import { EVENT_MS, hindrance, lackOf, learn } from "./csp.js";
+import { watchLivenessLock } from "./worker-liveness.js";
+import { EVENT_MS, workerBlockReason, lackOf, rememberPolicy } from "./csp.js";
 import { REFUSED, scriptURL, trustIsRefused } from "./trusted-types.js";
 
 /** @import { Host, Post } from "./host.js" */
@@ -12,63 +12,63 @@ import { REFUSED, scriptURL, trustIsRefused } from "./trusted-types.js";
 /** @import { ErrorDetail, Rung } from "../embed/klog.mjs" */
 /** @import { Script } from "./worker-script.js" */
 
-/** How long a worker may be silent before its script is looked at. */
-const QUIET_MS = 3000;
-/** How long a worker may then take to run a script that is there. */
-const UP_TIMEOUT_MS = 20_000;
+/** How long to wait for "up" before fetching the script to diagnose it. */
+const DIAGNOSE_AFTER_MS = 3000;
+/** How long to wait for "up" once the script is known to be available. */
+const STARTUP_TIMEOUT_MS = 20_000;
 
 /**
- * @typedef {object} Ways
- * @property {string | null} workerURL of the worker's own file, absolute; null: it is not tried
- * @property {string} [source] the worker's script, for a blob, where it is at hand
+ * @typedef {object} WorkerOptions
+ * @property {string | null} workerURL absolute URL of the worker script; null to skip it
+ * @property {string} [source] the worker's source for a blob, if it is bundled
  * @property {(url: string, stallMs: number, signal?: AbortSignal) => Promise<Script>} [fetchScript]
- *   gets it from workerURL, where it is not
- * @property {(post: Post) => Host} makeHost makes the engine in this context
- * @property {Map<Rung, PlainError | null>} closed rungs that are not to be tried again, and why;
- *   null: nothing is lost with it. startWorker adds to it
- * @property {number} stallMs no byte for so long, and loading fails; 0: no limit
+ *   fetches the source from workerURL otherwise
+ * @property {(post: Post) => Host} makeHost creates a host on the current thread
+ * @property {Map<Rung, PlainError | null>} skip strategies to skip, each with its reason (null if
+ *   an equivalent one works); startWorker adds to it
+ * @property {number} stallMs loading fails after this long without data; 0 for no limit
  */
 
-/** @typedef {() => Promise<Script>} GetScript fetches it when asked first, and never again */
+/** @typedef {() => Promise<Script>} GetScript fetches the worker script at most once */
 
 /**
- * Finds the best way that works here.
+ * Connects to a host with the first strategy that works. The last one, the current thread, always
+ * connects; whether the module runs there shows when it is opened.
  *
- * Errors: the signal's reason; code "stalled" when nothing came of the worker's script: then
- * nothing would come of the program. Else the last rung, this very context, can always be stood
- * on; whether the program runs there is seen when it is opened.
- * @param {Ways} ways
+ * Errors: the signal's reason; KlogError "stalled" if the worker script stalls, since the wasm
+ * module would stall too.
+ * @param {WorkerOptions} options
  * @param {AbortSignal} [signal]
  * @returns {Promise<Link>}
  */
-export async function startWorker(ways, signal) {
+export async function startWorker(options, signal) {
   /** @type {PlainError[]} */
   const reasons = [];
-  for (const [rung, open] of rungsOf(ways, reasons, signal)) {
-    const known = ways.closed.get(rung);
-    if (known) reasons.push(known);
-    if (known !== undefined) continue;
+  for (const [strategy, open] of workerStrategies(options, reasons, signal)) {
+    const skipReason = options.skip.get(strategy);
+    if (skipReason) reasons.push(skipReason);
+    if (skipReason !== undefined) continue;
     try {
       return await open();
     } catch (error) {
       signal?.throwIfAborted();
       const reason = toPlain(error, "worker-failed");
       if (reason.code === "stalled") throw error;
-      if (reason.code === "worker-forbidden") ways.closed.set(rung, reason);
+      if (reason.code === "worker-forbidden") options.skip.set(strategy, reason);
       reasons.push(reason);
-      if (reason.detail.part === "worker") break; // a blob would be made of the same file
+      if (reason.detail.part === "worker") break; // the blob would need the same script
     }
   }
-  return openHere(ways.makeHost, reasons);
+  return mainThreadLink(options.makeHost, reasons);
 }
 
 /**
- * The rungs that workers stand on.
- * @param {Ways} ways
+ * Yields the strategies that use a worker.
+ * @param {WorkerOptions} options
  * @param {PlainError[]} reasons
  * @param {AbortSignal} [signal]
  */
-function* rungsOf({ workerURL, source, fetchScript, closed, stallMs }, reasons, signal) {
+function* workerStrategies({ workerURL, source, fetchScript, skip, stallMs }, reasons, signal) {
   if (typeof Worker !== "function") return;
   /** @type {Promise<Script> | undefined} */
   let script;
@@ -76,19 +76,19 @@ function* rungsOf({ workerURL, source, fetchScript, closed, stallMs }, reasons, 
     ? () => script ??= fetchScript(workerURL, stallMs, signal) : null;
   if (workerURL !== null) {
     yield /** @type {const} */ (["url", () => {
-      throwIfHindered(workerURL);
+      throwIfBlocked(workerURL);
       return openWorker("url", workerURL, getScript, reasons, signal);
     }]);
   }
   if (source === undefined && !getScript) return;
   yield /** @type {const} */ (["blob", async () => {
-    throwIfHindered("blob:");
+    throwIfBlocked("blob:");
     const text = source ?? (await /** @type {GetScript} */ (getScript)()).source;
     const blob = URL.createObjectURL(new Blob([text], { type: "text/javascript" }));
     try {
       const link = await openWorker("blob", blob, null, reasons, signal);
-      if (source !== undefined) { // as good as the file, and needs nobody to send it
-        closed.set("url", null);
+      if (source !== undefined) { // equivalent to the URL, and needs no request
+        skip.set("url", null);
         reasons.length = 0;
       }
       return link;
@@ -99,119 +99,118 @@ function* rungsOf({ workerURL, source, fetchScript, closed, stallMs }, reasons, 
 }
 
 /**
- * Errors: a KlogError where it is known that no worker may start from an address.
+ * Throws a KlogError if a worker from this URL is known to be blocked.
  * @param {string} url
  */
-function throwIfHindered(url) {
-  const detail = hindrance(url);
-  if (detail) throw klogError("worker-forbidden", `no worker may start from ${url}`, detail);
+function throwIfBlocked(url) {
+  const detail = workerBlockReason(url);
+  if (detail) throw klogError("worker-forbidden", `cannot start a worker from ${url}`, detail);
 }
 
 /**
- * Starts a worker and waits for its sign of life.
+ * Starts a worker and waits for its "up" message.
  *
- * Errors: a KlogError that says what is wrong with its script, where it can be had and looked
- * at; else why it does not run.
- * @param {"url" | "blob"} rung
+ * Errors: a KlogError for the script if fetching it reveals a problem, or else for the worker.
+ * @param {"url" | "blob"} strategy
  * @param {string} url
- * @param {GetScript | null} getScript null: its script is there, or need not be
+ * @param {GetScript | null} getScript null if the script needs no diagnosis
  * @param {PlainError[]} reasons
  * @param {AbortSignal} [signal]
  * @returns {Promise<Link>}
  */
-async function openWorker(rung, url, getScript, reasons, signal) {
+async function openWorker(strategy, url, getScript, reasons, signal) {
   const worker = await newWorker(url);
   return new Promise((resolve, reject) => {
-    const tries = new AbortController();
+    const listeners = new AbortController();
     let settled = false;
     /**
-     * @param {unknown} error null: it works
-     * @param {string} [lifeline] what the worker holds
+     * @param {unknown} error null on success
+     * @param {string} [lockName] the worker's liveness lock
      */
-    const settle = (error, lifeline) => {
+    const settle = (error, lockName) => {
       if (settled) return;
       settled = true;
       timers.forEach(clearTimeout);
-      tries.abort();
-      if (error === null) return resolve(linkTo(worker, rung, reasons, lifeline));
+      listeners.abort();
+      if (error === null) return resolve(workerLink(worker, strategy, reasons, lockName));
       worker.terminate();
       reject(error);
     };
     /** @type {(why: string, detail?: ErrorDetail) => void} */
-    const failed = (why, detail = { url }) => settle(klogError("worker-failed",
-      `the worker from ${url} does not run: ${why}`, detail));
-    const wait = () => timers.push(setTimeout(() => failed("no sign of life"), UP_TIMEOUT_MS));
+    const fail = (reason, detail = { url }) => settle(klogError("worker-failed",
+      `the worker from ${url} did not start: ${reason}`, detail));
+    const startTimeout = () => timers.push(setTimeout(() => fail("timed out"), STARTUP_TIMEOUT_MS));
     /** @type {ReturnType<typeof setTimeout>[]} */
     const timers = [];
-    // An empty script says nothing, one that never comes neither: silence is no reason yet.
-    if (getScript === null) wait();
-    else timers.push(setTimeout(() => getScript().then(wait, settle), QUIET_MS));
-    const { signal: trying } = tries;
-    worker.addEventListener("message", ({ data }) => settle(null, data.lifeline),
-      { signal: trying });
+    // An empty or stalled script fires no event, so fetch it to explain the silence.
+    if (getScript === null) startTimeout();
+    else timers.push(setTimeout(() => getScript().then(startTimeout, settle), DIAGNOSE_AFTER_MS));
+    const { signal: listenerSignal } = listeners;
+    worker.addEventListener("message", ({ data }) => settle(null, data.lockName),
+      { signal: listenerSignal });
     worker.addEventListener("error", (event) => {
       event.preventDefault();
-      const why = event.message || "its script was not loaded";
-      if (getScript === null) failed(why);
-      else getScript().then(({ detail }) => failed(why, detail), settle);
-    }, { signal: trying });
-    signal?.addEventListener("abort", () => settle(signal.reason), { signal: trying });
-    onForbidden(url, settle, trying);
+      const reason = event.message || "its script was not loaded";
+      if (getScript === null) fail(reason);
+      else getScript().then(({ detail }) => fail(reason, detail), settle);
+    }, { signal: listenerSignal });
+    signal?.addEventListener("abort", () => settle(signal.reason), { signal: listenerSignal });
+    onViolation(url, settle, listenerSignal);
   });
 }
 
 /**
- * Errors: a KlogError where the page has Trusted Types, and none of ours, or a policy that forbids
- * the worker in a browser that throws then.
+ * Errors: a KlogError if Trusted Types reject our policy, or if the CSP blocks the worker in a
+ * browser whose constructor throws for that.
  * @param {string} url
  */
 async function newWorker(url) {
-  const listening = new AbortController();
+  const listeners = new AbortController();
   /** @type {Promise<Error>} */
-  const forbidden = new Promise((resolve) => onForbidden(url, resolve, listening.signal));
+  const violation = new Promise((resolve) => onViolation(url, resolve, listeners.signal));
   try {
     return new Worker(scriptURL(url), { name: "kaen-log" });
   } catch (error) {
     if (trustIsRefused()) {
       throw klogError("worker-forbidden",
-        `the page's policy forbids the worker: ${describe(error)}`, { url, ...REFUSED });
+        `the page's CSP blocks the worker: ${describe(error)}`, { url, ...REFUSED });
     }
-    throw await Promise.race([forbidden,
+    throw await Promise.race([violation,
       new Promise((resolve) => setTimeout(resolve, EVENT_MS, error))]);
   } finally {
-    listening.abort();
+    listeners.abort();
   }
 }
 
 /**
- * Has it told when a policy of the page forbids a worker, and remembers that policy.
- * @param {string} url the worker's
- * @param {(error: Error) => void} tell
- * @param {AbortSignal} signal ends it
+ * Calls `callback` when the page's CSP blocks a worker, and remembers that policy.
+ * @param {string} url of the worker
+ * @param {(error: Error) => void} callback
+ * @param {AbortSignal} signal stops listening
  */
-function onForbidden(url, tell, signal) {
+function onViolation(url, callback, signal) {
   if (typeof document !== "object") return;
   document.addEventListener("securitypolicyviolation", (event) => {
     if (event.disposition === "report") return;
     if (!/^(worker|child|script|default)-src/.test(event.effectiveDirective)) return;
-    learn(event.originalPolicy);
-    const message = `the page's policy forbids the worker: ${event.effectiveDirective}`;
-    tell(klogError("worker-forbidden", message, lackOf("worker-src", url)));
+    rememberPolicy(event.originalPolicy);
+    const message = `the page's CSP blocks the worker: ${event.effectiveDirective}`;
+    callback(klogError("worker-forbidden", message, lackOf("worker-src", url)));
   }, { signal });
 }
 
 /**
  * @param {Worker} worker
- * @param {"url" | "blob"} rung
+ * @param {"url" | "blob"} strategy
  * @param {PlainError[]} reasons
- * @param {string} [lifeline] what the worker holds for as long as it lives
+ * @param {string} [lockName] the lock that the worker holds while it lives
  * @returns {Link}
  */
-function linkTo(worker, rung, reasons, lifeline) {
+function workerLink(worker, strategy, reasons, lockName) {
   /** @type {LinkListener | null} */
   let listener = null;
-  /** @type {ReturnType<typeof klogError> | null} what is to be told to the first who listens */
-  let end = null;
+  /** @type {ReturnType<typeof klogError> | null} reported to any later listener */
+  let exitError = null;
   let isOpen = false;
   const watching = new AbortController();
   const close = () => {
@@ -219,18 +218,18 @@ function linkTo(worker, rung, reasons, lifeline) {
     watching.abort();
     worker.terminate();
   };
-  const died = (/** @type {string} */ why) => {
-    const told = listener;
+  const died = (/** @type {string} */ reason) => {
+    const lastListener = listener;
     close();
-    end = klogError("worker-died", `the worker died: ${why}`);
-    told?.died(end);
+    exitError = klogError("worker-died", `the worker died: ${reason}`);
+    lastListener?.died(exitError);
   };
-  if (lifeline) watchLifeline(lifeline, () => died("it ended by itself"), watching.signal);
+  if (lockName) watchLivenessLock(lockName, () => died("it exited"), watching.signal);
   worker.addEventListener("message", (/** @type {MessageEvent<FromHost>} */ { data }) => {
     isOpen ||= data.type === "open";
     listener?.message(data);
   });
-  // A page whose policy forbids WebAssembly can't be handed the compiled program: it does without.
+  // A page whose CSP blocks WebAssembly cannot receive the compiled module, which is harmless.
   worker.addEventListener("messageerror", () => {
     if (isOpen) died("a message could not be read");
   });
@@ -239,33 +238,33 @@ function linkTo(worker, rung, reasons, lifeline) {
     died(event.message || "an error in its script");
   });
   return {
-    rung,
+    rung: strategy,
     reasons,
-    post: (message) => worker.postMessage(message, buffersOf(message)),
+    post: (message) => worker.postMessage(message, transferList(message)),
     listen(next) {
       listener = next;
-      if (end) next.died(end);
+      if (exitError) next.died(exitError);
     },
     close,
   };
 }
 
 /**
- * What of a message moves to the worker and is not copied: the bytes of a call, which are its own.
+ * Returns the buffers to transfer. A call's byte arguments are private copies.
  * @param {ToHost} message
  */
-function buffersOf(message) {
+function transferList(message) {
   if (message.type !== "call") return [];
   return message.args.flatMap((arg) => arg instanceof Uint8Array ? [arg.buffer] : []);
 }
 
 /**
- * The engine in this very context.
- * @param {Ways["makeHost"]} makeHost
+ * Creates a link to a host on the current thread.
+ * @param {WorkerOptions["makeHost"]} makeHost
  * @param {PlainError[]} reasons
  * @returns {Link}
  */
-function openHere(makeHost, reasons) {
+function mainThreadLink(makeHost, reasons) {
   /** @type {LinkListener | null} */
   let listener = null;
   const host = makeHost((message) => listener?.message(message));

@@ -1,23 +1,23 @@
-// How a page learns that a worker is gone. One that ends by itself, or that the browser ends,
-// sends no event; but a lock that it held is free then, and the page gets it.
+// Detects a dead worker with a Web Lock. A worker that exits or is killed fires no event, but its
+// lock is released and the waiting page acquires it.
 
 /**
- * Makes a name for a lock that nobody else has: locks are shared by all pages of an origin.
+ * Returns a random lock name, because locks are shared by all pages of an origin.
  */
-export function lifelineName() {
+export function uniqueLockName() {
   const parts = crypto.getRandomValues(new Uint32Array(4));
   return `kaen-log/${parts.join("-")}`;
 }
 
 /**
- * The worker's end: holds the lock for as long as this context lives. Says whether it is held.
+ * Worker side: holds the lock for the worker's lifetime, and resolves to whether it was acquired.
  *
- * Where there are no locks (not on https, an origin of its own) it is not, and a dead worker is
- * noticed when the time for a call is over.
+ * Without Web Locks (an insecure context or opaque origin), only a call timeout detects a dead
+ * worker.
  * @param {string} name
  * @returns {Promise<boolean>}
  */
-export function holdLifeline(name) {
+export function holdLivenessLock(name) {
   return new Promise((resolve) => {
     if (!navigator.locks) return resolve(false);
     navigator.locks.request(name, () => {
@@ -28,11 +28,11 @@ export function holdLifeline(name) {
 }
 
 /**
- * The page's end: waits for the lock that the worker holds.
+ * Page side: calls `onExit` when the worker releases the lock.
  * @param {string} name
- * @param {() => void} onGone
- * @param {AbortSignal} signal ends the waiting
+ * @param {() => void} onExit
+ * @param {AbortSignal} signal stops watching
  */
-export function watchLifeline(name, onGone, signal) {
-  navigator.locks?.request(name, { signal }, onGone).catch(() => {});
+export function watchLivenessLock(name, onExit, signal) {
+  navigator.locks?.request(name, { signal }, onExit).catch(() => {});
 }

@@ -1,5 +1,4 @@
-// The worker's script as a text: fetched to make a blob of it, and to see what was wrong with it
-// where its file did not run.
+// Fetches the worker's source, to build a blob or to diagnose why the worker did not start.
 
 import { isKlogError, klogError, toPlain } from "./error.js";
 import { StallTimeout } from "./stall-timeout.js";
@@ -9,13 +8,13 @@ import { StallTimeout } from "./stall-timeout.js";
 /**
  * @typedef {object} Script
  * @property {string} source
- * @property {ErrorDetail} detail where it is; its type, where no browser takes that for a script
+ * @property {ErrorDetail} detail its URL, and its content type if browsers would not run it
  */
 
 /**
- * Fetches the worker's script past the cache: what is in there may be why the first rung broke.
+ * Fetches the worker script, bypassing the cache: a bad cached copy may be why the worker failed.
  *
- * Errors: a KlogError that says what came instead; its detail's part is "worker".
+ * Errors: a KlogError that classifies the failure, with `detail.part` set to "worker".
  * @param {string} url
  * @param {number} stallMs
  * @param {AbortSignal} [signal]
@@ -30,13 +29,13 @@ export async function fetchScript(url, stallMs, signal) {
     const { status } = response;
     if (!response.ok) {
       response.body?.cancel().catch(() => {});
-      throw klogError("http", `${url} answers with HTTP status ${status}`, { ...detail, status });
+      throw klogError("http", `${url} returned HTTP status ${status}`, { ...detail, status });
     }
-    const source = await read(response, stall);
+    const source = await readText(response, stall);
     if (/^\s*$/.test(source)) throw klogError("empty", `${url} is empty`, { ...detail, loaded: 0 });
     if (/^\s*</.test(source)) throw klogError("html", `${url} is HTML, not a script`, detail);
     const type = response.headers.get("content-type") ?? "";
-    return { source, detail: isScript(type) ? { url } : { url, type } };
+    return { source, detail: isScriptType(type) ? { url } : { url, type } };
   } catch (error) {
     stall.signal.throwIfAborted();
     if (isKlogError(error)) throw error;
@@ -50,7 +49,7 @@ export async function fetchScript(url, stallMs, signal) {
  * @param {Response} response
  * @param {StallTimeout} stall
  */
-async function read(response, stall) {
+async function readText(response, stall) {
   const reader = response.body?.getReader();
   const decoder = new TextDecoder();
   let [text, loaded] = ["", 0];
@@ -65,9 +64,9 @@ async function read(response, stall) {
 }
 
 /**
- * Says whether a browser takes a file of that type for a script; no type at all may do.
+ * Reports whether browsers run this content type as a script. A missing type may work.
  * @param {string} type
  */
-function isScript(type) {
+function isScriptType(type) {
   return type === "" || /^\s*(text|application)\/(x-)?(java|ecma)script\b/i.test(type);
 }

@@ -1,8 +1,8 @@
-// Compares two outputs byte for byte, and where they differ says where, and in what way when
-// the eye would not see it. Unequal bytes never give an empty difference.
+// Compares two outputs byte for byte. It reports the first difference, and its cause if it is hard
+// to see. Unequal inputs always produce a Difference.
 
 /**
- * What makes two lines differ though they look alike, or nearly.
+ * Why two similar-looking lines differ.
  * @typedef {"ends-early" | "goes-on" | "newline-missing" | "newline-extra" | "carriage-return"
  *   | "tab" | "trailing-spaces" | "same-letters" | "invisible" | "not-utf8"} Cause
  */
@@ -10,30 +10,30 @@
 /**
  * Where two outputs first differ.
  * @typedef {object} Difference
- * @property {number} pos the byte, from 0
- * @property {number} line from 1
- * @property {number} column from 1, counted in code points
- * @property {string | null} want the line there in the text that was expected; null when that
- *   text has ended
- * @property {string | null} got the line there in the other
+ * @property {number} pos 0-based byte position
+ * @property {number} line 1-based
+ * @property {number} column 1-based, in code points
+ * @property {string | null} want the expected line; null if the expected output has ended
+ * @property {string | null} got the actual line; null if the actual output has ended
  * @property {Cause[]} causes
- * @property {string[]} codePoints the first that differ, as "U+0E4D", where both have one
+ * @property {string[]} codePoints the first differing pair, like "U+0E4D"; empty if an output has
+ *   ended
  */
 
 const CR = 0x0d;
 const LF = 0x0a;
 const TAB = 0x09;
-/** Characters that take no room: zero-width space and joiners, soft hyphen, marks of direction. */
+/** Zero-width characters: spaces, joiners, the soft hyphen and direction marks. */
 const INVISIBLE = /[\u00ad\u200b-\u200f\u2060-\u2064\ufeff]/g;
-/** What else does not show itself: control characters, other spaces, bytes that are no text. */
+/** Other unprintable characters: controls, unusual spaces and the replacement character. */
 // eslint-disable-next-line no-control-regex
-const UNSEEN = /[\u0000-\u0008\u000b-\u001f\u007f-\u00a0\u2000-\u200a\u2028\u2029\ufffd]/g;
+const UNPRINTABLE = /[\u0000-\u0008\u000b-\u001f\u007f-\u00a0\u2000-\u200a\u2028\u2029\ufffd]/g;
 
 /**
  * Compares two outputs.
  * @param {Uint8Array} want
  * @param {Uint8Array} got
- * @returns {Difference | null} null: they are the same, byte for byte
+ * @returns {Difference | null} null if the bytes are equal
  */
 export function compare(want, got) {
   const pos = firstDifference(want, got);
@@ -48,14 +48,13 @@ export function compare(want, got) {
     column: count(want, start, first, (byte) => !isContinuation(byte)) + 1,
     want: wantLine && decode(wantLine),
     got: gotLine && decode(gotLine),
-    causes: [...ends(want, got, pos), ...lookAlike(want, got, pos, wantLine, gotLine)],
+    causes: [...prefixCauses(want, got, pos), ...subtleCauses(want, got, pos, wantLine, gotLine)],
     codePoints: codePoints(want, got, first),
   };
 }
 
 /**
- * Draws what is not seen in a line, so that it can be seen: a carriage return, tabs, spaces at
- * its end, and characters that have no look of their own.
+ * Replaces carriage returns, tabs, trailing spaces and unprintable characters with visible symbols.
  * @param {string} line without its line feed
  */
 export function draw(line) {
@@ -63,24 +62,24 @@ export function draw(line) {
     .replace(/ +(?=\r?$)/, (spaces) => "␠".repeat(spaces.length))
     .replace(/\t/g, "␉")
     .replace(/\r/g, "␍")
-    .replace(INVISIBLE, named)
-    .replace(UNSEEN, named);
+    .replace(INVISIBLE, escapeChar)
+    .replace(UNPRINTABLE, escapeChar);
 }
 
 /** @param {string} character */
-function named(character) {
-  return `‹${nameOf(character.codePointAt(0) ?? 0)}›`;
+function escapeChar(character) {
+  return `‹${formatCodePoint(character.codePointAt(0) ?? 0)}›`;
 }
 
 /** @param {number} code */
-function nameOf(code) {
+function formatCodePoint(code) {
   return `U+${code.toString(16).toUpperCase().padStart(4, "0")}`;
 }
 
 /**
  * @param {Uint8Array} want
  * @param {Uint8Array} got
- * @returns {number} -1 when there is none
+ * @returns {number} -1 if the bytes are equal
  */
 function firstDifference(want, got) {
   const length = Math.min(want.length, got.length);
@@ -91,13 +90,13 @@ function firstDifference(want, got) {
 }
 
 /**
- * What is to be said of the ends, where one output is the other's beginning.
+ * Returns the cause if one output is a prefix of the other.
  * @param {Uint8Array} want
  * @param {Uint8Array} got
  * @param {number} pos
  * @returns {Cause[]}
  */
-function ends(want, got, pos) {
+function prefixCauses(want, got, pos) {
   if (pos === got.length) return [isLastNewline(want, pos) ? "newline-missing" : "ends-early"];
   if (pos === want.length) return [isLastNewline(got, pos) ? "newline-extra" : "goes-on"];
   return [];
@@ -112,7 +111,7 @@ function isLastNewline(bytes, pos) {
 }
 
 /**
- * In what way two lines differ that look alike.
+ * Returns why two similar-looking lines differ.
  * @param {Uint8Array} want
  * @param {Uint8Array} got
  * @param {number} pos
@@ -120,7 +119,7 @@ function isLastNewline(bytes, pos) {
  * @param {Uint8Array | null} gotLine
  * @returns {Cause[]}
  */
-function lookAlike(want, got, pos, wantLine, gotLine) {
+function subtleCauses(want, got, pos, wantLine, gotLine) {
   /** @type {Cause[]} */
   const causes = [];
   const bytes = [want[pos], got[pos]];
@@ -128,29 +127,29 @@ function lookAlike(want, got, pos, wantLine, gotLine) {
   if (bytes.includes(TAB)) causes.push("tab");
   if (!wantLine || !gotLine) return causes;
   if (![wantLine, gotLine].every(isUTF8)) return [...causes, "not-utf8"];
-  const [one, other] = [decode(wantLine), decode(gotLine)];
-  if (one === other) return causes;
-  if (one.replace(/[ \t]+$/, "") === other.replace(/[ \t]+$/, "")) causes.push("trailing-spaces");
-  else if (one.normalize("NFKC") === other.normalize("NFKC")) causes.push("same-letters");
-  else if (one.replace(INVISIBLE, "") === other.replace(INVISIBLE, "")) causes.push("invisible");
+  const [a, b] = [decode(wantLine), decode(gotLine)];
+  if (a === b) return causes;
+  if (a.replace(/[ \t]+$/, "") === b.replace(/[ \t]+$/, "")) causes.push("trailing-spaces");
+  else if (a.normalize("NFKC") === b.normalize("NFKC")) causes.push("same-letters");
+  else if (a.replace(INVISIBLE, "") === b.replace(INVISIBLE, "")) causes.push("invisible");
   return causes;
 }
 
 /**
  * @param {Uint8Array} want
  * @param {Uint8Array} got
- * @param {number} first where a character begins in both
+ * @param {number} first a character boundary in both outputs
  */
 function codePoints(want, got, first) {
   if (first >= want.length || first >= got.length) return [];
   return [want, got].map((bytes) => {
     const text = decode(bytes.subarray(first, first + 4));
-    return nameOf(text.codePointAt(0) ?? 0);
+    return formatCodePoint(text.codePointAt(0) ?? 0);
   });
 }
 
 /**
- * Where the line begins that holds byte pos; a line feed belongs to the line that it ends.
+ * Returns the start of the line that contains pos. A line feed belongs to the line that it ends.
  * @param {Uint8Array} bytes
  * @param {number} pos
  */
@@ -161,8 +160,7 @@ function lineStart(bytes, pos) {
 }
 
 /**
- * The line that begins at start, without its line feed; null when the text ends before pos
- * would be in it.
+ * Returns the line at start without its line feed, or null if the text ends there.
  * @param {Uint8Array} bytes
  * @param {number} start
  * @param {number} pos
@@ -174,7 +172,7 @@ function lineAt(bytes, start, pos) {
 }
 
 /**
- * Where the character begins that byte pos is in.
+ * Returns the start of the UTF-8 sequence that contains pos.
  * @param {Uint8Array} bytes
  * @param {number} pos
  */
@@ -193,12 +191,12 @@ function isContinuation(byte) {
  * @param {Uint8Array} bytes
  * @param {number} from
  * @param {number} to
- * @param {(byte: number) => boolean} wanted
+ * @param {(byte: number) => boolean} predicate
  */
-function count(bytes, from, to, wanted) {
+function count(bytes, from, to, predicate) {
   let n = 0;
   for (let i = from; i < to; i++) {
-    if (wanted(bytes[i] ?? 0)) n++;
+    if (predicate(bytes[i] ?? 0)) n++;
   }
   return n;
 }

@@ -1,15 +1,15 @@
-// An output as bytes and its sections, each begun by its "== … ==" line: one blank line stands
-// between two sections and a line feed at the end.
+// Splits demo output into sections and aligns their lines. Each section starts with a "== … =="
+// line, a blank line separates sections, and the output ends with a line feed.
 
 const LF = 0x0a;
 
 /** @typedef {{ id: string, bytes: Uint8Array }} SectionBytes */
 
 /**
- * Cuts an output into its sections, as they stand in its bytes.
+ * Splits an output into sections without copying.
  * @param {Uint8Array} bytes
- * @param {string[]} ids of the sections, in their order
- * @returns {SectionBytes[]} as many as there are; one without a name has the id ""
+ * @param {string[]} ids section ids, in order
+ * @returns {SectionBytes[]} sections beyond `ids` get the id ""
  */
 export function cut(bytes, ids) {
   /** @type {SectionBytes[]} */
@@ -27,23 +27,22 @@ export function cut(bytes, ids) {
 }
 
 /**
- * What became of a line of the golden output in a run.
+ * A golden line and the matching line of a run.
  * @typedef {object} Pair
- * @property {number | null} golden index of the golden line; null: the run printed one more
- * @property {number | null} own index of the run's line; null: the run did not print it
+ * @property {number | null} golden index of the golden line; null for an extra line
+ * @property {number | null} own index of the run's line; null for a missing line
  */
 
 /**
- * Pairs the lines of a golden section with those that a run printed in its place. Lines are
- * matched by the id of their kind, the first with the first and so on; what one side has more
- * of stands alone, in order.
+ * Aligns a golden section with a run's lines. The nth line with an id matches the nth line with
+ * that id on the other side. Unmatched lines keep their order.
  * @param {string[]} golden ids
  * @param {string[]} own ids
  * @returns {Pair[]}
  */
 export function pair(golden, own) {
-  const [left, right] = [numbered(golden), numbered(own)];
-  const table = commonLengths(left, right);
+  const [left, right] = [numberDuplicates(golden), numberDuplicates(own)];
+  const table = lcsTable(left, right);
   /** @type {Pair[]} */
   const pairs = [];
   let [i, j] = [0, 0];
@@ -57,10 +56,10 @@ export function pair(golden, own) {
 }
 
 /**
- * Tells lines of one kind apart: "row" is "row 0", "row 1" and so on.
+ * Makes repeated ids unique: "row" becomes "row 0", "row 1" and so on.
  * @param {string[]} ids
  */
-function numbered(ids) {
+function numberDuplicates(ids) {
   /** @type {Map<string, number>} */
   const seen = new Map();
   return ids.map((id) => {
@@ -71,11 +70,11 @@ function numbered(ids) {
 }
 
 /**
- * The length of the longest common subsequence of left from i on and right from j on.
+ * Returns a table of the longest common subsequence lengths of left[i..] and right[j..].
  * @param {string[]} left
  * @param {string[]} right
  */
-function commonLengths(left, right) {
+function lcsTable(left, right) {
   const table = Array.from({ length: left.length + 1 }, () => new Array(right.length + 1).fill(0));
   for (let i = left.length - 1; i >= 0; i--) {
     for (let j = right.length - 1; j >= 0; j--) {
