@@ -51,12 +51,22 @@ export function batchBlock({ key, size, offsets, text, note, state, isSelected =
 }
 
 /**
+ * Scrolls to newly opened bytes if they are below the window, as on a phone.
+ * @param {Element} heading
+ */
+const reveal = (heading) => requestAnimationFrame(() => {
+  if (heading.getBoundingClientRect().top > window.innerHeight - 150) {
+    heading.scrollIntoView({ block: "center" });
+  }
+});
+
+/**
  * A batch's bytes, field by field. With `pick`, the reader can select one byte.
  * @param {Translate} t
  * @param {BatchBytes} batch
  * @param {{ pos: number | null, set: (pos: number) => void } | false} [pick]
  */
-export function bytesView(t, { pos: start, hex, fields }, pick) {
+export function bytesView(t, { file, pos: start, hex, fields }, pick) {
   const end = start + Math.min(hex.length / 2, MAX_BYTES);
   /** @type {(pos: number, name: string) => import("./dom.js").Child} */
   const byte = (pos, name) => {
@@ -76,7 +86,9 @@ export function bytesView(t, { pos: start, hex, fields }, pick) {
         (_, i) => byte(pos + i, name))));
   });
   const isCut = fields.some(({ pos, size }) => pos + size > end);
-  return [h("ol", { class: "fields" }, rows),
-    h("p", { class: "note" }, t("bytes.crc-covers"),
-      isCut && ` ${t("bytes.truncated", { count: end - start })}`)];
+  return [h("p", { key: `${file} ${start}`, mount: reveal },
+    t("bytes.position", { pos: start }), " ", h("code", CODE, file)),
+  h("ol", { class: "fields" }, rows),
+  h("p", { class: "note" }, t("bytes.crc-covers"),
+    isCut && ` ${t("bytes.truncated", { count: end - start })}`)];
 }

@@ -107,12 +107,11 @@ class Inspector {
    * @param {string} name
    * @param {number} pos
    */
-  async showBatch(name, pos) {
-    await this.controller.run(async (call) => {
+  showBatch(name, pos) {
+    void this.controller.run(async (call) => {
       this.detail = await this.call("batch", [this.file(name), pos], call);
       return this.summary;
     });
-    /** @type {HTMLElement | null} */ (this.root.querySelector(".bytes"))?.focus();
   }
 
   render() {
@@ -127,14 +126,12 @@ class Inspector {
       h("div", { class: "task feedback" }, statusLine(controller), stopButton(controller)),
       report && this.findings(report),
       report && shown && this.segment(report, shown),
-      detail && h("div", { class: "bytes", role: "group", tabindex: -1,
-        "aria-label": t("play.bytes") },
-      h("p", null, t("bytes.position", detail.batch), " ", h("code", CODE, detail.batch.file)),
-      detail.error && h("p", { class: "alert", lang: "en" }, detail.error),
-      bytesView(t, detail.batch),
-      detail.records.length > 0 && table(t("inspect.records"), ["offset", "key", "value"],
-        detail.records.map(({ offset, key, keyHex, value, valueHex, marker }) => [offset,
-          key ?? keyHex ?? "null", marker ?? value ?? valueHex ?? "null"])))));
+      detail && h("div", { class: "bytes", role: "group", "aria-label": t("play.bytes") },
+        bytesView(t, detail.batch),
+        detail.error && h("p", { class: "alert", lang: "en" }, detail.error),
+        detail.records.length > 0 && table(t("inspect.records"), ["offset", "key", "value"],
+          detail.records.map(({ offset, key, keyHex, value, valueHex, marker }) => [offset,
+            key ?? keyHex ?? "null", marker ?? value ?? valueHex ?? "null"])))));
   }
 
   /** @param {Report} report */

@@ -33,9 +33,7 @@ const LINES = {
 
 export const ACTIONS = ["record", "acks", ...Object.keys(LINES), ...Object.keys(SETTINGS)];
 
-/**
- * @param {Playground} playground
- */
+/** @param {Playground} playground */
 export function actionsView(playground) {
   const { t, fields, script, end: { sends, broker }, context } = playground;
   const has = (/** @type {string} */ name) => playground.controls.includes(name);
@@ -72,17 +70,18 @@ export function actionsView(playground) {
   const buttons = Object.keys(LINES).filter(has);
   const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) =>
     void (key === "Enter" && !isComposing && press("send"));
-  return [
-    h("div", { class: "row" },
-      has("record") && input("record", { type: "text", placeholder: recordOf("", script),
-        autocomplete: "off", autocapitalize: "off", enterkeyhint: "send", onkeydown }),
-      has("acks") && select("acks", fields.acks,
-        [["", t("play.default")], ["0"], ["1"], ["all"]], set("acks")),
-      buttons.map((name, i) => h("span", { class: "action" }, before[name]?.(),
-        button(t(`play.${name}`), () => press(name),
-          { disabled: !!disabled[name], class: i === 0 && "primary" })))),
-    h("div", { class: "row" }, Object.entries(SETTINGS).map(([name, setting]) =>
-      has(name) && toggle(t(`play.${name}`), setting.get(script),
-        (isOn) => playground.edit(setting.set(playground.script, isOn))))),
-  ];
+  return h("div", { class: "row" },
+    has("record") && input("record", { type: "text", placeholder: recordOf("", script),
+      autocomplete: "off", autocapitalize: "off", enterkeyhint: "send", onkeydown }),
+    has("acks") && select("acks", fields.acks,
+      [["", t("play.default")], ["0"], ["1"], ["all"]], set("acks")),
+    buttons.map((name, i) => h("span", { class: "action" }, before[name]?.(),
+      button(t(`play.${name}`), () => press(name),
+        { disabled: !!disabled[name], class: i === 0 && "primary" }))));
 }
+
+/** @param {Playground} playground */
+export const settingsView = (playground) => Object.entries(SETTINGS).map(([name, setting]) =>
+  playground.controls.includes(name) && toggle(playground.t(`play.${name}`),
+    setting.get(playground.script),
+    (isOn) => playground.edit(setting.set(playground.script, isOn))));

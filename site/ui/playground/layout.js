@@ -2,14 +2,12 @@
 
 import { callFiles } from "../../runtime/calls.js";
 import { bytesView } from "../batch-view.js";
-import {
-  CODE, Disclosure, button, scroller, select, statusLine, stopButton,
-} from "../controls.js";
+import { CODE, Disclosure, button, scroller, select, statusLine, stopButton } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel, copyBox, download } from "../export.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
-import { actionsView } from "./actions.js";
+import { actionsView, settingsView } from "./actions.js";
 import { editorView } from "./editor.js";
 import { shareLink } from "./persistence.js";
 import { pictureView } from "./picture.js";
@@ -59,13 +57,14 @@ export class Layout {
           goal && h("div", { part: "goal", class: "goal" }, h("b", null, t("play.goal")),
             h("pre", { translate: "no" }, goal)),
           shows("picture") && pictureView(t, model, shows("bytes") ? selection : null),
-          h("div", { part: "controls" }, actionsView(playground), this.toolbar(has)),
+          h("div", { part: "controls" }, actionsView(playground),
+            h("div", { class: "row" }, settingsView(playground), this.toolbar(has))),
           h("div", { class: "feedback" }, statusLine(context.controller, context.hint()),
             stopButton(context.controller)),
           shows("picture") && this.caption(),
-          difference && differenceView(t, difference),
-          shows("bytes") && this.bytes()),
+          difference && differenceView(t, difference)),
         h("div", { class: "side" },
+          shows("bytes") && this.bytes(),
           has("examples") && this.gallery(),
           shows("script") && editorView(playground),
           shows("transcript") && (shows("picture")
@@ -88,7 +87,12 @@ export class Layout {
     const { t, playground } = this;
     const { script, steps, cursor, playTimer, source } = playground;
     const isEmpty = script.trim() === "";
-    return h("div", { class: "row toolbar" },
+    return h("span", { class: "action toolbar" },
+      // Until the engine has started, nothing else may show the author's script running.
+      !steps && !isEmpty && !has("play") && button(t("run.run"), () => {
+        this.focusPicture();
+        playground.replay();
+      }, { part: "run" }),
       has("play") && [
         button(t(playTimer ? "play.pause" : "play.play"),
           () => playTimer ? playground.pause() : playground.play(),
@@ -104,6 +108,12 @@ export class Layout {
         { part: "reset", disabled: script === source?.script }),
       playground.isStepping
         && h("small", null, t("picture.ui.step", { step: cursor, steps: steps?.length })));
+  }
+
+  /** Takes the focus from a button that is about to disappear. */
+  focusPicture() {
+    const { shadowRoot } = this.playground.context.host;
+    /** @type {HTMLElement | null | undefined} */ (shadowRoot?.querySelector(".live"))?.focus();
   }
 
   /** The transcript of the last step, with each line's actor in a column of its own. */
@@ -150,12 +160,9 @@ export class Layout {
       const isCached = [...end.segments.values()].some(({ size, synced }) => synced < size);
       const stop = end.broker.up ? [...isCached ? ["fsync"] : [], "crash"] : [];
       playground.edit(append(playground.script, [...stop, `flip ${pos}`, "restart"].join("\n")));
-      // The batch and this button are about to disappear.
-      /** @type {HTMLElement | null | undefined} */ (
-        context.host.shadowRoot?.querySelector(".live"))?.focus();
+      this.focusPicture();
     };
     return h("div", { part: "bytes", class: "bytes", role: "group", "aria-label": t("play.bytes") },
-      h("p", null, t("bytes.position", bytes), " ", h("code", CODE, bytes.file)),
       bytesView(t, bytes, canFlip && { pos, set }),
       canFlip ? h("div", { class: "flip" }, button(t("play.flip"), flip,
         { disabled: pos === null, class: "primary" }),

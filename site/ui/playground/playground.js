@@ -137,7 +137,8 @@ export class Playground {
 
   reset() {
     this.selection = null;
-    if (this.source) this.edit(this.source.script);
+    if (this.source && this.script !== this.source.script) this.edit(this.source.script);
+    else if (this.steps) this.replay();
   }
 
   clear() {

@@ -3,6 +3,8 @@
 const DISHES = ["tea", "rice", "soup", "mango", "noodles", "coffee"];
 /** The start of a script: comments, blank lines and config lines. */
 const HEADER = /^(?:[ \t]*(?:#.*|config\b.*)?\n)*/i;
+/** A word that needs no quotes. */
+const BARE = /^(?!null$)[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]*$/iu;
 const PRODUCER = /^[ \t]*producer[ \t]+\S+/im;
 
 /**
@@ -32,7 +34,7 @@ export function recordOf(text, script) {
   const sends = script.match(/^\s*send\b/gim)?.length ?? 0;
   if (text.trim() === "") return DISHES[sends % DISHES.length] ?? "";
   // The engine takes curly quotes for quotes, so they need an escape.
-  const quote = (/** @type {string} */ word) => /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]*$/u.test(word)
+  const quote = (/** @type {string} */ word) => BARE.test(word)
     ? word : JSON.stringify(word).replace(/[\u201c-\u201f]/g, (mark) =>
       `\\u${mark.charCodeAt(0).toString(16)}`);
   const [, key, value = ""] = /^([\p{L}\p{M}\p{N}._-]+)=(.*)$/u.exec(text) ?? [];
