@@ -1,173 +1,152 @@
-// What the site is measured by, into scripts/bench/SITE.md: how long a reader waits for the first
-// verdict, beside what a bare Go program takes to say hello; whether the page stays at hand
-// meanwhile; and what Lighthouse says. It measures, and marks what was missed; it is no test.
+// Measures the site and writes scripts/bench/SITE.md. It marks missed targets and never fails.
 
-import { writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { chromium } from "@playwright/test";
 
 import { chromium as settings } from "../../playwright.config.js";
+import { serve } from "../support/server.js";
 import { addHello } from "./hello.js";
 import { judge } from "./lighthouse.js";
 import { machine, median } from "./measure.js";
-import { pages } from "../support/pages.js";
-import { serve } from "../support/server.js";
+import { longestTask, peakMemory, scrollTo, timeClick, withColdPage } from "./probes.js";
 
-/** @import { Browser, Page } from "@playwright/test" */
+/** @import { Page } from "@playwright/test" */
+/** @typedef {[what: string, figure: string, target: string, reached: boolean | null]} Row */
 
 const ROUNDS = 15;
 const TRACES = 5;
-const TASK_MS = 50;
-const RATIO = 1.5;
-const EVERY_CUT_MS = 1000;
-
-/**
- * Presses the first Run of the page and waits for the verdict, or for "hello"; both moments are
- * taken in the page.
- * @param {Page} page
- */
-function press(page) {
-  return page.locator("button.run").first().evaluate((button) => new Promise((resolve, reject) => {
-    const status = button.closest("section")?.querySelector("[role=status]");
-    if (!(status instanceof HTMLElement) || !(button instanceof HTMLElement)) {
-      return reject(new Error("nothing to press"));
-    }
-    const begun = performance.now();
-    const observer = new MutationObserver(() => {
-      if (status.dataset.state === "failed") reject(new Error(status.textContent ?? ""));
-      if (status.dataset.state !== "same") return;
-      observer.disconnect();
-      resolve(performance.now() - begun);
-    });
-    observer.observe(status, { childList: true, attributes: true, subtree: true });
-    button.click();
-  }));
-}
-
-/**
- * A page in a context of its own, where nothing is kept of any other.
- * @template T
- * @param {Browser} browser
- * @param {string} url
- * @param {(page: Page) => Promise<T>} use
- */
-async function cold(browser, url, use) {
-  const context = await browser.newContext();
-  const page = await context.newPage();
-  await page.goto(url, { waitUntil: "networkidle" });
-  const result = await use(page);
-  await context.close();
-  return result;
-}
-
-/**
- * How long the page takes to recover the damaged log from each of its lengths, once the engine is
- * there, in milliseconds: from the press to the sentence that sums it up.
- * @param {Page} page
- */
-async function everyCut(page) {
-  const widget = page.locator("section.cuts");
-  const run = () => widget.locator("button.run").evaluate((button) =>
-    new Promise((resolve, reject) => {
-      const status = button.closest("section")?.querySelector("[role=status]");
-      if (!(status instanceof HTMLElement) || !(button instanceof HTMLElement)) {
-        return reject(new Error("nothing to press"));
-      }
-      const begun = performance.now();
-      new MutationObserver((_, observer) => {
-        if (status.dataset.state === "failed") reject(new Error(status.textContent ?? ""));
-        if (status.dataset.state === "running") return;
-        observer.disconnect();
-        resolve(performance.now() - begun);
-      }).observe(status, { childList: true, attributes: true, subtree: true });
-      button.click();
-    }));
-  await run(); // with the engine's coming
-  return Number(await run());
-}
-
-/**
- * The longest task of the page's main thread from the click to the verdict, in milliseconds.
- * @param {Browser} browser
- * @param {Page} page
- */
-async function longestTask(browser, page) {
-  await browser.startTracing(page, { categories: ["devtools.timeline",
-    "disabled-by-default-devtools.timeline", "toplevel"] });
-  await press(page);
-  await page.waitForTimeout(300); // what the verdict makes the browser do is part of the wait
-  /** @typedef {{ name: string, ph: string, pid: number, tid: number, ts: number, dur?: number,
-   *   args?: { data?: { type?: string } } }} Event */
-  const { traceEvents } = /** @type {{ traceEvents: Event[] }} */ (
-    JSON.parse((await browser.stopTracing()).toString()));
-  const click = traceEvents.find(({ name, args }) =>
-    name === "EventDispatch" && args?.data?.type === "click");
-  if (!click) throw new Error("the trace holds no click");
-  const tasks = traceEvents.filter(({ name, ph, pid, tid, ts }) => ph === "X"
-    && /RunTask$/.test(name) && pid === click.pid && tid === click.tid && ts >= click.ts - 1e5);
-  if (tasks.length === 0) throw new Error("the trace holds no task");
-  return Math.max(...tasks.map(({ dur = 0 }) => dur / 1000));
-}
-
-/** @typedef {[what: string, figure: string, reach: string, reached: boolean | null]} Row */
-
-/**
- * @param {Browser} browser
- * @param {string} site
- * @param {string} chapter
- * @returns {Promise<Row[]>}
- */
-async function waits(browser, site, chapter) {
-  /** @type {Record<"verdict" | "hello" | "files", number[]>} */
-  const times = { verdict: [], hello: [], files: [] };
-  const urls = { verdict: site + chapter, hello: `${site}hello/fmt.html`,
-    files: `${site}hello/hackpadfs.html` };
-  for (let i = 0; i <= ROUNDS; i++) {
-    for (const name of /** @type {const} */ (["hello", "verdict", "files"])) {
-      const took = Number(await cold(browser, urls[name], press));
-      if (i > 0) times[name].push(took); // the browser itself is cold in the first round
-    }
-  }
-  /** @param {number[]} others */
-  const ratio = (others) => median(times.verdict.map((ms, i) => ms / (others[i] ?? NaN)));
-  const ms = (/** @type {number[]} */ all) => `${median(all).toFixed(0)} ms `
-    + `(${Math.min(...all).toFixed(0)} to ${Math.max(...all).toFixed(0)})`;
-  const beside = ratio(times.hello);
-  return [
-    ["from a cold click to the verdict", ms(times.verdict), "–", null],
-    ["a bare Go page, from a cold click to “hello”", ms(times.hello), "–", null],
-    ["the first as a multiple of the second", beside.toFixed(2), `at most ${RATIO}`,
-      beside <= RATIO],
-    ["a Go page with a file system in memory, to “hello”", ms(times.files), "–", null],
-    ["the verdict as a multiple of that", ratio(times.files).toFixed(2), "–", null],
-  ];
-}
+const ACTIONS = 50;
+const SEGMENT = "00000000000000000000.log";
+const root = fileURLToPath(new URL("../../../", import.meta.url));
 
 const site = await serve({ packed: true });
 addHello(site);
 const browser = await chromium.launch(settings.launchOptions);
-const chapter = pages.find(({ path }) => path === "en/03-produce.html")?.path ?? "";
-const rows = await waits(browser, site.url, chapter);
-const tasks = [];
-for (let i = 0; i < TRACES; i++) {
-  tasks.push(await cold(browser, site.url + chapter, (page) => longestTask(browser, page)));
+const chapter = `${site.url}en/03-produce.html`;
+
+/** @param {Page} page */
+const runButton = (page) => page.locator("klog-demo [part=run]").first();
+
+/**
+ * @param {string} what
+ * @param {number[]} times
+ * @param {number} [limit]
+ * @returns {Row}
+ */
+function timeRow(what, times, limit) {
+  const [middle, least, most] = [median(times), Math.min(...times), Math.max(...times)];
+  return [what, `${middle.toFixed(0)} ms (${least.toFixed(0)} to ${most.toFixed(0)})`,
+    limit ? `at most ${limit} ms` : "–", limit ? middle <= limit : null];
 }
-const recoveries = [];
-for (let i = 0; i < TRACES; i++) {
-  recoveries.push(await cold(browser, `${site.url}en/recovery.html`, everyCut));
+
+/**
+ * @param {number} count
+ * @param {() => Promise<number>} measure
+ */
+async function repeat(count, measure) {
+  const figures = [];
+  while (figures.length < count) figures.push(await measure());
+  return figures;
 }
+
+/** @returns {Promise<Row[]>} */
+async function firstResult() {
+  const rounds = [];
+  while (rounds.length <= ROUNDS) {
+    rounds.push({
+      hello: await withColdPage(browser, `${site.url}hello/fmt.html`,
+        (page) => timeClick(page.locator("button"))),
+      scrolled: await withColdPage(browser, chapter,
+        (page) => scrollTo(runButton(page)).then(() => timeClick(runButton(page)))),
+      cold: await withColdPage(browser, chapter, (page) => timeClick(runButton(page)), true),
+    });
+  }
+  const warm = rounds.slice(1); // the browser itself is cold in the first round
+  const scrolled = median(warm.map((round) => round.scrolled / round.hello));
+  const cold = median(warm.map((round) => round.cold / round.hello));
+  return [
+    timeRow("a bare Go page, from a cold click to “hello”", warm.map((round) => round.hello)),
+    timeRow("first Run, after scrolling to the demo", warm.map((round) => round.scrolled)),
+    ["the same, as a multiple of the bare page", scrolled.toFixed(2), "at most 1.0", scrolled <= 1],
+    timeRow("first Run with Save-Data, so fully cold", warm.map((round) => round.cold)),
+    ["the same, as a multiple of the bare page", cold.toFixed(2), "–", null],
+  ];
+}
+
+/** @param {Page} page */
+async function playgroundActions(page) {
+  const playground = page.locator("klog-playground");
+  await scrollTo(playground);
+  const names = ["Send", "Send, drop the ack", "Retry", "Pull the plug", "Restart"];
+  let count = 0;
+  return repeat(ACTIONS, () => timeClick(
+    playground.getByRole("button", { name: names[count++ % names.length], exact: true }), true));
+}
+
+/** @param {Page} page */
+async function everyCut(page) {
+  const button = page.locator("#playground-every-cut [part=sweep] button").first();
+  await scrollTo(button);
+  return timeClick(button);
+}
+
+/**
+ * Writes a valid 1 GiB segment by repeating one batch of four records.
+ * @param {string} path
+ */
+function writeSegment(path) {
+  const source = readFileSync(join(root, "scripts/compat/testdata/v1/demo/produce", SEGMENT));
+  const batch = source.subarray(502, 867);
+  const chunk = Buffer.concat(Array(10_000).fill(batch));
+  for (let size = 0, offset = 0; size < 2 ** 30; size += chunk.length) {
+    for (let pos = 0; pos < chunk.length; pos += batch.length, offset += 4) {
+      chunk.writeBigInt64BE(BigInt(offset), pos); // the CRC does not cover the base offset
+    }
+    appendFileSync(path, chunk);
+  }
+}
+
+/**
+ * @param {Page} page
+ * @returns {Promise<Row[]>}
+ */
+async function inspector(page) {
+  const folder = mkdtempSync(join(tmpdir(), "kaenlog-segment-"));
+  try {
+    writeSegment(join(folder, SEGMENT));
+    const before = await peakMemory(browser);
+    const start = performance.now();
+    await page.locator("input[type=file]").setInputFiles(join(folder, SEGMENT));
+    await page.locator("[part=status][data-state=same]").waitFor({ timeout: 300_000 });
+    const seconds = (performance.now() - start) / 1000;
+    const peak = await peakMemory(browser);
+    return [["inspecting 1 GiB in 365-byte batches", `${seconds.toFixed(0)} s`, "–", null],
+      ["peak memory of that tab's process", `${peak.toFixed(0)} MiB (${before.toFixed(0)} before)`,
+        "under 256 MiB", peak < 256]];
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+const rows = [
+  ...await firstResult(),
+  timeRow("longest main thread task of a fully cold Run", await repeat(TRACES, () =>
+    withColdPage(browser, chapter,
+      (page) => longestTask(browser, page, () => timeClick(runButton(page))), true)), 50),
+  timeRow(`a playground action until its paint, over ${ACTIONS} actions`,
+    await withColdPage(browser, `${site.url}en/playground.html`, playgroundActions), 50),
+  timeRow("recovering the damaged log from each of its 1,426 lengths", await repeat(TRACES, () =>
+    withColdPage(browser, `${site.url}en/recovery.html`, everyCut)), 1000),
+  ...process.platform === "linux"
+    ? await withColdPage(browser, `${site.url}en/inspect.html`, inspector) : [],
+];
 const version = browser.version();
 await browser.close();
-rows.push(["longest task of the main thread, from that click on",
-  `${median(tasks).toFixed(0)} ms (${Math.min(...tasks).toFixed(0)} to `
-  + `${Math.max(...tasks).toFixed(0)})`, `at most ${TASK_MS} ms`, median(tasks) <= TASK_MS]);
-rows.push(["recovering the damaged log from each of its 1,426 lengths, in the page",
-  `${median(recoveries).toFixed(0)} ms (${Math.min(...recoveries).toFixed(0)} to `
-  + `${Math.max(...recoveries).toFixed(0)})`, `under ${EVERY_CUT_MS} ms`,
-  median(recoveries) < EVERY_CUT_MS]);
-const judged = pages.filter(({ path }) => /^(en\/)?(|03-.*|primer\.html)$/.test(path));
-for (const { path } of judged) {
+for (const path of ["", "en/", "03-produce.html", "en/03-produce.html", "en/playground.html"]) {
   const { scores, shift, complaints } = await judge(site.url + path);
   const { performance, accessibility, "best-practices": practices } = scores;
   rows.push([`Lighthouse, \`/${path}\`: performance, accessibility, best practices`,
@@ -177,20 +156,19 @@ for (const { path } of judged) {
 }
 await site.close();
 
-const table = `# The site, measured
+const table = `# Site measurements
 
-Made by \`make bench\`; nothing here is written by hand. The pages come from a server on the same
-machine, packed with gzip; each cold click has a browser profile without a cache. Figures are
-medians of ${ROUNDS} (tasks: ${TRACES}) with the least and the most; a ratio is the median of the
-ratios of each round. The page measured is chapter 3 in English; its verdict compares every byte
-of the demo's output with what the page shows. Lighthouse tests as on a phone with a slow network.
-It runs with its default fourfold CPU slowdown; scores are the median of three runs.
+Generated by \`make bench\`. The pages are served with gzip from the same machine, each to a browser
+profile without a cache. Times are medians of ${ROUNDS} rounds (tasks and cuts: ${TRACES}), with the
+range. A ratio is the median of each round's ratio. Run is the first demo of chapter 3 in English,
+which verifies the English and the Thai output; after scrolling, the click comes 1.5 s later.
+Lighthouse simulates a phone with a slow network and CPU; scores are the median of three runs.
 
-| what | figure | to reach | |
+| what | figure | target | |
 | --- | --- | --- | --- |
-${rows.map(([what, figure, reach, reached]) => `| ${what} | ${figure} | ${reach} | `
+${rows.map(([what, figure, target, reached]) => `| ${what} | ${figure} | ${target} | `
     + `${reached === null ? "" : reached ? "reached" : "**missed**"} |`).join("\n")}
 
 ${machine({ browser: `Chromium ${version}` })}`;
-writeFileSync(fileURLToPath(new URL("../../../scripts/bench/SITE.md", import.meta.url)), table);
+writeFileSync(join(root, "scripts/bench/SITE.md"), table);
 console.log(table);

@@ -1,4 +1,4 @@
-// Bare Go pages: a button, Go's own wasm_exec.js, and a program that prints "hello". The least
+// A bare Go page: a button, Go's own wasm_exec.js, and a program that prints "hello". The least
 // that any page with a Go program takes from a click to its first word.
 
 import { execFileSync } from "node:child_process";
@@ -20,9 +20,8 @@ import "fmt"
 func main() { fmt.Println("hello") }
 `;
 
-/** @param {string} program */
-const page = (program) => `<!doctype html><html lang="en"><title>hello</title>
-<section><button class="run">Run</button><p role="status" data-wasm="${program}.wasm"></p></section>
+const PAGE = `<!doctype html><html lang="en"><title>hello</title>
+<button>Run</button><p role="status" part="status" data-wasm="hello.wasm"></p>
 <script src="wasm_exec.js"></script><script src="hello.js"></script>`;
 
 const SCRIPT = `
@@ -38,15 +37,14 @@ document.querySelector("button").onclick = async () => {
   await go.run(instance);
 };`;
 
-/** @param {string} what a file or a package's path */
-function compile(what) {
+function compile() {
   const dir = mkdtempSync(join(tmpdir(), "kaenlog-hello-"));
   try {
     const source = join(dir, "hello.go");
     writeFileSync(source, SOURCE);
     const out = join(dir, "hello.wasm");
-    execFileSync("go", ["build", "-trimpath", "-ldflags=-s -w", "-o", out,
-      what === "fmt" ? source : what], { cwd: root, stdio: ["ignore", "inherit", "inherit"],
+    execFileSync("go", ["build", "-trimpath", "-ldflags=-s -w", "-o", out, source], {
+      cwd: root, stdio: ["ignore", "inherit", "inherit"],
       env: { ...process.env, GOOS: "js", GOARCH: "wasm", CGO_ENABLED: "0" } });
     return readFileSync(out);
   } finally {
@@ -55,7 +53,7 @@ function compile(what) {
 }
 
 /**
- * Puts the pages on a server: hello/fmt.html and hello/hackpadfs.html.
+ * Serves the page at hello/fmt.html.
  * @param {Site} site
  */
 export function addHello(site) {
@@ -63,10 +61,8 @@ export function addHello(site) {
   const files = /** @type {[string, string, Buffer | string][]} */ ([
     ["wasm_exec.js", "text/javascript", readFileSync(join(goroot, "lib/wasm/wasm_exec.js"))],
     ["hello.js", "text/javascript", SCRIPT],
-    ["fmt.html", "text/html; charset=utf-8", page("fmt")],
-    ["fmt.wasm", "application/wasm", compile("fmt")],
-    ["hackpadfs.html", "text/html; charset=utf-8", page("hackpadfs")],
-    ["hackpadfs.wasm", "application/wasm", compile("./scripts/site/sizeref")],
+    ["fmt.html", "text/html; charset=utf-8", PAGE],
+    ["hello.wasm", "application/wasm", compile()],
   ]);
   for (const [name, type, body] of files) {
     const path = `/hello/${name}`;
