@@ -8,16 +8,14 @@
 //	klog.batch(file, pos)        -> the same
 //	klog.version                 -> string
 //
-// A file is {name, size, read(pos, length)}, where read returns a Uint8Array synchronously.
-// progress(done, total) is optional. A call does not yield to the event loop: to stop it,
-// terminate its worker.
+// A file is {name, size, read(pos, length)}. read returns a Uint8Array or a Promise of one, and may
+// reuse its buffer for the next read. progress(done, total) is optional. To stop a call, terminate
+// its worker.
 package main
 
 import (
 	"errors"
-	"fmt"
 	"math"
-	"runtime"
 	"runtime/debug"
 	"sync"
 	"syscall/js"
@@ -89,32 +87,34 @@ func fileOf(v js.Value) (inspector.File, error) {
 		return inspector.File{}, usage("a file must be {name, size, read(pos, length)}")
 	}
 	return inspector.File{Name: v.Get("name").String(), Size: int64(v.Get("size").Float()),
-		Read: func(b []byte, pos int64) (err error) {
-			defer func() { // read throws if the file was changed or removed after it was chosen
-				if p := recover(); p != nil {
-					err = fmt.Errorf("%v", p)
-				}
-			}()
-			releaseArrays(len(b))
-			if js.CopyBytesToGo(b, v.Call("read", pos, len(b))) < len(b) {
+		Read: func(b []byte, pos int64) error {
+			// read fails if the file was changed or removed after it was chosen
+			array, err := await(v.Get("read").Call("bind", v, pos, len(b)))
+			if err == nil && js.CopyBytesToGo(b, array) < len(b) {
 				return errors.New("the file is shorter than when it was opened")
 			}
-			return nil
+			return err
 		}}, nil
 }
 
-// unreleased is the number of bytes read since the last collection.
-var unreleased int
-
-// releaseArrays lets JavaScript free the arrays that read returned. syscall/js keeps each until
-// its finalizer runs, which takes a collection and a yield. A walk would cause neither, and so the
-// whole file would stay in memory.
-func releaseArrays(reading int) {
-	if unreleased += reading; unreleased > 8<<20 {
-		unreleased = 0
-		runtime.GC()
-		runtime.Gosched()
-	}
+// await calls a JavaScript function and waits for its result.
+func await(fn js.Value) (value js.Value, err error) {
+	done := make(chan struct{})
+	resolve := js.FuncOf(func(_ js.Value, args []js.Value) any {
+		value = args[0]
+		close(done)
+		return nil
+	})
+	defer resolve.Release()
+	reject := js.FuncOf(func(_ js.Value, args []js.Value) any {
+		err = errors.New(js.Global().Call("String", args[0]).String())
+		close(done)
+		return nil
+	})
+	defer reject.Release()
+	js.Global().Get("Promise").Call("resolve").Call("then", fn).Call("then", resolve, reject)
+	<-done
+	return value, err
 }
 
 func isSize(v js.Value) bool {

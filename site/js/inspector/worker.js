@@ -1,5 +1,5 @@
-// The inspector's worker. It gives the wasm module synchronous reads of the reader's files, so that
-// no file is ever in memory as a whole.
+// The inspector's worker. It lets the wasm module read the reader's files in chunks, so that no
+// file is ever in memory as a whole.
 
 import { makeGo } from "virtual:wasm-exec";
 
@@ -11,15 +11,35 @@ import { serve } from "../../runtime/serve.js";
 /** @import { WorkerScope } from "../../runtime/internal.js" */
 
 const PROGRESS_MS = 100;
-const reader = new (Reflect.get(globalThis, "FileReaderSync"))();
+let buffer = new ArrayBuffer(0);
+
+/**
+ * Reads into one reused buffer. With a new one for each chunk, Chromium lets 400 MiB pile up.
+ * @param {Blob} chunk
+ */
+async function readChunk(chunk) {
+  if (buffer.byteLength < chunk.size) buffer = new ArrayBuffer(chunk.size);
+  let reader;
+  try {
+    reader = chunk.stream().getReader({ mode: "byob" });
+  } catch { // Safari has no byte streams
+    new Uint8Array(buffer).set(new Uint8Array(await chunk.arrayBuffer()));
+    return new Uint8Array(buffer, 0, chunk.size);
+  }
+  let size = 0;
+  while (size < chunk.size) {
+    const { value, done } = await reader.read(new Uint8Array(buffer, size));
+    if (value) [buffer, size] = [value.buffer, size + value.length];
+    if (done) break;
+  }
+  await reader.cancel();
+  return new Uint8Array(buffer, 0, size);
+}
 
 /** @param {File} file */
-const readable = (file) => ({
-  name: file.name,
-  size: file.size,
+const readable = (file) => ({ name: file.name, size: file.size,
   read: (/** @type {number} */ pos, /** @type {number} */ length) =>
-    new Uint8Array(reader.readAsArrayBuffer(file.slice(pos, pos + length))),
-});
+    readChunk(file.slice(pos, pos + length)) });
 
 serve(/** @type {WorkerScope} */ (/** @type {unknown} */ (globalThis)), (post) => {
   let reported = 0;
