@@ -26,7 +26,7 @@ class Inspector {
     this.t = t;
     this.root = host.attachShadow({ mode: "open" });
     this.engine = workerEngine("inspector", 0);
-    this.controller = new Controller({ t, onChange: () => this.render() });
+    this.controller = new Controller({ t, onChange: () => queueMicrotask(() => this.render()) });
     /** @type {File[]} */
     this.files = [];
     /** @type {Report | null} */
@@ -146,7 +146,9 @@ class Inspector {
               download(file, this.file(file).slice(0, repair.repairedSize)), { class: "primary" }),
           ])),
       findings.length > 0 && h("ul", { class: "findings", "aria-label": t("inspect.findings") },
-        findings.map((item) => h("li", { "data-type": item.type }, h("code", CODE, item.file), " ",
+        findings.map((item) => h("li", { "data-type": item.type },
+          // A fault's message names its file already.
+          item.type !== "fault" && h("code", CODE, item.file), " ",
           t(`inspect.${item.type}`, item), " ", item.type === "fault"
           && segments.some(({ file }) => file.file === item.file && +item.pos < +file.size)
           && button(t("inspect.show"), () => this.showBatch(item.file, +item.pos),

@@ -33,6 +33,7 @@ test("a damaged segment is reported and repaired, and never uploaded @smoke", as
   damaged[600] ^= 1; // in the third batch, which starts at byte 502
   await choose(damaged);
   await expect(status).toHaveText(t("inspect.damaged", { faults: 1, files: 1 }));
+  await expect(element.getByRole("button", { name: t("run.stop") })).toBeHidden();
   await element.getByRole("button", { name: /^5\.\.8.*corrupt/ }).click();
   await expect(element).toContainText(t("bytes.position", { pos: 502 }));
   await expect(element.getByRole("listitem").filter({ hasText: /^baseOffset/ }))
