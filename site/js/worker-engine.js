@@ -15,7 +15,7 @@ export function workerEngine(name, timeoutMs) {
   return new Engine({
     workerURL: new URL(data("Worker"), setup.home).href,
     program: { url: new URL(data("Wasm"), setup.home).href, size: Number(data("Size")),
-      module: null, fresh: false },
+      sha256: data("Sha256"), module: null, fresh: false },
     makeHost: (post) => ({ receive: () => post({ type: "shut", error }), close() {} }),
     fetchScript, timeoutMs, stallMs: setup.stallMs,
   });

@@ -59,6 +59,7 @@ func (b *builder) module(prefix, name string, wasm wasmModule, worker []byte) st
 	data[prefix+"wasm"] = b.asset(name, ".wasm", wasm.raw)
 	data[prefix+"worker"] = b.asset(prefix+"worker", ".js", worker)
 	data[prefix+"size"] = strconv.Itoa(len(wasm.raw))
+	data[prefix+"sha256"] = output.SHA256(wasm.raw)
 	return megabytes(int64(len(wasm.gzip)) + archive.GzipSize(worker))
 }
 
