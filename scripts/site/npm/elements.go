@@ -1,6 +1,7 @@
 package npm
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -8,21 +9,22 @@ import (
 	"strings"
 )
 
-// elementData describes the element <klog-demo>: its tables on the site and the manifest for tools
-// are made of it.
-const elementData = "embed/element.json"
-
-// elementDoc is what is in it.
+// elementDoc describes an element, for the site's reference tables and for the manifest.
 type elementDoc struct {
-	Tag, Class                                                    string
+	Tag, Class, Description                                       string
 	Attributes, Properties, Methods, Events, Slots, Parts, States []elementItem
 	CSSProperties                                                 []elementItem
+	Controls, Views                                               []elementItem // for the site only
 }
 
-type elementItem struct{ Name, Type, Default, Th, En string }
+type elementItem struct {
+	Name, Type, Default, Th, En string
+	Property                    string // the type of the property that reflects an attribute
+	Shared                      bool   // <klog-playground> has it too
+}
 
-// told describes it in both languages, as Markdown.
-func (i elementItem) told() string { return i.En + "\n\n" + i.Th }
+// description returns Markdown in both languages.
+func (i elementItem) description() string { return i.En + "\n\n" + i.Th }
 
 // The manifest's shape is https://github.com/webcomponents/custom-elements-manifest, 2.1.0.
 type (
@@ -61,7 +63,7 @@ type (
 		CSSProperties []cemItem    `json:"cssProperties"`
 		CSSStates     []cemItem    `json:"cssStates"`
 	}
-	// cemItem is an attribute, a member, an event, a slot, a part, a property of styles or a state.
+	// cemItem is an attribute, a member, an event, a slot, a part, a custom property or a state.
 	cemItem struct {
 		Kind        string     `json:"kind,omitempty"`
 		Name        string     `json:"name"`
@@ -95,20 +97,37 @@ type (
 	}
 )
 
-// ElementsManifest returns the custom-elements manifest, ready to encode as JSON, of the element
+// ElementsManifest returns the custom-elements manifest, ready to encode as JSON, of the elements
 // that the folder site describes and the file module exports.
 func ElementsManifest(site, module string) (any, error) {
-	doc, err := readElement(site)
-	if err != nil {
+	demo, err1 := readElement(site, "element.json")
+	playground, err2 := readElement(site, "playground.json")
+	if err := cmp.Or(err1, err2); err != nil {
 		return nil, err
 	}
-	return doc.manifest(module), nil
+	playground.inherit(demo)
+
+	m := cemModule{Kind: "javascript-module", Path: module}
+	export := func(kind, name, declaration string) {
+		m.Exports = append(m.Exports, cemExport{kind, name, cemReference{declaration, module}})
+	}
+	for _, doc := range []elementDoc{demo, playground} {
+		m.Declarations = append(m.Declarations, doc.class())
+		export("js", doc.Class, doc.Class)
+		export("custom-element-definition", doc.Tag, doc.Class)
+	}
+	m.Declarations = append(m.Declarations, cemFunction{Kind: "function", Name: "define",
+		Parameters: []cemParam{{"tag", cemType{"string"}, true},
+			{"registry", cemType{"CustomElementRegistry"}, true}},
+		Return:      cemReturn{cemType{"void"}},
+		Description: "Defines " + demo.Tag + ", optionally under another name, unless it is taken."})
+	export("js", "define", "define")
+	return cemPackage{SchemaVersion: "2.1.0", Readme: "README.md", Modules: []cemModule{m}}, nil
 }
 
-// readElement reads the description of the element.
-func readElement(site string) (elementDoc, error) {
+func readElement(site, name string) (elementDoc, error) {
 	var doc elementDoc
-	file, err := os.Open(filepath.Join(site, filepath.FromSlash(elementData)))
+	file, err := os.Open(filepath.Join(site, "embed", name))
 	if err != nil {
 		return doc, err
 	}
@@ -116,105 +135,74 @@ func readElement(site string) (elementDoc, error) {
 	dec := json.NewDecoder(file)
 	dec.DisallowUnknownFields()
 	if err := dec.Decode(&doc); err != nil {
-		return doc, fmt.Errorf("site/%s: %w", elementData, err)
+		return doc, fmt.Errorf("site/embed/%s: %w", name, err)
 	}
 	return doc, nil
 }
 
-// manifest gives the custom-elements manifest of the package.
-func (doc elementDoc) manifest(module string) cemPackage {
+// inherit adds the shared items of another element, and all of its custom properties.
+func (doc *elementDoc) inherit(from elementDoc) {
+	doc.CSSProperties = from.CSSProperties
+	for own, items := range map[*[]elementItem][]elementItem{
+		&doc.Attributes: from.Attributes, &doc.Methods: from.Methods, &doc.Events: from.Events,
+		&doc.Parts: from.Parts, &doc.States: from.States,
+	} {
+		for _, item := range items {
+			if item.Shared {
+				*own = append(*own, item)
+			}
+		}
+	}
+}
+
+func (doc elementDoc) class() cemClass {
 	class := cemClass{Kind: "class", Name: doc.Class, TagName: doc.Tag, CustomElement: true,
-		Superclass: cemReference{Name: "HTMLElement"},
-		Description: "A lesson's demo of kaen-log that runs in the page: its flags can be edited, and " +
-			"what it prints is held against the golden output byte for byte.",
-		Slots: plain(doc.Slots), CSSParts: plain(doc.Parts), CSSStates: plain(doc.States)}
-	fields := map[string]bool{}
-	for _, p := range doc.Properties {
-		fields[p.Name] = true
+		Superclass: cemReference{Name: "HTMLElement"}, Description: doc.Description,
+		Attributes: cemItems(doc.Attributes), Members: cemItems(doc.Properties),
+		Events: cemItems(doc.Events), Slots: cemItems(doc.Slots), CSSParts: cemItems(doc.Parts),
+		CSSStates: cemItems(doc.States)}
+	for i := range class.Members { // only the attributes' properties can be set
+		class.Members[i].Kind, class.Members[i].ReadOnly = "field", true
 	}
-	attributes := map[string]bool{}
-	for _, a := range doc.Attributes {
-		attributes[a.Name] = true
-		item := cemItem{Name: a.Name, Type: typeOf(a), Default: a.Default, Description: a.told()}
-		if name := camelCase(a.Name); fields[name] {
-			item.FieldName = name
+	for i, a := range doc.Attributes {
+		if a.Property != "" {
+			class.Attributes[i].FieldName = camelCase(a.Name)
+			class.Members = append(class.Members, cemItem{Kind: "field", Name: camelCase(a.Name),
+				Type: &cemType{a.Property}, Attribute: a.Name, Reflects: true,
+				Description: a.description()})
 		}
-		class.Attributes = append(class.Attributes, item)
-	}
-	for _, p := range doc.Properties {
-		item := cemItem{Kind: "field", Name: p.Name, Type: typeOf(p), Default: p.Default,
-			Description: p.told()}
-		if name := kebabCase(p.Name); attributes[name] {
-			item.Attribute, item.Reflects = name, true
-		} else {
-			item.ReadOnly = true // the attributes are all that can be set
-		}
-		class.Members = append(class.Members, item)
 	}
 	for _, m := range doc.Methods {
-		name, _, _ := strings.Cut(m.Name, "(")
-		class.Members = append(class.Members, cemItem{Kind: "method", Name: name,
-			Return: &cemReturn{cemType{m.Type}}, Description: m.told()})
-	}
-	for _, e := range doc.Events {
-		class.Events = append(class.Events, cemItem{Name: e.Name, Type: typeOf(e),
-			Description: e.told()})
+		class.Members = append(class.Members, cemItem{Kind: "method",
+			Name: strings.TrimSuffix(m.Name, "()"), Return: &cemReturn{cemType{m.Type}},
+			Description: m.description()})
 	}
 	for _, p := range doc.CSSProperties {
-		item := cemItem{Name: p.Name, Default: p.Default, Description: p.told()}
+		item := cemItem{Name: p.Name, Default: p.Default, Description: p.description()}
 		if p.Type == "color" {
 			item.Syntax = "<color>"
 		}
 		class.CSSProperties = append(class.CSSProperties, item)
 	}
-	define := cemFunction{Kind: "function", Name: "define",
-		Parameters: []cemParam{{"tag", cemType{"string"}, true},
-			{"registry", cemType{"CustomElementRegistry"}, true}},
-		Return: cemReturn{cemType{"void"}},
-		Description: "Defines the element, by default as " + doc.Tag + ", unless the name is taken: " +
-			"what was there first stays."}
-	here := func(name string) cemReference { return cemReference{name, module} }
-	return cemPackage{SchemaVersion: "2.1.0", Readme: "README.md", Modules: []cemModule{{
-		Kind: "javascript-module", Path: module, Declarations: []any{class, define},
-		Exports: []cemExport{{"js", doc.Class, here(doc.Class)}, {"js", define.Name, here(define.Name)},
-			{"custom-element-definition", doc.Tag, here(doc.Class)}},
-	}}}
+	return class
 }
 
-func typeOf(i elementItem) *cemType {
-	if i.Type == "" {
-		return nil
-	}
-	return &cemType{i.Type}
-}
-
-// plain gives items that have a name and a description.
-func plain(items []elementItem) []cemItem {
-	var all []cemItem
-	for _, i := range items {
-		all = append(all, cemItem{Name: i.Name, Description: i.told()})
+func cemItems(items []elementItem) []cemItem {
+	all := make([]cemItem, len(items))
+	for i, item := range items {
+		all[i] = cemItem{Name: item.Name, Default: item.Default, Description: item.description()}
+		if item.Type != "" {
+			all[i].Type = &cemType{item.Type}
+		}
 	}
 	return all
 }
 
-// camelCase gives the property of an attribute: "workerUrl" of "worker-url".
+// camelCase returns the property of an attribute: "workerUrl" for "worker-url".
 func camelCase(name string) string {
 	parts := strings.Split(name, "-")
 	for i, p := range parts[1:] {
 		parts[i+1] = strings.ToUpper(p[:1]) + p[1:]
 	}
 	return strings.Join(parts, "")
-}
-
-// kebabCase gives the attribute of a property.
-func kebabCase(name string) string {
-	var b strings.Builder
-	for _, r := range name {
-		if r >= 'A' && r <= 'Z' {
-			b.WriteByte('-')
-			r += 'a' - 'A'
-		}
-		b.WriteRune(r)
-	}
-	return b.String()
 }

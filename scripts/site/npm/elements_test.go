@@ -1,18 +1,19 @@
 package npm
 
 import (
+	"cmp"
 	"encoding/json"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
-func TestTheManifestSaysWhatTheDescriptionSays(t *testing.T) {
+func TestTheManifestHasEveryKindOfItem(t *testing.T) {
 	doc := elementDoc{Tag: "my-tag", Class: "MyTag",
-		Attributes: []elementItem{{Name: "now-ms", Type: "number", Default: "1", Th: "ก", En: "a"},
-			{Name: "lang", Th: "ข", En: "b"}},
-		Properties: []elementItem{{Name: "nowMs", Type: "string", Th: "ค", En: "c"},
+		Attributes: []elementItem{{Name: "now-ms", Type: "number", Default: "1", Th: "ก", En: "a",
+			Property: "string"}, {Name: "lang", Th: "ข", En: "b"}},
+		Properties: []elementItem{
 			{Name: "result", Type: "Result | null", Default: "null", Th: "ง", En: "d"}},
 		Methods:       []elementItem{{Name: "run()", Type: "Promise<void>", Th: "จ", En: "e"}},
 		Events:        []elementItem{{Name: "my-run", Type: "CustomEvent", Th: "ฉ", En: "f"}},
@@ -21,7 +22,7 @@ func TestTheManifestSaysWhatTheDescriptionSays(t *testing.T) {
 		CSSProperties: []elementItem{{Name: "--my-ink", Type: "color", Th: "ด", En: "i"}},
 		States:        []elementItem{{Name: "idle", Th: "ต", En: "j"}},
 	}
-	data, err := json.Marshal(doc.manifest("my-tag.mjs").Modules[0].Declarations[0])
+	data, err := json.Marshal(doc.class())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +32,7 @@ func TestTheManifestSaysWhatTheDescriptionSays(t *testing.T) {
 			`"description":"a\n\nก"}`,
 		`{"name":"lang","description":"b\n\nข"}`,
 		`{"kind":"field","name":"nowMs","type":{"text":"string"},"attribute":"now-ms",` +
-			`"reflects":true,"description":"c\n\nค"}`,
+			`"reflects":true,"description":"a\n\nก"}`,
 		`"name":"result","type":{"text":"Result | null"},"default":"null","readonly":true,`,
 		`{"kind":"method","name":"run","return":{"type":{"text":"Promise\u003cvoid\u003e"}},`,
 		`"events":[{"name":"my-run","type":{"text":"CustomEvent"},`,
@@ -45,48 +46,38 @@ func TestTheManifestSaysWhatTheDescriptionSays(t *testing.T) {
 	}
 }
 
-// TestTheDescriptionOfTheElementIsWhole: a kind of thing or a text that is misspelt in element.json
-// would be in no table and in no manifest.
-func TestTheDescriptionOfTheElementIsWhole(t *testing.T) {
-	doc, err := readElement("../../../site")
-	if err != nil {
+func TestEveryItemIsDescribedOnceInBothLanguages(t *testing.T) {
+	demo, err1 := readElement("../../../site", "element.json")
+	playground, err2 := readElement("../../../site", "playground.json")
+	if err := cmp.Or(err1, err2); err != nil {
 		t.Fatal(err)
 	}
-	lists := [][]elementItem{doc.Attributes, doc.Properties, doc.Methods, doc.Events, doc.Slots,
-		doc.Parts, doc.CSSProperties, doc.States}
-	for i, list := range lists {
-		if len(list) == 0 {
-			t.Errorf("list %d is empty", i)
-		}
-		names := map[string]bool{}
-		for _, item := range list {
-			if names[item.Name] || item.Th == "" || item.En == "" {
-				t.Errorf("list %d has %q twice, or without a text", i, item.Name)
+	playground.inherit(demo)
+	for _, doc := range []elementDoc{demo, playground} {
+		for i, list := range [][]elementItem{doc.Attributes, doc.Properties, doc.Methods, doc.Events,
+			doc.Slots, doc.Parts, doc.CSSProperties, doc.States, playground.Controls, playground.Views} {
+			if len(list) == 0 {
+				t.Errorf("%s: list %d is empty", doc.Tag, i)
 			}
-			names[item.Name] = true
+			names := map[string]bool{}
+			for _, item := range list {
+				if names[item.Name] || item.Th == "" || item.En == "" {
+					t.Errorf("%s: list %d has %q twice, or without a text", doc.Tag, i, item.Name)
+				}
+				names[item.Name] = true
+			}
 		}
-	}
-	dir := t.TempDir()
-	if err := os.Mkdir(filepath.Join(dir, "embed"), 0o755); err != nil {
-		t.Fatal(err)
-	}
-	odd := filepath.Join(dir, filepath.FromSlash(elementData))
-	if err := os.WriteFile(odd, []byte(`{"tag":"x","atributes":[]}`), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	if _, err := readElement(dir); err == nil || !strings.Contains(err.Error(), "atributes") {
-		t.Errorf("%v, want an error that names the field", err)
 	}
 }
 
-func TestNamesOfAttributesAndProperties(t *testing.T) {
-	for kebab, camel := range map[string]string{"worker-url": "workerUrl", "now-ms": "nowMs",
-		"demo": "demo", "truncate-tail": "truncateTail"} {
-		if got := camelCase(kebab); got != camel {
-			t.Errorf("the property of %s is %s, want %s", kebab, got, camel)
-		}
-		if got := kebabCase(camel); got != kebab {
-			t.Errorf("the attribute of %s is %s, want %s", camel, got, kebab)
-		}
+func TestAMisspeltListIsRefused(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, fstest.MapFS{"embed/element.json": {Data: []byte(`{}`)},
+		"embed/playground.json": {Data: []byte(`{"atributes":[]}`)}}); err != nil {
+		t.Fatal(err)
+	}
+	const want = `playground.json: json: unknown field "atributes"`
+	if _, err := ElementsManifest(dir, "x.mjs"); err == nil || !strings.Contains(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
 	}
 }
