@@ -2,9 +2,9 @@
 // own, used by its names. All of it is what the build made.
 
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { before, test } from "node:test";
 import { fileURLToPath } from "node:url";
@@ -15,8 +15,9 @@ import { install, makeFolder, pack } from "../support/pack.js";
 /** What is in it, without the hashes in the names: everybody who installs it downloads that. */
 const FILES = [
   "LICENSE", "README.md", "custom-elements.json", "element.d.mts", "integrity.json",
-  "klog-demo.all.js", "klog-demo.js", "klog-demo.mjs", "klog-packed.js", "klog-views.js",
-  "klog-worker.js", "klog.d.mts", "klog.mjs", "klog.wasm", "licenses.txt", "package.json",
+  "klog-demo.all.js", "klog-demo.bundler.mjs", "klog-demo.js", "klog-demo.mjs", "klog-packed.js",
+  "klog-packed.mjs", "klog-views.js", "klog-views.mjs", "klog-worker.js", "klog.bundler.mjs",
+  "klog.d.mts", "klog.mjs", "klog.wasm", "licenses.txt", "package.json",
 ];
 
 /** @type {string} */
@@ -126,7 +127,7 @@ test("integrity.json is right for every file of it", () => {
   }
 });
 
-test("its types are right for who imports it, under the strictest settings", () => {
+test("its types compile under the strictest settings, without React's", () => {
   writeFileSync(join(project, "author.ts"), `
     import { loadKlog, type DemoResult } from "kaen-log";
     import { KlogDemoElement, define, type KlogDemoState } from "kaen-log/element";
@@ -150,6 +151,8 @@ test("its types are right for who imports it, under the strictest settings", () 
       demo.demo = "none";
       console.log(text, same, own, await demo.run());
     }
+    document.querySelector("klog-playground")?.addEventListener("klog-result", ({ detail }) =>
+      console.log(detail.state === "solved", detail.script.length));
     define("my-demo");
   `);
   writeFileSync(join(project, "tsconfig.json"), JSON.stringify({
@@ -161,9 +164,13 @@ test("its types are right for who imports it, under the strictest settings", () 
     files: ["author.ts"],
   }));
   const tsc = fileURLToPath(new URL("../../node_modules/typescript/bin/tsc", import.meta.url));
-  try {
-    execFileSync(process.execPath, [tsc, "-p", "."], { cwd: project, encoding: "utf8" });
-  } catch (error) {
-    assert.fail(/** @type {{ stdout: string }} */ (error).stdout);
-  }
+  const compile = () => {
+    const { status, stdout } = spawnSync(process.execPath, [tsc, "-p", "."], { cwd: project });
+    return [status, String(stdout)];
+  };
+  assert.deepEqual(compile(), [0, ""], "without React");
+  mkdirSync(installed("../react"));
+  writeFileSync(installed("../react/package.json"), '{ "exports": "./index.js" }');
+  writeFileSync(installed("../react/index.js"), "");
+  assert.deepEqual(compile(), [0, ""], "with React but not its types");
 });
