@@ -124,3 +124,35 @@ declare global {
     "klog-playground": KlogPlaygroundElement;
   }
 }
+
+/** The attributes and events of an element, as React props. `Div` has the props of a div. */
+type ReactProps<Div, Element, Events, Attributes> = Omit<Div, "ref"> & {
+  [Name in keyof Attributes]?: Attributes[Name] | null | undefined;
+} & {
+  [Name in keyof Events & string as `on${Name}`]?: (event: Events[Name]) => void;
+} & { ref?: { current: Element | null } | ((element: Element | null) => void) | null | undefined };
+
+type CommonAttributes = Pick<KlogElement, "loading" | "theme" | "base">
+  & { timeout: number | string; "worker-url": string; class: string };
+
+type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section" | "seq">
+  & Record<"acks" | "batches" | "pid" | "now-ms", number | string>
+  & Record<"truncate-tail" | "resend" | "preview", boolean | "true" | "false">;
+
+type PlaygroundAttributes = CommonAttributes
+  & Record<"script" | "src" | "preset" | "controls" | "views" | "goal" | "expected", string>;
+
+// This names none of React's types, so that it also compiles in projects without them.
+// @ts-ignore: React may be installed without its types
+declare module "react" {
+  namespace JSX {
+    interface IntrinsicElements {
+      "klog-demo": ReactProps<IntrinsicElements extends { div: infer Div } ? Div : {},
+        KlogDemoElement, KlogDemoEventMap, DemoAttributes>;
+      "klog-playground": ReactProps<IntrinsicElements extends { div: infer Div } ? Div : {},
+        KlogPlaygroundElement, KlogPlaygroundEventMap, PlaygroundAttributes>;
+    }
+  }
+}
+
+export {}; // or the types above would be exported too

@@ -8,10 +8,11 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 
 import { expect } from "@playwright/test";
 
-import { host as serve } from "../support/deploy.js";
 import { dist } from "../support/dist.js";
-import { EVERYTHING, bare, elementOn, integrityOf, shared, test as base, watch }
-  from "../support/element.js";
+import { elementOn, integrityOf, shared, watch } from "../support/element.js";
+import { identical } from "../support/fixture.js";
+import { pattern } from "../support/messages.js";
+import { test } from "../support/ways-hosts.js";
 import { blog, book, filledIn } from "../support/ways-out.js";
 import { buildByHugo, buildByNpm, copied, copyOf, examples, filesOf, installGenerators, markdown,
   pinned } from "../support/ways.js";
@@ -19,38 +20,11 @@ import { buildByHugo, buildByNpm, copied, copyOf, examples, filesOf, installGene
 /** @import { FrameLocator, Page } from "@playwright/test" */
 /** @import { Build, Host } from "../support/deploy.js" */
 
-/**
- * Two servers that nobody has set up: an author's, and another.
- * @type {import("@playwright/test").Fixtures<{ author: Host, files: Host }, {},
- *   import("@playwright/test").PlaywrightTestArgs>}
- */
-const servers = {
-  author: async ({ context: _ }, use) => {
-    const host = await plain();
-    await use(host);
-    await host.close();
-  },
-  files: async ({ context: _ }, use) => {
-    const host = await plain();
-    await use(host);
-    await host.close();
-  },
-};
-
-async function plain() {
-  const host = await serve();
-  host.spoil(EVERYTHING, bare);
-  host.spoil(/\/favicon\.(ico|svg)$/, () => ({ status: 204, headers: {}, body: Buffer.alloc(0) }));
-  return host;
-}
-
-const test = base.extend(servers);
-
 test.describe.configure({ mode: "default" }); // the generators are installed once
 
 const MINUTE = 60_000;
-const SAME = /^Identical: [\d,]+ bytes, every one as in the golden output\.$/;
-const OWN = /^Your run: [\d,]+ bytes; no golden output for these flags/;
+const SAME = identical("en");
+const OWN = pattern("en", "demo.own");
 const LATE = /\.wasm$|klog-(views|packed|worker)\./;
 
 /**
@@ -166,7 +140,7 @@ test("WordPress: a block Custom HTML", async ({ page, author, files }) => {
 test("the examples name the versions that are built here", () => {
   const read = (/** @type {string} */ file) => JSON.parse(readFileSync(file, "utf8"));
   const own = read(fileURLToPath(new URL("../../../package.json", import.meta.url)));
-  const all = ["docusaurus", "eleventy", "starlight"].map((name) =>
+  const all = ["docusaurus", "eleventy", "starlight", "vite-react"].map((name) =>
     read(join(examples, name, "package.json")).dependencies);
   for (const dependencies of all) {
     expect(dependencies["kaen-log"]).toBe(`file:kaen-log-${own.version}.tgz`);
@@ -174,8 +148,7 @@ test("the examples name the versions that are built here", () => {
   }
   const [small, large] = /** @type {const} */ (["ways/", "ways/large/"]).map((pins) =>
     read(join(pinned(pins), "package.json")).dependencies);
-  delete small["markdown-it"]; // which is for tests alone
-  expect(Object.assign({}, ...all)).toEqual({ ...small, ...large });
+  [large, small, large, small].forEach((pins, i) => expect(pins).toMatchObject(all[i]));
 });
 
 test.describe("generators from npm @generator", () => {
@@ -217,7 +190,7 @@ test.describe("generators from npm @generator", () => {
     await flag("--seq").press("ArrowLeft");
     await flag("--seq").press("Home");
     await run.click();
-    await expect(status).toHaveText(/^Your run: /);
+    await expect(status).toHaveText(OWN);
     expect(author.requests).not.toContain("/course/log.html");
   });
 });

@@ -1,7 +1,7 @@
 // Authors' sites: the examples of embed/examples/, each in a folder of its own, with the package
 // that npm makes of the build, built by the generator that it is for.
 
-import { execFile } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync,
   statSync } from "node:fs";
@@ -10,6 +10,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 import { dist } from "./dist.js";
+import { freePort } from "./free-port.js";
 import { install, makeFolder, pack } from "./pack.js";
 
 /** @import { Build } from "./deploy.js" */
@@ -18,8 +19,8 @@ import { install, makeFolder, pack } from "./pack.js";
 export const examples = fileURLToPath(new URL("../../embed/examples/", import.meta.url));
 
 /**
- * What the tests build them with: a folder of some 20 MB, at the versions of its lock file, and one
- * of 400 MB, at those of a day, which takes minutes to install.
+ * The tools that build them: 150 MB pinned by a lock file, and 400 MB pinned to a date, which take
+ * minutes to install.
  * @typedef {"ways/" | "ways/large/"} Pins
  */
 
@@ -41,7 +42,7 @@ const env = {
  * @param {string} program
  * @param {...string} words
  */
-function run(dir, program, ...words) {
+export function run(dir, program, ...words) {
   return new Promise((resolve, reject) => {
     const options = { cwd: dir, env, maxBuffer: 1 << 26, shell: process.platform === "win32" };
     execFile(program, words, options, (error, out, err) =>
@@ -126,16 +127,50 @@ export function filesOf(dir, below = "") {
 export const copied = () => filesOf(join(dist, "embed"), "kaen-log/");
 
 /**
- * Builds an example by the commands of its README, with the package installed as npm would.
+ * Returns a copy of an example that has the package installed and finds the pinned tools.
+ * @param {string} name
+ * @param {Pins} [pins]
+ */
+export function projectOf(name, pins = "ways/") {
+  const dir = copyOf(name, join(shelf(pins), "sites"));
+  cpSync(installed(), join(dir, "node_modules", "kaen-log"), { recursive: true });
+  return dir;
+}
+
+/**
+ * Builds an example with the command in its README.
  * @param {"docusaurus" | "starlight" | "eleventy"} name
  * @param {string} output the generator's folder
  */
 export async function buildByNpm(name, output) {
-  const pins = name === "eleventy" ? "ways/" : "ways/large/";
-  const dir = copyOf(name, join(shelf(pins), "sites"));
-  cpSync(installed(), join(dir, "node_modules", "kaen-log"), { recursive: true });
+  const dir = projectOf(name, name === "eleventy" ? "ways/" : "ways/large/");
   await run(dir, "npm", "run", "build");
   return filesOf(join(dir, output));
+}
+
+/** Returns the path of a file in a pinned package. */
+export const tool = (/** @type {string} */ path) => join(shelf("ways/"), "node_modules", path);
+
+/**
+ * Runs Vite's dev server for the duration of `use`, which receives its origin.
+ * @param {string} dir
+ * @param {string} base
+ * @param {(origin: string) => Promise<void>} use
+ */
+export async function withViteDev(dir, base, use) {
+  const port = await freePort();
+  const vite = spawn(process.execPath, [tool("vite/bin/vite.js"), "--host=127.0.0.1",
+    `--port=${port}`, "--strictPort", `--base=${base}`],
+  { cwd: dir, env, stdio: ["pipe", "pipe", "inherit"], timeout: 120_000 });
+  try {
+    await new Promise((resolve, reject) => {
+      vite.stdout.on("data", (data) => String(data).includes(`:${port}`) && resolve(null));
+      vite.on("exit", (code) => reject(new Error(`vite exited with ${code}`)));
+    });
+    await use(`http://127.0.0.1:${port}`);
+  } finally {
+    vite.kill();
+  }
 }
 
 /** Builds the example for Hugo. */
@@ -156,7 +191,6 @@ export async function buildByHugo() {
 
 /** A CommonMark renderer that lets HTML through, as the generators have it. */
 export async function markdown() {
-  const main = join(shelf("ways/"), "node_modules", "markdown-it", "index.mjs");
-  const { default: make } = await import(main);
+  const { default: make } = await import(tool("markdown-it/index.mjs"));
   return /** @type {Markdown} */ (make({ html: true }));
 }
