@@ -61,20 +61,37 @@ export function availableHeight(host, height) {
 }
 
 /**
- * Moves back the content that the HTML parser pushed out of an element. Markdown processors wrap
- * an unknown tag in a paragraph, which the first block inside it then closes. That leaves the
- * element empty at the end of a paragraph, then its content, then an empty paragraph.
+ * Moves back the content that the HTML parser pushed out of an element. Python-Markdown, as in
+ * MkDocs, wraps each of its tags in a paragraph. The first paragraph then closes the element, and
+ * its end tag leaves an empty one. Nothing else records where it ended, so this does nothing
+ * unless the markup has exactly that shape.
  * @param {HTMLElement} host
  */
 export function reclaimContent(host) {
-  const parent = host.parentElement;
-  if (parent?.localName !== "p" || parent.lastChild !== host || host.firstElementChild) return;
+  const { parentElement: parent, lastElementChild: last, ownerDocument: page } = host;
+  if (parent?.localName !== "p" || parent.childNodes.length > 1) return;
+  if (page.readyState === "loading") { // the rest may not be parsed yet
+    return page.addEventListener("DOMContentLoaded", () => reclaimContent(host), { once: true });
+  }
+  const text = host.textContent ?? "";
+  // Indentation before a block becomes a line break. An end tag has a line of its own.
+  const isIndented = last?.localName === "br" && text.trim() === "";
+  if (host.firstChild && !isIndented && !/^\n[^]*\S$/.test(text)) return;
+
+  // Frameworks, whose nodes must not be moved, put no line breaks between elements.
+  const startsLine = (/** @type {Node} */ node) => node.previousSibling?.nodeValue?.endsWith("\n");
+  let isOneLine = !host.firstChild && startsLine(parent);
   const content = [];
   for (let node = parent.nextSibling; node; node = node.nextSibling) {
     if (node instanceof Element) {
-      if (node.matches("h1, h2, h3") || node.querySelector("klog-demo, klog-playground")) return;
-      if (node.localName === "p" && !node.firstChild) return host.append(...content);
-    }
+      const all = [node, ...node.querySelectorAll("*")];
+      if (all.some(({ localName }) => /^h[1-6r]$|-/.test(localName))) return;
+      if (node.matches("p:empty") && !node.hasAttributes() && (isOneLine || startsLine(node))) {
+        if (isIndented) last.remove();
+        host.append(...content);
+        return node.remove();
+      }
+    } else isOneLine = false;
     content.push(node);
   }
 }
