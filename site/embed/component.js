@@ -53,6 +53,8 @@ export class Component {
     this.others = [];
     /** @type {Promise<Outcome | null> | null} */
     this.running = null;
+    /** the current run has read its input */
+    this.hasInput = false;
     /** @type {Outcome | null} */
     this.result = null;
     /** klog-ready was dispatched */
@@ -61,15 +63,17 @@ export class Component {
     /** @type {IntersectionObserver | null} */
     this.observer = null;
     this.flagsPanel = new Disclosure(() => {
-      if (this.flagsPanel.isOpen && !this.view && !this.running) this.showView();
+      this.showView();
       this.update();
     });
     this.onHashChange = () => this.view?.openLink?.();
-    for (const type of ["keydown", "keypress", "keyup"]) this.root.addEventListener(type, keepKey);
     // Slide decks would take a drag on a slider or a scroller for a swipe.
-    for (const type of ["pointerdown", "touchstart"]) {
-      this.root.addEventListener(type, (event) => /** @type {Element} */ (event.target)
-        .closest("[part=fallback], [slot]") || event.stopPropagation(), { passive: true });
+    for (const type of ["keydown", "keypress", "keyup", "pointerdown", "touchstart"]) {
+      this.root.addEventListener(type, (event) => {
+        if (!this.root.contains(/** @type {Node} */ (event.target))) return; // the author's content
+        if (type.startsWith("key")) keepKey(event);
+        else event.stopPropagation();
+      }, { passive: true });
     }
   }
 
@@ -94,8 +98,8 @@ export class Component {
     const lang = languageOf(host);
     const identity = JSON.stringify([lang, host.base, host.workerUrl, kind.identity(host)]);
     if (identity !== this.identity) {
-      this.invalidate();
       this.stop();
+      this.invalidate();
       const old = this.session;
       Object.assign(this, { identity, lang, view: null, others: [], isReady: false });
       this.session = sessionAt(host.base, host.workerUrl);
@@ -104,9 +108,7 @@ export class Component {
     this.session?.users.add(this);
     window.addEventListener("hashchange", this.onHashChange);
     adoptStyles(this.root, this.styles);
-    if (!this.view && !this.controller.isBusy && (kind.showsView(host) || this.flagsPanel.isOpen)) {
-      this.showView();
-    }
+    this.showView();
     this.watch();
     this.render();
   }
@@ -125,7 +127,7 @@ export class Component {
     if (this.isReady || host.loading === "click") return;
     const preload = async () => {
       this.observer?.disconnect();
-      if (this.running) return;
+      if (this.running || this.isReady) return;
       await this.controller.run(async (call) => {
         await this.loadView(call);
         // Nobody has asked for the engine yet, so the reader is not told if it fails.
@@ -143,7 +145,10 @@ export class Component {
     }
   }
 
+  /** Loads the view if it is needed before a run. A busy controller is loading it already. */
   showView() {
+    const isNeeded = this.kind.showsView(this.host) || this.flagsPanel.isOpen;
+    if (!isNeeded || this.view || this.controller.isBusy) return;
     void this.controller.run((call) => this.loadView(call).then(() => IDLE));
   }
 
@@ -200,14 +205,24 @@ export class Component {
       return null;
     }
     this.result = null;
+    this.hasInput = false;
+    const end = () => {
+      if (this.running === running) this.running = null;
+      this.update();
+    };
     const running = this.running = this.controller.run(async (call) => {
-      const view = await this.loadView(call);
-      await this.startEngine(call);
-      return view.run(call);
+      try {
+        const view = await this.loadView(call);
+        await this.startEngine(call);
+        call.signal.throwIfAborted(); // by a klog-ready listener
+        this.hasInput = true;
+        return await view.run(call);
+      } finally {
+        end(); // before klog-error, whose listener may want to run again
+      }
     });
     const result = await running;
-    if (this.running === running) this.running = null;
-    this.update();
+    end(); // a stopped task may still be loading, or may never have started
     if (result) {
       this.result = result;
       this.render(); // so that a listener sees what the reader does
@@ -225,12 +240,12 @@ export class Component {
     this.running = null;
   }
 
-  /** Discards the result. A run that is still loading continues, and will use the new input. */
+  /** Discards the result. A run that has not read its input yet continues with the new one. */
   invalidate() {
     const { controller } = this;
     this.result = null;
     this.view?.clear();
-    if (controller.state === "running") this.stop();
+    if (this.running && this.hasInput) this.stop();
     else if (!controller.isBusy) controller.set("idle");
     this.update();
   }
@@ -239,6 +254,7 @@ export class Component {
     this.stop();
     this.invalidate();
     this.view?.reset();
+    if (this.host.isConnected) this.showView();
   }
 
   /**
@@ -292,11 +308,16 @@ export class Component {
       this.states?.add(controller.state);
     } catch { /* old browsers have no custom states */ }
     const content = this.view?.render() ?? null;
+    const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", class: "frame", lang,
       "aria-label": kind.label(host) },
     (kind.isDemo || !content) && this.controls(),
     h("div", { part: "fallback", hidden: content !== null }, h("slot")),
     content && h("div", { class: "ui" }, content)));
+    // The Stop button must not take the focus with it when a run ends.
+    if (focused?.matches(".stop[hidden]")) {
+      focused.closest(".task")?.querySelector("button")?.focus();
+    }
     this.fit();
   }
 
