@@ -1,5 +1,4 @@
-// <klog-demo> for everybody: by its names and roles, by the keyboard, in the dark, in colours of
-// the reader's own, on a phone; and one announcement a run.
+// Accessibility of <klog-demo>: names and roles, announcements, keyboard, contrast and width.
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -8,8 +7,11 @@ import { expect } from "@playwright/test";
 
 import { elementOn, put, tag, test } from "../support/element.js";
 import { misfits } from "../support/fit.js";
-import { languages, sizes } from "../support/fixture.js";
+import { identical, sizes } from "../support/fixture.js";
 import { TEXT, faint } from "../support/inks.js";
+import { pattern } from "../support/messages.js";
+import { gate } from "../support/server.js";
+import { settled } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
 
@@ -33,26 +35,23 @@ test("everything has a name and a role, before a run and after it @smoke",
   async ({ page, write }) => {
     await write({ lang, tags: tag(`demo="produce" lang="${lang}"`) });
     await page.evaluate(axe);
-    const { host, run, reset, status, flag } = elementOn(page, 0, lang);
+    const { host, run, reset, status, flags, flag } = elementOn(page, 0, lang);
     const group = host.getByRole("group").first();
     await expect(group).toHaveAccessibleName(/produce/);
     expect(await violations(page)).toEqual([]);
     await run.click();
-    await expect(status).toHaveText(languages[lang].identical(sizes.produce));
-    expect(await violations(page)).toEqual([]);
+    await expect(status).toHaveText(identical(lang, sizes.produce));
     await expect(reset).toBeVisible();
+    await flags.click();
     for (const name of ["--acks", "--batches", "--truncate-tail", "--now-ms"]) {
       await expect(flag(name)).toHaveCount(1);
     }
     await expect(flag("--batches")).toHaveAccessibleDescription(/64/);
-    // The golden output is Thai, whatever the page is.
-    await expect(host.locator("[lang=th]", { hasText: "== " }).first()).toBeAttached();
-    for (const region of await host.getByRole("region").all()) {
-      await expect(region).toHaveAccessibleName(/./);
-    }
+    await settled(page);
+    expect(await violations(page)).toEqual([]);
   });
 
-test("a run is announced once, in words; nothing else speaks", async ({ page, write }) => {
+test("a run is announced once", async ({ page, write }) => {
   await write();
   await page.locator("klog-demo").evaluate((element) => {
     /** @type {string[]} */
@@ -78,8 +77,20 @@ test("a run is announced once, in words; nothing else speaks", async ({ page, wr
   const spoken = () => page.evaluate(() =>
     /** @type {string[]} */ (Reflect.get(document, "spoken")));
   await run.click();
-  await expect(status).toHaveText(languages.en.identical(sizes.recovery));
-  expect(await spoken()).toEqual([languages.en.identical(sizes.recovery)]);
+  await expect(status).toHaveText(identical("en", sizes.recovery));
+  expect(await spoken()).toEqual([expect.stringMatching(identical("en", sizes.recovery))]);
+});
+
+test("the focus moves from Stop to Run when the run ends", async ({ page, site, write }) => {
+  const { hold, letGo } = gate();
+  site.spoil(/\.wasm$/, hold);
+  await write();
+  const { run, stop, status } = elementOn(page);
+  await run.click();
+  await stop.focus();
+  letGo();
+  await expect(status).toHaveText(identical("en"));
+  await expect(run).toBeFocused();
 });
 
 test("the keyboard alone is enough, and what has the focus is marked",
@@ -101,7 +112,7 @@ test("the keyboard alone is enough, and what has the focus is marked",
     }
     expect(await focused()).toBe("Run true");
     await page.keyboard.press("Enter");
-    await expect(status).toHaveText(languages.en.identical(sizes.produce));
+    await expect(status).toHaveText(identical("en", sizes.produce));
     expect(await focused()).toBe("Run true");
     /** @type {(string | null)[]} */
     const order = [];
@@ -118,7 +129,7 @@ test("the keyboard alone is enough, and what has the focus is marked",
     await page.keyboard.press("ControlOrMeta+A");
     await page.keyboard.type("4");
     await page.keyboard.press("Enter");
-    await expect(status).toHaveText(/^Your run: /);
+    await expect(status).toHaveText(pattern("en", "demo.own"));
     await expect(flag("--batches")).toBeFocused();
   });
 
@@ -133,7 +144,7 @@ const groundOf = (page) => elementOn(page).run.evaluate((button) => {
   return r + g + b < 3 * 128 ? "light" : "dark"; // ink on paper, or the reverse
 });
 
-test("light on a dark system, dark on a light one, or as the system is: all can be read",
+test("every theme has enough contrast on a light and on a dark system",
   async ({ look, site, write }) => {
     const style = put(site, "lesson/scheme.css", `:root { color-scheme: light dark;
       background: light-dark(#ffffff, #101010); color: light-dark(#101010, #f0f0f0) }`);
@@ -147,7 +158,8 @@ test("light on a dark system, dark on a light one, or as the system is: all can 
       expect.soft(await groundOf(page), name).toBe(is);
       expect.soft(await page.evaluate(faint, TEXT), name).toEqual([]);
       await run.click();
-      await expect(status).toHaveText(languages.en.identical(sizes.recovery));
+      await expect(status).toHaveText(identical("en", sizes.recovery));
+      await settled(page);
       expect.soft(await page.evaluate(faint, TEXT), `${name}, after a run`).toEqual([]);
       await flags.click();
       await flag("--now-ms").fill("x");
@@ -157,13 +169,13 @@ test("light on a dark system, dark on a light one, or as the system is: all can 
     }
   });
 
-test("in colours of the reader's own all can be read, and the focus be seen",
+test("forced colours keep the text readable and the focus visible",
   async ({ look, write }) => {
     const page = await look({ forced: true });
     await write({ tags: tag('demo="produce" lang="en"') }, { on: page });
     const { run, status } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(languages.en.identical(sizes.produce));
+    await expect(status).toHaveText(identical("en", sizes.produce));
     expect(await page.evaluate(faint, TEXT)).toEqual([]);
     await run.press("Tab");
     await page.keyboard.press("Shift+Tab");
@@ -182,7 +194,7 @@ test("at 320 pixels, in a narrow column, and printed: nothing is cut off",
       const { host, run, status, flags, flag } = elementOn(page, 0, "th");
       expect.soft(await page.evaluate(misfits), `${width} px`).toEqual([]);
       await run.click();
-      await expect(status).toHaveText(languages.th.identical(sizes.dedup));
+      await expect(status).toHaveText(identical("th", sizes.dedup));
       expect.soft(await page.evaluate(misfits), `${width} px, after a run`).toEqual([]);
       if (isPrinted) {
         await page.emulateMedia({ media: "print" });

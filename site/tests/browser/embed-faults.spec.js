@@ -1,5 +1,4 @@
-// What goes wrong with <klog-demo>: runs without an end, files that were changed on another
-// origin, hosts that send something else. A reader is told which file it is and what can be done.
+// How <klog-demo> fails: endless runs, changed files, and hosts that send something else.
 
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -10,18 +9,20 @@ import { fileURLToPath } from "node:url";
 
 import { expect } from "@playwright/test";
 
-import { EVERYTHING, FALLBACK, FILES, bare, bytesOf, elementOn, fileOf, hear, shared, tag, test,
-  words } from "../support/element.js";
+import { FALLBACK, bytesOf, elementOn, fileOf, hear, tag, test } from "../support/element.js";
 import { strict } from "../support/element-rows.js";
-import { languages, sizes } from "../support/fixture.js";
+import { identical, sizes } from "../support/fixture.js";
+import { pattern, text } from "../support/messages.js";
 import { broken, empty, gate, half, html, missing } from "../support/server.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Fault, Site } from "../support/server.js" */
 
-const PROGRAM = /\/klog\.[0-9a-f]+\.wasm$/;
+const WASM = /\/klog\.[0-9a-f]+\.wasm$/;
 const VIEWS = /\/klog-views\.[0-9a-f]+\.js$/;
-const IDENTICAL = languages.en.identical(sizes.recovery);
+const WASM_FILE = fileOf("klog", ".wasm");
+const VIEWS_FILE = fileOf("klog-views", ".js");
+const IDENTICAL = identical("en", sizes.recovery);
 
 /** What may pass between the press and the end of a run. */
 const STOP_MS = 200;
@@ -42,8 +43,8 @@ function sendEndless(site) {
       "./wasm/lesson"], { cwd: root, stdio: ["ignore", "inherit", "inherit"],
       env: { ...process.env, GOOS: "js", GOARCH: "wasm", CGO_ENABLED: "0" } });
     const program = readFileSync(out);
-    const before = bytesOf(fileOf("klog", ".wasm"));
-    site.spoil(PROGRAM, (answer) => ({ ...answer, body: program }));
+    const before = bytesOf(WASM_FILE);
+    site.spoil(WASM, (answer) => ({ ...answer, body: program }));
     site.spoil(/\/klog-demo\.js$/, (answer) => {
       const text = answer.body.toString();
       const after = text.replaceAll(sum(before), sum(program))
@@ -93,33 +94,32 @@ async function soonest(page, begin, stop) {
   return least;
 }
 
-test("a run without an end: the page stays alive, Stop ends it at once, and so does its limit",
+test("an endless run leaves the page responsive, and Stop or the timeout ends it",
   async ({ page, site, write }) => {
     sendEndless(site);
     const heard = await hear(page);
     await write({ sealed: false, tags: tag('demo="recovery" lang="en"')
       + tag('demo="dedup" lang="en" timeout="700"') });
-    const { host, run, stop, status } = elementOn(page);
+    const { run, stop, status, read } = elementOn(page);
     expect(await soonest(page, async () => {
       await run.click();
-      await expect.poll(() => host.evaluate((element) => Reflect.get(element, "state")))
-        .toBe("running");
+      await expect.poll(() => read("state")).toBe("running");
       await expect(run).toBeFocused();
       await page.waitForTimeout(1000); // it does not end by itself
       await expect(stop).toBeVisible();
     }, stop)).toBeLessThan(STOP_MS);
-    await expect(status).toHaveText(words.en.stopped);
+    await expect(status).toHaveText(text("en", "run.stopped"));
     await expect(run).toBeFocused();
     await expect.poll(() => page.workers().length).toBe(0);
     // Another one begins anew, and waits for nobody.
     const second = elementOn(page, 1);
     await second.run.click();
-    await expect(second.alert).toHaveText(/^The engine gave no answer within 0\.7 seconds\./);
+    await expect(second.alert).toHaveText(text("en", "error.timeout", { seconds: 0.7 }));
     expect(await heard("error")).toMatchObject([{ code: "timeout" }]);
     await expect.poll(() => page.workers().length).toBe(0);
   });
 
-test("a run without an end in the page itself: it ends at its limit, and says what it needs",
+test("an endless run on the main thread ends at its budget, and asks for a worker",
   async ({ page, site, write }) => {
     sendEndless(site);
     const heard = await hear(page);
@@ -127,26 +127,25 @@ test("a run without an end in the page itself: it ends at its limit, and says wh
       { policy: strict("own", { "worker-src": "'none'" })("") });
     const { host, run, status, alert } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(words.en.cannotRun);
-    await expect(alert).toContainText(/worker/);
+    await expect(status).toHaveText(text("en", "run.failed"));
+    await expect(alert).toHaveText(text("en", "error.budget"));
     await expect(host.getByText(FALLBACK)).toBeVisible();
     expect(await heard("error")).toMatchObject([{ code: "budget" }]);
     await expect.poll(() => page.workers()).toHaveLength(0);
   });
 
-test("Stop while the program comes, or the views: it ends at once, and Run starts anew",
+test("Stop ends the loading of the wasm module or the views at once, and Run starts again",
   async ({ page, site, write }) => {
-    for (const file of [PROGRAM, VIEWS]) {
+    for (const file of [WASM, VIEWS]) {
       const { hold, letGo } = gate();
       site.spoil(file, hold);
       await write();
-      const { host, run, stop, status } = elementOn(page);
+      const { host, run, stop, status, read } = elementOn(page);
       expect(await soonest(page, async () => {
         await run.click();
-        await expect.poll(() => host.evaluate((element) => Reflect.get(element, "state")))
-          .toBe("loading");
+        await expect.poll(() => read("state")).toBe("loading");
       }, stop)).toBeLessThan(STOP_MS);
-      await expect(status).toHaveText(words.en.stopped);
+      await expect(status).toHaveText(text("en", "run.stopped"));
       await expect(host.getByText(FALLBACK)).toBeVisible();
       letGo();
       await run.click();
@@ -176,17 +175,17 @@ const oneLetter = (answer) => {
   return { ...answer, body: Buffer.from(`${text.slice(0, at)}X${text.slice(at + 1)}`) };
 };
 
-test("a byte of the program changed on another origin: refused, and named @smoke",
+test("a byte of the wasm module changed on another origin: refused, and named @smoke",
   async ({ page, other, write }) => {
     const heard = await hear(page);
-    other.spoil(PROGRAM, oneByte);
+    other.spoil(WASM, oneByte);
     for (const lang of /** @type {const} */ (["en", "th"])) {
       await write({ lang, files: `${other.url}embed/`,
         tags: tag(`demo="recovery" lang="${lang}"`) }, { policy: strict("other")(other.url) });
       const { host, run, status, alert } = elementOn(page, 0, lang);
       await run.click();
-      await expect(alert).toContainText(/klog\.[0-9a-f]+\.wasm/);
-      await expect(status).toHaveText(words[lang].cannotRun);
+      await expect(alert).toHaveText(text(lang, "error.integrity", { file: WASM_FILE }));
+      await expect(status).toHaveText(text(lang, "run.failed"));
       await expect(host.getByText(FALLBACK)).toBeVisible();
       expect(await heard("error")).toMatchObject([{ code: "integrity" }]);
     }
@@ -199,7 +198,7 @@ test("a byte of the views changed on another origin: refused, and named",
     await write({ files: `${other.url}embed/` }, { policy: strict("other")(other.url) });
     const { host, run, alert } = elementOn(page);
     await run.click();
-    await expect(alert).toContainText(/klog-views\.[0-9a-f]+\.js/);
+    await expect(alert).toHaveText(text("en", "error.integrity", { file: VIEWS_FILE }));
     expect(await heard("error")).toMatchObject([{ code: "integrity" }]);
     await expect(host.getByText(FALLBACK)).toBeVisible();
   });
@@ -213,31 +212,34 @@ test("a byte of the element's own script changed: the tag's integrity keeps it o
     expect(other.requests.filter((path) => !path.endsWith("klog-demo.js"))).toEqual([]);
   });
 
-test("what hosts send instead: the file is named, and Run tries anew",
-  async ({ page, site, other, write }) => {
-    /** @type {[string, RegExp, Fault, RegExp][]} */
-    const rows = [
-      ["no program", PROGRAM, missing, /klog\.\w+\.wasm is missing on the server \(HTTP 404\)/],
-      ["a page for the program", PROGRAM, html, /a page of HTML in place of .*klog\.\w+\.wasm/],
-      ["half of it", PROGRAM, half, /klog\.\w+\.wasm is cut short/],
-      ["nothing of it", PROGRAM, empty, /klog\.\w+\.wasm is empty/],
-      ["a fault for it", PROGRAM, broken, /answers HTTP 500 for .*klog\.\w+\.wasm/],
-      ["no views", VIEWS, missing, /klog-views\.\w+\.js/],
-      ["a page for the views", VIEWS, html, /klog-views\.\w+\.js/],
-    ];
-    for (const [name, file, fault, says] of rows) {
-      other.spoil(file, fault);
-      await write({ files: `${other.url}embed/` });
-      const { run, status, alert, host } = elementOn(page);
-      await run.click();
-      await expect.soft(alert, name).toHaveText(says);
-      await expect.soft(host.getByText(FALLBACK), name).toBeVisible();
-      other.mend();
-      other.spoil(EVERYTHING, bare);
-      other.spoil(FILES, shared);
-      await run.click();
-      await expect.soft(status, name).toHaveText(IDENTICAL);
-      await expect.soft(alert, name).toBeHidden();
-    }
-    expect(site.requests.filter((path) => path.includes("/embed/"))).toEqual([]);
-  });
+for (const origin of ["its own", "another"]) {
+  test(`a file that ${origin} origin lacks is reported as missing, not changed, and Run retries`,
+    async ({ page, site, other, write }) => {
+      const heard = await hear(page);
+      const server = origin === "another" ? other : site;
+      /** @type {Fault | null} */
+      let current = null;
+      let spoiled = WASM;
+      for (const file of [WASM, VIEWS]) {
+        server.spoil(file, (answer) => file === spoiled && current ? current(answer) : answer);
+      }
+      const damaged = [[WASM, half, "cut-short"], [WASM, empty, "empty"], [WASM, broken, "http"],
+        [VIEWS, empty, "empty"]];
+      for (const [file, fault, key, code = key] of [[WASM, missing, "missing", "http"],
+        [WASM, html, "html"], [VIEWS, missing, "missing", "http"], [VIEWS, html, "html"],
+        ...server === other ? damaged : []]) {
+        [spoiled, current] = [file, fault];
+        await write({ files: `${server.url}embed/` });
+        const { run, status, alert, host } = elementOn(page);
+        await run.click();
+        await expect(alert).toHaveText(
+          pattern("en", `error.${key}`, { file: file === WASM ? WASM_FILE : VIEWS_FILE }));
+        expect(await heard("error")).toMatchObject([{ code }]);
+        await expect(host.getByText(FALLBACK)).toBeVisible();
+        current = null;
+        await run.click();
+        await expect(status).toHaveText(IDENTICAL);
+        await expect(alert).toBeHidden();
+      }
+    });
+}

@@ -11,7 +11,8 @@ import { expect } from "@playwright/test";
 import { EVERYTHING, FALLBACK, FILES, bare, elementOn, folder, pageOf, put, shared, test, watch }
   from "../support/element.js";
 import { documented, hold, needsOf, ways } from "../support/element-rows.js";
-import { languages, sizes } from "../support/fixture.js";
+import { identical, sizes } from "../support/fixture.js";
+import { pattern } from "../support/messages.js";
 import { quoted } from "../support/matrix.js";
 import { directivesOf, policyIn } from "../support/policy.js";
 import { serve, under } from "../support/server.js";
@@ -26,21 +27,20 @@ import { serve, under } from "../support/server.js";
  * @returns {Promise<Seen>}
  */
 async function seenIn(root) {
-  const { host, run, status, alert } = elementOn(root);
+  const { host, run, status, alert, read } = elementOn(root);
   await expect(host).toBeAttached();
   if (await run.count() === 0) {
     const text = (await host.innerText()).trim();
     return { kind: "read", words: quoted(text === FALLBACK ? "" : text) };
   }
   await run.click();
-  await expect.poll(() => host.evaluate((element) => Reflect.get(element, "state")))
-    .toMatch(/^(same|failed|own|differs)$/);
+  await expect.poll(() => read("state")).toMatch(/^(same|failed|own|differs)$/);
   const said = await alert.isVisible() ? await alert.innerText() : "";
   const verdict = await status.innerText();
-  if (verdict.startsWith(languages.en.identical(sizes.recovery))) {
-    await expect(host).toContainText("== broker restart");
-    const isMakeshift = /the engine ran in the page itself/.test(said);
-    return { kind: isMakeshift ? "page" : "worker", words: quoted(said) };
+  if (identical("en", sizes.recovery).test(verdict)) {
+    await expect(host).toContainText("== Broker restart");
+    const isOnMainThread = pattern("en", "error.main-thread").test(said);
+    return { kind: isOnMainThread ? "page" : "worker", words: quoted(said) };
   }
   await expect(host.locator(":scope > *").first()).toBeVisible(); // what the author wrote
   return { kind: "read", words: quoted(said || verdict) };

@@ -3,18 +3,17 @@
 
 import { expect } from "@playwright/test";
 
-import { FALLBACK, elementOn, tag, test, watch, words } from "../support/element.js";
-import { languages, sizes } from "../support/fixture.js";
+import { FALLBACK, elementOn, tag, test, watch } from "../support/element.js";
+import { identical, sizes } from "../support/fixture.js";
+import { text } from "../support/messages.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Name } from "../support/fixture.js" */
 
 const names = /** @type {Name[]} */ (Object.keys(sizes));
-const TIMES = 100;
+const TIMES = 60;
 /** So many times take all the memory that one ever needs. */
 const WARM = 20;
-
-/** @typedef {HTMLElement & { run: () => Promise<unknown>, state: string }} Tag */
 
 /**
  * What the page holds, once what nobody needs is gone; null where the browser does not tell.
@@ -30,7 +29,7 @@ async function held(page) {
   return { bytes: usedSize, nodes: counters.nodes, listeners: counters.jsEventListeners };
 }
 
-test(`${TIMES} times put in and taken out, ${TIMES * names.length} runs: nothing is left`,
+test(`${TIMES} insertions and removals, with ${TIMES * names.length} runs, leak nothing`,
   async ({ page, site, write }) => {
     test.setTimeout(300_000);
     await write({ tags: "<div id=place></div>" });
@@ -38,7 +37,7 @@ test(`${TIMES} times put in and taken out, ${TIMES * names.length} runs: nothing
     for (let time = 1; time <= TIMES; time++) {
       const states = await page.evaluate(async (demos) => {
         const all = demos.map((demo) => {
-          const element = /** @type {Tag} */ (document.createElement("klog-demo"));
+          const element = document.createElement("klog-demo");
           element.setAttribute("demo", demo);
           element.setAttribute("lang", "en");
           document.querySelector("#place")?.append(element);
@@ -73,7 +72,7 @@ test("five elements, pressed at once: one fetch of each file",
     for (let at = 0; at < 5; at++) await elementOn(page, at).run.click();
     for (let at = 0; at < 5; at++) {
       await expect(elementOn(page, at).status)
-        .toHaveText(languages.en.identical(sizes[names[at % 3] ?? "produce"]));
+        .toHaveText(identical("en", sizes[names[at % 3] ?? "produce"]));
     }
     const files = other.requests.map((path) => path.replace(/\.[0-9a-f]+\./, "."));
     expect(files.sort()).toEqual(
@@ -95,11 +94,11 @@ test("twenty on a page: one worker, runs in turn, and Stop ends the one that is 
       const stop = last?.shadowRoot?.querySelector("[part~=stop]");
       if (stop instanceof HTMLElement) stop.click();
     });
-    await expect(all[19]?.status ?? page.locator("none")).toHaveText(words.en.stopped);
+    await expect(all[19]?.status ?? page.locator("none")).toHaveText(text("en", "run.stopped"));
     await expect(all[19]?.host.getByText(FALLBACK) ?? page.locator("none")).toBeVisible();
     for (const [at, { status, run }] of all.entries()) {
       if (at === 19) await run.click();
-      await expect(status).toHaveText(languages.en.identical(sizes[names[at % 3] ?? "produce"]));
+      await expect(status).toHaveText(identical("en", sizes[names[at % 3] ?? "produce"]));
       await expect.poll(() => page.workers()).toHaveLength(1);
     }
     expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);

@@ -1,22 +1,20 @@
-// <klog-demo> at odd moments and in odd places: asked anew while it stops, told what it knows,
-// in another document, in a page that is written from the right.
+// <klog-demo> under awkward timing and in unusual host pages.
 
 import { expect } from "@playwright/test";
 
-import { elementOn, hear, put, tag, test } from "../support/element.js";
-import { languages, sizes } from "../support/fixture.js";
+import { FALLBACK, elementOn, hear, put, tag, test } from "../support/element.js";
+import { identical, sizes } from "../support/fixture.js";
+import { text } from "../support/messages.js";
+import { gate, missing } from "../support/server.js";
 
-/** An element as an author has it in hand. @typedef {HTMLElement & Record<string, any>} Tag */
+const SAME = identical("en", sizes.recovery);
 
-const SAME = languages.en.identical(sizes.recovery);
-
-test("asked anew while what was asked for stops, it begins anew, and nothing has failed @smoke",
+test("run() right after a stop, reset, change or removal starts a new run @smoke",
   async ({ page, write }) => {
     const heard = await hear(page);
     for (const moment of /** @type {const} */ (["stop", "reset", "lang", "leave"])) {
       await write({ tags: tag('demo="recovery" lang="en"') });
-      const state = await elementOn(page).host.evaluate(async (element, what) => {
-        const demo = /** @type {Tag} */ (element);
+      const state = await elementOn(page).host.evaluate(async (demo, what) => {
         void demo.run();
         if (what === "lang") demo.lang = "th";
         else if (what === "leave") {
@@ -34,12 +32,12 @@ test("asked anew while what was asked for stops, it begins anew, and nothing has
     }
   });
 
-test("an element that fetches at once does so too for the demo that it becomes",
+test("an eager element still loads if its demo changes at once",
   async ({ page, site, write }) => {
     const heard = await hear(page);
     await write({ tags: "<div id=there></div>" + tag('demo="produce" lang="en"') });
     await page.evaluate(() => {
-      const demo = /** @type {Tag} */ (document.createElement("klog-demo"));
+      const demo = document.createElement("klog-demo");
       demo.loading = "eager";
       document.querySelector("#there")?.append(demo);
       demo.demo = "dedup";
@@ -48,7 +46,91 @@ test("an element that fetches at once does so too for the demo that it becomes",
     expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);
   });
 
-test("an attribute that is set to what it is changes nothing", async ({ page, write }) => {
+test("a flag that changes while the engine loads is used by that run",
+  async ({ page, site, write }) => {
+    const { hold, letGo } = gate();
+    site.spoil(/\.wasm$/, hold);
+    await write({ tags: tag('demo="dedup" seq="0..1"') });
+    const { run, status, set } = elementOn(page);
+    await run.click();
+    await expect.poll(() => site.requests.join()).toContain(".wasm");
+    await set({ seq: "7..9" });
+    letGo();
+    await expect(status).toHaveText(identical("en", sizes.dedup));
+  });
+
+test("a flag that changes while a run waits for its turn stops that run",
+  async ({ page, write }) => {
+    await write({ tags: tag('demo="produce"') + tag('demo="dedup"') });
+    const outcome = await page.evaluate(async () => {
+      const [first, second] = document.querySelectorAll("klog-demo");
+      await Promise.all([first.run(), second.run()]);
+      const runs = [first.run(), second.run()];
+      while (first.state !== "running") await null; // the worker cannot answer meanwhile
+      second.seq = "0..1";
+      return [(await Promise.all(runs)).map((result) => result?.state ?? null), second.state];
+    });
+    expect(outcome).toEqual([["same", null], "stopped"]);
+  });
+
+test("an element that becomes another demo during a run is idle", async ({ page, write }) => {
+  await write();
+  expect(await elementOn(page).host.evaluate(async (element) => {
+    const run = element.run();
+    element.demo = "dedup";
+    return [await run, element.state];
+  })).toEqual([null, "idle"]);
+});
+
+test("a klog-error listener can run again", async ({ page, site, write }) => {
+  let requests = 0;
+  site.spoil(/\.wasm$/, (answer) => requests++ === 0 ? missing(answer) : answer);
+  await write();
+  const { host, run, status } = elementOn(page);
+  await host.evaluate((element) => element.addEventListener("klog-error", () => element.run()));
+  await run.click();
+  await expect(status).toHaveText(SAME);
+  expect(requests).toBe(2);
+});
+
+test("a lazy element that a script ran keeps its verdict when it scrolls into view",
+  async ({ page, write }) => {
+    await write({ tags: "<br>".repeat(300) + tag('demo="recovery" loading="lazy"') });
+    const state = await elementOn(page).host.evaluate(async (element) => {
+      await element.run();
+      element.scrollIntoView();
+      await new Promise((resolve) => new IntersectionObserver(resolve).observe(element));
+      await new Promise((resolve) => setTimeout(resolve));
+      return element.state;
+    });
+    expect(state).toBe("same");
+  });
+
+test("Reset while a preview loads does not lose it", async ({ page, site, write }) => {
+  const { hold, letGo } = gate();
+  site.spoil(/klog-views/, hold);
+  await write({ tags: "" });
+  await page.locator("main").evaluate((main, html) => main.insertAdjacentHTML("beforeend", html),
+    tag('demo="recovery" preview')); // after the load event, which would wait for the views
+  const { reset, output } = elementOn(page);
+  await reset.click();
+  letGo();
+  await expect(output).toContainText("== Broker restart");
+});
+
+test("events from the author's content reach the page", async ({ page, write }) => {
+  await write({ tags: tag('demo="recovery"', `<button>${FALLBACK}</button>`) });
+  await page.evaluate(() => {
+    for (const type of ["pointerdown", "keydown"]) {
+      document.addEventListener(type, () => document.title += ` ${type}`);
+    }
+  });
+  await page.getByText(FALLBACK).click();
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveTitle(/ pointerdown keydown$/);
+});
+
+test("setting an attribute to its current value keeps the result", async ({ page, write }) => {
   await write({ tags: tag('demo="recovery" now-ms="1700000000000" lang="en"') });
   const { host, run, status } = elementOn(page);
   await run.click();
@@ -63,18 +145,18 @@ test("an attribute that is set to what it is changes nothing", async ({ page, wr
   await expect(status).toHaveText(SAME);
 });
 
-test("a script's run leads nobody away from where they write", async ({ page, write }) => {
+test("a run that a script started does not take the focus", async ({ page, write }) => {
   await write({ tags: `<input aria-label="mine">${tag('demo="dedup" seq="x" lang="en"')}` });
   const mine = page.getByRole("textbox", { name: "mine" });
   await mine.focus();
   const { host, status, flag } = elementOn(page);
-  await host.evaluate((element) => /** @type {Tag} */ (element).run());
-  await expect(status).toHaveText("Not run: --seq is wrong.");
+  await host.evaluate((element) => element.run());
+  await expect(status).toHaveText(text("en", "demo.invalid", { flag: "--seq" }));
   await expect(flag("--seq")).toHaveAttribute("aria-invalid", "true");
   await expect(mine).toBeFocused();
 });
 
-test("in another document, and back again, it wears its styles", async ({ page, write }) => {
+test("it keeps its styles in another document, and back again", async ({ page, write }) => {
   await write({ tags: `<iframe title="other"></iframe>${tag('demo="recovery" lang="en"')}` });
   const { host } = elementOn(page);
   const heights = await host.evaluate((element) => {
@@ -90,31 +172,31 @@ test("in another document, and back again, it wears its styles", async ({ page, 
   expect(heights).toEqual(["44px", "44px"]);
 });
 
-test("a page that is written from the right turns nothing of it around",
+test("it stays left-to-right in a right-to-left page",
   async ({ page, site, write }) => {
     const style = put(site, "lesson/right.css", "html { direction: rtl }");
     await write({ head: `<link rel="stylesheet" href="${style}">`,
       tags: tag('demo="produce" section="acks" lang="en"') });
     const { host, run, status } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(/^Identical: /);
-    await host.getByText("The output's bytes").click();
+    await expect(status).toHaveText(identical("en"));
+    await host.getByText(text("en", "demo.bytes")).click();
     const turned = await host.evaluate((element) =>
-      [...element.shadowRoot?.querySelectorAll("[part=controls] *, .body, .body *") ?? []]
+      [...element.shadowRoot?.querySelectorAll(".ui, .ui *") ?? []]
         .filter((each) => getComputedStyle(each).direction !== "ltr").length);
     expect(turned).toBe(0);
-    const cells = await host.getByRole("row").filter({ hasText: "10 → 11" }).first()
+    const cells = await host.getByRole("row").filter({ hasText: "base_offset 10" }).first()
       .getByRole("cell").evaluateAll((all) => all.map((each) => each.getBoundingClientRect().x));
-    const columns = cells.slice(0, 3); // below them is what the row means
-    expect(columns).toEqual([...columns].sort((a, b) => a - b));
+    expect(cells).toHaveLength(4);
+    expect(cells).toEqual(cells.toSorted((a, b) => a - b));
   });
 
 test("keys that move in a picture do not reach the page", async ({ page, write }) => {
   await write({ tags: tag('demo="produce" section="acks" lang="en"') });
   const { host, run, status } = elementOn(page);
   await run.click();
-  await expect(status).toHaveText(/^Identical: /);
-  await host.getByText("Pictures of this run").click();
+  await expect(status).toHaveText(identical("en"));
+  await host.getByText(text("en", "demo.pictures")).click();
   await page.evaluate(() => document.addEventListener("keydown", ({ key }) =>
     document.documentElement.setAttribute("data-heard", key)));
   await host.getByRole("button", { name: /Next/ }).first().press("ArrowLeft");
@@ -124,10 +206,10 @@ test("keys that move in a picture do not reach the page", async ({ page, write }
   await expect(page.locator("html")).toHaveAttribute("data-heard", "Escape");
 });
 
-test("the page for frames is in the reader's language, unless its address says one",
+test("embed.html uses the reader's language, unless its URL names one",
   async ({ page, site }) => {
-    for (const [hash, reset] of /** @type {const} */ ([["demo=dedup", "Reset"],
-      ["demo=dedup&lang=th", "คืนค่า"]])) {
+    for (const [hash, reset] of /** @type {const} */ ([["demo=dedup", text("en", "run.reset")],
+      ["demo=dedup&lang=th", text("th", "run.reset")]])) {
       await page.goto("about:blank");
       await page.goto(`${site.url}embed.html#${hash}`);
       await expect(page.getByRole("button", { name: reset })).toBeVisible();

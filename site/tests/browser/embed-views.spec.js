@@ -1,202 +1,203 @@
-// What <klog-demo> shows of a run: the output judged in place, line by line, its bytes, its
-// pictures, and what is said beside a flag.
+// What <klog-demo> shows of a run: its lines and their verdicts, its bytes and its pictures.
 
 import { readFileSync } from "node:fs";
 
 import { expect } from "@playwright/test";
 
 import { golden } from "../support/dist.js";
-import { elementOn, tag, test } from "../support/element.js";
+import { FALLBACK, elementOn, tag, test } from "../support/element.js";
 import { misfits } from "../support/fit.js";
-import { languages, sizes } from "../support/fixture.js";
+import { identical, sizes } from "../support/fixture.js";
 import { TEXT, faint } from "../support/inks.js";
+import { pattern, text } from "../support/messages.js";
 import { changed } from "../support/server.js";
+import { settled } from "../support/use.js";
 
 /** @import { Locator } from "@playwright/test" */
-/** @import { Lang } from "../support/fixture.js" */
 
-const commas = (/** @type {number} */ n) => n.toLocaleString("en-US");
-const langs = /** @type {Lang[]} */ (Object.keys(languages));
-const words = {
-  en: { bytes: "The output's bytes", region: /^The output's bytes in hex/,
-    pictures: "Pictures of this run", drawn: /^Drawn by the engine, from a run with these flags/,
-    differs: (/** @type {number} */ byte) => `Byte ${commas(byte)} is the first that differs: `
-      + "45 in the golden output, 65 in this run." },
-  th: { bytes: "byte ของผลนี้", region: /^byte ของผลนี้เป็น hex/, pictures: "ภาพของรอบนี้",
-    drawn: /^engine วาดจากรอบที่รันด้วย flag ชุดนี้/,
-    differs: (/** @type {number} */ byte) => `byte ที่ ${commas(byte)} เป็นตัวแรกที่ต่างกัน · `
-      + "golden เป็น 45 · รอบนี้เป็น 65" },
-};
-/** What pictures say, from the sources. */
-const said = Object.fromEntries(langs.map((lang) => [lang, JSON.parse(readFileSync(
-  new URL(`../../content/${lang}/pictures.json`, import.meta.url), "utf8"))]));
+/** Returns the golden file of a language. */
+const goldenIn = (lang, name) => lang === "th" ? golden(name)
+  : readFileSync(new URL(`../../../engine/demo/golden/en/${name}`, import.meta.url));
 
-/** @param {Locator} group */
-const shown = (group) => group.filter({ visible: true });
+/** Opens or closes a panel. @param {Locator} host */
+const toggle = (host, lang, key) => host.getByText(text(lang, key), { exact: true }).click();
 
-/**
- * The bytes that a dump shows, and where each row says that it begins.
- * @param {Locator} dump
- */
-async function read(dump) {
-  const rows = ((await dump.textContent()) ?? "").trimEnd().split("\n");
-  const bytes = rows.flatMap((row) =>
-    (row.slice(10, row.indexOf("|")).match(/[0-9a-f]{2}/g) ?? []).map((hex) => parseInt(hex, 16)));
-  return { bytes: Buffer.from(bytes), starts: rows.map((row) => parseInt(row.slice(0, 8), 16)) };
+/** @param {Locator} host */
+const tab = (host, lang) => host.getByRole("button", { name: text("en", `demo.tab.${lang}`) });
+
+/** Returns the bytes that the hex dump shows. @param {Locator} host */
+async function dumped(host) {
+  const rows = (await host.locator("[part=bytes] pre").textContent()).split("\n");
+  return Buffer.from(rows.map((row) => row.slice(10, 57)).join("").replaceAll(" ", ""), "hex");
 }
 
-test("flags of one's own: what is changed, added and left out is said, line by line",
+test("an English element shows English, has the Thai a tab away, and returns the Thai @smoke",
+  async ({ page, write }) => {
+    await write({ tags: tag('demo="recovery" lang="en"') + tag('demo="recovery" lang="th"') });
+    const { host, run, status, output } = elementOn(page);
+    const [english, thai] = ["en", "th"].map((lang) => goldenIn(lang, "recovery.txt"));
+    await run.click();
+    await expect(status).toHaveText(
+      text("en", "demo.same-both", { bytes: english.length, thai: thai.length }));
+    await expect(output).toContainText("Recovery scans 6 batches.");
+    await expect(output).not.toContainText(/[ก-๛]/);
+    await host.getByRole("switch", { name: text("en", "demo.exact") }).check();
+    for (const [lang, want] of [["th", thai], ["en", english]]) {
+      await tab(host, lang).click();
+      await expect(tab(host, lang)).toHaveAttribute("aria-pressed", "true");
+      await expect(output).toHaveAttribute("lang", lang);
+      expect(await output.textContent()).toBe(want.toString());
+      expect(await host.evaluate(({ result }) => result.text)).toBe(thai.toString());
+    }
+    const second = elementOn(page, 1, "th");
+    await second.run.click();
+    await expect(second.output).toContainText("scan ไป 6 batch");
+    await expect(second.host.locator("[aria-pressed]")).toHaveCount(0);
+  });
+
+// `source` is the start of the line as the bundle spells it. Its fifth byte becomes "X".
+for (const [pageLang, lang, line, source] of [
+  ["en", "en", "Recovery scans 6 batches.", "Recovery scans 6"],
+  ["en", "th", "scan ไป 6 batch", String.raw`scan \u0E44\u0E1B 6`],
+  ["th", "th", "scan ไป 6 batch", String.raw`scan \u0E44\u0E1B 6`],
+]) {
+  test(`one changed byte of the ${lang} golden text differs under lang="${pageLang}"`,
+    async ({ page, site, write }) => {
+      site.spoil(/klog-demo\.all\.js$/, changed(source, 4, 0x58));
+      await write({ by: "all", sealed: false, tags: tag(`demo="recovery" lang="${pageLang}"`) });
+      const { host, run, status, output, read } = elementOn(page, 0, pageLang);
+      await run.click();
+      await expect(status).toHaveText(pattern(pageLang, "demo.differs"));
+      await expect(status).toContainText(text(pageLang, "diff.position",
+        { byte: goldenIn(lang, "recovery.txt").indexOf(line) + 5, line: 7, column: 5 }));
+      expect(await read("state")).toBe("differs");
+      await expect(output).toHaveAttribute("lang", lang);
+      await expect(host.getByRole("definition"))
+        .toContainText([`${line.slice(0, 4)}X${line.slice(5)}`, line.slice(5)]);
+      await expect(host.locator("mark")).toHaveText(["X", line[4].replace(" ", "␠")]);
+      await expect(output.locator("[data-state=differs]"))
+        .toHaveText([`${text(pageLang, "demo.line.differs")} ${line}`]);
+    });
+}
+
+test("preview shows the golden text without the engine, and a run confirms each line",
+  async ({ page, site, write }) => {
+    await write({ tags: tag('demo="recovery" section="restart" preview') });
+    const { host, run, reset, status, output, read, set } = elementOn(page);
+    const confirmed = output.locator("[data-state=same]");
+    await expect(output).toContainText("The scan finds producer ids [1000].");
+    await expect(host.getByText(FALLBACK)).toBeHidden();
+    await expect(confirmed).toHaveCount(0);
+    expect([await read("state"), await read("result")]).toEqual(["idle", null]);
+    expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
+    await run.click();
+    await expect(status).toHaveText(identical("en"));
+    await expect(confirmed).toHaveCount(4);
+    await reset.click();
+    await expect(confirmed).toHaveCount(0);
+    await expect(output).toBeVisible();
+    await set({ preview: "false" });
+    await expect(output).toBeHidden();
+    await expect(host.getByText(FALLBACK)).toBeVisible();
+  });
+
+test("with other flags, lines are labelled as changed, added or not printed",
   async ({ page, write }) => {
     await write({ tags: tag('demo="produce" lang="en" batches="4" truncate-tail="false"') });
-    const { host, run, status } = elementOn(page);
+    const { run, status, output } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(/^Your run: [\d,]+ bytes; no golden output for these flags/);
-    const section = (/** @type {RegExp} */ name) => host.getByRole("group", { name });
-    const frame = section(/12 byte แรก/);
-    await expect(frame).toContainText("your run: 629 bytes, the same as in the golden output");
-    const offsets = section(/broker เป็นคนแจก offset/);
-    await expect(offsets).toContainText("your run (one more line):");
-    await expect(offsets).toContainText("your run (changed):");
-    const end = offsets.getByText("log end offset สุดท้าย 14", { exact: true });
-    await expect(end).toBeVisible();
-    await expect(end).toHaveAttribute("lang", "th");
-    await expect(shown(offsets.getByText("log end offset สุดท้าย 9", { exact: true })))
-      .toHaveCount(0);
-    await expect(offsets.getByText("Final log end offset: 14.", { exact: true })).toBeVisible();
-    await expect(section(/ท้าย file ที่ขาด/))
-      .toContainText("not printed in this run: it needs --truncate-tail");
+    await expect(status).toHaveText(pattern("en", "demo.own"));
+    const label = (state) => text("en", `demo.line.${state}`);
+    await expect(output.getByText("The frame is 190 bytes")).toHaveAttribute("data-state", "same");
+    await expect(output.getByText("The log end offset is now"))
+      .toHaveText(`${label("changed")} The log end offset is now 14.`);
+    await expect(output.getByRole("row").filter({ hasText: label("added") }).getByRole("cell"))
+      .toHaveText([`${label("added")} 3`, "5", "9", "14", "0"]);
+    await expect(output.getByText("Recovery scans")).toContainText(label("removed"));
   });
 
-const lang = "th";
-
-test("a golden byte that is another: the place is told, and both texts and bytes",
-  async ({ page, site, write }) => {
-    const escaped = String.raw`log end offset \u0E2A\u0E38\u0E14\u0E17\u0E49\u0E32\u0E22 9`;
-    site.spoil(/klog-demo\.all\.js$/, changed(escaped, 4, 0x45));
-    await write({ by: "all", sealed: false, tags: tag(`demo="produce" lang="${lang}"`) });
-    const { host, run, status } = elementOn(page, 0, lang);
-    await run.click();
-    await expect(status).toContainText("U+0045");
-    await expect(status).toContainText("หนึ่งคำตอบต่อหนึ่ง batch");
-    const section = host.getByRole("group", { name: /broker เป็นคนแจก offset/ });
-    for (const text of ["log End offset สุดท้าย 9", "log end offset สุดท้าย 9"]) {
-      await expect(shown(section.getByText(text, { exact: true }))).toHaveCount(1);
-    }
-    await host.getByText(words[lang].bytes, { exact: true }).click();
-    const pos = golden("03-produce.txt").indexOf("log end offset สุดท้าย 9") + 4;
-    const region = host.getByRole("region", { name: words[lang].region });
-    await expect(host.getByText(words[lang].differs(pos + 1))).toBeVisible();
-    await expect(region.locator("mark")).toHaveText(["65", "e"]);
-    await region.scrollIntoViewIfNeeded();
-    await expect(region.locator("mark").first()).toBeInViewport();
-    expect((await read(region)).bytes.equals(golden("03-produce.txt"))).toBe(true);
-  });
-
-test("the bytes are the output's, and a section's say where they are",
+test("the verdict and the hex dump cover the whole output, or only the chosen section",
   async ({ page, write }) => {
-    await write({ lang, tags: tag(`demo="produce" lang="${lang}"`)
-      + tag(`demo="produce" section="acks" lang="${lang}"`) });
+    await write({ lang: "th", tags: tag('demo="produce"') + tag('demo="produce" section="acks"') });
     const file = golden("03-produce.txt");
-    const texts = file.toString("utf8").trimEnd().split("\n\n");
-    const acks = texts.find((text) => text.startsWith("== acks")) ?? "";
-    for (const [at, want] of [file, Buffer.from(acks)].entries()) {
-      const { host, run, status } = elementOn(page, at, lang);
+    const acks = file.toString().split("\n\n").find((section) => section.startsWith("== acks"));
+    for (const [at, want, sections] of [[0, file, 6], [1, Buffer.from(acks), 1]]) {
+      const { host, run, status, output } = elementOn(page, at, "th");
       await run.click();
-      await expect(status).toContainText(want.length.toLocaleString("en-US"));
-      await host.getByText(words[lang].bytes, { exact: true }).click();
-      const region = host.getByRole("region", { name: words[lang].region });
-      await expect(region).toBeVisible();
-      const { bytes, starts } = await read(region);
-      expect(bytes.equals(want)).toBe(true);
-      expect(starts[0]).toBe(file.indexOf(want));
-      await expect(region.locator("mark")).toHaveCount(0);
+      await expect(status).toHaveText(text("th", "demo.same", { bytes: want.length }));
+      await expect(output.getByText(/^== /)).toHaveCount(sections);
+      await toggle(host, "th", "demo.bytes");
+      expect(await dumped(host)).toEqual(want);
+      expect(await host.evaluate(({ result }) => result.text)).toBe(file.toString());
     }
   });
 
-test("pictures are drawn when they are opened, and gone through by their buttons @smoke",
+test("pictures are drawn when their panel opens, and their buttons step through them @smoke",
   async ({ page, write }) => {
-    await write({ lang, tags: tag(`demo="dedup" lang="${lang}" seq="3..5"`) });
-    const { host, run, status } = elementOn(page, 0, lang);
+    await write({ lang: "th", tags: tag('demo="dedup" seq="3..5"') });
+    const { host, run, status } = elementOn(page, 0, "th");
+    const say = (key, values) => text("th", `picture.${key}`, values);
     await run.click();
-    await expect(status).toContainText(/^(Your run|ผลของคุณ)/);
+    await expect(status).toHaveText(pattern("th", "demo.own"));
     await expect(host.getByRole("figure")).toHaveCount(0);
-    await host.getByText(words[lang].pictures, { exact: true }).click();
+    await toggle(host, "th", "demo.pictures");
     await expect(host.getByRole("figure")).toHaveCount(3);
-    const say = (/** @type {string} */ key) => said[lang][key] ?? key;
     for (const name of ["window", "verdicts", "marks"]) {
-      const figure = host.getByRole("figure", { name: say(`${name}.caption`) });
-      await expect(figure.getByRole("img", { name: say(`${name}.caption`) })).toBeVisible();
-      await expect(figure.getByText(words[lang].drawn)).toBeVisible();
+      await expect(host.getByRole("img", { name: say(`${name}.caption`) })).toBeVisible();
     }
     const figure = host.getByRole("figure", { name: say("window.caption") });
-    await expect(figure).toContainText("3..5");
-    const first = figure.getByRole("button", { name: say("ui.first"), exact: true });
     const next = figure.getByRole("button", { name: say("ui.next"), exact: true });
-    await first.click();
-    const step = (/** @type {number} */ n) => say("ui.step").split("{steps}")[0]
-      ?.replace("{step}", String(n)) ?? "";
-    await expect(figure.getByText(step(1))).toBeVisible();
+    await expect(figure).toContainText("3..5");
+    await expect(figure).toContainText(pattern("th", "picture.ui.step", { step: 1 }));
     await next.click();
-    await expect(figure.getByText(step(2))).toBeVisible();
+    await expect(figure).toContainText(pattern("th", "picture.ui.step", { step: 2 }));
     await next.press("End");
     await expect(next).toHaveAttribute("aria-disabled", "true");
     await expect(next).toBeFocused();
   });
 
-test("lines have English under them on a page in English, and only there",
+test("an invalid flag opens the panel, and its field gets the error and the focus",
   async ({ page, write }) => {
-    await write({ tags: tag('demo="recovery" lang="th"') + tag('demo="recovery" lang="en"') });
-    for (const [at, glosses] of [[0, 0], [1, 1]]) {
-      const { host, run } = elementOn(page, at);
-      await run.click();
-      await expect(host.getByText("scan ไป 6 batch", { exact: true })).toBeVisible();
-      await expect(host.getByText("Batches scanned: 6.", { exact: true })).toHaveCount(glosses);
-    }
-  });
-
-test("a wrong flag is told beside its field, which is opened and has the focus",
-  async ({ page, write }) => {
-    await write({ lang, tags: tag(`demo="dedup" lang="${lang}" seq="9..7"`) });
-    const { host, run, status, flag } = elementOn(page, 0, lang);
+    await write({ lang: "th", tags: tag('demo="dedup" seq="9..7"') });
+    const { host, run, status, flag } = elementOn(page, 0, "th");
+    const error = pattern("th", "demo.invalid.range", { value: "9..7" });
     await run.click();
-    await expect(status).toContainText("--seq");
+    await expect(status).toHaveText(text("th", "demo.invalid", { flag: "--seq" }));
     await expect(flag("--seq")).toBeFocused();
-    await expect(flag("--seq")).toHaveAccessibleDescription(/“9\.\.7”.*A\.\.B/);
-    await expect(host.getByText(/^“9\.\.7”/)).toBeVisible();
+    await expect(flag("--seq")).toHaveAccessibleDescription(error);
+    await expect(host.getByText(error)).toBeVisible();
     await flag("--seq").fill("7..9");
-    await expect(flag("--seq")).not.toHaveAttribute("aria-invalid", "true");
+    await expect(flag("--seq")).toHaveAttribute("aria-invalid", "false");
     await flag("--seq").press("Enter");
-    await expect(status).toHaveText(languages[lang].identical(sizes.dedup));
+    await expect(status).toHaveText(identical("th", sizes.dedup));
   });
 
-test("what was open is open in the next run, and shows that one", async ({ page, write }) => {
-  await write({ tags: tag('demo="recovery" lang="en"') });
+test("open panels stay open, and show the next run", async ({ page, write }) => {
+  await write({ tags: tag('demo="dedup"') });
   const { host, run, status, flags, flag } = elementOn(page);
   await run.click();
-  await expect(status).toHaveText(languages.en.identical(sizes.recovery));
-  await host.getByText(words.en.bytes, { exact: true }).click();
-  await host.getByText(words.en.pictures, { exact: true }).click();
-  await expect(host.getByRole("figure")).toHaveCount(2);
+  await toggle(host, "en", "demo.bytes");
+  await toggle(host, "en", "demo.pictures");
+  await expect(host.getByRole("figure").first()).toContainText("7..9");
+  expect(await dumped(host)).toEqual(goldenIn("en", "07-idem.txt"));
   await flags.click();
-  await flag("--now-ms").fill("1");
+  await flag("--seq").fill("21..29");
   await run.click();
-  await expect(status).toHaveText(/^Your run: 1,505 bytes/);
-  await expect(host.getByRole("figure")).toHaveCount(2);
-  const region = host.getByRole("region", { name: words.en.region });
-  expect((await read(region)).bytes.equals(golden("recovery.txt"))).toBe(true);
+  await expect(status).toHaveText(pattern("en", "demo.own"));
+  await expect(host.getByRole("figure").first()).toContainText("21..29");
+  expect((await dumped(host)).toString()).toContain("21..29");
 });
 
-test("with all of it open, nothing is cut off at 320 pixels, and all can be read in both themes",
+test("with every panel open, nothing is cut off at 320 pixels or too faint in either theme",
   async ({ page, write }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     for (const [name, theme] of [["produce", "light"], ["dedup", "dark"]]) {
       await write({ tags: tag(`demo="${name}" lang="en" theme="${theme}"`) });
-      const { host, run, status } = elementOn(page);
+      const { host, run } = elementOn(page);
       await run.click();
-      await expect(status).toHaveText(/^Identical/);
-      await host.getByText(words.en.bytes, { exact: true }).click();
-      await host.getByText(words.en.pictures, { exact: true }).click();
+      for (const key of ["demo.bytes", "demo.pictures", "run.flags"]) await toggle(host, "en", key);
       await expect(host.getByRole("figure").first()).toBeVisible();
+      await settled(page);
       expect.soft(await page.evaluate(misfits), name).toEqual([]);
       expect.soft(await page.evaluate(faint, TEXT), `${name}, ${theme}`).toEqual([]);
     }

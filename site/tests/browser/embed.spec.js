@@ -1,30 +1,19 @@
-// <klog-demo> in a page of an author's own: what its reader does and sees, what its author sets
-// and hears, and what it must not do to the page.
+// <klog-demo> in an author's page: its attributes, properties, methods, events and parts.
 
 import { expect } from "@playwright/test";
 
 import { FALLBACK, elementOn, fileOf, hear, put, tag, test, watch } from "../support/element.js";
 import { strict } from "../support/element-rows.js";
-import { languages, sizes } from "../support/fixture.js";
+import { identical, sizes } from "../support/fixture.js";
+import { pattern, text } from "../support/messages.js";
 import { gate } from "../support/server.js";
 
-/** @import { Page } from "@playwright/test" */
-/** @import { Lang, Name } from "../support/fixture.js" */
+/** @import { Name } from "../support/fixture.js" */
 
 const names = /** @type {Name[]} */ (Object.keys(sizes));
 
-/** An element as an author has it in hand. @typedef {HTMLElement & Record<string, any>} Tag */
-
-/**
- * What an author reads of an element.
- * @param {Page} page
- * @param {string} property
- */
-const read = (page, property) => page.locator("klog-demo").first().evaluate((element, name) =>
-  /** @type {Tag} */ (element)[name], property);
-
 /** @param {string[]} paths */
-const programs = (paths) => paths.filter((path) => path.endsWith(".wasm"));
+const wasmFiles = (paths) => paths.filter((path) => path.endsWith(".wasm"));
 
 const lang = "th";
 
@@ -38,106 +27,104 @@ test("all three demos are identical, and the author's text stays until then @smo
       await expect(host.getByText(FALLBACK)).toBeVisible();
       await expect(stop).toBeHidden();
       await run.click();
-      await expect(status).toHaveText(languages[lang].identical(sizes[name]));
+      await expect(status).toHaveText(identical(lang, sizes[name]));
       await expect(host.getByText(FALLBACK)).toBeHidden();
       await expect(run).toBeFocused();
       await expect(alert).toBeHidden();
       await expect(host).toContainText("== ");
     }
-    expect(programs(site.requests)).toHaveLength(1);
+    expect(wasmFiles(site.requests)).toHaveLength(1);
     await expect.poll(() => page.workers()).toHaveLength(1);
     expect(seen).toEqual([]);
   });
 
-test("an author's flags, in attributes: the reader's run has them, and Reset brings them back",
+test("attributes set the flags, and Reset restores them",
   async ({ page, write }) => {
     const pid = "9223372036854775806";
     await write({ tags: tag(`demo="dedup" lang="en" pid="${pid}" seq="0..0"`) });
-    const { host, run, reset, flags, status, flag } = elementOn(page);
+    const { host, run, reset, flags, status, flag, output } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(/^Your run: [\d,]+ bytes/);
+    await expect(status).toHaveText(pattern("en", "demo.own"));
     await flags.click();
-    await expect(host).toContainText(`producer id ${pid}`);
+    await expect(output).toContainText(pid);
     await expect(flag("--seq")).toHaveValue("0..0");
     await flag("--seq").fill("7..9");
     await flag("--pid").fill("1000");
     await flag("--pid").press("Enter");
-    await expect(status).toHaveText(languages.en.identical(sizes.dedup));
+    await expect(status).toHaveText(identical("en", sizes.dedup));
     await expect(host).toHaveAttribute("seq", "0..0");
     await reset.click();
     await expect(flag("--seq")).toHaveValue("0..0");
     await expect(flag("--pid")).toHaveValue(pid);
+    await expect(host.getByText(FALLBACK)).toBeVisible();
   });
 
-test("attributes that change change the next run; a wrong one is told and throws nothing",
+test("a switch is off for False, 0 and no, and for the property that React sets",
+  async ({ page, write }) => {
+    await write({ tags: tag('demo="produce"') });
+    const { host, set } = elementOn(page);
+    const run = () => host.evaluate(async (element) => {
+      const { state, text } = await element.run();
+      return [element.truncateTail, state, text.includes("O_APPEND")];
+    });
+    for (const value of ["False", "0", "no"]) {
+      await set({ "truncate-tail": value });
+      expect(await run(), value).toEqual([false, "own", false]);
+    }
+    await set({ "truncate-tail": "" });
+    expect(await run()).toEqual([true, "same", true]);
+    await host.evaluate((element) => { // React 19 drops {false} unless the property exists
+      if ("truncate-tail" in element) element["truncate-tail"] = false;
+      else element.removeAttribute("truncate-tail");
+    });
+    expect(await run()).toEqual([false, "own", false]);
+  });
+
+test("changed attributes apply to the next run; an invalid one is reported, not thrown",
   async ({ page, site, write }) => {
     const seen = await watch(page, site.url);
     const heard = await hear(page);
     await write({ tags: tag('demo="produce" lang="en" batches="65"') });
-    const { host, run, status, flag, alert } = elementOn(page);
+    const { run, status, flag, alert, read, set } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText("Not run: --batches is wrong.");
+    await expect(status).toHaveText(text("en", "demo.invalid", { flag: "--batches" }));
     await expect(flag("--batches")).toHaveAttribute("aria-invalid", "true");
     await expect(flag("--batches")).toHaveAccessibleDescription(
-      /“65” can't be used: a whole number from 1 to 64 is allowed\.$/);
+      pattern("en", "demo.invalid.int", { value: "65", min: 1, max: 64 }));
     expect(await heard("error")).toMatchObject([{ code: "invalid-option", field: "batches" }]);
-    await host.evaluate((element) => element.setAttribute("batches", "5"));
+    await set({ batches: "5" });
     await run.click();
-    await expect(status).toHaveText(/^Your run: /);
-    await host.evaluate((element) => {
-      element.removeAttribute("batches");
-      element.setAttribute("demo", "recovery");
-    });
+    await expect(status).toHaveText(pattern("en", "demo.own"));
+    await set({ batches: null, demo: "recovery" });
     await run.click();
-    await expect(status).toHaveText(languages.en.identical(sizes.recovery));
-    for (const [name, value] of [["demo", "none"], ["loading", "soon"], ["theme", "blue"],
-      ["lang", "fr"], ["timeout", "-1"], ["section", "no-such"], ["base", "http://["]]) {
-      await host.evaluate((element, [attribute = "", text = ""]) =>
-        element.setAttribute(attribute, text), [name ?? "", value ?? ""]);
-    }
-    expect(await read(page, "demo")).toBe("produce");
-    expect(await read(page, "loading")).toBe("click");
-    expect(await read(page, "theme")).toBe("auto");
-    expect(await read(page, "timeout")).toBe(30_000);
+    await expect(status).toHaveText(identical("en", sizes.recovery));
+    await set({ demo: "none", loading: "soon", theme: "blue", lang: "fr", timeout: "-1",
+      section: "no-such", base: "http://[" });
+    expect(await Promise.all(["demo", "loading", "theme", "timeout", "base"].map(read)))
+      .toEqual(["produce", "click", "auto", 30_000, `${site.url}embed/`]);
     await run.click();
-    await expect(alert).toHaveText('There is no demo="none" here. It may be dedup, produce, '
-      + "recovery.");
-    await host.evaluate((element) => element.setAttribute("demo", "recovery"));
+    await expect(alert).toHaveText(pattern("en", "run.unknown",
+      { name: "demo", value: "none", allowed: "dedup, produce, recovery" }));
+    await set({ demo: "recovery" });
     await run.click();
-    await expect(alert).toHaveText('There is no section="no-such" here. It may be torn-tail, '
-      + "restart.");
+    await expect(alert).toHaveText(pattern("en", "run.unknown",
+      { name: "section", value: "no-such", allowed: "torn-tail, restart" }));
     expect(seen).toEqual([]);
   });
-
-test("a section alone is shown, and judged by itself", async ({ page, write }) => {
-  await write({ tags: tag('demo="produce" section="acks" lang="en"') });
-  const { host, run, status } = elementOn(page);
-  await run.click();
-  await expect(status).toHaveText(/^Identical: [\d,]+ bytes, every one as in the golden output\.$/);
-  await expect(host).toContainText("not_enough_replicas");
-  await expect(host).not.toContainText("length check");
-  await expect(host.getByText(/^== /)).toHaveCount(1);
-  // A run of one's own tells of the section too.
-  await host.evaluate((element) => element.setAttribute("batches", "5"));
-  await run.click();
-  await expect(status).toHaveText(/^Your run: /);
-  const [, bytes] = /^Your run: ([\d,]+ bytes)/.exec(await status.textContent() ?? "") ?? [];
-  await expect(host.getByText(`${bytes}`)).toHaveCount(2);
-});
 
 test("events, methods and properties: an author runs, waits, stops and reads @smoke",
   async ({ page, site, write }) => {
     const heard = await hear(page);
     await write({ tags: tag('demo="recovery" lang="en"') });
-    expect(await read(page, "state")).toBe("idle");
-    expect(await read(page, "result")).toBe(null);
-    const ran = await page.locator("klog-demo").evaluate(async (element) => {
-      const own = /** @type {Tag} */ (element);
+    const { host, read } = elementOn(page);
+    expect(await read("state")).toBe("idle");
+    expect(await read("result")).toBe(null);
+    const ran = await host.evaluate(async (own) => {
       const run = own.run();
       const states = [own.state];
       await run;
-      const { golden, text, bytes } = own.result;
-      return { states: [...states, own.state], golden, text, length: bytes.length };
+      const { golden, bytes } = own.result;
+      return { states: [...states, own.state], golden, length: bytes.length };
     });
     expect(ran).toMatchObject({ golden: true, length: 1505 });
     expect(ran.states[0]).toMatch(/^(loading|running)$/);
@@ -152,16 +139,16 @@ test("events, methods and properties: an author runs, waits, stops and reads @sm
     for (const [i, { loaded }] of progress.entries()) {
       expect(loaded).toBeGreaterThanOrEqual(progress[i - 1]?.loaded ?? 1);
     }
-    await page.locator("klog-demo").evaluate((element) => /** @type {Tag} */ (element).reset());
-    expect(await read(page, "result")).toBe(null);
-    expect(await read(page, "state")).toBe("idle");
-    expect(programs(site.requests)).toHaveLength(1);
+    await host.evaluate((element) => element.reset());
+    expect(await read("result")).toBe(null);
+    expect(await read("state")).toBe("idle");
+    expect(wasmFiles(site.requests)).toHaveLength(1);
   });
 
-test("an author who prevents klog-run keeps it from running, and fetches nothing",
+test("cancelling klog-run prevents the run and its downloads",
   async ({ page, site, write }) => {
     await write({ tags: tag('demo="dedup" lang="en" seq="0..1"') });
-    const { host, run, status } = elementOn(page);
+    const { host, run, status, read } = elementOn(page);
     await host.evaluate((element) => {
       element.addEventListener("klog-run", (event) => {
         event.preventDefault();
@@ -171,14 +158,14 @@ test("an author who prevents klog-run keeps it from running, and fetches nothing
     });
     await run.click();
     await expect(host).toHaveAttribute("title", "true true 0..1");
-    expect(await read(page, "state")).toBe("idle");
+    expect(await read("state")).toBe("idle");
     await expect(host.getByText(FALLBACK)).toBeVisible();
-    expect(programs(site.requests)).toEqual([]);
+    expect(wasmFiles(site.requests)).toEqual([]);
     await run.click();
-    await expect(status).toHaveText(/^Your run: /);
+    await expect(status).toHaveText(pattern("en", "demo.own"));
   });
 
-test("nothing is fetched before it is asked for: at a click, near the window, or at once",
+test("loading decides when to fetch: on a click, near the window, or at once",
   async ({ page, site, write }) => {
     const far = '<div class="far"></div>';
     const style = put(site, "lesson/far.css", ".far { height: 9000px }");
@@ -191,71 +178,71 @@ test("nothing is fetched before it is asked for: at a click, near the window, or
     await page.waitForTimeout(500);
     expect(fetched()).toBe(0);
     await page.locator("klog-demo").scrollIntoViewIfNeeded();
-    await expect.poll(() => programs(site.requests)).toHaveLength(1);
+    await expect.poll(() => wasmFiles(site.requests)).toHaveLength(1);
     await write({ head, tags: far + tag('demo="recovery" lang="en" loading="eager"') });
-    await expect.poll(() => programs(site.requests)).toHaveLength(2);
-    await expect.poll(() => read(page, "state")).toBe("idle"); // it came, and did not run
-    const { run, status } = elementOn(page);
+    await expect.poll(() => wasmFiles(site.requests)).toHaveLength(2);
+    const { run, status, read } = elementOn(page);
+    await expect.poll(() => read("state")).toBe("idle"); // loaded, but not run
     await run.click();
-    await expect(status).toHaveText(languages.en.identical(sizes.recovery));
-    expect(programs(site.requests)).toHaveLength(2);
+    await expect(status).toHaveText(identical("en", sizes.recovery));
+    expect(wasmFiles(site.requests)).toHaveLength(2);
   });
 
-test("properties that were set before the script came are taken, and so are children",
+test("properties and children that were set before the upgrade are kept",
   async ({ page, site, write }) => {
     const script = gate();
     site.spoil(/klog-demo\.js$/, script.hold);
     const coming = write({ tags: "<p id=here></p>" });
     await page.locator("#here").waitFor({ state: "attached" });
     await page.evaluate((text) => {
-      const element = /** @type {Tag} */ (document.createElement("klog-demo"));
+      const element = document.createElement("klog-demo");
       Object.assign(element, { demo: "dedup", seq: "0..1", lang: "en", resend: false });
       document.querySelector("#here")?.after(element);
       element.textContent = text;
     }, FALLBACK);
     script.letGo();
     await coming;
-    const { host, run, status, flag } = elementOn(page);
+    const { host, run, status, flags, flag } = elementOn(page);
     await expect(host.getByText(FALLBACK)).toBeVisible();
     expect(await host.evaluate((element) => Object.keys(element))).toEqual([]);
     await expect(host).toHaveAttribute("seq", "0..1");
     await run.click();
-    await expect(status).toHaveText(/^Your run: /);
+    await expect(status).toHaveText(pattern("en", "demo.own"));
+    await flags.click();
     await expect(flag("--seq")).toHaveValue("0..1");
     await expect(flag("--resend")).not.toBeChecked();
   });
 
-test("moved in the page it keeps what it shows; taken out while it runs it stops",
+test("a move keeps the result and the run; removal stops the run",
   async ({ page, site, write }) => {
     const heard = await hear(page);
     await write({ tags: `${tag('demo="recovery" lang="en"')}<section id=there></section>` });
-    const { host, run, status } = elementOn(page);
+    const { host, run, status, read } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(languages.en.identical(sizes.recovery));
+    await expect(status).toHaveText(identical("en", sizes.recovery));
     await host.evaluate((element) => document.querySelector("#there")?.append(element));
-    await expect(status).toHaveText(languages.en.identical(sizes.recovery));
-    expect(await read(page, "state")).toBe("same");
-    await expect(host).toContainText("== broker restart");
+    await expect(status).toHaveText(identical("en", sizes.recovery));
+    expect(await read("state")).toBe("same");
+    await expect(host).toContainText("== Broker restart");
 
     const program = gate();
     site.spoil(/\.wasm$/, program.hold);
     await page.reload();
     await run.click();
-    await expect.poll(() => read(page, "state")).toBe("loading");
+    await expect.poll(() => read("state")).toBe("loading");
     // A move is no end: what was under way goes on.
     await host.evaluate((element) => document.querySelector("#there")?.append(element));
     await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 50)));
-    expect(await read(page, "state")).toBe("loading");
+    expect(await read("state")).toBe("loading");
     const kept = await host.elementHandle();
     await host.evaluate((element) => element.remove());
-    await expect.poll(() => kept?.evaluate((element) =>
-      /** @type {Tag} */ (element).state)).toBe("stopped");
+    await expect.poll(() => kept?.evaluate((element) => element.state)).toBe("stopped");
     program.letGo();
     await expect.poll(() => page.workers().length).toBe(0);
     expect(await heard("result")).toEqual([]);
   });
 
-test("put in and taken out in every order of the DOM's, it is there once",
+test("cloned, adopted or inside a shadow root, it renders once",
   async ({ page, site, write }) => {
     const seen = await watch(page, site.url);
     const template = `<template>${tag('demo="recovery" lang="en"')}</template>`;
@@ -277,7 +264,7 @@ test("put in and taken out in every order of the DOM's, it is there once",
       const { host, run, status } = elementOn(page, at);
       await expect(host.getByRole("button", { name: "Run", exact: true })).toHaveCount(1);
       await run.click();
-      await expect(status).toHaveText(languages.en.identical(sizes.recovery));
+      await expect(status).toHaveText(identical("en", sizes.recovery));
     }
     expect(seen).toEqual([]);
   });
@@ -294,10 +281,10 @@ test("two versions on a page: the first stays, and nothing is thrown",
     for (const at of [0, 1]) {
       const { run, status } = elementOn(page, at);
       await run.click();
-      await expect(status).toHaveText(languages.en.identical(sizes.recovery));
+      await expect(status).toHaveText(identical("en", sizes.recovery));
     }
     expect(other.requests.filter((path) => !path.endsWith("klog-demo.mjs"))).toEqual([]);
-    expect(programs(site.requests)).toHaveLength(1);
+    expect(wasmFiles(site.requests)).toHaveLength(1);
     expect(seen).toEqual([]);
   });
 
@@ -311,15 +298,15 @@ test("base says where the files are, and worker-url has a worker from the page's
       "worker-src": "'self'" })("") });
     const { run, status, alert } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(languages.en.identical(sizes.recovery));
+    await expect(status).toHaveText(identical("en", sizes.recovery));
     await expect(alert).toBeHidden();
     expect(page.workers().map((each) => each.url())).toEqual([`${site.url}embed/${worker}`]);
-    expect(programs(site.requests)).toEqual([]);
-    expect(programs(other.requests)).toHaveLength(1);
+    expect(wasmFiles(site.requests)).toEqual([]);
+    expect(wasmFiles(other.requests)).toHaveLength(1);
     expect(seen).toEqual([]);
   });
 
-test("a module takes the class for a tag of its own name", async ({ page, site, write }) => {
+test("define() registers the element under another name", async ({ page, site, write }) => {
   put(site, "lesson/own.js", `import { define, KlogDemoElement } from "../embed/klog-demo.mjs";
     define("my-lesson");
     define("my-lesson");
@@ -342,7 +329,7 @@ test("nothing is put on the page's global object, and no prototype is changed",
     await write();
     const { run, status } = elementOn(page);
     await run.click();
-    await expect(status).toHaveText(languages.en.identical(sizes.recovery));
+    await expect(status).toHaveText(identical("en", sizes.recovery));
     const added = await page.evaluate(() => {
       const first = new Set(Reflect.get(document, "atFirst"));
       return Object.getOwnPropertyNames(globalThis).filter((name) => !first.has(name)
@@ -365,16 +352,17 @@ test("an author's style sheet reaches parts, properties and states",
       klog-demo::part(output) { border-top: 7px solid rgb(7, 8, 9); }
       klog-demo:state(same) { outline: 3px solid rgb(10, 11, 12); }`);
     await write({ head: `<link rel="stylesheet" href="${style}">` });
-    const { host, run, status } = elementOn(page);
+    const { host, run, status, flags } = elementOn(page);
     await expect(run).toHaveCSS("color", "rgb(4, 5, 6)");
     await expect(host).toHaveCSS("outline-width", "0px");
     await run.click();
-    await expect(status).toHaveText(languages.en.identical(sizes.recovery));
+    await expect(status).toHaveText(identical("en", sizes.recovery));
     await expect(host).toHaveCSS("outline-width", "3px");
     await expect(host.locator("[part~=output]").first()).toHaveCSS("border-top-width", "7px");
     await expect(host.locator("[part~=output]").first()).toHaveCSS("color", "rgb(1, 2, 3)");
-    for (const part of ["controls", "run", "stop", "reset", "status", "alert", "flags", "output",
-      "bytes"]) {
-      expect(await host.locator(`[part~=${part}]`).count(), part).toBeGreaterThan(0);
+    await flags.click();
+    for (const part of ["controls", "run", "stop", "reset", "status", "alert", "flags", "fallback",
+      "output", "bytes", "picture"]) {
+      await expect(host.locator(`[part~=${part}]`), part).toHaveCount(1);
     }
   });
