@@ -8,7 +8,7 @@ import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
-import { adoptStyles, availableHeight, keepKey, reclaimContent } from "./host-page.js";
+import { adoptStyles, availableHeight, keepKey, onShown, reclaimContent } from "./host-page.js";
 import { sessionAt, setup } from "./session.js";
 
 /** @import { Engine } from "../runtime/engine.js" */
@@ -66,6 +66,7 @@ export class Component {
       this.showView();
       this.update();
     });
+    onShown(host, () => this.fit());
     this.onHashChange = () => this.view?.openLink?.();
     // Slide decks would take a drag on a slider or a scroller for a swipe.
     for (const type of ["keydown", "keypress", "keyup", "pointerdown", "touchstart"]) {

@@ -61,6 +61,22 @@ export function availableHeight(host, height) {
 }
 
 /**
+ * Calls back when an element comes into view or an ancestor's transition ends. A slide has its
+ * final position only then.
+ * @param {HTMLElement} host
+ * @param {() => void} callback
+ */
+export function onShown(host, callback) {
+  const onEnd = (/** @type {Event} */ { target }) =>
+    void (/** @type {Node} */ (target).contains(host) && callback());
+  new IntersectionObserver((entries) => {
+    if (!entries.at(-1)?.isIntersecting) return window.removeEventListener("transitionend", onEnd);
+    window.addEventListener("transitionend", onEnd);
+    callback();
+  }, { threshold: [0, 1] }).observe(host);
+}
+
+/**
  * Moves back the content that the HTML parser pushed out of an element. Python-Markdown, as in
  * MkDocs, wraps each of its tags in a paragraph. The first paragraph then closes the element, and
  * its end tag leaves an empty one. Nothing else records where it ended, so this does nothing

@@ -100,4 +100,17 @@ test.describe("reveal.js @generator", () => {
       await page.keyboard.press("Space");
       expect(await slide(page)).toBe(5);
     });
+
+  test("a playground fits a slide that was hidden, and typing turns no slide",
+    async ({ page, author }) => {
+      await openDeck(page, author, '<klog-playground preset="full"></klog-playground>');
+      const { element, script, button, t } = playgroundOf(page.locator("klog-playground"));
+      await expect(element.locator("textarea")).toBeAttached();
+      await turnToElement(page);
+      await expectReachable(page, element, element.getByText(t("embed.title")));
+      await script.pressSequentially("send noodles\n"); // "n", "l" and Space are shortcuts
+      await button("play.send").press("Space");
+      await expect(script).toHaveValue("send noodles\nsend rice\n");
+      expect(await slide(page)).toBe(4);
+    });
 });
