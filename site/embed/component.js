@@ -173,6 +173,7 @@ export class Component {
     call.signal.throwIfAborted();
     if (!this.isReady) {
       this.isReady = true;
+      for (const user of this.session?.users ?? []) user.update(); // removes their download hints
       this.emit("klog-ready", { version: setup.files.version });
     }
     return engine;

@@ -69,7 +69,7 @@ export class Session {
         ?? (files.worker && !isBundled ? new URL(files.worker, base).href : null) }, loadPacked);
       return views;
     });
-    /** @type {Set<object>} */
+    /** @type {Set<{ update(): void }>} */
     this.users = new Set();
   }
 
@@ -81,7 +81,7 @@ export class Session {
 
   /**
    * The last user to leave ends the worker.
-   * @param {object} user
+   * @param {{ update(): void }} user
    */
   leave(user) {
     if (this.users.delete(user) && this.users.size === 0) this.engine?.stop();

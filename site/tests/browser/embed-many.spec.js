@@ -4,8 +4,8 @@
 import { expect } from "@playwright/test";
 
 import { FALLBACK, elementOn, tag, test, watch } from "../support/element.js";
-import { identical, sizes } from "../support/fixture.js";
-import { text } from "../support/messages.js";
+import { demoOn, identical, open, saveData, sizes } from "../support/fixture.js";
+import { pattern, text } from "../support/messages.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Name } from "../support/fixture.js" */
@@ -102,4 +102,14 @@ test("twenty on a page: one worker, runs in turn, and Stop ends the one that is 
       await expect.poll(() => page.workers()).toHaveLength(1);
     }
     expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);
+  });
+
+test("the download hint goes from every element once one has loaded the engine",
+  async ({ page, site }) => {
+    await saveData(page);
+    const { run } = await open({ page, site }, "en", "produce");
+    const hint = demoOn(page, "en", "dedup").element.getByText(pattern("en", "run.download"));
+    await expect(hint).toBeVisible();
+    await run.click();
+    await expect(hint).toBeHidden();
   });
