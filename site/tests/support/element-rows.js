@@ -39,8 +39,8 @@ const SITE = "https://example.org";
  */
 export function needsOf(from, guide = GUIDE) {
   const lines = readFileSync(new URL(`../../../${guide}`, import.meta.url), "utf8").split("\n");
-  const rows = lines.map((line) => line.split("|").map((cell) => cell.trim().replace(/`/g, "")))
-    .filter(([, directive = ""]) => /^(\w+-src|trusted-types)$/.test(directive));
+  const ROW = /^\| `(\w+-src|trusted-types)`[^|]*\| `([^`]+)` \| `([^`]+)` \|/;
+  const rows = lines.map((line) => ROW.exec(line)).filter(Boolean);
   if (rows.length !== 4) throw new Error(`${guide} has ${rows.length} directives in tables, not 4`);
   return Object.fromEntries(rows.map(([, directive = "", own = "", other = ""]) =>
     [directive, from === "own" ? own : other]));
