@@ -28,6 +28,7 @@ import { enableStickyColumns } from "./sticky-columns.js";
  * @property {Translate} t
  * @property {Progress} progress
  * @property {Session} session
+ * @property {() => string} downloadHint warns of the engine's size, if a click will download it
  */
 
 /**
@@ -59,9 +60,12 @@ export function startPage(single) {
     },
   });
 
+  const [t, session] = [translator(lang === "th" ? "th" : "en"), sessionAt()];
   /** @type {Page} */
-  const page = { name, root, t: translator(lang === "th" ? "th" : "en"), session: sessionAt(),
-    progress: single?.progress ?? new Progress(root.pathname, data.build ?? "") };
+  const page = { name, root, t, session,
+    progress: single?.progress ?? new Progress(root.pathname, data.build ?? ""),
+    downloadHint: () => savesData && data.downloadMb && !session.engine?.rung
+      ? t("run.download", { mb: data.downloadMb }) : "" };
   /** @type {[selector: string, enable: (element: any, page: Page) => unknown][]} */
   const parts = [
     ["section.quiz", enableQuiz],
@@ -84,7 +88,7 @@ export function startPage(single) {
       }
     }
   }
-  data.scripts = "allowed"; // in case scripts-allowed.js did not load
+  data.scripts = "allowed"; // see scripts-allowed.js
 }
 
 /**

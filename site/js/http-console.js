@@ -34,7 +34,10 @@ export function enableConsole(element, { t }) {
     shown = null;
     const file = find(upload, "input").files[0];
     const isPost = method.value === "POST";
-    if (isPost && !file) return t("http.noFile");
+    if (isPost && !file) {
+      find(upload, "input").focus();
+      return t("http.noFile");
+    }
     const body = isPost ? await file.slice(0, limit).arrayBuffer() : null;
     let request;
     try {

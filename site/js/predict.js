@@ -26,13 +26,14 @@ const pretty = (text) =>
  * @param {HTMLElement} element
  * @param {Page} page
  */
-export function enablePrediction(element, { t, progress, name, session }) {
+export function enablePrediction(element, { t, progress, name, session, downloadHint }) {
   const data = element.dataset;
   const id = `${name}#${data.predict}`;
   const answer = find(element, "details");
   const saved = progress.guess(id);
   let guess = saved?.guess ?? "";
   let problem = "";
+  let hasFailed = false;
 
   /** @type {(given: string, value: string) => Outcome} */
   const verdict = (given, value) => {
@@ -63,14 +64,17 @@ export function enablePrediction(element, { t, progress, name, session }) {
 
   /** @param {string} text */
   function type(text) {
+    const isSame = text.trim() === guess.trim();
     [guess, problem] = [text, ""];
-    if (!controller.isBusy) controller.set("idle");
+    if (isSame || controller.isBusy) update();
+    else controller.set("idle");
   }
 
   const hooks = { t, notice: () => mainThreadNotice(t, session.engine) };
   const { controller, update } = mountTask((form) => answer.before(form), hooks, (task) => {
     // The answer can be read after a guess, or if the engine cannot run.
-    element.classList.toggle("answered", ["same", "own", "failed"].includes(task.state));
+    hasFailed ||= task.state === "failed";
+    element.classList.toggle("answered", hasFailed || ["same", "own"].includes(task.state));
     return [
       h("div", { class: "row" },
         h("label", { class: "field" }, t("predict.guess"), h("input", { type: "text", value: guess,
@@ -80,16 +84,18 @@ export function enablePrediction(element, { t, progress, name, session }) {
           onkeydown: (/** @type {KeyboardEvent} */ { key }) => void (key === "Enter" && run()) })),
         button(t("predict.run"), run, { class: "primary", disabled: task.state === "running" })),
       h("p", { id: `${element.id}-problem`, class: "alert", hidden: !problem }, problem),
-      statusLine(task),
+      statusLine(task, downloadHint()),
     ];
   });
   const { state, words } = saved ? verdict(saved.guess, saved.value)
     : /** @type {Outcome} */ ({ state: "idle", words: "" });
   controller.set(state, words);
   element.classList.add("asks");
+  document.addEventListener("klog-ready", update);
   progress.onClear(() => {
     controller.stop();
     answer.open = false;
-    type("");
+    [guess, problem] = ["", ""];
+    controller.set("idle");
   });
 }

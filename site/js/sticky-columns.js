@@ -1,58 +1,62 @@
-// Words and what stands beside them: of the two, the shorter stays in the window while the
-// longer one passes. Styles do it, but only a script can tell what is taller than the window.
+// Of the prose and the exhibits beside it, the shorter column sticks while the longer one scrolls.
+// CSS does that, but only a script can tell whether a column is taller than the window.
 
 import { all } from "./dom.js";
 
-/** What stands above and below in the window, in pixels. */
+/** The header and the margins, in pixels. */
 const EDGES = 88;
 
-/** Keeps both sides of every part where they can be read. */
 export function enableStickyColumns() {
-  const sides = all(".part:not(.words-only, .wide) > *");
-  const hold = () => {
-    const most = window.innerHeight - EDGES;
-    const watched = all(":focus-visible").filter(isInSight);
-    // All are measured before any is changed: the page is laid out once.
-    for (const [side, isTall] of sides.map((each) =>
-      /** @type {const} */ ([each, each.offsetHeight > most]))) {
-      side.classList.toggle("holds-bottom", isTall);
-      side.classList.toggle("holds-top", !isTall);
-    }
-    watched.forEach(reveal); // a side that is held by its other end has moved
+  const columns = all(".part:not(.words-only, .wide) > *");
+  const update = () => {
+    const focused = visibleFocus();
+    const wasInView = focused && isInView(focused);
+    // Measuring all before changing any lays the page out once.
+    const heights = columns.map((column) => column.offsetHeight);
+    columns.forEach((column, i) => {
+      const isTall = (heights[i] ?? 0) > window.innerHeight - EDGES;
+      column.classList.toggle("holds-bottom", isTall);
+      column.classList.toggle("holds-top", !isTall);
+    });
+    if (wasInView) revealFocus(); // a column that now sticks by its other end has moved
   };
-  const observer = new ResizeObserver(hold);
-  for (const side of sides) observer.observe(side);
-  window.addEventListener("resize", hold);
-  document.addEventListener("focusin", ({ target }) => {
-    if (target instanceof HTMLElement) reveal(target);
-  });
+  const observer = new ResizeObserver(update);
+  for (const column of columns) observer.observe(column);
+  window.addEventListener("resize", update);
+  // The document does not hear of the focus moving within a shadow root.
+  for (const root of [document, ...all("klog-demo, klog-playground").map((e) => e.shadowRoot)]) {
+    root?.addEventListener("focusin", revealFocus);
+  }
   document.addEventListener("click", ({ target }) => {
     const link = target instanceof Element ? target.closest('a[href^="#"]') : null;
     if (!link) return;
-    if (link.getAttribute("href") === location.hash) setTimeout(show);
-    else window.addEventListener("hashchange", show, { once: true });
+    if (link.getAttribute("href") === location.hash) setTimeout(showTarget);
+    else window.addEventListener("hashchange", showTarget, { once: true });
   });
 }
 
-/**
- * What the keyboard leads to is in the window. A browser can't scroll there where a side is held
- * with another stretch of it in sight: that part stands still from then on.
- * @param {HTMLElement} focused
- */
-function reveal(focused) {
-  if (isInSight(focused)) return;
-  focused.closest(".part")?.classList.add("stands-still");
+function visibleFocus() {
+  const { activeElement } = document;
+  const focused = activeElement?.shadowRoot?.activeElement ?? activeElement;
+  return focused?.matches(":focus-visible") ? focused : null;
+}
+
+/** A browser cannot scroll to the hidden end of a sticky column, so that part stops sticking. */
+function revealFocus() {
+  const focused = visibleFocus();
+  if (!focused || isInView(focused)) return;
+  document.activeElement?.closest(".part")?.classList.add("stands-still");
   focused.scrollIntoView({ block: "nearest" });
 }
 
-/** @param {HTMLElement} element */
-function isInSight(element) {
+/** @param {Element} element */
+function isInView(element) {
   const { top, bottom } = element.getBoundingClientRect();
   return bottom > 0 && top < window.innerHeight;
 }
 
-/** Shows the place that the address names where it stands, and not where it was held. */
-function show() {
+/** Scrolls to where the fragment's target is in the flow, not to where it was stuck. */
+function showTarget() {
   const { classList } = document.documentElement;
   classList.add("stands-still");
   document.getElementById(decodeURIComponent(location.hash.slice(1)))?.scrollIntoView();

@@ -3,8 +3,11 @@
 
 import { expect } from "@playwright/test";
 
-import { says as chapter } from "../support/chapter.js";
-import { languages, test } from "../support/fixture.js";
+import { chapterOn } from "../support/chapter.js";
+import { identical, languages, saveData, test } from "../support/fixture.js";
+import { text } from "../support/messages.js";
+import { pictureOf } from "../support/pictures.js";
+import { playgroundOf } from "../support/playground.js";
 
 /** @import { Locator, Page } from "@playwright/test" */
 
@@ -21,15 +24,14 @@ async function tabTo(page, wanted) {
   for (let i = 0; i < MOST; i++) {
     await page.keyboard.press("Tab");
     const { found, fault } = await page.evaluate((element) => {
-      const focused = document.activeElement;
+      let focused = document.activeElement;
+      focused = focused?.shadowRoot?.activeElement ?? focused;
       if (!focused || focused === document.body) return { found: false, fault: "" };
       const { left, top, right, bottom } = focused.getBoundingClientRect();
       const isInSight = right > 0 && bottom > 0
         && left < window.innerWidth && top < window.innerHeight;
       const { outlineStyle, outlineWidth } = getComputedStyle(focused);
-      const block = focused.querySelector("rect"); // a block of the rail is marked by its edge
-      const isMarked = (outlineStyle !== "none" && parseFloat(outlineWidth) > 0)
-        || (block !== null && parseFloat(getComputedStyle(block).strokeWidth) >= 3);
+      const isMarked = outlineStyle !== "none" && parseFloat(outlineWidth) > 0;
       const name = focused.outerHTML.slice(0, 100);
       const fault = isInSight ? "not marked" : "not in sight";
       return { found: focused === element,
@@ -41,65 +43,47 @@ async function tabTo(page, wanted) {
   throw new Error(`Tab does not come to ${wanted}`);
 }
 
-const lang = "th";
-const words = languages[lang];
-const identical = /^ตรงกัน: [\d,]+ byte/;
+test("the keyboard leads from the front page to the last question", async ({ page, site }) => {
+  test.slow();
+  await page.goto(site.url);
+  const { button, script } = playgroundOf(page.locator("klog-playground"), "th");
+  await tabTo(page, button("play.drop-ack"));
+  await page.keyboard.press("Enter");
+  await expect(script).toHaveValue(/send/);
+  await expect(button("play.drop-ack")).toBeFocused();
 
-test("the keyboard leads from the front page to the last question",
-  async ({ page, site }) => {
-    test.slow();
-    await page.goto(site.url + words.path);
-    const main = page.getByRole("main");
-    const run = main.getByRole("button", { name: words.run, exact: true });
-    await tabTo(page, run.first());
-    await page.keyboard.press("Enter");
-    await expect(main.getByRole("status").first()).toHaveText(identical);
-    await expect(run.first()).toBeFocused();
+  await tabTo(page, page.locator('main a[href$="03-produce.html"]').first());
+  await page.keyboard.press("Enter");
+  await expect(page).toHaveURL(/03-produce\.html$/);
+  const chapter = chapterOn(page, "th");
 
-    await tabTo(page, page.locator('a[href$="03-produce.html"]:visible').last());
-    await page.keyboard.press("Enter");
-    await expect(page).toHaveURL(/03-produce\.html$/);
+  const { run, status } = chapter.section("offsets");
+  await tabTo(page, run);
+  await page.keyboard.press("Enter");
+  await expect(status).toHaveText(identical("th"));
 
-    const picture = page.getByRole("main").getByRole("figure").filter({
-      has: page.locator(".picture-steps") }).first();
-    const place = picture.getByRole("status");
-    await expect(picture.getByRole("button")).toHaveCount(4); // by the page's script
-    const [first, , next] = await picture.getByRole("button").all();
-    if (!first || !next) throw new Error("the picture has no buttons");
-    await tabTo(page, first);
-    const last = await place.innerText();
-    await page.keyboard.press("Enter");
-    await expect(place).not.toHaveText(last);
-    const begin = await place.innerText();
-    await tabTo(page, next);
-    await page.keyboard.press("Enter");
-    await expect(place).not.toHaveText(begin);
-    await page.keyboard.press("ArrowLeft");
-    await expect(place).toHaveText(begin);
+  const picture = await pictureOf(page.locator('[data-picture="produce#acks"]'), "th");
+  await tabTo(page, picture.next);
+  await page.keyboard.press("Enter");
+  await expect(picture.status).toContainText(picture.counter(2));
 
-    const part = main.locator("section.demo").first();
-    await tabTo(page, part.getByRole("button", { name: words.run, exact: true }));
-    await page.keyboard.press("Enter");
-    await expect(part.getByRole("status")).toHaveText(identical);
-
-    const quiz = main.getByRole("region", { name: chapter[lang].quiz }).last();
-    await tabTo(page, quiz.getByRole("radio").first());
-    await page.keyboard.press("Space");
-    await page.keyboard.press("ArrowDown");
-    await expect(quiz.getByRole("radio").nth(1)).toBeChecked();
-    await tabTo(page, quiz.getByRole("button", { name: chapter[lang].check }));
-    await page.keyboard.press("Enter");
-    await expect(quiz.getByRole("status")).toHaveText(
-      new RegExp(`^(${chapter[lang].right}|${chapter[lang].wrong})`));
-  });
+  const quiz = chapter.quiz(-1);
+  await tabTo(page, quiz.radios.first());
+  await page.keyboard.press("Space");
+  await tabTo(page, quiz.check);
+  await page.keyboard.press("Enter");
+  await expect(quiz.status).toHaveText(
+    new RegExp(`^(${text("th", "quiz.right")}|${text("th", "quiz.wrong")})`));
+});
 
 test("what has the focus is in sight also where one side is held beside the other",
   async ({ page, site }) => {
+    await saveData(page);
     await page.setViewportSize({ width: 1280, height: 500 });
     for (const { path } of Object.values(languages)) {
       await page.goto(`${site.url}${path}03-produce.html`);
       const runs = page.getByRole("button", { name: "Run", exact: true });
-      expect(await runs.count()).toBeGreaterThan(5);
+      await expect(runs).toHaveCount(6);
       for (const run of await runs.all()) {
         for (const from of ["top", "bottom"]) {
           await run.evaluate((button, side) => {

@@ -5,8 +5,9 @@ import { expect } from "@playwright/test";
 
 import { TEXT, faint } from "../support/inks.js";
 import { pagesWith } from "../support/pages.js";
+import { usePlaygrounds } from "../support/playground.js";
 import { test } from "../support/seen.js";
-import { answerAll, runDemos, settled, stepThrough } from "../support/use.js";
+import { runDemos, settled } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
 
@@ -28,31 +29,32 @@ for (const [name, reader] of Object.entries({
 async function countMotion(page) {
   await page.evaluate(() => {
     let moved = 0;
-    for (const kind of ["animationstart", "transitionrun"]) {
-      window.addEventListener(kind, () => {
-        moved += 1;
-        document.documentElement.setAttribute("data-moved", String(moved));
-      }, true);
+    // These events do not leave a shadow root.
+    const roots = [...document.querySelectorAll("*")].flatMap(({ shadowRoot }) => shadowRoot ?? []);
+    for (const root of [document, ...roots]) {
+      for (const kind of ["animationstart", "transitionrun"]) {
+        root.addEventListener(kind, () => {
+          document.documentElement.setAttribute("data-moved", String(++moved));
+        }, true);
+      }
     }
   });
   return async () => Number(await page.locator("html").getAttribute("data-moved") ?? 0);
 }
 
 test("who wants no motion sees none, and others do", async ({ look, site }) => {
-  test.slow(); // every step of every picture, twice
   const [chapter] = pagesWith('class="picture"');
   if (!chapter) return;
   for (const still of [true, false]) {
     const page = await look({ still });
     await page.goto(site.url + chapter.path);
     const moved = await countMotion(page);
-    await stepThrough(page);
     await runDemos(page, chapter.lang);
     if (!still) {
       await expect.poll(moved).toBeGreaterThan(0);
       continue;
     }
-    await answerAll(page, chapter.lang);
+    await usePlaygrounds(page, chapter.lang);
     expect(await moved()).toBe(0);
   }
 });

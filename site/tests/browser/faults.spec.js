@@ -1,185 +1,147 @@
-// Hosts send the wrong thing, workers die, policies forbid: the page says which, in the
-// reader's language, and Run works again after the cause is gone.
+// Servers stall or send the wrong thing, and workers die: the page reports the cause, and Run works
+// once it is gone. embed-faults.spec.js and the hosting matrix cover the other faults.
 
 import { gzipSync } from "node:zlib";
 
 import { expect } from "@playwright/test";
 
-import { DEMOS, demoOn, languages, open, sizes, test } from "../support/fixture.js";
+import { DEMOS, demoOn, identical, open, saveData, test } from "../support/fixture.js";
+import { pattern, text } from "../support/messages.js";
 import { policyWith } from "../support/policy.js";
-import { begunWith, gate, half, html, missing, typed, under } from "../support/server.js";
+import {
+  begunWith, broken, empty, gate, html, missing, patient, silent, typed, under,
+} from "../support/server.js";
 
-/** @import { Page } from "@playwright/test" */
-/** @import { Fault } from "../support/server.js" */
-
-const PROGRAM = /\.wasm$/;
+const WASM = /\.wasm$/;
 const WORKER = /\/worker\.[^/]*\.js$/;
 
-test("a failed download is reported, and Run tries again @smoke", async ({ page, site }) => {
-  site.spoil(PROGRAM, half);
-  const demo = await open({ page, site }, "en", "recovery");
+// Nothing loads before the click, so the click is what meets the fault.
+test.beforeEach(({ page }) => saveData(page));
+
+async function start(given, lang = "en") {
+  const demo = await open(given, lang, "recovery");
   await demo.run.click();
-  await expect(demo.alert).toHaveText(/^The engine's file .* is cut short: [\d,]+ of [\d,]+ bytes/);
-  await expect(demo.status).toHaveText("Can't run.");
-  await expect(demo.run).toBeFocused();
+  return demo;
+}
+
+async function expectRecovery(site, demo, lang = "en") {
   site.mend();
   await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
+  await expect(demo.status).toHaveText(identical(lang));
   await expect(demo.alert).toBeHidden();
-});
+}
 
-for (const type of ["text/plain", "application/octet-stream", "application/wasm; charset=utf-8"]) {
-  test(`the program has the type ${type}, and runs`, async ({ page, site }) => {
-    site.spoil(PROGRAM, typed(type));
-    const demo = await open({ page, site }, "en", "recovery");
-    await demo.run.click();
-    await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-    expect(site.requests.filter((path) => PROGRAM.test(path))).toHaveLength(1);
+const withHeader = (name, value) => (answer) =>
+  ({ ...answer, headers: { ...answer.headers, [name]: value } });
+const halfway = (how) => (answer) => ({ ...answer, [how]: answer.body.length >> 1 });
+
+for (const [name, file, fault, errors] of [
+  ["the connection breaks half-way", WASM, halfway("breaksAt"), ["cut-short"]],
+  ["a wrong response may be cached", WASM,
+    (answer) => withHeader("cache-control", "max-age=31536000, immutable")(html(answer)), ["html"]],
+  ["the module is declared as gzip and is not", WASM, withHeader("content-encoding", "gzip"),
+    ["network", "not-wasm"]],
+  ["the worker's script never comes", WORKER, silent, ["stalled"]],
+  ["the module never comes", WASM, silent, ["stalled"]],
+  ["half of the module comes", WASM, halfway("stallsAt"), ["stalled"]],
+  ["the worker dies of its first message @smoke", WORKER,
+    begunWith("onmessage = () => globalThis.close();"), ["worker-died"]],
+]) {
+  test(name, async ({ page, site }) => {
+    if (errors.includes("stalled")) site.spoil(DEMOS, patient(1500));
+    site.spoil(file, fault);
+    const demo = await start({ page, site }, "th");
+    await expect(demo.alert).toHaveText(
+      new RegExp(errors.map((key) => pattern("th", `error.${key}`).source).join("|")));
+    await expect(demo.status).toHaveText(text("th", "run.failed"));
+    await expect(demo.run).toBeFocused();
+    await expectRecovery(site, demo, "th");
   });
 }
 
-test("the connection breaks while the program is fetched", async ({ page, site }) => {
-  await page.route(PROGRAM, (route) => route.abort("connectionreset"));
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.alert).toHaveText(/can't be fetched: no connection\. Check the connection/);
-  await page.unroute(PROGRAM);
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
+test("there is no connection", async ({ page, site }) => {
+  await page.route(WASM, (route) => route.abort("connectionreset"));
+  const demo = await start({ page, site });
+  await expect(demo.alert).toHaveText(pattern("en", "error.network"));
+  await page.unroute(WASM);
+  await expectRecovery(site, demo);
 });
 
-test("the connection breaks half-way", async ({ page, site }) => {
-  site.spoil(PROGRAM, (answer) => ({ ...answer, breaksAt: answer.body.length >> 1 }));
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.alert).toHaveText(/is cut short: [\d,]+ of [\d,]+ bytes came\./);
-  site.mend();
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-});
-
-test("the program is packed and not said to be, and runs", async ({ page, site }) => {
-  site.spoil(PROGRAM, (answer) => ({ ...answer, body: gzipSync(answer.body, { level: 1 }) }));
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-});
-
-test("a broken answer that may be cached is not taken from the cache", async ({ page, site }) => {
-  site.spoil(PROGRAM, async (answer) => {
-    const bad = await html(answer);
-    return { ...bad, headers: { ...bad.headers, "cache-control": "max-age=31536000, immutable" } };
+for (const [name, fault] of Object.entries({
+  "has a charset in its type": typed("application/wasm; charset=utf-8"),
+  "is gzip and not declared so": (answer) =>
+    ({ ...answer, body: gzipSync(answer.body, { level: 1 }) }),
+  "takes longer than the stall timeout": (answer) => ({ ...answer, dripMs: 700 }),
+})) {
+  test(`the module ${name}, and runs`, async ({ page, site }) => {
+    site.spoil(DEMOS, patient(2000));
+    site.spoil(WASM, fault);
+    await expect((await start({ page, site })).status).toHaveText(identical("en"));
+    expect(site.requests.filter((path) => WASM.test(path))).toHaveLength(1);
   });
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.alert).toHaveText(/a page of HTML/);
-  site.mend();
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-});
+}
 
-test("the worker's script is missing", async ({ page, site }) => {
-  for (const lang of /** @type {const} */ (["th", "en"])) {
-    site.spoil(WORKER, missing);
-    const demo = await open({ page, site }, lang, "recovery");
-    await demo.run.click();
-    await expect(demo.status).toHaveText(languages[lang].identical(sizes.recovery));
-    await expect(demo.alert).toHaveText(lang === "th"
-      ? /^ไม่มี file ของ worker \(worker\..*\.js\) บน server · HTTP 404 · engine จึงทำงานใน/
-      : /^The worker's file worker\..*\.js is missing .* \(HTTP 404\)\. So the engine ran in/);
-  }
-  site.mend();
-  const demo = demoOn(page, "en", "recovery");
-  await demo.run.click();
+for (const [name, fault, error] of [
+  ["missing", missing, "missing"],
+  ["HTML", html, "html"],
+  ["HTML with a script's type", (answer) => typed("text/javascript")(html(answer)), "html"],
+  ["a server error", broken, "http"],
+  ["empty", empty, "empty"],
+  ["of the wrong type", typed("text/plain"), "worker-type"],
+]) {
+  test(`the worker's script is ${name}: the main thread runs the engine`,
+    async ({ page, site }) => {
+      site.spoil(WORKER, fault);
+      const demo = await start({ page, site });
+      await expect(demo.status).toHaveText(identical("en"));
+      await expect(demo.alert).toHaveText(pattern("en", `error.${error}`));
+      await expect(demo.alert).toHaveText(pattern("en", "error.main-thread"));
+      await expectRecovery(site, demo);
+      await expect.poll(() => page.workers()).toHaveLength(1);
+    });
+}
+
+test("a worker's script of the wrong type runs from a blob", async ({ page, site }) => {
+  site.spoil(WORKER, typed("text/plain"));
+  site.spoil(DEMOS, under(policyWith("worker-src", ["'self'", "blob:"])));
+  const demo = await start({ page, site });
+  await expect(demo.status).toHaveText(identical("en"));
   await expect(demo.alert).toBeHidden();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-  await expect.poll(() => page.workers()).toHaveLength(1);
+  expect(page.workers()[0]?.url()).toMatch(/^blob:/);
 });
 
-/**
- * The worker ends itself when the page says so.
- * @type {Fault}
- */
 const mortal = begunWith('new BroadcastChannel("end").onmessage = () => globalThis.close();');
-
-/** @param {Page} page */
-const endWorkers = (page) =>
-  page.evaluate(() => new BroadcastChannel("end").postMessage("now"));
+const endWorkers = (page) => page.evaluate(() => new BroadcastChannel("end").postMessage("now"));
 
 test("the worker dies during a run", async ({ page, site }) => {
-  for (const lang of /** @type {const} */ (["th", "en"])) {
-    const program = gate();
-    const asked = () => site.requests.filter((path) => PROGRAM.test(path)).length;
-    const before = asked();
-    site.mend();
-    site.spoil(PROGRAM, program.hold);
-    site.spoil(WORKER, mortal);
-    const demo = await open({ page, site }, lang, "recovery");
-    await demo.run.click();
-    await expect.poll(asked).toBe(before + 1);
-    await endWorkers(page);
-    await expect(demo.alert).toHaveText(lang === "th"
-      ? "worker หยุดทำงานกลางคัน · กด Run เพื่อเริ่มตัวใหม่"
-      : "The worker died during the run. Press Run to start a new one.");
-  }
-  site.mend();
-  const demo = demoOn(page, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-  await expect(demo.alert).toBeHidden();
-});
-
-test("the worker dies of the first that it is asked for @smoke", async ({ page, site }) => {
-  site.spoil(WORKER, begunWith("onmessage = () => globalThis.close();"));
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.alert).toHaveText(
-    "The worker died during the run. Press Run to start a new one.");
-  site.mend();
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-});
-
-test("the worker dies between two runs, and nobody need know", async ({ page, site }) => {
+  site.spoil(WASM, gate().hold);
   site.spoil(WORKER, mortal);
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-  const gone = new Promise((resolve) => page.workers()[0]?.once("close", resolve));
+  const demo = await start({ page, site });
+  await expect.poll(() => site.requests.some((path) => WASM.test(path))).toBe(true);
   await endWorkers(page);
-  await gone;
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-  await expect(demo.alert).toBeHidden();
+  await expect(demo.alert).toHaveText(text("en", "error.worker-died"));
+  await expectRecovery(site, demo);
 });
 
-test("the worker's script has a type that is refused, and runs from a blob",
-  async ({ page, site }) => {
-    site.spoil(WORKER, typed("text/plain"));
-    site.spoil(DEMOS, under(policyWith("worker-src", ["'self'", "blob:"])));
-    const demo = await open({ page, site }, "en", "recovery");
-    await demo.run.click();
-    await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-    await expect(demo.alert).toBeHidden();
-    expect(page.workers()[0]?.url()).toMatch(/^blob:/);
-  });
-
-test("a policy without workers: the page runs the engine and says so @smoke",
-  async ({ page, site }) => {
-    site.spoil(DEMOS, under(policyWith("worker-src", ["'none'"])));
-    const demo = await open({ page, site }, "en", "recovery");
-    for (let i = 0; i < 2; i++) {
-      await demo.run.click();
-      await expect(demo.status).toHaveText(languages.en.identical(sizes.recovery));
-      await expect(demo.alert).toHaveText(
-        /^This page's policy \(CSP\) forbids the worker: 'self' is missing in its worker-src\. So/);
-    }
-    await expect.poll(() => page.workers()).toHaveLength(0);
-  });
-
-test("a policy without WebAssembly names what is missing", async ({ page, site }) => {
-  site.spoil(WORKER, under("script-src 'self'"));
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.run.click();
-  await expect(demo.alert).toHaveText(/forbids WebAssembly: 'wasm-unsafe-eval' is missing/);
+test("a worker that dies between two runs is replaced silently", async ({ page, site }) => {
+  site.spoil(WORKER, mortal);
+  await expect((await start({ page, site })).status).toHaveText(identical("en"));
+  const closed = new Promise((resolve) => page.workers()[0].once("close", resolve));
+  await endWorkers(page);
+  await closed;
+  await expectRecovery(site, demoOn(page, "en", "dedup"));
 });
+
+test("a page whose script is missing says so, and its output can be read",
+  async ({ page, site }) => {
+    const notice = page.getByText(text("en", "page.notLoaded"));
+    site.spoil(/\/page\.[^/]*\.js$/, missing);
+    const demo = await open({ page, site }, "en", "recovery");
+    await expect(notice).toBeVisible();
+    await expect(demo.element.locator("pre").first()).toBeVisible();
+    await expect(page.getByRole("button")).toHaveCount(0);
+    site.mend();
+    await page.reload();
+    await expect(demo.run).toBeVisible();
+    await expect(notice).toBeHidden();
+  });

@@ -6,18 +6,12 @@ import { fileURLToPath } from "node:url";
 import { expect } from "@playwright/test";
 
 import { languages, test } from "../support/fixture.js";
+import { pattern, text as message } from "../support/messages.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Given, Lang } from "../support/fixture.js" */
 
 /** @typedef {{ status: number, headers: { [name: string]: string }, text: string }} Told */
-
-const WORDS = {
-  th: { send: "ส่ง", method: "Method", target: "Path และ query", file: /^segment file/,
-    example: "ตัวอย่าง", ready: "ยังไม่ได้เรียก", noFile: "เลือก segment file ก่อน" },
-  en: { send: "Send", method: "Method", target: "Path and query", file: /^Segment file/,
-    example: "Example", ready: "Nothing asked yet.", noFile: "Choose a segment file first." },
-};
 
 /** @type {{ story: string, hex: string, json: string }[]} */
 const dumps = JSON.parse(
@@ -35,18 +29,17 @@ const golden = (name) => readFileSync(fileURLToPath(
 async function open({ page, site }, lang = "en") {
   await page.goto(`${site.url}${languages[lang].path}http.html`);
   const region = page.locator("section.http");
-  const words = WORDS[lang];
-  await expect(region.getByRole("status")).toHaveText(words.ready);
+  const named = (role, key) => region.getByRole(role, { name: message(lang, key), exact: true });
+  await expect(named("button", "http.run")).toBeVisible();
   return {
-    region, words,
-    send: region.getByRole("button", { name: words.send, exact: true }),
+    region,
+    send: named("button", "http.run"),
     status: region.getByRole("status"),
     alert: region.getByRole("alert"),
-    example: region.getByRole("combobox", { name: words.example }),
-    target: region.getByLabel(words.target),
-    file: region.getByLabel(words.file),
-    headers: region.locator(".http-headers"),
-    body: region.locator(".http-body"),
+    example: named("combobox", "http.example"),
+    file: region.getByLabel(message(lang, "http.file")),
+    headers: named("group", "http.answer.headers"),
+    body: named("group", "http.answer.body"),
   };
 }
 
@@ -100,7 +93,7 @@ test("each example is answered as the table says", async ({ page, site }) => {
     const isPost = await widget.file.isVisible();
     await widget.send.click();
     if (isPost) {
-      await expect(widget.status).toHaveText(widget.words.noFile);
+      await expect(widget.status).toHaveText(message(lang, "http.noFile"));
       await expect(widget.file).toBeFocused();
       continue;
     }
@@ -126,7 +119,7 @@ test("a segment of the reader's is told, a file too large is refused @smoke",
     await widget.file.setInputFiles({ name: "00000000000000000000.log",
       mimeType: "application/octet-stream", buffer: Buffer.from(kafka.hex, "hex") });
     await widget.send.click();
-    await expect(widget.status).toContainText("Status 200");
+    await expect(widget.status).toHaveText(pattern("en", "http.done", { status: 200 }));
     const told = JSON.parse(await widget.body.textContent() ?? "");
     expect(told.items.length).toBe(JSON.parse(kafka.json).items.length);
     expect(told.faults).toBe(0);
@@ -188,8 +181,8 @@ test("many at once, one given up, and none with a signal that is over", async ({
 test("a program that is missing or another is told, and comes at the next press",
   async ({ page, site }) => {
     const widget = await open({ page, site });
-    for (const [spoil, words] of /** @type {const} */ ([
-      [404, /is missing on the server/], [0, /is not the one that this page was made for/]])) {
+    for (const [spoil, key] of /** @type {const} */ ([
+      [404, "error.missing"], [0, "error.integrity"]])) {
       site.spoil(/http\.[0-9a-f]+\.wasm$/, (answer) => {
         if (spoil) return { ...answer, status: spoil };
         const body = Buffer.from(answer.body);
@@ -197,11 +190,11 @@ test("a program that is missing or another is told, and comes at the next press"
         return { ...answer, body };
       });
       await widget.send.click();
-      await expect(widget.alert).toHaveText(words);
+      await expect(widget.alert).toHaveText(pattern("en", key));
       site.mend();
     }
     await widget.send.click();
-    await expect(widget.status).toContainText("Status 200");
+    await expect(widget.status).toHaveText(pattern("en", "http.done", { status: 200 }));
     await expect(widget.alert).toBeHidden();
   });
 
@@ -211,5 +204,5 @@ test("without workers the page says so", async ({ page, site }) => {
   });
   const widget = await open({ page, site });
   await widget.send.click();
-  await expect(widget.alert).toContainText("The worker does not start.");
+  await expect(widget.alert).toContainText(message("en", "error.worker-failed"));
 });

@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { demoOn, languages, open, sizes, test } from "../support/fixture.js";
+import { demoOn, identical, open, sizes, test } from "../support/fixture.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Name } from "../support/fixture.js" */
@@ -40,7 +40,7 @@ async function held(page, browserName) {
 
 test(`${RUNS} runs in one page: one worker, memory stays what it was`,
   async ({ page, site, browserName }) => {
-    test.setTimeout(300_000);
+    test.slow();
     site.spoil(/worker\.[0-9a-f]+\.js$/, ({ body, ...answer }) =>
       ({ ...answer, body: Buffer.concat([Buffer.from(WATCHED), body]) }));
     await open({ page, site }, "en", "produce");
@@ -48,9 +48,8 @@ test(`${RUNS} runs in one page: one worker, memory stays what it was`,
     let warm = { engine: NaN, bytes: NaN, nodes: NaN, listeners: NaN };
     for (let i = 1; i <= RUNS; i++) {
       const name = names[i % names.length] ?? "produce";
-      const { run, status } = demoOn(page, "en", name);
-      await run.click();
-      await expect(status).toHaveText(languages.en.identical(sizes[name]));
+      const { words } = await demoOn(page, "en", name).element.evaluate((demo) => demo.run());
+      expect(words).toMatch(identical("en", sizes[name]));
       if (i === WARM) warm = await held(page, browserName);
     }
     const last = await held(page, browserName);

@@ -9,6 +9,7 @@ import { expect } from "@playwright/test";
 import { dist } from "../support/dist.js";
 import { misfits } from "../support/fit.js";
 import { test } from "../support/fixture.js";
+import { text } from "../support/messages.js";
 
 /** @import { Site } from "../support/server.js" */
 
@@ -23,9 +24,9 @@ function answerAsHosts(site) {
 }
 
 for (const [at, links] of /** @type {const} */ ([
-  ["nowhere.html", [["หน้าแรกของ folder นี้", ""]]],
-  ["en/nowhere", [["The first page in this folder", "en/"],
-    ["หน้าแรกของ folder ชั้นถัดขึ้นไป", ""]]],
+  ["nowhere.html", [[text("th", "page.missing.thisFolder"), ""]]],
+  ["en/nowhere", [[text("en", "page.missing.thisFolder"), "en/"],
+    [text("th", "page.missing.parentFolder"), ""]]],
 ])) {
   test(`/${at}: the page for a missing file has its style, fits a phone and leads back`,
     async ({ page, site }) => {
@@ -33,7 +34,8 @@ for (const [at, links] of /** @type {const} */ ([
       await page.setViewportSize({ width: 320, height: 640 });
       for (const [name, to] of links) {
         await page.goto(site.url + at);
-        await expect(page.getByRole("heading", { level: 1 })).toHaveText("ไม่มีหน้านี้");
+        await expect(page.getByRole("heading", { level: 1 }))
+          .toHaveText(text("th", "page.missing.title"));
         expect(await page.evaluate(misfits)).toEqual([]);
         expect(await page.evaluate(() => getComputedStyle(document.body).fontSize)).toBe("17px");
         await page.getByRole("link", { name }).first().click();

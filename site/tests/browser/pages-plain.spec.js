@@ -41,25 +41,19 @@ function missing(goldenLines) {
     if (details.querySelector("summary") === null) faults.push(`no summary: ${near(details)}`);
     details.setAttribute("open", ""); // as pressing it does, without any script of the page's
   }
-  const isEnglish = document.documentElement.lang === "en";
-  const sections = all(".golden-section");
-  for (const section of sections) {
-    const lines = all(".line .text", section);
-    want(lines, 2, "golden lines");
-    const glosses = all(".line .gloss", section);
-    if (isEnglish) want(glosses, 2, "glosses");
-    for (const { textContent } of lines) {
-      if (!goldenLines.includes((textContent ?? "").trimEnd())) {
-        faults.push(`no golden line: ${textContent}`);
-      }
+  const outputs = all("klog-demo pre");
+  want(outputs, all("klog-demo").length, "golden output");
+  if (document.documentElement.lang === "th") {
+    for (const line of outputs.flatMap(({ textContent }) => textContent.split("\n"))) {
+      if (!goldenLines.includes(line)) faults.push(`no golden line: ${line}`);
     }
-    if (section.closest("section.demo") === null) faults.push(`of no demo: ${near(section)}`);
   }
-  if (sections.length > 0) want(all("noscript .no-script").slice(0, 1), 1, "that scripts are off");
-  if (all(".scripts-refused").some(isSeen)) faults.push("the host is blamed for it");
-  want(all("main :is(h1, h2, h3), main p:not(.scripts-refused)").filter((element) =>
-    !element.matches(":is(.plug-live, .lose-live, .cut-live, .http-live, .controls) *")), 3,
-  "headings and words");
+  for (const playground of all("klog-playground")) {
+    want(all("p, pre", playground), 1, "a playground's fallback");
+  }
+  if (outputs.length > 0) want(all("noscript .no-script").slice(0, 1), 1, "that scripts are off");
+  if (all(".script-notice").some(isSeen)) faults.push("the host is blamed for it");
+  want(all("main :is(h1, h2, h3), main p:not(.script-notice)"), 3, "headings and prose");
   for (const picture of all("figure.picture")) {
     const steps = all(".picture-steps li", picture);
     want(steps, 3, "a picture's steps");
@@ -78,28 +72,12 @@ function missing(goldenLines) {
     want(all(".predict-value strong", predict), 1, "the answer to be guessed");
     want(all(".predict-answer p", predict), 2, "why it is that");
   }
-  for (const lose of all("section.lose")) {
-    want(all("details tbody :is(th, td)", lose), 40, "the lost arrows' tables");
-  }
-  for (const cut of all("section.cut")) {
-    want(all("details tbody :is(th, td)", cut), 60, "the cuts' table");
-    want(all(".status", cut), 1, "what the cut that is drawn comes to");
-  }
-  for (const cuts of all("section.cuts")) {
-    want(all("details tbody :is(th, td)", cuts), 28, "every cut's table");
-  }
-  for (const plug of all("section.plug")) {
-    want(all(".plug-all tbody :is(th, td)", plug), 60, "the plug's table");
-    want(all(".plug-all .plug-bad", plug), 1, "the bad cell");
-  }
   for (const http of all("section.http")) {
     want(all("details tbody :is(th, td)", http), 24, "the answers' table");
   }
   for (const field of all("main button, main input")) {
     const { width } = field.getBoundingClientRect();
-    if (width > 0 && !field.matches(":disabled, .exact input")) {
-      faults.push(`does nothing: ${near(field)}`);
-    }
+    if (width > 0) faults.push(`does nothing: ${near(field)}`);
   }
   return faults;
 }

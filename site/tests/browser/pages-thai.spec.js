@@ -141,14 +141,15 @@ async function lineLike(page, like) {
 
 test("in known Thai lines every mark stands on its letter", async ({ look, site }) => {
   const page = await look({ width: 1280, height: 720, scale: SCALE });
-  const { main, section } = await openChapter({ page, site }, "th");
+  const main = page.getByRole("main");
+  const { section } = await openChapter({ page, site }, "th");
   const known = "ผู้ส่งจดที่นี่ · น้ำปี่ของญาติ · ก่อน → หลัง · ท้าย file ที่ขาด";
   // Each mark on the letter after its own: the word looks misspelt.
   const misspelt = known.replace(new RegExp(`([${ABOVE}${BELOW}]+)([ก-ฮ])`, "g"), "$2$1");
   for (const [name, like] of Object.entries({
     "a heading": main.getByRole("heading", { level: 1 }),
-    "a sentence of the output": section(/ตรวจความยาว/).locator(".line .text").last(),
-    "a table of the output": section(/broker เป็นคนแจก/).locator(".table .text").first(),
+    "a sentence of the output": section("length-check").output.locator(".line").last(),
+    "a table of the output": section("offsets").output.locator("td").first(),
     "the page's code": main.locator("code").first(),
   })) {
     const line = await lineLike(page, like);

@@ -1,10 +1,8 @@
-// Every page, with everything on it pressed: each demo comes to "identical", each answer is
-// answered, nothing is asked of another server, the console stays silent; and then axe finds
-// nothing, every word can be told from its ground in every set of colours, and all of it fits a
-// phone. One long test a page, since pressing everything is what takes the time.
+// Every page, after using everything on it: no request leaves the origin, the console is silent,
+// axe finds nothing, all text has enough contrast, and all of it fits a phone. Using everything
+// takes the time, so there is one long test for each page.
 //
-// axe is run from outside, so that the pages' policy need not be loosened. It reads the same
-// document in every browser: beside Chromium it looks at the fullest state alone.
+// axe is injected by the driver, so that the pages' policy need not be loosened.
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -14,6 +12,7 @@ import { expect } from "@playwright/test";
 import { listen, test } from "../support/fixture.js";
 import { misfits } from "../support/fit.js";
 import { TEXT, faint } from "../support/inks.js";
+import { pattern } from "../support/messages.js";
 import { pages } from "../support/pages.js";
 import { settled, useAll } from "../support/use.js";
 
@@ -44,43 +43,62 @@ const looks = /** @type {const} */ ([
   { colorScheme: "dark", forcedColors: "active" }, { colorScheme: "dark", forcedColors: "none" },
 ]);
 
-// The widgets' own tests use the Thai pages.
-for (const { path, lang } of pages.filter((each) => each.lang === "en")) {
-  test(`/${path}: all of it works, from its own server, for everybody`,
+/** Shows the inspector a damaged segment, if the page has one. */
+async function useInspector(page, lang) {
+  const inspector = page.locator("klog-inspector");
+  if (await inspector.count() === 0) return;
+  const dumps = JSON.parse(readFileSync(new URL("../fixtures/dumps.json", import.meta.url)));
+  const { hex } = dumps.find(({ story }) => story === "Kafka's own");
+  await inspector.locator("input[type=file]").first().setInputFiles({ mimeType: "text/plain",
+    name: "00000000000000000000.log", buffer: Buffer.from(hex, "hex").subarray(0, -3) });
+  await expect(inspector.getByText(pattern(lang, "inspect.damaged"))).toBeVisible();
+}
+
+/** Opens every disclosure of the content, and those that appear inside them. */
+async function openAll(page) {
+  const closed = page.locator("main details:not([open])");
+  await expect.poll(() => closed.evaluateAll(async (all) => {
+    for (const details of all) details.open = true;
+    await new Promise((resolve) => setTimeout(resolve, 100));
+    return all.length;
+  })).toBe(0);
+  await expect(page.locator(".busy")).toHaveCount(0);
+}
+
+for (const { path, lang } of pages) {
+  test(`/${path}: everything works, is accessible and fits a phone`,
     { tag: path === "en/demos.html" ? "@smoke" : [] },
     async ({ page, site, browserName }) => {
       test.slow();
       const isChromium = browserName === "chromium";
       /** @type {string[]} */
-      const strangers = [];
-      const said = listen(page);
+      const foreign = [];
+      const logged = listen(page);
       page.context().on("request", (request) => {
         const url = request.url();
-        if (!url.startsWith(site.url) && !url.startsWith("data:")) strangers.push(url);
+        if (!url.startsWith(site.url) && !url.startsWith("data:")) foreign.push(url);
       });
 
       await page.goto(site.url + path);
-      expect.soft(site.requests.filter((file) => /engine|worker|wasm/.test(file))).toEqual([]);
-      await page.evaluate(axe);
-      if (isChromium) expect.soft(await violations(page), "axe, unused").toEqual([]);
       await useAll(page, lang);
-      expect.soft(await violations(page), "axe, used").toEqual([]);
-      expect.soft(strangers).toEqual([]);
-      expect.soft(said).toEqual([]);
+      await useInspector(page, lang);
+      await openAll(page);
+      expect.soft(foreign).toEqual([]);
+      expect.soft(logged).toEqual([]);
 
+      await page.evaluate(axe);
+      expect.soft(await violations(page), "axe, light").toEqual([]);
       for (const look of isChromium ? looks : looks.slice(0, 1)) {
         await page.emulateMedia(look);
         await settled(page);
         expect.soft(await page.evaluate(faint, TEXT), JSON.stringify(look)).toEqual([]);
       }
-      if (isChromium) expect.soft(await violations(page), "axe, used, dark").toEqual([]);
+      if (isChromium) expect.soft(await violations(page), "axe, dark").toEqual([]);
 
-      for (const details of await page.locator("details").all()) {
-        await details.evaluate((element) => element.setAttribute("open", ""));
-      }
+      await page.locator(".pages-menu > summary").click();
       for (const width of [1280, 320]) {
         await page.setViewportSize({ width, height: 640 });
-        expect.soft(await page.evaluate(misfits), `${width} pixels`).toEqual([]);
+        expect.soft(await page.evaluate(misfits), `${width} px`).toEqual([]);
       }
     });
 }

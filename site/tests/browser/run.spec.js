@@ -1,153 +1,160 @@
-// A reader presses Run and reads what it says: all demos, both languages, other flags.
+// The demos on a course page: when the engine loads, and what a run reports. The element's own
+// behaviour is tested in embed*.spec.js.
 
 import { expect } from "@playwright/test";
 
-import { demoOn, languages, open, sizes, test } from "../support/fixture.js";
-import { gate } from "../support/server.js";
+import { openChapter } from "../support/chapter.js";
+import { golden } from "../support/dist.js";
+import { demoOn, identical, open, saveData, sizes, test } from "../support/fixture.js";
+import { pattern, text } from "../support/messages.js";
+import { changed, gate, missing } from "../support/server.js";
 
-/** @import { Lang, Name } from "../support/fixture.js" */
+const WASM = /\.wasm$/;
+const ENGINE = /\.wasm$|\/worker\./;
 
-const names = /** @type {Name[]} */ (Object.keys(sizes));
+const fetched = (site, file) => site.requests.filter((path) => file.test(path));
 
-const lang = "th";
-const words = languages[lang];
+/** Waits long enough for an intersection observer to have started a download. */
+const idle = (page) => page.waitForTimeout(500);
+
+async function openWithFlags(given, lang, name) {
+  const demo = await open(given, lang, name);
+  await demo.openFlags();
+  return demo;
+}
 
 test("all three demos are identical, with one worker @smoke", async ({ page, site }) => {
-  const demo = await open({ page, site }, lang, "produce");
-  await expect(demo.status).toHaveText(words.ready);
-  for (const name of names) {
-    const { run, status, alert } = demoOn(page, lang, name);
+  await open({ page, site }, "th", "produce");
+  for (const [name, size] of Object.entries(sizes)) {
+    const { run, status, alert } = demoOn(page, "th", name);
     await run.click();
-    await expect(status).toHaveText(words.identical(sizes[name]));
+    await expect(status).toHaveText(identical("th", size));
     await expect(run).toBeFocused();
     await expect(alert).toBeHidden();
   }
-  const says = (/** @type {string} */ bytes) => `ตรงกัน: ${bytes} byte (ทั้ง demo มี 4,664)`;
-  await expect(demo.section(/12 byte แรก/)).toContainText(says("629"));
-  await expect(demo.section(/ท้าย file ที่ขาด/)).toContainText(says("1,124"));
-  expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);
-  expect(site.requests.filter((path) => /worker/.test(path))).toHaveLength(1);
+  expect(fetched(site, ENGINE)).toHaveLength(2);
 });
 
-test("other flags get a neutral verdict and show their own lines @smoke",
+test("the engine loads when a demo nears the window, and only once @smoke",
   async ({ page, site }) => {
-    const demo = await open({ page, site }, "en", "produce");
-    await demo.flag("--batches").fill("5");
-    await demo.flag("--acks").fill("0");
-    await demo.flag("--acks").press("Enter");
-    await expect(demo.status).toHaveText(
-      /^Your run: [\d,]+ bytes; no golden output for these flags; \d+ lines changed\.$/);
-    const offsets = demo.section(/broker เป็นคนแจก offset/);
-    await expect(offsets.getByText("log end offset สุดท้าย 20", { exact: true })).toBeVisible();
-    await expect(offsets.getByText("log end offset สุดท้าย 9", { exact: true })).toBeHidden();
-    await expect(offsets).toContainText("your run (one more line):");
-    await expect(offsets).toContainText("Final log end offset: 20.");
+    await page.goto(`${site.url}en/primer.html`);
+    const { element, run, status } = demoOn(page, "en", "produce");
+    await expect(run).toBeVisible();
+    await idle(page);
+    expect(fetched(site, ENGINE)).toEqual([]);
 
-    await demo.reset.click();
-    await expect(demo.status).toHaveText(languages.en.ready);
-    await expect(demo.flag("--batches")).toHaveValue("3");
-    await expect(offsets.getByText("log end offset สุดท้าย 9", { exact: true })).toBeVisible();
-    await expect(offsets.getByText("log end offset สุดท้าย 20", { exact: true })).toHaveCount(0);
-    await demo.run.click();
-    await expect(demo.status).toHaveText(languages.en.identical(sizes.produce));
+    await element.evaluate((demo) => new Promise((resolve) => {
+      demo.addEventListener("klog-ready", () => resolve());
+      scrollBy(0, demo.getBoundingClientRect().top - 1.5 * window.innerHeight);
+    }));
+    await expect(element).not.toBeInViewport();
+    await expect(status).toBeEmpty();
+    expect(fetched(site, WASM)).toHaveLength(1);
+    await run.click();
+    await expect(status).toHaveText(identical("en"));
+    expect(fetched(site, ENGINE)).toHaveLength(2);
   });
 
-test("a section that the flags leave out says so", async ({ page, site }) => {
-  const demo = await open({ page, site }, lang, "dedup");
-  await demo.flag("--resend").uncheck();
-  await demo.run.click();
-  await expect(demo.section(/ack หาย · producer/)).toContainText(
-    "รอบนี้ไม่ได้พิมพ์หัวข้อนี้ · ต้องใส่ --resend");
-});
+for (const lang of ["th", "en"]) {
+  test(`${lang}: with Save-Data the engine waits for a click, and its size is shown`,
+    async ({ page, site }) => {
+      await saveData(page);
+      const chapter = await openChapter({ page, site }, lang);
+      const mb = await page.locator("html").getAttribute("data-download-mb");
+      expect(Number(mb)).toBeGreaterThan(0.5);
+      const hint = text(lang, "run.download", { mb });
+      const demo = chapter.section("acks");
+      const { region } = chapter.predict();
+      for (const part of [page.locator("klog-playground").first(), region, demo.element]) {
+        await part.scrollIntoViewIfNeeded();
+        await expect(part.getByText(hint)).toBeVisible();
+      }
+      await idle(page);
+      expect(fetched(site, ENGINE)).toEqual([]);
+      await demo.run.click();
+      await expect(demo.status).toHaveText(identical(lang));
+      await expect(demo.element.getByText(hint)).toBeHidden();
+      await expect(region.getByText(hint)).toBeHidden();
+      expect(fetched(site, WASM)).toHaveLength(1);
+    });
+}
 
-test("a wrong flag is said beside its field", async ({ page, site }) => {
-  const demo = await open({ page, site }, lang, "produce");
-  const batches = demo.flag("--batches");
-  await batches.fill("65");
-  await batches.press("Enter");
-  await expect(demo.status).toHaveText("ยังไม่ได้รัน เพราะค่าของ --batches ใช้ไม่ได้");
-  await expect(batches).toBeFocused();
-  await expect(batches).toHaveAttribute("aria-invalid", "true");
-  await expect(batches).toHaveAccessibleDescription(
-    /“65” ใช้ไม่ได้ · ใส่จำนวนเต็มตั้งแต่ 1 ถึง 64$/);
-  await batches.fill("3");
-  await expect(batches).not.toHaveAttribute("aria-invalid");
-  await demo.run.click();
-  await expect(demo.status).toHaveText(words.identical(sizes.produce));
-});
-
-test("wrong values of each kind are told apart", async ({ page, site }) => {
-  const demo = await open({ page, site }, "en", "dedup");
-  for (const [flag, value, says] of /** @type {[string, string, RegExp][]} */ ([
-    ["--seq", "9..7", /“9\.\.7” can't be used: A\.\.B is allowed, with 0 ≤ A ≤ B ≤ 9999\./],
-    ["--seq", "", /Nothing is given here: A\.\.B is allowed/],
-    ["--pid", "9223372036854775807", /from 0 to 9223372036854775806 is allowed\./],
-    ["--pid", "1e3", /“1e3” can't be used/],
-  ])) {
-    await demo.flag(flag).fill(value);
+test("a download that fails before any click is not reported, and Run tries again",
+  async ({ page, site }) => {
+    site.spoil(WASM, missing);
+    await page.goto(`${site.url}en/primer.html`);
+    const demo = demoOn(page, "en", "produce");
+    await demo.element.evaluate((element) => new Promise((resolve) => {
+      element.addEventListener("klog-error", () => resolve());
+      element.scrollIntoView();
+    }));
+    await expect(demo.element).toHaveJSProperty("state", "idle");
+    await expect(page.getByRole("alert")).toHaveCount(0);
+    site.mend();
     await demo.run.click();
-    await expect(demo.flag(flag)).toHaveAccessibleDescription(says);
+    await expect(demo.status).toHaveText(identical("en"));
+  });
+
+test("invalid values of each kind are explained at their field", async ({ page, site }) => {
+  const demo = await openWithFlags({ page, site }, "en", "dedup");
+  for (const [flag, input, kind, values] of [
+    ["--seq", "9..7", "range", { min: 0, max: "9999" }],
+    ["--seq", "", "range"],
+    ["--pid", "9223372036854775807", "int", { max: "9223372036854775806" }],
+    ["--pid", "1e3", "int"],
+    ["--pid", "9".repeat(3000), "int", { value: `${"9".repeat(60)}…` }],
+  ]) {
+    await demo.flag(flag).fill(input);
+    await demo.run.click();
+    await expect(demo.flag(flag)).toHaveAccessibleDescription(
+      pattern("en", `demo.invalid.${kind}`, { value: input, ...values }));
     await expect(demo.flag(flag)).toBeFocused();
     await demo.reset.click();
-    await expect(demo.flag(flag)).not.toHaveAttribute("aria-invalid");
+    await expect(demo.flag(flag)).toHaveAttribute("aria-invalid", "false");
   }
 });
 
 test("a producer id past 53 bits keeps every digit", async ({ page, site }) => {
-  const demo = await open({ page, site }, "en", "dedup");
+  const demo = await openWithFlags({ page, site }, "en", "dedup");
   await demo.flag("--pid").fill("9223372036854775806");
   await demo.run.click();
-  await expect(demo.status).toHaveText(/^Your run: /);
-  await expect(demo.region).toContainText("producer id 9223372036854775806 · producer epoch 0");
+  await expect(demo.output).toContainText("9223372036854775806");
 });
 
-test("flags that change no line say so", async ({ page, site }) => {
-  const demo = await open({ page, site }, "en", "recovery");
-  await demo.flag("--now-ms").fill("1");
-  await demo.run.click();
-  await expect(demo.status).toHaveText(
-    "Your run: 1,505 bytes; no golden output for these flags; 0 lines changed.");
-  await expect(demo.section(/broker restart/)).toContainText(
-    "your run: 378 bytes, the same as in the golden output");
-});
+test("editing a flag discards the verdict, and a loading run uses the new value",
+  async ({ page, site }) => {
+    const wasm = gate();
+    site.spoil(WASM, wasm.hold);
+    const demo = await openWithFlags({ page, site }, "th", "recovery");
+    await demo.run.click();
+    await demo.flag("--now-ms").fill("1");
+    wasm.letGo();
+    await expect(demo.status).toHaveText(
+      text("th", "demo.own", { bytes: sizes.recovery, lines: 0 }));
+    const marked = demo.output.locator("[data-state=same]");
+    await expect(marked).not.toHaveCount(0);
+    await demo.flag("--now-ms").fill("2");
+    await expect(demo.status).toBeEmpty();
+    await expect(marked).toHaveCount(0);
+  });
 
-test("demos that are run at once take turns", async ({ page, site }) => {
-  await open({ page, site }, "en", "produce");
-  for (const name of names) await demoOn(page, "en", name).run.click();
-  for (const name of names) {
-    await expect(demoOn(page, "en", name).status).toHaveText(languages.en.identical(sizes[name]));
-  }
-});
-
-test("Stop ends a run, and Run starts anew @smoke", async ({ page, site }) => {
-  const program = gate();
-  site.spoil(/\.wasm$/, program.hold);
-  const demo = await open({ page, site }, "en", "produce");
-  await expect(demo.stop).toBeHidden();
-  await demo.run.click();
-  await expect(demo.status).toHaveText("Loading the engine …");
-  await demo.stop.click();
-  await expect(demo.status).toHaveText("Stopped. Press Run to start again.");
-  await expect(demo.stop).toBeHidden();
-  await expect(demo.run).toBeFocused();
-  program.letGo();
-  site.mend();
-  await demo.run.click();
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.produce));
-});
-
-test("the keyboard alone is enough", async ({ page, site }) => {
-  const demo = await open({ page, site }, "en", "produce");
-  await demo.flag("--acks").focus();
-  for (let i = 0; i < 4; i++) await page.keyboard.press("Tab");
-  await expect(demo.run).toBeFocused();
-  await page.keyboard.press("Space");
-  await expect(demo.status).toHaveText(languages.en.identical(sizes.produce));
-  await expect(demo.run).toBeFocused();
-  for (let i = 0; i < 3; i++) await page.keyboard.press("Shift+Tab");
-  await page.keyboard.press("ControlOrMeta+A");
-  await page.keyboard.type("4");
-  await page.keyboard.press("Enter");
-  await expect(demo.status).toHaveText(/^Your run: /);
-  await expect(demo.flag("--batches")).toBeFocused();
-});
+test("a byte that the engine prints differently is located, for the golden flags only @smoke",
+  async ({ page, site }) => {
+    site.spoil(WASM, changed("scan ไป", 0, "z".charCodeAt(0)));
+    const bytes = golden("03-produce.txt");
+    const before = bytes.subarray(0, bytes.indexOf("scan ไป"));
+    const lines = before.toString().split("\n");
+    const position = { byte: before.length + 1, line: lines.length,
+      column: [...lines.at(-1)].length + 1 };
+    for (const lang of ["th", "en"]) {
+      const demo = await openWithFlags({ page, site }, lang, "produce");
+      await demo.run.click();
+      await expect(demo.status).toHaveText(pattern(lang, "demo.differs"));
+      await expect(demo.status).toContainText(text(lang, "diff.position", position));
+      await expect(demo.element.getByRole("definition"))
+        .toHaveText([/scan ไป 6 batch/, /zcan ไป 6 batch/]);
+      await demo.flag("--now-ms").fill("5");
+      await demo.run.click();
+      await expect(demo.status).toHaveText(pattern(lang, "demo.own"));
+    }
+  });

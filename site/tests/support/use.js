@@ -57,10 +57,11 @@ export async function answerAll(page, lang) {
  * @param {Page} page
  */
 export async function stepThrough(page) {
-  await forEach(page.locator("figure.picture"), async (picture) => {
+  await forEach(page.locator("figure[data-picture]"), async (picture) => {
     const [, , next] = await picture.getByRole("button").all();
     const steps = await picture.locator(".picture-steps li").count();
-    for (let step = 1; step < steps; step++) await next?.press("Enter");
+    await next?.focus();
+    for (let step = 1; step < steps; step++) await page.keyboard.press("Enter");
     await expect(next ?? picture).toHaveAttribute("aria-disabled", "true");
   });
 }

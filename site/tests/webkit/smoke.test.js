@@ -5,7 +5,8 @@ import { test } from "node:test";
 import { built, host } from "../support/deploy.js";
 import { makeDisk } from "../support/disk.js";
 import { pageOf } from "../support/element.js";
-import { languages, sizes } from "../support/fixture.js";
+import { identical, sizes } from "../support/fixture.js";
+import { pattern } from "../support/messages.js";
 import { startBrowser } from "./webdriver.js";
 
 test("WebKitGTK", async (t) => {
@@ -16,21 +17,27 @@ test("WebKitGTK", async (t) => {
   t.after(disk.remove);
   const browser = await startBrowser(t);
 
-  async function run(url, demo, scope = `section[data-demo=${demo}]`) {
+  async function run(url, demo, verdict = identical("en", sizes[demo])) {
+    const scope = `klog-demo[demo=${demo}]`;
     await browser.goto(url);
-    await browser.press(scope, "Run");
-    await browser.expectStatus(scope, languages.en.identical(sizes[demo]));
+    await browser.press(scope, pattern("en", "run.run"));
+    await browser.expectStatus(scope, verdict);
   }
 
   const demos = `${server.origin}/en/demos.html`;
   for (const demo of Object.keys(sizes)) await t.test(`runs ${demo}`, () => run(demos, demo));
-  await t.test("runs embedded", () => run(`${server.origin}/lesson/`, "recovery", "klog-demo"));
+  await t.test("runs embedded", () => run(`${server.origin}/lesson/`, "recovery"));
+  await t.test("runs a playground", async () => {
+    await browser.goto(`${server.origin}/en/`);
+    await browser.press("klog-playground", pattern("en", "play.drop-ack"));
+    await browser.expectText("klog-playground", ".caption", /^> send/);
+  });
   await t.test("runs offline", async () => {
     await browser.goto(`${server.origin}/en/`);
-    await browser.press("footer", "Save the course");
-    await browser.expectStatus("footer", "The whole course is saved");
+    await browser.press("footer", pattern("en", "save.button.none"));
+    await browser.expectStatus("footer", /^The whole course is saved/);
     await server.goDown();
-    await run(`${server.origin}/en/07-idem.html`, "dedup");
+    await run(`${server.origin}/en/07-idem.html`, "dedup", identical("en"));
   });
   await t.test("runs from the zip", () => run(disk.urlOf("en/demos.html"), "produce"));
   await t.test("runs from the single file", () => run(disk.singleURL("#/en/demos.html"), "dedup"));

@@ -33,18 +33,18 @@ export async function startBrowser(t) {
   } });
   base += `/session/${sessionId}`;
 
-  /** Waits for an element that contains text, inside scope or its shadow root. */
-  async function find(scope, selector, text) {
+  /** Waits for an element whose text matches, inside scope or its shadow root. */
+  async function find(scope, selector, { source }) {
     const script = `const [scope, selector, text] = arguments;
       const host = document.querySelector(scope);
       const all = [...(host.shadowRoot ?? host).querySelectorAll(selector)];
-      const found = all.find((each) => each.innerText.includes(text) && !each.disabled);
+      const found = all.find((each) => RegExp(text).test(each.innerText) && !each.disabled);
       if (!found) throw new Error("no " + text + " in: " + all.map((each) => each.innerText));
       found.scrollIntoView({ block: "center" });
       return found;`;
     let element;
     await eventually(async () => {
-      element = await send("POST", "/execute/sync", { script, args: [scope, selector, text] });
+      element = await send("POST", "/execute/sync", { script, args: [scope, selector, source] });
     });
     return Object.values(element)[0];
   }
@@ -53,6 +53,7 @@ export async function startBrowser(t) {
     goto: (url) => send("POST", "/url", { url }),
     press: async (scope, name) =>
       send("POST", `/element/${await find(scope, "button", name)}/click`, {}),
+    expectText: find,
     expectStatus: (scope, text) => find(scope, "[role=status]", text),
   };
 }
