@@ -46,8 +46,7 @@ for (const width of [390, 1280]) {
         await page.goto(`${site.url}${path}#${demo}-${id}`);
         const title = page.locator(`klog-demo[demo=${demo}] [data-section=${id}] .line`).first();
         await expect(title).toBeVisible();
-        await page.waitForFunction(() => [...document.querySelectorAll("klog-demo, klog-playground")]
-          .every(({ state }) => state === "idle"));
+        await expect(page.locator(".busy")).toHaveCount(0);
         const { y } = await title.boundingBox();
         expect.soft(y, `${path}#${id}`).toBeGreaterThanOrEqual(width < 1200 ? 0 : 44); // the header
         expect.soft(y, `${path}#${id}`).toBeLessThan(120);

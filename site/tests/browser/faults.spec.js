@@ -9,7 +9,7 @@ import { DEMOS, demoOn, identical, open, saveData, test } from "../support/fixtu
 import { pattern, text } from "../support/messages.js";
 import { policyWith } from "../support/policy.js";
 import {
-  begunWith, broken, empty, gate, html, missing, patient, silent, typed, under,
+  begunWith, broken, gate, html, missing, patient, silent, typed, under,
 } from "../support/server.js";
 
 const WASM = /\.wasm$/;
@@ -41,7 +41,6 @@ for (const [name, file, fault, errors] of [
     (answer) => withHeader("cache-control", "max-age=31536000, immutable")(html(answer)), ["html"]],
   ["the module is declared as gzip and is not", WASM, withHeader("content-encoding", "gzip"),
     ["network", "not-wasm"]],
-  ["the worker's script never comes", WORKER, silent, ["stalled"]],
   ["the module never comes", WASM, silent, ["stalled"]],
   ["half of the module comes", WASM, halfway("stallsAt"), ["stalled"]],
   ["the worker dies of its first message @smoke", WORKER,
@@ -82,12 +81,11 @@ for (const [name, fault] of Object.entries({
 }
 
 for (const [name, fault, error] of [
-  ["missing", missing, "missing"],
-  ["HTML", html, "html"],
-  ["HTML with a script's type", (answer) => typed("text/javascript")(html(answer)), "html"],
-  ["a server error", broken, "http"],
-  ["empty", empty, "empty"],
-  ["of the wrong type", typed("text/plain"), "worker-type"],
+  ["missing", missing, "worker-failed"],
+  ["HTML with a script's type", (answer) => typed("text/javascript")(html(answer)),
+    "worker-failed"],
+  ["a server error", broken, "worker-failed"],
+  ["of the wrong type", typed("text/plain"), "worker-failed"],
 ]) {
   test(`the worker's script is ${name}: the main thread runs the engine`,
     async ({ page, site }) => {

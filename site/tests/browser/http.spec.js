@@ -7,6 +7,7 @@ import { expect } from "@playwright/test";
 
 import { languages, test } from "../support/fixture.js";
 import { pattern, text as message } from "../support/messages.js";
+import { half, missing } from "../support/server.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Given, Lang } from "../support/fixture.js" */
@@ -178,17 +179,11 @@ test("many at once, one given up, and none with a signal that is over", async ({
   expect((await ask(page, "/v1/demos")).status).toBe(200);
 });
 
-test("a program that is missing or another is told, and comes at the next press",
+test("a module that is missing or incomplete is reported, and the next request tries again",
   async ({ page, site }) => {
     const widget = await open({ page, site });
-    for (const [spoil, key] of /** @type {const} */ ([
-      [404, "error.missing"], [0, "error.integrity"]])) {
-      site.spoil(/http\.[0-9a-f]+\.wasm$/, (answer) => {
-        if (spoil) return { ...answer, status: spoil };
-        const body = Buffer.from(answer.body);
-        body[body.length - 1] = (body[body.length - 1] ?? 0) ^ 1;
-        return { ...answer, body };
-      });
+    for (const [fault, key] of [[missing, "error.missing"], [half, "error.cut-short"]]) {
+      site.spoil(/http\.[0-9a-f]+\.wasm$/, fault);
       await widget.send.click();
       await expect(widget.alert).toHaveText(pattern("en", key));
       site.mend();
