@@ -1,16 +1,15 @@
-// The way to the other language leads to the same place: ids are the same in both.
+// The link to the other language leads to the same place, since both have the same ids.
 
-/** What has an id of its own and a place on the page, in its order. */
-const PLACES = "main :is(h1, h2, h3)[id], main klog-playground[id]";
+const PLACES = "main :is(h2, h3, klog-playground)[id]";
 
-/** Who rests this long at a place reads it. */
+/** A reader who rests this long at a place is reading it. */
 const READ_MS = 1000;
-/** Who rests at the top this much longer has not come for the switch alone. */
+/** A reader who rests this much longer at the top did not scroll there just for the link. */
 const TOP_MS = 9000;
 
 /**
- * Makes the link follow where the reader is, or was just before: it stands at the top of the page,
- * and whoever wants it scrolls there.
+ * Makes the link follow where the reader is, or has just been: on a phone, the link is at the top
+ * of the page.
  * @param {HTMLAnchorElement} link
  */
 export function enableLanguageLink(link) {
@@ -28,19 +27,14 @@ export function enableLanguageLink(link) {
     resting = setTimeout(rested, READ_MS);
   }, { passive: true });
   const aim = () => link.setAttribute("href", page + (placeInView() || read));
-  for (const moment of ["pointerenter", "pointerdown", "focus", "keydown"]) {
-    link.addEventListener(moment, aim);
+  for (const type of ["pointerenter", "pointerdown", "focus", "keydown"]) {
+    link.addEventListener(type, aim);
   }
 }
 
-/**
- * The fragment of the place being read: the last one that begins in the upper third of the
- * window or before it; "" at the top of the page.
- */
+/** Returns the fragment of the last place that starts in or above the window's top third, or "". */
 function placeInView() {
-  const places = [...document.querySelectorAll(PLACES)];
-  const third = window.innerHeight / 3;
-  const passed = places.filter((place) => place.getBoundingClientRect().top <= third);
-  const last = passed[passed.length - 1];
-  return last && passed.length > 1 ? `#${last.id}` : "";
+  const last = [...document.querySelectorAll(PLACES)]
+    .filter((place) => place.getBoundingClientRect().top <= window.innerHeight / 3).at(-1);
+  return last && window.scrollY > 0 ? `#${last.id}` : "";
 }

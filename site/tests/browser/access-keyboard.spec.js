@@ -30,7 +30,8 @@ async function tabTo(page, wanted) {
       const { left, top, right, bottom } = focused.getBoundingClientRect();
       const isInSight = right > 0 && bottom > 0
         && left < window.innerWidth && top < window.innerHeight;
-      const { outlineStyle, outlineWidth } = getComputedStyle(focused);
+      const { outlineStyle, outlineWidth } = getComputedStyle(
+        focused.closest(".editor") ?? focused); // the outline includes the line numbers
       const isMarked = outlineStyle !== "none" && parseFloat(outlineWidth) > 0;
       const name = focused.outerHTML.slice(0, 100);
       const fault = isInSight ? "not marked" : "not in sight";

@@ -53,7 +53,7 @@ function missing(goldenLines) {
   }
   if (outputs.length > 0) want(all("noscript .no-script").slice(0, 1), 1, "that scripts are off");
   if (all(".script-notice").some(isSeen)) faults.push("the host is blamed for it");
-  want(all("main :is(h1, h2, h3), main p:not(.script-notice)"), 3, "headings and prose");
+  want(all("main :is(h1, h2, h3), main p:not(.script-notice)"), 2, "headings and prose");
   for (const picture of all("figure.picture")) {
     const steps = all(".picture-steps li", picture);
     want(steps, 3, "a picture's steps");

@@ -124,7 +124,8 @@ for (const [width, height] of [[360, 640], [320, 256]]) {
       await page.setViewportSize({ width, height });
       for await (const picture of allPictures({ page, site }, "en")) {
         const { key, image } = picture;
-        const faults = await walk(picture, (step) => step > 1 ? image.evaluate(unseenOf, step) : []);
+        const faults = await walk(picture,
+          (step) => step > 1 ? image.evaluate(unseenOf, step) : []);
         await page.keyboard.press("Home");
         expect.soft([...faults.flat(), ...await image.evaluate(unseenOf, 1)], key).toEqual([]);
       }

@@ -66,7 +66,8 @@ export function misfits() {
       if (edge.width <= 1) return ""; // for screen readers alone
       if (overflowX === "auto" || overflowX === "scroll") {
         if (at.scrollWidth <= at.clientWidth) continue;
-        return at instanceof HTMLElement && at.tabIndex >= 0 ? ""
+        // The caret of a text area scrolls the box around it.
+        return at instanceof HTMLElement && at.tabIndex >= 0 || at.querySelector("textarea") ? ""
           : `is in ${near(at)}, which scrolls and cannot be focused`;
       }
       const clips = display !== "inline" && overflowX !== "visible";

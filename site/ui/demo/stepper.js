@@ -42,10 +42,11 @@ export function enableStepper(t, figure) {
   function go(index) {
     const step = [1, current - 1, current + 1, steps][index] ?? 0;
     if (step < 1 || step > steps || step === current) return;
-    figure.toggleAttribute("data-forward", step === current + 1); // only then do shapes move
+    const isForward = step === current + 1; // only then do shapes move
+    figure.removeAttribute("data-forward");
     show(current = step);
-    // A phone shows only part of a tall picture.
-    (figure.querySelector(".came") ?? one("svg > *")).scrollIntoView({ block: "nearest" });
+    reveal([...figure.querySelectorAll(`.came, [data-to="${step}"]`)], one(".picture-bar"));
+    figure.toggleAttribute("data-forward", isForward);
   }
 
   buttons.forEach((button, i) => Object.assign(button, { disabled: false, onclick: () => go(i) }));
@@ -57,6 +58,25 @@ export function enableStepper(t, figure) {
   };
   show(current);
   return (isPrinting) => show(isPrinting ? steps : current);
+}
+
+/**
+ * Scrolls a step's shapes into view, because a phone shows only part of a tall picture. If they do
+ * not all fit, their top wins.
+ * @param {Element[]} shapes
+ * @param {HTMLElement} bar covers the bottom of the window, unless it is beside the picture
+ */
+function reveal(shapes, bar) {
+  const box = (/** @type {Element} */ shape) => shape.getBoundingClientRect();
+  const [lowest] = shapes.sort((a, b) => box(b).bottom - box(a).bottom);
+  const [highest] = shapes.sort((a, b) => box(a).top - box(b).top);
+  if (!lowest || !highest) return;
+  const covered = box(bar).left < box(lowest).right
+    ? bar.offsetHeight + parseFloat(getComputedStyle(bar).bottom) : 0;
+  // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
+  bar.closest("figure")?.style.setProperty("--covered", `${covered}px`);
+  lowest.scrollIntoView({ block: "nearest" });
+  highest.scrollIntoView({ block: box(highest).top < 0 ? "start" : "nearest" });
 }
 
 /**
