@@ -21,7 +21,10 @@ export function enableStickyColumns() {
     if (wasInView) revealFocus(); // a column that now sticks by its other end has moved
   };
   const observer = new ResizeObserver(update);
-  for (const column of columns) observer.observe(column);
+  // While a page loads, the browser keeps scrolling to its fragment, and would chase a sticky one.
+  const observe = () => setTimeout(() => columns.forEach((column) => observer.observe(column)));
+  if (document.readyState === "complete") observe();
+  else window.addEventListener("load", observe);
   window.addEventListener("resize", update);
   // The document does not hear of the focus moving within a shadow root.
   for (const root of [document, ...all("klog-demo, klog-playground").map((e) => e.shadowRoot)]) {

@@ -49,15 +49,26 @@ for (const width of [390, 1280]) {
         await expect(page.locator(".busy")).toHaveCount(0);
         const { y } = await title.boundingBox();
         expect.soft(y, `${path}#${id}`).toBeGreaterThanOrEqual(width < 1200 ? 0 : 44); // the header
-        expect.soft(y, `${path}#${id}`).toBeLessThan(120);
+        expect.soft(y, `${path}#${id}`).toBeLessThan(250); // a sticky demo shows its buttons too
       }
     });
 }
+
+test("a link to a heading shows the buttons of the demo beside it", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto(`${site.url}demos.html#produce`);
+  await expect(page.locator(".part:has(#produce) > .words")).toHaveClass(/holds-top/);
+  await expect(page.locator(".busy")).toHaveCount(0);
+  const { y } = await demoOn(page, "th", "produce").run.boundingBox();
+  expect(y).toBeGreaterThan(44); // the header
+  expect(y).toBeLessThan(150);
+});
 
 test("a demo stays beside its long prose", async ({ page, site }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const { section } = await openChapter({ page, site }, "en");
   const heading = page.locator("#length-limit");
+  await expect(page.locator(".holds-top").first()).toBeAttached();
   await heading.evaluate((element) => scrollBy(0, element.getBoundingClientRect().bottom + 40));
   await expect(heading).not.toBeInViewport();
   await expect(section("length-check").run).toBeInViewport();

@@ -191,6 +191,7 @@ test("a module that is missing or incomplete is reported, and the next request t
     await widget.send.click();
     await expect(widget.status).toHaveText(pattern("en", "http.done", { status: 200 }));
     await expect(widget.alert).toBeHidden();
+    await expect(widget.region.getByRole("button")).toHaveCount(1); // Stop is gone
   });
 
 test("without workers the page says so", async ({ page, site }) => {
