@@ -45,6 +45,7 @@ export function mount(insert, view) {
  */
 export function mountTask(insert, hooks, view) {
   const update = mount(insert, () => view(controller));
-  const controller = new Controller({ ...hooks, onChange: update });
+  // Deferred, because the controller is still busy when it sets a task's outcome.
+  const controller = new Controller({ ...hooks, onChange: () => queueMicrotask(update) });
   return { controller, update };
 }

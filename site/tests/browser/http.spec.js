@@ -7,7 +7,7 @@ import { expect } from "@playwright/test";
 
 import { languages, test } from "../support/fixture.js";
 import { pattern, text as message } from "../support/messages.js";
-import { half, missing } from "../support/server.js";
+import { changed, half, missing } from "../support/server.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Given, Lang } from "../support/fixture.js" */
@@ -179,10 +179,11 @@ test("many at once, one given up, and none with a signal that is over", async ({
   expect((await ask(page, "/v1/demos")).status).toBe(200);
 });
 
-test("a module that is missing or incomplete is reported, and the next request tries again",
+test("a module that is missing or damaged is reported, and the next request tries again",
   async ({ page, site }) => {
     const widget = await open({ page, site });
-    for (const [fault, key] of [[missing, "error.missing"], [half, "error.cut-short"]]) {
+    for (const [fault, key] of [[missing, "error.missing"], [half, "error.cut-short"],
+      [changed("not-acceptable", 0, 0x4e), "error.integrity"]]) {
       site.spoil(/http\.[0-9a-f]+\.wasm$/, fault);
       await widget.send.click();
       await expect(widget.alert).toHaveText(pattern("en", key));

@@ -73,8 +73,7 @@ for (const lang of ["th", "en"]) {
       expect(fetched(site, ENGINE)).toEqual([]);
       await demo.run.click();
       await expect(demo.status).toHaveText(identical(lang));
-      await expect(demo.element.getByText(hint)).toBeHidden();
-      await expect(region.getByText(hint)).toBeHidden();
+      await expect(page.getByText(hint)).toHaveCount(0);
       expect(fetched(site, WASM)).toHaveLength(1);
     });
 }
