@@ -69,7 +69,8 @@ test("a demo stays beside its long prose", async ({ page, site }) => {
   const { section } = await openChapter({ page, site }, "en");
   const heading = page.locator("#length-limit");
   await expect(page.locator(".holds-top").first()).toBeAttached();
-  await heading.evaluate((element) => scrollBy(0, element.getBoundingClientRect().bottom + 40));
+  await heading.evaluate((element) =>
+    window.scrollBy(0, element.getBoundingClientRect().bottom + 40));
   await expect(heading).not.toBeInViewport();
   await expect(section("length-check").run).toBeInViewport();
 });

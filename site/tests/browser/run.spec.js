@@ -45,7 +45,7 @@ test("the engine loads when a demo nears the window, and only once @smoke",
 
     await element.evaluate((demo) => new Promise((resolve) => {
       demo.addEventListener("klog-ready", () => resolve());
-      scrollBy(0, demo.getBoundingClientRect().top - 1.5 * window.innerHeight);
+      window.scrollBy(0, demo.getBoundingClientRect().top - 1.5 * window.innerHeight);
     }));
     await expect(element).not.toBeInViewport();
     await expect(status).toBeEmpty();
