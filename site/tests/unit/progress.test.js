@@ -22,12 +22,12 @@ const of = (/** @type {Storage} */ store, build = "b1") =>
 test("what one page kept, another reads", () => {
   const store = storage();
   const first = of(store);
-  first.prove("produce", "acks", true);
+  first.prove("produce#acks", true);
   first.keepAnswer("primer#crc", 2);
   first.keepGuess("03-produce#acks-2", { guess: "14", value: "0" });
   const second = of(store);
-  assert.equal(second.hasProved("produce", "acks"), true);
-  assert.equal(second.hasProved("produce", "frame"), false);
+  assert.equal(second.hasProved("produce#acks"), true);
+  assert.equal(second.hasProved("produce#frame"), false);
   assert.equal(second.answer("primer#crc"), 2);
   assert.deepEqual(second.guess("03-produce#acks-2"), { guess: "14", value: "0" });
 });
@@ -37,27 +37,27 @@ test("two windows do not write over each other", () => {
   const [first, second] = [of(store), of(store)];
   first.keepAnswer("a", 0);
   second.keepAnswer("b", 1);
-  first.prove("produce", "acks", true);
+  first.prove("produce#acks", true);
   const third = of(store);
   assert.deepEqual([third.answer("a"), third.answer("b")], [0, 1]);
-  assert.equal(third.hasProved("produce", "acks"), true);
+  assert.equal(third.hasProved("produce#acks"), true);
 });
 
 test("a section that differs is taken back", () => {
   const store = storage();
-  of(store).prove("produce", "acks", true);
-  of(store).prove("produce", "acks", false);
-  assert.equal(of(store).hasProved("produce", "acks"), false);
+  of(store).prove("produce#acks", true);
+  of(store).prove("produce#acks", false);
+  assert.equal(of(store).hasProved("produce#acks"), false);
 });
 
 test("another build keeps answers and guesses, and has reproduced nothing yet", () => {
   const store = storage();
   const first = of(store);
-  first.prove("produce", "acks", true);
+  first.prove("produce#acks", true);
   first.keepAnswer("a", 1);
   first.keepGuess("g", { guess: "1", value: "2" });
   const second = of(store, "b2");
-  assert.equal(second.hasProved("produce", "acks"), false);
+  assert.equal(second.hasProved("produce#acks"), false);
   assert.deepEqual(second.guess("g"), { guess: "1", value: "2" });
   assert.equal(second.answer("a"), 1);
 });
@@ -65,24 +65,24 @@ test("another build keeps answers and guesses, and has reproduced nothing yet", 
 test("cleared is cleared, here and in the storage, and listeners hear of it", () => {
   const store = storage();
   const progress = of(store);
-  progress.prove("produce", "acks", true);
+  progress.prove("produce#acks", true);
   let heard = 0;
   progress.onClear(() => heard++);
   progress.clear();
   assert.equal(heard, 1);
-  assert.equal(progress.hasProved("produce", "acks"), false);
+  assert.equal(progress.hasProved("produce#acks"), false);
   assert.equal(Reflect.get(store, "held").size, 0);
 });
 
 test("what one window cleared does not come back with what another keeps next", () => {
   const store = storage();
   const [first, second] = [of(store), of(store)];
-  first.prove("produce", "acks", true);
+  first.prove("produce#acks", true);
   second.keepAnswer("a", 0);
   first.clear();
   second.keepAnswer("b", 1);
   for (const progress of [second, of(store)]) {
-    assert.equal(progress.hasProved("produce", "acks"), false);
+    assert.equal(progress.hasProved("produce#acks"), false);
     assert.deepEqual([progress.answer("a"), progress.answer("b")], [null, 1]);
   }
 });
@@ -128,7 +128,7 @@ for (const text of ["", "null", "7", "[]", "{", '{"build":"b1","proved":"all","a
   + '"guesses":{"g":7,"h":{"guess":1}}}', '{"build":"b1","proved":[7,null]}']) {
   test(`storage that holds ${text || "nothing"} holds no progress`, () => {
     const progress = of(storage(text));
-    assert.equal(progress.hasProved("produce", "acks"), false);
+    assert.equal(progress.hasProved("produce#acks"), false);
     assert.equal(progress.guess("g"), null);
     assert.equal(progress.guess("h"), null);
     progress.keepAnswer("a", 1);
@@ -140,8 +140,8 @@ test("storage that throws is done without", () => {
   const progress = new Progress("/site/", "b1", () => {
     throw new Error("denied");
   });
-  progress.prove("produce", "acks", true);
-  assert.equal(progress.hasProved("produce", "acks"), true);
+  progress.prove("produce#acks", true);
+  assert.equal(progress.hasProved("produce#acks"), true);
   progress.clear();
-  assert.equal(progress.hasProved("produce", "acks"), false);
+  assert.equal(progress.hasProved("produce#acks"), false);
 });

@@ -1,30 +1,29 @@
-// Sections cut from an output, put together again, and their lines paired with a run's.
+// Splitting an output into sections, and pairing their lines with a run's.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { cut, pair, whole } from "../../ui/demo/sections.js";
+import { cut, pair } from "../../ui/demo/sections.js";
 import { golden } from "../support/dist.js";
 
 const IDS = ["frame", "header-v2", "length-check", "offsets", "acks", "torn-tail"];
 
-test("the golden file's sections have the bytes that the rail is drawn from", () => {
+test("the golden file splits at its blank lines", () => {
   const sections = cut(golden("03-produce.txt"), IDS);
   assert.deepEqual(sections.map(({ id }) => id), IDS);
   assert.deepEqual(sections.map(({ bytes }) => bytes.length), [629, 805, 434, 634, 1027, 1124]);
 });
 
-test("sections put together are the file", () => {
+test("splitting loses only the separators", () => {
   for (const name of ["03-produce.txt", "07-idem.txt", "recovery.txt"]) {
     const bytes = golden(name);
-    const sections = cut(bytes, []).map((section) => section.bytes);
-    assert.deepEqual(whole(sections), new Uint8Array(bytes));
+    const sections = cut(bytes, []).map((section) => String(section.bytes));
+    assert.equal(`${sections.join("\n\n")}\n`, String(bytes));
   }
 });
 
-test("no output has no sections, and no sections are no output", () => {
+test("an empty output has no sections", () => {
   assert.deepEqual(cut(new Uint8Array(), []), []);
-  assert.equal(whole([]).length, 0);
 });
 
 test("an output without a newline at its end keeps its last byte", () => {

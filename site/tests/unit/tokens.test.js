@@ -1,48 +1,107 @@
-// The element's colours are those of the lesson site, whose contrasts are computed in
-// contrast.test.js, and each takes the page's word for it.
+// The colours of ui/css/tokens.css: their contrast in both schemes, and how the styles use them.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
-import { COLOURS, DARK, LIGHT, VIEW_COLOURS, VIEW_DARK, VIEW_LIGHT, tokens }
-  from "../../embed/tokens.js";
+const site = new URL("../../", import.meta.url);
+const read = (path) => readFileSync(new URL(path, site), "utf8").replace(/\/\*[^]*?\*\//g, "");
+const styles = ["css/", "ui/css/"]
+  .flatMap((folder) => readdirSync(new URL(folder, site)).map((name) => folder + name))
+  .filter((path) => !path.endsWith("/tokens.css")).map((path) => [path, read(path)]);
 
-const css = readFileSync(new URL("../../ui/css/tokens.css", import.meta.url), "utf8");
-const [light = "", dark = ""] = css.split("@media (prefers-color-scheme: dark)");
+/** Returns the custom properties in a text as [name, value]. */
+const declarations = (css) => [...css.matchAll(/(?<![\w-])--([a-z-]+):\s*([^;]+);/g)]
+  .map(([, name, value]) => [name, value]);
 
-/**
- * The site's colours of these names.
- * @param {string} text
- * @param {string[]} names
- */
-const ofSite = (text, names) => names.map((name) =>
-  text.match(new RegExp(`--${name}: #([0-9A-F]{6});`))?.[1]).join(" ");
+const PAIR = /light-dark\((#[0-9A-F]{6}), (#[0-9A-F]{6})\)/;
+const [tokens, fallback] = read("ui/css/tokens.css").split("@supports not").map(declarations);
+const colours = new Map(tokens.filter(([, value]) => value.includes("#")));
+const colour = (name, scheme) => PAIR.exec(colours.get(name))[scheme === "light" ? 1 : 2];
 
-test("the element's colours are the site's, in the light and in the dark", () => {
-  assert.equal(LIGHT, ofSite(light, COLOURS));
-  assert.equal(DARK, ofSite(dark, COLOURS));
-  assert.equal(VIEW_LIGHT, ofSite(light, VIEW_COLOURS));
-  assert.equal(VIEW_DARK, ofSite(dark, VIEW_COLOURS));
+const texts = ["ink", "soft", "indigo", "same", "differs", "cut", "literal"];
+const surfaces = ["paper", "sheet"];
+/** The backgrounds of bytes and batches. */
+const tints = ["framing", "broker", "producer", "crc", "time", "counts"];
+
+/** [foreground, background, minimum ratio], after WCAG 2.2: 1.4.3, 1.4.6 and 1.4.11. */
+const pairs = [
+  ...surfaces.flatMap((surface) => [
+    ...texts.map((text) => [text, surface, text === "ink" ? 7 : 4.5]),
+    ["line", surface, 3],
+  ]),
+  ...tints.map((tint) => ["ink", tint, 4.5]),
+  ["paper", "indigo", 4.5], // the primary button
+];
+
+function luminance(hex) {
+  const [r, g, b] = [1, 3, 5].map((at) => {
+    const part = parseInt(hex.slice(at, at + 2), 16) / 255;
+    return part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4;
+  });
+  return 0.2126 * r + 0.7152 * g + 0.0722 * b;
+}
+
+function contrast(one, other) {
+  const [low, high] = [luminance(one), luminance(other)].sort((a, b) => a - b);
+  return (high + 0.05) / (low + 0.05);
+}
+
+test("contrast is computed as in WCAG", () => {
+  assert.equal(contrast("#000000", "#FFFFFF"), 21);
+  assert.equal(contrast("#767676", "#FFFFFF").toFixed(2), "4.54");
 });
 
-test("the page's word comes first, and its colour scheme chooses among the element's", () => {
-  const sheet = tokens(["ink"], "14202B", "E3EAEE");
-  assert.equal(sheet, ":host{--_ink:var(--klog-ink,#14202B)}"
-    + "@supports(color:light-dark(red,red)){"
-    + ":host{--_ink:var(--klog-ink,light-dark(#14202B,#E3EAEE))}}");
+test("every colour is in a checked pair", () => {
+  assert.deepEqual(new Set(colours.keys()), new Set(pairs.flatMap((pair) => pair.slice(0, 2))));
 });
 
-test("the views' style sheet names no colour that there is not", () => {
-  const known = new Set([...COLOURS, ...VIEW_COLOURS, "text", "mono"]);
-  const [views = "", ...others] = ["embed/views.css", "embed/views-output.css",
-    "css/cells.css", "css/picture-shapes.css"].map((file) =>
-    readFileSync(new URL(`../../${file}`, import.meta.url), "utf8"));
-  const all = [views, ...others].join("");
-  const asked = [...all.matchAll(/var\(--_?([a-z]+)\)/g)].map(([, name]) => name);
-  assert.deepEqual([...new Set(asked)].filter((name) => !known.has(name ?? "")).sort(),
-    ["cell", "columns", "width"]); // which are sizes, and set there
-  const mapped = [...views.matchAll(/--([a-z]+): var\(--_([a-z]+)\);/g)];
-  assert.deepEqual(mapped.filter(([, name, of]) => name !== of), []);
-  assert.deepEqual(new Set(mapped.map(([, name]) => name)), known);
+for (const scheme of ["light", "dark"]) {
+  test(`every pair has enough contrast in the ${scheme} scheme`, () => {
+    assert.deepEqual(pairs.filter(([front, back, minimum]) =>
+      contrast(colour(front, scheme), colour(back, scheme)) < minimum), []);
+  });
+}
+
+test("browsers without light-dark() get the light colours", () => {
+  assert.deepEqual(fallback,
+    [...colours].map(([name, value]) => [name, value.replace(PAIR, "$1")]));
+});
+
+test("an author's --klog-NAME overrides the token NAME", () => {
+  for (const [name, value] of colours) {
+    if (name !== "literal") assert.ok(value.startsWith(`var(--klog-${name}, `), name);
+  }
+});
+
+// scripts/site/page/style_test.go forbids every other colour literal.
+test("a default outside tokens.css is the token's light colour", () => {
+  for (const [path, css] of styles) {
+    for (const [, name, hex] of css.matchAll(/var\(--klog-([a-z]+), (#\w+)\)/g)) {
+      assert.equal(hex, colour(name, "light"), path);
+    }
+  }
+});
+
+const local = styles.flatMap(([, css]) => declarations(css));
+
+/** Returns the colour tokens that a value can stand for, through the styles' own properties. */
+const tokensIn = (value) => [...value.matchAll(/var\(--([a-z-]+)\)/g)].flatMap(([, name]) =>
+  colours.has(name) ? [name]
+    : local.filter(([each]) => each === name).flatMap(([, next]) => tokensIn(next)));
+
+test("text and backgrounds use only the tokens that are checked for them", () => {
+  const SYSTEM = /^(inherit|currentcolor|transparent|[A-Z][A-Za-z]+)\b/;
+  for (const [path, css] of styles) {
+    for (const [rule, value] of css.matchAll(/(?<![a-z-])color:\s*([^;}]+)/g)) {
+      const used = tokensIn(value);
+      assert.ok(SYSTEM.test(value) || used.length > 0, `${path}: ${rule}`);
+      assert.ok(used.every((name) => [...texts, "paper"].includes(name)), `${path}: ${rule}`);
+    }
+    // Indigo, cut and line also fill shapes that have no text.
+    const allowed = [...surfaces, ...tints, "indigo", "cut", "line"];
+    for (const [rule, value] of css.matchAll(/background(?:-color)?:\s*([^;}]+)/g)) {
+      assert.ok(tokensIn(value).every((name) => allowed.includes(name)), `${path}: ${rule}`);
+    }
+  }
 });
