@@ -1,23 +1,21 @@
-// The script of the one file: it unpacks the pages that are in it, and shows the one that the
-// address names in the place of what the file says of itself.
+// The script of the single file: it unpacks the pages, and shows the one that the fragment names.
 
 import { canUnpack, unpack } from "../runtime/unpack.js";
 import { h, render } from "../ui/dom.js";
 import { startPage } from "./course.js";
 import { Progress } from "./progress.js";
-import { addressOf } from "./single/address.js";
+import { parseFragment } from "./single/address.js";
 import { listenUntil } from "./single/listeners.js";
-import { Places, goBackTo, goTo } from "./single/scroll-history.js";
+import { ScrollHistory, goTo, restorePosition } from "./single/scroll-history.js";
 
 /**
- * What is packed.
  * @typedef {object} Pack
- * @property {Record<string, string>} pages by their paths: HTML, and plain text by the name's end
+ * @property {Record<string, string>} pages HTML or plain text, by path
  * @property {string} css
  */
 
-/** All pages, of which one is shown. */
-class Book {
+/** Shows one page at a time in the document. */
+class Router {
   /**
    * @param {Pack} pack
    * @param {string} engine the wasm module, packed
@@ -29,30 +27,30 @@ class Book {
     this.engine = engine;
     /** @private the page that is shown */
     this.page = "";
-    /** @private @type {Progress | null} one for all pages, in case it cannot be stored */
+    /** @private @type {Progress | null} shared by all pages, in case storage is unavailable */
     this.progress = null;
+    /** @private aborted when the page is left */
+    this.pageLife = new AbortController();
     /** @private */
-    this.turned = new AbortController();
-    /** @private */
-    this.places = new Places();
+    this.scrollHistory = new ScrollHistory();
     window.addEventListener("hashchange", () => {
-      this.places.leave();
-      this.follow();
+      this.scrollHistory.leave();
+      this.route();
     });
-    document.addEventListener("click", (event) => this.again(event));
+    document.addEventListener("click", (event) => this.onClick(event));
   }
 
-  /** Shows what the address names. */
-  follow() {
+  /** Shows the page and the element that the fragment names. */
+  route() {
     const names = Object.keys(this.pack.pages);
-    const { page, id } = addressOf(location.hash, (name) => names.includes(name), this.page);
+    const { page, id } = parseFragment(location.hash, (name) => names.includes(name), this.page);
     const isNew = page !== this.page;
     const isFirst = this.page === "";
-    if (isNew) this.turnTo(page);
-    const place = this.places.arrive();
-    if (location.hash) this.places.name(`#/${page}${id && `#${id}`}`);
+    if (isNew) this.showPage(page);
+    const position = this.scrollHistory.arrive();
+    if (location.hash) this.scrollHistory.setHash(`#/${page}${id && `#${id}`}`);
     const element = document.getElementById(id);
-    if (place) goBackTo(place);
+    if (position) restorePosition(position);
     else if (element) goTo(element);
     else if (isNew && !isFirst) {
       const title = document.querySelector("h1");
@@ -62,17 +60,17 @@ class Book {
   }
 
   /**
-   * Leads to a place again that the address names already: the browser sees no change then, and
-   * Firefox would forget which entry of the history it is.
+   * Handles a link to the current fragment. It fires no hashchange, and Firefox would discard the
+   * history entry's state.
    * @private
    * @param {MouseEvent} event
    */
-  again(event) {
+  onClick(event) {
     const { target } = event;
-    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return; // elsewhere
+    if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return; // a new tab
     const link = target instanceof Element ? target.closest("a") : null;
     if (!link || link.getAttribute("href") !== location.hash) return;
-    const element = document.getElementById(addressOf(location.hash, () => true, "").id);
+    const element = document.getElementById(parseFragment(location.hash, () => true, "").id);
     event.preventDefault();
     if (element) goTo(element);
   }
@@ -81,15 +79,15 @@ class Book {
    * @private
    * @param {string} page
    */
-  turnTo(page) {
-    this.turned.abort();
-    this.turned = new AbortController();
+  showPage(page) {
+    this.pageLife.abort();
+    this.pageLife = new AbortController();
     this.page = page;
     const text = this.pack.pages[page] ?? "";
     const fresh = page.endsWith(".html") ? new DOMParser().parseFromString(text, "text/html")
-      : plain(page, text);
-    this.putUp(fresh);
-    listenUntil(this.turned.signal);
+      : textPage(page, text);
+    listenUntil(this.pageLife.signal); // first, since elements add listeners when they connect
+    this.replaceDocument(fresh);
     if (!page.endsWith(".html")) return;
     const { build = "" } = document.documentElement.dataset;
     const progress = this.progress ??= new Progress(new URL(".", location.href).pathname, build);
@@ -98,18 +96,17 @@ class Book {
   }
 
   /**
-   * Puts a page in the place of what is shown.
    * @private
    * @param {Document} fresh
    */
-  putUp(fresh) {
+  replaceDocument(fresh) {
     const root = document.documentElement;
     for (const name of root.getAttributeNames()) root.removeAttribute(name);
     for (const { name, value } of fresh.documentElement.attributes) root.setAttribute(name, value);
     document.title = fresh.title;
-    const named = "meta[name=description]";
-    const description = fresh.querySelector(named)?.getAttribute("content") ?? "";
-    document.querySelector(named)?.setAttribute("content", description);
+    const selector = "meta[name=description]";
+    const description = fresh.querySelector(selector)?.getAttribute("content") ?? "";
+    document.querySelector(selector)?.setAttribute("content", description);
     const style = document.querySelector("style");
     if (style && style.textContent !== this.pack.css) style.textContent = this.pack.css;
     for (const each of fresh.querySelectorAll("noscript")) each.remove();
@@ -118,20 +115,20 @@ class Book {
 }
 
 /**
- * A page of plain text.
+ * Wraps plain text in a page.
  * @param {string} name
  * @param {string} text
  */
-function plain(name, text) {
-  const made = document.implementation.createHTMLDocument(name);
-  made.documentElement.lang = "en";
-  render(made.body, [
+function textPage(name, text) {
+  const doc = document.implementation.createHTMLDocument(name);
+  doc.documentElement.lang = "en";
+  render(doc.body, [
     h("header", { class: "masthead" },
       h("p", { class: "site-name" }, h("a", { href: "#/index.html" }, "kaen-log"))),
     h("main", null, h("h1", null, name),
       h("pre", { tabindex: 0, role: "region", "aria-label": name }, text)),
   ]);
-  return made;
+  return doc;
 }
 
 /** @param {string} id */
@@ -139,8 +136,8 @@ function textOf(id) {
   return document.getElementById(id)?.textContent ?? "";
 }
 
-/** @param {string} state a class of what is said then, in both languages */
-function say(state) {
+/** @param {string} state the class of the messages to show, one in each language */
+function showNotice(state) {
   for (const each of document.querySelectorAll("section > p[class]")) {
     if (each instanceof HTMLElement) each.hidden = !each.classList.contains(state);
   }
@@ -148,19 +145,19 @@ function say(state) {
 
 async function open() {
   if (!canUnpack()) {
-    say("old");
+    showNotice("old");
     return;
   }
-  say("opening");
+  showNotice("opening");
   /** @type {Pack} */
   let pack;
   try {
     pack = JSON.parse(new TextDecoder().decode(await unpack(textOf("pages"))));
   } catch {
-    say("damaged");
+    showNotice("damaged");
     return;
   }
-  new Book(pack, textOf("engine")).follow();
+  new Router(pack, textOf("engine")).route();
 }
 
 document.addEventListener("DOMContentLoaded", open, { once: true });

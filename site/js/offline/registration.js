@@ -1,4 +1,4 @@
-// The page's side of the service worker: how it is found, asked and waited for.
+// Finds, registers and queries the service worker from a page.
 
 import { describe, toPlain } from "../../runtime/error.js";
 import { scriptURL } from "../../runtime/trusted-types.js";
@@ -6,13 +6,13 @@ import { fetchFile } from "../../runtime/fetch-file.js";
 import { serviceWorkers } from "../service.js";
 
 /** @import { Saved, ToWorker } from "../../sw/scope.js" */
-/** @import { WhyNot } from "./saver.js" */
+/** @import { SaveError } from "./saver.js" */
 
-/** A worker that does not answer for so long is none of ours. */
-const ANSWER_MS = 5000;
+/** A worker that takes longer to reply is not ours. */
+const REPLY_TIMEOUT_MS = 5000;
 
 /**
- * The registration of this copy of the site, and of no other above it.
+ * Returns the registration of this copy of the site, ignoring those of parent folders.
  * @param {string} scope
  */
 export async function ownRegistration(scope) {
@@ -23,7 +23,7 @@ export async function ownRegistration(scope) {
 /**
  * Registers the worker.
  *
- * Errors: a WhyNot.
+ * Errors: a SaveError.
  * @param {string} scope
  */
 export async function register(scope) {
@@ -32,16 +32,17 @@ export async function register(scope) {
     const { serviceWorker } = navigator;
     return await serviceWorker.register(scriptURL(url), { scope, updateViaCache: "none" });
   } catch (error) {
-    throw await whyNone(url, error);
+    throw await diagnose(url, error);
   }
 }
 
 /**
+ * Fetches the worker's script to find out why it could not be registered.
  * @param {string} url
- * @param {unknown} error what the browser says
- * @returns {Promise<WhyNot>}
+ * @param {unknown} error
+ * @returns {Promise<SaveError>}
  */
-async function whyNone(url, error) {
+async function diagnose(url, error) {
   const path = "sw.js";
   const { code, detail: { status = 0 } } = await fetchFile(url, undefined, "reload").then(
     ({ length }) => ({ ...toPlain(error), code: length ? "failed" : "empty" }), toPlain);
@@ -53,42 +54,42 @@ async function whyNone(url, error) {
 }
 
 /**
- * Says whether what the host has for a worker is one that saves, and not the one that ends it.
+ * Reports whether the host serves the real worker as sw.js, rather than sw-off.js.
  * @param {string} scope
  */
-export async function saves(scope) {
+export async function isSavingEnabled(scope) {
   const response = await fetch(new URL("sw.js", scope), { cache: "no-cache" }).catch(() => null);
   return !response || (await response.text().catch(() => "")).startsWith("const __COURSE__");
 }
 
 /**
- * Waits until a worker that is being installed is of use, or not.
+ * Waits until an installing worker is usable or redundant.
  * @param {ServiceWorkerRegistration} registration
  * @param {ServiceWorker} worker
- * @returns {Promise<"there" | "failed" | "gone">} gone: it was installed, and went by itself
+ * @returns {Promise<"ready" | "failed" | "gone">} gone: it installed, then unregistered itself
  */
-export function installed(registration, worker) {
+export function waitForInstall(registration, worker) {
   return new Promise((resolve) => {
     let wasInstalled = false;
-    const look = () => {
+    const check = () => {
       const { state } = worker;
       const isWaiting = state === "installed" && registration.active !== null;
-      if (state === "activated" || isWaiting) resolve("there");
+      if (state === "activated" || isWaiting) resolve("ready");
       if (state === "redundant") resolve(wasInstalled ? "gone" : "failed");
       wasInstalled = state !== "installing";
     };
-    worker.addEventListener("statechange", look);
-    look();
+    worker.addEventListener("statechange", check);
+    check();
   });
 }
 
 /**
- * Asks a worker what is saved; null: it does not answer.
+ * Asks a worker what is saved. Resolves to null if it does not reply.
  * @param {ServiceWorker} worker
- * @param {"state" | "fill"} type fill: it fetches what is missing first, and takes its time
+ * @param {"state" | "fill"} type "fill" first fetches the missing files, and has no timeout
  * @returns {Promise<Saved | null>}
  */
-export function ask(worker, type) {
+export function query(worker, type) {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.addEventListener("message", ({ data }) => resolve(data));
@@ -96,7 +97,7 @@ export function ask(worker, type) {
     /** @type {ToWorker} */
     const message = { type };
     worker.postMessage(message, [port2]);
-    if (type === "state") setTimeout(() => resolve(null), ANSWER_MS);
+    if (type === "state") setTimeout(() => resolve(null), REPLY_TIMEOUT_MS);
   });
 }
 
@@ -104,6 +105,6 @@ export function ask(worker, type) {
  * @param {ServiceWorker | null} worker
  * @param {ToWorker["type"]} type
  */
-export function tell(worker, type) {
+export function post(worker, type) {
   worker?.postMessage({ type });
 }

@@ -1,45 +1,45 @@
-// Whether something is run anywhere: in this tab or in another one of the same copy of the site.
+// Tracks whether the engine is running in this tab, or in another tab of the same site.
 
 import { activity } from "../../ui/controller.js";
 
-/** Tells the other tabs of this one's runs, by a lock, and hears of theirs. */
-export class Runs {
+/** A web lock that each tab holds, in shared mode, while it runs something. */
+export class RunLock {
   /** @param {string} scope */
   constructor(scope) {
     /** @private */
     this.name = `kaen-log run ${new URL(scope).pathname}`;
-    /** @private @type {(() => void) | null} ends the holding of the lock; null: it is not held */
-    this.letGo = null;
-    activity.addEventListener("change", () => this.follow());
-    this.follow();
+    /** @private @type {(() => void) | null} null while the lock is not held */
+    this.release = null;
+    activity.addEventListener("change", () => this.sync());
+    this.sync();
   }
 
-  /** Whether something is run in this tab. */
-  get areHere() {
+  /** Whether this tab is running something. */
+  get isBusy() {
     return activity.count > 0;
   }
 
   /**
-   * Waits until nothing is run in any tab, and does something then. A run that begins meanwhile
-   * waits for nothing. Where tabs can't hear of each other it is done at once.
-   * @param {() => Promise<void> | void} deed
+   * Calls action once no tab is running anything, or at once if the browser has no web locks.
+   * It does not delay a run that starts in the meantime.
+   * @param {() => Promise<void> | void} action
    */
-  async none(deed) {
+  async whenIdle(action) {
     const { locks } = navigator;
-    if (locks) await locks.request(this.name, async () => deed());
-    else await deed();
+    if (locks) await locks.request(this.name, async () => action());
+    else await action();
   }
 
   /** @private */
-  follow() {
-    if (!this.areHere) {
-      this.letGo?.();
-      this.letGo = null;
-    } else if (!this.letGo) {
-      const over = new Promise((resolve) => {
-        this.letGo = () => resolve(null);
+  sync() {
+    if (!this.isBusy) {
+      this.release?.();
+      this.release = null;
+    } else if (!this.release) {
+      const released = new Promise((resolve) => {
+        this.release = () => resolve(null);
       });
-      navigator.locks?.request(this.name, { mode: "shared" }, () => over);
+      navigator.locks?.request(this.name, { mode: "shared" }, () => released);
     }
   }
 }

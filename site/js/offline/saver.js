@@ -1,12 +1,14 @@
-// The line in the page's foot: saves the course, says how that goes, and removes it again.
+// The footer's button that saves the course for offline use, shows progress, and removes it.
 
 import { cachePrefix, cachesOf } from "../../sw/names.js";
 import { button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
 import { mount } from "../dom.js";
 import { serviceWorkers } from "../service.js";
-import { ask, installed, ownRegistration, register, saves, tell } from "./registration.js";
-import { Runs } from "./run-lock.js";
+import {
+  isSavingEnabled, ownRegistration, post, query, register, waitForInstall,
+} from "./registration.js";
+import { RunLock } from "./run-lock.js";
 import { UpdateNotice } from "./update-notice.js";
 
 /** @import { Fault, Saved, ToPage } from "../../sw/scope.js" */
@@ -16,16 +18,16 @@ import { UpdateNotice } from "./update-notice.js";
  * Why the course could not be saved.
  * @typedef {Fault | { code: "insecure" | "no-worker" | "off" }
  *   | { code: "refused", message: string }
- *   | { code: "no-room", room: string, needed: string }} WhyNot
+ *   | { code: "no-room", room: string, needed: string }} SaveError
  */
 
-/** How often it is said how much has come. */
-const SAY_EVERY_MS = 1000;
-/** So long after a worker failed its own words for it may come. */
-const WORDS_MS = 2000;
+/** Progress is announced by screen readers, so it is updated only this often. */
+const PROGRESS_INTERVAL_MS = 1000;
+/** How long to wait for a failed worker's error message. */
+const FAULT_TIMEOUT_MS = 2000;
 
 /**
- * "part": there is a worker, and not all of what it should have.
+ * "part" means that there is a worker, but some of its files are missing.
  * @typedef {"none" | "saving" | "part" | "saved" | "removing"} State
  */
 
@@ -45,19 +47,19 @@ class Saver {
     const { offlineMb } = document.documentElement.dataset;
     /** @private */
     this.t = t;
-    /** @private the address of the site's root */
+    /** @private the URL of the site's root */
     this.scope = scope;
     /** @private */
     this.needed = 1e6 * Number(offlineMb);
     /** @private @type {State} */
     this.state = "none";
-    /** @private the reader wants no more fetched; a worker that had not begun has not heard it */
+    /** @private Stop was pressed; it is sent again, in case the worker had not started yet */
     this.isStopping = false;
-    /** @private how much has come, to be said at the next time */
-    this.come = "";
+    /** @private the latest progress, shown when the timer fires */
+    this.progressText = "";
     /** @private @type {number | undefined} */
     this.timer = undefined;
-    /** @private @type {(why: WhyNot) => void} */
+    /** @private @type {(cause: SaveError) => void} */
     this.onFault = () => {};
 
     /** @private */
@@ -70,22 +72,22 @@ class Saver {
     ]);
     this.render();
     /** @private */
-    this.notice = new UpdateNotice(footer, t, new Runs(scope));
+    this.notice = new UpdateNotice(footer, t, new RunLock(scope));
     /** @private */
     this.channel = new BroadcastChannel(`${cachePrefix({ scope })}saver`);
-    this.channel.addEventListener("message", () => this.look());
+    this.channel.addEventListener("message", () => this.refresh());
     this.listen();
     /** @private */
-    this.ready = this.look();
-    void this.ready.then(() => this.greet());
+    this.ready = this.refresh();
+    void this.ready.then(() => this.checkForUpdate());
   }
 
-  /** Does what the button says. */
+  /** Performs the action on the button's label. */
   async press() {
-    const asked = this.state; // what the button said when it was pressed
+    const pressedIn = this.state;
     await this.ready;
-    // Whoever pressed "Save" has not asked to remove what turned out to be saved, or to stop.
-    if (asked !== this.state && this.state !== "part") return;
+    // If the state changed meanwhile, a press on "Save" must not remove the course or stop.
+    if (pressedIn !== this.state && this.state !== "part") return;
     switch (this.state) {
       case "none": case "part": return this.save();
       case "saving": return this.stop();
@@ -102,7 +104,7 @@ class Saver {
       const { news } = data;
       switch (news.type) {
         case "moved":
-          this.notice.moved();
+          this.notice.onTakeover();
           break;
         case "progress":
           if (this.isStopping) void this.stop();
@@ -114,38 +116,38 @@ class Saver {
       }
     });
     workers.startMessages();
-    workers.addEventListener("controllerchange", () => this.look());
+    workers.addEventListener("controllerchange", () => this.refresh());
   }
 
   /**
-   * Says what there is, without being asked.
+   * Shows the current state of the saved course.
    * @private
    */
-  async look() {
+  async refresh() {
     if (this.state === "saving" || this.state === "removing") return;
     const registration = await ownRegistration(this.scope);
     if (!registration) {
-      this.notice.forget();
+      this.notice.clear();
       this.show("none", "");
       return;
     }
     if (registration.installing && !registration.active) {
-      void this.save(); // another tab has begun it, or one that is closed
+      void this.save(); // join a save that another tab or an earlier page started
       return;
     }
-    if (registration.active) await this.tell(await ask(registration.active, "state"));
+    if (registration.active) await this.showSaved(await query(registration.active, "state"));
     this.notice.watch(registration);
   }
 
   /**
-   * Has the next version looked for, and what no tab needs any more dropped.
+   * Checks for a new version, and has the worker delete the builds that no tab uses.
    * @private
    */
-  async greet() {
+  async checkForUpdate() {
     const registration = await ownRegistration(this.scope);
     if (!registration) return;
-    tell(registration.active, "tidy");
-    await registration.update().catch(() => {}); // whatever a host sends in its place, this stays
+    post(registration.active, "tidy");
+    await registration.update().catch(() => {}); // on failure, the saved course stays
   }
 
   /** @private */
@@ -154,87 +156,86 @@ class Saver {
     this.alert("");
     this.show("saving", this.t("save.progress", { loaded: "0.0", total: megabytes(this.needed) }));
     try {
-      await this.isPossible();
+      await this.checkSupport();
       navigator.storage?.persist?.().catch(() => {}); // some browsers ask their reader first
-      const state = await this.filled();
-      if (!state) throw /** @type {WhyNot} */ ({ code: "off" });
-      await this.tell(state);
+      const state = await this.download();
+      if (!state) throw /** @type {SaveError} */ ({ code: "off" });
+      await this.showSaved(state);
       const registration = await ownRegistration(this.scope);
       if (registration) this.notice.watch(registration);
       this.channel.postMessage("saved");
     } catch (error) {
-      const why = /** @type {WhyNot} */ (error);
+      const cause = /** @type {SaveError} */ (error);
       const isPart = before === "part";
-      const isStopped = why.code === "stopped";
-      if (before === "none") await this.takeBack();
+      const isStopped = cause.code === "stopped";
+      if (before === "none") await this.rollBack();
       if (isPart) this.show("part", this.t("save.part"));
       else this.show("none", isStopped ? this.t("save.stopped") : "");
-      if (!isStopped) this.fail(isPart ? "partly-failed" : "failed", why);
+      if (!isStopped) this.fail(isPart ? "partly-failed" : "failed", cause);
     }
   }
 
   /**
-   * Leaves nothing behind of a save that failed, unless there is a course that is whole. A browser
-   * that lends neither workers nor caches has kept nothing.
+   * Removes what a failed save left behind, unless a complete course is saved.
    * @private
    */
-  async takeBack() {
+  async rollBack() {
     const registration = await ownRegistration(this.scope).catch(() => null);
     const active = registration?.active;
-    if (active && (await ask(active, "state"))?.isWhole) return;
+    if (active && (await query(active, "state"))?.isWhole) return;
     await registration?.unregister();
-    await this.drop().catch(() => {});
+    await this.deleteCaches().catch(() => {});
   }
 
   /**
-   * Errors: a WhyNot.
+   * Errors: a SaveError.
    * @private
    */
-  async isPossible() {
-    /** @type {WhyNot | null} */
-    let why = null;
+  async checkSupport() {
+    /** @type {SaveError | null} */
+    let cause = null;
     const { storage } = navigator;
-    if (!window.isSecureContext) why = { code: "insecure" };
-    else if (!serviceWorkers() || typeof caches !== "object") why = { code: "no-worker" };
+    if (!window.isSecureContext) cause = { code: "insecure" };
+    else if (!serviceWorkers() || typeof caches !== "object") cause = { code: "no-worker" };
     else {
       /** @type {StorageEstimate} */
       const { quota = Infinity, usage = 0 } = await storage?.estimate?.().catch(() => ({})) ?? {};
       const [room, { needed }] = [Math.max(0, quota - usage), this];
       if (room < needed) {
-        why = { code: "no-room", room: megabytes(room), needed: megabytes(needed) };
+        cause = { code: "no-room", room: megabytes(room), needed: megabytes(needed) };
       }
     }
-    if (why) throw why;
+    if (cause) throw cause;
   }
 
   /**
-   * Gives what is saved once all of it is.
+   * Saves every file, and returns the worker's state.
    *
-   * Errors: a WhyNot.
+   * Errors: a SaveError.
    * @private
-   * @returns {Promise<Saved | null>} null: the worker is not one that saves
+   * @returns {Promise<Saved | null>} null if the host has turned saving off
    */
-  async filled() {
-    /** @type {Promise<WhyNot>} */
-    const told = new Promise((resolve) => {
+  async download() {
+    /** @type {Promise<SaveError>} */
+    const reported = new Promise((resolve) => {
       this.onFault = resolve;
     });
     const fault = async () => {
-      const why = await Promise.race([told,
-        new Promise((resolve) => setTimeout(() => resolve(null), WORDS_MS))]);
-      if (!why && !await saves(this.scope)) return { code: "off" };
-      return why ?? { code: "other", message: "no word of why" };
+      const cause = await Promise.race([reported,
+        new Promise((resolve) => setTimeout(() => resolve(null), FAULT_TIMEOUT_MS))]);
+      if (!cause && !await isSavingEnabled(this.scope)) return { code: "off" };
+      return cause ?? { code: "other", message: "the service worker gave no reason" };
     };
-    const begun = await ownRegistration(this.scope);
-    const registration = begun?.installing ? begun : await register(this.scope);
+    const existing = await ownRegistration(this.scope);
+    const registration = existing?.installing ? existing : await register(this.scope);
     const { installing } = registration;
-    const outcome = installing && await installed(registration, installing);
+    const outcome = installing && await waitForInstall(registration, installing);
     if (outcome === "gone") return null;
     if (outcome === "failed") throw await fault();
     const active = registration.active ?? registration.waiting;
-    let state = active && await ask(active, "state");
+    let state = active && await query(active, "state");
     if (active && state && !state.isWhole) {
-      state = await newest(registration) ?? await ask(active, "fill");
+      state = await takeNewerBuild(registration) ?? await query(active, "fill");
       if (!state?.isWhole) throw await fault();
     }
     return state;
@@ -244,40 +245,39 @@ class Saver {
   async stop() {
     this.isStopping = true;
     const registration = await ownRegistration(this.scope);
-    tell(registration?.installing ?? registration?.active ?? null, "stop");
+    post(registration?.installing ?? registration?.active ?? null, "stop");
   }
 
   /** @private */
   async remove() {
     this.show("removing", "");
-    await this.stop(); // a browser removes nothing while a new version is on its way
+    await this.stop(); // unregister() would wait for an update that is downloading
     await (await ownRegistration(this.scope))?.unregister();
-    await this.drop().catch(() => {});
-    this.notice.forget();
+    await this.deleteCaches().catch(() => {});
+    this.notice.clear();
     this.alert("");
     this.show("none", this.t("save.removed"));
     this.channel.postMessage("removed");
   }
 
   /**
-   * Drops all that this copy of the site has saved.
+   * Deletes the caches of this copy of the site.
    * @private
    */
-  async drop() {
+  async deleteCaches() {
     if (typeof caches !== "object") return;
     for (const name of await cachesOf({ scope: this.scope })) await caches.delete(name);
   }
 
   /**
-   * Says what is saved.
    * @private
    * @param {Saved | null} saved
    */
-  async tell(saved) {
+  async showSaved(saved) {
     if (!saved) return this.show("none", "");
     if (!saved.isWhole) return this.show("part", this.t("save.part"));
-    const isLasting = await navigator.storage?.persisted?.().catch(() => false) ?? false;
-    this.show("saved", this.t(isLasting ? "save.done" : "save.done-evictable", saved));
+    const isPersistent = await navigator.storage?.persisted?.().catch(() => false) ?? false;
+    this.show("saved", this.t(isPersistent ? "save.done" : "save.done-evictable", saved));
   }
 
   /**
@@ -286,59 +286,59 @@ class Saver {
    * @param {number} total
    */
   progress(loaded, total) {
-    this.come = this.t("save.progress", { loaded: megabytes(loaded), total: megabytes(total) });
+    this.progressText = this.t("save.progress", { loaded: megabytes(loaded), total: megabytes(total) });
     this.timer ??= window.setTimeout(() => {
       this.timer = undefined;
-      if (this.state === "saving") this.text.status = this.come;
+      if (this.state === "saving") this.text.status = this.progressText;
       this.render();
-    }, SAY_EVERY_MS);
+    }, PROGRESS_INTERVAL_MS);
   }
 
   /**
    * @private
    * @param {State} state
-   * @param {string} said
+   * @param {string} status
    */
-  show(state, said) {
+  show(state, status) {
     this.state = state;
     this.isStopping = false;
-    this.text.status = said;
+    this.text.status = status;
     this.render();
   }
 
   /**
    * @private
-   * @param {string} said none: the alert goes
+   * @param {string} text "" hides the alert
    */
-  alert(said) {
-    this.text.alert = said;
+  alert(text) {
+    this.text.alert = text;
     this.render();
   }
 
   /**
    * @private
    * @param {"failed" | "partly-failed" | "update-failed"} key
-   * @param {WhyNot} why
+   * @param {SaveError} cause
    */
-  fail(key, why) {
-    const reason = this.t(`save.error.${why.code}`, why);
+  fail(key, cause) {
+    const reason = this.t(`save.error.${cause.code}`, cause);
     this.alert(this.t(`save.${key}`, { reason }));
   }
 }
 
 /**
- * Has the host's own version take over from one that is not whole: the host has no other any more.
+ * Replaces an incomplete course with the host's newer build, since its own files are gone.
  * @param {ServiceWorkerRegistration} registration
- * @returns {Promise<Saved | null>} null: there is no newer one, or it could not be saved
+ * @returns {Promise<Saved | null>} null if there is no newer build, or it could not be saved
  */
-async function newest(registration) {
+async function takeNewerBuild(registration) {
   await registration.update().catch(() => {});
   const { installing } = registration;
-  if (installing && await installed(registration, installing) === "failed") return null;
+  if (installing && await waitForInstall(registration, installing) === "failed") return null;
   const newer = registration.waiting;
   if (!newer) return null;
-  const state = await ask(newer, "state");
+  const state = await query(newer, "state");
   if (!state?.isWhole) return null;
-  tell(newer, "take");
+  post(newer, "take");
   return state;
 }

@@ -1,25 +1,25 @@
-// A new version of the course is offered, never forced: it waits beside the old one until a reader
-// takes it, and no run is ended for it.
+// Offers a new version of the saved course. It waits until the reader accepts it, and never
+// interrupts a run.
 
 import { activity } from "../../ui/controller.js";
 import { button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
 import { mount } from "../dom.js";
-import { tell } from "./registration.js";
+import { post } from "./registration.js";
 
 /** @import { Translate } from "../../ui/types.js" */
-/** @import { Runs } from "./run-lock.js" */
+/** @import { RunLock } from "./run-lock.js" */
 
-/** Tells of the new version, below the line of the saved one. */
+/** The notice of a new version, below the save button. */
 export class UpdateNotice {
   /**
    * @param {HTMLElement} footer
    * @param {Translate} t
-   * @param {Runs} runs
+   * @param {RunLock} lock
    */
-  constructor(footer, t, runs) {
+  constructor(footer, t, lock) {
     /** @private */
-    this.runs = runs;
+    this.lock = lock;
     /** @private @type {ServiceWorkerRegistration | null} */
     this.registration = null;
     /** @private the key of the message; "" hides the notice */
@@ -28,52 +28,52 @@ export class UpdateNotice {
     this.render = mount((container) => footer.append(container), () =>
       h("p", { hidden: !this.message }, h("span", { role: "status" }, t(`update.${this.message}`)),
         " ", button(t(this.isBehind ? "update.reload" : "update.use"), () => this.press())));
-    /** @private no run is in its way */
+    /** @private no tab is running anything */
     this.isOffered = false;
-    /** @private whether all other tabs have moved, and this one has not */
+    /** @private the other tabs have the new version, and this one does not */
     this.isBehind = false;
     activity.addEventListener("change", () => {
-      this.draw();
-      if (!this.runs.areHere) void this.offer();
+      this.update();
+      if (!this.lock.isBusy) void this.offer();
     });
     document.addEventListener("visibilitychange", () => {
-      if (this.isBehind && document.hidden && !this.runs.areHere) location.reload();
+      if (this.isBehind && document.hidden && !this.lock.isBusy) location.reload();
     });
   }
 
   /**
-   * Offers what the registration has waiting, now or later.
+   * Offers the registration's waiting worker, now or when it has one.
    * @param {ServiceWorkerRegistration} registration
    */
   watch(registration) {
     if (this.registration !== registration) {
       this.registration = registration;
-      registration.addEventListener("updatefound", () => this.follow(registration.installing));
+      registration.addEventListener("updatefound", () => this.watchWorker(registration.installing));
     }
-    this.follow(registration.installing);
-    this.follow(registration.waiting);
+    this.watchWorker(registration.installing);
+    this.watchWorker(registration.waiting);
     void this.offer();
   }
 
-  /** The course was removed, and what waited with it. */
-  forget() {
+  /** Hides the offer, because the saved course was removed. */
+  clear() {
     this.registration = null;
-    this.draw();
+    this.update();
   }
 
-  /** The new version has taken over: this tab follows, at once if nothing is run in it. */
-  moved() {
-    if (!navigator.serviceWorker.controller) return; // it came from the network, and stays there
-    if (!this.runs.areHere) location.reload();
+  /** Reloads this tab after the new version has taken over, unless it is running something. */
+  onTakeover() {
+    if (!navigator.serviceWorker.controller) return; // this page came from the network
+    if (!this.lock.isBusy) location.reload();
     this.isBehind = true;
-    this.draw();
+    this.update();
   }
 
   /**
    * @private
    * @param {ServiceWorker | null} worker
    */
-  follow(worker) {
+  watchWorker(worker) {
     worker?.addEventListener("statechange", () => {
       if (["installed", "redundant"].includes(worker.state)) void this.offer();
     });
@@ -81,25 +81,25 @@ export class UpdateNotice {
 
   /** @private */
   async offer() {
-    if (!this.registration?.waiting) { // it took over, or the host took it back
+    if (!this.registration?.waiting) { // it took over, or the host rolled back
       this.isOffered = false;
-      this.draw();
+      this.update();
       return;
     }
-    await this.runs.none(() => {});
-    this.isOffered = !this.runs.areHere;
-    this.draw();
+    await this.lock.whenIdle(() => {});
+    this.isOffered = !this.lock.isBusy;
+    this.update();
   }
 
   /**
-   * Shows what there is to press, and nothing while this tab runs something.
+   * Shows the notice, except while this tab is running something.
    * @private
    */
-  draw(message = this.isBehind ? "behind" : "ready") {
-    const { isBehind, registration, runs } = this;
-    if (runs.areHere) this.isOffered = false;
-    const isThere = isBehind || Boolean(this.isOffered && registration?.waiting);
-    this.message = isThere && !runs.areHere ? message : "";
+  update(message = this.isBehind ? "behind" : "ready") {
+    const { isBehind, registration, lock } = this;
+    if (lock.isBusy) this.isOffered = false;
+    const hasUpdate = isBehind || Boolean(this.isOffered && registration?.waiting);
+    this.message = hasUpdate && !lock.isBusy ? message : "";
     this.render();
   }
 
@@ -109,7 +109,7 @@ export class UpdateNotice {
       location.reload();
       return;
     }
-    this.draw("busy");
-    await this.runs.none(() => tell(this.registration?.waiting ?? null, "take"));
+    this.update("busy");
+    await this.lock.whenIdle(() => post(this.registration?.waiting ?? null, "take"));
   }
 }

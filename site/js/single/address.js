@@ -1,24 +1,24 @@
-// Which page of the one file an address names, and which place on it: "#/en/03-produce.html#acks".
+// Parses the single file's fragment into a page and an element id: "#/en/03-produce.html#acks".
 
-/** The page that stands for none. */
-const FIRST = "index.html";
+/** The page for an empty or unknown path. */
+const HOME = "index.html";
 
 /** @typedef {{ page: string, id: string }} Address */
 
 /**
- * @param {string} hash of the address, with its "#"
- * @param {(page: string) => boolean} has says whether there is a page of that name
- * @param {string} now the page that is shown, "" before the first
+ * @param {string} hash including its "#"
+ * @param {(page: string) => boolean} exists
+ * @param {string} current the page that is shown, "" before the first
  * @returns {Address}
  */
-export function addressOf(hash, has, now) {
+export function parseFragment(hash, exists, current) {
   const [name = "", ...more] = hash.slice(1).split("#");
   const last = more[more.length - 1] ?? "";
-  if (!name.startsWith("/")) return { page: now || FIRST, id: decoded(name) };
-  const path = name.endsWith("/") ? name + FIRST : name;
+  if (!name.startsWith("/")) return { page: current || HOME, id: decoded(name) };
+  const path = name.endsWith("/") ? name + HOME : name;
   const page = decoded(path.slice(1));
-  // The way to the other language takes the whole fragment along from the top of a page.
-  return { page: has(page) ? page : FIRST, id: last.startsWith("/") ? "" : decoded(last) };
+  // At the top of a page, the language link appends the whole current fragment.
+  return { page: exists(page) ? page : HOME, id: last.startsWith("/") ? "" : decoded(last) };
 }
 
 /** @param {string} text */

@@ -1,8 +1,7 @@
-// Pages that take turns in one document: what one of them listens for at the window or the document
-// is for as long as it is shown, as with pages that have a document each.
+// The single file's pages share one document, so a page's listeners must end when it is left.
 
 /**
- * Has all that is listened for at the window and the document from now on end with the signal.
+ * Ties every listener that is added to the window or the document from now on to the signal.
  * @param {AbortSignal} signal
  */
 export function listenUntil(signal) {

@@ -1,48 +1,47 @@
-// Where a reader was on each page of the way here: back and forward lead there again.
+// Restores the scroll position and the focus on Back and Forward in the single file.
 
 import { all } from "../dom.js";
 
-/** What can have the focus. */
 const FOCUSABLE = "a[href], button, input, select, textarea, summary, [tabindex]";
 
 /**
- * A page is made anew when it is come back to, without what was run on it: heights differ.
- * @typedef {object} Place
- * @property {number} part which of the page's parts the window began in; -1: above all of them
+ * A page is rebuilt without its runs' output, so a position is relative to a part of it.
+ * @typedef {object} Position
+ * @property {number} part the index of the part at the top of the window, or -1 above the first
  * @property {number} y pixels from the top of that part, or of the page
- * @property {boolean[]} opened of each `<details>` in the text
- * @property {number} focused which of all that can have the focus; -1: none of them
+ * @property {boolean[]} opened for each `<details>` in the text
+ * @property {number} focused the index among the focusable elements, or -1
  */
 
-/** The places of all entries of this document's history. */
-export class Places {
+/** The position of each history entry. */
+export class ScrollHistory {
   constructor() {
-    /** @private @type {Map<string, Place>} */
-    this.kept = new Map();
-    /** @private the entry that is shown */
+    /** @private @type {Map<string, Position>} */
+    this.positions = new Map();
+    /** @private the id of the current entry */
     this.entry = "";
     history.scrollRestoration = "manual";
-    // So that a reload comes back there; browsers differ in which of the two may still write.
-    for (const leaving of ["beforeunload", "pagehide"]) {
-      window.addEventListener(leaving, () => write(this.entry, { ...here(), focused: -1 }));
+    // For a reload. Browsers differ in which of these events may still write to the history.
+    for (const type of ["beforeunload", "pagehide"]) {
+      window.addEventListener(type, () => write(this.entry, { ...currentPosition(), focused: -1 }));
     }
   }
 
-  /** Keeps where the reader is on the entry that is being left. */
+  /** Saves the position of the entry that is being left. */
   leave() {
-    this.kept.set(this.entry, here());
+    this.positions.set(this.entry, currentPosition());
   }
 
   /**
-   * Takes the entry that was come to, and gives where the reader was on it; null on a new one.
-   * @returns {Place | null}
+   * Switches to the current entry, and returns its saved position, or null if it is new.
+   * @returns {Position | null}
    */
   arrive() {
-    /** @type {{ entry?: unknown, place?: Place } | null} */
+    /** @type {{ entry?: unknown, position?: Position } | null} */
     const state = history.state;
     if (typeof state?.entry === "string") {
       this.entry = state.entry;
-      return this.kept.get(this.entry) ?? state.place ?? null;
+      return this.positions.get(this.entry) ?? state.position ?? null;
     }
     this.entry = `${Date.now()}-${Math.random()}`;
     write(this.entry);
@@ -50,32 +49,31 @@ export class Places {
   }
 
   /**
-   * Gives the entry that is shown its address as links have it.
+   * Replaces the current entry's fragment with its canonical form.
    * @param {string} hash
    */
-  name(hash) {
+  setHash(hash) {
     if (hash !== location.hash) write(this.entry, undefined, hash);
   }
 }
 
 /**
- * Writes to the entry that is shown; where the browser lets a file have none, only the place is
- * forgotten.
+ * Replaces the current history entry.
  * @param {string} entry
- * @param {Place} [place]
- * @param {string} [hash] its address from now on
+ * @param {Position} [position]
+ * @param {string} [hash]
  */
-function write(entry, place, hash = location.hash) {
+function write(entry, position, hash = location.hash) {
   try {
-    history.replaceState({ entry, place }, "", hash);
-  } catch { /* then back leads to a page's top */ }
+    history.replaceState({ entry, position }, "", hash);
+  } catch { /* some browsers forbid this for files; Back then goes to the top of the page */ }
 }
 
 /** @param {number} part */
 const topOf = (part) => all(".part")[part]?.offsetTop ?? 0;
 
-/** @returns {Place} where the reader is */
-function here() {
+/** @returns {Position} */
+function currentPosition() {
   const part = all(".part").filter(({ offsetTop }) => offsetTop <= scrollY).length - 1;
   return {
     part,
@@ -86,11 +84,8 @@ function here() {
   };
 }
 
-/**
- * Goes to where the reader was.
- * @param {Place} place
- */
-export function goBackTo({ part, y, opened, focused }) {
+/** @param {Position} position */
+export function restorePosition({ part, y, opened, focused }) {
   for (const [i, each] of all("main details").entries()) {
     if (opened[i]) each.toggleAttribute("open", true);
   }
@@ -102,7 +97,7 @@ export function goBackTo({ part, y, opened, focused }) {
 }
 
 /**
- * Goes to a place of the page, and has the keyboard go on from there.
+ * Scrolls to an element and focuses it, as following a fragment link does.
  * @param {Element} element
  */
 export function goTo(element) {
@@ -111,9 +106,9 @@ export function goTo(element) {
     each = each.parentElement?.closest("details") ?? null;
   }
   for (const each of document.querySelectorAll(".target")) each.classList.remove("target");
-  element.classList.add("target"); // styles know it by this, since the address names no id alone
+  element.classList.add("target"); // replaces :target, which never matches here
   const { classList } = document.documentElement;
-  classList.add("stands-still"); // where it stands, and not where it was held beside another
+  classList.add("stands-still"); // a sticky column would report its stuck position
   element.scrollIntoView();
   classList.remove("stands-still");
   if (!(element instanceof HTMLElement || element instanceof SVGElement)) return;
