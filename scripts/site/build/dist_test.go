@@ -64,6 +64,12 @@ func checkDownloads(t *testing.T, site map[string][]byte) {
 		t.Errorf("%d files in the list of %s, among them %d pages and the licences", len(listed),
 			singleName, pages)
 	}
+	const hash = `'sha256-[\w+/=]+'`
+	policy := regexp.MustCompile(`content="default-src 'none'; script-src 'wasm-unsafe-eval' ` + hash +
+		`; worker-src blob:; style-src ` + hash + ` ` + hash + `; img-src data:; base-uri 'none';`)
+	if !policy.Match(single) {
+		t.Errorf("the CSP of %s does not match %s", singleName, policy)
+	}
 	outside := regexp.MustCompile(`(?i)\s(?:src|href)="(?:https?:)?//`)
 	if m := outside.Find(single); m != nil || bytes.Contains(single, []byte("@@")) {
 		t.Errorf("%s has %q, or a mark that nothing stands for", singleName, m)

@@ -44,9 +44,14 @@ func (b *builder) single() (download, error) {
 	made.holds["assets/page.css"], made.holds["assets/page.js"] = style, script
 	made.holds[b.assets.Data["wasm"]] = b.lessonWasm.raw
 
+	// The script replaces the text of the shell's style element, so the policy allows both texts.
+	_, rest, _ := bytes.Cut(rendered[page.ShellName], []byte("<style>"))
+	shellStyle, _, _ := bytes.Cut(rest, []byte("</style>"))
+
 	encode := base64.StdEncoding.EncodeToString
 	made.data, err = fill(rendered[page.ShellName], []mark{
 		{page.ShellHashes, hashSource(script)},
+		{page.ShellStyles, hashSource(shellStyle) + " " + hashSource(style)},
 		{page.ShellIcon, encode(rendered[favicon])},
 		{page.ShellScript, string(script)},
 		{page.ShellPages, encode(archive.Gzip(b.must(indented(all))))},
@@ -88,9 +93,9 @@ func fill(shell []byte, marks []mark) ([]byte, error) {
 	return shell, nil
 }
 
-// hashSource is how a policy names an inline script.
-func hashSource(script []byte) string {
-	sum := sha256.Sum256(script)
+// hashSource returns the CSP source that allows an inline script or style.
+func hashSource(text []byte) string {
+	sum := sha256.Sum256(text)
 	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 }
 

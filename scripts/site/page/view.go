@@ -21,6 +21,7 @@ const (
 // The placeholders in ShellName. Each occurs once.
 const (
 	ShellHashes = "@@hashes@@" // the hashes of the scripts that its CSP allows
+	ShellStyles = "@@styles@@" // the hashes of the styles that its CSP allows
 	ShellScript = "@@script@@" // its script
 	ShellPages  = "@@pages@@"  // all pages with their styles and scripts, packed
 	ShellEngine = "@@engine@@" // the engine's script
