@@ -26,7 +26,7 @@ type packed struct {
 // single makes the one file that has all pages in it.
 func (b *builder) single() (download, error) {
 	made := download{name: singleName, holds: output.Files{}}
-	rendered, err := b.render(page.Single, "")
+	rendered, err := b.render(page.Single, singleName) // the name for error messages
 	if err != nil {
 		return made, err
 	}

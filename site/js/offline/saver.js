@@ -286,7 +286,8 @@ class Saver {
    * @param {number} total
    */
   progress(loaded, total) {
-    this.progressText = this.t("save.progress", { loaded: megabytes(loaded), total: megabytes(total) });
+    this.progressText = this.t("save.progress",
+      { loaded: megabytes(loaded), total: megabytes(total) });
     this.timer ??= window.setTimeout(() => {
       this.timer = undefined;
       if (this.state === "saving") this.text.status = this.progressText;

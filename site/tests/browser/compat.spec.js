@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "@playwright/test";
 
 import { built, marked } from "../support/deploy.js";
+import { text } from "../support/messages.js";
 import { cachesOf, isSaved, save, test } from "../support/offline.js";
 
 const fixture = (name) => readFileSync(new URL(`../fixtures/v1/${name}`, import.meta.url), "utf8");
@@ -18,9 +19,10 @@ test("saved answers are still right, and guesses still there @smoke", async ({ p
     const [name, id] = key.split("#");
     if (!page.url().endsWith(`/${name}.html`)) await page.goto(`${site.url}en/${name}.html`);
     if (key in answers) {
-      await expect(page.locator(`#quiz-${id}`).getByRole("status")).toContainText("Right.");
+      await expect(page.locator(`#quiz-${id}`).getByRole("status"))
+        .toContainText(text("en", "quiz.right"));
     } else {
-      await expect(page.locator(`#predict-${id}`).getByLabel("Your guess"))
+      await expect(page.locator(`#predict-${id}`).getByLabel(text("en", "predict.guess")))
         .toHaveValue(guesses[key].guess);
     }
   }

@@ -5,28 +5,26 @@ import { expect } from "@playwright/test";
 
 import { listen, oneLetterOff, quiet, test } from "../support/disk.js";
 import { misfits } from "../support/fit.js";
-import { demoOn, languages, sizes } from "../support/fixture.js";
+import { demoOn, identical, languages, sizes } from "../support/fixture.js";
+import { pattern, text } from "../support/messages.js";
 import { pages } from "../support/pages.js";
+import { playgroundOf } from "../support/playground.js";
 import { settled, useAll } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
 
-const words = {
-  th: {
-    other: "English", licences: "licence ของทุกส่วน", untilLeft: "จนกว่าจะออกจากหน้านี้เท่านั้น",
-  },
-  en: { other: "ไทย", licences: "Licences", untilLeft: "only until you leave this page" },
-};
+/** @type {(page: Page, lang: string, key: string) => import("@playwright/test").Locator} */
+const linkOn = (page, lang, key) => page.getByRole("link", { name: text(lang, key), exact: true });
 
 /**
- * What a page of the site says of itself.
+ * Returns a page's title and description.
  * @param {string} html
  */
-function ownWords(html) {
-  const text = (/** @type {RegExp} */ pattern) => (pattern.exec(html)?.[1] ?? "")
+function headOf(html) {
+  const find = (/** @type {RegExp} */ regexp) => (regexp.exec(html)?.[1] ?? "")
     .replace(/&#39;/g, "'").replace(/&#34;/g, '"').replace(/&amp;/g, "&");
   return {
-    title: text(/<title>([^<]*)</), description: text(/name="description" content="([^"]*)"/),
+    title: find(/<title>([^<]*)</), description: find(/name="description" content="([^"]*)"/),
   };
 }
 
@@ -36,7 +34,7 @@ function ownWords(html) {
  * @param {typeof pages[number]} what
  */
 async function expectPage(page, { lang, html }) {
-  const { title, description } = ownWords(html);
+  const { title, description } = headOf(html);
   await expect(page).toHaveTitle(title);
   await expect(page.locator("html")).toHaveAttribute("lang", lang);
   await expect(page.locator("meta[name=description]")).toHaveAttribute("content", description);
@@ -71,12 +69,12 @@ test("a reader turns from page to page, in both languages, and back", async ({ p
       if (left === 1) break;
       await page.locator("a[rel=next]").click();
       await expect(page.locator("html")).toHaveAttribute("lang", lang);
-      await expect(page).not.toHaveTitle(ownWords(shown.html).title);
+      await expect(page).not.toHaveTitle(headOf(shown.html).title);
       expect(await page.evaluate(() => scrollY)).toBe(0);
     }
     if (lang === "th") {
       await page.getByRole("link", { name: "kaen-log", exact: true }).click();
-      await page.getByRole("link", { name: words.th.other, exact: true }).click();
+      await linkOn(page, "th", "page.otherLanguage").click();
       await expect(page.locator("html")).toHaveAttribute("lang", "en");
     }
   }
@@ -90,18 +88,64 @@ test("a reader turns from page to page, in both languages, and back", async ({ p
   quiet(heard);
 });
 
-// The zip's tests use all of the Thai ones.
-for (const what of pages.filter(({ file }) => /^en\/(recovery|http)/.test(file))) {
+for (const what of pages.filter(({ file }) => /^en\/(recovery|http|playground)/.test(file))) {
   test(`${what.file}: all of it works in the one file`, async ({ page, disk }) => {
     test.slow();
     const heard = listen(page);
     await page.goto(disk.singleURL(`#/${what.file}`));
     await expectPage(page, what);
     await useAll(page, what.lang);
-    await expect(page.locator(".demo-alert:visible")).toHaveCount(0); // it ran in a worker
+    await expect(page.getByRole("alert")).toHaveCount(0); // it ran in a worker
     quiet(heard);
   });
 }
+
+test("the reader's script survives a page turn and a reload", async ({ page, disk }) => {
+  await page.goto(disk.singleURL("#/en/playground.html"));
+  const playground = playgroundOf(page.locator("#playground-full"));
+  await playground.press("send", "crash");
+  const work = await playground.script.inputValue();
+  expect(work).toContain("crash");
+  await page.locator("a[rel=prev]").click();
+  await expect(playground.element).toHaveCount(0);
+  await page.locator("a[rel=next]").click();
+  await expect(playground.script).toHaveValue(work);
+  await page.reload();
+  await expect(playground.script).toHaveValue(work);
+  await playground.press("restart");
+  await expect(playground.element.locator(".caption")).toContainText("> restart");
+});
+
+test("a share link opens in the single file @smoke", async ({ page, disk }) => {
+  const url = disk.singleURL("#/en/playground.html");
+  await page.goto(url);
+  const playground = playgroundOf(page.locator("#playground-full"));
+  const shared = 'send "shared"\n';
+  await playground.script.fill(shared);
+  await playground.open("play.share");
+  const link = await playground.element.getByLabel(playground.t("play.link")).inputValue();
+  expect(link).toContain(`${url}#share=`);
+  await playground.script.fill('send "mine"\n');
+
+  // In a new document, from another page of the file, and on the page itself.
+  for (const from of ["about:blank", disk.singleURL("#/en/glossary.html"), url]) {
+    await page.goto("about:blank");
+    await page.goto(from);
+    if (from === url) await expect(playground.script).toHaveValue('send "mine"\n');
+    else if (from !== "about:blank") await expectPage(page, sitePage("en/glossary.html"));
+    await page.goto(link);
+    await expect(playground.script, from).toHaveValue(shared);
+    await playground.element.scrollIntoViewIfNeeded();
+    await expect(playground.element.locator(".caption"), from).toContainText("shared");
+  }
+
+  await playground.press("crash");
+  expect(await page.evaluate(() => location.href)).toBe(url);
+  const work = await playground.script.inputValue();
+  await page.goto(link.slice(0, -3));
+  await expect(playground.alert).toHaveText(playground.t("play.broken-link"));
+  await expect(playground.script).toHaveValue(work);
+});
 
 test("every link leads to a page and a place that are there", async ({ page, disk }) => {
   test.slow();
@@ -138,7 +182,7 @@ test("a link to a place goes there, again and again, and back leads to where the
     await page.evaluate(() => window.addEventListener("click", () => {
       Reflect.set(window, "leftAt", Math.round(scrollY));
     }, { capture: true, once: true }));
-    await page.getByRole("link", { name: words.en.other, exact: true }).click();
+    await linkOn(page, "en", "page.otherLanguage").click();
     await expectPage(page, sitePage("03-produce.html"));
     const [, id] = /#\/03-produce\.html#([\w-]+)$/.exec(page.url()) ?? [];
     await expect(page.locator(`#${id}`)).toBeInViewport();
@@ -148,7 +192,7 @@ test("a link to a place goes there, again and again, and back leads to where the
     expect(leftAt).toBeGreaterThan(1000);
     const y = () => page.evaluate(() => Math.round(scrollY)); // Firefox has parts of one
     await expect.poll(y).toBe(leftAt);
-    await expect(page.getByRole("link", { name: words.en.other, exact: true })).toBeFocused();
+    await expect(linkOn(page, "en", "page.otherLanguage")).toBeFocused();
     await page.reload();
     await expectPage(page, sitePage("en/03-produce.html"));
     await expect.poll(y).toBe(leftAt);
@@ -168,7 +212,7 @@ test("back leads to the same words where notes above them were open @smoke",
   });
 
 const lang = "th";
-const { path, run, identical } = languages[lang];
+const { path } = languages[lang];
 
 test("the keyboard alone leads from the first page to a run @smoke", async ({ page, disk }) => {
   await page.goto(disk.singleURL(`#/${path}index.html`));
@@ -189,11 +233,11 @@ test("the keyboard alone leads from the first page to a run @smoke", async ({ pa
   await page.keyboard.press("Enter");
   await expectPage(page, sitePage(`${path}demos.html`));
   await expect(page.getByRole("heading", { level: 1 })).toBeFocused();
-  await tabTo("button.run");
+  await tabTo("klog-demo"); // its first control is Run
   await page.keyboard.press("Enter");
   const demo = demoOn(page, lang, "produce");
-  await expect(demo.status).toHaveText(identical(sizes.produce));
-  await expect(page.getByRole("button", { name: run, exact: true }).first()).toBeFocused();
+  await expect(demo.status).toHaveText(identical(lang, sizes.produce));
+  await expect(demo.run).toBeFocused();
   await page.goBack();
   await expectPage(page, sitePage(`${path}index.html`));
   await expect(page.locator('a[href$="demos.html"]:focus')).toHaveCount(1);
@@ -206,13 +250,14 @@ test("the engine in the file is damaged: pages are read, Run says so",
     await expectPage(page, sitePage(`${path}demos.html`));
     const demo = demoOn(page, lang, "produce");
     await demo.run.click();
+    await expect(demo.alert).toHaveText(pattern(lang, "error.not-wasm"));
     await expect(demo.alert).toContainText("kaen-log.html");
     await expect(demo.run).toBeEnabled();
   });
 
 test("the licences of all parts are in it", async ({ page, disk }) => {
   await page.goto(disk.singleURL(`#/${path}index.html`));
-  await page.getByRole("link", { name: words[lang].licences, exact: true }).click();
+  await linkOn(page, lang, "page.licences").click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("licenses.txt");
   await expect(page.locator("pre")).toContainText("Apache License");
   await page.getByRole("link", { name: "kaen-log", exact: true }).click();
@@ -231,29 +276,29 @@ test("what was done is known on the other pages, where nothing can be stored too
       await page.goto("about:blank");
       await page.goto(disk.singleURL("#/en/demos.html"));
       const demo = demoOn(page, "en", "produce");
-      const kept = page.locator(".progress").first();
-      if (isForbidden) await expect(kept).toContainText(words.en.untilLeft);
+      const footer = page.getByRole("contentinfo");
+      const storage = isForbidden ? "progress.not-stored" : "progress.stored";
+      const marks = page.locator(".toc .verified");
+      await expect(footer).toContainText(text("en", storage));
       await demo.run.click();
-      await expect(demo.status).toHaveText(languages.en.identical(sizes.produce));
-      await page.getByRole("link", { name: words.en.other, exact: true }).click();
-      await expectPage(page, sitePage("demos.html"));
-      const inThai = page.locator("section.demo[data-demo=produce] .section-status");
-      await expect(inThai.first()).toHaveText(/^browser นี้เคยรันได้ตรงแล้ว/);
-      if (isForbidden) await expect(kept).toContainText(words.th.untilLeft);
-      await page.getByRole("button", { name: "ล้างความคืบหน้า" }).click();
-      await page.goBack();
-      await expectPage(page, sitePage("en/demos.html"));
-      await expect(page.locator("section.demo[data-demo=produce] .section-status").first())
-        .toHaveText(/^Not run yet/);
+      await expect(demo.status).toHaveText(identical("en", sizes.produce));
+      await page.goto(disk.singleURL("#/03-produce.html"));
+      await expectPage(page, sitePage("03-produce.html"));
+      await expect(marks.first()).toContainText(text("th", "progress.verified"));
+      await expect(footer).toContainText(text("th", storage));
+      await page.getByRole("button", { name: text("th", "progress.clear") }).click();
+      await page.goto(disk.singleURL("#/en/03-produce.html"));
+      await expectPage(page, sitePage("en/03-produce.html"));
+      await expect(marks).toHaveCount(0);
     }
   });
 
 /** @type {[what: string, change: (text: string) => string][]} */
 const faults = [
-  ["cut short among its pages", (text) => text.slice(0, text.indexOf("H4sI") + 200_000)],
-  ["changed in one letter among its pages", (text) => {
-    const end = text.indexOf("</script>", text.indexOf("H4sI"));
-    return oneLetterOff(text.slice(0, end)) + text.slice(end);
+  ["cut short among its pages", (file) => file.slice(0, file.indexOf("H4sI") + 200_000)],
+  ["changed in one letter among its pages", (file) => {
+    const end = file.indexOf("</script>", file.indexOf("H4sI"));
+    return oneLetterOff(file.slice(0, end)) + file.slice(end);
   }],
 ];
 
@@ -261,35 +306,35 @@ for (const [what, change] of faults) {
   test(`${what}, it says so in both languages`, async ({ page, disk }) => {
     disk.spoil(/เดียว\.html$/, change);
     await page.goto(disk.singleURL());
-    await expect(page.getByRole("alert")).toHaveText([/kaen-log\.html มาใหม่/,
-      /Get kaen-log\.html once more/]);
+    await expect(page.getByRole("alert"))
+      .toHaveText(["th", "en"].map((each) => text(each, "page.single.damaged")));
   });
 }
 
 test("cut short in the engine, its pages can be read and Run says so", async ({ page, disk }) => {
-  disk.spoil(/เดียว\.html$/, (text) => text.slice(0, -300_000));
+  disk.spoil(/เดียว\.html$/, (file) => file.slice(0, -300_000));
   await page.goto(disk.singleURL("#/en/demos.html"));
   await expectPage(page, sitePage("en/demos.html"));
   const demo = demoOn(page, "en", "produce");
   await demo.run.click();
-  await expect(demo.alert).toContainText("Get kaen-log.html once more");
+  await expect(demo.alert).toHaveText(text("en", "error.not-wasm", { file: "kaen-log.html" }));
 });
 
 test("without scripts it says what it is, what to open instead, and what the course has",
   async ({ look, disk }) => {
     const page = await look({ noScripts: true });
     await page.goto(disk.singleURL());
-    const { text, hidden } = await page.evaluate(() => ({
-      text: document.body.innerText,
+    const { shown, hidden } = await page.evaluate(() => ({
+      shown: document.body.innerText,
       hidden: [...document.querySelectorAll("[role=alert]")].map((each) => each.checkVisibility()),
     }));
     expect(hidden).toEqual([false, false, false, false]);
     for (const { lang, html } of pages) {
       const [, heading = ""] = /<h1[^>]*>([^<]*)</.exec(html) ?? [];
-      expect(text, lang).toContain(heading.replace(/&#39;/g, "'"));
+      expect(shown, lang).toContain(heading.replace(/&#39;/g, "'"));
     }
-    expect(text.match(/kaen-log-offline\.zip/g)).toHaveLength(2);
-    expect(text).not.toContain("Unpacking");
+    expect(shown.match(/kaen-log-offline\.zip/g)).toHaveLength(2);
+    expect(shown).not.toContain(text("en", "page.single.opening"));
   });
 
 test("the licences fit a phone", async ({ look, disk }) => {

@@ -10,12 +10,11 @@ import { expect } from "@playwright/test";
 import { listen, oneLetterOff, quiet, test } from "../support/disk.js";
 import { dist } from "../support/dist.js";
 import { demoOn, languages } from "../support/fixture.js";
-import { pages } from "../support/pages.js";
+import { pattern, text } from "../support/messages.js";
+import { pages, pagesWith } from "../support/pages.js";
 import { useAll } from "../support/use.js";
 
 /** @import { Change } from "../support/disk.js" */
-
-const languageSwitch = { th: "English", en: "ไทย" };
 
 test("every page opens, and every link leads to a place that is there", async ({ page, disk }) => {
   test.slow();
@@ -27,7 +26,7 @@ test("every page opens, and every link leads to a place that is there", async ({
     await page.goto(disk.urlOf(file));
     await expect(page.locator("html"), file).toHaveAttribute("lang", lang);
     await expect(page.locator(".no-style")).toBeHidden();
-    await expect(page.locator("section.demo [data-state=unloaded]")).toHaveCount(0);
+    await expect(page.locator("html"), file).toHaveAttribute("data-scripts", "allowed");
     const links = await page.locator("a[href]").evaluateAll((all) => all.map((each) =>
       new URL(each.getAttribute("href") ?? "", document.baseURI).href));
     expect(links.length, file).toBeGreaterThan(5);
@@ -46,14 +45,14 @@ test("every page opens, and every link leads to a place that is there", async ({
   quiet(heard);
 });
 
-// Pages on a disk have a script bundle of their own. These three have every widget.
-for (const { file, lang } of pages.filter((each) => /^(03|07|recovery)/.test(each.file))) {
+// The site has the same script, so these only need to reach the engine in every way.
+for (const { file, lang } of pages.filter((each) => /^(03|en\/playground)/.test(each.file))) {
   test(`${file}: all of it works from a disk`, async ({ page, disk }) => {
     test.slow();
     const heard = listen(page);
     await page.goto(disk.urlOf(file));
     await useAll(page, lang);
-    await expect(page.locator(".demo-alert:visible")).toHaveCount(0); // it ran in a worker
+    await expect(page.getByRole("alert")).toHaveCount(0); // it ran in a worker
     quiet(heard);
   });
 }
@@ -71,7 +70,7 @@ test("the way through the chapters, and to the other language at the same place 
     }
     await expect(next).toHaveCount(0);
     await page.goto(`${disk.urlOf("en/03-produce.html")}#produce-acks`);
-    await page.getByRole("link", { name: languageSwitch.en, exact: true }).click();
+    await page.getByRole("link", { name: text("en", "page.otherLanguage"), exact: true }).click();
     await expect(page.locator("html")).toHaveAttribute("lang", "th");
     const { hash, href } = new URL(page.url());
     expect(href).toBe(disk.urlOf("03-produce.html") + hash);
@@ -82,39 +81,33 @@ test("the way through the chapters, and to the other language at the same place 
 
 test("a page that was taken out of its folder can be read, and says which file to open",
   async ({ page, disk }) => {
-    for (const { file, lang } of pages.filter(({ html }) => html.includes("class=\"demo\""))) {
+    for (const { file, lang } of pagesWith("<klog-demo ")) {
       await page.goto(disk.alone(file, `desk/${file}`));
-      const words = lang === "en" ? /open index\.html in its folder kaen-log/
-        : /เปิด index\.html ใน folder kaen-log/;
-      await expect(page.locator(".no-style")).toBeVisible();
-      await expect(page.locator(".no-style")).toHaveText(words);
-      const status = page.locator("section.demo").first().getByRole("status").first();
-      await expect(status).toHaveText(words);
-      await expect(status).toContainText(`assets/page-${lang}.`);
+      await expect(page.getByText(text(lang, "page.noStyle.zip"))).toBeVisible();
       await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
-      await expect(page.getByRole("button", { name: "Run", exact: true }).first()).toBeDisabled();
+      await expect(page.locator("klog-demo pre").first()).toContainText("== ");
+      await expect(page.getByRole("button")).toHaveCount(0);
     }
   });
 
-/** @type {[what: string, change: Change][]} */
+/** @type {[what: string, change: Change, key: string][]} */
 const faults = [
-  ["missing", () => null],
-  ["cut in half", (text) => text.slice(0, text.length >> 1)],
-  ["changed in one letter of the program", oneLetterOff],
+  ["missing", () => null, "disk"],
+  ["cut in half", (script) => script.slice(0, script.length >> 1), "disk"],
+  ["changed in one letter of the program", oneLetterOff, "not-wasm"],
 ];
 
 const lang = "th";
 
-for (const [what, change] of faults) {
-  test(`the engine's file is ${what}: it says so, and which file to open`,
+for (const [what, change, key] of faults) {
+  test(`the engine's file is ${what}: Run says so`,
     async ({ page, disk }) => {
       disk.spoil(/assets\/engine\./, change);
       await page.goto(disk.urlOf(`${languages[lang].path}demos.html`));
       const demo = demoOn(page, lang, "produce");
       await demo.run.click();
-      await expect(demo.alert).toHaveText(
-        /file ของ engine \(engine\.\w+\.js\).*เสีย.*แตก kaen-log-offline\.zip/);
-      await expect(demo.alert).toContainText("index.html");
+      await expect(demo.alert).toHaveText(pattern(lang, `error.${key}`));
+      await expect(demo.alert).toContainText(/engine\.\w+\.js/);
       await expect(demo.run).toBeEnabled();
     });
 }
@@ -124,7 +117,6 @@ test("a page of the hosted site that is opened from a disk says which files run 
     await page.goto(pathToFileURL(join(dist, languages[lang].path, "demos.html")).href);
     const demo = demoOn(page, lang, "produce");
     await demo.run.click();
-    await expect(demo.alert).toContainText("kaen-log.html");
-    await expect(demo.alert).toContainText("kaen-log-offline.zip");
+    await expect(demo.alert).toHaveText(pattern(lang, "error.disk"));
     await expect(demo.run).toBeEnabled();
   });

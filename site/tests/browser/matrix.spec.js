@@ -5,8 +5,9 @@ import { expect } from "@playwright/test";
 
 import { built, host } from "../support/deploy.js";
 import { test } from "../support/disk.js";
-import { languages, sizes } from "../support/fixture.js";
+import { demoOn, identical, sizes } from "../support/fixture.js";
 import { documented, hold, others, quoted, rows } from "../support/matrix.js";
+import { pattern, text } from "../support/messages.js";
 import { save } from "../support/offline.js";
 import { serve } from "../support/server.js";
 
@@ -21,25 +22,20 @@ const FRAME = /\/frame\.html$/;
  * @returns {Promise<Seen>}
  */
 async function seenIn(root) {
-  const demo = root.locator("section.demo[data-demo=recovery]").first();
-  const [run, status, alert] = [demo.getByRole("button", { name: "Run", exact: true }),
-    demo.locator(".status"), demo.getByRole("alert")];
-  await expect(demo).toContainText("== broker restart"); // the golden output can be read
-  await expect(run).toBeVisible();
-  const first = await root.locator(".no-style:visible, .scripts-refused:visible").allInnerTexts();
-  if (await run.isDisabled()) {
-    return { kind: "read", words: quoted(...first, await status.innerText()) };
-  }
+  const { element, run, status, alert } = demoOn(root, "en", "recovery");
+  await expect(element).toContainText("== broker restart"); // the golden output can be read
+  const notices = await root.locator(".no-style:visible, .scripts-refused:visible").allInnerTexts();
+  if (await run.count() === 0) return { kind: "read", words: quoted(...notices) };
   await run.click();
-  await expect(status).toHaveAttribute("data-state", /^(same|failed|differs)$/);
-  const said = await alert.isVisible() ? [...first, await alert.innerText()] : first;
+  await expect(element.locator("[part=status]").first())
+    .toHaveAttribute("data-state", /^(same|failed|differs)$/);
+  const words = quoted(...notices, ...await alert.allInnerTexts());
   const verdict = await status.innerText();
-  if (verdict === languages.en.identical(sizes.recovery)) {
-    const isMakeshift = said.some((words) => /the engine ran in the page itself/.test(words));
-    return { kind: isMakeshift ? "page" : "worker", words: quoted(...said) };
+  if (identical("en", sizes.recovery).test(verdict)) {
+    return { kind: pattern("en", "error.main-thread").test(words) ? "page" : "worker", words };
   }
-  expect(verdict).toBe("Can't run.");
-  return { kind: "read", words: quoted(...said) };
+  expect(verdict).toBe(text("en", "run.failed"));
+  return { kind: "read", words };
 }
 
 /**

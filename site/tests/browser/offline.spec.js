@@ -2,22 +2,21 @@
 
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { gzipSync } from "node:zlib";
 
 import { expect } from "@playwright/test";
 
 import { built, courseOf } from "../support/deploy.js";
 import { languages } from "../support/fixture.js";
-import { cachesOf, footOf, isSaved, keptBytes, registrations, save, test }
-  from "../support/offline.js";
+import { pattern, text } from "../support/messages.js";
+import {
+  SAVED_ONLY, answerQuiz, cachesOf, footOf, isSaved, keptBytes, registrations, save, test,
+} from "../support/offline.js";
 import { pages } from "../support/pages.js";
+import { playgroundOf, usePlaygrounds } from "../support/playground.js";
 import { gate, html, missing } from "../support/server.js";
 import { runDemos } from "../support/use.js";
 
 /** @import { Fault } from "../support/server.js" */
-
-/** @param {Buffer} bytes */
-const packed = (bytes) => gzipSync(bytes).length;
 
 const langs = /** @type {const} */ (["th", "en"]);
 
@@ -49,20 +48,48 @@ test("every page opens and every demo runs without a server @smoke",
     expect(server.requests).toEqual([]);
   });
 
+test("the playground runs and keeps the reader's script without a server",
+  async ({ page, server }) => {
+    await save(page, `${server.origin}/en/`, "en");
+    await server.goDown();
+    await page.goto(`${server.origin}/en/playground.html`);
+    await usePlaygrounds(page, "en");
+    const { script } = playgroundOf(page.locator("klog-playground"));
+    const work = await script.inputValue();
+    await page.reload();
+    await expect(script).toHaveValue(work);
+  });
+
+test("the inspector reads a file without a server", async ({ page, server }) => {
+  const { name, hex } = JSON.parse(readFileSync(new URL("../fixtures/dumps.json", import.meta.url)))
+    .find(({ story }) => story === "Kafka's own");
+  await save(page, `${server.origin}/en/`, "en");
+  await server.goDown();
+  await page.goto(`${server.origin}/en/inspect.html`);
+  const inspector = page.locator("klog-inspector");
+  const whole = Buffer.from(hex, "hex");
+  for (const [buffer, key] of [[whole, "healthy"], [whole.subarray(0, -1), "damaged"]]) {
+    await inspector.getByLabel(text("en", "inspect.choose"))
+      .setInputFiles({ name, buffer, mimeType: "application/octet-stream" });
+    await expect(inspector).toContainText(pattern("en", `inspect.${key}`));
+  }
+});
+
 test("the button says the size, the line how it goes, and that it is whole",
   async ({ page, server }) => {
     const build = built();
     const { bytes, files } = courseOf(build);
     const wasm = gate();
-    server.spoil(/\.wasm$/, wasm.hold);
+    server.spoil(SAVED_ONLY, wasm.hold);
     await page.goto(`${server.origin}/${languages[lang].path}`);
     const foot = footOf(page, lang);
-    const label = await foot.save.textContent();
-    expect(foot.words.save.exec(label ?? "")?.[1]).toBe((bytes / 1e6).toFixed(1));
+    const mb = (bytes / 1e6).toFixed(1);
+    await expect(foot.save).toHaveText(text(lang, "save.button.none", { mb }));
     await foot.save.click();
-    await expect(foot.said(foot.words.saving)).toBeVisible();
+    await expect(foot.status("save.progress")).toBeVisible();
     await expect(foot.stop).toBeFocused();
-    await expect(foot.said(/[1-9]\.\d .* \d+\.\d MB$|0\.[1-9] .* \d+\.\d MB$/)).toBeVisible();
+    await expect(foot.status("save.progress", { loaded: "0.0" })).toBeHidden();
+    await expect(foot.status("save.progress", { total: mb })).toBeVisible();
     await expect(foot.remove).toBeHidden();
     wasm.letGo();
     await isSaved(page, lang, build);
@@ -75,17 +102,15 @@ test("the button says the size, the line how it goes, and that it is whole",
     expect(await keptBytes(page)).toBe(bytes);
   });
 
-/** @type {[string, RegExp, Fault, RegExp, RegExp][]} */
+/** @type {[string, RegExp, Fault, code: string, values: object][]} */
 const faults = [
-  ["a page is missing", /primer\.html$/, missing,
-    /HTTP 404 เมื่อขอ file (en\/)?primer\.html/, /HTTP 404 for the file (en\/)?primer\.html/],
-  ["no sw.js", /\/sw\.js$/, missing,
-    /HTTP 404 เมื่อขอ file sw\.js/, /HTTP 404 for the file sw\.js/],
-  ["HTML in place of sw.js", /\/sw\.js$/, html,
-    /HTML มาแทน file sw\.js/, /HTML in place of the file sw/],
+  ["a page is missing", /\/en\/primer\.html$/, missing, "http",
+    { status: 404, path: "en/primer.html" }],
+  ["no sw.js", /\/sw\.js$/, missing, "http", { status: 404, path: "sw.js" }],
+  ["HTML in place of sw.js", /\/sw\.js$/, html, "html", { path: "sw.js" }],
 ];
 
-for (const [name, file, fault, th, en] of faults) {
+for (const [name, file, fault, code, values] of faults) {
   test(`${name}: it is said, nothing is left, and the next press saves`,
     async ({ page, server }) => {
       for (const lang of langs) {
@@ -93,7 +118,8 @@ for (const [name, file, fault, th, en] of faults) {
         await page.goto(`${server.origin}/${languages[lang].path}`);
         const foot = footOf(page, lang);
         await foot.save.click();
-        await expect(foot.alert).toContainText({ th, en }[lang]);
+        await expect(foot.alert).toHaveText(
+          text(lang, "save.failed", { reason: text(lang, `save.error.${code}`, values) }));
         await expect(foot.save).toBeFocused();
         expect(Object.keys(await cachesOf(page)).filter((each) => !each.endsWith("standing")))
           .toEqual([]);
@@ -110,15 +136,16 @@ for (const [name, file, fault, th, en] of faults) {
 
 test("the connection goes while the course is saved, and comes back", async ({ page, server }) => {
   const wasm = gate();
-  server.spoil(/\.wasm$/, wasm.hold);
+  server.spoil(SAVED_ONLY, wasm.hold);
   await page.goto(`${server.origin}/en/`);
   const foot = footOf(page, "en");
   await foot.save.click();
-  await expect(foot.said(foot.words.saving)).toBeVisible();
-  await expect.poll(() => server.requests.some((path) => path.endsWith(".wasm"))).toBe(true);
+  await expect(foot.status("save.progress")).toBeVisible();
+  await expect.poll(() => server.requests.some((path) => SAVED_ONLY.test(path))).toBe(true);
   await server.goDown();
   wasm.letGo();
-  await expect(foot.alert).toContainText(/can't be fetched: no connection|is cut short/);
+  await expect(foot.alert).toContainText(new RegExp(["network", "cut-short"]
+    .map((code) => pattern("en", `save.error.${code}`).source).join("|")));
   expect(await registrations(page)).toEqual([]);
   await server.comeBack();
   await foot.save.click();
@@ -127,13 +154,13 @@ test("the connection goes while the course is saved, and comes back", async ({ p
 
 test("saving is stopped, and nothing is left", async ({ page, server }) => {
   const wasm = gate();
-  server.spoil(/\.wasm$/, wasm.hold);
+  server.spoil(SAVED_ONLY, wasm.hold);
   await page.goto(`${server.origin}/`);
   const foot = footOf(page, "th");
   await foot.save.click();
-  await expect.poll(() => server.requests.some((path) => path.endsWith(".wasm"))).toBe(true);
+  await expect.poll(() => server.requests.some((path) => SAVED_ONLY.test(path))).toBe(true);
   await foot.stop.click();
-  await expect(foot.said("หยุดแล้ว · ไม่ได้เก็บอะไรไว้")).toBeVisible();
+  await expect(foot.status("save.stopped")).toBeVisible();
   await expect(foot.save).toBeFocused();
   await expect(foot.alert).toBeHidden();
   expect(await cachesOf(page)).toEqual({});
@@ -144,18 +171,16 @@ test("saving is stopped, and nothing is left", async ({ page, server }) => {
 test("what was saved is removed again, answers stay, and pages go on with the network",
   async ({ page, server }) => {
     await page.goto(`${server.origin}/en/03-produce.html`);
-    const quiz = page.locator("section.quiz").first();
-    await quiz.getByRole("radio").nth(1).check();
-    await quiz.getByRole("button", { name: "Check" }).click();
+    const radio = await answerQuiz(page, "en");
     const foot = await save(page, `${server.origin}/en/03-produce.html`, "en");
     await foot.remove.click();
-    await expect(foot.said(foot.words.removed)).toBeVisible();
+    await expect(foot.status("save.removed")).toBeVisible();
     await expect(foot.save).toBeFocused();
     expect(await cachesOf(page)).toEqual({});
     expect(await registrations(page)).toEqual([]);
     await page.reload();
     expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
-    await expect(quiz.getByRole("radio").nth(1)).toBeChecked();
+    await expect(radio).toBeChecked();
     await expect(foot.save).toBeVisible();
     await save(page, `${server.origin}/en/`, "en");
   });
@@ -172,16 +197,16 @@ test("what the browser dropped is said, and fetched again", async ({ page, serve
   });
   await page.reload();
   const foot = footOf(page, "en");
-  const dropped = foot.said("The browser has dropped some of the saved course.");
+  const dropped = foot.status("save.part");
   await expect(dropped).toBeVisible();
   const before = await keptBytes(page);
   server.spoil(/primer\.html$/, missing);
-  await foot.mend.click();
-  await expect(foot.alert).toHaveText(/^The server answers HTTP 404 for the file (en\/)?primer/);
+  await foot.repair.click();
+  await expect(foot.alert).toHaveText(pattern("en", "save.error.http", { status: 404 }));
   await expect(dropped).toBeVisible();
   expect(await keptBytes(page)).toBeGreaterThanOrEqual(before); // what is there stays
   server.spoil(/primer\.html$/, null);
-  await foot.mend.click();
+  await foot.repair.click();
   await isSaved(page, "en", built());
 });
 
@@ -192,15 +217,15 @@ test("addresses as hosts have them: folders, no ending, queries; a page that is 
     await page.goto(`${server.origin}/en`);
     expect(page.url()).toBe(`${server.origin}/en/`);
     await page.goto(`${server.origin}/en/03-produce?from=a#crc`);
-    await expect(page.locator("nav.rail").first()).toBeAttached();
+    await expect(page.locator("html")).toHaveAttribute("data-page", "03-produce");
     await expect(page.locator("html")).toHaveAttribute("lang", "en");
     await page.goto(`${server.origin}/licenses.txt`);
     await expect(page.locator("body")).toContainText("kaen-log");
-    const engine = courseOf(built()).files.map(([path]) => path)
-      .find((path) => path.includes("/engine."));
+    const worker = courseOf(built()).files.map(([path]) => path)
+      .find((path) => path.includes("/worker."));
     await page.goto(`${server.origin}/`);
     expect(await page.evaluate((url) => fetch(url).then(({ status }) => status),
-      `/${engine}?again=1`)).toBe(200);
+      `/${worker}?again=1`)).toBe(200);
     const headers = await page.evaluate(() =>
       fetch("/index.html").then((response) => [...response.headers.keys()]));
     expect(headers).toContain("content-security-policy");
@@ -220,7 +245,7 @@ test("two copies on one origin share nothing, not even where one lies in the oth
     await page.goto(`${server.origin}/a/`);
     const foot = footOf(page, "th");
     await foot.remove.click();
-    await expect(foot.said(foot.words.removed)).toBeVisible();
+    await expect(foot.status("save.removed")).toBeVisible();
     expect((await registrations(page)).map((url) => new URL(url).pathname).sort())
       .toEqual(["/a/b/", "/b/"]);
     await server.goDown();
@@ -265,33 +290,6 @@ test("pages alone register nothing and ask for nothing; all requests are to the 
     expect(elsewhere).toEqual([]);
   });
 
-test("the first Run says its price, until something was run",
-  async ({ page, server }) => {
-    const { path, run } = languages[lang];
-    await page.goto(`${server.origin}/${path}03-produce.html`);
-    const price = /^รันครั้งแรกโหลด (\d\.\d) MB$/;
-    const said = page.getByText(price);
-    const parts = page.locator("section.demo");
-    await expect(said).toHaveCount(await parts.count());
-    const fetched = [...built()].filter(([name]) =>
-      /^assets\/(klog|engine|worker)\./.test(name)).map(([, bytes]) => packed(bytes));
-    const mb = fetched.reduce((a, b) => a + b) / 1e6;
-    const shown = Number(price.exec(await said.first().textContent())[1]);
-    expect(Math.abs(shown - mb)).toBeLessThan(0.1); // Go's gzip and Node's differ a little
-    await parts.first().getByRole("button", { name: run, exact: true }).click();
-    await expect(said).toHaveCount(0);
-    await expect(parts.first().getByRole("status")).toContainText(/4,664|ตรงกัน|Identical/);
-    await page.reload();
-    await expect(parts.first().getByRole("button", { name: run, exact: true })).toBeEnabled();
-    await expect(said).toHaveCount(0); // it has been here
-    await page.getByRole("contentinfo").getByRole("button").first().click(); // clears progress
-    await page.reload();
-    await expect(said).toHaveCount(await parts.count());
-    await save(page, page.url(), lang);
-    await page.reload();
-    await expect(said).toHaveCount(0); // it is saved
-  });
-
 test("where the browser has no service workers, the button says why", async ({ page, server }) => {
   await page.addInitScript(() => {
     const { prototype } = navigator.constructor;
@@ -301,9 +299,7 @@ test("where the browser has no service workers, the button says why", async ({ p
     await page.goto(`${server.origin}/${languages[lang].path}`);
     const foot = footOf(page, lang);
     await foot.save.click();
-    await expect(foot.alert).toContainText(lang === "th"
-      ? "browser นี้ หรือหน้าต่างส่วนตัวนี้ เก็บเว็บไว้ไม่ได้"
-      : "This browser, or this private window, can't save a site.");
+    await expect(foot.alert).toContainText(text(lang, "save.error.no-worker"));
   }
 });
 
@@ -312,12 +308,11 @@ test("where the browser has too little room, that is said before anything is fet
     await page.addInitScript(() => {
       navigator.storage.estimate = () => Promise.resolve({ quota: 5e6, usage: 4e6 });
     });
-    await page.goto(`${server.origin}/en/`);
+    await page.goto(`${server.origin}/en/glossary.html`); // which does not load the engine
     server.requests.length = 0;
     const foot = footOf(page, "en");
     await foot.save.click();
-    await expect(foot.alert).toContainText(
-      /has room for 1\.0 MB here, and the course takes \d+\.\d MB/);
+    await expect(foot.alert).toContainText(pattern("en", "save.error.no-room", { room: "1.0" }));
     // An icon may come late; it is none of the course.
-    expect(server.requests.filter((path) => !/offline-|icon/.test(path))).toEqual([]);
+    expect(server.requests.filter((path) => !/icon/.test(path))).toEqual([]);
   });

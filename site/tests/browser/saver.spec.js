@@ -4,27 +4,28 @@
 import { expect } from "@playwright/test";
 
 import { built, derived } from "../support/deploy.js";
-import { cachesOf, footOf, isSaved, registrations, save, test } from "../support/offline.js";
+import { SAVED_ONLY, cachesOf, footOf, isSaved, registrations, save, test }
+  from "../support/offline.js";
 import { gate, missing } from "../support/server.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Host } from "../support/deploy.js" */
 
 /**
- * Presses Save on the first page, and waits until a program is asked for.
+ * Presses Save on the first page, and waits until the save is under way.
  * @param {Page} page
  * @param {Host} server
  */
 async function beginSaving(page, server) {
   await page.goto(`${server.origin}/en/`);
   await footOf(page, "en").save.click();
-  await expect.poll(() => server.requests.some((path) => path.endsWith(".wasm"))).toBe(true);
+  await expect.poll(() => server.requests.some((path) => SAVED_ONLY.test(path))).toBe(true);
 }
 
 test("save, pressed in a second tab while the first one saves, joins it and removes nothing",
   async ({ page, server, context }) => {
     const wasm = gate();
-    server.spoil(/\.wasm$/, wasm.hold);
+    server.spoil(SAVED_ONLY, wasm.hold);
     const other = await context.newPage();
     await other.goto(`${server.origin}/en/primer.html`);
     await beginSaving(page, server);
@@ -38,13 +39,13 @@ test("save, pressed in a second tab while the first one saves, joins it and remo
 
 test("stop, pressed in the second tab, stops it in both", async ({ page, server, context }) => {
   const wasm = gate();
-  server.spoil(/\.wasm$/, wasm.hold);
+  server.spoil(SAVED_ONLY, wasm.hold);
   await beginSaving(page, server);
   const other = await context.newPage();
   await other.goto(`${server.origin}/en/primer.html`);
   const foot = footOf(other, "en");
   await foot.stop.click();
-  await expect(foot.said("Stopped. Nothing is saved.")).toBeVisible();
+  await expect(foot.status("save.stopped")).toBeVisible();
   await expect(footOf(page, "en").save).toBeVisible();
   wasm.letGo();
   expect(await cachesOf(page)).toEqual({});
@@ -58,14 +59,14 @@ test("removed, and saved again from a host that has another build by now: that o
       path.endsWith(".html") ? `${bytes}<!-- another -->` : bytes);
     server.deploy("/", second);
     await foot.remove.click();
-    await expect(foot.said(foot.words.removed)).toBeVisible();
+    await expect(foot.status("save.removed")).toBeVisible();
     await foot.save.click();
     await isSaved(page, "en", second);
   });
 
 test("who turns the page while it saves sees it go on, and fail", async ({ page, server }) => {
   const wasm = gate();
-  server.spoil(/\.wasm$/, async (answer) => missing(await wasm.hold(answer)));
+  server.spoil(SAVED_ONLY, async (answer) => missing(await wasm.hold(answer)));
   await beginSaving(page, server);
   await page.goto(`${server.origin}/en/primer.html`);
   const foot = footOf(page, "en");
@@ -77,13 +78,13 @@ test("who turns the page while it saves sees it go on, and fail", async ({ page,
 test("stop, pressed before there is a worker to hear it, stops it", async ({ page, server }) => {
   const [worker, wasm] = [gate(), gate()];
   server.spoil(/\/sw\.js$/, worker.hold);
-  server.spoil(/\.wasm$/, wasm.hold);
+  server.spoil(SAVED_ONLY, wasm.hold);
   await page.goto(`${server.origin}/en/`);
   const foot = footOf(page, "en");
   await foot.save.click();
   await foot.stop.click();
   worker.letGo();
-  await expect(foot.said("Stopped. Nothing is saved.")).toBeVisible();
+  await expect(foot.status("save.stopped")).toBeVisible();
   wasm.letGo();
   expect(await cachesOf(page)).toEqual({});
 });
@@ -101,7 +102,7 @@ test("remove does not wait for a new version that is on its way", async ({ page,
   await page.goto(`${server.origin}/en/primer.html`);
   await expect.poll(() => server.requests).toContain("/en/glossary.html");
   await foot.remove.click();
-  await expect(foot.said(foot.words.removed)).toBeVisible();
+  await expect(foot.status("save.removed")).toBeVisible();
   await expect(footOf(other, "en").alert).toBeHidden(); // had it stalled, this tab would say so
   slow.letGo();
   await expect.poll(() => cachesOf(page)).toEqual({});

@@ -4,8 +4,10 @@
 import { expect } from "@playwright/test";
 
 import { built, courseOf, derived, marked } from "../support/deploy.js";
-import { languages, sizes } from "../support/fixture.js";
-import { cachesOf, footOf, isSaved, registrations, save, test } from "../support/offline.js";
+import { demoOn, identical, languages, saveData, sizes } from "../support/fixture.js";
+import { text } from "../support/messages.js";
+import { answerQuiz, cachesOf, footOf, isSaved, registrations, save, test }
+  from "../support/offline.js";
 import { html, missing } from "../support/server.js";
 
 /** @import { BrowserContext, Page } from "@playwright/test" */
@@ -46,16 +48,14 @@ test("a new version is offered in all tabs, and taken in all when one takes it",
     const [first, second] = [built(), next(built())];
     const url = `${server.origin}/${languages[lang].path}`;
     const foot = await save(page, `${url}03-produce.html`, lang);
-    const radio = page.locator("section.quiz").first().getByRole("radio").nth(1);
-    await radio.check();
-    await page.locator("section.quiz").first().locator("button").click();
+    const radio = await answerQuiz(page, lang);
     const other = await context.newPage();
     await other.goto(`${url}primer.html`);
     await isSaved(other, lang, first);
     server.deploy("/", second);
     server.requests.length = 0;
     await page.reload();
-    await expect(foot.said(foot.words.newer)).toBeVisible();
+    await expect(foot.status("update.ready")).toBeVisible();
     const beside = footOf(other, lang);
     await expect(beside.take).toBeVisible();
     expect(new Set(server.requests).size).toBeLessThan(courseOf(second).files.length);
@@ -78,9 +78,9 @@ test("a new version is offered in all tabs, and taken in all when one takes it",
     await expect(radio).toBeChecked();
     await expect.poll(() => savedBuilds(page)).toEqual([courseOf(second).build]);
     await page.goto(`${url}demos.html`);
-    const demo = page.locator("section.demo[data-demo=recovery]");
-    await demo.getByRole("button", { name: languages[lang].run, exact: true }).click();
-    await expect(demo.getByRole("status")).toHaveText(languages[lang].identical(sizes.recovery));
+    const demo = demoOn(page, lang, "recovery");
+    await demo.run.click();
+    await expect(demo.status).toHaveText(identical(lang, sizes.recovery));
     await isOf(page, second, true);
   });
 
@@ -102,6 +102,7 @@ const letGo = (page) => page.evaluate(() => new BroadcastChannel("go").postMessa
 async function offeredBeside({ page, server, context }) {
   const [first, second] = [held(), next(built())];
   server.deploy("/", first);
+  await saveData(context); // or the engine's preloading would be held too
   const foot = await save(page, `${server.origin}/en/`, "en", first);
   const other = await context.newPage();
   await other.goto(`${server.origin}/en/demos.html`);
@@ -117,11 +118,11 @@ test("a new version is not taken while something runs in another tab",
     const { second, foot, other } = await offeredBeside({ page, server, context });
     const beside = footOf(other, "en");
     await expect(beside.take).toBeVisible();
-    const demo = other.locator("section.demo[data-demo=recovery]");
-    await demo.getByRole("button", { name: "Run", exact: true }).click();
+    const demo = demoOn(other, "en", "recovery");
+    await demo.run.click();
     await expect(beside.take).toBeHidden(); // nothing is offered in a run
     await foot.take.click();
-    await expect(foot.said("A run in another tab comes first …")).toBeVisible();
+    await expect(foot.status("update.busy")).toBeVisible();
     await letGo(page);
     for (const tab of [page, other]) await expect(tab.getByText(MARK)).toBeVisible();
     await isOf(page, second, true);
@@ -132,9 +133,9 @@ test("a run under way when another tab moves is ended with its own build",
   async ({ page, server, context }) => {
     const { first, second, other } = await offeredBeside({ page, server, context });
     await server.goDown();
-    const demo = other.locator("section.demo[data-demo=recovery]");
-    await demo.getByRole("button", { name: "Run", exact: true }).click();
-    await expect(demo.getByRole("status")).toContainText(/engine|Running/);
+    const demo = demoOn(other, "en", "recovery");
+    await demo.run.click();
+    await expect(demo.stop).toBeVisible();
     // As a tab does it that does not hear of the run.
     await page.evaluate(async () => {
       const registration = await navigator.serviceWorker.getRegistration();
@@ -143,14 +144,13 @@ test("a run under way when another tab moves is ended with its own build",
     await expect(page.getByText(MARK)).toBeVisible();
     await isOf(page, second, true);
     await letGo(page);
-    await expect(demo.getByRole("status")).toHaveText(languages.en.identical(sizes.recovery));
+    await expect(demo.status).toHaveText(identical("en", sizes.recovery));
     await isOf(other, first, false);
     expect(await savedBuilds(page)).toEqual(
       [courseOf(first).build, courseOf(second).build].sort());
     const beside = footOf(other, "en");
-    await expect(beside.said(/^The course has moved to its new version; this tab stays/))
-      .toBeVisible();
-    await beside.foot.getByRole("button", { name: "Load this tab anew" }).click();
+    await expect(beside.status("update.behind")).toBeVisible();
+    await beside.button("update.reload").click();
     await expect(other.getByText(MARK)).toBeVisible();
     await isOf(other, second, true);
     await expect.poll(() => savedBuilds(page)).toEqual([courseOf(second).build]);
@@ -163,8 +163,8 @@ test("a new version that can't be saved is said, and the saved one stays",
     server.deploy("/", second);
     server.spoil(/\/en\/primer\.html$/, missing);
     await page.reload();
-    await expect(foot.alert).toContainText("A new version of the course is there, but it can't be "
-      + "saved. The server answers HTTP 404 for the file en/primer.html.");
+    await expect(foot.alert).toHaveText(text("en", "save.update-failed",
+      { reason: text("en", "save.error.http", { status: 404, path: "en/primer.html" }) }));
     await expect(foot.take).toBeHidden();
     // A browser may try twice, as a page opens and as the page asks for it.
     await expect.poll(() => savedBuilds(page)).toEqual([courseOf(first).build]);
@@ -202,9 +202,7 @@ test("sw-off.js in place of sw.js: caches and worker go, pages and answers stay"
   async ({ page, server }) => {
     const first = built();
     const foot = await save(page, `${server.origin}/en/03-produce.html`, "en");
-    const radio = page.locator("section.quiz").first().getByRole("radio").nth(1);
-    await radio.check();
-    await page.locator("section.quiz").first().locator("button").click();
+    const radio = await answerQuiz(page, "en");
     await page.evaluate(async () => {
       await (await caches.open("kaen-log /other/ abc")).put("/x", new Response("of another copy"));
     });
@@ -221,7 +219,7 @@ test("sw-off.js in place of sw.js: caches and worker go, pages and answers stay"
     await expect(radio).toBeChecked();
     expect(await page.evaluate(() => navigator.serviceWorker.controller)).toBeNull();
     await foot.save.click();
-    await expect(foot.alert).toContainText("Whoever hosts this site has switched saving off.");
+    await expect(foot.alert).toContainText(text("en", "save.error.off"));
     expect(await registrations(page)).toEqual([]);
   });
 

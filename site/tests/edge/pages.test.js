@@ -10,6 +10,7 @@ import { after, before, test } from "node:test";
 import { chromium } from "@playwright/test";
 
 import { chromium as settings } from "../../playwright.config.js";
+import { demoOf, demoOn, identical } from "../support/fixture.js";
 import { POLICY } from "../support/policy.js";
 import { built, start } from "./edge.js";
 
@@ -106,9 +107,7 @@ test("pages come with the policy, and what is for everybody's pages without its 
     }
   });
 
-for (const [path, same] of /** @type {[string, RegExp][]} */ ([
-  ["/", /^ตรงกัน: /], ["/en/07-idem.html", /^Identical: /],
-])) {
+for (const [path, lang] of [["/", "th"], ["/en/07-idem.html", "en"]]) {
   test(`${path} runs its demo, and nothing is reported`, async () => {
     const page = await browser.newPage();
     /** @type {string[]} */
@@ -117,9 +116,9 @@ for (const [path, same] of /** @type {[string, RegExp][]} */ ([
     page.on("pageerror", (error) => seen.push(String(error)));
     page.on("requestfailed", (request) => seen.push(request.url()));
     await page.goto(edge.origin + path);
-    const main = page.getByRole("main");
-    await main.getByRole("button", { name: "Run", exact: true }).first().click();
-    await main.getByRole("status").filter({ hasText: same }).first().waitFor();
+    const { run, status } = demoOn(page, lang, "dedup");
+    await run.click();
+    await status.filter({ hasText: identical(lang) }).waitFor();
     assert.deepEqual(seen, []);
     await page.close();
   });
@@ -129,9 +128,9 @@ test("in a sandboxed frame of a page elsewhere the demo runs", async () => {
   const page = await browser.newPage();
   await page.goto(await elsewhere(`<iframe sandbox="allow-scripts" height="600"
     src="${edge.origin}/embed.html#demo=dedup&lang=en"></iframe>`));
-  const frame = page.frameLocator("iframe");
-  await frame.getByRole("button", { name: "Run", exact: true }).click();
-  await frame.getByRole("status").filter({ hasText: /^Identical: / }).first().waitFor();
+  const { run, status } = demoOf(page.frameLocator("iframe").locator("klog-demo"), "en");
+  await run.click();
+  await status.filter({ hasText: identical("en") }).waitFor();
   await page.close();
 });
 

@@ -15,7 +15,7 @@ import { edited, typed, under } from "./server.js";
  * What a reader can do with a page: run it, in a worker or in the page itself, or only read it.
  * @typedef {"worker" | "page" | "read"} Kind
  */
-/** @typedef {{ kind: Kind, words: string }} Seen what came of it, and what was said */
+/** @typedef {{ kind: Kind, words: string }} Seen what came of it, and the messages shown */
 
 /**
  * @typedef {object} Row
@@ -109,13 +109,12 @@ export const others = {
 const does = { worker: "runs in a worker", page: "runs in the page", read: "read-only" };
 
 /**
- * What a reader is told, without what makes addresses unique and what it always says.
- * @param {...string} said
+ * Joins the messages that a reader sees, without hashes and ports.
+ * @param {...string} messages
  */
-export function quoted(...said) {
-  const text = said.join(" ").replace(/(klog(?:-\w+)?|engine|worker)\.[0-9a-f]+\./g, "$1.")
+export function quoted(...messages) {
+  const text = messages.join(" ").replace(/(klog(?:-\w+)?|engine|worker)\.[0-9a-f]+\./g, "$1.")
     .replace(/http:\/\/127\.0\.0\.1:\d+/g, "https://files.example")
-    .replace(" So the engine ran in the page itself, where Stop can't end a run.", "")
     .replace(/\s+/g, " ");
   return text && `“${text}”`;
 }

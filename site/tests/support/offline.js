@@ -1,9 +1,10 @@
-// The course saved, as a reader sees it: the foot's buttons and what is said there.
+// The saved course as a reader sees it: the footer's buttons and status lines.
 
 import { expect } from "@playwright/test";
 
 import { built, courseOf, host } from "./deploy.js";
 import { test as base } from "./fixture.js";
+import { pattern, text } from "./messages.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Build, Host } from "./deploy.js" */
@@ -24,48 +25,39 @@ const fixtures = {
 
 export const test = base.extend(fixtures);
 
-const commas = (/** @type {number} */ n) => n.toLocaleString("en-US");
-
-/** @param {Lang} lang */
-const ofLang = (lang) => ({
-  th: {
-    save: /^เก็บบทเรียนไว้อ่าน offline \((\d+\.\d) MB\)$/, stop: "หยุดเก็บ",
-    remove: "ลบบทเรียนที่เก็บไว้", mend: "เก็บส่วนที่ขาดไป",
-    saved: (/** @type {number} */ files, /** @type {number} */ bytes) =>
-      new RegExp(`^เก็บบทเรียนไว้ครบแล้ว ${commas(files)} file · ${commas(bytes)} byte · `),
-    saving: /^กำลังเก็บ: \d+\.\d จาก \d+\.\d MB$/, removed: "ลบแล้ว · คำตอบของคุณยังอยู่",
-    newer: /^มีบทเรียนรุ่นใหม่เก็บไว้ข้างรุ่นนี้แล้ว/, take: "ใช้รุ่นใหม่",
-  },
-  en: {
-    save: /^Save the course for reading offline \((\d+\.\d) MB\)$/, stop: "Stop saving",
-    remove: "Remove the saved course", mend: "Save what is missing",
-    saved: (/** @type {number} */ files, /** @type {number} */ bytes) =>
-      new RegExp(`^The whole course is saved: ${commas(files)} files, ${commas(bytes)} bytes\\.`),
-    saving: /^Saving: \d+\.\d of \d+\.\d MB$/, removed: "Removed. Your answers are still here.",
-    newer: /^A new version of the course is saved beside this one/, take: "Use the new version",
-  },
-}[lang]);
+/** A wasm module that saving downloads and the chapters do not. Hold it to pause a save. */
+export const SAVED_ONLY = /\/http\.\w+\.wasm$/;
 
 /**
- * The foot of a page.
+ * The footer of a page.
  * @param {Page} page
  * @param {Lang} lang
  */
 export function footOf(page, lang) {
-  const words = ofLang(lang);
   const foot = page.getByRole("contentinfo");
-  const button = (/** @type {string | RegExp} */ name) => foot.getByRole("button", { name });
+  const button = (key) => foot.getByRole("button", { name: pattern(lang, key) });
   return {
-    words, foot, alert: foot.getByRole("alert"),
-    save: button(words.save), stop: button(words.stop), remove: button(words.remove),
-    mend: button(words.mend), take: button(words.take),
-    said: (/** @type {string | RegExp} */ text) =>
-      foot.getByRole("status").filter({ hasText: text }),
+    button, alert: foot.getByRole("alert"),
+    save: button("save.button.none"), stop: button("save.button.saving"),
+    remove: button("save.button.saved"), repair: button("save.button.part"),
+    take: button("update.use"),
+    /** The status line that shows a message. */
+    status: (key, values) =>
+      foot.getByRole("status").filter({ hasText: pattern(lang, key, values) }),
   };
 }
 
+/** Checks the second answer of the page's first quiz, and returns its radio button. */
+export async function answerQuiz(page, lang) {
+  const quiz = page.locator("section.quiz").first();
+  const radio = quiz.getByRole("radio").nth(1);
+  await radio.check();
+  await quiz.getByRole("button", { name: text(lang, "quiz.check") }).click();
+  return radio;
+}
+
 /**
- * Opens a page, saves the course there, and waits until that is said.
+ * Opens a page, saves the course there, and waits until it is saved.
  * @param {Page} page
  * @param {string} url
  * @param {Lang} lang
@@ -87,7 +79,9 @@ export async function save(page, url, lang, build = built()) {
 export async function isSaved(page, lang, build) {
   const foot = footOf(page, lang);
   const { files, bytes } = courseOf(build);
-  await expect(foot.said(foot.words.saved(files.length, bytes))).toBeVisible();
+  const size = { files: files.length, bytes };
+  await expect(foot.status("save.done", size).or(foot.status("save.done-evictable", size)))
+    .toBeVisible();
   await expect(foot.remove).toBeVisible();
 }
 
