@@ -107,8 +107,9 @@ class Router {
     const selector = "meta[name=description]";
     const description = fresh.querySelector(selector)?.getAttribute("content") ?? "";
     document.querySelector(selector)?.setAttribute("content", description);
-    const style = document.querySelector("style");
-    if (style && style.textContent !== this.pack.css) style.textContent = this.pack.css;
+    // Setting textContent would empty the element first, and the CSP has no hash for that.
+    const style = document.querySelector("style")?.firstChild;
+    if (style && style.nodeValue !== this.pack.css) style.nodeValue = this.pack.css;
     for (const each of fresh.querySelectorAll("noscript")) each.remove();
     document.body.replaceWith(document.adoptNode(fresh.body));
   }

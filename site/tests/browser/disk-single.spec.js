@@ -61,8 +61,8 @@ test("a reader turns from page to page, in both languages, and back", async ({ p
   for (const lang of /** @type {const} */ (["th", "en"])) {
     const own = pages.filter((each) => each.lang === lang);
     for (let left = own.length; left > 0; left--) {
-      const fragment = await page.evaluate(() => location.hash.slice(2) || "index.html");
-      const shown = sitePage(fragment);
+      const fragment = await page.evaluate(() => location.hash.split("#")[1]?.slice(1));
+      const shown = sitePage(fragment ?? "index.html");
       await expectPage(page, shown);
       expect(shown.lang).toBe(lang);
       seen.push(shown);
@@ -123,7 +123,8 @@ test("a share link opens in the single file @smoke", async ({ page, disk }) => {
   const shared = 'send "shared"\n';
   await playground.script.fill(shared);
   await playground.open("play.share");
-  const link = await playground.element.getByLabel(playground.t("play.link")).inputValue();
+  const link = await playground.element.getByRole("textbox", { name: playground.t("play.link") })
+    .inputValue();
   expect(link).toContain(`${url}#share=`);
   await playground.script.fill('send "mine"\n');
 
@@ -171,8 +172,8 @@ test("a link to a place goes there, again and again, and back leads to where the
     test.slow();
     await page.goto(disk.singleURL("#/en/03-produce.html"));
     await expectPage(page, sitePage("en/03-produce.html"));
-    const place = page.locator("#produce-acks");
-    const link = page.locator('a[href="#/en/03-produce.html#produce-acks"]:visible').first();
+    const place = page.locator("#acks-meaning");
+    const link = page.locator('a[href="#/en/03-produce.html#acks-meaning"]:visible').first();
     await link.press("Enter");
     await expect(place).toBeInViewport();
     await page.evaluate(() => scrollTo(0, 0));

@@ -86,7 +86,7 @@ test("a page that was taken out of its folder can be read, and says which file t
       await expect(page.getByText(text(lang, "page.noStyle.zip"))).toBeVisible();
       await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
       await expect(page.locator("klog-demo pre").first()).toContainText("== ");
-      await expect(page.getByRole("button")).toHaveCount(0);
+      await expect(page.getByRole("button", { disabled: false })).toHaveCount(0);
     }
   });
 

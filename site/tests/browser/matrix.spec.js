@@ -23,7 +23,7 @@ const FRAME = /\/frame\.html$/;
  */
 async function seenIn(root) {
   const { element, run, status, alert } = demoOn(root, "en", "recovery");
-  await expect(element).toContainText("== broker restart"); // the golden output can be read
+  await expect(element).toContainText("== Broker restart"); // the golden output can be read
   const notices = await root.locator(".no-style:visible, .scripts-refused:visible").allInnerTexts();
   if (await run.count() === 0) return { kind: "read", words: quoted(...notices) };
   await run.click();

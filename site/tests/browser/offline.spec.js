@@ -61,17 +61,17 @@ test("the playground runs and keeps the reader's script without a server",
   });
 
 test("the inspector reads a file without a server", async ({ page, server }) => {
-  const { name, hex } = JSON.parse(readFileSync(new URL("../fixtures/dumps.json", import.meta.url)))
+  const { hex } = JSON.parse(readFileSync(new URL("../fixtures/dumps.json", import.meta.url)))
     .find(({ story }) => story === "Kafka's own");
   await save(page, `${server.origin}/en/`, "en");
   await server.goDown();
   await page.goto(`${server.origin}/en/inspect.html`);
   const inspector = page.locator("klog-inspector");
-  const whole = Buffer.from(hex, "hex");
+  const [name, whole] = ["00000000000000000000.log", Buffer.from(hex, "hex")];
   for (const [buffer, key] of [[whole, "healthy"], [whole.subarray(0, -1), "damaged"]]) {
     await inspector.getByLabel(text("en", "inspect.choose"))
       .setInputFiles({ name, buffer, mimeType: "application/octet-stream" });
-    await expect(inspector).toContainText(pattern("en", `inspect.${key}`));
+    await expect(inspector.getByRole("status")).toHaveText(pattern("en", `inspect.${key}`));
   }
 });
 
