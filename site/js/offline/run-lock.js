@@ -39,7 +39,8 @@ export class RunLock {
       const released = new Promise((resolve) => {
         this.release = () => resolve(null);
       });
-      navigator.locks?.request(this.name, { mode: "shared" }, () => released);
+      // A sandboxed frame is denied locks, but it cannot have a saved course either.
+      navigator.locks?.request(this.name, { mode: "shared" }, () => released).catch(() => {});
     }
   }
 }

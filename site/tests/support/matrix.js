@@ -89,7 +89,7 @@ export const rows = [
   { name: "no `manifest-src`", kind: "worker", set: header(policyWith("manifest-src", null)) },
   { name: "`worker-src 'none'` as well", kind: "page",
     set: header(policyWith("worker-src", ["'none'"])) },
-  { name: "`trusted-types` without `kaen-log`", kind: "read",
+  { name: "`trusted-types` without `kaen-log`", kind: "page",
     set: header(policyWith("trusted-types", ["'none'"])) },
   { name: "a sandboxed frame (`allow-scripts`)", kind: "read", framed: true,
     set: (site) => site.spoil(EVERYTHING, bare) },
