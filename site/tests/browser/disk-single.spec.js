@@ -191,13 +191,13 @@ test("a link to a place goes there, again and again, and back leads to where the
     await expectPage(page, sitePage("en/03-produce.html"));
     const leftAt = await page.evaluate(() => Reflect.get(window, "leftAt"));
     expect(leftAt).toBeGreaterThan(1000);
-    // Positions are relative to offsetTop, which is rounded.
+    // Parts have fractional heights, so each restore can be off by a pixel.
     const drift = async () => Math.abs(await page.evaluate(() => scrollY) - leftAt);
-    await expect.poll(drift).toBeLessThan(2);
+    await expect.poll(drift).toBeLessThan(4);
     await expect(linkOn(page, "en", "page.otherLanguage")).toBeFocused();
     await page.reload();
     await expectPage(page, sitePage("en/03-produce.html"));
-    await expect.poll(drift).toBeLessThan(2);
+    await expect.poll(drift).toBeLessThan(4);
   });
 
 test("back leads to the same words where notes above them were open @smoke",
