@@ -99,7 +99,7 @@ var mayImport = map[string]struct {
 }
 
 var hackpadEdges = []string{"engine/vfs", "engine/crashfs", "scripts/klog",
-	"scripts/site/sizeref", "scripts/bench/", "wasm/lesson", "wasm/edge"}
+	"scripts/bench/", "wasm/lesson", "wasm/edge"}
 
 const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
 

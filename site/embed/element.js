@@ -49,7 +49,7 @@ const componentOf = (/** @type {object} */ host) => /** @type {Component} */ (co
  * @param {Kind} kind
  * @param {Record<string, Parser>} own
  */
-export function elementClass(kind, own) {
+function elementClass(kind, own) {
   const parsers = { ...COMMON, ...own };
   // Server-side rendering imports this module without a DOM.
   class KlogElement extends (globalThis.HTMLElement ?? Object) {

@@ -45,7 +45,6 @@ export function mount(insert, view) {
  */
 export function mountTask(insert, hooks, view) {
   const update = mount(insert, () => view(controller));
-  // Deferred, because the controller is still busy when it sets a task's outcome.
-  const controller = new Controller({ ...hooks, onChange: () => queueMicrotask(update) });
+  const controller = new Controller({ ...hooks, onChange: update });
   return { controller, update };
 }

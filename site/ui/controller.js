@@ -108,6 +108,7 @@ export class Controller {
     }
     if (!signal.aborted) this.abort = null;
     countActivity(-1);
+    this.hooks.onChange(); // isBusy has changed
   }
 
   /**

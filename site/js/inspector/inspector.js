@@ -26,7 +26,7 @@ class Inspector {
     this.t = t;
     this.root = host.attachShadow({ mode: "open" });
     this.engine = workerEngine("inspector", 0);
-    this.controller = new Controller({ t, onChange: () => queueMicrotask(() => this.render()) });
+    this.controller = new Controller({ t, onChange: () => this.render() });
     /** @type {File[]} */
     this.files = [];
     /** @type {Report | null} */
