@@ -2,7 +2,7 @@
 // for browsers. The page's engine (site/embed/engine.js) starts this worker, has it load the
 // program and calls its one function, "fetch".
 
-import { makeHostFor } from "../runtime/host.js";
+import { createHostFor } from "../runtime/host.js";
 import { loadModule } from "../runtime/loader.js";
 import { serve } from "../runtime/serve.js";
 import { MOST, answer, takesBody } from "./answer.js";
@@ -20,7 +20,7 @@ const HOST = "http://localhost";
  * @param {WebAssembly.Module} module
  * @returns {Runtime}
  */
-function makeRuntime(module) {
+function createGoRuntime(module) {
   globalThis.klogProgram = module;
   return {
     start: async () => __KLOG_EDGE__.build,
@@ -44,4 +44,4 @@ async function answered({ method, target, headers, body }) {
 }
 
 serve(/** @type {WorkerScope} */ (/** @type {unknown} */ (globalThis)),
-  (post) => makeHostFor(post, makeRuntime, loadModule));
+  (post) => createHostFor(post, createGoRuntime, loadModule));

@@ -10,7 +10,7 @@ declare module "virtual:host" {
    * The host with wasm_exec.js, whole in the text of this function: it refers to nothing outside
    * it, so that its text is a worker's script.
    */
-  export function hostOf(): typeof import("../runtime/host-inline.js");
+  export function hostModule(): typeof import("../runtime/host-inline.js");
 }
 
 declare module "*.css" {

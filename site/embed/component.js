@@ -1,15 +1,15 @@
 // The life cycle that all elements share: it loads their view and the engine, runs them through
 // the controller, renders them and dispatches their events.
 
-import { fromPlain, isKlogError, toPlain } from "../runtime/error.js";
+import { deserializeError, isKlogError, serializeError } from "../runtime/error.js";
 import { Controller } from "../ui/controller.js";
 import { Disclosure, button, statusLine, stopButton } from "../ui/controls.js";
 import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
-import { adoptStyles, availableHeight, keepKey, onShown, reclaimContent } from "./host-page.js";
-import { sessionAt, setup } from "./session.js";
+import { adoptStyles, availableHeight, isolateKey, onShown, reclaimContent } from "./host-page.js";
+import { getSession, setup } from "./session.js";
 
 /** @import { Engine } from "../runtime/engine.js" */
 /** @import { Call, Context, Outcome, View } from "../ui/types.js" */
@@ -72,7 +72,7 @@ export class Component {
     for (const type of ["keydown", "keypress", "keyup", "pointerdown", "touchstart"]) {
       this.root.addEventListener(type, (event) => {
         if (!this.root.contains(/** @type {Node} */ (event.target))) return; // the author's content
-        if (type.startsWith("key")) keepKey(event);
+        if (type.startsWith("key")) isolateKey(event);
         else event.stopPropagation();
       }, { passive: true });
     }
@@ -103,7 +103,7 @@ export class Component {
       this.invalidate();
       const old = this.session;
       Object.assign(this, { identity, lang, view: null, others: [], isReady: false });
-      this.session = sessionAt(host.base, host.workerUrl);
+      this.session = getSession(host.base, host.workerUrl);
       if (old !== this.session) old?.leave(this);
     }
     this.session?.users.add(this);
@@ -286,7 +286,7 @@ export class Component {
 
   /** @param {unknown} error */
   emitError(error) {
-    this.emit("klog-error", isKlogError(error) ? error : fromPlain(toPlain(error)));
+    this.emit("klog-error", isKlogError(error) ? error : deserializeError(serializeError(error)));
   }
 
   /** Warns of the download, where the course does not make it ahead of use. */

@@ -32,7 +32,7 @@ export function adoptStyles(root, texts) {
  * tree, so its shortcuts would fire too: Space on a button would turn a slide.
  * @param {Event} event
  */
-export function keepKey(event) {
+export function isolateKey(event) {
   const { key, target, ctrlKey, metaKey } = /** @type {KeyboardEvent} */ (event);
   if (key === "Tab" || key === "Escape" || ctrlKey || metaKey) return;
   if (/** @type {Element} */ (target).matches("input, textarea, select")

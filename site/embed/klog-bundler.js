@@ -1,6 +1,6 @@
 // "kaen-log" for bundlers, which move scripts away from their files but follow import().
 
-import { hostOf } from "virtual:host";
+import { hostModule } from "virtual:host";
 
 import { workerSource } from "../runtime/inline-engine.js";
 import { compilePacked } from "../runtime/unpack.js";
@@ -8,6 +8,6 @@ import { load } from "./load.js";
 
 /** @type {typeof import("./klog.mjs").loadKlog} */
 export const loadKlog = (options) => load(options, {
-  source: workerSource(hostOf),
+  source: workerSource(hostModule),
   getModule: async () => compilePacked((await import("./klog-packed.mjs")).packed, "kaen-log"),
 });

@@ -1,8 +1,8 @@
 // What the elements load on demand: their views, and the engine's client.
 
-import { hostOf } from "virtual:host";
+import { hostModule } from "virtual:host";
 
-import { makeEngine } from "../runtime/inline-engine.js";
+import { createEngine } from "../runtime/inline-engine.js";
 import { compilePacked } from "../runtime/unpack.js";
 import styles from "../ui/css/views.css";
 import { Demo } from "../ui/demo/demo.js";
@@ -18,9 +18,9 @@ export const views = {
   /** @type {(context: Context) => View} */
   playground: (context) => new Playground(context),
   /**
-   * @param {Omit<InlineOptions, "hostOf">} options
+   * @param {Omit<InlineOptions, "hostModule">} options
    * @param {(() => Promise<string>) | null} loadPacked null to fetch the wasm module
    */
-  createEngine: (options, loadPacked) => makeEngine({ hostOf, ...options, ...loadPacked && {
+  createEngine: (options, loadPacked) => createEngine({ hostModule, ...options, ...loadPacked && {
     getModule: async () => compilePacked(await loadPacked(), options.files.packed) } }),
 };

@@ -2,18 +2,18 @@
 
 import { makeGo } from "virtual:wasm-exec";
 
-import { viewOf } from "../runtime/bytes.js";
-import { callDemo, callExperiment, callInspect, callLine, callPlay } from "../runtime/calls.js";
+import { toBytes } from "../runtime/bytes.js";
+import { callDemo, callExperiment, callInspect, callCommand, callPlay } from "../runtime/calls.js";
 import { Engine } from "../runtime/engine.js";
 import { klogError } from "../runtime/error.js";
-import { readLoad } from "../runtime/arguments.js";
-import { makeHost } from "../runtime/host.js";
-import { throwIfOthers } from "../runtime/loader.js";
+import { parseLoadOptions } from "../runtime/arguments.js";
+import { createHost } from "../runtime/host.js";
+import { verifyChecksum } from "../runtime/loader.js";
 import { STALL_MS } from "../runtime/stall-timeout.js";
 import { fetchScript } from "../runtime/worker-script.js";
 
 /** @import { CallOptions, LoadOptions } from "./klog.mjs" */
-/** @import { Program } from "../runtime/internal.js" */
+/** @import { WasmSource } from "../runtime/internal.js" */
 
 /**
  * @param {LoadOptions} [options]
@@ -22,7 +22,7 @@ import { fetchScript } from "../runtime/worker-script.js";
  * @returns {ReturnType<typeof import("./klog.mjs").loadKlog>}
  */
 export async function load(options = {}, bundled = undefined) {
-  const given = readLoad(options);
+  const given = parseLoadOptions(options);
   const { worker, timeoutMs = 0, stallMs = STALL_MS, signal, onProgress } = given;
   const inWorker = worker !== false && typeof Worker === "function";
   const source = inWorker && worker === undefined ? bundled?.source : undefined;
@@ -30,9 +30,10 @@ export async function load(options = {}, bundled = undefined) {
     ? absolute(worker ?? __KLOG_ASSETS__.worker, "worker") : null;
   const getModule = given.wasm === undefined ? bundled?.getModule : undefined;
   const program = getModule ? { url: null, size: 0, module: null, fresh: false }
-    : await programOf(given);
+    : await resolveWasm(given);
   const engine = new Engine({
-    workerURL, fetchScript, makeHost: (post) => makeHost(post, makeGo), program, timeoutMs, stallMs,
+    workerURL, fetchScript, program, timeoutMs, stallMs,
+    createHost: (post) => createHost(post, makeGo),
     ...source && { source }, ...getModule && { getModule },
   });
   /** @type {CallOptions} */
@@ -51,7 +52,7 @@ export async function load(options = {}, bundled = undefined) {
     produceDemo: (flags, how) => callDemo(engine, "produce", flags, how),
     dedupDemo: (flags, how) => callDemo(engine, "dedup", flags, how),
     recoveryDemo: (flags, how) => callDemo(engine, "recovery", flags, how),
-    run: (line, how) => callLine(engine, line, how),
+    run: (line, how) => callCommand(engine, line, how),
     play: (script, options, how) => callPlay(engine, script, options, how),
     inspect: (bytes, flags, how) => callInspect(engine, bytes, flags, how),
     experiment: (name, options, how) => callExperiment(engine, name, options, how),
@@ -61,14 +62,14 @@ export async function load(options = {}, bundled = undefined) {
 
 /**
  * @param {LoadOptions} options
- * @returns {Promise<Program>}
+ * @returns {Promise<WasmSource>}
  */
-async function programOf({ wasm, wasmSize }) {
+async function resolveWasm({ wasm, wasmSize }) {
   const own = wasm === undefined ? __KLOG_ASSETS__ : null;
   const size = wasmSize ?? own?.wasmSize ?? 0;
   const sha256 = own?.wasmSha256;
   const program = { url: null, size, ...sha256 && { sha256 }, module: null, fresh: false };
-  const bytesGiven = viewOf(wasm);
+  const bytesGiven = toBytes(wasm);
   if (bytesGiven) return { ...program, module: await compile(bytesGiven) };
   if (isModule(wasm)) return { ...program, module: wasm };
   const url = absolute(wasm ?? __KLOG_ASSETS__.wasm, "wasm");
@@ -79,7 +80,7 @@ async function programOf({ wasm, wasmSize }) {
     throw klogError("cut-short", `${url} is cut short: ${bytes.length} of ${size} bytes`,
       { url, loaded: bytes.length, total: size });
   }
-  await throwIfOthers(new Uint8Array(bytes), program, url);
+  await verifyChecksum(new Uint8Array(bytes), program, url);
   return { ...program, module: await compile(bytes) };
 }
 
@@ -116,7 +117,7 @@ async function compile(bytes) {
   try {
     return await WebAssembly.compile(/** @type {BufferSource} */ (bytes));
   } catch (error) {
-    throw klogError("not-wasm", `the program does not compile: ${error}`);
+    throw klogError("not-wasm", `the wasm module does not compile: ${error}`);
   }
 }
 

@@ -1,11 +1,11 @@
 // Loads a classic script that provides one value, without a global variable.
 
-import { EVENT_MS, lackOf } from "../runtime/csp.js";
+import { VIOLATION_DELAY_MS, missingSource } from "../runtime/csp.js";
 import { klogError } from "../runtime/error.js";
 import { fetchFile } from "../runtime/fetch-file.js";
-import { rejectOn } from "../runtime/signals.js";
+import { rejectOnAbort } from "../runtime/signals.js";
 import { StallTimeout } from "../runtime/stall-timeout.js";
-import { REFUSED, scriptURL, trustIsRefused } from "../runtime/trusted-types.js";
+import { BLOCKED_POLICY_DETAIL, scriptURL, isPolicyBlocked } from "../runtime/trusted-types.js";
 
 /** @import { ErrorCode, ErrorDetail } from "./klog.mjs" */
 
@@ -32,11 +32,12 @@ export async function loadScript(url, { integrity, nonce, stallMs }) {
   const script = document.createElement("script");
   const listening = new AbortController();
   try {
-    return await Promise.race([rejectOn(stall.signal), new Promise((resolve, reject) => {
+    return await Promise.race([rejectOnAbort(stall.signal), new Promise((resolve, reject) => {
       const { signal } = listening;
       document.addEventListener("securitypolicyviolation", (event) => {
-        if (event.disposition !== "report" && /^script/.test(event.effectiveDirective)
-          && url.startsWith(event.blockedURI)) reject(error("policy", lackOf("script-src", url)));
+        const isBlocked = event.disposition !== "report" && url.startsWith(event.blockedURI)
+          && /^script/.test(event.effectiveDirective);
+        if (isBlocked) reject(error("policy", missingSource("script-src", url)));
       }, { signal });
       script.addEventListener(EVENT, (event) => resolve(Reflect.get(event, "detail")));
       // The browser gives no reason. A violation event may follow; otherwise a fetch finds out.
@@ -48,13 +49,13 @@ export async function loadScript(url, { integrity, nonce, stallMs }) {
           fetchFile(url, signal, "reload").then(({ length }) =>
             reject(error(length === 0 ? "empty" : isRefused ? "integrity" : "not-wasm")), reject);
         }
-      }, EVENT_MS);
+      }, VIOLATION_DELAY_MS);
       if (integrity) Object.assign(script, { integrity, crossOrigin: "anonymous" });
       Object.assign(script, { nonce, src: scriptURL(url, integrity) });
       document.head.append(script);
     })]);
   } catch (thrown) {
-    throw trustIsRefused() && !script.src ? error("policy", REFUSED) : thrown;
+    throw isPolicyBlocked() && !script.src ? error("policy", BLOCKED_POLICY_DETAIL) : thrown;
   } finally {
     listening.abort();
     script.remove();

@@ -30,7 +30,7 @@ const sessions = new Map();
  * @param {string} base absolute, with a final slash
  * @param {string | null} workerURL null if the worker's script is with the other files
  */
-export function sessionAt(base = setup.home, workerURL = null) {
+export function getSession(base = setup.home, workerURL = null) {
   const key = `${base} ${workerURL}`;
   const session = sessions.get(key) ?? new Session(base, workerURL);
   sessions.set(key, session);

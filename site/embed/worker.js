@@ -3,11 +3,11 @@
 
 import { makeGo } from "virtual:wasm-exec";
 
-import { makeHost } from "../runtime/host.js";
+import { createHost } from "../runtime/host.js";
 import { loadModule } from "../runtime/loader.js";
 import { serve } from "../runtime/serve.js";
 
 /** @import { WorkerScope } from "../runtime/internal.js" */
 
 serve(/** @type {WorkerScope} */ (/** @type {unknown} */ (globalThis)),
-  (post) => makeHost(post, makeGo, loadModule));
+  (post) => createHost(post, makeGo, loadModule));

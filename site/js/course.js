@@ -2,7 +2,7 @@
 
 import { start } from "../embed/element.js";
 import { views } from "../embed/klog-views.mjs";
-import { sessionAt, setup } from "../embed/session.js";
+import { getSession, setup } from "../embed/session.js";
 import { enableStepper } from "../ui/demo/stepper.js";
 import { translator } from "../ui/i18n.js";
 import { all } from "./dom.js";
@@ -60,7 +60,7 @@ export function startPage(single) {
     },
   });
 
-  const [t, session] = [translator(lang === "th" ? "th" : "en"), sessionAt()];
+  const [t, session] = [translator(lang === "th" ? "th" : "en"), getSession()];
   /** @type {Page} */
   const page = { name, root, t, session,
     progress: single?.progress ?? new Progress(root.pathname, data.build ?? ""),

@@ -1,10 +1,10 @@
 // A form that sends requests to the HTTP API, which runs in a worker of the page.
 
-import { describe } from "../runtime/error.js";
+import { formatError } from "../runtime/error.js";
 import { button, statusLine, stopButton } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
 import { find, mountTask } from "./dom.js";
-import { fetchOf, requestOf } from "./http-fetch.js";
+import { createFetch, toRequest } from "./http-fetch.js";
 import { workerEngine } from "./worker-engine.js";
 
 /** @import { Call } from "../ui/types.js" */
@@ -21,7 +21,7 @@ const TIMEOUT_MS = 30_000;
  */
 export function enableConsole(element, { t }) {
   const limit = Number(element.dataset.most);
-  const klogFetch = fetchOf(workerEngine("http", TIMEOUT_MS), limit);
+  const klogFetch = createFetch(workerEngine("http", TIMEOUT_MS), limit);
   Object.assign(globalThis, { klogFetch });
   const [form, example, method, target, accept, upload] = [".http-form", ".http-example select",
     ".http-method", ".http-target", ".http-accept", ".http-file"].map((selector) =>
@@ -41,10 +41,10 @@ export function enableConsole(element, { t }) {
     const body = isPost ? await file.slice(0, limit).arrayBuffer() : null;
     let request;
     try {
-      request = requestOf(target.value.trim(), { method: method.value, body,
+      request = toRequest(target.value.trim(), { method: method.value, body,
         headers: accept.value.trim() ? { accept: accept.value.trim() } : {} });
     } catch (error) {
-      return t("http.noRequest", { why: describe(error) });
+      return t("http.noRequest", { why: formatError(error) });
     }
     const start = performance.now();
     const response = await klogFetch(request, { signal: call.signal }, call);

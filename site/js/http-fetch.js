@@ -24,7 +24,7 @@ const ROOT = "https://localhost/";
  * @param {RequestInfo | URL} input
  * @param {RequestInit} [init]
  */
-export function requestOf(input, init) {
+export function toRequest(input, init) {
   return new Request(input instanceof Request ? input : new URL(input, ROOT), init);
 }
 
@@ -34,9 +34,9 @@ export function requestOf(input, init) {
  * @param {number} most bytes of a body that the API looks at
  * @returns {Fetch}
  */
-export function fetchOf(engine, most) {
+export function createFetch(engine, most) {
   return async (input, init, call = {}) => {
-    const request = requestOf(input, init);
+    const request = toRequest(input, init);
     const { method, signal } = request;
     const { pathname, search } = new URL(request.url);
     const hasBody = method !== "GET" && method !== "HEAD";

@@ -2,7 +2,7 @@
 
 import { setup } from "../embed/session.js";
 import { Engine } from "../runtime/engine.js";
-import { klogError, toPlain } from "../runtime/error.js";
+import { klogError, serializeError } from "../runtime/error.js";
 import { fetchScript } from "../runtime/worker-script.js";
 
 /**
@@ -11,12 +11,12 @@ import { fetchScript } from "../runtime/worker-script.js";
  */
 export function workerEngine(name, timeoutMs) {
   const data = (/** @type {string} */ key) => document.documentElement.dataset[name + key] ?? "";
-  const error = toPlain(klogError("worker-failed", "this module needs a worker"));
+  const error = serializeError(klogError("worker-failed", "this module needs a worker"));
   return new Engine({
     workerURL: new URL(data("Worker"), setup.home).href,
     program: { url: new URL(data("Wasm"), setup.home).href, size: Number(data("Size")),
       sha256: data("Sha256"), module: null, fresh: false },
-    makeHost: (post) => ({ receive: () => post({ type: "shut", error }), close() {} }),
+    createHost: (post) => ({ receive: () => post({ type: "shut", error }), close() {} }),
     fetchScript, timeoutMs, stallMs: setup.stallMs,
   });
 }

@@ -1,7 +1,7 @@
 // Validates option objects. Each is read once, up front, because a getter may throw or modify other
 // arguments.
 
-import { klogError, describe } from "./error.js";
+import { klogError, formatError } from "./error.js";
 
 /** @import { CallOptions, LoadOptions } from "../embed/klog.mjs" */
 
@@ -36,8 +36,8 @@ const LOAD_RULES = {
  * @param {unknown} call
  * @returns {CallOptions}
  */
-export function readCall(call) {
-  return readOptions(call, "call", "the call options", CALL_RULES);
+export function parseCallOptions(call) {
+  return parseOptions(call, "call", "the call options", CALL_RULES);
 }
 
 /**
@@ -47,8 +47,8 @@ export function readCall(call) {
  * @param {unknown} options
  * @returns {LoadOptions}
  */
-export function readLoad(options) {
-  return readOptions(options, "options", "the options of loadKlog", LOAD_RULES);
+export function parseLoadOptions(options) {
+  return parseOptions(options, "options", "the options of loadKlog", LOAD_RULES);
 }
 
 /**
@@ -57,7 +57,7 @@ export function readLoad(options) {
  * @param {string} label
  * @param {Record<string, Rule>} rules
  */
-function readOptions(input, argument, label, rules) {
+function parseOptions(input, argument, label, rules) {
   const entries = plainEntries(input, argument, label);
   for (const [name, value] of entries) {
     const rule = Object.hasOwn(rules, name) ? rules[name] : undefined;
@@ -114,7 +114,8 @@ export function callUserCode(label, field, callback) {
   try {
     return callback();
   } catch (cause) {
-    throw Object.assign(klogError("usage", `${label}: ${describe(cause)}`, {}, field), { cause });
+    const error = klogError("usage", `${label}: ${formatError(cause)}`, {}, field);
+    throw Object.assign(error, { cause });
   }
 }
 

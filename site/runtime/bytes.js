@@ -31,7 +31,7 @@ const typedArrayTag = getter(typedArrayPrototype, Symbol.toStringTag);
  * @param {unknown} data
  * @returns {Uint8Array | null}
  */
-export function viewOf(data) {
+export function toBytes(data) {
   try {
     if (typedArrayTag.call(data) !== undefined) {
       keys.call(data);
@@ -54,7 +54,7 @@ export function viewOf(data) {
  * @param {unknown} data
  */
 export function copyBytes(data) {
-  const view = viewOf(data);
+  const view = toBytes(data);
   if (view === null) {
     throw klogError("usage", "bytes must be a Uint8Array, another view, or an ArrayBuffer, with "
       + `its memory; found is ${typeName(data)}`, {}, "bytes");

@@ -1,8 +1,8 @@
 // Typed wrappers for the engine's functions: they validate arguments and parse results.
 
-import { copyBytes, viewOf } from "./bytes.js";
+import { copyBytes, toBytes } from "./bytes.js";
 import { klogError } from "./error.js";
-import { plainEntries, callUserCode, readCall } from "./arguments.js";
+import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 
 /** @import { CallOptions, CommandResult, DemoResult } from "../embed/klog.mjs" */
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
@@ -28,7 +28,7 @@ const LONE_SURROGATE = /\p{Surrogate}/u;
  */
 export async function callDemo(engine, name, options = {}, call = {}) {
   const values = validateOptions(options);
-  const callOptions = readCall(call);
+  const callOptions = parseCallOptions(call);
   const { json, bytes, elapsedMs } = await engine.call("demo", [name, values], callOptions);
   const shape = /** @type {RunShape} */ (parseJSON(json));
   return { ...shape, text: decode(bytes), bytes, elapsedMs };
@@ -41,9 +41,9 @@ export async function callDemo(engine, name, options = {}, call = {}) {
  * @param {CallOptions} [call]
  * @returns {Promise<CommandResult>}
  */
-export async function callLine(engine, line, call = {}) {
+export async function callCommand(engine, line, call = {}) {
   const args = validateLine(line);
-  const callOptions = readCall(call);
+  const callOptions = parseCallOptions(call);
   const result = await engine.call("run", [args], callOptions);
   const { json, bytes, exit = 0, stderr = "", elapsedMs } = result;
   const shape = /** @type {RunShape | null} */ (parseJSON(json));
@@ -62,7 +62,7 @@ export async function callLine(engine, line, call = {}) {
  */
 export async function callInspect(engine, data, options = {}, call = {}) {
   const values = validateOptions(options);
-  const callOptions = readCall(call);
+  const callOptions = parseCallOptions(call);
   callOptions.signal?.throwIfAborted();
   // Copy last: a getter in the other arguments may have modified the bytes.
   const args = [copyBytes(data), values];
@@ -84,7 +84,7 @@ export async function callInspect(engine, data, options = {}, call = {}) {
  */
 export async function callPlay(engine, script, options = {}, call = {}) {
   const values = validateOptions(options);
-  const callOptions = readCall(call);
+  const callOptions = parseCallOptions(call);
   const result = await engine.call("play", [scriptBytes(script), values], callOptions);
   const { json, bytes, stderr = "", elapsedMs } = result;
   return { .../** @type {PlayShape} */ (parseJSON(json)), bytes, stderr, elapsedMs };
@@ -115,7 +115,7 @@ function scriptBytes(script) {
     throw klogError("usage", "the script contains half of a surrogate pair", {}, "script");
   }
   const bytes = typeof script === "string"
-    ? new TextEncoder().encode(script.slice(0, maxLength)) : viewOf(script);
+    ? new TextEncoder().encode(script.slice(0, maxLength)) : toBytes(script);
   if (!bytes) throw klogError("usage", "the script must be a string or bytes", {}, "script");
   return new Uint8Array(bytes.subarray(0, maxLength));
 }
@@ -136,7 +136,8 @@ export async function callExperiment(engine, name, options = {}, call = {}) {
     throw klogError("usage", "the experiment's name must be a string", {}, "name");
   }
   const values = validateOptions(options);
-  const { json, elapsedMs } = await engine.call("experiment", [name, values], readCall(call));
+  const callOptions = parseCallOptions(call);
+  const { json, elapsedMs } = await engine.call("experiment", [name, values], callOptions);
   const shape = /** @type {Experiments[Name]["shape"]} */ (parseJSON(json));
   return { ...shape, elapsedMs };
 }
@@ -153,7 +154,7 @@ export async function callExperiment(engine, name, options = {}, call = {}) {
  */
 export async function callDraw(engine, name, options = {}, call = {}) {
   const values = validateOptions(options);
-  const { json } = await engine.call("draw", [name, values], readCall(call));
+  const { json } = await engine.call("draw", [name, values], parseCallOptions(call));
   return /** @type {DrawnShape} */ (parseJSON(json));
 }
 

@@ -7,7 +7,7 @@
 /** worker-src and its fallbacks, in order. */
 const WORKER_DIRECTIVES = ["worker-src", "child-src", "script-src", "default-src"];
 /** How long to wait for a violation event after a failure. */
-export const EVENT_MS = 200;
+export const VIOLATION_DELAY_MS = 200;
 
 /** @type {Set<string>} policies seen in violation events */
 const seenPolicies = new Set();
@@ -31,7 +31,7 @@ export function workerBlockReason(url) {
   const isBlob = protocol === "blob:";
   const from = isBlob ? "blob:" : pageOrigin;
   if (![...metaPolicies(), ...seenPolicies].every((policy) => allows(policy, url, from))) {
-    return lackOf("worker-src", url);
+    return missingSource("worker-src", url);
   }
   // Browsers reject cross-origin worker scripts, and treat file: as cross-origin.
   const isCrossOrigin = pageOrigin === "null" || origin !== pageOrigin || protocol === "file:";
@@ -44,15 +44,15 @@ export function workerBlockReason(url) {
  * @param {string} url
  * @returns {ErrorDetail}
  */
-export function lackOf(directive, url) {
+export function missingSource(directive, url) {
   const { origin, protocol } = new URL(url);
   const source = origin === globalThis.location?.origin ? "'self'" : origin;
   return { url, directive, missing: protocol === "blob:" ? protocol : source };
 }
 
 /**
- * Listens for a connect-src violation for a URL. `told` resolves to the missing source, or to null
- * if there was no violation.
+ * Listens for a connect-src violation for a URL. `violation()` resolves to the missing source, or
+ * to null if there was none.
  * @param {string} url
  */
 export function watchPolicy(url) {
@@ -66,15 +66,15 @@ export function watchPolicy(url) {
   globalThis.addEventListener?.("securitypolicyviolation", (event) => {
     const { disposition, effectiveDirective, blockedURI } = event;
     if (disposition !== "report" && effectiveDirective === "connect-src" && blockedURI === url) {
-      report(lackOf(effectiveDirective, url));
+      report(missingSource(effectiveDirective, url));
     }
   }, { signal: listeners.signal });
   return {
-    told() {
-      setTimeout(report, EVENT_MS, null);
+    violation() {
+      setTimeout(report, VIOLATION_DELAY_MS, null);
       return violation;
     },
-    end: () => listeners.abort(),
+    dispose: () => listeners.abort(),
   };
 }
 

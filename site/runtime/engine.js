@@ -1,26 +1,27 @@
 // The engine's promise-based client. It keeps one worker alive between calls and runs calls in
 // order. Stopping terminates the worker; the next call starts a new one.
 
-import { fromPlain, isKlogError, klogError, describe } from "./error.js";
+import { deserializeError, isKlogError, klogError, formatError } from "./error.js";
 import { startWorker } from "./worker-fallback.js";
 import { loadModule } from "./loader.js";
 import { MAX_DELAY_MS, STALL_MS } from "./stall-timeout.js";
 import { watchPolicy } from "./csp.js";
-import { joinSignals, rejectOn, whenAborted } from "./signals.js";
+import { joinSignals, rejectOnAbort, whenAborted } from "./signals.js";
 import { ProgressReporter } from "./progress.js";
 
-/** @import { FromHost, Link, Method, PlainError } from "./internal.js" */
-/** @import { Program, RawAnswer, ToHost } from "./internal.js" */
+/** @import { FromHost, Link, Method, SerializedError } from "./internal.js" */
+/** @import { WasmSource, RawAnswer, ToHost } from "./internal.js" */
 /** @import { CallOptions, Rung } from "../embed/klog.mjs" */
 /** @import { WorkerOptions } from "./worker-fallback.js" */
 
 /**
  * Where the engine may run. Without workerURL and source, it runs on the current thread.
- * @typedef {Pick<WorkerOptions, "workerURL" | "source" | "fetchScript" | "makeHost">} WorkerSources
+ * @typedef {Pick<WorkerOptions, "workerURL" | "source" | "fetchScript" | "createHost">}
+ *   WorkerSources
  */
 /**
  * @typedef {object} EngineSettings
- * @property {Program} program
+ * @property {WasmSource} program
  * @property {(signal: AbortSignal) => Promise<WebAssembly.Module>} [getModule] supplies the module
  *   where it cannot be fetched; not called again after it succeeds
  * @property {number} [steps] maximum file system operations per call on the current thread, where a
@@ -68,7 +69,7 @@ export class Engine {
 
   /**
    * Why the preferred strategies failed.
-   * @returns {PlainError[]}
+   * @returns {SerializedError[]}
    */
   get reasons() {
     return this.session?.link.reasons ?? [];
@@ -158,7 +159,7 @@ export class Engine {
       this.pending--;
       combined.release();
     });
-    return Promise.race([task, rejectOn(combined.signal)]);
+    return Promise.race([task, rejectOnAbort(combined.signal)]);
   }
 
   /**
@@ -199,7 +200,7 @@ export class Engine {
   async open(link, reporter, signal) {
     const { program, getModule, workerOptions: { stallMs } } = this;
     if (getModule) {
-      program.module ??= await Promise.race([getModule(signal), rejectOn(signal)]);
+      program.module ??= await Promise.race([getModule(signal), rejectOnAbort(signal)]);
     } else if (link.rung !== "url") {
       const loading = { signal, stallMs };
       program.module = await loadModule(program, reporter.hasProgress
@@ -214,7 +215,9 @@ export class Engine {
         return message.type === "open" || message.type === "shut";
       },
     });
-    if (message.type === "shut") throw await diagnose(fromPlain(message.error), `${program.url}`);
+    if (message.type === "shut") {
+      throw await diagnose(deserializeError(message.error), `${program.url}`);
+    }
     if (message.type !== "open") throw klogError("worker-failed", "unexpected reply to open");
     return message.version;
   }
@@ -239,7 +242,7 @@ export class Engine {
       throw error;
     });
     this.watchIdle(link);
-    if (message.type === "rejection") throw fromPlain(message.error);
+    if (message.type === "rejection") throw deserializeError(message.error);
     if (message.type !== "answer") throw klogError("worker-failed", "unexpected reply to a call");
     return { ...message.answer, elapsedMs: message.elapsedMs };
   }
@@ -260,11 +263,11 @@ async function diagnose(error, url) {
     await fetch(url, { method: "HEAD" });
     return error;
   } catch {
-    const violation = await policy.told();
+    const violation = await policy.violation();
     if (!violation) return error;
     return klogError("policy", `${error.message} (blocked by the page's CSP)`, violation);
   } finally {
-    policy.end();
+    policy.dispose();
   }
 }
 
@@ -324,7 +327,7 @@ function sendRequest(link, request, { signal, reporter, isReply, limitMs }) {
     link.post(request);
   } catch (error) {
     cleanup();
-    throw klogError("failed", `cannot send the request to the engine: ${describe(error)}`);
+    throw klogError("failed", `cannot send the request to the engine: ${formatError(error)}`);
   }
   return reply;
 }

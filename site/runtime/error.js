@@ -1,7 +1,7 @@
 // KlogError, the only error type of the API, and its serialization for postMessage.
 
 /** @import { ErrorCode, ErrorDetail, KlogError } from "../embed/klog.mjs" */
-/** @import { PlainError } from "./internal.js" */
+/** @import { SerializedError } from "./internal.js" */
 
 /** @type {KlogError["name"]} */
 const NAME = "KlogError";
@@ -36,7 +36,7 @@ export function isKlogError(value) {
  * Formats any thrown value. Never throws.
  * @param {unknown} thrown
  */
-export function describe(thrown) {
+export function formatError(thrown) {
   try {
     return thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   } catch {
@@ -49,20 +49,20 @@ export function describe(thrown) {
  * have no KlogError code.
  * @param {unknown} thrown
  * @param {ErrorCode} [code] default for other errors
- * @returns {PlainError}
+ * @returns {SerializedError}
  */
-export function toPlain(thrown, code = "failed") {
+export function serializeError(thrown, code = "failed") {
   if (isKlogError(thrown)) {
     const { message, field, detail = {} } = thrown;
     return { name: NAME, code: thrown.code, field, message, detail };
   }
-  return { name: NAME, code, field: undefined, message: describe(thrown), detail: {} };
+  return { name: NAME, code, field: undefined, message: formatError(thrown), detail: {} };
 }
 
 /**
- * The inverse of toPlain.
- * @param {PlainError} plain
+ * The inverse of serializeError.
+ * @param {SerializedError} plain
  */
-export function fromPlain(plain) {
+export function deserializeError(plain) {
   return klogError(plain.code, plain.message, plain.detail, plain.field);
 }

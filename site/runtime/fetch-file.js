@@ -27,11 +27,11 @@ export async function fetchFile(url, signal, cache = "default") {
   } catch (error) {
     stall.signal.throwIfAborted();
     if (isKlogError(error)) throw error;
-    const violation = await policy.told();
+    const violation = await policy.violation();
     throw klogError(violation ? "policy" : "network", `${url} cannot be fetched`,
       violation ?? { url });
   } finally {
-    policy.end();
+    policy.dispose();
     stall.dispose();
   }
 }

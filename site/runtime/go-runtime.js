@@ -28,7 +28,7 @@ import { createGoGlobal } from "./go-global.js";
  * @param {number} [steps] maximum file system operations per call; 0 for no limit
  * @returns {Runtime}
  */
-export function makeRuntime(module, makeGo, steps = 0) {
+export function createGoRuntime(module, makeGo, steps = 0) {
   /** @type {Instance | null} */
   let running = null;
 

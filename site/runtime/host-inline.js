@@ -3,14 +3,14 @@
 
 import { makeGo } from "virtual:wasm-exec";
 
-import { makeHost as makeHostWith } from "./host.js";
+import { createHost as createHostWith } from "./host.js";
 import { serve as serveHost } from "./serve.js";
 
 /** @import { WorkerScope } from "./internal.js" */
 /** @import { Post } from "./host.js" */
 
 /** @param {Post} post */
-export const makeHost = (post) => makeHostWith(post, makeGo);
+export const createHost = (post) => createHostWith(post, makeGo);
 
 /** @param {WorkerScope} scope */
-export const serve = (scope) => serveHost(scope, makeHost);
+export const serve = (scope) => serveHost(scope, createHost);

@@ -1,8 +1,8 @@
 // The host answers the client's messages by calling the wasm module. The same code runs in a worker
 // and on the main thread.
 
-import { klogError, toPlain } from "./error.js";
-import { makeRuntime } from "./go-runtime.js";
+import { klogError, serializeError } from "./error.js";
+import { createGoRuntime } from "./go-runtime.js";
 
 /** @import { FromHost, MakeGo, ToHost } from "./internal.js" */
 /** @import { loadModule } from "./loader.js" */
@@ -24,18 +24,18 @@ const WAKE_MS = 100;
  * @param {typeof loadModule} [load] loads the module if the client sends no compiled one
  * @returns {Host}
  */
-export function makeHost(post, makeGo, load) {
-  return makeHostFor(post, (module, steps) => makeRuntime(module, makeGo, steps), load);
+export function createHost(post, makeGo, load) {
+  return createHostFor(post, (module, steps) => createGoRuntime(module, makeGo, steps), load);
 }
 
 /**
  * Creates a host for any runtime.
  * @param {Post} post
  * @param {(module: WebAssembly.Module, steps: number) => Runtime} createRuntime
- * @param {typeof loadModule} [load] see makeHost
+ * @param {typeof loadModule} [load] see createHost
  * @returns {Host}
  */
-export function makeHostFor(post, createRuntime, load) {
+export function createHostFor(post, createRuntime, load) {
   /** @type {Runtime | null} */
   let runtime = null;
   const closing = new AbortController();
@@ -54,7 +54,7 @@ export function makeHostFor(post, createRuntime, load) {
       if (!program.module) shareModule(module);
       post({ type: "open", version });
     } catch (error) {
-      post({ type: "shut", error: toPlain(error, "ended") });
+      post({ type: "shut", error: serializeError(error, "ended") });
     }
   }
 
@@ -79,7 +79,7 @@ export function makeHostFor(post, createRuntime, load) {
       if (typeof answer.json !== "string") transfer.push(answer.json.buffer);
       post({ type: "answer", id, answer, elapsedMs }, transfer);
     } catch (error) {
-      post({ type: "rejection", id, error: toPlain(error) });
+      post({ type: "rejection", id, error: serializeError(error) });
     }
   }
 

@@ -5,7 +5,7 @@ import { Engine } from "./engine.js";
 import { STALL_MS } from "./stall-timeout.js";
 
 /** @import { Files } from "./internal.js" */
-/** @import { hostOf } from "virtual:host" */
+/** @import { hostModule } from "virtual:host" */
 
 /**
  * Maximum file system operations per run on the main thread, where a run cannot be interrupted. The
@@ -15,7 +15,7 @@ const MAX_MAIN_THREAD_STEPS = 20_000;
 
 /**
  * @typedef {object} InlineOptions
- * @property {typeof hostOf} hostOf a self-contained function that returns the host module
+ * @property {typeof hostModule} hostModule a self-contained function that returns the host module
  * @property {Pick<Files, "wasm" | "wasmSize" | "wasmSha256" | "packed">} files
  * @property {string} base absolute URL of the asset folder, with a trailing slash
  * @property {string | null} workerURL absolute URL of the worker script, tried first if it is
@@ -33,14 +33,14 @@ const MAX_MAIN_THREAD_STEPS = 20_000;
  * KlogError "budget", and `reasons` explains why there is no worker.
  * @param {InlineOptions} options
  */
-export function makeEngine({
-  hostOf, files, base, workerURL, getModule, timeoutMs = 0, stallMs = STALL_MS,
+export function createEngine({
+  hostModule, files, base, workerURL, getModule, timeoutMs = 0, stallMs = STALL_MS,
 }) {
   const url = new URL(files.wasm, base).href;
   return new Engine({
     workerURL: workerURL !== null && isSameOrigin(workerURL) ? workerURL : null,
-    source: workerSource(hostOf),
-    makeHost: hostOf().makeHost,
+    source: workerSource(hostModule),
+    createHost: hostModule().createHost,
     steps: MAX_MAIN_THREAD_STEPS,
     program: { url, size: files.wasmSize, sha256: files.wasmSha256, module: null, fresh: false },
     ...getModule && { getModule },
@@ -50,7 +50,7 @@ export function makeEngine({
 
 /**
  * Returns the source of a worker that serves the host.
- * @param {typeof hostOf} host
+ * @param {typeof hostModule} host
  */
 export const workerSource = (host) => `"use strict";(${host})().serve(self)`;
 

@@ -3,7 +3,7 @@
 import type { ErrorCode, ErrorDetail, Progress, Rung } from "../embed/klog.mjs";
 
 /** An error serialized for postMessage. */
-export interface PlainError {
+export interface SerializedError {
   name: string;
   code: ErrorCode;
   field: string | undefined;
@@ -32,7 +32,7 @@ export interface Files {
 }
 
 /** The wasm module: its URL, or the compiled module. */
-export interface Program {
+export interface WasmSource {
   url: string | null;
   size: number;
   /** hex-encoded checksum; if absent, the download is not verified */
@@ -42,8 +42,9 @@ export interface Program {
   fresh: boolean;
 }
 
+// A page may host an older copy of the worker script, so the messages keep their released names.
 export type ToHost =
-  | { type: "open"; program: Program; stallMs: number; steps: number }
+  | { type: "open"; program: WasmSource; stallMs: number; steps: number }
   | { type: "call"; id: number; method: Method; args: unknown[] };
 
 export type FromHost =
@@ -51,9 +52,9 @@ export type FromHost =
   | ({ type: "progress" } & Progress)
   | { type: "program"; module: WebAssembly.Module }
   | { type: "open"; version: string }
-  | { type: "shut"; error: PlainError }
+  | { type: "shut"; error: SerializedError }
   | { type: "answer"; id: number; answer: RawAnswer; elapsedMs: number }
-  | { type: "rejection"; id: number; error: PlainError };
+  | { type: "rejection"; id: number; error: SerializedError };
 
 /** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "files" | "inspect" | "draw" | "experiment";
@@ -87,7 +88,7 @@ export interface Exports {
 export interface Link {
   rung: Rung;
   /** why the preferred strategies failed */
-  reasons: PlainError[];
+  reasons: SerializedError[];
   post(message: ToHost): void;
   /** replaces the previous listener */
   listen(listener: LinkListener): void;

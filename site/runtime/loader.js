@@ -1,14 +1,14 @@
 // Downloads and compiles the wasm module, and classifies failures: static hosts send wrong content
 // types, HTML pages for missing files, and truncated bodies.
 
-import { throwIfForbidden } from "./wasm-support.js";
+import { checkWasmSupport } from "./wasm-support.js";
 import { klogError } from "./error.js";
 import { HTML } from "./fetch-file.js";
 import { StallTimeout, STALL_MS } from "./stall-timeout.js";
 import { watchPolicy } from "./csp.js";
-import { receive } from "./read-body.js";
+import { readBody } from "./read-body.js";
 
-/** @import { Program } from "./internal.js" */
+/** @import { WasmSource } from "./internal.js" */
 /** @import { ErrorDetail, Progress } from "../embed/klog.mjs" */
 
 const MAGIC = [0x00, 0x61, 0x73, 0x6d];
@@ -26,14 +26,14 @@ const HEAD_BYTES = 64;
  * Returns the compiled module, downloading it at most once.
  *
  * Errors: a KlogError whose code classifies the failure; the signal's reason.
- * @param {Program} program
+ * @param {WasmSource} program
  * @param {LoaderOptions} [options]
  * @returns {Promise<WebAssembly.Module>}
  */
 export async function loadModule(program, { onProgress, signal, stallMs = STALL_MS } = {}) {
   if (program.module) return program.module;
   const url = String(program.url);
-  await throwIfForbidden(url);
+  await checkWasmSupport(url);
   // With Subresource Integrity, the browser delivers no data until the download is complete.
   const limitMs = needsSRI(program) ? 10 * stallMs : stallMs;
   const stall = new StallTimeout({ url, total: program.size }, limitMs, signal);
@@ -48,7 +48,7 @@ export async function loadModule(program, { onProgress, signal, stallMs = STALL_
 }
 
 /**
- * @param {Program} program
+ * @param {WasmSource} program
  * @param {string} url
  * @param {StallTimeout} stall
  * @param {(progress: Progress) => void} [onProgress]
@@ -57,7 +57,7 @@ async function load(program, url, stall, onProgress) {
   const response = await request(program, url, stall.signal);
   if (!response.body) throw klogError("empty", `${url} is empty`, { url, loaded: 0 });
   let fileType = "";
-  const { bytes, error } = await receive(response.body, {
+  const { bytes, error } = await readBody(response.body, {
     expected: program.size, stall, onProgress, headBytes: HEAD_BYTES,
     onHead(head) {
       fileType = sniffType(head, url);
@@ -80,7 +80,7 @@ async function load(program, url, stall, onProgress) {
 }
 
 /**
- * @param {Program} program
+ * @param {WasmSource} program
  * @param {string} url
  * @param {AbortSignal} signal
  */
@@ -94,13 +94,13 @@ async function request(program, url, signal) {
     response = await fetch(url, { signal, cache: program.fresh ? "reload" : "default", integrity });
   } catch (error) {
     signal.throwIfAborted(); // no need to wait for a violation event
-    const violation = await policy.told();
+    const violation = await policy.violation();
     const message = `${url} cannot be fetched: ${messageOf(error)}`;
     if (violation) throw klogError("policy", `${message} (blocked by the page's CSP)`, violation);
     if (integrity) await diagnoseSRIFailure(url, signal);
     throw klogError("network", message, isOpaque(url) ? { url, opaque: true } : { url });
   } finally {
-    policy.end();
+    policy.dispose();
   }
   throwIfNotOK(response, url);
   return response;
@@ -133,7 +133,7 @@ function throwIfNotOK({ ok, status, body }, url) {
 /**
  * Reports whether the browser must verify the checksum: crypto.subtle exists only in secure
  * contexts (https or localhost).
- * @param {Program} program
+ * @param {WasmSource} program
  */
 function needsSRI({ sha256 }) {
   return !!sha256 && !globalThis.crypto?.subtle;
@@ -142,10 +142,10 @@ function needsSRI({ sha256 }) {
 /**
  * Throws KlogError "integrity" if the bytes do not match the module's checksum.
  * @param {Uint8Array<ArrayBuffer>} bytes
- * @param {Program} program
+ * @param {WasmSource} program
  * @param {string} url
  */
-export async function throwIfOthers(bytes, { sha256 }, url) {
+export async function verifyChecksum(bytes, { sha256 }, url) {
   if (!sha256 || !globalThis.crypto?.subtle) return;
   const digest = await crypto.subtle.digest("SHA-256", bytes);
   if (base64(new Uint8Array(digest)) !== base64(fromHex(sha256))) throw checksumError(url);
@@ -183,13 +183,13 @@ function isOpaque(url) {
  * Compiles the module while verifying its checksum. Streaming would be slower: browsers compile
  * functions lazily, and a second reader of the body costs more than it saves.
  * @param {Uint8Array<ArrayBuffer>} bytes
- * @param {Program} program
+ * @param {WasmSource} program
  * @param {string} url
  */
 async function compile(bytes, program, url) {
   const compiling = WebAssembly.compile(bytes);
   compiling.catch(() => {}); // a checksum mismatch takes precedence
-  await throwIfOthers(bytes, program, url);
+  await verifyChecksum(bytes, program, url);
   try {
     return await compiling;
   } catch (error) {

@@ -55,7 +55,7 @@ class ByteBuffer {
  * @param {((progress: Progress) => void) | undefined} options.onProgress
  * @returns {Promise<ReadResult>}
  */
-export async function receive(body, { expected, stall, headBytes, onHead, onProgress }) {
+export async function readBody(body, { expected, stall, headBytes, onHead, onProgress }) {
   const reader = body.getReader();
   const bytes = new ByteBuffer(expected);
   /** @type {unknown} */

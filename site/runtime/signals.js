@@ -58,7 +58,7 @@ export function joinSignals(first, second) {
  * @param {AbortSignal} signal
  * @returns {Promise<never>}
  */
-export function rejectOn(signal) {
+export function rejectOnAbort(signal) {
   return new Promise((_resolve, reject) => {
     if (signal.aborted) reject(signal.reason);
     else whenAborted(signal, () => reject(signal.reason));

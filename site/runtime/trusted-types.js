@@ -15,15 +15,15 @@ const POLICY_KEY = Symbol.for(NAME);
 const PROTOCOLS = ["http:", "https:", "file:", "blob:"];
 
 /** The error detail for a CSP that does not allow our policy. */
-export const REFUSED = { directive: "trusted-types", missing: NAME };
+export const BLOCKED_POLICY_DETAIL = { directive: "trusted-types", missing: NAME };
 
 /** Whether creating our policy has failed. */
-let isRefused = false;
+let isBlocked = false;
 
 /**
  * Returns a URL for `new Worker`, script.src or serviceWorker.register. It is the plain string if
- * Trusted Types are unsupported or the CSP disallows our policy (see trustIsRefused); the sink then
- * decides whether to accept it.
+ * Trusted Types are unsupported or the CSP disallows our policy (see isPolicyBlocked); the sink
+ * then decides whether to accept it.
  *
  * Errors: with Trusted Types, a TypeError for a cross-origin URL without an integrity hash.
  * @param {string} url absolute
@@ -36,15 +36,15 @@ export function scriptURL(url, integrity = "") {
 }
 
 /** Reports whether the page's trusted-types directive has rejected our policy. */
-export function trustIsRefused() {
-  return isRefused;
+export function isPolicyBlocked() {
+  return isBlocked;
 }
 
 /** @returns {Policy | null} */
 function getPolicy() {
   /** @type {(Factory & { [POLICY_KEY]?: Policy }) | undefined} */
   const factory = Reflect.get(globalThis, "trustedTypes");
-  if (!factory || isRefused) return null;
+  if (!factory || isBlocked) return null;
   const cached = factory[POLICY_KEY];
   if (cached) return cached;
   try {
@@ -52,7 +52,7 @@ function getPolicy() {
     Object.defineProperty(factory, POLICY_KEY, { value: policy });
     return policy;
   } catch {
-    isRefused = true; // the CSP disallows the name, or other code has taken it
+    isBlocked = true; // the CSP disallows the name, or other code has taken it
     return null;
   }
 }

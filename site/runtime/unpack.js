@@ -1,7 +1,7 @@
 // Decodes data embedded in a script as base64 gzip. A file: page can load scripts but cannot fetch.
 
-import { throwIfForbidden } from "./wasm-support.js";
-import { klogError, describe } from "./error.js";
+import { checkWasmSupport } from "./wasm-support.js";
+import { klogError, formatError } from "./error.js";
 
 /** The browser API that decompression needs. */
 const REQUIRED_API = "DecompressionStream";
@@ -33,13 +33,13 @@ export async function unpack(text) {
  * @param {string} url of the script that embeds it
  */
 export async function compilePacked(text, url) {
-  await throwIfForbidden(url);
+  await checkWasmSupport(url);
   if (!canUnpack()) {
     throw klogError("no-wasm", `${REQUIRED_API} is unsupported`, { url, missing: REQUIRED_API });
   }
   try {
     return await WebAssembly.compile(await unpack(text));
   } catch (error) {
-    throw klogError("not-wasm", `corrupt wasm module in ${url}: ${describe(error)}`, { url });
+    throw klogError("not-wasm", `corrupt wasm module in ${url}: ${formatError(error)}`, { url });
   }
 }

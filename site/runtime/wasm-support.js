@@ -9,7 +9,7 @@ const EMPTY_MODULE = new Uint8Array([0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
  * Throws KlogError "no-wasm" if WebAssembly is unsupported, or "policy" if the CSP blocks it.
  * @param {string} url of the wasm module, for the error detail
  */
-export async function throwIfForbidden(url) {
+export async function checkWasmSupport(url) {
   if (typeof WebAssembly !== "object") {
     throw klogError("no-wasm", "this browser has no WebAssembly");
   }

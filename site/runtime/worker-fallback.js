@@ -2,13 +2,13 @@
 // blob, the current thread. Each worker must send an "up" message, because some browsers report a
 // blocked worker late or never.
 
-import { klogError, toPlain, describe } from "./error.js";
+import { klogError, serializeError, formatError } from "./error.js";
 import { watchLivenessLock } from "./worker-liveness.js";
-import { EVENT_MS, workerBlockReason, lackOf, rememberPolicy } from "./csp.js";
-import { REFUSED, scriptURL, trustIsRefused } from "./trusted-types.js";
+import { VIOLATION_DELAY_MS, workerBlockReason, missingSource, rememberPolicy } from "./csp.js";
+import { BLOCKED_POLICY_DETAIL, scriptURL, isPolicyBlocked } from "./trusted-types.js";
 
 /** @import { Host, Post } from "./host.js" */
-/** @import { FromHost, Link, LinkListener, PlainError, ToHost } from "./internal.js" */
+/** @import { FromHost, Link, LinkListener, SerializedError, ToHost } from "./internal.js" */
 /** @import { ErrorDetail, Rung } from "../embed/klog.mjs" */
 /** @import { Script } from "./worker-script.js" */
 
@@ -23,9 +23,9 @@ const STARTUP_TIMEOUT_MS = 20_000;
  * @property {string} [source] the worker's source for a blob, if it is bundled
  * @property {(url: string, stallMs: number, signal?: AbortSignal) => Promise<Script>} [fetchScript]
  *   fetches the source from workerURL otherwise
- * @property {(post: Post) => Host} makeHost creates a host on the current thread
- * @property {Map<Rung, PlainError | null>} skip strategies to skip, each with its reason (null if
- *   an equivalent one works); startWorker adds to it
+ * @property {(post: Post) => Host} createHost creates a host on the current thread
+ * @property {Map<Rung, SerializedError | null>} skip strategies to skip, each with its reason
+ *   (null if an equivalent one works); startWorker adds to it
  * @property {number} stallMs loading fails after this long without data; 0 for no limit
  */
 
@@ -42,7 +42,7 @@ const STARTUP_TIMEOUT_MS = 20_000;
  * @returns {Promise<Link>}
  */
 export async function startWorker(options, signal) {
-  /** @type {PlainError[]} */
+  /** @type {SerializedError[]} */
   const reasons = [];
   for (const [strategy, open] of workerStrategies(options, reasons, signal)) {
     const skipReason = options.skip.get(strategy);
@@ -52,20 +52,20 @@ export async function startWorker(options, signal) {
       return await open();
     } catch (error) {
       signal?.throwIfAborted();
-      const reason = toPlain(error, "worker-failed");
+      const reason = serializeError(error, "worker-failed");
       if (reason.code === "stalled") throw error;
       if (reason.code === "worker-forbidden") options.skip.set(strategy, reason);
       reasons.push(reason);
       if (reason.detail.part === "worker") break; // the blob would need the same script
     }
   }
-  return mainThreadLink(options.makeHost, reasons);
+  return mainThreadLink(options.createHost, reasons);
 }
 
 /**
  * Yields the strategies that use a worker.
  * @param {WorkerOptions} options
- * @param {PlainError[]} reasons
+ * @param {SerializedError[]} reasons
  * @param {AbortSignal} [signal]
  */
 function* workerStrategies({ workerURL, source, fetchScript, skip, stallMs }, reasons, signal) {
@@ -114,7 +114,7 @@ function throwIfBlocked(url) {
  * @param {"url" | "blob"} strategy
  * @param {string} url
  * @param {GetScript | null} getScript null if the script needs no diagnosis
- * @param {PlainError[]} reasons
+ * @param {SerializedError[]} reasons
  * @param {AbortSignal} [signal]
  * @returns {Promise<Link>}
  */
@@ -171,12 +171,12 @@ async function newWorker(url) {
   try {
     return new Worker(scriptURL(url), { name: "kaen-log" });
   } catch (error) {
-    if (trustIsRefused()) {
-      throw klogError("worker-forbidden",
-        `the page's CSP blocks the worker: ${describe(error)}`, { url, ...REFUSED });
+    if (isPolicyBlocked()) {
+      throw klogError("worker-forbidden", `the page's CSP blocks the worker: ${formatError(error)}`,
+        { url, ...BLOCKED_POLICY_DETAIL });
     }
     throw await Promise.race([violation,
-      new Promise((resolve) => setTimeout(resolve, EVENT_MS, error))]);
+      new Promise((resolve) => setTimeout(resolve, VIOLATION_DELAY_MS, error))]);
   } finally {
     listeners.abort();
   }
@@ -195,14 +195,14 @@ function onViolation(url, callback, signal) {
     if (!/^(worker|child|script|default)-src/.test(event.effectiveDirective)) return;
     rememberPolicy(event.originalPolicy);
     const message = `the page's CSP blocks the worker: ${event.effectiveDirective}`;
-    callback(klogError("worker-forbidden", message, lackOf("worker-src", url)));
+    callback(klogError("worker-forbidden", message, missingSource("worker-src", url)));
   }, { signal });
 }
 
 /**
  * @param {Worker} worker
  * @param {"url" | "blob"} strategy
- * @param {PlainError[]} reasons
+ * @param {SerializedError[]} reasons
  * @param {string} [lockName] the lock that the worker holds while it lives
  * @returns {Link}
  */
@@ -260,14 +260,14 @@ function transferList(message) {
 
 /**
  * Creates a link to a host on the current thread.
- * @param {WorkerOptions["makeHost"]} makeHost
- * @param {PlainError[]} reasons
+ * @param {WorkerOptions["createHost"]} createHost
+ * @param {SerializedError[]} reasons
  * @returns {Link}
  */
-function mainThreadLink(makeHost, reasons) {
+function mainThreadLink(createHost, reasons) {
   /** @type {LinkListener | null} */
   let listener = null;
-  const host = makeHost((message) => listener?.message(message));
+  const host = createHost((message) => listener?.message(message));
   return {
     rung: "main",
     reasons,

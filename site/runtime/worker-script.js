@@ -1,6 +1,6 @@
 // Fetches the worker's source, to build a blob or to diagnose why the worker did not start.
 
-import { isKlogError, klogError, toPlain } from "./error.js";
+import { formatError, isKlogError, klogError } from "./error.js";
 import { StallTimeout } from "./stall-timeout.js";
 
 /** @import { ErrorDetail } from "../embed/klog.mjs" */
@@ -39,7 +39,7 @@ export async function fetchScript(url, stallMs, signal) {
   } catch (error) {
     stall.signal.throwIfAborted();
     if (isKlogError(error)) throw error;
-    throw klogError("network", `${url} cannot be fetched: ${toPlain(error).message}`, detail);
+    throw klogError("network", `${url} cannot be fetched: ${formatError(error)}`, detail);
   } finally {
     stall.dispose();
   }

@@ -3,8 +3,8 @@
 
 /**
  * Why two similar-looking lines differ.
- * @typedef {"ends-early" | "goes-on" | "newline-missing" | "newline-extra" | "carriage-return"
- *   | "tab" | "trailing-spaces" | "same-letters" | "invisible" | "not-utf8"} Cause
+ * @typedef {"ends-early" | "extra-output" | "newline-missing" | "newline-extra" | "carriage-return"
+ *   | "tab" | "trailing-spaces" | "normalization" | "invisible" | "not-utf8"} Cause
  */
 
 /**
@@ -57,7 +57,7 @@ export function compare(want, got) {
  * Replaces carriage returns, tabs, trailing spaces and unprintable characters with visible symbols.
  * @param {string} line without its line feed
  */
-export function draw(line) {
+export function showInvisibles(line) {
   return line
     .replace(/ +(?=\r?$)/, (spaces) => "␠".repeat(spaces.length))
     .replace(/\t/g, "␉")
@@ -98,7 +98,7 @@ function firstDifference(want, got) {
  */
 function prefixCauses(want, got, pos) {
   if (pos === got.length) return [isLastNewline(want, pos) ? "newline-missing" : "ends-early"];
-  if (pos === want.length) return [isLastNewline(got, pos) ? "newline-extra" : "goes-on"];
+  if (pos === want.length) return [isLastNewline(got, pos) ? "newline-extra" : "extra-output"];
   return [];
 }
 
@@ -130,7 +130,7 @@ function subtleCauses(want, got, pos, wantLine, gotLine) {
   const [a, b] = [decode(wantLine), decode(gotLine)];
   if (a === b) return causes;
   if (a.replace(/[ \t]+$/, "") === b.replace(/[ \t]+$/, "")) causes.push("trailing-spaces");
-  else if (a.normalize("NFKC") === b.normalize("NFKC")) causes.push("same-letters");
+  else if (a.normalize("NFKC") === b.normalize("NFKC")) causes.push("normalization");
   else if (a.replace(INVISIBLE, "") === b.replace(INVISIBLE, "")) causes.push("invisible");
   return causes;
 }

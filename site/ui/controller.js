@@ -2,7 +2,7 @@
 // keeps the status and the error to show.
 
 import { isKlogError, klogError } from "../runtime/error.js";
-import { rejectOn } from "../runtime/signals.js";
+import { rejectOnAbort } from "../runtime/signals.js";
 import { errorText } from "./error-text.js";
 
 /** @import { Progress } from "../embed/klog.mjs" */
@@ -97,7 +97,7 @@ export class Controller {
       this.next = null;
       this.set("loading", t("run.loading"));
       try {
-        const outcome = await Promise.race([task(this.call(signal)), rejectOn(signal)]);
+        const outcome = await Promise.race([task(this.call(signal)), rejectOnAbort(signal)]);
         signal.throwIfAborted();
         this.set(outcome.state, outcome.words, outcome.state === "idle" ? "" : notice?.());
         resolve(outcome);

@@ -1,6 +1,6 @@
 // Shows where an output differs from the expected one.
 
-import { draw } from "./compare.js";
+import { showInvisibles } from "./compare.js";
 import { h } from "./dom.js";
 
 /** @import { Difference } from "./compare.js" */
@@ -30,8 +30,8 @@ export function differenceView(t, { want, got, column }) {
     while (start > 0 && /\p{M}/u.test(points[start] ?? "")) start--;
     while (/\p{M}/u.test(points[end] ?? "")) end++;
     return [points.slice(0, start).join(""),
-      h("mark", null, draw(points.slice(start, end).join("")) || "⏎"),
-      draw(points.slice(end).join(""))];
+      h("mark", null, showInvisibles(points.slice(start, end).join("")) || "⏎"),
+      showInvisibles(points.slice(end).join(""))];
   };
   return h("dl", { class: "difference" }, [["diff.expected", want], ["diff.actual", got]].map(
     ([label, line]) => [h("dt", null, t(label ?? "")), h("dd", { translate: "no" },

@@ -1,15 +1,15 @@
 // Explains the engine's errors to the reader.
 
-import { toPlain } from "../runtime/error.js";
+import { serializeError } from "../runtime/error.js";
 
-/** @import { PlainError } from "../runtime/internal.js" */
+/** @import { SerializedError } from "../runtime/internal.js" */
 /** @import { Translate } from "./types.js" */
 
 /**
  * Returns the most specific message key for an error.
- * @param {PlainError} error
+ * @param {SerializedError} error
  */
-function keyOf({ code, detail: { status, missing, opaque, type, url = "" } }) {
+function messageKey({ code, detail: { status, missing, opaque, type, url = "" } }) {
   const isFile = url.startsWith("file:");
   if (code === "network" && isFile) return "disk";
   if (code === "network" && opaque) return "sandbox";
@@ -25,28 +25,28 @@ function keyOf({ code, detail: { status, missing, opaque, type, url = "" } }) {
  * @param {Translate} t
  * @param {unknown} thrown
  */
-export const errorText = (t, thrown) => plainText(t, toPlain(thrown));
+export const errorText = (t, thrown) => formatMessage(t, serializeError(thrown));
 
 /**
  * @param {Translate} t
- * @param {PlainError} error
+ * @param {SerializedError} error
  */
-function plainText(t, error) {
+function formatMessage(t, error) {
   const { url = "", limitMs = 0 } = error.detail;
   const values = { ...error.detail, message: error.message, seconds: limitMs / 1000,
     file: url.replace(/[?#].*$/, "").replace(/^.*\//, "") };
-  return t(`error.${keyOf(error)}`, values) || t("error.failed", values);
+  return t(`error.${messageKey(error)}`, values) || t("error.failed", values);
 }
 
 /**
  * Explains why the engine runs on the main thread; "" if it has a worker.
  * @param {Translate} t
- * @param {{ rung: string | null, reasons: PlainError[] } | null} engine
+ * @param {{ rung: string | null, reasons: SerializedError[] } | null} engine
  */
 export function mainThreadNotice(t, engine) {
   if (engine?.rung !== "main") return "";
   // A forbidden blob is not the cause if the worker's own file failed first.
   const reason = engine.reasons.find(({ code }) => code !== "worker-forbidden")
     ?? engine.reasons[0];
-  return reason ? t("error.main-thread", { reason: plainText(t, reason) }) : "";
+  return reason ? t("error.main-thread", { reason: formatMessage(t, reason) }) : "";
 }

@@ -3,8 +3,8 @@
 
 import { makeGo } from "virtual:wasm-exec";
 
-import { makeRuntime } from "../../runtime/go-runtime.js";
-import { makeHostFor } from "../../runtime/host.js";
+import { createGoRuntime } from "../../runtime/go-runtime.js";
+import { createHostFor } from "../../runtime/host.js";
 import { loadModule } from "../../runtime/loader.js";
 import { serve } from "../../runtime/serve.js";
 
@@ -49,8 +49,8 @@ serve(/** @type {WorkerScope} */ (/** @type {unknown} */ (globalThis)), (post) =
     reported = performance.now();
     post({ type: "progress", loaded, total });
   };
-  return makeHostFor(post, (module) => {
-    const runtime = makeRuntime(module, makeGo);
+  return createHostFor(post, (module) => {
+    const runtime = createGoRuntime(module, makeGo);
     return { ...runtime, call: (method, [files, pos]) => runtime.call(method, method === "report"
       ? [/** @type {File[]} */ (files).map(readable), progress]
       : [readable(/** @type {File} */ (files)), pos]) };

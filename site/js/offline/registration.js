@@ -1,6 +1,6 @@
 // Finds, registers and queries the service worker from a page.
 
-import { describe, toPlain } from "../../runtime/error.js";
+import { formatError, serializeError } from "../../runtime/error.js";
 import { scriptURL } from "../../runtime/trusted-types.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
 import { serviceWorkers } from "../service.js";
@@ -45,11 +45,12 @@ export async function register(scope) {
 async function diagnose(url, error) {
   const path = "sw.js";
   const { code, detail: { status = 0 } } = await fetchFile(url, undefined, "reload").then(
-    ({ length }) => ({ ...toPlain(error), code: length ? "failed" : "empty" }), toPlain);
+    ({ length }) => ({ ...serializeError(error), code: length ? "failed" : "empty" }),
+    serializeError);
   switch (code) {
     case "http": return { code, path, status };
     case "network": case "html": case "empty": return { code, path };
-    default: return { code: "refused", message: describe(error) };
+    default: return { code: "refused", message: formatError(error) };
   }
 }
 

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { compileFunction } from "node:vm";
 
-import { makeHost as makeHostWith } from "../../runtime/host.js";
+import { createHost as createHostWith } from "../../runtime/host.js";
 import { serve } from "../../runtime/serve.js";
 import { dist } from "./dist.js";
 
@@ -25,11 +25,11 @@ const makeGo = (own) => compileFunction(
   ["globalThis"])(own);
 
 /** @param {Post} post */
-export const makeHost = (post) => makeHostWith(post, makeGo);
+export const createHost = (post) => createHostWith(post, makeGo);
 
 /** What the function of virtual:host gives. */
-export const hostOf = () => ({
-  makeHost, serve: (/** @type {WorkerScope} */ scope) => serve(scope, makeHost),
+export const hostModule = () => ({
+  createHost, serve: (/** @type {WorkerScope} */ scope) => serve(scope, createHost),
 });
 
 /** The bytes of the lessons' program, as the site was built. */
@@ -59,7 +59,7 @@ export function workers(fate) {
       alive.add(this);
       this.inside = new EventTarget();
       if (what === "fails") setTimeout(() => this.tell(new Event("error", { cancelable: true })));
-      else setTimeout(() => hostOf().serve(this.scope()));
+      else setTimeout(() => hostModule().serve(this.scope()));
     }
 
     /** @param {Event} event */

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { compare, draw } from "../../ui/compare.js";
+import { compare, showInvisibles } from "../../ui/compare.js";
 import { golden } from "../support/dist.js";
 
 /** @import { Cause, Difference } from "../../ui/compare.js" */
@@ -39,16 +39,16 @@ const rows = [
   ["the text ends early", "one\ntwo\n", "one\n", 4, 2, 1, ["ends-early"]],
   ["the text ends within a line", "one\ntwo\n", "one\ntw", 6, 2, 3, ["ends-early"]],
   ["nothing came", "one\n", "", 0, 1, 1, ["ends-early"]],
-  ["the text goes on", "one\n", "one\ntwo\n", 4, 2, 1, ["goes-on"]],
+  ["the text goes on", "one\n", "one\ntwo\n", 4, 2, 1, ["extra-output"]],
   ["no newline at the end", "one\ntwo\n", "one\ntwo", 7, 2, 4, ["newline-missing"]],
   ["one more newline at the end", "one\n", "one\n\n", 4, 2, 1, ["newline-extra"]],
   ["a carriage return", "one\ntwo\n", "one\r\ntwo\r\n", 3, 1, 4, ["carriage-return"]],
   ["a tab for spaces", "a  b\n", "a\tb\n", 1, 1, 2, ["tab"]],
   ["a space at the end of a line", "one\ntwo\n", "one \ntwo\n", 3, 1, 4, ["trailing-spaces"]],
   ["a space too few at the end of a line", "one \n", "one\n", 3, 1, 4, ["trailing-spaces"]],
-  ["sara am against its two parts", "ทำ\n", "ท\u0e4d\u0e32\n", 4, 1, 2, ["same-letters"]],
-  ["é in one code point and in two", "é\n", "e\u0301\n", 0, 1, 1, ["same-letters"]],
-  ["a no-break space", "a b\n", "a\u00a0b\n", 1, 1, 2, ["same-letters"]],
+  ["sara am against its two parts", "ทำ\n", "ท\u0e4d\u0e32\n", 4, 1, 2, ["normalization"]],
+  ["é in one code point and in two", "é\n", "e\u0301\n", 0, 1, 1, ["normalization"]],
+  ["a no-break space", "a b\n", "a\u00a0b\n", 1, 1, 2, ["normalization"]],
   ["a zero-width space", "ab\n", "a\u200bb\n", 1, 1, 2, ["invisible"]],
   ["a byte order mark", "ab\n", "\ufeffab\n", 0, 1, 1, ["invisible"]],
 ];
@@ -97,10 +97,10 @@ test("no single changed byte of a golden file goes unseen", () => {
 });
 
 test("what is not seen is drawn", () => {
-  assert.equal(draw("one  "), "one␠␠");
-  assert.equal(draw("one \r"), "one␠␍");
-  assert.equal(draw("a\tb"), "a␉b");
-  assert.equal(draw("a\u200bb\u0000"), "a‹U+200B›b‹U+0000›");
-  assert.equal(draw("a\u00a0b"), "a‹U+00A0›b");
-  assert.equal(draw("สุดท้าย 9 · ok"), "สุดท้าย 9 · ok");
+  assert.equal(showInvisibles("one  "), "one␠␠");
+  assert.equal(showInvisibles("one \r"), "one␠␍");
+  assert.equal(showInvisibles("a\tb"), "a␉b");
+  assert.equal(showInvisibles("a\u200bb\u0000"), "a‹U+200B›b‹U+0000›");
+  assert.equal(showInvisibles("a\u00a0b"), "a‹U+00A0›b");
+  assert.equal(showInvisibles("สุดท้าย 9 · ok"), "สุดท้าย 9 · ok");
 });

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { klogError, toPlain } from "../../runtime/error.js";
+import { klogError, serializeError } from "../../runtime/error.js";
 import { errorText, mainThreadNotice } from "../../ui/error-text.js";
 import { translator } from "../../ui/i18n.js";
 import { text } from "../support/messages.js";
@@ -49,8 +49,8 @@ test("any other thrown value is quoted", () => {
   }
 });
 
-const forbidden = toPlain(klogError("worker-forbidden", ""));
-const notFound = toPlain(klogError("http", "", { url, status: 404 }));
+const forbidden = serializeError(klogError("worker-forbidden", ""));
+const notFound = serializeError(klogError("http", "", { url, status: 404 }));
 
 test("there is no main-thread notice with a worker, or if none was wanted", () => {
   const engines = [null, { rung: "blob", reasons: [notFound] }, { rung: "main", reasons: [] }];

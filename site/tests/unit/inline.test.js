@@ -9,9 +9,9 @@ import { afterEach, before, test } from "node:test";
 import { callDemo } from "../../runtime/calls.js";
 import { Engine } from "../../runtime/engine.js";
 import { isKlogError } from "../../runtime/error.js";
-import { makeEngine } from "../../runtime/inline-engine.js";
+import { createEngine } from "../../runtime/inline-engine.js";
 import { golden } from "../support/dist.js";
-import { hostOf, makeHost, programBytes, workers } from "../support/host.js";
+import { hostModule, createHost, programBytes, workers } from "../support/host.js";
 
 /** @import { ErrorCode } from "../../embed/klog.mjs" */
 
@@ -43,8 +43,8 @@ function engineOf({ stage, workerURL = null, getModule = async () => module }) {
   Object.assign(globalThis, { origin: page, ...stage && { Worker: stage.Fake } });
   const files = { wasm: "klog.wasm", wasmSize: 1, wasmSha256: "00" };
   // The function's text is what the bundler is for (scripts/site/bundle/host_test.go).
-  const engine = makeEngine({
-    hostOf: /** @type {any} */ (hostOf), files, base, workerURL, getModule,
+  const engine = createEngine({
+    hostModule: /** @type {any} */ (hostModule), files, base, workerURL, getModule,
   });
   engines.push(engine);
   return engine;
@@ -136,7 +136,7 @@ test("a policy that forbids workers is remembered, with the reason, over a stop"
 
 test("a run that does too much for the page ends, and the next one runs", async () => {
   const engine = new Engine({
-    workerURL: null, makeHost, steps: 20, program: { url: null, size: 0, module, fresh: false },
+    workerURL: null, createHost, steps: 20, program: { url: null, size: 0, module, fresh: false },
   });
   engines.push(engine);
   await refuses(callDemo(engine, "produce", flags), "budget");
@@ -185,8 +185,8 @@ test("the sum that the element has in it goes to whoever fetches the program", a
   };
   Object.assign(globalThis, { origin: page, Worker: stage.Fake });
   const files = { wasm: "klog.wasm", wasmSize: 7, wasmSha256: sumOf("program") };
-  const engine = makeEngine({
-    hostOf: /** @type {any} */ (hostOf), files, base, workerURL: `${page}/w.js`,
+  const engine = createEngine({
+    hostModule: /** @type {any} */ (hostModule), files, base, workerURL: `${page}/w.js`,
   });
   engines.push(engine);
   await refuses(engine.start(), "ended"); // this worker can fetch nothing

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { modelOf } from "../../ui/playground/model.js";
+import { buildModel } from "../../ui/playground/model.js";
 import { readShareLink, shareLink } from "../../ui/playground/persistence.js";
-import { SETTINGS, append, dedent, recordOf } from "../../ui/playground/script.js";
+import { SETTINGS, append, dedent, formatRecord } from "../../ui/playground/script.js";
 import { dist } from "../support/dist.js";
 
 const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")));
@@ -19,7 +19,7 @@ async function stepsOf(script) {
   assert.deepEqual(errors, [], script);
   return steps;
 }
-const play = async (...lines) => modelOf(await stepsOf(lines.join("\n")));
+const play = async (...lines) => buildModel(await stepsOf(lines.join("\n")));
 const pick = (batches, ...fields) => batches.map((batch) => fields.map((name) => batch[name]));
 
 test("a retry is a second copy only without idempotence", async () => {
@@ -58,7 +58,7 @@ test("after every step of random scripts, the picture has the batches of the log
       ...Array.from({ length: 15 }, () => `${next()}\nshow log`)].join("\n");
     const { steps } = await klog.play(script); // tear may stop it, at an empty segment
     steps.forEach(({ log }, i) => log && assert.deepEqual(
-      pick(modelOf(steps.slice(0, i + 1)).batches, "file", "pos", "size"),
+      pick(buildModel(steps.slice(0, i + 1)).batches, "file", "pos", "size"),
       pick(log.batches, "file", "pos", "size"), script));
   }
 });
@@ -67,10 +67,10 @@ test("whatever the reader types arrives as one record", async () => {
   for (const value of ["tea", "khao soi", "ข้าวซอย", "๑๒", "null", "--drop", "#1", "a,b", "=",
     "it's", '{"a":"b=c"}', "\\n", "“curly”", "„low“", "a\u00a0b", "–dash", " lead", "😀", "\t\x7f",
     "<b>"]) {
-    const [{ request }] = await stepsOf(`send ${recordOf(value, "")}`);
+    const [{ request }] = await stepsOf(`send ${formatRecord(value, "")}`);
     assert.deepEqual(request.records, [{ key: null, value }]);
   }
-  const [{ request }] = await stepsOf(`send ${recordOf("table3=khao soi", "")}`);
+  const [{ request }] = await stepsOf(`send ${formatRecord("table3=khao soi", "")}`);
   assert.deepEqual(request.records, [{ key: "table3", value: "khao soi" }]);
 });
 
@@ -88,7 +88,7 @@ test("a switch changes what the engine does, and back, in any script", async () 
       for (const isOn of [true, false, true]) {
         script = set(script, isOn);
         assert.equal(get(script), isOn, script);
-        assert.equal(effects[name](modelOf(await stepsOf(script))), isOn, script);
+        assert.equal(effects[name](buildModel(await stepsOf(script))), isOn, script);
       }
     }
   }

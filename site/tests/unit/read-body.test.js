@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { StallTimeout } from "../../runtime/stall-timeout.js";
-import { receive } from "../../runtime/read-body.js";
+import { readBody } from "../../runtime/read-body.js";
 
 const HEAD = 8;
 
@@ -41,7 +41,7 @@ async function take(stream, expected, look = () => {}) {
   /** @type {number[]} */
   const loaded = [];
   const stall = new StallTimeout({ url: "x" }, 0);
-  const { bytes, error } = await receive(stream, {
+  const { bytes, error } = await readBody(stream, {
     expected, stall, headBytes: HEAD,
     onHead(head) {
       heads.push([...head]);

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { isKlogError } from "../../runtime/error.js";
-import { makeRuntime } from "../../runtime/go-runtime.js";
+import { createGoRuntime } from "../../runtime/go-runtime.js";
 
 /** @import { Exports, GoProgram } from "../../runtime/internal.js" */
 
@@ -41,7 +41,7 @@ function play(main) {
       }
     });
   };
-  return { runtime: makeRuntime(EMPTY, makeGo), starts };
+  return { runtime: createGoRuntime(EMPTY, makeGo), starts };
 }
 
 const answer = { json: "null", bytes: new Uint8Array() };

@@ -3,13 +3,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { cut, pair } from "../../ui/demo/sections.js";
+import { splitSections, alignLines } from "../../ui/demo/sections.js";
 import { golden } from "../support/dist.js";
 
 const IDS = ["frame", "header-v2", "length-check", "offsets", "acks", "torn-tail"];
 
 test("the golden file splits at its blank lines", () => {
-  const sections = cut(golden("03-produce.txt"), IDS);
+  const sections = splitSections(golden("03-produce.txt"), IDS);
   assert.deepEqual(sections.map(({ id }) => id), IDS);
   assert.deepEqual(sections.map(({ bytes }) => bytes.length), [629, 805, 434, 634, 1027, 1124]);
 });
@@ -17,17 +17,17 @@ test("the golden file splits at its blank lines", () => {
 test("splitting loses only the separators", () => {
   for (const name of ["03-produce.txt", "07-idem.txt", "recovery.txt"]) {
     const bytes = golden(name);
-    const sections = cut(bytes, []).map((section) => String(section.bytes));
+    const sections = splitSections(bytes, []).map((section) => String(section.bytes));
     assert.equal(`${sections.join("\n\n")}\n`, String(bytes));
   }
 });
 
 test("an empty output has no sections", () => {
-  assert.deepEqual(cut(new Uint8Array(), []), []);
+  assert.deepEqual(splitSections(new Uint8Array(), []), []);
 });
 
 test("an output without a newline at its end keeps its last byte", () => {
-  const [section] = cut(new TextEncoder().encode("== a ==\nb"), ["a"]);
+  const [section] = splitSections(new TextEncoder().encode("== a ==\nb"), ["a"]);
   assert.equal(new TextDecoder().decode(section?.bytes), "== a ==\nb");
 });
 
@@ -45,7 +45,8 @@ const rows = [
 
 for (const [story, left, right, pairs] of rows) {
   test(`lines are paired by their kinds: ${story}`, () => {
-    const found = pair(left, right).map((each) => `${each.golden ?? "-"}${each.own ?? "-"}`);
+    const found = alignLines(left, right)
+      .map((each) => `${each.golden ?? "-"}${each.actual ?? "-"}`);
     assert.equal(found.join(" "), pairs);
   });
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { outputOf } from "../../ui/demo/verdict.js";
+import { compareOutput } from "../../ui/demo/verdict.js";
 
 const GOLDEN = "== a ==\nrow 1\nend\n\n== b ==\nok\n";
 const demo = {
@@ -22,7 +22,7 @@ const states = ({ sections }) =>
 const textOf = ({ bytes }) => Buffer.from(bytes).toString();
 
 test("before a run, the golden text of the language is shown unmarked", () => {
-  const output = outputOf(demo, "th", null);
+  const output = compareOutput(demo, "th", null);
   assert.equal(textOf(output), demo.text.th);
   assert.deepEqual(output.sections[1].lines,
     [{ id: "title", text: "== b ==", state: "" }, { id: "result", text: "ผ่าน", state: "" }]);
@@ -30,13 +30,13 @@ test("before a run, the golden text of the language is shown unmarked", () => {
 });
 
 test("an identical run marks every line the same", () => {
-  const output = outputOf(demo, "en", null, runOf(GOLDEN));
+  const output = compareOutput(demo, "en", null, runOf(GOLDEN));
   assert.deepEqual(states(output), ["same same same", "same same"]);
   assert.deepEqual([output.difference, output.changed, textOf(output)], [null, 0, GOLDEN]);
 });
 
 test("with the golden flags, one different byte is reported at its position", () => {
-  const output = outputOf(demo, "en", null, runOf(GOLDEN.replace("row 1", "row 2")));
+  const output = compareOutput(demo, "en", null, runOf(GOLDEN.replace("row 1", "row 2")));
   assert.deepEqual(states(output), ["same differs same", "same same"]);
   const { pos, line, want, got } = output.difference;
   assert.deepEqual([pos, line, want, got], [12, 2, "row 1", "row 2"]);
@@ -49,26 +49,28 @@ for (const [story, text] of [
   ["no output", ""],
 ]) {
   test(`a run with ${story} differs`, () => {
-    assert.notEqual(outputOf(demo, "en", null, runOf(text)).difference, null);
+    assert.notEqual(compareOutput(demo, "en", null, runOf(text)).difference, null);
   });
 }
 
 test("a section is verified by its own bytes only", () => {
   const run = runOf(GOLDEN.replace("ok", "no"));
-  const [a, b] = ["a", "b"].map((id) => outputOf(demo, "en", id, run));
+  const [a, b] = ["a", "b"].map((id) => compareOutput(demo, "en", id, run));
   assert.deepEqual([a.difference, textOf(a), states(a)],
     [null, "== a ==\nrow 1\nend", ["same same same"]]);
   assert.deepEqual([b.difference.pos, b.difference.got], [8, "no"]);
 });
 
 test("a section that the run did not print differs", () => {
-  const output = outputOf(demo, "en", "b", runOf("== a ==\nrow 1\nend\n", true, { a: "title" }));
+  const output = compareOutput(demo, "en", "b",
+    runOf("== a ==\nrow 1\nend\n", true, { a: "title" }));
   assert.deepEqual([states(output), output.bytes.length], [["differs differs"], 0]);
   assert.equal(output.difference.pos, 0);
 });
 
 test("with other flags, lines are changed, added or removed, and nothing differs", () => {
-  const output = outputOf(demo, "en", null, runOf("== a ==\nrow 7\nrow 8\nend\n\n== b ==\n", false,
+  const output = compareOutput(demo, "en", null,
+    runOf("== a ==\nrow 7\nrow 8\nend\n\n== b ==\n", false,
     { a: "title row row end", b: "title" }));
   assert.deepEqual(states(output), ["same changed added same", "same removed"]);
   assert.equal(output.sections[1].lines[1].text, "ok");

@@ -1,7 +1,7 @@
 // The view of <klog-demo>: its flags, and its output beside the golden text.
 
 import { callDemo, callDraw } from "../../runtime/calls.js";
-import { klogError, toPlain } from "../../runtime/error.js";
+import { klogError, serializeError } from "../../runtime/error.js";
 import { attributeOf, isOn } from "../attributes.js";
 import { CODE, Disclosure, button, scroller, statusLine, toggle } from "../controls.js";
 import { differenceText, differenceView } from "../difference.js";
@@ -10,7 +10,7 @@ import { EmbedPanel } from "../export.js";
 import { shorten, translator } from "../i18n.js";
 import { hexDump, sectionsView } from "./output.js";
 import { stepperView } from "./stepper.js";
-import { outputOf } from "./verdict.js";
+import { compareOutput } from "./verdict.js";
 
 /** @import { KlogDemoElement } from "../../embed/element.mjs" */
 /** @import { DrawnPicture } from "../../runtime/internal.js" */
@@ -83,9 +83,10 @@ export class Demo {
     const { options } = this.input();
     // The released result is the Thai output, whatever the page shows.
     const thai = await callDemo(engine, demo, options, call);
-    const own = lang === "th" ? thai : await callDemo(engine, demo, { ...options, lang }, call);
-    const th = outputOf(this.data, "th", section, thai);
-    const shown = outputOf(this.data, lang, section, own);
+    const translated = lang === "th" ? thai
+      : await callDemo(engine, demo, { ...options, lang }, call);
+    const th = compareOutput(this.data, "th", section, thai);
+    const shown = compareOutput(this.data, lang, section, translated);
     this.outputs = { th, [lang]: shown };
     this.runs++;
     if (!shown.difference && th.difference) this.tab = "th";
@@ -102,7 +103,7 @@ export class Demo {
 
   /** @param {unknown} error */
   explain(error) {
-    const { code, field } = toPlain(error);
+    const { code, field } = serializeError(error);
     const flag = this.data.flags.find(({ json }) => json === field);
     if (code !== "invalid-option" || !flag) return null;
     this.invalid = flag.json;
@@ -149,7 +150,7 @@ export class Demo {
   render() {
     const { t, tab, host, context, data } = this;
     if (!this.outputs && !host.preview) return null;
-    const output = this.outputs?.[tab] ?? outputOf(data, tab, host.section);
+    const output = this.outputs?.[tab] ?? compareOutput(data, tab, host.section);
     const change = (/** @type {Partial<Demo>} */ values) => {
       Object.assign(this, values);
       context.update();

@@ -1,6 +1,6 @@
 // Draws a demo's output: sentences that wrap, tables as tables, and hex dumps that scroll.
 
-import { draw } from "../compare.js";
+import { showInvisibles } from "../compare.js";
 import { CODE, scroller } from "../controls.js";
 import { h } from "../dom.js";
 
@@ -26,7 +26,7 @@ export function sectionsView(t, { sections }, lang) {
   const label = (/** @type {Line} */ { state }) => state && state !== "same"
     && h("small", { lang, translate: "yes" }, t(`demo.line.${state}`), " ");
   const lineView = (/** @type {Line} */ line) =>
-    h("div", { class: "line", ...props(line) }, label(line), draw(line.text));
+    h("div", { class: "line", ...props(line) }, label(line), showInvisibles(line.text));
 
   /** @param {Line[]} lines */
   function tableView(lines) {
@@ -37,7 +37,8 @@ export function sectionsView(t, { sections }, lang) {
       const row = rows[i] ?? [];
       const cells = [...row.slice(0, count - 1), row.slice(count - 1).join("  ")];
       return h("tr", props(line), cells.map((cell, column) =>
-        h(hasHead && i === 0 ? "th" : "td", null, column === 0 && label(line), draw(cell))));
+        h(hasHead && i === 0 ? "th" : "td", null, column === 0 && label(line),
+          showInvisibles(cell))));
     }));
   }
 

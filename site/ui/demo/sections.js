@@ -11,7 +11,7 @@ const LF = 0x0a;
  * @param {string[]} ids section ids, in order
  * @returns {SectionBytes[]} sections beyond `ids` get the id ""
  */
-export function cut(bytes, ids) {
+export function splitSections(bytes, ids) {
   /** @type {SectionBytes[]} */
   const sections = [];
   let start = 0;
@@ -30,27 +30,27 @@ export function cut(bytes, ids) {
  * A golden line and the matching line of a run.
  * @typedef {object} Pair
  * @property {number | null} golden index of the golden line; null for an extra line
- * @property {number | null} own index of the run's line; null for a missing line
+ * @property {number | null} actual index of the run's line; null for a missing line
  */
 
 /**
  * Aligns a golden section with a run's lines. The nth line with an id matches the nth line with
  * that id on the other side. Unmatched lines keep their order.
  * @param {string[]} golden ids
- * @param {string[]} own ids
+ * @param {string[]} actual ids
  * @returns {Pair[]}
  */
-export function pair(golden, own) {
-  const [left, right] = [numberDuplicates(golden), numberDuplicates(own)];
+export function alignLines(golden, actual) {
+  const [left, right] = [numberDuplicates(golden), numberDuplicates(actual)];
   const table = lcsTable(left, right);
   /** @type {Pair[]} */
   const pairs = [];
   let [i, j] = [0, 0];
   while (i < left.length || j < right.length) {
-    if (i < left.length && left[i] === right[j]) pairs.push({ golden: i++, own: j++ });
+    if (i < left.length && left[i] === right[j]) pairs.push({ golden: i++, actual: j++ });
     else if (j === right.length || i < left.length && at(table, i + 1, j) >= at(table, i, j + 1)) {
-      pairs.push({ golden: i++, own: null });
-    } else pairs.push({ golden: null, own: j++ });
+      pairs.push({ golden: i++, actual: null });
+    } else pairs.push({ golden: null, actual: j++ });
   }
   return pairs;
 }

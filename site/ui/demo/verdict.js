@@ -1,7 +1,7 @@
 // Compares a demo's run with its golden output, byte for byte.
 
 import { compare } from "../compare.js";
-import { cut, pair } from "./sections.js";
+import { splitSections, alignLines } from "./sections.js";
 
 /** @import { DemoResult } from "../../embed/klog.mjs" */
 /** @import { Difference } from "../compare.js" */
@@ -33,10 +33,10 @@ const linesOf = (bytes) =>
  * @param {DemoResult} [run] without one, the golden text is returned unmarked
  * @returns {Output}
  */
-export function outputOf(demo, lang, only, run) {
+export function compareOutput(demo, lang, only, run) {
   const whole = new TextEncoder().encode(demo.text[lang]);
-  const golden = cut(whole, demo.sections.map(({ id }) => id));
-  const printed = run ? cut(run.bytes, run.sections.map(({ id }) => id)) : golden;
+  const golden = splitSections(whole, demo.sections.map(({ id }) => id));
+  const printed = run ? splitSections(run.bytes, run.sections.map(({ id }) => id)) : golden;
   const find = (/** @type {typeof golden} */ all, /** @type {string} */ id) =>
     all.find((section) => section.id === id)?.bytes;
 
@@ -46,7 +46,7 @@ export function outputOf(demo, lang, only, run) {
     const wantIDs = section.lines.split(" ");
     const reported = run?.sections.find((each) => each.id === id)?.lines;
     const gotIDs = got.map((_, i) => reported?.[i]?.id ?? wantIDs[i] ?? "");
-    const lines = pair(wantIDs, gotIDs).map(({ golden: i, own: j }) => {
+    const lines = alignLines(wantIDs, gotIDs).map(({ golden: i, actual: j }) => {
       const [expected, actual] = [want[i ?? -1], got[j ?? -1]];
       /** @type {Line["state"]} */
       const state = !run ? "" : expected === actual ? "same" : run.golden ? "differs"

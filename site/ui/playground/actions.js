@@ -3,7 +3,7 @@
 import { range } from "../batch-view.js";
 import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
-import { SETTINGS, append, recordOf } from "./script.js";
+import { SETTINGS, append, formatRecord } from "./script.js";
 
 /** @import { Playground } from "./playground.js" */
 
@@ -45,7 +45,8 @@ export function actionsView(playground) {
   /** @param {string} name */
   const press = (name) => {
     const { script: now } = playground;
-    const send = `send ${recordOf(fields.record, now)}${fields.acks && ` --acks ${fields.acks}`}`;
+    const acks = fields.acks && ` --acks ${fields.acks}`;
+    const send = `send ${formatRecord(fields.record, now)}${acks}`;
     playground.edit(append(now, LINES[name]?.({ ...fields, batch, send }) ?? ""));
   };
   const input = (/** @type {keyof Fields} */ name, /** @type {object} */ props) =>
@@ -71,7 +72,7 @@ export function actionsView(playground) {
   const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) =>
     void (key === "Enter" && !isComposing && press("send"));
   return h("div", { class: "row" },
-    has("record") && input("record", { type: "text", placeholder: recordOf("", script),
+    has("record") && input("record", { type: "text", placeholder: formatRecord("", script),
       autocomplete: "off", autocapitalize: "off", enterkeyhint: "send", onkeydown }),
     has("acks") && select("acks", fields.acks,
       [["", t("play.default")], ["0"], ["1"], ["all"]], set("acks")),

@@ -33,7 +33,7 @@
  * @param {PlayStep[]} steps
  * @returns {Model}
  */
-export function modelOf(steps) {
+export function buildModel(steps) {
   /** @type {Model} */
   const model = { step: steps.at(-1), producer: undefined, segments: new Map(), windows: new Map(),
     broker: { up: true, logStart: 0, logEnd: 0, highWatermark: 0 }, sends: new Map(),

@@ -6,7 +6,7 @@ import { compare } from "../compare.js";
 import { differenceText } from "../difference.js";
 import { translator } from "../i18n.js";
 import { Layout } from "./layout.js";
-import { modelOf } from "./model.js";
+import { buildModel } from "./model.js";
 import {
   checksum, loadScript, readShareLink, saveScript, storagePrefix, withoutShare,
 } from "./persistence.js";
@@ -48,7 +48,7 @@ export class Playground {
     /** how many steps are shown */
     this.cursor = Infinity;
     /** the state at the cursor, and after the last step */
-    this.model = this.end = modelOf([]);
+    this.model = this.end = buildModel([]);
 
     /** @type {Pick<Batch, "file" | "pos"> | null} */
     this.selection = null;
@@ -193,9 +193,9 @@ export class Playground {
 
   /** @param {PlayStep[]} steps */
   moveTo(steps) {
-    if (steps !== this.steps) this.end = modelOf(steps);
+    if (steps !== this.steps) this.end = buildModel(steps);
     this.steps = steps;
-    this.model = this.isStepping ? modelOf(steps.slice(0, this.cursor)) : this.end;
+    this.model = this.isStepping ? buildModel(steps.slice(0, this.cursor)) : this.end;
     this.context.update();
   }
 

@@ -30,7 +30,7 @@ export const append = (script, lines) =>
  * @param {string} text
  * @param {string} script
  */
-export function recordOf(text, script) {
+export function formatRecord(text, script) {
   const sends = script.match(/^\s*send\b/gim)?.length ?? 0;
   if (text.trim() === "") return DISHES[sends % DISHES.length] ?? "";
   // The engine takes curly quotes for quotes, so they need an escape.
