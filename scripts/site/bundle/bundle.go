@@ -163,10 +163,10 @@ func (b *Bundler) wasmExecPlugin() api.Plugin {
 	}}
 }
 
-// hostPlugin answers `import {hostOf} from "virtual:host"`: the engine's host with wasm_exec.js as
-// the body of one function, which returns the exports of runtime/host-inline.js. It is bundled
-// separately, so it refers to nothing outside itself: its source text is a worker's script, and
-// calling it creates the same host in the page.
+// hostPlugin answers `import {hostModule} from "virtual:host"`: the engine's host with
+// wasm_exec.js as the body of one function, which returns the exports of runtime/host-inline.js. It
+// is bundled separately, so it refers to nothing outside itself: its source text is a worker's
+// script, and calling it creates the same host in the page.
 func (b *Bundler) hostPlugin() api.Plugin {
 	const name, entry = "virtual:host", "runtime/host-inline.js"
 	return api.Plugin{Name: "host", Setup: func(build api.PluginBuild) {
@@ -183,7 +183,7 @@ func (b *Bundler) hostPlugin() api.Plugin {
 				if err != nil {
 					return api.OnLoadResult{}, err
 				}
-				text, err := asFunction("hostOf", string(script))
+				text, err := asFunction("hostModule", string(script))
 				return api.OnLoadResult{Contents: &text, Loader: api.LoaderJS}, err
 			})
 	}}

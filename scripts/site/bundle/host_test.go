@@ -12,16 +12,17 @@ func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 			import {makeGo} from "virtual:wasm-exec";
 			import {twice} from "./shared.js";
 			const made = () => new (makeGo({console}))().hello();
-			export const makeHost = () => twice(made());
-			export const serve = (scope) => scope(makeHost() + 1);`,
+			export const createHost = () => twice(made());
+			export const serve = (scope) => scope(createHost() + 1);`,
 		"runtime/shared.js": `
 			class Twice { static factor = 2; }
 			export const twice = (n) => n * Twice.factor;`,
 		"embed/page.js": `
-			import {hostOf} from "virtual:host";
+			import {hostModule} from "virtual:host";
 			import {twice} from "../runtime/shared.js";
-			console.log(twice(4), hostOf().makeHost());
-			process.stdout.write("(" + hostOf + ")().serve((n) => console.log(n, typeof twice));");`,
+			console.log(twice(4), hostModule().createHost());
+			process.stdout.write("(" + hostModule + ")()" +
+				".serve((n) => console.log(n, typeof twice));");`,
 	})
 	node := nodeOrSkip(t)
 	for _, bundled := range []func(string) ([]byte, error){b.Classic,
@@ -46,7 +47,8 @@ func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 func TestAHostThatCannotBeBundledSaysWhy(t *testing.T) {
 	b := siteWith(t, map[string]string{
 		"runtime/host-inline.js": "import './missing.js';",
-		"embed/page.js":          `import {hostOf} from "virtual:host"; console.log(hostOf);`,
+		"embed/page.js":          `import {hostModule} from "virtual:host";
+			console.log(hostModule);`,
 	})
 	_, err := b.Classic("embed/page.js")
 	if err == nil || !strings.Contains(err.Error(), "missing.js") {
