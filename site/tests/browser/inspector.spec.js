@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 
 import { expect } from "@playwright/test";
 
+import { download } from "../support/download.js";
 import { test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 
@@ -13,6 +14,8 @@ const NAME = "00000000000000000000.log";
 const folder = fileURLToPath(
   new URL("../../../scripts/compat/testdata/v1/demo/produce/", import.meta.url));
 const segment = readFileSync(join(folder, NAME));
+const damaged = Buffer.from(segment);
+damaged[600] ^= 1; // in the third batch, which starts at byte 502
 const t = (key, values) => text("en", key, values);
 
 async function open({ page, site }) {
@@ -24,13 +27,9 @@ async function open({ page, site }) {
       input.setInputFiles({ name, buffer, mimeType: "text/plain" }) };
 }
 
-test("a damaged segment is reported and repaired, and never uploaded @smoke", async ({
-  page, site,
-}) => {
+test("a damaged segment is reported, and never uploaded @smoke", async ({ page, site }) => {
   const { element, status, choose } = await open({ page, site });
   expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
-  const damaged = Buffer.from(segment);
-  damaged[600] ^= 1; // in the third batch, which starts at byte 502
   await choose(damaged);
   await expect(status).toHaveText(t("inspect.damaged", { faults: 1, files: 1 }));
   await expect(element.getByRole("button", { name: t("run.stop") })).toBeHidden();
@@ -38,12 +37,15 @@ test("a damaged segment is reported and repaired, and never uploaded @smoke", as
   await expect(element).toContainText(t("bytes.position", { pos: 502 }));
   await expect(element.getByRole("listitem").filter({ hasText: /^baseOffset/ }))
     .toContainText("05");
-  const [file] = await Promise.all([page.waitForEvent("download"),
-    element.getByRole("button", { name: t("inspect.download") }).click()]);
-  expect(file.suggestedFilename()).toBe(NAME);
-  expect(readFileSync(await file.path()).equals(segment.subarray(0, 502))).toBe(true);
   expect(site.requests.filter((path) => /\.wasm$/.test(path)).join())
     .toMatch(/^[^,]*inspector[^,]*$/);
+});
+
+test("the repaired segment ends before the damaged batch @smoke", async ({ page, site }) => {
+  const { element, choose } = await open({ page, site });
+  await choose(damaged);
+  expect(await download(element.getByRole("button", { name: t("inspect.download") })))
+    .toEqual({ name: NAME, data: segment.subarray(0, 502) });
 });
 
 test("a partition's files are checked together, and junk is named", async ({ page, site }) => {
