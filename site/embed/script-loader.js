@@ -42,13 +42,9 @@ export async function loadScript(url, { integrity, nonce, stallMs }) {
       script.addEventListener(EVENT, (event) => resolve(Reflect.get(event, "detail")));
       // The browser gives no reason. A violation event may follow; otherwise a fetch finds out.
       script.onload = script.onerror = (event) => setTimeout(() => {
-        const isRefused = integrity && /** @type {Event} */ (event).type === "error";
         if (signal.aborted) return;
-        if (url.startsWith("file:")) reject(error("network"));
-        else {
-          fetchFile(url, signal, "reload").then(({ length }) =>
-            reject(error(length === 0 ? "empty" : isRefused ? "integrity" : "not-wasm")), reject);
-        }
+        const didLoad = /** @type {Event} */ (event).type === "load";
+        diagnose(url, integrity, didLoad, signal).then((code) => reject(error(code)), reject);
       }, VIOLATION_DELAY_MS);
       if (integrity) Object.assign(script, { integrity, crossOrigin: "anonymous" });
       Object.assign(script, { nonce, src: scriptURL(url, integrity) });
@@ -61,4 +57,22 @@ export async function loadScript(url, { integrity, nonce, stallMs }) {
     script.remove();
     stall.dispose();
   }
+}
+
+/**
+ * Finds out why a script provided no value.
+ *
+ * Errors: those of fetchFile.
+ * @param {string} url
+ * @param {string} integrity
+ * @param {boolean} didLoad the browser ran it
+ * @param {AbortSignal} signal
+ * @returns {Promise<ErrorCode>}
+ */
+async function diagnose(url, integrity, didLoad, signal) {
+  if (url.startsWith("file:")) return "network";
+  if ((await fetchFile(url, signal, "reload")).length === 0) return "empty";
+  if (didLoad) return "not-wasm";
+  // If the file is intact now, the first request met a transient failure.
+  return fetch(url, { integrity, signal }).then(() => "network", () => "integrity");
 }

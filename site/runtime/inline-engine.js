@@ -3,6 +3,7 @@
 
 import { Engine } from "./engine.js";
 import { STALL_MS } from "./stall-timeout.js";
+import { fetchScript } from "./worker-script.js";
 
 /** @import { Files } from "./internal.js" */
 /** @import { hostModule } from "virtual:host" */
@@ -40,6 +41,7 @@ export function createEngine({
   return new Engine({
     workerURL: workerURL !== null && isSameOrigin(workerURL) ? workerURL : null,
     source: workerSource(hostModule),
+    fetchScript,
     createHost: hostModule().createHost,
     steps: MAX_MAIN_THREAD_STEPS,
     program: { url, size: files.wasmSize, sha256: files.wasmSha256, module: null, fresh: false },

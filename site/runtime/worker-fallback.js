@@ -22,7 +22,7 @@ const STARTUP_TIMEOUT_MS = 20_000;
  * @property {string | null} workerURL absolute URL of the worker script; null to skip it
  * @property {string} [source] the worker's source for a blob, if it is bundled
  * @property {(url: string, stallMs: number, signal?: AbortSignal) => Promise<Script>} [fetchScript]
- *   fetches the source from workerURL otherwise
+ *   fetches workerURL, to explain a failure or to replace a missing `source`
  * @property {(post: Post) => Host} createHost creates a host on the current thread
  * @property {Map<Rung, SerializedError | null>} skip strategies to skip, each with its reason
  *   (null if an equivalent one works); startWorker adds to it
@@ -35,8 +35,8 @@ const STARTUP_TIMEOUT_MS = 20_000;
  * Connects to a host with the first strategy that works. The last one, the current thread, always
  * connects; whether the module runs there shows when it is opened.
  *
- * Errors: the signal's reason; KlogError "stalled" if the worker script stalls, since the wasm
- * module would stall too.
+ * Errors: the signal's reason; without a bundled source, KlogError "stalled" if the worker script
+ * stalls, since the wasm module would stall too.
  * @param {WorkerOptions} options
  * @param {AbortSignal} [signal]
  * @returns {Promise<Link>}
@@ -53,9 +53,10 @@ export async function startWorker(options, signal) {
     } catch (error) {
       signal?.throwIfAborted();
       const reason = serializeError(error, "worker-failed");
-      if (reason.code === "stalled") throw error;
       if (reason.code === "worker-forbidden") options.skip.set(strategy, reason);
       reasons.push(reason);
+      if (options.source !== undefined) continue;
+      if (reason.code === "stalled") throw error;
       if (reason.detail.part === "worker") break; // the blob would need the same script
     }
   }

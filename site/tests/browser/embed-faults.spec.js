@@ -203,6 +203,17 @@ test("a byte of the views changed on another origin: refused, and named",
     await expect(host.getByText(FALLBACK)).toBeVisible();
   });
 
+test("one failed request for the views is not reported as a changed file",
+  async ({ page, write }) => {
+    await page.route(VIEWS, (route) => route.abort("connectionreset"), { times: 1 });
+    await write();
+    const { run, status, alert } = elementOn(page);
+    await run.click();
+    await expect(alert).toHaveText(text("en", "error.network", { file: VIEWS_FILE }));
+    await run.click();
+    await expect(status).toHaveText(IDENTICAL);
+  });
+
 test("a byte of the element's own script changed: the tag's integrity keeps it out",
   async ({ page, other, write }) => {
     other.spoil(/klog-demo\.js$/, oneLetter);

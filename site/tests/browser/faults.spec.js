@@ -9,7 +9,7 @@ import { DEMOS, demoOn, identical, open, saveData, test } from "../support/fixtu
 import { pattern, text } from "../support/messages.js";
 import { policyWith } from "../support/policy.js";
 import {
-  begunWith, broken, gate, html, missing, patient, silent, typed, under,
+  begunWith, broken, empty, gate, html, missing, patient, silent, typed, under,
 } from "../support/server.js";
 
 const WASM = /\.wasm$/;
@@ -81,14 +81,16 @@ for (const [name, fault] of Object.entries({
 }
 
 for (const [name, fault, error] of [
-  ["missing", missing, "worker-failed"],
-  ["HTML with a script's type", (answer) => typed("text/javascript")(html(answer)),
-    "worker-failed"],
-  ["a server error", broken, "worker-failed"],
-  ["of the wrong type", typed("text/plain"), "worker-failed"],
+  ["missing", missing, "missing"],
+  ["empty", empty, "empty"],
+  ["HTML with a script's type", (answer) => typed("text/javascript")(html(answer)), "html"],
+  ["a server error", broken, "http"],
+  ["of the wrong type", typed("text/plain"), "worker-type"],
+  ["stalled", silent, "stalled"],
 ]) {
   test(`the worker's script is ${name}: the main thread runs the engine`,
     async ({ page, site }) => {
+      if (error === "stalled") site.spoil(DEMOS, patient(1500));
       site.spoil(WORKER, fault);
       const demo = await start({ page, site });
       await expect(demo.status).toHaveText(identical("en"));
