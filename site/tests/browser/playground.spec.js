@@ -1,9 +1,8 @@
 // <klog-playground> as a learner uses it, on playground.html and in the chapters.
 
-import { readFileSync } from "node:fs";
-
 import { expect } from "@playwright/test";
 
+import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
@@ -20,6 +19,7 @@ test("a retry is a duplicate until the producer is idempotent @smoke", async ({ 
   await expect(play.script).toHaveValue("send tea --drop ack\nresend\n");
   await expect(play.lane("disk")).toContainText(`0 tea1 tea ${play.t("live.state.duplicate")}`);
   await play.toggle("idempotent").check();
+  await expect(play.status).toHaveText(play.t("play.replayed"));
   await expect(play.lane("disk")).toHaveText(/0 tea$/);
   await expect(play.lane("window")).toContainText("0..0");
   await expect(play.element.getByText("DUPLICATE", { exact: true })).toBeVisible();
@@ -109,16 +109,20 @@ test("a share link opens the script, and a broken one keeps the reader's work", 
 
 test("the script and the segment files can be downloaded", async ({ page, site }) => {
   const play = await open({ page, site });
-  const save = async (button) => {
-    const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
-    return readFileSync(await file.path());
-  };
+  const save = async (button) => (await download(button)).data;
   await play.press("send");
   await play.open("play.download");
   expect(`${await save(play.button("play.download-script"))}`).toBe("send tea\n");
   await play.button("play.download-files").click();
   const log = await save(page.getByRole("button", { name: "00000000000000000000.log" }));
   expect([log.length, log[16], `${log.subarray(67, 70)}`]).toEqual([71, 2, "tea"]);
+});
+
+test("an empty exercise says so, and then what the goal lacks", async ({ page, site }) => {
+  const play = await open({ page, site }, "en/03-produce.html#exercise", "exercise-produce");
+  await expect(play.status).toHaveText("Not solved yet: the script is empty.");
+  await play.press("send");
+  await expect(play.status).toHaveText(/^Not solved yet: .*expected/);
 });
 
 test("flipping a byte solves the recovery exercise", async ({ page, site }) => {
@@ -180,6 +184,7 @@ test("the log can be cut anywhere, and everywhere", async ({ page, site }) => {
 
 test("a long run can be stopped, and the next one works", async ({ page, site }) => {
   const play = await open({ page, site });
+  await expect(play.element).toHaveJSProperty("state", "own"); // or Stop might end the preload
   // Like a paste. fill() would type 9,000 lines one by one.
   await play.script.evaluate((editor) => {
     editor.value = "send a\ncrash\nrestart\n".repeat(3000);

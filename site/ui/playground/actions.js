@@ -84,5 +84,4 @@ export function actionsView(playground) {
 /** @param {Playground} playground */
 export const settingsView = (playground) => Object.entries(SETTINGS).map(([name, setting]) =>
   playground.controls.includes(name) && toggle(playground.t(`play.${name}`),
-    setting.get(playground.script),
-    (isOn) => playground.edit(setting.set(playground.script, isOn))));
+    setting.get(playground.script), (isOn) => playground.configure(setting, isOn)));

@@ -18,6 +18,7 @@ import { readSource } from "./source.js";
 /** @import { Difference } from "../compare.js" */
 /** @import { Call, Context, Outcome, View } from "../types.js" */
 /** @import { Batch } from "./model.js" */
+/** @import { Setting } from "./script.js" */
 /** @import { Source } from "./source.js" */
 
 const TYPING_MS = 300;
@@ -38,6 +39,8 @@ export class Playground {
     this.fields = { record: "", acks: "", stage: "answer", batch: "1", bytes: "30" };
     /** a problem with a link or with storage */
     this.warning = "";
+    /** the last edit came from a switch */
+    this.isSwitched = false;
 
     /** @type {PlayStep[] | null} of the last script that parsed */
     this.steps = null;
@@ -115,6 +118,16 @@ export class Playground {
   }
 
   /**
+   * Flips a switch, which applies to the whole script.
+   * @param {Setting} setting
+   * @param {boolean} isOn
+   */
+  configure(setting, isOn) {
+    this.edit(setting.set(this.script, isOn));
+    this.isSwitched = true;
+  }
+
+  /**
    * Takes text from the editor, and runs it when the typing pauses.
    * @param {string} script
    */
@@ -148,6 +161,7 @@ export class Playground {
   /** @param {string} script */
   save(script) {
     this.script = script;
+    this.isSwitched = false;
     const isSaved = saveScript(this.storageKey, script === this.source?.script ? null : script);
     this.warning = isSaved ? "" : this.t("play.not-saved");
     if (this.controls.includes("share") && readShareLink(location.hash) !== undefined) {
@@ -236,7 +250,7 @@ export class Playground {
    * @param {(script: string) => Promise<PlayResult>} play
    * @returns {Promise<Outcome>}
    */
-  async judge(script, { errors: [error], bytes }, play) {
+  async judge(script, { errors: [error], bytes, steps }, play) {
     const { t } = this;
     const { goal, expected, script: original } = /** @type {Source} */ (this.source);
     const isComparable = expected !== null && script === original;
@@ -249,11 +263,14 @@ export class Playground {
     if (goal) {
       const [unmet] = (await play(append(script, goal))).errors;
       if (!unmet) return { state: "solved", words: t("play.solved") };
-      return { state: "own", words: t(unmet.code === "syntax" ? "play.bad-goal" : "play.unsolved",
-        { ...unmet }) };
+      if (unmet.code === "syntax") return { state: "own", words: t("play.bad-goal", unmet) };
+      const message = steps.length === 0 ? t("play.empty") : unmet.message;
+      return { state: "own", words: t("play.unsolved", { message }) };
     }
     if (isComparable) return { state: "same", words: t("play.same", { bytes: bytes.length }) };
-    return { state: "own", words: expected ? t("play.changed") : "" };
+    if (expected) return { state: "own", words: t("play.changed") };
+    const isReplay = this.isSwitched && steps.some(({ request }) => request);
+    return { state: "own", words: isReplay ? t("play.replayed") : "" };
   }
 
   render() {
