@@ -47,7 +47,7 @@ func TestAHostIsOneFunctionWhoseTextRunsAlone(t *testing.T) {
 func TestAHostThatCannotBeBundledSaysWhy(t *testing.T) {
 	b := siteWith(t, map[string]string{
 		"runtime/host-inline.js": "import './missing.js';",
-		"embed/page.js":          `import {hostModule} from "virtual:host";
+		"embed/page.js": `import {hostModule} from "virtual:host";
 			console.log(hostModule);`,
 	})
 	_, err := b.Classic("embed/page.js")
