@@ -63,6 +63,16 @@ export class Demo {
     this.drawing.stop();
   }
 
+  /**
+   * Warms the engine up, because browsers compile each wasm function at its first call. The result
+   * is discarded, and any error shows again on Run.
+   */
+  preloaded() {
+    const { demo, options } = this.input();
+    const { signal } = new AbortController();
+    callDemo(this.context.engine, demo, options, { signal }).catch(() => {});
+  }
+
   /** Refuses an unknown demo or section, so that the default is not mistaken for it. */
   checkNames() {
     const known = { demo: Object.keys(__KLOG_CONTENT__.demos),
