@@ -35,10 +35,15 @@ var below = map[string][]string{
 	"producer":    {"kerr", "trace", "batch"},
 	"segment":     {"kerr", "trace", "batch", "vfs", "internal/kafkafmt"},
 	"codec":       {"batch"},
-	"partition":   {"kerr", "trace", "batch", "vfs", "producer", "segment", "internal/request"},
-	"inspect":     {"kerr", "batch", "vfs", "segment", "internal/kafkafmt", "internal/resync"},
+	"partition": {"kerr", "trace", "batch", "vfs", "producer", "segment", "internal/request",
+		"internal/kafkafmt", "internal/atomicfile"},
+	"kafkaapi": {"kerr", "batch", "wire", "vfs", "codec", "producer", "segment", "partition",
+		"internal/broker", "internal/request", "internal/narration", "internal/atomicfile",
+		"internal/kafkafmt", "inspect"},
+	"inspect": {"kerr", "batch", "vfs", "segment", "internal/kafkafmt", "internal/resync"},
 	"scenario": {"kerr", "trace", "batch", "vfs", "producer", "segment", "partition", "internal/sim",
-		"internal/option", "internal/textfmt", "internal/jsonenc", "internal/layout"},
+		"internal/option", "internal/textfmt", "internal/jsonenc", "internal/layout",
+		"internal/narration"},
 	"demo": {"kerr", "trace", "batch", "wire", "vfs", "producer", "segment", "partition",
 		"internal/sim", "internal/option", "internal/textfmt"},
 	"demo/golden": {},
@@ -53,15 +58,17 @@ var below = map[string][]string{
 
 	"internal/sim": {"kerr", "trace", "batch", "wire", "vfs", "crashfs", "producer", "segment",
 		"partition", "internal/request", "internal/broker"},
-	"internal/broker":   {"kerr", "trace", "batch", "vfs", "partition", "internal/request"},
-	"internal/request":  {"kerr", "trace", "wire"},
-	"internal/jsonenc":  {"trace"},
-	"internal/layout":   {"batch"},
-	"internal/option":   {},
-	"internal/textfmt":  {},
-	"internal/kafkafmt": {"kerr", "batch"},
-	"internal/resync":   {"batch"},
-	"internal/logtest":  {"batch"},
+	"internal/broker":     {"kerr", "trace", "vfs", "partition", "internal/request"},
+	"internal/request":    {"kerr", "trace", "wire", "producer"},
+	"internal/narration":  {"producer", "internal/textfmt"},
+	"internal/atomicfile": {"vfs"},
+	"internal/jsonenc":    {"trace"},
+	"internal/layout":     {"batch"},
+	"internal/option":     {},
+	"internal/textfmt":    {},
+	"internal/kafkafmt":   {"kerr", "batch"},
+	"internal/resync":     {"batch"},
+	"internal/logtest":    {"batch"},
 }
 
 // mayImport says who may import what is not for everybody. A key is an import path; with "/"
@@ -107,6 +114,8 @@ const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
 var tooBig = map[string]map[string]string{
 	"./wasm/lesson": {
 		"kaenlog/engine/codec": "pass a decoder in from a program that needs one",
+
+		"github.com/twmb/franz-go/pkg/kmsg": "keep it in engine/kafkaapi",
 
 		"net/http":      "keep HTTP in wasm/httpapi",
 		"encoding/json": "use engine/internal/jsonenc",

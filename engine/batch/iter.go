@@ -44,6 +44,19 @@ func (b Batch) Records() Iter {
 	return Iter{b: b[:size], pos: HeaderSize, left: n, count: n}
 }
 
+// Decompressor calls use with the records of a compressed batch, and returns its error or that of
+// decompressing. The records are valid during the call only. See package codec.
+type Decompressor func(b Batch, use func(Iter) error) error
+
+// Walk calls use with the records of b. If b is compressed and d is nil, the Iter reports
+// ErrCompressed.
+func (d Decompressor) Walk(b Batch, use func(Iter) error) error {
+	if d == nil || b.Codec() == CodecNone {
+		return use(b.Records())
+	}
+	return d(b, use)
+}
+
 // Next moves to the next record and reports whether there is one.
 //
 // What nearly every record is takes the short way through here: well formed, without headers,

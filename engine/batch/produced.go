@@ -90,6 +90,12 @@ func ParseProduced(records []byte) (Batch, error) {
 //   - refuses null keys on compacted topics; here there are none;
 //   - answers codecs 5 to 7, and a record length that does not end, with -1; here with 87.
 func ValidateProduced(b Batch, maxMessageBytes, segmentBytes int64) error {
+	return ValidateProducedWith(nil, b, maxMessageBytes, segmentBytes)
+}
+
+// ValidateProducedWith is ValidateProduced, but it accepts a compressed batch whose records are
+// valid when d has decompressed them.
+func ValidateProducedWith(d Decompressor, b Batch, maxMessageBytes, segmentBytes int64) error {
 	if base := b.BaseOffset(); base != 0 {
 		return ErrBaseOffset.At(posBaseOffset, "baseOffset", itoa(base), "0")
 	}
@@ -100,13 +106,13 @@ func ValidateProduced(b Batch, maxMessageBytes, segmentBytes int64) error {
 	if err := checkCRC(b); err != nil {
 		return err
 	}
-	if err := checkCodec(b); err != nil {
+	if err := checkCodec(b); err != nil && (d == nil || !b.Codec().Known()) {
 		return err
 	}
 	if err := checkHeader(b); err != nil {
 		return err
 	}
-	if err := checkRecords(b); err != nil {
+	if err := d.Walk(b, checkRecords); err != nil {
 		return err
 	}
 	if size := b.Size(); size > segmentBytes {
@@ -139,9 +145,8 @@ func checkHeader(b Batch) error {
 }
 
 // checkRecords walks over all records and looks at their offset deltas.
-func checkRecords(b Batch) error {
+func checkRecords(it Iter) error {
 	want := int32(0)
-	it := b.Records()
 	for it.Next() {
 		if r := it.Record(); r.OffsetDelta != want {
 			return ErrInvalidRecord.WithMsg("a record out of its place").

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -28,9 +29,9 @@ var (
 	indexSuffixes = []string{segment.IndexSuffix, segment.TimeIndexSuffix, txnIndexSuffix}
 	formats       = append([]string{segment.LogSuffix, snapshotSuffix, kraftSuffix, offsetsSuffix,
 		leaderEpochsName, metadataName, incompleteName}, indexSuffixes...)
-	// Kafka's files that are recognized but not decoded.
+	// A broker's files that are recognized but not decoded.
 	uncheckedNames = []string{vfs.LockFileName, ".kafka_cleanshutdown", "meta.properties",
-		"quorum-state"}
+		"quorum-state", kafkafmt.ProducerIDFile}
 )
 
 // leftovers explains the suffixes that are added to the name of a file that is not in use.

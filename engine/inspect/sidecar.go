@@ -14,7 +14,11 @@ import (
 // it is free of faults.
 func (w *walker) sidecar(f *File) bool {
 	if slices.Contains(uncheckedNames, f.format) {
-		w.routine(f.Label, "Kafka state file, not checked")
+		owner := "Kafka"
+		if f.format == kafkafmt.ProducerIDFile {
+			owner = "klog serve"
+		}
+		w.routine(f.Label, "%s state file, not checked", owner)
 		return true
 	}
 	if f.format == metadataName && f.regular && f.Size == 0 {
@@ -66,7 +70,12 @@ func (w *walker) decodeSidecar(f *File, r *io.SectionReader) (summary string, er
 	switch f.format {
 	case snapshotSuffix:
 		summary = "producer snapshot, crc ok, producers"
+		previous := int64(-1)
 		err = kafkafmt.ReadSnapshot(r, func(p kafkafmt.Producer) {
+			if count > 0 && p.ID == previous {
+				count-- // our own snapshots list each batch of a producer's window
+			}
+			previous = p.ID
 			entry("producerState", Field{"producerId", p.ID}, Field{"producerEpoch", p.Epoch},
 				Field{"lastSequence", p.LastSequence}, Field{"lastOffset", p.LastOffset},
 				Field{"offsetDelta", p.OffsetDelta}, Field{"timestamp", p.Timestamp},

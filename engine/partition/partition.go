@@ -25,6 +25,7 @@ var (
 	ErrNotEnough    = kerr.New(kerr.NotEnoughReplicasAfterAppend,
 		"appended, but not replicated")
 	ErrOutOfOrder = kerr.New(kerr.OutOfOrderSequenceNumber, "sequence out of order")
+	ErrFenced     = kerr.New(kerr.InvalidProducerEpoch, "producer fenced by a newer epoch")
 )
 
 // ReplicaGate says whether replicas have everything up to an offset, for acks -1.
@@ -48,8 +49,24 @@ type Config struct {
 	Index           int32        // partition number
 	MaxMessageBytes int64        // max.message.bytes: largest batch taken
 	LeaderEpoch     int32        // stamped on every batch
-	NowMs           func() int64 // the broker's clock; decides time-based rolling, nothing else
+	NowMs           func() int64 // the broker's clock, for time-based rolling and for expiry
 	Gate            ReplicaGate  // nil: NoReplicas
+
+	// Decompress lets the partition validate compressed batches, which it stores as they were sent.
+	// If it is nil, they are refused.
+	Decompress batch.Decompressor
+
+	// Admit, if set, can refuse a valid batch that is not a duplicate, for example to enforce a
+	// quota. It is called under the partition's lock.
+	Admit func(batch.Batch) error
+
+	// Kafka's rules for producer state, all off by default.
+	Snapshots bool // save the windows at each roll and on Close, and restore them on opening
+	Fencing   bool // refuse a batch whose epoch is below its producer's current one
+
+	// ProducerIDExpirationMs, if positive, is when ExpireProducers forgets an idle producer. An
+	// unknown producer may then start at any sequence, because it may be one that has expired.
+	ProducerIDExpirationMs int64
 }
 
 // Partition is one partition of a topic, this broker its leader and only replica.
@@ -57,6 +74,8 @@ type Config struct {
 // Concurrency: all methods may be called from many goroutines.
 type Partition struct {
 	cfg  Config
+	fs   vfs.FS
+	dir  string
 	log  *segment.Log
 	sync *syncer
 
@@ -65,12 +84,14 @@ type Partition struct {
 	stamped batch.Batch // the batch that is appended, as it is stored; used again and again
 	stopped error       // nil while the partition takes produces
 
+	snapshotted int64 // the offset of the newest snapshot, or the log start; guarded by mu
+
 	pubMu     sync.RWMutex
 	published int64 // the high watermark
 }
 
 // Open opens the partition in dir, or begins it there, and rebuilds the producers' windows
-// from the last segment that holds a batch and from nothing else.
+// from the last segment that holds a batch or, with Config.Snapshots, for the whole log.
 //
 // A torn tail is left as it is: reads work, produces are refused until TruncateTail.
 //
@@ -100,17 +121,29 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 	if cfg.Gate == nil {
 		cfg.Gate = NoReplicas{}
 	}
-	p := &Partition{cfg: cfg, table: producer.NewTable()}
+	p := &Partition{cfg: cfg, fs: fsys, dir: dir, table: producer.NewTable()}
+	p.table.Fencing, p.table.AnyFirstSequence = cfg.Fencing, cfg.ProducerIDExpirationMs > 0
+	observe := p.table.Observe
+	if cfg.Snapshots {
+		observe = nil // which snapshot is valid depends on where the log ends
+	}
 	openLog := segment.Open
 	if readOnly {
 		// Stopped, so that not even a duplicate is acknowledged: it may not be durable.
 		openLog, p.stopped = segment.OpenReadOnly, segment.ErrReadOnly
 	}
-	log, err := openLog(fsys, dir, cfg.Config, p.table.Observe)
+	log, err := openLog(fsys, dir, cfg.Config, observe)
 	if err != nil {
 		return nil, err
 	}
 	p.log = log
+	if cfg.Snapshots {
+		if err := p.restoreProducers(readOnly); err != nil {
+			log.Close()
+			return nil, fmt.Errorf("restoring the producers of %s: %w", dir, err)
+		}
+	}
+	p.ExpireProducers()
 	p.sync = newSyncer(log, &p.mu, p.emit, p.stop)
 	p.rebuilt()
 	return p, nil
@@ -153,6 +186,9 @@ func (p *Partition) Roll() error {
 		return p.stopped
 	}
 	err := p.log.Roll()
+	if err == nil {
+		err = p.snapshot(p.log.End())
+	}
 	p.stopIfWriteFailed(err)
 	return err
 }
@@ -195,20 +231,22 @@ func (p *Partition) Window(id int64) (producer.Window, bool) {
 	return p.table.Window(id)
 }
 
-// Read gives whole batches from offset on, none of them reaching the high watermark: see
-// segment.Log.Read.
-func (p *Partition) Read(offset int64, maxBytes int) ([]byte, error) {
-	return p.log.Read(offset, p.HighWatermark(), maxBytes)
-}
-
-// Close closes the files; it syncs nothing that was not answered.
+// Close closes the files; it syncs no batch that was not answered. With Config.Snapshots it saves
+// the windows first, if the whole log is flushed.
 func (p *Partition) Close() error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
+	var err error
 	if p.stopped == nil {
 		p.stopped = ErrClosed
+		if end := p.log.End(); p.FlushedEnd() == end {
+			err = p.snapshot(end)
+		}
 	}
-	return p.log.Close()
+	if closeErr := p.log.Close(); err == nil {
+		err = closeErr
+	}
+	return err
 }
 
 // stop is called once, by whoever saw a write or a sync fail.

@@ -89,7 +89,8 @@ func (p *Partition) validate(records []byte, acks int16) (batch.Batch, error) {
 	if acks != AcksNone && acks != AcksLeader && acks != AcksAll {
 		return nil, ErrRequiredAcks.At(kerr.NoPos, "acks", strconv.Itoa(int(acks)), "-1, 0 or 1")
 	}
-	return b, batch.ValidateProduced(b, p.cfg.MaxMessageBytes, p.cfg.SegmentBytes)
+	return b, batch.ValidateProducedWith(p.cfg.Decompress, b, p.cfg.MaxMessageBytes,
+		p.cfg.SegmentBytes)
 }
 
 // append is the part under the partition's lock.
@@ -107,11 +108,15 @@ func (p *Partition) append(sent batch.Batch) Result {
 		case producer.Duplicate:
 			return Result{Base: v.Original.FirstOffset(), Last: v.Original.LastOffset,
 				Verdict: v, Judged: true}
-		case producer.OutOfOrder:
-			r := p.refuse(ErrOutOfOrder.At(batch.PosBaseSequence, "baseSequence",
-				strconv.Itoa(int(v.Got)), strconv.Itoa(int(v.Expected))))
+		case producer.OutOfOrder, producer.Fenced:
+			r := p.refuse(verdictError(v))
 			r.Verdict, r.Judged = v, true
 			return r
+		}
+	}
+	if p.cfg.Admit != nil {
+		if err := p.cfg.Admit(sent); err != nil {
+			return p.refuse(err)
 		}
 	}
 	//lesson:begin under-lock
@@ -121,7 +126,7 @@ func (p *Partition) append(sent batch.Batch) Result {
 		return p.refuse(err)
 	}
 	b := p.assign(sent)
-	if err := p.log.Append(b, p.cfg.NowMs()); err != nil {
+	if err := p.write(b); err != nil {
 		p.stopIfWriteFailed(err)
 		return p.refuse(err)
 	}
@@ -131,6 +136,24 @@ func (p *Partition) append(sent batch.Batch) Result {
 	return Result{Base: b.BaseOffset(), Last: b.LastOffset(),
 		Verdict: v, Judged: judged}
 	//lesson:end under-lock
+}
+
+// write appends b, and takes a snapshot if b is the first batch of its segment. The windows do not
+// include b yet, and the older segments are durable.
+func (p *Partition) write(b batch.Batch) error {
+	err := p.log.Append(b, p.cfg.NowMs())
+	if err == nil && p.cfg.Snapshots && p.log.ActiveBase() == b.BaseOffset() {
+		err = p.snapshot(b.BaseOffset())
+	}
+	return err
+}
+
+func verdictError(v producer.Verdict) error {
+	got, expected := strconv.Itoa(int(v.Got)), strconv.Itoa(int(v.Expected))
+	if v.Kind == producer.Fenced {
+		return ErrFenced.At(kerr.NoPos, "producerEpoch", got, expected+" or more")
+	}
+	return ErrOutOfOrder.At(batch.PosBaseSequence, "baseSequence", got, expected)
 }
 
 // stopIfWriteFailed stops the partition after an I/O error. A refusal leaves the log as it was.

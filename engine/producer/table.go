@@ -1,15 +1,20 @@
 package producer
 
-import "kaenlog/engine/batch"
+import (
+	"slices"
+
+	"kaenlog/engine/batch"
+)
 
 // Kind is what the partition does with a batch that carries a producer id.
 type Kind uint8
 
-// The three verdicts.
+// The verdicts.
 const (
 	Append     Kind = iota // in sequence: write it
 	Duplicate              // written before: answer success with the old offsets, write nothing
 	OutOfOrder             // refuse with OUT_OF_ORDER_SEQUENCE_NUMBER (45), write nothing
+	Fenced                 // refuse with INVALID_PRODUCER_EPOCH (47); only with Table.Fencing
 )
 
 // String gives the verdict's name as the lessons print it.
@@ -19,6 +24,8 @@ func (k Kind) String() string {
 		return "APPEND"
 	case Duplicate:
 		return "DUPLICATE"
+	case Fenced:
+		return "INVALID_PRODUCER_EPOCH"
 	default:
 		return "OUT_OF_ORDER_SEQUENCE_NUMBER"
 	}
@@ -27,7 +34,7 @@ func (k Kind) String() string {
 // Verdict is the judgement of one batch.
 type Verdict struct {
 	Kind          Kind
-	Expected, Got int32    // the sequence that would have been next, and the batch's first
+	Expected, Got int32    // the next sequence and the batch's first; for Fenced, the epochs
 	Original      Appended // for Duplicate: the batch that was written
 }
 
@@ -39,6 +46,10 @@ const chunkSize = 256
 //
 // Concurrency: none of its own; it belongs to the partition's lock.
 type Table struct {
+	// Kafka's rules. Set them before the first use.
+	Fencing          bool // refuse an epoch below the producer's current one
+	AnyFirstSequence bool // let an unknown producer start anywhere, since it may have expired
+
 	index  map[int64]int32
 	chunks []*[chunkSize]Window
 	ids    []int64 // by slot
@@ -68,18 +79,22 @@ func (t *Table) IDs() []int64 { return append([]int64(nil), t.ids...) }
 // The batch must have been validated: id, first and last are at least 0. Its payload is
 // not compared: the same sequences are the same batch.
 //
-// Source: ProducerStateEntry.findDuplicateBatch and ProducerAppendInfo.checkSequence,
-// 4.1.0.
+// Source: ProducerStateEntry.findDuplicateBatch, and checkProducerEpoch and checkSequence in
+// ProducerAppendInfo, 4.1.0.
 //
-// Differs from Kafka: a lower epoch is not fenced (Kafka: INVALID_PRODUCER_EPOCH, 47), and
-// a producer never seen must begin at 0 (Kafka 4.1 takes any first sequence).
+// Differs from Kafka: Fencing and AnyFirstSequence are off by default.
 func (t *Table) Judge(id int64, epoch int16, first, last int32) Verdict {
 	//lesson:begin judge
 	v := Verdict{Kind: Append, Got: first}
 	w := t.lookup(id)
 	switch {
+	case w == nil && t.AnyFirstSequence:
+		return v
 	case w == nil || epoch > w.epoch:
 		v.Expected = 0
+	case epoch < w.epoch && t.Fencing:
+		v.Kind, v.Expected, v.Got = Fenced, int32(w.epoch), int32(epoch)
+		return v
 	default:
 		v.Expected = w.Expected()
 		if epoch == w.epoch {
@@ -105,10 +120,35 @@ func (t *Table) Update(id int64, epoch int16, a Appended) (out Appended, evicted
 	case w == nil:
 		w = t.add(id)
 		w.epoch = epoch
-	case epoch > w.epoch:
+	case epoch > w.epoch, t.restarted(w, epoch, a):
 		*w = Window{epoch: epoch}
 	}
 	return w.push(a)
+}
+
+// restarted reports whether a stored batch was accepted because its producer had expired. The log
+// does not record expiry, and a replay that kept the old batches would find false duplicates.
+func (t *Table) restarted(w *Window, epoch int16, a Appended) bool {
+	return t.AnyFirstSequence && a.FirstSeq() != w.Expected() || t.Fencing && epoch < w.epoch
+}
+
+// Expire forgets the producers whose newest batch is stamped cutoffMs or earlier, and returns their
+// ids.
+func (t *Table) Expire(cutoffMs int64) (expired []int64) {
+	kept := t.ids[:0]
+	for _, id := range t.ids {
+		w := *t.lookup(id)
+		if w.At(w.Len()-1).TimestampMs <= cutoffMs {
+			delete(t.index, id)
+			expired = append(expired, id)
+		} else if kept = append(kept, id); expired != nil {
+			t.index[id] = int32(len(kept) - 1)
+			*t.lookup(id) = w
+		}
+	}
+	t.ids = kept
+	t.chunks = slices.Delete(t.chunks, (len(kept)+chunkSize-1)/chunkSize, len(t.chunks))
+	return expired
 }
 
 //lesson:begin observe
@@ -150,5 +190,7 @@ func (t *Table) add(id int64) *Window {
 	}
 	t.index[id] = int32(slot)
 	t.ids = append(t.ids, id)
-	return t.lookup(id)
+	w := t.lookup(id)
+	*w = Window{} // the slot may have been an expired producer's
+	return w
 }

@@ -6,6 +6,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/trace"
 )
 
 func (s *Session) configure(c *command) *Error {
@@ -14,6 +15,12 @@ func (s *Session) configure(c *command) *Error {
 		switch v.name {
 		case "fsync":
 			s.config.SkipSync = v.n == 0
+		case "snapshots":
+			p.Snapshots = v.n == 1
+		case "fencing":
+			p.Fencing = v.n == 1
+		case "producer.id.expiration.ms":
+			p.ProducerIDExpirationMs = v.n
 		case "segment.bytes":
 			p.SegmentBytes = v.n
 		case "segment.ms":
@@ -65,11 +72,27 @@ func (s *Session) printRoll() {
 	if len(s.node().Segments()) > max(s.step.segments, 1) {
 		s.print("disk", rolled, s.node().Active().Name())
 	}
+	s.printProducerState(0)
+}
+
+// printProducerState reports the snapshots and expiries among the step's events from index from on.
+func (s *Session) printProducerState(from int) {
+	for _, e := range s.step.events[from:] {
+		switch e := e.(type) {
+		case trace.SnapshotWritten:
+			s.print("snapshot", savesSnapshot, e.File, e.Producers)
+		case trace.SnapshotLoaded:
+			s.print("snapshot", loadsSnapshot, e.File, e.Producers)
+		case trace.ProducerExpired:
+			s.print("window", expires, e.Producer)
+		}
+	}
 }
 
 func (s *Session) wait(c *command) *Error {
 	s.cluster.Wait(c.get("DURATION").n)
 	s.print("clock", clock, s.cluster.NowMs())
+	s.printProducerState(0)
 	return nil
 }
 
@@ -145,8 +168,10 @@ func (s *Session) restart(c *command) *Error {
 		if err := node.Stop(); err != nil {
 			return s.failure(c, err)
 		}
+		s.printProducerState(0)
 		s.step.Emit(event{"stopped"})
 	}
+	started := len(s.step.events)
 	if err := node.Start(); err != nil {
 		return s.failure(c, err)
 	}
@@ -161,6 +186,7 @@ func (s *Session) restart(c *command) *Error {
 		s.print("recovery", truncates, report.Kept, s.say(damage(report.Reason)), report.Dropped)
 	}
 	s.print("broker", starts, log.LogEnd(), len(node.Segments()))
+	s.printProducerState(started)
 	for _, id := range log.ProducerIDs() {
 		s.print("window", rebuilt, id, s.window(id))
 	}

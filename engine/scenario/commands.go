@@ -32,6 +32,9 @@ var specs = []spec{
 		name: "config", run: (*Session).configure, check: checkConfig,
 		settings: []param{
 			{name: "fsync", kind: kindOnOff},
+			{name: "snapshots", kind: kindOnOff},
+			{name: "fencing", kind: kindOnOff},
+			{name: "producer.id.expiration.ms", kind: kindInt, min: 1, max: math.MaxInt32},
 			{name: "segment.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
 			{name: "segment.ms", kind: kindInt, min: 1},
 			{name: "segment.index.bytes", kind: kindInt, min: 24, max: math.MaxInt32},
@@ -51,7 +54,8 @@ var specs = []spec{
 	{
 		name: "send", run: (*Session).send, check: checkFaults, records: true,
 		options: []param{{name: "--from", kind: kindName, hint: "NAME"}, acksOption,
-			{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32}, dropOption,
+			{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
+			{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
 			crashAfterOption, keepOption},
 		summary: message{"send one batch; a record is KEY=VALUE, or VALUE alone",
 			"ส่งหนึ่ง batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},

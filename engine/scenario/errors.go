@@ -75,8 +75,8 @@ var (
 		"ไม่มี producer ชื่อ {0} ให้เริ่มด้วย producer {0} ก่อน"}
 	errMeantProducer = message{"there is no producer {0}: did you mean {1}?",
 		"ไม่มี producer ชื่อ {0} หมายถึง {1} หรือเปล่า"}
-	errSeq = message{"--seq needs a producer id: start one with producer NAME --idempotent",
-		"--seq ต้องมี producer id ให้เริ่มด้วย producer NAME --idempotent ก่อน"}
+	errNeedsID = message{"{0} needs a producer id: start one with producer NAME --idempotent",
+		"{0} ต้องมี producer id ให้เริ่มด้วย producer NAME --idempotent ก่อน"}
 	errNothingSent = message{"there is nothing to resend: put send before it",
 		"ยังไม่มีอะไรให้ส่งซ้ำ ให้ send ก่อน"}
 	errNoSuchSend = message{"there is no batch {0}: the last one sent is batch {1}",

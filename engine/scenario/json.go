@@ -53,6 +53,8 @@ func (s *Session) brokerJSON(n *sim.Node) jsonenc.Object {
 		switch e := e.(type) {
 		case trace.WindowRebuilt:
 			id = e.Producer
+		case trace.ProducerExpired:
+			id = e.Producer
 		case trace.Judged:
 			if id = e.Producer; s.last.produce.Written.Size == 0 {
 				continue
@@ -79,7 +81,7 @@ func (s *Session) brokerJSON(n *sim.Node) jsonenc.Object {
 
 func (p *client) json() jsonenc.Object {
 	return jsonenc.Object{"name", p.name, "id", p.Producer.ID, "acks", int64(p.acks),
-		"nextSeq", int64(p.Producer.BaseSequence)}
+		"epoch", int64(p.Producer.Epoch), "nextSeq", int64(p.Producer.BaseSequence)}
 }
 
 // requestJSON describes a send or a resend. Only the send has the records.

@@ -1,34 +1,17 @@
 package scenario
 
 import (
+	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/option"
-	"kaenlog/engine/internal/textfmt"
 )
 
-// message is a template in English and Thai. {0} is the first argument, and {0:byte} counts a noun:
-// see textfmt.Fill.
+// message is a template in English and Thai. See narration.Language.Say.
 type message struct{ en, th string }
 
 // language picks one side of a message.
-type language struct{ thai bool }
+type language struct{ words narration.Language }
 
-// say fills in a message. Arguments are strings, int or int64.
-func (l language) say(m message, args ...any) string {
-	template := m.en
-	if l.thai {
-		template = m.th
-	}
-	return textfmt.Fill(template, func(index string) string {
-		switch v := args[index[0]-'0'].(type) {
-		case int:
-			return itoa(int64(v))
-		case int64:
-			return itoa(v)
-		default:
-			return v.(string)
-		}
-	})
-}
+func (l language) say(m message, args ...any) string { return l.words.Say(m.en, m.th, args...) }
 
 // or writes "a|b|c" as "a, b or c".
 func (l language) or(choices string) string {
@@ -37,8 +20,7 @@ func (l language) or(choices string) string {
 
 // Requests.
 var (
-	verbatim    = message{"{0}", "{0}"}
-	offsetRange = message{"offsets {0}..{1}", "offset {0}..{1}"}
+	verbatim = message{"{0}", "{0}"}
 
 	startsPlain = message{"{0} starts without a producer id, acks={1}",
 		"{0} เริ่มทำงานโดยไม่มี producer id, acks={1}"}
@@ -51,27 +33,11 @@ var (
 	resends = message{"{0} resends batch {1}: {2:record}{3}, {4} bytes, acks={5}",
 		"{0} ส่ง batch {1} ซ้ำ: {2} record{3}, {4} byte, acks={5}"}
 
-	requestDropped = message{"drops the request", "request หายระหว่างทาง"}
-	brokerDown     = message{"is down, so the request is lost", "ดับอยู่ จึงรับ request ไม่ได้"}
-	reads          = message{"reads the request", "อ่าน request แล้ว"}
-	assigns        = message{"assigns {0}, and has written nothing yet",
+	brokerDown = message{"is down, so the request is lost", "ดับอยู่ จึงรับ request ไม่ได้"}
+	reads      = message{"reads the request", "อ่าน request แล้ว"}
+	assigns    = message{"assigns {0}, and has written nothing yet",
 		"กำหนด {0} แล้ว แต่ยังไม่ได้เขียน"}
-	appends        = message{"APPEND at {0}", "APPEND ที่ {0}"}
-	appendsInOrder = message{"APPEND at {0}: seq {1} is the next one expected",
-		"APPEND ที่ {0}: seq {1} ตรงกับที่รออยู่"}
-	appendsAgain = message{"APPEND at {0}: without a producer id, a retry looks new",
-		"APPEND ที่ {0}: ไม่มี producer id จึงไม่รู้ว่าเป็นของซ้ำ"}
-	duplicate = message{"DUPLICATE: the window has seq {0} at {1}; nothing is written",
-		"DUPLICATE: window มี seq {0} อยู่ที่ {1} แล้ว จึงไม่เขียนซ้ำ"}
-	unknownProducer = message{"{0}: expected seq {1}, got {2}; there is no window for this id",
-		"{0}: รอ seq {1} แต่ได้ {2} เพราะไม่มี window ของ producer id นี้"}
-	appendsForgotten = message{"APPEND at {0}: the window has no trace of this batch",
-		"APPEND ที่ {0}: ไม่มี batch นี้ใน window แล้ว"}
-	oldID       = message{", old id {0}", ", id เดิม {0}"}
-	sequenceGap = message{"{0}: expected seq {1}, got {2}, which leaves a gap",
-		"{0}: รอ seq {1} แต่ได้ {2} ลำดับจึงขาดช่วง"}
-	notInWindow = message{"{0}: expected seq {1}, got {2}, and it is not in the window",
-		"{0}: รอ seq {1} แต่ได้ {2} และไม่มี batch นี้ใน window"}
+	oldID  = message{", old id {0}", ", id เดิม {0}"}
 	evicts = message{"{0}, which evicts {1}", "{0} ส่วน {1} หลุดออกไป"}
 
 	refusesAcks        = message{"acks must be 0, 1 or all", "acks ต้องเป็น 0, 1 หรือ all"}
@@ -89,8 +55,6 @@ var (
 	ackSuccess = message{"success, base offset {0}", "สำเร็จ ได้ base offset {0}"}
 	ackError   = message{"error {1}, {0}", "error {1}, {0}"}
 	ackUnasked = message{"none, because acks=0", "ไม่มี เพราะ acks=0"}
-	ackDropped = message{"dropped: the producer cannot tell what happened",
-		"หายระหว่างทาง ทำให้ producer ไม่รู้ผล"}
 	ackMissing = message{"none: the producer cannot tell what happened",
 		"ไม่ได้รับ ack ทำให้ producer ไม่รู้ผล"}
 
@@ -142,6 +106,10 @@ var (
 		"เปิดแล้ว · log end {0}, {1} segment"}
 	rebuilt = message{"{1} is rebuilt for producer id {0}",
 		"สร้าง window ของ producer id {0} ขึ้นใหม่: {1}"}
+	savesSnapshot = message{"saves {1:producer} in {0}", "บันทึก {1} producer ลง {0}"}
+	loadsSnapshot = message{"restores {1:producer} from {0}", "โหลด {1} producer จาก {0}"}
+	expires       = message{"producer id {0} has expired, so its window is removed",
+		"producer id {0} หมดอายุแล้ว จึงลบ window ทิ้ง"}
 	truncates = message{"the batch at position {0} {1}; truncates {2:byte} from there",
 		"batch ที่ตำแหน่ง {0} {1} จึงตัดทิ้ง {2} byte ตั้งแต่ตรงนั้น"}
 	leavesTail = message{"is skipped: {0:unreadable byte} stay from position {1} on",

@@ -24,8 +24,8 @@ type stored struct {
 }
 
 type model struct {
-	fsync        bool
-	segmentBytes int
+	fsync, snapshots bool
+	segmentBytes     int
 
 	up       bool
 	segments [][]stored
@@ -75,13 +75,14 @@ func (m *model) restart(truncate bool) {
 		m.tail = 0
 	}
 	m.up, m.synced, m.windows = true, sizeOf(m.active())+m.tail, map[int][]stored{}
-	for _, segment := range slices.Backward(m.segments) {
-		for _, b := range segment {
-			m.remember(b)
+	from := 0
+	for i, segment := range m.segments {
+		if len(segment) > 0 && !m.snapshots {
+			from = i
 		}
-		if len(segment) > 0 {
-			break
-		}
+	}
+	for _, b := range slices.Concat(m.segments[from:]...) {
+		m.remember(b)
 	}
 }
 
@@ -94,6 +95,9 @@ func (m *model) remember(b stored) {
 func (m *model) judge(b *modelBatch) (err string, offset int, isNew bool) {
 	if b.producer >= 0 {
 		expected := 0
+		if m.snapshots { // an unknown producer may start anywhere
+			expected = b.seq
+		}
 		for _, old := range m.windows[b.producer] {
 			if old.modelBatch == b {
 				return "NONE", old.offset, false

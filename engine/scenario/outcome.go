@@ -3,6 +3,7 @@ package scenario
 import (
 	"strings"
 
+	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -12,30 +13,23 @@ import (
 
 // printDecision says what the broker did with a batch, and why.
 func (s *Session) printDecision(r *sim.Request, one *sent) {
-	j, verdict := r.Judged, r.Verdict()
-	assigned := s.offsets(r.Assigned.Base, r.Assigned.Last)
-	switch {
-	case verdict == producer.Duplicate.String():
-		s.print("broker", duplicate, producer.Range(j.FirstSeq, j.LastSeq),
-			s.offsets(j.BaseOffset, j.LastOf))
-	case verdict == producer.OutOfOrder.String():
-		why := sequenceGap
-		if len(j.Window) == 0 {
-			why = unknownProducer
-		} else if j.Got < j.Expected {
-			why = notInWindow
+	j := r.Judged
+	d := narration.Decision{Verdict: producer.Verdict{Expected: j.Expected, Got: j.Got},
+		Base: r.Assigned.Base, Last: r.Assigned.Last, Judged: j.Verdict != "", LastSeq: j.LastSeq,
+		NoWindow: len(j.Window) == 0, Retry: one.stored}
+	for _, kind := range []producer.Kind{producer.Duplicate, producer.OutOfOrder, producer.Fenced} {
+		if kind.String() == r.Verdict() {
+			d.Kind = kind
 		}
-		s.print("broker", why, verdict, int64(j.Expected), int64(j.Got))
-	case r.Written.Size > 0 && j.Verdict != "" && one.stored:
-		s.print("broker", appendsForgotten, assigned)
-	case r.Written.Size > 0 && j.Verdict != "":
-		s.print("broker", appendsInOrder, assigned, int64(j.Got))
-	case r.Written.Size > 0 && one.stored:
-		s.print("broker", appendsAgain, assigned)
-	case r.Written.Size > 0:
-		s.print("broker", appends, assigned)
+	}
+	if d.Kind == producer.Duplicate {
+		d.Base, d.Last = j.BaseOffset, j.LastOf
+	}
+	switch {
+	case d.Kind.String() == r.Verdict():
+		s.print("broker", verbatim, s.words.Decision(d))
 	case r.Reached == sim.Assign:
-		s.print("broker", assigns, assigned)
+		s.print("broker", assigns, s.words.Offsets(d.Base, d.Last))
 	default:
 		s.printRefusal()
 	}
@@ -93,7 +87,7 @@ func (s *Session) printAck(r *sim.Request) {
 	case r.Acks == partition.AcksNone:
 		s.print("ack", ackUnasked)
 	case r.Response == nil && r.State == sim.Done:
-		s.print("ack", ackDropped)
+		s.print("ack", verbatim, s.words.AckDropped())
 	case r.Response == nil:
 		s.print("ack", ackMissing)
 	case r.Result.Code == kerr.None:
@@ -107,11 +101,4 @@ func (s *Session) printAck(r *sim.Request) {
 func (s *Session) window(id int64) string {
 	w, _ := s.node().Log().Window(id)
 	return "[" + strings.Join(w.Ranges(), " ") + "]"
-}
-
-func (s *Session) offsets(first, last int64) string {
-	if first == last {
-		return "offset " + itoa(first)
-	}
-	return s.say(offsetRange, first, last)
 }

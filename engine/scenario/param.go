@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/option"
 	"kaenlog/engine/kerr"
 )
@@ -28,7 +29,7 @@ const (
 
 const (
 	maxWaitMs = 36500 * 86_400_000 // so that 10,000 waits cannot overflow the clock
-	verdicts  = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|NONE"
+	verdicts  = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|INVALID_PRODUCER_EPOCH|NONE"
 )
 
 // param describes an argument ("OFFSET"), an option ("--keep") or a setting ("fsync").
@@ -58,7 +59,7 @@ func (p *param) read(w word) (v value, ok bool) {
 		v.text, ok = itoa(v.n), ok && v.n >= p.min && (p.max == 0 || v.n <= p.max)
 	case kindAcks:
 		v.n, ok = option.Acks(text)
-		v.text, ok = acksText(int16(v.n)), ok && v.n >= math.MinInt16 && v.n <= math.MaxInt16
+		v.text, ok = narration.Acks(int16(v.n)), ok && v.n >= math.MinInt16 && v.n <= math.MaxInt16
 	case kindOnOff:
 		var on bool
 		v.text = "off"
@@ -182,13 +183,6 @@ func constantName(text string) string {
 		return kerr.OutOfOrderSequenceNumber.String()
 	}
 	return name
-}
-
-func acksText(acks int16) string {
-	if acks == -1 {
-		return "all"
-	}
-	return itoa(int64(acks))
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -5,6 +5,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/option"
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/partition"
@@ -51,11 +52,11 @@ func (s *Session) startProducer(c *command) *Error {
 	p := s.newProducer(name, c.has("--idempotent"), acks)
 	switch {
 	case !p.Idempotent():
-		s.print("producer", startsPlain, name, acksText(acks))
+		s.print("producer", startsPlain, name, narration.Acks(acks))
 	case hadID:
-		s.print("producer", restartsWithID, name, p.Producer.ID, acksText(acks))
+		s.print("producer", restartsWithID, name, p.Producer.ID, narration.Acks(acks))
 	default:
-		s.print("producer", startsWithID, name, p.Producer.ID, acksText(acks))
+		s.print("producer", startsWithID, name, p.Producer.ID, narration.Acks(acks))
 	}
 	if p.Idempotent() && acks != partition.AcksAll {
 		s.print("note", noteAcks)
@@ -65,7 +66,7 @@ func (s *Session) startProducer(c *command) *Error {
 }
 
 func (s *Session) send(c *command) *Error {
-	from, seq := c.get("--from"), c.get("--seq")
+	from := c.get("--from")
 	p := s.current
 	if from.param != nil {
 		p = s.byName[from.text]
@@ -81,18 +82,18 @@ func (s *Session) send(c *command) *Error {
 			err = s.impossible(c, errMeantProducer, from.text, near[0])
 		}
 		return err
-	case seq.param != nil && (p == nil || !p.Idempotent()):
-		return s.impossible(c, errSeq)
+	case c.has("--seq") && (p == nil || !p.Idempotent()):
+		return s.impossible(c, errNeedsID, "--seq")
+	case c.has("--epoch") && (p == nil || !p.Idempotent()):
+		return s.impossible(c, errNeedsID, "--epoch")
 	case p == nil:
 		p = s.newProducer(defaultProducer, false, partition.AcksLeader)
 	}
 	for i := range c.batch {
 		c.batch[i].Timestamp = s.cluster.NowMs()
 	}
-	next := p.Producer.BaseSequence
-	if seq.param != nil {
-		p.Producer.BaseSequence = int32(seq.n)
-	}
+	before := p.Producer
+	overridden := p.override(c)
 	b, err := p.NextBatch(c.batch)
 	if err != nil {
 		return s.failure(c, err)
@@ -105,15 +106,31 @@ func (s *Session) send(c *command) *Error {
 	if err := s.transmit(c, len(s.sends), sends); err != nil {
 		return err
 	}
-	if seq.param != nil && s.last.produce.Written.Size == 0 {
-		p.Producer.BaseSequence = next
+	if overridden && s.last.produce.Written.Size == 0 {
+		p.Producer = before
 	}
+	p.Producer.Epoch = max(p.Producer.Epoch, before.Epoch)
 	if s.last.produce.Verdict() == producer.Duplicate.String() {
 		s.print("note", notePayload)
 	}
 	s.noteLikelyMistake(c)
 	s.describe("producer", p.json)
 	return nil
+}
+
+// override applies --epoch and --seq, and reports whether the command has either.
+func (p *client) override(c *command) bool {
+	if c.has("--epoch") {
+		epoch := int16(c.get("--epoch").n)
+		if epoch > p.Producer.Epoch {
+			p.Producer.BaseSequence = 0
+		}
+		p.Producer.Epoch = epoch
+	}
+	if c.has("--seq") {
+		p.Producer.BaseSequence = int32(c.get("--seq").n)
+	}
+	return c.has("--epoch") || c.has("--seq")
 }
 
 // noteLikelyMistake points out the first record that looks like a slip in quoting. It cannot be an
@@ -157,11 +174,15 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 	b, seq := one.batch, ""
 	if b.HasProducerID() {
 		seq = ", seq " + producer.Range(b.BaseSequence(), b.LastSequence())
+		if epoch := b.ProducerEpoch(); max(epoch, one.from.Producer.Epoch) > 0 {
+			seq = ", epoch " + itoa(int64(epoch)) + seq
+		}
 	}
 	if b.HasProducerID() && b.ProducerID() != one.from.Producer.ID {
 		seq = s.say(oldID, b.ProducerID()) + seq
 	}
-	s.print("producer", verb, one.from.name, n, int64(b.Count()), seq, len(b), acksText(one.acks))
+	s.print("producer", verb, one.from.name, n, int64(b.Count()), seq, len(b),
+		narration.Acks(one.acks))
 	faults := sim.Faults{DropRequest: c.get("--drop").text == "request",
 		DropAck: c.get("--drop").text == "ack", Keep: c.get("--keep").n}
 	if c.has("--crash-after") {
@@ -174,7 +195,7 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 	s.last.produce, s.last.fetchError = r, ""
 	switch {
 	case faults.DropRequest:
-		s.print("network", requestDropped)
+		s.print("network", verbatim, s.words.RequestDropped())
 	case !wasUp:
 		s.print("broker", brokerDown)
 	default:

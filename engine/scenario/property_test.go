@@ -104,7 +104,7 @@ func (h *history) step(t *rapid.T) {
 	case !h.up && n < 15 || n == 15:
 		truncate := rapid.IntRange(0, 7).Draw(t, "no-truncate") < 7
 		h.restart(truncate)
-		h.windowNarrowed = true
+		h.windowNarrowed = !h.snapshots
 		h.add("restart %s", map[bool]string{false: "--no-truncate"}[truncate])
 	case !h.up && n > 17 && len(h.active()) > 0:
 		h.damage(t)
@@ -131,7 +131,8 @@ func (h *history) step(t *rapid.T) {
 func randomHistory(t *rapid.T) *history {
 	h := &history{model: model{fsync: rapid.Bool().Draw(t, "fsync"), segments: [][]stored{nil},
 		segmentBytes: rapid.SampledFrom([]int{1 << 20, 500, 100}).Draw(t, "segment.bytes")}}
-	h.add("config fsync=%t segment.bytes=%d", h.fsync, h.segmentBytes)
+	h.snapshots = rapid.Bool().Draw(t, "snapshots")
+	h.add("config fsync=%t segment.bytes=%d snapshots=%t", h.fsync, h.segmentBytes, h.snapshots)
 	h.restart(true)
 	h.startProducer(t)
 	t.Repeat(map[string]func(*rapid.T){"step": h.step})
@@ -144,8 +145,8 @@ func randomHistory(t *rapid.T) *history {
 //  1. Always: every result, the log and the segment count are what the model predicts.
 //  2. With fsync on, and without tear or flip: every acknowledged record survives.
 //  3. Unless a flip hits a base offset, which the generator avoids: offsets have no holes.
-//  4. An idempotent batch is stored at most once. A restart narrows the window, so this needs a log
-//     of one segment or no restart; otherwise a forgotten producer may begin again at sequence 0.
+//  4. An idempotent batch is stored at most once. A restart narrows the window, so this needs
+//     snapshots, one segment or no restart; otherwise a forgotten producer may begin again at 0.
 //  5. Always: a replay gives the same transcript, JSON and files.
 //  6. Always, after a restart that truncates: klog verify passes the export.
 func TestRandomScenariosKeepTheInvariants(t *testing.T) {

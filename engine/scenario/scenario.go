@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/sim"
 )
 
@@ -91,7 +92,7 @@ func NewSession(o Options) *Session {
 
 // Reset undoes everything, and keeps the options.
 func (s *Session) Reset() {
-	l := language{s.options.Thai}
+	l := language{narration.Language{Thai: s.options.Thai}}
 	*s = Session{language: l, options: s.options, parser: parser{language: l},
 		config: sim.Config{NowMs: sim.StartMs, Trace: &s.step}, byName: map[string]*client{}}
 }

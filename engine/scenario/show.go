@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/internal/layout"
+	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/producer"
 )
@@ -122,7 +123,7 @@ func (s *Session) showProducers() {
 	table := newTable("lrrrl", "producer", "acks", "id", "next seq", "window")
 	listed := map[int64]bool{}
 	for _, p := range s.producers {
-		row := []string{p.name, acksText(p.acks), "-", "-", "-"}
+		row := []string{p.name, narration.Acks(p.acks), "-", "-", "-"}
 		if id := p.Producer.ID; p.Idempotent() {
 			row[2], row[3], listed[id] = itoa(id), itoa(int64(p.Producer.BaseSequence)), true
 			if log != nil {

@@ -6,6 +6,7 @@ import (
 	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/internal/textfmt"
+	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 )
 
@@ -81,6 +82,9 @@ func (s *Session) run(c *command) *Error {
 
 // start creates the cluster, once config can no longer change it.
 func (s *Session) start() error {
+	if p := &s.config.Partition; p.Snapshots && p.ProducerIDExpirationMs == 0 {
+		p.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs // or they grow for ever
+	}
 	s.cluster = sim.New(s.config)
 	return s.node().Start()
 }

@@ -116,6 +116,13 @@ func (l *Log) Segments() []int64 {
 	return bases
 }
 
+// ActiveBase returns the base offset of the active segment.
+func (l *Log) ActiveBase() int64 {
+	l.mu.RLock()
+	defer l.mu.RUnlock()
+	return l.active().base
+}
+
 // ActiveFile gives the path of the active segment's log and its length in bytes, the torn
 // tail included.
 func (l *Log) ActiveFile() (name string, size int64) {

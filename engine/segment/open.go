@@ -187,7 +187,28 @@ func (l *Log) observeOlder(observe func(batch.Batch)) error {
 	return nil
 }
 
-// observe observes every batch of an older segment, and tells whether there was one.
+// Replay calls observe with the header of each batch from offset on, in order. The header is valid
+// during the call only.
+//
+// Errors: damage, as for Read.
+// Concurrency: by the writer, as Append.
+func (l *Log) Replay(offset int64, observe func(batch.Batch)) error {
+	if offset >= l.end {
+		return nil
+	}
+	for _, s := range l.segs[segmentOf(l.segs, offset):] {
+		if _, err := s.observe(func(b batch.Batch) {
+			if b.LastOffset() >= offset {
+				observe(b)
+			}
+		}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// observe observes every batch of a segment, and tells whether there was one.
 func (s *segment) observe(observe func(batch.Batch)) (bool, error) {
 	v, err := s.hold()
 	if err != nil {
@@ -196,7 +217,7 @@ func (s *segment) observe(observe func(batch.Batch)) (bool, error) {
 	defer v.release()
 	scan := NewScanner(v.log, s.size, s.base)
 	for scan.nextOverOld() {
-		if last := scan.Header().LastOffset(); last >= s.next { // never handed out: not below the log end
+		if last := scan.Header().LastOffset(); s.next >= 0 && last >= s.next { // never assigned
 			return false, s.at(ErrOffsetOrder.At(scan.Pos(), "lastOffset",
 				strconv.FormatInt(last, 10), "below "+strconv.FormatInt(s.next, 10)), 0)
 		}

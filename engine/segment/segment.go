@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"slices"
 	"sync"
 
 	"kaenlog/engine/batch"
@@ -314,7 +315,7 @@ func (v view) headAt(head []byte, pos, size int64) (batch.Batch, error) {
 // appendBatch reads the n bytes of the batch at pos behind dst and checks them.
 func (v view) appendBatch(dst []byte, pos, n int64) ([]byte, error) {
 	from := len(dst)
-	out := append(dst, make([]byte, n)...)
+	out := slices.Grow(dst, int(n))[:from+int(n)]
 	if _, err := v.log.ReadAt(out[from:], pos); err != nil {
 		return dst, fmt.Errorf("reading %s: %w", v.s.name(LogSuffix), err)
 	}

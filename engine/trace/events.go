@@ -25,7 +25,7 @@ type Judged struct {
 	Producer           int64
 	Epoch              int16
 	FirstSeq, LastSeq  int32
-	Verdict            string // APPEND, DUPLICATE or OUT_OF_ORDER_SEQUENCE_NUMBER
+	Verdict            string // see producer.Kind
 	Expected, Got      int32
 	BaseOffset, LastOf int64    // of the original, for a DUPLICATE; else -1
 	Window             []string // ranges known before the judgement, oldest first: "7..9"
@@ -92,6 +92,21 @@ type WindowRebuilt struct {
 	Producer int64
 	Window   []string
 }
+
+// SnapshotWritten: the windows of this many producers were saved in File.
+type SnapshotWritten struct {
+	File      string
+	Producers int
+}
+
+// SnapshotLoaded: the windows of this many producers were restored from File.
+type SnapshotLoaded struct {
+	File      string
+	Producers int
+}
+
+// ProducerExpired: an idle producer was forgotten.
+type ProducerExpired struct{ Producer int64 }
 
 // Evicted: the batch with these sequences fell out of a producer's window.
 type Evicted struct {

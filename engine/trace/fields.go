@@ -159,3 +159,23 @@ func (Evicted) Type() string { return "evicted" }
 func (e Evicted) Fields() []Field {
 	return fields("producer", e.Producer, "batch", e.Batch)
 }
+
+// Type implements Event.
+func (SnapshotWritten) Type() string { return "snapshot-written" }
+
+// Fields implements Event.
+func (e SnapshotWritten) Fields() []Field {
+	return []Field{{"file", e.File}, {"producers", int64(e.Producers)}}
+}
+
+// Type implements Event.
+func (SnapshotLoaded) Type() string { return "snapshot-loaded" }
+
+// Fields implements Event.
+func (e SnapshotLoaded) Fields() []Field { return SnapshotWritten(e).Fields() }
+
+// Type implements Event.
+func (ProducerExpired) Type() string { return "producer-expired" }
+
+// Fields implements Event.
+func (e ProducerExpired) Fields() []Field { return []Field{{"producer", e.Producer}} }

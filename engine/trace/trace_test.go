@@ -12,7 +12,8 @@ var all = []trace.Event{
 	trace.FrameSent{}, trace.FrameRead{}, trace.Refused{}, trace.Judged{}, trace.Assigned{},
 	trace.Rolled{}, trace.Written{}, trace.Synced{}, trace.SyncFailed{}, trace.Published{},
 	trace.Answered{}, trace.NoAnswer{}, trace.AckLost{}, trace.Opened{}, trace.BatchChecked{},
-	trace.Truncated{}, trace.WindowRebuilt{}, trace.Evicted{},
+	trace.Truncated{}, trace.WindowRebuilt{}, trace.Evicted{}, trace.SnapshotWritten{},
+	trace.SnapshotLoaded{}, trace.ProducerExpired{},
 }
 
 func TestEventsArePlainValuesUnderTheirOwnNames(t *testing.T) {

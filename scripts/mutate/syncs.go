@@ -136,6 +136,20 @@ var syncMutations = []mutation{
 		run:      "SalvageIsComplete",
 	},
 	{
+		name: "a snapshot is renamed before it is synced",
+		edits: []edit{{"engine/internal/atomicfile/atomicfile.go",
+			"\t\terr = f.Sync()\n", "\t\terr = nil\n"}},
+		packages: powerCuts,
+		run:      "ASnapshot",
+	},
+	{
+		name: "the removal of a snapshot is not synced",
+		edits: []edit{{"engine/partition/producers.go",
+			"\treturn p.fs.SyncDir(p.dir)\n", "\treturn nil\n"}},
+		packages: powerCuts,
+		run:      "ASnapshot",
+	},
+	{
 		name: "a demo's marker is not synced",
 		edits: []edit{{"engine/demo/claim.go",
 			"\tif err == nil && synced {\n", "\tif err == nil && !synced {\n"}},
@@ -167,7 +181,7 @@ var syncMutations = []mutation{
 		name: "the plug: answered before the sync",
 		edits: []edit{
 			{"engine/internal/broker/produce.go",
-				"\t\tif err := h.Flush(r.Last + 1); err != nil {\n",
+				"\t\tif err := h.Flush(end); err != nil {\n",
 				"\t\tif err := error(nil); err != nil {\n"},
 		},
 		packages: plugTests,

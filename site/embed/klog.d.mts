@@ -465,7 +465,8 @@ export interface PlayRequest {
   size: number;
   /** these three are what "expect" sees */
   error: string;
-  verdict: "APPEND" | "DUPLICATE" | "OUT_OF_ORDER_SEQUENCE_NUMBER" | "NONE";
+  verdict:
+    "APPEND" | "DUPLICATE" | "OUT_OF_ORDER_SEQUENCE_NUMBER" | "INVALID_PRODUCER_EPOCH" | "NONE";
   baseOffset: Integer;
   /** the producer received a response */
   responded: boolean;
@@ -489,7 +490,7 @@ export interface PlayStep {
   /** empty for config */
   brokers: PlayBroker[];
   /** after producer and send: that producer's new state */
-  producer?: { name: string; id: number; acks: number; nextSeq: number };
+  producer?: { name: string; id: number; acks: number; epoch: number; nextSeq: number };
   /** after send and resend */
   request?: PlayRequest;
   /** after fetch */

@@ -1,14 +1,15 @@
 // Package broker routes requests to partitions and holds the requests that must wait.
 //
 // It has no goroutines, sockets or clock of its own. A driver hands it requests, and calls Poll
-// whenever replicas have made progress or NextDeadline has passed. Package sim is such a driver.
+// whenever replicas have made progress or NextDeadline has passed. Its drivers are the packages
+// sim and kafkaapi.
 package broker
 
 import (
 	"errors"
+	"slices"
 	"sync"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/request"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
@@ -41,6 +42,9 @@ type Broker struct {
 	partitions map[request.Partition]*hosted
 	opened     []*hosted // the same in order, so that runs are deterministic
 	waiting    []*waiting
+
+	fetchMu sync.Mutex // taken after mu
+	parked  []*parked
 }
 
 // hosted is a partition that this broker leads.
@@ -87,32 +91,22 @@ func (b *Broker) find(id request.Partition) (*hosted, error) {
 	return nil, partition.ErrUnknownTopic
 }
 
-// Fetch returns whole batches from the one that holds offset up to the high watermark: as many as
-// fit in maxBytes, and always the first.
-//
-// Errors: an unknown partition; those of partition.Partition.Read, if the first batch has one.
-// Source: ReplicaManager.readFromLog, 4.1.0.
-//
-// Differs from Kafka: one fetch continues across segments.
-func (b *Broker) Fetch(id request.Partition, offset int64, maxBytes int) ([]batch.Batch, error) {
-	h, err := b.find(id)
-	if err != nil {
-		return nil, err
-	}
-	var batches []batch.Batch
-	for {
-		data, err := h.Read(offset, maxBytes)
-		if len(batches) == 0 && err != nil {
-			return nil, err
-		}
-		if len(data) == 0 || len(batches) > 0 && len(data) > maxBytes {
-			return batches, nil
-		}
-		maxBytes -= len(data)
-		for len(data) > 0 {
-			one := batch.Batch(data[:batch.Batch(data).Size()])
-			batches, offset, data = append(batches, one), one.LastOffset()+1, data[len(one):]
-		}
+// ClosePartition closes an open partition that has no request in progress.
+func (b *Broker) ClosePartition(id request.Partition) error {
+	b.mu.Lock()
+	h := b.partitions[id]
+	delete(b.partitions, id)
+	b.opened = slices.DeleteFunc(b.opened, func(other *hosted) bool { return other == h })
+	b.mu.Unlock()
+	return h.Close()
+}
+
+// ExpireProducers forgets idle producers: see partition.Partition.ExpireProducers.
+func (b *Broker) ExpireProducers() {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, h := range b.opened {
+		h.ExpireProducers()
 	}
 }
 

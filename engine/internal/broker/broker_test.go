@@ -164,20 +164,3 @@ func TestSkipSyncPublishesUnsyncedBatchesUntilClose(t *testing.T) {
 		t.Errorf("%v, unsynced %v", err, f.disk.Pending())
 	}
 }
-
-func TestFetchCrossesSegmentsUpToMaxBytes(t *testing.T) {
-	f := open(t, false, nil)
-	for range 5 {
-		f.produce(1)
-	}
-	for maxBytes, want := range map[int]int{0: 1, 2*batchBytes - 1: 1, 2 * batchBytes: 2,
-		3 * batchBytes: 3, 1000: 4} {
-		batches, err := f.Fetch(request.Partition{}, 1, maxBytes)
-		if err != nil || len(batches) != want || batches[want-1].BaseOffset() != int64(want) {
-			t.Errorf("%d bytes: %d batches (%v), want %d", maxBytes, len(batches), err, want)
-		}
-	}
-	if _, err := f.Fetch(request.Partition{}, 6, 1); kerr.CodeOf(err) != kerr.OffsetOutOfRange {
-		t.Errorf("past the end: %v", err)
-	}
-}

@@ -21,15 +21,24 @@ type waiting struct {
 }
 
 // Produce appends the request's batches and calls done once every entry has its outcome: before it
-// returns, or from a later Poll if the request has to wait for replicas.
+// returns, or from a later Poll if the request has to wait for replicas. It skips an entry
+// that has an error already.
 func (b *Broker) Produce(req *request.Produce, done func()) {
 	w := &waiting{req: req, partitions: make([]*hosted, len(req.Entries)), done: done,
 		deadlineMs: b.cfg.NowMs() + int64(req.TimeoutMs)}
 	for i := range req.Entries {
+		if e := &req.Entries[i]; e.Err == nil {
+			w.partitions[i], e.Err = b.append(e, req.Acks)
+		}
+	}
+	// Only now, so that a journalling file system can commit all the partitions at once.
+	for i, h := range w.partitions {
 		e := &req.Entries[i]
-		h, err := b.append(e, req.Acks)
-		if e.Err = err; err == nil && req.Acks == partition.AcksAll {
-			w.partitions[i] = h
+		if h != nil {
+			e.Err = b.commit(h, e.Last+1)
+		}
+		if e.Err != nil || req.Acks != partition.AcksAll {
+			w.partitions[i] = nil
 		}
 	}
 	b.mu.Lock()
@@ -43,7 +52,7 @@ func (b *Broker) Produce(req *request.Produce, done func()) {
 	}
 }
 
-// append takes one entry through append, flush and the high watermark.
+// append writes one entry, and returns its partition unless it was refused.
 func (b *Broker) append(e *request.Entry, acks int16) (*hosted, error) {
 	h, err := b.find(e.Partition)
 	if err == nil && e.Repeated {
@@ -53,17 +62,22 @@ func (b *Broker) append(e *request.Entry, acks int16) (*hosted, error) {
 		return nil, request.Refuse(b.cfg.Trace, err)
 	}
 	r := h.Append(e.Records, acks)
-	if r.Err != nil {
+	if e.Verdict = r.Verdict; r.Err != nil {
 		return nil, r.Err
 	}
-	if !b.cfg.SkipSync && h.FlushedEnd() <= r.Last {
-		if err := h.Flush(r.Last + 1); err != nil {
-			return nil, err
+	e.Base, e.Last, e.LogStart = r.Base, r.Last, h.Start()
+	return h, nil
+}
+
+// commit flushes the offsets below end, and advances the high watermark.
+func (b *Broker) commit(h *hosted, end int64) error {
+	if !b.cfg.SkipSync && h.FlushedEnd() < end {
+		if err := h.Flush(end); err != nil {
+			return err
 		}
 	}
 	b.advance(h)
-	e.Base, e.Last, e.LogStart = r.Base, r.Last, h.Start()
-	return h, nil
+	return nil
 }
 
 // advance raises the high watermark to what the leader and all in-sync followers have.
@@ -75,7 +89,10 @@ func (b *Broker) advance(h *hosted) {
 	if h.replicas != nil {
 		end = min(end, h.replicas.End())
 	}
-	h.AdvanceHighWatermark(end)
+	if end > h.HighWatermark() {
+		h.AdvanceHighWatermark(end)
+		b.wake(h)
+	}
 }
 
 // tryComplete sets the outcomes that are known by now, and reports whether all are.

@@ -58,13 +58,37 @@ type Producer struct {
 	TxnFirstOffset   int64 // int64; -1 without an open transaction
 }
 
+// The layout of a .snapshot file.
+const posCRC, posCount, headerSize, entrySize = 2, 6, 10, 46
+
+// EncodeSnapshot returns the .snapshot file that ReadSnapshot reads.
+//
+// Source: ProducerStateManager.writeSnapshot, 4.1.0.
+func EncodeSnapshot(entries []Producer) []byte {
+	be := binary.BigEndian
+	b := make([]byte, headerSize, headerSize+len(entries)*entrySize)
+	be.PutUint16(b, 1)
+	be.PutUint32(b[posCount:], uint32(len(entries)))
+	for _, e := range entries {
+		b = be.AppendUint64(b, uint64(e.ID))
+		b = be.AppendUint16(b, uint16(e.Epoch))
+		b = be.AppendUint32(b, uint32(e.LastSequence))
+		b = be.AppendUint64(b, uint64(e.LastOffset))
+		b = be.AppendUint32(b, uint32(e.OffsetDelta))
+		b = be.AppendUint64(b, uint64(e.Timestamp))
+		b = be.AppendUint32(b, uint32(e.CoordinatorEpoch))
+		b = be.AppendUint64(b, uint64(e.TxnFirstOffset))
+	}
+	be.PutUint32(b[posCRC:], crc32.Checksum(b[posCount:], crc32.MakeTable(crc32.Castagnoli)))
+	return b
+}
+
 // ReadSnapshot visits the producers of a .snapshot file: an int16 version, a CRC-32C of all that
 // follows it, an int32 count and the entries. It visits none unless the whole file is valid.
 //
 // Errors: ErrDamaged, ErrVersion, the reader's.
 // Source: ProducerStateManager.readSnapshot, 4.1.0.
 func ReadSnapshot(r *io.SectionReader, visit func(Producer)) error {
-	const posCRC, posCount, headerSize, entrySize = 2, 6, 10, 46
 	if r.Size() < headerSize {
 		return damaged(0, "the header has %d of %d bytes", r.Size(), headerSize)
 	}

@@ -62,7 +62,7 @@ func ParseOffsetCommit(key, value []byte) (OffsetCommit, bool) {
 	k := cursor{rest: key[2:]}
 	c := OffsetCommit{Group: k.string(false), Topic: k.string(false), Partition: k.int(4),
 		Deleted: value == nil, LeaderEpoch: -1}
-	if ok := k.done() && isTopicName(c.Topic) && c.Partition >= 0; !ok || c.Deleted {
+	if ok := k.done() && IsTopicName(c.Topic) && c.Partition >= 0; !ok || c.Deleted {
 		return c, ok
 	}
 	v := cursor{rest: value}

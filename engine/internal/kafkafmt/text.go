@@ -7,6 +7,9 @@ import (
 	"strings"
 )
 
+// ProducerIDFile is the one file that klog serve adds to Kafka's layout of a data root.
+const ProducerIDFile = "next-producer-id"
+
 // eachLine visits the fields of each line, and returns the number of lines. Visit returns what
 // it expected instead, or "".
 func eachLine(r io.Reader, visit func(n int64, fields []string) (expected string)) (int64, error) {
@@ -102,7 +105,7 @@ func ReadTopicID(r *io.SectionReader) (id string, err error) {
 			return "version: 0"
 		case n == 1:
 			if len(fields) != 2 || fields[0] != "topic_id:" || len(fields[1]) != idLength ||
-				!isTopicName(fields[1]) {
+				!IsTopicName(fields[1]) {
 				return "topic_id: ID"
 			}
 			id = fields[1]
@@ -115,7 +118,11 @@ func ReadTopicID(r *io.SectionReader) (id string, err error) {
 	return id, err
 }
 
-func isTopicName(name string) bool {
+// IsTopicName reports whether Kafka allows a topic to have this name.
+//
+// Source: Topic.validate, 4.1.0.
+func IsTopicName(name string) bool {
 	const legal = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
-	return name != "" && strings.Trim(name, legal) == ""
+	return name != "" && name != "." && name != ".." && len(name) <= 249 &&
+		strings.Trim(name, legal) == ""
 }

@@ -6,6 +6,7 @@ package request
 
 import (
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/producer"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/wire"
 )
@@ -32,6 +33,7 @@ type Entry struct {
 	// The outcome, set by whoever handles the request.
 	Err                  error
 	Base, Last, LogStart int64
+	Verdict              producer.Verdict
 }
 
 // Produce is a decoded Produce request.
@@ -57,18 +59,25 @@ func decode(payload []byte, pos int64, sink trace.Sink) (*Produce, error) {
 	}
 	r := &Produce{CorrelationID: header.CorrelationID, Acks: body.Acks, TimeoutMs: body.TimeoutMs,
 		topics: body.Topics, sink: sink}
-	count := map[Partition]int{}
 	for _, topic := range body.Topics {
 		for _, p := range topic.Partitions {
-			id := Partition{topic.ID, p.Index}
-			count[id]++
-			r.Entries = append(r.Entries, Entry{Partition: id, Records: p.Records})
+			r.Entries = append(r.Entries,
+				Entry{Partition: Partition{topic.ID, p.Index}, Records: p.Records})
 		}
+	}
+	r.MarkRepeated()
+	return r, nil
+}
+
+// MarkRepeated sets Repeated on each entry.
+func (r *Produce) MarkRepeated() {
+	count := map[Partition]int{}
+	for _, e := range r.Entries {
+		count[e.Partition]++
 	}
 	for i := range r.Entries {
 		r.Entries[i].Repeated = count[r.Entries[i].Partition] > 1
 	}
-	return r, nil
 }
 
 // Response returns the response frame for the entries' outcomes, or nil for acks=0.

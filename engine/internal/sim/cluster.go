@@ -77,7 +77,10 @@ func (c *Cluster) Leader() *Node { return c.leader }
 // NowMs returns the time.
 func (c *Cluster) NowMs() int64 { return c.nowMs }
 
-// Wait advances the clock, stopping only at the deadlines of waiting requests.
+// Wait advances the clock, stopping only at the deadlines of waiting requests, and then lets idle
+// producers expire.
+//
+// Differs from Kafka: it checks for expired producers every ten minutes.
 func (c *Cluster) Wait(ms int64) {
 	until := c.nowMs + ms
 	for c.leader.Up() {
@@ -92,6 +95,9 @@ func (c *Cluster) Wait(ms int64) {
 		c.nowMs = next
 	}
 	c.nowMs = until
+	if c.leader.Up() {
+		c.leader.broker.ExpireProducers()
+	}
 }
 
 // Work estimates the bytes sent, read and copied so far. A short script can cause a lot of them,

@@ -13,6 +13,10 @@ import (
 // fileWork is the Work that listing or copying one segment's files is worth.
 const fileWork = 1 << 10
 
+// snapshotWork is the Work of one producer in a snapshot. It is far more than the entry's size,
+// because every snapshot stays in memory and repeats all the producers.
+const snapshotWork = 4 << 10
+
 // Segment is a .log file.
 type Segment struct {
 	Base   int64
@@ -70,6 +74,8 @@ func (n *Node) trackSegments(e trace.Event) {
 		active.Synced = max(active.Synced, e.UpTo)
 	case trace.Rolled:
 		n.segments = append(n.segments, Segment{Base: e.Base})
+	case trace.SnapshotWritten:
+		n.cluster.work += snapshotWork * int64(e.Producers)
 	}
 	n.logBytes += active.Size - before
 }

@@ -96,7 +96,7 @@ func (n *Node) halt() {
 	n.broker, n.log, n.inFlight = nil, nil, nil
 }
 
-// Fetch reads as a consumer does: see broker.Broker.Fetch.
+// Fetch reads as a consumer does: see broker.Broker.Read.
 //
 // Errors: ErrDown; the broker's.
 func (n *Node) Fetch(offset int64, maxBytes int) ([]batch.Batch, error) {
@@ -104,11 +104,16 @@ func (n *Node) Fetch(offset int64, maxBytes int) ([]batch.Batch, error) {
 		return nil, ErrDown
 	}
 	id := request.Partition{Topic: n.cluster.cfg.Partition.TopicID}
-	batches, err := n.broker.Fetch(id, offset, maxBytes)
-	for _, b := range batches {
-		n.cluster.work += int64(len(b))
+	f := &broker.Fetch{MaxBytes: maxBytes,
+		Entries: []broker.FetchEntry{{Partition: id, Offset: offset, MaxBytes: maxBytes}}}
+	data := n.broker.Read(f, nil)
+	n.cluster.work += int64(len(data))
+	var batches []batch.Batch
+	for len(data) > 0 {
+		size := batch.Batch(data).Size()
+		batches, data = append(batches, data[:size]), data[size:]
 	}
-	return batches, err
+	return batches, f.Entries[0].Err
 }
 
 // observe passes an event of the running broker on, and crashes around it if a request asked to.

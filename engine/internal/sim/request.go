@@ -70,8 +70,8 @@ type Request struct {
 	err    error // a failure of the simulation
 }
 
-// Verdict returns what the broker did with the batch: APPEND, DUPLICATE,
-// OUT_OF_ORDER_SEQUENCE_NUMBER, or NONE if it did not get that far.
+// Verdict returns what the broker did with the batch: the name of a producer.Kind, or NONE if it
+// did not get that far.
 func (r *Request) Verdict() string {
 	appended := producer.Append.String()
 	switch {

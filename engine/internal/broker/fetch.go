@@ -1,0 +1,138 @@
+package broker
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/request"
+)
+
+// Fetch is a consumer's request, and after Read its result.
+type Fetch struct {
+	MinBytes, MaxBytes int
+	Entries            []FetchEntry
+}
+
+// FetchEntry is the part of a Fetch for one partition.
+type FetchEntry struct {
+	request.Partition
+	Offset   int64
+	MaxBytes int
+
+	// The outcome, set by Read. After an error both offsets are -1.
+	Err                     error
+	Records                 []byte // whole batches, from the one that holds Offset
+	LogStart, HighWatermark int64
+}
+
+// Read answers a fetch with what is below the high watermarks now, in the order of its entries.
+// The first batch that it finds ignores both size limits, so that a consumer always advances. The
+// records are appended to buf, which Read returns for reuse.
+//
+// Source: ReplicaManager.readFromLog, 4.1.0.
+//
+// Differs from Kafka: a read continues across segments, and never ends inside a batch.
+func (b *Broker) Read(f *Fetch, buf []byte) []byte {
+	start := len(buf)
+	for i := range f.Entries {
+		e, from := &f.Entries[i], len(buf)
+		e.Records, e.LogStart, e.HighWatermark = nil, -1, -1
+		var h *hosted
+		if h, e.Err = b.find(e.Partition); e.Err == nil && !h.unpublished(e.Offset) {
+			buf, e.Err = h.Fetch(buf, e.Offset, min(e.MaxBytes, f.MaxBytes-(from-start)), from == start)
+		}
+		if e.Err == nil {
+			e.Records, e.LogStart, e.HighWatermark = buf[from:], h.Start(), h.HighWatermark()
+		}
+	}
+	return buf
+}
+
+// unpublished reports whether an offset is in the log, but not readable yet. That is not an error.
+func (h *hosted) unpublished(offset int64) bool {
+	return offset > h.HighWatermark() && offset <= h.LogEnd()
+}
+
+// parked is a fetch that waits for data.
+//
+// Source: DelayedFetch, 4.1.0.
+type parked struct {
+	*Fetch
+	partitions []*hosted // by entry; nil for an unknown one
+	changed    func()
+}
+
+// Park returns nil if a fetch can be answered: MinBytes are available, or a partition has an error.
+// Otherwise it calls changed whenever one of the high watermarks moves, until cancel is called. The
+// driver then parks the fetch again, or calls Read if its time is up.
+//
+// changed runs on a producer's goroutine, so it must not block or call the broker.
+func (b *Broker) Park(f *Fetch, changed func()) (cancel func()) {
+	p := &parked{Fetch: f, partitions: make([]*hosted, len(f.Entries)), changed: changed}
+	for i, e := range f.Entries {
+		p.partitions[i], _ = b.find(e.Partition)
+	}
+	b.fetchMu.Lock()
+	b.parked = append(b.parked, p) // before the check, so that no append is missed
+	b.fetchMu.Unlock()
+	cancel = func() {
+		b.fetchMu.Lock()
+		defer b.fetchMu.Unlock()
+		b.parked = slices.DeleteFunc(b.parked, func(other *parked) bool { return other == p })
+	}
+	if p.satisfied() {
+		cancel()
+		return nil
+	}
+	return cancel
+}
+
+// wake notifies the parked fetches of h that its high watermark has moved.
+func (b *Broker) wake(h *hosted) {
+	b.fetchMu.Lock()
+	defer b.fetchMu.Unlock()
+	for _, p := range b.parked {
+		if slices.Contains(p.partitions, h) {
+			p.changed()
+		}
+	}
+}
+
+func (p *parked) satisfied() bool {
+	missing := int64(min(p.MinBytes, p.MaxBytes))
+	for i, h := range p.partitions {
+		e := &p.Entries[i]
+		switch {
+		case h == nil || missing <= 0:
+			return true
+		case h.unpublished(e.Offset):
+		default:
+			available, err := h.Available(e.Offset, int64(max(e.MaxBytes, 1)))
+			if err != nil {
+				return true
+			}
+			missing -= available
+		}
+	}
+	return missing <= 0 || len(p.Entries) == 0
+}
+
+// OffsetAt answers ListOffsets: see partition.Partition.OffsetForTime. The timestamps Earliest and
+// Latest ask for the log start offset and the high watermark.
+//
+// Source: UnifiedLog.fetchOffsetByTimestamp, 4.1.0.
+func (b *Broker) OffsetAt(id request.Partition, timestampMs int64) (offset, foundMs int64,
+	err error) {
+	h, err := b.find(id)
+	switch {
+	case err != nil:
+		return -1, -1, err
+	case timestampMs == Earliest:
+		return h.Start(), -1, nil
+	case timestampMs == Latest:
+		return h.HighWatermark(), -1, nil
+	}
+	return h.OffsetForTime(timestampMs)
+}
+
+// The special timestamps of OffsetAt.
+const Earliest, Latest = -2, -1

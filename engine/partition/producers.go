@@ -1,0 +1,141 @@
+package partition
+
+import (
+	"bytes"
+	"errors"
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/atomicfile"
+	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/producer"
+	"kaenlog/engine/segment"
+	"kaenlog/engine/trace"
+	"kaenlog/engine/vfs"
+)
+
+// DefaultProducerIDExpirationMs is Kafka's producer.id.expiration.ms.
+const DefaultProducerIDExpirationMs = 24 * 60 * 60 * 1000
+
+// A snapshot is named after an offset, and holds the producers' windows below that offset. It is
+// written only when the log is durable up to there. It can always be rebuilt from the log.
+const snapshotSuffix = ".snapshot"
+
+// ExpireProducers forgets the producers whose last batch is stamped ProducerIDExpirationMs ago or
+// earlier. Opening does so too; after that, the caller decides how often to check.
+//
+// Source: ProducerStateManager.removeExpiredProducers, 4.1.0.
+func (p *Partition) ExpireProducers() {
+	if p.cfg.ProducerIDExpirationMs <= 0 || p.cfg.NowMs == nil {
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, id := range p.table.Expire(p.cfg.NowMs() - p.cfg.ProducerIDExpirationMs) {
+		p.emit(trace.ProducerExpired{Producer: id})
+	}
+}
+
+// snapshot saves the windows as the state below offset, unless that is saved already. p.mu is held.
+//
+// Source: ProducerStateManager.takeSnapshot, 4.1.0.
+//
+// Differs from Kafka: it writes one entry for each producer, with the newest batch. Here each batch
+// of the window has one, oldest first. Kafka can load the file, and keeps a producer's last entry.
+func (p *Partition) snapshot(offset int64) error {
+	if !p.cfg.Snapshots || offset <= p.snapshotted {
+		return nil
+	}
+	var entries []kafkafmt.Producer
+	for _, id := range p.table.IDs() {
+		w, _ := p.table.Window(id)
+		for i := range w.Len() {
+			a := w.At(i)
+			entries = append(entries, kafkafmt.Producer{ID: id, Epoch: int64(w.Epoch()),
+				LastSequence: int64(a.LastSeq), LastOffset: a.LastOffset,
+				OffsetDelta: int64(a.OffsetDelta), Timestamp: a.TimestampMs,
+				CoordinatorEpoch: -1, TxnFirstOffset: -1})
+		}
+	}
+	name := segment.FileName(offset, snapshotSuffix)
+	err := atomicfile.Write(p.fs, path.Join(p.dir, name), kafkafmt.EncodeSnapshot(entries))
+	if err != nil {
+		return segment.ErrWrite.WithCause(err)
+	}
+	p.snapshotted = offset
+	p.emit(trace.SnapshotWritten{File: name, Producers: p.table.Len()})
+	return nil
+}
+
+// restoreProducers loads the newest valid snapshot, and replays the batches after it.
+//
+// Unless it is read-only, it removes the snapshots that are of no more use. One beyond the log end
+// describes batches that were lost, so it must be gone for good before their offsets are reused.
+//
+// Source: UnifiedLog.rebuildProducerState and ProducerStateManager.removeStraySnapshots, 4.1.0.
+func (p *Partition) restoreProducers(readOnly bool) error {
+	files, err := p.fs.ReadDir(p.dir)
+	if err != nil {
+		return err
+	}
+	p.snapshotted = p.log.Start()
+	bases, loaded := p.log.Segments(), false
+	var obsolete []string
+	for _, f := range slices.Backward(files) {
+		name, isTemp := strings.CutSuffix(f.Name, atomicfile.TempSuffix)
+		offset, ok := segment.ParseFileName(name, snapshotSuffix)
+		keep := false
+		switch {
+		case !ok || !f.Regular:
+			continue
+		case isTemp || offset > p.log.End():
+		case loaded:
+			_, keep = slices.BinarySearch(bases, offset)
+		default:
+			if loaded, err = p.loadSnapshot(name, offset); err != nil {
+				return err
+			}
+			keep = loaded
+		}
+		if !keep {
+			obsolete = append(obsolete, f.Name)
+		}
+	}
+	if err := p.log.Replay(p.snapshotted, p.table.Observe); err != nil {
+		return err
+	}
+	if readOnly || len(obsolete) == 0 {
+		return nil
+	}
+	for _, name := range obsolete {
+		if err := p.fs.Remove(path.Join(p.dir, name)); err != nil {
+			return err
+		}
+	}
+	return p.fs.SyncDir(p.dir)
+}
+
+// loadSnapshot fills the table from a snapshot, and reports false if the file is not a valid one.
+func (p *Partition) loadSnapshot(name string, offset int64) (bool, error) {
+	data, err := vfs.ReadFile(p.fs, path.Join(p.dir, name))
+	if err != nil {
+		return false, err
+	}
+	r := io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))
+	err = kafkafmt.ReadSnapshot(r, func(e kafkafmt.Producer) {
+		if e.LastOffset >= 0 { // Kafka also lists producers that have only written markers
+			p.table.Update(e.ID, int16(e.Epoch), producer.Appended{LastSeq: int32(e.LastSequence),
+				OffsetDelta: int32(e.OffsetDelta), LastOffset: e.LastOffset, TimestampMs: e.Timestamp})
+		}
+	})
+	if errors.Is(err, kafkafmt.ErrDamaged) || errors.Is(err, kafkafmt.ErrVersion) {
+		return false, nil
+	} else if err != nil {
+		return false, err
+	}
+	p.snapshotted = offset
+	p.emit(trace.SnapshotLoaded{File: name, Producers: p.table.Len()})
+	return true, nil
+}
