@@ -62,9 +62,11 @@
 // checks, repairs and salvages log directories, including Kafka's, and codec decompresses their
 // records for it. cli is the command line over the demos, scenario and inspect.
 //
+// kafkaapi answers real Kafka clients from internal/broker. It turns on what partition.Config
+// leaves off by default: compressed batches, and Kafka's producer snapshots, fencing and expiry.
+//
 // # What is not here
 //
-// The broker has no compression, second replica, transactions, fencing, expiry, producer
-// snapshots or retention. The engine has no clock, no random source and no file system of its
-// own: all three are given to it.
+// The broker has no second replica, consumer groups, transactions or retention. The engine has no
+// clock, no random source and no file system of its own: all three are given to it.
 package engine

@@ -39,6 +39,7 @@ var slowChecks = []step{
 	{"webkit", "smoke tests in WebKitGTK", (*session).webkitTests},
 	{"generators", "the examples for site generators", (*session).generatorTests},
 	{"edge", "the Cloudflare worker in workerd", (*session).edgeTests},
+	{"clients", "kcat, kafka-python and kafkajs against klog serve", (*session).clientTests},
 	{"go-js", "Go tests compiled to wasm, in Node", (*session).jsTests},
 	{"bench", "tests of the benchmark module", (*session).benchTests},
 	{"install", "make install, make package and the git-URL install", (*session).installTests},
@@ -68,7 +69,7 @@ var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 // concurrent lists the packages that start goroutines or promise to be safe in several.
 var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
 	"./engine/partition", "./engine/internal/broker", "./engine/demo", "./wasm/api",
-	"./wasm/httpapi", "./scripts/klog"}
+	"./wasm/httpapi", "./scripts/klog", "./scripts/internal/kafkaserver"}
 
 // sequentialSweeps are long tests in those packages that exercise no concurrency.
 const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +
@@ -142,6 +143,14 @@ func (s *session) goTests() error {
 const compat = "kaenlog/scripts/compat"
 
 func (s *session) compatTests() error { return s.show(program("go", "test", "-count=1", compat)) }
+
+func (s *session) clientTests() error {
+	if err := errors.Join(s.require(kcat), s.require(kafkaPython), s.needNpm()); err != nil {
+		return err
+	}
+	return s.show(command{env: []string{"KLOG_TEST_CLIENTS=1", "KAFKA_PYTHON=" + s.python()},
+		args: []string{"go", "test", "-vet=off", "-count=1", "-run=^TestClients", "./scripts/klog"}})
+}
 
 // nextGoTests builds klog and the site with the newest Go and compares their golden output.
 func (s *session) nextGoTests() error {

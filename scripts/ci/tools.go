@@ -37,7 +37,21 @@ var (
 	webkit = need{"WebKitGTK", onPath("WebKitWebDriver", "xvfb-run", "xauth"),
 		[]string{"webkit2gtk-driver", "xvfb", "xauth"},
 		"install WebKitWebDriver and xvfb-run (Linux only)"}
+	kcat        = need{"kcat", onPath("kcat"), []string{"kcat"}, "install kcat"}
+	kafkaPython = need{"kafka-python", func(s *session) bool { return s.python() != "" },
+		[]string{"python3-kafka", "python3-snappy", "python3-lz4", "python3-zstandard"},
+		"install kafka-python and its codecs, or set KAFKA_PYTHON to a Python that has them"}
 )
+
+// python returns a Python that has kafka-python, or "". Debian's may not be the first on the PATH.
+func (s *session) python() string {
+	for _, name := range []string{cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3"), "/usr/bin/python3"} {
+		if _, err := s.ask(program(name, "-c", "import kafka, lz4, snappy, zstandard")); err == nil {
+			return name
+		}
+	}
+	return ""
+}
 
 func onPath(programs ...string) func(*session) bool {
 	return func(*session) bool {
@@ -59,7 +73,7 @@ func (s *session) require(n need) error {
 func (s *session) installTools() error {
 	needs := []need{chromium.need("chromium-headless-shell"), compiler, thaiFonts}
 	if s.full {
-		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo)
+		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython)
 	}
 	return s.install(needs...)
 }

@@ -51,7 +51,8 @@ func run(args []string, stdout, stderr io.Writer, line *progress, stops *interru
 	r := cli.Run(args, cli.Env{Place: place, Stdout: out, Progress: line.tell, Guard: stops.guard,
 		Decoder: &codec.Decoder{}, OpenStream: openStream, OpenScript: openScript,
 		Prompt: prompter(stdout, stops),
-		Others: []cli.Other{server{out, stderr, stops}.command()}})
+		Others: []cli.Other{brokerCommand{out, stderr, stops}.command(),
+			server{out, stderr, stops}.command()}})
 	if len(r.Stdout) > 0 {
 		if _, err := out.Write(r.Stdout); err != nil {
 			r.Exit, r.Stderr = cli.ExitFailed, "klog: writing the output: "+err.Error()+"\n"

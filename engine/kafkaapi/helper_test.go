@@ -1,0 +1,106 @@
+package kafkaapi
+
+import (
+	"encoding/binary"
+	"strings"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/vfs"
+)
+
+// fixture is a broker on a simulated disk, with a clock that stands still.
+type fixture struct {
+	*Broker
+	t     testing.TB
+	disk  *crashfs.FS
+	cfg   Config
+	conn  Conn
+	nowMs int64
+
+	narration, warnings strings.Builder
+}
+
+func start(t testing.TB, cfg Config) *fixture {
+	f := &fixture{t: t, cfg: cfg, nowMs: logtest.Time, conn: Conn{Host: "here", Port: 1}}
+	f.cfg.Dir, f.cfg.NowMs = "data", func() int64 { return f.nowMs }
+	f.cfg.Narrate = func(line string) { f.narration.WriteString(line + "\n") }
+	f.cfg.Warn = func(line string) { f.warnings.WriteString(line + "\n") }
+	f.boot(crashfs.New())
+	return f
+}
+
+func (f *fixture) boot(disk *crashfs.FS) {
+	f.t.Helper()
+	f.disk, f.cfg.FS = disk, vfs.FromHackpad(disk, vfs.Options{Durable: true})
+	var err error
+	if f.Broker, err = Open(f.cfg); err != nil {
+		f.t.Fatal(err)
+	}
+}
+
+// crash cuts the power and starts the broker again.
+func (f *fixture) crash() { f.boot(f.disk.Crash(nil)) }
+
+func payload(req kmsg.Request) []byte {
+	return kmsg.NewRequestFormatter(kmsg.FormatterClientID("till")).AppendRequest(nil, req, 7)[4:]
+}
+
+func ask[R kmsg.Response](f *fixture, req kmsg.Request) R {
+	f.t.Helper()
+	frame, err := f.Handle(&f.conn, payload(req))
+	if err != nil || int(binary.BigEndian.Uint32(frame)) != len(frame)-4 ||
+		binary.BigEndian.Uint32(frame[4:]) != 7 {
+		f.t.Fatalf("frame % x, %v", frame, err)
+	}
+	response := req.ResponseKind()
+	if err := response.ReadFrom(frame[8:]); err != nil {
+		f.t.Fatal(err)
+	}
+	return response.(R)
+}
+
+func produceRequest(topic string, records []byte) *kmsg.ProduceRequest {
+	return &kmsg.ProduceRequest{Version: 8, Acks: -1, Topics: []kmsg.ProduceRequestTopic{{Topic: topic,
+		Partitions: []kmsg.ProduceRequestTopicPartition{{Records: records}}}}}
+}
+
+func (f *fixture) produce(topic string, records []byte) kmsg.ProduceResponseTopicPartition {
+	f.t.Helper()
+	return ask[*kmsg.ProduceResponse](f, produceRequest(topic, records)).Topics[0].Partitions[0]
+}
+
+func fetchRequest(topic string, offset int64) *kmsg.FetchRequest {
+	return &kmsg.FetchRequest{Version: 11, SessionEpoch: -1, MaxBytes: 1 << 30, MinBytes: 1,
+		Topics: []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{
+			{FetchOffset: offset, PartitionMaxBytes: 1 << 30}}}}}
+}
+
+func (f *fixture) fetch(req *kmsg.FetchRequest) kmsg.FetchResponseTopicPartition {
+	f.t.Helper()
+	return ask[*kmsg.FetchResponse](f, req).Topics[0].Partitions[0]
+}
+
+func (f *fixture) describe(topic string) kmsg.MetadataResponseTopic {
+	f.t.Helper()
+	return ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{Version: 8,
+		Topics: []kmsg.MetadataRequestTopic{{Topic: &topic}}}).Topics[0]
+}
+
+// numbered returns a 69-byte batch with one record from producer 5.
+func numbered(epoch int16, seq int32) []byte {
+	b, _ := batch.Append(nil, batch.Producer{ID: 5, Epoch: epoch, BaseSequence: seq},
+		[]batch.NewRecord{{Timestamp: logtest.Time, Value: []byte("v")}})
+	return b
+}
+
+func (f *fixture) wantWarning(text string) {
+	f.t.Helper()
+	if !strings.Contains(f.warnings.String(), text) {
+		f.t.Errorf("no warning with %q in:\n%s", text, &f.warnings)
+	}
+}

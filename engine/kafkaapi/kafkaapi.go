@@ -1,0 +1,171 @@
+// Package kafkaapi is a single-node Kafka broker without its sockets. It decodes requests, passes
+// them to the broker that scenarios also drive, and encodes the responses. klog serve adds TCP.
+//
+// It is for learning, and for testing how clients retry. It has no consumer groups, transactions,
+// replication or authentication. site/docs/serve.md lists the APIs and the differences from Kafka.
+package kafkaapi
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"sync"
+	"sync/atomic"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/codec"
+	"kaenlog/engine/internal/broker"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/segment"
+	"kaenlog/engine/vfs"
+)
+
+// DefaultMaxPartitions is the default of Config.MaxPartitions.
+const DefaultMaxPartitions = 1000
+
+// Config describes a broker. Zero values mean the defaults.
+type Config struct {
+	FS    vfs.FS
+	Dir   string // the data root in FS; it is created if it is missing
+	NowMs func() int64
+
+	Partitions    int64 // of a new topic; default 1
+	MaxPartitions int64 // of all topics together
+	MaxLogBytes   int64 // the most that is appended between Open and Close; default no limit
+
+	// As in partition.Config, but producers expire after a day by default.
+	SegmentBytes, MaxMessageBytes, ProducerIDExpirationMs int64
+
+	// Every Nth Produce request fails with ErrDropped: before it is handled, or after.
+	DropRequest, DropAck int64
+
+	// These may be nil, and are called from many goroutines.
+	Narrate func(line string) // a line for each batch and each new topic or producer id
+	Warn    func(line string) // what the operator should know
+	Thai    bool              // the language of Narrate
+}
+
+// Broker answers Kafka requests.
+//
+// Concurrency: Handle and ExpireProducers may be called from many goroutines.
+type Broker struct {
+	cfg    Config
+	core   *broker.Broker
+	unlock func()
+
+	creating   sync.Mutex // held while a topic is opened
+	partitions int64      // of all topics; guarded by creating
+	topicsMu   sync.RWMutex
+	topics     map[string]topic
+
+	producerIDs producerIDs
+	produces    atomic.Int64 // requests so far
+	logBytes    atomic.Int64 // offered to the log so far
+	workspaces  chan *workspace
+}
+
+// workspace is the memory for work that needs far more than its request's size. There are only a
+// few, which bounds that memory however many clients there are.
+type workspace struct {
+	decoder codec.Decoder
+	records []byte
+}
+
+const workspaceCount = 4
+
+// Open locks the data root, and opens and recovers its partitions.
+//
+// Errors: the root is in use, belongs to a Kafka broker or is itself a partition; it has more than
+// MaxPartitions; damage that needs klog recover; the file system's.
+func Open(cfg Config) (*Broker, error) {
+	if cfg.FS == nil || cfg.NowMs == nil {
+		return nil, errors.New("the broker needs a file system and a clock")
+	}
+	cfg.Dir = cmp.Or(cfg.Dir, ".")
+	cfg.Partitions = max(cfg.Partitions, 1)
+	cfg.MaxPartitions = cmp.Or(cfg.MaxPartitions, DefaultMaxPartitions)
+	b := &Broker{cfg: cfg, core: broker.New(broker.Config{NowMs: cfg.NowMs}),
+		topics: map[string]topic{}, workspaces: make(chan *workspace, workspaceCount)}
+	for range workspaceCount {
+		b.workspaces <- &workspace{}
+	}
+	if err := b.openRoot(); err != nil {
+		return nil, errors.Join(err, b.Close())
+	}
+	return b, nil
+}
+
+// Close syncs and closes the partitions, saves their producer snapshots and unlocks the data root.
+// No call of Handle may be in progress.
+func (b *Broker) Close() error {
+	if b.unlock != nil {
+		defer b.unlock()
+	}
+	return b.core.Close()
+}
+
+// ExpireProducers forgets idle producers. Call it regularly; Kafka does so every ten minutes.
+func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
+
+func (b *Broker) partitionConfig() partition.Config {
+	return partition.Config{
+		// Age is measured from a record's timestamp, so replaying old events would roll at every batch.
+		Config:          segment.Config{SegmentBytes: b.cfg.SegmentBytes, SegmentMs: math.MaxInt64},
+		MaxMessageBytes: b.cfg.MaxMessageBytes,
+		Decompress:      b.decompress,
+		Admit:           b.admit,
+		Snapshots:       true,
+		Fencing:         true,
+		ProducerIDExpirationMs: cmp.Or(b.cfg.ProducerIDExpirationMs,
+			partition.DefaultProducerIDExpirationMs),
+	}
+}
+
+func (b *Broker) withWorkspace(use func(*workspace)) {
+	w := <-b.workspaces
+	defer func() { b.workspaces <- w }()
+	use(w)
+}
+
+// decompress implements batch.Decompressor.
+func (b *Broker) decompress(compressed batch.Batch, use func(batch.Iter) error) (err error) {
+	b.withWorkspace(func(w *workspace) {
+		var records batch.Iter
+		if records, err = w.decoder.Records(compressed); err == nil {
+			err = use(records)
+		}
+	})
+	return err
+}
+
+func (b *Broker) warn(format string, args ...any) {
+	if b.cfg.Warn != nil {
+		b.cfg.Warn(fmt.Sprintf(format, args...))
+	}
+}
+
+// wireCode returns the error code that a client gets for err.
+func wireCode(err error) kerr.Code {
+	switch code := kerr.CodeOf(err); code {
+	case kerr.UnknownTopicID: // these versions of the protocol use names
+		return kerr.UnknownTopicOrPartition
+	case kerr.UnknownServerError: // an error of the file system
+		return kerr.KafkaStorageError
+	default:
+		return code
+	}
+}
+
+// report returns the wireCode of a write, and warns of errors that need the operator.
+func (b *Broker) report(subject string, err error) int16 {
+	code := wireCode(err)
+	switch code {
+	case kerr.KafkaStorageError:
+		b.warn("%s: %v; fix the cause, such as a full disk, and restart the broker", subject, err)
+	case kerr.PolicyViolation, kerr.InvalidTopicException, kerr.TransactionalIDAuthorizationFailed:
+		b.warn("%v", err)
+	}
+	return int16(code)
+}

@@ -1,0 +1,74 @@
+package kafkaapi
+
+import (
+	"fmt"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/narration"
+	"kaenlog/engine/internal/request"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/producer"
+)
+
+// narrate prints a line about a subject, in English or Thai: see narration.Language.Say.
+func (b *Broker) narrate(subject, en, th string, args ...any) {
+	if b.cfg.Narrate != nil {
+		b.cfg.Narrate(fmt.Sprintf("%-9s %s", subject,
+			narration.Language{Thai: b.cfg.Thai}.Say(en, th, args...)))
+	}
+}
+
+// narrateBatch says what was sent, what the broker decided and what was dropped.
+func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16, f fault) {
+	if b.cfg.Narrate == nil {
+		return
+	}
+	words, sent := narration.Language{Thai: b.cfg.Thai}, ""
+	d := narration.Decision{Verdict: e.Verdict, Base: e.Base, Last: e.Last}
+	if header, err := batch.ParseProduced(e.Records); err == nil {
+		sent = words.Say("{0:record}, ", "{0} record, ", int(header.Count()))
+		if d.Judged, d.LastSeq = header.HasProducerID(), header.LastSequence(); d.Judged {
+			if header.ProducerEpoch() != 0 {
+				sent += fmt.Sprintf("epoch %d, ", header.ProducerEpoch())
+			}
+			sent += "seq " + producer.Range(header.BaseSequence(), d.LastSeq) + ", "
+		}
+		if header.Codec() != batch.CodecNone {
+			sent += header.Codec().String() + ", "
+		}
+	}
+	var outcome string
+	switch {
+	case f == dropRequest:
+		outcome = "network " + words.RequestDropped()
+	case e.Err == nil || d.Kind == producer.OutOfOrder || d.Kind == producer.Fenced:
+		outcome = words.Decision(d)
+	default:
+		outcome = fmt.Sprintf("%v: %v", wireCode(e.Err), e.Err)
+	}
+	if f == dropAck && acks == partition.AcksNone {
+		outcome += words.Say(" · network closes the connection", " · network ปิด connection")
+	} else if f == dropAck {
+		outcome += " · ack " + words.AckDropped()
+	}
+	b.narrate(partitionName(printable(topic), e.Index), "{0} sends {1}{2:byte}, acks={3} → {4}",
+		"{0} ส่ง {1}{2} byte, acks={3} → {4}",
+		c.client(), sent, len(e.Records), narration.Acks(acks), outcome)
+}
+
+// client returns the client id for a line of narration.
+func (c call) client() string {
+	if c.ClientID == nil || *c.ClientID == "" {
+		return "client"
+	}
+	return printable(*c.ClientID)
+}
+
+// printable quotes and shortens a name that a client chose, unless it is plain.
+func printable(name string) string {
+	if kafkafmt.IsTopicName(name) {
+		return name
+	}
+	return fmt.Sprintf("%.60q", name)
+}

@@ -1,0 +1,133 @@
+package kafkaserver
+
+import (
+	"bufio"
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"time"
+
+	"kaenlog/engine/kafkaapi"
+	"kaenlog/engine/wire"
+)
+
+// lingerTime is how long a connection that the server ends waits for the client to close it too.
+const lingerTime = time.Second
+
+// conn is one client's connection.
+type conn struct {
+	server *Server
+	socket net.Conn
+	ctx    context.Context // ends when the server stops
+
+	in       *bufio.Reader
+	received int64 // of the current request
+}
+
+func (c *conn) serve() {
+	s := c.server
+	defer c.socket.Close()
+	defer s.remove(c)
+	defer context.AfterFunc(c.ctx, func() {
+		c.socket.SetReadDeadline(time.Now())
+		c.socket.SetWriteDeadline(time.Now().Add(stopTime))
+	})()
+	c.in = bufio.NewReaderSize(c.socket, 16<<10)
+	api := &kafkaapi.Conn{Host: s.Host, Port: s.Port, Wait: c.wait}
+	if local, ok := c.socket.LocalAddr().(*net.TCPAddr); ok && s.Host == "" {
+		api.Host, api.Port = local.IP.String(), int32(local.Port)
+	}
+	var err error
+	for err == nil {
+		err = c.exchange(api)
+		s.buffer(c, 0)
+	}
+	if _, broken := errors.AsType[*net.OpError](err); broken && c.ctx.Err() == nil || err == io.EOF {
+		return
+	}
+	if c.ctx.Err() == nil && !errors.Is(err, kafkaapi.ErrDropped) {
+		s.Warn("closing a connection: " + err.Error())
+	}
+	c.linger()
+}
+
+// exchange reads one request and writes its response.
+func (c *conn) exchange(api *kafkaapi.Conn) error {
+	c.socket.SetReadDeadline(time.Now().Add(c.idle()))
+	if err := c.ctx.Err(); err != nil { // only now: that deadline may have replaced the stop's
+		return err
+	}
+	prefix, err := c.in.Peek(wire.LenPrefix)
+	if err != nil {
+		return err
+	}
+	if limit := c.server.Limits.FrameBytes; int64(binary.BigEndian.Uint32(prefix)) > limit {
+		return fmt.Errorf("a request announces more than %d bytes (socket.request.max.bytes); "+
+			"is the client using TLS or HTTP?", limit)
+	}
+	c.received = 0
+	payload, err := wire.ReadFrame(c)
+	if err != nil {
+		return err
+	}
+	response, err := c.server.Broker.Handle(api, payload)
+	if response == nil {
+		return err
+	}
+	c.server.buffer(c, int64(len(response)))
+	c.socket.SetWriteDeadline(time.Now().Add(c.idle()))
+	if c.ctx.Err() != nil {
+		c.socket.SetWriteDeadline(time.Now().Add(stopTime))
+	}
+	_, err = c.socket.Write(response)
+	return err
+}
+
+func (c *conn) idle() time.Duration {
+	return time.Duration(c.server.Limits.IdleMs) * time.Millisecond
+}
+
+// Read implements io.Reader for one request, and counts its bytes as they arrive.
+func (c *conn) Read(p []byte) (int, error) {
+	n, err := c.in.Read(p)
+	c.received += int64(n)
+	c.server.buffer(c, c.received)
+	return n, err
+}
+
+// wait implements kafkaapi.Conn.Wait. It watches the socket, so that a client that has left does
+// not keep its place for the rest of a long poll.
+func (c *conn) wait(changed <-chan struct{}, maxMs int64) bool {
+	ctx, end := context.WithTimeout(c.ctx, min(time.Duration(maxMs)*time.Millisecond, c.idle()))
+	defer end()
+	watched := make(chan struct{})
+	go func() {
+		defer close(watched)
+		if _, err := c.in.Peek(c.in.Buffered() + 1); err != nil && err != bufio.ErrBufferFull {
+			end()
+		}
+	}()
+	defer func() {
+		c.socket.SetReadDeadline(time.Now())
+		<-watched
+		c.socket.SetReadDeadline(time.Time{})
+	}()
+	select {
+	case <-changed:
+		return true
+	case <-ctx.Done():
+		return false
+	}
+}
+
+// linger ends the stream, and discards the requests that were already on their way. Closing with
+// unread bytes would reset the connection, and the client could lose the responses before them.
+func (c *conn) linger() {
+	if tcp, ok := c.socket.(*net.TCPConn); ok && tcp.CloseWrite() == nil {
+		tcp.SetReadDeadline(time.Now().Add(lingerTime))
+		io.Copy(io.Discard, tcp)
+	}
+}
