@@ -26,6 +26,24 @@ test("a retry is a duplicate until the producer is idempotent @smoke", async ({ 
   expect(messages).toEqual([]);
 });
 
+test("chapter 7 shows what snapshots and fencing buy", async ({ page, site }) => {
+  const snapshots = await open({ page, site }, "en/07-idem.html", "snapshot-restart");
+  await snapshots.press("restart", "retry-any");
+  await expect(snapshots.element.getByText("OUT_OF_ORDER_SEQUENCE_NUMBER").first()).toBeVisible();
+  await snapshots.toggle("snapshots").check();
+  await expect(snapshots.element.getByText("DUPLICATE", { exact: true })).toBeVisible();
+
+  const fencing = playgroundOf(page.locator("#playground-late-request"), "en");
+  await fencing.press("new-epoch");
+  await expect(fencing.lane("disk")).toContainText("1 soup");
+  await fencing.element.getByRole("combobox").selectOption("2");
+  await fencing.press("retry-any", "send");
+  await expect(fencing.element.getByText("DUPLICATE", { exact: true })).toBeVisible();
+  await expect(fencing.lane("disk")).toHaveText(/2 rice$/);
+  await fencing.toggle("fencing").check();
+  await expect(fencing.lane("disk")).toHaveText(/2 mango$/);
+});
+
 test("an acknowledged record is lost, by keyboard alone", async ({ page, site }) => {
   const play = await open({ page, site });
   await play.toggle("fsync-setting").press("Space");

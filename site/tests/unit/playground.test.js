@@ -75,10 +75,14 @@ test("whatever the reader types arrives as one record", async () => {
 });
 
 test("a switch changes what the engine does, and back, in any script", async () => {
+  const holds = async (script, text) => text.test((await stepsOf(script)).at(-1).text);
   const effects = {
     "idempotent": ({ sends }) => sends.get(1).producerId >= 0,
     "fsync-setting": ({ segments }) => [...segments.values()].at(-1).synced > 0,
     "small-segments": ({ segments }) => segments.size > 1,
+    "snapshots": (_, script) => holds(`${script}roll\nshow files`, /\.snapshot/),
+    "fencing": (_, script) => holds(
+      `${script}producer q --idempotent\nsend a --epoch 1\nsend b --epoch 0`, /is fenced/),
   };
   const starts = ["", "# note\n\n", "config fsync=off segment.bytes=200 # both\n",
     "CONFIG segment.ms=5000\nproducer till --idempotent --acks 1\n", "# a\nproducer till\n"];
@@ -88,7 +92,7 @@ test("a switch changes what the engine does, and back, in any script", async () 
       for (const isOn of [true, false, true]) {
         script = set(script, isOn);
         assert.equal(get(script), isOn, script);
-        assert.equal(effects[name](buildModel(await stepsOf(script))), isOn, script);
+        assert.equal(await effects[name](buildModel(await stepsOf(script)), script), isOn, script);
       }
     }
   }

@@ -13,12 +13,13 @@ export const STAGES = ["receive", "assign", "page-cache", "sync", "publish", "an
 
 /**
  * The line that each button appends, in the order of the buttons.
- * @type {Record<string, (fields: Fields & { send: string }) => string>}
+ * @type {Record<string, (fields: Fields & { send: string, epoch: number }) => string>}
  */
 const LINES = {
   "send": ({ send }) => send,
   "drop-request": ({ send }) => `${send} --drop request`,
   "drop-ack": ({ send }) => `${send} --drop ack`,
+  "new-epoch": ({ send, epoch }) => `${send} --epoch ${epoch + 1}`,
   "retry": () => "resend",
   "retry-any": ({ batch }) => `resend ${batch}`,
   "crash-after": ({ send, stage }) => `${send} --crash-after ${stage}`,
@@ -47,7 +48,8 @@ export function actionsView(playground) {
     const { script: now } = playground;
     const acks = fields.acks && ` --acks ${fields.acks}`;
     const send = `send ${formatRecord(fields.record, now)}${acks}`;
-    playground.edit(append(now, LINES[name]?.({ ...fields, batch, send }) ?? ""));
+    const epoch = playground.end.producer?.epoch ?? 0;
+    playground.edit(append(now, LINES[name]?.({ ...fields, batch, send, epoch }) ?? ""));
   };
   const input = (/** @type {keyof Fields} */ name, /** @type {object} */ props) =>
     h("label", { class: "field" }, t(`play.field.${name}`), h("input", { value: fields[name],

@@ -66,6 +66,7 @@ function config(name, value, pattern) {
   };
 }
 
+const ON = "(on|true|yes|1)\\b";
 const fsyncOff = config("fsync", "off", "(off|false|no|0)\\b");
 
 /** @type {Record<string, Setting>} by the names of their controls */
@@ -86,4 +87,6 @@ export const SETTINGS = {
     set: (script, isOn) => fsyncOff.set(script, !isOn),
   },
   "small-segments": config("segment.bytes", "200", "\\d"),
+  "snapshots": config("snapshots", "on", ON),
+  "fencing": config("fencing", "on", ON),
 };
