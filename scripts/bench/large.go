@@ -12,7 +12,6 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/scripts/bench/measure"
 	"kaenlog/scripts/bench/ours"
-	"kaenlog/scripts/internal/tree"
 )
 
 // largeSegments runs the klog binary on segments of 200 MiB and 2 GiB, before and after damage.
@@ -22,19 +21,13 @@ func (b *bench) largeSegments() (rows []measure.Row, err error) {
 		return nil, err
 	}
 	defer os.RemoveAll(at)
-	module, err := tree.Root()
-	if err != nil {
-		return nil, err
-	}
-	build := exec.CommandContext(b.ctx, "go", "build", "-o", at, "./scripts/klog")
-	build.Dir, build.Stderr = filepath.Join(module, "..", ".."), b.stderr
 	one, err := hundred()
 	if err != nil {
 		return nil, err
 	}
 	small, large := filepath.Join(at, "small"), filepath.Join(at, "large")
 	const smallSize, largeSize = 200 << 20, math.MaxInt32
-	if err := errors.Join(build.Run(), writeSegment(small, one, smallSize),
+	if err := errors.Join(b.buildKlog(at), writeSegment(small, one, smallSize),
 		writeSegment(large, one, largeSize)); err != nil {
 		return nil, err
 	}

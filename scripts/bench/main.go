@@ -42,6 +42,9 @@ func main() {
 var errUsage = errors.New("wrong words")
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
+	if len(args) == 2 && args[0] == fakeCommand {
+		return serveFake(ctx, args[1])
+	}
 	flags := flag.NewFlagSet("bench", flag.ContinueOnError)
 	flags.SetOutput(stderr)
 	dir := flags.String("dir", "", "write below this directory, which decides what disk is "+

@@ -27,6 +27,7 @@ var parts = []part{
 	{"many", "produce with sync, 16 producers", func(b *bench) ([]measure.Row, error) {
 		return b.synced(16)
 	}},
+	{"serve", "klog serve beside kfake", (*bench).servers},
 	{"release", "produce beside the first release", (*bench).besideRelease},
 	{"scenario", "scenarios of 1,000 and 10,000 commands", (*bench).scenarios},
 	{"replay", "a scenario of 50 commands in wasm", (*bench).replay},
@@ -63,7 +64,7 @@ func (b *bench) synced(producers int) ([]measure.Row, error) {
 }
 
 func (b *bench) syncedBatch(producers, count int, batch []byte) ([]measure.Row, error) {
-	const here, tidwall, raftwal, raw = 0, 1, 2, 3
+	const here, tidwall, raftwal, raw, rawEach = 0, 1, 2, 3, 4
 	subjects := []measure.Subject{
 		here:    ours.Produce(b.dir, batch, producers),
 		tidwall: rivals.Tidwall(b.dir, batch, producers),
@@ -73,6 +74,9 @@ func (b *bench) syncedBatch(producers, count int, batch []byte) ([]measure.Row, 
 	if producers == 1 {
 		subjects = append(subjects, plain.Append(b.dir, batch, true))
 		turns, ops = 30, 8
+	} else {
+		subjects = append(subjects, plain.Group(b.dir, batch, producers, producers),
+			plain.Group(b.dir, batch, 1, producers))
 	}
 	t, err := b.compare(turns, ops, subjects...)
 	if err != nil {
@@ -91,7 +95,9 @@ func (b *bench) syncedBatch(producers, count int, batch []byte) ([]measure.Row, 
 		}, nil
 	}
 	return []measure.Row{
-		row(tidwall, "tidwall/wal behind a mutex", 12),
+		row(raw, fmt.Sprintf("one raw write of %d batches and one fsync", producers), 0.8),
+		row(rawEach, fmt.Sprintf("%d raw writes and one fsync", producers), 0),
+		row(tidwall, "tidwall/wal behind a mutex", 0),
 		row(raftwal, "raft-wal behind a mutex", 0),
 	}, nil
 }

@@ -17,6 +17,7 @@ var beside = []string{
 	"github.com/hashicorp/raft-wal",
 	"github.com/twmb/franz-go",
 	"github.com/twmb/franz-go/pkg/kmsg",
+	"github.com/twmb/franz-go/pkg/kfake",
 	"github.com/segmentio/kafka-go",
 	"github.com/IBM/sarama",
 	"github.com/klauspost/compress",
@@ -41,6 +42,11 @@ const notes = `
   each CRC and parses each record. The library only decompresses the same payloads from memory.
 - **produce** takes a batch as a producer sends it, with acks 1: CRC and every record are checked,
   offsets are stamped on a copy, it is appended, synced, and only then answered.
+- **over TCP**: klog serve with --dir and --quiet, and kfake with DataDir and SyncWrites, which
+  syncs a segment and its index for each batch. Each runs in a process of its own. A producer is a
+  franz-go client with its defaults (idempotent, acks=all) but no compression, which sends one batch
+  and waits for the ack. All write to one partition. The consumer reads records of 1 KiB from the
+  page cache; the memory is the broker's peak over writing and reading them.
 - **the first release** is commit c8adfba. The same small program is built against each version,
   and the two take turns. "From a frame" is Partition.Serve without a sync: CPU time alone.
 - **scenarios** repeat sends, lost acks, retries, fetches, expectations and rolls, and produce text

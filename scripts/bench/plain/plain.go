@@ -3,6 +3,7 @@
 package plain
 
 import (
+	"bytes"
 	"errors"
 	"hash/crc32"
 	"io"
@@ -19,10 +20,18 @@ const FileName = "plain"
 // Append writes b once an operation at the end of a file of its own in a new directory below
 // dir, and syncs it each time where that is wanted. The directory is gone after the round.
 func Append(dir string, b []byte, synced bool) measure.Subject {
-	name := "raw write"
 	if synced {
-		name = "raw write and fsync"
+		return Group(dir, b, 1, 1)
 	}
+	return appending("raw write", dir, b, 1, 0)
+}
+
+// Group is Append as an ideal group commit: perWrite operations share a write, and perSync a sync.
+func Group(dir string, b []byte, perWrite, perSync int) measure.Subject {
+	return appending("raw write and fsync", dir, bytes.Repeat(b, perWrite), perWrite, perSync)
+}
+
+func appending(name, dir string, b []byte, perWrite, perSync int) measure.Subject {
 	return measure.Subject{Name: name, Begin: func() (measure.Work, error) {
 		at, end, err := Dir(dir)
 		if err != nil {
@@ -34,11 +43,11 @@ func Append(dir string, b []byte, synced bool) measure.Subject {
 			return measure.Work{}, errors.Join(err, end())
 		}
 		do := func(n int) error {
-			for range n {
+			for done := perWrite; done <= n; done += perWrite {
 				if _, err := f.Write(b); err != nil {
 					return err
 				}
-				if synced {
+				if perSync > 0 && done%perSync == 0 {
 					if err := f.Sync(); err != nil {
 						return err
 					}
