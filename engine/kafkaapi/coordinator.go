@@ -17,10 +17,10 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// Clients retry most other errors from a coordinator until they time out, and report these at once.
+// These codes are not retriable, and unlike UNSUPPORTED_VERSION they are ones that clients expect.
 var (
 	errGroups = kerr.New(kerr.GroupAuthorizationFailed, "consumer groups are not supported: "+
-		"remove the group id, and assign partitions yourself (kcat -C instead of -G)")
+		"assign partitions yourself, and do not commit offsets (kcat -C instead of -G)")
 	errTransactions = kerr.New(kerr.TransactionalIDAuthorizationFailed,
 		"transactions are not supported: remove the transactional id, and use an idempotent producer")
 )
@@ -80,7 +80,7 @@ func (p *producerIDs) load(fsys vfs.FS, dir string) error {
 	}
 	end, err := strconv.ParseUint(strings.TrimSpace(string(data)), 10, 62)
 	if err != nil {
-		return fmt.Errorf("%s does not hold a number; check the clock, and delete the file",
+		return fmt.Errorf("%s does not hold a number; delete the file to start ids from the clock",
 			kafkafmt.ProducerIDFile)
 	}
 	p.free, p.end = int64(end), int64(end)

@@ -161,10 +161,12 @@ func wireCode(err error) kerr.Code {
 // report returns the wireCode of a write, and warns of errors that need the operator.
 func (b *Broker) report(subject string, err error) int16 {
 	code := wireCode(err)
-	switch code {
-	case kerr.KafkaStorageError:
+	switch {
+	case errors.Is(err, partition.ErrStopped):
+		b.warn("%s: refuses writes after a storage error, until the broker is restarted", subject)
+	case code == kerr.KafkaStorageError:
 		b.warn("%s: %v; fix the cause, such as a full disk, and restart the broker", subject, err)
-	case kerr.PolicyViolation, kerr.InvalidTopicException, kerr.TransactionalIDAuthorizationFailed:
+	case code == kerr.PolicyViolation, code == kerr.InvalidTopicException, err == errTransactions:
 		b.warn("%v", err)
 	}
 	return int16(code)

@@ -48,7 +48,8 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16,
 		outcome = fmt.Sprintf("%v: %v", wireCode(e.Err), e.Err)
 	}
 	if f == dropAck && acks == partition.AcksNone {
-		outcome += words.Say(" · network closes the connection", " · network ปิด connection")
+		outcome += words.Say(" · no ack to drop, but the connection is closed",
+			" · ไม่มี ack ให้ทิ้ง แต่ปิด connection")
 	} else if f == dropAck {
 		outcome += " · ack " + words.AckDropped()
 	}

@@ -43,7 +43,10 @@ func (b *Broker) openRoot() error {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(counts)) {
-		if _, err := b.openTopic(name, counts[name]); err != nil {
+		if _, err := b.openTopic(name, counts[name]); errors.Is(err, errLimit) {
+			return fmt.Errorf("the directory %s makes that topic's partitions 0 to %d, and %w",
+				partitionName(name, int32(counts[name]-1)), counts[name]-1, err)
+		} else if err != nil {
 			return err
 		}
 	}

@@ -84,7 +84,7 @@ func TestOpenRefusesWhatIsNotItsDataRoot(t *testing.T) {
 		"meta.properties":                  "belongs to a Kafka broker",
 		"recovery-point-offset-checkpoint": "belongs to a Kafka broker",
 		firstSegment:                       "use the directory above",
-		"t-5000/" + firstSegment:           "raise max.partitions",
+		"t-5000/" + firstSegment:           "t-5000 makes that topic's partitions 0 to 5000",
 		"next-producer-id":                 "delete the file",
 	} {
 		_, fsys := diskWith(t, map[string][]byte{name: []byte("x")})

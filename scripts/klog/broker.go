@@ -100,8 +100,11 @@ func (o *brokerOptions) open() (storage string, err error) {
 		cfg.MaxLogBytes = o.memoryBytes
 		cfg.SegmentBytes = cmp.Or(cfg.SegmentBytes, max(memorySegmentBytes, cfg.MaxMessageBytes))
 		cfg.FS, err = vfs.NewMemory()
-		storage = fmt.Sprintf("records are in memory, up to %.4g MiB, and are lost on exit",
-			float64(o.memoryBytes)/(1<<20))
+		size := fmt.Sprint(o.memoryBytes, " bytes")
+		if o.memoryBytes%(1<<20) == 0 {
+			size = fmt.Sprint(o.memoryBytes>>20, " MiB")
+		}
+		storage = "records are in memory, up to " + size + ", and are lost on exit"
 	} else {
 		cfg.FS, cfg.Dir, err = place(o.dir)
 		storage = "records are in " + o.dir

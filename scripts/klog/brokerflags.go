@@ -101,7 +101,7 @@ func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
 	}
 	switch err := flags.Parse(args); {
 	case err != nil:
-		return nil, errors.Is(err, flag.ErrHelp), err
+		return nil, errors.Is(err, flag.ErrHelp), explainFlagError(flags, err)
 	case invalid != nil:
 		return nil, false, invalid
 	case flags.NArg() > 0:
@@ -111,6 +111,20 @@ func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
 			o.broker.Partitions, o.broker.MaxPartitions)
 	}
 	return o, false, nil
+}
+
+// explainFlagError rewords package flag's errors as klog's other commands put them.
+func explainFlagError(flags *flag.FlagSet, err error) error {
+	if name, ok := strings.CutPrefix(err.Error(), "flag needs an argument: "); ok {
+		return errors.New("-" + name + " needs a value")
+	}
+	name, ok := strings.CutPrefix(err.Error(), "flag provided but not defined: ")
+	if !ok {
+		return err
+	}
+	var known []string
+	flags.VisitAll(func(f *flag.Flag) { known = append(known, "--"+f.Name) })
+	return errors.New("unknown flag " + cli.Quote("-"+name) + cli.DidYouMean("-"+name, known))
 }
 
 // setters returns a function for each flag that takes a value. Its error says what to use.
@@ -136,7 +150,7 @@ func (o *brokerOptions) setters() map[string]func(string) error {
 			return err
 		},
 		"dir": func(text string) error {
-			if o.dir = text; text == "" {
+			if o.dir = text; text == "" || strings.HasPrefix(text, "--") {
 				return errors.New("name a directory, or leave the flag out to keep records in memory")
 			}
 			return nil
