@@ -66,7 +66,7 @@ func (o *brokerOptions) settings() []setting {
 			"when an idle or stalled connection is closed"},
 		{"socket.request.max.bytes", &limits.FrameBytes, wire.MaxFrameBytes, wire.MaxFrameBytes,
 			"the largest request"},
-		{"queued.max.request.bytes", &limits.BufferedBytes, 256 << 20, math.MaxInt64,
+		{"queued.max.request.bytes", &limits.BufferedBytes, 128 << 20, math.MaxInt64,
 			"of all buffered requests and responses"},
 	}
 }

@@ -70,7 +70,9 @@ func (c *conn) exchange(api *kafkaapi.Conn) error {
 	}
 	c.received = 0
 	payload, err := wire.ReadFrame(c)
-	if err != nil {
+	if errors.Is(err, wire.ErrUnexpectedEOF) {
+		return io.EOF // the client has left
+	} else if err != nil {
 		return err
 	}
 	response, err := c.server.Broker.Handle(api, payload)
