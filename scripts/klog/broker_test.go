@@ -118,7 +118,7 @@ func wantCodec(t *testing.T, dir, topic, codec string) {
 func wantVerified(t *testing.T, dir string) {
 	t.Helper()
 	out, err := exec.Command("klog", "verify", dir).CombinedOutput()
-	if err != nil || strings.Contains(string(out), "not checked") {
+	if err != nil || strings.Contains(string(out), "neither a partition") {
 		t.Errorf("klog verify: %v\n%s", err, out)
 	}
 }
