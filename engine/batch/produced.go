@@ -86,7 +86,7 @@ func ParseProduced(records []byte) (Batch, error) {
 //   - corrects maxTimestamp when the records say otherwise, clears a log-append-time bit, and
 //     redoes the CRC; here the producer's bytes are stored as they came;
 //   - refuses timestamps more than message.timestamp.after.max.ms ahead of its clock (32); here
-//     the clock decides about rolling and about nothing else;
+//     any timestamp is accepted;
 //   - refuses null keys on compacted topics; here there are none;
 //   - answers codecs 5 to 7, and a record length that does not end, with -1; here with 87.
 func ValidateProduced(b Batch, maxMessageBytes, segmentBytes int64) error {

@@ -135,7 +135,7 @@ func (l *brokerLog) print(line string) {
 	io.WriteString(l.stdout, line+"\n") // the broker goes on if its reader has left
 }
 
-// warn prints each warning once a minute, and at most 100 in all, since clients retry in a loop.
+// warn prints at most 100 warnings a minute, and each only once, since clients retry in a loop.
 func (l *brokerLog) warn(line string) {
 	l.warning.Lock()
 	defer l.warning.Unlock()

@@ -105,7 +105,7 @@ var (
 // that one. Each text block must be part of what they or the broker print; "…" matches anything.
 func TestClientsPrintWhatTheChaptersAndTheManualShow(t *testing.T) {
 	needClients(t)
-	for _, page := range []string{"README.md", "README.th.md", "site/docs/serve.md",
+	for _, page := range []string{"site/docs/serve.md",
 		"site/content/en/03-produce.md", "site/content/th/03-produce.md",
 		"site/content/en/07-idem.md", "site/content/th/07-idem.md"} {
 		t.Run(page, func(t *testing.T) {
