@@ -5,7 +5,7 @@ import { h } from "../ui/dom.js";
 import { clearScripts } from "../ui/playground/persistence.js";
 import { all, mount } from "./dom.js";
 
-/** @import { KlogDemoElement, KlogElement } from "../embed/element.mjs" */
+/** @import { KlogDemoElement, KlogElement, KlogPlaygroundElement } from "../embed/element.mjs" */
 /** @import { Page } from "./course.js" */
 
 /**
@@ -37,6 +37,10 @@ export function showProgress(footer, { t, progress, root }) {
         progress.prove(`${demo.demo}#${id}`, state === "same");
       }
     });
+  }
+  for (const golden of /** @type {KlogPlaygroundElement[]} */ (all("[id^=golden-][preset]"))) {
+    golden.addEventListener("klog-result", ({ detail: { state } }) =>
+      progress.prove(`scenario#${golden.preset}`, state === "same"));
   }
   progress.onClear(() => {
     for (const element of /** @type {KlogElement[]} */ (all("klog-demo, klog-playground"))) {

@@ -7,6 +7,7 @@
 // A page is a sequence of parts. A part has prose, and may have exhibits that are shown beside it:
 //
 //	:::golden FILE[#SECTION]    a <klog-demo> with the golden output as its content
+//	:::golden SCENARIO          a <klog-playground> that shows and replays a scenario's transcript
 //	:::playground NAME [wide]   a <klog-playground> for a preset or a scenario
 //	:::inspector                a <klog-inspector>
 //	:::trace DEMO#NAME          a diagram of a run

@@ -106,7 +106,7 @@ func (g *goldenDemo) command(lang string) string {
 func (l *layout) goldenOutput(n *markdown.Directive) template.HTML {
 	file, only, hasSection := strings.Cut(n.Arg, "#")
 	if file == "" || hasSection && only == "" || strings.ContainsAny(n.Arg, " \t") {
-		l.errorf(n, "want :::golden FILE or :::golden FILE#SECTION, found %q", n.Arg)
+		l.errorf(n, "want :::golden FILE, FILE#SECTION or SCENARIO, found %q", n.Arg)
 		return ""
 	}
 	g := l.goldenByFile(mention{l.pos(n), file})

@@ -94,6 +94,10 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.errorf(n, ":::%s takes no argument and may appear once on a page", n.Name)
 		return
 	}
+	if _, isScenario := l.scenarios[n.Arg]; isScenario && n.Name == "golden" {
+		l.addExhibit(n, l.goldenScenario(n))
+		return
+	}
 	if l.section == nil && (n.Name == "golden" || n.Name == "http") { // both contain an h3
 		l.errorf(n, ":::%s must come after an h2", n.Name)
 		return

@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/source"
 )
 
 // playground renders ":::playground NAME" or ":::playground NAME wide".
@@ -21,7 +22,7 @@ func (l *layout) playground(n *markdown.Directive) template.HTML {
 	name := args[0]
 	p, isPreset := l.presets[name]
 	if _, isScenario := l.scenarios[name]; !isPreset && !isScenario {
-		l.errorf(n, "unknown playground %q: it is in neither %s nor %s", name, preset.File,
+		l.errorf(n, "unknown playground %q: it is in neither %s nor %s", name, preset.Dir,
 			preset.ScenarioDir)
 	}
 	l.addID(n, "playground-"+name)
@@ -34,4 +35,23 @@ func (l *layout) playground(n *markdown.Directive) template.HTML {
 	}
 	return l.execute("playground", fields{"Name": name, "Label": l.T(label), "Fallback": fallback,
 		"Solution": p.Solution})
+}
+
+// goldenScenario renders ":::golden SCENARIO".
+func (l *layout) goldenScenario(n *markdown.Directive) template.HTML {
+	name, isThai := n.Arg, l.Lang == "th"
+	file := preset.ScenarioDir + "/" + name + ".txt"
+	if isThai {
+		file = preset.ScenarioDir + "/" + name + ".th.txt"
+	}
+	text := scenario.Play([]byte(l.scenarios[name]), scenario.Options{Thai: isThai}).Text()
+	if want, ok := source.ReadText(l.repo, file, l.errs); ok {
+		compareGolden(file, string(want), text, l.errs)
+	}
+	l.addID(n, "golden-"+name)
+	if l.section != nil {
+		l.section.Golden = strings.TrimSpace(l.section.Golden + " scenario#" + name)
+	}
+	l.Interactive = true
+	return l.execute("golden-scenario", fields{"Name": name, "Text": text})
 }

@@ -50,8 +50,8 @@ func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
 	write("en/mango.md", chapter)
 	write("scenarios/mango.klog", script)
 	insert("pages.json", `"index"`, `, "mango"`)
-	insert("presets.json", "{", `"two-mangoes": {"script": ["send mango"], "views": "script",
-		"goal": ["expect log-end=2"], "solution": ["send mango", "resend"], "example": "mango"},`)
+	write("presets/mango.json", `{"two-mangoes": {"script": ["send mango"], "views": "script",
+		"goal": ["expect log-end=2"], "solution": ["send mango", "resend"], "example": "mango"}}`)
 
 	pages, err := Render(repo, testAssets)
 	if err != nil {
@@ -87,8 +87,32 @@ func TestAPresetShowsTheTranscriptOfItsExample(t *testing.T) {
 		`aria-label="Example transcript" translate="no">&gt; send tea --drop ack`, "&gt; resend")
 }
 
+func TestAGoldenScenarioShowsItsCommittedTranscript(t *testing.T) {
+	const page = "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n:::golden lost-ack\n"
+	const file = "content/scenarios/lost-ack"
+	site := bareSite(t, page, page)
+	for suffix, thai := range map[string]bool{".txt": false, ".th.txt": true} {
+		text := scenario.Play(site[file+".klog"].Data, scenario.Options{Thai: thai}).Text()
+		site[file+suffix] = &fstest.MapFile{Data: []byte(text)}
+	}
+	pages, err := render(site, testAssets, noCode())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, suffix := range map[string]string{"en/index.html": ".txt", "index.html": ".th.txt"} {
+		wants(t, html.UnescapeString(string(pages[name])), `id="golden-lost-ack" preset="lost-ack"`,
+			`<pre slot="expected"`, ">"+string(site[file+suffix].Data)+"</pre>")
+	}
+
+	edit(t, site, file+".txt", "> send tea", "> send rice")
+	_, err = render(site, testAssets, noCode())
+	if err == nil || !strings.Contains(err.Error(), "lost-ack.txt:1: the run prints") {
+		t.Errorf("a transcript that differs from the run: %v", err)
+	}
+}
+
 func TestBadPlaygroundsAreRefused(t *testing.T) {
-	const presets, klog = "content/presets.json", "content/scenarios/lost-ack.klog"
+	const presets, klog = "content/presets/lesson.json", "content/scenarios/lost-ack.klog"
 	arg := func(text string) func(*testing.T, fstest.MapFS) {
 		return both("lesson", playground, ":::playground "+text)
 	}
@@ -105,6 +129,9 @@ func TestBadPlaygroundsAreRefused(t *testing.T) {
 			`unknown example "lost"`},
 		{"a preset named like a scenario", in(presets, `"exercise"`, `"lost-ack"`), presets,
 			`"lost-ack": {`, "the same name as a scenario"},
+		{"a preset in two files", func(_ *testing.T, site fstest.MapFS) {
+			site["content/presets/a.json"] = &fstest.MapFile{Data: []byte(`{"retry": {}}`)}
+		}, presets, `"retry"`, `preset "retry" is already defined at site/content/presets/a.json:1`},
 		{"a script that does not run", in(presets, `["send tea"]`, "[\"send tea\",\n\"sned\"]"), presets,
 			"sned", "the script fails"},
 		{"a scenario that does not run", in(klog, "log-end=2", "log-end=9"), klog, "expect",

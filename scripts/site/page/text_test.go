@@ -19,7 +19,8 @@ func TestBytesThatAreNoTextAreRefused(t *testing.T) {
 	}
 	var cases []faultCase
 	for _, row := range []struct{ name, word string }{
-		{enLesson, "A closer"}, {thMessages, `"page.skip": "`}, {"content/presets.json", `"views": "`},
+		{enLesson, "A closer"}, {thMessages, `"page.skip": "`},
+		{"content/presets/lesson.json", `"views": "`},
 		{termList, "see "}, {kafkaSources, `"where": "`}, {pageList, `"lesson`},
 	} {
 		for _, bad := range []struct{ story, bytes, says string }{

@@ -1,4 +1,4 @@
-// Package preset reads what a playground can start from: the presets in site/content/presets.json
+// Package preset reads what a playground can start from: the presets in site/content/presets
 // and the scenarios in site/content/scenarios. It checks every script by running it.
 package preset
 
@@ -12,9 +12,9 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// The files, from the repository root.
+// The folders, from the repository root.
 const (
-	File        = "site/content/presets.json"
+	Dir         = "site/content/presets"
 	ScenarioDir = "site/content/scenarios"
 )
 
@@ -41,19 +41,30 @@ func Load(repo fs.FS, errs *source.Errors) (map[string]Preset, map[string]string
 		}
 		scenarios[name] = string(src)
 	}
-	presets := map[string]Preset{}
-	for name, n := range source.ReadObject(repo, File, errs).Fields {
-		source.CheckID(n.Pos, name, errs)
-		if _, ok := scenarios[name]; ok {
-			errs.Add(n.Pos, "preset %q has the same name as a scenario", name)
+	return loadPresets(repo, scenarios, errs), scenarios
+}
+
+func loadPresets(repo fs.FS, scenarios map[string]string, errs *source.Errors) map[string]Preset {
+	presets, defined := map[string]Preset{}, map[string]source.Pos{}
+	files, _ := fs.Glob(repo, Dir+"/*.json") // fails only for a malformed pattern
+	for _, file := range files {
+		for name, n := range source.ReadObject(repo, file, errs).Fields {
+			source.CheckID(n.Pos, name, errs)
+			if _, ok := scenarios[name]; ok {
+				errs.Add(n.Pos, "preset %q has the same name as a scenario", name)
+			}
+			if other, ok := defined[name]; ok {
+				errs.Add(n.Pos, "preset %q is already defined at %s", name, other)
+			}
+			p := read(n, errs)
+			if _, ok := scenarios[p.Example]; !ok && p.Example != "" {
+				errs.Add(n.Fields["example"].Pos, "unknown example %q: it is not in %s", p.Example,
+					ScenarioDir)
+			}
+			presets[name], defined[name] = p, n.Pos
 		}
-		p := read(n, errs)
-		if _, ok := scenarios[p.Example]; !ok && p.Example != "" {
-			errs.Add(n.Fields["example"].Pos, "unknown example %q: it is not in %s", p.Example, ScenarioDir)
-		}
-		presets[name] = p
 	}
-	return presets, scenarios
+	return presets
 }
 
 func read(n *source.Node, errs *source.Errors) Preset {

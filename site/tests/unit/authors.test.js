@@ -1,7 +1,7 @@
 // The guide for authors quotes real messages, and lists the real presets.
 
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
 import { text } from "../support/messages.js";
@@ -29,6 +29,8 @@ for (const lang of ["th", "en"]) {
 
   test(`every preset is listed (${lang})`, () => {
     const listed = section("presets").match(/^\| `[^|]+/gm).join().match(/[\w-]+/g);
-    assert.deepEqual(listed.sort(), Object.keys(JSON.parse(read("presets.json"))).sort());
+    const names = readdirSync(new URL("../../content/presets", import.meta.url))
+      .flatMap((file) => Object.keys(JSON.parse(read(`presets/${file}`))));
+    assert.deepEqual(listed.sort(), names.sort());
   });
 }

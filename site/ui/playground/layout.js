@@ -12,6 +12,7 @@ import { editorView } from "./editor.js";
 import { shareLink } from "./persistence.js";
 import { pictureView } from "./picture.js";
 import { append } from "./script.js";
+import { captionView, expectedView } from "./transcript.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Playground } from "./playground.js" */
@@ -19,7 +20,6 @@ import { append } from "./script.js";
 
 /** The transcript shows only the end of a long run. */
 const MAX_TRANSCRIPT = 50_000;
-const MAX_CAPTION_LINES = 12;
 
 export class Layout {
   /** @param {Playground} playground */
@@ -41,7 +41,7 @@ export class Layout {
   }
 
   /** @param {Source} source */
-  render({ controls, views, goal }) {
+  render({ controls, views, goal, expected }) {
     const { t, playground } = this;
     const { context, model, difference, warning, steps, cursor } = playground;
     const shows = (/** @type {string} */ name) => views.includes(name);
@@ -49,21 +49,26 @@ export class Layout {
     const selection = { selected: playground.selected, select: playground.select.bind(playground) };
     const transcript = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
       steps?.slice(0, cursor).map(({ text }) => text).join("\n").slice(-MAX_TRANSCRIPT)));
-    const isLive = ["picture", "script", "transcript"].some(shows);
+    const isLive = ["picture", "script", "transcript", "expected"].some(shows);
+    const picture = shows("picture") && pictureView(t, model, shows("bytes") ? selection : null);
+    // Beside expected output, the picture comes with the first run, and must not move the buttons.
+    const isGolden = shows("expected");
     return [
       h("div", { class: "alert", role: "alert", hidden: !warning }, warning),
-      isLive && h("div", { class: "playground" },
+      isLive && h("div", { class: isGolden ? "playground golden" : "playground" },
         h("div", { class: "task" },
           goal && h("div", { part: "goal", class: "goal" }, h("b", null, t("play.goal")),
             h("pre", { translate: "no" }, goal)),
-          shows("picture") && pictureView(t, model, shows("bytes") ? selection : null),
+          !isGolden && picture,
           h("div", { part: "controls" }, actionsView(playground),
             h("div", { class: "row" }, settingsView(playground), this.toolbar(has))),
           h("div", { class: "feedback" }, statusLine(context.controller, context.hint()),
             stopButton(context.controller)),
-          shows("picture") && this.caption(),
+          isGolden && steps && picture,
+          picture && (!isGolden || playground.isStepping) && captionView(playground),
           difference && differenceView(t, difference)),
         h("div", { class: "side" },
+          isGolden && expected && expectedView(playground, expected),
           shows("bytes") && this.bytes(),
           has("examples") && this.gallery(),
           shows("script") && editorView(playground),
@@ -88,11 +93,13 @@ export class Layout {
     const { script, steps, cursor, playTimer, source } = playground;
     const isEmpty = script.trim() === "";
     return h("span", { class: "action toolbar" },
-      // Until the engine has started, nothing else may show the author's script running.
-      !steps && !isEmpty && !has("play") && button(t("run.run"), () => {
-        this.focusPicture();
-        playground.replay();
-      }, { part: "run" }),
+      source?.views.includes("expected")
+        ? button(t("run.run"), () => playground.replay(), { part: "run", class: "primary" })
+        // Until the engine has started, nothing else may show the author's script running.
+        : !steps && !isEmpty && !has("play") && button(t("run.run"), () => {
+          this.focusPicture();
+          playground.replay();
+        }, { part: "run" }),
       has("play") && [
         button(t(playTimer ? "play.pause" : "play.play"),
           () => playTimer ? playground.pause() : playground.play(),
@@ -114,17 +121,6 @@ export class Layout {
   focusPicture() {
     const { shadowRoot } = this.playground.context.host;
     /** @type {HTMLElement | null | undefined} */ (shadowRoot?.querySelector(".live"))?.focus();
-  }
-
-  /** The transcript of the last step, with each line's actor in a column of its own. */
-  caption() {
-    const lines = this.playground.model.step?.text.trimEnd().split("\n") ?? [];
-    return h("div", { class: "caption", "aria-live": "polite", "aria-atomic": true },
-      lines.slice(0, MAX_CAPTION_LINES).map((line) => {
-        const [, actor, text] = /^ {2}(\S+) +(.*)/.exec(line) ?? [];
-        return actor ? h("p", null, h("b", null, actor), " ", h("span", null, text))
-          : h("pre", { translate: "no" }, line);
-      }), lines.length > MAX_CAPTION_LINES && "…");
   }
 
   gallery() {

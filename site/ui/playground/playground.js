@@ -100,7 +100,7 @@ export class Playground {
   }
 
   preloaded() {
-    if (!this.steps) void this.context.run();
+    if (!this.steps && !this.source?.views.includes("expected")) void this.context.run();
   }
 
   input() {
@@ -150,6 +150,7 @@ export class Playground {
 
   reset() {
     this.selection = null;
+    if (this.source?.views.includes("expected")) this.steps = null; // it waits for Run again
     if (this.source && this.script !== this.source.script) this.edit(this.source.script);
     else if (this.steps) this.replay();
   }
