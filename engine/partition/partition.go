@@ -79,6 +79,10 @@ type Partition struct {
 	log  *segment.Log
 	sync *syncer
 
+	// cleaning lets one truncation, retention pass or compaction run at a time. It is taken
+	// before mu.
+	cleaning sync.Mutex
+
 	mu      sync.Mutex // the append's lock: judge, assign, append, window
 	table   *producer.Table
 	stamped batch.Batch // the batch that is appended, as it is stored; used again and again
@@ -121,8 +125,8 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 	if cfg.Gate == nil {
 		cfg.Gate = NoReplicas{}
 	}
-	p := &Partition{cfg: cfg, fs: fsys, dir: dir, table: producer.NewTable()}
-	p.table.Fencing, p.table.AnyFirstSequence = cfg.Fencing, cfg.ProducerIDExpirationMs > 0
+	p := &Partition{cfg: cfg, fs: fsys, dir: dir}
+	p.forgetProducers()
 	observe := p.table.Observe
 	if cfg.Snapshots {
 		observe = nil // which snapshot is valid depends on where the log ends
@@ -151,10 +155,7 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 
 // rebuilt tells what was read back, and begins to publish from there.
 func (p *Partition) rebuilt() {
-	for _, id := range p.table.IDs() {
-		w, _ := p.table.Window(id)
-		p.emit(trace.WindowRebuilt{Producer: id, Window: w.Ranges()})
-	}
+	p.traceWindows()
 	end := p.log.End()
 	p.sync.reset(end)
 	p.pubMu.Lock()
@@ -185,6 +186,11 @@ func (p *Partition) Roll() error {
 	if p.stopped != nil {
 		return p.stopped
 	}
+	return p.roll()
+}
+
+// roll is Roll with p.mu held.
+func (p *Partition) roll() error {
 	err := p.log.Roll()
 	if err == nil {
 		err = p.snapshot(p.log.End())
@@ -234,6 +240,8 @@ func (p *Partition) Window(id int64) (producer.Window, bool) {
 // Close closes the files; it syncs no batch that was not answered. With Config.Snapshots it saves
 // the windows first, if the whole log is flushed.
 func (p *Partition) Close() error {
+	p.cleaning.Lock()
+	defer p.cleaning.Unlock()
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	var err error

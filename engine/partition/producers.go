@@ -28,13 +28,29 @@ const snapshotSuffix = ".snapshot"
 //
 // Source: ProducerStateManager.removeExpiredProducers, 4.1.0.
 func (p *Partition) ExpireProducers() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.expireProducers()
+}
+
+func (p *Partition) expireProducers() {
 	if p.cfg.ProducerIDExpirationMs <= 0 || p.cfg.NowMs == nil {
 		return
 	}
-	p.mu.Lock()
-	defer p.mu.Unlock()
 	for _, id := range p.table.Expire(p.cfg.NowMs() - p.cfg.ProducerIDExpirationMs) {
 		p.emit(trace.ProducerExpired{Producer: id})
+	}
+}
+
+func (p *Partition) forgetProducers() {
+	p.table = producer.NewTable()
+	p.table.Fencing, p.table.AnyFirstSequence = p.cfg.Fencing, p.cfg.ProducerIDExpirationMs > 0
+}
+
+func (p *Partition) traceWindows() {
+	for _, id := range p.table.IDs() {
+		w, _ := p.table.Window(id)
+		p.emit(trace.WindowRebuilt{Producer: id, Window: w.Ranges()})
 	}
 }
 
@@ -80,8 +96,8 @@ func (p *Partition) restoreProducers(readOnly bool) error {
 	if err != nil {
 		return err
 	}
-	p.snapshotted = p.log.Start()
 	bases, loaded := p.log.Segments(), false
+	p.snapshotted = bases[0]
 	var obsolete []string
 	for _, f := range slices.Backward(files) {
 		name, isTemp := strings.CutSuffix(f.Name, atomicfile.TempSuffix)
@@ -106,10 +122,48 @@ func (p *Partition) restoreProducers(readOnly bool) error {
 	if err := p.log.Replay(p.snapshotted, p.table.Observe); err != nil {
 		return err
 	}
-	if readOnly || len(obsolete) == 0 {
+	if readOnly {
 		return nil
 	}
-	for _, name := range obsolete {
+	return p.removeFiles(obsolete)
+}
+
+// removeSnapshots durably removes the snapshots whose offsets are obsolete. p.mu is held.
+func (p *Partition) removeSnapshots(obsolete func(offset int64) bool) error {
+	files, err := p.fs.ReadDir(p.dir)
+	var names []string
+	for _, f := range files {
+		offset, ok := segment.ParseFileName(f.Name, snapshotSuffix)
+		if ok && f.Regular && obsolete(offset) {
+			names = append(names, f.Name)
+		}
+	}
+	if err == nil {
+		err = p.removeFiles(names)
+	}
+	if err != nil {
+		return segment.ErrWrite.WithCause(err)
+	}
+	return nil
+}
+
+// removeStraySnapshots keeps the newest snapshot and those at the base of a segment.
+func (p *Partition) removeStraySnapshots() error {
+	if !p.cfg.Snapshots {
+		return nil
+	}
+	bases := p.log.Segments()
+	return p.removeSnapshots(func(offset int64) bool {
+		_, isBase := slices.BinarySearch(bases, offset)
+		return !isBase && offset < p.snapshotted
+	})
+}
+
+func (p *Partition) removeFiles(names []string) error {
+	if len(names) == 0 {
+		return nil
+	}
+	for _, name := range names {
 		if err := p.fs.Remove(path.Join(p.dir, name)); err != nil {
 			return err
 		}

@@ -19,17 +19,20 @@ func (p *Partition) Available(offset, maxBytes int64) (int64, error) {
 }
 
 // OffsetForTime returns the offset and the timestamp of the first record that is stamped
-// timestampMs or later and lies below the high watermark. Both are -1 if there is none.
+// timestampMs or later and lies between the log start and the high watermark. Both are -1 if there
+// is none.
 //
 // Errors: those of Read, and of Config.Decompress.
 // Source: UnifiedLog.fetchOffsetByTimestamp, 4.1.0.
 func (p *Partition) OffsetForTime(timestampMs int64) (offset, foundMs int64, err error) {
 	offset, foundMs = -1, -1
+	start := p.Start()
 	err = p.log.SearchTime(timestampMs, p.HighWatermark(), func(b batch.Batch) (bool, error) {
 		err := p.cfg.Decompress.Walk(b, func(it batch.Iter) error {
 			for offset < 0 && it.Next() {
-				if t := b.TimestampOf(it.Record()); t >= timestampMs {
-					offset, foundMs = b.OffsetOf(it.Record()), t
+				at, t := b.OffsetOf(it.Record()), b.TimestampOf(it.Record())
+				if t >= timestampMs && at >= start {
+					offset, foundMs = at, t
 				}
 			}
 			return it.Err()

@@ -14,56 +14,6 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// Kafka's defaults for the sizes of a log.
-const (
-	DefaultSegmentBytes       = 1 << 30
-	DefaultSegmentMs          = 7 * 24 * 60 * 60 * 1000
-	DefaultIndexBytes         = 10 << 20
-	DefaultIndexIntervalBytes = 4096
-)
-
-// Config is what a log needs to know; zero sizes mean Kafka's defaults.
-type Config struct {
-	SegmentBytes       int64  // segment.bytes, at most 2147483647
-	SegmentMs          int64  // segment.ms
-	IndexBytes         int64  // segment.index.bytes: the largest size of an index file
-	IndexIntervalBytes int64  // index.interval.bytes
-	Label              string // goes before file names in the trace; "" for none
-	Trace              trace.Sink
-}
-
-func (c Config) withDefaults() (Config, error) {
-	for _, d := range []struct {
-		field *int64
-		value int64
-	}{
-		{&c.SegmentBytes, DefaultSegmentBytes},
-		{&c.SegmentMs, DefaultSegmentMs},
-		{&c.IndexBytes, DefaultIndexBytes},
-		{&c.IndexIntervalBytes, DefaultIndexIntervalBytes},
-	} {
-		if *d.field == 0 {
-			*d.field = d.value
-		}
-	}
-	if c.SegmentBytes < 1 || c.SegmentBytes > math.MaxInt32 {
-		return c, fmt.Errorf("segment.bytes is %d, allowed is 1 to %d", c.SegmentBytes, math.MaxInt32)
-	}
-	const least = 2 * timeIndexEntrySize // one entry, and one kept free for the roll
-	if c.IndexBytes < least || c.SegmentMs < 0 || c.IndexIntervalBytes < 0 {
-		return c, fmt.Errorf("segment.index.bytes is %d, allowed is %d or more; "+
-			"segment.ms %d and index.interval.bytes %d may not be negative",
-			c.IndexBytes, least, c.SegmentMs, c.IndexIntervalBytes)
-	}
-	return c, nil
-}
-
-func (c Config) emit(e trace.Event) {
-	if c.Trace != nil {
-		c.Trace.Emit(e)
-	}
-}
-
 // Log is the segments of one partition.
 //
 // Concurrency: one writer at a time (the partition's lock sees to it) beside any number
@@ -76,8 +26,13 @@ type Log struct {
 	readOnly bool
 	unlock   *func() // nil if read-only; a pointer keeps Log comparable
 
+	// files is shared by a read for as long as it runs. Removing, replacing or cutting a segment
+	// takes it exclusively, before mu: an open file cannot be removed or renamed.
+	files sync.RWMutex
+
 	mu     sync.RWMutex // what readers look at: the list and the active segment's state
 	segs   []*segment   // ascending; the last is the active one
+	start  int64        // the log start offset, if it is above the first segment's base
 	end    int64        // offset that the next record gets
 	torn   int64        // bytes after the last whole batch
 	old    error        // these are good messages of an old format; nil when they are not
@@ -95,7 +50,7 @@ func (l *Log) End() int64 {
 func (l *Log) Start() int64 {
 	l.mu.RLock()
 	defer l.mu.RUnlock()
-	return l.segs[0].base
+	return max(l.start, l.segs[0].base)
 }
 
 // TornBytes gives how many bytes stand after the last whole batch.
@@ -162,6 +117,11 @@ func (l *Log) Append(b batch.Batch, nowMs int64) error {
 		if err := l.roll(b.BaseOffset()); err != nil {
 			return l.breakBy(err)
 		}
+	}
+	if b.MaxTimestamp() < 0 {
+		l.mu.Lock()
+		l.active().clock.note(nowMs)
+		l.mu.Unlock()
 	}
 	return l.write(b)
 }
@@ -249,7 +209,7 @@ func (l *Log) roll(base int64) error {
 		return takenBack(err, s.discard())
 	}
 	l.mu.Lock()
-	old.next = base
+	old.next, old.sealed = base, sealed{old.size, old.idx.maxTimestamp, true}
 	l.segs = append(l.segs, s)
 	l.mu.Unlock()
 	if err := old.leave(); err != nil {

@@ -66,23 +66,23 @@ func open(l *Log, observe func(batch.Batch)) (*Log, error) {
 }
 
 func (l *Log) load(observe func(batch.Batch)) error {
-	bases, err := listSegments(l.fs, l.dir)
+	found, err := listSegments(l.fs, l.dir)
 	if err != nil {
 		return err
 	}
 	if l.readOnly {
-		if len(bases) == 0 {
+		if len(found) == 0 {
 			return fmt.Errorf("no segment: %w", fs.ErrNotExist)
 		}
-		return l.loadSegments(bases, observe)
+		return l.loadSegments(found, observe)
 	}
-	if len(bases) == 0 {
+	if len(found) == 0 {
 		s, err := createSegment(l.fs, l.dir, 0, l.cfg)
 		if err != nil {
 			return err
 		}
 		l.segs = []*segment{s}
-	} else if err := l.loadSegments(bases, observe); err != nil {
+	} else if err := l.loadSegments(found, observe); err != nil {
 		return err
 	}
 	s := l.active()
@@ -90,7 +90,7 @@ func (l *Log) load(observe func(batch.Batch)) error {
 		return err
 	}
 	if err := l.syncDir(); err != nil {
-		if len(bases) == 0 {
+		if len(found) == 0 {
 			err = takenBack(err, s.discard())
 		}
 		return err
@@ -98,13 +98,16 @@ func (l *Log) load(observe func(batch.Batch)) error {
 	return nil
 }
 
-// listSegments gives the base offsets of the segments in dir, ascending.
-func listSegments(fsys vfs.FS, dir string) ([]int64, error) {
+// listed is a segment's log as the directory lists it.
+type listed struct{ base, size int64 }
+
+// listSegments returns the segments in dir, ascending.
+func listSegments(fsys vfs.FS, dir string) ([]listed, error) {
 	entries, err := fsys.ReadDir(dir)
 	if err != nil {
 		return nil, err
 	}
-	var bases []int64
+	var found []listed
 	for _, e := range entries { // sorted by name, so by base offset
 		base, ok := ParseFileName(e.Name, LogSuffix)
 		if !ok && !isIndexName(e.Name) {
@@ -114,18 +117,19 @@ func listSegments(fsys vfs.FS, dir string) ([]int64, error) {
 			return nil, ErrNotAFile.In(path.Join(dir, e.Name), 0)
 		}
 		if ok {
-			bases = append(bases, base)
+			found = append(found, listed{base, e.Size})
 		}
 	}
-	return bases, nil
+	return found, nil
 }
 
-func (l *Log) loadSegments(bases []int64, observe func(batch.Batch)) error {
-	for i, base := range bases {
-		s := &segment{fs: l.fs, dir: l.dir, base: base, label: l.cfg.segmentLabel(base),
+func (l *Log) loadSegments(found []listed, observe func(batch.Batch)) error {
+	for i, f := range found {
+		s := &segment{fs: l.fs, dir: l.dir, base: f.base, label: l.cfg.segmentLabel(f.base),
 			next: -1}
-		if i+1 < len(bases) {
-			s.next, s.older, s.left = bases[i+1], true, true
+		if i+1 < len(found) {
+			s.next, s.older, s.left = found[i+1].base, true, true
+			s.sealed.size = f.size
 		}
 		l.segs = append(l.segs, s)
 	}

@@ -41,6 +41,8 @@ type reading struct {
 }
 
 func (l *Log) read(r *reading, offset int64, acrossSegments bool) ([]byte, error) {
+	l.files.RLock()
+	defer l.files.RUnlock()
 	segs, err := l.segmentsFrom(offset, r.limit)
 	before := len(r.out)
 	for i := 0; i < len(segs) && err == nil && !r.done; i++ {
@@ -82,6 +84,8 @@ func (r *reading) take(w *walk) error {
 // Errors: as Read.
 // Source: DelayedFetch.tryComplete, 4.1.0.
 func (l *Log) Available(offset, limit, maxBytes int64) (int64, error) {
+	l.files.RLock()
+	defer l.files.RUnlock()
 	segs, err := l.segmentsFrom(offset, limit)
 	var size int64
 	for i := 0; i < len(segs) && err == nil && size < maxBytes && segs[i].base < limit; i++ {
@@ -118,7 +122,7 @@ func (l *Log) snapshot() (segs []*segment, start int64, err error) {
 	if errors.Is(l.broken, ErrClosed) {
 		err = ErrClosed
 	}
-	return l.segs[:len(l.segs):len(l.segs)], l.segs[0].base, err
+	return l.segs[:len(l.segs):len(l.segs)], max(l.start, l.segs[0].base), err
 }
 
 // walkFrom calls use with a walk at the first batch of s that ends at or above offset, or at the

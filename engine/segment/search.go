@@ -7,18 +7,20 @@ import (
 	"kaenlog/engine/batch"
 )
 
-// SearchTime visits the batches below limit whose max timestamp is timestampMs or later, in order,
-// until visit reports that it is done. A batch is valid during the call only.
+// SearchTime visits the batches from the log start up to limit whose max timestamp is timestampMs
+// or later, in order, until visit reports that it is done. A batch is valid during the call only.
 //
 // Errors: those of Read, and of visit.
 // Source: LogSegment.findOffsetByTimestamp, 4.1.0.
 func (l *Log) SearchTime(timestampMs, limit int64,
 	visit func(batch.Batch) (done bool, err error)) error {
-	segs, _, err := l.snapshot()
+	l.files.RLock()
+	defer l.files.RUnlock()
+	segs, start, err := l.snapshot()
 	done := false
 	var buf []byte
-	for i := 0; i < len(segs) && err == nil && !done; i++ {
-		err = l.walkFrom(segs[i], l.skipEarlier(segs[i], timestampMs), func(w *walk) error {
+	for i := segmentOf(segs, start); i < len(segs) && err == nil && !done; i++ {
+		err = l.walkFrom(segs[i], max(start, l.skipEarlier(segs[i], timestampMs)), func(w *walk) error {
 			for !done && w.pos < w.size {
 				h, err := w.look()
 				if err != nil {

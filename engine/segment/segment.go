@@ -22,6 +22,9 @@ type segment struct {
 	label string // what the trace calls its log
 	next  int64  // base offset of the following segment; -1 for the active one
 
+	sealed sealed     // older only; guarded by Log.mu
+	clock  appendTime // guarded by Log.mu
+
 	mu        sync.Mutex // who reads, and what is open for it
 	readers   int
 	older     bool // not the active one (any more)

@@ -13,7 +13,8 @@ var all = []trace.Event{
 	trace.Rolled{}, trace.Written{}, trace.Synced{}, trace.SyncFailed{}, trace.Published{},
 	trace.Answered{}, trace.NoAnswer{}, trace.AckLost{}, trace.Opened{}, trace.BatchChecked{},
 	trace.Truncated{}, trace.WindowRebuilt{}, trace.Evicted{}, trace.SnapshotWritten{},
-	trace.SnapshotLoaded{}, trace.ProducerExpired{},
+	trace.SnapshotLoaded{}, trace.ProducerExpired{}, trace.SegmentDeleted{}, trace.SwapStep{},
+	trace.SegmentSwapped{}, trace.SwapDiscarded{},
 }
 
 func TestEventsArePlainValuesUnderTheirOwnNames(t *testing.T) {

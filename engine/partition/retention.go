@@ -1,0 +1,125 @@
+package partition
+
+import (
+	"strconv"
+
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/segment"
+)
+
+// Retention says which segments Retain deletes. A negative limit is off; zero is a limit.
+type Retention struct {
+	Ms    int64 // retention.ms
+	Bytes int64 // retention.bytes
+}
+
+// The rules of retention, named as in trace.SegmentDeleted.
+const (
+	byLogStart = "log-start"
+	bySize     = "retention.bytes"
+	byTime     = "retention.ms"
+)
+
+// AdvanceLogStart hides the records below offset, which may lie inside a segment. The log start
+// never moves back. Retain deletes the segments below it.
+//
+// Errors: segment.ErrOffsetOutOfRange above the high watermark.
+// Source: UnifiedLog.maybeIncrementLogStartOffset, 4.1.0.
+//
+// Differs from Kafka: it saves the offset in log-start-offset-checkpoint. Here the log starts at
+// its first segment's base again after reopening.
+func (p *Partition) AdvanceLogStart(offset int64) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.stopped != nil {
+		return p.stopped
+	}
+	if limit := p.HighWatermark(); offset > limit {
+		return segment.ErrOffsetOutOfRange.At(kerr.NoPos, "offset", strconv.FormatInt(offset, 10),
+			"at most "+strconv.FormatInt(limit, 10)+", the high watermark")
+	}
+	p.log.AdvanceStart(offset)
+	return nil
+}
+
+// Retain deletes whole segments, oldest first: those below the log start, then those that exceed
+// r.Bytes, then those older than r.Ms. It stops at a segment that ends above the high watermark. If
+// the active segment is due, the log rolls first. Producers stay known.
+//
+// Durability: each deletion is durable before the next, so a crash leaves a suffix of the log.
+// Errors: damage in a segment whose age is needed; an I/O error, which stops the partition.
+// Concurrency: beside producers and readers. A reader that is too late gets OFFSET_OUT_OF_RANGE.
+// Source: UnifiedLog.deleteOldSegments, 4.1.0.
+//
+// Differs from Kafka: it renames the files to .deleted and removes them a minute later. Here they
+// are removed when the reads in progress have ended.
+func (p *Partition) Retain(r Retention) error {
+	p.cleaning.Lock()
+	defer p.cleaning.Unlock()
+	if err := p.change(func() error { return nil }); err != nil {
+		return err
+	}
+	first := p.log.Segments()[0]
+	for _, rule := range []string{byLogStart, bySize, byTime} {
+		if err := p.deleteWhile(rule, r); err != nil {
+			return err
+		}
+	}
+	if p.log.Segments()[0] == first {
+		return nil
+	}
+	return p.change(p.removeStraySnapshots)
+}
+
+func (p *Partition) deleteWhile(rule string, r Retention) error {
+	spans := p.log.Spans()
+	var logBytes int64
+	for _, s := range spans {
+		logBytes += s.Size
+	}
+	for i, s := range spans {
+		active := i == len(spans)-1
+		if s.End > p.HighWatermark() || active && (s.Size == 0 || rule == byLogStart) {
+			break
+		}
+		due, err := p.breaches(rule, r, s, logBytes)
+		if err == nil && due {
+			err = p.change(func() error { return p.deleteOldest(s, rule) })
+		}
+		if err != nil || !due {
+			return err
+		}
+		logBytes -= s.Size
+	}
+	return nil
+}
+
+// breaches reports whether a rule deletes s, the oldest segment of a log of logBytes.
+func (p *Partition) breaches(rule string, r Retention, s segment.Span,
+	logBytes int64) (bool, error) {
+	switch {
+	case rule == byLogStart:
+		return s.End <= p.log.Start(), nil
+	case rule == bySize && r.Bytes >= 0:
+		return logBytes-s.Size >= r.Bytes, nil
+	case rule == byTime && r.Ms >= 0:
+		now := p.cfg.NowMs()
+		newest, err := p.log.LargestTimestamp(s.Base, now)
+		return s.Size == 0 || now-newest > r.Ms, err
+	}
+	return false, nil
+}
+
+// deleteOldest deletes s, unless it has grown since it was found due. p.mu is held.
+func (p *Partition) deleteOldest(s segment.Span, rule string) error {
+	if p.log.Spans()[0] != s {
+		return nil
+	}
+	// Rolling also takes a snapshot, without which a restart would forget the producers of s.
+	if s.Base == p.log.ActiveBase() || p.cfg.Snapshots && p.snapshotted < s.End {
+		if err := p.roll(); err != nil {
+			return err
+		}
+	}
+	return p.log.DeleteOldest(rule)
+}

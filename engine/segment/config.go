@@ -1,0 +1,58 @@
+package segment
+
+import (
+	"fmt"
+	"math"
+
+	"kaenlog/engine/trace"
+)
+
+// Kafka's defaults for the sizes of a log.
+const (
+	DefaultSegmentBytes       = 1 << 30
+	DefaultSegmentMs          = 7 * 24 * 60 * 60 * 1000
+	DefaultIndexBytes         = 10 << 20
+	DefaultIndexIntervalBytes = 4096
+)
+
+// Config is what a log needs to know; zero sizes mean Kafka's defaults.
+type Config struct {
+	SegmentBytes       int64  // segment.bytes, at most 2147483647
+	SegmentMs          int64  // segment.ms
+	IndexBytes         int64  // segment.index.bytes: the largest size of an index file
+	IndexIntervalBytes int64  // index.interval.bytes
+	Label              string // goes before file names in the trace; "" for none
+	Trace              trace.Sink
+}
+
+func (c Config) withDefaults() (Config, error) {
+	for _, d := range []struct {
+		field *int64
+		value int64
+	}{
+		{&c.SegmentBytes, DefaultSegmentBytes},
+		{&c.SegmentMs, DefaultSegmentMs},
+		{&c.IndexBytes, DefaultIndexBytes},
+		{&c.IndexIntervalBytes, DefaultIndexIntervalBytes},
+	} {
+		if *d.field == 0 {
+			*d.field = d.value
+		}
+	}
+	if c.SegmentBytes < 1 || c.SegmentBytes > math.MaxInt32 {
+		return c, fmt.Errorf("segment.bytes is %d, allowed is 1 to %d", c.SegmentBytes, math.MaxInt32)
+	}
+	const least = 2 * timeIndexEntrySize // one entry, and one kept free for the roll
+	if c.IndexBytes < least || c.SegmentMs < 0 || c.IndexIntervalBytes < 0 {
+		return c, fmt.Errorf("segment.index.bytes is %d, allowed is %d or more; "+
+			"segment.ms %d and index.interval.bytes %d may not be negative",
+			c.IndexBytes, least, c.SegmentMs, c.IndexIntervalBytes)
+	}
+	return c, nil
+}
+
+func (c Config) emit(e trace.Event) {
+	if c.Trace != nil {
+		c.Trace.Emit(e)
+	}
+}
