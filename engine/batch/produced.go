@@ -87,7 +87,7 @@ func ParseProduced(records []byte) (Batch, error) {
 //     redoes the CRC; here the producer's bytes are stored as they came;
 //   - refuses timestamps more than message.timestamp.after.max.ms ahead of its clock (32); here
 //     any timestamp is accepted;
-//   - refuses null keys on compacted topics; here there are none;
+//   - refuses null keys on compacted topics; here partition.Config.RequireKeys does;
 //   - answers codecs 5 to 7, and a record length that does not end, with -1; here with 87.
 func ValidateProduced(b Batch, maxMessageBytes, segmentBytes int64) error {
 	return ValidateProducedWith(nil, b, maxMessageBytes, segmentBytes)

@@ -1,5 +1,5 @@
-// Package codec decompresses record batches: gzip, snappy (raw and xerial), lz4 and zstd. No
-// other engine package imports it, so only programs that pass it in link the libraries.
+// Package codec compresses and decompresses record batches: gzip, snappy (raw and xerial), lz4 and
+// zstd. Only programs that pass it in link the libraries.
 //
 // Source: GzipCompression, SnappyCompression, Lz4Compression and ZstdCompression, 4.1.0.
 //

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/kerr"
@@ -56,6 +57,12 @@ type Config struct {
 	// If it is nil, they are refused.
 	Decompress batch.Decompressor
 
+	// Compress lets Compact rewrite compressed batches: see codec.Encoder.Append.
+	Compress func(codec batch.Codec, dst, records []byte) ([]byte, error)
+
+	// RequireKeys refuses a record without a key, as a compacted topic does.
+	RequireKeys bool
+
 	// Admit, if set, can refuse a valid batch that is not a duplicate, for example to enforce a
 	// quota. It is called under the partition's lock.
 	Admit func(batch.Batch) error
@@ -82,6 +89,8 @@ type Partition struct {
 	// cleaning lets one truncation, retention pass or compaction run at a time. It is taken
 	// before mu.
 	cleaning sync.Mutex
+	cleaned  int64       // where the last compaction ended; guarded by cleaning
+	closing  atomic.Bool // Close waits for cleaning, so a compaction gives up
 
 	mu      sync.Mutex // the append's lock: judge, assign, append, window
 	table   *producer.Table
@@ -240,6 +249,7 @@ func (p *Partition) Window(id int64) (producer.Window, bool) {
 // Close closes the files; it syncs no batch that was not answered. With Config.Snapshots it saves
 // the windows first, if the whole log is flushed.
 func (p *Partition) Close() error {
+	p.closing.Store(true)
 	p.cleaning.Lock()
 	defer p.cleaning.Unlock()
 	p.mu.Lock()

@@ -89,8 +89,11 @@ func (p *Partition) validate(records []byte, acks int16) (batch.Batch, error) {
 	if acks != AcksNone && acks != AcksLeader && acks != AcksAll {
 		return nil, ErrRequiredAcks.At(kerr.NoPos, "acks", strconv.Itoa(int(acks)), "-1, 0 or 1")
 	}
-	return b, batch.ValidateProducedWith(p.cfg.Decompress, b, p.cfg.MaxMessageBytes,
-		p.cfg.SegmentBytes)
+	err = batch.ValidateProducedWith(p.cfg.Decompress, b, p.cfg.MaxMessageBytes, p.cfg.SegmentBytes)
+	if err == nil && p.cfg.RequireKeys {
+		err = p.cfg.Decompress.Walk(b, requireKeys)
+	}
+	return b, err
 }
 
 // append is the part under the partition's lock.

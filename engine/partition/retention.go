@@ -73,10 +73,7 @@ func (p *Partition) Retain(r Retention) error {
 
 func (p *Partition) deleteWhile(rule string, r Retention) error {
 	spans := p.log.Spans()
-	var logBytes int64
-	for _, s := range spans {
-		logBytes += s.Size
-	}
+	logBytes := sizeOf(spans)
 	for i, s := range spans {
 		active := i == len(spans)-1
 		if s.End > p.HighWatermark() || active && (s.Size == 0 || rule == byLogStart) {

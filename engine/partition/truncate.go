@@ -66,7 +66,7 @@ func (p *Partition) reset(offset int64) error {
 		return err
 	}
 	p.forgetProducers()
-	p.snapshotted = offset
+	p.snapshotted, p.cleaned = offset, offset
 	p.sync.reset(offset)
 	p.rewind(offset)
 	return nil
@@ -90,6 +90,7 @@ func (p *Partition) change(apply func() error) error {
 
 // rewind adjusts the offsets that depend on the log end, after that has been cut.
 func (p *Partition) rewind(highWatermark int64) {
+	p.cleaned = min(p.cleaned, p.log.End())
 	p.sync.reset(min(p.FlushedEnd(), p.log.End()))
 	p.pubMu.Lock()
 	defer p.pubMu.Unlock()

@@ -23,6 +23,10 @@ type Config struct {
 	IndexIntervalBytes int64  // index.interval.bytes
 	Label              string // goes before file names in the trace; "" for none
 	Trace              trace.Sink
+
+	// RollByTimestamp measures SegmentMs as Kafka does: from the first batch's timestamp to that of
+	// the batch to append. By default it is measured to the broker's clock.
+	RollByTimestamp bool
 }
 
 func (c Config) withDefaults() (Config, error) {

@@ -158,16 +158,25 @@ func (l *Log) shouldRoll(b batch.Batch, nowMs int64) bool {
 		return true // an empty segment too: the batch's own offset makes another name
 	}
 	return s.size > 0 && (s.size+b.Size() > l.cfg.SegmentBytes ||
-		l.isOld(s.idx.firstTimestamp, nowMs) || s.idx.full(l.cfg.IndexBytes))
+		l.isOld(s, b, nowMs) || s.idx.full(l.cfg.IndexBytes))
 }
 
-// isOld tells whether a segment whose first batch has this max timestamp lived its time.
+// isOld reports whether the active segment is older than segment.ms when b arrives.
 //
-// Differs from Kafka: there a segment's age is asked by the timestamp of the batch that comes,
-// and only without timestamps by the clock, from when the segment was made; here by the clock
-// alone, and never without a timestamp: when the segment was made is written nowhere.
-func (l *Log) isOld(first, nowMs int64) bool {
-	return first >= 0 && nowMs > first && nowMs-first > l.cfg.SegmentMs
+// Source: LogSegment.timeWaitedForRoll, 4.1.0.
+//
+// Differs from Kafka: without RollByTimestamp the age is measured by the clock, and a segment
+// without timestamps never gets old.
+func (l *Log) isOld(s *segment, b batch.Batch, nowMs int64) bool {
+	first, last := s.idx.firstTimestamp, nowMs
+	switch {
+	case !l.cfg.RollByTimestamp:
+	case first >= 0:
+		last = b.MaxTimestamp()
+	case s.clock.known:
+		first = s.clock.firstMs
+	}
+	return first >= 0 && last > first && last-first > l.cfg.SegmentMs
 }
 
 // Roll starts a new segment at the log end offset, unless the active one is empty.

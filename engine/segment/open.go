@@ -20,6 +20,8 @@ import (
 // Bytes after the last whole batch are left as they are: TornBytes tells them, and the log
 // refuses appends until TruncateTail.
 //
+// A compaction that a crash interrupted is finished or discarded (C1 to C4).
+//
 // On OS files it holds the directory's lock (vfs.Lock) until Close.
 //
 // Durability: what it found is durable when it returns, names included, since readers and
@@ -66,7 +68,7 @@ func open(l *Log, observe func(batch.Batch)) (*Log, error) {
 }
 
 func (l *Log) load(observe func(batch.Batch)) error {
-	found, err := listSegments(l.fs, l.dir)
+	found, err := l.listSegments()
 	if err != nil {
 		return err
 	}
@@ -99,25 +101,39 @@ func (l *Log) load(observe func(batch.Batch)) error {
 }
 
 // listed is a segment's log as the directory lists it.
-type listed struct{ base, size int64 }
+type listed struct {
+	base, size int64
+	swapped    bool
+}
 
-// listSegments returns the segments in dir, ascending.
-func listSegments(fsys vfs.FS, dir string) ([]listed, error) {
-	entries, err := fsys.ReadDir(dir)
+// listSegments returns the segments, ascending. A writer first finishes an interrupted swap, and a
+// reader sees the segments as if it were finished.
+func (l *Log) listSegments() ([]listed, error) {
+	entries, err := l.fs.ReadDir(l.dir)
+	if err == nil && !l.readOnly {
+		var changed bool
+		if changed, err = l.recoverSwaps(entries); changed && err == nil {
+			entries, err = l.fs.ReadDir(l.dir)
+		}
+	}
 	if err != nil {
 		return nil, err
 	}
 	var found []listed
+	swap, pending := PendingSwap(entries)
 	for _, e := range entries { // sorted by name, so by base offset
+		if pending && e.Name == FileName(swap.Base, swapSuffix) {
+			found = append(found, listed{swap.Base, e.Size, true})
+		}
 		base, ok := ParseFileName(e.Name, LogSuffix)
 		if !ok && !isIndexName(e.Name) {
 			continue
 		}
 		if !e.Regular {
-			return nil, ErrNotAFile.In(path.Join(dir, e.Name), 0)
+			return nil, ErrNotAFile.In(path.Join(l.dir, e.Name), 0)
 		}
-		if ok {
-			found = append(found, listed{base, e.Size})
+		if ok && (base < swap.Base || base >= swap.End) {
+			found = append(found, listed{base, e.Size, false})
 		}
 	}
 	return found, nil
@@ -126,7 +142,7 @@ func listSegments(fsys vfs.FS, dir string) ([]listed, error) {
 func (l *Log) loadSegments(found []listed, observe func(batch.Batch)) error {
 	for i, f := range found {
 		s := &segment{fs: l.fs, dir: l.dir, base: f.base, label: l.cfg.segmentLabel(f.base),
-			next: -1}
+			next: -1, swapped: f.swapped}
 		if i+1 < len(found) {
 			s.next, s.older, s.left = found[i+1].base, true, true
 			s.sealed.size = f.size

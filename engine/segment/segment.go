@@ -22,6 +22,8 @@ type segment struct {
 	label string // what the trace calls its log
 	next  int64  // base offset of the following segment; -1 for the active one
 
+	swapped bool // its log is still named .swap, and has no indexes
+
 	sealed sealed     // older only; guarded by Log.mu
 	clock  appendTime // guarded by Log.mu
 
@@ -98,6 +100,9 @@ func (s *segment) leave() error {
 }
 
 func (s *segment) name(suffix string) string {
+	if s.swapped {
+		suffix += ".swap"
+	}
 	return path.Join(s.dir, FileName(s.base, suffix))
 }
 

@@ -1,0 +1,207 @@
+package partition
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/cleaner"
+	"kaenlog/engine/segment"
+)
+
+// defaultMapBytes is Kafka's log.cleaner.dedupe.buffer.size.
+const defaultMapBytes = 128 << 20
+
+// Compaction holds the settings of one pass.
+type Compaction struct {
+	DeleteRetentionMs int64 // delete.retention.ms: how long a tombstone outlives its first pass
+	MinLagMs          int64 // min.compaction.lag.ms
+
+	// MinDirtyRatio is min.cleanable.dirty.ratio: the share of dirty bytes that the log must
+	// exceed. Zero forces a pass, which removes expired tombstones even if nothing is dirty.
+	MinDirtyRatio float64
+
+	// MapBytes limits the offset map, which takes 24 bytes for a key and is filled to 90%. Zero
+	// means 128 MiB. A short dirty range allocates less.
+	MapBytes int64
+}
+
+// CompactionReport is what a pass did.
+type CompactionReport struct {
+	Skipped bool  // the log was not dirty enough, or has nothing below the range's end
+	End     int64 // the offsets below are clean
+	Keys    int64 // in the offset map
+
+	// The records below End, by fate. Kept includes TombstonesKept. Tombstones counts those that
+	// were removed because their delete horizon had passed.
+	Kept, Superseded, Keyless, Tombstones, TombstonesKept int64
+
+	EmptyBatches int64 // kept without records
+	HorizonMs    int64 // the earliest delete horizon of a kept tombstone, or -1
+
+	// The whole log, without what was appended during the pass.
+	BytesBefore, BytesAfter       int64
+	SegmentsBefore, SegmentsAfter int64
+}
+
+// Compact removes the records that a later one with the same key supersedes, and tombstones past
+// their delete horizon. Offsets do not change. It stops at the active segment, the high watermark
+// or the first segment younger than c.MinLagMs, or earlier if the offset map fills up.
+//
+// Durability: segments are replaced in groups, oldest first. A crash leaves each group old or new.
+// Errors: a damaged batch, or a compressed one without Config.Decompress and Config.Compress, with
+// nothing changed. An I/O error during a swap stops the partition. ErrClosed if Close interrupts.
+// Concurrency: beside producers and readers, who wait only during a swap.
+// Source: Cleaner.doClean and LogCleanerManager.cleanableOffsets, 4.1.0.
+//
+// Differs from Kafka: it saves where a pass ended in cleaner-offset-checkpoint. Here the whole log
+// is dirty after reopening. There is no max.compaction.lag.ms.
+func (p *Partition) Compact(c Compaction) (CompactionReport, error) {
+	c.MapBytes = cmp.Or(c.MapBytes, defaultMapBytes)
+	if c.MapBytes < 2*cleaner.SlotBytes || c.DeleteRetentionMs < 0 {
+		return CompactionReport{}, fmt.Errorf("invalid compaction settings: MapBytes must be at "+
+			"least %d, and DeleteRetentionMs at least 0", 2*cleaner.SlotBytes)
+	}
+	p.cleaning.Lock()
+	defer p.cleaning.Unlock()
+	cfg := cleaner.Config{DeleteRetentionMs: c.DeleteRetentionMs, MapBytes: c.MapBytes,
+		Decompress: p.cfg.Decompress, Compress: p.cfg.Compress}
+	var spans []segment.Span
+	if err := p.change(func() error {
+		spans, cfg.NowMs, cfg.End = p.log.Spans(), p.cfg.NowMs(), p.HighWatermark()
+		cfg.LastBatches = p.lastBatches(cfg.End)
+		return nil
+	}); err != nil {
+		return CompactionReport{}, err
+	}
+	r := CompactionReport{Skipped: true, End: max(p.cleaned, spans[0].Base), HorizonMs: -1,
+		BytesBefore: sizeOf(spans), BytesAfter: sizeOf(spans),
+		SegmentsBefore: int64(len(spans)), SegmentsAfter: int64(len(spans))}
+	ratio, err := p.dirtyRange(&cfg, spans, c.MinLagMs)
+	if err == nil && cfg.End > spans[0].Base && (c.MinDirtyRatio == 0 || ratio > c.MinDirtyRatio) {
+		err = p.clean(cleaner.NewPass(cfg), spans, &r)
+	}
+	if err != nil {
+		return r, fmt.Errorf("compacting %s: %w", p.dir, err)
+	}
+	return r, nil
+}
+
+func sizeOf(spans []segment.Span) (size int64) {
+	for _, s := range spans {
+		size += s.Size
+	}
+	return size
+}
+
+// lastBatches returns the last offset of each producer's last batch below the high watermark. A
+// later batch may still be truncated, and this one would then be the last again. p.mu is held.
+func (p *Partition) lastBatches(highWatermark int64) map[int64]bool {
+	offsets := map[int64]bool{}
+	for _, id := range p.table.IDs() {
+		w, _ := p.table.Window(id)
+		for i := w.Len() - 1; i >= 0; i-- {
+			if last := w.At(i).LastOffset; last < highWatermark {
+				offsets[last] = true
+				break
+			}
+		}
+	}
+	return offsets
+}
+
+// dirtyRange sets c.From and lowers c.End, and returns the dirty share of the bytes below c.End.
+func (p *Partition) dirtyRange(c *cleaner.Config, spans []segment.Span,
+	minLagMs int64) (float64, error) {
+	c.End = min(c.End, spans[len(spans)-1].Base)
+	var dirty, total int64
+	for _, s := range spans {
+		if s.Base >= c.End {
+			break
+		}
+		if min(s.End, c.End) > p.cleaned && s.Size > 0 {
+			if minLagMs > 0 {
+				newest, err := p.log.LargestTimestamp(s.Base, c.NowMs)
+				if err != nil {
+					return 0, err
+				}
+				if newest > c.NowMs-minLagMs {
+					c.End = min(c.End, max(s.Base, p.cleaned))
+					break
+				}
+			}
+			dirty += s.Size
+		}
+		total += s.Size
+	}
+	c.From = min(max(p.cleaned, spans[0].Base), c.End)
+	return float64(dirty) / float64(max(total, 1)), nil
+}
+
+// clean runs a pass, and fills in its report.
+func (p *Partition) clean(pass *cleaner.Pass, spans []segment.Span, r *CompactionReport) error {
+	// The clean segments are scanned too, so that damage is found before anything is replaced.
+	for i := 0; spans[i].Base < pass.End; i++ {
+		if err := p.log.Scan(spans[i].Base, spans[i].End, func(b batch.Batch) error {
+			if p.closing.Load() {
+				return ErrClosed
+			}
+			return pass.Index(b)
+		}); err != nil {
+			return err
+		}
+	}
+	filter := func(b batch.Batch) (batch.Batch, error) {
+		if p.closing.Load() {
+			return nil, ErrClosed
+		}
+		r.BytesAfter -= int64(len(b))
+		b, err := pass.Filter(b)
+		r.BytesAfter += int64(len(b))
+		return b, err
+	}
+	for spans[0].Base < pass.End {
+		n := groupSize(spans, pass.End, p.cfg.SegmentBytes)
+		if err := p.log.Rewrite(spans[0].Base, spans[n-1].End, filter, p.change); err != nil {
+			return err
+		}
+		spans, r.SegmentsAfter = spans[n:], r.SegmentsAfter-int64(n-1)
+	}
+	p.cleaned = max(p.cleaned, pass.End)
+	n := pass.Records
+	r.Skipped, r.End, r.Keys = false, pass.End, pass.Keys()
+	r.Kept, r.TombstonesKept = n[cleaner.Kept]+n[cleaner.KeptTombstone], n[cleaner.KeptTombstone]
+	r.Superseded, r.Keyless = n[cleaner.Superseded], n[cleaner.Keyless]
+	r.Tombstones, r.EmptyBatches = n[cleaner.ExpiredTombstone], pass.EmptyBatches
+	r.HorizonMs = pass.HorizonMs
+	return p.change(p.removeStraySnapshots)
+}
+
+// groupSize returns how many of the first segments that begin below end are merged into one. Their
+// old sizes must fit into a segment, and their offsets into its index.
+//
+// Source: Cleaner.groupSegmentsBySize, 4.1.0.
+func groupSize(spans []segment.Span, end, segmentBytes int64) int {
+	n, size := 1, spans[0].Size
+	for ; spans[n].Base < end; n++ {
+		size += spans[n].Size
+		if size > segmentBytes || spans[n].End-1-spans[0].Base > math.MaxInt32 {
+			break
+		}
+	}
+	return n
+}
+
+// requireKeys refuses a record without a key.
+//
+// Source: LogValidator.validateKey, 4.1.0.
+func requireKeys(it batch.Iter) error {
+	for it.Next() {
+		if r := it.Record(); r.Key == nil {
+			return batch.ErrInvalidRecord.WithMsg("a record in a compacted topic needs a key").
+				At(r.Pos, "key", "null", "not null")
+		}
+	}
+	return it.Err()
+}
