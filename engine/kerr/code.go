@@ -39,6 +39,8 @@ const (
 	KafkaStorageError                  Code = 56
 	UnknownProducerID                  Code = 59
 	FetchSessionIDNotFound             Code = 70
+	FencedLeaderEpoch                  Code = 74
+	UnknownLeaderEpoch                 Code = 75
 	UnsupportedCompressionType         Code = 76
 	InvalidRecord                      Code = 87
 	ProducerFenced                     Code = 90
@@ -74,6 +76,8 @@ var names = map[Code]string{
 	KafkaStorageError:                  "KAFKA_STORAGE_ERROR",
 	UnknownProducerID:                  "UNKNOWN_PRODUCER_ID",
 	FetchSessionIDNotFound:             "FETCH_SESSION_ID_NOT_FOUND",
+	FencedLeaderEpoch:                  "FENCED_LEADER_EPOCH",
+	UnknownLeaderEpoch:                 "UNKNOWN_LEADER_EPOCH",
 	UnsupportedCompressionType:         "UNSUPPORTED_COMPRESSION_TYPE",
 	InvalidRecord:                      "INVALID_RECORD",
 	ProducerFenced:                     "PRODUCER_FENCED",

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"hash/crc32"
-	"math"
 	"strconv"
 
 	"kaenlog/engine/batch"
@@ -129,7 +128,7 @@ func (t *player) count(s *Step, end int64) (wrong string, err error) {
 	for i := range t.story.Batches {
 		t.story.Batches[i].Copies = 0
 	}
-	log, err := t.node.Fetch(0, math.MaxInt)
+	log, err := t.node.Batches()
 	if err != nil {
 		return "", err
 	}

@@ -6,38 +6,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/segment"
-	"kaenlog/engine/trace"
 )
-
-func (s *Session) configure(c *command) *Error {
-	p := &s.config.Partition
-	for _, v := range c.values {
-		switch v.name {
-		case "fsync":
-			s.config.SkipSync = v.n == 0
-		case "snapshots":
-			p.Snapshots = v.n == 1
-		case "fencing":
-			p.Fencing = v.n == 1
-		case "producer.id.expiration.ms":
-			p.ProducerIDExpirationMs = v.n
-		case "segment.bytes":
-			p.SegmentBytes = v.n
-		case "segment.ms":
-			p.SegmentMs = v.n
-		case "segment.index.bytes":
-			p.IndexBytes = v.n
-		case "index.interval.bytes":
-			p.IndexIntervalBytes = v.n
-		case "max.message.bytes":
-			p.MaxMessageBytes = v.n
-		}
-	}
-	if c.has("fsync") && s.config.SkipSync {
-		s.print("broker", skipsSync)
-	}
-	return nil
-}
 
 func (s *Session) fsync(c *command) *Error {
 	log, unsynced := s.node().Log(), s.node().Active().Unsynced()
@@ -58,7 +27,7 @@ func (s *Session) roll(c *command) *Error {
 	case log == nil:
 		return s.failure(c, sim.ErrDown)
 	case log.TornBytes() > 0:
-		return s.impossible(c, errRollTorn)
+		return s.impossible(c, errTorn, c.name)
 	case s.node().Active().Size == 0:
 		s.print("disk", emptySegment)
 	}
@@ -67,33 +36,10 @@ func (s *Session) roll(c *command) *Error {
 	return s.failure(c, err)
 }
 
-// printRoll says so if the command has started a new segment.
-func (s *Session) printRoll() {
-	if len(s.node().Segments()) > max(s.step.segments, 1) {
-		s.print("disk", rolled, s.node().Active().Name())
-	}
-	s.printProducerState(0)
-}
-
-// printProducerState reports the snapshots and expiries among the step's events from index from on.
-func (s *Session) printProducerState(from int) {
-	for _, e := range s.step.events[from:] {
-		switch e := e.(type) {
-		case trace.SnapshotWritten:
-			s.print("snapshot", savesSnapshot, e.File, e.Producers)
-		case trace.SnapshotLoaded:
-			s.print("snapshot", loadsSnapshot, e.File, e.Producers)
-		case trace.ProducerExpired:
-			s.print("window", expires, e.Producer)
-		}
-	}
-}
-
 func (s *Session) wait(c *command) *Error {
-	s.cluster.Wait(c.get("DURATION").n)
+	err := s.cluster.Wait(c.get("DURATION").n)
 	s.print("clock", clock, s.cluster.NowMs())
-	s.printProducerState(0)
-	return nil
+	return s.failure(c, err)
 }
 
 func (s *Session) crash(c *command) *Error {
@@ -107,7 +53,7 @@ func (s *Session) crash(c *command) *Error {
 
 func (s *Session) printCrash(unsynced, keep int64) {
 	kept := min(keep, unsynced)
-	s.step.Emit(event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
+	s.emit(event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
 	switch {
 	case unsynced == 0:
 		s.print("power", crashLosesNothing)
@@ -130,7 +76,7 @@ func (s *Session) tear(c *command) *Error {
 	if err := s.node().Damage(active.Size-n, nil); err != nil {
 		return s.failure(c, err)
 	}
-	s.step.Emit(event{"torn", "file", active.Name(), "from", active.Size, "to", active.Size - n})
+	s.emit(event{"torn", "file", active.Name(), "from", active.Size, "to", active.Size - n})
 	s.print("disk", torn, active.Name(), active.Size, active.Size-n)
 	return nil
 }
@@ -151,7 +97,7 @@ func (s *Session) flip(c *command) *Error {
 	}
 	field := fieldAt(data, int(pos))
 	data[pos] ^= 1
-	s.step.Emit(event{"flipped", "file", active.Name(), "pos", pos, "field", field,
+	s.emit(event{"flipped", "file", active.Name(), "pos", pos, "field", field,
 		"from", int64(data[pos] ^ 1), "to", int64(data[pos])})
 	s.print("disk", flipped, pos, field, hexText([]byte{data[pos] ^ 1}), hexText(data[pos:pos+1]))
 	return s.failure(c, s.node().Damage(pos, data[pos:]))
@@ -169,13 +115,14 @@ func (s *Session) restart(c *command) *Error {
 			return s.failure(c, err)
 		}
 		s.printProducerState(0)
-		s.step.Emit(event{"stopped"})
+		s.emit(event{"stopped"})
 	}
 	started := len(s.step.events)
 	if err := node.Start(); err != nil {
 		return s.failure(c, err)
 	}
 	log := node.Log()
+	s.printSwapRecovery()
 	if tail := log.TornBytes(); tail > 0 && c.has("--no-truncate") {
 		s.print("recovery", leavesTail, tail, node.Active().Size-tail)
 	} else if tail > 0 {
@@ -190,7 +137,8 @@ func (s *Session) restart(c *command) *Error {
 	for _, id := range log.ProducerIDs() {
 		s.print("window", rebuilt, id, s.window(id))
 	}
-	return nil
+	s.step.explained = len(s.step.events)
+	return s.failure(c, s.cluster.Rejoin(node))
 }
 
 // damage says what is wrong with a stored batch.

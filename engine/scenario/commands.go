@@ -3,6 +3,7 @@ package scenario
 import (
 	"math"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/sim"
 )
 
@@ -23,25 +24,21 @@ type spec struct {
 var (
 	acksOption       = param{name: "--acks", kind: kindAcks, hint: "A"}
 	dropOption       = param{name: "--drop", kind: kindChoice, hint: "request|ack"}
-	crashAfterOption = param{name: "--crash-after", kind: kindChoice, hint: sim.StageNames}
-	keepOption       = param{name: "--keep", kind: kindInt, hint: "BYTES"}
+	crashAfterOption = param{name: "--crash-after", kind: kindChoice, hint: sim.StageNames,
+		placeholder: "STAGE"}
+	keepOption = param{name: "--keep", kind: kindInt, hint: "BYTES"}
+	fromOption = param{name: "--from", kind: kindName, hint: "NAME"}
+	onOption   = param{name: "--on", kind: kindChoice, hint: brokerNames, placeholder: "BROKER"}
+
+	brokerArg      = param{name: "BROKER", kind: kindChoice, hint: brokerNames}
+	optionalBroker = []param{{name: "BROKER", kind: kindChoice, hint: brokerNames, optional: true}}
+	optionalCount  = []param{{name: "N", kind: kindInt, min: 1, optional: true}}
 )
 
 var specs = []spec{
 	{
-		name: "config", run: (*Session).configure, check: checkConfig,
-		settings: []param{
-			{name: "fsync", kind: kindOnOff},
-			{name: "snapshots", kind: kindOnOff},
-			{name: "fencing", kind: kindOnOff},
-			{name: "producer.id.expiration.ms", kind: kindInt, min: 1, max: math.MaxInt32},
-			{name: "segment.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-			{name: "segment.ms", kind: kindInt, min: 1},
-			{name: "segment.index.bytes", kind: kindInt, min: 24, max: math.MaxInt32},
-			{name: "index.interval.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-			{name: "max.message.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-		},
-		summary: message{"set up the broker, before any other command",
+		name: "config", run: (*Session).configure, check: checkConfig, settings: settings,
+		summary: message{"set up the brokers, before any other command",
 			"ตั้งค่า broker ต้องมาก่อนคำสั่งอื่น"},
 	},
 	{
@@ -53,34 +50,75 @@ var specs = []spec{
 	},
 	{
 		name: "send", run: (*Session).send, check: checkFaults, records: true,
-		options: []param{{name: "--from", kind: kindName, hint: "NAME"}, acksOption,
+		options: []param{fromOption, acksOption,
 			{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
 			{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
-			crashAfterOption, keepOption},
+			crashAfterOption, keepOption, {name: "--spacing", kind: kindDuration, hint: "DURATION"}},
 		summary: message{"send one batch; a record is KEY=VALUE, or VALUE alone",
 			"ส่งหนึ่ง batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
 	},
 	{
+		name: "delete", run: (*Session).send, check: checkDelete,
+		args:    []param{{name: "KEY", kind: kindKey}},
+		options: []param{fromOption, acksOption, dropOption, crashAfterOption, keepOption},
+		summary: message{"send a tombstone: a record with this key and a null value",
+			"ส่ง tombstone คือ record ที่มี key นี้และ value เป็น null"},
+	},
+	{
 		name: "resend", run: (*Session).resend, check: checkFaults,
-		args:    []param{{name: "N", kind: kindInt, min: 1, optional: true}},
+		args:    optionalCount,
 		options: []param{dropOption, crashAfterOption, keepOption},
 		summary: message{"send the Nth batch again, byte for byte; by default the last",
 			"ส่ง batch ที่ N ซ้ำแบบเดิมทุก byte ถ้าไม่ระบุคือ batch ล่าสุด"},
 	},
 	{
 		name: "fetch", run: (*Session).fetch,
-		args:    []param{{name: "OFFSET", kind: kindInt, min: math.MinInt64}},
-		options: []param{{name: "--max-bytes", kind: kindInt, hint: "N"}},
-		summary: message{"read from an offset, as a consumer does",
-			"อ่านตั้งแต่ offset ที่ระบุ แบบเดียวกับ consumer"},
+		args: []param{{name: "OFFSET", kind: kindInt, min: math.MinInt64}},
+		options: []param{{name: "--max-bytes", kind: kindInt, hint: "N"},
+			{name: "--min-bytes", kind: kindInt, hint: "N", max: math.MaxInt32},
+			{name: "--max-wait", kind: kindDuration, hint: "DURATION"}},
+		summary: message{"read from an offset, as a consumer does; the fetch can wait for data",
+			"อ่านตั้งแต่ offset ที่ระบุ แบบเดียวกับ consumer และให้รอข้อมูลได้"},
 	},
 	{
-		name: "fsync", run: (*Session).fsync,
+		name: "consumer", run: (*Session).startConsumer,
+		args: []param{{name: "NAME", kind: kindName, hint: "consumer"}},
+		summary: message{"start or restart a consumer at its committed offset",
+			"เริ่มหรือ restart consumer จาก offset ที่ commit ไว้"},
+	},
+	{
+		name: "poll", run: withConsumer((*Session).poll), args: optionalCount,
+		summary: message{"fetch the consumer's next N records; by default all",
+			"ให้ consumer ดึง N record ถัดไป ถ้าไม่ระบุคือทั้งหมด"},
+	},
+	{
+		name: "process", run: withConsumer((*Session).process), args: optionalCount,
+		summary: message{"process N of the polled records; by default all",
+			"process record ที่ poll มา N ตัว ถ้าไม่ระบุคือทั้งหมด"},
+	},
+	{
+		name: "commit", run: withConsumer((*Session).commit),
+		summary: message{"commit the consumer's position", "commit position ของ consumer"},
+	},
+	{
+		name: "fsync", run: (*Session).fsync, args: optionalBroker,
 		summary: message{"write the page cache to disk", "เขียนข้อมูลใน page cache ลง disk"},
 	},
 	{
-		name: "roll", run: (*Session).roll,
+		name: "roll", run: (*Session).roll, args: optionalBroker,
 		summary: message{"start a new segment", "ขึ้น segment ใหม่"},
+	},
+	{
+		name: "retain", run: (*Session).retain, args: optionalBroker,
+		summary: message{"delete the segments that exceed the retention limits",
+			"ลบ segment ที่เกินขีดจำกัดของ retention"},
+	},
+	{
+		name: "compact", run: (*Session).compact, check: checkCompact, args: optionalBroker,
+		options: []param{{name: "--crash-after", kind: kindChoice, hint: sim.SwapSteps,
+			placeholder: "STEP"}, {name: "--offsets"}},
+		summary: message{"keep only each key's last record in the older segments",
+			"เก็บแค่ record ล่าสุดของแต่ละ key ใน segment เก่า"},
 	},
 	{
 		name: "wait", run: (*Session).wait,
@@ -89,58 +127,89 @@ var specs = []spec{
 			"เดินนาฬิกาไปข้างหน้า เช่น 500ms, 30s หรือ 7d"},
 	},
 	{
-		name: "crash", run: (*Session).crash,
+		name: "crash", run: (*Session).crash, args: optionalBroker,
 		options: []param{keepOption},
 		summary: message{"cut the power; --keep lets that many unsynced bytes survive",
 			"ดึงปลั๊ก ใช้ --keep กำหนดจำนวน byte ที่ยังไม่ sync แต่รอดมาได้"},
 	},
 	{
 		name: "tear", run: (*Session).tear,
-		args: []param{{name: "BYTES", kind: kindInt}},
+		args: []param{{name: "BYTES", kind: kindInt}}, options: []param{onOption},
 		summary: message{"while the broker is down, remove bytes from the end of the log",
 			"ตัด byte ออกจากท้าย log ใช้ตอน broker ดับ"},
 	},
 	{
 		name: "flip", run: (*Session).flip,
-		args: []param{{name: "POSITION", kind: kindInt}},
+		args: []param{{name: "POSITION", kind: kindInt}}, options: []param{onOption},
 		summary: message{"while the broker is down, flip a byte's lowest bit in the last segment",
 			"กลับ bit ต่ำสุดของ byte หนึ่งใน segment สุดท้าย ใช้ตอน broker ดับ"},
 	},
 	{
-		name: "restart", run: (*Session).restart,
+		name: "restart", run: (*Session).restart, args: optionalBroker,
 		options: []param{{name: "--no-truncate"}},
 		summary: message{"start the broker and recover the log; a running one stops cleanly first",
 			"เปิด broker แล้วกู้ log ถ้ายังทำงานอยู่จะปิดตามปกติก่อน"},
 	},
 	{
-		name: "show", run: (*Session).show, check: checkShow,
-		args: []param{{name: "argument", kind: kindChoice, hint: "log|producers|files|batch"},
-			{name: "OFFSET", kind: kindInt, optional: true}},
-		summary: message{"print the log, the producers, the files, or the batch at an offset",
-			"แสดง log, producer, file หรือ batch ที่ offset นั้น"},
+		name: "replicate", run: (*Session).replicate, args: optionalBroker,
+		summary: message{"one fetch by a follower; without a name, all until nothing changes",
+			"ให้ follower fetch หนึ่งครั้ง ถ้าไม่ระบุคือทุกตัวจนไม่มีอะไรเปลี่ยน"},
 	},
 	{
-		name: "expect", run: (*Session).expect,
+		name: "isolate", run: (*Session).isolate, args: optionalBroker,
+		summary: message{"cut a broker off from the others", "ตัดการติดต่อของ broker กับตัวอื่น"},
+	},
+	{
+		name: "heal", run: (*Session).isolate, args: optionalBroker,
+		summary: message{"reconnect an isolated broker", "ให้ broker กลับมาติดต่อตัวอื่นได้"},
+	},
+	{
+		name: "elect", run: (*Session).elect, args: []param{brokerArg},
+		options: []param{{name: "--unclean"}},
+		summary: message{"make a running broker the leader; one outside the ISR needs --unclean",
+			"ตั้ง broker ที่ทำงานอยู่เป็น leader ถ้าอยู่นอก ISR ต้องใส่ --unclean"},
+	},
+	{
+		name: "show", run: (*Session).show, check: checkShow, options: []param{onOption},
+		args: []param{{name: "argument", kind: kindChoice,
+			hint: "log|producers|files|batch|replicas|consumers|offsets"},
+			{name: "OFFSET", kind: kindInt, optional: true}},
+		summary: message{"print the log, the batch at an offset, or other state",
+			"แสดง log, batch ที่ offset นั้น หรือสถานะอื่น"},
+	},
+	{
+		name: "expect", run: (*Session).expect, options: []param{onOption},
 		settings: []param{
 			{name: "log-start", kind: kindInt},
 			{name: "log-end", kind: kindInt},
 			{name: "high-watermark", kind: kindInt},
 			{name: "segments", kind: kindInt},
+			{name: "log", kind: kindValues},
 			{name: "error", kind: kindError},
 			{name: "verdict", kind: kindVerdict},
 			{name: "base-offset", kind: kindInt, min: -1},
 			{name: "values", kind: kindValues},
 			{name: "offsets", kind: kindOffsets},
+			{name: "keys", kind: kindValues},
+			{name: "leader", kind: kindChoice, hint: brokerNames},
+			{name: "leader-epoch", kind: kindInt},
+			{name: "isr", kind: kindBrokers},
+			{name: "processed", kind: kindValues},
+			{name: "position", kind: kindInt},
+			{name: "committed", kind: kindInt, min: -1},
+			{name: "lost", kind: kindInt},
+			{name: "repeated", kind: kindInt},
 		},
-		summary: message{"check the log, the last request or the last fetch",
-			"ตรวจค่าของ log, request ล่าสุด หรือ fetch ล่าสุด"},
+		summary: message{"check the log, the cluster, the consumer or the last request",
+			"ตรวจค่าของ log, cluster, consumer หรือ request ล่าสุด"},
 	},
 }
 
 // synonyms are what people try for a command, and the command that does it.
 var synonyms = [][2]string{{"produce", "send"}, {"write", "send"}, {"retry", "resend"},
 	{"consume", "fetch"}, {"read", "fetch"}, {"sleep", "wait"}, {"kill", "crash"},
-	{"start", "restart"}, {"sync", "fsync"}, {"flush", "fsync"}, {"assert", "expect"}}
+	{"start", "restart"}, {"sync", "fsync"}, {"flush", "fsync"}, {"assert", "expect"},
+	{"clean", "compact"}, {"partition", "isolate"}, {"failover", "elect"}}
 
 func checkConfig(p *parser, c *command) *Error {
 	if p.started {
@@ -157,6 +226,11 @@ func checkFaults(p *parser, c *command) *Error {
 		return p.fail(keep.column, errKeep)
 	}
 	return nil
+}
+
+func checkDelete(p *parser, c *command) *Error {
+	c.batch = []batch.NewRecord{{Key: c.get("KEY").data}}
+	return checkFaults(p, c)
 }
 
 func checkShow(p *parser, c *command) *Error {

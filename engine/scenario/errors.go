@@ -46,10 +46,13 @@ var (
 	useName     = message{"a name of 1 to 255 bytes", "ชื่อยาว 1 ถึง 255 byte"}
 	useDuration = message{"a duration such as 500ms, 30s, 5m, 2h or 7d, up to 36500d",
 		"ระยะเวลา เช่น 500ms, 30s, 5m, 2h หรือ 7d ไม่เกิน 36500d"}
-	useError = message{"NONE, LOST, or a Kafka error's name or number (DUPLICATE is a verdict)",
-		"NONE, LOST หรือชื่อหรือเลข error ของ Kafka (DUPLICATE เป็น verdict)"}
+	useError = message{
+		"NONE, LOST, PENDING, or a Kafka error's name or number (DUPLICATE is a verdict)",
+		"NONE, LOST, PENDING หรือชื่อหรือเลข error ของ Kafka (DUPLICATE เป็น verdict)"}
 	useValues = message{`a list such as tea,"khao soi","",null`,
 		`รายการ เช่น tea,"khao soi","",null`}
+	useBrokers = message{"a list such as A,B", "รายการ เช่น A,B"}
+	useKey     = message{"a key, without a value", "key อย่างเดียว ไม่ต้องมี value"}
 	useOffsets = message{"a list such as 0,1,2", "รายการ เช่น 0,1,2"}
 )
 
@@ -67,10 +70,10 @@ var (
 
 // Errors in a run.
 var (
-	errDown = message{"{0} needs a running broker: put restart before it",
-		"{0} ใช้ได้ตอน broker ทำงานอยู่เท่านั้น ให้ restart ก่อน"}
-	errUp = message{"{0} needs the broker to be down: put crash before it",
-		"{0} ใช้ได้ตอน broker ดับเท่านั้น ให้ crash ก่อน"}
+	errDown = message{"{0} needs a running broker: put restart{1} before it",
+		"{0} ใช้ได้ตอน broker ทำงานอยู่เท่านั้น ให้ restart{1} ก่อน"}
+	errUp = message{"{0} needs the broker to be down: put crash{1} before it",
+		"{0} ใช้ได้ตอน broker ดับเท่านั้น ให้ crash{1} ก่อน"}
 	errNoProducer = message{"there is no producer {0}: start it with producer {0}",
 		"ไม่มี producer ชื่อ {0} ให้เริ่มด้วย producer {0} ก่อน"}
 	errMeantProducer = message{"there is no producer {0}: did you mean {1}?",
@@ -81,8 +84,8 @@ var (
 		"ยังไม่มีอะไรให้ส่งซ้ำ ให้ send ก่อน"}
 	errNoSuchSend = message{"there is no batch {0}: the last one sent is batch {1}",
 		"ไม่มี batch {0} อันล่าสุดที่ส่งคือ batch {1}"}
-	errRollTorn = message{"the log ends in damaged bytes: put restart before roll",
-		"ท้าย log ยังมี byte ที่เสียอยู่ ให้ restart ก่อน roll"}
+	errTorn = message{"the log ends in damaged bytes: put restart before {0}",
+		"ท้าย log ยังมี byte ที่เสียอยู่ ให้ restart ก่อน {0}"}
 	errTear = message{"cannot remove {0:byte}: the last segment has only {1}",
 		"ตัด {0} byte ไม่ได้ เพราะ segment สุดท้ายมีแค่ {1} byte"}
 	errFlip = message{"the last segment has no byte {0}: use a position from 0 to {1}",

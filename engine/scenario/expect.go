@@ -1,10 +1,6 @@
 package scenario
 
 import (
-	"math"
-	"strings"
-
-	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/kerr"
 )
@@ -15,75 +11,28 @@ const maxShown = 200
 // results is what expect knows about the last requests.
 type results struct {
 	produce *sim.Request // nil before the first
+	fetch   *sim.Fetch   // likewise
 
-	fetched         bool
-	fetchError      string // "" if a produce request came after the fetch
-	values, offsets string // in canonical form
-}
-
-func (s *Session) fetch(c *command) *Error {
-	from, maxBytes := c.get("OFFSET").n, int64(math.MaxInt32)
-	if c.has("--max-bytes") {
-		maxBytes = min(maxBytes, c.get("--max-bytes").n)
-	}
-	batches, err := s.node().Fetch(from, int(maxBytes))
-	table, count := newTable("rll", "offset", "key", "value"), 0
-	var values, offsets []byte
-	var records jsonenc.Array
-	for _, b := range batches {
-		for it := b.Records(); it.Next(); {
-			r := it.Record()
-			offset, value := b.OffsetOf(r), quote(r.Value)
-			if offset < from { // a fetch returns whole batches
-				continue
-			}
-			if s.overflows(table.Size() + len(records)) {
-				return nil
-			}
-			count++
-			table.Add(itoa(offset), quote(r.Key), value)
-			values, offsets = append(values, ","+value...), append(offsets, ","+itoa(offset)...)
-			if s.options.JSON {
-				records.Add(recordJSON(jsonenc.Object{"offset", offset}, r.Key, r.Value))
-			}
-		}
-	}
-	s.last.fetched, s.last.fetchError = true, codeName(kerr.CodeOf(err))
-	s.last.values = strings.TrimPrefix(string(values), ",")
-	s.last.offsets = strings.TrimPrefix(string(offsets), ",")
-	switch log := s.node().Log(); {
-	case log == nil:
-		s.last.fetchError = errorLost
-		s.print("broker", brokerDown)
-	case kerr.CodeOf(err) == kerr.OffsetOutOfRange:
-		s.print("broker", outOfRange, log.Start(), log.HighWatermark())
-	case err != nil:
-		s.print("broker", verbatim, s.last.fetchError+": "+err.Error())
-	default:
-		s.print("consumer", fetched, count, log.HighWatermark())
-	}
-	if count > 0 {
-		s.printTable(table)
-	}
-	s.describe("fetch", func() jsonenc.Object {
-		return jsonenc.Object{"offset", from, "error", s.last.fetchError, "records", records}
-	})
-	return nil
+	fetchIsLast           bool
+	keys, values, offsets string // of the fetch, in canonical form
 }
 
 func (s *Session) expect(c *command) *Error {
 	before := len(s.errors)
 	for _, want := range c.values {
-		got, known, err := s.actual(want.name)
+		if want.name == onOption.name {
+			continue
+		}
+		got, needs, err := s.actual(want)
 		if err != nil {
 			return s.failure(c, err)
 		}
-		if known && got == want.text {
+		if needs == "" && got == want.text {
 			continue
 		}
 		text := s.say(errExpect, want.name, s.brief(want.text), s.brief(got))
-		if !known {
-			text = s.say(errTooEarly, want.name, got)
+		if needs != "" {
+			text = s.say(errTooEarly, want.name, needs)
 		}
 		s.print("FAILED", verbatim, text)
 		s.errors = append(s.errors,
@@ -96,47 +45,82 @@ func (s *Session) expect(c *command) *Error {
 }
 
 // actual returns a value in canonical form or, if it is not known yet, the command that it needs.
-func (s *Session) actual(name string) (text string, known bool, err error) {
+func (s *Session) actual(want value) (text, needs string, err error) {
 	offsets, err := s.node().Offsets()
-	last := &s.last
-	switch {
-	case name == "log-start":
-		text = itoa(offsets.Start)
-	case name == "log-end":
-		text = itoa(offsets.End)
-	case name == "high-watermark":
-		text = itoa(offsets.HighWatermark)
-	case name == "segments":
-		text = itoa(int64(len(s.node().Segments())))
-	case (name == "values" || name == "offsets") && !last.fetched:
-		return "fetch", false, nil
-	case name == "values":
-		text = last.values
-	case name == "offsets":
-		text = last.offsets
-	case name == "error" && last.fetchError != "":
-		text = last.fetchError
-	case last.produce == nil:
-		return "send", false, nil
-	case name == "error":
-		text = requestError(last.produce)
-	case name == "verdict":
-		text = last.produce.Verdict()
-	default:
-		text = itoa(last.produce.Result.BaseOffset)
+	switch want.name {
+	case "log-start":
+		return itoa(offsets.Start), "", err
+	case "log-end":
+		return itoa(offsets.End), "", err
+	case "high-watermark":
+		return itoa(offsets.HighWatermark), "", err
+	case "segments":
+		return itoa(int64(len(s.node().Segments()))), "", nil
+	case "log":
+		text, err = logValues(s.node(), len(want.text)+maxShown)
+		return text, "", err
+	case "leader":
+		return s.cluster.Leader().Name, "", nil
+	case "leader-epoch":
+		return itoa(int64(s.cluster.LeaderEpoch())), "", nil
+	case "isr":
+		return s.cluster.ISR().String(), "", nil
+	case "processed", "position", "committed", "lost", "repeated":
+		if s.consumer == nil {
+			return "", "consumer", nil
+		}
+		return s.consumer.actual(want.name), "", nil
 	}
-	return text, true, err
+	text, needs = s.last.actual(want.name)
+	return text, needs, nil
+}
+
+func (r *results) actual(name string) (text, needs string) {
+	switch ofFetch := name == "keys" || name == "values" || name == "offsets"; {
+	case ofFetch && r.fetch == nil:
+		return "", "fetch"
+	case name == "keys":
+		return r.keys, ""
+	case name == "values":
+		return r.values, ""
+	case name == "offsets":
+		return r.offsets, ""
+	case name == "error" && r.fetchIsLast:
+		return fetchError(r.fetch), ""
+	case r.produce == nil:
+		return "", "send"
+	case name == "error":
+		return requestError(r.produce), ""
+	case name == "verdict":
+		return r.produce.Verdict(), ""
+	}
+	return itoa(r.produce.Result.BaseOffset), ""
+}
+
+// logValues lists the values in a broker's log. It stops once the list is longer than limit.
+func logValues(n *sim.Node, limit int) (string, error) {
+	offsets, _ := n.Offsets() // Batches reports its error
+	batches, err := n.Batches()
+	var values list
+	for r := range recordsFrom(batches, offsets.Start) {
+		if values.add(quote(r.value)); values.Len() > limit {
+			break
+		}
+	}
+	return values.String(), err
 }
 
 // requestError returns the result of a request on the broker's side.
-func requestError(r *sim.Request) string {
-	switch r.State {
+func requestError(r *sim.Request) string { return outcome(r.State, r.Result.Code) }
+
+func outcome(state sim.State, code kerr.Code) string {
+	switch state {
 	case sim.Lost:
 		return errorLost
 	case sim.Pending:
 		return errorPending
 	}
-	return codeName(r.Result.Code)
+	return codeName(code)
 }
 
 func (s *Session) brief(text string) string {

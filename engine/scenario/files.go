@@ -6,7 +6,7 @@ type File struct {
 	Data []byte
 }
 
-// Files ends the session and returns the partition's files, sorted by name. A running broker stops
+// Files ends the session and returns the leader's files, sorted by name. A running broker stops
 // cleanly first; the files of one that crashed are as the crash left them.
 func (s *Session) Files() ([]File, error) {
 	if s.cluster == nil {
@@ -14,14 +14,15 @@ func (s *Session) Files() ([]File, error) {
 			return nil, err
 		}
 	}
-	if err := s.node().Stop(); err != nil {
+	leader := s.cluster.Leader()
+	if err := leader.Stop(); err != nil {
 		return nil, err
 	}
-	entries, err := s.node().Files()
+	entries, err := leader.Files()
 	files := make([]File, len(entries))
 	for i := 0; i < len(files) && err == nil; i++ {
 		files[i].Name = entries[i].Name
-		files[i].Data, err = s.node().ReadFile(files[i].Name)
+		files[i].Data, err = leader.ReadFile(files[i].Name)
 	}
 	return files, err
 }

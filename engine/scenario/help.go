@@ -18,7 +18,7 @@ func (s *spec) synopsis() string {
 		switch {
 		case p.optional:
 			text += " [" + p.name + "]"
-		case p.kind == kindChoice:
+		case p.kind == kindChoice && p.name != brokerArg.name:
 			text += " " + p.hint
 		default:
 			text += " " + p.name
@@ -26,8 +26,8 @@ func (s *spec) synopsis() string {
 	}
 	for _, p := range s.options {
 		hint := p.hint
-		if p.name == crashAfterOption.name {
-			hint = "STAGE"
+		if p.placeholder != "" {
+			hint = p.placeholder
 		}
 		text += " [" + strings.TrimSpace(p.name+" "+hint) + "]"
 	}
@@ -96,6 +96,12 @@ func (s *Session) candidates(before []string, last string) (all []string) {
 
 // choices returns the usual values of a parameter, each after prefix.
 func (s *Session) choices(p *param, prefix string) (all []string) {
+	if p.kind == kindName && p.hint == "consumer" {
+		for _, consumer := range s.consumers {
+			all = append(all, consumer.name)
+		}
+		return all
+	}
 	if p.kind == kindName {
 		for _, producer := range s.producers {
 			all = append(all, producer.name)

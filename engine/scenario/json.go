@@ -25,58 +25,43 @@ func (s *Session) JSON() []byte {
 }
 
 func (s *Session) appendStep(c *command, ok bool) {
-	var events, brokers jsonenc.List
-	for i, e := range s.step.events {
-		events = append(events, trace.Entry{Step: i + 1, Event: e})
+	var events jsonenc.Array
+	number := 0
+	for _, e := range s.step.events {
+		if fetched, is := e.Event.(*sim.Fetched); is && !isNews(fetched) {
+			continue
+		}
+		if number++; e.Node != nil && s.isReplicated() {
+			e.Event = located(e)
+		}
+		events.Add(trace.Entry{Step: number, Event: e.Event})
 	}
-	nowMs := s.config.NowMs
+	var brokers jsonenc.List
+	nowMs, detail := s.config.NowMs, s.step.detail
 	if s.cluster != nil {
-		nowMs, brokers = s.cluster.NowMs(), jsonenc.List{s.brokerJSON(s.node())}
+		nowMs = s.cluster.NowMs()
+		for _, n := range s.cluster.Nodes() {
+			brokers = append(brokers, s.brokerJSON(n))
+		}
+	}
+	if len(brokers) > 1 {
+		detail = append(detail, "cluster", jsonenc.Object{"leader", s.cluster.Leader().Name,
+			"leaderEpoch", int64(s.cluster.LeaderEpoch()), "isr", s.cluster.ISR().Names()})
+	}
+	if s.step.completed != nil {
+		detail = append(detail, "completed", s.step.completed)
 	}
 	s.steps.Add(append(jsonenc.Object{"line", c.line,
 		"command", strings.Join(c.echo, " "), "ok", ok, "text", s.step.text.String(),
-		"nowMs", nowMs, "events", events, "brokers", brokers}, s.step.detail...))
+		"nowMs", nowMs, "events", events, "brokers", brokers}, detail...))
 }
 
-// brokerJSON returns a broker's offsets, and the segments and windows that the step changed.
-func (s *Session) brokerJSON(n *sim.Node) jsonenc.Object {
-	var segments, windows jsonenc.List
-	for _, segment := range n.Segments()[max(s.step.segments-1, 0):] {
-		if s.step.segments == 0 || segment != s.step.active {
-			segments = append(segments, jsonenc.Object{"file", segment.Name(),
-				"baseOffset", segment.Base, "size", segment.Size, "synced", segment.Synced})
-		}
-	}
-	reset := false
-	for _, e := range s.step.events {
-		var id int64
-		switch e := e.(type) {
-		case trace.WindowRebuilt:
-			id = e.Producer
-		case trace.ProducerExpired:
-			id = e.Producer
-		case trace.Judged:
-			if id = e.Producer; s.last.produce.Written.Size == 0 {
-				continue
-			}
-		default:
-			reset = reset || e.Type() == "opened" || e.Type() == "crashed"
-			continue
-		}
-		if n.Up() {
-			w, _ := n.Log().Window(id)
-			var bases jsonenc.List
-			for i := range w.Len() {
-				bases = append(bases, w.At(i).FirstOffset())
-			}
-			windows = append(windows,
-				jsonenc.Object{"producerId", id, "window", w.Ranges(), "baseOffsets", bases})
-		}
-	}
-	offsets, _ := n.Offsets() // a log that cannot be opened is restart's error
-	return jsonenc.Object{"name", n.Name, "up", n.Up(), "logStart", offsets.Start,
-		"logEnd", offsets.End, "highWatermark", offsets.HighWatermark, "segments", segments,
-		"windowsReset", reset, "windows", windows}
+// located is an event with its broker's name among the fields.
+type located sim.Event
+
+// Fields implements trace.Event.
+func (e located) Fields() []trace.Field {
+	return append(e.Event.Fields(), trace.Field{Name: "broker", Value: e.Node.Name})
 }
 
 func (p *client) json() jsonenc.Object {
@@ -84,18 +69,24 @@ func (p *client) json() jsonenc.Object {
 		"epoch", int64(p.Producer.Epoch), "nextSeq", int64(p.Producer.BaseSequence)}
 }
 
-// requestJSON describes a send or a resend. Only the send has the records.
-func requestJSON(c *command, n int, one *sent, r *sim.Request) jsonenc.Object {
+// requestJSON describes the nth batch, and its request so far.
+func (s *Session) requestJSON(n int, r *sim.Request) jsonenc.Object {
+	one := &s.sends[n-1]
 	b := one.batch
-	o := jsonenc.Object{"batch", n, "producer", one.from.name, "producerId", b.ProducerID(),
-		"firstSeq", int64(b.BaseSequence()), "lastSeq", int64(b.LastSequence()),
+	return jsonenc.Object{"batch", n, "producer", one.from.name, "producerId", b.ProducerID(),
+		"firstSeq", int64(b.BaseSequence()), "lastSeq", int64(b.LastSequence()), "broker", r.Node.Name,
 		"acks", int64(r.Acks), "size", len(b), "error", requestError(r), "verdict", r.Verdict(),
 		"baseOffset", r.Result.BaseOffset, "responded", r.Response != nil}
+}
+
+// sendJSON describes a send or a resend. Only the send has the records.
+func (s *Session) sendJSON(c *command, n int, r *sim.Request) jsonenc.Object {
+	o := s.requestJSON(n, r)
 	if w := r.Written; w.Size > 0 {
 		o = append(o, "written", jsonenc.Object{"file", w.File, "pos", w.Pos,
 			"baseOffset", r.Assigned.Base, "lastOffset", r.Assigned.Last})
 	}
-	if c.records {
+	if c.batch != nil {
 		var records jsonenc.Array
 		for _, record := range c.batch {
 			records.Add(recordJSON(nil, record.Key, record.Value))

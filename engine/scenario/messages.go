@@ -44,7 +44,11 @@ var (
 	refusesMessageSize = message{"the batch exceeds max.message.bytes",
 		"batch ใหญ่เกิน max.message.bytes"}
 	refusesSegmentSize = message{"the batch exceeds segment.bytes", "batch ใหญ่เกิน segment.bytes"}
-	refusesTornTail    = message{"the log ends in damaged bytes; restart truncates them",
+	refusesUnderMinISR = message{"the ISR is below min.insync.replicas, so nothing is written",
+		"ISR เหลือน้อยกว่า min.insync.replicas จึงไม่เขียน"}
+	refusesKeyless = message{"a compacted topic needs a key in every record: write KEY=VALUE",
+		"topic แบบ compact ต้องมี key ทุก record ให้เขียนเป็น KEY=VALUE"}
+	refusesTornTail = message{"the log ends in damaged bytes; restart truncates them",
 		"ท้าย log ยังมี byte ที่เสียอยู่ ต้อง restart เพื่อตัดทิ้งก่อน"}
 
 	writtenAndSynced = message{"{0} bytes at position {1}, synced; log end {2}",
@@ -57,11 +61,10 @@ var (
 	ackUnasked = message{"none, because acks=0", "ไม่มี เพราะ acks=0"}
 	ackMissing = message{"none: the producer cannot tell what happened",
 		"ไม่ได้รับ ack ทำให้ producer ไม่รู้ผล"}
-
-	fetched = message{"reads {0:record}; high watermark {1}",
-		"อ่านได้ {0} record · high watermark {1}"}
-	outOfRange = message{"OFFSET_OUT_OF_RANGE: a fetch can start at offsets {0} to {1}",
-		"OFFSET_OUT_OF_RANGE: เริ่ม fetch ได้ที่ offset {0} ถึง {1}"}
+	ackWaits = message{"waits for the high watermark, now {0}, to pass the batch; ISR {1}",
+		"รอให้ high watermark ซึ่งตอนนี้คือ {0} เลย batch นี้ไป · ISR {1}"}
+	ackOfBatch = message{"batch {0}: {1}", "batch {0}: {1}"}
+	mayRemain  = message{"; the batch may still be in the log", " แต่ batch อาจยังอยู่ใน log"}
 )
 
 // Notes on what a learner probably did not mean.
@@ -123,6 +126,7 @@ var (
 	segmentSize   = message{"{0}, {1:byte}", "{0}, {1} byte"}
 	batchPlace    = message{"{0}, {1:byte} at position {2}", "{0}, {1} byte ที่ตำแหน่ง {2}"}
 	batchIs       = message{"(the batch {0})", "(batch {0})"}
+	batchIsEmpty  = message{"(empty)", "(ว่าง)"}
 	stateSynced   = message{"synced", "sync แล้ว"}
 	stateDamaged  = message{"damaged", "เสีย"}
 	unsyncedBytes = message{"{0} in the page cache only", "{0} byte ยังอยู่แค่ใน page cache"}

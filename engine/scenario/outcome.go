@@ -49,12 +49,14 @@ var refusals = []struct {
 	{kerr.InvalidRequiredAcks, refusesAcks},
 	{kerr.MessageTooLarge, refusesMessageSize},
 	{kerr.RecordListTooLarge, refusesSegmentSize},
+	{kerr.NotEnoughReplicas, refusesUnderMinISR},
+	{kerr.InvalidRecord, refusesKeyless},
 	{kerr.KafkaStorageError, refusesTornTail}, // the simulated disk never fails otherwise
 }
 
 func (s *Session) printRefusal() {
 	for _, e := range s.step.events {
-		refused, ok := e.(trace.Refused)
+		refused, ok := e.Event.(trace.Refused)
 		if !ok {
 			continue
 		}
@@ -82,18 +84,37 @@ func (s *Session) printWrite(r *sim.Request) {
 	s.print(where, how, r.Written.Size, r.Written.Pos, r.Assigned.Last+1)
 }
 
-func (s *Session) printAck(r *sim.Request) {
-	switch {
+// ack says what the producer has heard of a request.
+func (s *Session) ack(r *sim.Request) string {
+	switch code := r.Result.Code; {
 	case r.Acks == partition.AcksNone:
-		s.print("ack", ackUnasked)
+		return s.say(ackUnasked)
+	case r.State == sim.Pending:
+		return s.say(ackWaits, r.Node.Log().HighWatermark(), s.cluster.ISR().String())
 	case r.Response == nil && r.State == sim.Done:
-		s.print("ack", verbatim, s.words.AckDropped())
+		return s.words.AckDropped()
 	case r.Response == nil:
-		s.print("ack", ackMissing)
-	case r.Result.Code == kerr.None:
-		s.print("ack", ackSuccess, r.Result.BaseOffset)
+		return s.say(ackMissing)
+	case code == kerr.None:
+		return s.say(ackSuccess, r.Result.BaseOffset)
+	case code == kerr.RequestTimedOut, code == kerr.NotLeaderOrFollower:
+		return s.say(ackError, codeName(code), int64(code)) + s.say(mayRemain)
 	default:
-		s.print("ack", ackError, codeName(r.Result.Code), int64(r.Result.Code))
+		return s.say(ackError, codeName(code), int64(code))
+	}
+}
+
+// printProduceEnded reports an acks=all request that has waited.
+func (s *Session) printProduceEnded(r *sim.Request) {
+	n := s.waiting[r]
+	delete(s.waiting, r)
+	s.print("ack", ackOfBatch, n, s.ack(r))
+	if r.Crashed {
+		s.step.node = r.Node
+		s.printCrash(r.Unsynced, r.Keep())
+	}
+	if s.options.JSON {
+		s.step.completed.Add(s.requestJSON(n, r))
 	}
 }
 

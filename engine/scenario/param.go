@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/replica"
 	"kaenlog/engine/kerr"
 )
 
@@ -25,6 +26,8 @@ const (
 	kindVerdict
 	kindValues
 	kindOffsets
+	kindBrokers
+	kindKey
 )
 
 const (
@@ -34,11 +37,12 @@ const (
 
 // param describes an argument ("OFFSET"), an option ("--keep") or a setting ("fsync").
 type param struct {
-	name     string
-	kind     kind
-	hint     string // what help shows for an option's value; for kindChoice, the choices
-	min, max int64  // for kindInt; max 0 is no limit
-	optional bool   // for an argument
+	name        string
+	kind        kind
+	hint        string // what help shows for an option's value; for kindChoice, the choices
+	placeholder string // what the synopsis shows instead of long choices
+	min, max    int64  // for kindInt; max 0 is no limit
+	optional    bool   // for an argument
 }
 
 // value is a parameter's value in a command.
@@ -47,6 +51,7 @@ type value struct {
 	column int
 	n      int64  // a number, a duration in ms, the index of a choice, or 1 for on
 	text   string // the canonical spelling
+	data   []byte // of a key
 }
 
 // read converts a word to a value, or returns false if the parameter does not take it.
@@ -81,11 +86,31 @@ func (p *param) read(w word) (v value, ok bool) {
 		_, v.text, ok = option.Choice(constantName(text), verdicts)
 	case kindValues, kindOffsets:
 		v.text, ok = p.readList(w)
+	case kindBrokers:
+		v.text, ok = readBrokers(text)
+	case kindKey:
+		_, value := w.cut('=')
+		v.data, v.text, ok = w.data(), quote(w.data()), w.data() != nil && value == nil
 	}
 	return v, ok
 }
 
-func (p *param) isList() bool { return p.kind == kindValues || p.kind == kindOffsets }
+func (p *param) isList() bool {
+	return p.kind == kindValues || p.kind == kindOffsets || p.kind == kindBrokers
+}
+
+// readBrokers returns a set of brokers in order.
+func readBrokers(text string) (string, bool) {
+	var set replica.Set
+	for name := range strings.SplitSeq(text, ",") {
+		id, _, ok := option.Choice(name, brokerNames)
+		if !ok {
+			return "", false
+		}
+		set |= replica.Of(replica.ID(id))
+	}
+	return set.String(), true
+}
 
 func (p *param) readList(w word) (string, bool) {
 	if w.is("") {
@@ -129,6 +154,10 @@ func (p *param) usage(l language) string {
 		return l.say(useValues)
 	case kindOffsets:
 		return l.say(useOffsets)
+	case kindBrokers:
+		return l.say(useBrokers)
+	case kindKey:
+		return l.say(useKey)
 	}
 	return l.or(p.choices())
 }

@@ -32,6 +32,22 @@ func (c *command) get(name string) value {
 
 func (c *command) has(name string) bool { return c.get(name).param != nil }
 
+// number returns a parameter's number, or preset if the command has none.
+func (c *command) number(name string, preset int64) int64 {
+	if c.has(name) {
+		return c.get(name).n
+	}
+	return preset
+}
+
+// broker returns the broker that the command names. Its param is nil if there is none.
+func (c *command) broker() value {
+	if c.has(onOption.name) {
+		return c.get(onOption.name)
+	}
+	return c.get(brokerArg.name)
+}
+
 // parser turns lines into commands.
 type parser struct {
 	language

@@ -90,7 +90,8 @@ func (s *Session) send(c *command) *Error {
 		p = s.newProducer(defaultProducer, false, partition.AcksLeader)
 	}
 	for i := range c.batch {
-		c.batch[i].Timestamp = s.cluster.NowMs()
+		earlier := int64(len(c.batch)-1-i) * c.get("--spacing").n
+		c.batch[i].Timestamp = max(s.cluster.NowMs()-earlier, 0)
 	}
 	before := p.Producer
 	overridden := p.override(c)
@@ -192,7 +193,13 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 	if err != nil {
 		return s.failure(c, err)
 	}
-	s.last.produce, s.last.fetchError = r, ""
+	s.last.produce, s.last.fetchIsLast, s.step.explained = r, false, len(s.step.events)
+	if r.State == sim.Pending {
+		s.waiting[r] = n
+	}
+	if r.Written.Size > 0 {
+		s.origins[origin{s.cluster.LeaderEpoch(), r.Assigned.Base}] = n
+	}
 	switch {
 	case faults.DropRequest:
 		s.print("network", verbatim, s.words.RequestDropped())
@@ -203,16 +210,16 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 		s.printWrite(r)
 	}
 	if r.Reached == sim.NoStage {
-		s.step.Emit(event{"request-lost", "correlationId", int64(r.CorrelationID)})
+		s.emit(event{"request-lost", "correlationId", int64(r.CorrelationID)})
 	}
 	if r.Crashed && r.State != sim.Done {
 		s.printCrash(r.Unsynced, faults.Keep)
 	}
-	s.printAck(r)
+	s.print("ack", verbatim, s.ack(r))
 	if r.Crashed && r.State == sim.Done {
 		s.printCrash(r.Unsynced, faults.Keep)
 	}
 	one.stored = one.stored || r.Written.Size > 0
-	s.describe("request", func() jsonenc.Object { return requestJSON(c, n, one, r) })
+	s.describe("request", func() jsonenc.Object { return s.sendJSON(c, n, r) })
 	return nil
 }

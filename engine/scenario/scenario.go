@@ -17,6 +17,7 @@ import (
 	"kaenlog/engine/internal/jsonenc"
 	"kaenlog/engine/internal/narration"
 	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/partition"
 )
 
 // The limits of a scenario.
@@ -65,17 +66,28 @@ type Session struct {
 	options Options
 	parser  parser
 
-	config    sim.Config
-	cluster   *sim.Cluster // nil until the first command after config
-	producers []*client    // in the order in which they first started
+	config       sim.Config
+	retention    partition.Retention
+	compaction   partition.Compaction
+	neverDeletes bool         // cleanup.policy is compact alone
+	cluster      *sim.Cluster // nil until the first command after config
+
+	producers []*client // in the order in which they first started
 	byName    map[string]*client
 	current   *client
 	sends     []sent
+	waiting   map[*sim.Request]int // the number of the send, from 1
+	origins   map[origin]int       // likewise
 	last      results
+
+	consumers []*consumer      // in the order in which they first started
+	consumer  *consumer        // the current one
+	offsets   *sim.Coordinator // nil until it is needed
 
 	step     step   // the command that is running
 	text     []byte // the transcript
 	steps    jsonenc.Array
+	reported [maxBrokers]reported
 	errors   []*Error
 	rejected bool // the script did not parse
 }
@@ -94,7 +106,10 @@ func NewSession(o Options) *Session {
 func (s *Session) Reset() {
 	l := language{narration.Language{Thai: s.options.Thai}}
 	*s = Session{language: l, options: s.options, parser: parser{language: l},
-		config: sim.Config{NowMs: sim.StartMs, Trace: &s.step}, byName: map[string]*client{}}
+		config:     sim.Config{NowMs: sim.StartMs, Observe: s.step.observe},
+		retention:  partition.Retention{Ms: defaultRetentionMs, Bytes: -1},
+		compaction: partition.Compaction{DeleteRetentionMs: defaultDeleteRetentionMs},
+		byName:     map[string]*client{}, waiting: map[*sim.Request]int{}, origins: map[origin]int{}}
 }
 
 // Play parses a whole script and then runs it. Nothing runs if it does not parse. The run goes on

@@ -23,8 +23,15 @@ func (s *Session) show(c *command) *Error {
 		return s.failure(c, s.showFiles())
 	case "batch":
 		return s.showBatch(c)
+	case "replicas":
+		return s.failure(c, s.showReplicas())
+	case "offsets":
+		return s.failure(c, s.showOffsets())
+	case "consumers":
+		s.showConsumers()
+	default:
+		s.showProducers()
 	}
-	s.showProducers()
 	return nil
 }
 
@@ -93,7 +100,17 @@ func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch) []string {
 	}
 	var records []string
 	for it := b.Records(); it.Next(); {
-		records = append(records, recordText(it.Record().Key, it.Record().Value))
+		text := recordText(it.Record().Key, it.Record().Value)
+		if b.Count() <= b.LastOffsetDelta() { // compaction has left gaps
+			text = itoa(b.OffsetOf(it.Record())) + ":" + text
+		}
+		records = append(records, text)
+	}
+	if b.Count() == 0 {
+		records = append(records, s.say(batchIsEmpty))
+	}
+	if s.isReplicated() {
+		records = append(records, "(epoch "+itoa(int64(b.LeaderEpoch()))+")")
 	}
 	row[6] = strings.Join(records, " ")
 	return row

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"slices"
 	"strings"
 
 	"kaenlog/engine/internal/jsonenc"
@@ -13,23 +14,27 @@ import (
 // step is what one command has done so far.
 type step struct {
 	text   strings.Builder
-	events []trace.Event
+	events []sim.Event
 	detail jsonenc.Object // the command's own JSON fields
 
-	overflow bool // the command stopped early, because its output cannot fit
+	completed jsonenc.Array // the waiting requests that ended
 
-	// Before the command.
-	segments int
-	active   sim.Segment
+	node      *sim.Node // the broker that the command acts on
+	explained int       // the events before this index need no lines from printEffects
+	otherwise func()    // prints a line if there is no other; may be nil
+	overflow  bool      // the command stopped early, because its output cannot fit
 }
 
-// Emit implements trace.Sink. It leaves out the batches that recovery finds intact: an event for
-// each would make every restart as large as the log.
-func (st *step) Emit(e trace.Event) {
-	if checked, ok := e.(trace.BatchChecked); !ok || !checked.OK {
+// observe leaves out the batches that recovery finds intact: an event for each would make every
+// restart as large as the log.
+func (st *step) observe(e sim.Event) {
+	if checked, ok := e.Event.(trace.BatchChecked); !ok || !checked.OK {
 		st.events = append(st.events, e)
 	}
 }
+
+// emit records something that the command does to its broker.
+func (s *Session) emit(e event) { s.step.observe(sim.Event{Event: e, Node: s.node()}) }
 
 // event is something that the scenario does to the engine: its type, then names and values in turn.
 type event []any
@@ -38,12 +43,7 @@ type event []any
 func (e event) Type() string { return e[0].(string) }
 
 // Fields implements trace.Event.
-func (e event) Fields() (fields []trace.Field) {
-	for i := 1; i < len(e); i += 2 {
-		fields = append(fields, trace.Field{Name: e[i].(string), Value: e[i+1]})
-	}
-	return fields
-}
+func (e event) Fields() []trace.Field { return sim.Fields(e[1:]...) }
 
 // run runs a command and adds it to the output. It returns the error that ends a script, if any;
 // a failed expectation does not.
@@ -51,15 +51,7 @@ func (s *Session) run(c *command) *Error {
 	s.step = step{events: s.step.events[:0]}
 	s.step.text.WriteString("> " + strings.Join(c.echo, " ") + "\n")
 	errorsBefore := len(s.errors)
-	var err *Error
-	if s.cluster != nil {
-		s.step.segments, s.step.active = len(s.node().Segments()), s.node().Active()
-	} else if c.name != "config" {
-		err = s.failure(c, s.start())
-	}
-	if err == nil {
-		err = c.run(s, c)
-	}
+	err := s.execute(c)
 	if err != nil {
 		s.errors = append(s.errors, err)
 		s.print("ERROR", verbatim, err.Message)
@@ -80,16 +72,47 @@ func (s *Session) run(c *command) *Error {
 	return err
 }
 
+// execute runs a command on the broker that it names, and lets the cluster react.
+func (s *Session) execute(c *command) *Error {
+	if c.name == "config" {
+		return c.run(s, c)
+	}
+	if s.cluster == nil {
+		if err := s.start(); err != nil {
+			return s.failure(c, err)
+		}
+	}
+	s.step.node, s.step.explained = s.cluster.Leader(), len(s.step.events)
+	if named := c.broker(); named.n >= int64(len(s.cluster.Nodes())) {
+		return s.impossible(c, errNoBroker, named.text, named.n+1)
+	} else if named.param != nil {
+		s.step.node = s.cluster.Nodes()[named.n]
+	}
+	printed := s.step.text.Len()
+	if err := c.run(s, c); err != nil {
+		return err
+	}
+	err := s.cluster.Settle()
+	if s.printEffects(); s.step.text.Len() == printed && s.step.otherwise != nil {
+		s.step.otherwise()
+	}
+	return s.failure(c, err)
+}
+
 // start creates the cluster, once config can no longer change it.
 func (s *Session) start() error {
 	if p := &s.config.Partition; p.Snapshots && p.ProducerIDExpirationMs == 0 {
 		p.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs // or they grow for ever
 	}
 	s.cluster = sim.New(s.config)
-	return s.node().Start()
+	if brokers := len(s.cluster.Nodes()); s.config.Replication.MinISR > brokers {
+		s.print("note", noteMinISR, brokers)
+	}
+	return s.cluster.Start()
 }
 
-func (s *Session) node() *sim.Node { return s.cluster.Leader() }
+// node returns the broker that the running command names, or else the leader at its start.
+func (s *Session) node() *sim.Node { return s.step.node }
 
 func (s *Session) checkLimits(c *command) *Error {
 	most := s.options.MaxBytes
@@ -97,7 +120,7 @@ func (s *Session) checkLimits(c *command) *Error {
 	case s.step.overflow || int64(len(s.text)+len(s.steps)) > most:
 		return s.impossible(c, errOutputSize, sizeText(most))
 	case s.cluster == nil:
-	case s.node().LogBytes() > most:
+	case slices.ContainsFunc(s.cluster.Nodes(), func(n *sim.Node) bool { return n.LogBytes() > most }):
 		return s.impossible(c, errLogSize, sizeText(most))
 	case s.cluster.Work() > workFactor*most:
 		return s.impossible(c, errWork, sizeText(workFactor*most))
@@ -118,20 +141,39 @@ func (s *Session) impossible(c *command, m message, args ...any) *Error {
 
 // failure turns an error of the simulator into the command's error, and nil into nil.
 func (s *Session) failure(c *command, err error) *Error {
+	named := ""
+	if s.isReplicated() && s.node() != nil {
+		named = " " + s.node().Name
+	}
 	switch err {
 	case nil:
 		return nil
 	case sim.ErrDown:
-		return s.impossible(c, errDown, c.name)
+		return s.impossible(c, errDown, c.name, named)
 	case sim.ErrUp:
-		return s.impossible(c, errUp, c.name)
+		return s.impossible(c, errUp, c.name, named)
+	case sim.ErrIsLeader:
+		return s.impossible(c, errIsLeader, s.node().Name)
+	case sim.ErrOutOfSync:
+		return s.impossible(c, errOutOfSync, s.node().Name, s.cluster.ISR().String())
 	}
 	return s.impossible(c, verbatim, err.Error())
 }
 
 // print adds a line to the transcript: who acts, and what happens.
 func (s *Session) print(who string, m message, args ...any) {
+	s.printOn(s.node(), who, m, args...)
+}
+
+// printOn is print for a line about broker n. Among several, its parts carry its name.
+func (s *Session) printOn(n *sim.Node, who string, m message, args ...any) {
 	const column = "          "
+	switch who {
+	case "broker", "disk", "cache", "power", "cleaner":
+		if n != nil && s.isReplicated() {
+			who += " " + n.Name
+		}
+	}
 	s.step.text.WriteString("  " + who + column[len(who):] + s.say(m, args...) + "\n")
 }
 
@@ -160,9 +202,16 @@ func (s *Session) printTable(t *textfmt.Table) {
 	}
 }
 
-// describe adds a field to the step's JSON. build runs only if JSON is wanted.
+// describe sets a field of the step's JSON. build runs only if JSON is wanted.
 func (s *Session) describe(name string, build func() jsonenc.Object) {
-	if s.options.JSON {
-		s.step.detail = append(s.step.detail, name, build())
+	if !s.options.JSON {
+		return
 	}
+	for i := 0; i < len(s.step.detail); i += 2 {
+		if s.step.detail[i] == name {
+			s.step.detail[i+1] = build()
+			return
+		}
+	}
+	s.step.detail = append(s.step.detail, name, build())
 }

@@ -1,10 +1,12 @@
 package scenario
 
 import (
+	"fmt"
 	"go/ast"
 	goparser "go/parser"
 	"go/token"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -20,7 +22,7 @@ func TestTheReferenceHasEveryCommandAndName(t *testing.T) {
 	for _, c := range specs {
 		want := append(names(c.settings), c.synopsis())
 		for _, p := range c.options {
-			if p.kind == kindChoice {
+			if p.kind == kindChoice && p.name != onOption.name {
 				want = append(want, strings.Split(p.hint, "|")...)
 			}
 		}
@@ -44,14 +46,16 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 		return found
 	}
 	checked := 0
-	for _, name := range []string{"messages.go", "errors.go"} {
+	sources, _ := filepath.Glob("*.go")
+	for _, name := range sources {
 		files := token.NewFileSet()
 		file, err := goparser.ParseFile(files, name, nil, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
 		ast.Inspect(file, func(n ast.Node) bool {
-			if m, ok := n.(*ast.CompositeLit); ok && len(m.Elts) == 2 {
+			if m, ok := n.(*ast.CompositeLit); ok && fmt.Sprint(m.Type) == "message" &&
+				len(m.Elts) == 2 {
 				if checked++; !slices.Equal(placeholders(m.Elts[0]), placeholders(m.Elts[1])) {
 					t.Errorf("%s: the placeholders differ", files.Position(m.Pos()))
 				}

@@ -32,6 +32,15 @@ type Replicas interface {
 	Enough() bool
 }
 
+// Leadership is implemented by the Replicas of a partition whose leader can change.
+type Leadership interface {
+	// CheckProduce returns why a batch with these acks is refused before it is appended, or nil.
+	CheckProduce(acks int16) error
+
+	// CheckFetch returns why a client that knows this leader epoch may not read, or nil.
+	CheckFetch(leaderEpoch int32) error
+}
+
 // Broker is a set of open partitions.
 //
 // Concurrency: all methods may be called from many goroutines.
@@ -47,10 +56,24 @@ type Broker struct {
 	parked  []*parked
 }
 
-// hosted is a partition that this broker leads.
+// hosted is a partition on this broker.
 type hosted struct {
 	*partition.Partition
 	replicas Replicas // nil if the leader is the only replica
+}
+
+func (h *hosted) checkProduce(acks int16) error {
+	if l, ok := h.replicas.(Leadership); ok {
+		return l.CheckProduce(acks)
+	}
+	return nil
+}
+
+func (h *hosted) checkFetch(leaderEpoch int32) error {
+	if l, ok := h.replicas.(Leadership); ok {
+		return l.CheckFetch(leaderEpoch)
+	}
+	return nil
 }
 
 // New returns a broker without partitions.

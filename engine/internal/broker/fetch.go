@@ -15,8 +15,9 @@ type Fetch struct {
 // FetchEntry is the part of a Fetch for one partition.
 type FetchEntry struct {
 	request.Partition
-	Offset   int64
-	MaxBytes int
+	Offset      int64
+	MaxBytes    int
+	LeaderEpoch int32 // as the client knows it; checked only if the partition has a Leadership
 
 	// The outcome, set by Read. After an error both offsets are -1.
 	Err                     error
@@ -37,7 +38,10 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 		e, from := &f.Entries[i], len(buf)
 		e.Records, e.LogStart, e.HighWatermark = nil, -1, -1
 		var h *hosted
-		if h, e.Err = b.find(e.Partition); e.Err == nil && !h.unpublished(e.Offset) {
+		if h, e.Err = b.find(e.Partition); e.Err == nil {
+			e.Err = h.checkFetch(e.LeaderEpoch)
+		}
+		if e.Err == nil && !h.unpublished(e.Offset) {
 			buf, e.Err = h.Fetch(buf, e.Offset, min(e.MaxBytes, f.MaxBytes-(from-start)), from == start)
 		}
 		if e.Err == nil {
@@ -61,16 +65,26 @@ type parked struct {
 	changed    func()
 }
 
-// Park returns nil if a fetch can be answered: MinBytes are available, or a partition has an error.
-// Otherwise it calls changed whenever one of the high watermarks moves, until cancel is called. The
-// driver then parks the fetch again, or calls Read if its time is up.
-//
-// changed runs on a producer's goroutine, so it must not block or call the broker.
-func (b *Broker) Park(f *Fetch, changed func()) (cancel func()) {
-	p := &parked{Fetch: f, partitions: make([]*hosted, len(f.Entries)), changed: changed}
+// Ready reports whether a fetch can be answered before its time is up: MinBytes are available, or a
+// partition has an error, or an offset is above the high watermark or in an older segment than it.
+func (b *Broker) Ready(f *Fetch) bool { return b.resolve(f).satisfied() }
+
+func (b *Broker) resolve(f *Fetch) *parked {
+	p := &parked{Fetch: f, partitions: make([]*hosted, len(f.Entries))}
 	for i, e := range f.Entries {
 		p.partitions[i], _ = b.find(e.Partition)
 	}
+	return p
+}
+
+// Park returns nil if a fetch is Ready. Otherwise it calls changed whenever one of the high
+// watermarks moves, until cancel is called. The driver then parks the fetch again, or calls Read if
+// its time is up.
+//
+// changed runs on a producer's goroutine, so it must not block or call the broker.
+func (b *Broker) Park(f *Fetch, changed func()) (cancel func()) {
+	p := b.resolve(f)
+	p.changed = changed
 	b.fetchMu.Lock()
 	b.parked = append(b.parked, p) // before the check, so that no append is missed
 	b.fetchMu.Unlock()
@@ -101,19 +115,24 @@ func (p *parked) satisfied() bool {
 	missing := int64(min(p.MinBytes, p.MaxBytes))
 	for i, h := range p.partitions {
 		e := &p.Entries[i]
-		switch {
-		case h == nil || missing <= 0:
+		if h == nil || missing <= 0 || h.checkFetch(e.LeaderEpoch) != nil {
 			return true
-		case h.unpublished(e.Offset):
-		default:
-			available, err := h.Available(e.Offset, int64(max(e.MaxBytes, 1)))
-			if err != nil {
-				return true
-			}
-			missing -= available
+		}
+		available, err := h.Available(e.Offset, int64(max(e.MaxBytes, 1)))
+		if missing -= available; err != nil || missing > 0 && h.rolledSince(e.Offset) {
+			return true
 		}
 	}
 	return missing <= 0 || len(p.Entries) == 0
+}
+
+// rolledSince reports whether the high watermark is in a later segment than offset. Such a reader
+// is catching up, and is not kept waiting.
+func (h *hosted) rolledSince(offset int64) bool {
+	end := h.HighWatermark()
+	return offset < end && slices.ContainsFunc(h.Segments(), func(base int64) bool {
+		return offset < base && base <= end
+	})
 }
 
 // OffsetAt answers ListOffsets: see partition.Partition.OffsetForTime. The timestamps Earliest and

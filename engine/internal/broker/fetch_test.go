@@ -82,22 +82,23 @@ func TestOffsetsBetweenTheHighWatermarkAndTheLogEndAreEmpty(t *testing.T) {
 
 func TestWhichFetchesWait(t *testing.T) {
 	f := open(t, false, nil)
-	for range 3 {
+	for range 4 { // the segments start at 0 and 2
 		f.produce(1)
 	}
 	for story, c := range map[string]struct {
 		req   *Fetch
 		waits bool
 	}{
-		"at the end":              {fetchFrom(3, 1, 1000), true},
-		"min bytes of 0":          {fetchFrom(3, 0, 1000), false},
-		"exactly min bytes":       {fetchFrom(1, 2*batchBytes, 1000), false},
-		"a byte short":            {fetchFrom(1, 2*batchBytes+1, 1000), true},
-		"capped by the partition": {fetchFrom(0, 2*batchBytes, batchBytes), true},
+		"at the end":              {fetchFrom(4, 1, 1000), true},
+		"min bytes of 0":          {fetchFrom(4, 0, 1000), false},
+		"exactly min bytes":       {fetchFrom(2, 2*batchBytes, 1000), false},
+		"a byte short":            {fetchFrom(2, 2*batchBytes+1, 1000), true},
+		"in an older segment":     {fetchFrom(1, 1000, 1000), false},
+		"capped by the partition": {fetchFrom(2, 2*batchBytes, batchBytes), true},
 		"a partition limit of 0":  {fetchFrom(0, 1, 0), false},
-		"out of range":            {fetchFrom(4, 1, 1000), false},
+		"out of range":            {fetchFrom(5, 1, 1000), false},
 		"no partition":            {&Fetch{MinBytes: 1, MaxBytes: 1}, false},
-		"an unknown partition": {&Fetch{MinBytes: 1, MaxBytes: 1, Entries: []FetchEntry{{Offset: 3},
+		"an unknown partition": {&Fetch{MinBytes: 1, MaxBytes: 1, Entries: []FetchEntry{{Offset: 4},
 			{Partition: request.Partition{Index: 9}}}}, false},
 	} {
 		if cancel := f.Park(c.req, func() {}); (cancel != nil) != c.waits {
@@ -117,5 +118,14 @@ func TestAParkedFetchIsNotifiedOfTheHighWatermarkUntilItIsCancelled(t *testing.T
 	cancel()
 	if f.produce(1); unreplicated != 0 || changes != 1 || len(f.parked) != 0 {
 		t.Errorf("%d and %d changes, %d parked", unreplicated, changes, len(f.parked))
+	}
+}
+
+// Source: DelayedFetch.tryComplete, 4.1.0.
+func TestAFetchWaitsAtTheHighWatermarkButNotAboveIt(t *testing.T) {
+	f := open(t, false, &followers{})
+	f.produce(1)
+	if f.Ready(fetchFrom(0, 1, 1000)) || !f.Ready(fetchFrom(1, 1, 1000)) {
+		t.Error("the wrong one waits")
 	}
 }

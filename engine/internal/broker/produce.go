@@ -58,6 +58,9 @@ func (b *Broker) append(e *request.Entry, acks int16) (*hosted, error) {
 	if err == nil && e.Repeated {
 		err = request.ErrTwice
 	}
+	if err == nil {
+		err = h.checkProduce(acks)
+	}
 	if err != nil {
 		return nil, request.Refuse(b.cfg.Trace, err)
 	}
@@ -102,6 +105,8 @@ func (w *waiting) tryComplete(nowMs int64) bool {
 		e := &w.req.Entries[i]
 		switch {
 		case h == nil:
+		case h.checkProduce(partition.AcksLeader) != nil: // another broker leads now
+			e.Err = h.checkProduce(partition.AcksLeader)
 		case h.HighWatermark() > e.Last:
 			if h.replicas != nil && !h.replicas.Enough() {
 				e.Err = partition.ErrNotEnough

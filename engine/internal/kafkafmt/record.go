@@ -84,6 +84,17 @@ func ParseOffsetCommit(key, value []byte) (OffsetCommit, bool) {
 	return c, version >= 0 && version <= 4 && v.done()
 }
 
+// Encode returns the record of a commit, with key version 1 and value version 3.
+func (c OffsetCommit) Encode() (key, value []byte) {
+	be := binary.BigEndian
+	text := func(dst []byte, s string) []byte {
+		return append(be.AppendUint16(dst, uint16(len(s))), s...)
+	}
+	key = be.AppendUint32(text(text([]byte{0, 1}, c.Group), c.Topic), uint32(c.Partition))
+	value = be.AppendUint32(be.AppendUint64([]byte{0, 3}, uint64(c.Offset)), uint32(c.LeaderEpoch))
+	return key, be.AppendUint64(text(value, c.Metadata), uint64(c.Timestamp))
+}
+
 // cursor reads protocol fields. After its first failure it returns zero values.
 type cursor struct {
 	rest   []byte

@@ -3,6 +3,7 @@ package kafkafmt
 import (
 	"bufio"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -52,6 +53,12 @@ func readCheckpoint(r *io.SectionReader, expected string, entry func([]string) b
 		return damaged(r.Size(), "expected %d entries, found %d", count, lines-2)
 	}
 	return err
+}
+
+// EncodeCheckpoint returns a checkpoint file with one line for each entry.
+func EncodeCheckpoint(entries []string) []byte {
+	text := "0\n" + strconv.Itoa(len(entries)) + "\n"
+	return []byte(text + strings.Join(append(slices.Clip(entries), ""), "\n"))
 }
 
 func parseInt(dst *int64, text string, bits int) bool {

@@ -67,7 +67,7 @@ func (c *Client) NextBatch(records []batch.NewRecord) (batch.Batch, error) {
 }
 
 // Send sends one batch to the leader and lets the broker work on it as far as it can. If the
-// request is still Pending, Cluster.Wait updates it later.
+// request is still Pending, Cluster.Settle updates it later.
 //
 // Errors: only failures of the simulation. A broker's error is in Request.Result.
 func (c *Client) Send(records []byte, acks int16, faults Faults) (*Request, error) {
@@ -75,7 +75,7 @@ func (c *Client) Send(records []byte, acks int16, faults Faults) (*Request, erro
 	if faults.CrashAfter != NoStage && n.disk == nil {
 		return nil, errors.ErrUnsupported
 	}
-	r := &Request{CorrelationID: c.NextCorrelationID, Acks: acks, faults: faults}
+	r := &Request{Node: n, CorrelationID: c.NextCorrelationID, Acks: acks, faults: faults}
 	r.Result.BaseOffset = -1
 	c.NextCorrelationID++
 	r.Frame = (&wire.BatchRequest{CorrelationID: r.CorrelationID, ClientID: ClientID, Acks: acks,
@@ -84,7 +84,7 @@ func (c *Client) Send(records []byte, acks int16, faults Faults) (*Request, erro
 		c.conn = n.connect()
 	}
 	conn, size := c.conn, int64(len(r.Frame))
-	c.cluster.emit(trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
+	c.cluster.emit(nil, trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
 	c.cluster.work += size
 	conn.sent += size
 	if faults.DropRequest || !n.Up() {
@@ -118,6 +118,9 @@ func (n *Node) receive(conn *connection, r *Request) error {
 		return err
 	}
 	conn.broker.Produce(req, func() { n.respond(r, req) })
+	if r.State == Pending {
+		n.cluster.produces = append(n.cluster.produces, r)
+	}
 	return r.err
 }
 
@@ -147,7 +150,7 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	if !r.faults.DropAck {
 		r.Response = frame
 	} else if frame != nil {
-		n.cluster.emit(trace.AckLost{CorrelationID: r.CorrelationID})
+		n.cluster.emit(nil, trace.AckLost{CorrelationID: r.CorrelationID})
 	}
 	if r.faults.CrashAfter == Answer {
 		n.crashFor(r)

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/partition"
+	"kaenlog/engine/internal/replica"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
@@ -47,7 +47,8 @@ func (n *Node) mount(disk *crashfs.FS) {
 // listSegments reads the list of segments at a moment when they are all durable.
 func (n *Node) listSegments() error {
 	files, err := n.Files()
-	n.segments, n.logBytes, n.stored = nil, 0, nil
+	n.segments, n.logBytes, n.stored, n.stale = nil, 0, nil, false
+	n.listings++
 	for _, f := range files {
 		if base, ok := segment.ParseFileName(f.Name, segment.LogSuffix); ok {
 			n.segments = append(n.segments, Segment{base, f.Size, f.Size})
@@ -55,6 +56,26 @@ func (n *Node) listSegments() error {
 		}
 	}
 	n.cluster.work += n.logBytes
+	return err
+}
+
+// Listings counts the times that any segment but the last may have changed.
+func (n *Node) Listings() int { return n.listings }
+
+// restructure runs an operation that may remove or replace segments, and then lists them again.
+func (n *Node) restructure(operation func() error) error {
+	err := operation()
+	if !n.stale {
+		return err
+	}
+	err = errors.Join(err, n.listSegments())
+	active := &n.segments[len(n.segments)-1]
+	name := n.path(active.Name())
+	for _, change := range n.disk.Pending() {
+		if change.Kind == crashfs.Write && change.Name == name {
+			active.Synced = min(active.Synced, change.Pos)
+		}
+	}
 	return err
 }
 
@@ -74,6 +95,8 @@ func (n *Node) trackSegments(e trace.Event) {
 		active.Synced = max(active.Synced, e.UpTo)
 	case trace.Rolled:
 		n.segments = append(n.segments, Segment{Base: e.Base})
+	case trace.SegmentDeleted, trace.SegmentSwapped, replica.Truncated:
+		n.stale = true
 	case trace.SnapshotWritten:
 		n.cluster.work += snapshotWork * int64(e.Producers)
 	}
@@ -101,25 +124,6 @@ func (n *Node) ReadFile(name string) ([]byte, error) {
 	data, err := vfs.ReadFile(n.reader(), n.path(name))
 	n.cluster.work += int64(len(data))
 	return data, err
-}
-
-// Offsets are the bounds of a log.
-type Offsets struct{ Start, End, HighWatermark int64 }
-
-// Offsets returns the broker's offsets or, while it is down, those that it would start with.
-func (n *Node) Offsets() (Offsets, error) {
-	if n.Up() {
-		return Offsets{n.log.Start(), n.log.LogEnd(), n.log.HighWatermark()}, nil
-	}
-	if n.stored == nil {
-		log, err := partition.OpenReadOnly(n.reader(), n.cluster.cfg.Dir, partition.Config{})
-		if err != nil {
-			return Offsets{}, err
-		}
-		defer log.Close()
-		n.stored = &Offsets{log.Start(), log.LogEnd(), log.HighWatermark()}
-	}
-	return *n.stored, nil
 }
 
 // Crash cuts the power. Of the unsynced changes, only the first keep bytes of the active segment

@@ -4,10 +4,9 @@ import (
 	"errors"
 	"path"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/broker"
-	"kaenlog/engine/internal/request"
+	"kaenlog/engine/internal/replica"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
@@ -21,7 +20,9 @@ var (
 
 // Node is a machine with a disk and, while it is up, a broker.
 type Node struct {
-	Name string
+	ID       replica.ID
+	Name     string
+	Isolated bool // it cannot exchange fetches with other brokers; clients still reach it
 
 	cluster  *Cluster
 	disk     *crashfs.FS // nil with Config.FS
@@ -29,13 +30,19 @@ type Node struct {
 	segments []Segment
 	logBytes int64
 	stored   *Offsets // cached while the broker is down
+	listings int      // how often segments was read from the directory
+	stale    bool     // segments is out of date until restructure returns
 
 	// The running process; nil while down.
-	broker *broker.Broker
-	log    *partition.Partition
+	broker  *broker.Broker
+	log     *partition.Partition
+	replica *replica.Replica // also nil in a cluster of one
 
 	inFlight []*Request // received, and perhaps still waiting
 	current  *Request   // being appended
+
+	crashAfterSwapStep string // during Compact
+	crashErr           error
 }
 
 // process is the trace sink of one run of the broker. A broker whose power fails in mid-request
@@ -58,7 +65,8 @@ func (n *Node) Up() bool { return n.log != nil }
 // Log returns the open partition, or nil while the broker is down.
 func (n *Node) Log() *partition.Partition { return n.log }
 
-// Start starts the broker. A torn tail stays until Log().TruncateTail is called.
+// Start starts the broker. A torn tail stays until Log().TruncateTail is called. In a cluster of
+// several, it has no role until Cluster.Rejoin.
 //
 // Errors: ErrUp; those of partition.Open, and the broker stays down.
 func (n *Node) Start() error {
@@ -68,11 +76,23 @@ func (n *Node) Start() error {
 	cfg, p := &n.cluster.cfg, &process{node: n}
 	p.broker = broker.New(broker.Config{NowMs: n.cluster.NowMs, Trace: p, SkipSync: cfg.SkipSync})
 	n.broker, n.segments = p.broker, nil
-	log, err := n.broker.Open(n.fs, cfg.Dir, cfg.Partition, cfg.Replicas)
-	if err != nil {
-		n.broker = nil
+	replicas := cfg.Replicas
+	if nodes := n.cluster.nodes; len(nodes) > 1 {
+		n.replica = replica.New(cfg.Replication, replica.Host{ID: n.ID, FS: n.fs, Dir: cfg.Dir,
+			SkipSync: cfg.SkipSync, NowMs: n.cluster.NowMs, Trace: p,
+			Alive: func(id replica.ID) bool { return nodes[id].Reachable() }})
+		replicas = n.replica
 	}
-	n.log = log
+	var err error
+	if n.log, err = n.broker.Open(n.fs, cfg.Dir, cfg.Partition, replicas); err == nil &&
+		n.replica != nil {
+		if err = n.replica.Load(n.log); err != nil {
+			err = errors.Join(err, n.broker.Close())
+		}
+	}
+	if err != nil {
+		n.halt()
+	}
 	return errors.Join(err, n.listSegments())
 }
 
@@ -93,27 +113,7 @@ func (n *Node) halt() {
 			r.State = Lost
 		}
 	}
-	n.broker, n.log, n.inFlight = nil, nil, nil
-}
-
-// Fetch reads as a consumer does: see broker.Broker.Read.
-//
-// Errors: ErrDown; the broker's.
-func (n *Node) Fetch(offset int64, maxBytes int) ([]batch.Batch, error) {
-	if !n.Up() {
-		return nil, ErrDown
-	}
-	id := request.Partition{Topic: n.cluster.cfg.Partition.TopicID}
-	f := &broker.Fetch{MaxBytes: maxBytes,
-		Entries: []broker.FetchEntry{{Partition: id, Offset: offset, MaxBytes: maxBytes}}}
-	data := n.broker.Read(f, nil)
-	n.cluster.work += int64(len(data))
-	var batches []batch.Batch
-	for len(data) > 0 {
-		size := batch.Batch(data).Size()
-		batches, data = append(batches, data[:size]), data[size:]
-	}
-	return batches, f.Entries[0].Err
+	n.broker, n.log, n.replica, n.inFlight = nil, nil, nil, nil
 }
 
 // observe passes an event of the running broker on, and crashes around it if a request asked to.
@@ -128,7 +128,10 @@ func (n *Node) observe(e trace.Event) {
 		r.record(e, reached)
 	}
 	n.trackSegments(e)
-	n.cluster.emit(e)
+	n.cluster.emit(n, e)
+	if step, ok := e.(trace.SwapStep); ok && step.Step == n.crashAfterSwapStep {
+		n.crashErr = n.Crash(0)
+	}
 	if reached != NoStage && reached != Answer && reached == r.faults.CrashAfter {
 		n.crashFor(r)
 	}

@@ -43,12 +43,13 @@ type State int
 // The states of a request.
 const (
 	Lost    State = iota // it reached no broker, or the broker went down without a result
-	Pending              // the broker waits for replicas
+	Pending              // the broker waits for replicas, or for records
 	Done                 // the broker has a result, whether or not the client learns it
 )
 
 // Request is one Produce request, as both sides see it.
 type Request struct {
+	Node          *Node // the leader at the time
 	CorrelationID int32
 	Acks          int16
 	Frame         []byte // what the client sent
@@ -69,6 +70,9 @@ type Request struct {
 	faults Faults
 	err    error // a failure of the simulation
 }
+
+// Keep returns Faults.Keep.
+func (r *Request) Keep() int64 { return r.faults.Keep }
 
 // Verdict returns what the broker did with the batch: the name of a producer.Kind, or NONE if it
 // did not get that far.

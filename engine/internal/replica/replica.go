@@ -1,0 +1,163 @@
+// Package replica makes a partition one of several copies of a log: a leader that tracks the ISR
+// (leader.go), or a follower that fetches and truncates (follower.go).
+//
+// It has no network and no controller. Its driver tells each replica its role, carries fetches
+// between them, and commits the ISR changes that the leader proposes.
+//
+// Concurrency: one goroutine at a time.
+package replica
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/trace"
+	"kaenlog/engine/vfs"
+)
+
+// Kafka's defaults.
+const (
+	DefaultLagTimeMaxMs  = 30_000
+	DefaultFetchMaxBytes = 1 << 20
+)
+
+// The errors of requests to a replica.
+var (
+	ErrNotLeader    = kerr.New(kerr.NotLeaderOrFollower, "this broker is not the leader")
+	ErrUnderMinISR  = kerr.New(kerr.NotEnoughReplicas, "the ISR is below min.insync.replicas")
+	ErrFencedEpoch  = kerr.New(kerr.FencedLeaderEpoch, "the request's leader epoch is out of date")
+	ErrUnknownEpoch = kerr.New(kerr.UnknownLeaderEpoch, "the request's leader epoch is not known yet")
+)
+
+// ID numbers the replicas from 0.
+type ID int
+
+// String returns the broker's name: A for 0.
+func (id ID) String() string { return string(rune('A' + id)) }
+
+// Set is a set of replicas.
+type Set uint
+
+// Of returns the set of one replica.
+func Of(id ID) Set { return 1 << id }
+
+// Has reports whether id is in the set.
+func (s Set) Has(id ID) bool { return s&Of(id) != 0 }
+
+// Names lists the members in order.
+func (s Set) Names() []string {
+	names := []string{}
+	for id := ID(0); s>>id != 0; id++ {
+		if s.Has(id) {
+			names = append(names, id.String())
+		}
+	}
+	return names
+}
+
+// String returns the names, separated by commas.
+func (s Set) String() string { return strings.Join(s.Names(), ",") }
+
+// Config is the same for all replicas of a partition.
+type Config struct {
+	Count         int   // the replication factor
+	MinISR        int   // min.insync.replicas; more than Count means Count, as in Kafka
+	LagTimeMaxMs  int64 // replica.lag.time.max.ms
+	FetchMaxBytes int   // replica.fetch.max.bytes
+
+	// TruncateToHighWatermark selects the rule from before KIP-101: a broker that becomes a follower
+	// truncates to its own high watermark, and fetches do not compare epochs.
+	TruncateToHighWatermark bool
+}
+
+// Host is what a replica needs from its broker.
+type Host struct {
+	ID       ID
+	FS       vfs.FS
+	Dir      string // of the partition: TOPIC-INDEX in the data root
+	SkipSync bool   // a follower does not sync what it has copied
+	NowMs    func() int64
+	Trace    trace.Sink
+
+	// Alive reports whether a replica may join the ISR. In Kafka, it is not fenced.
+	Alive func(ID) bool
+}
+
+// Replica is one copy of a partition. It is a follower until Lead is called.
+type Replica struct {
+	cfg  Config
+	host Host
+	log  *partition.Partition
+
+	epoch  int32 // the leader epoch that the controller last announced
+	epochs Epochs
+	saved  Checkpoint
+	leader *leadership // nil for a follower
+}
+
+// New returns a replica that can be given to a broker. Load must be called before it is used.
+func New(cfg Config, host Host) *Replica { return &Replica{cfg: cfg, host: host} }
+
+// Load restores the log start offset, the high watermark and the epoch cache of a log that has just
+// been opened. A crash may have left the log shorter than its checkpoints say.
+//
+// Errors: the file system's; kafkafmt.ErrDamaged.
+// Source: LogLoader.load and Partition.createLog, 4.1.0.
+func (r *Replica) Load(log *partition.Partition) (err error) {
+	r.log = log
+	if r.saved, err = ReadCheckpoint(r.host.FS, r.host.Dir); err != nil {
+		return err
+	}
+	if err := log.AdvanceLogStart(min(r.saved.Start, log.LogEnd())); err != nil {
+		return err
+	}
+	log.SetHighWatermark(r.saved.HighWatermark)
+	r.epochs = r.saved.Epochs
+	return errors.Join(r.setEpochs(r.epochs.below(log.LogEnd())), r.Save())
+}
+
+// Epochs returns the leader epoch cache.
+func (r *Replica) Epochs() Epochs { return r.epochs }
+
+// setEpochs saves the cache at once: it must be durable before any batch of a new epoch.
+func (r *Replica) setEpochs(epochs Epochs) error {
+	if slices.Equal(epochs, r.epochs) {
+		return nil
+	}
+	if err := r.writeEpochs(epochs); err != nil {
+		return err
+	}
+	r.epochs = epochs
+	return nil
+}
+
+// CheckFetch implements broker.Leadership.
+//
+// Source: Partition.checkCurrentLeaderEpoch and getLocalLog, 4.1.0.
+func (r *Replica) CheckFetch(leaderEpoch int32) error {
+	switch {
+	case leaderEpoch < r.epoch:
+		return ErrFencedEpoch
+	case leaderEpoch > r.epoch:
+		return ErrUnknownEpoch
+	case r.leader == nil:
+		return ErrNotLeader
+	}
+	return nil
+}
+
+// CheckProduce implements broker.Leadership.
+//
+// Source: Partition.appendRecordsToLeader, 4.1.0.
+func (r *Replica) CheckProduce(acks int16) error {
+	switch {
+	case r.leader == nil:
+		return ErrNotLeader
+	case acks == partition.AcksAll && !r.Enough():
+		return ErrUnderMinISR
+	}
+	return nil
+}

@@ -1,0 +1,172 @@
+package scenario
+
+import (
+	"kaenlog/engine/partition"
+	"kaenlog/engine/trace"
+)
+
+// Kafka's retention.ms and delete.retention.ms.
+const defaultRetentionMs, defaultDeleteRetentionMs = 7 * 86_400_000, 86_400_000
+
+var (
+	deletesByTime = message{"deletes {0} ({1:byte}): its newest record is older than retention.ms",
+		"ลบ {0} ({1} byte) เพราะ record ใหม่สุดในนั้นเก่ากว่า retention.ms"}
+	deletesBySize = message{"deletes {0} ({1:byte}): the rest still fills retention.bytes",
+		"ลบ {0} ({1} byte) เพราะส่วนที่เหลือยังเต็ม retention.bytes"}
+	deletesByStart = message{"deletes {0} ({1:byte}): it is below the log start",
+		"ลบ {0} ({1} byte) เพราะอยู่ต่ำกว่า log start"}
+	retains     = message{"log start {0}, {1:segment}", "log start {0}, {1} segment"}
+	nothingOld  = message{"no segment can be deleted", "ไม่มี segment ที่ลบได้"}
+	onlyCompact = message{"cleanup.policy=compact ignores retention.ms and retention.bytes",
+		"cleanup.policy=compact ไม่ใช้ retention.ms และ retention.bytes"}
+
+	nothingToClean = message{
+		"has nothing to clean: it skips the active segment, and what is uncommitted or too young",
+		"ไม่มีอะไรให้ compact เพราะไม่แตะ segment ปัจจุบัน ส่วนที่ยังไม่ commit และส่วนที่ยังใหม่อยู่"}
+	cleans = message{"cleans below offset {0}: keeps {1:record}, removes {2:older value}",
+		"compact ช่วงก่อน offset {0}: เก็บไว้ {1} record ลบค่าเก่า {2} ตัว"}
+	removesKeyless = message{"removes {0:record} without a key", "ลบ {0} record ที่ไม่มี key"}
+	removesStones  = message{"removes {0:tombstone} past the delete horizon",
+		"ลบ {0} tombstone ที่เลย delete horizon แล้ว"}
+	keepsStones = message{"keeps {0:tombstone}; the delete horizon is in {1} ms",
+		"เก็บ {0} tombstone ไว้ก่อน อีก {1} ms จะถึง delete horizon"}
+	keepsEmpty = message{"keeps {0:empty batch}, for a producer's sequence or the last offset",
+		"เก็บ batch เปล่าไว้ {0} อัน เพื่อจำ seq ของ producer หรือ offset สุดท้าย"}
+	rewrites = message{"the log had {1:byte} in {0:segment}, and now has {3} in {2}",
+		"เดิม log มี {1} byte ใน {0} segment ตอนนี้มี {3} byte ใน {2} segment"}
+
+	swapSteps = map[string]message{
+		"cleaned": {"writes and syncs the copy of {0} as .cleaned",
+			"เขียนสำเนาของ {0} เป็น .cleaned แล้ว sync"},
+		"swap": {"renames the copy of {0} to .swap", "เปลี่ยนชื่อสำเนาของ {0} เป็น .swap"},
+		"deleted": {"renames the segments that {0} replaces to .deleted",
+			"เปลี่ยนชื่อ segment เดิมที่ {0} จะมาแทนเป็น .deleted"},
+		"done": {"puts the copy in place as {0}", "ใช้สำเนาเป็น {0} แล้ว"},
+	}
+	noSwap = message{"nothing was swapped, so the power stays on",
+		"ไม่มีการสลับ segment ไฟจึงไม่ดับ"}
+	completesSwap = message{"completes the interrupted swap of {0}", "สลับ {0} ที่ค้างอยู่ให้เสร็จ"}
+	discardsSwap  = message{"deletes the unfinished copy {0}", "ลบสำเนา {0} ที่ยังทำไม่เสร็จทิ้ง"}
+
+	errOffsetsOnly = message{"--offsets compacts the coordinator's log: use it alone",
+		"--offsets ใช้ compact log ของ coordinator ให้ใส่ตัวเดียว"}
+)
+
+func (s *Session) retain(c *command) *Error {
+	limits, node := s.retention, s.node()
+	if node.Up() && node.Log().TornBytes() > 0 {
+		return s.impossible(c, errTorn, c.name)
+	}
+	if s.neverDeletes {
+		limits = partition.Retention{Ms: -1, Bytes: -1}
+	}
+	if err := node.Retain(limits); err != nil {
+		return s.failure(c, err)
+	}
+	s.printRoll()
+	deleted := false
+	for _, e := range s.step.events {
+		if e, ok := e.Event.(trace.SegmentDeleted); ok {
+			why := deletesByStart
+			switch deleted = true; e.Reason {
+			case "retention.ms":
+				why = deletesByTime
+			case "retention.bytes":
+				why = deletesBySize
+			}
+			s.print("cleaner", why, e.File, e.Size)
+		}
+	}
+	switch {
+	case deleted:
+		s.print("broker", retains, node.Log().Start(), len(node.Segments()))
+	case s.neverDeletes:
+		s.print("cleaner", onlyCompact)
+	default:
+		s.print("cleaner", nothingOld)
+	}
+	return nil
+}
+
+func (s *Session) compact(c *command) *Error {
+	if c.has("--offsets") {
+		return s.failure(c, s.compactOffsets())
+	}
+	node, crashAfter := s.node(), c.get("--crash-after").text
+	if node.Up() && node.Log().TornBytes() > 0 {
+		return s.impossible(c, errTorn, c.name)
+	}
+	unsynced := node.Active().Unsynced()
+	report, err := node.Compact(s.compaction, crashAfter)
+	if err != nil {
+		return s.failure(c, err)
+	}
+	if node.Up() {
+		s.printReport(report)
+		if crashAfter != "" {
+			s.print("note", noSwap)
+		}
+		return nil
+	}
+	for _, e := range s.step.events {
+		if e, ok := e.Event.(trace.SwapStep); ok {
+			s.print("cleaner", swapSteps[e.Step], e.File)
+		}
+	}
+	s.printCrash(unsynced, 0)
+	return nil
+}
+
+func (s *Session) compactOffsets() error {
+	coordinator, err := s.coordinator()
+	if err != nil {
+		return err
+	}
+	report, err := coordinator.Compact()
+	if report.Skipped {
+		s.print("offsets", noCommits)
+	} else {
+		s.print("offsets", cleans, report.End, report.Kept, report.Superseded)
+	}
+	return err
+}
+
+func (s *Session) printReport(r partition.CompactionReport) {
+	if r.Skipped {
+		s.print("cleaner", nothingToClean)
+		return
+	}
+	s.print("cleaner", cleans, r.End, r.Kept, r.Superseded)
+	if r.Keyless > 0 {
+		s.print("cleaner", removesKeyless, r.Keyless)
+	}
+	if r.Tombstones > 0 {
+		s.print("cleaner", removesStones, r.Tombstones)
+	}
+	if r.TombstonesKept > 0 {
+		s.print("cleaner", keepsStones, r.TombstonesKept, r.HorizonMs-s.cluster.NowMs())
+	}
+	if r.EmptyBatches > 0 {
+		s.print("cleaner", keepsEmpty, r.EmptyBatches)
+	}
+	s.print("disk", rewrites, r.SegmentsBefore, r.BytesBefore, r.SegmentsAfter, r.BytesAfter)
+}
+
+// printSwapRecovery reports what opening the log did about an interrupted swap.
+func (s *Session) printSwapRecovery() {
+	for _, e := range s.step.events {
+		switch e := e.Event.(type) {
+		case trace.SegmentSwapped:
+			s.print("recovery", completesSwap, e.File)
+		case trace.SwapDiscarded:
+			s.print("recovery", discardsSwap, e.File)
+		}
+	}
+}
+
+func checkCompact(p *parser, c *command) *Error {
+	if c.has("--offsets") && len(c.values) > 1 {
+		return p.fail(c.get("--offsets").column, errOffsetsOnly)
+	}
+	return nil
+}

@@ -1,0 +1,155 @@
+package scenario
+
+import (
+	"iter"
+	"math"
+	"strings"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/kerr"
+)
+
+// defaultMaxWaitMs is Kafka's fetch.max.wait.ms.
+const defaultMaxWaitMs = 500
+
+var (
+	fetched = message{"reads {0:record}; high watermark {1}",
+		"อ่านได้ {0} record · high watermark {1}"}
+	outOfRange = message{"OFFSET_OUT_OF_RANGE: a fetch can start at offsets {0} to {1}",
+		"OFFSET_OUT_OF_RANGE: เริ่ม fetch ได้ที่ offset {0} ถึง {1}"}
+	oversized = message{"returns the first batch whole, although its {0} bytes exceed the limit",
+		"ส่ง batch แรกให้ทั้งก้อน แม้ขนาด {0} byte จะเกินที่ขอ"}
+	parks = message{"parks the fetch until it has {0:byte} to return, for at most {1} ms",
+		"พัก fetch ไว้จนกว่าจะมีข้อมูลครบ {0} byte โดยรอไม่เกิน {1} ms"}
+	wakes = message{"wakes the fetch from offset {0}, and returns {1:byte}",
+		"ปลุก fetch จาก offset {0} แล้วส่งให้ {1} byte"}
+	waitIsOver = message{"ends the fetch from offset {0} after {1} ms, and returns {2:byte}",
+		"fetch จาก offset {0} รอครบ {1} ms แล้ว จึงส่งเท่าที่มี {2} byte"}
+	fetchLost = message{"is down, so the waiting fetch from offset {0} is lost",
+		"ดับไป fetch จาก offset {0} ที่รออยู่จึงหายไปด้วย"}
+	fencedFetch = message{"FENCED_LEADER_EPOCH: a new leader epoch has begun, so fetch again",
+		"FENCED_LEADER_EPOCH: ขึ้น leader epoch ใหม่แล้ว ต้อง fetch อีกครั้ง"}
+)
+
+// record is a record that was read.
+type record struct {
+	offset     int64
+	key, value []byte
+}
+
+func (r record) json() jsonenc.Object {
+	return recordJSON(jsonenc.Object{"offset", r.offset}, r.key, r.value)
+}
+
+// recordsFrom yields the records from an offset on. A read returns whole batches, so the first may
+// begin earlier.
+func recordsFrom(batches []batch.Batch, from int64) iter.Seq[record] {
+	return func(yield func(record) bool) {
+		for _, b := range batches {
+			for it := b.Records(); it.Next(); {
+				r := record{b.OffsetOf(it.Record()), it.Record().Key, it.Record().Value}
+				if r.offset >= from && !yield(r) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (s *Session) fetch(c *command) *Error {
+	f := &sim.Fetch{Offset: c.get("OFFSET").n, MinBytes: int(c.number("--min-bytes", 1)),
+		MaxBytes: int(min(math.MaxInt32, c.number("--max-bytes", math.MaxInt32)))}
+	if c.has("--min-bytes") || c.has("--max-wait") {
+		f.MaxWaitMs = c.number("--max-wait", defaultMaxWaitMs)
+	}
+	s.sendFetch(f)
+	if f.State == sim.Lost {
+		s.print("broker", brokerDown)
+	}
+	s.printFetch(f, recordsFrom(f.Batches, f.Offset))
+	return nil
+}
+
+func (s *Session) sendFetch(f *sim.Fetch) {
+	s.cluster.Fetch(f)
+	s.last = results{produce: s.last.produce, fetch: f, fetchIsLast: true}
+}
+
+// printFetchEnded reports a fetch that has waited.
+func (s *Session) printFetchEnded(n *sim.Node, f *sim.Fetch) {
+	size := 0
+	for _, b := range f.Batches {
+		size += len(b)
+	}
+	switch {
+	case f.State == sim.Lost:
+		s.printOn(n, "broker", fetchLost, f.Offset)
+	case f.TimedOut:
+		s.printOn(n, "broker", waitIsOver, f.Offset, f.MaxWaitMs, size)
+	default:
+		s.printOn(n, "broker", wakes, f.Offset, size)
+	}
+	s.printFetch(f, recordsFrom(f.Batches, f.Offset))
+}
+
+// printFetch reports the state of a fetch, and keeps the records of the latest for expect.
+func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
+	table, count := newTable("rll", "offset", "key", "value"), 0
+	var keys, values, offsets list
+	var all jsonenc.Array
+	for r := range records {
+		if s.overflows(table.Size() + len(all)) {
+			return
+		}
+		count++
+		table.Add(offsets.add(itoa(r.offset)), keys.add(quote(r.key)), values.add(quote(r.value)))
+		if s.options.JSON {
+			all.Add(r.json())
+		}
+	}
+	if f == s.last.fetch {
+		s.last.keys, s.last.values, s.last.offsets = keys.String(), values.String(), offsets.String()
+	}
+	switch code := kerr.CodeOf(f.Err); {
+	case f.State == sim.Lost:
+	case f.State == sim.Pending:
+		s.printOn(f.Node, "broker", parks, min(f.MinBytes, f.MaxBytes), f.MaxWaitMs)
+	case code == kerr.OffsetOutOfRange:
+		s.printOn(f.Node, "broker", outOfRange, f.Offsets.Start, f.Offsets.End)
+	case code == kerr.FencedLeaderEpoch:
+		s.printOn(f.Node, "broker", fencedFetch)
+	case f.Err != nil:
+		s.printOn(f.Node, "broker", verbatim, codeName(code)+": "+f.Err.Error())
+	default:
+		if len(f.Batches) > 0 && len(f.Batches[0]) > f.MaxBytes {
+			s.printOn(f.Node, "broker", oversized, len(f.Batches[0]))
+		}
+		s.print("consumer", fetched, count, f.Offsets.HighWatermark)
+	}
+	if count > 0 {
+		s.printTable(table)
+	}
+	s.describe("fetch", func() jsonenc.Object {
+		o := jsonenc.Object{"offset", f.Offset, "error", fetchError(f), "records", all}
+		if f.MaxWaitMs > 0 {
+			o = append(o, "minBytes", f.MinBytes, "deadlineMs", f.DeadlineMs)
+		}
+		return o
+	})
+}
+
+func fetchError(f *sim.Fetch) string { return outcome(f.State, kerr.CodeOf(f.Err)) }
+
+// list builds a list in the canonical form that expect compares.
+type list struct{ strings.Builder }
+
+// add appends an item, which is never empty, and returns it.
+func (l *list) add(item string) string {
+	if l.Len() > 0 {
+		l.WriteByte(',')
+	}
+	l.WriteString(item)
+	return item
+}

@@ -1,0 +1,192 @@
+package scenario
+
+import (
+	"errors"
+	"math"
+	"strings"
+
+	"kaenlog/engine/internal/replica"
+	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/segment"
+)
+
+var (
+	hasBrokers = message{"{0}; A leads epoch 0, and all are in the ISR",
+		"{0} โดย A เป็น leader ของ epoch 0 และทุกตัวอยู่ใน ISR"}
+	noteMinISR = message{"min.insync.replicas counts as {0}, the number of replicas, as in Kafka",
+		"min.insync.replicas มีผลแค่ {0} ตามจำนวน replica เหมือนใน Kafka"}
+
+	copies = message{"fetches from offset {0} and copies {1:batch}; log end {2}, high watermark {3}",
+		"fetch จาก offset {0} ได้มา {1} batch · log end {2}, high watermark {3}"}
+	copiesNothing = message{"fetches from offset {0}: nothing new; high watermark {1}",
+		"fetch จาก offset {0} ไม่มีของใหม่ · high watermark {1}"}
+	diverges = message{"fetches from offset {0} after epoch {1}: the leader's epoch {2} ends at {3}",
+		"fetch จาก offset {0} ต่อจาก epoch {1} แต่ epoch {2} ของ leader จบที่ {3}"}
+	followerOutOfRange = message{"fetches from offset {0}: the leader has only {1} to {2}",
+		"fetch จาก offset {0} แต่ leader มีแค่ช่วง {1} ถึง {2}"}
+	cannotCopy = message{"fetches from offset {0}, but cannot continue: {1}",
+		"fetch จาก offset {0} แต่ไปต่อไม่ได้: {1}"}
+	misaligned = message{"the logs differ, and the leader's batch overlaps its own",
+		"log ไม่ตรงกัน และ batch ของ leader ทับกับที่มีอยู่"}
+	truncatesLog = message{"truncates its log from {0} to {1}", "ตัด log จาก {0} เหลือ {1}"}
+	forgetsEpoch = message{"keeps its log, and forgets an epoch without records",
+		"ไม่ต้องตัด log แค่ลบ epoch ที่ไม่มี record ทิ้ง"}
+	restartsEmpty = message{"discards its log, and starts again at offset {0}",
+		"ทิ้ง log ทั้งหมด แล้วเริ่มใหม่ที่ offset {0}"}
+	cutsToWatermark = message{"is a follower, so it truncates from {0} to its high watermark, {1}",
+		"เป็น follower จึงตัด log จาก {0} เหลือแค่ high watermark ของตัวเองคือ {1}"}
+	raises = message{"raises the high watermark to {0}", "เลื่อน high watermark ขึ้นเป็น {0}"}
+
+	isUnreachable = message{"{0} is down or isolated, so nothing is fetched",
+		"{0} ดับหรือติดต่อไม่ได้ จึงไม่มีการ fetch"}
+	nothingToCopy = message{"no reachable follower has anything to fetch",
+		"follower ที่ติดต่อได้ไม่มีอะไรต้อง fetch แล้ว"}
+	isolates = message{"{0} is cut off from the other brokers", "{0} ติดต่อ broker อื่นไม่ได้แล้ว"}
+	heals    = message{"{0} can reach the other brokers", "{0} ติดต่อ broker อื่นได้แล้ว"}
+
+	leads = message{"{0} leads epoch {1} from offset {2}; ISR {3}",
+		"{0} เป็น leader ของ epoch {1} ตั้งแต่ offset {2} · ISR {3}"}
+	noteUnclean = message{"{0} was not in the ISR, so whatever it lacks is lost",
+		"{0} ไม่ได้อยู่ใน ISR ข้อมูลที่มันไม่มีจึงหายไป"}
+	joins  = message{"{0} has caught up and joins; ISR {1}", "{0} ตามทันแล้วจึงเข้า ISR · ISR {1}"}
+	leaves = message{"drops {0}, behind for too long; ISR {1}",
+		"เอา {0} ออกเพราะตามไม่ทันนานเกินไป · ISR {1}"}
+	underMinISR = message{"is below min.insync.replicas={0}, so the high watermark stops",
+		"เหลือน้อยกว่า min.insync.replicas={0} ทำให้ high watermark หยุดนิ่ง"}
+
+	errNoBroker = message{"there is no broker {0}: begin the script with config replicas={1}",
+		"ไม่มี broker {0} ให้ขึ้นต้น script ด้วย config replicas={1}"}
+	errOneBroker = message{"{0} needs several brokers: begin the script with config replicas=3",
+		"{0} ต้องมี broker หลายตัว ให้ขึ้นต้น script ด้วย config replicas=3"}
+	errIsLeader = message{"{0} is the leader: name a follower, or none for all",
+		"{0} เป็น leader ให้ระบุ follower หรือไม่ระบุเพื่อสั่งทุกตัว"}
+	errOutOfSync = message{"{0} is not in the ISR ({1}): let it catch up, or add --unclean",
+		"{0} ไม่ได้อยู่ใน ISR ({1}) ต้องให้ตามทันก่อน หรือใส่ --unclean"}
+)
+
+func (s *Session) isReplicated() bool { return s.config.Replication.Count > 1 }
+
+func (s *Session) replicate(c *command) *Error {
+	if !c.has("BROKER") {
+		s.step.otherwise = func() { s.print("network", nothingToCopy) }
+		return s.failure(c, s.cluster.Replicate())
+	}
+	fetch, err := s.cluster.FetchOnce(s.node())
+	switch {
+	case err != nil:
+	case fetch != nil:
+		fetch.Changed = true // it was asked for, so it is reported in any case
+	case s.node().Reachable():
+		s.print("network", isUnreachable, s.cluster.Leader().Name)
+	default:
+		s.print("network", isUnreachable, s.node().Name)
+	}
+	return s.failure(c, err)
+}
+
+// isolate also runs heal.
+func (s *Session) isolate(c *command) *Error {
+	if !s.isReplicated() {
+		return s.impossible(c, errOneBroker, c.name)
+	}
+	if s.node().Isolated = c.name == "isolate"; s.node().Isolated {
+		s.print("network", isolates, s.node().Name)
+	} else {
+		s.print("network", heals, s.node().Name)
+	}
+	return nil
+}
+
+func (s *Session) elect(c *command) *Error {
+	if !s.isReplicated() {
+		return s.impossible(c, errOneBroker, c.name)
+	}
+	return s.failure(c, s.cluster.Elect(s.node(), c.has("--unclean")))
+}
+
+func (s *Session) printFetched(n *sim.Node, e *sim.Fetched) {
+	from, res, end := e.Request.Offset, e.Response, e.Offsets.End
+	switch {
+	case errors.Is(e.Err, segment.ErrOffsetOrder):
+		s.printOn(n, "broker", cannotCopy, from, s.say(misaligned))
+	case errors.Is(e.Err, segment.ErrTornTail):
+		s.printOn(n, "broker", cannotCopy, from, s.say(refusesTornTail))
+	case e.Err != nil:
+		s.printOn(n, "broker", cannotCopy, from, e.Err.Error())
+	case res.Diverges:
+		s.printOn(n, "broker", diverges, from, int64(e.Request.LastEpoch), int64(res.Epoch),
+			res.EpochEnd)
+	case res.Err != nil:
+		s.printOn(n, "broker", followerOutOfRange, from, res.Start, res.End)
+	case e.Batches > 0:
+		s.printOn(n, "broker", copies, from, e.Batches, end, e.Offsets.HighWatermark)
+	default:
+		s.printOn(n, "broker", copiesNothing, from, e.Offsets.HighWatermark)
+	}
+	switch {
+	case e.Err != nil || !res.Diverges && res.Err == nil:
+	case end < from:
+		s.printOn(n, "disk", truncatesLog, from, end)
+	case end > from:
+		s.printOn(n, "disk", restartsEmpty, end)
+	default:
+		s.printOn(n, "disk", forgetsEpoch)
+	}
+}
+
+func (s *Session) printElected(e sim.Elected) {
+	s.print("election", leads, e.Leader.Name, int64(e.Epoch), e.Offset, e.ISR.String())
+	if e.Unclean {
+		s.print("note", noteUnclean, e.Leader.Name)
+	}
+	s.printIfUnderMinISR(e.ISR)
+}
+
+func (s *Session) printISRChanged(e sim.ISRChanged) {
+	if joined := e.To &^ e.From; joined != 0 {
+		s.print("ISR", joins, joined.String(), e.To.String())
+	} else {
+		s.print("ISR", leaves, (e.From &^ e.To).String(), e.To.String())
+	}
+	s.printIfUnderMinISR(e.To)
+}
+
+func (s *Session) printIfUnderMinISR(isr replica.Set) {
+	r := s.config.Replication
+	if least := min(r.MinISR, r.Count); len(isr.Names()) < least {
+		s.print("ISR", underMinISR, least)
+	}
+}
+
+func (s *Session) showReplicas() error {
+	table := newTable("lllrrrll", "broker", "state", "ISR", "start", "HW", "end", "epochs", "log")
+	for _, n := range s.cluster.Nodes() {
+		offsets, err := n.Offsets()
+		values, readErr := logValues(n, int(min(s.options.MaxBytes, math.MaxInt32)))
+		epochs, epochsErr := n.Epochs()
+		if err := errors.Join(err, readErr, epochsErr); err != nil {
+			return err
+		}
+		state, inSync := []string{"follower"}, "-"
+		if n == s.cluster.Leader() {
+			state[0] = "leader"
+		}
+		if !n.Up() {
+			state = append(state, "down")
+		}
+		if n.Isolated {
+			state = append(state, "isolated")
+		}
+		if s.cluster.ISR().Has(n.ID) {
+			inSync = "in"
+		}
+		var starts list
+		for _, e := range epochs {
+			starts.add(e.String())
+		}
+		table.Add(n.Name, strings.Join(state, ","), inSync, itoa(offsets.Start),
+			itoa(offsets.HighWatermark), itoa(offsets.End), starts.String(), values)
+	}
+	s.printTable(table)
+	return nil
+}
