@@ -14,6 +14,9 @@
 // Produce runs these steps in one call. Append, Flush and AdvanceHighWatermark run them one at a
 // time, for a broker that skips the sync or waits for replicas.
 //
+// Retain, Compact, TruncateTo and ResetTo remove records. They run one at a time, and only when
+// they are called: the partition has no timer.
+//
 // acks changes when and what is answered, never what is written.
 //
 // A failed write or sync stops the partition: who waits gets that error, later produces

@@ -224,6 +224,9 @@ func (p *Partition) Start() int64 { return p.log.Start() }
 // Segments gives the base offsets of the segments.
 func (p *Partition) Segments() []int64 { return p.log.Segments() }
 
+// Size returns the bytes of all segments' logs, which retention.bytes limits.
+func (p *Partition) Size() int64 { return sizeOf(p.log.Spans()) }
+
 // ActiveFile gives the path and the length in bytes of the last segment's log.
 func (p *Partition) ActiveFile() (name string, size int64) { return p.log.ActiveFile() }
 

@@ -13,8 +13,8 @@
 // that of an entry which points into a record's value in which a whole batch stands, with a
 // right CRC and the very offset of the entry.
 //
-// Other files in the directory are left alone. A directory has one writer at a time: on OS
-// files, Open locks it. OpenReadOnly needs no lock.
+// Other files in the directory are left alone, except those of a compaction (C1 to C4). A directory
+// has one writer at a time: on OS files, Open locks it. OpenReadOnly needs no lock.
 //
 // Differs from Kafka: it locks a whole data root, not each partition.
 //
@@ -42,7 +42,8 @@
 //	A6  A batch of which a part is missing has the right CRC-32C by chance only, once in 2^32.
 //	A7  After a sync that failed while a log that was there was opened, and when what a failed
 //	    sync left was not taken back (S3, R4, T3, O3), since that failed too or the process
-//	    died before it, the machine is started anew before the log is opened again.
+//	    died before it, the machine is started anew before the log is opened again. The same
+//	    holds after a failed sync of a removal or a rename (D, C), which cannot be taken back.
 //
 // Three sentences hold at every moment:
 //
@@ -52,7 +53,7 @@
 //	    there (S2), or in an older segment.
 //	I3  The last log changes in two ways only: bytes are added at its end, or its end is cut
 //	    back to a place that is not below the durable end or that recovery found (T; in T3 it
-//	    is moved back again).
+//	    is moved back again). Only D and C give up durable batches, when a caller asks for it.
 //
 // Append writes one batch at the end of the last log. Between two syncs there may be several;
 // a crash finds of each
@@ -108,7 +109,25 @@
 //	O3  a sync that fails: what was made here is removed again (A4); for what was found, A7.
 //	O4  index files hold anything whatever: they are hints (above).
 //
-// Package crashfs enumerates all of this: operations_test.go and matrix_test.go there.
+// Segments are removed one at a time, with a sync of the directory after each. Otherwise a crash
+// could bring back one of them without its neighbour (A3):
+//
+//	D1  DeleteOldest goes from the oldest on, so a crash leaves a suffix of the log.
+//	D2  TruncateTo goes from the newest back and then cuts as in T, so a crash leaves a prefix.
+//	D3  ResetTo truncates to one empty segment and renames it, so there is always a segment.
+//
+// Rewrite replaces the older segments from BASE up to END with one. A sync of the directory ends
+// each step:
+//
+//	C1  BASE.log.cleaned is written and synced, beside the empty marker BASE.until-END. Open removes
+//	    both, and the old segments stay.
+//	C2  It is renamed to BASE.log.swap. From here on Open checks it and does the remaining steps,
+//	    and OpenReadOnly reads it in place of the old segments.
+//	C3  The old logs are renamed to .log.deleted. Then the swap is renamed to BASE.log.
+//	C4  The .deleted files are removed, and then the marker.
+//
+// Package crashfs enumerates all of this in operations_test.go, matrix_test.go and
+// cleaning_test.go.
 //
 // Source: LogSegment, OffsetIndex and TimeIndex under
 // storage/src/main/java/org/apache/kafka/storage/internals/log/, 4.1.0.

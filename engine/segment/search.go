@@ -14,32 +14,46 @@ import (
 // Source: LogSegment.findOffsetByTimestamp, 4.1.0.
 func (l *Log) SearchTime(timestampMs, limit int64,
 	visit func(batch.Batch) (done bool, err error)) error {
+	var buf []byte
+	for from := int64(0); ; from = batch.Batch(buf).LastOffset() + 1 {
+		var err error
+		if buf, err = l.firstStamped(buf[:0], timestampMs, from, limit); err != nil || len(buf) == 0 {
+			return err
+		}
+		// visit runs without the lock: it may wait for a decoder that another reader holds.
+		if done, err := visit(buf); done || err != nil {
+			return err
+		}
+	}
+}
+
+// firstStamped appends to dst the first batch between from and limit whose max timestamp is
+// timestampMs or later, if there is one.
+func (l *Log) firstStamped(dst []byte, timestampMs, from, limit int64) ([]byte, error) {
 	l.files.RLock()
 	defer l.files.RUnlock()
 	segs, start, err := l.snapshot()
-	done := false
-	var buf []byte
-	for i := segmentOf(segs, start); i < len(segs) && err == nil && !done; i++ {
-		err = l.walkFrom(segs[i], max(start, l.skipEarlier(segs[i], timestampMs)), func(w *walk) error {
-			for !done && w.pos < w.size {
+	from, done := max(from, start), false
+	for i := segmentOf(segs, from); i < len(segs) && err == nil && !done; i++ {
+		err = l.walkFrom(segs[i], max(from, l.skipEarlier(segs[i], timestampMs)), func(w *walk) error {
+			for w.pos < w.size {
 				h, err := w.look()
 				if err != nil {
 					return err
 				}
-				if done = h.LastOffset() >= limit; !done && h.MaxTimestamp() >= timestampMs {
-					if buf, err = w.appendBatch(buf[:0], w.pos, h.Size()); err != nil {
-						return err
-					}
-					if done, err = visit(buf); err != nil {
-						return err
-					}
+				if done = h.LastOffset() >= limit; done {
+					break
+				}
+				if done = h.MaxTimestamp() >= timestampMs; done {
+					dst, err = w.appendBatch(dst, w.pos, h.Size())
+					return err
 				}
 				w.step(h)
 			}
 			return nil
 		})
 	}
-	return err
+	return dst, err
 }
 
 // skipEarlier returns an offset of s below which all records are stamped before timestampMs. The

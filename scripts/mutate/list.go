@@ -1,5 +1,7 @@
 package main
 
+import "slices"
+
 // The files that most mutations change.
 const (
 	produceFile = "engine/partition/produce.go"
@@ -20,7 +22,7 @@ var plugTests = []string{"./engine/power"}
 
 // mutations are the changes that the engine's tests must notice. A place that moved makes the
 // run stop and say so: then the entry is brought along with the code, never dropped.
-var mutations = append(syncMutations, []mutation{
+var mutations = slices.Concat(syncMutations, cleaningMutations, []mutation{
 	{
 		name: "duplicates written",
 		edits: []edit{{produceFile,
@@ -135,4 +137,4 @@ var mutations = append(syncMutations, []mutation{
 			"b[:len(b)/3]"}},
 		packages: []string{"./engine/demo"},
 	},
-}...)
+})
