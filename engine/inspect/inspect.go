@@ -65,6 +65,7 @@ type File struct {
 
 	name             string // in the file system
 	regular          bool
+	swapped          bool   // a .swap file that stands for the segments it replaces
 	trustName        bool   // even if the contents contradict it
 	format, leftover string // see classify
 	limit            int64  // base offset of the next segment, or math.MaxInt64

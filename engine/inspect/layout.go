@@ -18,6 +18,7 @@ import (
 const (
 	snapshotSuffix   = ".snapshot"
 	txnIndexSuffix   = ".txnindex"
+	swapSuffix       = ".swap"
 	kraftSuffix      = ".checkpoint"
 	offsetsSuffix    = "-offset-checkpoint"
 	leaderEpochsName = "leader-epoch-checkpoint"
@@ -38,7 +39,7 @@ var (
 var leftovers = map[string]string{
 	".deleted": "scheduled for deletion",
 	".cleaned": "from an unfinished compaction",
-	".swap":    "from an unfinished segment swap, which Kafka may complete on startup",
+	swapSuffix: "from an unfinished segment swap, which Kafka may complete on startup",
 	".tmp":     "from an unfinished write",
 	".part":    "an unfinished KRaft snapshot",
 	cutSuffix:  "set aside by klog recover",
@@ -49,6 +50,9 @@ func classify(name string) (format, leftover string) {
 	name = path.Base(name)
 	if stem := strings.TrimRight(name, "0123456789"); strings.HasSuffix(stem, cutSuffix+".") {
 		name = strings.TrimSuffix(stem, ".")
+	}
+	if strings.HasPrefix(path.Ext(name), ".until-") {
+		return "", "the marker of an unfinished compaction, removed when the log is next opened"
 	}
 	if leftover = leftovers[path.Ext(name)]; leftover != "" {
 		name = strings.TrimSuffix(name, path.Ext(name))
@@ -74,6 +78,17 @@ func newFile(name, label string, e vfs.Entry) *File {
 	return f
 }
 
+// applySwap treats f as the log will once it is opened, which finishes an interrupted compaction.
+func (f *File) applySwap(swap segment.Span) {
+	switch {
+	case f.Base < swap.Base || f.Base >= swap.End:
+	case path.Base(f.name) == segment.FileName(swap.Base, segment.LogSuffix+swapSuffix):
+		f.Named, f.leftover, f.swapped = true, "", true
+	case f.Named && f.format != snapshotSuffix && f.format != txnIndexSuffix:
+		f.Named, f.leftover = false, "replaced by the .swap file when the log is next opened"
+	}
+}
+
 func (f *File) isSegment() bool { return f.Named && f.format == segment.LogSuffix }
 
 func (f *File) holdsBatches() bool {
@@ -92,6 +107,9 @@ func (f *File) beside(name string) *File {
 
 // sibling returns another file of f's segment, and the error of looking it up.
 func (t *Target) sibling(f *File, suffix string) (*File, error) {
+	if f.swapped { // the indexes with its base offset are the old segment's
+		suffix += swapSuffix
+	}
 	other := f.beside(segment.FileName(f.Base, suffix))
 	e, err := t.FS.Stat(other.name)
 	other.Size, other.regular = e.Size, e.Regular
@@ -121,8 +139,10 @@ func (t *Target) list() (listing, error) {
 			WithCause(err), t.Label)
 	}
 	l := listing{dir: t.Name}
+	swap, _ := segment.PendingSwap(entries)
 	for _, e := range entries {
 		f := newFile(path.Join(t.Name, e.Name), join(t.Label, e.Name), e)
+		f.applySwap(swap)
 		if !f.isSegment() || !f.regular {
 			l.others = append(l.others, f)
 			continue
