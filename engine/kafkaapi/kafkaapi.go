@@ -33,10 +33,17 @@ type Config struct {
 
 	Partitions    int64 // of a new topic; default 1
 	MaxPartitions int64 // of all topics together
-	MaxLogBytes   int64 // the most that is appended between Open and Close; default no limit
+	MaxLogBytes   int64 // the most that is appended, less what Clean frees; default no limit
 
 	// As in partition.Config, but producers expire after a day by default.
 	SegmentBytes, MaxMessageBytes, ProducerIDExpirationMs int64
+
+	// SegmentMs is Kafka's segment.ms, measured by the records' timestamps; default no limit.
+	SegmentMs int64
+
+	// What Clean does; by default nothing. With Compaction, every record needs a key.
+	Retention  *partition.Retention
+	Compaction *partition.Compaction
 
 	// Every Nth Produce request fails with ErrDropped: before it is handled, or after.
 	DropRequest, DropAck int64
@@ -49,7 +56,7 @@ type Config struct {
 
 // Broker answers Kafka requests.
 //
-// Concurrency: Handle and ExpireProducers may be called from many goroutines.
+// Concurrency: Handle, Clean and ExpireProducers may be called from many goroutines.
 type Broker struct {
 	cfg    Config
 	core   *broker.Broker
@@ -62,8 +69,11 @@ type Broker struct {
 
 	producerIDs producerIDs
 	produces    atomic.Int64 // requests so far
-	logBytes    atomic.Int64 // offered to the log so far
+	logBytes    atomic.Int64 // in the log after the last Clean, and offered to it since
 	workspaces  chan *workspace
+
+	cleaning sync.Mutex
+	encoder  codec.Encoder // guarded by cleaning
 }
 
 // workspace is the memory for work that needs far more than its request's size. There are only a
@@ -111,10 +121,12 @@ func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
 
 func (b *Broker) partitionConfig() partition.Config {
 	return partition.Config{
-		// Age is measured from a record's timestamp, so replaying old events would roll at every batch.
-		Config:          segment.Config{SegmentBytes: b.cfg.SegmentBytes, SegmentMs: math.MaxInt64},
+		Config: segment.Config{SegmentBytes: b.cfg.SegmentBytes,
+			SegmentMs: cmp.Or(b.cfg.SegmentMs, math.MaxInt64), RollByTimestamp: true},
 		MaxMessageBytes: b.cfg.MaxMessageBytes,
 		Decompress:      b.decompress,
+		Compress:        b.encoder.Append,
+		RequireKeys:     b.cfg.Compaction != nil,
 		Admit:           b.admit,
 		Snapshots:       true,
 		Fencing:         true,

@@ -89,7 +89,7 @@ func checkBatch(req *kmsg.ProduceRequest, records []byte) error {
 	return nil
 }
 
-// admit enforces Config.MaxLogBytes. A refused batch counts too: once the log is full it stays so,
+// admit enforces Config.MaxLogBytes. A refused batch counts too: the log stays full until Clean,
 // and a small batch cannot overtake a large one.
 func (b *Broker) admit(sent batch.Batch) error {
 	if limit := b.cfg.MaxLogBytes; limit > 0 && b.logBytes.Add(sent.Size()) > limit {

@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/internal/request"
+	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -98,22 +99,22 @@ func partitionName(topic string, index int32) string {
 
 // openPartition opens or creates a partition. If its log ends in damage, it repairs the log as klog
 // recover does, which keeps a copy of the bytes that it cuts off.
-func (b *Broker) openPartition(name string, id request.Partition) error {
+func (b *Broker) openPartition(name string, id request.Partition) (*partition.Partition, error) {
 	fsys, dir, cfg := b.cfg.FS, path.Join(b.cfg.Dir, name), b.partitionConfig()
 	cfg.TopicID, cfg.Index = id.Topic, id.Index
 	if e, err := fsys.Stat(dir); err == nil && !e.Dir { // a link could lead out of the data root
-		return errors.New("a file or a symbolic link has the name of the partition's directory")
+		return nil, errors.New("a file or a symbolic link has the name of the partition's directory")
 	}
 	log, err := b.core.Open(fsys, dir, cfg, nil)
 	if err != nil || log.TornBytes() == 0 {
-		return err
+		return log, err
 	}
 	if err := b.core.ClosePartition(id); err != nil {
-		return err
+		return nil, err
 	}
 	r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: dir, Label: name}, false, nil)
 	if err != nil {
-		return fmt.Errorf("recovering: %w", err)
+		return nil, fmt.Errorf("recovering: %w", err)
 	}
 	saved := ""
 	if r.Cut != "" {
@@ -121,6 +122,5 @@ func (b *Broker) openPartition(name string, id request.Partition) error {
 	}
 	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", name, r.Dropped,
 		r.NextOffset, saved)
-	_, err = b.core.Open(fsys, dir, cfg, nil)
-	return err
+	return b.core.Open(fsys, dir, cfg, nil)
 }

@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/internal/request"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
 )
 
 const (
@@ -29,6 +30,7 @@ var (
 type topic struct {
 	id         [16]byte // only for routing; it is neither stored nor sent
 	partitions int64
+	logs       []*partition.Partition // by index
 }
 
 func (t topic) partition(index int32) request.Partition {
@@ -71,11 +73,12 @@ func (b *Broker) openTopic(name string, partitions int64) (topic, error) {
 		return topic{}, errLimit.WithMsg(fmt.Sprintf("the topics need more than %d partitions in all; "+
 			"raise max.partitions", b.cfg.MaxPartitions))
 	}
-	t := topic{partitions: partitions}
+	t := topic{partitions: partitions, logs: make([]*partition.Partition, partitions)}
 	binary.BigEndian.PutUint64(t.id[:], uint64(b.partitions+1))
 	// The highest index comes first: after a crash, it says how many there should be.
 	for i := int32(partitions - 1); i >= 0; i-- {
-		if err := b.openPartition(partitionName(name, i), t.partition(i)); err != nil {
+		var err error
+		if t.logs[i], err = b.openPartition(partitionName(name, i), t.partition(i)); err != nil {
 			for opened := i + 1; opened < int32(partitions); opened++ {
 				_ = b.core.ClosePartition(t.partition(opened)) // nothing was appended
 			}

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -68,6 +67,9 @@ func (c brokerCommand) serve(o *brokerOptions) error {
 	if warning := exposureWarning(listener.Addr().(*net.TCPAddr).AddrPort()); warning != "" {
 		log.warn(warning)
 	}
+	if warning := o.cleanupWarning(); warning != "" {
+		log.warn(warning)
+	}
 	var closeErr error
 	_ = c.stops.guard(func(func() bool) error {
 		ctx, stop := context.WithCancel(context.Background())
@@ -77,8 +79,12 @@ func (c brokerCommand) serve(o *brokerOptions) error {
 			stop()
 		}()
 		log.print("listening on " + listener.Addr().String() + "; " + storage)
+		var cleaner sync.WaitGroup
+		cleaner.Go(func() { o.clean(ctx) })
 		o.server.Serve(ctx, listener)
+		stop()
 		closeErr = o.server.Broker.Close()
+		cleaner.Wait()
 		return nil // an error would be left to the signal, and never printed
 	})
 	return closeErr
@@ -96,15 +102,11 @@ func exposureWarning(addr netip.AddrPort) string {
 func (o *brokerOptions) open() (storage string, err error) {
 	cfg := o.broker
 	cfg.NowMs = func() int64 { return time.Now().UnixMilli() }
+	cfg.SegmentBytes = o.segmentBytes()
 	if o.dir == "" {
 		cfg.MaxLogBytes = o.memoryBytes
-		cfg.SegmentBytes = cmp.Or(cfg.SegmentBytes, max(memorySegmentBytes, cfg.MaxMessageBytes))
 		cfg.FS, err = vfs.NewMemory()
-		size := fmt.Sprint(o.memoryBytes, " bytes")
-		if o.memoryBytes%(1<<20) == 0 {
-			size = fmt.Sprint(o.memoryBytes>>20, " MiB")
-		}
-		storage = "records are in memory, up to " + size + ", and are lost on exit"
+		storage = "records are in memory, up to " + sizeText(o.memoryBytes) + ", and are lost on exit"
 	} else {
 		cfg.FS, cfg.Dir, err = place(o.dir)
 		storage = "records are in " + o.dir
@@ -153,6 +155,8 @@ type brokerOptions struct {
 	addr, dir   string
 	quiet       bool
 	memoryBytes int64
+	given       map[string]bool // the settings that --config named
+	cleanup     cleanupOptions
 	broker      kafkaapi.Config
 	server      kafkaserver.Server
 }

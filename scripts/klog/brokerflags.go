@@ -7,6 +7,7 @@ import (
 	"io"
 	"math"
 	"net"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -42,50 +43,68 @@ replicas or authentication: for production data, use Kafka. Ctrl-C stops it clea
 settings and their defaults:
 `
 
-// setting is a number that --config can change. A preset of 0 is explained by about.
+// setting is what --config can change. If it has no preset, about explains the default.
 type setting struct {
-	name        string
-	value       *int64
-	preset, max int64
-	about       string
+	name, preset, about string
+	set                 func(text string) error
+}
+
+// number is a setting from 1 to most. A preset of 0 is none.
+func number(name string, value *int64, preset, most int64, about string) setting {
+	return numberFrom(1, name, value, preset, most, about)
+}
+
+func numberFrom(least int64, name string, value *int64, preset, most int64, about string) setting {
+	s := setting{name: name, about: about,
+		set: func(text string) error { return setCount(value, text, least, most) }}
+	if preset != 0 {
+		s.preset = strconv.FormatInt(preset, 10)
+	}
+	return s
 }
 
 func (o *brokerOptions) settings() []setting {
 	b, limits := &o.broker, &o.server.Limits
-	return []setting{
-		{"segment.bytes", &b.SegmentBytes, 0, math.MaxInt32, "1 GiB on disk, 8 MiB in memory"},
-		{"max.message.bytes", &b.MaxMessageBytes, partition.DefaultMaxMessageBytes,
-			wire.MaxFrameBytes, "the largest batch"},
-		{"producer.id.expiration.ms", &b.ProducerIDExpirationMs,
-			partition.DefaultProducerIDExpirationMs, math.MaxInt32, "when an idle producer is forgotten"},
-		{"max.memory.bytes", &o.memoryBytes, 256 << 20, math.MaxInt64, "of records, without --dir"},
-		{"max.partitions", &b.MaxPartitions, kafkaapi.DefaultMaxPartitions, math.MaxInt32,
-			"of all topics together"},
-		{"max.connections", &limits.Connections, 1024, math.MaxInt32, "open at once"},
-		{"connections.max.idle.ms", &limits.IdleMs, 600_000, math.MaxInt32,
-			"when an idle or stalled connection is closed"},
-		{"socket.request.max.bytes", &limits.FrameBytes, wire.MaxFrameBytes, wire.MaxFrameBytes,
-			"the largest request"},
-		{"queued.max.request.bytes", &limits.BufferedBytes, 128 << 20, math.MaxInt64,
-			"of all buffered requests and responses"},
-	}
+	return slices.Concat([]setting{
+		number("segment.bytes", &b.SegmentBytes, 0, math.MaxInt32, "1 GiB on disk, 8 MiB in memory"),
+		number("segment.ms", &b.SegmentMs, 0, math.MaxInt64,
+			"no limit; roll when a segment's timestamps span more"),
+	}, o.cleanup.settings(), []setting{
+		number("max.message.bytes", &b.MaxMessageBytes, partition.DefaultMaxMessageBytes,
+			wire.MaxFrameBytes, "the largest batch"),
+		number("producer.id.expiration.ms", &b.ProducerIDExpirationMs,
+			partition.DefaultProducerIDExpirationMs, math.MaxInt32, "when an idle producer is forgotten"),
+		number("max.memory.bytes", &o.memoryBytes, 256<<20, math.MaxInt64, "of records, without --dir"),
+		number("max.partitions", &b.MaxPartitions, kafkaapi.DefaultMaxPartitions, math.MaxInt32,
+			"of all topics together"),
+		number("max.connections", &limits.Connections, 1024, math.MaxInt32, "open at once"),
+		number("connections.max.idle.ms", &limits.IdleMs, 600_000, math.MaxInt32,
+			"when an idle or stalled connection is closed"),
+		number("socket.request.max.bytes", &limits.FrameBytes, wire.MaxFrameBytes, wire.MaxFrameBytes,
+			"the largest request"),
+		number("queued.max.request.bytes", &limits.BufferedBytes, 128<<20, math.MaxInt64,
+			"of all buffered requests and responses"),
+	})
 }
 
 func brokerHelp() string {
 	text := brokerIntro
 	for _, s := range new(brokerOptions).settings() {
-		if s.preset > 0 {
-			s.about = fmt.Sprintf("%d, %s", s.preset, s.about)
+		if s.preset != "" {
+			s.about = s.preset + ", " + s.about
 		}
-		text += fmt.Sprintf("  %-26s %s\n", s.name, s.about)
+		text += fmt.Sprintf("  %-31s %s\n", s.name, s.about)
 	}
 	return text
 }
 
 func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
-	o = &brokerOptions{addr: "127.0.0.1:9092", broker: kafkaapi.Config{Partitions: 1}}
+	o = &brokerOptions{addr: "127.0.0.1:9092", broker: kafkaapi.Config{Partitions: 1},
+		given: map[string]bool{}}
 	for _, s := range o.settings() {
-		*s.value = s.preset
+		if s.preset != "" {
+			_ = s.set(s.preset) // a preset is valid
+		}
 	}
 	flags := flag.NewFlagSet("serve", flag.ContinueOnError)
 	flags.SetOutput(io.Discard)
@@ -110,7 +129,7 @@ func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
 		return nil, false, fmt.Errorf("--partitions %d is more than max.partitions, which is %d",
 			o.broker.Partitions, o.broker.MaxPartitions)
 	}
-	return o, false, nil
+	return o, false, o.applyCleanup()
 }
 
 // explainFlagError rewords package flag's errors as klog's other commands put them.
@@ -170,7 +189,8 @@ func (o *brokerOptions) configure(text string) error {
 	var names []string
 	for _, s := range o.settings() {
 		if strings.EqualFold(s.name, name) {
-			return setCount(s.value, value, 1, s.max)
+			o.given[s.name] = true
+			return s.set(value)
 		}
 		names = append(names, s.name)
 	}
