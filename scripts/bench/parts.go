@@ -35,6 +35,7 @@ var parts = []part{
 	{"visit", "visiting every record", (*bench).visits},
 	{"recovery", "recovery scan", (*bench).recoveries},
 	{"open", "opening with 1 to 1000 older segments", (*bench).openings},
+	{"compaction", "compaction of 100 MiB and 1 GiB", (*bench).compactions},
 	{"memory", "memory of a million producers", (*bench).memory},
 }
 

@@ -63,6 +63,9 @@ const notes = `
   batches from a connection only: its figure holds one copy through memory.
 - **recovery** is the whole of it: each batch checked, the indexes gathered anew and held
   against their files. CRC-32C is the fastest of three sizes of piece.
+- **compaction** is one pass over a cached log of 100 × 100 B batches in segments of 32 MiB, with
+  its syncs. Keys are drawn at random from a quarter as many as there are records. The offset map
+  has its default limit, 128 MiB. The heap is sampled every 5 ms, and includes garbage.
 - **bytes read on opening** are counted below the engine, at the file system.
 `
 
