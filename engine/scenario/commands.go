@@ -81,6 +81,10 @@ var specs = []spec{
 			"อ่านตั้งแต่ offset ที่ระบุ แบบเดียวกับ consumer และให้รอข้อมูลได้"},
 	},
 	{
+		name: "lookup", run: (*Session).lookup, summary: lookupSummary,
+		args: []param{{name: "OFFSET", kind: kindInt}}, options: []param{onOption},
+	},
+	{
 		name: "consumer", run: (*Session).startConsumer,
 		args: []param{{name: "NAME", kind: kindName, hint: "consumer"}},
 		summary: message{"start or restart a consumer at its committed offset",
@@ -172,7 +176,7 @@ var specs = []spec{
 	{
 		name: "show", run: (*Session).show, check: checkShow, options: []param{onOption},
 		args: []param{{name: "argument", kind: kindChoice,
-			hint: "log|producers|files|batch|replicas|consumers|offsets"},
+			hint: "log|producers|files|index|batch|replicas|consumers|offsets"},
 			{name: "OFFSET", kind: kindInt, optional: true}},
 		summary: message{"print the log, the batch at an offset, or other state",
 			"แสดง log, batch ที่ offset นั้น หรือสถานะอื่น"},
@@ -199,6 +203,9 @@ var specs = []spec{
 			{name: "committed", kind: kindInt, min: -1},
 			{name: "lost", kind: kindInt},
 			{name: "repeated", kind: kindInt},
+			{name: "bytes-read", kind: kindInt},
+			{name: "batch-bytes", kind: kindInt},
+			{name: "index-entries", kind: kindInt},
 		},
 		summary: message{"check the log, the cluster, the consumer or the last request",
 			"ตรวจค่าของ log, cluster, consumer หรือ request ล่าสุด"},

@@ -205,7 +205,7 @@ func TestCompletion(t *testing.T) {
 	for line, want := range map[string]string{
 		"res": "resend restart", "SEND a --d": "--drop", "send a --drop ": "request ack",
 		"send a --from t":      "till",
-		"show ":                "log producers files batch replicas consumers offsets --on",
+		"show ":                "log producers files index batch replicas consumers offsets --on",
 		"nothing ":             "",
 		"expect log-end=1 log": "log-start= log-end= log=", "expect verdict=d": "verdict=DUPLICATE",
 	} {

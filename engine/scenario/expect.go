@@ -3,6 +3,7 @@ package scenario
 import (
 	"kaenlog/engine/internal/sim"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/segment"
 )
 
 // maxShown is how many bytes of a list a failed expectation repeats.
@@ -12,6 +13,8 @@ const maxShown = 200
 type results struct {
 	produce *sim.Request // nil before the first
 	fetch   *sim.Fetch   // likewise
+
+	lookup *segment.Lookup // nil unless the last one found a batch
 
 	fetchIsLast           bool
 	keys, values, offsets string // of the fetch, in canonical form
@@ -70,6 +73,11 @@ func (s *Session) actual(want value) (text, needs string, err error) {
 			return "", "consumer", nil
 		}
 		return s.consumer.actual(want.name), "", nil
+	case "bytes-read", "batch-bytes", "index-entries":
+		if s.last.lookup == nil {
+			return "", "lookup", nil
+		}
+		return itoa(lookupValue(*s.last.lookup, want.name)), "", nil
 	}
 	text, needs = s.last.actual(want.name)
 	return text, needs, nil

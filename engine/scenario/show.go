@@ -21,6 +21,8 @@ func (s *Session) show(c *command) *Error {
 		return s.failure(c, s.showLog())
 	case "files":
 		return s.failure(c, s.showFiles())
+	case "index":
+		return s.failure(c, s.showIndex())
 	case "batch":
 		return s.showBatch(c)
 	case "replicas":

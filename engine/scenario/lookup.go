@@ -1,0 +1,119 @@
+package scenario
+
+import (
+	"errors"
+
+	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/segment"
+)
+
+var (
+	lookupSummary = message{"find an offset through the index, and count the bytes read",
+		"หา offset ผ่าน index แล้วนับว่าอ่านไปกี่ byte"}
+
+	usesEntry = message{"entry {0} of {1}: offset {2} is at position {3}",
+		"ใช้ entry ที่ {0} จาก {1}: offset {2} อยู่ที่ตำแหน่ง {3}"}
+	usesNoEntry = message{"no entry helps, so the scan starts at position 0",
+		"ไม่มี entry ที่ใช้ได้ จึงเริ่มไล่จากตำแหน่ง 0"}
+	scansOne  = message{"1 header, at position {0}", "1 header ที่ตำแหน่ง {0}"}
+	scansMany = message{"{0} headers, from position {1} to {2}",
+		"{0} header ตั้งแต่ตำแหน่ง {1} ถึง {2}"}
+	findsBatch = message{"{0}, {1:byte} at position {2}", "{0}, {1} byte ที่ตำแหน่ง {2}"}
+	readsBytes = message{"{0} bytes: index {1} + headers {2} + batch {3}",
+		"{0} byte: index {1} + header {2} + batch {3}"}
+	findsNothing = message{"OFFSET_OUT_OF_RANGE: no batch has offset {0}; log start {1}, log end {2}",
+		"OFFSET_OUT_OF_RANGE: ไม่มี batch ที่มี offset {0} · log start {1}, log end {2}"}
+	indexEntries = message{"{0}, entries: {1}", "{0} มี {1} entry"}
+)
+
+func (s *Session) lookup(c *command) *Error {
+	log, offset := s.node().Log(), c.get("OFFSET").n
+	found, err := s.node().Lookup(offset)
+	if err == sim.ErrDown {
+		return s.failure(c, err)
+	}
+	s.last.lookup = nil
+	if errors.Is(err, segment.ErrOffsetOutOfRange) {
+		s.print("broker", findsNothing, offset, log.Start(), log.LogEnd())
+		return nil
+	}
+	if err != nil {
+		s.print("broker", verbatim, codeName(kerr.CodeOf(err))+": "+err.Error())
+		return nil
+	}
+	s.last.lookup = &found
+	s.printLookup(found)
+	s.describe("lookup", func() jsonenc.Object { return lookupJSON(offset, found) })
+	return nil
+}
+
+func bytesRead(k segment.Lookup) int64 { return k.IndexBytes + k.HeaderBytes + k.BatchBytes }
+
+func (s *Session) printLookup(k segment.Lookup) {
+	s.print("segment", segmentSize, segment.FileName(k.Base, segment.LogSuffix), k.SegmentBytes)
+	if k.Entry < 0 {
+		s.print("index", usesNoEntry)
+	} else {
+		e := k.Entries[k.Entry]
+		s.print("index", usesEntry, k.Entry+1, len(k.Entries), e.Offset, e.Pos)
+	}
+	pos := k.Scanned[len(k.Scanned)-1]
+	if len(k.Scanned) == 1 {
+		s.print("scan", scansOne, pos)
+	} else {
+		s.print("scan", scansMany, len(k.Scanned), k.Scanned[0], pos)
+	}
+	s.print("batch", findsBatch, s.words.Offsets(k.Batch.BaseOffset(), k.Batch.LastOffset()),
+		len(k.Batch), pos)
+	s.print("read", readsBytes, bytesRead(k), k.IndexBytes, k.HeaderBytes, k.BatchBytes)
+}
+
+func lookupJSON(offset int64, k segment.Lookup) jsonenc.Object {
+	var entries, scanned jsonenc.Array
+	for _, e := range k.Entries {
+		entries.Add(jsonenc.Object{"offset", e.Offset, "pos", e.Pos})
+	}
+	for _, pos := range k.Scanned {
+		scanned.Add(pos)
+	}
+	return jsonenc.Object{"offset", offset, "file", segment.FileName(k.Base, segment.LogSuffix),
+		"entries", entries, "entry", k.Entry, "scanned", scanned,
+		"pos", k.Scanned[len(k.Scanned)-1], "size", len(k.Batch), "indexBytes", k.IndexBytes,
+		"headerBytes", k.HeaderBytes, "batchBytes", k.BatchBytes, "segmentBytes", k.SegmentBytes}
+}
+
+// lookupValue returns one of the values that expect can check.
+func lookupValue(k segment.Lookup, name string) int64 {
+	switch name {
+	case "batch-bytes":
+		return int64(len(k.Batch))
+	case "index-entries":
+		return int64(len(k.Entries))
+	}
+	return bytesRead(k)
+}
+
+// showIndex asks the broker and not the files, which lack the active segment's newest entries.
+func (s *Session) showIndex() error {
+	node := s.node()
+	if !node.Up() {
+		return sim.ErrDown
+	}
+	for _, each := range node.Segments() {
+		entries, err := node.Log().Index(each.Base)
+		if err != nil {
+			return err
+		}
+		s.print("index", indexEntries, segment.FileName(each.Base, segment.IndexSuffix), len(entries))
+		table := newTable("rrr", "offset", "relative", "pos")
+		for _, e := range entries {
+			table.Add(itoa(e.Offset), itoa(e.Offset-each.Base), itoa(e.Pos))
+		}
+		if len(entries) > 0 {
+			s.printTable(table)
+		}
+	}
+	return nil
+}
