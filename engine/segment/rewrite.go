@@ -12,7 +12,7 @@ import (
 )
 
 // rewriteBuffer is how many bytes a rewrite collects for one write.
-const rewriteBuffer = 256 << 10
+const rewriteBuffer = 64 << 10
 
 // older returns the segments with a base from base up to end, without the active one.
 func (l *Log) older(base, end int64) []*segment {
@@ -117,7 +117,7 @@ func (w *swap) write(filter func(batch.Batch) (batch.Batch, error)) error {
 		return err
 	}
 	w.idx = newIndexes(w.base, w.l.cfg.IndexIntervalBytes)
-	var buf []byte
+	buf := make([]byte, 0, rewriteBuffer)
 	flush := func() error {
 		_, err := f.Append(buf)
 		if buf = buf[:0]; err != nil {
@@ -133,10 +133,11 @@ func (w *swap) write(filter func(batch.Batch) (batch.Batch, error)) error {
 		if err := w.add(b); err != nil {
 			return err
 		}
-		if buf = append(buf, b...); len(buf) >= rewriteBuffer {
-			return flush()
+		if len(buf) > 0 && len(buf)+len(b) > cap(buf) {
+			err = flush()
 		}
-		return nil
+		buf = append(buf, b...)
+		return err
 	})
 	if err == nil && len(buf) > 0 {
 		err = flush()

@@ -113,35 +113,44 @@ func (p *Pass) fate(b batch.Batch, r *batch.Record) Fate {
 //
 // Differs from Kafka: it also sets the delete horizon of a batch that reaches beyond the range.
 // Here that waits until the tombstone has removed the older values of its key.
-func (p *Pass) Filter(b batch.Batch) (out batch.Batch, err error) {
+func (p *Pass) Filter(b batch.Batch) (batch.Batch, error) {
 	if b.BaseOffset() >= p.End || b.IsControl() {
 		return b, nil
 	}
-	err = p.Decompress.Walk(b, func(records batch.Iter) error {
-		staying, tombstones, err := p.judge(b, records)
-		if err != nil {
-			return err
-		}
-		horizon, had := b.BaseTimestamp(), b.HasDeleteHorizon()
-		set := tombstones && !had && b.LastOffset() < p.End && !b.IsTransactional()
-		if set {
-			horizon = p.NowMs + min(p.DeleteRetentionMs, math.MaxInt64-max(p.NowMs, 0))
-		}
-		if tombstones && (had || set) && (p.HorizonMs < 0 || horizon < p.HorizonMs) {
-			p.HorizonMs = horizon
-		}
-		switch {
-		case staying == 0 && p.keepsEmpty(b):
-			p.EmptyBatches++
-			out = p.emptied(b)
-		case staying == 0:
-		case staying == b.Count() && !set:
-			out = b
-		default:
-			out, err = p.rebuilt(b, records, had || set, horizon)
-		}
+	if b.Codec() == batch.CodecNone { // without a closure, which would be allocated
+		return p.filter(b, b.Records())
+	}
+	var out batch.Batch
+	err := p.Decompress.Walk(b, func(records batch.Iter) (err error) {
+		out, err = p.filter(b, records)
 		return err
 	})
+	return out, err
+}
+
+func (p *Pass) filter(b batch.Batch, records batch.Iter) (out batch.Batch, err error) {
+	staying, tombstones, err := p.judge(b, records)
+	if err != nil {
+		return nil, err
+	}
+	horizon, had := b.BaseTimestamp(), b.HasDeleteHorizon()
+	set := tombstones && !had && b.LastOffset() < p.End && !b.IsTransactional()
+	if set {
+		horizon = p.NowMs + min(p.DeleteRetentionMs, math.MaxInt64-max(p.NowMs, 0))
+	}
+	if tombstones && (had || set) && (p.HorizonMs < 0 || horizon < p.HorizonMs) {
+		p.HorizonMs = horizon
+	}
+	switch {
+	case staying == 0 && p.keepsEmpty(b):
+		p.EmptyBatches++
+		out = p.emptied(b)
+	case staying == 0:
+	case staying == b.Count() && !set:
+		out = b
+	default:
+		out, err = p.rebuilt(b, records, had || set, horizon)
+	}
 	return out, err
 }
 
