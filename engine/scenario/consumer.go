@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"bytes"
 	"math"
 	"slices"
 
@@ -147,7 +148,8 @@ func (s *Session) poll(cmd *command) *Error {
 	left := cmd.number("N", math.MaxInt64)
 	s.printFetch(f, func(yield func(record) bool) {
 		for r := range recordsFrom(f.Batches, f.Offset) {
-			c.polled = append(c.polled, r)
+			// A copy, or each poll would keep all that it has fetched in memory.
+			c.polled = append(c.polled, record{r.offset, bytes.Clone(r.key), bytes.Clone(r.value)})
 			if left--; !yield(r) || left == 0 {
 				c.position = r.offset + 1
 				return

@@ -64,8 +64,8 @@ var (
 	errLogSize    = message{"the log exceeds the limit of {0}", "log ใหญ่เกินขีดจำกัด {0}"}
 	errOutputSize = message{"the output exceeds the limit of {0}", "output ใหญ่เกินขีดจำกัด {0}"}
 	errWork       = message{"the bytes sent and read exceed the limit of {0}: " +
-		"resend, fetch or restart less often",
-		"ข้อมูลที่ส่งและอ่านรวมกันเกินขีดจำกัด {0} ให้ลด resend, fetch หรือ restart ลง"}
+		"resend, fetch or restart less often, and leave fewer requests waiting",
+		"ข้อมูลที่ส่งและอ่านรวมกันเกินขีดจำกัด {0} ให้ลด resend, fetch, restart หรือ request ที่รอค้าง"}
 )
 
 // Errors in a run.

@@ -106,7 +106,8 @@ func NewSession(o Options) *Session {
 func (s *Session) Reset() {
 	l := language{narration.Language{Thai: s.options.Thai}}
 	*s = Session{language: l, options: s.options, parser: parser{language: l},
-		config:     sim.Config{NowMs: sim.StartMs, Observe: s.step.observe},
+		config: sim.Config{NowMs: sim.StartMs, Observe: s.step.observe,
+			MaxWork: workFactor * s.options.MaxBytes},
 		retention:  partition.Retention{Ms: defaultRetentionMs, Bytes: -1},
 		compaction: partition.Compaction{DeleteRetentionMs: defaultDeleteRetentionMs},
 		byName:     map[string]*client{}, waiting: map[*sim.Request]int{}, origins: map[origin]int{}}

@@ -122,8 +122,8 @@ func (s *Session) checkLimits(c *command) *Error {
 	case s.cluster == nil:
 	case slices.ContainsFunc(s.cluster.Nodes(), func(n *sim.Node) bool { return n.LogBytes() > most }):
 		return s.impossible(c, errLogSize, sizeText(most))
-	case s.cluster.Work() > workFactor*most:
-		return s.impossible(c, errWork, sizeText(workFactor*most))
+	case s.cluster.Work() > s.config.MaxWork:
+		return s.impossible(c, errWork, sizeText(s.config.MaxWork))
 	}
 	return nil
 }

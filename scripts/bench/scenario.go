@@ -32,6 +32,20 @@ func script(n int, restarts bool) []byte {
 	return []byte(strings.Join(lines, "\n"))
 }
 
+// failoverScript returns a scenario of 100 commands on three brokers, with nine failovers.
+func failoverScript() []byte {
+	lines := []string{"config replicas=3 min.insync.replicas=2", "producer till --idempotent"}
+	for i := range 9 {
+		old, next := string("ABC"[i%3]), string("ABC"[(i+1)%3])
+		lines = append(lines, `send table3="khao soi" table8=tea`, "replicate", "send table5=coffee",
+			"crash "+old, "elect "+next, "resend", "restart "+old, "wait 30s", fmt.Sprint("fetch ", 3*i),
+			`expect values="khao soi",tea,coffee isr=A,B,C`)
+	}
+	lines = append(lines, "roll", "compact", "isolate C", "delete table3", "wait 31s", "heal C",
+		"replicate", "show replicas")
+	return []byte(strings.Join(lines, "\n"))
+}
+
 func play(script []byte) error {
 	s := scenario.Play(script, scenario.Options{JSON: true})
 	if s.Exit() != 0 || len(s.JSON()) == 0 {
@@ -87,13 +101,24 @@ func (b *bench) replay() ([]measure.Row, error) {
 	if err := b.command(root, "go", "run", "./scripts/site", "build", "-out", at).Run(); err != nil {
 		return nil, err
 	}
-	node := b.command(root, "node", "site/tests/bench/bench-play.js", string(script(50, true)))
-	node.Env = append(os.Environ(), "DIST="+at)
-	out, err := node.Output()
-	var ms measure.Spread
-	if err == nil {
-		_, err = fmt.Sscan(string(out), &ms.Median, &ms.Least, &ms.Most)
+	var rows []measure.Row
+	for _, c := range []struct {
+		what     string
+		script   []byte
+		targetMs float64
+	}{{"50 commands", script(50, true), 16}, {"100 commands on three brokers", failoverScript(), 50}} {
+		node := b.command(root, "node", "site/tests/bench/bench-play.js", string(c.script))
+		node.Env = append(os.Environ(), "DIST="+at)
+		out, err := node.Output()
+		var ms measure.Spread
+		if err == nil {
+			_, err = fmt.Sscan(string(out), &ms.Median, &ms.Least, &ms.Most)
+		}
+		if err != nil {
+			return nil, err
+		}
+		rows = append(rows, measure.Row{What: "a scenario of " + c.what + " in warm wasm", Beside: "–",
+			Here: "–", There: "–", Ratio: ms, Unit: " ms", Reach: c.targetMs, AtMost: true})
 	}
-	return []measure.Row{{What: "a scenario of 50 commands in warm wasm", Beside: "–", Here: "–",
-		There: "–", Ratio: ms, Unit: " ms", Reach: 16, AtMost: true}}, err
+	return rows, nil
 }

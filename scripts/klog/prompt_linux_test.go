@@ -59,7 +59,7 @@ func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
 	press(t, person, "tear 1\r", "put crash before it", "> ")
 	press(t, person, "z", "z")
 	press(t, person, "\x03", "^C", "> ")
-	press(t, person, "help cr\t\r", "crash [--keep BYTES]", "> ")
+	press(t, person, "help cr\t\r", "crash [BROKER] [--keep BYTES]", "> ")
 	press(t, person, "fetch 0\r", "1  null  ชาเย็น", "> ")
 	press(t, person, "save "+export+".klog\r", "\n", "> ")
 	press(t, person, "save "+export+".klog\r", "file exists", "> ")

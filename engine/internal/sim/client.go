@@ -129,6 +129,11 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	if r.State != Pending {
 		return
 	}
+	if n.replica != nil { // the power may fail before Settle saves the high watermark
+		if r.err = n.replica.Save(); r.err != nil {
+			return
+		}
+	}
 	outer := n.current
 	n.current = r
 	frame, refused := req.Response()

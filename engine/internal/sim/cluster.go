@@ -32,6 +32,7 @@ type Config struct {
 	Replication replica.Config   // zero values mean one broker, and Kafka's defaults
 	Replicas    broker.Replicas  // stands in for the followers of a single broker; may be nil
 	SkipSync    bool             // see broker.Config
+	MaxWork     int64            // if positive, Replicate gives up when Work exceeds it
 
 	// Either or both may be nil. Observe also learns whose event it is.
 	Trace   trace.Sink

@@ -84,7 +84,7 @@ func (c *Coordinator) Commits() (all []Commit, err error) {
 			all = append(all, Commit{b.OffsetOf(it.Record()), commit})
 		}
 	}
-	c.cluster.work += 8 * int64(len(data)) // decoding costs far more than reading
+	c.cluster.work += 24 * int64(len(data)) // decoding costs far more than reading
 	return all, err
 }
 

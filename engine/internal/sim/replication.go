@@ -126,7 +126,7 @@ func (c *Cluster) Replicate() error {
 	// A flipped leader epoch, which no CRC covers, can make a follower reject what it has just copied,
 	// over and over.
 	var copied, stuck replica.Set
-	for changed := true; changed; {
+	for changed := true; changed && (c.cfg.MaxWork <= 0 || c.work <= c.cfg.MaxWork); {
 		changed = false
 		for _, n := range c.nodes {
 			if n == c.leader || stuck.Has(n.ID) {

@@ -11,7 +11,7 @@ import (
 )
 
 // The Work of checking one waiting request.
-const produceWork, fetchWork = 256, 4 << 10
+const produceWork, fetchWork = 64, 4 << 10
 
 // Fetch is a consumer's request, and once it is Done its result.
 type Fetch struct {

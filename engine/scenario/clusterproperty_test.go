@@ -1,0 +1,322 @@
+package scenario
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
+)
+
+// clusterHistory draws commands that suit the cluster's state, and checks it after each one.
+type clusterHistory struct {
+	*Session
+	t     *rapid.T
+	lines []string
+	fault string // the first broken invariant
+
+	fsync, unclean, cleaning, snapshots bool
+	retained, compacted                 bool
+
+	values    int
+	requests  map[*sim.Request]int // acks=all, by send; removed once their ack is checked
+	committed map[int64]entry      // what a leader has had below its high watermark
+}
+
+type entry struct{ key, value string } // the value of a tombstone is "null"
+
+// replicaLog is a broker's records by offset.
+type replicaLog struct {
+	sim.Offsets
+	records map[int64]entry
+}
+
+func (h *clusterHistory) failf(format string, args ...any) {
+	if h.fault == "" {
+		h.fault = fmt.Sprintf(format, args...)
+	}
+}
+
+func (h *clusterHistory) do(format string, args ...any) {
+	line := strings.TrimSpace(fmt.Sprintf(format, args...))
+	h.lines = append(h.lines, line)
+	if _, err := h.Run(line); err != nil {
+		h.failf("error: %v", err)
+	}
+}
+
+func (h *clusterHistory) chance(percent int) bool {
+	return rapid.IntRange(0, 99).Draw(h.t, "percent") >= 100-percent
+}
+
+func pick[T any](h *clusterHistory, from ...T) T { return rapid.SampledFrom(from).Draw(h.t, "one") }
+
+func (h *clusterHistory) read(n *sim.Node) replicaLog {
+	offsets, _ := n.Offsets()
+	batches, err := n.Batches()
+	if err != nil || offsets.Start > offsets.HighWatermark || offsets.HighWatermark > offsets.End {
+		h.failf("offsets: %s has %+v, %v", n.Name, offsets, err)
+	}
+	log := replicaLog{offsets, map[int64]entry{}}
+	for r := range recordsFrom(batches, offsets.Start) {
+		log.records[r.offset] = entry{string(r.key), quote(r.value)}
+	}
+	return log
+}
+
+// latest returns each key's last value below an offset, leaving out the deleted keys.
+func (l replicaLog) latest(below int64) map[string]string {
+	state := map[string]string{}
+	for offset := l.Start; offset < below; offset++ {
+		if e, ok := l.records[offset]; ok && e.value == "null" {
+			delete(state, e.key)
+		} else if ok {
+			state[e.key] = e.value
+		}
+	}
+	return state
+}
+
+func (h *clusterHistory) send() {
+	command := "delete " + pick(h, "a", "b", "c")
+	if !h.chance(15) {
+		command = "send"
+		for range pick(h, 1, 1, 2, 3) {
+			h.values++
+			command += fmt.Sprintf(" %s=v%d", pick(h, "a", "b", "c"), h.values)
+		}
+	}
+	command += " --from " + pick(h, "safe", "safe", "plain") + " --acks " + pick(h, "all", "all", "1")
+	n := len(h.sends) + 1
+	if len(h.sends) > 0 && h.chance(25) {
+		n = max(1, len(h.sends)-pick(h, 0, 0, 1, 2, 6))
+		command = fmt.Sprint("resend ", n)
+	}
+	fault := ""
+	if h.chance(15) {
+		fault = pick(h, "--drop ack", "--crash-after page-cache --keep 30", "--crash-after sync",
+			"--crash-after publish", "--crash-after answer")
+	}
+	if h.do("%s %s", command, fault); h.fault == "" && h.last.produce.Acks == partition.AcksAll {
+		h.requests[h.last.produce] = n
+	}
+}
+
+func (h *clusterHistory) compact(n *sim.Node) {
+	before, crash := h.read(n), ""
+	if h.chance(25) {
+		h.do("fsync %s", n.Name) // so that the crash loses nothing else
+		crash = "--crash-after " + pick(h, strings.Split(sim.SwapSteps, "|")...)
+	}
+	h.do("compact %s %s", n.Name, crash)
+	after := h.read(n)
+	h.compacted = true
+	for _, below := range []int64{before.HighWatermark, before.End} {
+		if before.Offsets != after.Offsets || !maps.Equal(before.latest(below), after.latest(below)) {
+			h.failf("compaction: %s had %v, and has %v", n.Name, before, after)
+		}
+	}
+	for offset, e := range after.records {
+		if before.records[offset] != e {
+			h.failf("compaction: %s has a new record at %d", n.Name, offset)
+		}
+	}
+}
+
+func (h *clusterHistory) step() {
+	nodes, leader := h.cluster.Nodes(), h.cluster.Leader()
+	n := nodes[rapid.IntRange(0, len(nodes)-1).Draw(h.t, "broker")]
+	several := h.isReplicated()
+	actions := []string{"send", "fetch", "send", "fetch", "fetch", "elect", "replicate", "crash",
+		"restart", "isolate", "wait", "roll"}
+	if h.cleaning {
+		actions = append(actions, "compact", "compact", "roll", "retain")
+	}
+	switch action := pick(h, actions...); {
+	case !n.Up() && h.chance(70):
+		h.do("restart %s", n.Name)
+	case action == "wait":
+		h.do("wait %s", pick(h, "1s", "20s", "31s"))
+	case action == "replicate":
+		h.do("replicate")
+	case action == "isolate" && several && n.Isolated:
+		h.do("heal %s", n.Name)
+	case action == "isolate" && several:
+		h.do("isolate %s", n.Name)
+	case action == "send", !n.Up():
+		h.send()
+	case action == "fetch" && n != leader:
+		h.do("replicate %s", n.Name)
+	case action == "elect" && several && h.cluster.ISR().Has(n.ID):
+		h.do("elect %s", n.Name)
+	case action == "elect" && several && h.unclean:
+		h.do("elect %s --unclean", n.Name)
+	case action == "crash":
+		h.do("crash %s --keep %d", n.Name, pick(h, 0, 0, 30, 100))
+	case action == "compact":
+		h.compact(n)
+	case action == "retain":
+		h.retained = true
+		h.do("retain %s", n.Name)
+	case action == "restart", action == "roll":
+		h.do("%s %s", action, n.Name)
+	}
+}
+
+// checkDurability holds with fsync and clean elections.
+func (h *clusterHistory) checkDurability() {
+	leader := h.read(h.cluster.Leader())
+	for offset, e := range leader.records {
+		if _, known := h.committed[offset]; !known && offset < leader.HighWatermark {
+			h.committed[offset] = e
+		}
+	}
+	for r, n := range h.requests {
+		if r.State == sim.Pending {
+			continue
+		}
+		delete(h.requests, r)
+		for it := h.sends[n-1].batch.Records(); it.Next() && r.Response != nil &&
+			r.Result.Code == kerr.None; {
+			offset := r.Result.BaseOffset + int64(it.Record().OffsetDelta)
+			if got := h.committed[offset]; got.value != quote(it.Record().Value) {
+				h.failf("lost: batch %d was acknowledged, but offset %d has %v", n, offset, got)
+			}
+		}
+	}
+	last := map[string]int64{}
+	for offset, e := range h.committed {
+		last[e.key] = max(last[e.key], offset)
+	}
+	for offset, e := range h.committed {
+		got, isThere := leader.records[offset]
+		excused := h.retained && offset < leader.Start ||
+			h.compacted && (offset < last[e.key] || e.value == "null")
+		if got != e && (isThere || !excused) {
+			h.failf("lost: %v was committed at %d, and the leader has %v", e, offset, got)
+		}
+	}
+}
+
+func (h *clusterHistory) checkAgreement() {
+	seen := map[int64]entry{}
+	for _, n := range h.cluster.Nodes() {
+		log := h.read(n)
+		for offset, e := range log.records {
+			if offset >= log.HighWatermark {
+				continue
+			}
+			if other, ok := seen[offset]; ok && other != e {
+				h.failf("agreement: offset %d is %v on %s, and %v elsewhere", offset, e, n.Name, other)
+			}
+			seen[offset] = e
+		}
+	}
+}
+
+// checkOnce holds while producers are remembered: with snapshots, and without retention, which
+// can make a follower start again with no producer state.
+func (h *clusterHistory) checkOnce() {
+	copies := map[string]int{}
+	for _, e := range h.committed {
+		copies[e.value]++
+	}
+	for _, one := range h.sends {
+		for it := one.batch.Records(); one.batch.HasProducerID() && it.Next(); {
+			if value := it.Record().Value; value != nil && copies[string(value)] > 1 {
+				h.failf("once: %s is committed %d times", value, copies[string(value)])
+			}
+		}
+	}
+}
+
+// converge brings every broker back, and checks that they all catch up.
+func (h *clusterHistory) converge() {
+	for _, n := range h.cluster.Nodes() {
+		if h.isReplicated() {
+			h.do("heal %s", n.Name)
+		}
+	}
+	h.do("wait 1m") // the waiting requests end, and may crash their broker
+	for _, n := range h.cluster.Nodes() {
+		h.do("restart %s", n.Name)
+	}
+	h.do("send z=end --from plain --acks 1")
+	h.do("replicate")
+	end := h.cluster.Leader().Log().LogEnd()
+	for _, n := range h.cluster.Nodes() {
+		if log := h.read(n); log.HighWatermark != end || !h.cluster.ISR().Has(n.ID) {
+			h.failf("convergence: %s has %+v, and the leader's log ends at %d", n.Name, log.Offsets, end)
+		}
+	}
+}
+
+// runClusterHistory stops at the first broken invariant.
+func runClusterHistory(t *rapid.T, truncation string) *clusterHistory {
+	h := &clusterHistory{Session: NewSession(Options{}), t: t, requests: map[*sim.Request]int{},
+		committed: map[int64]entry{}}
+	h.fsync, h.unclean = !h.chance(15), h.chance(15)
+	h.cleaning, h.snapshots = h.chance(60), h.chance(60)
+	safe := h.fsync && !h.unclean
+	h.do("config replicas=%d min.insync.replicas=%d truncation=%s fsync=%t snapshots=%t",
+		pick(h, 2, 3, 3, 1), pick(h, 1, 2), truncation, h.fsync, h.snapshots)
+	h.do("config segment.bytes=%d replica.fetch.max.bytes=%d retention.bytes=%d retention.ms=%d "+
+		"delete.retention.ms=10000", pick(h, 100, 250, 1000), pick(h, 1000, 1), pick(h, -1, 200, 0),
+		pick(h, -1, 30000))
+	h.do("producer plain")
+	h.do("producer safe --idempotent")
+	for steps := pick(h, 10, 30, 60); steps > 0 && h.fault == ""; steps-- {
+		if h.step(); safe {
+			h.checkDurability()
+			h.checkAgreement()
+		}
+	}
+	if h.fault == "" {
+		h.converge()
+		if safe {
+			h.checkDurability()
+		}
+		h.checkAgreement()
+	}
+	if safe && h.snapshots && !h.retained {
+		h.checkOnce()
+	}
+	return h
+}
+
+func (h *clusterHistory) script() string { return strings.Join(h.lines, "\n") }
+
+// The invariants, by the first word of their message:
+//   - offsets: always, log start <= high watermark <= log end, and every log can be read.
+//   - lost: with fsync and clean elections, a record acknowledged with acks=all is committed, and a
+//     committed record stays on the leader unless retention or compaction may remove it.
+//   - agreement: replicas agree on the offsets that they retain below their high watermarks.
+//     Without fsync or with unclean elections, that holds once they have caught up.
+//   - compaction: always, also with a crash, it only removes, and keeps each key's last value.
+//   - once: an idempotent batch is committed at most once.
+//   - convergence: always, healed brokers catch up and rejoin the ISR.
+func TestRandomClustersKeepTheInvariants(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		if h := runClusterHistory(t, "epoch"); h.fault != "" {
+			t.Fatalf("%s\n# failure.klog\n%s", h.fault, h.script())
+		}
+	})
+}
+
+func TestRandomClustersLoseRecordsUnderTheOldTruncationRule(t *testing.T) {
+	histories := rapid.Custom(func(t *rapid.T) *clusterHistory {
+		return runClusterHistory(t, "high-watermark")
+	})
+	for seed := range 5000 {
+		if h := histories.Example(seed); strings.Contains(h.fault, "was committed at") {
+			t.Logf("history %d: %s\n%s", seed, h.fault, h.script())
+			return
+		}
+	}
+	t.Error("no history lost a committed record")
+}
