@@ -436,16 +436,59 @@ export interface PlayRecord {
   valueHex?: string;
 }
 
+/** A batch that entered a broker's log. It replaces those at or after pos in its file. */
+export interface PlayBatch {
+  file: string;
+  pos: number;
+  size: number;
+  baseOffset: Integer;
+  lastOffset: Integer;
+  leaderEpoch: number;
+  /** the number of the send that it came from; 0 if that is unknown */
+  batch: number;
+  /** only in a rewritten segment: the indexes of the send's records that remain */
+  kept?: number[];
+}
+
+/** A consumer after a step. */
+export interface PlayConsumer {
+  name: string;
+  /** the next offset that it will fetch */
+  position: Integer;
+  /** -1 for none */
+  committed: Integer;
+  /** fetched, and not processed yet */
+  polled: (PlayRecord & { offset: Integer })[];
+  /** in this step */
+  processed: (PlayRecord & { offset: Integer; repeated: boolean })[];
+  /** never processed, and skipped by a restart in this step */
+  lost: (PlayRecord & { offset: Integer })[];
+}
+
 /** A broker after a step. Its lists have only what the step changed. */
 export interface PlayBroker {
   name: string;
   up: boolean;
+  isolated: boolean;
   /** while it is down: the offsets that it would start with */
   logStart: Integer;
   logEnd: Integer;
   highWatermark: Integer;
   /** bytes from synced on are only in the page cache; a batch that ends after size is gone or torn */
-  segments: { file: string; baseOffset: Integer; size: number; synced: number }[];
+  segments: {
+    file: string; baseOffset: Integer; size: number; synced: number;
+    /** compaction replaced the file, and batches has all that is now in it */
+    rewritten?: boolean;
+  }[];
+  /** the .log files that are gone */
+  removed: string[];
+  /** written, copied or rewritten, in order; a crash in the same step may have lost them again */
+  batches: PlayBatch[];
+  /**
+   * A follower cut its log to this offset, before it copied more. A batch that is gone was lost if
+   * its base offset is at least this (or else logEnd); otherwise it was cleaned.
+   */
+  truncatedTo?: Integer;
   /** forget all earlier windows before applying these */
   windowsReset: boolean;
   /** each remembered batch, oldest first: its sequences ("0..1") and its base offset */
@@ -463,7 +506,9 @@ export interface PlayRequest {
   acks: number;
   /** of the batch, in bytes */
   size: number;
-  /** these three are what "expect" sees */
+  /** the leader that it was sent to */
+  broker: string;
+  /** these three are what "expect" sees; error is "PENDING" while acks=all waits */
   error: string;
   verdict:
     "APPEND" | "DUPLICATE" | "OUT_OF_ORDER_SEQUENCE_NUMBER" | "INVALID_PRODUCER_EPOCH" | "NONE";
@@ -493,8 +538,27 @@ export interface PlayStep {
   producer?: { name: string; id: number; acks: number; epoch: number; nextSeq: number };
   /** after send and resend */
   request?: PlayRequest;
-  /** after fetch */
-  fetch?: { offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[] };
+  /** earlier requests that got their result in this step, without records and written */
+  completed?: PlayRequest[];
+  /** with more than one replica */
+  cluster?: { leader: string; leaderEpoch: number; isr: string[] };
+  /** after fetch and poll; error is "PENDING" if it waits, until the step that completes it */
+  fetch?: {
+    offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[];
+    minBytes?: number; deadlineMs?: Integer;
+  };
+  /** after consumer, poll, process and commit */
+  consumer?: PlayConsumer;
+  /** after lookup */
+  lookup?: {
+    offset: Integer; file: string;
+    /** the segment's index, and which entry was used; -1 for none */
+    entries: { offset: Integer; pos: number }[]; entry: number;
+    /** the positions of the batch headers that were read; the last is the batch at pos */
+    scanned: number[]; pos: number; size: number;
+    /** the bytes that were read, and the segment's size */
+    indexBytes: number; headerBytes: number; batchBytes: number; segmentBytes: number;
+  };
   /** after "show log": what is in the files; a damaged batch has no offsets */
   log?: {
     batches: {

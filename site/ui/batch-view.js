@@ -40,11 +40,14 @@ export const range = (first, last) => first === last ? `${first}` : `${first}..$
  * @param {string} batch.text
  * @param {string} batch.note its state, in words
  * @param {string} batch.state
+ * @param {boolean} [batch.fitsText] it grows to show all of its text
  * @param {boolean} [batch.isSelected]
  * @param {(() => void) | false} [batch.select]
  */
-export function batchBlock({ key, size, offsets, text, note, state, isSelected = false, select }) {
-  return h(select ? "button" : "span", { key, class: "batch", "data-state": state, vars: { size },
+export function batchBlock({ key, size, offsets, text, note, state, fitsText, isSelected = false,
+  select }) {
+  return h(select ? "button" : "span", { key, class: fitsText ? "batch fits-text" : "batch",
+    "data-state": state, vars: { size },
     ...select && { type: "button", "aria-pressed": isSelected, onclick: select } },
   h("span", { translate: "no" }, h("b", null, offsets), " ", shorten(text)),
   note && [" ", h("small", null, note)]);
@@ -60,35 +63,82 @@ const reveal = (heading) => requestAnimationFrame(() => {
   }
 });
 
+/** @param {string} field */
+const groupOf = (field) => GROUPS.find(([, names]) => names.test(field))?.[0] ?? "payload";
+
+/**
+ * Returns the two digits of each byte of a field, as far as they are drawn.
+ * @param {BatchBytes} batch
+ * @param {BatchBytes["fields"][number]} field
+ * @returns {string[]}
+ */
+const digitsOf = ({ hex, pos: start }, { pos, size }) =>
+  hex.slice(2 * (pos - start), 2 * Math.min(pos - start + size, MAX_BYTES)).match(/../g) ?? [];
+
+/**
+ * The list of a batch's fields.
+ * @param {Translate} t
+ * @param {BatchBytes} batch
+ * @param {(field: BatchBytes["fields"][number]) => import("./dom.js").Child} bytes
+ */
+function fieldsView(t, { pos: start, hex, fields }, bytes) {
+  const rows = fields.filter(({ pos }) => pos - start < MAX_BYTES).map((field) => {
+    const { name, pos, value } = field;
+    return h("li", { "data-group": groupOf(name), "data-field": name,
+      class: pos - start >= CRC_START && "covered" },
+    h("span", { class: "name" }, h("code", CODE, name), " ",
+      h("small", null, t(`bytes.${groupOf(name)}`))),
+    h("span", { class: "value", translate: "no" }, shorten(value)),
+    h("span", { class: "hex", ...CODE }, bytes(field)));
+  });
+  const count = Math.min(hex.length / 2, MAX_BYTES);
+  return [h("ol", { class: "fields" }, rows),
+    h("p", { class: "note" }, t("bytes.crc-covers"),
+      fields.some(({ pos, size }) => pos + size > start + count)
+        && ` ${t("bytes.truncated", { count })}`)];
+}
+
 /**
  * A batch's bytes, field by field. With `pick`, the reader can select one byte.
  * @param {Translate} t
  * @param {BatchBytes} batch
  * @param {{ pos: number | null, set: (pos: number) => void } | false} [pick]
  */
-export function bytesView(t, { file, pos: start, hex, fields }, pick) {
-  const end = start + Math.min(hex.length / 2, MAX_BYTES);
-  /** @type {(pos: number, name: string) => import("./dom.js").Child} */
-  const byte = (pos, name) => {
-    const digits = hex.slice(2 * (pos - start), 2 * (pos - start + 1));
+export const bytesView = (t, batch, pick) => [
+  h("p", { key: `${batch.file} ${batch.pos}`, mount: reveal },
+    t("bytes.position", batch), " ", h("code", CODE, batch.file)),
+  fieldsView(t, batch, (field) => digitsOf(batch, field).map((digits, i) => {
+    const pos = field.pos + i;
     return !pick ? h("span", null, digits) : h("label", null,
       h("input", { type: "radio", name: "byte", checked: pos === pick.pos,
-        "aria-label": t("bytes.byte", { pos, name, digits }), onchange: () => pick.set(pos) }),
+        "aria-label": t("bytes.byte", { ...field, pos, digits }), onchange: () => pick.set(pos) }),
       digits);
-  };
-  const rows = fields.filter(({ pos }) => pos < end).map(({ name, pos, size, value }) => {
-    const group = GROUPS.find(([, names]) => names.test(name))?.[0] ?? "payload";
-    return h("li", { "data-group": group, class: pos - start >= CRC_START && "covered" },
-      h("span", { class: "name" }, h("code", CODE, name), " ",
-        h("small", null, t(`bytes.${group}`))),
-      h("span", { class: "value", translate: "no" }, shorten(value)),
-      h("span", { class: "hex", ...CODE }, Array.from({ length: Math.min(size, end - pos) },
-        (_, i) => byte(pos + i, name))));
-  });
-  const isCut = fields.some(({ pos, size }) => pos + size > end);
-  return [h("p", { key: `${file} ${start}`, mount: reveal },
-    t("bytes.position", { pos: start }), " ", h("code", CODE, file)),
-  h("ol", { class: "fields" }, rows),
-  h("p", { class: "note" }, t("bytes.crc-covers"),
-    isCut && ` ${t("bytes.truncated", { count: end - start })}`)];
+  })),
+];
+
+/**
+ * All of a batch's bytes in one block, and then its fields. A byte is marked if it differs from
+ * that of the same field in the previous batch, so one that has only moved is not.
+ * @param {Translate} t
+ * @param {BatchBytes} batch
+ * @param {BatchBytes | null} [previous]
+ */
+export function dumpView(t, batch, previous) {
+  const fields = batch.fields.filter(({ pos }) => pos - batch.pos < MAX_BYTES);
+  const unmatched = previous?.fields.slice(0, MAX_BYTES) ?? [];
+  const bytes = new Map(fields.map((field) => {
+    const at = unmatched.findIndex(({ name }) => name === field.name);
+    const [old] = at < 0 ? [] : unmatched.splice(at, 1);
+    const before = previous && old ? digitsOf(previous, old) : [];
+    return [field, digitsOf(batch, field).map((digits, i) =>
+      h(previous && digits !== before[i] ? "mark" : "span", null, digits))];
+  }));
+  return [
+    h("p", { class: "dump", "aria-hidden": true }, fields.map((field) =>
+      h("span", { "data-group": groupOf(field.name) },
+        h("span", { class: "hex" }, bytes.get(field))))),
+    h("p", { class: "note" }, t("bytes.size", { size: batch.hex.length / 2 }),
+      previous && ` ${t("bytes.changed")}`),
+    fieldsView(t, batch, (field) => bytes.get(field)),
+  ];
 }

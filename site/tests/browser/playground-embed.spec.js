@@ -6,32 +6,16 @@ import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
-import { playgroundOf } from "../support/playground.js";
+import { openLesson, playgroundOf, serveLesson } from "../support/playground.js";
 import { html } from "../support/server.js";
 
 const example = (name) =>
   readFileSync(new URL(`../../content/scenarios/${name}`, import.meta.url), "utf8");
 
-/** Serves files in /lesson/, under the course's CSP unless the page brings its own script. */
-function serveLesson(site, files) {
-  for (const [name, body] of Object.entries(files)) {
-    site.spoil(new RegExp(`/lesson/${name}$`), ({ headers }) => ({ status: 200,
-      body: Buffer.from(body), headers: { ...headers,
-        "content-type": `text/${name.endsWith("html") ? "html" : "plain"}; charset=utf-8` } }));
-  }
-}
-
-async function open({ page, site }, body, files = {}) {
-  serveLesson(site, { ...files, "index.html": `<!doctype html><html lang="en"><title>Lesson</title>
-    <script defer src="/embed/klog-demo.js"></script>${body}` });
-  await page.goto(`${site.url}lesson/index.html`);
-  return playgroundOf(page.locator("klog-playground").first());
-}
-
 test("an exercise is marked, and the engine loads only on a click @smoke", async ({
   page, site,
 }) => {
-  const play = await open({ page, site }, `
+  const play = await openLesson({ page, site }, `
     <klog-playground controls="retry idempotent" goal="expect log-end=1 verdict=DUPLICATE">
       <pre>
         send tea --drop ack
@@ -50,7 +34,7 @@ test("an exercise is marked, and the engine loads only on a click @smoke", async
 });
 
 test("the script comes from any of its places, and follows a change", async ({ page, site }) => {
-  const play = await open({ page, site }, `
+  const play = await openLesson({ page, site }, `
     <klog-playground>send text</klog-playground>
     <klog-playground><p>Needs JavaScript</p><script type="text/klog">send "<i>"</script>
     </klog-playground>
@@ -69,7 +53,7 @@ test("the script comes from any of its places, and follows a change", async ({ p
 
 test("the expected output is compared byte for byte", async ({ page, site }) => {
   const golden = example("lost-ack.txt");
-  await open({ page, site }, ["right", "wrong"].map((name) => `<klog-playground id="${name}"
+  await openLesson({ page, site }, ["right", "wrong"].map((name) => `<klog-playground id="${name}"
     src="a.klog" expected="${name}.txt" controls="crash" views="transcript"></klog-playground>`)
     .join(""), { "a.klog": example("lost-ack.klog"), "right.txt": golden,
     "wrong.txt": golden.replace("acks=all\n", "acks=all \n") });
@@ -85,7 +69,7 @@ test("the expected output is compared byte for byte", async ({ page, site }) => 
 
 test("an author's mistakes are named, and the fallback stays", async ({ page, site }) => {
   site.spoil(/spa\.klog$/, html);
-  await open({ page, site }, ['src="none.klog"', 'src="spa.klog"', 'controls="send, explode"',
+  await openLesson({ page, site }, ['src="none.klog"', 'src="spa.klog"', 'controls="send, explode"',
     'preset="nope"'].map((attribute) =>
     `<klog-playground ${attribute}><p>Fallback</p></klog-playground>`).join(""));
   await expect(page.getByRole("alert")).toHaveText([

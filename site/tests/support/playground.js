@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { text } from "./messages.js";
+import { pattern, text } from "./messages.js";
 
 /** @param {import("@playwright/test").Locator} element */
 export function playgroundOf(element, lang = "en") {
@@ -17,6 +17,10 @@ export function playgroundOf(element, lang = "en") {
     alert: element.getByRole("alert"),
     /** "window", "cache", "disk" or "lost" */
     lane: (name) => element.getByRole("group", { name: t(`live.${name}`), exact: true }),
+    /** a broker of a cluster */
+    broker: (name) =>
+      element.getByRole("group", { name: `${t("live.broker")} ${name}`, exact: true }),
+    field: (role, name) => element.getByRole(role, { name: t(`play.field.${name}`), exact: true }),
     toggle: (name) => element.getByRole("switch", { name: t(`play.${name}`) }),
     open: (key) => element.getByText(t(key), { exact: true }).click(),
     /** Presses the buttons of these controls in turn. */
@@ -29,17 +33,20 @@ export function playgroundOf(element, lang = "en") {
   };
 }
 
-/** Uses every playground of a page: its first button, and its sweep. */
+/** Uses every playground of a page: runs its golden transcript or a button, and its sweep. */
 export async function usePlaygrounds(page, lang) {
   for (const element of await page.locator("klog-playground").all()) {
-    const { script, settled, alert } = playgroundOf(element, lang);
-    const first = element.locator("[part=controls] button.primary");
-    if (await first.count() > 0) {
-      const before = await script.inputValue();
+    const { button, status, alert } = playgroundOf(element, lang);
+    const first = element.locator(".action:not(.toolbar) button[aria-disabled=false]").first();
+    const result = () => element.evaluate(({ result }) => result && [result.script, result.errors]);
+    if (await element.locator("[slot=expected]").count() > 0) {
+      await button("run.run").click();
+      await expect(status).toHaveText(pattern(lang, "play.same"));
+    } else if (await first.count() > 0) {
+      const before = await result();
       await first.click();
-      await expect(script).not.toHaveValue(before);
-      await settled();
-      await expect(element.locator(".caption")).toContainText(">");
+      await expect.poll(result, { intervals: [20] }).toEqual([expect.any(String), []]);
+      expect(await result()).not.toEqual(before);
     }
     for (const sweep of await element.locator("[part=sweep]").all()) {
       await sweep.getByRole("button").first().click();
@@ -47,4 +54,21 @@ export async function usePlaygrounds(page, lang) {
     }
     await expect(alert.filter({ hasNotText: /main thread/ })).toHaveCount(0);
   }
+}
+
+/** Serves files in /lesson/, under the course's CSP unless the page brings its own script. */
+export function serveLesson(site, files) {
+  for (const [name, body] of Object.entries(files)) {
+    site.spoil(new RegExp(`/lesson/${name}$`), ({ headers }) => ({ status: 200,
+      body: Buffer.from(body), headers: { ...headers,
+        "content-type": `text/${name.endsWith("html") ? "html" : "plain"}; charset=utf-8` } }));
+  }
+}
+
+/** Opens an author's page, and returns its first playground. */
+export async function openLesson({ page, site }, body, files = {}) {
+  serveLesson(site, { ...files, "index.html": `<!doctype html><html lang="en"><title>Lesson</title>
+    <script defer src="/embed/klog-demo.js"></script>${body}` });
+  await page.goto(`${site.url}lesson/index.html`);
+  return playgroundOf(page.locator("klog-playground").first());
 }

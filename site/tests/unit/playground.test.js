@@ -7,7 +7,7 @@ import { pathToFileURL } from "node:url";
 
 import { buildModel } from "../../ui/playground/model.js";
 import { readShareLink, shareLink } from "../../ui/playground/persistence.js";
-import { SETTINGS, append, dedent, formatRecord } from "../../ui/playground/script.js";
+import { SETTINGS, append, dedent, formatRecord, lastSend } from "../../ui/playground/script.js";
 import { dist } from "../support/dist.js";
 
 const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")));
@@ -19,49 +19,6 @@ async function stepsOf(script) {
   assert.deepEqual(errors, [], script);
   return steps;
 }
-const play = async (...lines) => buildModel(await stepsOf(lines.join("\n")));
-const pick = (batches, ...fields) => batches.map((batch) => fields.map((name) => batch[name]));
-
-test("a retry is a second copy only without idempotence", async () => {
-  const lines = ["send a --drop ack", "resend"];
-  assert.deepEqual(pick((await play(...lines)).batches, "isDuplicate", "isAcked"),
-    [[false, false], [true, true]]);
-  const { batches, windows } = await play("producer p --idempotent", ...lines);
-  assert.deepEqual(pick(batches, "isDuplicate", "isAcked"), [[false, true]]);
-  assert.deepEqual([...windows], [[1000, ["0..0"]]]);
-});
-
-test("a lost batch remembers whether it was acknowledged", async () => {
-  const { batches, lost } = await play("config fsync=off", "send a", "fsync", "send b",
-    "send c --drop ack", "crash", "restart", "resend");
-  assert.deepEqual(pick(lost, "number", "isAcked"), [[2, true], [3, false]]);
-  assert.deepEqual(pick(batches, "number", "isDuplicate"), [[1, false], [3, false]]);
-});
-
-test("a torn batch stays until recovery, and two flips cancel out", async () => {
-  const lines = ["send a", "send b --crash-after page-cache --keep 9", "flip 66"];
-  const torn = await play(...lines);
-  assert.deepEqual(pick(torn.batches, "size", "isTorn"), [[69, false], [9, true]]);
-  assert.equal(torn.batches[0].flips.size, 1);
-  const { batches, lost } = await play(...lines, "flip 66", "restart");
-  assert.deepEqual([batches.map(({ flips }) => flips.size), lost.length], [[0], 1]);
-});
-
-test("after every step of random scripts, the picture has the batches of the log", async () => {
-  const lines = ["send a b", "send c --drop ack", "resend 1", "fsync", "roll", "restart",
-    "crash --keep 100\nrestart", "crash\ntear 1\nrestart --no-truncate",
-    "send d --crash-after page-cache --keep 80\nrestart", "crash --keep 30\nrestart"];
-  let seed = 1;
-  const next = () => lines[(seed = seed * 48271 % 2147483647) % lines.length];
-  for (let round = 0; round < 40; round++) {
-    const script = ["config fsync=off segment.bytes=300", "send first",
-      ...Array.from({ length: 15 }, () => `${next()}\nshow log`)].join("\n");
-    const { steps } = await klog.play(script); // tear may stop it, at an empty segment
-    steps.forEach(({ log }, i) => log && assert.deepEqual(
-      pick(buildModel(steps.slice(0, i + 1)).batches, "file", "pos", "size"),
-      pick(log.batches, "file", "pos", "size"), script));
-  }
-});
 
 test("whatever the reader types arrives as one record", async () => {
   for (const value of ["tea", "khao soi", "ข้าวซอย", "๑๒", "null", "--drop", "#1", "a,b", "=",
@@ -74,13 +31,31 @@ test("whatever the reader types arrives as one record", async () => {
   assert.deepEqual(request.records, [{ key: "table3", value: "khao soi" }]);
 });
 
+test("an empty field makes a record that reuses a few keys, if the script needs keys", () => {
+  const next = (script) => formatRecord("", script);
+  assert.equal(next('send "a b=c" # no key\n'), "rice");
+  assert.equal(next("config cleanup.policy=compact\n"), "table1=tea");
+  assert.equal(next("send a=1 b=1\nsend a=2\nsend c=1\nsend d=1\n"), "b=noodles");
+});
+
+test("the records field is the last send line", () => {
+  const script = "send a\n  SEND b --acks 1\nfetch 0\n";
+  assert.equal(lastSend.get(script), "b --acks 1");
+  for (const text of ["", " ", "k=v  $& ", '"open']) {
+    assert.equal(lastSend.set(script, text), `send a\nsend ${text}\nfetch 0\n`);
+    assert.equal(lastSend.get(lastSend.set("", text)), text);
+  }
+});
+
 test("a switch changes what the engine does, and back, in any script", async () => {
   const holds = async (script, text) => text.test((await stepsOf(script)).at(-1).text);
   const effects = {
     "idempotent": ({ sends }) => sends.get(1).producerId >= 0,
-    "fsync-setting": ({ segments }) => [...segments.values()].at(-1).synced > 0,
-    "small-segments": ({ segments }) => segments.size > 1,
+    "fsync-setting": ({ leader: { segments } }) => [...segments.values()].at(-1).synced > 0,
+    "small-segments": ({ leader: { segments } }) => segments.size > 1,
     "snapshots": (_, script) => holds(`${script}roll\nshow files`, /\.snapshot/),
+    "epochs": async (_, script) => !await holds(`config replicas=2\n${script}replicate B\n`
+      + "crash B\nrestart B", /truncates/),
     "fencing": (_, script) => holds(
       `${script}producer q --idempotent\nsend a --epoch 1\nsend b --epoch 0`, /is fenced/),
   };

@@ -1,86 +1,81 @@
-// The controls that change the scenario: buttons that append a line, and switches.
+// The controls that change the scenario: buttons that append a line, their fields, and switches.
 
 import { range } from "../batch-view.js";
 import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
-import { SETTINGS, append, formatRecord } from "./script.js";
+import { FIELDS, MENUS, commands } from "./commands.js";
+import { buildModel } from "./model.js";
+import { SETTINGS, append, formatRecord, lastSend } from "./script.js";
 
 /** @import { Playground } from "./playground.js" */
+/** @typedef {keyof typeof FIELDS} Field */
 
-export const STAGES = ["receive", "assign", "page-cache", "sync", "publish", "answer"];
+const BUTTONS = Object.keys(commands("", buildModel([]), FIELDS));
 
-/** @typedef {Record<"record" | "acks" | "stage" | "batch" | "bytes", string>} Fields */
+export const ACTIONS =
+  ["record", "records", "acks", "broker", ...BUTTONS, ...Object.keys(SETTINGS)];
 
-/**
- * The line that each button appends, in the order of the buttons.
- * @type {Record<string, (fields: Fields & { send: string, epoch: number }) => string>}
- */
-const LINES = {
-  "send": ({ send }) => send,
-  "drop-request": ({ send }) => `${send} --drop request`,
-  "drop-ack": ({ send }) => `${send} --drop ack`,
-  "new-epoch": ({ send, epoch }) => `${send} --epoch ${epoch + 1}`,
-  "retry": () => "resend",
-  "retry-any": ({ batch }) => `resend ${batch}`,
-  "crash-after": ({ send, stage }) => `${send} --crash-after ${stage}`,
-  "crash": () => "crash",
-  "tear": ({ bytes }) => `tear ${bytes}`,
-  "restart": () => "restart",
-  "restart-no-truncate": () => "restart --no-truncate",
-  "fsync": () => "fsync",
-  "roll": () => "roll",
-  "fetch": () => "fetch 0",
+/** @type {Record<string, Field[]>} the fields before a button */
+const BEFORE = {
+  "retry-any": ["batch"], "crash-after": ["stage"], "tear": ["bytes"], "compact-crash": ["step"],
+  "fetch-from": ["offset", "max-bytes"], "fetch-wait": ["min-bytes"], "lookup": ["offset"],
+  "wait": ["duration"],
 };
-
-export const ACTIONS = ["record", "acks", ...Object.keys(LINES), ...Object.keys(SETTINGS)];
+/** The menu of brokers goes before the first of these buttons. */
+const ON_BROKER = /^(replicate-one|crash|restart.*|fsync|isolate|heal|elect.*)$/;
+const TEXT = { type: "text", autocomplete: "off", autocapitalize: "off" };
+/** The records field runs the script sooner than the editor does. */
+const RECORDS_MS = 50;
 
 /** @param {Playground} playground */
 export function actionsView(playground) {
-  const { t, fields, script, end: { sends, broker }, context } = playground;
+  const { t, fields, script, end: { sends, brokers }, context } = playground;
   const has = (/** @type {string} */ name) => playground.controls.includes(name);
-  const set = (/** @type {keyof Fields} */ name) => (/** @type {string} */ value) => {
+  const set = (/** @type {Field} */ name) => (/** @type {string} */ value) => {
     fields[name] = value;
     context.update();
   };
-  const batch = sends.has(Number(fields.batch)) ? fields.batch : "1";
+  // A press may come before the previous one has been drawn.
+  const lines = () => commands(playground.script, playground.end,
+    { ...fields, broker: has("broker") ? fields.broker : "" });
   /** @param {string} name */
-  const press = (name) => {
-    const { script: now } = playground;
-    const acks = fields.acks && ` --acks ${fields.acks}`;
-    const send = `send ${formatRecord(fields.record, now)}${acks}`;
-    const epoch = playground.end.producer?.epoch ?? 0;
-    playground.edit(append(now, LINES[name]?.({ ...fields, batch, send, epoch }) ?? ""));
-  };
-  const input = (/** @type {keyof Fields} */ name, /** @type {object} */ props) =>
+  const press = (name) => playground.edit(append(playground.script, lines()[name] || ""));
+  const input = (/** @type {Field} */ name, /** @type {object} */ props) =>
     h("label", { class: "field" }, t(`play.field.${name}`), h("input", { value: fields[name],
       oninput: (/** @type {any} */ event) => set(name)(event.target.value), ...props }));
-
-  /** @type {Record<string, boolean>} */
-  const disabled = { retry: !/^\s*send\b/im.test(script), "retry-any": sends.size === 0 };
-  if (playground.steps) { // otherwise the broker's state is not known yet
-    for (const name of ["crash", "crash-after", "fsync", "roll"]) disabled[name] = !broker.up;
-    disabled.tear = broker.up;
-  }
-  /** @type {Record<string, () => import("../dom.js").Child>} the field before a button */
-  const before = {
-    "retry-any": () => select(t("play.field.batch"), batch, sends.size === 0 ? [["1"]]
+  /** @type {Record<string, string[][]>} */
+  const options = {
+    broker: [...brokers.keys()].map((name) => [name]),
+    batch: sends.size === 0 ? [["1"]]
       : [...sends.values()].slice(-50).map(({ batch: n, firstSeq, lastSeq }) =>
-        [`${n}`, firstSeq < 0 ? `${n}` : `${n} (seq ${range(firstSeq, lastSeq)})`]), set("batch")),
-    "crash-after": () => select(t("play.field.stage"), fields.stage,
-      STAGES.map((stage) => [stage]), set("stage")),
-    "tear": () => input("bytes", { type: "number", min: 1, inputmode: "numeric" }),
+        [`${n}`, firstSeq < 0 ? `${n}` : `${n} (seq ${range(firstSeq, lastSeq)})`]),
   };
-  const buttons = Object.keys(LINES).filter(has);
+  /** @param {Field} name */
+  const field = (name) => {
+    const menu = options[name] ?? MENUS[name]?.map((value) => [value]);
+    if (!menu) return input(name, { type: "number", min: 0, inputmode: "numeric" });
+    const value = menu.some(([each]) => each === fields[name]) ? fields[name] : FIELDS[name];
+    return select(t(`play.field.${name}`), value, menu, set(name));
+  };
+
+  const now = lines();
+  const buttons = BUTTONS.filter(has);
+  const firstOnBroker = has("broker") && buttons.find((name) => ON_BROKER.test(name));
   const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) =>
     void (key === "Enter" && !isComposing && press("send"));
   return h("div", { class: "row" },
-    has("record") && input("record", { type: "text", placeholder: formatRecord("", script),
-      autocomplete: "off", autocapitalize: "off", enterkeyhint: "send", onkeydown }),
+    has("records") && h("label", { class: "field records" }, t("play.field.records"),
+      h("input", { ...TEXT, spellcheck: "false", value: lastSend.get(script),
+        oninput: (/** @type {any} */ { target }) =>
+          playground.type(lastSend.set(playground.script, target.value), RECORDS_MS) })),
+    has("record") && input("record",
+      { ...TEXT, placeholder: formatRecord("", script), enterkeyhint: "send", onkeydown }),
     has("acks") && select("acks", fields.acks,
       [["", t("play.default")], ["0"], ["1"], ["all"]], set("acks")),
-    buttons.map((name, i) => h("span", { class: "action" }, before[name]?.(),
+    buttons.map((name, i) => h("span", { class: "action" },
+      name === firstOnBroker && field("broker"), BEFORE[name]?.map(field),
       button(t(`play.${name}`), () => press(name),
-        { disabled: !!disabled[name], class: i === 0 && "primary" }))));
+        { disabled: !now[name], class: i === 0 && "primary" }))));
 }
 
 /** @param {Playground} playground */

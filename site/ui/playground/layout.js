@@ -1,7 +1,7 @@
 // Arranges the playground's views, and draws its toolbar and panels.
 
 import { callFiles } from "../../runtime/calls.js";
-import { bytesView } from "../batch-view.js";
+import { bytesView, dumpView } from "../batch-view.js";
 import { CODE, Disclosure, button, scroller, select, statusLine, stopButton } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
@@ -44,12 +44,12 @@ export class Layout {
   render({ controls, views, goal, expected }) {
     const { t, playground } = this;
     const { context, model, difference, warning, steps, cursor } = playground;
-    const shows = (/** @type {string} */ name) => views.includes(name);
+    const shows = playground.shows.bind(playground);
     const has = (/** @type {string} */ name) => controls.includes(name);
     const selection = { selected: playground.selected, select: playground.select.bind(playground) };
     const transcript = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
       steps?.slice(0, cursor).map(({ text }) => text).join("\n").slice(-MAX_TRANSCRIPT)));
-    const isLive = ["picture", "script", "transcript", "expected"].some(shows);
+    const isLive = ["picture", "script", "transcript", "expected", "batch"].some(shows);
     const picture = shows("picture") && pictureView(t, model, shows("bytes") ? selection : null);
     // Beside expected output, the picture comes with the first run, and must not move the buttons.
     const isGolden = shows("expected");
@@ -64,6 +64,7 @@ export class Layout {
             h("div", { class: "row" }, settingsView(playground), this.toolbar(has))),
           h("div", { class: "feedback" }, statusLine(context.controller, context.hint()),
             stopButton(context.controller)),
+          shows("batch") && this.newestBatch(),
           isGolden && steps && picture,
           picture && (!isGolden || playground.isStepping) && captionView(playground),
           difference && differenceView(t, difference)),
@@ -93,7 +94,7 @@ export class Layout {
     const { script, steps, cursor, playTimer, source } = playground;
     const isEmpty = script.trim() === "";
     return h("span", { class: "action toolbar" },
-      source?.views.includes("expected")
+      playground.shows("expected")
         ? button(t("run.run"), () => playground.replay(), { part: "run", class: "primary" })
         // Until the engine has started, nothing else may show the author's script running.
         : !steps && !isEmpty && !has("play") && button(t("run.run"), () => {
@@ -137,15 +138,23 @@ export class Layout {
       });
   }
 
+  newestBatch() {
+    const { t, playground: { newest: [bytes, previous] } } = this;
+    return bytes && h("div", { part: "batch", class: "newest", role: "group",
+      "aria-label": t("play.newest") }, dumpView(t, bytes, previous));
+  }
+
   bytes() {
     const { t, playground } = this;
     const { bytes, selected, end, context } = playground;
+    const broker = end.brokers.get(selected?.broker ?? "") ?? end.leader;
     if (!selected) {
-      return end.batches.length > 0 && h("p", { class: "note" }, t("play.select-batch"));
+      return broker.batches.length > 0 && h("p", { class: "note" }, t("play.select-batch"));
     }
     if (!bytes) return !context.controller.isBusy && h("p", { class: "note" }, t("play.no-bytes"));
     // flip acts on the last segment, at the end of the script.
-    const canFlip = !playground.isStepping && bytes.file === [...end.segments.keys()].at(-1);
+    const canFlip = !playground.isStepping
+      && bytes.file === [...broker.segments.keys()].sort().at(-1);
     const pos = this.byte !== null && this.byte >= bytes.pos
       && this.byte < bytes.pos + bytes.hex.length / 2 ? this.byte : null;
     const set = (/** @type {number} */ byte) => {
@@ -153,9 +162,11 @@ export class Layout {
       context.update();
     };
     const flip = () => {
-      const isCached = [...end.segments.values()].some(({ size, synced }) => synced < size);
-      const stop = end.broker.up ? [...isCached ? ["fsync"] : [], "crash"] : [];
-      playground.edit(append(playground.script, [...stop, `flip ${pos}`, "restart"].join("\n")));
+      const isCached = [...broker.segments.values()].some(({ size, synced }) => synced < size);
+      const name = end.cluster ? ` ${broker.name}` : "";
+      const stop = broker.up ? `${isCached ? `fsync${name}\n` : ""}crash${name}\n` : "";
+      playground.edit(append(playground.script,
+        `${stop}flip ${pos}${name && ` --on${name}`}\nrestart${name}`));
       this.focusPicture();
     };
     return h("div", { part: "bytes", class: "bytes", role: "group", "aria-label": t("play.bytes") },

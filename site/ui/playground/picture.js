@@ -1,28 +1,23 @@
-// The live picture: producer, wire, dedup window, page cache and disk.
+// The live picture: the producer, the wire, each broker's log, and the readers.
 
 import { batchBlock, range } from "../batch-view.js";
 import { CODE } from "../controls.js";
 import { h } from "../dom.js";
+import { lane, markers, newest, recordText } from "./lanes.js";
+import { recordsOf, stateOf } from "./model.js";
+import { consumerViews, fetchView, lookupView } from "./readers.js";
 
-/** @import { PlayStep } from "../../embed/klog.mjs" */
+/** @import { PlayRequest } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { Batch, Model } from "./model.js" */
+/** @import { Batch, Broker, Model } from "./model.js" */
 
 const WINDOW_SIZE = 5;
-/** Only the newest batches of a lane are drawn, and the newest producers' windows. */
-const MAX_BATCHES = 40;
+/** Only the newest producers' windows are drawn. */
 const MAX_WINDOWS = 4;
+const OFFSETS = ["logStart", "highWatermark", "logEnd"];
 
 /** @typedef {{ selected: Batch | undefined, select: (batch: Batch) => void }} Selection */
-
-/**
- * @param {string} label
- * @param {string} kind
- * @param {...Child} children
- */
-const lane = (label, kind, ...children) => h("div", { class: `lane ${kind}`, role: "group",
-  "aria-label": label }, h("span", { "aria-hidden": true }, label), h("div", null, children));
 
 /**
  * @param {Translate} t
@@ -30,57 +25,103 @@ const lane = (label, kind, ...children) => h("div", { class: `lane ${kind}`, rol
  * @param {Selection | null} selection null if batches cannot be selected
  */
 export function pictureView(t, model, selection) {
-  const { producer, broker, batches, segments, lost, step } = model;
-  const isSynced = (/** @type {Batch} */ { file, pos, size }) =>
-    pos + size <= (segments.get(file)?.synced ?? 0);
-  const verdict = step?.request?.verdict ?? "NONE";
-  const records = step?.fetch?.records;
+  const { producer, cluster, leader, brokers } = model;
   return h("div", { part: "picture", class: "live", role: "group", tabindex: -1,
     "aria-label": t("live.title") },
     h("div", { class: "node" }, h("b", null, t("live.producer")),
       producer && h("span", null, t(producer.id < 0 ? "live.plain" : "live.idempotent", producer),
         producer.epoch > 0 && t("live.epoch", producer))),
-    wire(t, step),
-    h("div", { class: "node broker-node", "data-down": !broker.up },
-      h("b", null, t("live.broker")), h("span", null, t(broker.up ? "live.up" : "live.down")),
-      verdict !== "NONE" && h("code", { "data-verdict": verdict, ...CODE }, verdict),
-      lane(t("live.window"), "windows", windowsView(model)),
-      lane(t("live.cache"), "cache",
-        blocks(t, model, batches.filter((batch) => !isSynced(batch)), selection)),
-      lane(t("live.disk"), "disk", blocks(t, model, batches.filter(isSynced), selection)),
-      h("p", { class: "markers" }, /** @type {const} */ (["logStart", "highWatermark", "logEnd"])
-        .map((name) => h("span", null, t(`live.${name}`), " ", h("b", null, broker[name]), " ")))),
-    lost.length > 0 && lane(t("live.lost"), "lost", blocks(t, model, lost, null)),
-    records && lane(t("live.consumer"), "consumer", t("live.read", { count: records.length })));
+    wire(t, model),
+    h("div", { class: cluster && "cluster" },
+      [...brokers.values()].map((broker) => brokerView(t, model, broker, selection)),
+      cluster && h("p", { class: "legend", "aria-hidden": true },
+        ["disk", "cache", "highWatermark"].map((name) =>
+          h("span", null, h("i", { class: `key-${name}` }), t(`live.${name}`))))),
+    !cluster && leader.lost.length > 0
+      && lane(t("live.lost"), "lost", blocks(t, model, leader, leader.lost, null)),
+    fetchView(t, model), lookupView(t, model), consumerViews(t, model));
 }
 
 /**
- * The request on its way down, and the response on its way up.
+ * A single broker has a lane for each place. In a cluster, its log is one row.
  * @param {Translate} t
- * @param {PlayStep | undefined} step
+ * @param {Model} model
+ * @param {Broker} broker
+ * @param {Selection | null} selection
  */
-function wire(t, step) {
-  const request = step?.request;
-  const has = (/** @type {string} */ type) => step?.events.some((event) => event.type === type);
-  /** @type {(way: string, state: string, text: string) => Child} */
-  const arrow = (way, state, text) => h("p", { class: `arrow ${way}`, "data-state": state,
-    key: request && step?.line }, h("b", null, t(`live.${way}`)), " ", h("span", null, text));
-  if (!request) {
-    return h("div", { class: "wire" }, arrow("request", "idle", ""), arrow("ack", "idle", ""));
-  }
-  const { batch, firstSeq, lastSeq, responded, error, baseOffset } = request;
-  const sent = t(firstSeq < 0 ? "live.batch" : "live.batch-seq",
-    { batch, seq: range(firstSeq, lastSeq) });
-  const response = !responded ? t(has("no-answer") ? "live.unasked" : "live.no-response")
-    : error === "NONE" ? t("live.offset", { baseOffset }) : error;
-  return h("div", { class: "wire" },
-    has("request-lost") ? arrow("request", "lost", `${sent}: ${t("live.dropped")}`)
-      : arrow("request", "delivered", sent),
-    has("ack-lost") ? arrow("ack", "lost", t("live.dropped"))
-      : arrow("ack", responded ? "delivered" : "idle", response));
+function brokerView(t, model, broker, selection) {
+  const { cluster, action } = model;
+  const { name, up, isolated, segments, batches, lost, windows } = broker;
+  const isSynced = (/** @type {Batch} */ { file, pos, size }) =>
+    pos + size <= (segments.get(file)?.synced ?? 0);
+  const isLeader = broker === model.leader;
+  const verdict = (isLeader && action?.request?.verdict) || "NONE";
+  const active = [...segments.values()].find(({ size, baseOffset }) =>
+    size === 0 && baseOffset !== 0 && baseOffset === broker.logEnd);
+  const cache = lane(t("live.cache"), "cache",
+    blocks(t, model, broker, batches.filter((batch) => !isSynced(batch)), selection));
+  const disk = lane(t("live.disk"), "disk",
+    blocks(t, model, broker, batches.filter(isSynced), selection),
+    active && !cluster && h("small", { class: "segment" }, t("live.empty-segment", active)));
+  return h("div", { class: "node broker-node", "data-down": !up || isolated,
+    "data-leader": cluster && isLeader,
+    ...cluster && { role: "group", "aria-label": `${t("live.broker")} ${name}` } },
+  cluster ? [
+    h("b", null, name), " ", h("b", null, t(isLeader ? "live.leader" : "live.follower", cluster)),
+    " ", h("small", { class: cluster.isr.includes(name) ? "isr" : "out" },
+      t(cluster.isr.includes(name) ? "live.isr" : "live.not-isr")),
+    !up && [" ", h("span", null, t("live.down"))],
+    isolated && [" ", h("span", null, t("live.isolated"))],
+  ] : [h("b", null, t("live.broker")), h("span", null, t(up ? "live.up" : "live.down"))],
+  verdict !== "NONE" && !(cluster && verdict === "APPEND")
+    && h("code", { "data-verdict": verdict, ...CODE }, verdict),
+  (!cluster || isLeader && windows.size > 0)
+    && lane(t("live.window"), "windows", windowsView(broker)),
+  cluster ? h("div", { class: "batches" }, disk, cache,
+    Number(batches.at(-1)?.lastOffset ?? -1) < Number(broker.highWatermark) && watermark(t),
+    lost.length > 0 && lane(t("live.lost"), "lost", blocks(t, model, broker, lost, null)))
+    : [cache, disk],
+  markers(t, broker, OFFSETS));
 }
 
-/** @param {Model} model */
+/** @param {Translate} t */
+const watermark = (t) =>
+  h("i", { class: "key-highWatermark", role: "img", "aria-label": t("live.highWatermark") });
+
+/**
+ * The request on its way down, and the responses on their way up.
+ * @param {Translate} t
+ * @param {Model} model
+ */
+function wire(t, { action, waiting }) {
+  const { request, completed = [], events = [], line } = action ?? {};
+  const has = (/** @type {string} */ type) => events.some((event) => event.type === type);
+  /** @type {(way: string, state: string, text: string) => Child} */
+  const arrow = (way, state, text) => h("p", { class: `arrow ${way}`, "data-state": state,
+    key: text && line }, h("b", null, t(`live.${way}`)), " ", h("span", null, text));
+  const result = (/** @type {PlayRequest} */ { responded, error, baseOffset }) =>
+    !responded ? t(has("ack-lost") ? "live.dropped"
+      : has("no-answer") ? "live.unasked" : "live.no-response")
+      : error === "NONE" ? t("live.offset", { baseOffset }) : error;
+  const answered = request && request.error !== "PENDING" ? [request] : [];
+  const responses = [
+    ...completed.slice(-3).map((each) => `${t("live.batch", each)}: ${result(each)}`),
+    ...answered.map(result),
+    ...waiting.length > 0
+      ? [t("live.waiting", { batches: waiting.slice(-5).map(({ batch }) => batch).join(", ") })]
+      : [],
+  ];
+  const sent = request ? t(request.firstSeq < 0 ? "live.batch" : "live.batch-seq",
+    { ...request, seq: range(request.firstSeq, request.lastSeq) }) : "";
+  return h("div", { class: "wire" },
+    has("request-lost") ? arrow("request", "lost", `${sent}: ${t("live.dropped")}`)
+      : arrow("request", request ? "delivered" : "idle", sent),
+    arrow("ack", has("ack-lost") ? "lost"
+      : [...completed, ...answered].some(({ responded }) => responded) ? "delivered"
+        : waiting.length > 0 ? "waiting" : "idle", responses.join("; ")));
+}
+
+/** @param {Broker} broker */
 function windowsView({ windows }) {
   const shown = windows.size > 0 ? [...windows].slice(-MAX_WINDOWS) : [[0, []]];
   return /** @type {[number, string[]][]} */ (shown).map(([id, window]) => h("div", null,
@@ -92,25 +133,29 @@ function windowsView({ windows }) {
 /**
  * @param {Translate} t
  * @param {Model} model
+ * @param {Broker} broker
  * @param {Batch[]} batches
  * @param {Selection | null} selection
  */
-function blocks(t, { sends, segments, lost }, batches, selection) {
-  const hidden = Math.max(batches.length - MAX_BATCHES, 0);
+function blocks(t, model, { segments, lost, highWatermark, ...broker }, batches, selection) {
   const isLost = batches === lost;
-  return [hidden > 0 && h("small", null, t("live.earlier", { count: hidden })),
-    batches.slice(hidden).map((batch) => {
-      const { file, pos, size, number } = batch;
-      const state = isLost ? batch.isAcked ? "acked-lost" : "lost" : batch.isTorn ? "torn"
-        : batch.flips.size > 0 ? "corrupt" : batch.isDuplicate ? "duplicate" : "";
-      const values = sends.get(number)?.records?.slice(0, 8).map(({ value }) => value ?? "null");
-      return [
-        !isLost && pos === 0 && segments.size > 1
-          && h("small", { class: "segment" }, t("live.segment", segments.get(file))),
-        batchBlock({ key: `${file} ${pos} ${number}`, size, state,
-          offsets: range(batch.baseOffset, batch.lastOffset), text: values?.join(", ") ?? "",
-          note: t(`live.state.${state}`), isSelected: batch === selection?.selected,
-          select: selection !== null && (() => selection.select(batch)) }),
-      ];
-    })];
+  const firstAbove = model.cluster && !isLost
+    && broker.batches.find(({ lastOffset }) => Number(lastOffset) >= Number(highWatermark));
+  return newest(t, batches, (batch) => {
+    const { file, pos, size } = batch;
+    const segment = segments.get(file);
+    const state = stateOf(model, batch, isLost);
+    const records = recordsOf(model, batch).slice(0, 8);
+    return [
+      batch === firstAbove && watermark(t),
+      !isLost && !model.cluster && pos === 0 && (segments.size > 1 || segment?.baseOffset !== 0)
+        && h("small", { class: "segment" }, t("live.segment", segment)),
+      batchBlock({ key: `${file} ${pos} ${batch.batch}`, size, state,
+        offsets: range(batch.baseOffset, batch.lastOffset),
+        text: records.map(recordText).join(", "), fitsText: !batch.isTorn,
+        note: t(`live.state.${state}`) || (model.cluster ? t("live.batch-epoch", batch) : ""),
+        isSelected: batch === selection?.selected,
+        select: selection !== null && (() => selection.select(batch)) }),
+    ];
+  });
 }

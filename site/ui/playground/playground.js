@@ -5,6 +5,7 @@ import { callPlay } from "../../runtime/calls.js";
 import { compare } from "../compare.js";
 import { differenceText } from "../difference.js";
 import { translator } from "../i18n.js";
+import { FIELDS } from "./commands.js";
 import { Layout } from "./layout.js";
 import { buildModel } from "./model.js";
 import {
@@ -36,7 +37,7 @@ export class Playground {
     this.script = "";
     /** @type {string[]} earlier scripts, for undo */
     this.history = [];
-    this.fields = { record: "", acks: "", stage: "answer", batch: "1", bytes: "30" };
+    this.fields = { ...FIELDS };
     /** a problem with a link or with storage */
     this.warning = "";
     /** the last edit came from a switch */
@@ -53,10 +54,12 @@ export class Playground {
     /** the state at the cursor, and after the last step */
     this.model = this.end = buildModel([]);
 
-    /** @type {Pick<Batch, "file" | "pos"> | null} */
+    /** @type {Pick<Batch, "broker" | "file" | "pos"> | null} */
     this.selection = null;
     /** @type {BatchBytes | null} */
     this.bytes = null;
+    /** @type {(BatchBytes | null)[]} the newest batch's bytes, and the different ones before */
+    this.newest = [];
     this.typingTimer = 0;
     this.playTimer = 0;
     this.layout = new Layout(this);
@@ -71,8 +74,14 @@ export class Playground {
   }
 
   get selected() {
-    const { file, pos } = this.selection ?? {};
-    return this.model.batches.find((batch) => batch.file === file && batch.pos === pos);
+    const { broker = "", file, pos } = this.selection ?? {};
+    return this.model.brokers.get(broker)?.batches
+      .find((batch) => batch.file === file && batch.pos === pos);
+  }
+
+  /** @param {string} view */
+  shows(view) {
+    return this.source?.views.includes(view) ?? false;
   }
 
   /** @param {Call} call */
@@ -84,6 +93,7 @@ export class Playground {
       + (host.id || checksum(JSON.stringify({ ...source, expected: null })));
     this.script = loadScript(this.storageKey) ?? source.script;
     this.openLink();
+    this.model = this.end = buildModel([], this.script);
   }
 
   /** Shows the script of the page's share link. It is only saved once the reader changes it. */
@@ -100,7 +110,7 @@ export class Playground {
   }
 
   preloaded() {
-    if (!this.steps && !this.source?.views.includes("expected")) void this.context.run();
+    if (!this.steps && !this.shows("expected")) void this.context.run();
   }
 
   input() {
@@ -131,11 +141,11 @@ export class Playground {
    * Takes text from the editor, and runs it when the typing pauses.
    * @param {string} script
    */
-  type(script) {
+  type(script, delayMs = TYPING_MS) {
     if (!this.typingTimer) this.history.push(this.script);
     this.save(script);
     window.clearTimeout(this.typingTimer);
-    this.typingTimer = window.setTimeout(() => this.replay(), TYPING_MS);
+    this.typingTimer = window.setTimeout(() => this.replay(), delayMs);
   }
 
   get canUndo() {
@@ -150,7 +160,7 @@ export class Playground {
 
   reset() {
     this.selection = null;
-    if (this.source?.views.includes("expected")) this.steps = null; // it waits for Run again
+    if (this.shows("expected")) this.steps = null; // it waits for Run again
     if (this.source && this.script !== this.source.script) this.edit(this.source.script);
     else if (this.steps) this.replay();
   }
@@ -183,7 +193,7 @@ export class Playground {
   step() {
     this.cursor = this.isStepping ? this.cursor + 1 : 1;
     if (!this.isStepping && this.cursor > 1) this.pause();
-    if (this.steps && !this.selection) this.moveTo(this.steps);
+    if (this.steps && !this.selection && !this.shows("batch")) this.moveTo(this.steps);
     else void this.context.run();
   }
 
@@ -221,20 +231,27 @@ export class Playground {
     const result = await play(script);
     this.errors = result.errors;
     if (result.exit !== 2) this.moveTo(result.steps); // a half-typed line keeps the old picture
-    this.bytes = await this.readSelected(play);
+    if (!this.selected) this.selection = null;
+    this.bytes = await this.readBytes(this.selected, play);
+    if (this.shows("batch")) {
+      const bytes = await this.readBytes(this.model.leader.batches.at(-1), play);
+      if (bytes?.hex !== this.newest[0]?.hex) this.newest = [bytes, this.newest[0] ?? null];
+    }
     return { ...result, script, ...await this.judge(script, result, play) };
   }
 
   /**
-   * Returns the bytes of the selected batch as they are at the cursor.
+   * Returns the bytes of a batch as they are at the cursor.
+   * @param {Batch | undefined} selected
    * @param {(script: string) => Promise<PlayResult>} play
    */
-  async readSelected(play) {
-    const { selected, steps, cursor } = this;
-    if (!selected || !steps) return this.selection = null;
+  async readBytes(selected, play) {
+    const { steps, cursor, model } = this;
+    if (!selected || !steps) return null;
+    const on = model.cluster ? ` --on ${selected.broker}` : "";
     const commands = steps.slice(0, cursor).filter(({ ok }) => ok).map(({ command }) => command);
     const ask = async (/** @type {string} */ command) =>
-      (await play([...commands, command].join("\n"))).steps.at(-1);
+      (await play([...commands, command + on].join("\n"))).steps.at(-1);
     const isSelected = (/** @type {{ file: string, pos: number }} */ { file, pos }) =>
       file === selected.file && pos === selected.pos;
     // A flip may have changed its offset.

@@ -1,10 +1,13 @@
 // Edits to a scenario's text. Only the engine parses it; these recognise just enough.
 
 const DISHES = ["tea", "rice", "soup", "mango", "noodles", "coffee"];
+const KEYS = ["table1", "table2", "table3"];
 /** The start of a script: comments, blank lines and config lines. */
 const HEADER = /^(?:[ \t]*(?:#.*|config\b.*)?\n)*/i;
 /** A word that needs no quotes. */
 const BARE = /^(?!null$)[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]*$/iu;
+const SEND = /^[ \t]*send\b.*/gim;
+const KEY = /\s([\p{L}\p{N}][\p{L}\p{M}\p{N}._-]*)=/gu;
 const PRODUCER = /^[ \t]*producer[ \t]+\S+/im;
 
 /**
@@ -26,20 +29,53 @@ export const append = (script, lines) =>
   [script, lines].map((text) => text && text.replace(/\n?$/, "\n")).join("");
 
 /**
- * Spells the reader's text as a record: KEY=VALUE, or a value. Without text, it picks a dish.
+ * The engine takes curly quotes for quotes, so they need an escape.
+ * @param {string} word
+ */
+const quote = (word) => BARE.test(word) ? word : JSON.stringify(word)
+  .replace(/[\u201c-\u201f]/g, (mark) => `\\u${mark.charCodeAt(0).toString(16)}`);
+
+/** @param {string} key */
+export const formatKey = (key) => key && quote(key);
+
+/** @param {string} script */
+export const replicasOf = (script) =>
+  Number([...script.matchAll(/^[ \t]*config\b[^#\n]*\sreplicas=([1-5])/gim)].at(-1)?.[1] ?? 1);
+
+/** @param {string} script */
+export const isCompacted = (script) =>
+  /^[ \t]*config\b[^#\n]*cleanup\.policy=\S*compact/im.test(script);
+
+/**
+ * Spells the reader's text as a record: KEY=VALUE, or a value. Without text it picks a dish, and
+ * one of a few keys if the script uses keys.
  * @param {string} text
  * @param {string} script
  */
 export function formatRecord(text, script) {
-  const sends = script.match(/^\s*send\b/gim)?.length ?? 0;
-  if (text.trim() === "") return DISHES[sends % DISHES.length] ?? "";
-  // The engine takes curly quotes for quotes, so they need an escape.
-  const quote = (/** @type {string} */ word) => BARE.test(word)
-    ? word : JSON.stringify(word).replace(/[\u201c-\u201f]/g, (mark) =>
-      `\\u${mark.charCodeAt(0).toString(16)}`);
-  const [, key, value = ""] = /^([\p{L}\p{M}\p{N}._-]+)=(.*)$/u.exec(text) ?? [];
-  return key ? `${quote(key)}=${quote(value)}` : quote(text);
+  if (text.trim() !== "") {
+    const [, key, value = ""] = /^([\p{L}\p{M}\p{N}._-]+)=(.*)$/u.exec(text) ?? [];
+    return key ? `${quote(key)}=${quote(value)}` : quote(text);
+  }
+  const sends = script.match(SEND) ?? [];
+  const dish = DISHES[sends.length % DISHES.length] ?? "";
+  const used = [...sends.join(" ").replace(/"(\\.|[^"\\])*"/g, '""').matchAll(KEY)]
+    .map(([, key]) => key);
+  if (used.length === 0 && !isCompacted(script)) return dish;
+  return `${[...new Set([...used, ...KEYS])][sends.length % KEYS.length]}=${dish}`;
 }
+
+/** The records and options of a script's last send line. */
+export const lastSend = {
+  get: (/** @type {string} */ script) =>
+    script.match(SEND)?.at(-1)?.replace(/\s*send\s?/i, "") ?? "",
+  /** @type {(script: string, text: string) => string} */
+  set(script, text) {
+    const last = [...script.matchAll(SEND)].at(-1);
+    return !last ? append(script, `send ${text}`)
+      : `${script.slice(0, last.index)}send ${text}${script.slice(last.index + last[0].length)}`;
+  },
+};
 
 /**
  * A switch that is stored in the script's text.
@@ -67,7 +103,9 @@ function config(name, value, pattern) {
 }
 
 const ON = "(on|true|yes|1)\\b";
-const fsyncOff = config("fsync", "off", "(off|false|no|0)\\b");
+/** @type {(setting: Setting) => Setting} */
+const not = ({ get, set }) =>
+  ({ get: (script) => !get(script), set: (script, isOn) => set(script, !isOn) });
 
 /** @type {Record<string, Setting>} by the names of their controls */
 export const SETTINGS = {
@@ -82,11 +120,9 @@ export const SETTINGS = {
         : rest.replace(HEADER, "$&producer app --idempotent\n");
     },
   },
-  "fsync-setting": {
-    get: (script) => !fsyncOff.get(script),
-    set: (script, isOn) => fsyncOff.set(script, !isOn),
-  },
+  "fsync-setting": not(config("fsync", "off", "(off|false|no|0)\\b")),
   "small-segments": config("segment.bytes", "200", "\\d"),
   "snapshots": config("snapshots", "on", ON),
   "fencing": config("fencing", "on", ON),
+  "epochs": not(config("truncation", "high-watermark", "high-watermark")),
 };

@@ -11,7 +11,8 @@ import { dedent } from "./script.js";
 
 const KNOWN = {
   controls: [...ACTIONS, "play", "undo", "reset", "examples", "share", "download", "embed"],
-  views: ["picture", "script", "transcript", "expected", "bytes", ...Object.keys(SWEEPS)],
+  views: ["picture", "script", "transcript", "expected", "bytes", "batch",
+    ...Object.keys(SWEEPS)],
 };
 const DEFAULTS = {
   controls: "record send drop-ack retry crash restart play undo reset",
