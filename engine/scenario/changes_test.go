@@ -52,7 +52,9 @@ func (b reportedBroker) apply(files map[string][]reportedBatch) {
 }
 
 func TestTheStepsAddUpToEachBrokersLog(t *testing.T) {
-	histories := rapid.Custom(func(t *rapid.T) string { return runClusterHistory(t, "epoch").script() })
+	histories := rapid.Custom(func(t *rapid.T) string {
+		return runClusterHistory(t, "epoch").script()
+	})
 	for seed := range 150 {
 		script := histories.Example(seed)
 		s := Play([]byte(script), Options{JSON: true})
