@@ -2,7 +2,6 @@ package page
 
 import (
 	"html"
-	"os"
 	"strings"
 	"testing"
 
@@ -18,10 +17,7 @@ func TestThePageTellsWhatTheAPIAnswers(t *testing.T) {
 		"head":   {"200", "text/plain; charset=utf-8", "0"},
 		"wrong":  {"400", "application/problem+json", ""},
 	}
-	pages, err := Render(os.DirFS(repoDir), testAssets)
-	if err != nil {
-		t.Fatal(err)
-	}
+	pages := renderSite(t)
 	for _, name := range []string{"http.html", "en/http.html"} {
 		page := html.UnescapeString(string(pages[name]))
 		_, table, _ := strings.Cut(page, `<div class="http-scroll"`)

@@ -116,7 +116,11 @@ func TestAssetsAreRelativeToThePage(t *testing.T) {
 }
 
 func TestRenderingTwiceGivesTheSameBytes(t *testing.T) {
-	a, b := renderSite(t), renderSite(t)
+	a := renderSite(t)
+	b, err := renderRepo()
+	if err != nil {
+		t.Fatal(err)
+	}
 	for name := range a {
 		if string(a[name]) != string(b[name]) {
 			t.Errorf("%s differs between two renderings", name)

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path"
 	"strings"
+	"sync"
 	"testing"
 	"testing/fstest"
 
@@ -146,10 +147,14 @@ func renderTestSite(t *testing.T) map[string][]byte {
 	return pages
 }
 
-// renderSite renders the real site.
+func renderRepo() (map[string][]byte, error) { return Render(os.DirFS(repoDir), testAssets) }
+
+var renderRepoOnce = sync.OnceValues(renderRepo)
+
+// renderSite returns the real site, which all tests share.
 func renderSite(t *testing.T) map[string][]byte {
 	t.Helper()
-	pages, err := Render(os.DirFS(repoDir), testAssets)
+	pages, err := renderRepoOnce()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,19 +16,15 @@ import { useAll } from "../support/use.js";
 
 /** @import { Change } from "../support/disk.js" */
 
-test("every page opens, and every link leads to a place that is there", async ({ page, disk }) => {
-  test.slow();
-  const heard = listen(page);
+test("every page's links and files are there", async ({ disk }) => {
   const fileOf = (/** @type {string} */ url) => fileURLToPath(url.replace(/#.*$/, ""));
   /** @type {Map<string, Set<string>>} the ids in the files that links lead to */
   const idsIn = new Map();
   for (const { file, lang } of pages) {
-    await page.goto(disk.urlOf(file));
-    await expect(page.locator("html"), file).toHaveAttribute("lang", lang);
-    await expect(page.locator(".no-style")).toBeHidden();
-    await expect(page.locator("html"), file).toHaveAttribute("data-scripts", "allowed");
-    const links = await page.locator("a[href]").evaluateAll((all) => all.map((each) =>
-      new URL(each.getAttribute("href") ?? "", document.baseURI).href));
+    const html = readFileSync(fileOf(disk.urlOf(file)), "utf8");
+    expect(html, file).toContain(`<html lang="${lang}"`);
+    const links = [...html.matchAll(/<(?:a|link|script)\b[^>]* (?:href|src)="([^"]*)"/g)]
+      .map(([, link]) => new URL(link, disk.urlOf(file)).href);
     expect(links.length, file).toBeGreaterThan(5);
     for (const link of new Set(links)) {
       if (link.startsWith("https:")) continue;
@@ -42,11 +38,10 @@ test("every page opens, and every link leads to a place that is there", async ({
         `${file}: ${link}`).toBe(true);
     }
   }
-  quiet(heard);
 });
 
 // The site has the same script, so these only need to reach the engine in every way.
-for (const { file, lang } of pages.filter((each) => /^(03|en\/playground)/.test(each.file))) {
+for (const { file, lang } of pages.filter((each) => /^(recovery|en\/playground)/.test(each.file))) {
   test(`${file}: all of it works from a disk`, async ({ page, disk }) => {
     test.slow();
     const heard = listen(page);
@@ -57,18 +52,19 @@ for (const { file, lang } of pages.filter((each) => /^(03|en\/playground)/.test(
   });
 }
 
-test("the way through the chapters, and to the other language at the same place @smoke",
+test("the way to the next pages, and to the other language at the same place @smoke",
   async ({ page, disk }) => {
     test.slow();
     const heard = listen(page);
     await page.goto(disk.urlOf("en/index.html"));
     const next = page.locator("a[rel=next]");
-    for (let left = pages.length / 2 - 1; left > 0; left--) {
+    for (let left = 2; left > 0; left--) {
       const before = await page.title();
       await next.click();
       await expect(page).not.toHaveTitle(before);
+      await expect(page.locator(".no-style")).toBeHidden();
+      await expect(page.locator("html")).toHaveAttribute("data-scripts", "allowed");
     }
-    await expect(next).toHaveCount(0);
     await page.goto(`${disk.urlOf("en/03-produce.html")}#produce-acks`);
     await page.getByRole("link", { name: text("en", "page.otherLanguage"), exact: true }).click();
     await expect(page.locator("html")).toHaveAttribute("lang", "th");

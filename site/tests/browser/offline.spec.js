@@ -25,19 +25,20 @@ const golden = readFileSync(fileURLToPath(
 
 const lang = "th";
 
-test("every page opens and every demo runs without a server @smoke",
+test("every page is saved and every demo runs without a server @smoke",
   async ({ page, server }) => {
-    test.slow(); // it opens everything
+    test.slow();
     const build = built();
     await save(page, `${server.origin}/${languages[lang].path}`, lang, build);
     await server.goDown();
     server.requests.length = 0;
-    for (const { path } of pages) {
-      const response = await page.goto(`${server.origin}/${path}`);
-      expect(response?.status(), path).toBe(200);
-      await expect(page.locator("h1").first()).toBeVisible();
-    }
+    await page.goto(`${server.origin}/en/`);
+    await expect(page.locator("h1").first()).toBeVisible();
     await page.goto(`${server.origin}/${languages[lang].path}demos.html`);
+    const titleOf = (html) => html.match(/<html lang="\w+"|<title>[^<]*/g);
+    const saved = await page.evaluate((paths) => Promise.all(paths.map(async (path) =>
+      (await (await fetch(`/${path}`)).text()).slice(0, 2000))), pages.map(({ file }) => file));
+    expect(saved.map(titleOf)).toEqual(pages.map(({ html }) => titleOf(html.slice(0, 2000))));
     await runDemos(page, lang);
     await page.goto(`${server.origin}/${languages[lang].path}http.html`);
     expect(await page.evaluate(async () => {

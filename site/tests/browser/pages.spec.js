@@ -1,6 +1,8 @@
 // Every page, after using everything on it: no request leaves the origin, the console is silent,
-// axe finds nothing, all text has enough contrast, and all of it fits a phone. Using everything
-// takes the time, so there is one long test for each page.
+// axe finds nothing, and all of it fits a phone. The generator gives both languages the same
+// structure, so each page is tested in Thai. A few that have every kind of widget between them are
+// also tested in English, and for contrast in each colour scheme. access-narrow.spec.js checks that
+// every page fits in both languages.
 //
 // axe is injected by the driver, so that the pages' policy need not be loosened.
 
@@ -65,12 +67,15 @@ async function openAll(page) {
   await expect(page.locator(".busy")).toHaveCount(0);
 }
 
-for (const { path, lang } of pages) {
+const SAMPLES = /^en\/(demos|recovery|inspect|http|playground|authors)\./;
+const tested = pages.filter(({ lang, path }) => lang === "th" || SAMPLES.test(path));
+
+for (const { path, lang } of tested) {
   test(`/${path}: everything works, is accessible and fits a phone`,
     { tag: path === "en/demos.html" ? "@smoke" : [] },
     async ({ page, site, browserName }) => {
       test.slow();
-      const isChromium = browserName === "chromium";
+      const inAllLooks = browserName === "chromium" && SAMPLES.test(path);
       /** @type {string[]} */
       const foreign = [];
       const logged = listen(page);
@@ -88,12 +93,12 @@ for (const { path, lang } of pages) {
 
       await page.evaluate(axe);
       expect.soft(await violations(page), "axe, light").toEqual([]);
-      for (const look of isChromium ? looks : looks.slice(0, 1)) {
+      for (const look of inAllLooks ? looks : looks.slice(0, 1)) {
         await page.emulateMedia(look);
         await settled(page);
         expect.soft(await page.evaluate(faint, TEXT), JSON.stringify(look)).toEqual([]);
       }
-      if (isChromium) expect.soft(await violations(page), "axe, dark").toEqual([]);
+      if (inAllLooks) expect.soft(await violations(page), "axe, dark").toEqual([]);
 
       await page.locator(".pages-menu > summary").click();
       for (const width of [1280, 320]) {

@@ -120,9 +120,11 @@ test("at 320 px every label is legible, and no step moves the buttons", async ({
 
 for (const [width, height] of [[360, 640], [320, 256]]) {
   test(`in a window of ${width} x ${height} each step scrolls into view`, { tag: "@firefox" },
-    async ({ page, site }) => {
+    async ({ page, site, browserName }) => {
       await page.setViewportSize({ width, height });
+      let left = browserName === "firefox" ? 3 : Infinity; // each key takes it five times as long
       for await (const picture of allPictures({ page, site }, "en")) {
+        if (left-- === 0) break;
         const { key, image } = picture;
         const faults = await walk(picture,
           (step) => step > 1 ? image.evaluate(unseenOf, step) : []);

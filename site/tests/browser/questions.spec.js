@@ -33,8 +33,10 @@ async function countAnnouncements(status) {
   return () => status.evaluate((line) => line.count);
 }
 
-test("every question explains each answer, and has one right answer", async ({ page, site }) => {
-  for await (const { region, radios, check, status } of allQuestions({ page, site }, "quiz")) {
+// The generator checks that every question has feedback for each answer, and one right answer.
+test("a question explains each answer, and has one right answer", async ({ page, site }) => {
+  const chapter = await openChapter({ page, site }, "th");
+  for (const { region, radios, check, status } of [chapter.quiz(0), chapter.quiz(1)]) {
     await expect(region.getByRole("group").first()).toHaveAccessibleName(/\S{3}/);
     const results = [];
     for (const radio of await radios.all()) {

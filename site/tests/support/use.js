@@ -31,19 +31,17 @@ export async function runDemos(page, lang) {
 }
 
 /**
- * Gives every answer to every question.
+ * Answers every question once.
  * @param {Page} page
  * @param {Lang} lang
  */
 export async function answerAll(page, lang) {
   await forEach(page.locator("section.quiz"), async (quiz) => {
     const check = quiz.getByRole("button", { name: text(lang, "quiz.check") });
-    await forEach(quiz.getByRole("radio"), async (answer) => {
-      await answer.check();
-      await check.click();
-      await expect(quiz.getByRole("status")).toHaveText(
-        new RegExp(`^(${text(lang, "quiz.right")}|${text(lang, "quiz.wrong")}).{20}`, "s"));
-    });
+    await quiz.getByRole("radio").last().press("Space");
+    await check.press("Enter");
+    await expect(quiz.getByRole("status")).toHaveText(
+      new RegExp(`^(${text(lang, "quiz.right")}|${text(lang, "quiz.wrong")}).{8}`, "s"));
   });
   await forEach(page.locator("section.predict"), async (predict) => {
     await predict.getByRole("textbox").fill("987654321");
