@@ -97,6 +97,18 @@ test("a fetch waits for its bytes, and a consumer repeats and loses", async ({ p
   await expectReadable(page);
 });
 
+test("a lookup shows its index entry and the batches that it scanned", async ({ page, site }) => {
+  const play = await open({ page, site },
+    `config index.interval.bytes=200\n${"send tea\n".repeat(10)}`, "lookup");
+  await play.field("spinbutton", "offset").fill("7");
+  await play.press("lookup");
+  await expect(play.lane("index")).toContainText("6 → 426 used");
+  await expect(play.lane("scanned")).toContainText("6 @ 4267 @ 497 found");
+  await expect(play.element.getByText(/^Bytes read: .*batch 71\)\. The segment has 710/))
+    .toBeVisible();
+  await expectReadable(page);
+});
+
 test("typing records changes the batch's bytes", async ({ page, site }) => {
   const play = await open({ page, site }, "send tea", "records", "batch");
   const field = (name) => play.element.getByRole("listitem").filter({ hasText: name });

@@ -131,7 +131,7 @@ test("every enabled button works, and the picture follows on every broker", asyn
       const lines = commands(script, model, { ...FIELDS, broker: choose(["", ...names]),
         acks: choose(["", "1"]), duration: choose(MENUS.duration), step: choose(MENUS.step) });
       // A tear can exceed the segment, which only the reader's number decides.
-      const enabled = Object.values({ ...lines, tear: false, lookup: false }).filter(Boolean);
+      const enabled = Object.values({ ...lines, tear: false }).filter(Boolean);
       script += `${choose([...enabled, ...Array(8).fill(lines.send), lines.restart])}\n`
         + names.map((name) => `show log --on ${name}\n`).join("");
     }
