@@ -118,7 +118,6 @@ func TestStrayFilesDestroyNothing(t *testing.T) {
 		err   string
 	}{
 		"an empty swap":           {map[string][]byte{".log.swap": nil}, ""},
-		"Kafka's unfinished swap": {map[string][]byte{".log.swap": valid, ".index.cleaned": nil}, ""},
 		"a deleted file":          {map[string][]byte{".log.deleted": valid}, ""},
 		"a misspelled marker":     {map[string][]byte{".log.swap": valid, ".until-02": nil}, ""},
 		"a damaged swap":          {map[string][]byte{".log.swap": {1}, ".until-2": nil}, ".log.swap"},
@@ -148,6 +147,41 @@ func TestStrayFilesDestroyNothing(t *testing.T) {
 			if !maps.Equal(files(t, fsys, b.dir), before) {
 				t.Error("the files changed")
 			}
+		})
+	}
+}
+
+// Source: LogCleanerTest.testRecoveryAfterCrash, 4.1.0.
+func TestASwapThatKafkaLeftIsRecovered(t *testing.T) {
+	const old, cleaned = "0:a=1 1:a=2 2:b=1", "1:a=2 2:b=1"
+	for story, c := range map[string]struct {
+		indexes, want string
+		retired       bool
+	}{
+		"the indexes are still .cleaned": {".cleaned", old, false},
+		"all files are .swap":            {".swap", cleaned, false},
+		"an old segment is .deleted":     {".swap", cleaned, true},
+	} {
+		t.Run(story, func(t *testing.T) {
+			b, fsys := openMemory(t, nil)
+			b.must(b.put("a=1 | a=2 | b=1").Close())
+			name := func(base int64) string { return path.Join(b.dir, segment.FileName(base, ".log")) }
+			data, err := vfs.ReadFile(fsys, name(1))
+			b.must(err)
+			b.plant(0, ".log.swap", data)
+			b.plant(0, ".index"+c.indexes, nil)
+			b.plant(0, ".timeindex"+c.indexes, nil)
+			if c.retired {
+				b.must(fsys.Rename(name(1), name(1)+".deleted"))
+			}
+			b.Partition, err = partition.Open(fsys, b.dir, b.cfg)
+			b.must(err)
+			b.wantRecords(c.want)
+			if left := b.names(".swap") + b.names(".deleted"); left != "" {
+				t.Error("still there:", left)
+			}
+			b.compact(forced)
+			b.wantRecords(cleaned)
 		})
 	}
 }

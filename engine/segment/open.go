@@ -110,9 +110,12 @@ type listed struct {
 // reader sees the segments as if it were finished.
 func (l *Log) listSegments() ([]listed, error) {
 	entries, err := l.fs.ReadDir(l.dir)
-	if err == nil && !l.readOnly {
-		var changed bool
-		if changed, err = l.recoverSwaps(entries); changed && err == nil {
+	for _, repair := range []func([]vfs.Entry) (bool, error){l.adoptKafkaSwap, l.recoverSwaps} {
+		changed := false
+		if err == nil && !l.readOnly {
+			changed, err = repair(entries)
+		}
+		if changed && err == nil {
 			entries, err = l.fs.ReadDir(l.dir)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // whose name says which segments the swap replaces.
 //
 // Differs from Kafka: it takes the end from the swap's last batch, so after a crash it keeps the
-// old segments behind that batch. A .swap without a marker is not ours, and is left alone.
+// old segments behind that batch.
 const (
 	cleanedSuffix = LogSuffix + ".cleaned"
 	swapSuffix    = LogSuffix + ".swap"
