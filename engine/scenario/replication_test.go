@@ -86,6 +86,9 @@ func TestReplication(t *testing.T) {
 		"a follower adopts the log start, and keeps it": "config replicas=2 retention.bytes=1; " +
 			"send a; roll; send b; replicate; retain; replicate; crash B; restart B; " +
 			"expect --on B log-start=1 log=b segments=1",
+		"an empty follower can start inside the leader's batch": "config replicas=2 fsync=off; " +
+			"send a; wait 8d; retain B; crash B; crash A; restart A; send b c; restart B; replicate; " +
+			"expect --on B log=b,c",
 		"a follower copies a compacted log": "config replicas=2; isolate B; send k=1; send k=2; roll; " +
 			"wait 1m; compact; heal B; replicate; elect B; fetch 0; expect offsets=1 log-end=2",
 		"compaction stops at the high watermark": "config replicas=2; send k=1; replicate; send k=2; " +

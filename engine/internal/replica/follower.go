@@ -79,8 +79,13 @@ func (r *Replica) copyBatches(data []byte) error {
 		switch {
 		case b.LeaderEpoch() > r.epoch:
 			return ErrUnknownEpoch
-		case b.BaseOffset() < r.log.LogEnd(): // the logs differ, and no epoch has shown it
+		case b.BaseOffset() >= r.log.LogEnd():
+		case r.log.Start() < r.log.LogEnd(): // the logs differ, and no epoch has shown it
 			return segment.ErrOffsetOrder
+		default: // an empty log that starts inside the leader's batch
+			if err := r.restartAt(b.BaseOffset()); err != nil {
+				return err
+			}
 		}
 		if err := r.setEpochs(r.epochs.assign(b.LeaderEpoch(), b.BaseOffset())); err != nil {
 			return err
@@ -110,15 +115,16 @@ func (r *Replica) truncate(offset int64, why Reason) error {
 	return errors.Join(r.setEpochs(epochs), r.Save())
 }
 
-// restartAt empties the log of a follower that needs records which the leader has deleted.
+// restartAt empties the log of a follower that cannot continue from its log end.
 //
-// Source: AbstractFetcherThread.fetchOffsetAndTruncate, 4.1.0.
+// Source: AbstractFetcherThread.fetchOffsetAndTruncate and
+// Partition.appendRecordsToFollowerOrFutureReplica, 4.1.0.
 func (r *Replica) restartAt(start int64) error {
 	from := r.log.LogEnd()
 	if err := r.log.ResetTo(start); err != nil {
 		return err
 	}
-	r.host.Trace.Emit(Truncated{from, start, BehindLeaderStart})
+	r.host.Trace.Emit(Truncated{from, start, NewStart})
 	return errors.Join(r.setEpochs(nil), r.Save())
 }
 
@@ -127,10 +133,10 @@ type Reason string
 
 // The reasons.
 const (
-	DivergingEpoch    Reason = "diverging-epoch"
-	ToHighWatermark   Reason = "high-watermark"
-	AheadOfLeader     Reason = "ahead-of-leader"
-	BehindLeaderStart Reason = "behind-leader-start"
+	DivergingEpoch  Reason = "diverging-epoch"
+	ToHighWatermark Reason = "high-watermark"
+	AheadOfLeader   Reason = "ahead-of-leader"
+	NewStart        Reason = "new-start"
 )
 
 // Truncated is the event of a follower's log end offset changing other than by an append.
