@@ -41,6 +41,12 @@
 // nothing that was acknowledged is argued, sentence by sentence, in segment/doc.go;
 // crashfs/operations_test.go holds the code to it.
 //
+// # Cleaning and replication
+//
+// partition.Partition.Retain deletes whole segments. Compact rewrites them: internal/cleaner
+// decides which records stay, and segment/swap.go replaces the files. internal/replica makes a
+// partition a leader or a follower; internal/sim plays the network and the controller.
+//
 // # Which file to read first
 //
 //  1. batch/doc.go, batch/layout.go: the record batch, byte by byte
@@ -67,6 +73,6 @@
 //
 // # What is not here
 //
-// The broker has no second replica, consumer groups, transactions or retention. The engine has no
-// clock, no random source and no file system of its own: all three are given to it.
+// There is no consensus protocol, group membership or transaction. The engine has no clock, no
+// random source and no file system of its own: all three are given to it.
 package engine

@@ -1,0 +1,19 @@
+package main
+
+// replicaMutations break replication.
+var replicaMutations = []mutation{
+	{
+		name: "a follower acknowledges what it has not synced",
+		edits: []edit{{"engine/internal/replica/follower.go",
+			"if !r.host.SkipSync {", "if false {"}},
+		packages: []string{"./engine/scenario"},
+		run:      "TestReplication",
+	},
+	{
+		name: "the leader does not compare epochs",
+		edits: []edit{{"engine/internal/replica/leader.go",
+			"res.Epoch < f.LastEpoch || res.EpochEnd < f.Offset", "false"}},
+		packages: []string{"./engine/scenario"},
+		run:      "KIP101",
+	},
+}
