@@ -74,12 +74,15 @@ func (x *indexes) add(lastOffset, ts, pos, size int64) {
 	if ts > x.maxTimestamp {
 		x.maxTimestamp, x.maxTimestampRel = ts, rel
 	}
+	//lesson:begin index-entry
 	if x.bytesSinceEntry > x.interval {
-		x.offsets = append(x.offsets, offsetEntry{rel: rel, pos: int32(pos)})
+		entry := offsetEntry{rel: rel, pos: int32(pos)}
+		x.offsets = append(x.offsets, entry)
 		x.noteTime()
 		x.bytesSinceEntry = 0
 	}
 	x.bytesSinceEntry += size
+	//lesson:end index-entry
 }
 
 // noteTime adds a time entry when the largest timestamp grew since the last one.

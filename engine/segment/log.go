@@ -154,11 +154,13 @@ func (l *Log) write(b batch.Batch) error {
 
 func (l *Log) shouldRoll(b batch.Batch, nowMs int64) bool {
 	s := l.active()
+	//lesson:begin roll
 	if b.LastOffset()-s.base > math.MaxInt32 {
-		return true // an empty segment too: the batch's own offset makes another name
+		return true // even if s is empty: the new one gets another name
 	}
 	return s.size > 0 && (s.size+b.Size() > l.cfg.SegmentBytes ||
 		l.isOld(s, b, nowMs) || s.idx.full(l.cfg.IndexBytes))
+	//lesson:end roll
 }
 
 // isOld reports whether the active segment is older than segment.ms when b arrives.

@@ -36,6 +36,7 @@ func (w *walk) follow(hint offsetEntry) {
 // of what it walks over is not checked, apart from one batch: where offset seems to lie in a
 // hole, the batch before that hole must be whole, or damage could make offsets vanish.
 func (w *walk) find(offset int64) error {
+	//lesson:begin find
 	for w.pos < w.size {
 		h, err := w.look()
 		if err != nil {
@@ -49,6 +50,7 @@ func (w *walk) find(offset int64) error {
 		}
 		w.step(h)
 	}
+	//lesson:end find
 	return w.checkBefore()
 }
 

@@ -1,11 +1,14 @@
 package page
 
 import (
+	"bytes"
 	"encoding/binary"
 	"encoding/hex"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -13,14 +16,9 @@ import (
 	"kaenlog/engine/batch"
 )
 
-// What the primer says of bytes stands in tables that are written by hand. These tests hold
-// them to what the engine writes.
+// These tests compare the tables of chapter 1 with what the engine writes.
 
-// primerSection gives the lines of the section with that id of the primer in a language.
-func primerSection(t *testing.T, l lang, id string) []string {
-	t.Helper()
-	return sectionLines(t, l, "primer.md", id)
-}
+const batchChapter = "01-batch.md"
 
 // sectionLines gives the lines of the section with that id of a page in a language.
 func sectionLines(t *testing.T, l lang, page, id string) []string {
@@ -53,9 +51,8 @@ func tableRows(lines []string) [][]string {
 	return rows
 }
 
-// hexCell is bytes in hex, or the first and the last of them with an ellipsis between.
-var hexCell = regexp.MustCompile(
-	"^`([0-9a-f]{2}(?: [0-9a-f]{2})*)(?: … ([0-9a-f]{2}(?: [0-9a-f]{2})*))?`$")
+// hexCell matches a table cell with bytes in hex.
+var hexCell = regexp.MustCompile("^`([0-9a-f]{2}(?: [0-9a-f]{2})*)`$")
 
 func unhex(t *testing.T, s string) []byte {
 	t.Helper()
@@ -66,24 +63,11 @@ func unhex(t *testing.T, s string) []byte {
 	return b
 }
 
-// fence gives the one line between ```text and ``` in lines.
-func fence(t *testing.T, lines []string) string {
-	t.Helper()
-	for i, line := range lines {
-		if line == "```text" && i+2 < len(lines) && lines[i+2] == "```" {
-			return lines[i+1]
-		}
-	}
-	t.Fatal("no fence of one line")
-	return ""
-}
-
-func TestPrimerRecordIsTheEnginesRecord(t *testing.T) {
+func TestTheRecordTableMatchesTheEngine(t *testing.T) {
 	for _, l := range langs {
-		lines := primerSection(t, l, "record")
-		value := fence(t, lines)
+		lines := sectionLines(t, l, batchChapter, "record")
 		b, err := batch.Append(nil, batch.NoProducer, []batch.NewRecord{
-			{Timestamp: 1700000000000, Key: []byte("order-0"), Value: []byte(value)},
+			{Timestamp: 1700000000000, Key: []byte("t3"), Value: []byte("tea")},
 		})
 		if err != nil {
 			t.Fatal(err)
@@ -94,17 +78,9 @@ func TestPrimerRecordIsTheEnginesRecord(t *testing.T) {
 			if m == nil {
 				continue
 			}
-			head, tail := unhex(t, m[1]), unhex(t, m[2])
-			n := len(head)
-			if m[2] != "" {
-				n = len(value)
-			}
-			if n > len(rest) {
-				t.Fatalf("%s: row %q is past the end of the record", l.code, row[0])
-			}
-			field := string(rest[:n])
-			if !strings.HasPrefix(field, string(head)) || !strings.HasSuffix(field, string(tail)) {
-				t.Errorf("%s: row %q shows %s, the engine writes % x", l.code, row[0], row[1], field)
+			field := unhex(t, m[1])
+			if !bytes.HasPrefix(rest, field) {
+				t.Fatalf("%s: row %q shows %s, the engine writes % x", l.code, row[0], row[1], rest)
 			}
 			if strings.HasSuffix(row[0], "length") {
 				v, _ := batch.Varint(rest)
@@ -113,7 +89,7 @@ func TestPrimerRecordIsTheEnginesRecord(t *testing.T) {
 					t.Errorf("%s: row %q says %q, the engine reads %d", l.code, row[0], row[2], v)
 				}
 			}
-			rest = rest[n:]
+			rest = rest[len(field):]
 		}
 		if len(rest) != 0 {
 			t.Errorf("%s: the table leaves out the record's last bytes, % x", l.code, rest)
@@ -121,9 +97,9 @@ func TestPrimerRecordIsTheEnginesRecord(t *testing.T) {
 	}
 }
 
-// primerBatch is a batch in which no two fields of the header have the same value, and the
-// values as the primer calls them.
-func primerBatch(t *testing.T) (batch.Batch, map[string]int64) {
+// distinctBatch is a batch in which no two fields of the header have the same value, and the
+// values by their names in the chapter.
+func distinctBatch(t *testing.T) (batch.Batch, map[string]int64) {
 	t.Helper()
 	raw, err := batch.Append(nil, batch.Producer{ID: 1000, Epoch: 6, BaseSequence: 70},
 		[]batch.NewRecord{{Timestamp: 500}, {Timestamp: 502}, {Timestamp: 501}, {Timestamp: 500}})
@@ -140,13 +116,13 @@ func primerBatch(t *testing.T) (batch.Batch, map[string]int64) {
 	}
 }
 
-func TestPrimerMapIsTheEnginesHeader(t *testing.T) {
-	b, want := primerBatch(t)
+func TestTheHeaderTableMatchesTheEngine(t *testing.T) {
+	b, want := distinctBatch(t)
 	stamped := append(batch.Batch(nil), b...)
 	stamped.Stamp(-2, -2) // every byte of what the broker writes differs from before
 	for _, l := range langs {
 		end := 0
-		for _, row := range tableRows(primerSection(t, l, "batch")) {
+		for _, row := range tableRows(sectionLines(t, l, batchChapter, "header")) {
 			pos, err := strconv.Atoi(row[1])
 			if err != nil {
 				continue
@@ -162,7 +138,7 @@ func TestPrimerMapIsTheEnginesHeader(t *testing.T) {
 				t.Errorf("%s: %q at %d, %d bytes: want %d, found %d", l.code, row[0], pos, size, v, got)
 			}
 			byBroker := string(stamped[pos:end]) != string(b[pos:end])
-			if said := strings.Contains(row[4], "broker"); said != byBroker {
+			if said := strings.Contains(row[3], "broker"); said != byBroker {
 				t.Errorf("%s: %q: said that the broker writes it: %v; it does: %v",
 					l.code, row[0], said, byBroker)
 			}
@@ -173,46 +149,22 @@ func TestPrimerMapIsTheEnginesHeader(t *testing.T) {
 	}
 }
 
-func TestPrimerVarintsAreTheEngines(t *testing.T) {
+func TestTheVarintTableAndQuizMatchTheEngine(t *testing.T) {
 	for _, l := range langs {
-		lines := primerSection(t, l, "varint")
-		var unsigned string
-		zigzags := 0
-		for _, row := range tableRows(lines) {
-			m := hexCell.FindStringSubmatch(row[len(row)-1])
-			if m == nil {
-				continue
-			}
-			if len(row) == 5 {
-				unsigned += m[1]
-				continue
-			}
+		for _, row := range tableRows(sectionLines(t, l, batchChapter, "varint"))[2:] {
 			n, err1 := strconv.ParseInt(row[0], 10, 32)
-			z, err2 := strconv.ParseUint(row[1], 10, 32)
+			zigzag, err2 := strconv.ParseUint(row[1], 10, 32)
 			if err1 != nil || err2 != nil {
 				t.Fatalf("%s: no numbers in %q", l.code, row)
 			}
-			zigzags++
-			said := string(unhex(t, m[1]))
-			if said != string(batch.AppendVarint(nil, int32(n))) ||
-				said != string(batch.AppendUvarint(nil, uint32(z))) {
+			if row[2] != fmt.Sprintf("`% x`", batch.AppendVarint(nil, int32(n))) ||
+				row[2] != fmt.Sprintf("`% x`", batch.AppendUvarint(nil, uint32(zigzag))) {
 				t.Errorf("%s: row %q is not what the engine writes", l.code, row)
 			}
 		}
-		if want := hex.EncodeToString(batch.AppendUvarint(nil, 300)); unsigned != want {
-			t.Errorf("%s: 300 is said to be %s, the engine writes %s", l.code, unsigned, want)
-		}
-		right := "- [x] `" + strings.TrimSpace(hexOf(batch.AppendVarint(nil, 100))) + "`"
-		if zigzags == 0 || !strings.Contains(strings.Join(lines, "\n"), right) {
-			t.Errorf("%s: %d rows of zigzag; want the answer %q", l.code, zigzags, right)
+		right := fmt.Sprintf("- [x] `% x`", batch.AppendVarint(nil, 100))
+		if !slices.Contains(sectionLines(t, l, "primer.md", "course"), right) {
+			t.Errorf("%s: the primer's quiz lacks the answer %q", l.code, right)
 		}
 	}
-}
-
-func hexOf(b []byte) string {
-	var s strings.Builder
-	for _, c := range b {
-		s.WriteString(hex.EncodeToString([]byte{c}) + " ")
-	}
-	return s.String()
 }
