@@ -91,7 +91,10 @@ func (p *Partition) deleteWhile(rule string, r Retention) error {
 	return nil
 }
 
-// breaches reports whether a rule deletes s, the oldest segment of a log of logBytes.
+//lesson:begin retention-rules
+
+// breaches reports whether a rule deletes s, the oldest segment of a
+// log of logBytes.
 func (p *Partition) breaches(rule string, r Retention, s segment.Span,
 	logBytes int64) (bool, error) {
 	switch {
@@ -106,6 +109,8 @@ func (p *Partition) breaches(rule string, r Retention, s segment.Span,
 	}
 	return false, nil
 }
+
+//lesson:end retention-rules
 
 // deleteOldest deletes s, unless it has grown since it was found due. p.mu is held.
 func (p *Partition) deleteOldest(s segment.Span, rule string) error {

@@ -44,7 +44,10 @@ func (l *Log) nameAt(base int64, suffix string) string {
 
 func (w *swap) marker() string { return w.name(markerInfix + strconv.FormatInt(w.end, 10)) }
 
-// run swaps in the .cleaned file. Each step is durable before the next begins.
+//lesson:begin swap-steps
+
+// run swaps in the .cleaned file. Each step is durable before the next
+// begins.
 func (w *swap) run() error {
 	if err := w.step("cleaned", w.createMarker); err != nil {
 		return err
@@ -53,11 +56,14 @@ func (w *swap) run() error {
 	if err := w.step("swap", w.commit); err != nil {
 		return err
 	}
+	// Rename the old segments to .deleted, and the copy to .log.
 	if err := w.switchReaders(); err != nil {
 		return err
 	}
 	return w.step("done", w.removeOld)
 }
+
+//lesson:end swap-steps
 
 func (w *swap) step(name string, change func() error) error {
 	err := change()

@@ -88,6 +88,8 @@ func (p *Pass) Index(b batch.Batch) error {
 	})
 }
 
+//lesson:begin keep-or-drop
+
 // fate is the keep-or-drop rule.
 //
 // Source: Cleaner.shouldRetainRecord, 4.1.0.
@@ -107,6 +109,8 @@ func (p *Pass) fate(b batch.Batch, r *batch.Record) Fate {
 	}
 	return KeptTombstone
 }
+
+//lesson:end keep-or-drop
 
 // Filter returns what the cleaned log stores for b: b itself, a rewritten batch that is valid until
 // the next call, or nil.
