@@ -42,7 +42,12 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 			e.Err = h.checkFetch(e.LeaderEpoch)
 		}
 		if e.Err == nil && !h.unpublished(e.Offset) {
-			buf, e.Err = h.Fetch(buf, e.Offset, min(e.MaxBytes, f.MaxBytes-(from-start)), from == start)
+			//lesson:begin fetch-limit
+			used := from - start // by the earlier partitions
+			limit := min(e.MaxBytes, f.MaxBytes-used)
+			minOne := used == 0 // return one batch, whatever its size
+			buf, e.Err = h.Fetch(buf, e.Offset, limit, minOne)
+			//lesson:end fetch-limit
 		}
 		if e.Err == nil {
 			e.Records, e.LogStart, e.HighWatermark = buf[from:], h.Start(), h.HighWatermark()
@@ -112,18 +117,23 @@ func (b *Broker) wake(h *hosted) {
 }
 
 func (p *parked) satisfied() bool {
+	//lesson:begin fetch-ready
 	missing := int64(min(p.MinBytes, p.MaxBytes))
 	for i, h := range p.partitions {
 		e := &p.Entries[i]
-		if h == nil || missing <= 0 || h.checkFetch(e.LeaderEpoch) != nil {
+		if h == nil || missing <= 0 ||
+			h.checkFetch(e.LeaderEpoch) != nil {
 			return true
 		}
-		available, err := h.Available(e.Offset, int64(max(e.MaxBytes, 1)))
-		if missing -= available; err != nil || missing > 0 && h.rolledSince(e.Offset) {
+		limit := int64(max(e.MaxBytes, 1))
+		available, err := h.Available(e.Offset, limit)
+		missing -= available
+		if err != nil || missing > 0 && h.rolledSince(e.Offset) {
 			return true
 		}
 	}
 	return missing <= 0 || len(p.Entries) == 0
+	//lesson:end fetch-ready
 }
 
 // rolledSince reports whether the high watermark is in a later segment than offset. Such a reader

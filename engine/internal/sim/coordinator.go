@@ -48,12 +48,14 @@ func (c *Cluster) NewCoordinator() (*Coordinator, error) {
 // whenever a segment is full.
 func (c *Coordinator) Commit(group string, offset int64) (int64, error) {
 	now := c.cluster.NowMs()
+	//lesson:begin commit-record
 	key, value := kafkafmt.OffsetCommit{
 		Group: group, Topic: Topic, Partition: 0, // the key
-		Offset: offset, LeaderEpoch: -1, Timestamp: now,
+		Offset: offset, LeaderEpoch: -1, Timestamp: now, // the value
 	}.Encode()
 	b, err := batch.Append(nil, batch.NoProducer,
 		[]batch.NewRecord{{Timestamp: now, Key: key, Value: value}})
+	//lesson:end commit-record
 	if err != nil {
 		return 0, err
 	}
@@ -90,7 +92,8 @@ func (c *Coordinator) Commits() (all []Commit, err error) {
 
 // Committed returns a group's latest commit, or -1 if it has none.
 func (c *Coordinator) Committed(group string) (int64, error) {
-	offset := int64(-1)
+	//lesson:begin latest-commit
+	offset := int64(-1) // no commit
 	commits, err := c.Commits()
 	for _, commit := range commits {
 		if commit.Group == group {
@@ -98,4 +101,5 @@ func (c *Coordinator) Committed(group string) (int64, error) {
 		}
 	}
 	return offset, err
+	//lesson:end latest-commit
 }

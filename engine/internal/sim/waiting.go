@@ -49,11 +49,13 @@ func (c *Cluster) tryFetch(f *Fetch) bool {
 		return true
 	}
 	c.work += fetchWork
+	//lesson:begin fetch-wait
 	ready := f.MaxWaitMs == 0 || f.broker.Ready(&f.request)
 	if !ready && c.nowMs < f.DeadlineMs {
-		return false
+		return false // it stays parked
 	}
 	f.Batches = c.split(f.broker.Read(&f.request, nil))
+	//lesson:end fetch-wait
 	f.State, f.TimedOut, f.Err = Done, !ready, f.request.Entries[0].Err
 	f.Offsets, _ = f.Node.Offsets() // cannot fail while it is up
 	return true
