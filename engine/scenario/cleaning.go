@@ -23,13 +23,14 @@ var (
 	nothingToClean = message{
 		"has nothing to clean: it skips the active segment, and what is uncommitted or too young",
 		"ไม่มีอะไรให้ compact เพราะไม่แตะ segment ปัจจุบัน ส่วนที่ยังไม่ commit และส่วนที่ยังใหม่อยู่"}
-	cleans = message{"cleans below offset {0}: keeps {1:record}, removes {2:older value}",
-		"compact ช่วงก่อน offset {0}: เก็บไว้ {1} record ลบค่าเก่า {2} ตัว"}
+	cleans = message{"cleans below offset {0}: keeps {1:record}",
+		"compact ช่วงก่อน offset {0}: เก็บไว้ {1} record"}
+	andRemoves     = message{", removes {0:older value}", " ลบค่าเก่า {0} ตัว"}
 	removesKeyless = message{"removes {0:record} without a key", "ลบ {0} record ที่ไม่มี key"}
 	removesStones  = message{"removes {0:tombstone} past the delete horizon",
 		"ลบ {0} tombstone ที่เลย delete horizon แล้ว"}
-	keepsStones = message{"keeps {0:tombstone}; the delete horizon is in {1} ms",
-		"เก็บ {0} tombstone ไว้ก่อน อีก {1} ms จะถึง delete horizon"}
+	keepsStones = message{"keeps {0:tombstone}; the delete horizon is in {1}",
+		"เก็บ {0} tombstone ไว้ก่อน อีก {1} จะถึง delete horizon"}
 	keepsEmpty = message{"keeps {0:empty batch}, for a producer's sequence or the last offset",
 		"เก็บ batch เปล่าไว้ {0} อัน เพื่อจำ seq ของ producer หรือ offset สุดท้าย"}
 	rewrites = message{"the log had {1:byte} in {0:segment}, and now has {3} in {2}",
@@ -126,9 +127,30 @@ func (s *Session) compactOffsets() error {
 	if report.Skipped {
 		s.print("offsets", noCommits)
 	} else {
-		s.print("offsets", cleans, report.End, report.Kept, report.Superseded)
+		s.printCleaned("offsets", report)
 	}
 	return err
+}
+
+func (s *Session) printCleaned(who string, r partition.CompactionReport) {
+	text := s.say(cleans, r.End, r.Kept)
+	if r.Superseded > 0 {
+		text += s.say(andRemoves, r.Superseded)
+	}
+	s.print(who, verbatim, text)
+}
+
+// durationText writes a duration as a script would, in the largest unit up to hours that fits.
+func durationText(ms int64) string {
+	for _, unit := range []struct {
+		ms   int64
+		name string
+	}{{3_600_000, "h"}, {60_000, "m"}, {1000, "s"}} {
+		if ms > 0 && ms%unit.ms == 0 {
+			return itoa(ms/unit.ms) + unit.name
+		}
+	}
+	return itoa(ms) + "ms"
 }
 
 func (s *Session) printReport(r partition.CompactionReport) {
@@ -136,7 +158,7 @@ func (s *Session) printReport(r partition.CompactionReport) {
 		s.print("cleaner", nothingToClean)
 		return
 	}
-	s.print("cleaner", cleans, r.End, r.Kept, r.Superseded)
+	s.printCleaned("cleaner", r)
 	if r.Keyless > 0 {
 		s.print("cleaner", removesKeyless, r.Keyless)
 	}
@@ -144,7 +166,7 @@ func (s *Session) printReport(r partition.CompactionReport) {
 		s.print("cleaner", removesStones, r.Tombstones)
 	}
 	if r.TombstonesKept > 0 {
-		s.print("cleaner", keepsStones, r.TombstonesKept, r.HorizonMs-s.cluster.NowMs())
+		s.print("cleaner", keepsStones, r.TombstonesKept, durationText(r.HorizonMs-s.cluster.NowMs()))
 	}
 	if r.EmptyBatches > 0 {
 		s.print("cleaner", keepsEmpty, r.EmptyBatches)

@@ -16,6 +16,8 @@ const defaultConsumer = "reader"
 var (
 	startsAtBeginning = message{"{0} has no committed offset, so it starts at the log start, {1}",
 		"{0} ยังไม่เคย commit จึงเริ่มที่ log start คือ offset {1}"}
+	forgets = message{"{0} restarts, and forgets its position, {1}",
+		"{0} restart จึงลืม position เดิมคือ {1}"}
 	startsAtCommit = message{"{0} starts at its committed offset, {1}",
 		"{0} เริ่มที่ offset {1} ซึ่ง commit ไว้"}
 	losesRecords = message{"{0:record} committed but never processed: {1}",
@@ -92,7 +94,9 @@ func (s *Session) restartConsumer(name string) error {
 		return err
 	}
 	i := slices.IndexFunc(s.consumers, func(c *consumer) bool { return c.name == name })
-	if i < 0 {
+	if i >= 0 {
+		s.print("consumer", forgets, name, s.consumers[i].position)
+	} else {
 		i = len(s.consumers)
 		s.consumers = append(s.consumers, &consumer{name: name, seen: map[identity]bool{}})
 	}

@@ -21,6 +21,8 @@ var (
 		"OFFSET_OUT_OF_RANGE: เริ่ม fetch ได้ที่ offset {0} ถึง {1}"}
 	oversized = message{"returns the first batch whole, although its {0} bytes exceed the limit",
 		"ส่ง batch แรกให้ทั้งก้อน แม้ขนาด {0} byte จะเกินที่ขอ"}
+	skips = message{"gets the whole batch from offset {0}, and skips to {1}",
+		"ได้มาทั้ง batch ตั้งแต่ offset {0} จึงข้ามไปที่ {1}"}
 	parks = message{"parks the fetch until it has {0:byte} to return, for at most {1} ms",
 		"พัก fetch ไว้จนกว่าจะมีข้อมูลครบ {0} byte โดยรอไม่เกิน {1} ms"}
 	wakes = message{"wakes the fetch from offset {0}, and returns {1:byte}",
@@ -125,6 +127,9 @@ func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
 	default:
 		if len(f.Batches) > 0 && len(f.Batches[0]) > f.MaxBytes {
 			s.printOn(f.Node, "broker", oversized, len(f.Batches[0]))
+		}
+		if len(f.Batches) > 0 && f.Batches[0].BaseOffset() < f.Offset {
+			s.print("consumer", skips, f.Batches[0].BaseOffset(), f.Offset)
 		}
 		s.print("consumer", fetched, count, f.Offsets.HighWatermark)
 	}

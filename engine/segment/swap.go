@@ -17,7 +17,7 @@ import (
 // whose name says which segments the swap replaces.
 //
 // Differs from Kafka: it takes the end from the swap's last batch, so after a crash it keeps the
-// old segments behind that batch.
+// old segments behind that batch. It also syncs the directory only once, at the end.
 const (
 	cleanedSuffix = LogSuffix + ".cleaned"
 	swapSuffix    = LogSuffix + ".swap"
