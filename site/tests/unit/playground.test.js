@@ -54,6 +54,7 @@ test("a switch changes what the engine does, and back, in any script", async () 
     "fsync-setting": ({ leader: { segments } }) => [...segments.values()].at(-1).synced > 0,
     "small-segments": ({ leader: { segments } }) => segments.size > 1,
     "snapshots": (_, script) => holds(`${script}roll\nshow files`, /\.snapshot/),
+    "replicas": ({ brokers }) => brokers.size === 3,
     "epochs": async (_, script) => !await holds(`config replicas=2\n${script}replicate B\n`
       + "crash B\nrestart B", /truncates/),
     "fencing": (_, script) => holds(

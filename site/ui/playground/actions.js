@@ -3,7 +3,7 @@
 import { range } from "../batch-view.js";
 import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
-import { FIELDS, MENUS, commands } from "./commands.js";
+import { FIELDS, MENUS, applies, commands } from "./commands.js";
 import { buildModel } from "./model.js";
 import { SETTINGS, append, formatRecord, lastSend } from "./script.js";
 
@@ -59,8 +59,10 @@ export function actionsView(playground) {
   };
 
   const now = lines();
-  const buttons = BUTTONS.filter(has);
-  const firstOnBroker = has("broker") && buttons.find((name) => ON_BROKER.test(name));
+  const buttons = [...new Set(playground.controls)].filter((name) => BUTTONS.includes(name)
+    && applies(name, script, playground.controls));
+  const firstOnBroker = has("broker") && brokers.size > 1
+    && buttons.find((name) => ON_BROKER.test(name));
   const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) =>
     void (key === "Enter" && !isComposing && press("send"));
   return h("div", { class: "row" },

@@ -1,6 +1,6 @@
 // The line that each button appends to the script, given the state that the script ends in.
 
-import { formatKey, formatRecord, isCompacted } from "./script.js";
+import { formatKey, formatRecord, isCompacted, replicasOf } from "./script.js";
 
 /** @import { Broker, Model } from "./model.js" */
 
@@ -18,7 +18,20 @@ export const MENUS = {
 };
 
 /**
- * Returns each button's line, in the order of the buttons; false if it cannot work now.
+ * Reports whether a button belongs to a script's subject. Others are hidden, not just disabled.
+ * @param {string} name
+ * @param {string} script
+ * @param {string[]} controls
+ */
+export function applies(name, script, controls) {
+  if (/^(replicate.*|isolate|heal|elect.*)$/.test(name)) return replicasOf(script) > 1;
+  if (/^compact/.test(name)) return isCompacted(script);
+  return !/^(poll|process|commit)$/.test(name) || controls.includes("consumer")
+    || /^\s*consumer\b/im.test(script);
+}
+
+/**
+ * Returns each button's line; false if it cannot work now.
  * @param {string} script
  * @param {Model} model after the script; empty until the engine has run it
  * @param {typeof FIELDS} fields broker is "" without its menu

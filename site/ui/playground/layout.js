@@ -49,8 +49,9 @@ export class Layout {
     const selection = { selected: playground.selected, select: playground.select.bind(playground) };
     const transcript = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
       steps?.slice(0, cursor).map(({ text }) => text).join("\n").slice(-MAX_TRANSCRIPT)));
-    const isLive = ["picture", "script", "transcript", "expected", "batch"].some(shows);
-    const picture = shows("picture") && pictureView(t, model, shows("bytes") ? selection : null);
+    const isLive = ["picture", "log", "script", "transcript", "expected", "batch"].some(shows);
+    const picture = (shows("picture") || shows("log"))
+      && pictureView(t, model, shows("bytes") ? selection : null, shows("picture"));
     // Beside expected output, the picture comes with the first run, and must not move the buttons.
     const isGolden = shows("expected");
     return [
@@ -73,7 +74,7 @@ export class Layout {
           shows("bytes") && this.bytes(),
           has("examples") && this.gallery(),
           shows("script") && editorView(playground),
-          shows("transcript") && (shows("picture")
+          shows("transcript") && (picture
             ? this.transcriptPanel.render(t("play.transcript"), transcript, { part: "output" })
             : h("div", { part: "output" }, transcript())),
           has("share") && this.sharePanel.render(t("play.share"), () =>

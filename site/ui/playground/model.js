@@ -26,6 +26,7 @@ import { replicasOf } from "./script.js";
  * @property {Map<number, string[]>} windows by producer id
  * @property {Batch[]} batches of all segments, in order
  * @property {Batch[]} lost by a crash or a truncation, and not copied again
+ * @property {string} swapStage the last step of a segment swap that a crash interrupted, or ""
  * @property {Set<Write>} writes that it has, or had until retention or compaction
  */
 
@@ -52,7 +53,7 @@ import { replicasOf } from "./script.js";
 /** @type {(name: string) => Broker} */
 const newBroker = (name) => ({ name, up: true, isolated: false, logStart: 0, logEnd: 0,
   highWatermark: 0, segments: new Map(), windows: new Map(), batches: [], lost: [],
-  writes: new Set() });
+  writes: new Set(), swapStage: "" });
 
 /**
  * @param {PlayStep[]} steps
@@ -107,8 +108,12 @@ function applyStep(model, { producer, cluster, fetch, request, completed = [], .
     updateBroker(broker, report, writes);
   }
   model.leader = brokers.get(model.cluster?.leader ?? "A") ?? model.leader;
-  for (const { type, broker = "A", file, pos } of step.events) {
-    const flips = type === "flipped" && brokers.get(`${broker}`)?.segments.get(`${file}`)?.batches
+  for (const { type, broker: name = "A", file, pos, stage } of step.events) {
+    const broker = brokers.get(`${name}`);
+    if (broker && (type === "swap-step" || type === "opened")) {
+      broker.swapStage = stage && stage !== "done" ? `${stage}` : "";
+    }
+    const flips = type === "flipped" && broker?.segments.get(`${file}`)?.batches
       .findLast((batch) => batch.pos <= Number(pos))?.flips;
     if (flips && !flips.delete(pos)) flips.add(pos);
   }

@@ -23,17 +23,19 @@ const OFFSETS = ["logStart", "highWatermark", "logEnd"];
  * @param {Translate} t
  * @param {Model} model
  * @param {Selection | null} selection null if batches cannot be selected
+ * @param {boolean} hasWritePath false leaves out the producer, the wire and unused lanes
  */
-export function pictureView(t, model, selection) {
+export function pictureView(t, model, selection, hasWritePath) {
   const { producer, cluster, leader, brokers } = model;
   return h("div", { part: "picture", class: "live", role: "group", tabindex: -1,
     "aria-label": t("live.title") },
-    h("div", { class: "node" }, h("b", null, t("live.producer")),
+    hasWritePath && h("div", { class: "node" }, h("b", null, t("live.producer")),
       producer && h("span", null, t(producer.id < 0 ? "live.plain" : "live.idempotent", producer),
         producer.epoch > 0 && t("live.epoch", producer))),
-    wire(t, model),
+    hasWritePath && wire(t, model),
     h("div", { class: cluster && "cluster" },
-      [...brokers.values()].map((broker) => brokerView(t, model, broker, selection)),
+      [...brokers.values()].map((broker) =>
+        brokerView(t, model, broker, selection, hasWritePath)),
       cluster && h("p", { class: "legend", "aria-hidden": true },
         ["disk", "cache", "highWatermark"].map((name) =>
           h("span", null, h("i", { class: `key-${name}` }), t(`live.${name}`))))),
@@ -48,10 +50,11 @@ export function pictureView(t, model, selection) {
  * @param {Model} model
  * @param {Broker} broker
  * @param {Selection | null} selection
+ * @param {boolean} hasWritePath
  */
-function brokerView(t, model, broker, selection) {
+function brokerView(t, model, broker, selection, hasWritePath) {
   const { cluster, action } = model;
-  const { name, up, isolated, segments, batches, lost, windows } = broker;
+  const { name, up, isolated, segments, batches, lost, windows, swapStage } = broker;
   const isSynced = (/** @type {Batch} */ { file, pos, size }) =>
     pos + size <= (segments.get(file)?.synced ?? 0);
   const isLeader = broker === model.leader;
@@ -75,12 +78,13 @@ function brokerView(t, model, broker, selection) {
   ] : [h("b", null, t("live.broker")), h("span", null, t(up ? "live.up" : "live.down"))],
   verdict !== "NONE" && !(cluster && verdict === "APPEND")
     && h("code", { "data-verdict": verdict, ...CODE }, verdict),
-  (!cluster || isLeader && windows.size > 0)
+  (!cluster && hasWritePath || isLeader && windows.size > 0)
     && lane(t("live.window"), "windows", windowsView(broker)),
   cluster ? h("div", { class: "batches" }, disk, cache,
     Number(batches.at(-1)?.lastOffset ?? -1) < Number(broker.highWatermark) && watermark(t),
     lost.length > 0 && lane(t("live.lost"), "lost", blocks(t, model, broker, lost, null)))
-    : [cache, disk],
+    : [(hasWritePath || !batches.every(isSynced)) && cache, disk],
+  swapStage && h("p", { class: "note" }, t(`live.swap.${swapStage}`)),
   markers(t, broker, OFFSETS));
 }
 

@@ -124,5 +124,6 @@ export const SETTINGS = {
   "small-segments": config("segment.bytes", "200", "\\d"),
   "snapshots": config("snapshots", "on", ON),
   "fencing": config("fencing", "on", ON),
+  "replicas": config("replicas", "3", "[2-5]"),
   "epochs": not(config("truncation", "high-watermark", "high-watermark")),
 };

@@ -11,7 +11,7 @@ import { dedent } from "./script.js";
 
 const KNOWN = {
   controls: [...ACTIONS, "play", "undo", "reset", "examples", "share", "download", "embed"],
-  views: ["picture", "script", "transcript", "expected", "bytes", "batch",
+  views: ["picture", "log", "script", "transcript", "expected", "bytes", "batch",
     ...Object.keys(SWEEPS)],
 };
 const DEFAULTS = {
