@@ -81,17 +81,20 @@ type Response struct {
 func (r *Replica) Serve(f Fetch) Response {
 	res := Response{Err: r.CheckFetch(f.LeaderEpoch), Start: r.log.Start(), End: r.log.LogEnd(),
 		HighWatermark: r.log.HighWatermark()}
+	//lesson:begin compare-epochs
 	if res.Err == nil && f.LastEpoch != NoEpoch {
 		res.Epoch, res.EpochEnd = r.epochs.end(f.LastEpoch, res.End)
 		if res.Epoch == NoEpoch || f.Offset < res.Start {
 			res.Err = segment.ErrOffsetOutOfRange
 			return res
 		}
-		res.Diverges = res.Epoch < f.LastEpoch || res.EpochEnd < f.Offset
+		res.Diverges = res.Epoch < f.LastEpoch ||
+			res.EpochEnd < f.Offset
 	}
 	if res.Err != nil || res.Diverges {
 		return res
 	}
+	//lesson:end compare-epochs
 	res.Records, res.Err = r.log.FetchUncommitted(nil, f.Offset, r.cfg.FetchMaxBytes)
 	if res.Err == nil {
 		r.acknowledge(f.From, f.Offset)
@@ -172,15 +175,18 @@ func (r *Replica) Enough() bool {
 //
 // Source: Partition.maybeIncrementLeaderHW, 4.1.0.
 func (r *Replica) End() int64 {
+	//lesson:begin lowest-log-end
 	if !r.Enough() {
 		return 0 // the high watermark stays where it is
 	}
 	l, end := r.leader, r.log.LogEnd()
 	for id := range ID(r.cfg.Count) {
 		mayJoin := r.host.Alive(id) && r.lagsAt(id) > r.host.NowMs()
-		if id != r.host.ID && ((l.isr | l.proposed).Has(id) || mayJoin) {
+		inISR := (l.isr | l.proposed).Has(id)
+		if id != r.host.ID && (inISR || mayJoin) {
 			end = min(end, l.followers[id].end)
 		}
 	}
 	return end
+	//lesson:end lowest-log-end
 }
