@@ -63,7 +63,7 @@ var (
 		"ไม่ได้รับ ack ทำให้ producer ไม่รู้ผล"}
 	ackWaits = message{"waits for the high watermark, now {0}, to pass the batch; ISR {1}",
 		"รอให้ high watermark ซึ่งตอนนี้คือ {0} เลย batch นี้ไป · ISR {1}"}
-	ackOfBatch = message{"batch {0}: {1}", "batch {0}: {1}"}
+	ackOfBatch = message{"(batch {0}) {1}", "(batch {0}) {1}"}
 	mayRemain  = message{"; the batch may still be in the log", " แต่ batch อาจยังอยู่ใน log"}
 )
 

@@ -22,8 +22,9 @@ var (
 		"fetch จาก offset {0} ไม่มีของใหม่ · high watermark {1}"}
 	diverges = message{"fetches from offset {0} after epoch {1}: the leader's epoch {2} ends at {3}",
 		"fetch จาก offset {0} ต่อจาก epoch {1} แต่ epoch {2} ของ leader จบที่ {3}"}
-	followerOutOfRange = message{"fetches from offset {0}: the leader has only {1} to {2}",
-		"fetch จาก offset {0} แต่ leader มีแค่ช่วง {1} ถึง {2}"}
+	followerOutOfRange = message{
+		"fetches from offset {0}, but the leader's log starts at {1} and ends at {2}",
+		"fetch จาก offset {0} แต่ log ของ leader เริ่มที่ {1} และจบที่ {2}"}
 	cannotCopy = message{"fetches from offset {0}, but cannot continue: {1}",
 		"fetch จาก offset {0} แต่ไปต่อไม่ได้: {1}"}
 	misaligned = message{"the logs differ, and the leader's batch overlaps its own",

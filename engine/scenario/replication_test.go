@@ -19,7 +19,7 @@ func TestKIP101AndKIP279(t *testing.T) {
 	for story, c := range map[string]struct{ script, lines string }{
 		"the old rule loses an acknowledged record": {
 			old + failover + "expect log=a; expect --on A log=a",
-			"truncates from 2 to its high watermark, 1|the leader has only 0 to 1"},
+			"truncates from 2 to its high watermark, 1|starts at 0 and ends at 1"},
 		"epochs keep it": {epochs + failover + "expect log=a,b; expect --on A log=a,b", ""},
 		"the old rule lets logs diverge": {
 			old + " fsync=off; " + onlyASyncsB + "replicate; expect log=a,c; expect --on A log=a,b", ""},

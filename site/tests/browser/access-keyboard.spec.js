@@ -103,7 +103,7 @@ test("what has the focus is in sight also where one side is held beside the othe
 test("and stays in sight when its side grows taller than the window @smoke",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
-    await page.goto(`${site.url}en/primer.html`);
+    await page.goto(`${site.url}en/01-batch.html`);
     const side = page.locator(".part:has(#varint) > .exhibits");
     const code = side.getByRole("group");
     await page.keyboard.press("Tab");

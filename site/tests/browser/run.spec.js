@@ -37,7 +37,7 @@ test("all three demos are identical, with one worker @smoke", async ({ page, sit
 
 test("the engine loads when a demo nears the window, and only once @smoke",
   async ({ page, site }) => {
-    await page.goto(`${site.url}en/primer.html`);
+    await page.goto(`${site.url}en/demos.html`);
     const { element, run, status } = demoOn(page, "en", "produce");
     await expect(run).toBeVisible();
     await idle(page);
@@ -81,7 +81,7 @@ for (const lang of ["th", "en"]) {
 test("a download that fails before any click is not reported, and Run tries again",
   async ({ page, site }) => {
     site.spoil(WASM, missing);
-    await page.goto(`${site.url}en/primer.html`);
+    await page.goto(`${site.url}en/demos.html`);
     const demo = demoOn(page, "en", "produce");
     await demo.element.evaluate((element) => new Promise((resolve) => {
       element.addEventListener("klog-error", () => resolve());
