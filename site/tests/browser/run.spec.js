@@ -37,6 +37,7 @@ test("all three demos are identical, with one worker @smoke", async ({ page, sit
 
 test("the engine loads when a demo nears the window, and only once @smoke",
   async ({ page, site }) => {
+    await page.setViewportSize({ width: 320, height: 240 }); // the first demo is far below
     await page.goto(`${site.url}en/demos.html`);
     const { element, run, status } = demoOn(page, "en", "produce");
     await expect(run).toBeVisible();
