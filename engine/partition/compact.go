@@ -200,7 +200,7 @@ func requireKeys(it batch.Iter) error {
 	for it.Next() {
 		if r := it.Record(); r.Key == nil {
 			return batch.ErrInvalidRecord.WithMsg("a record in a compacted topic needs a key").
-				At(r.Pos, "key", "null", "not null")
+				In("", r.Pos)
 		}
 	}
 	return it.Err()

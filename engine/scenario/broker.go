@@ -116,6 +116,11 @@ func (s *Session) restart(c *command) *Error {
 		}
 		s.printProducerState(0)
 		s.emit(event{"stopped"})
+		s.step.explained = len(s.step.events)
+		if err := s.cluster.Settle(); err != nil {
+			return s.failure(c, err)
+		}
+		s.printEffects() // its waiting requests are lost
 	}
 	started := len(s.step.events)
 	if err := node.Start(); err != nil {

@@ -15,14 +15,17 @@ var (
 		"ลบ {0} ({1} byte) เพราะส่วนที่เหลือยังเต็ม retention.bytes"}
 	deletesByStart = message{"deletes {0} ({1:byte}): it is below the log start",
 		"ลบ {0} ({1} byte) เพราะอยู่ต่ำกว่า log start"}
-	retains     = message{"log start {0}, {1:segment}", "log start {0}, {1} segment"}
-	nothingOld  = message{"no segment can be deleted", "ไม่มี segment ที่ลบได้"}
+	retains    = message{"log start {0}, {1:segment}", "log start {0}, {1} segment"}
+	nothingOld = message{"no segment exceeds a retention limit",
+		"ไม่มี segment ที่เกินขีดจำกัดของ retention"}
 	onlyCompact = message{"cleanup.policy=compact ignores retention.ms and retention.bytes",
 		"cleanup.policy=compact ไม่ใช้ retention.ms และ retention.bytes"}
 
-	nothingToClean = message{
-		"has nothing to clean: it skips the active segment, and what is uncommitted or too young",
-		"ไม่มีอะไรให้ compact เพราะไม่แตะ segment ปัจจุบัน ส่วนที่ยังไม่ commit และส่วนที่ยังใหม่อยู่"}
+	onlyActive = message{"skips the active segment, and there is no other: roll first",
+		"ไม่แตะ active segment และยังไม่มี segment อื่น ต้อง roll ก่อน"}
+	uncommitted = message{"stops at the high watermark, {0}", "หยุดที่ high watermark คือ {0}"}
+	tooYoung    = message{"stops at a segment younger than min.compaction.lag.ms",
+		"หยุดที่ segment ที่อายุยังไม่ถึง min.compaction.lag.ms"}
 	cleans = message{"cleans below offset {0}: keeps {1:record}",
 		"compact ช่วงก่อน offset {0}: เก็บไว้ {1} record"}
 	andRemoves     = message{", removes {0:older value}", " ลบค่าเก่า {0} ตัว"}
@@ -83,6 +86,8 @@ func (s *Session) retain(c *command) *Error {
 		s.print("broker", retains, node.Log().Start(), len(node.Segments()))
 	case s.neverDeletes:
 		s.print("cleaner", onlyCompact)
+	case node.Log().HighWatermark() < append(node.Log().Segments(), node.Log().LogEnd())[1]:
+		s.print("cleaner", uncommitted, node.Log().HighWatermark())
 	default:
 		s.print("cleaner", nothingOld)
 	}
@@ -155,7 +160,14 @@ func durationText(ms int64) string {
 
 func (s *Session) printReport(r partition.CompactionReport) {
 	if r.Skipped {
-		s.print("cleaner", nothingToClean)
+		switch segments, end := s.node().Segments(), s.node().Log().HighWatermark(); {
+		case len(segments) == 1:
+			s.print("cleaner", onlyActive)
+		case end <= segments[0].Base:
+			s.print("cleaner", uncommitted, end)
+		default:
+			s.print("cleaner", tooYoung)
+		}
 		return
 	}
 	s.printCleaned("cleaner", r)

@@ -2,6 +2,8 @@ package scenario
 
 import (
 	"math"
+	"slices"
+	"strings"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/sim"
@@ -164,8 +166,9 @@ var specs = []spec{
 		summary: message{"cut a broker off from the others", "ตัดการติดต่อของ broker กับตัวอื่น"},
 	},
 	{
-		name: "heal", run: (*Session).isolate, args: optionalBroker,
-		summary: message{"reconnect an isolated broker", "ให้ broker กลับมาติดต่อตัวอื่นได้"},
+		name: "heal", run: (*Session).heal, args: optionalBroker,
+		summary: message{"reconnect an isolated broker; without a name, all",
+			"ให้ broker กลับมาติดต่อตัวอื่นได้ ถ้าไม่ระบุคือทุกตัว"},
 	},
 	{
 		name: "elect", run: (*Session).elect, args: []param{brokerArg},
@@ -182,7 +185,7 @@ var specs = []spec{
 			"แสดง log, batch ที่ offset นั้น หรือสถานะอื่น"},
 	},
 	{
-		name: "expect", run: (*Session).expect, options: []param{onOption},
+		name: "expect", run: (*Session).expect, check: checkExpect, options: []param{onOption},
 		settings: []param{
 			{name: "log-start", kind: kindInt},
 			{name: "log-end", kind: kindInt},
@@ -212,9 +215,12 @@ var specs = []spec{
 	},
 }
 
-// synonyms are what people try for a command, and the command that does it.
-var synonyms = [][2]string{{"produce", "send"}, {"write", "send"}, {"retry", "resend"},
-	{"consume", "fetch"}, {"read", "fetch"}, {"sleep", "wait"}, {"kill", "crash"},
+// synonyms are what people try for a command or a setting, and what does it.
+var synonyms = [][2]string{{"replication.factor", "config replicas=N"},
+	{"default.replication.factor", "config replicas=N"},
+	{"unclean.leader.election.enable", "elect BROKER --unclean"},
+	{"produce", "send"}, {"write", "send"}, {"retry", "resend"},
+	{"consume", "poll"}, {"read", "fetch"}, {"sleep", "wait"}, {"kill", "crash"},
 	{"start", "restart"}, {"sync", "fsync"}, {"flush", "fsync"}, {"assert", "expect"},
 	{"clean", "compact"}, {"partition", "isolate"}, {"failover", "elect"}}
 
@@ -238,6 +244,16 @@ func checkFaults(p *parser, c *command) *Error {
 func checkDelete(p *parser, c *command) *Error {
 	c.batch = []batch.NewRecord{{Key: c.get("KEY").data}}
 	return checkFaults(p, c)
+}
+
+// perBroker are the expectations that --on applies to.
+var perBroker = []string{"log-start", "log-end", "high-watermark", "segments", "log"}
+
+func checkExpect(p *parser, c *command) *Error {
+	if on := c.get(onOption.name); on.param != nil && !slices.ContainsFunc(perBroker, c.has) {
+		return p.fail(on.column, errOnUnused, p.or(strings.Join(perBroker, "|")))
+	}
+	return nil
 }
 
 func checkShow(p *parser, c *command) *Error {

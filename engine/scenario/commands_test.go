@@ -98,6 +98,10 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		{2, "fetch", `1:1: missing OFFSET: use fetch OFFSET [--max-bytes N]`},
 		{2, "crash 5", `1:7: invalid BROKER "5": use A, B, C, D or E`},
 		{2, "crash A B", `1:9: unexpected "B": use crash [BROKER] [--keep BYTES]`},
+		{2, "crash --on B", `1:7: crash takes the broker without --on`},
+		{2, "show log b", `1:10: to name a broker here, write --on b`},
+		{2, "expect --on B values=a", `1:13: --on applies only to log-start, log-end,`},
+		{2, "config replication.factor=3", `1:8: unknown name "replication.factor": did you mean config`},
 		{2, "elect", `1:1: missing BROKER: use elect BROKER [--unclean]`},
 		{2, "expect isr=A,Z", `1:12: invalid isr "A,Z": use a list such as A,B`},
 		{2, "delete k=v", `1:8: invalid KEY "k=v": use a key, without a value`},
@@ -155,8 +159,14 @@ func TestTheTranscriptExplainsSurprises(t *testing.T) {
 		"producer p --idempotent --acks 1":                "note      Kafka's clients allow",
 		"producer p --idempotent; send a; send b --seq 0": "note      only sequences",
 		"producer p --idempotent; send a; producer p --idempotent; resend": "old id 1000, seq 0..0",
-		forgotten + "resend 1":        "APPEND at offset 2: the window has no trace of this batch",
-		forgotten + "send c --from p": "expected seq 0, got 1; there is no window for this id",
+		"config replicas=2; send a; crash; replicate":                      "down or isolated: A",
+		"config replicas=3; isolate B; isolate C; heal":                    "C can reach",
+		"config replicas=2; send a; wait 0; retain B":                      "no segment exceeds",
+		"config replicas=2; send a; roll; retain":                          "stops at the high watermark, 0",
+		"send k=1; compact":              "roll first",
+		"fetch 0 --max-wait 5s; restart": "is lost\n  broker    starts",
+		forgotten + "resend 1":           "APPEND at offset 2: the window has no trace of this batch",
+		forgotten + "send c --from p":    "expected seq 0, got 1; there is no window for this id",
 	} {
 		if got := passes(t, script); !strings.Contains(got, want) {
 			t.Errorf("missing %q in\n%s", want, got)

@@ -34,6 +34,10 @@ var (
 		"ให้คั่นรายการด้วย , และใส่เครื่องหมายคำพูดถ้าค่ามีช่องว่าง"}
 	errOtherOption = message{"{0} is not an option of {1}: it belongs to {2}",
 		"{0} ไม่ใช่ option ของ {1} แต่เป็นของ {2}"}
+	errNoOn = message{"{0} takes the broker without --on, as in {0} B",
+		"{0} ใส่ชื่อ broker ได้เลย ไม่ต้องมี --on เช่น {0} B"}
+	errNeedsOn    = message{"to name a broker here, write --on {0}", "ถ้าจะระบุ broker ให้เขียน --on {0}"}
+	errOnUnused   = message{"--on applies only to {0}", "--on ใช้ได้กับ {0} เท่านั้น"}
 	errKeep       = message{"--keep needs --crash-after", "--keep ต้องใช้คู่กับ --crash-after"}
 	errLateConfig = message{"config must come before all other commands",
 		"config ต้องมาก่อนคำสั่งอื่นทั้งหมด"}

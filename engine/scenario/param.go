@@ -76,6 +76,9 @@ func (p *param) read(w word) (v value, ok bool) {
 		i, v.text, ok = option.Choice(text, p.hint)
 		v.n = int64(i)
 	case kindDuration:
+		if option.Fold(text) == "0" {
+			text = "0ms"
+		}
 		v.n, ok = option.DurationMs(text)
 		v.text, ok = strings.Join(strings.Fields(option.Fold(text)), ""), ok && v.n <= maxWaitMs
 	case kindName:

@@ -129,7 +129,7 @@ func (p *parser) command(line string) (*command, *Error) {
 	case p.commands == MaxCommands:
 		return nil, limit(p.fail(c.column, errCommands, "10,000"))
 	case c.spec == nil:
-		return nil, p.unknownCommand(words[0])
+		return nil, p.unknown(words[0], errCommand, commandNames())
 	}
 	c.echo = []string{c.name}
 	if err := p.arguments(c, words[1:]); err != nil {
@@ -253,6 +253,10 @@ func endsWithComma(w word) bool {
 // add reads a value into the command. The echo shows it after prefix.
 func (p *parser) add(c *command, param *param, w word, prefix string) *Error {
 	v, ok := param.read(w)
+	if _, _, isBroker := option.Choice(w.text(), brokerNames); !ok && isBroker &&
+		param.name == "OFFSET" && findParam(c.options, onOption.name) != nil {
+		return p.fail(w.column(), errNeedsOn, w.text())
+	}
 	if !ok {
 		return p.fail(w.column(), errInvalid, param.name, option.Quote(w.text()),
 			param.usage(p.language))
@@ -279,6 +283,12 @@ func recordText(key, value []byte) string {
 // unknown reports a name that does not exist, with the likely one or else all of them.
 func (p *parser) unknown(w word, m message, known []string) *Error {
 	err := p.fail(w.column(), m, option.Quote(w.text()))
+	for _, pair := range synonyms {
+		if pair[0] == option.Fold(w.text()) && (m == errCommand || strings.Contains(pair[0], ".")) {
+			err.Message += p.say(didYouMean, pair[1])
+			return err
+		}
+	}
 	if near := option.Near(w.text(), known); near != nil {
 		err.Message += p.say(didYouMean, p.or(strings.Join(near, "|")))
 	} else if known != nil {
@@ -287,18 +297,10 @@ func (p *parser) unknown(w word, m message, known []string) *Error {
 	return err
 }
 
-func (p *parser) unknownCommand(w word) *Error {
-	for _, pair := range synonyms {
-		if pair[0] == option.Fold(w.text()) {
-			err := p.fail(w.column(), errCommand, option.Quote(w.text()))
-			err.Message += p.say(didYouMean, pair[1])
-			return err
-		}
-	}
-	return p.unknown(w, errCommand, commandNames())
-}
-
 func (p *parser) unknownOption(c *command, w word) *Error {
+	if option.Fold(w.text()) == onOption.name && findParam(c.args, brokerArg.name) != nil {
+		return p.fail(w.column(), errNoOn, c.name)
+	}
 	for i := range specs {
 		if findParam(specs[i].options, option.Fold(w.text())) != nil {
 			return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, specs[i].synopsis())

@@ -38,12 +38,13 @@ var (
 		"เป็น follower จึงตัด log จาก {0} เหลือแค่ high watermark ของตัวเองคือ {1}"}
 	raises = message{"raises the high watermark to {0}", "เลื่อน high watermark ขึ้นเป็น {0}"}
 
-	isUnreachable = message{"{0} is down or isolated, so nothing is fetched",
-		"{0} ดับหรือติดต่อไม่ได้ จึงไม่มีการ fetch"}
-	nothingToCopy = message{"no reachable follower has anything to fetch",
-		"follower ที่ติดต่อได้ไม่มีอะไรต้อง fetch แล้ว"}
-	isolates = message{"{0} is cut off from the other brokers", "{0} ติดต่อ broker อื่นไม่ได้แล้ว"}
-	heals    = message{"{0} can reach the other brokers", "{0} ติดต่อ broker อื่นได้แล้ว"}
+	isUnreachable = message{"nothing is fetched; down or isolated: {0}",
+		"ไม่มีการ fetch เพราะ {0} ดับหรือติดต่อไม่ได้"}
+	nothingToCopy = message{"all followers are up to date", "follower ทุกตัวตามทันแล้ว"}
+	noFollowers   = message{"there are no followers", "ไม่มี follower"}
+	notIsolated   = message{"there is nothing to reconnect", "ไม่มีอะไรต้องต่อกลับ"}
+	isolates      = message{"{0} is cut off from the other brokers", "{0} ติดต่อ broker อื่นไม่ได้แล้ว"}
+	heals         = message{"{0} can reach the other brokers", "{0} ติดต่อ broker อื่นได้แล้ว"}
 
 	leads = message{"{0} leads epoch {1} from offset {2}; ISR {3}",
 		"{0} เป็น leader ของ epoch {1} ตั้งแต่ offset {2} · ISR {3}"}
@@ -56,7 +57,7 @@ var (
 		"เหลือน้อยกว่า min.insync.replicas={0} ทำให้ high watermark หยุดนิ่ง"}
 
 	errNoBroker = message{"there is no broker {0}: begin the script with config replicas={1}",
-		"ไม่มี broker {0} ให้ขึ้นต้น script ด้วย config replicas={1}"}
+		"ไม่มี broker {0} ถ้าจะใช้ ต้องขึ้นต้น script ด้วย config replicas={1}"}
 	errOneBroker = message{"{0} needs several brokers: begin the script with config replicas=3",
 		"{0} ต้องมี broker หลายตัว ให้ขึ้นต้น script ด้วย config replicas=3"}
 	errIsLeader = message{"{0} is the leader: name a follower, or none for all",
@@ -67,33 +68,61 @@ var (
 
 func (s *Session) isReplicated() bool { return s.config.Replication.Count > 1 }
 
-func (s *Session) replicate(c *command) *Error {
-	if !c.has("BROKER") {
-		s.step.otherwise = func() { s.print("network", nothingToCopy) }
-		return s.failure(c, s.cluster.Replicate())
+func (s *Session) replicate(c *command) (failed *Error) {
+	followers := s.cluster.Nodes()
+	if c.has("BROKER") {
+		followers = []*sim.Node{s.node()}
+		fetch, err := s.cluster.FetchOnce(s.node())
+		if fetch != nil {
+			fetch.Changed = true // it was asked for, so it is reported in any case
+		}
+		failed = s.failure(c, err)
+	} else {
+		failed = s.failure(c, s.cluster.Replicate())
 	}
-	fetch, err := s.cluster.FetchOnce(s.node())
-	switch {
-	case err != nil:
-	case fetch != nil:
-		fetch.Changed = true // it was asked for, so it is reported in any case
-	case s.node().Reachable():
-		s.print("network", isUnreachable, s.cluster.Leader().Name)
-	default:
-		s.print("network", isUnreachable, s.node().Name)
-	}
-	return s.failure(c, err)
+	s.step.otherwise = func() { s.printWhyNoFetch(followers) }
+	return failed
 }
 
-// isolate also runs heal.
+func (s *Session) printWhyNoFetch(followers []*sim.Node) {
+	var unreachable list
+	for _, n := range followers {
+		if !n.Reachable() {
+			unreachable.add(n.Name)
+		}
+	}
+	switch leader := s.cluster.Leader(); {
+	case !s.isReplicated():
+		s.print("network", noFollowers)
+	case !leader.Reachable():
+		s.print("network", isUnreachable, leader.Name)
+	case unreachable.Len() > 0:
+		s.print("network", isUnreachable, unreachable.String())
+	default:
+		s.print("network", nothingToCopy)
+	}
+}
+
 func (s *Session) isolate(c *command) *Error {
 	if !s.isReplicated() {
 		return s.impossible(c, errOneBroker, c.name)
 	}
-	if s.node().Isolated = c.name == "isolate"; s.node().Isolated {
-		s.print("network", isolates, s.node().Name)
-	} else {
-		s.print("network", heals, s.node().Name)
+	s.node().Isolated = true
+	s.print("network", isolates, s.node().Name)
+	return nil
+}
+
+// heal reconnects the named broker, or else all.
+func (s *Session) heal(c *command) *Error {
+	if !s.isReplicated() {
+		return s.impossible(c, errOneBroker, c.name)
+	}
+	s.step.otherwise = func() { s.print("network", notIsolated) }
+	for _, n := range s.cluster.Nodes() {
+		if n.Isolated && (n == s.node() || !c.has("BROKER")) {
+			n.Isolated = false
+			s.print("network", heals, n.Name)
+		}
 	}
 	return nil
 }

@@ -57,7 +57,7 @@ func (c *cleanupOptions) settings() []setting {
 
 func (c *cleanupOptions) setPolicy(text string) error {
 	c.deletes, c.compacts = false, false
-	for word := range strings.SplitSeq(text, ",") {
+	for word := range strings.SplitSeq(strings.ToLower(text), ",") {
 		switch strings.TrimSpace(word) {
 		case "delete":
 			c.deletes = true

@@ -57,7 +57,7 @@ func (l Language) Decision(d Decision) string {
 			d.Kind.String(), expected, got) + l.whyOutOfOrder(d)
 	case d.Judged && d.Retry:
 		return l.Say("APPEND at {0}: the window has no trace of this batch",
-			"APPEND ที่ {0}: ไม่มี batch นี้ใน window แล้ว", at)
+			"APPEND ที่ {0}: ไม่พบ batch นี้ใน window", at)
 	case d.Judged && got != expected:
 		return l.Say("APPEND at {0}: an unknown producer may start at seq {1}",
 			"APPEND ที่ {0}: producer ที่ยังไม่รู้จักเริ่มที่ seq {1} ได้", at, got)

@@ -103,16 +103,16 @@ test("what has the focus is in sight also where one side is held beside the othe
 test("and stays in sight when its side grows taller than the window @smoke",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
-    await page.goto(`${site.url}en/01-batch.html`);
-    const side = page.locator(".part:has(#varint) > .exhibits");
+    await page.goto(`${site.url}en/recovery.html`);
+    const side = page.locator(".part:has(#where-it-ends) > .exhibits");
     const code = side.getByRole("group");
     await page.keyboard.press("Tab");
     await expect(page.getByRole("link", { name: "Skip to content" })).toBeInViewport();
     await code.scrollIntoViewIfNeeded();
     await code.focus();
     await expect(code).toBeInViewport();
-    await page.locator("#varint").evaluate((heading) =>
-      window.scrollBy(0, heading.getBoundingClientRect().top + 650));
+    await page.locator("#where-it-ends").evaluate((heading) =>
+      window.scrollBy(0, heading.getBoundingClientRect().top + 150));
     await expect(side).toHaveClass(/holds-top/);
     await expect(code).toBeInViewport();
     await side.evaluate((grows) => grows.append("a long output ".repeat(130)));

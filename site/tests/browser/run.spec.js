@@ -82,6 +82,7 @@ for (const lang of ["th", "en"]) {
 test("a download that fails before any click is not reported, and Run tries again",
   async ({ page, site }) => {
     site.spoil(WASM, missing);
+    await page.setViewportSize({ width: 320, height: 240 });
     await page.goto(`${site.url}en/demos.html`);
     const demo = demoOn(page, "en", "produce");
     await demo.element.evaluate((element) => new Promise((resolve) => {
