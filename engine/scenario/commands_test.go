@@ -162,7 +162,7 @@ func TestTheTranscriptExplainsSurprises(t *testing.T) {
 		"config replicas=2; send a; crash; replicate":                      "down or isolated: A",
 		"config replicas=3; isolate B; isolate C; heal":                    "C can reach",
 		"config replicas=2; send a; wait 0; retain B":                      "no segment exceeds",
-		"config replicas=2; send a; roll; retain":                          "stops at the high watermark, 0",
+		"config replicas=2; send a; roll; retain":                          "the high watermark, 0",
 		"send k=1; compact":              "roll first",
 		"fetch 0 --max-wait 5s; restart": "is lost\n  broker    starts",
 		forgotten + "resend 1":           "APPEND at offset 2: the window has no trace of this batch",

@@ -76,7 +76,7 @@ func (s *Session) fetch(c *command) *Error {
 
 func (s *Session) sendFetch(f *sim.Fetch) {
 	s.cluster.Fetch(f)
-	s.last = results{produce: s.last.produce, fetch: f, fetchIsLast: true}
+	s.last.fetch, s.last.fetchIsLast = f, true
 }
 
 // printFetchEnded reports a fetch that has waited.
