@@ -30,7 +30,7 @@ var parts = []part{
 	{"serve", "klog serve beside kfake", (*bench).servers},
 	{"release", "produce beside the first release", (*bench).besideRelease},
 	{"scenario", "scenarios of 1,000 and 10,000 commands", (*bench).scenarios},
-	{"replay", "a scenario of 50 commands in wasm", (*bench).replay},
+	{"replay", "scenarios of 50 and 100 commands in wasm", (*bench).replay},
 	{"append", "segment append", (*bench).appends},
 	{"visit", "visiting every record", (*bench).visits},
 	{"recovery", "recovery scan", (*bench).recoveries},

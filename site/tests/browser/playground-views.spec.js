@@ -99,7 +99,9 @@ test("a fetch waits for its bytes, and a consumer repeats and loses", async ({ p
 
 test("a lookup shows its index entry and the batches that it scanned", async ({ page, site }) => {
   const play = await open({ page, site },
-    `config index.interval.bytes=200\n${"send tea\n".repeat(10)}`, "lookup");
+    `config index.interval.bytes=200\n${"send tea\n".repeat(10)}`, "lookup", "log");
+  await expect(play.lane("disk")).toBeVisible();
+  await expect(play.lane("cache")).toHaveCount(0);
   await play.field("spinbutton", "offset").fill("7");
   await play.press("lookup");
   await expect(play.lane("index")).toContainText("6 → 426 used");

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
 
-import { FIELDS, MENUS, commands } from "../../ui/playground/commands.js";
+import { FIELDS, MENUS, applies, commands } from "../../ui/playground/commands.js";
 import { buildModel, recordsOf, stateOf } from "../../ui/playground/model.js";
 import { dist } from "../support/dist.js";
 
@@ -137,4 +137,19 @@ test("every enabled button works, and the picture follows on every broker", asyn
     }
     assertLogs(await stepsOf(script), script);
   }
+});
+
+test("an interrupted swap is known until the restart", async () => {
+  const script = "send k=1\nroll\ncompact --crash-after";
+  assert.equal((await play(`${script} deleted`)).leader.swapStage, "deleted");
+  assert.equal((await play(`${script} done`)).leader.swapStage, "");
+  assert.equal((await play(`${script} swap`, "restart")).leader.swapStage, "");
+});
+
+test("a button appears only in a script about its subject", () => {
+  const shown = (script) =>
+    ["send", "elect", "compact", "poll"].filter((name) => applies(name, script, [])).join(" ");
+  assert.equal(shown("send a\n"), "send");
+  assert.equal(shown("config replicas=2\nconsumer k\n"), "send elect poll");
+  assert.equal(shown("config cleanup.policy=compact\n"), "send compact");
 });

@@ -11,6 +11,7 @@ import { actionsView, settingsView } from "./actions.js";
 import { editorView } from "./editor.js";
 import { shareLink } from "./persistence.js";
 import { pictureView } from "./picture.js";
+import { lookupView } from "./readers.js";
 import { append } from "./script.js";
 import { captionView, expectedView } from "./transcript.js";
 
@@ -52,6 +53,7 @@ export class Layout {
     const isLive = ["picture", "log", "script", "transcript", "expected", "batch"].some(shows);
     const picture = (shows("picture") || shows("log"))
       && pictureView(t, model, shows("bytes") ? selection : null, shows("picture"));
+    const lookup = picture && lookupView(t, model);
     // Beside expected output, the picture comes with the first run, and must not move the buttons.
     const isGolden = shows("expected");
     return [
@@ -67,6 +69,7 @@ export class Layout {
             stopButton(context.controller)),
           shows("batch") && this.newestBatch(),
           isGolden && steps && picture,
+          lookup && h("div", { class: "live" }, lookup), // below its button, which must not move
           picture && (!isGolden || playground.isStepping) && captionView(playground),
           difference && differenceView(t, difference)),
         h("div", { class: "side" },

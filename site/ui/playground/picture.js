@@ -5,7 +5,7 @@ import { CODE } from "../controls.js";
 import { h } from "../dom.js";
 import { lane, markers, newest, recordText } from "./lanes.js";
 import { recordsOf, stateOf } from "./model.js";
-import { consumerViews, fetchView, lookupView } from "./readers.js";
+import { consumerViews, fetchView } from "./readers.js";
 
 /** @import { PlayRequest } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
@@ -41,7 +41,7 @@ export function pictureView(t, model, selection, hasWritePath) {
           h("span", null, h("i", { class: `key-${name}` }), t(`live.${name}`))))),
     !cluster && leader.lost.length > 0
       && lane(t("live.lost"), "lost", blocks(t, model, leader, leader.lost, null)),
-    fetchView(t, model), lookupView(t, model), consumerViews(t, model));
+    fetchView(t, model), consumerViews(t, model));
 }
 
 /**
@@ -76,7 +76,7 @@ function brokerView(t, model, broker, selection, hasWritePath) {
     !up && [" ", h("span", null, t("live.down"))],
     isolated && [" ", h("span", null, t("live.isolated"))],
   ] : [h("b", null, t("live.broker")), h("span", null, t(up ? "live.up" : "live.down"))],
-  verdict !== "NONE" && !(cluster && verdict === "APPEND")
+  verdict !== "NONE" && !((cluster || !hasWritePath) && verdict === "APPEND")
     && h("code", { "data-verdict": verdict, ...CODE }, verdict),
   (!cluster && hasWritePath || isLeader && windows.size > 0)
     && lane(t("live.window"), "windows", windowsView(broker)),
