@@ -40,7 +40,7 @@ type Verdict struct {
 
 // chunkSize windows are allocated together, so that a producer costs its window and one
 // slot of the map, without a pointer each.
-const chunkSize = 256
+const chunkSize = 16
 
 // Table holds the windows of all producers of one partition.
 //

@@ -25,8 +25,7 @@ func (s *Session) JSON() []byte {
 }
 
 func (s *Session) appendStep(c *command, ok bool) {
-	var events jsonenc.Array
-	number := 0
+	events, number := s.eventsJSON[:0], 0
 	for _, e := range s.step.events {
 		if fetched, is := e.Event.(*sim.Fetched); is && !isNews(fetched) {
 			continue
@@ -36,6 +35,7 @@ func (s *Session) appendStep(c *command, ok bool) {
 		}
 		events.Add(trace.Entry{Step: number, Event: e.Event})
 	}
+	s.eventsJSON = events
 	var brokers jsonenc.List
 	nowMs, detail := s.config.NowMs, s.step.detail
 	if s.cluster != nil {

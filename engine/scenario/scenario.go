@@ -84,12 +84,13 @@ type Session struct {
 	consumer  *consumer        // the current one
 	offsets   *sim.Coordinator // nil until it is needed
 
-	step     step   // the command that is running
-	text     []byte // the transcript
-	steps    jsonenc.Array
-	reported [maxBrokers]reported
-	errors   []*Error
-	rejected bool // the script did not parse
+	step       step   // the command that is running
+	text       []byte // the transcript
+	steps      jsonenc.Array
+	eventsJSON jsonenc.Array // reused for each step
+	reported   [maxBrokers]reported
+	errors     []*Error
+	rejected   bool // the script did not parse
 }
 
 // NewSession returns a session in which nothing has happened yet.

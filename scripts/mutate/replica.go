@@ -5,7 +5,7 @@ var replicaMutations = []mutation{
 	{
 		name: "a follower acknowledges what it has not synced",
 		edits: []edit{{"engine/internal/replica/follower.go",
-			"if !r.host.SkipSync {", "if false {"}},
+			"!r.host.SkipSync &&", "false &&"}},
 		packages: []string{"./engine/scenario"},
 		run:      "TestReplication",
 	},

@@ -13,8 +13,10 @@ const ProducerIDFile = "next-producer-id"
 
 // eachLine visits the fields of each line, and returns the number of lines. Visit returns what
 // it expected instead, or "".
-func eachLine(r io.Reader, visit func(n int64, fields []string) (expected string)) (int64, error) {
-	in := bufio.NewReader(r)
+func eachLine(r *io.SectionReader,
+	visit func(n int64, fields []string) (expected string)) (int64, error) {
+	const maxLine = 4096
+	in := bufio.NewReaderSize(r, int(min(r.Size()+1, maxLine)))
 	for n, pos := int64(0), int64(0); ; n++ {
 		line, err := in.ReadSlice('\n')
 		switch {

@@ -50,8 +50,8 @@ func (r *Replica) Apply(res Response) error {
 		return res.Err
 	}
 	err := r.copyBatches(res.Records)
-	if !r.host.SkipSync { // the next fetch acknowledges them
-		err = errors.Join(err, r.log.Flush(r.log.LogEnd()))
+	if end := r.log.LogEnd(); !r.host.SkipSync && r.log.FlushedEnd() < end {
+		err = errors.Join(err, r.log.Flush(end)) // the next fetch acknowledges them
 	}
 	if err != nil {
 		return err
