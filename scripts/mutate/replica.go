@@ -12,7 +12,7 @@ var replicaMutations = []mutation{
 	{
 		name: "the leader does not compare epochs",
 		edits: []edit{{"engine/internal/replica/leader.go",
-			"res.Epoch < f.LastEpoch || res.EpochEnd < f.Offset", "false"}},
+			"res.Err == nil && f.LastEpoch != NoEpoch", "false"}},
 		packages: []string{"./engine/scenario"},
 		run:      "KIP101",
 	},
