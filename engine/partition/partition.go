@@ -76,7 +76,7 @@ type Config struct {
 	ProducerIDExpirationMs int64
 }
 
-// Partition is one partition of a topic, this broker its leader and only replica.
+// Partition is this broker's copy of one partition of a topic, as its leader or as a follower.
 //
 // Concurrency: all methods may be called from many goroutines.
 type Partition struct {
