@@ -1,0 +1,208 @@
+package realkafka
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"syscall"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// ClusterID is the id of every cluster that Start formats.
+const ClusterID = "AAAAAAAAQACAAAAAAAAAAg"
+
+// timeout limits a start and a clean stop.
+const timeout = 2 * time.Minute
+
+// Options describe a broker.
+type Options struct {
+	Dir      string            // for its data, settings and output; it may be an earlier broker's
+	Settings map[string]string // server properties, over those that one node needs
+
+	// Benchmark runs the JVM as Kafka's own scripts do, with a heap of 1 GiB, in place of one that
+	// starts quickly.
+	Benchmark bool
+}
+
+// Broker is a KRaft node that is both broker and controller, and listens on loopback. It ends with
+// the process that started it, at the latest.
+type Broker struct {
+	Addr   string // host and port for clients; the same after Restart
+	LogDir string // log.dirs
+
+	options Options
+	cmd     *exec.Cmd
+	exited  chan struct{}
+}
+
+// Start starts a broker, and returns when it serves clients.
+func Start(o Options) (*Broker, error) {
+	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
+		return nil, err
+	}
+	addrs, err := freeAddrs(2)
+	if err != nil {
+		return nil, err
+	}
+	b := &Broker{Addr: addrs[0], LogDir: filepath.Join(o.Dir, "data"), options: o}
+	if err := os.WriteFile(b.propertiesFile(), b.properties(addrs[1]), 0o644); err != nil {
+		return nil, err
+	}
+	if err := b.Restart(); err != nil {
+		return nil, err
+	}
+	return b, nil
+}
+
+func freeAddrs(n int) ([]string, error) {
+	var addrs []string
+	for range n {
+		l, err := net.Listen("tcp", "127.0.0.1:0")
+		if err != nil {
+			return nil, err
+		}
+		defer l.Close()
+		addrs = append(addrs, l.Addr().String())
+	}
+	return addrs, nil
+}
+
+func (b *Broker) propertiesFile() string { return filepath.Join(b.options.Dir, "node.properties") }
+func (b *Broker) outputFile() string     { return filepath.Join(b.options.Dir, "output.txt") }
+
+func (b *Broker) properties(controller string) []byte {
+	settings := map[string]string{
+		"process.roles":             "broker,controller",
+		"node.id":                   "1",
+		"controller.quorum.voters":  "1@" + controller,
+		"listeners":                 "PLAINTEXT://" + b.Addr + ",CONTROLLER://" + controller,
+		"advertised.listeners":      "PLAINTEXT://" + b.Addr,
+		"controller.listener.names": "CONTROLLER",
+		"log.dirs":                  filepath.ToSlash(b.LogDir),
+
+		"offsets.topic.replication.factor":         "1",
+		"offsets.topic.num.partitions":             "1",
+		"transaction.state.log.replication.factor": "1",
+		"transaction.state.log.min.isr":            "1",
+		"transaction.state.log.num.partitions":     "1",
+		"group.initial.rebalance.delay.ms":         "0",
+
+		// After a kill, the broker can register only when its old session has expired.
+		"broker.session.timeout.ms":    "3000",
+		"broker.heartbeat.interval.ms": "200",
+	}
+	maps.Copy(settings, b.options.Settings)
+	var text []byte
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		text = fmt.Appendf(text, "%s=%s\n", name, settings[name])
+	}
+	return text
+}
+
+// Restart starts the broker again after Stop or Kill.
+//
+// Errors: Kafka exited, or served no client in time. The error holds the end of its output.
+func (b *Broker) Restart() error {
+	jvmFlags := quickStart
+	if b.options.Benchmark {
+		jvmFlags = []string{"-server", "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20"}
+	}
+	cmd, err := java(jvmFlags, "Node", b.propertiesFile(), "--cluster-id", ClusterID)
+	if err != nil {
+		return err
+	}
+	output, err := os.Create(b.outputFile())
+	if err != nil {
+		return err
+	}
+	defer output.Close()
+	cmd.Stdout, cmd.Stderr = output, output
+	// The pipe closes when this process ends, however it ends, and Node then halts.
+	if _, err := cmd.StdinPipe(); err != nil {
+		return err
+	}
+	if err := cmd.Start(); err != nil {
+		return err
+	}
+	exited := make(chan struct{})
+	b.cmd, b.exited = cmd, exited
+	go func() {
+		_ = cmd.Wait() // the status is in cmd.ProcessState
+		close(exited)
+	}()
+	if err := b.awaitReady(); err != nil {
+		b.Kill()
+		return fmt.Errorf("starting Kafka: %w\n%s", err, b.Output())
+	}
+	return nil
+}
+
+// awaitReady waits until the broker is in its own metadata, which a fenced broker is not.
+func (b *Broker) awaitReady() error {
+	client, err := kgo.NewClient(kgo.SeedBrokers(b.Addr))
+	if err != nil {
+		return err
+	}
+	defer client.Close()
+	ctx, cancel := context.WithTimeout(context.Background(), timeout)
+	defer cancel()
+	for {
+		request := kmsg.NewPtrMetadataRequest()
+		request.Topics = []kmsg.MetadataRequestTopic{}
+		response, err := request.RequestWith(ctx, client.SeedBrokers()[0])
+		if err == nil && len(response.Brokers) > 0 {
+			return nil
+		}
+		select {
+		case <-b.exited:
+			return fmt.Errorf("it ended with %v", b.cmd.ProcessState)
+		case <-ctx.Done():
+			return errors.Join(ctx.Err(), err)
+		case <-time.After(20 * time.Millisecond):
+		}
+	}
+}
+
+// Pid returns the process id of the broker's JVM.
+func (b *Broker) Pid() int { return b.cmd.Process.Pid }
+
+// Stop shuts the broker down cleanly. It does nothing to one that has ended.
+func (b *Broker) Stop() error {
+	if err := b.cmd.Process.Signal(syscall.SIGTERM); err != nil && !errors.Is(err, os.ErrProcessDone) {
+		return err
+	}
+	select {
+	case <-b.exited:
+		return nil
+	case <-time.After(timeout):
+		b.Kill()
+		return fmt.Errorf("stopping Kafka: it was killed after %v\n%s", timeout, b.Output())
+	}
+}
+
+// Kill ends the broker as kill -9 does. It does nothing to one that has ended.
+func (b *Broker) Kill() {
+	_ = b.cmd.Process.Kill() // fails only if it has ended
+	<-b.exited
+}
+
+// Output returns the last lines that the broker has logged since it was last started: warnings and
+// errors, unless the environment sets KAFKA_LOG_LEVEL.
+func (b *Broker) Output() string {
+	data, err := os.ReadFile(b.outputFile())
+	if err != nil {
+		return err.Error()
+	}
+	lines := strings.SplitAfter(string(data), "\n")
+	return strings.Join(lines[max(0, len(lines)-100):], "")
+}

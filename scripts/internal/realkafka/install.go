@@ -1,0 +1,133 @@
+// Package realkafka runs Apache Kafka for the tests and benchmarks that compare kaen-log with it:
+// a one-node broker, or any class with Kafka's jars on its class path.
+//
+// It needs a JDK (17 or later) and Maven on the PATH. On first use it downloads the jars that
+// pom.xml pins and compiles java/, both into the user's cache directory.
+package realkafka
+
+import (
+	"crypto/sha256"
+	"embed"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+)
+
+// Version is the Kafka release that pom.xml pins.
+const Version = "4.1.0"
+
+//go:embed pom.xml java
+var sources embed.FS
+
+// Java returns a command that runs mainClass, one of Kafka's or of java/. Its JVM is tuned to
+// start quickly, so it is no use for measurements.
+func Java(mainClass string, args ...string) (*exec.Cmd, error) {
+	return java(quickStart, mainClass, args...)
+}
+
+var quickStart = []string{"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g"}
+
+func java(jvmFlags []string, mainClass string, args ...string) (*exec.Cmd, error) {
+	path, err := classPath()
+	if err != nil {
+		return nil, err
+	}
+	cmd := exec.Command("java", jvmFlags...)
+	cmd.Args = append(append(cmd.Args, "-cp", path, mainClass), args...)
+	return cmd, nil
+}
+
+// Install downloads and compiles what is missing. Java and Start call it when they need to.
+func Install() error {
+	_, err := classPath()
+	return err
+}
+
+var classPath = sync.OnceValues(func() (string, error) {
+	jars, err := cached("jars", []string{"pom.xml"}, func(dir string, _ []string) error {
+		return run(dir, "mvn", "--batch-mode", "--quiet", "dependency:copy-dependencies",
+			"-DoutputDirectory="+dir)
+	})
+	if err != nil {
+		return "", fmt.Errorf("downloading Kafka %s: %w", Version, err)
+	}
+	jars = filepath.Join(jars, "*")
+	drivers, _ := fs.Glob(sources, "java/*") // the pattern is valid
+	classes, err := cached("classes", append(drivers, "pom.xml"), func(dir string, in []string) error {
+		// Kafka's jars name annotations and other jars that they do not need to run.
+		javac := []string{"-Xlint:all,-path,-classfile", "-Werror", "-proc:none", "--release", "17",
+			"-cp", jars}
+		for _, name := range in {
+			if strings.HasSuffix(name, ".java") {
+				javac = append(javac, name)
+			}
+		}
+		return run(dir, "javac", javac...)
+	})
+	if err != nil {
+		return "", fmt.Errorf("compiling the Kafka drivers: %w", err)
+	}
+	return classes + string(os.PathListSeparator) + jars, nil
+})
+
+// cached returns a cache directory that is named after the contents of the embedded inputs. If it
+// is missing, build fills a temporary one that holds copies of them, whose names it is given.
+func cached(kind string, inputs []string, build func(dir string, names []string) error) (
+	string, error) {
+	root, err := os.UserCacheDir()
+	if err != nil {
+		return "", err
+	}
+	root = filepath.Join(root, "kaen-log")
+	if err := os.MkdirAll(root, 0o755); err != nil {
+		return "", err
+	}
+	temp, err := os.MkdirTemp(root, "partial-")
+	if err != nil {
+		return "", err
+	}
+	defer os.RemoveAll(temp)
+	sum := sha256.New()
+	var names []string
+	for _, input := range inputs {
+		data, err := sources.ReadFile(input)
+		if err != nil {
+			return "", err
+		}
+		sum.Write(data)
+		names = append(names, filepath.Base(input))
+		if err := os.WriteFile(filepath.Join(temp, filepath.Base(input)), data, 0o644); err != nil {
+			return "", err
+		}
+	}
+	dir := filepath.Join(root, fmt.Sprintf("kafka-%s-%x", kind, sum.Sum(nil)[:6]))
+	if exists(dir) {
+		return dir, nil
+	}
+	if err := build(temp, names); err != nil {
+		return "", err
+	}
+	// Another process may have won the race, with the same result.
+	if err := os.Rename(temp, dir); err != nil && !exists(dir) {
+		return "", err
+	}
+	return dir, nil
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}
+
+func run(dir, program string, args ...string) error {
+	cmd := exec.Command(program, args...)
+	cmd.Dir = dir
+	if out, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w\n%s", program, err, out)
+	}
+	return nil
+}

@@ -1,0 +1,72 @@
+// Package referee lets a real Kafka judge kaen-log. Each package below it is a suite of tests that
+// gives both the same input and compares their answers.
+//
+// Kafka's answers are committed as recordings, which `make test` compares with. `make test-kafka`
+// sets REAL_KAFKA=1, which asks a running Kafka and checks the recordings too. With UPDATE_GOLDEN=1
+// as well, it rewrites them.
+package referee
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"kaenlog/scripts/internal/realkafka"
+	"kaenlog/scripts/internal/recording"
+)
+
+// Live reports whether the tests may run Kafka.
+func Live() bool { return os.Getenv("REAL_KAFKA") == "1" }
+
+// StartBroker starts a Kafka broker that is killed when the test ends. An empty o.Dir means a
+// temporary directory. If the test fails, it logs the broker's output.
+func StartBroker(t testing.TB, o realkafka.Options) *realkafka.Broker {
+	t.Helper()
+	if o.Dir == "" {
+		o.Dir = t.TempDir()
+	}
+	b, err := realkafka.Start(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		b.Kill()
+		if t.Failed() {
+			t.Logf("Kafka's output:\n%s", b.Output())
+		}
+	})
+	return b
+}
+
+const howToRecord = "REAL_KAFKA=1 UPDATE_GOLDEN=1 go test records it"
+
+// Answers returns what Kafka answers to input, which must describe the case completely. That is
+// the recording testdata/NAME.txt or, when Live, the result of ask, which must equal it.
+func Answers(t testing.TB, name, input string, ask func() recording.Facts) recording.Facts {
+	t.Helper()
+	file := filepath.Join("testdata", filepath.FromSlash(name)+".txt")
+	recorded, err := recording.Read(file, input)
+	if !Live() {
+		if err != nil {
+			t.Fatalf("%v; %s", err, howToRecord)
+		}
+		return recorded.Facts
+	}
+	facts := ask()
+	diffs := differences(name, facts, recorded.Facts)
+	switch {
+	case err == nil && len(diffs) == 0 && recorded.Version == realkafka.Version:
+	case os.Getenv("UPDATE_GOLDEN") == "1" && os.Getenv("CI") == "":
+		r := recording.Recording{Version: realkafka.Version, Facts: facts}
+		if err := recording.Write(file, input, r); err != nil {
+			t.Fatal(err)
+		}
+		t.Errorf("%s was recorded: review it, then run without UPDATE_GOLDEN", file)
+	case err != nil:
+		t.Errorf("%v; %s", err, howToRecord)
+	default:
+		t.Errorf("%s is not what Kafka %s answers; %s\n%s", file, realkafka.Version, howToRecord,
+			describe(diffs, "recorded"))
+	}
+	return facts
+}
