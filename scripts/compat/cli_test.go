@@ -2,6 +2,7 @@ package compat
 
 import (
 	"bytes"
+	"context"
 	"fmt"
 	"os"
 	"os/exec"
@@ -9,19 +10,58 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 )
 
 const firstSegment = "00000000000000000000.log"
 
+// hangTimeout ends a process or a request that would never end.
+const hangTimeout = 2 * time.Minute
+
 // klog is the path of the compiled command.
 type klog string
+
+// buildDir holds the one build of klog that all tests share.
+var buildDir string
+
+var buildKlog = sync.OnceValues(func() ([]byte, error) {
+	cmd := exec.Command("go", "build", "-o", filepath.Join(buildDir, "klog.exe"), "./scripts/klog")
+	cmd.Dir = root
+	return cmd.CombinedOutput()
+})
+
+func TestMain(m *testing.M) {
+	var err error
+	if buildDir, err = os.MkdirTemp("", "compat"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(buildDir)
+	m.Run()
+}
+
+func builtKlog(t *testing.T) klog {
+	t.Helper()
+	if out, err := buildKlog(); err != nil {
+		t.Fatalf("building klog: %v\n%s", err, out)
+	}
+	return klog(filepath.Join(buildDir, "klog.exe"))
+}
 
 // run runs a command line in dir and returns its standard output and exit status.
 func (k klog) run(t *testing.T, dir, line string) ([]byte, int) {
 	t.Helper()
-	cmd := exec.Command(string(k), strings.Fields(line)...)
-	cmd.Dir = dir
+	return k.pipe(t, nil, dir, line)
+}
+
+// pipe is run with a standard input.
+func (k klog) pipe(t *testing.T, input []byte, dir, line string) ([]byte, int) {
+	t.Helper()
+	ctx, cancel := context.WithTimeout(t.Context(), hangTimeout)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, string(k), strings.Fields(line)...)
+	cmd.Dir, cmd.Stdin = dir, bytes.NewReader(input)
 	out, err := cmd.Output()
 	if cmd.ProcessState == nil {
 		t.Fatal(err)
@@ -30,8 +70,8 @@ func (k klog) run(t *testing.T, dir, line string) ([]byte, int) {
 }
 
 func TestCommandLineIsCompatible(t *testing.T) {
-	k := klog(filepath.Join(t.TempDir(), "klog.exe"))
-	goCommand(t, nil, "build", "-o", string(k), "./scripts/klog")
+	t.Parallel()
+	k := builtKlog(t)
 	t.Run("commands, flags and JSON", func(t *testing.T) {
 		requireReleased(t, "cli.txt", append(k.flags(t), k.results(t)...))
 	})
@@ -79,6 +119,9 @@ func (k klog) results(t *testing.T) (features []string) {
 		"recover torn.log --format json", "recover produce --format json",
 		"version", "--version", "-h", "dump missing", "no-such-command",
 		"serve-http --host 127.0.0.1 --port 0 --log json --help",
+		"recover gap.log --force --format json", "recover idem --salvage saved-0 --format json",
+		"dump idem --from-offset 2 --to-offset 4 --producer 1000 --format json",
+		"verify produce idem --key none --format json",
 	} {
 		out, status := k.run(t, dir, line)
 		features = append(features, fmt.Sprintf("klog %s: exit status %d", line, status))

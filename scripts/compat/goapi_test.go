@@ -26,6 +26,7 @@ const goAPIFile = "go-api.txtar"
 const jsOnly = "kaenlog/wasm/bridge"
 
 func TestGoAPIIsCompatible(t *testing.T) {
+	t.Parallel()
 	native, js := compiled(t, nil), compiled(t, []string{"GOOS=js", "GOARCH=wasm"})
 	var snapshot txtar.Archive
 	for path := range strings.FieldsSeq(goCommand(t, nil, "list", "-f",
@@ -39,9 +40,9 @@ func TestGoAPIIsCompatible(t *testing.T) {
 	for _, path := range recorded(t, goAPIFile) {
 		archive, err := txtar.ParseFile(path)
 		check(t, err)
-		t.Run("js", func(t *testing.T) { compareAPI(t, archive.Files, js) })
+		t.Run(recordName(path)+"/js", func(t *testing.T) { compareAPI(t, archive.Files, js) })
 		files := slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return f.Name == jsOnly })
-		t.Run("native", func(t *testing.T) { compareAPI(t, files, native) })
+		t.Run(recordName(path)+"/native", func(t *testing.T) { compareAPI(t, files, native) })
 	}
 }
 
@@ -67,8 +68,20 @@ func compareAPI(t *testing.T, files []txtar.File, current types.Importer) {
 
 // compiled imports packages from the working tree, built with env.
 func compiled(t *testing.T, env []string) types.Importer {
+	exports := map[string]string{}
+	list := func(patterns ...string) {
+		args := []string{"list", "-e", "-export", "-deps", "-f", "{{.ImportPath}} {{.Export}}"}
+		for line := range strings.Lines(goCommand(t, env, append(args, patterns...)...)) {
+			path, file, _ := strings.Cut(strings.TrimSpace(line), " ")
+			exports[path] = file
+		}
+	}
+	list("./engine/...", "./wasm/...")
 	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
-		file := goCommand(t, env, "list", "-e", "-export", "-f", "{{.Export}}", path)
+		if _, ok := exports[path]; !ok { // only a release imports it
+			list(path)
+		}
+		file := exports[path]
 		if file == "" {
 			return nil, fmt.Errorf("package %s was removed or does not compile", path)
 		}

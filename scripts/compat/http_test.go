@@ -12,6 +12,7 @@ import (
 )
 
 func TestHTTPRoutesAreCompatible(t *testing.T) {
+	t.Parallel()
 	segment, err := os.ReadFile("testdata/v1/demo/produce/" + firstSegment)
 	check(t, err)
 	handler := httpapi.New("build")
@@ -23,11 +24,15 @@ func TestHTTPRoutesAreCompatible(t *testing.T) {
 		"GET /v1/demos/recovery?now-ms=5", "HEAD /v1/demos/recovery",
 		"POST /v1/inspect?records&name=" + firstSegment, "OPTIONS /v1/inspect",
 		"GET /v1/demos/produce?acks=x", "GET /v1/demos/none", "DELETE /v1/demos",
+		"GET /v1/demos/recovery?lang=en", "OPTIONS /v1/play", "GET /v1/play",
+		"POST /v1/play?lang=th tour", "POST /v1/play?lang=en failing", "POST /v1/play impossible",
+		"POST /v1/play invalid", "POST /v1/play oversized", "POST /v1/play?lang=xx tour",
 	} {
 		for _, accept := range []string{"*/*", "application/json"} {
 			method, target, _ := strings.Cut(line, " ")
-			var body []byte
-			if method == "POST" {
+			target, script, _ := strings.Cut(target, " ")
+			body := []byte(scripts[script])
+			if method == "POST" && script == "" {
 				body = segment
 			}
 			request := httptest.NewRequest(method, target, bytes.NewReader(body))

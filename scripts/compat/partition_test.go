@@ -43,12 +43,18 @@ func TestAReleasedPartitionStillRecognisesARetry(t *testing.T) {
 }
 
 func open(t *testing.T, dir string) *partition.Partition {
-	disk := hackos.NewFS()
-	name, err := disk.FromOSPath(dir)
-	check(t, err)
-	p, err := partition.Open(vfs.FromHackpad(disk, vfs.Options{}), name,
+	disk, name := onDisk(t, dir)
+	p, err := partition.Open(disk, name,
 		partition.Config{NowMs: func() int64 { return 1_700_000_000_000 }})
 	check(t, err)
 	t.Cleanup(func() { check(t, p.Close()) })
 	return p
+}
+
+// onDisk returns the real file system, and dir's name in it.
+func onDisk(t *testing.T, dir string) (vfs.FS, string) {
+	disk := hackos.NewFS()
+	name, err := disk.FromOSPath(dir)
+	check(t, err)
+	return vfs.FromHackpad(disk, vfs.Options{}), name
 }

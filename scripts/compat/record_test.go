@@ -10,9 +10,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/rogpeppe/go-internal/diff"
 )
 
 const root = "../.."
+
+// recording is the release whose record this run writes, or "".
+var recording = os.Getenv("RECORD_RELEASE")
 
 func check(t *testing.T, err error) {
 	t.Helper()
@@ -34,14 +39,13 @@ func goCommand(t *testing.T, env []string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-// record writes a file of the release that RECORD_RELEASE names, if any. It never overwrites.
+// record writes a file of the release that is being recorded, if any. It never overwrites.
 func record(t *testing.T, name string, data []byte) {
 	t.Helper()
-	release := os.Getenv("RECORD_RELEASE")
-	if release == "" {
+	if recording == "" {
 		return
 	}
-	path := filepath.Join("testdata", release, name)
+	path := filepath.Join("testdata", recording, name)
 	if _, err := os.Stat(path); err == nil {
 		t.Fatalf("%s exists: the record of a release never changes", path)
 	}
@@ -52,7 +56,7 @@ func record(t *testing.T, name string, data []byte) {
 // recorded returns the path of name in every release that has it.
 func recorded(t *testing.T, name string) []string {
 	t.Helper()
-	paths, err := filepath.Glob(filepath.Join("testdata", "*", name))
+	paths, err := filepath.Glob(filepath.Join("testdata", "v*", name))
 	if len(paths) == 0 {
 		t.Fatalf("no release has %s (%v)", name, err)
 	}
@@ -66,13 +70,40 @@ func requireReleased(t *testing.T, name string, features []string) {
 	features = slices.Compact(features)
 	record(t, name, []byte(strings.Join(features, "\n")+"\n"))
 	for _, path := range recorded(t, name) {
-		data, err := os.ReadFile(path)
-		check(t, err)
-		for line := range strings.SplitSeq(strings.TrimSpace(string(data)), "\n") {
-			if !slices.Contains(features, line) {
-				t.Errorf("%s: removed or changed: %s", path, line)
-			}
+		released, corrected := readRecord(t, path)
+		for _, problem := range lostFeatures(released, corrected, features) {
+			t.Errorf("%s: %s", path, problem)
 		}
+	}
+}
+
+// lostFeatures compares sorted features with a record, before and after its exceptions.
+func lostFeatures(released, corrected string, features []string) (problems []string) {
+	has := func(line string) bool {
+		_, found := slices.BinarySearch(features, strings.TrimSuffix(line, "\n"))
+		return found
+	}
+	required := map[string]bool{}
+	for line := range strings.Lines(corrected) {
+		if required[line] = true; !has(line) {
+			problems = append(problems, "removed or changed: "+strings.TrimSpace(line))
+		}
+	}
+	for line := range strings.Lines(released) {
+		if !required[line] && has(line) {
+			problems = append(problems, "still true, so delete its exception: "+strings.TrimSpace(line))
+		}
+	}
+	return problems
+}
+
+// requireEqual fails unless got is a record with its exceptions, byte for byte.
+func requireEqual(t *testing.T, path string, got []byte) {
+	t.Helper()
+	if _, want := readRecord(t, path); want != string(got) {
+		_, hunks, _ := bytes.Cut(diff.Diff("record", []byte(want), "today", got), []byte("+++ today\n"))
+		t.Errorf("%s differs. If that corrects a wrong result, add an exception as "+
+			"site/docs/compatibility.md describes:\n-- %s --\n%s", path, recordName(path), hunks)
 	}
 }
 
