@@ -23,6 +23,9 @@ type FetchEntry struct {
 	Err                     error
 	Records                 []byte // whole batches, from the one that holds Offset
 	LogStart, HighWatermark int64
+
+	segment int64 // the base of the segment that Offset was in when the wait began
+	located bool  // segment is set
 }
 
 // Read answers a fetch with what is below the high watermarks now, in the order of its entries.
@@ -72,14 +75,25 @@ type parked struct {
 
 // Ready reports whether a fetch can be answered before its time is up: MinBytes are available, or a
 // partition has an error, or an offset is above the high watermark or in an older segment than it.
+// An offset at the log end belongs to the segment that is active at the fetch's first check.
 func (b *Broker) Ready(f *Fetch) bool { return b.resolve(f).satisfied() }
 
 func (b *Broker) resolve(f *Fetch) *parked {
 	p := &parked{Fetch: f, partitions: make([]*hosted, len(f.Entries))}
 	for i, e := range f.Entries {
-		p.partitions[i], _ = b.find(e.Partition)
+		if p.partitions[i], _ = b.find(e.Partition); p.partitions[i] != nil && !e.located {
+			f.Entries[i].locate(p.partitions[i].Segments())
+		}
 	}
 	return p
+}
+
+func (e *FetchEntry) locate(bases []int64) {
+	for _, base := range bases {
+		if base <= e.Offset {
+			e.segment, e.located = base, true
+		}
+	}
 }
 
 // Park returns nil if a fetch is Ready. Otherwise it calls changed whenever one of the high
@@ -128,7 +142,7 @@ func (p *parked) satisfied() bool {
 		limit := int64(max(e.MaxBytes, 1))
 		available, err := h.Available(e.Offset, limit)
 		missing -= available
-		if err != nil || missing > 0 && h.rolledSince(e.Offset) {
+		if err != nil || missing > 0 && h.rolledSince(e) {
 			return true
 		}
 	}
@@ -136,12 +150,14 @@ func (p *parked) satisfied() bool {
 	//lesson:end fetch-ready
 }
 
-// rolledSince reports whether the high watermark is in a later segment than offset. Such a reader
-// is catching up, and is not kept waiting.
-func (h *hosted) rolledSince(offset int64) bool {
+// rolledSince reports whether the high watermark is in a later segment than the entry's offset.
+// Such a reader is not kept waiting: its segment will not grow.
+//
+// Source: DelayedFetch.tryComplete, 4.1.0.
+func (h *hosted) rolledSince(e *FetchEntry) bool {
 	end := h.HighWatermark()
-	return offset < end && slices.ContainsFunc(h.Segments(), func(base int64) bool {
-		return offset < base && base <= end
+	return e.Offset < end && slices.ContainsFunc(h.Segments(), func(base int64) bool {
+		return e.segment < base && base <= end
 	})
 }
 
