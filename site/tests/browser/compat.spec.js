@@ -1,49 +1,146 @@
-// Data that the first release stored in a learner's browser still opens.
-
-import { readFileSync } from "node:fs";
+// What a release stored in a learner's browser or put into a link still opens, and an author's
+// page for it still works. See site/docs/compatibility.md.
 
 import { expect } from "@playwright/test";
 
 import { built, marked } from "../support/deploy.js";
 import { text } from "../support/messages.js";
 import { cachesOf, isSaved, save, test } from "../support/offline.js";
+import { pagesWith } from "../support/pages.js";
+import { openLesson, playgroundOf } from "../support/playground.js";
+import { record, recorded, recording } from "../support/releases.js";
 
-const fixture = (name) => readFileSync(new URL(`../fixtures/v1/${name}`, import.meta.url), "utf8");
+const toJSON = (value) => `${JSON.stringify(value, null, 2)}\n`;
+const storageOf = (page) => page.evaluate(() => ({ ...localStorage }));
 
-test("saved answers are still right, and guesses still there @smoke", async ({ page, site }) => {
-  const storage = JSON.parse(fixture("local-storage.json"));
-  const { answers, guesses } = JSON.parse(storage["kaen-log /"]);
+async function restoreStorage({ page, site }, storage) {
   await page.goto(site.url);
   await page.evaluate((items) => void Object.assign(localStorage, items), storage);
-  for (const key of Object.keys({ ...answers, ...guesses }).sort()) {
-    const [name, id] = key.split("#");
-    if (!page.url().endsWith(`/${name}.html`)) await page.goto(`${site.url}en/${name}.html`);
-    if (key in answers) {
-      await expect(page.locator(`#quiz-${id}`).getByRole("status"))
-        .toContainText(text("en", "quiz.right"));
-    } else {
-      await expect(page.locator(`#predict-${id}`).getByLabel(text("en", "predict.guess")))
-        .toHaveValue(guesses[key].guess);
+}
+
+/** Opens the playground that a selector finds on a page of the site, or in an author's HTML. */
+async function openPlace({ page, site }, { path, html, selector }) {
+  if (html) await openLesson({ page, site }, html);
+  else await page.goto(site.url + path);
+  const element = page.locator(selector);
+  await element.scrollIntoViewIfNeeded();
+  return playgroundOf(element, html || path.startsWith("en/") ? "en" : "th");
+}
+
+for (const { release, text: json } of recorded("local-storage.json")) {
+  const tag = release === "v1" ? "@smoke" : [];
+  test(`answers saved by ${release} are right, and its guesses are there`, { tag },
+    async ({ page, site }) => {
+      const storage = JSON.parse(json);
+      const { answers, guesses } = JSON.parse(storage["kaen-log /"]);
+      await restoreStorage({ page, site }, storage);
+      for (const key of Object.keys({ ...answers, ...guesses }).sort()) {
+        const [name, id] = key.split("#");
+        if (!page.url().endsWith(`/${name}.html`)) await page.goto(`${site.url}en/${name}.html`);
+        if (key in answers) {
+          await expect(page.locator(`#quiz-${id}`).getByRole("status"))
+            .toContainText(text("en", "quiz.right"));
+        } else {
+          await expect(page.locator(`#predict-${id}`).getByLabel(text("en", "predict.guess")))
+            .toHaveValue(guesses[key].guess);
+        }
+      }
+    });
+}
+
+for (const { release, text: json } of recorded("scripts.json")) {
+  const { storage, saved, shared } = JSON.parse(json);
+  test(`scripts saved or shared by ${release} open @smoke`, async ({ page, site }) => {
+    await restoreStorage({ page, site }, storage);
+    for (const place of [...saved, shared]) {
+      await expect((await openPlace({ page, site }, place)).script).toHaveValue(place.script);
     }
+  });
+}
+
+test("the playground accepts every released control, view and preset", async ({ page, site }) => {
+  const lines = new Set(recorded("playground.txt").flatMap((file) => file.text.match(/.+/g)));
+  const all = (name) => [...lines].flatMap((line) => line.split(`${name}=`)[1] ?? []);
+  const { element } = await openLesson({ page, site }, `<klog-playground
+    controls="${all("controls")}" views="${all("views")}">send tea</klog-playground>`);
+  const errorsWith = (attributes) => element.evaluate(async (host, given) =>
+    (await Object.assign(host, given).run())?.errors.filter(({ code }) => code !== "expect"),
+  attributes);
+  expect(await errorsWith({})).toEqual([]);
+  for (const preset of all("preset")) {
+    expect.soft(await errorsWith({ preset, controls: "none", views: "none" }), preset).toEqual([]);
   }
 });
 
-test("a course saved by the released service worker updates", async ({ page, server }) => {
-  const old = marked(built(), "old build");
-  const [fileList] = String(old.get("sw.js")).split("\n");
-  old.set("sw.js", Buffer.from(`${fileList}\n${fixture("sw.js.txt")}`));
-  server.deploy("/", old);
-  const foot = await save(page, `${server.origin}/en/`, "en", old);
-  const countCaches = async () => Object.keys(await cachesOf(page))
-    .filter((name) => !name.endsWith("standing")).length;
+for (const { release, text: worker } of recorded("sw.js.txt")) {
+  test(`a course saved by the service worker of ${release} updates`, async ({ page, server }) => {
+    const old = marked(built(), "old build");
+    const [fileList] = String(old.get("sw.js")).split("\n");
+    old.set("sw.js", Buffer.from(`${fileList}\n${worker}`));
+    server.deploy("/", old);
+    const foot = await save(page, `${server.origin}/en/`, "en", old);
+    const countCaches = async () => Object.keys(await cachesOf(page))
+      .filter((name) => !name.endsWith("standing")).length;
 
-  server.deploy("/", built());
-  await page.reload();
-  await expect(foot.take).toBeVisible();
-  await expect(page.getByText("old build")).toBeVisible();
-  await server.goDown();
-  await foot.take.click();
-  await expect(page.getByText("old build")).toBeHidden();
-  await isSaved(page, "en", built());
-  await expect.poll(countCaches).toBe(1);
-});
+    server.deploy("/", built());
+    await page.reload();
+    await expect(foot.take).toBeVisible();
+    await expect(page.getByText("old build")).toBeVisible();
+    await server.goDown();
+    await foot.take.click();
+    await expect(page.getByText("old build")).toBeHidden();
+    await isSaved(page, "en", built());
+    await expect.poll(countCaches).toBe(1);
+  });
+}
+
+if (recording) {
+  test("@record the service worker, if it has changed", () => {
+    const worker = String(built().get("sw.js")).replace(/.*\n/, ""); // without its list of files
+    if (recorded("sw.js.txt").every((file) => file.text !== worker)) record("sw.js.txt", worker);
+  });
+
+  test("@record every right answer, and a guess for every prediction", async ({ page, site }) => {
+    for (const { path, html } of pagesWith('class="quiz"').filter(({ lang }) => lang === "en")) {
+      await page.goto(site.url + path);
+      for (const [section, id] of html.matchAll(/<section class="quiz" id="(.+?)".+?<\/ol>/gs)) {
+        const quiz = page.locator(`#${id}`);
+        await quiz.getByRole("radio").nth(section.match(/(?<=data-right=")\w+/g).indexOf("true"))
+          .check();
+        await quiz.getByRole("button").click();
+        await expect(quiz.getByRole("status")).toContainText(text("en", "quiz.right"));
+      }
+      for (const predict of await page.locator("section.predict").all()) {
+        const guess = predict.getByLabel(text("en", "predict.guess"));
+        await guess.fill("42");
+        await guess.press("Enter");
+        await expect(predict.locator(".predict-value")).toBeVisible();
+      }
+    }
+    record("local-storage.json", toJSON(await storageOf(page)));
+  });
+
+  test("@record saved scripts and a share link", async ({ page, site }) => {
+    const html = `<klog-playground id="mine">send tea</klog-playground>
+      <klog-playground goal="expect log-end=2">send rice</klog-playground>`;
+    const saved = [
+      { path: "en/playground.html", selector: "#playground-full" },
+      { path: "03-produce.html", selector: "#playground-exercise-produce" },
+      { html, selector: "#mine" },
+      { html, selector: "[goal]" },
+    ].map((place, i) => ({ ...place,
+      script: `# script ${i + 1}\nsend "ข้าวซอย" table${i}=tea\n` }));
+    for (const place of saved) {
+      await (await openPlace({ page, site }, place)).script.fill(place.script);
+    }
+    const storage = await storageOf(page);
+
+    const script = 'send "ข้าว ซอย" "???>>>~~~" --drop ack\nresend\n'; // needs - and _ in base64url
+    const play = await openPlace({ page, site }, saved[0]);
+    await play.script.fill(script);
+    await play.open("play.share");
+    const link = await page.getByLabel(play.t("play.link"), { exact: true }).inputValue();
+    const shared = { ...saved[0], path: link.slice(site.url.length), script };
+    record("scripts.json", toJSON({ storage, saved, shared }));
+  });
+}

@@ -2,31 +2,25 @@
 // fixtures/ is the record of one release and is never edited. See site/docs/compatibility.md.
 
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { fileURLToPath, pathToFileURL } from "node:url";
+import { pathToFileURL } from "node:url";
 
 import { ts } from "@custom-elements-manifest/analyzer";
 
 import { dist } from "../support/dist.js";
 import { pages } from "../support/pages.js";
+import { record, recorded } from "../support/releases.js";
 
-const fixtures = fileURLToPath(new URL("../fixtures/", import.meta.url));
 const readJSON = (name) => JSON.parse(readFileSync(join(dist, name), "utf8"));
 
 /** Fails for each recorded line that features lacks. Additions pass. */
 function requireReleased(name, features) {
   const current = new Set(features);
-  if (process.env.RECORD_RELEASE) {
-    const folder = join(fixtures, process.env.RECORD_RELEASE);
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(join(folder, name), `${[...current].sort().join("\n")}\n`, { flag: "wx" });
-  }
-  for (const release of readdirSync(fixtures).filter((folder) => /^v\d/.test(folder))) {
-    const lines = readFileSync(join(fixtures, release, name), "utf8").trimEnd().split("\n");
-    assert.deepEqual(lines.filter((line) => !current.has(line)), []);
-  }
+  record(name, `${[...current].sort().join("\n")}\n`);
+  assert.deepEqual(recorded(name).flatMap(({ release, text }) => text.trimEnd().split("\n")
+    .filter((line) => !current.has(line)).map((line) => `${release}/${name}: ${line}`)), []);
 }
 
 test("file names, page URLs and anchors", () => {
@@ -39,7 +33,7 @@ test("file names, page URLs and anchors", () => {
   requireReleased("urls.txt", [...files, ...anchors]);
 });
 
-test("package exports and the element's manifest", () => {
+test("package exports and the elements' manifest", () => {
   const { name, exports } = readJSON("embed/package.json");
   const features = Object.keys(exports).map((path) => `import ${name}${path.slice(1)}`);
   for (const module of readJSON("embed/custom-elements.json").modules) {
@@ -49,9 +43,25 @@ test("package exports and the element's manifest", () => {
         if (!Array.isArray(items)) continue;
         features.push(...items.map((item) => `<${element.tagName}> ${kind} "${item.name}"`));
       }
+      features.push(...element.attributes.filter((item) => item.default !== undefined)
+        .map((item) => `<${element.tagName}> default of ${item.name}: ${item.default}`));
     }
   }
   requireReleased("package.txt", features);
+});
+
+// compat.spec.js checks that the element accepts each of these names.
+test("the playground's controls, views and presets", () => {
+  const site = new URL("../../", import.meta.url);
+  const read = (path) => JSON.parse(readFileSync(new URL(path, site), "utf8"));
+  const list = (folder) => readdirSync(new URL(`content/${folder}`, site));
+  const { controls, views } = read("embed/playground.json");
+  const presets = [
+    ...list("presets").flatMap((file) => Object.keys(read(`content/presets/${file}`))),
+    ...list("scenarios").flatMap((file) => /^(.+)\.klog$/.exec(file)?.[1] ?? []),
+  ];
+  requireReleased("playground.txt", [...controls.map(({ name }) => `controls=${name}`),
+    ...views.map(({ name }) => `views=${name}`), ...presets.map((name) => `preset=${name}`)]);
 });
 
 /** Flattens a type to one line for each member, parameter and alternative of a union. */
@@ -119,6 +129,18 @@ test("results of the JavaScript API", async () => {
       { idempotent: true, segmentBytes: 256, moves: "lose-ack,again:1,lose-request,restart" }),
     cut: await klog.experiment("cut", { at: 300, truncate: false }),
     everyCut: await klog.experiment("every-cut", { from: 210, to: 215 }),
+    play: await klog.play(`config replicas=2
+      producer till --idempotent
+      send a=tea rice --drop ack
+      replicate
+      fetch 0
+      poll
+      lookup 0
+      show batch 0
+      show log
+      expect log-end=0`, { lang: "th" }),
+    playBytes: await klog.play(new TextEncoder().encode("no-such-command")),
+    english: await klog.recoveryDemo({ lang: "en" }),
     stop: klog.stop(),
   }));
 });
