@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"path"
 	"strings"
 )
@@ -23,6 +24,13 @@ func newDirError(typed, name string, err error) error {
 		text = "--dir " + cutPath(typed) + ": " + text
 	}
 	return &dirError{text, err}
+}
+
+// TypedPaths rewrites the paths in a message as the user typed them. typed is the directory that
+// Env.Place was given, and name is what it returned.
+func TypedPaths(typed, name, message string) string {
+	text, _ := retold(typed, name, errors.New(message))
+	return text
 }
 
 // retold tells an error in the person's names, and whether what was typed is among them.

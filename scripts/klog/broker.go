@@ -3,10 +3,7 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"io"
-	"net"
-	"net/netip"
 	"os/signal"
 	"strings"
 	"sync"
@@ -50,21 +47,25 @@ func (c brokerCommand) run(args []string) cli.Result {
 
 // serve runs the broker until a signal comes. A second signal ends the process at once.
 func (c brokerCommand) serve(o *brokerOptions) error {
-	listener, err := net.Listen("tcp", o.addr) // first: if the port is taken, no file is created
-	if err != nil {
-		return fmt.Errorf("%w; choose another address with --addr", err)
-	}
-	defer listener.Close()
-	log := &brokerLog{stdout: c.stdout, stderr: c.stderr}
-	o.broker.Warn, o.server.Warn = log.warn, log.warn
-	if !o.quiet {
-		o.broker.Narrate = log.print
-	}
-	storage, err := o.open()
+	log := &brokerLog{stdout: newLineQueue(c.stdout, "klog: serve: %s"),
+		stderr: newLineQueue(c.stderr, "klog: serve: %s"), typedDir: o.dir}
+	defer log.close()
+	listeners, err := listen(o.addr, log.warn) // first: if the port is taken, no file is created
 	if err != nil {
 		return err
 	}
-	if warning := exposureWarning(listener.Addr().(*net.TCPAddr).AddrPort()); warning != "" {
+	for _, l := range listeners {
+		defer l.Close()
+	}
+	addr := boundAddr(listeners[0])
+	if len(listeners) > 1 && o.server.Host == "" { // one broker must have one address
+		o.server.Host, o.server.Port = addr.Addr().String(), int32(addr.Port())
+	}
+	storage, err := o.open(log)
+	if err != nil {
+		return err
+	}
+	if warning := exposureWarning(addr); warning != "" {
 		log.warn(warning)
 	}
 	if warning := o.cleanupWarning(); warning != "" {
@@ -78,29 +79,28 @@ func (c brokerCommand) serve(o *brokerOptions) error {
 			signal.Reset(signals.Heeded()...)
 			stop()
 		}()
-		log.print("listening on " + listener.Addr().String() + "; " + storage)
+		log.print("listening on " + addr.String() + "; " + storage)
 		var cleaner sync.WaitGroup
 		cleaner.Go(func() { o.clean(ctx) })
-		o.server.Serve(ctx, listener)
+		o.server.Serve(ctx, listeners...)
 		stop()
 		closeErr = o.server.Broker.Close()
 		cleaner.Wait()
 		return nil // an error would be left to the signal, and never printed
 	})
-	return closeErr
-}
-
-func exposureWarning(addr netip.AddrPort) string {
-	if addr.Addr().IsLoopback() {
-		return ""
+	if closeErr != nil {
+		return errors.New(log.typedPaths(closeErr.Error()))
 	}
-	return "warning: there is no authentication or encryption; whoever can reach " + addr.String() +
-		" can read and write every topic"
+	return nil
 }
 
 // open opens the broker, and returns a description of where its records are.
-func (o *brokerOptions) open() (storage string, err error) {
+func (o *brokerOptions) open(log *brokerLog) (storage string, err error) {
 	cfg := o.broker
+	cfg.Warn, o.server.Warn = log.warn, log.warn
+	if !o.quiet {
+		cfg.Narrate = log.narrate
+	}
 	cfg.NowMs = func() int64 { return time.Now().UnixMilli() }
 	cfg.SegmentBytes = o.segmentBytes()
 	if o.dir == "" {
@@ -109,6 +109,7 @@ func (o *brokerOptions) open() (storage string, err error) {
 		storage = "records are in memory, up to " + sizeText(o.memoryBytes) + ", and are lost on exit"
 	} else {
 		cfg.FS, cfg.Dir, err = place(o.dir)
+		log.fsDir = cfg.Dir
 		storage = "records are in " + o.dir
 	}
 	if err == nil {
@@ -116,38 +117,9 @@ func (o *brokerOptions) open() (storage string, err error) {
 	}
 	if err != nil {
 		return "", errors.New("cannot use " + cli.Quote(o.dir) + ": " +
-			strings.ReplaceAll(err.Error(), "\n", "; "))
+			log.typedPaths(strings.ReplaceAll(err.Error(), "\n", "; ")))
 	}
 	return storage, nil
-}
-
-// brokerLog writes whole lines from many goroutines.
-type brokerLog struct {
-	stdout, stderr io.Writer
-
-	printing sync.Mutex
-	warning  sync.Mutex
-	since    time.Time
-	warned   map[string]bool
-}
-
-func (l *brokerLog) print(line string) {
-	l.printing.Lock()
-	defer l.printing.Unlock()
-	io.WriteString(l.stdout, line+"\n") // the broker goes on if its reader has left
-}
-
-// warn prints at most 100 warnings a minute, and each only once, since clients retry in a loop.
-func (l *brokerLog) warn(line string) {
-	l.warning.Lock()
-	defer l.warning.Unlock()
-	if time.Since(l.since) > time.Minute {
-		l.since, l.warned = time.Now(), map[string]bool{}
-	}
-	if !l.warned[line] && len(l.warned) < 100 {
-		l.warned[line] = true
-		io.WriteString(l.stderr, "klog: serve: "+cli.OneLine(line)+"\n")
-	}
 }
 
 // brokerOptions are the values of klog serve's flags.

@@ -59,6 +59,8 @@ func run(args []string, stdout, stderr io.Writer, line *progress, stops *interru
 		}
 	}
 	line.erase()
-	io.WriteString(stderr, r.Stderr) // there is nobody left to tell when this fails
+	if r.Stderr != "" { // even an empty write would wait behind a server's stalled one
+		io.WriteString(stderr, r.Stderr) // there is nobody left to tell when this fails
+	}
 	return r.Exit
 }

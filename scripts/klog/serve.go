@@ -129,10 +129,8 @@ func (s server) serve(o settings) error {
 	if err != nil {
 		return err
 	}
-	var handler slog.Handler = slog.NewTextHandler(s.stderr, nil)
-	if o.log == "json" {
-		handler = slog.NewJSONHandler(s.stderr, nil)
-	}
+	handler, stderr := o.logHandler(s.stderr)
+	defer stderr.close()
 	log := slog.New(handler)
 	if addr, ok := listener.Addr().(*net.TCPAddr); ok && !addr.IP.IsLoopback() {
 		log.Warn("not this machine alone: whoever reaches the address may use it")
@@ -149,6 +147,16 @@ func (s server) serve(o settings) error {
 		ErrorLog:       slog.NewLogLogger(handler, slog.LevelWarn),
 	}
 	return s.stops.guard(func(func() bool) error { return s.until(web, listener, log) })
+}
+
+// logHandler returns a handler that never waits for w, and the queue behind it.
+func (o settings) logHandler(w io.Writer) (slog.Handler, *lineQueue) {
+	if o.log == "json" {
+		q := newLineQueue(w, `{"level":"WARN","msg":%q}`)
+		return slog.NewJSONHandler(q, nil), q
+	}
+	q := newLineQueue(w, "level=WARN msg=%q")
+	return slog.NewTextHandler(q, nil), q
 }
 
 // until answers until the program is asked to end, and then no more than what has begun. Who asks

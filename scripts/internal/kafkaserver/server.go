@@ -42,23 +42,32 @@ type Server struct {
 	buffered int64
 }
 
-// Serve accepts connections until ctx ends. Then it closes the listener, answers the requests that
-// are being handled, and returns when all connections are closed.
-func (s *Server) Serve(ctx context.Context, listener net.Listener) {
+// Serve accepts connections until ctx ends or a listener is closed. Then it closes the listeners,
+// answers the requests that are being handled, and returns when all connections are closed.
+func (s *Server) Serve(ctx context.Context, listeners ...net.Listener) {
 	ctx, stop := context.WithCancel(ctx)
-	context.AfterFunc(ctx, func() { listener.Close() })
+	defer stop()
 	s.conns = map[*conn]int64{}
 	var running sync.WaitGroup
-	defer running.Wait()
-	defer stop()
 	running.Go(func() { s.expireProducers(ctx) })
+	for _, listener := range listeners {
+		context.AfterFunc(ctx, func() { listener.Close() })
+		running.Go(func() {
+			defer stop()
+			s.accept(ctx, listener, &running)
+		})
+	}
+	running.Wait()
+}
+
+func (s *Server) accept(ctx context.Context, listener net.Listener, running *sync.WaitGroup) {
 	for {
 		socket, err := listener.Accept()
 		switch {
 		case errors.Is(err, net.ErrClosed):
 			return
 		case err != nil: // most likely no file descriptor is free
-			s.Warn(err.Error())
+			s.Warn(err.Error() + "; raise the limit on open files (ulimit -n)")
 			time.Sleep(100 * time.Millisecond)
 			continue
 		}
