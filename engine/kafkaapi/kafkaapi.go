@@ -16,6 +16,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
 	"kaenlog/engine/internal/broker"
+	"kaenlog/engine/internal/oserr"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
@@ -87,8 +88,8 @@ const workspaceCount = 4
 
 // Open locks the data root, and opens and recovers its partitions.
 //
-// Errors: the root is in use, belongs to a Kafka broker or is itself a partition; it has more than
-// MaxPartitions; damage that needs klog recover; the file system's.
+// Errors: the root is in use, belongs to a Kafka broker or is itself a partition; it is read-only;
+// it has more than MaxPartitions; damage that needs klog recover; the file system's.
 func Open(cfg Config) (*Broker, error) {
 	if cfg.FS == nil || cfg.NowMs == nil {
 		return nil, errors.New("the broker needs a file system and a clock")
@@ -102,7 +103,7 @@ func Open(cfg Config) (*Broker, error) {
 		b.workspaces <- &workspace{}
 	}
 	if err := b.openRoot(); err != nil {
-		return nil, errors.Join(err, b.Close())
+		return nil, errors.Join(explainLimit(err), b.Close())
 	}
 	return b, nil
 }
@@ -170,14 +171,29 @@ func wireCode(err error) kerr.Code {
 	}
 }
 
+const fileLimitAdvice = "raise the limit on open files (ulimit -n); each partition needs four"
+
+func explainLimit(err error) error {
+	if oserr.TooManyFiles(err) {
+		return fmt.Errorf("%w; %s", err, fileLimitAdvice)
+	}
+	return err
+}
+
 // report returns the wireCode of a write, and warns of errors that need the operator.
 func (b *Broker) report(subject string, err error) int16 {
 	code := wireCode(err)
 	switch {
 	case errors.Is(err, partition.ErrStopped):
 		b.warn("%s: refuses writes after a storage error, until the broker is restarted", subject)
+	case errors.Is(err, segment.ErrWrite):
+		b.warn("%s: %v; fix the cause, and restart the broker", subject, explainLimit(err))
+	case oserr.DiskFull(err):
+		b.warn("%s: the disk is full; writes resume when you or retention free some space", subject)
+	case oserr.TooManyFiles(err): // without the subject, so that it is not repeated for each topic
+		b.warn("cannot open a file: %s", fileLimitAdvice)
 	case code == kerr.KafkaStorageError:
-		b.warn("%s: %v; fix the cause, such as a full disk, and restart the broker", subject, err)
+		b.warn("%s: %v", subject, err)
 	case code == kerr.PolicyViolation, code == kerr.InvalidTopicException, err == errTransactions:
 		b.warn("%v", err)
 	}

@@ -153,7 +153,7 @@ func TestAFullDiskIsAnErrorAndLosesNothingAcknowledged(t *testing.T) {
 			case 0:
 				acked++
 			case 56:
-				f.wantWarning("full disk")
+				f.wantWarning("t-0: ")
 			default:
 				t.Fatalf("call %d: %+v", n, r)
 			}

@@ -11,7 +11,9 @@ import (
 	"strings"
 
 	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/atomicfile"
 	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/oserr"
 	"kaenlog/engine/internal/request"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
@@ -40,6 +42,9 @@ func (b *Broker) openRoot() error {
 	} else if err != nil {
 		return err
 	}
+	if err := b.checkWritable(); err != nil {
+		return fmt.Errorf("it is not writable: %w", err)
+	}
 	if err := b.producerIDs.load(fsys, dir); err != nil {
 		return err
 	}
@@ -52,6 +57,21 @@ func (b *Broker) openRoot() error {
 		}
 	}
 	return nil
+}
+
+// checkWritable creates and removes a file. A full disk passes, since retention may free it.
+func (b *Broker) checkWritable() error {
+	name := path.Join(b.cfg.Dir, kafkafmt.ProducerIDFile+atomicfile.TempSuffix)
+	f, err := b.cfg.FS.Create(name)
+	switch {
+	case oserr.DiskFull(err):
+		return nil
+	case err == nil:
+		f.Close() // it is empty
+	case !errors.Is(err, vfs.ErrExist): // a crash may leave one
+		return err
+	}
+	return b.cfg.FS.Remove(name)
 }
 
 // listTopics returns the number of partitions of each topic: its highest index plus one.
@@ -113,8 +133,16 @@ func (b *Broker) openPartition(name string, id request.Partition) (*partition.Pa
 		return nil, err
 	}
 	r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: dir, Label: name}, false, nil)
-	if err != nil {
+	// Without space for the copy, a tail that holds no intact batch is not worth refusing to start.
+	unsaved := oserr.DiskFull(err) && r.Good == 0
+	if err != nil && !unsaved {
 		return nil, fmt.Errorf("recovering: %w", err)
+	}
+	if log, err = b.core.Open(fsys, dir, cfg, nil); err == nil && unsaved {
+		_, err = log.TruncateTail()
+	}
+	if err != nil {
+		return nil, err
 	}
 	saved := ""
 	if r.Cut != "" {
@@ -122,5 +150,16 @@ func (b *Broker) openPartition(name string, id request.Partition) (*partition.Pa
 	}
 	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", name, r.Dropped,
 		r.NextOffset, saved)
-	return b.core.Open(fsys, dir, cfg, nil)
+	return log, nil
+}
+
+// removeNewPartition removes a closed partition that was never written to. It needs no file
+// descriptor, since the lack of one may be why the partition is not wanted.
+func (b *Broker) removeNewPartition(name string) {
+	// "" is the directory itself.
+	for _, file := range []string{segment.FileName(0, segment.LogSuffix),
+		segment.FileName(0, segment.IndexSuffix), segment.FileName(0, segment.TimeIndexSuffix),
+		vfs.LockFileName, ""} {
+		_ = b.cfg.FS.Remove(path.Join(b.cfg.Dir, name, file)) // it may not have been created
+	}
 }

@@ -2,8 +2,11 @@ package kafkaapi
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
+	"io/fs"
 	"maps"
+	"path"
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -76,13 +79,21 @@ func (b *Broker) openTopic(name string, partitions int64) (topic, error) {
 	t := topic{partitions: partitions, logs: make([]*partition.Partition, partitions)}
 	binary.BigEndian.PutUint64(t.id[:], uint64(b.partitions+1))
 	// The highest index comes first: after a crash, it says how many there should be.
+	var created []string
 	for i := int32(partitions - 1); i >= 0; i-- {
-		var err error
-		if t.logs[i], err = b.openPartition(partitionName(name, i), t.partition(i)); err != nil {
+		dir := partitionName(name, i)
+		_, err := b.cfg.FS.Stat(path.Join(b.cfg.Dir, dir))
+		if errors.Is(err, fs.ErrNotExist) {
+			created = append(created, dir)
+		}
+		if t.logs[i], err = b.openPartition(dir, t.partition(i)); err != nil {
 			for opened := i + 1; opened < int32(partitions); opened++ {
 				_ = b.core.ClosePartition(t.partition(opened)) // nothing was appended
 			}
-			return topic{}, fmt.Errorf("partition %s: %w", partitionName(name, i), err)
+			for _, dir := range slices.Backward(created) {
+				b.removeNewPartition(dir)
+			}
+			return topic{}, fmt.Errorf("partition %s: %w", dir, err)
 		}
 	}
 	b.partitions += partitions

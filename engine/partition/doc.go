@@ -21,7 +21,8 @@
 //
 // A failed write or sync stops the partition: who waits gets that error, later produces
 // get KAFKA_STORAGE_ERROR, until it is opened again and recovered. After a failed sync
-// nobody can know which bytes reached the disk, so nothing is tried twice.
+// nobody can know which bytes reached the disk, so nothing is tried twice. A write that finds
+// the disk full is only refused, so that retention can still free space.
 //
 // After a failed sync the page cache takes bytes for clean that never reached the disk: whoever
 // opened the partition again would find them whole, and build on what a power cut can lose. So

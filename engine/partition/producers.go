@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
 
 	"kaenlog/engine/internal/atomicfile"
 	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/oserr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"
@@ -77,12 +79,20 @@ func (p *Partition) snapshot(offset int64) error {
 	}
 	name := segment.FileName(offset, snapshotSuffix)
 	err := atomicfile.Write(p.fs, path.Join(p.dir, name), kafkafmt.EncodeSnapshot(entries))
-	if err != nil {
+	if oserr.DiskFull(err) && p.isMissing(name) {
+		return nil // a restart replays more of the log
+	} else if err != nil {
 		return segment.ErrWrite.WithCause(err)
 	}
 	p.snapshotted = offset
 	p.emit(trace.SnapshotWritten{File: name, Producers: p.table.Len()})
 	return nil
+}
+
+// isMissing tells a file that could not be written from one whose directory could not be synced.
+func (p *Partition) isMissing(name string) bool {
+	_, err := p.fs.Stat(path.Join(p.dir, name))
+	return errors.Is(err, fs.ErrNotExist)
 }
 
 // restoreProducers loads the newest valid snapshot, and replays the batches after it.

@@ -1,6 +1,7 @@
 package partition
 
 import (
+	"errors"
 	"strconv"
 
 	"kaenlog/engine/kerr"
@@ -118,10 +119,14 @@ func (p *Partition) deleteOldest(s segment.Span, rule string) error {
 		return nil
 	}
 	// Rolling also takes a snapshot, without which a restart would forget the producers of s.
-	if s.Base == p.log.ActiveBase() || p.cfg.Snapshots && p.snapshotted < s.End {
-		if err := p.roll(); err != nil {
+	needsSnapshot := func() bool { return p.cfg.Snapshots && p.snapshotted < s.End }
+	if active := s.Base == p.log.ActiveBase(); active || needsSnapshot() {
+		if err := p.roll(); err != nil && (active || !errors.Is(err, segment.ErrDiskFull)) {
 			return err
 		}
 	}
-	return p.log.DeleteOldest(rule)
+	if err := p.log.DeleteOldest(rule); err != nil || !needsSnapshot() {
+		return err
+	}
+	return p.roll() // the disk was too full for the snapshot
 }

@@ -69,6 +69,8 @@
 //	    older bytes shine through instead of zeros (S3), the base offset may be one of them
 //	    and too high: the batch, which nobody was told of, has a hole before it.
 //	W6  a later one whole and an earlier one not: the walk stops at the earlier one.
+//	W7  one for which the disk had no space: what arrived of it is cut off, and the log goes on.
+//	    Until the next sync, a crash finds what W1 or W3 to W5 say.
 //
 // In each, the walk over the file ends where the first batch is not whole, which is at or
 // behind the durable end (I2), and what is before is what was sent, in order, without a hole.

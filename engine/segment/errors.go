@@ -34,6 +34,10 @@ var (
 	// ErrWrite: a write, a sync or a truncation failed; the log is broken from here on.
 	ErrWrite = kerr.New(kerr.KafkaStorageError, "writing the log")
 
+	// ErrDiskFull: there is no space for a batch or a segment. Nothing was written, and the log takes
+	// writes again when there is.
+	ErrDiskFull = kerr.New(kerr.KafkaStorageError, "the disk is full")
+
 	// ErrOffsetOutOfRange: a read below the log's start or above its end.
 	ErrOffsetOutOfRange = kerr.New(kerr.OffsetOutOfRange, "offset out of range")
 

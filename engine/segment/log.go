@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/oserr"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
@@ -94,7 +95,7 @@ func (l *Log) active() *segment { return l.segs[len(l.segs)-1] }
 // validated.
 //
 // Durability: none before Sync, but a roll syncs the segment that it leaves.
-// Errors: ErrTooLarge, ErrOffsetOrder, ErrTornTail, ErrBroken, ErrClosed: nothing was
+// Errors: ErrTooLarge, ErrOffsetOrder, ErrTornTail, ErrDiskFull, ErrBroken, ErrClosed: nothing was
 // written. ErrWrite: the file may end in a part of the batch; the log takes no more.
 // Source: LogSegment.append and LogSegment.shouldRoll, 4.1.0.
 func (l *Log) Append(b batch.Batch, nowMs int64) error {
@@ -114,8 +115,8 @@ func (l *Log) Append(b batch.Batch, nowMs int64) error {
 			strconv.FormatInt(first, 10), "at least "+strconv.FormatInt(l.end, 10))
 	}
 	if l.shouldRoll(b, nowMs) {
-		if err := l.roll(b.BaseOffset()); err != nil {
-			return l.breakBy(err)
+		if err := l.rollOrBreak(b.BaseOffset()); err != nil {
+			return err
 		}
 	}
 	if b.MaxTimestamp() < 0 {
@@ -132,6 +133,9 @@ func (l *Log) write(b batch.Batch) error {
 		return l.breakBy(err)
 	}
 	if n, err := s.log.Append(b); err != nil {
+		if oserr.DiskFull(err) && s.log.Truncate(s.size) == nil { // W7
+			return ErrDiskFull.WithCause(err)
+		}
 		return l.breakBy(fmt.Errorf("%d of %d bytes written to %s: %w",
 			n, len(b), s.name(LogSuffix), err))
 	}
@@ -184,15 +188,21 @@ func (l *Log) isOld(s *segment, b batch.Batch, nowMs int64) bool {
 // Roll starts a new segment at the log end offset, unless the active one is empty.
 //
 // Durability: the old segment and the new one's name are durable when it returns.
-// Errors: those of Writable, with nothing changed; ErrWrite, after which the log takes no more.
+// Errors: those of Writable and ErrDiskFull, with nothing changed; ErrWrite, after which the log
+// takes no more.
 func (l *Log) Roll() error {
 	if err := l.Writable(); err != nil || l.active().size == 0 {
 		return err
 	}
-	if err := l.roll(l.end); err != nil {
-		return l.breakBy(err)
+	return l.rollOrBreak(l.end)
+}
+
+func (l *Log) rollOrBreak(base int64) error {
+	err := l.roll(base)
+	if err == nil || errors.Is(err, ErrDiskFull) {
+		return err
 	}
-	return nil
+	return l.breakBy(err)
 }
 
 // roll makes a new active segment. The old one is durable before the new one exists, so a

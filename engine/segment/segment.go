@@ -9,6 +9,7 @@ import (
 	"sync"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/oserr"
 	"kaenlog/engine/vfs"
 )
 
@@ -113,7 +114,9 @@ func createSegment(fsys vfs.FS, dir string, base int64, cfg Config) (*segment, e
 	s := &segment{fs: fsys, dir: dir, base: base, label: cfg.segmentLabel(base), next: -1,
 		idx: newIndexes(base, cfg.IndexIntervalBytes)}
 	var err error
-	if s.log, err = fsys.Create(s.name(LogSuffix)); err != nil {
+	if s.log, err = fsys.Create(s.name(LogSuffix)); oserr.DiskFull(err) {
+		return nil, ErrDiskFull.WithCause(err)
+	} else if err != nil {
 		return nil, err
 	}
 	if err := s.mendIndexes(); err != nil {
@@ -142,12 +145,12 @@ func (s *segment) mendIndexes() error {
 	}
 	index, err := mendFile(s.fs, s.name(IndexSuffix), s.idx.appendOffsets(nil, 0))
 	if err != nil {
-		return err
+		return s.deferIndexesIfFull(err)
 	}
 	timeIndex, err := mendFile(s.fs, s.name(TimeIndexSuffix), s.idx.appendTimes(nil, 0))
 	if err != nil {
 		index.Close()
-		return err
+		return s.deferIndexesIfFull(err)
 	}
 	s.index, s.timeIndex = index, timeIndex
 	s.idx.filed = &entryCount{len(s.idx.offsets), len(s.idx.times)}
@@ -166,7 +169,17 @@ func (s *segment) appendIndexes(offsets, times int) error {
 		s.size-int64(waiting[0].pos) < indexBlock*x.interval {
 		return nil
 	}
-	return s.fileIndexes()
+	return s.deferIndexesIfFull(s.fileIndexes())
+}
+
+// deferIndexesIfFull returns err, unless it says that the disk is full. Then the index files lag
+// until mendIndexes finds space: they are hints, and retention must be able to roll without them.
+func (s *segment) deferIndexesIfFull(err error) error {
+	if !oserr.DiskFull(err) {
+		return err
+	}
+	s.idx.filed = nil
+	return s.closeIndexes()
 }
 
 // fileIndexes writes the entries that the files do not hold yet. One that failed is not tried
@@ -199,6 +212,9 @@ func (s *segment) closeIndexes() error {
 		return nil
 	}
 	err := s.fileIndexes()
+	if oserr.DiskFull(err) {
+		err = nil // the next opening rebuilds them
+	}
 	for _, f := range []vfs.File{s.index, s.timeIndex} {
 		if ferr := f.Close(); err == nil {
 			err = ferr
