@@ -14,6 +14,7 @@ import (
 	"crypto/sha256"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strconv"
@@ -62,7 +63,12 @@ func digest(input string) string {
 //
 // Errors: fs.ErrNotExist, ErrStale, or a malformed line.
 func Read(file, input string) (Recording, error) {
-	data, err := os.ReadFile(file)
+	return ReadFS(os.DirFS(filepath.Dir(file)), filepath.Base(file), input)
+}
+
+// ReadFS is Read for a file of fsys.
+func ReadFS(fsys fs.FS, file, input string) (Recording, error) {
+	data, err := fs.ReadFile(fsys, file)
 	if err != nil {
 		return Recording{}, err
 	}
