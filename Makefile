@@ -10,11 +10,11 @@ FUZZTIME ?= 10s
 # Some shells leave the ~ in PREFIX=~/dir unexpanded.
 BINDIR = $(DESTDIR)$(patsubst ~%,$(HOME)%,$(PREFIX))/bin
 
-.PHONY: help serve build browsers dist edge edge-dev install package test test-all lint bench fuzz fmt clean
+.PHONY: help serve build browsers dist edge edge-dev install package test test-all test-kafka lint bench fuzz fmt clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
-	@sed -n 's/^\([a-z-]*\):.*## /\1|/p' $(MAKEFILE_LIST) | awk -F'|' '{printf "make %-8s %s\n", $$1, $$2}'
+	@sed -n 's/^\([a-z-]*\):.*## /\1|/p' $(MAKEFILE_LIST) | awk -F'|' '{printf "make %-10s %s\n", $$1, $$2}'
 
 # Not `go run`: it does not pass a termination signal on, and the server would stay.
 serve: ## build everything and serve it on 127.0.0.1 (PORT=8080, or the next free port)
@@ -49,6 +49,9 @@ test: ## run the fast tier: lint, types, Go, Node and Chromium smoke tests
 
 test-all: ## run the full tier: also other browsers, hosts, installs, crash matrices, mutations
 	@go run ./scripts/ci -all
+
+test-kafka: ## compare with a real Apache Kafka 4.1.0; installs a JDK and Maven if they are missing
+	@go run ./scripts/ci kafka
 
 browsers: ## run every browser test in Chromium and Firefox, WebKit's, and all site generators
 	@BROWSER_TESTS=all go run ./scripts/ci -all \

@@ -2,6 +2,7 @@
 // `make test-all`.
 //
 //	go run ./scripts/ci [-all] [-only NAME,NAME…] [-list]
+//	go run ./scripts/ci kafka
 //	go run ./scripts/ci bench
 //	go run ./scripts/ci fuzz [-time 10s] [-only TARGET,TARGET…] [-workers N] [-list]
 //
@@ -58,6 +59,8 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 	byDefault, all := fastChecks, slices.Concat(fastChecks, slowChecks)
 	if len(args) > 0 && args[0] == "bench" {
 		byDefault, all, args = benchmarks, benchmarks, args[1:]
+	} else if len(args) > 0 && args[0] == "kafka" {
+		byDefault, all, args = kafkaChecks, kafkaChecks, args[1:]
 	}
 	flags := flag.NewFlagSet("ci", flag.ContinueOnError)
 	only := flags.String("only", "", "names of the checks to run, with commas")

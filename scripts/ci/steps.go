@@ -233,6 +233,9 @@ func (s *session) onBench(packages ...string) error {
 }
 
 func (s *session) besideBench() error {
+	if err := s.installJava(); err != nil {
+		return err
+	}
 	if err := s.onBench("./..."); err != nil {
 		return err
 	}

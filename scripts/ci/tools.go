@@ -89,6 +89,12 @@ func (s *session) install(needs ...need) error {
 	if err := errors.Join(s.checkNode(), checkGiven()); err != nil {
 		return err
 	}
+	s.installPackages(needs...)
+	return nil
+}
+
+// installPackages installs what is missing of needs, and returns what it could not.
+func (s *session) installPackages(needs ...need) []need {
 	missing := missingNeeds(s, needs)
 	if len(missing) == 0 {
 		return nil
@@ -96,11 +102,12 @@ func (s *session) install(needs ...need) error {
 	if err := s.aptInstall(missing); err != nil {
 		fmt.Fprintln(s.out, "note:", err)
 	}
-	for _, n := range missingNeeds(s, missing) {
+	missing = missingNeeds(s, missing)
+	for _, n := range missing {
 		fmt.Fprintf(s.out, "note: could not install %s: %s (Debian: apt-get install %s)\n", n.what,
 			n.by, strings.Join(n.packages, " "))
 	}
-	return nil
+	return missing
 }
 
 func missingNeeds(s *session, all []need) []need {

@@ -1,0 +1,62 @@
+package main
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// kafkaChecks are `make test-kafka`.
+var kafkaChecks = []step{
+	{"java", "install a JDK and Maven if they are missing", (*session).installJava},
+	{"start", "download Kafka, compile its drivers and start it", (*session).kafkaStarts},
+	{"suites", "wire, files, repairs and lessons against Kafka", (*session).kafkaSuites},
+}
+
+// oldestJava is the oldest release that a Kafka 4 broker runs on.
+const oldestJava = 17
+
+var (
+	jdk = need{"a JDK", (*session).hasJDK, []string{"default-jdk-headless"},
+		fmt.Sprintf("put java and javac %d or later on the PATH", oldestJava)}
+	maven = need{"Maven", onPath("mvn"), []string{"maven"}, "put mvn on the PATH"}
+)
+
+func (s *session) hasJDK() bool {
+	for _, tool := range []string{"java", "javac"} {
+		var name string
+		var release int
+		version, _ := s.ask(program(tool, "--version")) // Java 8 does not know this option
+		if _, err := fmt.Sscanf(version, "%s %d", &name, &release); err != nil || release < oldestJava {
+			return false
+		}
+	}
+	return true
+}
+
+// installJava fails if it cannot install them: with everything skipped, the tier would still pass.
+func (s *session) installJava() error {
+	if missing := s.installPackages(jdk, maven); len(missing) > 0 {
+		return fmt.Errorf("%s is missing: %s", missing[0].what, missing[0].by)
+	}
+	return nil
+}
+
+const referee = "kaenlog/scripts/referee"
+
+// kafkaStarts runs alone, so that only one process downloads the jars.
+func (s *session) kafkaStarts() error { return s.withKafka(referee) }
+
+func (s *session) kafkaSuites() error {
+	list, err := s.ask(program("go", "list", referee+"/..."))
+	if err != nil {
+		return err
+	}
+	return s.withKafka(slices.DeleteFunc(strings.Fields(list),
+		func(p string) bool { return p == referee })...)
+}
+
+func (s *session) withKafka(packages ...string) error {
+	return s.show(command{env: []string{"REAL_KAFKA=1"},
+		args: append([]string{"go", "test", "-vet=off", "-count=1"}, packages...)})
+}
