@@ -128,19 +128,24 @@ func TestRecoverRefusesWhatIsNotATornLog(t *testing.T) {
 }
 
 func TestRecoverUpdatesTheFilesBesideTheLog(t *testing.T) {
-	torn := files{"p/#0.log": lt.Log(0, 3)[:307], "p/#0.index": lt.Pack([]int32{5, 109, 8, 218}),
-		"p/#0.timeindex": lt.Pack(lt.Time+8, int32(8)),
-		"p/#0.txnindex":  append(lt.Aborted(7, 0, 2), lt.Aborted(8, 3, 8)...),
-		"p/#6.snapshot":  lt.Snapshot(7), "p/#9.snapshot": lt.Snapshot(9), "p/#9.snapshot.cut": nil,
+	kept := slices.Concat(lt.Transactional(0, 7), lt.Marker(1, 7, false), lt.Transactional(5, 8))
+	torn := files{"p/#0.log": slices.Concat(kept, lt.Marker(8, 8, false)[:70]),
+		"p/#0.index": lt.Pack([]int32{5, 147, 8, 216}), "p/#0.timeindex": lt.Pack(lt.Time+8, int32(8)),
+		"p/#0.txnindex": append(lt.Aborted(7, 0, 1), lt.Aborted(8, 5, 8)...),
+		"p/#6.snapshot": lt.Snapshot(7), "p/#9.snapshot": lt.Snapshot(9), "p/#9.snapshot.cut": nil,
 		"p/partition.metadata": []byte("version: 0\ntopic_id: AAAAAAAAAAAAAAAAAAAAAQ")}
-	repaired := []string{"size 218", "timestamp 1700000000005, offset 5", "!pos 218",
+	repaired := []string{"size 216", "timestamp 1700000000005, offset 5", "!pos 216",
 		"transactions 1", "#6.snapshot: producer id 7", "!producer id 9", "topic id A"}
+	const change = "transaction: p/#0.log: producer id 8, first offset 5, last offset 5, " +
+		"was aborted, now open"
 	play(t, torn, fails("verify p", "faults 1,", "beyond the log end 6"),
-		ok("recover p --dry-run", "would be rebuilt", "would be set aside"),
-		ok("recover p --salvage new"), ok("dump new", repaired...),
+		ok("recover p --dry-run", "would be rebuilt", "would be set aside", change),
+		ok("recover p --dry-run --format json", `{"type":"transaction","file":"p/#0.log",`+
+			`"producerId":8,"firstOffset":5,"lastOffset":5,"was":"aborted","now":"open"}`),
+		ok("recover p --salvage new", change), ok("dump new", repaired...),
 		ok("recover p"), ok("dump p", repaired...), ok("recover p", "!rebuilt"),
 		ok("dump p/#9.snapshot.cut.1 p/#0.txnindex.cut", "producer id 9", "producer id 8"))
-	torn["p/#0.log"] = lt.Log(0, 2) // as after a crash in the middle of the repair
+	torn["p/#0.log"] = kept // as after a crash in the middle of the repair
 	play(t, torn, fails("verify p", "faults 3"), ok("recover p"), ok("dump p", repaired...))
 }
 
@@ -187,17 +192,19 @@ func TestHeadersAndOffsetCommits(t *testing.T) {
 }
 
 func TestEveryFileOfAPartitionIsCheckedOrMentioned(t *testing.T) {
-	p := files{"p/#3.log": lt.Log(3, 2), "p/#3.txnindex": lt.Aborted(7, 4, 7),
+	p := files{"p/#3.log": slices.Concat(lt.Marker(7, 7, false), lt.Batch(8)),
+		"p/#3.txnindex": lt.Aborted(7, 4, 7),
 		"p/#9.snapshot": lt.Snapshot(7, 8), "p/leader-epoch-checkpoint": []byte("0\n1\n0 0\n"),
-		"p/#0.log.deleted": nil, "p/#0.log.swap": {1}, "p/#0.index": nil, "p/partition.metadata": nil}
+		"p/#0.log.deleted": nil, "p/#0.log.cleaned": {1}, "p/#0.index": nil}
 	play(t, p, ok("dump p", "producer id 7, first offset 4, last offset 7, last stable offset 8",
 		"crc ok, producers 2", "epoch 0, start offset 0"),
-		ok("verify p", ".deleted: leftover", ".swap: leftover", "#0.index: orphaned", "!producer id"),
+		ok("verify p", ".deleted: leftover", ".cleaned: leftover", "#0.index: orphaned",
+			"!producer id"),
 		ok("dump p/#9.snapshot --producer 8", "producer id 8", "!producer id 7"))
 	p["p/#9.snapshot"][20]++
 	p["p/leader-epoch-checkpoint"], p["p/#3.txnindex"] = make([]byte, 8), []byte("x")
 	play(t, p, fails("verify p", "CRC mismatch", "checkpoint: at byte 0: damaged", "faults 3"),
-		ok("recover p --salvage new", "Kafka rebuilds"), ok("verify new", "index missing"))
+		ok("recover p --salvage new", "#9.snapshot: not copied"), ok("verify new"))
 	play(t, files{"p/#0.log": nil, "p/partition.metadata": {0}}, ok("recover p --salvage new"),
 		fails("verify new", "new/partition.metadata"))
 	play(t, files{"p/#0.log": nil, "p/salvage.incomplete": nil}, fails("verify p", "did not finish"))
@@ -208,7 +215,7 @@ func TestDataRootAndSeveralPaths(t *testing.T) {
 		"r/a-1/#0.log": lt.Log(0, 2)[:198], "r/meta.properties": []byte("version=1"), "r/junk/x": nil,
 		"r/replication-offset-checkpoint": []byte("0\n1\na 0 9\n")}
 	summary := []string{"r/a-0: segments 2, size 327, batches 3, records 9,", "verify: faults 1,",
-		"r/junk: not checked", "!index missing", "!r/a-0/"}
+		"r/junk: not checked", "!index missing", "!r/a-0/#0", "a-0/partition.metadata: missing"}
 	play(t, root, fails("verify r", summary...), fails("dump r", summary[0], "!pos 0"),
 		fails("dump r --key k7", `"value-7"`), fails("recover r", "name one partition"),
 		fails("verify r/a-0 r/a-1 r/meta.properties r/replication-offset-checkpoint", summary[1]),
@@ -244,7 +251,8 @@ func TestWarningsBeyondTheLogItself(t *testing.T) {
 	play(t, files{"p/#0.log": lt.Log(0, 2), "p/#6.index": nil, "p/#12.snapshot": lt.Snapshot()},
 		ok("verify p", "may have lost its last segment", lostTail),
 		ok("recover p --salvage new", "first offset 6, last offset 11", "#6.index: not copied"))
-	play(t, oneLog(lt.Batch(0), lt.Control(3, 0)), ok("verify p", "txnindex: missing"))
+	play(t, oneLog(lt.Transactional(0, 7), lt.Marker(1, 7, false)),
+		ok("verify p", "txnindex: missing"))
 	play(t, files{"p/#0.log": nil, "p/quorum-state": nil}, fails("recover p --salvage new", "KRaft"),
 		ok("recover p --salvage new --force"))
 }

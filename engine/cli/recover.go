@@ -25,11 +25,12 @@ func (env Env) recover(w words, out *report) string {
 		return env.salvage(t, dir, w, out)
 	}
 	dry := w.on("dry-run")
-	r, err := inspect.Repair(t, inspect.RepairOptions{DryRun: dry, Force: w.on("force"), Gap: out.Gap})
+	r, err := inspect.Repair(t, inspect.RepairOptions{DryRun: dry, Force: w.on("force"),
+		Gap: out.Gap, Partition: true, Details: out})
 	hint := ""
 	switch {
 	case err == nil:
-		out.repaired(&r, dry)
+		out.repaired(&r, dry, r.File != t.Label)
 	case errors.Is(err, inspect.ErrNotALog), errors.Is(err, segment.ErrOldFormat):
 		hint = "; nothing was changed (--force cuts it anyway)"
 		if r.Behind.Batches > 0 && !r.KRaft {
@@ -41,7 +42,7 @@ func (env Env) recover(w words, out *report) string {
 	return describe(t, err) + hint
 }
 
-func (r *report) repaired(p *inspect.RepairReport, dry bool) {
+func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition bool) {
 	r.told(&recovered, p.File, p.Batches, p.Kept, p.Dropped, p.NextOffset, p.Good, p.Older, p.Later)
 	would := ""
 	if dry {
@@ -81,6 +82,9 @@ func (r *report) repaired(p *inspect.RepairReport, dry bool) {
 	if p.IndexedOffset > 0 {
 		r.number("indexedOffset", "\n  the log may have lost its tail: an index referred to offset ",
 			p.IndexedOffset)
+	}
+	if wholePartition && p.Older > 0 && !r.json {
+		r.say("\n  in the older segments, only the indexes were checked")
 	}
 	r.list("rebuilt", "\n  "+would+"rebuilt: ", p.Rebuilt)
 	r.list("setAside", "\n  "+would+"set aside as NAME.cut: ", p.SetAside)

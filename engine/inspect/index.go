@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"slices"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/kafkafmt"
@@ -40,7 +41,9 @@ type indexCheck struct {
 	previous, current, ahead indexEntry // previous is the last that was accepted
 	started                  bool       // current's position was found, but not yet its offset
 	afterDamage              bool
+	sawDamage                bool
 	maxTimestamp             int64
+	tail                     unindexedTail
 
 	faults           []*Fault
 	wrong, unchecked int64
@@ -56,7 +59,7 @@ func (t *Target) openIndexes(log *File) (all indexChecks) {
 	}
 	for _, suffix := range []string{segment.IndexSuffix, segment.TimeIndexSuffix} {
 		if f, err := t.sibling(log, suffix); err != nil {
-			all = append(all, &indexCheck{f: f, err: err})
+			all = append(all, &indexCheck{f: f, err: err, maxTimestamp: -1})
 		} else {
 			all = append(all, t.openIndex(f))
 		}
@@ -65,6 +68,9 @@ func (t *Target) openIndexes(log *File) (all indexChecks) {
 }
 
 func (all indexChecks) compare(e *extent) {
+	if len(all) > 0 {
+		all.trackTail(e)
+	}
 	for _, c := range all {
 		c.compare(e)
 	}
@@ -77,6 +83,10 @@ func (all indexChecks) finish() (pastEnd int64) {
 		pastEnd = max(pastEnd, c.pastEnd)
 	}
 	return pastEnd
+}
+
+func (all indexChecks) faulty() bool {
+	return slices.ContainsFunc(all, func(c *indexCheck) bool { return len(c.faults) > 0 })
 }
 
 const lostTailNote = "the log may have lost its tail: an index refers to offset %d"
@@ -142,6 +152,10 @@ func (a indexEntry) before(b indexEntry) bool {
 
 // compare settles the entries that refer to an extent.
 func (c *indexCheck) compare(e *extent) {
+	if c.sawDamage = c.sawDamage || e.fault != nil; e.intact() {
+		_, timestamp := kafkafmt.Span(e.head)
+		c.maxTimestamp = max(c.maxTimestamp, timestamp)
+	}
 	for c.current.ok && e.kind != zeroTail {
 		switch {
 		case !c.previous.before(c.current):
@@ -187,7 +201,6 @@ func (c *indexCheck) compareTime(e *extent) bool {
 		return false
 	}
 	last, timestamp := kafkafmt.Span(e.head)
-	c.maxTimestamp = max(c.maxTimestamp, timestamp)
 	switch entry := c.current; {
 	case entry.offset > last:
 		return c.ahead.ok && c.ahead.offset == last && c.ahead.value == timestamp &&
@@ -259,8 +272,8 @@ func (c *indexCheck) finish() {
 	}
 }
 
+// reportIndex follows finish.
 func (w *walker) reportIndex(c *indexCheck) {
-	c.finish()
 	label := c.f.Label
 	if c.err == nil && w.t.Entries {
 		for c.rewind(); c.current.ok && !w.v.Stop(); c.advance() {
@@ -275,7 +288,7 @@ func (w *walker) reportIndex(c *indexCheck) {
 		w.fault(fault)
 	}
 	if c.err != nil {
-		if errors.Is(c.err, fs.ErrNotExist) && w.single == nil {
+		if errors.Is(c.err, fs.ErrNotExist) && w.single == nil && len(c.faults) == 0 {
 			w.routine(label, "index missing: reading by offset takes longer")
 		}
 		return

@@ -66,6 +66,9 @@ type File struct {
 	name             string // in the file system
 	regular          bool
 	swapped          bool   // a .swap file that stands for the segments it replaces
+	kafkaSwap        bool   // and Kafka's cleaner left it
+	badSwap          bool   // a damaged .swap file that Kafka would put in place of its old segments
+	rolled           bool   // later segments exist, although limit is not set
 	trustName        bool   // even if the contents contradict it
 	format, leftover string // see classify
 	limit            int64  // base offset of the next segment, or math.MaxInt64

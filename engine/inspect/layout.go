@@ -3,6 +3,7 @@ package inspect
 import (
 	"cmp"
 	"errors"
+	"io/fs"
 	"math"
 	"path"
 	"slices"
@@ -31,7 +32,7 @@ var (
 	formats       = append([]string{segment.LogSuffix, snapshotSuffix, kraftSuffix, offsetsSuffix,
 		leaderEpochsName, metadataName, incompleteName}, indexSuffixes...)
 	// A broker's files that are recognized but not decoded.
-	uncheckedNames = []string{vfs.LockFileName, ".kafka_cleanshutdown", "meta.properties",
+	uncheckedNames = []string{vfs.LockFileName, cleanShutdownName, propertiesName,
 		"quorum-state", kafkafmt.ProducerIDFile}
 )
 
@@ -78,17 +79,6 @@ func newFile(name, label string, e vfs.Entry) *File {
 	return f
 }
 
-// applySwap treats f as the log will once it is opened, which finishes an interrupted compaction.
-func (f *File) applySwap(swap segment.Span) {
-	switch {
-	case f.Base < swap.Base || f.Base >= swap.End:
-	case path.Base(f.name) == segment.FileName(swap.Base, segment.LogSuffix+swapSuffix):
-		f.Named, f.leftover, f.swapped = true, "", true
-	case f.Named && f.format != snapshotSuffix && f.format != txnIndexSuffix:
-		f.Named, f.leftover = false, "replaced by the .swap file when the log is next opened"
-	}
-}
-
 func (f *File) isSegment() bool { return f.Named && f.format == segment.LogSuffix }
 
 func (f *File) holdsBatches() bool {
@@ -105,14 +95,26 @@ func (f *File) beside(name string) *File {
 	return newFile(path.Join(path.Dir(f.name), name), label, vfs.Entry{})
 }
 
-// sibling returns another file of f's segment, and the error of looking it up.
+// sibling returns another file of f's segment, and the error of looking it up. Kafka ends a swap
+// by renaming the log and then its indexes, so those may still have .swap names.
 func (t *Target) sibling(f *File, suffix string) (*File, error) {
-	if f.swapped { // the indexes with its base offset are the old segment's
-		suffix += swapSuffix
+	stat := func(suffix string) (*File, error) {
+		other := f.beside(segment.FileName(f.Base, suffix))
+		e, err := t.FS.Stat(other.name)
+		other.Size, other.regular = e.Size, e.Regular
+		return other, err
 	}
-	other := f.beside(segment.FileName(f.Base, suffix))
-	e, err := t.FS.Stat(other.name)
-	other.Size, other.regular = e.Size, e.Regular
+	if f.swapped { // the indexes with its base offset are the old segment's
+		return stat(suffix + swapSuffix)
+	}
+	other, err := stat(suffix)
+	if errors.Is(err, fs.ErrNotExist) && suffix != segment.LogSuffix {
+		if pending, _ := stat(suffix + swapSuffix); pending.regular {
+			if log, _ := stat(segment.LogSuffix + swapSuffix); !log.regular {
+				return pending, nil
+			}
+		}
+	}
 	return other, err
 }
 
@@ -124,7 +126,11 @@ type listing struct {
 	others   []*File // by name, including directories and links
 }
 
-func (t *Target) list() (listing, error) {
+// list returns the target's files as they are once an interrupted compaction is finished.
+func (t *Target) list() (listing, error) { return t.listFiles(true) }
+
+// listFiles reads no file unless kafkaSwaps is set.
+func (t *Target) listFiles(kafkaSwaps bool) (listing, error) {
 	e, err := t.FS.Stat(t.Name)
 	if err != nil {
 		return listing{}, err
@@ -139,10 +145,16 @@ func (t *Target) list() (listing, error) {
 			WithCause(err), t.Label)
 	}
 	l := listing{dir: t.Name}
-	swap, _ := segment.PendingSwap(entries)
-	for _, e := range entries {
-		f := newFile(path.Join(t.Name, e.Name), join(t.Label, e.Name), e)
-		f.applySwap(swap)
+	swap, ours := segment.PendingSwap(entries)
+	files := make([]*File, len(entries))
+	for i, e := range entries {
+		files[i] = newFile(path.Join(t.Name, e.Name), join(t.Label, e.Name), e)
+		files[i].applySwap(swap)
+	}
+	if kafkaSwaps && !ours && err == nil {
+		err = t.applyKafkaSwaps(files)
+	}
+	for _, f := range files {
 		if !f.isSegment() || !f.regular {
 			l.others = append(l.others, f)
 			continue
@@ -182,7 +194,7 @@ type Root struct {
 // ListRoot returns the content of t, following symbolic links to directories, or nil if t is not
 // a readable data root.
 func ListRoot(t *Target) *Root {
-	l, err := t.list()
+	l, err := t.listFiles(false)
 	if err != nil || l.hasSegments() {
 		return nil
 	}
@@ -205,7 +217,7 @@ func ListRoot(t *Target) *Root {
 			root.Ignored = append(root.Ignored, f.Label)
 		}
 	}
-	if len(root.Partitions) == 0 && !l.has("meta.properties") {
+	if len(root.Partitions) == 0 && !l.has(propertiesName) {
 		return nil
 	}
 	return root
@@ -219,15 +231,16 @@ func (t *Target) stopsBroker() bool {
 	if isPartitionName(name) || name == "remote-log-index-cache" {
 		return false
 	}
-	_, err := t.list()
+	_, err := t.listFiles(false)
 	return !errors.Is(err, ErrNotAFile)
 }
 
 // isPartition goes by the name, TOPIC-N, only where the directory cannot be listed.
 func (t *Target) isPartition() bool {
-	if l, err := t.list(); err == nil {
+	if l, err := t.listFiles(false); err == nil {
 		return slices.ContainsFunc(slices.Concat(l.segments, l.others), func(f *File) bool {
-			return f.Named || f.format == leaderEpochsName || f.format == metadataName
+			return f.Named || f.isSwapOf(segment.LogSuffix) || f.format == leaderEpochsName ||
+				f.format == metadataName
 		})
 	}
 	return isPartitionName(path.Base(t.Name))
@@ -237,9 +250,17 @@ func (t *Target) isPartition() bool {
 //
 // Source: LocalLog.parseTopicPartitionName, 4.1.0.
 func isPartitionName(name string) bool {
-	i := strings.LastIndexByte(name, '-')
-	_, err := strconv.ParseUint(name[i+1:], 10, 31)
-	return i > 0 && (err == nil || slices.Contains([]string{"delete", "future", "stray"}, name[i+1:]))
+	suffix, numbered := partitionSuffix(name)
+	return numbered || slices.Contains([]string{"delete", "future", "stray"}, suffix)
+}
+
+// partitionSuffix returns what follows the topic in a directory's name, and whether it is a number.
+func partitionSuffix(name string) (suffix string, numbered bool) {
+	if i := strings.LastIndexByte(name, '-'); i > 0 {
+		suffix = name[i+1:]
+	}
+	_, err := strconv.ParseUint(suffix, 10, 31)
+	return suffix, err == nil
 }
 
 func join(dir, name string) string {

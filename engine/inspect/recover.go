@@ -33,6 +33,15 @@ type RepairOptions struct {
 
 	// Gap, if set, is called for each hole in the offsets that are kept.
 	Gap func(file string, pos, first, last int64)
+
+	// Partition makes Repair read the older segments too. For a directory, it rebuilds their wrong
+	// indexes, unless the log there is damaged or has lost its tail. Without it, they are read only
+	// if the segment has transactional batches or a transaction index.
+	Partition bool
+
+	// Details, if set, gets a "transaction" detail for records whose COMMIT or ABORT marker is
+	// lost, unless they are known to keep their fate.
+	Details DetailVisitor
 }
 
 // RepairReport is what Repair found and did, or would do.
@@ -76,7 +85,13 @@ func Repair(t *Target, o RepairOptions) (RepairReport, error) {
 	f := l.segments[len(l.segments)-1]
 	p := repair{t: t, RepairOptions: o, cut: cut{f: f, dataEnd: f.Size}}
 	p.File, p.Older = f.Label, int64(len(l.segments)-1)
-	if err = p.scan(); err == nil && f.Named {
+	if f.Named {
+		err = p.listPartition(l)
+	}
+	if err == nil {
+		err = p.scan()
+	}
+	if err == nil && f.Named {
 		err = p.planSidecars()
 	}
 	if err == nil && p.KRaft && p.Behind.Batches > 0 && !o.Force {
@@ -84,6 +99,10 @@ func Repair(t *Target, o RepairOptions) (RepairReport, error) {
 	}
 	if err == nil && !o.DryRun && (p.Dropped > 0 || len(p.Rebuilt)+len(p.SetAside) > 0) {
 		err = t.guarded(p.apply)
+	}
+	// Even after an error, because a repeated repair cannot see the markers that were cut.
+	if o.Details != nil && p.txns != nil && (err == nil || p.Cut != "") {
+		p.txns.report(o.Details)
 	}
 	return p.RepairReport, err
 }
@@ -126,9 +145,18 @@ type repair struct {
 
 	oldBehind *kerr.Error // the first old message with a valid CRC that would be cut
 	footer    bool        // the last kept batch ends a KRaft snapshot
-	reindex   bool
-	txnCut    *cut
-	snapshots []*File
+
+	dir          listing // of the partition
+	older, later []*File
+	isDir        bool // the target is the directory
+
+	transactional bool // the segment has a transactional batch
+	closed        bool // see isClosed
+	txns          *transactions
+
+	reindex    []*File // logs
+	txnIndexes []*txnIndexCheck
+	snapshots  []*File
 }
 
 // scan finds where to cut the segment, and whether that is safe.
@@ -151,8 +179,11 @@ func (p *repair) scan() error {
 	p.Dropped, p.KRaft = f.Size-p.Kept, r.kraft
 	p.cut = cut{f, p.Kept, r.find.DataEnd(), !p.Preallocated}
 	p.IndexedOffset = indexes.finish()
-	for _, index := range indexes {
-		p.reindex = p.reindex || p.Dropped > 0 || len(index.faults) > 0
+	if p.closed = f.isSegment() && p.t.isClosed(f, p.NextOffset); p.closed {
+		indexes.requireComplete()
+	}
+	if len(indexes) > 0 && p.Dropped > 0 || indexes.faulty() {
+		p.reindex = []*File{f}
 	}
 	refusal := p.refusal(r)
 	if err := cmp.Or(r.err, r.find.Err()); err != nil || refusal == nil || p.Force {
@@ -162,6 +193,7 @@ func (p *repair) scan() error {
 }
 
 func (p *repair) visit(r *reader) {
+	p.transactional = p.transactional || r.kind == goodBatch && r.head.IsTransactional()
 	switch {
 	case p.Reason != "":
 		if r.intact() {

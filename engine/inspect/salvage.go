@@ -1,10 +1,9 @@
 package inspect
 
 import (
+	"bytes"
 	"cmp"
-	"errors"
 	"io"
-	"io/fs"
 	"math"
 	"path"
 	"slices"
@@ -35,7 +34,8 @@ type SalvageReport struct {
 // It holds the locks that Repair does, and never changes t.
 //
 // It reports what it leaves out to v as faults and notes, and the offsets as "lost" details. In a
-// compacted log those may include offsets that were already gone.
+// compacted log those may include offsets that were already gone. Records whose COMMIT or ABORT
+// marker is lost are "transaction" details, unless they are known to keep their fate.
 //
 // Durability: dst is durable on success. After a crash it holds a marker that Walk reports.
 // Errors: as Repair; ErrNotALog if nothing is intact; vfs.ErrExist if dst is not empty. The files
@@ -51,8 +51,8 @@ func Salvage(t, dst *Target, o SalvageOptions, v Visitor) (SalvageReport, error)
 	}
 	quiet := *t
 	quiet.Quiet, quiet.Entries = true, false
-	s := salvage{walker: walker{t: &quiet, v: v, listing: l, logEnd: math.MaxInt64},
-		SalvageOptions: o, firstLost: math.MaxInt64}
+	s := salvage{walker: walker{t: &quiet, v: v, listing: l, logEnd: math.MaxInt64,
+		txns: t.newTransactions(l.dir)}, SalvageOptions: o, firstLost: math.MaxInt64}
 	if err := s.sortSources(); err != nil {
 		return SalvageReport{}, err
 	}
@@ -143,8 +143,15 @@ func (s *salvage) run() error {
 		return labelled(ErrNotALog.WithMsg("no intact batch to salvage"), s.t.Label)
 	}
 	s.loseTail()
+	s.txns.endLog()
+	if v, ok := s.v.(DetailVisitor); ok {
+		s.txns.report(v)
+	}
 	for _, src := range s.sources {
-		if err := s.index(src); err != nil {
+		if src.copy == nil {
+			continue
+		}
+		if err := s.out.index(src.copy); err != nil {
 			return err
 		}
 	}
@@ -165,6 +172,8 @@ func (s *salvage) loseTail() {
 	}
 	if end > s.NextOffset {
 		s.damagedIn = cmp.Or(s.damagedIn, s.t.Label)
+		s.txns.lose(s.damagedIn)
+		s.loseSegments(math.MaxInt64)
 		s.lose(end)
 		s.note(s.t.Label, "the end of the log is lost, so offsets after %d may be lost too", end-1)
 	} else if s.damagedIn != "" {
@@ -182,6 +191,30 @@ func (s *salvage) lose(end int64) {
 	s.damagedIn = ""
 }
 
+// loseSegments accounts for segments below end of which only the .index is left.
+func (s *salvage) loseSegments(end int64) {
+	for _, f := range s.others {
+		if f.Named && f.format == segment.IndexSuffix && f.Base >= s.NextOffset && f.Base < end &&
+			!s.indexesASegment(f) {
+			s.txns.lose(f.beside(segment.FileName(f.Base, segment.LogSuffix)).Label)
+			s.txns.blindAt = s.txns.lossAt
+		}
+	}
+}
+
+// skipTo accounts for the offsets that are missing before a source.
+func (s *salvage) skipTo(src *source) {
+	if src.base <= s.NextOffset {
+		return
+	}
+	if s.damagedIn == "" {
+		s.v.Gap(src.Label, 0, s.NextOffset, src.base-1)
+	}
+	s.loseSegments(src.base)
+	s.lose(src.base)
+	s.NextOffset = src.base
+}
+
 func (s *salvage) copySegment(i int, src *source) error {
 	r, err := s.t.openReader(src.File, i+1, len(s.sources))
 	if err != nil {
@@ -193,13 +226,9 @@ func (s *salvage) copySegment(i int, src *source) error {
 	if r.wrongName != nil {
 		s.note(src.Label, "%v", r.wrongName)
 	}
-	if src.base > s.NextOffset {
-		if s.damagedIn == "" {
-			s.v.Gap(src.Label, 0, s.NextOffset, src.base-1)
-		}
-		s.lose(src.base)
-		s.NextOffset = src.base
-	}
+	txnIndex := s.t.openTxnIndex(src.File, s.txns, true)
+	defer txnIndex.close()
+	s.skipTo(src)
 	base, limit := s.NextOffset, int64(math.MaxInt64)
 	if i+1 < len(s.sources) {
 		limit = s.sources[i+1].first
@@ -220,9 +249,10 @@ func (s *salvage) copySegment(i int, src *source) error {
 		}
 		if indexes.compare(&r.extent); !s.keep(r, limit) {
 			r.expected = s.NextOffset
+			txnIndex.drop(r)
 			continue
 		}
-		if r.pos != to {
+		if txnIndex.compare(r); r.pos != to {
 			if err := flush(); err != nil {
 				return err
 			}
@@ -232,11 +262,17 @@ func (s *salvage) copySegment(i int, src *source) error {
 	}
 	if last := indexes.finish(); last > 0 && r.err == nil {
 		s.note(src.Label, lostTailNote, last)
+		txnIndex.lose()
 	}
-	if r.err != nil || to == 0 && limit < math.MaxInt64 { // an empty last segment marks the log end
-		return r.err
+	txnIndex.finish()
+	// An empty last segment is copied, because it marks the log end.
+	if err := cmp.Or(r.err, txnIndex.readError()); err != nil || to == 0 && limit < math.MaxInt64 {
+		return err
 	}
-	return flush()
+	if err := flush(); err != nil {
+		return err
+	}
+	return s.writeTxnIndex(txnIndex, base)
 }
 
 // keep reports whether to copy the current extent, and accounts for it. The next source starts
@@ -285,27 +321,18 @@ func (s *salvage) fits(r *reader, first, last, limit int64) bool {
 	return ok && next.First > last
 }
 
-// index gives a copied segment its indexes.
-func (s *salvage) index(src *source) error {
-	if src.copy == nil {
+// writeTxnIndex gives the segment that was just copied its transaction index, if it needs one.
+func (s *salvage) writeTxnIndex(c *txnIndexCheck, base int64) error {
+	if c.missing() && len(c.rest) == 0 {
 		return nil
 	}
-	txns, err := s.t.sibling(src.File, txnIndexSuffix)
-	if src.Named && !errors.Is(err, fs.ErrNotExist) {
-		txns.Base = src.copy.Base
-		size, _, err := s.t.txnsBelow(txns, s.NextOffset)
-		if errors.Is(err, kafkafmt.ErrDamaged) {
-			// Source: LogLoader.loadSegmentFiles, 4.1.0.
-			s.note(txns.Label, "damaged: the segment gets no indexes, so that Kafka rebuilds all three")
-			return nil
-		} else if err == nil {
-			err = s.copyFile(txns, segment.FileName(txns.Base, txnIndexSuffix), size)
-		}
-		if err != nil {
-			return err
-		}
+	if _, err := s.out.create(segment.FileName(base, txnIndexSuffix)); err != nil {
+		return err
 	}
-	return s.out.index(src.copy)
+	if err := s.out.copy(c.file, 0, c.keep); err != nil {
+		return err
+	}
+	return s.out.copy(bytes.NewReader(c.rest), 0, int64(len(c.rest)))
 }
 
 // copyMetadata copies the files that belong to the whole partition.
@@ -314,7 +341,7 @@ func (s *salvage) copyMetadata() error {
 		wanted := f.format == leaderEpochsName || f.format == metadataName ||
 			f.belongsToKRaft() ||
 			// A later snapshot would acknowledge the retry of a batch that was lost.
-			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset)
+			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset, s.txns.staleFrom)
 		switch {
 		case s.indexesASegment(f), f.format == vfs.LockFileName:
 		case f.leftover != "":

@@ -31,7 +31,6 @@ type segmentWalk struct {
 	damaged   bool // a bad extent or batch was reported
 	run       Run  // intact batches since then
 	unordered bool // unordered record offsets were noted
-	aborts    bool // there is an ABORT marker
 	footer    bool // the last batch was a KRaft snapshot's footer
 }
 
@@ -44,25 +43,35 @@ func (w *walker) segment(f *File, number, files int) (*Sum, error) {
 		return nil, err
 	}
 	defer r.log.Close()
+	txnIndex := w.t.openTxnIndex(f, w.txns, false)
+	defer txnIndex.close()
 	w.v.Begin(f)
 	w.sum = &Sum{File: f, NextOffset: r.base}
 	s := segmentWalk{walker: w, r: r}
 	if r.wrongName != nil {
 		s.fault(faultOf(r.wrongName, f.Label, 0, 0))
 	}
+	if f.kafkaSwap {
+		w.note(f.Label, "from an unfinished compaction: read as the segment that Kafka makes of it")
+	}
 	for !w.v.Stop() && r.next() {
 		indexes.compare(&r.extent)
+		txnIndex.compare(r)
 		s.visit()
 	}
 	if r.err != nil || w.v.Stop() {
 		return s.sum, r.err
 	}
 	s.finish()
+	closed := f.isSegment() && w.t.isClosed(f, s.sum.NextOffset)
+	if indexes.finish(); closed && r.wrongName == nil {
+		indexes.requireComplete()
+	}
 	for _, index := range indexes {
 		w.reportIndex(index)
 	}
 	if f.Named {
-		s.txnIndex()
+		s.txnIndex(txnIndex, closed)
 		if f.limit == math.MaxInt64 {
 			w.logEnd = s.sum.NextOffset
 		}
@@ -129,7 +138,6 @@ func (s *segmentWalk) batch() {
 		s.note(label, "at byte %d: record offsets are out of order or outside their batch", r.pos)
 	}
 	s.run.add(&r.extent)
-	s.aborts = s.aborts || r.head.IsControl() && controlType(r.scan.Buffered()) == "ABORT"
 	if r.kraft {
 		kind := controlType(r.scan.Buffered())
 		s.footer = kind == kafkafmt.SnapshotFooter
@@ -172,19 +180,5 @@ func (s *segmentWalk) finish() {
 		s.fault(faultOf(batch.ErrTorn.WithMsg("the KRaft snapshot has no footer"), f.Label, f.Size, 0))
 	} else if s.r.kraft && s.sum.Faults == 0 {
 		s.routine(f.Label, "KRaft snapshot with header and footer")
-	}
-}
-
-// txnIndex checks the segment's transaction index, if it has one.
-func (s *segmentWalk) txnIndex() {
-	if f, err := s.t.sibling(s.r.f, txnIndexSuffix); err == nil {
-		// Compaction and damage can take the last markers of a segment.
-		if f.limit = s.r.f.limit; f.limit == math.MaxInt64 && !s.damaged && s.single == nil {
-			f.limit = s.sum.NextOffset
-		}
-		s.sidecar(f)
-	} else if s.aborts && s.single == nil {
-		s.note(f.Label, "missing, although the log has ABORT markers; "+
-			"Kafka rebuilds it only if the .index is missing too, or during recovery")
 	}
 }

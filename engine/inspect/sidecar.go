@@ -21,10 +21,6 @@ func (w *walker) sidecar(f *File) bool {
 		w.routine(f.Label, "%s state file, not checked", owner)
 		return true
 	}
-	if f.format == metadataName && f.regular && f.Size == 0 {
-		w.note(f.Label, "empty: normal for some old brokers, but Kafka 4 needs a topic id here")
-		return true
-	}
 	var summary string
 	err := w.t.read(f, func(r *io.SectionReader) (err error) {
 		summary, err = w.decodeSidecar(f, r)
@@ -38,7 +34,11 @@ func (w *walker) sidecar(f *File) bool {
 	default:
 		e := asFault(err)
 		pos := max(e.Pos, 0)
-		w.fault(faultOf(e, f.Label, pos, max(f.Size-pos, 0)))
+		fault := faultOf(e, f.Label, pos, max(f.Size-pos, 0))
+		if f.format == metadataName && f.Size == 0 && errors.Is(err, kafkafmt.ErrDamaged) {
+			fault.Reason += ", so Kafka does not start; " + metadataRepair
+		}
+		w.fault(fault)
 		return false
 	}
 	return true

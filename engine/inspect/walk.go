@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/segment"
 )
 
@@ -18,7 +19,8 @@ func Walk(t *Target, records bool, v Visitor) error {
 	if err != nil {
 		return err
 	}
-	w := &walker{t: t, v: v, records: records, listing: l, logEnd: math.MaxInt64}
+	w := &walker{t: t, v: v, records: records, listing: l, logEnd: math.MaxInt64,
+		txns: t.newTransactions(l.dir)}
 	if l.single != nil && !l.single.holdsBatches() {
 		return w.singleFile(l.single)
 	}
@@ -52,6 +54,7 @@ type walker struct {
 	t       *Target
 	v       Visitor
 	records bool
+	txns    *transactions
 	sum     *Sum  // of the current segment, if any
 	logEnd  int64 // math.MaxInt64 until the last segment was read
 }
@@ -81,9 +84,13 @@ func (w *walker) batchFiles() (files []*File) {
 
 // otherFiles checks or mentions whatever was not read together with a segment.
 func (w *walker) otherFiles() {
+	w.checkTopicID()
 	for _, f := range w.others {
 		isIndex := slices.Contains(indexSuffixes, f.format)
 		switch {
+		case f.badSwap:
+			w.fault(faultOf(kafkafmt.ErrDamaged.WithMsg("damaged, and Kafka would replace the old "+
+				"segments with it; move the .swap files away"), f.Label, 0, 0))
 		case f.leftover != "":
 			w.note(f.Label, "leftover file, not checked: %s", f.leftover)
 		case f.isSegment(), f.regular && f.format == kraftSuffix, w.indexesASegment(f):
@@ -102,29 +109,37 @@ func (w *walker) otherFiles() {
 
 // singleFile checks a file without batches that was named directly, an index against its log.
 func (w *walker) singleFile(f *File) error {
-	if f.format != segment.IndexSuffix && f.format != segment.TimeIndexSuffix {
-		w.sidecar(f)
-		return nil
-	}
-	index := w.t.openIndex(f)
-	defer index.close()
-	if log, _ := w.t.sibling(f, segment.LogSuffix); f.Named && log.regular {
-		r, err := w.t.openReader(log, 1, 1)
-		if err != nil {
-			return err
-		}
-		defer r.log.Close()
-		for r.next() {
-			index.compare(&r.extent)
-		}
-		if r.err != nil {
-			return r.err
-		}
-	} else {
+	log, _ := w.t.sibling(f, segment.LogSuffix)
+	switch {
+	case f.Named && log.regular && slices.Contains(indexSuffixes, f.format):
+		return w.singleIndex(f, log)
+	case f.format == segment.IndexSuffix || f.format == segment.TimeIndexSuffix:
+		index := w.t.openIndex(f)
+		defer index.close()
 		index.noLog = true
 		w.note(f.Label, "orphaned index: there is no segment to compare it with")
+		index.finish()
+		w.reportIndex(index)
+	default:
+		w.sidecar(f)
 	}
-	w.reportIndex(index)
+	return nil
+}
+
+func (w *walker) singleIndex(f, log *File) error {
+	c, err := w.t.checkIndexes(log, w.txns, 1, 1)
+	if err != nil {
+		return err
+	}
+	defer c.close()
+	if f.format == txnIndexSuffix {
+		w.reportTxnIndex(c.txnIndex, c.closed)
+	}
+	for _, index := range c.indexes {
+		if index.f.format == f.format {
+			w.reportIndex(index)
+		}
+	}
 	return nil
 }
 

@@ -3,10 +3,9 @@ package segment
 import (
 	"math"
 	"path"
-	"slices"
-	"strings"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -21,28 +20,24 @@ func (l *Log) adoptKafkaSwap(entries []vfs.Entry) (changed bool, err error) {
 	if _, pending := PendingSwap(entries); pending {
 		return false, nil
 	}
+	var names []string
+	for _, e := range entries {
+		names = append(names, e.Name)
+	}
 	for _, e := range entries {
 		base, ok := ParseFileName(e.Name, swapSuffix)
 		if !ok || !e.Regular {
 			continue
 		}
-		uncommitted := slices.ContainsFunc(entries, func(e vfs.Entry) bool {
-			stem, _, _ := strings.Cut(e.Name, ".")
-			offset, ok := ParseFileName(stem, "")
-			return ok && offset <= base && strings.HasSuffix(e.Name, ".cleaned")
-		})
-		has := func(suffix string) bool {
-			name := FileName(base, suffix)
-			return slices.ContainsFunc(entries, func(e vfs.Entry) bool { return e.Name == name })
-		}
-		if !uncommitted && has(LogSuffix) && !has(IndexSuffix+".swap") {
+		state := kafkafmt.StateOfSwap(FileName(base, ""), names)
+		if state == kafkafmt.SwapStray {
 			continue
 		}
 		w := &swap{l: l, base: base}
 		if w.end = w.inferEnd(entries); w.end < 0 {
 			continue
 		}
-		if !uncommitted {
+		if state == kafkafmt.SwapCommitted {
 			err = w.createMarker()
 		} else if err = l.removeFiles(w.name(swapSuffix)); err == nil {
 			l.cfg.emit(trace.SwapDiscarded{File: path.Join(l.cfg.Label, e.Name)})

@@ -29,21 +29,33 @@ func int16At(b []byte, pos int) int64 { return int64(int16(binary.BigEndian.Uint
 func int32At(b []byte, pos int) int64 { return int64(int32(binary.BigEndian.Uint32(b[pos:]))) }
 func int64At(b []byte, pos int) int64 { return int64(binary.BigEndian.Uint64(b[pos:])) }
 
-// eachEntry visits the fixed-size entries of r from pos on.
-func eachEntry(r *io.SectionReader, pos, size int64, visit func(pos int64, b []byte) error) error {
-	in, entry := bufio.NewReader(io.NewSectionReader(r, pos, r.Size()-pos)), make([]byte, size)
-	for ; pos < r.Size(); pos += size {
-		if left := r.Size() - pos; left < size {
-			return damaged(pos, "the last entry has %d of %d bytes", left, size)
-		}
-		if _, err := io.ReadFull(in, entry); err != nil {
-			return err
-		}
-		if err := visit(pos, entry); err != nil {
-			return err
-		}
+// entryReader reads the fixed-size entries of a file.
+type entryReader struct {
+	in       *bufio.Reader
+	entry    []byte
+	pos, end int64
+	err      error
+}
+
+func newEntryReader(r *io.SectionReader, pos, size int64) entryReader {
+	return entryReader{in: bufio.NewReader(io.NewSectionReader(r, pos, r.Size()-pos)),
+		entry: make([]byte, size), pos: pos, end: r.Size()}
+}
+
+// next returns an entry, which is valid until the next call, or nil at the end and at an error.
+func (r *entryReader) next() []byte {
+	left, size := r.end-r.pos, int64(len(r.entry))
+	if left == 0 || r.err != nil {
+		return nil
+	} else if left < size {
+		r.err = damaged(r.pos, "the last entry has %d of %d bytes", left, size)
+		return nil
 	}
-	return nil
+	if _, r.err = io.ReadFull(r.in, r.entry); r.err != nil {
+		return nil
+	}
+	r.pos += size
+	return r.entry
 }
 
 // Producer is one entry of a producer snapshot. The comments give the stored types.
@@ -108,11 +120,12 @@ func ReadSnapshot(r *io.SectionReader, visit func(Producer)) error {
 	if count := int32At(header, posCount); headerSize+count*entrySize != r.Size() {
 		return damaged(posCount, "a count of %d producers does not fit the file's size", count)
 	}
-	return eachEntry(r, headerSize, entrySize, func(_ int64, b []byte) error {
+	entries := newEntryReader(r, headerSize, entrySize)
+	for b := entries.next(); b != nil; b = entries.next() {
 		visit(Producer{int64At(b, 0), int16At(b, 8), int32At(b, 10), int64At(b, 14),
 			int32At(b, 22), int64At(b, 26), int32At(b, 34), int64At(b, 38)})
-		return nil
-	})
+	}
+	return entries.err
 }
 
 // AbortedTxn is one entry of a .txnindex file, stored after an int16 version of 0. LastOffset is
@@ -122,25 +135,57 @@ type AbortedTxn struct{ ProducerID, FirstOffset, LastOffset, LastStableOffset in
 // AbortedTxnSize is the stored size of an AbortedTxn.
 const AbortedTxnSize = 34
 
-// ReadTxnIndex visits the entries of the .txnindex file of the segment that starts at base.
+// Append appends the stored form of an entry.
+func (a AbortedTxn) Append(dst []byte) []byte {
+	dst = append(dst, 0, 0)
+	for _, n := range []int64{a.ProducerID, a.FirstOffset, a.LastOffset, a.LastStableOffset} {
+		dst = binary.BigEndian.AppendUint64(dst, uint64(n))
+	}
+	return dst
+}
+
+// TxnIndex reads a .txnindex file, one entry at a time.
 //
-// Errors: ErrDamaged after visiting the entries before the damage; the reader's.
 // Source: AbortedTxn and TransactionIndex.sanityCheck, 4.1.0.
+type TxnIndex struct {
+	entries  entryReader
+	previous int64
+}
+
+// NewTxnIndex reads the .txnindex file of the segment that starts at base.
+func NewTxnIndex(r *io.SectionReader, base int64) *TxnIndex {
+	// A marker follows at least one record, so zeros are no entry.
+	return &TxnIndex{newEntryReader(r, 0, AbortedTxnSize), max(base-1, 0)}
+}
+
+// Next returns the next entry, or false at the end of the file and at an error.
+func (x *TxnIndex) Next() (AbortedTxn, bool) {
+	pos, b := x.entries.pos, x.entries.next()
+	if b == nil {
+		return AbortedTxn{}, false
+	}
+	txn := AbortedTxn{int64At(b, 2), int64At(b, 10), int64At(b, 18), int64At(b, 26)}
+	if version := int16At(b, 0); version != 0 {
+		x.entries.err = damaged(pos, "version %d, expected 0", version)
+	} else if txn.ProducerID < 0 || txn.FirstOffset < 0 || txn.FirstOffset > txn.LastOffset ||
+		txn.LastOffset <= x.previous || txn.LastStableOffset < 0 ||
+		txn.LastStableOffset-1 > txn.LastOffset {
+		x.entries.err = damaged(pos,
+			"impossible transaction: producer %d, offsets %d..%d, last stable %d",
+			txn.ProducerID, txn.FirstOffset, txn.LastOffset, txn.LastStableOffset)
+	}
+	x.previous = txn.LastOffset
+	return txn, x.entries.err == nil
+}
+
+// Err returns ErrDamaged or the reader's error if Next stopped before the end.
+func (x *TxnIndex) Err() error { return x.entries.err }
+
+// ReadTxnIndex visits the entries of a TxnIndex, and returns its error.
 func ReadTxnIndex(r *io.SectionReader, base int64, visit func(AbortedTxn)) error {
-	previous := max(base-1, 0) // a marker follows at least one record, so zeros are no entry
-	return eachEntry(r, 0, AbortedTxnSize, func(pos int64, b []byte) error {
-		txn := AbortedTxn{int64At(b, 2), int64At(b, 10), int64At(b, 18), int64At(b, 26)}
-		if version := int16At(b, 0); version != 0 {
-			return damaged(pos, "version %d, expected 0", version)
-		}
-		if txn.ProducerID < 0 || txn.FirstOffset < 0 || txn.FirstOffset > txn.LastOffset ||
-			txn.LastOffset <= previous || txn.LastStableOffset < 0 ||
-			txn.LastStableOffset-1 > txn.LastOffset {
-			return damaged(pos, "impossible transaction: producer %d, offsets %d..%d, last stable %d",
-				txn.ProducerID, txn.FirstOffset, txn.LastOffset, txn.LastStableOffset)
-		}
-		previous = txn.LastOffset
+	x := NewTxnIndex(r, base)
+	for txn, ok := x.Next(); ok; txn, ok = x.Next() {
 		visit(txn)
-		return nil
-	})
+	}
+	return x.Err()
 }

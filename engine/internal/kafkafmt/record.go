@@ -6,13 +6,15 @@ import (
 	"kaenlog/engine/batch"
 )
 
-// The control records that begin and end a KRaft snapshot.
+// The control records that end a transaction, and that begin and end a KRaft snapshot.
 const (
+	Abort          = "ABORT"
+	Commit         = "COMMIT"
 	SnapshotHeader = "SNAPSHOT_HEADER"
 	SnapshotFooter = "SNAPSHOT_FOOTER"
 )
 
-var controlTypes = []string{"ABORT", "COMMIT", "LEADER_CHANGE", SnapshotHeader, SnapshotFooter,
+var controlTypes = []string{Abort, Commit, "LEADER_CHANGE", SnapshotHeader, SnapshotFooter,
 	"KRAFT_VERSION", "KRAFT_VOTERS"}
 
 // ControlType names a control record by its key, an int16 version and an int16 type. It returns
@@ -24,6 +26,13 @@ func ControlType(key []byte) string {
 		return ""
 	}
 	return controlTypes[key[3]]
+}
+
+// LooksLikeAbort reports whether a control batch, which may be damaged or torn, has the key of an
+// ABORT marker where a broker puts it.
+func LooksLikeAbort(b []byte) bool {
+	const posKey = batch.HeaderSize + 5 // after five one-byte fields of the record
+	return len(b) > posKey && ControlType(b[posKey:]) == Abort
 }
 
 // Span returns the last offset and the largest timestamp (-1 for none) in the header of a batch

@@ -1,0 +1,61 @@
+package inspect
+
+import (
+	"io"
+	"path"
+	"strconv"
+
+	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/vfs"
+)
+
+// Files of a data root that say something about its partitions.
+const (
+	propertiesName    = "meta.properties"
+	cleanShutdownName = ".kafka_cleanshutdown"
+	logStartsName     = "log-start" + offsetsSuffix
+)
+
+// inRoot returns a regular file of the data root above a partition directory, or nil.
+func (t *Target) inRoot(dir, name string) *File {
+	name = path.Join(path.Dir(dir), name)
+	if e, err := t.FS.Stat(name); err == nil && e.Regular && dir != "." {
+		return newFile(name, name, vfs.Entry{Regular: true})
+	}
+	return nil
+}
+
+// logStart returns the partition's entry in its data root's checkpoint, or else 0.
+func (t *Target) logStart(dir string) (start int64) {
+	f := t.inRoot(dir, logStartsName)
+	if f == nil {
+		return 0
+	}
+	err := t.read(f, func(r *io.SectionReader) error {
+		return kafkafmt.ReadOffsetCheckpoint(r, func(topic string, index, offset int64) {
+			if topic+"-"+strconv.FormatInt(index, 10) == path.Base(dir) {
+				start = offset
+			}
+		})
+	})
+	if err != nil {
+		return 0 // checking the root reports it
+	}
+	return start
+}
+
+// checkTopicID mentions a partition of Kafka's that has no partition.metadata.
+//
+// Source: LogManager.isStrayKraftReplica, 4.1.0.
+func (w *walker) checkTopicID() {
+	if w.single != nil || !w.hasSegments() || w.has(metadataName) {
+		return
+	}
+	if _, numbered := partitionSuffix(path.Base(w.dir)); numbered &&
+		w.t.inRoot(w.dir, propertiesName) != nil {
+		w.note(join(w.t.Label, metadataName),
+			"missing, so Kafka sets the partition aside as stray and starts it empty; %s", metadataRepair)
+	}
+}
+
+const metadataRepair = "copy the file from another partition of the same topic"
