@@ -118,6 +118,27 @@ test("at 320 px every label is legible, and no step moves the buttons", async ({
   }
 });
 
+test("a font with a tall line does not make a step scroll", { tag: "@firefox" },
+  async ({ page, site }) => {
+    await page.setViewportSize({ width: 320, height: 640 });
+    await page.goto(`${site.url}07-idem.html`);
+    const { figure, image, next, first, status, counter } =
+      await pictureOf(page.locator('[data-picture="dedup#verdicts"]'), "th");
+    // Step 2 adds a label to the top row. At this size its box is above the picture in any font.
+    await image.locator('text[data-from="2"]').first()
+      .evaluate((label) => label.style.setProperty("font-size", "20px"));
+    for (const fraction of [0, 0.25, 0.5, 0.75]) { // the text above can end anywhere in a pixel
+      await figure.evaluate(({ style }, px) => style.setProperty("padding-top", `${px}px`), fraction);
+      await next.focus();
+      await image.evaluate((svg) => svg.scrollIntoView());
+      const before = await next.boundingBox();
+      await page.keyboard.press("ArrowRight");
+      await expect(status).toContainText(counter(2));
+      expect.soft(await next.boundingBox(), `${fraction} px`).toEqual(before);
+      await first.press("Enter");
+    }
+  });
+
 for (const [width, height] of [[360, 640], [320, 256]]) {
   test(`in a window of ${width} x ${height} each step scrolls into view`, { tag: "@firefox" },
     async ({ page, site, browserName }) => {

@@ -45,7 +45,8 @@ export function enableStepper(t, figure) {
     const isForward = step === current + 1; // only then do shapes move
     figure.removeAttribute("data-forward");
     show(current = step);
-    reveal([...figure.querySelectorAll(`.came, [data-to="${step}"]`)], one(".picture-bar"));
+    reveal([...figure.querySelectorAll(`.came, [data-to="${step}"]`)], one("svg"),
+      one(".picture-bar"));
     figure.toggleAttribute("data-forward", isForward);
   }
 
@@ -64,17 +65,21 @@ export function enableStepper(t, figure) {
  * Scrolls a step's shapes into view, because a phone shows only part of a tall picture. If they do
  * not all fit, their top wins.
  * @param {Element[]} shapes
+ * @param {HTMLElement} svg
  * @param {HTMLElement} bar covers the bottom of the window, unless it is beside the picture
  */
-function reveal(shapes, bar) {
+function reveal(shapes, svg, bar) {
   const box = (/** @type {Element} */ shape) => shape.getBoundingClientRect();
   const [lowest] = shapes.sort((a, b) => box(b).bottom - box(a).bottom);
   const [highest] = shapes.sort((a, b) => box(a).top - box(b).top);
   if (!lowest || !highest) return;
   const covered = box(bar).left < box(lowest).right
     ? bar.offsetHeight + parseFloat(getComputedStyle(bar).bottom) : 0;
+  // A label's box is its font's whole line, which can reach beyond the picture. That part is empty.
+  const above = Math.max(0, box(svg).top - box(highest).top);
+  const below = Math.max(0, box(lowest).bottom - box(svg).bottom);
   // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
-  bar.closest("figure")?.style.setProperty("--covered", `${covered}px`);
+  bar.closest("figure")?.style.setProperty("--reveal-margin", `${-above}px ${covered - below}px`);
   lowest.scrollIntoView({ block: "nearest" });
   highest.scrollIntoView({ block: box(highest).top < 0 ? "start" : "nearest" });
 }
