@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"os"
 	"path/filepath"
@@ -42,7 +43,7 @@ func TestStepsHaveNamesOfTheirOwn(t *testing.T) {
 	}
 }
 
-func TestTheFirstFailureStopsAndTheSummaryTellsAll(t *testing.T) {
+func TestTheFastTierStopsAtTheFirstFailure(t *testing.T) {
 	var out bytes.Buffer
 	ran := ""
 	try := func(name string, err error) step {
@@ -56,13 +57,74 @@ func TestTheFirstFailureStopsAndTheSummaryTellsAll(t *testing.T) {
 	}
 	text := out.String()
 	for _, want := range []string{"== a: step a (1 of 3) ==", "-- a: passed after",
-		"-- b: FAILED after", "passed", "FAILED", "not run", "\n1 passed, 1 failed, 0 skipped\n"} {
+		"-- b: FAILED after", "passed", "FAILED", "step c (b failed)",
+		"\n1 passed, 1 failed, 0 skipped, 1 not run\n"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("no %q in\n%s", want, text)
 		}
 	}
 	if strings.Contains(text, "== c") {
 		t.Errorf("c is announced, and it did not run:\n%s", text)
+	}
+}
+
+func TestTheFullTierRunsEveryCheckThatItCan(t *testing.T) {
+	for _, c := range []struct{ failing, ran, summary string }{
+		{"npm", "npm gofmt build go mutations", "4 passed, 1 failed, 0 skipped, 3 not run"},
+		{"build", "npm gofmt js build go edge mutations", "browser      in (build failed)"},
+		{"gofmt go browser", "npm gofmt js build go browser edge mutations", "5 passed, 3 failed"},
+	} {
+		var steps []step
+		var ran, want []string
+		for name := range strings.FieldsSeq("npm gofmt js build go browser edge mutations") {
+			var err error
+			if slices.Contains(strings.Fields(c.failing), name) {
+				err, want = errors.New("red"), append(want, name+": red")
+			}
+			steps = append(steps, step{name, "in", func(*session) error {
+				ran = append(ran, name)
+				return err
+			}})
+		}
+		var out bytes.Buffer
+		err := runSteps(&session{ctx: t.Context(), out: &out, full: true}, steps)
+		if err == nil || err.Error() != strings.Join(want, "\n") || strings.Join(ran, " ") != c.ran ||
+			!strings.Contains(out.String(), c.summary) {
+			t.Errorf("if %s fails: ran %q, error %v, want %q in:\n%s", c.failing, ran, err, c.summary, &out)
+		}
+	}
+}
+
+func TestAnInterruptEndsTheFullTier(t *testing.T) {
+	ctx, interrupt := context.WithCancel(t.Context())
+	defer interrupt()
+	var out bytes.Buffer
+	err := runSteps(&session{ctx: ctx, out: &out, full: true}, []step{
+		{"a", "first", func(*session) error { interrupt(); return nil }},
+		{"b", "second", func(*session) error { return nil }}})
+	if !errors.Is(err, context.Canceled) || !strings.Contains(out.String(), "second (interrupted)") {
+		t.Errorf("error %v, output:\n%s", err, &out)
+	}
+}
+
+func TestDependentsAreTheChecksThatAskForAPrerequisite(t *testing.T) {
+	t.Setenv("PATH", "") // so that no check starts a program
+	t.Setenv("DIST", "")
+	checks := slices.Concat(fastChecks, slowChecks)
+	for prerequisite, hint := range map[string]string{"npm": "name npm in", "build": "name build in"} {
+		later := checks[slices.Index(names(checks), prerequisite)+1:]
+		for _, name := range dependents[prerequisite] {
+			if !slices.Contains(names(later), name) {
+				t.Errorf("%s is not a check after %s", name, prerequisite)
+			}
+		}
+		for _, check := range later {
+			err := check.run(&session{ctx: t.Context(), root: t.TempDir(), out: &bytes.Buffer{}})
+			if err != nil && strings.Contains(err.Error(), hint) &&
+				!slices.Contains(dependents[prerequisite], check.name) {
+				t.Errorf("add %s to dependents[%q]", check.name, prerequisite)
+			}
+		}
 	}
 }
 

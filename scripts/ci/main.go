@@ -6,8 +6,8 @@
 //	go run ./scripts/ci bench
 //	go run ./scripts/ci fuzz [-time 10s] [-only TARGET,TARGET…] [-workers N] [-list]
 //
-// It stops at the first check that fails and ends with a summary. steps.go lists the checks in
-// their order; tools.go says what is installed, and how.
+// It stops at the first check that fails, except with -all, and ends with a summary. steps.go lists
+// the checks in their order; tools.go says what is installed, and how.
 package main
 
 import (
@@ -42,7 +42,7 @@ func main() {
 	case errors.Is(err, errUsage):
 		os.Exit(2)
 	case err != nil:
-		fmt.Fprintln(os.Stderr, "ci:", err)
+		fmt.Fprintln(os.Stderr, "ci:", strings.ReplaceAll(err.Error(), "\n", "\n    "))
 		os.Exit(1)
 	}
 }
@@ -64,7 +64,7 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 	}
 	flags := flag.NewFlagSet("ci", flag.ContinueOnError)
 	only := flags.String("only", "", "names of the checks to run, with commas")
-	full := flags.Bool("all", false, "run the full tier: every check, and every test in each")
+	full := flags.Bool("all", false, "run the full tier: every check and test, also after a failure")
 	list := flags.Bool("list", false, "list the checks and run none")
 	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
 		return err
@@ -111,52 +111,92 @@ func choose(all []step, names string) ([]step, error) {
 	return chosen, nil
 }
 
-// runSteps runs the steps up to the first that fails and prints how each ended.
+// dependents lists, for a check, the later ones that use what it leaves behind.
+var dependents = map[string][]string{
+	"npm": {"js", "node", "browser", "firefox", "webkit", "generators", "edge", "clients",
+		"install"},
+	"build": {"node", "browser", "firefox", "webkit", "generators", "install"},
+}
+
+// The states in which a check can end.
+const (
+	passed  = "passed"
+	failed  = "FAILED"
+	skipped = "SKIPPED"
+	notRun  = "not run"
+)
+
+// outcome is how a check ended. Unless it passed, err says why.
+type outcome struct {
+	step
+	state string
+	took  time.Duration
+	err   error
+}
+
+// runSteps runs the steps, prints how each ended, and returns all failures.
 func runSteps(s *session, steps []step) error {
-	type ended struct {
-		state string
-		took  time.Duration
-	}
-	all := make([]ended, len(steps))
-	var failed error
-	var skipped []string
+	var outcomes []outcome
 	begin := time.Now()
 	for i, one := range steps {
-		if failed != nil {
-			all[i].state = "not run"
+		if err := s.obstacle(one, outcomes); err != nil {
+			outcomes = append(outcomes, outcome{step: one, state: notRun, err: err})
 			continue
 		}
 		fmt.Fprintf(s.out, "\n== %s: %s (%d of %d) ==\n", one.name, one.what, i+1, len(steps))
 		start := time.Now()
 		err := one.run(s)
-		all[i] = ended{"passed", time.Since(start)}
+		o := outcome{one, passed, time.Since(start), err}
 		if errors.Is(err, errMissingTool) && !s.strict {
-			all[i].state = "SKIPPED"
-			skipped = append(skipped, fmt.Sprintf("%s (%s): %v", one.name, one.what, err))
+			o.state = skipped
 		} else if err != nil {
-			all[i].state = "FAILED"
-			failed = fmt.Errorf("%s: %w", one.name, err)
-			fmt.Fprintf(s.out, "%v\n", failed)
+			o.state = failed
+			fmt.Fprintf(s.out, "%s: %v\n", one.name, err)
 		}
-		fmt.Fprintf(s.out, "-- %s: %s after %.1f s, %.0f s in all --\n", one.name, all[i].state,
-			all[i].took.Seconds(), time.Since(begin).Seconds())
+		fmt.Fprintf(s.out, "-- %s: %s after %.1f s, %.0f s in all --\n", one.name, o.state,
+			o.took.Seconds(), time.Since(begin).Seconds())
+		outcomes = append(outcomes, o)
 	}
-	fmt.Fprintf(s.out, "\n== summary ==\n")
-	passed, red := 0, 0
-	for i, one := range steps {
-		fmt.Fprintf(s.out, "%-8s %7.1f s  %-12s %s\n", all[i].state, all[i].took.Seconds(),
-			one.name, one.what)
-		switch all[i].state {
-		case "passed":
-			passed++
-		case "FAILED":
-			red++
+	return errors.Join(summarize(s.out, outcomes, time.Since(begin)), context.Cause(s.ctx))
+}
+
+// obstacle says why a step must not run after these outcomes, or returns nil.
+func (s *session) obstacle(next step, earlier []outcome) error {
+	if s.ctx.Err() != nil {
+		return errors.New("interrupted")
+	}
+	for _, o := range earlier {
+		if o.state == failed && (!s.full || slices.Contains(dependents[o.name], next.name)) {
+			return errors.New(o.name + " failed")
 		}
 	}
-	fmt.Fprintf(s.out, "%.0f s in all\n", time.Since(begin).Seconds())
-	for _, reason := range skipped {
-		fmt.Fprintf(s.out, "\n!!! NOT TESTED: %s\n\n", reason)
+	return nil
+}
+
+// summarize prints the outcomes, and returns the failures among them.
+func summarize(out io.Writer, outcomes []outcome, took time.Duration) error {
+	var failures []error
+	var untested string
+	count := map[string]int{}
+	fmt.Fprintf(out, "\n== summary ==\n")
+	for _, o := range outcomes {
+		count[o.state]++
+		what := o.what
+		switch o.state {
+		case failed:
+			failures = append(failures, fmt.Errorf("%s: %w", o.name, o.err))
+		case skipped:
+			untested += fmt.Sprintf("\n!!! NOT TESTED: %s (%s): %v\n\n", o.name, o.what, o.err)
+		case notRun:
+			what += fmt.Sprintf(" (%v)", o.err)
+		}
+		fmt.Fprintf(out, "%-8s %7.1f s  %-12s %s\n", o.state, o.took.Seconds(), o.name, what)
 	}
-	fmt.Fprintf(s.out, "%d passed, %d failed, %d skipped\n", passed, red, len(skipped))
-	return failed
+	fmt.Fprintf(out, "%.0f s in all\n%s%d passed, %d failed, %d skipped", took.Seconds(), untested,
+		count[passed], count[failed], count[skipped])
+	if count[notRun] > 0 {
+		fmt.Fprintf(out, ", %d not run", count[notRun])
+	}
+	fmt.Fprintln(out)
+	return errors.Join(failures...)
 }
