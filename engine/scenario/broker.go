@@ -128,6 +128,7 @@ func (s *Session) restart(c *command) *Error {
 	}
 	log := node.Log()
 	s.printSwapRecovery()
+	s.printNewStart(started)
 	if tail := log.TornBytes(); tail > 0 && c.has("--no-truncate") {
 		s.print("recovery", leavesTail, tail, node.Active().Size-tail)
 	} else if tail > 0 {

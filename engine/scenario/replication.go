@@ -34,6 +34,8 @@ var (
 		"ไม่ต้องตัด log แค่ลบ epoch ที่ไม่มี record ทิ้ง"}
 	restartsEmpty = message{"discards its log, and starts again at offset {0}",
 		"ทิ้ง log ทั้งหมด แล้วเริ่มใหม่ที่ offset {0}"}
+	endsBelowStart = message{"the log ends at {0}, below its saved log start; starts again at {1}",
+		"log จบที่ {0} ซึ่งต่ำกว่า log start ที่บันทึกไว้ จึงเริ่ม log ใหม่ที่ offset {1}"}
 	cutsToWatermark = message{"is a follower, so it truncates from {0} to its high watermark, {1}",
 		"เป็น follower จึงตัด log จาก {0} เหลือแค่ high watermark ของตัวเองคือ {1}"}
 	raises = message{"raises the high watermark to {0}", "เลื่อน high watermark ขึ้นเป็น {0}"}
@@ -161,6 +163,15 @@ func (s *Session) printFetched(n *sim.Node, e *sim.Fetched) {
 		s.printOn(n, "disk", restartsEmpty, end)
 	default:
 		s.printOn(n, "disk", forgetsEpoch)
+	}
+}
+
+// printNewStart says so if loading the log emptied it, in the step's events from index from on.
+func (s *Session) printNewStart(from int) {
+	for _, e := range s.step.events[from:] {
+		if e, ok := e.Event.(replica.Truncated); ok {
+			s.print("recovery", endsBelowStart, e.From, e.To)
+		}
 	}
 }
 

@@ -89,6 +89,13 @@ func TestReplication(t *testing.T) {
 		"an empty follower can start inside the leader's batch": "config replicas=2 fsync=off; " +
 			"send a; wait 8d; retain B; crash B; crash A; restart A; send b c; restart B; replicate; " +
 			"expect --on B log=b,c",
+		"a log that ends below its saved start restarts there": "config replicas=2 fsync=off " +
+			"retention.bytes=0; send a; replicate; retain A; replicate; crash B; " +
+			"expect --on B log-start=1 log-end=1 log=; restart B; " +
+			"expect --on B log-start=1 log-end=1 high-watermark=1; elect B; send b; " +
+			"expect base-offset=1",
+		"a re-elected leader still knows where its followers are": three + "isolate C; " +
+			"send a --acks all; replicate; elect A; expect isr=A,B high-watermark=1",
 		"a follower copies a compacted log": "config replicas=2; isolate B; send k=1; send k=2; roll; " +
 			"wait 1m; compact; heal B; replicate; elect B; fetch 0; expect offsets=1 log-end=2",
 		"compaction stops at the high watermark": "config replicas=2; send k=1; replicate; send k=2; " +

@@ -28,8 +28,8 @@ type progress struct {
 // longAgo is the caughtUpMs of a replica outside the ISR that has not fetched yet.
 const longAgo = math.MinInt64 / 2
 
-// Lead makes the replica the leader of a new epoch. It keeps its log and its high watermark, and
-// has to learn from their next fetches where the followers are.
+// Lead makes the replica the leader of a new epoch. It keeps its log and its high watermark. Unless
+// it led the last epoch too, it has to learn from their next fetches where the followers are.
 //
 // Errors: the file system's.
 // Source: Partition.makeLeader and Replica.resetReplicaState, 4.1.0.
@@ -40,13 +40,18 @@ func (r *Replica) Lead(epoch int32, isr Set) error {
 	}
 	r.epoch = epoch
 	r.log.SetLeaderEpoch(epoch)
-	r.leader = &leadership{epochStart: end, isr: isr, followers: make([]progress, r.cfg.Count)}
+	followers := make([]progress, r.cfg.Count)
 	for id := range ID(r.cfg.Count) {
-		r.leader.followers[id] = progress{end: -1, caughtUpMs: longAgo, fetchedMs: longAgo}
+		p := progress{end: -1, caughtUpMs: longAgo, fetchedMs: longAgo}
 		if isr.Has(id) {
-			r.leader.followers[id].caughtUpMs = r.host.NowMs()
+			p.caughtUpMs = r.host.NowMs()
 		}
+		if r.leader != nil {
+			p.end, p.fetchedMs, p.leaderEnd = r.leader.followers[id].end, p.caughtUpMs, end
+		}
+		followers[id] = p
 	}
+	r.leader = &leadership{epochStart: end, isr: isr, followers: followers}
 	return nil
 }
 

@@ -102,7 +102,8 @@ type Replica struct {
 func New(cfg Config, host Host) *Replica { return &Replica{cfg: cfg, host: host} }
 
 // Load restores the log start offset, the high watermark and the epoch cache of a log that has just
-// been opened. A crash may have left the log shorter than its checkpoints say.
+// been opened. A crash may have left the log shorter than its checkpoints say. One that ends below
+// its log start offset is emptied, torn tail included, and restarts there.
 //
 // Errors: the file system's; kafkafmt.ErrDamaged.
 // Source: LogLoader.load and Partition.createLog, 4.1.0.
@@ -111,11 +112,17 @@ func (r *Replica) Load(log *partition.Partition) (err error) {
 	if r.saved, err = ReadCheckpoint(r.host.FS, r.host.Dir); err != nil {
 		return err
 	}
-	if err := log.AdvanceLogStart(min(r.saved.Start, log.LogEnd())); err != nil {
+	r.epochs = r.saved.Epochs
+	if r.saved.Start > log.LogEnd() {
+		if _, err := log.TruncateTail(); err != nil {
+			return err
+		}
+		return r.restartAt(r.saved.Start)
+	}
+	if err := log.AdvanceLogStart(r.saved.Start); err != nil {
 		return err
 	}
 	log.SetHighWatermark(r.saved.HighWatermark)
-	r.epochs = r.saved.Epochs
 	return errors.Join(r.setEpochs(r.epochs.below(log.LogEnd())), r.Save())
 }
 

@@ -226,6 +226,39 @@ func TestTheHighWatermarkStopsBelowMinISR(t *testing.T) {
 	want(t, "after the commit", f.highWatermark(), 10)
 }
 
+// Source: Replica.resetReplicaState, 4.1.0.
+func TestOnlyAReelectedLeaderKeepsItsFollowersOffsets(t *testing.T) {
+	f := open(t, a, 3, 1)
+	f.write(0, Of(a)|Of(b)|Of(c), "x")
+	want(t, "while C is behind", f.fetchedBy(b, 1), 0)
+	f.write(1, Of(a)|Of(b), "")
+	want(t, "re-elected without C", f.highWatermark(), 1)
+	must(t, f.Follow(2))
+	f.write(3, Of(a)|Of(b), "")
+	want(t, "B's log end after another leader", f.FollowerEnd(b), -1)
+}
+
+// Source: LogLoader.deleteSegmentsIfLogStartGreaterThanLogEnd, 4.1.0.
+func TestALogThatEndsBelowItsSavedStartRestartsThere(t *testing.T) {
+	for story, size := range map[string]int64{"a whole batch is left": 69, "a torn tail too": 100} {
+		fsys := durable(crashfs.New())
+		f, err := openOn(t, fsys, a, 2, 1)
+		must(t, err)
+		f.write(0, Of(a), "xyz")
+		f.highWatermark()
+		must(t, errors.Join(f.log.AdvanceLogStart(2), f.Save(), f.log.Close()))
+		file, err := fsys.OpenAppend("t-0/00000000000000000000.log")
+		must(t, err)
+		must(t, errors.Join(file.Truncate(size), file.Close()))
+
+		log, err := partition.Open(fsys, "t-0", partition.Config{NowMs: f.host.NowMs})
+		must(t, err)
+		must(t, f.Load(log))
+		want(t, story, fmt.Sprint(log.Start(), log.HighWatermark(), log.LogEnd(), log.Segments(),
+			f.Epochs()), "2 2 2 [2] []")
+	}
+}
+
 // diverged returns the leader [a0 b2 d5], and makes the follower [a0 b2 c4].
 func diverged(t *testing.T, follower *fixture) *fixture {
 	leader := open(t, a, 2, 1)

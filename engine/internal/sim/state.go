@@ -28,7 +28,8 @@ func (n *Node) Offsets() (Offsets, error) {
 			if err != nil {
 				return Offsets{}, err
 			}
-			o.Start = min(max(saved.Start, o.Start), o.End)
+			o.Start = max(saved.Start, o.Start)
+			o.End = max(o.End, o.Start)
 			o.HighWatermark = min(max(saved.HighWatermark, o.Start), o.End)
 		}
 		n.stored = &o
@@ -46,7 +47,7 @@ func (n *Node) openReadOnly() (*partition.Partition, error) {
 // Errors: the partition's.
 func (n *Node) Batches() ([]batch.Batch, error) {
 	offsets, err := n.Offsets()
-	if err != nil {
+	if err != nil || offsets.Start == offsets.End {
 		return nil, err
 	}
 	log := n.log
