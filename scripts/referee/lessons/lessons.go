@@ -1,0 +1,81 @@
+// Package lessons tells which of the course's scenarios a real Kafka has confirmed.
+//
+// Its tests play each scenario on a broker or, if the script controls what a broker does by itself,
+// on Kafka's log classes. testdata/NAME.txt records what Kafka answered:
+//
+//	played by = broker
+//	3 resend: verdict = DUPLICATE
+//	4 expect log-end=2 = 2
+//
+// A key starts with the script's line. An expectation's value is the one that Kafka gave.
+// testdata/cases has scripts that test a statement of the course, but are not shown in it.
+package lessons
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"kaenlog/scripts/internal/recording"
+)
+
+// Dir holds the recordings. It is relative to the repository root.
+const Dir = "scripts/referee/lessons/testdata"
+
+// The facts that say how a script was played.
+const (
+	playedBy  = "played by"
+	byBroker  = "broker"
+	byClasses = "classes"
+	fetches   = "fetches" // how many requests one fetch of the script took, if more than one
+)
+
+// Confirmation says how Kafka played a script whose expectations all held.
+type Confirmation struct {
+	Version   string
+	PlayedBy  string // "broker" or "classes"
+	Refetched bool   // a fetch was repeated, because Kafka reads one segment at a time
+	PowerCut  bool   // a power cut was simulated
+}
+
+// Confirmed returns the confirmation of a scenario. It is nil unless there is a recording of
+// exactly this script, in which Kafka gave the expected value for each of its expectations.
+//
+// Errors: a recording that cannot be read, or a script that does not parse.
+func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
+	r, err := recording.ReadFS(repo, Dir+"/"+name+".txt", script)
+	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, recording.ErrStale) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	steps, err := parse(script)
+	if err != nil || !allHold(steps, r.Facts) {
+		return nil, err
+	}
+	c := &Confirmation{Version: r.Version, PowerCut: slices.ContainsFunc(steps, step.cutsPower),
+		Refetched: slices.ContainsFunc(r.Facts, func(f recording.Fact) bool {
+			return strings.HasSuffix(f.Key, ": "+fetches)
+		})}
+	if c.PlayedBy, _ = r.Facts.Get(playedBy); c.PlayedBy != byBroker && c.PlayedBy != byClasses {
+		return nil, fmt.Errorf("the recording does not say what played %s", name)
+	}
+	return c, nil
+}
+
+// allHold reports whether the script has expectations, and Kafka gave the value of each.
+func allHold(steps []step, kafka recording.Facts) bool {
+	held := 0
+	for _, s := range steps {
+		for _, e := range s.expectations() {
+			if got, ok := kafka.Get(e.key); !ok || got != e.want {
+				return false
+			}
+			held++
+		}
+	}
+	return held > 0
+}

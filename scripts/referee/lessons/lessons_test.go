@@ -1,0 +1,160 @@
+package lessons
+
+import (
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"kaenlog/scripts/internal/recording"
+	"kaenlog/scripts/referee"
+)
+
+const (
+	repoDir     = "../../.."
+	scenarioDir = repoDir + "/site/content/scenarios"
+
+	needsReplicas = "it needs several brokers, whose fetches and elections the script controls"
+)
+
+// unconfirmed lists every scenario of the course that Kafka has not confirmed, with the reason.
+var unconfirmed = map[string]struct {
+	reason string
+	played bool // Kafka plays it, and gives another result
+}{
+	"below-high-watermark": {reason: needsReplicas},
+	"cluster-power-cut":    {reason: needsReplicas},
+	"failover-retry":       {reason: needsReplicas},
+	"leader-failure":       {reason: needsReplicas},
+	"stalled-follower":     {reason: needsReplicas},
+	"kip-101-loss":         {reason: "it needs several brokers, and a rule that Kafka 0.11 replaced"},
+	"sparse-index":         {reason: "it expects the bytes that our lookup reads; Kafka counts none"},
+	"torn-tail":            {reason: "Kafka has no --no-truncate: it always removes a torn tail"},
+	"snapshots": {played: true,
+		reason: "after a restart, Kafka knows only a producer's latest batch, and refuses the retry"},
+}
+
+var suite = &referee.Suite{Name: "lessons", Kept: map[string]func(referee.Diff) bool{
+	"read-across-segments": func(d referee.Diff) bool {
+		return strings.HasSuffix(d.Key, ": "+fetches) && d.Ours == referee.Absent
+	},
+	"window-after-restart": func(d referee.Diff) bool {
+		const refused = "OUT_OF_ORDER_SEQUENCE_NUMBER"
+		return d.Case == "snapshots" && slices.Contains(
+			[][2]string{{refused, "DUPLICATE"}, {refused, "NONE"}, {"-1", "0"}},
+			[2]string{d.Kafka, d.Ours})
+	},
+}}
+
+func TestMain(m *testing.M) { suite.Main(m) }
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// names lists the files in dir that end in suffix, without it.
+func names(t *testing.T, dir, suffix string) (all []string) {
+	files, err := fs.Glob(os.DirFS(dir), "*"+suffix)
+	must(t, err)
+	for _, file := range files {
+		all = append(all, strings.TrimSuffix(file, suffix))
+	}
+	return all
+}
+
+func readScript(t *testing.T, dir, name string) string {
+	script, err := os.ReadFile(filepath.Join(dir, name+".klog"))
+	must(t, err)
+	return string(script)
+}
+
+func TestScriptsGiveTheSameResultsOnKafka(t *testing.T) {
+	kafka := &servers{t: t}
+	compare := func(dir, name string) {
+		t.Run(name, func(t *testing.T) {
+			script := readScript(t, dir, name)
+			steps, err := parse(script)
+			must(t, err)
+			facts := referee.Answers(t, name, script, func() recording.Facts {
+				return kafka.play(t, filepath.Base(name), steps)
+			})
+			facts = slices.DeleteFunc(facts, func(f recording.Fact) bool { return f.Key == playedBy })
+			suite.Compare(t, name, facts, ourFacts(t, script, steps))
+		})
+	}
+	for _, name := range names(t, scenarioDir, ".klog") {
+		if u, listed := unconfirmed[name]; !listed || u.played {
+			compare(scenarioDir, name)
+		}
+	}
+	for _, name := range names(t, "testdata/cases", ".klog") {
+		compare("testdata", "cases/"+name)
+	}
+}
+
+func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
+	scenarios := names(t, scenarioDir, ".klog")
+	for _, name := range scenarios {
+		c, err := Confirmed(os.DirFS(repoDir), name, readScript(t, scenarioDir, name))
+		must(t, err)
+		switch reason := unconfirmed[name].reason; {
+		case c == nil && reason == "":
+			t.Errorf("Kafka has not confirmed %s: record it, or add its reason to unconfirmed", name)
+		case c != nil && reason != "":
+			t.Errorf("Kafka has confirmed %s: remove it from unconfirmed", name)
+		case c == nil:
+			t.Logf("%s is not confirmed: %s", name, reason)
+		}
+	}
+	for name := range unconfirmed {
+		if !slices.Contains(scenarios, name) {
+			t.Errorf("there is no scenario %s: remove it from unconfirmed", name)
+		}
+	}
+	for _, name := range names(t, "testdata", ".txt") {
+		if u, listed := unconfirmed[name]; !slices.Contains(scenarios, name) || listed && !u.played {
+			t.Errorf("nothing plays %s: delete its recording", name)
+		}
+	}
+	t.Logf("Kafka has confirmed %d of %d scenarios", len(scenarios)-len(unconfirmed), len(scenarios))
+}
+
+func TestAScriptIsConfirmedOnlyIfKafkaGaveEveryExpectedValue(t *testing.T) {
+	const script = "send \"a b\"\ncrash\nrestart\nfetch 0\nexpect values=\"a b\" log-end=1\n"
+	all := recording.Facts{{Key: playedBy, Value: byClasses}, {Key: "4 fetch: fetches", Value: "2"},
+		{Key: `5 expect values="a b"`, Value: `"a b"`}, {Key: "5 expect log-end=1", Value: "1"}}
+	other := append(slices.Clone(all[:3]), recording.Fact{Key: all[3].Key, Value: "2"})
+	confirmed := func(recorded, script string, facts recording.Facts) *Confirmation {
+		repo := t.TempDir()
+		must(t, recording.Write(filepath.Join(repo, Dir, "x.txt"), recorded,
+			recording.Recording{Version: "9.9.9", Facts: facts}))
+		c, err := Confirmed(os.DirFS(repo), "x", script)
+		must(t, err)
+		return c
+	}
+	want := Confirmation{Version: "9.9.9", PlayedBy: "classes", Refetched: true, PowerCut: true}
+	if got := confirmed(script, script, all); got == nil || *got != want {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+	for story, got := range map[string]*Confirmation{
+		"a changed script":         confirmed(script, script+"roll\n", all),
+		"another value":            confirmed(script, script, other),
+		"an unchecked expectation": confirmed(script, script, all[:3]),
+		"no expectation":           confirmed("send a\n", "send a\n", all[:1]),
+	} {
+		if got != nil {
+			t.Errorf("%s is confirmed", story)
+		}
+	}
+	damaged := fstest.MapFS{Dir + "/x.txt": {Data: []byte("no header")}}
+	if _, err := Confirmed(damaged, "x", script); err == nil || errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("a damaged recording: %v", err)
+	}
+}
