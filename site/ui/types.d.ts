@@ -100,5 +100,7 @@ declare global {
     demos: Record<string, DemoData>;
     presets: Record<string, Preset>;
     examples: Record<string, string>;
+    /** the examples whose expectations held on Kafka, with the messages that say how */
+    confirmed: Record<string, { version: string; sentences: string[] }>;
   };
 }

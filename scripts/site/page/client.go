@@ -21,6 +21,8 @@ type Content struct {
 	Demos    map[string]Demo          `json:"demos"`
 	Presets  map[string]preset.Preset `json:"presets"`
 	Examples map[string]string        `json:"examples"` // the scenarios' scripts
+
+	Confirmed map[string]Mark `json:"confirmed"` // by scenario
 }
 
 // Demo describes a demo and its golden output.
@@ -72,7 +74,8 @@ func ClientData(repo fs.FS) (Client, error) {
 		return Client{}, err
 	}
 	client := Client{Messages: map[string]map[string]string{},
-		Content: Content{Demos: map[string]Demo{}, Presets: c.presets, Examples: c.scenarios}}
+		Content: Content{Demos: map[string]Demo{}, Presets: c.presets, Examples: c.scenarios,
+			Confirmed: c.marks}}
 	for name, g := range c.editions[0].demos {
 		client.Content.Demos[name] = g.describe()
 	}

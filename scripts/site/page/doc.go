@@ -14,6 +14,8 @@
 //	:::http                     a form that sends requests to the HTTP API
 //	```go lesson=NAME           the code between //lesson:begin NAME and //lesson:end NAME
 //
+// A scenario that Kafka has confirmed gets a line that says so, from its recording (confirmed.go).
+//
 // Prose may contain:
 //
 //	:::quiz ID … :::            a question, then "- [ ] answer" items with feedback; one is [x]

@@ -56,6 +56,7 @@ type course struct {
 	order      []string   // page names
 	presets    map[string]preset.Preset
 	scenarios  map[string]string
+	marks      map[string]Mark // of the scenarios that Kafka has confirmed
 	terms      map[string]*source.Node
 	references map[string]*source.Node
 	excerpts   map[string]excerpt.Excerpt
@@ -102,6 +103,7 @@ func (c *course) run(phases ...func()) error {
 // loadClientData loads what both the pages and the scripts need.
 func (c *course) loadClientData() {
 	c.presets, c.scenarios = preset.Load(c.repo, c.errs)
+	c.loadMarks()
 	catalogues := messages.Load(c.repo, Languages(), c.errs)
 	if catalogues == nil {
 		return

@@ -28,13 +28,15 @@ func (l *layout) playground(n *markdown.Directive) template.HTML {
 	l.addID(n, "playground-"+name)
 	l.Interactive, l.part.wide = true, l.part.wide || wide
 	label, fallback := "page.playground.exercise", p.Script+p.Goal
+	exampleMark := "" // part of the fallback, since the running playground has another script
 	if p.Goal == "" {
 		script := cmp.Or(l.scenarios[name], l.scenarios[p.Example], p.Script)
 		session := scenario.Play([]byte(script), scenario.Options{Thai: l.Lang == "th"})
 		label, fallback = "page.playground.transcript", session.Text()
+		exampleMark = l.markText(p.Example)
 	}
 	return l.execute("playground", fields{"Name": name, "Label": l.T(label), "Fallback": fallback,
-		"Solution": p.Solution})
+		"Solution": p.Solution, "Mark": l.markText(name), "ExampleMark": exampleMark})
 }
 
 // goldenScenario renders ":::golden SCENARIO".
@@ -53,5 +55,5 @@ func (l *layout) goldenScenario(n *markdown.Directive) template.HTML {
 		l.section.Golden = strings.TrimSpace(l.section.Golden + " scenario#" + name)
 	}
 	l.Interactive = true
-	return l.execute("golden-scenario", fields{"Name": name, "Text": text})
+	return l.execute("golden-scenario", fields{"Name": name, "Text": text, "Mark": l.markText(name)})
 }

@@ -77,6 +77,7 @@ export class Layout {
           shows("bytes") && this.bytes(),
           has("examples") && this.gallery(),
           shows("script") && editorView(playground),
+          has("examples") && this.confirmation(), // below the editor, which must not move
           shows("transcript") && (picture
             ? this.transcriptPanel.render(t("play.transcript"), transcript, { part: "output" })
             : h("div", { part: "output" }, transcript())),
@@ -128,18 +129,30 @@ export class Layout {
     /** @type {HTMLElement | null | undefined} */ (shadowRoot?.querySelector(".live"))?.focus();
   }
 
+  /** Returns the name of the example that the script is, or "". */
+  example() {
+    const { examples } = __KLOG_CONTENT__;
+    return Object.keys(examples).find((name) => examples[name] === this.playground.script) ?? "";
+  }
+
   gallery() {
     const { t, playground } = this;
     const { examples } = __KLOG_CONTENT__;
     const names = Object.keys(examples);
-    return select(t("play.examples"),
-      names.find((name) => examples[name] === playground.script) ?? "",
+    return select(t("play.examples"), this.example(),
       [["", t("play.choose")], ...names.map((name) => [name, t(`example.${name}`) || name])],
       (name) => {
         if (!name) return;
         playground.edit(examples[name] ?? "");
         playground.play();
       });
+  }
+
+  confirmation() {
+    const { t } = this;
+    const mark = __KLOG_CONTENT__.confirmed[this.example()];
+    return mark && h("p", { class: "note" },
+      mark.sentences.map((key) => t(`confirmed.${key}`, { version: mark.version })).join(" "));
   }
 
   newestBatch() {

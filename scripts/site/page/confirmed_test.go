@@ -1,0 +1,54 @@
+package page
+
+import (
+	"html"
+	"io/fs"
+	"os"
+	"reflect"
+	"strings"
+	"testing"
+	"testing/fstest"
+)
+
+func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
+	const changed = "site/content/scenarios/min-bytes.klog"
+	script, err := fs.ReadFile(os.DirFS(repoDir), changed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	repo := overlay{os.DirFS(repoDir), fstest.MapFS{changed: {Data: append(script, "# edited\n"...)}}}
+	pages, err := Render(repo, testAssets)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ page, id, want string }{
+		{"en/04-fetch", "golden-long-poll", "Confirmed on a Kafka 4.1.0 broker"},
+		{"04-fetch", "golden-long-poll", "ยืนยันกับ broker ของ Kafka 4.1.0"},
+		{"en/04-fetch", "playground-park-fetch", "Confirmed on a Kafka 4.1.0 broker"}, // its example
+		{"en/04-fetch", "golden-out-of-range", "Confirmed on the log classes of Kafka 4.1.0"},
+		{"en/06-compaction", "golden-last-value", "so the fetch was repeated"},
+		{"en/06-compaction", "golden-swap-crash", "The power cut was simulated"},
+		{"en/04-fetch", "golden-min-bytes", ""},            // changed since it was recorded
+		{"en/04-fetch", "golden-below-high-watermark", ""}, // not recorded
+		{"en/07-idem", "playground-snapshot-restart", ""},  // Kafka gave another result
+		{"en/04-fetch", "playground-exercise-fetch", ""},
+	} {
+		_, exhibit, found := strings.Cut(html.UnescapeString(string(pages[c.page+".html"])),
+			`<klog-playground id="`+c.id+`"`)
+		exhibit, _, _ = strings.Cut(exhibit, "</div>")
+		_, mark, _ := strings.Cut(exhibit, `<p class="confirmed">`)
+		if !found || !strings.Contains(mark, c.want) || (mark == "") != (c.want == "") {
+			t.Errorf("%s#%s: found %t, with the mark %.200q; want %q", c.page, c.id, found, mark, c.want)
+		}
+	}
+	client, err := ClientData(repo)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, want := range map[string]Mark{"lost-ack": {"4.1.0", []string{"broker", "power-cut"}},
+		"min-bytes": {}, "snapshots": {}} {
+		if got := client.Content.Confirmed[name]; !reflect.DeepEqual(got, want) {
+			t.Errorf("the playground's mark of %s is %v, want %v", name, got, want)
+		}
+	}
+}
