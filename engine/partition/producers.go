@@ -61,7 +61,8 @@ func (p *Partition) traceWindows() {
 // Source: ProducerStateManager.takeSnapshot, 4.1.0.
 //
 // Differs from Kafka: it writes one entry for each producer, with the newest batch. Here each batch
-// of the window has one, oldest first. Kafka can load the file, and keeps a producer's last entry.
+// of the window has one, oldest first. Kafka loads a producer's last entry that has not expired.
+// That must be the newest batch or none, so no entry is stamped later than the newest.
 func (p *Partition) snapshot(offset int64) error {
 	if !p.cfg.Snapshots || offset <= p.snapshotted {
 		return nil
@@ -69,11 +70,12 @@ func (p *Partition) snapshot(offset int64) error {
 	var entries []kafkafmt.Producer
 	for _, id := range p.table.IDs() {
 		w, _ := p.table.Window(id)
+		newestMs := w.At(w.Len() - 1).TimestampMs
 		for i := range w.Len() {
 			a := w.At(i)
 			entries = append(entries, kafkafmt.Producer{ID: id, Epoch: int64(w.Epoch()),
 				LastSequence: int64(a.LastSeq), LastOffset: a.LastOffset,
-				OffsetDelta: int64(a.OffsetDelta), Timestamp: a.TimestampMs,
+				OffsetDelta: int64(a.OffsetDelta), Timestamp: min(a.TimestampMs, newestMs),
 				CoordinatorEpoch: -1, TxnFirstOffset: -1})
 		}
 	}

@@ -3,11 +3,14 @@ package partition_test
 import (
 	"bytes"
 	"errors"
+	"io"
 	"path"
+	"slices"
 	"testing"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/atomicfile"
+	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/internal/logtest"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -101,4 +104,23 @@ func TestAdmitRefusesNewBatchesButNotRetries(t *testing.T) {
 		t.Errorf("got %s, log end %d", got, b.LogEnd())
 	}
 	b.mustSend(numbered(1, 0, 0, 1))
+}
+
+// Kafka drops the expired entries of a snapshot, and then takes each producer's last one.
+func TestNoEntryOfASnapshotOutlivesTheProducersNewest(t *testing.T) {
+	b, fsys := openMemory(t, withSnapshots)
+	for sequence, ms := range []int64{now - 9, now, now - 5} {
+		b.mustSend(keyed(batch.Producer{ID: 7, BaseSequence: int32(sequence)}, ms, "a=1"))
+	}
+	if got := b.again(withSnapshots).window(7); got != "epoch 0: 0..0 1..1 2..2" {
+		t.Errorf("restored %s", got)
+	}
+	data, err := vfs.ReadFile(fsys, b.snapshotName(3))
+	b.must(err)
+	var ages []int64
+	b.must(kafkafmt.ReadSnapshot(io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data))),
+		func(e kafkafmt.Producer) { ages = append(ages, now-e.Timestamp) }))
+	if !slices.Equal(ages, []int64{9, 5, 5}) {
+		t.Errorf("the entries are %v ms old", ages)
+	}
 }
