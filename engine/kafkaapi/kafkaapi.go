@@ -123,7 +123,8 @@ func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
 func (b *Broker) partitionConfig() partition.Config {
 	return partition.Config{
 		Config: segment.Config{SegmentBytes: b.cfg.SegmentBytes,
-			SegmentMs: cmp.Or(b.cfg.SegmentMs, math.MaxInt64), RollByTimestamp: true},
+			SegmentMs: cmp.Or(b.cfg.SegmentMs, math.MaxInt64), RollByTimestamp: true,
+			RestartAsKafka: true},
 		MaxMessageBytes: b.cfg.MaxMessageBytes,
 		Decompress:      b.decompress,
 		Compress:        b.encoder.Append,

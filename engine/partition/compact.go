@@ -46,8 +46,9 @@ type CompactionReport struct {
 }
 
 // Compact removes the records that a later one with the same key supersedes, and tombstones past
-// their delete horizon. Offsets do not change. It stops at the active segment, the high watermark
-// or the first segment younger than c.MinLagMs, or earlier if the offset map fills up.
+// their delete horizon. Offsets do not change. It stops below the active segment, the segment that
+// holds the high watermark and the first segment younger than c.MinLagMs, or earlier if the offset
+// map fills up.
 //
 // Durability: segments are replaced in groups, oldest first. A crash leaves each group old or new.
 // Errors: a damaged batch, or a compressed one without Config.Decompress and Config.Compress, with
@@ -111,32 +112,36 @@ func (p *Partition) lastBatches(highWatermark int64) map[int64]bool {
 	return offsets
 }
 
-// dirtyRange sets c.From and lowers c.End, and returns the dirty share of the bytes below c.End.
+// dirtyRange sets c.From, lowers c.End from the high watermark to the base of the first segment
+// that cannot be cleaned, and returns the dirty share of the bytes below it. A segment in which
+// the last pass ended counts as both clean and dirty.
+//
+// Source: LogToClean and LogCleanerManager.calculateCleanableBytes, 4.1.0.
 func (p *Partition) dirtyRange(c *cleaner.Config, spans []segment.Span,
 	minLagMs int64) (float64, error) {
-	c.End = min(c.End, spans[len(spans)-1].Base)
-	var dirty, total int64
-	for _, s := range spans {
-		if s.Base >= c.End {
+	var clean, dirty int64
+	for i, s := range spans {
+		cleanable := i < len(spans)-1 && s.End <= c.End
+		if cleanable && s.End > p.cleaned && minLagMs > 0 {
+			newest, err := p.log.LargestTimestamp(s.Base, c.NowMs)
+			if err != nil {
+				return 0, err
+			}
+			cleanable = newest <= c.NowMs-minLagMs
+		}
+		if !cleanable {
+			c.End = s.Base
 			break
 		}
-		if min(s.End, c.End) > p.cleaned && s.Size > 0 {
-			if minLagMs > 0 {
-				newest, err := p.log.LargestTimestamp(s.Base, c.NowMs)
-				if err != nil {
-					return 0, err
-				}
-				if newest > c.NowMs-minLagMs {
-					c.End = min(c.End, max(s.Base, p.cleaned))
-					break
-				}
-			}
+		if s.Base < p.cleaned {
+			clean += s.Size
+		}
+		if s.End > p.cleaned {
 			dirty += s.Size
 		}
-		total += s.Size
 	}
 	c.From = min(max(p.cleaned, spans[0].Base), c.End)
-	return float64(dirty) / float64(max(total, 1)), nil
+	return float64(dirty) / float64(max(clean+dirty, 1)), nil
 }
 
 // clean runs a pass, and fills in its report.
@@ -151,6 +156,7 @@ func (p *Partition) clean(pass *cleaner.Pass, spans []segment.Span, r *Compactio
 		}); err != nil {
 			return err
 		}
+		pass.Reach(spans[i].End)
 	}
 	filter := func(b batch.Batch) (batch.Batch, error) {
 		if p.closing.Load() {
@@ -162,7 +168,7 @@ func (p *Partition) clean(pass *cleaner.Pass, spans []segment.Span, r *Compactio
 		return b, err
 	}
 	for spans[0].Base < pass.End {
-		n := groupSize(spans, pass.End, p.cfg.SegmentBytes)
+		n := p.groupSize(spans, pass.End)
 		if err := p.log.Rewrite(spans[0].Base, spans[n-1].End, filter, p.change); err != nil {
 			return err
 		}
@@ -179,18 +185,23 @@ func (p *Partition) clean(pass *cleaner.Pass, spans []segment.Span, r *Compactio
 }
 
 // groupSize returns how many of the first segments that begin below end are merged into one. Their
-// old sizes must fit into a segment, and their offsets into its index.
+// old logs and indexes must fit into those of a segment, and their offsets into its index.
 //
 // Source: Cleaner.groupSegmentsBySize, 4.1.0.
-func groupSize(spans []segment.Span, end, segmentBytes int64) int {
-	n, size := 1, spans[0].Size
+func (p *Partition) groupSize(spans []segment.Span, end int64) int {
+	maxIndex := cmp.Or(p.cfg.IndexBytes, segment.DefaultIndexBytes)
+	var n int
+	var size, index, timeIndex int64
 	for ; spans[n].Base < end; n++ {
-		size += spans[n].Size
-		if size > segmentBytes || spans[n].End-1-spans[0].Base > math.MaxInt32 {
+		s := spans[n]
+		offsets, times := p.log.IndexSizes(s.Base)
+		size, index, timeIndex = size+s.Size, index+offsets, timeIndex+times
+		if size > p.cfg.SegmentBytes || max(index, timeIndex) > maxIndex ||
+			s.Size > 0 && s.End-1-spans[0].Base > math.MaxInt32 {
 			break
 		}
 	}
-	return n
+	return max(n, 1)
 }
 
 // requireKeys refuses a record without a key.

@@ -171,15 +171,50 @@ func TestATombstoneStaysUntilItsHorizon(t *testing.T) {
 	b.wantRecords("2:1=1")
 }
 
-func TestNothingAtOrAboveTheHighWatermarkSupersedes(t *testing.T) {
+func TestAPassStopsBelowTheSegmentThatHoldsTheHighWatermark(t *testing.T) {
 	b, _ := openMemory(t, nil)
-	b.put("a=1, a=2")
-	b.must(b.Append(keyed(batch.NoProducer, now, "a"), 1).Err)
-	if r := b.put("|").compact(forced); r.End != 2 || r.HorizonMs != -1 {
+	b.put("a=1, a=2 | a=3, a=4, a |")
+	for _, step := range []struct {
+		highWatermark, end int64
+		want               string
+	}{
+		{1, 0, "0:a=1 1:a=2 2:a=3 3:a=4 4:a"},
+		{4, 2, "1:a=2 2:a=3 3:a=4 4:a"},
+		{5, 5, "4:a"},
+	} {
+		b.SetHighWatermark(step.highWatermark)
+		if r := b.compact(forced); r.End != step.end || r.Skipped != (step.end == 0) {
+			t.Errorf("high watermark %d: %+v", step.highWatermark, r)
+		}
+		b.SetHighWatermark(5)
+		b.wantRecords(step.want)
+	}
+}
+
+func TestATombstoneBeyondAFullMapGetsItsHorizonWhenItIsCopied(t *testing.T) {
+	b, _ := openMemory(t, nil)
+	r := b.put("a=1, b | c |").compact(partition.Compaction{MapBytes: 48, DeleteRetentionMs: day})
+	stored := b.stored()
+	if r.End != 1 || r.HorizonMs != now+day || !stored[1].HasDeleteHorizon() ||
+		stored[2].HasDeleteHorizon() {
 		t.Errorf("%+v", r)
 	}
-	b.must(b.TruncateTo(2))
-	b.wantRecords("1:a=2")
+}
+
+func TestSegmentsAreMergedWhileTheirIndexesFit(t *testing.T) {
+	for name, c := range map[string]struct {
+		script string
+		want   []int64
+	}{
+		"three time entries":  {"a=1 | b=1 | c=1 | d=1 |", []int64{0, 3, 4}},
+		"four offset entries": {"a=1, b=1, c=1, d=1 | e=1, f=1 | g=1, h=1 |", []int64{0, 6, 8}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b, _ := openMemory(t, func(c *partition.Config) { c.IndexBytes, c.IndexIntervalBytes = 36, 1 })
+			b.put(c.script).compact(forced)
+			b.wantSegments(c.want...)
+		})
+	}
 }
 
 func TestTheLagAndTheDirtyRatioHoldAPassBack(t *testing.T) {

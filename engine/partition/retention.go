@@ -106,7 +106,7 @@ func (p *Partition) breaches(rule string, r Retention, s segment.Span,
 	case rule == byTime && r.Ms >= 0:
 		now := p.cfg.NowMs()
 		newest, err := p.log.LargestTimestamp(s.Base, now)
-		return s.Size == 0 || now-newest > r.Ms, err
+		return now-newest > r.Ms, err
 	}
 	return false, nil
 }

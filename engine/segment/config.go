@@ -27,6 +27,17 @@ type Config struct {
 	// RollByTimestamp measures SegmentMs as Kafka does: from the first batch's timestamp to that of
 	// the batch to append. By default it is measured to the broker's clock.
 	RollByTimestamp bool
+
+	// RestartAsKafka makes the files after a restart equal Kafka's. Close completes the active
+	// segment's time index, and the index interval is counted from the restart. A segment without
+	// timestamps ages from its file's modification time, so the broker's clock must be the file
+	// system's. Open observes no older segment, so a partition also needs Snapshots.
+	RestartAsKafka bool
+
+	// CleanStop says that the active segment's indexes are as Close left them with RestartAsKafka.
+	// If the log agrees with them, Open keeps them, reads only the end of the segment, and observes
+	// no batch.
+	CleanStop bool
 }
 
 func (c Config) withDefaults() (Config, error) {

@@ -21,7 +21,8 @@
 // Opening replays the last segment and writes nothing but what a missing log needs to
 // begin. Bytes after its last whole batch, a torn tail, make the log refuse appends until
 // TruncateTail: files are opened for appending, and an append would land behind the
-// garbage, where no reader arrives.
+// garbage, where no reader arrives. Config.RestartAsKafka and Config.CleanStop change what
+// opening reads, and what it does with the indexes.
 //
 // # What survives a crash
 //

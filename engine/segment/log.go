@@ -119,15 +119,10 @@ func (l *Log) Append(b batch.Batch, nowMs int64) error {
 			return err
 		}
 	}
-	if b.MaxTimestamp() < 0 {
-		l.mu.Lock()
-		l.active().clock.note(nowMs)
-		l.mu.Unlock()
-	}
-	return l.write(b)
+	return l.write(b, nowMs)
 }
 
-func (l *Log) write(b batch.Batch) error {
+func (l *Log) write(b batch.Batch, nowMs int64) error {
 	s := l.active()
 	if err := s.mendIndexes(); err != nil {
 		return l.breakBy(err)
@@ -147,6 +142,7 @@ func (l *Log) write(b batch.Batch) error {
 	l.mu.Lock()
 	offsets, times := len(s.idx.offsets), len(s.idx.times)
 	s.idx.note(b, pos)
+	s.clock.note(nowMs)
 	s.size += int64(len(b))
 	l.end = b.LastOffset() + 1
 	l.mu.Unlock()
@@ -276,15 +272,15 @@ func (t SyncTarget) Sync() error {
 // Concurrency: by the writer, as Append.
 func (l *Log) Break(err error) error { return l.breakBy(err) }
 
-// Close closes the log's files and releases its lock; it syncs nothing.
+// Close closes the log's files and releases its lock. It syncs no batch.
 func (l *Log) Close() error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if errors.Is(l.broken, ErrClosed) {
 		return ErrClosed
 	}
+	first := l.completeIndexes()
 	l.broken = ErrClosed
-	var first error
 	for _, s := range l.segs {
 		if err := s.close(); first == nil {
 			first = err

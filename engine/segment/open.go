@@ -60,6 +60,7 @@ func OpenReadOnly(fsys vfs.FS, dir string, cfg Config, observe func(batch.Batch)
 
 func open(l *Log, observe func(batch.Batch)) (*Log, error) {
 	if err := l.load(observe); err != nil {
+		l.broken = ErrBroken // so that Close writes nothing
 		l.Close()
 		return nil, fmt.Errorf("opening log %s: %w", l.dir, err)
 	}
@@ -172,6 +173,9 @@ func (l *Log) replay(observe func(batch.Batch)) error {
 	if err != nil {
 		return err
 	}
+	if l.cfg.CleanStop && l.resume(s, fileSize) {
+		return nil
+	}
 	s.idx = newIndexes(s.base, l.cfg.IndexIntervalBytes)
 	scan := NewScanner(s.log, fileSize, s.base)
 	for scan.Next() {
@@ -188,10 +192,12 @@ func (l *Log) replay(observe func(batch.Batch)) error {
 			l.old = s.at(err, 0)
 		}
 	}
+	l.recovered(s.idx)
 	s.size = scan.End()
 	l.end = scan.NextOffset()
 	l.torn = fileSize - scan.End()
-	if scan.End() == 0 && observe != nil {
+	l.saveRecovered()
+	if scan.End() == 0 && observe != nil && !l.cfg.RestartAsKafka {
 		return l.observeOlder(observe)
 	}
 	return nil

@@ -110,6 +110,7 @@ func (l *Log) scan(s *segment, fileSize int64) (Report, *indexes, error) {
 	if old != nil {
 		return r, nil, s.at(old, 0)
 	}
+	l.recovered(idx)
 	return r, idx, nil
 }
 

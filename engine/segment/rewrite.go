@@ -88,7 +88,7 @@ func (l *Log) Rewrite(base, end int64, filter func(batch.Batch) (batch.Batch, er
 	if _, err := l.fs.Stat(w.name(swapSuffix)); err == nil {
 		return fmt.Errorf("%s is in the way of compaction: %w", w.name(swapSuffix), vfs.ErrExist)
 	}
-	err := w.write(filter)
+	err := w.write(filter, old[len(old)-1])
 	if err == nil {
 		err = asWriter(func() error {
 			if err := l.Writable(); err != nil {
@@ -106,8 +106,9 @@ func (l *Log) Rewrite(base, end int64, filter func(batch.Batch) (batch.Batch, er
 	return err
 }
 
-// write writes and syncs the .cleaned file, and builds its indexes in memory.
-func (w *swap) write(filter func(batch.Batch) (batch.Batch, error)) error {
+// write writes and syncs the .cleaned file, and builds its indexes in memory. last is the newest
+// of the segments that it replaces.
+func (w *swap) write(filter func(batch.Batch) (batch.Batch, error), last *segment) error {
 	name := w.name(cleanedSuffix)
 	if err := w.l.removeFiles(name); err != nil {
 		return err
@@ -142,6 +143,7 @@ func (w *swap) write(filter func(batch.Batch) (batch.Batch, error)) error {
 	if err == nil && len(buf) > 0 {
 		err = flush()
 	}
+	w.l.inheritAge(name, last)
 	if err == nil && w.l.fs.Durable() {
 		err = f.Sync()
 	}

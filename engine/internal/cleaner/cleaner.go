@@ -52,6 +52,8 @@ type Pass struct {
 	EmptyBatches int64
 	HorizonMs    int64 // the earliest delete horizon of a kept tombstone, or -1
 
+	limit      int64 // End before Index lowered it
+	reached    int64 // the keys below this offset are in the map
 	offsets    *offsetMap
 	fates      []Fate // of the current batch's records
 	out, plain []byte
@@ -59,7 +61,8 @@ type Pass struct {
 
 // NewPass allocates the offset map of a pass.
 func NewPass(c Config) *Pass {
-	return &Pass{Config: c, HorizonMs: -1, offsets: newOffsetMap(c.MapBytes, c.End-c.From)}
+	return &Pass{Config: c, HorizonMs: -1, limit: c.End, reached: c.From,
+		offsets: newOffsetMap(c.MapBytes, c.End-c.From)}
 }
 
 // Keys returns the number of keys in the offset map.
@@ -69,24 +72,32 @@ func (p *Pass) Keys() int64 { return p.offsets.keys }
 //
 // Errors: a malformed record; batch.ErrCompressed if the pass cannot rewrite the batch's codec.
 func (p *Pass) Index(b batch.Batch) error {
-	if b.LastOffset() < p.From || b.BaseOffset() >= p.End || b.IsControl() {
+	if b.LastOffset() < p.From || b.BaseOffset() >= p.limit || b.IsControl() {
 		return nil
 	}
 	if b.Codec() != batch.CodecNone && p.Compress == nil {
 		return batch.ErrCompressed.At(batch.PosAttributes, "attributes", b.Codec().String(), "none")
 	}
-	return p.Decompress.Walk(b, func(it batch.Iter) error {
+	err := p.Decompress.Walk(b, func(it batch.Iter) error {
 		for it.Next() {
 			r := it.Record()
 			offset := b.OffsetOf(r)
-			dirty := offset >= p.From && offset < p.End
-			if dirty && r.Key != nil && !b.IsTransactional() && !p.offsets.put(r.Key, offset) {
-				p.End = offset
+			switch {
+			case offset < p.From || offset >= p.End || r.Key == nil || b.IsTransactional():
+			case p.offsets.put(r.Key, offset):
+				p.reached = offset + 1
+			default:
+				p.End = p.reached
 			}
 		}
 		return it.Err()
 	})
+	p.Reach(b.LastOffset() + 1)
+	return err
 }
+
+// Reach notes that Index has seen every batch below offset, such as the end of a segment.
+func (p *Pass) Reach(offset int64) { p.reached = max(p.reached, offset) }
 
 //lesson:begin keep-or-drop
 
@@ -113,12 +124,10 @@ func (p *Pass) fate(b batch.Batch, r *batch.Record) Fate {
 //lesson:end keep-or-drop
 
 // Filter returns what the cleaned log stores for b: b itself, a rewritten batch that is valid until
-// the next call, or nil.
-//
-// Differs from Kafka: it also sets the delete horizon of a batch that reaches beyond the range.
-// Here that waits until the tombstone has removed the older values of its key.
+// the next call, or nil. A tombstone gets its delete horizon when it is first copied, even if it
+// lies beyond a range that a full map has shortened.
 func (p *Pass) Filter(b batch.Batch) (batch.Batch, error) {
-	if b.BaseOffset() >= p.End || b.IsControl() {
+	if b.IsControl() {
 		return b, nil
 	}
 	if b.Codec() == batch.CodecNone { // without a closure, which would be allocated
@@ -138,7 +147,7 @@ func (p *Pass) filter(b batch.Batch, records batch.Iter) (out batch.Batch, err e
 		return nil, err
 	}
 	horizon, had := b.BaseTimestamp(), b.HasDeleteHorizon()
-	set := tombstones && !had && b.LastOffset() < p.End && !b.IsTransactional()
+	set := tombstones && !had && !b.IsTransactional()
 	if set {
 		horizon = p.NowMs + min(p.DeleteRetentionMs, math.MaxInt64-max(p.NowMs, 0))
 	}
@@ -165,7 +174,7 @@ func (p *Pass) judge(b batch.Batch, it batch.Iter) (staying int32, tombstones bo
 		f := p.fate(b, it.Record())
 		p.fates = append(p.fates, f)
 		p.Records[f]++
-		tombstones = tombstones || f == KeptTombstone
+		tombstones = tombstones || f.stays() && it.Record().Value == nil
 		if f.stays() {
 			staying++
 		}
@@ -176,5 +185,5 @@ func (p *Pass) judge(b batch.Batch, it batch.Iter) (staying int32, tombstones bo
 // keepsEmpty reports whether a batch stays without records. A producer's last batch carries its
 // sequence. The last batch of the range lets a consumer advance to the range's end.
 func (p *Pass) keepsEmpty(b batch.Batch) bool {
-	return p.LastBatches[b.LastOffset()] || b.LastOffset()+1 >= p.End
+	return p.LastBatches[b.LastOffset()] || b.LastOffset()+1 == p.limit
 }

@@ -133,12 +133,12 @@ func TestTheOffsetMapIsBoundedByItsLimitAndByTheRange(t *testing.T) {
 	m := newOffsetMap(1000*SlotBytes, math.MaxInt64)
 	key := func(i int64) []byte { return fmt.Append(nil, i) }
 	for i := range int64(2000) {
-		if m.put(key(i%1000), i) != (i%1000 < 900) {
+		if m.put(key(i%1000), i) != (i < 900) {
 			t.Fatalf("put %d", i)
 		}
 	}
 	for i := range int64(1000) {
-		if got := m.last(key(i)); i < 900 && got != i+1000 || i >= 900 && got != -1 {
+		if got := m.last(key(i)); i < 900 && got != i || i >= 900 && got != -1 {
 			t.Fatalf("key %d has offset %d", i, got)
 		}
 	}

@@ -47,13 +47,13 @@ func (m *offsetMap) find(key []byte) (*slot, [2]uint64) {
 	return &m.slots[i], hash
 }
 
-// put reports false if the key is new and the map is full.
+// put reports false if the map is full. As in Kafka, it does so even for a key that the map has.
 func (m *offsetMap) put(key []byte, offset int64) bool {
+	if m.keys == m.room {
+		return false
+	}
 	s, hash := m.find(key)
 	if s.end == 0 {
-		if m.keys == m.room {
-			return false
-		}
 		m.keys++
 	}
 	*s = slot{hash, offset + 1}

@@ -67,6 +67,7 @@ type LogOptions struct {
 
 	NowMs                  int64 // the log's clock
 	ProducerIDExpirationMs int32 // 0 means Kafka's default, one day
+	MapBytes               int32 // of the cleaner's offset map; 0 means 256 KiB
 
 	// Unless Clean says that the last stop was clean, Kafka recovers the segment that holds
 	// RecoveryPoint and all later ones.
@@ -91,7 +92,7 @@ type fields map[string]any
 func (d *LogDriver) Open(dir string, o LogOptions) (*Log, error) {
 	l := &Log{d, dir}
 	return l, l.call("open", fields{"settings": o.Settings, "ms": o.NowMs, "clean": o.Clean,
-		"recoveryPoint":          o.RecoveryPoint,
+		"recoveryPoint": o.RecoveryPoint, "mapBytes": cmp.Or(o.MapBytes, 256<<10),
 		"producerIdExpirationMs": cmp.Or(o.ProducerIDExpirationMs, 24*60*60*1000)}, nil)
 }
 

@@ -62,6 +62,7 @@ public final class LogDriver {
     private final Clock clock = new Clock();
     private final Tasks tasks = new Tasks();
     private UnifiedLog log;
+    private int mapBytes;
     private Optional<Long> cleanedTo = Optional.empty();
 
     private LogDriver(String dir) {
@@ -143,6 +144,7 @@ public final class LogDriver {
         clock.set(request.path("ms").asLong());
         stampFiles();
         cleanedTo = Optional.empty();
+        mapBytes = request.path("mapBytes").asInt();
         int expiration = request.path("producerIdExpirationMs").asInt();
         log = UnifiedLog.create(dir, new LogConfig(settings), 0,
             request.path("recoveryPoint").asLong(), tasks, STATS, clock, 900_000,
@@ -184,7 +186,7 @@ public final class LogDriver {
         }
         Throttler unlimited = new Throttler(Double.MAX_VALUE, 300, "cleaner-io", "bytes", clock);
         Cleaner cleaner = new Cleaner(
-            0, new SkimpyOffsetMap(1 << 18), 1 << 18, 1 << 24, 0.9, unlimited, clock, p -> { });
+            0, new SkimpyOffsetMap(mapBytes), 1 << 18, 1 << 24, 0.9, unlimited, clock, p -> { });
         cleanedTo = Optional.of(cleaner.clean(work).getKey());
         reply.put("ran", true);
     }

@@ -1,0 +1,24 @@
+package vfs
+
+import (
+	"time"
+
+	"github.com/hack-pad/hackpadfs"
+)
+
+// Modification times are not part of FS, which other packages implement. Package segment finds
+// these two methods by a type assertion.
+
+// ModifiedMs returns a file's modification time in milliseconds since 1970.
+func (a *adapter) ModifiedMs(name string) (int64, error) {
+	info, err := hackpadfs.LstatOrStat(a.under, name)
+	if err != nil {
+		return 0, err
+	}
+	return info.ModTime().UnixMilli(), nil
+}
+
+// SetModifiedMs sets a file's modification time.
+func (a *adapter) SetModifiedMs(name string, ms int64) error {
+	return hackpadfs.Chtimes(a.under, name, time.UnixMilli(ms), time.UnixMilli(ms))
+}
