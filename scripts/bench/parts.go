@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"time"
 
+	"kaenlog/scripts/bench/franz"
 	"kaenlog/scripts/bench/measure"
 	"kaenlog/scripts/bench/ours"
 	"kaenlog/scripts/bench/plain"
-	"kaenlog/scripts/bench/rivals"
 )
 
 // part is a group of rows that are measured together.
@@ -65,12 +65,8 @@ func (b *bench) synced(producers int) ([]measure.Row, error) {
 }
 
 func (b *bench) syncedBatch(producers, count int, batch []byte) ([]measure.Row, error) {
-	const here, tidwall, raftwal, raw, rawEach = 0, 1, 2, 3, 4
-	subjects := []measure.Subject{
-		here:    ours.Produce(b.dir, batch, producers),
-		tidwall: rivals.Tidwall(b.dir, batch, producers),
-		raftwal: rivals.RaftWAL(b.dir, batch, producers),
-	}
+	const here, raw, rawEach = 0, 1, 2
+	subjects := []measure.Subject{here: ours.Produce(b.dir, batch, producers)}
 	turns, ops := 3, 20*producers
 	if producers == 1 {
 		subjects = append(subjects, plain.Append(b.dir, batch, true))
@@ -89,17 +85,11 @@ func (b *bench) syncedBatch(producers, count int, batch []byte) ([]measure.Row, 
 		return speed(t, what, here, other, beside, reach)
 	}
 	if producers == 1 {
-		return []measure.Row{
-			row(raw, "raw append and fsync of the same bytes", 0.95),
-			row(tidwall, "tidwall/wal", 0),
-			row(raftwal, "raft-wal", 0),
-		}, nil
+		return []measure.Row{row(raw, "raw append and fsync of the same bytes", 0.95)}, nil
 	}
 	return []measure.Row{
 		row(raw, fmt.Sprintf("one raw write of %d batches and one fsync", producers), 0.8),
 		row(rawEach, fmt.Sprintf("%d raw writes and one fsync", producers), 0),
-		row(tidwall, "tidwall/wal behind a mutex", 0),
-		row(raftwal, "raft-wal behind a mutex", 0),
 	}, nil
 }
 
@@ -139,10 +129,10 @@ func (b *bench) appends() ([]measure.Row, error) {
 		"raw write of the same bytes", 0.8)}, nil
 }
 
-// visiting makes a subject of a visitor that goes over the batch so many times a call.
-func visiting(name string, batches int, want uint64, visit rivals.Visitor) measure.Subject {
+// visiting returns a subject whose operation is one visit of a batch.
+func visiting(name string, want uint64, visit franz.Visitor) measure.Subject {
 	do := func(n int) error {
-		for range n / batches {
+		for range n {
 			sum, err := visit()
 			if err != nil {
 				return err
@@ -178,21 +168,13 @@ func (b *bench) visitsOf(batch []byte, crc bool) (rows []measure.Row, err error)
 	if err != nil {
 		return nil, err
 	}
-	sarama, shut, err := rivals.Sarama(batch)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, shut()) }()
 	own := func() (uint64, error) { return ours.Visit(batch, crc) }
 	subjects := []measure.Subject{
-		visiting("this log", 1, want, own),
-		visiting("franz-go (kmsg)", 1, want, rivals.Kmsg(batch, crc)),
-		visiting("franz-go (kgo)", 1, want, rivals.Kgo(batch, crc)),
-		visiting("kafka-go", 1, want, rivals.KafkaGo(batch)),
-		visiting("sarama", rivals.SaramaBatches, want, sarama),
+		visiting("this log", want, own),
+		visiting("franz-go (kmsg)", want, franz.Kmsg(batch, crc)),
+		visiting("franz-go (kgo)", want, franz.Kgo(batch, crc)),
 	}
-	const turns, ops = 15, rivals.SaramaBatches
-	t, err := b.compare(turns, ops, subjects...)
+	t, err := b.compare(15, 500, subjects...)
 	if err != nil {
 		return nil, err
 	}
@@ -200,11 +182,11 @@ func (b *bench) visitsOf(batch []byte, crc bool) (rows []measure.Row, err error)
 	if crc {
 		what, reach = "every record of 100 × 100 B visited, CRC on", 2.0
 	}
-	fastest := t.Fastest(1, 2, 3, 4)
+	fastest := t.Fastest(1, 2)
 	for i, s := range subjects[1:] {
 		row := speed(t, what, 0, i+1, s.Name, 0)
 		if i+1 == fastest {
-			row.Beside, row.Reach = s.Name+", the fastest", reach
+			row.Beside, row.Reach = s.Name+", the faster", reach
 		}
 		rows = append(rows, row)
 	}

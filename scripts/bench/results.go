@@ -13,13 +13,9 @@ import (
 
 // beside are the modules of others that stand in the table.
 var beside = []string{
-	"github.com/tidwall/wal",
-	"github.com/hashicorp/raft-wal",
 	"github.com/twmb/franz-go",
 	"github.com/twmb/franz-go/pkg/kmsg",
 	"github.com/twmb/franz-go/pkg/kfake",
-	"github.com/segmentio/kafka-go",
-	"github.com/IBM/sarama",
 	"github.com/klauspost/compress",
 	"github.com/pierrec/lz4/v4",
 }
@@ -54,13 +50,9 @@ const notes = `
   active segment, so with them the cost of a command grows with the log.
 - **warm wasm** is the median of 200 calls of klog.play() in Node after 50 others, with a crash
   and a restart in the script, including the parsing of its JSON.
-- **behind a mutex**: both logs want each entry's number from their caller, so writing and
-  counting go together. Each write is synced there, as is their default.
 - **every record visited**: key, value, timestamp and offset are looked at. With the CRC on,
   everybody sums every batch. kmsg is franz-go's generated structs alone, kgo what its client
-  does to a fetched partition, with a pool for its records. kafka-go and sarama always check the
-  CRC, so with the CRC off their figure holds one sum more than it would have to. sarama reads
-  batches from a connection only: its figure holds one copy through memory.
+  does to a fetched partition, with a pool for its records.
 - **recovery** is the whole of it: each batch checked, the indexes gathered anew and held
   against their files. CRC-32C is the fastest of three sizes of piece.
 - **compaction** is one pass over a cached log of 100 × 100 B batches in segments of 32 MiB, with

@@ -1,5 +1,4 @@
-// Package ours drives this log's engine the way its users do. Of what the bench needs, it is
-// what changes with the engine; the other logs are in package rivals.
+// Package ours drives this log's engine the way its users do.
 package ours
 
 import (

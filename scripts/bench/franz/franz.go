@@ -1,4 +1,5 @@
-package rivals
+// Package franz decodes batches with franz-go, for comparison with package batch.
+package franz
 
 import (
 	"errors"
