@@ -30,7 +30,7 @@ func (b *bench) codecs() (rows []measure.Row, err error) {
 	}
 	env := cli.Env{Place: cli.InTree(disk), Decoder: &codec.Decoder{}}
 	for c := batch.CodecGzip; c <= batch.CodecZstd; c++ {
-		log, payloads, err := compressedLog(c)
+		log, payloads, err := compressedLog(c, b.scaled(2000))
 		if err == nil {
 			err = os.WriteFile(filepath.Join(b.dir, c.String()), log, 0o644)
 		}
@@ -64,8 +64,8 @@ func (b *bench) codecs() (rows []measure.Row, err error) {
 	return rows, nil
 }
 
-// compressedLog returns a segment of 2,000 different batches of JSON records, and their payloads.
-func compressedLog(c batch.Codec) (log []byte, payloads [][]byte, err error) {
+// compressedLog returns a segment of different batches of JSON records, and their payloads.
+func compressedLog(c batch.Codec, batches int) (log []byte, payloads [][]byte, err error) {
 	random := rand.New(rand.NewPCG(1, 2))
 	encoder, err := zstd.NewWriter(nil)
 	if err != nil {
@@ -79,7 +79,7 @@ func compressedLog(c batch.Codec) (log []byte, payloads [][]byte, err error) {
 		io.WriteCloser
 		Reset(io.Writer)
 	}{batch.CodecGzip: gzip.NewWriter(nil), batch.CodecLz4: framer, batch.CodecZstd: encoder}[c]
-	for n := range int64(2000) {
+	for n := range int64(batches) {
 		plain, err := ours.Batch(orders(random))
 		if err != nil {
 			return nil, nil, err

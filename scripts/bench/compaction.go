@@ -8,7 +8,6 @@ import (
 	"os"
 	"runtime"
 	"runtime/metrics"
-	"slices"
 	"time"
 
 	"kaenlog/engine/batch"
@@ -17,22 +16,19 @@ import (
 	"kaenlog/scripts/bench/ours"
 )
 
-const (
-	compactionMapBytes = 128 << 20
-	compactionRounds   = 3 // at most: each writes its logs again
-)
+const compactionMapBytes = 128 << 20
 
 // compactions compares the time per byte of a pass over 1 GiB with that over 100 MiB, and the
 // larger pass's heap with its offset map.
 func (b *bench) compactions() ([]measure.Row, error) {
 	const smallSize, largeSize = 100 << 20, 1 << 30
 	var small, large, ratios, heaps []float64
-	for range min(b.rounds, compactionRounds) {
-		s, _, err := b.compactOnce(smallSize)
+	for range b.longRounds {
+		s, _, err := b.compactOnce(int64(b.scaled(smallSize)))
 		if err != nil {
 			return nil, err
 		}
-		l, heap, err := b.compactOnce(largeSize)
+		l, heap, err := b.compactOnce(int64(b.scaled(largeSize)))
 		if err != nil {
 			return nil, err
 		}
@@ -40,21 +36,16 @@ func (b *bench) compactions() ([]measure.Row, error) {
 		ratios = append(ratios, (float64(l)/largeSize)/(float64(s)/smallSize))
 		heaps = append(heaps, float64(heap)/compactionMapBytes)
 	}
-	heap := spreadOf(heaps)
+	heap := measure.SpreadOf(heaps)
 	return []measure.Row{
-		{What: "time per byte to compact 1 GiB", Here: rounded(time.Duration(spreadOf(large).Median)),
+		{What: "time per byte to compact 1 GiB", Here: nanoseconds(measure.SpreadOf(large).Median),
 			Beside: "itself with 100 MiB; linear is 1",
-			There:  rounded(time.Duration(spreadOf(small).Median)),
-			Ratio:  spreadOf(ratios), Reach: 1.5, AtMost: true},
+			There:  nanoseconds(measure.SpreadOf(small).Median),
+			Ratio:  measure.SpreadOf(ratios), Reach: 1.5, AtMost: true},
 		{What: "peak heap to compact 1 GiB",
 			Here:   fmt.Sprintf("%.0f MiB", heap.Median*(compactionMapBytes>>20)),
 			Beside: "its offset map", There: "128 MiB", Ratio: heap, Reach: 1.25, AtMost: true},
 	}, nil
-}
-
-func spreadOf(values []float64) measure.Spread {
-	slices.Sort(values)
-	return measure.Spread{Median: values[len(values)/2], Least: values[0], Most: slices.Max(values)}
 }
 
 // compactOnce writes a log, and returns the time of one pass and how much it grew the heap.

@@ -34,7 +34,7 @@ func (b *bench) recoveries() ([]measure.Row, error) {
 }
 
 func (b *bench) recovery(what string, batch []byte, reach float64) (measure.Row, error) {
-	const logSize = 64 << 20
+	logSize := int64(b.scaled(64 << 20))
 	at, err := b.below(fmt.Sprintf("recovery-%d", len(batch)))
 	if err != nil {
 		return measure.Row{}, err
@@ -61,7 +61,11 @@ func (b *bench) openings() ([]measure.Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	all, err := ours.Openings(at, batch, 1<<20, []int{1, 10, 100, 1000}, b.tell)
+	older := []int{1, 10, 100, 1000}
+	if b.quick {
+		older = older[:2]
+	}
+	all, err := ours.Openings(at, batch, 1<<20, older, b.tell)
 	if err != nil {
 		return nil, err
 	}
@@ -84,11 +88,11 @@ func (b *bench) openings() ([]measure.Row, error) {
 
 // memory weighs a million producers.
 func (b *bench) memory() ([]measure.Row, error) {
-	const producers = 1_000_000
+	producers := b.scaled(1_000_000)
 	each := ours.ProducerMemory(producers)
 	return []measure.Row{{
 		What: "memory a producer, 1,000,000 producers, five batches each",
-		Here: fmt.Sprintf("%.0f MB in all", each*producers/1e6), Beside: "–", There: "–",
+		Here: fmt.Sprintf("%.0f MB in all", each*float64(producers)/1e6), Beside: "–", There: "–",
 		Ratio: measure.Spread{Median: each, Least: each, Most: each},
 		Reach: 256, AtMost: true, Unit: " B",
 	}}, nil

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"sync"
 
 	"kaenlog/engine/batch"
 	"kaenlog/scripts/bench/measure"
@@ -26,8 +27,8 @@ func (b *bench) largeSegments() (rows []measure.Row, err error) {
 		return nil, err
 	}
 	small, large := filepath.Join(at, "small"), filepath.Join(at, "large")
-	const smallSize, largeSize = 200 << 20, math.MaxInt32
-	if err := errors.Join(b.buildKlog(at), writeSegment(small, one, smallSize),
+	smallSize, largeSize := int64(b.scaled(200<<20)), int64(b.scaled(math.MaxInt32))
+	if err := errors.Join(b.buildKlog(b.root, at), writeSegment(small, one, smallSize),
 		writeSegment(large, one, largeSize)); err != nil {
 		return nil, err
 	}
@@ -38,20 +39,25 @@ func (b *bench) largeSegments() (rows []measure.Row, err error) {
 			}
 		}
 		var peak float64
+		var mu sync.Mutex
 		run := func(exit int, args ...string) error {
 			cmd := exec.CommandContext(b.ctx, filepath.Join(at, "klog"), args...)
 			if err := cmd.Run(); cmd.ProcessState.ExitCode() != exit {
 				return fmt.Errorf("klog %s: expected exit status %d: %v", args[0], exit, err)
 			}
+			mu.Lock()
+			defer mu.Unlock()
 			peak = max(peak, float64(measure.PeakRSS(cmd.ProcessState))/(1<<20))
 			return nil
 		}
 		t, err := b.compare(1, 1, once("small", func() error { return run(exit, "verify", small) }),
 			once("large", func() error { return run(exit, "verify", large) }))
 		salvaged := filepath.Join(at, "salvaged")
-		if err := errors.Join(err, run(exit, "dump", "--records", large),
-			run(0, "recover", large, "--salvage", salvaged), run(0, "verify", salvaged),
-			os.RemoveAll(salvaged), run(0, "recover", large)); err != nil {
+		dumped := make(chan error) // only memory is measured from here on, so two can run at once
+		go func() { dumped <- run(exit, "dump", "--records", large) }()
+		if err := errors.Join(err, run(0, "recover", large, "--salvage", salvaged),
+			run(0, "verify", salvaged), os.RemoveAll(salvaged), <-dumped,
+			run(0, "recover", large)); err != nil {
 			return nil, err
 		}
 		rows = append(rows, measure.Row{What: "time to verify a " + state + " segment of 2 GiB",

@@ -1,13 +1,14 @@
-// Command bench holds this log against others and against what no log can do without, in one
-// run and in one directory, as ratios: `make bench`, or here
+// Command bench compares this log with Kafka, the last release, franz-go and the raw disk, as
+// ratios from one run. `make bench` runs it, or in this directory:
 //
-//	go run . [-dir DIR] [-out FILE] [-rounds N] [-only NAME,NAME…]
+//	go run . [-dir DIR] [-out FILE] [-only NAME,NAME…] [-rounds N] [-long-rounds N] [-quick]
 //
-// It is a module of its own, so that the other logs never enter the repository's go.mod. It
-// writes RESULTS.md. A ratio that is missed is no failure: the table says so.
+// It writes RESULTS.md. A missed target is marked there, and is not an error. It is a module of
+// its own, so that kfake stays out of the repository's go.mod.
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -21,6 +22,7 @@ import (
 	"syscall"
 	"time"
 
+	"kaenlog/scripts/bench/brokers"
 	"kaenlog/scripts/bench/measure"
 	"kaenlog/scripts/internal/tree"
 )
@@ -39,56 +41,90 @@ func main() {
 	}
 }
 
-var errUsage = errors.New("wrong words")
+var errUsage = errors.New("usage error")
+
+// options are the values of the flags.
+type options struct {
+	dir, out           string
+	parts              []part
+	rounds, longRounds int
+	quick              bool
+}
+
+func parseFlags(args []string, stderr io.Writer) (o options, err error) {
+	flags := flag.NewFlagSet("bench", flag.ContinueOnError)
+	flags.SetOutput(stderr)
+	flags.StringVar(&o.dir, "dir", "", "keep temporary files below this directory, whose disk is "+
+		"the one measured (default: .build of the repository)")
+	flags.StringVar(&o.out, "out", "", "write the results here, - for stdout (default: RESULTS.md "+
+		"of this module; with -only or -quick: stdout)")
+	only := flags.String("only", "", "the parts to run, separated by commas: "+
+		strings.Join(names(), ", "))
+	flags.IntVar(&o.rounds, "rounds", 5, "rounds of each comparison: more are slower and steadier")
+	flags.IntVar(&o.longRounds, "long-rounds", 3, "rounds of compaction, start, restart and stream")
+	flags.BoolVar(&o.quick, "quick", false, "try the benchmark out with one round of tiny sizes; "+
+		"the figures mean nothing")
+	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
+		return o, err
+	} else if err != nil {
+		return o, errUsage
+	}
+	o.parts, err = choose(*only)
+	switch {
+	case flags.NArg() > 0:
+		err = fmt.Errorf("unexpected argument %q", flags.Arg(0))
+	case o.rounds < 1 || o.longRounds < 1:
+		err = errors.New("-rounds and -long-rounds must be at least 1")
+	}
+	if err != nil {
+		fmt.Fprintf(stderr, "bench: %v; see -help\n", err)
+		return o, errUsage
+	}
+	if o.quick {
+		o.rounds, o.longRounds = 1, 1
+	}
+	if o.out == "" && (*only != "" || o.quick) {
+		o.out = "-"
+	}
+	return o, nil
+}
 
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	if len(args) == 2 && args[0] == fakeCommand {
-		return serveFake(ctx, args[1])
+		return brokers.ServeFake(ctx, args[1], stdout)
 	}
-	flags := flag.NewFlagSet("bench", flag.ContinueOnError)
-	flags.SetOutput(stderr)
-	dir := flags.String("dir", "", "write below this directory, which decides what disk is "+
-		"measured (default: .build of the repository); what is written goes again")
-	out := flags.String("out", "", "write the results here, - for stdout (default: RESULTS.md "+
-		"of this module; with -only: stdout)")
-	rounds := flags.Int("rounds", 9, "rounds of each comparison: more are slower and steadier")
-	only := flags.String("only", "", "names of the parts to run, with commas: "+
-		strings.Join(names(), ", "))
-	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
+	o, err := parseFlags(args, stderr)
+	if err != nil {
 		return err
-	} else if err != nil {
-		return errUsage
-	}
-	chosen, err := choose(*only)
-	if err != nil || flags.NArg() > 0 || *rounds < 1 {
-		fmt.Fprintln(stderr, "bench: see -help:", errors.Join(err, fmt.Errorf(
-			"%d words behind the flags, %d rounds", flags.NArg(), *rounds)))
-		return errUsage
 	}
 	module, err := tree.Root()
 	if err != nil {
 		return err
 	}
-	if *dir == "" {
-		*dir = filepath.Join(module, "..", "..", ".build")
+	b := &bench{options: o, ctx: ctx, root: filepath.Join(module, "..", ".."), stderr: stderr}
+	r := results{options: o}
+	if slices.ContainsFunc(o.parts, func(p part) bool { return p.needsKafka }) {
+		if r.java, err = brokers.InstallKafka(); err != nil { // before minutes go to other parts
+			return fmt.Errorf("%w\nKafka needs a JDK and Maven; -only selects parts without it", err)
+		}
 	}
-	if *out == "" && *only == "" {
-		*out = filepath.Join(module, "RESULTS.md")
-	}
-	at, err := place(*dir)
-	if err != nil {
+	if b.dir, err = place(cmp.Or(o.dir, filepath.Join(b.root, ".build"))); err != nil {
 		return err
 	}
-	b := &bench{ctx: ctx, dir: at, rounds: *rounds, stderr: stderr}
-	machine := measure.Here(at)
-	rows, err := b.all(chosen)
-	if err := errors.Join(err, os.RemoveAll(at)); err != nil {
+	r.machine = measure.Here(b.dir)
+	err = errors.Join(b.all(&r), b.close())
+	if err == nil && o.out != "-" {
+		err = os.WriteFile(cmp.Or(o.out, filepath.Join(module, "RESULTS.md")), r.markdown(), 0o644)
+		if err == nil {
+			return nil
+		}
+	}
+	if err != nil && r.empty() {
 		return err
 	}
-	if *out == "" || *out == "-" {
-		return write(stdout, machine, rows)
-	}
-	return writeFile(*out, machine, rows)
+	// After an error, the rows that were measured are printed rather than lost.
+	_, errPrint := stdout.Write(r.markdown())
+	return errors.Join(err, errPrint)
 }
 
 // place makes a directory of this run's own below dir.
@@ -130,36 +166,60 @@ func choose(only string) ([]part, error) {
 	return chosen, nil
 }
 
-// bench is one run.
+// bench is one run. Its dir is a directory of its own, which close removes.
 type bench struct {
+	options
 	ctx    context.Context
-	dir    string
-	rounds int
+	root   string // of the repository
 	stderr io.Writer
+
+	versions []version      // set by klogVersions
+	kafka    *brokers.Kafka // set by allTargets
 }
 
-func (b *bench) all(chosen []part) ([]measure.Row, error) {
-	var rows []measure.Row
+// all runs the chosen parts, and adds their rows to r.
+func (b *bench) all(r *results) error {
 	begin := time.Now()
-	for i, p := range chosen {
+	for i, p := range b.parts {
 		start := time.Now()
-		fmt.Fprintf(b.stderr, "%d of %d: %s\n", i+1, len(chosen), p.what)
-		more, err := p.run(b)
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", p.name, err)
+		fmt.Fprintf(b.stderr, "%d of %d: %s\n", i+1, len(b.parts), p.what)
+		rows, err := p.run(b)
+		if b.ctx.Err() != nil {
+			err = context.Cause(b.ctx) // other errors are only its effects
 		}
-		rows = append(rows, more...)
+		if err != nil {
+			return fmt.Errorf("%s: %w", p.name, err)
+		}
+		r.rows[p.table] = append(r.rows[p.table], rows...)
 		fmt.Fprintf(b.stderr, "        %.0f s, %.0f s in all\n", time.Since(start).Seconds(),
 			time.Since(begin).Seconds())
 	}
-	return rows, nil
+	return nil
+}
+
+func (b *bench) close() (err error) {
+	if b.kafka != nil {
+		err = b.kafka.Close()
+	}
+	return errors.Join(err, os.RemoveAll(b.dir))
+}
+
+// quickDivisor is how many times smaller -quick makes sizes and counts.
+const quickDivisor = 64
+
+// scaled returns n, or a small part of it with -quick.
+func (b *bench) scaled(n int) int {
+	if b.quick {
+		return max(1, n/quickDivisor)
+	}
+	return n
 }
 
 func (b *bench) tell(what string) { fmt.Fprintln(b.stderr, "       ", what) }
 
 // compare runs turns and operations in this run's rounds.
 func (b *bench) compare(turns, ops int, subjects ...measure.Subject) (measure.Times, error) {
-	return measure.Compare(b.ctx, measure.Plan{Rounds: b.rounds, Turns: turns, Ops: ops},
+	return measure.Compare(b.ctx, measure.Plan{Rounds: b.rounds, Turns: b.scaled(turns), Ops: ops},
 		subjects)
 }
 

@@ -4,9 +4,14 @@ import (
 	"bytes"
 	"errors"
 	"flag"
+	"io"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"kaenlog/scripts/bench/measure"
 )
 
 func TestPartsAreChosenInTheirOrder(t *testing.T) {
@@ -23,7 +28,8 @@ func TestPartsAreChosenInTheirOrder(t *testing.T) {
 }
 
 func TestWrongWordsAreSaid(t *testing.T) {
-	for _, args := range [][]string{{"-nope"}, {"more"}, {"-rounds", "0"}, {"-only", "nothing"}} {
+	for _, args := range [][]string{{"-nope"}, {"more"}, {"-rounds", "0"},
+		{"-long-rounds", "0"}, {"-only", "nothing"}} {
 		var out, bad bytes.Buffer
 		err := run(t.Context(), args, &out, &bad)
 		if !errors.Is(err, errUsage) || out.Len() > 0 || bad.Len() == 0 {
@@ -44,5 +50,48 @@ func TestTimesAreToldInThreeDigits(t *testing.T) {
 		if got := rounded(d); got != want {
 			t.Errorf("%d ns are %q, want %q", d, got, want)
 		}
+	}
+}
+
+func TestOnlyAFullRunReplacesTheResultsByDefault(t *testing.T) {
+	for args, want := range map[string]string{
+		"": "", "-quick": "-", "-only one": "-", "-only one -out one.md": "one.md",
+	} {
+		if o, err := parseFlags(strings.Fields(args), io.Discard); err != nil || o.out != want {
+			t.Errorf("%q: out is %q, %v; want %q", args, o.out, err, want)
+		}
+	}
+}
+
+func TestARowHasTheRatioOfTheReleaseBesideOurs(t *testing.T) {
+	costs := measure.Figure{{20}, {10}, {40}}
+	rows := compareFigure("w", []string{thisTree, release, kafkaFsync}, costs, nanoseconds).rows()
+	got := measure.Table(rows, release)
+	want := "| w | 20ns | " + release + " | 10ns | **0.50** | – | at least 0.95 | **missed** |\n" +
+		"| w | 20ns | " + kafkaFsync + " | 40ns | **2.00** | 4.00 | – | figure only |\n"
+	if !strings.HasSuffix(got, want) {
+		t.Errorf("got\n%swant at the end\n%s", got, want)
+	}
+	rows = compareFigure("w", []string{thisTree, kafkaFsync}, costs[:2], nanoseconds).rows()
+	if len(rows) != 1 || rows[0].Released != 0 {
+		t.Errorf("without the release: %+v", rows)
+	}
+}
+
+func TestRowsArePrintedIfTheyCannotBeSaved(t *testing.T) {
+	dir := t.TempDir()
+	var out bytes.Buffer
+	err := run(t.Context(), []string{"-quick", "-only", "visit,open", "-dir", dir,
+		"-out", filepath.Join(dir, "missing", "results.md")}, &out, io.Discard)
+	if !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("%v, want an error for the missing directory", err)
+	}
+	for _, want := range []string{"figures mean nothing", "| franz-go (kgo)", "| bytes read on"} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("no %q in\n%s", want, &out)
+		}
+	}
+	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
+		t.Errorf("left behind: %v, %v", left, err)
 	}
 }

@@ -14,29 +14,34 @@ import (
 // part is a group of rows that are measured together.
 type part struct {
 	name, what string
+	table      table
+	needsKafka bool
 	run        func(*bench) ([]measure.Row, error)
 }
 
 var parts = []part{
 	// First, while this process is small: see measure.PeakRSS.
-	{"large", "klog on segments of up to 2 GiB", (*bench).largeSegments},
-	{"codecs", "verify of compressed batches", (*bench).codecs},
-	{"one", "produce with sync, 1 producer", func(b *bench) ([]measure.Row, error) {
-		return b.synced(1)
-	}},
-	{"many", "produce with sync, 16 producers", func(b *bench) ([]measure.Row, error) {
-		return b.synced(16)
-	}},
-	{"serve", "klog serve beside kfake", (*bench).servers},
-	{"release", "produce beside the first release", (*bench).besideRelease},
-	{"scenario", "scenarios of 1,000 and 10,000 commands", (*bench).scenarios},
-	{"replay", "scenarios of 50 and 100 commands in wasm", (*bench).replay},
-	{"append", "segment append", (*bench).appends},
-	{"visit", "visiting every record", (*bench).visits},
-	{"recovery", "recovery scan", (*bench).recoveries},
-	{"open", "opening with 1 to 1000 older segments", (*bench).openings},
-	{"compaction", "compaction of 100 MiB and 1 GiB", (*bench).compactions},
-	{"memory", "memory of a million producers", (*bench).memory},
+	{"large", "klog on segments of up to 2 GiB", engineTable, false, (*bench).largeSegments},
+	{"codecs", "verify of compressed batches", engineTable, false, (*bench).codecs},
+	{"one", "produce with sync, 1 producer", engineTable, false,
+		func(b *bench) ([]measure.Row, error) { return b.synced(1) }},
+	{"many", "produce with sync, 16 producers", engineTable, false,
+		func(b *bench) ([]measure.Row, error) { return b.synced(16) }},
+	{"release", "produce beside " + release, engineTable, false, (*bench).besideRelease},
+	{"scenario", "scenarios of 1,000 and 10,000 commands", engineTable, false, (*bench).scenarios},
+	{"replay", "scenarios of 50 and 100 commands in wasm", engineTable, false, (*bench).replay},
+	{"append", "segment append", engineTable, false, (*bench).appends},
+	{"visit", "visiting every record", engineTable, false, (*bench).visits},
+	{"recovery", "recovery scan", engineTable, false, (*bench).recoveries},
+	{"open", "opening with 1 to 1000 older segments", engineTable, false, (*bench).openings},
+	{"compaction", "compaction of 100 MiB and 1 GiB", engineTable, false, (*bench).compactions},
+	{"memory", "memory of a million producers", engineTable, false, (*bench).memory},
+
+	{"start", "klog serve: a start on an empty directory", serveTable, true, (*bench).starts},
+	{"restart", "klog serve: a start on a large segment", serveTable, false, (*bench).restarts},
+	// Last, because they share a JVM that runs until the end.
+	{"serve", "klog serve: producers that wait for acks", serveTable, true, (*bench).acknowledged},
+	{"stream", "klog serve: writing and reading 1 GiB", serveTable, true, (*bench).streaming},
 }
 
 // The batch of the figures: 100 records of 100 bytes of key and value.
@@ -114,6 +119,15 @@ func rounded(d time.Duration) string {
 		unit *= 10
 	}
 	return d.Round(unit).String()
+}
+
+func nanoseconds(n float64) string { return rounded(time.Duration(n)) }
+
+func byteSize(n float64) string {
+	if n < 1<<20 {
+		return fmt.Sprintf("%.0f KiB", n/(1<<10))
+	}
+	return fmt.Sprintf("%.1f MiB", n/(1<<20))
 }
 
 func (b *bench) appends() ([]measure.Row, error) {

@@ -10,10 +10,15 @@ import (
 	"strconv"
 
 	"kaenlog/scripts/bench/measure"
-	"kaenlog/scripts/internal/tree"
 )
 
-const firstRelease = "c8adfba"
+const (
+	// release is the commit that this tree is compared with.
+	release = "791e0f4"
+
+	// releaseGoal is the share of the release's speed that this tree must keep. It allows for noise.
+	releaseGoal = 0.95
+)
 
 // command returns a command that runs in dir and reports its errors.
 func (b *bench) command(dir, name string, args ...string) *exec.Cmd {
@@ -22,26 +27,35 @@ func (b *bench) command(dir, name string, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// besideRelease compares produce with the first release, which it takes from git.
+// releaseSource unpacks the release from git, once. It returns "" if this clone lacks the commit.
+func (b *bench) releaseSource() (string, error) {
+	at := filepath.Join(b.dir, release)
+	if _, err := os.Stat(at); err == nil {
+		return at, nil
+	}
+	archive := at + ".tar"
+	if b.command(b.root, "git", "archive", "-o", archive, release).Run() != nil {
+		b.tell("this clone does not have commit " + release + ", so its rows are left out")
+		return "", nil
+	}
+	if err := os.Mkdir(at, 0o755); err != nil {
+		return "", err
+	}
+	return at, b.command(at, "tar", "-xf", archive).Run()
+}
+
+// besideRelease compares the engine's produce path with the release's.
 func (b *bench) besideRelease() (rows []measure.Row, err error) {
-	at, errDir := b.below("release")
-	module, errRoot := tree.Root()
-	if err := errors.Join(errDir, errRoot); err != nil {
+	old, err := b.releaseSource()
+	if old == "" || err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(at)
-	archive := filepath.Join(at, "source.tar")
-	if b.command(filepath.Join(module, "..", ".."), "git", "archive", "-o", archive,
-		firstRelease).Run() != nil {
-		b.tell("skipped: this clone does not have commit " + firstRelease)
-		return nil, nil
-	}
-	oldModule := filepath.Join(at, "scripts", "bench")
-	now, then := filepath.Join(at, "now.exe"), filepath.Join(at, "then.exe")
-	if err := errors.Join(b.command(at, "tar", "-xf", archive).Run(),
-		os.CopyFS(filepath.Join(oldModule, "worker"), os.DirFS(filepath.Join(module, "worker"))),
-		b.command(module, "go", "build", "-o", now, "./worker").Run(),
-		b.command(oldModule, "go", "build", "-o", then, "./worker").Run()); err != nil {
+	source := filepath.Join(b.root, "scripts", "bench", "worker")
+	oldSource := filepath.Join(old, "scripts", "bench", "worker")
+	now, then := filepath.Join(b.dir, "now.exe"), filepath.Join(b.dir, "then.exe")
+	if err := errors.Join(os.RemoveAll(oldSource), os.CopyFS(oldSource, os.DirFS(source)),
+		b.command(source, "go", "build", "-o", now).Run(),
+		b.command(oldSource, "go", "build", "-o", then).Run()); err != nil {
 		return nil, err
 	}
 	for _, c := range []struct{ producers, records, ops int }{
@@ -57,7 +71,7 @@ func (b *bench) besideRelease() (rows []measure.Row, err error) {
 			how = "from a frame"
 		}
 		what := fmt.Sprintf("produce %s, %s of %d B", how, counted(c.records, "record"), recordSize)
-		rows = append(rows, speed(t, what, 0, 1, "the first release", 0.95))
+		rows = append(rows, speed(t, what, 0, 1, release, releaseGoal))
 	}
 	return rows, nil
 }

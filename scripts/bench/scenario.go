@@ -4,16 +4,14 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
 	"runtime"
 	"strings"
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/bench/measure"
-	"kaenlog/scripts/internal/tree"
 )
 
-// script returns a scenario of n commands, a multiple of 50.
+// script returns a scenario of n commands, rounded up to a multiple of 50.
 func script(n int, restarts bool) []byte {
 	var lines []string
 	for end := 0; len(lines) < n; {
@@ -65,8 +63,8 @@ func allocated(script []byte) (float64, error) {
 
 func (b *bench) scenarios() (rows []measure.Row, err error) {
 	for _, restarts := range []bool{false, true} {
-		small, large := script(1000, restarts), script(10_000, restarts)
-		t, err := b.compare(5, 1, once("small", func() error { return play(small) }),
+		small, large := script(b.scaled(1000), restarts), script(b.scaled(10_000), restarts)
+		t, err := b.compare(2, 1, once("small", func() error { return play(small) }),
 			once("large", func() error { return play(large) }))
 		little, errSmall := allocated(small)
 		much, errLarge := allocated(large)
@@ -91,14 +89,13 @@ func exactly(v float64) measure.Spread { return measure.Spread{Median: v, Least:
 
 // replay builds the site, and times klog.play() of its module in Node.
 func (b *bench) replay() ([]measure.Row, error) {
-	at, errDir := b.below("replay")
-	module, errRoot := tree.Root()
-	if err := errors.Join(errDir, errRoot); err != nil {
+	at, err := b.below("replay")
+	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(at)
-	root := filepath.Join(module, "..", "..")
-	if err := b.command(root, "go", "run", "./scripts/site", "build", "-out", at).Run(); err != nil {
+	build := b.command(b.root, "go", "run", "./scripts/site", "build", "-out", at)
+	if err := build.Run(); err != nil {
 		return nil, err
 	}
 	var rows []measure.Row
@@ -107,7 +104,7 @@ func (b *bench) replay() ([]measure.Row, error) {
 		script   []byte
 		targetMs float64
 	}{{"50 commands", script(50, true), 16}, {"100 commands on three brokers", failoverScript(), 50}} {
-		node := b.command(root, "node", "site/tests/bench/bench-play.js", string(c.script))
+		node := b.command(b.root, "node", "site/tests/bench/bench-play.js", string(c.script))
 		node.Env = append(os.Environ(), "DIST="+at)
 		out, err := node.Output()
 		var ms measure.Spread

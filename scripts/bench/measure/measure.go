@@ -105,7 +105,8 @@ func named(s Subject, err error) error {
 // Spread is a figure of several rounds.
 type Spread struct{ Median, Least, Most float64 }
 
-func spread(values []float64) Spread {
+// SpreadOf returns the median and the extremes of values.
+func SpreadOf(values []float64) Spread {
 	sorted := slices.Sorted(slices.Values(values))
 	n := len(sorted)
 	if n == 0 {
@@ -122,9 +123,9 @@ func (t Times) each(one func(took []time.Duration) float64) Spread {
 		for _, took := range turns {
 			values = append(values, one(took))
 		}
-		rounds = append(rounds, spread(values).Median)
+		rounds = append(rounds, SpreadOf(values).Median)
 	}
-	return spread(rounds)
+	return SpreadOf(rounds)
 }
 
 // Speed gives the rate of one subject as a multiple of another's.

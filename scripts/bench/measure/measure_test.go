@@ -117,14 +117,43 @@ func TestATableSaysWhatIsReached(t *testing.T) {
 			t.Errorf("%s: %s, want %s", c.story, got, c.want)
 		}
 	}
-	var b strings.Builder
-	if err := measure.WriteTable(&b, []measure.Row{{What: "w", Here: "1µs", Beside: "x",
-		There: "2µs", Ratio: measure.Spread{Median: 2, Least: 1.5, Most: 12}, Reach: 3}}); err != nil {
+}
+
+func TestATableHasAColumnForTheReleaseOnlyIfARowNeedsIt(t *testing.T) {
+	row := measure.Row{What: "w", Here: "1µs", Beside: "x", There: "2µs", Reach: 3,
+		Ratio: measure.Spread{Median: 2, Least: 1.5, Most: 12}}
+	got := measure.Table([]measure.Row{row}, "v2")
+	want := "| w | 1µs | x | 2µs | **2.00** (1.50 to 12.0) | at least 3 | **missed** |\n"
+	if !strings.HasSuffix(got, want) || strings.Contains(got, "v2") {
+		t.Errorf("got\n%swant no release, and at the end\n%s", got, want)
+	}
+	row.Released = 2.5
+	got = measure.Table([]measure.Row{row}, "v2")
+	want = "| **2.00** (1.50 to 12.0) | 2.50 | at least 3 | **missed** |\n"
+	if !strings.HasSuffix(got, want) || !strings.Contains(got, "| the same for v2 | target |") {
+		t.Errorf("got\n%swant the release, and at the end\n%s", got, want)
+	}
+}
+
+func TestSamplesArePairedByRound(t *testing.T) {
+	costs := [][]float64{{1, 10, 100}, {3, 50, 200}}
+	var calls [2]int
+	samples, err := measure.Sample(t.Context(), 3, 2, func(i int) (float64, error) {
+		if calls[i] > calls[1-i] {
+			t.Errorf("subject %d began a round before the other finished the last", i)
+		}
+		calls[i]++
+		return costs[i][calls[i]-1], nil
+	})
+	if err != nil {
 		t.Fatal(err)
 	}
-	want := "| w | 1µs | x | 2µs | **2.00** (1.50 to 12.0) | at least 3 | **missed** |\n"
-	if !strings.HasSuffix(b.String(), want) {
-		t.Errorf("%s, want at its end %s", b.String(), want)
+	f := samples.Figure(func(v float64) float64 { return v })
+	if got, want := f.Speed(0, 1), (measure.Spread{Median: 3, Least: 2, Most: 5}); got != want {
+		t.Errorf("speed %+v, want %+v", got, want)
+	}
+	if got, want := f.Of(1), (measure.Spread{Median: 50, Least: 3, Most: 200}); got != want {
+		t.Errorf("cost %+v, want %+v", got, want)
 	}
 }
 

@@ -2,7 +2,7 @@ package measure
 
 import (
 	"fmt"
-	"io"
+	"slices"
 	"strings"
 )
 
@@ -13,6 +13,8 @@ type Row struct {
 	Here   string // this log's own figure, in words
 	There  string // the other's
 	Ratio  Spread
+
+	Released float64 // the median that the last release has in place of Ratio; 0 for none
 
 	Reach  float64 // what the median must reach; 0: a figure only
 	AtMost bool    // or must not pass
@@ -62,15 +64,31 @@ func (r Row) goal() string {
 
 func trim(v float64) string { return fmt.Sprintf("%g", v) }
 
-// WriteTable writes the rows as a table in Markdown.
-func WriteTable(w io.Writer, rows []Row) error {
-	var b strings.Builder
-	b.WriteString("| what | this log | beside | the other | ratio: median (least to most) " +
-		"| to reach | |\n| --- | --- | --- | --- | --- | --- | --- |\n")
-	for _, r := range rows {
-		fmt.Fprintf(&b, "| %s |\n", strings.Join([]string{r.What, r.Here, r.Beside, r.There,
-			r.ratio(), r.goal(), r.Verdict()}, " | "))
+func (r Row) released() string {
+	if r.Released == 0 {
+		return "–"
 	}
-	_, err := io.WriteString(w, b.String())
-	return err
+	return r.figure(r.Released) + r.Unit
+}
+
+// Table returns the rows as a Markdown table. If any has a Released figure, the table has a column
+// that is named after the release.
+func Table(rows []Row, release string) string {
+	const releasedColumn = 5
+	anyReleased := slices.ContainsFunc(rows, func(r Row) bool { return r.Released != 0 })
+	header := []string{"what", "this log", "beside", "the other", "ratio: median (least to most)",
+		"the same for " + release, "target", "result"}
+	lines := [][]string{header, slices.Repeat([]string{"---"}, len(header))}
+	for _, r := range rows {
+		lines = append(lines, []string{r.What, r.Here, r.Beside, r.There, r.ratio(), r.released(),
+			r.goal(), r.Verdict()})
+	}
+	var b strings.Builder
+	for _, cells := range lines {
+		if !anyReleased {
+			cells = slices.Delete(cells, releasedColumn, releasedColumn+1)
+		}
+		fmt.Fprintf(&b, "| %s |\n", strings.Join(cells, " | "))
+	}
+	return b.String()
 }

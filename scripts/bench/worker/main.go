@@ -1,4 +1,4 @@
-// Command worker produces batches on request. It uses only the first release's API, so that the
+// Command worker produces batches on request. It uses only released API, so that the
 // benchmark can build it against both versions of the engine.
 //
 //	worker DIR PRODUCERS RECORDS
