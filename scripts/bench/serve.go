@@ -33,7 +33,8 @@ func (b *bench) acknowledged() (rows []measure.Row, err error) {
 		for _, target := range targets {
 			subjects = append(subjects, b.producing(target, w))
 		}
-		t, err := b.compare(5, max(100, 20*w.producers), subjects...)
+		each := b.scaled(max(20, 100/w.producers)) // batches of a producer in a turn
+		t, err := b.compare(5, each*w.producers, subjects...)
 		if err != nil {
 			return nil, err
 		}

@@ -32,7 +32,7 @@ type version struct {
 	serve brokers.Command
 }
 
-// klogVersions builds klog of this tree, which comes first, and of the release. They are built once.
+// klogVersions builds klog of this tree, which comes first, and of the release, once.
 func (b *bench) klogVersions() ([]version, error) {
 	if b.versions != nil {
 		return b.versions, nil
