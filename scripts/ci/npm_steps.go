@@ -6,7 +6,9 @@ import (
 	"path/filepath"
 )
 
-func (s *session) jsCheck() error { return s.npmRun("check", nil) }
+func (s *session) jsCheck() error {
+	return errors.Join(s.npmRun("check:types", nil), s.npmRun("check:lint", nil))
+}
 
 func (s *session) nodeTests() error { return s.onSite("test:node") }
 

@@ -155,17 +155,16 @@ func (s *session) clientTests() error {
 // nextGoTests builds klog and the site with the newest Go and compares their golden output.
 func (s *session) nextGoTests() error {
 	dist := filepath.Join(s.root, ".build", "go-next")
-	for _, args := range [][]string{
-		{"go", "test", "-vet=off", "-run=TestScripts/golden", "./scripts/klog"},
-		{"go", "run", "./scripts/site", "build", "-out", dist},
-		{"node", "--test", "--test-reporter=dot", "site/tests/unit/klog.test.js"},
-	} {
-		env := []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist}
-		if err := s.show(command{env: env, args: args}); err != nil {
-			return err
-		}
+	run := func(args ...string) error {
+		return s.show(command{env: []string{"GOTOOLCHAIN=" + nextGo, "GOROOT=", "DIST=" + dist},
+			args: args})
 	}
-	return nil
+	native := run("go", "test", "-vet=off", "-run=TestScripts/golden", "./scripts/klog")
+	wasm := run("go", "run", "./scripts/site", "build", "-out", dist)
+	if wasm == nil {
+		wasm = run("node", "--test", "--test-reporter=dot", "site/tests/unit/klog.test.js")
+	}
+	return errors.Join(native, wasm)
 }
 
 func (s *session) raceTests() error {
@@ -226,10 +225,8 @@ func (s *session) benchTests() error {
 
 func (s *session) onBench(packages ...string) error {
 	vet := command{dir: benchDir, args: append([]string{"go", "vet"}, packages...)}
-	if err := s.show(vet); err != nil {
-		return err
-	}
-	return s.show(command{dir: benchDir, args: append([]string{"go", "test"}, packages...)})
+	test := command{dir: benchDir, args: append([]string{"go", "test"}, packages...)}
+	return errors.Join(s.show(vet), s.show(test))
 }
 
 func (s *session) besideBench() error {
