@@ -33,7 +33,7 @@ var (
 		leaderEpochsName, metadataName, incompleteName}, indexSuffixes...)
 	// A broker's files that are recognized but not decoded.
 	uncheckedNames = []string{vfs.LockFileName, cleanShutdownName, propertiesName,
-		"quorum-state", kafkafmt.ProducerIDFile}
+		"quorum-state", kafkafmt.ProducerIDFile, kafkafmt.CleanShutdownFile}
 )
 
 // leftovers explains the suffixes that are added to the name of a file that is not in use.

@@ -67,6 +67,7 @@ type Broker struct {
 	partitions int64      // of all topics; guarded by creating
 	topicsMu   sync.RWMutex
 	topics     map[string]topic
+	lastStop   map[string]string // during Open: the partitions' fingerprints at a clean stop
 
 	producerIDs producerIDs
 	produces    atomic.Int64 // requests so far
@@ -114,7 +115,7 @@ func (b *Broker) Close() error {
 	if b.unlock != nil {
 		defer b.unlock()
 	}
-	return b.core.Close()
+	return b.closePartitions()
 }
 
 // ExpireProducers forgets idle producers. Call it regularly; Kafka does so every ten minutes.

@@ -48,6 +48,10 @@ func (b *Broker) openRoot() error {
 	if err := b.producerIDs.load(fsys, dir); err != nil {
 		return err
 	}
+	if b.lastStop, err = b.takeCleanStop(); err != nil {
+		return err
+	}
+	defer clear(b.lastStop)
 	for _, name := range slices.Sorted(maps.Keys(counts)) {
 		if _, err := b.openTopic(name, counts[name]); errors.Is(err, errLimit) {
 			return fmt.Errorf("the directory %s makes that topic's partitions 0 to %d, and %w",
@@ -125,6 +129,7 @@ func (b *Broker) openPartition(name string, id request.Partition) (*partition.Pa
 	if e, err := fsys.Stat(dir); err == nil && !e.Dir { // a link could lead out of the data root
 		return nil, errors.New("a file or a symbolic link has the name of the partition's directory")
 	}
+	cfg.CleanStop = b.stoppedCleanly(name)
 	log, err := b.core.Open(fsys, dir, cfg, nil)
 	if err != nil || log.TornBytes() == 0 {
 		return log, err
@@ -138,6 +143,7 @@ func (b *Broker) openPartition(name string, id request.Partition) (*partition.Pa
 	if err != nil && !unsaved {
 		return nil, fmt.Errorf("recovering: %w", err)
 	}
+	cfg.CleanStop = false
 	if log, err = b.core.Open(fsys, dir, cfg, nil); err == nil && unsaved {
 		_, err = log.TruncateTail()
 	}

@@ -136,9 +136,13 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 	}
 	p := &Partition{cfg: cfg, fs: fsys, dir: dir}
 	p.forgetProducers()
-	observe := p.table.Observe
-	if cfg.Snapshots {
-		observe = nil // which snapshot is valid depends on where the log ends
+	// Which snapshot is valid depends on where the log ends, so the windows come after opening.
+	var active activeProducers
+	observe := active.observe
+	if !cfg.Snapshots { // the windows come from a scan, which must not be skipped
+		observe, cfg.RestartAsKafka, cfg.CleanStop = p.table.Observe, false, false
+	} else if !cfg.RestartAsKafka {
+		observe = nil // it might be given an older segment
 	}
 	openLog := segment.Open
 	if readOnly {
@@ -151,7 +155,7 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 	}
 	p.log = log
 	if cfg.Snapshots {
-		if err := p.restoreProducers(readOnly); err != nil {
+		if err := p.restoreProducers(readOnly, active); err != nil {
 			log.Close()
 			return nil, fmt.Errorf("restoring the producers of %s: %w", dir, err)
 		}

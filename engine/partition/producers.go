@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/atomicfile"
 	"kaenlog/engine/internal/kafkafmt"
 	"kaenlog/engine/internal/oserr"
@@ -97,13 +98,37 @@ func (p *Partition) isMissing(name string) bool {
 	return errors.Is(err, fs.ErrNotExist)
 }
 
+// activeProducers holds the windows that the active segment alone yields. Opening collects them
+// while it scans that segment, which then need not be read again. table is nil if it saw no batch.
+type activeProducers struct{ table *producer.Table }
+
+func (a *activeProducers) observe(b batch.Batch) {
+	if a.table == nil {
+		a.table = producer.NewTable()
+		a.table.Fencing = true // any change of epoch starts a new window
+	}
+	a.table.Observe(b)
+}
+
+// replay updates table with the batches from offset on.
+func (a activeProducers) replay(offset int64, table *producer.Table) {
+	for _, id := range a.table.IDs() {
+		w, _ := a.table.Window(id)
+		for i := range w.Len() {
+			if w.At(i).LastOffset >= offset {
+				table.Update(id, w.Epoch(), w.At(i))
+			}
+		}
+	}
+}
+
 // restoreProducers loads the newest valid snapshot, and replays the batches after it.
 //
 // Unless it is read-only, it removes the snapshots that are of no more use. One beyond the log end
 // describes batches that were lost, so it must be gone for good before their offsets are reused.
 //
 // Source: UnifiedLog.rebuildProducerState and ProducerStateManager.removeStraySnapshots, 4.1.0.
-func (p *Partition) restoreProducers(readOnly bool) error {
+func (p *Partition) restoreProducers(readOnly bool, active activeProducers) error {
 	files, err := p.fs.ReadDir(p.dir)
 	if err != nil {
 		return err
@@ -131,7 +156,9 @@ func (p *Partition) restoreProducers(readOnly bool) error {
 			obsolete = append(obsolete, f.Name)
 		}
 	}
-	if err := p.log.Replay(p.snapshotted, p.table.Observe); err != nil {
+	if active.table != nil && p.snapshotted >= p.log.ActiveBase() {
+		active.replay(p.snapshotted, p.table)
+	} else if err := p.log.Replay(p.snapshotted, p.table.Observe); err != nil {
 		return err
 	}
 	if readOnly {

@@ -104,7 +104,7 @@ func (p *Partition) rewind(highWatermark int64) {
 func (p *Partition) replayProducers() (err error) {
 	p.forgetProducers()
 	if p.cfg.Snapshots {
-		err = p.restoreProducers(false)
+		err = p.restoreProducers(false, activeProducers{})
 	} else {
 		err = p.log.Replay(p.log.Segments()[0], p.table.Observe)
 	}

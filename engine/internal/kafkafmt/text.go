@@ -8,8 +8,11 @@ import (
 	"strings"
 )
 
-// ProducerIDFile is the one file that klog serve adds to Kafka's layout of a data root.
-const ProducerIDFile = "next-producer-id"
+// The files that klog serve adds to Kafka's layout of a data root.
+const (
+	ProducerIDFile    = "next-producer-id"
+	CleanShutdownFile = "clean-shutdown"
+)
 
 // eachLine visits the fields of each line, and returns the number of lines. Visit returns what
 // it expected instead, or "".

@@ -1,0 +1,95 @@
+package kafkaapi
+
+import (
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io/fs"
+	"maps"
+	"path"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/atomicfile"
+	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/segment"
+	"kaenlog/engine/vfs"
+)
+
+// A clean stop leaves a file in the data root with a line for each partition: its name, and the
+// fingerprint of its active segment. The next start need not recover a partition that still has
+// that fingerprint, so it reads only the end of its log. A partition that was copied in, repaired
+// or written by an earlier release in the meantime has another one.
+
+// fingerprint returns the name and size of a closed partition's last log and a checksum of its
+// indexes, or "" if they cannot be read.
+func (b *Broker) fingerprint(partition string) string {
+	dir := path.Join(b.cfg.Dir, partition)
+	files, err := b.cfg.FS.ReadDir(dir)
+	files = slices.DeleteFunc(files, func(f vfs.Entry) bool { return !isSegment(f) })
+	if err != nil || len(files) == 0 {
+		return ""
+	}
+	log := files[len(files)-1]
+	text := fmt.Sprint(log.Name, " ", log.Size)
+	for _, suffix := range []string{segment.IndexSuffix, segment.TimeIndexSuffix} {
+		name := path.Join(dir, strings.TrimSuffix(log.Name, segment.LogSuffix)+suffix)
+		if e, err := b.cfg.FS.Stat(name); err != nil || !e.Regular {
+			return ""
+		}
+		index, err := vfs.ReadFile(b.cfg.FS, name)
+		if err != nil {
+			return ""
+		}
+		text += fmt.Sprintf(" %08x", crc32.ChecksumIEEE(index))
+	}
+	return text
+}
+
+// markCleanStop records the partitions that were closed without an error.
+func (b *Broker) markCleanStop(partitions []string) {
+	var text []byte
+	for _, name := range partitions {
+		text = fmt.Appendln(text, name, b.fingerprint(name))
+	}
+	if len(text) > 0 {
+		_ = atomicfile.Write(b.cfg.FS, b.cleanStopFile(), text) // without it, a start reads more
+	}
+}
+
+// takeCleanStop reads and removes the record of the last stop.
+func (b *Broker) takeCleanStop() (fingerprints map[string]string, err error) {
+	text, err := vfs.ReadFile(b.cfg.FS, b.cleanStopFile())
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	fingerprints = map[string]string{}
+	for line := range strings.Lines(string(text)) {
+		name, fingerprint, _ := strings.Cut(strings.TrimSpace(line), " ")
+		fingerprints[name] = fingerprint
+	}
+	// Not synced: if a crash brings it back, it matches only the partitions that have not changed.
+	return fingerprints, b.cfg.FS.Remove(b.cleanStopFile())
+}
+
+func (b *Broker) stoppedCleanly(partition string) bool {
+	recorded := b.lastStop[partition]
+	return recorded != "" && recorded == b.fingerprint(partition)
+}
+
+func (b *Broker) cleanStopFile() string { return path.Join(b.cfg.Dir, kafkafmt.CleanShutdownFile) }
+
+// closePartitions closes the open partitions and, if all goes well, records a clean stop.
+func (b *Broker) closePartitions() error {
+	names := slices.Sorted(maps.Keys(b.logs()))
+	b.topicsMu.Lock()
+	clear(b.topics) // a second call records nothing: the data root may be another broker's by then
+	b.topicsMu.Unlock()
+	err := b.core.Close()
+	if err == nil && b.cfg.FS.Durable() {
+		b.markCleanStop(names)
+	}
+	return err
+}
