@@ -142,6 +142,9 @@ public final class LogDriver {
             settings.put(e.getKey(), e.getValue().asText());
         }
         clock.set(request.path("ms").asLong());
+        for (File file : logFiles()) { // written earlier, perhaps by another program
+            clock.shown.add(Math.min(file.lastModified(), clock.now));
+        }
         stampFiles();
         cleanedTo = Optional.empty();
         mapBytes = request.path("mapBytes").asInt();
@@ -235,12 +238,16 @@ public final class LogDriver {
      * operating system, so that file has been written since the last call.
      */
     private void stampFiles() throws IOException {
-        File[] files = dir.listFiles((parent, name) -> name.endsWith(".log"));
-        for (File file : files == null ? new File[0] : files) {
+        for (File file : logFiles()) {
             if (!clock.shown.contains(file.lastModified())) {
                 Files.setLastModifiedTime(file.toPath(), FileTime.fromMillis(clock.now));
             }
         }
+    }
+
+    private File[] logFiles() {
+        File[] files = dir.listFiles((parent, name) -> name.endsWith(".log"));
+        return files == null ? new File[0] : files;
     }
 
     /** A clock that moves only when it is set. */
