@@ -52,7 +52,8 @@ filter hides a fault in a file that is read. A batch may decompress to 16 MiB.
 var toolNotes = []string{checkNote, checkNote,
 	`PATH is a segment, or a partition directory for its last segment. Everything from the
 first bad batch on moves to NAME.cut, including intact batches: try --dry-run first.
-The indexes are rebuilt. It refuses to run beside a broker or another writer.
+Faulty indexes are rebuilt, for a directory also in older segments. It refuses to run
+beside a broker or another writer.
 `}
 
 func takesManyPaths(spec demo.Spec) bool { return spec.Name == "dump" || spec.Name == "verify" }

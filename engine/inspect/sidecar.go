@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"path"
 	"slices"
 
 	"kaenlog/engine/internal/kafkafmt"
@@ -37,6 +38,8 @@ func (w *walker) sidecar(f *File) bool {
 		fault := faultOf(e, f.Label, pos, max(f.Size-pos, 0))
 		if f.format == metadataName && f.Size == 0 && errors.Is(err, kafkafmt.ErrDamaged) {
 			fault.Reason += ", so Kafka does not start; " + metadataRepair
+		} else if path.Base(f.name) == logStartsName {
+			fault.Reason += "; without this file, Kafka serves records again that were deleted"
 		}
 		w.fault(fault)
 		return false

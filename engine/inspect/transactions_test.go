@@ -1,6 +1,7 @@
 package inspect_test
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"maps"
 	"slices"
@@ -272,6 +273,10 @@ func TestACutReportsRecordsThatChangeTheirFate(t *testing.T) {
 func FuzzTransactions(f *testing.F) {
 	f.Add([]byte{0, 1, 2, 9, 3, 4, 6, 0, 5}, lt.Aborted(7, 0, 2))
 	f.Add([]byte{0, 8, 0, 7, 1, 9, 2, 5}, lt.Aborted(7, 2, 6))
+	for n := range int64(100) {
+		choices := sha256.Sum256(lt.Pack(n))
+		f.Add(choices[:16], lt.Aborted(7+n%2, n%3, 2+n%5))
+	}
 	words := strings.Fields("7 8 7- 8- 7+ 8+ 7-! 8? _ |")
 	f.Fuzz(func(t *testing.T, choices, index []byte) {
 		log := "7"
