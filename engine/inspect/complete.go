@@ -33,7 +33,8 @@ type unindexedTail struct {
 // minUnindexedEntries is how many time index entries without an offset index entry show that the
 // latter lost some. Kafka writes both together, and a time entry alone only when it closes the
 // segment, so a healthy log would need this many restarts within one leader epoch. Distances alone
-// prove nothing, because index.interval.bytes is not stored with the log.
+// prove nothing, because index.interval.bytes is not stored with the log. The rule is only for
+// Kafka's partitions: a restart of klog serve keeps the leader epoch.
 const minUnindexedEntries = 8
 
 // trackTail precedes the comparison of an extent with both indexes.
@@ -51,16 +52,17 @@ func (all indexChecks) trackTail(e *extent) {
 
 // requireComplete adds faults for entries that the indexes of a closed segment lack. It follows
 // finish.
-func (all indexChecks) requireComplete() {
+func (t *Target) requireComplete(all indexChecks) {
 	if len(all) == 0 {
 		return
 	}
 	offsets, times := all[0], all[1]
+	ofKafka := t.isKafkas(path.Dir(offsets.f.name))
 	if offsets.err == nil || times.err == nil { // without an .index, Kafka rebuilds a missing one
-		times.requireLargestTimestamp()
+		times.requireLargestTimestamp(!ofKafka && offsets.f.Size+times.f.Size == 0)
 	}
 	tail := offsets.tail
-	if offsets.err == nil && len(offsets.faults)+len(times.faults) == 0 &&
+	if ofKafka && offsets.err == nil && len(offsets.faults)+len(times.faults) == 0 &&
 		times.entries-tail.timeEntries > minUnindexedEntries &&
 		tail.end-tail.pos > minUnindexedEntries*segment.DefaultIndexIntervalBytes {
 		offsets.fault(offsets.entries*offsets.entrySize, 0, fmt.Sprintf(
@@ -72,8 +74,11 @@ func (all indexChecks) requireComplete() {
 // requireLargestTimestamp checks the last entry of a time index, even if it is zeros. Kafka takes
 // it for the segment's largest timestamp, both in a search by time and for retention.
 //
+// This engine neither syncs nor trusts its indexes, so a power cut empties both without harm. That
+// is no fault, if neverSynced says that they look so.
+//
 // Source: LogSegment.readMaxTimestampAndOffsetSoFar, 4.1.0.
-func (c *indexCheck) requireLargestTimestamp() {
+func (c *indexCheck) requireLargestTimestamp(neverSynced bool) {
 	missing := errors.Is(c.err, fs.ErrNotExist)
 	if c.err != nil && !missing || len(c.faults) > 0 || c.sawDamage {
 		return
@@ -87,7 +92,7 @@ func (c *indexCheck) requireLargestTimestamp() {
 	case c.entries > 0:
 		last = c.previous.value
 	}
-	if last < c.maxTimestamp {
+	if c.neverSynced = neverSynced && last < c.maxTimestamp; last < c.maxTimestamp && !neverSynced {
 		c.fault(c.entries*c.entrySize, 0, fmt.Sprintf(
 			"%s: Kafka needs the segment's largest timestamp, %d, in the last entry; %s",
 			state, c.maxTimestamp, indexRepair))
@@ -126,7 +131,7 @@ func (t *Target) checkIndexes(log *File, txns *transactions,
 	}
 	c.suspect, c.closed = c.indexes.finish() > 0 || !whole, t.isClosed(log, r.expected)
 	if c.closed && r.wrongName == nil {
-		c.indexes.requireComplete()
+		t.requireComplete(c.indexes)
 	}
 	c.txnIndex.damaged = c.suspect
 	c.txnIndex.finish()

@@ -11,7 +11,7 @@ import (
 
 func TestAClosedSegmentsTimeIndexEndsInItsLargestTimestamp(t *testing.T) {
 	const times = stem + ".timeindex"
-	active := map[string][]byte{name: lt.Log(0, 4), stem + ".index": nil}
+	active := map[string][]byte{name: lt.Log(0, 4), stem + ".index": nil, "meta.properties": nil}
 	rolled, stopped := maps.Clone(active), maps.Clone(active)
 	rolled[fileAt(12, ".log")], stopped[".kafka_cleanshutdown"] = nil, nil
 	for story, index := range map[string][]byte{
@@ -45,6 +45,22 @@ func TestAClosedSegmentsTimeIndexEndsInItsLargestTimestamp(t *testing.T) {
 	}
 }
 
+func TestIndexesThatThisEngineNeverSyncedAreOnlyANote(t *testing.T) {
+	files := map[string][]byte{name: lt.Log(0, 4), stem + ".index": nil, stem + ".timeindex": nil,
+		fileAt(12, ".log"): nil}
+	fsys := filesOf(t, files)
+	mustBeHealthy(t, fsys, dir)
+	if notes := walk(t, fsys, dir, false).notes; !strings.Contains(notes[1], "after a power cut") {
+		t.Errorf("notes %q", notes)
+	}
+	if repairAll(t, fsys, dir); string(get(t, fsys, stem+".timeindex")) != string(timeIndex(11, 11)) {
+		t.Error("not rebuilt")
+	}
+	if files[stem+".timeindex"] = timeIndex(5, 5); faultPositions(t, filesOf(t, files), dir) != "12" {
+		t.Error("an index that lost only its last entry is no fault")
+	}
+}
+
 func TestSegmentsThatNeedNoLastTimeEntry(t *testing.T) {
 	stamped := func(offset, timestamp int64) []byte {
 		return lt.Batch(offset, batch.NewRecord{Timestamp: timestamp})
@@ -68,7 +84,8 @@ func TestTheTimeIndexShowsThatAnOffsetIndexLostEntries(t *testing.T) {
 			batch.Batch(b).Stamp(offset, epochOf(offset))
 			log = append(log, b...)
 		}
-		fsys := filesOf(t, map[string][]byte{name: log, stem + ".index": nil, fileAt(20, ".log"): nil})
+		fsys := filesOf(t, map[string][]byte{name: log, stem + ".index": nil, fileAt(20, ".log"): nil,
+			"meta.properties": nil})
 		repairAll(t, fsys, dir)
 		return allFiles(t, fsys)
 	}
@@ -87,6 +104,10 @@ func TestTheTimeIndexShowsThatAnOffsetIndexLostEntries(t *testing.T) {
 	restarted := build(func(offset int64) int32 { return int32(offset) })
 	restarted[stem+".index"] = nil
 	mustBeHealthy(t, filesOf(t, restarted), dir)
+	// So does klog serve, in one leader epoch.
+	delete(whole, "meta.properties")
+	whole[stem+".index"] = nil
+	mustBeHealthy(t, filesOf(t, whole), dir)
 }
 
 func TestRepairKeepsTheIndexesThatShowDamageInAnOlderSegment(t *testing.T) {

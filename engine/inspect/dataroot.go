@@ -25,6 +25,12 @@ func (t *Target) inRoot(dir, name string) *File {
 	return nil
 }
 
+// isKafkas reports whether a partition directory, or its root, has a file that only Kafka writes.
+func (t *Target) isKafkas(dir string) bool {
+	_, err := t.FS.Stat(path.Join(dir, metadataName))
+	return err == nil || t.inRoot(dir, propertiesName) != nil
+}
+
 // logStart returns the partition's entry in its data root's checkpoint, or else 0.
 func (t *Target) logStart(dir string) (start int64) {
 	f := t.inRoot(dir, logStartsName)

@@ -46,6 +46,7 @@ type indexCheck struct {
 	tail                     unindexedTail
 
 	faults           []*Fault
+	neverSynced      bool // see requireLargestTimestamp
 	wrong, unchecked int64
 	pastEnd          int64 // the highest offset of an entry after the last intact batch, or 0
 }
@@ -85,8 +86,10 @@ func (all indexChecks) finish() (pastEnd int64) {
 	return pastEnd
 }
 
-func (all indexChecks) faulty() bool {
-	return slices.ContainsFunc(all, func(c *indexCheck) bool { return len(c.faults) > 0 })
+func (all indexChecks) needRebuilding() bool {
+	return slices.ContainsFunc(all, func(c *indexCheck) bool {
+		return len(c.faults) > 0 || c.neverSynced
+	})
 }
 
 const lostTailNote = "the log may have lost its tail: an index refers to offset %d"
@@ -286,6 +289,11 @@ func (w *walker) reportIndex(c *indexCheck) {
 	}
 	for _, fault := range c.faults {
 		w.fault(fault)
+	}
+	if c.neverSynced {
+		w.note(label, "no entries, as after a power cut: this engine needs none, but Kafka does; %s",
+			indexRepair)
+		return
 	}
 	if c.err != nil {
 		if errors.Is(c.err, fs.ErrNotExist) && w.single == nil && len(c.faults) == 0 {

@@ -180,9 +180,9 @@ func (p *repair) scan() error {
 	p.cut = cut{f, p.Kept, r.find.DataEnd(), !p.Preallocated}
 	p.IndexedOffset = indexes.finish()
 	if p.closed = f.isSegment() && p.t.isClosed(f, p.NextOffset); p.closed {
-		indexes.requireComplete()
+		p.t.requireComplete(indexes)
 	}
-	if len(indexes) > 0 && p.Dropped > 0 || indexes.faulty() {
+	if len(indexes) > 0 && p.Dropped > 0 || indexes.needRebuilding() {
 		p.reindex = []*File{f}
 	}
 	refusal := p.refusal(r)

@@ -111,7 +111,7 @@ func (p *repair) planOthers(logs []*File, rebuild bool) {
 		if !rebuild || c.suspect || c.txnIndex.readError() != nil {
 			continue
 		}
-		if c.indexes.faulty() {
+		if c.indexes.needRebuilding() {
 			p.reindex = append(p.reindex, log)
 		}
 		p.planRewrite(c.txnIndex, c.closed)

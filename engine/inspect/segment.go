@@ -65,7 +65,7 @@ func (w *walker) segment(f *File, number, files int) (*Sum, error) {
 	s.finish()
 	closed := f.isSegment() && w.t.isClosed(f, s.sum.NextOffset)
 	if indexes.finish(); closed && r.wrongName == nil {
-		indexes.requireComplete()
+		w.t.requireComplete(indexes)
 	}
 	for _, index := range indexes {
 		w.reportIndex(index)

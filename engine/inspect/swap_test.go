@@ -81,6 +81,7 @@ func TestTheIndexesOfAKafkaSwapAreRebuiltUnderTheirNames(t *testing.T) {
 	broken := maps.Clone(cleaned)
 	broken[stem+".timeindex"], broken[stem+".txnindex"] = nil, nil
 	before := txnLog("7 7 7- | 8", [4]int64{7, 0, 2, 3})
+	before["meta.properties"] = nil
 	want := kafkaSwapStates(before, cleaned, 0)[4:]
 	for i, files := range kafkaSwapStates(before, broken, 0)[4:] {
 		fsys := filesOf(t, files)

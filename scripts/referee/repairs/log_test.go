@@ -8,9 +8,9 @@ import (
 )
 
 // script is the log of every partition, one batch for each word. A and B are transactional
-// producers, and "+" and "-" their COMMIT and ABORT markers. A codec's name is a plain batch that is
-// compressed. "|" is where Kafka rolls. Each marker is followed by its producer's opposite marker,
-// the same marker or none, and transactions overlap each other and the rolls.
+// producers, and "+" and "-" their COMMIT and ABORT markers. A codec's name is a plain batch
+// with that codec. "|" is where Kafka rolls. Transactions overlap each other and the rolls, and a
+// producer's next marker may be the same kind, the other kind or absent.
 const script = `
 	plain idempotent gzip A B A- idempotent |
 	B+ A lz4 A+ B B- zstd |
