@@ -15,7 +15,7 @@ const indexRepair = "klog recover on the partition rebuilds the index"
 // isClosed reports whether Kafka trusts the indexes of a segment that ends before next: it was
 // rolled, or its broker stopped cleanly. The indexes of any other segment may lag behind the log.
 func (t *Target) isClosed(f *File, next int64) bool {
-	if f.limit < math.MaxInt64 || f.rolled || t.inRoot(path.Dir(f.name), cleanShutdownName) != nil {
+	if f.limit < math.MaxInt64 || f.rolled || t.stoppedCleanly(path.Dir(f.name)) {
 		return true
 	}
 	_, err := t.FS.Stat(f.beside(segment.FileName(next, segment.LogSuffix)).name)

@@ -45,6 +45,16 @@ func TestAClosedSegmentsTimeIndexEndsInItsLargestTimestamp(t *testing.T) {
 	}
 }
 
+func TestACleanShutdownDoesNotCloseEveryLog(t *testing.T) {
+	for _, other := range []string{"__cluster_metadata-0", "orders-0.1f-delete"} {
+		files := map[string][]byte{".kafka_cleanshutdown": nil, "meta.properties": nil}
+		for file, content := range map[string][]byte{name: lt.Batch(0), stem + ".timeindex": nil} {
+			files[strings.Replace(file, dir, other, 1)] = content
+		}
+		mustBeHealthy(t, filesOf(t, files), other)
+	}
+}
+
 func TestIndexesThatThisEngineNeverSyncedAreOnlyANote(t *testing.T) {
 	files := map[string][]byte{name: lt.Log(0, 4), stem + ".index": nil, stem + ".timeindex": nil,
 		fileAt(12, ".log"): nil}

@@ -31,6 +31,16 @@ func (t *Target) isKafkas(dir string) bool {
 	return err == nil || t.inRoot(dir, propertiesName) != nil
 }
 
+// stoppedCleanly reports whether a broker closed this partition at a clean shutdown. Its marker
+// does not cover the metadata log, or a partition that awaits deletion.
+//
+// Source: LogManager.shutdown, 4.1.0.
+func (t *Target) stoppedCleanly(dir string) bool {
+	_, numbered := partitionSuffix(path.Base(dir))
+	return numbered && path.Base(dir) != "__cluster_metadata-0" &&
+		t.inRoot(dir, cleanShutdownName) != nil
+}
+
 // logStart returns the partition's entry in its data root's checkpoint, or else 0.
 func (t *Target) logStart(dir string) (start int64) {
 	f := t.inRoot(dir, logStartsName)

@@ -3,10 +3,13 @@ package repairs
 import (
 	"encoding/json"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"kaenlog/scripts/internal/realkafka"
 )
 
 // item is an item of klog's JSON reports.
@@ -191,4 +194,18 @@ func (o *operator) run(command string) (items []item, exit int) {
 		return []item{{Type: "fault", Reason: stderr}}, exit
 	}
 	return report.Items, exit
+}
+
+// checkTopicIDRecipe follows "A lost topic id", and compares the result with Kafka's own file.
+func checkTopicIDRecipe(t *testing.T, root string, want []byte) {
+	dump, err := realkafka.Java("kafka.tools.DumpLogSegments", "--cluster-metadata-decoder",
+		"--files", filepath.Join(root, "__cluster_metadata-0", "00000000000000000000.log"))
+	must(t, err)
+	out, err := dump.Output()
+	must(t, err)
+	record := regexp.MustCompile(`TOPIC_RECORD.*"name":"` + topic + `","topicId":"(.*?)"`)
+	id := record.FindSubmatch(out)
+	if id == nil || strings.TrimSpace(string(want)) != "version: 0\ntopic_id: "+string(id[1]) {
+		t.Errorf("the cluster metadata has %q, and partition.metadata %q", id, want)
+	}
 }

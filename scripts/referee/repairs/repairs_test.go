@@ -56,6 +56,9 @@ func (s *stopped) write(t *testing.T) {
 		must(t, s.broker.Stop())
 		s.root = readFiles(t, s.broker.LogDir)
 		first := s.root.below(partitionName(0))
+		if s.name == "clean-stop" {
+			checkTopicIDRecipe(t, s.broker.LogDir, first[metadataFile])
+		}
 		for n := range damages {
 			if s.root.below(partitionName(n)).digest() != first.digest() {
 				t.Fatalf("partition %d differs from the first", n)
