@@ -60,7 +60,7 @@ browsers: ## run every browser test in Chromium and Firefox, WebKit's, and all s
 lint: ## only format, vet, staticcheck, types and lint
 	@go run ./scripts/ci -only npm,gofmt,vet,staticcheck,js
 
-bench: ## this log beside others, and the site, into scripts/bench/*.md (BENCH=go: the engine)
+bench: ## klog beside Kafka, and the site, into scripts/bench/*.md (BENCH=go: the engine)
 	@go run ./scripts/ci bench -only $(BENCH)
 
 fuzz: ## run each fuzz target for a while, one after the other (FUZZTIME=10s)

@@ -52,7 +52,7 @@ var slowChecks = []step{
 // benchmarks measure and judge nothing. `make bench` runs all but those of the engine and of warm
 // runs, which print figures alone.
 var benchmarks = []step{
-	{"beside", "this log beside others, into scripts/bench/RESULTS.md", (*session).besideBench},
+	{"beside", "klog beside Kafka, into scripts/bench/RESULTS.md", (*session).besideBench},
 	{"tools", "what the benchmarks need is installed", (*session).installBenchTools},
 	{"npm", "development tools of site/, pinned by its lock file", (*session).installNpm},
 	{"go", "the engine", (*session).goBench},
@@ -214,26 +214,16 @@ func (s *session) goBench() error {
 	return s.show(program("go", "test", "-run=^$", "-bench=.", "-benchmem", "./engine/..."))
 }
 
-// benchDir holds the bench beside other logs, a module of its own.
+// benchDir holds the benchmark beside Kafka and the last release, a module of its own.
 const benchDir = "scripts/bench"
 
-// benchTests checks of that module what a change of the engine can break. What drives the other
-// logs knows nothing of the engine, and would fetch 100 MB of modules: `make bench` checks it.
 func (s *session) benchTests() error {
-	return s.onBench("./measure/...", "./plain/...", "./ours/...")
-}
-
-func (s *session) onBench(packages ...string) error {
-	vet := command{dir: benchDir, args: append([]string{"go", "vet"}, packages...)}
-	test := command{dir: benchDir, args: append([]string{"go", "test"}, packages...)}
-	return errors.Join(s.show(vet), s.show(test))
+	return errors.Join(s.show(command{dir: benchDir, args: []string{"go", "vet", "./..."}}),
+		s.show(command{dir: benchDir, args: []string{"go", "test", "./..."}}))
 }
 
 func (s *session) besideBench() error {
 	if err := s.installJava(); err != nil {
-		return err
-	}
-	if err := s.onBench("./..."); err != nil {
 		return err
 	}
 	return s.show(command{dir: benchDir, args: []string{"go", "run", "."}})

@@ -27,7 +27,7 @@ type Suite struct {
 	Name string
 
 	// Kept recognizes the differences that are kept on purpose. For each id, the table of
-	// differences must have a row "Name/id", and some case must show it.
+	// differences must have a row that names `Name/id`, and some case must show it.
 	Kept map[string]func(Diff) bool
 
 	mu   sync.Mutex
@@ -96,8 +96,8 @@ func readTable() (string, error) {
 // checkTable compares the suite's rows with s.Kept and, if every case ran, with what they showed.
 func (s *Suite) checkTable(table string, complete bool) (faults []string) {
 	var listed []string
-	row := regexp.MustCompile("(?m)^\\| `" + regexp.QuoteMeta(s.Name) + "/([^`]+)` \\|")
-	for _, match := range row.FindAllStringSubmatch(table, -1) {
+	ids := regexp.MustCompile("`" + regexp.QuoteMeta(s.Name) + "/([a-z0-9-]+)`")
+	for _, match := range ids.FindAllStringSubmatch(table, -1) {
 		id := match[1]
 		listed = append(listed, id)
 		if s.Kept[id] == nil || complete && !s.seen[id] {
