@@ -3,8 +3,8 @@
 //
 // Source: GzipCompression, SnappyCompression, Lz4Compression and ZstdCompression, 4.1.0.
 //
-// Differs from Kafka: it streams records and has no size limit, and it rejects lz4 frames with
-// linked blocks.
+// Differs from Kafka: it streams records and has no size limit. It also ignores bytes after a
+// stream, gzip's reserved flags, and an lz4 frame's content size and checksum.
 package codec
 
 import (
@@ -30,6 +30,10 @@ var errLimit = batch.ErrTooLarge.WithMsg("the batch decompresses to more than 16
 //
 // Concurrency: one goroutine at a time.
 type Decoder struct {
+	// Lenient also decodes the forms that Kafka's Java client cannot read: S2, zstd windows over
+	// 128 MiB, and lz4 other than one standard frame of independent blocks that end in literals.
+	Lenient bool
+
 	buf  []byte
 	src  bytes.Reader
 	gzip gzip.Reader
@@ -86,6 +90,9 @@ func (d *Decoder) decompress(codec batch.Codec, dst, src []byte) (int, error) {
 		}
 		return readAll(dst, &d.gzip)
 	case batch.CodecLz4:
+		if err := checkLz4(src); err != nil && !d.Lenient {
+			return 0, err
+		}
 		if d.lz4 == nil {
 			d.lz4 = lz4.NewReader(nil)
 		}
@@ -93,9 +100,9 @@ func (d *Decoder) decompress(codec batch.Codec, dst, src []byte) (int, error) {
 		return readAll(dst, d.lz4)
 	case batch.CodecSnappy:
 		if bytes.HasPrefix(src, xerialMagic) {
-			return decodeXerial(dst, src)
+			return d.decodeXerial(dst, src)
 		}
-		return decodeSnappy(dst, src)
+		return d.decodeSnappy(dst, src)
 	default:
 		return d.decodeZstd(dst, src)
 	}
@@ -117,12 +124,17 @@ func readAll(dst []byte, r io.Reader) (n int, err error) {
 
 // zstdMemory are the library's limits on both output and window, tried in order. The first stops
 // inside the buffer. The second admits the windows that levels 20 to 22 declare, but copies the
-// buffer once before it notices that a batch is too large.
-var zstdMemory = [...]uint64{MaxDecompressedBytes, 512 << 20}
+// buffer once before it notices that a batch is too large. The third is beyond the Java client.
+var zstdMemory = [...]uint64{MaxDecompressedBytes, javaZstdWindow, 512 << 20}
+
+const javaZstdWindow = 128 << 20 // the reference library's default limit
 
 func (d *Decoder) decodeZstd(dst, src []byte) (n int, err error) {
 	var out []byte
 	for i, memory := range zstdMemory {
+		if memory > javaZstdWindow && !d.Lenient {
+			return 0, errors.New("the Java client needs a window of at most 128 MiB")
+		}
 		if d.zstd[i] == nil {
 			d.zstd[i], err = zstd.NewReader(nil, zstd.WithDecoderConcurrency(1),
 				zstd.WithDecoderMaxMemory(memory), zstd.WithDecodeAllCapLimit(true))
@@ -140,7 +152,7 @@ func (d *Decoder) decodeZstd(dst, src []byte) (n int, err error) {
 	return len(out), err
 }
 
-func decodeSnappy(dst, src []byte) (int, error) {
+func (d *Decoder) decodeSnappy(dst, src []byte) (int, error) {
 	const maxExpansion = 22 // the densest element copies 64 bytes and takes 3
 	n, err := snappy.DecodedLen(src)
 	switch {
@@ -150,6 +162,9 @@ func decodeSnappy(dst, src []byte) (int, error) {
 		return 0, errLimit
 	}
 	out, err := snappy.Decode(dst, src)
+	if err == nil && !d.Lenient {
+		err = checkSnappy(src)
+	}
 	return len(out), err
 }
 
@@ -157,7 +172,7 @@ var xerialMagic = []byte("\x82SNAPPY\x00")
 
 // decodeXerial decodes snappy-java's framing: the magic and two int32 versions, then raw blocks,
 // each after its int32 length. Streams may be concatenated.
-func decodeXerial(dst, src []byte) (n int, err error) {
+func (d *Decoder) decodeXerial(dst, src []byte) (n int, err error) {
 	const headerSize = 16
 	for len(src) > 0 {
 		if len(src) >= headerSize && bytes.HasPrefix(src, xerialMagic) {
@@ -168,7 +183,7 @@ func decodeXerial(dst, src []byte) (n int, err error) {
 			return 0, io.ErrUnexpectedEOF
 		}
 		end := 4 + int(binary.BigEndian.Uint32(src))
-		more, err := decodeSnappy(dst[n:], src[4:end])
+		more, err := d.decodeSnappy(dst[n:], src[4:end])
 		if err != nil {
 			return 0, err
 		}
