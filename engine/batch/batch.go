@@ -9,7 +9,7 @@ import (
 // at least HeaderSize bytes, and believe what they find: StoredSize and ParseProduced are
 // what makes a Batch out of bytes that nobody has looked at yet.
 //
-// Concurrency: any number of readers; Stamp is the only method that writes.
+// Concurrency: any number of readers; only Stamp and SetMaxTimestamp write.
 type Batch []byte
 
 // BaseOffset gives the offset of the batch's first record.
@@ -133,3 +133,14 @@ func (b Batch) Stamp(baseOffset int64, leaderEpoch int32) {
 }
 
 //lesson:end stamp
+
+// SetMaxTimestamp makes the header say that the records carry their creation times, of which ms is
+// the largest. It also clears the unused attributes, and rewrites the CRC.
+//
+// Source: DefaultRecordBatch.setMaxTimestamp, 4.1.0.
+func (b Batch) SetMaxTimestamp(ms int64) {
+	const kept = codecMask | bitTransactional | bitControl | bitDeleteHorizon
+	binary.BigEndian.PutUint16(b[posAttributes:], uint16(b.Attributes()&kept))
+	binary.BigEndian.PutUint64(b[posMaxTimestamp:], uint64(ms))
+	binary.BigEndian.PutUint32(b[posCRC:], b.ComputeCRC())
+}

@@ -22,6 +22,8 @@ package batch
 //	  control bit                                                ErrInvalidRecord    87
 //	  producer id without a sequence                             ErrInvalidRecord    87
 //	  records fewer, more, malformed; deltas not 0, 1, 2 …       ErrInvalidRecord    87
+//	  with Rules: a timestamp too far ahead                      a RecordsError      32
+//	  with Rules: a record without a key                         a RecordsError      87
 //	  larger than segment.bytes                                  ErrSegmentTooSmall  18
 //	the partition's own: the sequence is not the expected one                        45
 
@@ -72,23 +74,10 @@ func ParseProduced(records []byte) (Batch, error) {
 }
 
 // ValidateProduced holds a batch that ParseProduced gave to all that can be told from its
-// bytes and the two limits. A size equal to a limit passes.
+// bytes and the two limits. A size equal to a limit passes. It is Rules.Validate without the
+// optional rules.
 //
 // Errors: as in the table above, with position in the batch, field, found and allowed.
-//
-// Source: UnifiedLog.analyzeAndValidateRecords, LogValidator.validateBatch and
-// DefaultRecordBatch.iterator, 4.1.0.
-//
-// Differs from Kafka, which
-//   - decompresses codecs 1 to 4 and validates what comes out; here they are answered with 76;
-//   - accepts any offset deltas in an uncompressed batch, and so can store two records under
-//     one offset; here they must be 0, 1, 2 …;
-//   - corrects maxTimestamp when the records say otherwise, clears a log-append-time bit, and
-//     redoes the CRC; here the producer's bytes are stored as they came;
-//   - refuses timestamps more than message.timestamp.after.max.ms ahead of its clock (32); here
-//     any timestamp is accepted;
-//   - refuses null keys on compacted topics; here partition.Config.RequireKeys does;
-//   - answers codecs 5 to 7, and a record length that does not end, with -1; here with 87.
 func ValidateProduced(b Batch, maxMessageBytes, segmentBytes int64) error {
 	return ValidateProducedWith(nil, b, maxMessageBytes, segmentBytes)
 }
@@ -96,30 +85,9 @@ func ValidateProduced(b Batch, maxMessageBytes, segmentBytes int64) error {
 // ValidateProducedWith is ValidateProduced, but it accepts a compressed batch whose records are
 // valid when d has decompressed them.
 func ValidateProducedWith(d Decompressor, b Batch, maxMessageBytes, segmentBytes int64) error {
-	if base := b.BaseOffset(); base != 0 {
-		return ErrBaseOffset.At(posBaseOffset, "baseOffset", itoa(base), "0")
-	}
-	if size := b.Size(); size > maxMessageBytes {
-		return ErrTooLarge.At(posLength, "size", bytesText(size),
-			"at most "+itoa(maxMessageBytes)+" (max.message.bytes)")
-	}
-	if err := checkCRC(b); err != nil {
-		return err
-	}
-	if err := checkCodec(b); err != nil && (d == nil || !b.Codec().Known()) {
-		return err
-	}
-	if err := checkHeader(b); err != nil {
-		return err
-	}
-	if err := d.Walk(b, checkRecords); err != nil {
-		return err
-	}
-	if size := b.Size(); size > segmentBytes {
-		return ErrSegmentTooSmall.At(posLength, "size", bytesText(size),
-			"at most "+itoa(segmentBytes)+" (segment.bytes)")
-	}
-	return nil
+	rules := Rules{Decompress: d, MaxMessageBytes: maxMessageBytes, SegmentBytes: segmentBytes}
+	_, _, err := rules.Validate(b)
+	return err
 }
 
 // checkHeader looks at what a produced header alone can get wrong.
@@ -142,17 +110,4 @@ func checkHeader(b Batch) error {
 			At(posBaseSequence, "baseSequence", itoa(b.BaseSequence()), "0 or more")
 	}
 	return nil
-}
-
-// checkRecords walks over all records and looks at their offset deltas.
-func checkRecords(it Iter) error {
-	want := int32(0)
-	for it.Next() {
-		if r := it.Record(); r.OffsetDelta != want {
-			return ErrInvalidRecord.WithMsg("a record out of its place").
-				At(r.Pos, "offsetDelta", itoa(r.OffsetDelta), itoa(want))
-		}
-		want++
-	}
-	return it.Err()
 }

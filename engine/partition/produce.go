@@ -3,6 +3,7 @@ package partition
 import (
 	"errors"
 	"strconv"
+	"sync"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/request"
@@ -64,9 +65,40 @@ func (p *Partition) Produce(records []byte, acks int16) Result {
 // Errors: as Produce.
 // Durability: none before Flush.
 func (p *Partition) Append(records []byte, acks int16) Result {
-	b, err := p.validate(records, acks)
+	return p.AppendWith(ProduceRules{}, records, acks)
+}
+
+// ProduceRules are the rules that a broker for real clients adds to those of Config. All are off by
+// default.
+type ProduceRules struct {
+	// CorrectMaxTimestamp stores a batch with the largest timestamp of its records, whatever its
+	// header claims. Retention, producer expiry and the time index all rely on that field.
+	CorrectMaxTimestamp bool
+
+	// As in batch.Rules.
+	TimestampAfterMaxMs int64
+	Renumber            bool
+
+	// Decompress replaces Config.Decompress, so that a new batch can be held to a stricter format
+	// than those already stored.
+	Decompress batch.Decompressor
+}
+
+// correctedBatches spares an allocation for each batch of a client that never sets the field.
+var correctedBatches = sync.Pool{New: func() any { return new(batch.Batch) }}
+
+// AppendWith is Append with further rules.
+func (p *Partition) AppendWith(rules ProduceRules, records []byte, acks int16) Result {
+	b, maxTimestamp, err := p.validate(rules, records, acks)
 	if err != nil {
 		return p.refuse(err)
+	}
+	if rules.CorrectMaxTimestamp && (b.MaxTimestamp() != maxTimestamp || b.LogAppendTime()) {
+		corrected := correctedBatches.Get().(*batch.Batch)
+		defer correctedBatches.Put(corrected)
+		*corrected = append((*corrected)[:0], b...) // the request's bytes stay as they are
+		b = *corrected
+		b.SetMaxTimestamp(maxTimestamp)
 	}
 	return p.append(b)
 }
@@ -80,20 +112,25 @@ func (p *Partition) Flush(end int64) error { return p.sync.wait(end) }
 // FlushedEnd returns the offset below which Flush or Open has made the log durable.
 func (p *Partition) FlushedEnd() int64 { return p.sync.upTo() }
 
-// validate checks what can be checked outside the lock.
-func (p *Partition) validate(records []byte, acks int16) (batch.Batch, error) {
+// validate checks what can be checked outside the lock: see batch.Rules.Validate.
+func (p *Partition) validate(extra ProduceRules, records []byte,
+	acks int16) (_ batch.Batch, maxTimestamp int64, err error) {
 	b, err := batch.ParseProduced(records)
 	if err != nil {
-		return nil, err
+		return nil, 0, err
 	}
 	if acks != AcksNone && acks != AcksLeader && acks != AcksAll {
-		return nil, ErrRequiredAcks.At(kerr.NoPos, "acks", strconv.Itoa(int(acks)), "-1, 0 or 1")
+		return nil, 0, ErrRequiredAcks.At(kerr.NoPos, "acks", strconv.Itoa(int(acks)), "-1, 0 or 1")
 	}
-	err = batch.ValidateProducedWith(p.cfg.Decompress, b, p.cfg.MaxMessageBytes, p.cfg.SegmentBytes)
-	if err == nil && p.cfg.RequireKeys {
-		err = p.cfg.Decompress.Walk(b, requireKeys)
+	rules := batch.Rules{MaxMessageBytes: p.cfg.MaxMessageBytes, SegmentBytes: p.cfg.SegmentBytes,
+		RequireKeys: p.cfg.RequireKeys, Decompress: p.cfg.Decompress, Renumber: extra.Renumber}
+	if extra.Decompress != nil {
+		rules.Decompress = extra.Decompress
 	}
-	return b, err
+	if extra.TimestampAfterMaxMs > 0 && p.cfg.NowMs != nil {
+		rules.TimestampAfterMaxMs, rules.NowMs = extra.TimestampAfterMaxMs, p.cfg.NowMs()
+	}
+	return rules.Validate(b)
 }
 
 // append is the part under the partition's lock.
