@@ -25,10 +25,18 @@ var (
 		"transactions are not supported: remove the transactional id, and use an idempotent producer")
 )
 
+var (
+	errCoordinatorType = kerr.New(kerr.InvalidRequest, "unknown type of coordinator")
+	errEmptyID         = kerr.New(kerr.InvalidRequest, "the transactional id is empty")
+)
+
 func (b *Broker) findCoordinator(c call, req *kmsg.FindCoordinatorRequest) []byte {
-	const transaction = 1
-	err := errGroups
-	if req.CoordinatorType == transaction {
+	const group, transaction = 0, 1
+	err := errCoordinatorType
+	switch req.CoordinatorType {
+	case group:
+		err = errGroups
+	case transaction:
 		err = errTransactions
 	}
 	b.warn("%v", err)
@@ -43,6 +51,8 @@ func (b *Broker) initProducerID(c call, req *kmsg.InitProducerIDRequest) []byte 
 	id, err := int64(-1), error(errTransactions)
 	if req.TransactionalID == nil {
 		id, err = b.producerIDs.next(b.cfg.NowMs())
+	} else if *req.TransactionalID == "" {
+		err = errEmptyID
 	}
 	response := &kmsg.InitProducerIDResponse{ProducerID: id, ProducerEpoch: -1,
 		ErrorCode: b.report("producer ids", err)}

@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"io"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
@@ -49,6 +50,35 @@ func (c call) checkSupported() error {
 	}
 	return errors.New("not supported: this broker only produces and fetches, without consumer " +
 		"groups, transactions, admin APIs or SASL")
+}
+
+// clientSoftware returns the two strings of a flexible ApiVersions request. body starts at the
+// header's tagged fields. kmsg would allocate for each tagged field.
+func clientSoftware(body []byte) (name, version []byte, err error) {
+	if len(body) > maxRequestBytes {
+		return nil, nil, fmt.Errorf("%d bytes, and the limit is %d", len(body), maxRequestBytes)
+	}
+	take := func(size uint64) (taken []byte) {
+		if size > uint64(len(body)) {
+			size, err = 0, io.ErrUnexpectedEOF
+		}
+		taken, body = body[:size], body[size:]
+		return taken
+	}
+	number := func() uint64 {
+		n, size := binary.Uvarint(body)
+		if take(uint64(size)); size == 0 {
+			err = io.ErrUnexpectedEOF
+		}
+		return n
+	}
+	for tags := number(); tags > 0 && err == nil; tags-- {
+		number()
+		take(number())
+	}
+	name = take(number() - 1)
+	version = take(number() - 1)
+	return name, version, err
 }
 
 // entries counts the topics and partitions of a decoded request.

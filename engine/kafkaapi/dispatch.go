@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"regexp"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -68,7 +69,7 @@ func (b *Broker) Handle(conn *Conn, payload []byte) ([]byte, error) {
 	}
 	c := call{header, conn}
 	if c.APIKey == kmsg.ApiVersions.Int16() {
-		return c.apiVersions(), nil
+		return c.apiVersions(body)
 	}
 	req, err := b.decode(c, body)
 	if err != nil {
@@ -100,15 +101,26 @@ func (c call) frame(response kmsg.Response, size int) []byte {
 	return frame
 }
 
+var softwareName = regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?$`)
+
 // apiVersions answers a version that it does not know in version 0, which every client can read.
 //
-// Source: ApiVersionsRequest.getErrorResponse, 4.1.0.
-func (c call) apiVersions() []byte {
+// Source: ApiVersionsRequest.isValid and getErrorResponse, 4.1.0.
+func (c call) apiVersions(body []byte) ([]byte, error) {
 	response := kmsg.NewPtrApiVersionsResponse()
 	response.ApiKeys = apis
-	if c.APIVersion < 0 || c.APIVersion > apiVersionsRange.MaxVersion {
+	switch {
+	case c.APIVersion < 0 || c.APIVersion > apiVersionsRange.MaxVersion:
 		c.APIVersion, response.ErrorCode = 0, int16(kerr.UnsupportedVersion)
 		response.ApiKeys = []kmsg.ApiVersionsResponseApiKey{apiVersionsRange}
+	case c.APIVersion >= 3:
+		name, version, err := clientSoftware(body)
+		if err != nil {
+			return nil, fmt.Errorf("ApiVersions request: %w", err)
+		}
+		if !softwareName.Match(name) || !softwareName.Match(version) {
+			response.ErrorCode, response.ApiKeys = int16(kerr.InvalidRequest), nil
+		}
 	}
-	return c.frame(response, 0)
+	return c.frame(response, 0), nil
 }

@@ -21,7 +21,8 @@ func TestAnUnknownApiVersionsVersionIsAnsweredInVersion0(t *testing.T) {
 		t.Error(got, err)
 	}
 	for version := range int16(5) {
-		r := ask[*kmsg.ApiVersionsResponse](f, &kmsg.ApiVersionsRequest{Version: version})
+		r := ask[*kmsg.ApiVersionsResponse](f, &kmsg.ApiVersionsRequest{Version: version,
+			ClientSoftwareName: "till", ClientSoftwareVersion: "1.0"})
 		if r.ErrorCode != 0 || len(r.ApiKeys) != len(apis) {
 			t.Errorf("version %d: %+v", version, r)
 		}
@@ -78,7 +79,7 @@ func TestBadRequestsFailWithoutALargeAllocation(t *testing.T) {
 // FuzzRequest handles any payload on a broker that has one topic. Invariants:
 //  1. It does not panic, and it does not change the payload.
 //  2. A response is one frame with the request's correlation id, and kmsg can decode it.
-//  3. The count that guards a Produce request is the number of entries that kmsg then finds.
+//  3. The count that guards a Produce request is the number of entries that kmsg finds in it.
 //  4. Nothing is created outside the data root, and the broker can open what it wrote.
 func FuzzRequest(f *testing.F) {
 	requests := []kmsg.Request{produceRequest("t", numbered(0, 1)), fetchRequest("t", 0),
@@ -124,12 +125,13 @@ func checkResponse(t *testing.T, input, frame []byte) {
 		!slices.Equal(frame[4:8], input[4:8]) {
 		t.Fatalf("2: % x, %v", frame, err)
 	}
-	if response, ok := response.(*kmsg.ProduceResponse); ok {
-		count := produceEntries(input[10+max(int16(be.Uint16(input[8:])), 0):])
-		for _, topic := range response.Topics {
+	if key == kmsg.Produce.Int16() {
+		req, body := kmsg.ProduceRequest{Version: version}, input[10+max(int16(be.Uint16(input[8:])), 0):]
+		count, err := produceEntries(body), req.ReadFrom(body)
+		for _, topic := range req.Topics {
 			count -= int64(1 + len(topic.Partitions))
 		}
-		if count != 0 {
+		if count != 0 || err != nil {
 			t.Fatalf("3: the count is off by %d", count)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/internal/broker"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
 )
 
 // maxFetchBytes caps the records of one response, like Kafka's fetch.max.bytes of 55 MiB. It is
@@ -20,37 +21,52 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) []byte {
 	if req.SessionEpoch != 0 && req.SessionEpoch != -1 {
 		return c.frame(&kmsg.FetchResponse{ErrorCode: int16(kerr.FetchSessionIDNotFound)}, 0)
 	}
-	f := &broker.Fetch{MinBytes: int(req.MinBytes), MaxBytes: min(int(req.MaxBytes), maxFetchBytes)}
+	var known, unknown partitionSet[broker.FetchEntry]
 	for _, t := range req.Topics {
 		found := b.topic(t.Topic)
 		for _, p := range t.Partitions {
-			f.Entries = append(f.Entries, broker.FetchEntry{Partition: found.partition(p.Partition),
-				Offset: p.FetchOffset, MaxBytes: int(p.PartitionMaxBytes)})
+			e := broker.FetchEntry{Partition: found.partition(p.Partition), Offset: p.FetchOffset,
+				MaxBytes: int(p.PartitionMaxBytes), LeaderEpoch: max(p.CurrentLeaderEpoch, broker.NoEpoch)}
+			if found.has(p.Partition) {
+				*known.at(t.Topic, p.Partition) = e
+			} else {
+				e.Err, e.LogStart, e.HighWatermark = partition.ErrUnknownPartition, -1, -1
+				*unknown.at(t.Topic, p.Partition) = e
+			}
 		}
 	}
-	if frame := b.read(c, req, f, f.MinBytes); frame != nil {
+	// The unknown partitions come last in the response, and do not end a wait.
+	entries, readable := known, len(known.values)
+	for i, e := range unknown.values {
+		*entries.at(unknown.keys[i].topic, e.Index) = e
+	}
+	f := &broker.Fetch{MinBytes: int(req.MinBytes), MaxBytes: min(int(req.MaxBytes), maxFetchBytes),
+		FromReplica: req.ReplicaID >= 0, Entries: entries.values[:readable]}
+	if frame := b.read(c, req, f, &entries, f.MinBytes); frame != nil {
 		return frame
 	}
 	b.await(c.conn, f, int64(req.MaxWaitMillis))
-	return b.read(c, req, f, 0)
+	return b.read(c, req, f, &entries, 0)
 }
 
-// read returns the response to a fetch, or nil if it has no error and fewer than minBytes.
-func (b *Broker) read(c call, req *kmsg.FetchRequest, f *broker.Fetch, minBytes int) []byte {
+// read returns the response to a fetch, or nil if it has no error and fewer than minBytes. The
+// entries of f are the first of all.
+func (b *Broker) read(c call, req *kmsg.FetchRequest, f *broker.Fetch,
+	all *partitionSet[broker.FetchEntry], minBytes int) []byte {
 	var frame []byte
 	b.withWorkspace(func(w *workspace) {
 		w.records = b.core.Read(f, w.records[:0])
-		response, entries, size := &kmsg.FetchResponse{}, f.Entries, len(w.records)
-		if size < minBytes && !slices.ContainsFunc(entries, failed) {
+		response, size := &kmsg.FetchResponse{}, len(w.records)
+		if size < minBytes && !slices.ContainsFunc(f.Entries, failed) {
 			return
 		}
-		for _, t := range req.Topics {
-			result := kmsg.FetchResponseTopic{Topic: t.Topic}
-			for _, e := range entries[:len(t.Partitions)] {
-				result.Partitions = append(result.Partitions, fetchResult(e))
+		for name, run := range all.topics {
+			result := kmsg.FetchResponseTopic{Topic: name}
+			for _, e := range run {
+				result.Partitions = append(result.Partitions, fetchResult(e, req.IsolationLevel))
 			}
-			response.Topics, entries = append(response.Topics, result), entries[len(t.Partitions):]
-			size += len(t.Topic) + 64*(1+len(t.Partitions))
+			response.Topics = append(response.Topics, result)
+			size += len(name) + 64*(1+len(run))
 		}
 		frame = c.frame(response, size)
 	})
@@ -83,7 +99,8 @@ func (b *Broker) await(conn *Conn, f *broker.Fetch, maxWaitMs int64) {
 	}
 }
 
-func fetchResult(e broker.FetchEntry) kmsg.FetchResponseTopicPartition {
+func fetchResult(e broker.FetchEntry, isolation int8) kmsg.FetchResponseTopicPartition {
+	const readCommitted = 1
 	r := kmsg.NewFetchResponseTopicPartition()
 	r.Partition, r.ErrorCode, r.RecordBatches = e.Index, int16(wireCode(e.Err)), e.Records
 	if r.RecordBatches == nil {
@@ -92,34 +109,21 @@ func fetchResult(e broker.FetchEntry) kmsg.FetchResponseTopicPartition {
 	// Without transactions, everything below the high watermark is stable.
 	r.HighWatermark, r.LastStableOffset = e.HighWatermark, e.HighWatermark
 	r.LogStartOffset = e.LogStart
+	// Kafka's list is null without read_committed, after an error in reading, and if no batch fits.
+	noneFits := len(e.Records) == 0 && e.Offset < e.HighWatermark && e.MaxBytes > 0
+	if e.Err == nil && isolation == readCommitted && !noneFits ||
+		e.Err == partition.ErrUnknownPartition {
+		r.AbortedTransactions = []kmsg.FetchResponseTopicPartitionAbortedTransaction{}
+	}
 	return r
 }
 
 // reportRead warns of a read that failed because of the log, not the request.
 func (b *Broker) reportRead(err error) {
 	switch wireCode(err) {
-	case kerr.None, kerr.OffsetOutOfRange, kerr.UnknownTopicOrPartition:
+	case kerr.None, kerr.OffsetOutOfRange, kerr.UnknownTopicOrPartition,
+		kerr.NotLeaderOrFollower, kerr.FencedLeaderEpoch, kerr.UnknownLeaderEpoch:
 	default:
 		b.warn("reading the log: %v; check it with klog verify", err)
 	}
-}
-
-func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) []byte {
-	response := &kmsg.ListOffsetsResponse{}
-	for _, t := range req.Topics {
-		found, result := b.topic(t.Topic), kmsg.ListOffsetsResponseTopic{Topic: t.Topic}
-		for _, p := range t.Partitions {
-			r := kmsg.NewListOffsetsResponseTopicPartition()
-			r.Partition, r.ErrorCode = p.Partition, int16(kerr.UnsupportedVersion)
-			if p.Timestamp >= broker.Earliest { // the other special values need version 7 or later
-				var err error
-				r.Offset, r.Timestamp, err = b.core.OffsetAt(found.partition(p.Partition), p.Timestamp)
-				r.ErrorCode = int16(wireCode(err))
-				b.reportRead(err)
-			}
-			result.Partitions = append(result.Partitions, r)
-		}
-		response.Topics = append(response.Topics, result)
-	}
-	return c.frame(response, 0)
 }

@@ -75,9 +75,10 @@ func (f *fixture) produce(topic string, records []byte) kmsg.ProduceResponseTopi
 }
 
 func fetchRequest(topic string, offset int64) *kmsg.FetchRequest {
-	return &kmsg.FetchRequest{Version: 11, SessionEpoch: -1, MaxBytes: 1 << 30, MinBytes: 1,
-		Topics: []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{
-			{FetchOffset: offset, PartitionMaxBytes: 1 << 30}}}}}
+	return &kmsg.FetchRequest{Version: 11, ReplicaID: -1, SessionEpoch: -1, MaxBytes: 1 << 30,
+		MinBytes: 1, Topics: []kmsg.FetchRequestTopic{{Topic: topic,
+			Partitions: []kmsg.FetchRequestTopicPartition{
+				{FetchOffset: offset, CurrentLeaderEpoch: -1, PartitionMaxBytes: 1 << 30}}}}}
 }
 
 func (f *fixture) fetch(req *kmsg.FetchRequest) kmsg.FetchResponseTopicPartition {

@@ -26,6 +26,9 @@ import (
 // DefaultMaxPartitions is the default of Config.MaxPartitions.
 const DefaultMaxPartitions = 1000
 
+// DefaultTimestampAfterMaxMs is Kafka's message.timestamp.after.max.ms.
+const DefaultTimestampAfterMaxMs = 60 * 60 * 1000
+
 // Config describes a broker. Zero values mean the defaults.
 type Config struct {
 	FS    vfs.FS
@@ -38,6 +41,9 @@ type Config struct {
 
 	// As in partition.Config, but producers expire after a day by default.
 	SegmentBytes, MaxMessageBytes, ProducerIDExpirationMs int64
+
+	// TimestampAfterMaxMs is how far ahead of NowMs a record may be stamped; default an hour.
+	TimestampAfterMaxMs int64
 
 	// SegmentMs is Kafka's segment.ms, measured by the records' timestamps; default no limit.
 	SegmentMs int64
@@ -98,8 +104,11 @@ func Open(cfg Config) (*Broker, error) {
 	cfg.Dir = cmp.Or(cfg.Dir, ".")
 	cfg.Partitions = max(cfg.Partitions, 1)
 	cfg.MaxPartitions = cmp.Or(cfg.MaxPartitions, DefaultMaxPartitions)
-	b := &Broker{cfg: cfg, core: broker.New(broker.Config{NowMs: cfg.NowMs}),
-		topics: map[string]topic{}, workspaces: make(chan *workspace, workspaceCount)}
+	b := &Broker{cfg: cfg, topics: map[string]topic{},
+		workspaces: make(chan *workspace, workspaceCount)}
+	b.core = broker.New(broker.Config{NowMs: cfg.NowMs, Rules: partition.ProduceRules{
+		CorrectMaxTimestamp: true, Renumber: true, Decompress: b.decompressor(false),
+		TimestampAfterMaxMs: cmp.Or(cfg.TimestampAfterMaxMs, DefaultTimestampAfterMaxMs)}})
 	for range workspaceCount {
 		b.workspaces <- &workspace{}
 	}
@@ -127,7 +136,7 @@ func (b *Broker) partitionConfig() partition.Config {
 			SegmentMs: cmp.Or(b.cfg.SegmentMs, math.MaxInt64), RollByTimestamp: true,
 			RestartAsKafka: true},
 		MaxMessageBytes: b.cfg.MaxMessageBytes,
-		Decompress:      b.decompress,
+		Decompress:      b.decompressor(true), // a stored batch is read in whatever form it has
 		Compress:        b.encoder.Append,
 		RequireKeys:     b.cfg.Compaction != nil,
 		Admit:           b.admit,
@@ -144,15 +153,18 @@ func (b *Broker) withWorkspace(use func(*workspace)) {
 	use(w)
 }
 
-// decompress implements batch.Decompressor.
-func (b *Broker) decompress(compressed batch.Batch, use func(batch.Iter) error) (err error) {
-	b.withWorkspace(func(w *workspace) {
-		var records batch.Iter
-		if records, err = w.decoder.Records(compressed); err == nil {
-			err = use(records)
-		}
-	})
-	return err
+// decompressor decompresses in a workspace: see codec.Decoder.Lenient.
+func (b *Broker) decompressor(lenient bool) batch.Decompressor {
+	return func(compressed batch.Batch, use func(batch.Iter) error) (err error) {
+		b.withWorkspace(func(w *workspace) {
+			var records batch.Iter
+			w.decoder.Lenient = lenient
+			if records, err = w.decoder.Records(compressed); err == nil {
+				err = use(records)
+			}
+		})
+		return err
+	}
 }
 
 func (b *Broker) warn(format string, args ...any) {
@@ -196,6 +208,9 @@ func (b *Broker) report(subject string, err error) int16 {
 		b.warn("cannot open a file: %s", fileLimitAdvice)
 	case code == kerr.KafkaStorageError:
 		b.warn("%s: %v", subject, err)
+	case code == kerr.InvalidTimestamp: // its numbers would make each warning a new one
+		b.warn("%s: refuses records stamped too far in the future; check the producer's clock and "+
+			"that it sends milliseconds, or raise message.timestamp.after.max.ms", subject)
 	case code == kerr.PolicyViolation, code == kerr.InvalidTopicException, err == errTransactions:
 		b.warn("%v", err)
 	}

@@ -2,6 +2,7 @@ package kafkaapi
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -10,9 +11,14 @@ import (
 	"kaenlog/engine/internal/request"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/producer"
 )
 
-var errZstd = kerr.New(kerr.UnsupportedCompressionType, "zstd needs Produce version 7 or later")
+var (
+	errZstd = kerr.New(kerr.UnsupportedCompressionType, "zstd needs Produce version 7 or later")
+
+	errNotABatch = batch.ErrCorrupt.WithMsg("a batch in the request has an invalid length or magic")
+)
 
 // fault is what is done to a Produce request on purpose.
 type fault int
@@ -33,36 +39,29 @@ func (b *Broker) nextFault() fault {
 	return noFault
 }
 
+// produce appends the batches of a request, and answers once for each partition.
+//
+// Source: KafkaApis.handleProduceRequest, 4.1.0.
 func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 	fault := b.nextFault()
-	p := &request.Produce{Acks: req.Acks, TimeoutMs: req.TimeoutMillis}
-	for _, t := range req.Topics {
-		found, err := topic{}, ErrDropped
-		if fault != dropRequest {
-			found, err = b.topicOrCreate(t.Topic)
-		}
-		for _, part := range t.Partitions {
-			p.Entries = append(p.Entries, request.Entry{Partition: found.partition(part.Partition),
-				Records: part.Records, Err: cmp.Or(err, checkBatch(req, part.Records))})
-		}
-	}
-	p.MarkRepeated()
+	entries := b.batchesOf(req, fault)
+	p := &request.Produce{Acks: req.Acks, TimeoutMs: req.TimeoutMillis, Entries: entries.values}
 	done := make(chan struct{})
 	b.core.Produce(p, func() { close(done) })
 	<-done
 
-	response, entries := &kmsg.ProduceResponse{}, p.Entries
+	response, recordErrors := &kmsg.ProduceResponse{}, maxEntries
 	var failure error
-	for _, t := range req.Topics {
-		result := kmsg.ProduceResponseTopic{Topic: t.Topic}
-		for _, e := range entries[:len(t.Partitions)] {
-			b.narrateBatch(c, t.Topic, e, req.Acks, fault)
+	for name, run := range entries.topics {
+		result := kmsg.ProduceResponseTopic{Topic: name}
+		for _, e := range run {
+			b.narrateBatch(c, name, e, req.Acks, fault)
 			if fault != dropRequest {
-				result.Partitions = append(result.Partitions, b.produceResult(t.Topic, e))
+				result.Partitions = append(result.Partitions, b.produceResult(name, e, &recordErrors))
 			}
 			failure = cmp.Or(failure, e.Err)
 		}
-		response.Topics, entries = append(response.Topics, result), entries[len(t.Partitions):]
+		response.Topics = append(response.Topics, result)
 	}
 	switch {
 	case fault != noFault:
@@ -75,18 +74,77 @@ func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 	return nil, nil
 }
 
-// checkBatch refuses what the partition would accept, but this broker or this version does not.
-func checkBatch(req *kmsg.ProduceRequest, records []byte) error {
-	b, err := batch.ParseProduced(records)
+// batchesOf returns a batch, or the reason to refuse it, for each partition of a request.
+func (b *Broker) batchesOf(req *kmsg.ProduceRequest, fault fault) partitionSet[request.Entry] {
+	var entries partitionSet[request.Entry]
+	var refusal error // of the whole request
+	for _, t := range req.Topics {
+		found, topicErr := topic{}, ErrDropped
+		if fault != dropRequest {
+			found, topicErr = b.topicOrCreate(t.Topic)
+		}
+		for _, part := range t.Partitions {
+			e := entries.at(t.Topic, part.Partition)
+			e.Partition, e.Err = found.partition(part.Partition), cmp.Or(e.Err, topicErr)
+			if e.Err == nil && !found.has(part.Partition) {
+				e.Err = partition.ErrUnknownPartition
+			}
+			records, err := checkRecordSet(req.Version, part.Records)
+			if err == errTransactions || err == errNotABatch {
+				refusal = cmp.Or(refusal, err)
+			}
+			e.Records, e.Err = records, cmp.Or(e.Err, err)
+		}
+	}
+	for i := range entries.values {
+		entries.values[i].Err = cmp.Or(refusal, entries.values[i].Err)
+	}
+	entries.groupByTopic()
+	return entries
+}
+
+// checkRecordSet returns the one batch that a request has for a partition, without any incomplete
+// one after it. It refuses what the partition would accept, but this broker or version does not.
+//
+// Source: ProduceRequest.validateRecords and UnifiedLog.trimInvalidBytes, 4.1.0.
+func checkRecordSet(version int16, records []byte) ([]byte, error) {
+	size, ok := firstBatchSize(records)
+	if !ok {
+		return records, errNotABatch
+	}
+	b, err := batch.ParseProduced(records[:cmp.Or(size, len(records))])
 	switch {
 	case err != nil:
-		return err
-	case req.TransactionID != nil || b.IsTransactional() && !b.IsControl():
-		return errTransactions
-	case b.Codec() == batch.CodecZstd && req.Version < 7:
-		return errZstd
+		return records, err
+	case b.IsTransactional():
+		return b, errTransactions
+	case b.Codec() == batch.CodecZstd && version < 7:
+		return b, errZstd
 	}
-	return nil
+	if size, ok = firstBatchSize(records[size:]); !ok {
+		return b, batch.ErrCorrupt.In("", b.Size())
+	} else if size > 0 {
+		return b, batch.ErrManyBatches.In("", b.Size())
+	}
+	return b, nil
+}
+
+// firstBatchSize returns 0 for data that ends inside its first batch, and false if no batch can
+// start like that.
+//
+// Source: ByteBufferLogInputStream.nextBatchSize, 4.1.0.
+func firstBatchSize(data []byte) (size int, ok bool) {
+	const minLength, magicPos = 14, 16 // in any format
+	b := batch.Batch(data)
+	switch {
+	case len(b) < batch.LengthPrefix:
+		return 0, true
+	case b.Length() < minLength || len(b) > magicPos && uint8(b.Magic()) > batch.Magic:
+		return 0, false
+	case b.Size() > int64(len(b)):
+		return 0, true
+	}
+	return int(b.Size()), true
 }
 
 // admit enforces Config.MaxLogBytes. A refused batch counts too: the log stays full until Clean,
@@ -99,12 +157,27 @@ func (b *Broker) admit(sent batch.Batch) error {
 	return nil
 }
 
-func (b *Broker) produceResult(topic string, e request.Entry) kmsg.ProduceResponseTopicPartition {
+// produceResult takes the refused records that it lists from the response's allowance.
+func (b *Broker) produceResult(topic string, e request.Entry,
+	allowance *int) kmsg.ProduceResponseTopicPartition {
 	r := kmsg.NewProduceResponseTopicPartition()
 	r.Partition, r.BaseOffset, r.LogStartOffset = e.Index, e.Base, e.LogStart
-	if e.Err != nil {
-		r.ErrorCode = b.report(partitionName(topic, e.Index), e.Err)
-		r.BaseOffset, r.LogStartOffset, r.ErrorMessage = -1, -1, kmsg.StringPtr(e.Err.Error())
+	if e.Err == nil {
+		if e.Verdict.Kind == producer.Duplicate {
+			r.LogAppendTime = e.Verdict.Original.TimestampMs
+		}
+		return r
+	}
+	r.ErrorCode = b.report(partitionName(topic, e.Index), e.Err)
+	r.BaseOffset, r.ErrorMessage = -1, kmsg.StringPtr(e.Err.Error())
+	if refused, ok := errors.AsType[*batch.RecordsError](e.Err); ok {
+		for _, index := range refused.Indexes[:min(len(refused.Indexes), *allowance)] {
+			r.ErrorRecords = append(r.ErrorRecords, kmsg.ProduceResponseTopicPartitionErrorRecord{
+				RelativeOffset: index, ErrorMessage: &recordErrorMessage})
+		}
+		*allowance -= len(r.ErrorRecords)
 	}
 	return r
 }
+
+var recordErrorMessage = "the record has a timestamp too far in the future, or needs a key"

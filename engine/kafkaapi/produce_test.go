@@ -54,10 +54,11 @@ func TestRefusedProduceRequests(t *testing.T) {
 	}{
 		"acks=2":                {func(r *request) { r.Acks = 2 }, 21},
 		"an unknown partition":  {func(r *request) { r.Topics[0].Partitions[0].Partition = 1 }, 3},
-		"a partition twice":     {func(r *request) { r.Topics = append(r.Topics, r.Topics[0]) }, 87},
-		"a transactional id":    {func(r *request) { r.TransactionID = kmsg.StringPtr("x") }, 53},
+		"two batches":           {records(append(numbered(0, 0), numbered(0, 1)...)), 87},
+		"zeros after the batch": {records(append(numbered(0, 0), make([]byte, 12)...)), 2},
+		"only zeros":            {records(make([]byte, 100)), 2},
 		"a transactional batch": {records(attributes(0x10)), 53},
-		"a control batch":       {records(attributes(0x30)), 87},
+		"a control batch":       {records(attributes(0x20)), 87},
 		"codec 5":               {records(attributes(5)), 87},
 		"no records":            {records(nil), 87},
 		"zstd before version 7": {func(r *request) {

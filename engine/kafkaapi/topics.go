@@ -86,7 +86,7 @@ func (b *Broker) openTopic(name string, partitions int64) (topic, error) {
 		if errors.Is(err, fs.ErrNotExist) {
 			created = append(created, dir)
 		}
-		if t.logs[i], err = b.openPartition(dir, t.partition(i)); err != nil {
+		if t.logs[i], err = b.leadPartition(dir, t.partition(i)); err != nil {
 			for opened := i + 1; opened < int32(partitions); opened++ {
 				_ = b.core.ClosePartition(t.partition(opened)) // nothing was appended
 			}
@@ -102,6 +102,9 @@ func (b *Broker) openTopic(name string, partitions int64) (topic, error) {
 	b.topics[name] = t
 	return t, nil
 }
+
+// Without authentication everything is allowed. Each bit is an operation of Kafka's AclOperation.
+const allClusterOperations, allTopicOperations = 0x1fa0, 0xdf8
 
 // metadata describes the broker and its topics.
 //
@@ -122,11 +125,17 @@ func (b *Broker) metadata(c call, req *kmsg.MetadataRequest) []byte {
 	response.Brokers = []kmsg.MetadataResponseBroker{
 		{NodeID: nodeID, Host: c.conn.Host, Port: c.conn.Port}}
 	response.ClusterID, response.ControllerID = kmsg.StringPtr(clusterID), nodeID
+	if req.IncludeClusterAuthorizedOperations {
+		response.AuthorizedOperations = allClusterOperations
+	}
 	replicas := []int32{nodeID}
 	for _, name := range slices.Compact(names) {
 		t, err := b.topicOrCreate(name)
 		described := kmsg.NewMetadataResponseTopic()
 		described.Topic, described.ErrorCode = &name, b.report(name, err)
+		if req.IncludeTopicAuthorizedOperations {
+			described.AuthorizedOperations = allTopicOperations
+		}
 		for i := range int32(t.partitions) {
 			described.Partitions = append(described.Partitions, kmsg.MetadataResponseTopicPartition{
 				Partition: i, Leader: nodeID, LeaderEpoch: -1, Replicas: replicas, ISR: replicas})

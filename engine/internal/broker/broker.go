@@ -21,6 +21,8 @@ type Config struct {
 	NowMs    func() int64
 	Trace    trace.Sink // may be nil
 	SkipSync bool       // acknowledge without fsync; opening, rolling and stopping still sync
+
+	Rules partition.ProduceRules
 }
 
 // Replicas is what a leader knows about the in-sync replicas of a partition.

@@ -9,6 +9,7 @@ import (
 // Fetch is a consumer's request, and after Read its result.
 type Fetch struct {
 	MinBytes, MaxBytes int
+	FromReplica        bool // it claims to be a follower's, but those do not come this way
 	Entries            []FetchEntry
 }
 
@@ -43,6 +44,9 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 		var h *hosted
 		if h, e.Err = b.find(e.Partition); e.Err == nil {
 			e.Err = h.checkFetch(e.LeaderEpoch)
+		}
+		if e.Err == nil && f.FromReplica {
+			e.Err = unknownReplica(e.LeaderEpoch)
 		}
 		if e.Err == nil && !h.unpublished(e.Offset) {
 			//lesson:begin fetch-limit
@@ -160,24 +164,3 @@ func (h *hosted) rolledSince(e *FetchEntry) bool {
 		return e.segment < base && base <= end
 	})
 }
-
-// OffsetAt answers ListOffsets: see partition.Partition.OffsetForTime. The timestamps Earliest and
-// Latest ask for the log start offset and the high watermark.
-//
-// Source: UnifiedLog.fetchOffsetByTimestamp, 4.1.0.
-func (b *Broker) OffsetAt(id request.Partition, timestampMs int64) (offset, foundMs int64,
-	err error) {
-	h, err := b.find(id)
-	switch {
-	case err != nil:
-		return -1, -1, err
-	case timestampMs == Earliest:
-		return h.Start(), -1, nil
-	case timestampMs == Latest:
-		return h.HighWatermark(), -1, nil
-	}
-	return h.OffsetForTime(timestampMs)
-}
-
-// The special timestamps of OffsetAt.
-const Earliest, Latest = -2, -1

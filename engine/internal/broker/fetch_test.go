@@ -75,8 +75,8 @@ func TestOffsetsBetweenTheHighWatermarkAndTheLogEndAreEmpty(t *testing.T) {
 			t.Errorf("offset %d: %+v", offset, e)
 		}
 	}
-	if latest, _, err := f.OffsetAt(request.Partition{}, Latest); latest != 1 || err != nil {
-		t.Errorf("the latest offset is %d, %v", latest, err)
+	if latest, err := f.OffsetAt(request.Partition{}, Latest, NoEpoch); latest.Offset != 1 {
+		t.Errorf("the latest offset is %+v, %v", latest, err)
 	}
 }
 

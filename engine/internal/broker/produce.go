@@ -27,7 +27,8 @@ func (b *Broker) Produce(req *request.Produce, done func()) {
 	w := &waiting{req: req, partitions: make([]*hosted, len(req.Entries)), done: done,
 		deadlineMs: b.cfg.NowMs() + int64(req.TimeoutMs)}
 	for i := range req.Entries {
-		if e := &req.Entries[i]; e.Err == nil {
+		e := &req.Entries[i]
+		if e.LogStart = -1; e.Err == nil {
 			w.partitions[i], e.Err = b.append(e, req.Acks)
 		}
 	}
@@ -35,7 +36,9 @@ func (b *Broker) Produce(req *request.Produce, done func()) {
 	for i, h := range w.partitions {
 		e := &req.Entries[i]
 		if h != nil {
-			e.Err = b.commit(h, e.Last+1)
+			if e.Err = b.commit(h, e.Last+1); e.Err != nil {
+				e.LogStart = -1
+			}
 		}
 		if e.Err != nil || req.Acks != partition.AcksAll {
 			w.partitions[i] = nil
@@ -64,12 +67,28 @@ func (b *Broker) append(e *request.Entry, acks int16) (*hosted, error) {
 	if err != nil {
 		return nil, request.Refuse(b.cfg.Trace, err)
 	}
-	r := h.Append(e.Records, acks)
-	if e.Verdict = r.Verdict; r.Err != nil {
+	r := h.AppendWith(b.cfg.Rules, e.Records, acks)
+	if e.Verdict = r.Verdict; reportsLogStart(r.Err) {
+		e.LogStart = h.Start()
+	}
+	if r.Err != nil {
 		return nil, r.Err
 	}
-	e.Base, e.Last, e.LogStart = r.Base, r.Last, h.Start()
+	e.Base, e.Last = r.Base, r.Last
 	return h, nil
+}
+
+// reportsLogStart reports whether the answer to an append includes the log start offset. After an
+// error, it lets a producer tell that retention has deleted its last batch.
+//
+// Source: ReplicaManager.appendToLocalLog, 4.1.0.
+func reportsLogStart(err error) bool {
+	switch kerr.CodeOf(err) {
+	case kerr.None, kerr.OutOfOrderSequenceNumber, kerr.InvalidProducerEpoch, kerr.InvalidRecord,
+		kerr.InvalidTimestamp:
+		return true
+	}
+	return false
 }
 
 // commit flushes the offsets below end, and advances the high watermark.

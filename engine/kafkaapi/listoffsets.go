@@ -1,0 +1,53 @@
+package kafkaapi
+
+import (
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/engine/internal/broker"
+	"kaenlog/engine/kerr"
+)
+
+// offsetQuery is what a ListOffsets request asks about one partition.
+type offsetQuery struct {
+	kmsg.ListOffsetsRequestTopicPartition
+	mentions int
+}
+
+// listOffsets answers once for each partition.
+//
+// Source: ReplicaManager.fetchOffset, 4.1.0.
+func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) []byte {
+	var queries partitionSet[offsetQuery]
+	for _, t := range req.Topics {
+		for _, p := range t.Partitions {
+			q := queries.at(t.Topic, p.Partition)
+			*q = offsetQuery{p, q.mentions + 1}
+		}
+	}
+	queries.groupByTopic()
+	response := &kmsg.ListOffsetsResponse{}
+	for name, run := range queries.topics {
+		found, result := b.topic(name), kmsg.ListOffsetsResponseTopic{Topic: name}
+		for _, q := range run {
+			result.Partitions = append(result.Partitions, b.listOffset(found, q))
+		}
+		response.Topics = append(response.Topics, result)
+	}
+	return c.frame(response, 0)
+}
+
+func (b *Broker) listOffset(t topic, q offsetQuery) kmsg.ListOffsetsResponseTopicPartition {
+	r := kmsg.NewListOffsetsResponseTopicPartition()
+	switch r.Partition = q.Partition; {
+	case q.mentions > 1:
+		r.ErrorCode = int16(kerr.InvalidRequest)
+	case q.Timestamp < broker.Earliest: // the other special values need version 7 or later
+		r.ErrorCode = int16(kerr.UnsupportedVersion)
+	default:
+		at, err := b.core.OffsetAt(t.partition(q.Partition), q.Timestamp, q.CurrentLeaderEpoch)
+		r.Offset, r.Timestamp, r.LeaderEpoch = at.Offset, at.TimestampMs, at.LeaderEpoch
+		r.ErrorCode = int16(wireCode(err))
+		b.reportRead(err)
+	}
+	return r
+}
