@@ -1,0 +1,79 @@
+package wire
+
+import (
+	"regexp"
+	"strings"
+
+	"kaenlog/scripts/referee"
+)
+
+// like matches a difference that is written as "CASE, KEY: KAFKA OURS" against whole-line patterns.
+// In them, NONE is a field that one side does not have.
+func like(patterns ...string) func(referee.Diff) bool {
+	all := strings.ReplaceAll(strings.Join(patterns, "|"), "NONE", regexp.QuoteMeta(referee.Absent))
+	re := regexp.MustCompile("^(?:" + all + ")$")
+	return func(d referee.Diff) bool {
+		return re.MatchString(d.Case + ", " + d.Key + ": " + d.Kafka + " " + d.Ours)
+	}
+}
+
+// Only the offsets of a partition's answer follow from its error code.
+const (
+	onlyKafkaStores = `(BaseOffset: \d+ -1|LogStartOffset: 0 -1)`
+	onlyWeStore     = `(BaseOffset: -1 \d+|LogStartOffset: -1 0)`
+)
+
+// Each id has a row, with its reason, in site/docs/differences.md.
+var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) bool{
+	"apis": like(
+		`api-versions, version [0-4]: ApiKeys\.\w+: \S+ NONE`,
+		`api-versions, version [0-4]: ApiKeys\.(Produce: 0-13 0-8|Fetch: 4-18 4-11|`+
+			`ListOffsets: 1-10 1-5|Metadata: 0-13 0-8|FindCoordinator: 0-6 0-2|InitProducerID: 0-5 0-1)`,
+		`api-versions, version [34]: (Supported|Finalized)Features\S*: \S+ (NONE|-1)`,
+		`unsupported, newer \w+: Outcome: answered closed`),
+	"topic-creation": like(
+		`creation, (Metadata (for a new topic|that forbids creation|for a colliding name)|`+
+			`Produce to a new topic): \S+(ErrorCode: 3 0|Partitions\S*: NONE \S+|`+onlyWeStore+`)`,
+		`creation, (Metadata for an internal topic|Produce to a bad name): `+
+			`\S+(ErrorCode: 3 17|IsInternal: true false)`),
+	"metadata-epoch": like(
+		`(metadata, .*|unsupported, bytes after the request): \S+LeaderEpoch: 0 -1`),
+	"coordinators": like(
+		`coordinators, group coordinator.*: ErrorCode: 0 30`,
+		`coordinators, transaction(al id| coordinator.*): ErrorCode: 0 53`,
+		`coordinators, (group|transaction) coordinator.*: ((NodeID|Port): \(self\) -1|Host: \S+ )`,
+		`coordinators, transactional id: (ProducerID: \(id\)|ProducerEpoch: 0) -1`,
+		`coordinators, transactional batch: \S+ErrorCode: 49 53`),
+	"error-message": like(`.*Partitions\[\d\]\.ErrorMessage: null \(text\)`),
+	"limits": like(
+		`unsupported, over 10,000 partitions: Outcome: answered closed`,
+		`default-size, 17 MiB when decompressed: \S+(ErrorCode: 0 10|`+onlyKafkaStores+`)`),
+
+	"unknown-server-error": like(
+		`(framing|compression), undecodable .*ErrorCode: -1 87`,
+		`records, (an endless record length|gzip, offset deltas \S+): \S+ErrorCode: -1 87`,
+		`record-sets, length 2147483647: \S+ErrorCode: -1 87`,
+		`record-sets, null records: Outcome: unanswered answered`),
+	"invalid-read": like(
+		`(fetch|list-offsets), isolation level 2: \S+: (-1 \d+|0 NONE)`,
+		`fetch-limits, -1 bytes .*: \S+(: -1 \d+|RecordBatches: (0 1|1 0)|`+
+			`RecordBatches\[0\]\S+ (NONE \S+|\S+ NONE))`),
+	"damaged-stream": like(`framing, sloppy .*: \S+(ErrorCode: 0 87|BaseOffset: \d+ -1)`),
+	"offset-deltas": like(
+		`records, what was stored: \S+\[6\]\.Records: 12@\S+,12@\S+ 12@\S+,13@\S+`,
+		`records, what was stored: \S+\[7\]\.(Records: 514@\S+ 14@\S+|Size: 82 81)`),
+	"refused-but-stored": like(`produce, the log end after those: \S+Offset: 2 0`),
+	"negative-epoch": like(
+		`idempotence, a gap in epoch -1: \S+(ErrorCode: 0 45|`+onlyKafkaStores+`)`,
+		`idempotence, epoch -2: \S+(ErrorCode: 47 0|`+onlyWeStore+`)`),
+
+	"fetch-sessions": like(`fetch, session \d, epoch 0: SessionID: \(id\) 0`),
+	"fetch-size": like(
+		`.*\.PartialBatchBytes: [1-9]\d* 0`,
+		`default-size, over 4 MiB: \S+RecordBatches(: 5 3|\[[34]\]\S+ \S+ NONE)`,
+		`segments, from an older segment: \S+RecordBatches(: 1 2|\[1\]\S+ NONE \S+)`),
+	"restart-window": like(
+		`restart, the first again: \S+(ErrorCode: 45 0|BaseOffset: -1 0|LogAppendTime: -1 now\+0)`),
+	"restart-epoch": like(
+		`restart, (the log end: \S+LeaderEpoch|what was stored: \S+\[2\]\.Epoch): 2 0`),
+}}

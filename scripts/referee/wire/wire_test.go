@@ -1,0 +1,94 @@
+package wire
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"strconv"
+	"testing"
+	"time"
+
+	"kaenlog/scripts/internal/recording"
+	"kaenlog/scripts/referee"
+)
+
+func TestMain(m *testing.M) { suite.Main(m) }
+
+// testCase is a script, and the settings of its topics. Its name is also that of its recording and
+// of its first topic.
+type testCase struct {
+	name string
+	settings
+	script func(*client)
+}
+
+var cases = []testCase{
+	{"restart", settings{}, afterRestart}, // first, while Kafka has little to load
+
+	{"api-versions", settings{}, apiVersions},
+	{"unsupported", settings{}, unsupportedRequests},
+	{"metadata", settings{partitions: 2}, describeTopics},
+	{"creation", settings{}, createTopics},
+	{"coordinators", settings{}, coordinators},
+
+	{"produce", settings{partitions: 2}, produceRequests},
+	{"record-sets", settings{}, recordSets},
+	{"records", settings{}, malformedRecords},
+	{"timestamps", settings{}, timestamps},
+	{"future", settings{timestampAfterMaxMs: 10 * dayMs}, raisedTimestampLimit},
+	{"sizes", settings{maxMessageBytes: 300, segmentBytes: 200}, batchSizes},
+	{"default-size", settings{}, defaultSizes},
+	{"idempotence", settings{partitions: 2}, idempotence},
+	{"compression", settings{}, compression},
+	{"framing", settings{}, compressedFraming},
+	{"compacted", settings{compact: true, segmentMs: hourMs}, compactedTopic},
+	{"retention", settings{retentionMs: dayMs, segmentMs: hourMs}, afterRetention},
+
+	{"fetch", settings{partitions: 2}, fetchRequests},
+	{"fetch-limits", settings{partitions: 2}, fetchLimits},
+	{"segments", settings{segmentBytes: 150}, fetchAcrossSegments},
+	{"waiting", settings{partitions: 2}, waitingFetches},
+	{"list-offsets", settings{partitions: 2}, listOffsetsRequests},
+
+	randomCase(1), randomCase(2), randomCase(3),
+}
+
+func TestWire(t *testing.T) {
+	if referee.Live() {
+		startKafka(t)
+	}
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) {
+			ours := c.playOurs(t)
+			input := fmt.Sprintf("%+v %x", c.settings, ours.input.Sum(nil))
+			answers := referee.Answers(t, c.name, input, func() recording.Facts { return c.playKafka(t) })
+			compare(t, c.name, answers, ours.facts)
+		})
+	}
+	t.Run("unrecorded", playUnrecorded)
+}
+
+// playUnrecorded plays new random sequences, or the one that WIRE_SEED names.
+func playUnrecorded(t *testing.T) {
+	if !referee.Live() {
+		t.Skip("needs Kafka: make test-kafka")
+	}
+	first, count := 1000+rand.Uint64N(1e9), uint64(30)
+	if seed, err := strconv.ParseUint(os.Getenv("WIRE_SEED"), 10, 64); err == nil {
+		first, count = seed, 1
+	}
+	for seed := first; seed < first+count; seed++ {
+		c := randomCase(seed)
+		if compare(t, c.name, c.playKafka(t), c.playOurs(t).facts); t.Failed() {
+			t.Fatalf("repeat it with WIRE_SEED=%d", seed)
+		}
+	}
+}
+
+func (c testCase) playOurs(t *testing.T) *client {
+	return play(t, c, startOurs(t, c.settings), ourNowMs)
+}
+
+func (c testCase) playKafka(t *testing.T) recording.Facts {
+	return play(t, c, kafkaBroker{t, kafka, c.settings}, time.Now().UnixMilli()).facts
+}
