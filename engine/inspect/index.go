@@ -60,7 +60,8 @@ func (t *Target) openIndexes(log *File) (all indexChecks) {
 	}
 	for _, suffix := range []string{segment.IndexSuffix, segment.TimeIndexSuffix} {
 		if f, err := t.sibling(log, suffix); err != nil {
-			all = append(all, &indexCheck{f: f, err: err, maxTimestamp: -1})
+			all = append(all, &indexCheck{f: f, err: err, maxTimestamp: -1,
+				timed: suffix == segment.TimeIndexSuffix})
 		} else {
 			all = append(all, t.openIndex(f))
 		}
@@ -155,7 +156,7 @@ func (a indexEntry) before(b indexEntry) bool {
 
 // compare settles the entries that refer to an extent.
 func (c *indexCheck) compare(e *extent) {
-	if c.sawDamage = c.sawDamage || e.fault != nil; e.intact() {
+	if c.sawDamage = c.sawDamage || e.fault != nil; c.timed && e.intact() {
 		_, timestamp := kafkafmt.Span(e.head)
 		c.maxTimestamp = max(c.maxTimestamp, timestamp)
 	}
