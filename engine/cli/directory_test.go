@@ -273,3 +273,17 @@ func TestRecoverKeepsIntactKRaftMetadata(t *testing.T) {
 	log["p/#0.log"] = lt.Log(0, 3)[:300]
 	play(t, log, ok("recover p", "kept 218"))
 }
+
+func TestCompressionThatJavaCannotReadIsAFaultButNeverCut(t *testing.T) {
+	plain := lt.Batch(3)
+	header, records := plain[:batch.HeaderSize], plain[batch.HeaderSize:]
+	block := append([]byte{0xF0, byte(len(records) - 15)}, records...) // only literals
+	frame := append([]byte{0x02, 0x21, 0x4C, 0x18, byte(len(block)), 0, 0, 0}, block...)
+	legacy := lt.Seal(slices.Concat(
+		lt.Overwrite(header, batch.PosAttributes, int16(batch.CodecLz4)), frame))
+	play(t, oneLog(lt.Batch(0), legacy, lt.Batch(6), lt.Batch(9)[:30]),
+		fails("dump p --records", "the Java client", "offsets 3..5", `!"k3"`, `"k6"`),
+		ok("recover p --salvage new", "first offset 3, last offset 5"), ok("verify new", "batches 2,"),
+		ok("recover p", "bytes behind them 30, next offset 9", "only --salvage"),
+		fails("verify p", "the Java client", "faults 1,"))
+}
