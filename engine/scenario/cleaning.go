@@ -26,6 +26,8 @@ var (
 	uncommitted = message{"stops at the high watermark, {0}", "หยุดที่ high watermark คือ {0}"}
 	tooYoung    = message{"stops at a segment younger than min.compaction.lag.ms",
 		"หยุดที่ segment ที่อายุยังไม่ถึง min.compaction.lag.ms"}
+	watermarkInside = message{"stops at the segment that holds the high watermark, {0}",
+		"หยุดที่ segment ที่มี high watermark อยู่ คือ offset {0}"}
 	cleans = message{"cleans below offset {0}: keeps {1:record}",
 		"compact ช่วงก่อน offset {0}: เก็บไว้ {1} record"}
 	andRemoves     = message{", removes {0:older value}", " ลบค่าเก่า {0} ตัว"}
@@ -165,6 +167,8 @@ func (s *Session) printReport(r partition.CompactionReport) {
 			s.print("cleaner", onlyActive)
 		case end <= segments[0].Base:
 			s.print("cleaner", uncommitted, end)
+		case end < segments[1].Base:
+			s.print("cleaner", watermarkInside, end)
 		default:
 			s.print("cleaner", tooYoung)
 		}
