@@ -1,0 +1,108 @@
+package files
+
+import (
+	"errors"
+	"maps"
+
+	"kaenlog/scripts/internal/realkafka"
+)
+
+// kafkaLog is the subject that runs in Kafka's classes.
+type kafkaLog struct {
+	driver  *realkafka.LogDriver
+	dir     string
+	options realkafka.LogOptions
+	log     *realkafka.Log
+	cached  *realkafka.LogState // saves round trips, which take most of the suite's time
+}
+
+func newKafkaLog(driver *realkafka.LogDriver, dir string, s settings) *kafkaLog {
+	topic := maps.Clone(s)
+	topic["internal.segment.bytes"] = s["segment.bytes"] // which may be below 1 MiB
+	for _, name := range []string{"segment.bytes", expirationMs, mapBytes, restartAsKafka} {
+		delete(topic, name)
+	}
+	return &kafkaLog{driver: driver, dir: dir, options: realkafka.LogOptions{Settings: topic,
+		ProducerIDExpirationMs: int32(s.int(expirationMs)), MapBytes: int32(s.int(mapBytes))}}
+}
+
+func refusalCode(err error) int16 {
+	if refusal, ok := errors.AsType[*realkafka.Refusal](err); ok {
+		return refusal.Code
+	}
+	check(err)
+	return 0
+}
+
+func (k *kafkaLog) state() *realkafka.LogState {
+	if k.cached == nil {
+		k.cached = new(must(k.log.State()))
+	}
+	return k.cached
+}
+
+// changed returns the log for a call that may change its state.
+func (k *kafkaLog) changed() *realkafka.Log {
+	k.cached = nil
+	return k.log
+}
+
+func (k *kafkaLog) open(clean bool) {
+	k.options.Clean, k.cached = clean, nil
+	k.log = must(k.driver.Open(k.dir, k.options))
+}
+
+func (k *kafkaLog) stop(clean bool) {
+	state := k.state() // as if the checkpoint was written just now
+	if k.options.RecoveryPoint = state.RecoveryPoint; clean {
+		k.options.RecoveryPoint = state.LogEnd
+		check(k.log.Close())
+	} else {
+		check(k.log.Kill())
+	}
+}
+
+func (k *kafkaLog) setTime(ms int64) {
+	if k.options.NowMs = ms; k.log != nil {
+		check(k.log.SetTime(ms))
+	}
+}
+
+func (k *kafkaLog) append(batch []byte) string {
+	a, err := k.changed().Append(batch, 0)
+	return describeAppend(a.BaseOffset, a.LastOffset, a.Duplicate, refusalCode(err))
+}
+
+func (k *kafkaLog) setHighWatermark(offset int64) { check(k.changed().SetHighWatermark(offset)) }
+func (k *kafkaLog) truncate(offset int64)         { check(k.changed().TruncateTo(offset)) }
+func (k *kafkaLog) roll()                         { check(k.changed().Roll()) }
+func (k *kafkaLog) retain()                       { must(k.changed().Retain()) }
+func (k *kafkaLog) compact(force bool) bool       { return must(k.changed().Compact(force)).Ran }
+func (k *kafkaLog) expire()                       { check(k.changed().ExpireProducers()) }
+
+func (k *kafkaLog) read(offset int64) ([]byte, int16) {
+	data, err := k.log.Read(offset, 1, false)
+	return data, refusalCode(err)
+}
+
+// search hides an offset at or above the high watermark, as Kafka's Partition does.
+func (k *kafkaLog) search(ms int64) (offset, foundMs int64) {
+	offset, foundMs, err := k.log.OffsetForTime(ms)
+	if check(err); offset >= k.state().HighWatermark {
+		return -1, -1
+	}
+	return offset, foundMs
+}
+
+func (k *kafkaLog) offsets() (start, highWatermark, end int64) {
+	s := k.state()
+	return s.LogStart, s.HighWatermark, s.LogEnd
+}
+
+func (k *kafkaLog) producers() (all []producerEntry) {
+	for _, p := range k.state().Producers {
+		last := p.Batches[len(p.Batches)-1]
+		all = append(all, producerEntry{p.ID, p.Epoch, last.LastSequence, last.LastOffset})
+	}
+	return all
+}
