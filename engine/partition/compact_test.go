@@ -217,6 +217,21 @@ func TestSegmentsAreMergedWhileTheirIndexesFit(t *testing.T) {
 	}
 }
 
+func TestOnlyAnEmptySegmentIsMergedBeyondTheRangeOfAnIndex(t *testing.T) {
+	const far = 1 << 32
+	b, _ := openMemory(t, nil)
+	b.put("k=1 | a=1")
+	copied := batch.Batch(keyed(batch.NoProducer, now, "a=2"))
+	copied.Stamp(far, 0)
+	b.must(b.AppendCopy(copied))
+	b.AdvanceHighWatermark(far + 1)
+	b.put("|").compact(forced)
+	b.wantSegments(0, 1, far, far+1)
+	b.compact(forced)
+	b.wantSegments(0, far, far+1)
+	b.wantRecords("0:k=1 4294967296:a=2")
+}
+
 func TestTheLagAndTheDirtyRatioHoldAPassBack(t *testing.T) {
 	clock := int64(now)
 	b, _ := openMemory(t, func(c *partition.Config) { c.NowMs = func() int64 { return clock } })
