@@ -89,6 +89,7 @@ type Partition struct {
 	// cleaning lets one truncation, retention pass or compaction run at a time. It is taken
 	// before mu.
 	cleaning sync.Mutex
+	age      recordAge   // guarded by cleaning
 	cleaned  int64       // where the last compaction ended; guarded by cleaning
 	closing  atomic.Bool // Close waits for cleaning, so a compaction gives up
 
@@ -153,7 +154,7 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 	if err != nil {
 		return nil, err
 	}
-	p.log = log
+	p.log, p.age.openedEnd = log, log.End()
 	if cfg.Snapshots {
 		if err := p.restoreProducers(readOnly, active); err != nil {
 			log.Close()

@@ -81,6 +81,9 @@ func (p *Partition) deleteWhile(rule string, r Retention) error {
 			break
 		}
 		due, err := p.breaches(rule, r, s, logBytes)
+		if err == nil && due && rule == byTime {
+			due = !p.holdsYoungRecord(s, r.Ms)
+		}
 		if err == nil && due {
 			err = p.change(func() error { return p.deleteOldest(s, rule) })
 		}
