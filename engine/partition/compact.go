@@ -203,16 +203,3 @@ func (p *Partition) groupSize(spans []segment.Span, end int64) int {
 	}
 	return max(n, 1)
 }
-
-// requireKeys refuses a record without a key.
-//
-// Source: LogValidator.validateKey, 4.1.0.
-func requireKeys(it batch.Iter) error {
-	for it.Next() {
-		if r := it.Record(); r.Key == nil {
-			return batch.ErrInvalidRecord.WithMsg("a record in a compacted topic needs a key").
-				In("", r.Pos)
-		}
-	}
-	return it.Err()
-}
