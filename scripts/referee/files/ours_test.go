@@ -56,7 +56,8 @@ func (o *ourLog) stop(clean bool) {
 }
 
 func (o *ourLog) append(batch []byte) string {
-	r := o.log.Append(batch, partition.AcksLeader)
+	rules := partition.ProduceRules{CorrectMaxTimestamp: true, Renumber: true}
+	r := o.log.AppendWith(rules, batch, partition.AcksLeader)
 	check(o.log.Flush(o.log.LogEnd()))
 	return describeAppend(r.Base, r.Last, r.Verdict.Kind == producer.Duplicate,
 		int16(kerr.CodeOf(r.Err)))
