@@ -72,6 +72,8 @@ func (o *brokerOptions) settings() []setting {
 	}, o.cleanup.settings(), []setting{
 		number("max.message.bytes", &b.MaxMessageBytes, partition.DefaultMaxMessageBytes,
 			wire.MaxFrameBytes, "the largest batch"),
+		number("message.timestamp.after.max.ms", &b.TimestampAfterMaxMs,
+			kafkaapi.DefaultTimestampAfterMaxMs, math.MaxInt64, "how far ahead a record may be stamped"),
 		number("producer.id.expiration.ms", &b.ProducerIDExpirationMs,
 			partition.DefaultProducerIDExpirationMs, math.MaxInt32, "when an idle producer is forgotten"),
 		number("max.memory.bytes", &o.memoryBytes, 256<<20, math.MaxInt64, "of records, without --dir"),

@@ -22,7 +22,10 @@ var plugTests = []string{"./engine/power"}
 
 // mutations are the changes that the engine's tests must notice. A place that moved makes the
 // run stop and say so: then the entry is brought along with the code, never dropped.
-var mutations = slices.Concat(syncMutations, cleaningMutations, replicaMutations, []mutation{
+var mutations = slices.Concat(syncMutations, cleaningMutations, replicaMutations,
+	recordingMutations, produceMutations)
+
+var produceMutations = []mutation{
 	{
 		name: "duplicates written",
 		edits: []edit{{produceFile,
@@ -137,4 +140,4 @@ var mutations = slices.Concat(syncMutations, cleaningMutations, replicaMutations
 			"b[:len(b)/3]"}},
 		packages: []string{"./engine/demo"},
 	},
-})
+}

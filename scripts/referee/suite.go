@@ -89,8 +89,7 @@ func readTable() (string, error) {
 		return "", err
 	}
 	table, err := os.ReadFile(filepath.Join(root, filepath.FromSlash(tableFile)))
-	extra, _ := os.ReadFile(os.Getenv("KLOG_DIFFERENCES"))
-	return string(table) + string(extra), err
+	return string(table), err
 }
 
 // checkTable compares the suite's rows with s.Kept and, if every case ran, with what they showed.
