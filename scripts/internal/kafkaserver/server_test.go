@@ -129,7 +129,7 @@ func produce(id int32, acks int16, size int) []byte {
 func fetch(id int32, offset int64, maxWaitMs int32) []byte {
 	return frame(id, &kmsg.FetchRequest{Version: 4, MaxWaitMillis: maxWaitMs, MinBytes: 1,
 		ReplicaID: -1,
-		MaxBytes: 1 << 30, Topics: []kmsg.FetchRequestTopic{{Topic: "t",
+		MaxBytes:  1 << 30, Topics: []kmsg.FetchRequestTopic{{Topic: "t",
 			Partitions: []kmsg.FetchRequestTopicPartition{{FetchOffset: offset, PartitionMaxBytes: 1 << 30}},
 		}}})
 }
