@@ -102,8 +102,9 @@ func requireEqual(t *testing.T, path string, got []byte) {
 	t.Helper()
 	if _, want := readRecord(t, path); want != string(got) {
 		_, hunks, _ := bytes.Cut(diff.Diff("record", []byte(want), "today", got), []byte("+++ today\n"))
-		t.Errorf("%s differs. If that corrects a wrong result, add an exception as "+
-			"site/docs/compatibility.md describes:\n-- %s --\n%s", path, recordName(path), hunks)
+		fmt.Printf("-- %s --\n%s", recordName(path), hunks) // t.Log would indent it
+		t.Errorf("%s differs as printed above. If that corrects a wrong result, add an exception as "+
+			"site/docs/compatibility.md describes.", path)
 	}
 }
 
