@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -12,8 +13,8 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 )
 
-// exception corrects a wrong result that a release recorded. Its file is a txtar archive: the
-// comment is the reason, and each member is named after a record and holds a unified diff of it.
+// exception corrects a wrong result of a release. Its file is a txtar archive whose comment is the
+// reason. Each record that shows the result is a member, which holds a unified diff of it.
 type exception struct {
 	name, reason string
 	patches      []txtar.File
@@ -145,11 +146,11 @@ func TestTheManualListsEveryException(t *testing.T) {
 			}
 			records = append(records, "`"+p.Name+"`")
 		}
-		if e.reason == "" || records == nil {
-			t.Errorf("exception %s needs a reason, and then a line such as -- v2/cli.txt --", e.name)
+		if e.reason == "" || strings.Contains(e.reason, "@@") {
+			t.Errorf("exception %s needs a reason, and -- RECORD -- above each diff", e.name)
 		}
 		table += fmt.Sprintf("| [%s](../../scripts/compat/testdata/exceptions/%s) | %s | %s |\n",
-			strings.TrimSuffix(e.name, ".txtar"), e.name, strings.Join(records, ", "),
+			strings.TrimSuffix(e.name, ".txtar"), e.name, cmp.Or(strings.Join(records, ", "), "none"),
 			strings.ReplaceAll(e.reason, "|", `\|`))
 	}
 	text, err := os.ReadFile(manual)

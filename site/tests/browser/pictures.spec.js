@@ -128,7 +128,8 @@ test("a font with a tall line does not make a step scroll", { tag: "@firefox" },
     await image.locator('text[data-from="2"]').first()
       .evaluate((label) => label.style.setProperty("font-size", "20px"));
     for (const fraction of [0, 0.25, 0.5, 0.75]) { // the text above can end anywhere in a pixel
-      await figure.evaluate(({ style }, px) => style.setProperty("padding-top", `${px}px`), fraction);
+      await figure.evaluate(({ style }, px) => style.setProperty("padding-top", px),
+        `${fraction}px`);
       await next.focus();
       await image.evaluate((svg) => svg.scrollIntoView());
       const before = await next.boundingBox();
