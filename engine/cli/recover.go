@@ -84,7 +84,7 @@ func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition bool) {
 			p.IndexedOffset)
 	}
 	if wholePartition && p.Older > 0 && !r.json {
-		r.say("\n  in the older segments, only the indexes were checked")
+		r.say("\n  the older segments' indexes were checked; klog verify also checks their batches")
 	}
 	r.list("rebuilt", "\n  "+would+"rebuilt: ", p.Rebuilt)
 	r.list("setAside", "\n  "+would+"set aside as NAME.cut: ", p.SetAside)

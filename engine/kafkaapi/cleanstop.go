@@ -12,19 +12,26 @@ import (
 
 	"kaenlog/engine/internal/atomicfile"
 	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
 
-// A clean stop leaves a file in the data root with a line for each partition: its name, and the
-// fingerprint of its active segment. The next start need not recover a partition that still has
-// that fingerprint, so it reads only the end of its log. A partition that was copied in, repaired
-// or written by an earlier release in the meantime has another one.
+// A clean stop leaves a file in the data root with a line for each partition: its name, its log end
+// offset and the fingerprint of its active segment. The next start need not recover a partition
+// that still has that fingerprint, so it reads only the end of its log. A partition that was copied
+// in, repaired or written by an earlier release in the meantime has another one.
+
+// stoppedPartition is a line of that file.
+type stoppedPartition struct {
+	logEnd      int64
+	fingerprint string
+}
 
 // fingerprint returns the name and size of a closed partition's last log and a checksum of its
 // indexes, or "" if they cannot be read.
-func (b *Broker) fingerprint(partition string) string {
-	dir := path.Join(b.cfg.Dir, partition)
+func (b *Broker) fingerprint(name string) string {
+	dir := path.Join(b.cfg.Dir, name)
 	files, err := b.cfg.FS.ReadDir(dir)
 	files = slices.DeleteFunc(files, func(f vfs.Entry) bool { return !isSegment(f) })
 	if err != nil || len(files) == 0 {
@@ -33,11 +40,11 @@ func (b *Broker) fingerprint(partition string) string {
 	log := files[len(files)-1]
 	text := fmt.Sprint(log.Name, " ", log.Size)
 	for _, suffix := range []string{segment.IndexSuffix, segment.TimeIndexSuffix} {
-		name := path.Join(dir, strings.TrimSuffix(log.Name, segment.LogSuffix)+suffix)
-		if e, err := b.cfg.FS.Stat(name); err != nil || !e.Regular {
+		file := path.Join(dir, strings.TrimSuffix(log.Name, segment.LogSuffix)+suffix)
+		if e, err := b.cfg.FS.Stat(file); err != nil || !e.Regular {
 			return ""
 		}
-		index, err := vfs.ReadFile(b.cfg.FS, name)
+		index, err := vfs.ReadFile(b.cfg.FS, file)
 		if err != nil {
 			return ""
 		}
@@ -46,11 +53,13 @@ func (b *Broker) fingerprint(partition string) string {
 	return text
 }
 
+const stopLine = "%s %d %q\n"
+
 // markCleanStop records the partitions that were closed without an error.
-func (b *Broker) markCleanStop(partitions []string) {
+func (b *Broker) markCleanStop(logs map[string]*partition.Partition) {
 	var text []byte
-	for _, name := range partitions {
-		text = fmt.Appendln(text, name, b.fingerprint(name))
+	for _, name := range slices.Sorted(maps.Keys(logs)) {
+		text = fmt.Appendf(text, stopLine, name, logs[name].LogEnd(), b.fingerprint(name))
 	}
 	if len(text) > 0 {
 		_ = atomicfile.Write(b.cfg.FS, b.cleanStopFile(), text) // without it, a start reads more
@@ -58,38 +67,49 @@ func (b *Broker) markCleanStop(partitions []string) {
 }
 
 // takeCleanStop reads and removes the record of the last stop.
-func (b *Broker) takeCleanStop() (fingerprints map[string]string, err error) {
+func (b *Broker) takeCleanStop() (map[string]stoppedPartition, error) {
 	text, err := vfs.ReadFile(b.cfg.FS, b.cleanStopFile())
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
-	fingerprints = map[string]string{}
+	stopped := map[string]stoppedPartition{}
 	for line := range strings.Lines(string(text)) {
-		name, fingerprint, _ := strings.Cut(strings.TrimSpace(line), " ")
-		fingerprints[name] = fingerprint
+		var name string
+		var p stoppedPartition
+		if _, err := fmt.Sscanf(line, stopLine, &name, &p.logEnd, &p.fingerprint); err == nil {
+			stopped[name] = p
+		}
 	}
 	// Not synced: if a crash brings it back, it matches only the partitions that have not changed.
-	return fingerprints, b.cfg.FS.Remove(b.cleanStopFile())
+	return stopped, b.cfg.FS.Remove(b.cleanStopFile())
 }
 
-func (b *Broker) stoppedCleanly(partition string) bool {
-	recorded := b.lastStop[partition]
-	return recorded != "" && recorded == b.fingerprint(partition)
+func (b *Broker) stoppedCleanly(name string) bool {
+	recorded := b.lastStop[name].fingerprint
+	return recorded != "" && recorded == b.fingerprint(name)
+}
+
+// warnOfLostTail reports a log that has shrunk since the clean stop, even by whole batches.
+func (b *Broker) warnOfLostTail(name string, log *partition.Partition) {
+	if before, now := b.lastStop[name].logEnd, log.LogEnd(); now < before {
+		b.warn("%s: has lost offsets %d..%d since the last stop, and new records will reuse them",
+			name, now, before-1)
+	}
 }
 
 func (b *Broker) cleanStopFile() string { return path.Join(b.cfg.Dir, kafkafmt.CleanShutdownFile) }
 
 // closePartitions closes the open partitions and, if all goes well, records a clean stop.
 func (b *Broker) closePartitions() error {
-	names := slices.Sorted(maps.Keys(b.logs()))
+	logs := b.logs()
 	b.topicsMu.Lock()
 	clear(b.topics) // a second call records nothing: the data root may be another broker's by then
 	b.topicsMu.Unlock()
 	err := b.core.Close()
 	if err == nil && b.cfg.FS.Durable() {
-		b.markCleanStop(names)
+		b.markCleanStop(logs)
 	}
 	return err
 }

@@ -107,6 +107,7 @@ func TestAPartitionThatChangedAfterACleanStopIsRecovered(t *testing.T) {
 		truncated bool
 	}{
 		"a torn tail":          {log, 10, "", 19, true},
+		"a lost batch":         {log, largeSize, "", 19, false},
 		"a damaged last batch": {log, 2, "xx", 19, true},
 		"bytes after the end":  {log, 0, "garbage", 20, true},
 		"a shorter time index": {timeIndex, 24, "", 20, false},
@@ -127,6 +128,9 @@ func TestAPartitionThatChangedAfterACleanStopIsRecovered(t *testing.T) {
 			if read := f.reopen(); read < 19*largeSize ||
 				strings.Contains(f.warnings.String(), "recovery truncated") != c.truncated {
 				t.Errorf("it read %d bytes, and warned: %s", read, &f.warnings)
+			}
+			if strings.Contains(f.warnings.String(), "lost offsets 19..19") != (c.wantEnd == 19) {
+				t.Errorf("it warned: %s", &f.warnings)
 			}
 			if end := f.fetch(fetchRequest("t", 0)).HighWatermark; end != int64(c.wantEnd) {
 				t.Errorf("the log ends at %d, want %d", end, c.wantEnd)

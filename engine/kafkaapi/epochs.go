@@ -49,6 +49,7 @@ func (b *Broker) leadPartition(name string, id request.Partition) (*partition.Pa
 		return nil, errors.Join(err, b.core.ClosePartition(id))
 	}
 	b.core.Lead(id, found)
+	b.warnOfLostTail(name, log)
 	return log, nil
 }
 

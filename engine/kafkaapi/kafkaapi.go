@@ -73,7 +73,7 @@ type Broker struct {
 	partitions int64      // of all topics; guarded by creating
 	topicsMu   sync.RWMutex
 	topics     map[string]topic
-	lastStop   map[string]string // during Open: the partitions' fingerprints at a clean stop
+	lastStop   map[string]stoppedPartition // during Open, after a clean stop
 
 	producerIDs producerIDs
 	produces    atomic.Int64 // requests so far

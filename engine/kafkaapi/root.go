@@ -154,6 +154,10 @@ func (b *Broker) openPartition(name string, id request.Partition) (*partition.Pa
 	if r.Cut != "" {
 		saved = "; the bytes are saved in " + r.Cut
 	}
+	if r.Good > 0 {
+		saved += fmt.Sprintf("; intact batches among them: %d; to keep those, stop the broker before "+
+			"it takes a write, append that file to the log, and run klog recover --salvage", r.Good)
+	}
 	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", name, r.Dropped,
 		r.NextOffset, saved)
 	return log, nil

@@ -104,6 +104,7 @@ func TestOpenRecoversPartitionsAndIgnoresOtherFiles(t *testing.T) {
 	f := start(t, Config{})
 	f.boot(disk)
 	f.wantWarning("t-0: recovery truncated 218 bytes, and the log now ends at offset 3")
+	f.wantWarning("intact batches among them: 1; to keep those")
 	saved, err := vfs.ReadFile(fsys, "data/t-0/"+firstSegment+".cut")
 	if string(saved) != string(log[109:]) || f.produce("t", numbered(0, 0)).BaseOffset != 3 {
 		t.Errorf("saved %d bytes, %v", len(saved), err)
