@@ -136,7 +136,7 @@ func TestAnExceptionFailsOnceTheOldResultIsBack(t *testing.T) {
 
 func TestTheManualListsEveryException(t *testing.T) {
 	const manual = root + "/site/docs/compatibility.md"
-	const header = "| exception | records | reason |\n| --- | --- | --- |\n"
+	const header = "| exception | release records that it amends | reason |\n| --- | --- | --- |\n"
 	table := header
 	for _, e := range readExceptions(t) {
 		var records []string

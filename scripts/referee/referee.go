@@ -7,6 +7,7 @@
 package referee
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
@@ -38,7 +39,12 @@ func StartBroker(t testing.TB, o realkafka.Options) *realkafka.Broker {
 	return b
 }
 
-const howToRecord = "REAL_KAFKA=1 UPDATE_GOLDEN=1 go test records it"
+// howToRecord names the command that records the answers of this test alone.
+func howToRecord(t testing.TB) string {
+	dir, _ := os.Getwd() // go test runs in the suite's folder
+	return fmt.Sprintf("to record it, run\nREAL_KAFKA=1 UPDATE_GOLDEN=1 go test ./scripts/referee/%s "+
+		"-run '%s$'", filepath.Base(dir), t.Name())
+}
 
 // Answers returns what Kafka answers to input, which must describe the case completely. That is
 // the recording testdata/NAME.txt or, when Live, the result of ask, which must equal it.
@@ -48,7 +54,7 @@ func Answers(t testing.TB, name, input string, ask func() recording.Facts) recor
 	recorded, err := recording.Read(file, input)
 	if !Live() {
 		if err != nil {
-			t.Fatalf("%v; %s", err, howToRecord)
+			t.Fatalf("%v; %s", err, howToRecord(t))
 		}
 		return recorded.Facts
 	}
@@ -63,9 +69,9 @@ func Answers(t testing.TB, name, input string, ask func() recording.Facts) recor
 		}
 		t.Errorf("%s was recorded: review it, then run without UPDATE_GOLDEN", file)
 	case err != nil:
-		t.Errorf("%v; %s", err, howToRecord)
+		t.Errorf("%v; %s", err, howToRecord(t))
 	default:
-		t.Errorf("%s is not what Kafka %s answers; %s\n%s", file, realkafka.Version, howToRecord,
+		t.Errorf("%s is not what Kafka %s answers; %s\n%s", file, realkafka.Version, howToRecord(t),
 			describe(diffs, "recorded"))
 	}
 	return facts

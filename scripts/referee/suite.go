@@ -43,8 +43,8 @@ func (s *Suite) Compare(t testing.TB, name string, kafka, ours recording.Facts) 
 		t.Errorf("%s: Kafka answered nothing, so nothing was compared", name)
 	}
 	if unlisted := slices.DeleteFunc(differences(name, kafka, ours), s.keeps); len(unlisted) > 0 {
-		t.Errorf("%s differs from Kafka: fix it, or list it in %s\n%s", name, tableFile,
-			describe(unlisted, "ours"))
+		t.Errorf("%s differs from Kafka: fix it, or see site/docs/real-kafka.md#when-kafka-disagrees\n%s",
+			name, describe(unlisted, "ours"))
 	}
 }
 

@@ -152,7 +152,7 @@ func ourFacts(t *testing.T, script string, steps []step) recording.Facts {
 		}
 		for _, e := range s.expectations() {
 			if !ours.OK {
-				e.want = ours.Text
+				e.want = "the line fails: " + strings.Join(strings.Fields(ours.Text), " ")
 			}
 			r.facts.Add(e.key, e.want)
 		}

@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -106,7 +107,8 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 		must(t, err)
 		switch reason := unconfirmed[name].reason; {
 		case c == nil && reason == "":
-			t.Errorf("Kafka has not confirmed %s: record it, or add its reason to unconfirmed", name)
+			t.Errorf("Kafka has not confirmed %s: record it, or add its reason to unconfirmed; "+
+				"see site/docs/lessons.md#confirmation-by-kafka", name)
 		case c != nil && reason != "":
 			t.Errorf("Kafka has confirmed %s: remove it from unconfirmed", name)
 		case c == nil:
@@ -123,7 +125,12 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 			t.Errorf("nothing plays %s: delete its recording", name)
 		}
 	}
-	t.Logf("Kafka has confirmed %d of %d scenarios", len(scenarios)-len(unconfirmed), len(scenarios))
+	count := fmt.Sprintf("Kafka has confirmed %d of the %d scenarios",
+		len(scenarios)-len(unconfirmed), len(scenarios))
+	manual, err := os.ReadFile(repoDir + "/site/docs/lessons.md")
+	if must(t, err); !t.Failed() && !strings.Contains(string(manual), count) {
+		t.Errorf("site/docs/lessons.md must say %q", count)
+	}
 }
 
 func TestAScriptIsConfirmedOnlyIfKafkaGaveEveryExpectedValue(t *testing.T) {
