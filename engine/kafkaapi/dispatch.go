@@ -4,7 +4,6 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"regexp"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -101,7 +100,17 @@ func (c call) frame(response kmsg.Response, size int) []byte {
 	return frame
 }
 
-var softwareName = regexp.MustCompile(`^[a-zA-Z0-9]([a-zA-Z0-9.-]*[a-zA-Z0-9])?$`)
+// isSoftwareName accepts ASCII letters and digits, with dots and hyphens between them. A regular
+// expression would add 300 kB to the program.
+func isSoftwareName(name []byte) bool {
+	for i, c := range name {
+		alphanumeric := '0' <= c && c <= '9' || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z'
+		if !alphanumeric && (c != '.' && c != '-' || i == 0 || i == len(name)-1) {
+			return false
+		}
+	}
+	return len(name) > 0
+}
 
 // apiVersions answers a version that it does not know in version 0, which every client can read.
 //
@@ -118,7 +127,7 @@ func (c call) apiVersions(body []byte) ([]byte, error) {
 		if err != nil {
 			return nil, fmt.Errorf("ApiVersions request: %w", err)
 		}
-		if !softwareName.Match(name) || !softwareName.Match(version) {
+		if !isSoftwareName(name) || !isSoftwareName(version) {
 			response.ErrorCode, response.ApiKeys = int16(kerr.InvalidRequest), nil
 		}
 	}
