@@ -140,13 +140,13 @@ func (l *Log) write(b batch.Batch, nowMs int64) error {
 		l.cfg.emit(trace.Written{File: s.label, Pos: pos, Size: int64(len(b))})
 	}
 	l.mu.Lock()
-	offsets, times := len(s.idx.offsets), len(s.idx.times)
+	offsets := len(s.idx.offsets)
 	s.idx.note(b, pos)
 	s.clock.note(nowMs)
 	s.size += int64(len(b))
 	l.end = b.LastOffset() + 1
 	l.mu.Unlock()
-	if err := s.appendIndexes(offsets, times); err != nil {
+	if err := s.appendIndexes(offsets); err != nil {
 		return l.breakBy(err)
 	}
 	return nil
@@ -209,10 +209,10 @@ func (l *Log) roll(base int64) error {
 		return err
 	}
 	l.mu.Lock()
-	times := len(old.idx.times)
 	old.idx.noteTime()
 	l.mu.Unlock()
-	if err := old.appendIndexes(len(old.idx.offsets), times); err != nil {
+	// Before the new segment exists: after a kill, nothing completes an older one's indexes.
+	if err := old.deferIndexesIfFull(old.fileIndexes()); err != nil {
 		return err
 	}
 	if err := l.syncLog(old, mark{old.size, l.end}); err != nil {

@@ -157,16 +157,12 @@ func (s *segment) mendIndexes() error {
 	return nil
 }
 
-// appendIndexes lets the entries that were added since the counts given wait, and writes them
-// with all that wait already when these span a block. A time entry alone is a roll's, its last:
-// then everything is written.
-func (s *segment) appendIndexes(offsets, times int) error {
+// appendIndexes lets the offset entry that was added since the count given wait, and writes it
+// with all entries that wait already when these span a block.
+func (s *segment) appendIndexes(offsets int) error {
 	x := s.idx
-	if x.filed == nil || len(x.offsets) == offsets && len(x.times) == times {
-		return nil
-	}
-	if waiting := x.offsets[x.filed.offsets:]; len(x.offsets) > offsets &&
-		s.size-int64(waiting[0].pos) < indexBlock*x.interval {
+	if x.filed == nil || len(x.offsets) == offsets ||
+		s.size-int64(x.offsets[x.filed.offsets].pos) < indexBlock*x.interval {
 		return nil
 	}
 	return s.deferIndexesIfFull(s.fileIndexes())
