@@ -22,57 +22,31 @@ import (
 	"unicode"
 )
 
-// below lists, for each package of the engine, the engine's packages that it may import: the
-// arrows of the design, one way. A package that is not here has no place yet.
-var below = map[string][]string{
-	"kerr":        {},
-	"trace":       {},
-	"batch":       {"kerr", "trace"},
-	"wire":        {"kerr", "trace", "batch"},
-	"vfs":         {"kerr"},
-	"vfs/vfstest": {"vfs"},
-	"crashfs":     {},
-	"producer":    {"kerr", "trace", "batch"},
-	"segment":     {"kerr", "trace", "batch", "vfs", "internal/kafkafmt", "internal/oserr"},
-	"codec":       {"batch"},
-	"partition": {"kerr", "trace", "batch", "vfs", "producer", "segment", "internal/request",
-		"internal/kafkafmt", "internal/atomicfile", "internal/cleaner", "internal/oserr"},
-	"kafkaapi": {"kerr", "batch", "wire", "vfs", "codec", "producer", "segment", "partition",
-		"internal/broker", "internal/request", "internal/narration", "internal/atomicfile",
-		"internal/kafkafmt", "internal/oserr", "inspect"},
-	"inspect": {"kerr", "batch", "vfs", "segment", "internal/kafkafmt", "internal/resync"},
-	"scenario": {"kerr", "trace", "batch", "vfs", "producer", "segment", "partition", "internal/sim",
-		"internal/option", "internal/textfmt", "internal/jsonenc", "internal/layout",
-		"internal/narration", "internal/replica"},
-	"demo": {"kerr", "trace", "batch", "wire", "vfs", "producer", "segment", "partition",
-		"internal/sim", "internal/option", "internal/textfmt"},
-	"demo/golden": {},
-	"power": {"kerr", "trace", "batch", "crashfs", "partition", "internal/sim",
-		"internal/option"},
-	"resend": {"kerr", "batch", "producer", "segment", "partition", "demo", "internal/sim",
-		"internal/option"},
-	"cut":     {"kerr", "batch", "segment", "partition", "demo", "internal/sim"},
-	"picture": {"kerr", "trace", "batch", "wire", "demo", "internal/layout"},
-	"cli": {"kerr", "trace", "batch", "vfs", "segment", "partition", "inspect", "demo", "scenario",
-		"internal/kafkafmt", "internal/option", "internal/jsonenc"},
+// layers lists the engine's packages from the top down. A package may import those in the lines
+// below its own. A package that is not here has no place yet.
+var layers = []string{
+	"cli",
+	"picture power resend cut",
+	"scenario demo demo/golden kafkaapi",
+	"internal/play/story",
+	"internal/play/syntax",
+	"internal/play/sim",
+	"internal/server/broker",
+	"internal/server/meta",
+	"internal/server/replica internal/server/delay",
+	"partition inspect codec",
+	"segment internal/storage/cleaner internal/storage/resync internal/storage/atomicfile",
+	"internal/format/request internal/text/narration",
+	"wire producer internal/format/kafkafmt internal/format/layout internal/storage/logtest",
+	"batch vfs/vfstest internal/text/jsonenc",
+	"vfs internal/text/option",
+	"kerr trace crashfs internal/storage/oserr internal/text/textfmt",
+}
 
-	"internal/sim": {"kerr", "trace", "batch", "wire", "vfs", "crashfs", "producer", "segment",
-		"partition", "internal/request", "internal/broker", "internal/replica", "internal/kafkafmt"},
-	"internal/replica": {"kerr", "trace", "batch", "vfs", "segment", "partition",
-		"internal/atomicfile", "internal/kafkafmt"},
-	"internal/broker":     {"kerr", "trace", "vfs", "partition", "internal/request"},
-	"internal/request":    {"kerr", "trace", "wire", "producer"},
-	"internal/narration":  {"producer", "internal/textfmt"},
-	"internal/atomicfile": {"vfs"},
-	"internal/jsonenc":    {"trace"},
-	"internal/layout":     {"batch"},
-	"internal/cleaner":    {"batch"},
-	"internal/option":     {},
-	"internal/oserr":      {},
-	"internal/textfmt":    {},
-	"internal/kafkafmt":   {"kerr", "batch"},
-	"internal/resync":     {"batch"},
-	"internal/logtest":    {"batch"},
+func layerOf(pkg string) int {
+	return slices.IndexFunc(layers, func(layer string) bool {
+		return slices.Contains(strings.Fields(layer), pkg)
+	})
 }
 
 // mayImport says who may import what is not for everybody. A key is an import path; with "/"
@@ -89,7 +63,7 @@ var mayImport = map[string]struct {
 		"the engine is given bytes and gives bytes back"},
 	"net/": {[]string{"scripts/", "wasm/httpapi", "wasm/edge"},
 		"the engine is given bytes and gives bytes back"},
-	"syscall": {[]string{"scripts/", "engine/vfs", "engine/internal/oserr"},
+	"syscall": {[]string{"scripts/", "engine/vfs", "engine/internal/storage/oserr"},
 		"the engine runs on any file system; use vfs.FS"},
 	"syscall/js": {[]string{"wasm/bridge", "wasm/lesson", "wasm/edge", "wasm/inspector"},
 		"let wasm/bridge talk to JavaScript"},
@@ -122,14 +96,14 @@ var tooBig = map[string]map[string]string{
 		"github.com/twmb/franz-go/pkg/kmsg": "keep it in engine/kafkaapi",
 
 		"net/http":      "keep HTTP in wasm/httpapi",
-		"encoding/json": "use engine/internal/jsonenc",
+		"encoding/json": "use engine/internal/text/jsonenc",
 		"crypto":        "compare bytes; the page has crypto.subtle for a digest",
 		"crypto/sha256": "compare bytes; the page has crypto.subtle for a digest",
 		"log/slog":      "return the error",
 	},
 	"./wasm/inspector": {"net/http": "the files are never uploaded"},
 	"./wasm/edge": {
-		"encoding/json": "use engine/internal/jsonenc",
+		"encoding/json": "use engine/internal/text/jsonenc",
 		"log/slog":      "return the error",
 	},
 }
@@ -218,18 +192,17 @@ func TestEnginePackagesImportOnlyWhatIsBelowThem(t *testing.T) {
 		if !ok || f.isTest {
 			continue
 		}
-		allowed, known := below[pkg]
-		if !known {
+		if layerOf(pkg) < 0 {
 			t.Errorf("%s: package engine/%s has no place in the design: draw it there, "+
-				"then add it to the table below in engine/arch_test.go", f.name, pkg)
+				"then add it to the layers in engine/arch_test.go", f.name, pkg)
 			continue
 		}
 		for imported, where := range f.imports() {
 			other, ok := strings.CutPrefix(imported, "kaenlog/engine/")
-			if ok && !slices.Contains(allowed, other) {
-				t.Errorf("%s: engine/%s may not import engine/%s, only %v: pass what it needs "+
-					"as a parameter, or move the code to the package that has it",
-					where, pkg, other, allowed)
+			if ok && layerOf(other) <= layerOf(pkg) {
+				t.Errorf("%s: engine/%s may not import engine/%s, which is not below it: pass what "+
+					"it needs as a parameter, or move the code to the package that has it",
+					where, pkg, other)
 			}
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 // words is what a command's line says, before any value is looked at.

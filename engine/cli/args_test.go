@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 // defaults are a demo's options when no flag is given.

@@ -12,7 +12,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
-	lt "kaenlog/engine/internal/logtest"
+	lt "kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/vfs/vfstest"
 )
 

@@ -3,7 +3,7 @@ package cli
 import (
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
-	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/trace"
 )
 

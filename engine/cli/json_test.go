@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/trace"
 )
 

@@ -8,8 +8,8 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/text/jsonenc"
 )
 
 // Record implements inspect.Visitor.

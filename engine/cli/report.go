@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/jsonenc"
+	"kaenlog/engine/internal/text/jsonenc"
 )
 
 // flushBytes is how much of a report is gathered before it is written.

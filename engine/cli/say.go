@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 // Quote shows a word that somebody typed: on one line whatever is in it, and not all of a

@@ -10,7 +10,7 @@ import (
 
 	"kaenlog/engine/demo"
 	"kaenlog/engine/inspect"
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 var filterFlags = []demo.Flag{

@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 )
 
 var decoder codec.Decoder // shared, so that state left by one batch would show in the next

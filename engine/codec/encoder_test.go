@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 )
 
 func TestFranzGoDecompressesWhatTheEncoderWrites(t *testing.T) {

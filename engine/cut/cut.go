@@ -15,7 +15,7 @@ import (
 	"sync"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/segment"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"

@@ -3,7 +3,7 @@ package demo
 import (
 	"strings"
 
-	"kaenlog/engine/internal/textfmt"
+	"kaenlog/engine/internal/text/textfmt"
 )
 
 // translate rewrites a section in English, line for line, from the values measured for the Thai

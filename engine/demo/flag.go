@@ -4,7 +4,7 @@ import (
 	"math"
 	"strconv"
 
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 // Kind says how a flag's text is read.

@@ -4,7 +4,7 @@ import (
 	"math"
 	"strconv"
 
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 // Spec describes one demo: its names and its flags. The command line, the functions for

@@ -9,7 +9,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/vfs"
 )
 

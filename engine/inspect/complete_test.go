@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	lt "kaenlog/engine/internal/logtest"
+	lt "kaenlog/engine/internal/storage/logtest"
 )
 
 func TestAClosedSegmentsTimeIndexEndsInItsLargestTimestamp(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/segment"
 )
 

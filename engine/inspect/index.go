@@ -10,8 +10,8 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
-	"kaenlog/engine/internal/resync"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/storage/resync"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )

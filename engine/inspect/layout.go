@@ -10,7 +10,7 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )

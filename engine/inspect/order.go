@@ -5,8 +5,8 @@ import (
 	"math"
 	"strconv"
 
-	"kaenlog/engine/internal/kafkafmt"
-	"kaenlog/engine/internal/resync"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/storage/resync"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 )

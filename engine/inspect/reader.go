@@ -6,7 +6,7 @@ import (
 	"io"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/resync"
+	"kaenlog/engine/internal/storage/resync"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"

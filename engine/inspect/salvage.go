@@ -9,7 +9,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )

@@ -11,7 +11,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/inspect"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"

@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/kerr"
 )
 

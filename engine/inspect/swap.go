@@ -5,7 +5,7 @@ import (
 	"path"
 	"slices"
 
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/segment"
 )
 

@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 )
 
 // The fates of a transaction's records, as reported.

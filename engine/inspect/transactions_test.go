@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/inspect"
-	lt "kaenlog/engine/internal/logtest"
+	lt "kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )

@@ -8,7 +8,7 @@ import (
 	"math"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )

@@ -5,7 +5,7 @@ import (
 	"math"
 	"slices"
 
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/segment"
 )
 

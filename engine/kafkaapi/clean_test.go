@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/atomicfile"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"

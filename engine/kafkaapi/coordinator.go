@@ -11,8 +11,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/engine/internal/atomicfile"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/vfs"
 )

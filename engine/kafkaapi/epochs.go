@@ -10,10 +10,10 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/atomicfile"
-	"kaenlog/engine/internal/broker"
-	"kaenlog/engine/internal/kafkafmt"
-	"kaenlog/engine/internal/request"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/storage/atomicfile"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
 )

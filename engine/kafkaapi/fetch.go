@@ -5,7 +5,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/engine/internal/broker"
+	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )

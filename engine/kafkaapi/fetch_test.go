@@ -6,7 +6,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 )
 
 func TestEveryAdvertisedVersionProducesAndFetches(t *testing.T) {

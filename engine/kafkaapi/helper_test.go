@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/vfs"
 )
 

@@ -15,8 +15,8 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
-	"kaenlog/engine/internal/broker"
-	"kaenlog/engine/internal/oserr"
+	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"

@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"testing"
 
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
 )

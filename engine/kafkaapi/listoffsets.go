@@ -3,7 +3,7 @@ package kafkaapi
 import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/engine/internal/broker"
+	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/kerr"
 )
 

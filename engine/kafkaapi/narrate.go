@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
-	"kaenlog/engine/internal/narration"
-	"kaenlog/engine/internal/request"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 )

@@ -10,7 +10,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 )
 

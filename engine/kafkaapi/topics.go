@@ -11,8 +11,8 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/engine/internal/kafkafmt"
-	"kaenlog/engine/internal/request"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )

@@ -9,8 +9,8 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/internal/atomicfile"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/vfs"
 )
 

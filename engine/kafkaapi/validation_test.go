@@ -8,7 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 )
 

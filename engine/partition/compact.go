@@ -6,7 +6,7 @@ import (
 	"math"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/cleaner"
+	"kaenlog/engine/internal/storage/cleaner"
 	"kaenlog/engine/segment"
 )
 

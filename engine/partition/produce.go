@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/request"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"

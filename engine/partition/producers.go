@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/atomicfile"
-	"kaenlog/engine/internal/kafkafmt"
-	"kaenlog/engine/internal/oserr"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"

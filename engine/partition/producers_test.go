@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/atomicfile"
-	"kaenlog/engine/internal/kafkafmt"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"

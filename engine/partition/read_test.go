@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/atomicfile"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 )

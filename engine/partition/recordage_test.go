@@ -6,7 +6,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
 )

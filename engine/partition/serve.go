@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"kaenlog/engine/internal/request"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/kerr"
 )
 

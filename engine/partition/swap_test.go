@@ -14,7 +14,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"

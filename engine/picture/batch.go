@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/layout"
+	"kaenlog/engine/internal/format/layout"
 )
 
 // drawBatch draws the first batch that was appended: as the producer sent it, with what its

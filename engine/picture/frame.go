@@ -3,7 +3,7 @@ package picture
 import (
 	"fmt"
 
-	"kaenlog/engine/internal/layout"
+	"kaenlog/engine/internal/format/layout"
 )
 
 // drawFrame draws the frame that section frame takes apart, each byte in the group of who

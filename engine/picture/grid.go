@@ -3,7 +3,7 @@ package picture
 import (
 	"fmt"
 
-	"kaenlog/engine/internal/layout"
+	"kaenlog/engine/internal/format/layout"
 )
 
 // Where bytes have what, in pixels: eight a row, each a cell, their position before them.

@@ -7,7 +7,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"

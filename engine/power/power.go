@@ -22,8 +22,8 @@ import (
 	"slices"
 	"strconv"
 
-	"kaenlog/engine/internal/option"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/trace"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/partition"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"

@@ -22,8 +22,8 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/demo"
-	"kaenlog/engine/internal/option"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/option"
 )
 
 // Limits of a setup.

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/segment"
 )
 

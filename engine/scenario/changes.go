@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/replica"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/trace"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 )
 
 // spec describes a command. Parsing, help and completion all come from it, and a test compares it

@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/kerr"
 )
 

@@ -1,8 +1,8 @@
 package scenario
 
 import (
-	"kaenlog/engine/internal/replica"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/trace"
 )
 

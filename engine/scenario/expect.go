@@ -1,7 +1,7 @@
 package scenario
 
 import (
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 )

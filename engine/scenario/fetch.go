@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/kerr"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/option"
-	"kaenlog/engine/internal/textfmt"
+	"kaenlog/engine/internal/text/option"
+	"kaenlog/engine/internal/text/textfmt"
 )
 
 // synopsis returns a command's syntax, such as "crash [--keep BYTES]".

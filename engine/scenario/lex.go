@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 // piece is the text between two unquoted separators.

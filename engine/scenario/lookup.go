@@ -3,8 +3,8 @@ package scenario
 import (
 	"errors"
 
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 )

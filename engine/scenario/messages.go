@@ -1,8 +1,8 @@
 package scenario
 
 import (
-	"kaenlog/engine/internal/narration"
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/option"
 )
 
 // message is a template in English and Thai. See narration.Language.Say.

@@ -3,8 +3,8 @@ package scenario
 import (
 	"strings"
 
-	"kaenlog/engine/internal/narration"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"

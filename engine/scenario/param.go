@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/narration"
-	"kaenlog/engine/internal/option"
-	"kaenlog/engine/internal/replica"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/kerr"
 )
 

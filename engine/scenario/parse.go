@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/option"
+	"kaenlog/engine/internal/text/option"
 )
 
 // maxSyntaxErrors is how many bad lines of one script are reported.

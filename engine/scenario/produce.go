@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/narration"
-	"kaenlog/engine/internal/option"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 )

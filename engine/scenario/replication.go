@@ -5,8 +5,8 @@ import (
 	"math"
 	"strings"
 
-	"kaenlog/engine/internal/replica"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/segment"
 )
 

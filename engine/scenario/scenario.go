@@ -14,9 +14,9 @@ import (
 	"strconv"
 	"strings"
 
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/narration"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
 )
 

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/layout"
-	"kaenlog/engine/internal/narration"
-	"kaenlog/engine/internal/sim"
+	"kaenlog/engine/internal/format/layout"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/producer"
 )
 

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/jsonenc"
-	"kaenlog/engine/internal/sim"
-	"kaenlog/engine/internal/textfmt"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/textfmt"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 )

@@ -5,7 +5,7 @@ import (
 	"path"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )

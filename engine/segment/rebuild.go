@@ -4,7 +4,7 @@ import (
 	"errors"
 	"io"
 
-	"kaenlog/engine/internal/kafkafmt"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/vfs"
 )
 

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/logtest"
+	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )

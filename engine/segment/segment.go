@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/oserr"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/vfs"
 )
 

@@ -25,7 +25,7 @@ var cleaningMutations = []mutation{
 	},
 	{
 		name: "compaction drops a producer's last batch",
-		edits: []edit{{"engine/internal/cleaner/cleaner.go",
+		edits: []edit{{"engine/internal/storage/cleaner/cleaner.go",
 			"p.LastBatches[b.LastOffset()] || ", ""}},
 		packages: []string{"./engine/partition"},
 		run:      "Compaction",

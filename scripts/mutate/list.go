@@ -66,7 +66,7 @@ var produceMutations = []mutation{
 	},
 	{
 		name: "client id one byte longer",
-		edits: []edit{{"engine/internal/sim/client.go",
+		edits: []edit{{"engine/internal/play/sim/client.go",
 			`"kaen-producer"`,
 			`"kaen-producers"`}},
 		packages: []string{"./engine/demo"},
@@ -115,7 +115,7 @@ var produceMutations = []mutation{
 	},
 	{
 		name: "scenarios: a crash keeps every unsynced byte",
-		edits: []edit{{"engine/internal/sim/disk.go",
+		edits: []edit{{"engine/internal/play/sim/disk.go",
 			"\t\t\t\tkeep -= min(keep, change.Size)\n", ""}},
 		packages: scenarioTests,
 		run:      "RandomScenarios",
@@ -128,7 +128,7 @@ var produceMutations = []mutation{
 	},
 	{
 		name: "scenarios: acknowledged without fsync",
-		edits: []edit{{"engine/internal/broker/produce.go",
+		edits: []edit{{"engine/internal/server/broker/produce.go",
 			"\tif !b.cfg.SkipSync && ", "\tif false && "}},
 		packages: scenarioTests,
 		run:      "RandomScenarios",

@@ -137,7 +137,7 @@ var syncMutations = []mutation{
 	},
 	{
 		name: "a snapshot is renamed before it is synced",
-		edits: []edit{{"engine/internal/atomicfile/atomicfile.go",
+		edits: []edit{{"engine/internal/storage/atomicfile/atomicfile.go",
 			"\t\terr = f.Sync()\n", "\t\terr = nil\n"}},
 		packages: powerCuts,
 		run:      "ASnapshot",
@@ -180,7 +180,7 @@ var syncMutations = []mutation{
 	{
 		name: "the plug: answered before the sync",
 		edits: []edit{
-			{"engine/internal/broker/produce.go",
+			{"engine/internal/server/broker/produce.go",
 				"\t\tif err := h.Flush(end); err != nil {\n",
 				"\t\tif err := error(nil); err != nil {\n"},
 		},
@@ -194,7 +194,7 @@ var syncMutations = []mutation{
 	},
 	{
 		name: "the plug: the power fails before the write",
-		edits: []edit{{"engine/internal/sim/request.go",
+		edits: []edit{{"engine/internal/play/sim/request.go",
 			"\t\treturn Assign\n", "\t\treturn PageCache\n"}},
 		packages: plugTests,
 	},
