@@ -27,7 +27,7 @@ func (s *Session) roll(c *command) *Error {
 	case log == nil:
 		return s.failure(c, sim.ErrDown)
 	case log.TornBytes() > 0:
-		return s.impossible(c, errTorn, c.name)
+		return s.impossible(c, errTorn, c.Name())
 	case s.node().Active().Size == 0:
 		s.print("disk", emptySegment)
 	}
@@ -37,17 +37,17 @@ func (s *Session) roll(c *command) *Error {
 }
 
 func (s *Session) wait(c *command) *Error {
-	err := s.cluster.Wait(c.get("DURATION").n)
+	err := s.cluster.Wait(c.Get("DURATION").N)
 	s.print("clock", clock, s.cluster.NowMs())
 	return s.failure(c, err)
 }
 
 func (s *Session) crash(c *command) *Error {
 	unsynced := s.node().Active().Unsynced()
-	if err := s.node().Crash(c.get("--keep").n); err != nil {
+	if err := s.node().Crash(c.Get("--keep").N); err != nil {
 		return s.failure(c, err)
 	}
-	s.printCrash(unsynced, c.get("--keep").n)
+	s.printCrash(unsynced, c.Get("--keep").N)
 	return nil
 }
 
@@ -65,7 +65,7 @@ func (s *Session) printCrash(unsynced, keep int64) {
 }
 
 func (s *Session) tear(c *command) *Error {
-	active, n := s.node().Active(), c.get("BYTES").n
+	active, n := s.node().Active(), c.Get("BYTES").N
 	switch {
 	case s.node().Up() || n <= active.Size:
 	case active.Size == 0:
@@ -82,7 +82,7 @@ func (s *Session) tear(c *command) *Error {
 }
 
 func (s *Session) flip(c *command) *Error {
-	active, pos := s.node().Active(), c.get("POSITION").n
+	active, pos := s.node().Active(), c.Get("POSITION").N
 	switch {
 	case s.node().Up():
 		return s.failure(c, sim.ErrUp)
@@ -129,7 +129,7 @@ func (s *Session) restart(c *command) *Error {
 	log := node.Log()
 	s.printSwapRecovery()
 	s.printNewStart(started)
-	if tail := log.TornBytes(); tail > 0 && c.has("--no-truncate") {
+	if tail := log.TornBytes(); tail > 0 && c.Has("--no-truncate") {
 		s.print("recovery", leavesTail, tail, node.Active().Size-tail)
 	} else if tail > 0 {
 		report, err := log.TruncateTail()

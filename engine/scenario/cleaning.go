@@ -53,15 +53,12 @@ var (
 		"ไม่มีการสลับ segment ไฟจึงไม่ดับ"}
 	completesSwap = message{"completes the interrupted swap of {0}", "สลับ {0} ที่ค้างอยู่ให้เสร็จ"}
 	discardsSwap  = message{"deletes the unfinished copy {0}", "ลบสำเนา {0} ที่ยังทำไม่เสร็จทิ้ง"}
-
-	errOffsetsOnly = message{"--offsets compacts the coordinator's log: use it alone",
-		"--offsets ใช้ compact log ของ coordinator ให้ใส่ตัวเดียว"}
 )
 
 func (s *Session) retain(c *command) *Error {
 	limits, node := s.retention, s.node()
 	if node.Up() && node.Log().TornBytes() > 0 {
-		return s.impossible(c, errTorn, c.name)
+		return s.impossible(c, errTorn, c.Name())
 	}
 	if s.neverDeletes {
 		limits = partition.Retention{Ms: -1, Bytes: -1}
@@ -97,12 +94,12 @@ func (s *Session) retain(c *command) *Error {
 }
 
 func (s *Session) compact(c *command) *Error {
-	if c.has("--offsets") {
+	if c.Has("--offsets") {
 		return s.failure(c, s.compactOffsets())
 	}
-	node, crashAfter := s.node(), c.get("--crash-after").text
+	node, crashAfter := s.node(), c.Get("--crash-after").Text
 	if node.Up() && node.Log().TornBytes() > 0 {
-		return s.impossible(c, errTorn, c.name)
+		return s.impossible(c, errTorn, c.Name())
 	}
 	unsynced := node.Active().Unsynced()
 	report, err := node.Compact(s.compaction, crashAfter)
@@ -200,11 +197,4 @@ func (s *Session) printSwapRecovery() {
 			s.print("recovery", discardsSwap, e.File)
 		}
 	}
-}
-
-func checkCompact(p *parser, c *command) *Error {
-	if c.has("--offsets") && len(c.values) > 1 {
-		return p.fail(c.get("--offsets").column, errOffsetsOnly)
-	}
-	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -64,7 +65,7 @@ func (h *clusterHistory) read(n *sim.Node) replicaLog {
 	}
 	log := replicaLog{offsets, map[int64]entry{}}
 	for r := range recordsFrom(batches, offsets.Start) {
-		log.records[r.offset] = entry{string(r.key), quote(r.value)}
+		log.records[r.offset] = entry{string(r.key), syntax.Quote(r.value)}
 	}
 	return log
 }
@@ -184,7 +185,7 @@ func (h *clusterHistory) checkDurability() {
 		for it := h.sends[n-1].batch.Records(); it.Next() && r.Response != nil &&
 			r.Result.Code == kerr.None; {
 			offset := r.Result.BaseOffset + int64(it.Record().OffsetDelta)
-			if got := h.committed[offset]; got.value != quote(it.Record().Value) {
+			if got := h.committed[offset]; got.value != syntax.Quote(it.Record().Value) {
 				h.failf("lost: batch %d was acknowledged, but offset %d has %v", n, offset, got)
 			}
 		}

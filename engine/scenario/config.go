@@ -1,88 +1,59 @@
 package scenario
 
 import (
-	"math"
 	"strings"
+
+	"kaenlog/engine/internal/play/syntax"
 )
-
-const (
-	maxBrokers  = 5
-	brokerNames = "A|B|C|D|E"
-)
-
-// settings are the names that config takes.
-var settings = []param{
-	{name: "fsync", kind: kindOnOff},
-	{name: "snapshots", kind: kindOnOff},
-	{name: "fencing", kind: kindOnOff},
-	{name: "producer.id.expiration.ms", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "segment.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "segment.ms", kind: kindInt, min: 1},
-	{name: "segment.index.bytes", kind: kindInt, min: 24, max: math.MaxInt32},
-	{name: "index.interval.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "max.message.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-
-	{name: "cleanup.policy", kind: kindChoice, hint: "delete|compact|compact,delete|delete,compact"},
-	{name: "retention.ms", kind: kindInt, min: -1},
-	{name: "retention.bytes", kind: kindInt, min: -1},
-	{name: "delete.retention.ms", kind: kindInt, max: maxWaitMs},
-	{name: "min.compaction.lag.ms", kind: kindInt, max: maxWaitMs},
-
-	{name: "replicas", kind: kindInt, min: 1, max: maxBrokers},
-	{name: "min.insync.replicas", kind: kindInt, min: 1, max: maxBrokers},
-	{name: "replica.lag.time.max.ms", kind: kindInt, min: 1, max: maxWaitMs},
-	{name: "replica.fetch.max.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "truncation", kind: kindChoice, hint: "epoch|high-watermark"},
-}
 
 func (s *Session) configure(c *command) *Error {
 	p, r := &s.config.Partition, &s.config.Replication
-	for _, v := range c.values {
-		switch v.name {
+	for _, v := range c.Values {
+		switch v.Name() {
 		case "fsync":
-			s.config.SkipSync = v.n == 0
+			s.config.SkipSync = v.N == 0
 		case "snapshots":
-			p.Snapshots = v.n == 1
+			p.Snapshots = v.N == 1
 		case "fencing":
-			p.Fencing = v.n == 1
+			p.Fencing = v.N == 1
 		case "producer.id.expiration.ms":
-			p.ProducerIDExpirationMs = v.n
+			p.ProducerIDExpirationMs = v.N
 		case "segment.bytes":
-			p.SegmentBytes = v.n
+			p.SegmentBytes = v.N
 		case "segment.ms":
-			p.SegmentMs = v.n
+			p.SegmentMs = v.N
 		case "segment.index.bytes":
-			p.IndexBytes = v.n
+			p.IndexBytes = v.N
 		case "index.interval.bytes":
-			p.IndexIntervalBytes = v.n
+			p.IndexIntervalBytes = v.N
 		case "max.message.bytes":
-			p.MaxMessageBytes = v.n
+			p.MaxMessageBytes = v.N
 		case "cleanup.policy":
-			p.RequireKeys, s.neverDeletes = v.text != "delete", v.text == "compact"
+			p.RequireKeys, s.neverDeletes = v.Text != "delete", v.Text == "compact"
 		case "retention.ms":
-			s.retention.Ms = v.n
+			s.retention.Ms = v.N
 		case "retention.bytes":
-			s.retention.Bytes = v.n
+			s.retention.Bytes = v.N
 		case "delete.retention.ms":
-			s.compaction.DeleteRetentionMs = v.n
+			s.compaction.DeleteRetentionMs = v.N
 		case "min.compaction.lag.ms":
-			s.compaction.MinLagMs = v.n
+			s.compaction.MinLagMs = v.N
 		case "replicas":
-			r.Count = int(v.n)
+			r.Count = int(v.N)
 		case "min.insync.replicas":
-			r.MinISR = int(v.n)
+			r.MinISR = int(v.N)
 		case "replica.lag.time.max.ms":
-			r.LagTimeMaxMs = v.n
+			r.LagTimeMaxMs = v.N
 		case "replica.fetch.max.bytes":
-			r.FetchMaxBytes = int(v.n)
+			r.FetchMaxBytes = int(v.N)
 		case "truncation":
-			r.TruncateToHighWatermark = v.text == "high-watermark"
+			r.TruncateToHighWatermark = v.Text == "high-watermark"
 		}
 	}
-	if c.has("replicas") && s.isReplicated() {
-		s.print("brokers", hasBrokers, strings.ReplaceAll(brokerNames[:2*r.Count-1], "|", ","))
+	if c.Has("replicas") && s.isReplicated() {
+		s.print("brokers", hasBrokers, strings.ReplaceAll(syntax.BrokerNames[:2*r.Count-1], "|", ","))
 	}
-	if c.has("fsync") && s.config.SkipSync {
+	if c.Has("fsync") && s.config.SkipSync {
 		s.print("broker", skipsSync)
 	}
 	return nil

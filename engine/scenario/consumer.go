@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/kerr"
 )
@@ -56,7 +57,7 @@ type identity struct {
 	text   string
 }
 
-func (r record) identity() identity { return identity{r.offset, recordText(r.key, r.value)} }
+func (r record) identity() identity { return identity{r.offset, syntax.RecordText(r.key, r.value)} }
 
 func (c *consumer) actual(name string) string {
 	switch name {
@@ -80,7 +81,7 @@ func (s *Session) coordinator() (c *sim.Coordinator, err error) {
 }
 
 func (s *Session) startConsumer(c *command) *Error {
-	return s.failure(c, s.restartConsumer(c.get("NAME").text))
+	return s.failure(c, s.restartConsumer(c.Get("NAME").Text))
 }
 
 // restartConsumer drops the consumer's memory without a commit, as a crash does.
@@ -149,7 +150,7 @@ func (s *Session) poll(cmd *command) *Error {
 	if n := len(f.Batches); n > 0 { // compaction may have removed the last records
 		c.position = f.Batches[n-1].LastOffset() + 1
 	}
-	left := cmd.number("N", math.MaxInt64)
+	left := cmd.Number("N", math.MaxInt64)
 	s.printFetch(f, func(yield func(record) bool) {
 		for r := range recordsFrom(f.Batches, f.Offset) {
 			// A copy, or each poll would keep all that it has fetched in memory.
@@ -167,7 +168,7 @@ func (s *Session) poll(cmd *command) *Error {
 
 func (s *Session) process(cmd *command) *Error {
 	c := s.consumer
-	n := min(cmd.number("N", math.MaxInt64), int64(len(c.polled)))
+	n := min(cmd.Number("N", math.MaxInt64), int64(len(c.polled)))
 	var repeated []record
 	var processed jsonenc.Array
 	for _, r := range c.polled[:n] {
@@ -176,7 +177,7 @@ func (s *Session) process(cmd *command) *Error {
 			repeated = append(repeated, r)
 		}
 		c.seen[r.identity()] = true
-		if c.processed.add(quote(r.value)); s.options.JSON {
+		if c.processed.add(syntax.Quote(r.value)); s.options.JSON {
 			processed.Add(append(r.json(), "repeated", isRepeat))
 		}
 	}
@@ -208,7 +209,7 @@ func (s *Session) commit(cmd *command) *Error {
 func valuesOf(records []record) string {
 	var values list
 	for _, r := range records {
-		values.add(quote(r.value))
+		values.add(syntax.Quote(r.value))
 	}
 	return values.String()
 }

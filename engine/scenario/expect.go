@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 )
@@ -22,24 +23,24 @@ type results struct {
 
 func (s *Session) expect(c *command) *Error {
 	before := len(s.errors)
-	for _, want := range c.values {
-		if want.name == onOption.name {
+	for _, want := range c.Values {
+		if want.Name() == "--on" {
 			continue
 		}
 		got, needs, err := s.actual(want)
 		if err != nil {
 			return s.failure(c, err)
 		}
-		if needs == "" && got == want.text {
+		if needs == "" && got == want.Text {
 			continue
 		}
-		text := s.say(errExpect, want.name, s.brief(want.text), s.brief(got))
+		text := s.say(errExpect, want.Name(), s.brief(want.Text), s.brief(got))
 		if needs != "" {
-			text = s.say(errTooEarly, want.name, needs)
+			text = s.say(errTooEarly, want.Name(), needs)
 		}
 		s.print("FAILED", verbatim, text)
 		s.errors = append(s.errors,
-			&Error{Line: c.line, Column: want.column, Code: CodeExpect, Message: text})
+			&Error{Line: c.Line, Column: want.Column, Code: CodeExpect, Message: text})
 	}
 	if len(s.errors) == before {
 		s.step.text.WriteString("  ok\n")
@@ -48,9 +49,9 @@ func (s *Session) expect(c *command) *Error {
 }
 
 // actual returns a value in canonical form or, if it is not known yet, the command that it needs.
-func (s *Session) actual(want value) (text, needs string, err error) {
+func (s *Session) actual(want syntax.Value) (text, needs string, err error) {
 	offsets, err := s.node().Offsets()
-	switch want.name {
+	switch want.Name() {
 	case "log-start":
 		return itoa(offsets.Start), "", err
 	case "log-end":
@@ -60,7 +61,7 @@ func (s *Session) actual(want value) (text, needs string, err error) {
 	case "segments":
 		return itoa(int64(len(s.node().Segments()))), "", nil
 	case "log":
-		text, err = logValues(s.node(), len(want.text)+maxShown)
+		text, err = logValues(s.node(), len(want.Text)+maxShown)
 		return text, "", err
 	case "leader":
 		return s.cluster.Leader().Name, "", nil
@@ -72,14 +73,14 @@ func (s *Session) actual(want value) (text, needs string, err error) {
 		if s.consumer == nil {
 			return "", "consumer", nil
 		}
-		return s.consumer.actual(want.name), "", nil
+		return s.consumer.actual(want.Name()), "", nil
 	case "bytes-read", "batch-bytes", "index-entries":
 		if s.last.lookup == nil {
 			return "", "lookup", nil
 		}
-		return itoa(lookupValue(*s.last.lookup, want.name)), "", nil
+		return itoa(lookupValue(*s.last.lookup, want.Name())), "", nil
 	}
-	text, needs = s.last.actual(want.name)
+	text, needs = s.last.actual(want.Name())
 	return text, needs, nil
 }
 
@@ -111,7 +112,7 @@ func logValues(n *sim.Node, limit int) (string, error) {
 	batches, err := n.Batches()
 	var values list
 	for r := range recordsFrom(batches, offsets.Start) {
-		if values.add(quote(r.value)); values.Len() > limit {
+		if values.add(syntax.Quote(r.value)); values.Len() > limit {
 			break
 		}
 	}
@@ -124,11 +125,11 @@ func requestError(r *sim.Request) string { return outcome(r.State, r.Result.Code
 func outcome(state sim.State, code kerr.Code) string {
 	switch state {
 	case sim.Lost:
-		return errorLost
+		return syntax.ErrorLost
 	case sim.Pending:
-		return errorPending
+		return syntax.ErrorPending
 	}
-	return codeName(code)
+	return syntax.CodeName(code)
 }
 
 func (s *Session) brief(text string) string {

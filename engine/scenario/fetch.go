@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/kerr"
 )
@@ -61,10 +62,10 @@ func recordsFrom(batches []batch.Batch, from int64) iter.Seq[record] {
 }
 
 func (s *Session) fetch(c *command) *Error {
-	f := &sim.Fetch{Offset: c.get("OFFSET").n, MinBytes: int(c.number("--min-bytes", 1)),
-		MaxBytes: int(min(math.MaxInt32, c.number("--max-bytes", math.MaxInt32)))}
-	if c.has("--min-bytes") || c.has("--max-wait") {
-		f.MaxWaitMs = c.number("--max-wait", defaultMaxWaitMs)
+	f := &sim.Fetch{Offset: c.Get("OFFSET").N, MinBytes: int(c.Number("--min-bytes", 1)),
+		MaxBytes: int(min(math.MaxInt32, c.Number("--max-bytes", math.MaxInt32)))}
+	if c.Has("--min-bytes") || c.Has("--max-wait") {
+		f.MaxWaitMs = c.Number("--max-wait", defaultMaxWaitMs)
 	}
 	s.sendFetch(f)
 	if f.State == sim.Lost {
@@ -106,7 +107,8 @@ func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
 			return
 		}
 		count++
-		table.Add(offsets.add(itoa(r.offset)), keys.add(quote(r.key)), values.add(quote(r.value)))
+		table.Add(offsets.add(itoa(r.offset)), keys.add(syntax.Quote(r.key)),
+			values.add(syntax.Quote(r.value)))
 		if s.options.JSON {
 			all.Add(r.json())
 		}
@@ -123,7 +125,7 @@ func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
 	case code == kerr.FencedLeaderEpoch:
 		s.printOn(f.Node, "broker", fencedFetch)
 	case f.Err != nil:
-		s.printOn(f.Node, "broker", verbatim, codeName(code)+": "+f.Err.Error())
+		s.printOn(f.Node, "broker", verbatim, syntax.CodeName(code)+": "+f.Err.Error())
 	default:
 		if len(f.Batches) > 0 && len(f.Batches[0]) > f.MaxBytes {
 			s.printOn(f.Node, "broker", oversized, len(f.Batches[0]))

@@ -51,8 +51,8 @@ func (s *Session) appendStep(c *command, ok bool) {
 	if s.step.completed != nil {
 		detail = append(detail, "completed", s.step.completed)
 	}
-	s.steps.Add(append(jsonenc.Object{"line", c.line,
-		"command", strings.Join(c.echo, " "), "ok", ok, "text", s.step.text.String(),
+	s.steps.Add(append(jsonenc.Object{"line", c.Line,
+		"command", strings.Join(c.Echo, " "), "ok", ok, "text", s.step.text.String(),
 		"nowMs", nowMs, "events", events, "brokers", brokers}, detail...))
 }
 
@@ -86,9 +86,9 @@ func (s *Session) sendJSON(c *command, n int, r *sim.Request) jsonenc.Object {
 		o = append(o, "written", jsonenc.Object{"file", w.File, "pos", w.Pos,
 			"baseOffset", r.Assigned.Base, "lastOffset", r.Assigned.Last})
 	}
-	if c.batch != nil {
+	if c.Batch != nil {
 		var records jsonenc.Array
-		for _, record := range c.batch {
+		for _, record := range c.Batch {
 			records.Add(recordJSON(nil, record.Key, record.Value))
 		}
 		o = append(o, "records", records)

@@ -4,15 +4,13 @@ import (
 	"errors"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 )
 
 var (
-	lookupSummary = message{"find an offset through the index, and count the bytes read",
-		"หา offset ผ่าน index แล้วนับว่าอ่านไปกี่ byte"}
-
 	usesEntry = message{"entry {0} of {1}: offset {2} is at position {3}",
 		"ใช้ entry ที่ {0} จาก {1}: offset {2} อยู่ที่ตำแหน่ง {3}"}
 	usesNoEntry = message{"no entry helps, so the scan starts at position 0",
@@ -29,7 +27,7 @@ var (
 )
 
 func (s *Session) lookup(c *command) *Error {
-	log, offset := s.node().Log(), c.get("OFFSET").n
+	log, offset := s.node().Log(), c.Get("OFFSET").N
 	found, err := s.node().Lookup(offset)
 	if err == sim.ErrDown {
 		return s.failure(c, err)
@@ -40,7 +38,7 @@ func (s *Session) lookup(c *command) *Error {
 		return nil
 	}
 	if err != nil {
-		s.print("broker", verbatim, codeName(kerr.CodeOf(err))+": "+err.Error())
+		s.print("broker", verbatim, syntax.CodeName(kerr.CodeOf(err))+": "+err.Error())
 		return nil
 	}
 	s.last.lookup = &found

@@ -1,9 +1,6 @@
 package scenario
 
-import (
-	"kaenlog/engine/internal/text/narration"
-	"kaenlog/engine/internal/text/option"
-)
+import "kaenlog/engine/internal/text/narration"
 
 // message is a template in English and Thai. See narration.Language.Say.
 type message struct{ en, th string }
@@ -12,11 +9,6 @@ type message struct{ en, th string }
 type language struct{ words narration.Language }
 
 func (l language) say(m message, args ...any) string { return l.words.Say(m.en, m.th, args...) }
-
-// or writes "a|b|c" as "a, b or c".
-func (l language) or(choices string) string {
-	return option.Or(choices, l.say(message{"or", "หรือ"}))
-}
 
 // Requests.
 var (

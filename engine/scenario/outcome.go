@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -98,9 +99,9 @@ func (s *Session) ack(r *sim.Request) string {
 	case code == kerr.None:
 		return s.say(ackSuccess, r.Result.BaseOffset)
 	case code == kerr.RequestTimedOut, code == kerr.NotLeaderOrFollower:
-		return s.say(ackError, codeName(code), int64(code)) + s.say(mayRemain)
+		return s.say(ackError, syntax.CodeName(code), int64(code)) + s.say(mayRemain)
 	default:
-		return s.say(ackError, codeName(code), int64(code))
+		return s.say(ackError, syntax.CodeName(code), int64(code))
 	}
 }
 

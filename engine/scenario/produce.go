@@ -42,14 +42,14 @@ func (s *Session) newProducer(name string, idempotent bool, acks int16) *client 
 
 func (s *Session) startProducer(c *command) *Error {
 	acks := partition.AcksLeader
-	if c.has("--acks") {
-		acks = int16(c.get("--acks").n)
-	} else if c.has("--idempotent") {
+	if c.Has("--acks") {
+		acks = int16(c.Get("--acks").N)
+	} else if c.Has("--idempotent") {
 		acks = partition.AcksAll // as Kafka's clients require
 	}
-	name := c.get("NAME").text
+	name := c.Get("NAME").Text
 	hadID := s.byName[name] != nil && s.byName[name].Idempotent()
-	p := s.newProducer(name, c.has("--idempotent"), acks)
+	p := s.newProducer(name, c.Has("--idempotent"), acks)
 	switch {
 	case !p.Idempotent():
 		s.print("producer", startsPlain, name, narration.Acks(acks))
@@ -66,42 +66,42 @@ func (s *Session) startProducer(c *command) *Error {
 }
 
 func (s *Session) send(c *command) *Error {
-	from := c.get("--from")
+	from := c.Get("--from")
 	p := s.current
-	if from.param != nil {
-		p = s.byName[from.text]
+	if from.Given() {
+		p = s.byName[from.Text]
 	}
 	switch {
-	case p == nil && from.param != nil:
-		err := s.impossible(c, errNoProducer, from.text)
+	case p == nil && from.Given():
+		err := s.impossible(c, errNoProducer, from.Text)
 		var known []string
 		for _, other := range s.producers {
 			known = append(known, other.name)
 		}
-		if near := option.Near(from.text, known); near != nil {
-			err = s.impossible(c, errMeantProducer, from.text, near[0])
+		if near := option.Near(from.Text, known); near != nil {
+			err = s.impossible(c, errMeantProducer, from.Text, near[0])
 		}
 		return err
-	case c.has("--seq") && (p == nil || !p.Idempotent()):
+	case c.Has("--seq") && (p == nil || !p.Idempotent()):
 		return s.impossible(c, errNeedsID, "--seq")
-	case c.has("--epoch") && (p == nil || !p.Idempotent()):
+	case c.Has("--epoch") && (p == nil || !p.Idempotent()):
 		return s.impossible(c, errNeedsID, "--epoch")
 	case p == nil:
 		p = s.newProducer(defaultProducer, false, partition.AcksLeader)
 	}
-	for i := range c.batch {
-		earlier := int64(len(c.batch)-1-i) * c.get("--spacing").n
-		c.batch[i].Timestamp = max(s.cluster.NowMs()-earlier, 0)
+	for i := range c.Batch {
+		earlier := int64(len(c.Batch)-1-i) * c.Get("--spacing").N
+		c.Batch[i].Timestamp = max(s.cluster.NowMs()-earlier, 0)
 	}
 	before := p.Producer
 	overridden := p.override(c)
-	b, err := p.NextBatch(c.batch)
+	b, err := p.NextBatch(c.Batch)
 	if err != nil {
 		return s.failure(c, err)
 	}
 	one := sent{from: p, batch: b, acks: p.acks}
-	if c.has("--acks") {
-		one.acks = int16(c.get("--acks").n)
+	if c.Has("--acks") {
+		one.acks = int16(c.Get("--acks").N)
 	}
 	s.sends = append(s.sends, one)
 	if err := s.transmit(c, len(s.sends), sends); err != nil {
@@ -121,23 +121,23 @@ func (s *Session) send(c *command) *Error {
 
 // override applies --epoch and --seq, and reports whether the command has either.
 func (p *client) override(c *command) bool {
-	if c.has("--epoch") {
-		epoch := int16(c.get("--epoch").n)
+	if c.Has("--epoch") {
+		epoch := int16(c.Get("--epoch").N)
 		if epoch > p.Producer.Epoch {
 			p.Producer.BaseSequence = 0
 		}
 		p.Producer.Epoch = epoch
 	}
-	if c.has("--seq") {
-		p.Producer.BaseSequence = int32(c.get("--seq").n)
+	if c.Has("--seq") {
+		p.Producer.BaseSequence = int32(c.Get("--seq").N)
 	}
-	return c.has("--epoch") || c.has("--seq")
+	return c.Has("--epoch") || c.Has("--seq")
 }
 
 // noteLikelyMistake points out the first record that looks like a slip in quoting. It cannot be an
 // error, because any text is a valid value.
 func (s *Session) noteLikelyMistake(c *command) {
-	for _, r := range c.batch {
+	for _, r := range c.Batch {
 		value := string(r.Value)
 		switch {
 		case strings.HasPrefix(value, "{") && strings.Contains(value, ":") &&
@@ -146,7 +146,7 @@ func (s *Session) noteLikelyMistake(c *command) {
 		case strings.HasPrefix(value, "'") && !strings.HasSuffix(value, "'"),
 			strings.HasPrefix(value, "‘") && !strings.HasSuffix(value, "’"):
 			s.print("note", noteApostrophe)
-		case findParam(c.options, "-"+value) != nil:
+		case c.Takes("-" + value):
 			s.print("note", noteHyphen, value)
 		default:
 			continue
@@ -157,8 +157,8 @@ func (s *Session) noteLikelyMistake(c *command) {
 
 func (s *Session) resend(c *command) *Error {
 	n := int64(len(s.sends))
-	if c.has("N") {
-		n = c.get("N").n
+	if c.Has("N") {
+		n = c.Get("N").N
 	}
 	switch {
 	case len(s.sends) == 0:
@@ -184,10 +184,10 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 	}
 	s.print("producer", verb, one.from.name, n, int64(b.Count()), seq, len(b),
 		narration.Acks(one.acks))
-	faults := sim.Faults{DropRequest: c.get("--drop").text == "request",
-		DropAck: c.get("--drop").text == "ack", Keep: c.get("--keep").n}
-	if c.has("--crash-after") {
-		faults.CrashAfter = sim.Receive + sim.Stage(c.get("--crash-after").n)
+	faults := sim.Faults{DropRequest: c.Get("--drop").Text == "request",
+		DropAck: c.Get("--drop").Text == "ack", Keep: c.Get("--keep").N}
+	if c.Has("--crash-after") {
+		faults.CrashAfter = sim.Receive + sim.Stage(c.Get("--crash-after").N)
 	}
 	r, err := one.from.Send(b, one.acks, faults)
 	if err != nil {

@@ -72,7 +72,7 @@ func (s *Session) isReplicated() bool { return s.config.Replication.Count > 1 }
 
 func (s *Session) replicate(c *command) (failed *Error) {
 	followers := s.cluster.Nodes()
-	if c.has("BROKER") {
+	if c.Has("BROKER") {
 		followers = []*sim.Node{s.node()}
 		fetch, err := s.cluster.FetchOnce(s.node())
 		if fetch != nil {
@@ -107,7 +107,7 @@ func (s *Session) printWhyNoFetch(followers []*sim.Node) {
 
 func (s *Session) isolate(c *command) *Error {
 	if !s.isReplicated() {
-		return s.impossible(c, errOneBroker, c.name)
+		return s.impossible(c, errOneBroker, c.Name())
 	}
 	s.node().Isolated = true
 	s.print("network", isolates, s.node().Name)
@@ -117,11 +117,11 @@ func (s *Session) isolate(c *command) *Error {
 // heal reconnects the named broker, or else all.
 func (s *Session) heal(c *command) *Error {
 	if !s.isReplicated() {
-		return s.impossible(c, errOneBroker, c.name)
+		return s.impossible(c, errOneBroker, c.Name())
 	}
 	s.step.otherwise = func() { s.print("network", notIsolated) }
 	for _, n := range s.cluster.Nodes() {
-		if n.Isolated && (n == s.node() || !c.has("BROKER")) {
+		if n.Isolated && (n == s.node() || !c.Has("BROKER")) {
 			n.Isolated = false
 			s.print("network", heals, n.Name)
 		}
@@ -131,9 +131,9 @@ func (s *Session) heal(c *command) *Error {
 
 func (s *Session) elect(c *command) *Error {
 	if !s.isReplicated() {
-		return s.impossible(c, errOneBroker, c.name)
+		return s.impossible(c, errOneBroker, c.Name())
 	}
-	return s.failure(c, s.cluster.Elect(s.node(), c.has("--unclean")))
+	return s.failure(c, s.cluster.Elect(s.node(), c.Has("--unclean")))
 }
 
 func (s *Session) printFetched(n *sim.Node, e *sim.Fetched) {

@@ -5,8 +5,8 @@
 //	resend
 //	expect verdict=DUPLICATE base-offset=0 log-end=2
 //
-// A script is decoded (decode.go), split into words (lex.go), checked against the command table
-// (commands.go, parse.go), and run on the simulator. The same script always gives the same bytes.
+// Package internal/play/syntax parses a script, and this one runs its commands (run.go) on the
+// simulator. The same script always gives the same bytes.
 // site/docs/scenario-reference.md describes the language.
 package scenario
 
@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
@@ -22,8 +23,8 @@ import (
 
 // The limits of a scenario.
 const (
-	MaxScriptBytes = 1 << 20
-	MaxCommands    = 10_000
+	MaxScriptBytes = syntax.MaxScriptBytes
+	MaxCommands    = syntax.MaxCommands
 	MaxBytes       = 64 << 20 // of the log, and of the output
 )
 
@@ -58,13 +59,21 @@ func (e *Error) Error() string {
 	return strconv.Itoa(e.Line) + ":" + strconv.Itoa(e.Column) + ": " + e.Message
 }
 
+func syntaxError(e *syntax.Error) *Error {
+	err := &Error{Line: e.Line, Column: e.Column, Code: CodeSyntax, Message: e.Message}
+	if e.Limit {
+		err.Code = CodeLimit
+	}
+	return err
+}
+
 // Session is a scenario in progress.
 //
 // Concurrency: one goroutine at a time.
 type Session struct {
 	language
 	options Options
-	parser  parser
+	parser  *syntax.Parser
 
 	config       sim.Config
 	retention    partition.Retention
@@ -88,7 +97,7 @@ type Session struct {
 	text       []byte // the transcript
 	steps      jsonenc.Array
 	eventsJSON jsonenc.Array // reused for each step
-	reported   [maxBrokers]reported
+	reported   [syntax.MaxBrokers]reported
 	errors     []*Error
 	rejected   bool // the script did not parse
 }
@@ -106,7 +115,7 @@ func NewSession(o Options) *Session {
 // Reset undoes everything, and keeps the options.
 func (s *Session) Reset() {
 	l := language{narration.Language{Thai: s.options.Thai}}
-	*s = Session{language: l, options: s.options, parser: parser{language: l},
+	*s = Session{language: l, options: s.options, parser: syntax.NewParser(l.words),
 		config: sim.Config{NowMs: sim.StartMs, Observe: s.step.observe,
 			MaxWork: workFactor * s.options.MaxBytes},
 		retention:  partition.Retention{Ms: defaultRetentionMs, Bytes: -1},
@@ -118,8 +127,10 @@ func (s *Session) Reset() {
 // after a failed expectation, and stops at any other error.
 func Play(script []byte, o Options) *Session {
 	s := NewSession(o)
-	commands, errs := s.parser.script(script)
-	s.errors, s.rejected = errs, len(errs) > 0
+	commands, errs := s.parser.Script(script)
+	for _, err := range errs {
+		s.errors, s.rejected = append(s.errors, syntaxError(err)), true
+	}
 	for _, c := range commands {
 		if s.run(c) != nil {
 			break
@@ -136,10 +147,9 @@ func (s *Session) Run(line string) (string, error) {
 	if n := len(s.errors); n > 0 && s.errors[n-1].Code == CodeLimit {
 		return "", s.errors[n-1]
 	}
-	s.parser.line++
-	c, err := s.parser.command(line)
+	c, err := s.parser.Line(line)
 	if err != nil {
-		return "", err
+		return "", syntaxError(err)
 	}
 	if c == nil {
 		return "", nil
@@ -163,4 +173,19 @@ func (s *Session) Exit() int {
 		return 2
 	}
 	return min(len(s.errors), 1)
+}
+
+// Help describes a command, or lists all commands if there is none of that name.
+func (s *Session) Help(name string) string { return syntax.Help(s.words, name) }
+
+// Complete returns the words that could replace the last, unfinished word of a line.
+func (s *Session) Complete(line string) []string {
+	var names syntax.Names
+	for _, p := range s.producers {
+		names.Producers = append(names.Producers, p.name)
+	}
+	for _, c := range s.consumers {
+		names.Consumers = append(names.Consumers, c.name)
+	}
+	return names.Complete(line)
 }

@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/layout"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/producer"
@@ -16,7 +17,7 @@ import (
 // show reads the files and not the broker, so that it also works on a damaged log while the broker
 // is down.
 func (s *Session) show(c *command) *Error {
-	switch c.get("argument").text {
+	switch c.Get("argument").Text {
 	case "log":
 		return s.failure(c, s.showLog())
 	case "files":
@@ -102,7 +103,7 @@ func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch) []string {
 	}
 	var records []string
 	for it := b.Records(); it.Next(); {
-		text := recordText(it.Record().Key, it.Record().Value)
+		text := syntax.RecordText(it.Record().Key, it.Record().Value)
 		if b.Count() <= b.LastOffsetDelta() { // compaction has left gaps
 			text = itoa(b.OffsetOf(it.Record())) + ":" + text
 		}
@@ -164,7 +165,7 @@ func (s *Session) showProducers() {
 }
 
 func (s *Session) showBatch(c *command) *Error {
-	offset := c.get("OFFSET").n
+	offset := c.Get("OFFSET").N
 	found, err := s.findBatch(offset)
 	if err != nil {
 		return s.failure(c, err)
@@ -297,7 +298,7 @@ func fieldText(f layout.Field) string {
 	case int64:
 		return itoa(v)
 	case string:
-		return quote([]byte(v))
+		return syntax.Quote([]byte(v))
 	}
 	return "null"
 }

@@ -2,9 +2,11 @@ package scenario
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/textfmt"
 	"kaenlog/engine/partition"
@@ -49,7 +51,7 @@ func (e event) Fields() []trace.Field { return sim.Fields(e[1:]...) }
 // a failed expectation does not.
 func (s *Session) run(c *command) *Error {
 	s.step = step{events: s.step.events[:0]}
-	s.step.text.WriteString("> " + strings.Join(c.echo, " ") + "\n")
+	s.step.text.WriteString("> " + strings.Join(c.Echo, " ") + "\n")
 	errorsBefore := len(s.errors)
 	err := s.execute(c)
 	if err != nil {
@@ -66,7 +68,7 @@ func (s *Session) run(c *command) *Error {
 	}
 	if exceeded := s.checkLimits(c); exceeded != nil {
 		s.text, s.steps = s.text[:textBefore], s.steps[:stepsBefore]
-		err = limit(exceeded)
+		err, exceeded.Code = exceeded, CodeLimit
 		s.errors = append(s.errors, err)
 	}
 	return err
@@ -74,8 +76,8 @@ func (s *Session) run(c *command) *Error {
 
 // execute runs a command on the broker that it names, and lets the cluster react.
 func (s *Session) execute(c *command) *Error {
-	if c.name == "config" {
-		return c.run(s, c)
+	if c.Name() == "config" {
+		return runners[c.Name()](s, c)
 	}
 	if s.cluster == nil {
 		if err := s.start(); err != nil {
@@ -83,13 +85,13 @@ func (s *Session) execute(c *command) *Error {
 		}
 	}
 	s.step.node, s.step.explained = s.cluster.Leader(), len(s.step.events)
-	if named := c.broker(); named.n >= int64(len(s.cluster.Nodes())) {
-		return s.impossible(c, errNoBroker, named.text, named.n+1)
-	} else if named.param != nil {
-		s.step.node = s.cluster.Nodes()[named.n]
+	if named := c.Broker(); named.N >= int64(len(s.cluster.Nodes())) {
+		return s.impossible(c, errNoBroker, named.Text, named.N+1)
+	} else if named.Given() {
+		s.step.node = s.cluster.Nodes()[named.N]
 	}
 	printed := s.step.text.Len()
-	if err := c.run(s, c); err != nil {
+	if err := runners[c.Name()](s, c); err != nil {
 		return err
 	}
 	err := s.cluster.Settle()
@@ -118,25 +120,18 @@ func (s *Session) checkLimits(c *command) *Error {
 	most := s.options.MaxBytes
 	switch {
 	case s.step.overflow || int64(len(s.text)+len(s.steps)) > most:
-		return s.impossible(c, errOutputSize, sizeText(most))
+		return s.impossible(c, errOutputSize, syntax.SizeText(most))
 	case s.cluster == nil:
 	case slices.ContainsFunc(s.cluster.Nodes(), func(n *sim.Node) bool { return n.LogBytes() > most }):
-		return s.impossible(c, errLogSize, sizeText(most))
+		return s.impossible(c, errLogSize, syntax.SizeText(most))
 	case s.cluster.Work() > s.config.MaxWork:
-		return s.impossible(c, errWork, sizeText(s.config.MaxWork))
+		return s.impossible(c, errWork, syntax.SizeText(s.config.MaxWork))
 	}
 	return nil
 }
 
-func sizeText(bytes int64) string {
-	if bytes%(1<<20) == 0 {
-		return itoa(bytes>>20) + " MiB"
-	}
-	return itoa(bytes) + " B"
-}
-
 func (s *Session) impossible(c *command, m message, args ...any) *Error {
-	return &Error{Line: c.line, Column: c.column, Code: CodeImpossible, Message: s.say(m, args...)}
+	return &Error{Line: c.Line, Column: c.Column, Code: CodeImpossible, Message: s.say(m, args...)}
 }
 
 // failure turns an error of the simulator into the command's error, and nil into nil.
@@ -149,9 +144,9 @@ func (s *Session) failure(c *command, err error) *Error {
 	case nil:
 		return nil
 	case sim.ErrDown:
-		return s.impossible(c, errDown, c.name, named)
+		return s.impossible(c, errDown, c.Name(), named)
 	case sim.ErrUp:
-		return s.impossible(c, errUp, c.name, named)
+		return s.impossible(c, errUp, c.Name(), named)
 	case sim.ErrIsLeader:
 		return s.impossible(c, errIsLeader, s.node().Name)
 	case sim.ErrOutOfSync:
@@ -215,3 +210,5 @@ func (s *Session) describe(name string, build func() jsonenc.Object) {
 	}
 	s.step.detail = append(s.step.detail, name, build())
 }
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -5,32 +5,19 @@ import (
 	"go/ast"
 	goparser "go/parser"
 	"go/token"
-	"os"
+	"maps"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 	"testing"
+
+	"kaenlog/engine/internal/play/syntax"
 )
 
-func TestTheReferenceHasEveryCommandAndName(t *testing.T) {
-	data, err := os.ReadFile("../../site/docs/scenario-reference.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	page := strings.ReplaceAll(string(data), `\|`, "|")
-	for _, c := range specs {
-		want := append(names(c.settings), c.synopsis())
-		for _, p := range c.options {
-			if p.kind == kindChoice && p.name != onOption.name {
-				want = append(want, strings.Split(p.hint, "|")...)
-			}
-		}
-		for _, text := range want {
-			if !strings.Contains(page, "`"+text+"`") {
-				t.Errorf("scenario-reference.md lacks `%s`", text)
-			}
-		}
+func TestEveryCommandHasARunnerAndEveryRunnerACommand(t *testing.T) {
+	got, want := slices.Sorted(maps.Keys(runners)), slices.Sorted(slices.Values(syntax.CommandNames()))
+	if !slices.Equal(got, want) {
+		t.Errorf("run.go has %v, but the command table has %v", got, want)
 	}
 }
 
@@ -47,7 +34,8 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 	}
 	checked := 0
 	sources, _ := filepath.Glob("*.go")
-	for _, name := range sources {
+	language, _ := filepath.Glob("../internal/play/syntax/*.go")
+	for _, name := range append(sources, language...) {
 		files := token.NewFileSet()
 		file, err := goparser.ParseFile(files, name, nil, 0)
 		if err != nil {

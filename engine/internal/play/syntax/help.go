@@ -1,9 +1,10 @@
-package scenario
+package syntax
 
 import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/text/textfmt"
 )
@@ -35,19 +36,20 @@ func (s *spec) synopsis() string {
 }
 
 // Help describes a command, or lists all commands if there is none of that name.
-func (s *Session) Help(name string) string {
+func Help(words narration.Language, name string) string {
+	l := language{words}
 	var head string
 	table := textfmt.Table{Align: "ll"}
 	if c := findSpec(name); c != nil {
-		head = c.synopsis() + "\n  " + s.say(c.summary) + "\n"
+		head = c.synopsis() + "\n  " + l.say(c.summary) + "\n"
 		for _, p := range slices.Concat(c.settings, c.options) {
 			if p.kind != kindSwitch {
-				table.Add(p.name, p.usage(s.language))
+				table.Add(p.name, p.usage(l))
 			}
 		}
 	} else {
 		for i := range specs {
-			table.Add(specs[i].name, s.say(specs[i].summary))
+			table.Add(specs[i].name, l.say(specs[i].summary))
 		}
 	}
 	for line := range table.Lines() {
@@ -56,12 +58,15 @@ func (s *Session) Help(name string) string {
 	return head
 }
 
+// Names are what a script has named so far.
+type Names struct{ Producers, Consumers []string }
+
 // Complete returns the words that could replace the last, unfinished word of a line.
-func (s *Session) Complete(line string) []string {
+func (n Names) Complete(line string) []string {
 	words := strings.Fields(option.Fold(line + "|")) // the mark keeps an empty last word
 	last := strings.TrimSuffix(words[len(words)-1], "|")
 	var matches []string
-	for _, candidate := range s.candidates(words[:len(words)-1], last) {
+	for _, candidate := range n.candidates(words[:len(words)-1], last) {
 		if strings.HasPrefix(option.Fold(candidate), last) {
 			matches = append(matches, candidate)
 		}
@@ -69,24 +74,24 @@ func (s *Session) Complete(line string) []string {
 	return matches
 }
 
-func (s *Session) candidates(before []string, last string) (all []string) {
+func (n Names) candidates(before []string, last string) (all []string) {
 	if len(before) == 0 {
-		return commandNames()
+		return CommandNames()
 	}
 	c := findSpec(before[0])
 	if c == nil {
 		return nil
 	}
 	if p := findParam(c.options, before[len(before)-1]); p != nil && p.kind != kindSwitch {
-		return s.choices(p, "")
+		return n.choices(p, "")
 	}
 	if name, _, ok := strings.Cut(last, "="); ok {
 		if p := findParam(c.settings, name); p != nil {
-			return s.choices(p, name+"=")
+			return n.choices(p, name+"=")
 		}
 	}
 	if len(before) == 1 && c.args != nil {
-		all = s.choices(&c.args[0], "")
+		all = n.choices(&c.args[0], "")
 	}
 	for _, name := range names(c.settings) {
 		all = append(all, name+"=")
@@ -95,18 +100,12 @@ func (s *Session) candidates(before []string, last string) (all []string) {
 }
 
 // choices returns the usual values of a parameter, each after prefix.
-func (s *Session) choices(p *param, prefix string) (all []string) {
+func (n Names) choices(p *param, prefix string) (all []string) {
 	if p.kind == kindName && p.hint == "consumer" {
-		for _, consumer := range s.consumers {
-			all = append(all, consumer.name)
-		}
-		return all
+		return n.Consumers
 	}
 	if p.kind == kindName {
-		for _, producer := range s.producers {
-			all = append(all, producer.name)
-		}
-		return all
+		return n.Producers
 	}
 	list := p.choices()
 	if list == "" {

@@ -1,4 +1,4 @@
-package scenario
+package syntax
 
 import (
 	"math"
@@ -35,6 +35,24 @@ const (
 	verdicts  = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|INVALID_PRODUCER_EPOCH|NONE"
 )
 
+// What to type for each kind of value.
+var (
+	useInt      = message{"a whole number", "จำนวนเต็ม"}
+	useAtLeast  = message{"a whole number from {0} up", "จำนวนเต็มตั้งแต่ {0} ขึ้นไป"}
+	useRange    = message{"a whole number from {0} to {1}", "จำนวนเต็มตั้งแต่ {0} ถึง {1}"}
+	useName     = message{"a name of 1 to 255 bytes", "ชื่อยาว 1 ถึง 255 byte"}
+	useDuration = message{"a duration such as 500ms, 30s, 5m, 2h or 7d, up to 36500d",
+		"ระยะเวลา เช่น 500ms, 30s, 5m, 2h หรือ 7d ไม่เกิน 36500d"}
+	useError = message{
+		"NONE, LOST, PENDING, or a Kafka error's name or number (DUPLICATE is a verdict)",
+		"NONE, LOST, PENDING หรือชื่อหรือเลข error ของ Kafka (DUPLICATE เป็น verdict)"}
+	useValues = message{`a list such as tea,"khao soi","",null`,
+		`รายการ เช่น tea,"khao soi","",null`}
+	useBrokers = message{"a list such as A,B", "รายการ เช่น A,B"}
+	useKey     = message{"a key, without a value", "key อย่างเดียว ไม่ต้องมี value"}
+	useOffsets = message{"a list such as 0,1,2", "รายการ เช่น 0,1,2"}
+)
+
 // param describes an argument ("OFFSET"), an option ("--keep") or a setting ("fsync").
 type param struct {
 	name        string
@@ -45,55 +63,46 @@ type param struct {
 	optional    bool   // for an argument
 }
 
-// value is a parameter's value in a command.
-type value struct {
-	*param
-	column int
-	n      int64  // a number, a duration in ms, the index of a choice, or 1 for on
-	text   string // the canonical spelling
-	data   []byte // of a key
-}
-
 // read converts a word to a value, or returns false if the parameter does not take it.
-func (p *param) read(w word) (v value, ok bool) {
-	v = value{param: p, column: w.column()}
+func (p *param) read(w word) (v Value, ok bool) {
+	v = Value{param: p, Column: w.column()}
 	text := w.text()
 	switch p.kind {
 	case kindInt:
-		v.n, ok = option.Int(text)
-		v.text, ok = itoa(v.n), ok && v.n >= p.min && (p.max == 0 || v.n <= p.max)
+		v.N, ok = option.Int(text)
+		v.Text, ok = itoa(v.N), ok && v.N >= p.min && (p.max == 0 || v.N <= p.max)
 	case kindAcks:
-		v.n, ok = option.Acks(text)
-		v.text, ok = narration.Acks(int16(v.n)), ok && v.n >= math.MinInt16 && v.n <= math.MaxInt16
+		v.N, ok = option.Acks(text)
+		v.Text, ok = narration.Acks(int16(v.N)), ok && v.N >= math.MinInt16 && v.N <= math.MaxInt16
 	case kindOnOff:
 		var on bool
-		v.text = "off"
+		v.Text = "off"
 		if on, ok = option.Bool(text); on {
-			v.n, v.text = 1, "on"
+			v.N, v.Text = 1, "on"
 		}
 	case kindChoice:
 		var i int
-		i, v.text, ok = option.Choice(text, p.hint)
-		v.n = int64(i)
+		i, v.Text, ok = option.Choice(text, p.hint)
+		v.N = int64(i)
 	case kindDuration:
 		if option.Fold(text) == "0" {
 			text = "0ms"
 		}
-		v.n, ok = option.DurationMs(text)
-		v.text, ok = strings.Join(strings.Fields(option.Fold(text)), ""), ok && v.n <= maxWaitMs
+		v.N, ok = option.DurationMs(text)
+		v.Text, ok = strings.Join(strings.Fields(option.Fold(text)), ""), ok && v.N <= maxWaitMs
 	case kindName:
-		v.text, ok = quote([]byte(text)), text != "" && len(text) <= 255
+		v.Text, ok = Quote([]byte(text)), text != "" && len(text) <= 255
 	case kindError:
-		v.text, ok = errorName(text)
+		v.Text, ok = errorName(text)
 	case kindVerdict:
-		_, v.text, ok = option.Choice(constantName(text), verdicts)
+		_, v.Text, ok = option.Choice(constantName(text), verdicts)
 	case kindValues, kindOffsets:
-		v.text, ok = p.readList(w)
+		v.Text, ok = p.readList(w)
 	case kindBrokers:
-		v.text, ok = readBrokers(text)
+		v.Text, ok = readBrokers(text)
 	case kindKey:
 		_, value := w.cut('=')
-		v.data, v.text, ok = w.data(), quote(w.data()), w.data() != nil && value == nil
+		v.Data, v.Text, ok = w.data(), Quote(w.data()), w.data() != nil && value == nil
 	}
 	return v, ok
 }
@@ -106,7 +115,7 @@ func (p *param) isList() bool {
 func readBrokers(text string) (string, bool) {
 	var set replica.Set
 	for name := range strings.SplitSeq(text, ",") {
-		id, _, ok := option.Choice(name, brokerNames)
+		id, _, ok := option.Choice(name, BrokerNames)
 		if !ok {
 			return "", false
 		}
@@ -130,7 +139,7 @@ func (p *param) readList(w word) (string, bool) {
 		case p.kind == kindOffsets:
 			items = append(items, itoa(n))
 		default:
-			items = append(items, quote(item.data()))
+			items = append(items, Quote(item.data()))
 		}
 	}
 	return strings.Join(items, ","), true
@@ -182,26 +191,26 @@ func (p *param) choices() string {
 
 // The values of "expect error" that are not Kafka's.
 const (
-	errorPending = "PENDING"
-	errorLost    = "LOST"
+	ErrorPending = "PENDING"
+	ErrorLost    = "LOST"
 )
 
 // errorName returns the name of an error that is given by name or by number.
 func errorName(text string) (string, bool) {
 	if n, ok := option.Int(text); ok {
-		return codeName(kerr.Code(n)), n >= math.MinInt16 && n <= math.MaxInt16
+		return CodeName(kerr.Code(n)), n >= math.MinInt16 && n <= math.MaxInt16
 	}
 	name := constantName(text)
 	for code := kerr.UnknownServerError; code <= math.MaxInt8; code++ {
-		if codeName(code) == name {
+		if CodeName(code) == name {
 			return name, true
 		}
 	}
-	return name, name == errorPending || name == errorLost
+	return name, name == ErrorPending || name == ErrorLost
 }
 
-// codeName returns Kafka's name of a code, or its number if the engine has no name for it.
-func codeName(code kerr.Code) string { return strings.TrimPrefix(code.String(), "CODE_") }
+// CodeName returns Kafka's name of a code, or its number if the engine has no name for it.
+func CodeName(code kerr.Code) string { return strings.TrimPrefix(code.String(), "CODE_") }
 
 // constantName turns "message-too-large" into "MESSAGE_TOO_LARGE", and expands "out-of-order".
 func constantName(text string) string {

@@ -1,4 +1,4 @@
-package scenario
+package syntax
 
 import (
 	"math"
@@ -19,8 +19,7 @@ type spec struct {
 	options  []param
 	summary  message
 
-	check func(*parser, *command) *Error // what the fields above cannot express; may be nil
-	run   func(*Session, *command) *Error
+	check func(*Parser, *Command) *Error // what the fields above cannot express; may be nil
 }
 
 var (
@@ -30,28 +29,28 @@ var (
 		placeholder: "STAGE"}
 	keepOption = param{name: "--keep", kind: kindInt, hint: "BYTES"}
 	fromOption = param{name: "--from", kind: kindName, hint: "NAME"}
-	onOption   = param{name: "--on", kind: kindChoice, hint: brokerNames, placeholder: "BROKER"}
+	onOption   = param{name: "--on", kind: kindChoice, hint: BrokerNames, placeholder: "BROKER"}
 
-	brokerArg      = param{name: "BROKER", kind: kindChoice, hint: brokerNames}
-	optionalBroker = []param{{name: "BROKER", kind: kindChoice, hint: brokerNames, optional: true}}
+	brokerArg      = param{name: "BROKER", kind: kindChoice, hint: BrokerNames}
+	optionalBroker = []param{{name: "BROKER", kind: kindChoice, hint: BrokerNames, optional: true}}
 	optionalCount  = []param{{name: "N", kind: kindInt, min: 1, optional: true}}
 )
 
 var specs = []spec{
 	{
-		name: "config", run: (*Session).configure, check: checkConfig, settings: settings,
+		name: "config", check: checkConfig, settings: settings,
 		summary: message{"set up the brokers, before any other command",
 			"ตั้งค่า broker ต้องมาก่อนคำสั่งอื่น"},
 	},
 	{
-		name: "producer", run: (*Session).startProducer,
+		name:    "producer",
 		args:    []param{{name: "NAME", kind: kindName}},
 		options: []param{{name: "--idempotent"}, acksOption},
 		summary: message{"start or restart a producer, and make it the current one",
 			"เริ่มหรือ restart producer แล้วใช้ตัวนี้ส่ง batch ถัดไป"},
 	},
 	{
-		name: "send", run: (*Session).send, check: checkFaults, records: true,
+		name: "send", check: checkFaults, records: true,
 		options: []param{fromOption, acksOption,
 			{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
 			{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
@@ -60,21 +59,21 @@ var specs = []spec{
 			"ส่งหนึ่ง batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
 	},
 	{
-		name: "delete", run: (*Session).send, check: checkDelete,
+		name: "delete", check: checkDelete,
 		args:    []param{{name: "KEY", kind: kindKey}},
 		options: []param{fromOption, acksOption, dropOption, crashAfterOption, keepOption},
 		summary: message{"send a tombstone: a record with this key and a null value",
 			"ส่ง tombstone คือ record ที่มี key นี้และ value เป็น null"},
 	},
 	{
-		name: "resend", run: (*Session).resend, check: checkFaults,
+		name: "resend", check: checkFaults,
 		args:    optionalCount,
 		options: []param{dropOption, crashAfterOption, keepOption},
 		summary: message{"send the Nth batch again, byte for byte; by default the last",
 			"ส่ง batch ที่ N ซ้ำแบบเดิมทุก byte ถ้าไม่ระบุคือ batch ล่าสุด"},
 	},
 	{
-		name: "fetch", run: (*Session).fetch,
+		name: "fetch",
 		args: []param{{name: "OFFSET", kind: kindInt, min: math.MinInt64}},
 		options: []param{{name: "--max-bytes", kind: kindInt, hint: "N"},
 			{name: "--min-bytes", kind: kindInt, hint: "N", max: math.MaxInt32},
@@ -83,101 +82,103 @@ var specs = []spec{
 			"อ่านตั้งแต่ offset ที่ระบุ แบบเดียวกับ consumer และให้รอข้อมูลได้"},
 	},
 	{
-		name: "lookup", run: (*Session).lookup, summary: lookupSummary,
+		name: "lookup",
 		args: []param{{name: "OFFSET", kind: kindInt}}, options: []param{onOption},
+		summary: message{"find an offset through the index, and count the bytes read",
+			"หา offset ผ่าน index แล้วนับว่าอ่านไปกี่ byte"},
 	},
 	{
-		name: "consumer", run: (*Session).startConsumer,
+		name: "consumer",
 		args: []param{{name: "NAME", kind: kindName, hint: "consumer"}},
 		summary: message{"start or restart a consumer at its committed offset",
 			"เริ่มหรือ restart consumer จาก offset ที่ commit ไว้"},
 	},
 	{
-		name: "poll", run: withConsumer((*Session).poll), args: optionalCount,
+		name: "poll", args: optionalCount,
 		summary: message{"fetch the consumer's next N records; by default all",
 			"ให้ consumer ดึง N record ถัดไป ถ้าไม่ระบุคือทั้งหมด"},
 	},
 	{
-		name: "process", run: withConsumer((*Session).process), args: optionalCount,
+		name: "process", args: optionalCount,
 		summary: message{"process N of the polled records; by default all",
 			"process record ที่ poll มา N ตัว ถ้าไม่ระบุคือทั้งหมด"},
 	},
 	{
-		name: "commit", run: withConsumer((*Session).commit),
+		name:    "commit",
 		summary: message{"commit the consumer's position", "commit position ของ consumer"},
 	},
 	{
-		name: "fsync", run: (*Session).fsync, args: optionalBroker,
+		name: "fsync", args: optionalBroker,
 		summary: message{"write the page cache to disk", "เขียนข้อมูลใน page cache ลง disk"},
 	},
 	{
-		name: "roll", run: (*Session).roll, args: optionalBroker,
+		name: "roll", args: optionalBroker,
 		summary: message{"start a new segment", "ขึ้น segment ใหม่"},
 	},
 	{
-		name: "retain", run: (*Session).retain, args: optionalBroker,
+		name: "retain", args: optionalBroker,
 		summary: message{"delete the segments that exceed the retention limits",
 			"ลบ segment ที่เกินขีดจำกัดของ retention"},
 	},
 	{
-		name: "compact", run: (*Session).compact, check: checkCompact, args: optionalBroker,
+		name: "compact", check: checkCompact, args: optionalBroker,
 		options: []param{{name: "--crash-after", kind: kindChoice, hint: sim.SwapSteps,
 			placeholder: "STEP"}, {name: "--offsets"}},
 		summary: message{"keep only each key's last record in the older segments",
 			"เก็บแค่ record ล่าสุดของแต่ละ key ใน segment เก่า"},
 	},
 	{
-		name: "wait", run: (*Session).wait,
+		name: "wait",
 		args: []param{{name: "DURATION", kind: kindDuration}},
 		summary: message{"advance the clock, for example by 500ms, 30s or 7d",
 			"เดินนาฬิกาไปข้างหน้า เช่น 500ms, 30s หรือ 7d"},
 	},
 	{
-		name: "crash", run: (*Session).crash, args: optionalBroker,
+		name: "crash", args: optionalBroker,
 		options: []param{keepOption},
 		summary: message{"cut the power; --keep lets that many unsynced bytes survive",
 			"ดึงปลั๊ก ใช้ --keep กำหนดจำนวน byte ที่ยังไม่ sync แต่รอดมาได้"},
 	},
 	{
-		name: "tear", run: (*Session).tear,
+		name: "tear",
 		args: []param{{name: "BYTES", kind: kindInt}}, options: []param{onOption},
 		summary: message{"while the broker is down, remove bytes from the end of the log",
 			"ตัด byte ออกจากท้าย log ใช้ตอน broker ดับ"},
 	},
 	{
-		name: "flip", run: (*Session).flip,
+		name: "flip",
 		args: []param{{name: "POSITION", kind: kindInt}}, options: []param{onOption},
 		summary: message{"while the broker is down, flip a byte's lowest bit in the last segment",
 			"กลับ bit ต่ำสุดของ byte หนึ่งใน segment สุดท้าย ใช้ตอน broker ดับ"},
 	},
 	{
-		name: "restart", run: (*Session).restart, args: optionalBroker,
+		name: "restart", args: optionalBroker,
 		options: []param{{name: "--no-truncate"}},
 		summary: message{"start the broker and recover the log; a running one stops cleanly first",
 			"เปิด broker แล้วกู้ log ถ้ายังทำงานอยู่จะปิดตามปกติก่อน"},
 	},
 	{
-		name: "replicate", run: (*Session).replicate, args: optionalBroker,
+		name: "replicate", args: optionalBroker,
 		summary: message{"one fetch by a follower; without a name, all until nothing changes",
 			"ให้ follower fetch หนึ่งครั้ง ถ้าไม่ระบุคือทุกตัวจนไม่มีอะไรเปลี่ยน"},
 	},
 	{
-		name: "isolate", run: (*Session).isolate, args: optionalBroker,
+		name: "isolate", args: optionalBroker,
 		summary: message{"cut a broker off from the others", "ตัดการติดต่อของ broker กับตัวอื่น"},
 	},
 	{
-		name: "heal", run: (*Session).heal, args: optionalBroker,
+		name: "heal", args: optionalBroker,
 		summary: message{"reconnect an isolated broker; without a name, all",
 			"ให้ broker กลับมาติดต่อตัวอื่นได้ ถ้าไม่ระบุคือทุกตัว"},
 	},
 	{
-		name: "elect", run: (*Session).elect, args: []param{brokerArg},
+		name: "elect", args: []param{brokerArg},
 		options: []param{{name: "--unclean"}},
 		summary: message{"make a running broker the leader; one outside the ISR needs --unclean",
 			"ตั้ง broker ที่ทำงานอยู่เป็น leader ถ้าอยู่นอก ISR ต้องใส่ --unclean"},
 	},
 	{
-		name: "show", run: (*Session).show, check: checkShow, options: []param{onOption},
+		name: "show", check: checkShow, options: []param{onOption},
 		args: []param{{name: "argument", kind: kindChoice,
 			hint: "log|producers|files|index|batch|replicas|consumers|offsets"},
 			{name: "OFFSET", kind: kindInt, optional: true}},
@@ -185,7 +186,7 @@ var specs = []spec{
 			"แสดง log, batch ที่ offset นั้น หรือสถานะอื่น"},
 	},
 	{
-		name: "expect", run: (*Session).expect, check: checkExpect, options: []param{onOption},
+		name: "expect", check: checkExpect, options: []param{onOption},
 		settings: []param{
 			{name: "log-start", kind: kindInt},
 			{name: "log-end", kind: kindInt},
@@ -198,7 +199,7 @@ var specs = []spec{
 			{name: "values", kind: kindValues},
 			{name: "offsets", kind: kindOffsets},
 			{name: "keys", kind: kindValues},
-			{name: "leader", kind: kindChoice, hint: brokerNames},
+			{name: "leader", kind: kindChoice, hint: BrokerNames},
 			{name: "leader-epoch", kind: kindInt},
 			{name: "isr", kind: kindBrokers},
 			{name: "processed", kind: kindValues},
@@ -224,44 +225,51 @@ var synonyms = [][2]string{{"replication.factor", "config replicas=N"},
 	{"start", "restart"}, {"sync", "fsync"}, {"flush", "fsync"}, {"assert", "expect"},
 	{"clean", "compact"}, {"partition", "isolate"}, {"failover", "elect"}}
 
-func checkConfig(p *parser, c *command) *Error {
+func checkConfig(p *Parser, c *Command) *Error {
 	if p.started {
-		return p.fail(c.column, errLateConfig)
+		return p.fail(c.Column, errLateConfig)
 	}
 	return nil
 }
 
-func checkFaults(p *parser, c *command) *Error {
-	if crash := c.get("--crash-after"); crash.param != nil && c.get("--drop").text == "request" {
-		return p.fail(crash.column, errDropAndCrash)
+func checkFaults(p *Parser, c *Command) *Error {
+	if crash := c.Get("--crash-after"); crash.Given() && c.Get("--drop").Text == "request" {
+		return p.fail(crash.Column, errDropAndCrash)
 	}
-	if keep := c.get("--keep"); keep.param != nil && !c.has("--crash-after") {
-		return p.fail(keep.column, errKeep)
+	if keep := c.Get("--keep"); keep.Given() && !c.Has("--crash-after") {
+		return p.fail(keep.Column, errKeep)
 	}
 	return nil
 }
 
-func checkDelete(p *parser, c *command) *Error {
-	c.batch = []batch.NewRecord{{Key: c.get("KEY").data}}
+func checkDelete(p *Parser, c *Command) *Error {
+	c.Batch = []batch.NewRecord{{Key: c.Get("KEY").Data}}
 	return checkFaults(p, c)
 }
 
 // perBroker are the expectations that --on applies to.
 var perBroker = []string{"log-start", "log-end", "high-watermark", "segments", "log"}
 
-func checkExpect(p *parser, c *command) *Error {
-	if on := c.get(onOption.name); on.param != nil && !slices.ContainsFunc(perBroker, c.has) {
-		return p.fail(on.column, errOnUnused, p.or(strings.Join(perBroker, "|")))
+func checkExpect(p *Parser, c *Command) *Error {
+	if on := c.Get(onOption.name); on.Given() && !slices.ContainsFunc(perBroker, c.Has) {
+		return p.fail(on.Column, errOnUnused, p.or(strings.Join(perBroker, "|")))
 	}
 	return nil
 }
 
-func checkShow(p *parser, c *command) *Error {
-	switch offset, isBatch := c.get("OFFSET"), c.get("argument").text == "batch"; {
-	case isBatch && offset.param == nil:
-		return p.fail(c.column, errMissing, "OFFSET", "show batch OFFSET")
-	case !isBatch && offset.param != nil:
-		return p.fail(offset.column, errExtra, offset.text, "show "+c.get("argument").text)
+func checkShow(p *Parser, c *Command) *Error {
+	switch offset, isBatch := c.Get("OFFSET"), c.Get("argument").Text == "batch"; {
+	case isBatch && !offset.Given():
+		return p.fail(c.Column, errMissing, "OFFSET", "show batch OFFSET")
+	case !isBatch && offset.Given():
+		return p.fail(offset.Column, errExtra, offset.Text, "show "+c.Get("argument").Text)
+	}
+	return nil
+}
+
+func checkCompact(p *Parser, c *Command) *Error {
+	if c.Has("--offsets") && len(c.Values) > 1 {
+		return p.fail(c.Get("--offsets").Column, errOffsetsOnly)
 	}
 	return nil
 }

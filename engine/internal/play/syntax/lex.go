@@ -1,4 +1,4 @@
-package scenario
+package syntax
 
 import (
 	"strconv"
@@ -60,7 +60,7 @@ const quotes = `"“”„`
 
 // lexer splits one line into words.
 type lexer struct {
-	*parser
+	*Parser
 	line   string
 	pos    int
 	column int
@@ -68,8 +68,8 @@ type lexer struct {
 	lastStraight, lastCurly int // where the last possible closing quotes are, or -1
 }
 
-func (p *parser) lex(line string) ([]word, *Error) {
-	l := lexer{parser: p, line: line, column: 1, lastStraight: strings.LastIndexByte(line, '"'),
+func (p *Parser) lex(line string) ([]word, *Error) {
+	l := lexer{Parser: p, line: line, column: 1, lastStraight: strings.LastIndexByte(line, '"'),
 		lastCurly: strings.LastIndex(line, "”")}
 	var words []word
 	for l.pos < len(line) && l.peek() != '#' {
@@ -159,8 +159,8 @@ func (l *lexer) quoted(text []byte, curly bool) ([]byte, *Error) {
 	return nil, l.fail(opened, errQuote)
 }
 
-// quote writes a key or a value so that the lexer reads it back, and a terminal shows it as text.
-func quote(data []byte) string {
+// Quote writes a key or a value so that the lexer reads it back, and a terminal shows it as text.
+func Quote(data []byte) string {
 	if data == nil {
 		return "null"
 	}

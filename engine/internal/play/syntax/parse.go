@@ -1,75 +1,42 @@
-package scenario
+package syntax
 
 import (
 	"strings"
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 )
 
 // maxSyntaxErrors is how many bad lines of one script are reported.
 const maxSyntaxErrors = 10
 
-// command is one parsed line.
-type command struct {
-	*spec
-	line, column int
-	echo         []string // its words in canonical form, which the transcript repeats
-	values       []value
-	batch        []batch.NewRecord
-}
-
-// get returns the last value of a parameter. Its param is nil if the command has none.
-func (c *command) get(name string) value {
-	for i := len(c.values) - 1; i >= 0; i-- {
-		if c.values[i].name == name {
-			return c.values[i]
-		}
-	}
-	return value{}
-}
-
-func (c *command) has(name string) bool { return c.get(name).param != nil }
-
-// number returns a parameter's number, or preset if the command has none.
-func (c *command) number(name string, preset int64) int64 {
-	if c.has(name) {
-		return c.get(name).n
-	}
-	return preset
-}
-
-// broker returns the broker that the command names. Its param is nil if there is none.
-func (c *command) broker() value {
-	if c.has(onOption.name) {
-		return c.get(onOption.name)
-	}
-	return c.get(brokerArg.name)
-}
-
-// parser turns lines into commands.
-type parser struct {
+// Parser turns lines into commands.
+type Parser struct {
 	language
 	line     int
 	commands int
 	started  bool // a command other than config has been read
 }
 
-func (p *parser) fail(column int, m message, args ...any) *Error {
-	return &Error{Line: p.line, Column: column, Code: CodeSyntax, Message: p.say(m, args...)}
+// NewParser returns a parser at the start of a script, whose messages are in the given language.
+func NewParser(words narration.Language) *Parser { return &Parser{language: language{words}} }
+
+func (p *Parser) fail(column int, m message, args ...any) *Error {
+	return &Error{Line: p.line, Column: column, Message: p.say(m, args...)}
 }
 
 func limit(e *Error) *Error {
-	e.Code = CodeLimit
+	e.Limit = true
 	return e
 }
 
-// script parses a whole script. It returns either commands or errors.
-func (p *parser) script(data []byte) (commands []*command, errs []*Error) {
+// Script parses a whole script. It returns either commands or errors.
+func (p *Parser) Script(data []byte) (commands []*Command, errs []*Error) {
 	p.line = 1
 	if len(data) > MaxScriptBytes {
-		return nil, []*Error{limit(p.fail(1, errScriptSize, sizeText(MaxScriptBytes)))}
+		return nil, []*Error{limit(p.fail(1, errScriptSize, SizeText(MaxScriptBytes)))}
 	}
 	text, ok := decode(data)
 	if !ok {
@@ -77,8 +44,7 @@ func (p *parser) script(data []byte) (commands []*command, errs []*Error) {
 	}
 	p.line = 0
 	for line := range strings.SplitSeq(text, "\n") {
-		p.line++
-		c, err := p.command(line)
+		c, err := p.Line(line)
 		if c != nil {
 			commands = append(commands, c)
 		}
@@ -87,7 +53,7 @@ func (p *parser) script(data []byte) (commands []*command, errs []*Error) {
 		}
 		errs = append(errs, err)
 		badEncoding, _ := badEncodingAt(line)
-		if len(errs) == maxSyntaxErrors || err.Code == CodeLimit || badEncoding > 0 {
+		if len(errs) == maxSyntaxErrors || err.Limit || badEncoding > 0 {
 			break
 		}
 	}
@@ -109,8 +75,9 @@ func badEncodingAt(line string) (column int, found rune) {
 	return 0, 0
 }
 
-// command parses one line. It returns nil for a blank line or a comment.
-func (p *parser) command(line string) (*command, *Error) {
+// Line parses the next line. It returns nil for a blank line or a comment.
+func (p *Parser) Line(line string) (*Command, *Error) {
+	p.line++
 	line = strings.TrimLeft(line, "\ufeff")
 	if column, r := badEncodingAt(line); column > 0 && r == 0 {
 		return nil, p.fail(column, errZeroByte)
@@ -124,14 +91,14 @@ func (p *parser) command(line string) (*command, *Error) {
 	if len(words) == 0 {
 		return nil, err
 	}
-	c := &command{spec: findSpec(words[0].text()), line: p.line, column: words[0].column()}
+	c := &Command{spec: findSpec(words[0].text()), Line: p.line, Column: words[0].column()}
 	switch {
 	case p.commands == MaxCommands:
-		return nil, limit(p.fail(c.column, errCommands, "10,000"))
+		return nil, limit(p.fail(c.Column, errCommands, "10,000"))
 	case c.spec == nil:
-		return nil, p.unknown(words[0], errCommand, commandNames())
+		return nil, p.unknown(words[0], errCommand, CommandNames())
 	}
-	c.echo = []string{c.name}
+	c.Echo = []string{c.name}
 	if err := p.arguments(c, words[1:]); err != nil {
 		return nil, err
 	}
@@ -145,7 +112,7 @@ func (p *parser) command(line string) (*command, *Error) {
 	return c, nil
 }
 
-func (p *parser) arguments(c *command, words []word) (err *Error) {
+func (p *Parser) arguments(c *Command, words []word) (err *Error) {
 	given := 0
 	for len(words) > 0 && err == nil {
 		w := words[0]
@@ -169,7 +136,7 @@ func (p *parser) arguments(c *command, words []word) (err *Error) {
 		given++
 	}
 	if needed := c.needs(given); err == nil && needed != "" {
-		return p.fail(c.column, errMissing, needed, c.synopsis())
+		return p.fail(c.Column, errMissing, needed, c.synopsis())
 	}
 	return err
 }
@@ -202,7 +169,7 @@ func optionName(w word, options []param) (string, bool) {
 }
 
 // option reads an option and its value, and returns the words after them.
-func (p *parser) option(c *command, name string, w word, rest []word) ([]word, *Error) {
+func (p *Parser) option(c *Command, name string, w word, rest []word) ([]word, *Error) {
 	before, given := w.cut('=')
 	param := findParam(c.options, name)
 	switch {
@@ -211,8 +178,8 @@ func (p *parser) option(c *command, name string, w word, rest []word) ([]word, *
 	case param.kind == kindSwitch && given != nil:
 		return nil, p.fail(given.column(), errSwitch, name)
 	case param.kind == kindSwitch:
-		c.values = append(c.values, value{param: param, column: w.column(), n: 1})
-		c.echo = append(c.echo, name)
+		c.Values = append(c.Values, Value{param: param, Column: w.column(), N: 1})
+		c.Echo = append(c.Echo, name)
 		return rest, nil
 	case given == nil && len(rest) > 0:
 		if _, isOption := optionName(rest[0], c.options); !isOption {
@@ -226,10 +193,10 @@ func (p *parser) option(c *command, name string, w word, rest []word) ([]word, *
 }
 
 // setting reads NAME=VALUE, and returns the words after it.
-func (p *parser) setting(c *command, w word, rest []word) ([]word, *Error) {
+func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 	name, given := w.cut('=')
 	param := findParam(c.settings, option.Fold(name.text()))
-	afterList := len(c.values) > 0 && c.values[len(c.values)-1].isList()
+	afterList := len(c.Values) > 0 && c.Values[len(c.Values)-1].isList()
 	switch {
 	case param == nil && given == nil && afterList:
 		return nil, p.fail(w.column(), errListSpace)
@@ -251,9 +218,9 @@ func endsWithComma(w word) bool {
 }
 
 // add reads a value into the command. The echo shows it after prefix.
-func (p *parser) add(c *command, param *param, w word, prefix string) *Error {
+func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 	v, ok := param.read(w)
-	if _, _, isBroker := option.Choice(w.text(), brokerNames); !ok && isBroker &&
+	if _, _, isBroker := option.Choice(w.text(), BrokerNames); !ok && isBroker &&
 		param.name == "OFFSET" && findParam(c.options, onOption.name) != nil {
 		return p.fail(w.column(), errNeedsOn, w.text())
 	}
@@ -261,27 +228,28 @@ func (p *parser) add(c *command, param *param, w word, prefix string) *Error {
 		return p.fail(w.column(), errInvalid, param.name, option.Quote(w.text()),
 			param.usage(p.language))
 	}
-	c.values, c.echo = append(c.values, v), append(c.echo, prefix+v.text)
+	c.Values, c.Echo = append(c.Values, v), append(c.Echo, prefix+v.Text)
 	return nil
 }
 
-func (c *command) addRecord(w word) {
+func (c *Command) addRecord(w word) {
 	r := batch.NewRecord{Value: w.data()}
 	if key, value := w.cut('='); value != nil {
 		r = batch.NewRecord{Key: key.data(), Value: value.data()}
 	}
-	c.batch, c.echo = append(c.batch, r), append(c.echo, recordText(r.Key, r.Value))
+	c.Batch, c.Echo = append(c.Batch, r), append(c.Echo, RecordText(r.Key, r.Value))
 }
 
-func recordText(key, value []byte) string {
+// RecordText writes a record as send takes it.
+func RecordText(key, value []byte) string {
 	if key == nil {
-		return quote(value)
+		return Quote(value)
 	}
-	return quote(key) + "=" + quote(value)
+	return Quote(key) + "=" + Quote(value)
 }
 
 // unknown reports a name that does not exist, with the likely one or else all of them.
-func (p *parser) unknown(w word, m message, known []string) *Error {
+func (p *Parser) unknown(w word, m message, known []string) *Error {
 	err := p.fail(w.column(), m, option.Quote(w.text()))
 	for _, pair := range synonyms {
 		if pair[0] == option.Fold(w.text()) && (m == errCommand || strings.Contains(pair[0], ".")) {
@@ -297,7 +265,7 @@ func (p *parser) unknown(w word, m message, known []string) *Error {
 	return err
 }
 
-func (p *parser) unknownOption(c *command, w word) *Error {
+func (p *Parser) unknownOption(c *Command, w word) *Error {
 	if option.Fold(w.text()) == onOption.name && findParam(c.args, brokerArg.name) != nil {
 		return p.fail(w.column(), errNoOn, c.name)
 	}
@@ -334,7 +302,8 @@ func findParam(params []param, name string) *param {
 	return nil
 }
 
-func commandNames() (all []string) {
+// CommandNames returns the names of all commands.
+func CommandNames() (all []string) {
 	for i := range specs {
 		all = append(all, specs[i].name)
 	}

@@ -1,0 +1,92 @@
+// Package syntax is the scenario language: it turns text into commands, and runs nothing.
+//
+// A script is decoded (decode.go), split into words (lex.go), and checked against the command
+// table (commands.go, parse.go), from which help and completion also come (help.go).
+// site/docs/scenario-reference.md describes the language.
+package syntax
+
+import "kaenlog/engine/batch"
+
+// The limits of a script.
+const (
+	MaxScriptBytes = 1 << 20
+	MaxCommands    = 10_000
+	MaxBrokers     = 5
+)
+
+// BrokerNames are the names of the brokers, separated by bars.
+const BrokerNames = "A|B|C|D|E"
+
+// Error is a line that does not parse.
+type Error struct {
+	Line, Column int  // from 1; columns count code points
+	Limit        bool // the script exceeds a limit
+	Message      string
+}
+
+// Command is one parsed line.
+type Command struct {
+	*spec
+	Line, Column int
+	Echo         []string // its words in canonical form, which the transcript repeats
+	Values       []Value
+	Batch        []batch.NewRecord
+}
+
+// Name returns the command's name, such as "send".
+func (c *Command) Name() string { return c.name }
+
+// Takes reports whether the command has an option of this name, given or not.
+func (c *Command) Takes(option string) bool { return findParam(c.options, option) != nil }
+
+// Get returns the last value of an argument, an option or a setting.
+func (c *Command) Get(name string) Value {
+	for i := len(c.Values) - 1; i >= 0; i-- {
+		if c.Values[i].name == name {
+			return c.Values[i]
+		}
+	}
+	return Value{}
+}
+
+// Has reports whether the line gives a value for a parameter.
+func (c *Command) Has(name string) bool { return c.Get(name).Given() }
+
+// Number returns a parameter's number, or preset if the command has none.
+func (c *Command) Number(name string, preset int64) int64 {
+	if c.Has(name) {
+		return c.Get(name).N
+	}
+	return preset
+}
+
+// Broker returns the broker that the command names, if any.
+func (c *Command) Broker() Value {
+	if c.Has(onOption.name) {
+		return c.Get(onOption.name)
+	}
+	return c.Get(brokerArg.name)
+}
+
+// Value is a parameter's value in a command. The zero Value is one that was not given.
+type Value struct {
+	*param
+	Column int
+	N      int64  // a number, a duration in ms, the index of a choice, or 1 for on
+	Text   string // the canonical spelling
+	Data   []byte // of a key
+}
+
+// Given reports whether the line has this value.
+func (v Value) Given() bool { return v.param != nil }
+
+// Name returns the name of the parameter.
+func (v Value) Name() string { return v.name }
+
+// SizeText writes a limit in bytes.
+func SizeText(bytes int64) string {
+	if bytes%(1<<20) == 0 {
+		return itoa(bytes>>20) + " MiB"
+	}
+	return itoa(bytes) + " B"
+}
