@@ -41,28 +41,20 @@ func (r *report) Record(b batch.Batch, rec *batch.Record) {
 
 func markerOf(key []byte) string { return cmp.Or(kafkafmt.ControlType(key), "of another type") }
 
-// syntax adds punctuation that only JSON has.
-func (r *report) syntax(text string) {
-	if r.json {
-		r.say(text)
-		r.opened = text[len(text)-1] == '{'
-	}
-}
-
 func (r *report) headers(rec *batch.Record) {
-	open := `,"headerList":[{`
+	r.open("headerList", '[')
 	for key, value := range rec.AllHeaders() {
-		r.syntax(open)
+		r.open("", '{')
 		r.labelledBytes("key", "  header ", key)
 		r.labelledBytes("value", "=", value)
+		r.close('}')
 		r.flushIfFull()
-		open = "},{"
 	}
-	r.syntax("}]")
+	r.close(']')
 }
 
 func (r *report) offsetCommit(c *kafkafmt.OffsetCommit) {
-	r.syntax(`,"offsetCommit":{`)
+	r.open("offsetCommit", '{')
 	r.field("group", "  commit: group ", c.Group)
 	r.field("topic", ", topic ", c.Topic)
 	r.number("partition", ", partition ", c.Partition)
@@ -74,7 +66,7 @@ func (r *report) offsetCommit(c *kafkafmt.OffsetCommit) {
 			r.field("metadata", ", metadata ", c.Metadata)
 		}
 	}
-	r.syntax("}")
+	r.close('}')
 }
 
 func (r *report) bytes(key string, b []byte) { r.labelledBytes(key, "  "+key+" ", b) }

@@ -22,6 +22,7 @@ const flushBytes = 1 << 16
 type report struct {
 	w    io.Writer // nil: all of it stays in buf
 	json bool
+	enc  jsonenc.Stream
 	buf  []byte
 	err  error // of writing; nothing more is written behind it
 
@@ -30,7 +31,6 @@ type report struct {
 	filter     filter
 	summary    *summary // set while a partition of a data root is read
 	handled    bool     // the faults were dealt with, so they do not fail the command
-	opened     bool     // a nested JSON object has no member yet
 	started    int      // items told
 	faults     int64
 	firstFault string
@@ -81,24 +81,21 @@ var (
 
 func (r *report) begin(command string, paths []string) {
 	if r.json {
-		r.say(`{"command":`)
-		r.quote(command)
+		r.open("", '{')
+		r.field("command", "", command)
 		r.field("path", "", paths[0])
 		if len(paths) > 1 {
 			r.list("paths", "", paths)
 		}
-		r.say(`,"items":[`)
+		r.open("items", '[')
 	}
 }
 
 // told begins an item: the file, where it is named, and the numbers of its shape.
 func (r *report) told(s *shape, file string, numbers ...int64) {
 	if r.json {
-		if r.started > 0 {
-			r.say(",")
-		}
-		r.say(`{"type":`)
-		r.quote(s.kind)
+		r.open("", '{')
+		r.field("type", "", s.kind)
 	}
 	r.started++
 	if file != "" {
@@ -116,22 +113,26 @@ func (r *report) told(s *shape, file string, numbers ...int64) {
 //go:noinline
 func (r *report) say(text string) { r.buf = append(r.buf, text...) }
 
-func (r *report) quote(text string) { r.buf = AppendString(r.buf, text) }
+func (r *report) key(key string) { r.buf = r.enc.Key(r.buf, key) }
 
-func (r *report) key(key string) {
-	if !r.opened {
-		r.say(",")
+// open begins a JSON object or array, and close ends it. The text has no counterpart.
+func (r *report) open(key string, bracket byte) {
+	if r.json {
+		r.buf = r.enc.Open(r.buf, key, bracket)
 	}
-	r.opened = false
-	r.quote(key)
-	r.say(":")
+}
+
+func (r *report) close(bracket byte) {
+	if r.json {
+		r.buf = r.enc.Close(r.buf, bracket)
+	}
 }
 
 // field adds words to the item; what a file's name could do to a terminal is undone.
 func (r *report) field(key, text, value string) {
 	if r.json {
 		r.key(key)
-		r.quote(value)
+		r.buf = jsonenc.AppendString(r.buf, value)
 		return
 	}
 	r.say(text)
@@ -172,9 +173,8 @@ func (r *report) list(key, text string, names []string) {
 
 // shut ends an item.
 func (r *report) shut() {
-	if r.json {
-		r.say("}")
-	} else {
+	r.close('}')
+	if !r.json {
 		r.say("\n")
 	}
 	r.flushIfFull()
@@ -199,12 +199,13 @@ func (r *report) result(command, failure string) Result {
 	if failure != "" && r.started == 0 {
 		r.buf = r.buf[:0] // nothing was found: nothing is told on standard output
 	} else if r.json {
-		r.say(`],"faults":`)
-		r.buf = strconv.AppendInt(r.buf, r.faults, 10)
+		r.close(']')
+		r.number("faults", "", r.faults)
 		if failure != "" {
 			r.field("error", "", failure)
 		}
-		r.say("}\n")
+		r.close('}')
+		r.say("\n")
 	}
 	res := Result{Stdout: r.buf}
 	if r.w != nil {

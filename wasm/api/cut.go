@@ -2,7 +2,6 @@ package api
 
 import (
 	"strconv"
-	"strings"
 
 	"kaenlog/engine/cli"
 	"kaenlog/engine/cut"
@@ -43,40 +42,15 @@ func cutAndAppend(given []demo.Set) ([]byte, error) {
 	if err != nil {
 		return nil, errorOf(spec, err)
 	}
-	out := cli.AppendValues(nil, []demo.Value{{Name: "truncate", V: a.Truncate},
-		{Name: "codeName", V: a.Code.String()}, {Name: "refusal", V: a.Reason},
-		{Name: "blind", V: a.Blind}, {Name: "obstacle", V: string(a.Obstacle)},
-		{Name: "reason", V: a.StopsBy}, {Name: "found", V: a.Found}})
-	out = append(out[:len(out)-1], ',')
-	out = appendNumbers(out, "at logEnd torn code fileSize stop", a.Cut, a.LogEnd, a.Torn,
-		int64(a.Code), a.FileSize, a.Stop)
-	out = append(out, `,"appended":`...)
-	out = append(appendBatch(out, a.New), `,"read":[`...)
-	for i, b := range a.Read {
-		if i > 0 {
-			out = append(out, ',')
-		}
-		out = appendBatch(out, b)
-	}
-	return append(out, "]}"...), nil
+	return cli.AppendObject(nil, "truncate", a.Truncate, "codeName", a.Code.String(),
+		"refusal", a.Reason, "blind", a.Blind, "obstacle", string(a.Obstacle), "reason", a.StopsBy,
+		"found", a.Found, "at", a.Cut, "logEnd", a.LogEnd, "torn", a.Torn, "code", int(a.Code),
+		"fileSize", a.FileSize, "stop", a.Stop, "appended", batchJSON(a.New),
+		"read", encodeEach(a.Read, batchJSON)), nil
 }
 
-func appendBatch(dst []byte, b cut.Batch) []byte {
-	dst = appendNumbers(append(dst, '{'), "pos size base last", b.Pos, b.Size, b.Base, b.Last)
-	return append(dst, '}')
-}
-
-// appendNumbers appends named numbers as they stand in a JSON object; a space parts the names.
-func appendNumbers(dst []byte, names string, values ...int64) []byte {
-	for i, v := range values {
-		name, rest, _ := strings.Cut(names, " ")
-		if i > 0 {
-			dst = append(dst, ',')
-		}
-		dst = append(append(append(dst, '"'), name...), `":`...)
-		dst, names = strconv.AppendInt(dst, v, 10), rest
-	}
-	return dst
+func batchJSON(b cut.Batch) []byte {
+	return cli.AppendObject(nil, "pos", b.Pos, "size", b.Size, "base", b.Base, "last", b.Last)
 }
 
 // everyCut recovers the recovery demo's torn log from each of some lengths, as JSON on one line:
@@ -104,14 +78,9 @@ func everyCut(given []demo.Set) ([]byte, error) {
 	if err != nil {
 		return nil, errorOf(spec, err)
 	}
-	out := append(appendNumbers([]byte{'{'}, "from to", from, to), `,"outcomes":[`...)
-	for i, o := range all {
-		if i > 0 {
-			out = append(out, ',')
-		}
-		out = appendNumbers(append(out, '{'), "length kept batches logEnd last", o.Length, o.Kept,
-			o.Batches, o.LogEnd, o.Last)
-		out = append(out, '}')
-	}
-	return append(out, "]}"...), nil
+	outcomes := encodeEach(all, func(o cut.Outcome) []byte {
+		return cli.AppendObject(nil, "length", o.Length, "kept", o.Kept, "batches", o.Batches,
+			"logEnd", o.LogEnd, "last", o.Last)
+	})
+	return cli.AppendObject(nil, "from", from, "to", to, "outcomes", outcomes), nil
 }

@@ -1,8 +1,6 @@
 package api
 
 import (
-	"strconv"
-
 	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/picture"
@@ -34,67 +32,19 @@ func (a *API) Draw(name string, given []demo.Set) (json []byte, err error) {
 			err = errorOf(spec, drawErr)
 			return
 		}
-		var j pictureJSON
-		j.pictures(run.Golden, all)
-		json = j.b
+		json = cli.AppendObject(nil, "golden", run.Golden, "pictures", encodeEach(all, pictureJSON))
 	})
 	return json, err
 }
 
-// pictureJSON writes pictures as JSON.
-type pictureJSON struct{ b []byte }
-
-func (j *pictureJSON) raw(s string)    { j.b = append(j.b, s...) }
-func (j *pictureJSON) quoted(s string) { j.b = cli.AppendString(j.b, s) }
-func (j *pictureJSON) number(n int)    { j.b = strconv.AppendInt(j.b, int64(n), 10) }
-
-// next puts a comma before every element of a list but its first.
-func (j *pictureJSON) next(i int) {
-	if i > 0 {
-		j.raw(",")
+func pictureJSON(p *picture.Picture) []byte {
+	steps := encodeEach(p.Steps, func(s picture.Step) []byte {
+		return cli.AppendObject(nil, "word", s.Word, "values", cli.AppendValues(nil, s.Values))
+	})
+	shapes := make([][]string, len(p.Shapes))
+	for i, s := range p.Shapes {
+		shapes[i] = append([]string{string(s.Kind), s.Text}, s.Attributes()...)
 	}
-}
-
-func (j *pictureJSON) pictures(isGolden bool, all []*picture.Picture) {
-	j.raw(`{"golden":`)
-	j.b = strconv.AppendBool(j.b, isGolden)
-	j.raw(`,"pictures":[`)
-	for i, p := range all {
-		j.next(i)
-		j.picture(p)
-	}
-	j.raw("]}")
-}
-
-func (j *pictureJSON) picture(p *picture.Picture) {
-	j.raw(`{"name":`)
-	j.quoted(p.Name)
-	j.raw(`,"width":`)
-	j.number(p.Width)
-	j.raw(`,"height":`)
-	j.number(p.Height)
-	j.raw(`,"steps":[`)
-	for i := range p.Steps {
-		j.next(i)
-		j.raw(`{"word":`)
-		j.quoted(p.Steps[i].Word)
-		j.raw(`,"values":`)
-		j.b = cli.AppendValues(j.b, p.Steps[i].Values)
-		j.raw("}")
-	}
-	j.raw(`],"shapes":[`)
-	for i := range p.Shapes {
-		s := &p.Shapes[i]
-		j.next(i)
-		j.raw("[")
-		j.quoted(string(s.Kind))
-		j.raw(",")
-		j.quoted(s.Text)
-		for _, part := range s.Attributes() {
-			j.raw(",")
-			j.quoted(part)
-		}
-		j.raw("]")
-	}
-	j.raw("]}")
+	return cli.AppendObject(nil, "name", p.Name, "width", p.Width, "height", p.Height,
+		"steps", steps, "shapes", shapes)
 }

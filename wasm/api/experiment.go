@@ -37,3 +37,12 @@ func Experiment(name string, given []demo.Set) ([]byte, error) {
 	return nil, &Error{Name: ErrorName, Code: CodeUsage, Message: "there is no experiment " +
 		cli.Quote(name) + ", only" + names[1:]}
 }
+
+// encodeEach returns the JSON of each item, which cli.AppendObject writes as an array.
+func encodeEach[T any](items []T, encode func(T) []byte) [][]byte {
+	encoded := make([][]byte, len(items))
+	for i, item := range items {
+		encoded[i] = encode(item)
+	}
+	return encoded
+}

@@ -49,13 +49,8 @@ func powerCut(given []demo.Set) ([]byte, error) {
 	if err != nil {
 		return nil, errorOf(powerSpec, err)
 	}
-	out := cli.AppendValues(nil, []demo.Value{
-		{Name: "acks", V: int64(o.Acks)}, {Name: "syncFirst", V: o.SyncFirst},
-		{Name: "cut", V: string(o.Cut)}, {Name: "belief", V: string(o.Belief)},
-		{Name: "states", V: int64(o.States)}, {Name: "whole", V: int64(o.Whole)},
-		{Name: "gone", V: int64(o.Gone)}, {Name: "torn", V: int64(o.Torn)},
-		{Name: "earlier", V: int64(o.Earlier)}, {Name: "batchBytes", V: o.BatchBytes},
-	})
-	out = append(out[:len(out)-1], `,"events":`...)
-	return append(cli.AppendEvents(out, o.Events), '}'), nil
+	return cli.AppendObject(nil, "acks", int(o.Acks), "syncFirst", o.SyncFirst, "cut", string(o.Cut),
+		"belief", string(o.Belief), "states", o.States, "whole", o.Whole, "gone", o.Gone,
+		"torn", o.Torn, "earlier", o.Earlier, "batchBytes", o.BatchBytes,
+		"events", cli.AppendEvents(nil, o.Events)), nil
 }

@@ -39,42 +39,20 @@ func playResend(given []demo.Set) ([]byte, error) {
 	if err != nil {
 		return nil, errorOf(resendSpec, err)
 	}
-	out := cli.AppendValues(nil, []demo.Value{{Name: "idempotent", V: story.Idempotent},
-		{Name: "segmentBytes", V: story.SegmentBytes}})
-	out = appendList(out[:len(out)-1], "steps", len(story.Steps), func(dst []byte, i int) []byte {
-		return appendStep(dst, &story.Steps[i])
+	batches := encodeEach(story.Batches, func(b resend.Batch) []byte {
+		return cli.AppendObject(nil, "firstSeq", int(b.FirstSeq), "lastSeq", int(b.LastSeq),
+			"records", b.Records, "bytes", b.Bytes, "copies", b.Copies)
 	})
-	out = appendList(out, "batches", len(story.Batches), func(dst []byte, i int) []byte {
-		b := &story.Batches[i]
-		dst = appendNumbers(append(dst, '{'), "firstSeq lastSeq records bytes copies",
-			int64(b.FirstSeq), int64(b.LastSeq), int64(b.Records), b.Bytes, int64(b.Copies))
-		return append(dst, '}')
-	})
-	return append(out, '}'), nil
+	return cli.AppendObject(nil, "idempotent", story.Idempotent, "segmentBytes", story.SegmentBytes,
+		"steps", encodeEach(story.Steps, stepJSON), "batches", batches), nil
 }
 
-// appendList appends a list of n objects, as it stands in a JSON object behind something else.
-func appendList(dst []byte, name string, n int, each func(dst []byte, i int) []byte) []byte {
-	dst = append(append(append(dst, `,"`...), name...), `":[`...)
-	for i := range n {
-		if i > 0 {
-			dst = append(dst, ',')
-		}
-		dst = each(dst, i)
-	}
-	return append(dst, ']')
-}
-
-func appendStep(dst []byte, s *resend.Step) []byte {
-	dst = cli.AppendValues(dst, []demo.Value{
-		{Name: "move", V: s.Kind.String()}, {Name: "served", V: s.Served},
-		{Name: "verdict", V: s.Verdict}, {Name: "before", V: s.Before},
-		{Name: "window", V: s.Window}, {Name: "evicted", V: s.Evicted},
-	})
-	dst[len(dst)-1] = ','
-	dst = appendNumbers(dst, "batch firstSeq lastSeq sentBytes sentSum heardBytes heardSum code base "+
-		"expected got logEnd segments", int64(s.Batch), int64(s.FirstSeq), int64(s.LastSeq),
-		s.Sent.Bytes, int64(s.Sent.Sum), s.Heard.Bytes, int64(s.Heard.Sum), int64(s.Code), s.Base,
-		int64(s.Expected), int64(s.Got), s.LogEnd, int64(s.Segments))
-	return append(dst, '}')
+func stepJSON(s resend.Step) []byte {
+	return cli.AppendObject(nil, "move", s.Kind.String(), "served", s.Served, "verdict", s.Verdict,
+		"before", s.Before, "window", s.Window, "evicted", s.Evicted, "batch", s.Batch,
+		"firstSeq", int(s.FirstSeq), "lastSeq", int(s.LastSeq),
+		"sentBytes", s.Sent.Bytes, "sentSum", int64(s.Sent.Sum),
+		"heardBytes", s.Heard.Bytes, "heardSum", int64(s.Heard.Sum),
+		"code", int(s.Code), "base", s.Base, "expected", int(s.Expected), "got", int(s.Got),
+		"logEnd", s.LogEnd, "segments", s.Segments)
 }

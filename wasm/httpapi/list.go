@@ -34,42 +34,22 @@ func (h *Handler) fixed(r *http.Request, name string, body func() []byte) answer
 //	  "flags":[{"name":"now-ms","kind":"integer","default":"1700000000000",
 //	            "allowed":"a whole number from 0 to …","summary":"…"}]}]}
 func demosJSON() []byte {
-	out := []byte(`{"demos":[`)
-	for i, spec := range demo.Specs() {
+	var demos [][]byte // each demo and each flag starts a line
+	for _, spec := range demo.Specs() {
 		spec, _ = SpecOf(spec.Name)
-		if i > 0 {
-			out = append(out, ',')
+		var flags [][]byte
+		for _, f := range spec.Flags {
+			flags = append(flags, cli.AppendObject([]byte("\n  "), "name", f.Name,
+				"kind", KindName(f.Kind), "default", f.Default, "allowed", f.Allowed(),
+				"summary", f.Help))
 		}
-		out = append(out, "\n"...)
 		href := "/v1/demos/" + spec.Name
-		out = append(out, '{')
-		out = field(out, "name", spec.Name)
-		out = field(out, "summary", spec.Summary)
-		out = field(out, "href", href)
-		out = field(out, "golden", href+"?"+goldenQuery(spec))
-		out = append(out, `"flags":[`...)
-		for j, f := range spec.Flags {
-			if j > 0 {
-				out = append(out, ',')
-			}
-			out = append(out, "\n  {"...)
-			out = field(out, "name", f.Name)
-			out = field(out, "kind", KindName(f.Kind))
-			out = field(out, "default", f.Default)
-			out = field(out, "allowed", f.Allowed())
-			out = field(out, "summary", f.Help)
-			out[len(out)-1] = '}'
-		}
-		out = append(out, "]}"...)
+		demos = append(demos, cli.AppendObject([]byte("\n"), "name", spec.Name,
+			"summary", spec.Summary, "href", href, "golden", href+"?"+goldenQuery(spec),
+			"flags", flags))
 	}
-	return append(out, "\n]}\n"...)
-}
-
-// field appends a member of an object, and the comma behind it.
-func field(out []byte, name, value string) []byte {
-	out = cli.AppendString(out, name)
-	out = append(out, ':')
-	return append(cli.AppendString(out, value), ',')
+	demos[len(demos)-1] = append(demos[len(demos)-1], '\n')
+	return append(cli.AppendObject(nil, "demos", demos), '\n')
 }
 
 // KindName names a kind as the list of the demos does.

@@ -1,9 +1,7 @@
 package httpapi
 
 import (
-	"fmt"
 	"net/http"
-	"strconv"
 
 	"kaenlog/engine/cli"
 	"kaenlog/wasm/api"
@@ -42,17 +40,15 @@ type Problem struct {
 }
 
 func problem(p Problem) answer {
-	body := field([]byte{'{'}, "type", "about:blank")
-	body = field(body, "title", http.StatusText(p.Status))
-	body = append(append(body, `"status":`...), strconv.Itoa(p.Status)+","...)
-	body = field(body, "reason", string(p.Reason))
+	members := []any{"type", "about:blank", "title", http.StatusText(p.Status), "status", p.Status,
+		"reason", string(p.Reason)}
 	if p.Field != "" {
-		body = field(body, "field", p.Field)
+		members = append(members, "field", p.Field)
 	}
 	if p.Line > 0 {
-		body = fmt.Appendf(body, `"line":%d,"column":%d,`, p.Line, p.Column)
+		members = append(members, "line", p.Line, "column", p.Column)
 	}
-	body = append(cli.AppendString(append(body, `"detail":`...), p.Detail), "}\n"...)
+	body := append(cli.AppendObject(nil, append(members, "detail", p.Detail)...), '\n')
 	a := answer{p.Status, http.Header{}, body}
 	a.header.Set("Content-Type", "application/problem+json")
 	a.header.Set("Cache-Control", "no-store")

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"strconv"
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
@@ -57,11 +56,11 @@ func (p *page) Batch(pos int64, head batch.Batch, fault error) {
 }
 
 func (p *page) json() []byte {
-	next := "null"
+	var next any
 	if p.Stop() {
-		next = strconv.FormatInt(p.next, 10)
+		next = p.next
 	}
-	return fmt.Appendf(nil, `{"batches":[%s],"next":%s}`, join(p.items), next)
+	return cli.AppendObject(nil, "batches", p.items, "next", next)
 }
 
 // from returns the bytes of f from pos on.
@@ -112,39 +111,42 @@ func Batch(f File, pos int64) ([]byte, error) {
 	if _, err := io.ReadFull(io.NewSectionReader(rest, 0, size), b); err != nil {
 		return nil, err
 	}
-	out := scenario.AppendBatch([]byte(`{"batch":`), f.Name, pos, b[:min(len(b), maxShownBytes)])
-	out = fmt.Appendf(out, `,"size":%d,"records":[`, size)
+	shown := scenario.AppendBatch(nil, f.Name, pos, b[:min(len(b), maxShownBytes)])
+	var records [][]byte
 	if len(b) >= batch.HeaderSize {
 		// A length that fits what was read makes the whole records of a torn batch readable.
 		binary.BigEndian.PutUint32(b[batch.PosLength:], uint32(len(b)-batch.LengthPrefix))
-		if out, err = appendRecords(out, b); err != nil && size > maxLoadedBytes {
+		if records, err = firstRecords(b); err != nil && size > maxLoadedBytes {
 			err = fmt.Errorf("only the first %d MiB of the batch were read", maxLoadedBytes>>20)
 		}
 	}
-	if out = append(out, ']'); cmp.Or(problem, err) != nil {
-		out = cli.AppendString(append(out, `,"error":`...), cmp.Or(problem, err).Error())
+	members := []any{"batch", shown, "size", size, "records", records}
+	if err = cmp.Or(problem, err); err != nil {
+		members = append(members, "error", err.Error())
 	}
-	return append(out, '}'), nil
+	return cli.AppendObject(nil, members...), nil
 }
 
-// appendRecords appends the first records of b, and returns the error that ended them early.
-func appendRecords(dst []byte, b batch.Batch) ([]byte, error) {
+// firstRecords returns the JSON of the first records of b, and the error that ended them early.
+func firstRecords(b batch.Batch) (records [][]byte, _ error) {
 	it, err := decoder.Records(b)
 	if err != nil {
-		return dst, err
+		return nil, err
 	}
-	for n := 0; n < pageSize && it.Next(); n++ {
-		if n > 0 {
-			dst = append(dst, ',')
-		}
+	for len(records) < pageSize && it.Next() {
 		short, cut := shorten(*it.Record())
-		if dst = cli.AppendItems(dst, func(v inspect.Visitor) { v.Record(b, &short) }); cut {
-			dst = fmt.Appendf(dst[:len(dst)-1], `,"shortened":true,"keySize":%d,"valueSize":%d}`,
-				len(it.Record().Key), len(it.Record().Value))
+		item := cli.AppendItems(nil, func(v inspect.Visitor) { v.Record(b, &short) })
+		if cut {
+			item = merge(item, cli.AppendObject(nil, "shortened", true,
+				"keySize", len(it.Record().Key), "valueSize", len(it.Record().Value)))
 		}
+		records = append(records, item)
 	}
-	return dst, it.Err()
+	return records, it.Err()
 }
+
+// merge joins two JSON objects that are not empty. It overwrites the first.
+func merge(a, b []byte) []byte { return append(append(a[:len(a)-1], ','), b[1:]...) }
 
 // shorten limits a record's key, value and headers, and reports whether that changed it.
 func shorten(r batch.Record) (_ batch.Record, cut bool) {

@@ -1,10 +1,8 @@
 package inspector
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
-	"fmt"
 	"slices"
 
 	"kaenlog/engine/batch"
@@ -58,8 +56,8 @@ func Report(files []File, progress func(done, total int64)) ([]byte, error) {
 	for _, f := range r.findings {
 		findings = append(findings, f.json)
 	}
-	return fmt.Appendf(nil, `{"faults":%d,"findingCount":%d,"findings":[%s],"segments":[%s]}`,
-		r.faults, r.findingCount, join(findings), join(r.segments)), nil
+	return cli.AppendObject(nil, "faults", r.faults, "findingCount", r.findingCount,
+		"findings", findings, "segments", r.segments), nil
 }
 
 // report is the visitor that collects a Report.
@@ -105,11 +103,8 @@ func (r *report) addToIndex(pos int64, head batch.Batch) {
 	if r.count%r.stride != 0 {
 		return
 	}
-	format := `{"number":%d,"pos":%d,"baseOffset":%d}`
-	if offset := head.BaseOffset(); offset >= 1<<53 || offset <= -1<<53 {
-		format = `{"number":%d,"pos":%d,"baseOffset":"%d"}`
-	}
-	r.index = append(r.index, fmt.Appendf(nil, format, r.count, pos, head.BaseOffset()))
+	r.index = append(r.index,
+		cli.AppendObject(nil, "number", r.count, "pos", pos, "baseOffset", head.BaseOffset()))
 	if n := len(r.index); n > r.indexLimit {
 		for i := 0; i < n; i += 2 {
 			r.index[i/2] = r.index[i]
@@ -164,28 +159,25 @@ func (r *report) End(s *inspect.Sum) {
 	if s.PreallocatedBytes > 0 {
 		r.needsRepair()
 	}
-	out := cli.AppendItems([]byte(`{"file":`), func(v inspect.Visitor) { v.Begin(s.File) })
-	out = cli.AppendItems(append(out, `,"end":`...), func(v inspect.Visitor) { v.End(s) })
 	page := r.json()
 	r.pageBytes += len(page)
-	r.segments = append(r.segments, fmt.Appendf(out,
-		`,"listed":%d,"page":%s,"index":[%s],"repair":%s}`, r.count, page, join(r.index), r.repair()))
+	r.segments = append(r.segments, cli.AppendObject(nil,
+		"file", cli.AppendItems(nil, func(v inspect.Visitor) { v.Begin(s.File) }),
+		"end", cli.AppendItems(nil, func(v inspect.Visitor) { v.End(s) }),
+		"listed", r.count, "page", page, "index", r.index, "repair", r.repair()))
 }
 
-// repair returns what klog recover would do to the current segment.
-func (r *report) repair() []byte {
+// repair returns what klog recover would do to the current segment, or nil if it is intact.
+func (r *report) repair() any {
 	if !r.damaged {
-		return []byte("null")
+		return nil
 	}
 	// Without a decoder: the records do not affect where a segment is truncated.
 	t := &inspect.Target{FS: r.dir, Name: r.file.Name, Label: r.file.Name}
 	plan, err := inspect.Repair(t, inspect.RepairOptions{DryRun: true})
 	if err != nil {
-		return fmt.Appendf(nil, `{"refused":%s}`, cli.AppendString(nil, err.Error()))
+		return cli.AppendObject(nil, "refused", err.Error())
 	}
-	return fmt.Appendf(nil, `{"repairedSize":%d,"droppedBytes":%d,"droppedBatches":%d,`+
-		`"laterSegments":%d,"reason":%s}`,
-		plan.Kept, plan.Dropped, plan.Good, plan.Later, cli.AppendString(nil, plan.Reason))
+	return cli.AppendObject(nil, "repairedSize", plan.Kept, "droppedBytes", plan.Dropped,
+		"droppedBatches", plan.Good, "laterSegments", plan.Later, "reason", plan.Reason)
 }
-
-func join(items [][]byte) []byte { return bytes.Join(items, []byte(",")) }

@@ -1,4 +1,5 @@
-// Package jsonenc writes JSON without reflection: encoding/json would add 75 kB to the wasm module.
+// Package jsonenc is the product's JSON writer. It uses no reflection: encoding/json would add
+// 75 kB to the wasm module. Packages outside the engine reach it through cli.AppendObject.
 package jsonenc
 
 import (
@@ -17,6 +18,9 @@ type Object []any
 
 // List is a JSON array.
 type List []any
+
+// Raw is a value that is already encoded.
+type Raw []byte
 
 // Array is a JSON array whose items are encoded as they are added. It suits long ones.
 type Array []byte
@@ -43,6 +47,8 @@ func Append(dst []byte, value any) []byte {
 		return AppendString(dst, v)
 	case bool:
 		return strconv.AppendBool(dst, v)
+	case Raw:
+		return append(dst, v...)
 	case Array:
 		return append(append(append(dst, '['), v...), ']')
 	case trace.Entry:
