@@ -69,7 +69,7 @@ func (f *FS) uncertain() []*op {
 	seen := map[*node]bool{}
 	var visit func(*node)
 	visit = func(n *node) {
-		if n == nil || seen[n] {
+		if n == nil || !n.dir && len(n.ops) == 0 || seen[n] {
 			return
 		}
 		seen[n] = true
@@ -79,8 +79,10 @@ func (f *FS) uncertain() []*op {
 			}
 			visit(o.node)
 		}
-		for _, child := range n.diskName {
-			visit(child)
+		if n.dir {
+			for _, l := range n.diskName.links() {
+				visit(l.node)
+			}
 		}
 	}
 	visit(f.root)
@@ -180,13 +182,17 @@ func (f *FS) fingerprint() string {
 	var b []byte
 	var visit func(string, *node)
 	visit = func(name string, n *node) {
-		for _, part := range [][]byte{[]byte(name), n.data} {
+		data := make([]byte, n.data.size)
+		n.data.readAt(data, 0)
+		for _, part := range [][]byte{[]byte(name), data} {
 			b = strconv.AppendInt(b, int64(len(part)), 10)
 			b = append(append(b, ' '), part...)
 		}
 		b = strconv.AppendBool(b, n.dir)
-		for _, child := range n.children() {
-			visit(name+"/"+child, n.names[child])
+		if n.dir {
+			for _, l := range n.names.links() {
+				visit(name+"/"+l.name, l.node)
+			}
 		}
 	}
 	visit(".", f.root)
@@ -196,59 +202,62 @@ func (f *FS) fingerprint() string {
 // crasher builds what a crash leaves.
 type crasher struct {
 	outcome map[*op]int
-	done    map[*node]*node
+	done    map[*node]*node // the copies of renamed nodes
 }
 
 func (f *FS) crash(choice Choice, why string) *FS {
-	c := crasher{outcome: map[*op]int{}, done: map[*node]*node{}}
-	pending := f.uncertain()
+	outcome, pending := map[*op]int{}, f.uncertain()
 	for i, o := range pending[:min(len(pending), len(choice))] {
-		c.outcome[o] = min(max(choice[i], Lost), o.outcomes()-1)
+		outcome[o] = min(max(choice[i], Lost), o.outcomes()-1)
 	}
-	return &FS{clock: f.clock, root: c.keep(f.root), origin: func() string {
+	c, root := crasher{outcome, map[*node]*node{}}, &node{}
+	c.keep(f.root, root)
+	return &FS{clock: f.clock, root: root, origin: func() string {
 		told := make([]string, 0, len(pending)) // made late: few of many crashes are told of
 		for _, o := range pending {
-			told = append(told, o.tell(c.outcome[o]))
+			told = append(told, o.tell(outcome[o]))
 		}
 		return "crash, " + why + strings.Join(told, "; ")
 	}}
 }
 
-// keep gives a copy of what is left of a node.
-func (c *crasher) keep(n *node) *node {
+// keep sets left to what is left of n. It copies no file's bytes.
+func (c *crasher) keep(n, left *node) {
+	left.dir, left.renamed, left.mode, left.time = n.dir, n.renamed, n.mode, n.time
+	if n.renamed {
+		c.done[n] = left
+	}
 	if n.dir {
-		return c.keepDir(n)
+		left.names = c.keepNames(n)
+		left.diskName = left.names.share()
+		return
 	}
-	if left := c.done[n]; left != nil {
-		return left // one file that came out with two names (7)
-	}
-	data := slices.Clone(n.diskData)
+	left.data = n.diskData.share()
 	for _, o := range n.ops {
-		data = o.apply(data, c.of(o))
+		o.apply(&left.data, c.of(o))
 	}
-	left := &node{mode: n.mode, time: n.time, data: data, diskData: slices.Clone(data)}
-	c.done[n] = left
-	return left
+	left.diskData = left.data.share()
 }
 
-func (c *crasher) keepDir(n *node) *node {
-	left := newDir(n.mode, n.time)
-	c.done[n] = left
-	names := cloneNames(n.diskName)
-	for _, o := range n.ops {
+func (c *crasher) keepNames(dir *node) *directory {
+	names := dir.diskName.share()
+	for _, o := range dir.ops {
 		if c.of(o) != Lost {
 			o.applyNames(names)
 		}
 	}
-	for _, name := range sortedNames(names) {
-		child := names[name]
-		if child.dir && c.done[child] != nil {
-			continue // a second name of a directory (7)
+	links := names.links()
+	kept, nodes := make([]link, 0, len(links)), make([]node, len(links))
+	for i, l := range links {
+		switch twin := c.done[l.node]; {
+		case twin == nil:
+			c.keep(l.node, &nodes[i])
+			kept = append(kept, link{l.name, &nodes[i]})
+		case !twin.dir: // a file may have a second name, but not a directory (7)
+			kept = append(kept, link{l.name, twin})
 		}
-		left.names[name] = c.keep(child)
 	}
-	left.diskName = cloneNames(left.names)
-	return left
+	return &directory{listed: kept}
 }
 
 func (c *crasher) of(o *op) int {

@@ -98,10 +98,7 @@ func (h *handle) readAt(op string, p []byte, pos int64) (int, error) {
 	if err != nil {
 		return 0, pathError(op, h.name, err)
 	}
-	n := 0
-	if pos < int64(len(h.node.data)) {
-		n = copy(p, h.node.data[pos:])
-	}
+	n := h.node.data.readAt(p, pos)
 	switch {
 	case bad != nil:
 		return min(n, bad.short), pathError(op, h.name, bad.err)
@@ -118,7 +115,7 @@ func (h *handle) Write(p []byte) (int, error) {
 	h.fs.mu.Lock()
 	defer h.fs.mu.Unlock()
 	if h.end {
-		h.pos = int64(len(h.node.data))
+		h.pos = h.node.data.size
 	}
 	n, err := h.writeAt("write", p, h.pos)
 	h.pos += int64(n)
@@ -177,7 +174,7 @@ func (h *handle) Seek(offset int64, whence int) (int64, error) {
 	case io.SeekCurrent:
 		offset += h.pos
 	case io.SeekEnd:
-		offset += int64(len(h.node.data))
+		offset += h.node.data.size
 	default:
 		offset = -1
 	}
@@ -203,7 +200,7 @@ func (h *handle) Truncate(size int64) error {
 		err = hackpadfs.ErrPermission
 	case size > maxFileSize:
 		err = errTooLarge
-	case size != int64(len(h.node.data)):
+	case size != h.node.data.size:
 		h.fs.change(h.node, &op{kind: Truncate, path: h.name, pos: size})
 	}
 	return pathError("truncate", h.name, err)
@@ -279,7 +276,7 @@ type info struct {
 }
 
 func infoOf(name string, n *node) info {
-	i := info{name: name, size: int64(len(n.data)), mode: n.mode, time: n.time}
+	i := info{name: name, size: n.data.size, mode: n.mode, time: n.time}
 	if n.dir {
 		i.mode |= hackpadfs.ModeDir
 	}
@@ -293,11 +290,19 @@ func (i info) ModTime() time.Time       { return i.time }
 func (i info) IsDir() bool              { return i.mode.IsDir() }
 func (i info) Sys() any                 { return nil }
 
+// entry is an info in a listing.
+type entry struct{ info }
+
+func (e *entry) Type() hackpadfs.FileMode          { return e.mode.Type() }
+func (e *entry) Info() (hackpadfs.FileInfo, error) { return &e.info, nil }
+func (e *entry) String() string                    { return fs.FormatDirEntry(e) }
+
 func list(dir *node) []hackpadfs.DirEntry {
-	names := dir.children()
-	all := make([]hackpadfs.DirEntry, 0, len(names))
-	for _, name := range names {
-		all = append(all, fs.FileInfoToDirEntry(infoOf(name, dir.names[name])))
+	links := dir.names.links()
+	entries, all := make([]entry, len(links)), make([]hackpadfs.DirEntry, len(links))
+	for i, l := range links {
+		entries[i].info = infoOf(l.name, l.node)
+		all[i] = &entries[i]
 	}
 	return all
 }

@@ -63,15 +63,22 @@ func (f *FS) find(name string) (*node, error) {
 	if !hackpadfs.ValidPath(name) {
 		return nil, hackpadfs.ErrInvalid
 	}
-	n := f.root
 	if name == "." {
-		return n, nil
+		return f.root, nil
 	}
-	for _, part := range strings.Split(name, "/") {
+	return f.walk(name)
+}
+
+// walk follows a valid path from the root. The path may be empty, or end in a slash.
+func (f *FS) walk(name string) (*node, error) {
+	n := f.root
+	for name != "" {
+		var part string
+		part, name, _ = strings.Cut(name, "/")
 		if !n.dir {
 			return nil, hackpadfs.ErrNotDir
 		}
-		if n = n.names[part]; n == nil {
+		if n = n.names.get(part); n == nil {
 			return nil, hackpadfs.ErrNotExist
 		}
 	}
@@ -84,14 +91,14 @@ func (f *FS) place(name string) (dir *node, last string, there *node, err error)
 	if !hackpadfs.ValidPath(name) || name == "." {
 		return nil, "", nil, hackpadfs.ErrInvalid
 	}
-	if dir, err = f.find(path.Dir(name)); err != nil {
+	parent, last := path.Split(name)
+	if dir, err = f.walk(parent); err != nil {
 		return nil, "", nil, err
 	}
 	if !dir.dir {
 		return nil, "", nil, hackpadfs.ErrNotDir
 	}
-	last = path.Base(name)
-	return dir, last, dir.names[last], nil
+	return dir, last, dir.names.get(last), nil
 }
 
 func pathError(op, name string, err error) error {
@@ -142,7 +149,7 @@ func (f *FS) open(name string, flag int, perm hackpadfs.FileMode) (*node, error)
 		return nil, hackpadfs.ErrExist
 	case n.dir && (write || flag&(hackpadfs.FlagCreate|hackpadfs.FlagTruncate) != 0):
 		return nil, hackpadfs.ErrIsDir
-	case flag&hackpadfs.FlagTruncate != 0 && write && len(n.data) > 0:
+	case flag&hackpadfs.FlagTruncate != 0 && write && n.data.size > 0:
 		f.change(n, &op{kind: Truncate, path: name})
 	}
 	return n, nil
@@ -220,7 +227,7 @@ func (f *FS) Remove(name string) error {
 		return pathError("remove", name, err)
 	case there == nil:
 		return pathError("remove", name, hackpadfs.ErrNotExist)
-	case len(there.names) > 0:
+	case there.dir && len(there.names.links()) > 0:
 		return pathError("remove", name, hackpadfs.ErrNotEmpty)
 	}
 	f.change(dir, &op{kind: Remove, path: name, name: last})
@@ -265,6 +272,7 @@ func (f *FS) rename(from, to string) error {
 	case there == n && oldDir == newDir && oldName == newName:
 		return nil
 	}
+	n.renamed = true
 	if oldDir == newDir {
 		f.change(oldDir, &op{kind: Rename, path: from, to: to, name: oldName, other: newName,
 			node: n})

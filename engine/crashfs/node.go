@@ -12,14 +12,15 @@ const maxFileSize = 1<<31 - 1
 
 // node is a file or a directory, whatever names it has.
 type node struct {
-	dir  bool
-	mode hackpadfs.FileMode // permission bits
-	time time.Time
+	dir     bool
+	renamed bool               // so a crash may leave it with two names
+	mode    hackpadfs.FileMode // permission bits
+	time    time.Time
 
-	data     []byte           // a file's bytes in the page cache
-	diskData []byte           // its bytes on the disk, before ops
-	names    map[string]*node // a directory's names in the page cache
-	diskName map[string]*node // its names on the disk, before ops
+	data     content    // a file's bytes in the page cache
+	diskData content    // its bytes on the disk, before ops
+	names    *directory // a directory's names in the page cache
+	diskName *directory // its names on the disk, before ops
 
 	ops []*op // changes after that, in order; the first is not certain
 }
@@ -52,7 +53,7 @@ type op struct {
 
 func newDir(mode hackpadfs.FileMode, at time.Time) *node {
 	return &node{dir: true, mode: mode & hackpadfs.ModePerm, time: at,
-		names: map[string]*node{}, diskName: map[string]*node{}}
+		names: &directory{}, diskName: &directory{}}
 }
 
 func newFile(mode hackpadfs.FileMode, at time.Time) *node {
@@ -64,8 +65,8 @@ func (n *node) change(o *op) {
 	if n.dir {
 		o.applyNames(n.names)
 	} else {
-		o.grows = o.kind == Write && o.pos+int64(len(o.data)) > int64(len(n.data))
-		n.data = o.apply(n.data, o.outcomes()-1)
+		o.grows = o.kind == Write && o.pos+int64(len(o.data)) > n.data.size
+		o.apply(&n.data, o.outcomes()-1)
 	}
 	n.ops = append(n.ops, o)
 }
@@ -73,6 +74,10 @@ func (n *node) change(o *op) {
 // sync makes everything certain that is not adrift, and folds into the disk's side what no
 // uncertain change precedes.
 func (n *node) sync() {
+	if !n.dir && !slices.ContainsFunc(n.ops, func(o *op) bool { return o.state == adrift }) {
+		n.diskData, n.ops = n.data.share(), nil
+		return
+	}
 	for _, o := range n.ops {
 		if o.state == pending {
 			o.state = certain
@@ -83,7 +88,7 @@ func (n *node) sync() {
 		if o := n.ops[i]; n.dir {
 			o.applyNames(n.diskName)
 		} else {
-			n.diskData = o.apply(n.diskData, o.outcomes()-1)
+			o.apply(&n.diskData, o.outcomes()-1)
 		}
 	}
 	n.ops = slices.Clone(n.ops[i:])
@@ -98,37 +103,16 @@ func (n *node) syncFailed() {
 	}
 }
 
-// children gives the names of a directory in the page cache, sorted.
-func (n *node) children() []string { return sortedNames(n.names) }
-
-func sortedNames(m map[string]*node) []string {
-	names := make([]string, 0, len(m))
-	for name := range m {
-		names = append(names, name)
-	}
-	slices.Sort(names)
-	return names
-}
-
-// cloneNames copies a directory's names: maps.Clone takes 0.9 kB more of the page's program.
-func cloneNames(m map[string]*node) map[string]*node {
-	clone := make(map[string]*node, len(m))
-	for name, n := range m {
-		clone[name] = n
-	}
-	return clone
-}
-
 // applyNames makes the change in a directory's names.
-func (o *op) applyNames(names map[string]*node) {
+func (o *op) applyNames(names *directory) {
 	switch o.kind {
 	case Create, Mkdir, RenameIn:
-		names[o.name] = o.node
+		names.set(o.name, o.node)
 	case Remove, RenameOut:
-		delete(names, o.name)
+		names.set(o.name, nil)
 	case Rename:
-		delete(names, o.name)
-		names[o.other] = o.node
+		names.set(o.name, nil)
+		names.set(o.other, o.node)
 	}
 }
 
@@ -164,32 +148,19 @@ func (o *op) landed(outcome int) (from, to int, length bool) {
 }
 
 // apply makes the change in a file's bytes, as far as the outcome lets it.
-func (o *op) apply(b []byte, outcome int) []byte {
-	if outcome == 0 {
-		return b
+func (o *op) apply(c *content, outcome int) {
+	if outcome == Lost {
+		return
 	}
 	if o.kind == Truncate {
-		return resize(b, o.pos)
+		c.resize(o.pos)
+		return
 	}
 	from, to, length := o.landed(outcome)
-	if end := o.pos + int64(len(o.data)); length && end > int64(len(b)) {
-		b = resize(b, end)
+	if from < to {
+		c.write(extent{o.pos + int64(from), o.data[from:to]})
 	}
-	if from == to {
-		return b
+	if length {
+		c.resize(max(c.size, o.pos+int64(len(o.data))))
 	}
-	at := o.pos + int64(from)
-	if at > int64(len(b)) {
-		b = resize(b, at)
-	}
-	n := copy(b[at:], o.data[from:to])
-	return append(b, o.data[from+n:to]...)
-}
-
-// resize cuts the bytes, or adds zeros.
-func resize(b []byte, size int64) []byte {
-	if size <= int64(len(b)) {
-		return b[:size]
-	}
-	return append(b, make([]byte, size-int64(len(b)))...)
 }

@@ -1,7 +1,6 @@
 package crashfs
 
 import (
-	"maps"
 	"path"
 	"slices"
 )
@@ -37,14 +36,14 @@ func (f *FS) State() []Entry {
 
 func (n *node) appendState(all []Entry, name string, durable bool) []Entry {
 	sure, unsure := n.fates()
-	names := maps.Clone(n.names)
-	for child := range unsure {
-		if names[child] == nil {
-			names[child] = nil // gone, perhaps
+	names := n.names.share()
+	for name, was := range unsure {
+		if names.get(name) == nil {
+			names.set(name, was) // gone, perhaps
 		}
 	}
-	for _, last := range sortedNames(names) {
-		child := names[last]
+	for _, l := range names.links() {
+		last, child := l.name, n.names.get(l.name)
 		e := Entry{Name: path.Join(name, last), Gone: child == nil}
 		if child == nil {
 			e.Dir = unsure[last].dir
@@ -52,12 +51,12 @@ func (n *node) appendState(all []Entry, name string, durable bool) []Entry {
 			continue
 		}
 		e.Dir = child.dir
-		e.NameDurable = durable && unsure[last] == nil && sure[last] == child
+		e.NameDurable = durable && unsure[last] == nil && sure.get(last) == child
 		if child.dir {
 			all = child.appendState(append(all, e), e.Name, e.NameDurable)
 			continue
 		}
-		e.Size = int64(len(child.data))
+		e.Size = child.data.size
 		e.LeastSize, e.MostSize, e.Ranges = child.bytes()
 		all = append(all, e)
 	}
@@ -66,8 +65,8 @@ func (n *node) appendState(all []Entry, name string, durable bool) []Entry {
 
 // fates gives a directory's names on the disk as far as they are certain, and those that a
 // crash may leave in more than one way, with a node that each may have.
-func (n *node) fates() (sure, unsure map[string]*node) {
-	sure, unsure = maps.Clone(n.diskName), map[string]*node{}
+func (n *node) fates() (sure *directory, unsure map[string]*node) {
+	sure, unsure = n.diskName.share(), map[string]*node{}
 	for _, o := range n.ops {
 		if o.state == certain {
 			o.applyNames(sure)
@@ -78,8 +77,8 @@ func (n *node) fates() (sure, unsure map[string]*node) {
 		for _, name := range []string{o.name, o.other} {
 			switch {
 			case name == "" || unsure[name] != nil:
-			case sure[name] != nil:
-				unsure[name] = sure[name]
+			case sure.get(name) != nil:
+				unsure[name] = sure.get(name)
 			case o.node != nil && (name == o.other || o.kind != Rename):
 				unsure[name] = o.node
 			}
@@ -90,7 +89,7 @@ func (n *node) fates() (sure, unsure map[string]*node) {
 
 // bytes gives the least and the most size that a crash can leave, and the ranges.
 func (n *node) bytes() (least, most int64, ranges []Range) {
-	least = int64(len(n.diskData))
+	least = n.diskData.size
 	most = least
 	// loose are the places, whether inside the file or behind its end, at which a crash may
 	// leave something else than the page cache shows.
@@ -114,7 +113,7 @@ func (n *node) bytes() (least, most int64, ranges []Range) {
 			least, most = min(least, o.pos), max(most, o.pos)
 		}
 	}
-	size := int64(len(n.data))
+	size := n.data.size
 	if least < size {
 		loose = append(loose.without(least, size), span{least, size})
 	}
