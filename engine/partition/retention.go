@@ -85,7 +85,7 @@ func (p *Partition) deleteWhile(rule string, r Retention) error {
 			due = !p.holdsYoungRecord(s, r.Ms)
 		}
 		if err == nil && due {
-			err = p.change(func() error { return p.deleteOldest(s, rule) })
+			err = p.change(func() error { return p.deleteOldest(s, active, rule) })
 		}
 		if err != nil || !due {
 			return err
@@ -116,9 +116,10 @@ func (p *Partition) breaches(rule string, r Retention, s segment.Span,
 
 //lesson:end retention-rules
 
-// deleteOldest deletes s, unless it has grown since it was found due. p.mu is held.
-func (p *Partition) deleteOldest(s segment.Span, rule string) error {
-	if p.log.Spans()[0] != s {
+// deleteOldest deletes s, unless it was active when it was found due and has grown since. p.mu is
+// held.
+func (p *Partition) deleteOldest(s segment.Span, wasActive bool, rule string) error {
+	if wasActive && p.log.Spans()[0] != s {
 		return nil
 	}
 	// Rolling also takes a snapshot, without which a restart would forget the producers of s.

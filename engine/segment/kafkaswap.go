@@ -22,12 +22,12 @@ func (l *Log) adoptKafkaSwap(entries []vfs.Entry) (changed bool, err error) {
 	}
 	var names []string
 	for _, e := range entries {
-		names = append(names, e.Name)
-	}
-	for _, e := range entries {
 		base, ok := ParseFileName(e.Name, swapSuffix)
 		if !ok || !e.Regular {
 			continue
+		}
+		for _, e := range entries[len(names):] {
+			names = append(names, e.Name)
 		}
 		state := kafkafmt.StateOfSwap(FileName(base, ""), names)
 		if state == kafkafmt.SwapStray {

@@ -35,6 +35,9 @@ func isIndexName(name string) bool {
 // ParseFileName reads a base offset back from the name of a file with this suffix; false
 // for any other name.
 func ParseFileName(name, suffix string) (base int64, ok bool) {
+	if !strings.HasSuffix(name, suffix) && !strings.HasSuffix(name, "/") { // most of a listing
+		return 0, false
+	}
 	digits, found := strings.CutSuffix(path.Base(name), suffix)
 	if !found || len(digits) != baseDigits {
 		return 0, false

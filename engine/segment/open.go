@@ -123,17 +123,14 @@ func (l *Log) listSegments() ([]listed, error) {
 	if err != nil {
 		return nil, err
 	}
-	var found []listed
+	found := make([]listed, 0, len(entries)/3)
 	swap, pending := PendingSwap(entries)
 	for _, e := range entries { // sorted by name, so by base offset
 		if pending && e.Name == FileName(swap.Base, swapSuffix) {
 			found = append(found, listed{swap.Base, e.Size, true})
 		}
 		base, ok := ParseFileName(e.Name, LogSuffix)
-		if !ok && !isIndexName(e.Name) {
-			continue
-		}
-		if !e.Regular {
+		if !e.Regular && (ok || isIndexName(e.Name)) {
 			return nil, ErrNotAFile.In(path.Join(l.dir, e.Name), 0)
 		}
 		if ok && (base < swap.Base || base >= swap.End) {
@@ -144,9 +141,9 @@ func (l *Log) listSegments() ([]listed, error) {
 }
 
 func (l *Log) loadSegments(found []listed, observe func(batch.Batch)) error {
+	l.segs = make([]*segment, 0, len(found))
 	for i, f := range found {
-		s := &segment{fs: l.fs, dir: l.dir, base: f.base, label: l.cfg.segmentLabel(f.base),
-			next: -1, swapped: f.swapped}
+		s := &segment{fs: l.fs, dir: l.dir, base: f.base, next: -1, swapped: f.swapped}
 		if i+1 < len(found) {
 			s.next, s.older, s.left = found[i+1].base, true, true
 			s.sealed.size = f.size
@@ -154,6 +151,7 @@ func (l *Log) loadSegments(found []listed, observe func(batch.Batch)) error {
 		l.segs = append(l.segs, s)
 	}
 	s := l.active()
+	s.label = l.cfg.segmentLabel(s.base)
 	openFile := l.fs.OpenAppend
 	if l.readOnly {
 		openFile, s.left = l.fs.Open, true // nothing is left to sync

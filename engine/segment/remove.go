@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 
 	"kaenlog/engine/trace"
 )
@@ -33,7 +32,7 @@ func (l *Log) DeleteOldest(reason string) error {
 	s := l.segs[0]
 	l.files.Lock()
 	l.mu.Lock()
-	l.segs = slices.Clone(l.segs[1:])
+	l.segs[0], l.segs = nil, l.segs[1:]
 	l.mu.Unlock()
 	l.files.Unlock()
 	if err := l.remove(s, l.span(s).Size, reason); err != nil {
@@ -79,8 +78,8 @@ func (l *Log) ResetTo(offset int64) error {
 	if err := l.rebase(offset); err != nil {
 		return l.breakBy(err)
 	}
-	l.cfg.emit(trace.SegmentDeleted{File: first.label, Base: first.base, Size: size,
-		Reason: reasonTruncation})
+	l.cfg.emit(trace.SegmentDeleted{File: l.cfg.segmentLabel(first.base), Base: first.base,
+		Size: size, Reason: reasonTruncation})
 	return nil
 }
 
@@ -95,7 +94,7 @@ func (l *Log) truncate(offset int64) error {
 		last := l.active()
 		size := l.span(last).Size
 		l.mu.Lock()
-		l.segs, l.end = slices.Clone(l.segs[:len(l.segs)-1]), last.base
+		l.segs, l.end = l.segs[:len(l.segs)-1], last.base
 		l.mu.Unlock()
 		err = l.remove(last, size, reasonTruncation)
 	}
@@ -142,6 +141,7 @@ func (l *Log) cutActive(idx *indexes, from int64, to mark) error {
 	}
 	l.mu.Lock()
 	s.older, s.left, s.next, s.idx, s.size = false, false, -1, idx, to.size
+	s.label = l.cfg.segmentLabel(s.base)
 	l.start, l.end = min(l.start, to.end), to.end
 	l.mu.Unlock()
 	if err := l.cut(s, from, to); err != nil {
@@ -188,7 +188,8 @@ func (l *Log) remove(s *segment, size int64, reason string) error {
 		err = l.syncNames()
 	}
 	if err == nil {
-		l.cfg.emit(trace.SegmentDeleted{File: s.label, Base: s.base, Size: size, Reason: reason})
+		l.cfg.emit(trace.SegmentDeleted{File: l.cfg.segmentLabel(s.base), Base: s.base, Size: size,
+			Reason: reason})
 	}
 	return err
 }

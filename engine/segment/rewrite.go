@@ -118,7 +118,7 @@ func (w *swap) write(filter func(batch.Batch) (batch.Batch, error), last *segmen
 		return err
 	}
 	w.idx = newIndexes(w.base, w.l.cfg.IndexIntervalBytes)
-	buf := make([]byte, 0, rewriteBuffer)
+	var buf []byte
 	flush := func() error {
 		_, err := f.Append(buf)
 		if buf = buf[:0]; err != nil {
@@ -134,7 +134,7 @@ func (w *swap) write(filter func(batch.Batch) (batch.Batch, error), last *segmen
 		if err := w.add(b); err != nil {
 			return err
 		}
-		if len(buf) > 0 && len(buf)+len(b) > cap(buf) {
+		if len(buf) > 0 && len(buf)+len(b) > rewriteBuffer {
 			err = flush()
 		}
 		buf = append(buf, b...)
@@ -160,14 +160,14 @@ func (w *swap) add(b batch.Batch) error {
 	return nil
 }
 
-// install puts the new segment into the list, in place of the old ones.
+// install puts the new segment into the list, in place of the old ones. Nobody is reading.
 func (w *swap) install() {
-	s := &segment{fs: w.l.fs, dir: w.l.dir, base: w.base, label: w.l.cfg.segmentLabel(w.base),
-		next: w.end, older: true, left: true, sealed: sealed{w.size, w.idx.maxTimestamp, true}}
+	s := &segment{fs: w.l.fs, dir: w.l.dir, base: w.base, next: w.end, older: true, left: true,
+		sealed: sealed{w.size, w.idx.maxTimestamp, true}}
 	w.l.mu.Lock()
 	defer w.l.mu.Unlock()
 	from := segmentOf(w.l.segs, w.base)
 	to := from + len(w.old)
 	s.clock = w.l.segs[to-1].clock
-	w.l.segs = slices.Concat(w.l.segs[:from], []*segment{s}, w.l.segs[to:])
+	w.l.segs = slices.Replace(w.l.segs, from, to, s)
 }

@@ -20,7 +20,7 @@ type segment struct {
 	fs    vfs.FS
 	dir   string
 	base  int64
-	label string // what the trace calls its log
+	label string // what the trace calls its log; active only
 	next  int64  // base offset of the following segment; -1 for the active one
 
 	swapped bool // its log is still named .swap, and has no indexes

@@ -149,13 +149,15 @@ func (w *swap) removeOld() error {
 
 // parseMarker returns the offsets that a swap's marker names.
 func parseMarker(e vfs.Entry) (Span, bool) {
-	digits, rest, _ := strings.Cut(e.Name, markerInfix)
-	base, ok := ParseFileName(digits, "")
-	if !ok || !e.Regular {
+	digits := e.Name[:min(len(e.Name), baseDigits)]
+	rest, isMarker := strings.CutPrefix(e.Name[len(digits):], markerInfix)
+	if !isMarker || !e.Regular {
 		return Span{}, false
 	}
+	base, ok := ParseFileName(digits, "")
 	end, err := strconv.ParseInt(rest, 10, 64)
-	return Span{Base: base, End: end}, err == nil && end > base && rest == strconv.FormatInt(end, 10)
+	ok = ok && err == nil && end > base && rest == strconv.FormatInt(end, 10)
+	return Span{Base: base, End: end}, ok
 }
 
 // PendingSwap looks in a directory listing for a compaction that a crash interrupted and that Open
