@@ -20,8 +20,12 @@ func (s *Session) JSON() []byte {
 			"message", e.Message})
 	}
 	out := make([]byte, 0, len(s.steps)+len(s.text)*9/8)
-	return jsonenc.Append(out, jsonenc.Object{"ok", len(s.errors) == 0, "exit", s.Exit(),
-		"errors", errs, "text", s.Text(), "steps", s.steps})
+	result := jsonenc.Object{"ok", len(s.errors) == 0, "exit", s.Exit(), "errors", errs,
+		"text", s.Text(), "steps", s.steps}
+	if s.options.Goal != "" {
+		result = append(result, "goal", s.goalJSON())
+	}
+	return jsonenc.Append(out, result)
 }
 
 func (s *Session) appendStep(c *command, ok bool) {

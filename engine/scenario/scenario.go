@@ -36,6 +36,14 @@ type Options struct {
 	Thai     bool  // the transcript and errors are in Thai instead of English
 	JSON     bool  // collect what Session.JSON needs; that then counts as the output
 	MaxBytes int64 // a lower limit for the log and the output; 0 is MaxBytes
+
+	// Story adds messages, state and answers to Session.JSON, and enables Session.Mermaid. It has a
+	// limit of MaxBytes to itself. site/docs/step-json.md describes it.
+	Story bool
+
+	// Goal is commands that must run without an error after the script. Session.JSON says whether
+	// they do; they are no part of the run.
+	Goal string
 }
 
 // The codes of an Error.
@@ -100,6 +108,8 @@ type Session struct {
 	reported   [syntax.MaxBrokers]reported
 	errors     []*Error
 	rejected   bool // the script did not parse
+
+	teller teller
 }
 
 // NewSession returns a session in which nothing has happened yet.
@@ -116,7 +126,7 @@ func NewSession(o Options) *Session {
 func (s *Session) Reset() {
 	l := language{narration.Language{Thai: s.options.Thai}}
 	*s = Session{language: l, options: s.options, parser: syntax.NewParser(l.words),
-		config: sim.Config{NowMs: sim.StartMs, Observe: s.step.observe,
+		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe,
 			MaxWork: workFactor * s.options.MaxBytes},
 		retention:  partition.Retention{Ms: defaultRetentionMs, Bytes: -1},
 		compaction: partition.Compaction{DeleteRetentionMs: defaultDeleteRetentionMs},

@@ -71,6 +71,7 @@ func (s *Session) run(c *command) *Error {
 		err, exceeded.Code = exceeded, CodeLimit
 		s.errors = append(s.errors, err)
 	}
+	s.tellStep(c, err)
 	return err
 }
 
@@ -110,6 +111,7 @@ func (s *Session) start() error {
 	if brokers := len(s.cluster.Nodes()); s.config.Replication.MinISR > brokers {
 		s.print("note", noteMinISR, brokers)
 	}
+	defer s.tellSetup()
 	return s.cluster.Start()
 }
 
