@@ -51,6 +51,9 @@ func TestCommands(t *testing.T) {
 			"expect values=b,c offsets=1,2",
 		"a fetch outside the log": "send a; fetch -1; expect error=1; fetch 2; expect error=1; " +
 			"fetch 1; expect error=NONE values= base-offset=0",
+		"earliest is the log start, and latest the high watermark": "config replicas=2 " +
+			"retention.bytes=0; send a; replicate; retain; send b; replicate; send c; fetch earliest; " +
+			"expect offsets=1; fetch LATEST --max-wait 5s; replicate; expect values=c",
 		"from leaves the current producer": idempotent + "producer q --idempotent; " +
 			"send a --from p; send b; send c --from p --seq 0; expect verdict=DUPLICATE base-offset=0",
 		"a refused seq leaves the counter": idempotent + "send a --seq 5; send b; expect error=NONE",
@@ -95,7 +98,7 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		{2, "send a; config fsync=off", `2:1: config must come before all other commands`},
 		{2, "wait 5", `1:6: invalid DURATION "5": use a duration such as 500ms`},
 		{2, "wait 99999999d", `1:6: invalid DURATION`},
-		{2, "fetch", `1:1: missing OFFSET: use fetch OFFSET [--max-bytes N]`},
+		{2, "fetch", `1:1: missing OFFSET: use fetch OFFSET|earliest|latest [--max-bytes N]`},
 		{2, "crash 5", `1:7: invalid BROKER "5": use A, B, C, D or E`},
 		{2, "crash A B", `1:9: unexpected "B": use crash [BROKER] [--keep BYTES]`},
 		{2, "crash --on B", `1:7: crash takes the broker without --on`},
@@ -174,6 +177,16 @@ func TestTheTranscriptExplainsSurprises(t *testing.T) {
 	}
 	if got := passes(t, `send "{\"qty\":2}" it's 'a' -5`); strings.Contains(got, "note") {
 		t.Errorf("a needless note in\n%s", got)
+	}
+}
+
+func TestANoteChangesNeitherTheRecordsNorTheOutput(t *testing.T) {
+	o := scenario.Options{JSON: true}
+	noted := play("fsync; send tea acks=all drop ack; expect log=tea,all,drop,ack", o)
+	quoted := play(`fsync; send tea "acks"=all "drop" ack; expect log=tea,all,drop,ack`, o)
+	if notes := noted.Notes(); len(notes) != 2 || notes[1].Line != 2 || notes[1].Column != 19 ||
+		quoted.Notes() != nil || noted.Exit() != 0 || string(noted.JSON()) != string(quoted.JSON()) {
+		t.Errorf("%v and %v in\n%s", notes, quoted.Notes(), noted.Text())
 	}
 }
 

@@ -40,8 +40,8 @@ func TestExamplesPrintTheirGoldenOutput(t *testing.T) {
 			s := scenario.Play(script, scenario.Options{Thai: thai})
 			want, err := os.ReadFile(name + suffix)
 			switch {
-			case s.Exit() != 0:
-				t.Errorf("%s.klog: %v", name, s.Errors())
+			case s.Exit() != 0 || s.Notes() != nil:
+				t.Errorf("%s.klog: %v %v", name, s.Errors(), s.Notes())
 			case s.Text() == string(want):
 			case update:
 				err := os.WriteFile(name+suffix, []byte(s.Text()), 0o644)

@@ -64,6 +64,12 @@ func recordsFrom(batches []batch.Batch, from int64) iter.Seq[record] {
 func (s *Session) fetch(c *command) *Error {
 	f := &sim.Fetch{Offset: c.Get("OFFSET").N, MinBytes: int(c.Number("--min-bytes", 1)),
 		MaxBytes: int(min(math.MaxInt32, c.Number("--max-bytes", math.MaxInt32)))}
+	switch offsets, _ := s.node().Offsets(); c.Get("OFFSET").Text { // an error is the fetch's too
+	case "earliest":
+		f.Offset = offsets.Start
+	case "latest":
+		f.Offset = offsets.HighWatermark
+	}
 	if c.Has("--min-bytes") || c.Has("--max-wait") {
 		f.MaxWaitMs = c.Number("--max-wait", defaultMaxWaitMs)
 	}

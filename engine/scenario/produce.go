@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"slices"
 	"strings"
 
 	"kaenlog/engine/batch"
@@ -134,6 +135,11 @@ func (p *client) override(c *command) bool {
 	return c.Has("--epoch") || c.Has("--seq")
 }
 
+// hyphenOptions are the options with one hyphen that the transcript remarks on. A transcript never
+// changes, so other slips get a Note instead.
+var hyphenOptions = []string{"-from", "-acks", "-seq", "-epoch", "-drop", "-crash-after", "-keep",
+	"-spacing"}
+
 // noteLikelyMistake points out the first record that looks like a slip in quoting. It cannot be an
 // error, because any text is a valid value.
 func (s *Session) noteLikelyMistake(c *command) {
@@ -146,7 +152,7 @@ func (s *Session) noteLikelyMistake(c *command) {
 		case strings.HasPrefix(value, "'") && !strings.HasSuffix(value, "'"),
 			strings.HasPrefix(value, "‘") && !strings.HasSuffix(value, "’"):
 			s.print("note", noteApostrophe)
-		case c.Takes("-" + value):
+		case slices.Contains(hyphenOptions, value):
 			s.print("note", noteHyphen, value)
 		default:
 			continue

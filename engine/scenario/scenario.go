@@ -67,6 +67,13 @@ func (e *Error) Error() string {
 	return strconv.Itoa(e.Line) + ":" + strconv.Itoa(e.Column) + ": " + e.Message
 }
 
+// Note points out a place that is valid but probably not what was meant, such as an option that is
+// written as a record. It is no part of the transcript, and does not change the exit status.
+type Note struct {
+	Line, Column int // as in Error
+	Message      string
+}
+
 func syntaxError(e *syntax.Error) *Error {
 	err := &Error{Line: e.Line, Column: e.Column, Code: CodeSyntax, Message: e.Message}
 	if e.Limit {
@@ -107,6 +114,7 @@ type Session struct {
 	eventsJSON jsonenc.Array // reused for each step
 	reported   [syntax.MaxBrokers]reported
 	errors     []*Error
+	notes      []Note
 	rejected   bool // the script did not parse
 
 	teller teller
@@ -177,6 +185,9 @@ func (s *Session) Text() string { return string(s.text) }
 // Errors returns what went wrong, in order.
 func (s *Session) Errors() []*Error { return s.errors }
 
+// Notes returns the notes on the commands that have run, in order.
+func (s *Session) Notes() []Note { return s.notes }
+
 // Exit returns the exit status: 0, 1 if something went wrong in the run, or 2 if nothing ran.
 func (s *Session) Exit() int {
 	if s.rejected {
@@ -189,13 +200,19 @@ func (s *Session) Exit() int {
 func (s *Session) Help(name string) string { return syntax.Help(s.words, name) }
 
 // Complete returns the words that could replace the last, unfinished word of a line.
-func (s *Session) Complete(line string) []string {
-	var names syntax.Names
-	for _, p := range s.producers {
-		names.Producers = append(names.Producers, p.name)
+func (s *Session) Complete(line string) []string { return syntax.Names(s.names).Complete(line) }
+
+// names implements syntax.Names.
+func (s *Session) names(command string) (all []string) {
+	switch command {
+	case "producer":
+		for _, p := range s.producers {
+			all = append(all, p.name)
+		}
+	case "consumer":
+		for _, c := range s.consumers {
+			all = append(all, c.name)
+		}
 	}
-	for _, c := range s.consumers {
-		names.Consumers = append(names.Consumers, c.name)
-	}
-	return names.Complete(line)
+	return all
 }

@@ -52,6 +52,9 @@ func (e event) Fields() []trace.Field { return sim.Fields(e[1:]...) }
 func (s *Session) run(c *command) *Error {
 	s.step = step{events: s.step.events[:0]}
 	s.step.text.WriteString("> " + strings.Join(c.Echo, " ") + "\n")
+	for _, note := range s.parser.Notes(c, s.names) {
+		s.notes = append(s.notes, Note(note))
+	}
 	errorsBefore := len(s.errors)
 	err := s.execute(c)
 	if err != nil {

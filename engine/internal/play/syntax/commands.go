@@ -14,6 +14,7 @@ import (
 type spec struct {
 	name     string
 	args     []param // by position
+	words    string  // what the first argument may be instead of a number, separated by bars
 	records  bool    // its arguments are records
 	settings []param // its arguments are NAME=VALUE
 	options  []param
@@ -44,7 +45,7 @@ var specs = []spec{
 	},
 	{
 		name:    "producer",
-		args:    []param{{name: "NAME", kind: kindName}},
+		args:    []param{{name: "NAME", kind: kindName, hint: "producer"}},
 		options: []param{{name: "--idempotent"}, acksOption},
 		summary: message{"start or restart a producer, and make it the current one",
 			"เริ่มหรือ restart producer แล้วใช้ตัวนี้ส่ง batch ถัดไป"},
@@ -54,7 +55,8 @@ var specs = []spec{
 		options: []param{fromOption, acksOption,
 			{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
 			{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
-			crashAfterOption, keepOption, {name: "--spacing", kind: kindDuration, hint: "DURATION"}},
+			crashAfterOption, keepOption, {name: "--spacing", kind: kindDuration, hint: "DURATION"},
+			jsonOption},
 		summary: message{"send one batch; a record is KEY=VALUE, or VALUE alone",
 			"ส่งหนึ่ง batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
 	},
@@ -73,7 +75,7 @@ var specs = []spec{
 			"ส่ง batch ที่ N ซ้ำแบบเดิมทุก byte ถ้าไม่ระบุคือ batch ล่าสุด"},
 	},
 	{
-		name: "fetch",
+		name: "fetch", words: "earliest|latest",
 		args: []param{{name: "OFFSET", kind: kindInt, min: math.MinInt64}},
 		options: []param{{name: "--max-bytes", kind: kindInt, hint: "N"},
 			{name: "--min-bytes", kind: kindInt, hint: "N", max: math.MaxInt32},
@@ -215,15 +217,6 @@ var specs = []spec{
 			"ตรวจค่าของ log, cluster, consumer หรือ request ล่าสุด"},
 	},
 }
-
-// synonyms are what people try for a command or a setting, and what does it.
-var synonyms = [][2]string{{"replication.factor", "config replicas=N"},
-	{"default.replication.factor", "config replicas=N"},
-	{"unclean.leader.election.enable", "elect BROKER --unclean"},
-	{"produce", "send"}, {"write", "send"}, {"retry", "resend"},
-	{"consume", "poll"}, {"read", "fetch"}, {"sleep", "wait"}, {"kill", "crash"},
-	{"start", "restart"}, {"sync", "fsync"}, {"flush", "fsync"}, {"assert", "expect"},
-	{"clean", "compact"}, {"partition", "isolate"}, {"failover", "elect"}}
 
 func checkConfig(p *Parser, c *Command) *Error {
 	if p.started {

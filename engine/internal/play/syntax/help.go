@@ -25,6 +25,9 @@ func (s *spec) synopsis() string {
 			text += " " + p.name
 		}
 	}
+	if s.words != "" {
+		text += "|" + s.words
+	}
 	for _, p := range s.options {
 		hint := p.hint
 		if p.placeholder != "" {
@@ -58,9 +61,6 @@ func Help(words narration.Language, name string) string {
 	return head
 }
 
-// Names are what a script has named so far.
-type Names struct{ Producers, Consumers []string }
-
 // Complete returns the words that could replace the last, unfinished word of a line.
 func (n Names) Complete(line string) []string {
 	words := strings.Fields(option.Fold(line + "|")) // the mark keeps an empty last word
@@ -91,7 +91,7 @@ func (n Names) candidates(before []string, last string) (all []string) {
 		}
 	}
 	if len(before) == 1 && c.args != nil {
-		all = n.choices(&c.args[0], "")
+		all = append(n.choices(&c.args[0], ""), strings.Fields(strings.ReplaceAll(c.words, "|", " "))...)
 	}
 	for _, name := range names(c.settings) {
 		all = append(all, name+"=")
@@ -101,11 +101,8 @@ func (n Names) candidates(before []string, last string) (all []string) {
 
 // choices returns the usual values of a parameter, each after prefix.
 func (n Names) choices(p *param, prefix string) (all []string) {
-	if p.kind == kindName && p.hint == "consumer" {
-		return n.Consumers
-	}
 	if p.kind == kindName {
-		return n.Producers
+		return n.of(p)
 	}
 	list := p.choices()
 	if list == "" {
@@ -115,4 +112,16 @@ func (n Names) choices(p *param, prefix string) (all []string) {
 		all = append(all, prefix+choice)
 	}
 	return all
+}
+
+// Names returns the names that a script has given so far to what a command starts, such as all its
+// producers for "producer".
+type Names func(command string) []string
+
+// of returns the known names for a parameter of kindName.
+func (n Names) of(p *param) []string {
+	if p.name == fromOption.name {
+		return n("producer")
+	}
+	return n(p.hint)
 }

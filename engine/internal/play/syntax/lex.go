@@ -12,6 +12,7 @@ import (
 // piece is the text between two unquoted separators.
 type piece struct {
 	text      string
+	source    string // as typed, with its quotes
 	column    int
 	quoted    bool // some of it was in quotes
 	separator rune // the = or , that ends it; 0 at the end of a word
@@ -21,10 +22,18 @@ type piece struct {
 type word []piece
 
 // text returns the word with its separators as plain text.
-func (w word) text() string {
+func (w word) text() string { return w.join(func(p piece) string { return p.text }) }
+
+// source returns the word as it was typed.
+func (w word) source() string { return w.join(func(p piece) string { return p.source }) }
+
+func (w word) join(text func(piece) string) string {
+	if len(w) == 1 {
+		return text(w[0])
+	}
 	var b strings.Builder
 	for i, p := range w {
-		b.WriteString(p.text)
+		b.WriteString(text(p))
 		if i < len(w)-1 {
 			b.WriteRune(p.separator)
 		}
@@ -64,26 +73,43 @@ type lexer struct {
 	line   string
 	pos    int
 	column int
+	atJSON bool // it has stopped after --json
 
 	lastStraight, lastCurly int // where the last possible closing quotes are, or -1
 }
 
-func (p *Parser) lex(line string) ([]word, *Error) {
-	l := lexer{Parser: p, line: line, column: 1, lastStraight: strings.LastIndexByte(line, '"'),
+func (p *Parser) newLexer(line string) *lexer {
+	return &lexer{Parser: p, line: line, column: 1, lastStraight: strings.LastIndexByte(line, '"'),
 		lastCurly: strings.LastIndex(line, "”")}
-	var words []word
-	for l.pos < len(line) && l.peek() != '#' {
-		if unicode.IsSpace(l.peek()) {
-			l.next()
-			continue
+}
+
+// words reads up to the end of the line, a comment, or the JSON of a send.
+func (l *lexer) words() (words []word, _ *Error) {
+	pasted, takesJSON := false, false
+	for l.skipSpace(); l.pos < len(l.line) && l.peek() != '#'; l.skipSpace() {
+		if l.atJSON = takesJSON && l.skipJSONOption(); l.atJSON {
+			break
 		}
 		w, err := l.word()
-		if err != nil {
+		switch {
+		case err != nil:
 			return nil, err
+		case words == nil && !pasted && w.is(">"): // from a transcript
+			pasted = true
+			continue
+		case words == nil:
+			c := findSpec(w.text())
+			takesJSON = c != nil && c.records
 		}
 		words = append(words, w)
 	}
 	return words, nil
+}
+
+func (l *lexer) skipSpace() {
+	for unicode.IsSpace(l.peek()) {
+		l.next()
+	}
 }
 
 func (l *lexer) peek() rune {
@@ -98,27 +124,36 @@ func (l *lexer) next() rune {
 	return r
 }
 
-func (l *lexer) word() (word, *Error) {
-	var w word
-	var text []byte
-	p := piece{column: l.column}
-	for l.pos < len(l.line) && !unicode.IsSpace(l.peek()) {
-		switch r := l.next(); {
-		case r == '=' || r == ',':
-			p.text, p.separator = string(text), r
-			w, p, text = append(w, p), piece{column: l.column}, text[:0]
-		case strings.ContainsRune(quotes, r):
-			var err *Error
-			if text, err = l.quoted(text, r != '"'); err != nil {
-				return nil, err
-			}
-			p.quoted = true
-		default:
-			text = utf8.AppendRune(text, r)
+func (l *lexer) word() (w word, _ *Error) {
+	for {
+		p, err := l.piece("=,")
+		if w = append(w, p); err != nil || p.separator == 0 {
+			return w, err
 		}
 	}
+}
+
+// piece reads up to white space, or past the first unquoted one of the separators.
+func (l *lexer) piece(separators string) (p piece, err *Error) {
+	var text []byte
+	start := l.pos
+	for p.column = l.column; l.pos < len(l.line) && !unicode.IsSpace(l.peek()); {
+		r := l.next()
+		if strings.ContainsRune(separators, r) {
+			p.separator = r
+			break
+		}
+		if !strings.ContainsRune(quotes, r) {
+			text = utf8.AppendRune(text, r)
+		} else if text, err = l.quoted(text, r != '"'); err != nil {
+			return p, err
+		} else {
+			p.quoted = true
+		}
+		p.source = l.line[start:l.pos]
+	}
 	p.text = string(text)
-	return append(w, p), nil
+	return p, nil
 }
 
 // quoted appends the text up to the closing quote. That is one of the opening quote's kind, so the

@@ -84,10 +84,8 @@ func (p *Parser) Line(line string) (*Command, *Error) {
 	} else if column > 0 {
 		return nil, p.fail(column, errEncoding)
 	}
-	words, err := p.lex(line)
-	if len(words) > 0 && words[0].is(">") { // pasted from a transcript
-		words = words[1:]
-	}
+	l := p.newLexer(line)
+	words, err := l.words()
 	if len(words) == 0 {
 		return nil, err
 	}
@@ -96,10 +94,10 @@ func (p *Parser) Line(line string) (*Command, *Error) {
 	case p.commands == MaxCommands:
 		return nil, limit(p.fail(c.Column, errCommands, "10,000"))
 	case c.spec == nil:
-		return nil, p.unknown(words[0], errCommand, CommandNames())
+		return nil, p.unknown(nil, words[0], errCommand, CommandNames())
 	}
 	c.Echo = []string{c.name}
-	if err := p.arguments(c, words[1:]); err != nil {
+	if err := p.arguments(c, words[1:], l); err != nil {
 		return nil, err
 	}
 	if c.check != nil {
@@ -112,7 +110,8 @@ func (p *Parser) Line(line string) (*Command, *Error) {
 	return c, nil
 }
 
-func (p *Parser) arguments(c *Command, words []word) (err *Error) {
+// arguments reads the words after a command's name, and the JSON at which l may have stopped.
+func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 	given := 0
 	for len(words) > 0 && err == nil {
 		w := words[0]
@@ -135,10 +134,17 @@ func (p *Parser) arguments(c *Command, words []word) (err *Error) {
 		}
 		given++
 	}
-	if needed := c.needs(given); err == nil && needed != "" {
-		return p.fail(c.Column, errMissing, needed, c.synopsis())
+	switch {
+	case err != nil:
+		return err
+	case l.atJSON && given > 0:
+		return p.fail(c.recordWords[0].column(), errJSONAlone)
+	case l.atJSON:
+		return l.jsonRecord(c)
+	case c.needs(given) != "":
+		return p.fail(c.Column, errMissing, c.needs(given), c.synopsis())
 	}
-	return err
+	return nil
 }
 
 // needs returns the name of the argument that is missing after the given number, or "".
@@ -201,7 +207,7 @@ func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 	case param == nil && given == nil && afterList:
 		return nil, p.fail(w.column(), errListSpace)
 	case param == nil:
-		return nil, p.unknown(name, errSetting, names(c.settings))
+		return nil, p.unknown(c, name, errSetting, names(c.settings))
 	case given == nil:
 		return nil, p.fail(w.column(), errNoEquals, param.name)
 	}
@@ -220,13 +226,20 @@ func endsWithComma(w word) bool {
 // add reads a value into the command. The echo shows it after prefix.
 func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 	v, ok := param.read(w)
+	hasWords := c.words != "" && param == &c.args[0]
+	if _, text, isWord := option.Choice(w.text(), c.words); hasWords && isWord {
+		v.Text, ok = text, true
+	}
 	if _, _, isBroker := option.Choice(w.text(), BrokerNames); !ok && isBroker &&
 		param.name == "OFFSET" && findParam(c.options, onOption.name) != nil {
 		return p.fail(w.column(), errNeedsOn, w.text())
 	}
 	if !ok {
-		return p.fail(w.column(), errInvalid, param.name, option.Quote(w.text()),
-			param.usage(p.language))
+		usage := param.usage(p.language)
+		if hasWords {
+			usage = p.or(usage + "|" + c.words)
+		}
+		return p.fail(w.column(), errInvalid, param.name, option.Quote(w.text()), usage)
 	}
 	c.Values, c.Echo = append(c.Values, v), append(c.Echo, prefix+v.Text)
 	return nil
@@ -237,6 +250,7 @@ func (c *Command) addRecord(w word) {
 	if key, value := w.cut('='); value != nil {
 		r = batch.NewRecord{Key: key.data(), Value: value.data()}
 	}
+	c.recordWords = append(c.recordWords, w)
 	c.Batch, c.Echo = append(c.Batch, r), append(c.Echo, RecordText(r.Key, r.Value))
 }
 
@@ -246,41 +260,6 @@ func RecordText(key, value []byte) string {
 		return Quote(value)
 	}
 	return Quote(key) + "=" + Quote(value)
-}
-
-// unknown reports a name that does not exist, with the likely one or else all of them.
-func (p *Parser) unknown(w word, m message, known []string) *Error {
-	err := p.fail(w.column(), m, option.Quote(w.text()))
-	for _, pair := range synonyms {
-		if pair[0] == option.Fold(w.text()) && (m == errCommand || strings.Contains(pair[0], ".")) {
-			err.Message += p.say(didYouMean, pair[1])
-			return err
-		}
-	}
-	if near := option.Near(w.text(), known); near != nil {
-		err.Message += p.say(didYouMean, p.or(strings.Join(near, "|")))
-	} else if known != nil {
-		err.Message += p.say(useOneOf, p.or(strings.Join(known, "|")))
-	}
-	return err
-}
-
-func (p *Parser) unknownOption(c *Command, w word) *Error {
-	if option.Fold(w.text()) == onOption.name && findParam(c.args, brokerArg.name) != nil {
-		return p.fail(w.column(), errNoOn, c.name)
-	}
-	for i := range specs {
-		if findParam(specs[i].options, option.Fold(w.text())) != nil {
-			return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, specs[i].synopsis())
-		}
-	}
-	err := p.unknown(w, errOption, names(c.options))
-	if c.records {
-		err.Message += p.say(quoteIfValue)
-	} else if c.options == nil {
-		err.Message += p.say(useOneOf, c.synopsis())
-	}
-	return err
 }
 
 func findSpec(name string) *spec {

@@ -31,13 +31,12 @@ type Command struct {
 	Echo         []string // its words in canonical form, which the transcript repeats
 	Values       []Value
 	Batch        []batch.NewRecord
+
+	recordWords []word
 }
 
 // Name returns the command's name, such as "send".
 func (c *Command) Name() string { return c.name }
-
-// Takes reports whether the command has an option of this name, given or not.
-func (c *Command) Takes(option string) bool { return findParam(c.options, option) != nil }
 
 // Get returns the last value of an argument, an option or a setting.
 func (c *Command) Get(name string) Value {

@@ -1,0 +1,80 @@
+package syntax
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/internal/text/narration"
+)
+
+func parse(line string) (*Command, *Error) { return NewParser(narration.Language{}).Line(line) }
+
+func notesOn(c *Command, thai bool) []Note {
+	names := map[string][]string{"producer": {"till"}, "topic": {"bills"}}
+	return NewParser(narration.Language{Thai: thai}).Notes(c, func(of string) []string {
+		return names[of]
+	})
+}
+
+func TestARecordThatLooksLikeSomethingElseGetsANote(t *testing.T) {
+	const json = "write send --json"
+	for line, want := range map[string][]string{ // the column, and a part of the message
+		"send tea acks=all":              {"10", "for the option, write --acks all"},
+		"send ชา ACKS -1":                {"9", "--acks all"},
+		"send a acks:0 drop ack":         {"8", "--acks 0", "15", "--drop ack"},
+		"send a -acks=1":                 {"8", "--acks 1"},
+		"send a drop-request":            {"8", "--drop request"},
+		"send a crash after sync keep 3": {"8", "--crash-after sync", "25", "--keep 3"},
+		"send a crash_after=answer":      {"8", "--crash-after answer"},
+		"send a seq=4 epoch 1":           {"8", "--seq 4", "14", "--epoch 1"},
+		"send a b spacing=1s from till":  {"10", "--spacing 1s", "21", "--from till"},
+		"send tea // drop ack":           {"10", "a comment begins with #"},
+		"send tea /*why*/":               {"10", "a comment begins with #"},
+		"send tea; fetch 0":              {"6", "one command a line"},
+		"send tea, rice, soup":           {"6", "spaces only"},
+		"send key=t1 value=tea":          {"6", "KEY=VALUE"},
+		`send order1='{"id":1}'`:         {"6", json},
+		`send a o={"id":2,"qty":3}`:      {"8", json},
+		`send {"id": 3}`:                 {"6", json},
+		`send { "id": 3 }`:               {"6", json},
+		`send [1, 2]`:                    {"6", json},
+		`send k=["1"]`:                   {"6", json},
+		`send "{"id":1}"`:                {"6", json},
+
+		`send "acks"=all "acks=all" "drop" ack "// a" "tea," "a;" roll`: nil,
+		"send acks=many drop it keep calm seq-1 hello from Bangkok":     nil,
+		`send http://a.b/c [urgent] [1,2] {} "{\"id\":1}" "{" a,b [`:    nil,
+		`send --json {"acks": "all", "a": [1, 2]}`:                      nil,
+	} {
+		c, err := parse(line)
+		if err != nil {
+			t.Fatalf("%s: %v", line, err)
+		}
+		notes, thai := notesOn(c, false), notesOn(c, true)
+		if len(notes) != len(want)/2 {
+			t.Fatalf("%s: %v", line, notes)
+		}
+		for i, note := range notes {
+			if fmt.Sprint(note.Column) != want[2*i] || !strings.Contains(note.Message, want[2*i+1]) ||
+				note.Line != 1 || thai[i].Message == note.Message {
+				t.Errorf("%s: got %v, want %q", line, note, want[2*i:][:2])
+			}
+		}
+	}
+}
+
+func TestKafkasNamesLeadToOurSpelling(t *testing.T) {
+	for line, want := range map[string]string{
+		"config enable.idempotence=true": "did you mean producer NAME --idempotent?",
+		"config ACKS=all":                "did you mean producer NAME --acks 0|1|all?",
+		"config linger.ms=5":             "go together, and at once",
+		"expect lag=0":                   "high-watermark minus committed, so check those two",
+		"poll --from-beginning":          "did you mean fetch earliest?",
+		"fetch first":                    "use a whole number, earliest or latest",
+	} {
+		if _, err := parse(line); err == nil || !strings.HasSuffix(err.Message, want) {
+			t.Errorf("%s: got %+v, want %q", line, err, want)
+		}
+	}
+}

@@ -1,0 +1,87 @@
+package syntax
+
+import (
+	"strings"
+
+	"kaenlog/engine/internal/text/option"
+)
+
+// synonyms has what people try for a command, an option, or a name after config or expect, and the
+// spelling that does it here.
+var synonyms = map[string]string{
+	"produce": "send", "write": "send", "retry": "resend", "consume": "poll", "read": "fetch",
+	"sleep": "wait", "kill": "crash", "start": "restart", "sync": "fsync", "flush": "fsync",
+	"assert": "expect", "clean": "compact", "partition": "isolate", "failover": "elect",
+
+	"--key":            "send KEY=VALUE",
+	"--from-beginning": "fetch earliest",
+
+	"config replication.factor":             "config replicas=N",
+	"config default.replication.factor":     "config replicas=N",
+	"config unclean.leader.election.enable": "elect BROKER --unclean",
+	"config acks":                           "producer NAME --acks 0|1|all",
+	"config enable.idempotence":             "producer NAME --idempotent",
+	"config idempotent":                     "producer NAME --idempotent",
+	"config retries":                        "resend",
+	"config fetch.min.bytes":                "fetch OFFSET --min-bytes N",
+	"config fetch.max.bytes":                "fetch OFFSET --max-bytes N",
+	"config max.partition.fetch.bytes":      "fetch OFFSET --max-bytes N",
+	"config fetch.max.wait.ms":              "fetch OFFSET --max-wait DURATION",
+	"config max.poll.records":               "poll N",
+	"config group.id":                       "consumer NAME",
+
+	"expect hw": "high-watermark", "expect leo": "log-end", "expect log-end-offset": "log-end",
+	"expect log-start-offset": "log-start",
+}
+
+// explanations are for Kafka's names that have no spelling here.
+var explanations = map[string]message{
+	"expect lag": {": a consumer's lag is high-watermark minus committed, so check those two",
+		" lag ของ consumer คือ high-watermark ลบด้วย committed ให้ตรวจสองค่านี้แทน"},
+	"config linger.ms":  oneBatch,
+	"config batch.size": oneBatch,
+	"config enable.auto.commit": {": a consumer commits only when the script says commit",
+		" consumer จะ commit เมื่อ script สั่ง commit เท่านั้น"},
+	"config auto.offset.reset": {": a consumer without a committed offset starts at the earliest",
+		" consumer ที่ยังไม่เคย commit จะเริ่มที่ earliest เสมอ"},
+}
+
+var oneBatch = message{": the records of one send go together, and at once",
+	" record ใน send เดียวกันจะส่งไปด้วยกันทันที"}
+
+// unknown reports a name that does not exist, with the likely one or else all of them. c is the
+// command that the name follows as NAME=VALUE, or nil.
+func (p *Parser) unknown(c *Command, w word, m message, known []string) *Error {
+	err, key := p.fail(w.column(), m, option.Quote(w.text())), option.Fold(w.text())
+	if c != nil {
+		key = c.name + " " + key
+	}
+	if why, ok := explanations[key]; ok {
+		err.Message += p.say(why)
+	} else if spelling, ok := synonyms[key]; ok {
+		err.Message += p.say(didYouMean, spelling)
+	} else if near := option.Near(w.text(), known); near != nil {
+		err.Message += p.say(didYouMean, p.or(strings.Join(near, "|")))
+	} else if known != nil {
+		err.Message += p.say(useOneOf, p.or(strings.Join(known, "|")))
+	}
+	return err
+}
+
+func (p *Parser) unknownOption(c *Command, w word) *Error {
+	if option.Fold(w.text()) == onOption.name && findParam(c.args, brokerArg.name) != nil {
+		return p.fail(w.column(), errNoOn, c.name)
+	}
+	for i := range specs {
+		if findParam(specs[i].options, option.Fold(w.text())) != nil {
+			return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, specs[i].synopsis())
+		}
+	}
+	err := p.unknown(nil, w, errOption, names(c.options))
+	if c.records {
+		err.Message += p.say(quoteIfValue)
+	} else if c.options == nil && synonyms[option.Fold(w.text())] == "" {
+		err.Message += p.say(useOneOf, c.synopsis())
+	}
+	return err
+}
