@@ -1,6 +1,11 @@
 package meta
 
-import "kaenlog/engine/partition"
+import (
+	"errors"
+
+	"kaenlog/engine/internal/text/option"
+	"kaenlog/engine/partition"
+)
 
 // Settings are the values of all settings, for a broker or for one of its topics. Unless a field
 // says otherwise, zero means the engine's default, which is Kafka's.
@@ -12,6 +17,12 @@ type Settings struct {
 	MaxLogBytes            int64 // of all logs together; zero is no limit
 	Snapshots, Fencing     bool  // see partition.Config
 	ProducerIDExpirationMs int64 // without Snapshots, zero is never
+
+	// Of klog serve's process, which applies them itself.
+	MaxMemoryBytes                   int64 // MaxLogBytes, if the logs are in memory
+	CleanIntervalMs                  int64
+	MaxConnections, ConnectionIdleMs int64
+	MaxRequestBytes, MaxQueuedBytes  int64
 
 	// Of replication.
 	Replicas                int64 // of every partition, which is also the number of brokers
@@ -32,3 +43,110 @@ type Settings struct {
 
 // Override is a setting that a topic has of its own, in its canonical spelling.
 type Override struct{ Name, Text string }
+
+// Driver is a program that configures a broker. Each has its own settings, ranges and defaults.
+type Driver int
+
+// The drivers.
+const (
+	Scenario Driver = iota
+	Serve
+)
+
+// Defaults returns the settings that a driver starts with.
+func Defaults(d Driver) Settings {
+	var s Settings
+	for _, k := range Keys(d) {
+		if v, ok := k.Read(k.Default); ok {
+			k.row.set(&s, v)
+		}
+	}
+	return s
+}
+
+// Given holds the settings that a user has given, by their own names.
+type Given map[string]givenValue
+
+type givenValue struct {
+	option.Value
+	unit int64 // of the name that gave it
+}
+
+// Set records a value that k has read. The last one counts, except that a name in a smaller unit
+// outranks one in a larger: log.retention.ms, then .minutes, then .hours.
+//
+// Source: ServerTopicConfigSynonyms.java
+func (g Given) Set(k Key, v option.Value) {
+	if old, ok := g[k.Setting]; !ok || k.Unit <= old.unit {
+		g[k.Setting] = givenValue{v, k.Unit}
+	}
+}
+
+// Has reports whether a setting was given, under any of its names.
+func (g Given) Has(setting string) bool {
+	_, ok := g[setting]
+	return ok
+}
+
+// Overrides returns the given settings that a topic may have of its own, in the table's order.
+func (g Given) Overrides() []Override {
+	var all []Override
+	for i := range table {
+		r := &table[i]
+		if v, ok := g[r.name]; ok && r.topic {
+			if v.unit != 0 {
+				v.Text = itoa(v.N)
+			}
+			all = append(all, Override{r.name, v.Text})
+		}
+	}
+	return all
+}
+
+// Apply returns s with the given values.
+func (s Settings) Apply(g Given) Settings {
+	for i := range table {
+		if v, ok := g[table[i].name]; ok {
+			table[i].set(&s, v.Value)
+		}
+	}
+	return s
+}
+
+// With returns the settings of a topic that has these overrides.
+//
+// Errors: a name that is not a topic's setting, or a value that no driver takes.
+func (s Settings) With(overrides []Override) (Settings, error) {
+	for _, o := range overrides {
+		r, _ := findRow(o.Name)
+		if r == nil || !r.topic || r.name != o.Name {
+			return Settings{}, errors.New(option.Quote(o.Name) + " is not a setting of a topic")
+		}
+		spec := r.spec()
+		v, ok := spec.Read(o.Text)
+		if !ok {
+			return Settings{}, errors.New(option.Invalid(o.Name, o.Text, spec.Advice(o.Text, false)))
+		}
+		r.set(&s, v)
+	}
+	return s, nil
+}
+
+// InEffect lists the value of each setting that a driver takes, in the table's order. It leaves
+// out one that has no value, such as an expiration that never comes.
+func (s Settings) InEffect(d Driver) []Override {
+	if s.Snapshots && s.ProducerIDExpirationMs == 0 {
+		s.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs
+	}
+	var all []Override
+	for _, k := range Keys(d) {
+		v, ok := k.Read(k.row.get(&s))
+		if !ok { // zero, for the default
+			v, ok = k.Read(k.Default)
+		}
+		if ok {
+			all = append(all, Override{k.Name, v.Text})
+		}
+	}
+	return all
+}

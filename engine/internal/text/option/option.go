@@ -1,12 +1,12 @@
 // Package option reads values as people type them. Flags, JavaScript options, query parameters,
-// attributes and scenario files all go through it.
+// attributes, settings and scenario files all go through it: each describes what it takes with a
+// Spec.
 //
 // Every function ignores surrounding space and letter case, and accepts Thai digits and the dashes
 // that editors put in place of a hyphen.
 package option
 
 import (
-	"math"
 	"strconv"
 	"strings"
 	"unicode"
@@ -91,29 +91,4 @@ func Or(choices, or string) string {
 		return choices
 	}
 	return strings.ReplaceAll(choices[:last], "|", ", ") + " " + or + " " + choices[last+1:]
-}
-
-// DurationMs reads a duration such as "500ms", "30s", "1h30m" or "7d", in milliseconds.
-func DurationMs(text string) (ms int64, ok bool) {
-	units := [...]int64{1, 1000, 60_000, 3_600_000, 86_400_000}
-	for text = Fold(text); text != ""; ok = true {
-		var number, unit string
-		number, text = cutFunc(text, func(r rune) bool { return r < '0' || r > '9' })
-		unit, text = cutFunc(text, func(r rune) bool { return r >= '0' && r <= '9' })
-		n, isNumber := Int(number)
-		i, _, isUnit := Choice(unit, "ms|s|m|h|d")
-		if !isNumber || !isUnit || n > (math.MaxInt64-ms)/units[i] {
-			return 0, false
-		}
-		ms += n * units[i]
-	}
-	return ms, ok
-}
-
-// cutFunc splits text before the first rune for which stop is true.
-func cutFunc(text string, stop func(rune) bool) (before, after string) {
-	if i := strings.IndexFunc(text, stop); i >= 0 {
-		return text[:i], text[i:]
-	}
-	return text, ""
 }

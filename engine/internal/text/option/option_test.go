@@ -37,7 +37,7 @@ func TestValuesAsPeopleTypeThem(t *testing.T) {
 				"500":       {"500ms", "500MS", "๕๐๐ms"},
 				"5400000":   {"90m", "1h30m", "5400s"},
 				"604800000": {"7d"},
-				"refused":   {"", "5", "s", "-1s", "1.5s", "1w", "1h30", "9223372036854775807s"},
+				"refused":   {"", "5", "s", "-1s", "1.5ms", "1w", "1h30", "9223372036854775807s"},
 			}},
 	} {
 		for want, inputs := range c.want {

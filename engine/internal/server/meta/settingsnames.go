@@ -1,0 +1,173 @@
+package meta
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/option"
+)
+
+// Key is a setting under one of its names, as one driver takes it. Its Spec reads a value.
+type Key struct {
+	option.Spec
+	Setting    string   // the setting's own name, whichever name Spec has
+	KafkaNames []string // of the broker setting, where they differ
+	Default    string   // a value, or else a description
+	About      string
+	Topic      bool // a topic may override it
+
+	row *row
+}
+
+// Keys lists the settings that a driver takes, under their own names.
+func Keys(d Driver) []Key {
+	var all []Key
+	for i := range table {
+		if k, ok := table[i].key(d, table[i].name); ok {
+			all = append(all, k)
+		}
+	}
+	return all
+}
+
+// Find looks up a setting by its own name, by Kafka's broker name, or by the variable of Kafka's
+// Docker image, such as KAFKA_LOG_RETENTION_MS. If the driver does not take it, see WhyNot.
+func Find(d Driver, typed string) (Key, bool) {
+	if r, name := findRow(typed); r != nil {
+		return r.key(d, name)
+	}
+	return Key{}, false
+}
+
+func findRow(typed string) (r *row, name string) {
+	name = plainName(typed)
+	for i := range table {
+		if r := &table[i]; r.name == name || hasWord(r.kafka, name) {
+			return r, name
+		}
+	}
+	return nil, name
+}
+
+func plainName(typed string) string {
+	name := option.Fold(typed)
+	if variable, ok := strings.CutPrefix(name, "kafka_"); ok {
+		return strings.ReplaceAll(variable, "_", ".")
+	}
+	return name
+}
+
+func hasWord(words, word string) bool { return slices.Contains(strings.Fields(words), word) }
+
+// spec returns the widest range that any driver takes.
+func (r *row) spec() option.Spec {
+	return option.Spec{Name: r.name, Kind: r.kind, Min: r.min, Max: cmp.Or(r.max, option.NoLimit),
+		Choices: r.choices}
+}
+
+func (r *row) key(d Driver, name string) (Key, bool) {
+	u := r.scenario
+	if d == Serve {
+		u = r.serve
+	}
+	if u == nil {
+		return Key{}, false
+	}
+	k := Key{Spec: r.spec(), Setting: r.name, KafkaNames: strings.Fields(r.kafka), Default: u.preset,
+		About: r.about, Topic: r.topic, row: r}
+	k.Name, k.Max = name, cmp.Or(u.max, k.Max)
+	if strings.HasSuffix(name, ".minutes") {
+		k.Unit = option.Minute
+	} else if strings.HasSuffix(name, ".hours") {
+		k.Unit = option.Hour
+	}
+	return k, true
+}
+
+// WhyNot explains a name that Find does not find, in a clause that can follow a colon. It returns
+// "" if the name means nothing here or in Kafka: then see Near.
+func WhyNot(d Driver, typed string, l narration.Language) string {
+	r, name := findRow(typed)
+	switch {
+	case r != nil && d == Scenario:
+		return l.Say("only klog serve has this setting", "setting นี้มีเฉพาะใน klog serve")
+	case r != nil:
+		return "only a scenario has this setting"
+	}
+	for _, e := range equivalents {
+		if e.driver == d && hasWord(e.names, name) {
+			return l.Say("use {0} instead", "ให้ใช้ {0} แทน", e.instead)
+		}
+	}
+	switch {
+	case hasWord(clientSettings, name):
+		return l.Say("it is a setting of Kafka's clients, not of a broker",
+			"เป็น setting ของ client ไม่ใช่ของ broker")
+	case isKafkaSetting(name):
+		return l.Say("it is a Kafka setting that kaen-log does not have",
+			"เป็น setting ของ Kafka ที่ kaen-log ไม่มี")
+	}
+	return ""
+}
+
+// Near returns the names that a user may have meant: the settings' own, or else Kafka's.
+func Near(d Driver, typed string) []string {
+	var own, kafka []string
+	for _, k := range Keys(d) {
+		own, kafka = append(own, k.Name), append(kafka, k.KafkaNames...)
+	}
+	if near := option.Near(plainName(typed), own); near != nil {
+		return near
+	}
+	return option.Near(plainName(typed), kafka)
+}
+
+// equivalents are Kafka's settings that a driver spells as a command or a flag.
+var equivalents = []struct {
+	driver         Driver
+	names, instead string
+}{
+	{Scenario, "acks", "send --acks all"},
+	{Scenario, "enable.idempotence", "producer NAME --idempotent"},
+	{Scenario, "fetch.min.bytes", "fetch --min-bytes N"},
+	{Scenario, "fetch.max.bytes max.partition.fetch.bytes", "fetch --max-bytes N"},
+	{Scenario, "fetch.max.wait.ms", "fetch --max-wait DURATION"},
+	{Scenario, "unclean.leader.election.enable", "elect BROKER --unclean"},
+	{Scenario, "replication.factor", "config replicas=N"},
+	{Scenario, "flush.messages flush.ms log.flush.interval.messages log.flush.interval.ms",
+		"config fsync=on"},
+	{Serve, "log.dir log.dirs", "--dir"},
+	{Serve, "listeners", "--addr"},
+	{Serve, "advertised.listeners", "--advertise"},
+}
+
+const clientSettings = `acks auto.commit.interval.ms auto.offset.reset batch.size bootstrap.servers
+	buffer.memory client.id delivery.timeout.ms enable.auto.commit enable.idempotence
+	fetch.max.wait.ms fetch.min.bytes group.id heartbeat.interval.ms isolation.level linger.ms
+	max.block.ms max.in.flight.requests.per.connection max.partition.fetch.bytes max.poll.interval.ms
+	max.poll.records max.request.size partition.assignment.strategy retries retry.backoff.ms
+	session.timeout.ms transaction.timeout.ms transactional.id`
+
+// kafkaSettings are Kafka's broker and topic settings that the table lacks: the well-known ones,
+// and those that look like a misspelling of ours. A word that ends in a dot is a family.
+const kafkaSettings = `advertised.listeners auto.create.topics.enable auto.leader.rebalance.enable
+	broker. compression. controlled. controller. delete.topic.enable fetch.max.bytes
+	file.delete.delay.ms flush. group. inter.broker. leader. listener. listeners local.retention.
+	log.cleaner. log.cleaner.max.compaction.lag.ms log.dir log.dirs log.flush. log.local.
+	log.message. log.preallocate log.roll.jitter.
+	log.segment.delete.delay.ms max.compaction.lag.ms max.connection.creation.rate max.connections.
+	message.timestamp. metadata. node.id num. offsets. preallocate process.roles
+	producer.id.expiration.check.interval.ms queued.max.requests quota. remote. replica.
+	replication. request.timeout.ms sasl. security. segment.jitter.ms share. socket. ssl.
+	transaction. transactional.id.expiration.ms unclean.leader.election.enable`
+
+func isKafkaSetting(name string) bool {
+	inFamily := func(known string) bool {
+		return strings.HasSuffix(known, ".") && strings.HasPrefix(name, known)
+	}
+	return hasWord(kafkaSettings, name) ||
+		slices.ContainsFunc(strings.Fields(kafkaSettings), inFamily) &&
+			Near(Scenario, name) == nil && Near(Serve, name) == nil
+}

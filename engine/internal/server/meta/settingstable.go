@@ -1,0 +1,206 @@
+package meta
+
+import (
+	"math"
+	"strconv"
+
+	"kaenlog/engine/internal/text/option"
+	"kaenlog/engine/wire"
+)
+
+// The limits of a scenario.
+const (
+	MaxScenarioBrokers    = 5
+	MaxScenarioPartitions = 12
+	MaxScenarioMs         = 36500 * option.Day // so that 10,000 waits cannot overflow the clock
+)
+
+// row describes one setting.
+type row struct {
+	name     string
+	kafka    string // Kafka's broker names; one that ends in .minutes or .hours has that unit
+	about    string // one line, which follows the default in klog serve --help
+	kind     option.Kind
+	min, max int64 // max 0 is no limit
+	choices  string
+	topic    bool // a topic may override it
+
+	scenario, serve *use // nil if the driver does not take it
+
+	// A number names its field. The other kinds have both functions.
+	field func(*Settings) *int64
+	read  func(*Settings) string
+	write func(*Settings, option.Value)
+}
+
+// use is how a driver takes a setting.
+type use struct {
+	preset string // the default, or else a description of it, which leaves the field zero
+	max    int64  // if lower than the row's
+}
+
+// table is the one list of settings. To add one, add a row here and a field to Settings.
+var table = []row{
+	{name: "partitions", kafka: "num.partitions", about: "of a new topic",
+		min: 1, max: math.MaxInt32,
+		scenario: &use{"1", MaxScenarioPartitions}, serve: &use{preset: "1"},
+		field: func(s *Settings) *int64 { return &s.Partitions }},
+	{name: "fsync", about: "whether a batch is synced before its ack", kind: option.KindSwitch,
+		scenario: &use{preset: "on"},
+		read:     func(s *Settings) string { return option.OnOff(!s.SkipSync) },
+		write:    func(s *Settings, v option.Value) { s.SkipSync = v.N == 0 }},
+	{name: "snapshots", about: "whether producer state is saved", kind: option.KindSwitch,
+		scenario: &use{preset: "off"},
+		read:     func(s *Settings) string { return option.OnOff(s.Snapshots) },
+		write:    func(s *Settings, v option.Value) { s.Snapshots = v.N == 1 }},
+	{name: "fencing", about: "whether an old producer epoch is refused", kind: option.KindSwitch,
+		scenario: &use{preset: "off"},
+		read:     func(s *Settings) string { return option.OnOff(s.Fencing) },
+		write:    func(s *Settings, v option.Value) { s.Fencing = v.N == 1 }},
+	{name: "producer.id.expiration.ms", about: "when an idle producer is forgotten",
+		kind: option.KindTime, min: 1, max: math.MaxInt32,
+		scenario: &use{preset: "86400000 with snapshots, else never"}, serve: &use{preset: "86400000"},
+		field: func(s *Settings) *int64 { return &s.ProducerIDExpirationMs }},
+
+	{name: "segment.bytes", kafka: "log.segment.bytes", about: "the size at which a segment rolls",
+		kind: option.KindSize, min: 1, max: math.MaxInt32, topic: true,
+		scenario: &use{preset: "1073741824"}, serve: &use{preset: "1 GiB on disk, 8 MiB in memory"},
+		field: func(s *Settings) *int64 { return &s.SegmentBytes }},
+	{name: "segment.ms", kafka: "log.roll.ms log.roll.hours",
+		about: "roll when a segment spans more time", kind: option.KindTime, min: 1, topic: true,
+		scenario: &use{preset: "604800000"}, serve: &use{preset: "no limit"},
+		field: func(s *Settings) *int64 { return &s.SegmentMs }},
+	{name: "segment.index.bytes", kafka: "log.index.size.max.bytes",
+		about: "roll when an index reaches this size",
+		kind:  option.KindSize, min: 24, max: math.MaxInt32, topic: true,
+		scenario: &use{preset: "10485760"}, serve: &use{preset: "10485760"},
+		field: func(s *Settings) *int64 { return &s.IndexBytes }},
+	{name: "index.interval.bytes", kafka: "log.index.interval.bytes",
+		about: "of log between index entries",
+		kind:  option.KindSize, min: 1, max: math.MaxInt32, topic: true,
+		scenario: &use{preset: "4096"}, serve: &use{preset: "4096"},
+		field: func(s *Settings) *int64 { return &s.IndexIntervalBytes }},
+	{name: "max.message.bytes", kafka: "message.max.bytes", about: "the largest batch",
+		kind: option.KindSize, min: 1, max: math.MaxInt32, topic: true,
+		scenario: &use{preset: "1048588"}, serve: &use{"1048588", wire.MaxFrameBytes},
+		field: func(s *Settings) *int64 { return &s.MaxMessageBytes }},
+	{name: "message.timestamp.after.max.ms", kafka: "log.message.timestamp.after.max.ms",
+		about: "how far ahead a record may be stamped", kind: option.KindTime, min: 1, topic: true,
+		serve: &use{preset: "3600000"},
+		field: func(s *Settings) *int64 { return &s.TimestampAfterMaxMs }},
+
+	{name: "cleanup.policy", kafka: "log.cleanup.policy", about: "or use compact or compact,delete",
+		kind: option.KindChoice, choices: "delete|compact|compact,delete|delete,compact", topic: true,
+		scenario: &use{preset: "delete"}, serve: &use{preset: "delete"},
+		read: (*Settings).policy,
+		write: func(s *Settings, v option.Value) {
+			s.Deletes, s.Compacts = v.Text != "compact", v.Text != "delete"
+		}},
+	{name: "retention.ms", kafka: "log.retention.ms log.retention.minutes log.retention.hours",
+		about: "delete a segment whose newest record is older; -1 is no limit",
+		kind:  option.KindTime, min: -1, topic: true,
+		scenario: &use{preset: "604800000"}, serve: &use{preset: "-1"},
+		field: func(s *Settings) *int64 { return &s.Retention.Ms }},
+	{name: "retention.bytes", kafka: "log.retention.bytes",
+		about: "delete old segments down to this size; -1 is no limit",
+		kind:  option.KindSize, min: -1, topic: true,
+		scenario: &use{preset: "-1"}, serve: &use{preset: "-1"},
+		field: func(s *Settings) *int64 { return &s.Retention.Bytes }},
+	{name: "delete.retention.ms", kafka: "log.cleaner.delete.retention.ms",
+		about: "how long compaction keeps a tombstone", kind: option.KindTime, topic: true,
+		scenario: &use{"86400000", MaxScenarioMs}, serve: &use{preset: "86400000"},
+		field: func(s *Settings) *int64 { return &s.Compaction.DeleteRetentionMs }},
+	{name: "min.compaction.lag.ms", kafka: "log.cleaner.min.compaction.lag.ms",
+		about: "how old a segment must be for compaction", kind: option.KindTime, topic: true,
+		scenario: &use{"0", MaxScenarioMs}, serve: &use{preset: "0"},
+		field: func(s *Settings) *int64 { return &s.Compaction.MinLagMs }},
+	{name: "min.cleanable.dirty.ratio", kafka: "log.cleaner.min.cleanable.ratio",
+		about: "the share of new bytes that starts a compaction", kind: option.KindRatio, topic: true,
+		serve: &use{preset: "0.5"},
+		read:  (*Settings).dirtyRatio,
+		write: func(s *Settings, v option.Value) { s.Compaction.MinDirtyRatio = max(v.Ratio, anyDirt) }},
+	{name: "log.retention.check.interval.ms", about: "how often retention and compaction run",
+		kind: option.KindTime, min: 1, max: math.MaxInt32, serve: &use{preset: "15000"},
+		field: func(s *Settings) *int64 { return &s.CleanIntervalMs }},
+
+	{name: "replicas", kafka: "default.replication.factor", about: "the number of brokers",
+		min: 1, max: MaxScenarioBrokers, scenario: &use{preset: "1"},
+		field: func(s *Settings) *int64 { return &s.Replicas }},
+	{name: "min.insync.replicas", about: "the smallest ISR that takes acks=all",
+		min: 1, max: MaxScenarioBrokers, topic: true, scenario: &use{preset: "1"},
+		field: func(s *Settings) *int64 { return &s.MinISR }},
+	{name: "replica.lag.time.max.ms", about: "how long a follower may be behind and stay in the ISR",
+		kind: option.KindTime, min: 1, max: MaxScenarioMs, scenario: &use{preset: "30000"},
+		field: func(s *Settings) *int64 { return &s.ReplicaLagTimeMaxMs }},
+	{name: "replica.fetch.max.bytes", about: "the most that a follower's fetch copies",
+		kind: option.KindSize, min: 1, max: math.MaxInt32, scenario: &use{preset: "1048576"},
+		field: func(s *Settings) *int64 { return &s.ReplicaFetchMaxBytes }},
+	{name: "truncation", about: "how a follower finds where to cut its log",
+		kind: option.KindChoice, choices: "epoch|high-watermark", scenario: &use{preset: "epoch"},
+		read:  (*Settings).truncation,
+		write: func(s *Settings, v option.Value) { s.TruncateToHighWatermark = v.Text != "epoch" }},
+
+	{name: "max.memory.bytes", about: "of records, without --dir",
+		kind: option.KindSize, min: 1, serve: &use{preset: "268435456"},
+		field: func(s *Settings) *int64 { return &s.MaxMemoryBytes }},
+	{name: "max.partitions", about: "of all topics together",
+		min: 1, max: math.MaxInt32, serve: &use{preset: "1000"},
+		field: func(s *Settings) *int64 { return &s.MaxPartitions }},
+	{name: "max.connections", about: "open at once",
+		min: 1, max: math.MaxInt32, serve: &use{preset: "1024"},
+		field: func(s *Settings) *int64 { return &s.MaxConnections }},
+	{name: "connections.max.idle.ms", about: "when an idle or stalled connection is closed",
+		kind: option.KindTime, min: 1, max: math.MaxInt32, serve: &use{preset: "600000"},
+		field: func(s *Settings) *int64 { return &s.ConnectionIdleMs }},
+	{name: "socket.request.max.bytes", about: "the largest request",
+		kind: option.KindSize, min: 1, max: wire.MaxFrameBytes, serve: &use{preset: "104857600"},
+		field: func(s *Settings) *int64 { return &s.MaxRequestBytes }},
+	{name: "queued.max.request.bytes", about: "of all buffered requests and responses",
+		kind: option.KindSize, min: 1, serve: &use{preset: "134217728"},
+		field: func(s *Settings) *int64 { return &s.MaxQueuedBytes }},
+}
+
+// anyDirt stands for a dirty ratio of 0, since to the cleaner zero means a pass even if nothing
+// is dirty.
+const anyDirt = math.SmallestNonzeroFloat64
+
+func (s *Settings) dirtyRatio() string {
+	if s.Compaction.MinDirtyRatio <= anyDirt {
+		return "0"
+	}
+	return strconv.FormatFloat(s.Compaction.MinDirtyRatio, 'g', -1, 64)
+}
+
+func (s *Settings) policy() string {
+	switch {
+	case s.Compacts && s.Deletes:
+		return "compact,delete"
+	case s.Compacts:
+		return "compact"
+	}
+	return "delete"
+}
+
+func (s *Settings) truncation() string {
+	if s.TruncateToHighWatermark {
+		return "high-watermark"
+	}
+	return "epoch"
+}
+
+func (r *row) get(s *Settings) string {
+	if r.field == nil {
+		return r.read(s)
+	}
+	return itoa(*r.field(s))
+}
+
+func (r *row) set(s *Settings, v option.Value) {
+	if r.field == nil {
+		r.write(s, v)
+	} else {
+		*r.field(s) = v.N
+	}
+}
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }
