@@ -28,6 +28,7 @@ var parts = []part{
 	{"many", "produce with sync, 16 producers", engineTable, false,
 		func(b *bench) ([]measure.Row, error) { return b.synced(16) }},
 	{"release", "produce beside " + release, engineTable, false, (*bench).besideRelease},
+	{"partitions", "produce to 16 partitions and to one", engineTable, false, (*bench).partitions},
 	{"scenario", "scenarios of 1,000 and 10,000 commands", engineTable, false, (*bench).scenarios},
 	{"replay", "scenarios of 50 and 100 commands in wasm", engineTable, false, (*bench).replay},
 	{"append", "segment append", engineTable, false, (*bench).appends},
@@ -39,8 +40,10 @@ var parts = []part{
 
 	{"start", "klog serve: a start on an empty directory", serveTable, true, (*bench).starts},
 	{"restart", "klog serve: a start on a large segment", serveTable, false, (*bench).restarts},
+	{"tcp", "klog serve: produce beside " + release + ", and to 16 partitions", serveTable, false,
+		(*bench).overTCP},
 	// Last, because they share a JVM that runs until the end.
-	{"serve", "klog serve: producers that wait for acks", serveTable, true, (*bench).acknowledged},
+	{"serve", "klog serve: producers that wait for acks", serveTable, true, (*bench).besideOthers},
 	{"stream", "klog serve: writing and reading 1 GiB", serveTable, true, (*bench).streaming},
 }
 
@@ -71,7 +74,8 @@ func (b *bench) synced(producers int) ([]measure.Row, error) {
 
 func (b *bench) syncedBatch(producers, count int, batch []byte) ([]measure.Row, error) {
 	const here, raw, rawEach = 0, 1, 2
-	subjects := []measure.Subject{here: ours.Produce(b.dir, batch, producers)}
+	subjects := []measure.Subject{here: ours.Produce(ours.Load{Batch: batch, Producers: producers,
+		Partitions: 1, Dir: b.dir})}
 	turns, ops := 3, 20*producers
 	if producers == 1 {
 		subjects = append(subjects, plain.Append(b.dir, batch, true))

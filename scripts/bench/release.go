@@ -50,36 +50,40 @@ func (b *bench) besideRelease() (rows []measure.Row, err error) {
 	if old == "" || err != nil {
 		return nil, err
 	}
-	source := filepath.Join(b.root, "scripts", "bench", "worker")
-	oldSource := filepath.Join(old, "scripts", "bench", "worker")
 	now, then := filepath.Join(b.dir, "now.exe"), filepath.Join(b.dir, "then.exe")
-	if err := errors.Join(os.RemoveAll(oldSource), os.CopyFS(oldSource, os.DirFS(source)),
-		b.command(source, "go", "build", "-o", now).Run(),
-		b.command(oldSource, "go", "build", "-o", then).Run()); err != nil {
+	module := filepath.Join(b.root, "scripts", "bench")
+	oldModule := filepath.Join(old, "scripts", "bench")
+	for _, pkg := range []string{"worker", "ours", "plain", "measure"} { // the same program for both
+		to := filepath.Join(oldModule, pkg)
+		err = errors.Join(err, os.RemoveAll(to), os.CopyFS(to, os.DirFS(filepath.Join(module, pkg))))
+	}
+	if err := errors.Join(err, b.command(module, "go", "build", "-o", now, "./worker").Run(),
+		b.command(oldModule, "go", "build", "-o", then, "./worker").Run()); err != nil {
 		return nil, err
 	}
-	for _, c := range []struct{ producers, records, ops int }{
-		{1, records, 8}, {1, 1, 8}, {16, records, 320}, {16, 1, 320}, {0, 1, 500},
+	for _, c := range []struct {
+		dir                     string
+		producers, records, ops int
+	}{
+		{b.dir, 1, records, 8}, {b.dir, 1, 1, 8}, {b.dir, 16, records, 320}, {b.dir, 16, 1, 320},
+		{"", 1, 1, 800}, {"", 16, 1, 800},
 	} {
-		t, err := b.compare(20, c.ops, b.worker(now, c.producers, c.records),
-			b.worker(then, c.producers, c.records))
+		t, err := b.compare(20, c.ops, b.worker(now, c.dir, c.producers, c.records),
+			b.worker(then, c.dir, c.producers, c.records))
 		if err != nil {
 			return nil, err
 		}
-		how := "with sync, " + counted(c.producers, "producer")
-		if c.producers == 0 {
-			how = "from a frame"
-		}
-		what := fmt.Sprintf("produce %s, %s of %d B", how, counted(c.records, "record"), recordSize)
+		what := fmt.Sprintf("produce %s, %s, %s of %d B", storage(c.dir),
+			counted(c.producers, "producer"), counted(c.records, "record"), recordSize)
 		rows = append(rows, speed(t, what, 0, 1, release, releaseGoal))
 	}
 	return rows, nil
 }
 
 // worker returns a subject that runs in a process of its own: see ./worker.
-func (b *bench) worker(program string, producers, records int) measure.Subject {
+func (b *bench) worker(program, dir string, producers, records int) measure.Subject {
 	return measure.Subject{Name: filepath.Base(program), Begin: func() (measure.Work, error) {
-		cmd := b.command(b.dir, program, b.dir, strconv.Itoa(producers), strconv.Itoa(records))
+		cmd := b.command(b.dir, program, dir, strconv.Itoa(producers), strconv.Itoa(records))
 		in, errIn := cmd.StdinPipe()
 		out, errOut := cmd.StdoutPipe()
 		if err := errors.Join(errIn, errOut, cmd.Start()); err != nil {

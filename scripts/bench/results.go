@@ -51,7 +51,7 @@ const serveNotes = `
   the topic setting flush.messages=1 it does. One JVM serves both, after a warm-up with every
   workload. Each round uses a new topic, and a new process for the other brokers.
 - **The client** is franz-go, idempotent and with acks=all, without linger or compression. All
-  producers write to one partition.
+  producers write to one partition, unless a row gives each its own.
 - **A start on an empty directory** is timed from launching the process, and includes creating the
   topic and, for Kafka, formatting the directory in a cold JVM. A round of klog is the median of 25
   starts. Memory is the resident set.
@@ -70,13 +70,16 @@ const engineNotes = `
   dump --records, recover and recover --salvage, or of the benchmark itself if that is larger.
 - **compressed batches** hold 100 JSON records of about 150 B. verify reads a cached file, checks
   each CRC and parses each record. The library only decompresses the same payloads from memory.
-- **produce** takes a batch as a producer sends it, with acks 1: CRC and every record are checked,
-  offsets are stamped on a copy, it is appended, synced, and only then answered.
+- **produce** is a Produce request with acks=1 through kafkaapi, as in klog serve but without a
+  socket: it is decoded, the CRC and every record are checked, and the batch is appended, synced and
+  answered. "In memory" is the file system of klog serve without --dir, where a sync costs nothing.
 - **` + release + `** is the last release. The same small program is built against each version,
-  and the two take turns. "From a frame" is Partition.Serve without a sync: CPU time alone.
+  and the two take turns.
+- **16 partitions** give each producer its own. On one partition the producers share an fsync; on
+  16 every batch needs one, and the raw files show what the disk allows then.
 - **scenarios** repeat sends, lost acks, retries, fetches, expectations and rolls, and produce text
-  and JSON. Memory is all bytes allocated. A crash copies the simulated disk and a restart scans the
-  active segment, so with them the cost of a command grows with the log.
+  and JSON. Memory is all bytes allocated. A crash and a restart list all the files, and the restart
+  scans the active segment, so their cost grows with the log.
 - **warm wasm** is the median of 200 calls of klog.play() in Node after 50 others, with a crash
   and a restart in the script, including the parsing of its JSON.
 - **every record visited** reads the key, value, timestamp and offset. kmsg is franz-go's generated

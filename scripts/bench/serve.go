@@ -16,25 +16,45 @@ import (
 
 // workload is a number of producers that each send batches of some records, one at a time.
 type workload struct {
-	producers, records int
-	fakeGoal           float64
+	producers, partitions, records int
+	fakeGoal                       float64
 }
 
-var workloads = []workload{{1, 1, 1.3}, {1, records, 1.3}, {16, 1, 5}, {16, records, 5}}
+var workloads = []workload{{1, 1, 1, 1.3}, {1, 1, records, 1.3}, {16, 1, 1, 5}, {16, 1, records, 5}}
 
-// acknowledged measures producers that wait for each ack.
-func (b *bench) acknowledged() (rows []measure.Row, err error) {
+// overTCP measures producers that wait for each ack, on klog serve alone.
+func (b *bench) overTCP() (rows []measure.Row, err error) {
+	targets, err := b.klogTargets()
+	if err == nil && len(targets) > 1 {
+		rows, err = b.acknowledged(targets, 20)
+	}
+	if err != nil {
+		return nil, err
+	}
+	more, err := b.partitionsOverTCP(b.versions[0].serve[0])
+	return append(rows, more...), err
+}
+
+// besideOthers measures the same producers on Kafka and kfake. The rows beside the release are
+// overTCP's, which has time for more turns.
+func (b *bench) besideOthers() ([]measure.Row, error) {
 	targets, err := b.allTargets()
 	if err != nil {
 		return nil, err
 	}
+	rows, err := b.acknowledged(targets, 5)
+	return slices.DeleteFunc(rows, func(r measure.Row) bool { return r.Beside == release }), err
+}
+
+// acknowledged runs every workload on the targets, with this many turns in a round.
+func (b *bench) acknowledged(targets []brokers.Target, turns int) (rows []measure.Row, err error) {
 	for _, w := range workloads {
 		var subjects []measure.Subject
 		for _, target := range targets {
 			subjects = append(subjects, b.producing(target, w))
 		}
 		each := b.scaled(max(20, 100/w.producers)) // batches of a producer in a turn
-		t, err := b.compare(5, each*w.producers, subjects...)
+		t, err := b.compare(turns, each*w.producers, subjects...)
 		if err != nil {
 			return nil, err
 		}
@@ -64,11 +84,12 @@ func (b *bench) producing(target brokers.Target, w workload) measure.Subject {
 			}
 			return topic.Close()
 		}
-		for range w.producers {
+		for i := range w.producers {
 			p, err := topic.Producer(content)
 			if err != nil {
 				return measure.Work{End: end}, err
 			}
+			p.Partition = int32(i % w.partitions)
 			producers = append(producers, p)
 		}
 		do := func(n int) error {

@@ -49,7 +49,7 @@ func (b *bench) klogVersions() ([]version, error) {
 		if err := b.buildKlog(v.source, dir); err != nil {
 			return nil, err
 		}
-		b.versions = append(b.versions, version{v.name, brokers.Klog(filepath.Join(dir, "klog"))})
+		b.versions = append(b.versions, version{v.name, brokers.Klog(filepath.Join(dir, "klog"), 1)})
 	}
 	return b.versions, nil
 }

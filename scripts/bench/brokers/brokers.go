@@ -12,6 +12,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 
@@ -24,7 +25,7 @@ type Target struct {
 	Open func() (*Topic, error) // returns a new, empty topic
 }
 
-// Topic is a topic of one partition on a running broker.
+// Topic is a topic on a running broker.
 type Topic struct {
 	Addr, Name string
 	Pid        int          // of the broker
@@ -57,8 +58,9 @@ const DefaultTopic = "orders"
 type Command []string
 
 // Klog returns the command that runs klog serve of the given binary.
-func Klog(binary string) Command {
-	return Command{binary, "serve", "--addr", "127.0.0.1:0", "--quiet", "--dir"}
+func Klog(binary string, partitions int) Command {
+	return Command{binary, "serve", "--addr", "127.0.0.1:0", "--quiet",
+		"--partitions", strconv.Itoa(partitions), "--dir"}
 }
 
 // Target runs a new process for each topic, in a new directory below dir.

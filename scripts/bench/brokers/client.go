@@ -36,6 +36,8 @@ func (t *Topic) client(opts ...kgo.Opt) (*kgo.Client, error) {
 
 // Producer sends one batch at a time, and waits for its ack.
 type Producer struct {
+	Partition int32
+
 	client  *kgo.Client
 	content []batch.NewRecord
 }
@@ -43,11 +45,11 @@ type Producer struct {
 // Producer returns a client whose batches each hold the given records. It connects on first use.
 func (t *Topic) Producer(content []batch.NewRecord) (*Producer, error) {
 	// Without manual flushing, the client would send the first records of a batch on their own.
-	client, err := t.client(kgo.ManualFlushing())
+	client, err := t.client(kgo.ManualFlushing(), kgo.RecordPartitioner(kgo.ManualPartitioner()))
 	if err != nil {
 		return nil, err
 	}
-	return &Producer{client, content}, nil
+	return &Producer{client: client, content: content}, nil
 }
 
 // Send sends n batches, and returns the offset that follows the last one.
@@ -57,7 +59,7 @@ func (p *Producer) Send(ctx context.Context, n int) (end int64, err error) {
 	var acks acks
 	for range n {
 		for _, r := range p.content {
-			p.client.Produce(ctx, kgo.KeySliceRecord(r.Key, r.Value), acks.add)
+			p.client.Produce(ctx, &kgo.Record{Key: r.Key, Value: r.Value, Partition: p.Partition}, acks.add)
 		}
 		if end, err = acks.wait(ctx, p.client); err != nil {
 			break

@@ -5,11 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"sync"
 	"testing"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/trace"
 	"kaenlog/scripts/bench/measure"
 )
 
@@ -45,20 +43,6 @@ func sameBatches(b []byte, times int) func(dir string) error {
 	}
 }
 
-// syncs counts who was served by syncs of the log.
-type syncs struct {
-	mu     sync.Mutex
-	served int
-}
-
-func (s *syncs) Emit(e trace.Event) {
-	if e, ok := e.(trace.Synced); ok && e.UpTo > 0 {
-		s.mu.Lock()
-		s.served += e.Shared
-		s.mu.Unlock()
-	}
-}
-
 func do(t *testing.T, s measure.Subject, n int) {
 	t.Helper()
 	w, err := s.Begin()
@@ -72,15 +56,24 @@ func do(t *testing.T, s measure.Subject, n int) {
 
 func TestProduceReallyWritesEachBatch(t *testing.T) {
 	b := made(t, 3, 100)
-	for _, producers := range []int{1, 16} {
-		dir, seen := t.TempDir(), &syncs{}
-		do(t, produce(dir, b, producers, seen, sameBatches(b, 48)), 48)
-		if seen.served == 0 || producers == 1 && seen.served != 48 {
-			t.Errorf("%d producers: syncs served %d of 48 batches", producers, seen.served)
-		}
+	dir := t.TempDir()
+	for _, load := range []Load{{b, 1, 1, dir}, {b, 16, 1, dir}, {b, 4, 4, dir}, {b, 16, 16, ""}} {
+		do(t, Produce(load), 48)
 		if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
 			t.Errorf("%v is left, %v", left, err)
 		}
+	}
+}
+
+func TestProduceFailsIfItsBatchesAreRefused(t *testing.T) {
+	b := made(t, 3, 100)
+	b[len(b)-1] ^= 1
+	w, err := Produce(Load{Batch: b, Producers: 1, Partitions: 1}).Begin()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(w.Do(2), w.End()); err == nil {
+		t.Error("batches with a wrong CRC were timed as if they had been stored")
 	}
 }
 

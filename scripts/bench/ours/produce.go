@@ -3,88 +3,106 @@ package ours
 import (
 	"errors"
 	"fmt"
+	"path"
+	"strconv"
+	"strings"
 
-	"kaenlog/engine/batch"
-	"kaenlog/engine/partition"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/engine/kafkaapi"
 	"kaenlog/engine/segment"
-	"kaenlog/engine/trace"
+	"kaenlog/engine/vfs"
 	"kaenlog/scripts/bench/measure"
 	"kaenlog/scripts/bench/plain"
 )
 
-// Produce produces b once an operation with acks 1: validated, appended, synced, answered.
-// That many producers do so at once.
-func Produce(dir string, b []byte, producers int) measure.Subject {
-	return produce(dir, b, producers, nil, nil)
+const topic, dataRoot = "orders", "data"
+
+// Load describes producers that each send a batch, wait for its ack, and send it again.
+type Load struct {
+	Batch      []byte
+	Producers  int
+	Partitions int    // producer i writes to partition i modulo this
+	Dir        string // the files go below it; "" keeps them in memory, as klog serve does
 }
 
-// produce is Produce with a sink for what happens, and a look at the files before they go.
-func produce(dir string, b []byte, producers int, sink trace.Sink,
-	look func(dir string) error) measure.Subject {
+// Produce returns a subject whose operation is one Produce request with acks=1, handled as by klog
+// serve but without a socket. A round fails unless every partition has stored all its batches.
+func Produce(load Load) measure.Subject {
 	return measure.Subject{Name: "produce", Begin: func() (measure.Work, error) {
-		at, end, err := plain.Dir(dir)
+		if load.Dir == "" {
+			fsys, err := vfs.NewMemory()
+			if err != nil {
+				return measure.Work{}, err
+			}
+			return load.begin(fsys, func() error { return nil })
+		}
+		at, remove, err := plain.Dir(load.Dir)
 		if err != nil {
 			return measure.Work{}, err
 		}
 		fsys, err := Disk(at)
 		if err != nil {
-			return measure.Work{}, errors.Join(err, end())
+			return measure.Work{End: remove}, err
 		}
-		p, err := partition.Open(fsys, ".", partition.Config{NowMs: clock,
-			Config: segment.Config{Trace: sink}})
-		if err != nil {
-			return measure.Work{}, errors.Join(err, end())
-		}
-		one := func() error { return p.Produce(b, partition.AcksLeader).Err }
-		return measure.Work{
-			Do:  func(n int) error { return plain.Together(producers, n, one) },
-			End: ending(p.Close, at, look, end),
-		}, nil
+		return load.begin(fsys, remove)
 	}}
 }
 
-// ending closes, looks and cleans up.
-func ending(shut func() error, at string, look func(string) error, end func() error) func() error {
-	return func() error {
-		err := shut()
-		if look != nil && err == nil {
-			err = look(at)
-		}
-		return errors.Join(err, end())
-	}
-}
-
-// Append appends b to a log once an operation, stamped with the next offset, nothing synced.
-func Append(dir string, b []byte) measure.Subject { return appendOnly(dir, b, nil) }
-
-func appendOnly(dir string, b []byte, look func(dir string) error) measure.Subject {
-	return measure.Subject{Name: "segment append", Begin: func() (measure.Work, error) {
-		at, end, err := plain.Dir(dir)
-		if err != nil {
-			return measure.Work{}, err
-		}
-		l, err := openLog(at, segment.Config{})
-		if err != nil {
-			return measure.Work{}, errors.Join(err, end())
-		}
-		one := append(batch.Batch(nil), b...)
-		do := func(n int) error {
-			for range n {
-				one.Stamp(l.End(), 0)
-				if err := l.Append(one, NowMs); err != nil {
-					return err
-				}
-			}
-			return nil
-		}
-		return measure.Work{Do: do, End: ending(l.Close, at, look, end)}, nil
-	}}
-}
-
-func openLog(dir string, cfg segment.Config) (*segment.Log, error) {
-	fsys, err := Disk(dir)
+func (load Load) begin(fsys vfs.FS, remove func() error) (measure.Work, error) {
+	broker, err := kafkaapi.Open(kafkaapi.Config{FS: fsys, Dir: dataRoot, NowMs: clock,
+		Partitions: int64(load.Partitions)})
 	if err != nil {
-		return nil, fmt.Errorf("opening the disk: %w", err)
+		return measure.Work{End: remove}, err
 	}
-	return segment.Open(fsys, ".", cfg, nil)
+	conns, requests := make([]kafkaapi.Conn, load.Producers), make([][]byte, load.Producers)
+	for i := range requests {
+		requests[i] = produceRequest(i%load.Partitions, load.Batch)
+	}
+	sent := 0
+	_, err = broker.Handle(&conns[0], payload(&kmsg.MetadataRequest{Version: 8,
+		Topics: []kmsg.MetadataRequestTopic{{Topic: new(topic)}}, AllowAutoTopicCreation: true}))
+	return measure.Work{
+		Do: func(n int) error {
+			sent += n
+			return plain.Together(load.Producers, n, func(i int) error {
+				_, err := broker.Handle(&conns[i], requests[i])
+				return err
+			})
+		},
+		End: func() error { return errors.Join(broker.Close(), load.check(fsys, sent), remove()) },
+	}, err
+}
+
+func produceRequest(partition int, batch []byte) []byte {
+	data := []kmsg.ProduceRequestTopicPartition{{Partition: int32(partition), Records: batch}}
+	return payload(&kmsg.ProduceRequest{Version: 8, Acks: 1, TimeoutMillis: 30_000,
+		Topics: []kmsg.ProduceRequestTopic{{Topic: topic, Partitions: data}}})
+}
+
+// payload returns a request's frame without its length.
+func payload(r kmsg.Request) []byte {
+	return kmsg.NewRequestFormatter().AppendRequest(nil, r, 1)[4:]
+}
+
+// check compares each partition's size with its share of the batches that were sent. It stands in
+// for decoding the responses, which would add a client's work to the broker's time.
+func (load Load) check(fsys vfs.FS, sent int) error {
+	want := int64(sent / load.Partitions * len(load.Batch))
+	for i := range load.Partitions {
+		files, err := fsys.ReadDir(path.Join(dataRoot, topic+"-"+strconv.Itoa(i)))
+		if err != nil {
+			return err
+		}
+		var size int64
+		for _, f := range files {
+			if strings.HasSuffix(f.Name, segment.LogSuffix) {
+				size += f.Size
+			}
+		}
+		if size != want {
+			return fmt.Errorf("partition %d holds %d bytes, want %d", i, size, want)
+		}
+	}
+	return nil
 }

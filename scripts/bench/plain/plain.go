@@ -59,6 +59,31 @@ func appending(name, dir string, b []byte, perWrite, perSync int) measure.Subjec
 	}}
 }
 
+// Separate is a synced Append to this many files at once, each from a goroutine of its own.
+func Separate(dir string, b []byte, files int) measure.Subject {
+	return measure.Subject{Name: "raw writes and fsyncs", Begin: func() (measure.Work, error) {
+		var each []measure.Work
+		all := measure.Work{
+			Do: func(n int) error {
+				return Together(files, n, func(i int) error { return each[i].Do(1) })
+			},
+			End: func() (err error) {
+				for _, w := range each {
+					err = errors.Join(err, w.End())
+				}
+				return err
+			}}
+		for range files {
+			w, err := Append(dir, b, true).Begin()
+			if err != nil {
+				return all, err
+			}
+			each = append(each, w)
+		}
+		return all, nil
+	}}
+}
+
 // Dir makes a new directory below dir, and gives what removes it.
 func Dir(dir string) (string, func() error, error) {
 	at, err := os.MkdirTemp(dir, "round-")
@@ -66,10 +91,11 @@ func Dir(dir string) (string, func() error, error) {
 }
 
 // Together does n operations with that many goroutines, each its share of them; n is divisible.
-func Together(goroutines, n int, one func() error) error {
+// one is passed the goroutine's number.
+func Together(goroutines, n int, one func(goroutine int) error) error {
 	if goroutines == 1 {
 		for range n {
-			if err := one(); err != nil {
+			if err := one(0); err != nil {
 				return err
 			}
 		}
@@ -80,7 +106,7 @@ func Together(goroutines, n int, one func() error) error {
 	for i := range goroutines {
 		all.Go(func() {
 			for k := 0; k < n/goroutines && errs[i] == nil; k++ {
-				errs[i] = one()
+				errs[i] = one(i)
 			}
 		})
 	}

@@ -40,12 +40,12 @@ func TestARawWriterWritesWhatItIsGivenAndCleansUp(t *testing.T) {
 func TestOperationsAreSharedOut(t *testing.T) {
 	for _, goroutines := range []int{1, 4} {
 		var n atomic.Int32
-		if err := Together(goroutines, 40, func() error { n.Add(1); return nil }); err != nil ||
+		if err := Together(goroutines, 40, func(int) error { n.Add(1); return nil }); err != nil ||
 			n.Load() != 40 {
 			t.Errorf("%d goroutines did %d of 40, %v", goroutines, n.Load(), err)
 		}
 		red := errors.New("red")
-		if err := Together(goroutines, 40, func() error { return red }); !errors.Is(err, red) {
+		if err := Together(goroutines, 40, func(int) error { return red }); !errors.Is(err, red) {
 			t.Errorf("%d goroutines: %v", goroutines, err)
 		}
 	}

@@ -3,7 +3,7 @@
 //
 //	worker DIR PRODUCERS RECORDS
 //
-// PRODUCERS 0 serves frames without a sync. For each number on standard input, the worker produces
+// An empty DIR keeps the files in memory. For each number on standard input, the worker produces
 // that many batches and prints a line.
 package main
 
@@ -15,11 +15,6 @@ import (
 	"os"
 	"strconv"
 
-	"kaenlog/engine/crashfs"
-	"kaenlog/engine/partition"
-	"kaenlog/engine/vfs"
-	"kaenlog/engine/wire"
-	"kaenlog/scripts/bench/measure"
 	"kaenlog/scripts/bench/ours"
 )
 
@@ -42,11 +37,8 @@ func run(args []string) error {
 	if err != nil {
 		return err
 	}
-	subject := ours.Produce(args[0], batch, producers)
-	if producers == 0 {
-		subject = frames(batch)
-	}
-	work, err := subject.Begin()
+	work, err := ours.Produce(ours.Load{Batch: batch, Producers: producers, Partitions: 1,
+		Dir: args[0]}).Begin()
 	for n := 0; err == nil; {
 		fmt.Println("ready")
 		if _, err = fmt.Scan(&n); err == io.EOF {
@@ -56,22 +48,4 @@ func run(args []string) error {
 		}
 	}
 	return err
-}
-
-func frames(batch []byte) measure.Subject {
-	return measure.Subject{Begin: func() (measure.Work, error) {
-		p, err := partition.Open(vfs.FromHackpad(crashfs.New(), vfs.Options{}), "t-0",
-			partition.Config{NowMs: func() int64 { return ours.NowMs }})
-		if err != nil {
-			return measure.Work{}, err
-		}
-		frame := (&wire.BatchRequest{Acks: partition.AcksLeader, Records: batch}).Frame()
-		return measure.Work{End: p.Close, Do: func(n int) error {
-			var pipe wire.Pipe
-			for range n {
-				pipe.ToBroker.Write(frame)
-			}
-			return p.Serve(&pipe)
-		}}, nil
-	}}
 }
