@@ -39,7 +39,8 @@
 // which they were made, and no draw looks at a map.
 //
 // The list of a file that is never synced grows with every write, by the bytes and a little:
-// this is for lessons and tests, whose histories end.
+// this is for lessons and tests, whose histories end. A crash takes time for each name and each
+// unsynced change, and copies no file's bytes.
 //
 // Differs from hackpadfs/mem: an open file goes on living when its name is removed or given
 // to another; O_EXCL is honoured; WriteAt through an appending handle is refused, as os.File

@@ -159,7 +159,7 @@ func (h *handle) writeAt(op string, p []byte, pos int64) (int, error) {
 }
 
 func newWrite(name string, p []byte, pos int64) *op {
-	return &op{kind: Write, path: name, pos: pos, data: append([]byte(nil), p...)}
+	return &op{kind: Write, path: name, extent: newExtent(pos, p)}
 }
 
 // Seek implements hackpadfs.SeekerFile; on a directory, to the start only.
@@ -201,7 +201,7 @@ func (h *handle) Truncate(size int64) error {
 	case size > maxFileSize:
 		err = errTooLarge
 	case size != h.node.data.size:
-		h.fs.change(h.node, &op{kind: Truncate, path: h.name, pos: size})
+		h.fs.change(h.node, &op{kind: Truncate, path: h.name, extent: extent{pos: size}})
 	}
 	return pathError("truncate", h.name, err)
 }

@@ -46,9 +46,8 @@ type op struct {
 	other string // the new name of a Rename
 	node  *node  // what the name gets; nil for those that take it away
 
-	pos   int64 // Write: the place; Truncate: the new size
-	data  []byte
-	grows bool // the write made the file longer
+	extent      // of a Write; a Truncate has the new size as its pos
+	grows  bool // the write made the file longer
 }
 
 func newDir(mode hackpadfs.FileMode, at time.Time) *node {
@@ -65,7 +64,7 @@ func (n *node) change(o *op) {
 	if n.dir {
 		o.applyNames(n.names)
 	} else {
-		o.grows = o.kind == Write && o.pos+int64(len(o.data)) > n.data.size
+		o.grows = o.kind == Write && o.end() > n.data.size
 		o.apply(&n.data, o.outcomes()-1)
 	}
 	n.ops = append(n.ops, o)
@@ -158,9 +157,9 @@ func (o *op) apply(c *content, outcome int) {
 	}
 	from, to, length := o.landed(outcome)
 	if from < to {
-		c.write(extent{o.pos + int64(from), o.data[from:to]})
+		c.write(o.part(from, to))
 	}
 	if length {
-		c.resize(max(c.size, o.pos+int64(len(o.data))))
+		c.resize(max(c.size, o.end()))
 	}
 }

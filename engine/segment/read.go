@@ -74,6 +74,11 @@ func (r *reading) take(w *walk) error {
 		}
 		r.room, r.minOne = r.room-h.Size(), false
 		w.step(h)
+		if first && h.Size() <= smallBatch && w.pos < w.size {
+			ahead := newReadAhead(w.log, w.pos+min(w.size-w.pos, r.room))
+			defer ahead.release()
+			w.log = ahead
+		}
 	}
 	return nil
 }
