@@ -12,9 +12,10 @@ import (
 type words struct {
 	given []demo.Set
 
-	paths []string // the arguments of dump, verify and recover
-	json  bool
-	help  bool
+	paths  []string // the arguments of dump, verify and recover
+	format string   // of the output
+	json   bool
+	help   bool
 }
 
 // read takes the words after the command apart.
@@ -25,7 +26,7 @@ type words struct {
 // over everything that is wrong elsewhere. A tool's PATH is a word that is no flag, or stands
 // behind "--", where it may begin with a dash.
 func read(spec demo.Spec, args []string) (words, error) {
-	var w words
+	w := words{format: "text"}
 	var first error // the first thing that is wrong; later words are read for --help alone
 	note := func(what string) {
 		if first == nil {
@@ -79,8 +80,8 @@ func read(spec demo.Spec, args []string) (words, error) {
 		}
 		if name != "format" {
 			w.given = append(w.given, demo.Set{Name: name, Text: text})
-		} else if _, format, ok := option.Choice(text, "text|json"); ok {
-			w.json = format == "json"
+		} else if _, format, ok := option.Choice(text, formats(spec)); ok {
+			w.format, w.json = format, format == "json"
 		} else {
 			note(option.Invalid("--format", text, allowed(spec, name)))
 		}
@@ -158,7 +159,15 @@ func allowed(spec demo.Spec, name string) string {
 	if f, ok := spec.FlagOf(name); ok {
 		return f.Allowed()
 	}
-	return "text or json"
+	return option.Or(formats(spec), "or")
+}
+
+// formats returns the values of a command's --format.
+func formats(spec demo.Spec) string {
+	if spec.Name == playSpec.Name {
+		return "text|json|mermaid"
+	}
+	return "text|json"
 }
 
 // unexpected says what is wrong with the last of the words, which is no flag: most often a

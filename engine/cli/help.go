@@ -73,7 +73,7 @@ func commandHelp(spec demo.Spec) string {
 			rows = append(rows, [2]string{"", f.Allowed() + ", default " + f.Default})
 		}
 	}
-	rows = append(rows, [2]string{"--format text|json", "how it is printed, default text"},
+	rows = append(rows, [2]string{"--format " + formats(spec), "how it is printed, default text"},
 		[2]string{"--help", "this text"})
 	writeRows(&b, rows)
 	b.WriteString("\nA flag is written --name value or --name=value; one hyphen does too. " +
@@ -108,7 +108,7 @@ func usageLine(spec demo.Spec) string {
 	for _, f := range spec.Flags {
 		b.WriteString(" [--" + f.Name + placeholder(f) + "]")
 	}
-	b.WriteString(" [--format text|json]")
+	b.WriteString(" [--format " + formats(spec) + "]")
 	return b.String()
 }
 

@@ -62,40 +62,37 @@ func (f Flag) Allowed() string {
 	switch {
 	case f.Use != "":
 		return f.Use
-	case f.Kind == KindInt:
-		return "a whole number from " + decimal(f.Min) + " to " + decimal(f.Max)
-	case f.Kind == KindRange:
-		return "A..B with " + decimal(f.Min) + " <= A <= B <= " + decimal(f.Max)
 	case f.Kind == KindBool:
 		return "true or false"
-	case f.Kind == KindText:
-		return "any text"
-	case f.Kind == KindChoice:
-		return option.Or(f.Choices, "or")
+	case f.Kind == KindInt: // with its Max even if that is the largest int64
+		return "a whole number from " + decimal(f.Min) + " to " + decimal(f.Max)
 	}
-	return "the path of a directory, not empty"
+	return f.spec().Usage(false)
 }
 
-// canonical returns the one spelling of a value, or false if the flag does not take it.
+func (f Flag) spec() option.Spec {
+	s := option.Spec{Kind: option.KindPath, Min: f.Min, Max: f.Max, Choices: f.Choices}
+	kinds := [...]option.Kind{KindInt: option.KindInt, KindRange: option.KindRange,
+		KindBool: option.KindSwitch, KindPath: option.KindPath, KindText: option.KindText,
+		KindChoice: option.KindChoice}
+	if f.Kind == KindInt && f.Acks {
+		s.Kind = option.KindAcks
+	} else if uint(f.Kind) < uint(len(kinds)) {
+		s.Kind = kinds[f.Kind]
+	}
+	return s
+}
+
+// canonical returns a value as Values spells it, or false if the flag does not take it.
 func (f Flag) canonical(text string) (string, bool) {
+	v, ok := f.spec().Read(text)
 	switch f.Kind {
 	case KindInt:
-		n, ok := option.Int(text)
-		if f.Acks {
-			n, ok = option.Acks(text)
-		}
-		return decimal(n), ok && f.Min <= n && n <= f.Max
-	case KindRange:
-		first, last, ok := option.Range(text)
-		return offsets(first, last), ok && f.Min <= first && first <= last && last <= f.Max
+		return decimal(v.N), ok
 	case KindBool:
-		on, ok := option.Bool(text)
-		return strconv.FormatBool(on), ok
-	case KindChoice:
-		_, name, ok := option.Choice(text, f.Choices)
-		return name, ok
+		return strconv.FormatBool(v.N == 1), ok
 	}
-	return text, text != "" || f.Kind == KindText
+	return v.Text, ok
 }
 
 // Set is the text given for one flag, by Name or JSON name.

@@ -107,6 +107,7 @@ type Options struct {
 	NowMs             int64
 	Dir               string // "": in memory
 	English           bool   // instead of Thai
+	Story             bool   // also return messages and state, by section
 }
 
 // Parse reads a demo's flags: see Read.
@@ -116,7 +117,7 @@ func (s Spec) Parse(given []Set) (Options, error) {
 	return Options{Acks: int16(v.Int("acks")), Batches: int(v.Int("batches")),
 		TruncateTail: v.Bool("truncate-tail"), PID: v.Int("pid"), SeqFirst: int32(first),
 		SeqLast: int32(last), Resend: v.Bool("resend"), NowMs: v.Int("now-ms"), Dir: v["dir"],
-		English: v["lang"] == "en"}, err
+		English: v["lang"] == "en", Story: v.Bool("story")}, err
 }
 
 // values gives the options of the demo as the shape of a run shows them.
@@ -169,7 +170,7 @@ func (s Spec) golden(o Options) bool {
 		}
 	}
 	want, err := s.Parse(given)
-	want.Dir, want.English = o.Dir, o.English
+	want.Dir, want.English, want.Story = o.Dir, o.English, o.Story
 	return err == nil && want == o
 }
 

@@ -14,8 +14,9 @@ import (
 // Flags are the flags of a demo as a query gave them, found right.
 type Flags struct {
 	// Canonical has every flag with its value, as given or by default, in the table's order:
-	// "acks=1&batches=3&truncate-tail=true&now-ms=1700000000000". The default language is left
-	// out. Two queries of one demo give the same bytes if their canonical forms are the same.
+	// "acks=1&batches=3&truncate-tail=true&now-ms=1700000000000". It leaves out lang and story
+	// at their defaults. Two queries of one demo give the same bytes if their canonical forms are
+	// the same.
 	Canonical string
 
 	sets   []demo.Set
@@ -123,7 +124,8 @@ func noParameters(raw string) *Problem {
 func canonical(spec demo.Spec, values demo.Values) string {
 	var pairs []string
 	for _, f := range spec.Flags {
-		if value, ok := values[f.Name]; ok && (f.Name != "lang" || value != f.Default) {
+		optional := f.Name == "lang" || f.Name == "story"
+		if value, ok := values[f.Name]; ok && (!optional || value != f.Default) {
 			pairs = append(pairs, f.Name+"="+value)
 		}
 	}

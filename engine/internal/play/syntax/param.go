@@ -1,12 +1,13 @@
 package syntax
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"strings"
 
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
-	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/kerr"
 )
@@ -16,11 +17,16 @@ type kind int
 
 const (
 	kindSwitch kind = iota // an option without a value
+
+	// Package option reads these: see param.spec.
 	kindInt
+	kindSize
 	kindAcks
-	kindOnOff
 	kindChoice
 	kindDuration
+	kindSetting
+
+	// Only the language has these.
 	kindName
 	kindError
 	kindVerdict
@@ -30,19 +36,11 @@ const (
 	kindKey
 )
 
-const (
-	maxWaitMs = 36500 * 86_400_000 // so that 10,000 waits cannot overflow the clock
-	verdicts  = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|INVALID_PRODUCER_EPOCH|NONE"
-)
+const verdicts = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|INVALID_PRODUCER_EPOCH|NONE"
 
-// What to type for each kind of value.
+// What to type for the language's own kinds.
 var (
-	useInt      = message{"a whole number", "จำนวนเต็ม"}
-	useAtLeast  = message{"a whole number from {0} up", "จำนวนเต็มตั้งแต่ {0} ขึ้นไป"}
-	useRange    = message{"a whole number from {0} to {1}", "จำนวนเต็มตั้งแต่ {0} ถึง {1}"}
-	useName     = message{"a name of 1 to 255 bytes", "ชื่อยาว 1 ถึง 255 byte"}
-	useDuration = message{"a duration such as 500ms, 30s, 5m, 2h or 7d, up to 36500d",
-		"ระยะเวลา เช่น 500ms, 30s, 5m, 2h หรือ 7d ไม่เกิน 36500d"}
+	useName  = message{"a name of 1 to 255 bytes", "ชื่อยาว 1 ถึง 255 byte"}
 	useError = message{
 		"NONE, LOST, PENDING, or a Kafka error's name or number (DUPLICATE is a verdict)",
 		"NONE, LOST, PENDING หรือชื่อหรือเลข error ของ Kafka (DUPLICATE เป็น verdict)"}
@@ -57,10 +55,34 @@ var (
 type param struct {
 	name        string
 	kind        kind
-	hint        string // what help shows for an option's value; for kindChoice, the choices
-	placeholder string // what the synopsis shows instead of long choices
-	min, max    int64  // for kindInt; max 0 is no limit
-	optional    bool   // for an argument
+	hint        string    // what help shows for an option's value; for kindChoice, the choices
+	placeholder string    // what the synopsis shows instead of long choices
+	min, max    int64     // for kindInt and kindSize; max 0 is no limit
+	optional    bool      // for an argument
+	setting     *meta.Key // for kindSetting
+}
+
+// spec describes the parameter to package option. The language's own kinds are text to it.
+func (p *param) spec() option.Spec {
+	switch p.kind {
+	case kindSwitch:
+		return option.Spec{Kind: option.KindSwitch}
+	case kindInt:
+		return option.Spec{Min: p.min, Max: cmp.Or(p.max, option.NoLimit)}
+	case kindSize:
+		return option.Spec{Kind: option.KindSize, Min: p.min, Max: cmp.Or(p.max, option.NoLimit)}
+	case kindAcks:
+		return option.Spec{Kind: option.KindAcks, Min: math.MinInt16, Max: math.MaxInt16}
+	case kindChoice:
+		return option.Spec{Kind: option.KindChoice, Choices: p.hint}
+	case kindVerdict:
+		return option.Spec{Kind: option.KindChoice, Choices: verdicts}
+	case kindDuration:
+		return option.Spec{Kind: option.KindDuration, Max: meta.MaxScenarioMs}
+	case kindSetting:
+		return p.setting.Spec
+	}
+	return option.Spec{Kind: option.KindText}
 }
 
 // read converts a word to a value, or returns false if the parameter does not take it.
@@ -68,28 +90,7 @@ func (p *param) read(w word) (v Value, ok bool) {
 	v = Value{param: p, Column: w.column()}
 	text := w.text()
 	switch p.kind {
-	case kindInt:
-		v.N, ok = option.Int(text)
-		v.Text, ok = itoa(v.N), ok && v.N >= p.min && (p.max == 0 || v.N <= p.max)
-	case kindAcks:
-		v.N, ok = option.Acks(text)
-		v.Text, ok = narration.Acks(int16(v.N)), ok && v.N >= math.MinInt16 && v.N <= math.MaxInt16
-	case kindOnOff:
-		var on bool
-		v.Text = "off"
-		if on, ok = option.Bool(text); on {
-			v.N, v.Text = 1, "on"
-		}
-	case kindChoice:
-		var i int
-		i, v.Text, ok = option.Choice(text, p.hint)
-		v.N = int64(i)
-	case kindDuration:
-		if option.Fold(text) == "0" {
-			text = "0ms"
-		}
-		v.N, ok = option.DurationMs(text)
-		v.Text, ok = strings.Join(strings.Fields(option.Fold(text)), ""), ok && v.N <= maxWaitMs
+	case kindSwitch: // it has no value to read
 	case kindName:
 		v.Text, ok = Quote([]byte(text)), text != "" && len(text) <= 255
 	case kindError:
@@ -103,6 +104,10 @@ func (p *param) read(w word) (v Value, ok bool) {
 	case kindKey:
 		_, value := w.cut('=')
 		v.Data, v.Text, ok = w.data(), Quote(w.data()), w.data() != nil && value == nil
+	default:
+		var read option.Value
+		read, ok = p.spec().Read(text)
+		v.N, v.Text = read.N, read.Text
 	}
 	return v, ok
 }
@@ -148,18 +153,8 @@ func (p *param) readList(w word) (string, bool) {
 // usage says what to type.
 func (p *param) usage(l language) string {
 	switch p.kind {
-	case kindInt:
-		if p.min == math.MinInt64 {
-			return l.say(useInt)
-		}
-		if p.max == 0 {
-			return l.say(useAtLeast, p.min)
-		}
-		return l.say(useRange, p.min, p.max)
 	case kindName:
 		return l.say(useName)
-	case kindDuration:
-		return l.say(useDuration)
 	case kindError:
 		return l.say(useError)
 	case kindValues:
@@ -171,23 +166,19 @@ func (p *param) usage(l language) string {
 	case kindKey:
 		return l.say(useKey)
 	}
-	return l.or(p.choices())
+	return p.spec().Usage(l.words.Thai)
+}
+
+// advice is usage for a word that read refused.
+func (p *param) advice(w word, l language) string {
+	if spec := p.spec(); spec.Kind != option.KindText {
+		return spec.Advice(w.text(), l.words.Thai)
+	}
+	return p.usage(l)
 }
 
 // choices returns the values of a parameter that has only a few, separated by bars.
-func (p *param) choices() string {
-	switch p.kind {
-	case kindAcks:
-		return "0|1|all"
-	case kindOnOff:
-		return "on|off"
-	case kindChoice:
-		return p.hint
-	case kindVerdict:
-		return verdicts
-	}
-	return ""
-}
+func (p *param) choices() string { return p.spec().Values() }
 
 // The values of "expect error" that are not Kafka's.
 const (

@@ -201,7 +201,7 @@ func (p *Parser) option(c *Command, name string, w word, rest []word) ([]word, *
 // setting reads NAME=VALUE, and returns the words after it.
 func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 	name, given := w.cut('=')
-	param := findParam(c.settings, option.Fold(name.text()))
+	param := c.findName(name.text())
 	afterList := len(c.Values) > 0 && c.Values[len(c.Values)-1].isList()
 	switch {
 	case param == nil && given == nil && afterList:
@@ -209,13 +209,13 @@ func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 	case param == nil:
 		return nil, p.unknown(c, name, errSetting, names(c.settings))
 	case given == nil:
-		return nil, p.fail(w.column(), errNoEquals, param.name)
+		return nil, p.fail(w.column(), errNoEquals, param.label())
 	}
 	for len(rest) > 0 && endsWithComma(given) { // "a, b" is one list
 		given = append(given[:len(given)-1], rest[0]...)
 		rest = rest[1:]
 	}
-	return rest, p.add(c, param, given, param.name+"=")
+	return rest, p.add(c, param, given, param.label()+"=")
 }
 
 func endsWithComma(w word) bool {

@@ -1,28 +1,82 @@
 package syntax
 
-import "math"
+import (
+	"strings"
 
-// settings are the names that config takes.
-var settings = []param{
-	{name: "fsync", kind: kindOnOff},
-	{name: "snapshots", kind: kindOnOff},
-	{name: "fencing", kind: kindOnOff},
-	{name: "producer.id.expiration.ms", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "segment.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "segment.ms", kind: kindInt, min: 1},
-	{name: "segment.index.bytes", kind: kindInt, min: 24, max: math.MaxInt32},
-	{name: "index.interval.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "max.message.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/option"
+)
 
-	{name: "cleanup.policy", kind: kindChoice, hint: "delete|compact|compact,delete|delete,compact"},
-	{name: "retention.ms", kind: kindInt, min: -1},
-	{name: "retention.bytes", kind: kindInt, min: -1},
-	{name: "delete.retention.ms", kind: kindInt, max: maxWaitMs},
-	{name: "min.compaction.lag.ms", kind: kindInt, max: maxWaitMs},
+// settings are the names that config takes, and topicSettings those that a topic takes.
+var settings, topicSettings = settingParams()
 
-	{name: "replicas", kind: kindInt, min: 1, max: MaxBrokers},
-	{name: "min.insync.replicas", kind: kindInt, min: 1, max: MaxBrokers},
-	{name: "replica.lag.time.max.ms", kind: kindInt, min: 1, max: maxWaitMs},
-	{name: "replica.fetch.max.bytes", kind: kindInt, min: 1, max: math.MaxInt32},
-	{name: "truncation", kind: kindChoice, hint: "epoch|high-watermark"},
+var errNotOfTopic = message{": it applies to all topics, so set it with config",
+	" setting นี้ใช้กับทุก topic ให้ตั้งด้วย config"}
+
+func settingParams() (all, ofTopic []param) {
+	for _, k := range meta.Keys(meta.Scenario) {
+		if k.Setting != "partitions" { // a scenario has one
+			all = append(all, settingParam(k))
+		}
+		if k.Topic || k.Setting == "partitions" {
+			ofTopic = append(ofTopic, settingParam(k))
+		}
+	}
+	return all, ofTopic
+}
+
+// settingParam has the setting's own name, whichever name k was found by.
+func settingParam(k meta.Key) param {
+	return param{name: k.Setting, kind: kindSetting, setting: &k}
+}
+
+// takesSettings reports whether the command's NAME=VALUE arguments come from the settings table.
+func (s *spec) takesSettings() bool {
+	return s.settings != nil && s.settings[0].kind == kindSetting
+}
+
+// findName returns the parameter that the NAME of NAME=VALUE stands for, or nil.
+func (s *spec) findName(typed string) *param {
+	if !s.takesSettings() {
+		return findParam(s.settings, option.Fold(typed))
+	}
+	k, ok := meta.Find(meta.Scenario, typed)
+	if !ok || findParam(s.settings, k.Setting) == nil {
+		return nil
+	}
+	p := settingParam(k)
+	return &p
+}
+
+// label returns the name that the echo and messages show: for a setting, the one that was typed,
+// since a Kafka name has a unit and a precedence of its own.
+func (p *param) label() string {
+	if p.kind == kindSetting {
+		return p.setting.Name
+	}
+	return p.name
+}
+
+// settingHint returns what follows "unknown name" for a name that findName refused, or "".
+func (l language) settingHint(typed string) string {
+	if _, ok := meta.Find(meta.Scenario, typed); ok {
+		return l.say(errNotOfTopic)
+	}
+	if why := meta.WhyNot(meta.Scenario, typed, l.words); why != "" {
+		return l.words.Say(": ", " ") + why
+	}
+	if near := meta.Near(meta.Scenario, typed); near != nil {
+		return l.say(didYouMean, l.or(strings.Join(near, "|")))
+	}
+	return ""
+}
+
+// AddSettings adds the settings that the command gives to g.
+func (c *Command) AddSettings(g meta.Given) {
+	for _, v := range c.Values {
+		if v.kind == kindSetting {
+			value, _ := v.setting.Read(v.Text) // the canonical spelling reads as the same value
+			g.Set(*v.setting, value)
+		}
+	}
 }

@@ -140,8 +140,6 @@ func TestAMissingSettingIsExplainedOrCorrected(t *testing.T) {
 	}{
 		{Scenario, "max.connections", "only klog serve"},
 		{Serve, "default.replication.factor", "only a scenario"},
-		{Scenario, "acks", "send --acks"},
-		{Scenario, "enable.idempotence", "producer NAME --idempotent"},
 		{Serve, "acks", "clients"},
 		{Serve, "KAFKA_LOG_DIRS", "--dir"},
 		{Serve, "max.compaction.lag.ms", "does not have"},

@@ -96,10 +96,8 @@ func WhyNot(d Driver, typed string, l narration.Language) string {
 	case r != nil:
 		return "only a scenario has this setting"
 	}
-	for _, e := range equivalents {
-		if e.driver == d && hasWord(e.names, name) {
-			return l.Say("use {0} instead", "ให้ใช้ {0} แทน", e.instead)
-		}
+	if flag := serveFlags[name]; flag != "" && d == Serve {
+		return "use " + flag + " instead"
 	}
 	switch {
 	case hasWord(clientSettings, name):
@@ -124,24 +122,9 @@ func Near(d Driver, typed string) []string {
 	return option.Near(plainName(typed), kafka)
 }
 
-// equivalents are Kafka's settings that a driver spells as a command or a flag.
-var equivalents = []struct {
-	driver         Driver
-	names, instead string
-}{
-	{Scenario, "acks", "send --acks all"},
-	{Scenario, "enable.idempotence", "producer NAME --idempotent"},
-	{Scenario, "fetch.min.bytes", "fetch --min-bytes N"},
-	{Scenario, "fetch.max.bytes max.partition.fetch.bytes", "fetch --max-bytes N"},
-	{Scenario, "fetch.max.wait.ms", "fetch --max-wait DURATION"},
-	{Scenario, "unclean.leader.election.enable", "elect BROKER --unclean"},
-	{Scenario, "replication.factor", "config replicas=N"},
-	{Scenario, "flush.messages flush.ms log.flush.interval.messages log.flush.interval.ms",
-		"config fsync=on"},
-	{Serve, "log.dir log.dirs", "--dir"},
-	{Serve, "listeners", "--addr"},
-	{Serve, "advertised.listeners", "--advertise"},
-}
+// serveFlags are Kafka's settings that klog serve has as flags.
+var serveFlags = map[string]string{"log.dir": "--dir", "log.dirs": "--dir", "listeners": "--addr",
+	"advertised.listeners": "--advertise"}
 
 const clientSettings = `acks auto.commit.interval.ms auto.offset.reset batch.size bootstrap.servers
 	buffer.memory client.id delivery.timeout.ms enable.auto.commit enable.idempotence

@@ -42,14 +42,6 @@ func Int(text string) (int64, bool) {
 	return n, err == nil && strconv.FormatInt(n, 10) == text
 }
 
-// Acks reads an integer, or "all" for -1.
-func Acks(text string) (int64, bool) {
-	if Fold(text) == "all" {
-		return -1, true
-	}
-	return Int(text)
-}
-
 // Bool reads true, yes, on or 1, and false, no, off or 0.
 func Bool(text string) (value, ok bool) {
 	switch Fold(text) {

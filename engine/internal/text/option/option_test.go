@@ -12,15 +12,17 @@ func TestValuesAsPeopleTypeThem(t *testing.T) {
 		}
 		return fmt.Sprint(values...)
 	}
+	acks := Spec{Kind: KindAcks, Min: -1, Max: NoLimit}
 	for name, c := range map[string]struct {
 		read func(string) string
 		want map[string][]string
 	}{
-		"acks": {func(s string) string { n, ok := Acks(s); return show(ok, n) }, map[string][]string{
-			"-1":      {"-1", "all", "ALL", " All ", "–1", "—1", "−1", "\u20111", "-๑"},
-			"10":      {"10", "๑๐", "1๐", "\u00a010\t", "10\u200b"},
-			"refused": {"", "al", "01", "-0", "+1", "1.0", "1e3", "1 0", "--1", "9223372036854775808"},
-		}},
+		"acks": {func(s string) string { v, ok := acks.Read(s); return show(ok, v.N) },
+			map[string][]string{
+				"-1":      {"-1", "all", "ALL", " All ", "–1", "—1", "−1", "\u20111", "-๑"},
+				"10":      {"10", "๑๐", "1๐", "\u00a010\t", "10\u200b"},
+				"refused": {"", "al", "01", "-0", "+1", "1.0", "1e3", "1 0", "--1", "9223372036854775808"},
+			}},
 		"bool": {func(s string) string { b, ok := Bool(s); return show(ok, b) }, map[string][]string{
 			"true":    {"true", "True", "1", "๑", "yes", "ON"},
 			"false":   {"false", "False", "0", "๐", "no", "off", " Off "},
@@ -31,7 +33,7 @@ func TestValuesAsPeopleTypeThem(t *testing.T) {
 				"7 9":     {"7..9", "7-9", "7–9", "7—9", "7 .. 9", "7 - 9", "๗..๙", " 7..9 "},
 				"refused": {"", "7", "7..", "..9", "7-", "-9", "7...9", "7..9..11", "7,9"},
 			}},
-		"duration": {func(s string) string { n, ok := DurationMs(s); return show(ok, n) },
+		"duration": {func(s string) string { n, why := readDuration(s); return show(why == none, n) },
 			map[string][]string{
 				"0":         {"0s"},
 				"500":       {"500ms", "500MS", "๕๐๐ms"},

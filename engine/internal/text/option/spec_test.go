@@ -65,7 +65,7 @@ func TestSpecRefusesAndSaysWhy(t *testing.T) {
 	}{
 		{size, "0.1KiB|1.5|1.0001kB", "(this one is not a whole number of bytes)"},
 		{size, "9223372036854775808|9223372036854775.808kB|8388608TiB|99999999999TB", "too large)"},
-		{size, "|MB|1M|1k|-2|-1kB|01MB|1.MB|.5MB|1..5MB|1MB1|1e3|1s", "such as 4096, 1MB or 1MiB"},
+		{size, "|MB|1M|1k|-2|-1kB|01MB|1.MB|.5MB|1..5MB|1MB1|1e3|1s", "size such as 1MB or 1MiB"},
 		{millis, "0.5|0.0001s|1s0.5ms", "(this one is not a whole number of milliseconds)"},
 		{millis, "106751991168d|106751991167d1d", "too large)"},
 		{millis, "|-2|-1s|1w|1h30|1MB", "from -1 up, or a duration such as 1.5s or 7d"},

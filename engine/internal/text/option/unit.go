@@ -106,9 +106,3 @@ func cutFunc(text string, stop func(rune) bool) (before, after string) {
 	}
 	return text, ""
 }
-
-// DurationMs reads a duration such as "500ms", "30s", "1h30m" or "7d", in milliseconds.
-func DurationMs(text string) (ms int64, ok bool) {
-	ms, why := readDuration(text)
-	return ms, why == none
-}

@@ -12,8 +12,8 @@ func (s Spec) Usage(thai bool) string {
 	case KindInt:
 		return say("a whole number", "จำนวนเต็ม") + s.bounds(thai)
 	case KindSize:
-		return say("a number of bytes", "จำนวน byte") + s.bounds(thai) +
-			say(", such as 4096, 1MB or 1MiB", " เช่น 4096, 1MB หรือ 1MiB")
+		return say("a whole number", "จำนวนเต็ม") + s.bounds(thai) +
+			say(", or a size such as 1MB or 1MiB", " หรือขนาด เช่น 1MB หรือ 1MiB")
 	case KindTime:
 		return s.timeUsage(thai)
 	case KindDuration:
@@ -67,8 +67,6 @@ func (s Spec) bounds(thai bool) string {
 	switch from := say(" from ", "ตั้งแต่ ") + itoa(s.Min); {
 	case s.Min == math.MinInt64:
 		return ""
-	case s.Kind == KindSize && thai:
-		return " " + Spec{Min: s.Min, Max: s.Max}.bounds(thai) // a space follows the Latin "byte"
 	case s.Max == NoLimit:
 		return from + say(" up", " ขึ้นไป")
 	default:
