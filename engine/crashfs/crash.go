@@ -223,7 +223,7 @@ func (f *FS) crash(choice Choice, why string) *FS {
 
 // keep sets left to what is left of n. It copies no file's bytes.
 func (c *crasher) keep(n, left *node) {
-	left.dir, left.renamed, left.mode, left.time = n.dir, n.renamed, n.mode, n.time
+	*left = node{dir: n.dir, renamed: n.renamed, mode: n.mode, time: n.time, entry: n.entry}
 	if n.renamed {
 		c.done[n] = left
 	}

@@ -290,7 +290,7 @@ func (i info) ModTime() time.Time       { return i.time }
 func (i info) IsDir() bool              { return i.mode.IsDir() }
 func (i info) Sys() any                 { return nil }
 
-// entry is an info in a listing.
+// entry is an info in a listing. It never changes.
 type entry struct{ info }
 
 func (e *entry) Type() hackpadfs.FileMode          { return e.mode.Type() }
@@ -299,10 +299,13 @@ func (e *entry) String() string                    { return fs.FormatDirEntry(e)
 
 func list(dir *node) []hackpadfs.DirEntry {
 	links := dir.names.links()
-	entries, all := make([]entry, len(links)), make([]hackpadfs.DirEntry, len(links))
+	all := make([]hackpadfs.DirEntry, len(links))
 	for i, l := range links {
-		entries[i].info = infoOf(l.name, l.node)
-		all[i] = &entries[i]
+		n := l.node
+		if now := infoOf(l.name, n); n.entry == nil || n.entry.info != now {
+			n.entry = &entry{now}
+		}
+		all[i] = n.entry
 	}
 	return all
 }

@@ -16,6 +16,7 @@ type node struct {
 	renamed bool               // so a crash may leave it with two names
 	mode    hackpadfs.FileMode // permission bits
 	time    time.Time
+	entry   *entry // of the last listing, reused while it is right
 
 	data     content    // a file's bytes in the page cache
 	diskData content    // its bytes on the disk, before ops

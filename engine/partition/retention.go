@@ -60,20 +60,25 @@ func (p *Partition) Retain(r Retention) error {
 	if err := p.change(func() error { return nil }); err != nil {
 		return err
 	}
-	first := p.log.Segments()[0]
+	spans, changed := p.log.Spans(), false
 	for _, rule := range []string{byLogStart, bySize, byTime} {
-		if err := p.deleteWhile(rule, r); err != nil {
+		deleted, err := p.deleteWhile(rule, r, spans)
+		if err != nil {
 			return err
 		}
+		if deleted {
+			spans, changed = p.log.Spans(), true
+		}
 	}
-	if p.log.Segments()[0] == first {
+	if !changed {
 		return nil
 	}
 	return p.change(p.removeStraySnapshots)
 }
 
-func (p *Partition) deleteWhile(rule string, r Retention) error {
-	spans := p.log.Spans()
+// deleteWhile deletes the oldest segments for as long as they breach a rule.
+func (p *Partition) deleteWhile(rule string, r Retention,
+	spans []segment.Span) (deleted bool, _ error) {
 	logBytes := sizeOf(spans)
 	for i, s := range spans {
 		active := i == len(spans)-1
@@ -88,11 +93,11 @@ func (p *Partition) deleteWhile(rule string, r Retention) error {
 			err = p.change(func() error { return p.deleteOldest(s, active, rule) })
 		}
 		if err != nil || !due {
-			return err
+			return deleted, err
 		}
-		logBytes -= s.Size
+		logBytes, deleted = logBytes-s.Size, true
 	}
-	return nil
+	return deleted, nil
 }
 
 //lesson:begin retention-rules

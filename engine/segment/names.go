@@ -42,6 +42,9 @@ func ParseFileName(name, suffix string) (base int64, ok bool) {
 	if !found || len(digits) != baseDigits {
 		return 0, false
 	}
+	for len(digits) > 4 && digits[:4] == "0000" {
+		digits = digits[4:]
+	}
 	n, err := strconv.ParseUint(digits, 10, 63) // takes no sign, unlike ParseInt
 	return int64(n), err == nil
 }

@@ -37,7 +37,15 @@ type Table struct {
 }
 
 // Add adds a row. Cells must not contain tabs or newlines.
-func (t *Table) Add(cells ...string) { t.rows.WriteString(strings.Join(cells, "\t") + "\n") }
+func (t *Table) Add(cells ...string) {
+	for i, cell := range cells {
+		if i > 0 {
+			t.rows.WriteByte('\t')
+		}
+		t.rows.WriteString(cell)
+	}
+	t.rows.WriteByte('\n')
+}
 
 // Size returns a lower bound for the bytes of the output.
 func (t *Table) Size() int { return t.rows.Len() }
@@ -53,24 +61,37 @@ func (t *Table) Lines() iter.Seq[string] {
 				}
 			}
 		}
+		var line []byte
 		for row := range strings.Lines(t.rows.String()) {
-			line := ""
+			line = line[:0]
 			for i, cell := range cells(row) {
-				pad := strings.Repeat(" ", max(0, widths[i]-Width(cell)))
-				if t.Align[i] == 'r' {
-					line += "  " + pad + cell
+				pad := spaces[:max(0, widths[i]-Width(cell))]
+				if line = append(line, "  "...); t.Align[i] == 'r' {
+					line = append(append(line, pad...), cell...)
 				} else {
-					line += "  " + cell + pad
+					line = append(append(line, cell...), pad...)
 				}
 			}
-			if !yield(strings.TrimRight(line, " ")) {
+			if !yield(strings.TrimRight(string(line), " ")) {
 				return
 			}
 		}
 	}
 }
 
-func cells(row string) []string { return strings.Split(strings.TrimSuffix(row, "\n"), "\t") }
+var spaces = strings.Repeat(" ", maxColumn)
+
+// cells yields the cells of a stored row, with their columns.
+func cells(row string) iter.Seq2[int, string] {
+	return func(yield func(int, string) bool) {
+		rest, cell := strings.TrimSuffix(row, "\n"), ""
+		for i, more := 0, true; more; i++ {
+			if cell, rest, more = strings.Cut(rest, "\t"); !yield(i, cell) {
+				return
+			}
+		}
+	}
+}
 
 // Fill replaces each {name} in template with value(name). {name:noun} adds the noun, in the plural
 // unless the value is 1. Values are not searched for placeholders.
