@@ -89,7 +89,7 @@ func (a *Appended) write(c *sim.Cluster) error {
 		}
 	}
 	_, a.New.Pos = p.ActiveFile()
-	r, err := c.NewClient(false).Send(next, partition.AcksLeader, sim.Faults{})
+	r, err := c.NewClient("", false).Send(next, partition.AcksLeader, sim.Faults{})
 	if err != nil {
 		return err
 	}
@@ -118,7 +118,7 @@ func (a *Appended) write(c *sim.Cluster) error {
 
 // readBack opens the log again, as after a restart, reads all that can be read, and has the
 // engine say why it is not more: that is what recovery finds in its way.
-func (a *Appended) readBack(node *sim.Node) error {
+func (a *Appended) readBack(node *sim.Replica) error {
 	file, err := node.ReadFile(node.Active().Name())
 	if err = errors.Join(err, node.Start()); err != nil {
 		return err

@@ -11,7 +11,7 @@ import (
 // dedup is the state of chapter 7's demo: one producer on one partition.
 type dedup struct {
 	*env
-	node   *sim.Node
+	node   *sim.Replica
 	client *sim.Client
 	first  int64 // base offset of the batch whose ack is lost
 }

@@ -8,8 +8,8 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/partition"
-	"kaenlog/engine/segment"
+	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -154,7 +154,7 @@ type env struct {
 	o    Options
 	rec  *trace.Recorder
 	tap  func(sent bool, frame []byte) // sees every frame that crosses a connection
-	open []*sim.Node
+	open []*sim.Replica
 
 	bytes Bytes
 }
@@ -166,9 +166,10 @@ func newEnv(o Options) *env {
 // start starts a broker on a directory below the root, "" for the root itself. segmentBytes 0 is
 // Kafka's default.
 func (e *env) start(sub string, segmentBytes int64) *sim.Cluster {
-	c := sim.New(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Dir: path.Join(e.root, sub), Trace: e.rec,
-		Replicas: sim.TooFewReplicas{}, Partition: partition.Config{TopicID: topicID,
-			Config: segment.Config{SegmentBytes: segmentBytes, Label: path.Join(e.name, sub)}}})
+	c := sim.New(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Trace: e.rec, TopicID: topicID,
+		Settings: meta.Settings{SegmentBytes: segmentBytes},
+		Demo: broker.Demo{Dir: path.Join(e.root, sub), Label: path.Join(e.name, sub),
+			TooFewReplicas: true}})
 	e.open = append(e.open, c.Leader())
 	must(c.Leader().Start())
 	return c

@@ -140,7 +140,7 @@ func leftConnection(c *sim.Cluster, size int32, actual int) string {
 	return kind
 }
 
-func offsetsSection(e *env, c *sim.Client, node *sim.Node) *Section {
+func offsetsSection(e *env, c *sim.Client, node *sim.Replica) *Section {
 	s := newSection("offsets", "broker เป็นคนแจก offset · หนึ่งคำตอบต่อหนึ่ง batch")
 	s.say("acks", "acks ที่ใช้ในหัวข้อนี้ = {acks}", e.o.Acks)
 	t := &table{columns: []column{
@@ -182,7 +182,7 @@ func (e *env) keep(sent []byte, a answer, p *partition.Partition) {
 	e.bytes.Stored = stored
 }
 
-func acksSection(e *env, c *sim.Client, node *sim.Node) *Section {
+func acksSection(e *env, c *sim.Client, node *sim.Replica) *Section {
 	s := newSection("acks", "acks เปลี่ยนเวลาที่ตอบ ไม่เคยเปลี่ยนสิ่งที่เขียน")
 	t := &table{columns: []column{
 		{head: "  acks", width: 6},

@@ -45,7 +45,7 @@ func request(correlationID int32, acks int16, records []byte) *wire.BatchRequest
 
 // newClient returns a producer as the demos' events and frames show it.
 func newClient(c *sim.Cluster) *sim.Client {
-	client := c.NewClient(false)
+	client := c.NewClient("", false)
 	client.NextCorrelationID = firstCorrelationID
 	return client
 }
@@ -76,7 +76,7 @@ func (a answer) wrote(records int64) bool {
 }
 
 // send sends one batch, and checks that a response arrives unless acks is 0 or the ack is dropped.
-func (e *env) send(c *sim.Client, n *sim.Node, acks int16, records []byte, f sim.Faults) answer {
+func (e *env) send(c *sim.Client, n *sim.Replica, acks int16, records []byte, f sim.Faults) answer {
 	before := n.Log().LogEnd()
 	r, err := c.Send(records, acks, f)
 	must(err)

@@ -86,7 +86,7 @@ func (e *env) next() []byte { return e.batch(batch.NoProducer, 1, stateAcknowled
 
 // tear stops the broker and appends half a batch, as an interrupted write would. It returns the
 // number of bytes.
-func (e *env) tear(node *sim.Node) int {
+func (e *env) tear(node *sim.Replica) int {
 	b := e.batch(batch.NoProducer, 3, stateUnacknowledged)
 	batch.Batch(b).Stamp(node.Log().LogEnd(), 0)
 	part := b[:len(b)/2]

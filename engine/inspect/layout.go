@@ -32,8 +32,9 @@ var (
 	formats       = append([]string{segment.LogSuffix, snapshotSuffix, kraftSuffix, offsetsSuffix,
 		leaderEpochsName, metadataName, incompleteName}, indexSuffixes...)
 	// A broker's files that are recognized but not decoded.
-	uncheckedNames = []string{vfs.LockFileName, cleanShutdownName, propertiesName,
-		"quorum-state", kafkafmt.ProducerIDFile, kafkafmt.CleanShutdownFile}
+	uncheckedNames = append([]string{vfs.LockFileName, cleanShutdownName, propertiesName,
+		"quorum-state"}, serveNames...)
+	serveNames = []string{kafkafmt.ProducerIDFile, kafkafmt.CleanShutdownFile, kafkafmt.TopicsFile}
 )
 
 // leftovers explains the suffixes that are added to the name of a file that is not in use.

@@ -16,7 +16,7 @@ import (
 func (w *walker) sidecar(f *File) bool {
 	if slices.Contains(uncheckedNames, f.format) {
 		owner := "Kafka"
-		if f.format == kafkafmt.ProducerIDFile || f.format == kafkafmt.CleanShutdownFile {
+		if slices.Contains(serveNames, f.format) {
 			owner = "klog serve"
 		}
 		w.routine(f.Label, "%s state file, not checked", owner)

@@ -65,8 +65,9 @@ func TestSegmentMsGoesByTheRecordsTimestamps(t *testing.T) {
 		f.produce("unstamped", keyedAt(-1))
 		f.nowMs += 100
 	}
-	for name, second := range map[string]int64{"old-0": 3, "unstamped-0": 2} {
-		if bases := f.logs()[name].Segments(); len(bases) != 2 || bases[1] != second {
+	for name, second := range map[string]int64{"old": 3, "unstamped": 2} {
+		p := f.core.Partition(partitionOf(f.core.Metadata().Topic(name), 0))
+		if bases := p.Log.Segments(); len(bases) != 2 || bases[1] != second {
 			t.Errorf("%s has the segments %v", name, bases)
 		}
 	}

@@ -14,6 +14,8 @@ import (
 	"kaenlog/engine/vfs"
 )
 
+const epochsFile = "leader-epoch-checkpoint"
+
 // copyIn makes these files the partition t-0, and restarts the broker.
 func (f *fixture) copyIn(files map[string][]byte) {
 	f.t.Helper()

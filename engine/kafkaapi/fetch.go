@@ -23,11 +23,11 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) []byte {
 	}
 	var known, unknown partitionSet[broker.FetchEntry]
 	for _, t := range req.Topics {
-		found := b.topic(t.Topic)
+		found := b.core.Metadata().Topic(t.Topic)
 		for _, p := range t.Partitions {
-			e := broker.FetchEntry{Partition: found.partition(p.Partition), Offset: p.FetchOffset,
+			e := broker.FetchEntry{Partition: partitionOf(found, p.Partition), Offset: p.FetchOffset,
 				MaxBytes: int(p.PartitionMaxBytes), LeaderEpoch: max(p.CurrentLeaderEpoch, broker.NoEpoch)}
-			if found.has(p.Partition) {
+			if found.Has(p.Partition) {
 				*known.at(t.Topic, p.Partition) = e
 			} else {
 				e.Err, e.LogStart, e.HighWatermark = partition.ErrUnknownPartition, -1, -1
@@ -41,11 +41,12 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) []byte {
 		*entries.at(unknown.keys[i].topic, e.Index) = e
 	}
 	f := &broker.Fetch{MinBytes: int(req.MinBytes), MaxBytes: min(int(req.MaxBytes), maxFetchBytes),
-		FromReplica: req.ReplicaID >= 0, Entries: entries.values[:readable]}
+		MaxWaitMs: int64(req.MaxWaitMillis), FromReplica: req.ReplicaID >= 0,
+		Entries: entries.values[:readable]}
 	if frame := b.read(c, req, f, &entries, f.MinBytes); frame != nil {
 		return frame
 	}
-	b.await(c.conn, f, int64(req.MaxWaitMillis))
+	b.await(c.conn, f)
 	return b.read(c, req, f, &entries, 0)
 }
 
@@ -78,24 +79,18 @@ func (b *Broker) read(c call, req *kmsg.FetchRequest, f *broker.Fetch,
 
 func failed(e broker.FetchEntry) bool { return e.Err != nil }
 
-// await is the long poll: it returns when the fetch has enough data, or after maxWaitMs.
-func (b *Broker) await(conn *Conn, f *broker.Fetch, maxWaitMs int64) {
-	changed := make(chan struct{}, 1)
-	notify := func() {
-		select {
-		case changed <- struct{}{}:
-		default:
-		}
+// await is the long poll. The connection's wait is the timer for the fetch's deadline.
+func (b *Broker) await(conn *Conn, f *broker.Fetch) {
+	if conn.Wait == nil {
+		return
 	}
-	deadline := b.cfg.NowMs() + maxWaitMs
-	for left, again := maxWaitMs, conn.Wait != nil; again && left > 0; {
-		cancel := b.core.Park(f, notify)
-		if cancel == nil {
-			return
-		}
-		again = conn.Wait(changed, left)
-		cancel()
-		left = min(left, deadline-b.cfg.NowMs())
+	ready := make(chan struct{})
+	cancel := b.core.Await(f, func() { close(ready) })
+	defer cancel()
+	select {
+	case <-ready:
+	default:
+		conn.Wait(ready, f.MaxWaitMs)
 	}
 }
 

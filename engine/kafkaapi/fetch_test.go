@@ -47,14 +47,17 @@ func TestALongPoll(t *testing.T) {
 		f, waits := start(t, Config{}), 0
 		f.produce("t", numbered(0, 0))
 		f.conn.Wait = func(changed <-chan struct{}, maxMs int64) bool { // a batch every 100 ms
-			if want := int64(c.maxWait) - 100*int64(waits); maxMs != want {
-				t.Errorf("%s: waits for %d ms, want %d", story, maxMs, want)
+			for end := f.nowMs + maxMs; f.nowMs < end; {
+				waits++
+				f.nowMs += 100
+				f.produce("t", numbered(0, int32(waits)))
+				select {
+				case <-changed:
+					return true
+				default:
+				}
 			}
-			waits++
-			f.nowMs += 100
-			f.produce("t", numbered(0, int32(waits)))
-			<-changed
-			return true
+			return false
 		}
 		req := fetchRequest("t", c.offset)
 		req.MinBytes, req.MaxWaitMillis = c.minBytes, c.maxWait

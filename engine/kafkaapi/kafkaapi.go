@@ -10,12 +10,12 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"sync"
 	"sync/atomic"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -65,23 +65,12 @@ type Config struct {
 //
 // Concurrency: Handle, Clean and ExpireProducers may be called from many goroutines.
 type Broker struct {
-	cfg    Config
-	core   *broker.Broker
-	unlock func()
+	cfg  Config
+	core *broker.Broker
 
-	creating   sync.Mutex // held while a topic is opened
-	partitions int64      // of all topics; guarded by creating
-	topicsMu   sync.RWMutex
-	topics     map[string]topic
-	lastStop   map[string]stoppedPartition // during Open, after a clean stop
-
-	producerIDs producerIDs
-	produces    atomic.Int64 // requests so far
-	logBytes    atomic.Int64 // in the log after the last Clean, and offered to it since
-	workspaces  chan *workspace
-
-	cleaning sync.Mutex
-	encoder  codec.Encoder // guarded by cleaning
+	produces   atomic.Int64 // requests so far
+	workspaces chan *workspace
+	encoder    codec.Encoder // used only by the broker's Clean, which runs one at a time
 }
 
 // workspace is the memory for work that needs far more than its request's size. There are only a
@@ -101,51 +90,48 @@ func Open(cfg Config) (*Broker, error) {
 	if cfg.FS == nil || cfg.NowMs == nil {
 		return nil, errors.New("the broker needs a file system and a clock")
 	}
-	cfg.Dir = cmp.Or(cfg.Dir, ".")
-	cfg.Partitions = max(cfg.Partitions, 1)
-	cfg.MaxPartitions = cmp.Or(cfg.MaxPartitions, DefaultMaxPartitions)
-	b := &Broker{cfg: cfg, topics: map[string]topic{},
-		workspaces: make(chan *workspace, workspaceCount)}
-	b.core = broker.New(broker.Config{NowMs: cfg.NowMs, Rules: partition.ProduceRules{
-		CorrectMaxTimestamp: true, Renumber: true, Decompress: b.decompressor(false),
-		TimestampAfterMaxMs: cmp.Or(cfg.TimestampAfterMaxMs, DefaultTimestampAfterMaxMs)}})
+	b := &Broker{cfg: cfg, workspaces: make(chan *workspace, workspaceCount)}
 	for range workspaceCount {
 		b.workspaces <- &workspace{}
 	}
-	if err := b.openRoot(); err != nil {
-		return nil, errors.Join(explainLimit(err), b.Close())
+	b.core = broker.New(broker.Config{Metadata: meta.NewCluster(cfg.settings()), FS: cfg.FS,
+		Dir: cmp.Or(cfg.Dir, "."), NowMs: cfg.NowMs, Warn: cfg.Warn, AsKafka: true,
+		Codec: broker.Codec{Produced: b.decompressor(false), Stored: b.decompressor(true),
+			Compress: b.encoder.Append}})
+	if err := b.core.OpenRoot(); err != nil {
+		return nil, explainLimit(err)
 	}
 	return b, nil
 }
 
 // Close syncs and closes the partitions, saves their producer snapshots and unlocks the data root.
 // No call of Handle may be in progress.
-func (b *Broker) Close() error {
-	if b.unlock != nil {
-		defer b.unlock()
-	}
-	return b.closePartitions()
-}
+func (b *Broker) Close() error { return b.core.Close() }
 
 // ExpireProducers forgets idle producers. Call it regularly; Kafka does so every ten minutes.
 func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
 
-func (b *Broker) partitionConfig() partition.Config {
-	return partition.Config{
-		Config: segment.Config{SegmentBytes: b.cfg.SegmentBytes,
-			SegmentMs: cmp.Or(b.cfg.SegmentMs, math.MaxInt64), RollByTimestamp: true,
-			RestartAsKafka: true},
-		MaxMessageBytes: b.cfg.MaxMessageBytes,
-		Decompress:      b.decompressor(true), // a stored batch is read in whatever form it has
-		Compress:        b.encoder.Append,
-		RequireKeys:     b.cfg.Compaction != nil,
-		Admit:           b.admit,
-		Snapshots:       true,
-		Fencing:         true,
-		ProducerIDExpirationMs: cmp.Or(b.cfg.ProducerIDExpirationMs,
-			partition.DefaultProducerIDExpirationMs),
+// settings fills in this driver's defaults.
+func (c *Config) settings() meta.Settings {
+	s := meta.Settings{Partitions: c.Partitions, MaxLogBytes: c.MaxLogBytes,
+		MaxPartitions: cmp.Or(c.MaxPartitions, DefaultMaxPartitions),
+		SegmentBytes:  c.SegmentBytes, SegmentMs: cmp.Or(c.SegmentMs, math.MaxInt64),
+		MaxMessageBytes:     c.MaxMessageBytes,
+		TimestampAfterMaxMs: cmp.Or(c.TimestampAfterMaxMs, DefaultTimestampAfterMaxMs),
+		Snapshots:           true, Fencing: true, ProducerIDExpirationMs: c.ProducerIDExpirationMs,
+		Retention: partition.Retention{Ms: -1, Bytes: -1}}
+	if s.Deletes = c.Retention != nil; s.Deletes {
+		s.Retention = *c.Retention
 	}
+	if s.Compacts = c.Compaction != nil; s.Compacts {
+		s.Compaction = *c.Compaction
+	}
+	return s
 }
+
+// poll ends the waits that a request or a cleaning has made unnecessary. Only a broker with
+// followers can fail in it.
+func (b *Broker) poll() { _ = b.core.Poll() }
 
 func (b *Broker) withWorkspace(use func(*workspace)) {
 	w := <-b.workspaces

@@ -4,6 +4,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 )
 
@@ -27,7 +28,7 @@ func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) []byte {
 	queries.groupByTopic()
 	response := &kmsg.ListOffsetsResponse{}
 	for name, run := range queries.topics {
-		found, result := b.topic(name), kmsg.ListOffsetsResponseTopic{Topic: name}
+		found, result := b.core.Metadata().Topic(name), kmsg.ListOffsetsResponseTopic{Topic: name}
 		for _, q := range run {
 			result.Partitions = append(result.Partitions, b.listOffset(found, q))
 		}
@@ -36,7 +37,7 @@ func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) []byte {
 	return c.frame(response, 0)
 }
 
-func (b *Broker) listOffset(t topic, q offsetQuery) kmsg.ListOffsetsResponseTopicPartition {
+func (b *Broker) listOffset(t *meta.Topic, q offsetQuery) kmsg.ListOffsetsResponseTopicPartition {
 	r := kmsg.NewListOffsetsResponseTopicPartition()
 	switch r.Partition = q.Partition; {
 	case q.mentions > 1:
@@ -44,7 +45,7 @@ func (b *Broker) listOffset(t topic, q offsetQuery) kmsg.ListOffsetsResponseTopi
 	case q.Timestamp < broker.Earliest: // the other special values need version 7 or later
 		r.ErrorCode = int16(kerr.UnsupportedVersion)
 	default:
-		at, err := b.core.OffsetAt(t.partition(q.Partition), q.Timestamp, q.CurrentLeaderEpoch)
+		at, err := b.core.OffsetAt(partitionOf(t, q.Partition), q.Timestamp, q.CurrentLeaderEpoch)
 		r.Offset, r.Timestamp, r.LeaderEpoch = at.Offset, at.TimestampMs, at.LeaderEpoch
 		r.ErrorCode = int16(wireCode(err))
 		b.reportRead(err)

@@ -6,6 +6,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
@@ -53,7 +54,7 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16,
 	} else if f == dropAck {
 		outcome += " · ack " + words.AckDropped()
 	}
-	b.narrate(partitionName(printable(topic), e.Index), "{0} sends {1}{2:byte}, acks={3} → {4}",
+	b.narrate(meta.PartitionName(printable(topic), e.Index), "{0} sends {1}{2:byte}, acks={3} → {4}",
 		"{0} ส่ง {1}{2} byte, acks={3} → {4}",
 		c.client(), sent, len(e.Records), narration.Acks(acks), outcome)
 }

@@ -65,5 +65,3 @@ func (s *partitionSet[T]) topics(yield func(topic string, values []T) bool) {
 		}
 	}
 }
-
-func (t topic) has(index int32) bool { return index >= 0 && int64(index) < t.partitions }

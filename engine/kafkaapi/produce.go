@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
@@ -49,6 +50,7 @@ func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 	done := make(chan struct{})
 	b.core.Produce(p, func() { close(done) })
 	<-done
+	b.poll()
 
 	response, recordErrors := &kmsg.ProduceResponse{}, maxEntries
 	var failure error
@@ -79,14 +81,14 @@ func (b *Broker) batchesOf(req *kmsg.ProduceRequest, fault fault) partitionSet[r
 	var entries partitionSet[request.Entry]
 	var refusal error // of the whole request
 	for _, t := range req.Topics {
-		found, topicErr := topic{}, ErrDropped
+		found, topicErr := (*meta.Topic)(nil), ErrDropped
 		if fault != dropRequest {
 			found, topicErr = b.topicOrCreate(t.Topic)
 		}
 		for _, part := range t.Partitions {
 			e := entries.at(t.Topic, part.Partition)
-			e.Partition, e.Err = found.partition(part.Partition), cmp.Or(e.Err, topicErr)
-			if e.Err == nil && !found.has(part.Partition) {
+			e.Partition, e.Err = partitionOf(found, part.Partition), cmp.Or(e.Err, topicErr)
+			if e.Err == nil && !found.Has(part.Partition) {
 				e.Err = partition.ErrUnknownPartition
 			}
 			records, err := checkRecordSet(req.Version, part.Records)
@@ -147,16 +149,6 @@ func firstBatchSize(data []byte) (size int, ok bool) {
 	return int(b.Size()), true
 }
 
-// admit enforces Config.MaxLogBytes. A refused batch counts too: the log stays full until Clean,
-// and a small batch cannot overtake a large one.
-func (b *Broker) admit(sent batch.Batch) error {
-	if limit := b.cfg.MaxLogBytes; limit > 0 && b.logBytes.Add(sent.Size()) > limit {
-		return errLimit.WithMsg(fmt.Sprintf("the log in memory is full at %d bytes; "+
-			"use --dir, or raise max.memory.bytes", limit))
-	}
-	return nil
-}
-
 // produceResult takes the refused records that it lists from the response's allowance.
 func (b *Broker) produceResult(topic string, e request.Entry,
 	allowance *int) kmsg.ProduceResponseTopicPartition {
@@ -168,7 +160,7 @@ func (b *Broker) produceResult(topic string, e request.Entry,
 		}
 		return r
 	}
-	r.ErrorCode = b.report(partitionName(topic, e.Index), e.Err)
+	r.ErrorCode = b.report(meta.PartitionName(topic, e.Index), e.Err)
 	r.BaseOffset, r.ErrorMessage = -1, kmsg.StringPtr(e.Err.Error())
 	if refused, ok := errors.AsType[*batch.RecordsError](e.Err); ok {
 		for _, index := range refused.Indexes[:min(len(refused.Indexes), *allowance)] {

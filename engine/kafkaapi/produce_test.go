@@ -193,7 +193,7 @@ func TestProducerIDsAreNeverReused(t *testing.T) {
 			last = r.ProducerID
 		}
 	}
-	take(producerIDBlock + 1)
+	take(1001)      // more than a block
 	f.nowMs -= 1000 // the clock is set back
 	f.crash()
 	take(1)

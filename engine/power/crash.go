@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
@@ -23,14 +24,14 @@ const (
 // start starts a broker on the disk. sink may be nil.
 func start(disk *crashfs.FS, syncs bool, sink trace.Sink) (*sim.Cluster, error) {
 	c := sim.New(sim.Config{NowMs: sim.StartMs, Disk: disk, IgnoreSyncs: !syncs, Trace: sink,
-		Replicas: sim.TooFewReplicas{}})
+		Demo: broker.Demo{TooFewReplicas: true}})
 	return c, c.Leader().Start()
 }
 
 // send sends a batch of one record, and also returns it as the log would store it.
-func send(c *sim.Cluster, key string, acks int16, f sim.Faults) (*sim.Request, []byte, error) {
-	client := c.NewClient(false)
-	b, err := client.NextBatch([]batch.NewRecord{
+func send(c *sim.Cluster, key string, acks int16, f sim.Faults) (*sim.Batch, []byte, error) {
+	client := c.NewClient("", false)
+	b, err := client.NextBatch(c.Leader().Partition, []batch.NewRecord{
 		{Timestamp: c.NowMs(), Key: []byte(key), Value: []byte(recordValue)}})
 	if err != nil {
 		return nil, nil, err
@@ -42,7 +43,7 @@ func send(c *sim.Cluster, key string, acks int16, f sim.Faults) (*sim.Request, [
 }
 
 // beliefAfter returns what the producer knows from the response alone.
-func beliefAfter(r *sim.Request) (Belief, error) {
+func beliefAfter(r *sim.Batch) (Belief, error) {
 	switch {
 	case r.Acks == partition.AcksNone:
 		return Unasked, nil
@@ -79,7 +80,7 @@ func prepare() (*crashfs.FS, []byte, error) {
 
 // failure is a request during which the power failed.
 type failure struct {
-	request *sim.Request
+	request *sim.Batch
 	stored  []byte        // the batch as the log would store it
 	events  []trace.Entry // of the broker, up to the failure
 	left    []*crashfs.FS // every state that the disk can be in

@@ -8,10 +8,10 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
-	"kaenlog/engine/segment"
 )
 
 const recordValue = `{"item":"khao soi","qty":2,"baht":130,"note":"extra noodles"}`
@@ -19,7 +19,7 @@ const recordValue = `{"item":"khao soi","qty":2,"baht":130,"note":"extra noodles
 // player makes the moves of a story.
 type player struct {
 	story  *Story
-	node   *sim.Node
+	node   *sim.Replica
 	client *sim.Client
 
 	batches     []batch.Batch // as the producer sends them
@@ -33,9 +33,9 @@ func newPlayer(s Setup) (*player, error) {
 		return nil, err
 	}
 	c := sim.New(sim.Config{NowMs: sim.StartMs,
-		Partition: partition.Config{Config: segment.Config{SegmentBytes: s.SegmentBytes}}})
+		Settings: meta.Settings{SegmentBytes: s.SegmentBytes}})
 	t := &player{story: &Story{Setup: s, Steps: steps}, node: c.Leader(),
-		client: c.NewClient(s.Idempotent)}
+		client: c.NewClient("", s.Idempotent)}
 	return t, t.node.Start()
 }
 
@@ -54,7 +54,7 @@ func (t *player) next() error {
 		r.Key = []byte("order" + strconv.Itoa(100 + t.records)[1:]) // keys of one size
 		t.records++
 	}
-	b, err := t.client.NextBatch(records)
+	b, err := t.client.NextBatch(t.node.Partition, records)
 	if err != nil {
 		return err
 	}

@@ -18,7 +18,7 @@ func (s *Session) fsync(c *command) *Error {
 		return nil
 	}
 	s.print("disk", synced, unsynced)
-	return s.failure(c, log.Flush(log.LogEnd()))
+	return s.failure(c, s.node().Sync())
 }
 
 func (s *Session) roll(c *command) *Error {
@@ -31,7 +31,7 @@ func (s *Session) roll(c *command) *Error {
 	case s.node().Active().Size == 0:
 		s.print("disk", emptySegment)
 	}
-	err := log.Roll()
+	err := s.node().Roll()
 	s.printRoll()
 	return s.failure(c, err)
 }
@@ -43,16 +43,15 @@ func (s *Session) wait(c *command) *Error {
 }
 
 func (s *Session) crash(c *command) *Error {
-	unsynced := s.node().Active().Unsynced()
+	unsynced, kept := s.node().Unsynced(c.Get("--keep").N)
 	if err := s.node().Crash(c.Get("--keep").N); err != nil {
 		return s.failure(c, err)
 	}
-	s.printCrash(unsynced, c.Get("--keep").N)
+	s.printCrash(unsynced, kept)
 	return nil
 }
 
-func (s *Session) printCrash(unsynced, keep int64) {
-	kept := min(keep, unsynced)
+func (s *Session) printCrash(unsynced, kept int64) {
 	s.emit(event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
 	switch {
 	case unsynced == 0:
@@ -144,7 +143,7 @@ func (s *Session) restart(c *command) *Error {
 		s.print("window", rebuilt, id, s.window(id))
 	}
 	s.step.explained = len(s.step.events)
-	return s.failure(c, s.cluster.Rejoin(node))
+	return s.failure(c, s.cluster.Rejoin(node.Node))
 }
 
 // damage says what is wrong with a stored batch.

@@ -32,7 +32,7 @@ type changes struct {
 }
 
 // brokerJSON returns a broker's offsets, and what the step changed in its log and its windows.
-func (s *Session) brokerJSON(n *sim.Node) jsonenc.Object {
+func (s *Session) brokerJSON(n *sim.Replica) jsonenc.Object {
 	c := s.changesOf(n)
 	segments, removed := s.segmentChanges(n, &c)
 	var windows jsonenc.List
@@ -56,16 +56,16 @@ func (s *Session) brokerJSON(n *sim.Node) jsonenc.Object {
 	return o
 }
 
-func (s *Session) changesOf(n *sim.Node) changes {
+func (s *Session) changesOf(n *sim.Replica) changes {
 	c := changes{truncatedTo: -1}
 	var next replica.Copying // the batch that is about to be written
 	for _, e := range s.step.events {
-		if e.Node != n {
+		if e.Node != n.Node || e.Partition != nil && e.Partition != n.Partition {
 			continue
 		}
 		switch e := e.Event.(type) {
 		case trace.Assigned:
-			next = replica.Copying{Base: e.Base, Last: e.Last, LeaderEpoch: s.cluster.LeaderEpoch()}
+			next = replica.Copying{Base: e.Base, Last: e.Last, LeaderEpoch: n.Partition.Epoch}
 		case replica.Copying:
 			next = e
 		case trace.Written:
@@ -102,7 +102,8 @@ func batchEntry(file string, pos, size int64, b replica.Copying, send int) jsone
 
 // segmentChanges compares a broker's segments with what was reported. Unless they were listed
 // again, only the last one can have changed.
-func (s *Session) segmentChanges(n *sim.Node, c *changes) (changed jsonenc.List, removed []string) {
+func (s *Session) segmentChanges(n *sim.Replica,
+	c *changes) (changed jsonenc.List, removed []string) {
 	r, from := &s.reported[n.ID], 0
 	if r.listings == n.Listings() {
 		from = max(len(r.segments)-1, 0)
@@ -132,7 +133,7 @@ func (s *Session) segmentChanges(n *sim.Node, c *changes) (changed jsonenc.List,
 	return changed, removed
 }
 
-func (s *Session) listRewritten(n *sim.Node, segment sim.Segment, all *jsonenc.Array) {
+func (s *Session) listRewritten(n *sim.Replica, segment sim.Segment, all *jsonenc.Array) {
 	data, _ := n.ReadFile(segment.Name()) // it has just been listed
 	for pos, b := range batches(data) {
 		if batch.CheckStored(b) != nil {

@@ -64,7 +64,8 @@ func TestTheStepsAddUpToEachBrokersLog(t *testing.T) {
 		if err := json.Unmarshal(s.JSON(), &result); err != nil {
 			t.Fatal(err)
 		}
-		for _, n := range s.cluster.Nodes() {
+		for _, node := range s.cluster.Nodes() {
+			n := node.Replica(s.cluster.Leader().Partition)
 			got, want := map[string][]reportedBatch{}, map[string][]reportedBatch{}
 			for _, step := range result.Steps[2:] { // config has no brokers yet
 				step.Brokers[n.ID].apply(got)

@@ -5,9 +5,6 @@ import (
 	"kaenlog/engine/trace"
 )
 
-// Kafka's retention.ms and delete.retention.ms.
-const defaultRetentionMs, defaultDeleteRetentionMs = 7 * 86_400_000, 86_400_000
-
 var (
 	deletesByTime = message{"deletes {0} ({1:byte}): its newest record is older than retention.ms",
 		"ลบ {0} ({1} byte) เพราะ record ใหม่สุดในนั้นเก่ากว่า retention.ms"}
@@ -56,14 +53,11 @@ var (
 )
 
 func (s *Session) retain(c *command) *Error {
-	limits, node := s.retention, s.node()
+	node := s.node()
 	if node.Up() && node.Log().TornBytes() > 0 {
 		return s.impossible(c, errTorn, c.Name())
 	}
-	if s.neverDeletes {
-		limits = partition.Retention{Ms: -1, Bytes: -1}
-	}
-	if err := node.Retain(limits); err != nil {
+	if err := node.Retain(); err != nil {
 		return s.failure(c, err)
 	}
 	s.printRoll()
@@ -83,7 +77,7 @@ func (s *Session) retain(c *command) *Error {
 	switch {
 	case deleted:
 		s.print("broker", retains, node.Log().Start(), len(node.Segments()))
-	case s.neverDeletes:
+	case !node.Partition.Topic.Settings.Deletes:
 		s.print("cleaner", onlyCompact)
 	case node.Log().HighWatermark() < append(node.Log().Segments(), node.Log().LogEnd())[1]:
 		s.print("cleaner", uncommitted, node.Log().HighWatermark())
@@ -101,8 +95,8 @@ func (s *Session) compact(c *command) *Error {
 	if node.Up() && node.Log().TornBytes() > 0 {
 		return s.impossible(c, errTorn, c.Name())
 	}
-	unsynced := node.Active().Unsynced()
-	report, err := node.Compact(s.compaction, crashAfter)
+	unsynced, _ := node.Unsynced(0)
+	report, err := node.Compact(crashAfter)
 	if err != nil {
 		return s.failure(c, err)
 	}

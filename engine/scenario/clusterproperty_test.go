@@ -25,8 +25,8 @@ type clusterHistory struct {
 	retained, compacted                 bool
 
 	values    int
-	requests  map[*sim.Request]int // acks=all, by send; removed once their ack is checked
-	committed map[int64]entry      // what a leader has had below its high watermark
+	requests  map[*sim.Batch]int // acks=all, by send; removed once their ack is checked
+	committed map[int64]entry    // what a leader has had below its high watermark
 }
 
 type entry struct{ key, value string } // the value of a tombstone is "null"
@@ -57,7 +57,14 @@ func (h *clusterHistory) chance(percent int) bool {
 
 func pick[T any](h *clusterHistory, from ...T) T { return rapid.SampledFrom(from).Draw(h.t, "one") }
 
-func (h *clusterHistory) read(n *sim.Node) replicaLog {
+func (h *clusterHistory) replicas() (all []*sim.Replica) {
+	for _, n := range h.cluster.Nodes() {
+		all = append(all, n.Replicas()...)
+	}
+	return all
+}
+
+func (h *clusterHistory) read(n *sim.Replica) replicaLog {
 	offsets, _ := n.Offsets()
 	batches, err := n.Batches()
 	if err != nil || offsets.Start > offsets.HighWatermark || offsets.HighWatermark > offsets.End {
@@ -108,7 +115,7 @@ func (h *clusterHistory) send() {
 	}
 }
 
-func (h *clusterHistory) compact(n *sim.Node) {
+func (h *clusterHistory) compact(n *sim.Replica) {
 	before, crash := h.read(n), ""
 	if h.chance(25) {
 		h.do("fsync %s", n.Name) // so that the crash loses nothing else
@@ -130,7 +137,7 @@ func (h *clusterHistory) compact(n *sim.Node) {
 }
 
 func (h *clusterHistory) step() {
-	nodes, leader := h.cluster.Nodes(), h.cluster.Leader()
+	nodes, leader := h.replicas(), h.cluster.Leader()
 	n := nodes[rapid.IntRange(0, len(nodes)-1).Draw(h.t, "broker")]
 	several := h.isReplicated()
 	actions := []string{"send", "fetch", "send", "fetch", "fetch", "elect", "replicate", "crash",
@@ -153,7 +160,7 @@ func (h *clusterHistory) step() {
 		h.send()
 	case action == "fetch" && n != leader:
 		h.do("replicate %s", n.Name)
-	case action == "elect" && several && h.cluster.ISR().Has(n.ID):
+	case action == "elect" && several && n.Partition.ISR.Has(n.ID):
 		h.do("elect %s", n.Name)
 	case action == "elect" && several && h.unclean:
 		h.do("elect %s --unclean", n.Name)
@@ -206,7 +213,7 @@ func (h *clusterHistory) checkDurability() {
 
 func (h *clusterHistory) checkAgreement() {
 	seen := map[int64]entry{}
-	for _, n := range h.cluster.Nodes() {
+	for _, n := range h.replicas() {
 		log := h.read(n)
 		for offset, e := range log.records {
 			if offset >= log.HighWatermark {
@@ -238,20 +245,20 @@ func (h *clusterHistory) checkOnce() {
 
 // converge brings every broker back, and checks that they all catch up.
 func (h *clusterHistory) converge() {
-	for _, n := range h.cluster.Nodes() {
+	for _, n := range h.replicas() {
 		if h.isReplicated() {
 			h.do("heal %s", n.Name)
 		}
 	}
 	h.do("wait 1m") // the waiting requests end, and may crash their broker
-	for _, n := range h.cluster.Nodes() {
+	for _, n := range h.replicas() {
 		h.do("restart %s", n.Name)
 	}
 	h.do("send z=end --from plain --acks 1")
 	h.do("replicate")
 	end := h.cluster.Leader().Log().LogEnd()
-	for _, n := range h.cluster.Nodes() {
-		if log := h.read(n); log.HighWatermark != end || !h.cluster.ISR().Has(n.ID) {
+	for _, n := range h.replicas() {
+		if log := h.read(n); log.HighWatermark != end || !n.Partition.ISR.Has(n.ID) {
 			h.failf("convergence: %s has %+v, and the leader's log ends at %d", n.Name, log.Offsets, end)
 		}
 	}
@@ -259,7 +266,7 @@ func (h *clusterHistory) converge() {
 
 // runClusterHistory stops at the first broken invariant.
 func runClusterHistory(t *rapid.T, truncation string) *clusterHistory {
-	h := &clusterHistory{Session: NewSession(Options{}), t: t, requests: map[*sim.Request]int{},
+	h := &clusterHistory{Session: NewSession(Options{}), t: t, requests: map[*sim.Batch]int{},
 		committed: map[int64]entry{}}
 	h.fsync, h.unclean = !h.chance(15), h.chance(15)
 	h.cleaning, h.snapshots = h.chance(60), h.chance(60)

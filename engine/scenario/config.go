@@ -7,11 +7,11 @@ import (
 )
 
 func (s *Session) configure(c *command) *Error {
-	p, r := &s.config.Partition, &s.config.Replication
+	p := &s.config.Settings
 	for _, v := range c.Values {
 		switch v.Name() {
 		case "fsync":
-			s.config.SkipSync = v.N == 0
+			p.SkipSync = v.N == 0
 		case "snapshots":
 			p.Snapshots = v.N == 1
 		case "fencing":
@@ -29,31 +29,31 @@ func (s *Session) configure(c *command) *Error {
 		case "max.message.bytes":
 			p.MaxMessageBytes = v.N
 		case "cleanup.policy":
-			p.RequireKeys, s.neverDeletes = v.Text != "delete", v.Text == "compact"
+			p.Compacts, p.Deletes = v.Text != "delete", v.Text != "compact"
 		case "retention.ms":
-			s.retention.Ms = v.N
+			p.Retention.Ms = v.N
 		case "retention.bytes":
-			s.retention.Bytes = v.N
+			p.Retention.Bytes = v.N
 		case "delete.retention.ms":
-			s.compaction.DeleteRetentionMs = v.N
+			p.Compaction.DeleteRetentionMs = v.N
 		case "min.compaction.lag.ms":
-			s.compaction.MinLagMs = v.N
+			p.Compaction.MinLagMs = v.N
 		case "replicas":
-			r.Count = int(v.N)
+			p.Replicas = v.N
 		case "min.insync.replicas":
-			r.MinISR = int(v.N)
+			p.MinISR = v.N
 		case "replica.lag.time.max.ms":
-			r.LagTimeMaxMs = v.N
+			p.ReplicaLagTimeMaxMs = v.N
 		case "replica.fetch.max.bytes":
-			r.FetchMaxBytes = int(v.N)
+			p.ReplicaFetchMaxBytes = v.N
 		case "truncation":
-			r.TruncateToHighWatermark = v.Text == "high-watermark"
+			p.TruncateToHighWatermark = v.Text == "high-watermark"
 		}
 	}
 	if c.Has("replicas") && s.isReplicated() {
-		s.print("brokers", hasBrokers, strings.ReplaceAll(syntax.BrokerNames[:2*r.Count-1], "|", ","))
+		s.print("brokers", hasBrokers, strings.ReplaceAll(syntax.BrokerNames[:2*p.Replicas-1], "|", ","))
 	}
-	if c.Has("fsync") && s.config.SkipSync {
+	if c.Has("fsync") && p.SkipSync {
 		s.print("broker", skipsSync)
 	}
 	return nil

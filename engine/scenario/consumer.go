@@ -90,10 +90,11 @@ func (s *Session) restartConsumer(name string) error {
 	if err != nil {
 		return err
 	}
-	committed, err := coordinator.Committed(name)
+	commits, err := coordinator.Committed(name, s.node().Partition)
 	if err != nil {
 		return err
 	}
+	committed := commits[0]
 	i := slices.IndexFunc(s.consumers, func(c *consumer) bool { return c.name == name })
 	if i >= 0 {
 		s.print("consumer", forgets, name, s.consumers[i].position)
@@ -137,11 +138,11 @@ func withConsumer(run func(*Session, *command) *Error) func(*Session, *command) 
 // Source: FetchCollector.collectFetch, with auto.offset.reset=earliest, 4.1.0.
 func (s *Session) poll(cmd *command) *Error {
 	c := s.consumer
-	f := &sim.Fetch{Offset: c.position, MaxBytes: math.MaxInt32}
+	f := &sim.Fetch{Consumer: c.name, Offset: c.position, MaxBytes: math.MaxInt32}
 	if s.sendFetch(f); kerr.CodeOf(f.Err) == kerr.OffsetOutOfRange {
 		s.print("consumer", resets, c.position, f.Offsets.Start)
 		c.position = f.Offsets.Start
-		f = &sim.Fetch{Offset: c.position, MaxBytes: math.MaxInt32}
+		f = &sim.Fetch{Consumer: c.name, Offset: c.position, MaxBytes: math.MaxInt32}
 		s.sendFetch(f)
 	}
 	if f.State == sim.Lost {
@@ -196,7 +197,7 @@ func (s *Session) process(cmd *command) *Error {
 
 func (s *Session) commit(cmd *command) *Error {
 	c := s.consumer
-	at, err := s.offsets.Commit(c.name, c.position)
+	at, err := s.offsets.Commit(c.name, s.node().Partition, c.position)
 	if err != nil {
 		return s.failure(cmd, err)
 	}

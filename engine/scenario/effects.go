@@ -25,15 +25,15 @@ func (s *Session) printEffects() {
 				s.printOn(n, "broker", cutsToWatermark, e.From, e.To)
 			}
 		case trace.Published:
-			if n == s.cluster.Leader() && s.isReplicated() {
+			if n == s.cluster.Leader().Node && s.isReplicated() {
 				s.printOn(n, "broker", raises, e.HighWatermark)
 			}
 		case trace.ProducerExpired:
-			if n == s.cluster.Leader() {
+			if n == s.cluster.Leader().Node {
 				s.print("window", expires, e.Producer)
 			}
 		case sim.ProduceEnded:
-			s.printProduceEnded(e.Request)
+			s.printProduceEnded(e.Request.Batches[0])
 		case sim.FetchEnded:
 			s.printFetchEnded(n, e.Fetch)
 		}

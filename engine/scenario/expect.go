@@ -12,8 +12,8 @@ const maxShown = 200
 
 // results is what expect knows about the last requests.
 type results struct {
-	produce *sim.Request // nil before the first
-	fetch   *sim.Fetch   // likewise
+	produce *sim.Batch // nil before the first
+	fetch   *sim.Fetch // likewise
 
 	lookup *segment.Lookup // nil unless the last one found a batch
 
@@ -66,9 +66,9 @@ func (s *Session) actual(want syntax.Value) (text, needs string, err error) {
 	case "leader":
 		return s.cluster.Leader().Name, "", nil
 	case "leader-epoch":
-		return itoa(int64(s.cluster.LeaderEpoch())), "", nil
+		return itoa(int64(s.node().Partition.Epoch)), "", nil
 	case "isr":
-		return s.cluster.ISR().String(), "", nil
+		return s.node().Partition.ISR.String(), "", nil
 	case "processed", "position", "committed", "lost", "repeated":
 		if s.consumer == nil {
 			return "", "consumer", nil
@@ -107,7 +107,7 @@ func (r *results) actual(name string) (text, needs string) {
 }
 
 // logValues lists the values in a broker's log. It stops once the list is longer than limit.
-func logValues(n *sim.Node, limit int) (string, error) {
+func logValues(n *sim.Replica, limit int) (string, error) {
 	offsets, _ := n.Offsets() // Batches reports its error
 	batches, err := n.Batches()
 	var values list
@@ -120,7 +120,7 @@ func logValues(n *sim.Node, limit int) (string, error) {
 }
 
 // requestError returns the result of a request on the broker's side.
-func requestError(r *sim.Request) string { return outcome(r.State, r.Result.Code) }
+func requestError(r *sim.Batch) string { return outcome(r.State, r.Result.Code) }
 
 func outcome(state sim.State, code kerr.Code) string {
 	switch state {

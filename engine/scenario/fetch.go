@@ -82,6 +82,7 @@ func (s *Session) fetch(c *command) *Error {
 }
 
 func (s *Session) sendFetch(f *sim.Fetch) {
+	f.Partition = s.node().Partition
 	s.cluster.Fetch(f)
 	s.last.fetch, s.last.fetchIsLast = f, true
 }

@@ -6,6 +6,7 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/trace"
 )
@@ -45,12 +46,13 @@ func (s *Session) appendStep(c *command, ok bool) {
 	if s.cluster != nil {
 		nowMs = s.cluster.NowMs()
 		for _, n := range s.cluster.Nodes() {
-			brokers = append(brokers, s.brokerJSON(n))
+			brokers = append(brokers, s.brokerJSON(n.Replica(s.cluster.Leader().Partition)))
 		}
 	}
 	if len(brokers) > 1 {
-		detail = append(detail, "cluster", jsonenc.Object{"leader", s.cluster.Leader().Name,
-			"leaderEpoch", int64(s.cluster.LeaderEpoch()), "isr", s.cluster.ISR().Names()})
+		leader := s.cluster.Leader()
+		detail = append(detail, "cluster", jsonenc.Object{"leader", leader.Name,
+			"leaderEpoch", int64(leader.Partition.Epoch), "isr", leader.Partition.ISR.Names()})
 	}
 	if s.step.completed != nil {
 		detail = append(detail, "completed", s.step.completed)
@@ -68,13 +70,13 @@ func (e located) Fields() []trace.Field {
 	return append(e.Event.Fields(), trace.Field{Name: "broker", Value: e.Node.Name})
 }
 
-func (p *client) json() jsonenc.Object {
-	return jsonenc.Object{"name", p.name, "id", p.Producer.ID, "acks", int64(p.acks),
-		"epoch", int64(p.Producer.Epoch), "nextSeq", int64(p.Producer.BaseSequence)}
+func (p *client) json(at *meta.Partition) jsonenc.Object {
+	return jsonenc.Object{"name", p.name, "id", p.ID, "acks", int64(p.acks),
+		"epoch", int64(p.Epoch), "nextSeq", int64(p.Producer(at).BaseSequence)}
 }
 
 // requestJSON describes the nth batch, and its request so far.
-func (s *Session) requestJSON(n int, r *sim.Request) jsonenc.Object {
+func (s *Session) requestJSON(n int, r *sim.Batch) jsonenc.Object {
 	one := &s.sends[n-1]
 	b := one.batch
 	return jsonenc.Object{"batch", n, "producer", one.from.name, "producerId", b.ProducerID(),
@@ -84,7 +86,7 @@ func (s *Session) requestJSON(n int, r *sim.Request) jsonenc.Object {
 }
 
 // sendJSON describes a send or a resend. Only the send has the records.
-func (s *Session) sendJSON(c *command, n int, r *sim.Request) jsonenc.Object {
+func (s *Session) sendJSON(c *command, n int, r *sim.Batch) jsonenc.Object {
 	o := s.requestJSON(n, r)
 	if w := r.Written; w.Size > 0 {
 		o = append(o, "written", jsonenc.Object{"file", w.File, "pos", w.Pos,

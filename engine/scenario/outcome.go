@@ -13,7 +13,7 @@ import (
 )
 
 // printDecision says what the broker did with a batch, and why.
-func (s *Session) printDecision(r *sim.Request, one *sent) {
+func (s *Session) printDecision(r *sim.Batch, one *sent) {
 	j := r.Judged
 	d := narration.Decision{Verdict: producer.Verdict{Expected: j.Expected, Got: j.Got},
 		Base: r.Assigned.Base, Last: r.Assigned.Last, Judged: j.Verdict != "", LastSeq: j.LastSeq,
@@ -73,25 +73,26 @@ func (s *Session) printRefusal() {
 	s.print("broker", reads)
 }
 
-func (s *Session) printWrite(r *sim.Request) {
+func (s *Session) printWrite(r *sim.Batch) {
 	if r.Written.Size == 0 {
 		return
 	}
 	s.printRoll()
 	where, how := "disk", writtenAndSynced
-	if s.config.SkipSync || r.Reached < sim.Sync {
+	if s.config.Settings.SkipSync || r.Reached < sim.Sync {
 		where, how = "cache", writtenToCache
 	}
 	s.print(where, how, r.Written.Size, r.Written.Pos, r.Assigned.Last+1)
 }
 
 // ack says what the producer has heard of a request.
-func (s *Session) ack(r *sim.Request) string {
+func (s *Session) ack(r *sim.Batch) string {
 	switch code := r.Result.Code; {
 	case r.Acks == partition.AcksNone:
 		return s.say(ackUnasked)
 	case r.State == sim.Pending:
-		return s.say(ackWaits, r.Node.Log().HighWatermark(), s.cluster.ISR().String())
+		return s.say(ackWaits, r.Node.Replica(r.Partition).Log().HighWatermark(),
+			r.Partition.ISR.String())
 	case r.Response == nil && r.State == sim.Done:
 		return s.words.AckDropped()
 	case r.Response == nil:
@@ -106,13 +107,13 @@ func (s *Session) ack(r *sim.Request) string {
 }
 
 // printProduceEnded reports an acks=all request that has waited.
-func (s *Session) printProduceEnded(r *sim.Request) {
+func (s *Session) printProduceEnded(r *sim.Batch) {
 	n := s.waiting[r]
 	delete(s.waiting, r)
 	s.print("ack", ackOfBatch, n, s.ack(r))
 	if r.Crashed {
-		s.step.node = r.Node
-		s.printCrash(r.Unsynced, r.Keep())
+		s.step.node = r.Node.Replica(r.Partition)
+		s.printCrash(r.Unsynced, r.Kept)
 	}
 	if s.options.JSON {
 		s.step.completed.Add(s.requestJSON(n, r))

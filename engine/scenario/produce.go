@@ -1,11 +1,13 @@
 package scenario
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
@@ -37,7 +39,7 @@ func (s *Session) newProducer(name string, idempotent bool, acks int16) *client 
 		p = &client{name: name}
 		s.byName[name], s.producers = p, append(s.producers, p)
 	}
-	p.Client, p.acks, s.current = s.cluster.NewClient(idempotent), acks, p
+	p.Client, p.acks, s.current = s.cluster.NewClient(name, idempotent), acks, p
 	return p
 }
 
@@ -55,14 +57,14 @@ func (s *Session) startProducer(c *command) *Error {
 	case !p.Idempotent():
 		s.print("producer", startsPlain, name, narration.Acks(acks))
 	case hadID:
-		s.print("producer", restartsWithID, name, p.Producer.ID, narration.Acks(acks))
+		s.print("producer", restartsWithID, name, p.ID, narration.Acks(acks))
 	default:
-		s.print("producer", startsWithID, name, p.Producer.ID, narration.Acks(acks))
+		s.print("producer", startsWithID, name, p.ID, narration.Acks(acks))
 	}
 	if p.Idempotent() && acks != partition.AcksAll {
 		s.print("note", noteAcks)
 	}
-	s.describe("producer", p.json)
+	s.describe("producer", func() jsonenc.Object { return p.json(s.node().Partition) })
 	return nil
 }
 
@@ -94,9 +96,10 @@ func (s *Session) send(c *command) *Error {
 		earlier := int64(len(c.Batch)-1-i) * c.Get("--spacing").N
 		c.Batch[i].Timestamp = max(s.cluster.NowMs()-earlier, 0)
 	}
-	before := p.Producer
-	overridden := p.override(c)
-	b, err := p.NextBatch(c.Batch)
+	at := s.node().Partition
+	epoch, sequences := p.Epoch, maps.Clone(p.Sequences)
+	overridden := p.override(c, at)
+	b, err := p.NextBatch(at, c.Batch)
 	if err != nil {
 		return s.failure(c, err)
 	}
@@ -109,28 +112,28 @@ func (s *Session) send(c *command) *Error {
 		return err
 	}
 	if overridden && s.last.produce.Written.Size == 0 {
-		p.Producer = before
+		p.Epoch, p.Sequences = epoch, sequences
 	}
-	p.Producer.Epoch = max(p.Producer.Epoch, before.Epoch)
+	p.Epoch = max(p.Epoch, epoch)
 	if s.last.produce.Verdict() == producer.Duplicate.String() {
 		s.print("note", notePayload)
 	}
 	s.noteLikelyMistake(c)
-	s.describe("producer", p.json)
+	s.describe("producer", func() jsonenc.Object { return p.json(s.node().Partition) })
 	return nil
 }
 
 // override applies --epoch and --seq, and reports whether the command has either.
-func (p *client) override(c *command) bool {
+func (p *client) override(c *command, at *meta.Partition) bool {
 	if c.Has("--epoch") {
 		epoch := int16(c.Get("--epoch").N)
-		if epoch > p.Producer.Epoch {
-			p.Producer.BaseSequence = 0
+		if epoch > p.Epoch {
+			clear(p.Sequences)
 		}
-		p.Producer.Epoch = epoch
+		p.Epoch = epoch
 	}
 	if c.Has("--seq") {
-		p.Producer.BaseSequence = int32(c.Get("--seq").N)
+		p.Sequences[at] = int32(c.Get("--seq").N)
 	}
 	return c.Has("--epoch") || c.Has("--seq")
 }
@@ -181,11 +184,11 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 	b, seq := one.batch, ""
 	if b.HasProducerID() {
 		seq = ", seq " + producer.Range(b.BaseSequence(), b.LastSequence())
-		if epoch := b.ProducerEpoch(); max(epoch, one.from.Producer.Epoch) > 0 {
+		if epoch := b.ProducerEpoch(); max(epoch, one.from.Epoch) > 0 {
 			seq = ", epoch " + itoa(int64(epoch)) + seq
 		}
 	}
-	if b.HasProducerID() && b.ProducerID() != one.from.Producer.ID {
+	if b.HasProducerID() && b.ProducerID() != one.from.ID {
 		seq = s.say(oldID, b.ProducerID()) + seq
 	}
 	s.print("producer", verb, one.from.name, n, int64(b.Count()), seq, len(b),
@@ -204,7 +207,7 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 		s.waiting[r] = n
 	}
 	if r.Written.Size > 0 {
-		s.origins[origin{s.cluster.LeaderEpoch(), r.Assigned.Base}] = n
+		s.origins[origin{r.Partition.Epoch, r.Assigned.Base}] = n
 	}
 	switch {
 	case faults.DropRequest:
@@ -219,11 +222,11 @@ func (s *Session) transmit(c *command, n int, verb message) *Error {
 		s.emit(event{"request-lost", "correlationId", int64(r.CorrelationID)})
 	}
 	if r.Crashed && r.State != sim.Done {
-		s.printCrash(r.Unsynced, faults.Keep)
+		s.printCrash(r.Unsynced, r.Kept)
 	}
 	s.print("ack", verbatim, s.ack(r))
 	if r.Crashed && r.State == sim.Done {
-		s.printCrash(r.Unsynced, faults.Keep)
+		s.printCrash(r.Unsynced, r.Kept)
 	}
 	one.stored = one.stored || r.Written.Size > 0
 	s.describe("request", func() jsonenc.Object { return s.sendJSON(c, n, r) })

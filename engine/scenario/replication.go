@@ -68,12 +68,12 @@ var (
 		"{0} ไม่ได้อยู่ใน ISR ({1}) ต้องให้ตามทันก่อน หรือใส่ --unclean"}
 )
 
-func (s *Session) isReplicated() bool { return s.config.Replication.Count > 1 }
+func (s *Session) isReplicated() bool { return s.config.Settings.Replicas > 1 }
 
 func (s *Session) replicate(c *command) (failed *Error) {
 	followers := s.cluster.Nodes()
 	if c.Has("BROKER") {
-		followers = []*sim.Node{s.node()}
+		followers = []*sim.Node{s.node().Node}
 		fetch, err := s.cluster.FetchOnce(s.node())
 		if fetch != nil {
 			fetch.Changed = true // it was asked for, so it is reported in any case
@@ -109,7 +109,7 @@ func (s *Session) isolate(c *command) *Error {
 	if !s.isReplicated() {
 		return s.impossible(c, errOneBroker, c.Name())
 	}
-	s.node().Isolated = true
+	s.node().Isolate(true)
 	s.print("network", isolates, s.node().Name)
 	return nil
 }
@@ -121,8 +121,8 @@ func (s *Session) heal(c *command) *Error {
 	}
 	s.step.otherwise = func() { s.print("network", notIsolated) }
 	for _, n := range s.cluster.Nodes() {
-		if n.Isolated && (n == s.node() || !c.Has("BROKER")) {
-			n.Isolated = false
+		if n.Isolated && (n == s.node().Node || !c.Has("BROKER")) {
+			n.Isolate(false)
 			s.print("network", heals, n.Name)
 		}
 	}
@@ -193,15 +193,16 @@ func (s *Session) printISRChanged(e sim.ISRChanged) {
 }
 
 func (s *Session) printIfUnderMinISR(isr replica.Set) {
-	r := s.config.Replication
-	if least := min(r.MinISR, r.Count); len(isr.Names()) < least {
+	r := &s.node().Partition.Topic.Settings
+	if least := min(r.MinISR, r.Replicas); int64(len(isr.Names())) < least {
 		s.print("ISR", underMinISR, least)
 	}
 }
 
 func (s *Session) showReplicas() error {
 	table := newTable("lllrrrll", "broker", "state", "ISR", "start", "HW", "end", "epochs", "log")
-	for _, n := range s.cluster.Nodes() {
+	for _, node := range s.cluster.Nodes() {
+		n := node.Replica(s.node().Partition)
 		offsets, err := n.Offsets()
 		values, readErr := logValues(n, int(min(s.options.MaxBytes, math.MaxInt32)))
 		epochs, epochsErr := n.Epochs()
@@ -209,7 +210,7 @@ func (s *Session) showReplicas() error {
 			return err
 		}
 		state, inSync := []string{"follower"}, "-"
-		if n == s.cluster.Leader() {
+		if n.Leads() {
 			state[0] = "leader"
 		}
 		if !n.Up() {
@@ -218,7 +219,7 @@ func (s *Session) showReplicas() error {
 		if n.Isolated {
 			state = append(state, "isolated")
 		}
-		if s.cluster.ISR().Has(n.ID) {
+		if n.Partition.ISR.Has(n.ID) {
 			inSync = "in"
 		}
 		var starts list

@@ -16,9 +16,9 @@ import (
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
-	"kaenlog/engine/partition"
 )
 
 // The limits of a scenario.
@@ -90,18 +90,15 @@ type Session struct {
 	options Options
 	parser  *syntax.Parser
 
-	config       sim.Config
-	retention    partition.Retention
-	compaction   partition.Compaction
-	neverDeletes bool         // cleanup.policy is compact alone
-	cluster      *sim.Cluster // nil until the first command after config
+	config  sim.Config
+	cluster *sim.Cluster // nil until the first command after config
 
 	producers []*client // in the order in which they first started
 	byName    map[string]*client
 	current   *client
 	sends     []sent
-	waiting   map[*sim.Request]int // the number of the send, from 1
-	origins   map[origin]int       // likewise
+	waiting   map[*sim.Batch]int // the number of the send, from 1
+	origins   map[origin]int     // likewise
 	last      results
 
 	consumers []*consumer      // in the order in which they first started
@@ -135,10 +132,8 @@ func (s *Session) Reset() {
 	l := language{narration.Language{Thai: s.options.Thai}}
 	*s = Session{language: l, options: s.options, parser: syntax.NewParser(l.words),
 		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe,
-			MaxWork: workFactor * s.options.MaxBytes},
-		retention:  partition.Retention{Ms: defaultRetentionMs, Bytes: -1},
-		compaction: partition.Compaction{DeleteRetentionMs: defaultDeleteRetentionMs},
-		byName:     map[string]*client{}, waiting: map[*sim.Request]int{}, origins: map[origin]int{}}
+			MaxWork: workFactor * s.options.MaxBytes, Settings: meta.Defaults(meta.Scenario)},
+		byName: map[string]*client{}, waiting: map[*sim.Batch]int{}, origins: map[origin]int{}}
 }
 
 // Play parses a whole script and then runs it. Nothing runs if it does not parse. The run goes on

@@ -144,8 +144,8 @@ func (s *Session) showProducers() {
 	listed := map[int64]bool{}
 	for _, p := range s.producers {
 		row := []string{p.name, narration.Acks(p.acks), "-", "-", "-"}
-		if id := p.Producer.ID; p.Idempotent() {
-			row[2], row[3], listed[id] = itoa(id), itoa(int64(p.Producer.BaseSequence)), true
+		if id := p.ID; p.Idempotent() {
+			row[2], row[3], listed[id] = itoa(id), itoa(int64(p.Sequences[s.node().Partition])), true
 			if log != nil {
 				row[4] = s.window(id)
 			}

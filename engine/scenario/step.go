@@ -7,9 +7,9 @@ import (
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/textfmt"
-	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 )
 
@@ -21,22 +21,22 @@ type step struct {
 
 	completed jsonenc.Array // the waiting requests that ended
 
-	node      *sim.Node // the broker that the command acts on
-	explained int       // the events before this index need no lines from printEffects
-	otherwise func()    // prints a line if there is no other; may be nil
-	overflow  bool      // the command stopped early, because its output cannot fit
+	node      *sim.Replica // the broker and the partition that the command acts on
+	explained int          // the events before this index need no lines from printEffects
+	otherwise func()       // prints a line if there is no other; may be nil
+	overflow  bool         // the command stopped early, because its output cannot fit
 }
 
 // observe leaves out the batches that recovery finds intact: an event for each would make every
 // restart as large as the log.
 func (st *step) observe(e sim.Event) {
-	if checked, ok := e.Event.(trace.BatchChecked); !ok || !checked.OK {
+	if checked, ok := e.Event.(trace.BatchChecked); !e.Extra && (!ok || !checked.OK) {
 		st.events = append(st.events, e)
 	}
 }
 
 // emit records something that the command does to its broker.
-func (s *Session) emit(e event) { s.step.observe(sim.Event{Event: e, Node: s.node()}) }
+func (s *Session) emit(e event) { s.step.observe(sim.Event{Event: e, Node: s.node().Node}) }
 
 // event is something that the scenario does to the engine: its type, then names and values in turn.
 type event []any
@@ -92,7 +92,7 @@ func (s *Session) execute(c *command) *Error {
 	if named := c.Broker(); named.N >= int64(len(s.cluster.Nodes())) {
 		return s.impossible(c, errNoBroker, named.Text, named.N+1)
 	} else if named.Given() {
-		s.step.node = s.cluster.Nodes()[named.N]
+		s.step.node = s.cluster.Nodes()[named.N].Replica(s.node().Partition)
 	}
 	printed := s.step.text.Len()
 	if err := runners[c.Name()](s, c); err != nil {
@@ -107,11 +107,8 @@ func (s *Session) execute(c *command) *Error {
 
 // start creates the cluster, once config can no longer change it.
 func (s *Session) start() error {
-	if p := &s.config.Partition; p.Snapshots && p.ProducerIDExpirationMs == 0 {
-		p.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs // or they grow for ever
-	}
 	s.cluster = sim.New(s.config)
-	if brokers := len(s.cluster.Nodes()); s.config.Replication.MinISR > brokers {
+	if brokers := len(s.cluster.Nodes()); s.config.Settings.MinISR > int64(brokers) {
 		s.print("note", noteMinISR, brokers)
 	}
 	defer s.tellSetup()
@@ -119,7 +116,7 @@ func (s *Session) start() error {
 }
 
 // node returns the broker that the running command names, or else the leader at its start.
-func (s *Session) node() *sim.Node { return s.step.node }
+func (s *Session) node() *sim.Replica { return s.step.node }
 
 func (s *Session) checkLimits(c *command) *Error {
 	most := s.options.MaxBytes
@@ -127,12 +124,19 @@ func (s *Session) checkLimits(c *command) *Error {
 	case s.step.overflow || int64(len(s.text)+len(s.steps)) > most:
 		return s.impossible(c, errOutputSize, syntax.SizeText(most))
 	case s.cluster == nil:
-	case slices.ContainsFunc(s.cluster.Nodes(), func(n *sim.Node) bool { return n.LogBytes() > most }):
+	case slices.ContainsFunc(s.cluster.Nodes(), func(n *sim.Node) bool { return logBytes(n) > most }):
 		return s.impossible(c, errLogSize, syntax.SizeText(most))
 	case s.cluster.Work() > s.config.MaxWork:
 		return s.impossible(c, errWork, syntax.SizeText(s.config.MaxWork))
 	}
 	return nil
+}
+
+func logBytes(n *sim.Node) (size int64) {
+	for _, r := range n.Replicas() {
+		size += r.LogBytes()
+	}
+	return size
 }
 
 func (s *Session) impossible(c *command, m message, args ...any) *Error {
@@ -154,15 +158,19 @@ func (s *Session) failure(c *command, err error) *Error {
 		return s.impossible(c, errUp, c.Name(), named)
 	case sim.ErrIsLeader:
 		return s.impossible(c, errIsLeader, s.node().Name)
-	case sim.ErrOutOfSync:
-		return s.impossible(c, errOutOfSync, s.node().Name, s.cluster.ISR().String())
+	case meta.ErrOutOfSync:
+		return s.impossible(c, errOutOfSync, s.node().Name, s.node().Partition.ISR.String())
 	}
 	return s.impossible(c, verbatim, err.Error())
 }
 
 // print adds a line to the transcript: who acts, and what happens.
 func (s *Session) print(who string, m message, args ...any) {
-	s.printOn(s.node(), who, m, args...)
+	var n *sim.Node
+	if s.node() != nil {
+		n = s.node().Node
+	}
+	s.printOn(n, who, m, args...)
 }
 
 // printOn is print for a line about broker n. Among several, its parts carry its name.

@@ -115,8 +115,8 @@ var produceMutations = []mutation{
 	},
 	{
 		name: "scenarios: a crash keeps every unsynced byte",
-		edits: []edit{{"engine/internal/play/sim/disk.go",
-			"\t\t\t\tkeep -= min(keep, change.Size)\n", ""}},
+		edits: []edit{{"engine/internal/play/sim/power.go",
+			"\t\t\tleft[change.Name] -= min(keep, change.Size)\n", ""}},
 		packages: scenarioTests,
 		run:      "RandomScenarios",
 	},
@@ -129,7 +129,7 @@ var produceMutations = []mutation{
 	{
 		name: "scenarios: acknowledged without fsync",
 		edits: []edit{{"engine/internal/server/broker/produce.go",
-			"\tif !b.cfg.SkipSync && ", "\tif false && "}},
+			"\tif !p.Topic.Settings.SkipSync && ", "\tif false && "}},
 		packages: scenarioTests,
 		run:      "RandomScenarios",
 	},

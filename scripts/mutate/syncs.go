@@ -181,7 +181,7 @@ var syncMutations = []mutation{
 		name: "the plug: answered before the sync",
 		edits: []edit{
 			{"engine/internal/server/broker/produce.go",
-				"\t\tif err := h.Flush(end); err != nil {\n",
+				"\t\tif err := p.Log.Flush(end); err != nil {\n",
 				"\t\tif err := error(nil); err != nil {\n"},
 		},
 		packages: plugTests,

@@ -2,6 +2,7 @@ package kafkafmt
 
 import (
 	"bufio"
+	"bytes"
 	"io"
 	"slices"
 	"strconv"
@@ -12,7 +13,13 @@ import (
 const (
 	ProducerIDFile    = "next-producer-id"
 	CleanShutdownFile = "clean-shutdown"
+	TopicsFile        = "topic-metadata"
 )
+
+// Bytes returns a reader of a file's content, for the functions of this package.
+func Bytes(data []byte) *io.SectionReader {
+	return io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))
+}
 
 // eachLine visits the fields of each line, and returns the number of lines. Visit returns what
 // it expected instead, or "".
@@ -37,11 +44,11 @@ func eachLine(r *io.SectionReader,
 	}
 }
 
-// readCheckpoint reads the lines "0", a count, and that many entries. Like Kafka, it accepts a
+// ReadCheckpoint reads the lines "0", a count, and that many entries. Like Kafka, it accepts a
 // file that ends before the count.
 //
 // Source: CheckpointFile.CheckpointReadBuffer.read, 4.1.0.
-func readCheckpoint(r *io.SectionReader, expected string, entry func([]string) bool) error {
+func ReadCheckpoint(r *io.SectionReader, expected string, entry func([]string) bool) error {
 	var count int64
 	lines, err := eachLine(r, func(n int64, fields []string) string {
 		switch {
@@ -78,7 +85,7 @@ func parseInt(dst *int64, text string, bits int) bool {
 // Source: LeaderEpochCheckpointFile, 4.1.0.
 func ReadLeaderEpochs(r *io.SectionReader, visit func(epoch, startOffset int64)) error {
 	lastEpoch, lastOffset := int64(-1), int64(0)
-	return readCheckpoint(r, "EPOCH OFFSET in ascending order", func(fields []string) bool {
+	return ReadCheckpoint(r, "EPOCH OFFSET in ascending order", func(fields []string) bool {
 		var epoch, offset int64
 		if len(fields) != 2 || !parseInt(&epoch, fields[0], 32) || !parseInt(&offset, fields[1], 64) ||
 			epoch <= lastEpoch || offset < lastOffset {
@@ -95,7 +102,7 @@ func ReadLeaderEpochs(r *io.SectionReader, visit func(epoch, startOffset int64))
 // Errors: as ReadLeaderEpochs.
 // Source: OffsetCheckpointFile, 4.1.0.
 func ReadOffsetCheckpoint(r *io.SectionReader, visit func(topic string, index, at int64)) error {
-	return readCheckpoint(r, "TOPIC PARTITION OFFSET", func(fields []string) bool {
+	return ReadCheckpoint(r, "TOPIC PARTITION OFFSET", func(fields []string) bool {
 		var index, offset int64
 		if len(fields) != 3 || !parseInt(&index, fields[1], 32) || !parseInt(&offset, fields[2], 64) {
 			return false

@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/wire"
@@ -16,16 +17,26 @@ import (
 // ClientID is the client id in every request.
 const ClientID = "kaen-producer"
 
-// Client is a producer: it numbers batches and sends them to the leader.
+// requestTimeoutMs is how long a request lets the broker wait for replicas.
+const requestTimeoutMs = 30_000
+
+// Client is a producer: it numbers batches and sends them to the leaders.
 type Client struct {
-	// Producer identifies the next batch. It is batch.NoProducer unless the client is idempotent.
-	Producer batch.Producer
+	Name string // in messages
+
+	// These identify the next batch. ID is batch.NoProducerID unless the client is idempotent.
+	ID        int64
+	Epoch     int16
+	Sequences map[*meta.Partition]int32 // 0 for a partition that has none
 
 	NextCorrelationID int32
 
-	cluster *Cluster
-	conn    *connection // nil until the next request
+	cluster     *Cluster
+	connections map[*Node]*connection
 }
+
+// InitProducerID is the Body of a producer asking for its id.
+type InitProducerID struct{ ID int64 }
 
 // connection is one connection to one run of a broker.
 type connection struct {
@@ -37,89 +48,156 @@ type connection struct {
 
 func (n *Node) connect() *connection {
 	c := &connection{broker: n.broker}
-	c.requests = request.NewReader(&c.toBroker, &process{n, n.broker})
+	c.requests = request.NewReader(&c.toBroker, process{n, n.broker, nil})
 	return c
 }
 
-// NewClient returns a producer. An idempotent one gets the next producer id.
-func (c *Cluster) NewClient(idempotent bool) *Client {
-	client := &Client{Producer: batch.NoProducer, NextCorrelationID: 1, cluster: c}
-	if idempotent {
-		client.Producer = batch.Producer{ID: c.nextProducerID}
-		c.nextProducerID++
+// NewClient returns a producer. An idempotent one asks the first running broker for an id. While
+// all are down, it gets the id that it would get later, and no message is sent.
+func (c *Cluster) NewClient(name string, idempotent bool) *Client {
+	client := &Client{Name: name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch,
+		Sequences: map[*meta.Partition]int32{}, NextCorrelationID: 1, cluster: c,
+		connections: map[*Node]*connection{}}
+	if !idempotent {
+		return client
+	}
+	client.Epoch = 0
+	if i := slices.IndexFunc(c.nodes, (*Node).Up); i >= 0 {
+		body := &InitProducerID{}
+		sent := c.request(client.actor(), c.nodes[i].actor(), nil, Delivered, body)
+		body.ID, _ = c.nodes[i].broker.InitProducerID() // only ids in a file can fail
+		c.respond(sent, nil, Delivered)
+		client.ID = body.ID
+	} else {
+		client.ID, _ = c.metadata.ProducerIDs.Next(c.nowMs)
 	}
 	return client
 }
 
+func (c *Client) actor() Actor { return Actor{ProducerRole, c.Name} }
+
 // Idempotent reports whether the client has a producer id.
-func (c *Client) Idempotent() bool { return c.Producer.ID != batch.NoProducerID }
+func (c *Client) Idempotent() bool { return c.ID != batch.NoProducerID }
+
+// Producer returns what identifies the next batch for a partition.
+func (c *Client) Producer(p *meta.Partition) batch.Producer {
+	if !c.Idempotent() {
+		return batch.NoProducer
+	}
+	return batch.Producer{ID: c.ID, Epoch: c.Epoch, BaseSequence: c.Sequences[p]}
+}
 
 // NextBatch encodes records, and uses up their sequences whatever becomes of the batch.
 //
 // Errors: those of batch.Append.
-func (c *Client) NextBatch(records []batch.NewRecord) (batch.Batch, error) {
-	b, err := batch.Append(nil, c.Producer, records)
+func (c *Client) NextBatch(p *meta.Partition, records []batch.NewRecord) (batch.Batch, error) {
+	b, err := batch.Append(nil, c.Producer(p), records)
 	if err == nil && c.Idempotent() {
-		c.Producer.BaseSequence = batch.IncrementSequence(c.Producer.BaseSequence,
-			int32(len(records)))
+		c.Sequences[p] = batch.IncrementSequence(c.Sequences[p], int32(len(records)))
 	}
 	return b, err
 }
 
-// Send sends one batch to the leader and lets the broker work on it as far as it can. If the
-// request is still Pending, Cluster.Settle updates it later.
+// Outgoing is a batch that a client is to send.
+type Outgoing struct {
+	Partition *meta.Partition
+	Records   []byte
+}
+
+// ByLeader groups batches into one request for each leader, in the order of their first batches.
+func ByLeader(batches []Outgoing) (requests [][]Outgoing) {
+	for _, b := range batches {
+		i := slices.IndexFunc(requests, func(r []Outgoing) bool {
+			return r[0].Partition.Leader == b.Partition.Leader
+		})
+		if i < 0 {
+			i, requests = len(requests), append(requests, nil)
+		}
+		requests[i] = append(requests[i], b)
+	}
+	return requests
+}
+
+// Send sends one batch to Topic's partition 0: see SendRequest.
+func (c *Client) Send(records []byte, acks int16, faults Faults) (*Batch, error) {
+	r, err := c.SendRequest([]Outgoing{{c.cluster.Leader().Partition, records}}, acks, faults)
+	if r == nil {
+		return nil, err
+	}
+	return r.Batches[0], err
+}
+
+// SendRequest sends batches for partitions of one topic that have the same leader, and lets that
+// broker work on them as far as it can. If the request is still Pending, Cluster.Settle updates it
+// later.
 //
-// Errors: only failures of the simulation. A broker's error is in Request.Result.
-func (c *Client) Send(records []byte, acks int16, faults Faults) (*Request, error) {
-	n := c.cluster.Leader()
+// Errors: only failures of the simulation. A broker's error is in Batch.Result.
+func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Request, error) {
+	cluster, n := c.cluster, c.cluster.nodes[batches[0].Partition.Leader]
 	if faults.CrashAfter != NoStage && n.disk == nil {
 		return nil, errors.ErrUnsupported
 	}
-	r := &Request{Node: n, CorrelationID: c.NextCorrelationID, Acks: acks, faults: faults}
-	r.Result.BaseOffset = -1
+	r := newRequest(n, c.NextCorrelationID, acks, batches, faults)
 	c.NextCorrelationID++
-	r.Frame = (&wire.BatchRequest{CorrelationID: r.CorrelationID, ClientID: ClientID, Acks: acks,
-		TopicID: c.cluster.cfg.Partition.TopicID, Records: records}).Frame()
-	if c.conn == nil || c.conn.broker != n.broker {
-		c.conn = n.connect()
+	conn, size := c.connections[n], int64(len(r.Frame))
+	if conn == nil || conn.broker != n.broker {
+		conn = n.connect()
 	}
-	conn, size := c.conn, int64(len(r.Frame))
-	c.cluster.emit(nil, trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
-	c.cluster.work += size
+	cluster.emit(nil, nil, trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
+	cluster.work += size
 	conn.sent += size
-	if faults.DropRequest || !n.Up() {
-		c.conn = nil // a client gives up a connection that loses bytes
+	r.sent = cluster.request(c.actor(), n.actor(), nil, fateAt(n, faults.DropRequest), r)
+	if r.sent.Fate != Delivered {
+		delete(c.connections, n) // a client gives up a connection that loses bytes
 		return r, nil
 	}
+	c.connections[n] = conn
 	conn.toBroker.Write(r.Frame)
 	return r, n.receive(conn, r)
+}
+
+func newRequest(n *Node, correlationID int32, acks int16, batches []Outgoing, f Faults) *Request {
+	r := &Request{Node: n, CorrelationID: correlationID, Acks: acks, faults: f}
+	topic, clientID := wire.ProduceTopic{ID: batches[0].Partition.Topic.ID}, ClientID
+	for _, b := range batches {
+		r.Batches = append(r.Batches,
+			&Batch{Request: r, Outgoing: b, Result: wire.PartitionResponse{BaseOffset: -1}})
+		topic.Partitions = append(topic.Partitions,
+			wire.ProducePartition{Index: b.Partition.Index, Records: b.Records})
+	}
+	header := wire.AppendRequestHeader(nil, wire.RequestHeader{APIKey: wire.APIProduce,
+		APIVersion: wire.ProduceVersion, CorrelationID: correlationID, ClientID: &clientID}, 2)
+	r.Frame = wire.AppendFrame(nil, wire.AppendProduceRequest(header, &wire.ProduceRequest{
+		Acks: acks, TimeoutMs: requestTimeoutMs, Topics: []wire.ProduceTopic{topic}}))
+	return r
 }
 
 // SendBytes writes raw bytes to a new connection and closes it. It returns why the broker could
 // not read a request from them, or nil.
 func (c *Cluster) SendBytes(data []byte) error {
-	if !c.leader.Up() {
+	n := c.Leader().Node
+	if !n.Up() {
 		return ErrDown
 	}
-	conn := c.leader.connect()
+	conn := n.connect()
 	conn.toBroker.Write(data)
-	return c.leader.receive(conn, &Request{})
+	r := &Request{Node: n, Frame: data}
+	r.sent = c.request(Actor{Role: ProducerRole}, n.actor(), nil, Delivered, r)
+	return n.receive(conn, r)
 }
 
 // receive has the broker read the next frame and handle it.
 func (n *Node) receive(conn *connection, r *Request) error {
-	r.State = Pending
-	n.inFlight = append(n.inFlight, r)
-	n.current = r
+	r.State, n.produces[r], n.current = Pending, true, r
 	defer func() { n.current = nil }()
 	req, err := conn.requests.Next()
 	if err != nil {
-		r.State = Lost
+		r.end(Lost)
 		return err
 	}
 	conn.broker.Produce(req, func() { n.respond(r, req) })
-	if r.State == Pending {
-		n.cluster.produces = append(n.cluster.produces, r)
+	if r.waits = r.State == Pending; r.waits {
+		n.cluster.waitingProduces++
 	}
 	return r.err
 }
@@ -129,43 +207,45 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	if r.State != Pending {
 		return
 	}
-	if n.replica != nil { // the power may fail before Settle saves the high watermark
-		if r.err = n.replica.Save(); r.err != nil {
-			return
-		}
-	}
 	outer := n.current
 	n.current = r
-	frame, refused := req.Response()
+	frame, _ := req.Response() // with acks=0, readResults takes the errors from the entries
 	n.current = outer
 	if r.State != Pending {
 		return
 	}
-	r.State = Done
-	n.inFlight = slices.DeleteFunc(n.inFlight, func(other *Request) bool { return other == r })
+	r.end(Done)
+	r.err = r.readResults(req, frame)
 	switch {
-	case frame != nil:
-		r.Result, r.err = wire.ReadBatchResponse(bytes.NewReader(frame), r.CorrelationID)
-	case refused != nil: // with acks=0, so there is no frame to read the error from
-		message := req.Entries[0].Err.Error()
-		r.Result.Code, r.Result.ErrorMessage = kerr.CodeOf(req.Entries[0].Err), &message
+	case frame == nil:
+	case r.faults.DropAck:
+		n.cluster.emit(nil, nil, trace.AckLost{CorrelationID: r.CorrelationID})
+		n.cluster.respond(r.sent, nil, Dropped)
 	default:
-		r.Result.BaseOffset = req.Entries[0].Base
-	}
-	if !r.faults.DropAck {
 		r.Response = frame
-	} else if frame != nil {
-		n.cluster.emit(nil, trace.AckLost{CorrelationID: r.CorrelationID})
+		n.cluster.respond(r.sent, nil, Delivered)
 	}
 	if r.faults.CrashAfter == Answer {
 		n.crashFor(r)
 	}
 }
 
-func (n *Node) crashFor(r *Request) {
-	if r.faults.BeforeCrash != nil {
-		r.faults.BeforeCrash(n.disk)
+// readResults sets each batch's Result from the response frame or, without one, from the broker.
+func (r *Request) readResults(req *request.Produce, frame []byte) error {
+	if frame != nil {
+		response, err := wire.DecodeProduceResponse(frame[wire.LenPrefix:])
+		for i := 0; err == nil && i < len(r.Batches); i++ {
+			r.Batches[i].Result = response.Topics[0].Partitions[i]
+		}
+		return err
 	}
-	r.Crashed, r.Unsynced = true, n.Active().Unsynced()
-	r.err = errors.Join(r.err, n.Crash(r.faults.Keep))
+	for i, b := range r.Batches {
+		if e := req.Entries[i]; e.Err == nil {
+			b.Result.BaseOffset = e.Base
+		} else {
+			message := e.Err.Error()
+			b.Result.Code, b.Result.ErrorMessage = kerr.CodeOf(e.Err), &message
+		}
+	}
+	return nil
 }

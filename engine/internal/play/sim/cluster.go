@@ -1,18 +1,20 @@
-// Package sim runs brokers step by step, with simulated clients, network, clock and power supply.
-// Scenarios, demos and experiments all run on it.
+// Package sim is the driver that runs brokers step by step. It plays the clients, the network, the
+// clock and the power supply, and its caller plays the controller. Scenarios, demos and experiments
+// all run on it. What a broker does with a request is decided in package broker.
 //
 // Produce requests and responses cross the network as real frames. Nothing blocks and there are no
 // goroutines, so the same calls always give the same events and the same files.
 package sim
 
 import (
-	"cmp"
+	"errors"
 	"math"
+	"slices"
 
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
-	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -20,68 +22,52 @@ import (
 // Conventions shared by all lessons.
 const (
 	StartMs         = 1700000000000 // where the clock usually starts
-	FirstProducerID = 1000
-	Topic           = "orders"
-	DefaultDir      = Topic + "-0"
+	FirstProducerID = meta.FirstProducerID
+	Topic           = "orders" // the topic that exists from the start
 )
 
-// Config describes a cluster with one partition.
-type Config struct {
-	NowMs       int64
-	Partition   partition.Config // its clock, trace and gate are ignored
-	Replication replica.Config   // zero values mean one broker, and Kafka's defaults
-	Replicas    broker.Replicas  // stands in for the followers of a single broker; may be nil
-	SkipSync    bool             // see broker.Config
-	MaxWork     int64            // if positive, Replicate gives up when Work exceeds it
+// The Work of checking one waiting request.
+const produceWork, fetchWork = 64, 4 << 10
 
-	// Either or both may be nil. Observe also learns whose event it is.
+// Config describes a cluster.
+type Config struct {
+	NowMs    int64
+	Settings meta.Settings // the zero value is one broker with one partition
+	TopicID  [16]byte      // of Topic
+	MaxWork  int64         // if positive, Replicate gives up when Work exceeds it
+
+	// Either or both may be nil. Observe also learns whose event it is, and gets the Extra ones.
 	Trace   trace.Sink
 	Observe func(Event)
 
-	// For the first broker.
-	Dir         string      // of the partition; "" is DefaultDir
+	// For the demos and experiments, which have one broker.
+	Demo        broker.Demo
 	Disk        *crashfs.FS // nil is an empty disk
 	IgnoreSyncs bool        // the disk reports success for every sync, and does nothing
 	FS          vfs.FS      // replaces Disk; the node cannot crash then
 }
 
-// TooFewReplicas makes every acks=all request fail after the append, as chapter 3 teaches.
-type TooFewReplicas struct{}
-
-// End implements broker.Replicas.
-func (TooFewReplicas) End() int64 { return math.MaxInt64 }
-
-// Enough implements broker.Replicas.
-func (TooFewReplicas) Enough() bool { return false }
-
-// Cluster is the clock, the brokers, and the part that Kafka's controller plays.
+// Cluster is the clock, the network, the brokers and their metadata.
 type Cluster struct {
-	cfg            Config
-	nowMs          int64
-	nodes          []*Node
-	nextProducerID int64
-	work           int64
+	cfg      Config
+	nowMs    int64
+	metadata *meta.Cluster
+	nodes    []*Node
+	work     int64
+	messages int // sent so far
 
-	// The controller's state.
-	leader *Node
-	epoch  int32
-	isr    replica.Set
-
-	// The requests that a broker has kept waiting, oldest first.
-	produces []*Request
-	fetches  []*Fetch
+	// The requests that a broker has kept waiting: how many still do, and those that have ended since
+	// the last Settle.
+	waitingProduces, waitingFetches int64
+	endedProduces                   []*Request
+	endedFetches                    []*Fetch
 }
 
-// New returns a cluster whose brokers are down. The first leads, and all are in the ISR.
+// New returns a cluster whose brokers are down. Its only topic is Topic.
 func New(cfg Config) *Cluster {
-	cfg.Dir = cmp.Or(cfg.Dir, DefaultDir)
-	r := &cfg.Replication
-	r.Count, r.MinISR = max(r.Count, 1), max(r.MinISR, 1)
-	r.LagTimeMaxMs = cmp.Or(r.LagTimeMaxMs, replica.DefaultLagTimeMaxMs)
-	r.FetchMaxBytes = cmp.Or(r.FetchMaxBytes, replica.DefaultFetchMaxBytes)
-	c := &Cluster{cfg: cfg, nowMs: cfg.NowMs, nextProducerID: FirstProducerID}
-	for id := range replica.ID(r.Count) {
-		n := &Node{ID: id, Name: id.String(), cluster: c}
+	c := &Cluster{cfg: cfg, nowMs: cfg.NowMs, metadata: meta.NewCluster(cfg.Settings)}
+	for id := range replica.ID(c.metadata.Settings.Replicas) {
+		n := &Node{ID: id, Name: id.String(), cluster: c, replicas: map[*meta.Partition]*Replica{}}
 		switch {
 		case id == 0 && cfg.FS != nil:
 			n.fs = cfg.FS
@@ -90,17 +76,28 @@ func New(cfg Config) *Cluster {
 		default:
 			n.mount(crashfs.New())
 		}
-		c.nodes, c.isr = append(c.nodes, n), c.isr|replica.Of(id)
+		c.nodes = append(c.nodes, n)
 	}
-	c.leader = c.nodes[0]
+	t, err := c.metadata.NewTopic(Topic, c.metadata.Settings.Partitions, nil, 0)
+	if err != nil {
+		panic("sim: more partitions than Settings.MaxPartitions") // callers check their settings
+	}
+	t.ID = cfg.TopicID
+	c.metadata.Add(t)
 	return c
 }
+
+// Metadata returns the topics and their partitions. Change them only through the Cluster.
+func (c *Cluster) Metadata() *meta.Cluster { return c.metadata }
 
 // Nodes returns the brokers, by ID.
 func (c *Cluster) Nodes() []*Node { return c.nodes }
 
-// Leader returns the node that leads the partition, even if it is down. Clients always know it.
-func (c *Cluster) Leader() *Node { return c.leader }
+// LeaderOf returns the replica that leads a partition, even if it is down. Clients always know it.
+func (c *Cluster) LeaderOf(p *meta.Partition) *Replica { return c.nodes[p.Leader].Replica(p) }
+
+// Leader returns the leader of Topic's partition 0.
+func (c *Cluster) Leader() *Replica { return c.LeaderOf(c.metadata.Partitions()[0]) }
 
 // NowMs returns the time.
 func (c *Cluster) NowMs() int64 { return c.nowMs }
@@ -117,7 +114,7 @@ func (c *Cluster) Wait(ms int64) error {
 		if err := c.Replicate(); err != nil {
 			return err
 		}
-		nextMs, shrunk := c.shrinkISR()
+		nextMs, shrunk := c.shrinkISRs()
 		err := c.Settle()
 		if err == nil && shrunk {
 			err = c.Replicate() // the followers learn the new high watermark
@@ -138,16 +135,70 @@ func (c *Cluster) Wait(ms int64) error {
 	return nil
 }
 
+// nextDeadline returns when the next waiting request times out, or math.MaxInt64.
+func (c *Cluster) nextDeadline() int64 {
+	next := int64(math.MaxInt64)
+	for _, n := range c.nodes {
+		if !n.Up() {
+			continue
+		}
+		if ms, ok := n.broker.NextDeadline(); ok {
+			next = min(next, ms)
+		}
+	}
+	return next
+}
+
+// Settle lets the brokers act on what has changed: see broker.Broker.Poll. Each request that was
+// waiting and has ended is an event.
+//
+// Errors: only failures of the simulation.
+func (c *Cluster) Settle() (err error) {
+	c.work += produceWork*c.waitingProduces + fetchWork*c.waitingFetches
+	for _, n := range c.nodes {
+		if n.Up() {
+			err = errors.Join(err, n.broker.Poll())
+		}
+	}
+	slices.SortFunc(c.endedProduces, func(a, b *Request) int { return a.sent.ID - b.sent.ID })
+	for _, r := range c.endedProduces {
+		err = errors.Join(err, r.err)
+		c.emit(r.Node, nil, ProduceEnded{r})
+	}
+	slices.SortFunc(c.endedFetches, func(a, b *Fetch) int { return a.sent.ID - b.sent.ID })
+	for _, f := range c.endedFetches {
+		c.answer(f)
+		c.emit(f.Node, f.Partition, FetchEnded{f})
+	}
+	c.waitingProduces -= int64(len(c.endedProduces))
+	c.waitingFetches -= int64(len(c.endedFetches))
+	c.endedProduces, c.endedFetches = nil, nil
+	return err
+}
+
 // Work estimates the bytes sent, read and copied so far. A short script can cause a lot of them,
 // for example by restarting a large log many times.
 func (c *Cluster) Work() int64 { return c.work }
 
-// emit reports an event of a broker or, if n is nil, of a client or the controller.
-func (c *Cluster) emit(n *Node, e trace.Event) {
+// Unmetered runs an observer's reads without counting them as Work.
+func (c *Cluster) Unmetered(read func()) {
+	defer func(before int64) { c.work = before }(c.work)
+	read()
+}
+
+// emit reports an event. Either n or p is nil if it concerns no one broker or partition.
+func (c *Cluster) emit(n *Node, p *meta.Partition, e trace.Event) {
 	if c.cfg.Trace != nil {
 		c.cfg.Trace.Emit(e)
 	}
 	if c.cfg.Observe != nil {
-		c.cfg.Observe(Event{e, n})
+		c.cfg.Observe(Event{Event: e, Node: n, Partition: p})
+	}
+}
+
+// emitExtra reports an event only to Config.Observe.
+func (c *Cluster) emitExtra(n *Node, p *meta.Partition, e trace.Event) {
+	if c.cfg.Observe != nil {
+		c.cfg.Observe(Event{Event: e, Node: n, Partition: p, Extra: true})
 	}
 }

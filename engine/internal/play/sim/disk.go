@@ -2,6 +2,7 @@ package sim
 
 import (
 	"errors"
+	"io/fs"
 
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/server/replica"
@@ -31,47 +32,43 @@ func (s Segment) Name() string { return segment.FileName(s.Base, segment.LogSuff
 func (s Segment) Unsynced() int64 { return s.Size - s.Synced }
 
 // Segments returns the .log files in order. The slice is valid until the node is next used.
-func (n *Node) Segments() []Segment { return n.segments }
+func (r *Replica) Segments() []Segment { return r.segments }
 
-// Active returns the last segment. The broker must have been started once.
-func (n *Node) Active() Segment { return n.segments[len(n.segments)-1] }
-
-// LogBytes returns the size of all segments.
-func (n *Node) LogBytes() int64 { return n.logBytes }
-
-func (n *Node) mount(disk *crashfs.FS) {
-	n.disk = disk
-	n.fs = vfs.FromHackpad(disk, vfs.Options{Durable: !n.cluster.cfg.IgnoreSyncs})
+// Active returns the last segment, which is empty if the broker has not created it yet.
+func (r *Replica) Active() Segment {
+	if len(r.segments) == 0 {
+		return Segment{}
+	}
+	return r.segments[len(r.segments)-1]
 }
 
+// LogBytes returns the size of all segments.
+func (r *Replica) LogBytes() int64 { return r.logBytes }
+
 // listSegments reads the list of segments at a moment when they are all durable.
-func (n *Node) listSegments() error {
-	files, err := n.Files()
-	n.segments, n.logBytes, n.stored, n.stale = nil, 0, nil, false
-	n.listings++
+func (r *Replica) listSegments() error {
+	files, err := r.Files()
+	r.segments, r.logBytes, r.stored, r.stale = nil, 0, nil, false
+	r.listings++
 	for _, f := range files {
 		if base, ok := segment.ParseFileName(f.Name, segment.LogSuffix); ok {
-			n.segments = append(n.segments, Segment{base, f.Size, f.Size})
-			n.logBytes += f.Size
+			r.segments = append(r.segments, Segment{base, f.Size, f.Size})
+			r.logBytes += f.Size
 		}
 	}
-	n.cluster.work += n.logBytes
+	r.cluster.work += r.logBytes
 	return err
 }
 
 // Listings counts the times that any segment but the last may have changed.
-func (n *Node) Listings() int { return n.listings }
+func (r *Replica) Listings() int { return r.listings }
 
-// restructure runs an operation that may remove or replace segments, and then lists them again.
-func (n *Node) restructure(operation func() error) error {
-	err := operation()
-	if !n.stale {
-		return err
-	}
-	err = errors.Join(err, n.listSegments())
-	active := &n.segments[len(n.segments)-1]
-	name := n.path(active.Name())
-	for _, change := range n.disk.Pending() {
+// relist lists the segments again after some were removed or replaced.
+func (r *Replica) relist() error {
+	err := r.listSegments()
+	active := &r.segments[len(r.segments)-1]
+	name := r.path(active.Name())
+	for _, change := range r.disk.Pending() {
 		if change.Kind == crashfs.Write && change.Name == name {
 			active.Synced = min(active.Synced, change.Pos)
 		}
@@ -80,11 +77,11 @@ func (n *Node) restructure(operation func() error) error {
 }
 
 // trackSegments keeps the list current without reading the directory after every request.
-func (n *Node) trackSegments(e trace.Event) {
-	if len(n.segments) == 0 { // still opening
+func (r *Replica) trackSegments(e trace.Event) {
+	if len(r.segments) == 0 { // still opening
 		return
 	}
-	active := &n.segments[len(n.segments)-1]
+	active := &r.segments[len(r.segments)-1]
 	before := active.Size
 	switch e := e.(type) {
 	case trace.Written:
@@ -94,66 +91,31 @@ func (n *Node) trackSegments(e trace.Event) {
 	case trace.Synced:
 		active.Synced = max(active.Synced, e.UpTo)
 	case trace.Rolled:
-		n.segments = append(n.segments, Segment{Base: e.Base})
+		r.segments = append(r.segments, Segment{Base: e.Base})
 	case trace.SegmentDeleted, trace.SegmentSwapped, replica.Truncated:
-		n.stale = true
+		r.stale = true
 	case trace.SnapshotWritten:
-		n.cluster.work += snapshotWork * int64(e.Producers)
+		r.cluster.work += snapshotWork * int64(e.Producers)
 	}
-	n.logBytes += active.Size - before
+	r.logBytes += active.Size - before
 }
 
 // Files lists the partition's directory.
-func (n *Node) Files() ([]vfs.Entry, error) {
-	files, err := n.fs.ReadDir(n.cluster.cfg.Dir)
-	n.cluster.work += fileWork * int64(len(files))
-	return files, err
-}
-
-// reader returns a file system that can read the files that the broker has open.
-func (n *Node) reader() vfs.FS {
-	if n.disk == nil {
-		return n.fs
+func (r *Replica) Files() ([]vfs.Entry, error) {
+	files, err := r.fs.ReadDir(r.dir())
+	if errors.Is(err, fs.ErrNotExist) { // the broker has been down since the partition was created
+		return nil, nil
 	}
-	return vfs.FromHackpad(n.disk, vfs.Options{})
+	r.cluster.work += fileWork * int64(len(files))
+	return files, err
 }
 
 // ReadFile returns a file of the partition as the page cache has it. With Config.FS the broker
 // must be down.
-func (n *Node) ReadFile(name string) ([]byte, error) {
-	data, err := vfs.ReadFile(n.reader(), n.path(name))
-	n.cluster.work += int64(len(data))
+func (r *Replica) ReadFile(name string) ([]byte, error) {
+	data, err := vfs.ReadFile(r.reader(), r.path(name))
+	r.cluster.work += int64(len(data))
 	return data, err
-}
-
-// Crash cuts the power. Of the unsynced changes, only the first keep bytes of the active segment
-// survive.
-//
-// Errors: ErrDown; errors.ErrUnsupported with Config.FS.
-func (n *Node) Crash(keep int64) error {
-	switch {
-	case !n.Up():
-		return ErrDown
-	case n.disk == nil:
-		return errors.ErrUnsupported
-	}
-	var choice crashfs.Choice
-	if keep > 0 {
-		active := n.path(n.Active().Name())
-		for _, change := range n.disk.Pending() {
-			outcome := crashfs.Lost
-			if change.Kind == crashfs.Write && change.Name == active {
-				if outcome = int(min(keep, change.Size)); keep >= change.Size {
-					outcome = crashfs.Whole
-				}
-				keep -= min(keep, change.Size)
-			}
-			choice = append(choice, outcome)
-		}
-	}
-	n.halt()
-	n.mount(n.disk.Crash(choice))
-	return n.listSegments()
 }
 
 // Damage replaces the last segment's bytes from pos on, as a faulty disk or a careless writer
@@ -161,11 +123,11 @@ func (n *Node) Crash(keep int64) error {
 //
 // Errors: ErrUp; the file system's.
 // Durability: the change is durable.
-func (n *Node) Damage(pos int64, data []byte) error {
-	if n.Up() {
+func (r *Replica) Damage(pos int64, data []byte) error {
+	if r.Up() {
 		return ErrUp
 	}
-	f, err := n.openLastSegment()
+	f, err := r.openLastSegment()
 	if err != nil {
 		return err
 	}
@@ -175,22 +137,24 @@ func (n *Node) Damage(pos int64, data []byte) error {
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}
-	return n.listSegments()
+	err = r.listSegments()
+	r.cluster.emitExtra(r.Node, r.Partition, Damaged{})
+	return err
 }
 
-func (n *Node) openLastSegment() (vfs.File, error) {
-	if len(n.segments) > 0 {
-		return n.fs.OpenAppend(n.path(n.Active().Name()))
+func (r *Replica) openLastSegment() (vfs.File, error) {
+	if len(r.segments) > 0 {
+		return r.fs.OpenAppend(r.path(r.Active().Name()))
 	}
-	dir := n.cluster.cfg.Dir
-	if err := vfs.MkdirAllSync(n.fs, dir); err != nil {
+	dir := r.dir()
+	if err := vfs.MkdirAllSync(r.fs, dir); err != nil {
 		return nil, err
 	}
-	f, err := n.fs.Create(n.path(Segment{}.Name()))
+	f, err := r.fs.Create(r.path(Segment{}.Name()))
 	if err != nil {
 		return nil, err
 	}
-	if err := n.fs.SyncDir(dir); err != nil {
+	if err := r.fs.SyncDir(dir); err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
 	return f, nil

@@ -1,14 +1,19 @@
 package sim
 
 import (
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/trace"
 )
 
-// Event is an event and the broker at which it happened.
+// Event is an event, and where it happened.
 type Event struct {
 	trace.Event
-	Node *Node // nil for a client, the network or the controller
+	Node      *Node           // nil for a client, the network or the controller
+	Partition *meta.Partition // nil unless it concerns one partition
+
+	// Extra marks a Message and the events in extra.go. They are not part of the released traces.
+	Extra bool
 }
 
 // Fields builds the fields of an event from names and values in turn.

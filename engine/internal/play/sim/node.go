@@ -2,12 +2,11 @@ package sim
 
 import (
 	"errors"
-	"path"
 
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
-	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -22,78 +21,96 @@ var (
 type Node struct {
 	ID       replica.ID
 	Name     string
-	Isolated bool // it cannot exchange fetches with other brokers; clients still reach it
+	Isolated bool // see Isolate
 
 	cluster  *Cluster
 	disk     *crashfs.FS // nil with Config.FS
 	fs       vfs.FS
-	segments []Segment
-	logBytes int64
-	stored   *Offsets // cached while the broker is down
-	listings int      // how often segments was read from the directory
-	stale    bool     // segments is out of date until restructure returns
+	replicas map[*meta.Partition]*Replica
 
 	// The running process; nil while down.
-	broker  *broker.Broker
-	log     *partition.Partition
-	replica *replica.Replica // also nil in a cluster of one
+	broker   *broker.Broker
+	produces map[*Request]bool // received, and not answered yet
+	fetches  map[*Fetch]bool   // waiting
 
-	inFlight []*Request // received, and perhaps still waiting
-	current  *Request   // being appended
+	current *Request // being appended
 
 	crashAfterSwapStep string // during Compact
 	crashErr           error
 }
 
-// process is the trace sink of one run of the broker. A broker whose power fails in mid-request
-// runs on to the end of that call, on the old disk, so its later events are dropped.
+// process is the trace sink of one run of the broker, for one partition or for none. A broker whose
+// power fails in mid-request runs on to the end of that call, on the old disk, so its later events
+// are dropped.
 type process struct {
-	node   *Node
-	broker *broker.Broker
+	node      *Node
+	broker    *broker.Broker
+	partition *meta.Partition
 }
 
 // Emit implements trace.Sink.
-func (p *process) Emit(e trace.Event) {
+func (p process) Emit(e trace.Event) {
 	if n := p.node; n.broker == p.broker {
-		n.observe(e)
+		n.observe(p.partition, e)
 	}
 }
 
 // Up reports whether the broker is running.
-func (n *Node) Up() bool { return n.log != nil }
+func (n *Node) Up() bool { return n.broker != nil }
 
-// Log returns the open partition, or nil while the broker is down.
-func (n *Node) Log() *partition.Partition { return n.log }
+// Reachable reports whether the node can exchange fetches with other brokers.
+func (n *Node) Reachable() bool { return n.Up() && !n.Isolated }
 
-// Start starts the broker. A torn tail stays until Log().TruncateTail is called. In a cluster of
-// several, it has no role until Cluster.Rejoin.
+// Isolate cuts the node off from the other brokers, or reconnects it. Clients always reach it.
+func (n *Node) Isolate(isolated bool) {
+	if isolated != n.Isolated {
+		n.Isolated = isolated
+		n.cluster.emitExtra(n, nil, Isolation{isolated})
+	}
+}
+
+// Replica returns the node's copy of a partition.
+func (n *Node) Replica(p *meta.Partition) *Replica {
+	if n.replicas[p] == nil {
+		n.replicas[p] = &Replica{Node: n, Partition: p}
+	}
+	return n.replicas[p]
+}
+
+// Replicas returns the node's copies of all partitions.
+func (n *Node) Replicas() (all []*Replica) {
+	for _, p := range n.cluster.metadata.Partitions() {
+		all = append(all, n.Replica(p))
+	}
+	return all
+}
+
+// Start starts the broker: see broker.Broker.Start. In a cluster of several, it has no roles until
+// Cluster.Rejoin.
 //
-// Errors: ErrUp; those of partition.Open, and the broker stays down.
+// Errors: ErrUp; the broker's, and it stays down.
 func (n *Node) Start() error {
 	if n.Up() {
 		return ErrUp
 	}
-	cfg, p := &n.cluster.cfg, &process{node: n}
-	p.broker = broker.New(broker.Config{NowMs: n.cluster.NowMs, Trace: p, SkipSync: cfg.SkipSync})
-	n.broker, n.segments = p.broker, nil
-	replicas := cfg.Replicas
-	if nodes := n.cluster.nodes; len(nodes) > 1 {
-		n.replica = replica.New(cfg.Replication, replica.Host{ID: n.ID, FS: n.fs, Dir: cfg.Dir,
-			SkipSync: cfg.SkipSync, NowMs: n.cluster.NowMs, Trace: p,
-			Alive: func(id replica.ID) bool { return nodes[id].Reachable() }})
-		replicas = n.replica
+	c := n.cluster
+	var b *broker.Broker
+	b = broker.New(broker.Config{ID: n.ID, Metadata: c.metadata, FS: n.fs, NowMs: c.NowMs,
+		Trace: func(p *meta.Partition) trace.Sink { return process{n, b, p} },
+		Alive: func(id replica.ID) bool { return c.nodes[id].Reachable() }, Demo: c.cfg.Demo})
+	c.emitExtra(n, nil, Starting{})
+	n.broker, n.produces, n.fetches = b, map[*Request]bool{}, map[*Fetch]bool{}
+	for _, r := range n.Replicas() {
+		r.segments = nil
 	}
-	var err error
-	if n.log, err = n.broker.Open(n.fs, cfg.Dir, cfg.Partition, replicas); err == nil &&
-		n.replica != nil {
-		if err = n.replica.Load(n.log); err != nil {
-			err = errors.Join(err, n.broker.Close())
-		}
-	}
+	err := b.Start()
 	if err != nil {
 		n.halt()
 	}
-	return errors.Join(err, n.listSegments())
+	if err = errors.Join(err, n.listSegments()); n.Up() {
+		c.emitExtra(n, nil, Started{})
+	}
+	return err
 }
 
 // Stop shuts the broker down cleanly, if it is up.
@@ -103,32 +120,37 @@ func (n *Node) Stop() error {
 	}
 	err := n.broker.Close()
 	n.halt()
+	n.cluster.emitExtra(n, nil, Stopped{})
 	return err
 }
 
 // halt forgets the process. Its connections break, and its waiting requests are lost.
 func (n *Node) halt() {
-	for _, r := range n.inFlight {
-		if r.State == Pending {
-			r.State = Lost
-		}
+	c := n.cluster
+	for r := range n.produces {
+		r.end(Lost)
 	}
-	n.broker, n.log, n.replica, n.inFlight = nil, nil, nil, nil
+	for f := range n.fetches {
+		c.endedFetches = append(c.endedFetches, f)
+	}
+	n.broker, n.produces, n.fetches = nil, nil, nil
 }
 
 // observe passes an event of the running broker on, and crashes around it if a request asked to.
-func (n *Node) observe(e trace.Event) {
+func (n *Node) observe(p *meta.Partition, e trace.Event) {
 	r, reached := n.current, NoStage
 	if r != nil {
-		reached = r.stageEndedBy(e)
+		reached = r.stageEndedBy(p, e)
 		if r.faults.CrashAfter != NoStage && reached > r.faults.CrashAfter { // it was skipped
 			n.crashFor(r)
 			return
 		}
-		r.record(e, reached)
+		r.record(p, e, reached)
 	}
-	n.trackSegments(e)
-	n.cluster.emit(n, e)
+	if p != nil {
+		n.Replica(p).trackSegments(e)
+	}
+	n.cluster.emit(n, p, e)
 	if step, ok := e.(trace.SwapStep); ok && step.Step == n.crashAfterSwapStep {
 		n.crashErr = n.Crash(0)
 	}
@@ -137,4 +159,11 @@ func (n *Node) observe(e trace.Event) {
 	}
 }
 
-func (n *Node) path(name string) string { return path.Join(n.cluster.cfg.Dir, name) }
+func (n *Node) crashFor(r *Request) {
+	if r.faults.BeforeCrash != nil {
+		r.faults.BeforeCrash(n.disk)
+	}
+	r.Crashed = true
+	r.Unsynced, r.Kept = n.Unsynced(r.faults.Keep)
+	r.err = errors.Join(r.err, n.Crash(r.faults.Keep))
+}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/wire"
@@ -28,8 +29,8 @@ const StageNames = "receive|assign|page-cache|sync|publish|answer"
 type Faults struct {
 	DropRequest, DropAck bool
 
-	// CrashAfter cuts the power after a stage. If the request skips it, as a duplicate skips the
-	// write, the power fails before the next stage that it reaches.
+	// CrashAfter cuts the power when the first batch has passed a stage. If the request skips it, as
+	// a duplicate skips the write, the power fails before the next stage that it reaches.
 	CrashAfter Stage
 	Keep       int64 // for that crash: see Node.Crash
 
@@ -52,10 +53,26 @@ type Request struct {
 	Node          *Node // the leader at the time
 	CorrelationID int32
 	Acks          int16
+	Batches       []*Batch
 	Frame         []byte // what the client sent
 	Response      []byte // the frame that it received, or nil
+	State         State
 
-	State   State
+	// If Faults.CrashAfter took effect: the results of Node.Unsynced at that moment.
+	Crashed        bool
+	Unsynced, Kept int64
+
+	faults Faults
+	sent   *Message
+	waits  bool  // the broker has kept it waiting
+	err    error // a failure of the simulation
+}
+
+// Batch is the part of a Request for one partition.
+type Batch struct {
+	*Request
+	Outgoing
+
 	Reached Stage                  // the last stage that it passed
 	Result  wire.PartitionResponse // once Done; BaseOffset is -1 before
 
@@ -63,32 +80,32 @@ type Request struct {
 	Assigned trace.Assigned // zero before Assign
 	Written  trace.Written  // zero if nothing was written
 	Evicted  string         // the sequences that it pushed out of the window, or ""
-
-	Crashed  bool  // Faults.CrashAfter took effect
-	Unsynced int64 // the bytes of the log that were only in the page cache then
-
-	faults Faults
-	err    error // a failure of the simulation
 }
 
-// Keep returns Faults.Keep.
-func (r *Request) Keep() int64 { return r.faults.Keep }
+// end takes a request from its node. Settle reports it if it has waited.
+func (r *Request) end(state State) {
+	r.State = state
+	delete(r.Node.produces, r)
+	if c := r.Node.cluster; r.waits {
+		c.endedProduces = append(c.endedProduces, r)
+	}
+}
 
 // Verdict returns what the broker did with the batch: the name of a producer.Kind, or NONE if it
 // did not get that far.
-func (r *Request) Verdict() string {
+func (b *Batch) Verdict() string {
 	appended := producer.Append.String()
 	switch {
-	case r.Written.Size > 0:
+	case b.Written.Size > 0:
 		return appended
-	case r.Judged.Verdict == "" || r.Judged.Verdict == appended:
+	case b.Judged.Verdict == "" || b.Judged.Verdict == appended:
 		return "NONE"
 	}
-	return r.Judged.Verdict
+	return b.Judged.Verdict
 }
 
-// stageEndedBy returns the stage whose end an event marks, or NoStage.
-func (r *Request) stageEndedBy(e trace.Event) Stage {
+// stageEndedBy returns the stage whose end an event of a partition marks, or NoStage.
+func (r *Request) stageEndedBy(p *meta.Partition, e trace.Event) Stage {
 	switch e.(type) {
 	case trace.FrameRead:
 		return Receive
@@ -97,8 +114,10 @@ func (r *Request) stageEndedBy(e trace.Event) Stage {
 	case trace.Written:
 		return PageCache
 	case trace.Synced:
-		if r.Reached != Assign { // before the write, it is the sync of a roll
-			return Sync
+		for _, b := range r.Batches {
+			if b.Partition == p && b.Reached != Assign { // before the write, it is the sync of a roll
+				return Sync
+			}
 		}
 	case trace.Published:
 		return Publish
@@ -108,16 +127,22 @@ func (r *Request) stageEndedBy(e trace.Event) Stage {
 	return NoStage
 }
 
-func (r *Request) record(e trace.Event, reached Stage) {
-	r.Reached = max(r.Reached, reached)
-	switch e := e.(type) {
-	case trace.Judged:
-		r.Judged = e
-	case trace.Assigned:
-		r.Assigned = e
-	case trace.Written:
-		r.Written = e
-	case trace.Evicted:
-		r.Evicted = e.Batch
+// record notes an event for the batch of partition p or, if that is nil, for all batches.
+func (r *Request) record(p *meta.Partition, e trace.Event, reached Stage) {
+	for _, b := range r.Batches {
+		if p != nil && p != b.Partition {
+			continue
+		}
+		b.Reached = max(b.Reached, reached)
+		switch e := e.(type) {
+		case trace.Judged:
+			b.Judged = e
+		case trace.Assigned:
+			b.Assigned = e
+		case trace.Written:
+			b.Written = e
+		case trace.Evicted:
+			b.Evicted = e.Batch
+		}
 	}
 }

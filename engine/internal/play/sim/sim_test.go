@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -12,15 +13,15 @@ import (
 func started(t *testing.T, cfg Config) *Cluster {
 	t.Helper()
 	c := New(cfg)
-	if err := c.Leader().Start(); err != nil {
+	if err := c.Start(); err != nil {
 		t.Fatal(err)
 	}
 	return c
 }
 
-func send(t *testing.T, c *Client, acks int16, f Faults) *Request {
+func send(t *testing.T, c *Client, acks int16, f Faults) *Batch {
 	t.Helper()
-	b, err := c.NextBatch([]batch.NewRecord{{Value: []byte("v")}})
+	b, err := c.NextBatch(c.cluster.Leader().Partition, []batch.NewRecord{{Value: []byte("v")}})
 	r, sendErr := c.Send(b, acks, f)
 	if err = errors.Join(err, sendErr); err != nil {
 		t.Fatal(err)
@@ -28,15 +29,13 @@ func send(t *testing.T, c *Client, acks int16, f Faults) *Request {
 	return r
 }
 
-// stalled is a follower that never fetches.
-type stalled struct{}
-
-func (stalled) End() int64   { return 0 }
-func (stalled) Enough() bool { return true }
+// stalled has a follower that the tests cut off.
+var stalled = Config{Settings: meta.Settings{Replicas: 2, ReplicaLagTimeMaxMs: 1 << 40}}
 
 func TestAWaitingRequestTimesOutAfter30Seconds(t *testing.T) {
-	c := started(t, Config{Replicas: stalled{}})
-	r := send(t, c.NewClient(true), partition.AcksAll, Faults{})
+	c := started(t, stalled)
+	c.Nodes()[1].Isolate(true)
+	r := send(t, c.NewClient("p", true), partition.AcksAll, Faults{})
 	if c.Wait(29_999); r.State != Pending || r.Response != nil {
 		t.Fatalf("before the deadline: %+v", r)
 	}
@@ -48,9 +47,10 @@ func TestAWaitingRequestTimesOutAfter30Seconds(t *testing.T) {
 }
 
 func TestACrashLosesAWaitingRequest(t *testing.T) {
-	c := started(t, Config{Replicas: stalled{}})
-	r := send(t, c.NewClient(true), partition.AcksAll, Faults{})
-	if err := errors.Join(c.Leader().Crash(0), c.Leader().Start()); err != nil {
+	c := started(t, stalled)
+	c.Nodes()[1].Isolate(true)
+	r := send(t, c.NewClient("p", true), partition.AcksAll, Faults{})
+	if err := errors.Join(c.Leader().Crash(0), c.Leader().Start(), c.Rejoin(r.Node)); err != nil {
 		t.Fatal(err)
 	}
 	if c.Wait(60_000); r.State != Lost || r.Response != nil {
@@ -62,12 +62,12 @@ func TestWhatSurvivesACrashAfterEachStage(t *testing.T) {
 	for _, skipSync := range []bool{false, true} {
 		for _, roll := range []bool{false, true} {
 			for stage := Receive; stage <= Answer; stage++ {
-				cfg := Config{SkipSync: skipSync}
+				cfg := Config{Settings: meta.Settings{SkipSync: skipSync}}
 				if roll {
-					cfg.Partition.SegmentBytes = 100 // the roll's sync must not count as the stage
+					cfg.Settings.SegmentBytes = 100 // the roll's sync must not count as the stage
 				}
 				c := started(t, cfg)
-				client, node := c.NewClient(true), c.Leader()
+				client, node := c.NewClient("p", true), c.Leader()
 				send(t, client, 1, Faults{})
 				if err := node.Log().Flush(1); err != nil {
 					t.Fatal(err)
@@ -90,9 +90,9 @@ func TestWhatSurvivesACrashAfterEachStage(t *testing.T) {
 
 func TestADuplicateCrashesBeforeItsAnswerIfItSkipsTheStage(t *testing.T) {
 	c := started(t, Config{})
-	client := c.NewClient(true)
+	client := c.NewClient("p", true)
 	send(t, client, 1, Faults{})
-	client.Producer.BaseSequence = 0
+	clear(client.Sequences)
 	r := send(t, client, 1, Faults{CrashAfter: PageCache})
 	if c.Leader().Up() || r.State != Lost || r.Verdict() != "DUPLICATE" {
 		t.Errorf("%+v", r)

@@ -1,149 +1,205 @@
-// Package broker routes requests to partitions and holds the requests that must wait.
+// Package broker is one Kafka broker without its sockets, encodings and clock. It owns the
+// partitions with their replicas and checkpoints, producer ids, cleaning, the offsets coordinator
+// and the queue of waiting requests.
 //
-// It has no goroutines, sockets or clock of its own. A driver hands it requests, and calls Poll
-// whenever replicas have made progress or NextDeadline has passed. Its drivers are the packages
-// sim and kafkaapi.
+// A driver supplies a clock, a disk and a transport. It passes requests in, and calls Poll after
+// each of them and whenever NextDeadline has passed. There are two drivers: sim, for scenarios and
+// demos, and kafkaapi, for real clients.
+//
+//	produce.go, fetch.go, offsets.go   the requests of clients
+//	partition.go, replication.go       a partition on this broker; its role, and followers' fetches
+//	topics.go, clean.go                creating topics; retention and compaction
+//	root.go, recover.go, cleanstop.go  a data root that outlives the process
+//	coordinator.go                     committed offsets
 package broker
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/delay"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
 
-// Config applies to all partitions of a broker.
+// Config is what a driver gives to a broker.
 type Config struct {
+	ID       replica.ID
+	Metadata *meta.Cluster // shared by the brokers of a cluster
+	FS       vfs.FS
+	Dir      string // the data root in FS
 	NowMs    func() int64
-	Trace    trace.Sink // may be nil
-	SkipSync bool       // acknowledge without fsync; opening, rolling and stopping still sync
 
-	Rules partition.ProduceRules
+	// These may be nil. Trace returns the sink for a partition's events or, given nil, the broker's.
+	Trace func(*meta.Partition) trace.Sink
+	Warn  func(line string) // what the operator should know
+
+	// Alive reports whether another broker may join an ISR. Only a cluster of several needs it.
+	Alive func(replica.ID) bool
+
+	// AsKafka turns on the rules that real clients rely on and the lessons leave out: a batch's max
+	// timestamp and offsets are corrected, segments roll by their records' timestamps, and a start
+	// reads no more than Kafka does.
+	AsKafka bool
+	Codec   Codec
+
+	Demo Demo
 }
 
-// Replicas is what a leader knows about the in-sync replicas of a partition.
-type Replicas interface {
-	// End returns the lowest log end offset among the in-sync followers.
-	End() int64
-
-	// Enough reports whether there are at least min.insync.replicas.
-	Enough() bool
+// Codec lets a broker take compressed batches. The zero value refuses them.
+type Codec struct {
+	Produced, Stored batch.Decompressor // a new batch may be held to a stricter format
+	Compress         func(codec batch.Codec, dst, records []byte) ([]byte, error)
 }
 
-// Leadership is implemented by the Replicas of a partition whose leader can change.
-type Leadership interface {
-	// CheckProduce returns why a batch with these acks is refused before it is appended, or nil.
-	CheckProduce(acks int16) error
+// Demo holds what the golden output of the demos needs from a broker.
+type Demo struct {
+	Dir   string // of the only partition, instead of TOPIC-INDEX in the data root
+	Label string // see segment.Config
 
-	// CheckFetch returns why a client that knows this leader epoch may not read, or nil.
-	CheckFetch(leaderEpoch int32) error
+	TooFewReplicas bool // every acks=all request fails after the append, as chapter 3 teaches
 }
 
-// Broker is a set of open partitions.
+// Broker is a running broker.
 //
-// Concurrency: all methods may be called from many goroutines.
+// Concurrency: a broker without followers may be called from many goroutines, and locks each
+// partition separately. One that replicates takes one call at a time.
 type Broker struct {
-	cfg Config
+	cfg     Config
+	waiting delay.Queue
 
-	mu         sync.Mutex
-	partitions map[request.Partition]*hosted
-	opened     []*hosted // the same in order, so that runs are deterministic
-	waiting    []*waiting
+	mu         sync.RWMutex
+	byID       map[request.Partition]*Partition
+	partitions []*Partition // the same in a fixed order, so that runs are deterministic
 
-	fetchMu sync.Mutex // taken after mu
-	parked  []*parked
+	checkpoints *replica.Checkpoints // nil without followers
+	root        *root                // nil unless OpenRoot was called
+
+	creating sync.Mutex   // held while a topic is created
+	cleaning sync.Mutex   // held during Clean
+	logBytes atomic.Int64 // in the logs after the last Clean, and offered to them since
 }
 
-// hosted is a partition on this broker.
-type hosted struct {
-	*partition.Partition
-	replicas Replicas // nil if the leader is the only replica
-}
-
-func (h *hosted) checkProduce(acks int16) error {
-	if l, ok := h.replicas.(Leadership); ok {
-		return l.CheckProduce(acks)
-	}
-	return nil
-}
-
-func (h *hosted) checkFetch(leaderEpoch int32) error {
-	if l, ok := h.replicas.(Leadership); ok {
-		return l.CheckFetch(leaderEpoch)
-	}
-	return nil
-}
-
-// New returns a broker without partitions.
+// New returns a broker without partitions. Either Start or OpenRoot comes next.
 func New(cfg Config) *Broker {
-	return &Broker{cfg: cfg, partitions: map[request.Partition]*hosted{}}
+	return &Broker{cfg: cfg, byID: map[request.Partition]*Partition{}}
 }
 
-// Open opens the partition in dir with the broker's clock and trace, and routes requests for
-// cfg.TopicID and cfg.Index to it. replicas is nil for a partition without followers.
+// Start opens or creates the partitions in the cluster's metadata. It repairs nothing: a torn tail
+// stays until the log's TruncateTail is called. Replicas have no role until ApplyRole.
 //
-// Errors: those of partition.Open.
-func (b *Broker) Open(fsys vfs.FS, dir string, cfg partition.Config,
-	replicas Replicas) (*partition.Partition, error) {
-	cfg.NowMs, cfg.Trace = b.cfg.NowMs, b.cfg.Trace
-	p, err := partition.Open(fsys, dir, cfg)
-	if err != nil {
-		return nil, err
+// Errors: those of partition.Open and replica.Replica.Load; the broker is closed then.
+func (b *Broker) Start() (err error) {
+	if b.replicates() {
+		b.checkpoints, err = replica.ReadCheckpoints(b.cfg.FS, b.cfg.Dir)
 	}
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	h := &hosted{p, replicas}
-	b.partitions[request.Partition{Topic: cfg.TopicID, Index: cfg.Index}] = h
-	b.opened = append(b.opened, h)
-	return p, nil
+	if err == nil {
+		err = b.Host(b.cfg.Metadata.Partitions())
+	}
+	if err != nil {
+		err = errors.Join(err, b.Close())
+	}
+	return err
 }
 
-func (b *Broker) find(id request.Partition) (*hosted, error) {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	if h := b.partitions[id]; h != nil {
-		return h, nil
+// Metadata returns what the broker knows about its cluster.
+func (b *Broker) Metadata() *meta.Cluster { return b.cfg.Metadata }
+
+func (b *Broker) replicates() bool { return b.cfg.Metadata.Settings.Replicas > 1 }
+
+// Partition returns the broker's copy of a partition, or nil if it is not open.
+func (b *Broker) Partition(id request.Partition) *Partition {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	return b.byID[id]
+}
+
+// Partitions returns the open partitions.
+func (b *Broker) Partitions() []*Partition {
+	b.mu.RLock()
+	defer b.mu.RUnlock()
+	return slices.Clip(b.partitions)
+}
+
+func (b *Broker) find(id request.Partition) (*Partition, error) {
+	if p := b.Partition(id); p != nil {
+		return p, nil
 	}
-	for known := range b.partitions {
-		if known.Topic == id.Topic {
-			return nil, partition.ErrUnknownPartition
-		}
+	if b.Partition(request.Partition{Topic: id.Topic}) != nil {
+		return nil, partition.ErrUnknownPartition
 	}
 	return nil, partition.ErrUnknownTopic
 }
 
-// ClosePartition closes an open partition that has no request in progress.
-func (b *Broker) ClosePartition(id request.Partition) error {
-	b.mu.Lock()
-	h := b.partitions[id]
-	delete(b.partitions, id)
-	b.opened = slices.DeleteFunc(b.opened, func(other *hosted) bool { return other == h })
-	b.mu.Unlock()
-	return h.Close()
+// InitProducerID returns a producer id that has never been used.
+//
+// Errors: the file system's.
+// Source: TransactionCoordinator.handleInitProducerId, 4.1.0.
+func (b *Broker) InitProducerID() (int64, error) {
+	return b.cfg.Metadata.ProducerIDs.Next(b.cfg.NowMs())
 }
 
 // ExpireProducers forgets idle producers: see partition.Partition.ExpireProducers.
 func (b *Broker) ExpireProducers() {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	for _, h := range b.opened {
-		h.ExpireProducers()
+	for _, p := range b.Partitions() {
+		p.Log.ExpireProducers()
 	}
 }
 
-// Close syncs and closes all partitions. Waiting requests get no response.
-func (b *Broker) Close() error {
-	b.mu.Lock()
-	defer b.mu.Unlock()
-	var err error
-	for _, h := range b.opened {
-		err = errors.Join(err, h.Flush(h.LogEnd()), h.Close())
+// Poll acts on what has changed: it advances the high watermarks that wait for followers, saves the
+// checkpoints, and completes the requests that need wait no longer, oldest first.
+//
+// Errors: the file system's, in saving a checkpoint.
+func (b *Broker) Poll() (err error) {
+	if b.replicates() {
+		for _, p := range b.Partitions() {
+			err = errors.Join(err, p.advance())
+		}
 	}
-	b.opened, b.waiting = nil, nil
-	clear(b.partitions)
+	b.waiting.Poll(b.cfg.NowMs())
 	return err
+}
+
+// NextDeadline returns the earliest time at which a waiting request times out.
+func (b *Broker) NextDeadline() (ms int64, ok bool) { return b.waiting.NextDeadline() }
+
+// Close syncs and closes all partitions. Waiting requests get no response. After OpenRoot it also
+// records the clean stop, and unlocks the data root.
+func (b *Broker) Close() (err error) {
+	b.mu.Lock()
+	open := b.partitions
+	b.partitions = nil // a second call records nothing: the root may be another broker's by then
+	clear(b.byID)
+	b.mu.Unlock()
+	for _, p := range open {
+		err = errors.Join(err, p.Log.Flush(p.Log.LogEnd()), p.Log.Close())
+	}
+	if b.root != nil {
+		if err == nil && b.cfg.FS.Durable() {
+			b.markCleanStop(open)
+		}
+		b.root.unlock()
+	}
+	return err
+}
+
+func (b *Broker) sink(p *meta.Partition) trace.Sink {
+	if b.cfg.Trace == nil {
+		return nil
+	}
+	return b.cfg.Trace(p)
+}
+
+func (b *Broker) warn(format string, args ...any) {
+	if b.cfg.Warn != nil {
+		b.cfg.Warn(fmt.Sprintf(format, args...))
+	}
 }

@@ -10,20 +10,14 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/segment"
+	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/wire"
 )
-
-type followers struct {
-	end    int64
-	tooFew bool
-}
-
-func (f *followers) End() int64   { return f.end }
-func (f *followers) Enough() bool { return !f.tooFew }
 
 type fixture struct {
 	*Broker
@@ -38,16 +32,56 @@ type fixture struct {
 
 const batchBytes = 69 // of one record with the value "v"
 
-func open(t *testing.T, skipSync bool, replicas Replicas) *fixture {
+// open starts broker A with the topic t, whose id is zero. A second broker exists only in the
+// metadata: see followerHas.
+func open(t *testing.T, s meta.Settings) *fixture {
 	f := &fixture{t: t, disk: crashfs.New()}
-	f.Broker = New(Config{NowMs: func() int64 { return f.nowMs }, SkipSync: skipSync})
-	var err error
-	f.log, err = f.Open(vfs.FromHackpad(f.disk, vfs.Options{Durable: true}), "t-0",
-		partition.Config{Config: segment.Config{SegmentBytes: 2 * batchBytes}}, replicas)
+	s.SegmentBytes = 2 * batchBytes
+	cluster := meta.NewCluster(s)
+	topic, err := cluster.NewTopic("t", cluster.Settings.Partitions, nil, 0)
+	must(t, err)
+	topic.ID = [16]byte{}
+	cluster.Add(topic)
+	f.Broker = New(Config{Metadata: cluster, FS: durable(f.disk),
+		NowMs: func() int64 { return f.nowMs }, Alive: func(replica.ID) bool { return true },
+		Trace: func(*meta.Partition) trace.Sink { return &trace.Recorder{} }})
+	must(t, f.Start())
+	for _, p := range f.Partitions() {
+		must(t, p.ApplyRole())
+	}
+	f.log = f.Partitions()[0].Log
+	return f
+}
+
+var alone, replicated = meta.Settings{}, meta.Settings{Replicas: 2}
+
+func durable(disk *crashfs.FS) vfs.FS { return vfs.FromHackpad(disk, vfs.Options{Durable: true}) }
+
+func must(t *testing.T, err error) {
+	t.Helper()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return f
+}
+
+// followerHas has broker B fetch from a partition's offset.
+func (f *fixture) followerHas(index int, end int64) {
+	p := f.Partitions()[index]
+	res, _ := p.ServeFollower(replica.Fetch{From: 1, LeaderEpoch: p.Epoch, Offset: end,
+		LastEpoch: NoEpoch})
+	must(f.t, errors.Join(res.Err, f.Poll()))
+}
+
+// waits reports whether a fetch has to wait. The function that it returns reports whether it still
+// does after a Poll.
+func (f *fixture) waits(req *Fetch) (bool, func() bool) {
+	done := false
+	req.MaxWaitMs = 500
+	f.Await(req, func() { done = true })
+	return !done, func() bool {
+		must(f.t, f.Poll())
+		return !done
+	}
 }
 
 // produce sends one batch to each of the partitions, or to the one that exists.
@@ -85,7 +119,7 @@ func (f *fixture) wantDone(want ...*request.Produce) {
 }
 
 func TestAcksAllSucceedsAtOnceWithoutFollowers(t *testing.T) {
-	f := open(t, false, nil)
+	f := open(t, alone)
 	req := f.produce(partition.AcksAll)
 	f.wantDone(req)
 	if e := req.Entries[0]; e.Err != nil || f.log.HighWatermark() != 1 {
@@ -94,8 +128,7 @@ func TestAcksAllSucceedsAtOnceWithoutFollowers(t *testing.T) {
 }
 
 func TestAcksAllWaitsForTheFollowersOrItsTimeout(t *testing.T) {
-	replicas := &followers{}
-	f := open(t, false, replicas)
+	f := open(t, replicated)
 	first := f.produce(partition.AcksAll)
 	f.nowMs = 500
 	second, third := f.produce(partition.AcksAll), f.produce(partition.AcksAll)
@@ -103,15 +136,14 @@ func TestAcksAllWaitsForTheFollowersOrItsTimeout(t *testing.T) {
 	if deadline, _ := f.NextDeadline(); deadline != 1000 || f.log.HighWatermark() != 0 {
 		t.Fatalf("deadline %d, high watermark %d", deadline, f.log.HighWatermark())
 	}
-	replicas.end = 1
-	f.Poll()
+	f.followerHas(0, 1)
 	f.wantDone(first)
-	*replicas = followers{end: 2, tooFew: true}
+	f.cfg.Demo.TooFewReplicas = true
 	f.nowMs = 1499
-	f.Poll()
+	f.followerHas(0, 2)
 	f.wantDone(second)
 	f.nowMs = 1500
-	f.Poll()
+	must(t, f.Poll())
 	f.wantDone(third)
 	for req, want := range map[*request.Produce]kerr.Code{first: kerr.None,
 		second: kerr.NotEnoughReplicasAfterAppend, third: kerr.RequestTimedOut} {
@@ -125,11 +157,11 @@ func TestAcksAllWaitsForTheFollowersOrItsTimeout(t *testing.T) {
 }
 
 func TestConcurrentRequestsEachCompleteOnce(t *testing.T) {
-	f := open(t, false, &followers{end: 1000})
+	f := open(t, alone)
 	var wg sync.WaitGroup
 	for range 50 {
 		wg.Go(func() { f.produce(partition.AcksAll) })
-		wg.Go(f.Poll)
+		wg.Go(func() { _ = f.Poll() })
 	}
 	wg.Wait()
 	offsets := map[int64]bool{}
@@ -142,7 +174,7 @@ func TestConcurrentRequestsEachCompleteOnce(t *testing.T) {
 }
 
 func TestEachEntryHasItsOwnOutcome(t *testing.T) {
-	f := open(t, false, nil)
+	f := open(t, alone)
 	entries := f.produce(1, request.Partition{Index: 1}, request.Partition{},
 		request.Partition{Topic: [16]byte{1}}).Entries
 	entries = append(entries, f.produce(1, request.Partition{}, request.Partition{}).Entries...)
@@ -155,12 +187,46 @@ func TestEachEntryHasItsOwnOutcome(t *testing.T) {
 }
 
 func TestSkipSyncPublishesUnsyncedBatchesUntilClose(t *testing.T) {
-	f := open(t, true, nil)
+	f := open(t, meta.Settings{SkipSync: true})
 	f.produce(1)
 	if f.log.HighWatermark() != 1 || len(f.disk.Pending()) != 1 {
 		t.Fatalf("high watermark %d, unsynced %v", f.log.HighWatermark(), f.disk.Pending())
 	}
 	if err := f.Close(); err != nil || len(f.disk.Pending()) != 0 {
 		t.Errorf("%v, unsynced %v", err, f.disk.Pending())
+	}
+}
+
+func TestARequestWaitsForEachOfItsPartitions(t *testing.T) {
+	f := open(t, meta.Settings{Replicas: 2, Partitions: 3}) // A leads 0 and 2
+	req := f.produce(partition.AcksAll, request.Partition{}, request.Partition{Index: 1},
+		request.Partition{Index: 2})
+	f.followerHas(2, 1)
+	f.wantDone()
+	f.followerHas(0, 1)
+	f.wantDone(req)
+	if e := req.Entries; e[0].Err != nil || e[1].Err != replica.ErrNotLeader || e[2].Err != nil {
+		t.Errorf("%+v", e)
+	}
+}
+
+func TestTheCheckpointKeepsTheHighWatermarkOfEveryPartition(t *testing.T) {
+	f := open(t, meta.Settings{Replicas: 2, Partitions: 3})
+	for range 3 {
+		f.produce(1, request.Partition{}, request.Partition{Index: 2})
+	}
+	f.followerHas(0, 1)
+	f.followerHas(2, 2)
+	for range 2 { // loading one partition must not drop the lines of the others
+		cfg := f.cfg
+		f.disk = f.disk.Crash(nil)
+		cfg.FS = durable(f.disk)
+		f.Broker = New(cfg)
+		must(t, f.Start())
+		for i, want := range []int64{1, 0, 2} {
+			if got := f.Partitions()[i].Log.HighWatermark(); got != want {
+				t.Errorf("partition %d has the high watermark %d, want %d", i, got, want)
+			}
+		}
 	}
 }

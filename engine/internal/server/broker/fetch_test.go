@@ -5,9 +5,8 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
-	"kaenlog/engine/partition"
-	"kaenlog/engine/vfs"
 )
 
 func fetchFrom(offset int64, minBytes, maxBytes int) *Fetch {
@@ -16,7 +15,7 @@ func fetchFrom(offset int64, minBytes, maxBytes int) *Fetch {
 }
 
 func TestReadCrossesSegmentsUpToMaxBytes(t *testing.T) {
-	f := open(t, false, nil)
+	f := open(t, alone)
 	for range 5 {
 		f.produce(1)
 	}
@@ -31,14 +30,10 @@ func TestReadCrossesSegmentsUpToMaxBytes(t *testing.T) {
 }
 
 func TestOnlyTheFirstBatchOfAResponseIgnoresTheLimits(t *testing.T) {
-	f := open(t, false, nil)
+	f := open(t, meta.Settings{Partitions: 3})
 	req := &Fetch{Entries: []FetchEntry{{MaxBytes: 1000}}} // partition 0 stays empty
 	for index := range int32(2) {
 		id := request.Partition{Index: index + 1}
-		fsys, _ := vfs.NewMemory()
-		if _, err := f.Open(fsys, "t", partition.Config{Index: id.Index}, nil); err != nil {
-			t.Fatal(err)
-		}
 		f.produce(1, id)
 		f.produce(1, id)
 		req.Entries = append(req.Entries, FetchEntry{Partition: id, MaxBytes: 1000})
@@ -59,10 +54,11 @@ func TestOnlyTheFirstBatchOfAResponseIgnoresTheLimits(t *testing.T) {
 
 // Source: UnifiedLogTest.testFetchUpToHighWatermark and testReadOutOfRange, 4.1.0.
 func TestOffsetsBetweenTheHighWatermarkAndTheLogEndAreEmpty(t *testing.T) {
-	f := open(t, false, &followers{end: 1})
+	f := open(t, replicated)
 	for range 3 {
 		f.produce(1)
 	}
+	f.followerHas(0, 1)
 	for offset, want := range map[int64]struct {
 		code      kerr.Code
 		size      int
@@ -81,7 +77,7 @@ func TestOffsetsBetweenTheHighWatermarkAndTheLogEndAreEmpty(t *testing.T) {
 }
 
 func TestWhichFetchesWait(t *testing.T) {
-	f := open(t, false, nil)
+	f := open(t, alone)
 	for range 4 { // the segments start at 0 and 2
 		f.produce(1)
 	}
@@ -101,31 +97,34 @@ func TestWhichFetchesWait(t *testing.T) {
 		"an unknown partition": {&Fetch{MinBytes: 1, MaxBytes: 1, Entries: []FetchEntry{{Offset: 4},
 			{Partition: request.Partition{Index: 9}}}}, false},
 	} {
-		if cancel := f.Park(c.req, func() {}); (cancel != nil) != c.waits {
+		if waits, _ := f.waits(c.req); waits != c.waits {
 			t.Errorf("%s: waits is %t", story, !c.waits)
 		}
 	}
 }
 
-func TestAParkedFetchIsNotifiedOfTheHighWatermarkUntilItIsCancelled(t *testing.T) {
-	replicas, changes := &followers{}, 0
-	f := open(t, false, replicas)
-	cancel := f.Park(fetchFrom(0, 1, 1000), func() { changes++ })
-	f.produce(1)
-	unreplicated := changes
-	replicas.end = 10
-	f.Poll()
-	cancel()
-	if f.produce(1); unreplicated != 0 || changes != 1 || len(f.parked) != 0 {
-		t.Errorf("%d and %d changes, %d parked", unreplicated, changes, len(f.parked))
+func TestAFetchWaitsForTheHighWatermarkOrItsDeadline(t *testing.T) {
+	f := open(t, replicated)
+	woken, late := fetchFrom(0, 1, 1000), fetchFrom(0, 1000, 1000)
+	_, wokenWaits := f.waits(woken)
+	_, lateWaits := f.waits(late)
+	if f.produce(1); !wokenWaits() {
+		t.Error("a record that is not replicated ends the wait")
+	}
+	if f.followerHas(0, 1); wokenWaits() || woken.TimedOut || !lateWaits() {
+		t.Error("the high watermark ends the wrong wait")
+	}
+	if f.nowMs = 500; lateWaits() || !late.TimedOut {
+		t.Error("the deadline does not end the wait")
 	}
 }
 
 // Source: DelayedFetch.tryComplete, 4.1.0.
 func TestAFetchWaitsAtTheHighWatermarkButNotAboveIt(t *testing.T) {
-	f := open(t, false, &followers{})
+	f := open(t, replicated)
 	f.produce(1)
-	if f.Ready(fetchFrom(0, 1, 1000)) || !f.Ready(fetchFrom(1, 1, 1000)) {
+	at, _ := f.waits(fetchFrom(0, 1, 1000))
+	if above, _ := f.waits(fetchFrom(1, 1, 1000)); !at || above {
 		t.Error("the wrong one waits")
 	}
 }

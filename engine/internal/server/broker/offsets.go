@@ -8,7 +8,7 @@ const Earliest, Latest = -2, -1
 // Position is the answer to ListOffsets. What is unknown or does not apply is -1.
 type Position struct {
 	Offset, TimestampMs int64
-	LeaderEpoch         int32 // in which the offset was or will be written; see Lead
+	LeaderEpoch         int32 // in which the offset was or will be written
 }
 
 // OffsetAt answers ListOffsets: see partition.Partition.OffsetForTime. The timestamps Earliest and
@@ -18,23 +18,21 @@ type Position struct {
 func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 	leaderEpoch int32) (Position, error) {
 	at := Position{-1, -1, NoEpoch}
-	h, err := b.find(id)
+	p, err := b.find(id)
 	if err == nil {
-		err = h.checkFetch(leaderEpoch)
+		err = p.replica.CheckFetch(leaderEpoch)
 	}
 	if err != nil {
 		return at, err
 	}
 	switch timestampMs {
 	case Earliest:
-		at.Offset = h.Start()
+		at.Offset = p.Log.Start()
 	case Latest:
-		at.Offset = h.HighWatermark()
+		at.Offset = p.Log.HighWatermark()
 	default:
-		at.Offset, at.TimestampMs, err = h.OffsetForTime(timestampMs)
+		at.Offset, at.TimestampMs, err = p.Log.OffsetForTime(timestampMs)
 	}
-	if epochs, ok := h.replicas.(soleLeader); ok {
-		at.LeaderEpoch = epochs.at(at.Offset)
-	}
+	at.LeaderEpoch = p.Epochs().At(at.Offset)
 	return at, err
 }

@@ -1,11 +1,12 @@
 package replica
 
 import (
-	"bytes"
 	"errors"
 	"io"
 	"io/fs"
+	"maps"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -14,40 +15,102 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// Kafka's checkpoint files. The first is in the partition's directory, the others in the data root.
+// Kafka's checkpoint files. The first is in a partition's directory, the others in the data root.
 const (
 	epochsFile        = "leader-epoch-checkpoint"
-	highWatermarkFile = "../replication-offset-checkpoint"
-	startFile         = "../log-start-offset-checkpoint"
+	highWatermarkFile = "replication-offset-checkpoint"
+	startFile         = "log-start-offset-checkpoint"
 )
 
-// Checkpoint is what a replica keeps on disk beside its log.
-type Checkpoint struct {
-	Start, HighWatermark int64
-	Epochs               Epochs
+// Checkpoints are the high watermarks and log start offsets that a broker keeps in its data root,
+// for all its partitions. A broker without followers needs and writes none.
+type Checkpoints struct{ highWatermarks, starts offsetFile }
+
+// offsetFile is a checkpoint file with an offset for each partition. One without a line has 0.
+type offsetFile struct {
+	fs      vfs.FS
+	name    string
+	offsets map[string]int64 // by TOPIC-INDEX
 }
 
-// ReadCheckpoint reads the checkpoint files of the only partition in a data root. A missing file
-// gives zero values.
+// ReadCheckpoints reads the checkpoints of a data root. A missing file counts as empty.
 //
 // Errors: the file system's; kafkafmt.ErrDamaged.
-func ReadCheckpoint(fsys vfs.FS, dir string) (c Checkpoint, err error) {
-	open := func(name string) *io.SectionReader {
-		data, readErr := vfs.ReadFile(fsys, path.Join(dir, name))
-		if !errors.Is(readErr, fs.ErrNotExist) {
-			err = errors.Join(err, readErr)
-		}
-		return io.NewSectionReader(bytes.NewReader(data), 0, int64(len(data)))
+func ReadCheckpoints(fsys vfs.FS, root string) (*Checkpoints, error) {
+	c := &Checkpoints{}
+	return c, errors.Join(c.highWatermarks.read(fsys, path.Join(root, highWatermarkFile)),
+		c.starts.read(fsys, path.Join(root, startFile)))
+}
+
+// Of returns what is saved for the partition TOPIC-INDEX.
+func (c *Checkpoints) Of(name string) (start, highWatermark int64) {
+	return c.starts.offsets[name], c.highWatermarks.offsets[name]
+}
+
+// Restore returns the offsets that Replica.Load gives to a log whose segments span start to end.
+func (c *Checkpoints) Restore(name string, start, end int64) (_, _, highWatermark int64) {
+	savedStart, highWatermark := c.Of(name)
+	start = max(start, savedStart)
+	end = max(end, start)
+	return start, end, min(max(highWatermark, start), end)
+}
+
+func (f *offsetFile) read(fsys vfs.FS, name string) error {
+	*f = offsetFile{fsys, name, map[string]int64{}}
+	r, err := readOptional(fsys, name)
+	return errors.Join(err, kafkafmt.ReadOffsetCheckpoint(r, func(topic string, index, at int64) {
+		f.offsets[topic+"-"+strconv.FormatInt(index, 10)] = at
+	}))
+}
+
+// set rewrites the file if a partition's offset has changed.
+func (f *offsetFile) set(partition string, offset int64) error {
+	before := f.offsets[partition]
+	if offset == before {
+		return nil
 	}
-	parseErr := errors.Join(
-		kafkafmt.ReadOffsetCheckpoint(open(startFile), func(_ string, _, at int64) { c.Start = at }),
-		kafkafmt.ReadOffsetCheckpoint(open(highWatermarkFile), func(_ string, _, at int64) {
-			c.HighWatermark = at
-		}),
-		kafkafmt.ReadLeaderEpochs(open(epochsFile), func(epoch, offset int64) {
-			c.Epochs = append(c.Epochs, EpochStart{int32(epoch), offset})
-		}))
-	return c, errors.Join(err, parseErr)
+	f.offsets[partition] = offset
+	var lines []string
+	for _, name := range slices.Sorted(maps.Keys(f.offsets)) {
+		dash := strings.LastIndexByte(name, '-')
+		lines = append(lines, name[:dash]+" "+name[dash+1:]+" "+strconv.FormatInt(f.offsets[name], 10))
+	}
+	err := atomicfile.Write(f.fs, f.name, kafkafmt.EncodeCheckpoint(lines))
+	if err != nil {
+		f.offsets[partition] = before
+	}
+	return err
+}
+
+func readOptional(fsys vfs.FS, name string) (*io.SectionReader, error) {
+	data, err := vfs.ReadFile(fsys, name)
+	if errors.Is(err, fs.ErrNotExist) {
+		err = nil
+	}
+	return kafkafmt.Bytes(data), err
+}
+
+// ReadEpochs reads the leader epoch cache in a partition's directory. It may be missing.
+//
+// Errors: the file system's; kafkafmt.ErrDamaged, with the epochs before the damage.
+func ReadEpochs(fsys vfs.FS, dir string) (epochs Epochs, err error) {
+	r, err := readOptional(fsys, path.Join(dir, epochsFile))
+	if err != nil {
+		return nil, err
+	}
+	err = kafkafmt.ReadLeaderEpochs(r, func(epoch, offset int64) {
+		epochs = append(epochs, EpochStart{int32(epoch), offset})
+	})
+	return epochs, err
+}
+
+// WriteEpochs replaces the leader epoch cache in a partition's directory.
+func WriteEpochs(fsys vfs.FS, dir string, epochs Epochs) error {
+	var lines []string
+	for _, e := range epochs {
+		lines = append(lines, strings.Replace(e.String(), "@", " ", 1))
+	}
+	return atomicfile.Write(fsys, path.Join(dir, epochsFile), kafkafmt.EncodeCheckpoint(lines))
 }
 
 // Save writes the high watermark and the log start offset if they have changed, and trims the epoch
@@ -55,35 +118,7 @@ func ReadCheckpoint(fsys vfs.FS, dir string) (c Checkpoint, err error) {
 //
 // Differs from Kafka: it saves the high watermark every five seconds, so a crash can set it back.
 func (r *Replica) Save() error {
-	return errors.Join(
-		r.saveOffset(highWatermarkFile, &r.saved.HighWatermark, r.log.HighWatermark()),
-		r.saveOffset(startFile, &r.saved.Start, r.log.Start()),
-		r.setEpochs(r.epochs.from(r.log.Start())))
-}
-
-func (r *Replica) saveOffset(name string, saved *int64, offset int64) error {
-	if offset == *saved {
-		return nil
-	}
-	dir := path.Base(r.host.Dir)
-	dash := strings.LastIndexByte(dir, '-')
-	err := r.write(name, []string{dir[:dash] + " " + dir[dash+1:] + " " +
-		strconv.FormatInt(offset, 10)})
-	if err == nil {
-		*saved = offset
-	}
-	return err
-}
-
-func (r *Replica) writeEpochs(epochs Epochs) error {
-	var lines []string
-	for _, e := range epochs {
-		lines = append(lines, strings.Replace(e.String(), "@", " ", 1))
-	}
-	return r.write(epochsFile, lines)
-}
-
-func (r *Replica) write(name string, entries []string) error {
-	return atomicfile.Write(r.host.FS, path.Join(r.host.Dir, name),
-		kafkafmt.EncodeCheckpoint(entries))
+	saved, name, start := r.host.Checkpoints, path.Base(r.host.Dir), r.log.Start()
+	return errors.Join(saved.highWatermarks.set(name, r.log.HighWatermark()),
+		saved.starts.set(name, start), r.setEpochs(r.epochs.from(start)))
 }

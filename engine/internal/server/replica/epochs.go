@@ -33,6 +33,16 @@ func (c Epochs) Latest() int32 {
 	return c[len(c)-1].Epoch
 }
 
+// At returns the epoch in which an offset was or will be written, or NoEpoch.
+func (c Epochs) At(offset int64) int32 {
+	for _, e := range slices.Backward(c) {
+		if e.Offset <= offset {
+			return e.Epoch
+		}
+	}
+	return NoEpoch
+}
+
 // assign records that an epoch includes offset. That evicts the entries that contradict it.
 func (c Epochs) assign(epoch int32, offset int64) Epochs {
 	if epoch < 0 || epoch == c.Latest() && offset >= c[len(c)-1].Offset {

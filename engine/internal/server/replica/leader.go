@@ -168,15 +168,15 @@ func (r *Replica) CommitISR() Set {
 	return r.leader.isr
 }
 
-// Enough implements broker.Replicas.
+// Enough reports whether the replica leads, with at least min.insync.replicas in the ISR.
 //
 // Source: Partition.isUnderMinIsr and effectiveMinIsr, 4.1.0.
 func (r *Replica) Enough() bool {
 	return r.leader != nil && bits.OnesCount(uint(r.leader.isr)) >= min(r.cfg.MinISR, r.cfg.Count)
 }
 
-// End implements broker.Replicas. It also waits for the replicas that are joining the ISR or are
-// about to, since they could not reach a high watermark that kept moving.
+// End returns the lowest log end offset in the ISR. It also waits for the replicas that are joining
+// the ISR or are about to, since they could not reach a high watermark that kept moving.
 //
 // Source: Partition.maybeIncrementLeaderHW, 4.1.0.
 func (r *Replica) End() int64 {

@@ -1,14 +1,16 @@
 // Package replica makes a partition one of several copies of a log: a leader that tracks the ISR
-// (leader.go), or a follower that fetches and truncates (follower.go).
+// (leader.go), or a follower that fetches and truncates (follower.go). A broker without followers
+// has the simple case of a leader (alone.go).
 //
-// It has no network and no controller. Its driver tells each replica its role, carries fetches
-// between them, and commits the ISR changes that the leader proposes.
+// It has no network and no controller. Its broker tells each replica its role, passes fetches to
+// it, and commits the ISR changes that the leader proposes.
 //
 // Concurrency: one goroutine at a time.
 package replica
 
 import (
 	"errors"
+	"path"
 	"slices"
 	"strings"
 
@@ -82,6 +84,8 @@ type Host struct {
 	NowMs    func() int64
 	Trace    trace.Sink
 
+	Checkpoints *Checkpoints // of the data root; not needed for LeadAlone
+
 	// Alive reports whether a replica may join the ISR. In Kafka, it is not fenced.
 	Alive func(ID) bool
 }
@@ -94,11 +98,10 @@ type Replica struct {
 
 	epoch  int32 // the leader epoch that the controller last announced
 	epochs Epochs
-	saved  Checkpoint
 	leader *leadership // nil for a follower
 }
 
-// New returns a replica that can be given to a broker. Load must be called before it is used.
+// New returns a replica. Load or LeadAlone must be called before it is used.
 func New(cfg Config, host Host) *Replica { return &Replica{cfg: cfg, host: host} }
 
 // Load restores the log start offset, the high watermark and the epoch cache of a log that has just
@@ -109,20 +112,20 @@ func New(cfg Config, host Host) *Replica { return &Replica{cfg: cfg, host: host}
 // Source: LogLoader.load and Partition.createLog, 4.1.0.
 func (r *Replica) Load(log *partition.Partition) (err error) {
 	r.log = log
-	if r.saved, err = ReadCheckpoint(r.host.FS, r.host.Dir); err != nil {
+	if r.epochs, err = ReadEpochs(r.host.FS, r.host.Dir); err != nil {
 		return err
 	}
-	r.epochs = r.saved.Epochs
-	if r.saved.Start > log.LogEnd() {
+	start, highWatermark := r.host.Checkpoints.Of(path.Base(r.host.Dir))
+	if start > log.LogEnd() {
 		if _, err := log.TruncateTail(); err != nil {
 			return err
 		}
-		return r.restartAt(r.saved.Start)
+		return r.restartAt(start)
 	}
-	if err := log.AdvanceLogStart(r.saved.Start); err != nil {
+	if err := log.AdvanceLogStart(start); err != nil {
 		return err
 	}
-	log.SetHighWatermark(r.saved.HighWatermark)
+	log.SetHighWatermark(highWatermark)
 	return errors.Join(r.setEpochs(r.epochs.below(log.LogEnd())), r.Save())
 }
 
@@ -134,19 +137,20 @@ func (r *Replica) setEpochs(epochs Epochs) error {
 	if slices.Equal(epochs, r.epochs) {
 		return nil
 	}
-	if err := r.writeEpochs(epochs); err != nil {
+	if err := WriteEpochs(r.host.FS, r.host.Dir, epochs); err != nil {
 		return err
 	}
 	r.epochs = epochs
 	return nil
 }
 
-// CheckFetch implements broker.Leadership.
+// CheckFetch returns why a client that knows this leader epoch may not read, or nil. With NoEpoch,
+// only the role is checked.
 //
 // Source: Partition.checkCurrentLeaderEpoch and getLocalLog, 4.1.0.
 func (r *Replica) CheckFetch(leaderEpoch int32) error {
 	switch {
-	case leaderEpoch < r.epoch:
+	case leaderEpoch != NoEpoch && leaderEpoch < r.epoch:
 		return ErrFencedEpoch
 	case leaderEpoch > r.epoch:
 		return ErrUnknownEpoch
@@ -156,7 +160,7 @@ func (r *Replica) CheckFetch(leaderEpoch int32) error {
 	return nil
 }
 
-// CheckProduce implements broker.Leadership.
+// CheckProduce returns why a batch with these acks is refused before it is appended, or nil.
 //
 // Source: Partition.appendRecordsToLeader, 4.1.0.
 func (r *Replica) CheckProduce(acks int16) error {

@@ -43,9 +43,14 @@ func open(t *testing.T, id ID, count, minISR int) *fixture {
 func openOn(t *testing.T, fsys vfs.FS, id ID, count, minISR int) (*fixture, error) {
 	f := &fixture{t: t}
 	now := func() int64 { return f.nowMs }
+	saved, err := ReadCheckpoints(fsys, ".")
+	if err != nil {
+		return nil, err
+	}
 	f.Replica = New(Config{Count: count, MinISR: minISR, LagTimeMaxMs: DefaultLagTimeMaxMs,
 		FetchMaxBytes: DefaultFetchMaxBytes}, Host{ID: id, FS: fsys, Dir: "t-0", NowMs: now,
-		Trace: &trace.Recorder{}, Alive: func(id ID) bool { return !f.dead.Has(id) }})
+		Checkpoints: saved, Trace: &trace.Recorder{},
+		Alive: func(id ID) bool { return !f.dead.Has(id) }})
 	log, err := partition.Open(fsys, "t-0", partition.Config{NowMs: now})
 	if err == nil && log.TornBytes() > 0 {
 		_, err = log.TruncateTail()

@@ -1,18 +1,16 @@
-package kafkaapi
+package broker
 
 import (
 	"errors"
 	"fmt"
 	"hash/crc32"
 	"io/fs"
-	"maps"
 	"path"
 	"slices"
 	"strings"
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/storage/atomicfile"
-	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -56,10 +54,10 @@ func (b *Broker) fingerprint(name string) string {
 const stopLine = "%s %d %q\n"
 
 // markCleanStop records the partitions that were closed without an error.
-func (b *Broker) markCleanStop(logs map[string]*partition.Partition) {
+func (b *Broker) markCleanStop(closed []*Partition) {
 	var text []byte
-	for _, name := range slices.Sorted(maps.Keys(logs)) {
-		text = fmt.Appendf(text, stopLine, name, logs[name].LogEnd(), b.fingerprint(name))
+	for _, p := range closed {
+		text = fmt.Appendf(text, stopLine, p.Name(), p.Log.LogEnd(), b.fingerprint(p.Name()))
 	}
 	if len(text) > 0 {
 		_ = atomicfile.Write(b.cfg.FS, b.cleanStopFile(), text) // without it, a start reads more
@@ -87,29 +85,16 @@ func (b *Broker) takeCleanStop() (map[string]stoppedPartition, error) {
 }
 
 func (b *Broker) stoppedCleanly(name string) bool {
-	recorded := b.lastStop[name].fingerprint
+	recorded := b.root.lastStop[name].fingerprint
 	return recorded != "" && recorded == b.fingerprint(name)
 }
 
 // warnOfLostTail reports a log that has shrunk since the clean stop, even by whole batches.
-func (b *Broker) warnOfLostTail(name string, log *partition.Partition) {
-	if before, now := b.lastStop[name].logEnd, log.LogEnd(); now < before {
+func (b *Broker) warnOfLostTail(p *Partition) {
+	if before, now := b.root.lastStop[p.Name()].logEnd, p.Log.LogEnd(); now < before {
 		b.warn("%s: has lost offsets %d..%d since the last stop, and new records will reuse them",
-			name, now, before-1)
+			p.Name(), now, before-1)
 	}
 }
 
 func (b *Broker) cleanStopFile() string { return path.Join(b.cfg.Dir, kafkafmt.CleanShutdownFile) }
-
-// closePartitions closes the open partitions and, if all goes well, records a clean stop.
-func (b *Broker) closePartitions() error {
-	logs := b.logs()
-	b.topicsMu.Lock()
-	clear(b.topics) // a second call records nothing: the data root may be another broker's by then
-	b.topicsMu.Unlock()
-	err := b.core.Close()
-	if err == nil && b.cfg.FS.Durable() {
-		b.markCleanStop(logs)
-	}
-	return err
-}

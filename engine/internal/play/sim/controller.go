@@ -1,0 +1,132 @@
+package sim
+
+import (
+	"errors"
+
+	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
+)
+
+// The methods in this file change the metadata, and tell every running broker at once, even an
+// isolated one. A broker that is down learns of the change when it starts.
+
+// Start starts all brokers of a new cluster.
+func (c *Cluster) Start() error {
+	for _, n := range c.nodes {
+		if err := n.Start(); err != nil {
+			return err
+		}
+		if err := n.applyRoles(c.metadata.Partitions()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// CreateTopic creates a topic.
+//
+// Errors: those of meta.CheckName and meta.Cluster.NewTopic; nothing has changed then.
+func (c *Cluster) CreateTopic(name string, partitions int64,
+	overrides []meta.Override) (*meta.Topic, error) {
+	if err := meta.CheckName(name); err != nil {
+		return nil, err
+	}
+	t, err := c.metadata.NewTopic(name, partitions, overrides, c.nowMs)
+	if err != nil {
+		return nil, err
+	}
+	c.metadata.Add(t)
+	return t, c.host(t.Partitions)
+}
+
+// AddPartitions raises the number of a topic's partitions to total.
+//
+// Errors: those of meta.Cluster.AddPartitions; nothing has changed then.
+func (c *Cluster) AddPartitions(t *meta.Topic, total int64) error {
+	added, err := c.metadata.AddPartitions(t, total)
+	if err != nil {
+		return err
+	}
+	return c.host(added)
+}
+
+func (c *Cluster) host(partitions []*meta.Partition) (err error) {
+	for _, p := range partitions {
+		c.emitExtra(nil, p, PartitionCreated{})
+	}
+	for _, n := range c.nodes {
+		if !n.Up() {
+			continue
+		}
+		if err := n.broker.Host(partitions); err != nil {
+			return err
+		}
+		for _, p := range partitions {
+			err = errors.Join(err, n.Replica(p).listSegments())
+		}
+		err = errors.Join(err, n.applyRoles(partitions))
+	}
+	return err
+}
+
+// Rejoin gives a restarted broker its roles, after its logs have been recovered: see
+// meta.Partition.Restarted.
+//
+// Errors: only failures of the simulation.
+func (c *Cluster) Rejoin(n *Node) (err error) {
+	if len(c.nodes) == 1 {
+		return nil
+	}
+	led := false
+	for _, r := range n.Replicas() {
+		if r.Partition.Restarted(n.ID) {
+			led, err = true, errors.Join(err, c.announce(r, false))
+		} else {
+			err = errors.Join(err, r.run((*broker.Partition).ApplyRole))
+		}
+	}
+	if led {
+		err = errors.Join(err, c.Settle())
+	}
+	return err
+}
+
+// Elect makes a replica the leader of its partition: see meta.Partition.Elect.
+//
+// Errors: ErrDown, meta.ErrOutOfSync; nothing has changed then.
+func (c *Cluster) Elect(r *Replica, allowUnclean bool) error {
+	if !r.Up() {
+		return ErrDown
+	}
+	var reachable replica.Set
+	for _, n := range c.nodes {
+		if n.Reachable() {
+			reachable |= replica.Of(n.ID)
+		}
+	}
+	unclean, err := r.Partition.Elect(r.ID, reachable, allowUnclean)
+	if err != nil {
+		return err
+	}
+	return errors.Join(c.announce(r, unclean), c.Settle())
+}
+
+// announce tells the brokers of a new leader epoch.
+func (c *Cluster) announce(leader *Replica, unclean bool) (err error) {
+	p := leader.Partition
+	c.emit(nil, p, Elected{leader.Node, p.Epoch, leader.Log().LogEnd(), p.ISR, unclean})
+	for _, n := range c.nodes {
+		if n.Up() {
+			err = errors.Join(err, n.Replica(p).run((*broker.Partition).ApplyRole))
+		}
+	}
+	return err
+}
+
+func (n *Node) applyRoles(partitions []*meta.Partition) (err error) {
+	for _, p := range partitions {
+		err = errors.Join(err, n.Replica(p).run((*broker.Partition).ApplyRole))
+	}
+	return err
+}

@@ -1,0 +1,76 @@
+package sim
+
+import (
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
+)
+
+// Fetch is a consumer's request, and once it is Done its result.
+type Fetch struct {
+	Consumer           string // its name in messages
+	Partition          *meta.Partition
+	Offset             int64
+	MinBytes, MaxBytes int
+	MaxWaitMs          int64
+
+	Node       *Node // the leader at the time
+	State      State
+	DeadlineMs int64
+	TimedOut   bool
+	Err        error
+	Batches    []batch.Batch
+	Offsets    Offsets // of the broker when it answered
+
+	sent    *Message
+	broker  *broker.Broker // the run that received it
+	request broker.Fetch
+}
+
+// Fetch sends f to its partition's leader. If f is still Pending, Settle completes it.
+func (c *Cluster) Fetch(f *Fetch) {
+	p, n := f.Partition, c.nodes[f.Partition.Leader]
+	f.Node, f.broker, f.DeadlineMs = n, n.broker, c.nowMs+f.MaxWaitMs
+	f.sent = c.request(Actor{ConsumerRole, f.Consumer}, n.actor(), p, fateAt(n, false), f)
+	if !n.Up() {
+		return
+	}
+	c.work += fetchWork
+	f.request = broker.Fetch{MinBytes: f.MinBytes, MaxBytes: f.MaxBytes, MaxWaitMs: f.MaxWaitMs,
+		Entries: []broker.FetchEntry{
+			{Partition: p.ID(), Offset: f.Offset, MaxBytes: f.MaxBytes, LeaderEpoch: p.Epoch}}}
+	n.broker.Await(&f.request, func() {
+		if f.State != Pending {
+			c.answer(f)
+		} else if n.fetches[f] { // unless the power has failed during this Poll
+			delete(n.fetches, f)
+			c.endedFetches = append(c.endedFetches, f)
+		}
+	})
+	if f.State != Done {
+		f.State, n.fetches[f] = Pending, true
+		c.waitingFetches++
+	}
+}
+
+// answer ends a fetch that waits no longer: the broker reads its log, unless it has gone down.
+func (c *Cluster) answer(f *Fetch) {
+	if f.broker != f.Node.broker {
+		f.State = Lost
+		return
+	}
+	f.Batches = c.split(f.broker.Read(&f.request, nil))
+	f.State, f.TimedOut, f.Err = Done, f.request.TimedOut, f.request.Entries[0].Err
+	f.Offsets, _ = f.Node.Replica(f.Partition).Offsets() // cannot fail while it is up
+	c.respond(f.sent, f.Partition, Delivered)
+}
+
+// split returns the batches that were read from a log.
+func (c *Cluster) split(data []byte) (batches []batch.Batch) {
+	c.work += int64(len(data))
+	for len(data) > 0 {
+		size := batch.Batch(data).Size()
+		batches, data = append(batches, data[:size]), data[size:]
+	}
+	return batches
+}

@@ -1,0 +1,80 @@
+package sim
+
+import (
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/trace"
+)
+
+// Role is a kind of Actor.
+type Role string
+
+// The roles.
+const (
+	ProducerRole    Role = "producer"
+	ConsumerRole    Role = "consumer"
+	BrokerRole      Role = "broker"
+	CoordinatorRole Role = "coordinator"
+)
+
+// Actor is one end of a Message. The coordinator has no name.
+type Actor struct {
+	Role Role
+	Name string
+}
+
+func (n *Node) actor() Actor { return Actor{BrokerRole, n.Name} }
+
+// Fate is what the network does with a Message.
+type Fate int
+
+// The fates.
+const (
+	Delivered   Fate = iota
+	Dropped          // on purpose: see Faults
+	Unreachable      // the addressee is down
+)
+
+// Message is the Extra event of a request or a response crossing the network. It comes before the
+// events that it causes at the addressee.
+type Message struct {
+	ID       int      // from 1
+	Request  *Message // that a response answers; nil for a request
+	From, To Actor
+	Fate     Fate
+
+	// Body is the same for a request and its response, and holds the outcome once that is sent:
+	// *Request, *Fetch, *Fetched, *InitProducerID, *OffsetCommit or *OffsetFetch.
+	Body any
+}
+
+// Type implements trace.Event.
+func (*Message) Type() string { return "message" }
+
+// Fields implements trace.Event.
+func (m *Message) Fields() []trace.Field { return Fields("id", int64(m.ID)) }
+
+// request sends a request. p is its partition, if it has exactly one.
+func (c *Cluster) request(from, to Actor, p *meta.Partition, fate Fate, body any) *Message {
+	c.messages++
+	m := &Message{ID: c.messages, From: from, To: to, Fate: fate, Body: body}
+	c.emitExtra(nil, p, m)
+	return m
+}
+
+// respond sends the response to a request.
+func (c *Cluster) respond(to *Message, p *meta.Partition, fate Fate) {
+	c.messages++
+	c.emitExtra(nil, p,
+		&Message{ID: c.messages, Request: to, From: to.To, To: to.From, Fate: fate, Body: to.Body})
+}
+
+// fateAt returns the fate of a client's request to a node.
+func fateAt(n *Node, drop bool) Fate {
+	switch {
+	case drop:
+		return Dropped
+	case !n.Up():
+		return Unreachable
+	}
+	return Delivered
+}

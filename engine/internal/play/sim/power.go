@@ -1,0 +1,80 @@
+package sim
+
+import (
+	"errors"
+
+	"kaenlog/engine/crashfs"
+	"kaenlog/engine/vfs"
+)
+
+func (n *Node) mount(disk *crashfs.FS) {
+	n.disk = disk
+	n.fs = vfs.FromHackpad(disk, vfs.Options{Durable: !n.cluster.cfg.IgnoreSyncs})
+}
+
+// reader returns a file system that can read the files that the broker has open.
+func (n *Node) reader() vfs.FS {
+	if n.disk == nil {
+		return n.fs
+	}
+	return vfs.FromHackpad(n.disk, vfs.Options{})
+}
+
+// listSegments reads the segments of all partitions at a moment when they are all durable.
+func (n *Node) listSegments() (err error) {
+	for _, r := range n.Replicas() {
+		err = errors.Join(err, r.listSegments())
+	}
+	return err
+}
+
+// Unsynced returns the bytes of the node's logs that are only in the page cache, and how many of
+// them Crash(keep) would keep.
+func (n *Node) Unsynced(keep int64) (unsynced, kept int64) {
+	for _, r := range n.Replicas() {
+		unsynced += r.Active().Unsynced()
+		kept += min(keep, r.Active().Unsynced())
+	}
+	return unsynced, kept
+}
+
+// Crash cuts the power. Of the unsynced changes, only the first keep bytes of each partition's
+// active segment survive.
+//
+// Errors: ErrDown; errors.ErrUnsupported with Config.FS.
+func (n *Node) Crash(keep int64) error {
+	switch {
+	case !n.Up():
+		return ErrDown
+	case n.disk == nil:
+		return errors.ErrUnsupported
+	}
+	var choice crashfs.Choice
+	if keep > 0 {
+		choice = n.survivors(keep)
+	}
+	n.halt()
+	n.mount(n.disk.Crash(choice))
+	err := n.listSegments()
+	n.cluster.emitExtra(n, nil, PowerCut{})
+	return err
+}
+
+// survivors chooses the first keep unsynced bytes of each active segment.
+func (n *Node) survivors(keep int64) (choice crashfs.Choice) {
+	left := map[string]int64{}
+	for _, r := range n.Replicas() {
+		left[r.path(r.Active().Name())] = keep
+	}
+	for _, change := range n.disk.Pending() {
+		outcome := crashfs.Lost
+		if keep, active := left[change.Name]; active && change.Kind == crashfs.Write {
+			if outcome = int(min(keep, change.Size)); keep >= change.Size {
+				outcome = crashfs.Whole
+			}
+			left[change.Name] -= min(keep, change.Size)
+		}
+		choice = append(choice, outcome)
+	}
+	return choice
+}

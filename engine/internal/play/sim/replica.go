@@ -1,0 +1,159 @@
+package sim
+
+import (
+	"cmp"
+	"errors"
+	"math"
+	"path"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/segment"
+)
+
+// SwapSteps lists the steps of replacing segments by their cleaned copy: see trace.SwapStep.
+const SwapSteps = "cleaned|swap|deleted|done"
+
+// Replica is one node's copy of one partition: its files, and the broker's log while that is up.
+type Replica struct {
+	*Node
+	Partition *meta.Partition
+
+	segments []Segment // empty until the broker has created the directory
+	logBytes int64
+	stored   *Offsets // cached while the broker is down
+	listings int      // how often segments was read from the directory
+	stale    bool     // segments is out of date until run returns
+}
+
+// Offsets are the bounds of a log.
+type Offsets struct{ Start, End, HighWatermark int64 }
+
+// Leads reports whether the metadata names this replica as the leader.
+func (r *Replica) Leads() bool { return r.Partition.Leader == r.ID }
+
+// hosted returns the broker's partition, or nil while the broker is down.
+func (r *Replica) hosted() *broker.Partition {
+	if !r.Up() {
+		return nil
+	}
+	return r.broker.Partition(r.Partition.ID())
+}
+
+// Log returns the open log, or nil while the broker is down.
+func (r *Replica) Log() *partition.Partition {
+	if p := r.hosted(); p != nil {
+		return p.Log
+	}
+	return nil
+}
+
+func (r *Replica) dir() string { return cmp.Or(r.cluster.cfg.Demo.Dir, r.Partition.Name()) }
+
+func (r *Replica) path(name string) string { return path.Join(r.dir(), name) }
+
+// Offsets returns the broker's offsets or, while it is down, those that it would start with.
+func (r *Replica) Offsets() (Offsets, error) {
+	if log := r.Log(); log != nil {
+		return Offsets{log.Start(), log.LogEnd(), log.HighWatermark()}, nil
+	}
+	if len(r.segments) == 0 {
+		return Offsets{}, nil
+	}
+	if r.stored == nil {
+		log, err := r.openReadOnly()
+		if err != nil {
+			return Offsets{}, err
+		}
+		defer log.Close()
+		o := Offsets{log.Start(), log.LogEnd(), log.HighWatermark()}
+		if len(r.cluster.nodes) > 1 {
+			saved, err := replica.ReadCheckpoints(r.reader(), ".")
+			if err != nil {
+				return Offsets{}, err
+			}
+			o.Start, o.End, o.HighWatermark = saved.Restore(r.Partition.Name(), o.Start, o.End)
+		}
+		r.stored = &o
+	}
+	return *r.stored, nil
+}
+
+func (r *Replica) openReadOnly() (*partition.Partition, error) {
+	return partition.OpenReadOnly(r.reader(), r.dir(), partition.Config{})
+}
+
+// Batches returns the log from its start to its end, committed or not, also while the broker is
+// down. The first batch may begin below the log start offset.
+//
+// Errors: the partition's.
+func (r *Replica) Batches() ([]batch.Batch, error) {
+	offsets, err := r.Offsets()
+	if err != nil || offsets.Start == offsets.End {
+		return nil, err
+	}
+	log := r.Log()
+	if log == nil {
+		if log, err = r.openReadOnly(); err != nil {
+			return nil, err
+		}
+		defer log.Close()
+	}
+	data, err := log.FetchUncommitted(nil, offsets.Start, math.MaxInt)
+	return r.cluster.split(data), err
+}
+
+// Epochs returns the leader epoch cache of one of several brokers, also while it is down.
+func (r *Replica) Epochs() (replica.Epochs, error) {
+	return replica.ReadEpochs(r.reader(), r.dir())
+}
+
+// Lookup reports how the log finds an offset.
+//
+// Errors: ErrDown; those of segment.Log.Lookup.
+func (r *Replica) Lookup(offset int64) (segment.Lookup, error) {
+	if !r.Up() {
+		return segment.Lookup{}, ErrDown
+	}
+	r.cluster.work += r.logBytes // the most that it can read, also if it fails
+	return r.Log().Lookup(offset)
+}
+
+// Sync writes the log's page cache to the disk.
+//
+// Errors: ErrDown; the partition's. The same goes for Roll, Retain and Compact.
+func (r *Replica) Sync() error { return r.run((*broker.Partition).Sync) }
+
+// Roll starts a new segment.
+func (r *Replica) Roll() error { return r.run((*broker.Partition).Roll) }
+
+// Retain runs one retention pass: see broker.Partition.Retain.
+func (r *Replica) Retain() error { return r.run((*broker.Partition).Retain) }
+
+// Compact runs one cleaner pass: see broker.Partition.Compact. If crashAfter is one of SwapSteps,
+// the power fails after that step of the first swap, and the node is down.
+func (r *Replica) Compact(crashAfter string) (report partition.CompactionReport, err error) {
+	err = r.run(func(p *broker.Partition) (err error) {
+		r.crashAfterSwapStep, r.crashErr = crashAfter, nil
+		r.cluster.work += 3 * r.logBytes // the offset map, the rewrite, and the copy
+		report, err = p.Compact()
+		r.crashAfterSwapStep = ""
+		return errors.Join(err, r.crashErr)
+	})
+	return report, err
+}
+
+// run runs an operation of the broker that may remove or replace segments.
+func (r *Replica) run(operation func(*broker.Partition) error) error {
+	if !r.Up() {
+		return ErrDown
+	}
+	err := operation(r.hosted())
+	if r.stale {
+		err = errors.Join(err, r.relist())
+	}
+	return err
+}

@@ -1,0 +1,70 @@
+package broker
+
+import (
+	"errors"
+
+	"kaenlog/engine/partition"
+)
+
+// Retain runs one retention pass with the topic's limits: see partition.Partition.Retain. Unless
+// the cleanup policy includes delete, only the segments below the log start go.
+func (p *Partition) Retain() error {
+	defer p.changed()
+	if s := &p.Topic.Settings; s.Deletes {
+		return p.Log.Retain(s.Retention)
+	}
+	return p.Log.Retain(partition.Retention{Ms: -1, Bytes: -1})
+}
+
+// Compact runs one cleaner pass, whatever the cleanup policy: see partition.Partition.Compact.
+func (p *Partition) Compact() (partition.CompactionReport, error) {
+	defer p.changed()
+	return p.Log.Compact(p.Topic.Settings.Compaction)
+}
+
+// Cleaned is what Clean did to a partition.
+type Cleaned struct {
+	Name               string
+	OldStart, NewStart int64                      // retention deleted the offsets in between
+	Compaction         partition.CompactionReport // Skipped if there was none, or it failed
+	Err                error                      // the next Clean tries again
+}
+
+// Clean applies each topic's cleanup policy to its partitions, and reports on each.
+//
+// Concurrency: beside requests, and beside Close, which interrupts it.
+func (b *Broker) Clean(report func(Cleaned)) {
+	b.cleaning.Lock()
+	defer b.cleaning.Unlock()
+	freed := false
+	for _, p := range b.Partitions() {
+		if s := &p.Topic.Settings; s.Deletes || s.Compacts {
+			report(p.clean())
+			freed = true
+		}
+	}
+	if !freed {
+		return
+	}
+	// What is appended during this sum may be counted twice, until the next call.
+	counted, stored := b.logBytes.Load(), int64(0)
+	for _, p := range b.Partitions() {
+		stored += p.Log.Size()
+	}
+	b.logBytes.Add(stored - counted)
+}
+
+func (p *Partition) clean() Cleaned {
+	c := Cleaned{Name: p.Name(), OldStart: p.Log.Start()}
+	if p.Topic.Settings.Deletes {
+		c.Err = p.Retain()
+	}
+	c.NewStart, c.Compaction.Skipped = p.Log.Start(), true
+	if p.Topic.Settings.Compacts {
+		r, err := p.Compact()
+		if c.Err = errors.Join(c.Err, err); err == nil {
+			c.Compaction = r
+		}
+	}
+	return c
+}

@@ -1,0 +1,124 @@
+package broker
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/delay"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/segment"
+)
+
+// Partition is a broker's copy of a partition. Read Log freely, but change it through the broker,
+// which has to wake the requests that wait for it.
+type Partition struct {
+	*meta.Partition
+	Log *partition.Partition
+
+	broker  *Broker
+	replica *replica.Replica
+	rules   partition.ProduceRules
+
+	// Produce requests wait for the high watermark or the role to change, fetches for any change.
+	producers, consumers delay.Key
+}
+
+// dir returns the directory of a partition.
+func (c *Config) dir(p *meta.Partition) string {
+	return cmp.Or(c.Demo.Dir, path.Join(c.Dir, p.Name()))
+}
+
+// Host opens or creates partitions that are new in the cluster's metadata, as Start does.
+func (b *Broker) Host(partitions []*meta.Partition) error {
+	for _, m := range partitions {
+		log, err := partition.Open(b.cfg.FS, b.cfg.dir(m), b.logConfig(m))
+		if err != nil {
+			return err
+		}
+		p := b.newPartition(m, log)
+		if !b.replicates() {
+			p.replica.LeadAlone(log, nil)
+		} else if err := p.replica.Load(log); err != nil {
+			return errors.Join(err, log.Close())
+		}
+		b.add(p)
+	}
+	return nil
+}
+
+// add routes requests to partitions.
+func (b *Broker) add(partitions ...*Partition) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, p := range partitions {
+		b.byID[p.ID()], b.partitions = p, append(b.partitions, p)
+	}
+}
+
+func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Partition {
+	s, c := &m.Topic.Settings, &b.cfg
+	return &Partition{Partition: m, Log: log, broker: b,
+		rules: partition.ProduceRules{CorrectMaxTimestamp: c.AsKafka, Renumber: c.AsKafka,
+			TimestampAfterMaxMs: s.TimestampAfterMaxMs, Decompress: c.Codec.Produced},
+		replica: replica.New(
+			replica.Config{Count: int(s.Replicas), MinISR: int(max(s.MinISR, 1)),
+				LagTimeMaxMs:            cmp.Or(s.ReplicaLagTimeMaxMs, replica.DefaultLagTimeMaxMs),
+				FetchMaxBytes:           int(cmp.Or(s.ReplicaFetchMaxBytes, replica.DefaultFetchMaxBytes)),
+				TruncateToHighWatermark: s.TruncateToHighWatermark},
+			replica.Host{ID: c.ID, FS: c.FS, Dir: c.dir(m), SkipSync: s.SkipSync, NowMs: c.NowMs,
+				Trace: b.sink(m), Checkpoints: b.checkpoints, Alive: c.Alive})}
+}
+
+func (b *Broker) logConfig(m *meta.Partition) partition.Config {
+	s, c := &m.Topic.Settings, &b.cfg
+	cfg := partition.Config{
+		Config: segment.Config{SegmentBytes: s.SegmentBytes, SegmentMs: s.SegmentMs,
+			IndexBytes: s.IndexBytes, IndexIntervalBytes: s.IndexIntervalBytes,
+			RollByTimestamp: c.AsKafka, RestartAsKafka: c.AsKafka, Label: c.Demo.Label, Trace: b.sink(m)},
+		TopicID: m.Topic.ID, Index: m.Index, NowMs: c.NowMs,
+		MaxMessageBytes: s.MaxMessageBytes, RequireKeys: s.Compacts,
+		Decompress: c.Codec.Stored, Compress: c.Codec.Compress,
+		Snapshots: s.Snapshots, Fencing: s.Fencing, ProducerIDExpirationMs: s.ProducerIDExpirationMs,
+	}
+	if s.Snapshots { // or they grow for ever
+		cfg.ProducerIDExpirationMs = cmp.Or(s.ProducerIDExpirationMs,
+			partition.DefaultProducerIDExpirationMs)
+	}
+	if s.MaxLogBytes > 0 {
+		cfg.Admit = b.admit
+	}
+	return cfg
+}
+
+// admit enforces Settings.MaxLogBytes. A refused batch counts too: the log stays full until Clean,
+// and a small batch cannot overtake a large one.
+func (b *Broker) admit(sent batch.Batch) error {
+	if limit := b.cfg.Metadata.Settings.MaxLogBytes; b.logBytes.Add(sent.Size()) > limit {
+		return meta.ErrLimit.WithMsg(fmt.Sprintf("the log in memory is full at %d bytes; "+
+			"use --dir, or raise max.memory.bytes", limit))
+	}
+	return nil
+}
+
+// changed has the next Poll check the fetches that wait for this partition.
+func (p *Partition) changed() { p.broker.waiting.Wake(&p.consumers) }
+
+// committed does the same for all its requests.
+func (p *Partition) committed() {
+	p.broker.waiting.Wake(&p.producers)
+	p.changed()
+}
+
+// Roll starts a new segment: see partition.Partition.Roll.
+func (p *Partition) Roll() error {
+	defer p.changed()
+	return p.Log.Roll()
+}
+
+// Sync makes the whole log durable.
+func (p *Partition) Sync() error { return p.Log.Flush(p.Log.LogEnd()) }

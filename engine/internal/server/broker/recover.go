@@ -1,0 +1,85 @@
+package broker
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"kaenlog/engine/inspect"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/storage/oserr"
+	"kaenlog/engine/partition"
+)
+
+// recoverPartition opens or creates a partition of a data root, ready to take requests.
+//
+// There are no elections here, so it is led in epoch 0 unless it was copied in. Then the broker
+// continues in the highest epoch of its checkpoint and its log, and keeps the checkpoint up to
+// date, because that outlasts the batches.
+func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
+	log, err := b.recoverLog(m)
+	if err != nil {
+		return nil, err
+	}
+	saved, err := replica.ReadEpochs(b.cfg.FS, b.cfg.dir(m))
+	damaged := errors.Is(err, kafkafmt.ErrDamaged)
+	if err != nil && !damaged {
+		return nil, errors.Join(err, log.Close())
+	}
+	epochs := saved.Reconcile(log, damaged)
+	if len(epochs) > 0 && (damaged || !slices.Equal(epochs, saved)) {
+		if err := replica.WriteEpochs(b.cfg.FS, b.cfg.dir(m), epochs); err != nil {
+			b.warn("%s: saving its leader epochs: %v", m.Name(), err) // the next start tries again
+		}
+	}
+	p := b.newPartition(m, log)
+	p.replica.LeadAlone(log, epochs)
+	m.Epoch = p.Epochs().Latest()
+	b.warnOfLostTail(p)
+	return p, nil
+}
+
+// recoverLog opens a log. If it ends in damage, it repairs the log as klog recover does, which
+// keeps a copy of the bytes that it cuts off.
+func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
+	fsys, dir, cfg := b.cfg.FS, b.cfg.dir(m), b.logConfig(m)
+	if e, err := fsys.Stat(dir); err == nil && !e.Dir { // a link could lead out of the data root
+		return nil, errors.New("a file or a symbolic link has the name of the partition's directory")
+	}
+	cfg.CleanStop = b.stoppedCleanly(m.Name())
+	log, err := partition.Open(fsys, dir, cfg)
+	if err != nil || log.TornBytes() == 0 {
+		return log, err
+	}
+	if err := log.Close(); err != nil {
+		return nil, err
+	}
+	r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: dir, Label: m.Name()}, false, nil)
+	// Without space for the copy, a tail that holds no intact batch is not worth refusing to start.
+	unsaved := oserr.DiskFull(err) && r.Good == 0
+	if err != nil && !unsaved {
+		return nil, fmt.Errorf("recovering: %w", err)
+	}
+	cfg.CleanStop = false
+	if log, err = partition.Open(fsys, dir, cfg); err != nil {
+		return nil, err
+	}
+	if unsaved {
+		if _, err := log.TruncateTail(); err != nil {
+			return nil, errors.Join(err, log.Close())
+		}
+	}
+	saved := ""
+	if r.Cut != "" {
+		saved = "; the bytes are saved in " + r.Cut
+	}
+	if r.Good > 0 {
+		saved += fmt.Sprintf("; intact batches among them: %d; to keep those, stop the broker before "+
+			"it takes a write, append that file to the log, and run klog recover --salvage", r.Good)
+	}
+	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", m.Name(),
+		r.Dropped, r.NextOffset, saved)
+	return log, nil
+}

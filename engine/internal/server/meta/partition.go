@@ -1,0 +1,55 @@
+package meta
+
+import (
+	"errors"
+
+	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/replica"
+)
+
+// ErrOutOfSync is the error of electing a broker from outside the ISR.
+var ErrOutOfSync = errors.New("the broker is not in the ISR")
+
+// Partition is a partition of a topic, and who leads it.
+type Partition struct {
+	Topic  *Topic
+	Index  int32
+	Leader replica.ID
+	Epoch  int32 // the leader epoch
+	ISR    replica.Set
+}
+
+// Name returns TOPIC-INDEX.
+func (p *Partition) Name() string { return PartitionName(p.Topic.Name, p.Index) }
+
+// ID returns what identifies the partition in a request.
+func (p *Partition) ID() request.Partition {
+	return request.Partition{Topic: p.Topic.ID, Index: p.Index}
+}
+
+// Elect begins a new epoch under a leader, and drops the brokers that are not reachable from the
+// ISR. With allowUnclean the leader may come from outside the ISR, and is then its only member.
+//
+// Errors: ErrOutOfSync; nothing has changed then.
+func (p *Partition) Elect(leader replica.ID, reachable replica.Set,
+	allowUnclean bool) (unclean bool, err error) {
+	if unclean = !p.ISR.Has(leader); unclean && !allowUnclean {
+		return false, ErrOutOfSync
+	} else if unclean {
+		reachable = 0
+	}
+	p.Leader, p.ISR = leader, p.ISR&reachable|replica.Of(leader)
+	p.Epoch++
+	return unclean, nil
+}
+
+// Restarted begins a new epoch if the broker that has restarted is the leader, and reports whether
+// it is. It may have lost records of the old epoch, and will reuse their offsets.
+//
+// Differs from Kafka: a broker that restarts keeps its place in the ISR, and its leadership.
+func (p *Partition) Restarted(id replica.ID) bool {
+	if id == p.Leader {
+		p.Epoch++
+	}
+	return id == p.Leader
+}
