@@ -18,6 +18,26 @@ type words struct {
 	help   bool
 }
 
+// ParseFlags reads the arguments of an Other command as every command's are read. It returns the
+// flags in the order given, for demo.Spec.Read to check their values; help is true for --help.
+//
+// It also takes what package flag does: t and f for a switch, --help=TEXT, and any word with one
+// dash as a flag's value.
+func ParseFlags(flags []demo.Flag, args []string) (given []demo.Set, help bool, err error) {
+	spec := demo.Spec{Flags: flags}
+	w, err := read(spec, args)
+	for i, g := range w.given {
+		kind, _ := kindOf(spec, g.Name)
+		if letter := option.Fold(g.Text); kind == demo.KindBool && (letter == "t" || letter == "f") {
+			w.given[i].Text = option.OnOff(letter == "t")
+		}
+	}
+	return w.given, w.help, err
+}
+
+// isOther reports whether spec comes from ParseFlags. Such a command has no PATH and no --format.
+func isOther(spec demo.Spec) bool { return spec.Name == "" }
+
 // read takes the words after the command apart.
 //
 // A flag is --name value or --name=value, with one dash or two; the word after a flag that
@@ -52,7 +72,7 @@ func read(spec demo.Spec, args []string) (words, error) {
 			continue
 		}
 		if name == "help" || name == "h" {
-			if !valued {
+			if !valued || isOther(spec) {
 				return words{help: true}, nil
 			}
 			note(Quote(args[i]) + ": --help takes no value")
@@ -78,7 +98,7 @@ func read(spec demo.Spec, args []string) (words, error) {
 		if kind == demo.KindRange {
 			text, i = joinRange(text, args, i)
 		}
-		if name != "format" {
+		if name != "format" || isOther(spec) {
 			w.given = append(w.given, demo.Set{Name: name, Text: text})
 		} else if _, format, ok := option.Choice(text, formats(spec)); ok {
 			w.format, w.json = format, format == "json"
@@ -103,7 +123,7 @@ func joinRange(text string, args []string, i int) (string, int) {
 
 // take adds a path; false if the command accepts no more.
 func (w *words) take(spec demo.Spec, word string) bool {
-	if !isTool(spec) || len(w.paths) > 0 && !takesManyPaths(spec) {
+	if isOther(spec) || !isTool(spec) || len(w.paths) > 0 && !takesManyPaths(spec) {
 		return false
 	}
 	w.paths = append(w.paths, word)
@@ -141,7 +161,7 @@ func splitFlag(word string) (name, text string, valued, ok bool) {
 // kindOf tells how a flag's value is read; false for a flag that the command doesn't have.
 // The table knows flags by their name in JavaScript too, which is no word of this language.
 func kindOf(spec demo.Spec, name string) (demo.Kind, bool) {
-	if name == "format" {
+	if name == "format" && !isOther(spec) {
 		return demo.KindPath, true // needs a value
 	}
 	f, ok := spec.FlagOf(name)
@@ -150,6 +170,9 @@ func kindOf(spec demo.Spec, name string) (demo.Kind, bool) {
 
 // isFlag tells whether a word is one of the command's flags, or ends them.
 func isFlag(spec demo.Spec, word string) bool {
+	if isOther(spec) && !strings.HasPrefix(word, "--") {
+		return false
+	}
 	name, _, _, ok := splitFlag(word)
 	_, known := kindOf(spec, name)
 	return word == "--" || ok && (known || name == "help" || name == "h")
@@ -234,5 +257,8 @@ func flagWords(spec demo.Spec) []string {
 	for _, f := range spec.Flags {
 		all = append(all, f.Name)
 	}
-	return append(all, "format", "help")
+	if !isOther(spec) {
+		all = append(all, "format")
+	}
+	return append(all, "help")
 }

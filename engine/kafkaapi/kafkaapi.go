@@ -9,7 +9,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"sync/atomic"
 
 	"kaenlog/engine/batch"
@@ -59,6 +58,8 @@ type Config struct {
 	Narrate func(line string) // a line for each batch and each new topic or producer id
 	Warn    func(line string) // what the operator should know
 	Thai    bool              // the language of Narrate
+
+	given meta.Given // by Set
 }
 
 // Broker answers Kafka requests.
@@ -110,24 +111,6 @@ func (b *Broker) Close() error { return b.core.Close() }
 
 // ExpireProducers forgets idle producers. Call it regularly; Kafka does so every ten minutes.
 func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
-
-// settings fills in this driver's defaults.
-func (c *Config) settings() meta.Settings {
-	s := meta.Settings{Partitions: c.Partitions, MaxLogBytes: c.MaxLogBytes,
-		MaxPartitions: cmp.Or(c.MaxPartitions, DefaultMaxPartitions),
-		SegmentBytes:  c.SegmentBytes, SegmentMs: cmp.Or(c.SegmentMs, math.MaxInt64),
-		MaxMessageBytes:     c.MaxMessageBytes,
-		TimestampAfterMaxMs: cmp.Or(c.TimestampAfterMaxMs, DefaultTimestampAfterMaxMs),
-		Snapshots:           true, Fencing: true, ProducerIDExpirationMs: c.ProducerIDExpirationMs,
-		Retention: partition.Retention{Ms: -1, Bytes: -1}}
-	if s.Deletes = c.Retention != nil; s.Deletes {
-		s.Retention = *c.Retention
-	}
-	if s.Compacts = c.Compaction != nil; s.Compacts {
-		s.Compaction = *c.Compaction
-	}
-	return s
-}
 
 // poll ends the waits that a request or a cleaning has made unnecessary. Only a broker with
 // followers can fail in it.

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"os/signal"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -12,12 +13,8 @@ import (
 	"kaenlog/engine/cli"
 	"kaenlog/engine/kafkaapi"
 	"kaenlog/engine/vfs"
-	"kaenlog/scripts/internal/kafkaserver"
 	"kaenlog/scripts/internal/signals"
 )
-
-// memorySegmentBytes is the default segment.bytes in memory, where a file is copied as it grows.
-const memorySegmentBytes = 8 << 20
 
 // brokerCommand is klog serve.
 type brokerCommand struct {
@@ -34,7 +31,7 @@ func (c brokerCommand) run(args []string) cli.Result {
 	o, help, err := parseBrokerFlags(args)
 	switch {
 	case help:
-		return cli.Result{Stdout: []byte(brokerHelp())}
+		return cli.Result{Stdout: []byte(brokerIntro + kafkaapi.SettingsHelp())}
 	case err != nil:
 		return cli.Result{Exit: cli.ExitWrong,
 			Stderr: "klog: serve: " + cli.OneLine(err.Error()) + "\n" + brokerUsage + "\n"}
@@ -68,8 +65,8 @@ func (c brokerCommand) serve(o *brokerOptions) error {
 	if warning := exposureWarning(addr); warning != "" {
 		log.warn(warning)
 	}
-	if warning := o.cleanupWarning(); warning != "" {
-		log.warn(warning)
+	if o.warning != "" {
+		log.warn("warning: " + o.warning)
 	}
 	var closeErr error
 	_ = c.stops.guard(func(func() bool) error {
@@ -102,11 +99,9 @@ func (o *brokerOptions) open(log *brokerLog) (storage string, err error) {
 		cfg.Narrate = log.narrate
 	}
 	cfg.NowMs = func() int64 { return time.Now().UnixMilli() }
-	cfg.SegmentBytes = o.segmentBytes()
 	if o.dir == "" {
-		cfg.MaxLogBytes = o.memoryBytes
 		cfg.FS, err = vfs.NewMemory()
-		storage = "records are in memory, up to " + sizeText(o.memoryBytes) + ", and are lost on exit"
+		storage = "records are in memory, up to " + sizeText(cfg.MaxLogBytes) + ", and are lost on exit"
 	} else {
 		cfg.FS, cfg.Dir, err = place(o.dir)
 		log.fsDir = cfg.Dir
@@ -122,13 +117,22 @@ func (o *brokerOptions) open(log *brokerLog) (storage string, err error) {
 	return storage, nil
 }
 
-// brokerOptions are the values of klog serve's flags.
-type brokerOptions struct {
-	addr, dir   string
-	quiet       bool
-	memoryBytes int64
-	given       map[string]bool // the settings that --config named
-	cleanup     cleanupOptions
-	broker      kafkaapi.Config
-	server      kafkaserver.Server
+// clean runs retention and compaction at each interval until ctx ends.
+func (o *brokerOptions) clean(ctx context.Context) {
+	interval := time.Duration(o.broker.Number("log.retention.check.interval.ms")) * time.Millisecond
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(interval):
+			o.server.Broker.Clean()
+		}
+	}
+}
+
+func sizeText(n int64) string {
+	if n%(1<<20) == 0 {
+		return strconv.FormatInt(n>>20, 10) + " MiB"
+	}
+	return strconv.FormatInt(n, 10) + " bytes"
 }

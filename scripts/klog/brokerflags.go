@@ -1,21 +1,17 @@
 package main
 
 import (
+	"cmp"
 	"errors"
-	"flag"
-	"fmt"
-	"io"
 	"math"
 	"net"
-	"slices"
 	"strconv"
 	"strings"
 
 	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
 	"kaenlog/engine/kafkaapi"
-	"kaenlog/engine/partition"
-	"kaenlog/engine/wire"
+	"kaenlog/scripts/internal/kafkaserver"
 )
 
 const brokerUsage = "usage: klog serve [--addr HOST:PORT] [--dir DATA] [--partitions N] " +
@@ -40,182 +36,105 @@ flags:
 It is for learning, and for testing how clients retry. There are no consumer groups, transactions,
 replicas or authentication: for production data, use Kafka. Ctrl-C stops it cleanly.
 
+A size may have a unit (1MB is 1,000,000 bytes; 1MiB), and so may a time (1.5s, 7d).
+Kafka's broker names work too, also in the form KAFKA_LOG_RETENTION_MS.
+
 settings and their defaults:
 `
 
-// setting is what --config can change. If it has no preset, about explains the default.
-type setting struct {
-	name, preset, about string
-	set                 func(text string) error
+// memorySegmentBytes is the default segment.bytes in memory, where a file is copied as it grows.
+const memorySegmentBytes = 8 << 20
+
+const (
+	useAddress = "HOST:PORT, such as 127.0.0.1:9092"
+	useDir     = "the path of a directory, or leave the flag out to keep records in memory"
+	useConfig  = "NAME=VALUE with a setting from klog serve --help"
+)
+
+var brokerFlags = []demo.Flag{
+	{Name: "addr", Kind: demo.KindText, Default: "127.0.0.1:9092", Use: useAddress},
+	{Name: "advertise", Kind: demo.KindText, Use: useAddress},
+	{Name: "dir", Kind: demo.KindPath, Use: useDir},
+	{Name: "partitions", Kind: demo.KindInt, Min: 1, Max: math.MaxInt32},
+	{Name: "drop-ack", Kind: demo.KindInt, Max: math.MaxInt32},
+	{Name: "drop-request", Kind: demo.KindInt, Max: math.MaxInt32},
+	{Name: "quiet", Kind: demo.KindBool},
+	{Name: "lang", Kind: demo.KindChoice, Choices: "en|th"},
+	{Name: "config", Kind: demo.KindPath, Use: useConfig},
 }
 
-// number is a setting from 1 to most. A preset of 0 is none.
-func number(name string, value *int64, preset, most int64, about string) setting {
-	return numberFrom(1, name, value, preset, most, about)
-}
-
-func numberFrom(least int64, name string, value *int64, preset, most int64, about string) setting {
-	s := setting{name: name, about: about,
-		set: func(text string) error { return setCount(value, text, least, most) }}
-	if preset != 0 {
-		s.preset = strconv.FormatInt(preset, 10)
-	}
-	return s
-}
-
-func (o *brokerOptions) settings() []setting {
-	b, limits := &o.broker, &o.server.Limits
-	return slices.Concat([]setting{
-		number("segment.bytes", &b.SegmentBytes, 0, math.MaxInt32, "1 GiB on disk, 8 MiB in memory"),
-		number("segment.ms", &b.SegmentMs, 0, math.MaxInt64,
-			"no limit; roll when a segment's timestamps span more"),
-	}, o.cleanup.settings(), []setting{
-		number("max.message.bytes", &b.MaxMessageBytes, partition.DefaultMaxMessageBytes,
-			wire.MaxFrameBytes, "the largest batch"),
-		number("message.timestamp.after.max.ms", &b.TimestampAfterMaxMs,
-			kafkaapi.DefaultTimestampAfterMaxMs, math.MaxInt64, "how far ahead a record may be stamped"),
-		number("producer.id.expiration.ms", &b.ProducerIDExpirationMs,
-			partition.DefaultProducerIDExpirationMs, math.MaxInt32, "when an idle producer is forgotten"),
-		number("max.memory.bytes", &o.memoryBytes, 256<<20, math.MaxInt64, "of records, without --dir"),
-		number("max.partitions", &b.MaxPartitions, kafkaapi.DefaultMaxPartitions, math.MaxInt32,
-			"of all topics together"),
-		number("max.connections", &limits.Connections, 1024, math.MaxInt32, "open at once"),
-		number("connections.max.idle.ms", &limits.IdleMs, 600_000, math.MaxInt32,
-			"when an idle or stalled connection is closed"),
-		number("socket.request.max.bytes", &limits.FrameBytes, wire.MaxFrameBytes, wire.MaxFrameBytes,
-			"the largest request"),
-		number("queued.max.request.bytes", &limits.BufferedBytes, 128<<20, math.MaxInt64,
-			"of all buffered requests and responses"),
-	})
-}
-
-func brokerHelp() string {
-	text := brokerIntro
-	for _, s := range new(brokerOptions).settings() {
-		if s.preset != "" {
-			s.about = s.preset + ", " + s.about
-		}
-		text += fmt.Sprintf("  %-31s %s\n", s.name, s.about)
-	}
-	return text
+// brokerOptions are the values of klog serve's flags.
+type brokerOptions struct {
+	addr, dir string
+	quiet     bool
+	warning   string // about the settings
+	broker    kafkaapi.Config
+	server    kafkaserver.Server
 }
 
 func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
-	o = &brokerOptions{addr: "127.0.0.1:9092", broker: kafkaapi.Config{Partitions: 1},
-		given: map[string]bool{}}
-	for _, s := range o.settings() {
-		if s.preset != "" {
-			_ = s.set(s.preset) // a preset is valid
+	given, help, err := cli.ParseFlags(brokerFlags, args)
+	v, invalid := demo.Spec{Flags: brokerFlags}.Read(given)
+	if err := cmp.Or(err, invalid); help || err != nil {
+		return nil, help, err
+	}
+	o = &brokerOptions{addr: v["addr"], dir: v["dir"], quiet: v.Bool("quiet"),
+		broker: kafkaapi.Config{DropAck: v.Int("drop-ack"), DropRequest: v.Int("drop-request"),
+			Thai: v["lang"] == "th"}}
+	for _, g := range given {
+		if err := o.set(g); err != nil {
+			return nil, false, err
 		}
 	}
-	flags := flag.NewFlagSet("serve", flag.ContinueOnError)
-	flags.SetOutput(io.Discard)
-	flags.BoolVar(&o.quiet, "quiet", false, "")
-	var invalid error // reported in our own wording, which has two hyphens
-	for name, set := range o.setters() {
-		flags.Func(name, "", func(text string) error {
-			if err := set(text); err != nil && invalid == nil {
-				invalid = fmt.Errorf("invalid --%s %s: %w", name, cli.Quote(text), err)
-			}
-			return nil
-		})
+	b := &o.broker
+	if o.dir == "" {
+		b.MaxLogBytes = b.Number("max.memory.bytes")
+		b.SegmentBytes = max(memorySegmentBytes, b.Number("max.message.bytes"))
 	}
-	switch err := flags.Parse(args); {
-	case err != nil:
-		return nil, errors.Is(err, flag.ErrHelp), explainFlagError(flags, err)
-	case invalid != nil:
-		return nil, false, invalid
-	case flags.NArg() > 0:
-		return nil, false, errors.New("unexpected argument " + cli.Quote(flags.Arg(0)))
-	case o.broker.Partitions > o.broker.MaxPartitions:
-		return nil, false, fmt.Errorf("--partitions %d is more than max.partitions, which is %d",
-			o.broker.Partitions, o.broker.MaxPartitions)
+	o.server.Limits = kafkaserver.Limits{
+		Connections:   b.Number("max.connections"),
+		IdleMs:        b.Number("connections.max.idle.ms"),
+		FrameBytes:    b.Number("socket.request.max.bytes"),
+		BufferedBytes: b.Number("queued.max.request.bytes"),
 	}
-	return o, false, o.applyCleanup()
+	o.warning, err = b.Check()
+	return o, false, err
 }
 
-// explainFlagError rewords package flag's errors as klog's other commands put them.
-func explainFlagError(flags *flag.FlagSet, err error) error {
-	if name, ok := strings.CutPrefix(err.Error(), "flag needs an argument: "); ok {
-		return errors.New("-" + name + " needs a value")
+// set applies a flag that is a setting, or that needs more checks than its kind has.
+func (o *brokerOptions) set(g demo.Set) error {
+	invalid := func(use string) error {
+		return &demo.FlagError{Field: g.Name, Found: g.Text, Allowed: use}
 	}
-	name, ok := strings.CutPrefix(err.Error(), "flag provided but not defined: ")
-	if !ok {
-		return err
-	}
-	var known []string
-	flags.VisitAll(func(f *flag.Flag) { known = append(known, "--"+f.Name) })
-	return errors.New("unknown flag " + cli.Quote("-"+name) + cli.DidYouMean("-"+name, known))
-}
-
-// setters returns a function for each flag that takes a value. Its error says what to use.
-func (o *brokerOptions) setters() map[string]func(string) error {
-	count := func(dst *int64, least int64) func(string) error {
-		return func(text string) error { return setCount(dst, text, least, math.MaxInt32) }
-	}
-	return map[string]func(string) error{
-		"partitions":   count(&o.broker.Partitions, 1),
-		"drop-ack":     count(&o.broker.DropAck, 0),
-		"drop-request": count(&o.broker.DropRequest, 0),
-		"config":       o.configure,
-		"addr": func(text string) error {
-			o.addr = text
-			_, _, err := splitAddress(text)
-			return err
-		},
-		"advertise": func(text string) (err error) {
-			if o.server.Host, o.server.Port, err = splitAddress(text); o.server.Host == "" ||
-				o.server.Port == 0 {
-				return errAddress
-			}
-			return err
-		},
-		"dir": func(text string) error {
-			if o.dir = text; text == "" || strings.HasPrefix(text, "--") {
-				return errors.New("name a directory, or leave the flag out to keep records in memory")
-			}
-			return nil
-		},
-		"lang": func(text string) error {
-			if o.broker.Thai = strings.EqualFold(text, "th"); !o.broker.Thai &&
-				!strings.EqualFold(text, "en") {
-				return errors.New("use en or th")
-			}
-			return nil
-		},
-	}
-}
-
-func (o *brokerOptions) configure(text string) error {
-	name, value, _ := strings.Cut(text, "=")
-	var names []string
-	for _, s := range o.settings() {
-		if strings.EqualFold(s.name, name) {
-			o.given[s.name] = true
-			return s.set(value)
+	switch g.Name {
+	case "partitions":
+		return o.broker.Set(g.Name, g.Text)
+	case "config":
+		name, value, ok := strings.Cut(g.Text, "=")
+		if !ok {
+			return invalid(useConfig)
 		}
-		names = append(names, s.name)
+		return o.broker.Set(name, value)
+	case "dir":
+		if strings.HasPrefix(g.Text, "--") {
+			return invalid(useDir)
+		}
+	case "addr":
+		if _, _, err := splitAddress(g.Text); err != nil {
+			return invalid(useAddress)
+		}
+	case "advertise":
+		host, port, err := splitAddress(g.Text)
+		if err != nil || host == "" || port == 0 {
+			return invalid(useAddress)
+		}
+		o.server.Host, o.server.Port = host, port
 	}
-	return errors.New("use NAME=VALUE with a setting from klog serve --help" +
-		cli.DidYouMean(name, names))
-}
-
-func setCount(dst *int64, text string, least, most int64) error {
-	n, ok := demo.Int(text)
-	if !ok || n < least || n > most {
-		return fmt.Errorf("use a whole number from %d to %d", least, most)
-	}
-	*dst = n
 	return nil
 }
-
-var errAddress = errors.New("use HOST:PORT, such as 127.0.0.1:9092")
 
 func splitAddress(text string) (host string, port int32, err error) {
 	host, digits, errSplit := net.SplitHostPort(text)
 	n, errPort := strconv.ParseUint(digits, 10, 16)
-	if errSplit != nil || errPort != nil {
-		return "", 0, errAddress
-	}
-	return host, int32(n), nil
+	return host, int32(n), errors.Join(errSplit, errPort)
 }

@@ -112,33 +112,3 @@ func TestFranzGoContinuesAtTheLogStartAfterRetention(t *testing.T) {
 		t.Errorf("%+v", records)
 	}
 }
-
-func TestCleanupSettingsThatCannotTakeEffectAreReported(t *testing.T) {
-	for settings, want := range map[string]string{
-		"":                                      "",
-		"retention.ms=-1 retention.bytes=-1":    "",
-		"retention.ms=0":                        "",
-		"retention.ms=-2":                       "from -1 to",
-		"segment.ms=-1":                         "from 1 to",
-		"cleanup.policy=":                       "use delete, compact",
-		"cleanup.policy=delete":                 "warning: nothing is deleted",
-		"log.retention.check.interval.ms=5":     "warning: nothing is deleted",
-		"cleanup.policy=compact":                "warning: compaction skips the active segment",
-		"retention.bytes=1000":                  "warning: retention.bytes deletes whole segments",
-		"min.compaction.lag.ms=0":               "no effect without cleanup.policy=compact",
-		"min.cleanable.dirty.ratio=NaN":         "use a number from 0",
-		"min.cleanable.dirty.ratio=1":           "use a number from 0",
-		"cleanup.policy=compact retention.ms=5": "use cleanup.policy=compact,delete",
-
-		"cleanup.policy=delete,compact retention.ms=5 segment.ms=5 min.cleanable.dirty.ratio=0": "",
-	} {
-		o, _, err := parseBrokerFlags(configs(settings))
-		got := fmt.Sprint(err)
-		if err == nil {
-			got = o.cleanupWarning()
-		}
-		if !strings.Contains(got, want) || want == "" && got != "" {
-			t.Errorf("%s: %q, want %q", settings, got, want)
-		}
-	}
-}

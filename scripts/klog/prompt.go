@@ -75,8 +75,12 @@ func prompt(s *scenario.Session, out io.Writer) error {
 		case "save":
 			err = saveScript(strings.Trim(rest, `"`), script)
 		default:
+			noted := len(s.Notes())
 			if text, err = s.Run(line); err == nil {
 				script += line + "\n"
+			}
+			for _, n := range s.Notes()[noted:] {
+				text += "  note      " + cli.OneLine(n.Message) + "\n"
 			}
 		}
 		if bad, ok := errors.AsType[*scenario.Error](err); ok {

@@ -1,11 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"log/slog"
@@ -77,46 +77,29 @@ type settings struct {
 	log  string
 }
 
+var serveFlags = []demo.Flag{
+	{Name: "host", Kind: demo.KindPath, Default: "127.0.0.1",
+		Use: "an address or a name of this machine"},
+	{Name: "port", Kind: demo.KindInt, Default: "8090", Max: 65535},
+	{Name: "log", Kind: demo.KindChoice, Default: "text", Choices: "text|json"},
+}
+
 func (s server) run(args []string) cli.Result {
-	var o settings
-	badPort := ""
-	flags := flag.NewFlagSet("serve-http", flag.ContinueOnError)
-	flags.SetOutput(io.Discard)
-	flags.StringVar(&o.host, "host", "127.0.0.1", "")
-	o.port = 8090
-	flags.Func("port", "", func(text string) error {
-		n, ok := demo.Int(text)
-		if o.port = n; !ok || n < 0 || n > 65535 {
-			badPort = "invalid --port " + cli.Quote(text) + ": use a whole number from 0 to 65535"
-		}
-		return nil
-	})
-	flags.StringVar(&o.log, "log", "text", "")
-	err := flags.Parse(args)
-	switch {
-	case errors.Is(err, flag.ErrHelp):
+	given, help, err := cli.ParseFlags(serveFlags, args)
+	v, invalid := demo.Spec{Flags: serveFlags}.Read(given)
+	switch err := cmp.Or(err, invalid); {
+	case help:
 		return cli.Result{Stdout: []byte(serveHelp)}
 	case err != nil:
-		return wrongServe(cli.OneLine(err.Error()))
-	case flags.NArg() > 0:
-		return wrongServe("unexpected word " + cli.Quote(flags.Arg(0)))
-	case o.host == "":
-		return wrongServe("invalid --host \"\": use an address or a name of this machine")
-	case badPort != "":
-		return wrongServe(badPort)
-	case o.log != "text" && o.log != "json":
-		return wrongServe("invalid --log " + cli.Quote(o.log) + ": use text or json")
+		return cli.Result{Exit: cli.ExitWrong,
+			Stderr: "klog: serve-http: " + cli.OneLine(err.Error()) + "\n" + serveUsage + "\n"}
 	}
+	o := settings{host: v["host"], port: v.Int("port"), log: v["log"]}
 	if err := s.serve(o); err != nil {
 		return cli.Result{Exit: cli.ExitFailed,
 			Stderr: "klog: serve-http: " + cli.OneLine(err.Error()) + "\n"}
 	}
 	return cli.Result{}
-}
-
-func wrongServe(what string) cli.Result {
-	return cli.Result{Exit: cli.ExitWrong,
-		Stderr: "klog: serve-http: " + what + "\n" + serveUsage + "\n"}
 }
 
 // serve listens and answers until it is interrupted.

@@ -143,7 +143,8 @@ const kafkaSettings = `advertised.listeners auto.create.topics.enable auto.leade
 	log.segment.delete.delay.ms max.compaction.lag.ms max.connection.creation.rate max.connections.
 	message.timestamp. metadata. node.id num. offsets. preallocate process.roles
 	producer.id.expiration.check.interval.ms queued.max.requests quota. remote. replica.
-	replication. request.timeout.ms sasl. security. segment.jitter.ms share. socket. ssl.
+	replica.fetch.min.bytes replication. request.timeout.ms sasl. security.
+	segment.jitter.ms share. socket. ssl.
 	transaction. transactional.id.expiration.ms unclean.leader.election.enable`
 
 func isKafkaSetting(name string) bool {
@@ -153,4 +154,12 @@ func isKafkaSetting(name string) bool {
 	return hasWord(kafkaSettings, name) ||
 		slices.ContainsFunc(strings.Fields(kafkaSettings), inFamily) &&
 			Near(Scenario, name) == nil && Near(Serve, name) == nil
+}
+
+// Number returns the setting's value in s, or 0 if it is not a number.
+func (k Key) Number(s Settings) int64 {
+	if k.row == nil || k.row.field == nil {
+		return 0
+	}
+	return *k.row.field(&s)
 }

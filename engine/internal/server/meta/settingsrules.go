@@ -1,0 +1,53 @@
+package meta
+
+import (
+	"cmp"
+	"errors"
+
+	"kaenlog/engine/segment"
+)
+
+// Check returns an error if the settings contradict each other, or if one that was given can have
+// no effect.
+func (s Settings) Check(g Given) error {
+	if s.MaxPartitions > 0 && s.Partitions > s.MaxPartitions {
+		return errors.New(itoa(s.Partitions) + " partitions for a topic are more than " +
+			"max.partitions, which is " + itoa(s.MaxPartitions))
+	}
+	if s.LimitsRetention() && !s.Deletes {
+		return errors.New("retention.ms and retention.bytes have no effect with " +
+			"cleanup.policy=compact; use cleanup.policy=compact,delete")
+	}
+	for _, name := range []string{"delete.retention.ms", "min.compaction.lag.ms",
+		"min.cleanable.dirty.ratio"} {
+		if g.Has(name) && !s.Compacts {
+			return errors.New(name + " has no effect without cleanup.policy=compact")
+		}
+	}
+	return nil
+}
+
+// Warning explains why valid settings will delete less than their user may expect, or returns "".
+func (s Settings) Warning(g Given) string {
+	segmentBytes := cmp.Or(s.SegmentBytes, segment.DefaultSegmentBytes)
+	rollsAt := itoa(segmentBytes) + " bytes"
+	if segmentBytes%(1<<20) == 0 {
+		rollsAt = itoa(segmentBytes>>20) + " MiB"
+	}
+	switch {
+	case !s.LimitsRetention() && !s.Compacts &&
+		(g.Has("cleanup.policy") || g.Has("log.retention.check.interval.ms")):
+		return "nothing is deleted without retention.ms, retention.bytes or cleanup.policy=compact"
+	case g.Has("segment.ms"):
+	case s.Compacts && !g.Has("segment.bytes"):
+		return "compaction skips the active segment, which rolls at " + rollsAt +
+			"; set segment.bytes or segment.ms to compact sooner"
+	case s.Retention.Bytes > 0 && s.Retention.Bytes < segmentBytes:
+		return "retention.bytes deletes whole segments, which roll at " + rollsAt +
+			"; lower segment.bytes to delete sooner"
+	}
+	return ""
+}
+
+// LimitsRetention reports whether retention has a limit on age or on size.
+func (s Settings) LimitsRetention() bool { return s.Retention.Ms >= 0 || s.Retention.Bytes >= 0 }

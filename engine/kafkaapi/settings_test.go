@@ -1,0 +1,94 @@
+package kafkaapi
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/partition"
+)
+
+func configure(settings string) (c Config, err error) {
+	for setting := range strings.FieldsSeq(settings) {
+		name, value, _ := strings.Cut(setting, "=")
+		if err := c.Set(name, value); err != nil {
+			return c, err
+		}
+	}
+	return c, nil
+}
+
+func TestSetMeansWhatTheFieldsMean(t *testing.T) {
+	for settings, fields := range map[string]Config{
+		"cleanup.policy=delete retention.ms=-1":        {},
+		"log.retention.hours=1":                        {Retention: retention(3_600_000, -1)},
+		"KAFKA_LOG_RETENTION_BYTES=1kB":                {Retention: retention(-1, 1000)},
+		"log.segment.bytes=100000 log.roll.ms=1m":      {SegmentBytes: 100_000, SegmentMs: 60_000},
+		"message.max.bytes=2MB num.partitions=3":       {MaxMessageBytes: 2e6, Partitions: 3},
+		"max.partitions=9 producer.id.expiration.ms=5": {MaxPartitions: 9, ProducerIDExpirationMs: 5},
+		"log.message.timestamp.after.max.ms=1s":        {TimestampAfterMaxMs: 1000},
+		"log.cleanup.policy=compact": {
+			Compaction: &partition.Compaction{DeleteRetentionMs: 86_400_000, MinDirtyRatio: 0.5}},
+	} {
+		c, err := configure(settings)
+		if err != nil || c.settings() != fields.settings() {
+			t.Errorf("%s: %v\n got %+v\nwant %+v", settings, err, c.settings(), fields.settings())
+		}
+	}
+}
+
+func retention(ms, bytes int64) *partition.Retention {
+	return &partition.Retention{Ms: ms, Bytes: bytes}
+}
+
+func TestSetOutranksAFieldAndLeavesCopiesAlone(t *testing.T) {
+	first, _ := configure("partitions=2")
+	second := first
+	second.Partitions = 9
+	if err := second.Set("partitions", "3"); err != nil {
+		t.Fatal(err)
+	}
+	if a, b := first.Number("partitions"), second.Number("num.partitions"); a != 2 || b != 3 {
+		t.Errorf("%d and %d partitions, want 2 and 3", a, b)
+	}
+	if first.Number("cleanup.policy") != 0 || first.Number("no.such") != 0 {
+		t.Error("a number for what is not one")
+	}
+}
+
+func TestSettingsThatCannotTakeEffectAreReported(t *testing.T) {
+	for settings, want := range map[string]string{
+		"":                                      "",
+		"retention.ms=-1 retention.bytes=-1":    "",
+		"retention.ms=0":                        "",
+		"retention.ms=-2":                       "from -1 up",
+		"segment.ms=-1":                         "from 1 up",
+		"segment.bytes=0.1KiB":                  "not a whole number of bytes",
+		"segment.byte=1":                        "did you mean segment.bytes?",
+		"listeners=x":                           "use --addr instead",
+		"cleanup.policy=":                       "use delete or compact or compact,delete",
+		"cleanup.policy=delete":                 "warning: nothing is deleted",
+		"log.retention.check.interval.ms=5":     "warning: nothing is deleted",
+		"cleanup.policy=compact":                "warning: compaction skips the active segment",
+		"retention.bytes=1000":                  "warning: retention.bytes deletes whole segments",
+		"log.cleaner.min.compaction.lag.ms=0":   "no effect without cleanup.policy=compact",
+		"min.cleanable.dirty.ratio=1":           "use a number from 0",
+		"cleanup.policy=compact retention.ms=5": "use cleanup.policy=compact,delete",
+
+		"cleanup.policy=delete,compact retention.ms=5 segment.ms=5 min.cleanable.dirty.ratio=0": "",
+	} {
+		c, err := configure(settings)
+		got := ""
+		if err == nil {
+			got, err = c.Check()
+		}
+		if err != nil {
+			got = fmt.Sprint(err)
+		} else if got != "" {
+			got = "warning: " + got
+		}
+		if !strings.Contains(got, want) || want == "" && got != "" {
+			t.Errorf("%s: %q, want %q", settings, got, want)
+		}
+	}
+}
