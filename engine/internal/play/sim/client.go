@@ -3,6 +3,7 @@ package sim
 import (
 	"bytes"
 	"errors"
+	"maps"
 	"slices"
 
 	"kaenlog/engine/batch"
@@ -139,10 +140,7 @@ func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Re
 	}
 	r := newRequest(n, c.NextCorrelationID, acks, batches, faults)
 	c.NextCorrelationID++
-	conn, size := c.connections[n], int64(len(r.Frame))
-	if conn == nil || conn.broker != n.broker {
-		conn = n.connect()
-	}
+	conn, size := c.connectionTo(n), int64(len(r.Frame))
 	cluster.emit(nil, nil, trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
 	cluster.work += size
 	conn.sent += size
@@ -154,6 +152,19 @@ func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Re
 	c.connections[n] = conn
 	conn.toBroker.Write(r.Frame)
 	return r, n.receive(conn, r)
+}
+
+// connectionTo returns the open connection to a node, or a new one. It closes those to brokers that
+// lead nothing any more.
+func (c *Client) connectionTo(n *Node) *connection {
+	maps.DeleteFunc(c.connections, func(to *Node, conn *connection) bool {
+		return conn.broker != to.broker || !slices.ContainsFunc(c.cluster.metadata.Partitions(),
+			func(p *meta.Partition) bool { return p.Leader == to.ID })
+	})
+	if conn := c.connections[n]; conn != nil {
+		return conn
+	}
+	return n.connect()
 }
 
 func newRequest(n *Node, correlationID int32, acks int16, batches []Outgoing, f Faults) *Request {

@@ -2,12 +2,14 @@ package sim
 
 import (
 	"errors"
+	"slices"
 	"testing"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/trace"
 )
 
 func started(t *testing.T, cfg Config) *Cluster {
@@ -96,5 +98,24 @@ func TestADuplicateCrashesBeforeItsAnswerIfItSkipsTheStage(t *testing.T) {
 	r := send(t, client, 1, Faults{CrashAfter: PageCache})
 	if c.Leader().Up() || r.State != Lost || r.Verdict() != "DUPLICATE" {
 		t.Errorf("%+v", r)
+	}
+}
+
+func TestAClientClosesItsConnectionToAFormerLeader(t *testing.T) {
+	var positions []int64
+	c := started(t, Config{Settings: meta.Settings{Replicas: 2}, Observe: func(e Event) {
+		if sent, ok := e.Event.(trace.FrameSent); ok {
+			positions = append(positions, sent.Pos/sent.Size)
+		}
+	}})
+	client := c.NewClient("p", false)
+	for _, id := range []int{0, 0, 1, 0} {
+		if err := c.Elect(c.Nodes()[id].Replicas()[0], false); err != nil {
+			t.Fatal(err)
+		}
+		send(t, client, 1, Faults{})
+	}
+	if want := []int64{0, 1, 0, 0}; !slices.Equal(positions, want) {
+		t.Errorf("frames before each on its connection: %v, want %v", positions, want)
 	}
 }
