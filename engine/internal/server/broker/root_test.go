@@ -1,0 +1,135 @@
+package broker
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/vfs"
+)
+
+var compacted = []meta.Override{{Name: "cleanup.policy", Text: "compact"}}
+
+// boot starts a broker on what a power cut leaves of the data root.
+func (f *fixture) boot(s meta.Settings) error {
+	f.disk, f.nowMs = f.disk.Crash(nil), f.nowMs+1
+	f.Broker = New(Config{Metadata: meta.NewCluster(s), FS: durable(f.disk), Dir: ".",
+		NowMs: func() int64 { return f.nowMs }})
+	return f.OpenRoot()
+}
+
+func withBills(t *testing.T) (*fixture, *meta.Topic) {
+	f := &fixture{t: t, disk: crashfs.New()}
+	must(t, f.boot(alone))
+	bills, err := f.CreateTopic("bills", 2, compacted)
+	must(t, err)
+	return f, bills
+}
+
+func TestATopicKeepsItsIDAndOverridesAndTakesTheRestFromTheBroker(t *testing.T) {
+	f, bills := withBills(t)
+	orders, _, err := f.TopicOrCreate("orders")
+	must(t, err)
+	must(t, f.boot(meta.Settings{SegmentBytes: 500}))
+	for _, before := range []*meta.Topic{bills, orders} {
+		now := f.Metadata().Topic(before.Name)
+		if now.ID != before.ID || len(now.Partitions) != len(before.Partitions) ||
+			now.Settings.Compacts != (before == bills) || now.Settings.SegmentBytes != 500 {
+			t.Errorf("was %+v, is %+v", before, now)
+		}
+	}
+	entries := f.produce(1, bills.Partitions[1].ID(), orders.Partitions[0].ID()).Entries
+	if kerr.CodeOf(entries[0].Err) != kerr.InvalidRecord || entries[1].Err != nil {
+		t.Errorf("a record without a key: %+v", entries)
+	}
+}
+
+func TestATopicWithoutALineOpensWithAStableID(t *testing.T) {
+	f, _ := withBills(t)
+	must(t, atomicfile.Write(f.cfg.FS, kafkafmt.TopicsFile, kafkafmt.EncodeCheckpoint(nil)))
+	must(t, f.boot(alone))
+	found := f.Metadata().Topic("bills")
+	must(t, f.boot(alone))
+	if again := f.Metadata().Topic("bills"); found.ID == [16]byte{} || again.ID != found.ID ||
+		len(again.Partitions) != 2 || again.Settings.Compacts {
+		t.Errorf("%+v, then %+v", found, again)
+	}
+}
+
+func TestRemovingATopicsDirectoriesRemovesItsIDAndOverrides(t *testing.T) {
+	f, bills := withBills(t)
+	must(t, f.Close())
+	for _, p := range bills.Partitions {
+		f.removeNewPartition(p.Name())
+	}
+	must(t, f.cfg.FS.SyncDir("."))
+	must(t, f.boot(alone))
+	if stored, err := meta.LoadTopics(f.cfg.FS, "."); err != nil || len(stored) > 0 {
+		t.Errorf("stored: %v, %v", stored, err)
+	}
+	again, created, err := f.TopicOrCreate("bills")
+	if err != nil || !created || again.ID == bills.ID || again.Settings.Compacts {
+		t.Errorf("%+v, %v", again, err)
+	}
+}
+
+// Guessing could apply the broker's retention to a topic that was to keep its records.
+func TestADamagedTopicsFileStopsTheStart(t *testing.T) {
+	const id = "AQIDBAUGBwgJCgsMDQ4PEA"
+	for _, text := range []string{"1\n0\n", "0\n2\nbills " + id + "\n", "0\n1\nbills short\n",
+		"0\n2\nbills " + id + "\nother " + id + "\n", "0\n1\nbills " + id + " retention.ms\n",
+		"0\n1\nbills " + id + " retention.ms=soon\n", "0\n1\nbills " + id + " replicas=3\n"} {
+		f, _ := withBills(t)
+		must(t, atomicfile.Write(f.cfg.FS, kafkafmt.TopicsFile, []byte(text)))
+		err := f.boot(alone)
+		if err == nil || !strings.HasPrefix(err.Error(), "topic-metadata: ") {
+			t.Errorf("%q: %v", text, err)
+		}
+		if left, _ := vfs.ReadFile(f.cfg.FS, kafkafmt.TopicsFile); string(left) != text {
+			t.Errorf("%q has become %q", text, left)
+		}
+	}
+}
+
+func TestTheDataRootNeverLooksLikeKafkas(t *testing.T) {
+	f, bills := withBills(t)
+	orders, _, err := f.TopicOrCreate("orders")
+	must(t, err)
+	f.produce(partition.AcksAll, orders.Partitions[0].ID(), bills.Partitions[0].ID())
+	_, err = f.InitProducerID()
+	f.Clean(func(c Cleaned) { must(t, c.Err) })
+	must(t, errors.Join(err, f.Poll(), f.Close()))
+	files, err := f.cfg.FS.ReadDir(".")
+	must(t, err)
+	for _, file := range files {
+		if slices.Contains(kafkaFiles, file.Name) {
+			t.Errorf("the broker wrote %s", file.Name)
+		}
+	}
+	must(t, f.boot(alone))
+}
+
+func TestCleanFollowsEachTopicsPolicy(t *testing.T) {
+	f, _ := withBills(t)
+	kept, _, err := f.TopicOrCreate("kept")
+	must(t, err)
+	brief, err := f.CreateTopic("brief", 1, []meta.Override{{Name: "cleanup.policy", Text: "delete"},
+		{Name: "retention.bytes", Text: "0"}})
+	must(t, err)
+	f.produce(1, kept.Partitions[0].ID(), brief.Partitions[0].ID())
+	var cleaned []string
+	f.Clean(func(c Cleaned) {
+		must(t, c.Err)
+		cleaned = append(cleaned, c.Name+strings.Repeat(" deleted", int(c.NewStart)))
+	})
+	if want := []string{"bills-0", "bills-1", "brief-0 deleted"}; !slices.Equal(cleaned, want) {
+		t.Errorf("cleaned %v, want %v", cleaned, want)
+	}
+}
