@@ -2,18 +2,13 @@ package kafkaapi
 
 import (
 	"encoding/binary"
-	"errors"
 	"fmt"
-	"io"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
 // decode returns the request in body, whose record data it refers to.
 func (b *Broker) decode(c call, body []byte) (req kmsg.Request, err error) {
-	if err := c.checkSupported(); err != nil {
-		return nil, err
-	}
 	req = kmsg.RequestForKey(c.APIKey)
 	req.SetVersion(c.APIVersion)
 	if c.APIKey == kmsg.Produce.Int16() {
@@ -31,54 +26,6 @@ func (b *Broker) decode(c call, body []byte) (req kmsg.Request, err error) {
 		}
 	})
 	return req, err
-}
-
-func (c call) checkSupported() error {
-	if c.APIKey == kmsg.Produce.Int16() && c.APIVersion < 3 {
-		return errors.New("it has a message format from before Kafka 0.11; " +
-			"let the client detect the broker's version")
-	}
-	for _, api := range apis {
-		switch {
-		case api.ApiKey != c.APIKey:
-		case c.APIVersion < api.MinVersion || c.APIVersion > api.MaxVersion:
-			return fmt.Errorf("the supported versions are %d to %d; "+
-				"let the client detect the broker's version", api.MinVersion, api.MaxVersion)
-		default:
-			return nil
-		}
-	}
-	return errors.New("not supported: this broker only produces and fetches, without consumer " +
-		"groups, transactions, admin APIs or SASL")
-}
-
-// clientSoftware returns the two strings of a flexible ApiVersions request. body starts at the
-// header's tagged fields. kmsg would allocate for each tagged field.
-func clientSoftware(body []byte) (name, version []byte, err error) {
-	if len(body) > maxRequestBytes {
-		return nil, nil, fmt.Errorf("%d bytes, and the limit is %d", len(body), maxRequestBytes)
-	}
-	take := func(size uint64) (taken []byte) {
-		if size > uint64(len(body)) {
-			size, err = 0, io.ErrUnexpectedEOF
-		}
-		taken, body = body[:size], body[size:]
-		return taken
-	}
-	number := func() uint64 {
-		n, size := binary.Uvarint(body)
-		if take(uint64(size)); size == 0 {
-			err = io.ErrUnexpectedEOF
-		}
-		return n
-	}
-	for tags := number(); tags > 0 && err == nil; tags-- {
-		number()
-		take(number())
-	}
-	name = take(number() - 1)
-	version = take(number() - 1)
-	return name, version, err
 }
 
 // entries counts the topics and partitions of a decoded request.

@@ -7,7 +7,6 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/engine/kerr"
 	"kaenlog/engine/wire"
 )
 
@@ -33,22 +32,32 @@ type Conn struct {
 	Wait func(changed <-chan struct{}, maxMs int64) bool
 }
 
-// apis are the versions that the broker advertises. None is flexible, except in ApiVersions.
-//
-// Some are there for librdkafka, which silently stops compressing unless it sees Produce 0,
-// Fetch 10 and FindCoordinator. Kafka also advertises Produce 0 to 2 and refuses them.
-var apis = []kmsg.ApiVersionsResponseApiKey{
-	{ApiKey: kmsg.Produce.Int16(), MinVersion: 0, MaxVersion: 8},
-	{ApiKey: kmsg.Fetch.Int16(), MinVersion: 4, MaxVersion: 11},
-	{ApiKey: kmsg.ListOffsets.Int16(), MinVersion: 1, MaxVersion: 5},
-	{ApiKey: kmsg.Metadata.Int16(), MinVersion: 0, MaxVersion: 8},
-	{ApiKey: kmsg.FindCoordinator.Int16(), MinVersion: 0, MaxVersion: 2},
-	{ApiKey: kmsg.InitProducerID.Int16(), MinVersion: 0, MaxVersion: 1},
-	apiVersionsRange,
+// api is one of Kafka's APIs that the broker answers.
+type api struct {
+	key                    kmsg.Key
+	minVersion, maxVersion int16
+	handle                 handler
 }
 
-var apiVersionsRange = kmsg.ApiVersionsResponseApiKey{ApiKey: kmsg.ApiVersions.Int16(),
-	MaxVersion: 4}
+// handler answers a decoded request as Handle does.
+type handler func(*Broker, call, kmsg.Request) ([]byte, error)
+
+// apis lists all but ApiVersions, which advertises them. No version is flexible.
+//
+// Some versions are there for librdkafka, which silently stops compressing unless it sees Produce
+// 0, Fetch 10 and FindCoordinator. Kafka also advertises Produce 0 to 2 and refuses them.
+var apis = []api{
+	{kmsg.Produce, 0, 8, handlerOf((*Broker).produce)},
+	{kmsg.Fetch, 4, 11, handlerOf((*Broker).fetch)},
+	{kmsg.ListOffsets, 1, 5, handlerOf((*Broker).listOffsets)},
+	{kmsg.Metadata, 0, 8, handlerOf((*Broker).metadata)},
+	{kmsg.FindCoordinator, 0, 2, handlerOf((*Broker).findCoordinator)},
+	{kmsg.InitProducerID, 0, 1, handlerOf((*Broker).initProducerID)},
+}
+
+func handlerOf[R kmsg.Request](handle func(*Broker, call, R) ([]byte, error)) handler {
+	return func(b *Broker, c call, req kmsg.Request) ([]byte, error) { return handle(b, c, req.(R)) }
+}
 
 // call is one request in progress.
 type call struct {
@@ -70,25 +79,36 @@ func (b *Broker) Handle(conn *Conn, payload []byte) ([]byte, error) {
 	if c.APIKey == kmsg.ApiVersions.Int16() {
 		return c.apiVersions(body)
 	}
-	req, err := b.decode(c, body)
+	a, err := c.findAPI()
+	var req kmsg.Request
+	if err == nil {
+		req, err = b.decode(c, body)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s request (API key %d, version %d): %w", kmsg.NameForKey(c.APIKey),
 			c.APIKey, c.APIVersion, err)
 	}
-	switch req := req.(type) {
-	case *kmsg.ProduceRequest:
-		return b.produce(c, req)
-	case *kmsg.FetchRequest:
-		return b.fetch(c, req), nil
-	case *kmsg.ListOffsetsRequest:
-		return b.listOffsets(c, req), nil
-	case *kmsg.MetadataRequest:
-		return b.metadata(c, req), nil
-	case *kmsg.InitProducerIDRequest:
-		return b.initProducerID(c, req), nil
-	default:
-		return b.findCoordinator(c, req.(*kmsg.FindCoordinatorRequest)), nil
+	defer b.poll()
+	return a.handle(b, c, req)
+}
+
+func (c call) findAPI() (*api, error) {
+	if c.APIKey == kmsg.Produce.Int16() && c.APIVersion < 3 {
+		return nil, errors.New("it has a message format from before Kafka 0.11; " +
+			"let the client detect the broker's version")
 	}
+	for i, a := range apis {
+		switch {
+		case a.key.Int16() != c.APIKey:
+		case c.APIVersion < a.minVersion || c.APIVersion > a.maxVersion:
+			return nil, fmt.Errorf("the supported versions are %d to %d; "+
+				"let the client detect the broker's version", a.minVersion, a.maxVersion)
+		default:
+			return &apis[i], nil
+		}
+	}
+	return nil, errors.New("not supported: this broker only produces and fetches, without consumer " +
+		"groups, transactions, admin APIs or SASL")
 }
 
 // frame encodes a response. size is an estimate of its bytes.
@@ -98,38 +118,4 @@ func (c call) frame(response kmsg.Response, size int) []byte {
 	frame = response.AppendTo(binary.BigEndian.AppendUint32(frame, uint32(c.CorrelationID)))
 	binary.BigEndian.PutUint32(frame, uint32(len(frame)-wire.LenPrefix))
 	return frame
-}
-
-// isSoftwareName accepts ASCII letters and digits, with dots and hyphens between them. A regular
-// expression would add 300 kB to the program.
-func isSoftwareName(name []byte) bool {
-	for i, c := range name {
-		alphanumeric := '0' <= c && c <= '9' || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z'
-		if !alphanumeric && (c != '.' && c != '-' || i == 0 || i == len(name)-1) {
-			return false
-		}
-	}
-	return len(name) > 0
-}
-
-// apiVersions answers a version that it does not know in version 0, which every client can read.
-//
-// Source: ApiVersionsRequest.isValid and getErrorResponse, 4.1.0.
-func (c call) apiVersions(body []byte) ([]byte, error) {
-	response := kmsg.NewPtrApiVersionsResponse()
-	response.ApiKeys = apis
-	switch {
-	case c.APIVersion < 0 || c.APIVersion > apiVersionsRange.MaxVersion:
-		c.APIVersion, response.ErrorCode = 0, int16(kerr.UnsupportedVersion)
-		response.ApiKeys = []kmsg.ApiVersionsResponseApiKey{apiVersionsRange}
-	case c.APIVersion >= 3:
-		name, version, err := clientSoftware(body)
-		if err != nil {
-			return nil, fmt.Errorf("ApiVersions request: %w", err)
-		}
-		if !isSoftwareName(name) || !isSoftwareName(version) {
-			response.ErrorCode, response.ApiKeys = int16(kerr.InvalidRequest), nil
-		}
-	}
-	return c.frame(response, 0), nil
 }

@@ -23,7 +23,7 @@ func TestAnUnknownApiVersionsVersionIsAnsweredInVersion0(t *testing.T) {
 	for version := range int16(5) {
 		r := ask[*kmsg.ApiVersionsResponse](f, &kmsg.ApiVersionsRequest{Version: version,
 			ClientSoftwareName: "till", ClientSoftwareVersion: "1.0"})
-		if r.ErrorCode != 0 || len(r.ApiKeys) != len(apis) {
+		if r.ErrorCode != 0 || len(r.ApiKeys) != len(apis)+1 {
 			t.Errorf("version %d: %+v", version, r)
 		}
 	}

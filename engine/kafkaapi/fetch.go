@@ -1,8 +1,6 @@
 package kafkaapi
 
 import (
-	"slices"
-
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/broker"
@@ -17,9 +15,9 @@ const maxFetchBytes = 4 << 20
 // fetch always answers with session id 0, which tells the client to send full requests.
 //
 // Source: KafkaApis.handleFetchRequest and FetchSession.newContext, 4.1.0.
-func (b *Broker) fetch(c call, req *kmsg.FetchRequest) []byte {
+func (b *Broker) fetch(c call, req *kmsg.FetchRequest) ([]byte, error) {
 	if req.SessionEpoch != 0 && req.SessionEpoch != -1 {
-		return c.frame(&kmsg.FetchResponse{ErrorCode: int16(kerr.FetchSessionIDNotFound)}, 0)
+		return c.frame(&kmsg.FetchResponse{ErrorCode: int16(kerr.FetchSessionIDNotFound)}, 0), nil
 	}
 	var known, unknown partitionSet[broker.FetchEntry]
 	for _, t := range req.Topics {
@@ -43,22 +41,22 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) []byte {
 	f := &broker.Fetch{MinBytes: int(req.MinBytes), MaxBytes: min(int(req.MaxBytes), maxFetchBytes),
 		MaxWaitMs: int64(req.MaxWaitMillis), FromReplica: req.ReplicaID >= 0,
 		Entries: entries.values[:readable]}
-	if frame := b.read(c, req, f, &entries, f.MinBytes); frame != nil {
-		return frame
+	if frame := b.read(c, req, f, &entries, false); frame != nil {
+		return frame, nil
 	}
 	b.await(c.conn, f)
-	return b.read(c, req, f, &entries, 0)
+	return b.read(c, req, f, &entries, true), nil
 }
 
-// read returns the response to a fetch, or nil if it has no error and fewer than minBytes. The
-// entries of f are the first of all.
+// read returns the response to a fetch, or nil if it should wait first. The entries of f are the
+// first of all.
 func (b *Broker) read(c call, req *kmsg.FetchRequest, f *broker.Fetch,
-	all *partitionSet[broker.FetchEntry], minBytes int) []byte {
+	all *partitionSet[broker.FetchEntry], waited bool) []byte {
 	var frame []byte
 	b.withWorkspace(func(w *workspace) {
 		w.records = b.core.Read(f, w.records[:0])
 		response, size := &kmsg.FetchResponse{}, len(w.records)
-		if size < minBytes && !slices.ContainsFunc(f.Entries, failed) {
+		if !waited && !f.Satisfied() {
 			return
 		}
 		for name, run := range all.topics {
@@ -76,8 +74,6 @@ func (b *Broker) read(c call, req *kmsg.FetchRequest, f *broker.Fetch,
 	}
 	return frame
 }
-
-func failed(e broker.FetchEntry) bool { return e.Err != nil }
 
 // await is the long poll. The connection's wait is the timer for the fetch's deadline.
 func (b *Broker) await(conn *Conn, f *broker.Fetch) {
@@ -101,8 +97,7 @@ func fetchResult(e broker.FetchEntry, isolation int8) kmsg.FetchResponseTopicPar
 	if r.RecordBatches == nil {
 		r.RecordBatches = []byte{} // not null, which some clients cannot read
 	}
-	// Without transactions, everything below the high watermark is stable.
-	r.HighWatermark, r.LastStableOffset = e.HighWatermark, e.HighWatermark
+	r.HighWatermark, r.LastStableOffset = e.HighWatermark, e.LastStable()
 	r.LogStartOffset = e.LogStart
 	// Kafka's list is null without read_committed, after an error in reading, and if no batch fits.
 	noneFits := len(e.Records) == 0 && e.Offset < e.HighWatermark && e.MaxBytes > 0

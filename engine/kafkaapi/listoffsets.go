@@ -17,7 +17,7 @@ type offsetQuery struct {
 // listOffsets answers once for each partition.
 //
 // Source: ReplicaManager.fetchOffset, 4.1.0.
-func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) []byte {
+func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) ([]byte, error) {
 	var queries partitionSet[offsetQuery]
 	for _, t := range req.Topics {
 		for _, p := range t.Partitions {
@@ -34,7 +34,7 @@ func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) []byte {
 		}
 		response.Topics = append(response.Topics, result)
 	}
-	return c.frame(response, 0)
+	return c.frame(response, 0), nil
 }
 
 func (b *Broker) listOffset(t *meta.Topic, q offsetQuery) kmsg.ListOffsetsResponseTopicPartition {

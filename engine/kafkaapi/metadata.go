@@ -39,7 +39,7 @@ const allClusterOperations, allTopicOperations = 0x1fa0, 0xdf8
 //
 // Differs from Kafka: it creates a topic even if the request does not allow that, because some
 // producers never do.
-func (b *Broker) metadata(c call, req *kmsg.MetadataRequest) []byte {
+func (b *Broker) metadata(c call, req *kmsg.MetadataRequest) ([]byte, error) {
 	var names []string
 	if req.Topics == nil || len(req.Topics) == 0 && c.APIVersion == 0 {
 		for _, t := range b.core.Metadata().Topics() {
@@ -71,5 +71,5 @@ func (b *Broker) metadata(c call, req *kmsg.MetadataRequest) []byte {
 		}
 		response.Topics = append(response.Topics, described)
 	}
-	return c.frame(response, 0)
+	return c.frame(response, 0), nil
 }

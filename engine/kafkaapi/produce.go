@@ -50,7 +50,6 @@ func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 	done := make(chan struct{})
 	b.core.Produce(p, func() { close(done) })
 	<-done
-	b.poll()
 
 	response, recordErrors := &kmsg.ProduceResponse{}, maxEntries
 	var failure error

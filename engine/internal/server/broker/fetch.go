@@ -70,6 +70,23 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 	return buf
 }
 
+// Satisfied reports whether what Read has found is an answer: an error, or MinBytes of records. A
+// driver can save itself Await then.
+//
+// Source: ReplicaManager.fetchMessages, 4.1.0.
+func (f *Fetch) Satisfied() bool {
+	size := 0
+	for _, e := range f.Entries {
+		if size += len(e.Records); e.Err != nil {
+			return true
+		}
+	}
+	return size >= f.MinBytes
+}
+
+// LastStable returns the last stable offset. Without transactions, that is the high watermark.
+func (e *FetchEntry) LastStable() int64 { return e.HighWatermark }
+
 // unpublished reports whether an offset is in the log, but not readable yet. That is not an error.
 func (p *Partition) unpublished(offset int64) bool {
 	return offset > p.Log.HighWatermark() && offset <= p.Log.LogEnd()
