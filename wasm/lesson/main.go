@@ -26,7 +26,7 @@
 package main
 
 import (
-	"strconv"
+	"bytes"
 	"syscall/js"
 
 	"kaenlog/engine/cli"
@@ -198,16 +198,12 @@ func files(v js.Value) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	json, data := []byte("["), make([][]byte, len(list))
+	items, data := make([][]byte, len(list)), make([][]byte, len(list))
 	for i, f := range list {
-		if i > 0 {
-			json = append(json, ',')
-		}
-		json = cli.AppendString(append(json, `{"name":`...), f.Name)
-		json, data[i] = append(json, `,"size":`+strconv.Itoa(len(f.Data))+"}"...), f.Data
+		items[i], data[i] = cli.AppendObject(nil, "name", f.Name, "size", len(f.Data)), f.Data
 	}
-	return bridge.Object(map[string]any{"json": string(json) + "]", "bytes": bridge.Bytes(data...)}),
-		nil
+	json := "[" + string(bytes.Join(items, []byte(","))) + "]"
+	return bridge.Object(map[string]any{"json": json, "bytes": bridge.Bytes(data...)}), nil
 }
 
 // setsOf reads an options object.
