@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/wire"
 )
@@ -18,7 +19,8 @@ import (
 // ClientID is the client id in every request.
 const ClientID = "kaen-producer"
 
-// requestTimeoutMs is how long a request lets the broker wait for replicas.
+// requestTimeoutMs is how long a request lets the broker wait for replicas, and how long its
+// producer waits for the response.
 const requestTimeoutMs = 30_000
 
 // Client is a producer: it numbers batches and sends them to the leaders.
@@ -59,6 +61,7 @@ func (c *Cluster) NewClient(name string, idempotent bool) *Client {
 	client := &Client{Name: name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch,
 		Sequences: map[*meta.Partition]int32{}, NextCorrelationID: 1, cluster: c,
 		connections: map[*Node]*connection{}}
+	c.emitExtra(nil, nil, ClientStarted{client.actor(), idempotent})
 	if !idempotent {
 		return client
 	}
@@ -145,6 +148,8 @@ func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Re
 	cluster.work += size
 	conn.sent += size
 	r.sent = cluster.request(c.actor(), n.actor(), nil, fateAt(n, faults.DropRequest), r)
+	r.deadline = &deadline{r.sent.ID, cluster.nowMs + requestTimeoutMs, acks == partition.AcksNone}
+	cluster.deadlines = append(cluster.deadlines, r.deadline)
 	if r.sent.Fate != Delivered {
 		delete(c.connections, n) // a client gives up a connection that loses bytes
 		return r, nil
@@ -192,7 +197,7 @@ func (c *Cluster) SendBytes(data []byte) error {
 	}
 	conn := n.connect()
 	conn.toBroker.Write(data)
-	r := &Request{Node: n, Frame: data}
+	r := &Request{Node: n, Frame: data, deadline: &deadline{}}
 	r.sent = c.request(Actor{Role: ProducerRole}, n.actor(), nil, Delivered, r)
 	return n.receive(conn, r)
 }
@@ -209,6 +214,7 @@ func (n *Node) receive(conn *connection, r *Request) error {
 	conn.broker.Produce(req, func() { n.respond(r, req) })
 	if r.waits = r.State == Pending; r.waits {
 		n.cluster.waitingProduces++
+		n.cluster.emitExtra(n, nil, Parked{r.sent})
 	}
 	return r.err
 }
@@ -233,7 +239,7 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 		n.cluster.emit(nil, nil, trace.AckLost{CorrelationID: r.CorrelationID})
 		n.cluster.respond(r.sent, nil, Dropped)
 	default:
-		r.Response = frame
+		r.Response, r.deadline.met = frame, true
 		n.cluster.respond(r.sent, nil, Delivered)
 	}
 	if r.faults.CrashAfter == Answer {

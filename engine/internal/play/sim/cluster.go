@@ -61,6 +61,8 @@ type Cluster struct {
 	waitingProduces, waitingFetches int64
 	endedProduces                   []*Request
 	endedFetches                    []*Fetch
+
+	deadlines []*deadline // of the Produce requests, oldest first
 }
 
 // New returns a cluster whose brokers are down. Its only topic is Topic.
@@ -122,10 +124,12 @@ func (c *Cluster) Wait(ms int64) error {
 		if err != nil {
 			return err
 		}
-		if c.nowMs == until {
+		if c.timeOut(c.nowMs); c.nowMs == until {
 			break
 		}
-		c.nowMs = min(until, nextMs, c.nextDeadline())
+		nextMs = min(until, nextMs, c.nextDeadline())
+		c.timeOut(nextMs - 1) // at nextMs itself, a broker may still answer
+		c.nowMs = nextMs
 	}
 	for _, n := range c.nodes {
 		if n.Up() {

@@ -55,13 +55,17 @@ func (e ISRChanged) Fields() []trace.Field {
 
 // Fetched is a follower's fetch. It follows the events of applying the response.
 type Fetched struct {
-	Request  replica.Fetch
-	Response replica.Response // without its records
-	Batches  int              // in the response
-	Err      error            // why the follower could not apply it
-	Offsets  Offsets          // the follower's, afterwards
-	Changed  bool             // either side has learned something
+	Partition *meta.Partition
+	Request   replica.Fetch
+	Response  replica.Response // without its records
+	Batches   int              // in the response
+	Err       error            // why the follower could not apply it
+	Offsets   Offsets          // the follower's, afterwards
+	Changed   bool             // either side has learned something
 }
+
+// IsNews is false for the fetches with which a follower finds that it is up to date.
+func (e *Fetched) IsNews() bool { return e.Changed || e.Err != nil }
 
 // Type implements trace.Event.
 func (*Fetched) Type() string { return "replica-fetched" }

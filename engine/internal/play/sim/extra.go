@@ -1,6 +1,9 @@
 package sim
 
-import "kaenlog/engine/trace"
+import (
+	"kaenlog/engine/segment"
+	"kaenlog/engine/trace"
+)
 
 // The Extra events of nodes and partitions. Event says whose they are.
 type (
@@ -24,6 +27,27 @@ type (
 
 	// Isolation is a node being cut off from the other brokers, or reconnected.
 	Isolation struct{ Isolated bool }
+
+	// LookedUp is Replica.Lookup having found a batch.
+	LookedUp struct {
+		Offset int64
+		segment.Lookup
+	}
+)
+
+// The Extra events of clients and their requests.
+type (
+	// ClientStarted is a producer about to send its first request.
+	ClientStarted struct {
+		Actor      Actor
+		Idempotent bool
+	}
+
+	// Parked is a broker keeping a request waiting.
+	Parked struct{ Request *Message }
+
+	// TimedOut is a producer having had no response for request.timeout.ms. It does not retry.
+	TimedOut struct{ MessageID int }
 )
 
 // Type implements trace.Event.
@@ -67,3 +91,27 @@ func (Isolation) Type() string { return "isolation" }
 
 // Fields implements trace.Event.
 func (e Isolation) Fields() []trace.Field { return Fields("isolated", e.Isolated) }
+
+// Type implements trace.Event.
+func (LookedUp) Type() string { return "looked-up" }
+
+// Fields implements trace.Event.
+func (LookedUp) Fields() []trace.Field { return nil }
+
+// Type implements trace.Event.
+func (ClientStarted) Type() string { return "client-started" }
+
+// Fields implements trace.Event.
+func (ClientStarted) Fields() []trace.Field { return nil }
+
+// Type implements trace.Event.
+func (Parked) Type() string { return "parked" }
+
+// Fields implements trace.Event.
+func (Parked) Fields() []trace.Field { return nil }
+
+// Type implements trace.Event.
+func (TimedOut) Type() string { return "timed-out" }
+
+// Fields implements trace.Event.
+func (TimedOut) Fields() []trace.Field { return nil }

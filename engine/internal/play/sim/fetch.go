@@ -50,6 +50,7 @@ func (c *Cluster) Fetch(f *Fetch) {
 	if f.State != Done {
 		f.State, n.fetches[f] = Pending, true
 		c.waitingFetches++
+		c.emitExtra(n, p, Parked{f.sent})
 	}
 }
 

@@ -78,3 +78,22 @@ func fateAt(n *Node, drop bool) Fate {
 	}
 	return Delivered
 }
+
+// deadline is when a producer stops waiting for a response. It does not hold the request, whose
+// frame may be large.
+type deadline struct {
+	messageID int
+	atMs      int64
+	met       bool
+}
+
+// timeOut advances the clock to each deadline up to untilMs that has not been met. That concerns no
+// broker, so it is no reason for Wait to stop.
+func (c *Cluster) timeOut(untilMs int64) {
+	for ; len(c.deadlines) > 0 && c.deadlines[0].atMs <= untilMs; c.deadlines = c.deadlines[1:] {
+		if d := c.deadlines[0]; !d.met {
+			c.nowMs = d.atMs
+			c.emitExtra(nil, nil, TimedOut{d.messageID})
+		}
+	}
+}

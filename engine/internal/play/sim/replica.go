@@ -119,7 +119,11 @@ func (r *Replica) Lookup(offset int64) (segment.Lookup, error) {
 		return segment.Lookup{}, ErrDown
 	}
 	r.cluster.work += r.logBytes // the most that it can read, also if it fails
-	return r.Log().Lookup(offset)
+	found, err := r.Log().Lookup(offset)
+	if err == nil {
+		r.cluster.emitExtra(r.Node, r.Partition, LookedUp{offset, found})
+	}
+	return found, err
 }
 
 // Sync writes the log's page cache to the disk.

@@ -27,7 +27,7 @@ func (c *Cluster) FetchOnce(follower *Replica) (*Fetched, error) {
 	hosted := follower.hosted()
 	before, _ := follower.Offsets() // cannot fail while it is up
 	lastEpoch := hosted.Epochs().Latest()
-	e := &Fetched{Request: hosted.NextFetch()}
+	e := &Fetched{Partition: p, Request: hosted.NextFetch()}
 	sent := c.request(follower.actor(), leader.actor(), p, Delivered, e)
 	e.Response, e.Changed = leader.hosted().ServeFollower(e.Request)
 	e.Batches = len(c.split(e.Response.Records))

@@ -62,10 +62,11 @@ type Request struct {
 	Crashed        bool
 	Unsynced, Kept int64
 
-	faults Faults
-	sent   *Message
-	waits  bool  // the broker has kept it waiting
-	err    error // a failure of the simulation
+	faults   Faults
+	sent     *Message
+	deadline *deadline
+	waits    bool  // the broker has kept it waiting
+	err      error // a failure of the simulation
 }
 
 // Batch is the part of a Request for one partition.
