@@ -16,7 +16,7 @@ import (
 //	 "events":[{"step":1,"type":"frame-sent","correlationId":7,"pos":0,"size":190}]}
 //
 // Keys stand in this order; those of flags, values and events in the order of their table.
-// Numbers past 2^53 - 1 on either side are decimal strings.
+// Numbers past 2^53 - 1 on either side are decimal strings. "story" follows, if the run has one.
 func AppendRun(dst []byte, r *demo.Run) []byte {
 	var sections jsonenc.List
 	for _, s := range r.Sections {
@@ -27,8 +27,12 @@ func AppendRun(dst []byte, r *demo.Run) []byte {
 		}
 		sections = append(sections, jsonenc.Object{"id", s.ID, "title", s.Title, "lines", lines})
 	}
-	return jsonenc.Append(dst, jsonenc.Object{"demo", r.Demo, "flags", valuesObject(r.Flags),
-		"golden", r.Golden, "sections", sections, "events", eventList(r.Events)})
+	run := jsonenc.Object{"demo", r.Demo, "flags", valuesObject(r.Flags), "golden", r.Golden,
+		"sections", sections, "events", eventList(r.Events)}
+	if r.Story != nil {
+		run = append(run, "story", jsonenc.Raw(r.Story))
+	}
+	return jsonenc.Append(dst, run)
 }
 
 // AppendEvents appends a trace as a JSON array, as it stands in a run.

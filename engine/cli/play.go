@@ -21,13 +21,29 @@ func PlayLang() demo.Flag {
 		Default: "en", Help: "language of the transcript"}
 }
 
+// PlayFlags returns the options of a scenario that every host has: see PlayOptions.
+func PlayFlags() []demo.Flag {
+	return []demo.Flag{PlayLang(), demo.StoryFlag(), {Name: "goal", JSON: "goal", Kind: demo.KindText,
+		Help: "commands to try after the script; the JSON says whether they pass"}}
+}
+
+// PlayOptions returns the options that the values of PlayFlags stand for. The story and the goal
+// are part of the JSON, so they count only with json.
+func PlayOptions(v demo.Values, json bool) scenario.Options {
+	o := scenario.Options{Thai: v["lang"] == "th", JSON: json}
+	if json {
+		o.Story, o.Goal = v.Bool("story"), v["goal"]
+	}
+	return o
+}
+
 var playSpec = demo.Spec{Name: "play", Commands: []string{"play"},
 	Summary: "plays a scenario: your own records, lost acks and crashes",
-	Flags: []demo.Flag{PlayLang(),
-		{Name: "check", JSON: "check", Kind: demo.KindPath, Use: "the path of a file",
+	Flags: append(PlayFlags(),
+		demo.Flag{Name: "check", JSON: "check", Kind: demo.KindPath, Use: "the path of a file",
 			Help: "compare the output with this file, and show the first difference"},
-		{Name: "export", JSON: "export", Kind: demo.KindPath,
-			Help: "write the resulting Kafka files to this new or empty directory"}}}
+		demo.Flag{Name: "export", JSON: "export", Kind: demo.KindPath,
+			Help: "write the resulting Kafka files to this new or empty directory"})}
 
 const playNote = `FILE is a scenario, or - for standard input. Without it, you get a prompt.
 The exit status is 1 for a failed expect or --check, or an impossible command.
@@ -44,6 +60,16 @@ func PlayErrors(file string, s *scenario.Session) string {
 	return b.String()
 }
 
+// playNotes does the same for its notes.
+func playNotes(file string, s *scenario.Session) string {
+	var b strings.Builder
+	for _, n := range s.Notes() {
+		line := fmt.Sprintf("%s:%d:%d: note: %s", file, n.Line, n.Column, n.Message)
+		b.WriteString(OneLine(line) + "\n")
+	}
+	return b.String()
+}
+
 func (env Env) play(w words) Result {
 	v, err := playSpec.Read(w.given)
 	if bad, ok := errors.AsType[*demo.FlagError](err); ok {
@@ -54,26 +80,31 @@ func (env Env) play(w words) Result {
 		file = w.paths[0]
 	}
 	switch {
-	case interactive && (w.json || v["check"] != ""), len(w.paths) == 0 && env.OpenScript == nil:
+	case interactive && (w.format != "text" || v["check"] != ""),
+		len(w.paths) == 0 && env.OpenScript == nil:
 		return wrong("play: FILE is missing", usageLine(playSpec))
+	case !w.json && (v.Bool("story") || v["goal"] != ""):
+		return wrong("play: --story and --goal need --format json", usageLine(playSpec))
 	case file == "-" && v["check"] == "-":
 		return wrong("play: standard input can be read only once", usageLine(playSpec))
 	case PathFault("FILE", file) != "":
 		return wrong("play: "+PathFault("FILE", file), usageLine(playSpec))
 	}
 	var r Result
-	if err := env.playInto(&r, file, interactive, w.json, v); err != nil {
+	if err := env.playInto(&r, file, interactive, w.format, v); err != nil {
 		r.Exit, r.Stderr = ExitFailed, r.Stderr+"klog: play: "+OneLine(err.Error())+"\n"
 	}
 	return r
 }
 
-func (env Env) playInto(r *Result, file string, interactive, json bool, v demo.Values) error {
+func (env Env) playInto(r *Result, file string, interactive bool, format string,
+	v demo.Values) error {
 	export, err := env.exporter(v["export"]) // first, so that a session is not played in vain
 	if err != nil {
 		return err
 	}
-	o := scenario.Options{Thai: v["lang"] == "th", JSON: json}
+	o := PlayOptions(v, format == "json")
+	o.Story = o.Story || format == "mermaid"
 	if interactive {
 		s := scenario.NewSession(o)
 		return errors.Join(env.Prompt(s), export(s))
@@ -86,16 +117,22 @@ func (env Env) playInto(r *Result, file string, interactive, json bool, v demo.V
 		file = "<stdin>"
 	}
 	s := scenario.Play(script, o)
-	r.Exit, r.Stderr = s.Exit(), PlayErrors(file, s)
-	if json {
+	r.Exit, r.Stderr = s.Exit(), playNotes(file, s)+PlayErrors(file, s)
+	switch {
+	case format == "json":
 		r.Stdout = append(s.JSON(), '\n')
-	} else {
+	case format == "mermaid" && r.Exit != ExitWrong:
+		diagram, complete := s.Mermaid()
+		if r.Stdout = []byte(diagram); !complete {
+			err = errors.New("the diagram is too long, and lacks the later commands")
+		}
+	default:
 		r.Stdout = []byte(s.Text())
 	}
 	if r.Exit == ExitWrong {
 		return nil
 	}
-	return errors.Join(export(s), env.compare(r.Stdout, v["check"]))
+	return errors.Join(err, export(s), env.compare(r.Stdout, v["check"]))
 }
 
 // readFile reads at most limit bytes of a file.

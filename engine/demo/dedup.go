@@ -14,21 +14,26 @@ type dedup struct {
 	node   *sim.Replica
 	client *sim.Client
 	first  int64 // base offset of the batch whose ack is lost
+
+	batches map[batch.Producer][]byte // a retry is the same slice, by which the story knows it
 }
 
 // dedupDemo is chapter 7: the idempotent producer.
 func dedupDemo(e *env) []*Section {
 	d := newDedup(e, "idem", 0)
-	sections := []*Section{semanticsSection(), d.window()}
+	sections := []*Section{e.end(semanticsSection()), e.end(d.window())}
 	if e.o.Resend {
-		sections = append(sections, d.resend())
+		sections = append(sections, e.end(d.resend()))
 	}
-	return append(sections, d.gap(), d.overflow(), d.restart(), d.limits(), transactionsSection())
+	return append(sections, e.end(d.gap()), e.end(d.overflow()), e.end(d.restart()),
+		e.end(d.limits()), e.end(transactionsSection()))
 }
 
 func newDedup(e *env, sub string, segmentBytes int64) *dedup {
 	c := e.start(sub, segmentBytes)
-	return &dedup{env: e, node: c.Leader(), client: newClient(c)}
+	d := &dedup{env: e, node: c.Leader(), client: newClient(c), batches: map[batch.Producer][]byte{}}
+	e.story.Skip() // the client's start: it is this demo that gives the batches their producer ids
+	return d
 }
 
 // reopen restarts the broker. Correlation ids start again on the new connection.
@@ -44,8 +49,11 @@ func (d *dedup) send(pid int64, first, last int32) answer {
 }
 
 func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer {
-	b := d.batch(batch.Producer{ID: pid, BaseSequence: first}, int(last-first)+1, stateAcknowledged)
-	a := d.env.send(d.client, d.node, partition.AcksLeader, b, faults)
+	by := batch.Producer{ID: pid, BaseSequence: first}
+	if d.batches[by] == nil {
+		d.batches[by] = d.batch(by, int(last-first)+1, stateAcknowledged)
+	}
+	a := d.env.send(d.client, d.node, partition.AcksLeader, d.batches[by], faults)
 	a.claim(a.judged.Verdict != "", "a batch with a producer id is judged")
 	return a
 }

@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path"
@@ -8,6 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/story"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/trace"
@@ -52,7 +54,7 @@ func (e *env) told(spec Spec, run func(name string) ([]Section, error)) (*Run, e
 		return nil, fmt.Errorf("%s: %w", spec.Name, err)
 	}
 	return &Run{Demo: spec.Name, Flags: spec.values(e.o), Golden: spec.golden(e.o),
-		Sections: sections, Events: e.rec.Entries(), Bytes: e.bytes}, nil
+		Sections: sections, Events: e.rec.Entries(), Bytes: e.bytes, Story: e.storyJSON()}, nil
 }
 
 func (e *env) runInMemory(name string) ([]Section, error) {
@@ -157,21 +159,28 @@ type env struct {
 	open []*sim.Replica
 
 	bytes Bytes
+
+	story *story.Story // nil unless it was asked for
+	only  string       // in a demo that another one runs: the ID of the section that is printed
 }
 
 func newEnv(o Options) *env {
-	return &env{root: o.Dir, o: o, rec: &trace.Recorder{}, tap: func(bool, []byte) {}}
+	return &env{root: o.Dir, o: o, rec: &trace.Recorder{}, tap: func(bool, []byte) {},
+		story: newStory(o)}
 }
 
 // start starts a broker on a directory below the root, "" for the root itself. segmentBytes 0 is
 // Kafka's default.
 func (e *env) start(sub string, segmentBytes int64) *sim.Cluster {
+	settings := meta.Defaults(meta.Scenario)
+	settings.SegmentBytes = cmp.Or(segmentBytes, settings.SegmentBytes)
 	c := sim.New(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Trace: e.rec, TopicID: topicID,
-		Settings: meta.Settings{SegmentBytes: segmentBytes},
+		Settings: settings, Observe: e.story.Observe,
 		Demo: broker.Demo{Dir: path.Join(e.root, sub), Label: path.Join(e.name, sub),
 			TooFewReplicas: true}})
 	e.open = append(e.open, c.Leader())
 	must(c.Leader().Start())
+	e.story.Begin(c)
 	return c
 }
 
@@ -185,14 +194,14 @@ func (e *env) closeAll() error {
 }
 
 // below gives a place below this one for the run of another demo with its default flags,
-// this run's clock, and what is given. Its partitions must be closed.
-func (e *env) below(sub, demo string, given ...Set) *env {
+// this run's clock, and what is given, for one of its sections. Its partitions must be closed.
+func (e *env) below(sub, demo, section string, given ...Set) *env {
 	spec, _ := SpecOf(demo)
 	o, err := spec.Parse(given)
 	must(err)
 	o.NowMs = e.o.NowMs
 	return &env{fs: e.fs, root: path.Join(e.root, sub), name: path.Join(e.name, sub),
-		o: o, rec: e.rec, tap: e.tap}
+		o: o, rec: e.rec, tap: e.tap, story: e.story, only: section}
 }
 
 // batch makes a batch of n of the demo's records.

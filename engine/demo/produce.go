@@ -16,10 +16,11 @@ import (
 func produceDemo(e *env) []*Section {
 	c := e.start("", 0)
 	client := newClient(c)
-	sections := []*Section{frameSection(e), headerSection(e), lengthSection(c),
-		offsetsSection(e, client, c.Leader()), acksSection(e, client, c.Leader())}
+	e.story.Skip() // the producer's start belongs to no section
+	sections := []*Section{e.end(frameSection(e)), e.end(headerSection(e)), e.end(lengthSection(c)),
+		e.end(offsetsSection(e, client, c.Leader())), e.end(acksSection(e, client, c.Leader()))}
 	if e.o.TruncateTail {
-		sections = append(sections, tornSection(e, c))
+		sections = append(sections, e.end(tornSection(e, c)))
 	}
 	return sections
 }
@@ -189,10 +190,9 @@ func acksSection(e *env, c *sim.Client, node *sim.Replica) *Section {
 		{head: "   คำตอบ" + spaces(23), width: 32, left: 3},
 		{head: "log end ก่อน → หลัง"},
 	}}
-	records := e.batch(batch.NoProducer, 1, stateAcknowledged)
 	gateSays := ""
 	for _, acks := range []int16{partition.AcksNone, partition.AcksLeader, partition.AcksAll, 2} {
-		a := e.send(c, node, acks, records, sim.Faults{})
+		a := e.send(c, node, acks, e.batch(batch.NoProducer, 1, stateAcknowledged), sim.Faults{})
 		acksClaims(acks, a)
 		moved := decimal(a.before) + " → " + decimal(a.after)
 		values := []any{"acks", acks, "logEndBefore", a.before, "logEndAfter", a.after}

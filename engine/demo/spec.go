@@ -43,7 +43,7 @@ var specs = []Spec{
 				Help: "batches sent in section offsets"},
 			{Name: "truncate-tail", JSON: "truncateTail", Kind: KindBool, Default: "false", Golden: "true",
 				Help: "also tear the file's tail, reopen it and cut it"},
-			flagNowMs, flagLang, flagDir,
+			flagNowMs, flagLang, StoryFlag(), flagDir,
 		},
 	},
 	{
@@ -57,14 +57,14 @@ var specs = []Spec{
 				Help: "sequences of the batch whose ack is lost, first..last"},
 			{Name: "resend", JSON: "resend", Kind: KindBool, Default: "false", Golden: "true",
 				Help: "also send that batch again"},
-			flagNowMs, flagLang, flagDir,
+			flagNowMs, flagLang, StoryFlag(), flagDir,
 		},
 	},
 	{
 		Name: "recovery", Commands: []string{"recovery-demo"}, Function: "recoveryDemo",
 		GoldenName: "recovery",
 		Summary:    "both recoveries: the torn tail is cut, the window is rebuilt",
-		Flags:      []Flag{flagNowMs, flagLang, flagDir},
+		Flags:      []Flag{flagNowMs, flagLang, StoryFlag(), flagDir},
 	},
 }
 

@@ -23,6 +23,9 @@ func (s *Session) JSON() []byte {
 	out := make([]byte, 0, len(s.steps)+len(s.text)*9/8)
 	result := jsonenc.Object{"ok", len(s.errors) == 0, "exit", s.Exit(), "errors", errs,
 		"text", s.Text(), "steps", s.steps}
+	if s.options.Story {
+		result = append(result, "story", s.storyJSON())
+	}
 	if s.options.Goal != "" {
 		result = append(result, "goal", s.goalJSON())
 	}

@@ -74,6 +74,7 @@ export function canonical(flags, raw) {
     values.set(name, value);
   }
   if (values.get("lang") === "th") values.delete("lang");
+  if (values.get("story") === "false") values.delete("story");
   return [...values].map(([name, value]) => `${name}=${value}`).join("&");
 }
 

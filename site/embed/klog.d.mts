@@ -16,6 +16,8 @@ export interface ProduceOptions {
   dir?: OptionValue;
   /** language of the output: "th", the default, or "en" */
   lang?: OptionValue;
+  /** add the story to the result */
+  story?: OptionValue;
 }
 
 export interface DedupOptions {
@@ -29,6 +31,8 @@ export interface DedupOptions {
   dir?: OptionValue;
   /** language of the output: "th", the default, or "en" */
   lang?: OptionValue;
+  /** add the story to the result */
+  story?: OptionValue;
 }
 
 export interface RecoveryOptions {
@@ -36,6 +40,8 @@ export interface RecoveryOptions {
   dir?: OptionValue;
   /** language of the output: "th", the default, or "en" */
   lang?: OptionValue;
+  /** add the story to the result */
+  story?: OptionValue;
 }
 
 /** A measured value; an integer past 53 bits is a decimal string. */
@@ -69,6 +75,8 @@ export interface RunShape {
   golden: boolean;
   sections: Section[];
   events: Event[];
+  /** with the option story; its steps belong to the sections */
+  story?: Story;
 }
 
 export interface DemoResult extends RunShape {
@@ -416,6 +424,10 @@ export interface InspectResult extends DumpShape {
 export interface PlayOptions {
   /** language of the transcript and of errors: "en", the default, or "th" */
   lang?: OptionValue;
+  /** add the story to the result */
+  story?: OptionValue;
+  /** commands, one a line, that must run without an error after the script */
+  goal?: OptionValue;
 }
 
 /** A problem in a script. An error that the broker returns is not one. */
@@ -573,6 +585,159 @@ export interface PlayStep {
   };
 }
 
+/** A code for programs, and a sentence in the run's language. */
+export interface Reason<Code extends string> {
+  code: Code;
+  text: string;
+}
+
+/**
+ * The state of a story: for each table, the type of its rows. A field that is named after a table,
+ * in the singular, is the id of a row there. Later releases may add tables, fields and values.
+ */
+export interface StoryTables {
+  /** ids such as "broker:A" and "producer:till" */
+  actors: {
+    role: "producer" | "broker" | "coordinator" | "consumer";
+    name: string;
+    up: boolean;
+    /** it cannot reach the other brokers */
+    isolated: boolean;
+    /** of an idempotent producer */
+    producerId: Integer | null;
+  };
+  /** the id is the setting's name; the value is in effect unless a topic has its own */
+  settings: { value: string };
+  /** the id is the name; settings has those that are in effect for the topic */
+  topics: { settings: Record<string, string> };
+  /** ids such as "orders-0"; leader and isr are actors */
+  partitions: {
+    topic: string; index: number; leader: string; epoch: number; isr: string[];
+    /** why none of its records can be read */
+    unreadable: Reason<"leader-down"> | null;
+  };
+  /** While its broker is down, a replica has the offsets that it would start with. */
+  replicas: {
+    actor: string; partition: string;
+    logStart: Integer; logEnd: Integer; highWatermark: Integer;
+    /** the last step of a segment swap that a crash has interrupted */
+    swap: "cleaned" | "swap" | "deleted" | null;
+  };
+  /** The bytes from synced on are only in the page cache. */
+  segments: { replica: string; file: string; baseOffset: Integer; size: number; synced: number };
+  /** The batches in the segments. One may have no copies left after compaction. */
+  batches: {
+    replica: string; segment: string; pos: number; size: number;
+    baseOffset: Integer; lastOffset: Integer; epoch: number;
+  };
+  /** What producers have sent. A record stays the same through retries and on every replica. */
+  records: PlayRecord & {
+    /** what labels and sentences call it */
+    name: string;
+    /** an actor */
+    producer: string;
+    partition: string;
+    timeMs: Integer;
+    sequence: number | null;
+    /** its producer was told that it is written */
+    acknowledged: boolean;
+    unreadable: Reason<"not-written" | "uncommitted" | "damaged" | "not-on-leader" | "lost"
+      | "compacted" | "deleted"> | null;
+  };
+  /** A record at an offset of one replica. Its batch is null once the file no longer has it. */
+  copies: {
+    record: string; replica: string; batch: string | null; offset: Integer;
+    standing: "cached" | "synced" | "torn" | "corrupt" | "stranded" | "lost" | "compacted"
+      | "deleted";
+    /** below this replica's high watermark, or it was when it was last intact */
+    committed: boolean;
+    /** the leader had the record already when it wrote this one */
+    duplicate: boolean;
+  };
+  /** The batches that a replica remembers of one producer, oldest first. */
+  windows: {
+    replica: string; producerId: Integer; epoch: number;
+    batches: { firstSeq: number; lastSeq: number; baseOffset: Integer; lastOffset: Integer }[];
+  };
+  /** The requests that are parked at a broker, with these four fields of their events. */
+  waiting: {
+    from: string; to: string; partitions: string[]; records: string[];
+    /** of a fetch: what it would get now, and what it waits for */
+    bytes: number | null; minBytes: number | null;
+  };
+  /** A partition that a consumer reads, and the next offset that it will fetch. */
+  assignments: { actor: string; partition: string; group: string; position: Integer };
+  /** A group's committed offset. */
+  commits: { group: string; partition: string; offset: Integer };
+  /** What a consumer has done with the record at an offset. */
+  reads: {
+    actor: string; record: string; offset: Integer;
+    /** it is waiting to be processed */
+    polled: boolean;
+    /** how often; more than once is a repeat */
+    processed: number;
+    /** a restart resumed after it, although it was never processed */
+    skipped: boolean;
+  };
+}
+
+/** Sets some fields of a row, and makes the row if there is none. Null removes the row. */
+export type StoryChange = {
+  [Table in keyof StoryTables]:
+    { table: Table; id: string; set: Partial<StoryTables[Table]> | null };
+}[keyof StoryTables];
+
+/** A message, or something that happens at one actor. */
+export interface StoryEvent {
+  /** counts from 1, through all steps */
+  id: number;
+  timeMs: Integer;
+  /** the manual's page "Step JSON" lists the kinds */
+  kind: string;
+  /** an actor; null for the clock and for a setup */
+  from: string | null;
+  /** an actor; null unless it is a message */
+  to: string | null;
+  fate: "delivered" | "dropped" | "error" | "waiting" | null;
+  /** Kafka's name of a response's error */
+  error: string | null;
+  /** of a response: the id of its request, which may be in an earlier step */
+  request: number | null;
+  /** the id of the message that led to this */
+  cause: number | null;
+  partitions: string[];
+  records: string[];
+  /** a word or two */
+  label: string;
+  /** one sentence */
+  text: string;
+  /** they take effect when the message arrives */
+  changes: StoryChange[];
+}
+
+/** All that it takes to draw a run. */
+export interface Story {
+  /** the state before the first step */
+  setup: StoryChange[];
+  /** the events of each step of a script, or each section of a demo */
+  steps: StoryEvent[][];
+  /** false if the story reached its size limit, and lacks the later steps */
+  complete: boolean;
+}
+
+export interface PlayStory extends Story {
+  /** lines that could follow the script */
+  commands: {
+    line: string;
+    /** the line's first word, and the actor and the partition that it names */
+    name: string; actor: string | null; partition: string | null;
+    /** why it cannot run now */
+    impossible: string | null;
+  }[];
+  /** hints about lines that are valid, but probably not what was meant */
+  notes: { line: number; column: number; message: string }[];
+}
+
 /** What klog play prints with --format json. */
 export interface PlayShape {
   /** there are no errors */
@@ -583,6 +748,10 @@ export interface PlayShape {
   /** the transcript */
   text: string;
   steps: PlayStep[];
+  /** with the option story */
+  story?: PlayStory;
+  /** with the option goal; the code "script" means that the script itself has an error */
+  goal?: { holds: boolean; unmet: Reason<PlayError["code"] | "script"> | null };
 }
 
 export interface PlayResult extends PlayShape {

@@ -112,7 +112,7 @@ func TestBadOptionsSayWhichAndTheNextCallWorks(t *testing.T) {
 		{"produceDemo", "batchs", "1", CodeInvalidOption, "batchs",
 			`unknown option "batchs", did you mean batches?`},
 		{"recoveryDemo", "acks", "1", CodeInvalidOption, "acks",
-			`unknown option "acks", known are nowMs, lang, dir`},
+			`unknown option "acks", known are nowMs, lang, story, dir`},
 		{"recoveryDemo", "format", "json", CodeInvalidOption, "format", `unknown option "format"`},
 		{"dedupDemo", "seq", "9..7", CodeInvalidOption, "seq", `invalid seq "9..7": use A..B with`},
 		{"dedupDemo", "dir", "", CodeInvalidOption, "dir", `invalid dir "": use the path`},

@@ -193,7 +193,7 @@ func TestWrongQueriesAreProblemsWhateverTagIsSent(t *testing.T) {
 		"batchs=1": {"unknown-parameter", "batchs", `unknown parameter "batchs", did you mean batches?`},
 		"nowMs=1":  {"unknown-parameter", "nowMs", `unknown parameter "nowMs", did you mean now-ms?`},
 		"zzz": {"unknown-parameter", "zzz",
-			`unknown parameter "zzz", known are acks, batches, truncate-tail, now-ms, lang`},
+			`unknown parameter "zzz", known are acks, batches, truncate-tail, now-ms, lang, story`},
 		"acks=%": {"invalid-option", "acks", `the query can't be read: invalid URL escape "%"`},
 	} {
 		got := ask("GET", "/v1/demos/produce?"+query, nil, "If-None-Match", "*")

@@ -11,7 +11,7 @@ import (
 
 const scriptField = "script"
 
-var playSpec = demo.Spec{Flags: []demo.Flag{cli.PlayLang()}}
+var playSpec = demo.Spec{Flags: cli.PlayFlags()}
 
 // play answers POST /v1/play.
 func (h *Handler) play(w http.ResponseWriter, r *http.Request, _ string) answer {
@@ -27,8 +27,9 @@ func (h *Handler) play(w http.ResponseWriter, r *http.Request, _ string) answer 
 	if wrong != nil {
 		return problem(*wrong)
 	}
-	s := scenario.Play(script, scenario.Options{Thai: flags.values["lang"] == "th",
-		JSON: kind == kindJSON, MaxBytes: MaxPlayBytes})
+	options := cli.PlayOptions(flags.values, kind == kindJSON)
+	options.MaxBytes = MaxPlayBytes
+	s := scenario.Play(script, options)
 	for _, e := range s.Errors() {
 		p := Problem{Status: http.StatusBadRequest, Reason: ReasonScript, Field: scriptField,
 			Line: e.Line, Column: e.Column,

@@ -1,0 +1,265 @@
+package story
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/kerr"
+)
+
+// A consumer's memory is its driver's, so the driver reports on it through the exported methods of
+// this file. Each consumer is in a group of its own name.
+
+// reader is what a consumer has read.
+type reader struct {
+	reads     map[place]*read
+	processed map[*record]bool
+	polled    []*read // in the order in which it processes them
+	forgotten []*read // what was polled at its last restart
+
+	responses map[*partition]*event // the last fetch response, until Polled completes it
+}
+
+// read is a row of the table reads.
+type read struct {
+	id string
+	place
+	processed int
+}
+
+func (r *read) row() row { return row{"reads", r.id} }
+
+func (s *Story) consumer(name string) *actor {
+	return s.actors[sim.Actor{Role: sim.ConsumerRole, Name: name}]
+}
+
+// StartConsumer tells of a consumer that starts or restarts. It comes before all else about it.
+func (s *Story) StartConsumer(name string) {
+	if s.isOff() {
+		return
+	}
+	again, e := s.consumer(name) != nil, s.tell("start", nil)
+	a := s.actor(e, sim.Actor{Role: sim.ConsumerRole, Name: name})
+	e.from, e.label = a, s.say("start", "เริ่ม")
+	e.text = s.say("{0} starts as a consumer.", "{0} เริ่มทำงานเป็น consumer", name)
+	if !again {
+		a.reader = reader{reads: map[place]*read{}, processed: map[*record]bool{},
+			responses: map[*partition]*event{}}
+		return
+	}
+	a.reader.forgotten, a.reader.polled = a.reader.polled, nil
+	for _, r := range a.reader.forgotten {
+		s.set(e, r.row(), "polled", false)
+		e.records = append(e.records, r.record)
+	}
+	e.label = "restart"
+	e.text = s.say("{0} restarts, and forgets its position.", "{0} restart จึงลืม position เดิม", name)
+	if len(e.records) > 0 {
+		e.text = s.say("{0} restarts before it has processed {1}, and forgets its position.",
+			"{0} restart ก่อนจะได้ process {1} และลืม position เดิม", name, s.names(e.records))
+	}
+}
+
+// Origin is where a consumer's position comes from.
+type Origin int
+
+// The origins.
+const (
+	FromCommit     Origin = iota
+	FromLogStart          // there is no commit
+	FromOutOfRange        // the log start, after OFFSET_OUT_OF_RANGE
+)
+
+// Seek tells of a consumer that sets its position in a partition.
+func (s *Story) Seek(name string, m *meta.Partition, position int64, origin Origin) {
+	if s.isOff() {
+		return
+	}
+	a, p := s.consumer(name), s.partitions[m]
+	e := s.tell("seek", a)
+	e.partitions, e.label = []*partition{p}, "position "+itoa(position)
+	s.setPosition(e, a, p, position)
+	switch origin {
+	case FromCommit:
+		e.text = s.say("{0} resumes{1} at its committed offset, {2}.",
+			"{0} อ่านต่อ{1} จาก offset {2} ที่ commit ไว้", name, s.in(p), position)
+	case FromLogStart:
+		e.text = s.say("With nothing committed, {0} begins{1} at the log start, offset {2}.",
+			"{0} ยังไม่เคย commit{1} จึงเริ่มที่ log start คือ offset {2}", name, s.in(p), position)
+	default:
+		e.text = s.say("{0} gives up its position{1}, and goes to the log start, offset {2}.",
+			"{0} ทิ้ง position เดิม{1} แล้วไปเริ่มที่ log start คือ offset {2}", name, s.in(p), position)
+	}
+}
+
+func (s *Story) setPosition(e *event, a *actor, p *partition, position int64) {
+	s.add(e, row{"assignments", a.id + "/" + p.id}, "actor", a.id, "partition", p.id, "group", a.name,
+		"position", position)
+}
+
+// Skipped tells of records that a consumer had polled before its restart, and will never process.
+func (s *Story) Skipped(name string, m *meta.Partition, offsets []int64) {
+	if s.isOff() || len(offsets) == 0 {
+		return
+	}
+	a, p := s.consumer(name), s.partitions[m]
+	e := s.tell("skip", a)
+	skipped := map[int64]bool{}
+	for _, offset := range offsets {
+		skipped[offset] = true
+	}
+	for _, r := range a.reader.forgotten {
+		if r.record.partition == p && skipped[r.offset] && r.processed == 0 {
+			s.set(e, r.row(), "skipped", true)
+			e.records = append(e.records, r.record)
+		}
+	}
+	e.partitions, e.label = []*partition{p}, s.say("skips {0}", "ข้าม {0}", s.brief(e.records))
+	e.text = s.say("{0} had committed past {1} without processing, and now never will.",
+		"{0} commit เลย {1} ไปก่อนจะ process จึงไม่มีวันได้ process อีก", name, s.names(e.records))
+}
+
+func (s *Story) fetch(e *event, f *sim.Fetch) {
+	p := s.partitions[f.Partition]
+	e.kind, e.partitions = "fetch", []*partition{p}
+	switch {
+	case e.fate == dropped:
+		e.label = "fetch " + itoa(f.Offset)
+		e.text = s.say("{0} asks for the records from offset {2}{3}, but {1} is down.",
+			"{0} ขอ record ตั้งแต่ offset {2}{3} แต่ {1} ดับอยู่",
+			e.from.name, e.to.name, f.Offset, s.in(p))
+	case e.request == nil:
+		e.label, e.text = "fetch "+itoa(f.Offset), s.asksFor(e, p, f.Offset)
+	case f.Err != nil:
+		s.sayError(e, kerr.CodeOf(f.Err))
+	case len(f.Batches) == 0:
+		e.label = s.say("nothing", "ไม่มี")
+		e.text = s.say("{0} has nothing more for {1} below the high watermark, {2}.",
+			"{0} ไม่มีอะไรให้ {1} อ่านเพิ่ม ก่อนถึง high watermark คือ {2}",
+			e.from.name, e.to.name, f.Offsets.HighWatermark)
+	case e.to.reader.responses != nil: // a poll may take only a few records of a long log
+		e.to.reader.responses[p], e.fetch = e, f
+		s.returns(e, nil)
+	default:
+		end := f.Batches[len(f.Batches)-1].LastOffset() + 1
+		s.returns(e, p.replicas[f.Node.ID].copiesIn(f.Offset, end, math.MaxInt))
+	}
+}
+
+// returns tells the records of a fetch response.
+func (s *Story) returns(e *event, copies []*recordCopy) {
+	e.records = recordsOf(copies)
+	e.label = s.brief(e.records)
+	e.text = s.say("{0} reads {2} from {1}.", "{0} อ่าน {2} จาก {1}",
+		e.to.name, e.from.name, s.names(e.records))
+	if i := slices.IndexFunc(copies, func(c *recordCopy) bool { return c.duplicate }); i >= 0 {
+		e.text = s.say("{0} reads {2} from {1}; the {3} at offset {4} is a duplicate from a retry.",
+			"{0} อ่าน {2} จาก {1} โดย {3} ที่ offset {4} เป็นของซ้ำจากการส่งใหม่",
+			e.to.name, e.from.name, s.names(e.records), copies[i].record.name, copies[i].offset)
+	}
+}
+
+// Polled says that a consumer has taken count records of its last fetch from a partition.
+func (s *Story) Polled(name string, m *meta.Partition, count int, position int64) {
+	if s.isOff() {
+		return
+	}
+	a, p := s.consumer(name), s.partitions[m]
+	e := a.reader.responses[p]
+	if delete(a.reader.responses, p); e == nil {
+		return
+	}
+	copies := p.replicas[e.fetch.Node.ID].copiesIn(e.fetch.Offset, math.MaxInt64, count)
+	e.fetch = nil
+	s.returns(e, copies)
+	s.setPosition(e, a, p, position)
+	for _, c := range copies {
+		r := a.reader.reads[c.place]
+		if r == nil {
+			r = &read{id: s.newID("k"), place: c.place}
+			a.reader.reads[c.place] = r
+			s.add(e, r.row(), "actor", a.id, "record", c.record.id, "offset", c.offset, "polled", true,
+				"processed", 0, "skipped", false)
+		} else {
+			s.set(e, r.row(), "polled", true, "skipped", false)
+		}
+		a.reader.polled = append(a.reader.polled, r)
+	}
+}
+
+// Processed tells of a consumer that has processed the oldest count of its polled records.
+func (s *Story) Processed(name string, count int) {
+	if s.isOff() || count == 0 {
+		return
+	}
+	a := s.consumer(name)
+	e := s.tell("process", a)
+	var repeated []*record
+	for _, r := range a.reader.polled[:count] {
+		if a.reader.processed[r.record] {
+			repeated = append(repeated, r.record)
+		}
+		r.processed++
+		a.reader.processed[r.record], e.records = true, append(e.records, r.record)
+		s.set(e, r.row(), "polled", false, "processed", r.processed)
+		if !slices.Contains(e.partitions, r.record.partition) {
+			e.partitions = append(e.partitions, r.record.partition)
+		}
+	}
+	a.reader.polled = a.reader.polled[count:]
+	e.label = "process " + s.brief(e.records)
+	e.text = s.say("{0} processes {1}.", "{0} process {1}", name, s.names(e.records))
+	if len(repeated) > 0 {
+		e.text = s.say("{0} processes {1}, and so repeats its work on {2}.",
+			"{0} process {1} จึงทำงานของ {2} ซ้ำอีกรอบ", name, s.names(e.records), s.names(repeated))
+	}
+}
+
+func (s *Story) offsetCommit(e *event, c *sim.OffsetCommit) {
+	p := s.partitions[c.Partition]
+	if e.kind, e.partitions = "offset-commit", []*partition{p}; e.request != nil {
+		e.label = "ok"
+		e.text = s.say("The coordinator has stored the offset; a restart of {0} would resume there.",
+			"coordinator เก็บ offset ไว้แล้ว ถ้า {0} restart ก็จะอ่านต่อจากตรงนั้น", e.to.name)
+		return
+	}
+	s.add(e, row{"commits", e.from.name + "/" + p.id}, "group", e.from.name, "partition", p.id,
+		"offset", c.Offset)
+	e.label = "commit " + itoa(c.Offset)
+	e.text = s.say("{0} commits offset {2}{1}, which says that it is done with all before it.",
+		"{0} commit offset {2}{1} เป็นการบอกว่าทุกอย่างก่อนหน้านั้นเสร็จแล้ว",
+		e.from.name, s.in(p), c.Offset)
+}
+
+func (s *Story) offsetFetch(e *event, f *sim.OffsetFetch) {
+	if e.kind = "offset-fetch"; e.request == nil {
+		for _, p := range f.Partitions {
+			e.partitions = append(e.partitions, s.partitions[p])
+		}
+		e.label = s.say("offset?", "ขอ offset")
+		e.text = s.say("{0} asks the coordinator what it has committed.",
+			"{0} ถาม coordinator ว่าเคย commit ไว้ถึงไหน", e.from.name)
+		return
+	}
+	var found []string
+	for i, offset := range f.Offsets {
+		if offset >= 0 {
+			e.label = "offset " + itoa(offset)
+			found = append(found, e.label+s.in(e.partitions[i]))
+		}
+	}
+	if len(found) == 0 {
+		e.label = s.say("none", "ไม่มี")
+		e.text = s.say("The coordinator has no commit of {0}.", "coordinator ไม่มี commit ของ {0}",
+			e.to.name)
+		return
+	}
+	if len(found) > 1 {
+		e.label = s.say("{0:offset}", "{0} offset", len(found))
+	}
+	e.text = s.say("The coordinator tells {0} that it committed {1}.",
+		"coordinator ตอบ {0} ว่า commit ไว้ที่ {1}", e.to.name, strings.Join(found, ", "))
+}

@@ -1,0 +1,97 @@
+package story
+
+import (
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/jsonenc"
+)
+
+// The fates of a message.
+const (
+	delivered = "delivered"
+	dropped   = "dropped" // the network lost it, or its addressee was down
+	failed    = "error"   // a response with an error code
+	waiting   = "waiting" // a request that the broker has parked
+)
+
+// event is a message, or something that happens at one actor.
+type event struct {
+	id       int // from 1; 0 until its step ends
+	timeMs   int64
+	kind     string
+	from, to *actor // to is nil for a local event, and from too for the clock
+
+	fate, err      string // of a message
+	request, cause *event // the request that a response answers; the message that led to this
+
+	partitions  []*partition
+	records     []*record
+	label, text string
+	changes     jsonenc.Array
+
+	parked *parked    // of a request that waits
+	fetch  *sim.Fetch // of a response, until Polled
+
+	loss string      // why a record is lost, if the leader no longer has it after this event
+	idle func() bool // if it reports true when the step ends, the event is left out
+}
+
+// row identifies a row of the state.
+type row struct{ table, id string }
+
+// add makes a row. Fields are names and values in turn.
+func (s *Story) add(e *event, r row, fields ...any) {
+	s.rows = append(s.rows, r)
+	s.set(e, r, fields...)
+}
+
+// set changes some fields of a row.
+func (s *Story) set(e *event, r row, fields ...any) { s.change(e, r, jsonenc.Object(fields)) }
+
+func (s *Story) remove(e *event, r row) { s.change(e, r, nil) }
+
+// change encodes at once, so that even one huge step stays within the limit.
+func (s *Story) change(e *event, r row, fields any) {
+	if s.full {
+		return
+	}
+	before := len(e.changes)
+	e.changes.Add(jsonenc.Object{"table", r.table, "id", r.id, "set", fields})
+	s.pendingBytes += len(e.changes) - before
+	s.full = int64(len(s.setup)+len(s.steps)+s.pendingBytes) > s.maxBytes
+}
+
+func (e *event) json() jsonenc.Object {
+	return jsonenc.Object{"id", e.id, "timeMs", e.timeMs, "kind", e.kind,
+		"from", e.from.ref(), "to", e.to.ref(), "fate", orNull(e.fate), "error", orNull(e.err),
+		"request", e.request.ref(), "cause", e.cause.ref(), "partitions", partitionIDs(e.partitions),
+		"records", recordIDs(e.records), "label", e.label, "text", e.text, "changes", e.changes}
+}
+
+// ref returns the event's id, or null if there is no event or it was left out.
+func (e *event) ref() any {
+	if e == nil || e.id == 0 {
+		return nil
+	}
+	return e.id
+}
+
+func orNull(text string) any {
+	if text == "" {
+		return nil
+	}
+	return text
+}
+
+func partitionIDs(all []*partition) (ids []string) {
+	for _, p := range all {
+		ids = append(ids, p.id)
+	}
+	return ids
+}
+
+func recordIDs(all []*record) (ids []string) {
+	for _, r := range all {
+		ids = append(ids, r.id)
+	}
+	return ids
+}

@@ -1,0 +1,224 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/kerr"
+)
+
+// message adds a request or a response.
+func (s *Story) message(m *sim.Message) {
+	e := s.tell("", nil)
+	e.from, e.to, e.fate = s.actor(e, m.From), s.actor(e, m.To), delivered
+	if m.Fate != sim.Delivered {
+		e.fate = dropped
+	}
+	if m.Request == nil {
+		s.requests[m.ID] = e
+	} else if e.request = s.requests[m.Request.ID]; e.request != nil {
+		if e.fate != dropped { // or else its producer may still time out
+			delete(s.requests, m.Request.ID)
+		}
+		e.cause, e.partitions = e.from.handling, e.request.partitions
+		s.unpark(e, e.request.parked)
+	}
+	switch body := m.Body.(type) {
+	case *sim.Request:
+		s.produce(e, m, body)
+	case *sim.InitProducerID:
+		s.initProducerID(e, body)
+	case *sim.Fetch:
+		s.fetch(e, body)
+	case *sim.Fetched:
+		s.replicaFetch(e, m, body)
+	case *sim.OffsetCommit:
+		s.offsetCommit(e, body)
+	case *sim.OffsetFetch:
+		s.offsetFetch(e, body)
+	}
+	if e.fate != dropped {
+		e.to.handling, s.busy = e, append(s.busy, e.to)
+	}
+}
+
+// fail marks a response that has an error. One that is dropped keeps that fate.
+func (e *event) fail(code kerr.Code) {
+	if e.err, e.label = code.String(), code.String(); e.fate == delivered {
+		e.fate = failed
+	}
+}
+
+// errorText says what an error means, as the end of a sentence.
+func (s *Story) errorText(code kerr.Code) string {
+	switch code {
+	case kerr.InvalidRequiredAcks:
+		return s.say("acks must be 0, 1 or all", "acks ต้องเป็น 0, 1 หรือ all")
+	case kerr.MessageTooLarge:
+		return s.say("it is larger than max.message.bytes", "batch ใหญ่กว่า max.message.bytes")
+	case kerr.RecordListTooLarge:
+		return s.say("it is larger than segment.bytes", "batch ใหญ่กว่า segment.bytes")
+	case kerr.InvalidRecord:
+		return s.say("a compacted topic needs a key on every record",
+			"topic ที่ compact ต้องมี key ทุก record")
+	case kerr.NotEnoughReplicas:
+		return s.say("too few replicas are in sync", "replica ใน ISR มีไม่พอ")
+	case kerr.NotEnoughReplicasAfterAppend:
+		return s.say("the batch is in the log, but too few replicas are in sync",
+			"batch ลง log แล้ว แต่ replica ใน ISR มีไม่พอ")
+	case kerr.RequestTimedOut:
+		return s.say("the followers did not copy the batch in time, although it may stay in the log",
+			"follower มา fetch ไม่ทันเวลา แต่ batch อาจยังอยู่ใน log")
+	case kerr.NotLeaderOrFollower:
+		return s.say("it is no longer the leader", "broker ตัวนี้ไม่ได้เป็น leader แล้ว")
+	case kerr.FencedLeaderEpoch:
+		return s.say("a new leader epoch has begun", "leader epoch ใหม่เริ่มแล้ว")
+	case kerr.OutOfOrderSequenceNumber:
+		return s.say("the sequence is not the next one", "seq ไม่ใช่ตัวถัดไป")
+	case kerr.InvalidProducerEpoch:
+		return s.say("the producer epoch is out of date", "producer epoch เก่าไปแล้ว")
+	case kerr.OffsetOutOfRange:
+		return s.say("that offset is outside its log", "offset นั้นอยู่นอกช่วงของ log")
+	case kerr.KafkaStorageError:
+		return s.say("its log needs recovery", "log ยังไม่ได้กู้")
+	}
+	return s.say("error code {0}", "error code {0}", int64(code))
+}
+
+func (s *Story) sayError(e *event, code kerr.Code) {
+	e.fail(code)
+	e.text = s.say("{0} answers {1} with {2}: {3}.", "{0} ตอบ {1} ว่า {2} เพราะ {3}",
+		e.from.name, e.to.name, e.err, s.errorText(code))
+}
+
+// parked is a request that waits at a broker.
+type parked struct {
+	id            string
+	offset, bytes int64 // of a fetch
+	isOver        bool
+}
+
+func (p *parked) row() row { return row{"waiting", p.id} }
+
+func (s *Story) park(m *sim.Message) {
+	request := s.requests[m.ID]
+	request.fate, request.parked = waiting, &parked{id: s.newID("w")}
+	a, p := request.to, request.parked
+	e := s.tell("park", a)
+	e.label, e.partitions, e.records = s.say("waits", "รอ"), request.partitions, request.records
+	e.text = s.say("With acks=all, {0} holds the ack back until every in-sync replica has {1}.",
+		"เมื่อใช้ acks=all {0} จะยังไม่ส่ง ack จนกว่าทุกตัวใน ISR จะมี {1}", a.name, s.names(e.records))
+	var bytes, minBytes any
+	if f, ok := m.Body.(*sim.Fetch); ok {
+		l := s.partitions[f.Partition].replicas[f.Node.ID]
+		l.fetches = append(l.fetches, p)
+		p.offset, p.bytes = f.Offset, l.bytesIn(f.Offset, l.offsets.HighWatermark)
+		bytes, minBytes = p.bytes, min(f.MinBytes, f.MaxBytes)
+		e.text = s.say("{0} has {1} of the {2:byte} wanted, so the fetch waits for up to {3}.",
+			"{0} มีข้อมูล {1} จาก {2} byte ที่ขอ จึงพัก fetch ไว้ไม่เกิน {3}",
+			a.name, bytes, minBytes, duration(f.MaxWaitMs))
+	}
+	a.parked = append(a.parked, p)
+	s.add(e, p.row(), "from", request.from.id, "to", a.id, "partitions", partitionIDs(e.partitions),
+		"records", recordIDs(e.records), "bytes", bytes, "minBytes", minBytes)
+}
+
+func (s *Story) unpark(e *event, p *parked) {
+	if p != nil && !p.isOver {
+		p.isOver = true
+		s.remove(e, p.row())
+	}
+}
+
+// bytesIn returns the size of the batches that a read from first up to end would return.
+func (l *log) bytesIn(first, end int64) (size int64) {
+	for _, b := range l.from(first) {
+		if b.last >= end {
+			break
+		}
+		size += b.size
+	}
+	return size
+}
+
+// fillFetches reports what the high watermark has added to the fetches that wait for a log.
+func (s *Story) fillFetches(e *event, l *log, from int64) {
+	l.fetches = slices.DeleteFunc(l.fetches, func(p *parked) bool { return p.isOver })
+	for _, p := range l.fetches {
+		if more := l.bytesIn(max(from, p.offset), l.offsets.HighWatermark); more > 0 {
+			p.bytes += more
+			s.set(e, p.row(), "bytes", p.bytes)
+		}
+	}
+}
+
+func (s *Story) replicaFetch(e *event, m *sim.Message, f *sim.Fetched) {
+	p := s.partitions[f.Partition]
+	e.kind, e.partitions = "replica-fetch", []*partition{p}
+	e.idle = func() bool { return !f.IsNews() }
+	leader, offset, res := p.leader, f.Request.Offset, f.Response
+	if m.Request == nil {
+		s.askLeader(e, p, f.Request)
+		return
+	}
+	switch {
+	case res.Diverges:
+		e.label = s.say("epoch ends at {0}", "epoch จบที่ {0}", res.EpochEnd)
+		e.text = s.say("{0} answers that in its log epoch {1} ends at offset {2}, so their logs differ.",
+			"{0} ตอบว่าใน log ของตัวเอง epoch {1} จบที่ offset {2} แปลว่า log ของสองตัวไม่ตรงกัน",
+			leader.Name, int64(res.Epoch), res.EpochEnd)
+	case res.Err != nil:
+		s.sayError(e, kerr.CodeOf(res.Err))
+	case f.Batches > 0:
+		batches := leader.from(offset)
+		e.records = leader.recordsIn(batches[0].base, batches[f.Batches-1].last+1)
+		e.label = s.brief(e.records)
+		e.text = s.say("{0} answers {1} with {2}.", "{0} ส่ง {2} กลับไปให้ {1}",
+			leader.Name, e.to.name, s.names(e.records))
+	default:
+		e.label = "HW " + itoa(res.HighWatermark)
+		e.text = s.say("{0} has no new record for {1}, and reports a high watermark of {2}.",
+			"{0} ไม่มี record ใหม่ให้ {1} และบอกว่า high watermark เป็น {2}",
+			leader.Name, e.to.name, res.HighWatermark)
+	}
+	if res.Diverges || res.Err != nil {
+		e.request.records = nil
+		e.request.text = s.say("{0} asks {1} for offset {2}{3}, and says that its log ends in epoch {4}.",
+			"{0} ขอ offset {2}{3} จาก {1} พร้อมบอกว่า log ของตัวเองจบใน epoch {4}",
+			e.to.name, leader.Name, offset, s.in(p), int64(f.Request.LastEpoch))
+		if f.Request.LastEpoch == replica.NoEpoch {
+			e.request.text = s.asksFor(e.request, p, offset)
+		}
+	}
+}
+
+// askLeader tells a follower's request, which is also how it acknowledges what it has.
+func (s *Story) askLeader(e *event, p *partition, f replica.Fetch) {
+	e.label, e.text = "fetch "+itoa(f.Offset), s.asksFor(e, p, f.Offset)
+	follower := p.replicas[f.From]
+	e.records = follower.recordsIn(max(follower.asked, p.leader.offsets.HighWatermark), f.Offset)
+	if follower.asked = f.Offset; len(e.records) > 0 {
+		e.text = s.say("{0} asks for offset {2}{3}, which tells {1} that it has {4}.",
+			"{0} ขอ offset {2}{3} ทำให้ {1} รู้ว่า {0} มี {4} แล้ว",
+			e.from.name, e.to.name, f.Offset, s.in(p), s.names(e.records))
+	}
+}
+
+func (s *Story) asksFor(e *event, p *partition, offset int64) string {
+	return s.say("{0} asks {1} for the records from offset {2}{3}.",
+		"{0} ขอ record ตั้งแต่ offset {2}{3} จาก {1}", e.from.name, e.to.name, offset, s.in(p))
+}
+
+// fetched tells of a follower that could not use a response.
+func (s *Story) fetched(l *log, f *sim.Fetched) {
+	if s.touch(cmp.Or(l.latest, l.broker.handling), l); f.Err == nil || f.Err == f.Response.Err {
+		return
+	}
+	e := s.tellAt("refuse", l)
+	e.label = s.say("cannot copy", "เขียนต่อไม่ได้")
+	e.text = s.say("{0} cannot append the leader's batches to its own log{1}, and stays behind.",
+		"{0} เอา batch ของ leader มาต่อท้าย log ของตัวเอง{1} ไม่ได้ จึงค้างอยู่ที่เดิม",
+		l.Name, s.in(l.partition))
+}

@@ -1,0 +1,150 @@
+package story
+
+import (
+	"cmp"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/producer"
+)
+
+func (s *Story) producerStarted(started sim.ClientStarted) {
+	_, again := s.actors[started.Actor]
+	e := s.tell("start", nil)
+	a := s.actor(e, started.Actor)
+	e.from, e.label = a, s.say("start", "เริ่ม")
+	s.setProducerID(e, a, batch.NoProducerID)
+	switch {
+	case again:
+		e.label = "restart"
+		e.text = s.say("{0} restarts, and remembers nothing of its last run.",
+			"{0} restart และจำอะไรจากรอบก่อนไม่ได้เลย", a.name)
+	case started.Idempotent:
+		e.text = s.say("{0} starts as an idempotent producer, which numbers its records.",
+			"{0} เริ่มทำงานเป็น idempotent producer ซึ่งใส่เลข seq ให้ทุก record", a.name)
+	default:
+		e.text = s.say("{0} starts as a producer without a producer id.",
+			"{0} เริ่มทำงานเป็น producer ที่ไม่มี producer id", a.name)
+	}
+}
+
+func (s *Story) setProducerID(e *event, a *actor, id int64) {
+	switch {
+	case id == a.producerID:
+	case id == batch.NoProducerID:
+		s.set(e, a.row(), "producerId", nil)
+	default:
+		s.set(e, a.row(), "producerId", id)
+	}
+	a.producerID = id
+}
+
+func (s *Story) initProducerID(e *event, body *sim.InitProducerID) {
+	if e.kind = "init-producer-id"; e.request == nil {
+		e.label = s.say("id?", "ขอ id")
+		e.text = s.say("{0} asks {1} for a producer id.", "{0} ขอ producer id จาก {1}",
+			e.from.name, e.to.name)
+		return
+	}
+	s.setProducerID(e, e.to, body.ID)
+	e.label = "id " + itoa(body.ID)
+	e.text = s.say("{0} gives {1} the new producer id {2}.", "{0} ออก producer id ใหม่ให้ {1} คือ {2}",
+		e.from.name, e.to.name, body.ID)
+}
+
+func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
+	if e.kind = "produce"; m.Request != nil {
+		s.answerProduce(e, r)
+		return
+	}
+	if len(r.Batches) == 0 {
+		e.label = s.say("bad frame", "frame เสีย")
+		e.text = s.say("{0} sends {2:byte} that are not a whole request, so {1} closes the connection.",
+			"{0} ส่งมา {2} byte ซึ่งไม่เป็น request ที่ครบ {1} จึงปิด connection",
+			e.from.name, e.to.name, len(r.Frame))
+		return
+	}
+	again := ""
+	for _, b := range r.Batches {
+		p := s.partitions[b.Partition]
+		records, retry := s.carried(e, p, b.Records)
+		e.partitions, e.records = append(e.partitions, p), append(e.records, records...)
+		if len(records) == 0 {
+			continue
+		}
+		if retry {
+			again, e.cause = s.say(" again", " ซ้ำ"), s.attempts[records[0]]
+		} else {
+			s.setProducerID(e, e.from, batch.Batch(b.Records).ProducerID())
+		}
+		s.attempts[records[0]] = e
+	}
+	names, how := s.names(e.records), s.say(", with acks={0}", " ด้วย acks={0}", narration.Acks(r.Acks))
+	switch e.label = s.brief(e.records); {
+	case m.Fate == sim.Dropped:
+		how = s.say(", but the network drops the request", " แต่ request หายระหว่างทาง")
+		s.leaveUnwritten(e, e.records, s.say("the request was dropped", " request หายระหว่างทาง"))
+	case m.Fate == sim.Unreachable:
+		how = s.say(", which is down", " ซึ่งดับอยู่")
+		s.leaveUnwritten(e, e.records, s.say("the leader was down", " leader ดับอยู่"))
+	case r.Acks == 0:
+		how = s.say(", and with acks=0 wants no answer", " ด้วย acks=0 คือไม่รอคำตอบ")
+	}
+	e.to.request = r
+	e.text = s.say("{0} sends {2}{3} to {1}{4}.", "{0} ส่ง {2}{3} ไปที่ {1}{4}",
+		e.from.name, e.to.name, names, again, how)
+}
+
+// answerProduce tells a response. With several batches, it is an error if any of them has one.
+func (s *Story) answerProduce(e *event, r *sim.Request) {
+	e.records, e.label = e.request.records, "ack"
+	code, copied := kerr.None, true
+	for _, b := range r.Batches {
+		records := s.sent[&b.Records[0]]
+		if b.Result.Code != kerr.None {
+			code = cmp.Or(code, b.Result.Code)
+			s.leaveUnwritten(e, records, s.say("{0} refused it", " {0} ปฏิเสธ", e.from.name))
+		} else if e.fate == delivered {
+			s.acknowledge(e, records)
+		}
+		copied = copied && (len(records) == 0 || records[0].why != uncommitted)
+	}
+	from, to, names := e.from.name, e.to.name, s.names(e.records)
+	switch {
+	case code != kerr.None && e.fate == dropped:
+		e.fail(code)
+		e.text = s.say("The network drops the error, so {0} cannot know what became of {1}.",
+			"error หายระหว่างทาง {0} จึงไม่รู้ว่าเกิดอะไรขึ้นกับ {1}", to, names)
+	case code != kerr.None:
+		s.sayError(e, code)
+	case e.fate == dropped:
+		e.text = s.say("The network drops the ack, so {0} cannot know that {1} has stored {2}.",
+			"ack หายระหว่างทาง {0} จึงไม่รู้ว่า {1} เก็บ {2} ไว้แล้ว", to, from, names)
+	case len(r.Batches) == 1 && r.Batches[0].Verdict() == producer.Duplicate.String():
+		e.text = s.say("{0} acknowledges {2} to {1} with the offset of the first time, {3}.",
+			"{0} ส่ง ack ของ {2} ให้ {1} พร้อม offset เดิมคือ {3}",
+			from, to, names, r.Batches[0].Result.BaseOffset)
+	case !copied && len(s.cluster.Nodes()) > 1:
+		e.text = s.say("With acks=1, {0} acknowledges {2} to {1} without waiting for a follower's copy.",
+			"เมื่อใช้ acks=1 {0} ส่ง ack ของ {2} ให้ {1} ทันที โดยไม่รอให้ follower มีสำเนา", from, to, names)
+	default:
+		e.text = s.say("{0} acknowledges {2}, and the ack reaches {1}.",
+			"{0} ส่ง ack ของ {2} ไปถึง {1}", from, to, names)
+	}
+}
+
+// timedOut tells of a producer that has had no response, unless it has retried already.
+func (s *Story) timedOut(messageID int) {
+	request := s.requests[messageID]
+	if request == nil || len(request.records) == 0 || s.attempts[request.records[0]] != request {
+		return
+	}
+	e := s.tell("timeout", request.from)
+	e.cause, e.partitions, e.records = request, request.partitions, request.records
+	e.label = s.say("timeout", "หมดเวลา")
+	e.text = s.say("After {0} without an answer, {1} gives up, and cannot tell what became of {2}.",
+		"{1} รอคำตอบมา {0} แล้วจึงเลิกรอ โดยไม่รู้ว่าเกิดอะไรขึ้นกับ {2}",
+		duration(e.timeMs-request.timeMs), e.from.name, s.names(e.records))
+}

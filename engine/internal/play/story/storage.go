@@ -1,0 +1,255 @@
+package story
+
+import (
+	"slices"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/producer"
+	"kaenlog/engine/trace"
+)
+
+// observeLog follows an event of one replica.
+func (s *Story) observeLog(l *log, e trace.Event) {
+	if _, restarts := e.(replica.Truncated); len(l.segments) == 0 && !restarts {
+		return // it is being created
+	}
+	switch e := e.(type) {
+	case trace.Judged:
+		s.judged(l, e)
+	case trace.Refused:
+		s.refused(l, e)
+	case trace.Assigned:
+		l.next = stored{base: e.Base, last: e.Last, epoch: l.Partition.Epoch}
+	case replica.Copying:
+		l.next = stored{base: e.Base, last: e.Last, epoch: e.LeaderEpoch}
+	case trace.Written:
+		s.written(l, e)
+	case trace.Synced:
+		s.synced(l, e.UpTo)
+	case trace.Published:
+		s.published(l, e.HighWatermark)
+	case trace.Rolled:
+		s.rolled(l, e.Base)
+	case trace.SegmentDeleted:
+		s.segmentDeleted(l, e)
+	case trace.Truncated:
+		s.cutFile(l, e)
+	case replica.Truncated:
+		s.truncated(l, e)
+	case trace.SwapStep:
+		if l.swapStep = e.Step; e.Step == "done" {
+			l.swapStep = ""
+		}
+	case trace.SegmentSwapped:
+		if l.swapped = append(l.swapped, e.Base); l.compaction == nil {
+			l.compaction = s.tellAt("compact", l)
+		}
+	case trace.SnapshotWritten:
+		saved := s.tellAt("snapshot", l)
+		saved.label = "snapshot"
+		saved.text = s.say("{0} saves what it knows of {2:producer}{1} in a snapshot.",
+			"{0} เก็บ window ของ producer {2} ตัว{1} ลง snapshot", l.Name, s.in(l.partition), e.Producers)
+	case trace.ProducerExpired:
+		s.expired(l, e.Producer)
+	}
+}
+
+// tellAt adds a local event of a replica.
+func (s *Story) tellAt(kind string, l *log) *event {
+	e := s.tell(kind, l.broker)
+	e.partitions = []*partition{l.partition}
+	s.touch(e, l)
+	return e
+}
+
+// ongoing returns the last event if it is of this kind and replica, and else nil.
+func (s *Story) ongoing(kind string, l *log) *event {
+	if e := s.last(); e != nil && e == l.latest && e.kind == kind {
+		return e
+	}
+	return nil
+}
+
+// extend continues the last event if it is of this kind and replica, and else adds one.
+func (s *Story) extend(kind string, l *log) *event {
+	if e := s.ongoing(kind, l); e != nil {
+		return e
+	}
+	return s.tellAt(kind, l)
+}
+
+func (s *Story) written(l *log, w trace.Written) {
+	e, b := s.extend("append", l), l.next
+	l.cutting = nil
+	b.pos, b.size = w.Pos, w.Size
+	duplicate := false
+	if l.Leads() {
+		data := l.incoming()
+		b.producerID = batch.Batch(data).ProducerID()
+		for i, r := range s.sent[&data[0]] {
+			c := &recordCopy{place: place{r, b.base + int64(i)}, duplicate: r.heldBy(l.ID) > heldDamaged}
+			b.copies, duplicate = append(b.copies, c), duplicate || c.duplicate
+		}
+	} else {
+		original := l.partition.leader.from(b.last)[0]
+		b.producerID = original.producerID
+		for _, c := range original.copies {
+			b.copies = append(b.copies, &recordCopy{place: c.place, duplicate: c.duplicate})
+		}
+	}
+	s.write(e, l, &b)
+	if change := (windowChange{e, b.producerID}); b.producerID >= 0 &&
+		(len(l.appends) == 0 || l.appends[len(l.appends)-1] != change) {
+		l.appends = append(l.appends, change)
+	}
+	s.review(e, l.partition)
+	names, at := s.names(e.records), s.words.Offsets(b.base, b.last)+s.in(l.partition)
+	switch e.label = "+ " + s.brief(e.records); {
+	case !l.Leads():
+		e.text = s.say("{0} copies {1} into its own log{2}, which now ends at offset {3}.",
+			"{0} เขียน {1} ลง log ของตัวเอง{2} ตอนนี้ log จบที่ offset {3}",
+			l.Name, names, s.in(l.partition), b.last+1)
+	case duplicate && b.producerID < 0:
+		e.text = s.say("Without a producer id a retry looks like a new batch, so {0} appends {1} "+
+			"again, at {2}.", "เมื่อไม่มี producer id {0} ก็แยกของส่งซ้ำจากของใหม่ไม่ออก "+
+			"จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+	case duplicate:
+		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
+			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+	default:
+		e.text = s.say("{0} appends {1} at {2}, so far only in the page cache.",
+			"{0} เขียน {1} ต่อท้ายที่ {2} ตอนนี้ยังอยู่แค่ใน page cache", l.Name, names, at)
+	}
+}
+
+// incoming returns the batch for this log in the request that its broker is handling.
+func (l *log) incoming() []byte {
+	batches := l.broker.request.Batches
+	return batches[slices.IndexFunc(batches,
+		func(b *sim.Batch) bool { return b.Partition == l.Partition })].Records
+}
+
+// rejects adds the event of a leader writing nothing.
+func (s *Story) rejects(kind string, l *log, why string) *event {
+	e := s.tellAt(kind, l)
+	if data := l.incoming(); len(data) > 0 {
+		e.records = s.sent[&data[0]]
+	}
+	s.leaveUnwritten(e, e.records, why)
+	return e
+}
+
+func (s *Story) judged(l *log, j trace.Judged) {
+	var why string
+	switch j.Verdict {
+	case producer.Append.String():
+		return
+	case producer.Duplicate.String():
+		seq := producer.Range(j.FirstSeq, j.LastSeq)
+		e := s.rejects("duplicate", l, s.say("its sequence was that of an earlier batch",
+			" seq ไปซ้ำกับ batch ก่อนหน้า"))
+		e.label = s.say("seen before", "เคยรับแล้ว")
+		e.text = s.say("{0} already has sequence {1} of this producer at {2}{3}, so it writes nothing.",
+			"{0} มี seq {1} ของ producer นี้อยู่ที่ {2}{3} แล้ว จึงไม่เขียนซ้ำ",
+			l.Name, seq, s.words.Offsets(j.BaseOffset, j.LastOf), s.in(l.partition))
+		return
+	case producer.Fenced.String():
+		why = s.say("its producer epoch is {0}, and that id has reached epoch {1}",
+			"producer epoch เป็น {0} แต่ id นี้ขึ้น epoch {1} ไปแล้ว", int64(j.Got), int64(j.Expected))
+	default:
+		why = s.say("it has sequence {0}, and the next one must be {1}",
+			"ได้ seq {0} แต่ตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
+	}
+	s.refuse(l, why)
+}
+
+func (s *Story) refused(l *log, r trace.Refused) {
+	if s.ongoing("refuse", l) == nil && l.broker.request != nil {
+		s.refuse(l, s.errorText(kerr.Code(r.Code)))
+	}
+}
+
+func (s *Story) refuse(l *log, why string) {
+	e := s.rejects("refuse", l, s.say("{0} refused it", " {0} ปฏิเสธ", l.Name))
+	e.label = s.say("refused", "ปฏิเสธ")
+	e.text = s.say("{0} refuses the batch with {1}{2}: {3}.", "{0} ปฏิเสธ batch ของ {1}{2} เพราะ {3}",
+		l.Name, s.names(e.records), s.in(l.partition), why)
+}
+
+func (s *Story) synced(l *log, upTo int64) {
+	if upTo <= l.active().Synced || l.broker.starting != nil {
+		return
+	}
+	e := s.tellAt("fsync", l)
+	s.sync(e, l, upTo)
+	e.label = "fsync"
+	e.text = s.say("fsync puts {1} on the disk of {0}{2}.", "fsync เขียน {1} ลง disk ของ {0}{2} แล้ว",
+		l.Name, s.names(e.records), s.in(l.partition))
+}
+
+func (s *Story) published(l *log, to int64) {
+	now, from := l.offsets, l.offsets.HighWatermark
+	if now.HighWatermark = to; to == from || l.broker.starting != nil {
+		return
+	}
+	if e := l.cutting; e != nil {
+		s.setOffsets(e, l, now)
+		return
+	}
+	e := s.tellAt("high-watermark", l)
+	e.label, e.records = "HW "+itoa(to), s.setOffsets(e, l, now)
+	s.review(e, l.partition)
+	s.fillFetches(e, l, from)
+	switch in := s.in(l.partition); {
+	case !l.Leads():
+		e.text = s.say("{0} takes the high watermark{1} from the leader's response: it is now {2}.",
+			"{0} รู้ high watermark{1} จากคำตอบของ leader ตอนนี้เป็น {2}", l.Name, in, to)
+	case to < from || len(e.records) == 0:
+		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
+			l.Name, in, to)
+	case len(l.partition.replicas) > 1:
+		e.text = s.say("Every in-sync replica has {3}, so {0} raises the high watermark{1} to {2}.",
+			"ทุกตัวใน ISR มี {3} แล้ว {0} จึงเลื่อน high watermark{1} ขึ้นเป็น {2}",
+			l.Name, in, to, s.names(e.records))
+	default:
+		e.text = s.say("{0} raises the high watermark{1} to {2}, so consumers can read {3}.",
+			"{0} เลื่อน high watermark{1} ขึ้นเป็น {2} consumer จึงอ่าน {3} ได้",
+			l.Name, in, to, s.names(e.records))
+	}
+}
+
+func (s *Story) rolled(l *log, base int64) {
+	e := s.tellAt("roll", l)
+	s.addSegment(e, l, sim.Segment{Base: base})
+	e.label = s.say("roll", "segment ใหม่")
+	e.text = s.say("{0} closes its active segment{1}, and starts a new one at offset {2}.",
+		"{0} ปิด active segment{1} แล้วเริ่ม segment ใหม่ที่ offset {2}", l.Name, s.in(l.partition), base)
+}
+
+func (s *Story) expired(l *log, id int64) {
+	if _, known := l.windows[id]; !known {
+		return
+	}
+	e := s.tellAt("expire", l)
+	s.forgetWindow(e, l, id)
+	e.label = s.say("forget {0}", "ลืม {0}", id)
+	e.text = s.say("{0} forgets producer id {2}{1}, which has been idle too long.",
+		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกินกำหนด", l.Name, s.in(l.partition), id)
+}
+
+func (s *Story) lookedUp(l *log, k sim.LookedUp) {
+	e := s.tellAt("lookup", l)
+	e.label = "lookup " + itoa(k.Offset)
+	e.records = recordsOf(l.copiesIn(k.Offset, k.Batch.LastOffset()+1, 1))
+	start := s.say("the start of the segment", "ต้น segment")
+	if k.Entry >= 0 {
+		start = s.say("the index entry for offset {0}", " index entry ของ offset {0}",
+			k.Entries[k.Entry].Offset)
+	}
+	e.text = s.say("{0} finds offset {2}{1} by reading {3:batch header} from {4}.",
+		"{0} หา offset {2}{1} เจอ โดยอ่าน header ของ batch {3} อัน เริ่มจาก{4}",
+		l.Name, s.in(l.partition), k.Offset, len(k.Scanned), start)
+}

@@ -1,0 +1,211 @@
+// Package story turns the simulator's events into what a picture needs: one ordered list of
+// messages and local events, each with a sentence and with the changes that it makes to a set of
+// tables. Scenarios and demos share it. site/docs/step-json.md describes the format.
+//
+// It only observes: a run is the same with and without it. Its time and its size grow with what the
+// events change, and not with the size of the logs.
+package story
+
+import (
+	"strconv"
+
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+)
+
+// Story is the story of one run. A nil *Story does nothing, so that a driver can call it whether or
+// not it was asked for.
+//
+// Concurrency: one goroutine at a time.
+type Story struct {
+	words    narration.Language
+	maxBytes int64
+	full     bool // it has reached maxBytes, and takes no more
+
+	setup, steps jsonenc.Array
+	told         []*event // of the steps that have ended
+	cast         []*actor // of all clusters
+	serials      map[string]int
+
+	pending      []*event // of the current step
+	pendingBytes int
+	begun        int // the index in pending of the last Begin
+
+	world
+}
+
+// world is what has been reported about the current cluster.
+type world struct {
+	cluster    *sim.Cluster
+	nowMs      int64
+	rows       []row // that were made
+	actors     map[sim.Actor]*actor
+	partitions map[*meta.Partition]*partition
+
+	sent     map[*byte][]*record // by the first byte of a producer's batch
+	attempts map[*record]*event  // the last request with the batch that begins with this record
+	requests map[int]*event      // by the ID of the sim.Message
+	busy     []*actor            // that are handling a message
+	touched  []*log              // since the last settle
+}
+
+// New returns an empty story whose JSON may take about maxBytes.
+func New(words narration.Language, maxBytes int64) *Story {
+	return &Story{words: words, maxBytes: maxBytes, serials: map[string]int{}}
+}
+
+func (s *Story) isOff() bool { return s == nil || s.full || s.cluster == nil }
+
+// Begin starts to follow a cluster whose brokers have started with empty logs. Its Config.Observe
+// must lead to Observe. The state of an earlier cluster is removed.
+func (s *Story) Begin(c *sim.Cluster) {
+	if s == nil || s.full {
+		return
+	}
+	s.settle()
+	old := s.rows
+	s.world = world{cluster: c, nowMs: c.NowMs(), actors: map[sim.Actor]*actor{},
+		partitions: map[*meta.Partition]*partition{}, sent: map[*byte][]*record{},
+		attempts: map[*record]*event{}, requests: map[int]*event{}}
+	s.begun = len(s.pending)
+	e := s.tell("setup", nil)
+	e.label = s.say("new log", "log ใหม่")
+	e.text = s.say("The story moves on to another log.", "ต่อจากนี้เป็น log อีกอันหนึ่ง")
+	for _, r := range old {
+		s.remove(e, r)
+	}
+	for _, setting := range c.Metadata().Settings.InEffect(meta.Scenario) {
+		s.add(e, row{"settings", setting.Name}, "value", setting.Text)
+	}
+	for _, n := range c.Nodes() {
+		s.actor(e, sim.Actor{Role: sim.BrokerRole, Name: n.Name})
+	}
+	for _, p := range c.Metadata().Partitions() {
+		s.addPartition(e, p)
+	}
+	s.Skip()
+}
+
+// Skip leaves out the events since Begin, and keeps only the state that they have led to. No step
+// may have ended since Begin.
+func (s *Story) Skip() {
+	if s.isOff() {
+		return
+	}
+	s.settle()
+	setup := s.pending[s.begun]
+	for _, e := range s.pending[s.begun+1:] {
+		if len(e.changes) > 0 {
+			setup.changes = append(append(setup.changes, ','), e.changes...)
+		}
+	}
+	s.pending = s.pending[:s.begun+1]
+}
+
+// EndStep ends a step of a script, or a section of a demo. A step may come before Begin.
+func (s *Story) EndStep() {
+	if s == nil || s.full {
+		return
+	}
+	if s.cluster != nil {
+		s.tick()
+		s.settle()
+		s.rest()
+	}
+	s.takeSetup()
+	var events jsonenc.Array
+	told := s.told
+	for _, e := range s.pending {
+		if e.idle == nil || !e.idle() {
+			told = append(told, e)
+			e.id = len(told)
+			events.Add(e.json())
+			e.changes, e.idle, e.fetch = nil, nil, nil
+		}
+	}
+	if s.full = s.full || int64(len(s.setup)+len(s.steps)+len(events)) > s.maxBytes; !s.full {
+		s.steps.Add(events)
+		s.told = told
+	}
+	s.pending, s.pendingBytes = nil, 0
+}
+
+// takeSetup makes the first cluster's setup the state before the first step.
+func (s *Story) takeSetup() {
+	if s.setup == nil && len(s.pending) > 0 && !s.full {
+		s.setup, s.pending = s.pending[0].changes, s.pending[1:]
+	}
+}
+
+// Complete reports whether every step was within the limit.
+func (s *Story) Complete() bool { return !s.full }
+
+// JSON returns the fields of the story: setup, steps and complete. A step that has not ended is
+// left out.
+func (s *Story) JSON() jsonenc.Object {
+	s.takeSetup()
+	return jsonenc.Object{"setup", s.setup, "steps", s.steps, "complete", !s.full}
+}
+
+// tell adds an event to the step. It was caused by the message that its actor is handling, if any.
+func (s *Story) tell(kind string, at *actor) *event {
+	e := &event{timeMs: s.nowMs, kind: kind, from: at}
+	if at != nil {
+		e.cause = at.handling
+	}
+	s.pending = append(s.pending, e)
+	return e
+}
+
+// last returns the step's last event, or nil.
+func (s *Story) last() *event {
+	if len(s.pending) == 0 {
+		return nil
+	}
+	return s.pending[len(s.pending)-1]
+}
+
+// rest notes that what happens next is not caused by any message so far.
+func (s *Story) rest() {
+	for _, a := range s.busy {
+		a.handling = nil
+	}
+	s.busy = s.busy[:0]
+}
+
+// tick tells of the time that has passed.
+func (s *Story) tick() {
+	passed := s.cluster.NowMs() - s.nowMs
+	if passed == 0 {
+		return
+	}
+	s.rest()
+	s.nowMs += passed
+	e := s.tell("clock", nil)
+	e.label = "+" + duration(passed)
+	e.text = s.say("The clock moves on by {0}.", "เวลาผ่านไป {0}", duration(passed))
+}
+
+func (s *Story) say(en, th string, args ...any) string { return s.words.Say(en, th, args...) }
+
+func (s *Story) newID(prefix string) string {
+	s.serials[prefix]++
+	return prefix + strconv.Itoa(s.serials[prefix])
+}
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }
+
+// duration writes a time in the largest unit that it is a multiple of.
+func duration(ms int64) string {
+	for _, unit := range []struct {
+		ms   int64
+		name string
+	}{{86_400_000, " d"}, {3_600_000, " h"}, {60_000, " min"}, {1000, " s"}} {
+		if ms > 0 && ms%unit.ms == 0 {
+			return itoa(ms/unit.ms) + unit.name
+		}
+	}
+	return itoa(ms) + " ms"
+}
