@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -88,5 +89,22 @@ func TestACompactedTopicNeedsKeysAndReportsAFailedPass(t *testing.T) {
 	if r := f.fetch(fetchRequest("t", 0)); batch.Batch(r.RecordBatches).BaseOffset() != 1 ||
 		!strings.Contains(f.narration.String(), "below offset 2 keeps 1 record and removes 1") {
 		t.Errorf("%+v\n%s", r, &f.narration)
+	}
+}
+
+func TestATopicsOwnRetentionAppliesUnderTheDefaults(t *testing.T) {
+	f := start(t, Config{})
+	if _, err := f.core.CreateTopic("brief", 1,
+		[]meta.Override{{Name: "retention.ms", Text: "10"}}); err != nil {
+		t.Fatal(err)
+	}
+	f.produce("brief", keyedAt(f.nowMs))
+	f.produce("kept", keyedAt(f.nowMs))
+	f.crash()
+	f.nowMs += 11
+	f.Clean()
+	brief, kept := f.fetch(fetchRequest("brief", 1)), f.fetch(fetchRequest("kept", 1))
+	if brief.LogStartOffset != 1 || kept.LogStartOffset != 0 {
+		t.Errorf("the logs start at %d and %d", brief.LogStartOffset, kept.LogStartOffset)
 	}
 }

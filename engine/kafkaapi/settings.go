@@ -93,9 +93,5 @@ func (c *Config) settings() meta.Settings {
 	if c.Retention != nil {
 		s.Deletes, s.Retention = true, *c.Retention
 	}
-	s = s.Apply(c.given)
-	if c.Retention == nil && !s.LimitsRetention() {
-		s.Deletes = false // so that Clean leaves the partitions alone
-	}
-	return s
+	return s.Apply(c.given)
 }

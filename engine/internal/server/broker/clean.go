@@ -36,14 +36,14 @@ type Cleaned struct {
 func (b *Broker) Clean(report func(Cleaned)) {
 	b.cleaning.Lock()
 	defer b.cleaning.Unlock()
-	freed := false
+	cleaned := false
 	for _, p := range b.Partitions() {
-		if s := &p.Topic.Settings; s.Deletes || s.Compacts {
+		if s := &p.Topic.Settings; s.Deletes && s.LimitsRetention() || s.Compacts {
 			report(p.clean())
-			freed = true
+			cleaned = true
 		}
 	}
-	if !freed {
+	if !cleaned { // nothing was freed, so a full log stays full
 		return
 	}
 	// What is appended during this sum may be counted twice, until the next call.
