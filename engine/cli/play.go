@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"path"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -228,19 +229,29 @@ func export(s *scenario.Session, fsys vfs.FS, dir string) (err error) {
 		err = errors.Join(requireEmpty(fsys, dir), vfs.MkdirAllSync(fsys, dir))
 	}
 	var created []string
+	folders := []string{dir} // and one for each partition, if there are several
 	for i := 0; i < len(files) && err == nil; i++ {
 		var f vfs.File
 		name := path.Join(dir, files[i].Name)
+		if folder := path.Dir(name); path.Dir(files[i].Name) != "." && !slices.Contains(folders, folder) {
+			folders, created = append(folders, folder), append(created, folder)
+			if err = vfs.MkdirAllSync(fsys, folder); err != nil {
+				break
+			}
+		}
 		if f, err = fsys.Create(name); err == nil {
 			created = append(created, name)
 			_, err = f.Append(files[i].Data)
 			err = errors.Join(err, f.Sync(), f.Close())
 		}
 	}
-	if err == nil {
-		return fsys.SyncDir(dir)
+	for i := 0; i < len(folders) && err == nil; i++ {
+		err = fsys.SyncDir(folders[i])
 	}
-	for _, name := range created {
+	if err == nil {
+		return nil
+	}
+	for _, name := range slices.Backward(created) {
 		_ = fsys.Remove(name) // the first error is the one to report
 	}
 	return err
