@@ -5,6 +5,7 @@ import "slices"
 // The files that most mutations change.
 const (
 	produceFile = "engine/partition/produce.go"
+	topicsFile  = "engine/internal/server/broker/topics.go"
 	windowFile  = "engine/producer/window.go"
 	logFile     = "engine/segment/log.go"
 	openFile    = "engine/segment/open.go"

@@ -11,11 +11,35 @@ var syncMutations = []mutation{
 		packages: powerCuts,
 	},
 	{
-		name: "Produce answers before the sync",
-		edits: []edit{{produceFile,
-			"\tif err := p.Flush(r.Last + 1); err != nil {\n",
-			"\tif err := error(nil); err != nil {\n"}},
+		name: "the broker answers before the sync",
+		edits: []edit{{"engine/internal/server/broker/produce.go",
+			"\t\tif err := p.Log.Flush(end); err != nil {\n",
+			"\t\tif err := error(nil); err != nil {\n"}},
 		packages: powerCuts,
+		run:      "EveryCrash/^W1",
+	},
+	{
+		name: "the broker syncs only the first partition of a request",
+		edits: []edit{{"engine/internal/server/broker/produce.go",
+			"\t\tif p != nil {\n\t\t\tif e.Err = p.commit(",
+			"\t\tif p != nil && i > 0 {\n\t\t\tp.Log.AdvanceHighWatermark(e.Last + 1)\n" +
+				"\t\t} else if p != nil {\n\t\t\tif e.Err = p.commit("}},
+		packages: powerCuts,
+		run:      "DataRoot",
+	},
+	{
+		name: "a topic's lowest partition is created first",
+		edits: []edit{
+			{topicsFile, "slices.Backward(t.Partitions)", "t.Partitions"},
+			{topicsFile, "\tslices.Reverse(opened)\n", ""}},
+		packages: powerCuts,
+		run:      "DataRoot",
+	},
+	{
+		name:     "the removal of a topic that could not be created is not synced",
+		edits:    []edit{{topicsFile, "\t_ = b.cfg.FS.SyncDir(b.cfg.Dir)\n", ""}},
+		packages: powerCuts,
+		run:      "DataRoot",
 	},
 	{
 		name: "no sync of the segment that a roll leaves",
