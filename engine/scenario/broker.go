@@ -9,30 +9,30 @@ import (
 )
 
 func (s *Session) fsync(c *command) *Error {
-	log, unsynced := s.node().Log(), s.node().Active().Unsynced()
-	if log == nil {
-		return s.failure(c, sim.ErrDown)
+	s.step.otherwise = func() {
+		if len(s.step.targets) == 1 {
+			s.printAt(s.target(), "disk", nothingToSync)
+		} else {
+			s.print("disk", nothingToSync)
+		}
 	}
-	if unsynced == 0 {
-		s.print("disk", nothingToSync)
-		return nil
+	for _, r := range s.step.targets {
+		if unsynced := r.Active().Unsynced(); unsynced > 0 {
+			s.printAt(r, "disk", synced, unsynced)
+			if err := r.Sync(); err != nil {
+				return s.failure(c, err)
+			}
+		}
 	}
-	s.print("disk", synced, unsynced)
-	return s.failure(c, s.node().Sync())
+	return nil
 }
 
-func (s *Session) roll(c *command) *Error {
-	log := s.node().Log()
-	switch {
-	case log == nil:
-		return s.failure(c, sim.ErrDown)
-	case log.TornBytes() > 0:
-		return s.impossible(c, errTorn, c.Name())
-	case s.node().Active().Size == 0:
-		s.print("disk", emptySegment)
+func (s *Session) roll(c *command, r *sim.Replica) *Error {
+	if r.Active().Size == 0 {
+		s.printAt(r, "disk", emptySegment)
 	}
-	err := s.node().Roll()
-	s.printRoll()
+	err := r.Roll()
+	s.printRoll(r)
 	return s.failure(c, err)
 }
 
@@ -43,107 +43,136 @@ func (s *Session) wait(c *command) *Error {
 }
 
 func (s *Session) crash(c *command) *Error {
-	unsynced, kept := s.node().Unsynced(c.Get("--keep").N)
-	if err := s.node().Crash(c.Get("--keep").N); err != nil {
+	n, keep := s.target().Node, c.Get("--keep").N
+	unsynced, kept := n.Unsynced(keep)
+	if err := n.Crash(keep); err != nil {
 		return s.failure(c, err)
 	}
-	s.printCrash(unsynced, kept)
+	s.printCrash(n, unsynced, kept)
 	return nil
 }
 
-func (s *Session) printCrash(unsynced, kept int64) {
-	s.emit(event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
+func (s *Session) printCrash(n *sim.Node, unsynced, kept int64) {
+	s.emit(n, nil, event{"crashed", "lostBytes", unsynced - kept, "keptBytes", kept})
 	switch {
 	case unsynced == 0:
-		s.print("power", crashLosesNothing)
+		s.printOn(n, "power", crashLosesNothing)
 	case kept == 0:
-		s.print("power", crashLoses, unsynced)
+		s.printOn(n, "power", crashLoses, unsynced)
 	default:
-		s.print("power", crashKeeps, kept, unsynced)
+		s.printOn(n, "power", crashKeeps, kept, unsynced)
 	}
 }
 
-func (s *Session) tear(c *command) *Error {
-	active, n := s.node().Active(), c.Get("BYTES").N
-	switch {
-	case s.node().Up() || n <= active.Size:
-	case active.Size == 0:
-		return s.impossible(c, errEmptySegment)
+func (s *Session) canTear(c *command, r *sim.Replica) *Error {
+	switch size, n := r.Active().Size, c.Get("BYTES").N; {
+	case r.Up() || n <= size:
+		return s.needDown(c, r)
+	case size == 0:
+		return s.impossibleAt(c, r, errEmptySegment)
 	default:
-		return s.impossible(c, errTear, n, active.Size)
+		return s.impossibleAt(c, r, errTear, n, size)
 	}
-	if err := s.node().Damage(active.Size-n, nil); err != nil {
+}
+
+func (s *Session) tear(c *command, r *sim.Replica) *Error {
+	active := r.Active()
+	size := active.Size - c.Get("BYTES").N
+	if err := r.Damage(size, nil); err != nil {
 		return s.failure(c, err)
 	}
-	s.emit(event{"torn", "file", active.Name(), "from", active.Size, "to", active.Size - n})
-	s.print("disk", torn, active.Name(), active.Size, active.Size-n)
+	s.emit(r.Node, r.Partition, event{"torn", "file", active.Name(), "from", active.Size, "to", size})
+	s.printAt(r, "disk", torn, active.Name(), active.Size, size)
 	return nil
 }
 
-func (s *Session) flip(c *command) *Error {
-	active, pos := s.node().Active(), c.Get("POSITION").N
-	switch {
-	case s.node().Up():
-		return s.failure(c, sim.ErrUp)
-	case active.Size == 0:
-		return s.impossible(c, errEmptySegment)
-	case pos >= active.Size:
-		return s.impossible(c, errFlip, pos, active.Size-1)
+func (s *Session) canFlip(c *command, r *sim.Replica) *Error {
+	switch size, pos := r.Active().Size, c.Get("POSITION").N; {
+	case r.Up() || pos < size:
+		return s.needDown(c, r)
+	case size == 0:
+		return s.impossibleAt(c, r, errEmptySegment)
+	default:
+		return s.impossibleAt(c, r, errFlip, pos, size-1)
 	}
-	data, err := s.node().ReadFile(active.Name())
+}
+
+func (s *Session) flip(c *command, r *sim.Replica) *Error {
+	name, pos := r.Active().Name(), c.Get("POSITION").N
+	data, err := r.ReadFile(name)
 	if err != nil {
 		return s.failure(c, err)
 	}
 	field := fieldAt(data, int(pos))
 	data[pos] ^= 1
-	s.emit(event{"flipped", "file", active.Name(), "pos", pos, "field", field,
+	s.emit(r.Node, r.Partition, event{"flipped", "file", name, "pos", pos, "field", field,
 		"from", int64(data[pos] ^ 1), "to", int64(data[pos])})
-	s.print("disk", flipped, pos, field, hexText([]byte{data[pos] ^ 1}), hexText(data[pos:pos+1]))
-	return s.failure(c, s.node().Damage(pos, data[pos:]))
+	s.printAt(r, "disk", flipped, pos, field, hexText([]byte{data[pos] ^ 1}), hexText(data[pos:pos+1]))
+	return s.failure(c, r.Damage(pos, data[pos:]))
 }
 
 func (s *Session) restart(c *command) *Error {
-	node := s.node()
-	if node.Up() {
-		if unsynced := s.node().Active().Unsynced(); unsynced > 0 {
-			s.print("broker", stopsAndSyncs, unsynced)
-		} else {
-			s.print("broker", stops)
-		}
-		if err := node.Stop(); err != nil {
+	n := s.target().Node
+	if n.Up() {
+		if err := s.stop(n); err != nil {
 			return s.failure(c, err)
 		}
-		s.printProducerState(0)
-		s.emit(event{"stopped"})
-		s.step.explained = len(s.step.events)
-		if err := s.cluster.Settle(); err != nil {
-			return s.failure(c, err)
-		}
-		s.printEffects() // its waiting requests are lost
 	}
 	started := len(s.step.events)
-	if err := node.Start(); err != nil {
+	if err := n.Start(); err != nil {
 		return s.failure(c, err)
 	}
-	log := node.Log()
-	s.printSwapRecovery()
-	s.printNewStart(started)
-	if tail := log.TornBytes(); tail > 0 && c.Has("--no-truncate") {
-		s.print("recovery", leavesTail, tail, node.Active().Size-tail)
+	for _, r := range n.Replicas() {
+		if err := s.recoverLog(r, started, !c.Has("--no-truncate")); err != nil {
+			return s.failure(c, err)
+		}
+	}
+	s.step.explained = len(s.step.events)
+	return s.failure(c, s.cluster.Rejoin(n))
+}
+
+func (s *Session) stop(n *sim.Node) error {
+	if unsynced, _ := n.Unsynced(0); unsynced > 0 {
+		s.printOn(n, "broker", stopsAndSyncs, unsynced)
+	} else {
+		s.printOn(n, "broker", stops)
+	}
+	if err := n.Stop(); err != nil {
+		return err
+	}
+	for _, r := range n.Replicas() {
+		s.printProducerState(r, 0)
+	}
+	s.emit(n, nil, event{"stopped"})
+	s.step.explained = len(s.step.events)
+	if err := s.cluster.Settle(); err != nil {
+		return err
+	}
+	s.printEffects() // its waiting requests are lost
+	return nil
+}
+
+// recoverLog truncates a damaged tail if asked to, and reports how the log was opened: the step's
+// events from index started on.
+func (s *Session) recoverLog(r *sim.Replica, started int, truncate bool) error {
+	log := r.Log()
+	s.printSwapRecovery(r)
+	s.printNewStart(r, started)
+	if tail := log.TornBytes(); tail > 0 && !truncate {
+		s.printAt(r, "recovery", leavesTail, tail, r.Active().Size-tail)
 	} else if tail > 0 {
 		report, err := log.TruncateTail()
 		if err != nil {
-			return s.failure(c, err)
+			return err
 		}
-		s.print("recovery", truncates, report.Kept, s.say(damage(report.Reason)), report.Dropped)
+		s.printAt(r, "recovery", truncates, report.Kept, s.say(damage(report.Reason)), report.Dropped)
 	}
-	s.print("broker", starts, log.LogEnd(), len(node.Segments()))
-	s.printProducerState(started)
+	s.printAt(r, "broker", starts, log.LogEnd(), len(r.Segments()))
+	s.printProducerState(r, started)
 	for _, id := range log.ProducerIDs() {
-		s.print("window", rebuilt, id, s.window(id))
+		s.printAt(r, "window", rebuilt, id, window(r, id))
 	}
-	s.step.explained = len(s.step.events)
-	return s.failure(c, s.cluster.Rejoin(node.Node))
+	return nil
 }
 
 // damage says what is wrong with a stored batch.

@@ -71,8 +71,8 @@ func (s *Session) changesOf(n *sim.Replica) changes {
 		case trace.Written:
 			from := s.origins[origin{next.LeaderEpoch, next.Base}]
 			c.batches.Add(batchEntry(e.File, e.Pos, e.Size, next, from))
-			if from > 0 && s.sends[from-1].batch.HasProducerID() {
-				c.producers = append(c.producers, s.sends[from-1].batch.ProducerID())
+			if from > 0 && s.sends[from-1].batches[0].bytes.HasProducerID() {
+				c.producers = append(c.producers, s.sends[from-1].batches[0].bytes.ProducerID())
 			}
 		case trace.SegmentSwapped:
 			c.swapped = append(c.swapped, e.Base)

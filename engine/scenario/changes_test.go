@@ -67,7 +67,7 @@ func TestTheStepsAddUpToEachBrokersLog(t *testing.T) {
 		for _, node := range s.cluster.Nodes() {
 			n := node.Replica(s.cluster.Leader().Partition)
 			got, want := map[string][]reportedBatch{}, map[string][]reportedBatch{}
-			for _, step := range result.Steps[2:] { // config has no brokers yet
+			for _, step := range result.Steps[3:] { // config has no brokers yet
 				step.Brokers[n.ID].apply(got)
 			}
 			for _, segment := range n.Segments() {
@@ -87,7 +87,7 @@ func TestTheStepsAddUpToEachBrokersLog(t *testing.T) {
 
 func sendOf(t *testing.T, s *Session, b batch.Batch) int64 {
 	n := s.origins[origin{b.LeaderEpoch(), b.BaseOffset()}]
-	if sent := s.sends[n-1].batch; sent.LastOffsetDelta() != b.LastOffsetDelta() ||
+	if sent := s.sends[n-1].batches[0].bytes; sent.LastOffsetDelta() != b.LastOffsetDelta() ||
 		sent.BaseSequence() != b.BaseSequence() {
 		t.Fatalf("the batch at %d is not from send %d", b.BaseOffset(), n)
 	}

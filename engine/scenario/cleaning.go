@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 )
@@ -52,18 +53,14 @@ var (
 	discardsSwap  = message{"deletes the unfinished copy {0}", "ลบสำเนา {0} ที่ยังทำไม่เสร็จทิ้ง"}
 )
 
-func (s *Session) retain(c *command) *Error {
-	node := s.node()
-	if node.Up() && node.Log().TornBytes() > 0 {
-		return s.impossible(c, errTorn, c.Name())
-	}
-	if err := node.Retain(); err != nil {
+func (s *Session) retain(c *command, at *sim.Replica) *Error {
+	if err := at.Retain(); err != nil {
 		return s.failure(c, err)
 	}
-	s.printRoll()
+	s.printRoll(at)
 	deleted := false
-	for _, e := range s.step.events {
-		if e, ok := e.Event.(trace.SegmentDeleted); ok {
+	for e := range s.eventsAt(at, 0) {
+		if e, ok := e.(trace.SegmentDeleted); ok {
 			why := deletesByStart
 			switch deleted = true; e.Reason {
 			case "retention.ms":
@@ -71,48 +68,56 @@ func (s *Session) retain(c *command) *Error {
 			case "retention.bytes":
 				why = deletesBySize
 			}
-			s.print("cleaner", why, e.File, e.Size)
+			s.printAt(at, "cleaner", why, e.File, e.Size)
 		}
 	}
 	switch {
 	case deleted:
-		s.print("broker", retains, node.Log().Start(), len(node.Segments()))
-	case !node.Partition.Topic.Settings.Deletes:
-		s.print("cleaner", onlyCompact)
-	case node.Log().HighWatermark() < append(node.Log().Segments(), node.Log().LogEnd())[1]:
-		s.print("cleaner", uncommitted, node.Log().HighWatermark())
+		s.printAt(at, "broker", retains, at.Log().Start(), len(at.Segments()))
+	case !at.Partition.Topic.Settings.Deletes:
+		s.printAt(at, "cleaner", onlyCompact)
+	case at.Log().HighWatermark() < append(at.Log().Segments(), at.Log().LogEnd())[1]:
+		s.printAt(at, "cleaner", uncommitted, at.Log().HighWatermark())
 	default:
-		s.print("cleaner", nothingOld)
+		s.printAt(at, "cleaner", nothingOld)
 	}
 	return nil
 }
 
+func (s *Session) canCompact(c *command, at *sim.Replica) *Error {
+	if c.Has("--offsets") {
+		return nil
+	}
+	return s.needIntact(c, at)
+}
+
+// compact cleans its targets in turn, until --crash-after strikes.
 func (s *Session) compact(c *command) *Error {
 	if c.Has("--offsets") {
 		return s.failure(c, s.compactOffsets())
 	}
-	node, crashAfter := s.node(), c.Get("--crash-after").Text
-	if node.Up() && node.Log().TornBytes() > 0 {
-		return s.impossible(c, errTorn, c.Name())
-	}
-	unsynced, _ := node.Unsynced(0)
-	report, err := node.Compact(crashAfter)
-	if err != nil {
-		return s.failure(c, err)
-	}
-	if node.Up() {
-		s.printReport(report)
-		if crashAfter != "" {
-			s.print("note", noSwap)
+	crashAfter := c.Get("--crash-after").Text
+	for _, at := range s.step.targets {
+		unsynced, _ := at.Unsynced(0)
+		report, err := at.Compact(crashAfter)
+		if err != nil {
+			return s.failure(c, err)
 		}
+		if at.Up() {
+			s.printReport(at, report)
+			continue
+		}
+		for e := range s.eventsAt(at, 0) {
+			if e, ok := e.(trace.SwapStep); ok {
+				s.printAt(at, "cleaner", swapSteps[e.Step], e.File)
+			}
+		}
+		s.printCrash(at.Node, unsynced, 0)
 		return nil
 	}
-	for _, e := range s.step.events {
-		if e, ok := e.Event.(trace.SwapStep); ok {
-			s.print("cleaner", swapSteps[e.Step], e.File)
-		}
+	if crashAfter != "" {
+		s.print("note", noSwap)
 	}
-	s.printCrash(unsynced, 0)
 	return nil
 }
 
@@ -125,17 +130,17 @@ func (s *Session) compactOffsets() error {
 	if report.Skipped {
 		s.print("offsets", noCommits)
 	} else {
-		s.printCleaned("offsets", report)
+		s.print("offsets", verbatim, s.cleaned(report))
 	}
 	return err
 }
 
-func (s *Session) printCleaned(who string, r partition.CompactionReport) {
+func (s *Session) cleaned(r partition.CompactionReport) string {
 	text := s.say(cleans, r.End, r.Kept)
 	if r.Superseded > 0 {
 		text += s.say(andRemoves, r.Superseded)
 	}
-	s.print(who, verbatim, text)
+	return text
 }
 
 // durationText writes a duration as a script would, in the largest unit up to hours that fits.
@@ -151,44 +156,46 @@ func durationText(ms int64) string {
 	return itoa(ms) + "ms"
 }
 
-func (s *Session) printReport(r partition.CompactionReport) {
+func (s *Session) printReport(at *sim.Replica, r partition.CompactionReport) {
 	if r.Skipped {
-		switch segments, end := s.node().Segments(), s.node().Log().HighWatermark(); {
+		switch segments, end := at.Segments(), at.Log().HighWatermark(); {
 		case len(segments) == 1:
-			s.print("cleaner", onlyActive)
+			s.printAt(at, "cleaner", onlyActive)
 		case end <= segments[0].Base:
-			s.print("cleaner", uncommitted, end)
+			s.printAt(at, "cleaner", uncommitted, end)
 		case end < segments[1].Base:
-			s.print("cleaner", watermarkInside, end)
+			s.printAt(at, "cleaner", watermarkInside, end)
 		default:
-			s.print("cleaner", tooYoung)
+			s.printAt(at, "cleaner", tooYoung)
 		}
 		return
 	}
-	s.printCleaned("cleaner", r)
+	s.printAt(at, "cleaner", verbatim, s.cleaned(r))
 	if r.Keyless > 0 {
-		s.print("cleaner", removesKeyless, r.Keyless)
+		s.printAt(at, "cleaner", removesKeyless, r.Keyless)
 	}
 	if r.Tombstones > 0 {
-		s.print("cleaner", removesStones, r.Tombstones)
+		s.printAt(at, "cleaner", removesStones, r.Tombstones)
 	}
 	if r.TombstonesKept > 0 {
-		s.print("cleaner", keepsStones, r.TombstonesKept, durationText(r.HorizonMs-s.cluster.NowMs()))
+		s.printAt(at, "cleaner", keepsStones, r.TombstonesKept,
+			durationText(r.HorizonMs-s.cluster.NowMs()))
 	}
 	if r.EmptyBatches > 0 {
-		s.print("cleaner", keepsEmpty, r.EmptyBatches)
+		s.printAt(at, "cleaner", keepsEmpty, r.EmptyBatches)
 	}
-	s.print("disk", rewrites, r.SegmentsBefore, r.BytesBefore, r.SegmentsAfter, r.BytesAfter)
+	s.printAt(at, "disk", rewrites, r.SegmentsBefore, r.BytesBefore,
+		r.SegmentsAfter, r.BytesAfter)
 }
 
 // printSwapRecovery reports what opening the log did about an interrupted swap.
-func (s *Session) printSwapRecovery() {
-	for _, e := range s.step.events {
-		switch e := e.Event.(type) {
+func (s *Session) printSwapRecovery(at *sim.Replica) {
+	for e := range s.eventsAt(at, 0) {
+		switch e := e.(type) {
 		case trace.SegmentSwapped:
-			s.print("recovery", completesSwap, e.File)
+			s.printAt(at, "recovery", completesSwap, e.File)
 		case trace.SwapDiscarded:
-			s.print("recovery", discardsSwap, e.File)
+			s.printAt(at, "recovery", discardsSwap, e.File)
 		}
 	}
 }

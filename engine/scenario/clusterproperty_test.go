@@ -3,13 +3,16 @@ package scenario
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -25,8 +28,8 @@ type clusterHistory struct {
 	retained, compacted                 bool
 
 	values    int
-	requests  map[*sim.Batch]int // acks=all, by send; removed once their ack is checked
-	committed map[int64]entry    // what a leader has had below its high watermark
+	requests  map[*sim.Batch]bool                 // acks=all; removed once their ack is checked
+	committed map[*meta.Partition]map[int64]entry // what a leader has had below its high watermark
 }
 
 type entry struct{ key, value string } // the value of a tombstone is "null"
@@ -57,11 +60,22 @@ func (h *clusterHistory) chance(percent int) bool {
 
 func pick[T any](h *clusterHistory, from ...T) T { return rapid.SampledFrom(from).Draw(h.t, "one") }
 
-func (h *clusterHistory) replicas() (all []*sim.Replica) {
+func (h *clusterHistory) replicas(p *meta.Partition) (all []*sim.Replica) {
 	for _, n := range h.cluster.Nodes() {
-		all = append(all, n.Replicas()...)
+		all = append(all, n.Replica(p))
 	}
 	return all
+}
+
+func (h *clusterHistory) eachPartition(check func(*meta.Partition)) {
+	for _, p := range h.cluster.Metadata().Partitions() {
+		check(p)
+	}
+}
+
+// naming returns the options that name a partition.
+func naming(p *meta.Partition) string {
+	return fmt.Sprintf("--topic %s --partition %d", p.Topic.Name, p.Index)
 }
 
 func (h *clusterHistory) read(n *sim.Replica) replicaLog {
@@ -90,7 +104,7 @@ func (l replicaLog) latest(below int64) map[string]string {
 	return state
 }
 
-func (h *clusterHistory) send() {
+func (h *clusterHistory) send(p *meta.Partition) {
 	command := "delete " + pick(h, "a", "b", "c")
 	if !h.chance(15) {
 		command = "send"
@@ -100,28 +114,30 @@ func (h *clusterHistory) send() {
 		}
 	}
 	command += " --from " + pick(h, "safe", "safe", "plain") + " --acks " + pick(h, "all", "all", "1")
-	n := len(h.sends) + 1
+	command += " " + pick(h, "--topic "+p.Topic.Name, "--topic "+p.Topic.Name, naming(p))
 	if len(h.sends) > 0 && h.chance(25) {
-		n = max(1, len(h.sends)-pick(h, 0, 0, 1, 2, 6))
-		command = fmt.Sprint("resend ", n)
+		command = fmt.Sprint("resend ", max(1, len(h.sends)-pick(h, 0, 0, 1, 2, 6)))
 	}
 	fault := ""
 	if h.chance(15) {
 		fault = pick(h, "--drop ack", "--crash-after page-cache --keep 30", "--crash-after sync",
 			"--crash-after publish", "--crash-after answer")
 	}
-	if h.do("%s %s", command, fault); h.fault == "" && h.last.produce.Acks == partition.AcksAll {
-		h.requests[h.last.produce] = n
+	h.do("%s %s", command, fault)
+	for _, b := range h.last.batches {
+		if b.Acks == partition.AcksAll {
+			h.requests[b] = true
+		}
 	}
 }
 
-func (h *clusterHistory) compact(n *sim.Replica) {
+func (h *clusterHistory) compact(n *sim.Replica, which string) {
 	before, crash := h.read(n), ""
 	if h.chance(25) {
 		h.do("fsync %s", n.Name) // so that the crash loses nothing else
 		crash = "--crash-after " + pick(h, strings.Split(sim.SwapSteps, "|")...)
 	}
-	h.do("compact %s %s", n.Name, crash)
+	h.do("compact %s %s %s", n.Name, which, crash)
 	after := h.read(n)
 	h.compacted = true
 	for _, below := range []int64{before.HighWatermark, before.End} {
@@ -137,71 +153,87 @@ func (h *clusterHistory) compact(n *sim.Replica) {
 }
 
 func (h *clusterHistory) step() {
-	nodes, leader := h.replicas(), h.cluster.Leader()
-	n := nodes[rapid.IntRange(0, len(nodes)-1).Draw(h.t, "broker")]
+	partitions := h.cluster.Metadata().Partitions()
+	p := pick(h, partitions...)
+	n, which := pick(h, h.replicas(p)...), pick(h, naming(p), naming(p), "--topic "+p.Topic.Name, "")
+	lacks := func(p *meta.Partition) bool { return !p.ISR.Has(n.ID) }
 	several := h.isReplicated()
 	actions := []string{"send", "fetch", "send", "fetch", "fetch", "elect", "replicate", "crash",
 		"restart", "isolate", "wait", "roll"}
 	if h.cleaning {
 		actions = append(actions, "compact", "compact", "roll", "retain")
 	}
+	if len(partitions) > 1 && len(partitions) < 4 {
+		actions = append(actions, "topic")
+	}
 	switch action := pick(h, actions...); {
 	case !n.Up() && h.chance(70):
 		h.do("restart %s", n.Name)
+	case action == "topic" && len(h.cluster.Metadata().Topics()) == 1 && h.chance(70):
+		h.do("topic bills min.insync.replicas=%d segment.bytes=150", pick(h, 1, 2))
+	case action == "topic":
+		h.do("topic %s partitions=%d", p.Topic.Name, len(p.Topic.Partitions)+1)
 	case action == "wait":
 		h.do("wait %s", pick(h, "1s", "20s", "31s"))
 	case action == "replicate":
-		h.do("replicate")
+		h.do("replicate %s", which)
 	case action == "isolate" && several && n.Isolated:
 		h.do("heal %s", n.Name)
 	case action == "isolate" && several:
 		h.do("isolate %s", n.Name)
 	case action == "send", !n.Up():
-		h.send()
-	case action == "fetch" && n != leader:
-		h.do("replicate %s", n.Name)
-	case action == "elect" && several && n.Partition.ISR.Has(n.ID):
-		h.do("elect %s", n.Name)
+		h.send(p)
+	case action == "fetch" && !n.Leads():
+		h.do("replicate %s %s", n.Name, which)
+	case action == "elect" && several && !slices.ContainsFunc(partitions, lacks):
+		h.do("elect %s %s", n.Name, which)
+	case action == "elect" && several && !lacks(p):
+		h.do("elect %s %s", n.Name, naming(p))
 	case action == "elect" && several && h.unclean:
-		h.do("elect %s --unclean", n.Name)
+		h.do("elect %s --unclean %s", n.Name, which)
 	case action == "crash":
 		h.do("crash %s --keep %d", n.Name, pick(h, 0, 0, 30, 100))
 	case action == "compact":
-		h.compact(n)
+		h.compact(n, which)
 	case action == "retain":
 		h.retained = true
-		h.do("retain %s", n.Name)
-	case action == "restart", action == "roll":
-		h.do("%s %s", action, n.Name)
+		h.do("retain %s %s", n.Name, which)
+	case action == "restart":
+		h.do("restart %s", n.Name)
+	case action == "roll":
+		h.do("roll %s %s", n.Name, naming(p))
 	}
 }
 
 // checkDurability holds with fsync and clean elections.
-func (h *clusterHistory) checkDurability() {
-	leader := h.read(h.cluster.Leader())
+func (h *clusterHistory) checkDurability(p *meta.Partition) {
+	if h.committed[p] == nil {
+		h.committed[p] = map[int64]entry{}
+	}
+	leader, committed := h.read(h.cluster.LeaderOf(p)), h.committed[p]
 	for offset, e := range leader.records {
-		if _, known := h.committed[offset]; !known && offset < leader.HighWatermark {
-			h.committed[offset] = e
+		if _, known := committed[offset]; !known && offset < leader.HighWatermark {
+			committed[offset] = e
 		}
 	}
-	for r, n := range h.requests {
-		if r.State == sim.Pending {
+	for r := range h.requests {
+		if r.State == sim.Pending || r.Partition != p {
 			continue
 		}
 		delete(h.requests, r)
-		for it := h.sends[n-1].batch.Records(); it.Next() && r.Response != nil &&
+		for it := batch.Batch(r.Records).Records(); it.Next() && r.Response != nil &&
 			r.Result.Code == kerr.None; {
 			offset := r.Result.BaseOffset + int64(it.Record().OffsetDelta)
-			if got := h.committed[offset]; got.value != syntax.Quote(it.Record().Value) {
-				h.failf("lost: batch %d was acknowledged, but offset %d has %v", n, offset, got)
+			if got := committed[offset]; got.value != syntax.Quote(it.Record().Value) {
+				h.failf("lost: %s acknowledged offset %d, which has %v", p.Name(), offset, got)
 			}
 		}
 	}
 	last := map[string]int64{}
-	for offset, e := range h.committed {
+	for offset, e := range committed {
 		last[e.key] = max(last[e.key], offset)
 	}
-	for offset, e := range h.committed {
+	for offset, e := range committed {
 		got, isThere := leader.records[offset]
 		excused := h.retained && offset < leader.Start ||
 			h.compacted && (offset < last[e.key] || e.value == "null")
@@ -211,9 +243,9 @@ func (h *clusterHistory) checkDurability() {
 	}
 }
 
-func (h *clusterHistory) checkAgreement() {
+func (h *clusterHistory) checkAgreement(p *meta.Partition) {
 	seen := map[int64]entry{}
-	for _, n := range h.replicas() {
+	for _, n := range h.replicas(p) {
 		log := h.read(n)
 		for offset, e := range log.records {
 			if offset >= log.HighWatermark {
@@ -229,15 +261,18 @@ func (h *clusterHistory) checkAgreement() {
 
 // checkOnce holds while producers are remembered: with snapshots, and without retention, which
 // can make a follower start again with no producer state.
-func (h *clusterHistory) checkOnce() {
+func (h *clusterHistory) checkOnce(p *meta.Partition) {
 	copies := map[string]int{}
-	for _, e := range h.committed {
+	for _, e := range h.committed[p] {
 		copies[e.value]++
 	}
 	for _, one := range h.sends {
-		for it := one.batch.Records(); one.batch.HasProducerID() && it.Next(); {
-			if value := it.Record().Value; value != nil && copies[string(value)] > 1 {
-				h.failf("once: %s is committed %d times", value, copies[string(value)])
+		for _, b := range one.batches {
+			for it := b.bytes.Records(); b.bytes.HasProducerID() && it.Next(); {
+				value := it.Record().Value
+				if n := copies[string(value)]; value != nil && (n > 1 || n > 0 && b.partition != p) {
+					h.failf("once: %s is committed %d times in %s", value, n, p.Name())
+				}
 			}
 		}
 	}
@@ -245,29 +280,31 @@ func (h *clusterHistory) checkOnce() {
 
 // converge brings every broker back, and checks that they all catch up.
 func (h *clusterHistory) converge() {
-	for _, n := range h.replicas() {
+	for _, n := range h.cluster.Nodes() {
 		if h.isReplicated() {
 			h.do("heal %s", n.Name)
 		}
 	}
 	h.do("wait 1m") // the waiting requests end, and may crash their broker
-	for _, n := range h.replicas() {
+	for _, n := range h.cluster.Nodes() {
 		h.do("restart %s", n.Name)
 	}
-	h.do("send z=end --from plain --acks 1")
+	h.eachPartition(func(p *meta.Partition) { h.do("send z=end --from plain --acks 1 %s", naming(p)) })
 	h.do("replicate")
-	end := h.cluster.Leader().Log().LogEnd()
-	for _, n := range h.replicas() {
-		if log := h.read(n); log.HighWatermark != end || !n.Partition.ISR.Has(n.ID) {
-			h.failf("convergence: %s has %+v, and the leader's log ends at %d", n.Name, log.Offsets, end)
+	h.eachPartition(func(p *meta.Partition) {
+		end := h.cluster.LeaderOf(p).Log().LogEnd()
+		for _, n := range h.replicas(p) {
+			if log := h.read(n); log.HighWatermark != end || !p.ISR.Has(n.ID) {
+				h.failf("convergence: %s has %+v, and %s ends at %d", n.Name, log.Offsets, p.Name(), end)
+			}
 		}
-	}
+	})
 }
 
 // runClusterHistory stops at the first broken invariant.
 func runClusterHistory(t *rapid.T, truncation string) *clusterHistory {
-	h := &clusterHistory{Session: NewSession(Options{}), t: t, requests: map[*sim.Batch]int{},
-		committed: map[int64]entry{}}
+	h := &clusterHistory{Session: NewSession(Options{}), t: t, requests: map[*sim.Batch]bool{},
+		committed: map[*meta.Partition]map[int64]entry{}}
 	h.fsync, h.unclean = !h.chance(15), h.chance(15)
 	h.cleaning, h.snapshots = h.chance(60), h.chance(60)
 	safe := h.fsync && !h.unclean
@@ -276,37 +313,38 @@ func runClusterHistory(t *rapid.T, truncation string) *clusterHistory {
 	h.do("config segment.bytes=%d replica.fetch.max.bytes=%d retention.bytes=%d retention.ms=%d "+
 		"delete.retention.ms=10000", pick(h, 100, 250, 1000), pick(h, 1000, 1), pick(h, -1, 200, 0),
 		pick(h, -1, 30000))
+	h.do("config partitions=%d", pick(h, 1, 2, 1, 3))
 	h.do("producer plain")
 	h.do("producer safe --idempotent")
 	for steps := pick(h, 10, 30, 60); steps > 0 && h.fault == ""; steps-- {
 		if h.step(); safe {
-			h.checkDurability()
-			h.checkAgreement()
+			h.eachPartition(h.checkDurability)
+			h.eachPartition(h.checkAgreement)
 		}
 	}
 	if h.fault == "" {
 		h.converge()
 		if safe {
-			h.checkDurability()
+			h.eachPartition(h.checkDurability)
 		}
-		h.checkAgreement()
+		h.eachPartition(h.checkAgreement)
 	}
 	if safe && h.snapshots && !h.retained {
-		h.checkOnce()
+		h.eachPartition(h.checkOnce)
 	}
 	return h
 }
 
 func (h *clusterHistory) script() string { return strings.Join(h.lines, "\n") }
 
-// The invariants, by the first word of their message:
+// The invariants of each partition, by the first word of their message:
 //   - offsets: always, log start <= high watermark <= log end, and every log can be read.
 //   - lost: with fsync and clean elections, a record acknowledged with acks=all is committed, and a
 //     committed record stays on the leader unless retention or compaction may remove it.
 //   - agreement: replicas agree on the offsets that they retain below their high watermarks.
 //     Without fsync or with unclean elections, that holds once they have caught up.
 //   - compaction: always, also with a crash, it only removes, and keeps each key's last value.
-//   - once: an idempotent batch is committed at most once.
+//   - once: an idempotent batch is committed at most once, and only in its own partition.
 //   - convergence: always, healed brokers catch up and rejoin the ISR.
 func TestRandomClustersKeepTheInvariants(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {

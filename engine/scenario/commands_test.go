@@ -73,14 +73,14 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		script, want string
 	}{
 		{2, "send a; ; snd b", `3:1: unknown command "snd": did you mean send?`},
-		{2, "launch B", `1:1: unknown command "launch": use config, producer, send,`},
+		{2, "launch B", `1:1: unknown command "launch": use config, topic, producer, send,`},
 		{2, "send ชา --dorp ack", `1:9: unknown option "--dorp": did you mean --drop? (if it is`},
 		{2, "send a —dorp ack", `1:8: unknown option "—dorp": did you mean --drop?`},
 		{2, "Produce a", `1:1: unknown command "Produce": did you mean send?`},
 		{2, "send a --idempotent", `1:8: --idempotent is not an option of send: it belongs to producer`},
 		{2, "send a --keep 1", `1:15: --keep needs --crash-after`},
 		{2, "expect values=a b", `1:17: separate list items with commas`},
-		{2, "roll --now", `1:6: unknown option "--now": use roll`},
+		{2, "heal --now", `1:6: unknown option "--now": use heal`},
 		{2, "send a --drop", `1:8: --drop needs a value: use request or ack`},
 		{2, "send a --from --acks 1", `1:8: --from needs a value`},
 		{2, "send a --acks most", `1:15: invalid --acks "most": use 0, 1 or all`},
@@ -166,6 +166,10 @@ func TestTheTranscriptExplainsSurprises(t *testing.T) {
 		"config replicas=3; isolate B; isolate C; heal":                    "C can reach",
 		"config replicas=2; send a; wait 0; retain B":                      "no segment exceeds",
 		"config replicas=2; send a; roll; retain":                          "the high watermark, 0",
+		"config replicas=2; topic t; fsync":                                "leader A\n\n> fsync",
+		"config partitions=2 replicas=2; crash B; replicate":               "down or isolated: B",
+		"config partitions=3 replicas=2 max.message.bytes=75; send table1=a table2=bb --acks all": "" +
+			"[orders-2] waits for the other batches",
 		"send k=1; compact":              "roll first",
 		"fetch 0 --max-wait 5s; restart": "is lost\n  broker    starts",
 		forgotten + "resend 1":           "APPEND at offset 2: the window has no trace of this batch",
@@ -224,11 +228,14 @@ func TestASessionTakesNothingAfterALimit(t *testing.T) {
 }
 
 func TestCompletion(t *testing.T) {
-	s := play("producer till; producer bar", scenario.Options{})
+	s := play("producer till; producer bar; topic bills", scenario.Options{})
 	for line, want := range map[string]string{
 		"res": "resend restart", "SEND a --d": "--drop", "send a --drop ": "request ack",
-		"send a --from t":      "till",
-		"show ":                "log producers files index batch replicas consumers offsets --on",
+		"send a --from t": "till",
+		"show ": "log producers files index batch replicas consumers offsets partitions " +
+			"--on --topic --partition",
+		"fetch e": "earliest", "poll --topic ": "orders bills", "topic b": "bills",
+		"topic bills par": "partitions=", "send --json ": "",
 		"nothing ":             "",
 		"expect log-end=1 log": "log-start= log-end= log=", "expect verdict=d": "verdict=DUPLICATE",
 	} {

@@ -3,58 +3,45 @@ package scenario
 import (
 	"strings"
 
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 )
 
 func (s *Session) configure(c *command) *Error {
-	p := &s.config.Settings
-	for _, v := range c.Values {
-		switch v.Name() {
-		case "fsync":
-			p.SkipSync = v.N == 0
-		case "snapshots":
-			p.Snapshots = v.N == 1
-		case "fencing":
-			p.Fencing = v.N == 1
-		case "producer.id.expiration.ms":
-			p.ProducerIDExpirationMs = v.N
-		case "segment.bytes":
-			p.SegmentBytes = v.N
-		case "segment.ms":
-			p.SegmentMs = v.N
-		case "segment.index.bytes":
-			p.IndexBytes = v.N
-		case "index.interval.bytes":
-			p.IndexIntervalBytes = v.N
-		case "max.message.bytes":
-			p.MaxMessageBytes = v.N
-		case "cleanup.policy":
-			p.Compacts, p.Deletes = v.Text != "delete", v.Text != "compact"
-		case "retention.ms":
-			p.Retention.Ms = v.N
-		case "retention.bytes":
-			p.Retention.Bytes = v.N
-		case "delete.retention.ms":
-			p.Compaction.DeleteRetentionMs = v.N
-		case "min.compaction.lag.ms":
-			p.Compaction.MinLagMs = v.N
-		case "replicas":
-			p.Replicas = v.N
-		case "min.insync.replicas":
-			p.MinISR = v.N
-		case "replica.lag.time.max.ms":
-			p.ReplicaLagTimeMaxMs = v.N
-		case "replica.fetch.max.bytes":
-			p.ReplicaFetchMaxBytes = v.N
-		case "truncation":
-			p.TruncateToHighWatermark = v.Text == "high-watermark"
-		}
-	}
+	c.AddSettings(s.given)
+	settings := meta.Defaults(meta.Scenario).Apply(s.given)
+	s.config.Settings = settings
 	if c.Has("replicas") && s.isReplicated() {
-		s.print("brokers", hasBrokers, strings.ReplaceAll(syntax.BrokerNames[:2*p.Replicas-1], "|", ","))
+		line := hasBrokers
+		if settings.Partitions > 1 {
+			line = hasPeers
+		}
+		s.print("brokers", line, strings.ReplaceAll(syntax.BrokerNames[:2*settings.Replicas-1], "|", ","))
 	}
-	if c.Has("fsync") && p.SkipSync {
+	if settings.Partitions > 1 && (c.Has("partitions") || c.Has("replicas")) {
+		t, err := meta.NewCluster(settings).NewTopic(sim.Topic, settings.Partitions, nil, 0)
+		if err != nil {
+			return s.failure(c, err)
+		}
+		s.printTopic(t) // as the cluster will have it
+	}
+	if c.Has("fsync") && settings.SkipSync {
 		s.print("broker", skipsSync)
 	}
 	return nil
+}
+
+// start creates the cluster, once config can no longer change it.
+func (s *Session) start() error {
+	s.cluster = sim.New(s.config)
+	s.noteMinISR(s.config.Settings)
+	defer s.tellSetup()
+	return s.cluster.Start()
+}
+
+func (s *Session) noteMinISR(settings meta.Settings) {
+	if settings.MinISR > settings.Replicas {
+		s.print("note", noteMinISR, settings.Replicas)
+	}
 }

@@ -10,32 +10,32 @@ import (
 // requests that were waiting.
 func (s *Session) printEffects() {
 	for _, located := range s.step.events[s.step.explained:] {
-		n := located.Node
+		n, p := located.Node, located.Partition
 		switch e := located.Event.(type) {
 		case sim.Elected:
-			s.printElected(e)
+			s.printElected(e.Leader.Replica(p), e)
 		case sim.ISRChanged:
-			s.printISRChanged(e)
+			s.printISRChanged(s.cluster.LeaderOf(p), e)
 		case *sim.Fetched:
 			if isNews(e) {
-				s.printFetched(n, e)
+				s.printFetched(n.Replica(p), e)
 			}
 		case replica.Truncated:
 			if e.Reason == replica.ToHighWatermark { // printFetched reports the others
-				s.printOn(n, "broker", cutsToWatermark, e.From, e.To)
+				s.printAt(n.Replica(p), "broker", cutsToWatermark, e.From, e.To)
 			}
 		case trace.Published:
-			if n == s.cluster.Leader().Node && s.isReplicated() {
-				s.printOn(n, "broker", raises, e.HighWatermark)
+			if r := n.Replica(p); r.Leads() && s.isReplicated() {
+				s.printAt(r, "broker", raises, e.HighWatermark)
 			}
 		case trace.ProducerExpired:
-			if n == s.cluster.Leader().Node {
-				s.print("window", expires, e.Producer)
+			if r := n.Replica(p); r.Leads() {
+				s.printAt(r, "window", expires, e.Producer)
 			}
 		case sim.ProduceEnded:
-			s.printProduceEnded(e.Request.Batches[0])
+			s.printProduceEnded(e.Request)
 		case sim.FetchEnded:
-			s.printFetchEnded(n, e.Fetch)
+			s.printFetchEnded(e.Fetch)
 		}
 	}
 }
@@ -44,25 +44,25 @@ func (s *Session) printEffects() {
 func isNews(e *sim.Fetched) bool { return e.Changed || e.Err != nil }
 
 // printRoll says so if the command has started a new segment.
-func (s *Session) printRoll() {
-	for _, e := range s.step.events {
-		if e, ok := e.Event.(trace.Rolled); ok {
-			s.print("disk", rolled, sim.Segment{Base: e.Base}.Name())
+func (s *Session) printRoll(r *sim.Replica) {
+	for e := range s.eventsAt(r, 0) {
+		if e, ok := e.(trace.Rolled); ok {
+			s.printAt(r, "disk", rolled, sim.Segment{Base: e.Base}.Name())
 		}
 	}
-	s.printProducerState(0)
+	s.printProducerState(r, 0)
 }
 
 // printProducerState reports the snapshots and expiries among the step's events from index from on.
-func (s *Session) printProducerState(from int) {
-	for _, e := range s.step.events[from:] {
-		switch e := e.Event.(type) {
+func (s *Session) printProducerState(r *sim.Replica, from int) {
+	for e := range s.eventsAt(r, from) {
+		switch e := e.(type) {
 		case trace.SnapshotWritten:
-			s.print("snapshot", savesSnapshot, e.File, e.Producers)
+			s.printAt(r, "snapshot", savesSnapshot, e.File, e.Producers)
 		case trace.SnapshotLoaded:
-			s.print("snapshot", loadsSnapshot, e.File, e.Producers)
+			s.printAt(r, "snapshot", loadsSnapshot, e.File, e.Producers)
 		case trace.ProducerExpired:
-			s.print("window", expires, e.Producer)
+			s.printAt(r, "window", expires, e.Producer)
 		}
 	}
 }

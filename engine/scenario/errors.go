@@ -38,5 +38,6 @@ var (
 
 	errExpect   = message{"{0}: expected {1}, got {2}", "{0}: ควรเป็น {1} แต่ได้ {2}"}
 	errTooEarly = message{"{0}: there has been no {1} yet", "{0}: ยังไม่เคย {1}"}
+	errNotThere = message{"{0}: the last {1} was not about {2}", "{0}: {1} ครั้งล่าสุดไม่ได้ใช้ {2}"}
 	noRecords   = message{"no records", "ไม่มี record"}
 )

@@ -1,42 +1,69 @@
 package scenario
 
 import (
+	"slices"
+	"strings"
+
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
 )
 
 // maxShown is how many bytes of a list a failed expectation repeats.
 const maxShown = 200
 
+const noError = "NONE"
+
 // results is what expect knows about the last requests.
 type results struct {
-	produce *sim.Batch // nil before the first
-	fetch   *sim.Fetch // likewise
+	send    *sent         // nil before the first
+	batches []*sim.Batch  // of that send or its resend, by partition
+	fetches []fetchResult // of the last fetch or poll
 
 	lookup *segment.Lookup // nil unless the last one found a batch
 
-	fetchIsLast           bool
-	keys, values, offsets string // of the fetch, in canonical form
+	fetchIsLast bool
+}
+
+// fetchResult is a fetch and its records, in canonical form.
+type fetchResult struct {
+	*sim.Fetch
+	keys, values, offsets string
+}
+
+// unknown is why an expectation has no value to compare with.
+type unknown struct {
+	needs     string // the command that gives it one
+	elsewhere bool   // that has run, but on other partitions than the expectation names
 }
 
 func (s *Session) expect(c *command) *Error {
 	before := len(s.errors)
 	for _, want := range c.Values {
-		if want.Name() == "--on" {
+		name := want.Name()
+		if strings.HasPrefix(name, "--") {
 			continue
 		}
-		got, needs, err := s.actual(want)
-		if err != nil {
+		got, why, err := s.actual(c, want)
+		var text string
+		switch p := s.target().Partition; {
+		case err != nil:
 			return s.failure(c, err)
-		}
-		if needs == "" && got == want.Text {
+		case why.elsewhere && c.Has("--partition"):
+			text = s.say(errNotThere, name, why.needs, p.Name())
+		case why.elsewhere:
+			text = s.say(errNotThere, name, why.needs, p.Topic.Name)
+		case why.needs != "":
+			text = s.say(errTooEarly, name, why.needs)
+		case got == want.Text:
 			continue
-		}
-		text := s.say(errExpect, want.Name(), s.brief(want.Text), s.brief(got))
-		if needs != "" {
-			text = s.say(errTooEarly, want.Name(), needs)
+		default:
+			if text = s.say(errExpect, name, s.brief(want.Text), s.brief(got)); isOfPartition(name) {
+				text = s.tag(p) + text
+			}
 		}
 		s.print("FAILED", verbatim, text)
 		s.errors = append(s.errors,
@@ -48,62 +75,110 @@ func (s *Session) expect(c *command) *Error {
 	return nil
 }
 
-// actual returns a value in canonical form or, if it is not known yet, the command that it needs.
-func (s *Session) actual(want syntax.Value) (text, needs string, err error) {
-	offsets, err := s.node().Offsets()
-	switch want.Name() {
-	case "log-start":
-		return itoa(offsets.Start), "", err
-	case "log-end":
-		return itoa(offsets.End), "", err
-	case "high-watermark":
-		return itoa(offsets.HighWatermark), "", err
-	case "segments":
-		return itoa(int64(len(s.node().Segments()))), "", nil
-	case "log":
-		text, err = logValues(s.node(), len(want.Text)+maxShown)
-		return text, "", err
-	case "leader":
-		return s.cluster.Leader().Name, "", nil
-	case "leader-epoch":
-		return itoa(int64(s.node().Partition.Epoch)), "", nil
-	case "isr":
-		return s.node().Partition.ISR.String(), "", nil
-	case "processed", "position", "committed", "lost", "repeated":
-		if s.consumer == nil {
-			return "", "consumer", nil
-		}
-		return s.consumer.actual(want.Name()), "", nil
-	case "bytes-read", "batch-bytes", "index-entries":
-		if s.last.lookup == nil {
-			return "", "lookup", nil
-		}
-		return itoa(lookupValue(*s.last.lookup, want.Name())), "", nil
-	}
-	text, needs = s.last.actual(want.Name())
-	return text, needs, nil
+// isOfPartition reports whether an expectation is always about the command's one target.
+func isOfPartition(name string) bool {
+	return slices.Contains([]string{"log-start", "log-end", "high-watermark", "segments", "log",
+		"leader", "leader-epoch", "isr", "position", "committed"}, name)
 }
 
-func (r *results) actual(name string) (text, needs string) {
-	switch ofFetch := name == "keys" || name == "values" || name == "offsets"; {
-	case ofFetch && r.fetch == nil:
-		return "", "fetch"
-	case name == "keys":
-		return r.keys, ""
-	case name == "values":
-		return r.values, ""
-	case name == "offsets":
-		return r.offsets, ""
-	case name == "error" && r.fetchIsLast:
-		return fetchError(r.fetch), ""
-	case r.produce == nil:
-		return "", "send"
-	case name == "error":
-		return requestError(r.produce), ""
-	case name == "verdict":
-		return r.produce.Verdict(), ""
+// actual returns a value in canonical form, or why there is none.
+func (s *Session) actual(c *command, want syntax.Value) (text string, why unknown, err error) {
+	r, p := s.target(), s.target().Partition
+	offsets, err := r.Offsets()
+	switch name := want.Name(); name {
+	case "log-start":
+		return itoa(offsets.Start), why, err
+	case "log-end":
+		return itoa(offsets.End), why, err
+	case "high-watermark":
+		return itoa(offsets.HighWatermark), why, err
+	case "segments":
+		return itoa(int64(len(r.Segments()))), why, nil
+	case "log":
+		text, err = logValues(r, len(want.Text)+maxShown)
+		return text, why, err
+	case "leader":
+		return s.cluster.LeaderOf(p).Name, why, nil
+	case "leader-epoch":
+		return itoa(int64(p.Epoch)), why, nil
+	case "isr":
+		return p.ISR.String(), why, nil
+	case "processed", "position", "committed", "lost", "repeated":
+		if s.consumer == nil {
+			return "", unknown{needs: "consumer"}, nil
+		}
+		text, why = s.consumer.actual(name, p)
+	case "bytes-read", "batch-bytes", "index-entries":
+		if s.last.lookup == nil {
+			return "", unknown{needs: "lookup"}, nil
+		}
+		text = itoa(lookupValue(*s.last.lookup, name))
+	default:
+		text, why = s.last.actual(name, func(other *meta.Partition) bool {
+			return other == p || !c.Has("--partition") && (other.Topic == p.Topic || !c.Has("--topic"))
+		})
 	}
-	return itoa(r.produce.Result.BaseOffset), ""
+	return text, why, nil
+}
+
+// actual returns a value of the last requests, as far as they were for the selected partitions.
+func (r *results) actual(name string, selected func(*meta.Partition) bool) (string, unknown) {
+	if name == "keys" || name == "values" || name == "offsets" || name == "error" && r.fetchIsLast {
+		fetches := slices.DeleteFunc(slices.Clone(r.fetches),
+			func(f fetchResult) bool { return !selected(f.Partition) })
+		if len(fetches) == 0 {
+			return "", unknown{"fetch", r.fetches != nil}
+		}
+		return fetchValue(fetches, name), unknown{}
+	}
+	if r.send != nil && name == "partition" {
+		var went list
+		for _, index := range r.send.went {
+			went.add(itoa(int64(index)))
+		}
+		return went.String(), unknown{}
+	}
+	batches := slices.DeleteFunc(slices.Clone(r.batches),
+		func(b *sim.Batch) bool { return !selected(b.Partition) })
+	switch {
+	case len(batches) == 0:
+		return "", unknown{"send", r.send != nil}
+	case name == "error":
+		return firstUnusual(batches, requestError, noError), unknown{}
+	case name == "verdict":
+		return firstUnusual(batches, (*sim.Batch).Verdict, producer.Append.String()), unknown{}
+	}
+	return itoa(batches[0].Result.BaseOffset), unknown{}
+}
+
+func fetchValue(fetches []fetchResult, name string) string {
+	if name == "error" {
+		return firstUnusual(fetches, func(f fetchResult) string { return fetchError(f.Fetch) }, noError)
+	}
+	var all list
+	for _, f := range fetches {
+		items := f.values
+		switch name {
+		case "keys":
+			items = f.keys
+		case "offsets":
+			items = f.offsets
+		}
+		if items != "" {
+			all.add(items)
+		}
+	}
+	return all.String()
+}
+
+// firstUnusual returns the first result that is not the usual one, so that none can go unnoticed.
+func firstUnusual[T any](all []T, result func(T) string, usual string) string {
+	for _, one := range all {
+		if text := result(one); text != usual {
+			return text
+		}
+	}
+	return usual
 }
 
 // logValues lists the values in a broker's log. It stops once the list is longer than limit.

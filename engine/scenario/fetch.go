@@ -42,10 +42,6 @@ type record struct {
 	key, value []byte
 }
 
-func (r record) json() jsonenc.Object {
-	return recordJSON(jsonenc.Object{"offset", r.offset}, r.key, r.value)
-}
-
 // recordsFrom yields the records from an offset on. A read returns whole batches, so the first may
 // begin earlier.
 func recordsFrom(batches []batch.Batch, from int64) iter.Seq[record] {
@@ -61,10 +57,11 @@ func recordsFrom(batches []batch.Batch, from int64) iter.Seq[record] {
 	}
 }
 
-func (s *Session) fetch(c *command) *Error {
-	f := &sim.Fetch{Offset: c.Get("OFFSET").N, MinBytes: int(c.Number("--min-bytes", 1)),
+func (s *Session) fetch(c *command, r *sim.Replica) *Error {
+	f := &sim.Fetch{Partition: r.Partition, Offset: c.Get("OFFSET").N,
+		MinBytes: int(c.Number("--min-bytes", 1)),
 		MaxBytes: int(min(math.MaxInt32, c.Number("--max-bytes", math.MaxInt32)))}
-	switch offsets, _ := s.node().Offsets(); c.Get("OFFSET").Text { // an error is the fetch's too
+	switch offsets, _ := r.Offsets(); c.Get("OFFSET").Text { // an error is the fetch's too
 	case "earliest":
 		f.Offset = offsets.Start
 	case "latest":
@@ -73,33 +70,34 @@ func (s *Session) fetch(c *command) *Error {
 	if c.Has("--min-bytes") || c.Has("--max-wait") {
 		f.MaxWaitMs = c.Number("--max-wait", defaultMaxWaitMs)
 	}
-	s.sendFetch(f)
-	if f.State == sim.Lost {
-		s.print("broker", brokerDown)
-	}
-	s.printFetch(f, recordsFrom(f.Batches, f.Offset))
+	s.cluster.Fetch(f)
+	s.last.fetches = nil
+	s.printFetchSent(f, recordsFrom(f.Batches, f.Offset))
 	return nil
 }
 
-func (s *Session) sendFetch(f *sim.Fetch) {
-	f.Partition = s.node().Partition
-	s.cluster.Fetch(f)
-	s.last.fetch, s.last.fetchIsLast = f, true
+// printFetchSent reports a new fetch, and adds it to those that expect sees.
+func (s *Session) printFetchSent(f *sim.Fetch, records iter.Seq[record]) {
+	s.last.fetches, s.last.fetchIsLast = append(s.last.fetches, fetchResult{Fetch: f}), true
+	if f.State == sim.Lost {
+		s.printAt(f.Node.Replica(f.Partition), "broker", brokerDown)
+	}
+	s.printFetch(f, records)
 }
 
 // printFetchEnded reports a fetch that has waited.
-func (s *Session) printFetchEnded(n *sim.Node, f *sim.Fetch) {
-	size := 0
+func (s *Session) printFetchEnded(f *sim.Fetch) {
+	at, size := f.Node.Replica(f.Partition), 0
 	for _, b := range f.Batches {
 		size += len(b)
 	}
 	switch {
 	case f.State == sim.Lost:
-		s.printOn(n, "broker", fetchLost, f.Offset)
+		s.printAt(at, "broker", fetchLost, f.Offset)
 	case f.TimedOut:
-		s.printOn(n, "broker", waitIsOver, f.Offset, f.MaxWaitMs, size)
+		s.printAt(at, "broker", waitIsOver, f.Offset, f.MaxWaitMs, size)
 	default:
-		s.printOn(n, "broker", wakes, f.Offset, size)
+		s.printAt(at, "broker", wakes, f.Offset, size)
 	}
 	s.printFetch(f, recordsFrom(f.Batches, f.Offset))
 }
@@ -120,32 +118,35 @@ func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
 			all.Add(r.json())
 		}
 	}
-	if f == s.last.fetch {
-		s.last.keys, s.last.values, s.last.offsets = keys.String(), values.String(), offsets.String()
+	for i := range s.last.fetches {
+		if s.last.fetches[i].Fetch == f {
+			s.last.fetches[i] = fetchResult{f, keys.String(), values.String(), offsets.String()}
+		}
 	}
+	at := f.Node.Replica(f.Partition)
 	switch code := kerr.CodeOf(f.Err); {
 	case f.State == sim.Lost:
 	case f.State == sim.Pending:
-		s.printOn(f.Node, "broker", parks, min(f.MinBytes, f.MaxBytes), f.MaxWaitMs)
+		s.printAt(at, "broker", parks, min(f.MinBytes, f.MaxBytes), f.MaxWaitMs)
 	case code == kerr.OffsetOutOfRange:
-		s.printOn(f.Node, "broker", outOfRange, f.Offsets.Start, f.Offsets.End)
+		s.printAt(at, "broker", outOfRange, f.Offsets.Start, f.Offsets.End)
 	case code == kerr.FencedLeaderEpoch:
-		s.printOn(f.Node, "broker", fencedFetch)
+		s.printAt(at, "broker", fencedFetch)
 	case f.Err != nil:
-		s.printOn(f.Node, "broker", verbatim, syntax.CodeName(code)+": "+f.Err.Error())
+		s.printAt(at, "broker", verbatim, syntax.CodeName(code)+": "+f.Err.Error())
 	default:
 		if len(f.Batches) > 0 && len(f.Batches[0]) > f.MaxBytes {
-			s.printOn(f.Node, "broker", oversized, len(f.Batches[0]))
+			s.printAt(at, "broker", oversized, len(f.Batches[0]))
 		}
 		if len(f.Batches) > 0 && f.Batches[0].BaseOffset() < f.Offset {
-			s.print("consumer", skips, f.Batches[0].BaseOffset(), f.Offset)
+			s.printAt(at, "consumer", skips, f.Batches[0].BaseOffset(), f.Offset)
 		}
-		s.print("consumer", fetched, count, f.Offsets.HighWatermark)
+		s.printAt(at, "consumer", fetched, count, f.Offsets.HighWatermark)
 	}
 	if count > 0 {
 		s.printTable(table)
 	}
-	s.describe("fetch", func() jsonenc.Object {
+	s.describeEach(f.Partition, "fetch", "fetches", func() jsonenc.Object {
 		o := jsonenc.Object{"offset", f.Offset, "error", fetchError(f), "records", all}
 		if f.MaxWaitMs > 0 {
 			o = append(o, "minBytes", f.MinBytes, "deadlineMs", f.DeadlineMs)

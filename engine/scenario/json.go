@@ -6,7 +6,6 @@ import (
 	"unicode/utf8"
 
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/trace"
 )
@@ -71,38 +70,6 @@ type located sim.Event
 // Fields implements trace.Event.
 func (e located) Fields() []trace.Field {
 	return append(e.Event.Fields(), trace.Field{Name: "broker", Value: e.Node.Name})
-}
-
-func (p *client) json(at *meta.Partition) jsonenc.Object {
-	return jsonenc.Object{"name", p.name, "id", p.ID, "acks", int64(p.acks),
-		"epoch", int64(p.Epoch), "nextSeq", int64(p.Producer(at).BaseSequence)}
-}
-
-// requestJSON describes the nth batch, and its request so far.
-func (s *Session) requestJSON(n int, r *sim.Batch) jsonenc.Object {
-	one := &s.sends[n-1]
-	b := one.batch
-	return jsonenc.Object{"batch", n, "producer", one.from.name, "producerId", b.ProducerID(),
-		"firstSeq", int64(b.BaseSequence()), "lastSeq", int64(b.LastSequence()), "broker", r.Node.Name,
-		"acks", int64(r.Acks), "size", len(b), "error", requestError(r), "verdict", r.Verdict(),
-		"baseOffset", r.Result.BaseOffset, "responded", r.Response != nil}
-}
-
-// sendJSON describes a send or a resend. Only the send has the records.
-func (s *Session) sendJSON(c *command, n int, r *sim.Batch) jsonenc.Object {
-	o := s.requestJSON(n, r)
-	if w := r.Written; w.Size > 0 {
-		o = append(o, "written", jsonenc.Object{"file", w.File, "pos", w.Pos,
-			"baseOffset", r.Assigned.Base, "lastOffset", r.Assigned.Last})
-	}
-	if c.Batch != nil {
-		var records jsonenc.Array
-		for _, record := range c.Batch {
-			records.Add(recordJSON(nil, record.Key, record.Value))
-		}
-		o = append(o, "records", records)
-	}
-	return o
 }
 
 func recordJSON(o jsonenc.Object, key, value []byte) jsonenc.Object {

@@ -26,46 +26,43 @@ var (
 	indexEntries = message{"{0}, entries: {1}", "{0} มี {1} entry"}
 )
 
-func (s *Session) lookup(c *command) *Error {
-	log, offset := s.node().Log(), c.Get("OFFSET").N
-	found, err := s.node().Lookup(offset)
-	if err == sim.ErrDown {
-		return s.failure(c, err)
-	}
+func (s *Session) lookup(c *command, r *sim.Replica) *Error {
+	log, offset := r.Log(), c.Get("OFFSET").N
+	found, err := r.Lookup(offset)
 	s.last.lookup = nil
 	if errors.Is(err, segment.ErrOffsetOutOfRange) {
-		s.print("broker", findsNothing, offset, log.Start(), log.LogEnd())
+		s.printAt(r, "broker", findsNothing, offset, log.Start(), log.LogEnd())
 		return nil
 	}
 	if err != nil {
-		s.print("broker", verbatim, syntax.CodeName(kerr.CodeOf(err))+": "+err.Error())
+		s.printAt(r, "broker", verbatim, syntax.CodeName(kerr.CodeOf(err))+": "+err.Error())
 		return nil
 	}
 	s.last.lookup = &found
-	s.printLookup(found)
-	s.describe("lookup", func() jsonenc.Object { return lookupJSON(offset, found) })
+	s.printLookup(r, found)
+	s.describeAt(r.Partition, "lookup", func() jsonenc.Object { return lookupJSON(offset, found) })
 	return nil
 }
 
 func bytesRead(k segment.Lookup) int64 { return k.IndexBytes + k.HeaderBytes + k.BatchBytes }
 
-func (s *Session) printLookup(k segment.Lookup) {
-	s.print("segment", segmentSize, segment.FileName(k.Base, segment.LogSuffix), k.SegmentBytes)
+func (s *Session) printLookup(r *sim.Replica, k segment.Lookup) {
+	s.printAt(r, "segment", segmentSize, segment.FileName(k.Base, segment.LogSuffix), k.SegmentBytes)
 	if k.Entry < 0 {
-		s.print("index", usesNoEntry)
+		s.printAt(r, "index", usesNoEntry)
 	} else {
 		e := k.Entries[k.Entry]
-		s.print("index", usesEntry, k.Entry+1, len(k.Entries), e.Offset, e.Pos)
+		s.printAt(r, "index", usesEntry, k.Entry+1, len(k.Entries), e.Offset, e.Pos)
 	}
 	pos := k.Scanned[len(k.Scanned)-1]
 	if len(k.Scanned) == 1 {
-		s.print("scan", scansOne, pos)
+		s.printAt(r, "scan", scansOne, pos)
 	} else {
-		s.print("scan", scansMany, len(k.Scanned), k.Scanned[0], pos)
+		s.printAt(r, "scan", scansMany, len(k.Scanned), k.Scanned[0], pos)
 	}
-	s.print("batch", findsBatch, s.words.Offsets(k.Batch.BaseOffset(), k.Batch.LastOffset()),
+	s.printAt(r, "batch", findsBatch, s.words.Offsets(k.Batch.BaseOffset(), k.Batch.LastOffset()),
 		len(k.Batch), pos)
-	s.print("read", readsBytes, bytesRead(k), k.IndexBytes, k.HeaderBytes, k.BatchBytes)
+	s.printAt(r, "read", readsBytes, bytesRead(k), k.IndexBytes, k.HeaderBytes, k.BatchBytes)
 }
 
 func lookupJSON(offset int64, k segment.Lookup) jsonenc.Object {
@@ -94,17 +91,14 @@ func lookupValue(k segment.Lookup, name string) int64 {
 }
 
 // showIndex asks the broker and not the files, which lack the active segment's newest entries.
-func (s *Session) showIndex() error {
-	node := s.node()
-	if !node.Up() {
-		return sim.ErrDown
-	}
-	for _, each := range node.Segments() {
-		entries, err := node.Log().Index(each.Base)
+func (s *Session) showIndex(r *sim.Replica) error {
+	for _, each := range r.Segments() {
+		entries, err := r.Log().Index(each.Base)
 		if err != nil {
 			return err
 		}
-		s.print("index", indexEntries, segment.FileName(each.Base, segment.IndexSuffix), len(entries))
+		s.printAt(r, "index", indexEntries, segment.FileName(each.Base, segment.IndexSuffix),
+			len(entries))
 		table := newTable("rrr", "offset", "relative", "pos")
 		for _, e := range entries {
 			table.Add(itoa(e.Offset), itoa(e.Offset-each.Base), itoa(e.Pos))

@@ -24,6 +24,10 @@ var (
 		"{0} ส่ง batch {1}: {2} record{3}, {4} byte, acks={5}"}
 	resends = message{"{0} resends batch {1}: {2:record}{3}, {4} bytes, acks={5}",
 		"{0} ส่ง batch {1} ซ้ำ: {2} record{3}, {4} byte, acks={5}"}
+	hashesKeys = message{"picks the partition by the key's hash: {0}",
+		"เลือก partition จาก hash ของ key: {0}"}
+	takesTurn = message{"takes the partitions in turn for records without a key: now {0}",
+		"record ที่ไม่มี key จะวนไปทีละ partition รอบนี้คือ {0}"}
 
 	brokerDown = message{"is down, so the request is lost", "ดับอยู่ จึงรับ request ไม่ได้"}
 	reads      = message{"reads the request", "อ่าน request แล้ว"}
@@ -55,6 +59,8 @@ var (
 		"ไม่ได้รับ ack ทำให้ producer ไม่รู้ผล"}
 	ackWaits = message{"waits for the high watermark, now {0}, to pass the batch; ISR {1}",
 		"รอให้ high watermark ซึ่งตอนนี้คือ {0} เลย batch นี้ไป · ISR {1}"}
+	ackWaitsForOthers = message{"waits for the other batches of the same request",
+		"รอ batch อื่นที่อยู่ใน request เดียวกัน"}
 	ackOfBatch = message{"(batch {0}) {1}", "(batch {0}) {1}"}
 	mayRemain  = message{"; the batch may still be in the log", " แต่ batch อาจยังอยู่ใน log"}
 )
@@ -123,5 +129,7 @@ var (
 	stateDamaged  = message{"damaged", "เสีย"}
 	unsyncedBytes = message{"{0} in the page cache only", "{0} byte ยังอยู่แค่ใน page cache"}
 	noWindows     = message{"is down, so it has no windows", "ดับอยู่ จึงไม่มี window"}
-	noProducers   = message{"none has started yet", "ยังไม่มี"}
+	noFiles       = message{"has been down since the partition was created, so it has no files",
+		"ดับอยู่ตั้งแต่สร้าง partition นี้ จึงยังไม่มี file"}
+	noProducers = message{"none has started yet", "ยังไม่มี"}
 )

@@ -9,25 +9,36 @@ import (
 // The model predicts a scenario from the rules in the manual. It uses no package of the engine: its
 // log is a list of batches, and a batch's size is arithmetic.
 
-type modelProducer struct{ id, nextSeq int } // id is -1 without idempotence
-
-type modelBatch struct {
-	producer, seq int
-	values        []string // of 4 bytes, and unique in the scenario
+type modelProducer struct {
+	id      int // -1 without idempotence
+	nextSeq map[*model]int
+	turn    map[string]int // by topic: where the next records without a key go
 }
 
-func (b *modelBatch) size() int { return 61 + 11*len(b.values) }
+// javaPartitions has where the Java client puts a key, among 1, 2 and 3 partitions.
+var javaPartitions = map[string][]int{"a": {0, 0, 1}, "b": {0, 0, 2}, "d": {0, 1, 2}}
+
+type modelBatch struct {
+	log           *model
+	producer, seq int
+	values        []string // of 4 bytes, and unique in the scenario
+	keyBytes      int
+}
+
+func (b *modelBatch) size() int { return 61 + 11*len(b.values) + b.keyBytes }
 
 type stored struct {
 	*modelBatch
 	offset int
 }
 
+// model is one partition.
 type model struct {
+	topic            string
+	index            int
 	fsync, snapshots bool
 	segmentBytes     int
 
-	up       bool
 	segments [][]stored
 	synced   int              // bytes of the last segment
 	tail     int              // unreadable bytes after its last batch
@@ -66,7 +77,6 @@ func (m *model) shorten(size int) {
 }
 
 func (m *model) crash(keep int) {
-	m.up = false
 	m.shorten(min(m.synced+keep, sizeOf(m.active())+m.tail))
 }
 
@@ -74,7 +84,7 @@ func (m *model) restart(truncate bool) {
 	if truncate {
 		m.tail = 0
 	}
-	m.up, m.synced, m.windows = true, sizeOf(m.active())+m.tail, map[int][]stored{}
+	m.synced, m.windows = sizeOf(m.active())+m.tail, map[int][]stored{}
 	from := 0
 	for i, segment := range m.segments {
 		if len(segment) > 0 && !m.snapshots {
@@ -114,30 +124,53 @@ func (m *model) judge(b *modelBatch) (err string, offset int, isNew bool) {
 	return "NONE", len(m.values()), true
 }
 
-// produce returns the broker's result for a request with a fault such as "--drop ack".
-func (m *model) produce(b *modelBatch, fault string) (err string, offset int) {
-	if !m.up || fault == "--drop request" {
-		return "LOST", -1
-	}
+// modelResult is the broker's result for a batch.
+type modelResult struct {
+	err    string
+	offset int
+}
+
+// produce returns the results of one request with a fault such as "--drop ack". The broker writes
+// all its batches before it syncs any, and a crash follows the first that passes the stage.
+func produce(batches []*modelBatch, fault string) (results []modelResult, crashes bool) {
 	stage, crashes := strings.CutPrefix(fault, "--crash-after ")
-	err, offset, isNew := m.judge(b)
-	if isNew && stage != "receive" && stage != "assign" {
+	var written []*model
+	for _, b := range batches {
+		m := b.log
+		err, offset, isNew := m.judge(b)
+		if fault == "--drop request" || crashes && stage != "answer" {
+			results = append(results, modelResult{"LOST", -1})
+		} else {
+			results = append(results, modelResult{err, offset})
+		}
+		if !isNew || fault == "--drop request" || stage == "receive" || stage == "assign" ||
+			stage == "page-cache" && written != nil {
+			continue
+		}
 		if sizeOf(m.active())+b.size() > m.segmentBytes {
 			m.roll()
 		}
 		m.segments[len(m.segments)-1] = append(m.active(), stored{b, offset})
 		m.remember(stored{b, offset})
-		if m.fsync && stage != "page-cache" {
+		written = append(written, m)
+	}
+	for i, m := range written {
+		if m.fsync && (!crashes || stage == "answer" || stage != "page-cache" && i == 0) {
 			m.synced = sizeOf(m.active())
 		}
 	}
-	if crashes {
-		m.crash(0)
+	return results, crashes
+}
+
+// options returns the options that name the partition, without those that are the default.
+func (m *model) options() (text string) {
+	if m.topic != "orders" {
+		text = " --topic " + m.topic
 	}
-	if crashes && stage != "answer" {
-		return "LOST", -1
+	if m.index > 0 {
+		text += fmt.Sprint(" --partition ", m.index)
 	}
-	return err, offset
+	return text
 }
 
 // expectations returns the lines that check the whole log against the model.
@@ -146,6 +179,6 @@ func (m *model) expectations() []string {
 	for i := range m.values() {
 		offsets = append(offsets, fmt.Sprint(i))
 	}
-	return []string{"fetch 0", fmt.Sprintf("expect values=%s offsets=%s segments=%d",
-		strings.Join(m.values(), ","), strings.Join(offsets, ","), len(m.segments))}
+	return []string{"fetch 0" + m.options(), fmt.Sprintf("expect values=%s offsets=%s segments=%d%s",
+		strings.Join(m.values(), ","), strings.Join(offsets, ","), len(m.segments), m.options())}
 }

@@ -13,8 +13,8 @@ import (
 )
 
 // printDecision says what the broker did with a batch, and why.
-func (s *Session) printDecision(r *sim.Batch, one *sent) {
-	j := r.Judged
+func (s *Session) printDecision(r *sim.Batch, one *sentBatch) {
+	j, at := r.Judged, replicaOf(r)
 	d := narration.Decision{Verdict: producer.Verdict{Expected: j.Expected, Got: j.Got},
 		Base: r.Assigned.Base, Last: r.Assigned.Last, Judged: j.Verdict != "", LastSeq: j.LastSeq,
 		NoWindow: len(j.Window) == 0, Retry: one.stored}
@@ -28,17 +28,17 @@ func (s *Session) printDecision(r *sim.Batch, one *sent) {
 	}
 	switch {
 	case d.Kind.String() == r.Verdict():
-		s.print("broker", verbatim, s.words.Decision(d))
+		s.printAt(at, "broker", verbatim, s.words.Decision(d))
 	case r.Reached == sim.Assign:
-		s.print("broker", assigns, s.words.Offsets(d.Base, d.Last))
+		s.printAt(at, "broker", assigns, s.words.Offsets(d.Base, d.Last))
 	default:
-		s.printRefusal()
+		s.printRefusal(at)
 	}
 	if r.Written.Size > 0 && j.Verdict != "" && !r.Crashed {
-		if window := s.window(j.Producer); r.Evicted != "" {
-			s.print("window", evicts, window, r.Evicted)
+		if window := window(at, j.Producer); r.Evicted != "" {
+			s.printAt(at, "window", evicts, window, r.Evicted)
 		} else {
-			s.print("window", verbatim, window)
+			s.printAt(at, "window", verbatim, window)
 		}
 	}
 }
@@ -55,9 +55,9 @@ var refusals = []struct {
 	{kerr.KafkaStorageError, refusesTornTail}, // the simulated disk never fails otherwise
 }
 
-func (s *Session) printRefusal() {
-	for _, e := range s.step.events {
-		refused, ok := e.Event.(trace.Refused)
+func (s *Session) printRefusal(at *sim.Replica) {
+	for e := range s.eventsAt(at, 0) {
+		refused, ok := e.(trace.Refused)
 		if !ok {
 			continue
 		}
@@ -67,22 +67,22 @@ func (s *Session) printRefusal() {
 				why = s.say(known.why)
 			}
 		}
-		s.print("broker", verbatim, refused.Name+": "+why)
+		s.printAt(at, "broker", verbatim, refused.Name+": "+why)
 		return
 	}
-	s.print("broker", reads)
+	s.printAt(at, "broker", reads)
 }
 
 func (s *Session) printWrite(r *sim.Batch) {
 	if r.Written.Size == 0 {
 		return
 	}
-	s.printRoll()
+	s.printRoll(replicaOf(r))
 	where, how := "disk", writtenAndSynced
 	if s.config.Settings.SkipSync || r.Reached < sim.Sync {
 		where, how = "cache", writtenToCache
 	}
-	s.print(where, how, r.Written.Size, r.Written.Pos, r.Assigned.Last+1)
+	s.printAt(replicaOf(r), where, how, r.Written.Size, r.Written.Pos, r.Assigned.Last+1)
 }
 
 // ack says what the producer has heard of a request.
@@ -90,9 +90,10 @@ func (s *Session) ack(r *sim.Batch) string {
 	switch code := r.Result.Code; {
 	case r.Acks == partition.AcksNone:
 		return s.say(ackUnasked)
+	case r.State == sim.Pending && len(r.Batches) > 1 && !awaitsReplicas(r):
+		return s.say(ackWaitsForOthers)
 	case r.State == sim.Pending:
-		return s.say(ackWaits, r.Node.Replica(r.Partition).Log().HighWatermark(),
-			r.Partition.ISR.String())
+		return s.say(ackWaits, replicaOf(r).Log().HighWatermark(), r.Partition.ISR.String())
 	case r.Response == nil && r.State == sim.Done:
 		return s.words.AckDropped()
 	case r.Response == nil:
@@ -106,22 +107,30 @@ func (s *Session) ack(r *sim.Batch) string {
 	}
 }
 
-// printProduceEnded reports an acks=all request that has waited.
-func (s *Session) printProduceEnded(r *sim.Batch) {
-	n := s.waiting[r]
-	delete(s.waiting, r)
-	s.print("ack", ackOfBatch, n, s.ack(r))
-	if r.Crashed {
-		s.step.node = r.Node.Replica(r.Partition)
-		s.printCrash(r.Unsynced, r.Kept)
+// awaitsReplicas reports whether a batch of a waiting request is stored above the high watermark.
+func awaitsReplicas(r *sim.Batch) bool {
+	if r.Verdict() == producer.Duplicate.String() {
+		return r.Judged.LastOf >= replicaOf(r).Log().HighWatermark()
 	}
-	if s.options.JSON {
-		s.step.completed.Add(s.requestJSON(n, r))
+	return r.Written.Size > 0 && r.Assigned.Last >= replicaOf(r).Log().HighWatermark()
+}
+
+// printProduceEnded reports an acks=all request that has waited.
+func (s *Session) printProduceEnded(r *sim.Request) {
+	for _, b := range r.Batches {
+		one := s.waiting[r].batchFor(b.Partition)
+		if s.printAt(replicaOf(b), "ack", ackOfBatch, one.label(), s.ack(b)); s.options.JSON {
+			s.step.completed.Add(s.locate(b.Partition, requestJSON(one, b)))
+		}
+	}
+	delete(s.waiting, r)
+	if r.Crashed {
+		s.printCrash(r.Node, r.Unsynced, r.Kept)
 	}
 }
 
 // window returns a producer's window as "[0..1 2..2]". The broker must be up.
-func (s *Session) window(id int64) string {
-	w, _ := s.node().Log().Window(id)
+func window(r *sim.Replica, id int64) string {
+	w, _ := r.Log().Window(id)
 	return "[" + strings.Join(w.Ranges(), " ") + "]"
 }

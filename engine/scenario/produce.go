@@ -7,10 +7,9 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
-	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 )
@@ -23,14 +22,36 @@ type client struct {
 	*sim.Client
 	name string // quoted if necessary
 	acks int16
+	turn map[*meta.Topic]int // the partition for the next records without a key
 }
 
-// sent is a batch that resend can repeat.
+// sent is a send, which resend can repeat.
 type sent struct {
-	from   *client
-	batch  batch.Batch
-	acks   int16
-	stored bool // the broker has appended it before
+	number  int // from 1
+	from    *client
+	acks    int16
+	batches []*sentBatch // by partition
+	went    []int32      // the partition of each record
+}
+
+// sentBatch is the part of a send for one partition.
+type sentBatch struct {
+	*sent
+	partition *meta.Partition
+	bytes     batch.Batch
+	stored    bool // the broker has appended it before
+}
+
+func (s *sent) batchFor(p *meta.Partition) *sentBatch {
+	return s.batches[slices.IndexFunc(s.batches, func(b *sentBatch) bool { return b.partition == p })]
+}
+
+// label names a batch by its send, and by a letter if that has several, as in 3b.
+func (b *sentBatch) label() string {
+	if len(b.batches) == 1 {
+		return itoa(int64(b.number))
+	}
+	return itoa(int64(b.number)) + string(rune('a'+slices.Index(b.batches, b)))
 }
 
 func (s *Session) newProducer(name string, idempotent bool, acks int16) *client {
@@ -40,6 +61,7 @@ func (s *Session) newProducer(name string, idempotent bool, acks int16) *client 
 		s.byName[name], s.producers = p, append(s.producers, p)
 	}
 	p.Client, p.acks, s.current = s.cluster.NewClient(name, idempotent), acks, p
+	p.turn = map[*meta.Topic]int{}
 	return p
 }
 
@@ -64,67 +86,99 @@ func (s *Session) startProducer(c *command) *Error {
 	if p.Idempotent() && acks != partition.AcksAll {
 		s.print("note", noteAcks)
 	}
-	s.describe("producer", func() jsonenc.Object { return p.json(s.node().Partition) })
+	s.describeProducer(p)
+	return nil
+}
+
+// sender returns the producer of a send, or nil if it has not started.
+func (s *Session) sender(c *command) *client {
+	if from := c.Get("--from"); from.Given() {
+		return s.byName[from.Text]
+	}
+	return s.current
+}
+
+func (s *Session) canSend(c *command, _ *sim.Replica) *Error {
+	p := s.sender(c)
+	if p == nil && c.Has("--from") {
+		return s.unknownName(c, "producer", c.Get("--from").Text, errNoProducer, errMeantProducer)
+	}
+	for _, name := range []string{"--seq", "--epoch"} {
+		if c.Has(name) && (p == nil || !p.Idempotent()) {
+			return s.impossible(c, errNeedsID, name)
+		}
+	}
 	return nil
 }
 
 func (s *Session) send(c *command) *Error {
-	from := c.Get("--from")
-	p := s.current
-	if from.Given() {
-		p = s.byName[from.Text]
-	}
-	switch {
-	case p == nil && from.Given():
-		err := s.impossible(c, errNoProducer, from.Text)
-		var known []string
-		for _, other := range s.producers {
-			known = append(known, other.name)
-		}
-		if near := option.Near(from.Text, known); near != nil {
-			err = s.impossible(c, errMeantProducer, from.Text, near[0])
-		}
-		return err
-	case c.Has("--seq") && (p == nil || !p.Idempotent()):
-		return s.impossible(c, errNeedsID, "--seq")
-	case c.Has("--epoch") && (p == nil || !p.Idempotent()):
-		return s.impossible(c, errNeedsID, "--epoch")
-	case p == nil:
+	p := s.sender(c)
+	if p == nil {
 		p = s.newProducer(defaultProducer, false, partition.AcksLeader)
 	}
-	for i := range c.Batch {
-		earlier := int64(len(c.Batch)-1-i) * c.Get("--spacing").N
-		c.Batch[i].Timestamp = max(s.cluster.NowMs()-earlier, 0)
-	}
-	at := s.node().Partition
+	one := &sent{number: len(s.sends) + 1, from: p, acks: int16(c.Number("--acks", int64(p.acks))),
+		went: s.choosePartitions(c, p)}
 	epoch, sequences := p.Epoch, maps.Clone(p.Sequences)
-	overridden := p.override(c, at)
-	b, err := p.NextBatch(at, c.Batch)
-	if err != nil {
+	if err := s.encode(c, one); err != nil {
 		return s.failure(c, err)
 	}
-	one := sent{from: p, batch: b, acks: p.acks}
-	if c.Has("--acks") {
-		one.acks = int16(c.Get("--acks").N)
-	}
 	s.sends = append(s.sends, one)
-	if err := s.transmit(c, len(s.sends), sends); err != nil {
+	if err := s.transmit(c, one, sends); err != nil {
 		return err
 	}
-	if overridden && s.last.produce.Written.Size == 0 {
-		p.Epoch, p.Sequences = epoch, sequences
+	if c.Has("--epoch") || c.Has("--seq") {
+		p.undoOverride(one, epoch, sequences)
 	}
-	p.Epoch = max(p.Epoch, epoch)
-	if s.last.produce.Verdict() == producer.Duplicate.String() {
-		s.print("note", notePayload)
+	for _, b := range s.last.batches {
+		if b.Verdict() == producer.Duplicate.String() {
+			s.printAt(replicaOf(b), "note", notePayload)
+		}
 	}
 	s.noteLikelyMistake(c)
-	s.describe("producer", func() jsonenc.Object { return p.json(s.node().Partition) })
+	s.describeProducer(p)
 	return nil
 }
 
-// override applies --epoch and --seq, and reports whether the command has either.
-func (p *client) override(c *command, at *meta.Partition) bool {
+// choosePartitions returns the partition of each record, and says how it was chosen.
+//
+// Differs from Kafka: the Java client moves on after batch.size bytes, to a random partition.
+func (s *Session) choosePartitions(c *command, p *client) []int32 {
+	const keysShown = 8
+	went, t := make([]int32, len(c.Batch)), s.target().Partition.Topic
+	count, turn, keyless := len(t.Partitions), p.turn[t], false
+	var hashed []string
+	for i, r := range c.Batch {
+		switch {
+		case c.Has("--partition") || count == 1:
+			went[i] = s.target().Partition.Index
+		case r.Key == nil:
+			went[i], keyless = int32(turn), true
+		default:
+			went[i] = int32(sim.PartitionForKey(r.Key, count))
+			if len(hashed) <= keysShown {
+				text := s.brief(syntax.Quote(r.Key)) + " → " + itoa(int64(went[i]))
+				if !slices.Contains(hashed, text) {
+					hashed = append(hashed, text)
+				}
+			}
+		}
+	}
+	if len(hashed) > keysShown {
+		hashed[keysShown] = "…"
+	}
+	if hashed != nil {
+		s.print("producer", hashesKeys, strings.Join(hashed, ", "))
+	}
+	if keyless {
+		s.print("producer", takesTurn, turn)
+		p.turn[t] = (turn + 1) % count
+	}
+	return went
+}
+
+// encode makes a batch for each partition that gets records, under --epoch and --seq if given.
+func (s *Session) encode(c *command, one *sent) error {
+	p, t := one.from, s.target().Partition.Topic
 	if c.Has("--epoch") {
 		epoch := int16(c.Get("--epoch").N)
 		if epoch > p.Epoch {
@@ -132,10 +186,44 @@ func (p *client) override(c *command, at *meta.Partition) bool {
 		}
 		p.Epoch = epoch
 	}
-	if c.Has("--seq") {
-		p.Sequences[at] = int32(c.Get("--seq").N)
+	records, spacing := make([][]batch.NewRecord, len(t.Partitions)), c.Get("--spacing").N
+	for i, r := range c.Batch {
+		r.Timestamp = max(s.cluster.NowMs()-int64(len(c.Batch)-1-i)*spacing, 0)
+		records[one.went[i]] = append(records[one.went[i]], r)
 	}
-	return c.Has("--epoch") || c.Has("--seq")
+	for i, at := range t.Partitions {
+		if records[i] == nil {
+			continue
+		}
+		if c.Has("--seq") {
+			p.Sequences[at] = int32(c.Get("--seq").N)
+		}
+		b, err := p.NextBatch(at, records[i])
+		if err != nil {
+			return err
+		}
+		one.batches = append(one.batches, &sentBatch{sent: one, partition: at, bytes: b})
+	}
+	return nil
+}
+
+// undoOverride returns to the epoch and the sequences from before a send with --epoch or --seq,
+// except where the broker has appended its batch. The epoch never falls.
+func (p *client) undoOverride(one *sent, epoch int16, sequences map[*meta.Partition]int32) {
+	var stored []*meta.Partition
+	for _, b := range one.batches {
+		if b.stored {
+			stored = append(stored, b.partition)
+		}
+	}
+	if stored != nil && p.Epoch > epoch {
+		epoch = p.Epoch
+		clear(sequences)
+	}
+	for _, at := range stored {
+		sequences[at] = p.Sequences[at]
+	}
+	p.Epoch, p.Sequences = epoch, sequences
 }
 
 // hyphenOptions are the options with one hyphen that the transcript remarks on. A transcript never
@@ -162,73 +250,4 @@ func (s *Session) noteLikelyMistake(c *command) {
 		}
 		return
 	}
-}
-
-func (s *Session) resend(c *command) *Error {
-	n := int64(len(s.sends))
-	if c.Has("N") {
-		n = c.Get("N").N
-	}
-	switch {
-	case len(s.sends) == 0:
-		return s.impossible(c, errNothingSent)
-	case n > int64(len(s.sends)):
-		return s.impossible(c, errNoSuchSend, n, len(s.sends))
-	}
-	return s.transmit(c, int(n), resends)
-}
-
-// transmit sends the nth batch, counted from 1, and prints the outcome.
-func (s *Session) transmit(c *command, n int, verb message) *Error {
-	one, wasUp := &s.sends[n-1], s.node().Up()
-	b, seq := one.batch, ""
-	if b.HasProducerID() {
-		seq = ", seq " + producer.Range(b.BaseSequence(), b.LastSequence())
-		if epoch := b.ProducerEpoch(); max(epoch, one.from.Epoch) > 0 {
-			seq = ", epoch " + itoa(int64(epoch)) + seq
-		}
-	}
-	if b.HasProducerID() && b.ProducerID() != one.from.ID {
-		seq = s.say(oldID, b.ProducerID()) + seq
-	}
-	s.print("producer", verb, one.from.name, n, int64(b.Count()), seq, len(b),
-		narration.Acks(one.acks))
-	faults := sim.Faults{DropRequest: c.Get("--drop").Text == "request",
-		DropAck: c.Get("--drop").Text == "ack", Keep: c.Get("--keep").N}
-	if c.Has("--crash-after") {
-		faults.CrashAfter = sim.Receive + sim.Stage(c.Get("--crash-after").N)
-	}
-	r, err := one.from.Send(b, one.acks, faults)
-	if err != nil {
-		return s.failure(c, err)
-	}
-	s.last.produce, s.last.fetchIsLast, s.step.explained = r, false, len(s.step.events)
-	if r.State == sim.Pending {
-		s.waiting[r] = n
-	}
-	if r.Written.Size > 0 {
-		s.origins[origin{r.Partition.Epoch, r.Assigned.Base}] = n
-	}
-	switch {
-	case faults.DropRequest:
-		s.print("network", verbatim, s.words.RequestDropped())
-	case !wasUp:
-		s.print("broker", brokerDown)
-	default:
-		s.printDecision(r, one)
-		s.printWrite(r)
-	}
-	if r.Reached == sim.NoStage {
-		s.emit(event{"request-lost", "correlationId", int64(r.CorrelationID)})
-	}
-	if r.Crashed && r.State != sim.Done {
-		s.printCrash(r.Unsynced, r.Kept)
-	}
-	s.print("ack", verbatim, s.ack(r))
-	if r.Crashed && r.State == sim.Done {
-		s.printCrash(r.Unsynced, r.Kept)
-	}
-	one.stored = one.stored || r.Written.Size > 0
-	s.describe("request", func() jsonenc.Object { return s.sendJSON(c, n, r) })
-	return nil
 }

@@ -1,11 +1,14 @@
 package scenario
 
 import (
+	"cmp"
 	"errors"
 	"math"
+	"slices"
 	"strings"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/segment"
 )
@@ -13,6 +16,8 @@ import (
 var (
 	hasBrokers = message{"{0}; A leads epoch 0, and all are in the ISR",
 		"{0} โดย A เป็น leader ของ epoch 0 และทุกตัวอยู่ใน ISR"}
+	hasPeers = message{"{0}; each has a replica of every partition, and all are in the ISR",
+		"{0} ทุกตัวมี replica ของทุก partition และอยู่ใน ISR"}
 	noteMinISR = message{"min.insync.replicas counts as {0}, the number of replicas, as in Kafka",
 		"min.insync.replicas มีผลแค่ {0} ตามจำนวน replica เหมือนใน Kafka"}
 
@@ -70,58 +75,68 @@ var (
 
 func (s *Session) isReplicated() bool { return s.config.Settings.Replicas > 1 }
 
-func (s *Session) replicate(c *command) (failed *Error) {
-	followers := s.cluster.Nodes()
-	if c.Has("BROKER") {
-		followers = []*sim.Node{s.node().Node}
-		fetch, err := s.cluster.FetchOnce(s.node())
-		if fetch != nil {
-			fetch.Changed = true // it was asked for, so it is reported in any case
-		}
-		failed = s.failure(c, err)
-	} else {
-		failed = s.failure(c, s.cluster.Replicate())
+func (s *Session) canReplicate(c *command, r *sim.Replica) *Error {
+	follows := func(r *sim.Replica) bool { return !r.Leads() }
+	if c.Has("BROKER") && !slices.ContainsFunc(s.step.targets, follows) {
+		return s.impossibleAt(c, r, errIsLeader, r.Name)
 	}
-	s.step.otherwise = func() { s.printWhyNoFetch(followers) }
-	return failed
+	return nil
 }
 
-func (s *Session) printWhyNoFetch(followers []*sim.Node) {
-	var unreachable list
-	for _, n := range followers {
-		if !n.Reachable() {
-			unreachable.add(n.Name)
+func (s *Session) replicate(c *command) *Error {
+	s.step.otherwise = func() { s.printWhyNoFetch(c.Has("BROKER")) }
+	for _, r := range s.step.targets {
+		var err error
+		if !c.Has("BROKER") {
+			err = s.cluster.Replicate(r.Partition)
+		} else if !r.Leads() {
+			var fetch *sim.Fetched
+			if fetch, err = s.cluster.FetchOnce(r); fetch != nil {
+				fetch.Changed = true // it was asked for, so it is reported in any case
+			}
+		}
+		if err != nil {
+			return s.failure(c, err)
 		}
 	}
-	switch leader := s.cluster.Leader(); {
+	return nil
+}
+
+// printWhyNoFetch blames the leaders that cannot be reached, or else the followers. named says that
+// the targets are the only followers in question.
+func (s *Session) printWhyNoFetch(named bool) {
+	var leaders, followers replica.Set
+	for _, r := range s.step.targets {
+		if leader := s.cluster.LeaderOf(r.Partition); !leader.Reachable() {
+			leaders |= replica.Of(leader.ID)
+		}
+	}
+	for _, n := range s.cluster.Nodes() {
+		if !n.Reachable() && (!named || n == s.target().Node) {
+			followers |= replica.Of(n.ID)
+		}
+	}
+	switch {
 	case !s.isReplicated():
 		s.print("network", noFollowers)
-	case !leader.Reachable():
-		s.print("network", isUnreachable, leader.Name)
-	case unreachable.Len() > 0:
-		s.print("network", isUnreachable, unreachable.String())
+	case leaders|followers != 0:
+		s.print("network", isUnreachable, cmp.Or(leaders, followers).String())
 	default:
 		s.print("network", nothingToCopy)
 	}
 }
 
-func (s *Session) isolate(c *command) *Error {
-	if !s.isReplicated() {
-		return s.impossible(c, errOneBroker, c.Name())
-	}
-	s.node().Isolate(true)
-	s.print("network", isolates, s.node().Name)
+func (s *Session) isolate(*command) *Error {
+	s.target().Isolate(true)
+	s.print("network", isolates, s.target().Name)
 	return nil
 }
 
 // heal reconnects the named broker, or else all.
 func (s *Session) heal(c *command) *Error {
-	if !s.isReplicated() {
-		return s.impossible(c, errOneBroker, c.Name())
-	}
 	s.step.otherwise = func() { s.print("network", notIsolated) }
 	for _, n := range s.cluster.Nodes() {
-		if n.Isolated && (n == s.node().Node || !c.Has("BROKER")) {
+		if n.Isolated && (n == s.target().Node || !c.Has("BROKER")) {
 			n.Isolate(false)
 			s.print("network", heals, n.Name)
 		}
@@ -129,106 +144,124 @@ func (s *Session) heal(c *command) *Error {
 	return nil
 }
 
-func (s *Session) elect(c *command) *Error {
-	if !s.isReplicated() {
-		return s.impossible(c, errOneBroker, c.Name())
+func (s *Session) canElect(c *command, r *sim.Replica) *Error {
+	if err := cmp.Or(s.needBrokers(c, r), s.needUp(c, r)); err != nil {
+		return err
 	}
-	return s.failure(c, s.cluster.Elect(s.node(), c.Has("--unclean")))
+	if isr := r.Partition.ISR; !isr.Has(r.ID) && !c.Has("--unclean") {
+		return s.impossibleAt(c, r, errOutOfSync, r.Name, isr.String())
+	}
+	return nil
 }
 
-func (s *Session) printFetched(n *sim.Node, e *sim.Fetched) {
+func (s *Session) elect(c *command, r *sim.Replica) *Error {
+	return s.failure(c, s.cluster.Elect(r, c.Has("--unclean")))
+}
+
+func (s *Session) printFetched(r *sim.Replica, e *sim.Fetched) {
 	from, res, end := e.Request.Offset, e.Response, e.Offsets.End
 	switch {
 	case errors.Is(e.Err, segment.ErrOffsetOrder):
-		s.printOn(n, "broker", cannotCopy, from, s.say(misaligned))
+		s.printAt(r, "broker", cannotCopy, from, s.say(misaligned))
 	case errors.Is(e.Err, segment.ErrTornTail):
-		s.printOn(n, "broker", cannotCopy, from, s.say(refusesTornTail))
+		s.printAt(r, "broker", cannotCopy, from, s.say(refusesTornTail))
 	case e.Err != nil:
-		s.printOn(n, "broker", cannotCopy, from, e.Err.Error())
+		s.printAt(r, "broker", cannotCopy, from, e.Err.Error())
 	case res.Diverges:
-		s.printOn(n, "broker", diverges, from, int64(e.Request.LastEpoch), int64(res.Epoch),
+		s.printAt(r, "broker", diverges, from, int64(e.Request.LastEpoch), int64(res.Epoch),
 			res.EpochEnd)
 	case res.Err != nil:
-		s.printOn(n, "broker", followerOutOfRange, from, res.Start, res.End)
+		s.printAt(r, "broker", followerOutOfRange, from, res.Start, res.End)
 	case e.Batches > 0:
-		s.printOn(n, "broker", copies, from, e.Batches, end, e.Offsets.HighWatermark)
+		s.printAt(r, "broker", copies, from, e.Batches, end, e.Offsets.HighWatermark)
 	default:
-		s.printOn(n, "broker", copiesNothing, from, e.Offsets.HighWatermark)
+		s.printAt(r, "broker", copiesNothing, from, e.Offsets.HighWatermark)
 	}
 	switch {
 	case e.Err != nil || !res.Diverges && res.Err == nil:
 	case end < from:
-		s.printOn(n, "disk", truncatesLog, from, end)
+		s.printAt(r, "disk", truncatesLog, from, end)
 	case end > from:
-		s.printOn(n, "disk", restartsEmpty, end)
+		s.printAt(r, "disk", restartsEmpty, end)
 	default:
-		s.printOn(n, "disk", forgetsEpoch)
+		s.printAt(r, "disk", forgetsEpoch)
 	}
 }
 
 // printNewStart says so if loading the log emptied it, in the step's events from index from on.
-func (s *Session) printNewStart(from int) {
-	for _, e := range s.step.events[from:] {
-		if e, ok := e.Event.(replica.Truncated); ok {
-			s.print("recovery", endsBelowStart, e.From, e.To)
+func (s *Session) printNewStart(r *sim.Replica, from int) {
+	for e := range s.eventsAt(r, from) {
+		if e, ok := e.(replica.Truncated); ok {
+			s.printAt(r, "recovery", endsBelowStart, e.From, e.To)
 		}
 	}
 }
 
-func (s *Session) printElected(e sim.Elected) {
-	s.print("election", leads, e.Leader.Name, int64(e.Epoch), e.Offset, e.ISR.String())
+func (s *Session) printElected(r *sim.Replica, e sim.Elected) {
+	s.printAt(r, "election", leads, e.Leader.Name, int64(e.Epoch), e.Offset, e.ISR.String())
 	if e.Unclean {
-		s.print("note", noteUnclean, e.Leader.Name)
+		s.printAt(r, "note", noteUnclean, e.Leader.Name)
 	}
-	s.printIfUnderMinISR(e.ISR)
+	s.printIfUnderMinISR(r, e.ISR)
 }
 
-func (s *Session) printISRChanged(e sim.ISRChanged) {
+func (s *Session) printISRChanged(r *sim.Replica, e sim.ISRChanged) {
 	if joined := e.To &^ e.From; joined != 0 {
-		s.print("ISR", joins, joined.String(), e.To.String())
+		s.printAt(r, "ISR", joins, joined.String(), e.To.String())
 	} else {
-		s.print("ISR", leaves, (e.From &^ e.To).String(), e.To.String())
+		s.printAt(r, "ISR", leaves, (e.From &^ e.To).String(), e.To.String())
 	}
-	s.printIfUnderMinISR(e.To)
+	s.printIfUnderMinISR(r, e.To)
 }
 
-func (s *Session) printIfUnderMinISR(isr replica.Set) {
-	r := &s.node().Partition.Topic.Settings
-	if least := min(r.MinISR, r.Replicas); int64(len(isr.Names())) < least {
-		s.print("ISR", underMinISR, least)
+func (s *Session) printIfUnderMinISR(r *sim.Replica, isr replica.Set) {
+	settings := &r.Partition.Topic.Settings
+	if least := min(settings.MinISR, settings.Replicas); int64(len(isr.Names())) < least {
+		s.printAt(r, "ISR", underMinISR, least)
 	}
 }
 
-func (s *Session) showReplicas() error {
+func (s *Session) showReplicas(p *meta.Partition) error {
 	table := newTable("lllrrrll", "broker", "state", "ISR", "start", "HW", "end", "epochs", "log")
-	for _, node := range s.cluster.Nodes() {
-		n := node.Replica(s.node().Partition)
-		offsets, err := n.Offsets()
-		values, readErr := logValues(n, int(min(s.options.MaxBytes, math.MaxInt32)))
-		epochs, epochsErr := n.Epochs()
-		if err := errors.Join(err, readErr, epochsErr); err != nil {
+	for _, n := range s.cluster.Nodes() {
+		r := n.Replica(p)
+		log, err := s.logColumns(r)
+		epochs, epochsErr := r.Epochs()
+		if err := errors.Join(err, epochsErr); err != nil {
 			return err
 		}
-		state, inSync := []string{"follower"}, "-"
-		if n.Leads() {
-			state[0] = "leader"
+		role, inSync := "follower", "-"
+		if r.Leads() {
+			role = "leader"
 		}
-		if !n.Up() {
-			state = append(state, "down")
-		}
-		if n.Isolated {
-			state = append(state, "isolated")
-		}
-		if n.Partition.ISR.Has(n.ID) {
+		if p.ISR.Has(n.ID) {
 			inSync = "in"
 		}
 		var starts list
 		for _, e := range epochs {
 			starts.add(e.String())
 		}
-		table.Add(n.Name, strings.Join(state, ","), inSync, itoa(offsets.Start),
-			itoa(offsets.HighWatermark), itoa(offsets.End), starts.String(), values)
+		table.Add(n.Name, strings.Join(append([]string{role}, troubles(n)...), ","), inSync,
+			log[0], log[1], log[2], starts.String(), log[3])
 	}
-	s.printTable(table)
+	s.printTableOf(p, table)
 	return nil
+}
+
+// logColumns returns a replica's log start, high watermark, log end and values.
+func (s *Session) logColumns(r *sim.Replica) ([]string, error) {
+	offsets, err := r.Offsets()
+	values, readErr := logValues(r, int(min(s.options.MaxBytes, math.MaxInt32)))
+	return []string{itoa(offsets.Start), itoa(offsets.HighWatermark), itoa(offsets.End), values},
+		errors.Join(err, readErr)
+}
+
+func troubles(n *sim.Node) (all []string) {
+	if !n.Up() {
+		all = append(all, "down")
+	}
+	if n.Isolated {
+		all = append(all, "isolated")
+	}
+	return all
 }

@@ -1,36 +1,143 @@
 package scenario
 
-import "kaenlog/engine/internal/play/syntax"
+import (
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
+)
 
 // command is one parsed line.
 type command = syntax.Command
 
-// runners has the function that runs each command of the language.
-var runners = map[string]func(*Session, *command) *Error{
-	"config":    (*Session).configure,
-	"producer":  (*Session).startProducer,
-	"send":      (*Session).send,
-	"delete":    (*Session).send,
-	"resend":    (*Session).resend,
-	"fetch":     (*Session).fetch,
-	"lookup":    (*Session).lookup,
-	"consumer":  (*Session).startConsumer,
-	"poll":      withConsumer((*Session).poll),
-	"process":   withConsumer((*Session).process),
-	"commit":    withConsumer((*Session).commit),
-	"fsync":     (*Session).fsync,
-	"roll":      (*Session).roll,
-	"retain":    (*Session).retain,
-	"compact":   (*Session).compact,
-	"wait":      (*Session).wait,
-	"crash":     (*Session).crash,
-	"tear":      (*Session).tear,
-	"flip":      (*Session).flip,
-	"restart":   (*Session).restart,
-	"replicate": (*Session).replicate,
-	"isolate":   (*Session).isolate,
-	"heal":      (*Session).heal,
-	"elect":     (*Session).elect,
-	"show":      (*Session).show,
-	"expect":    (*Session).expect,
+// runner is what a command of the language does.
+type runner struct {
+	run func(*Session, *command) *Error
+
+	// ready returns why the command cannot run on one of its targets, and changes nothing. Since all
+	// targets are checked first, a command that fails has done nothing. It may be nil.
+	ready replicaFunc
+
+	scope scope
+}
+
+type replicaFunc func(*Session, *command, *sim.Replica) *Error
+
+// runners has a row for each command in the table of package syntax.
+var runners = map[string]runner{
+	"config":    {run: (*Session).configure},
+	"topic":     {run: (*Session).topic, ready: (*Session).canChangeTopic},
+	"producer":  {run: (*Session).startProducer},
+	"send":      {run: (*Session).send, ready: (*Session).canSend},
+	"delete":    {run: (*Session).send, ready: (*Session).canSend},
+	"resend":    {run: (*Session).resend, ready: (*Session).canResend},
+	"fetch":     {run: onEach((*Session).fetch)},
+	"lookup":    {run: onEach((*Session).lookup), ready: (*Session).needUp},
+	"consumer":  {run: (*Session).startConsumer},
+	"poll":      {run: withConsumer((*Session).poll), scope: consumersPartitions},
+	"process":   {run: withConsumer((*Session).process)},
+	"commit":    {run: withConsumer((*Session).commit), scope: consumersPartitions},
+	"fsync":     {run: (*Session).fsync, ready: (*Session).needUp, scope: allPartitions},
+	"roll":      {run: onEach((*Session).roll), ready: (*Session).needIntact},
+	"retain":    {run: onEach((*Session).retain), ready: (*Session).needIntact, scope: allPartitions},
+	"compact":   {run: (*Session).compact, ready: (*Session).canCompact, scope: allPartitions},
+	"wait":      {run: (*Session).wait},
+	"crash":     {run: (*Session).crash, ready: (*Session).needUp},
+	"tear":      {run: onEach((*Session).tear), ready: (*Session).canTear},
+	"flip":      {run: onEach((*Session).flip), ready: (*Session).canFlip},
+	"restart":   {run: (*Session).restart},
+	"replicate": {run: (*Session).replicate, ready: (*Session).canReplicate, scope: allPartitions},
+	"isolate":   {run: (*Session).isolate, ready: (*Session).needBrokers},
+	"heal":      {run: (*Session).heal, ready: (*Session).needBrokers},
+	"elect":     {run: onEach((*Session).elect), ready: (*Session).canElect, scope: allPartitions},
+	"show":      {run: (*Session).show, ready: (*Session).canShow},
+	"expect":    {run: (*Session).expect},
+}
+
+// onEach makes a command that runs on its targets in turn.
+func onEach(run replicaFunc) func(*Session, *command) *Error {
+	return func(s *Session, c *command) *Error {
+		for _, r := range s.step.targets {
+			if err := run(s, c, r); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+// execute runs a command, and lets the cluster react.
+func (s *Session) execute(c *command) *Error {
+	run := runners[c.Name()].run
+	if c.Name() == "config" {
+		return run(s, c)
+	}
+	if s.cluster == nil {
+		if err := s.start(); err != nil {
+			return s.failure(c, err)
+		}
+	}
+	if err := s.whyNot(c); err != nil {
+		return err
+	}
+	s.step.explained = len(s.step.events)
+	printed := s.step.text.Len()
+	if err := run(s, c); err != nil {
+		return err
+	}
+	err := s.cluster.Settle()
+	if s.printEffects(); s.step.text.Len() == printed && s.step.otherwise != nil {
+		s.step.otherwise()
+	}
+	return s.failure(c, err)
+}
+
+// whyNot returns why a command cannot run in the started cluster, or nil. It sets the step's
+// targets, and changes nothing else.
+func (s *Session) whyNot(c *command) (err *Error) {
+	row := runners[c.Name()]
+	if s.step.targets, err = s.targets(c, row.scope); err != nil || row.ready == nil {
+		return err
+	}
+	for _, r := range s.step.targets {
+		if err := row.ready(s, c, r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Session) needUp(c *command, r *sim.Replica) *Error {
+	if !r.Up() {
+		return s.impossible(c, errDown, c.Name(), s.brokerWord(r.Node))
+	}
+	return nil
+}
+
+func (s *Session) needDown(c *command, r *sim.Replica) *Error {
+	if r.Up() {
+		return s.impossible(c, errUp, c.Name(), s.brokerWord(r.Node))
+	}
+	return nil
+}
+
+// needIntact refuses a log that is closed, or ends in damaged bytes.
+func (s *Session) needIntact(c *command, r *sim.Replica) *Error {
+	if r.Up() && r.Log().TornBytes() > 0 {
+		return s.impossibleAt(c, r, errTorn, c.Name())
+	}
+	return s.needUp(c, r)
+}
+
+func (s *Session) needBrokers(c *command, _ *sim.Replica) *Error {
+	if !s.isReplicated() {
+		return s.impossible(c, errOneBroker, c.Name())
+	}
+	return nil
+}
+
+// brokerWord returns what names a broker after a command: nothing if there is only one.
+func (s *Session) brokerWord(n *sim.Node) string {
+	if s.isReplicated() {
+		return " " + n.Name
+	}
+	return ""
 }

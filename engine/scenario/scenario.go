@@ -90,15 +90,16 @@ type Session struct {
 	options Options
 	parser  *syntax.Parser
 
+	given   meta.Given // by config
 	config  sim.Config
 	cluster *sim.Cluster // nil until the first command after config
 
 	producers []*client // in the order in which they first started
 	byName    map[string]*client
 	current   *client
-	sends     []sent
-	waiting   map[*sim.Batch]int // the number of the send, from 1
-	origins   map[origin]int     // likewise
+	sends     []*sent
+	waiting   map[*sim.Request]*sent
+	origins   map[origin]int // the number of the send, for the batches of orders-0
 	last      results
 
 	consumers []*consumer      // in the order in which they first started
@@ -133,7 +134,8 @@ func (s *Session) Reset() {
 	*s = Session{language: l, options: s.options, parser: syntax.NewParser(l.words),
 		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe,
 			MaxWork: workFactor * s.options.MaxBytes, Settings: meta.Defaults(meta.Scenario)},
-		byName: map[string]*client{}, waiting: map[*sim.Batch]int{}, origins: map[origin]int{}}
+		byName: map[string]*client{}, waiting: map[*sim.Request]*sent{}, origins: map[origin]int{},
+		given: meta.Given{}}
 }
 
 // Play parses a whole script and then runs it. Nothing runs if it does not parse. The run goes on
@@ -203,6 +205,13 @@ func (s *Session) names(command string) (all []string) {
 	case "producer":
 		for _, p := range s.producers {
 			all = append(all, p.name)
+		}
+	case "topic":
+		if s.cluster == nil {
+			return []string{sim.Topic}
+		}
+		for _, t := range s.cluster.Metadata().Topics() {
+			all = append(all, t.Name)
 		}
 	case "consumer":
 		for _, c := range s.consumers {

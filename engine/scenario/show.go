@@ -9,33 +9,60 @@ import (
 	"kaenlog/engine/internal/format/layout"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/textfmt"
 	"kaenlog/engine/producer"
 )
+
+func (s *Session) canShow(c *command, r *sim.Replica) *Error {
+	switch c.Get("argument").Text {
+	case "index":
+		return s.needUp(c, r)
+	case "batch":
+		if len(r.Segments()) == 0 {
+			return s.impossibleAt(c, r, errNoBatch, c.Get("OFFSET").N)
+		}
+	}
+	return nil
+}
 
 // show reads the files and not the broker, so that it also works on a damaged log while the broker
 // is down.
 func (s *Session) show(c *command) *Error {
-	switch c.Get("argument").Text {
-	case "log":
-		return s.failure(c, s.showLog())
-	case "files":
-		return s.failure(c, s.showFiles())
-	case "index":
-		return s.failure(c, s.showIndex())
-	case "batch":
-		return s.showBatch(c)
-	case "replicas":
-		return s.failure(c, s.showReplicas())
-	case "offsets":
+	r := s.target()
+	switch what := c.Get("argument").Text; {
+	case (what == "log" || what == "files") && len(r.Segments()) == 0:
+		s.printAt(r, "broker", noFiles)
+	case what == "log":
+		return s.failure(c, s.showLog(r))
+	case what == "files":
+		return s.failure(c, s.showFiles(r))
+	case what == "index":
+		return s.failure(c, s.showIndex(r))
+	case what == "batch":
+		return s.showBatch(c, r)
+	case what == "replicas":
+		return s.failure(c, s.showReplicas(r.Partition))
+	case what == "partitions":
+		return s.failure(c, s.showPartitions())
+	case what == "offsets":
 		return s.failure(c, s.showOffsets())
-	case "consumers":
+	case what == "consumers":
 		s.showConsumers()
 	default:
-		s.showProducers()
+		s.showProducers(r)
 	}
 	return nil
+}
+
+// printTableOf prints a table about one partition, under its name if there are several.
+func (s *Session) printTableOf(p *meta.Partition, t *textfmt.Table) {
+	if s.isPartitioned() {
+		s.print("partition", verbatim, p.Name())
+	}
+	s.printTable(t)
 }
 
 // batches yields the batches in a segment's bytes by position, damaged or not. The last may be the
@@ -55,14 +82,14 @@ func batches(data []byte) iter.Seq2[int, batch.Batch] {
 	}
 }
 
-func (s *Session) showLog() error {
+func (s *Session) showLog(r *sim.Replica) error {
 	var list jsonenc.Array
-	for _, segment := range s.node().Segments() {
-		data, err := s.node().ReadFile(segment.Name())
+	for _, segment := range r.Segments() {
+		data, err := r.ReadFile(segment.Name())
 		if err != nil {
 			return err
 		}
-		s.print("segment", segmentSize, segment.Name(), segment.Size)
+		s.printAt(r, "segment", segmentSize, segment.Name(), segment.Size)
 		table := newTable("rrrrrll", "pos", "size", "offsets", "producer", "seq", "state", "records")
 		for pos, b := range batches(data) {
 			if table.Add(s.logRow(segment, pos, b)...); s.options.JSON {
@@ -76,7 +103,7 @@ func (s *Session) showLog() error {
 			s.printTable(table)
 		}
 	}
-	s.describe("log", func() jsonenc.Object { return jsonenc.Object{"batches", list} })
+	s.describeAt(r.Partition, "log", func() jsonenc.Object { return jsonenc.Object{"batches", list} })
 	return nil
 }
 
@@ -119,63 +146,63 @@ func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch) []string {
 	return row
 }
 
-func (s *Session) showFiles() error {
-	files, err := s.node().Files()
+func (s *Session) showFiles(r *sim.Replica) error {
+	files, err := r.Files()
 	table := newTable("lrl", "file", "bytes")
 	for _, f := range files {
 		row := []string{f.Name, itoa(f.Size), ""}
-		if n := s.node().Active().Unsynced(); n > 0 && f.Name == s.node().Active().Name() {
+		if n := r.Active().Unsynced(); n > 0 && f.Name == r.Active().Name() {
 			row[2] = s.say(unsyncedBytes, n)
 		}
 		table.Add(row...)
 	}
-	s.printTable(table)
+	s.printTableOf(r.Partition, table)
 	return err
 }
 
 // showProducers lists the script's producers, and the old ids that the broker still remembers.
-func (s *Session) showProducers() {
+func (s *Session) showProducers(r *sim.Replica) {
 	if len(s.producers) == 0 {
 		s.print("producer", noProducers)
 		return
 	}
-	log := s.node().Log()
+	log := r.Log()
 	table := newTable("lrrrl", "producer", "acks", "id", "next seq", "window")
 	listed := map[int64]bool{}
 	for _, p := range s.producers {
 		row := []string{p.name, narration.Acks(p.acks), "-", "-", "-"}
 		if id := p.ID; p.Idempotent() {
-			row[2], row[3], listed[id] = itoa(id), itoa(int64(p.Sequences[s.node().Partition])), true
+			row[2], row[3], listed[id] = itoa(id), itoa(int64(p.Sequences[r.Partition])), true
 			if log != nil {
-				row[4] = s.window(id)
+				row[4] = window(r, id)
 			}
 		}
 		table.Add(row...)
 	}
 	if log == nil {
-		s.print("broker", noWindows)
+		s.printAt(r, "broker", noWindows)
 	} else {
 		for _, id := range log.ProducerIDs() {
 			if !listed[id] {
-				table.Add("-", "-", itoa(id), "-", s.window(id))
+				table.Add("-", "-", itoa(id), "-", window(r, id))
 			}
 		}
 	}
-	s.printTable(table)
+	s.printTableOf(r.Partition, table)
 }
 
-func (s *Session) showBatch(c *command) *Error {
+func (s *Session) showBatch(c *command, r *sim.Replica) *Error {
 	offset := c.Get("OFFSET").N
-	found, err := s.findBatch(offset)
+	found, err := findBatch(r, offset)
 	if err != nil {
 		return s.failure(c, err)
 	}
 	if found == nil {
-		return s.impossible(c, errNoBatch, offset)
+		return s.impossibleAt(c, r, errNoBatch, offset)
 	}
-	s.print("segment", batchPlace, found.file, len(found.bytes), found.pos)
+	s.printAt(r, "segment", batchPlace, found.file, len(found.bytes), found.pos)
 	if err := batch.CheckStored(found.bytes); err != nil {
-		s.print("batch", damage(err))
+		s.printAt(r, "batch", damage(err))
 	}
 	table := newTable("rlll", "pos", "field", "bytes", "value")
 	var list jsonenc.Array
@@ -193,7 +220,7 @@ func (s *Session) showBatch(c *command) *Error {
 		}
 	}
 	s.printTable(table)
-	s.describe("batch", func() jsonenc.Object {
+	s.describeAt(r.Partition, "batch", func() jsonenc.Object {
 		return batchJSON(found.file, int64(found.pos), found.bytes, list)
 	})
 	return nil
@@ -237,13 +264,13 @@ type storedBatch struct {
 
 // findBatch returns the batch that holds an offset, or nil. A damaged batch that follows the
 // offsets before it counts too, whatever its header says.
-func (s *Session) findBatch(offset int64) (*storedBatch, error) {
-	segments := s.node().Segments()
+func findBatch(r *sim.Replica, offset int64) (*storedBatch, error) {
+	segments := r.Segments()
 	i := len(segments) - 1
 	for i > 0 && segments[i].Base > offset {
 		i--
 	}
-	data, err := s.node().ReadFile(segments[i].Name())
+	data, err := r.ReadFile(segments[i].Name())
 	next := segments[i].Base
 	for pos, b := range batches(data) {
 		first, last := next, next

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"iter"
 	"slices"
 	"strconv"
 	"strings"
@@ -21,10 +22,10 @@ type step struct {
 
 	completed jsonenc.Array // the waiting requests that ended
 
-	node      *sim.Replica // the broker and the partition that the command acts on
-	explained int          // the events before this index need no lines from printEffects
-	otherwise func()       // prints a line if there is no other; may be nil
-	overflow  bool         // the command stopped early, because its output cannot fit
+	targets   []*sim.Replica // what the command acts on; none for config
+	explained int            // the events before this index need no lines from printEffects
+	otherwise func()         // prints a line if there is no other; may be nil
+	overflow  bool           // the command stopped early, because its output cannot fit
 }
 
 // observe leaves out the batches that recovery finds intact: an event for each would make every
@@ -35,8 +36,21 @@ func (st *step) observe(e sim.Event) {
 	}
 }
 
-// emit records something that the command does to its broker.
-func (s *Session) emit(e event) { s.step.observe(sim.Event{Event: e, Node: s.node().Node}) }
+// emit records something that the command does to a broker. p may be nil.
+func (s *Session) emit(n *sim.Node, p *meta.Partition, e event) {
+	s.step.observe(sim.Event{Event: e, Node: n, Partition: p})
+}
+
+// eventsAt yields the step's events of a replica's partition, from index from on.
+func (s *Session) eventsAt(r *sim.Replica, from int) iter.Seq[trace.Event] {
+	return func(yield func(trace.Event) bool) {
+		for _, e := range s.step.events[from:] {
+			if (e.Partition == nil || e.Partition == r.Partition) && !yield(e.Event) {
+				return
+			}
+		}
+	}
+}
 
 // event is something that the scenario does to the engine: its type, then names and values in turn.
 type event []any
@@ -78,46 +92,6 @@ func (s *Session) run(c *command) *Error {
 	return err
 }
 
-// execute runs a command on the broker that it names, and lets the cluster react.
-func (s *Session) execute(c *command) *Error {
-	if c.Name() == "config" {
-		return runners[c.Name()](s, c)
-	}
-	if s.cluster == nil {
-		if err := s.start(); err != nil {
-			return s.failure(c, err)
-		}
-	}
-	s.step.node, s.step.explained = s.cluster.Leader(), len(s.step.events)
-	if named := c.Broker(); named.N >= int64(len(s.cluster.Nodes())) {
-		return s.impossible(c, errNoBroker, named.Text, named.N+1)
-	} else if named.Given() {
-		s.step.node = s.cluster.Nodes()[named.N].Replica(s.node().Partition)
-	}
-	printed := s.step.text.Len()
-	if err := runners[c.Name()](s, c); err != nil {
-		return err
-	}
-	err := s.cluster.Settle()
-	if s.printEffects(); s.step.text.Len() == printed && s.step.otherwise != nil {
-		s.step.otherwise()
-	}
-	return s.failure(c, err)
-}
-
-// start creates the cluster, once config can no longer change it.
-func (s *Session) start() error {
-	s.cluster = sim.New(s.config)
-	if brokers := len(s.cluster.Nodes()); s.config.Settings.MinISR > int64(brokers) {
-		s.print("note", noteMinISR, brokers)
-	}
-	defer s.tellSetup()
-	return s.cluster.Start()
-}
-
-// node returns the broker that the running command names, or else the leader at its start.
-func (s *Session) node() *sim.Replica { return s.step.node }
-
 func (s *Session) checkLimits(c *command) *Error {
 	most := s.options.MaxBytes
 	switch {
@@ -143,46 +117,45 @@ func (s *Session) impossible(c *command, m message, args ...any) *Error {
 	return &Error{Line: c.Line, Column: c.Column, Code: CodeImpossible, Message: s.say(m, args...)}
 }
 
-// failure turns an error of the simulator into the command's error, and nil into nil.
+// impossibleAt is impossible for a reason that lies in one partition.
+func (s *Session) impossibleAt(c *command, r *sim.Replica, m message, args ...any) *Error {
+	return s.impossible(c, verbatim, s.tag(r.Partition)+s.say(m, args...))
+}
+
+// failure turns a failure of the simulation into the command's error, and nil into nil.
 func (s *Session) failure(c *command, err error) *Error {
-	named := ""
-	if s.isReplicated() && s.node() != nil {
-		named = " " + s.node().Name
-	}
-	switch err {
-	case nil:
+	if err == nil {
 		return nil
-	case sim.ErrDown:
-		return s.impossible(c, errDown, c.Name(), named)
-	case sim.ErrUp:
-		return s.impossible(c, errUp, c.Name(), named)
-	case sim.ErrIsLeader:
-		return s.impossible(c, errIsLeader, s.node().Name)
-	case meta.ErrOutOfSync:
-		return s.impossible(c, errOutOfSync, s.node().Name, s.node().Partition.ISR.String())
 	}
 	return s.impossible(c, verbatim, err.Error())
 }
 
 // print adds a line to the transcript: who acts, and what happens.
 func (s *Session) print(who string, m message, args ...any) {
-	var n *sim.Node
-	if s.node() != nil {
-		n = s.node().Node
-	}
-	s.printOn(n, who, m, args...)
+	const column = "          "
+	s.step.text.WriteString("  " + who + column[len(who):] + s.say(m, args...) + "\n")
 }
 
-// printOn is print for a line about broker n. Among several, its parts carry its name.
+// printOn is print for a line about a broker. Among several, its parts carry its name.
 func (s *Session) printOn(n *sim.Node, who string, m message, args ...any) {
-	const column = "          "
 	switch who {
 	case "broker", "disk", "cache", "power", "cleaner":
-		if n != nil && s.isReplicated() {
-			who += " " + n.Name
-		}
+		who += s.brokerWord(n)
 	}
-	s.step.text.WriteString("  " + who + column[len(who):] + s.say(m, args...) + "\n")
+	s.print(who, m, args...)
+}
+
+// printAt is printOn for a line about one partition.
+func (s *Session) printAt(r *sim.Replica, who string, m message, args ...any) {
+	s.printOn(r.Node, who, verbatim, s.tag(r.Partition)+s.say(m, args...))
+}
+
+// tag returns what begins a line about a partition: nothing if there is only one.
+func (s *Session) tag(p *meta.Partition) string {
+	if s.isPartitioned() {
+		return "[" + p.Name() + "] "
+	}
+	return ""
 }
 
 // overflows reports whether this many more bytes would exceed the output limit. A command that
@@ -208,20 +181,6 @@ func (s *Session) printTable(t *textfmt.Table) {
 		}
 		s.step.text.WriteString("  " + line + "\n")
 	}
-}
-
-// describe sets a field of the step's JSON. build runs only if JSON is wanted.
-func (s *Session) describe(name string, build func() jsonenc.Object) {
-	if !s.options.JSON {
-		return
-	}
-	for i := 0; i < len(s.step.detail); i += 2 {
-		if s.step.detail[i] == name {
-			s.step.detail[i+1] = build()
-			return
-		}
-	}
-	s.step.detail = append(s.step.detail, name, build())
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }

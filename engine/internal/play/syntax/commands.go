@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
 )
 
 // spec describes a command. Parsing, help and completion all come from it, and a test compares it
@@ -28,20 +29,33 @@ var (
 	dropOption       = param{name: "--drop", kind: kindChoice, hint: "request|ack"}
 	crashAfterOption = param{name: "--crash-after", kind: kindChoice, hint: sim.StageNames,
 		placeholder: "STAGE"}
-	keepOption = param{name: "--keep", kind: kindInt, hint: "BYTES"}
+	keepOption = param{name: "--keep", kind: kindSize, hint: "BYTES"}
 	fromOption = param{name: "--from", kind: kindName, hint: "NAME"}
 	onOption   = param{name: "--on", kind: kindChoice, hint: BrokerNames, placeholder: "BROKER"}
+
+	// These choose the log that a command acts on.
+	topicOption = param{name: "--topic", kind: kindName, hint: "NAME"}
+	logOptions  = []param{topicOption, {name: "--partition", kind: kindInt, hint: "P"}}
 
 	brokerArg      = param{name: "BROKER", kind: kindChoice, hint: BrokerNames}
 	optionalBroker = []param{{name: "BROKER", kind: kindChoice, hint: BrokerNames, optional: true}}
 	optionalCount  = []param{{name: "N", kind: kindInt, min: 1, optional: true}}
 )
 
+// onLog returns a command's own options, followed by those that choose its log.
+func onLog(own ...param) []param { return append(own, logOptions...) }
+
 var specs = []spec{
 	{
 		name: "config", check: checkConfig, settings: settings,
 		summary: message{"set up the brokers, before any other command",
 			"ตั้งค่า broker ต้องมาก่อนคำสั่งอื่น"},
+	},
+	{
+		name: "topic", check: checkTopic, settings: topicSettings,
+		args: []param{{name: "NAME", kind: kindName, hint: "topic"}},
+		summary: message{"create a topic, or add partitions to one with partitions=N",
+			"สร้าง topic หรือเพิ่ม partition ให้ topic เดิมด้วย partitions=N"},
 	},
 	{
 		name:    "producer",
@@ -52,18 +66,19 @@ var specs = []spec{
 	},
 	{
 		name: "send", check: checkFaults, records: true,
-		options: []param{fromOption, acksOption,
-			{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
-			{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
-			crashAfterOption, keepOption, {name: "--spacing", kind: kindDuration, hint: "DURATION"},
-			jsonOption},
-		summary: message{"send one batch; a record is KEY=VALUE, or VALUE alone",
-			"ส่งหนึ่ง batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
+		options: append(onLog(fromOption, acksOption,
+			param{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
+			param{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
+			crashAfterOption, keepOption,
+			param{name: "--spacing", kind: kindDuration, hint: "DURATION"}),
+			jsonOption),
+		summary: message{"send records as a batch; a record is KEY=VALUE, or VALUE alone",
+			"ส่ง record เป็น batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
 	},
 	{
 		name: "delete", check: checkDelete,
 		args:    []param{{name: "KEY", kind: kindKey}},
-		options: []param{fromOption, acksOption, dropOption, crashAfterOption, keepOption},
+		options: onLog(fromOption, acksOption, dropOption, crashAfterOption, keepOption),
 		summary: message{"send a tombstone: a record with this key and a null value",
 			"ส่ง tombstone คือ record ที่มี key นี้และ value เป็น null"},
 	},
@@ -77,26 +92,28 @@ var specs = []spec{
 	{
 		name: "fetch", words: "earliest|latest",
 		args: []param{{name: "OFFSET", kind: kindInt, min: math.MinInt64}},
-		options: []param{{name: "--max-bytes", kind: kindInt, hint: "N"},
-			{name: "--min-bytes", kind: kindInt, hint: "N", max: math.MaxInt32},
-			{name: "--max-wait", kind: kindDuration, hint: "DURATION"}},
+		options: onLog(param{name: "--max-bytes", kind: kindSize, hint: "N"},
+			param{name: "--min-bytes", kind: kindSize, hint: "N", max: math.MaxInt32},
+			param{name: "--max-wait", kind: kindDuration, hint: "DURATION"}),
 		summary: message{"read from an offset, as a consumer does; the fetch can wait for data",
 			"อ่านตั้งแต่ offset ที่ระบุ แบบเดียวกับ consumer และให้รอข้อมูลได้"},
 	},
 	{
 		name: "lookup",
-		args: []param{{name: "OFFSET", kind: kindInt}}, options: []param{onOption},
+		args: []param{{name: "OFFSET", kind: kindInt}}, options: onLog(onOption),
 		summary: message{"find an offset through the index, and count the bytes read",
 			"หา offset ผ่าน index แล้วนับว่าอ่านไปกี่ byte"},
 	},
 	{
-		name: "consumer",
-		args: []param{{name: "NAME", kind: kindName, hint: "consumer"}},
+		name:    "consumer",
+		args:    []param{{name: "NAME", kind: kindName, hint: "consumer"}},
+		options: []param{topicOption},
 		summary: message{"start or restart a consumer at its committed offset",
 			"เริ่มหรือ restart consumer จาก offset ที่ commit ไว้"},
 	},
 	{
 		name: "poll", args: optionalCount,
+		options: onLog(),
 		summary: message{"fetch the consumer's next N records; by default all",
 			"ให้ consumer ดึง N record ถัดไป ถ้าไม่ระบุคือทั้งหมด"},
 	},
@@ -107,25 +124,29 @@ var specs = []spec{
 	},
 	{
 		name:    "commit",
+		options: onLog(),
 		summary: message{"commit the consumer's position", "commit position ของ consumer"},
 	},
 	{
 		name: "fsync", args: optionalBroker,
+		options: onLog(),
 		summary: message{"write the page cache to disk", "เขียนข้อมูลใน page cache ลง disk"},
 	},
 	{
 		name: "roll", args: optionalBroker,
+		options: onLog(),
 		summary: message{"start a new segment", "ขึ้น segment ใหม่"},
 	},
 	{
 		name: "retain", args: optionalBroker,
+		options: onLog(),
 		summary: message{"delete the segments that exceed the retention limits",
 			"ลบ segment ที่เกินขีดจำกัดของ retention"},
 	},
 	{
 		name: "compact", check: checkCompact, args: optionalBroker,
-		options: []param{{name: "--crash-after", kind: kindChoice, hint: sim.SwapSteps,
-			placeholder: "STEP"}, {name: "--offsets"}},
+		options: onLog(param{name: "--crash-after", kind: kindChoice, hint: sim.SwapSteps,
+			placeholder: "STEP"}, param{name: "--offsets"}),
 		summary: message{"keep only each key's last record in the older segments",
 			"เก็บแค่ record ล่าสุดของแต่ละ key ใน segment เก่า"},
 	},
@@ -143,13 +164,13 @@ var specs = []spec{
 	},
 	{
 		name: "tear",
-		args: []param{{name: "BYTES", kind: kindInt}}, options: []param{onOption},
+		args: []param{{name: "BYTES", kind: kindSize}}, options: onLog(onOption),
 		summary: message{"while the broker is down, remove bytes from the end of the log",
 			"ตัด byte ออกจากท้าย log ใช้ตอน broker ดับ"},
 	},
 	{
 		name: "flip",
-		args: []param{{name: "POSITION", kind: kindInt}}, options: []param{onOption},
+		args: []param{{name: "POSITION", kind: kindSize}}, options: onLog(onOption),
 		summary: message{"while the broker is down, flip a byte's lowest bit in the last segment",
 			"กลับ bit ต่ำสุดของ byte หนึ่งใน segment สุดท้าย ใช้ตอน broker ดับ"},
 	},
@@ -161,6 +182,7 @@ var specs = []spec{
 	},
 	{
 		name: "replicate", args: optionalBroker,
+		options: onLog(),
 		summary: message{"one fetch by a follower; without a name, all until nothing changes",
 			"ให้ follower fetch หนึ่งครั้ง ถ้าไม่ระบุคือทุกตัวจนไม่มีอะไรเปลี่ยน"},
 	},
@@ -175,20 +197,20 @@ var specs = []spec{
 	},
 	{
 		name: "elect", args: []param{brokerArg},
-		options: []param{{name: "--unclean"}},
+		options: onLog(param{name: "--unclean"}),
 		summary: message{"make a running broker the leader; one outside the ISR needs --unclean",
 			"ตั้ง broker ที่ทำงานอยู่เป็น leader ถ้าอยู่นอก ISR ต้องใส่ --unclean"},
 	},
 	{
-		name: "show", check: checkShow, options: []param{onOption},
+		name: "show", check: checkShow, options: onLog(onOption),
 		args: []param{{name: "argument", kind: kindChoice,
-			hint: "log|producers|files|index|batch|replicas|consumers|offsets"},
+			hint: "log|producers|files|index|batch|replicas|consumers|offsets|partitions"},
 			{name: "OFFSET", kind: kindInt, optional: true}},
 		summary: message{"print the log, the batch at an offset, or other state",
 			"แสดง log, batch ที่ offset นั้น หรือสถานะอื่น"},
 	},
 	{
-		name: "expect", check: checkExpect, options: []param{onOption},
+		name: "expect", check: checkExpect, options: onLog(onOption),
 		settings: []param{
 			{name: "log-start", kind: kindInt},
 			{name: "log-end", kind: kindInt},
@@ -198,6 +220,7 @@ var specs = []spec{
 			{name: "error", kind: kindError},
 			{name: "verdict", kind: kindVerdict},
 			{name: "base-offset", kind: kindInt, min: -1},
+			{name: "partition", kind: kindOffsets},
 			{name: "values", kind: kindValues},
 			{name: "offsets", kind: kindOffsets},
 			{name: "keys", kind: kindValues},
@@ -209,8 +232,8 @@ var specs = []spec{
 			{name: "committed", kind: kindInt, min: -1},
 			{name: "lost", kind: kindInt},
 			{name: "repeated", kind: kindInt},
-			{name: "bytes-read", kind: kindInt},
-			{name: "batch-bytes", kind: kindInt},
+			{name: "bytes-read", kind: kindSize},
+			{name: "batch-bytes", kind: kindSize},
 			{name: "index-entries", kind: kindInt},
 		},
 		summary: message{"check the log, the cluster, the consumer or the last request",
@@ -223,6 +246,17 @@ func checkConfig(p *Parser, c *Command) *Error {
 		return p.fail(c.Column, errLateConfig)
 	}
 	return nil
+}
+
+func checkTopic(p *Parser, c *Command) *Error {
+	switch name := c.Get("NAME"); {
+	case meta.CheckName(name.Text) == nil:
+		return nil
+	case strings.Contains(name.Text, "="):
+		return p.fail(name.Column, errMissing, "NAME", c.synopsis())
+	default:
+		return p.fail(name.Column, errTopicName)
+	}
 }
 
 func checkFaults(p *Parser, c *Command) *Error {

@@ -12,7 +12,7 @@ import (
 // synopsis returns a command's syntax, such as "crash [--keep BYTES]".
 func (s *spec) synopsis() string {
 	text := s.name
-	if s.records || s.settings != nil {
+	if s.records || s.settings != nil && s.args == nil {
 		text += " " + s.needs(0) + "..."
 	}
 	for _, p := range s.args {
@@ -27,6 +27,9 @@ func (s *spec) synopsis() string {
 	}
 	if s.words != "" {
 		text += "|" + s.words
+	}
+	if s.settings != nil && s.args != nil {
+		text += " [SETTING=VALUE...]"
 	}
 	for _, p := range s.options {
 		hint := p.hint
@@ -86,12 +89,15 @@ func (n Names) candidates(before []string, last string) (all []string) {
 		return n.choices(p, "")
 	}
 	if name, _, ok := strings.Cut(last, "="); ok {
-		if p := findParam(c.settings, name); p != nil {
+		if p := c.findName(name); p != nil {
 			return n.choices(p, name+"=")
 		}
 	}
 	if len(before) == 1 && c.args != nil {
 		all = append(n.choices(&c.args[0], ""), strings.Fields(strings.ReplaceAll(c.words, "|", " "))...)
+		if c.settings != nil {
+			return all
+		}
 	}
 	for _, name := range names(c.settings) {
 		all = append(all, name+"=")
@@ -120,8 +126,11 @@ type Names func(command string) []string
 
 // of returns the known names for a parameter of kindName.
 func (n Names) of(p *param) []string {
-	if p.name == fromOption.name {
+	switch p.name {
+	case fromOption.name:
 		return n("producer")
+	case topicOption.name:
+		return n("topic")
 	}
 	return n(p.hint)
 }

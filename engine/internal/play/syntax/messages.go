@@ -54,8 +54,11 @@ var (
 		"{0} ไม่ใช่ option ของ {1} แต่เป็นของ {2}"}
 	errNoOn = message{"{0} takes the broker without --on, as in {0} B",
 		"{0} ใส่ชื่อ broker ได้เลย ไม่ต้องมี --on เช่น {0} B"}
-	errNeedsOn    = message{"to name a broker here, write --on {0}", "ถ้าจะระบุ broker ให้เขียน --on {0}"}
-	errOnUnused   = message{"--on applies only to {0}", "--on ใช้ได้กับ {0} เท่านั้น"}
+	errNeedsOn   = message{"to name a broker here, write --on {0}", "ถ้าจะระบุ broker ให้เขียน --on {0}"}
+	errOnUnused  = message{"--on applies only to {0}", "--on ใช้ได้กับ {0} เท่านั้น"}
+	errTopicName = message{
+		"invalid topic name: use up to 249 of a-z, A-Z, 0-9, dot, _ and -, and not Kafka's own",
+		"ชื่อ topic ใช้ได้แค่ a-z, A-Z, 0-9, จุด, _ และ - ไม่เกิน 249 ตัว และห้ามใช้ชื่อของ Kafka"}
 	errKeep       = message{"--keep needs --crash-after", "--keep ต้องใช้คู่กับ --crash-after"}
 	errLateConfig = message{"config must come before all other commands",
 		"config ต้องมาก่อนคำสั่งอื่นทั้งหมด"}

@@ -29,6 +29,7 @@ func TestARecordThatLooksLikeSomethingElseGetsANote(t *testing.T) {
 		"send a crash_after=answer":      {"8", "--crash-after answer"},
 		"send a seq=4 epoch 1":           {"8", "--seq 4", "14", "--epoch 1"},
 		"send a b spacing=1s from till":  {"10", "--spacing 1s", "21", "--from till"},
+		"send a topic=bills partition 2": {"8", "--topic bills", "20", "--partition 2"},
 		"send tea // drop ack":           {"10", "a comment begins with #"},
 		"send tea /*why*/":               {"10", "a comment begins with #"},
 		"send tea; fetch 0":              {"6", "one command a line"},
@@ -45,6 +46,7 @@ func TestARecordThatLooksLikeSomethingElseGetsANote(t *testing.T) {
 		`send "acks"=all "acks=all" "drop" ack "// a" "tea," "a;" roll`: nil,
 		"send acks=many drop it keep calm seq-1 hello from Bangkok":     nil,
 		`send http://a.b/c [urgent] [1,2] {} "{\"id\":1}" "{" a,b [`:    nil,
+		"send topic=weather partition-0 json":                           nil,
 		`send --json {"acks": "all", "a": [1, 2]}`:                      nil,
 	} {
 		c, err := parse(line)

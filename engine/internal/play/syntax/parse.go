@@ -125,10 +125,10 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 			err = p.fail(w.column(), errLoneEquals)
 		case c.records:
 			c.addRecord(w)
-		case c.settings != nil:
-			words, err = p.setting(c, w, words)
 		case given < len(c.args):
 			err = p.add(c, &c.args[given], w, "")
+		case c.settings != nil:
+			words, err = p.setting(c, w, words)
 		default:
 			err = p.fail(w.column(), errExtra, option.Quote(w.text()), c.synopsis())
 		}
@@ -152,7 +152,7 @@ func (s *spec) needs(given int) string {
 	switch {
 	case given == 0 && s.records:
 		return "RECORD"
-	case given == 0 && s.settings != nil:
+	case given == 0 && s.settings != nil && s.args == nil:
 		return "NAME=VALUE"
 	case given < len(s.args) && !s.args[given].optional:
 		return s.args[given].name
@@ -235,11 +235,11 @@ func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 		return p.fail(w.column(), errNeedsOn, w.text())
 	}
 	if !ok {
-		usage := param.usage(p.language)
+		usage := param.advice(w, p.language)
 		if hasWords {
 			usage = p.or(usage + "|" + c.words)
 		}
-		return p.fail(w.column(), errInvalid, param.name, option.Quote(w.text()), usage)
+		return p.fail(w.column(), errInvalid, param.label(), option.Quote(w.text()), usage)
 	}
 	c.Values, c.Echo = append(c.Values, v), append(c.Echo, prefix+v.Text)
 	return nil

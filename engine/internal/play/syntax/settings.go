@@ -15,9 +15,7 @@ var errNotOfTopic = message{": it applies to all topics, so set it with config",
 
 func settingParams() (all, ofTopic []param) {
 	for _, k := range meta.Keys(meta.Scenario) {
-		if k.Setting != "partitions" { // a scenario has one
-			all = append(all, settingParam(k))
-		}
+		all = append(all, settingParam(k))
 		if k.Topic || k.Setting == "partitions" {
 			ofTopic = append(ofTopic, settingParam(k))
 		}

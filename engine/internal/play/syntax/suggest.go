@@ -11,13 +11,15 @@ import (
 var synonyms = map[string]string{
 	"produce": "send", "write": "send", "retry": "resend", "consume": "poll", "read": "fetch",
 	"sleep": "wait", "kill": "crash", "start": "restart", "sync": "fsync", "flush": "fsync",
-	"assert": "expect", "clean": "compact", "partition": "isolate", "failover": "elect",
+	"assert": "expect", "clean": "compact", "failover": "elect", "create": "topic",
+	"create-topic": "topic", "partitions": "config partitions=N", "subscribe": "consumer",
+	"partition": "isolate",
 
 	"--key":            "send KEY=VALUE",
+	"--partitions":     "topic NAME partitions=N",
 	"--from-beginning": "fetch earliest",
 
 	"config replication.factor":             "config replicas=N",
-	"config default.replication.factor":     "config replicas=N",
 	"config unclean.leader.election.enable": "elect BROKER --unclean",
 	"config acks":                           "producer NAME --acks 0|1|all",
 	"config enable.idempotence":             "producer NAME --idempotent",
@@ -29,6 +31,8 @@ var synonyms = map[string]string{
 	"config fetch.max.wait.ms":              "fetch OFFSET --max-wait DURATION",
 	"config max.poll.records":               "poll N",
 	"config group.id":                       "consumer NAME",
+
+	"config topic": "topic NAME",
 
 	"expect hw": "high-watermark", "expect leo": "log-end", "expect log-end-offset": "log-end",
 	"expect log-start-offset": "log-start",
@@ -60,6 +64,8 @@ func (p *Parser) unknown(c *Command, w word, m message, known []string) *Error {
 		err.Message += p.say(why)
 	} else if spelling, ok := synonyms[key]; ok {
 		err.Message += p.say(didYouMean, spelling)
+	} else if hint := p.settingHint(w.text()); c != nil && c.takesSettings() && hint != "" {
+		err.Message += hint
 	} else if near := option.Near(w.text(), known); near != nil {
 		err.Message += p.say(didYouMean, p.or(strings.Join(near, "|")))
 	} else if known != nil {

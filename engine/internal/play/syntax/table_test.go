@@ -13,7 +13,13 @@ func TestTheReferenceHasEveryCommandAndName(t *testing.T) {
 	}
 	page := strings.ReplaceAll(string(data), `\|`, "|")
 	for _, c := range specs {
-		want := append(names(c.settings), c.synopsis())
+		synopsis := strings.Replace(c.synopsis(), " [--topic NAME] [--partition P]", "", 1)
+		want := append(names(c.settings), synopsis)
+		if _, rest, _ := strings.Cut(page, "### Choosing a partition"); synopsis != c.synopsis() {
+			if section, _, _ := strings.Cut(rest, "###"); !strings.Contains(section, "`"+c.name+"`") {
+				t.Errorf("scenario-reference.md does not say which partitions %s acts on", c.name)
+			}
+		}
 		for _, p := range c.options {
 			if p.kind == kindChoice && p.name != onOption.name {
 				want = append(want, strings.Split(p.hint, "|")...)
