@@ -63,7 +63,7 @@
 //
 // # Two validations
 //
-// What a producer sends is held to everything (ParseProduced, ValidateProduced). What lies in
+// What a producer sends is held to everything (ParseProduced, Rules.Validate). What lies in
 // a segment file is held to what makes it readable (StoredSize, CheckStored): compaction
 // leaves batches with holes, or with no record at all, and both are legal there.
 //

@@ -23,6 +23,9 @@ import "slices"
 // nothing is kept) and the deltas follow; maxTimestamp sinks to the largest that was kept,
 // and only a batch left without records keeps its own. Here both stay. maxTimestamp can then
 // be above every record's; in return a rebuilt window has the same timestamp as before.
+//
+// Deprecated: compaction does not use it. Use partition.Partition.Compact, which rewrites batches
+// as Kafka does.
 func AppendRewritten(dst []byte, src Batch, keep func(*Record) bool) ([]byte, error) {
 	if err := CheckStored(src); err != nil {
 		return dst, err

@@ -10,6 +10,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/trace"
@@ -30,31 +31,31 @@ func keyedBatch(offset int64, key byte) []byte {
 	return b
 }
 
-func cleaningConfig() partition.Config {
-	cfg := partition.Config{NowMs: func() int64 { return 9 }, Snapshots: true,
-		ProducerIDExpirationMs: 1000}
-	cfg.SegmentBytes = 4 * int64(len(keyedBatch(0, 'a')))
-	return cfg
+var cleaningSettings = meta.Settings{Snapshots: true,
+	SegmentBytes: 4 * int64(len(keyedBatch(0, 'a')))}
+
+// view opens the log for reading only.
+func view(f *crashfs.FS) (*partition.Partition, error) {
+	return partition.OpenReadOnly(disk(f), where, partition.Config{Snapshots: true})
 }
 
 // beforeCleaning returns the open log. Its last batch is not synced, unless flushed is set.
 func beforeCleaning(t *testing.T, fsys vfs.FS, flushed bool, sink trace.Sink) *partition.Partition {
-	cfg := cleaningConfig()
-	cfg.Trace = sink
-	p, err := partition.Open(fsys, where, cfg)
+	s := cleaningSettings
+	s.SkipSync = true
+	p, err := start(fsys, s, sink)
 	for i := int64(0); i < int64(len(cleaningKeys)) && err == nil; i++ {
-		if err = p.Append(keyedBatch(i, cleaningKeys[i]), 1).Err; err == nil && i%2 == 1 {
+		if err = p.produce(keyedBatch(i, cleaningKeys[i])).Err; err == nil && i%2 == 1 {
 			err = p.Roll()
 		}
 	}
 	if err == nil && flushed {
-		err = p.Flush(p.LogEnd())
+		err = p.Sync()
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.AdvanceHighWatermark(p.LogEnd())
-	return p
+	return p.Log
 }
 
 // describe returns the log's start, the offsets of its batches and its end, as "2[23]4".
@@ -127,19 +128,20 @@ func nameCrashes(f *crashfs.FS) iter.Seq[*crashfs.FS] {
 func (c cleaning) reopen(t *testing.T, f *crashfs.FS) string {
 	t.Helper()
 	before := look(t, f)
-	view, err := partition.OpenReadOnly(disk(f), where, cleaningConfig())
+	reader, err := view(f)
 	if err != nil {
 		t.Fatalf("%v; %s", err, f.Origin())
 	}
-	state := describe(view)
-	if view.Close(); look(t, f) != before || !slices.Contains(c.states, state) {
+	state := describe(reader)
+	if reader.Close(); look(t, f) != before || !slices.Contains(c.states, state) {
 		t.Fatalf("a reader sees %s, or changed the files; %s", state, f.Origin())
 	}
-	p, err := partition.Open(disk(f), where, cleaningConfig())
-	if err == nil {
-		_, err = p.TruncateTail()
+	writer, err := start(disk(f), cleaningSettings, nil)
+	if err != nil {
+		t.Fatalf("%v; %s", err, f.Origin())
 	}
-	if err != nil || describe(p) != state {
+	p := writer.Log
+	if _, err := p.TruncateTail(); err != nil || describe(p) != state {
 		t.Fatalf("%v, or a writer does not see %s; %s", err, state, f.Origin())
 	}
 	entries, _ := disk(f).ReadDir(where)
@@ -152,11 +154,11 @@ func (c cleaning) reopen(t *testing.T, f *crashfs.FS) string {
 	if w, known := p.Window(9); known != (end%40 > 0) || known && int64(w.Expected()) != end {
 		t.Fatalf("%s has the window %v; %s", state, w.Ranges(), f.Origin())
 	}
-	if r := p.Produce(keyedBatch(end, 'z'), 1); r.Err != nil || r.Base != end {
+	if r := writer.produce(keyedBatch(end, 'z')); r.Err != nil || r.Base != end {
 		t.Fatalf("%+v; %s", r, f.Origin())
 	}
 	for _, after := range []*crashfs.FS{f.Crash(nil), f.CrashSeed(1)} {
-		again, err := partition.OpenReadOnly(disk(after), where, cleaningConfig())
+		again, err := view(after)
 		if err != nil || describe(again) != describe(p) {
 			t.Fatalf("%v, or a power cut changed %s; %s", err, describe(p), f.Origin())
 		}
@@ -247,15 +249,15 @@ func TestACrashAfterEachStepOfASwap(t *testing.T) {
 		swap.states = []string{want.state}
 		seen := map[string]bool{}
 		for n, more := 0, true; more; n += stride {
-			f, cfg, events := disks[step].Crash(nil), cleaningConfig(), ""
-			cfg.Trace = sinkFunc(func(e trace.Event) {
+			f, events := disks[step].Crash(nil), ""
+			sink := sinkFunc(func(e trace.Event) {
 				if strings.Contains(e.Type(), "swap") {
 					events += e.Type()
 				}
 			})
 			fsys := vfstest.Wrap(disk(f))
 			happened := interrupt(f, fsys, n, true)
-			_, err := partition.Open(fsys, where, cfg)
+			_, err := start(fsys, cleaningSettings, sink)
 			if more = happened(); !more && (err != nil || events != want.events) {
 				t.Errorf("after %s: %v, events %q", step, err, events)
 			}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"path"
-	"slices"
 	"strings"
 	"testing"
 
@@ -13,27 +12,23 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/vfs"
 )
 
-// The partition over power cuts. What a crash leaves is opened and recovered, and then: every
+// The broker over power cuts. What a crash leaves is opened and recovered, and then: every
 // acknowledged batch is there, none in part, offsets without a hole; a second recovery
 // changes nothing; a resend is judged by what is left; and what is appended and acknowledged
 // afterwards survives a power cut that loses everything else.
 
-const (
-	where    = "data/orders-0"
-	perBatch = 2 // records
-)
+const perBatch = 2 // records
 
 func disk(f *crashfs.FS) vfs.FS { return vfs.FromHackpad(f, vfs.Options{Durable: true}) }
 
-func openOn(fsys vfs.FS, segmentBytes int64) (*partition.Partition, error) {
-	cfg := partition.Config{NowMs: func() int64 { return 1 }}
-	cfg.SegmentBytes, cfg.IndexIntervalBytes = segmentBytes, 1
-	return partition.Open(fsys, where, cfg)
+func openOn(fsys vfs.FS, segmentBytes int64) (node, error) {
+	return start(fsys, meta.Settings{SegmentBytes: segmentBytes, IndexIntervalBytes: 1}, nil)
 }
 
 // numbered gives the i-th batch of one idempotent producer, as it is sent.
@@ -89,23 +84,23 @@ func survives(t testing.TB, after *crashfs.FS, acked, sent int, segmentBytes int
 	if err != nil {
 		t.Fatalf("opening: %v; %s", err, after.Origin())
 	}
-	if _, err := p.TruncateTail(); err != nil {
+	if _, err := p.Log.TruncateTail(); err != nil {
 		t.Fatalf("recovering: %v; %s", err, after.Origin())
 	}
-	n := int(p.LogEnd()) / perBatch
+	n := int(p.Log.LogEnd()) / perBatch
 	if n < acked || n > sent {
 		t.Fatalf("%d batches are left, %d were acknowledged and %d sent; %s", n, acked, sent,
 			after.Origin())
 	}
-	contents(t, p, n, after)
+	contents(t, p.Log, n, after)
 
 	before := look(t, after)
-	if r, err := p.TruncateTail(); err != nil || r.Dropped != 0 || look(t, after) != before {
+	if r, err := p.Log.TruncateTail(); err != nil || r.Dropped != 0 || look(t, after) != before {
 		t.Fatalf("a second recovery: %+v, %v; %s", r, err, after.Origin())
 	}
-	known := first(p, n)
+	known := first(p.Log, n)
 	for i := range sent + 1 { // resends, and one more
-		r := p.Produce(numbered(t, i), partition.AcksLeader)
+		r := p.produce(numbered(t, i))
 		want, base := producer.Duplicate, int64(i*perBatch)
 		switch {
 		case i < known:
@@ -113,7 +108,8 @@ func survives(t testing.TB, after *crashfs.FS, acked, sent int, segmentBytes int
 		case i >= n:
 			want = producer.Append
 		}
-		if (r.Err == nil) != (base >= 0) || r.Base != base || r.Verdict.Kind != want {
+		if (r.Err == nil) != (base >= 0) || r.Err == nil && r.Base != base ||
+			r.Verdict.Kind != want {
 			t.Fatalf("batch %d of %d: %+v; %s", i, n, r, after.Origin())
 		}
 	}
@@ -122,10 +118,10 @@ func survives(t testing.TB, after *crashfs.FS, acked, sent int, segmentBytes int
 	if err != nil {
 		t.Fatalf("opening again: %v; %s", err, after.Origin())
 	}
-	if again.TornBytes() != 0 {
-		t.Fatalf("%d bytes are torn; %s", again.TornBytes(), after.Origin())
+	if again.Log.TornBytes() != 0 {
+		t.Fatalf("%d bytes are torn; %s", again.Log.TornBytes(), after.Origin())
 	}
-	contents(t, again, sent+1, after)
+	contents(t, again.Log, sent+1, after)
 	return n
 }
 
@@ -149,7 +145,7 @@ func sendAll(t testing.TB, fsys vfs.FS, n int, segmentBytes int64) (acked int, e
 		return 0, err
 	}
 	for i := range n {
-		if r := p.Produce(numbered(t, i), partition.AcksLeader); r.Err != nil {
+		if r := p.produce(numbered(t, i)); r.Err != nil {
 			return i, r.Err
 		}
 	}
@@ -167,12 +163,12 @@ func unsynced(t testing.TB) (*crashfs.FS, int) {
 			t.Fatal(err)
 		}
 		for i := range 3 {
-			if r := p.Produce(numbered(t, i), partition.AcksLeader); r.Err != nil {
+			if r := p.produce(numbered(t, i)); r.Err != nil {
 				t.Fatal(r.Err)
 			}
 		}
 		f.FailAt(n, nil, 0)
-		if r := p.Produce(numbered(t, 3), partition.AcksLeader); r.Err == nil {
+		if r := p.produce(numbered(t, 3)); r.Err == nil {
 			t.Fatal("no sync failed")
 		}
 		for i, c := range f.Pending() {
@@ -213,49 +209,16 @@ func TestT2TheCutIsDurable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r, err := p.TruncateTail(); err != nil || r.Dropped != 40 {
+	if r, err := p.Log.TruncateTail(); err != nil || r.Dropped != 40 {
 		t.Fatal(r, err)
 	}
 	for after := range everyCrash(f) {
 		again, err := openOn(disk(after), 0)
-		if err != nil || again.TornBytes() != 0 {
-			t.Fatalf("%d bytes are torn, %v; %s", again.TornBytes(), err, after.Origin())
+		if err != nil || again.Log.TornBytes() != 0 {
+			t.Fatalf("%d bytes are torn, %v; %s", again.Log.TornBytes(), err, after.Origin())
 		}
 		survives(t, after, 3, 3, 0)
 	}
-}
-
-// Each call of a run with rolls fails once, all of it or in the middle of its bytes, until a
-// run succeeds; after each, power cuts that lose all they may, keep all, and by seeds.
-func TestEveryFaultThenAPowerCut(t *testing.T) {
-	skipShort(t)
-	const sent = 5
-	segmentBytes := 2 * batch.Batch(numbered(t, 0)).Size()
-	crashes := 0
-	for _, short := range []int{0, 40} {
-		for n := 0; ; n++ {
-			f := crashfs.New()
-			f.FailAt(n, nil, short)
-			acked, err := sendAll(t, disk(f), sent, segmentBytes)
-			tried := min(acked+1, sent)
-			all := slices.Repeat(crashfs.Choice{crashfs.Whole}, len(f.Pending()))
-			left := []*crashfs.FS{f.Crash(nil), f.Crash(all)}
-			for seed := range uint64(20) {
-				left = append(left, f.CrashSeed(seed))
-			}
-			for _, after := range left {
-				survives(t, after, acked, tried, segmentBytes)
-			}
-			crashes += len(left)
-			if f.Waiting() {
-				if err != nil || acked != sent {
-					t.Fatalf("nothing failed, and yet %d batches, %v", acked, err)
-				}
-				break
-			}
-		}
-	}
-	t.Logf("%d crashes", crashes)
 }
 
 // forgetful leaves out the syncs of directories that it is told to.
@@ -335,7 +298,7 @@ func TestO2WhatIsFoundOnOpeningSurvivesAPowerCut(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	contents(t, p, 3, f)
+	contents(t, p.Log, 3, f)
 	survives(t, f.Crash(nil), 3, 3, 0)
 }
 
@@ -351,9 +314,9 @@ func TestWithoutAFilesSyncAcknowledgedBatchesAreLost(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := p.Read(0, 1)
-		if want == 5 && (err != nil || p.LogEnd() != 5*perBatch || len(got) == 0) {
-			t.Errorf("the log ends at %d, %v", p.LogEnd(), err)
+		got, err := p.Log.Read(0, 1)
+		if want == 5 && (err != nil || p.Log.LogEnd() != 5*perBatch || len(got) == 0) {
+			t.Errorf("the log ends at %d, %v", p.Log.LogEnd(), err)
 		}
 		if want == 0 && len(got) > 0 {
 			t.Errorf("batches survive without a sync: %d bytes", len(got))

@@ -12,13 +12,13 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/partition"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
 )
 
-// Each operation of the log, its process killed before each of its calls, and each of its calls
+// Each operation of a broker, its process killed before each of its calls, and each of its calls
 // failing once; after that a power cut in every place of what was not durable, and, where the
 // process was told of the fault, another process on the same page cache. Letters and numbers are
 // those of the argument in segment/doc.go.
@@ -47,14 +47,14 @@ func produces(t testing.TB, fsys vfs.FS, o *operation) progress {
 	if err != nil {
 		return progress{acked: o.acked}
 	}
-	done := progress{true, max(o.acked, int(p.HighWatermark())/perBatch)}
-	if p.TornBytes() > 0 {
-		if _, err := p.TruncateTail(); err != nil {
+	done := progress{true, max(o.acked, int(p.Log.HighWatermark())/perBatch)}
+	if p.Log.TornBytes() > 0 {
+		if _, err := p.Log.TruncateTail(); err != nil {
 			return done
 		}
 	}
-	for i := int(p.LogEnd()) / perBatch; i < o.tried; i++ {
-		if r := p.Produce(numbered(t, i), partition.AcksLeader); r.Err != nil {
+	for i := int(p.Log.LogEnd()) / perBatch; i < o.tried; i++ {
+		if r := p.produce(numbered(t, i)); r.Err != nil {
 			return done
 		}
 		done.acked = max(done.acked, i+1)
@@ -63,25 +63,25 @@ func produces(t testing.TB, fsys vfs.FS, o *operation) progress {
 	return done
 }
 
-// appends writes all of its batches before it syncs once, as producers do who wait together.
+// appends writes all of its batches before one sync, as producers do who wait together. Here that
+// is fsync=off, and only the sync counts as their acknowledgement.
 func appends(t testing.TB, fsys vfs.FS, o *operation) progress {
-	cfg := segment.Config{SegmentBytes: o.segmentBytes, IndexIntervalBytes: 1}
-	l, err := segment.Open(fsys, where, cfg, nil)
+	s := meta.Settings{SegmentBytes: o.segmentBytes, IndexIntervalBytes: 1, SkipSync: true}
+	p, err := start(fsys, s, nil)
 	if err != nil {
 		return progress{acked: o.acked}
 	}
 	done := progress{true, o.acked}
 	for i := o.acked; i < o.tried; i++ {
-		if l.Append(written(t, i), 1) != nil {
+		if p.produce(numbered(t, i)).Err != nil {
 			return done
 		}
 	}
-	if err := l.Target().Sync(); err != nil {
-		l.Break(err)
+	if p.Sync() != nil {
 		return done
 	}
 	done.acked = o.tried
-	_ = l.Close()
+	_ = p.Close()
 	return done
 }
 
@@ -215,15 +215,15 @@ func (o *operation) restart(t *testing.T, f *crashfs.FS, acked int) {
 	if err != nil {
 		t.Fatalf("opening: %v; %s", err, told)
 	}
-	if _, err := p.TruncateTail(); err != nil {
+	if _, err := p.Log.TruncateTail(); err != nil {
 		t.Fatalf("recovering: %v; %s", err, told)
 	}
-	n := int(p.LogEnd()) / perBatch
+	n := int(p.Log.LogEnd()) / perBatch
 	if n < acked || n > o.tried {
 		t.Fatalf("%d batches are there, %d were acknowledged and %d sent; %s", n, acked, o.tried, told)
 	}
 	for range 3 { // and where segments are small, it rolls
-		if r := p.Produce(numbered(t, n), partition.AcksLeader); r.Err != nil {
+		if r := p.produce(numbered(t, n)); r.Err != nil {
 			t.Fatalf("producing: %v; %s", r.Err, told)
 		}
 		n++

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/partition"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/vfs"
 	"kaenlog/engine/vfs/vfstest"
@@ -14,12 +14,10 @@ import (
 // The matrix of operations_test.go for producer snapshots. Whatever a crash leaves of them, the
 // window must be that of the last five batches in the log.
 
-func openWithSnapshots(t testing.TB, fsys vfs.FS) (*partition.Partition, error) {
-	cfg := partition.Config{NowMs: func() int64 { return 1 }, Snapshots: true}
-	cfg.SegmentBytes = 2 * numbered(t, 0).Size()
-	p, err := partition.Open(fsys, where, cfg)
-	if err == nil && p.TornBytes() > 0 {
-		_, err = p.TruncateTail()
+func openWithSnapshots(t testing.TB, fsys vfs.FS) (node, error) {
+	p, err := start(fsys, meta.Settings{SegmentBytes: 2 * numbered(t, 0).Size(), Snapshots: true}, nil)
+	if err == nil && p.Log.TornBytes() > 0 {
+		_, err = p.Log.TruncateTail()
 	}
 	return p, err
 }
@@ -30,8 +28,8 @@ func sendWithSnapshots(t testing.TB, fsys vfs.FS, batches int) (acked int) {
 	if err != nil {
 		return 0
 	}
-	for acked = int(p.LogEnd()) / perBatch; acked < batches; acked++ {
-		if p.Produce(numbered(t, acked), partition.AcksLeader).Err != nil {
+	for acked = int(p.Log.LogEnd()) / perBatch; acked < batches; acked++ {
+		if p.produce(numbered(t, acked)).Err != nil {
 			return acked
 		}
 	}
@@ -45,11 +43,12 @@ func wantWholeWindow(t testing.TB, after *crashfs.FS, acked int) {
 	if err != nil {
 		t.Fatalf("%v; %s", err, after.Origin())
 	}
-	n := int(p.LogEnd()) / perBatch
-	contents(t, p, max(n, acked), after)
+	n := int(p.Log.LogEnd()) / perBatch
+	contents(t, p.Log, max(n, acked), after)
 	for i := max(n-producer.WindowSize, 0); i <= n; i++ {
-		r := p.Produce(numbered(t, i), partition.AcksLeader)
-		if r.Err != nil || r.Base != int64(i*perBatch) || p.LogEnd() != int64(max(n, i+1)*perBatch) {
+		r := p.produce(numbered(t, i))
+		if r.Err != nil || r.Base != int64(i*perBatch) ||
+			p.Log.LogEnd() != int64(max(n, i+1)*perBatch) {
 			t.Fatalf("batch %d of %d: %+v; %s", i, n, r, after.Origin())
 		}
 	}

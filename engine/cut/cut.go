@@ -7,6 +7,9 @@
 //
 // Each length is a file of its own, that the engine opens and recovers; nothing is known of it
 // beforehand. What the engine says of it is held against the bytes that were given to it.
+//
+// The package is frozen: it is released and keeps working, but gets no new features or users.
+// Write a new experiment as a script for package scenario.
 package cut
 
 import (
@@ -39,6 +42,8 @@ func Size() (int64, error) {
 // ParseLength reads a length of the damaged log; field is the option that it is given as.
 //
 // Errors: *demo.FlagError; the engine's own.
+//
+// Deprecated: use strconv.ParseInt. Append and Every check the range.
 func ParseLength(field, text string) (int64, error) {
 	n, ok := demo.Int(text)
 	if !ok {

@@ -46,11 +46,12 @@ func TestACompactedLogIsHealthyAfterEveryStepOfItsSwaps(t *testing.T) {
 			r.Value = []byte("v")
 		}
 		b, _ := batch.Append(nil, from, []batch.NewRecord{r})
-		if err = p.Produce(b, 1).Err; err == nil && i%2 == 1 {
+		if err = p.Append(b, 1).Err; err == nil && i%2 == 1 {
 			err = p.Roll()
 		}
 	}
 	if err == nil {
+		p.AdvanceHighWatermark(p.LogEnd())
 		_, err = p.Compact(partition.Compaction{DeleteRetentionMs: 1000})
 	}
 	if err != nil || len(disks) != 8 {

@@ -1,31 +1,38 @@
-// Package partition is the produce path of one partition, from a request's frame to its
-// answer, and the reads.
+// Package partition is one broker's log of one partition: its segments, its producers' windows and
+// its high watermark. It knows nothing of requests, topics or replicas. The broker
+// (engine/internal/server/broker) does, and takes each batch through three calls:
 //
-// For every acks the order of work is the same:
+//	Append                validate, then under the partition's lock: judge the sequence
+//	                      (package producer), assign offsets on a copy, write (package segment),
+//	                      update the window
+//	Flush                 one sync for all who wait, outside every lock
+//	AdvanceHighWatermark  let readers see the batch
 //
-//	decode and validate
-//	┌ the partition's lock
-//	│ judge (producer), assign offsets on a copy, append (segment), update the window
-//	└
-//	sync, shared by all who wait          outside every lock
-//	publish log end and high watermark
-//	decide what to say
+// The broker may skip Flush, and waits for the in-sync replicas before the last call. acks changes
+// when and what it answers, never what is written.
 //
-// Produce runs these steps in one call. Append, Flush and AdvanceHighWatermark run them one at a
-// time, for a broker that skips the sync or waits for replicas.
+//	produce.go, sync.go       the first two calls
+//	read.go, lookup.go        reads below the high watermark
+//	replica.go, truncate.go   what leaders and followers need: copying batches, and truncation
+//	retention.go, compact.go  cleaning
+//	producers.go              snapshots and expiry of the windows
 //
 // Retain, Compact, TruncateTo and ResetTo remove records. They run one at a time, and only when
 // they are called: the partition has no timer.
 //
-// acks changes when and what is answered, never what is written.
+// # Failures
 //
-// A failed write or sync stops the partition: who waits gets that error, later produces
-// get KAFKA_STORAGE_ERROR, until it is opened again and recovered. After a failed sync
-// nobody can know which bytes reached the disk, so nothing is tried twice. A write that finds
-// the disk full is only refused, so that retention can still free space.
+// A failed write or sync stops the partition. Those who wait get that error, and later appends get
+// KAFKA_STORAGE_ERROR until it is opened again and recovered. A write that finds the disk full is
+// only refused, so that retention can still free space.
 //
-// After a failed sync the page cache takes bytes for clean that never reached the disk: whoever
-// opened the partition again would find them whole, and build on what a power cut can lose. So
-// what was not durable is cut off before the error is told. Package segment has the argument why
-// nothing acknowledged is lost, with what it assumes of the disk.
+// A failed sync is never retried, because the page cache may then treat bytes as clean that never
+// reached the disk. A process that opened the partition again would build on bytes that a power cut
+// can lose, so whatever was not durable is cut off before the error is returned. Package segment
+// argues why no acknowledged batch is lost, and lists what that assumes of the disk.
+//
+// # Frozen
+//
+// Produce, ReplicaGate and serve.go are a produce path without a broker. They are released and keep
+// working, but no program here uses them.
 package partition

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs/vfstest"
@@ -159,9 +160,9 @@ type life struct {
 
 const lifeEnd = 24
 
-func (l *life) live(b *broker) error {
+func (l *life) live(b *served) error {
 	for l.next < lifeEnd {
-		r := b.Produce(numbered(9, 0, l.next, 2), 1)
+		r := b.produce(numbered(9, 0, l.next, 2))
 		if r.Err != nil {
 			return r.Err
 		}
@@ -202,24 +203,22 @@ func liveThrough(t *testing.T, short bool, n int) (failed bool) {
 		}
 		return nil
 	})
-	cfg := partition.Config{NowMs: func() int64 { return now }}
-	cfg.SegmentBytes, cfg.IndexIntervalBytes = 400, 1
+	settings := meta.Settings{SegmentBytes: 400, IndexIntervalBytes: 1}
 	l := &life{answered: map[int32]int64{}}
-	p, err := partition.Open(fsys, "data/orders-0", cfg)
+	b, err := serveLog(t, fsys, "data/orders-0", settings, nil)
 	if err == nil {
-		err = l.live(&broker{Partition: p, t: t})
-		p.Close()
+		err = l.live(b)
+		b.Close()
 	}
 	if err == nil && failed && !harmless || err != nil && !errors.Is(err, errDisk) {
 		t.Errorf("a call failed is %v, and the error is %v", failed, err)
 	}
 	fsys.FailIf(false, nil)
-	if p, err = partition.Open(fsys, "data/orders-0", cfg); err != nil {
+	if b, err = serveLog(t, fsys, "data/orders-0", settings, nil); err != nil {
 		t.Fatal(err)
 	}
-	defer p.Close()
-	b := &broker{Partition: p, t: t}
-	if _, err := p.TruncateTail(); err != nil {
+	defer b.Close()
+	if _, err := b.TruncateTail(); err != nil {
 		t.Fatal(err)
 	}
 	if err := l.live(b); err != nil {
@@ -233,8 +232,8 @@ func liveThrough(t *testing.T, short bool, n int) (failed bool) {
 				i, stored.BaseSequence(), stored.BaseOffset(), l.answered[seq])
 		}
 	}
-	if p.HighWatermark() != lifeEnd || len(l.answered) != lifeEnd/2 {
-		t.Errorf("high watermark %d, %d answers", p.HighWatermark(), len(l.answered))
+	if b.HighWatermark() != lifeEnd || len(l.answered) != lifeEnd/2 {
+		t.Errorf("high watermark %d, %d answers", b.HighWatermark(), len(l.answered))
 	}
 	return failed
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 )
@@ -170,7 +171,13 @@ func TestManyProducersGetEachOffsetOnceAndDurable(t *testing.T) {
 	b, fsys, _ := openSlow(t, nil)
 	fsys.setSlow(false)
 	l := &ledger{ends: map[int64]trace.Written{}}
-	b = b.again(func(c *partition.Config) { c.SegmentBytes = 4000; c.Trace, c.Label = l, b.dir })
+	b.Close()
+	served, err := serveLog(t, fsys, b.dir, meta.Settings{SegmentBytes: 4000}, l)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer served.Close()
+	b = served.broker
 
 	stop, readers := make(chan struct{}), sync.WaitGroup{}
 	readers.Add(1)
@@ -195,7 +202,7 @@ func TestManyProducersGetEachOffsetOnceAndDurable(t *testing.T) {
 			seq := int32(0)
 			for round := range rounds {
 				n := (int(id)+round)%3 + 1
-				r := b.Produce(numbered(id, 0, seq, n), 1)
+				r := served.produce(numbered(id, 0, seq, n))
 				seq += int32(n)
 				if r.Err != nil {
 					t.Error(r.Err)

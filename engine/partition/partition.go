@@ -32,11 +32,15 @@ var (
 // ReplicaGate says whether replicas have everything up to an offset, for acks -1.
 //
 // Concurrency: called from many goroutines, outside every lock.
+//
+// Deprecated: only Partition.Produce asks a gate. For real replicas, use package scenario.
 type ReplicaGate interface {
 	Replicated(lastOffset int64) bool
 }
 
 // NoReplicas is the gate of a broker that stands alone: it always says no.
+//
+// Deprecated: see ReplicaGate.
 type NoReplicas struct{}
 
 // Replicated implements ReplicaGate.
@@ -51,7 +55,11 @@ type Config struct {
 	MaxMessageBytes int64        // max.message.bytes: largest batch taken
 	LeaderEpoch     int32        // stamped on every batch
 	NowMs           func() int64 // the broker's clock, for time-based rolling and for expiry
-	Gate            ReplicaGate  // nil: NoReplicas
+
+	// Gate is NoReplicas if it is nil.
+	//
+	// Deprecated: see ReplicaGate.
+	Gate ReplicaGate
 
 	// Decompress lets the partition validate compressed batches, which it stores as they were sent.
 	// If it is nil, they are refused.
@@ -118,7 +126,7 @@ func Open(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
 }
 
 // OpenReadOnly opens an existing partition without locking or changing it, and needs no clock.
-// Produce and TruncateTail return segment.ErrReadOnly.
+// Append and TruncateTail return segment.ErrReadOnly.
 //
 // Errors: see segment.OpenReadOnly.
 func OpenReadOnly(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {

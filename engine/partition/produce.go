@@ -18,7 +18,7 @@ import (
 const (
 	AcksNone   int16 = 0  // no answer at all
 	AcksLeader int16 = 1  // when the leader has it durable
-	AcksAll    int16 = -1 // when the replica gate says yes, too
+	AcksAll    int16 = -1 // when the in-sync replicas have it, too
 )
 
 // Result is what became of one batch.
@@ -31,18 +31,15 @@ type Result struct {
 
 func refused(err error) Result { return Result{Base: -1, Last: -1, Err: err} }
 
-// Produce takes the record data of one request for this partition and returns when it can
-// be answered: written, durable, and for AcksAll asked of the gate.
+// Produce runs Append, Flush and AdvanceHighWatermark, and for AcksAll asks Config.Gate. With
+// ErrNotEnough the batch was appended all the same.
 //
-// On success Base and Last are the offsets of the batch, or of its original where it was a
-// duplicate. With ErrNotEnough it was appended all the same.
-//
-// Errors: the first check that fails, in the order batch.ParseProduced, acks,
-// batch.ValidateProduced, sequence; nothing is written. After ErrStopped or an I/O error the
-// batch may or may not be in the log.
+// Errors: those of Append and Flush.
 // Durability: everything answered without error survives a crash.
+//
+// Deprecated: the broker does not use it. Use package kafkaapi or scenario for a broker, or call
+// Append, Flush and AdvanceHighWatermark.
 func (p *Partition) Produce(records []byte, acks int16) Result {
-	//lesson:begin produce-answer
 	r := p.Append(records, acks)
 	if r.Err != nil {
 		return r
@@ -56,13 +53,15 @@ func (p *Partition) Produce(records []byte, acks int16) Result {
 		r.Err = ErrNotEnough
 	}
 	return r
-	//lesson:end produce-answer
 }
 
-// Append is the first step of Produce: it validates, deduplicates and writes a batch. Readers do
-// not see the batch until AdvanceHighWatermark.
+// Append validates, deduplicates and writes the record data of one request. On success Base and
+// Last are the offsets of the batch, or of its original if it is a duplicate. Readers do not see
+// the batch until AdvanceHighWatermark.
 //
-// Errors: as Produce.
+// Errors: the first check that fails, in the order batch.ParseProduced, acks,
+// batch.Rules.Validate, sequence; nothing is written. After ErrStopped or an I/O error the
+// batch may or may not be in the log.
 // Durability: none before Flush.
 func (p *Partition) Append(records []byte, acks int16) Result {
 	return p.AppendWith(ProduceRules{}, records, acks)

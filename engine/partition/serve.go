@@ -18,11 +18,15 @@ var (
 )
 
 // Serve answers the requests on one connection until it ends: see Conn.Serve.
+//
+// Deprecated: use kafkaapi.Broker.Handle, which answers real clients.
 func (p *Partition) Serve(conn io.ReadWriter) error { return p.Attach(conn).Serve() }
 
 // Conn is one client's connection.
 //
 // Concurrency: one goroutine at a time; many connections may be served at once.
+//
+// Deprecated: use kafkaapi.Broker.Handle, which answers real clients.
 type Conn struct {
 	p   *Partition
 	out io.Writer
@@ -30,6 +34,8 @@ type Conn struct {
 }
 
 // Attach begins a connection.
+//
+// Deprecated: use kafkaapi.Broker.Handle, which answers real clients.
 func (p *Partition) Attach(conn io.ReadWriter) *Conn {
 	return &Conn{p: p, out: conn, in: request.NewReader(conn, p.cfg.Trace)}
 }

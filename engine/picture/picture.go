@@ -12,6 +12,9 @@
 // Read in this order: picture.go (the list), path.go, acks.go, torn.go (what happened, from
 // events), window.go, verdicts.go, marks.go, rebuild.go (what is remembered of a producer),
 // frame.go and batch.go (who writes which byte), field.go (bytes into fields).
+//
+// The package is frozen: it is released and keeps working, but gets no new features or users.
+// Draw a new picture from the messages and state that package scenario reports.
 package picture
 
 import (

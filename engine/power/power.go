@@ -15,6 +15,9 @@
 //
 // A broker that does not sync before it answers is this same engine on a file system that says
 // of itself that it is not durable: there the engine has nothing to sync, and passes the station.
+//
+// The package is frozen: it is released and keeps working, but gets no new features or users.
+// Write a new experiment as a script for package scenario.
 package power
 
 import (

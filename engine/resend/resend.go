@@ -13,6 +13,9 @@
 //
 // Batches hold two records, one, two, one … With an id the producer counts on whatever happens:
 // a batch that was lost has used its sequences.
+//
+// The package is frozen: it is released and keeps working, but gets no new features or users.
+// Write a new experiment as a script for package scenario.
 package resend
 
 import (

@@ -130,7 +130,7 @@
 //	C4  The .deleted files are removed, and then the marker.
 //
 // Package crashfs enumerates all of this in operations_test.go, matrix_test.go and
-// cleaning_test.go.
+// cleaning_test.go, through the broker.
 //
 // Source: LogSegment, OffsetIndex and TimeIndex under
 // storage/src/main/java/org/apache/kafka/storage/internals/log/, 4.1.0.

@@ -10,6 +10,8 @@ import (
 // client's end are the two buffers.
 //
 // Concurrency: none; client and broker take turns.
+//
+// Deprecated: it is for partition.Partition.Serve. kafkaapi.Broker.Handle needs no connection.
 type Pipe struct{ ToBroker, ToClient bytes.Buffer }
 
 // Read implements io.Reader for the broker.

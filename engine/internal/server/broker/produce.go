@@ -20,14 +20,17 @@ var ErrTimedOut = kerr.New(kerr.RequestTimedOut, "appended, but not replicated i
 // Durability: unless fsync is off, an entry without an error survives a crash.
 // Source: ReplicaManager.appendRecords, 4.1.0.
 func (b *Broker) Produce(req *request.Produce, done func()) {
-	pending := make([]*Partition, len(req.Entries)) // nil once the entry has its outcome
+	//lesson:begin produce-answer
+	// A request has an entry for each partition. First write them all.
+	pending := make([]*Partition, len(req.Entries)) // nil once settled
 	for i := range req.Entries {
 		e := &req.Entries[i]
 		if e.LogStart = -1; e.Err == nil {
 			pending[i], e.Err = b.append(e, req.Acks)
 		}
 	}
-	// Only now, so that a journalling file system can commit all the partitions at once.
+	// Then sync and publish. In this order, a journalling file system
+	// can commit all the partitions at once.
 	for i, p := range pending {
 		e := &req.Entries[i]
 		if p != nil {
@@ -36,14 +39,15 @@ func (b *Broker) Produce(req *request.Produce, done func()) {
 			}
 		}
 		if e.Err != nil || req.Acks != partition.AcksAll {
-			pending[i] = nil
+			pending[i] = nil // only acks=all waits for replicas
 		}
 	}
 	if checkReplicas(req, pending, false) {
-		done()
+		done() // respond, unless acks=0
 	} else {
 		b.awaitReplicas(req, pending, done)
 	}
+	//lesson:end produce-answer
 }
 
 // append writes one entry, and returns its partition unless it was refused.

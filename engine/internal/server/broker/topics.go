@@ -94,4 +94,6 @@ func (b *Broker) removeNewPartition(dir string) {
 		vfs.LockFileName, ""} {
 		_ = b.cfg.FS.Remove(path.Join(dir, file)) // it may not have been created
 	}
+	// Or a crash could bring it back without the higher partitions, or without the topic's line.
+	_ = b.cfg.FS.SyncDir(b.cfg.Dir)
 }
