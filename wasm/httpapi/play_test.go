@@ -44,3 +44,22 @@ func TestPlayRefusesBadScriptsAndLimitsByName(t *testing.T) {
 		}
 	}
 }
+
+func TestTheStoryAndTheGoalAreAddedOnRequest(t *testing.T) {
+	ask := serve(t, httpapi.New("b1"))
+	json := []string{"Accept", "application/json"}
+	want := scenario.Play([]byte("send tea"), scenario.Options{JSON: true, Story: true,
+		Goal: "resend\nexpect log-end=2"}).JSON()
+	r := ask("POST", "/v1/play?story&goal=resend%0Aexpect+log-end=2", strings.NewReader("send tea"),
+		json...)
+	if string(r.body) != string(want)+"\n" {
+		t.Errorf("got %d %s", r.status, r.body)
+	}
+	plain := ask("GET", "/v1/demos/recovery", nil, json...)
+	told := ask("GET", "/v1/demos/recovery?story", nil, json...)
+	start := strings.TrimSuffix(string(plain.body), "}\n") + `,"story":{`
+	if !strings.HasPrefix(string(told.body), start) ||
+		told.header.Get("ETag") == plain.header.Get("ETag") {
+		t.Errorf("got %d, %s: %.200s", told.status, told.header.Get("ETag"), told.body)
+	}
+}

@@ -27,6 +27,18 @@ test("every example prints its golden output", async () => {
   }
 });
 
+test("the story and the goal come on request", async () => {
+  const plain = await klog.play("send tea");
+  assert.ok(!("story" in plain) && !("goal" in plain));
+  const { story, goal, steps } =
+    await klog.play("send tea", { story: true, goal: "resend\nexpect log=tea,tea" });
+  assert.deepEqual([steps, goal], [plain.steps, { holds: true, unmet: null }]);
+  assert.deepEqual(story.steps[0].filter(({ to }) => to).map(({ label }) => label), ["tea", "ack"]);
+  const demo = await klog.recoveryDemo({ story: true });
+  assert.equal(demo.story.steps.length, demo.sections.length);
+  assert.deepEqual((await klog.run("recovery-demo --story")).story, demo.story);
+});
+
 test("a file's bytes are decoded by the engine", async () => {
   const { text } = await klog.play(Buffer.from("\ufeffsend ชา\r\n", "utf16le"));
   assert.equal(text, (await klog.play("send ชา")).text);
