@@ -151,8 +151,8 @@ func (s *Story) elected(p *partition, elected sim.Elected) {
 	p.leader, e.partitions, e.label = now, []*partition{p}, s.say("elected", "เป็น leader")
 	s.set(e, p.row(), "leader", now.broker.id, "epoch", int64(elected.Epoch),
 		"isr", s.brokerIDs(elected.ISR), "unreadable", nil)
-	e.loss = s.say("{0} had not copied it when it took over from {1}",
-		"{0} ยังไม่มีสำเนาตอนขึ้นเป็น leader แทน {1}", now.Name, old.Name)
+	e.loss = s.say("{0} did not have it when it took over from {1}",
+		"{0} ไม่มีสำเนาตอนขึ้นเป็น leader แทน {1}", now.Name, old.Name)
 	e.records = s.review(e, p)
 	how, lacks := "", ""
 	if elected.Unclean {

@@ -42,6 +42,7 @@ type log struct {
 
 	next     stored  // the offsets and the epoch of the batch that is about to be written
 	swapStep string  // of a segment swap that has not finished
+	resumed  bool    // the swap is being finished by a restart
 	swapped  []int64 // the bases of the segments that compaction has replaced
 
 	// The events that get the changes which settle finds; nil if there is nothing to look for.

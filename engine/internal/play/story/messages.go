@@ -109,7 +109,7 @@ func (s *Story) park(m *sim.Message) {
 	e := s.tell("park", a)
 	e.label, e.partitions, e.records = s.say("waits", "รอ"), request.partitions, request.records
 	e.text = s.say("With acks=all, {0} holds the ack back until every in-sync replica has {1}.",
-		"เมื่อใช้ acks=all {0} จะยังไม่ส่ง ack จนกว่าทุกตัวใน ISR จะมี {1}", a.name, s.names(e.records))
+		"{0} ยังไม่ส่ง ack เพราะ acks=all ต้องรอให้ทุกตัวใน ISR มี {1} ก่อน", a.name, s.names(e.records))
 	var bytes, minBytes any
 	if f, ok := m.Body.(*sim.Fetch); ok {
 		l := s.partitions[f.Partition].replicas[f.Node.ID]

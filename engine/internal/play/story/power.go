@@ -101,8 +101,8 @@ func (s *Story) crashed(a *actor) {
 			"{0} ไฟดับ และเสีย {1} ที่ยังไม่ลง disk ไปด้วย", a.name, s.names(gone))
 	case len(alone) > 0:
 		e.records = alone
-		e.text = s.say("{0} loses power before any follower has copied {1}.",
-			"{0} ไฟดับก่อนที่จะมี follower ตัวไหน fetch {1} ไป", a.name, s.names(alone))
+		e.text = s.say("{0} loses power while it has the only copy of {1}.",
+			"{0} ไฟดับตอนที่ {1} มีอยู่แค่ที่ {0} ที่เดียว", a.name, s.names(alone))
 	default:
 		e.text = s.say("{0} loses power, and keeps what is on its disk.",
 			"{0} ไฟดับ แต่ของที่อยู่บน disk ยังอยู่", a.name)
@@ -169,6 +169,6 @@ func (s *Story) damaged(l *log) {
 	default:
 		e.label = s.say("damage", "file เสีย")
 		e.text = s.say("The disk of {0} alters its last segment{1}{2}.",
-			"disk ของ {0} ทำ byte ใน segment สุดท้าย{1} เพี้ยน{2}", l.Name, s.in(l.partition), spoils)
+			"มี byte เพี้ยนบน disk ของ {0} ที่ segment สุดท้าย{1}{2}", l.Name, s.in(l.partition), spoils)
 	}
 }

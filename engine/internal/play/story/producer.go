@@ -75,7 +75,7 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 			continue
 		}
 		if retry {
-			again, e.cause = s.say(" again", " ซ้ำ"), s.attempts[records[0]]
+			again, e.cause = s.say(" again", " อีกครั้ง"), s.attempts[records[0]]
 		} else {
 			s.setProducerID(e, e.from, batch.Batch(b.Records).ProducerID())
 		}
@@ -85,15 +85,15 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 	switch e.label = s.brief(e.records); {
 	case m.Fate == sim.Dropped:
 		how = s.say(", but the network drops the request", " แต่ request หายระหว่างทาง")
-		s.leaveUnwritten(e, e.records, s.say("the request was dropped", " request หายระหว่างทาง"))
+		s.leaveUnwritten(e, e.records, s.say("the request was dropped", "request หายระหว่างทาง"))
 	case m.Fate == sim.Unreachable:
 		how = s.say(", which is down", " ซึ่งดับอยู่")
-		s.leaveUnwritten(e, e.records, s.say("the leader was down", " leader ดับอยู่"))
+		s.leaveUnwritten(e, e.records, s.say("the leader was down", "leader ดับอยู่"))
 	case r.Acks == 0:
 		how = s.say(", and with acks=0 wants no answer", " ด้วย acks=0 คือไม่รอคำตอบ")
 	}
 	e.to.request = r
-	e.text = s.say("{0} sends {2}{3} to {1}{4}.", "{0} ส่ง {2}{3} ไปที่ {1}{4}",
+	e.text = s.say("{0} sends {2}{3} to {1}{4}.", "{0} ส่ง {2} ไปที่ {1}{3}{4}",
 		e.from.name, e.to.name, names, again, how)
 }
 
@@ -105,7 +105,7 @@ func (s *Story) answerProduce(e *event, r *sim.Request) {
 		records := s.sent[&b.Records[0]]
 		if b.Result.Code != kerr.None {
 			code = cmp.Or(code, b.Result.Code)
-			s.leaveUnwritten(e, records, s.say("{0} refused it", " {0} ปฏิเสธ", e.from.name))
+			s.leaveUnwritten(e, records, s.say("{0} refused it", "{0} ปฏิเสธ", e.from.name))
 		} else if e.fate == delivered {
 			s.acknowledge(e, records)
 		}
@@ -128,7 +128,7 @@ func (s *Story) answerProduce(e *event, r *sim.Request) {
 			from, to, names, r.Batches[0].Result.BaseOffset)
 	case !copied && len(s.cluster.Nodes()) > 1:
 		e.text = s.say("With acks=1, {0} acknowledges {2} to {1} without waiting for a follower's copy.",
-			"เมื่อใช้ acks=1 {0} ส่ง ack ของ {2} ให้ {1} ทันที โดยไม่รอให้ follower มีสำเนา", from, to, names)
+			"{0} ส่ง ack ของ {2} ให้ {1} ทันที เพราะ acks=1 ไม่รอให้ follower มีสำเนา", from, to, names)
 	default:
 		e.text = s.say("{0} acknowledges {2}, and the ack reaches {1}.",
 			"{0} ส่ง ack ของ {2} ไปถึง {1}", from, to, names)

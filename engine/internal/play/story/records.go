@@ -222,7 +222,8 @@ func (s *Story) explain(r *record) any {
 	case "":
 		return nil
 	case notWritten:
-		text = s.say("{0} is not in the log: {1}.", "{0} ไม่อยู่ใน log เพราะ{1}", r.name, r.unwritten)
+		text = s.say("{0} is not in the log: {1}.", "{0} ไม่อยู่ใน log เพราะ{1}", r.name,
+			s.clause(r.unwritten))
 	case uncommitted:
 		text = s.say("{0} is not readable yet: the high watermark has not passed it.",
 			"ยังอ่าน {0} ไม่ได้ เพราะ high watermark ยังไปไม่ถึง", r.name)
@@ -236,13 +237,13 @@ func (s *Story) explain(r *record) any {
 			"{0} ไม่อยู่แล้ว เพราะ retention เลื่อน log start ผ่านไปแล้ว", r.name)
 	case notOnLeader:
 		text = s.say("{0} is not readable, although a follower has a copy: {1}.",
-			"อ่าน {0} ไม่ได้ แม้ follower จะยังมีสำเนา เพราะ {1}", r.name, r.loss)
+			"อ่าน {0} ไม่ได้ แม้ follower จะยังมีสำเนา เพราะ{1}", r.name, s.clause(r.loss))
 	default:
 		text = s.say("{0} is lost, and was never acknowledged: {1}.",
-			"{0} หายโดยไม่เคยได้ ack เพราะ {1}", r.name, r.loss)
+			"{0} หายโดยไม่เคยได้ ack เพราะ{1}", r.name, s.clause(r.loss))
 		if r.acknowledged {
 			text = s.say("{0} is lost, although it was acknowledged: {1}.",
-				"{0} หายทั้งที่ได้ ack แล้ว เพราะ {1}", r.name, r.loss)
+				"{0} หายทั้งที่ได้ ack แล้ว เพราะ{1}", r.name, s.clause(r.loss))
 		}
 	}
 	return reason(r.why, text)

@@ -44,15 +44,17 @@ func (s *Story) compacted(l *log) {
 	l.compaction = nil
 	s.applySwaps(e, l)
 	s.review(e, l.partition)
-	e.label = "compact"
-	if len(e.records) == 0 {
-		e.text = s.say("{0} compacts its old segments{1}, and finds nothing to remove.",
-			"{0} compact segment เก่า{1} แต่ไม่มีอะไรให้ลบ", l.Name, s.in(l.partition))
-		return
+	does := s.say("compacts its old segments", "compact segment เก่า")
+	if l.resumed {
+		does = s.say("finishes the interrupted compaction", "ทำ compaction ที่ค้างอยู่ให้เสร็จ")
 	}
-	e.text = s.say("{0} compacts its old segments{1} and removes {2}; the rest keep their offsets.",
-		"{0} compact segment เก่า{1} และลบ {2} ออก ที่เหลือยังอยู่ที่ offset เดิม",
-		l.Name, s.in(l.partition), s.names(e.records))
+	removes := s.say(", and finds nothing to remove", " แต่ไม่มีอะไรให้ลบ")
+	if len(e.records) > 0 {
+		removes = s.say(" and removes {0}; the rest keep their offsets",
+			" และลบ {0} ออก ที่เหลือยังอยู่ที่ offset เดิม", s.names(e.records))
+	}
+	e.label = "compact"
+	e.text = s.say("{0} {1}{2}{3}.", "{0} {1}{2}{3}", l.Name, does, s.in(l.partition), removes)
 }
 
 // truncation returns the event of the truncation that is under way, which takes several of the
@@ -96,7 +98,7 @@ func (s *Story) truncated(l *log, t replica.Truncated) {
 	switch t.Reason {
 	case replica.ToHighWatermark:
 		template = [2]string{"As a follower, {0} cuts its log{1} back to its own high watermark, {2}{3}.",
-			"เมื่อเป็น follower {0} ก็ตัด log{1} กลับไปที่ high watermark ของตัวเองคือ {2}{3}"}
+			"{0} เป็น follower จึงตัด log{1} กลับไปที่ high watermark ของตัวเองคือ {2}{3}"}
 	case replica.NewStart:
 		template = [2]string{"{0} discards its log{1}, and starts again at offset {2}{3}.",
 			"{0} ทิ้ง log{1} ทั้งหมด แล้วเริ่มใหม่ที่ offset {2}{3}"}

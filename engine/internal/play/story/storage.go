@@ -46,6 +46,7 @@ func (s *Story) observeLog(l *log, e trace.Event) {
 	case trace.SegmentSwapped:
 		if l.swapped = append(l.swapped, e.Base); l.compaction == nil {
 			l.compaction = s.tellAt("compact", l)
+			l.resumed = l.broker.starting != nil
 		}
 	case trace.SnapshotWritten:
 		saved := s.tellAt("snapshot", l)
@@ -114,7 +115,7 @@ func (s *Story) written(l *log, w trace.Written) {
 			l.Name, names, s.in(l.partition), b.last+1)
 	case duplicate && b.producerID < 0:
 		e.text = s.say("Without a producer id a retry looks like a new batch, so {0} appends {1} "+
-			"again, at {2}.", "เมื่อไม่มี producer id {0} ก็แยกของส่งซ้ำจากของใหม่ไม่ออก "+
+			"again, at {2}.", "batch ไม่มี producer id ทำให้ {0} ไม่รู้ว่าเป็นของส่งซ้ำ "+
 			"จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
 	case duplicate:
 		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
@@ -150,7 +151,7 @@ func (s *Story) judged(l *log, j trace.Judged) {
 	case producer.Duplicate.String():
 		seq := producer.Range(j.FirstSeq, j.LastSeq)
 		e := s.rejects("duplicate", l, s.say("its sequence was that of an earlier batch",
-			" seq ไปซ้ำกับ batch ก่อนหน้า"))
+			"seq ไปซ้ำกับ batch ก่อนหน้า"))
 		e.label = s.say("seen before", "เคยรับแล้ว")
 		e.text = s.say("{0} already has sequence {1} of this producer at {2}{3}, so it writes nothing.",
 			"{0} มี seq {1} ของ producer นี้อยู่ที่ {2}{3} แล้ว จึงไม่เขียนซ้ำ",
@@ -173,10 +174,10 @@ func (s *Story) refused(l *log, r trace.Refused) {
 }
 
 func (s *Story) refuse(l *log, why string) {
-	e := s.rejects("refuse", l, s.say("{0} refused it", " {0} ปฏิเสธ", l.Name))
+	e := s.rejects("refuse", l, s.say("{0} refused it", "{0} ปฏิเสธ", l.Name))
 	e.label = s.say("refused", "ปฏิเสธ")
-	e.text = s.say("{0} refuses the batch with {1}{2}: {3}.", "{0} ปฏิเสธ batch ของ {1}{2} เพราะ {3}",
-		l.Name, s.names(e.records), s.in(l.partition), why)
+	e.text = s.say("{0} refuses the batch with {1}{2}: {3}.", "{0} ปฏิเสธ batch ของ {1}{2} เพราะ{3}",
+		l.Name, s.names(e.records), s.in(l.partition), s.clause(why))
 }
 
 func (s *Story) synced(l *log, upTo int64) {
@@ -216,7 +217,7 @@ func (s *Story) published(l *log, to int64) {
 			l.Name, in, to, s.names(e.records))
 	default:
 		e.text = s.say("{0} raises the high watermark{1} to {2}, so consumers can read {3}.",
-			"{0} เลื่อน high watermark{1} ขึ้นเป็น {2} consumer จึงอ่าน {3} ได้",
+			"{0} เลื่อน high watermark{1} ขึ้นเป็น {2} ทำให้ consumer อ่าน {3} ได้แล้ว",
 			l.Name, in, to, s.names(e.records))
 	}
 }

@@ -8,6 +8,8 @@ package story
 
 import (
 	"strconv"
+	"unicode"
+	"unicode/utf8"
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
@@ -189,6 +191,14 @@ func (s *Story) tick() {
 }
 
 func (s *Story) say(en, th string, args ...any) string { return s.words.Say(en, th, args...) }
+
+// clause makes text follow a Thai word: with a space, unless it begins with a Thai word too.
+func (s *Story) clause(text string) string {
+	if r, _ := utf8.DecodeRuneInString(text); s.words.Thai && !unicode.Is(unicode.Thai, r) {
+		return " " + text
+	}
+	return text
+}
 
 func (s *Story) newID(prefix string) string {
 	s.serials[prefix]++
