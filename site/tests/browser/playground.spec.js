@@ -67,6 +67,24 @@ test("an error is shown at its line, and the picture stays", async ({ page, site
   await expect(play.status).toBeEmpty();
 });
 
+test("a note is shown at its line, and not in the transcript", async ({ page, site }) => {
+  const play = await open({ page, site });
+  await play.script.fill("send tea\nsend rice acks=all\n");
+  await expect(play.element.getByText("--acks all")).toHaveCount(1);
+  await play.element.getByRole("button", { name: "Line 2" }).click();
+  await page.keyboard.type("send rice");
+  await expect(play.element.getByText("--acks all")).toHaveCount(0);
+});
+
+test("the picture says that it shows one of several partitions", async ({ page, site }) => {
+  const messages = listen(page);
+  const play = await open({ page, site });
+  await play.script.fill("config partitions=2\nsend tea\nsend rice\ntopic bills\npoll\n");
+  await expect(play.element.getByText(play.t("live.first-partition", { count: 3 }))).toBeVisible();
+  await expect(play.lane("disk")).toHaveText(/0 tea$/);
+  expect(messages).toEqual([]);
+});
+
 test("undo, reset and a reload lose nothing @smoke", async ({ page, site }) => {
   const play = await open({ page, site });
   await play.press("send", "send", "send", "undo", "reset");

@@ -1,20 +1,22 @@
-// The script's editor, with line numbers, and errors at their lines.
+// The script's editor, with line numbers, and errors and notes at their lines.
 
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Playground } from "./playground.js" */
 
-const MAX_ERRORS = 5;
+const MAX_LISTED = 5;
 
 /** @param {Playground} playground */
 export function editorView(playground) {
-  const { t, script, errors, model: { step } } = playground;
+  const { t, script, errors, notes, model: { step } } = playground;
   const lines = script.split("\n");
   const failed = new Set(errors.map(({ line }) => line));
   // One text for all unmarked numbers: a script may have 10,000 lines.
   const numbers = lines.map((_, i) => failed.has(i + 1) ? `!${i + 1}` : i + 1).join("\n");
-  const marks = [...failed].slice(0, MAX_ERRORS).map((line) => ({ line, kind: "error" }));
+  const marks = [...notes.slice(0, MAX_LISTED).map(({ line }) => ({ line, kind: "noted" })),
+    ...[...failed].slice(0, MAX_LISTED).map((line) => ({ line, kind: "error" }))];
   if (step && playground.isStepping) marks.push({ line: step.line, kind: "current" });
 
   /** @param {number} line */
@@ -25,6 +27,10 @@ export function editorView(playground) {
     area.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
     area.focus();
   };
+  /** @type {(id: string, all: { line: number, message: string }[]) => Child} */
+  const list = (id, all) => h("ul", { id, class: id }, all.slice(0, MAX_LISTED).map((each) =>
+    h("li", null, button(t("play.line", each), () => goTo(each.line), { class: "link" }),
+      " ", each.message)));
   const widest = lines.reduce((most, line) => Math.max(most, line.length), 0);
   return h("div", { part: "script", class: "script" },
     h("label", { for: "script" }, t("play.script")),
@@ -36,9 +42,7 @@ export function editorView(playground) {
       h("textarea", { id: "script", value: script, wrap: "off", spellcheck: "false",
         autocapitalize: "off", autocomplete: "off", translate: "no",
         placeholder: t("play.placeholder"), "aria-invalid": errors.length > 0,
-        "aria-describedby": "errors",
+        "aria-describedby": "errors notes",
         oninput: (/** @type {any} */ event) => playground.type(event.target.value) }))),
-    h("ul", { id: "errors", class: "errors" }, errors.slice(0, MAX_ERRORS).map((error) =>
-      h("li", null, button(t("play.line", error), () => goTo(error.line), { class: "link" }),
-        " ", error.message))));
+    list("errors", errors), list("notes", notes));
 }

@@ -44,15 +44,17 @@ export class Layout {
   /** @param {Source} source */
   render({ controls, views, goal, expected }) {
     const { t, playground } = this;
-    const { context, model, difference, warning, steps, cursor } = playground;
+    const { context, model, difference, warning, steps, cursor, partitions } = playground;
     const shows = playground.shows.bind(playground);
     const has = (/** @type {string} */ name) => controls.includes(name);
     const selection = { selected: playground.selected, select: playground.select.bind(playground) };
     const transcript = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
       steps?.slice(0, cursor).map(({ text }) => text).join("\n").slice(-MAX_TRANSCRIPT)));
     const isLive = ["picture", "log", "script", "transcript", "expected", "batch"].some(shows);
-    const picture = (shows("picture") || shows("log"))
-      && pictureView(t, model, shows("bytes") ? selection : null, shows("picture"));
+    const picture = (shows("picture") || shows("log")) && [
+      pictureView(t, model, shows("bytes") ? selection : null, shows("picture")),
+      partitions > 1 && h("p", { class: "note" }, t("live.first-partition", { count: partitions })),
+    ];
     const lookup = picture && lookupView(t, model);
     // Beside expected output, the picture comes with the first run, and must not move the buttons.
     const isGolden = shows("expected");

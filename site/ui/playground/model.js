@@ -61,6 +61,7 @@ const newBroker = (name) => ({ name, up: true, isolated: false, logStart: 0, log
  * @returns {Model}
  */
 export function buildModel(steps, script = steps.map(({ command }) => command).join("\n")) {
+  steps = steps.map(firstPartitionOf);
   const isr = [..."ABCDE".slice(0, replicasOf(script))];
   const brokers = new Map(isr.map((name) => [name, newBroker(name)]));
   /** @type {Model} */
@@ -72,6 +73,23 @@ export function buildModel(steps, script = steps.map(({ command }) => command).j
   for (const step of steps) applyStep(model, step);
   for (const broker of model.brokers.values()) broker.batches = batchesOf(broker);
   return model;
+}
+
+/** @param {{ topic?: unknown, partition?: unknown, type?: unknown }} about */
+const isFirst = ({ topic = "orders", partition = 0 }) => topic === "orders" && partition === 0;
+
+/**
+ * Leaves out what a step says about other partitions than orders-0, which the picture draws.
+ * @param {PlayStep} step
+ * @returns {PlayStep}
+ */
+function firstPartitionOf({ request: last, fetch: lastFetch, lookup, consumer, ...step }) {
+  const request = step.requests ? step.requests.findLast(isFirst) : last;
+  const fetch = step.fetches ? step.fetches.findLast(isFirst) : lastFetch;
+  return { ...step, events: step.events.filter(isFirst),
+    completed: step.completed?.filter(isFirst) ?? [], ...request && { request },
+    ...fetch && { fetch }, ...lookup && isFirst(lookup) && { lookup },
+    ...consumer && (consumer.partitions?.some(isFirst) ?? true) && { consumer } };
 }
 
 /** @param {Broker} broker */

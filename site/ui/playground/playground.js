@@ -11,10 +11,9 @@ import { buildModel } from "./model.js";
 import {
   checksum, loadScript, readShareLink, saveScript, storagePrefix, withoutShare,
 } from "./persistence.js";
-import { append } from "./script.js";
 import { readSource } from "./source.js";
 
-/** @import { PlayError, PlayResult, PlayStep } from "../../embed/klog.mjs" */
+/** @import { PlayError, PlayResult, PlayStep, PlayStory } from "../../embed/klog.mjs" */
 /** @import { BatchBytes } from "../batch-view.js" */
 /** @import { Difference } from "../compare.js" */
 /** @import { Call, Context, Outcome, View } from "../types.js" */
@@ -24,6 +23,11 @@ import { readSource } from "./source.js";
 
 const TYPING_MS = 300;
 const STEP_MS = 1200;
+
+/** @param {PlayStory} story */
+const countPartitions = ({ setup, steps }) =>
+  new Set([...setup, ...steps.flat().flatMap(({ changes }) => changes)]
+    .filter(({ table }) => table === "partitions").map(({ id }) => id)).size;
 
 /** @implements {View} */
 export class Playground {
@@ -47,6 +51,10 @@ export class Playground {
     this.steps = null;
     /** @type {PlayError[]} */
     this.errors = [];
+    /** @type {PlayStory["notes"]} */
+    this.notes = [];
+    /** how many the script has; the picture draws the first */
+    this.partitions = 1;
     /** @type {Difference | null} from the author's expected output */
     this.difference = null;
     /** how many steps are shown */
@@ -228,16 +236,21 @@ export class Playground {
   async run(call) {
     const { script, context: { engine, lang } } = this;
     const play = (/** @type {string} */ text) => callPlay(engine, text, { lang }, call);
-    const result = await play(script);
+    const { story, goal, ...result } =
+      await callPlay(engine, script, { lang, story: true, goal: this.source?.goal ?? "" }, call);
     this.errors = result.errors;
-    if (result.exit !== 2) this.moveTo(result.steps); // a half-typed line keeps the old picture
+    this.notes = story?.notes ?? [];
+    if (story && result.exit !== 2) { // a half-typed line keeps the old picture
+      this.partitions = countPartitions(story);
+      this.moveTo(result.steps);
+    }
     if (!this.selected) this.selection = null;
     this.bytes = await this.readBytes(this.selected, play);
     if (this.shows("batch")) {
       const bytes = await this.readBytes(this.model.leader.batches.at(-1), play);
       if (bytes?.hex !== this.newest[0]?.hex) this.newest = [bytes, this.newest[0] ?? null];
     }
-    return { ...result, script, ...await this.judge(script, result, play) };
+    return { ...result, script, ...this.judge(script, result, goal) };
   }
 
   /**
@@ -265,12 +278,12 @@ export class Playground {
    * Marks a run against the author's goal and expected output.
    * @param {string} script
    * @param {PlayResult} result
-   * @param {(script: string) => Promise<PlayResult>} play
-   * @returns {Promise<Outcome>}
+   * @param {PlayResult["goal"]} goal
+   * @returns {Outcome}
    */
-  async judge(script, { errors: [error], bytes, steps }, play) {
+  judge(script, { errors: [error], bytes, steps }, goal) {
     const { t } = this;
-    const { goal, expected, script: original } = /** @type {Source} */ (this.source);
+    const { expected, script: original } = /** @type {Source} */ (this.source);
     const isComparable = expected !== null && script === original;
     const difference = this.difference = isComparable ? compare(expected, bytes) : null;
     if (difference) {
@@ -279,10 +292,12 @@ export class Playground {
     }
     if (error && !isComparable) return { state: "failed", words: t("play.error", error) };
     if (goal) {
-      const [unmet] = (await play(append(script, goal))).errors;
+      const { unmet } = goal;
       if (!unmet) return { state: "solved", words: t("play.solved") };
-      if (unmet.code === "syntax") return { state: "own", words: t("play.bad-goal", unmet) };
-      const message = steps.length === 0 ? t("play.empty") : unmet.message;
+      if (unmet.code === "syntax") {
+        return { state: "own", words: t("play.bad-goal", { message: unmet.text }) };
+      }
+      const message = steps.length === 0 ? t("play.empty") : unmet.text;
       return { state: "own", words: t("play.unsolved", { message }) };
     }
     if (isComparable) return { state: "same", words: t("play.same", { bytes: bytes.length }) };
