@@ -25,7 +25,7 @@ type origin struct {
 // changes is what one step did to a broker.
 type changes struct {
 	batches      jsonenc.Array
-	swapped      []int64 // the bases of the segments that compaction replaced
+	swapped      []int64 // the bases of the segments that compaction replaced, ascending
 	producers    []int64 // whose windows changed
 	windowsReset bool
 	truncatedTo  int64 // -1 for no truncation
@@ -117,12 +117,16 @@ func (s *Session) segmentChanges(n *sim.Replica,
 		if len(before) > 0 && before[0].Base == now.Base {
 			before = before[1:]
 		}
+		_, rewritten := slices.BinarySearch(c.swapped, now.Base)
+		if same && !rewritten {
+			continue
+		}
 		o := jsonenc.Object{"file", now.Name(), "baseOffset", now.Base, "size", now.Size,
 			"synced", now.Synced}
-		if slices.Contains(c.swapped, now.Base) {
+		if rewritten {
 			changed = append(changed, append(o, "rewritten", true))
 			s.listRewritten(n, now, &c.batches)
-		} else if !same {
+		} else {
 			changed = append(changed, o)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/story"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
@@ -131,12 +132,16 @@ func (s *Session) restartConsumer(name string, t *meta.Topic) error {
 		s.print("consumer", forgets, name, s.consumers[i].positions[t.Partitions[0]])
 	}
 	c := s.consumers[i]
+	s.tell().StartConsumer(name)
 	lost := slices.DeleteFunc(c.polled, func(r polledRecord) bool {
 		return r.offset >= c.committedAt(r.partition) || c.seen[r.identity()]
 	})
 	s.consumer, c.topics, c.positions, c.polled = c, nil, map[*meta.Partition]int64{}, nil
 	if err := s.subscribe(t); err != nil {
 		return err
+	}
+	for _, r := range lost {
+		s.tell().Skipped(name, r.partition, r.offset)
 	}
 	if c.lost += int64(len(lost)); len(lost) > 0 {
 		s.print("LOST", losesRecords, len(lost), valuesOf(lost))
@@ -162,12 +167,13 @@ func (s *Session) subscribe(t *meta.Topic) error {
 	}
 	commits, err := coordinator.Committed(c.name, added...)
 	for i, offset := range commits {
-		leader, line := s.cluster.LeaderOf(added[i]), startsAtCommit
+		leader, line, origin := s.cluster.LeaderOf(added[i]), startsAtCommit, story.FromCommit
 		if offset < 0 {
 			offsets, _ := leader.Offsets() // a log that cannot be opened is restart's error
-			offset, line = offsets.Start, startsAtBeginning
+			offset, line, origin = offsets.Start, startsAtBeginning, story.FromLogStart
 		}
 		c.positions[added[i]] = offset
+		s.tell().Seek(c.name, added[i], offset, origin)
 		s.printAt(leader, "consumer", line, c.name, offset)
 	}
 	return err
@@ -233,6 +239,7 @@ func (s *Session) pollPartition(leader *sim.Replica, most int64) (count int64) {
 	if kerr.CodeOf(f.Err) == kerr.OffsetOutOfRange {
 		s.printAt(leader, "consumer", resets, c.positions[p], f.Offsets.Start)
 		c.positions[p] = f.Offsets.Start
+		s.tell().Seek(c.name, p, f.Offsets.Start, story.FromOutOfRange)
 		f = fetch()
 	}
 	if n := len(f.Batches); n > 0 { // compaction may have removed the last records
@@ -249,6 +256,7 @@ func (s *Session) pollPartition(leader *sim.Replica, most int64) (count int64) {
 			}
 		}
 	})
+	s.tell().Polled(c.name, p, int(count), c.positions[p])
 	return count
 }
 
@@ -276,6 +284,7 @@ func (s *Session) process(cmd *command) *Error {
 		s.print("REPEATED", repeatsRecords, len(repeated), valuesOf(repeated))
 	}
 	c.polled = c.polled[n:]
+	s.tell().Processed(c.name, int(n))
 	s.describeConsumer(processed, nil)
 	return nil
 }

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/story"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 )
@@ -88,7 +89,7 @@ func sendJSON(c *command, one *sentBatch, r *sim.Batch) jsonenc.Object {
 		var records jsonenc.Array
 		for i, record := range c.Batch {
 			if one.went[i] == one.partition.Index {
-				records.Add(recordJSON(nil, record.Key, record.Value))
+				records.Add(story.AppendRecord(nil, record.Key, record.Value))
 			}
 		}
 		o = append(o, "records", records)
@@ -97,7 +98,7 @@ func sendJSON(c *command, one *sentBatch, r *sim.Batch) jsonenc.Object {
 }
 
 func (r record) json() jsonenc.Object {
-	return recordJSON(jsonenc.Object{"offset", r.offset}, r.key, r.value)
+	return story.AppendRecord(jsonenc.Object{"offset", r.offset}, r.key, r.value)
 }
 
 func (s *Session) describeConsumer(processed jsonenc.Array, lost []polledRecord) {

@@ -17,7 +17,7 @@ func (s *Session) printEffects() {
 		case sim.ISRChanged:
 			s.printISRChanged(s.cluster.LeaderOf(p), e)
 		case *sim.Fetched:
-			if isNews(e) {
+			if e.IsNews() {
 				s.printFetched(n.Replica(p), e)
 			}
 		case replica.Truncated:
@@ -39,9 +39,6 @@ func (s *Session) printEffects() {
 		}
 	}
 }
-
-// isNews is false for the fetches with which a follower finds that it is up to date.
-func isNews(e *sim.Fetched) bool { return e.Changed || e.Err != nil }
 
 // printRoll says so if the command has started a new segment.
 func (s *Session) printRoll(r *sim.Replica) {

@@ -1,9 +1,7 @@
 package scenario
 
 import (
-	"fmt"
 	"strings"
-	"unicode/utf8"
 
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/text/jsonenc"
@@ -34,13 +32,11 @@ func (s *Session) JSON() []byte {
 func (s *Session) appendStep(c *command, ok bool) {
 	events, number := s.eventsJSON[:0], 0
 	for _, e := range s.step.events {
-		if fetched, is := e.Event.(*sim.Fetched); is && !isNews(fetched) {
+		if fetched, is := e.Event.(*sim.Fetched); is && !fetched.IsNews() {
 			continue
 		}
-		if number++; e.Node != nil && s.isReplicated() {
-			e.Event = located(e)
-		}
-		events.Add(trace.Entry{Step: number, Event: e.Event})
+		number++
+		events.Add(trace.Entry{Step: number, Event: s.locateEvent(e)})
 	}
 	s.eventsJSON = events
 	var brokers jsonenc.List
@@ -64,25 +60,26 @@ func (s *Session) appendStep(c *command, ok bool) {
 		"nowMs", nowMs, "events", events, "brokers", brokers}, detail...))
 }
 
-// located is an event with its broker's name among the fields.
-type located sim.Event
+// located is an event with more fields, which say where it happened.
+type located struct {
+	trace.Event
+	place []trace.Field
+}
 
 // Fields implements trace.Event.
-func (e located) Fields() []trace.Field {
-	return append(e.Event.Fields(), trace.Field{Name: "broker", Value: e.Node.Name})
-}
+func (e located) Fields() []trace.Field { return append(e.Event.Fields(), e.place...) }
 
-func recordJSON(o jsonenc.Object, key, value []byte) jsonenc.Object {
-	return appendData(appendData(o, "key", key), "value", value)
-}
-
-// appendData adds a key or a value as text, and also in hex if it is not UTF-8.
-func appendData(o jsonenc.Object, name string, data []byte) jsonenc.Object {
-	if data == nil {
-		return append(o, name, nil)
+// locateEvent names an event's broker and its partition, each only if there are several.
+func (s *Session) locateEvent(e sim.Event) trace.Event {
+	var place jsonenc.Object
+	if e.Node != nil && s.isReplicated() {
+		place = append(place, "broker", e.Node.Name)
 	}
-	if o = append(o, name, string(data)); !utf8.Valid(data) {
-		o = append(o, name+"Hex", fmt.Sprintf("%x", data))
+	if e.Partition != nil {
+		place = s.locate(e.Partition, place)
 	}
-	return o
+	if place == nil {
+		return e.Event
+	}
+	return located{e.Event, sim.Fields(place...)}
 }

@@ -43,8 +43,16 @@ func truthOf(s *Session) (all truth) {
 			replicaFacts(r, id, fact)
 		}
 	}
-	consumerFacts(s, fact)
+	for _, c := range s.consumers {
+		for p, position := range c.positions {
+			fact("consumer", c.name, p.Name(), position, c.committedAt(p))
+		}
+		for _, r := range c.polled {
+			fact("polled", "consumer:"+c.name, r.partition.Name(), r.offset, string(r.value))
+		}
+	}
 	slices.Sort(all.facts)
+	all.facts = slices.Compact(all.facts) // after a reset, a consumer may poll a record again
 	return all
 }
 
@@ -100,8 +108,14 @@ func factsOf(state storytest.State) (facts []string) {
 		}
 		fact("consumer", a["group"], a["partition"], a["position"], committed)
 	}
+	for _, read := range state["reads"] {
+		if r := state["records"][read.Text("record")]; read["polled"] == true {
+			value, _ := r["value"].(string)
+			fact("polled", read["actor"], r["partition"], read["offset"], value)
+		}
+	}
 	slices.Sort(facts)
-	return facts
+	return slices.Compact(facts)
 }
 
 func number(r storytest.Row, field string) int64 {
@@ -141,7 +155,7 @@ func checkStandings(state storytest.State) error {
 
 // checkStory runs the lines that next returns until it returns "", and compares the story with the
 // cluster after each of them.
-func checkStory(t *testing.T, next func(*Session) string) {
+func checkStory(t *testing.T, next func(*Session) string) storytest.Story {
 	t.Helper()
 	s := NewSession(Options{JSON: true, Story: true})
 	thai, plain := NewSession(Options{Thai: true, Story: true}), NewSession(Options{JSON: true})
@@ -177,6 +191,27 @@ func checkStory(t *testing.T, next func(*Session) string) {
 		s.cluster != nil && s.cluster.Work() != plain.cluster.Work() {
 		t.Fatalf("the story changes the run of\n%s", strings.Join(script, "\n"))
 	}
+	return told
+}
+
+// checkDocumented looks for a story's kinds, tables and fields in the manual.
+func checkDocumented(t *testing.T, told storytest.Story, manual string) {
+	t.Helper()
+	for _, e := range append(slices.Concat(told.Steps...), storytest.Event{Kind: "setup",
+		Changes: told.Setup}) {
+		if !strings.Contains(manual, "`"+e.Kind+"`") {
+			t.Fatalf("step-json.md lacks the kind %s", e.Kind)
+		}
+		for _, c := range e.Changes {
+			_, row, _ := strings.Cut(manual[strings.Index(manual, "## State"):], "\n| `"+c.Table+"` |")
+			row, _, _ = strings.Cut(row, "\n")
+			for field := range c.Set {
+				if !strings.Contains(row, "`"+field+"`") {
+					t.Fatalf("step-json.md lacks the field %s of %s", field, c.Table)
+				}
+			}
+		}
+	}
 }
 
 func (want *truth) check(state storytest.State) error {
@@ -201,8 +236,9 @@ func (want *truth) check(state storytest.State) error {
 
 func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles(t *testing.T) {
 	names, _ := filepath.Glob("../../site/content/scenarios/*.klog")
-	if len(names) == 0 {
-		t.Fatal("no scenarios")
+	manual, err := os.ReadFile("../../site/docs/step-json.md")
+	if len(names) == 0 || err != nil {
+		t.Fatal("no scenarios, or no manual:", err)
 	}
 	for _, name := range names {
 		data, err := os.ReadFile(name)
@@ -210,12 +246,10 @@ func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 		lines := append(strings.FieldsFunc(string(data), func(r rune) bool { return r == '\n' }), "")
-		checkStory(t, func(*Session) (line string) {
+		told := checkStory(t, func(*Session) (line string) {
 			line, lines = lines[0], lines[1:]
 			return line
 		})
+		checkDocumented(t, told, string(manual))
 	}
-}
-
-func consumerFacts(s *Session, fact func(...any)) {
 }

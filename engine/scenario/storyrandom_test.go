@@ -26,6 +26,7 @@ func (w *scriptWriter) sometimes(of ...string) string {
 
 func (w *scriptWriter) config() string {
 	return "config replicas=" + w.one("1", "2", "3") + w.sometimes("fsync=off") +
+		w.sometimes("partitions=2", "partitions=3") +
 		w.sometimes("segment.bytes=200", "segment.bytes=400") + w.sometimes("snapshots=on") +
 		w.sometimes("fencing=on") + w.sometimes("truncation=high-watermark") +
 		w.sometimes("min.insync.replicas=2") + w.sometimes("replica.fetch.max.bytes=1") +
@@ -65,7 +66,7 @@ func (w *scriptWriter) next(s *Session) (line string) {
 	n := nodes[w.IntN(len(nodes))]
 	partitions := s.cluster.Metadata().Partitions()
 	r := n.Replica(partitions[w.IntN(len(partitions))])
-	at := ""
+	at := fmt.Sprint(" --topic ", r.Partition.Topic.Name, " --partition ", r.Partition.Index)
 	if !n.Up() && w.IntN(3) > 0 {
 		size := int(r.Active().Size) + 1
 		return w.one("restart "+n.Name, "restart "+n.Name+w.sometimes("--no-truncate"),
@@ -84,8 +85,10 @@ func (w *scriptWriter) next(s *Session) (line string) {
 			w.one("cleaned", "swap", "deleted", "done")),
 		"wait "+w.one("1s", "10s", "31s"), "lookup "+offset+at,
 		"fetch "+offset+at+w.sometimes("--min-bytes 300 --max-wait 20s", "--max-bytes 1"),
-		"consumer "+w.one("k", "m"), "poll"+w.sometimes("1", "2"), w.one("poll;process", "process 1"),
-		"commit")
+		w.one("topic bills"+w.sometimes("cleanup.policy=compact", "partitions=2"),
+			"topic orders partitions=2", "consumer k --topic bills"),
+		"consumer "+w.one("k", "m"), "poll"+w.sometimes("1", "2")+some,
+		w.one("poll;process", "process 1"), "commit")
 	w.queued = strings.Split(lines, ";")
 	return w.next(s)
 }

@@ -448,6 +448,12 @@ export interface PlayRecord {
   valueHex?: string;
 }
 
+/** Which log something is about. These fields are there only if a script has several. */
+export interface PlayPartition {
+  topic?: string;
+  partition?: number;
+}
+
 /** A batch that entered a broker's log. It replaces those at or after pos in its file. */
 export interface PlayBatch {
   file: string;
@@ -465,19 +471,21 @@ export interface PlayBatch {
 /** A consumer after a step. */
 export interface PlayConsumer {
   name: string;
-  /** the next offset that it will fetch */
+  /** the next offset that it will fetch, in partition 0 of its topic */
   position: Integer;
   /** -1 for none */
   committed: Integer;
+  /** with several partitions: both for each one that it reads */
+  partitions?: (Required<PlayPartition> & { position: Integer; committed: Integer })[];
   /** fetched, and not processed yet */
-  polled: (PlayRecord & { offset: Integer })[];
+  polled: (PlayRecord & PlayPartition & { offset: Integer })[];
   /** in this step */
-  processed: (PlayRecord & { offset: Integer; repeated: boolean })[];
+  processed: (PlayRecord & PlayPartition & { offset: Integer; repeated: boolean })[];
   /** never processed, and skipped by a restart in this step */
-  lost: (PlayRecord & { offset: Integer })[];
+  lost: (PlayRecord & PlayPartition & { offset: Integer })[];
 }
 
-/** A broker after a step. Its lists have only what the step changed. */
+/** A broker and its log of orders-0 after a step. Its lists have only what the step changed. */
 export interface PlayBroker {
   name: string;
   up: boolean;
@@ -508,7 +516,7 @@ export interface PlayBroker {
 }
 
 /** A produce request. Producer id and sequences are -1 without idempotence. */
-export interface PlayRequest {
+export interface PlayRequest extends PlayPartition {
   /** the N of "resend N" */
   batch: number;
   producer: string;
@@ -547,22 +555,28 @@ export interface PlayStep {
   /** empty for config */
   brokers: PlayBroker[];
   /** after producer and send: that producer's new state */
-  producer?: { name: string; id: number; acks: number; epoch: number; nextSeq: number };
+  producer?: { name: string; id: number; acks: number; epoch: number; nextSeq: number;
+    /** with several partitions; nextSeq itself is that of orders-0 */
+    partitions?: (Required<PlayPartition> & { nextSeq: number })[] };
   /** after send and resend */
   request?: PlayRequest;
+  /** with several partitions: one for each batch of the step; request is the last */
+  requests?: PlayRequest[];
   /** earlier requests that got their result in this step, without records and written */
   completed?: PlayRequest[];
-  /** with more than one replica */
+  /** of orders-0, with more than one replica */
   cluster?: { leader: string; leaderEpoch: number; isr: string[] };
   /** after fetch and poll; error is "PENDING" if it waits, until the step that completes it */
-  fetch?: {
+  fetch?: PlayPartition & {
     offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[];
     minBytes?: number; deadlineMs?: Integer;
   };
+  /** with several partitions: all of the step; fetch is the last */
+  fetches?: NonNullable<PlayStep["fetch"]>[];
   /** after consumer, poll, process and commit */
   consumer?: PlayConsumer;
   /** after lookup */
-  lookup?: {
+  lookup?: PlayPartition & {
     offset: Integer; file: string;
     /** the segment's index, and which entry was used; -1 for none */
     entries: { offset: Integer; pos: number }[]; entry: number;
@@ -572,14 +586,14 @@ export interface PlayStep {
     indexBytes: number; headerBytes: number; batchBytes: number; segmentBytes: number;
   };
   /** after "show log": what is in the files; a damaged batch has no offsets */
-  log?: {
+  log?: PlayPartition & {
     batches: {
       file: string; pos: number; size: number; damaged: boolean;
       baseOffset?: Integer; lastOffset?: Integer;
     }[];
   };
   /** after "show batch": its bytes, and its fields by their position in the file */
-  batch?: {
+  batch?: PlayPartition & {
     file: string; pos: number; hex: string;
     fields: { name: string; pos: number; size: number; value: string }[];
   };

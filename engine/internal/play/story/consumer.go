@@ -17,10 +17,16 @@ import (
 type reader struct {
 	reads     map[place]*read
 	processed map[*record]bool
-	polled    []*read // in the order in which it processes them
-	forgotten []*read // what was polled at its last restart
+	polled    []*read           // in the order in which it processes them
+	forgotten map[address]*read // what was polled at its last restart
+	assigned  []*partition
 
 	responses map[*partition]*event // the last fetch response, until Polled completes it
+}
+
+type address struct {
+	partition *meta.Partition
+	offset    int64
 }
 
 // read is a row of the table reads.
@@ -50,11 +56,16 @@ func (s *Story) StartConsumer(name string) {
 			responses: map[*partition]*event{}}
 		return
 	}
-	a.reader.forgotten, a.reader.polled = a.reader.polled, nil
-	for _, r := range a.reader.forgotten {
+	a.reader.forgotten = map[address]*read{}
+	for _, r := range a.reader.polled {
+		a.reader.forgotten[address{r.record.partition.Partition, r.offset}] = r
 		s.set(e, r.row(), "polled", false)
-		e.records = append(e.records, r.record)
+		e.concern(r.record)
 	}
+	for _, p := range a.reader.assigned {
+		s.remove(e, assignment(a, p))
+	}
+	a.reader.polled, a.reader.assigned = nil, nil
 	e.label = "restart"
 	e.text = s.say("{0} restarts, and forgets its position.", "{0} restart จึงลืม position เดิม", name)
 	if len(e.records) > 0 {
@@ -95,31 +106,32 @@ func (s *Story) Seek(name string, m *meta.Partition, position int64, origin Orig
 	}
 }
 
-func (s *Story) setPosition(e *event, a *actor, p *partition, position int64) {
-	s.add(e, row{"assignments", a.id + "/" + p.id}, "actor", a.id, "partition", p.id, "group", a.name,
-		"position", position)
-}
-
-// Skipped tells of records that a consumer had polled before its restart, and will never process.
-func (s *Story) Skipped(name string, m *meta.Partition, offsets []int64) {
-	if s.isOff() || len(offsets) == 0 {
+func (s *Story) setPosition(e *event, a *actor, p *partition, offset int64) {
+	if slices.Contains(a.reader.assigned, p) {
+		s.set(e, assignment(a, p), "position", offset)
 		return
 	}
-	a, p := s.consumer(name), s.partitions[m]
-	e := s.tell("skip", a)
-	skipped := map[int64]bool{}
-	for _, offset := range offsets {
-		skipped[offset] = true
+	a.reader.assigned = append(a.reader.assigned, p)
+	s.add(e, assignment(a, p), "actor", a.id, "partition", p.id, "group", a.name, "position", offset)
+}
+
+func assignment(a *actor, p *partition) row { return row{"assignments", a.id + "/" + p.id} }
+
+// Skipped tells of a record that a consumer had polled before its restart, and will never process.
+func (s *Story) Skipped(name string, m *meta.Partition, offset int64) {
+	if s.isOff() {
+		return
 	}
-	for _, r := range a.reader.forgotten {
-		if r.record.partition == p && skipped[r.offset] && r.processed == 0 {
-			s.set(e, r.row(), "skipped", true)
-			e.records = append(e.records, r.record)
-		}
+	a, e := s.consumer(name), s.last()
+	if e.kind != "skip" {
+		e = s.tell("skip", a)
 	}
-	e.partitions, e.label = []*partition{p}, s.say("skips {0}", "ข้าม {0}", s.brief(e.records))
-	e.text = s.say("{0} had committed past {1} without processing, and now never will.",
-		"{0} commit เลย {1} ไปก่อนจะ process จึงไม่มีวันได้ process อีก", name, s.names(e.records))
+	r := a.reader.forgotten[address{m, offset}]
+	s.set(e, r.row(), "skipped", true)
+	e.concern(r.record)
+	e.label = s.say("skips {0}", "ข้าม {0}", s.brief(e.records))
+	e.text = s.say("{0} never processes {1}, because it had already committed a later offset.",
+		"{0} จะไม่ได้ process {1} อีกเลย เพราะ commit offset ที่อยู่ถัดไปไว้ก่อนแล้ว", name, s.names(e.records))
 }
 
 func (s *Story) fetch(e *event, f *sim.Fetch) {
@@ -203,11 +215,9 @@ func (s *Story) Processed(name string, count int) {
 			repeated = append(repeated, r.record)
 		}
 		r.processed++
-		a.reader.processed[r.record], e.records = true, append(e.records, r.record)
+		a.reader.processed[r.record] = true
+		e.concern(r.record)
 		s.set(e, r.row(), "polled", false, "processed", r.processed)
-		if !slices.Contains(e.partitions, r.record.partition) {
-			e.partitions = append(e.partitions, r.record.partition)
-		}
 	}
 	a.reader.polled = a.reader.polled[count:]
 	e.label = "process " + s.brief(e.records)

@@ -1,6 +1,8 @@
 package story
 
 import (
+	"slices"
+
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/text/jsonenc"
 )
@@ -65,6 +67,13 @@ func (e *event) json() jsonenc.Object {
 		"from", e.from.ref(), "to", e.to.ref(), "fate", orNull(e.fate), "error", orNull(e.err),
 		"request", e.request.ref(), "cause", e.cause.ref(), "partitions", partitionIDs(e.partitions),
 		"records", recordIDs(e.records), "label", e.label, "text", e.text, "changes", e.changes}
+}
+
+// concern adds a record and its partition to an event.
+func (e *event) concern(r *record) {
+	if e.records = append(e.records, r); !slices.Contains(e.partitions, r.partition) {
+		e.partitions = append(e.partitions, r.partition)
+	}
 }
 
 // ref returns the event's id, or null if there is no event or it was left out.

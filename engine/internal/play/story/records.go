@@ -69,7 +69,7 @@ func (s *Story) carried(e *event, p *partition, data []byte) (all []*record, ret
 			sequence = int64(batch.IncrementSequence(b.BaseSequence(), in.OffsetDelta))
 		}
 		r.why, r.unwritten = notWritten, s.say("no broker has written it", "ยังไม่มี broker เขียน")
-		fields := appendData(appendData(nil, "key", in.Key), "value", in.Value)
+		fields := AppendRecord(nil, in.Key, in.Value)
 		s.add(e, r.row(), append(fields, "name", r.name, "producer", e.from.id, "partition", p.id,
 			"timeMs", b.TimestampOf(in), "sequence", sequence, "acknowledged", false,
 			"unreadable", s.explain(r))...)
@@ -79,7 +79,11 @@ func (s *Story) carried(e *event, p *partition, data []byte) (all []*record, ret
 	return all, false
 }
 
-// appendData adds a key or a value as text, and also in hex if it is not UTF-8.
+// AppendRecord adds a key and a value to an object: as text, and also in hex if not UTF-8.
+func AppendRecord(o jsonenc.Object, key, value []byte) jsonenc.Object {
+	return appendData(appendData(o, "key", key), "value", value)
+}
+
 func appendData(fields []any, name string, data []byte) []any {
 	if data == nil {
 		return append(fields, name, nil)
