@@ -78,7 +78,8 @@ func TestVerifyPassesAnExportUnlessItIsDamaged(t *testing.T) {
 	big := "send " + strings.Repeat("x", 5000) + "\n" + strings.Repeat("resend\n", 40)
 	scripts := []string{"", "send a\ncrash", "config fsync=off\nsend a", big + "roll\n" + big,
 		big + "roll\n" + big + "crash", big + "restart\n" + big + "crash\nrestart",
-		big + "restart\ncrash\ntear 9000\nrestart"}
+		big + "restart\ncrash\ntear 9000\nrestart",
+		"config partitions=2 replicas=2\ntopic t\nsend a --topic t\nsend b --partition 1\ncrash B"}
 	for _, script := range examples(t) {
 		scripts = append(scripts, string(script))
 	}

@@ -19,6 +19,8 @@ func FuzzPlay(f *testing.F) {
 		f.Add(script, false)
 	}
 	f.Add([]byte(clean), true)
+	f.Add([]byte("config partitions=3 replicas=2\nsend a b=c acks=all\nsend --json k={\"a\": [1]}\n"+
+		"crash B\ntopic t partitions=2\npoll --topic t\nfetch latest\nshow partitions"), false)
 	f.Fuzz(func(t *testing.T, script []byte, thai bool) {
 		o := scenario.Options{Thai: thai, JSON: true, MaxBytes: 1 << 20}
 		s := scenario.Play(script, o)

@@ -16,8 +16,10 @@ resend 1 --crash-after page-cache
 restart --no-truncate
 resend
 wait 30s
+topic bills partitions=2 retention.ms=1.5s
+send b --topic bills --partition 1
 fetch 0 --max-bytes 1000
-expect log-end=3 error=NONE values="khao soi","say \"hi\"",๓😀 offsets=0,1,2
+expect log-end=3 error=NONE values="khao soi","say \"hi\"",๓😀 offsets=0,1,2 partition=1
 `
 
 func utf16Bytes(order binary.AppendByteOrder, text string) (data []byte) {

@@ -11,6 +11,7 @@
 package scenario
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -198,6 +199,14 @@ func (s *Session) Help(name string) string { return syntax.Help(s.words, name) }
 
 // Complete returns the words that could replace the last, unfinished word of a line.
 func (s *Session) Complete(line string) []string { return syntax.Names(s.names).Complete(line) }
+
+// knows reports whether --from or --topic names something that exists.
+func (s *Session) knows(option, name string) bool {
+	if option == "--from" {
+		return s.byName[name] != nil
+	}
+	return option == "--topic" && slices.Contains(s.names("topic"), name)
+}
 
 // names implements syntax.Names.
 func (s *Session) names(command string) (all []string) {

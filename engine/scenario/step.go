@@ -66,7 +66,7 @@ func (e event) Fields() []trace.Field { return sim.Fields(e[1:]...) }
 func (s *Session) run(c *command) *Error {
 	s.step = step{events: s.step.events[:0]}
 	s.step.text.WriteString("> " + strings.Join(c.Echo, " ") + "\n")
-	for _, note := range s.parser.Notes(c, s.names) {
+	for _, note := range s.parser.Notes(c, s.knows) {
 		s.notes = append(s.notes, Note(note))
 	}
 	errorsBefore := len(s.errors)

@@ -1,8 +1,8 @@
 package syntax
 
 import (
-	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"kaenlog/engine/internal/text/option"
 )
@@ -34,7 +34,8 @@ type Note struct {
 
 // Notes returns notes for the records of a send that look like something else. They cannot be
 // errors, because any text is a valid record. A record in quotes gets none.
-func (p *Parser) Notes(c *Command, names Names) (notes []Note) {
+// known says whether the script has introduced the name that an option takes.
+func (p *Parser) Notes(c *Command, known func(option, name string) bool) (notes []Note) {
 	records, lastCloser := c.recordWords, -1
 	for i, w := range records {
 		if strings.ContainsAny(w.source(), "}]") {
@@ -47,7 +48,7 @@ func (p *Parser) Notes(c *Command, names Names) (notes []Note) {
 			notes = append(notes, Note{c.Line, w.column(), p.say(m, args...)})
 		}
 		source := w.source()
-		switch spelling, n := meantOption(c, records[i:], names); {
+		switch spelling, n := meantOption(c, records[i:], known); {
 		case isDamagedJSON(w, lastCloser > i):
 			note(noteJSON)
 			return notes
@@ -61,6 +62,8 @@ func (p *Parser) Notes(c *Command, names Names) (notes []Note) {
 		case n > 0:
 			note(noteOption, option.Quote(joinWords(records[i:i+n], " ")), spelling)
 			i += n - 1
+		case nearOption(c, source) != "":
+			note(noteOption, option.Quote(source), nearOption(c, source))
 		case len(rest) > 0 && strings.HasPrefix(source, "key=") &&
 			strings.HasPrefix(rest[0].source(), "value="):
 			note(noteKeyValue, "KEY=VALUE")
@@ -69,6 +72,17 @@ func (p *Parser) Notes(c *Command, names Names) (notes []Note) {
 		}
 	}
 	return notes
+}
+
+// nearOption returns the option that a word with a long dash almost spells, or "".
+func nearOption(c *Command, source string) string {
+	if first, _ := utf8.DecodeRuneInString(source); first != '-' && option.IsDash(first) &&
+		utf8.RuneCountInString(source) > 3 {
+		if near := option.Near(source, names(c.options)); near != nil {
+			return near[0]
+		}
+	}
+	return ""
 }
 
 // isDamagedJSON reports whether a record begins JSON that loses its quotes, gains apostrophes, or
@@ -93,7 +107,8 @@ func isDamagedValue(source string, closedLater bool) bool {
 
 // meantOption returns the option that the first n words spell without its dashes, as in acks=all,
 // acks:all, drop-ack or crash after sync. n is 0 if they spell none.
-func meantOption(c *Command, words []word, names Names) (spelling string, n int) {
+func meantOption(c *Command, words []word,
+	known func(option, name string) bool) (spelling string, n int) {
 	if len(words[0]) > 2 || words[0][0].quoted {
 		return "", 0
 	}
@@ -109,7 +124,7 @@ func meantOption(c *Command, words []word, names Names) (spelling string, n int)
 		if param := findParam(c.options, name); param != nil {
 			// Any word is a name, so only those that the script has introduced count.
 			v, ok := param.read(word{{text: value}})
-			if ok && (param.kind != kindName || slices.Contains(names.of(param), v.Text)) {
+			if ok && (param.kind != kindName || known(name, v.Text)) {
 				return name + " " + v.Text, n
 			}
 		}

@@ -11,9 +11,8 @@ import (
 func parse(line string) (*Command, *Error) { return NewParser(narration.Language{}).Line(line) }
 
 func notesOn(c *Command, thai bool) []Note {
-	names := map[string][]string{"producer": {"till"}, "topic": {"bills"}}
-	return NewParser(narration.Language{Thai: thai}).Notes(c, func(of string) []string {
-		return names[of]
+	return NewParser(narration.Language{Thai: thai}).Notes(c, func(option, name string) bool {
+		return option == "--from" && name == "till" || option == "--topic" && name == "bills"
 	})
 }
 
@@ -30,6 +29,7 @@ func TestARecordThatLooksLikeSomethingElseGetsANote(t *testing.T) {
 		"send a seq=4 epoch 1":           {"8", "--seq 4", "14", "--epoch 1"},
 		"send a b spacing=1s from till":  {"10", "--spacing 1s", "21", "--from till"},
 		"send a topic=bills partition 2": {"8", "--topic bills", "20", "--partition 2"},
+		"send a —tonic —son":             {"8", "--topic", "15", "--json"},
 		"send tea // drop ack":           {"10", "a comment begins with #"},
 		"send tea /*why*/":               {"10", "a comment begins with #"},
 		"send tea; fetch 0":              {"6", "one command a line"},

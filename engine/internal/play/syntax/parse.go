@@ -1,6 +1,7 @@
 package syntax
 
 import (
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -171,8 +172,16 @@ func optionName(w word, options []param) (string, bool) {
 	if strings.HasPrefix(name, "--") {
 		return name, true
 	}
-	return "-" + name, first != '-' && len(name) > 3 && option.Near(name, names(options)) != nil
+	exact := findParam(options, "-"+name) != nil
+	known := slices.DeleteFunc(names(options), func(known string) bool {
+		return !exact && slices.Contains(exactOptions, known)
+	})
+	return "-" + name, first != '-' && len(name) > 3 && option.Near(name, known) != nil
 }
+
+// exactOptions follow a long dash only if spelled in full, since a record such as —top is valid in
+// released scripts. Every new option of send belongs here.
+var exactOptions = []string{"--topic", "--partition", "--json"}
 
 // option reads an option and its value, and returns the words after them.
 func (p *Parser) option(c *Command, name string, w word, rest []word) ([]word, *Error) {

@@ -41,7 +41,7 @@ var synonyms = map[string]string{
 // explanations are for Kafka's names that have no spelling here.
 var explanations = map[string]message{
 	"expect lag": {": a consumer's lag is high-watermark minus committed, so check those two",
-		" lag ของ consumer คือ high-watermark ลบด้วย committed ให้ตรวจสองค่านี้แทน"},
+		" ค่า lag ของ consumer คือ high-watermark ลบด้วย committed ให้ตรวจสองค่านี้แทน"},
 	"config linger.ms":  oneBatch,
 	"config batch.size": oneBatch,
 	"config enable.auto.commit": {": a consumer commits only when the script says commit",
