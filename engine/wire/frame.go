@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 	"io"
@@ -61,7 +62,11 @@ func ReadFrame(r io.Reader) (payload []byte, err error) {
 }
 
 func readPayload(r io.Reader, size int) ([]byte, error) {
-	payload := make([]byte, min(size, firstRead))
+	arrived := 0
+	if buffer, ok := r.(*bytes.Buffer); ok {
+		arrived = buffer.Len()
+	}
+	payload := make([]byte, min(size, max(firstRead, arrived)))
 	have := 0
 	for {
 		n, err := io.ReadFull(r, payload[have:])

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"io"
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -69,8 +68,16 @@ func ReadCheckpoint(r *io.SectionReader, expected string, entry func([]string) b
 
 // EncodeCheckpoint returns a checkpoint file with one line for each entry.
 func EncodeCheckpoint(entries []string) []byte {
-	text := "0\n" + strconv.Itoa(len(entries)) + "\n"
-	return []byte(text + strings.Join(append(slices.Clip(entries), ""), "\n"))
+	data := AppendCheckpointHeader(nil, len(entries))
+	for _, entry := range entries {
+		data = append(append(data, entry...), '\n')
+	}
+	return data
+}
+
+// AppendCheckpointHeader appends the lines that come before a checkpoint file's entries.
+func AppendCheckpointHeader(dst []byte, entries int) []byte {
+	return append(dst, "0\n"+strconv.Itoa(entries)+"\n"...)
 }
 
 func parseInt(dst *int64, text string, bits int) bool {

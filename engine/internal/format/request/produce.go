@@ -69,6 +69,18 @@ func decode(payload []byte, pos int64, sink trace.Sink) (*Produce, error) {
 	return r, nil
 }
 
+// DropRecords lets go of the frame's bytes, which the response does not need.
+func (r *Produce) DropRecords() {
+	for i := range r.Entries {
+		r.Entries[i].Records = nil
+	}
+	for _, topic := range r.topics {
+		for i := range topic.Partitions {
+			topic.Partitions[i].Records = nil
+		}
+	}
+}
+
 // MarkRepeated sets Repeated on each entry.
 func (r *Produce) MarkRepeated() {
 	count := map[Partition]int{}

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"maps"
 	"slices"
@@ -155,6 +156,11 @@ func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Re
 		return r, nil
 	}
 	c.connections[n] = conn
+	for _, b := range batches {
+		if len(b.Records) >= batch.HeaderSize { // the broker validates each record
+			cluster.operations += int64(batch.Batch(b.Records).Count())
+		}
+	}
 	conn.toBroker.Write(r.Frame)
 	return r, n.receive(conn, r)
 }
@@ -181,10 +187,13 @@ func newRequest(n *Node, correlationID int32, acks int16, batches []Outgoing, f 
 		topic.Partitions = append(topic.Partitions,
 			wire.ProducePartition{Index: b.Partition.Index, Records: b.Records})
 	}
-	header := wire.AppendRequestHeader(nil, wire.RequestHeader{APIKey: wire.APIProduce,
-		APIVersion: wire.ProduceVersion, CorrelationID: correlationID, ClientID: &clientID}, 2)
-	r.Frame = wire.AppendFrame(nil, wire.AppendProduceRequest(header, &wire.ProduceRequest{
-		Acks: acks, TimeoutMs: requestTimeoutMs, Topics: []wire.ProduceTopic{topic}}))
+	header := wire.AppendRequestHeader(make([]byte, wire.LenPrefix), wire.RequestHeader{
+		APIKey: wire.APIProduce, APIVersion: wire.ProduceVersion,
+		CorrelationID: correlationID, ClientID: &clientID}, 2)
+	r.Frame = wire.AppendProduceRequest(header, &wire.ProduceRequest{
+		Acks: acks, TimeoutMs: requestTimeoutMs, Topics: []wire.ProduceTopic{topic}})
+	r.FrameSize = len(r.Frame)
+	binary.BigEndian.PutUint32(r.Frame, uint32(r.FrameSize-wire.LenPrefix))
 	return r
 }
 
@@ -197,7 +206,7 @@ func (c *Cluster) SendBytes(data []byte) error {
 	}
 	conn := n.connect()
 	conn.toBroker.Write(data)
-	r := &Request{Node: n, Frame: data, deadline: &deadline{}}
+	r := &Request{Node: n, Frame: data, FrameSize: len(data), deadline: &deadline{}}
 	r.sent = c.request(Actor{Role: ProducerRole}, n.actor(), nil, Delivered, r)
 	return n.receive(conn, r)
 }
@@ -215,6 +224,7 @@ func (n *Node) receive(conn *connection, r *Request) error {
 	if r.waits = r.State == Pending; r.waits {
 		n.cluster.waitingProduces++
 		n.cluster.emitExtra(n, nil, Parked{r.sent})
+		req.DropRecords() // thousands of retries of one large batch may wait
 	}
 	return r.err
 }

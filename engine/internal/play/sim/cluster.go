@@ -26,15 +26,14 @@ const (
 	Topic           = "orders" // the topic that exists from the start
 )
 
-// The Work of checking one waiting request.
-const produceWork, fetchWork = 64, 4 << 10
-
 // Config describes a cluster.
 type Config struct {
 	NowMs    int64
 	Settings meta.Settings // the zero value is one broker with one partition
 	TopicID  [16]byte      // of Topic
-	MaxWork  int64         // if positive, Replicate gives up when Work exceeds it
+
+	// If positive, Replicate and waiting fetches give up when Work or Operations exceeds its limit.
+	MaxWork, MaxOperations int64
 
 	// Either or both may be nil. Observe also learns whose event it is, and gets the Extra ones.
 	Trace   trace.Sink
@@ -53,8 +52,9 @@ type Cluster struct {
 	nowMs    int64
 	metadata *meta.Cluster
 	nodes    []*Node
-	work     int64
 	messages int // sent so far
+
+	work, operations int64 // the latter without the calls of the disks that nodes still count
 
 	// The requests that a broker has kept waiting: how many still do, and those that have ended since
 	// the last Settle.
@@ -159,6 +159,7 @@ func (c *Cluster) nextDeadline() int64 {
 // Errors: only failures of the simulation.
 func (c *Cluster) Settle() (err error) {
 	c.work += produceWork*c.waitingProduces + fetchWork*c.waitingFetches
+	c.operations += pollOperations * int64(len(c.nodes)*len(c.metadata.Partitions()))
 	for _, n := range c.nodes {
 		if n.Up() {
 			err = errors.Join(err, n.broker.Poll())
@@ -178,16 +179,6 @@ func (c *Cluster) Settle() (err error) {
 	c.waitingFetches -= int64(len(c.endedFetches))
 	c.endedProduces, c.endedFetches = nil, nil
 	return err
-}
-
-// Work estimates the bytes sent, read and copied so far. A short script can cause a lot of them,
-// for example by restarting a large log many times.
-func (c *Cluster) Work() int64 { return c.work }
-
-// Unmetered runs an observer's reads without counting them as Work.
-func (c *Cluster) Unmetered(read func()) {
-	defer func(before int64) { c.work = before }(c.work)
-	read()
 }
 
 // emit reports an event. Either n or p is nil if it concerns no one broker or partition.

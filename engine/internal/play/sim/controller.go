@@ -116,6 +116,8 @@ func (c *Cluster) Elect(r *Replica, allowUnclean bool) error {
 func (c *Cluster) announce(leader *Replica, unclean bool) (err error) {
 	p := leader.Partition
 	c.emit(nil, p, Elected{leader.Node, p.Epoch, leader.Log().LogEnd(), p.ISR, unclean})
+	// Sooner or later, each broker writes all the epochs again.
+	c.operations += int64(len(c.nodes)*len(leader.hosted().Epochs())) / epochsPerOperation
 	for _, n := range c.nodes {
 		if n.Up() {
 			err = errors.Join(err, n.Replica(p).run((*broker.Partition).ApplyRole))

@@ -80,6 +80,7 @@ func (c *Coordinator) Committed(consumer string, partitions ...*meta.Partition) 
 func (c *Coordinator) Compact() (partition.CompactionReport, error) {
 	report, err := c.core.Compact()
 	c.cluster.work += 3 * report.BytesBefore
+	c.cluster.spendCompaction(report)
 	return report, err
 }
 

@@ -54,13 +54,21 @@ func (c *Cluster) Fetch(f *Fetch) {
 	}
 }
 
-// answer ends a fetch that waits no longer: the broker reads its log, unless it has gone down.
+// answer ends a fetch that waits no longer: the broker reads its log, unless it has gone down or
+// the cluster has exceeded a limit.
 func (c *Cluster) answer(f *Fetch) {
-	if f.broker != f.Node.broker {
+	waited := f.State == Pending
+	if f.broker != f.Node.broker || waited && c.exhausted() {
 		f.State = Lost
 		return
 	}
-	f.Batches = c.split(f.broker.Read(&f.request, nil))
+	data := f.broker.Read(&f.request, nil)
+	if f.Batches = c.split(data); waited {
+		c.operations += int64(len(data)) / waitedBytes
+	}
+	if len(f.Batches) > 0 { // the consumer skips the records before its offset
+		c.operations += min(max(f.Offset-f.Batches[0].BaseOffset(), 0), int64(f.Batches[0].Count()))
+	}
 	f.State, f.TimedOut, f.Err = Done, f.request.TimedOut, f.request.Entries[0].Err
 	f.Offsets, _ = f.Node.Replica(f.Partition).Offsets() // cannot fail while it is up
 	c.respond(f.sent, f.Partition, Delivered)
@@ -73,5 +81,6 @@ func (c *Cluster) split(data []byte) (batches []batch.Batch) {
 		size := batch.Batch(data).Size()
 		batches, data = append(batches, data[:size]), data[size:]
 	}
+	c.operations += batchOperations * int64(len(batches))
 	return batches
 }

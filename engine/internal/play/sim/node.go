@@ -28,6 +28,8 @@ type Node struct {
 	fs       vfs.FS
 	replicas map[*meta.Partition]*Replica
 
+	crashedDisk *crashfs.FS // before the last crash: see process
+
 	// The running process; nil while down.
 	broker   *broker.Broker
 	produces map[*Request]bool // received, and not answered yet

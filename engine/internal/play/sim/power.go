@@ -8,7 +8,8 @@ import (
 )
 
 func (n *Node) mount(disk *crashfs.FS) {
-	n.disk = disk
+	n.cluster.operations += operationsOf(n.crashedDisk)
+	n.crashedDisk, n.disk = n.disk, disk
 	n.fs = vfs.FromHackpad(disk, vfs.Options{Durable: !n.cluster.cfg.IgnoreSyncs})
 }
 

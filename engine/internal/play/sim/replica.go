@@ -145,6 +145,7 @@ func (r *Replica) Compact(crashAfter string) (report partition.CompactionReport,
 		r.cluster.work += 3 * r.logBytes // the offset map, the rewrite, and the copy
 		report, err = p.Compact()
 		r.crashAfterSwapStep = ""
+		r.cluster.spendCompaction(report)
 		return errors.Join(err, r.crashErr)
 	})
 	return report, err

@@ -64,7 +64,7 @@ func (c *Cluster) replicate(p *meta.Partition) error {
 	// A flipped leader epoch, which no CRC covers, can make a follower reject what it has just copied,
 	// over and over.
 	var copied, stuck replica.Set
-	for changed := true; changed && (c.cfg.MaxWork <= 0 || c.work <= c.cfg.MaxWork); {
+	for changed := true; changed && !c.exhausted(); {
 		changed = false
 		for _, n := range c.nodes {
 			if n.ID == p.Leader || stuck.Has(n.ID) {

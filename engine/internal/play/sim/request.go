@@ -55,6 +55,7 @@ type Request struct {
 	Acks          int16
 	Batches       []*Batch
 	Frame         []byte // what the client sent
+	FrameSize     int
 	Response      []byte // the frame that it received, or nil
 	State         State
 

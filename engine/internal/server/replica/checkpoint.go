@@ -106,11 +106,12 @@ func ReadEpochs(fsys vfs.FS, dir string) (epochs Epochs, err error) {
 
 // WriteEpochs replaces the leader epoch cache in a partition's directory.
 func WriteEpochs(fsys vfs.FS, dir string, epochs Epochs) error {
-	var lines []string
-	for _, e := range epochs {
-		lines = append(lines, strings.Replace(e.String(), "@", " ", 1))
+	data := kafkafmt.AppendCheckpointHeader(make([]byte, 0, 16*len(epochs)), len(epochs))
+	for _, e := range epochs { // there may be thousands, written again for each new one
+		data = append(strconv.AppendInt(data, int64(e.Epoch), 10), ' ')
+		data = append(strconv.AppendInt(data, e.Offset, 10), '\n')
 	}
-	return atomicfile.Write(fsys, path.Join(dir, epochsFile), kafkafmt.EncodeCheckpoint(lines))
+	return atomicfile.Write(fsys, path.Join(dir, epochsFile), data)
 }
 
 // Save writes the high watermark and the log start offset if they have changed, and trims the epoch
@@ -119,6 +120,10 @@ func WriteEpochs(fsys vfs.FS, dir string, epochs Epochs) error {
 // Differs from Kafka: it saves the high watermark every five seconds, so a crash can set it back.
 func (r *Replica) Save() error {
 	saved, name, start := r.host.Checkpoints, path.Base(r.host.Dir), r.log.Start()
-	return errors.Join(saved.highWatermarks.set(name, r.log.HighWatermark()),
-		saved.starts.set(name, start), r.setEpochs(r.epochs.from(start)))
+	err := errors.Join(saved.highWatermarks.set(name, r.log.HighWatermark()),
+		saved.starts.set(name, start))
+	if len(r.epochs) > 0 && r.epochs[0].Offset < start {
+		err = errors.Join(err, r.setEpochs(r.epochs.from(start)))
+	}
+	return err
 }
