@@ -32,40 +32,47 @@ const maxColumn = 40
 // Table is a table under construction. It stores its rows as text, so that it needs no more memory
 // than its output.
 type Table struct {
-	Align string // one letter a column: l for left, r for right
-	rows  strings.Builder
+	Align   string // one letter a column: l for left, r for right
+	rows    strings.Builder
+	widths  []int // of the columns so far
+	padding int   // the least that alignment adds to rows
 }
 
 // Add adds a row. Cells must not contain tabs or newlines.
 func (t *Table) Add(cells ...string) {
+	padding := 0
 	for i, cell := range cells {
 		if i > 0 {
 			t.rows.WriteByte('\t')
+			t.padding-- // the tab is not printed
 		}
 		t.rows.WriteString(cell)
+		if i == len(t.widths) {
+			t.widths = append(t.widths, 0)
+		}
+		width := Width(cell)
+		if width <= maxColumn {
+			t.widths[i] = max(t.widths[i], width)
+		}
+		if padding += len("  "); cell != "" { // spaces at the end of a line are dropped
+			t.padding, padding = t.padding+padding, 0
+		}
+		padding += max(0, t.widths[i]-width)
 	}
 	t.rows.WriteByte('\n')
 }
 
 // Size returns a lower bound for the bytes of the output.
-func (t *Table) Size() int { return t.rows.Len() }
+func (t *Table) Size() int { return t.rows.Len() + t.padding }
 
 // Lines yields the rows with aligned columns, indented by two spaces.
 func (t *Table) Lines() iter.Seq[string] {
 	return func(yield func(string) bool) {
-		widths := make([]int, len(t.Align))
-		for row := range strings.Lines(t.rows.String()) {
-			for i, cell := range cells(row) {
-				if w := Width(cell); w <= maxColumn {
-					widths[i] = max(widths[i], w)
-				}
-			}
-		}
 		var line []byte
 		for row := range strings.Lines(t.rows.String()) {
 			line = line[:0]
 			for i, cell := range cells(row) {
-				pad := spaces[:max(0, widths[i]-Width(cell))]
+				pad := spaces[:max(0, t.widths[i]-Width(cell))]
 				if line = append(line, "  "...); t.Align[i] == 'r' {
 					line = append(append(line, pad...), cell...)
 				} else {
