@@ -441,7 +441,7 @@ export interface PlayError {
 }
 
 /** A key or a value that is not UTF-8 is also given in hex. */
-export interface PlayRecord {
+export interface PlayRecord extends PlayPartition {
   key: string | null;
   keyHex?: string;
   value: string | null;
@@ -478,11 +478,11 @@ export interface PlayConsumer {
   /** with several partitions: both for each one that it reads */
   partitions?: (Required<PlayPartition> & { position: Integer; committed: Integer })[];
   /** fetched, and not processed yet */
-  polled: (PlayRecord & PlayPartition & { offset: Integer })[];
+  polled: (PlayRecord & { offset: Integer })[];
   /** in this step */
-  processed: (PlayRecord & PlayPartition & { offset: Integer; repeated: boolean })[];
+  processed: (PlayRecord & { offset: Integer; repeated: boolean })[];
   /** never processed, and skipped by a restart in this step */
-  lost: (PlayRecord & PlayPartition & { offset: Integer })[];
+  lost: (PlayRecord & { offset: Integer })[];
 }
 
 /** A broker and its log of orders-0 after a step. Its lists have only what the step changed. */
@@ -567,7 +567,8 @@ export interface PlayStep {
   /** of orders-0, with more than one replica */
   cluster?: { leader: string; leaderEpoch: number; isr: string[] };
   /** after fetch and poll; error is "PENDING" if it waits, until the step that completes it */
-  fetch?: PlayPartition & {
+  fetch?: {
+    topic?: string; partition?: number;
     offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[];
     minBytes?: number; deadlineMs?: Integer;
   };
@@ -576,7 +577,8 @@ export interface PlayStep {
   /** after consumer, poll, process and commit */
   consumer?: PlayConsumer;
   /** after lookup */
-  lookup?: PlayPartition & {
+  lookup?: {
+    topic?: string; partition?: number;
     offset: Integer; file: string;
     /** the segment's index, and which entry was used; -1 for none */
     entries: { offset: Integer; pos: number }[]; entry: number;
@@ -586,14 +588,16 @@ export interface PlayStep {
     indexBytes: number; headerBytes: number; batchBytes: number; segmentBytes: number;
   };
   /** after "show log": what is in the files; a damaged batch has no offsets */
-  log?: PlayPartition & {
+  log?: {
+    topic?: string; partition?: number;
     batches: {
       file: string; pos: number; size: number; damaged: boolean;
       baseOffset?: Integer; lastOffset?: Integer;
     }[];
   };
   /** after "show batch": its bytes, and its fields by their position in the file */
-  batch?: PlayPartition & {
+  batch?: {
+    topic?: string; partition?: number;
     file: string; pos: number; hex: string;
     fields: { name: string; pos: number; size: number; value: string }[];
   };
@@ -645,7 +649,7 @@ export interface StoryTables {
     baseOffset: Integer; lastOffset: Integer; epoch: number;
   };
   /** What producers have sent. A record stays the same through retries and on every replica. */
-  records: PlayRecord & {
+  records: Omit<PlayRecord, keyof PlayPartition> & {
     /** what labels and sentences call it */
     name: string;
     /** an actor */
