@@ -31,6 +31,9 @@ func main() {
 		// Their heap is a few large buffers: cheap to collect, and costly to let double.
 		debug.SetGCPercent(25)
 	}
+	if os.Getenv("GOMEMLIMIT") == "" && len(args) > 0 && args[0] == "play" {
+		debug.SetMemoryLimit(400 << 20) // a scenario near its limits would let the heap double
+	}
 	line := &progress{w: os.Stderr, columns: func() (int, bool) { return columns(os.Stderr) },
 		now: time.Now}
 	var stops interrupts
