@@ -103,7 +103,8 @@ func (s *Session) flip(c *command, r *sim.Replica) *Error {
 	if err != nil {
 		return s.failure(c, err)
 	}
-	field := fieldAt(data, int(pos))
+	field, walked := fieldAt(data, int(pos))
+	s.cluster.Spend(walked)
 	data[pos] ^= 1
 	s.emit(r.Node, r.Partition, event{"flipped", "file", name, "pos", pos, "field", field,
 		"from", int64(data[pos] ^ 1), "to", int64(data[pos])})

@@ -76,12 +76,20 @@ func (s *Session) retain(c *command, at *sim.Replica) *Error {
 		s.printAt(at, "broker", retains, at.Log().Start(), len(at.Segments()))
 	case !at.Partition.Topic.Settings.Deletes:
 		s.printAt(at, "cleaner", onlyCompact)
-	case at.Log().HighWatermark() < append(at.Log().Segments(), at.Log().LogEnd())[1]:
+	case at.Log().HighWatermark() < firstSegmentEnd(at):
 		s.printAt(at, "cleaner", uncommitted, at.Log().HighWatermark())
 	default:
 		s.printAt(at, "cleaner", nothingOld)
 	}
 	return nil
+}
+
+// firstSegmentEnd returns the offset at which a running broker's oldest segment ends.
+func firstSegmentEnd(r *sim.Replica) int64 {
+	if segments := r.Segments(); len(segments) > 1 {
+		return segments[1].Base
+	}
+	return r.Log().LogEnd()
 }
 
 func (s *Session) canCompact(c *command, at *sim.Replica) *Error {

@@ -32,6 +32,9 @@ const (
 // workFactor times the size limit bounds the bytes that a scenario sends, reads and copies.
 const workFactor = 64
 
+// maxOperations bounds the rest of its time, to a few seconds: see sim.Cluster.Operations.
+const maxOperations = 50_000_000
+
 // Options control a run.
 type Options struct {
 	Thai     bool  // the transcript and errors are in Thai instead of English
@@ -134,7 +137,8 @@ func (s *Session) Reset() {
 	l := language{narration.Language{Thai: s.options.Thai}}
 	*s = Session{language: l, options: s.options, parser: syntax.NewParser(l.words),
 		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe,
-			MaxWork: workFactor * s.options.MaxBytes, Settings: meta.Defaults(meta.Scenario)},
+			MaxWork: workFactor * s.options.MaxBytes, MaxOperations: maxOperations,
+			Settings: meta.Defaults(meta.Scenario)},
 		byName: map[string]*client{}, waiting: map[*sim.Request]*sent{}, origins: map[origin]int{},
 		given: meta.Given{}}
 }

@@ -304,20 +304,22 @@ func fields(b batch.Batch) iter.Seq[layout.Field] {
 	}
 }
 
-// fieldAt returns the name of the field at a position of a segment, or "?".
-func fieldAt(data []byte, at int) string {
+// fieldAt returns the name of the field at a position of a segment, or "?", and how many fields
+// come before it in its batch.
+func fieldAt(data []byte, at int) (name string, walked int64) {
 	for pos, b := range batches(data) {
 		if at >= pos+len(b) {
 			continue
 		}
 		for f := range fields(b) {
 			if at < pos+f.From+f.Size {
-				return f.Name
+				return f.Name, walked
 			}
+			walked++
 		}
 		break
 	}
-	return "?"
+	return "?", walked
 }
 
 func fieldText(f layout.Field) string {

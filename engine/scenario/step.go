@@ -102,6 +102,8 @@ func (s *Session) checkLimits(c *command) *Error {
 		return s.impossible(c, errLogSize, syntax.SizeText(most))
 	case s.cluster.Work() > s.config.MaxWork:
 		return s.impossible(c, errWork, syntax.SizeText(s.config.MaxWork))
+	case s.cluster.Operations() > s.config.MaxOperations:
+		return s.impossible(c, errOperations, s.config.MaxOperations/1e6)
 	}
 	return nil
 }
