@@ -14,6 +14,9 @@ import (
 	"kaenlog/engine/kerr"
 )
 
+// pollOperations is what a polled record counts for, since it stays in memory until processed.
+const pollOperations = 20
+
 // defaultConsumer names the consumer of a script that starts none.
 const defaultConsumer = "reader"
 
@@ -250,7 +253,8 @@ func (s *Session) pollPartition(leader *sim.Replica, most int64) (count int64) {
 			// A copy, or each poll would keep all that it has fetched in memory.
 			c.polled = append(c.polled,
 				polledRecord{record{r.offset, bytes.Clone(r.key), bytes.Clone(r.value)}, p})
-			if count++; !yield(r) || count == most {
+			s.cluster.Spend(pollOperations)
+			if count++; !yield(r) || count == most || s.cluster.Operations() > maxOperations {
 				c.positions[p] = r.offset + 1
 				return
 			}

@@ -140,6 +140,8 @@ func TestLimitsAreRefusedByName(t *testing.T) {
 			scenario.Options{MaxBytes: 1 << 20}, 1, "2:1: the output exceeds the limit of 1 MiB"},
 		{"config replicas=5 replica.fetch.max.bytes=1\n" + strings.Repeat("send a --acks all\n", 1000) +
 			"replicate", scenario.Options{MaxBytes: 1 << 20}, 1, "1002:1: the bytes sent and read exceed"},
+		{"config replicas=5\n" + big + "replicate\nshow replicas", scenario.Options{MaxBytes: 2 << 20}, 1,
+			"4:1: the output exceeds the limit of 2 MiB"},
 		{big + strings.Repeat("restart\n", 99), scenario.Options{MaxBytes: 1 << 20}, 1,
 			"67:1: the bytes sent and read exceed the limit of 64 MiB"},
 	} {

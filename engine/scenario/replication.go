@@ -243,6 +243,9 @@ func (s *Session) showReplicas(p *meta.Partition) error {
 		}
 		table.Add(n.Name, strings.Join(append([]string{role}, troubles(n)...), ","), inSync,
 			log[0], log[1], log[2], starts.String(), log[3])
+		if s.overflows(table.Size()) {
+			return nil
+		}
 	}
 	s.printTableOf(p, table)
 	return nil

@@ -192,6 +192,9 @@ func (s *Session) showPartitions() error {
 		p, leader := r.Partition, s.cluster.LeaderOf(r.Partition)
 		state := strings.Join(append([]string{leader.Name}, troubles(leader.Node)...), ",")
 		table.Add(slices.Concat([]string{p.Name(), state, itoa(int64(p.Epoch)), p.ISR.String()}, row)...)
+		if s.overflows(table.Size()) {
+			return nil
+		}
 	}
 	s.printTable(table)
 	return nil
