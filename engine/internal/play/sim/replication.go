@@ -32,6 +32,7 @@ func (c *Cluster) FetchOnce(follower *Replica) (*Fetched, error) {
 	e.Response, e.Changed = leader.hosted().ServeFollower(e.Request)
 	e.Batches = len(c.split(e.Response.Records))
 	c.work += fetchWork
+	c.operations += replicaFetchOperations
 	c.respond(sent, p, Delivered)
 	err := follower.run(func(hosted *broker.Partition) error {
 		e.Err = hosted.Apply(e.Response)

@@ -17,6 +17,8 @@ const (
 	batchOperations = 4  // reading a batch
 	cleanOperations = 6  // compacting a record
 	pollOperations  = 2  // a broker checking one partition's high watermark
+
+	replicaFetchOperations = 50 // a follower's request, the response and their events
 )
 
 // waitedBytes is how many bytes of a fetch that has waited count as an operation. Thousands of such
