@@ -96,7 +96,7 @@ func (s *Story) Seek(name string, m *meta.Partition, position int64, origin Orig
 	switch origin {
 	case FromCommit:
 		e.text = s.say("{0} resumes{1} at its committed offset, {2}.",
-			"{0} อ่านต่อ{1} จาก offset {2} ที่ commit ไว้", name, s.in(p), position)
+			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}", name, s.in(p), position)
 	case FromLogStart:
 		e.text = s.say("With nothing committed, {0} begins{1} at the log start, offset {2}.",
 			"{0} ยังไม่เคย commit{1} จึงเริ่มที่ log start คือ offset {2}", name, s.in(p), position)
@@ -222,7 +222,10 @@ func (s *Story) Processed(name string, count int) {
 	a.reader.polled = a.reader.polled[count:]
 	e.label = "process " + s.brief(e.records)
 	e.text = s.say("{0} processes {1}.", "{0} process {1}", name, s.names(e.records))
-	if len(repeated) > 0 {
+	if len(repeated) == count {
+		e.text = s.say("{0} processes {1} again, so the same work is repeated.",
+			"{0} process {1} อีกครั้ง จึงเป็นการทำงานเดิมซ้ำ", name, s.names(e.records))
+	} else if len(repeated) > 0 {
 		e.text = s.say("{0} processes {1}, and so repeats its work on {2}.",
 			"{0} process {1} จึงทำงานของ {2} ซ้ำอีกรอบ", name, s.names(e.records), s.names(repeated))
 	}
