@@ -224,6 +224,7 @@ func (n *Node) receive(conn *connection, r *Request) error {
 	if r.waits = r.State == Pending; r.waits {
 		n.cluster.waitingProduces++
 		n.cluster.emitExtra(n, nil, Parked{r.sent})
+		r.Frame = nil
 		req.DropRecords() // thousands of retries of one large batch may wait
 	}
 	return r.err

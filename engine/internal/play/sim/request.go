@@ -54,7 +54,7 @@ type Request struct {
 	CorrelationID int32
 	Acks          int16
 	Batches       []*Batch
-	Frame         []byte // what the client sent
+	Frame         []byte // what the client sent; nil once the request waits
 	FrameSize     int
 	Response      []byte // the frame that it received, or nil
 	State         State

@@ -63,7 +63,7 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 		e.label = s.say("bad frame", "frame เสีย")
 		e.text = s.say("{0} sends {2:byte} that are not a whole request, so {1} closes the connection.",
 			"{0} ส่งมา {2} byte ซึ่งไม่เป็น request ที่ครบ {1} จึงปิด connection",
-			e.from.name, e.to.name, len(r.Frame))
+			e.from.name, e.to.name, r.FrameSize)
 		return
 	}
 	again := ""
