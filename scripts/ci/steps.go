@@ -69,7 +69,8 @@ var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
 // concurrent lists the packages that start goroutines or promise to be safe in several.
 var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
 	"./engine/partition", "./engine/internal/server/broker", "./engine/internal/server/delay",
-	"./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog", "./scripts/internal/kafkaserver"}
+	"./engine/demo", "./wasm/api", "./wasm/httpapi", "./scripts/klog",
+	"./scripts/internal/kafkaserver"}
 
 // sequentialSweeps are long tests in those packages that exercise no concurrency.
 const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +
