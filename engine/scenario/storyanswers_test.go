@@ -225,6 +225,13 @@ func TestMermaidGetsNoSyntaxFromAScript(t *testing.T) {
 	}
 }
 
+func TestMermaidNamesThePartitionIfThereAreSeveral(t *testing.T) {
+	got, _ := told("config partitions=2; send tea --partition 1", Options{}).Mermaid()
+	if !strings.Contains(got, "Note over p2: fsync · orders-1\n") {
+		t.Error(got)
+	}
+}
+
 func TestTheManualHasTheRealExample(t *testing.T) {
 	page, err := os.ReadFile("../../site/docs/step-json.md")
 	if err != nil {

@@ -23,13 +23,17 @@ func (s *Story) Mermaid() string {
 	noteOverAll := "Note over p1,p" + strconv.Itoa(len(ids))
 	line := func(head, text string) { b.WriteString("  " + head + ": " + escapeMermaid(text) + "\n") }
 	for _, e := range s.told {
+		label := e.label
+		if len(s.partitions) > 1 && len(e.partitions) > 0 {
+			label += " · " + strings.Join(partitionIDs(e.partitions), ", ")
+		}
 		switch {
 		case e.from == nil:
-			line(noteOverAll, e.label)
+			line(noteOverAll, label)
 		case e.to == nil:
-			line("Note over "+ids[e.from], e.label)
+			line("Note over "+ids[e.from], label)
 		default:
-			line(ids[e.from]+e.arrow()+ids[e.to], e.label)
+			line(ids[e.from]+e.arrow()+ids[e.to], label)
 		}
 	}
 	if s.full && len(ids) > 0 {
@@ -55,7 +59,7 @@ func escapeMermaid(text string) string {
 	var b strings.Builder
 	for _, r := range text {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) || unicode.Is(unicode.Mn, r) ||
-			strings.ContainsRune(" ,.=-_+…", r) {
+			strings.ContainsRune(" ,.=-_+…?·", r) {
 			b.WriteRune(r)
 		} else {
 			b.WriteString("#" + strconv.Itoa(int(r)) + ";")
