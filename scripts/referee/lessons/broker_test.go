@@ -23,16 +23,17 @@ const (
 	timeout      = time.Minute
 )
 
-// broker is a topic on a running Kafka. Requests are written to a connection directly, because a
+// broker is a partition on a running Kafka. Requests are written to a connection directly, since a
 // client library would replace their acks, sequences and waits with its own.
 type broker struct {
 	t     *testing.T
 	kafka *realkafka.Broker
 	topic string
+	index int32
 	conn  net.Conn // nil while it is down
 }
 
-func createTopic(t *testing.T, kafka *realkafka.Broker, topic string,
+func createTopic(t *testing.T, kafka *realkafka.Broker, topic string, partitions int32,
 	settings map[string]string) *broker {
 	b := &broker{t: t, kafka: kafka, topic: topic}
 	b.conn = b.dial()
@@ -44,7 +45,8 @@ func createTopic(t *testing.T, kafka *realkafka.Broker, topic string,
 	// Scripts that turn fsync off, retain or compact are played on the classes.
 	settings["flush.messages"], settings["min.cleanable.dirty.ratio"] = "1", "1"
 	settings["retention.ms"], settings["retention.bytes"] = "-1", "-1"
-	created := kmsg.CreateTopicsRequestTopic{Topic: topic, NumPartitions: 1, ReplicationFactor: 1}
+	created := kmsg.CreateTopicsRequestTopic{Topic: topic, NumPartitions: partitions,
+		ReplicationFactor: 1}
 	for name, value := range settings {
 		created.Configs = append(created.Configs,
 			kmsg.CreateTopicsRequestTopicConfig{Name: name, Value: &value})
@@ -104,7 +106,9 @@ func (b *broker) retry(request func() (code int16)) {
 	}
 }
 
-func (b *broker) dir() string { return filepath.Join(b.kafka.LogDir, b.topic+"-0") }
+func (b *broker) dir() string {
+	return filepath.Join(b.kafka.LogDir, fmt.Sprint(b.topic, "-", b.index))
+}
 
 // ListOffsets' special values. Only a replica is told the log end.
 const (
@@ -116,7 +120,8 @@ func (b *broker) listOffset(topic string, replica int32, timestamp int64) (offse
 	b.retry(func() int16 {
 		p := call[*kmsg.ListOffsetsResponse](b, &kmsg.ListOffsetsRequest{Version: 3, ReplicaID: replica,
 			Topics: []kmsg.ListOffsetsRequestTopic{{Topic: topic,
-				Partitions: []kmsg.ListOffsetsRequestTopicPartition{{Timestamp: timestamp}}}},
+				Partitions: []kmsg.ListOffsetsRequestTopicPartition{
+					{Partition: b.index, Timestamp: timestamp}}}},
 		}).Topics[0].Partitions[0]
 		offset = p.Offset
 		return p.ErrorCode
@@ -141,7 +146,7 @@ func (b *broker) newProducerID() (id int64) {
 func (b *broker) produce(data []byte, acks int16, _ bool) (code int16, baseOffset int64) {
 	req := &kmsg.ProduceRequest{Version: 8, Acks: acks, TimeoutMillis: int32(timeout.Milliseconds()),
 		Topics: []kmsg.ProduceRequestTopic{{Topic: b.topic,
-			Partitions: []kmsg.ProduceRequestTopicPartition{{Records: data}}}}}
+			Partitions: []kmsg.ProduceRequestTopicPartition{{Partition: b.index, Records: data}}}}}
 	if acks == 0 { // Kafka finishes it before it reads the connection's next request
 		must(b.t, write(b.conn, req))
 		return 0, -1
@@ -150,13 +155,13 @@ func (b *broker) produce(data []byte, acks int16, _ bool) (code int16, baseOffse
 	return p.ErrorCode, p.BaseOffset
 }
 
-func fetchOn(conn net.Conn, topic string, offset int64, minBytes, maxBytes int32,
+func (b *broker) fetchOn(conn net.Conn, topic string, offset int64, minBytes, maxBytes int32,
 	maxWait time.Duration) readResult {
 	start := time.Now()
 	response, err := exchange(conn, &kmsg.FetchRequest{Version: 6, ReplicaID: asConsumer,
 		MaxWaitMillis: int32(maxWait.Milliseconds()), MinBytes: minBytes, MaxBytes: maxBytes,
 		Topics: []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{
-			{FetchOffset: offset, PartitionMaxBytes: maxBytes}}}}})
+			{Partition: b.index, FetchOffset: offset, PartitionMaxBytes: maxBytes}}}}})
 	if err != nil {
 		return readResult{err: err}
 	}
@@ -166,15 +171,15 @@ func fetchOn(conn net.Conn, topic string, offset int64, minBytes, maxBytes int32
 }
 
 func (b *broker) read(offset int64, maxBytes int32) readResult {
-	return fetchOn(b.conn, b.topic, offset, 1, maxBytes, 0)
+	return b.fetchOn(b.conn, b.topic, offset, 1, maxBytes, 0)
 }
 
 // startFetch sends a fetch on a connection of its own, so that the script can go on.
 func (b *broker) startFetch(offset int64, minBytes, maxBytes int32,
 	maxWait time.Duration) <-chan readResult {
 	conn, result := b.dial(), make(chan readResult, 1)
-	must(b.t, fetchOn(conn, b.topic, offset, 1, 1, 0).err) // the first one is slow to arrive
-	go func() { result <- fetchOn(conn, b.topic, offset, minBytes, maxBytes, maxWait) }()
+	must(b.t, b.fetchOn(conn, b.topic, offset, 1, 1, 0).err) // the first one is slow to arrive
+	go func() { result <- b.fetchOn(conn, b.topic, offset, minBytes, maxBytes, maxWait) }()
 	return result
 }
 
@@ -225,7 +230,7 @@ const roller = "(roller)"
 // commits lists the script's commits that are in the offsets topic, as NAME=OFFSET.
 func (b *broker) commits() (all []string) {
 	for offset, end := int64(0), b.listOffset(offsetsTopic, asConsumer, latest); offset < end; {
-		r := fetchOn(b.conn, offsetsTopic, offset, 1, noLimit, 0)
+		r := b.fetchOn(b.conn, offsetsTopic, offset, 1, noLimit, 0)
 		decoded, next := decode(r.data, offset)
 		must(b.t, errors.Join(r.err, kerr.ErrorForCode(r.code), decoded.Err))
 		for _, one := range decoded.Records {

@@ -73,7 +73,7 @@ func (k *servers) play(t *testing.T, topic string, steps []step) recording.Facts
 				Settings: map[string]string{"log.cleaner.backoff.ms": "100"}})
 		}
 		p.facts.Add(playedBy, byBroker)
-		p.target = createTopic(t, k.broker, topic, settings)
+		p.target = createTopic(t, k.broker, topic, 1, settings)
 		// The script ends now, so a long wait needs no sleep and no timestamp is in the future.
 		p.shiftMs = time.Now().UnixMilli() - steps[len(steps)-1].NowMs
 	}

@@ -198,6 +198,9 @@ func (p *player) observe(name string) any {
 		start := p.state().start
 		return p.spell("values", p.readOn(p.target.read(start, noLimit), start, noLimit).records)
 	case "error":
+		if p.lastError == nil {
+			p.unsupported("expect error in a partition that no request has reached")
+		}
 		return *p.lastError
 	case "verdict":
 		return p.produced.verdict
