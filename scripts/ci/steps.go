@@ -74,7 +74,8 @@ var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", 
 
 // sequentialSweeps are long tests in those packages that exercise no concurrency.
 const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|" +
-	"^TestAPageSaysOfAFile|^TestMemoryDoesNotGrow"
+	"^TestAPageSaysOfAFile|^TestMemoryDoesNotGrow|^TestOffsetForTimeFindsTheFirst|" +
+	"^TestADemoEndsAtItsLimit|^TestRequestThatNamesManyPartitions"
 
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }
