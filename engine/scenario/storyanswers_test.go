@@ -140,6 +140,14 @@ func TestTheStateHasIdentitiesReadsAndWaits(t *testing.T) {
 	}
 }
 
+func TestASentenceTellsRecordsApartByKeyAndSequence(t *testing.T) {
+	s := told("producer till --idempotent; send bill=90 table1=tea", Options{})
+	const want = "till sends bill=90 and tea (seq 0..1) to A, with acks=all."
+	if got := storyOf(t, s).Steps[1][0].Text; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestTheStoryHasTheSettingsInEffect(t *testing.T) {
 	_, state := finalState(t, "config fsync=off retention.ms=1s; topic bills retention.ms=2s")
 	topics := state["topics"]

@@ -82,6 +82,10 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 		s.attempts[records[0]] = e
 	}
 	names, how := s.names(e.records), s.say(", with acks={0}", " ด้วย acks={0}", narration.Acks(r.Acks))
+	if b := batch.Batch(r.Batches[0].Records); len(r.Batches) == 1 && len(e.records) > 0 &&
+		b.HasProducerID() {
+		names += " (seq " + producer.Range(b.BaseSequence(), b.LastSequence()) + ")"
+	}
 	switch e.label = s.brief(e.records); {
 	case m.Fate == sim.Dropped:
 		how = s.say(", but the network drops the request", " แต่ request หายระหว่างทาง")

@@ -1,7 +1,9 @@
 package story
 
 import (
+	"bytes"
 	"encoding/hex"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -97,7 +99,8 @@ func appendData(fields []any, name string, data []byte) []any {
 // maxName is the most characters of a key or a value that a name has.
 const maxName = 24
 
-// nameOf calls a record by its value, or by its key if the value is too long to tell it apart.
+// nameOf calls a record by its value, or by its key if the value is too long to tell it apart. A
+// number alone would read as a count or an offset, so it comes with its key.
 func (s *Story) nameOf(key, value []byte) string {
 	switch {
 	case value == nil && key != nil:
@@ -106,6 +109,8 @@ func (s *Story) nameOf(key, value []byte) string {
 		return "null"
 	case len(key) > 0 && utf8.RuneCount(value) > maxName:
 		return shorten(key)
+	case len(key) > 0 && len(bytes.Trim(value, "0123456789.-")) == 0:
+		return shorten(slices.Concat(key, []byte("="), value))
 	}
 	return shorten(value)
 }

@@ -110,8 +110,8 @@ func (s *Story) written(l *log, w trace.Written) {
 	names, at := s.names(e.records), s.words.Offsets(b.base, b.last)+s.in(l.partition)
 	switch e.label = "+ " + s.brief(e.records); {
 	case !l.Leads():
-		e.text = s.say("{0} copies {1} into its own log{2}, which now ends at offset {3}.",
-			"{0} เขียน {1} ลง log ของตัวเอง{2} ตอนนี้ log จบที่ offset {3}",
+		e.text = s.say("{0} copies {1} into its own log{2}, and its log end is now {3}.",
+			"{0} เขียน {1} ลง log ของตัวเอง{2} ตอนนี้ log end เป็น {3}",
 			l.Name, names, s.in(l.partition), b.last+1)
 	case duplicate && b.producerID < 0:
 		e.text = s.say("Without a producer id a retry looks like a new batch, so {0} appends {1} "+
