@@ -105,6 +105,7 @@ func TestOpenRecoversPartitionsAndIgnoresOtherFiles(t *testing.T) {
 	f.boot(disk)
 	f.wantWarning("t-0: recovery truncated 218 bytes, and the log now ends at offset 3")
 	f.wantWarning("intact batches among them: 1; to keep those")
+	f.wantWarning(`"t-01" holds a log, but is ignored`)
 	saved, err := vfs.ReadFile(fsys, "data/t-0/"+firstSegment+".cut")
 	if string(saved) != string(log[109:]) || f.produce("t", numbered(0, 0)).BaseOffset != 3 {
 		t.Errorf("saved %d bytes, %v", len(saved), err)

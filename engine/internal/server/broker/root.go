@@ -124,7 +124,8 @@ func (b *Broker) listTopics() (map[string]int64, error) {
 		return nil, err
 	}
 	if slices.ContainsFunc(files, isSegment) {
-		return nil, errors.New("it is a partition; use the directory above it")
+		return nil, errors.New("it is a partition; use the directory above it, where its own name " +
+			"must be TOPIC-N, such as orders-0")
 	}
 	counts := map[string]int64{}
 	for _, f := range files {
@@ -136,16 +137,20 @@ func (b *Broker) listTopics() (map[string]int64, error) {
 		i := strings.LastIndexByte(f.Name, '-')
 		name := f.Name[:max(i, 0)]
 		index, err := strconv.ParseUint(f.Name[i+1:], 10, 30)
-		if !f.Dir || err != nil || !kafkafmt.IsTopicName(name) ||
-			f.Name != meta.PartitionName(name, int32(index)) {
+		if !f.Dir {
 			continue
 		}
-		inside, err := b.cfg.FS.ReadDir(path.Join(b.cfg.Dir, f.Name))
-		if err != nil {
+		named := err == nil && kafkafmt.IsTopicName(name) &&
+			f.Name == meta.PartitionName(name, int32(index))
+		switch inside, err := b.cfg.FS.ReadDir(path.Join(b.cfg.Dir, f.Name)); {
+		case err != nil && named:
 			return nil, err
-		}
-		if slices.ContainsFunc(inside, isSegment) {
+		case !slices.ContainsFunc(inside, isSegment):
+		case named:
 			counts[name] = max(counts[name], int64(index)+1)
+		default:
+			b.warn("%.60q holds a log, but is ignored; to serve it, name it TOPIC-N, such as orders-0",
+				f.Name)
 		}
 	}
 	return counts, nil
