@@ -30,8 +30,8 @@ var (
 		"{0} ไม่มี partition {1} เพราะมีแค่ {2} partition โดยนับจาก 0 เพิ่มได้ด้วย topic {0} partitions=N"}
 	errTopicExists = message{"{0} already has {1:partition}: only a higher partitions=N changes it",
 		"{0} มีอยู่แล้ว {1} partition แก้ได้แค่ใส่ partitions=N ที่มากกว่าเดิม"}
-	errTopicFixed = message{"{0} exists: set {1} where it is created, or with config",
-		"{0} มีอยู่แล้ว ให้ตั้ง {1} ตอนสร้าง topic หรือตั้งด้วย config"}
+	errTopicFixed = message{"{0} exists: set {1} with config, or on a new topic",
+		"{0} มีอยู่แล้ว ให้ตั้ง {1} ด้วย config หรือตั้งตอนสร้าง topic ใหม่"}
 	errTopics = message{"the topics exceed the limit of {0}",
 		"จำนวน topic เกินขีดจำกัด {0} topic"}
 	errPartitions = message{"the topics exceed the limit of {0} partitions in all; they have {1}",
@@ -76,7 +76,7 @@ func (s *Session) partitions(c *command, scope scope) ([]*meta.Partition, *Error
 	case name.Given():
 		t := s.cluster.Metadata().Topic(name.Text)
 		if t == nil {
-			return nil, s.unknownName(c, "topic", name.Text, errNoTopic, errMeantTopic)
+			return nil, s.unknownTopic(c, name.Text)
 		}
 		topics = []*meta.Topic{t}
 	case aboutConsumer && s.consumer != nil:
@@ -99,6 +99,17 @@ func partitionsOf(topics []*meta.Topic) (all []*meta.Partition) {
 		all = append(all, t.Partitions...)
 	}
 	return all
+}
+
+// unknownTopic also knows the name of a partition, as the transcript prints it.
+func (s *Session) unknownTopic(c *command, name string) *Error {
+	for _, p := range s.cluster.Metadata().Partitions() {
+		if p.Name() == name {
+			return s.impossible(c, errMeantTopic, name,
+				"--topic "+p.Topic.Name+" --partition "+itoa(int64(p.Index)))
+		}
+	}
+	return s.unknownName(c, "topic", name, errNoTopic, errMeantTopic)
 }
 
 // unknownName reports a name that the command starter has not introduced, with the likely one.

@@ -125,7 +125,7 @@ func TestErrorsAboutTopicsSayWhatToDo(t *testing.T) {
 		"topic t fsync=off":                      `unknown name "fsync": it applies to all topics`,
 		"topic t; topic t":                       "t already has 1 partition",
 		cluster + "topic orders partitions=1":    "orders already has 2 partitions",
-		"topic orders partitions=2 segment.ms=1": "orders exists: set segment.ms where it is created",
+		"topic orders partitions=2 segment.ms=1": "orders exists: set segment.ms with config",
 		"topic a; topic b; topic c; topic d":     "the topics exceed the limit of 4",
 		"topic a partitions=12":                  "the topics exceed the limit of 12 partitions",
 		"config partitions=13":                   `invalid partitions "13"`,
@@ -136,6 +136,15 @@ func TestErrorsAboutTopicsSayWhatToDo(t *testing.T) {
 
 		cluster + "send a; expect --partition 1 error=0": "error: the last send was not about orders-1",
 		"topic t; fetch 0; expect --topic t values=":     "values: the last fetch was not about t",
+
+		"fetch 0 --topic orders-0": "there is no topic orders-0: " +
+			"did you mean --topic orders --partition 0?",
+		"topic t replication.factor=1": `unknown name "replication.factor": ` +
+			"did you mean config replicas=N?",
+		"topic t 3": `unknown name "3": ` +
+			"did you mean partitions=3?",
+		"config segment.bytes=1 MB": `unknown name "MB": ` +
+			"did you mean segment.bytes=1MB?",
 	} {
 		s, thai := play(script, scenario.Options{}), play(script, scenario.Options{Thai: true})
 		if errs := s.Errors(); len(errs) != 1 || !strings.HasPrefix(errs[0].Message, want) ||

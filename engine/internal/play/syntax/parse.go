@@ -215,6 +215,10 @@ func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 	switch {
 	case param == nil && given == nil && afterList:
 		return nil, p.fail(w.column(), errListSpace)
+	case param == nil && given == nil && c.strayValue(w) != "":
+		err := p.fail(w.column(), errSetting, option.Quote(w.text()))
+		err.Message += p.say(didYouMean, c.strayValue(w))
+		return nil, err
 	case param == nil:
 		return nil, p.unknown(c, name, errSetting, names(c.settings))
 	case given == nil:

@@ -32,7 +32,8 @@ var synonyms = map[string]string{
 	"config max.poll.records":               "poll N",
 	"config group.id":                       "consumer NAME",
 
-	"config topic": "topic NAME",
+	"config topic":             "topic NAME",
+	"topic replication.factor": "config replicas=N",
 
 	"expect hw": "high-watermark", "expect leo": "log-end", "expect log-end-offset": "log-end",
 	"expect log-start-offset": "log-start",
@@ -72,6 +73,22 @@ func (p *Parser) unknown(c *Command, w word, m message, known []string) *Error {
 		err.Message += p.say(useOneOf, p.or(strings.Join(known, "|")))
 	}
 	return err
+}
+
+// strayValue returns what a word without a name was probably meant as, or "": a topic's number of
+// partitions, or the unit of the value before it.
+func (c *Command) strayValue(w word) string {
+	if _, isNumber := option.Int(w.text()); isNumber && c.name == "topic" {
+		return "partitions=" + w.text()
+	}
+	if n := len(c.Values); n > 0 && c.takesSettings() {
+		last := c.Values[n-1]
+		joined := word{{text: last.Text + w.text()}}
+		if v, ok := last.param.read(joined); ok && v.N > 0 {
+			return last.param.label() + "=" + joined.text()
+		}
+	}
+	return ""
 }
 
 func (p *Parser) unknownOption(c *Command, w word) *Error {
