@@ -54,12 +54,14 @@ test(`${TIMES} insertions and removals, with ${TIMES * names.length} runs, leak 
       if (time === WARM) warm = await held(page);
     }
     await expect.poll(() => page.workers().length, "workers, with no element left").toBe(0);
-    const last = await held(page);
-    if (last && warm) { // a tenth more, or a fifth: when the collector comes is a matter of time
+    // The last three elements can outlive one collection; a leak outlives them all.
+    await expect(async () => {
+      const last = await held(page);
+      if (!last || !warm) return;
       expect(last.nodes).toBeLessThanOrEqual(warm.nodes * 1.1);
       expect(last.listeners).toBeLessThanOrEqual(warm.listeners * 1.1);
       expect(last.bytes).toBeLessThanOrEqual(warm.bytes * 1.2);
-    }
+    }).toPass({ timeout: 10_000 });
     expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);
     expect(site.requests.filter((path) => path.includes("klog-views"))).toHaveLength(1);
   });
