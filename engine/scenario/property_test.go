@@ -80,8 +80,21 @@ func (h *history) grow(topic string) {
 
 func (h *history) send(t *rapid.T) {
 	i := rapid.IntRange(0, len(h.producers)-1).Draw(t, "from")
-	p, named := h.producers[i], rapid.SampledFrom(h.logs).Draw(t, "partition")
-	logs, direct := h.partitions(named.topic), rapid.IntRange(0, 3).Draw(t, "direct") == 0
+	named := rapid.SampledFrom(h.logs).Draw(t, "partition")
+	if rapid.IntRange(0, 19).Draw(t, "burst") < 19 {
+		h.sendTo(t, i, named, rapid.IntRange(0, 3).Draw(t, "direct") == 0)
+		return
+	}
+	// Sends that spread over several partitions rarely fill a window, so retry at its edge.
+	first := len(h.sent)
+	for range rapid.IntRange(5, 6).Draw(t, "batches") {
+		h.sendTo(t, i, named, true)
+	}
+	h.transmit(t, h.sent[first], fmt.Sprint("resend ", first+1))
+}
+
+func (h *history) sendTo(t *rapid.T, i int, named *model, direct bool) {
+	p, logs := h.producers[i], h.partitions(named.topic)
 	command, keyless := fmt.Sprintf("send --from p%d --topic %s", i, named.topic), p.turn[named.topic]
 	if direct {
 		command += fmt.Sprint(" --partition ", named.index)
