@@ -1,0 +1,83 @@
+// A story as one list of events, with the state after any of them.
+
+/** @import { PlayStep, Story, StoryChange, StoryEvent, StoryTables } from "../../embed/klog.mjs" */
+
+/** @typedef {{ [Table in keyof StoryTables]: Map<string, StoryTables[Table]> }} State */
+/** @typedef {StoryEvent & { index: number, step: number }} Event index counts from 0 */
+
+const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segments", "batches",
+  "records", "copies", "windows", "waiting", "assignments", "commits", "reads"];
+
+export class Recording {
+  /**
+   * @param {Story} story
+   * @param {PlayStep[]} [steps] of a script; a demo has none
+   */
+  constructor(story, steps = []) {
+    this.story = story;
+    this.steps = steps;
+    /** @type {Event[]} */
+    this.events = [];
+    /** how many events precede each step */
+    this.starts = story.steps.map((events, step) => {
+      const start = this.events.length;
+      for (const event of events) this.events.push({ ...event, index: this.events.length, step });
+      return start;
+    });
+    /** @private @type {Record<string, Map<string, object>>} */
+    this.tables = Object.fromEntries(TABLES.map((name) => [name, new Map()]));
+    /** @private @type {(object | undefined)[][]} the rows that each applied event replaced */
+    this.replaced = [];
+    story.setup.forEach((change) => this.apply(change));
+  }
+
+  /**
+   * Returns how many events precede a step; all of them, for a step beyond the last.
+   * @param {number} step
+   */
+  startOf(step) {
+    return this.starts[Math.max(step, 0)] ?? this.events.length;
+  }
+
+  /**
+   * Returns the state after the first count events. The tables are reused by the next call; the
+   * rows never change. The cost is that of the events between the two calls.
+   * @param {number} count
+   */
+  stateAt(count) {
+    const { events, replaced } = this;
+    const target = Math.max(0, Math.min(count, events.length));
+    while (replaced.length < target) {
+      replaced.push(events[replaced.length]?.changes.map((change) => this.apply(change)) ?? []);
+    }
+    while (replaced.length > target) {
+      const rows = replaced.pop() ?? [];
+      const changes = events[replaced.length]?.changes ?? [];
+      for (let i = changes.length - 1; i >= 0; i--) {
+        this.put(/** @type {StoryChange} */ (changes[i]), rows[i]);
+      }
+    }
+    return /** @type {State} */ (/** @type {unknown} */ (this.tables));
+  }
+
+  /**
+   * Returns the row that the change replaces.
+   * @private
+   * @param {StoryChange} change
+   */
+  apply(change) {
+    const old = this.tables[change.table]?.get(change.id);
+    this.put(change, change.set ? { ...old, ...change.set } : undefined);
+    return old;
+  }
+
+  /**
+   * @private
+   * @param {StoryChange} change
+   * @param {object | undefined} row
+   */
+  put({ table, id }, row) {
+    if (row) this.tables[table]?.set(id, row);
+    else this.tables[table]?.delete(id);
+  }
+}
