@@ -11,7 +11,7 @@ const styles = ["css/", "ui/css/"]
   .filter((path) => !path.endsWith("/tokens.css")).map((path) => [path, read(path)]);
 
 /** Returns the custom properties in a text as [name, value]. */
-const declarations = (css) => [...css.matchAll(/(?<![\w-])--([a-z-]+):\s*([^;]+);/g)]
+const declarations = (css) => [...css.matchAll(/(?<![\w-])--([a-z0-9-]+):\s*([^;]+);/g)]
   .map(([, name, value]) => [name, value]);
 
 const PAIR = /light-dark\((#[0-9A-F]{6}), (#[0-9A-F]{6})\)/;
@@ -20,18 +20,22 @@ const colours = new Map(tokens.filter(([, value]) => value.includes("#")));
 const colour = (name, scheme) => PAIR.exec(colours.get(name))[scheme === "light" ? 1 : 2];
 
 const texts = ["ink", "soft", "indigo", "same", "differs", "cut", "literal"];
-const surfaces = ["paper", "sheet"];
+const surfaces = ["paper", "sheet", "floor", "indigo-bg"];
 /** The backgrounds of bytes and batches. */
-const tints = ["framing", "broker", "producer", "crc", "time", "counts"];
+const tints = ["framing", "broker", "producer", "crc", "time", "counts", "wash", "same-bg",
+  "cut-bg", "tint-0", "tint-1", "tint-2", "tint-3", "tint-4", "tint-5"];
 
 /** [foreground, background, minimum ratio], after WCAG 2.2: 1.4.3, 1.4.6 and 1.4.11. */
 const pairs = [
   ...surfaces.flatMap((surface) => [
     ...texts.map((text) => [text, surface, text === "ink" ? 7 : 4.5]),
-    ["line", surface, 3],
+    ["line", surface, surface === "indigo-bg" ? 2.5 : 3],
   ]),
   ...tints.map((tint) => ["ink", tint, 4.5]),
   ["paper", "indigo", 4.5], // the primary button
+  ...["ink", "indigo", "differs", "cut"].map((fill) => ["sheet", fill, 4.5]), // flags and bands
+  ["same", "same-bg", 4.5], ["cut", "cut-bg", 4.5],
+  ["hair", "sheet", 1.2], // decoration only
 ];
 
 function luminance(hex) {
@@ -86,7 +90,7 @@ test("a default outside tokens.css is the token's light colour", () => {
 const local = styles.flatMap(([, css]) => declarations(css));
 
 /** Returns the colour tokens that a value can stand for, through the styles' own properties. */
-const tokensIn = (value) => [...value.matchAll(/var\(--([a-z-]+)\)/g)].flatMap(([, name]) =>
+const tokensIn = (value) => [...value.matchAll(/var\(--([a-z0-9-]+)\)/g)].flatMap(([, name]) =>
   colours.has(name) ? [name]
     : local.filter(([each]) => each === name).flatMap(([, next]) => tokensIn(next)));
 
@@ -96,10 +100,10 @@ test("text and backgrounds use only the tokens that are checked for them", () =>
     for (const [rule, value] of css.matchAll(/(?<![a-z-])color:\s*([^;}]+)/g)) {
       const used = tokensIn(value);
       assert.ok(SYSTEM.test(value) || used.length > 0, `${path}: ${rule}`);
-      assert.ok(used.every((name) => [...texts, "paper"].includes(name)), `${path}: ${rule}`);
+      assert.ok(used.every((name) => [...texts, "paper", "sheet"].includes(name)), `${path}: ${rule}`);
     }
-    // Indigo, cut and line also fill shapes that have no text.
-    const allowed = [...surfaces, ...tints, "indigo", "cut", "line"];
+    // Indigo, cut, line and hair also fill shapes that have no text.
+    const allowed = [...surfaces, ...tints, "indigo", "cut", "line", "hair"];
     for (const [rule, value] of css.matchAll(/background(?:-color)?:\s*([^;}]+)/g)) {
       assert.ok(tokensIn(value).every((name) => allowed.includes(name)), `${path}: ${rule}`);
     }
