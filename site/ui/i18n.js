@@ -1,4 +1,4 @@
-// Messages from site/content/LANG/messages.json.
+// Messages from site/content/LANG/messages.
 
 /** @import { Lang, Translate } from "./types.js" */
 

@@ -1,7 +1,7 @@
-// Package messages reads the message catalogues, site/content/LANG/messages.json.
+// Package messages reads the message catalogues, site/content/LANG/messages/*.json.
 //
-// A catalogue is a flat object of strings. A placeholder is {name}, or {name,id} for a number that
-// identifies something and so has no thousands separators.
+// Each file is a flat object of strings, for one part of the interface. A placeholder is {name}, or
+// {name,id} for a number that identifies something and so has no thousands separators.
 package messages
 
 import (
@@ -19,8 +19,9 @@ var placeholder = regexp.MustCompile(`\{([a-z][A-Za-z0-9]*)(,id)?\}`)
 
 // Catalogue is the messages of one language.
 type Catalogue struct {
-	*source.Node
-	errs *source.Errors
+	Fields map[string]*source.Node // by key
+	dir    string
+	errs   *source.Errors
 }
 
 // Load reads the catalogue of each language, and checks that all have the same keys and the same
@@ -28,11 +29,10 @@ type Catalogue struct {
 func Load(repo fs.FS, langs []string, errs *source.Errors) map[string]Catalogue {
 	all := map[string]Catalogue{}
 	for _, lang := range langs {
-		c := Catalogue{source.ReadObject(repo, "site/content/"+lang+"/messages.json", errs), errs}
-		if c.Fields == nil {
+		c := Catalogue{map[string]*source.Node{}, "site/content/" + lang + "/messages", errs}
+		if !c.read(repo) {
 			return nil
 		}
-		c.CheckFields(nil, c.Keys, nil, errs)
 		for _, other := range all {
 			c.compare(other)
 			other.compare(c)
@@ -42,11 +42,33 @@ func Load(repo fs.FS, langs []string, errs *source.Errors) map[string]Catalogue 
 	return all
 }
 
+// read merges the folder's files, and reports whether it has some and all could be read.
+func (c Catalogue) read(repo fs.FS) bool {
+	files, _ := fs.Glob(repo, c.dir+"/*.json") // fails only for a malformed pattern
+	if len(files) == 0 {
+		c.errs.Add(source.Start(c.dir), "no message files")
+	}
+	for _, file := range files {
+		object := source.ReadObject(repo, file, c.errs)
+		if object.Fields == nil {
+			return false
+		}
+		object.CheckFields(nil, object.Keys, nil, c.errs)
+		for key, message := range object.Fields {
+			if other := c.Fields[key]; other != nil {
+				c.errs.Add(message.Pos, "message %q is already defined at %s", key, other.Pos)
+			}
+			c.Fields[key] = message
+		}
+	}
+	return len(files) > 0
+}
+
 func (c Catalogue) compare(other Catalogue) {
 	for key, theirs := range other.Fields {
 		ours := c.Fields[key]
 		if ours == nil {
-			c.errs.Add(source.Start(c.File), "missing message %q; %s has it", key, theirs.Pos)
+			c.errs.Add(source.Start(c.dir), "missing message %q; %s has it", key, theirs.Pos)
 			continue
 		}
 		names := placeholders(ours.Text)
@@ -70,7 +92,7 @@ func placeholders(text string) (names []string) {
 func (c Catalogue) Require(key string, allowed ...string) string {
 	m := c.Fields[key]
 	if m == nil {
-		c.errs.Add(source.Start(c.File), "missing message %q", key)
+		c.errs.Add(source.Start(c.dir), "missing message %q", key)
 		return ""
 	}
 	for _, name := range placeholders(m.Text) {
@@ -110,4 +132,12 @@ func FormatValue(v any, id bool) string {
 		}
 	}
 	return text
+}
+
+// Get returns a message as it is written, or "" if there is none.
+func (c Catalogue) Get(key string) string {
+	if m := c.Fields[key]; m != nil {
+		return m.Text
+	}
+	return ""
 }

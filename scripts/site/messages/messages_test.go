@@ -12,18 +12,18 @@ import (
 func load(th, en string) (map[string]Catalogue, *source.Errors) {
 	errs := &source.Errors{}
 	return Load(fstest.MapFS{
-		"site/content/th/messages.json": {Data: []byte(th)},
-		"site/content/en/messages.json": {Data: []byte(en)},
+		"site/content/th/messages/a.json": {Data: []byte(th)},
+		"site/content/en/messages/a.json": {Data: []byte(en)},
 	}, []string{"th", "en"}, errs), errs
 }
 
 func TestCataloguesMustHaveTheSameKeysAndPlaceholders(t *testing.T) {
 	for _, tc := range []struct{ th, en, want string }{
 		{`{"a": "{x} {y,id}"}`, "{\"a\": \"`{y}` **{x}** {x} {}\"}", "<nil>"},
-		{`{"a": "x"}`, `{}`, `en/messages.json:1: missing message "a"`},
-		{`{}`, `{"a": "x"}`, `th/messages.json:1: missing message "a"`},
-		{`{"a": "{n}"}`, "{\n\"a\": \"n\"}", `en/messages.json:2: "a" lacks the placeholder {n}`},
-		{`{"a": "n"}`, `{"a": "{n,id}"}`, `th/messages.json:1: "a" lacks the placeholder {n}`},
+		{`{"a": "x"}`, `{}`, `en/messages:1: missing message "a"`},
+		{`{}`, `{"a": "x"}`, `th/messages:1: missing message "a"`},
+		{`{"a": "{n}"}`, "{\n\"a\": \"n\"}", `en/messages/a.json:2: "a" lacks the placeholder {n}`},
+		{`{"a": "n"}`, `{"a": "{n,id}"}`, `th/messages/a.json:1: "a" lacks the placeholder {n}`},
 		{`{"a": {"b": "x"}}`, `{"a": "x"}`, `"a" must be a non-empty string`},
 		{`["a"]`, `{}`, "want a JSON object"},
 	} {

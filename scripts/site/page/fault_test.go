@@ -2,6 +2,8 @@ package page
 
 import (
 	"fmt"
+	"maps"
+	"path"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -14,8 +16,12 @@ const (
 	enIndex    = "content/en/index.md"
 	thLesson   = "content/th/lesson.md"
 	enLesson   = "content/en/lesson.md"
-	thMessages = "content/th/messages.json"
-	enMessages = "content/en/messages.json"
+	thMessages = "content/th/messages/page.json"
+	enMessages = "content/en/messages/page.json"
+	thFolder   = "content/th/messages"
+	enFolder   = "content/en/messages"
+	thDemo     = thFolder + "/demo.json"
+	enDemo     = enFolder + "/demo.json"
 	playground = ":::playground retry" // a line of the lesson
 )
 
@@ -119,9 +125,12 @@ func TestBadMessagesAreRefused(t *testing.T) {
 		{"malformed JSON", in(enMessages, `"Previous",`, `"Previous"`), enMessages, `"page.next"`,
 			"invalid character"},
 		{"a second value", in(enMessages, `{`, `[] {`), enMessages, "", "after top-level value"},
-		{"a message that a page needs", inBoth(`"page.table"`, `"page.tables"`), thMessages, "",
+		{"a message that a page needs", inBoth(`"page.table"`, `"page.tables"`), thFolder, "",
 			`missing message "page.table"`},
-		{"a flag without a hint", inBoth(`"flag.pid"`, `"flag.pix"`), thMessages, "",
+		{"a flag without a hint", func(t *testing.T, s fstest.MapFS) {
+			edit(t, s, thDemo, `"flag.pid"`, `"flag.pix"`)
+			edit(t, s, enDemo, `"flag.pid"`, `"flag.pix"`)
+		}, thFolder, "",
 			`missing message "flag.pid"`},
 		{"an unknown placeholder", inBoth("{columns}", "{column}"), thMessages, `"page.table"`,
 			"unknown placeholder {column}"},
@@ -147,8 +156,11 @@ func TestAFileThatIsMissingOrBrokenIsOneFault(t *testing.T) {
 		story, says string
 		change      func(fstest.MapFS)
 	}{
-		{"no messages", "site/content/en/messages.json:1: ",
-			func(s fstest.MapFS) { delete(s, enMessages) }},
+		{"no messages", "site/content/en/messages:1: ", func(s fstest.MapFS) {
+			maps.DeleteFunc(s, func(name string, _ *fstest.MapFile) bool {
+				return path.Dir(name) == enFolder
+			})
+		}},
 		{"a list of pages that is no JSON", "site/content/pages.json:1: ",
 			func(s fstest.MapFS) { s[pageList].Data = []byte(`["index", "lesson`) }},
 		{"no list of pages", "site/content/pages.json:1: ",

@@ -163,13 +163,13 @@ func sentencesOf(t *testing.T, l lang, p *picture.Picture, figure string) {
 
 func TestWordsOfPicturesThatDoNotHoldAreRefused(t *testing.T) {
 	checkFaults(t, []faultCase{
-		{"a missing message", in(enMessages, `.path.read":`, `.path.reads":`), enMessages, "",
+		{"a missing message", in(enDemo, `.path.read":`, `.path.reads":`), enFolder, "",
 			`missing message "picture.path.read"`},
-		{"an unused message", in(enMessages, `.path.read":`, `.path.reads":`), enMessages, "path.reads",
+		{"an unused message", in(enDemo, `.path.read":`, `.path.reads":`), enDemo, "path.reads",
 			`no picture uses the message "picture.path.reads"`},
-		{"a value that the step lacks", in(enMessages, "{batchBytes}", "{batches}"), enMessages,
+		{"a value that the step lacks", in(enDemo, "{batchBytes}", "{batches}"), enDemo,
 			`path.read"`, `unknown placeholder {batches}; "picture.path.read" may use [correlationId`},
-		{"a stray brace", in(thMessages, `path.synced": "`, `path.synced": "}`), thMessages,
+		{"a stray brace", in(thDemo, `path.synced": "`, `path.synced": "}`), thDemo,
 			"path.synced", `stray "}"`},
 		{"a picture of another demo", both("lesson", "produce#torn-tail", "recovery#path"), thLesson,
 			":::trace", "unknown picture recovery#path: the demo has torn-tail, rebuild"},

@@ -82,7 +82,7 @@ func copySite(t *testing.T) fstest.MapFS {
 	}
 	all := func(string) bool { return true }
 	read(siteDir, "templates", all)
-	read(siteDir, "content", func(name string) bool { return path.Base(name) == "messages.json" })
+	read(siteDir, "content", func(name string) bool { return path.Base(path.Dir(name)) == "messages" })
 	read("testdata/site", "content", all)
 	return out
 }

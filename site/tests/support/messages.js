@@ -1,11 +1,16 @@
 // The message catalogues, so that tests name a message and need not repeat its wording.
 
-import { readFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 
 import { translator } from "../../ui/i18n.js";
 
-globalThis.__KLOG_MESSAGES__ = Object.fromEntries(["th", "en"].map((lang) => [lang,
-  JSON.parse(readFileSync(new URL(`../../content/${lang}/messages.json`, import.meta.url)))]));
+export function catalogue(lang) {
+  const folder = new URL(`../../content/${lang}/messages/`, import.meta.url);
+  return Object.assign({}, ...readdirSync(folder)
+    .map((name) => JSON.parse(readFileSync(new URL(name, folder)))));
+}
+
+globalThis.__KLOG_MESSAGES__ = { th: catalogue("th"), en: catalogue("en") };
 
 /** Returns a message with its placeholders filled. Throws for an unknown key. */
 export function text(lang, key, values) {

@@ -8,7 +8,7 @@ import { buildModel } from "../../ui/playground/model.js";
 import { SETTINGS } from "../../ui/playground/script.js";
 
 test("every button, switch and field of the playground has a label", () => {
-  const file = new URL("../../content/en/messages.json", import.meta.url);
+  const file = new URL("../../content/en/messages/controls.json", import.meta.url);
   const messages = JSON.parse(readFileSync(file, "utf8"));
   const names = [...Object.keys(commands("", buildModel([]), FIELDS)), ...Object.keys(SETTINGS),
     ...Object.keys(FIELDS).filter((name) => name !== "acks").map((name) => `field.${name}`)];

@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
+import { catalogue } from "../support/messages.js";
+
 const site = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, site), "utf8");
 const sources = (folders, pattern) => folders.flatMap((folder) =>
@@ -12,7 +14,7 @@ const sources = (folders, pattern) => folders.flatMap((folder) =>
 const captures = (text, pattern) => [...text.matchAll(pattern)].map((match) => match[1]);
 
 // The generator checks that both languages have the same keys.
-const keys = Object.keys(JSON.parse(read("content/en/messages.json")));
+const keys = Object.keys(catalogue("en"));
 const groups = new Set(keys.map((key) => key.split(".")[0]));
 const scripts = sources(["ui/", "js/", "embed/"], /\.m?js$/);
 const templates = sources(["templates/"], /\.html$/);
