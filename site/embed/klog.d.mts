@@ -694,8 +694,22 @@ export interface StoryTables {
     polled: boolean;
     /** how often; more than once is a repeat */
     processed: number;
+    /** it is processed, and the consumer has processed its record more than once, at any offset */
+    repeated: boolean;
     /** a restart resumed after it, although it was never processed */
     skipped: boolean;
+  };
+  /** How a broker found an offset. The first event of a later step removes the row. */
+  lookups: {
+    replica: string; offset: Integer; segment: string;
+    /** the segment's offset index: the last offset of a batch, and where that batch begins */
+    entries: { offset: Integer; pos: number }[];
+    /** the index in entries of the one that the scan began at; null for the segment's start */
+    entry: number | null;
+    /** the batches whose headers were read, in order, and the last of them */
+    scanned: string[]; found: string;
+    /** of the index and the segment; the segment's size */
+    bytesRead: number; segmentBytes: number;
   };
 }
 

@@ -6,7 +6,7 @@
 /** @typedef {StoryEvent & { index: number, step: number }} Event index counts from 0 */
 
 const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segments", "batches",
-  "records", "copies", "windows", "waiting", "assignments", "commits", "reads"];
+  "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups"];
 
 export class Recording {
   /**

@@ -16,9 +16,9 @@ import (
 // reader is what a consumer has read.
 type reader struct {
 	reads     map[place]*read
-	processed map[*record]bool
-	polled    []*read           // in the order in which it processes them
-	forgotten map[address]*read // what was polled at its last restart
+	processed map[*record][]*read // once for each time
+	polled    []*read             // in the order in which it processes them
+	forgotten map[address]*read   // what was polled at its last restart
 	assigned  []*partition
 
 	responses map[*partition]*event // the last fetch response, until Polled completes it
@@ -52,7 +52,7 @@ func (s *Story) StartConsumer(name string) {
 	e.from, e.label = a, s.say("start", "เริ่ม")
 	e.text = s.say("{0} starts as a consumer.", "{0} เริ่มทำงานเป็น consumer", name)
 	if !again {
-		a.reader = reader{reads: map[place]*read{}, processed: map[*record]bool{},
+		a.reader = reader{reads: map[place]*read{}, processed: map[*record][]*read{},
 			responses: map[*partition]*event{}}
 		return
 	}
@@ -194,7 +194,7 @@ func (s *Story) Polled(name string, m *meta.Partition, count int, position int64
 			r = &read{id: s.newID("k"), place: c.place}
 			a.reader.reads[c.place] = r
 			s.add(e, r.row(), "actor", a.id, "record", c.record.id, "offset", c.offset, "polled", true,
-				"processed", 0, "skipped", false)
+				"processed", 0, "repeated", false, "skipped", false)
 		} else {
 			s.set(e, r.row(), "polled", true, "skipped", false)
 		}
@@ -211,13 +211,17 @@ func (s *Story) Processed(name string, count int) {
 	e := s.tell("process", a)
 	var repeated []*record
 	for _, r := range a.reader.polled[:count] {
-		if a.reader.processed[r.record] {
+		earlier := a.reader.processed[r.record]
+		if len(earlier) > 0 {
 			repeated = append(repeated, r.record)
 		}
+		if len(earlier) == 1 && earlier[0] != r {
+			s.set(e, earlier[0].row(), "repeated", true)
+		}
 		r.processed++
-		a.reader.processed[r.record] = true
+		a.reader.processed[r.record] = append(earlier, r)
 		e.concern(r.record)
-		s.set(e, r.row(), "polled", false, "processed", r.processed)
+		s.set(e, r.row(), "polled", false, "processed", r.processed, "repeated", len(earlier) > 0)
 	}
 	a.reader.polled = a.reader.polled[count:]
 	e.label = "process " + s.brief(e.records)

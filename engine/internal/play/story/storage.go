@@ -240,17 +240,3 @@ func (s *Story) expired(l *log, id int64) {
 	e.text = s.say("{0} forgets producer id {2}{1}, which has been idle too long.",
 		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกินกำหนด", l.Name, s.in(l.partition), id)
 }
-
-func (s *Story) lookedUp(l *log, k sim.LookedUp) {
-	e := s.tellAt("lookup", l)
-	e.label = "lookup " + itoa(k.Offset)
-	e.records = recordsOf(l.copiesIn(k.Offset, k.Batch.LastOffset()+1, 1))
-	start := s.say("the start of the segment", "ต้น segment")
-	if k.Entry >= 0 {
-		start = s.say("the index entry for offset {0}", " index entry ของ offset {0}",
-			k.Entries[k.Entry].Offset)
-	}
-	e.text = s.say("{0} finds offset {2}{1} by reading {3:batch header} from {4}.",
-		"{0} หา offset {2}{1} เจอ โดยอ่าน header ของ batch {3} อัน เริ่มจาก{4}",
-		l.Name, s.in(l.partition), k.Offset, len(k.Scanned), start)
-}

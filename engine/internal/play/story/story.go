@@ -35,6 +35,8 @@ type Story struct {
 	pendingBytes int
 	begun        int // the index in pending of the last Begin
 
+	lookups, shownLookups []row // of the current step, and of the last one with events
+
 	world
 }
 
@@ -121,6 +123,9 @@ func (s *Story) EndStep() {
 	told := s.told
 	for _, e := range s.pending {
 		if e.idle == nil || !e.idle() {
+			if len(told) == len(s.told) {
+				s.endLookups(e)
+			}
 			told = append(told, e)
 			e.id = len(told)
 			events.Add(e.json())

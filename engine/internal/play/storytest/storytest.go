@@ -91,7 +91,8 @@ func (s State) Where(table, field, value string) (rows []Row) {
 // references says in which table a field's value is an id.
 var references = map[string]string{"actor": "actors", "producer": "actors", "leader": "actors",
 	"from": "actors", "to": "actors", "topic": "topics", "partition": "partitions",
-	"replica": "replicas", "segment": "segments", "batch": "batches", "record": "records"}
+	"replica": "replicas", "segment": "segments", "batch": "batches", "record": "records",
+	"found": "batches"}
 
 // Replay applies a story, and calls check with the state after each step. It returns the first
 // event that is malformed, or the first error of check.
