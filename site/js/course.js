@@ -10,6 +10,7 @@ import { enableConsole } from "./http-console.js";
 import { enableInspector } from "./inspector/inspector.js";
 import { enableLanguageLink } from "./language-link.js";
 import { enableSaving } from "./offline/saver.js";
+import { enablePagesMenu } from "./pages-menu.js";
 import { enablePrediction } from "./predict.js";
 import { openForPrint } from "./print.js";
 import { showProgress } from "./progress-view.js";
@@ -75,6 +76,7 @@ export function startPage(single) {
     ["figure.picture", enablePicture],
     [".colophon", showProgress],
     ["[data-offline-mb] .colophon", enableSaving],
+    ["details.pages-menu", enablePagesMenu],
     ["a.lang-switch", enableLanguageLink],
     ["main", enableStickyColumns],
     ["main", openForPrint],

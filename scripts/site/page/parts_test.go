@@ -26,7 +26,7 @@ func wants(t *testing.T, page string, pieces ...string) {
 func TestALessonHasItsPartsInOrder(t *testing.T) {
 	page := string(renderTestSite(t)["en/lesson.html"])
 	wants(t, page,
-		`<body>`, `<main id="content" tabindex="-1">`,
+		`<body class="page-lesson">`, `<main id="content" tabindex="-1">`,
 		`<noscript><p class="no-script">`,
 		"<div class=\"part has-title has-heading words-only\">\n<div class=\"words\">\n"+
 			"<h1 id=\"top\">What is left?</h1>",
@@ -120,7 +120,7 @@ func TestTheGlossaryHasEveryTermAndWhereItIsExplained(t *testing.T) {
 func TestPagesLeadToEachOtherInTheOrderOfTheList(t *testing.T) {
 	pages := renderTestSite(t)
 	wants(t, string(pages["en/lesson.html"]),
-		`<link rel="alternate" hreflang="th" href="../lesson.html">`, `<nav class="pages"`,
+		`<link rel="alternate" hreflang="th" href="../lesson.html">`, `<nav class="pages card"`,
 		`<li><a href="index.html">Look inside`,
 		`<li><a href="lesson.html" aria-current="page">What is left?`,
 		`<li><a href="glossary.html">Words</a></li>`, `<a class="lang-switch" href="../lesson.html"`,
@@ -147,7 +147,7 @@ func TestEveryPageMessageIsUsed(t *testing.T) {
 		}
 	}
 	key := regexp.MustCompile(`"(page\.[^"]+?)(?:\.zip|\.single)?":`)
-	computed := regexp.MustCompile(`^page\.(element|embed)\.`)
+	computed := regexp.MustCompile(`^page\.(element|embed|shortcut)\.`)
 	for _, m := range key.FindAllStringSubmatch(string(copySite(t)[enMessages].Data), -1) {
 		if !computed.MatchString(m[1]) && !strings.Contains(code, `"`+m[1]+`"`) {
 			t.Errorf("nothing uses the message %s", m[1])

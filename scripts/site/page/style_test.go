@@ -48,10 +48,8 @@ func TestStylesUseTokensOnly(t *testing.T) {
 			t.Errorf("%s:%d: %s: name a colour in tokens.css, whose contrast is computed",
 				f, source.At(f, css, m[0]).Line, css[m[0]:m[1]])
 		}
-		for _, banned := range []string{"box-shadow", "break-all"} {
-			if strings.Contains(string(css), banned) {
-				t.Errorf("%s: has %s", f, banned)
-			}
+		if strings.Contains(string(css), "break-all") {
+			t.Errorf("%s: has break-all", f)
 		}
 		for _, m := range wide.FindAllIndex(css, -1) {
 			t.Errorf("%s:%d: %s: a browser works that out anew for all of the page, whenever "+

@@ -31,6 +31,9 @@ const (
 // minContents is the least number of h2 headings for which a page has a table of contents.
 const minContents = 3
 
+// shortcuts are the pages with a link of their own in the header.
+var shortcuts = []string{"playground", "picture-key"}
+
 func (c *course) renderFiles() map[string][]byte {
 	icon, err := fs.ReadFile(c.repo, templateDir+"/"+favicon)
 	if err != nil {
@@ -72,9 +75,7 @@ type pageView struct {
 	Pages          []*document
 	Previous, Next *document
 	Contents       []*section
-	// Short marks a page with neither contents nor the glossary. A class on <body> is used because
-	// browsers re-evaluate a page-wide :has() after every change.
-	Short bool
+	Shortcuts      []string // the pages that the header links to
 }
 
 func (e *edition) view(index int, other *edition) *pageView {
@@ -92,12 +93,25 @@ func (e *edition) view(index int, other *edition) *pageView {
 	if index > 0 && len(d.sections) >= minContents {
 		v.Contents = d.sections
 	}
-	v.Short = v.Contents == nil && d.Name != glossaryPage
+	for _, name := range shortcuts {
+		if e.pages[name] != nil {
+			v.Shortcuts = append(v.Shortcuts, name)
+		}
+	}
 	return v
 }
 
 // Home reports whether this is the front page.
 func (v *pageView) Home() bool { return v.Name == homePage }
+
+// InCourse reports whether the header reaches this page only through its menu.
+func (v *pageView) InCourse() bool { return !v.Home() && !slices.Contains(shortcuts, v.Name) }
+
+// ContentsAt returns the index of the part that the table of contents precedes: the first section,
+// so that the page's opening stays whole.
+func (v *pageView) ContentsAt() int {
+	return slices.IndexFunc(v.Parts, func(p *part) bool { return p.level == 2 })
+}
 
 // DataAttributes returns Assets.Data as attributes, whose names a template cannot compute.
 func (v *pageView) DataAttributes() template.HTMLAttr {
