@@ -68,6 +68,7 @@ function patch(parent, node, next) {
   }
   const { tag, props } = next;
   const old = node && rendered.get(node);
+  if (node && old === next) return node; // a view has kept its description
   const isReused = old?.tag === tag && old.props.key === props.key;
   const isSVG = tag === "svg" || /** @type {Element} */ (parent).namespaceURI === SVG;
   const element = /** @type {HTMLElement} */ (isReused ? node

@@ -1,0 +1,193 @@
+// The marks that the stage and the lanes share: chips for events, cells for records, and flags.
+
+import { h } from "../dom.js";
+import { around } from "./geometry.js";
+import { DASHED, DOTTED, glyph, hatch, label, line, path, rect } from "./shapes.js";
+import { fit, measure } from "./text.js";
+
+export { CLIENT_ICONS, arrow, glyph, hatch, icon, label, line, rect } from "./shapes.js";
+export { fit, measure } from "./text.js";
+
+/** @import { Event, Recording } from "../player/recording.js" */
+/** @import { Box } from "./geometry.js" */
+
+/** The part of a message's time that it travels. Its changes apply after that. */
+export const ARRIVES = 0.75;
+const TINTS = 6;
+
+/** @satisfies {Record<string, [fill: string, outline: string, text: string, icon?: string]>} */
+const CHIPS = {
+  data: ["tint", "ink", "ink"],
+  request: ["sheet", "indigo", "indigo"],
+  ok: ["same-bg", "same", "same", "ok"],
+  dropped: ["cut-bg", "cut", "cut", "cross"],
+  waiting: ["sheet", "ink", "ink", "wait"],
+  future: ["sheet", "hair", "soft"],
+  error: ["differs", "differs", "sheet", "error"],
+  append: ["tint", "soft", "ink"],
+  lost: ["cut-bg", "cut", "cut", "cross"],
+  fault: ["ink", "ink", "sheet", "fault"],
+  restart: ["wash", "soft", "ink", "restart"],
+  elect: ["indigo-bg", "indigo", "indigo", "elect"],
+  note: ["wash", "none", "ink"],
+};
+/** Messages are pills, apart from errors. What happens at one actor is square. */
+const PILLS = ["data", "request", "ok", "dropped", "waiting", "future"];
+
+/** @typedef {{ kind: keyof typeof CHIPS, label: string, tint?: string }} Chip */
+
+/** @type {Record<string, Chip["kind"]>} by the kind of a local event */
+const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "error",
+  crash: "fault", damage: "fault", isolate: "fault", truncate: "lost", skip: "lost",
+  heal: "restart", elect: "elect" };
+
+/** @type {WeakMap<Recording, Map<string, string>>} */
+const tints = new WeakMap();
+
+/**
+ * Returns a record's colour. Keys, or values without one, take the tints in order of appearance.
+ * @param {Recording} recording
+ * @param {string} [record]
+ */
+export function tintOf(recording, record = "") {
+  let byRecord = tints.get(recording);
+  if (!byRecord) {
+    tints.set(recording, byRecord = new Map());
+    const order = new Map();
+    for (const { changes } of [{ changes: recording.story.setup }, ...recording.events]) {
+      for (const { table, id, set } of changes) {
+        if (table !== "records" || set?.name === undefined) continue;
+        const name = set.key ?? set.value;
+        if (!order.has(name)) order.set(name, order.size);
+        byRecord.set(id, `tint-${order.get(name) % TINTS}`);
+      }
+    }
+  }
+  return byRecord.get(record) ?? "wash";
+}
+
+/**
+ * Returns the chip of an event. A message that will be dropped looks as it was sent if isSent.
+ * @param {Event} event
+ * @param {Recording} recording
+ * @returns {Chip}
+ */
+export function chipOf(event, recording, isSent = false) {
+  const { kind, from, to, fate, request, records } = event;
+  const chip = { label: event.label, tint: tintOf(recording, records[0]) };
+  if (to === null) {
+    const isRestart = kind === "start" && from?.startsWith("broker");
+    return { ...chip, kind: isRestart ? "restart" : LOCAL[kind] ?? "note" };
+  }
+  if (fate === "dropped" && !isSent) return { ...chip, kind: "dropped" };
+  if (event.error !== null) return { ...chip, kind: "error" };
+  const isFetch = kind.endsWith("fetch");
+  const carries = records.length > 0 && isFetch === (request !== null);
+  return { ...chip, kind: carries ? "data" : request === null || isFetch ? "request" : "ok" };
+}
+
+/** @type {(chip: Chip, size: number) => number} */
+const padding = ({ kind }, size) => (CHIPS[kind].length > 3 ? 16 : 0) + (size > 12 ? 20 : 14);
+
+export const chipHeight = (size = 13) => size > 12 ? 26 : 20;
+
+/** @param {Chip} chip */
+export const chipWidth = (chip, size = 13) => measure(chip.label, size) + padding(chip, size);
+
+/**
+ * Shortens a chip's label until the chip is at most max wide.
+ * @param {Chip} chip
+ * @param {number} max
+ */
+export const fitChip = (chip, max, size = 13) =>
+  ({ ...chip, label: fit(chip.label, max - padding(chip, size), size) });
+
+/**
+ * Draws a chip around a point.
+ * @param {Chip} spec
+ * @param {number} x
+ * @param {number} y
+ */
+export function chip(spec, x, y, size = 13) {
+  const [fill = "", outline, ink = "", mark] = CHIPS[spec.kind];
+  const height = chipHeight(size);
+  return h("g", { "data-chip": spec.kind },
+    rect(around([x, y], chipWidth(spec, size), height), PILLS.includes(spec.kind) ? height / 2 : 4,
+      fill === "tint" ? spec.tint ?? "wash" : fill, outline,
+      { "stroke-width": size > 12 ? 1.5 : 1, ...spec.kind === "waiting" && DASHED }),
+    mark && glyph(mark, x - measure(spec.label, size) / 2 - 2, y, 13, ink),
+    label(spec.label, x + (mark ? 8 : 0), y, { size, colour: ink, weight: 600 }));
+}
+
+/**
+ * @typedef {object} Cell
+ * @property {string} value
+ * @property {string} [above] the key, or else the sequence number
+ * @property {string} tint
+ * @property {"synced" | "cached" | "damaged" | "lost" | "ghost"} look
+ * @property {boolean} [isHollow] above the high watermark
+ * @property {boolean} [isDuplicate]
+ * @property {string} [word] for the band at the foot
+ */
+
+/** A cell needs this height for a band, and 14 more for a key as well. */
+const BAND_FROM = 34;
+
+/**
+ * Draws a record in a box. The bar that it rests on, and its lift, are outside the box.
+ * @param {Cell} spec
+ * @param {Box} box
+ * @param {number} [sunk] how far it has sunk to the disk, from 0 to 1
+ */
+export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
+  const { look, tint, isHollow, isDuplicate } = spec;
+  const { x, w, h: height } = box;
+  const y = box.y - 3 * (1 - sunk);
+  const isBroken = look === "lost" || look === "damaged";
+  const isGhost = look === "ghost";
+  const band = spec.word && height >= BAND_FROM ? (height > 54 ? 18 : 15) : 0;
+  const body = height - band;
+  const alarm = isBroken ? "cut" : isDuplicate && !isGhost ? "differs" : "";
+  const above = body >= 29 && spec.above;
+  const room = w - (isHollow ? 12 : 6);
+  const size = [15, 14, 13].find((each) => each * (above ? 2.4 : 1.5) <= body
+    && measure(spec.value, each) <= room - 4) ?? 12;
+  const middle = x + w / 2 + (isHollow ? 2 : 0);
+  const colour = isGhost ? "soft" : "ink";
+  return [
+    rect({ x, y, w, h: height }, 6, isBroken ? "cut-bg" : isGhost || isHollow ? "sheet" : tint),
+    isBroken ? [hatch({ x: x + 2, y: y + 2, w: w - 4, h: height - 4 }),
+      rect(around([middle, y + body / 2], Math.min(room, measure(spec.value, size) + 6),
+        above ? 26 : 15), 3, "cut-bg")]
+      : isHollow && !isGhost && path(`M${x} ${y + 6}q0-6 6-6v${height}q-6 0-6-6z`, tint),
+    band > 0 && alarm
+      && path(`M${x} ${y + body}h${w}v${band - 6}q0 6-6 6h${12 - w}q-6 0-6-6z`, alarm),
+    rect({ x, y, w, h: height }, 6, "none", alarm || "soft", {
+      "stroke-width": look === "synced" && !alarm ? 1 : alarm && !band ? 2.5 : 1.6,
+      ...look === "cached" ? DASHED : isGhost && DOTTED }),
+    above && label(above, middle, y + body / 2 - 7, { colour, max: room }),
+    label(spec.value, middle, y + body / 2 + (above ? 7 : 0),
+      { size, colour, weight: isGhost ? 400 : 600, max: room }),
+    band > 0 && label(spec.word ?? "", x + w / 2, y + body + band / 2 - 1,
+      { colour: alarm ? "sheet" : colour, max: w - 2 }),
+    sunk > 0 && look !== "lost" && !isGhost
+      && rect({ x, y: box.y + height + 2, w: w * sunk, h: 3 }, 1.5, "soft"),
+  ];
+}
+
+/** @param {string} text */
+export const flagWidth = (text) => measure(text) + 12;
+
+/**
+ * Draws a flag on a pole, which stands at x from foot to y. The flag starts at left.
+ * @param {{ text: string, colour: string, isSolid: boolean }} spec text is "" for a bare pole
+ * @param {{ x: number, foot: number, y: number, left: number }} at
+ */
+export function flag({ text, colour, isSolid }, { x, foot, y, left }) {
+  const w = flagWidth(text);
+  return {
+    pole: line([[x, foot], [x, y], [text ? left + w / 2 : x, y]], colour, 2),
+    banner: text && [rect({ x: left, y: y - 8, w, h: 16 }, 2, isSolid ? colour : "sheet", colour),
+      label(text, left + w / 2, y, { colour: isSolid ? "sheet" : colour, weight: 600 })],
+  };
+}

@@ -1,0 +1,140 @@
+// SVG shapes. A colour is the name of a token in tokens.css.
+
+import { h } from "../dom.js";
+import { along, lengthOf } from "./geometry.js";
+import { fit } from "./text.js";
+
+/** @import { Box, Point } from "./geometry.js" */
+
+/** Outlines on a grid of 24 by 24. */
+const ICONS = {
+  producer: "M4 12L20 4l-5 16-3.5-6.5zM11.5 13.5L20 4",
+  consumer: "M4 13v6h16v-6h-4.5l-1.5 2.5h-4L8.5 13zM12 3.5V11M9 8l3 3 3-3",
+  till: "M3 15h18v5H3zM5 15l1.5-7h11l1.5 7M12 8V3.5h4.5V8M9 11.5h.01M12 11.5h.01M15 11.5h.01"
+    + "M10.5 17.5h3",
+  bowl: "M3 12h18c0 3.5-2.5 6-5.5 7v1.5h-7V19C5.5 18 3 15.5 3 12zM7 9c-1.5-2 1.5-3 0-5"
+    + "M11 9c-1.5-2 1.5-3 0-5M14 12l5-8M16.5 12l5-6",
+  broker: "M4 4h16v7H4zM4 13h16v7H4zM7.5 7.5h.01M7.5 16.5h.01M12 7.5h5M12 16.5h5",
+  coordinator: "M7 4h10v16l-5-4-5 4z",
+  elect: "M4 18L3 7l5.5 4L12 5l3.5 6L21 7l-1 11z",
+  power: "M9 3v5M15 3v5M6 8h12v4a6 6 0 0 1-12 0zM12 18v3",
+  restart: "M5 12a7 7 0 1 0 2.5-5.4L5 9M5 4v5h5",
+  isolate: "M2 12h6M16 12h6M14 5l-4 14",
+  heal: "M2 12h7M15 12h7M12 9a3 3 0 1 0 .01 0",
+  fault: "M13 3L5 14h6l-1 7 8-11h-6z",
+  ok: "M5 12.5l4.5 4.5L19 7",
+  cross: "M6 6l12 12M18 6L6 18",
+  error: "M12 3L2 20h20zM12 10v4M12 17h.01",
+  wait: "M6 3h12M6 21h12M7 3c0 7 10 11 10 18M17 3c0 7-10 11-10 18",
+  clock: "M12 3a9 9 0 1 0 .01 0M12 7v5l3 2",
+  search: "M10.5 4a6.5 6.5 0 1 0 .01 0M15.5 15.5L21 21",
+  play: "M7 4.5v15L19.5 12z",
+  pause: "M8 5v14M16 5v14",
+  back: "M15 5l-7 7 7 7",
+  next: "M9 5l7 7-7 7",
+  down: "M6 9l6 6 6-6",
+  plus: "M12 5v14M5 12h14",
+  script: "M4 7l5 5-5 5M12 18h8",
+  download: "M12 4v11M7 10l5 5 5-5M5 20h14",
+  undo: "M9 5L4 10l5 5M4 10h10a5 5 0 0 1 0 10h-3",
+};
+
+/** The glyphs that an author can give to a client. */
+export const CLIENT_ICONS = ["producer", "consumer", "till", "bowl"];
+
+export const DASHED = { "stroke-dasharray": "4 3" };
+export const DOTTED = { "stroke-dasharray": "1 4", "stroke-linecap": "round" };
+
+/** @param {string} colour */
+const paint = (colour) =>
+  colour === "none" || colour === "currentColor" ? colour : `var(--${colour})`;
+/** @param {number} value */
+const round = (value) => Math.round(value * 10) / 10;
+
+/** @type {(d: string, fill: string, stroke?: string, more?: object) => import("../dom.js").VNode} */
+export const path = (d, fill, stroke = "none", more) =>
+  h("path", { d, fill: paint(fill), stroke: paint(stroke), ...more });
+
+/**
+ * Draws an icon around a point.
+ * @param {string} name
+ * @param {number} x
+ * @param {number} y
+ * @param {number} size
+ * @param {string} colour
+ */
+export const glyph = (name, x, y, size, colour, fill = "none") =>
+  path(Reflect.get(ICONS, name) ?? "", fill, colour, {
+    "transform": `translate(${round(x - size / 2)} ${round(y - size / 2)}) scale(${size / 24})`,
+    "stroke-width": size > 26 ? 1.4 : size > 16 ? 1.8 : 2.5,
+    "stroke-linecap": "round", "stroke-linejoin": "round" });
+
+/**
+ * An icon for a button, in the colour of its text.
+ * @param {string} name
+ */
+export const icon = (name, size = 18) =>
+  h("svg", { "class": "icon", "width": size, "height": size, "aria-hidden": true },
+    glyph(name, size / 2, size / 2, size, "currentColor"));
+
+/**
+ * @param {Box} box
+ * @param {number} radius
+ * @param {string} fill
+ * @param {object} [more]
+ */
+export const rect = (box, radius, fill, stroke = "none", more) => h("rect", {
+  x: round(box.x), y: round(box.y), width: round(Math.max(box.w, 0)), height: round(box.h),
+  rx: radius, fill: paint(fill), stroke: paint(stroke), ...more });
+
+/**
+ * Draws one line of text, centred on y and shortened to max pixels.
+ * @param {string} text
+ * @param {number} x
+ * @param {number} y
+ * @param {{ size?: number, colour?: string, weight?: number, max?: number,
+ *   anchor?: "start" | "middle" | "end" }} [style]
+ */
+export function label(text, x, y, style) {
+  const { size = 12, colour = "ink", weight = 400, anchor = "middle", max } = style ?? {};
+  return h("text", { "x": round(x), "y": round(y + size * 0.36), "font-size": size,
+    "font-weight": weight, "text-anchor": anchor, "fill": paint(colour) },
+  max === undefined ? text : fit(text, max, size, weight));
+}
+
+/**
+ * @param {Point[]} points
+ * @param {string} colour
+ * @param {object} [more]
+ */
+export const line = (points, colour, width = 1.5, more) => h("polyline", {
+  "points": points.map((point) => point.map(round)).join(" "), "fill": "none",
+  "stroke": paint(colour), "stroke-width": width, "stroke-linejoin": "round", ...more });
+
+/**
+ * Draws a line with a head at its last point.
+ * @param {Point[]} points
+ * @param {string} colour
+ */
+export function arrow(points, colour, width = 1.5) {
+  const back = (/** @type {number} */ pixels) => along(points, 1 - pixels / lengthOf(points));
+  const [[x, y], [fromX, fromY]] = [along(points, 1), back(6)];
+  const degrees = Math.atan2(y - fromY, x - fromX) * 180 / Math.PI;
+  return [line([...points.slice(0, -1), back(2)], colour, width),
+    path("M0 0l-8-4.5v9z", colour, "none",
+      { transform: `translate(${round(x)} ${round(y)}) rotate(${round(degrees)})` })];
+}
+
+/**
+ * Fills a box with the diagonal lines that mean lost or off. Adjacent boxes' lines meet.
+ * @param {Box} box
+ */
+export function hatch(box) {
+  const { x, y, w, h: height } = box;
+  let d = "";
+  for (let top = Math.ceil(x / 8) * 8; top < x + w + height; top += 8) {
+    const [from, to] = [Math.min(top, x + w), Math.max(top - height, x)];
+    d += `M${round(from)} ${round(y + top - from)}L${round(to)} ${round(y + top - to)}`;
+  }
+  return [rect(box, 0, "cut-bg"), path(d, "none", "cut", { opacity: 0.35, "stroke-width": 1.5 })];
+}
