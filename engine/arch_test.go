@@ -28,7 +28,7 @@ var layers = []string{
 	"cli",
 	"picture power resend cut",
 	"scenario demo demo/golden kafkaapi",
-	"internal/play/story internal/play/storytest",
+	"internal/play/story internal/play/storytest internal/play/control",
 	"internal/play/syntax",
 	"internal/play/sim",
 	"internal/server/broker",

@@ -11,7 +11,10 @@ import (
 // JSON returns the result on one line. Steps are empty unless Options.JSON was set. A step lists
 // only what changed, so the size is linear in the script and its transcript. PlayShape in
 // site/embed/klog.d.mts describes the fields.
-func (s *Session) JSON() []byte {
+func (s *Session) JSON() []byte { return s.encodeResult() }
+
+// encodeResult returns the JSON with more fields: names and values in turn.
+func (s *Session) encodeResult(more ...any) []byte {
 	var errs jsonenc.List
 	for _, e := range s.errors {
 		errs = append(errs, jsonenc.Object{"line", e.Line, "column", e.Column, "code", e.Code,
@@ -26,7 +29,7 @@ func (s *Session) JSON() []byte {
 	if s.options.Goal != "" {
 		result = append(result, "goal", s.goalJSON())
 	}
-	return jsonenc.Append(out, result)
+	return jsonenc.Append(out, append(result, more...))
 }
 
 func (s *Session) appendStep(c *command, ok bool) {

@@ -7,7 +7,8 @@ import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 /** @import { CallOptions, CommandResult, DemoResult } from "../embed/klog.mjs" */
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
 /** @import { InspectResult, PlayResult, PlayShape, RunShape } from "../embed/klog.mjs" */
-/** @import { DrawnShape } from "./internal.js" */
+/** @import { DrawnShape, PlaygroundAnswer, PlaygroundRequest } from "./internal.js" */
+/** @import { ReplicaPlace, StoredBatch } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
 /** @typedef {Pick<Engine, "call">} Caller an engine, or a lazy wrapper around one */
@@ -88,6 +89,37 @@ export async function callPlay(engine, script, options = {}, call = {}) {
   const result = await engine.call("play", [scriptBytes(script), values], callOptions);
   const { json, bytes, stderr = "", elapsedMs } = result;
   return { .../** @type {PlayShape} */ (parseJSON(json)), bytes, stderr, elapsedMs };
+}
+
+/**
+ * Applies a control's edit to a scenario, plays the result, and describes the controls. A refusal
+ * says why the edit cannot be made.
+ *
+ * Errors: as callPlay.
+ * @param {Caller} engine
+ * @param {string} script
+ * @param {PlaygroundRequest} request
+ * @param {CallOptions} call
+ * @returns {Promise<PlaygroundAnswer | { refusal: string }>}
+ */
+export async function callPlayground(engine, script, request, call) {
+  const { json, bytes, stderr = "", elapsedMs } =
+    await engine.call("playground", [scriptBytes(script), validateOptions(request)], call);
+  return { ...parseJSON(json), bytes, stderr, elapsedMs };
+}
+
+/**
+ * Plays the first steps of a scenario and returns a batch: the leader's newest, without a place.
+ * @param {Caller} engine
+ * @param {string} script
+ * @param {number} steps
+ * @param {ReplicaPlace & { file: string, pos: number } | null} place
+ * @param {CallOptions} call
+ * @returns {Promise<StoredBatch | null>}
+ */
+export async function callBatch(engine, script, steps, place, call) {
+  const { json } = await engine.call("playground", [scriptBytes(script), { ...place, steps }], call);
+  return parseJSON(json);
 }
 
 /**

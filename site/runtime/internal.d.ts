@@ -1,6 +1,8 @@
 // Internal types of the runtime. They are not part of the published API.
 
-import type { ErrorCode, ErrorDetail, Progress, Rung } from "../embed/klog.mjs";
+import type {
+  ErrorCode, ErrorDetail, PlayResult, PlayStep, Progress, Rung,
+} from "../embed/klog.mjs";
 
 /** An error serialized for postMessage. */
 export interface SerializedError {
@@ -57,7 +59,8 @@ export type FromHost =
   | { type: "rejection"; id: number; error: SerializedError };
 
 /** The exports of the lessons' wasm module. */
-export type LessonMethod = "demo" | "run" | "play" | "files" | "inspect" | "draw" | "experiment";
+export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect" | "draw"
+  | "experiment";
 /** An export of the lessons' module, the HTTP API or the inspector. */
 export type Method = LessonMethod | "fetch" | "report" | "batches" | "batch";
 
@@ -74,6 +77,7 @@ export interface Exports {
   demo(name: string, options: object): Promise<RawAnswer>;
   run(line: string | readonly string[]): Promise<RawAnswer>;
   play(script: Uint8Array, options: object): Promise<RawAnswer>;
+  playground(script: Uint8Array, request: object): Promise<RawAnswer>;
   files(script: Uint8Array): Promise<RawAnswer>;
   inspect(bytes: Uint8Array, options: object): Promise<RawAnswer>;
   draw(name: string, options: object): Promise<RawAnswer>;
@@ -129,4 +133,62 @@ export interface DrawnPicture {
   steps: { word: string; values: Record<string, string | number | boolean> }[];
   /** SVG elements: tag name, text, then alternating attribute names and values */
   shapes: [name: string, text: string, ...attributes: string[]][];
+}
+
+/** A replica in a story: the ids of its broker and its partition. */
+export interface ReplicaPlace {
+  actor: string;
+  partition: string;
+}
+
+/** A change that the engine makes to the playground's script. */
+export type PlaygroundEdit = (
+  | { edit: "button"; name: string; [field: string]: string | number }
+  | { edit: "switch"; name: string; on: boolean }
+  | { edit: "records"; records: string }
+  | { edit: "undo" }
+  | ({ edit: "flip"; pos: number } & ReplicaPlace)
+) & {
+  /** first cut the script after this many steps, and remove its expect lines */
+  steps?: number;
+};
+
+export type PlaygroundRequest = (PlaygroundEdit | {}) & {
+  lang: string;
+  goal: string;
+  /** describe the controls before each step too */
+  everyStep: boolean;
+  newest: boolean;
+};
+
+/** What the controls can do at one point of a script. The lists have the names of buttons. */
+export interface ControlState {
+  ready: string[];
+  /** those that can work once the record field has text */
+  readyWithRecord: string[];
+  brokers: { name: string; actor: string; up: boolean; isolated: boolean; ready: string[] }[];
+  /** the newest ones that were sent */
+  batches: { batch: number; firstSeq: number; lastSeq: number }[];
+}
+
+export type StoredBatch = NonNullable<PlayStep["batch"]> & {
+  /** it is in the last segment */
+  canFlip: boolean;
+};
+
+export interface PlaygroundAnswer extends PlayResult {
+  /** after the edit */
+  script: string;
+  /** the first step that a button or a flip added */
+  firstNew: number;
+  controls: {
+    /** the switches that are on */
+    on: string[];
+    /** the records and options of the last send line */
+    records: string;
+    /** the last one is the state after the script */
+    states: ControlState[];
+  };
+  /** the leader's newest batch, if it was asked for */
+  newest: StoredBatch | null;
 }

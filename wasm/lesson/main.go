@@ -15,6 +15,7 @@
 //	klog.inspect(bytes, options)   -> Promise<{json: Uint8Array, bytes: Uint8Array, exit: number,
 //	                                           stderr: string}>
 //	klog.play(bytes, options)      -> as inspect
+//	klog.playground(bytes, request) -> as inspect; see scenario.Playground
 //	klog.files(bytes)              -> Promise<{json: string, bytes: Uint8Array}>
 //	klog.draw(name, options)       -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
@@ -57,6 +58,9 @@ func main() {
 	}))
 	host.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
 		return play(argument(args, 0), argument(args, 1))
+	}))
+	host.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
+		return playground(argument(args, 0), argument(args, 1))
 	}))
 	host.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
 		return files(argument(args, 0))
@@ -180,6 +184,28 @@ func play(v, options js.Value) (any, error) {
 		"bytes":  bridge.Bytes(result.Text),
 		"exit":   result.Exit,
 		"stderr": result.Stderr,
+	}), nil
+}
+
+// playground answers a request of <klog-playground>.
+func playground(v, options js.Value) (any, error) {
+	given, err := bridge.Options(options)
+	if err != nil {
+		return nil, err
+	}
+	script, err := bridge.BytesOf(v, func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	request := map[string]string{}
+	for _, o := range given {
+		request[o.Name] = o.Text
+	}
+	json, session := scenario.Playground(script, request)
+	return bridge.Object(map[string]any{
+		"json":   bridge.Bytes(json),
+		"bytes":  bridge.Bytes([]byte(session.Text())),
+		"stderr": cli.PlayErrors("script", session),
 	}), nil
 }
 

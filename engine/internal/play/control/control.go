@@ -1,0 +1,215 @@
+// Package control holds the rules of the playground's controls: the line that a button appends to
+// a script and when it can (this file, record.go), and the edits that switches and other controls
+// make (switch.go, edit.go). It runs nothing: package scenario describes a run to it as a State.
+package control
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"kaenlog/engine/internal/play/syntax"
+)
+
+// State is the state that a press applies to. The leader and its offsets are the first partition's.
+type State struct {
+	Brokers                 []Broker
+	Leader                  Broker
+	LogStart, HighWatermark int64
+	Compacts                bool  // the cleanup policy has compact
+	Batches                 int   // how many have been sent
+	Epoch                   int64 // of the producer that started or sent last
+	HasPolled               bool  // the current consumer has records to process
+
+	Script
+}
+
+// Broker is the state of one broker.
+type Broker struct {
+	Name                 string
+	Up, Isolated, InSync bool
+}
+
+func (b Broker) isReachable() bool { return b.Up && !b.Isolated }
+
+// Script is what the controls need to know about the commands so far.
+type Script struct {
+	sends    int      // send lines
+	hasBatch bool     // there is a send or a delete
+	keys     []string // the first few that were sent, without quotes
+	lastKey  string
+	consumer string // the last one that started
+}
+
+// Read takes the script's next command.
+func (s *Script) Read(c *syntax.Command) {
+	switch c.Name() {
+	case "send":
+		s.sends++
+	case "consumer":
+		s.consumer = c.Get("NAME").Text
+	}
+	for _, record := range c.Batch {
+		key := string(record.Key)
+		if s.hasBatch = true; record.Key != nil {
+			s.lastKey = key
+		}
+		if c.Name() == "send" && len(s.keys) < len(tables) && isBare(key) &&
+			!slices.Contains(s.keys, key) {
+			s.keys = append(s.keys, key)
+		}
+	}
+}
+
+// Fields holds the values of the fields and menus beside the buttons, by name. Without "broker", a
+// button acts on the leader, or on the first follower that qualifies.
+type Fields map[string]string
+
+// press is one press of a button.
+type press struct {
+	*State
+	fields Fields
+}
+
+// button is a control that appends a line.
+type button struct {
+	name string
+	can  func(press) bool // nil: always
+	line func(press) string
+}
+
+var buttons = []button{
+	{"send", nil, press.send},
+	{"delete", func(p press) bool { return p.key() != "" },
+		func(p press) string { return "delete " + quote(p.key()) + p.acks() }},
+	{"drop-request", nil, func(p press) string { return p.send() + " --drop request" }},
+	{"drop-ack", nil, func(p press) string { return p.send() + " --drop ack" }},
+	{"new-epoch", nil, func(p press) string { return p.send() + " --epoch " + itoa(p.Epoch+1) }},
+	{"retry", func(p press) bool { return p.hasBatch }, fixed("resend")},
+	{"retry-any", func(p press) bool { return p.Batches > 0 }, press.resend},
+	{"crash-after", press.isLeaderUp,
+		func(p press) string { return p.send() + " --crash-after " + p.fields["stage"] }},
+	{"replicate", func(p press) bool { return p.isCluster() && p.Leader.isReachable() },
+		fixed("replicate")},
+	{"replicate-one", func(p press) bool { return p.Leader.isReachable() && p.follower(false) != "" },
+		func(p press) string { return "replicate " + p.follower(false) }},
+	{"crash", press.isUp, func(p press) string { return "crash" + p.on() }},
+	{"tear", func(p press) bool { return !p.Leader.Up },
+		func(p press) string { return "tear " + p.fields["bytes"] }},
+	{"restart", nil, func(p press) string { return "restart" + p.on() }},
+	{"restart-no-truncate", nil,
+		func(p press) string { return "restart" + p.on() + " --no-truncate" }},
+	{"fsync", press.isUp, func(p press) string { return "fsync" + p.on() }},
+	{"isolate", func(p press) bool { return p.isCluster() && !p.broker().Isolated },
+		func(p press) string { return "isolate " + p.broker().Name }},
+	{"heal", func(p press) bool { return p.broker().Isolated },
+		func(p press) string { return "heal " + p.broker().Name }},
+	{"elect", func(p press) bool { return p.follower(true) != "" },
+		func(p press) string { return "elect " + p.follower(true) }},
+	{"elect-unclean", func(p press) bool { return p.follower(false) != "" },
+		func(p press) string { return "elect " + p.follower(false) + " --unclean" }},
+	{"roll", press.isLeaderUp, fixed("roll")},
+	{"compact", press.canCompact, fixed("compact")},
+	{"compact-crash", press.canCompact,
+		func(p press) string { return "compact --crash-after " + p.fields["step"] }},
+	{"retain", press.isLeaderUp, fixed("retain")},
+	{"fetch", nil, func(p press) string { return "fetch " + itoa(p.LogStart) }},
+	{"fetch-from", nil,
+		func(p press) string { return "fetch " + p.fields["offset"] + p.option("max-bytes") }},
+	{"fetch-wait", nil, func(p press) string {
+		return "fetch " + itoa(p.HighWatermark) + " --min-bytes " + p.fields["min-bytes"] +
+			" --max-wait 10s"
+	}},
+	{"poll", press.hasConsumer, fixed("poll")},
+	{"process", func(p press) bool { return p.hasConsumer() && p.HasPolled }, fixed("process")},
+	{"commit", press.hasConsumer, fixed("commit")},
+	{"consumer", nil, func(p press) string { return "consumer " + cmp.Or(p.consumer, "kitchen") }},
+	{"lookup", press.isLeaderUp, func(p press) string { return "lookup " + p.fields["offset"] }},
+	{"wait", nil, func(p press) string { return "wait " + p.fields["duration"] }},
+}
+
+// Line returns the line that a button appends, or "" if it cannot work in this state or is unknown.
+// The line does not parse if a field has a bad value.
+func (s *State) Line(name string, fields Fields) string {
+	for _, b := range buttons {
+		if p := (press{s, fields}); b.name == name && b.isReady(p) {
+			return b.line(p)
+		}
+	}
+	return ""
+}
+
+// Ready returns the names of the buttons that can work in this state.
+func (s *State) Ready(fields Fields) (names []string) {
+	for _, b := range buttons {
+		if b.isReady(press{s, fields}) {
+			names = append(names, b.name)
+		}
+	}
+	return names
+}
+
+func (b button) isReady(p press) bool { return b.can == nil || b.can(p) }
+
+func fixed(line string) func(press) string { return func(press) string { return line } }
+
+func (p press) isCluster() bool   { return len(p.Brokers) > 1 }
+func (p press) isLeaderUp() bool  { return p.Leader.Up }
+func (p press) isUp() bool        { return p.broker().Up }
+func (p press) canCompact() bool  { return p.Leader.Up && p.Compacts }
+func (p press) hasConsumer() bool { return p.consumer != "" }
+func (p press) acks() string      { return p.option("acks") }
+func (p press) send() string      { return "send " + p.record() + p.acks() }
+
+// option writes a field as the option of the same name, unless it is empty.
+func (p press) option(name string) string {
+	if p.fields[name] == "" {
+		return ""
+	}
+	return " --" + name + " " + p.fields[name]
+}
+
+func (p press) resend() string {
+	n, _ := strconv.Atoi(p.fields["batch"])
+	if n < 1 || n > p.Batches {
+		n = 1
+	}
+	return "resend " + strconv.Itoa(n)
+}
+
+// chosen returns the broker that the reader chose, if there is one of that name.
+func (p press) chosen() (Broker, bool) {
+	for _, b := range p.Brokers {
+		if b.Name == p.fields["broker"] {
+			return b, true
+		}
+	}
+	return p.Leader, false
+}
+
+func (p press) broker() Broker {
+	b, _ := p.chosen()
+	return b
+}
+
+// on names the chosen broker after a command, if there are several.
+func (p press) on() string {
+	if b, isChosen := p.chosen(); isChosen && p.isCluster() {
+		return " " + b.Name
+	}
+	return ""
+}
+
+// follower returns the first reachable follower, of all brokers or of the chosen one; or "".
+func (p press) follower(mustBeInSync bool) string {
+	chosen, isChosen := p.chosen()
+	for _, b := range p.Brokers {
+		if b != p.Leader && b.isReachable() && (b.InSync || !mustBeInSync) &&
+			(b == chosen || !isChosen) {
+			return b.Name
+		}
+	}
+	return ""
+}
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }

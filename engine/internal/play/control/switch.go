@@ -1,0 +1,118 @@
+package control
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
+)
+
+// idempotent is the one switch that is not a setting.
+const idempotent = "idempotent"
+
+// setting is a switch that adds or removes one setting of config.
+type setting struct {
+	control, name, value string
+	isOn                 func(meta.Settings) bool
+}
+
+var defaults = meta.Defaults(meta.Scenario)
+
+// settings have the value that moves the switch from its default position.
+var settings = []setting{
+	{"fsync-setting", "fsync", "off", func(s meta.Settings) bool { return !s.SkipSync }},
+	{"small-segments", "segment.bytes", "200",
+		func(s meta.Settings) bool { return s.SegmentBytes < defaults.SegmentBytes }},
+	{"snapshots", "snapshots", "on", func(s meta.Settings) bool { return s.Snapshots }},
+	{"fencing", "fencing", "on", func(s meta.Settings) bool { return s.Fencing }},
+	{"replicas", "replicas", "3", func(s meta.Settings) bool { return s.Replicas == 3 }},
+	{"epochs", "truncation", "high-watermark",
+		func(s meta.Settings) bool { return !s.TruncateToHighWatermark }},
+}
+
+// SwitchesOn returns the names of the switches that are on in a script.
+func SwitchesOn(lines []syntax.Line) (names []string) {
+	if slices.ContainsFunc(lines, func(l syntax.Line) bool { return has(l, "--idempotent") }) {
+		names = append(names, idempotent)
+	}
+	given := meta.Given{}
+	for _, line := range lines {
+		if line.Name == "config" && line.Command != nil {
+			line.Command.AddSettings(given)
+		}
+	}
+	inEffect := defaults.Apply(given)
+	for _, s := range settings {
+		if s.isOn(inEffect) {
+			names = append(names, s.control)
+		}
+	}
+	return names
+}
+
+// SetSwitch returns a script with a switch in the given position, or false for an unknown switch.
+func SetSwitch(script, name string, isOn bool) (string, bool) {
+	lines := syntax.Lines(script)
+	i := slices.IndexFunc(settings, func(s setting) bool { return s.control == name })
+	switch {
+	case i < 0 && name != idempotent:
+		return script, false
+	case slices.Contains(SwitchesOn(lines), name) == isOn:
+		return script, true
+	case i < 0:
+		return join(setIdempotent(lines, isOn)), true
+	}
+	return join(settings[i].set(lines, isOn)), true
+}
+
+func (s setting) set(lines []syntax.Line, isOn bool) (edited []syntax.Line) {
+	isOther := func(v syntax.Value) bool { return v.Name() != s.name }
+	for _, line := range lines {
+		if line.Name == "config" && has(line, s.name) {
+			if !slices.ContainsFunc(line.Command.Values, isOther) {
+				continue
+			}
+			line.Text = line.Without(s.name)
+		}
+		edited = append(edited, line)
+	}
+	if isOn == s.isOn(defaults) {
+		return edited
+	}
+	return slices.Insert(edited, headerLength(edited),
+		syntax.Line{Text: "config " + s.name + "=" + s.value})
+}
+
+func setIdempotent(lines []syntax.Line, isOn bool) []syntax.Line {
+	const plain = "producer app"
+	first := headerLength(lines)
+	switch {
+	case !isOn:
+		for i, line := range lines {
+			if has(line, "--idempotent") {
+				lines[i].Text = line.Without("--idempotent")
+			}
+		}
+		if i := slices.IndexFunc(lines, func(l syntax.Line) bool { return l.Text == plain }); i >= 0 {
+			return slices.Delete(lines, i, i+1)
+		}
+	// The first send needs it, so a producer that starts later does not count.
+	case first < len(lines) && lines[first].Name == "producer" && lines[first].Command != nil:
+		lines[first].Text = lines[first].With("--idempotent", "NAME")
+	default:
+		return slices.Insert(lines, first, syntax.Line{Text: plain + " --idempotent"})
+	}
+	return lines
+}
+
+// headerLength counts the comments, blank lines and config lines at the start of a script.
+func headerLength(lines []syntax.Line) int {
+	for i, line := range lines {
+		if !line.IsBlank && line.Name != "config" {
+			return i
+		}
+	}
+	return len(lines)
+}
+
+func has(line syntax.Line, name string) bool { return line.Command != nil && line.Command.Has(name) }
