@@ -9,8 +9,8 @@ import (
 	"github.com/yuin/goldmark/text"
 )
 
-// Directive is a line ":::name argument". The directives quiz, predict and note are containers:
-// their children are the blocks up to a line ":::".
+// Directive is a line ":::name argument". The directives quiz, predict, note and guide are
+// containers: their children are the blocks up to a line ":::".
 type Directive struct {
 	ast.BaseBlock
 	Name, Arg string
@@ -44,7 +44,7 @@ func (directiveParser) Open(_ ast.Node, r text.Reader, _ parser.Context) (ast.No
 	name, arg, _ := strings.Cut(strings.TrimSpace(string(rest)), " ")
 	r.AdvanceToEOL()
 	d := &Directive{Name: name, Arg: strings.TrimSpace(arg), offset: segment.Start}
-	if d.Unclosed = name == "quiz" || name == "predict" || name == "note"; d.Unclosed {
+	if d.Unclosed = name == "quiz" || name == "predict" || name == "note" || name == "guide"; d.Unclosed {
 		return d, parser.HasChildren
 	}
 	return d, parser.NoChildren

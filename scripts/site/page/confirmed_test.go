@@ -34,8 +34,8 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 		{"en/04-fetch", "playground-exercise-fetch", ""},
 	} {
 		_, exhibit, found := strings.Cut(html.UnescapeString(string(pages[c.page+".html"])),
-			`<klog-playground id="`+c.id+`"`)
-		exhibit, _, _ = strings.Cut(exhibit, "</div>")
+			` id="`+c.id+`"`)
+		exhibit, _, _ = strings.Cut(exhibit, `<div class="part `)
 		_, mark, _ := strings.Cut(exhibit, `<p class="confirmed">`)
 		if !found || !strings.Contains(mark, c.want) || (mark == "") != (c.want == "") {
 			t.Errorf("%s#%s: found %t, with the mark %.200q; want %q", c.page, c.id, found, mark, c.want)

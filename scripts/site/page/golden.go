@@ -1,7 +1,6 @@
 package page
 
 import (
-	"html/template"
 	"strings"
 
 	"kaenlog/engine/demo"
@@ -103,15 +102,15 @@ func (g *goldenDemo) command(lang string) string {
 }
 
 // goldenOutput renders ":::golden FILE" or ":::golden FILE#SECTION".
-func (l *layout) goldenOutput(n *markdown.Directive) template.HTML {
+func (l *layout) goldenOutput(n *markdown.Directive) block {
 	file, only, hasSection := strings.Cut(n.Arg, "#")
 	if file == "" || hasSection && only == "" || strings.ContainsAny(n.Arg, " \t") {
 		l.errorf(n, "want :::golden FILE, FILE#SECTION or SCENARIO, found %q", n.Arg)
-		return ""
+		return block{}
 	}
 	g := l.goldenByFile(mention{l.pos(n), file})
 	if g == nil {
-		return ""
+		return block{}
 	}
 	var shown []demo.Section
 	for _, s := range g.run.Sections {
@@ -125,8 +124,12 @@ func (l *layout) goldenOutput(n *markdown.Directive) template.HTML {
 		l.errorf(n, "%s has no section %q", file, only)
 	}
 	l.Interactive = true
-	return l.execute("demo", fields{"Demo": g.Name, "Only": only, "Sections": shown,
-		"Command": g.command(l.Lang)})
+	b := block{kind: player,
+		html: l.execute("demo", fields{"Demo": g.Name, "Only": only, "Sections": shown})}
+	if !hasSection {
+		b.footnote = l.execute("native", g.command(l.Lang))
+	}
+	return b
 }
 
 // checkGoldenIsComplete checks that a page with "golden:" front matter shows every section.

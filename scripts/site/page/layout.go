@@ -13,46 +13,22 @@ import (
 	"kaenlog/scripts/site/source"
 )
 
-// part is a run of prose and the exhibits beside it. A new part starts at each h2, and where prose
-// follows an exhibit.
-type part struct {
-	Prose, Exhibits template.HTML
-	level           int // of the h1 or h2 that it starts with; 0 for neither
-	wide            bool
-}
-
-// Classes returns the part's CSS classes.
-func (p *part) Classes() string {
-	classes := []string{"part goes-on", "part has-title has-heading", "part has-heading asks"}[p.level]
-	if p.Exhibits == "" {
-		classes += " words-only"
-	}
-	if p.wide {
-		classes += " wide"
-	}
-	return classes
-}
-
 // layout arranges a document's top-level blocks into parts.
 type layout struct {
 	*document
-	part    *part
+	blocks  []block
 	section *section       // nil before the first h2
 	anchors template.HTML  // waiting for the next block
 	count   map[string]int // of each directive so far
 }
 
 func (d *document) layOut() {
-	l := &layout{document: d, part: &part{}, count: map[string]int{}}
-	d.Parts = []*part{l.part}
+	l := &layout{document: d, count: map[string]int{}}
 	for _, n := range markdown.Children(d.root) {
 		l.block(n)
 	}
-	if l.part.Exhibits != "" {
-		l.part.Exhibits += l.anchors
-	} else {
-		l.part.Prose += l.anchors
-	}
+	l.blocks[len(l.blocks)-1].html += l.anchors
+	d.Parts = arrange(l.blocks)
 	if len(d.citations) > 0 && l.count["references"] == 0 {
 		d.errs.Add(d.citations[0].Pos, "the page has citations but no :::references")
 	}
@@ -69,23 +45,21 @@ func (l *layout) block(n ast.Node) {
 	case *ast.FencedCodeBlock:
 		if _, name := l.fenceInfo(n); name != "" {
 			l.addToOutline(n, "excerpt "+name)
-			l.addExhibit(n, l.excerpt(n, name))
+			l.add(n, block{kind: figure, html: l.excerpt(n, name)})
 			return
 		}
 	case *ast.Heading:
 		id := markdown.HeadingID(n)
 		l.addToOutline(n, "heading #"+id)
 		if n.Level == 2 {
-			l.startPart()
 			l.section = l.sectionByID(id)
 		}
-		if n.Level <= 2 {
-			l.part.level = n.Level
-		}
+		l.add(n, block{level: n.Level, html: l.html(n)})
+		return
 	case *east.Table:
 		l.addToOutline(n, "a table")
 	}
-	l.addProse(l.html(n))
+	l.add(n, block{html: l.html(n), isParagraph: n.Kind() == ast.KindParagraph})
 }
 
 func (l *layout) directive(n *markdown.Directive) {
@@ -95,7 +69,7 @@ func (l *layout) directive(n *markdown.Directive) {
 		return
 	}
 	if _, isScenario := l.scenarios[n.Arg]; isScenario && n.Name == "golden" {
-		l.addExhibit(n, l.goldenScenario(n))
+		l.add(n, l.goldenScenario(n))
 		return
 	}
 	if l.section == nil && (n.Name == "golden" || n.Name == "http") { // both contain an h3
@@ -104,35 +78,37 @@ func (l *layout) directive(n *markdown.Directive) {
 	}
 	switch n.Name {
 	case "golden":
-		l.addExhibit(n, l.goldenOutput(n))
+		l.add(n, l.goldenOutput(n))
 	case "playground":
-		l.addExhibit(n, l.playground(n))
+		l.add(n, l.playground(n))
+	case "guide":
+		l.guide(n)
 	case "inspector":
-		l.part.wide, l.Interactive = true, l.Interactive || l.assets.Medium == Site
-		l.addExhibit(n, l.execute("inspector", l.assets.Medium == Site))
+		l.Interactive = l.Interactive || l.assets.Medium == Site
+		l.add(n, block{kind: tool, wide: true, html: l.execute("inspector", l.assets.Medium == Site)})
 	case "trace":
-		l.addExhibit(n, l.picture(n))
+		l.add(n, block{kind: figure, html: l.picture(n)})
 	case "http":
-		l.addExhibit(n, l.httpForm(n))
+		l.add(n, block{kind: tool, html: l.httpForm(n)})
 	case "quiz":
-		l.addProse(l.quiz(n))
+		l.add(n, block{html: l.quiz(n)})
 	case "predict":
-		l.addProse(l.predict(n))
+		l.add(n, block{html: l.predict(n)})
 	case "note":
-		l.addProse(l.note(n))
+		l.add(n, block{html: l.note(n)})
 	case "references":
-		l.addProse(l.referenceList(n))
+		l.add(n, block{html: l.referenceList(n)})
 	case "glossary":
-		l.addProse(l.glossary(n))
+		l.add(n, block{html: l.glossary(n)})
 	case "element":
-		l.addProse(l.elementTable(n))
+		l.add(n, block{html: l.elementTable(n)})
 	case "anchor":
 		l.anchor(n)
 	case "":
 		l.errorf(n, "::: has nothing to close")
 	default:
-		l.errorf(n, "unknown directive %q: use golden, playground, inspector, trace, http, quiz, "+
-			"predict, note, references, glossary, element or anchor", ":::"+n.Name)
+		l.errorf(n, "unknown directive %q: use golden, playground, guide, inspector, trace, http, "+
+			"quiz, predict, note, references, glossary, element or anchor", ":::"+n.Name)
 	}
 }
 
@@ -147,25 +123,21 @@ func (l *layout) addToOutline(n ast.Node, what string) {
 	l.outline = append(l.outline, mention{l.pos(n), what})
 }
 
-func (l *layout) startPart() {
-	l.part = &part{}
-	l.Parts = append(l.Parts, l.part)
-}
-
-func (l *layout) addProse(html template.HTML) {
-	if l.part.Exhibits != "" {
-		l.startPart()
-	}
-	l.part.Prose += l.anchors + html
-	l.anchors = ""
-}
-
-func (l *layout) addExhibit(n ast.Node, html template.HTML) {
-	if l.Parts[0].level == 0 {
+func (l *layout) add(n ast.Node, b block) {
+	if b.kind != prose && (len(l.blocks) == 0 || l.blocks[0].level != 1) {
 		l.errorf(n, "an exhibit must come after the h1")
 	}
-	l.part.Exhibits += l.anchors + html
-	l.anchors = ""
+	b.html, l.anchors = l.anchors+b.html, ""
+	l.blocks = append(l.blocks, b)
+}
+
+// playerLayout returns the data-layout of the next player.
+func (l *layout) playerLayout() string {
+	isPlayer := func(b block) bool { return b.kind == player }
+	if l.Name == homePage && l.section == nil && !slices.ContainsFunc(l.blocks, isPlayer) {
+		return "card"
+	}
+	return "pinned"
 }
 
 func (l *layout) anchor(n *markdown.Directive) {

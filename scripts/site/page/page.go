@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/scripts/site/excerpt"
+	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/linebreak"
 	"kaenlog/scripts/site/messages"
 	"kaenlog/scripts/site/preset"
@@ -56,11 +57,12 @@ type course struct {
 	order      []string   // page names
 	presets    map[string]preset.Preset
 	scenarios  map[string]string
+	guides     map[string]*guide.Guide
 	marks      map[string]Mark // of the scenarios that Kafka has confirmed
 	terms      map[string]*source.Node
 	references map[string]*source.Node
 	excerpts   map[string]excerpt.Excerpt
-	used       map[source.Pos]bool // references and excerpts that a page uses
+	used       map[source.Pos]bool // references, excerpts and guides that a page uses
 }
 
 // edition is the course in one language.
@@ -123,6 +125,7 @@ func (c *course) loadPageData() {
 	c.loadOrder()
 	c.loadGlossary()
 	c.loadReferences()
+	c.guides = guide.Load(c.repo, c.presets, c.scenarios, c.errs)
 	c.excerpts = excerpt.Find(c.repo, c.errs)
 	for _, e := range c.editions {
 		var err error

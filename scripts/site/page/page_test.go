@@ -27,7 +27,7 @@ func TestDemosContainTheGoldenTextOfThePagesLanguage(t *testing.T) {
 			}
 		}
 		flag := map[string]string{"en": " --lang en"}[l.code]
-		wants(t, page, `<klog-demo demo="dedup" preview>`, "</klog-demo>\n<details class=\"native\">",
+		wants(t, page, `<klog-demo demo="dedup" preview `, "</klog-demo>", `<details class="native">`,
 			"--pid 1000 --seq 7..9 --resend --now-ms 1700000000000"+flag+"</code>")
 	}
 }

@@ -73,6 +73,7 @@ func (c *course) checkPages() {
 			c.errs.Add(n.Pos, "no page cites the reference %q", key)
 		}
 	}
+	c.checkGuidesAreUsed()
 	for name, x := range c.excerpts {
 		if !c.used[x.Pos] {
 			c.errs.Add(x.Pos, "no page shows the excerpt %q", name)

@@ -37,16 +37,16 @@ func TestALessonHasItsPartsInOrder(t *testing.T) {
 		`<li data-sections="recovery#torn-tail"><a href="#tail">What survives a tear?</a></li>`,
 		`<li data-sections="recovery#restart"><a href="#state">`,
 		`<li><a href="#questions">Questions</a></li>`,
-		"<div class=\"part has-heading asks\">\n<div class=\"words\">\n<h2 id=\"tail\">",
+		"<div class=\"part has-heading asks has-player\">\n<div class=\"words\">\n<h2 id=\"tail\">",
 		`The cut keeps 1,278 bytes<sup class="source"><a id="use-cut" href="#ref-cut">[2]</a></sup>`,
 		`<code lang="en" translate="no">1278</code>, row 3.`,
 		"</div>\n<div class=\"exhibits\">\n<klog-demo",
-		` demo="recovery" section="torn-tail" preview><span id="recovery-torn-tail" slot="torn-tail">`,
+		` demo="recovery" section="torn-tail" preview data-layout="pinned"`,
+		`<span id="recovery-torn-tail" slot="torn-tail">`, `<div class="words after">`,
 		`id="picture-torn-tail"`,
 		`<figure class="code"><figcaption lang="en" translate="no">engine/sample/sample.go</figcaption>`,
 		`<span class="k">func</span> <span class="nf">cut</span>(size`,
-		"</code></pre></figure>\n</div>\n</div>",
-		"<div class=\"part goes-on words-only\">\n<div class=\"words\">\n<p>More words",
+		"</code></pre></figure>\n<p>More words",
 		`<sup class="source"><a href="#ref-crc">[1]</a></sup>`,
 		`<details class="note"><summary>Where Kafka differs</summary>`,
 		`<div class="table-scroll" role="region" tabindex="0" aria-label="Table of topic, here, Kafka;`,
@@ -55,8 +55,8 @@ func TestALessonHasItsPartsInOrder(t *testing.T) {
 		`<pre class="code" role="group" tabindex="0" aria-label="Code example; scrolls sideways">`+
 			"<code lang=\"en\" translate=\"no\">$ klog recover orders-0\n</code></pre>",
 		"<h3 id=\"closer\">",
-		"</div>\n</div>\n<div class=\"part has-heading asks\">\n<div class=\"words\">\n<h2 id=\"state\">",
-		`section="restart"`, `<klog-playground`,
+		"<div class=\"part has-heading asks has-player\">\n<div class=\"words\">\n<h2 id=\"state\">",
+		`section="restart"`, `<div class="part goes-on has-player">`, `<klog-playground`,
 	)
 }
 

@@ -2,7 +2,6 @@ package page
 
 import (
 	"cmp"
-	"html/template"
 	"strings"
 
 	"kaenlog/engine/scenario"
@@ -12,12 +11,12 @@ import (
 )
 
 // playground renders ":::playground NAME" or ":::playground NAME wide".
-func (l *layout) playground(n *markdown.Directive) template.HTML {
+func (l *layout) playground(n *markdown.Directive) block {
 	args := strings.Fields(n.Arg)
 	wide := len(args) == 2 && args[1] == "wide"
 	if len(args) != 1 && !wide {
 		l.errorf(n, "want :::playground NAME or :::playground NAME wide, found %q", n.Arg)
-		return ""
+		return block{}
 	}
 	name := args[0]
 	p, isPreset := l.presets[name]
@@ -26,7 +25,11 @@ func (l *layout) playground(n *markdown.Directive) template.HTML {
 			preset.ScenarioDir)
 	}
 	l.addID(n, "playground-"+name)
-	l.Interactive, l.part.wide = true, l.part.wide || wide
+	l.Interactive = true
+	layout := l.playerLayout()
+	if wide {
+		layout = "window"
+	}
 	label, fallback := "page.playground.exercise", p.Script+p.Goal
 	exampleMark := "" // part of the fallback, since the running playground has another script
 	if p.Goal == "" {
@@ -35,13 +38,21 @@ func (l *layout) playground(n *markdown.Directive) template.HTML {
 		label, fallback = "page.playground.transcript", session.Text()
 		exampleMark = l.markText(p.Example)
 	}
-	return l.execute("playground", fields{"Name": name, "Label": l.T(label), "Fallback": fallback,
-		"Solution": p.Solution, "Mark": l.markText(name), "ExampleMark": exampleMark})
+	return block{kind: player, wide: wide, html: l.execute("playground", fields{"Name": name,
+		"Layout": layout, "Label": l.T(label), "Fallback": fallback, "ExampleMark": exampleMark}),
+		footnote: l.execute("confirmed", l.markText(name)) + l.execute("solution", p.Solution)}
 }
 
 // goldenScenario renders ":::golden SCENARIO".
-func (l *layout) goldenScenario(n *markdown.Directive) template.HTML {
-	name, isThai := n.Arg, l.Lang == "th"
+func (l *layout) goldenScenario(n *markdown.Directive) block {
+	return block{kind: player, html: l.execute("golden-scenario", fields{"Name": n.Arg,
+		"Layout": l.playerLayout(), "Text": l.goldenText(n, n.Arg)}),
+		footnote: l.execute("confirmed", l.markText(n.Arg))}
+}
+
+// goldenText returns a scenario's golden output, and records that the page shows it.
+func (l *layout) goldenText(n *markdown.Directive, name string) string {
+	isThai := l.Lang == "th"
 	file := preset.ScenarioDir + "/" + name + ".txt"
 	if isThai {
 		file = preset.ScenarioDir + "/" + name + ".th.txt"
@@ -55,5 +66,5 @@ func (l *layout) goldenScenario(n *markdown.Directive) template.HTML {
 		l.section.Golden = strings.TrimSpace(l.section.Golden + " scenario#" + name)
 	}
 	l.Interactive = true
-	return l.execute("golden-scenario", fields{"Name": name, "Text": text, "Mark": l.markText(name)})
+	return text
 }

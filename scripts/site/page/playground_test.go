@@ -61,9 +61,9 @@ func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
 		transcript := scenario.Play([]byte(script), scenario.Options{Thai: l.code == "th"}).Text()
 		wants(t, html.UnescapeString(string(pages[l.dir+"mango.html"])), `data-page="mango"`,
 			`<a href="mango.html" aria-current="page">Mango</a>`,
-			`<klog-playground id="playground-mango" preset="mango"><p>`, "JavaScript",
+			`<klog-playground id="playground-mango" preset="mango" data-layout="pinned"`, "JavaScript",
 			`<pre class="output"`, `translate="no">`+transcript+"</pre></klog-playground>\n</div>",
-			`<klog-playground id="playground-two-mangoes" preset="two-mangoes">`,
+			`<klog-playground id="playground-two-mangoes" preset="two-mangoes" `,
 			">send mango\nexpect log-end=2\n</pre></klog-playground>",
 			`<details class="solution"><summary>`, ">send mango\nresend\n</pre></details>",
 			`rel="prev" href="index.html"`)
@@ -165,13 +165,13 @@ func TestAnchorsDoNotStartAPart(t *testing.T) {
 	page := renderBody(t, ":::anchor a b\n\nOne [link](#d).\n\n:::playground retry wide\n\n"+
 		":::anchor c\n\n:::playground lost-ack\n\n:::anchor d\n\n## Two {#two}\n\n"+
 		":::playground exercise\n\n:::anchor e\n", Site)
-	wants(t, page, `class="part has-title has-heading wide"`,
+	wants(t, page, `class="part has-title has-heading has-player wide"`,
 		`<span id="a"></span><span id="b"></span><p>One`, `<div class="exhibits">`,
-		"</klog-playground>\n<span id=\"c\"></span>\n<klog-playground",
-		`class="part has-heading asks"`, `<span id="d"></span><h2`,
-		"</details>\n<span id=\"e\"></span></div>")
-	if n := strings.Count(page, `<div class="part `); n != 2 {
-		t.Errorf("%d parts, want 2", n)
+		`data-layout="window"`, "<span id=\"c\"></span>\n<klog-playground",
+		`class="part has-heading asks has-player"`, `<span id="d"></span><h2`,
+		"</klog-playground>\n<span id=\"e\"></span></div>")
+	if n := strings.Count(page, `<div class="part `); n != 3 {
+		t.Errorf("%d parts, want one for each player", n)
 	}
 }
 

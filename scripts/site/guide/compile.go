@@ -1,0 +1,84 @@
+package guide
+
+import (
+	"fmt"
+	"slices"
+
+	"kaenlog/engine/scenario"
+	"kaenlog/scripts/site/source"
+)
+
+// story is a track in the making.
+type story struct {
+	first    int
+	setup    script
+	steps    []script // empty for a switch
+	switches []string // those flipped so far
+}
+
+func (s *story) lines() script { return slices.Concat(s.setup, slices.Concat(s.steps...)) }
+
+// compile builds the tracks, and checks each step's expectations after it.
+func (g *Guide) compile(steps []*step, errs *source.Errors) {
+	var current *story
+	for i, s := range steps {
+		if i > 0 && (s.startsStory || s.departs || s.control != "") {
+			g.addTrack(current, s.rest, errs)
+		}
+		compiled := Step{Track: len(g.Tracks), Switch: s.control}
+		if s.startsStory {
+			current = &story{first: i, setup: s.setup}
+		} else if s.control != "" {
+			var err error
+			if compiled.WasOn, err = current.flip(s); err != nil {
+				errs.Add(s.Pos, "%v", err)
+				return
+			}
+		}
+		if len(current.switches) > 0 { // a scenario's expectations are about the unswitched story
+			s.run = s.run.without("", "expect")
+		}
+		current.steps = append(current.steps, s.run)
+		what := fmt.Sprintf("step %d fails", i+1)
+		if _, ok := slices.Concat(current.lines(), s.expect).play(what, errs); !ok {
+			return
+		}
+		g.Steps = append(g.Steps, compiled)
+	}
+	g.addTrack(current, nil, errs)
+}
+
+// addTrack adds a story, followed by lines that none of its steps plays.
+func (g *Guide) addTrack(s *story, rest script, errs *source.Errors) {
+	lines := slices.Concat(s.lines(), rest)
+	track := Track{Script: lines.text(), First: s.first, Bounds: []int{len(s.setup.without(""))}}
+	for i, step := range s.steps {
+		track.Bounds = append(track.Bounds, track.Bounds[i]+len(step.without("")))
+	}
+	track.Commands, _ = lines.play("the script fails", errs)
+	g.Tracks = append(g.Tracks, track)
+}
+
+// flip applies a switch to the story so far, and returns its earlier position.
+func (s *story) flip(at *step) (wasOn bool, err error) {
+	if slices.Contains(s.switches, at.control) {
+		return false, fmt.Errorf("an earlier step of this story has the switch %q", at.control)
+	}
+	s.switches = append(s.switches, at.control)
+	old := s.lines().without("", "expect")
+	text, isOn, err := scenario.FlipSwitch(old.text(), at.control)
+	if err != nil {
+		return false, err
+	}
+	// A switch adds and removes lines only at the start, so the steps are counted from the end.
+	lines := fileLines("", text)
+	for i := range lines {
+		lines[i].Pos = at.Pos
+	}
+	for i, step := range slices.Backward(s.steps) {
+		start := max(len(lines)-len(step.without("", "expect")), 0)
+		s.steps[i], lines = lines[start:], lines[:start]
+	}
+	s.setup = lines
+	return !isOn, nil
+}

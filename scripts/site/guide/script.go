@@ -1,0 +1,81 @@
+package guide
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/scenario"
+	"kaenlog/scripts/site/source"
+)
+
+// line is a line of a script, and where it was written.
+type line struct {
+	source.Pos
+	text string
+}
+
+// name returns the line's command, or "" for a comment or a blank line.
+func (l line) name() string {
+	words := strings.Fields(l.text)
+	if len(words) == 0 || strings.HasPrefix(words[0], "#") {
+		return ""
+	}
+	return words[0]
+}
+
+// isPassive reports whether the line only observes or comments.
+func (l line) isPassive() bool { return slices.Contains([]string{"", "expect", "show"}, l.name()) }
+
+func (l line) equals(other line) bool {
+	return strings.TrimSpace(l.text) == strings.TrimSpace(other.text)
+}
+
+type script []line
+
+func jsonLines(n *source.Node, field string) (s script) {
+	if list := n.Fields[field]; list != nil {
+		for _, item := range list.Items {
+			s = append(s, line{item.Pos, item.Text})
+		}
+	}
+	return s
+}
+
+func fileLines(file, text string) (s script) {
+	for text := range strings.Lines(text) {
+		s = append(s, line{source.Pos{File: file, Line: len(s) + 1}, strings.TrimSuffix(text, "\n")})
+	}
+	return s
+}
+
+func (s script) text() string {
+	var b strings.Builder
+	for _, l := range s {
+		b.WriteString(l.text + "\n")
+	}
+	return b.String()
+}
+
+// without returns the lines whose command is none of names.
+func (s script) without(names ...string) script {
+	return slices.DeleteFunc(slices.Clone(s), func(l line) bool {
+		return slices.Contains(names, l.name())
+	})
+}
+
+// play runs the script, reports its errors, and returns its commands as the engine repeats them.
+func (s script) play(what string, errs *source.Errors) (commands []string, ok bool) {
+	session := scenario.Play([]byte(s.text()), scenario.Options{JSON: true})
+	for _, err := range session.Errors() {
+		errs.Add(s[min(err.Line, len(s))-1].Pos, "%s: %s", what, err.Message)
+	}
+	var result struct{ Steps []struct{ Command string } }
+	if err := json.Unmarshal(session.JSON(), &result); err != nil {
+		errs.Add(s[0].Pos, "%s: %v", what, err)
+	}
+	for _, step := range result.Steps {
+		commands = append(commands, step.Command)
+	}
+	return commands, session.Exit() == 0
+}
