@@ -62,7 +62,7 @@ export type FromHost =
 export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect" | "draw"
   | "experiment";
 /** An export of the lessons' module, the HTTP API or the inspector. */
-export type Method = LessonMethod | "fetch" | "report" | "batches" | "batch";
+export type Method = LessonMethod | "fetch" | "report" | "batches" | "batch" | "sample";
 
 /** The result of an exported Go function. */
 export interface RawAnswer {

@@ -6,6 +6,7 @@
 //	klog.report(files, progress) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
 //	klog.batches(file, pos)      -> the same
 //	klog.batch(file, pos)        -> the same
+//	klog.sample(kind)            -> the same
 //	klog.version                 -> string
 //
 // A file is {name, size, read(pos, length)}. read returns a Uint8Array or a Promise of one, and may
@@ -35,6 +36,7 @@ func main() {
 	var busy sync.Mutex
 	for name, fn := range map[string]func(a, b js.Value) ([]byte, error){
 		"report": report, "batches": at(inspector.Batches), "batch": at(inspector.Batch),
+		"sample": func(kind, _ js.Value) ([]byte, error) { return inspector.Sample(kind.String()) },
 	} {
 		host.Set(name, bridge.Func(name, func(args []js.Value) (any, error) {
 			busy.Lock()

@@ -1,18 +1,22 @@
 // <klog-inspector>, on inspect.html: checks the reader's own segment files in a worker.
 
+import styles from "../../css/inspector.css";
 import { adoptStyles } from "../../embed/host-page.js";
 import { views } from "../../embed/klog-views.mjs";
-import { batchBlock, bytesView, range } from "../../ui/batch-view.js";
+import { bytesView } from "../../ui/batch-view.js";
 import { Controller } from "../../ui/controller.js";
 import { CODE, button, select, statusLine, stopButton, table } from "../../ui/controls.js";
 import shellStyles from "../../ui/css/shell.css";
 import { h, render } from "../../ui/dom.js";
 import { download } from "../../ui/export.js";
 import { workerEngine } from "../worker-engine.js";
+import { blocksView, tornView } from "./segment-view.js";
 
 /** @import { Method } from "../../runtime/internal.js" */
 /** @import { Call, Outcome, Translate } from "../../ui/types.js" */
 /** @import { BatchDetail, BatchPage, Report, Segment } from "./report.js" */
+
+const SAMPLES = ["sound", "torn", "corrupt"];
 
 /** @type {(host: HTMLElement, page: { t: Translate }) => Inspector} */
 export const enableInspector = (host, { t }) => new Inspector(host, t);
@@ -37,12 +41,17 @@ class Inspector {
     this.shown = null;
     /** @type {BatchDetail | null} */
     this.detail = null;
-    adoptStyles(this.root, [shellStyles, views.styles]);
+    /** @type {BatchDetail | null} the batch that the first damaged segment ends in, if it is torn */
+    this.torn = null;
+    adoptStyles(this.root, [shellStyles, views.styles, styles]);
     // A file dropped beside the element would otherwise replace the page.
     window.addEventListener("dragover", (event) => event.preventDefault());
     window.addEventListener("drop", (event) => {
       event.preventDefault();
-      if (event.dataTransfer) this.open(droppedFiles(event.dataTransfer));
+      if (event.dataTransfer) {
+        const files = droppedFiles(event.dataTransfer);
+        this.open(() => files);
+      }
     });
     this.render();
   }
@@ -59,19 +68,30 @@ class Inspector {
     return JSON.parse(`${(await this.engine.call(method, args, { ...call, onProgress })).json}`);
   }
 
-  /** @param {File[] | Promise<File[]>} chosen */
-  open(chosen) {
+  /** @param {string} kind */
+  openSample(kind) {
+    this.open(async (call) => {
+      /** @type {{ name: string, hex: string }} */
+      const { name, hex } = await this.call("sample", [kind], call);
+      const bytes = Uint8Array.from(hex.match(/../g) ?? [], (digits) => parseInt(digits, 16));
+      return [new File([bytes], name)];
+    });
+  }
+
+  /** @param {(call: Call) => File[] | Promise<File[]>} choose */
+  open(choose) {
     this.controller.stop();
     void this.controller.run(async (call) => {
-      const files = await chosen;
+      const files = await choose(call);
       if (files.length === 0) return this.summary;
-      this.report = this.shown = this.detail = null;
+      this.report = this.shown = this.detail = this.torn = null;
       /** @type {Report} */
       const report = await this.call("report", [files], call);
       const { faults, segments } = report;
       Object.assign(this, { files, report });
       const segment = segments.find(({ repair }) => repair) ?? segments[0];
       if (segment) await this.loadPage(segment, 0, call);
+      if (segment) await this.loadTornBatch(report, segment, call);
       return this.summary = { state: faults ? "differs" : "same", words: this.t(
         faults ? "inspect.damaged" : "inspect.healthy", { faults, files: files.length }) };
     });
@@ -92,6 +112,19 @@ class Inspector {
     const page = pos === 0 && segment.page.next !== 0 ? segment.page
       : await this.call("batches", [this.file(segment.file.file), pos], call);
     this.shown = { segment, pos, page };
+  }
+
+  /**
+   * @param {Report} report
+   * @param {Segment} segment
+   * @param {Call} call
+   */
+  async loadTornBatch(report, { file: { file, size } }, call) {
+    const last = faultsOf(report, file).findLast(({ pos }) => +pos < +size);
+    if (!last) return;
+    /** @type {BatchDetail} */
+    const detail = await this.call("batch", [this.file(file), +last.pos], call);
+    this.torn = detail.missing ? detail : null;
   }
 
   /**
@@ -117,14 +150,19 @@ class Inspector {
   render() {
     const { t, controller, report, shown, detail } = this;
     const onchange = (/** @type {any} */ { target }) => {
-      this.open([...target.files]);
+      const files = [...target.files];
+      this.open(() => files);
       target.value = ""; // so that the same file can be chosen again
     };
     render(this.root, h("div", { class: "ui inspector" },
       h("label", { class: "drop" }, t("inspect.choose"),
         h("input", { type: "file", multiple: true, onchange })),
+      h("div", { class: "row", role: "group", "aria-label": t("inspect.samples") },
+        h("span", { "aria-hidden": true }, t("inspect.samples")),
+        SAMPLES.map((kind) => button(t(`inspect.sample.${kind}`), () => this.openSample(kind)))),
       h("div", { class: "task feedback" }, statusLine(controller), stopButton(controller)),
       report && this.findings(report),
+      report && this.repairs(report),
       report && shown && this.segment(report, shown),
       detail && h("div", { class: "bytes", role: "group", "aria-label": t("play.bytes") },
         bytesView(t, detail.batch),
@@ -136,15 +174,8 @@ class Inspector {
 
   /** @param {Report} report */
   findings({ findings, findingCount, segments }) {
-    const { t } = this;
+    const { t, torn } = this;
     return [
-      segments.map(({ file: { file }, repair }) => repair && h("p", { class: "repair" },
-        h("code", CODE, file), " ", "refused" in repair ? t("inspect.refused", repair)
-          : repair.droppedBytes === 0 ? t("inspect.no-repair") : [t("inspect.repair", repair), " ",
-            repair.laterSegments > 0 && `${t("inspect.hole")} `,
-            button(t("inspect.download"), () =>
-              download(file, this.file(file).slice(0, repair.repairedSize)), { class: "primary" }),
-          ])),
       findings.length > 0 && h("ul", { class: "findings", "aria-label": t("inspect.findings") },
         findings.map((item) => h("li", { "data-type": item.type },
           // A fault's message names its file already.
@@ -152,9 +183,26 @@ class Inspector {
           t(`inspect.${item.type}`, item), " ", item.type === "fault"
           && segments.some(({ file }) => file.file === item.file && +item.pos < +file.size)
           && button(t("inspect.show"), () => this.showBatch(item.file, +item.pos),
-            { class: "link" })))),
+            { class: "link" }),
+          item.type === "fault" && torn?.batch.file === item.file && torn.batch.pos === +item.pos
+          && tornView(t, torn)))),
       findingCount > findings.length
         && h("p", null, t("inspect.more", { count: findingCount - findings.length })),
+    ];
+  }
+
+  /** @param {Report} report */
+  repairs({ segments }) {
+    const { t } = this;
+    return segments.some(({ repair }) => repair) && [
+      h("h2", null, t("inspect.repairs")),
+      segments.map(({ file: { file }, repair }) => repair && h("p", { class: "repair" },
+        h("code", CODE, file), " ", "refused" in repair ? t("inspect.refused", repair)
+          : repair.droppedBytes === 0 ? t("inspect.no-repair") : [t("inspect.repair", repair), " ",
+            repair.laterSegments > 0 && `${t("inspect.hole")} `,
+            button(t("inspect.download"), () =>
+              download(file, this.file(file).slice(0, repair.repairedSize)), { class: "primary" }),
+          ])),
     ];
   }
 
@@ -162,11 +210,13 @@ class Inspector {
    * @param {Report} report
    * @param {NonNullable<Inspector["shown"]>} shown
    */
-  segment({ segments }, { segment, pos, page: { batches, next } }) {
+  segment(report, shown) {
     const { t, detail } = this;
+    const [{ segments }, { segment, pos, page: { next } }] = [report, shown];
     const name = segment.file.file;
     const start = segment.index.findLast((entry) => entry.pos <= pos)?.pos ?? 0;
     return [
+      h("h2", null, t("inspect.batches")),
       h("div", { class: "row" },
         select(t("inspect.segment"), `${segments.indexOf(segment)}`,
           segments.map(({ file }, i) => [`${i}`, file.file]),
@@ -177,19 +227,20 @@ class Inspector {
         (pos > 0 || next !== null) && button(t("inspect.next"),
           () => this.showPage(segment, next ?? 0), { disabled: next === null })),
       h("p", null, t("inspect.summary", { ...segment.end, size: segment.file.size })),
-      h("div", { class: "batches" }, batches.map((batch) => {
-        const isOld = batch.type === "old";
-        const state = !isOld && batch.crc !== "ok" ? "corrupt" : "";
-        return batchBlock({ key: `${name} ${batch.pos}`, size: Math.min(+batch.size, 160), state,
-          offsets: isOld ? `${batch.offset}` : range(batch.baseOffset, batch.lastOffset),
-          text: isOld ? `magic ${batch.magic}` : batch.codec === "none" ? "" : batch.codec,
-          note: t(`live.state.${state}`) || t("play.size", batch),
-          isSelected: detail?.batch.file === name && detail.batch.pos === +batch.pos,
-          select: () => this.showBatch(name, +batch.pos) });
-      })),
+      blocksView(t, shown, faultsOf(report, name), {
+        pos: detail?.batch.file === name ? detail.batch.pos : null,
+        set: (at) => this.showBatch(name, at),
+      }),
     ];
   }
 }
+
+/**
+ * @param {Report} report
+ * @param {string} name of a file
+ */
+const faultsOf = ({ findings }, name) =>
+  findings.flatMap((item) => item.type === "fault" && item.file === name ? [item] : []);
 
 /**
  * Returns the dropped files, with those directly inside a dropped folder.

@@ -30,6 +30,10 @@ export interface BatchPage {
 
 export interface BatchDetail {
   batch: BatchBytes;
+  /** bytes of the batch that are in the file */
+  size: number;
+  /** bytes that a torn batch lacks, by its length field */
+  missing?: number;
   /** at most 100 */
   records: RecordItem[];
   error?: string;

@@ -51,8 +51,11 @@ serve(/** @type {WorkerScope} */ (/** @type {unknown} */ (globalThis)), (post) =
   };
   return createHostFor(post, (module) => {
     const runtime = createGoRuntime(module, makeGo);
-    return { ...runtime, call: (method, [files, pos]) => runtime.call(method, method === "report"
-      ? [/** @type {File[]} */ (files).map(readable), progress]
-      : [readable(/** @type {File} */ (files)), pos]) };
+    return { ...runtime, call(method, [first, pos]) {
+      if (method === "sample") return runtime.call(method, [first]);
+      return runtime.call(method, method === "report"
+        ? [/** @type {File[]} */ (first).map(readable), progress]
+        : [readable(/** @type {File} */ (first)), pos]);
+    } };
   }, loadModule);
 });

@@ -48,6 +48,21 @@ test("the repaired segment ends before the damaged batch @smoke", async ({ page,
     .toEqual({ name: NAME, data: segment.subarray(0, 502) });
 });
 
+test("a torn sample shows its fault and bytes before the repair", async ({ page, site }) => {
+  const { element, status } = await open({ page, site });
+  const press = (key) => element.getByRole("button", { name: t(key) }).click();
+  await press("inspect.sample.torn");
+  await expect(element.getByRole("figure")).toContainText("×".repeat(24));
+  await expect(element.getByRole("button", { name: t("inspect.unreadable") })).toBeVisible();
+  const top = async (role, key) =>
+    (await element.getByRole(role, { name: t(key) }).boundingBox()).y;
+  expect(await top("list", "inspect.findings"))
+    .toBeLessThan(await top("button", "inspect.download"));
+  await press("inspect.sample.sound");
+  await expect(status).toHaveText(t("inspect.healthy", { files: 1 }));
+  await expect(element.getByRole("figure")).toHaveCount(0);
+});
+
 test("a partition's files are checked together, and junk is named", async ({ page, site }) => {
   const { element, input, status, choose } = await open({ page, site });
   const files = readdirSync(folder).filter((name) => name.startsWith("0"));

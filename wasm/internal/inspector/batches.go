@@ -89,7 +89,8 @@ func Batches(f File, pos int64) ([]byte, error) {
 }
 
 // Batch returns the first bytes of the batch at pos with their fields, and its first records. It
-// checks no CRC, so that it can show what is left of a damaged batch.
+// checks no CRC, so that it can show what is left of a damaged batch. Of a torn one it reports how
+// many bytes are missing, if its length field is there.
 //
 // Errors: a position outside the file; a read error.
 // Concurrency: see Report.
@@ -104,8 +105,11 @@ func Batch(f File, pos int64) ([]byte, error) {
 		return nil, err
 	}
 	_, problem := batch.StoredSize(b, size)
+	var missing int64
 	if problem == nil || errors.Is(problem, batch.ErrOldMagic) {
 		size = b.Size()
+	} else if errors.Is(problem, batch.ErrTorn) && len(b) >= batch.LengthPrefix {
+		missing = batch.LengthPrefix + int64(int32(binary.BigEndian.Uint32(b[batch.PosLength:]))) - size
 	}
 	b = make(batch.Batch, min(size, maxLoadedBytes))
 	if _, err := io.ReadFull(io.NewSectionReader(rest, 0, size), b); err != nil {
@@ -121,6 +125,9 @@ func Batch(f File, pos int64) ([]byte, error) {
 		}
 	}
 	members := []any{"batch", shown, "size", size, "records", records}
+	if missing > 0 {
+		members = append(members, "missing", missing)
+	}
 	if err = cmp.Or(problem, err); err != nil {
 		members = append(members, "error", err.Error())
 	}
