@@ -107,6 +107,11 @@ func (v *pageView) Home() bool { return v.Name == homePage }
 // InCourse reports whether the header reaches this page only through its menu.
 func (v *pageView) InCourse() bool { return !v.Home() && !slices.Contains(shortcuts, v.Name) }
 
+// IsProse reports whether the page has no exhibits.
+func (v *pageView) IsProse() bool {
+	return !slices.ContainsFunc(v.Parts, func(p *part) bool { return p.Exhibits != "" })
+}
+
 // ContentsAt returns the index of the part that the table of contents precedes: the first section,
 // so that the page's opening stays whole.
 func (v *pageView) ContentsAt() int {
