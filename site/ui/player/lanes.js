@@ -1,0 +1,157 @@
+// The timeline: a lane for each actor, and a column for each event near the playhead.
+
+import { h } from "../dom.js";
+import { around, between } from "../stage/geometry.js";
+import {
+  CLIENT_ICONS, arrow, chip, chipWidth, glyph, hatch, label, line, rect,
+} from "../stage/marks.js";
+import { beatsWithin } from "./beats.js";
+import {
+  CHIP_SIZE, MARGIN, columnOf, lanesOf, leftOf, nearest, spread, take,
+} from "./lanes-layout.js";
+
+/** @import { Point } from "../stage/geometry.js" */
+/** @import { Column, Lane } from "./lanes-layout.js" */
+/** @import { Player } from "./player.js" */
+
+/**
+ * @typedef {object} Strip
+ * @property {Column[]} columns
+ * @property {number} width
+ * @property {number} height
+ * @property {number} count how many beats have begun; later ones are faint
+ * @property {Set<number>} [journey] the beats of the selected record; the others are faint
+ * @property {(column: Column) => void} [onPress]
+ */
+
+/** @type {Record<string, string>} by the kind of a chip */
+const ARROW_COLOURS = { ok: "same", error: "differs", dropped: "cut" };
+
+/**
+ * @param {Player} player
+ * @param {Lane} lane
+ * @param {number} left
+ * @param {number} right
+ */
+function laneView({ t, icons }, { actors, y }, left, right) {
+  const actor = actors.length === 1 ? actors[0] : undefined;
+  const own = actor?.role !== "broker" && CLIENT_ICONS.find((name) =>
+    name === icons[actor?.name ?? ""]);
+  return [
+    actor && glyph(own || actor.role, 22, y, 18, "soft"),
+    actor ? label(actor.name, 36, y, { anchor: "start", weight: 600, max: left - 43 })
+      : label(t("player.others", { count: actors.length }), 13, y,
+        { anchor: "start", colour: "soft", max: left - 14 }),
+    line([[left, y], [right, y]], "hair"),
+  ];
+}
+
+/**
+ * Draws the hatching of an actor that is off, and the bar of one that waits. Both begin and end in
+ * the middle of the column of the event that changes them.
+ * @param {Player} player
+ * @param {Lane} lane
+ * @param {Column} column
+ */
+function statusView({ tracks: { statuses } }, { actors, y }, { beat, x, w }) {
+  if (actors.length > 1) return null;
+  return /** @type {const} */ (["off", "waiting"]).map((status) => {
+    const [before, after] = [beat.event.index, beat.end]
+      .map((count) => statuses[count]?.[status].includes(actors[0]?.id ?? ""));
+    const span = { x: before ? x : x + w / 2, w: before && after ? w : w / 2 };
+    if (!before && !after) return null;
+    return h("g", { "data-status": status }, status === "off" ? hatch({ ...span, y: y - 4, h: 8 })
+      : rect({ ...span, w: span.w + 0.5, y: y - 2, h: 4 }, 0, "line"));
+  });
+}
+
+/**
+ * @param {Column} column
+ * @param {number} from
+ * @param {number} to
+ * @param {boolean} isFaint
+ */
+function messageView({ x, w, chip: { kind } }, from, to, isFaint) {
+  if (from === to) return null;
+  /** @type {[Point, Point]} */
+  const [start, end] = [[x + w / 2, from + Math.sign(to - from) * 10], [x + w / 2 + 12, to]];
+  const colour = isFaint ? "hair" : ARROW_COLOURS[kind] ?? "indigo";
+  if (kind !== "dropped") return arrow([start, end], colour);
+  const fall = between(start, end, 0.6);
+  return [line([start, fall], colour), glyph("cross", ...fall, 13, colour)];
+}
+
+/**
+ * @param {Strip} strip
+ * @param {Column} column
+ * @param {(actor: string | null) => number} yOf
+ */
+function eventView({ height, count, journey, onPress }, column, yOf) {
+  const { index, beat: { event }, x, w } = column;
+  const isOnJourney = journey?.has(index);
+  const isFaint = index >= count || (journey !== undefined && !isOnJourney);
+  const spec = isFaint ? { ...column.chip, kind: /** @type {const} */ ("future") } : column.chip;
+  const [middle, y] = [x + w / 2, yOf(event.from)];
+  return h("g", { "data-event": event.id, onclick: onPress && (() => onPress(column)) },
+    h("title", null, index < count && event.text),
+    rect({ x, y: 0, w, h: height }, 0, "none", "none", { "pointer-events": "all" }),
+    event.from === null && line([[middle, 4], [middle, height - 8]], isFaint ? "hair" : "line", 1,
+      { "stroke-dasharray": "2 3" }),
+    event.to !== null && messageView(column, y, yOf(event.to), isFaint),
+    isOnJourney && rect(around([middle, y], chipWidth(spec, CHIP_SIZE) + 4, 24),
+      event.to ? 12 : 6, "sheet", "ink", { "stroke-width": 2.5, "data-journey": true }),
+    chip(spec, middle, y, CHIP_SIZE));
+}
+
+/**
+ * Draws the lanes under columns that fit its width.
+ * @param {Player} player
+ * @param {Strip} strip
+ */
+export function stripView(player, strip) {
+  const { width, height, count } = strip;
+  const { actors } = player.tracks;
+  const left = leftOf(actors);
+  const columns = spread(strip.columns, left, width - left - MARGIN);
+  const lanes = lanesOf(actors, columns, count, height);
+  const yOf = (/** @type {string | null} */ id) =>
+    lanes.find((lane) => lane.actors.some((actor) => actor.id === id))?.y ?? height / 2 - 2;
+  const current = strip.onPress && columns.find(({ index }) => index === count - 1);
+  const past = columns.filter(({ index }) => index < count);
+  return [
+    current && rect({ x: current.x, y: 0, w: current.w, h: height - 4 }, 6, "indigo-bg", "none",
+      { class: "current" }),
+    h("g", null, lanes.map((lane) => laneView(player, lane, left, width - MARGIN))),
+    h("g", null, lanes.map((lane) => past.map((column) => statusView(player, lane, column)))),
+    h("g", null, columns.map((column) => eventView(strip, column, yOf))),
+  ];
+}
+
+/**
+ * @param {Player} player
+ * @param {number} width
+ * @param {number} height
+ */
+export function lanesPicture(player, width, height) {
+  const { t, account, playhead: { recording, beats, count }, tracks, limits } = player;
+  if (!player.recording || width === 0) return null;
+  const room = width - leftOf(tracks.actors) - MARGIN;
+  const column = (/** @type {number} */ index) => columnOf(recording, beats, index);
+  const journey = account?.journey.map((event) => beatsWithin(beats, event.index));
+  let columns = take(nearest(count, limits), column, room);
+  // A journey that reaches outside the window is shown by itself.
+  if (journey?.some((index) => !columns.some((each) => each.index === index))) {
+    columns = take(new Set([...journey].reverse()), column, room);
+  }
+
+  /** @param {Column} pressed */
+  function onPress({ index, beat: { event: { records: [record] } } }) {
+    if (index !== count - 1) player.moveTo(index + 1);
+    else player.select(record && !player.selected ? { record, copy: null } : null);
+  }
+
+  return h("svg", { width, height, "viewBox": `0 0 ${width} ${height}`, "role": "img",
+    "aria-label": t("player.lanes") },
+  stripView(player,
+    { columns, width, height, count, onPress, ...journey && { journey: new Set(journey) } }));
+}

@@ -1,0 +1,278 @@
+// Plays a story: the stage, a sentence, the transport and the lanes, all following one playhead.
+
+import { h } from "../dom.js";
+import { Stage } from "../stage/stage.js";
+import { lanesPicture } from "./lanes.js";
+import { PACES, Playhead } from "./playhead.js";
+import { Recording } from "./recording.js";
+import { Scrubber } from "./scrubber.js";
+import { accountOf } from "./selection.js";
+import { sentenceView } from "./sentence.js";
+import { Surface } from "./surface.js";
+import { Tools } from "./tools.js";
+import { tracksOf } from "./tracks.js";
+import { transportButtons } from "./transport.js";
+
+/** @import { PlayStep, Story } from "../../embed/klog.mjs" */
+/** @import { Child } from "../dom.js" */
+/** @import { Fault } from "../stage/stage.js" */
+/** @import { Translate } from "../types.js" */
+/** @import { Pace } from "./playhead.js" */
+/** @import { Account, Selected } from "./selection.js" */
+
+/** @typedef {(actor: string) => Fault[]} Faults */
+/** @typedef {"stage" | "sentence" | "buttons" | "scrubber" | "lanes" | "tools"} Part */
+
+const EMPTY_STAGE_HEIGHT = 288;
+/** When events pass faster than this, only the stage and the scrubber keep up with every one. */
+const MIN_REPORT_MS = 200;
+/** A longer frame is a stall or a hidden tab, and does not count as watched. */
+const MAX_FRAME_MS = 250;
+
+export class Player {
+  /**
+   * @param {Translate} t
+   * @param {() => void} onMove called when the event, the playing state or the selection changes
+   */
+  constructor(t, onMove) {
+    this.t = t;
+    this.onMove = onMove;
+    /** @type {Recording | null} */
+    this.recording = null;
+    this.playhead = new Playhead(new Recording({ setup: [], steps: [], complete: true }));
+    this.tracks = tracksOf(this.playhead.recording);
+    /** @type {Record<string, string>} */
+    this.icons = {};
+    /** @type {Selected | null} */
+    this.selected = null;
+    /** @type {Account | null} */
+    this.account = null;
+    this.notice = "";
+    /** the reader's setting */
+    this.speed = 1;
+    /** @private @type {Faults} */
+    this.faults = () => [];
+    /** @private the steps that the transport is limited to */
+    this.range = [0, Infinity];
+    /** @private */
+    this.loop = { isRunning: false, frameAt: 0, reportAt: 0, reported: 0 };
+
+    this.stage = new Stage(t, () => this.surfaces.stage.draw());
+    this.scrubber = new Scrubber(this);
+    this.tools = new Tools(this);
+    /** @type {Record<Part, Surface>} */
+    this.surfaces = {
+      stage: new Surface({ class: "player-stage", part: "picture" },
+        (width, height) => this.stageView(width, height)),
+      sentence: new Surface({ class: "sentence" },
+        (width, height) => sentenceView(this, width, height)),
+      buttons: new Surface({ class: "transport-buttons" }, () => transportButtons(this)),
+      scrubber: new Surface({ class: "scrubber" }, (width) => this.scrubber.view(width)),
+      lanes: new Surface({ class: "lanes", tabindex: -1, onkeydown: this.onkeydown },
+        (width, height) => lanesPicture(this, width, height)),
+      tools: new Surface({ class: "player-tools" }, () => this.tools.view()),
+    };
+  }
+
+  /** Counts events: 7.4 is 40 % into the 8th. */
+  get time() {
+    return this.playhead.time;
+  }
+
+  /** The step of the current event; -1 before any. */
+  get step() {
+    return this.recording?.events[Math.ceil(this.time) - 1]?.step ?? -1;
+  }
+
+  /** How many steps have been wholly played. */
+  get stepsDone() {
+    const { events, starts, steps } = this.playhead.recording;
+    return events[Math.floor(this.time)]?.step ?? Math.max(starts.length, steps.length);
+  }
+
+  get isPlaying() {
+    return this.playhead.isPlaying;
+  }
+
+  get isAtEnd() {
+    return this.playhead.position === this.playhead.beats.length;
+  }
+
+  /** The first and last positions that the transport can reach. */
+  get limits() {
+    const [first = 0, last = 0] = this.range.map((step) => this.playhead.positionOf(step));
+    return { first, last };
+  }
+
+  /**
+   * @param {Story} story
+   * @param {{ steps?: PlayStep[], icons?: Record<string, string> }} [options]
+   */
+  load(story, { steps, icons = {} } = {}) {
+    this.recording = new Recording(story, steps);
+    this.playhead = new Playhead(this.recording);
+    this.tracks = tracksOf(this.recording);
+    this.icons = icons;
+    this.stage.load(this.recording, { icons });
+    this.moved();
+  }
+
+  /**
+   * Puts the playhead before a step.
+   * @param {number} step
+   */
+  seek(step) {
+    this.playhead.cue(step, step);
+    this.moved();
+  }
+
+  /**
+   * Plays the steps from fromStep up to, but not including, toStep.
+   * @param {number} fromStep
+   * @param {number} [toStep]
+   * @param {{ isFast?: boolean }} [options]
+   */
+  play(fromStep, toStep = Infinity, { isFast = false } = {}) {
+    this.playhead.cue(fromStep, toStep);
+    const pace = toStep === Infinity ? PACES.press : PACES.guided;
+    this.playTo(this.playhead.positionOf(toStep), isFast ? PACES.run : pace);
+  }
+
+  pause() {
+    if (this.isPlaying) this.moveTo(this.playhead.position);
+  }
+
+  /**
+   * Shows a notice in place of the sentence until the playhead moves.
+   * @param {string} text
+   */
+  say(text) {
+    this.notice = text;
+    this.surfaces.sentence.draw();
+  }
+
+  /** @param {number} position counted in beats */
+  moveTo(position) {
+    this.playhead.moveTo(position);
+    this.moved();
+  }
+
+  /**
+   * @param {number} position counted in beats
+   * @param {Pace} [pace]
+   */
+  playTo(position, pace = PACES.watch) {
+    const { playhead, loop } = this;
+    playhead.isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+    playhead.play(position, pace);
+    loop.frameAt = performance.now();
+    if (playhead.isPlaying && !loop.isRunning) {
+      loop.isRunning = true;
+      requestAnimationFrame((now) => this.frame(now));
+    }
+    this.moved();
+  }
+
+  /**
+   * Stops at the end of the current event, and explains the record.
+   * @param {Selected | null} selected
+   */
+  select(selected) {
+    const { playhead, t } = this;
+    playhead.moveTo(playhead.count);
+    this.account = selected && accountOf(t, playhead.recording, selected, playhead.time);
+    this.selected = this.account && selected;
+    this.notice = "";
+    this.report();
+  }
+
+  /** @param {{ faults?: Faults, extra?: Child, range?: number[] }} [options] */
+  view({ faults = () => [], extra, range = [0, Infinity] } = {}) {
+    const { stage, sentence, buttons, scrubber } = this.surfaces;
+    this.faults = faults;
+    if (String(range) !== String(this.range)) {
+      this.range = range;
+      this.draw();
+    } else stage.draw();
+    return h("div", { class: "player", onkeydown: this.onkeydown }, stage.view(), sentence.view(),
+      h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra));
+  }
+
+  lanesView() {
+    return this.surfaces.lanes.view();
+  }
+
+  toolsView() {
+    return this.surfaces.tools.view();
+  }
+
+  /** @private */
+  onkeydown = (/** @type {KeyboardEvent} */ event) => {
+    if (event.key === "Escape" && this.selected) this.select(null);
+  };
+
+  /**
+   * @param {number} width
+   * @param {number} height
+   */
+  stagePicture(width, height) {
+    const { time, selected, faults, playhead: { isCalm } } = this;
+    const onSelect = (/** @type {Selected | null} */ record) => this.select(record);
+    return this.stage.view({ width, height, time, isCalm, selected, onSelect, faults });
+  }
+
+  /**
+   * The strut gives the box its least height. The picture fills the box, which a page may stretch.
+   * @private
+   * @param {number} width
+   * @param {number} height
+   */
+  stageView(width, height) {
+    const isReady = this.recording !== null && width > 0;
+    const least = isReady ? this.stage.height(width) : EMPTY_STAGE_HEIGHT;
+    return [h("div", { class: "strut", vars: { height: `${least}px` } }),
+      isReady && h("div", { class: "canvas" }, this.stagePicture(width, Math.max(least, height)))];
+  }
+
+  /**
+   * @private
+   * @param {number} now
+   */
+  frame(now) {
+    const { playhead, loop, surfaces } = this;
+    if (playhead.isPlaying) {
+      const { shown } = playhead;
+      const elapsed = Math.min(now - loop.frameAt, MAX_FRAME_MS) * this.speed;
+      loop.frameAt = now;
+      playhead.advance(surfaces.stage.isDisplayed ? elapsed : Infinity);
+      const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS;
+      if (isDue || !playhead.isPlaying) this.report();
+      else if (playhead.shown !== shown) {
+        surfaces.stage.draw();
+        surfaces.scrubber.draw();
+      }
+    }
+    loop.isRunning = this.isPlaying;
+    if (loop.isRunning) requestAnimationFrame((next) => this.frame(next));
+  }
+
+  /** @private */
+  moved() {
+    this.selected = this.account = null;
+    this.notice = "";
+    this.report();
+  }
+
+  /** @private */
+  report() {
+    this.loop.reportAt = performance.now();
+    this.loop.reported = this.playhead.count;
+    this.draw();
+    this.onMove();
+  }
+
+  /** @private */
+  draw() {
+    for (const surface of Object.values(this.surfaces)) surface.draw();
+  }
+}

@@ -1,0 +1,89 @@
+// The story's clock, and one sentence about the current event or the selected record.
+
+import { h } from "../dom.js";
+import { icon, measure } from "../stage/marks.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Player } from "./player.js" */
+
+/** A screen reader would fall behind on briefer events, so it only gets the last of them. */
+const MIN_SPOKEN_MS = 600;
+/** Below this width the clock's icon stands above its text; player.css agrees. */
+const NARROW = 560;
+const LINE_HEIGHT = 1.35;
+/** The part of a line that wrapping leaves in use. */
+const LINE_FILL = 0.94;
+/** @type {[string, number][]} */
+const UNITS = [["d", 86_400_000], ["h", 3_600_000], ["min", 60_000]];
+
+/**
+ * Rounds a duration to one unit, so that it fits the clock.
+ * @param {Translate} t
+ * @param {number} ms
+ */
+export function clockText(t, ms) {
+  const [unit, size] = UNITS.find(([, each]) => ms >= 2 * each)
+    ?? (ms > 0 && ms < 100 ? ["ms", 1] : ["s", 1000]);
+  const amount = ms / size;
+  return t(`player.clock.${unit}`, { amount: Number(amount.toFixed(amount < 10 ? 1 : 0)) });
+}
+
+/**
+ * Returns the sentence, and the word at its start that is ringed.
+ * @param {Player} player
+ */
+function narration({ t, notice, account, recording, playhead: { beat, count }, limits }) {
+  if (notice || !recording) return { mark: "", text: notice };
+  if (account) {
+    const { name, text } = account;
+    return { mark: name, text: text.startsWith(name) ? text.slice(name.length) : ` ${text}` };
+  }
+  if (!beat || count <= limits.first) return { mark: "", text: t("player.ready") };
+  const { event: { text }, sends } = beat;
+  return { mark: "", text: sends ? t("player.run", { count: sends.length, text }) : text };
+}
+
+/** @param {Player} player */
+function elapsedMs({ playhead: { recording: { events, steps }, beats, time }, limits }) {
+  const opening = beats[limits.first]?.event;
+  const now = events[Math.ceil(time) - 1];
+  if (!opening || !now) return 0;
+  // A script's clock may have moved in its first event.
+  const start = Math.min(Number(opening.timeMs), Number(steps[0]?.nowMs ?? Infinity));
+  return Math.max(0, Number(now.timeMs) - start);
+}
+
+/**
+ * Returns the largest font size at which text fits a box; null if it has to scroll.
+ * @param {string} text
+ * @param {number[]} sizes
+ * @param {number} width
+ * @param {number} height
+ */
+function fittingSize(text, sizes, width, height) {
+  const length = measure(text, 14, 400) / 14;
+  return sizes.find((size) =>
+    Math.ceil(length * size / (width * LINE_FILL)) * size * LINE_HEIGHT <= height) ?? null;
+}
+
+/**
+ * @param {Player} player
+ * @param {number} width
+ * @param {number} height
+ */
+export function sentenceView(player, width, height) {
+  const { t, playhead } = player;
+  const { mark, text } = narration(player);
+  const size = width < NARROW ? fittingSize(mark + text, [14, 13, 12], width - 72, height)
+    : fittingSize(mark + text, [16, 15, 14, 13, 12], width - 122, height);
+  const isSpoken = playhead.count === playhead.target || !playhead.isPlaying
+    || playhead.beatMs / player.speed >= MIN_SPOKEN_MS;
+  return [
+    h("span", { class: "clock", title: t("player.clock") },
+      player.recording && [icon("clock", 16), clockText(t, elapsedMs(player))]),
+    h("p", { class: player.notice && "notice", vars: { size: `${size ?? 12}px` },
+      tabindex: width > 0 && text !== "" && (size ?? 12) === 12 && 0,
+      "aria-live": isSpoken ? "polite" : "off", "aria-atomic": true },
+    mark && h("mark", null, mark), text),
+  ];
+}

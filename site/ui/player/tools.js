@@ -1,0 +1,59 @@
+// The player's less used controls: its speed, the downloads, and the state as text.
+
+import { button, select } from "../controls.js";
+import { h } from "../dom.js";
+import { download } from "../export.js";
+import { describe } from "../stage/describe.js";
+import { icon } from "../stage/marks.js";
+import { stageFile, timelineFile } from "./svg-export.js";
+
+/** @import { Player } from "./player.js" */
+
+const SPEEDS = [0.25, 0.5, 1, 2, 4];
+
+export class Tools {
+  /** @param {Player} player */
+  constructor(player) {
+    this.player = player;
+    /** @private */
+    this.isStateShown = false;
+  }
+
+  view() {
+    const { player, isStateShown } = this;
+    const { t, recording } = player;
+    const disabled = recording === null;
+    const toggleState = () => {
+      this.isStateShown = !isStateShown;
+      player.surfaces.tools.draw();
+    };
+    return [
+      h("div", { class: "row" },
+        select(t("player.speed"), String(player.speed),
+          SPEEDS.map((speed) => [String(speed), `${speed}×`]),
+          (speed) => { player.speed = Number(speed); }),
+        this.downloadButton(t("player.stage-file"), "stage.svg", stageFile),
+        this.downloadButton(t("player.timeline-file"), "timeline.svg", timelineFile),
+        button([t("player.state"), icon("down", 14)], toggleState,
+          { "class": "tool", disabled, "aria-expanded": isStateShown })),
+      isStateShown && recording && h("ul", { "aria-label": t("player.state") },
+        describe(t, recording.stateAt(Math.floor(player.time))).map((line) => h("li", null, line))),
+    ];
+  }
+
+  /**
+   * @private
+   * @param {string} label
+   * @param {string} name
+   * @param {typeof stageFile} file
+   */
+  downloadButton(label, name, file) {
+    const { player } = this;
+    const save = () => {
+      const { element } = player.surfaces.tools;
+      if (element) download(`kaen-log-${name}`, file(player, element));
+    };
+    return button([icon("download"), label], save, { "class": "tool", "disabled": !player.recording,
+      "aria-label": player.t("player.download", { label }) });
+  }
+}

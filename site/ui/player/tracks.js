@@ -1,0 +1,48 @@
+// What the lanes show apart from events: the cast, and who is off or waiting after each event.
+
+/** @import { StoryChange } from "../../embed/klog.mjs" */
+/** @import { Recording } from "./recording.js" */
+
+/** @typedef {{ id: string, role: string, name: string }} Actor */
+/** @typedef {{ off: string[], waiting: string[] }} Status ids of actors */
+/** @typedef {{ actors: Actor[], statuses: Status[] }} Tracks statuses[n] holds after n events */
+
+const ROLES = ["producer", "broker", "coordinator", "consumer"];
+
+/**
+ * Reads the story once, so that drawing any part of it costs only what is drawn.
+ * @param {Recording} recording
+ * @returns {Tracks}
+ */
+export function tracksOf({ story, events }) {
+  /** @type {Map<string, Actor>} */
+  const actors = new Map();
+  /** @type {Set<string>} */
+  const off = new Set();
+  /** @type {Map<string, string>} who sent each parked request */
+  const parked = new Map();
+  /** @type {Status} */
+  let status = { off: [], waiting: [] };
+
+  /** @param {StoryChange[]} changes */
+  function statusAfter(changes) {
+    let isChanged = false;
+    for (const { table, id, set } of changes) {
+      if (table === "actors") {
+        if (set?.role) actors.set(id, { id, role: set.role, name: set.name ?? "" });
+        if (set?.up === false) off.add(id);
+        else if (!set || set.up) off.delete(id);
+      } else if (table === "waiting") {
+        if (!set) parked.delete(id);
+        else if (set.from) parked.set(id, set.from);
+      } else continue;
+      isChanged = true;
+    }
+    if (isChanged) status = { off: [...off], waiting: [...new Set(parked.values())] };
+    return status;
+  }
+
+  const statuses = [statusAfter(story.setup), ...events.map(({ changes }) => statusAfter(changes))];
+  const rank = (/** @type {Actor} */ actor) => ROLES.indexOf(actor.role);
+  return { actors: [...actors.values()].sort((a, b) => rank(a) - rank(b)), statuses };
+}
