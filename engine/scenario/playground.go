@@ -111,6 +111,7 @@ func (p *playground) answer() []byte {
 	if _, errs := p.parser.Script([]byte(p.script)); errs != nil {
 		p.Session = Play([]byte(p.script), p.options)
 	}
+	p.teller.isForPlayground = true
 	return p.encodeResult("script", p.script, "firstNew", len(commands), "controls", controls,
 		"newest", newest)
 }
@@ -178,7 +179,7 @@ func (p *playground) stateJSON(s *Session) jsonenc.Object {
 		batches = append(batches, jsonenc.Object{"batch", one.number,
 			"firstSeq", int64(b.BaseSequence()), "lastSeq", int64(b.LastSequence())})
 	}
-	return jsonenc.Object{"ready", p.state.Ready(nil),
+	return jsonenc.Object{"ready", p.state.Ready(nil), "record", p.state.NextRecord(),
 		"readyWithRecord", p.state.Ready(control.Fields{"record": "any"}),
 		"brokers", brokers, "batches", batches}
 }

@@ -10,6 +10,8 @@ import (
 type teller struct {
 	*story.Story            // nil without Options.Story; see tell
 	commands     []*command // that have run, for replay
+
+	isForPlayground bool // which has its own account of the commands that can run
 }
 
 // tell returns the story, which is nil and does nothing without Options.Story.
@@ -56,7 +58,11 @@ func (s *Session) storyJSON() jsonenc.Object {
 		notes = append(notes, jsonenc.Object{"line", n.Line, "column", n.Column, "message", n.Message})
 	}
 	started := s.started()
-	return append(started.tell().JSON(), "commands", started.commandsJSON(), "notes", notes)
+	told := started.tell().JSON()
+	if !s.teller.isForPlayground {
+		told = append(told, "commands", started.commandsJSON())
+	}
+	return append(told, "notes", notes)
 }
 
 // Mermaid returns the messages and local events as a Mermaid sequence diagram, and whether it has

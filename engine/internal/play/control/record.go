@@ -15,8 +15,7 @@ var (
 	tables = []string{"table1", "table2", "table3"}
 )
 
-// record writes the reader's text as one record: KEY=VALUE, or a value. Without text it picks a
-// dish, and one of a few keys if the script has keys or compacts.
+// record writes the reader's text as one record: KEY=VALUE, or a value.
 func (p press) record() string {
 	if text := p.fields["record"]; strings.TrimSpace(text) != "" {
 		if key, value, ok := strings.Cut(text, "="); ok && key != "" && isPlain(key) {
@@ -24,17 +23,22 @@ func (p press) record() string {
 		}
 		return quote(text)
 	}
-	dish := dishes[p.sends%len(dishes)]
-	if len(p.keys) == 0 && !p.Compacts {
+	return p.NextRecord()
+}
+
+// NextRecord picks a dish, and one of a few keys if the script has keys or compacts.
+func (s *State) NextRecord() string {
+	dish := dishes[s.sends%len(dishes)]
+	if len(s.keys) == 0 && !s.Compacts {
 		return dish
 	}
-	keys := slices.Clone(p.keys)
+	keys := slices.Clone(s.keys)
 	for _, key := range tables {
 		if !slices.Contains(keys, key) {
 			keys = append(keys, key)
 		}
 	}
-	return keys[p.sends%len(tables)] + "=" + dish
+	return keys[s.sends%len(tables)] + "=" + dish
 }
 
 // key returns the key in the record field, or else the last one that was sent.
