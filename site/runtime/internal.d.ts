@@ -164,6 +164,8 @@ export type PlaygroundRequest = (PlaygroundEdit | {}) & {
 /** What the controls can do at one point of a script. The lists have the names of buttons. */
 export interface ControlState {
   ready: string[];
+  /** what Send sends while the record field is empty */
+  record: string;
   /** those that can work once the record field has text */
   readyWithRecord: string[];
   brokers: { name: string; actor: string; up: boolean; isolated: boolean; ready: string[] }[];

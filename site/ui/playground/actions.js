@@ -1,86 +1,271 @@
-// The controls that change the scenario: buttons that append a line, their fields, and switches.
+// The controls that change the scenario: buttons with their fields, switches, and a broker's
+// faults. The engine decides what each one writes and whether it can work.
 
 import { range } from "../batch-view.js";
 import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
-import { FIELDS, MENUS, applies, commands } from "./commands.js";
-import { buildModel } from "./model.js";
-import { SETTINGS, append, formatRecord, lastSend } from "./script.js";
+import { icon } from "../stage/marks.js";
 
+/** @import { ControlState } from "../../runtime/internal.js" */
+/** @import { Child } from "../dom.js" */
+/** @import { Fault } from "../stage/stage.js" */
 /** @import { Playground } from "./playground.js" */
 /** @typedef {keyof typeof FIELDS} Field */
 
-const BUTTONS = Object.keys(commands("", buildModel([]), FIELDS));
+/** The fields and menus beside the buttons, with their first values. */
+export const FIELDS = { record: "", acks: "", stage: "answer", batch: "1", bytes: "30", broker: "A",
+  duration: "10s", step: "cleaned", offset: "0", "max-bytes": "", "min-bytes": "1" };
 
-export const ACTIONS =
-  ["record", "records", "acks", "broker", ...BUTTONS, ...Object.keys(SETTINGS)];
+export const STAGES = ["receive", "assign", "page-cache", "sync", "publish", "answer"];
 
-/** @type {Record<string, Field[]>} the fields before a button */
-const BEFORE = {
-  "retry-any": ["batch"], "crash-after": ["stage"], "tear": ["bytes"], "compact-crash": ["step"],
-  "fetch-from": ["offset", "max-bytes"], "fetch-wait": ["min-bytes"], "lookup": ["offset"],
-  "wait": ["duration"],
+/** @type {Record<string, string[]>} */
+const MENUS = {
+  stage: STAGES,
+  duration: ["500ms", "10s", "31s", "1h", "25h", "8d"],
+  step: ["cleaned", "swap", "deleted", "done"],
 };
-/** The menu of brokers goes before the first of these buttons. */
-const ON_BROKER = /^(replicate-one|crash|restart.*|fsync|isolate|heal|elect.*)$/;
+
+/** @type {Record<string, [icon: string, ...fields: Field[]]>} */
+export const BUTTONS = {
+  "send": ["producer"], "delete": ["cross"], "drop-request": ["cross"], "drop-ack": ["cross"],
+  "new-epoch": ["producer"], "retry": ["restart"], "retry-any": ["restart", "batch"],
+  "crash-after": ["power", "stage"], "replicate": ["broker"], "replicate-one": ["broker"],
+  "crash": ["power"], "tear": ["fault", "bytes"], "restart": ["restart"],
+  "restart-no-truncate": ["restart"], "fsync": ["download"], "isolate": ["isolate"],
+  "heal": ["heal"], "elect": ["elect"], "elect-unclean": ["elect"], "roll": ["plus"],
+  "compact": ["compact"], "compact-crash": ["power", "step"], "retain": ["bin"],
+  "fetch": ["consumer"], "fetch-from": ["consumer", "offset", "max-bytes"],
+  "fetch-wait": ["wait", "min-bytes"], "poll": ["consumer"], "process": ["bowl"],
+  "commit": ["coordinator"], "consumer": ["restart"], "lookup": ["search", "offset"],
+  "wait": ["clock", "duration"],
+};
+export const SWITCHES =
+  ["idempotent", "fsync-setting", "small-segments", "snapshots", "fencing", "replicas", "epochs"];
+export const ACTIONS = ["record", "records", "acks", "broker", ...Object.keys(BUTTONS), ...SWITCHES];
+
+/** These sit on the brokers of a stage. */
+const FAULTS = ["crash", "restart", "isolate", "heal", "elect"];
+/** The menu of brokers goes before the first of these. */
+const ON_BROKER = [...FAULTS, "replicate-one", "restart-no-truncate", "fsync", "elect-unclean"];
+/** How many tools a narrow bar and a wide one show without folding, and a wide one if it folds. */
+const ROOM = { narrow: 3, wide: 6, folded: 3 };
 const TEXT = { type: "text", autocomplete: "off", autocapitalize: "off" };
-/** The records field runs the script sooner than the editor does. */
-const RECORDS_MS = 50;
 
-/** @param {Playground} playground */
-export function actionsView(playground) {
-  const { t, fields, script, end: { sends, brokers }, context } = playground;
-  const has = (/** @type {string} */ name) => playground.controls.includes(name);
-  const set = (/** @type {Field} */ name) => (/** @type {string} */ value) => {
-    fields[name] = value;
-    context.update();
-  };
-  // A press may come before the previous one has been drawn.
-  const lines = () => commands(playground.script, playground.end,
-    { ...fields, broker: has("broker") ? fields.broker : "" });
-  /** @param {string} name */
-  const press = (name) => playground.edit(append(playground.script, lines()[name] || ""));
-  const input = (/** @type {Field} */ name, /** @type {object} */ props) =>
-    h("label", { class: "field" }, t(`play.field.${name}`), h("input", { value: fields[name],
-      oninput: (/** @type {any} */ event) => set(name)(event.target.value), ...props }));
-  /** @type {Record<string, string[][]>} */
-  const options = {
-    broker: [...brokers.keys()].map((name) => [name]),
-    batch: sends.size === 0 ? [["1"]]
-      : [...sends.values()].slice(-50).map(({ batch: n, firstSeq, lastSeq }) =>
-        [`${n}`, firstSeq < 0 ? `${n}` : `${n} (seq ${range(firstSeq, lastSeq)})`]),
-  };
-  /** @param {Field} name */
-  const field = (name) => {
-    const menu = options[name] ?? MENUS[name]?.map((value) => [value]);
-    if (!menu) return input(name, { type: "number", min: 0, inputmode: "numeric" });
-    const value = menu.some(([each]) => each === fields[name]) ? fields[name] : FIELDS[name];
-    return select(t(`play.field.${name}`), value, menu, set(name));
-  };
+/**
+ * A quiet button with an icon.
+ * @param {string} iconName
+ * @param {string} label
+ * @param {() => unknown} action
+ * @param {Parameters<typeof button>[2]} [props]
+ */
+export const tool = (iconName, label, action, props) =>
+  button([icon(iconName, 18), h("span", null, label)], action, { class: "tool", ...props });
 
-  const now = lines();
-  const buttons = [...new Set(playground.controls)].filter((name) => BUTTONS.includes(name)
-    && applies(name, script, playground.controls));
-  const firstOnBroker = has("broker") && brokers.size > 1
-    && buttons.find((name) => ON_BROKER.test(name));
-  const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) =>
-    void (key === "Enter" && !isComposing && press("send"));
-  return h("div", { class: "row" },
-    has("records") && h("label", { class: "field records" }, t("play.field.records"),
-      h("input", { ...TEXT, spellcheck: "false", value: lastSend.get(script),
-        oninput: (/** @type {any} */ { target }) =>
-          playground.type(lastSend.set(playground.script, target.value), RECORDS_MS) })),
-    has("record") && input("record",
-      { ...TEXT, placeholder: formatRecord("", script), enterkeyhint: "send", onkeydown }),
-    has("acks") && select("acks", fields.acks,
-      [["", t("play.default")], ["0"], ["1"], ["all"]], set("acks")),
-    buttons.map((name, i) => h("span", { class: "action" },
-      name === firstOnBroker && field("broker"), BEFORE[name]?.map(field),
-      button(t(`play.${name}`), () => press(name),
-        { disabled: !now[name], class: i === 0 && "primary" }))));
+export class Actions {
+  /** @param {Playground} playground */
+  constructor(playground) {
+    this.playground = playground;
+    this.t = playground.t;
+    this.fields = { ...FIELDS };
+    this.isOpen = false;
+  }
+
+  /**
+   * The state that a press would apply to; undefined until the engine has answered.
+   * @returns {ControlState | undefined}
+   */
+  get state() {
+    const { answer, isGuided, stepsBegun } = this.playground;
+    const states = answer?.controls.states ?? [];
+    return (isGuided ? states[stepsBegun] : undefined) ?? states.at(-1);
+  }
+
+  /** @param {string} control */
+  has(control) {
+    return this.playground.controls.includes(control);
+  }
+
+  /**
+   * Returns the bar, or null if it would be empty.
+   * @param {{ isFilled?: boolean, extra?: Child }} [options] isFilled: Send is the filled button
+   */
+  view({ isFilled = true, extra } = {}) {
+    const { t, playground, fields } = this;
+    const hasStage = playground.shows("picture") || playground.shows("log");
+    const names = [...new Set(playground.controls)].filter((name) =>
+      Object.hasOwn(BUTTONS, name) && name !== "send" && !(hasStage && FAULTS.includes(name)));
+    // On the stage, a running broker has Unplug in place of Restart.
+    const isLong = names.length > ROOM.wide;
+    if (hasStage && isLong && this.has("crash") && this.has("restart")) names.push("restart");
+    const withMenu = this.has("broker") && names.find((name) => ON_BROKER.includes(name));
+    const tools = names.map((name) => {
+      const [iconName = "", ...before] = BUTTONS[name] ?? [];
+      const label = t(hasStage && name === "restart" ? "play.restart-cleanly" : `play.${name}`);
+      return h("span", { class: "action" }, name === withMenu && this.field("broker"),
+        before.map((field) => this.field(field)),
+        tool(iconName, label, () => this.press(name), { "aria-disabled": !this.isReady(name) }));
+    });
+    const first = [
+      this.has("records") && this.recordsField(), this.has("record") && this.recordField(),
+      this.has("acks") && select("acks", fields.acks,
+        [["", t("play.default")], ["0"], ["1"], ["all"]], (value) => this.set("acks", value)),
+      this.has("send") && h("span", { class: "action send" },
+        button(t("play.send"), () => this.press("send"), { class: isFilled && "primary" })),
+    ].filter(Boolean);
+    if (first.length + tools.length === 0 && !extra) return null;
+
+    const folds = this.has("send") && tools.length > ROOM.narrow || isLong;
+    const far = isLong ? tools.splice(ROOM.folded) : [];
+    return h("div", { "class": "bar", "data-fold": folds && (isLong ? "always" : "narrow"),
+      "data-open": this.isOpen }, h("div", null, first, h("span", { class: "near" }, tools),
+      folds && button([h("span", null, t("play.more")), icon("down", 18)], () => {
+        this.isOpen = !this.isOpen;
+        playground.context.update();
+      }, { "class": "tool more", "aria-expanded": this.isOpen }),
+      extra && h("span", { class: "extra" }, extra), isLong && h("span", { class: "far" }, far)));
+  }
+
+  /** Returns the switches, or null if there are none. */
+  switches() {
+    const { t, playground } = this;
+    const names = SWITCHES.filter((name) => this.has(name));
+    const on = this.described?.on;
+    if (names.length === 0) return null;
+    return h("div", { "class": "switches", "data-unknown": !on }, names.map((name) => {
+      const last = playground.pending.findLast((each) => each.edit === "switch" && each.name === name);
+      const isOn = last?.edit === "switch" ? last.on : on?.includes(name) ?? false;
+      return toggle(t(`play.${name}`), isOn,
+        (checked) => playground.press({ edit: "switch", name, on: checked }));
+    }));
+  }
+
+  /**
+   * Returns a broker's faults: as many for each, and at any time.
+   * @param {string} actor
+   * @returns {Fault[]}
+   */
+  faults(actor) {
+    const brokers = this.state?.brokers ?? [];
+    const broker = brokers.find((each) => each.actor === actor);
+    /** @type {(name: string, ...controls: string[]) => Fault[]} in order of preference */
+    const fault = (name, ...controls) => {
+      const control = controls.find((each) => this.has(each));
+      return !control ? [] : [{ name, label: this.t(`play.${control}`),
+        icon: BUTTONS[control]?.[0] ?? "", disabled: !broker?.ready.includes(control),
+        press: () => this.playground.press({ edit: "button", name: control, broker: broker?.name ?? "" }) }];
+    };
+    const power = broker?.up === false ? ["restart", "crash"] : ["crash", "restart"];
+    const link = broker?.isolated ? ["heal", "isolate"] : ["isolate", "heal"];
+    // A lone broker has no other to be cut off from, or to follow.
+    return [...fault("power", ...power),
+      ...brokers.length > 1 ? [...fault("link", ...link), ...fault("elect", "elect")] : []];
+  }
+
+  /**
+   * What the script's text says about the switches and the records field.
+   * @private
+   */
+  get described() {
+    return this.playground.answer?.controls;
+  }
+
+  /**
+   * @private
+   * @param {string} name
+   */
+  isReady(name) {
+    const { state, fields } = this;
+    if (!state) return true;
+    const chosen = this.has("broker") && ON_BROKER.includes(name)
+      && state.brokers.find((broker) => broker.name === fields.broker);
+    return (chosen ? chosen.ready : fields.record ? state.readyWithRecord : state.ready)
+      .includes(name);
+  }
+
+  /**
+   * A button that looks disabled takes a press while the state is about to change.
+   * @private
+   * @param {string} name
+   */
+  press(name) {
+    const { playground, fields } = this;
+    const isCurrent = playground.pending.length === 0
+      && playground.answer?.script === playground.script;
+    if (isCurrent && !this.isReady(name)) return;
+    playground.press({ ...fields, edit: "button", name,
+      broker: this.has("broker") ? fields.broker : "" });
+  }
+
+  /**
+   * @private
+   * @param {Field} name
+   * @param {string} value
+   */
+  set(name, value) {
+    this.fields[name] = value;
+    this.playground.context.update();
+  }
+
+  /**
+   * @private
+   * @param {Field} name
+   */
+  field(name) {
+    const menu = this.menu(name);
+    const label = this.t(`play.field.${name}`);
+    if (!menu) {
+      return h("label", { class: "field" }, label,
+        this.input(name, { type: "number", min: 0, inputmode: "numeric" }));
+    }
+    const chosen = this.fields[name];
+    const value = menu.some(([each]) => each === chosen) ? chosen : FIELDS[name];
+    return h("span", { class: `menu-${name}` },
+      select(label, value, menu, (option) => this.set(name, option)));
+  }
+
+  /**
+   * @private
+   * @param {Field} field
+   */
+  menu(field) {
+    const { brokers = [{ name: FIELDS.broker }], batches = [] } = this.state ?? {};
+    if (field === "broker") return brokers.map(({ name }) => [name]);
+    if (field !== "batch") return MENUS[field]?.map((value) => [value]);
+    return batches.length === 0 ? [[FIELDS.batch]] : batches.map(({ batch, firstSeq, lastSeq }) =>
+      [`${batch}`, firstSeq < 0 ? `${batch}` : `${batch} (seq ${range(firstSeq, lastSeq)})`]);
+  }
+
+  /**
+   * @private
+   * @param {Field} name
+   * @param {object} props
+   */
+  input(name, props) {
+    return h("input", { value: this.fields[name], ...props,
+      oninput: (/** @type {any} */ event) => this.set(name, event.target.value) });
+  }
+
+  /** @private */
+  recordField() {
+    const label = this.t("play.field.record");
+    const onkeydown = (/** @type {KeyboardEvent} */ { key, isComposing }) =>
+      void (key === "Enter" && !isComposing && this.press("send"));
+    return h("span", { class: "field record" }, this.input("record", { ...TEXT, onkeydown,
+      "aria-label": label, "placeholder": this.state?.record ?? label, "enterkeyhint": "send" }));
+  }
+
+  /** @private */
+  recordsField() {
+    const { t, playground } = this;
+    const last = playground.pending.findLast(({ edit }) => edit === "records");
+    const value = last?.edit === "records" ? last.records : this.described?.records ?? "";
+    return h("label", { class: "field records" }, t("play.field.records"),
+      h("input", { ...TEXT, spellcheck: "false", value, oninput: (/** @type {any} */ { target }) =>
+        playground.press({ edit: "records", records: target.value }) }));
+  }
 }
 
 /** @param {Playground} playground */
-export const settingsView = (playground) => Object.entries(SETTINGS).map(([name, setting]) =>
-  playground.controls.includes(name) && toggle(playground.t(`play.${name}`),
-    setting.get(playground.script), (isOn) => playground.configure(setting, isOn)));
+export const actionsView = (playground) => playground.actions.view();
+/** @param {Playground} playground */
+export const settingsView = (playground) => playground.actions.switches();

@@ -1,33 +1,47 @@
 // The state of <klog-playground>. It is a script: buttons, undo, links and reloads only change
-// the text, and the engine replays it.
+// the text, the engine replays it, and the player shows the result.
 
-import { callPlay } from "../../runtime/calls.js";
-import { compare } from "../compare.js";
-import { differenceText } from "../difference.js";
+import { callPlayground } from "../../runtime/calls.js";
+import { isKlogError } from "../../runtime/error.js";
 import { translator } from "../i18n.js";
-import { FIELDS } from "./commands.js";
+import { Player } from "../player/player.js";
+import { Actions } from "./actions.js";
+import { BatchReader } from "./batch-reader.js";
 import { Layout } from "./layout.js";
-import { buildModel } from "./model.js";
 import {
   checksum, loadScript, readShareLink, saveScript, storagePrefix, withoutShare,
 } from "./persistence.js";
 import { readSource } from "./source.js";
+import { verdictOf } from "./verdict.js";
 
-/** @import { PlayError, PlayResult, PlayStep, PlayStory } from "../../embed/klog.mjs" */
-/** @import { BatchBytes } from "../batch-view.js" */
+/** @import { PlayError, PlayStep, PlayStory } from "../../embed/klog.mjs" */
+/** @import { PlaygroundAnswer, PlaygroundEdit } from "../../runtime/internal.js" */
 /** @import { Difference } from "../compare.js" */
 /** @import { Call, Context, Outcome, View } from "../types.js" */
-/** @import { Batch } from "./model.js" */
-/** @import { Setting } from "./script.js" */
 /** @import { Source } from "./source.js" */
 
-const TYPING_MS = 300;
-const STEP_MS = 1200;
+/**
+ * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
+ * @typedef {{ from?: number, to?: number, isFast?: boolean }} Range
+ */
+/**
+ * What a run is for.
+ * @typedef {object} Cue
+ * @property {Range | null} range null leaves the player alone
+ * @property {boolean} [isAnswered] the last answer will do, if it is for the same script
+ * @property {boolean} [isSwitch]
+ */
+/**
+ * What Undo returns to. For a guide's script, it has the playhead and the reader's own script.
+ * @typedef {{ script: string, guided?: { step: number, saved: string | null } }} Earlier
+ */
 
-/** @param {PlayStory} story */
-const countPartitions = ({ setup, steps }) =>
-  new Set([...setup, ...steps.flat().flatMap(({ changes }) => changes)]
-    .filter(({ table }) => table === "partitions").map(({ id }) => id)).size;
+const TYPING_MS = 300;
+/** @type {Outcome} */
+const IDLE = { state: "idle", words: "" };
+/** @type {(step: number) => Range} */
+const at = (step) => ({ from: step, to: step });
+const END = at(Infinity);
 
 /** @implements {View} */
 export class Playground {
@@ -39,37 +53,37 @@ export class Playground {
     this.source = null;
     this.storageKey = "";
     this.script = "";
-    /** @type {string[]} earlier scripts, for undo */
+    /** @type {number | null} if the author's script is a guide's, the step that it opens before */
+    this.opening = null;
+    /** the script is a guide's: it is not saved, and a control branches from the playhead */
+    this.isGuided = false;
+    /** @type {Earlier[]} */
     this.history = [];
-    this.fields = { ...FIELDS };
     /** a problem with a link or with storage */
     this.warning = "";
-    /** the last edit came from a switch */
-    this.isSwitched = false;
+    this.typingTimer = 0;
 
-    /** @type {PlayStep[] | null} of the last script that parsed */
-    this.steps = null;
+    /** @type {PlaygroundEdit[]} presses that the engine has yet to apply, in order */
+    this.pending = [];
+    /** @type {Cue | null} of the next run */
+    this.cue = null;
+    /** @type {PlaygroundAnswer | null} the engine's last */
+    this.answer = null;
+    /** @type {PlaygroundAnswer | null} the one in the player: the last that parsed */
+    this.shown = null;
+    /** a run has been announced, so that its steps may count as verified */
+    this.hasRun = false;
+    this.outcome = IDLE;
     /** @type {PlayError[]} */
     this.errors = [];
     /** @type {PlayStory["notes"]} */
     this.notes = [];
-    /** how many the script has; the picture draws the first */
-    this.partitions = 1;
     /** @type {Difference | null} from the author's expected output */
     this.difference = null;
-    /** how many steps are shown */
-    this.cursor = Infinity;
-    /** the state at the cursor, and after the last step */
-    this.model = this.end = buildModel([]);
 
-    /** @type {Pick<Batch, "broker" | "file" | "pos"> | null} */
-    this.selection = null;
-    /** @type {BatchBytes | null} */
-    this.bytes = null;
-    /** @type {(BatchBytes | null)[]} the newest batch's bytes, and the different ones before */
-    this.newest = [];
-    this.typingTimer = 0;
-    this.playTimer = 0;
+    this.player = new Player(this.t, () => this.moved());
+    this.batches = new BatchReader(this);
+    this.actions = new Actions(this);
     this.layout = new Layout(this);
   }
 
@@ -77,14 +91,33 @@ export class Playground {
     return this.source?.controls ?? [];
   }
 
-  get isStepping() {
-    return this.cursor < (this.steps?.length ?? 0);
+  /** @returns {PlayStep[] | null} */
+  get steps() {
+    return this.hasRun ? this.shown?.steps ?? null : null;
   }
 
-  get selected() {
-    const { broker = "", file, pos } = this.selection ?? {};
-    return this.model.brokers.get(broker)?.batches
-      .find((batch) => batch.file === file && batch.pos === pos);
+  get bytes() {
+    return this.batches.selected;
+  }
+
+  get isReadingBytes() {
+    return this.batches.controller.isBusy;
+  }
+
+  get newest() {
+    return this.batches.newest;
+  }
+
+  /** How many steps have begun at the playhead, or will have once the waiting run is shown. */
+  get stepsBegun() {
+    const { cue, player } = this;
+    if (cue?.range) return cue.range.to ?? Infinity;
+    return this.shown ? Math.max(player.stepsDone, player.step + 1) : this.opening ?? 0;
+  }
+
+  /** The script is the author's, and is only drawn until the reader runs it or presses something. */
+  get waitsForReader() {
+    return this.isGuided || this.shows("expected") && this.script === this.source?.script;
   }
 
   /** @param {string} view */
@@ -97,11 +130,12 @@ export class Playground {
     if (this.source) return;
     const { host, course } = this.context;
     const source = this.source = await readSource(this.t, host, signal);
+    const { script, goal, controls, views } = source;
     this.storageKey = `${storagePrefix(course?.scope ?? location.pathname)} `
-      + (host.id || checksum(JSON.stringify({ ...source, expected: null })));
-    this.script = loadScript(this.storageKey) ?? source.script;
+      + (host.id || checksum(JSON.stringify({ script, goal, expected: null, controls, views })));
+    this.script = loadScript(this.storageKey) ?? script;
+    this.isGuided = this.opening !== null && this.script === script;
     this.openLink();
-    this.model = this.end = buildModel([], this.script);
   }
 
   /** Shows the script of the page's share link. It is only saved once the reader changes it. */
@@ -110,15 +144,20 @@ export class Playground {
     if (script === undefined || script === this.script) return;
     this.warning = script === null ? this.t("play.broken-link") : "";
     if (script !== null) {
-      this.history.push(this.script);
-      this.script = script;
-      if (this.steps) this.replay();
+      this.remember();
+      Object.assign(this, { script, isGuided: false, pending: [] });
+      if (this.answer) this.replay();
     }
     this.context.update();
   }
 
   preloaded() {
-    if (!this.steps && !this.shows("expected")) void this.context.run();
+    if (this.answer || this.pending.length > 0) return;
+    if (!this.waitsForReader) return this.replay();
+    void this.context.controller.run(async (call) => {
+      this.display(await this.ask(call), at(this.opening ?? 0));
+      return IDLE;
+    });
   }
 
   input() {
@@ -128,185 +167,253 @@ export class Playground {
   /**
    * Replaces the script and runs it.
    * @param {string} script
+   * @param {Range} [range]
    */
-  edit(script) {
-    if (script !== this.script) this.history.push(this.script);
+  edit(script, range) {
+    if (script !== this.script) this.remember();
+    this.pending = [];
     this.save(script);
-    this.replay();
+    this.replay(range);
   }
 
   /**
-   * Flips a switch, which applies to the whole script.
-   * @param {Setting} setting
-   * @param {boolean} isOn
+   * Plays some steps of a guide's script. The reader's own stays saved, unless isSaved.
+   * @param {string} script
+   * @param {Range & { isSaved?: boolean }} [options]
    */
-  configure(setting, isOn) {
-    this.edit(setting.set(this.script, isOn));
-    this.isSwitched = true;
+  show(script, { isSaved = false, ...range } = {}) {
+    if (script !== this.script && (isSaved || !this.isGuided)) this.remember();
+    if (isSaved) this.save(script);
+    Object.assign(this, { script, isGuided: !isSaved, pending: [] });
+    this.start({ range, isAnswered: true });
   }
 
   /**
    * Takes text from the editor, and runs it when the typing pauses.
    * @param {string} script
    */
-  type(script, delayMs = TYPING_MS) {
-    if (!this.typingTimer) this.history.push(this.script);
+  type(script) {
+    if (!this.typingTimer) this.remember();
     this.save(script);
     window.clearTimeout(this.typingTimer);
-    this.typingTimer = window.setTimeout(() => this.replay(), delayMs);
+    this.typingTimer = window.setTimeout(() => this.replay(), TYPING_MS);
+  }
+
+  /**
+   * Has the engine edit the script, after any earlier presses, and plays the result.
+   * @param {PlaygroundEdit} edit
+   */
+  press(edit) {
+    // Of several keystrokes only the last counts. The first press may be with the engine already.
+    if (edit.edit === "records" && this.pending.slice(1).at(-1)?.edit === "records") {
+      this.pending.pop();
+    }
+    this.pending.push(this.isGuided && this.pending.length === 0
+      ? { ...edit, steps: Math.min(this.stepsBegun, Number.MAX_SAFE_INTEGER) } : edit);
+    this.resume();
+  }
+
+  /** @param {number} pos of a byte of the selected batch */
+  flip(pos) {
+    const { place } = this.batches;
+    if (place) this.press({ edit: "flip", actor: place.actor, partition: place.partition, pos });
   }
 
   get canUndo() {
-    return this.history.length > 0 || this.script !== this.source?.script && this.script !== "";
+    const { history, pending, script } = this;
+    return history.length + pending.length > 0
+      || !this.isGuided && script !== this.source?.script && script !== "";
   }
 
   /** After a reload there is no history, so the last line goes. */
   undo() {
-    this.save(this.history.pop() ?? this.script.replace(/.*\s*$/, ""));
-    this.replay();
+    if (this.pending.some(({ edit }) => edit !== "undo")) {
+      this.pending.pop();
+      return this.context.update();
+    }
+    const earlier = this.history.pop();
+    if (!earlier) return this.press({ edit: "undo" });
+    const { script, guided } = earlier;
+    this.save(script, guided?.saved);
+    this.isGuided = guided !== undefined;
+    this.start({ range: guided ? at(guided.step) : END, isAnswered: true });
+  }
+
+  get canReset() {
+    return this.script !== this.source?.script || this.isGuided && this.hasRun;
   }
 
   reset() {
-    this.selection = null;
-    if (this.shows("expected")) this.steps = null; // it waits for Run again
-    if (this.source && this.script !== this.source.script) this.edit(this.source.script);
-    else if (this.steps) this.replay();
+    const { source, opening, context } = this;
+    if (!source) return;
+    const isChanged = this.script !== source.script;
+    if (isChanged) this.remember();
+    this.pending = [];
+    this.save(source.script);
+    this.isGuided = opening !== null;
+    if (isChanged) return this.replay(this.waitsForReader ? at(opening ?? 0) : END);
+    if (!this.waitsForReader) return void (this.answer && this.replay());
+    Object.assign(this, { hasRun: false, outcome: IDLE, difference: null });
+    context.invalidate();
+    this.player.seek(opening ?? 0);
   }
 
   clear() {
-    this.pause();
+    this.player.pause();
   }
 
-  /** @param {string} script */
-  save(script) {
-    this.script = script;
-    this.isSwitched = false;
-    const isSaved = saveScript(this.storageKey, script === this.source?.script ? null : script);
-    this.warning = isSaved ? "" : this.t("play.not-saved");
+  /**
+   * Runs the script, even if it has just run.
+   * @param {Range} [range]
+   */
+  replay(range = END) {
+    this.start({ range });
+  }
+
+  /** @param {Call} call */
+  async run(call) {
+    const { script, cue, t } = this;
+    const isCurrent = cue?.isAnswered && this.answer?.script === script
+      && (!this.isGuided || this.answer.controls.states.length > 1);
+    const answer = isCurrent && this.answer || await this.ask(call);
+    if (this.cue === cue) this.cue = null;
+    this.hasRun = true;
+    this.display(answer, cue ? cue.range : END);
+    const { difference, ...outcome } =
+      verdictOf(t, /** @type {Source} */ (this.source), answer, cue?.isSwitch);
+    Object.assign(this, { difference, outcome });
+    this.resume(); // this run may have taken the place of the presses' task
+    const { ok, exit, errors, text, steps, bytes, stderr, elapsedMs } = answer;
+    return { ok, exit, errors, text, steps, bytes, stderr, elapsedMs, script, ...outcome };
+  }
+
+  render() {
+    return this.source && this.layout.render(this.source);
+  }
+
+  /** @private */
+  remember() {
+    const { script, isGuided, stepsBegun: step, storageKey } = this;
+    this.history.push(isGuided ? { script, guided: { step, saved: loadScript(storageKey) } }
+      : { script });
+  }
+
+  /**
+   * Makes a script the reader's.
+   * @private
+   * @param {string} script
+   * @param {string | null} saved what to keep in storage
+   */
+  save(script, saved = script === this.source?.script ? null : script) {
+    Object.assign(this, { script, isGuided: false });
+    this.warning = saveScript(this.storageKey, saved) ? "" : this.t("play.not-saved");
     if (this.controls.includes("share") && readShareLink(location.hash) !== undefined) {
       history.replaceState(history.state, "", withoutShare(location.href)); // or a reload undoes it
     }
     this.context.update();
   }
 
-  replay() {
+  /**
+   * @private
+   * @param {Cue} cue
+   */
+  start(cue) {
     window.clearTimeout(this.typingTimer);
     this.typingTimer = 0;
-    this.pause();
-    this.cursor = Infinity;
+    this.cue = cue;
     void this.context.run();
   }
 
-  /** Shows the next step; after the last one, the first. */
-  step() {
-    this.cursor = this.isStepping ? this.cursor + 1 : 1;
-    if (!this.isStepping && this.cursor > 1) this.pause();
-    if (this.steps && !this.selection && !this.shows("batch")) this.moveTo(this.steps);
-    else void this.context.run();
-  }
-
-  play() {
-    this.playTimer = window.setInterval(() =>
-      this.context.controller.isBusy || (this.isStepping ? this.step() : this.pause()), STEP_MS);
-    this.step();
-  }
-
-  pause() {
-    window.clearInterval(this.playTimer);
-    this.playTimer = 0;
+  /** @private */
+  resume() {
+    if (this.pending.length === 0) return;
+    void this.context.controller.run(async (call) => {
+      while (this.pending[0]) await this.apply(this.pending[0], call);
+      return this.outcome;
+    });
     this.context.update();
   }
 
-  /** @param {Batch} batch */
-  select(batch) {
-    this.selection = batch === this.selected ? null : batch;
-    this.bytes = null;
-    void this.context.run();
+  /**
+   * Makes the first pending edit, and announces the run that the engine has answered with it. An
+   * edit stays pending if the engine fails, or if the script changes meanwhile.
+   * @private
+   * @param {PlaygroundEdit} edit
+   * @param {Call} call
+   */
+  async apply(edit, call) {
+    const { script } = this;
+    const answer = await this.call(edit, call).catch((error) => {
+      if (!isKlogError(error) || !["usage", "invalid-option"].includes(error.code)) throw error;
+      return { refusal: error.message };
+    });
+    call.signal.throwIfAborted();
+    if (this.pending[0] !== edit || this.script !== script) return;
+    this.pending.shift();
+    if ("refusal" in answer) {
+      this.player.pause();
+      return this.player.say(answer.refusal);
+    }
+    if (edit.edit !== "undo" && answer.script !== script) this.remember();
+    this.save(answer.script);
+    this.answer = answer;
+    const added = { from: answer.firstNew };
+    const ranges = { button: added, flip: added, switch: { isFast: true }, records: END, undo: END };
+    this.start({ range: ranges[edit.edit], isAnswered: true, isSwitch: edit.edit === "switch" });
   }
 
-  /** @param {PlayStep[]} steps */
-  moveTo(steps) {
-    if (steps !== this.steps) this.end = buildModel(steps);
-    this.steps = steps;
-    this.model = this.isStepping ? buildModel(steps.slice(0, this.cursor)) : this.end;
-    this.context.update();
+  /**
+   * @private
+   * @param {PlaygroundEdit | null} edit
+   * @param {Call} call
+   */
+  call(edit, call) {
+    const { engine, lang } = this.context;
+    return callPlayground(engine, this.script, { ...edit, lang, goal: this.source?.goal ?? "",
+      everyStep: this.isGuided && !edit, newest: this.shows("batch") }, call);
   }
 
-  /** @param {Call} call */
-  async run(call) {
-    const { script, context: { engine, lang } } = this;
-    const play = (/** @type {string} */ text) => callPlay(engine, text, { lang }, call);
-    const { story, goal, ...result } =
-      await callPlay(engine, script, { lang, story: true, goal: this.source?.goal ?? "" }, call);
-    this.errors = result.errors;
+  /**
+   * @private
+   * @param {Call} call
+   */
+  async ask(call) {
+    const { script } = this;
+    const answer = /** @type {PlaygroundAnswer} */ (await this.call(null, call));
+    call.signal.throwIfAborted();
+    return this.answer = { ...answer, script };
+  }
+
+  /**
+   * @private
+   * @param {PlaygroundAnswer} answer
+   * @param {Range | null} range
+   */
+  display(answer, range) {
+    const { player, t } = this;
+    const { story, steps, exit, errors } = answer;
+    this.errors = errors;
     this.notes = story?.notes ?? [];
-    if (story && result.exit !== 2) { // a half-typed line keeps the old picture
-      this.partitions = countPartitions(story);
-      this.moveTo(result.steps);
+    const isRejected = exit === 2;
+    if (story && answer !== this.shown && !(isRejected && this.shown)) { // a typo keeps the picture
+      this.shown = answer;
+      player.load(story, { steps, icons: this.source?.icons ?? {} });
     }
-    if (!this.selected) this.selection = null;
-    this.bytes = await this.readBytes(this.selected, play);
-    if (this.shows("batch")) {
-      const bytes = await this.readBytes(this.model.leader.batches.at(-1), play);
-      if (bytes?.hex !== this.newest[0]?.hex) this.newest = [bytes, this.newest[0] ?? null];
-    }
-    return { ...result, script, ...this.judge(script, result, goal) };
+    const { from = 0, to = Infinity, isFast = false } = range ?? {};
+    if (isRejected) player.pause();
+    else if (range && from === to) player.seek(from);
+    else if (range) player.play(from, to, { isFast });
+    if (errors[0] && !player.isPlaying) player.say(t("play.error", errors[0]));
+    this.context.update();
   }
 
-  /**
-   * Returns the bytes of a batch as they are at the cursor.
-   * @param {Batch | undefined} selected
-   * @param {(script: string) => Promise<PlayResult>} play
-   */
-  async readBytes(selected, play) {
-    const { steps, cursor, model } = this;
-    if (!selected || !steps) return null;
-    const on = model.cluster ? ` --on ${selected.broker}` : "";
-    const commands = steps.slice(0, cursor).filter(({ ok }) => ok).map(({ command }) => command);
-    const ask = async (/** @type {string} */ command) =>
-      (await play([...commands, command + on].join("\n"))).steps.at(-1);
-    const isSelected = (/** @type {{ file: string, pos: number }} */ { file, pos }) =>
-      file === selected.file && pos === selected.pos;
-    // A flip may have changed its offset.
-    const listed = selected.flips.size > 0 ? (await ask("show log"))?.log?.batches : undefined;
-    const offset = listed?.find(isSelected)?.baseOffset ?? selected.baseOffset;
-    const batch = (await ask(`show batch ${offset}`))?.batch;
-    return batch && isSelected(batch) ? batch : null;
-  }
-
-  /**
-   * Marks a run against the author's goal and expected output.
-   * @param {string} script
-   * @param {PlayResult} result
-   * @param {PlayResult["goal"]} goal
-   * @returns {Outcome}
-   */
-  judge(script, { errors: [error], bytes, steps }, goal) {
-    const { t } = this;
-    const { expected, script: original } = /** @type {Source} */ (this.source);
-    const isComparable = expected !== null && script === original;
-    const difference = this.difference = isComparable ? compare(expected, bytes) : null;
-    if (difference) {
-      return { state: "differs",
-        words: t("play.differs", { position: differenceText(t, difference) }) };
+  /** @private */
+  moved() {
+    // Playing the opening state is the reader's first press.
+    if (this.player.isPlaying && !this.hasRun && !this.cue) {
+      this.start({ range: null, isAnswered: true });
     }
-    if (error && !isComparable) return { state: "failed", words: t("play.error", error) };
-    if (goal) {
-      const { unmet } = goal;
-      if (!unmet) return { state: "solved", words: t("play.solved") };
-      if (unmet.code === "syntax") {
-        return { state: "own", words: t("play.bad-goal", { message: unmet.text }) };
-      }
-      const message = steps.length === 0 ? t("play.empty") : unmet.text;
-      return { state: "own", words: t("play.unsolved", { message }) };
-    }
-    if (isComparable) return { state: "same", words: t("play.same", { bytes: bytes.length }) };
-    if (expected) return { state: "own", words: t("play.changed") };
-    const isReplay = this.isSwitched && steps.some(({ request }) => request);
-    return { state: "own", words: isReplay ? t("play.replayed") : "" };
-  }
-
-  render() {
-    return this.source && this.layout.render(this.source);
+    this.batches.follow();
+    this.context.update();
   }
 }

@@ -3,9 +3,9 @@
 import { klogError } from "../../runtime/error.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
 import { shorten } from "../i18n.js";
+import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { ACTIONS } from "./actions.js";
-import { dedent } from "./script.js";
 
 /** @import { Translate } from "../types.js" */
 
@@ -26,6 +26,7 @@ const DEFAULTS = {
  * @property {Uint8Array | null} expected the transcript of the author's script
  * @property {string[]} controls
  * @property {string[]} views
+ * @property {Record<string, string>} icons glyphs, by the names of producers and consumers
  */
 
 /**
@@ -60,6 +61,15 @@ export async function readSource(t, host, signal) {
     return names;
   };
   const [controls, views] = [list("controls"), list("views")];
+  const icons = Object.fromEntries((attribute("icons")?.match(/[^\s,]+/g) ?? []).map((pair) => {
+    const equals = pair.lastIndexOf("=");
+    if (equals < 1) {
+      throw klogError("usage", t("play.bad-icon", { value: shorten(pair) }), {}, "icons");
+    }
+    const glyph = pair.slice(equals + 1).toLowerCase();
+    check("icons", glyph, CLIENT_ICONS);
+    return [pair.slice(0, equals), glyph];
+  }));
   const [scriptFile, expectedFile] = await Promise.all([file("src"), file("expected")]);
   // With a preset, the element's content is only a fallback.
   const inline = child("script[type='text/klog']") ?? (preset ? preset.script
@@ -70,8 +80,20 @@ export async function readSource(t, host, signal) {
     goal: dedent(attribute("goal") ?? child("[slot=goal]") ?? preset?.goal ?? ""),
     expected: expectedFile
       ?? (typeof expected === "string" ? new TextEncoder().encode(expected) : null),
-    controls, views,
+    controls, views, icons,
   };
+}
+
+/**
+ * Normalises line endings, and removes the indentation and blank lines of the surrounding HTML.
+ * @param {string} text
+ */
+export function dedent(text) {
+  const lines = text.replace(/^\s*\n|\s+$/g, "").split(/\r\n?|\n/);
+  const indent = lines.reduce((least, line) =>
+    line.trim() ? Math.min(least, line.search(/\S/)) : least, Infinity);
+  const script = lines.map((line) => line.slice(indent)).join("\n");
+  return script && `${script}\n`;
 }
 
 /**

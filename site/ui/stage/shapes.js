@@ -33,6 +33,8 @@ const ICONS = {
   back: "M15 5l-7 7 7 7",
   next: "M9 5l7 7-7 7",
   down: "M6 9l6 6 6-6",
+  compact: "M3 12h7M7 8l3 4-3 4M21 12h-7M17 8l-3 4 3 4",
+  bin: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13",
   plus: "M12 5v14M5 12h14",
   script: "M4 7l5 5-5 5M12 18h8",
   download: "M12 4v11M7 10l5 5 5-5M5 20h14",

@@ -2,7 +2,7 @@
 
 import { table } from "../controls.js";
 import { h } from "../dom.js";
-import { STAGES } from "../playground/commands.js";
+import { STAGES } from "../playground/actions.js";
 
 /** @import { PowerCutShape } from "../../embed/klog.mjs" */
 

@@ -1,0 +1,36 @@
+// Marks a run against the author's goal and expected output.
+
+import { compare } from "../compare.js";
+import { differenceText } from "../difference.js";
+
+/** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
+/** @import { Difference } from "../compare.js" */
+/** @import { Outcome, Translate } from "../types.js" */
+/** @import { Source } from "./source.js" */
+
+/**
+ * @param {Translate} t
+ * @param {Source} source
+ * @param {PlaygroundAnswer} answer
+ * @param {boolean} [isSwitch] a switch made the script
+ * @returns {Outcome & { difference: Difference | null }}
+ */
+export function verdictOf(t, { expected, script: original }, answer, isSwitch) {
+  const { script, errors: [error], bytes, steps, goal } = answer;
+  const isComparable = expected !== null && script === original;
+  const difference = isComparable ? compare(expected, bytes) : null;
+  /** @type {(state: Outcome["state"], key: string, values?: object) => ReturnType<typeof verdictOf>} */
+  const say = (state, key, values) => ({ state, words: key && t(key, values), difference });
+  if (difference) return say("differs", "play.differs", { position: differenceText(t, difference) });
+  if (error && !isComparable) return say("failed", "play.error", error);
+  if (goal) {
+    const { unmet } = goal;
+    if (!unmet) return say("solved", "play.solved");
+    if (unmet.code === "syntax") return say("own", "play.bad-goal", { message: unmet.text });
+    const message = steps.length === 0 ? t("play.empty") : unmet.text;
+    return say("own", "play.unsolved", { message });
+  }
+  if (isComparable) return say("same", "play.same", { bytes: bytes.length });
+  if (expected) return say("own", "play.changed");
+  return say("own", isSwitch && steps.some(({ request }) => request) ? "play.replayed" : "");
+}
