@@ -53,6 +53,9 @@ func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer
 	if d.batches[by] == nil {
 		d.batches[by] = d.batch(by, int(last-first)+1, stateAcknowledged)
 	}
+	if d.story.NumberRecords(int64(first)); pid != d.o.PID { // a new process repeats the lost batch
+		d.story.NumberRecords(int64(d.o.SeqFirst))
+	}
 	a := d.env.send(d.client, d.node, partition.AcksLeader, d.batches[by], faults)
 	a.claim(a.judged.Verdict != "", "a batch with a producer id is judged")
 	return a

@@ -17,6 +17,7 @@ func produceDemo(e *env) []*Section {
 	c := e.start("", 0)
 	client := newClient(c)
 	e.story.Skip() // the producer's start belongs to no section
+	e.story.NumberRecords(1)
 	sections := []*Section{e.end(frameSection(e)), e.end(headerSection(e)), e.end(lengthSection(c)),
 		e.end(offsetsSection(e, client, c.Leader())), e.end(acksSection(e, client, c.Leader()))}
 	if e.o.TruncateTail {

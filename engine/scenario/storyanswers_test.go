@@ -76,12 +76,12 @@ func TestTheStorySaysWhyARecordIsNotReadable(t *testing.T) {
 		{"send rice", ""},
 		{"send rice --drop request", "not-written: rice is not in the log: the request was dropped."},
 		{"send rice --drop request; resend", ""},
-		{"config max.message.bytes=1; send rice", "not-written: rice is not in the log: A refused it."},
+		{"config max.message.bytes=1; send rice", "not-written: rice is not in the log: A refused it"},
 		{two + "replicate", ""},
 		{two + "replicate B", "uncommitted: rice is not readable yet"},
 		{two + "crash A; elect B", "not-on-leader: rice is not readable, although a follower has a copy"},
 		{two + "crash A; elect B; restart A; replicate", "lost: rice is lost, although it was " +
-			"acknowledged: B did not have it when it took over from A."},
+			"acknowledged: B became the leader without it, and A cut off the last copy."},
 		{"config fsync=off; send rice --drop ack; crash", "lost: rice is lost, and was never " +
 			"acknowledged: it was only in the page cache of A when the power failed."},
 		{"send rice; crash; flip 70", "damaged"},
@@ -144,14 +144,6 @@ func TestTheStateHasIdentitiesReadsAndWaits(t *testing.T) {
 		if slices.Sort(rows); strings.Join(rows, ", ") != c.want {
 			t.Errorf("%s: %s are %q, want %q", c.script, c.table, rows, c.want)
 		}
-	}
-}
-
-func TestASentenceTellsRecordsApartByKeyAndSequence(t *testing.T) {
-	s := told("producer till --idempotent; send bill=90 table1=tea", Options{})
-	const want = "till sends bill=90 and tea (seq 0..1) to A, with acks=all."
-	if got := storyOf(t, s).Steps[1][0].Text; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

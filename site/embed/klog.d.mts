@@ -650,7 +650,7 @@ export interface StoryTables {
   };
   /** What producers have sent. A record stays the same through retries and on every replica. */
   records: Omit<PlayRecord, keyof PlayPartition> & {
-    /** what labels and sentences call it */
+    /** what labels call it */
     name: string;
     /** an actor */
     producer: string;
@@ -739,7 +739,7 @@ export interface StoryEvent {
   cause: number | null;
   partitions: string[];
   records: string[];
-  /** a word or two */
+  /** about 12 characters */
   label: string;
   /** one sentence */
   text: string;

@@ -90,7 +90,7 @@ func (s *Story) addPartition(e *event, m *meta.Partition) {
 	s.partitions[m], e.partitions = p, append(e.partitions, p)
 	for _, n := range s.cluster.Nodes() {
 		l := &log{Replica: n.Replica(m), id: n.Name + "/" + p.id, broker: s.broker(n.ID), partition: p,
-			lost: map[place]*recordCopy{}, windows: map[int64]string{}}
+			lost: map[place]*recordCopy{}, windows: map[int64]window{}}
 		p.replicas, l.broker.logs = append(p.replicas, l), append(l.broker.logs, l)
 	}
 	p.leader = p.replicas[m.Leader]
@@ -126,7 +126,7 @@ func (s *Story) created(m *meta.Partition) {
 		e = s.tell("create", s.broker(m.Leader))
 	}
 	s.addPartition(e, m)
-	e.label = s.say("create {0}", "สร้าง {0}", m.Topic.Name)
+	e.label = s.say("create", "สร้าง topic")
 	e.text = s.say("The topic {0} gets {1:new partition}, with a log on every broker.",
 		"topic {0} ได้ partition ใหม่ {1} อัน ซึ่งมี log อยู่ที่ broker ทุกตัว",
 		m.Topic.Name, len(e.partitions))
@@ -151,8 +151,8 @@ func (s *Story) elected(p *partition, elected sim.Elected) {
 	p.leader, e.partitions, e.label = now, []*partition{p}, s.say("elected", "เป็น leader")
 	s.set(e, p.row(), "leader", now.broker.id, "epoch", int64(elected.Epoch),
 		"isr", s.brokerIDs(elected.ISR), "unreadable", nil)
-	e.loss = s.say("{0} did not have it when it took over from {1}",
-		"{0} ไม่มีสำเนาตอนขึ้นเป็น leader แทน {1}", now.Name, old.Name)
+	e.loss = s.say("{0} became the leader without it",
+		"{0} ขึ้นเป็น leader โดยไม่มีสำเนา", now.Name)
 	e.records = s.review(e, p)
 	how, lacks := "", ""
 	if elected.Unclean {
@@ -186,7 +186,7 @@ func (s *Story) isrChanged(p *partition, change sim.ISRChanged) {
 			"{0} ตามทันแล้ว{1} จึงกลับเข้า ISR", list(joined), s.in(p))
 		return
 	}
-	e.text = s.say("{0} drops {1} from the in-sync replicas{2}, for lagging too long.",
-		"{0} เอา {1} ออกจาก ISR{2} เพราะตามไม่ทันนานเกินไป",
-		p.leader.Name, list(change.From&^change.To), s.in(p))
+	e.text = s.say("{0} drops {1} from the in-sync replicas{2}, for lagging more than {3}.",
+		"{0} เอา {1} ออกจาก ISR{2} เพราะตามไม่ทันนานเกิน {3}", p.leader.Name,
+		list(change.From&^change.To), s.in(p), duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
 }

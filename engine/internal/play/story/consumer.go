@@ -129,7 +129,7 @@ func (s *Story) Skipped(name string, m *meta.Partition, offset int64) {
 	r := a.reader.forgotten[address{m, offset}]
 	s.set(e, r.row(), "skipped", true)
 	e.concern(r.record)
-	e.label = s.say("skips {0}", "ข้าม {0}", s.brief(e.records))
+	e.label = s.brief("skips {0}", "ข้าม {0}", e.records)
 	e.text = s.say("{0} never processes {1}, because it had already committed a later offset.",
 		"{0} จะไม่ได้ process {1} อีกเลย เพราะ commit offset ที่อยู่ถัดไปไว้ก่อนแล้ว", name, s.names(e.records))
 }
@@ -164,13 +164,25 @@ func (s *Story) fetch(e *event, f *sim.Fetch) {
 // returns tells the records of a fetch response.
 func (s *Story) returns(e *event, copies []*recordCopy) {
 	e.records = recordsOf(copies)
-	e.label = s.brief(e.records)
-	e.text = s.say("{0} reads {2} from {1}.", "{0} อ่าน {2} จาก {1}",
-		e.to.name, e.from.name, s.names(e.records))
-	if i := slices.IndexFunc(copies, func(c *recordCopy) bool { return c.duplicate }); i >= 0 {
+	e.label = s.brief("{0}", "{0}", e.records)
+	to, from, names := e.to.name, e.from.name, s.names(e.records)
+	i := slices.IndexFunc(copies, func(c *recordCopy) bool { return c.duplicate })
+	switch waited := e.request.parked; {
+	case i >= 0 && len(copies) == 1:
+		e.text = s.say("{0} reads {1} at offset {2}, unaware that it is a duplicate from a retry.",
+			"{0} อ่าน {1} ที่ offset {2} โดยไม่รู้ว่าเป็นของซ้ำจากการส่งใหม่", to, names, copies[0].offset)
+	case i >= 0:
 		e.text = s.say("{0} reads {2} from {1}; the {3} at offset {4} is a duplicate from a retry.",
 			"{0} อ่าน {2} จาก {1} โดย {3} ที่ offset {4} เป็นของซ้ำจากการส่งใหม่",
-			e.to.name, e.from.name, s.names(e.records), copies[i].record.name, copies[i].offset)
+			to, from, names, copies[i].record.name, copies[i].offset)
+	case waited == nil:
+		e.text = s.say("{0} reads {2} from {1}.", "{0} อ่าน {2} จาก {1}", to, from, names)
+	case waited.bytes >= waited.minBytes:
+		e.text = s.say("The waiting fetch has enough bytes, so {1} answers {0} at once with {2}.",
+			"fetch ที่รออยู่ได้ byte ครบแล้ว {1} จึงส่ง {2} ให้ {0} ทันที", to, from, names)
+	default:
+		e.text = s.say("The wait is over, so {1} answers {0} with what it has: {2}.",
+			"หมดเวลารอแล้ว {1} จึงส่งเท่าที่มีให้ {0} คือ {2}", to, from, names)
 	}
 }
 
@@ -210,8 +222,12 @@ func (s *Story) Processed(name string, count int) {
 	a := s.consumer(name)
 	e := s.tell("process", a)
 	var repeated []*record
+	var first, again *read // of the first of them
 	for _, r := range a.reader.polled[:count] {
 		earlier := a.reader.processed[r.record]
+		if len(earlier) > 0 && again == nil {
+			first, again = earlier[0], r
+		}
 		if len(earlier) > 0 {
 			repeated = append(repeated, r.record)
 		}
@@ -224,15 +240,24 @@ func (s *Story) Processed(name string, count int) {
 		s.set(e, r.row(), "polled", false, "processed", r.processed, "repeated", len(earlier) > 0)
 	}
 	a.reader.polled = a.reader.polled[count:]
-	e.label = "process " + s.brief(e.records)
-	e.text = s.say("{0} processes {1}.", "{0} process {1}", name, s.names(e.records))
-	if len(repeated) == count {
-		e.text = s.say("{0} processes {1} again, so the same work is repeated.",
-			"{0} process {1} อีกครั้ง จึงเป็นการทำงานเดิมซ้ำ", name, s.names(e.records))
-	} else if len(repeated) > 0 {
-		e.text = s.say("{0} processes {1}, and so repeats its work on {2}.",
-			"{0} process {1} จึงทำงานของ {2} ซ้ำอีกรอบ", name, s.names(e.records), s.names(repeated))
+	e.label = s.brief("process {0}", "process {0}", e.records)
+	e.text = s.say("{0} processes {1}.", "{0} นำ {1} ไป process", name, s.names(e.records))
+	if again == nil {
+		return
 	}
+	why := s.say("it has gone back to an earlier offset", "ย้อนกลับไปอ่าน offset เดิม")
+	if first != again {
+		why = s.say("the retry put it at offset {1} as well as {0}",
+			"การส่งซ้ำทำให้มีทั้งที่ offset {0} และ {1}", first.offset, again.offset)
+	}
+	if len(repeated) < count {
+		e.text = s.say("{0} processes {1:record}, and repeats its work on {2}: {3}.",
+			"{0} นำ {1} record ไป process จึงทำ {2} ซ้ำอีกรอบ เพราะ{3}", name, count, s.names(repeated), why)
+		return
+	}
+	e.label = s.brief("redo {0}", "ทำซ้ำ {0}", repeated)
+	e.text = s.say("{0} processes {1} again, and so repeats its work: {2}.",
+		"{0} นำ {1} ไป process อีกรอบ จึงทำงานเดิมซ้ำ เพราะ{2}", name, s.names(repeated), why)
 }
 
 func (s *Story) offsetCommit(e *event, c *sim.OffsetCommit) {

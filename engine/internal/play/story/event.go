@@ -33,8 +33,9 @@ type event struct {
 	parked *parked    // of a request that waits
 	fetch  *sim.Fetch // of a response, until Polled
 
-	loss string      // why a record is lost, if the leader no longer has it after this event
-	idle func() bool // if it reports true when the step ends, the event is left out
+	loss     string      // why a record is lost, if the leader no longer has it after this event
+	lastLoss string      // the end of that sentence, if this event takes the last copy from a follower
+	idle     func() bool // if it reports true when the step ends, the event is left out
 }
 
 // row identifies a row of the state.

@@ -30,15 +30,16 @@ type log struct {
 	broker    *actor
 	partition *partition
 
-	offsets  sim.Offsets
-	segments []sim.Segment
-	batches  []*stored // the log, in order
-	tail     []*stored // after those in the last segment: from the first damaged one on
-	lost     map[place]*recordCopy
-	windows  map[int64]string // by producer id, as reported
-	stale    []*record        // see record.touch
-	fetches  []*parked
-	asked    int64 // the offset of a follower's last fetch
+	offsets   sim.Offsets
+	segments  []sim.Segment
+	batches   []*stored // the log, in order
+	tail      []*stored // after those in the last segment: from the first damaged one on
+	lost      map[place]*recordCopy
+	windows   map[int64]window // by producer id
+	hadWindow bool
+	stale     []*record // see record.touch
+	fetches   []*parked
+	asked     int64 // the offset of a follower's last fetch
 
 	next     stored  // the offsets and the epoch of the batch that is about to be written
 	swapStep string  // of a segment swap that has not finished
@@ -50,6 +51,7 @@ type log struct {
 	appends                        []windowChange
 
 	cutting *event // the truncation that is under way
+	rolling *event // the last roll that no batch has caused
 }
 
 // stored is a batch in a segment.
@@ -58,7 +60,7 @@ type stored struct {
 	segment, pos, size int64
 	base, last         int64
 	epoch              int32
-	producerID         int64
+	producerID, timeMs int64
 	standing           string
 	copies             []*recordCopy // without the compacted ones
 }
@@ -84,6 +86,19 @@ func (l *log) segmentID(base int64) string { return l.id + "/" + itoa(base) }
 func (l *log) active() *sim.Segment        { return &l.segments[len(l.segments)-1] }
 func (b *stored) row() row                 { return row{"batches", b.id} }
 func (c *recordCopy) row() row             { return row{"copies", c.id} }
+
+func (l *log) hasUnsynced() bool { return l.active().Synced < l.active().Size }
+
+// tornBytes returns the size of what follows the last good batch in the file.
+func (l *log) tornBytes() int64 {
+	if len(l.segments) == 0 {
+		return 0
+	}
+	if n := len(l.batches); n > 0 && l.batches[n-1].segment == l.active().Base {
+		return l.active().Size - l.batches[n-1].pos - l.batches[n-1].size
+	}
+	return l.active().Size
+}
 
 // from returns the batches that end at or after an offset.
 func (l *log) from(offset int64) []*stored {

@@ -46,7 +46,7 @@ func (s *Story) message(m *sim.Message) {
 
 // fail marks a response that has an error. One that is dropped keeps that fate.
 func (e *event) fail(code kerr.Code) {
-	if e.err, e.label = code.String(), code.String(); e.fate == delivered {
+	if e.err, e.label = code.String(), "error "+itoa(int64(code)); e.fate == delivered {
 		e.fate = failed
 	}
 }
@@ -66,10 +66,10 @@ func (s *Story) errorText(code kerr.Code) string {
 	case kerr.NotEnoughReplicas:
 		return s.say("too few replicas are in sync", "replica ใน ISR มีไม่พอ")
 	case kerr.NotEnoughReplicasAfterAppend:
-		return s.say("the batch is in the log, but too few replicas are in sync",
+		return s.say("written, but too few replicas have it",
 			"batch ลง log แล้ว แต่ replica ใน ISR มีไม่พอ")
 	case kerr.RequestTimedOut:
-		return s.say("the followers did not copy the batch in time, although it may stay in the log",
+		return s.say("the followers are late, but the batch may stay in the log",
 			"follower มา fetch ไม่ทันเวลา แต่ batch อาจยังอยู่ใน log")
 	case kerr.NotLeaderOrFollower:
 		return s.say("it is no longer the leader", "broker ตัวนี้ไม่ได้เป็น leader แล้ว")
@@ -89,15 +89,15 @@ func (s *Story) errorText(code kerr.Code) string {
 
 func (s *Story) sayError(e *event, code kerr.Code) {
 	e.fail(code)
-	e.text = s.say("{0} answers {1} with {2}: {3}.", "{0} ตอบ {1} ว่า {2} เพราะ {3}",
-		e.from.name, e.to.name, e.err, s.errorText(code))
+	e.text = s.say("{0} answers {1} with {2}, {3}: {4}.", "{0} ตอบ {1} ด้วย {2} ({3}) เพราะ{4}",
+		e.from.name, e.to.name, e.label, e.err, s.clause(s.errorText(code)))
 }
 
 // parked is a request that waits at a broker.
 type parked struct {
-	id            string
-	offset, bytes int64 // of a fetch
-	isOver        bool
+	id                      string
+	offset, bytes, minBytes int64 // of a fetch
+	isOver                  bool
 }
 
 func (p *parked) row() row { return row{"waiting", p.id} }
@@ -115,10 +115,15 @@ func (s *Story) park(m *sim.Message) {
 		l := s.partitions[f.Partition].replicas[f.Node.ID]
 		l.fetches = append(l.fetches, p)
 		p.offset, p.bytes = f.Offset, l.bytesIn(f.Offset, l.offsets.HighWatermark)
-		bytes, minBytes = p.bytes, min(f.MinBytes, f.MaxBytes)
+		p.minBytes = int64(min(f.MinBytes, f.MaxBytes))
+		bytes, minBytes = p.bytes, p.minBytes
 		e.text = s.say("{0} has {1} of the {2:byte} wanted, so the fetch waits for up to {3}.",
 			"{0} มีข้อมูล {1} จาก {2} byte ที่ขอ จึงพัก fetch ไว้ไม่เกิน {3}",
 			a.name, bytes, minBytes, duration(f.MaxWaitMs))
+		if p.minBytes == 1 {
+			e.text = s.say("{0} has nothing new below the high watermark, so the fetch waits for up to {1}.",
+				"{0} ยังไม่มี record ใหม่ที่อ่านได้ จึงพัก fetch ไว้ไม่เกิน {1}", a.name, duration(f.MaxWaitMs))
+		}
 	}
 	a.parked = append(a.parked, p)
 	s.add(e, p.row(), "from", request.from.id, "to", a.id, "partitions", partitionIDs(e.partitions),
@@ -165,7 +170,7 @@ func (s *Story) replicaFetch(e *event, m *sim.Message, f *sim.Fetched) {
 	}
 	switch {
 	case res.Diverges:
-		e.label = s.say("epoch ends at {0}", "epoch จบที่ {0}", res.EpochEnd)
+		e.label = s.say("logs differ", "log ไม่ตรงกัน")
 		e.text = s.say("{0} answers that in its log epoch {1} ends at offset {2}, so their logs differ.",
 			"{0} ตอบว่าใน log ของตัวเอง epoch {1} จบที่ offset {2} แปลว่า log ของสองตัวไม่ตรงกัน",
 			leader.Name, int64(res.Epoch), res.EpochEnd)
@@ -174,8 +179,8 @@ func (s *Story) replicaFetch(e *event, m *sim.Message, f *sim.Fetched) {
 	case f.Batches > 0:
 		batches := leader.from(offset)
 		e.records = leader.recordsIn(batches[0].base, batches[f.Batches-1].last+1)
-		e.label = s.brief(e.records)
-		e.text = s.say("{0} answers {1} with {2}.", "{0} ส่ง {2} กลับไปให้ {1}",
+		e.label = s.brief("{0}", "{0}", e.records)
+		e.text = s.say("{0} answers the fetch of {1} with {2}.", "{0} ตอบ fetch ของ {1} ด้วย {2}",
 			leader.Name, e.to.name, s.names(e.records))
 	default:
 		e.label = "HW " + itoa(res.HighWatermark)

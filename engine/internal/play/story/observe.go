@@ -1,12 +1,6 @@
 package story
 
-import (
-	"maps"
-	"slices"
-
-	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/text/jsonenc"
-)
+import "kaenlog/engine/internal/play/sim"
 
 // Observe takes the next event. It ignores those of a cluster that is not the one of Begin.
 func (s *Story) Observe(e sim.Event) {
@@ -114,49 +108,5 @@ func (s *Story) readSegments(e *event, l *log) {
 	s.resize(e, l, l.active(), last.Size, l.active().Synced)
 	if last.Synced > l.active().Synced {
 		s.sync(e, l, last.Synced)
-	}
-}
-
-// windowChange is an append that has changed a producer's window.
-type windowChange struct {
-	event      *event
-	producerID int64
-}
-
-// readWindows reports all of a log's windows that have changed. A broker that is down has none.
-func (s *Story) readWindows(e *event, l *log) {
-	ids := slices.Sorted(maps.Keys(l.windows))
-	if log := l.Log(); log != nil {
-		ids = append(ids, log.ProducerIDs()...)
-	}
-	for _, id := range ids {
-		s.readWindow(e, l, id)
-	}
-}
-
-func (s *Story) readWindow(e *event, l *log, id int64) {
-	r := row{"windows", l.id + "/" + itoa(id)}
-	if log := l.Log(); log != nil {
-		if w, ok := log.Window(id); ok {
-			var batches jsonenc.Array
-			for i := range w.Len() {
-				b := w.At(i)
-				batches.Add(jsonenc.Object{"firstSeq", int64(b.FirstSeq()), "lastSeq", int64(b.LastSeq),
-					"baseOffset", b.FirstOffset(), "lastOffset", b.LastOffset})
-			}
-			if now := itoa(int64(w.Epoch())) + string(batches); now != l.windows[id] {
-				l.windows[id] = now
-				s.add(e, r, "replica", l.id, "producerId", id, "epoch", int64(w.Epoch()), "batches", batches)
-			}
-			return
-		}
-	}
-	s.forgetWindow(e, l, id)
-}
-
-func (s *Story) forgetWindow(e *event, l *log, id int64) {
-	if _, ok := l.windows[id]; ok {
-		delete(l.windows, id)
-		s.remove(e, row{"windows", l.id + "/" + itoa(id)})
 	}
 }

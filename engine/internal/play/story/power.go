@@ -31,12 +31,20 @@ func (s *Story) started(a *actor) {
 	e.label = s.say("start", "เปิดเครื่อง")
 	e.text = s.say("{0} starts, and reads its logs from the disk.",
 		"{0} เปิดขึ้นมาและอ่าน log จาก disk", a.name)
-	if l := a.logs[0]; len(a.logs) == 1 && l.Leads() {
-		e.text = s.say("{0} starts, and finds that its log ends at offset {1}.",
-			"{0} เปิดขึ้นมาและพบว่า log จบที่ offset {1}", a.name, l.offsets.End)
-	} else if len(a.logs) == 1 {
+	switch l := a.logs[0]; {
+	case len(a.logs) > 1:
+	case !l.Leads():
 		e.text = s.say("{0} comes back as a follower, with a log that ends at offset {1}.",
 			"{0} กลับมาเป็น follower โดยมี log ที่จบที่ offset {1}", a.name, l.offsets.End)
+	case l.tornBytes() > 0:
+		e.text = s.say("{0} starts, and its log ends at offset {1}, but the file still has {2:damaged "+
+			"byte} after that.", "{0} เปิดขึ้นมา log จบที่ offset {1} แต่ท้าย file ยังมีส่วนที่เสียค้างอยู่ {2} byte",
+			a.name, l.offsets.End, l.tornBytes())
+	case l.hadWindow:
+		e.text = s.rebuilt(l)
+	default:
+		e.text = s.say("{0} starts, and finds that its log ends at offset {1}.",
+			"{0} เปิดขึ้นมาและพบว่า log จบที่ offset {1}", a.name, l.offsets.End)
 	}
 }
 
@@ -79,6 +87,8 @@ func (s *Story) crashed(a *actor) {
 	e.label = s.say("power off", "ไฟดับ")
 	e.loss = s.say("it was only in the page cache of {0} when the power failed",
 		"ยังอยู่แค่ใน page cache ของ {0} ตอนไฟดับ", a.name)
+	e.lastLoss = s.say(", and a power cut at {0} took the last copy",
+		" แล้วสำเนาสุดท้ายก็หายตอน {0} ไฟดับ", a.name)
 	s.setUp(e, a, false)
 	for _, l := range a.logs {
 		s.touch(e, l)
@@ -96,6 +106,9 @@ func (s *Story) crashed(a *actor) {
 		}
 	}
 	switch e.records = gone; {
+	case len(gone) > 0 && gone[0].acknowledged && gone[len(gone)-1].acknowledged:
+		e.text = s.say("{0} loses power, and with it {1}: acknowledged, but only in the page cache.",
+			"{0} ไฟดับ และเสีย {1} ที่ได้ ack แล้วแต่ยังอยู่แค่ใน page cache", a.name, s.names(gone))
 	case len(gone) > 0:
 		e.text = s.say("{0} loses power, and with it {1}, which had not reached the disk.",
 			"{0} ไฟดับ และเสีย {1} ที่ยังไม่ลง disk ไปด้วย", a.name, s.names(gone))
@@ -167,8 +180,8 @@ func (s *Story) damaged(l *log) {
 			"การเขียนที่ค้างกลางทางทิ้งเศษ batch {2} byte ไว้ท้าย log ของ {0}{1}",
 			l.Name, s.in(l.partition), grown)
 	default:
-		e.label = s.say("damage", "file เสีย")
-		e.text = s.say("The disk of {0} alters its last segment{1}{2}.",
-			"มี byte เพี้ยนบน disk ของ {0} ที่ segment สุดท้าย{1}{2}", l.Name, s.in(l.partition), spoils)
+		e.label = s.say("bit flip", "bit เพี้ยน")
+		e.text = s.say("A bit flips on the disk of {0}, in the last segment{1}{2}.",
+			"มี bit เพี้ยนบน disk ของ {0} ที่ segment สุดท้าย{1}{2}", l.Name, s.in(l.partition), spoils)
 	}
 }

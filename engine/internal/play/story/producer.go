@@ -66,7 +66,7 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 			e.from.name, e.to.name, r.FrameSize)
 		return
 	}
-	again := ""
+	again, knownID := "", e.from.producerID
 	for _, b := range r.Batches {
 		p := s.partitions[b.Partition]
 		records, retry := s.carried(e, p, b.Records)
@@ -84,9 +84,12 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 	names, how := s.names(e.records), s.say(", with acks={0}", " ด้วย acks={0}", narration.Acks(r.Acks))
 	if b := batch.Batch(r.Batches[0].Records); len(r.Batches) == 1 && len(e.records) > 0 &&
 		b.HasProducerID() {
-		names += " (seq " + producer.Range(b.BaseSequence(), b.LastSequence()) + ")"
+		names += " (" + sequences(b.BaseSequence(), b.LastSequence()) + ")"
 	}
-	switch e.label = s.brief(e.records); {
+	if e.label = s.brief("{0}", "{0}", e.records); again != "" {
+		e.label = s.brief("retry {0}", "ส่งซ้ำ {0}", e.records)
+	}
+	switch {
 	case m.Fate == sim.Dropped:
 		how = s.say(", but the network drops the request", " แต่ request หายระหว่างทาง")
 		s.leaveUnwritten(e, e.records, s.say("the request was dropped", "request หายระหว่างทาง"))
@@ -95,9 +98,13 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 		s.leaveUnwritten(e, e.records, s.say("the leader was down", "leader ดับอยู่"))
 	case r.Acks == 0:
 		how = s.say(", and with acks=0 wants no answer", " ด้วย acks=0 คือไม่รอคำตอบ")
+	case knownID != batch.NoProducerID && knownID != e.from.producerID:
+		how = s.say(", under the new producer id {0}", " ด้วย producer id ใหม่คือ {0}", e.from.producerID)
+	case again != "" && !e.records[0].acknowledged:
+		how = s.say(", because it has had no ack", " เพราะยังไม่ได้ ack")
 	}
 	e.to.request = r
-	e.text = s.say("{0} sends {2}{3} to {1}{4}.", "{0} ส่ง {2} ไปที่ {1}{3}{4}",
+	e.text = s.say("{0} sends {2} to {1}{3}{4}.", "{0} ส่ง {2} ไปที่ {1}{3}{4}",
 		e.from.name, e.to.name, names, again, how)
 }
 
@@ -109,7 +116,8 @@ func (s *Story) answerProduce(e *event, r *sim.Request) {
 		records := s.sent[&b.Records[0]]
 		if b.Result.Code != kerr.None {
 			code = cmp.Or(code, b.Result.Code)
-			s.leaveUnwritten(e, records, s.say("{0} refused it", "{0} ปฏิเสธ", e.from.name))
+			s.leaveUnwritten(e, records, s.say("{0} refused it with error {1}",
+				"{0} ปฏิเสธด้วย error {1}", e.from.name, int64(b.Result.Code)))
 		} else if e.fate == delivered {
 			s.acknowledge(e, records)
 		}
@@ -127,12 +135,18 @@ func (s *Story) answerProduce(e *event, r *sim.Request) {
 		e.text = s.say("The network drops the ack, so {0} cannot know that {1} has stored {2}.",
 			"ack หายระหว่างทาง {0} จึงไม่รู้ว่า {1} เก็บ {2} ไว้แล้ว", to, from, names)
 	case len(r.Batches) == 1 && r.Batches[0].Verdict() == producer.Duplicate.String():
-		e.text = s.say("{0} acknowledges {2} to {1} with the offset of the first time, {3}.",
-			"{0} ส่ง ack ของ {2} ให้ {1} พร้อม offset เดิมคือ {3}",
+		e.text = s.say("A duplicate is a success: {0} acknowledges {2} with its original offset, {3}.",
+			"ของซ้ำถือว่าสำเร็จ จึงมี ack ของ {2} จาก {0} ถึง {1} พร้อม offset เดิมคือ {3}",
 			from, to, names, r.Batches[0].Result.BaseOffset)
 	case !copied && len(s.cluster.Nodes()) > 1:
 		e.text = s.say("With acks=1, {0} acknowledges {2} to {1} without waiting for a follower's copy.",
 			"{0} ส่ง ack ของ {2} ให้ {1} ทันที เพราะ acks=1 ไม่รอให้ follower มีสำเนา", from, to, names)
+	case len(s.cluster.Nodes()) == 1 && s.partitions[r.Batches[0].Partition].leader.hasUnsynced():
+		e.text = s.say("{0} acknowledges {2} to {1} without waiting for the disk.",
+			"{0} ส่ง ack ของ {2} ให้ {1} ทันที โดยไม่รอให้ลง disk", from, to, names)
+	case e.request.parked != nil:
+		e.text = s.say("Only now does {0} acknowledge {2}, and the ack reaches {1}.",
+			"ถึงตอนนี้ {0} จึงส่ง ack ของ {2} ไปถึง {1}", from, to, names)
 	default:
 		e.text = s.say("{0} acknowledges {2}, and the ack reaches {1}.",
 			"{0} ส่ง ack ของ {2} ไปถึง {1}", from, to, names)

@@ -1,11 +1,8 @@
 package story
 
 import (
-	"bytes"
+	"cmp"
 	"encoding/hex"
-	"slices"
-	"strconv"
-	"strings"
 	"unicode/utf8"
 
 	"kaenlog/engine/batch"
@@ -15,9 +12,12 @@ import (
 
 // record is what a producer sent. It stays the same through retries and on every replica.
 type record struct {
-	id        string
-	name      string // in labels and sentences
-	partition *partition
+	id          string
+	name, short string // in sentences; in labels
+	number      int64  // see NumberRecords
+	key         []byte
+	isTombstone bool
+	partition   *partition
 
 	acknowledged bool
 	held         [][holdings]int32 // by broker: how many of its copies are held in each way
@@ -26,7 +26,9 @@ type record struct {
 	why       string // the reason why it is unreadable, as last reported; "" if it is readable
 	unwritten string // why no broker has written it so far; "" once one has
 	cleaned   string // compacted or deleted, once a broker has cleaned a copy
+	cleaning  string // why it did
 	loss      string // why the leader does not have it
+	lastLoss  string // how a follower then lost the last copy, as the end of that sentence
 }
 
 // holding is what a copy is worth to a reader if its broker leads.
@@ -64,15 +66,16 @@ func (s *Story) carried(e *event, p *partition, data []byte) (all []*record, ret
 	}
 	for it := b.Records(); it.Next() && !s.full; {
 		in := it.Record()
-		r := &record{id: s.newID("r"), name: s.nameOf(in.Key, in.Value), partition: p,
+		r := &record{id: s.newID("r"), key: in.Key, isTombstone: in.Value == nil, partition: p,
 			held: make([][holdings]int32, len(p.replicas))}
+		s.name(r, in.Key, in.Value)
 		var sequence any
 		if b.HasProducerID() {
 			sequence = int64(batch.IncrementSequence(b.BaseSequence(), in.OffsetDelta))
 		}
 		r.why, r.unwritten = notWritten, s.say("no broker has written it", "ยังไม่มี broker เขียน")
 		fields := AppendRecord(nil, in.Key, in.Value)
-		s.add(e, r.row(), append(fields, "name", r.name, "producer", e.from.id, "partition", p.id,
+		s.add(e, r.row(), append(fields, "name", r.short, "producer", e.from.id, "partition", p.id,
 			"timeMs", b.TimestampOf(in), "sequence", sequence, "acknowledged", false,
 			"unreadable", s.explain(r))...)
 		all = append(all, r)
@@ -96,68 +99,6 @@ func appendData(fields []any, name string, data []byte) []any {
 	return fields
 }
 
-// maxName is the most characters of a key or a value that a name has.
-const maxName = 24
-
-// nameOf calls a record by its value, or by its key if the value is too long to tell it apart. A
-// number alone would read as a count or an offset, so it comes with its key.
-func (s *Story) nameOf(key, value []byte) string {
-	switch {
-	case value == nil && key != nil:
-		return s.say("the tombstone for {0}", "tombstone ของ {0}", shorten(key))
-	case value == nil:
-		return "null"
-	case len(key) > 0 && utf8.RuneCount(value) > maxName:
-		return shorten(key)
-	case len(key) > 0 && len(bytes.Trim(value, "0123456789.-")) == 0:
-		return shorten(slices.Concat(key, []byte("="), value))
-	}
-	return shorten(value)
-}
-
-// shorten returns the beginning of any bytes as one printable line.
-func shorten(data []byte) string {
-	var b strings.Builder
-	for n := 0; len(data) > 0; n++ {
-		if n == maxName {
-			return b.String() + "…"
-		}
-		r, size := utf8.DecodeRune(data)
-		if data = data[size:]; !strconv.IsPrint(r) {
-			r = utf8.RuneError
-		}
-		b.WriteRune(r)
-	}
-	if strings.TrimSpace(b.String()) == "" {
-		return `"` + b.String() + `"`
-	}
-	return b.String()
-}
-
-// names lists up to three records in a sentence.
-func (s *Story) names(all []*record) string {
-	switch len(all) {
-	case 0:
-		return s.say("an empty batch", "batch เปล่า")
-	case 1:
-		return all[0].name
-	case 2:
-		return s.say("{0} and {1}", "{0} กับ {1}", all[0].name, all[1].name)
-	case 3:
-		return s.say("{0}, {1} and {2}", "{0}, {1} และ {2}", all[0].name, all[1].name, all[2].name)
-	}
-	return s.say("{0}, {1} and {2} more", "{0}, {1} และอีก {2} record", all[0].name, all[1].name,
-		len(all)-2)
-}
-
-// brief names records in a label.
-func (s *Story) brief(all []*record) string {
-	if len(all) < 2 {
-		return s.names(all)
-	}
-	return all[0].name + " +" + strconv.Itoa(len(all)-1)
-}
-
 // touch notes that a record may have become readable or unreadable, whichever broker leads. An
 // election then looks only at the new leader's list, and not at its whole log.
 func (r *record) touch() {
@@ -176,7 +117,9 @@ func (s *Story) review(e *event, p *partition) (taken []*record) {
 	for _, r := range leader.stale {
 		if why := r.whyUnreadable(); why != r.why {
 			if isMissing(why) && !isMissing(r.why) {
-				r.loss, taken = e.loss, append(taken, r)
+				r.loss, r.lastLoss, taken = e.loss, "", append(taken, r)
+			} else if why == lost && r.why == notOnLeader {
+				r.lastLoss = e.lastLoss
 			}
 			r.why = why
 			r.touch()
@@ -236,23 +179,29 @@ func (s *Story) explain(r *record) any {
 	case uncommitted:
 		text = s.say("{0} is not readable yet: the high watermark has not passed it.",
 			"ยังอ่าน {0} ไม่ได้ เพราะ high watermark ยังไปไม่ถึง", r.name)
+		if len(r.held) > 1 {
+			text = s.say("{0} is not readable yet: the leader must first hear that every in-sync "+
+				"replica has it.", "ยังอ่าน {0} ไม่ได้ เพราะ leader ต้องรู้ก่อนว่าทุกตัวใน ISR มีสำเนาแล้ว", r.name)
+		}
 	case damaged:
 		text = s.say("{0} is not readable: it is in the damaged end of the leader's log.",
 			"อ่าน {0} ไม่ได้ เพราะอยู่ในส่วนท้าย log ของ leader ที่เสีย", r.name)
 	case compacted:
-		text = s.say("{0} is gone: compaction removed it.", "{0} ไม่อยู่แล้ว เพราะ compaction ลบไป", r.name)
+		text = s.say("Compaction removed {0}: {1}.", "compaction ลบ {0} ไปแล้ว เพราะ{1}", r.name,
+			s.clause(r.cleaning))
 	case deleted:
-		text = s.say("{0} is gone: retention moved the log start past it.",
-			"{0} ไม่อยู่แล้ว เพราะ retention เลื่อน log start ผ่านไปแล้ว", r.name)
+		text = s.say("Retention deleted the segment with {0}: {1}.",
+			"retention ลบ segment ที่มี {0} ไปแล้ว เพราะ{1}", r.name,
+			s.clause(cmp.Or(r.cleaning, s.belowLogStart())))
 	case notOnLeader:
 		text = s.say("{0} is not readable, although a follower has a copy: {1}.",
 			"อ่าน {0} ไม่ได้ แม้ follower จะยังมีสำเนา เพราะ{1}", r.name, s.clause(r.loss))
 	default:
 		text = s.say("{0} is lost, and was never acknowledged: {1}.",
-			"{0} หายโดยไม่เคยได้ ack เพราะ{1}", r.name, s.clause(r.loss))
+			"{0} หายโดยไม่เคยได้ ack เพราะ{1}", r.name, s.clause(r.loss+r.lastLoss))
 		if r.acknowledged {
 			text = s.say("{0} is lost, although it was acknowledged: {1}.",
-				"{0} หายทั้งที่ได้ ack แล้ว เพราะ{1}", r.name, s.clause(r.loss))
+				"{0} หายทั้งที่ได้ ack แล้ว เพราะ{1}", r.name, s.clause(r.loss+r.lastLoss))
 		}
 	}
 	return reason(r.why, text)

@@ -10,32 +10,47 @@ import (
 
 // The three ways in which a running broker removes records: retention, compaction and truncation.
 
+func (s *Story) belowLogStart() string {
+	return s.say("it lies below the log start", "อยู่ต่ำกว่า log start")
+}
+
 func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
-	why := s.say("it lies below the log start", "อยู่ต่ำกว่า log start")
+	why, limits := s.belowLogStart(), l.Partition.Topic.Settings.Retention
 	switch d.Reason {
 	case "truncation":
 		s.dropLastSegment(s.truncation(l), l)
 		return
 	case "retention.ms":
-		why = s.say("even its newest record is older than retention.ms",
-			"แม้แต่ record ใหม่สุดในนั้นก็เก่ากว่า retention.ms")
+		why = s.say("even its newest record is older than retention.ms, {0}",
+			"แม้แต่ record ใหม่สุดในนั้นก็เก่ากว่า retention.ms ที่ตั้งไว้ {0}", duration(limits.Ms))
 	case "retention.bytes":
-		why = s.say("the rest of the log still fills retention.bytes",
-			"ส่วนที่เหลือของ log ยังเต็ม retention.bytes")
+		why = s.say("even without it the log fills retention.bytes, {0}",
+			"ถึงไม่มี segment นี้ log ก็ยังเต็ม retention.bytes ที่ตั้งไว้ {0}", limits.Bytes)
 	}
+	if l.rolling != nil && l.rolling.id == 0 { // in this step
+		need := s.say("retention can delete only a closed one", "retention ลบได้เฉพาะ segment ที่ปิดแล้ว")
+		if len(l.segments) > 2 {
+			need = s.say("retention needs a snapshot first", "retention ต้องมี snapshot ก่อนลบ")
+		}
+		s.sayRoll(l.rolling, l, need)
+	}
+	l.rolling = nil
 	e := s.tellAt("delete", l)
 	s.dropFirstSegment(e, l)
+	for _, r := range e.records {
+		r.cleaning = why
+	}
 	now := l.offsets
 	now.Start = max(now.Start, l.segments[0].Base)
 	s.setOffsets(e, l, now)
 	s.review(e, l.partition)
-	l.allWindows, e.label = e, s.say("delete segment", "ลบ segment")
-	held := ""
+	l.allWindows, e.label = e, s.say("delete", "ลบ segment")
+	which := s.say("at offset {0}", "ที่ offset {0}", d.Base)
 	if len(e.records) > 0 {
-		held = s.say(", with {0}", " ซึ่งมี {0}", s.names(e.records))
+		which = s.say("with {0}", "ที่มี {0}", s.names(e.records))
 	}
-	e.text = s.say("{0} deletes the segment at offset {2}{1}{3}: {4}.",
-		"{0} ลบ segment ที่ offset {2}{1}{3} เพราะ{4}", l.Name, s.in(l.partition), d.Base, held, why)
+	e.text = s.say("{0} deletes the segment {2}{1}: {3}.", "{0} ลบ segment {2}{1} เพราะ{3}",
+		l.Name, s.in(l.partition), which, why)
 }
 
 // compacted finishes the event of a compaction, once the segments are listed again.
@@ -43,18 +58,60 @@ func (s *Story) compacted(l *log) {
 	e := l.compaction
 	l.compaction = nil
 	s.applySwaps(e, l)
+	replaced, newer := s.explainCompaction(l, e.records)
 	s.review(e, l.partition)
-	does := s.say("compacts its old segments", "compact segment เก่า")
+	does := s.say("compacts its log", "compact log")
 	if l.resumed {
 		does = s.say("finishes the interrupted compaction", "ทำ compaction ที่ค้างอยู่ให้เสร็จ")
 	}
-	removes := s.say(", and finds nothing to remove", " แต่ไม่มีอะไรให้ลบ")
-	if len(e.records) > 0 {
-		removes = s.say(" and removes {0}; the rest keep their offsets",
-			" และลบ {0} ออก ที่เหลือยังอยู่ที่ offset เดิม", s.names(e.records))
+	var removes string
+	switch {
+	case len(e.records) == 0:
+		removes = s.say(", and finds nothing to remove", " แต่ไม่มีอะไรให้ลบ")
+	case len(e.records) == 1 || len(replaced) == 0:
+		removes = s.say(" and removes {0}: {1}", " และลบ {0} ออก เพราะ{1}", s.names(e.records),
+			s.clause(e.records[0].cleaning))
+	case len(replaced) == len(e.records):
+		removes = s.say(" and removes {0}, replaced under the same key by {1}",
+			" และลบ {0} ออก เพราะ key เดียวกันมี {1} ที่ใหม่กว่า", s.names(replaced), s.names(newer))
+	default:
+		removes = s.say(" and removes {0}; a key keeps at most its newest record",
+			" และลบ {0} ออก แต่ละ key เหลือไม่เกิน record ใหม่สุด", s.names(e.records))
 	}
 	e.label = "compact"
 	e.text = s.say("{0} {1}{2}{3}.", "{0} {1}{2}{3}", l.Name, does, s.in(l.partition), removes)
+}
+
+// explainCompaction notes why each record was removed. It returns those that the closed segments
+// have a newer record for, and these newer records.
+func (s *Story) explainCompaction(l *log, removed []*record) (replaced, newer []*record) {
+	newest, listed := map[string]*record{}, map[*record]bool{}
+	for _, r := range l.recordsIn(0, l.active().Base) {
+		if r.key != nil {
+			newest[string(r.key)] = r
+		}
+	}
+	for _, r := range removed {
+		switch by := newest[string(r.key)]; {
+		case r.key == nil:
+			r.cleaning = s.say("compaction needs a key", "ไม่มี key")
+		case by == nil && r.isTombstone:
+			r.cleaning = s.say("delete.retention.ms has passed", "พ้น delete.retention.ms แล้ว")
+		case by == nil:
+			r.cleaning = s.say("its key was deleted", "key นี้ถูกลบแล้ว")
+		default:
+			r.cleaning = s.say("its key, {0}, has the newer value {1}", "key {0} มีค่าที่ใหม่กว่าคือ {1}",
+				shorten(r.key), by.name)
+			if by.isTombstone {
+				r.cleaning = s.say("a tombstone has deleted its key, {0}", "มี tombstone มาลบ key {0} แล้ว",
+					shorten(r.key))
+			}
+			if replaced = append(replaced, r); !listed[by] {
+				listed[by], newer = true, append(newer, by)
+			}
+		}
+	}
+	return replaced, newer
 }
 
 // truncation returns the event of the truncation that is under way, which takes several of the
@@ -65,6 +122,7 @@ func (s *Story) truncation(l *log) *event {
 		l.cutting.label = s.say("truncate", "ตัด log")
 		l.cutting.text = s.say("{0} truncates its log{1}.", "{0} ตัด log{1}", l.Name, s.in(l.partition))
 		l.cutting.loss = s.say("{0} cut it off its log", "{0} ตัดออกจาก log", l.Name)
+		l.cutting.lastLoss = s.say(", and {0} cut off the last copy", " แล้ว {0} ก็ตัดสำเนาสุดท้ายทิ้ง", l.Name)
 		l.allWindows = l.cutting
 	}
 	return l.cutting
@@ -77,7 +135,7 @@ func (s *Story) cutFile(l *log, t trace.Truncated) {
 			"ตอนกู้ log {0} ตัดส่วนท้ายที่เสียทิ้ง", l.Name)
 	}
 	s.cut(e, l, t.To)
-	e.text = s.say("{0} recovers its log{1} by cutting off {2:byte} after the last good batch{3}.",
+	e.text = s.say("Recovery at {0}{1} cuts off {2:byte} after the last good batch{3}.",
 		"{0} กู้ log{1} โดยตัด {2} byte ที่อยู่หลัง batch ดีตัวสุดท้ายทิ้ง{3}",
 		l.Name, s.in(l.partition), t.From-t.To, s.toll(e, l))
 }
@@ -113,11 +171,11 @@ func (s *Story) toll(e *event, l *log) string {
 	switch {
 	case slices.ContainsFunc(gone, func(r *record) bool { return r.acknowledged }):
 		gone = slices.DeleteFunc(gone, func(r *record) bool { return !r.acknowledged })
-		return s.say(", and so no broker has {0} any more, in spite of the ack",
-			" จึงไม่เหลือ {0} ที่ broker ตัวไหนเลย ทั้งที่ได้ ack ไปแล้ว", s.names(gone))
+		return s.say(", so {0}, although acknowledged, {1} lost", " ทำให้ {0} หายทั้งที่ได้ ack แล้ว",
+			s.names(gone), plural(len(gone), "is", "are"))
 	case len(gone) > 0:
-		return s.say(", and so no broker has {0} any more", " จึงไม่เหลือ {0} ที่ broker ตัวไหนเลย",
-			s.names(gone))
+		return s.say(", so {0}, never acknowledged, {1} lost", " ทำให้ {0} ที่ไม่เคยได้ ack หายไป",
+			s.names(gone), plural(len(gone), "is", "are"))
 	case len(e.records) > 0:
 		return s.say(", and drops its copy of {0}", " และเสียสำเนาของ {0} ไป", s.names(e.records))
 	}

@@ -89,14 +89,14 @@ func (s *Story) written(l *log, w trace.Written) {
 	duplicate := false
 	if l.Leads() {
 		data := l.incoming()
-		b.producerID = batch.Batch(data).ProducerID()
+		b.producerID, b.timeMs = batch.Batch(data).ProducerID(), batch.Batch(data).MaxTimestamp()
 		for i, r := range s.sent[&data[0]] {
 			c := &recordCopy{place: place{r, b.base + int64(i)}, duplicate: r.heldBy(l.ID) > heldDamaged}
 			b.copies, duplicate = append(b.copies, c), duplicate || c.duplicate
 		}
 	} else {
 		original := l.partition.leader.from(b.last)[0]
-		b.producerID = original.producerID
+		b.producerID, b.timeMs = original.producerID, original.timeMs
 		for _, c := range original.copies {
 			b.copies = append(b.copies, &recordCopy{place: c.place, duplicate: c.duplicate})
 		}
@@ -108,7 +108,8 @@ func (s *Story) written(l *log, w trace.Written) {
 	}
 	s.review(e, l.partition)
 	names, at := s.names(e.records), s.words.Offsets(b.base, b.last)+s.in(l.partition)
-	switch e.label = "+ " + s.brief(e.records); {
+	_, isKnown := l.windows[b.producerID]
+	switch e.label = s.brief("+ {0}", "+ {0}", e.records); {
 	case !l.Leads():
 		e.text = s.say("{0} copies {1} into its own log{2}, and its log end is now {3}.",
 			"{0} เขียน {1} ลง log ของตัวเอง{2} ตอนนี้ log end เป็น {3}",
@@ -120,6 +121,10 @@ func (s *Story) written(l *log, w trace.Written) {
 	case duplicate:
 		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
 			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+	case b.producerID >= 0 && !isKnown && len(l.windows) > 0:
+		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
+			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
+			l.Name, names, at, b.producerID)
 	default:
 		e.text = s.say("{0} appends {1} at {2}, so far only in the page cache.",
 			"{0} เขียน {1} ต่อท้ายที่ {2} ตอนนี้ยังอยู่แค่ใน page cache", l.Name, names, at)
@@ -149,20 +154,24 @@ func (s *Story) judged(l *log, j trace.Judged) {
 	case producer.Append.String():
 		return
 	case producer.Duplicate.String():
-		seq := producer.Range(j.FirstSeq, j.LastSeq)
+		seq := sequences(j.FirstSeq, j.LastSeq)
 		e := s.rejects("duplicate", l, s.say("its sequence was that of an earlier batch",
 			"seq ไปซ้ำกับ batch ก่อนหน้า"))
 		e.label = s.say("seen before", "เคยรับแล้ว")
-		e.text = s.say("{0} already has sequence {1} of this producer at {2}{3}, so it writes nothing.",
-			"{0} มี seq {1} ของ producer นี้อยู่ที่ {2}{3} แล้ว จึงไม่เขียนซ้ำ",
+		e.text = s.say("{0} finds {1} in this producer's window, at {2}{3}, so it writes nothing.",
+			"{0} พบ {1} ใน window ของ producer นี้ อยู่ที่ {2}{3} แล้ว จึงไม่เขียนซ้ำ",
 			l.Name, seq, s.words.Offsets(j.BaseOffset, j.LastOf), s.in(l.partition))
 		return
 	case producer.Fenced.String():
 		why = s.say("its producer epoch is {0}, and that id has reached epoch {1}",
 			"producer epoch เป็น {0} แต่ id นี้ขึ้น epoch {1} ไปแล้ว", int64(j.Got), int64(j.Expected))
 	default:
-		why = s.say("it has sequence {0}, and the next one must be {1}",
-			"ได้ seq {0} แต่ตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
+		why = s.say("seq {0} leaves a gap, since the next must be {1}",
+			"seq {0} ทำให้ลำดับขาดช่วง ตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
+		if j.Got < j.Expected {
+			why = s.say("seq {0} is not in its window, and the next must be {1}",
+				"ไม่มี seq {0} ใน window และตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
+		}
 	}
 	s.refuse(l, why)
 }
@@ -222,21 +231,13 @@ func (s *Story) published(l *log, to int64) {
 	}
 }
 
-func (s *Story) rolled(l *log, base int64) {
-	e := s.tellAt("roll", l)
-	s.addSegment(e, l, sim.Segment{Base: base})
-	e.label = s.say("roll", "segment ใหม่")
-	e.text = s.say("{0} closes its active segment{1}, and starts a new one at offset {2}.",
-		"{0} ปิด active segment{1} แล้วเริ่ม segment ใหม่ที่ offset {2}", l.Name, s.in(l.partition), base)
-}
-
 func (s *Story) expired(l *log, id int64) {
 	if _, known := l.windows[id]; !known {
 		return
 	}
 	e := s.tellAt("expire", l)
 	s.forgetWindow(e, l, id)
-	e.label = s.say("forget {0}", "ลืม {0}", id)
-	e.text = s.say("{0} forgets producer id {2}{1}, which has been idle too long.",
-		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกินกำหนด", l.Name, s.in(l.partition), id)
+	e.label = s.say("forget id", "ลืม id")
+	e.text = s.say("{0} forgets producer id {2}{1}, idle for over producer.id.expiration.ms.",
+		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกิน producer.id.expiration.ms", l.Name, s.in(l.partition), id)
 }

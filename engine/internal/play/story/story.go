@@ -35,6 +35,9 @@ type Story struct {
 	pendingBytes int
 	begun        int // the index in pending of the last Begin
 
+	isNumbered bool // see NumberRecords
+	nextNumber int64
+
 	lookups, shownLookups []row // of the current step, and of the last one with events
 
 	world
@@ -76,7 +79,7 @@ func (s *Story) Begin(c *sim.Cluster) {
 	s.begun = len(s.pending)
 	e := s.tell("setup", nil)
 	e.label = s.say("new log", "log ใหม่")
-	e.text = s.say("The story moves on to another log.", "ต่อจากนี้เป็น log อีกอันหนึ่ง")
+	e.text = s.say("The demo moves on to another log.", "ต่อจากนี้ demo ใช้ log อีกอันหนึ่ง")
 	for _, r := range old {
 		s.remove(e, r)
 	}
