@@ -30,50 +30,73 @@ func FlipSwitch(script, name string) (flipped string, isOn bool, err error) {
 	return flipped, isOn, nil
 }
 
-// Playground answers a request of the element <klog-playground>: it applies an edit to the script,
-// plays the result, and describes the controls. It exists for the wasm module. The request and the
-// JSON, which site/runtime/internal.d.ts describes, may change with any release: use Play instead.
-func Playground(script []byte, request map[string]string) (json []byte, s *Session) {
-	p := playground{request: request, script: string(script)}
-	p.Session = NewSession(Options{Thai: request["lang"] == "th", JSON: true, Story: true,
-		Goal: request["goal"]})
-	if len(script) > MaxScriptBytes && request["edit"] != "" { // it may have been cut short
-		_, errs := p.parser.Script(script)
-		return refuse(errs[0].Message), p.Session
+// Playground returns a function that answers the requests of the element <klog-playground>: it
+// applies an edit to the script, plays the result, and describes the controls. It exists for the
+// wasm module. The request and the JSON, which site/runtime/internal.d.ts describes, may change with
+// any release: use Play instead.
+//
+// Concurrency: one call at a time. The session is valid until the next call.
+func Playground() func(script []byte, request map[string]string) (json []byte, s *Session) {
+	var last *playground // a press on the script that ran last runs only its own lines
+	return func(data []byte, request map[string]string) ([]byte, *Session) {
+		p := newPlayground(string(data), request)
+		edit := request["edit"]
+		steps, err := strconv.Atoi(request["steps"])
+		hasSteps := err == nil
+		switch {
+		case len(data) > MaxScriptBytes && edit != "": // it may have been cut short
+			_, errs := p.parser.Script(data)
+			return refuse(errs[0].Message), p.Session
+		case hasSteps && edit == "":
+			commands := commandsOf(p.parser.Lines(p.script))
+			p.runAll(commands[:min(max(steps, 0), len(commands))])
+			return jsonenc.Append(nil, p.started().bytesJSON(request)), p.Session
+		case hasSteps:
+			p.script = control.Branch(p.script, steps)
+		}
+		switch edit {
+		case "switch":
+			p.script, _ = control.SetSwitch(p.script, request["name"], request["on"] == "true")
+		case "records":
+			p.script = control.SetRecords(p.script, request["records"])
+		case "undo":
+			p.script = control.DropLastLine(p.script)
+		}
+		isPress := edit == "button" || edit == "flip"
+		if isPress && last != nil && last.script == p.script && last.options == p.options {
+			p, last.request, last.states = last, request, nil
+		} else {
+			p.add(p.script)
+		}
+		last = p
+		firstNew := len(commandsOf(p.lines))
+		if isPress {
+			if refusal := p.press(edit); refusal != "" {
+				return refuse(refusal), p.Session
+			}
+		}
+		return p.answer(firstNew)
 	}
-	steps, err := strconv.Atoi(request["steps"])
-	if request["edit"] == "" && err == nil {
-		p.Session = NewSession(Options{})
-		commands := commandsOf(syntax.Lines(p.script))
-		p.runAll(commands[:min(max(steps, 0), len(commands))])
-		return jsonenc.Append(nil, p.started().bytesJSON(request)), p.Session
-	}
-	if err == nil {
-		p.script = control.Branch(p.script, steps)
-	}
-	switch name := request["name"]; request["edit"] {
-	case "switch":
-		p.script, _ = control.SetSwitch(p.script, name, request["on"] == "true")
-	case "records":
-		p.script = control.SetRecords(p.script, request["records"])
-	case "undo":
-		p.script = control.DropLastLine(p.script)
-	}
-	json = p.answer()
-	return json, p.Session
 }
 
 func refuse(why string) []byte { return jsonenc.Append(nil, jsonenc.Object{"refusal", why}) }
 
-// playground is a session that keeps track of what the controls need.
+// playground is a session that keeps track of what the controls need. It skips the lines that do
+// not parse, so that the controls go on working beside a typo.
 type playground struct {
 	*Session
 	request map[string]string
 	script  string
+	lines   []syntax.Line
 
 	state   control.State
 	states  jsonenc.Array // for the controls, before each step, if the request asks for them
 	stopped bool          // by an error
+}
+
+func newPlayground(script string, request map[string]string) *playground {
+	o := Options{Thai: request["lang"] == "th", JSON: true, Story: true, Goal: request["goal"]}
+	return &playground{Session: NewSession(o), request: request, script: script}
 }
 
 func commandsOf(lines []syntax.Line) (commands []*command) {
@@ -85,35 +108,29 @@ func commandsOf(lines []syntax.Line) (commands []*command) {
 	return commands
 }
 
-// answer plays the script once. A button's line depends on the state, so it runs after the rest.
-// While a line does not parse, the controls go by the others.
-func (p *playground) answer() []byte {
-	lines := syntax.Lines(p.script)
-	commands := commandsOf(lines)
-	p.runAll(commands)
-	if edit := p.request["edit"]; edit == "button" || edit == "flip" {
-		added, refusal := p.press(edit)
-		if refusal != "" {
-			return refuse(refusal)
-		}
-		p.script = control.Append(p.script, added)
-		lines = syntax.Lines(p.script)
-		p.runAll(commandsOf(lines)[len(commands):])
-	}
-	started := p.started()
+// add parses and runs the script's next lines.
+func (p *playground) add(text string) {
+	lines := p.parser.Lines(text)
+	p.lines = append(p.lines, lines...)
+	p.runAll(commandsOf(lines))
+}
+
+func (p *playground) answer(firstNew int) ([]byte, *Session) {
+	result, started := p.Session, p.started()
 	p.states.Add(p.stateJSON(started))
-	controls := jsonenc.Object{"on", control.SwitchesOn(lines), "records", control.Records(lines),
+	controls := jsonenc.Object{"on", control.SwitchesOn(p.lines), "records", control.Records(p.lines),
 		"states", p.states}
 	var newest any
 	if p.request["newest"] == "true" {
 		newest = started.bytesJSON(nil)
 	}
-	if _, errs := p.parser.Script([]byte(p.script)); errs != nil {
-		p.Session = Play([]byte(p.script), p.options)
+	isBad := func(line syntax.Line) bool { return line.Command == nil && !line.IsBlank }
+	if len(p.script) > MaxScriptBytes || slices.ContainsFunc(p.lines, isBad) {
+		result = Play([]byte(p.script), p.options) // which runs nothing
 	}
-	p.teller.isForPlayground = true
-	return p.encodeResult("script", p.script, "firstNew", len(commands), "controls", controls,
-		"newest", newest)
+	result.teller.isForPlayground = true
+	return result.encodeResult("script", p.script, "firstNew", firstNew, "controls", controls,
+		"newest", newest), result
 }
 
 func (p *playground) runAll(commands []*command) {
@@ -131,8 +148,9 @@ func (p *playground) runAll(commands []*command) {
 	}
 }
 
-// press returns the lines that a button or a flip appends, or else why there are none.
-func (p *playground) press(edit string) (lines, refusal string) {
+// press appends and runs the lines of a button or a flip, or else returns why it cannot.
+func (p *playground) press(edit string) (refusal string) {
+	var lines string
 	started := p.started()
 	if p.readState(started); edit == "flip" {
 		lines = started.flipLines(p.request)
@@ -140,12 +158,14 @@ func (p *playground) press(edit string) (lines, refusal string) {
 		lines = p.state.Line(p.request["name"], p.request)
 	}
 	if lines == "" {
-		return "", p.say(errCannotPress)
+		return p.say(errCannotPress)
 	}
 	if _, errs := syntax.NewParser(p.words).Script([]byte(lines)); errs != nil {
-		return "", strings.TrimSpace(lines) + ": " + errs[0].Message
+		return strings.TrimSpace(lines) + ": " + errs[0].Message
 	}
-	return lines, ""
+	p.script = control.Append(p.script, lines)
+	p.add(lines)
+	return ""
 }
 
 func (p *playground) readState(s *Session) {

@@ -2,6 +2,7 @@ package scenario_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"maps"
 	"math/rand"
@@ -41,7 +42,7 @@ type playgroundAnswer struct {
 
 func askPlayground[T any](t *testing.T, script string, r request) (answer T) {
 	t.Helper()
-	data, _ := scenario.Playground([]byte(script), r)
+	data, _ := scenario.Playground()([]byte(script), r)
 	if err := json.Unmarshal(data, &answer); err != nil {
 		t.Fatalf("%v in %s", err, data)
 	}
@@ -266,9 +267,20 @@ func TestFlipLosesNothingElse(t *testing.T) {
 	}
 }
 
-func BenchmarkPress(b *testing.B) {
-	script := []byte(strings.Repeat("send tea\n", 200))
-	for b.Loop() {
-		scenario.Playground(script, request{"edit": "button", "name": "send"})
+func TestAPressOnTheLastRunAnswersAsAReplayWould(t *testing.T) {
+	for _, script := range []string{"", "config replicas=2", "sned a\n", "send a\nflip 0\n"} {
+		answer := scenario.Playground()
+		answer([]byte(script), request{"everyStep": "true", "goal": "expect log-end=2"})
+		for i, name := range []string{"heal", "send", "drop-ack", "crash", "crash", "restart", "retry"} {
+			r := request{"edit": "button", "name": name, "newest": "true", "goal": "expect log-end=2"}
+			if i > 4 {
+				r["lang"] = "th"
+			}
+			got, _ := answer([]byte(script), r)
+			if want, _ := scenario.Playground()([]byte(script), r); !bytes.Equal(got, want) {
+				t.Fatalf("%s after %q:\n%s\nwant\n%s", name, script, got, want)
+			}
+			script = cmp.Or(askPlayground[playgroundAnswer](t, script, r).Script, script)
+		}
 	}
 }

@@ -40,7 +40,8 @@ func (s *Session) bytesJSON(request map[string]string) any {
 		if segment.Size == 0 || !isNewest && segment.Name() != request["file"] {
 			continue
 		}
-		data, _ := r.ReadFile(segment.Name()) // it has just been listed
+		var data []byte
+		s.cluster.Unmetered(func() { data, _ = r.ReadFile(segment.Name()) }) // it has just been listed
 		var found *storedBatch
 		for pos, b := range batches(data) {
 			if isNewest || strconv.Itoa(pos) == request["pos"] {

@@ -59,8 +59,9 @@ func main() {
 	host.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
 		return play(argument(args, 0), argument(args, 1))
 	}))
+	answer := scenario.Playground()
 	host.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
-		return playground(argument(args, 0), argument(args, 1))
+		return playground(answer, argument(args, 0), argument(args, 1))
 	}))
 	host.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
 		return files(argument(args, 0))
@@ -188,7 +189,9 @@ func play(v, options js.Value) (any, error) {
 }
 
 // playground answers a request of <klog-playground>.
-func playground(v, options js.Value) (any, error) {
+func playground(
+	answer func([]byte, map[string]string) ([]byte, *scenario.Session), v, options js.Value,
+) (any, error) {
 	given, err := bridge.Options(options)
 	if err != nil {
 		return nil, err
@@ -201,7 +204,7 @@ func playground(v, options js.Value) (any, error) {
 	for _, o := range given {
 		request[o.Name] = o.Text
 	}
-	json, session := scenario.Playground(script, request)
+	json, session := answer(script, request)
 	return bridge.Object(map[string]any{
 		"json":   bridge.Bytes(json),
 		"bytes":  bridge.Bytes([]byte(session.Text())),

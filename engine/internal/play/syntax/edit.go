@@ -17,8 +17,10 @@ type Line struct {
 }
 
 // Lines splits a script into lines, and parses those that it can.
-func Lines(script string) (lines []Line) {
-	p := NewParser(narration.Language{})
+func Lines(script string) []Line { return NewParser(narration.Language{}).Lines(script) }
+
+// Lines is the function Lines for the next lines of a script.
+func (p *Parser) Lines(script string) (lines []Line) {
 	for text := range strings.Lines(lineEndings.Replace(script)) {
 		line := Line{Text: strings.TrimLeft(strings.TrimSuffix(text, "\n"), "\ufeff")}
 		c, err := p.Line(line.Text)
