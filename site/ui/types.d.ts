@@ -99,6 +99,8 @@ declare global {
   const __KLOG_CONTENT__: {
     demos: Record<string, DemoData>;
     presets: Record<string, Preset>;
+    /** by preset: the switches that its script has on, and its last send line */
+    positions: Record<string, { on: string[]; records: string }>;
     examples: Record<string, string>;
     /** the examples whose expectations held on Kafka, with the messages that say how */
     confirmed: Record<string, { version: string; sentences: string[] }>;

@@ -22,6 +22,8 @@ type Content struct {
 	Presets  map[string]preset.Preset `json:"presets"`
 	Examples map[string]string        `json:"examples"` // the scenarios' scripts
 
+	Positions map[string]Positions `json:"positions"` // by preset
+
 	Confirmed map[string]Mark `json:"confirmed"` // by scenario
 }
 
@@ -76,6 +78,7 @@ func ClientData(repo fs.FS) (Client, error) {
 	client := Client{Messages: map[string]map[string]string{},
 		Content: Content{Demos: map[string]Demo{}, Presets: c.presets, Examples: c.scenarios,
 			Confirmed: c.marks}}
+	client.Content.Positions = positionsOf(c.presets)
 	for name, g := range c.editions[0].demos {
 		client.Content.Demos[name] = g.describe()
 	}

@@ -162,11 +162,15 @@ export class Actions {
   }
 
   /**
-   * What the script's text says about the switches and the records field.
+   * What the script says about the switches and the records field. Until the engine has answered,
+   * that is known only for a preset's.
    * @private
    */
   get described() {
-    return this.playground.answer?.controls;
+    const { answer, script } = this.playground;
+    const { presets, positions } = __KLOG_CONTENT__;
+    return answer?.controls
+      ?? positions[Object.keys(presets).find((name) => (presets[name]?.script ?? "") === script) ?? ""];
   }
 
   /**
@@ -260,8 +264,10 @@ export class Actions {
     const last = playground.pending.findLast(({ edit }) => edit === "records");
     const value = last?.edit === "records" ? last.records : this.described?.records ?? "";
     return h("label", { class: "field records" }, t("play.field.records"),
-      h("input", { ...TEXT, spellcheck: "false", value, oninput: (/** @type {any} */ { target }) =>
-        playground.press({ edit: "records", records: target.value }) }));
+      h("input", { ...TEXT, spellcheck: "false", value,
+        onfocus: () => void (this.described || playground.replay()), // which fills the field in
+        oninput: (/** @type {any} */ { target }) =>
+          playground.press({ edit: "records", records: target.value }) }));
   }
 }
 
