@@ -11,7 +11,7 @@ import { chipOf, chipWidth, fitChip, measure } from "../stage/marks.js";
 /** @typedef {{ actors: Actor[], y: number }} Lane the last may hold several actors */
 
 export const CHIP_SIZE = 12;
-export const MAX_NAME = 76;
+const MAX_NAME = 76;
 export const MARGIN = 10;
 const MAX_CHIP = 128;
 const MIN_COLUMN = 44;
@@ -34,9 +34,11 @@ export const leftOf = (actors) =>
  */
 export function columnOf(recording, beats, index) {
   const beat = /** @type {Beat} */ (beats[index]);
-  const whole = chipOf(beat.event, recording);
-  const chip = beat.sends ? { ...whole, label: `× ${beat.sends.length}` }
-    : fitChip(whole, MAX_CHIP, CHIP_SIZE);
+  const chip = fitChip(chipOf(beat.event, recording), MAX_CHIP / (beat.sends ? 2 : 1), CHIP_SIZE);
+  if (beat.sends) {
+    const isSame = recording.events[beat.sends.at(-1) ?? 0]?.label === beat.event.label;
+    chip.label += `${isSame || chip.label.endsWith("…") ? "" : "…"} × ${beat.sends.length}`;
+  }
   return { index, beat, chip, x: 0, w: Math.max(MIN_COLUMN, chipWidth(chip, CHIP_SIZE) + 8) };
 }
 

@@ -33,15 +33,14 @@ const ARROW_COLOURS = { ok: "same", error: "differs", dropped: "cut" };
  * @param {number} left
  * @param {number} right
  */
-function laneView({ t, icons }, { actors, y }, left, right) {
+function laneView({ icons }, { actors, y }, left, right) {
   const actor = actors.length === 1 ? actors[0] : undefined;
   const own = actor?.role !== "broker" && CLIENT_ICONS.find((name) =>
     name === icons[actor?.name ?? ""]);
   return [
     actor && glyph(own || actor.role, 22, y, 18, "soft"),
     actor ? label(actor.name, 36, y, { anchor: "start", weight: 600, max: left - 43 })
-      : label(t("player.others", { count: actors.length }), 13, y,
-        { anchor: "start", colour: "soft", max: left - 14 }),
+      : label(`+${actors.length}`, 13, y, { anchor: "start", colour: "soft", weight: 600 }),
     line([[left, y], [right, y]], "hair"),
   ];
 }
@@ -52,8 +51,9 @@ function laneView({ t, icons }, { actors, y }, left, right) {
  * @param {Player} player
  * @param {Lane} lane
  * @param {Column} column
+ * @param {boolean} isFirst a bar that began out of view says here what it means
  */
-function statusView({ tracks: { statuses } }, { actors, y }, { beat, x, w }) {
+function statusView({ tracks: { statuses } }, { actors, y }, { beat, x, w }, isFirst) {
   if (actors.length > 1) return null;
   return /** @type {const} */ (["off", "waiting"]).map((status) => {
     const [before, after] = [beat.event.index, beat.end]
@@ -61,7 +61,8 @@ function statusView({ tracks: { statuses } }, { actors, y }, { beat, x, w }) {
     const span = { x: before ? x : x + w / 2, w: before && after ? w : w / 2 };
     if (!before && !after) return null;
     return h("g", { "data-status": status }, status === "off" ? hatch({ ...span, y: y - 4, h: 8 })
-      : rect({ ...span, w: span.w + 0.5, y: y - 2, h: 4 }, 0, "line"));
+      : [rect({ ...span, w: span.w + 0.5, y: y - 2, h: 4 }, 0, "line"), isFirst && before
+        && [rect(around([x + 5, y], 16, 16), 0, "sheet"), glyph("wait", x + 5, y, 13, "ink")]]);
   });
 }
 
@@ -100,7 +101,10 @@ function eventView({ height, count, journey, onPress }, column, yOf) {
     event.to !== null && messageView(column, y, yOf(event.to), isFaint),
     isOnJourney && rect(around([middle, y], chipWidth(spec, CHIP_SIZE) + 4, 24),
       event.to ? 12 : 6, "sheet", "ink", { "stroke-width": 2.5, "data-journey": true }),
-    chip(spec, middle, y, CHIP_SIZE));
+    chip(spec, middle, y, CHIP_SIZE),
+    // A note has no outline, and would vanish on the current column.
+    index === count - 1 && spec.kind === "note"
+      && rect(around([middle, y], chipWidth(spec, CHIP_SIZE), 20), 4, "none", "line"));
 }
 
 /**
@@ -122,7 +126,8 @@ export function stripView(player, strip) {
     current && rect({ x: current.x, y: 0, w: current.w, h: height - 4 }, 6, "indigo-bg", "none",
       { class: "current" }),
     h("g", null, lanes.map((lane) => laneView(player, lane, left, width - MARGIN))),
-    h("g", null, lanes.map((lane) => past.map((column) => statusView(player, lane, column)))),
+    h("g", null, lanes.map((lane) =>
+      past.map((column, i) => statusView(player, lane, column, i === 0)))),
     h("g", null, columns.map((column) => eventView(strip, column, yOf))),
   ];
 }
