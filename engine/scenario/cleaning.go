@@ -75,13 +75,20 @@ func (s *Session) retain(c *command, at *sim.Replica) *Error {
 	case deleted:
 		s.printAt(at, "broker", retains, at.Log().Start(), len(at.Segments()))
 	case !at.Partition.Topic.Settings.Deletes:
-		s.printAt(at, "cleaner", onlyCompact)
+		s.printKept(at, onlyCompact)
 	case at.Log().HighWatermark() < firstSegmentEnd(at):
-		s.printAt(at, "cleaner", uncommitted, at.Log().HighWatermark())
+		s.printKept(at, uncommitted, at.Log().HighWatermark())
 	default:
 		s.printAt(at, "cleaner", nothingOld)
+		s.tell().KeptWithinLimits(at, s.say(nothingOld))
 	}
 	return nil
+}
+
+// printKept says why a pass has removed nothing.
+func (s *Session) printKept(at *sim.Replica, why message, args ...any) {
+	s.printAt(at, "cleaner", why, args...)
+	s.tell().Kept(at, s.say(why, args...))
 }
 
 // firstSegmentEnd returns the offset at which a running broker's oldest segment ends.
@@ -140,6 +147,7 @@ func (s *Session) compactOffsets() error {
 	} else {
 		s.print("offsets", verbatim, s.cleaned(report))
 	}
+	s.tell().CompactedOffsets(int64(report.Kept), int64(report.Superseded))
 	return err
 }
 
@@ -168,13 +176,13 @@ func (s *Session) printReport(at *sim.Replica, r partition.CompactionReport) {
 	if r.Skipped {
 		switch segments, end := at.Segments(), at.Log().HighWatermark(); {
 		case len(segments) == 1:
-			s.printAt(at, "cleaner", onlyActive)
+			s.printKept(at, onlyActive)
 		case end <= segments[0].Base:
-			s.printAt(at, "cleaner", uncommitted, end)
+			s.printKept(at, uncommitted, end)
 		case end < segments[1].Base:
-			s.printAt(at, "cleaner", watermarkInside, end)
+			s.printKept(at, watermarkInside, end)
 		default:
-			s.printAt(at, "cleaner", tooYoung)
+			s.printKept(at, tooYoung)
 		}
 		return
 	}

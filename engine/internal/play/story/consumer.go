@@ -147,6 +147,11 @@ func (s *Story) fetch(e *event, f *sim.Fetch) {
 		e.label, e.text = "fetch "+itoa(f.Offset), s.asksFor(e, p, f.Offset)
 	case f.Err != nil:
 		s.sayError(e, kerr.CodeOf(f.Err))
+	case len(f.Batches) == 0 && e.request.parked != nil:
+		e.label = s.say("nothing", "ไม่มี")
+		e.text = s.say("The max wait of {2} is over, so {0} answers {1} with no records.",
+			"รอครบ max wait {2} แล้ว {0} จึงตอบ {1} โดยไม่มี record", e.from.name, e.to.name,
+			duration(f.MaxWaitMs))
 	case len(f.Batches) == 0:
 		e.label = s.say("nothing", "ไม่มี")
 		e.text = s.say("{0} has nothing more for {1} below the high watermark, {2}.",
@@ -158,6 +163,21 @@ func (s *Story) fetch(e *event, f *sim.Fetch) {
 	default:
 		end := f.Batches[len(f.Batches)-1].LastOffset() + 1
 		s.returns(e, p.replicas[f.Node.ID].copiesIn(f.Offset, end, math.MaxInt))
+		s.sayWholeBatch(e, p.replicas[f.Node.ID], f)
+	}
+}
+
+// sayWholeBatch tells a response that has more than the fetch asked for.
+func (s *Story) sayWholeBatch(e *event, l *log, f *sim.Fetch) {
+	first := f.Batches[0]
+	if before := l.recordsIn(first.BaseOffset(), f.Offset); len(before) > 0 {
+		e.text = s.say("{0} sends whole batches, so {1} skips {2} to read {3}.",
+			"{0} ส่งทั้ง batch เสมอ ทำให้ {1} ต้องข้าม {2} ก่อนจะอ่าน {3}",
+			e.from.name, e.to.name, s.names(before), s.names(e.records))
+	} else if len(first) > f.MaxBytes {
+		e.text = s.say("{0} sends the first batch whole, with {1}, although its {2} bytes exceed max "+
+			"bytes, {3}.", "{0} ส่ง batch แรกทั้งอัน ซึ่งมี {1} แม้ขนาด {2} byte จะเกิน max bytes ที่ขอไว้ {3}",
+			e.from.name, s.names(e.records), len(first), f.MaxBytes)
 	}
 }
 
@@ -178,11 +198,12 @@ func (s *Story) returns(e *event, copies []*recordCopy) {
 	case waited == nil:
 		e.text = s.say("{0} reads {2} from {1}.", "{0} อ่าน {2} จาก {1}", to, from, names)
 	case waited.bytes >= waited.minBytes:
-		e.text = s.say("The waiting fetch has enough bytes, so {1} answers {0} at once with {2}.",
-			"fetch ที่รออยู่ได้ byte ครบแล้ว {1} จึงส่ง {2} ให้ {0} ทันที", to, from, names)
+		e.text = s.say("{3:byte} reach min bytes, so {1} answers the waiting fetch of {0} with {2}.",
+			"มีข้อมูล {3} byte ซึ่งถึง min bytes แล้ว {1} จึงส่ง {2} ให้ {0} ทันที",
+			to, from, names, waited.bytes)
 	default:
-		e.text = s.say("The wait is over, so {1} answers {0} with what it has: {2}.",
-			"หมดเวลารอแล้ว {1} จึงส่งเท่าที่มีให้ {0} คือ {2}", to, from, names)
+		e.text = s.say("The max wait is over, so {1} answers {0} with the {3:byte} that it has: {2}.",
+			"รอครบ max wait แล้ว {1} จึงส่ง {3} byte เท่าที่มีให้ {0} คือ {2}", to, from, names, waited.bytes)
 	}
 }
 

@@ -120,7 +120,11 @@ func (s *Story) park(m *sim.Message) {
 		e.text = s.say("{0} has {1} of the {2:byte} wanted, so the fetch waits for up to {3}.",
 			"{0} มีข้อมูล {1} จาก {2} byte ที่ขอ จึงพัก fetch ไว้ไม่เกิน {3}",
 			a.name, bytes, minBytes, duration(f.MaxWaitMs))
-		if p.minBytes == 1 {
+		if next := l.recordsIn(f.Offset, f.Offset+1); len(next) > 0 && p.bytes == 0 {
+			e.text = s.say("{0} is not below the high watermark yet, so the fetch waits for up to {1}.",
+				"high watermark ยังไม่ผ่าน {0} จึงต้องพัก fetch ไว้ไม่เกิน {1}", next[0].name,
+				duration(f.MaxWaitMs))
+		} else if p.minBytes == 1 {
 			e.text = s.say("{0} has nothing new below the high watermark, so the fetch waits for up to {1}.",
 				"{0} ยังไม่มี record ใหม่ที่อ่านได้ จึงพัก fetch ไว้ไม่เกิน {1}", a.name, duration(f.MaxWaitMs))
 		}

@@ -116,6 +116,10 @@ func (s *Story) crashed(a *actor) {
 		e.records = alone
 		e.text = s.say("{0} loses power while it has the only copy of {1}.",
 			"{0} ไฟดับตอนที่ {1} มีอยู่แค่ที่ {0} ที่เดียว", a.name, s.names(alone))
+		if !alone[0].acknowledged {
+			e.text = s.say("{0} loses power with the only copy of {1}, and the producer has had no ack.",
+				"{0} ไฟดับตอนที่มี {1} อยู่ที่เดียว และ producer ยังไม่ได้ ack", a.name, s.names(alone))
+		}
 	default:
 		e.text = s.say("{0} loses power, and keeps what is on its disk.",
 			"{0} ไฟดับ แต่ของที่อยู่บน disk ยังอยู่", a.name)

@@ -57,6 +57,7 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 func (s *Story) compacted(l *log) {
 	e := l.compaction
 	l.compaction = nil
+	empty := l.emptyBatches()
 	s.applySwaps(e, l)
 	replaced, newer := s.explainCompaction(l, e.records)
 	s.review(e, l.partition)
@@ -78,8 +79,22 @@ func (s *Story) compacted(l *log) {
 		removes = s.say(" and removes {0}; a key keeps at most its newest record",
 			" และลบ {0} ออก แต่ละ key เหลือไม่เกิน record ใหม่สุด", s.names(e.records))
 	}
+	if len(e.records) == 1 && len(newer) == 1 && newer[0].isTombstone {
+		removes += s.say("; the tombstone stays for now", " ส่วน tombstone ยังเก็บไว้ก่อน")
+	} else if len(e.records) == 1 && l.emptyBatches() > empty {
+		removes += s.say("; its batch header stays", " แต่ยังเก็บ header ของ batch ไว้")
+	}
 	e.label = "compact"
 	e.text = s.say("{0} {1}{2}{3}.", "{0} {1}{2}{3}", l.Name, does, s.in(l.partition), removes)
+}
+
+func (l *log) emptyBatches() (count int) {
+	for _, b := range l.batches {
+		if len(b.copies) == 0 {
+			count++
+		}
+	}
+	return count
 }
 
 // explainCompaction notes why each record was removed. It returns those that the closed segments

@@ -48,6 +48,11 @@ func (s *Story) observeLog(l *log, e trace.Event) {
 			l.compaction = s.tellAt("compact", l)
 			l.resumed = l.broker.starting != nil
 		}
+	case trace.SwapDiscarded:
+		discarded := s.tellAt("compact", l)
+		discarded.label = s.say("discard", "ทิ้งสำเนา")
+		discarded.text = s.say("{0} deletes the unfinished .cleaned copy{1}, and keeps the old segments.",
+			"{0} ลบสำเนา .cleaned ที่ยังไม่เสร็จ{1} ทิ้ง และใช้ segment เดิมต่อ", l.Name, s.in(l.partition))
 	case trace.SnapshotWritten:
 		saved := s.tellAt("snapshot", l)
 		saved.label = "snapshot"
@@ -220,6 +225,10 @@ func (s *Story) published(l *log, to int64) {
 	case to < from || len(e.records) == 0:
 		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
 			l.Name, in, to)
+	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
+		e.text = s.say("{3} {4} readable{1}, but the waiting fetch has only {0} of its {2} bytes.",
+			"อ่าน {3} ได้แล้ว{1} แต่ fetch ที่รออยู่เพิ่งได้ {0} จาก {2} byte", l.fetches[0].bytes, in,
+			l.fetches[0].minBytes, s.names(e.records), plural(len(e.records), "is", "are"))
 	case len(l.partition.replicas) > 1:
 		e.text = s.say("Every in-sync replica has {3}, so {0} raises the high watermark{1} to {2}.",
 			"ทุกตัวใน ISR มี {3} แล้ว {0} จึงเลื่อน high watermark{1} ขึ้นเป็น {2}",
@@ -239,5 +248,6 @@ func (s *Story) expired(l *log, id int64) {
 	s.forgetWindow(e, l, id)
 	e.label = s.say("forget id", "ลืม id")
 	e.text = s.say("{0} forgets producer id {2}{1}, idle for over producer.id.expiration.ms.",
-		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกิน producer.id.expiration.ms", l.Name, s.in(l.partition), id)
+		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกิน producer.id.expiration.ms",
+		l.Name, s.in(l.partition), id)
 }
