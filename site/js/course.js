@@ -6,6 +6,7 @@ import { getSession, setup } from "../embed/session.js";
 import { enableStepper } from "../ui/demo/stepper.js";
 import { translator } from "../ui/i18n.js";
 import { all } from "./dom.js";
+import { enableGuide } from "./guide.js";
 import { enableConsole } from "./http-console.js";
 import { enableInspector } from "./inspector/inspector.js";
 import { enableLanguageLink } from "./language-link.js";
@@ -69,6 +70,7 @@ export function startPage(single) {
       ? t("run.download", { mb: data.downloadMb }) : "" };
   /** @type {[selector: string, enable: (element: any, page: Page) => unknown][]} */
   const parts = [
+    ["ol.guide", enableGuide],
     ["section.quiz", enableQuiz],
     ["section.predict", enablePrediction],
     ["section.http[data-most]", enableConsole],

@@ -38,9 +38,11 @@ export function showProgress(footer, { t, progress, root }) {
       }
     });
   }
-  for (const golden of /** @type {KlogPlaygroundElement[]} */ (all("[id^=golden-][preset]"))) {
-    golden.addEventListener("klog-result", ({ detail: { state } }) =>
-      progress.prove(`scenario#${golden.preset}`, state === "same"));
+  for (const golden of /** @type {KlogPlaygroundElement[]} */ (all("[data-scenario]"))) {
+    golden.addEventListener("klog-result", ({ detail: { state } }) => {
+      if (state !== "same" && state !== "differs") return; // another script says nothing about it
+      progress.prove(`scenario#${golden.dataset.scenario}`, state === "same");
+    });
   }
   progress.onClear(() => {
     for (const element of /** @type {KlogElement[]} */ (all("klog-demo, klog-playground"))) {

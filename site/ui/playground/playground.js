@@ -7,6 +7,7 @@ import { translator } from "../i18n.js";
 import { Player } from "../player/player.js";
 import { Actions } from "./actions.js";
 import { BatchReader } from "./batch-reader.js";
+import { guides } from "./guide.js";
 import { Layout } from "./layout.js";
 import {
   checksum, loadScript, readShareLink, saveScript, storagePrefix, withoutShare,
@@ -85,6 +86,7 @@ export class Playground {
     this.batches = new BatchReader(this);
     this.actions = new Actions(this);
     this.layout = new Layout(this);
+    guides.get(context.host)?.attach(this);
   }
 
   get controls() {
@@ -288,6 +290,7 @@ export class Playground {
   }
 
   render() {
+    guides.get(this.context.host)?.onChange();
     return this.source && this.layout.render(this.source);
   }
 
