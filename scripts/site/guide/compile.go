@@ -55,7 +55,10 @@ func (g *Guide) addTrack(s *story, rest script, errs *source.Errors) {
 	for i, step := range s.steps {
 		track.Bounds = append(track.Bounds, track.Bounds[i]+len(step.without("")))
 	}
-	track.Commands, _ = lines.play("the script fails", errs)
+	played, _ := lines.play("the script fails", errs)
+	for _, step := range played.Steps {
+		track.Commands = append(track.Commands, step.Command)
+	}
 	g.Tracks = append(g.Tracks, track)
 }
 

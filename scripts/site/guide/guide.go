@@ -62,8 +62,8 @@ func Load(repo fs.FS, presets map[string]preset.Preset, scenarios map[string]str
 			g := &Guide{Pos: n.Pos, Scenario: n.Get("scenario"), Preset: n.Get("preset")}
 			guides[name] = g
 			if steps, ok := read(n, scenarios, errs); ok {
-				g.configure(n, presets, scenarios, errs)
 				g.compile(steps, errs)
+				g.configure(n, presets, scenarios, errs)
 			}
 		}
 	}
@@ -155,7 +155,11 @@ func (g *Guide) configure(n *source.Node, presets map[string]preset.Preset,
 	if p.Goal != "" {
 		errs.Add(n.Fields["preset"].Pos, "preset %q is an exercise: use :::playground", g.Preset)
 	}
-	g.Controls = cmp.Or(n.Get("controls"), p.Controls, "undo reset")
+	controls := strings.Fields(cmp.Or(n.Get("controls"), p.Controls))
+	for _, s := range g.Steps { // a step's switch is not drawn twice
+		controls = slices.DeleteFunc(controls, func(name string) bool { return name == s.Switch })
+	}
+	g.Controls = cmp.Or(strings.Join(controls, " "), "undo reset")
 	g.Views = cmp.Or(n.Get("views"), p.Views, "picture script")
 	if g.Scenario != "" {
 		g.Controls, g.Views = with(g.Controls, "play"), with(g.Views, "expected")

@@ -64,18 +64,20 @@ func (s script) without(names ...string) script {
 	})
 }
 
-// play runs the script, reports its errors, and returns its commands as the engine repeats them.
-func (s script) play(what string, errs *source.Errors) (commands []string, ok bool) {
-	session := scenario.Play([]byte(s.text()), scenario.Options{JSON: true})
+// result is the part of a run's JSON that a guide needs.
+type result struct {
+	Steps []struct{ Command string }
+	Story struct{ Steps [][]json.RawMessage } // the events of each command
+}
+
+// play runs the script, and reports its errors.
+func (s script) play(what string, errs *source.Errors) (r result, ok bool) {
+	session := scenario.Play([]byte(s.text()), scenario.Options{JSON: true, Story: true})
 	for _, err := range session.Errors() {
 		errs.Add(s[min(err.Line, len(s))-1].Pos, "%s: %s", what, err.Message)
 	}
-	var result struct{ Steps []struct{ Command string } }
-	if err := json.Unmarshal(session.JSON(), &result); err != nil {
+	if err := json.Unmarshal(session.JSON(), &r); err != nil {
 		errs.Add(s[0].Pos, "%s: %v", what, err)
 	}
-	for _, step := range result.Steps {
-		commands = append(commands, step.Command)
-	}
-	return commands, session.Exit() == 0
+	return r, session.Exit() == 0
 }

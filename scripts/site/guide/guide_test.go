@@ -1,0 +1,130 @@
+package guide
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/source"
+)
+
+const retry = `# A retry.
+send egg
+send tea --drop ack
+show log
+# Again.
+resend
+expect log-end=3
+`
+
+// The steps of the scenario retry after its first command.
+const (
+	drop   = `{"run": ["send tea --drop ack"]}`
+	resend = `{"run": ["resend"]}`
+)
+
+// load reads a file with one guide, whose fields start on line 1.
+func load(fields string) (*Guide, error) {
+	repo := fstest.MapFS{Dir + "/a.json": {Data: []byte(`{"g": {` + fields + `}}`)}}
+	presets := map[string]preset.Preset{"exercise": {Goal: "expect log-end=1\n"},
+		"free": {Controls: "send idempotent undo", Views: "picture bytes"}}
+	errs := &source.Errors{}
+	return Load(repo, presets, map[string]string{"retry": retry}, errs)["g"], errs.Err()
+}
+
+func ofRetry(steps ...string) string {
+	return `"scenario": "retry", "steps": [` + strings.Join(steps, ",\n") + `]`
+}
+
+func TestStepsBecomeRangesOfScripts(t *testing.T) {
+	type track struct {
+		script string
+		first  int
+		bounds []int
+	}
+	const switched = "producer app --idempotent\nsend egg\nsend tea --drop ack\nshow log\n"
+	for _, c := range []struct {
+		name, fields string
+		steps        []Step
+		tracks       []track
+	}{
+		{"a scenario stays whole, and its passive lines join the step before", ofRetry(drop, resend),
+			[]Step{{}, {}}, []track{{retry, 0, []int{1, 3, 5}}}},
+		{"a step may list a show line", ofRetry(drop, `{"run": ["show log", "resend"]}`),
+			[]Step{{}, {}}, []track{{retry, 0, []int{1, 2, 5}}}},
+		{"steps past the end leave the golden script alone", ofRetry(drop, `{"run": ["resend", "crash"]}`),
+			[]Step{{}, {Track: 1}},
+			[]track{{retry, 0, []int{1, 3}}, {retry + "crash\n", 0, []int{1, 3, 6}}}},
+		{"a switch drops the scenario's expectations",
+			ofRetry(drop, `{"switch": "idempotent"}`, `{"run": ["resend"], "expect": ["expect log-end=2"]}`),
+			[]Step{{}, {Track: 1, Switch: "idempotent"}, {Track: 1}},
+			[]track{{retry, 0, []int{1, 3}}, {switched + "resend\n", 0, []int{2, 4, 4, 5}}}},
+		{"a switch may remove a line, and a what-if starts again",
+			`"script": ["config fsync=off"], "steps": [{"run": ["send tea"]}, {"switch": "fsync-setting"},
+			{"script": ["send egg"], "run": ["crash"]}, {"run": ["restart"]}]`,
+			[]Step{{}, {Track: 1, Switch: "fsync-setting"}, {Track: 2}, {Track: 2}},
+			[]track{{"config fsync=off\nsend tea\n", 0, []int{1, 2}}, {"send tea\n", 0, []int{0, 1, 1}},
+				{"send egg\ncrash\nrestart\n", 2, []int{1, 2, 3}}}},
+		{"a switch that is on goes off",
+			`"script": ["producer till --idempotent"], "steps": [` + drop + `, {"switch": "idempotent"}]`,
+			[]Step{{}, {Track: 1, Switch: "idempotent", WasOn: true}},
+			[]track{{"producer till --idempotent\nsend tea --drop ack\n", 0, []int{1, 2}},
+				{"producer till\nsend tea --drop ack\n", 0, []int{1, 2, 2}}}},
+	} {
+		g, err := load(c.fields)
+		if err != nil {
+			t.Errorf("%s: %v", c.name, err)
+			continue
+		}
+		var tracks []track
+		for _, each := range g.Tracks {
+			tracks = append(tracks, track{each.Script, each.First, each.Bounds})
+		}
+		if !reflect.DeepEqual(g.Steps, c.steps) || !reflect.DeepEqual(tracks, c.tracks) {
+			t.Errorf("%s:\n got %v %#v\nwant %v %#v", c.name, g.Steps, tracks, c.steps, c.tracks)
+		}
+	}
+}
+
+func TestAGuideTakesOverItsPresetsControls(t *testing.T) {
+	g, err := load(`"preset": "free", ` + ofRetry(drop, resend, `{"switch": "idempotent"}`))
+	if err != nil || g.Controls != "send undo play" || g.Views != "picture bytes expected" {
+		t.Errorf("controls %q, views %q, error %v", g.Controls, g.Views, err)
+	}
+}
+
+func TestMistakesAreReportedWithTheirLine(t *testing.T) {
+	const flip = `{"switch": "idempotent"}`
+	for _, c := range []struct{ fields, want string }{
+		{`"scenario": "retry"`, `:1: a guide needs "steps"`},
+		{`"steps": [` + drop + `]`, `:1: a guide needs either "scenario" or "script"`},
+		{`"scenario": "none", "steps": [` + drop + `]`, `:1: unknown scenario "none"`},
+		{`"preset": "none", ` + ofRetry(drop, resend), `:1: unknown preset "none"`},
+		{`"preset": "exercise", ` + ofRetry(drop, resend), `:1: preset "exercise" is an exercise`},
+		{ofRetry(drop, `"resend"`), `:2: want a JSON object`},
+		{ofRetry(drop, `{"runs": ["resend"]}`), `:2: unknown field "runs"`},
+		{ofRetry(drop, `{"run": ["resend"], "switch": "epochs"}`), `:2: a step needs either`},
+		{ofRetry(drop, `{"script": [], "switch": "epochs"}`), `:2: a switch replays the steps before`},
+		{ofRetry(flip, drop), `:1: the first step cannot have "switch"`},
+		{ofRetry(`{"run": ["crash"]}`), `:1: the scenario has no line "crash"`},
+		{ofRetry(`{"run": ["resend", "crash"]}`), `:1: the first step runs past the scenario's end`},
+		{ofRetry(drop, `{"run": ["crash"]}`), `:2: found "crash", but the scenario goes on with ` +
+			`"resend" at site/content/scenarios/retry.klog:6`},
+		{ofRetry(drop), `:1: the steps stop before "resend"`},
+		{ofRetry(drop, `{"run": ["resend"], "expect": ["crash"]}`), `:2: want an expect command`},
+		{ofRetry(drop, `{"run": ["resend"],`+"\n"+`"expect": ["expect log-end=2"]}`), `:3: step 2 fails`},
+		{ofRetry(drop, resend, `{"switch": "idempotent", "expect": ["expect log-end=3"]}`),
+			`:3: step 3 fails`},
+		{ofRetry(drop, resend, `{"script": [], "run": ["sned tea"]}`), `:3: step 3 fails`},
+		{ofRetry(drop, resend, `{"switch": "none"}`), `:3: unknown switch "none"`},
+		{ofRetry(drop, resend, flip, flip), `:4: an earlier step of this story has the switch`},
+		{`"script": ["config replicas=3"], "steps": [{"run": ["send tea", "replicate"]},` + "\n" +
+			`{"switch": "replicas"}]`, `:2: step 2 fails`}, // an earlier step fails once it is switched
+	} {
+		if _, err := load(c.fields); err == nil || !strings.Contains(err.Error(), Dir+"/a.json"+c.want) {
+			t.Errorf("%s\n got %v\nwant %s", c.fields, err, c.want)
+		}
+	}
+}

@@ -1,0 +1,61 @@
+package page
+
+import (
+	"html"
+	"strings"
+	"testing"
+	"testing/fstest"
+)
+
+const (
+	testGuide = `{"tea": {"preset": "retry", "script": ["send egg"],
+		"steps": [{"run": ["send tea --drop ack", "resend"]}, {"switch": "idempotent"}]}}`
+	testSteps = ":::guide tea\n1. Send `tea`\n\n   Watch.\n2. Idempotent\n:::\n"
+)
+
+// renderGuide renders a one-page site with one guide. The body starts on line 8.
+func renderGuide(t *testing.T, body string) (string, error) {
+	t.Helper()
+	page := "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n" + body
+	site := bareSite(t, page, page)
+	site["content/guides/tea.json"] = &fstest.MapFile{Data: []byte(testGuide)}
+	pages, err := render(site, Assets{}, noCode())
+	return html.UnescapeString(string(pages["en/index.html"])), err
+}
+
+func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
+	page, err := renderGuide(t, "Before.\n\n"+testSteps+"\nAfter.\n\nIntroduction.\n\n"+
+		":::playground lost-ack\n\nMore.\n\n## Two {#two}\n\n:::golden 07-idem#resend\n\n"+
+		"### Sub {#sub}\n\nOne.\n\nTwo.\n\n:::playground exercise\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const part = `<div class="part goes-on has-player">` + "\n" + `<div class="words">` + "\n"
+	wants(t, page, `has-title has-heading has-player">`, "<p>Before.</p>", `<div class="exhibits">`,
+		`<klog-playground id="playground-retry" preset="retry" script="send egg`, `data-layout="card"`,
+		`data-guide="{"steps":`, "> resend", "</klog-playground>",
+		`<div class="words steps">`, `<ol class="guide" data-player="playground-retry">`,
+		`<span class="guide-label">Send <code`, "</span></p><p>Watch.</p>",
+		`<p class="guide-step is-switch"><span class="guide-label">Idempotent</span>`,
+		`<div class="words after">`, "<p>After.</p>",
+		part+"<p>Introduction.</p>", `data-layout="pinned"`, "<p>More.</p>",
+		part+`<h3 id="sub">`, `id="playground-exercise"`)
+}
+
+func TestMistakesInAGuidesMarkdown(t *testing.T) {
+	for body, want := range map[string]string{
+		"Text.\n":                         `guides/tea.json:1: no page shows the guide "tea"`,
+		":::guide rice\n1. A\n:::\n":      `index.md:8: unknown guide "rice"`,
+		":::guide tea\n1. A\n2. B\n":      `index.md:8: :::guide has no closing`,
+		":::guide tea\n- A\n- B\n:::\n":   `index.md:8: a guide must contain one numbered list`,
+		":::guide tea\n1. A\n2.\n:::\n":   `index.md:8: step 2 must begin with its label`,
+		":::guide tea\n1. A\n:::\n":       `index.md:8: the list has 1 steps, but site/content/guides`,
+		testSteps + ":::playground retry": `index.md:14: duplicate id "playground-retry"`,
+
+		":::guide tea\n1. A\n2. [B](#top)\n:::\n": `index.md:10: a step's label is a button`,
+	} {
+		if _, err := renderGuide(t, body); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q:\n got %v\nwant %s", body, err, want)
+		}
+	}
+}
