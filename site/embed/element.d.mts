@@ -72,6 +72,7 @@ export class KlogDemoElement extends HTMLElement {
   resend: boolean;
   nowMs: string | null;
   preview: boolean;
+  icons: string | null;
   /** Runs the demo. It never rejects: on an error it resolves with null, after klog-error. */
   run(): Promise<KlogDemoResult | null>;
   addEventListener<K extends keyof KlogDemoEventMap>(type: K,
@@ -98,6 +99,7 @@ export class KlogPlaygroundElement extends HTMLElement {
   views: string | null;
   goal: string | null;
   expected: string | null;
+  icons: string | null;
   /** Runs the reader's script. It never rejects, and resolves with null if it could not run. */
   run(): Promise<KlogPlaygroundResult | null>;
   addEventListener<K extends keyof KlogPlaygroundEventMap>(type: K,
@@ -135,12 +137,13 @@ type ReactProps<Div, Element, Events, Attributes> = Omit<Div, "ref"> & {
 type CommonAttributes = Pick<KlogElement, "loading" | "theme" | "base">
   & { timeout: number | string; "worker-url": string; class: string };
 
-type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section" | "seq">
+type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section" | "seq" | "icons">
   & Record<"acks" | "batches" | "pid" | "now-ms", number | string>
   & Record<"truncate-tail" | "resend" | "preview", boolean | "true" | "false">;
 
 type PlaygroundAttributes = CommonAttributes
-  & Record<"script" | "src" | "preset" | "controls" | "views" | "goal" | "expected", string>;
+  & Record<"script" | "src" | "preset" | "controls" | "views" | "goal" | "expected" | "icons",
+    string>;
 
 // This names none of React's types, so that it also compiles in projects without them.
 // @ts-ignore: React may be installed without its types

@@ -38,7 +38,7 @@ const FLAGS = {
   acks: text, batches: text, truncateTail: isOn, pid: text, seq: text, resend: isOn, nowMs: text,
 };
 const FLAG_ATTRIBUTES = Object.keys(FLAGS).map(attributeOf);
-const SOURCE = ["script", "src", "preset", "controls", "views", "goal", "expected"];
+const SOURCE = ["script", "src", "preset", "controls", "views", "goal", "expected", "icons"];
 
 /** @type {WeakMap<object, Component>} */
 const components = new WeakMap();
@@ -134,13 +134,13 @@ export const KlogDemoElement = elementClass({
   isDemo: true,
   createView: (views, context) => views.demo(context),
   label: (host) => `Demo ${host.demo}`,
-  identity: (host) => [host.demo, host.section],
+  identity: (host) => [host.demo, host.section, host.icons],
   input: (host) => ({ demo: host.demo, options: Object.fromEntries(Object.keys(FLAGS)
     .map((name) => [name, host.getAttribute(attributeOf(name))])
     .filter(([, value]) => value !== null)) }),
   showsView: (host) => host.preview,
 }, {
-  demo: oneOf("produce", "dedup", "recovery"), section: text, ...FLAGS,
+  demo: oneOf("produce", "dedup", "recovery"), section: text, icons: text, ...FLAGS,
   preview: (value) => value !== null && isOn(value),
 });
 

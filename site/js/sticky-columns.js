@@ -1,35 +1,33 @@
-// Of the prose and the exhibits beside it, the shorter column sticks while the longer one scrolls.
-// CSS does that, but only a script can tell whether a column is taller than the window.
+// Keeps a column beside its longer neighbour, and keeps the focus and the fragment's target from
+// hiding under a pinned player. CSS does the sticking, but cannot measure a column.
 
 import { all } from "./dom.js";
 
-/** The header and the margins, in pixels. */
-const EDGES = 88;
+const COLUMNS = ".part:not(.words-only, .wide, .has-player) > *, "
+  + ".has-player:not(.wide) > .exhibits:has([data-layout=pinned])";
+/** Between a pinned player and what is scrolled out from under it, in pixels. */
+const MARGIN = 12;
 
 export function enableStickyColumns() {
-  const columns = all(".part:not(.words-only, .wide) > *");
-  const update = () => {
-    const focused = visibleFocus();
-    const wasInView = focused && isInView(focused);
-    // Measuring all before changing any lays the page out once.
-    const heights = columns.map((column) => column.offsetHeight);
-    columns.forEach((column, i) => {
-      const isTall = (heights[i] ?? 0) > window.innerHeight - EDGES;
-      column.classList.toggle("holds-bottom", isTall);
-      column.classList.toggle("holds-top", !isTall);
-    });
-    if (wasInView) revealFocus(); // a column that now sticks by its other end has moved
-  };
-  const observer = new ResizeObserver(update);
+  const observer = new ResizeObserver((entries) => {
+    for (const { target, borderBoxSize: [size] } of entries) {
+      // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
+      /** @type {HTMLElement} */ (target).style.setProperty("--height", `${size?.blockSize}px`);
+      target.classList.add("sticks");
+    }
+  });
   // While a page loads, the browser keeps scrolling to its fragment, and would chase a sticky one.
-  const observe = () => setTimeout(() => columns.forEach((column) => observer.observe(column)));
-  if (document.readyState === "complete") observe();
-  else window.addEventListener("load", observe);
-  window.addEventListener("resize", update);
+  const start = () => setTimeout(() => {
+    uncoverTarget();
+    for (const column of all(COLUMNS)) observer.observe(column);
+  });
+  if (document.readyState === "complete") start();
+  else window.addEventListener("load", start);
   // The document does not hear of the focus moving within a shadow root.
   for (const root of [document, ...all("klog-demo, klog-playground").map((e) => e.shadowRoot)]) {
     root?.addEventListener("focusin", revealFocus);
   }
+  window.addEventListener("hashchange", uncoverTarget);
   document.addEventListener("click", ({ target }) => {
     const link = target instanceof Element ? target.closest('a[href^="#"]') : null;
     if (!link) return;
@@ -38,30 +36,57 @@ export function enableStickyColumns() {
   });
 }
 
-function visibleFocus() {
-  const { activeElement } = document;
-  const focused = activeElement?.shadowRoot?.activeElement ?? activeElement;
-  return focused?.matches(":focus-visible") ? focused : null;
+/** Waits for the browser's own scroll, which knows nothing of what sticks. */
+function revealFocus() {
+  requestAnimationFrame(() => {
+    const { activeElement } = document;
+    const focused = activeElement?.shadowRoot?.activeElement ?? activeElement;
+    if (!focused?.matches(":focus-visible")) return;
+    const { top, bottom } = focused.getBoundingClientRect();
+    if (bottom <= 0 || top >= window.innerHeight || isCovered(focused)) show(focused, "nearest");
+  });
 }
 
-/** A browser cannot scroll to the hidden end of a sticky column, so that part stops sticking. */
-function revealFocus() {
-  const focused = visibleFocus();
-  if (!focused || isInView(focused)) return;
-  document.activeElement?.closest(".part")?.classList.add("stands-still");
-  focused.scrollIntoView({ block: "nearest" });
+/** Leaves alone a target that the reader has scrolled past, as after a reload or Back. */
+function uncoverTarget() {
+  const target = document.querySelector(":target");
+  if (target && target.getBoundingClientRect().top >= 0 && isCovered(target)) show(target, "start");
+}
+
+function showTarget() {
+  const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
+  if (target) show(target, "start");
+}
+
+/**
+ * Returns how far the pinned player of an element's section reaches over its top, in pixels.
+ * @param {Element} element
+ */
+function overlap(element) {
+  const { host = element } = /** @type {Partial<ShadowRoot>} */ (element.getRootNode());
+  const pinned = host.closest(".part")?.querySelector("[data-layout=pinned]");
+  const player = pinned?.shadowRoot?.querySelector(".player-box");
+  if (!player || player.contains(element) || element.closest(".exhibits")) return 0;
+  const [cover, box] = [player.getBoundingClientRect(), element.getBoundingClientRect()];
+  const isBeside = box.right <= cover.left;
+  const isBefore = host !== pinned
+    && pinned?.compareDocumentPosition(element) === Node.DOCUMENT_POSITION_PRECEDING;
+  return isBeside || isBefore ? 0 : Math.max(0, cover.bottom - box.top);
 }
 
 /** @param {Element} element */
-function isInView(element) {
-  const { top, bottom } = element.getBoundingClientRect();
-  return bottom > 0 && top < window.innerHeight;
-}
+const isCovered = (element) => overlap(element) > 1;
 
-/** Scrolls to where the fragment's target is in the flow, not to where it was stuck. */
-function showTarget() {
+/**
+ * Scrolls to where an element is in the flow, not to where it was stuck.
+ * @param {Element} element
+ * @param {ScrollLogicalPosition} block
+ */
+function show(element, block) {
   const { classList } = document.documentElement;
   classList.add("stands-still");
-  document.getElementById(decodeURIComponent(location.hash.slice(1)))?.scrollIntoView();
+  element.scrollIntoView({ block });
+  // At the end of its section the player has scrolled off in part, and comes back with the page.
+  for (let i = 0; i < 4 && isCovered(element); i++) window.scrollBy(0, -overlap(element) - MARGIN);
   classList.remove("stands-still");
 }

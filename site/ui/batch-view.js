@@ -76,21 +76,29 @@ const digitsOf = ({ hex, pos: start }, { pos, size }) =>
   hex.slice(2 * (pos - start), 2 * Math.min(pos - start + size, MAX_BYTES)).match(/../g) ?? [];
 
 /**
+ * @param {Translate} t
+ * @param {BatchBytes} batch
+ * @param {BatchBytes["fields"][number]} field
+ * @param {import("./dom.js").Child} bytes
+ */
+const fieldView = (t, batch, { name, pos, value }, bytes) =>
+  h("li", { "data-group": groupOf(name), "data-field": name,
+    class: pos - batch.pos >= CRC_START && "covered" },
+  h("span", { class: "name" }, h("code", CODE, name), " ",
+    h("small", null, t(`bytes.${groupOf(name)}`))),
+  h("span", { class: "value", translate: "no" }, shorten(value)),
+  h("span", { class: "hex", ...CODE }, bytes));
+
+/**
  * The list of a batch's fields.
  * @param {Translate} t
  * @param {BatchBytes} batch
  * @param {(field: BatchBytes["fields"][number]) => import("./dom.js").Child} bytes
  */
-function fieldsView(t, { pos: start, hex, fields }, bytes) {
-  const rows = fields.filter(({ pos }) => pos - start < MAX_BYTES).map((field) => {
-    const { name, pos, value } = field;
-    return h("li", { "data-group": groupOf(name), "data-field": name,
-      class: pos - start >= CRC_START && "covered" },
-    h("span", { class: "name" }, h("code", CODE, name), " ",
-      h("small", null, t(`bytes.${groupOf(name)}`))),
-    h("span", { class: "value", translate: "no" }, shorten(value)),
-    h("span", { class: "hex", ...CODE }, bytes(field)));
-  });
+function fieldsView(t, batch, bytes) {
+  const { pos: start, hex, fields } = batch;
+  const rows = fields.filter(({ pos }) => pos - start < MAX_BYTES)
+    .map((field) => fieldView(t, batch, field, bytes(field)));
   const count = Math.min(hex.length / 2, MAX_BYTES);
   return [h("ol", { class: "fields" }, rows),
     h("p", { class: "note" }, t("bytes.crc-covers"),
@@ -102,10 +110,11 @@ function fieldsView(t, { pos: start, hex, fields }, bytes) {
  * A batch's bytes, field by field. With `pick`, the reader can select one byte.
  * @param {Translate} t
  * @param {BatchBytes} batch
- * @param {{ pos: number | null, set: (pos: number) => void } | false} [pick]
+ * @param {{ pos: number | null, set: (pos: number) => void } | false} [pick] a playground's, whose
+ *   stage must stay in view; without it, the page scrolls to the bytes
  */
 export const bytesView = (t, batch, pick) => [
-  h("p", { key: `${batch.file} ${batch.pos}`, mount: reveal },
+  h("p", { key: `${batch.file} ${batch.pos}`, mount: pick === undefined ? reveal : null },
     t("bytes.position", batch), " ", h("code", CODE, batch.file)),
   fieldsView(t, batch, (field) => digitsOf(batch, field).map((digits, i) => {
     const pos = field.pos + i;
@@ -117,8 +126,9 @@ export const bytesView = (t, batch, pick) => [
 ];
 
 /**
- * All of a batch's bytes in one block, and then its fields. A byte is marked if it differs from
- * that of the same field in the previous batch, so one that has only moved is not.
+ * The fields that have just changed, all of a batch's bytes in one block, and then all its fields.
+ * A byte is marked if it differs from that of the same field in the previous batch, so one that
+ * has only moved is not.
  * @param {Translate} t
  * @param {BatchBytes} batch
  * @param {BatchBytes | null} [previous]
@@ -133,7 +143,15 @@ export function dumpView(t, batch, previous) {
     return [field, digitsOf(batch, field).map((digits, i) =>
       h(previous && digits !== before[i] ? "mark" : "span", null, digits))];
   }));
+  const changed = fields.filter((field) => bytes.get(field)?.some(({ tag }) => tag === "mark"));
+  // The records come first, because that is where the reader has typed.
+  const firstRecord = fields.find(({ name }) => name === "recordLength")?.pos ?? 0;
+  changed.sort((a, b) => Number(a.pos < firstRecord) - Number(b.pos < firstRecord));
   return [
+    h("div", { class: "changed", role: "group", tabindex: 0, "aria-label": t("bytes.changes") },
+      h("p", { class: "note" }, t(changed.length > 0 ? "bytes.changes" : "bytes.no-changes")),
+      h("ul", { class: "fields" },
+        changed.map((field) => fieldView(t, batch, field, bytes.get(field))))),
     h("p", { class: "dump", "aria-hidden": true }, fields.map((field) =>
       h("span", { "data-group": groupOf(field.name) },
         h("span", { class: "hex" }, bytes.get(field))))),

@@ -102,6 +102,8 @@ declare global {
     /** by preset: the switches that its script has on, and its last send line */
     positions: Record<string, { on: string[]; records: string }>;
     examples: Record<string, string>;
+    /** the examples by subject, in reading order */
+    subjects: { name: string; examples: string[] }[];
     /** the examples whose expectations held on Kafka, with the messages that say how */
     confirmed: Record<string, { version: string; sentences: string[] }>;
   };

@@ -24,6 +24,7 @@ type Content struct {
 
 	Positions map[string]Positions `json:"positions"` // by preset
 
+	Subjects  []Subject       `json:"subjects"`
 	Confirmed map[string]Mark `json:"confirmed"` // by scenario
 }
 
@@ -72,12 +73,13 @@ var flagKinds = map[demo.Kind]string{demo.KindInt: "int", demo.KindRange: "range
 // ClientData returns the data for the scripts. The file system and errors are as for Render.
 func ClientData(repo fs.FS) (Client, error) {
 	c := &course{repo: repo, errs: &source.Errors{}}
-	if err := c.run(c.loadClientData); err != nil {
+	var subjects []Subject
+	if err := c.run(c.loadClientData, func() { subjects = c.loadSubjects() }); err != nil {
 		return Client{}, err
 	}
 	client := Client{Messages: map[string]map[string]string{},
 		Content: Content{Demos: map[string]Demo{}, Presets: c.presets, Examples: c.scenarios,
-			Confirmed: c.marks}}
+			Subjects: subjects, Confirmed: c.marks}}
 	client.Content.Positions = positionsOf(c.presets)
 	for name, g := range c.editions[0].demos {
 		client.Content.Demos[name] = g.describe()

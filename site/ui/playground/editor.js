@@ -8,16 +8,31 @@ import { h } from "../dom.js";
 
 const MAX_LISTED = 5;
 
-/** @param {Playground} playground */
-export function editorView(playground) {
-  const { t, script, errors, notes, model: { step } } = playground;
+/**
+ * Scrolls the editor to the playhead's line, unless the reader is typing in it.
+ * @param {HTMLElement} mark
+ */
+const follow = (mark) => requestAnimationFrame(() => {
+  const editor = mark.closest(".editor");
+  if (!editor || editor.matches(":focus-within")) return;
+  const { offsetTop: top, offsetHeight: height } = mark;
+  editor.scrollTop = Math.min(top - height,
+    Math.max(editor.scrollTop, top + 2 * height - editor.clientHeight));
+});
+
+/**
+ * @param {Playground} playground
+ * @param {boolean} isShown a hidden editor cannot scroll, so it marks no line
+ */
+export function editorView(playground, isShown) {
+  const { t, script, errors, notes, player } = playground;
+  const step = isShown && player.recording?.steps[player.step];
   const lines = script.split("\n");
   const failed = new Set(errors.map(({ line }) => line));
   // One text for all unmarked numbers: a script may have 10,000 lines.
   const numbers = lines.map((_, i) => failed.has(i + 1) ? `!${i + 1}` : i + 1).join("\n");
   const marks = [...notes.slice(0, MAX_LISTED).map(({ line }) => ({ line, kind: "noted" })),
     ...[...failed].slice(0, MAX_LISTED).map((line) => ({ line, kind: "error" }))];
-  if (step && playground.isStepping) marks.push({ line: step.line, kind: "current" });
 
   /** @param {number} line */
   const goTo = (line) => {
@@ -32,17 +47,19 @@ export function editorView(playground) {
     h("li", null, button(t("play.line", each), () => goTo(each.line), { class: "link" }),
       " ", each.message)));
   const widest = lines.reduce((most, line) => Math.max(most, line.length), 0);
-  return h("div", { part: "script", class: "script" },
-    h("label", { for: "script" }, t("play.script")),
+  return [
     h("div", { class: "editor", tabindex: -1,
       vars: { lines: Math.max(lines.length, 3), columns: widest } },
     h("div", null,
-      marks.map(({ line, kind }) => h("i", { class: kind, vars: { "line-number": line } })),
+      step && errors.length === 0 && step.line <= lines.length && h("i", { key: step.line,
+        class: "current", vars: { "line-number": step.line }, mount: follow }),
+      h("span", null, marks.map(({ line, kind }) =>
+        h("i", { class: kind, vars: { "line-number": line } }))),
       h("pre", { "aria-hidden": true }, numbers),
       h("textarea", { id: "script", value: script, wrap: "off", spellcheck: "false",
         autocapitalize: "off", autocomplete: "off", translate: "no",
         placeholder: t("play.placeholder"), "aria-invalid": errors.length > 0,
         "aria-describedby": "errors notes",
         oninput: (/** @type {any} */ event) => playground.type(event.target.value) }))),
-    list("errors", errors), list("notes", notes));
+    list("errors", errors), list("notes", notes)];
 }

@@ -1,215 +1,216 @@
-// Arranges the playground's views, and draws its toolbar and panels.
+// Puts the playground's views and controls into the frame's boxes.
 
-import { callFiles } from "../../runtime/calls.js";
-import { bytesView, dumpView } from "../batch-view.js";
-import { CODE, Disclosure, button, scroller, select, statusLine, stopButton } from "../controls.js";
+import { button, statusLine, stopButton } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
-import { EmbedPanel, copyBox, download } from "../export.js";
+import { EmbedPanel, copyBox } from "../export.js";
+import { card, frame, layoutOf } from "../frame.js";
+import { tool } from "../player/transport.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
-import { actionsView, settingsView } from "./actions.js";
+import { SelectedBytes, newestView } from "./bytes.js";
+import { Downloads } from "./downloads.js";
 import { editorView } from "./editor.js";
+import { confirmation, examplesList, examplesMenu } from "./examples.js";
 import { shareLink } from "./persistence.js";
-import { pictureView } from "./picture.js";
-import { lookupView } from "./readers.js";
-import { append } from "./script.js";
-import { captionView, expectedView } from "./transcript.js";
+import { Transcript } from "./transcript.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Playground } from "./playground.js" */
 /** @import { Source } from "./source.js" */
 
-/** The transcript shows only the end of a long run. */
-const MAX_TRANSCRIPT = 50_000;
+/** The views that show the script's run. A sweep has a run of its own. */
+const LIVE = ["picture", "log", "script", "transcript", "expected", "batch"];
 
 export class Layout {
   /** @param {Playground} playground */
   constructor(playground) {
-    const { context, t } = playground;
     this.playground = playground;
-    this.t = t;
-    this.transcriptPanel = new Disclosure(context.update);
-    this.sharePanel = new Disclosure(context.update);
-    this.downloadPanel = new Disclosure(context.update);
-    this.embedPanel = new EmbedPanel(context.update);
-    this.exporter = context.addController();
-    /** @type {{ script: string, list: Awaited<ReturnType<typeof callFiles>> } | null} */
-    this.files = null;
-    /** @type {number | null} the position of the selected byte */
-    this.byte = null;
+    this.t = playground.t;
+    this.name = layoutOf(playground.context.host);
+    this.transcript = new Transcript(playground);
+    this.bytes = new SelectedBytes(playground);
+    this.downloads = new Downloads(playground);
+    this.embedPanel = new EmbedPanel(playground.context.update);
+    /** @type {"script" | "tools" | "" | null} what covers the lanes; null until the first render */
+    this.drawer = null;
+    this.isSharing = false;
     /** @type {Record<string, () => Child>} */
     this.sweeps = {};
   }
 
+  /** Reports whether the steps of a guide stand beside the element. */
+  get hasGuide() {
+    return this.playground.opening !== null;
+  }
+
+  get hasStage() {
+    return this.playground.shows("picture") || this.playground.shows("log");
+  }
+
+  /** Reports whether the script and the tools open from the transport, to save room. */
+  get hasDrawers() {
+    return this.hasStage && (this.name === "pinned" || this.name === "card");
+  }
+
+  /** @param {string} control */
+  has(control) {
+    return this.playground.controls.includes(control);
+  }
+
   /** @param {Source} source */
-  render({ controls, views, goal, expected }) {
+  render(source) {
     const { t, playground } = this;
-    const { context, model, difference, warning, steps, cursor, partitions } = playground;
-    const shows = playground.shows.bind(playground);
-    const has = (/** @type {string} */ name) => controls.includes(name);
-    const selection = { selected: playground.selected, select: playground.select.bind(playground) };
-    const transcript = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
-      steps?.slice(0, cursor).map(({ text }) => text).join("\n").slice(-MAX_TRANSCRIPT)));
-    const isLive = ["picture", "log", "script", "transcript", "expected", "batch"].some(shows);
-    const picture = (shows("picture") || shows("log")) && [
-      pictureView(t, model, shows("bytes") ? selection : null, shows("picture")),
-      partitions > 1 && h("p", { class: "note" }, t("live.first-partition", { count: partitions })),
-    ];
-    const lookup = picture && lookupView(t, model);
-    // Beside expected output, the picture comes with the first run, and must not move the buttons.
-    const isGolden = shows("expected");
-    return [
-      h("div", { class: "alert", role: "alert", hidden: !warning }, warning),
-      isLive && h("div", { class: isGolden ? "playground golden" : "playground" },
-        h("div", { class: "task" },
-          goal && h("div", { part: "goal", class: "goal" }, h("b", null, t("play.goal")),
-            h("pre", { translate: "no" }, goal)),
-          !isGolden && picture,
-          h("div", { part: "controls" }, actionsView(playground),
-            h("div", { class: "row" }, settingsView(playground), this.toolbar(has))),
-          h("div", { class: "feedback" }, statusLine(context.controller, context.hint()),
-            stopButton(context.controller)),
-          shows("batch") && this.newestBatch(),
-          isGolden && steps && picture,
-          lookup && h("div", { class: "live" }, lookup), // below its button, which must not move
-          picture && (!isGolden || playground.isStepping) && captionView(playground),
-          difference && differenceView(t, difference)),
-        h("div", { class: "side" },
-          isGolden && expected && expectedView(playground, expected),
-          shows("bytes") && this.bytes(),
-          has("examples") && this.gallery(),
-          shows("script") && editorView(playground),
-          has("examples") && this.confirmation(), // below the editor, which must not move
-          shows("transcript") && (picture
-            ? this.transcriptPanel.render(t("play.transcript"), transcript, { part: "output" })
-            : h("div", { part: "output" }, transcript())),
-          has("share") && this.sharePanel.render(t("play.share"), () =>
-            copyBox(t, t("play.link"), shareLink(location.href, playground.script), 3)),
-          has("download") && this.downloadPanel.render(t("play.download"), () => this.downloads()),
-        )),
-      Object.entries(SWEEPS).map(([name, create]) =>
-        shows(name) && (this.sweeps[name] ??= create(t, context))()),
-      has("embed") && context.course?.embed !== null && this.embedPanel.view(t, context, () => ({
-        script: playground.script, goal, views: views.join(" "), controls: controls.filter((name) =>
-          name !== "embed" && name !== "share").join(" ") || "none" })),
-    ];
-  }
-
-  /** @param {(control: string) => boolean} has */
-  toolbar(has) {
-    const { t, playground } = this;
-    const { script, steps, cursor, playTimer, source } = playground;
-    const isEmpty = script.trim() === "";
-    return h("span", { class: "action toolbar" },
-      playground.shows("expected")
-        ? button(t("run.run"), () => playground.replay(), { part: "run", class: "primary" })
-        // Until the engine has started, nothing else may show the author's script running.
-        : !steps && !isEmpty && !has("play") && button(t("run.run"), () => {
-          this.focusPicture();
-          playground.replay();
-        }, { part: "run" }),
-      has("play") && [
-        button(t(playTimer ? "play.pause" : "play.play"),
-          () => playTimer ? playground.pause() : playground.play(),
-          { part: "run", disabled: isEmpty }),
-        button(t("play.step"), () => {
-          playground.pause();
-          playground.step();
-        }, { disabled: isEmpty }),
-      ],
-      has("undo") && button(t("play.undo"), () => playground.undo(),
-        { disabled: !playground.canUndo }),
-      has("reset") && button(t("play.reset"), () => playground.reset(),
-        { part: "reset", disabled: script === source?.script }),
-      playground.isStepping
-        && h("small", null, t("picture.ui.step", { step: cursor, steps: steps?.length })));
-  }
-
-  /** Takes the focus from a button that is about to disappear. */
-  focusPicture() {
-    const { shadowRoot } = this.playground.context.host;
-    /** @type {HTMLElement | null | undefined} */ (shadowRoot?.querySelector(".live"))?.focus();
-  }
-
-  /** Returns the name of the example that the script is, or "". */
-  example() {
-    const { examples } = __KLOG_CONTENT__;
-    return Object.keys(examples).find((name) => examples[name] === this.playground.script) ?? "";
-  }
-
-  gallery() {
-    const { t, playground } = this;
-    const { examples } = __KLOG_CONTENT__;
-    const names = Object.keys(examples);
-    return select(t("play.examples"), this.example(),
-      [["", t("play.choose")], ...names.map((name) => [name, t(`example.${name}`) || name])],
-      (name) => {
-        if (!name) return;
-        playground.edit(examples[name] ?? "");
-        playground.play();
-      });
-  }
-
-  confirmation() {
-    const { t } = this;
-    const mark = __KLOG_CONTENT__.confirmed[this.example()];
-    return mark && h("p", { class: "note" },
-      mark.sentences.map((key) => t(`confirmed.${key}`, { version: mark.version })).join(" "));
-  }
-
-  newestBatch() {
-    const { t, playground: { newest: [bytes, previous] } } = this;
-    return bytes && h("div", { part: "batch", class: "newest", role: "group",
-      "aria-label": t("play.newest") }, dumpView(t, bytes, previous));
-  }
-
-  bytes() {
-    const { t, playground } = this;
-    const { bytes, selected, end, context } = playground;
-    const broker = end.brokers.get(selected?.broker ?? "") ?? end.leader;
-    if (!selected) {
-      return broker.batches.length > 0 && h("p", { class: "note" }, t("play.select-batch"));
+    const { context, warning } = playground;
+    this.drawer ??= source.goal && playground.shows("script") ? "script" : "";
+    const sweeps = Object.entries(SWEEPS).map(([name, create]) =>
+      playground.shows(name) && (this.sweeps[name] ??= create(t, context))());
+    const alert = h("div", { class: "alert", role: "alert", hidden: !warning }, warning);
+    if (!LIVE.some((view) => playground.shows(view))) {
+      return frame({ player: null, details: [sweeps, this.embed(source)], state: "plain" });
     }
-    if (!bytes) return !context.controller.isBusy && h("p", { class: "note" }, t("play.no-bytes"));
-    // flip acts on the last segment, at the end of the script.
-    const canFlip = !playground.isStepping
-      && bytes.file === [...broker.segments.keys()].sort().at(-1);
-    const pos = this.byte !== null && this.byte >= bytes.pos
-      && this.byte < bytes.pos + bytes.hex.length / 2 ? this.byte : null;
-    const set = (/** @type {number} */ byte) => {
-      this.byte = byte;
-      context.update();
-    };
-    const flip = () => {
-      const isCached = [...broker.segments.values()].some(({ size, synced }) => synced < size);
-      const name = end.cluster ? ` ${broker.name}` : "";
-      const stop = broker.up ? `${isCached ? `fsync${name}\n` : ""}crash${name}\n` : "";
-      playground.edit(append(playground.script,
-        `${stop}flip ${pos}${name && ` --on${name}`}\nrestart${name}`));
-      this.focusPicture();
-    };
-    return h("div", { part: "bytes", class: "bytes", role: "group", "aria-label": t("play.bytes") },
-      bytesView(t, bytes, canFlip && { pos, set }),
-      canFlip ? h("div", { class: "flip" }, button(t("play.flip"), flip,
-        { disabled: pos === null, class: "primary" }),
-      h("small", null, t(pos === null ? "play.select-byte" : "play.selected-byte", { pos })))
-        : h("p", { class: "note" }, t("play.cannot-flip")));
+    if (this.name === "window") return this.window(source, alert);
+    const { hasGuide, hasStage, hasDrawers } = this;
+    const controls = this.controls();
+    const extras = this.extras(source);
+    const script = (playground.shows("script") || hasGuide) && this.script();
+    return frame({
+      state: [hasGuide && "guided", !hasStage && "plain", hasDrawers && `drawer-${this.drawer}`]
+        .filter(Boolean).join(" "),
+      player: hasStage && [!hasGuide && controls, this.player(Boolean(script)),
+        hasDrawers && script],
+      lanes: hasStage && [playground.shows("picture") && playground.player.lanesView(),
+        hasGuide && controls, hasDrawers && extras],
+      details: [alert, !hasStage && [controls, this.has("play") && this.player(false)],
+        this.has("examples") && [examplesMenu(playground), confirmation(playground)],
+        this.result(source), playground.shows("batch") && newestView(playground),
+        !hasDrawers && script, playground.shows("bytes") && this.bytes.view(),
+        sweeps, !hasDrawers && extras],
+    });
   }
 
-  downloads() {
-    const { t, exporter, playground: { script, context } } = this;
-    const list = this.files?.script === script ? this.files.list : null;
-    const prepare = () => exporter.run(async (call) => {
-      this.files = { script, list: await callFiles(context.engine, script, call) };
-      return { state: "idle", words: t("play.files-ready") };
+  /**
+   * The playground page: the player, and a sidebar with the examples and the script.
+   * @param {Source} source
+   * @param {Child} alert
+   */
+  window(source, alert) {
+    const { playground } = this;
+    return frame({
+      player: [examplesMenu(playground), this.controls(), this.player(false)],
+      lanes: [playground.player.lanesView(), this.extras(source)],
+      details: [alert, examplesList(playground), playground.bytes && this.bytes.view(),
+        this.script(this.verdict(), confirmation(playground))],
     });
-    return h("div", { class: "task" },
-      h("div", { class: "row" },
-        button(t("play.download-script"), () => download("scenario.klog", script)),
-        button(t("play.download-files"), prepare), stopButton(exporter)),
-      (list || exporter.state !== "idle") && statusLine(exporter),
-      h("ul", { class: "files" }, list?.map(({ name, data }) => h("li", null,
-        button(name, () => download(name, data), { class: "link", ...CODE }), " ",
-        t("play.size", { size: data.length })))));
+  }
+
+  /** @param {boolean} hasScript */
+  player(hasScript) {
+    const { t, playground: { player, actions, context } } = this;
+    /** @type {(name: "script" | "tools", label: string) => Child} */
+    const opener = (name, label) => tool(name, label, () => {
+      this.drawer = this.drawer === name ? "" : name;
+      context.update();
+    }, { "aria-expanded": this.drawer === name, "data-opens": name });
+    return player.view({ faults: (id) => actions.faults(id),
+      extra: this.hasDrawers
+        && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))] });
+  }
+
+  controls() {
+    const { t, playground, hasGuide } = this;
+    const { actions, player, context, script } = playground;
+    const isGolden = playground.shows("expected");
+    // Until the engine has started, nothing else may show the author's script running.
+    const needsRun = !isGolden && !hasGuide && (this.has("play") && this.name !== "window"
+      || context.host.getAttribute("loading") === "click" || !player.recording);
+    const extra = [!hasGuide && this.name !== "window" && this.history(),
+      needsRun && button(t("run.run"), () => playground.replay({ from: 0, isFast: true }),
+        { part: "run", class: "tool", disabled: script.trim() === "" })].flat().filter(Boolean);
+    const bar = actions.view({ isFilled: !isGolden && !hasGuide,
+      extra: extra.length > 0 ? extra : null });
+    const switches = actions.switches();
+    return (bar || switches) && h("div", { part: "controls", class: "controls" }, bar, switches);
+  }
+
+  /** Undo and Reset. */
+  history() {
+    const { t, playground, hasGuide } = this;
+    return [
+      (hasGuide || this.has("undo")) && button(t("play.undo"), () => playground.undo(),
+        { class: "tool", disabled: !playground.canUndo }),
+      (hasGuide || this.has("reset")) && button(t("play.reset"), () => playground.reset(),
+        { part: "reset", class: "tool", disabled: !playground.canReset }),
+    ];
+  }
+
+  /** @param {...Child} notes */
+  script(...notes) {
+    const { t, playground } = this;
+    const isWindow = this.name === "window";
+    return card({ title: h("label", { for: "script" }, t("play.script")),
+      tools: [(this.hasGuide || isWindow) && this.history(), isWindow && this.shareButton()],
+      props: { part: "script", class: "card script" } },
+    isWindow && this.shareBox(), editorView(playground, !this.hasDrawers || this.drawer === "script"),
+    notes);
+  }
+
+  shareButton() {
+    return button(this.t("play.share"), () => {
+      this.isSharing = !this.isSharing;
+      this.playground.context.update();
+    }, { class: "tool", "aria-expanded": this.isSharing });
+  }
+
+  shareBox() {
+    const { t, playground: { script } } = this;
+    return this.isSharing && copyBox(t, t("play.link"), shareLink(location.href, script), 3);
+  }
+
+  verdict(idle = "") {
+    const { controller, hint } = this.playground.context;
+    return h("div", { class: "feedback" }, statusLine(controller, hint() || idle),
+      stopButton(controller));
+  }
+
+  /**
+   * The verdict, with what it is about: the goal, or the expected transcript.
+   * @param {Source} source
+   */
+  result({ goal, expected }) {
+    const { t, playground } = this;
+    const { difference } = playground;
+    const isGolden = playground.shows("expected") && this.name !== "card";
+    const verdict = this.verdict(isGolden ? t("play.ready") : "");
+    const transcript = isGolden && this.transcript.expectedView(expected, verdict);
+    return [
+      goal && card({ title: t("play.goal"), head: !transcript && verdict,
+        props: { part: "goal", class: "card goal" } }, h("pre", { translate: "no" }, goal)),
+      transcript || [!goal && h("div", { class: "task" }, verdict),
+        difference && differenceView(t, difference)],
+    ];
+  }
+
+  /**
+   * What few readers need: the player's tools, the printed text and the ways out of the page.
+   * @param {Source} source
+   */
+  extras(source) {
+    const { playground, hasStage } = this;
+    return h("div", { class: "extras" }, hasStage && playground.player.toolsView(),
+      playground.shows("transcript") && this.transcript.printedView(hasStage),
+      this.has("share") && this.name !== "window" && [this.shareButton(), this.shareBox()],
+      this.has("download") && this.downloads.view(), this.embed(source));
+  }
+
+  /** @param {Source} source */
+  embed({ controls, views, goal }) {
+    const { t, playground } = this;
+    const { context } = playground;
+    return this.has("embed") && context.course?.embed !== null
+      && this.embedPanel.view(t, context, () => ({
+        script: playground.script, goal, icons: context.host.getAttribute("icons") ?? "",
+        views: views.filter((name) => name !== "expected").join(" "),
+        controls: controls.filter((name) => name !== "embed" && name !== "share").join(" ")
+          || "none" }));
   }
 }

@@ -1,12 +1,19 @@
-// Transcripts as text that wraps: the last step under the picture, and the expected output.
+// The expected transcript with its verdict, and the text that the reader's script prints.
 
-import { scroller } from "../controls.js";
+import { Disclosure, button, scroller } from "../controls.js";
+import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
+import { card } from "../frame.js";
+import { exampleOf } from "./examples.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Playground } from "./playground.js" */
 
-const MAX_CAPTION_LINES = 12;
+/** The printed text shows only the end of a long run. */
+const MAX_PRINTED = 50_000;
+/** A longer expected transcript is one plain text, without marks. */
+const MAX_MARKED_LINES = 500;
 /** One line, or all the lines of a table. */
 const BLOCK = /^ {4}.*(?:\n {4}.*)*|^.+/gm;
 /** An actor of one or two words, and what it does. */
@@ -17,32 +24,112 @@ const EVENT = /^ {2}(\S+ \S+(?= {2})|\S+) +(.*)/;
  * @param {Translate} t
  * @param {string} text
  */
-const lines = (t, text) => text.match(BLOCK)?.map((block) => {
+const linesView = (t, text) => text.match(BLOCK)?.map((block) => {
   const [, actor, event] = EVENT.exec(block) ?? [];
   if (actor) return h("p", null, h("b", null, actor), " ", h("span", null, event));
-  const pre = h("pre", { translate: "no" }, block.replace(/^ {4}/gm, ""));
+  const pre = h("pre", { translate: "no", class: block.startsWith(">") && "command" },
+    block.replace(/^ {4}/gm, ""));
   return block.startsWith("    ") ? scroller(t("play.transcript"), pre) : pre;
 });
 
-/** @param {Playground} playground */
-export function captionView({ t, model }) {
-  const all = model.step?.text.trimEnd().split("\n") ?? [];
-  return h("div", { class: "caption", "aria-live": "polite", "aria-atomic": true },
-    lines(t, all.slice(0, MAX_CAPTION_LINES).join("\n")), all.length > MAX_CAPTION_LINES && "…");
-}
-
 /**
- * The expected transcript. A step is marked once a run has printed it, or something else.
- * @param {Playground} playground
- * @param {Uint8Array} expected
+ * Scrolls a box, and not the page, until the marker's parent is in view.
+ * @param {HTMLElement} marker
  */
-export function expectedView({ t, steps, cursor, isStepping }, expected) {
-  const texts = new TextDecoder().decode(expected).split(/\n(?=> )/);
-  return h("div", { part: "output", class: "output caption", role: "group",
-    "aria-label": t("play.expected") }, texts.map((text, i) => {
-    const step = i < cursor && steps?.[i];
-    const state = !step ? "" : step.text === text ? "same" : "differs";
-    return h("div", { class: "line", "data-state": state, vars: { index: isStepping ? 0 : i } },
-      lines(t, text));
-  }));
+const follow = (marker) => requestAnimationFrame(() => {
+  const [step, box] = [marker.parentElement, marker.closest(".lines")];
+  if (!step || !box) return;
+  const spare = Math.max(0, box.clientHeight - step.offsetHeight);
+  box.scrollTop = step.offsetTop - spare;
+});
+
+export class Transcript {
+  /** @param {Playground} playground */
+  constructor(playground) {
+    this.playground = playground;
+    /** under a pinned player, the reader has asked for all of it */
+    this.isWhole = false;
+    this.printedPanel = new Disclosure(playground.context.update);
+    /** @type {{ text: string, count: number, steps: { text: string, lines: Child }[] } | null} */
+    this.parsed = null;
+  }
+
+  /** @param {Uint8Array} expected */
+  parse(expected) {
+    const text = new TextDecoder().decode(expected);
+    const count = text.match(/^./gm)?.length ?? 0;
+    const steps = count > MAX_MARKED_LINES ? [] : text.split(/\n(?=> )/);
+    return { text, count,
+      steps: steps.map((each) => ({ text: each, lines: linesView(this.playground.t, each) })) };
+  }
+
+  /** Runs the script that has an expected transcript. In a guide that is never the reader's. */
+  run() {
+    const { playground } = this;
+    const { source, script, opening } = playground;
+    const range = { from: 0, isFast: true };
+    if (source && opening !== null && script !== source.script) {
+      void playground.show(source.script, range);
+    } else void playground.replay(range);
+  }
+
+  /**
+   * @param {Uint8Array | null} expected
+   * @param {Child} verdict
+   */
+  expectedView(expected, verdict) {
+    const { t, context, difference, source, opening } = this.playground;
+    const { text, count, steps } = this.parsed ??= this.parse(expected ?? new Uint8Array());
+    const example = exampleOf(source?.script ?? "");
+    const toggleWhole = () => {
+      this.isWhole = !this.isWhole;
+      context.update();
+    };
+    return card({
+      props: { class: this.isWhole ? "card transcript is-whole" : "card transcript" },
+      title: example ? t("play.transcript-of", { title: t(`example.${example}`) })
+        : t("play.expected"),
+      head: verdict,
+      tools: [
+        button(t("play.all-lines", { count }), toggleWhole,
+          { class: "tool whole", "aria-pressed": this.isWhole }),
+        button(t("run.run"), () => this.run(),
+          { part: "run", class: opening === null && "primary" }),
+      ],
+    }, difference && differenceView(t, difference),
+    h("div", { part: "output", class: "lines", role: "group", tabindex: 0,
+      "aria-label": t("play.expected") },
+    steps.length > 0 ? this.stepsView(steps) : h("pre", { translate: "no" }, text)));
+  }
+
+  /**
+   * Marks each step that has been played. A changed script is followed as far as it agrees.
+   * @param {{ text: string, lines: Child }[]} expected
+   */
+  stepsView(expected) {
+    const { player, steps, difference } = this.playground;
+    const shown = player.recording?.steps ?? [];
+    const firstOther = expected.findIndex(({ text }, i) => shown[i]?.text !== text);
+    const followed = difference || firstOther < 0 ? Infinity : firstOther;
+    return expected.map(({ text, lines }, i) => {
+      const step = i < followed && i < player.stepsDone && steps?.[i];
+      const isCurrent = i < followed && i === player.step;
+      return h("div", { class: "step", "aria-current": isCurrent && "step" || null,
+        "data-state": !step ? "" : step.text === text ? "same" : "differs" },
+      lines, isCurrent && h("i", { mount: follow }));
+    });
+  }
+
+  /**
+   * What the script has printed up to the playhead.
+   * @param {boolean} isFolded
+   */
+  printedView(isFolded) {
+    const { t, steps, player } = this.playground;
+    const text = () => scroller(t("play.transcript"), h("pre", { translate: "no" },
+      steps?.slice(0, Math.max(player.stepsDone, player.step + 1)).map((step) => step.text)
+        .join("\n").slice(-MAX_PRINTED)));
+    return isFolded ? this.printedPanel.render(t("play.transcript"), text, { part: "output" })
+      : h("div", { part: "output" }, text());
+  }
 }

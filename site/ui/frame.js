@@ -1,0 +1,52 @@
+// The boxes that a playground and a demo are made of. css/frame.css arranges them.
+
+import { h } from "./dom.js";
+
+/** @import { Child } from "./dom.js" */
+
+/**
+ * Returns how the course lays an element out: "pinned", "window" or "card"; "" in an embed.
+ * @param {HTMLElement} host
+ */
+export const layoutOf = (host) => host.dataset.layout ?? "";
+
+/**
+ * Keeps a spacer as high as the box before it. Beside guided steps on a phone, that box spans
+ * the whole section so that it can stick, and the spacer holds its place.
+ * @param {HTMLElement} spacer
+ */
+function matchPrevious(spacer) {
+  const observer = new ResizeObserver(([entry]) => {
+    // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
+    spacer.style.height = `${entry?.borderBoxSize[0]?.blockSize}px`;
+  });
+  queueMicrotask(() => spacer.previousElementSibling
+    && observer.observe(spacer.previousElementSibling));
+}
+
+/**
+ * @param {object} boxes
+ * @param {Child} boxes.player what sticks to the top of the window in a chapter
+ * @param {Child} [boxes.lanes] the rest of the player's card
+ * @param {Child} boxes.details
+ * @param {string} [boxes.state] classes for the style sheet
+ */
+export const frame = ({ player, lanes, details, state = "" }) =>
+  h("div", { class: `boxes ${state}` },
+    player && [h("div", { class: "player-box" }, player),
+      h("div", { class: "spacer", mount: matchPrevious })],
+    lanes && h("div", { class: "lanes-box" }, lanes),
+    h("div", { class: "details" }, details));
+
+/**
+ * A box with a heading row.
+ * @param {object} card
+ * @param {Child} card.title
+ * @param {Child} [card.head] under the title
+ * @param {Child} [card.tools] at the end of the row
+ * @param {object} [card.props]
+ * @param {...Child} body
+ */
+export const card = ({ title, head, tools, props }, ...body) =>
+  h("div", { class: "card", ...props },
+    h("div", { class: "head task" }, h("div", null, h("b", null, title), head), tools), body);

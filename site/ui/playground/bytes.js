@@ -1,0 +1,50 @@
+// The bytes of the selected batch, with the button that flips one, and those of the newest batch.
+
+import { bytesView, dumpView } from "../batch-view.js";
+import { button } from "../controls.js";
+import { h } from "../dom.js";
+import { card } from "../frame.js";
+
+/** @import { Playground } from "./playground.js" */
+
+/** @param {Playground} playground */
+export const newestView = ({ t, newest: [bytes, previous] }) => bytes
+  && h("div", { part: "batch", class: "newest", role: "group", "aria-label": t("play.newest") },
+    dumpView(t, bytes, previous));
+
+export class SelectedBytes {
+  /** @param {Playground} playground */
+  constructor(playground) {
+    this.playground = playground;
+    /** @type {number | null} the position of the selected byte */
+    this.byte = null;
+  }
+
+  view() {
+    const { playground } = this;
+    const { t, bytes, player, context } = playground;
+    if (!bytes) {
+      return h("p", { class: "note select-record" }, !player.selected ? t("play.select-batch")
+        : !playground.isReadingBytes && t("play.no-bytes"));
+    }
+    const pos = this.byte !== null && this.byte >= bytes.pos
+      && this.byte < bytes.pos + bytes.hex.length / 2 ? this.byte : null;
+    const set = (/** @type {number} */ byte) => {
+      this.byte = byte;
+      context.update();
+    };
+    const flip = () => {
+      if (pos !== null) playground.flip(pos);
+      // The button is about to disappear.
+      /** @type {HTMLElement | null | undefined} */ (
+        context.host.shadowRoot?.querySelector(".transport input"))?.focus();
+    };
+    return card({ title: t("play.bytes"),
+      props: { part: "bytes", class: "card bytes", role: "group", "aria-label": t("play.bytes") } },
+    h("div", { class: "body" }, bytesView(t, bytes, bytes.canFlip && { pos, set }),
+      bytes.canFlip ? h("div", { class: "flip" },
+        button(t("play.flip"), flip, { disabled: pos === null }),
+        h("small", null, t(pos === null ? "play.select-byte" : "play.selected-byte", { pos })))
+        : h("p", { class: "note" }, t("play.cannot-flip"))));
+  }
+}

@@ -1,0 +1,40 @@
+// The panel that downloads the script and the segment files that it writes.
+
+import { callFiles } from "../../runtime/calls.js";
+import { CODE, Disclosure, button, statusLine, stopButton } from "../controls.js";
+import { h } from "../dom.js";
+import { download } from "../export.js";
+
+/** @import { Playground } from "./playground.js" */
+
+export class Downloads {
+  /** @param {Playground} playground */
+  constructor(playground) {
+    this.playground = playground;
+    this.panel = new Disclosure(playground.context.update);
+    this.exporter = playground.context.addController();
+    /** @type {{ script: string, list: Awaited<ReturnType<typeof callFiles>> } | null} */
+    this.files = null;
+  }
+
+  view() {
+    return this.panel.render(this.playground.t("play.download"), () => this.content());
+  }
+
+  content() {
+    const { exporter, playground: { t, script, context } } = this;
+    const list = this.files?.script === script ? this.files.list : null;
+    const prepare = () => exporter.run(async (call) => {
+      this.files = { script, list: await callFiles(context.engine, script, call) };
+      return { state: "idle", words: t("play.files-ready") };
+    });
+    return h("div", { class: "task" },
+      h("div", { class: "row" },
+        button(t("play.download-script"), () => download("scenario.klog", script)),
+        button(t("play.download-files"), prepare), stopButton(exporter)),
+      (list || exporter.state !== "idle") && statusLine(exporter),
+      h("ul", { class: "files" }, list?.map(({ name, data }) => h("li", null,
+        button(name, () => download(name, data), { class: "link", ...CODE }), " ",
+        t("play.size", { size: data.length })))));
+  }
+}

@@ -1,0 +1,62 @@
+// The example scripts, by subject: as a menu, and as a list with captions.
+
+import { h } from "../dom.js";
+import { card } from "../frame.js";
+
+/** @import { Playground } from "./playground.js" */
+
+/**
+ * Returns the name of the example that a script is, or "".
+ * @param {string} script
+ */
+export function exampleOf(script) {
+  const { examples } = __KLOG_CONTENT__;
+  const text = script.trim();
+  return Object.keys(examples).find((name) => examples[name]?.trim() === text) ?? "";
+}
+
+/**
+ * @param {Playground} playground
+ * @param {string} name
+ */
+function open(playground, name) {
+  const script = __KLOG_CONTENT__.examples[name];
+  if (script) playground.edit(script, { from: 0 });
+}
+
+/** @param {Playground} playground */
+export function examplesMenu(playground) {
+  const { t, script } = playground;
+  return h("label", { class: "field examples-menu" }, t("play.example"),
+    h("select", { value: exampleOf(script),
+      onchange: (/** @type {any} */ event) => open(playground, event.target.value) },
+    h("option", { value: "" }, t("play.choose")),
+    __KLOG_CONTENT__.subjects.map(({ name, examples }) =>
+      h("optgroup", { label: t(`example.subject.${name}`) },
+        examples.map((value) => h("option", { value }, t(`example.${value}`)))))));
+}
+
+/** @param {Playground} playground */
+export function examplesList(playground) {
+  const { t, script } = playground;
+  const { subjects, examples } = __KLOG_CONTENT__;
+  const current = exampleOf(script);
+  const item = (/** @type {string} */ name) => h("button", { type: "button",
+    "aria-current": name === current, onclick: () => open(playground, name) },
+  t(`example.${name}`), " ", h("small", null, t(`example.${name}.caption`)));
+  return card({ title: t("play.examples"), props: { class: "card examples" },
+    tools: h("small", null, t("play.example-count", { count: Object.keys(examples).length })) },
+  h("div", { class: "list" }, subjects.map(({ name, examples: names }) =>
+    h("div", { role: "group", "aria-label": t(`example.subject.${name}`) },
+      h("p", { "aria-hidden": true }, t(`example.subject.${name}`)), names.map(item)))));
+}
+
+/**
+ * Says that Kafka has confirmed the script, if it is such an example.
+ * @param {Playground} playground
+ */
+export function confirmation({ t, script }) {
+  const mark = __KLOG_CONTENT__.confirmed[exampleOf(script)];
+  return mark && h("p", { class: "note confirmed" },
+    mark.sentences.map((key) => t(`confirmed.${key}`, { version: mark.version })).join(" "));
+}
