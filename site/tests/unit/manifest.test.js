@@ -37,7 +37,7 @@ const typeNamed = (name) => checker.getDeclaredTypeOfSymbol(checker.tryGetMember
 
 /** The sources that draw each element, beside the shared ones. */
 const VIEWS = { KlogDemo: ["ui/demo"], KlogPlayground: ["ui/playground", "ui/sweeps"] };
-const SHARED = ["embed/component.js", "ui/controls.js", "ui/export.js"];
+const SHARED = ["embed/component.js", "ui/controls.js", "ui/export.js", "ui/player"];
 
 test("the exports are the module's", () => {
   assert.deepEqual(Object.keys(built).sort(), namesOf(exports.filter(({ kind }) => kind === "js")));
@@ -96,7 +96,7 @@ for (const [prefix, views] of Object.entries(VIEWS)) {
 
   test(`${tag}: custom properties are those that the style sheets read`, () => {
     assert.deepEqual(namesOf(element.cssProperties),
-      matches(read(dist, "embed/klog-demo.all.js"), /var\((--klog-[a-z-]+[a-z])/g));
+      matches(read(dist, "embed/klog-demo.all.js"), /var\((--klog-[a-z-]+[a-z\d])/g));
   });
 }
 
