@@ -118,7 +118,8 @@ export async function callPlayground(engine, script, request, call) {
  * @returns {Promise<StoredBatch | null>}
  */
 export async function callBatch(engine, script, steps, place, call) {
-  const { json } = await engine.call("playground", [scriptBytes(script), { ...place, steps }], call);
+  const args = [scriptBytes(script), { ...place, steps }];
+  const { json } = await engine.call("playground", args, call);
   return parseJSON(json);
 }
 

@@ -41,7 +41,8 @@ export const BUTTONS = {
 };
 export const SWITCHES =
   ["idempotent", "fsync-setting", "small-segments", "snapshots", "fencing", "replicas", "epochs"];
-export const ACTIONS = ["record", "records", "acks", "broker", ...Object.keys(BUTTONS), ...SWITCHES];
+export const ACTIONS =
+  ["record", "records", "acks", "broker", ...Object.keys(BUTTONS), ...SWITCHES];
 
 /** These sit on the brokers of a stage. */
 const FAULTS = ["crash", "restart", "isolate", "heal", "elect"];
@@ -132,10 +133,11 @@ export class Actions {
     const on = this.described?.on;
     if (names.length === 0) return null;
     return h("div", { "class": "switches", "data-unknown": !on }, names.map((name) => {
-      const last = playground.pending.findLast((each) => each.edit === "switch" && each.name === name);
+      const last = playground.presses.pending
+        .findLast((each) => each.edit === "switch" && each.name === name);
       const isOn = last?.edit === "switch" ? last.on : on?.includes(name) ?? false;
       return toggle(t(`play.${name}`), isOn,
-        (checked) => playground.press({ edit: "switch", name, on: checked }));
+        (checked) => playground.presses.add({ edit: "switch", name, on: checked }));
     }));
   }
 
@@ -147,15 +149,17 @@ export class Actions {
   faults(actor) {
     const brokers = this.state?.brokers ?? [];
     const broker = brokers.find((each) => each.actor === actor);
+    if (!broker) return [];
     /** @type {(name: string, ...controls: string[]) => Fault[]} in order of preference */
     const fault = (name, ...controls) => {
       const control = controls.find((each) => this.has(each));
       return !control ? [] : [{ name, label: this.t(`play.${control}`),
-        icon: BUTTONS[control]?.[0] ?? "", disabled: !broker?.ready.includes(control),
-        press: () => this.playground.press({ edit: "button", name: control, broker: broker?.name ?? "" }) }];
+        icon: BUTTONS[control]?.[0] ?? "", disabled: !broker.ready.includes(control),
+        press: () =>
+          this.playground.presses.add({ edit: "button", name: control, broker: broker.name }) }];
     };
-    const power = broker?.up === false ? ["restart", "crash"] : ["crash", "restart"];
-    const link = broker?.isolated ? ["heal", "isolate"] : ["isolate", "heal"];
+    const power = broker.up ? ["crash", "restart"] : ["restart", "crash"];
+    const link = broker.isolated ? ["heal", "isolate"] : ["isolate", "heal"];
     // A lone broker has no other to be cut off from, or to follow.
     return [...fault("power", ...power),
       ...brokers.length > 1 ? [...fault("link", ...link), ...fault("elect", "elect")] : []];
@@ -169,8 +173,8 @@ export class Actions {
   get described() {
     const { answer, script } = this.playground;
     const { presets, positions } = __KLOG_CONTENT__;
-    return answer?.controls
-      ?? positions[Object.keys(presets).find((name) => (presets[name]?.script ?? "") === script) ?? ""];
+    const isScript = (/** @type {string} */ name) => (presets[name]?.script ?? "") === script;
+    return answer?.controls ?? positions[Object.keys(presets).find(isScript) ?? ""];
   }
 
   /**
@@ -193,10 +197,10 @@ export class Actions {
    */
   press(name) {
     const { playground, fields } = this;
-    const isCurrent = playground.pending.length === 0
+    const isCurrent = playground.presses.isEmpty
       && playground.answer?.script === playground.script;
     if (isCurrent && !this.isReady(name)) return;
-    playground.press({ ...fields, edit: "button", name,
+    playground.presses.add({ ...fields, edit: "button", name,
       broker: this.has("broker") ? fields.broker : "" });
   }
 
@@ -261,13 +265,13 @@ export class Actions {
   /** @private */
   recordsField() {
     const { t, playground } = this;
-    const last = playground.pending.findLast(({ edit }) => edit === "records");
+    const last = playground.presses.pending.findLast(({ edit }) => edit === "records");
     const value = last?.edit === "records" ? last.records : this.described?.records ?? "";
     return h("label", { class: "field records" }, t("play.field.records"),
       h("input", { ...TEXT, spellcheck: "false", value,
         onfocus: () => void (this.described || playground.replay()), // which fills the field in
         oninput: (/** @type {any} */ { target }) =>
-          playground.press({ edit: "records", records: target.value }) }));
+          playground.presses.add({ edit: "records", records: target.value }) }));
   }
 }
 

@@ -2,7 +2,6 @@
 // the text, the engine replays it, and the player shows the result.
 
 import { callPlayground } from "../../runtime/calls.js";
-import { isKlogError } from "../../runtime/error.js";
 import { translator } from "../i18n.js";
 import { Player } from "../player/player.js";
 import { Actions } from "./actions.js";
@@ -12,6 +11,7 @@ import { Layout } from "./layout.js";
 import {
   checksum, loadScript, readShareLink, saveScript, storagePrefix, withoutShare,
 } from "./persistence.js";
+import { Presses } from "./presses.js";
 import { readSource } from "./source.js";
 import { verdictOf } from "./verdict.js";
 
@@ -64,8 +64,6 @@ export class Playground {
     this.warning = "";
     this.typingTimer = 0;
 
-    /** @type {PlaygroundEdit[]} presses that the engine has yet to apply, in order */
-    this.pending = [];
     /** @type {Cue | null} of the next run */
     this.cue = null;
     /** @type {PlaygroundAnswer | null} the engine's last */
@@ -83,6 +81,7 @@ export class Playground {
     this.difference = null;
 
     this.player = new Player(this.t, () => this.moved());
+    this.presses = new Presses(this);
     this.batches = new BatchReader(this);
     this.actions = new Actions(this);
     this.layout = new Layout(this);
@@ -117,7 +116,7 @@ export class Playground {
     return this.shown ? Math.max(player.stepsDone, player.step + 1) : this.opening ?? 0;
   }
 
-  /** The script is the author's, and is only drawn until the reader runs it or presses something. */
+  /** The script is the author's, and is only drawn until the reader presses something. */
   get waitsForReader() {
     return this.isGuided || this.shows("expected") && this.script === this.source?.script;
   }
@@ -147,14 +146,15 @@ export class Playground {
     this.warning = script === null ? this.t("play.broken-link") : "";
     if (script !== null) {
       this.remember();
-      Object.assign(this, { script, isGuided: false, pending: [] });
+      this.presses.clear();
+      Object.assign(this, { script, isGuided: false });
       if (this.answer) this.replay();
     }
     this.context.update();
   }
 
   preloaded() {
-    if (this.answer || this.pending.length > 0) return;
+    if (this.answer || !this.presses.isEmpty) return;
     if (!this.waitsForReader) return this.replay();
     void this.context.controller.run(async (call) => {
       this.display(await this.ask(call), at(this.opening ?? 0));
@@ -173,7 +173,7 @@ export class Playground {
    */
   edit(script, range) {
     if (script !== this.script) this.remember();
-    this.pending = [];
+    this.presses.clear();
     this.save(script);
     this.replay(range);
   }
@@ -186,7 +186,8 @@ export class Playground {
   show(script, { isSaved = false, ...range } = {}) {
     if (script !== this.script && (isSaved || !this.isGuided)) this.remember();
     if (isSaved) this.save(script);
-    Object.assign(this, { script, isGuided: !isSaved, pending: [] });
+    this.presses.clear();
+    Object.assign(this, { script, isGuided: !isSaved });
     this.start({ range, isAnswered: true });
   }
 
@@ -202,39 +203,37 @@ export class Playground {
   }
 
   /**
-   * Has the engine edit the script, after any earlier presses, and plays the result.
-   * @param {PlaygroundEdit} edit
+   * Takes the script that the engine made of a press, and announces the run that came with it.
+   * @param {PlaygroundEdit["edit"]} edit
+   * @param {PlaygroundAnswer} answer
    */
-  press(edit) {
-    // Of several keystrokes only the last counts. The first press may be with the engine already.
-    if (edit.edit === "records" && this.pending.slice(1).at(-1)?.edit === "records") {
-      this.pending.pop();
-    }
-    this.pending.push(this.isGuided && this.pending.length === 0
-      ? { ...edit, steps: Math.min(this.stepsBegun, Number.MAX_SAFE_INTEGER) } : edit);
-    this.resume();
+  accept(edit, answer) {
+    if (edit !== "undo" && answer.script !== this.script) this.remember();
+    this.save(answer.script);
+    this.answer = answer;
+    const isSwitch = edit === "switch";
+    const range = edit === "button" || edit === "flip" ? { from: answer.firstNew }
+      : isSwitch ? { isFast: true } : END;
+    this.start({ range, isAnswered: true, isSwitch });
   }
 
   /** @param {number} pos of a byte of the selected batch */
   flip(pos) {
     const { place } = this.batches;
-    if (place) this.press({ edit: "flip", actor: place.actor, partition: place.partition, pos });
+    if (place) this.presses.add({ ...place, edit: "flip", pos });
   }
 
   get canUndo() {
-    const { history, pending, script } = this;
-    return history.length + pending.length > 0
+    const { history, presses, script } = this;
+    return history.length > 0 || !presses.isEmpty
       || !this.isGuided && script !== this.source?.script && script !== "";
   }
 
   /** After a reload there is no history, so the last line goes. */
   undo() {
-    if (this.pending.some(({ edit }) => edit !== "undo")) {
-      this.pending.pop();
-      return this.context.update();
-    }
+    if (this.presses.undo()) return this.context.update();
     const earlier = this.history.pop();
-    if (!earlier) return this.press({ edit: "undo" });
+    if (!earlier) return this.presses.add({ edit: "undo" });
     const { script, guided } = earlier;
     this.save(script, guided?.saved);
     this.isGuided = guided !== undefined;
@@ -250,7 +249,7 @@ export class Playground {
     if (!source) return;
     const isChanged = this.script !== source.script;
     if (isChanged) this.remember();
-    this.pending = [];
+    this.presses.clear();
     this.save(source.script);
     this.isGuided = opening !== null;
     if (isChanged) return this.replay(this.waitsForReader ? at(opening ?? 0) : END);
@@ -284,7 +283,7 @@ export class Playground {
     const { difference, ...outcome } =
       verdictOf(t, /** @type {Source} */ (this.source), answer, cue?.isSwitch);
     Object.assign(this, { difference, outcome });
-    this.resume(); // this run may have taken the place of the presses' task
+    this.presses.resume(); // this run may have taken the place of the presses' task
     const { ok, exit, errors, text, steps, bytes, stderr, elapsedMs } = answer;
     return { ok, exit, errors, text, steps, bytes, stderr, elapsedMs, script, ...outcome };
   }
@@ -316,57 +315,16 @@ export class Playground {
     this.context.update();
   }
 
-  /**
-   * @private
-   * @param {Cue} cue
-   */
+  /** @param {Cue} cue */
   start(cue) {
     window.clearTimeout(this.typingTimer);
     this.typingTimer = 0;
     this.cue = cue;
     void this.context.run();
-  }
-
-  /** @private */
-  resume() {
-    if (this.pending.length === 0) return;
-    void this.context.controller.run(async (call) => {
-      while (this.pending[0]) await this.apply(this.pending[0], call);
-      return this.outcome;
-    });
-    this.context.update();
+    if (!this.context.controller.isBusy) this.cue = null; // a listener cancelled it
   }
 
   /**
-   * Makes the first pending edit, and announces the run that the engine has answered with it. An
-   * edit stays pending if the engine fails, or if the script changes meanwhile.
-   * @private
-   * @param {PlaygroundEdit} edit
-   * @param {Call} call
-   */
-  async apply(edit, call) {
-    const { script } = this;
-    const answer = await this.call(edit, call).catch((error) => {
-      if (!isKlogError(error) || !["usage", "invalid-option"].includes(error.code)) throw error;
-      return { refusal: error.message };
-    });
-    call.signal.throwIfAborted();
-    if (this.pending[0] !== edit || this.script !== script) return;
-    this.pending.shift();
-    if ("refusal" in answer) {
-      this.player.pause();
-      return this.player.say(answer.refusal);
-    }
-    if (edit.edit !== "undo" && answer.script !== script) this.remember();
-    this.save(answer.script);
-    this.answer = answer;
-    const added = { from: answer.firstNew };
-    const ranges = { button: added, flip: added, switch: { isFast: true }, records: END, undo: END };
-    this.start({ range: ranges[edit.edit], isAnswered: true, isSwitch: edit.edit === "switch" });
-  }
-
-  /**
-   * @private
    * @param {PlaygroundEdit | null} edit
    * @param {Call} call
    */

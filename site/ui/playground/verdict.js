@@ -8,20 +8,24 @@ import { differenceText } from "../difference.js";
 /** @import { Outcome, Translate } from "../types.js" */
 /** @import { Source } from "./source.js" */
 
+/** @typedef {Outcome & { difference: Difference | null }} Verdict */
+
 /**
  * @param {Translate} t
  * @param {Source} source
  * @param {PlaygroundAnswer} answer
  * @param {boolean} [isSwitch] a switch made the script
- * @returns {Outcome & { difference: Difference | null }}
+ * @returns {Verdict}
  */
 export function verdictOf(t, { expected, script: original }, answer, isSwitch) {
   const { script, errors: [error], bytes, steps, goal } = answer;
   const isComparable = expected !== null && script === original;
   const difference = isComparable ? compare(expected, bytes) : null;
-  /** @type {(state: Outcome["state"], key: string, values?: object) => ReturnType<typeof verdictOf>} */
+  /** @type {(state: Outcome["state"], key: string, values?: object) => Verdict} */
   const say = (state, key, values) => ({ state, words: key && t(key, values), difference });
-  if (difference) return say("differs", "play.differs", { position: differenceText(t, difference) });
+  if (difference) {
+    return say("differs", "play.differs", { position: differenceText(t, difference) });
+  }
   if (error && !isComparable) return say("failed", "play.error", error);
   if (goal) {
     const { unmet } = goal;
