@@ -23,7 +23,7 @@ import { verdictOf } from "./verdict.js";
 
 /**
  * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
- * @typedef {{ from?: number, to?: number, isFast?: boolean }} Range
+ * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean }} Range
  */
 /**
  * What a run is for.
