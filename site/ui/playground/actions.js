@@ -274,8 +274,3 @@ export class Actions {
           playground.presses.add({ edit: "records", records: target.value }) }));
   }
 }
-
-/** @param {Playground} playground */
-export const actionsView = (playground) => playground.actions.view();
-/** @param {Playground} playground */
-export const settingsView = (playground) => playground.actions.switches();
