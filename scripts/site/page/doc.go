@@ -2,10 +2,15 @@
 //
 // Everything that a page shows about the engine comes from running the engine during the build.
 // The build fails, with file and line, if a run differs from its golden file, a translation differs
-// in structure, a link is broken, an exercise is unsolvable, or a reference or excerpt is unused.
+// in structure, a link is broken, an exercise is unsolvable, a guided step breaks its promise, or
+// a reference, excerpt or guide is unused.
 //
-// A page is a sequence of parts. A part has prose, and may have exhibits that are shown beside it:
+// A page is a sequence of parts (part.go). A part has prose, and may have exhibits that are shown
+// beside it. The first four are players. A player is the only exhibit of its part, so diagrams and
+// code then stand in the prose.
 //
+//	:::guide NAME … :::         a <klog-playground>, and a numbered list of the steps that drive
+//	                            it; package guide reads what they do
 //	:::golden FILE[#SECTION]    a <klog-demo> with the golden output as its content
 //	:::golden SCENARIO          a <klog-playground> that shows and replays a scenario's transcript
 //	:::playground NAME [wide]   a <klog-playground> for a preset or a scenario
