@@ -120,7 +120,7 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{ofRetry(drop, resend, `{"script": [], "run": ["sned tea"]}`), `:3: step 3 fails`},
 		{ofRetry(drop, resend, `{"switch": "none"}`), `:3: unknown switch "none"`},
 		{ofRetry(drop, resend, flip, flip), `:4: an earlier step of this story has the switch`},
-		{`"script": ["config replicas=3"], "steps": [{"run": ["send tea", "replicate"]},` + "\n" +
+		{`"script": ["config replicas=3"], "steps": [{"run": ["send tea", "crash B"]},` + "\n" +
 			`{"switch": "replicas"}]`, `:2: step 2 fails`}, // an earlier step fails once it is switched
 	} {
 		if _, err := load(c.fields); err == nil || !strings.Contains(err.Error(), Dir+"/a.json"+c.want) {
