@@ -55,9 +55,17 @@ func (g *Guide) addTrack(s *story, rest script, errs *source.Errors) {
 	for i, step := range s.steps {
 		track.Bounds = append(track.Bounds, track.Bounds[i]+len(step.without("")))
 	}
-	played, _ := lines.play("the script fails", errs)
+	played, ok := lines.play("the script fails", errs)
 	for _, step := range played.Steps {
 		track.Commands = append(track.Commands, step.Command)
+	}
+	for i, step := range s.steps {
+		// The playhead moves from event to event, so it could not tell such a step from the last.
+		from, to := track.Bounds[i], track.Bounds[i+1]
+		if ok && from < to && len(slices.Concat(played.Story.Steps[from:to]...)) == 0 {
+			errs.Add(step[0].Pos, "nothing happens on the stage in step %d: join it to another",
+				s.first+i+1)
+		}
 	}
 	g.Tracks = append(g.Tracks, track)
 }

@@ -118,6 +118,7 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{ofRetry(drop, resend, `{"switch": "idempotent", "expect": ["expect log-end=3"]}`),
 			`:3: step 3 fails`},
 		{ofRetry(drop, resend, `{"script": [], "run": ["sned tea"]}`), `:3: step 3 fails`},
+		{ofRetry(drop, resend, `{"run": ["show files"]}`), `:3: nothing happens on the stage in step 3`},
 		{ofRetry(drop, resend, `{"switch": "none"}`), `:3: unknown switch "none"`},
 		{ofRetry(drop, resend, flip, flip), `:4: an earlier step of this story has the switch`},
 		{`"script": ["config replicas=3"], "steps": [{"run": ["send tea", "crash B"]},` + "\n" +
