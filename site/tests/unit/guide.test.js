@@ -1,0 +1,82 @@
+// A guide's statuses and presses, for each state of its playground.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { Guide } from "../../ui/playground/guide.js";
+
+const track = (first, bounds, ...commands) =>
+  ({ script: commands.join("\n"), first, bounds, commands });
+const PLAIN = track(0, [1, 3, 4], "send egg", "send tea", "expect log-end=2", "resend");
+const SWITCHED = track(0, [2, 3, 4, 4, 5],
+  "producer app --idempotent", "send egg", "send tea", "resend", "crash");
+const WHAT_IF = track(4, [1, 2], "config fsync=off", "send rice");
+const PLAN = { tracks: [PLAIN, SWITCHED, WHAT_IF],
+  steps: [{ track: 0 }, { track: 0 }, { track: 1, switch: "idempotent" }, { track: 1 }, { track: 2 }] };
+
+/** A guide whose playground shows a script in which each command is one event. */
+function guideAt({ script, commands }, time, state) {
+  const shows = [];
+  const guide = new Guide(PLAN, () => {});
+  const recording = { steps: commands.map((command) => ({ command })), startOf: (step) => step };
+  guide.attach({ script, shown: { script }, cue: null, context: { controller: { isBusy: true } },
+    player: { recording, time, stepsDone: Math.floor(time), isPlaying: false },
+    show: (...call) => shows.push(call), ...state });
+  return {
+    statuses: guide.states().map(({ status }) => status).join(" "),
+    isOn: guide.states()[2].isOn,
+    press(index) {
+      guide.press(index);
+      const [shown, { from, to }] = shows.at(-1);
+      return [PLAN.tracks.find((each) => each.script === shown), from, to];
+    },
+  };
+}
+
+test("the statuses follow the playhead", () => {
+  for (const [script, time, statuses] of [
+    [PLAIN, 0.5, "next later later later later"],
+    [PLAIN, 1, "next later later later later"],
+    [PLAIN, 1.5, "now later later later later"],
+    [PLAIN, 3, "done next later later later"],
+    [PLAIN, 4, "done done next later later"],
+    [SWITCHED, 3.5, "done now later later later"],
+    [SWITCHED, 4, "done done done next later"],
+    [WHAT_IF, 1, "done done done done next"],
+    [WHAT_IF, 2, "done done done done done"],
+  ]) {
+    assert.equal(guideAt(script, time).statuses, statuses, `${script.commands[0]} at ${time}`);
+  }
+});
+
+test("the reader's own script keeps the steps that it begins with", () => {
+  const own = (...commands) => guideAt(track(0, [], ...commands), commands.length);
+  assert.equal(own("send egg", "send tea", "crash").statuses, "done next later later later");
+  assert.equal(own("send soup").statuses, "next later later later later");
+  assert.equal(own().statuses, "next later later later later");
+  assert.equal(own("config fsync=off", "crash").statuses, "done done done done next");
+  assert.ok(own("producer app --idempotent", "send egg", "fsync").isOn);
+});
+
+test("a press that waits for the engine shows on its step", () => {
+  const waiting = { shown: null, player: { recording: null }, cue: { range: { from: 3, to: 4 } } };
+  assert.equal(guideAt(PLAIN, 0, waiting).statuses, "done loading later later later");
+  const failed = { ...waiting, context: { controller: { isBusy: false } } };
+  assert.equal(guideAt(PLAIN, 0, failed).statuses, "next later later later later");
+});
+
+test("a step flips the switches before it, and leaves those after it", () => {
+  assert.deepEqual(guideAt(PLAIN, 1).press(1), [PLAIN, 3, 4]);
+  assert.deepEqual(guideAt(PLAIN, 1).press(3), [SWITCHED, 4, 5]);
+  assert.deepEqual(guideAt(SWITCHED, 5).press(0), [SWITCHED, 2, 3]);
+  assert.deepEqual(guideAt(SWITCHED, 5).press(4), [WHAT_IF, 1, 2]);
+  assert.deepEqual(guideAt(WHAT_IF, 2).press(0), [PLAIN, 1, 3]);
+});
+
+test("a switch replays the story up to itself, either way", () => {
+  assert.deepEqual(guideAt(PLAIN, 1).press(2), [SWITCHED, 2, 4]);
+  assert.deepEqual(guideAt(SWITCHED, 5).press(2), [PLAIN, 1, 4]);
+  assert.deepEqual(guideAt(WHAT_IF, 2).press(2), [SWITCHED, 2, 4]);
+  assert.deepEqual([PLAIN, SWITCHED, WHAT_IF].map((each) => guideAt(each, 1).isOn),
+    [false, true, false]);
+});
