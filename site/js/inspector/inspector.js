@@ -41,7 +41,7 @@ class Inspector {
     this.shown = null;
     /** @type {BatchDetail | null} */
     this.detail = null;
-    /** @type {BatchDetail | null} the batch that the first damaged segment ends in, if it is torn */
+    /** @type {BatchDetail | null} the torn last batch of the first damaged segment */
     this.torn = null;
     adoptStyles(this.root, [shellStyles, views.styles, styles]);
     // A file dropped beside the element would otherwise replace the page.
