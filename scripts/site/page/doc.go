@@ -14,6 +14,7 @@
 //	:::golden FILE[#SECTION]    a <klog-demo> with the golden output as its content
 //	:::golden SCENARIO          a <klog-playground> that shows and replays a scenario's transcript
 //	:::playground NAME [wide]   a <klog-playground> for a preset or a scenario
+//	:::key                      the stage's marks with captions
 //	:::inspector                a <klog-inspector>
 //	:::trace DEMO#NAME          a diagram of a run
 //	:::http                     a form that sends requests to the HTTP API

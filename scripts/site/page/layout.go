@@ -63,7 +63,7 @@ func (l *layout) block(n ast.Node) {
 }
 
 func (l *layout) directive(n *markdown.Directive) {
-	if slices.Contains([]string{"inspector", "http", "references", "glossary"}, n.Name) &&
+	if slices.Contains([]string{"inspector", "key", "http", "references", "glossary"}, n.Name) &&
 		(n.Arg != "" || l.count[n.Name] > 1) {
 		l.errorf(n, ":::%s takes no argument and may appear once on a page", n.Name)
 		return
@@ -86,6 +86,8 @@ func (l *layout) directive(n *markdown.Directive) {
 	case "inspector":
 		l.Interactive = l.Interactive || l.assets.Medium == Site
 		l.add(n, block{kind: tool, wide: true, html: l.execute("inspector", l.assets.Medium == Site)})
+	case "key": // js/picture-key.js draws it
+		l.add(n, block{kind: tool, wide: true, html: `<div class="marks card"></div>`})
 	case "trace":
 		l.add(n, block{kind: figure, html: l.picture(n)})
 	case "http":
@@ -107,8 +109,8 @@ func (l *layout) directive(n *markdown.Directive) {
 	case "":
 		l.errorf(n, "::: has nothing to close")
 	default:
-		l.errorf(n, "unknown directive %q: use golden, playground, guide, inspector, trace, http, "+
-			"quiz, predict, note, references, glossary, element or anchor", ":::"+n.Name)
+		l.errorf(n, "unknown directive %q: use golden, playground, guide, inspector, key, trace, "+
+			"http, quiz, predict, note, references, glossary, element or anchor", ":::"+n.Name)
 	}
 }
 
