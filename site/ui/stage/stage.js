@@ -1,12 +1,36 @@
 // The stage: the actors, their logs and the messages between them, at one moment of a recording.
+//
+// A frame takes three steps: a layout from the cast and the size, the moment from the state, and
+// the drawing. Each is kept until its input changes, so that most frames only move one chip.
 
 import { h } from "../dom.js";
+import { brokerView, clientView, coordinatorView, legendView } from "./actors.js";
+import { cellButtons, faultButtons, pageButtons, partitionMenu } from "./buttons.js";
+import { Cast } from "./cast.js";
+import { flagsOf } from "./flags.js";
+import { clamp, ease } from "./geometry.js";
+import { Layout, STANDARD_HEIGHT, heightOf } from "./layout.js";
+import { axisView, logView } from "./log.js";
+import { ARRIVES } from "./marks.js";
+import { Messages } from "./messages.js";
+import { Moment } from "./moment.js";
+import { rect } from "./shapes.js";
+import { useFontOf } from "./text.js";
+import { hasCoordinator, wiresView } from "./wires.js";
 
 /** @import { Recording } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
+/** @import { Motion } from "./log.js" */
 
 /** @typedef {{ record: string, copy: string | null }} Selection */
-/** @typedef {{ name: string, label: string, icon: string, disabled: boolean, press(): void }} Fault */
+/**
+ * @typedef {object} Fault
+ * @property {string} name
+ * @property {string} label
+ * @property {string} icon
+ * @property {boolean} disabled
+ * @property {() => void} press
+ */
 /**
  * @typedef {object} Frame
  * @property {number} width
@@ -18,6 +42,9 @@ import { h } from "../dom.js";
  * @property {(actor: string) => Fault[]} [faults]
  */
 
+/** The part of a local event in which its effect settles. */
+const SETTLES = 0.6;
+
 export class Stage {
   /**
    * @param {Translate} t
@@ -26,6 +53,20 @@ export class Stage {
   constructor(t, update) {
     this.t = t;
     this.update = update;
+    /** @private @type {{ recording: Recording, cast: Cast } | null} */
+    this.story = null;
+    /** @private @type {Record<string, string>} */
+    this.icons = {};
+    /** @private @type {Map<string, { inputs: unknown[], value: any }>} */
+    this.kept = new Map();
+    /**
+     * Where the reader has paged to. It lasts until the event changes.
+     * @private
+     * @type {{ index: number, page: number | null, first: number | null }}
+     */
+    this.paging = { index: -1, page: null, first: null };
+    /** @private the broker whose faults are unfolded */
+    this.unfolded = "";
   }
 
   /**
@@ -33,17 +74,114 @@ export class Stage {
    * @param {{ icons?: Record<string, string> }} [options] glyphs, by the names of clients
    */
   load(recording, { icons = {} } = {}) {
-    this.recording = recording;
+    this.story = { recording, cast: new Cast(recording) };
     this.icons = icons;
+    this.kept.clear();
   }
 
-  /** @param {number} _width */
-  height(_width) {
-    return 288;
+  /** @param {number} width */
+  height(width) {
+    return this.story ? heightOf(this.story.cast, width) : STANDARD_HEIGHT;
+  }
+
+  /**
+   * Returns the value that was made from the same inputs last time, or makes it.
+   * @private
+   * @template T
+   * @param {string} name
+   * @param {unknown[]} inputs
+   * @param {() => T} make
+   * @returns {T}
+   */
+  keep(name, inputs, make) {
+    const old = this.kept.get(name);
+    if (old && inputs.every((input, i) => input === old.inputs[i])) return old.value;
+    const value = make();
+    this.kept.set(name, { inputs, value });
+    return value;
   }
 
   /** @param {Frame} frame */
-  view({ width, height }) {
-    return h("div", { class: "scene" }, h("svg", { width, height }));
+  view(frame) {
+    const { t, story, update } = this;
+    const { width, time, isCalm, selected, onSelect, faults } = frame;
+    if (!story || story.cast.brokers.length === 0 || width <= 0) return h("div", { class: "scene" });
+    const { recording, cast } = story;
+    const height = Math.max(frame.height, this.height(width));
+    const buttons = faults?.(cast.brokers[0] ?? "").length ?? 0;
+    const layout = this.keep("layout", [width, height, buttons],
+      () => new Layout(cast, width, height, buttons));
+
+    const index = Math.ceil(Math.min(time, recording.events.length)) - 1;
+    const part = isCalm ? 1 : Math.min(time - index, 1);
+    const isMessage = (recording.events[index]?.to ?? null) !== null;
+    const count = isMessage && part < ARRIVES ? index : index + 1;
+    const settled = count === index || index < 0 ? 1
+      : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
+    if (this.paging.index !== index) this.paging = { index, page: null, first: null };
+    const viewpoint = { ...this.paging, copy: selected?.copy ?? null };
+    const momentAt = (/** @type {number} */ applied) =>
+      new Moment(recording, cast, layout, { index, count: applied }, viewpoint);
+
+    /** @type {Motion["before"]} */
+    const before = settled === 1 ? new Map() : this.keep("before", [layout, index], () => {
+      const old = momentAt(index);
+      return new Map(old.logs.map((log) => [log.id, { copies: log.copies,
+        offsets: new Map(flagsOf(t, old, log).map(({ id, offset }) => [id, offset])) }]));
+    });
+    const moment = this.keep("moment", [layout, index, count, this.paging, viewpoint.copy],
+      () => momentAt(count));
+    recording.stateAt(count); // the moment reads its tables, and others move them
+    const messages = this.keep("messages", [moment], () => new Messages(t, moment));
+    const look = (/** @type {object} */ choice) => {
+      this.paging = { ...this.paging, first: null, ...choice };
+      update();
+    };
+    const open = (/** @type {string} */ broker) => {
+      this.unfolded = broker;
+      update();
+    };
+    return h("div", { class: "scene" },
+      h("svg", { width, height, "aria-hidden": true },
+        this.keep("actors", [moment], () => this.actors(moment, messages)),
+        this.keep("logs", [moment, settled, selected?.record], () => h("g", null, moment.logs
+          .map((log) => logView(t, moment, log, selected?.record, { before, settled })))),
+        messages.view(part)),
+      h("div", null, partitionMenu(t, moment, (page) => look({ page }))),
+      this.keep("cells", [moment, selected?.copy, !onSelect], () => h("div", null,
+        onSelect && cellButtons(t, moment, selected, onSelect),
+        pageButtons(t, moment, (first) => look({ first })))),
+      h("div", null, faults && faultButtons(t, moment, faults, { broker: this.unfolded, open })),
+      h("span", { mount: (/** @type {Element} */ probe) => this.measureIn(probe) }));
+  }
+
+  /**
+   * Draws all that stands still within a moment.
+   * @private
+   * @param {Moment} moment
+   * @param {Messages} messages
+   */
+  actors(moment, messages) {
+    const { t, icons } = this;
+    const { width, height, cards, legend } = moment.layout;
+    return h("g", null, rect({ x: 0, y: 0, w: width, h: height }, 0, "floor"),
+      h("g", null, wiresView(moment)),
+      h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
+      h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
+      h("g", null, axisView(t, moment)), hasCoordinator(moment) && coordinatorView(t, moment),
+      h("g", null, legend && legendView(t, legend)), messages.resting);
+  }
+
+  /**
+   * Draws again if an author has set another font than the labels were measured in.
+   * @private
+   * @param {Element} probe
+   */
+  measureIn(probe) {
+    queueMicrotask(() => { // it is in the page by then
+      if (!useFontOf(probe)) return;
+      this.kept.clear();
+      this.update();
+    });
   }
 }

@@ -1,0 +1,148 @@
+// Draws the actors: a card for each broker, and a circle with a few words for each client.
+
+import { h } from "../dom.js";
+import { around } from "./geometry.js";
+import { chip, chipOf, chipWidth, fitChip, tintOf } from "./marks.js";
+import { DASHED, glyph, label, rect } from "./shapes.js";
+import { brokerStatus, clientStatus } from "./status.js";
+import { fit, measure } from "./text.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Box } from "./geometry.js" */
+/** @import { Seat } from "./layout.js" */
+/** @import { Moment } from "./moment.js" */
+
+/** The events at a broker that its log shows well enough without a chip. */
+const ON_LOG = ["append", "fsync", "high-watermark", "park"];
+const TRAY = 3;
+
+/**
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} id
+ * @param {Box} card
+ */
+export function brokerView(t, moment, id, card) {
+  const { layout, cast, state } = moment;
+  const { isCluster, isNarrow } = layout;
+  const { up = true, isolated = false } = state.actors.get(id) ?? {};
+  const leads = isCluster && up && id === moment.leader;
+  const colour = !up ? "cut" : leads || !isCluster ? "indigo" : "soft";
+  const status = brokerStatus(t, moment, id);
+  const left = card.x + (isNarrow ? 7 : 12);
+  const room = layout.buttons - left - 2;
+  const mark = !up ? "cross" : leads ? "elect" : isolated ? "isolate" : "";
+  const middle = isCluster ? card.y + card.h / 2 : card.y + 25;
+  const words = { anchor: /** @type {const} */ ("start"), colour: status.colour,
+    weight: status.isStrong ? 700 : 400 };
+  return h("g", { "data-actor": id, "data-up": `${up}` },
+    rect(card, 10, up ? "sheet" : "floor", !up || leads ? colour : "hair",
+      { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),
+    isCluster ? [
+      glyph("broker", left + 10, middle - 9, 26, colour),
+      label(cast.nameOf(id), left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
+      mark && glyph(mark, left + 53, middle - 10, 16, colour, leads ? colour : "none"),
+      label(status.text, left, middle + 15, { ...words, max: room }),
+    ] : [
+      glyph(up ? "broker" : "cross", left + 12, middle, 28, colour),
+      label(t("stage.broker", { name: cast.nameOf(id) }), left + 30, middle - 8,
+        { size: 15, weight: 700, anchor: "start", max: room - 30 }),
+      label(status.text, left + 30, middle + 10, { ...words, max: room - 30 }),
+      headView(t, moment, card),
+    ]);
+}
+
+/**
+ * Fills the rest of a lone broker's head: with what it has just done, or the offsets out of view.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Box} card
+ */
+function headView(t, { event, layout, columns, recording }, card) {
+  const [right, y] = [card.x + card.w - 12, card.y + 24];
+  const room = right - layout.buttonsEnd - 6;
+  if (room < 60) return null;
+  if (event?.to === null && layout.cards.has(event.from ?? "") && !ON_LOG.includes(event.kind)) {
+    const spec = fitChip(chipOf(event, recording), room);
+    return chip(spec, right - chipWidth(spec) / 2, y);
+  }
+  return columns.first > 0 && layout.rows.length === 1 && label(
+    t("stage.earlier", { n: columns.shown[0]?.from }), right, y,
+    { colour: "soft", anchor: "end", max: room });
+}
+
+/**
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} id
+ * @param {Seat & { others: number }} seat
+ * @param {Record<string, string>} icons by name
+ */
+export function clientView(t, moment, id, { x, y, r, text, tray, others }, icons) {
+  const { cast, event, count, layout: { isNarrow } } = moment;
+  const { name = "", role = "producer" } = cast.actors.get(id) ?? {};
+  const isActive = event && (event.to !== null && count > event.index ? event.to : event.from) === id;
+  const isDown = moment.state.actors.get(id)?.up === false;
+  const most = Math.floor((text.h - 16) / 15);
+  const status = clientStatus(t, moment, id).slice(0, most);
+  const showsRole = name !== role && status.length < (isNarrow ? 1 : most);
+  const lines = showsRole
+    ? [{ text: t(`stage.role.${role}`), colour: "soft", isStrong: false }, ...status] : status;
+  const more = others > 0 ? ` +${others}` : "";
+  const anchor = isNarrow ? "end" : "middle";
+  const at = text.x + text.w / (isNarrow ? 1 : 2);
+  const top = isNarrow ? y - 7.5 * lines.length : text.y + 9;
+  return h("g", { "data-actor": id },
+    rect(around([x, y], 2 * r, 2 * r), r, "sheet", isDown ? "cut" : isActive ? "indigo" : "hair",
+      { "stroke-width": isActive ? 2 : 1.3, ...isDown && DASHED }),
+    glyph(Object.hasOwn(icons, name) ? icons[name] ?? role : role, x, y - 1, r * 1.3, "indigo"),
+    label(fit(name, text.w - measure(more, 15, 700), 15, 700) + more, at, top,
+      { size: 15, weight: 700, anchor }),
+    lines.map((each, i) => label(each.text, at, top + 16 + i * 15,
+      { colour: each.colour, weight: each.isStrong ? 700 : 400, anchor, max: text.w })),
+    tray && trayView(moment, id, tray));
+}
+
+/**
+ * Stacks the records that a consumer has processed last, once for each time.
+ * @param {Moment} moment
+ * @param {string} id
+ * @param {Box} tray
+ */
+function trayView({ state, recording }, id, tray) {
+  const done = [...state.reads.values()].filter(({ actor, processed }) => actor === id && processed)
+    .slice(-TRAY).flatMap(({ record, processed }) => Array(Math.min(processed, TRAY)).fill(record));
+  return done.slice(-TRAY).map((record, i) => chip(fitChip({ kind: "append",
+    label: state.records.get(record)?.name ?? "", tint: tintOf(recording, record) }, tray.w, 12),
+  tray.x + tray.w / 2, tray.y + tray.h - 10 - i * 23, 12));
+}
+
+/**
+ * @param {Translate} t
+ * @param {Moment} moment
+ */
+export function coordinatorView(t, { layout: { coordinator: box, isNarrow }, cast }) {
+  const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
+  return h("g", { "data-actor": cast.coordinator },
+    rect(box, 8, "sheet", "hair", { "stroke-width": 1.3 }),
+    !isNarrow && glyph("coordinator", box.x + 17, y, 18, "indigo"),
+    label(t("stage.role.coordinator"), x + (isNarrow ? 0 : 10), y,
+      { weight: 700, max: box.w - (isNarrow ? 6 : 34) }));
+}
+
+/**
+ * Explains the three looks of a record that the sentences do not name each time.
+ * @param {Translate} t
+ * @param {Box} box
+ */
+export function legendView(t, { x, y, w }) {
+  const swatch = (/** @type {number} */ i) => ({ x, y: y + 3 + i * 19, w: 16, h: 11 });
+  return [
+    rect({ ...swatch(0), h: 9 }, 2, "tint-0", "soft"), rect({ x, y: y + 14, w: 16, h: 2 }, 1, "soft"),
+    rect(swatch(1), 2, "tint-0", "soft", { "stroke-dasharray": "3 2" }),
+    rect(swatch(2), 2, "sheet"), rect({ ...swatch(2), w: 4 }, 1, "tint-0"),
+    rect(swatch(2), 2, "none", "soft"),
+    ["disk", "cache", "uncommitted"].map((name, i) => label(t(`stage.legend.${name}`), x + 24,
+      y + 9 + i * 19, { colour: "soft", anchor: "start", max: w - 24 })),
+  ];
+}

@@ -1,0 +1,124 @@
+// The real controls that lie over the picture: faults, cells, paging and the menu of partitions.
+
+import { button, select } from "../controls.js";
+import { h } from "../dom.js";
+import { BUTTON, rowsPerPage } from "./layout.js";
+import { cellOf, copyAt } from "./log.js";
+import { icon } from "./shapes.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Box } from "./geometry.js" */
+/** @import { Moment } from "./moment.js" */
+/** @import { Fault, Frame } from "./stage.js" */
+
+/** @param {Box} box */
+const at = (box) => Object.fromEntries(Object.entries(box).map(([name, n]) => [name, `${n}px`]));
+
+/** @type {Record<string, number | undefined>} */
+const ARROWS = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };
+
+/**
+ * Draws each broker's faults. Where they are folded, one button opens them in a row.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {NonNullable<Frame["faults"]>} faultsOf
+ * @param {{ broker: string, open(broker: string): void }} menu
+ */
+export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
+  [...layout.cards].map(([id, card]) => {
+    const faults = faultsOf(id);
+    const name = cast.nameOf(id);
+    const middle = card.y + (layout.isCluster ? card.h / 2 : 25);
+    const folded = { x: layout.buttons, y: middle - BUTTON.folded / 2, w: BUTTON.folded,
+      h: BUTTON.folded };
+    /** @type {(fault: Fault, box: Box, isBare?: boolean) => any} */
+    const faultButton = (fault, box, isBare) => button(
+      [icon(fault.icon), !isBare && h("span", null, fault.label)], () => {
+        menu.open("");
+        fault.press();
+      }, { "class": "fault", "vars": at(box), "disabled": fault.disabled,
+        "aria-label": `${fault.label} ${name}`, "title": isBare && fault.label });
+    const row = (/** @type {number} */ x) => faults.map((fault, i) => faultButton(fault,
+      { x: x + i * BUTTON.w, y: middle - BUTTON.h / 2, w: BUTTON.w - 2, h: BUTTON.h }));
+    const [first] = faults;
+    if (!first || !layout.isFolded) return row(layout.buttons);
+    if (faults.length === 1) return faultButton(first, folded, true);
+    const isOpen = menu.broker === id;
+    /** @param {any} event a button of the row is about to go */
+    const refocus = (event) => {
+      if (event.type === "keydown" && event.key !== "Escape") return;
+      event.currentTarget.firstElementChild.focus();
+      if (event.type === "keydown") menu.open("");
+    };
+    return h("span", { class: "faults", onclick: refocus, onkeydown: refocus },
+      button(icon(first.icon, 20), () => menu.open(isOpen ? "" : id), { "class": "fault",
+        "vars": at(folded), "aria-label": t("stage.faults", { name }), "aria-expanded": isOpen }),
+      isOpen && row(layout.buttonsEnd));
+  });
+
+/**
+ * Draws a button over each cell. They are one stop for Tab, and the arrow keys go between them.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Frame["selected"]} selected
+ * @param {NonNullable<Frame["onSelect"]>} onSelect
+ */
+export function cellButtons(t, moment, selected, onSelect) {
+  const cells = moment.logs.flatMap((log) => moment.columns.shown.flatMap((column, slot) => {
+    const copy = copyAt(log, column);
+    return copy ? { log, copy, box: moment.cellBox(log.row, slot) } : [];
+  }));
+  const stop = cells.find(({ copy }) => copy.id === selected?.copy) ?? cells[0];
+  /** @param {any} event */
+  const onkeydown = (event) => {
+    const step = ARROWS[event.key];
+    if (!step) return;
+    event.preventDefault();
+    event.target[step < 0 ? "previousElementSibling" : "nextElementSibling"]?.focus();
+  };
+  return cells.length > 0 && h("div", { "role": "toolbar", "aria-label": t("stage.records"),
+    onkeydown }, cells.map((each) => {
+    const { log, copy, box } = each;
+    const { value, word } = cellOf(t, moment, copy);
+    const isSelected = copy.id === selected?.copy;
+    const name = t("stage.record", { value, offset: copy.offset,
+      log: moment.layout.rows.length > 1 && !moment.layout.isCluster ? log.replica.partition
+        : moment.cast.nameOf(log.row.broker) });
+    return button(null, () => onSelect(isSelected ? null : { record: copy.record, copy: copy.id }), {
+      "class": "cell", "vars": at({ ...box, y: box.y - 3, h: box.h + 6 }),
+      "tabindex": each === stop ? 0 : -1, "aria-pressed": isSelected,
+      "aria-label": word ? `${name}, ${word}` : name });
+  }));
+}
+
+/**
+ * Draws the buttons that page through a log that does not fit, at the ends of the axis.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {(first: number) => void} show
+ */
+export function pageButtons(t, { layout, columns }, show) {
+  const { start, slots, pitch, axis } = layout;
+  const { first, hasLater } = columns;
+  return (first > 0 || hasLater) && [-1, 1].map((step) => button(icon(step < 0 ? "back" : "next", 14),
+    () => show(Math.max(first + step * Math.max(slots - 1, 1), 0)), {
+      "class": "page", "disabled": step < 0 ? first === 0 : !hasLater,
+      "aria-label": t(step < 0 ? "stage.page.earlier" : "stage.page.later"),
+      "vars": at({ x: start + (step < 0 ? 0 : slots * pitch) - 12, y: axis - 14, w: 24, h: 24 }) }));
+}
+
+/**
+ * Draws the menu of partitions, if they do not all fit.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {(page: number) => void} show
+ */
+export function partitionMenu(t, { cast, layout, page }, show) {
+  const rows = rowsPerPage(cast);
+  const options = Array.from({ length: Math.ceil(cast.partitions.length / rows) }, (_, i) => {
+    const names = cast.partitions.slice(i * rows, (i + 1) * rows);
+    return [`${i}`, [...new Set([names[0], names.at(-1)])].join(" … ")];
+  });
+  return layout.menu > 0 && h("div", { class: "partitions" },
+    select(t("stage.partition"), `${page}`, options, (value) => show(Number(value))));
+}

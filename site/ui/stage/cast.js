@@ -1,0 +1,106 @@
+// Who appears in a recording, and which marks it needs. The layout depends on this, and never on
+// the moment.
+
+/** @import { StoryChange, StoryTables } from "../../embed/klog.mjs" */
+/** @import { Event, Recording } from "../player/recording.js" */
+
+/** @typedef {{ id: string, role: StoryTables["actors"]["role"], name: string }} Actor */
+
+/** Ages are worth showing once the clock has moved this far. */
+const AGES_FROM_MS = 3_600_000;
+/** The tables whose rows call for a mark of their own. */
+const MARKED = ["assignments", "commits", "windows", "lookups"];
+
+/**
+ * Returns the two lines of a record's cell: key and value, or only a name that is neither.
+ * @param {{ key?: string | null, value?: string | null, name?: string }} record
+ * @returns {[string, string]}
+ */
+export const partsOf = ({ key, value, name = "" }) => key && name.startsWith(`${key}=`)
+  ? [key, name.slice(key.length + 1)] : [key && name === value ? key : "", name];
+
+export class Cast {
+  /** @param {Recording} recording */
+  constructor(recording) {
+    const { story, events } = recording;
+    /** @type {Map<string, Actor>} */
+    this.actors = new Map();
+    /** @type {string[]} */
+    this.partitions = [];
+    this.topics = new Set();
+    /** @type {Set<string>} tables, standings of copies, kinds of events, and the names below */
+    this.uses = new Set();
+    /** the highest log end */
+    this.extent = 0;
+    /** @type {Set<string>} some of the keys and values, to size the cells */
+    this.names = new Set();
+    /** @private @type {Map<string, Event[]>} */
+    this.byActor = new Map();
+
+    story.setup.forEach((change) => this.note(change));
+    for (const event of events) {
+      this.uses.add(event.kind);
+      event.changes.forEach((change) => this.note(change));
+      for (const id of [event.from, event.to]) {
+        if (id === null) continue;
+        if (!this.byActor.has(id)) this.byActor.set(id, []);
+        this.byActor.get(id)?.push(event);
+      }
+    }
+    const elapsedMs = Number(events.at(-1)?.timeMs ?? 0) - Number(events[0]?.timeMs ?? 0);
+    if (elapsedMs >= AGES_FROM_MS || this.uses.has("delete")) this.uses.add("ages");
+
+    const named = (/** @type {string} */ role) =>
+      [...this.actors.values()].filter((actor) => actor.role === role).map(({ id }) => id);
+    this.producers = named("producer");
+    this.brokers = named("broker");
+    this.consumers = named("consumer");
+    this.coordinator = named("coordinator")[0] ?? "";
+  }
+
+  /**
+   * @private
+   * @param {StoryChange} change
+   */
+  note({ table, id, set }) {
+    if (!set) return;
+    if (MARKED.includes(table)) this.uses.add(table);
+    if (table === "actors" && set.role) {
+      this.actors.set(id, { id, role: set.role, name: set.name ?? "" });
+    } else if (table === "partitions" && set.topic && !this.partitions.includes(id)) {
+      this.partitions.push(id);
+      this.topics.add(set.topic);
+    } else if (table === "replicas") {
+      this.extent = Math.max(this.extent, Number(set.logEnd ?? 0));
+      if (set.swap) this.uses.add("swap");
+    } else if (table === "copies") {
+      if (set.standing) this.uses.add(set.standing);
+      if (set.duplicate) this.uses.add("duplicates");
+    } else if (table === "segments" && Number(set.baseOffset) > 0) this.uses.add("segments");
+    else if (table === "waiting" && set.minBytes) this.uses.add("min-bytes");
+    else if (table === "records" && this.names.size < 50) {
+      for (const name of partsOf(set)) this.names.add(name);
+    }
+  }
+
+  /** @param {string | null} id */
+  nameOf(id) {
+    return this.actors.get(id ?? "")?.name ?? "";
+  }
+
+  /**
+   * Returns the newest few events of an actor among the first count, the newest first.
+   * @param {string} id
+   * @param {number} count
+   */
+  recent(id, count, most = 12) {
+    const events = this.byActor.get(id) ?? [];
+    let [low, high] = [0, events.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((events[middle]?.index ?? 0) < count) low = middle + 1;
+      else high = middle;
+    }
+    return events.slice(Math.max(low - most, 0), low).reverse();
+  }
+}

@@ -1,0 +1,121 @@
+// The flags on a log: the broker's above it, and the consumers' below.
+
+import { clamp, mix } from "./geometry.js";
+import { flag, flagWidth } from "./marks.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Log, Moment } from "./moment.js" */
+
+/**
+ * @typedef {object} Flag
+ * @property {string} id the same at every moment
+ * @property {number} offset it stands on the boundary before this
+ * @property {string[]} texts from the longest to the shortest
+ * @property {-1 | 1} side which way it flies, if there is room
+ * @property {boolean} isAbove
+ * @property {string} colour
+ * @property {boolean} isSolid
+ */
+
+/** Hands out the room on one line of text. */
+export class Line {
+  /**
+   * @param {number} from
+   * @param {number} to
+   */
+  constructor(from, to) {
+    this.from = from;
+    this.to = to;
+    /** @type {[number, number][]} */
+    this.taken = [];
+  }
+
+  /**
+   * Takes w pixels on one side of x, or as near as it can. Returns their left edge, or null.
+   * @param {number} x
+   * @param {number} w
+   * @param {number} side
+   * @param {number} reach how far from x they may end up
+   */
+  take(x, w, side, reach) {
+    const wanted = side < 0 ? x - w : x;
+    const gap = (/** @type {number} */ left) => Math.max(left - x, x - left - w, 0);
+    const left = [wanted, side < 0 ? x : x - w, clamp(wanted, this.from, this.to - w),
+      ...this.taken.flatMap(([from, to]) => [to + 2, from - w - 2])]
+      .filter((each) => each >= this.from && each + w <= this.to && gap(each) <= reach
+        && this.taken.every(([from, to]) => each >= to || each + w <= from))
+      .sort((a, b) => gap(a) - gap(b))[0];
+    if (left === undefined) return null;
+    this.taken.push([left, left + w]);
+    return left;
+  }
+}
+
+/**
+ * Returns a log's flags, the most important first.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Log} log
+ */
+export function flagsOf(t, { state, cast, layout, event, reader }, { row, replica, partition }) {
+  const leads = partition.leader === row.broker;
+  /** @type {Flag[]} */
+  const flags = [];
+  if (layout.isCluster || event?.kind === "high-watermark"
+    && event.partitions.includes(replica.partition)) {
+    const offset = Number(replica.highWatermark);
+    const short = t("stage.flag.hw", { offset });
+    flags.push({ id: "hw", offset, side: -1, isAbove: true, colour: leads ? "ink" : "soft",
+      isSolid: leads, texts: leads ? [t("stage.flag.watermark", { offset }), short] : [short] });
+  }
+  if (!leads) return flags;
+
+  const here = (/** @type {{ partition: string }} */ each) => each.partition === replica.partition;
+  const positions = [...state.assignments.values()].filter(here)
+    .sort((a, b) => Number(b.actor === reader) - Number(a.actor === reader));
+  const commits = new Map([...state.commits.values()].filter(here)
+    .map(({ group, offset }) => [group, Number(offset)]));
+  /** @type {(kind: string, name: string, offset: number) => void} */
+  const add = (kind, name, offset) => void flags.push({ id: `${kind} ${name}`, offset,
+    side: kind === "committed" ? -1 : 1, isAbove: false, colour: "indigo",
+    isSolid: kind !== "committed", texts: [
+      ...cast.consumers.length > 1 ? [`${name}: ${t(`stage.flag.${kind}`, { offset })}`,
+        `${name} ${offset}`] : [t(`stage.flag.${kind}`, { offset })], `${offset}`] });
+  for (const { actor, group, position } of positions) {
+    const committed = commits.get(group);
+    commits.delete(group);
+    add(committed === Number(position) ? "both" : "position", cast.nameOf(actor), Number(position));
+    if (committed !== undefined && committed !== Number(position)) {
+      add("committed", group, committed);
+    }
+  }
+  commits.forEach((offset, group) => add("committed", group, offset));
+  return flags;
+}
+
+/**
+ * Draws a log's flags. Those that have moved are part of the way from their old offsets.
+ * @param {Moment} moment
+ * @param {Log} log
+ * @param {Flag[]} flags
+ * @param {{ over: Line, offsets: Map<string, number> | undefined, settled: number }} motion
+ */
+export function flagsView({ columns, layout }, { row }, flags, { over, offsets, settled }) {
+  const { card, y, h } = row;
+  const under = new Line(layout.isCluster ? layout.start - 2 : card.x + 3, card.x + card.w - 3);
+  const drawn = flags.flatMap((each) => {
+    const [line, level] = each.isAbove ? [over, row.over] : [under, row.flags];
+    const { x: end, side } = columns.boundary(each.offset);
+    const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, end, settled);
+    const foot = each.isAbove ? y + h + 4 : y + h - 6;
+    for (const words of level === null ? [] : each.texts) {
+      const text = side < 0 ? `‹ ${words}` : side > 0 ? `${words} ›` : words;
+      const left = line.take(end, flagWidth(text), each.side, words === each.texts.at(-1) ? 60 : 0);
+      if (left === null) continue;
+      const slid = clamp(left + x - end, line.from, line.to - flagWidth(text));
+      return flag({ ...each, text }, { x, foot, y: level ?? y, left: slid });
+    }
+    return flag({ ...each, text: "" }, { x, foot, y: level ?? y - 4, left: x });
+  });
+  return [drawn.map(({ pole }) => pole), drawn.map(({ banner }) => banner)];
+}

@@ -1,0 +1,103 @@
+// The picture key: each mark, drawn as the stage draws it, with its meaning.
+
+import { h } from "../dom.js";
+import { cell, chip, flag, flagWidth } from "./marks.js";
+import { DOTTED, glyph, label, line, rect } from "./shapes.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Translate } from "../types.js" */
+/** @import { Cell, Chip } from "./marks.js" */
+
+const [WIDTH, HEIGHT] = [140, 84];
+const [X, Y] = [WIDTH / 2, HEIGHT / 2];
+
+/** @type {(spec?: Partial<Cell>) => Child} */
+const record = (spec) => cell({ value: "tea", above: "table1", tint: "tint-0", look: "synced",
+  ...spec }, { x: X - 35, y: Y - 28, w: 70, h: 52 });
+
+/** Two records, with room for a mark above, between and below them. */
+const pair = () => ["tea", "rice"].map((value, i) => cell({ value, tint: `tint-${i}`,
+  look: "synced" }, { x: X - 53 + 56 * i, y: Y - 17, w: 50, h: 32 }));
+
+/** @type {(text: string, colour: string, isSolid: boolean, side: number) => Child} */
+function flagged(text, colour, isSolid, side) {
+  const [x, y] = [side < 0 ? X + 56 : X, Y + side * 31];
+  const left = Math.max(Math.min(x - (isSolid && side > 0 ? 0 : flagWidth(text)),
+    WIDTH - 1 - flagWidth(text)), 1);
+  const { pole, banner } = flag({ text, colour, isSolid }, { x, foot: Y - side * 14, y, left });
+  return [pair(), pole, banner];
+}
+
+/** @type {(colour: string, mark: string, more: object) => Child} */
+const broker = (colour, mark, more) => [
+  rect({ x: X - 50, y: Y - 24, w: 100, h: 48 }, 10, colour === "cut" ? "floor" : "sheet", colour,
+    { "stroke-width": 2, ...more }),
+  glyph("broker", X - 26, Y, 26, colour), label("A", X - 2, Y, { size: 18, weight: 700 }),
+  glyph(mark, X + 20, Y - 1, 16, colour, mark === "elect" ? colour : "none"),
+];
+
+/**
+ * Returns the drawings by group and name.
+ * @param {Translate} t
+ * @returns {Record<string, Record<string, Child>>}
+ */
+function marks(t) {
+  /** @type {(kind: Chip["kind"], text: string) => Child} */
+  const message = (kind, text) => chip({ kind, label: text, tint: "tint-0" }, X, Y);
+  /** @type {(texts: string[], colours: string[]) => Child} */
+  const captioned = (texts, colours) => [pair(), texts.map((text, i) =>
+    label(text, X - 28 + 56 * i, Y + 31, { colour: colours[i], weight: 700, max: 56 }))];
+  /** @type {[number, number][]} */
+  const wire = [[16, Y], [WIDTH - 16, Y]];
+  return {
+    records: {
+      disk: record(),
+      cache: record({ look: "cached", word: t("stage.cell.cached") }),
+      uncommitted: record({ isHollow: true }),
+      duplicate: record({ isDuplicate: true, word: t("stage.cell.duplicate") }),
+      lost: record({ look: "lost", word: t("stage.cell.lost") }),
+      torn: record({ look: "damaged", word: t("stage.cell.torn") }),
+      removed: record({ look: "ghost", word: t("stage.cell.compacted") }),
+      selected: [record(), rect({ x: X - 37, y: Y - 32, w: 74, h: 58 }, 8, "none", "ink",
+        { "stroke-width": 3 })],
+    },
+    log: {
+      watermark: flagged(t("stage.flag.watermark", { offset: 2 }), "ink", true, -1),
+      follower: flagged(t("stage.flag.hw", { offset: 2 }), "soft", false, -1),
+      position: flagged(t("stage.flag.position", { offset: 1 }), "indigo", true, 1),
+      committed: flagged(t("stage.flag.committed", { offset: 1 }), "indigo", false, 1),
+      batch: [pair(), line([[X - 50, Y - 21], [X - 50, Y - 24], [X + 50, Y - 24], [X + 50, Y - 21]],
+        "line")],
+      segment: [pair(), line([[X, Y - 36], [X, Y + 21]], "soft", 2), label(
+        t("stage.segment.short", { offset: 1 }), X + 5, Y - 30,
+        { colour: "soft", weight: 600, anchor: "start" })],
+      window: [rect({ x: X - 57, y: Y - 22, w: 114, h: 44 }, 8, "indigo-bg", "indigo"), pair()],
+      reads: captioned([t("stage.read.processed"), t("stage.read.polled")], ["same", "indigo"]),
+      lookup: captioned([t("stage.lookup.start"), t("stage.lookup.found")], ["indigo", "same"]),
+    },
+    messages: {
+      data: message("data", "tea"),
+      request: message("request", "fetch 2"),
+      waiting: message("waiting", t("stage.waits", { what: "tea" })),
+      ok: message("ok", "ack"),
+      error: message("error", "error 19"),
+      dropped: message("dropped", t("stage.dropped", { label: "ack" })),
+      fault: message("fault", t("stage.status.off")),
+    },
+    actors: {
+      leader: broker("indigo", "elect", {}),
+      off: broker("cut", "cross", { "stroke-dasharray": "6 4" }),
+      isolated: [line(wire, "line"), rect({ x: X - 11, y: Y - 4, w: 22, h: 8 }, 0, "sheet"),
+        glyph("cross", X, Y, 15, "differs")],
+      unanswered: line(wire, "line", 1.5, DOTTED),
+    },
+  };
+}
+
+/** @param {Translate} t */
+export const keyView = (t) => Object.entries(marks(t)).map(([group, drawings]) =>
+  h("section", { "class": "key scene", "aria-label": t(`key.${group}`) },
+    h("p", { "aria-hidden": true }, t(`key.${group}`)),
+    h("ul", null, Object.entries(drawings).map(([name, drawing]) => h("li", null,
+      h("svg", { "width": WIDTH, "height": HEIGHT, "aria-hidden": true }, drawing),
+      h("b", null, t(`key.${name}.name`)), h("span", null, t(`key.${name}.meaning`)))))));

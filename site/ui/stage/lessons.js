@@ -1,0 +1,143 @@
+// The marks of single lessons: a lookup's path, a consumer's reads, ages, the dedup window, a
+// fetch that fills, and an interrupted swap.
+
+import { label, rect } from "./shapes.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Copy } from "./columns.js" */
+/** @import { Log, Moment } from "./moment.js" */
+
+/** @typedef {{ text: string, colour: string, isStrong?: boolean }} Words */
+
+/** @type {[unit: string, ms: number][]} */
+const UNITS = [["days", 86_400_000], ["hours", 3_600_000], ["minutes", 60_000], ["seconds", 1000]];
+
+/**
+ * @param {Translate} t
+ * @param {number} ms
+ */
+function age(t, ms) {
+  const [unit, size] = UNITS.find(([, each]) => ms >= each) ?? [];
+  return size ? t(`stage.age.${unit}`, { n: Math.floor(ms / size) }) : t("stage.age.new");
+}
+
+/**
+ * @param {Moment} moment
+ * @param {Log} log
+ */
+const lookupOf = ({ state }, { id }) =>
+  [...state.lookups.values()].find(({ replica }) => replica === id);
+
+/**
+ * Returns the function that gives a cell its caption.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Log} log
+ * @returns {(copy: Copy) => Words | null}
+ */
+export function captionsOf(t, moment, log) {
+  const { state, cast, event, reader } = moment;
+  const lookup = lookupOf(moment, log);
+  if (lookup) {
+    return ({ batch, offset }) => {
+      const step = lookup.scanned.indexOf(batch ?? "");
+      const isEntry = lookup.entries.some((entry) => entry.offset === offset);
+      if (step < 0) return isEntry ? { text: t("stage.lookup.entry"), colour: "soft" } : null;
+      if (batch === lookup.found) {
+        return { text: t("stage.lookup.found"), colour: "same", isStrong: true };
+      }
+      return { text: t(isEntry ? "stage.lookup.start" : "stage.lookup.scan"), colour: "indigo",
+        isStrong: true };
+    };
+  }
+  const reads = new Map([...state.reads.values()].filter(({ actor }) => actor === reader)
+    .map((read) => [`${read.record} ${read.offset}`, read]));
+  return ({ record, offset }) => {
+    const { polled = false, processed = 0, skipped = false, repeated = false } =
+      reads.get(`${record} ${offset}`) ?? {};
+    if (polled) return { text: t("stage.read.polled"), colour: "indigo", isStrong: true };
+    if (skipped) return { text: t("stage.read.skipped"), colour: "cut", isStrong: true };
+    if (processed > 1) {
+      return { text: t("stage.read.repeated", { n: processed }), colour: "differs", isStrong: true };
+    }
+    if (processed > 0) {
+      return { text: t("stage.read.processed"), colour: repeated ? "differs" : "same" };
+    }
+    const sentMs = state.records.get(record)?.timeMs;
+    return cast.uses.has("ages") && event && sentMs !== undefined
+      ? { text: age(t, Number(event.timeMs) - Number(sentMs)), colour: "soft" } : null;
+  };
+}
+
+/**
+ * Returns the batches that a log remembers of its producers.
+ * @param {Moment} moment
+ * @param {Log} log
+ */
+const remembered = ({ state }, { id }) => [...state.windows.values()]
+  .filter(({ replica }) => replica === id).flatMap(({ batches }) => batches);
+
+/**
+ * Draws the dedup window, behind the cells of the batches in it.
+ * @param {Moment} moment
+ * @param {Log} log
+ */
+export function windowView(moment, log) {
+  const { y, h } = log.row;
+  /** @type {number[][]} */
+  const spans = [];
+  for (const batch of remembered(moment, log)) {
+    const from = moment.columns.boundary(Number(batch.baseOffset)).x;
+    const to = moment.columns.boundary(Number(batch.lastOffset) + 1).x;
+    const last = spans.at(-1);
+    if (last?.[1] === from) last[1] = to;
+    else if (to > from) spans.push([from, to]);
+  }
+  return spans.map(([from = 0, to = 0]) => rect({ x: from - 1, y: y - 5, w: to - from + 2,
+    h: h + 12 }, 8, "indigo-bg", "indigo", { "data-window": "", "stroke-width": 2 }));
+}
+
+/**
+ * Returns the sentence under a log. It has a meter if part is a number from 0 to 1.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Log} log
+ * @returns {{ text: string, part?: number, isWindow?: boolean } | null}
+ */
+export function noteOf(t, moment, log) {
+  const lookup = lookupOf(moment, log);
+  if (lookup) {
+    return { text: t("stage.lookup.bytes", lookup), part: lookup.bytesRead / lookup.segmentBytes };
+  }
+  const fetch = [...moment.state.waiting.values()].find(({ minBytes, to, partitions }) =>
+    minBytes && to === log.row.broker && partitions.includes(log.replica.partition));
+  if (fetch) {
+    return { text: t("stage.min-bytes", fetch), part: (fetch.bytes ?? 0) / (fetch.minBytes ?? 1) };
+  }
+  if (log.replica.swap) return { text: t(`stage.swap.${log.replica.swap}`) };
+  if (!moment.cast.uses.has("windows")) return null;
+  const n = remembered(moment, log).length;
+  return { text: t(n === 0 ? "stage.window.empty" : n === 1 ? "stage.window.one"
+    : "stage.window.many", { n }), isWindow: true };
+}
+
+/**
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Log} log
+ */
+export function noteView(t, moment, log) {
+  const { note: y, card } = log.row;
+  const note = y !== null && noteOf(t, moment, log);
+  if (!note) return null;
+  const { text, part, isWindow } = note;
+  const x = moment.layout.start + 3;
+  const mark = { x, y: y - 5, w: part === undefined ? (isWindow ? 16 : 0) : card.w / 5, h: 10 };
+  const left = x + mark.w + (mark.w && 8);
+  return [
+    mark.w > 0 && rect(mark, 3, isWindow ? "indigo-bg" : "sheet", "indigo"),
+    part !== undefined && rect({ ...mark, w: mark.w * Math.min(part, 1) }, 3, "indigo"),
+    label(text, left, y, { colour: "indigo", weight: 600, anchor: "start",
+      max: card.x + card.w - 6 - left }),
+  ];
+}

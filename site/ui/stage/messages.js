@@ -1,0 +1,183 @@
+// The messages on the stage: the one that travels, those that wait, and the last one dropped.
+
+import { h } from "../dom.js";
+import { along, around, between, clamp, distance, ease, overlap, resample } from "./geometry.js";
+import { ARRIVES, chip, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
+import { arrow } from "./shapes.js";
+import { boxOf, hasCoordinator, route } from "./wires.js";
+
+/** @import { Event } from "../player/recording.js" */
+/** @import { Translate } from "../types.js" */
+/** @import { Box, Point } from "./geometry.js" */
+/** @import { Chip } from "./marks.js" */
+/** @import { Moment } from "./moment.js" */
+
+/** A chip's label is shortened through these widths until it can go all the way. */
+const WIDTHS = [170, 130, 104, 88, 78, 64, 48];
+/** How near a chip must get to the actors at both ends. */
+const REACH = 22;
+/** A dropped message lies there for this many events. */
+const WRECK_EVENTS = 30;
+
+/** @type {Partial<Record<Chip["kind"], string>>} */
+const ARROWS = { ok: "same", error: "differs" };
+
+/**
+ * Returns the boxes that no chip may cover.
+ * @param {Moment} moment
+ */
+function solidsOf(moment) {
+  const { layout, seats } = moment;
+  const { area, width, menu } = layout;
+  return [area, layout.isCluster && { ...area, y: area.y - 17, h: 17 },
+    menu > 0 && { x: 0, y: 0, w: width, h: menu }, layout.legend,
+    hasCoordinator(moment) && layout.coordinator,
+    ...[...seats].flatMap(([id, { text, tray }]) => [boxOf(moment, id), text, tray]),
+  ].flatMap((box) => box || []);
+}
+
+export class Messages {
+  /**
+   * @param {Translate} t
+   * @param {Moment} moment
+   */
+  constructor(t, moment) {
+    const { event, recording, layout, state } = moment;
+    this.moment = moment;
+    this.size = layout.isNarrow && layout.isCluster ? 12 : 13;
+    /** what is in the way of the next chip */
+    this.solids = solidsOf(moment);
+    this.flight = event ? this.plan(event) : null;
+    const isDropping = event?.fate === "dropped";
+    if (this.flight && !isDropping) {
+      this.solids.push(this.box(this.flight.spec, along(this.flight.track, 1), this.size));
+    }
+
+    const dropped = recording.events.slice(Math.max((event?.index ?? 0) - WRECK_EVENTS, 0),
+      (event?.index ?? -1) + 1).findLast(({ fate, kind }) => fate === "dropped" || kind === "setup");
+    const wreck = dropped?.fate && this.park(dropped.from ?? "", dropped.to ?? "",
+      { kind: "dropped", label: t("stage.dropped", dropped) }, layout.isNarrow ? 26 : 32);
+    /** where the current message falls */
+    this.fall = isDropping && wreck || null;
+    const waiting = [...state.waiting.values()].findLast(({ from }) => moment.seats.has(from)
+      && from !== event?.to && (from !== event?.from || event.to === null));
+    const parked = waiting && this.park(waiting.from, waiting.to, { kind: "waiting",
+      label: t("stage.waits", { what: state.records.get(waiting.records[0] ?? "")?.name ?? "fetch" }),
+    }, 0);
+    this.resting = [wreck && !isDropping && wreckView(wreck, wreck.at, 1),
+      parked && chip(parked.spec, ...parked.at, parked.size)];
+  }
+
+  /**
+   * @private
+   * @param {Chip} spec
+   * @param {Point} at
+   * @param {number} size
+   */
+  box(spec, at, size, margin = 0) {
+    return around(at, chipWidth(spec, size) + 2 * margin, chipHeight(size) + Math.min(margin, 2));
+  }
+
+  /**
+   * Moves a point so that a chip around it is within the stage.
+   * @private
+   * @param {Point} point
+   * @param {number} w
+   * @returns {Point}
+   */
+  inside([x, y], w) {
+    const { width, height } = this.moment.layout;
+    return [clamp(x, w / 2 + 2, width - w / 2 - 2), clamp(y, 15, height - 15)];
+  }
+
+  /**
+   * Returns a message's wire, and the part of it on which its chip is clear of everything.
+   * @private
+   * @param {Event} event
+   */
+  plan(event) {
+    const { moment, size, solids } = this;
+    const [from, to] = [event.from ?? "", event.to ?? ""];
+    const path = route(moment, from, to, event.partitions[0]);
+    const ends = [from, to].flatMap((id) => boxOf(moment, id) ?? []);
+    if (!path) return null;
+    const points = resample(path, 4);
+    const whole = chipOf(event, moment.recording, true);
+    for (const max of WIDTHS) {
+      const spec = fitChip(whole, max, size);
+      for (const margin of [10, 2]) {
+        const centres = points.map((point) => this.inside(point, chipWidth(spec, size)));
+        const isFree = centres.map((at) =>
+          !solids.some((solid) => overlap(this.box(spec, at, size, margin), solid)));
+        const [first, last] = [isFree.indexOf(true), isFree.lastIndexOf(true)];
+        const track = centres.slice(first, last + 1);
+        const isNear = first >= 0 && ends.every((end, i) => overlap(end,
+          around(along(track, i), chipWidth(spec, size) + 2 * REACH, chipHeight(size) + 2 * REACH)));
+        if (isNear && isFree.slice(first, last).every(Boolean)) return { spec, path, track };
+      }
+    }
+    return { spec: fitChip(whole, WIDTHS.at(-1) ?? 0, size), path, track: [along(path, 0.5)] };
+  }
+
+  /**
+   * Finds a free place for a chip on or below the wire between two actors, about half way.
+   * @private
+   * @param {string} from
+   * @param {string} to
+   * @param {Chip} whole
+   * @param {number} below
+   */
+  park(from, to, whole, below) {
+    const { moment } = this;
+    const { layout } = moment;
+    const path = route(moment, from, to);
+    if (!path) return null;
+    const seat = moment.seats.get(from) ?? moment.seats.get(to);
+    /** @type {Point} */
+    const half = seat && layout.isNarrow ? [(seat.x + layout.width - 20) / 2, seat.y]
+      : along(path, 0.5);
+    const size = below > 0 && layout.isNarrow ? 12 : this.size;
+    const points = [half, ...resample(path, 6).sort((a, b) => distance(a, half) - distance(b, half))];
+    for (const max of WIDTHS.slice(0, -1)) {
+      const spec = fitChip(whole, max, size);
+      for (const drop of [below, below + 8, 0, -30]) {
+        const at = points.map(([x, y]) => this.inside([x, y + drop], chipWidth(spec, size)))
+          .find((each) => !this.solids.some((box) => overlap(this.box(spec, each, size, 2), box)));
+        if (!at) continue;
+        this.solids.push(this.box(spec, at, size, 2));
+        return { spec, size, at, half };
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Draws the current message, part of the way through its event.
+   * @param {number} part from 0 to 1
+   */
+  view(part) {
+    const { flight, fall, size, moment: { event } } = this;
+    if (!flight || !event) return null;
+    const { spec, path, track } = flight;
+    const travelled = ease(Math.min(part / ARRIVES, 1));
+    const props = { "data-message": event.id };
+    if (event.fate !== "dropped") {
+      return h("g", props, arrow(path, ARROWS[spec.kind] ?? "indigo", 2.5),
+        chip(spec, ...along(track, travelled), size));
+    }
+    const half = fall?.half ?? along(path, 0.5);
+    const gaps = track.map((point) => distance(point, half));
+    const way = track.slice(0, gaps.indexOf(Math.min(...gaps)) + 1);
+    if (part < ARRIVES) return h("g", props, null, null, chip(spec, ...along(way, travelled), size));
+    const fallen = ease((part - ARRIVES) / (1 - ARRIVES));
+    return h("g", props, fall && wreckView(fall, between(along(way, 1), fall.at, fallen), fallen));
+  }
+}
+
+/**
+ * @param {{ spec: Chip, size: number }} wreck
+ * @param {Point} at
+ * @param {number} fallen
+ */
+const wreckView = ({ spec, size }, [x, y], fallen) =>
+  h("g", { transform: `rotate(${-5 * fallen} ${x} ${y})` }, chip(spec, x, y, size));

@@ -1,0 +1,136 @@
+// What the stage shows after some events: the state's rows, sorted by where they are drawn.
+
+import { Columns } from "./columns.js";
+import { rowsPerPage } from "./layout.js";
+
+/** @import { StoryTables } from "../../embed/klog.mjs" */
+/** @import { Recording, State } from "../player/recording.js" */
+/** @import { Cast } from "./cast.js" */
+/** @import { Copy } from "./columns.js" */
+/** @import { Layout, Row, Seat } from "./layout.js" */
+
+/**
+ * @typedef {object} Log
+ * @property {Row} row
+ * @property {string} id of the replica
+ * @property {StoryTables["replicas"]} replica
+ * @property {StoryTables["partitions"]} partition
+ * @property {Map<number, Copy>} copies by offset
+ * @property {number} stray how many bytes at the end of its files belong to no batch
+ */
+
+/**
+ * What the reader has chosen to look at; null leaves it to the event.
+ * @typedef {{ page: number | null, first: number | null, copy: string | null }} Viewpoint
+ */
+
+/** An event without records or a partition keeps the view of one at most this far back. */
+const LOOK_BACK = 8;
+
+/**
+ * @param {State} state
+ * @param {string} replica
+ */
+function strayOf({ segments, batches }, replica) {
+  let bytes = 0;
+  for (const segment of segments.values()) if (segment.replica === replica) bytes += segment.size;
+  for (const batch of batches.values()) if (batch.replica === replica) bytes -= batch.size;
+  return Math.max(bytes, 0);
+}
+
+export class Moment {
+  /**
+   * The state's tables are only valid until the next Moment of the recording is made.
+   * @param {Recording} recording
+   * @param {Cast} cast
+   * @param {Layout} layout
+   * @param {{ index: number, count: number }} at the current event, and how many have applied
+   * @param {Viewpoint} viewpoint
+   */
+  constructor(recording, cast, layout, { index, count }, viewpoint) {
+    const state = this.state = recording.stateAt(count);
+    this.recording = recording;
+    this.cast = cast;
+    this.layout = layout;
+    this.count = count;
+    this.event = recording.events[index];
+    const recent = recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
+    const selected = state.copies.get(viewpoint.copy ?? "");
+    const active = state.replicas.get(selected?.replica ?? "")?.partition
+      ?? recent.find(({ partitions }) => partitions.length > 0)?.partitions[0] ?? "";
+
+    const rows = rowsPerPage(cast);
+    this.page = viewpoint.page ?? Math.floor(Math.max(cast.partitions.indexOf(active), 0) / rows);
+    const partitions = cast.partitions.slice(this.page * rows, (this.page + 1) * rows);
+    /** @type {Map<string, Log>} by replica */
+    const logs = new Map();
+    for (const [id, replica] of state.replicas) {
+      const row = layout.rows.find((each) =>
+        each.broker === replica.actor && partitions[each.index] === replica.partition);
+      const partition = state.partitions.get(replica.partition);
+      if (row && partition) {
+        logs.set(id, { row, id, replica, partition, copies: new Map(), stray: strayOf(state, id) });
+      }
+    }
+    this.logs = [...logs.values()];
+    /** the broker that the wires lead to */
+    this.leader = this.logs[0]?.partition.leader ?? cast.brokers[0] ?? "";
+
+    const records = new Set(recent.find((event) =>
+      event.records.length > 0 && event.step === this.event?.step)?.records);
+    const lookups = [...state.lookups.values()].flatMap(({ scanned }) => scanned);
+    /** @type {number[]} */
+    const focus = [];
+    for (const [id, copy] of state.copies) {
+      const copies = logs.get(copy.replica)?.copies;
+      const offset = Number(copy.offset);
+      const rival = copies?.get(offset);
+      if (!copies || rival && rival.standing !== "lost" && copy.standing === "lost") continue;
+      copies.set(offset, { ...copy, id });
+      if (records.has(copy.record) || lookups.includes(copy.batch ?? "")) focus.push(offset);
+    }
+    this.columns = new Columns(layout, this.logs,
+      { focus: selected ? [Number(selected.offset)] : focus, first: viewpoint.first });
+
+    /** @type {Map<string, Seat & { others: number }>} others are the clients that share it */
+    this.seats = new Map([...this.seat(cast.producers, layout.seats.producer),
+      ...this.seat(cast.consumers, layout.seats.consumer)]);
+    /** the consumer whose reads are marked on the log */
+    this.reader = this.newest(cast.consumers);
+  }
+
+  /**
+   * Returns the actor that took part in an event last; the first, if none has yet.
+   * @private
+   * @param {string[]} actors
+   */
+  newest(actors) {
+    const last = (/** @type {string} */ id) =>
+      this.cast.recent(id, (this.event?.index ?? -1) + 1, 1)[0]?.index ?? -1;
+    return actors.reduce((best, id) => last(id) > last(best) ? id : best, actors[0] ?? "");
+  }
+
+  /**
+   * @private
+   * @param {string[]} clients
+   * @param {Seat[]} seats
+   * @returns {[string, Seat & { others: number }][]}
+   */
+  seat(clients, seats) {
+    return seats.map((seat, i) => {
+      const sharing = i === seats.length - 1 ? clients.slice(i) : clients.slice(i, i + 1);
+      return [this.newest(sharing), { ...seat, others: sharing.length - 1 }];
+    });
+  }
+
+  /**
+   * Returns the box of the cell in a slot of a row.
+   * @param {Row} row
+   * @param {number} slot
+   */
+  cellBox({ y, h }, slot) {
+    const { start, pitch } = this.layout;
+    const gap = pitch < 60 ? 4 : 6;
+    return { x: start + slot * pitch + gap / 2, y, w: pitch - gap, h };
+  }
+}

@@ -1,0 +1,105 @@
+// The few words under each actor's name.
+
+/** @import { Translate } from "../types.js" */
+/** @import { Words } from "./lessons.js" */
+/** @import { Moment } from "./moment.js" */
+
+/** @type {(text: string, colour: string) => Words} */
+const strong = (text, colour) => ({ text, colour, isStrong: true });
+
+/**
+ * Names one or two records, or counts more.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string[]} records
+ */
+const list = (t, { state }, records) => records.length > 2
+  ? t("stage.status.several", { n: records.length })
+  : records.map((id) => state.records.get(id)?.name).join(", ");
+
+/**
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} id
+ * @returns {Words}
+ */
+export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
+  const { up = true, isolated = false } = state.actors.get(id) ?? {};
+  if (!up) {
+    const cause = cast.recent(id, count, 50).find(({ kind }) => kind === "stop" || kind === "crash");
+    return strong(t(cause?.kind === "stop" ? "stage.status.stopped" : "stage.status.off"), "cut");
+  }
+  const partition = logs[0]?.partition;
+  if (!partition || !layout.isCluster) {
+    return { text: cast.topics.size > 1 ? "" : partition?.topic ?? "", colour: "soft" };
+  }
+  const length = layout.isNarrow ? "short" : "long";
+  if (partition.leader === id) return strong(t(`stage.leader.${length}`, partition), "indigo");
+  if (!partition.isr.includes(id)) return strong(t("stage.status.lagging"), "differs");
+  return isolated ? strong(t("stage.status.isolated"), "differs")
+    : { text: t(`stage.follower.${length}`), colour: "soft" };
+}
+
+/**
+ * Returns a client's lines, the most important first.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} id
+ * @returns {Words[]}
+ */
+export function clientStatus(t, moment, id) {
+  const lines = moment.cast.producers.includes(id)
+    ? [losses(t, moment, id), outcome(t, moment, id)] : work(t, moment, id);
+  return lines.filter((each) => each !== null);
+}
+
+/** @type {(t: Translate, moment: Moment, id: string) => Words | null} */
+function losses(t, moment, id) {
+  const lost = [];
+  for (const [record, { producer, unreadable }] of moment.state.records) {
+    if (producer === id && unreadable?.code === "lost") lost.push(record);
+  }
+  return lost.length > 0
+    ? strong(t("stage.status.lost", { records: list(t, moment, lost) }), "cut") : null;
+}
+
+/**
+ * Says what a producer knows of its last request.
+ * @type {(t: Translate, moment: Moment, id: string) => Words | null}
+ */
+function outcome(t, moment, id) {
+  const last = moment.cast.recent(id, moment.count, 4)
+    .find(({ kind }) => kind === "produce" || kind === "timeout");
+  if (!last) return null;
+  if (last.kind === "timeout") return strong(t("stage.status.timeout"), "differs");
+  if (last.fate === "dropped") return strong(t("stage.status.unanswered"), "ink");
+  if (last.error !== null) return strong(last.label, "differs");
+  const records = list(t, moment, last.records);
+  return last.request === null ? { text: t("stage.status.sent", { records }), colour: "ink" }
+    : strong(t("stage.status.acked", { records }), "same");
+}
+
+/** @type {(t: Translate, moment: Moment, id: string) => (Words | null)[]} */
+function work(t, moment, id) {
+  const reads = [...moment.state.reads.values()].filter(({ actor }) => actor === id);
+  /** @type {Map<string, number>} */
+  const times = new Map();
+  for (const { record, processed } of reads) times.set(record, (times.get(record) ?? 0) + processed);
+  const repeated = [...times.keys()].filter((record) => (times.get(record) ?? 0) > 1);
+  const n = times.get(repeated[0] ?? "");
+  /** @type {(field: "skipped" | "polled" | "processed", colour: string) => Words | null} */
+  const tally = (field, colour) => {
+    const records = reads.filter((read) => read[field]).map(({ record }) => record);
+    return records.length > 0
+      ? strong(t(`stage.status.${field}`, { records: list(t, moment, records) }), colour) : null;
+  };
+  const answer = moment.cast.recent(id, moment.count, 1)
+    .find(({ kind, request }) => kind === "fetch" && request !== null);
+  return [
+    n ? strong(t(repeated.length === 1 ? "stage.status.repeated" : "stage.status.repeats",
+      { records: list(t, moment, repeated), n }), "differs") : null,
+    tally("skipped", "cut"), tally("polled", "indigo"),
+    answer?.error ? strong(answer.label, "differs") : null,
+    n ? null : tally("processed", "same"),
+  ];
+}
