@@ -7,7 +7,7 @@ import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 /** @import { CallOptions, CommandResult, DemoResult } from "../embed/klog.mjs" */
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
 /** @import { InspectResult, PlayResult, PlayShape, RunShape } from "../embed/klog.mjs" */
-/** @import { DrawnShape, PlaygroundAnswer, PlaygroundRequest } from "./internal.js" */
+/** @import { PlaygroundAnswer, PlaygroundRequest } from "./internal.js" */
 /** @import { ReplicaPlace, StoredBatch } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
@@ -173,22 +173,6 @@ export async function callExperiment(engine, name, options = {}, call = {}) {
   const { json, elapsedMs } = await engine.call("experiment", [name, values], callOptions);
   const shape = /** @type {Experiments[Name]["shape"]} */ (parseJSON(json));
   return { ...shape, elapsedMs };
-}
-
-/**
- * Runs a demo and returns its pictures.
- *
- * Errors: as callDemo.
- * @param {Caller} engine
- * @param {string} name "produce"
- * @param {object} [options]
- * @param {CallOptions} [call]
- * @returns {Promise<DrawnShape>}
- */
-export async function callDraw(engine, name, options = {}, call = {}) {
-  const values = validateOptions(options);
-  const { json } = await engine.call("draw", [name, values], parseCallOptions(call));
-  return /** @type {DrawnShape} */ (parseJSON(json));
 }
 
 /** @param {string | Uint8Array} json */

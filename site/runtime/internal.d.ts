@@ -59,7 +59,7 @@ export type FromHost =
   | { type: "rejection"; id: number; error: SerializedError };
 
 /** The exports of the lessons' wasm module. */
-export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect" | "draw"
+export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect"
   | "experiment";
 /** An export of the lessons' module, the HTTP API or the inspector. */
 export type Method = LessonMethod | "fetch" | "report" | "batches" | "batch" | "sample";
@@ -117,22 +117,6 @@ export type MakeGo = (globals: object) => new () => GoProgram;
 export interface WorkerScope {
   addEventListener(type: "message", listener: (event: MessageEvent<ToHost>) => void): void;
   postMessage(message: FromHost, transfer?: Transferable[]): void;
-}
-
-/** A demo's pictures, which the engine draws from a separate run. */
-export interface DrawnShape {
-  /** whether the flags match those of the golden output */
-  golden: boolean;
-  pictures: DrawnPicture[];
-}
-
-export interface DrawnPicture {
-  name: string;
-  width: number;
-  height: number;
-  steps: { word: string; values: Record<string, string | number | boolean> }[];
-  /** SVG elements: tag name, text, then alternating attribute names and values */
-  shapes: [name: string, text: string, ...attributes: string[]][];
 }
 
 /** A replica in a story: the ids of its broker and its partition. */

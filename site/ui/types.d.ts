@@ -86,9 +86,8 @@ export interface Flag {
 export interface DemoData {
   text: Record<Lang, string>;
   /** lines: the ids of a section's lines, separated by spaces */
-  sections: { id: string; lines: string }[];
+  sections: { id: string; lines: string; hasEvents: boolean }[];
   flags: Flag[];
-  pictures: { name: string; sections: string[] }[];
 }
 
 export type Preset = Partial<Record<"script" | "goal" | "controls" | "views", string>>;

@@ -66,9 +66,6 @@ func main() {
 	host.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
 		return files(argument(args, 0))
 	}))
-	host.Set("draw", bridge.Func("draw", func(args []js.Value) (any, error) {
-		return drawn(argument(args, 0), argument(args, 1), engine.Draw)
-	}))
 	host.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
 		return drawn(argument(args, 0), argument(args, 1), api.Experiment)
 	}))

@@ -1,11 +1,11 @@
 package page
 
 import (
+	"encoding/json"
 	"io/fs"
 	"strings"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
 	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/site/source"
 )
@@ -33,13 +33,14 @@ type Demo struct {
 	Text     map[string]string `json:"text"` // by language
 	Sections []Section         `json:"sections"`
 	Flags    []Flag            `json:"flags"`
-	Pictures []Picture         `json:"pictures"`
 }
 
 // Section describes a section of the golden output.
 type Section struct {
 	ID    string `json:"id"`
 	Lines string `json:"lines"` // the id of each line, separated by spaces
+
+	HasEvents bool `json:"hasEvents"` // so an element knows before it runs whether it has a stage
 }
 
 // Flag describes a form field. The bounds are strings in JSON because they can exceed 53 bits.
@@ -51,20 +52,6 @@ type Flag struct {
 	Digits bool   `json:"digits"` // a numeric keyboard is enough
 	Min    int64  `json:"min,string"`
 	Max    int64  `json:"max,string"`
-}
-
-// Picture names a diagram and the sections that it illustrates.
-type Picture struct {
-	Name     string   `json:"name"`
-	Sections []string `json:"sections"`
-}
-
-var pictureSections = map[string][]string{
-	"produce#path": {"offsets"}, "produce#acks": {"acks"}, "produce#frame": {"frame"},
-	"produce#batch": {"offsets"}, "produce#torn-tail": {"torn-tail"},
-	"dedup#window": {"window"}, "dedup#verdicts": {"resend", "gap", "overflow"},
-	"dedup#marks": {"transactions"}, "recovery#torn-tail": {"torn-tail"},
-	"recovery#rebuild": {"restart"},
 }
 
 var flagKinds = map[demo.Kind]string{demo.KindInt: "int", demo.KindRange: "range",
@@ -101,19 +88,20 @@ func ClientData(repo fs.FS) (Client, error) {
 // describe returns the part of a Demo that is the same in both languages.
 func (g *goldenDemo) describe() Demo {
 	d := Demo{Text: map[string]string{}}
-	for _, s := range g.run.Sections {
+	var story struct{ Steps [][]struct{} }
+	if err := json.Unmarshal(g.run.Story, &story); err != nil {
+		panic(err) // the engine has just written it
+	}
+	for i, s := range g.run.Sections {
 		var ids []string
 		for _, line := range s.Lines {
 			ids = append(ids, line.ID)
 		}
-		d.Sections = append(d.Sections, Section{s.ID, strings.Join(ids, " ")})
+		d.Sections = append(d.Sections, Section{s.ID, strings.Join(ids, " "), len(story.Steps[i]) > 0})
 	}
 	for _, f := range goldenFlags(g.Spec) {
 		d.Flags = append(d.Flags, Flag{Name: f.Name, JSON: f.JSON, Kind: flagKinds[f.Kind],
 			Golden: f.Golden, Digits: f.Kind == demo.KindInt && f.Min >= 0, Min: f.Min, Max: f.Max})
-	}
-	for _, name := range picture.Names(g.Name) {
-		d.Pictures = append(d.Pictures, Picture{name, pictureSections[g.Name+"#"+name]})
 	}
 	return d
 }

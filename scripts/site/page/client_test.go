@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/picture"
 )
 
 func clientData(t *testing.T) Client {
@@ -42,22 +41,6 @@ func TestClientDataDescribesEachLineOfTheGoldenOutput(t *testing.T) {
 	}
 }
 
-func TestEveryPictureBelongsToSectionsOfItsDemo(t *testing.T) {
-	for name, d := range clientData(t).Content.Demos {
-		if len(d.Pictures) != len(picture.Names(name)) {
-			t.Errorf("%s has the pictures %v", name, d.Pictures)
-		}
-		for _, p := range d.Pictures {
-			unknown := func(id string) bool {
-				return !slices.ContainsFunc(d.Sections, func(s Section) bool { return s.ID == id })
-			}
-			if len(p.Sections) == 0 || slices.ContainsFunc(p.Sections, unknown) {
-				t.Errorf("%s#%s has the sections %v: fix pictureSections", name, p.Name, p.Sections)
-			}
-		}
-	}
-}
-
 func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages(t *testing.T) {
 	client := clientData(t)
 	dedup, err := json.Marshal(client.Content.Demos["dedup"])
@@ -65,8 +48,9 @@ func TestClientDataHasFlagsWithExactBoundsAndNoPageMessages(t *testing.T) {
 		t.Fatal(err)
 	}
 	wants(t, string(dedup), `{"text":{"en":"==`, `"th":"==`, `"sections":[{"id":"`, `"lines":"title `,
+		`"hasEvents":false},{"id":"window"`, `"hasEvents":true`,
 		`"flags":[{"name":"pid","json":"pid","kind":"int","golden":"1000","digits":true,"min":"0",`+
-			`"max":"9223372036854775806"}`, `"pictures":[{"name":"`)
+			`"max":"9223372036854775806"}`)
 	for _, l := range langs {
 		for key, want := range map[string]bool{"flag.pid": true, "picture.ui.step": true,
 			"http.done": true, "page.skip": false} {

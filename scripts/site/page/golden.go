@@ -48,7 +48,8 @@ func (e *edition) loadDemos() {
 		if e.Lang == "en" {
 			want = golden.English(spec.GoldenName)
 		}
-		run, err := runDemo(spec, goldenValues(spec), e.Lang)
+		run, err := runDemo(spec, append(goldenValues(spec), demo.Set{Name: "story", Text: "true"}),
+			e.Lang)
 		if err != nil {
 			e.errs.Add(source.Start(file), "running the demo %q: %v", spec.Name, err)
 			continue

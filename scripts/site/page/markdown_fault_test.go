@@ -43,9 +43,9 @@ func TestMarkdownOfAnotherKindIsRefused(t *testing.T) {
 			thLesson, "```go lesson", "an excerpt cannot be inside"},
 		{"lesson code that is not there", both("lesson", "lesson=sample", "lesson=simple"),
 			thLesson, "lesson=simple", "no //lesson:begin simple"},
-		{"a picture without a name", both("lesson", ":::trace produce#torn-tail", ":::trace produce"),
+		{"a picture without a name", both("lesson", ":::trace produce#batch", ":::trace produce"),
 			thLesson, ":::trace", "want :::trace DEMO#NAME"},
-		{"a picture that is not there", both("lesson", ":::trace produce#torn-tail",
+		{"a picture that is not there", both("lesson", ":::trace produce#batch",
 			":::trace produce#x"),
 			thLesson, ":::trace", "unknown picture produce#x"},
 		{"an exhibit before the h1", both("lesson", "# ", ":::playground exercise\n\n# "), thLesson,
@@ -136,7 +136,7 @@ func TestTranslationsOfAnotherShapeAreRefused(t *testing.T) {
 			edit(t, s, enIndex, ":::golden recovery\n", ":::golden 07-idem\n")
 			edit(t, s, enIndex, ":::golden 07-idem\n", ":::golden recovery\n")
 		}, enIndex, ":::golden recovery", "found :::golden recovery"},
-		{"a picture left out", in(enLesson, ":::trace produce#torn-tail\n", ""), enLesson, "```go lesson",
+		{"a picture left out", in(enLesson, ":::trace produce#batch\n", ""), enLesson, "```go lesson",
 			"found excerpt sample"},
 		{"code left out", in(enLesson, "```go lesson=sample\n```\n", ""), enLesson, ":::note",
 			"found :::note kafka"},

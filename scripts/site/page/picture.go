@@ -1,6 +1,7 @@
 package page
 
 import (
+	"cmp"
 	"html"
 	"html/template"
 	"maps"
@@ -13,16 +14,20 @@ import (
 	"kaenlog/scripts/site/messages"
 )
 
+// diagrams lists the pictures that a page may show. A run itself is shown by the player.
+var diagrams = map[string][]string{"produce": {"frame", "batch"}, "dedup": {"marks"}}
+
 // picture renders ":::trace DEMO#NAME": a diagram at its last step, and a sentence for each step.
 func (l *layout) picture(n *markdown.Directive) template.HTML {
 	demoName, name, _ := strings.Cut(n.Arg, "#")
-	g, names := l.demos[demoName], picture.Names(demoName)
+	g, names := l.demos[demoName], diagrams[demoName]
 	if g == nil || name == "" {
 		l.errorf(n, "want :::trace DEMO#NAME with a known demo, found %q", n.Arg)
 		return ""
 	}
 	if !slices.Contains(names, name) {
-		l.errorf(n, "unknown picture %s: the demo has %s", n.Arg, strings.Join(names, ", "))
+		l.errorf(n, "unknown picture %s: the demo has %s", n.Arg,
+			cmp.Or(strings.Join(names, ", "), "none"))
 		return ""
 	}
 	p, err := picture.Of(g.run, name)
@@ -75,8 +80,8 @@ func stepSentence(text string, values []demo.Value) template.HTML {
 func (e *edition) checkPictureMessages() {
 	known := map[string][]string{"ui.step": {"step", "steps"}, "ui.controls": {"caption"},
 		"ui.first": nil, "ui.back": nil, "ui.next": nil, "ui.last": nil, "ui.all": nil}
-	for _, spec := range demo.Specs() {
-		for _, name := range picture.Names(spec.Name) {
+	for _, names := range diagrams {
+		for _, name := range names {
 			maps.Copy(known, picture.Words(name))
 		}
 	}

@@ -22,9 +22,13 @@ func goldenPictures(t *testing.T, l lang, name string) []*picture.Picture {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := picture.All(run)
-	if err != nil {
-		t.Fatal(err)
+	var all []*picture.Picture
+	for _, each := range diagrams[name] {
+		p, err := picture.Of(run, each)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, p)
 	}
 	return all
 }
@@ -91,7 +95,7 @@ func TestEveryDemosPicturesCanBeAskedFor(t *testing.T) {
 	for _, spec := range demo.Specs() {
 		for i, p := range goldenPictures(t, langs[0], spec.Name) {
 			site := copySite(t)
-			both("lesson", ":::trace produce#torn-tail", ":::trace "+spec.Name+"#"+p.Name)(t, site)
+			both("lesson", ":::trace produce#batch", ":::trace "+spec.Name+"#"+p.Name)(t, site)
 			pages, err := render(site, testAssets, sampleRepo())
 			if err != nil {
 				t.Fatal(err)
@@ -163,17 +167,17 @@ func sentencesOf(t *testing.T, l lang, p *picture.Picture, figure string) {
 
 func TestWordsOfPicturesThatDoNotHoldAreRefused(t *testing.T) {
 	checkFaults(t, []faultCase{
-		{"a missing message", in(enDemo, `.path.read":`, `.path.reads":`), enFolder, "",
-			`missing message "picture.path.read"`},
-		{"an unused message", in(enDemo, `.path.read":`, `.path.reads":`), enDemo, "path.reads",
-			`no picture uses the message "picture.path.reads"`},
-		{"a value that the step lacks", in(enDemo, "{batchBytes}", "{batches}"), enDemo,
-			`path.read"`, `unknown placeholder {batches}; "picture.path.read" may use [correlationId`},
-		{"a stray brace", in(thDemo, `path.synced": "`, `path.synced": "}`), thDemo,
-			"path.synced", `stray "}"`},
-		{"a picture of another demo", both("lesson", "produce#torn-tail", "recovery#path"), thLesson,
-			":::trace", "unknown picture recovery#path: the demo has torn-tail, rebuild"},
-		{"an unknown demo", both("lesson", "produce#torn-tail", "fetch#path"), thLesson, ":::trace",
+		{"a missing message", in(enDemo, `.batch.covered":`, `.batch.unused":`), enFolder, "",
+			`missing message "picture.batch.covered"`},
+		{"an unused message", in(enDemo, `.batch.covered":`, `.batch.unused":`), enDemo, "batch.unused",
+			`no picture uses the message "picture.batch.unused"`},
+		{"a value that the step lacks", in(enDemo, "{headerBytes}", "{batches}"), enDemo,
+			`batch.sent"`, `unknown placeholder {batches}; "picture.batch.sent" may use [bytes`},
+		{"a stray brace", in(thDemo, `batch.stamped": "`, `batch.stamped": "}`), thDemo,
+			"batch.stamped", `stray "}"`},
+		{"a picture of another demo", both("lesson", "produce#batch", "recovery#path"), thLesson,
+			":::trace", "unknown picture recovery#path: the demo has none"},
+		{"an unknown demo", both("lesson", "produce#batch", "fetch#path"), thLesson, ":::trace",
 			"with a known demo"},
 	})
 }

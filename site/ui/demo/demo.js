@@ -1,19 +1,20 @@
-// The view of <klog-demo>: its flags, and its output beside the golden text.
+// The view of <klog-demo>: its flags, its story in a player, and its output beside the golden text.
 
-import { callDemo, callDraw } from "../../runtime/calls.js";
+import { callDemo } from "../../runtime/calls.js";
 import { klogError, serializeError } from "../../runtime/error.js";
 import { attributeOf, isOn } from "../attributes.js";
-import { CODE, Disclosure, button, scroller, statusLine, toggle } from "../controls.js";
+import { CODE, Disclosure, button, scroller, toggle } from "../controls.js";
 import { differenceText, differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel } from "../export.js";
+import { frame, layoutOf } from "../frame.js";
 import { shorten, translator } from "../i18n.js";
 import { hexDump, sectionsView } from "./output.js";
-import { stepperView } from "./stepper.js";
+import { DemoPlayer } from "./player.js";
 import { compareOutput } from "./verdict.js";
 
 /** @import { KlogDemoElement } from "../../embed/element.mjs" */
-/** @import { DrawnPicture } from "../../runtime/internal.js" */
+/** @import { CallOptions } from "../../embed/klog.mjs" */
 /** @import { Call, Context, DemoData, Flag, Lang, State, View } from "../types.js" */
 /** @import { Output } from "./verdict.js" */
 
@@ -32,14 +33,15 @@ export class Demo {
     /** @type {Partial<Record<Lang, Output>> | null} the run, in each language shown */
     this.outputs = null;
     this.runs = 0;
-    /** @type {DrawnPicture[] | null} */
-    this.pictures = null;
+    /** @type {Partial<Record<Lang, Output>>} the golden text, once it has been shown */
+    this.previews = {};
+    const hasEvents = this.data.sections.some(({ id, hasEvents: has }) =>
+      has && (!this.host.section || id === this.host.section));
+    this.player = hasEvents ? new DemoPlayer(this.t, this.host.section, context.update) : null;
     /** the language of the visible tab */
     this.tab = context.lang;
     this.isExact = false;
-    this.drawing = context.addController();
     this.bytesPanel = new Disclosure(context.update);
-    this.picturePanel = new Disclosure(() => this.draw());
     this.embedPanel = new EmbedPanel(context.update);
     this.reset();
   }
@@ -55,22 +57,34 @@ export class Demo {
       const text = this.host.getAttribute(attributeOf(json)) ?? golden;
       return [json, kind === "bool" ? isOn(text) : text];
     }));
+    this.player?.rewind(this.input().options);
   }
 
   clear() {
-    this.outputs = this.pictures = null;
+    this.outputs = null;
     this.invalid = undefined;
-    this.drawing.stop();
+    this.player?.rewind(this.input().options);
   }
 
   /**
-   * Warms the engine up, because browsers compile each wasm function at its first call. The result
-   * is discarded, and any error shows again on Run.
+   * Gets the opening state for the stage. This also warms the engine up, because browsers compile
+   * each wasm function at its first call. Any error shows again on Run.
    */
   preloaded() {
-    const { demo, options } = this.input();
+    const { options } = this.input();
     const { signal } = new AbortController();
-    callDemo(this.context.engine, demo, options, { signal }).catch(() => {});
+    this.callShown(options, { signal })
+      .then((result) => this.player?.open(result, options, this.input().options), () => {});
+  }
+
+  /**
+   * Runs the demo in the page's language, with its story if there is a player.
+   * @param {object} options
+   * @param {CallOptions} call
+   */
+  callShown(options, call) {
+    const { engine, lang } = this.context;
+    return callDemo(engine, this.host.demo, { ...options, lang, story: !!this.player }, call);
   }
 
   /** Refuses an unknown demo or section, so that the default is not mistaken for it. */
@@ -92,15 +106,15 @@ export class Demo {
     this.checkNames();
     const { options } = this.input();
     // The released result is the Thai output, whatever the page shows.
-    const thai = await callDemo(engine, demo, options, call);
-    const translated = lang === "th" ? thai
-      : await callDemo(engine, demo, { ...options, lang }, call);
+    const translated = await this.callShown(options, call);
+    const thai = lang === "th" ? { ...translated } : await callDemo(engine, demo, options, call);
+    delete thai.story;
     const th = compareOutput(this.data, "th", section, thai);
     const shown = compareOutput(this.data, lang, section, translated);
     this.outputs = { th, [lang]: shown };
     this.runs++;
     if (!shown.difference && th.difference) this.tab = "th";
-    this.draw();
+    this.player?.play(translated, options);
 
     const difference = shown.difference ?? th.difference;
     /** @type {State} */
@@ -118,17 +132,6 @@ export class Demo {
     if (code !== "invalid-option" || !flag) return null;
     this.invalid = flag.json;
     return this.t("demo.invalid", { flag: `--${flag.name}` });
-  }
-
-  /** Asks the engine for the pictures of the run, if their panel is open. */
-  draw() {
-    this.context.update();
-    if (!this.picturePanel.isOpen || this.pictures || !this.outputs) return;
-    void this.drawing.run(async (call) => {
-      const { demo, options } = this.input();
-      this.pictures = (await callDraw(this.context.engine, demo, options, call)).pictures;
-      return { state: "idle", words: "" };
-    });
   }
 
   flags() {
@@ -160,14 +163,13 @@ export class Demo {
   render() {
     const { t, tab, host, context, data } = this;
     if (!this.outputs && !host.preview) return null;
-    const output = this.outputs?.[tab] ?? compareOutput(data, tab, host.section);
+    const output = this.outputs?.[tab]
+      ?? (this.previews[tab] ??= compareOutput(data, tab, host.section));
     const change = (/** @type {Partial<Demo>} */ values) => {
       Object.assign(this, values);
       context.update();
     };
-    const pictures = data.pictures.filter(({ sections }) =>
-      !host.section || sections.includes(host.section)).map(({ name }) => name);
-    return [
+    const details = [
       h("div", { class: "tabs" },
         context.lang !== "th" && h("div", { role: "group", "aria-label": t("demo.language") },
           /** @type {Lang[]} */ ([context.lang, "th"]).map((lang) => button(t(`demo.tab.${lang}`),
@@ -180,12 +182,12 @@ export class Demo {
         : sectionsView(t, output, context.lang)),
       this.outputs && this.bytesPanel.render(t("demo.bytes"), () =>
         scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
-      this.outputs && pictures.length > 0 && this.picturePanel.render(t("demo.pictures"), () =>
-        this.pictures?.filter(({ name }) => pictures.includes(name))
-          .map((picture) => stepperView(t, picture)) ?? statusLine(this.drawing),
-      { part: "picture" }),
       context.course?.embed && this.embedPanel.view(t, context, () => this.attributes()),
     ];
+    // In the course Run is under the stage, which therefore has its place before it has a story.
+    const player = layoutOf(host) || this.player?.isLoaded ? this.player : null;
+    return frame({ player: player?.view(), lanes: player?.lanesView(),
+      details: h("div", { class: "printed" }, details) });
   }
 
   /** Returns the attributes that reproduce the reader's flags. */

@@ -1,10 +1,6 @@
-// A picture that the reader steps through. Its shapes say in which steps they are visible. The
-// course's pages have the markup already; an element builds the same from the engine's drawing.
+// A diagram that the reader steps through. The page has its markup, in which each shape says in
+// which steps it is visible.
 
-import { CODE } from "../controls.js";
-import { h } from "../dom.js";
-
-/** @import { DrawnPicture } from "../../runtime/internal.js" */
 /** @import { Translate } from "../types.js" */
 
 /** The key that matches each button. */
@@ -82,31 +78,4 @@ function reveal(shapes, svg, bar) {
   bar.closest("figure")?.style.setProperty("--reveal-margin", `${-above}px ${covered - below}px`);
   lowest.scrollIntoView({ block: "nearest" });
   highest.scrollIntoView({ block: box(highest).top < 0 ? "start" : "nearest" });
-}
-
-/**
- * @param {Translate} t
- * @param {DrawnPicture} picture
- */
-export function stepperView(t, { name, width, height, steps, shapes }) {
-  const caption = t(`picture.${name}.caption`);
-  const shapeViews = shapes.map(([tag, text, ...list]) => h(tag, Object.fromEntries(
-    list.flatMap((key, i) => i % 2 ? [] : [[key, list[i + 1]]])), text));
-  const buttons = [["first", "|←"], ["back"], ["next"], ["last", "→|"]].map(([key, icon]) => {
-    const label = t(`picture.ui.${key}`);
-    return h("button", { type: "button", "aria-label": icon && label }, icon ?? label);
-  });
-  const mount = (/** @type {Element} */ figure) => enableStepper(t, figure);
-  return h("figure", { class: "picture", key: shapes, mount }, h("figcaption", null, caption),
-    h("div", { class: "picture-body" },
-      h("svg", { viewBox: `0 0 ${width} ${height}`, width, height, role: "img",
-        "aria-label": caption, ...CODE }, shapeViews),
-      h("div", { class: "picture-way" }, h("div", { class: "picture-bar" },
-        h("div", { class: "picture-buttons", role: "group",
-          "aria-label": t("picture.ui.controls", { caption }) }, buttons),
-        h("p", { class: "picture-step", "aria-live": "polite", "aria-atomic": true },
-          h("span", { class: "picture-place" }), " · ", h("span", { class: "picture-said" })))),
-      h("details", { class: "picture-steps" }, h("summary", null, t("picture.ui.all")),
-        h("ol", null, steps.map(({ word, values }) =>
-          h("li", null, t(`picture.${word}`, values)))))));
 }

@@ -34,7 +34,7 @@ export class Layout {
     /** @type {"script" | "tools" | "" | null} what covers the lanes; null until the first render */
     this.drawer = null;
     this.isSharing = false;
-    /** @type {Record<string, () => Child>} */
+    /** @type {Record<string, (steps: Playground["steps"]) => Child>} */
     this.sweeps = {};
   }
 
@@ -63,7 +63,7 @@ export class Layout {
     const { context, warning } = playground;
     this.drawer ??= source.goal && playground.shows("script") ? "script" : "";
     const sweeps = Object.entries(SWEEPS).map(([name, create]) =>
-      playground.shows(name) && (this.sweeps[name] ??= create(t, context))());
+      playground.shows(name) && (this.sweeps[name] ??= create(t, context))(playground.steps));
     const alert = h("div", { class: "alert", role: "alert", hidden: !warning }, warning);
     if (!LIVE.some((view) => playground.shows(view))) {
       return frame({ player: null, details: [sweeps, this.embed(source)], state: "plain" });

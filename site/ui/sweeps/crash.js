@@ -1,43 +1,69 @@
-// A power cut after each stage of a request. Outcomes with and without fsync are never added up.
+// A power cut after each stage of a request, played with the settings of the playground around it.
 
 import { table } from "../controls.js";
 import { h } from "../dom.js";
+import { Recording } from "../player/recording.js";
 import { STAGES } from "../playground/actions.js";
 
-/** @import { PowerCutShape } from "../../embed/klog.mjs" */
+/** @import { Story } from "../../embed/klog.mjs" */
+
+/** @typedef {{ isAcknowledged: boolean, isMissing: boolean, error: string | undefined }} Outcome */
+/** @typedef {{ stage: string, byAcks: Outcome[], atBest: Outcome }} Row */
 
 const ACKS = ["0", "1", "all"];
+/** More than the batch has, so that all of the page cache reaches the disk. */
+const ALL_BYTES = 1000;
 
-/** @param {PowerCutShape} outcome */
-const losesAck = ({ belief, gone, torn }) => belief === "written" && gone + torn > 0;
+/**
+ * Reads what became of a story's only record.
+ * @param {Story} story
+ * @returns {Outcome}
+ */
+function outcomeOf(story) {
+  const recording = new Recording(story);
+  const [record] = recording.stateAt(Infinity).records.values();
+  const refusal = recording.events.find(({ kind, fate }) => kind === "produce" && fate === "error");
+  return { isAcknowledged: record?.acknowledged ?? false,
+    isMissing: ["lost", "not-written"].includes(record?.unreadable?.code ?? ""),
+    error: refusal?.label };
+}
+
+/** @param {Outcome} outcome */
+const losesAck = ({ isAcknowledged, isMissing }) => isAcknowledged && isMissing;
 
 /** @type {import("./sweeps.js").Sweep} */
 export function crashSweep(t) {
-  /** @type {{ on: PowerCutShape[][], off: PowerCutShape[][] } | null} by stage, then by acks */
+  /** @type {{ on: Row[], off: Row[] } | null} by the setting fsync */
   let results = null;
+
+  /** @param {Row} row */
+  const cells = ({ stage, byAcks, atBest }) => [stage,
+    t(`crash-sweep.${atBest.isMissing ? "missing" : byAcks[0]?.isMissing ? "either" : "whole"}`),
+    ...byAcks.map((outcome, i) => losesAck(outcome)
+      ? h("strong", { class: "loss" }, t("crash-sweep.loss"))
+      : outcome.error ?? t(`crash-sweep.${outcome.isAcknowledged ? "written"
+        : ACKS[i] === "0" ? "unasked" : "unanswered"}`))];
+
   return {
-    async run(experiment) {
-      const sweep = (/** @type {boolean} */ syncFirst) => Promise.all(STAGES.map((cut) =>
-        Promise.all(ACKS.map((acks) => experiment("power-cut", { acks, syncFirst, cut })))));
-      const { on, off } = results = { on: await sweep(true), off: await sweep(false) };
-      return t("crash-sweep.summary", { cases: on.flat().length,
-        on: on.flat().filter(losesAck).length, off: off.flat().filter(losesAck).length });
+    async run({ play }) {
+      const sweep = (/** @type {string} */ fsync) => Promise.all(STAGES.map(async (stage) => {
+        const crash = async (/** @type {string} */ acks, keep = 0) => outcomeOf(await play(
+          [`config fsync=${fsync}`, `send tea --acks ${acks} --crash-after ${stage} --keep ${keep}`,
+            "restart"]));
+        return { stage, byAcks: await Promise.all(ACKS.map((acks) => crash(acks))),
+          atBest: await crash("0", ALL_BYTES) };
+      }));
+      const { on, off } = results = { on: await sweep("on"), off: await sweep("off") };
+      const losses = (/** @type {Row[]} */ rows) =>
+        rows.flatMap(({ byAcks }) => byAcks).filter(losesAck).length;
+      return t("crash-sweep.summary",
+        { cases: STAGES.length * ACKS.length, on: losses(on), off: losses(off) });
     },
     render: () => results && [
       Object.entries(results).map(([mode, rows]) => table(t(`crash-sweep.${mode}`),
-        ["stage", "disk"].map((name) => t(`crash-sweep.${name}`))
-          .concat(ACKS.map((acks) => `acks=${acks}`)),
-        rows.map((row, i) => [STAGES[i], diskText(row[0]), ...row.map((outcome) =>
-          losesAck(outcome) ? h("strong", { class: "loss" }, t("crash-sweep.loss"))
-            : t(`crash-sweep.${outcome.belief}`))]))),
+        [t("crash-sweep.stage"), t("crash-sweep.disk"), ...ACKS.map((acks) => `acks=${acks}`)],
+        rows.map(cells))),
       h("p", { class: "note" }, t("crash-sweep.note")),
     ],
   };
-
-  /** @param {PowerCutShape | undefined} outcome the disk does not depend on acks */
-  function diskText(outcome) {
-    const { states, whole, gone } = outcome ?? {};
-    return t(`crash-sweep.${whole === states ? "whole" : gone === states ? "missing" : "either"}`,
-      { ...outcome });
-  }
 }

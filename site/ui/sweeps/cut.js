@@ -11,11 +11,12 @@ import { commas } from "../i18n.js";
 
 /**
  * @param {Translate} t
+ * @param {string} label
  * @param {number} value
  * @param {number} max
  * @param {(value: number) => void} set
  */
-const slider = (t, value, max, set) => h("label", { class: "slider" }, t("cut.at", { at: value }),
+const slider = (t, label, value, max, set) => h("label", { class: "slider" }, label,
   h("input", { type: "range", min: 0, max, value: `${value}`, "aria-label": t("cut.slider"),
     oninput: (/** @type {any} */ event) => set(Number(event.target.value)) }));
 
@@ -26,9 +27,12 @@ const slider = (t, value, max, set) => h("label", { class: "slider" }, t("cut.at
 export function cutAppend(t, rerun) {
   /** @type {CutShape[]} */
   let results = [];
-  /** @type {number | undefined} the engine's default is the whole log */
-  let at;
+  /** of the log; until the engine has told it, the slider counts per cent */
   let size = 0;
+  /** where the cut is, from 0 to 1 */
+  let share = 1;
+  const max = () => size || 100;
+  const cutAt = () => Math.round(share * max());
 
   /** @param {CutShape} result */
   const sentence = (result) => {
@@ -52,16 +56,15 @@ export function cutAppend(t, rerun) {
   };
 
   return {
-    async run(experiment) {
-      const options = { at };
+    async run({ experiment }) {
+      size ||= (await experiment("cut", {})).at; // its default is the whole log
       results = await Promise.all([false, true].map((truncate) =>
-        experiment("cut", { ...options, truncate })));
-      size ||= results[0]?.at ?? 0;
+        experiment("cut", { at: cutAt(), truncate })));
       return t(results[0]?.found ? "cut-append.safe" : "cut-append.unsafe", results[0]);
     },
-    render: () => size > 0 && [
-      slider(t, at ?? size, size, (value) => {
-        at = value;
+    render: () => [
+      slider(t, t(size ? "cut.at" : "cut.start", { at: cutAt() }), cutAt(), max(), (value) => {
+        share = value / max();
         rerun();
       }),
       results.map((result) => [h("b", null, t(`cut-append.truncate.${result.truncate}`)),
@@ -82,7 +85,7 @@ export function cutSweep(t, _rerun, update) {
     ({ ...first, to: (all[i + 1]?.length ?? outcomes.length) - 1 }));
 
   return {
-    async run(experiment) {
+    async run({ experiment }) {
       ({ outcomes, to: at } = await experiment("every-cut", {}));
       return t("cut-sweep.summary", { lengths: outcomes.length, outcomes: stairs().length });
     },
@@ -99,7 +102,7 @@ export function cutSweep(t, _rerun, update) {
         h("path", { class: "kept", d: `M0 ${size}${kept}V${size}z` }),
         h("path", { class: "here", d: `M0 ${size - now.kept}H${at}V${size}` })),
         h("p", { class: "note" }, t("cut-sweep.chart")),
-        slider(t, at, size, (value) => {
+        slider(t, t("cut.at", { at }), at, size, (value) => {
           at = value;
           update();
         }),

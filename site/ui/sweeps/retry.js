@@ -9,7 +9,7 @@ export function retrySweep(t) {
   /** @type {ResendShape[]} */
   let cases = [];
   return {
-    async run(experiment) {
+    async run({ experiment }) {
       const results = [];
       for (const idempotent of [false, true]) {
         for (const lost of ["lose-request", "lose-ack"]) {

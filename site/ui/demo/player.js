@@ -1,0 +1,102 @@
+// Shows a demo's story in a player: one section, or all of them.
+
+import { h } from "../dom.js";
+import { Player } from "../player/player.js";
+
+/** @import { DemoResult, Story } from "../../embed/klog.mjs" */
+/** @import { Translate } from "../types.js" */
+
+/** @typedef {{ result: DemoResult, flags: string }} Run flags: the options, as JSON */
+
+export class DemoPlayer {
+  /**
+   * @param {Translate} t
+   * @param {string | null} section
+   * @param {() => void} update
+   */
+  constructor(t, section, update) {
+    this.t = t;
+    this.section = section;
+    this.player = new Player(t, update);
+    /** @type {Run | null} with the flags that the element started with */
+    this.opening = null;
+    /** @type {Run | null} */
+    this.shown = null;
+    /** @type {[number, number]} of sections */
+    this.range = [0, Infinity];
+  }
+
+  get isLoaded() {
+    return this.shown !== null;
+  }
+
+  /**
+   * Shows the opening state of a run that the reader has not asked for.
+   * @param {DemoResult} result
+   * @param {object} options of that run
+   * @param {object} current the options now
+   */
+  open(result, options, current) {
+    this.opening = { result, flags: JSON.stringify(options) };
+    if (this.shown) return;
+    this.show(this.opening);
+    this.rewind(current);
+  }
+
+  /**
+   * @param {DemoResult} result
+   * @param {object} options
+   */
+  play(result, options) {
+    this.show({ result, flags: JSON.stringify(options) });
+    const [from, to] = this.range;
+    this.player.play(from, to, { isFast: true });
+    if (from === to) this.player.say(this.t("demo.no-section"));
+  }
+
+  /**
+   * Goes back to the opening state, and says so if it is not that of these options.
+   * @param {object} options
+   */
+  rewind(options) {
+    const { opening, player } = this;
+    const flags = JSON.stringify(options);
+    if (opening?.flags === flags && this.shown?.flags !== flags) this.show(opening);
+    if (!this.shown) return;
+    player.seek(this.range[0]);
+    if (this.shown.flags !== flags) player.say(this.t("demo.other-flags"));
+  }
+
+  /**
+   * @private
+   * @param {Run} run
+   */
+  show(run) {
+    const { sections } = run.result;
+    const story = /** @type {Story} */ (run.result.story);
+    const at = sections.findIndex(({ id }) => id === this.section);
+    this.shown = run;
+    // Some flags leave a section out.
+    this.range = !this.section ? [0, Infinity] : at < 0 ? [0, 0] : [at, at + 1];
+    this.player.load(at > 0 ? withSetupBefore(story, at) : story);
+  }
+
+  view() {
+    return this.player.view({ range: this.range });
+  }
+
+  lanesView() {
+    return [this.player.lanesView(), h("div", { class: "extras" }, this.player.toolsView())];
+  }
+}
+
+/**
+ * Moves a section's change of log into the section before it, so that it opens on its own log.
+ * @param {Story} story
+ * @param {number} at
+ */
+function withSetupBefore(story, at) {
+  const [before = [], [first, ...rest] = []] = story.steps.slice(at - 1);
+  if (first?.kind !== "setup") return story;
+  return { ...story, steps: [...story.steps.slice(0, at - 1), [...before, first], rest] };
+}
