@@ -52,6 +52,14 @@ export class Layout {
     return this.hasStage && (this.name === "pinned" || this.name === "card");
   }
 
+  /** Until the engine has started, nothing but Run may show the author's script running. */
+  get needsRun() {
+    const { player, context: { host, controller } } = this.playground;
+    if (this.has("play") && this.name !== "window") return true;
+    if ((host.getAttribute("loading") ?? "click") === "click") return true;
+    return !player.recording && (!this.name || ["failed", "stopped"].includes(controller.state));
+  }
+
   /** @param {string} control */
   has(control) {
     return this.playground.controls.includes(control);
@@ -118,16 +126,14 @@ export class Layout {
 
   controls() {
     const { t, playground, hasGuide } = this;
-    const { actions, player, context, script } = playground;
+    const { actions } = playground;
     const isGolden = playground.shows("expected");
-    // Until the engine has started, nothing else may show the author's script running.
-    const needsRun = !isGolden && !hasGuide && (this.has("play") && this.name !== "window"
-      || context.host.getAttribute("loading") === "click" || !player.recording);
-    const extra = [!hasGuide && this.name !== "window" && this.history(),
-      needsRun && button(t("run.run"), () => playground.replay({ from: 0, isFast: true }),
-        { part: "run", class: "tool", disabled: script.trim() === "" })].flat().filter(Boolean);
+    const extra = [!isGolden && !hasGuide && this.needsRun && button(t("run.run"),
+      () => playground.replay({ from: 0, isFast: true }),
+      { part: "run", class: "tool", disabled: playground.script.trim() === "" }),
+    !hasGuide && this.name !== "window" && this.history()].flat();
     const bar = actions.view({ isFilled: !isGolden && !hasGuide,
-      extra: extra.length > 0 ? extra : null });
+      extra: extra.some(Boolean) ? extra : null });
     const switches = actions.switches();
     return (bar || switches) && h("div", { part: "controls", class: "controls" }, bar, switches);
   }

@@ -4,6 +4,7 @@ import { Disclosure, button, scroller } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { card } from "../frame.js";
+import { icon } from "../stage/marks.js";
 import { exampleOf } from "./examples.js";
 
 /** @import { Child } from "../dom.js" */
@@ -39,7 +40,7 @@ const linesView = (t, text) => text.match(BLOCK)?.map((block) => {
 const follow = (marker) => requestAnimationFrame(() => {
   const [step, box] = [marker.parentElement, marker.closest(".lines")];
   if (!step || !box) return;
-  const spare = Math.max(0, box.clientHeight - step.offsetHeight);
+  const spare = Math.max(0, box.clientHeight - step.offsetHeight - 4);
   box.scrollTop = step.offsetTop - spare;
 });
 
@@ -93,7 +94,7 @@ export class Transcript {
       tools: [
         button(t("play.all-lines", { count }), toggleWhole,
           { class: "tool whole", "aria-pressed": this.isWhole }),
-        button(t("run.run"), () => this.run(),
+        button([icon("play", 18), t("run.run")], () => this.run(),
           { part: "run", class: opening === null && "primary" }),
       ],
     }, difference && differenceView(t, difference),
