@@ -3,7 +3,7 @@
 
 import { deserializeError, isKlogError, serializeError } from "../runtime/error.js";
 import { Controller } from "../ui/controller.js";
-import { Disclosure, button, statusLine, stopButton } from "../ui/controls.js";
+import { Disclosure, button, focusNearButton, statusLine, stopButton } from "../ui/controls.js";
 import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
@@ -318,7 +318,7 @@ export class Component {
     content && h("div", { class: "ui" }, content)));
     // The Stop button must not take the focus with it when a run ends.
     if (focused?.matches(".stop[hidden]")) {
-      focused.closest(".task")?.querySelector("button")?.focus();
+      focusNearButton(focused);
     }
     this.fit();
   }

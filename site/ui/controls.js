@@ -85,6 +85,15 @@ export class Disclosure {
 }
 
 /**
+ * Moves the focus from a Stop button to the first visible button of its task, or of its element.
+ * @param {Element} stop
+ */
+export function focusNearButton(stop) {
+  const buttons = stop.closest(".task, .boxes")?.querySelectorAll("button") ?? [];
+  [...buttons].find((each) => each !== stop && each.offsetWidth > 0)?.focus();
+}
+
+/**
  * The Stop button. When it disappears, the focus moves to the first button near it.
  * @param {Controller} controller
  */
@@ -92,7 +101,7 @@ export function stopButton(controller, isShown = controller.isBusy,
   stop = () => controller.stop()) {
   return h("button", { type: "button", part: "stop", class: "stop", hidden: !isShown,
     onclick(/** @type {any} */ { target }) {
-      target.closest(".task")?.querySelector("button:not(.stop)")?.focus();
+      focusNearButton(target);
       stop();
     } }, controller.hooks.t("run.stop"));
 }

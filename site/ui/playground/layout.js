@@ -68,7 +68,7 @@ export class Layout {
   /** @param {Source} source */
   render(source) {
     const { t, playground } = this;
-    const { context, warning } = playground;
+    const { context, warning, difference } = playground;
     this.drawer ??= source.goal && playground.shows("script") ? "script" : "";
     const sweeps = Object.entries(SWEEPS).map(([name, create]) =>
       playground.shows(name) && (this.sweeps[name] ??= create(t, context))(playground.steps));
@@ -81,16 +81,22 @@ export class Layout {
     const controls = this.controls();
     const extras = this.extras(source);
     const script = (playground.shows("script") || hasGuide) && this.script();
+    const isGolden = playground.shows("expected") && this.name !== "card";
+    const verdict = this.verdict(isGolden ? t("play.ready") : "");
+    // An exercise's verdict must be in sight of its buttons.
+    const isMarked = hasStage && !isGolden && source.goal !== "";
     return frame({
       state: [hasGuide && "guided", !hasStage && "plain", hasDrawers && `drawer-${this.drawer}`]
         .filter(Boolean).join(" "),
       player: hasStage && [!hasGuide && controls, this.player(Boolean(script)),
-        hasDrawers && script],
+        isMarked && verdict, hasDrawers && script],
       lanes: hasStage && [playground.shows("picture") && playground.player.lanesView(),
         hasGuide && controls, hasDrawers && extras],
       details: [alert, !hasStage && [controls, this.has("play") && this.player(false)],
         this.has("examples") && [examplesMenu(playground), confirmation(playground)],
-        this.result(source), playground.shows("batch") && newestView(playground),
+        isGolden ? this.transcript.expectedView(source.expected, verdict)
+          : [!isMarked && verdict, difference && differenceView(t, difference)],
+        playground.shows("batch") && newestView(playground), this.goal(source),
         !hasDrawers && script, playground.shows("bytes") && this.bytes.view(),
         sweeps, !hasDrawers && extras],
     });
@@ -178,22 +184,10 @@ export class Layout {
       stopButton(controller));
   }
 
-  /**
-   * The verdict, with what it is about: the goal, or the expected transcript.
-   * @param {Source} source
-   */
-  result({ goal, expected }) {
-    const { t, playground } = this;
-    const { difference } = playground;
-    const isGolden = playground.shows("expected") && this.name !== "card";
-    const verdict = this.verdict(isGolden ? t("play.ready") : "");
-    const transcript = isGolden && this.transcript.expectedView(expected, verdict);
-    return [
-      goal && card({ title: t("play.goal"), head: !transcript && verdict,
-        props: { part: "goal", class: "card goal" } }, h("pre", { translate: "no" }, goal)),
-      transcript || [!goal && h("div", { class: "task" }, verdict),
-        difference && differenceView(t, difference)],
-    ];
+  /** @param {Source} source */
+  goal({ goal }) {
+    return goal && card({ title: this.t("play.goal"), props: { part: "goal", class: "card goal" } },
+      h("pre", { translate: "no" }, goal));
   }
 
   /**
