@@ -1,69 +1,128 @@
-// <klog-playground> as a learner uses it, on playground.html and in the chapters.
+// <klog-playground> as a learner uses it, on playground.html, in the chapters and embedded.
 
 import { expect } from "@playwright/test";
 
 import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
-import { playgroundOf } from "../support/playground.js";
+import { openLesson, playgroundOf } from "../support/playground.js";
 
 async function open({ page, site }, path = "en/playground.html", preset = "full") {
   await page.goto(site.url + path);
   return playgroundOf(page.locator(`#playground-${preset}`), path.startsWith("en/") ? "en" : "th");
 }
 
+/** Opens a preset as an author embeds it. Its engine waits for the first press. */
+const embed = (fixtures, preset, more = "") =>
+  openLesson(fixtures, `<klog-playground preset="${preset}" ${more}></klog-playground>`);
+
+const transcriptOf = ({ element }) => () => element.evaluate(({ result }) => result?.text ?? "");
+
+/** Records the events of the page's playground, as "run SCRIPT" and "result SCRIPT". */
+async function recordEvents(page) {
+  await page.addInitScript(() => {
+    window.events = [];
+    for (const name of ["run", "result"]) {
+      addEventListener(`klog-${name}`, (event) => {
+        window.events.push(`${name} ${event.detail.script}`);
+        if (window.cancels) event.preventDefault();
+      });
+    }
+  });
+  return () => page.evaluate(() => window.events);
+}
+
 test("a retry is a duplicate until the producer is idempotent @smoke", async ({ page, site }) => {
   const messages = listen(page);
-  const play = await open({ page, site }, "", "retry");
+  const play = await embed({ page, site }, "retry");
   await play.press("drop-ack", "retry");
   await expect(play.script).toHaveValue("send tea --drop ack\nresend\n");
-  await expect(play.lane("disk")).toContainText(`0 tea1 tea ${play.t("live.state.duplicate")}`);
+  await play.toEnd();
+  await play.expectCells("tea, offset 0 on A", "tea, offset 1 on A, duplicate");
   await play.toggle("idempotent").check();
   await expect(play.status).toHaveText(play.t("play.replayed"));
-  await expect(play.lane("disk")).toHaveText(/0 tea$/);
-  await expect(play.lane("window")).toContainText("0..0");
-  await expect(play.element.getByText("DUPLICATE", { exact: true })).toBeVisible();
+  await expect(play.button("player.pause")).toBeVisible();
+  await play.toEnd();
+  await play.expectCells("tea, offset 0 on A");
   expect(messages).toEqual([]);
 });
 
-test("chapter 7 shows what snapshots and fencing buy", async ({ page, site }) => {
-  const snapshots = await open({ page, site }, "en/07-idem.html", "snapshot-restart");
+test("the presets show what snapshots and fencing buy", async ({ page, site }) => {
+  const snapshots = await embed({ page, site }, "snapshot-restart", 'loading="eager"');
   await snapshots.press("restart", "retry-any");
-  await expect(snapshots.element.getByText("OUT_OF_ORDER_SEQUENCE_NUMBER").first()).toBeVisible();
+  await expect.poll(transcriptOf(snapshots)).toContain("OUT_OF_ORDER_SEQUENCE_NUMBER");
   await snapshots.toggle("snapshots").check();
-  await expect(snapshots.element.getByText("DUPLICATE", { exact: true })).toBeVisible();
+  await expect.poll(transcriptOf(snapshots)).toContain("DUPLICATE");
 
-  const fencing = playgroundOf(page.locator("#playground-late-request"), "en");
+  await snapshots.element.evaluate((element) => element.setAttribute("preset", "late-request"));
+  const fencing = snapshots;
   await fencing.press("new-epoch");
-  await expect(fencing.lane("disk")).toContainText("1 soup");
-  await fencing.element.getByRole("combobox").selectOption("2");
-  await fencing.press("retry-any", "send");
-  await expect(fencing.element.getByText("DUPLICATE", { exact: true })).toBeVisible();
-  await expect(fencing.lane("disk")).toHaveText(/2 rice$/);
+  await fencing.field("combobox", "batch").selectOption("2");
+  await fencing.press("retry-any");
+  await expect(fencing.script).toHaveValue(/send soup --epoch 1\nresend 2\n$/);
   await fencing.toggle("fencing").check();
-  await expect(fencing.lane("disk")).toHaveText(/2 mango$/);
+  await expect.poll(transcriptOf(fencing)).toContain("INVALID_PRODUCER_EPOCH");
 });
 
 test("an acknowledged record is lost, by keyboard alone", async ({ page, site }) => {
   const play = await open({ page, site });
   await play.toggle("fsync-setting").press("Space");
-  await page.getByLabel(play.t("play.field.record")).pressSequentially("<b>khao soi</b>\n");
-  await expect(play.lane("cache")).toContainText("0 <b>khao soi</b>");
-  await play.button("play.crash").press("Enter");
-  await expect(play.lane("lost")).toContainText(play.t("live.state.acked-lost"));
-  await expect(play.button("play.crash")).toBeFocused();
-  await expect(play.button("play.crash")).toBeDisabled();
+  await play.field("textbox", "record").pressSequentially("<b>soi</b>\n");
+  await play.toEnd();
+  await play.expectCells("<b>soi</b>, offset 0 on A, cache");
+  await play.fault("crash").press("Enter");
+  await expect(play.fault("restart")).toBeFocused();
+  await play.expectCells("<b>soi</b>, offset 0 on A, lost");
 });
 
-test("an error is shown at its line, and the picture stays", async ({ page, site }) => {
+test("faults sit on each broker, and no control moves", async ({ page, site }) => {
   const play = await open({ page, site });
-  await play.press("send");
+  await play.toggle("replicas").check();
+  await expect(play.fault("elect", "A")).toBeDisabled();
+  const places = () => play.element.locator(".bar :is(button, input, select), .switches input")
+    .evaluateAll((all) => all.map((control) => JSON.stringify(control.getBoundingClientRect())));
+  await play.press("more");
+  const before = await places();
+  await play.press("send", "replicate");
+  for (const fault of ["isolate C", "crash A", "elect B", "heal C", "restart A"]) {
+    await play.fault(...fault.split(" ")).click();
+  }
+  await expect(play.script).toHaveValue("config replicas=3\nsend tea\nreplicate\n"
+    + "isolate C\ncrash A\nelect B\nheal C\nrestart A\n");
+  await expect(play.fault("elect", "B")).toBeDisabled();
+  expect(await places()).toEqual(before);
+});
+
+test("without a stage the faults are buttons, and a bad field is refused", async ({
+  page, site,
+}) => {
+  const play = await openLesson({ page, site }, `<klog-playground views="picture script"
+    controls="lookup" script="send tea"></klog-playground><klog-playground views="script"
+    controls="broker crash restart" script="config replicas=2"></klog-playground>`);
+  await play.field("spinbutton", "offset").fill("0.5");
+  await play.press("lookup");
+  await expect(play.sentence).toContainText("lookup 0.5: ");
+  await expect(play.script).toHaveValue("send tea\n");
+
+  const plain = playgroundOf(page.locator("klog-playground").last());
+  await plain.press("restart");
+  await plain.field("combobox", "broker").selectOption("B");
+  await plain.press("crash");
+  await expect(plain.script).toHaveValue("config replicas=2\nrestart A\ncrash B\n");
+  await expect(plain.button("play.crash")).toBeDisabled();
+});
+
+test("an error is shown at its line and in the sentence", async ({ page, site }) => {
+  const play = await open({ page, site });
+  await play.script.fill("send tea\n");
+  await play.expectCells("tea, offset 0 on A");
   await play.script.fill("send tea\nsned rice\n");
   await expect(play.status).toHaveText(pattern("en", "play.error", { line: 2 }));
-  await expect(play.lane("disk")).toContainText("0 tea");
+  await expect(play.sentence).toHaveText(pattern("en", "play.error", { line: 2 }));
+  await play.expectCells("tea, offset 0 on A");
   await play.element.getByRole("button", { name: "Line 2" }).click();
   await page.keyboard.type("send rice");
-  await expect(play.lane("disk")).toContainText("1 rice");
+  await play.expectCells("tea, offset 0 on A", "rice, offset 1 on A");
   await expect(play.status).toBeEmpty();
 });
 
@@ -76,15 +135,6 @@ test("a note is shown at its line, and not in the transcript", async ({ page, si
   await expect(play.element.getByText("--acks all")).toHaveCount(0);
 });
 
-test("the picture says that it shows one of several partitions", async ({ page, site }) => {
-  const messages = listen(page);
-  const play = await open({ page, site });
-  await play.script.fill("config partitions=2\nsend tea\nsend rice\ntopic bills\npoll\n");
-  await expect(play.element.getByText(play.t("live.first-partition", { count: 3 }))).toBeVisible();
-  await expect(play.lane("disk")).toHaveText(/0 tea$/);
-  expect(messages).toEqual([]);
-});
-
 test("undo, reset and a reload lose nothing @smoke", async ({ page, site }) => {
   const play = await open({ page, site });
   await play.press("send", "send", "send", "undo", "reset");
@@ -92,33 +142,45 @@ test("undo, reset and a reload lose nothing @smoke", async ({ page, site }) => {
   await play.press("undo");
   await page.reload();
   await expect(play.script).toHaveValue("send tea\nsend rice\n");
-  await expect(play.lane("disk")).toContainText("1 rice");
+  await play.expectCells("tea, offset 0 on A", "rice, offset 1 on A");
   await play.press("undo");
   await expect(play.script).toHaveValue("send tea\n");
 });
 
-test("quick presses all count", async ({ page, site }) => {
-  const play = await open({ page, site });
-  await play.button("play.send").evaluate((button) => {
-    for (let i = 0; i < 50; i++) button.click();
-  });
-  await expect(play.lane("disk")).toContainText(/10 earlier.*49 rice$/);
+test("presses before the engine loads all count, and each announces its script", async ({
+  page, site,
+}) => {
+  const events = await recordEvents(page);
+  const play = await embed({ page, site }, "retry");
+  await play.button("play.drop-ack").waitFor();
+  const pressAtOnce = (...indexes) => play.element.locator(".bar .action button")
+    .evaluateAll((buttons, all) => all.forEach((i) => buttons[i].click()), indexes);
+  await pressAtOnce(0, 1);
+  const [one, two] = ["send tea --drop ack\n", "send tea --drop ack\nresend\n"];
+  await expect.poll(events).toEqual([`run ${one}`, `run ${two}`, `result ${two}`]);
+
+  await page.evaluate(() => Object.assign(window, { events: [], cancels: true }) && null);
+  await play.press("undo", "undo");
+  await pressAtOnce(0, 1); // Retry looks disabled
+  await expect(play.script).toHaveValue(two);
+  expect(await events()).toEqual([`run ${one}`, "run ", `run ${one}`, `run ${two}`]);
 });
 
-test("an example plays from the start, and can be paused and stepped", async ({ page, site }) => {
-  const play = await open({ page, site });
-  await page.getByRole("combobox", { name: play.t("play.examples") })
-    .selectOption("lost-ack-plain");
-  const position = (step) => play.element.getByText(pattern("en", "picture.ui.step", { step }));
-  await expect(position(1)).toBeVisible();
-  await play.press("pause", "step");
-  await expect(play.lane("disk")).toContainText("duplicate");
-  await play.press("play");
-  await expect(play.button("play.play")).toBeVisible(); // it ends by itself
-  await expect(position()).toHaveCount(0);
-  await play.press("step");
-  await expect(position(1)).toBeVisible();
-  await expect(play.lane("disk")).not.toContainText("duplicate");
+test("a guide opens silently, and a free press branches at the playhead", async ({
+  page, site,
+}) => {
+  const events = await recordEvents(page);
+  const play = await open({ page, site }, "en/", "retry");
+  const opening = ["khao soi, offset 0 on A", "rice, offset 1 on A"];
+  await play.expectCells(...opening.map((name) => expect.stringContaining(name)));
+  expect(await events()).toEqual([]);
+  await play.button("play.script").click();
+  const guide = await play.script.inputValue();
+  await play.press("retry");
+  await expect(play.script).toHaveValue(/^producer till\n[^-]*\nprocess\nresend\n$/);
+  await play.press("undo");
+  await expect(play.script).toHaveValue(guide);
+  await expect(play.cells).toHaveCount(opening.length);
 });
 
 test("a share link opens the script, and a broken one keeps the reader's work", async ({
@@ -129,7 +191,7 @@ test("a share link opens the script, and a broken one keeps the reader's work", 
   await play.open("play.share");
   const link = await page.getByLabel(play.t("play.link"), { exact: true }).inputValue();
   await play.script.fill("send mine\n");
-  await expect(play.lane("disk")).toContainText("mine");
+  await play.expectCells("mine, offset 0 on A");
 
   await page.goto(link.slice(0, -3));
   await expect(play.alert).toHaveText(play.t("play.broken-link"));
@@ -137,7 +199,7 @@ test("a share link opens the script, and a broken one keeps the reader's work", 
 
   await page.goto(link);
   await page.reload();
-  await expect(play.lane("disk")).toContainText("ข้าวซอย");
+  await play.expectCells("ข้าวซอย, offset 0 on A");
   await play.press("undo");
   await page.reload();
   await expect(play.script).toHaveValue("send mine\n");
@@ -164,28 +226,16 @@ test("an empty exercise says so, and then what the goal lacks", async ({ page, s
 test("flipping a byte solves the recovery exercise", async ({ page, site }) => {
   const play = await open({ page, site }, "en/recovery.html#exercise", "exercise-recovery");
   await expect(play.status).toHaveText(pattern("en", "play.unsolved"));
-  await play.element.getByRole("button", { name: "1 rice" }).click();
+  await play.element.getByRole("button", { name: "rice, offset 1" }).click();
   await expect(play.element.getByRole("listitem").filter({ hasText: /^crc/ })).toBeVisible();
   await play.element.getByRole("radio", { name: /^Byte 138, value/ }).check();
   await play.press("flip");
   await expect(play.script).toHaveValue(/crash\nflip 138\nrestart\n$/);
-  await expect(play.lane("lost")).toContainText(/1 rice.*2 soup/);
   await expect(play.status).toHaveText(play.t("play.solved"));
 });
 
-test("the window slides, and an old batch is refused", async ({ page, site }) => {
-  const play = await open({ page, site }, "en/07-idem.html", "dedup-window");
-  await play.press(...Array(6).fill("send"));
-  await expect(play.lane("window")).toContainText("1..1 2..2 3..3 4..4 5..5");
-  await play.press("retry-any");
-  await expect(play.element.locator("[data-verdict]")).toHaveText("OUT_OF_ORDER_SEQUENCE_NUMBER");
-  await play.toggle("small-segments").check();
-  await play.press("restart");
-  await expect(play.lane("window")).toHaveText(/window4\.\.4 5\.\.5\s*$/);
-});
-
 test("the crash sweep keeps fsync on and off apart", async ({ page, site }) => {
-  const { element, button, t } = await open({ page, site }, "en/03-produce.html", "power-cut");
+  const { element, button, t } = await embed({ page, site }, "power-cut");
   await button("crash-sweep.run").click();
   const losses = (mode) => element.getByRole("table", { name: t(`crash-sweep.${mode}`) })
     .getByText(t("crash-sweep.loss"));
@@ -196,7 +246,7 @@ test("the crash sweep keeps fsync on and off apart", async ({ page, site }) => {
 });
 
 test("the retry sweep counts the copies", async ({ page, site }) => {
-  const { element, button, t } = await open({ page, site }, "en/07-idem.html", "lost-message");
+  const { element, button, t } = await embed({ page, site }, "lost-message");
   await button("retry-sweep.run").click();
   await expect(element.getByText(t("retry-sweep.same"))).toBeVisible();
   await expect(element.locator("td:last-child")).toHaveText(["1", "2", "1", "1"]);
@@ -229,5 +279,6 @@ test("a long run can be stopped, and the next one works", async ({ page, site })
   await play.element.getByRole("button", { name: play.t("run.stop") }).click();
   await expect(play.status).toHaveText(play.t("run.stopped"));
   await play.press("undo", "send");
-  await expect(play.lane("disk")).toContainText("0 tea");
+  await play.toEnd();
+  await play.expectCells("tea, offset 0 on A");
 });

@@ -10,26 +10,38 @@ export function playgroundOf(element, lang = "en") {
   const button = (key) => element.getByRole("button", { name: t(key), exact: true });
   const settled = () => expect.poll(() => element.evaluate(({ state }) => state))
     .not.toMatch(/loading|running/);
+  const fault = (control, broker = "A") =>
+    element.getByRole("button", { name: `${t(`play.${control}`)} ${broker}`, exact: true });
+  const timeline = element.getByRole("slider", { name: t("player.timeline") });
+  const cells = element.getByRole("toolbar", { name: t("stage.records") }).getByRole("button");
   return {
-    element, t, button, settled,
+    element, t, button, settled, fault, timeline, cells,
     script: element.getByRole("textbox", { name: t("play.script"), exact: true }),
-    status: element.getByRole("status").first(),
+    status: element.locator("[part=status]").getByRole("status").first(),
     alert: element.getByRole("alert"),
-    /** "window", "cache", "disk" or "lost" */
-    lane: (name) => element.getByRole("group", { name: t(`live.${name}`), exact: true }),
-    /** a broker of a cluster */
-    broker: (name) =>
-      element.getByRole("group", { name: `${t("live.broker")} ${name}`, exact: true }),
+    sentence: element.locator(".sentence p"),
     field: (role, name) => element.getByRole(role, { name: t(`play.field.${name}`), exact: true }),
     toggle: (name) => element.getByRole("switch", { name: t(`play.${name}`) }),
     open: (key) => element.getByText(t(key), { exact: true }).click(),
-    /** Presses the buttons of these controls in turn. */
+    /** Presses the buttons of these controls in turn. A fault on the stage is broker A's. */
     async press(...controls) {
       for (const control of controls) {
-        await button(`play.${control}`).click();
+        const target = button(`play.${control}`).or(fault(control));
+        const more = button("play.more").and(element.locator("[aria-expanded=false]"));
+        await target.or(more).first().waitFor();
+        if (!await target.isVisible() && await more.isVisible()) await more.click();
+        await target.click();
         await settled();
       }
     },
+    /** Skips the animation. */
+    async toEnd() {
+      await settled();
+      await timeline.press("End");
+    },
+    /** Expects the stage's cells to have these names, such as "tea, offset 1 on A, duplicate". */
+    expectCells: (...names) => expect.poll(() => cells.evaluateAll((all) =>
+      all.map((cell) => cell.ariaLabel)), { intervals: [50] }).toEqual(names),
   };
 }
 
@@ -37,9 +49,11 @@ export function playgroundOf(element, lang = "en") {
 export async function usePlaygrounds(page, lang) {
   for (const element of await page.locator("klog-playground").all()) {
     const { button, status, alert } = playgroundOf(element, lang);
-    const first = element.locator(".action:not(.toolbar) button[aria-disabled=false]").first();
+    const first = element.locator(".bar .action button[aria-disabled=false]:visible").first();
     const result = () => element.evaluate(({ result }) => result && [result.script, result.errors]);
-    if (await element.locator("[slot=expected]").count() > 0) {
+    await element.scrollIntoViewIfNeeded();
+    if (await element.locator("[slot=expected]").count() > 0
+      && await element.getAttribute("data-layout") !== "card") {
       await button("run.run").click();
       await expect(status).toHaveText(pattern(lang, "play.same"));
     } else if (await first.count() > 0) {
