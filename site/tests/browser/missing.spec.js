@@ -37,7 +37,7 @@ for (const [at, links] of /** @type {const} */ ([
         await expect(page.getByRole("heading", { level: 1 }))
           .toHaveText(text("th", "page.missing.title"));
         expect(await page.evaluate(misfits)).toEqual([]);
-        expect(await page.evaluate(() => getComputedStyle(document.body).fontSize)).toBe("17px");
+        await expect(page.getByRole("banner")).toHaveCSS("display", "flex");
         await page.getByRole("link", { name }).first().click();
         await expect(page).toHaveURL(`${site.url}${to}index.html`);
       }
