@@ -12,6 +12,7 @@ import { enableInspector } from "./inspector/inspector.js";
 import { enableLanguageLink } from "./language-link.js";
 import { enableSaving } from "./offline/saver.js";
 import { enablePagesMenu } from "./pages-menu.js";
+import { enablePictureKey } from "./picture-key.js";
 import { enablePrediction } from "./predict.js";
 import { openForPrint } from "./print.js";
 import { showProgress } from "./progress-view.js";
@@ -79,6 +80,7 @@ export function startPage(single) {
     [".colophon", showProgress],
     ["[data-offline-mb] .colophon", enableSaving],
     ["details.pages-menu", enablePagesMenu],
+    [".marks", enablePictureKey],
     ["a.lang-switch", enableLanguageLink],
     ["main", enableStickyColumns],
     ["main", openForPrint],

@@ -86,8 +86,8 @@ func (l *layout) directive(n *markdown.Directive) {
 	case "inspector":
 		l.Interactive = l.Interactive || l.assets.Medium == Site
 		l.add(n, block{kind: tool, wide: true, html: l.execute("inspector", l.assets.Medium == Site)})
-	case "key": // js/picture-key.js draws it
-		l.add(n, block{kind: tool, wide: true, html: `<div class="marks card"></div>`})
+	case "key":
+		l.add(n, block{kind: tool, wide: true, html: l.pictureKey()})
 	case "trace":
 		l.add(n, block{kind: figure, html: l.picture(n)})
 	case "http":
