@@ -81,7 +81,7 @@ function headView(t, { event, layout, columns, recording }, card) {
 export function clientView(t, moment, id, { x, y, r, text, tray, others }, icons) {
   const { cast, event, count, layout: { isNarrow } } = moment;
   const { name = "", role = "producer" } = cast.actors.get(id) ?? {};
-  const isActive = event && (event.to !== null && count > event.index ? event.to : event.from) === id;
+  const isActive = id === (event?.to && count > event.index ? event.to : event?.from);
   const isDown = moment.state.actors.get(id)?.up === false;
   const most = Math.floor((text.h - 16) / 15);
   const status = clientStatus(t, moment, id).slice(0, most);
@@ -138,7 +138,8 @@ export function coordinatorView(t, { layout: { coordinator: box, isNarrow }, cas
 export function legendView(t, { x, y, w }) {
   const swatch = (/** @type {number} */ i) => ({ x, y: y + 3 + i * 19, w: 16, h: 11 });
   return [
-    rect({ ...swatch(0), h: 9 }, 2, "tint-0", "soft"), rect({ x, y: y + 14, w: 16, h: 2 }, 1, "soft"),
+    rect({ ...swatch(0), h: 9 }, 2, "tint-0", "soft"),
+    rect({ x, y: y + 14, w: 16, h: 2 }, 1, "soft"),
     rect(swatch(1), 2, "tint-0", "soft", { "stroke-dasharray": "3 2" }),
     rect(swatch(2), 2, "sheet"), rect({ ...swatch(2), w: 4 }, 1, "tint-0"),
     rect(swatch(2), 2, "none", "soft"),

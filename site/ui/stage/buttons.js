@@ -6,6 +6,7 @@ import { BUTTON, rowsPerPage } from "./layout.js";
 import { cellOf, copyAt } from "./log.js";
 import { icon } from "./shapes.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Moment } from "./moment.js" */
@@ -31,7 +32,7 @@ export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
     const middle = card.y + (layout.isCluster ? card.h / 2 : 25);
     const folded = { x: layout.buttons, y: middle - BUTTON.folded / 2, w: BUTTON.folded,
       h: BUTTON.folded };
-    /** @type {(fault: Fault, box: Box, isBare?: boolean) => any} */
+    /** @type {(fault: Fault, box: Box, isBare?: boolean) => Child} */
     const faultButton = (fault, box, isBare) => button(
       [icon(fault.icon), !isBare && h("span", null, fault.label)], () => {
         menu.open("");
@@ -84,7 +85,8 @@ export function cellButtons(t, moment, selected, onSelect) {
     const name = t("stage.record", { value, offset: copy.offset,
       log: moment.layout.rows.length > 1 && !moment.layout.isCluster ? log.replica.partition
         : moment.cast.nameOf(log.row.broker) });
-    return button(null, () => onSelect(isSelected ? null : { record: copy.record, copy: copy.id }), {
+    const selection = { record: copy.record, copy: copy.id };
+    return button(null, () => onSelect(isSelected ? null : selection), {
       "class": "cell", "vars": at({ ...box, y: box.y - 3, h: box.h + 6 }),
       "tabindex": each === stop ? 0 : -1, "aria-pressed": isSelected,
       "aria-label": word ? `${name}, ${word}` : name });
@@ -100,11 +102,13 @@ export function cellButtons(t, moment, selected, onSelect) {
 export function pageButtons(t, { layout, columns }, show) {
   const { start, slots, pitch, axis } = layout;
   const { first, hasLater } = columns;
-  return (first > 0 || hasLater) && [-1, 1].map((step) => button(icon(step < 0 ? "back" : "next", 14),
+  if (first === 0 && !hasLater) return null;
+  return [-1, 1].map((step) => button(icon(step < 0 ? "back" : "next", 14),
     () => show(Math.max(first + step * Math.max(slots - 1, 1), 0)), {
       "class": "page", "disabled": step < 0 ? first === 0 : !hasLater,
       "aria-label": t(step < 0 ? "stage.page.earlier" : "stage.page.later"),
-      "vars": at({ x: start + (step < 0 ? 0 : slots * pitch) - 12, y: axis - 14, w: 24, h: 24 }) }));
+      "vars": at({ x: start + (step < 0 ? 0 : slots * pitch) - 12, y: axis - 14, w: 24, h: 24 }),
+    }));
 }
 
 /**

@@ -28,7 +28,8 @@ export class Columns {
     const isGone = (/** @type {number} */ offset) => offsets.length > slots
       && logs.flatMap(({ copies }) => copies.get(offset) ?? []).every(isRemoved) && offset < end;
     /** @type {Column[]} */
-    const all = this.all = [];
+    const all = [];
+    this.all = all;
     for (let i = 0, run = 0; i < offsets.length; i++) {
       const offset = offsets[i] ?? 0;
       run = isGone(offset) ? run + 1 : 0;

@@ -4,6 +4,7 @@ import { clamp, mix } from "./geometry.js";
 import { flag, flagWidth } from "./marks.js";
 
 /** @import { Translate } from "../types.js" */
+/** @import { Columns } from "./columns.js" */
 /** @import { Log, Moment } from "./moment.js" */
 
 /**
@@ -76,11 +77,13 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
   const commits = new Map([...state.commits.values()].filter(here)
     .map(({ group, offset }) => [group, Number(offset)]));
   /** @type {(kind: string, name: string, offset: number) => void} */
-  const add = (kind, name, offset) => void flags.push({ id: `${kind} ${name}`, offset,
-    side: kind === "committed" ? -1 : 1, isAbove: false, colour: "indigo",
-    isSolid: kind !== "committed", texts: [
-      ...cast.consumers.length > 1 ? [`${name}: ${t(`stage.flag.${kind}`, { offset })}`,
-        `${name} ${offset}`] : [t(`stage.flag.${kind}`, { offset })], `${offset}`] });
+  const add = (kind, name, offset) => {
+    const text = t(`stage.flag.${kind}`, { offset });
+    const isSolid = kind !== "committed";
+    flags.push({ id: `${isSolid} ${name}`, offset, side: isSolid ? 1 : -1, isAbove: false,
+      colour: "indigo", isSolid, texts: [...cast.consumers.length > 1
+        ? [`${name}: ${text}`, `${name} ${offset}`] : [text, text], `${offset}`] });
+  };
   for (const { actor, group, position } of positions) {
     const committed = commits.get(group);
     commits.delete(group);
@@ -94,6 +97,28 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
 }
 
 /**
+ * Gives the flags of one line their longest texts with which they all fit; failing that, their
+ * shortest, and a bare pole to those that are left.
+ * @param {Columns} columns
+ * @param {Flag[]} flags
+ * @param {Line} line
+ */
+function arrange(columns, flags, line) {
+  const levels = Math.max(...flags.map(({ texts }) => texts.length));
+  for (let level = 0; ; level++) {
+    line.taken = [];
+    const placed = flags.map((each) => {
+      const { x, side } = columns.boundary(each.offset);
+      const words = each.texts[level] ?? each.texts.at(-1) ?? "";
+      const text = side < 0 ? `‹ ${words}` : side > 0 ? `${words} ›` : words;
+      const left = line.take(x, flagWidth(text), each.side, level === 0 ? 0 : 70);
+      return { ...each, x, text: left === null ? "" : text, left: left ?? x };
+    });
+    if (level >= levels - 1 || placed.every(({ text }) => text)) return placed;
+  }
+}
+
+/**
  * Draws a log's flags. Those that have moved are part of the way from their old offsets.
  * @param {Moment} moment
  * @param {Log} log
@@ -103,19 +128,14 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
 export function flagsView({ columns, layout }, { row }, flags, { over, offsets, settled }) {
   const { card, y, h } = row;
   const under = new Line(layout.isCluster ? layout.start - 2 : card.x + 3, card.x + card.w - 3);
-  const drawn = flags.flatMap((each) => {
-    const [line, level] = each.isAbove ? [over, row.over] : [under, row.flags];
-    const { x: end, side } = columns.boundary(each.offset);
-    const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, end, settled);
-    const foot = each.isAbove ? y + h + 4 : y + h - 6;
-    for (const words of level === null ? [] : each.texts) {
-      const text = side < 0 ? `‹ ${words}` : side > 0 ? `${words} ›` : words;
-      const left = line.take(end, flagWidth(text), each.side, words === each.texts.at(-1) ? 60 : 0);
-      if (left === null) continue;
-      const slid = clamp(left + x - end, line.from, line.to - flagWidth(text));
-      return flag({ ...each, text }, { x, foot, y: level ?? y, left: slid });
-    }
-    return flag({ ...each, text: "" }, { x, foot, y: level ?? y - 4, left: x });
+  const drawn = [true, false].flatMap((isAbove) => {
+    const level = isAbove ? row.over : row.flags;
+    const line = level === null ? new Line(0, 0) : isAbove ? over : under;
+    return arrange(columns, flags.filter((each) => each.isAbove === isAbove), line).map((each) => {
+      const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, each.x, settled);
+      return flag(each, { x, foot: y + h + (isAbove ? 4 : -6), y: level ?? y - 4,
+        left: clamp(each.left + x - each.x, line.from, line.to - flagWidth(each.text)) });
+    });
   });
   return [drawn.map(({ pole }) => pole), drawn.map(({ banner }) => banner)];
 }

@@ -46,7 +46,7 @@ function marks(t) {
   const message = (kind, text) => chip({ kind, label: text, tint: "tint-0" }, X, Y);
   /** @type {(texts: string[], colours: string[]) => Child} */
   const captioned = (texts, colours) => [pair(), texts.map((text, i) =>
-    label(text, X - 28 + 56 * i, Y + 31, { colour: colours[i], weight: 700, max: 56 }))];
+    label(text, X - 28 + 56 * i, Y + 31, { colour: colours[i] ?? "ink", weight: 700, max: 56 }))];
   /** @type {[number, number][]} */
   const wire = [[16, Y], [WIDTH - 16, Y]];
   return {

@@ -244,10 +244,10 @@ export class Layout {
  * @param {number} room
  */
 function slotsFor({ names, uses, extent, brokers }, room) {
-  const hasLongWords = ["duplicates", "compacted", "deleted", "stranded", "process"]
+  const hasLongWords = ["compacted", "deleted", "stranded", "process", "ages"]
     .some((name) => uses.has(name));
   const widest = Math.max(0, ...[...names].map((name) => measure(name)));
-  const least = clamp(widest + 16, hasLongWords ? 64 : 48, 76);
+  const least = clamp(widest + 16, uses.has("duplicates") ? 66 : hasLongWords ? 59 : 48, 76);
   const wanted = extent + (uses.has("segments") ? 1 : 0);
   const most = Math.max(least, brokers.length > 1 ? 60 : 78);
   return Math.max(2, clamp(wanted, Math.floor(room / most), Math.floor(room / least)));

@@ -58,7 +58,8 @@ export function captionsOf(t, moment, log) {
     if (polled) return { text: t("stage.read.polled"), colour: "indigo", isStrong: true };
     if (skipped) return { text: t("stage.read.skipped"), colour: "cut", isStrong: true };
     if (processed > 1) {
-      return { text: t("stage.read.repeated", { n: processed }), colour: "differs", isStrong: true };
+      const text = t("stage.read.repeated", { n: processed });
+      return { text, colour: "differs", isStrong: true };
     }
     if (processed > 0) {
       return { text: t("stage.read.processed"), colour: repeated ? "differs" : "same" };

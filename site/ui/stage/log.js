@@ -41,6 +41,7 @@ export function cellOf(t, { state, recording }, copy) {
   return {
     value,
     above: key || (sequence === null ? "" : `seq ${sequence}`),
+    inline: key && `${key}=${value}`,
     tint: tintOf(recording, copy.record),
     look: LOOKS[standing] ?? "synced",
     isHollow: isIntact && !committed,

@@ -123,6 +123,7 @@ export function chip(spec, x, y, size = 13) {
  * @typedef {object} Cell
  * @property {string} value
  * @property {string} [above] the key, or else the sequence number
+ * @property {string} [inline] for a cell that is too low for two lines, if it fits
  * @property {string} tint
  * @property {"synced" | "cached" | "damaged" | "lost" | "ghost"} look
  * @property {boolean} [isHollow] above the high watermark
@@ -150,14 +151,15 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
   const alarm = isBroken ? "cut" : isDuplicate && !isGhost ? "differs" : "";
   const above = body >= 29 && spec.above;
   const room = w - (isHollow ? 12 : 6);
+  const value = !above && spec.inline && measure(spec.inline) <= room ? spec.inline : spec.value;
   const size = [15, 14, 13].find((each) => each * (above ? 2.4 : 1.5) <= body
-    && measure(spec.value, each) <= room - 4) ?? 12;
+    && measure(value, each) <= room - 4) ?? 12;
   const middle = x + w / 2 + (isHollow ? 2 : 0);
   const colour = isGhost ? "soft" : "ink";
   return [
     rect({ x, y, w, h: height }, 6, isBroken ? "cut-bg" : isGhost || isHollow ? "sheet" : tint),
     isBroken ? [hatch({ x: x + 2, y: y + 2, w: w - 4, h: height - 4 }),
-      rect(around([middle, y + body / 2], Math.min(room, measure(spec.value, size) + 6),
+      rect(around([middle, y + body / 2], Math.min(room, measure(value, size) + 6),
         above ? 26 : 15), 3, "cut-bg")]
       : isHollow && !isGhost && path(`M${x} ${y + 6}q0-6 6-6v${height}q-6 0-6-6z`, tint),
     band > 0 && alarm
@@ -166,7 +168,7 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
       "stroke-width": look === "synced" && !alarm ? 1 : alarm && !band ? 2.5 : 1.6,
       ...look === "cached" ? DASHED : isGhost && DOTTED }),
     above && label(above, middle, y + body / 2 - 7, { colour, max: room }),
-    label(spec.value, middle, y + body / 2 + (above ? 7 : 0),
+    label(value, middle, y + body / 2 + (above ? 7 : 0),
       { size, colour, weight: isGhost ? 400 : 600, max: room }),
     band > 0 && label(spec.word ?? "", x + w / 2, y + body + band / 2 - 1,
       { colour: alarm ? "sheet" : colour, max: w - 2 }),

@@ -53,17 +53,18 @@ export class Messages {
       this.solids.push(this.box(this.flight.spec, along(this.flight.track, 1), this.size));
     }
 
-    const dropped = recording.events.slice(Math.max((event?.index ?? 0) - WRECK_EVENTS, 0),
-      (event?.index ?? -1) + 1).findLast(({ fate, kind }) => fate === "dropped" || kind === "setup");
+    const end = (event?.index ?? -1) + 1;
+    const dropped = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end)
+      .findLast(({ fate, kind }) => fate === "dropped" || kind === "setup");
     const wreck = dropped?.fate && this.park(dropped.from ?? "", dropped.to ?? "",
       { kind: "dropped", label: t("stage.dropped", dropped) }, layout.isNarrow ? 26 : 32);
     /** where the current message falls */
     this.fall = isDropping && wreck || null;
     const waiting = [...state.waiting.values()].findLast(({ from }) => moment.seats.has(from)
       && from !== event?.to && (from !== event?.from || event.to === null));
-    const parked = waiting && this.park(waiting.from, waiting.to, { kind: "waiting",
-      label: t("stage.waits", { what: state.records.get(waiting.records[0] ?? "")?.name ?? "fetch" }),
-    }, 0);
+    const what = state.records.get(waiting?.records[0] ?? "")?.name ?? "fetch";
+    const parked = waiting && this.park(waiting.from, waiting.to,
+      { kind: "waiting", label: t("stage.waits", { what }) }, 0);
     this.resting = [wreck && !isDropping && wreckView(wreck, wreck.at, 1),
       parked && chip(parked.spec, ...parked.at, parked.size)];
   }
@@ -111,8 +112,9 @@ export class Messages {
           !solids.some((solid) => overlap(this.box(spec, at, size, margin), solid)));
         const [first, last] = [isFree.indexOf(true), isFree.lastIndexOf(true)];
         const track = centres.slice(first, last + 1);
-        const isNear = first >= 0 && ends.every((end, i) => overlap(end,
-          around(along(track, i), chipWidth(spec, size) + 2 * REACH, chipHeight(size) + 2 * REACH)));
+        const [w, height] = [chipWidth(spec, size) + 2 * REACH, chipHeight(size) + 2 * REACH];
+        const isNear = first >= 0
+          && ends.every((end, i) => overlap(end, around(along(track, i), w, height)));
         if (isNear && isFree.slice(first, last).every(Boolean)) return { spec, path, track };
       }
     }
@@ -137,7 +139,8 @@ export class Messages {
     const half = seat && layout.isNarrow ? [(seat.x + layout.width - 20) / 2, seat.y]
       : along(path, 0.5);
     const size = below > 0 && layout.isNarrow ? 12 : this.size;
-    const points = [half, ...resample(path, 6).sort((a, b) => distance(a, half) - distance(b, half))];
+    const points = [half, ...resample(path, 6)]
+      .sort((a, b) => distance(a, half) - distance(b, half));
     for (const max of WIDTHS.slice(0, -1)) {
       const spec = fitChip(whole, max, size);
       for (const drop of [below, below + 8, 0, -30]) {
@@ -168,7 +171,7 @@ export class Messages {
     const half = fall?.half ?? along(path, 0.5);
     const gaps = track.map((point) => distance(point, half));
     const way = track.slice(0, gaps.indexOf(Math.min(...gaps)) + 1);
-    if (part < ARRIVES) return h("g", props, null, null, chip(spec, ...along(way, travelled), size));
+    if (part < ARRIVES) return h("g", props, chip(spec, ...along(way, travelled), size));
     const fallen = ease((part - ARRIVES) / (1 - ARRIVES));
     return h("g", props, fall && wreckView(fall, between(along(way, 1), fall.at, fallen), fallen));
   }

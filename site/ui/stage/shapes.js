@@ -4,6 +4,7 @@ import { h } from "../dom.js";
 import { along, lengthOf } from "./geometry.js";
 import { fit } from "./text.js";
 
+/** @import { VNode } from "../dom.js" */
 /** @import { Box, Point } from "./geometry.js" */
 
 /** Outlines on a grid of 24 by 24. */
@@ -54,7 +55,7 @@ const paint = (colour) =>
 /** @param {number} value */
 const round = (value) => Math.round(value * 10) / 10;
 
-/** @type {(d: string, fill: string, stroke?: string, more?: object) => import("../dom.js").VNode} */
+/** @type {(d: string, fill: string, stroke?: string, more?: object) => VNode} */
 export const path = (d, fill, stroke = "none", more) =>
   h("path", { d, fill: paint(fill), stroke: paint(stroke), ...more });
 

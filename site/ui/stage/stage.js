@@ -105,7 +105,7 @@ export class Stage {
   view(frame) {
     const { t, story, update } = this;
     const { width, time, isCalm, selected, onSelect, faults } = frame;
-    if (!story || story.cast.brokers.length === 0 || width <= 0) return h("div", { class: "scene" });
+    if (!story?.cast.brokers.length || width <= 0) return h("div", { class: "scene" });
     const { recording, cast } = story;
     const height = Math.max(frame.height, this.height(width));
     const buttons = faults?.(cast.brokers[0] ?? "").length ?? 0;

@@ -26,7 +26,7 @@ const list = (t, { state }, records) => records.length > 2
 export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
   const { up = true, isolated = false } = state.actors.get(id) ?? {};
   if (!up) {
-    const cause = cast.recent(id, count, 50).find(({ kind }) => kind === "stop" || kind === "crash");
+    const cause = cast.recent(id, count, 50).find(({ kind }) => ["stop", "crash"].includes(kind));
     return strong(t(cause?.kind === "stop" ? "stage.status.stopped" : "stage.status.off"), "cut");
   }
   const partition = logs[0]?.partition;
@@ -84,7 +84,7 @@ function work(t, moment, id) {
   const reads = [...moment.state.reads.values()].filter(({ actor }) => actor === id);
   /** @type {Map<string, number>} */
   const times = new Map();
-  for (const { record, processed } of reads) times.set(record, (times.get(record) ?? 0) + processed);
+  for (const read of reads) times.set(read.record, (times.get(read.record) ?? 0) + read.processed);
   const repeated = [...times.keys()].filter((record) => (times.get(record) ?? 0) > 1);
   const n = times.get(repeated[0] ?? "");
   /** @type {(field: "skipped" | "polled" | "processed", colour: string) => Words | null} */

@@ -1,8 +1,9 @@
 // The wires between actors. None enters a card.
 
-import { along, around, clamp, curve, elbow } from "./geometry.js";
+import { along, around, clamp, curve, elbow, lengthOf } from "./geometry.js";
 import { DOTTED, glyph, line, rect } from "./shapes.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Box, Point } from "./geometry.js" */
 /** @import { Moment } from "./moment.js" */
 
@@ -35,7 +36,9 @@ export const hasCoordinator = ({ cast, layout, event }) => cast.coordinator !== 
  */
 export function route(moment, from, to, partition) {
   const { layout, seats, cast, logs } = moment;
-  if (seats.has(to) && !seats.has(from)) return route(moment, to, from, partition)?.reverse() ?? null;
+  if (seats.has(to) && !seats.has(from)) {
+    return route(moment, to, from, partition)?.reverse() ?? null;
+  }
   const [start, end] = [boxOf(moment, from), boxOf(moment, to)];
   if (!start || !end || from === to) return null;
   const seat = seats.get(from);
@@ -91,13 +94,15 @@ export function wiresView(moment) {
   const isUp = (/** @type {string} */ id) => state.actors.get(id)?.up !== false;
   const isCutOff = (/** @type {string} */ id) => state.actors.get(id)?.isolated === true;
   const isBorrowed = layout.isNarrow && hasCoordinator(moment);
-  /** @type {(from: string, to: string, colour?: string, partition?: string) => any} */
+  /** @type {(from: string, to: string, colour?: string, partition?: string) => Child} */
   const wire = (from, to, colour = "line", partition = undefined) => {
     const path = route(moment, from, to, partition);
     if (!path) return null;
-    const gap = !seats.has(from) && (isCutOff(from) || isCutOff(to)) && along(path, 0.5);
+    const stub = 20 / lengthOf(path);
+    const gap = !seats.has(from) && (isCutOff(from) || isCutOff(to))
+      && along(path, isCutOff(from) ? stub : 1 - stub);
     return [line(path, colour, 1.5, { "data-wire": `${from} ${to}`, ...!isUp(to) && DOTTED }),
-      gap && [rect(around(gap, 18, 22), 0, "floor"), glyph("cross", ...gap, 15, "differs")]];
+      gap && [rect(around(gap, 20, 5), 0, "floor"), glyph("cross", ...gap, 15, "differs")]];
   };
   return [
     cast.brokers.filter((id) => id !== leader && isUp(id)).map((id) => wire(id, leader)),
@@ -107,7 +112,7 @@ export function wiresView(moment) {
         .filter(({ actor, partition }) => actor === id
           && logs.some(({ replica }) => replica.partition === partition));
       return [
-        hasCoordinator(moment) && wire(id, cast.coordinator),
+        id === moment.reader && hasCoordinator(moment) && wire(id, cast.coordinator),
         assigned.length > 1 ? assigned.map(({ partition }) => wire(id, leader, "indigo", partition))
           : !isBorrowed && wire(id, leader, "line", assigned[0]?.partition),
       ];
