@@ -54,7 +54,7 @@ export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
     return h("span", { class: "faults", onclick: refocus, onkeydown: refocus },
       button(icon(first.icon, 20), () => menu.open(isOpen ? "" : id), { "class": "fault",
         "vars": at(folded), "aria-label": t("stage.faults", { name }), "aria-expanded": isOpen }),
-      isOpen && row(layout.buttonsEnd));
+      isOpen && row(Math.min(layout.buttonsEnd, layout.width - faults.length * BUTTON.w)));
   });
 
 /**

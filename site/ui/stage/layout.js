@@ -102,7 +102,8 @@ export class Layout {
     else if (rowsPerPage(cast) > 1) this.stackPartitions(cast);
     else this.placeLog(cast);
 
-    const title = isCluster ? (isNarrow ? 76 : 114) : isNarrow ? 116 : 136;
+    const title = isCluster ? (isNarrow ? 76 : 114)
+      : Math.min(isNarrow ? 116 : 136, this.area.w - faults * BUTTON.w - 2);
     this.isFolded = isCluster && faults > 0
       && (isNarrow || this.area.w - title - faults * BUTTON.w < 170);
     this.buttons = left + title;

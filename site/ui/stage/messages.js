@@ -47,7 +47,7 @@ export class Messages {
     this.size = layout.isNarrow && layout.isCluster ? 12 : 13;
     /** what is in the way of the next chip */
     this.solids = solidsOf(moment);
-    this.flight = event ? this.plan(event) : null;
+    this.flight = event?.to ? this.plan(event) : null;
     const isDropping = event?.fate === "dropped";
     if (this.flight && !isDropping) {
       this.solids.push(this.box(this.flight.spec, along(this.flight.track, 1), this.size));

@@ -48,9 +48,13 @@ export function route(moment, from, to, partition) {
   const middle = end.y + end.h / 2;
   const isProducer = cast.producers.includes(from);
   if (!layout.isNarrow) {
+    if (to === cast.coordinator) {
+      return elbow([seat.x - seat.r - 4, seat.y], [edge + 48, seat.y], [edge + 48, middle],
+        [edge, middle]);
+    }
     const row = (layout.rows.length === 1 ? logs[0] : !isProducer && !layout.isCluster
       && logs.find(({ replica }) => replica.partition === partition)) || null;
-    const y = row && to !== cast.coordinator ? row.row.y + row.row.h / 2 : middle;
+    const y = row ? row.row.y + row.row.h / 2 : middle;
     return isProducer ? curve([seat.x + seat.r + 4, seat.y], [end.x, y])
       : curve([seat.x - seat.r - 4, seat.y], [edge, y]);
   }
