@@ -30,12 +30,13 @@ export function h(tag, props, ...children) {
 /**
  * An absent child becomes empty text, so that its siblings keep their positions.
  * @param {Child} child
- * @returns {VNode["children"]}
+ * @param {VNode["children"]} [list] to add to
  */
-function flatten(child) {
-  if (Array.isArray(child)) return child.flatMap(flatten);
-  if (child === false || child === null || child === undefined) return [""];
-  return [typeof child === "object" ? /** @type {VNode} */ (child) : String(child)];
+function flatten(child, list = []) {
+  if (Array.isArray(child)) for (const each of child) flatten(each, list);
+  else if (child === false || child === null || child === undefined) list.push("");
+  else list.push(typeof child === "object" ? /** @type {VNode} */ (child) : String(child));
+  return list;
 }
 
 /**

@@ -92,6 +92,26 @@ export class Messages {
   }
 
   /**
+   * Returns where a chip is when it passes a point of its wire. On a wide stage it steps towards
+   * the middle to get past the clients' names.
+   * @private
+   * @param {Point} point
+   * @param {Chip} spec
+   * @param {number} margin
+   */
+  pass(point, spec, margin) {
+    const { area, isNarrow } = this.moment.layout;
+    const at = this.inside(point, chipWidth(spec, this.size));
+    for (const solid of isNarrow ? [] : this.solids) {
+      const box = this.box(spec, at, this.size, margin);
+      if (!overlap(box, solid)) continue;
+      if (solid.x + solid.w < area.x) at[0] = solid.x + solid.w + box.w / 2 + 0.1;
+      else if (solid.x > area.x + area.w) at[0] = solid.x - box.w / 2 - 0.1;
+    }
+    return at;
+  }
+
+  /**
    * Returns a message's wire, and the part of it on which its chip is clear of everything.
    * @private
    * @param {Event} event
@@ -107,7 +127,7 @@ export class Messages {
     for (const max of WIDTHS) {
       const spec = fitChip(whole, max, size);
       for (const margin of [10, 2]) {
-        const centres = points.map((point) => this.inside(point, chipWidth(spec, size)));
+        const centres = points.map((point) => this.pass(point, spec, margin));
         const isFree = centres.map((at) =>
           !solids.some((solid) => overlap(this.box(spec, at, size, margin), solid)));
         const [first, last] = [isFree.indexOf(true), isFree.lastIndexOf(true)];
