@@ -169,7 +169,9 @@ export class Demo {
       Object.assign(this, values);
       context.update();
     };
-    const details = [
+    // In the course Run is under the stage, which therefore has its place before it has a story.
+    const player = layoutOf(host) || this.player?.isLoaded ? this.player : null;
+    const printed = h("div", { class: "card printed" },
       h("div", { class: "tabs" },
         context.lang !== "th" && h("div", { role: "group", "aria-label": t("demo.language") },
           /** @type {Lang[]} */ ([context.lang, "th"]).map((lang) => button(t(`demo.tab.${lang}`),
@@ -179,15 +181,13 @@ export class Demo {
       h("div", { part: "output", class: "output", role: "group", "aria-label": t("demo.output"),
         lang: tab, translate: "no", key: this.runs }, this.isExact
         ? scroller(t("demo.exact"), h("pre", null, new TextDecoder().decode(output.bytes)))
-        : sectionsView(t, output, context.lang)),
+        : sectionsView(t, output, context.lang)));
+    const extras = h("div", { class: "extras" }, player?.toolsView(),
       this.outputs && this.bytesPanel.render(t("demo.bytes"), () =>
         scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
-      context.course?.embed && this.embedPanel.view(t, context, () => this.attributes()),
-    ];
-    // In the course Run is under the stage, which therefore has its place before it has a story.
-    const player = layoutOf(host) || this.player?.isLoaded ? this.player : null;
+      context.course?.embed && this.embedPanel.view(t, context, () => this.attributes()));
     return frame({ player: player?.view(), lanes: player?.lanesView(),
-      details: h("div", { class: "printed" }, details) });
+      details: [printed, extras] });
   }
 
   /** Returns the attributes that reproduce the reader's flags. */

@@ -1,6 +1,5 @@
 // Shows a demo's story in a player: one section, or all of them.
 
-import { h } from "../dom.js";
 import { Player } from "../player/player.js";
 
 /** @import { DemoResult, Story } from "../../embed/klog.mjs" */
@@ -86,7 +85,11 @@ export class DemoPlayer {
   }
 
   lanesView() {
-    return [this.player.lanesView(), h("div", { class: "extras" }, this.player.toolsView())];
+    return this.player.lanesView();
+  }
+
+  toolsView() {
+    return this.player.toolsView();
   }
 }
 
