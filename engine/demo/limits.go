@@ -46,6 +46,7 @@ func (d *dedup) olderSegments(s *Section) {
 	for seq := range int32(smallBatches) {
 		small.append(d.o.PID, seq, seq)
 	}
+	d.story.Skip() // the section is about the restart
 	segments, before := len(small.node.Segments()), small.windowNow()
 	small.reopen()
 	after := small.windowNow()

@@ -101,7 +101,7 @@ func TestEachSectionHasItsOwnEvents(t *testing.T) {
 func TestADemoNumbersItsOrders(t *testing.T) {
 	for name, want := range map[string]string{
 		"produce": "#1..2 #3..5 #6..9 #10 ",
-		"dedup":   "#14 retry #7..9 retry #14 #7..9 #0 ", // a new process repeats the lost batch
+		"dedup":   "#14 retry #7..9 retry #14 #7..9 retry #6 ", // a new process repeats the lost batch
 	} {
 		run, _ := runInMemory(t, name, "story=true lang=en")
 		got := ""

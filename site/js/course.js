@@ -3,7 +3,7 @@
 import { start } from "../embed/element.js";
 import { views } from "../embed/klog-views.mjs";
 import { getSession, setup } from "../embed/session.js";
-import { enableStepper } from "../ui/demo/stepper.js";
+import { enableStepper } from "./stepper.js";
 import { translator } from "../ui/i18n.js";
 import { all } from "./dom.js";
 import { enableGuide } from "./guide.js";

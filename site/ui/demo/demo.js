@@ -187,7 +187,7 @@ export class Demo {
         scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
       context.course?.embed && this.embedPanel.view(t, context, () => this.attributes()));
     return frame({ player: player?.view(), lanes: player?.lanesView(),
-      details: [printed, extras] });
+      details: [printed, extras], state: "demo" });
   }
 
   /** Returns the attributes that reproduce the reader's flags. */

@@ -109,6 +109,11 @@ func (s *Story) Skip() {
 		}
 	}
 	s.pending = s.pending[:s.begun+1]
+	if l := s.broker(0).logs[0]; len(l.batches) > 0 {
+		setup.text = s.say("The demo moves on to another log, with {0} {1} in {2:segment}.",
+			"ต่อจากนี้ demo ใช้ log อีกอันหนึ่ง ซึ่งมี {0} batch ใน {2} segment",
+			len(l.batches), plural(len(l.batches), "batch", "batches"), len(l.segments))
+	}
 }
 
 // EndStep ends a step of a script, or a section of a demo. A step may come before Begin.

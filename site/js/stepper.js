@@ -1,7 +1,7 @@
 // A diagram that the reader steps through. The page has its markup, in which each shape says in
 // which steps it is visible.
 
-/** @import { Translate } from "../types.js" */
+/** @import { Translate } from "../ui/types.js" */
 
 /** The key that matches each button. */
 const KEYS = ["Home", "ArrowLeft", "ArrowRight", "End"];
