@@ -1,0 +1,125 @@
+// The course's layouts: a player pinned beside or above its steps, and the playground page.
+
+import { expect } from "@playwright/test";
+
+import { test } from "../support/fixture.js";
+import { pattern } from "../support/messages.js";
+import { playgroundOf } from "../support/playground.js";
+import { gate } from "../support/server.js";
+
+const DESKTOP = { width: 1280, height: 800 };
+const PHONE = { width: 390, height: 844 };
+const WHOLE = { ratio: 1 };
+
+async function open({ page, site }, viewport, path) {
+  await page.setViewportSize(viewport);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${site.url}en/${path}`);
+  const play = playgroundOf(page.locator("klog-playground").first());
+  const timeline = play.element.getByRole("slider", { name: "Timeline" });
+  return { ...play, timeline, stage: play.element.locator("[part=picture]"),
+    output: play.element.getByRole("group", { name: play.t("play.expected") }),
+    step: (name) => page.getByRole("button", { name }).first() };
+}
+
+test("the transcript follows the pinned player, and Run brings its script back", async ({
+  page, site,
+}) => {
+  const play = await open({ page, site }, DESKTOP, "08-replication.html");
+  await play.step("Send soup").click();
+  await page.mouse.wheel(0, 250);
+  for (const part of [play.stage, play.timeline, play.output.getByText("> send soup")]) {
+    await expect(part).toBeInViewport(WHOLE);
+  }
+  await expect(play.output.getByText("> send tea")).not.toBeInViewport();
+
+  await play.press("script", "send");
+  await expect(play.script).toBeInViewport();
+  await expect(play.status).toHaveText(play.t("play.changed"));
+  await play.button("run.run").click();
+  await expect(play.status).toHaveText(pattern("en", "play.same"));
+
+  await play.element.getByRole("button", { name: /^All \d+ lines/ }).click();
+  expect(await play.output.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+});
+
+test("on a phone the stage stays above the steps, and hides neither focus nor anchor", async ({
+  page, site,
+}) => {
+  const play = await open({ page, site }, PHONE, "08-replication.html");
+  const gapTo = async (locator) => {
+    const [above, below] = [await play.timeline.boundingBox(), await locator.boundingBox()];
+    return below.y - above.y - above.height;
+  };
+  await play.button("run.run").focus();
+  await expect(play.stage).toBeInViewport(WHOLE);
+  expect(await play.output.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+
+  await play.step("Restart A").focus();
+  for (const name of ["Send soup", "Unplug A, elect B", "Send rice", "Let B fetch", "Send tea"]) {
+    await page.keyboard.press("Shift+Tab");
+    await expect(play.step(name)).toBeFocused();
+    await expect.poll(() => gapTo(play.step(name))).toBeGreaterThanOrEqual(0);
+  }
+
+  const citation = page.locator(".after [id]").first();
+  await page.goto(`${page.url()}#${await citation.getAttribute("id")}`);
+  await expect.poll(() => gapTo(citation)).toBeGreaterThanOrEqual(0);
+  await expect(citation).toBeInViewport();
+
+  await play.press("script");
+  await expect(play.script).toBeInViewport();
+  await expect(play.button("play.reset")).toBeInViewport(WHOLE);
+});
+
+for (const viewport of [DESKTOP, PHONE]) {
+  test(`the steps stay still while the page loads, at ${viewport.width} px`, async ({
+    page, site,
+  }) => {
+    const { hold, letGo } = gate();
+    site.spoil(/assets\/page\.\w+\.js$/, hold);
+    await page.setViewportSize(viewport);
+    await page.goto(`${site.url}en/08-replication.html`, { waitUntil: "commit" });
+    const steps = page.getByRole("list").filter({ hasText: "Let B fetch" });
+    await expect(steps).toBeVisible();
+    const before = await steps.boundingBox();
+    letGo();
+    await expect(page.getByRole("button", { name: "Unplug A", exact: true }).or(
+      page.getByRole("button", { name: "Faults of A" })).first()).toBeVisible();
+    expect(Math.abs((await steps.boundingBox()).y - before.y)).toBeLessThanOrEqual(2);
+  });
+}
+
+test("the playground page shows an example where the reader chose it", async ({ page, site }) => {
+  const play = await open({ page, site }, DESKTOP, "playground.html");
+  const sentence = play.element.locator(".sentence");
+  await play.element.getByRole("group", { name: play.t("example.subject.replication") })
+    .getByRole("button", { name: play.t("example.leader-failure.caption") }).click();
+  await expect(play.script).toHaveValue(/^# When the leader fails/);
+  for (const part of [play.stage, sentence, play.button("play.send"), play.button("play.share")]) {
+    await expect(part).toBeInViewport(WHOLE);
+  }
+
+  await page.setViewportSize(PHONE);
+  await play.element.getByRole("combobox", { name: play.t("play.example") })
+    .selectOption({ label: play.t("example.torn-tail") });
+  await expect(play.script).toHaveValue(/crash --keep/);
+  for (const part of [play.stage, sentence, play.button("play.send")]) {
+    await expect(part).toBeInViewport(WHOLE);
+  }
+});
+
+test("the fields that a keystroke changes are beside the input on a phone", async ({
+  page, site,
+}) => {
+  const play = await open({ page, site }, PHONE, "01-batch.html");
+  await expect(play.element.getByText("71 bytes.")).toBeVisible();
+  const input = play.field("textbox", "records");
+  await input.press("End");
+  await page.keyboard.type("s");
+  const value = play.element.getByRole("group", { name: play.t("bytes.changes") })
+    .getByRole("listitem").filter({ hasText: "teas" });
+  await expect(value.getByRole("mark")).toHaveText(["08", "73"]);
+  // The keyboard covers half of the screen.
+  expect((await value.boundingBox()).y - (await input.boundingBox()).y).toBeLessThan(200);
+});
