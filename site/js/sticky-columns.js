@@ -11,9 +11,10 @@ const MARGIN = 12;
 export function enableStickyColumns() {
   const observer = new ResizeObserver((entries) => {
     for (const { target, borderBoxSize: [size] } of entries) {
+      const column = /** @type {HTMLElement} */ (target);
       // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
-      /** @type {HTMLElement} */ (target).style.setProperty("--height", `${size?.blockSize}px`);
-      target.classList.add("sticks");
+      column.style.setProperty("--column-height", `${size?.blockSize}px`);
+      column.classList.add("sticks");
     }
   });
   // While a page loads, the browser keeps scrolling to its fragment, and would chase a sticky one.

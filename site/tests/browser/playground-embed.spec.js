@@ -81,8 +81,9 @@ test("an author's mistakes are named, and the fallback stays", async ({ page, si
   await expect(page.getByText("Fallback").filter({ visible: true })).toHaveCount(4);
   serveLesson(site, { "none.klog": "send found" });
   await page.getByRole("button", { name: "Run" }).first().click();
-  await expect(playgroundOf(page.locator("klog-playground").first()).lane("disk"))
-    .toContainText("found");
+  const found = playgroundOf(page.locator("klog-playground").first());
+  await found.toEnd();
+  await expect(found.cells).toHaveAccessibleName(/^found, offset 0/);
 });
 
 test("“Embed this” gives a tag and an iframe for the present state", async ({ page, site }) => {

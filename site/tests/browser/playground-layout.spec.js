@@ -16,8 +16,7 @@ async function open({ page, site }, viewport, path) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${site.url}en/${path}`);
   const play = playgroundOf(page.locator("klog-playground").first());
-  const timeline = play.element.getByRole("slider", { name: "Timeline" });
-  return { ...play, timeline, stage: play.element.locator("[part=picture]"),
+  return { ...play, stage: play.element.locator("[part=picture]"),
     output: play.element.getByRole("group", { name: play.t("play.expected") }),
     step: (name) => page.getByRole("button", { name }).first() };
 }
@@ -92,7 +91,7 @@ for (const viewport of [DESKTOP, PHONE]) {
 
 test("the playground page shows an example where the reader chose it", async ({ page, site }) => {
   const play = await open({ page, site }, DESKTOP, "playground.html");
-  const sentence = play.element.locator(".sentence");
+  const { sentence } = play;
   await play.element.getByRole("group", { name: play.t("example.subject.replication") })
     .getByRole("button", { name: play.t("example.leader-failure.caption") }).click();
   await expect(play.script).toHaveValue(/^# When the leader fails/);

@@ -33,13 +33,15 @@ export class SelectedBytes {
       this.byte = byte;
       context.update();
     };
-    const flip = () => {
-      if (pos !== null) playground.flip(pos);
-      // The button is about to disappear.
+    // These buttons disappear with the card, so they hand the focus to the scrubber.
+    const leave = (/** @type {() => unknown} */ action) => () => {
+      action();
       /** @type {HTMLElement | null | undefined} */ (
         context.host.shadowRoot?.querySelector(".transport input"))?.focus();
     };
+    const flip = leave(() => pos !== null && playground.flip(pos));
     return card({ title: t("play.bytes"),
+      tools: button(t("play.close"), leave(() => player.select(null)), { class: "tool" }),
       props: { part: "bytes", class: "card bytes", role: "group", "aria-label": t("play.bytes") } },
     h("div", { class: "body" }, bytesView(t, bytes, bytes.canFlip && { pos, set }),
       bytes.canFlip ? h("div", { class: "flip" },

@@ -83,19 +83,20 @@ export class Layout {
     const script = (playground.shows("script") || hasGuide) && this.script();
     const isGolden = playground.shows("expected") && this.name !== "card";
     const verdict = this.verdict(isGolden ? t("play.ready") : "");
-    // An exercise's verdict must be in sight of its buttons.
-    const isMarked = hasStage && !isGolden && source.goal !== "";
+    // An exercise's verdict must be in sight of its buttons, and a guide's errors of its steps.
+    const isNear = hasStage && !isGolden && (hasGuide || source.goal !== "");
+    const examples = this.has("examples") && examplesMenu(playground);
     return frame({
       state: [hasGuide && "guided", !hasStage && "plain", hasDrawers && `drawer-${this.drawer}`]
         .filter(Boolean).join(" "),
-      player: hasStage && [!hasGuide && controls, this.player(Boolean(script)),
-        isMarked && verdict, hasDrawers && script],
+      player: hasStage && [examples, !hasGuide && controls, this.player(Boolean(script)),
+        isNear ? verdict : hasGuide && this.failure(), hasDrawers && script],
       lanes: hasStage && [playground.shows("picture") && playground.player.lanesView(),
         hasGuide && controls, hasDrawers && extras],
-      details: [alert, !hasStage && [controls, this.has("play") && this.player(false)],
-        this.has("examples") && [examplesMenu(playground), confirmation(playground)],
+      details: [alert, !hasStage && [examples, controls, this.has("play") && this.player(false)],
+        this.has("examples") && confirmation(playground),
         isGolden ? this.transcript.expectedView(source.expected, verdict)
-          : [!isMarked && verdict, difference && differenceView(t, difference)],
+          : [!isNear && verdict, difference && differenceView(t, difference)],
         playground.shows("batch") && newestView(playground), this.goal(source),
         !hasDrawers && script, playground.shows("bytes") && this.bytes.view(),
         sweeps, !hasDrawers && extras],
@@ -119,13 +120,16 @@ export class Layout {
 
   /** @param {boolean} hasScript */
   player(hasScript) {
-    const { t, playground: { player, actions, context } } = this;
+    const { t, playground: { player, actions, context, isGuided, opening } } = this;
     /** @type {(name: "script" | "tools", label: string) => Child} */
     const opener = (name, label) => tool(name, label, () => {
       this.drawer = this.drawer === name ? "" : name;
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
+    // The front page's story starts after its setup.
+    const start = this.name === "card" && isGuided ? opening ?? 0 : 0;
     return player.view({ faults: (id) => actions.faults(id),
+      ...start > 0 && { range: [start, Infinity] },
       extra: this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))] });
   }
@@ -182,6 +186,13 @@ export class Layout {
     const { controller, hint } = this.playground.context;
     return h("div", { class: "feedback" }, statusLine(controller, hint() || idle),
       stopButton(controller));
+  }
+
+  /** Repeats a failure on the stage, because on a phone the verdict is below all the steps. */
+  failure() {
+    const { state, alert } = this.playground.context.controller;
+    return state === "failed" && alert
+      && h("p", { class: "alert failure", "aria-hidden": true }, alert);
   }
 
   /** @param {Source} source */

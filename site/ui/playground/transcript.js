@@ -79,7 +79,8 @@ export class Transcript {
    * @param {Child} verdict
    */
   expectedView(expected, verdict) {
-    const { t, context, difference, source, opening } = this.playground;
+    const { t, context, difference, source, opening, isGuided, script } = this.playground;
+    const hasLeft = opening !== null && !isGuided && script !== source?.script;
     const { text, count, steps } = this.parsed ??= this.parse(expected ?? new Uint8Array());
     const example = exampleOf(source?.script ?? "");
     const toggleWhole = () => {
@@ -98,6 +99,7 @@ export class Transcript {
           { part: "run", class: opening === null && "primary" }),
       ],
     }, difference && differenceView(t, difference),
+    hasLeft && h("p", { class: "note" }, t("play.run-restores")),
     h("div", { part: "output", class: "lines", role: "group", tabindex: 0,
       "aria-label": t("play.expected") },
     steps.length > 0 ? this.stepsView(steps) : h("pre", { translate: "no" }, text)));
