@@ -68,6 +68,13 @@ test("a lane is hatched while its actor is off, and has a bar while it waits", a
   assert.deepEqual([drawn(2), drawn(6)], [new Set(["waiting"]), new Set(["off"])]);
 });
 
+test("the coordinator has a lane only in a story with commits", async () => {
+  const roles = async (...lines) =>
+    tracksOf(await record("send tea", "consumer kitchen", lines)).actors.map(({ role }) => role);
+  assert.deepEqual(await roles("poll"), ["producer", "broker", "consumer"]);
+  assert.ok((await roles("poll", "commit")).includes("coordinator"));
+});
+
 test("among many actors, those of the current event have lanes of their own", async () => {
   const recording = await record("config replicas=5",
     ["a", "b", "c", "d"].map((name) => `producer ${name}`), "send tea --from d", "replicate");

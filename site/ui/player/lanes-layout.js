@@ -107,7 +107,7 @@ export function lanesOf(actors, columns, count, height) {
     const active = [...columns].sort((a, b) => distance(a) - distance(b))
       .flatMap(({ beat: { event } }) => [event.from, event.to]);
     const own = [...new Set([...active, ...actors.map(({ id }) => id)])]
-      .filter((id) => id !== null).slice(0, most - 1);
+      .filter((id) => actors.some((actor) => actor.id === id)).slice(0, most - 1);
     groups = [...actors.filter(({ id }) => own.includes(id)).map((actor) => [actor]),
       actors.filter(({ id }) => !own.includes(id))];
   }

@@ -85,20 +85,20 @@ function messageView({ x, w, chip: { kind } }, from, to, isFaint) {
 /**
  * @param {Strip} strip
  * @param {Column} column
- * @param {(actor: string | null) => number} yOf
+ * @param {(actor: string | null) => number | undefined} yOf of an actor's lane
  */
 function eventView({ height, count, journey, onPress }, column, yOf) {
   const { index, beat: { event }, x, w } = column;
   const isOnJourney = journey?.has(index);
   const isFaint = index >= count || (journey !== undefined && !isOnJourney);
   const spec = isFaint ? { ...column.chip, kind: /** @type {const} */ ("future") } : column.chip;
-  const [middle, y] = [x + w / 2, yOf(event.from)];
+  const [middle, y] = [x + w / 2, yOf(event.from) ?? yOf(event.to) ?? height / 2 - 2];
   return h("g", { "data-event": event.id, onclick: onPress && (() => onPress(column)) },
     h("title", null, index < count && event.text),
     rect({ x, y: 0, w, h: height }, 0, "none", "none", { "pointer-events": "all" }),
     event.from === null && line([[middle, 4], [middle, height - 8]], isFaint ? "hair" : "line", 1,
       { "stroke-dasharray": "2 3" }),
-    event.to !== null && messageView(column, y, yOf(event.to), isFaint),
+    messageView(column, y, yOf(event.to) ?? y, isFaint),
     isOnJourney && rect(around([middle, y], chipWidth(spec, CHIP_SIZE) + 4, 24),
       event.to ? 12 : 6, "sheet", "ink", { "stroke-width": 2.5, "data-journey": true }),
     chip(spec, middle, y, CHIP_SIZE),
@@ -119,7 +119,7 @@ export function stripView(player, strip) {
   const columns = spread(strip.columns, left, width - left - MARGIN);
   const lanes = lanesOf(actors, columns, count, height);
   const yOf = (/** @type {string | null} */ id) =>
-    lanes.find((lane) => lane.actors.some((actor) => actor.id === id))?.y ?? height / 2 - 2;
+    lanes.find((lane) => lane.actors.some((actor) => actor.id === id))?.y;
   const current = strip.onPress && columns.find(({ index }) => index === count - 1);
   const past = columns.filter(({ index }) => index < count);
   return [

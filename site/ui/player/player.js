@@ -54,6 +54,8 @@ export class Player {
     this.faults = () => [];
     /** @private the steps that the transport is limited to */
     this.range = [0, Infinity];
+    /** @private the playhead or the selection has changed since everything was drawn */
+    this.isStale = false;
     /** @private */
     this.loop = { isRunning: false, frameAt: 0, reportAt: 0, reported: 0 };
 
@@ -190,10 +192,10 @@ export class Player {
   view({ faults = () => [], extra, range = [0, Infinity] } = {}) {
     const { stage, sentence, buttons, scrubber } = this.surfaces;
     this.faults = faults;
-    if (String(range) !== String(this.range)) {
-      this.range = range;
-      this.draw();
-    } else stage.draw();
+    this.isStale ||= String(range) !== String(this.range);
+    this.range = range;
+    if (this.isStale) this.draw();
+    else stage.draw(); // its fault buttons are the element's
     return h("div", { class: "player", onkeydown: this.onkeydown }, stage.view(), sentence.view(),
       h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra));
   }
@@ -267,12 +269,15 @@ export class Player {
   report() {
     this.loop.reportAt = performance.now();
     this.loop.reported = this.playhead.count;
-    this.draw();
+    this.isStale = true;
     this.onMove();
+    // A press loads and then plays, and its element renders too. All of that is drawn once.
+    queueMicrotask(() => this.isStale && this.draw());
   }
 
   /** @private */
   draw() {
+    this.isStale = false;
     for (const surface of Object.values(this.surfaces)) surface.draw();
   }
 }

@@ -44,5 +44,8 @@ export function tracksOf({ story, events }) {
 
   const statuses = [statusAfter(story.setup), ...events.map(({ changes }) => statusAfter(changes))];
   const rank = (/** @type {Actor} */ actor) => ROLES.indexOf(actor.role);
-  return { actors: [...actors.values()].sort((a, b) => rank(a) - rank(b)), statuses };
+  // Every consumer asks the coordinator once, but only commits are worth a lane.
+  const hasCommits = events.some(({ kind }) => kind === "offset-commit");
+  const cast = [...actors.values()].filter(({ role }) => hasCommits || role !== "coordinator");
+  return { actors: cast.sort((a, b) => rank(a) - rank(b)), statuses };
 }
