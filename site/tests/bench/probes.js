@@ -7,25 +7,22 @@ import { readFileSync } from "node:fs";
 /**
  * Clicks a button, and times it until the nearest status line shows a result.
  * @param {Locator} button
- * @param {boolean} [untilPaint] also wait for the next frame to be painted
  * @returns {Promise<number>}
  */
-export function timeClick(button, untilPaint = false) {
-  return button.evaluate((target, waitsForPaint) => new Promise((resolve, reject) => {
+export function timeClick(button) {
+  return button.evaluate((target) => new Promise((resolve, reject) => {
     const root = /** @type {ParentNode & Node} */ (target.getRootNode());
     const start = performance.now();
-    const finish = () => resolve(performance.now() - start);
     new MutationObserver((_, observer) => {
       const status = (target.closest("[part=sweep]") ?? root).querySelector("[data-state][part]");
       const state = status?.getAttribute("data-state") ?? "";
       if (state === "failed") reject(new Error(status?.textContent ?? ""));
       if (state !== "same" && state !== "own") return;
       observer.disconnect();
-      if (waitsForPaint) requestAnimationFrame(() => setTimeout(finish));
-      else finish();
+      resolve(performance.now() - start);
     }).observe(root, { childList: true, attributes: true, subtree: true });
     /** @type {HTMLElement} */ (target).click();
-  }), untilPaint);
+  }));
 }
 
 /**
