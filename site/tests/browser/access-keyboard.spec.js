@@ -6,7 +6,6 @@ import { expect } from "@playwright/test";
 import { chapterOn } from "../support/chapter.js";
 import { identical, languages, saveData, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
-import { pictureOf } from "../support/pictures.js";
 import { playgroundOf } from "../support/playground.js";
 
 /** @import { Locator, Page } from "@playwright/test" */
@@ -19,10 +18,10 @@ const MOST = 400;
  * @param {Page} page
  * @param {Locator} wanted
  */
-async function tabTo(page, wanted) {
+async function tabTo(page, wanted, key = "Tab") {
   const target = await wanted.elementHandle();
   for (let i = 0; i < MOST; i++) {
-    await page.keyboard.press("Tab");
+    await page.keyboard.press(key);
     const { found, fault } = await page.evaluate((element) => {
       let focused = document.activeElement;
       focused = focused?.shadowRoot?.activeElement ?? focused;
@@ -47,11 +46,17 @@ async function tabTo(page, wanted) {
 test("the keyboard leads from the front page to the last question", async ({ page, site }) => {
   test.slow();
   await page.goto(site.url);
-  const { button, script } = playgroundOf(page.locator("klog-playground"), "th");
-  await tabTo(page, button("play.drop-ack"));
+  const { element, button } = playgroundOf(page.locator("klog-playground"), "th");
+  const step = page.locator("ol.guide").getByRole("button").first();
+  await tabTo(page, step);
   await page.keyboard.press("Enter");
-  await expect(script).toHaveValue(/send/);
-  await expect(button("play.drop-ack")).toBeFocused();
+  await expect(button("player.pause")).toBeVisible();
+  await expect(step).toBeFocused();
+  await tabTo(page, element.getByRole("slider"), "Shift+Tab");
+  await page.keyboard.press("End");
+  await tabTo(page, element.getByRole("button", { name: /^tea/ }).first(), "Shift+Tab");
+  await page.keyboard.press("Enter");
+  await expect(element.getByRole("mark")).toHaveText("tea");
 
   await tabTo(page, page.locator('main a[href$="03-produce.html"]').first());
   await page.keyboard.press("Enter");
@@ -62,11 +67,6 @@ test("the keyboard leads from the front page to the last question", async ({ pag
   await tabTo(page, run);
   await page.keyboard.press("Enter");
   await expect(status).toHaveText(identical("th"));
-
-  const picture = await pictureOf(page.locator('[data-picture="produce#acks"]'), "th");
-  await tabTo(page, picture.next);
-  await page.keyboard.press("Enter");
-  await expect(picture.status).toContainText(picture.counter(2));
 
   const quiz = chapter.quiz(-1);
   await tabTo(page, quiz.radios.first());
