@@ -51,6 +51,10 @@ function missing(goldenLines) {
   for (const playground of all("klog-playground")) {
     want(all("p, pre", playground), 1, "a playground's fallback");
   }
+  for (const guide of all("ol.guide")) {
+    want(all(".guide-label", guide), guide.children.length, "a guide's steps");
+    if (getComputedStyle(guide).listStyleType !== "decimal") faults.push("steps without numbers");
+  }
   if (outputs.length > 0) want(all("noscript .no-script").slice(0, 1), 1, "that scripts are off");
   if (all(".script-notice").some(isSeen)) faults.push("the host is blamed for it");
   want(all("main :is(h1, h2, h3), main p:not(.script-notice)"), 2, "headings and prose");

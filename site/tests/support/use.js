@@ -1,8 +1,9 @@
-// A reader who uses everything on a page: demos, questions, pictures and playgrounds.
+// A reader who uses everything on a page: demos, questions, pictures, guides and playgrounds.
 
 import { expect } from "@playwright/test";
 
 import { demoOf, identical } from "./fixture.js";
+import { useGuides } from "./guide.js";
 import { pattern, text } from "./messages.js";
 import { usePlaygrounds } from "./playground.js";
 
@@ -84,6 +85,7 @@ export async function useAll(page, lang) {
   await runDemos(page, lang);
   await answerAll(page, lang);
   await stepThrough(page);
+  await useGuides(page, lang);
   await usePlaygrounds(page, lang);
   await askAPI(page);
 }

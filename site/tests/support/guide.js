@@ -1,0 +1,76 @@
+// A guide as a reader finds it: its steps, and the playground that they drive.
+
+import { expect } from "@playwright/test";
+
+import { pattern, text } from "./messages.js";
+import { playgroundOf } from "./playground.js";
+
+/** @import { Page } from "@playwright/test" */
+
+/**
+ * @param {Page} page
+ * @param {string} id of its playground
+ */
+export function guideOf(page, id, lang = "en") {
+  const list = page.locator(`ol[data-player="${id}"]`);
+  const playground = playgroundOf(page.locator(`#${id}`), lang);
+  const steps = list.getByRole("button").or(list.getByRole("switch"));
+  const statuses = () => list.locator("[data-status]")
+    .evaluateAll((all) => all.map(({ dataset }) => dataset.status).join(" "));
+  return { ...playground, list, steps,
+    timeline: playground.element.getByRole("slider", { name: text(lang, "player.timeline") }),
+    /** @param {string | RegExp} expected such as "done next later" */
+    hasStatuses: (expected) => expect.poll(statuses, { intervals: [20, 50, 100] })
+      .toMatch(typeof expected === "string" ? new RegExp(`^${expected}$`) : expected) };
+}
+
+/**
+ * Called in the page, once a guide's playground has drawn its result: where its controls are, from
+ * the top of the steps or of the player, which may be stuck anywhere in the window.
+ * @param {HTMLElement} list
+ */
+async function places(list) {
+  const host = document.getElementById(list.dataset.player);
+  do await new Promise(requestAnimationFrame);
+  while (["loading", "running"].includes(host.state));
+  const from = (origin, controls) => [...controls].filter((each) => each.checkVisibility())
+    .map((each) => {
+      const [box, { x, y }] = [each.getBoundingClientRect(), origin.getBoundingClientRect()];
+      return [box.x - x, box.y - y, box.height].map(Math.round).join(" ");
+    });
+  const root = host.shadowRoot;
+  return {
+    steps: from(list, list.querySelectorAll("button, input")),
+    player: from(root.querySelector("[part=picture]"), root.querySelectorAll(
+      ".transport :is(button, [role=slider]), [part=run], [part=controls] :is(button, input)")),
+  };
+}
+
+/**
+ * Presses every step of every guide in order, without waiting for the animation. The first
+ * reproduces the golden output, none fails, and no control moves.
+ * @param {Page} page
+ */
+export async function useGuides(page, lang) {
+  const ids = await page.locator("ol.guide")
+    .evaluateAll((lists) => lists.map(({ dataset }) => dataset.player));
+  for (const id of ids) {
+    const { element, list, steps, status, timeline } = guideOf(page, id, lang);
+    await list.scrollIntoViewIfNeeded();
+    await expect(timeline).toBeVisible();
+    let before = await list.evaluate(places);
+    const { tracks } = JSON.parse(await element.getAttribute("data-guide"));
+    for (const [i, step] of (await steps.all()).entries()) {
+      await step.press("Space");
+      const after = await list.evaluate(places);
+      // A what-if may have another cast, and so other controls.
+      if (i > 0 && tracks.some(({ first }) => first === i)) before.player = after.player;
+      expect.soft(after, `${id}, step ${i + 1}`).toEqual(before);
+      before = after;
+      expect(await element.evaluate(({ result }) => result?.errors), id).toEqual([]);
+      if (i === 0 && await element.getAttribute("data-scenario")) {
+        await expect(status).toHaveText(pattern(lang, "play.same"));
+      }
+    }
+  }
+}
