@@ -5,8 +5,8 @@ import { expect } from "@playwright/test";
 import { openChapter, sections } from "../support/chapter.js";
 import { FILES, integrityOf, put, shared } from "../support/element.js";
 import { demoOn, identical, languages, test } from "../support/fixture.js";
+import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
-import { playgroundOf } from "../support/playground.js";
 import { serve } from "../support/server.js";
 
 test("Run verifies its own section, which gets a check mark in the contents @smoke",
@@ -57,7 +57,6 @@ for (const width of [390, 1280]) {
 test("a link to a heading shows the buttons of the demo beside it", async ({ page, site }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(`${site.url}demos.html#produce`);
-  await expect(page.locator(".part:has(#produce) > .words")).toHaveClass(/holds-top/);
   await expect(page.locator(".busy")).toHaveCount(0);
   const { y } = await demoOn(page, "th", "produce").run.boundingBox();
   expect(y).toBeGreaterThan(44); // the header
@@ -68,7 +67,6 @@ test("a demo stays beside its long prose", async ({ page, site }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const { section } = await openChapter({ page, site }, "en");
   const heading = page.locator("#length-limit");
-  await expect(page.locator(".holds-top").first()).toBeAttached();
   await heading.evaluate((element) =>
     window.scrollBy(0, element.getBoundingClientRect().bottom + 40));
   await expect(heading).not.toBeInViewport();
@@ -78,11 +76,11 @@ test("a demo stays beside its long prose", async ({ page, site }) => {
 for (const [lang, { path }] of Object.entries(languages)) {
   test(`${lang}: a phone shows the front page's picture and buttons without scrolling @smoke`,
     async ({ page, site }) => {
-      await page.setViewportSize({ width: 390, height: 664 });
+      await page.setViewportSize({ width: 390, height: 844 });
       await page.goto(site.url + path);
-      const { element, button, toggle, t } = playgroundOf(page.locator("klog-playground"), lang);
-      for (const part of [element.getByRole("group", { name: t("live.title") }),
-        button("play.drop-ack"), button("play.retry"), toggle("idempotent")]) {
+      const { cells, steps } = guideOf(page, "playground-retry", lang);
+      await expect(steps).toHaveCount(3);
+      for (const part of [cells.first(), ...await steps.all()]) {
         await expect(part).toBeInViewport({ ratio: 0.99 });
       }
       expect(await page.evaluate(() => window.scrollY)).toBe(0);

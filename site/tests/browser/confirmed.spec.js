@@ -10,13 +10,14 @@ const MARK = /Confirmed on .*Kafka \d/;
 test("the playground marks a confirmed example until it is changed", async ({ page, site }) => {
   await page.goto(`${site.url}en/playground.html`);
   const play = playgroundOf(page.locator("#playground-full"));
-  const examples = page.getByRole("combobox", { name: play.t("play.examples") });
+  const open = (name) =>
+    play.element.getByRole("button", { name: play.t(`example.${name}.caption`) }).click();
   const marks = page.getByText(MARK).filter({ visible: true });
-  await examples.selectOption("lost-ack-plain");
+  await open("lost-ack-plain");
   await expect(marks).toHaveCount(1);
   await play.script.press("#");
   await expect(marks).toHaveCount(0);
-  await examples.selectOption("snapshots"); // Kafka gives another result
+  await open("snapshots"); // Kafka gives another result
   await expect(play.script).toHaveValue(/snapshots=on/);
   await expect(marks).toHaveCount(0);
 });

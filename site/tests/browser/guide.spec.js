@@ -20,7 +20,8 @@ const saved = (page) => page.evaluate((key) => localStorage.getItem(key), KEY);
 
 test("the steps follow presses, the scrubber, free play, Undo and Run @smoke",
   async ({ page, site }) => {
-    const { list, steps, timeline, status, button, hasStatuses } = await open({ page, site });
+    const { list, steps, timeline, status, button, fault, hasStatuses } =
+      await open({ page, site });
     await hasStatuses("next later later later later later");
     await steps.nth(2).click(); // out of order
     await hasStatuses(/^done done (now later|done next) later later$/);
@@ -28,8 +29,8 @@ test("the steps follow presses, the scrubber, free play, Undo and Run @smoke",
     await hasStatuses("done done done next later later");
     await expect(list.locator("[aria-current=step]")).toHaveAccessibleName(/next$/);
 
-    await button("play.send").click();
-    await expect.poll(() => saved(page)).toMatch(/send rice --acks 1\nsend .*\n$/);
+    await fault("crash").click();
+    await expect.poll(() => saved(page)).toMatch(/send rice --acks 1\ncrash A\n$/);
     await hasStatuses("done done done next later later");
     await button("play.script").click();
     await button("play.undo").click();

@@ -42,7 +42,7 @@ test("progress survives a reload, in both languages, until it is cleared @smoke"
     await work(await openChapter({ page, site }, "en"), "en");
     const chapter = await openChapter({ page, site }, "th");
     await expectWork(chapter, "th");
-    const { script, press } = playgroundOf(page.locator("klog-playground").first(), "th");
+    const { script, press } = playgroundOf(page.locator("#playground-exercise-produce"), "th");
     const initial = await script.inputValue();
     await press("send");
     await page.reload();

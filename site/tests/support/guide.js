@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { pattern, text } from "./messages.js";
+import { pattern } from "./messages.js";
 import { playgroundOf } from "./playground.js";
 
 /** @import { Page } from "@playwright/test" */
@@ -18,7 +18,6 @@ export function guideOf(page, id, lang = "en") {
   const statuses = () => list.locator("[data-status]")
     .evaluateAll((all) => all.map(({ dataset }) => dataset.status).join(" "));
   return { ...playground, list, steps,
-    timeline: playground.element.getByRole("slider", { name: text(lang, "player.timeline") }),
     /** @param {string | RegExp} expected such as "done next later" */
     hasStatuses: (expected) => expect.poll(statuses, { intervals: [20, 50, 100] })
       .toMatch(typeof expected === "string" ? new RegExp(`^${expected}$`) : expected) };
@@ -55,9 +54,9 @@ export async function useGuides(page, lang) {
   const ids = await page.locator("ol.guide")
     .evaluateAll((lists) => lists.map(({ dataset }) => dataset.player));
   for (const id of ids) {
-    const { element, list, steps, status, timeline } = guideOf(page, id, lang);
+    const { element, list, steps, status } = guideOf(page, id, lang);
     await list.scrollIntoViewIfNeeded();
-    await expect(timeline).toBeVisible();
+    await expect(element.locator("[part=picture] svg").first()).toBeVisible();
     let before = await list.evaluate(places);
     const { tracks } = JSON.parse(await element.getAttribute("data-guide"));
     for (const [i, step] of (await steps.all()).entries()) {
