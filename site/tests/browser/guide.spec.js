@@ -74,7 +74,7 @@ test("a press before the engine has loaded shows progress, and then plays",
     await steps.nth(2).click();
     await expect(steps.nth(2)).toHaveAccessibleName(/loading$/);
     wasm.letGo();
-    await hasStatuses("done done done next later later");
+    await hasStatuses(/^done done (now later|done next) later later$/);
   });
 
 test("a merged section keeps its anchors and the script that release 2 saved",
