@@ -30,8 +30,10 @@ type event struct {
 	label, text string
 	changes     jsonenc.Array
 
-	parked *parked    // of a request that waits
-	fetch  *sim.Fetch // of a response, until Polled
+	refusal   string     // of a request: why the broker has written nothing
+	isDoubled bool       // of a request: the broker has written its records a second time
+	parked    *parked    // of a request that waits
+	fetch     *sim.Fetch // of a response, until Polled
 
 	loss     string      // why a record is lost, if the leader no longer has it after this event
 	lastLoss string      // the end of that sentence, if this event takes the last copy from a follower

@@ -88,9 +88,13 @@ func (s *Story) errorText(code kerr.Code) string {
 }
 
 func (s *Story) sayError(e *event, code kerr.Code) {
+	why := s.errorText(code)
+	if e.request.refusal != "" && len(e.partitions) == 1 {
+		why = e.request.refusal
+	}
 	e.fail(code)
 	e.text = s.say("{0} answers {1} with {2}, {3}: {4}.", "{0} ตอบ {1} ด้วย {2} ({3}) เพราะ{4}",
-		e.from.name, e.to.name, e.label, e.err, s.clause(s.errorText(code)))
+		e.from.name, e.to.name, e.label, e.err, s.clause(why))
 }
 
 // parked is a request that waits at a broker.

@@ -106,6 +106,10 @@ func (s *Story) crashed(a *actor) {
 		}
 	}
 	switch e.records = gone; {
+	case len(gone) > 0 && len(a.logs) == 1 && a.logs[0].tornBytes() > 0 && !gone[0].acknowledged:
+		e.text = s.say("{0} loses power while writing {1}: only {2:byte} of a batch reach the disk.",
+			"{0} ไฟดับระหว่างเขียน {1} ทำให้ batch ลง disk ได้แค่ {2} byte",
+			a.name, s.names(gone), a.logs[0].tornBytes())
 	case len(gone) > 0 && gone[0].acknowledged && gone[len(gone)-1].acknowledged:
 		e.text = s.say("{0} loses power, and with it {1}: acknowledged, but only in the page cache.",
 			"{0} ไฟดับ และเสีย {1} ที่ได้ ack แล้วแต่ยังอยู่แค่ใน page cache", a.name, s.names(gone))

@@ -138,6 +138,10 @@ func (s *Story) answerProduce(e *event, r *sim.Request) {
 		e.text = s.say("A duplicate is a success: {0} acknowledges {2} with its original offset, {3}.",
 			"ของซ้ำถือว่าสำเร็จ จึงมี ack ของ {2} จาก {0} ถึง {1} พร้อม offset เดิมคือ {3}",
 			from, to, names, r.Batches[0].Result.BaseOffset)
+	case e.request.isDoubled && len(r.Batches) == 1:
+		e.text = s.say("{0} acknowledges the new copy of {2}, at offset {3}; the old one stays too.",
+			"{0} ส่ง ack ของ {2} สำเนาใหม่ที่ offset {3} ส่วนสำเนาเดิมก็ยังอยู่ใน log",
+			from, to, names, r.Batches[0].Result.BaseOffset)
 	case !copied && len(s.cluster.Nodes()) > 1:
 		e.text = s.say("With acks=1, {0} acknowledges {2} to {1} without waiting for a follower's copy.",
 			"{0} ส่ง ack ของ {2} ให้ {1} ทันที เพราะ acks=1 ไม่รอให้ follower มีสำเนา", from, to, names)

@@ -106,6 +106,9 @@ func (s *Story) written(l *log, w trace.Written) {
 			b.copies = append(b.copies, &recordCopy{place: c.place, duplicate: c.duplicate})
 		}
 	}
+	if duplicate && e.cause != nil {
+		e.cause.isDoubled = true
+	}
 	s.write(e, l, &b)
 	if change := (windowChange{e, b.producerID}); b.producerID >= 0 &&
 		(len(l.appends) == 0 || l.appends[len(l.appends)-1] != change) {
@@ -189,6 +192,9 @@ func (s *Story) refused(l *log, r trace.Refused) {
 
 func (s *Story) refuse(l *log, why string) {
 	e := s.rejects("refuse", l, s.say("{0} refused it", "{0} ปฏิเสธ", l.Name))
+	if e.cause != nil {
+		e.cause.refusal = why
+	}
 	e.label = s.say("refused", "ปฏิเสธ")
 	e.text = s.say("{0} refuses the batch with {1}{2}: {3}.", "{0} ปฏิเสธ batch ของ {1}{2} เพราะ{3}",
 		l.Name, s.names(e.records), s.in(l.partition), s.clause(why))
@@ -225,6 +231,10 @@ func (s *Story) published(l *log, to int64) {
 	case to < from || len(e.records) == 0:
 		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
 			l.Name, in, to)
+	case l.isAppending() && l.broker.request.Acks == 0:
+		e.text = s.say("{3} {4} readable{1}, but with acks=0 {0} sends no ack, so {2} never learns that.",
+			"อ่าน {3} ได้แล้ว{1} แต่เมื่อใช้ acks=0 จะไม่มี ack จาก {0} ทำให้ {2} ไม่รู้ผลเลย",
+			l.Name, in, e.cause.from.name, s.names(e.records), plural(len(e.records), "is", "are"))
 	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
 		e.text = s.say("{3} {4} readable{1}, but the waiting fetch has only {0} of its {2} bytes.",
 			"อ่าน {3} ได้แล้ว{1} แต่ fetch ที่รออยู่เพิ่งได้ {0} จาก {2} byte", l.fetches[0].bytes, in,
