@@ -94,7 +94,7 @@ export async function controlDrift(page, width) {
     : [send, send, power, power, buttonOf(playground, "Back"), buttonOf(playground, "Play"), send];
   // The marks on the stage are buttons too, and move by design.
   const controls = page.locator("main").locator("button, input, select")
-    .filter({ visible: true }).and(page.locator(":not([data-copy], .cell)"));
+    .filter({ visible: true }).and(page.locator(":not(.cell)"));
   let farthest = 0;
   for (const button of buttons) {
     await button.scrollIntoViewIfNeeded();

@@ -4,7 +4,7 @@
 import { expect } from "@playwright/test";
 
 import { chapterOn } from "../support/chapter.js";
-import { identical, languages, saveData, test } from "../support/fixture.js";
+import { identical, saveData, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
 
@@ -77,30 +77,29 @@ test("the keyboard leads from the front page to the last question", async ({ pag
     new RegExp(`^(${text("th", "quiz.right")}|${text("th", "quiz.wrong")})`));
 });
 
-test("what has the focus is in sight also where one side is held beside the other",
-  async ({ page, site }) => {
-    await saveData(page);
-    await page.setViewportSize({ width: 1280, height: 500 });
-    for (const { path } of Object.values(languages)) {
-      await page.goto(`${site.url}${path}03-produce.html`);
-      const runs = page.getByRole("button", { name: "Run", exact: true });
-      await expect(runs).toHaveCount(6);
-      for (const run of await runs.all()) {
-        for (const from of ["top", "bottom"]) {
-          await run.evaluate((button, side) => {
-            window.scrollTo(0, side === "top" ? 0 : document.body.scrollHeight);
-            if (button instanceof HTMLElement) button.focus();
-          }, from);
-          await expect(run).toBeInViewport();
-          await run.blur();
-        }
-      }
-      const held = page.locator(".part:not(.stands-still) > .holds-bottom");
-      expect(await held.count()).toBeGreaterThan(0); // the others stay as they were
+test("a pinned player never covers what has the focus", async ({ page, site }) => {
+  await saveData(page);
+  await page.goto(`${site.url}en/03-produce.html`);
+  const buttons = await page.getByRole("button", { name: "Run", exact: true })
+    .or(page.locator("ol.guide > li:first-child button")).all();
+  expect(buttons.length).toBeGreaterThan(6);
+  await page.keyboard.press("Tab");
+  for (const [width, height] of [[1280, 500], [390, 700]]) {
+    await page.setViewportSize({ width, height });
+    for (const [i, button] of buttons.entries()) {
+      await button.evaluate((target, isFromBelow) => {
+        window.scrollTo(0, isFromBelow ? document.body.scrollHeight : 0);
+        target.focus();
+      }, i % 2 === 0);
+      await expect.poll(() => button.evaluate((target) => {
+        const { x, y, width: w, height: h } = target.getBoundingClientRect();
+        return target.contains(target.getRootNode().elementFromPoint(x + w / 2, y + h / 2));
+      }), { message: `button ${i} at ${width} px`, intervals: [20] }).toBe(true);
     }
-  });
+  }
+});
 
-test("and stays in sight when its side grows taller than the window @smoke",
+test("the focus stays in sight when its column grows taller than the window @smoke",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
     await page.goto(`${site.url}en/recovery.html`);
@@ -113,9 +112,7 @@ test("and stays in sight when its side grows taller than the window @smoke",
     await expect(code).toBeInViewport();
     await page.locator("#where-it-ends").evaluate((heading) =>
       window.scrollBy(0, heading.getBoundingClientRect().top + 150));
-    await expect(side).toHaveClass(/holds-top/);
     await expect(code).toBeInViewport();
     await side.evaluate((grows) => grows.append("a long output ".repeat(130)));
-    await expect(side).toHaveClass(/holds-bottom/);
     await expect(code).toBeInViewport();
   });

@@ -4,12 +4,16 @@
 import { expect } from "@playwright/test";
 
 import { TEXT, faint } from "../support/inks.js";
-import { pagesWith } from "../support/pages.js";
-import { usePlaygrounds } from "../support/playground.js";
 import { test } from "../support/seen.js";
-import { runDemos, settled } from "../support/use.js";
+import { runDemos, settled, stepThrough } from "../support/use.js";
 
-/** @import { Page } from "@playwright/test" */
+/** Opens chapter 8, and returns its first player once that has its story. */
+async function openFailover(page, site) {
+  await page.goto(`${site.url}en/08-replication.html`);
+  const player = page.locator("#playground-kill-leader");
+  await expect(player.getByRole("button", { name: "Play" })).toBeEnabled();
+  return player;
+}
 
 for (const [name, reader] of Object.entries({
   "in the dark": { dark: true }, "in colours of the reader's own": { forced: true },
@@ -19,42 +23,50 @@ for (const [name, reader] of Object.entries({
     await page.goto(`${site.url}03-produce.html`);
     await settled(page);
     expect(await page.evaluate(faint, TEXT)).toEqual([]);
+    const player = await openFailover(page, site);
+    for (const event of ["12", "22", "31"]) {
+      await player.getByRole("slider").fill(event);
+      expect.soft(await page.evaluate(faint, TEXT), `after event ${event}`).toEqual([]);
+    }
   });
 }
 
-/**
- * Counts what moves from now on.
- * @param {Page} page
- */
-async function countMotion(page) {
+test("with reduced motion, a message is only ever seen where it ends", async ({ look, site }) => {
+  for (const still of [true, false]) {
+    const page = await look({ still });
+    const player = await openFailover(page, site);
+    await player.getByRole("slider").fill("1");
+    const places = await player.getByRole("button", { name: "Play" }).evaluate(async (play) => {
+      const root = play.getRootNode();
+      const seen = new Set();
+      play.click();
+      do {
+        await new Promise(requestAnimationFrame);
+        const chip = root.querySelector(".scene [data-message] [data-chip]");
+        if (chip && root.querySelector(".scrubber input").value === "2") {
+          seen.add(chip.getBoundingClientRect().x);
+        }
+      } while (root.querySelector(".scrubber input").value === "2");
+      return seen.size;
+    });
+    if (still) expect(places).toBe(1);
+    else expect(places).toBeGreaterThan(1);
+  }
+});
+
+test("with reduced motion, nothing else is animated either", async ({ look, site }) => {
+  const page = await look({ still: true });
+  await page.goto(`${site.url}03-produce.html`);
   await page.evaluate(() => {
-    let moved = 0;
     // These events do not leave a shadow root.
     const roots = [...document.querySelectorAll("*")].flatMap(({ shadowRoot }) => shadowRoot ?? []);
     for (const root of [document, ...roots]) {
       for (const kind of ["animationstart", "transitionrun"]) {
-        root.addEventListener(kind, () => {
-          document.documentElement.setAttribute("data-moved", String(++moved));
-        }, true);
+        root.addEventListener(kind, () => void (document.body.dataset.moved = kind), true);
       }
     }
   });
-  return async () => Number(await page.locator("html").getAttribute("data-moved") ?? 0);
-}
-
-test("who wants no motion sees none, and others do", async ({ look, site }) => {
-  const [chapter] = pagesWith('class="picture"');
-  if (!chapter) return;
-  for (const still of [true, false]) {
-    const page = await look({ still });
-    await page.goto(site.url + chapter.path);
-    const moved = await countMotion(page);
-    await runDemos(page, chapter.lang);
-    if (!still) {
-      await expect.poll(moved).toBeGreaterThan(0);
-      continue;
-    }
-    await usePlaygrounds(page, chapter.lang);
-    expect(await moved()).toBe(0);
-  }
+  await runDemos(page, "th");
+  await stepThrough(page);
+  await expect(page.locator("body")).not.toHaveAttribute("data-moved");
 });
