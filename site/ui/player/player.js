@@ -26,6 +26,8 @@ import { transportButtons } from "./transport.js";
 const EMPTY_STAGE_HEIGHT = 288;
 /** When events pass faster than this, only the stage and the scrubber keep up with every one. */
 const MIN_REPORT_MS = 200;
+/** Briefer events would only flicker, so the stage too is drawn at that interval. */
+const MIN_ANIMATED_MS = 80;
 /** A longer frame is a stall or a hidden tab, and does not count as watched. */
 const MAX_FRAME_MS = 250;
 
@@ -250,7 +252,7 @@ export class Player {
       const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS;
       if (isDue || !playhead.isPlaying) this.report();
       else if (playhead.shown !== shown) {
-        surfaces.stage.draw();
+        if (playhead.beatMs / this.speed >= MIN_ANIMATED_MS) surfaces.stage.draw();
         surfaces.scrubber.draw();
       }
     }
