@@ -44,7 +44,7 @@ export class Presses {
     const { playground } = this;
     if (this.isEmpty) return;
     void playground.context.controller.run(async (call) => {
-      const { cue } = playground;
+      const cue = this.isEmpty ? null : playground.cue;
       while (this.pending[0]) await this.apply(this.pending[0], call);
       // This task may have taken the place of a run, and then started none.
       if (cue && cue === playground.cue) playground.start(cue);
