@@ -239,9 +239,9 @@ test("the crash sweep keeps fsync on and off apart", async ({ page, site }) => {
   await button("crash-sweep.run").click();
   const losses = (mode) => element.getByRole("table", { name: t(`crash-sweep.${mode}`) })
     .getByText(t("crash-sweep.loss"));
-  await expect(losses("off")).toHaveCount(1);
+  await expect(losses("off")).toHaveCount(2);
   await expect(losses("on")).toHaveCount(0);
-  await expect(element.getByText(t("crash-sweep.summary", { on: 0, off: 1, cases: 18 })))
+  await expect(element.getByText(t("crash-sweep.summary", { on: 0, off: 2, cases: 18 })))
     .toBeVisible();
 });
 
@@ -254,6 +254,7 @@ test("the retry sweep counts the copies", async ({ page, site }) => {
 
 test("the log can be cut anywhere, and everywhere", async ({ page, site }) => {
   const append = await open({ page, site }, "en/recovery.html", "cut-append");
+  await expect(append.element.getByRole("slider")).toBeVisible();
   await append.button("cut-append.run").click();
   await expect(append.status).toHaveText(append.t("cut-append.unsafe", { at: 1425 }));
   await append.element.getByRole("slider").fill("502");
