@@ -10,7 +10,15 @@ func (s *session) jsCheck() error {
 	return errors.Join(s.npmRun("check:types", nil), s.npmRun("check:lint", nil))
 }
 
-func (s *session) nodeTests() error { return s.onSite("test:node") }
+func (s *session) nodeTests() error {
+	if err := errors.Join(s.needNpm(), s.needSite()); err != nil {
+		return err
+	}
+	if s.full {
+		return s.npmRun("test:node", []string{"TEST_TIER=full"})
+	}
+	return s.npmRun("test:node", nil)
+}
 
 func (s *session) browserTests() error {
 	if s.full {

@@ -32,7 +32,7 @@ export function brokerView(t, moment, id, card) {
   const left = card.x + (isNarrow ? 7 : 12);
   const room = layout.buttons - left - 2;
   const mark = !up ? "cross" : leads ? "elect" : isolated ? "isolate" : "";
-  const middle = isCluster ? card.y + card.h / 2 : card.y + 25;
+  const middle = isCluster ? card.y + card.h / 2 : card.y + 27;
   const words = { anchor: /** @type {const} */ ("start"), colour: status.colour,
     weight: status.isStrong ? 700 : 400 };
   return h("g", { "data-actor": id, "data-up": `${up}` },
@@ -53,17 +53,20 @@ export function brokerView(t, moment, id, card) {
 }
 
 /**
- * Fills the rest of a lone broker's head: with what it has just done, or the offsets out of view.
+ * Fills the rest of a lone broker's head: with what it has done in this step, or else with the
+ * number of offsets out of view.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Box} card
  */
-function headView(t, { event, layout, columns, recording }, card) {
-  const [right, y] = [card.x + card.w - 12, card.y + 24];
+function headView(t, { event, layout, columns, recording, cast, count, leader }, card) {
+  const [right, y] = [card.x + card.w - 12, card.y + 26];
   const room = right - layout.buttonsEnd - 6;
   if (room < 60) return null;
-  if (event?.to === null && layout.cards.has(event.from ?? "") && !ON_LOG.includes(event.kind)) {
-    const spec = fitChip(chipOf(event, recording), room);
+  const done = cast.recent(leader, count)
+    .find(({ to, kind, step }) => to === null && step === event?.step && !ON_LOG.includes(kind));
+  if (done) {
+    const spec = fitChip(chipOf(done, recording), room);
     return chip(spec, right - chipWidth(spec) / 2, y);
   }
   return columns.first > 0 && layout.rows.length === 1 && label(
@@ -131,19 +134,21 @@ export function coordinatorView(t, { layout: { coordinator: box, isNarrow }, cas
 }
 
 /**
- * Explains the three looks of a record that the sentences do not name each time.
+ * Explains the looks of a record that last longer than the sentence about them.
  * @param {Translate} t
  * @param {Box} box
+ * @param {boolean} isCluster
  */
-export function legendView(t, { x, y, w }) {
+export function legendView(t, { x, y, w }, isCluster) {
   const swatch = (/** @type {number} */ i) => ({ x, y: y + 3 + i * 19, w: 16, h: 11 });
   return [
     rect({ ...swatch(0), h: 9 }, 2, "tint-0", "soft"),
     rect({ x, y: y + 14, w: 16, h: 2 }, 1, "soft"),
     rect(swatch(1), 2, "tint-0", "soft", { "stroke-dasharray": "3 2" }),
-    rect(swatch(2), 2, "sheet"), rect({ ...swatch(2), w: 4 }, 1, "tint-0"),
-    rect(swatch(2), 2, "none", "soft"),
-    ["disk", "cache", "uncommitted"].map((name, i) => label(t(`stage.legend.${name}`), x + 24,
-      y + 9 + i * 19, { colour: "soft", anchor: "start", max: w - 24 })),
+    isCluster && [rect(swatch(2), 2, "sheet"), rect({ ...swatch(2), w: 4 }, 1, "tint-0"),
+      rect(swatch(2), 2, "none", "soft")],
+    ["disk", "cache", ...isCluster ? ["uncommitted"] : []].map((name, i) => label(
+      t(`stage.legend.${name}`), x + 24, y + 9 + i * 19,
+      { colour: "soft", anchor: "start", max: w - 24 })),
   ];
 }

@@ -36,6 +36,8 @@ export class Cast {
     this.names = new Set();
     /** @private @type {Map<string, Event[]>} */
     this.byActor = new Map();
+    /** @private where a demo starts over */
+    this.setups = events.filter(({ kind }) => kind === "setup").map(({ index }) => index);
 
     story.setup.forEach((change) => this.note(change));
     for (const event of events) {
@@ -89,7 +91,8 @@ export class Cast {
   }
 
   /**
-   * Returns the newest few events of an actor among the first count, the newest first.
+   * Returns the newest few events of an actor among the first count, the newest first, back to
+   * the last setup.
    * @param {string} id
    * @param {number} count
    */
@@ -101,6 +104,8 @@ export class Cast {
       if ((events[middle]?.index ?? 0) < count) low = middle + 1;
       else high = middle;
     }
-    return events.slice(Math.max(low - most, 0), low).reverse();
+    const setup = this.setups.findLast((index) => index < count) ?? -1;
+    return events.slice(Math.max(low - most, 0), low).filter(({ index }) => index > setup)
+      .reverse();
   }
 }

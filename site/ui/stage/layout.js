@@ -30,7 +30,7 @@ import { measure } from "./text.js";
  */
 
 export const STANDARD_HEIGHT = 288;
-export const BUTTON = { w: 62, h: 46, folded: 44 };
+export const BUTTON = { w: 62, h: 44, folded: 44 };
 const WIDE_FROM = 730;
 /** The row with the menu of partitions, if they need more than one page. */
 const MENU = 48;
@@ -182,7 +182,7 @@ export class Layout {
     const has = (/** @type {string[]} */ ...names) => names.some((name) => uses.has(name));
     const captions = has("lookups", "process", "skip", "ages") ? 17 : 0;
     const flags = has("assignments") ? FLAGS : 0;
-    const above = HEAD + (this.isNarrow ? 34 : 38);
+    const above = HEAD + (this.isNarrow ? 34 : 42);
     const spare = card.h - above - 8 - captions - flags;
     const note = has("lookups", "windows", "min-bytes", "swap") && spare >= 44 + 22 ? 22 : 0;
     const h = Math.min(spare - note, this.height > 340 ? 72 : 60);
@@ -194,7 +194,7 @@ export class Layout {
     const under = y + h + 6;
     this.cards.set(broker, card);
     this.axis = y - 15;
-    this.rows.push({ broker, index: 0, card, y, h, over: y - (this.isNarrow ? 28 : 30),
+    this.rows.push({ broker, index: 0, card, y, h, over: y - (this.isNarrow ? 28 : 31),
       captions: captions ? under + 9 : null, flags: flags ? under + captions + 10 : null,
       note: note ? under + captions + flags + 12 : null });
   }
@@ -233,7 +233,7 @@ export class Layout {
     const middle = rows.length === 1 && row ? row.y + row.h / 2 : area.y + area.h / 2;
     return Array.from({ length: count }, (_, i) => {
       const y = count === 1 ? middle : menu + 6 + (i + 0.5) * pitch - lines / 2;
-      return { x, y, r, text: { x: x - 55, y: y + r + 4, w: 110, h: lines },
+      return { x, y, r, text: { x: x - 54, y: y + r + 4, w: 108, h: lines },
         tray: count === 1 && !isProducer ? { x: x - 50, y: y - r - 74, w: 100, h: 70 } : null };
     });
   }
@@ -248,7 +248,8 @@ function slotsFor({ names, uses, extent, brokers }, room) {
   const hasLongWords = ["compacted", "deleted", "stranded", "process", "ages"]
     .some((name) => uses.has(name));
   const widest = Math.max(0, ...[...names].map((name) => measure(name)));
-  const least = clamp(widest + 16, uses.has("duplicates") ? 66 : hasLongWords ? 59 : 48, 76);
+  const least = clamp(widest + (brokers.length > 1 ? 16 : 12),
+    uses.has("duplicates") ? 66 : hasLongWords ? 59 : 48, 76);
   const wanted = extent + (uses.has("segments") ? 1 : 0);
   const most = Math.max(least, brokers.length > 1 ? 60 : 78);
   return Math.max(2, clamp(wanted, Math.floor(room / most), Math.floor(room / least)));

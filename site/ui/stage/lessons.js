@@ -71,12 +71,12 @@ export function captionsOf(t, moment, log) {
 }
 
 /**
- * Returns the batches that a log remembers of its producers.
+ * Returns the batches that a log remembers of each producer.
  * @param {Moment} moment
  * @param {Log} log
  */
-const remembered = ({ state }, { id }) => [...state.windows.values()]
-  .filter(({ replica }) => replica === id).flatMap(({ batches }) => batches);
+const windowsOf = ({ state }, { id }) => [...state.windows.values()]
+  .filter(({ replica }) => replica === id).map(({ batches }) => batches);
 
 /**
  * Draws the dedup window, behind the cells of the batches in it.
@@ -87,7 +87,7 @@ export function windowView(moment, log) {
   const { y, h } = log.row;
   /** @type {number[][]} */
   const spans = [];
-  for (const batch of remembered(moment, log)) {
+  for (const batch of windowsOf(moment, log).flat()) {
     const from = moment.columns.boundary(Number(batch.baseOffset)).x;
     const to = moment.columns.boundary(Number(batch.lastOffset) + 1).x;
     const last = spans.at(-1);
@@ -117,9 +117,11 @@ export function noteOf(t, moment, log) {
   }
   if (log.replica.swap) return { text: t(`stage.swap.${log.replica.swap}`) };
   if (!moment.cast.uses.has("windows")) return null;
-  const n = remembered(moment, log).length;
+  const batches = windowsOf(moment, log).at(-1) ?? [];
+  const n = batches.length;
+  const seq = [...new Set([batches[0]?.firstSeq, batches.at(-1)?.lastSeq])].join("..");
   return { text: t(n === 0 ? "stage.window.empty" : n === 1 ? "stage.window.one"
-    : "stage.window.many", { n }), isWindow: true };
+    : "stage.window.many", { n, seq }), isWindow: true };
 }
 
 /**

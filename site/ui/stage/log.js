@@ -32,15 +32,17 @@ const LOOKS = { cached: "cached", synced: "synced", torn: "damaged", corrupt: "d
  * @param {Copy} copy
  * @returns {Cell}
  */
-export function cellOf(t, { state, recording }, copy) {
+export function cellOf(t, { state, recording, cast }, copy) {
   const { standing, committed, duplicate } = copy;
   const record = state.records.get(copy.record);
   const [key, value] = partsOf(record ?? {});
   const sequence = record?.sequence ?? null;
+  const epoch = cast.uses.has("truncate") && cast.uses.has("elect")
+    ? state.batches.get(copy.batch ?? "")?.epoch ?? null : null;
   const isIntact = standing === "synced" || standing === "cached";
   return {
     value,
-    above: key || (sequence === null ? "" : `seq ${sequence}`),
+    above: key || (sequence !== null ? `seq ${sequence}` : epoch !== null ? `epoch ${epoch}` : ""),
     inline: key && `${key}=${value}`,
     tint: tintOf(recording, copy.record),
     look: LOOKS[standing] ?? "synced",
@@ -138,13 +140,15 @@ function batchesView({ state, columns, layout }, log) {
 function segmentsView(t, { state, columns, cast, layout }, { id, row }, over) {
   if (!cast.uses.has("segments")) return null;
   const borders = [...state.segments.values()].filter(({ replica }) => replica === id)
-    .map(({ baseOffset }) => Number(baseOffset)).sort((a, b) => a - b)
-    .map((offset) => ({ offset, ...columns.boundary(offset) }))
+    .map(({ baseOffset, size }) => ({ offset: Number(baseOffset), size }))
+    .sort((a, b) => a.offset - b.offset)
+    .map((each) => ({ ...each, ...columns.boundary(each.offset) }))
     .filter(({ x, side }, i, all) => side <= 0 && all[i + 1]?.x !== x);
   const end = layout.start + layout.slots * layout.pitch;
-  return borders.map(({ offset, x, side }, i) => {
+  return borders.map(({ offset, size, x, side }, i) => {
     const room = (borders[i + 1]?.x ?? end + 10) - x - 8;
-    const text = [t("stage.segment", { offset }), t("stage.segment.short", { offset })]
+    const names = [t("stage.segment", { offset }), t("stage.segment.short", { offset })];
+    const text = [...names.map((name) => `${name} · ${size} B`), ...names]
       .find((each) => measure(each) <= room) ?? "";
     const left = text && row.over !== null ? over.take(x + 5, measure(text), 1, 0) : null;
     return [

@@ -122,7 +122,7 @@ export function chip(spec, x, y, size = 13) {
 /**
  * @typedef {object} Cell
  * @property {string} value
- * @property {string} [above] the key, or else the sequence number
+ * @property {string} [above] the key, or else the sequence number or the leader epoch
  * @property {string} [inline] for a cell that is too low for two lines, if it fits
  * @property {string} tint
  * @property {"synced" | "cached" | "damaged" | "lost" | "ghost"} look

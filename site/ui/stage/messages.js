@@ -4,6 +4,7 @@ import { h } from "../dom.js";
 import { along, around, between, clamp, distance, ease, overlap, resample } from "./geometry.js";
 import { ARRIVES, chip, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
 import { arrow } from "./shapes.js";
+import { measure } from "./text.js";
 import { boxOf, hasCoordinator, route } from "./wires.js";
 
 /** @import { Event } from "../player/recording.js" */
@@ -27,12 +28,16 @@ const ARROWS = { ok: "same", error: "differs" };
  * @param {Moment} moment
  */
 function solidsOf(moment) {
-  const { layout, seats } = moment;
+  const { layout, seats, cast } = moment;
   const { area, width, menu } = layout;
   return [area, layout.isCluster && { ...area, y: area.y - 17, h: 17 },
     menu > 0 && { x: 0, y: 0, w: width, h: menu }, layout.legend,
     hasCoordinator(moment) && layout.coordinator,
-    ...[...seats].flatMap(([id, { text, tray }]) => [boxOf(moment, id), text, tray]),
+    ...[...seats].flatMap(([id, { x, text, tray, others }]) => {
+      const w = Math.min(measure(cast.nameOf(id), 15, 700) + (others && 30), text.w);
+      return [boxOf(moment, id), tray, ...layout.isNarrow ? [text]
+        : [{ ...text, x: x - w / 2, w }, { ...text, y: text.y + 17, h: text.h - 17 }]];
+    }),
   ].flatMap((box) => box || []);
 }
 
@@ -56,8 +61,10 @@ export class Messages {
     const end = (event?.index ?? -1) + 1;
     const dropped = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end)
       .findLast(({ fate, kind }) => fate === "dropped" || kind === "setup");
-    const wreck = dropped?.fate && this.park(dropped.from ?? "", dropped.to ?? "",
-      { kind: "dropped", label: t("stage.dropped", dropped) }, layout.isNarrow ? 26 : 32);
+    const wreck = dropped?.fate && this.park(dropped.from ?? "", dropped.to ?? "", {
+      kind: "dropped",
+      label: t(dropped.request === null ? "stage.dropped.request" : "stage.dropped", dropped),
+    }, layout.isNarrow ? 26 : 30);
     /** where the current message falls */
     this.fall = isDropping && wreck || null;
     const waiting = [...state.waiting.values()].findLast(({ from }) => moment.seats.has(from)

@@ -163,13 +163,13 @@ export class Stage {
    */
   actors(moment, messages) {
     const { t, icons } = this;
-    const { width, height, cards, legend } = moment.layout;
+    const { width, height, cards, legend, isCluster } = moment.layout;
     return h("g", null, rect({ x: 0, y: 0, w: width, h: height }, 0, "floor"),
       h("g", null, wiresView(moment)),
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
       h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
       h("g", null, axisView(t, moment)), hasCoordinator(moment) && coordinatorView(t, moment),
-      h("g", null, legend && legendView(t, legend)), messages.resting);
+      h("g", null, legend && legendView(t, legend, isCluster)), messages.resting);
   }
 
   /**

@@ -53,11 +53,14 @@ export function clientStatus(t, moment, id) {
   return lines.filter((each) => each !== null);
 }
 
-/** @type {(t: Translate, moment: Moment, id: string) => Words | null} */
+/**
+ * Names the records that a producer believes to be safe, and that are lost.
+ * @type {(t: Translate, moment: Moment, id: string) => Words | null}
+ */
 function losses(t, moment, id) {
   const lost = [];
-  for (const [record, { producer, unreadable }] of moment.state.records) {
-    if (producer === id && unreadable?.code === "lost") lost.push(record);
+  for (const [record, { producer, acknowledged, unreadable }] of moment.state.records) {
+    if (producer === id && acknowledged && unreadable?.code === "lost") lost.push(record);
   }
   return lost.length > 0
     ? strong(t("stage.status.lost", { records: list(t, moment, lost) }), "cut") : null;
@@ -68,11 +71,14 @@ function losses(t, moment, id) {
  * @type {(t: Translate, moment: Moment, id: string) => Words | null}
  */
 function outcome(t, moment, id) {
-  const last = moment.cast.recent(id, moment.count, 4)
-    .find(({ kind }) => kind === "produce" || kind === "timeout");
-  if (!last) return null;
+  const { cast, count, recording, state } = moment;
+  const last = cast.recent(id, count, 4)
+    .find(({ kind }) => ["produce", "timeout", "start"].includes(kind));
+  if (!last || last.kind === "start") return null;
   if (last.kind === "timeout") return strong(t("stage.status.timeout"), "differs");
-  if (last.fate === "dropped") return strong(t("stage.status.unanswered"), "ink");
+  const isOver = last.request === null && count >= recording.startOf(last.step + 1)
+    && ![...state.waiting.values()].some(({ from }) => from === id);
+  if (last.fate === "dropped" || isOver) return strong(t("stage.status.unanswered"), "ink");
   if (last.error !== null) return strong(last.label, "differs");
   const records = list(t, moment, last.records);
   return last.request === null ? { text: t("stage.status.sent", { records }), colour: "ink" }
@@ -90,13 +96,13 @@ function work(t, moment, id) {
   /** @type {(field: "skipped" | "polled" | "processed", colour: string) => Words | null} */
   const tally = (field, colour) => {
     const records = reads.filter((read) => read[field]).map(({ record }) => record);
-    return records.length > 0
-      ? strong(t(`stage.status.${field}`, { records: list(t, moment, records) }), colour) : null;
+    const values = { records: list(t, moment, records), n: records.length };
+    return records.length > 0 ? strong(t(`stage.status.${field}`, values), colour) : null;
   };
   const answer = moment.cast.recent(id, moment.count, 1)
     .find(({ kind, request }) => kind === "fetch" && request !== null);
   return [
-    n ? strong(t(repeated.length === 1 ? "stage.status.repeated" : "stage.status.repeats",
+    n ? strong(t(`stage.status.${repeated.length > 1 ? "repeats" : n > 2 ? "repeated" : "twice"}`,
       { records: list(t, moment, repeated), n }), "differs") : null,
     tally("skipped", "cut"), tally("polled", "indigo"),
     answer?.error ? strong(answer.label, "differs") : null,

@@ -1,0 +1,37 @@
+// Random scenarios with every kind of actor, mark and fault. Some of their lines cannot run.
+
+/** Returns a script that depends only on the seed. */
+export function randomScript(seed) {
+  let state = seed * 2654435761 + 1 >>> 0;
+  const below = (n) => (state = Math.imul(state, 1664525) + 1013904223 >>> 0, (state >>> 8) % n);
+  const one = (...choices) => choices[below(choices.length)];
+  const sometimes = (...choices) => below(3) === 0 ? ` ${one(...choices)}` : "";
+
+  const brokers = [..."ABCDE"].slice(0, one(1, 1, 1, 2, 3, 3, 4, 5));
+  const isCompacted = below(4) === 0;
+  const value = () => one("tea", "rice", "soup", "x", "ข้าวซอยไก่", '"khao soi with extra noodles"',
+    '"<b>&</b>"');
+  const record = () => (isCompacted || below(3) === 0 ? `table${below(8)}=` : "") + value();
+  const send = () => `send ${Array.from({ length: one(1, 1, 1, 2, 3, 9) }, record).join(" ")}`
+    + sometimes("--acks all", "--acks all", "--acks 0", "--acks 2")
+    + sometimes("--drop ack", "--drop request", "--crash-after page-cache --keep 30");
+  const producer = () => one("till", "bar", "p3", "a-producer-with-a-long-name");
+  const lines = () => {
+    const broker = one(...brokers);
+    const inCluster = brokers.length === 1 ? [] : ["replicate", "replicate", `replicate ${broker}`,
+      `elect ${broker} --unclean`, `isolate ${broker}`];
+    return one(send(), send(), send(), "resend", ...inCluster,
+      `producer ${producer()}${one("", " --idempotent")}\n${send()}`,
+      `consumer ${one("kitchen", "accounts", "c3", "c4")}\npoll${sometimes("1", "2")}`,
+      "poll\nprocess", "poll\ncommit", `crash ${broker}`, `restart ${broker}`,
+      `crash ${broker}\ntear 20 --on ${broker}\nrestart ${broker}${sometimes("--no-truncate")}`,
+      isCompacted ? `roll\ncompact${sometimes("--crash-after swap")}` : "wait 8d\nretain",
+      `wait ${one("1s", "31s")}`, `lookup ${below(4)}`, "roll",
+      `topic ${one("bills", "a-long-topic-name")}`,
+      `fetch ${below(3)}${sometimes("--min-bytes 300 --max-wait 20s")}`);
+  };
+  return [`config replicas=${brokers.length}${isCompacted ? " cleanup.policy=compact" : ""}`
+    + sometimes("fsync=off") + sometimes("partitions=2", "partitions=3", "partitions=8")
+    + sometimes("segment.bytes=600 index.interval.bytes=50"),
+  send(), ...Array.from({ length: 3 + below(8) }, lines), ""].join("\n");
+}

@@ -1,0 +1,182 @@
+// The stage at every event of every example, each demo and random scripts: nothing overlaps or
+// is clipped, each message ends at its addressee, and the last frame shows the engine's state.
+
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+
+import { translator } from "../../ui/i18n.js";
+import { Recording } from "../../ui/player/recording.js";
+import { Stage } from "../../ui/stage/stage.js";
+import { dist } from "../support/dist.js";
+import "../support/messages.js";
+import { randomScript } from "../support/random-script.js";
+import { examples } from "../support/scenarios.js";
+import { SLACK, contains, gap, readScene } from "../support/scene.js";
+
+const isFull = process.env.TEST_TIER === "full";
+const RANDOM = isFull ? 200 : 14;
+const WIDTHS = [288, 320, 390, 600, 730, 762, 930];
+/** A chip stops this near to its addressee, or nearer. */
+const NEAR = 22;
+
+let klog;
+before(async () => {
+  const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")).href);
+  klog = await loadKlog({ worker: false });
+});
+after(() => klog.stop());
+
+function apart(some, others = some) {
+  for (const a of some) {
+    for (const b of others) {
+      if (a !== b && gap(a, b) < -SLACK) assert.fail(`"${a.name}" overlaps "${b.name}"`);
+    }
+  }
+}
+
+function checkRoom({ texts, buttons, lines, actors, chips, copies }, stage) {
+  for (const each of [...texts, ...buttons, ...actors, ...chips]) {
+    assert.ok(contains(stage, each), `"${each.name}" is clipped`);
+  }
+  assert.ok(texts.every(({ size }) => size >= 12));
+  const faults = buttons.filter((button) => button.class === "fault");
+  assert.ok(faults.every(({ w, h }) => w >= 44 && h >= 44));
+  const onWires = chips.filter(({ within }) => !within.actor);
+  for (const list of [texts, actors, chips, copies, faults]) apart(list);
+  apart(faults, [...texts, ...copies]);
+  apart(onWires, [...actors, ...texts.filter(({ within }) => !within.chip)]);
+  apart(copies, texts.filter(({ within }) => !within.copy));
+
+  const cards = actors.filter(({ within }) => within.actor.startsWith("broker:"));
+  for (const each of [...copies, ...faults, ...texts.filter(({ within }) => within.log)]) {
+    assert.ok(cards.some((card) => contains(card, each)), `"${each.name}" leaves its card`);
+  }
+  for (const [x, y] of lines.filter(({ within }) => within.wire).flatMap(({ points }) => points)) {
+    apart([{ x, y, w: 0, h: 0, name: "a wire" }], cards);
+  }
+}
+
+function checkMessage({ chips, actors, lines }, { id, from, to, fate }) {
+  const [sender, addressee] =
+    [from, to].map((actor) => actors.find(({ within }) => within.actor === actor));
+  const chip = chips.find(({ within }) => within.message === id);
+  assert.ok(sender && addressee && chip, "the message and both its actors are drawn");
+  const arrow = lines.find(({ within }) => within.message === id);
+  if (fate === "dropped") {
+    assert.ok(chip.within.chip === "dropped" && !arrow, "it falls off the wire");
+    return;
+  }
+  const point = ([x, y]) => ({ x, y, w: 0, h: 0 });
+  assert.ok(gap(point(arrow.points[0]), sender) <= 5, "the arrow starts at the sender");
+  assert.ok(gap(point(arrow.points.at(-1)), addressee) <= 7, "the arrow ends at the addressee");
+  assert.ok(gap(chip, addressee) <= NEAR, "the chip ends at the addressee");
+}
+
+/** Applies the changes as the manual describes, without the player's own code. */
+function finalState({ setup, steps }) {
+  const state = { copies: new Map(), actors: new Map(), replicas: new Map() };
+  for (const { table, id, set } of [...setup, ...steps.flat().flatMap((event) => event.changes)]) {
+    const rows = state[table] ??= new Map();
+    if (set === null) rows.delete(id);
+    else rows.set(id, { ...rows.get(id), ...set });
+  }
+  return state;
+}
+
+function checkState({ copies, actors, texts, gaps }, state) {
+  for (const { within } of copies) {
+    const { standing, committed, offset, replica } = state.copies.get(within.copy);
+    assert.deepEqual([within.log, within.offset, within.standing, within.committed],
+      [replica, offset, standing, `${committed}`]);
+  }
+  // Every copy in the range and the logs on show is drawn, unless a later one has its offset.
+  const offsets = copies.map(({ within }) => within.offset);
+  const logs = new Set(copies.map(({ within }) => within.log));
+  for (const [id, { replica, offset, standing }] of state.copies) {
+    const isInView = Math.min(...offsets) <= offset && offset <= Math.max(...offsets);
+    if (!logs.has(replica) || !isInView) continue;
+    const isInGap = gaps.map(({ within }) => within.gap.split(" ").map(Number))
+      .some(([from, to]) => from <= offset && offset <= to);
+    assert.ok(standing === "lost" || copies.some(({ within }) => within.copy === id)
+      || isInGap && ["compacted", "deleted"].includes(standing), `${id} is drawn`);
+  }
+  for (const { within } of actors.filter((each) => each.within.up)) {
+    assert.equal(within.up, `${state.actors.get(within.actor).up}`);
+  }
+  for (const { name, within } of texts.filter((each) => /(HW|watermark) \d/.test(each.name))) {
+    const replica = state.replicas.get(within.log);
+    if (replica) assert.equal(Number(/\d+/.exec(name)[0]), replica.highWatermark);
+  }
+}
+
+function checkStory(name, story, { lang, width, buttons }) {
+  const recording = new Recording(story);
+  const stage = new Stage(translator(lang), () => {});
+  stage.load(recording);
+  const height = stage.height(width);
+  const faults = () => Array(buttons).fill({ label: "Unplug", icon: "power" });
+  const at = (time) => readScene(stage.view({ width, height, time, faults, onSelect() {} }));
+  const logs = ({ copies }) => copies.map(({ within }) => within);
+  const places = (scene) => scene.buttons.filter((button) => button.class === "fault")
+    .map(({ x, y }) => [x, y]);
+  let scene = at(0);
+  const fixed = places(scene);
+  for (const event of recording.events) {
+    try {
+      const old = recording.events[event.index - 1];
+      if (event.to && old?.records.join() === event.records.join() && old.step === event.step
+        && old.partitions.join() === event.partitions.join() && event.changes.length > 0) {
+        assert.deepEqual(logs(at(event.index + 0.5)), logs(scene), "it changed before arriving");
+      }
+      scene = at(event.index + 1);
+      checkRoom(scene, { x: 0, y: 0, w: width, h: height });
+      assert.deepEqual(places(scene), fixed, "the buttons stay still");
+      if (event.to) checkMessage(scene, event);
+      if (event === recording.events.at(-1)) checkState(scene, finalState(story));
+    } catch (error) {
+      error.message = `${name}\nat ${width} px in ${lang} with ${buttons} faults, `
+        + `event ${event.id} (${event.text}): ${error.message}`;
+      throw error;
+    }
+  }
+  return recording.events.length;
+}
+
+test("every example", async () => {
+  for (const { file, lang, script } of examples.filter((each) => isFull || each.lang === "en")) {
+    const { story } = await klog.play(script, { lang, story: true });
+    for (const width of isFull ? [320, 762] : [file.length % 2 ? 320 : 762]) {
+      assert.ok(checkStory(file, story, { lang, width, buttons: 2 }) > 0);
+    }
+  }
+});
+
+test("every demo", async () => {
+  for (const demo of ["produceDemo", "dedupDemo", "recoveryDemo"]) {
+    const { story } = await klog[demo]({ story: true, lang: "en" });
+    for (const width of isFull ? [320, 762] : [320]) {
+      assert.ok(checkStory(demo, story, { lang: "en", width, buttons: 0 }) > 0);
+    }
+  }
+});
+
+/** Plays a script without the lines that cannot run. */
+async function playable(script, lang) {
+  const { story, errors: [error] } = await klog.play(script, { lang, story: true });
+  assert.notEqual(error?.code, "syntax", error?.message);
+  return error ? playable(script.split("\n").toSpliced(error.line - 1, 1).join("\n"), lang)
+    : { script, story };
+}
+
+test(`${RANDOM} random scripts`, async () => {
+  let events = 0;
+  for (let seed = 0; seed < RANDOM; seed++) {
+    const lang = seed % 2 ? "th" : "en";
+    const { script, story } = await playable(randomScript(seed), lang);
+    events += checkStory(`seed ${seed}:\n${script}`, story,
+      { lang, width: WIDTHS[seed % WIDTHS.length], buttons: (seed >> 1) % 4 });
+  }
+  assert.ok(events > 20 * RANDOM, `only ${events} events`);
+});
