@@ -1,0 +1,46 @@
+// The front page and the header.
+
+import { expect } from "@playwright/test";
+
+import { test } from "../support/fixture.js";
+import { text } from "../support/messages.js";
+
+test.use({ reducedMotion: "reduce" });
+
+for (const [path, width, height] of [["en/", 1280, 800], ["", 390, 844]]) {
+  test(`at ${width} px the first screen doubles tea, and its switch prevents that @smoke`,
+    async ({ page, site }) => {
+      await page.setViewportSize({ width, height });
+      await page.goto(`${site.url}${path}index.html`);
+      const [player, guide] = [page.locator("#playground-retry"), page.locator("ol.guide")];
+      const [retry, idempotent] = [guide.getByRole("button").last(), guide.getByRole("switch")];
+      const teas = player.getByRole("button", { name: /^tea\b/ });
+      const endsWith = (count) => expect(async () => {
+        await player.getByRole("slider").press("End");
+        await expect(teas).toHaveCount(count, { timeout: 500 });
+      }).toPass();
+
+      await retry.click();
+      await endsWith(2);
+      await idempotent.check();
+      await endsWith(1);
+      for (const each of [page.getByRole("heading", { level: 1 }), teas, retry, idempotent]) {
+        await expect(each).toBeInViewport({ ratio: 1 });
+      }
+    });
+}
+
+test("the menu of pages closes on Escape and leads to the picture key", async ({ page, site }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.goto(`${site.url}en/glossary.html`);
+  const opener = page.getByRole("banner").locator("summary");
+  const menu = page.getByRole("navigation", { name: text("en", "page.contents") });
+  await opener.press("Enter");
+  await menu.getByRole("link").first().press("Escape");
+  await expect(menu).toBeHidden();
+  await expect(opener).toBeFocused();
+  await opener.click();
+  await menu.getByRole("link", { name: text("en", "page.shortcut.picture-key") }).click();
+  await expect(page.getByRole("region", { name: text("en", "key.records") }).locator("svg").first())
+    .toBeVisible();
+});
