@@ -23,7 +23,7 @@ async function recordEvents(page) {
   await page.addInitScript(() => {
     window.events = [];
     for (const name of ["run", "result"]) {
-      addEventListener(`klog-${name}`, (event) => {
+      window.addEventListener(`klog-${name}`, (event) => {
         window.events.push(`${name} ${event.detail.script}`);
         if (window.cancels) event.preventDefault();
       });

@@ -75,7 +75,8 @@ func TestRecordsAreTheLastSendLine(t *testing.T) {
 
 func TestBranchDropsLaterLinesAndExpectations(t *testing.T) {
 	const script = "# a\nsend a\nexpect log=a\n\nsend b\n# c\nsend c\n"
-	for steps, want := range []string{"", "# a\nsend a\n", "# a\nsend a\n", "# a\nsend a\n\nsend b\n"} {
+	for steps, want := range []string{"", "# a\nsend a\n", "# a\nsend a\n",
+		"# a\nsend a\n\nsend b\n"} {
 		if got := Branch(script, steps); got != want {
 			t.Errorf("%d steps: got %q, want %q", steps, got, want)
 		}
@@ -83,7 +84,8 @@ func TestBranchDropsLaterLinesAndExpectations(t *testing.T) {
 }
 
 func TestDropLastLine(t *testing.T) {
-	for script, want := range map[string]string{"a\nb\n\n ": "a\n", "a\n  b": "a\n", "a\n": "", "": ""} {
+	for script, want := range map[string]string{"a\nb\n\n ": "a\n", "a\n  b": "a\n",
+		"a\n": "", "": ""} {
 		if got := DropLastLine(script); got != want {
 			t.Errorf("%q: got %q, want %q", script, got, want)
 		}

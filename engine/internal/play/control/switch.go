@@ -115,4 +115,6 @@ func headerLength(lines []syntax.Line) int {
 	return len(lines)
 }
 
-func has(line syntax.Line, name string) bool { return line.Command != nil && line.Command.Has(name) }
+func has(line syntax.Line, name string) bool {
+	return line.Command != nil && line.Command.Has(name)
+}
