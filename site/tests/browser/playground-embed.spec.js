@@ -91,6 +91,7 @@ test("“Embed this” gives a tag and an iframe for the present state", async (
   const source = playgroundOf(page.locator("#playground-exercise-produce"));
   const script = 'config fsync=off\n\nsend "<&>"\n';
   await source.script.fill(script);
+  await source.button("play.tools").click();
   await source.open("embed.title");
   const code = (key) => source.element.getByLabel(source.t(key), { exact: true }).inputValue();
   const body = `${await code("embed.tag")}${await code("embed.frame")}`;
