@@ -71,7 +71,7 @@ function overlap(element) {
   const [cover, box] = [player.getBoundingClientRect(), element.getBoundingClientRect()];
   const isBeside = box.right <= cover.left;
   const isBefore = host !== pinned
-    && pinned?.compareDocumentPosition(element) === Node.DOCUMENT_POSITION_PRECEDING;
+    && pinned?.compareDocumentPosition(element) === element.DOCUMENT_POSITION_PRECEDING;
   return isBeside || isBefore ? 0 : Math.max(0, cover.bottom - box.top);
 }
 

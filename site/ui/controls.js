@@ -108,7 +108,7 @@ export function stopButton(controller, isShown = controller.isBusy,
 
 /**
  * The status line and the alert. Progress is shown but not announced.
- * @param {Controller} controller
+ * @param {Pick<Controller, "state" | "status" | "alert">} controller
  */
 export function statusLine({ state, status, alert }, hint = "") {
   const isBusy = state === "loading" || state === "running";

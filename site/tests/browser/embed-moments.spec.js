@@ -191,15 +191,14 @@ test("it stays left-to-right in a right-to-left page",
     expect(cells).toEqual(cells.toSorted((a, b) => a - b));
   });
 
-test("keys that move in a picture do not reach the page", async ({ page, write }) => {
+test("keys that move the playhead do not reach the page", async ({ page, write }) => {
   await write({ tags: tag('demo="produce" section="acks" lang="en"') });
   const { host, run, status } = elementOn(page);
   await run.click();
   await expect(status).toHaveText(identical("en"));
-  await host.getByText(text("en", "demo.pictures")).click();
   await page.evaluate(() => document.addEventListener("keydown", ({ key }) =>
     document.documentElement.setAttribute("data-heard", key)));
-  await host.getByRole("button", { name: /Next/ }).first().press("ArrowLeft");
+  await host.getByRole("slider").press("ArrowLeft");
   await page.keyboard.press("Escape");
   await expect(page.locator("html")).toHaveAttribute("data-heard", "Escape");
   await page.keyboard.press("ArrowRight");

@@ -1,4 +1,4 @@
-// What <klog-demo> shows of a run: its lines and their verdicts, its bytes and its pictures.
+// What <klog-demo> shows of a run: its lines and their verdicts, its bytes and its stage.
 
 import { readFileSync } from "node:fs";
 
@@ -132,28 +132,17 @@ test("the verdict and the hex dump cover the whole output, or only the chosen se
     }
   });
 
-test("pictures are drawn when their panel opens, and their buttons step through them @smoke",
+test("the stage comes with the first run, and plays the reader's flags @smoke",
   async ({ page, write }) => {
-    await write({ lang: "th", tags: tag('demo="dedup" seq="3..5"') });
+    await write({ lang: "th", tags: tag('demo="dedup" section="resend" seq="3..5"') });
     const { host, run, status } = elementOn(page, 0, "th");
-    const say = (key, values) => text("th", `picture.${key}`, values);
+    const timeline = host.getByRole("slider", { name: text("th", "player.timeline") });
+    await expect(timeline).toHaveCount(0);
     await run.click();
     await expect(status).toHaveText(pattern("th", "demo.own"));
-    await expect(host.getByRole("figure")).toHaveCount(0);
-    await toggle(host, "th", "demo.pictures");
-    await expect(host.getByRole("figure")).toHaveCount(3);
-    for (const name of ["window", "verdicts", "marks"]) {
-      await expect(host.getByRole("img", { name: say(`${name}.caption`) })).toBeVisible();
-    }
-    const figure = host.getByRole("figure", { name: say("window.caption") });
-    const next = figure.getByRole("button", { name: say("ui.next"), exact: true });
-    await expect(figure).toContainText("3..5");
-    await expect(figure).toContainText(pattern("th", "picture.ui.step", { step: 1 }));
-    await next.click();
-    await expect(figure).toContainText(pattern("th", "picture.ui.step", { step: 2 }));
-    await next.press("End");
-    await expect(next).toHaveAttribute("aria-disabled", "true");
-    await expect(next).toBeFocused();
+    await timeline.press("End");
+    await host.getByRole("button", { name: text("th", "player.state") }).click();
+    await expect(host.getByRole("listitem").filter({ hasText: "3..5" }).first()).toBeVisible();
   });
 
 test("an invalid flag opens the panel, and its field gets the error and the focus",
@@ -177,14 +166,11 @@ test("open panels stay open, and show the next run", async ({ page, write }) => 
   const { host, run, status, flags, flag } = elementOn(page);
   await run.click();
   await toggle(host, "en", "demo.bytes");
-  await toggle(host, "en", "demo.pictures");
-  await expect(host.getByRole("figure").first()).toContainText("7..9");
   expect(await dumped(host)).toEqual(goldenIn("en", "07-idem.txt"));
   await flags.click();
   await flag("--seq").fill("21..29");
   await run.click();
   await expect(status).toHaveText(pattern("en", "demo.own"));
-  await expect(host.getByRole("figure").first()).toContainText("21..29");
   expect((await dumped(host)).toString()).toContain("21..29");
 });
 
@@ -195,8 +181,8 @@ test("with every panel open, nothing is cut off at 320 pixels or too faint in ei
       await write({ tags: tag(`demo="${name}" lang="en" theme="${theme}"`) });
       const { host, run } = elementOn(page);
       await run.click();
-      for (const key of ["demo.bytes", "demo.pictures", "run.flags"]) await toggle(host, "en", key);
-      await expect(host.getByRole("figure").first()).toBeVisible();
+      for (const key of ["demo.bytes", "run.flags"]) await toggle(host, "en", key);
+      await host.getByRole("slider").press("End");
       await settled(page);
       expect.soft(await page.evaluate(misfits), name).toEqual([]);
       expect.soft(await page.evaluate(faint, TEXT), `${name}, ${theme}`).toEqual([]);

@@ -95,9 +95,9 @@ export class Layout {
         hasGuide && controls, hasDrawers && extras],
       details: [alert, !hasStage && [examples, controls, this.has("play") && this.player(false)],
         this.has("examples") && confirmation(playground),
-        isGolden ? this.transcript.expectedView(source.expected, verdict)
-          : [!isNear && verdict, difference && differenceView(t, difference)],
-        playground.shows("batch") && newestView(playground), this.goal(source),
+        !isGolden && [!isNear && verdict, difference && differenceView(t, difference)],
+        playground.shows("batch") && newestView(playground),
+        isGolden && this.transcript.expectedView(source.expected, verdict), this.goal(source),
         !hasDrawers && script, playground.shows("bytes") && this.bytes.view(),
         sweeps, !hasDrawers && extras],
     });
@@ -166,8 +166,8 @@ export class Layout {
     return card({ title: h("label", { for: "script" }, t("play.script")),
       tools: [(this.hasGuide || isWindow) && this.history(), isWindow && this.shareButton()],
       props: { part: "script", class: "card script" } },
-    isWindow && this.shareBox(), editorView(playground, !this.hasDrawers || this.drawer === "script"),
-    notes);
+    isWindow && this.shareBox(),
+    editorView(playground, !this.hasDrawers || this.drawer === "script"), notes);
   }
 
   shareButton() {
@@ -183,8 +183,12 @@ export class Layout {
   }
 
   verdict(idle = "") {
-    const { controller, hint } = this.playground.context;
-    return h("div", { class: "feedback" }, statusLine(controller, hint() || idle),
+    const { context: { controller, hint }, isGuided, source } = this.playground;
+    const { state, alert } = controller;
+    // In a guide's what-if, the reader has changed nothing.
+    const isBeyond = state === "own" && isGuided && source?.expected && this.name !== "card";
+    const status = isBeyond ? this.t("play.beyond") : controller.status;
+    return h("div", { class: "feedback" }, statusLine({ state, status, alert }, hint() || idle),
       stopButton(controller));
   }
 

@@ -15,6 +15,9 @@ import { exampleOf } from "./examples.js";
 const MAX_PRINTED = 50_000;
 /** A longer expected transcript is one plain text, without marks. */
 const MAX_MARKED_LINES = 500;
+/** Of a run that departs from the expected transcript: the last steps, and the start of each. */
+const MAX_OWN_STEPS = 12;
+const MAX_OWN_TEXT = 4000;
 /** One line, or all the lines of a table. */
 const BLOCK = /^ {4}.*(?:\n {4}.*)*|^.+/gm;
 /** An actor of one or two words, and what it does. */
@@ -106,21 +109,42 @@ export class Transcript {
   }
 
   /**
-   * Marks each step that has been played. A changed script is followed as far as it agrees.
+   * Returns the step to keep in view: the playhead's, or at rest a table that follows it. A table
+   * has no events, so the playhead never stands on it.
+   */
+  currentStep() {
+    const { recording, step, stepsDone, isPlaying } = this.playground.player;
+    const silent = isPlaying || step < 0 ? [] : recording?.steps.slice(step + 1, stepsDone) ?? [];
+    return step + 1 + silent.findLastIndex(({ text }) => text.trimEnd().split("\n", 3).length > 2);
+  }
+
+  /**
+   * Marks each step that has been played. Another script is followed as far as it agrees, and then
+   * in lines of its own.
    * @param {{ text: string, lines: Child }[]} expected
    */
   stepsView(expected) {
-    const { player, steps, difference } = this.playground;
+    const { t, player, steps, difference } = this.playground;
     const shown = player.recording?.steps ?? [];
-    const firstOther = expected.findIndex(({ text }, i) => shown[i]?.text !== text);
-    const followed = difference || firstOther < 0 ? Infinity : firstOther;
-    return expected.map(({ text, lines }, i) => {
-      const step = i < followed && i < player.stepsDone && steps?.[i];
-      const isCurrent = i < followed && i === player.step;
-      return h("div", { class: "step", "aria-current": isCurrent && "step" || null,
-        "data-state": !step ? "" : step.text === text ? "same" : "differs" },
-      lines, isCurrent && h("i", { mount: follow }));
-    });
+    const firstOther = shown.findIndex(({ text }, i) => expected[i]?.text !== text);
+    const agreed = difference || firstOther < 0 ? shown.length : firstOther;
+    const current = this.currentStep();
+    /** @type {(lines: Child, isCurrent: boolean, state?: string) => Child} */
+    const stepView = (lines, isCurrent, state = "") =>
+      h("div", { class: "step", "aria-current": isCurrent ? "step" : null, "data-state": state },
+        lines, isCurrent && h("i", { key: current, mount: follow }));
+    const end = Math.max(player.stepsDone, current + 1);
+    const start = Math.max(agreed, end - MAX_OWN_STEPS);
+    const own = shown.slice(start, end).map(({ text }, i) =>
+      stepView(linesView(t, text.slice(0, MAX_OWN_TEXT)), start + i === current));
+    return [
+      expected.map(({ text, lines }, i) => {
+        const step = i < Math.min(agreed, player.stepsDone) && steps?.[i];
+        return stepView(lines, i < agreed && i === current,
+          !step ? "" : step.text === text ? "same" : "differs");
+      }),
+      own.length > 0 && [h("div", { class: "own" }, t("play.this-run")), own],
+    ];
   }
 
   /**
