@@ -112,7 +112,8 @@ test("the reader's script survives a page turn and a reload", async ({ page, dis
   await page.reload();
   await expect(playground.script).toHaveValue(work);
   await playground.press("restart");
-  await expect(playground.element.locator(".caption")).toContainText("> restart");
+  await expect(playground.script).toHaveValue(`${work}restart\n`);
+  await expect(playground.fault("crash")).toBeVisible();
 });
 
 test("a share link opens in the single file @smoke", async ({ page, disk }) => {
@@ -136,7 +137,7 @@ test("a share link opens in the single file @smoke", async ({ page, disk }) => {
     await page.goto(link);
     await expect(playground.script, from).toHaveValue(shared);
     await playground.element.scrollIntoViewIfNeeded();
-    await expect(playground.element.locator(".caption"), from).toContainText("shared");
+    await expect(playground.cells, from).toHaveAccessibleName(/^shared/);
   }
 
   await playground.press("crash");

@@ -131,7 +131,7 @@ async function lineLike(page, like) {
     const line = document.createElement("div");
     line.id = "known-line";
     line.lang = "th";
-    Object.assign(line.style, { font, position: "fixed", left: "0", top: "0", zIndex: "9",
+    Object.assign(line.style, { font, position: "fixed", left: "0", top: "0", zIndex: "99",
       whiteSpace: "nowrap", padding: "8px", background: "Canvas", color: "CanvasText" });
     document.querySelector("#known-line")?.remove();
     document.body.append(line);
