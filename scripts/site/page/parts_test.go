@@ -43,7 +43,7 @@ func TestALessonHasItsPartsInOrder(t *testing.T) {
 		"</div>\n<div class=\"exhibits\">\n<klog-demo",
 		` demo="recovery" section="torn-tail" preview data-layout="pinned"`,
 		`<span id="recovery-torn-tail" slot="torn-tail">`, `<div class="words after">`,
-		`id="picture-torn-tail"`,
+		`id="picture-batch"`,
 		`<figure class="code"><figcaption lang="en" translate="no">engine/sample/sample.go</figcaption>`,
 		`<span class="k">func</span> <span class="nf">cut</span>(size`,
 		"</code></pre></figure>\n<p>More words",

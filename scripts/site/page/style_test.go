@@ -71,7 +71,7 @@ var (
 	tokenDefault = regexp.MustCompile(`var\(--klog-[a-z]+, #[0-9A-F]{6}\)`)
 
 	gradient = regexp.MustCompile(`[a-z-]*gradient\((?:[^()]|\([^()]*\))*\)?`)
-	hardStop = regexp.MustCompile(`^(?:var\(--[a-z]+\)|[A-Za-z]+)(?: [0-9.]+(?:px|%)?){2}$`)
+	hardStop = regexp.MustCompile(`^(?:var\(--[a-z-]+\)|[A-Za-z]+)(?: [0-9.]+(?:px|%)?){2}$`)
 	isAngle  = regexp.MustCompile(`^[0-9]+deg$`)
 )
 
