@@ -16,7 +16,7 @@
 //	:::playground NAME [wide]   a <klog-playground> for a preset or a scenario
 //	:::key                      the stage's marks with captions
 //	:::inspector                a <klog-inspector>
-//	:::trace DEMO#NAME          a diagram of a run
+//	:::trace DEMO#NAME          a byte layout or a sketch: see diagrams
 //	:::http                     a form that sends requests to the HTTP API
 //	```go lesson=NAME           the code between //lesson:begin NAME and //lesson:end NAME
 //

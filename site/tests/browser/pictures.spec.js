@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { openChapter } from "../support/chapter.js";
-import { demoOn, languages, saveData } from "../support/fixture.js";
+import { saveData } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { allPictures, pictureOf, shapesOf } from "../support/pictures.js";
 import { test } from "../support/seen.js";
@@ -26,36 +26,9 @@ async function walk({ next, steps }, look) {
   return seen;
 }
 
-test("the generator's pictures equal the engine's, at every step", async ({ page, site }) => {
-  test.slow();
-  const record = (picture) => walk(picture, async () =>
-    [await picture.status.textContent(), await shapesOf(picture.image)]);
-  const built = new Map();
-  for await (const picture of allPictures({ page, site }, "en")) {
-    const caption = await picture.figure.locator("figcaption").textContent();
-    if (!built.has(caption)) built.set(caption, await record(picture));
-  }
-  expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
-
-  await page.goto(`${site.url}${languages.en.path}demos.html`);
-  for (const name of ["produce", "dedup", "recovery"]) {
-    const { element, run } = demoOn(page, "en", name);
-    await run.click();
-    await element.getByText(text("en", "demo.pictures")).click();
-    await expect(element.getByRole("figure").first()).toBeVisible();
-    for (const figure of await element.getByRole("figure").all()) {
-      const caption = await figure.locator("figcaption").textContent();
-      if (!built.has(caption)) continue;
-      expect(await record(await pictureOf(figure, "en")), caption).toEqual(built.get(caption));
-      built.delete(caption);
-    }
-  }
-  expect([...built.keys()]).toEqual([]);
-});
-
 test("the keyboard goes forwards and backwards @smoke", async ({ page, site }) => {
   const { image, status, counter, next, back, first, last, steps } =
-    await openPicture({ page, site }, "th", "torn-tail");
+    await openPicture({ page, site }, "th", "batch");
   await expect(status).toContainText(counter(1));
   await next.focus();
   // All of it must be in view, or a step would scroll.
@@ -85,7 +58,7 @@ for (const still of [false, true]) {
     async ({ look, site }) => {
       const page = await look({ still });
       const { figure, first, next, back, last } =
-        await openPicture({ page, site }, "en", "torn-tail");
+        await openPicture({ page, site }, "en", "batch");
       const animationsAfter = async (button) => {
         await figure.evaluate((element) => {
           element.started = 0;
@@ -97,7 +70,7 @@ for (const still of [false, true]) {
           return element.started;
         });
       };
-      expect(await animationsAfter(next)).toBe(still ? 0 : 2); // the torn bytes: edge and hatch
+      expect(await animationsAfter(next)).toBe(still ? 0 : 1); // the bytes that the CRC covers
       for (const button of [back, last, first]) expect(await animationsAfter(button)).toBe(0);
     });
 }
@@ -123,7 +96,7 @@ test("a font with a tall line does not make a step scroll", { tag: "@firefox" },
     await page.setViewportSize({ width: 320, height: 640 });
     await page.goto(`${site.url}07-idem.html`);
     const { figure, image, next, first, status, counter } =
-      await pictureOf(page.locator('[data-picture="dedup#verdicts"]'), "th");
+      await pictureOf(page.locator('[data-picture="dedup#marks"]'), "th");
     // Step 2 adds a label to the top row. At this size its box is above the picture in any font.
     await image.locator('text[data-from="2"]').first()
       .evaluate((label) => label.style.setProperty("font-size", "20px"));
@@ -158,7 +131,7 @@ for (const [width, height] of [[360, 640], [320, 256]]) {
 
 test("printing shows the last step, and then the reader's again", async ({ page, site }) => {
   const { next, status, counter, steps, image } =
-    await openPicture({ page, site }, "en", "torn-tail");
+    await openPicture({ page, site }, "en", "batch");
   await next.click();
   const shapes = await shapesOf(image);
   await page.evaluate(() => window.dispatchEvent(new Event("beforeprint")));

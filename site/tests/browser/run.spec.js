@@ -5,8 +5,9 @@ import { expect } from "@playwright/test";
 
 import { openChapter } from "../support/chapter.js";
 import { golden } from "../support/dist.js";
-import { demoOn, identical, open, saveData, sizes, test } from "../support/fixture.js";
+import { demoOf, demoOn, identical, open, saveData, sizes, test } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
+import { playgroundOf } from "../support/playground.js";
 import { changed, gate, missing } from "../support/server.js";
 
 const WASM = /\.wasm$/;
@@ -159,3 +160,40 @@ test("a byte that the engine prints differently is located, for the golden flags
       await expect(demo.status).toHaveText(pattern(lang, "demo.own"));
     }
   });
+
+test("Run plays a section from its opening state, and nothing moves @smoke",
+  async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(`${site.url}en/07-idem.html`);
+    const element = page.locator("klog-demo[section=resend]");
+    const { run, status } = demoOf(element, "en");
+    const { cells, sentence, timeline } = playgroundOf(element);
+    await element.scrollIntoViewIfNeeded();
+    const top = async () => (await run.boundingBox()).y - (await element.boundingBox()).y;
+    const before = await top();
+    await expect(cells.last()).toHaveAccessibleName(/^#9, offset 9/);
+    await run.click();
+    await expect(status).toHaveText(identical("en"));
+    await timeline.press("End");
+    await expect(sentence).toContainText("A duplicate is a success");
+    await expect(cells.last()).toHaveAccessibleName(/^#9, offset 9/);
+    expect(await top()).toBeCloseTo(before, 0);
+    await expect(page.locator("klog-demo[section=semantics]").getByRole("slider")).toHaveCount(0);
+  });
+
+test("the stage follows the flags, and the result has no story", async ({ page, site }) => {
+  const demo = (await openChapter({ page, site }, "th")).section("torn-tail");
+  const { cells, sentence } = playgroundOf(demo.element, "th");
+  await demo.openFlags();
+  await expect(cells.last()).toHaveAccessibleName(/^#12/);
+  await demo.flag("--batches").fill("1");
+  await expect(sentence).toHaveText(text("th", "demo.other-flags"));
+  await demo.run.click();
+  await expect(cells.last()).toHaveAccessibleName(/^#[57]/);
+  expect(await demo.element.evaluate(({ result }) => Object.keys(result))).not.toContain("story");
+  await demo.flag("--truncate-tail").uncheck();
+  await demo.run.click();
+  await expect(sentence).toHaveText(text("th", "demo.no-section"));
+  await demo.reset.click();
+  await expect(cells.last()).toHaveAccessibleName(/^#12/);
+});

@@ -28,9 +28,9 @@ test("WebKitGTK", async (t) => {
   for (const demo of Object.keys(sizes)) await t.test(`runs ${demo}`, () => run(demos, demo));
   await t.test("runs embedded", () => run(`${server.origin}/lesson/`, "recovery"));
   await t.test("runs a playground", async () => {
-    await browser.goto(`${server.origin}/en/`);
-    await browser.press("klog-playground", pattern("en", "play.drop-ack"));
-    await browser.expectText("klog-playground", ".caption", /^> send/);
+    await browser.goto(`${server.origin}/en/playground.html`);
+    await browser.press("klog-playground", pattern("en", "play.send"));
+    await browser.expectText("klog-playground", ".sentence p", /^A acknowledges/);
   });
   await t.test("runs offline", async () => {
     await browser.goto(`${server.origin}/en/`);
