@@ -47,9 +47,8 @@ for (const width of [390, 1280]) {
         const title = page.locator(`klog-demo[demo=${demo}] [data-section=${id}] .line`).first();
         await expect(title).toBeVisible();
         await expect(page.locator(".busy")).toHaveCount(0);
-        const { y } = await title.boundingBox();
-        expect.soft(y, `${path}#${id}`).toBeGreaterThanOrEqual(width < 1200 ? 0 : 44); // the header
-        expect.soft(y, `${path}#${id}`).toBeLessThan(250); // a sticky demo shows its buttons too
+        await expect.soft(title, `${path}#${id}`).toBeInViewport();
+        await title.click({ trial: true }); // neither the header nor the player covers it
       }
     });
 }
@@ -58,9 +57,7 @@ test("a link to a heading shows the buttons of the demo beside it", async ({ pag
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto(`${site.url}demos.html#produce`);
   await expect(page.locator(".busy")).toHaveCount(0);
-  const { y } = await demoOn(page, "th", "produce").run.boundingBox();
-  expect(y).toBeGreaterThan(44); // the header
-  expect(y).toBeLessThan(150);
+  await expect(demoOn(page, "th", "produce").run).toBeInViewport({ ratio: 0.99 });
 });
 
 test("a demo stays beside its long prose", async ({ page, site }) => {

@@ -12,7 +12,8 @@ const SWITCHED = track(0, [2, 3, 4, 4, 5],
   "producer app --idempotent", "send egg", "send tea", "resend", "crash");
 const WHAT_IF = track(4, [1, 2], "config fsync=off", "send rice");
 const PLAN = { tracks: [PLAIN, SWITCHED, WHAT_IF],
-  steps: [{ track: 0 }, { track: 0 }, { track: 1, switch: "idempotent" }, { track: 1 }, { track: 2 }] };
+  steps: [{ track: 0 }, { track: 0 }, { track: 1, switch: "idempotent" }, { track: 1 },
+    { track: 2 }] };
 
 /** A guide whose playground shows a script in which each command is one event. */
 function guideAt({ script, commands }, time, state) {
@@ -23,6 +24,9 @@ function guideAt({ script, commands }, time, state) {
     player: { recording, time, stepsDone: Math.floor(time), isPlaying: false },
     show: (...call) => shows.push(call), ...state });
   return {
+    get start() {
+      return guide.start;
+    },
     statuses: guide.states().map(({ status }) => status).join(" "),
     isOn: guide.states()[2].isOn,
     press(index) {
@@ -56,6 +60,13 @@ test("the reader's own script keeps the steps that it begins with", () => {
   assert.equal(own().statuses, "next later later later later");
   assert.equal(own("config fsync=off", "crash").statuses, "done done done done next");
   assert.ok(own("producer app --idempotent", "send egg", "fsync").isOn);
+});
+
+test("the timeline leaves out the setup of a guide that has no golden output", () => {
+  const startOf = (script, isGolden) => guideAt(script, 2, { shows: () => isGolden }).start;
+  assert.deepEqual([PLAIN, SWITCHED, track(0, [], "crash")].map((each) => startOf(each, false)),
+    [1, 2, 0]);
+  assert.equal(startOf(PLAIN, true), 0);
 });
 
 test("a press that waits for the engine shows on its step", () => {

@@ -42,6 +42,13 @@ export class Guide {
     playground.opening = this.trackAt(0).bounds[0] ?? 0;
   }
 
+  /** The command at which the timeline starts: after the setup, unless golden output shows it. */
+  get start() {
+    const { playground, plan: { tracks } } = this;
+    if (!playground || playground.shows("expected")) return 0;
+    return tracks.find(({ script }) => script === playground.shown?.script)?.bounds[0] ?? 0;
+  }
+
   /**
    * Returns the status of each step, and the position of those that are switches.
    * @returns {{ status: Status, isOn: boolean }[]}

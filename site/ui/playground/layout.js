@@ -11,6 +11,7 @@ import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
 import { editorView } from "./editor.js";
 import { confirmation, examplesList, examplesMenu } from "./examples.js";
+import { guides } from "./guide.js";
 import { shareLink } from "./persistence.js";
 import { Transcript } from "./transcript.js";
 
@@ -120,14 +121,13 @@ export class Layout {
 
   /** @param {boolean} hasScript */
   player(hasScript) {
-    const { t, playground: { player, actions, context, isGuided, opening } } = this;
+    const { t, playground: { player, actions, context } } = this;
     /** @type {(name: "script" | "tools", label: string) => Child} */
     const opener = (name, label) => tool(name, label, () => {
       this.drawer = this.drawer === name ? "" : name;
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
-    // The front page's story starts after its setup.
-    const start = this.name === "card" && isGuided ? opening ?? 0 : 0;
+    const start = guides.get(context.host)?.start ?? 0;
     return player.view({ faults: (id) => actions.faults(id),
       ...start > 0 && { range: [start, Infinity] },
       extra: this.hasDrawers
