@@ -44,7 +44,8 @@ func (directiveParser) Open(_ ast.Node, r text.Reader, _ parser.Context) (ast.No
 	name, arg, _ := strings.Cut(strings.TrimSpace(string(rest)), " ")
 	r.AdvanceToEOL()
 	d := &Directive{Name: name, Arg: strings.TrimSpace(arg), offset: segment.Start}
-	if d.Unclosed = name == "quiz" || name == "predict" || name == "note" || name == "guide"; d.Unclosed {
+	d.Unclosed = name == "quiz" || name == "predict" || name == "note" || name == "guide"
+	if d.Unclosed {
 		return d, parser.HasChildren
 	}
 	return d, parser.NoChildren

@@ -59,7 +59,8 @@ func arrange(blocks []block) (parts []*part) {
 }
 
 // partLength returns how many blocks the first part has. A part ends at the next h2. With a player
-// it also ends where the next player or tool is introduced; without, where prose follows an exhibit.
+// it also ends where the next player or tool is introduced; without, where prose follows an
+// exhibit.
 func partLength(blocks []block) int {
 	if i := slices.IndexFunc(blocks[1:], func(b block) bool { return b.level == 2 }); i >= 0 {
 		blocks = blocks[:i+1]

@@ -50,6 +50,10 @@ func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
 	write("en/mango.md", chapter)
 	write("scenarios/mango.klog", script)
 	insert("pages.json", `"index"`, `, "mango"`)
+	insert("examples.json", `"lost-ack-plain"`, `, "mango"`)
+	for _, l := range langs {
+		write(l.code+"/messages/mango.json", `{"example.mango": "M", "example.mango.caption": "M"}`)
+	}
 	write("presets/mango.json", `{"two-mangoes": {"script": ["send mango"], "views": "script",
 		"goal": ["expect log-end=2"], "solution": ["send mango", "resend"], "example": "mango"}}`)
 
