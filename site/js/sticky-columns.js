@@ -70,8 +70,9 @@ function overlap(element) {
   if (!player || player.contains(element) || element.closest(".exhibits")) return 0;
   const [cover, box] = [player.getBoundingClientRect(), element.getBoundingClientRect()];
   const isBeside = box.right <= cover.left;
-  const isBefore = host !== pinned
-    && pinned?.compareDocumentPosition(element) === element.DOCUMENT_POSITION_PRECEDING;
+  // A demo's Run button may stand above its player.
+  const isBefore = host === pinned ? element.closest(".ui.task") && box.top < cover.top
+    : pinned?.compareDocumentPosition(element) === element.DOCUMENT_POSITION_PRECEDING;
   return isBeside || isBefore ? 0 : Math.max(0, cover.bottom - box.top);
 }
 
