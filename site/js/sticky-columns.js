@@ -44,14 +44,14 @@ function revealFocus() {
     const focused = activeElement?.shadowRoot?.activeElement ?? activeElement;
     if (!focused?.matches(":focus-visible")) return;
     const { top, bottom } = focused.getBoundingClientRect();
-    if (bottom <= 0 || top >= window.innerHeight || isCovered(focused)) show(focused, "nearest");
+    if (bottom <= 0 || top >= window.innerHeight || coverOf(focused)) show(focused, "nearest");
   });
 }
 
 /** Leaves alone a target that the reader has scrolled past, as after a reload or Back. */
 function uncoverTarget() {
   const target = document.querySelector(":target");
-  if (target && target.getBoundingClientRect().top >= 0 && isCovered(target)) show(target, "start");
+  if (target && target.getBoundingClientRect().top >= 0 && coverOf(target)) show(target, "start");
 }
 
 function showTarget() {
@@ -60,24 +60,21 @@ function showTarget() {
 }
 
 /**
- * Returns how far the pinned player of an element's section reaches over its top, in pixels.
+ * Returns the pinned player of an element's section, if the element has scrolled under it.
  * @param {Element} element
  */
-function overlap(element) {
+function coverOf(element) {
   const { host = element } = /** @type {Partial<ShadowRoot>} */ (element.getRootNode());
   const pinned = host.closest(".part")?.querySelector("[data-layout=pinned]");
   const player = pinned?.shadowRoot?.querySelector(".player-box");
-  if (!player || player.contains(element) || element.closest(".exhibits")) return 0;
+  if (!player || player.contains(element) || element.closest(".exhibits")) return null;
   const [cover, box] = [player.getBoundingClientRect(), element.getBoundingClientRect()];
   const isBeside = box.right <= cover.left;
   // A demo's Run button may stand above its player.
   const isBefore = host === pinned ? element.closest(".ui.task") && box.top < cover.top
     : pinned?.compareDocumentPosition(element) === element.DOCUMENT_POSITION_PRECEDING;
-  return isBeside || isBefore ? 0 : Math.max(0, cover.bottom - box.top);
+  return isBeside || isBefore || box.top >= cover.bottom - 1 ? null : player;
 }
-
-/** @param {Element} element */
-const isCovered = (element) => overlap(element) > 1;
 
 /**
  * Scrolls to where an element is in the flow, not to where it was stuck.
@@ -88,7 +85,11 @@ function show(element, block) {
   const { classList } = document.documentElement;
   classList.add("stands-still");
   element.scrollIntoView({ block });
-  // At the end of its section the player has scrolled off in part, and comes back with the page.
-  for (let i = 0; i < 4 && isCovered(element); i++) window.scrollBy(0, -overlap(element) - MARGIN);
+  const player = coverOf(element);
+  if (player) {
+    // Where it sticks, not where it is: at the end of its section it has scrolled off in part.
+    const top = Math.max(0, parseFloat(getComputedStyle(player).top) || 0);
+    window.scrollBy(0, element.getBoundingClientRect().top - top - player.clientHeight - MARGIN);
+  }
   classList.remove("stands-still");
 }

@@ -31,7 +31,7 @@ func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	const part = `<div class="part goes-on has-player">` + "\n" + `<div class="words">` + "\n"
-	wants(t, page, `has-title has-heading has-player">`, "<p>Before.</p>", `<div class="exhibits">`,
+	wants(t, page, `has-heading has-player has-steps">`, "<p>Before.</p>", `<div class="exhibits">`,
 		`<klog-playground id="playground-retry" preset="retry" script="send egg`, `data-layout="card"`,
 		`data-guide="{"steps":`, "> resend", "</klog-playground>",
 		`<div class="words steps">`, `<ol class="guide" data-player="playground-retry">`,

@@ -43,6 +43,9 @@ func (p *part) Classes() string {
 	if p.hasPlayer {
 		classes += " has-player"
 	}
+	if p.Steps != "" {
+		classes += " has-steps"
+	}
 	if p.wide {
 		classes += " wide"
 	}

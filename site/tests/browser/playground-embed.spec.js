@@ -102,6 +102,7 @@ test("“Embed this” gives a tag and an iframe for the present state", async (
   for (const root of [page, page.frameLocator("iframe")]) {
     const play = playgroundOf(root.locator("klog-playground"));
     await expect(play.script).toHaveValue(script);
+    await play.button("run.run").click(); // the faults are on the stage, which needs the engine
     await play.press("crash");
     await expect(play.status).toHaveText(play.t("play.solved"));
   }

@@ -79,7 +79,7 @@ for (const viewport of [DESKTOP, PHONE]) {
     site.spoil(/assets\/page\.\w+\.js$/, hold);
     await page.setViewportSize(viewport);
     await page.goto(`${site.url}en/08-replication.html`, { waitUntil: "commit" });
-    const steps = page.getByRole("list").filter({ hasText: "Let B fetch" });
+    const steps = page.getByRole("list").filter({ hasText: "Let B fetch" }).first();
     await expect(steps).toBeVisible();
     const before = await steps.boundingBox();
     letGo();
