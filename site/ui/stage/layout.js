@@ -110,7 +110,7 @@ export class Layout {
     const buttons = this.isFolded ? BUTTON.folded + 2 : faults * BUTTON.w;
     this.buttonsEnd = this.buttons + buttons;
     /** the left edge of the first cell */
-    this.start = isCluster ? this.buttonsEnd + 2
+    this.start = isCluster ? this.buttonsEnd + (isNarrow ? 2 : 8)
       : left + (rowsPerPage(cast) === 1 ? 14 : cast.topics.size > 1 ? 80 : 50);
     const room = left + this.area.w - this.start - (isCluster && isNarrow ? 4 : 14);
     this.slots = slotsFor(cast, room);
@@ -180,7 +180,7 @@ export class Layout {
   placeLog({ brokers: [broker = ""], uses, consumers }) {
     const { area: card } = this;
     const has = (/** @type {string[]} */ ...names) => names.some((name) => uses.has(name));
-    const captions = has("lookups", "process", "skip", "ages") ? 17 : 0;
+    const captions = has("lookups", "assignments", "ages") ? 17 : 0;
     const flags = has("assignments") ? FLAGS : 0;
     const above = HEAD + (this.isNarrow ? 34 : 42);
     const spare = card.h - above - 8 - captions - flags;
@@ -221,7 +221,7 @@ export class Layout {
     if (clients === 0) return [];
     if (this.isNarrow) {
       const x = clamp(width * 0.37, 118, 190);
-      const y = isProducer ? menu + 25 : area.y + area.h + 26;
+      const y = isProducer ? menu + 26 : area.y + area.h + 26;
       return [{ x, y, r: 19, tray: null, text: { x: 4, y: y - 23, w: x - 30, h: 46 } }];
     }
     const count = Math.min(clients, 3);
@@ -245,7 +245,7 @@ export class Layout {
  * @param {number} room
  */
 function slotsFor({ names, uses, extent, brokers }, room) {
-  const hasLongWords = ["compacted", "deleted", "stranded", "process", "ages"]
+  const hasLongWords = ["compacted", "deleted", "stranded", "assignments", "ages"]
     .some((name) => uses.has(name));
   const widest = Math.max(0, ...[...names].map((name) => measure(name)));
   const least = clamp(widest + (brokers.length > 1 ? 16 : 12),

@@ -154,7 +154,7 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
   const value = !above && spec.inline && measure(spec.inline) <= room ? spec.inline : spec.value;
   const size = [15, 14, 13].find((each) => each * (above ? 2.4 : 1.5) <= body
     && measure(value, each) <= room - 4) ?? 12;
-  const middle = x + w / 2 + (isHollow ? 2 : 0);
+  const middle = x + w / 2 + (isHollow ? 3 : 0);
   const colour = isGhost ? "soft" : "ink";
   return [
     rect({ x, y, w, h: height }, 6, isBroken ? "cut-bg" : isGhost || isHollow ? "sheet" : tint),
@@ -167,7 +167,7 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
     rect({ x, y, w, h: height }, 6, "none", alarm || "soft", {
       "stroke-width": look === "synced" && !alarm ? 1 : alarm && !band ? 2.5 : 1.6,
       ...look === "cached" ? DASHED : isGhost && DOTTED }),
-    above && label(above, middle, y + body / 2 - 7, { colour, max: room }),
+    above && label(above, middle, y + body / 2 - 7, { colour, max: w - 7 }),
     label(value, middle, y + body / 2 + (above ? 7 : 0),
       { size, colour, weight: isGhost ? 400 : 600, max: room }),
     band > 0 && label(spec.word ?? "", x + w / 2, y + body + band / 2 - 1,

@@ -106,6 +106,8 @@ function work(t, moment, id) {
       { records: list(t, moment, repeated), n }), "differs") : null,
     tally("skipped", "cut"), tally("polled", "indigo"),
     answer?.error ? strong(answer.label, "differs") : null,
+    reads.length === 0 && answer?.records.length
+      ? strong(t("stage.status.read", { records: list(t, moment, answer.records) }), "same") : null,
     n ? null : tally("processed", "same"),
   ];
 }

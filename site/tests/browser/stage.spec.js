@@ -1,0 +1,68 @@
+// The stage with real fonts and real buttons. unit/stage-layout.test.js checks its geometry.
+
+import { expect } from "@playwright/test";
+
+import { test } from "../support/fixture.js";
+import { openLesson } from "../support/playground.js";
+
+async function open(given, lines, { controls = "send", lang = "en" } = {}) {
+  const playground = await openLesson(given, `<meta charset="utf-8"><klog-playground lang="${lang}"
+    views="picture" controls="${controls}" script='${lines.join("\n")}'></klog-playground>`);
+  await playground.element.evaluate((element) => element.run());
+  await playground.element.getByRole("slider").press("End");
+  return playground;
+}
+
+test("the keyboard selects records and pages through a long log", async ({ page, site }) => {
+  const { element, cells, t } = await open({ page, site },
+    Array.from({ length: 40 }, (_, i) => `send "<i>${i}"`));
+  await expect(cells.last()).toHaveAccessibleName("<i>39, offset 39 on A");
+  await expect(element.locator("[part=picture] i")).toHaveCount(0);
+  await cells.first().press("ArrowRight");
+  await page.keyboard.press("Enter");
+  await expect(cells.nth(1)).toHaveAttribute("aria-pressed", "true");
+  const earlier = element.getByRole("button", { name: t("stage.page.earlier") });
+  while (await earlier.isEnabled()) await earlier.press("Enter");
+  await expect(cells.first()).toHaveAccessibleName("<i>0, offset 0 on A");
+});
+
+test("a phone folds each broker's faults, and has a menu of partitions", async ({ page, site }) => {
+  await page.setViewportSize({ width: 340, height: 800 });
+  const { element, fault, t, expectCells, toEnd } = await open({ page, site },
+    ["config replicas=2 partitions=2", "send tea --partition 0", "send rice --partition 1"],
+    { controls: "crash restart elect" });
+  await expectCells("rice, offset 0 on B");
+  await element.getByRole("combobox", { name: t("stage.partition") }).selectOption("orders-0");
+  await expectCells("tea, offset 0 on A");
+  const folded = element.getByRole("button", { name: t("stage.faults", { name: "B" }) });
+  await folded.click();
+  await fault("crash", "B").press("Enter");
+  await expect(folded).toBeFocused();
+  await toEnd();
+  await folded.click();
+  await expect(fault("restart", "B")).toBeInViewport({ ratio: 1 });
+});
+
+for (const [lang, width] of [["th", 320], ["en", 800]]) {
+  test(`no label in ${lang} overlaps another or is clipped at ${width} px`, async (
+    { page, site }) => {
+    await page.setViewportSize({ width, height: 800 });
+    const { element } = await open({ page, site }, ["config replicas=3 fsync=off",
+      "producer till --idempotent", "consumer kitchen", "send table1=ข้าวซอยไก่ --drop ack",
+      "replicate", "resend", "poll", "process", "commit", "send rice --acks 1", "crash A",
+      "elect C", "restart A", "isolate B"], { lang, controls: "crash restart" });
+    const scrubber = element.getByRole("slider");
+    for (let left = Number(await scrubber.inputValue()); left >= 0; left--) {
+      expect(await element.locator("[part=picture] svg").first().evaluate((svg) => {
+        const stage = svg.getBoundingClientRect();
+        const texts = [...svg.querySelectorAll("text")].map((text) => {
+          const { left: x, right, top, bottom } = text.getBoundingClientRect();
+          return { text: text.textContent, x, right, y: (top + bottom) / 2 };
+        }).filter(({ text }) => text);
+        return texts.filter((a) => a.x < stage.left || a.right > stage.right || texts.some((b) =>
+          a !== b && a.x < b.right - 1 && b.x < a.right - 1 && Math.abs(a.y - b.y) < 11));
+      }), `event ${left}`).toEqual([]);
+      await scrubber.press("ArrowLeft");
+    }
+  });
+}

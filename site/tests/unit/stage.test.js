@@ -1,0 +1,121 @@
+// What the stage draws for each lesson's idea, and for logs and casts that do not fit.
+
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+
+import { translator } from "../../ui/i18n.js";
+import { Recording } from "../../ui/player/recording.js";
+import { describe } from "../../ui/stage/describe.js";
+import { Stage } from "../../ui/stage/stage.js";
+import { fit } from "../../ui/stage/text.js";
+import { dist } from "../support/dist.js";
+import "../support/messages.js";
+import { readScene } from "../support/scene.js";
+
+let klog;
+before(async () => {
+  const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")).href);
+  klog = await loadKlog({ worker: false });
+});
+after(() => klog.stop());
+
+async function play(...lines) {
+  const { story, errors } = await klog.play(lines.flat().join("\n"), { story: true });
+  assert.deepEqual(errors, []);
+  const recording = new Recording(story);
+  const stage = new Stage(translator("en"), () => {});
+  stage.load(recording);
+  const at = (time, more) => {
+    const scene = readScene(stage.view({ width: 762, height: 0, time, ...more }));
+    return { ...scene, words: scene.texts.map(({ name }) => name),
+      offsets: scene.copies.map(({ within }) => within.offset) };
+  };
+  return { recording, at, end: at(recording.events.length),
+    last: (kind) => recording.events.findLastIndex((event) => event.kind === kind) };
+}
+
+const shows = ({ words }, ...wanted) =>
+  assert.deepEqual(wanted.filter((word) => !words.includes(word)), [], words.join(" | "));
+const sends = (count, record = () => "tea") =>
+  Array.from({ length: count }, (_, i) => `send ${record(i)}`);
+
+test("a message travels, and changes nothing until it arrives", async () => {
+  const { at, last } = await play("send tea", "consumer kitchen", "poll");
+  const response = last("fetch");
+  const x = (part, more) => at(response + part, more).chips.find(({ within }) => within.message).x;
+  assert.ok(x(0.1) < x(0.4) && x(0.4) < x(0.7));
+  assert.equal(x(0.1, { isCalm: true }), x(1));
+  shows(at(response + 0.74), "position 0");
+  shows(at(response + 0.75), "position 1", "polled");
+});
+
+test("the wires end at the current leader, and a broker that is off has none", async () => {
+  const { end } = await play("config replicas=3", "send tea", "replicate", "crash A", "elect B");
+  assert.deepEqual(end.lines.map(({ within }) => within.wire).sort(),
+    ["broker:C broker:B", "producer:app broker:B"]);
+});
+
+test("only what the script uses is drawn", async () => {
+  const { end } = await play("send tea");
+  assert.deepEqual(end.actors.map(({ name }) => name), ["actor broker:A", "actor producer:app"]);
+  assert.deepEqual(end.words.filter((word) => /segment|watermark|window|old/.test(word)), []);
+});
+
+test("a doubled order and a lost one stay on the stage", async () => {
+  shows((await play("consumer kitchen", "send tea --drop ack", "resend", "poll", "process")).end,
+    "ack lost", "duplicate", "did tea twice");
+  shows((await play("config replicas=2", "send rice", "crash A", "elect B", "send soup",
+    "restart A", "replicate")).end, "lost: rice");
+});
+
+test("each lesson's idea is on the log", async () => {
+  shows((await play("send tea", "roll", "wait 2d", "send rice")).end,
+    "segment 1 · 72 B", "2 d old", "new");
+  shows((await play("config index.interval.bytes=100", sends(5), "lookup 3")).end,
+    "index ›", "found");
+  shows((await play("fetch 0 --min-bytes 100 --max-wait 5s", "send tea")).end,
+    "the fetch has 71 of 100 min bytes", "fetch waits");
+  shows((await play("producer app --idempotent", sends(7))).end,
+    "dedup window: 5 batches, seq 2..6");
+  shows((await play("config cleanup.policy=compact", "send a=tea a=rice", "roll", "compact")).end,
+    "removed");
+});
+
+test("a long log shows its newest offsets, or those of the event, with flags at the edge",
+  async () => {
+    const { at, end, last } = await play("consumer kitchen", sends(40), "lookup 7", "send rice");
+    assert.equal(end.offsets.at(-1), 40);
+    shows(end, `earlier offsets: ${end.offsets[0]}`, "‹ position 0");
+    assert.ok(at(last("lookup") + 1).offsets.includes(7));
+  });
+
+test("a run of removed records is one gap", async () => {
+  const { end } = await play("config cleanup.policy=compact", sends(30, (i) => `a=v${i}`), "roll",
+    "compact");
+  shows(end, "0–28", "× 29", "v29");
+});
+
+test("the state as text has what the picture has", async () => {
+  const { recording } = await play("config replicas=2", "send tea --acks all", "consumer kitchen");
+  assert.deepEqual(describe(translator("en"), recording.stateAt(Infinity)), [
+    "Broker A (leader, epoch 0) has orders-0 with log start 0, log end 1 and high watermark 0. "
+      + "Records by offset: 0 tea (not committed).",
+    "Broker B (follower, in sync) has orders-0 with log start 0, log end 0 and high watermark 0.",
+    "A request of app waits at A.",
+    "kitchen is at position 0 in orders-0.",
+  ]);
+});
+
+test("a recording goes back to the same state", async () => {
+  const { recording } = await play("send tea", "crash", "tear 9", "restart", "send rice");
+  const states = [0, 5, 8].map((count) => structuredClone(recording.stateAt(count)));
+  recording.stateAt(Infinity);
+  assert.deepEqual([8, 5, 0].map((count) => structuredClone(recording.stateAt(count))),
+    states.reverse());
+});
+
+test("a shortened Thai word keeps its marks with their letters", () => {
+  assert.equal(fit("ข้าวซอยไก่", 15), "ข้…");
+});
