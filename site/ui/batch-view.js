@@ -1,4 +1,4 @@
-// Batches as blocks, and one batch as named bytes. The playground and the inspector share them.
+// A batch as named bytes, for the playground and the inspector.
 
 import { CODE } from "./controls.js";
 import { h } from "./dom.js";
@@ -30,28 +30,6 @@ const GROUPS = [
  * @param {number | string} last
  */
 export const range = (first, last) => first === last ? `${first}` : `${first}..${last}`;
-
-/**
- * A batch, as wide as it has bytes. With `select` it is a button.
- * @param {object} batch
- * @param {string} batch.key
- * @param {number} batch.size
- * @param {string} batch.offsets
- * @param {string} batch.text
- * @param {string} batch.note its state, in words
- * @param {string} batch.state
- * @param {boolean} [batch.fitsText] it grows to show all of its text
- * @param {boolean} [batch.isSelected]
- * @param {(() => void) | false} [batch.select]
- */
-export function batchBlock({ key, size, offsets, text, note, state, fitsText, isSelected = false,
-  select }) {
-  return h(select ? "button" : "span", { key, class: fitsText ? "batch fits-text" : "batch",
-    "data-state": state, vars: { size },
-    ...select && { type: "button", "aria-pressed": isSelected, onclick: select } },
-  h("span", { translate: "no" }, h("b", null, offsets), " ", shorten(text)),
-  note && [" ", h("small", null, note)]);
-}
 
 /**
  * Scrolls to newly opened bytes if they are below the window, as on a phone.
