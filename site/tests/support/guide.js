@@ -41,7 +41,7 @@ async function places(list) {
   return {
     steps: from(list, list.querySelectorAll("button, input")),
     player: from(root.querySelector("[part=picture]"), root.querySelectorAll(
-      ".transport :is(button, [role=slider]), [part=run], [part=controls] :is(button, input)")),
+      ".transport :is(button, input), [part=run], [part=controls] :is(button, input)")),
   };
 }
 
