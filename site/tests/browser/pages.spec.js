@@ -103,6 +103,9 @@ for (const { path, lang } of tested) {
       await page.locator(".pages-menu > summary").click();
       for (const width of [1280, 320]) {
         await page.setViewportSize({ width, height: 640 });
+        // A player is drawn again on the frame after its box has changed.
+        await page.evaluate(() =>
+          new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
         expect.soft(await page.evaluate(misfits), `${width} px`).toEqual([]);
       }
     });
