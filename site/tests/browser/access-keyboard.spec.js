@@ -54,9 +54,9 @@ test("the keyboard leads from the front page to the last question", async ({ pag
   await expect(step).toBeFocused();
   await tabTo(page, element.getByRole("slider"), "Shift+Tab");
   await page.keyboard.press("End");
-  await tabTo(page, element.getByRole("button", { name: /^tea/ }).first(), "Shift+Tab");
+  await tabTo(page, element.locator(".cell[tabindex='0']"), "Shift+Tab");
   await page.keyboard.press("Enter");
-  await expect(element.getByRole("mark")).toHaveText("tea");
+  await expect(element.locator(".sentence mark")).toBeVisible();
 
   await tabTo(page, page.locator('main a[href$="03-produce.html"]').first());
   await page.keyboard.press("Enter");

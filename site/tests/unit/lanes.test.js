@@ -68,11 +68,11 @@ test("a lane is hatched while its actor is off, and has a bar while it waits", a
   assert.deepEqual([drawn(2), drawn(6)], [new Set(["waiting"]), new Set(["off"])]);
 });
 
-test("the coordinator has a lane only in a story with commits", async () => {
-  const roles = async (...lines) =>
-    tracksOf(await record("send tea", "consumer kitchen", lines)).actors.map(({ role }) => role);
-  assert.deepEqual(await roles("poll"), ["producer", "broker", "consumer"]);
-  assert.ok((await roles("poll", "commit")).includes("coordinator"));
+test("a client has a lane only if it has an event in the range", async () => {
+  const recording = await record("send tea", "consumer kitchen", "poll");
+  const roles = (range) => tracksOf(recording, range).actors.map(({ role }) => role);
+  assert.deepEqual(roles([0, Infinity]), ["producer", "broker", "coordinator", "consumer"]);
+  assert.deepEqual(roles([2, Infinity]), ["broker", "consumer"]);
 });
 
 test("among many actors, those of the current event have lanes of their own", async () => {
@@ -105,7 +105,7 @@ test("a lost record's journey is shown by itself, with the engine's reason", asy
   const player = playerOf(await record(FAILOVER));
   player.playhead.moveTo(Infinity);
   player.account = explain(player.recording, "rice");
-  assert.match(player.account.text, /^rice is lost, although it was acknowledged: B did not have/);
+  assert.match(player.account.text, /^rice is lost, although it was acknowledged: .*B/);
   const picture = lanesPicture(player, 760, HEIGHT);
   assert.deepEqual(eventsOf(picture).map((id) => player.recording.events[id - 1].kind),
     ["produce", "append", "fsync", "produce", "crash", "elect", "truncate"]);

@@ -92,7 +92,7 @@ function eventView({ height, count, journey, onPress }, column, yOf) {
   const isOnJourney = journey?.has(index);
   const isFaint = index >= count || (journey !== undefined && !isOnJourney);
   const spec = isFaint ? { ...column.chip, kind: /** @type {const} */ ("future") } : column.chip;
-  const [middle, y] = [x + w / 2, yOf(event.from) ?? yOf(event.to) ?? height / 2 - 2];
+  const [middle, y] = [x + w / 2, yOf(event.from) ?? height / 2 - 2];
   return h("g", { "data-event": event.id, onclick: onPress && (() => onPress(column)) },
     h("title", null, index < count && event.text),
     rect({ x, y: 0, w, h: height }, 0, "none", "none", { "pointer-events": "all" }),
@@ -142,7 +142,8 @@ export function lanesPicture(player, width, height) {
   if (!player.recording || width === 0) return null;
   const room = width - leftOf(tracks.actors) - MARGIN;
   const column = (/** @type {number} */ index) => columnOf(recording, beats, index);
-  const journey = account?.journey.map((event) => beatsWithin(beats, event.index));
+  const journey = account?.journey.map((event) => beatsWithin(beats, event.index))
+    .filter((index) => index >= limits.first);
   let columns = take(nearest(count, limits), column, room);
   // A journey that reaches outside the window is shown by itself.
   if (journey?.some((index) => !columns.some((each) => each.index === index))) {

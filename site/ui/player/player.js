@@ -115,7 +115,7 @@ export class Player {
   load(story, { steps, icons = {} } = {}) {
     this.recording = new Recording(story, steps);
     this.playhead = new Playhead(this.recording);
-    this.tracks = tracksOf(this.recording);
+    this.tracks = tracksOf(this.recording, this.range);
     this.icons = icons;
     this.stage.load(this.recording, { icons });
     this.moved();
@@ -194,8 +194,11 @@ export class Player {
   view({ faults = () => [], extra, range = [0, Infinity] } = {}) {
     const { stage, sentence, buttons, scrubber } = this.surfaces;
     this.faults = faults;
-    this.isStale ||= String(range) !== String(this.range);
-    this.range = range;
+    if (String(range) !== String(this.range)) {
+      this.range = range;
+      this.tracks = tracksOf(this.playhead.recording, range);
+      this.isStale = true;
+    }
     if (this.isStale) this.draw();
     else stage.draw(); // its fault buttons are the element's
     return h("div", { class: "player", onkeydown: this.onkeydown }, stage.view(), sentence.view(),

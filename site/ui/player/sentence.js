@@ -11,6 +11,7 @@ const MIN_SPOKEN_MS = 600;
 /** Below this width the clock's icon stands above its text; player.css agrees. */
 const NARROW = 560;
 const LINE_HEIGHT = 1.35;
+const PADDING = 6;
 /** The part of a line that wrapping leaves in use. */
 const LINE_FILL = 0.94;
 /** @type {[string, number][]} */
@@ -63,7 +64,8 @@ function elapsedMs({ playhead: { recording: { events, steps }, beats, time }, li
 function fittingSize(text, sizes, width, height) {
   const length = measure(text, 14, 400) / 14;
   return sizes.find((size) =>
-    Math.ceil(length * size / (width * LINE_FILL)) * size * LINE_HEIGHT <= height) ?? null;
+    Math.ceil(length * size / (width * LINE_FILL)) * size * LINE_HEIGHT <= height - PADDING)
+    ?? null;
 }
 
 /**
@@ -74,7 +76,7 @@ function fittingSize(text, sizes, width, height) {
 export function sentenceView(player, width, height) {
   const { t, playhead } = player;
   const { mark, text } = narration(player);
-  const size = width < NARROW ? fittingSize(mark + text, [14, 13, 12], width - 72, height)
+  const size = width < NARROW ? fittingSize(mark + text, [14, 13, 12], width - 64, height)
     : fittingSize(mark + text, [16, 15, 14, 13, 12], width - 122, height);
   const isSpoken = playhead.count === playhead.target || !playhead.isPlaying
     || playhead.beatMs / player.speed >= MIN_SPOKEN_MS;

@@ -32,8 +32,8 @@ export class Tools {
         select(t("player.speed"), String(player.speed),
           SPEEDS.map((speed) => [String(speed), `${speed}×`]),
           (speed) => { player.speed = Number(speed); }),
-        this.downloadButton(t("player.stage-file"), "stage.svg", stageFile),
-        this.downloadButton(t("player.timeline-file"), "timeline.svg", timelineFile),
+        this.downloadButton(t("player.stage-file"), "stage", stageFile),
+        this.downloadButton(t("player.timeline-file"), "timeline", timelineFile),
         button([t("player.state"), icon("down", 14)], toggleState,
           { "class": "tool", disabled, "aria-expanded": isStateShown })),
       isStateShown && recording && h("ul", { "aria-label": t("player.state") },
@@ -51,7 +51,7 @@ export class Tools {
     const { player } = this;
     const save = () => {
       const { element } = player.surfaces.tools;
-      if (element) download(`kaen-log-${name}`, file(player, element));
+      if (element) download(`kaen-log-${name}.svg`, file(player, element));
     };
     return button([icon("download"), label], save, { "class": "tool", "disabled": !player.recording,
       "aria-label": player.t("player.download", { label }) });

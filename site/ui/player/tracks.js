@@ -12,9 +12,10 @@ const ROLES = ["producer", "broker", "coordinator", "consumer"];
 /**
  * Reads the story once, so that drawing any part of it costs only what is drawn.
  * @param {Recording} recording
+ * @param {number[]} range of steps; a client without an event in them gets no lane
  * @returns {Tracks}
  */
-export function tracksOf({ story, events }) {
+export function tracksOf({ story, events }, [fromStep = 0, toStep = Infinity] = []) {
   /** @type {Map<string, Actor>} */
   const actors = new Map();
   /** @type {Set<string>} */
@@ -44,8 +45,10 @@ export function tracksOf({ story, events }) {
 
   const statuses = [statusAfter(story.setup), ...events.map(({ changes }) => statusAfter(changes))];
   const rank = (/** @type {Actor} */ actor) => ROLES.indexOf(actor.role);
-  // Every consumer asks the coordinator once, but only commits are worth a lane.
-  const hasCommits = events.some(({ kind }) => kind === "offset-commit");
-  const cast = [...actors.values()].filter(({ role }) => hasCommits || role !== "coordinator");
+  const active = new Set();
+  for (const { step, from, to } of events) {
+    if (step >= fromStep && step < toStep) active.add(from).add(to);
+  }
+  const cast = [...actors.values()].filter(({ id, role }) => role === "broker" || active.has(id));
   return { actors: cast.sort((a, b) => rank(a) - rank(b)), statuses };
 }
