@@ -26,6 +26,10 @@ WebAssembly.instantiate = async (...given) => {
  */
 async function held(page, browserName) {
   await expect.poll(() => page.workers()).toHaveLength(1);
+  // What a stage has drawn depends on how far it has played.
+  for (const timeline of await page.locator("klog-demo").getByRole("slider").all()) {
+    await timeline.press("End");
+  }
   if (browserName !== "chromium") return { engine: 0, bytes: 0, nodes: 0, listeners: 0 };
   const engine = await page.workers()[0]?.evaluate(() =>
     Number(Reflect.get(globalThis, "engineMemory").buffer.byteLength)) ?? 0;

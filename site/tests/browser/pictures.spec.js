@@ -27,6 +27,7 @@ async function walk({ next, steps }, look) {
 }
 
 test("the keyboard goes forwards and backwards @smoke", async ({ page, site }) => {
+  await page.setViewportSize({ width: 1280, height: 1100 });
   const { image, status, counter, next, back, first, last, steps } =
     await openPicture({ page, site }, "th", "batch");
   await expect(status).toContainText(counter(1));
@@ -70,7 +71,8 @@ for (const still of [false, true]) {
           return element.started;
         });
       };
-      expect(await animationsAfter(next)).toBe(still ? 0 : 1); // the bytes that the CRC covers
+      await next.click();
+      expect(await animationsAfter(next)).toBe(still ? 0 : 2); // the broker's two fields
       for (const button of [back, last, first]) expect(await animationsAfter(button)).toBe(0);
     });
 }
