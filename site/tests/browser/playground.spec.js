@@ -277,7 +277,7 @@ test("a long run can be stopped, and the next one works", async ({ page, site })
     editor.value = "send a\ncrash\nrestart\n".repeat(3000);
     editor.dispatchEvent(new Event("input"));
   });
-  await play.element.getByRole("button", { name: play.t("run.stop") }).click();
+  await play.button("run.stop").click();
   await expect(play.status).toHaveText(play.t("run.stopped"));
   await play.press("undo", "send");
   await play.toEnd();
