@@ -65,7 +65,10 @@ export function misfits() {
       const edge = at.getBoundingClientRect();
       if (edge.width <= 1) return ""; // for screen readers alone
       if (overflowX === "auto" || overflowX === "scroll") {
-        if (at.scrollWidth <= at.clientWidth) continue;
+        if (at.scrollWidth <= at.clientWidth) {
+          if (at.scrollHeight <= at.clientHeight) continue;
+          if (at.querySelector("button")) return ""; // the focus scrolls a list of them
+        }
         // The caret of a text area scrolls the box around it.
         return at instanceof HTMLElement && at.tabIndex >= 0 || at.querySelector("textarea") ? ""
           : `is in ${near(at)}, which scrolls and cannot be focused`;
@@ -96,7 +99,8 @@ export function misfits() {
     const fault = boxes.filter(({ width }) => width > 0)
       .map((box) => cutOff(element, box)).find((text) => text !== "");
     const matrix = svg && element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
-    const size = parseFloat(getComputedStyle(element).fontSize) * (matrix?.a ?? 1);
+    const scale = matrix ? Math.hypot(matrix.a, matrix.b) : 1;
+    const size = parseFloat(getComputedStyle(element).fontSize) * scale;
     if (size < 11.99) small.push(`${near(element)} in ${size.toFixed(1)} px`);
     if (!fault) continue;
     told.add(element);
