@@ -17,7 +17,7 @@ import { boxOf, hasCoordinator, route } from "./wires.js";
 const WIDTHS = [170, 130, 104, 88, 78, 64, 48];
 /** How near a chip must get to the actors at both ends. */
 const REACH = 22;
-/** A dropped message lies there for this many events. */
+/** A dropped message lies there for at most this many events. */
 const WRECK_EVENTS = 30;
 
 /** @type {Partial<Record<Chip["kind"], string>>} */
@@ -41,13 +41,26 @@ function solidsOf(moment) {
   ].flatMap((box) => box || []);
 }
 
+/**
+ * Returns the last message that was dropped, until other records are sent.
+ * @param {Moment} moment
+ */
+function lastDropped({ recording, event }) {
+  const end = (event?.index ?? -1) + 1;
+  const recent = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end);
+  const dropped = recent.findLast(({ fate }) => fate === "dropped");
+  return recent.some(({ index, kind, request, records }) => dropped && index > dropped.index
+    && (kind === "setup" || kind === "produce" && request === null
+      && records[0] !== dropped.records[0])) ? undefined : dropped;
+}
+
 export class Messages {
   /**
    * @param {Translate} t
    * @param {Moment} moment
    */
   constructor(t, moment) {
-    const { event, recording, layout, state } = moment;
+    const { event, layout, state } = moment;
     this.moment = moment;
     this.size = layout.isNarrow && layout.isCluster ? 12 : 13;
     /** what is in the way of the next chip */
@@ -58,10 +71,8 @@ export class Messages {
       this.solids.push(this.box(this.flight.spec, along(this.flight.track, 1), this.size));
     }
 
-    const end = (event?.index ?? -1) + 1;
-    const dropped = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end)
-      .findLast(({ fate, kind }) => fate === "dropped" || kind === "setup");
-    const wreck = dropped?.fate && this.park(dropped.from ?? "", dropped.to ?? "", {
+    const dropped = lastDropped(moment);
+    const wreck = dropped && this.park(dropped.from ?? "", dropped.to ?? "", {
       kind: "dropped",
       label: t(dropped.request === null ? "stage.dropped.request" : "stage.dropped", dropped),
     }, layout.isNarrow ? 26 : 30);
