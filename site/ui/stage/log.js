@@ -215,7 +215,8 @@ export function axisView(t, { layout, columns }) {
     columns.shown.map(({ from, to }, slot) => {
       const text = from === to ? `${from}` : `${from}–${to}`;
       const named = `${word} ${text}`;
-      const isNamed = !hasMargin && slot === 0 && measure(named) <= pitch - 8;
+      const isNamed = !hasMargin && slot === 0 && columns.all.length === layout.slots
+        && measure(named) <= pitch - 8;
       return label(isNamed ? named : text, start + (slot + 0.5) * pitch, axis,
         { colour: "soft", weight: 600, max: pitch - 4 });
     }),
