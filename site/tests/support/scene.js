@@ -44,6 +44,11 @@ export function readScene(root) {
       if (value) scene[list].push({ ...boxOf(first(node)), name: `${name} ${value}`, within });
     }
     for (const child of children) visit(child, within);
+    if (props.class === "flying") {
+      const chip = scene.chips.at(-1);
+      chip.x += parseFloat(props.vars.x);
+      chip.y += parseFloat(props.vars.y);
+    }
   };
   visit(root, {});
   return scene;

@@ -45,7 +45,7 @@ test("a message travels, and changes nothing until it arrives", async () => {
   const { at, last } = await play("send tea", "consumer kitchen", "poll");
   const response = last("fetch");
   const x = (part, more) => at(response + part, more).chips.find(({ within }) => within.message).x;
-  assert.ok(x(0.1) < x(0.4) && x(0.4) < x(0.7));
+  assert.ok(x(0.1) < x(0.4) && x(0.4) < x(0.7) && x(0.7) < x(1));
   assert.equal(x(0.1, { isCalm: true }), x(1));
   shows(at(response + 0.74), "position 0");
   shows(at(response + 0.75), "position 1", "polled");

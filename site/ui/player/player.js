@@ -54,6 +54,8 @@ export class Player {
     this.speed = 1;
     /** @private @type {Faults} */
     this.faults = () => [];
+    /** @private @type {Child} */
+    this.empty = null;
     /** @private the steps that the transport is limited to */
     this.range = [0, Infinity];
     /** @private the playhead or the selection has changed since everything was drawn */
@@ -190,10 +192,14 @@ export class Player {
     this.report();
   }
 
-  /** @param {{ faults?: Faults, extra?: Child, range?: number[] }} [options] */
-  view({ faults = () => [], extra, range = [0, Infinity] } = {}) {
+  /**
+   * @param {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child }} [options] extra
+   *   ends the transport; empty stands on the stage until there is a story
+   */
+  view({ faults = () => [], extra, range = [0, Infinity], empty = null } = {}) {
     const { stage, sentence, buttons, scrubber } = this.surfaces;
     this.faults = faults;
+    this.empty = empty;
     if (String(range) !== String(this.range)) {
       this.range = range;
       this.tracks = tracksOf(this.playhead.recording, range);
@@ -201,7 +207,9 @@ export class Player {
     }
     if (this.isStale) this.draw();
     else stage.draw(); // its fault buttons are the element's
-    return h("div", { class: "player", onkeydown: this.onkeydown }, stage.view(), sentence.view(),
+    const isUnplayed = this.playhead.count <= this.limits.first;
+    return h("div", { class: isUnplayed ? "player unplayed" : "player", onkeydown: this.onkeydown },
+      stage.view(), sentence.view(),
       h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra));
   }
 
@@ -221,9 +229,10 @@ export class Player {
   /**
    * @param {number} width
    * @param {number} height
+   * @param {boolean} [isCalm] shows the end of the current event
    */
-  stagePicture(width, height) {
-    const { time, selected, faults, playhead: { isCalm } } = this;
+  stagePicture(width, height, isCalm = this.playhead.isCalm) {
+    const { time, selected, faults } = this;
     const onSelect = (/** @type {Selected | null} */ record) => this.select(record);
     return this.stage.view({ width, height, time, isCalm, selected, onSelect, faults });
   }
@@ -238,7 +247,8 @@ export class Player {
     const isReady = this.recording !== null && width > 0;
     const least = isReady ? this.stage.height(width) : EMPTY_STAGE_HEIGHT;
     return [h("div", { class: "strut", vars: { height: `${least}px` } }),
-      isReady && h("div", { class: "canvas" }, this.stagePicture(width, Math.max(least, height)))];
+      isReady && h("div", { class: "canvas" }, this.stagePicture(width, Math.max(least, height))),
+      !this.recording && h("div", { class: "empty" }, this.empty)];
   }
 
   /**

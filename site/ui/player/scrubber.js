@@ -47,9 +47,10 @@ export class Scrubber {
     return [
       h("svg", { width, "height": HEIGHT, "aria-hidden": true }, width > 0 && [
         rect({ x: INSET, y: 25, w: width - 2 * INSET, h: 4 }, 2, "hair"),
-        this.marks.view,
-        rect({ x: INSET, y: 25, w: x - INSET, h: 4 }, 2, "indigo"),
-        rect({ x: x - 7, y: 20, w: 14, h: 14 }, 7, "indigo", "sheet", { "stroke-width": 2 })]),
+        this.marks.view]),
+      // These two move on every frame, so they are layers that need no painting.
+      h("i", { class: "played", vars: { part: Math.max(x - INSET, 0) / (width - 2 * INSET) } }),
+      h("i", { class: "thumb", vars: { x: `${Math.max(x, INSET)}px` } }),
       h("input", { "type": "range", "min": 0, "max": last - first, "value": String(value), oninput,
         "aria-label": t("player.timeline"), "aria-valuetext": value === 0 ? t("player.start")
           : t("player.position", { count: value, total: last - first }) }),

@@ -7,6 +7,7 @@ import { arrow } from "./shapes.js";
 import { measure } from "./text.js";
 import { boxOf, hasCoordinator, route } from "./wires.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box, Point } from "./geometry.js" */
@@ -193,25 +194,29 @@ export class Messages {
   }
 
   /**
-   * Draws the current message, part of the way through its event.
+   * Draws the current message, part of the way through its event. Its chip is apart while it
+   * travels, in a layer that the browser moves without painting the stage again.
    * @param {number} part from 0 to 1
+   * @returns {{ still?: Child, flying?: Child }}
    */
   view(part) {
     const { flight, fall, size, moment: { event } } = this;
-    if (!flight || !event) return null;
+    if (!flight || !event) return {};
     const { spec, path, track } = flight;
-    const travelled = ease(Math.min(part / ARRIVES, 1));
     const props = { "data-message": event.id };
-    if (event.fate !== "dropped") {
-      return h("g", props, arrow(path, ARROWS[spec.kind] ?? "indigo", 2.5),
-        chip(spec, ...along(track, travelled), size));
+    const isDropped = event.fate === "dropped";
+    const gaps = isDropped ? track.map((at) => distance(at, fall?.half ?? along(path, 0.5))) : [];
+    const way = isDropped ? track.slice(0, gaps.indexOf(Math.min(...gaps)) + 1) : track;
+    const [x, y] = along(way, ease(Math.min(part / ARRIVES, 1)));
+    const wire = !isDropped && arrow(path, ARROWS[spec.kind] ?? "indigo", 2.5);
+    if (part < ARRIVES) {
+      return { still: h("g", props, wire), flying: h("div",
+        { "class": "flying", "aria-hidden": true, "vars": { x: `${x}px`, y: `${y}px` }, ...props },
+        h("svg", { width: 1, height: 1 }, chip(spec, 0, 0, size))) };
     }
-    const half = fall?.half ?? along(path, 0.5);
-    const gaps = track.map((point) => distance(point, half));
-    const way = track.slice(0, gaps.indexOf(Math.min(...gaps)) + 1);
-    if (part < ARRIVES) return h("g", props, chip(spec, ...along(way, travelled), size));
     const fallen = ease((part - ARRIVES) / (1 - ARRIVES));
-    return h("g", props, fall && wreckView(fall, between(along(way, 1), fall.at, fallen), fallen));
+    return { still: h("g", props, wire, !isDropped ? chip(spec, x, y, size)
+      : fall && wreckView(fall, between([x, y], fall.at, fallen), fallen)) };
   }
 }
 

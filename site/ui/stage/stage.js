@@ -114,9 +114,10 @@ export class Stage {
 
     const index = Math.ceil(Math.min(time, recording.events.length)) - 1;
     const part = isCalm ? 1 : Math.min(time - index, 1);
-    const isMessage = (recording.events[index]?.to ?? null) !== null;
+    const event = recording.events[index];
+    const isMessage = Boolean(event?.to);
     const count = isMessage && part < ARRIVES ? index : index + 1;
-    const settled = count === index || index < 0 ? 1
+    const settled = count === index || !event?.changes.length ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     if (this.paging.index !== index) this.paging = { index, page: null, first: null };
     const viewpoint = { ...this.paging, copy: selected?.copy ?? null };
@@ -133,6 +134,7 @@ export class Stage {
       () => momentAt(count));
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
+    const { still, flying } = messages.view(part);
     const look = (/** @type {object} */ choice) => {
       this.paging = { ...this.paging, first: null, ...choice };
       update();
@@ -146,7 +148,8 @@ export class Stage {
         this.keep("actors", [moment], () => this.actors(moment, messages)),
         this.keep("logs", [moment, settled, selected?.record], () => h("g", null, moment.logs
           .map((log) => logView(t, moment, log, selected?.record, { before, settled })))),
-        messages.view(part)),
+        still),
+      flying,
       h("div", null, partitionMenu(t, moment, (page) => look({ page }))),
       this.keep("cells", [moment, selected?.copy, !onSelect], () => h("div", null,
         onSelect && cellButtons(t, moment, selected, onSelect),
