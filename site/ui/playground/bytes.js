@@ -7,10 +7,14 @@ import { card } from "../frame.js";
 
 /** @import { Playground } from "./playground.js" */
 
-/** @param {Playground} playground */
-export const newestView = ({ t, newest: [bytes, previous] }) => bytes
-  && h("div", { part: "batch", class: "newest", role: "group", "aria-label": t("play.newest") },
-    dumpView(t, bytes, previous));
+/**
+ * @param {Playground} playground
+ * @param {boolean} isFixed it keeps one height and scrolls, because Run stands below it
+ */
+export const newestView = ({ t, newest: [bytes, previous] }, isFixed) => (bytes || isFixed)
+  && h("div", { part: "batch", class: isFixed ? "newest fixed" : "newest", role: "group",
+    "aria-label": t("play.newest"), tabindex: isFixed && 0 },
+  bytes ? dumpView(t, bytes, previous) : h("p", { class: "note" }, t("play.no-batch")));
 
 export class SelectedBytes {
   /** @param {Playground} playground */

@@ -97,7 +97,7 @@ export class Layout {
       details: [alert, !hasStage && [examples, controls, this.has("play") && this.player(false)],
         this.has("examples") && confirmation(playground),
         !isGolden && [!isNear && verdict, difference && differenceView(t, difference)],
-        playground.shows("batch") && newestView(playground),
+        playground.shows("batch") && newestView(playground, isGolden),
         isGolden && this.transcript.expectedView(source.expected, verdict), this.goal(source),
         !hasDrawers && script, playground.shows("bytes") && this.bytes.view(),
         sweeps, !hasDrawers && extras],
@@ -128,10 +128,22 @@ export class Layout {
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
     const start = guides.get(context.host)?.start ?? 0;
-    return player.view({ faults: (id) => actions.faults(id),
+    return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
       ...start > 0 && { range: [start, Infinity] },
       extra: this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))] });
+  }
+
+  /** Says why there is no picture yet: the engine is loading, or waits to be asked for. */
+  emptyStage() {
+    const { t, playground } = this;
+    const { controller, host } = playground.context;
+    if (controller.isBusy) return h("p", { "aria-hidden": true }, controller.status);
+    return host.getAttribute("loading") !== "lazy" && button(t("play.start"), () => {
+      /** @type {HTMLElement | null | undefined} the button is about to go */ (
+        host.shadowRoot?.querySelector(".transport input"))?.focus();
+      playground.replay({ from: playground.opening ?? 0 });
+    });
   }
 
   controls() {
