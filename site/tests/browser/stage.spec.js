@@ -43,6 +43,27 @@ test("a phone folds each broker's faults, and has a menu of partitions", async (
   await expect(fault("restart", "B")).toBeInViewport({ ratio: 1 });
 });
 
+test("an embed starts from its stage, prints once played, and rests its faults when rewound",
+  async ({ page, site }) => {
+    const { element, button, fault, timeline, toEnd } = await openLesson({ page, site },
+      '<klog-playground controls="crash" views="picture" script="send tea"></klog-playground>');
+    const printsStage = async () => {
+      await page.emulateMedia({ media: "print" });
+      const isShown = await element.locator("[part=picture]").isVisible();
+      await page.emulateMedia({ media: "screen" });
+      return isShown;
+    };
+    await expect(button("play.start")).toBeVisible();
+    expect(await printsStage()).toBe(false);
+    await button("play.start").press("Enter");
+    await expect(timeline).toBeFocused();
+    await expect(fault("crash")).toBeEnabled();
+    await toEnd();
+    expect(await printsStage()).toBe(true);
+    await timeline.press("ArrowLeft");
+    await expect(fault("crash")).toBeDisabled();
+  });
+
 for (const [lang, width] of [["th", 320], ["en", 800]]) {
   test(`no label in ${lang} overlaps another or is clipped at ${width} px`, async (
     { page, site }) => {

@@ -13,7 +13,7 @@ const NARROW = 560;
 const LINE_HEIGHT = 1.35;
 const PADDING = 6;
 /** The part of a line that wrapping leaves in use. */
-const LINE_FILL = 0.94;
+const LINE_FILL = 0.88;
 /** @type {[string, number][]} */
 const UNITS = [["d", 86_400_000], ["h", 3_600_000], ["min", 60_000]];
 

@@ -150,11 +150,14 @@ export class Actions {
     const brokers = this.state?.brokers ?? [];
     const broker = brokers.find((each) => each.actor === actor);
     if (!broker) return [];
+    // A press adds to the end of the reader's script, where the picture may be another one.
+    const { player, isGuided } = this.playground;
+    const isRewound = !isGuided && !player.isPlaying && !player.isAtEnd;
     /** @type {(name: string, ...controls: string[]) => Fault[]} in order of preference */
     const fault = (name, ...controls) => {
       const control = controls.find((each) => this.has(each));
       return !control ? [] : [{ name, label: this.t(`play.${control}`),
-        icon: BUTTONS[control]?.[0] ?? "", disabled: !broker.ready.includes(control),
+        icon: BUTTONS[control]?.[0] ?? "", disabled: isRewound || !broker.ready.includes(control),
         press: () =>
           this.playground.presses.add({ edit: "button", name: control, broker: broker.name }) }];
     };

@@ -52,8 +52,9 @@ export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
       if (event.type === "keydown") menu.open("");
     };
     return h("span", { class: "faults", onclick: refocus, onkeydown: refocus },
-      button(icon(first.icon, 20), () => menu.open(isOpen ? "" : id), { "class": "fault",
-        "vars": at(folded), "aria-label": t("stage.faults", { name }), "aria-expanded": isOpen }),
+      button([icon(isOpen ? "back" : "next"), h("span", null, t("stage.faults.short"))],
+        () => menu.open(isOpen ? "" : id), { "class": "fault", "vars": at(folded),
+          "aria-label": t("stage.faults", { name }), "aria-expanded": isOpen }),
       isOpen && row(Math.min(layout.buttonsEnd, layout.width - faults.length * BUTTON.w)));
   });
 

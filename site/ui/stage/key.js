@@ -58,6 +58,7 @@ function marks(t) {
       lost: record({ look: "lost", word: t("stage.cell.lost") }),
       torn: record({ look: "damaged", word: t("stage.cell.torn") }),
       removed: record({ look: "ghost", word: t("stage.cell.compacted") }),
+      above: record({ above: "seq 4" }),
       selected: [record(), rect({ x: X - 37, y: Y - 32, w: 74, h: 58 }, 8, "none", "ink",
         { "stroke-width": 3 })],
     },
@@ -87,6 +88,11 @@ function marks(t) {
     actors: {
       leader: broker("indigo", "elect", {}),
       off: broker("cut", "cross", { "stroke-dasharray": "6 4" }),
+      coordinator: [rect({ x: X - 62, y: Y - 14, w: 124, h: 28 }, 8, "sheet", "line"),
+        glyph("coordinator", X - 45, Y, 18, "indigo"),
+        label(t("stage.role.coordinator"), X + 10, Y, { weight: 700 })],
+      pile: ["rice", "tea", "tea"].map((text, i) =>
+        chip({ kind: "append", label: text, tint: `tint-${i ? 0 : 1}` }, X, Y + 23 - i * 23, 12)),
       isolated: [line(wire, "line"), rect({ x: X - 11, y: Y - 4, w: 22, h: 8 }, 0, "sheet"),
         glyph("cross", X, Y, 15, "differs")],
       unanswered: line(wire, "line", 1.5, DOTTED),

@@ -182,9 +182,9 @@ export class Layout {
     const has = (/** @type {string[]} */ ...names) => names.some((name) => uses.has(name));
     const captions = has("lookups", "assignments", "ages") ? 17 : 0;
     const flags = has("assignments") ? FLAGS : 0;
-    const above = HEAD + (this.isNarrow ? 34 : 42);
+    const above = HEAD + (this.isNarrow ? 38 : 42);
     const spare = card.h - above - 8 - captions - flags;
-    const note = has("lookups", "windows", "min-bytes", "swap") && spare >= 44 + 22 ? 22 : 0;
+    const note = has("lookups", "windows", "min-bytes", "swap") && spare >= 40 + 22 ? 22 : 0;
     const h = Math.min(spare - note, this.height > 340 ? 72 : 60);
     if (!this.isNarrow) card.y += Math.max(this.height - STANDARD_HEIGHT - this.menu, 0) / 2.5;
     if (!this.isNarrow || consumers.length === 0) {
@@ -193,8 +193,8 @@ export class Layout {
     const y = card.y + above;
     const under = y + h + 6;
     this.cards.set(broker, card);
-    this.axis = y - 15;
-    this.rows.push({ broker, index: 0, card, y, h, over: y - (this.isNarrow ? 28 : 31),
+    this.axis = y - (this.isNarrow ? 14 : 15);
+    this.rows.push({ broker, index: 0, card, y, h, over: y - (this.isNarrow ? 29 : 31),
       captions: captions ? under + 9 : null, flags: flags ? under + captions + 10 : null,
       note: note ? under + captions + flags + 12 : null });
   }

@@ -88,7 +88,7 @@ function cellsView(t, moment, log, selected, { before, settled }) {
   const { row } = log;
   const captionOf = row.captions === null ? null : captionsOf(t, moment, log);
   const isAbout = ["duplicate", "lookup"].includes(event?.kind ?? "") && event?.from === row.broker;
-  return columns.shown.map((column, slot) => {
+  const drawn = columns.shown.map((column, slot) => {
     const box = moment.cellBox(row, slot);
     const copy = copyAt(log, column);
     if (!copy) return vacancyView(t, log, column, box);
@@ -111,6 +111,9 @@ function cellsView(t, moment, log, selected, { before, settled }) {
     caption && label(caption.text, box.x + box.w / 2, row.captions ?? 0,
       { colour: caption.colour, weight: caption.isStrong ? 700 : 400, max: layout.pitch - 4 }));
   });
+  // The empty slots go first, so that a new cell slides over them.
+  return [drawn.map((each) => each.tag === "rect" && each),
+    drawn.map((each) => each.tag !== "rect" && each)];
 }
 
 /**

@@ -49,8 +49,8 @@ export function route(moment, from, to, partition) {
   const isProducer = cast.producers.includes(from);
   if (!layout.isNarrow) {
     if (to === cast.coordinator) {
-      return elbow([seat.x - seat.r - 4, seat.y], [edge + 48, seat.y], [edge + 48, middle],
-        [edge, middle]);
+      const lane = edge + (layout.isCluster ? 88 : 48); // clear of the followers' wires
+      return elbow([seat.x - seat.r - 4, seat.y], [lane, seat.y], [lane, middle], [edge, middle]);
     }
     const row = (layout.rows.length === 1 ? logs[0] : !isProducer && !layout.isCluster
       && logs.find(({ replica }) => replica.partition === partition)) || null;
@@ -116,7 +116,8 @@ export function wiresView(moment) {
         .filter(({ actor, partition }) => actor === id
           && logs.some(({ replica }) => replica.partition === partition));
       return [
-        id === moment.reader && hasCoordinator(moment) && wire(id, cast.coordinator),
+        id === moment.reader && !layout.isCluster && hasCoordinator(moment)
+          && wire(id, cast.coordinator),
         assigned.length > 1 ? assigned.map(({ partition }) => wire(id, leader, "indigo", partition))
           : !isBorrowed && wire(id, leader, "line", assigned[0]?.partition),
       ];
