@@ -51,9 +51,11 @@ for (const lang of ["th", "en"]) {
 
     const [preset, own, exercise] = [0, 1, 2].map((at) => playgroundOn(page, lang, at));
     await preset.press("drop-ack");
-    await expect(preset.lane("disk")).toContainText("tea");
+    await preset.toEnd();
+    await expect(preset.cells).toHaveAccessibleName(/^tea/);
     await own.element.scrollIntoViewIfNeeded();
-    await expect(own.element).toContainText("DUPLICATE");
+    await expect.poll(() => own.element.evaluate(({ result }) => result?.text))
+      .toContain("DUPLICATE");
     await exercise.element.scrollIntoViewIfNeeded();
     await expect(exercise.status).toHaveText(pattern(lang, "play.unsolved"));
     await exercise.press("retry");
@@ -87,9 +89,10 @@ test("another origin, one file and an iframe work as the guide says",
       await expect(alert).toBeHidden();
     }
     await page.goto(put(mine, "frame.html", pageWith("th", code("<iframe "))));
-    const { press, lane } = playgroundOn(page.frameLocator("iframe"), "th");
+    const { press, toEnd, cells } = playgroundOn(page.frameLocator("iframe"), "th");
     await press("drop-ack");
-    await expect(lane("disk")).toContainText("tea");
+    await toEnd();
+    await expect(cells).toHaveAccessibleName(/^tea/);
   });
 
 test("a policy of nonces needs only what the guide says", async ({ page, site, other: mine }) => {

@@ -52,7 +52,8 @@ test("an English element shows English, has the Thai a tab away, and returns the
     const second = elementOn(page, 1, "th");
     await second.run.click();
     await expect(second.output).toContainText("scan ไป 6 batch");
-    await expect(second.host.getByRole("group", { name: text("th", "demo.language") })).toHaveCount(0);
+    await expect(second.host.getByRole("group", { name: text("th", "demo.language") }))
+      .toHaveCount(0);
   });
 
 // `source` is the start of the line as the bundle spells it. Its fifth byte becomes "X".

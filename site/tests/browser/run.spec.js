@@ -168,16 +168,16 @@ test("Run plays a section from its opening state, and nothing moves @smoke",
     const element = page.locator("klog-demo[section=resend]");
     const { run, status } = demoOf(element, "en");
     const { cells, sentence, timeline } = playgroundOf(element);
-    await element.scrollIntoViewIfNeeded();
+    await run.evaluate((button) => button.scrollIntoView({ block: "center" }));
     const top = async () => (await run.boundingBox()).y - (await element.boundingBox()).y;
     const before = await top();
     await expect(cells.last()).toHaveAccessibleName(/^#9, offset 9/);
     await run.click();
     await expect(status).toHaveText(identical("en"));
+    expect(await top()).toBeCloseTo(before, 0);
     await timeline.press("End");
     await expect(sentence).toContainText("A duplicate is a success");
     await expect(cells.last()).toHaveAccessibleName(/^#9, offset 9/);
-    expect(await top()).toBeCloseTo(before, 0);
     await expect(page.locator("klog-demo[section=semantics]").getByRole("slider")).toHaveCount(0);
   });
 

@@ -67,7 +67,7 @@ export function misfits() {
       if (overflowX === "auto" || overflowX === "scroll") {
         if (at.scrollWidth <= at.clientWidth) {
           if (at.scrollHeight <= at.clientHeight) continue;
-          if (at.querySelector("button")) return ""; // the focus scrolls a list of them
+          if (at.querySelector("button, a[href]")) return ""; // the focus scrolls a list of them
         }
         // The caret of a text area scrolls the box around it.
         return at instanceof HTMLElement && at.tabIndex >= 0 || at.querySelector("textarea") ? ""

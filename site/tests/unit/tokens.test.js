@@ -100,7 +100,8 @@ test("text and backgrounds use only the tokens that are checked for them", () =>
     for (const [rule, value] of css.matchAll(/(?<![a-z-])color:\s*([^;}]+)/g)) {
       const used = tokensIn(value);
       assert.ok(SYSTEM.test(value) || used.length > 0, `${path}: ${rule}`);
-      assert.ok(used.every((name) => [...texts, "paper", "sheet"].includes(name)), `${path}: ${rule}`);
+      assert.ok(used.every((name) => [...texts, "paper", "sheet"].includes(name)),
+        `${path}: ${rule}`);
     }
     // Indigo, cut, line and hair also fill shapes that have no text.
     const allowed = [...surfaces, ...tints, "indigo", "cut", "line", "hair"];
