@@ -306,8 +306,10 @@ export class Component {
     this.isDirty = false;
     const { host, kind, controller, lang } = this;
     try {
-      this.states?.clear();
-      this.states?.add(controller.state);
+      if (!this.states?.has(controller.state)) { // any change restyles the whole element
+        this.states?.clear();
+        this.states?.add(controller.state);
+      }
     } catch { /* old browsers have no custom states */ }
     const content = this.view?.render() ?? null;
     const focused = this.root.activeElement;

@@ -17,6 +17,7 @@ const rendered = new WeakMap();
  * - `on…`: event handlers
  * - `key`: a new value replaces the element
  * - `vars`: custom properties, which a strict CSP allows through the CSSOM
+ * - `moveTo`: x and y in pixels, for an element that moves on every frame; `vars` would be slower
  * - `mount`: called with a new element, which is never updated afterwards
  * @param {string} tag
  * @param {VNode["props"] | null} [props]
@@ -45,20 +46,29 @@ function flatten(child, list = []) {
  * @param {Child} content
  */
 export function render(parent, content) {
-  const children = flatten(content);
-  const nodes = [...parent.childNodes];
-  for (const extra of nodes.splice(children.length)) extra.remove();
-  children.forEach((child, i) => {
-    const old = nodes[i];
-    const node = patch(parent, old, child);
-    if (!old) parent.append(node);
-    else if (node !== old) old.replaceWith(node);
-  });
+  patchChildren(parent, flatten(content));
 }
 
 /**
  * @param {Element | ShadowRoot} parent
- * @param {Node | undefined} node
+ * @param {VNode["children"]} children
+ * @param {VNode["children"]} [before] what they were, if that is known
+ */
+function patchChildren(parent, children, before) {
+  let old = parent.firstChild;
+  for (const [i, child] of children.entries()) {
+    const next = old?.nextSibling ?? null;
+    const node = old && child === before?.[i] ? old : patch(parent, old, child);
+    if (!old) parent.append(node);
+    else if (node !== old) old.replaceWith(node);
+    old = next;
+  }
+  while (old && parent.childNodes.length > children.length) parent.lastChild?.remove();
+}
+
+/**
+ * @param {Element | ShadowRoot} parent
+ * @param {Node | null} node
  * @param {VNode | string} next
  */
 function patch(parent, node, next) {
@@ -71,11 +81,12 @@ function patch(parent, node, next) {
   const old = node && rendered.get(node);
   if (node && old === next) return node; // a view has kept its description
   const isReused = old?.tag === tag && old.props.key === props.key;
-  const isSVG = tag === "svg" || /** @type {Element} */ (parent).namespaceURI === SVG;
   const element = /** @type {HTMLElement} */ (isReused ? node
-    : isSVG ? document.createElementNS(SVG, tag) : document.createElement(tag));
+    : tag === "svg" || /** @type {Element} */ (parent).namespaceURI === SVG
+      ? document.createElementNS(SVG, tag) : document.createElement(tag));
   if (isReused && props.mount) return element;
-  render(element, next.children); // first, because a select's value needs its options
+  // First, because a select's value needs its options.
+  patchChildren(element, next.children, isReused ? old.children : undefined);
   setProps(element, isReused ? old.props : {}, props);
   rendered.set(element, next);
   props.mount?.(element);
@@ -88,15 +99,22 @@ function patch(parent, node, next) {
  * @param {VNode["props"]} props
  */
 function setProps(element, old, props) {
-  for (const name of Object.keys({ ...old, ...props })) {
+  const names = Object.keys(props);
+  for (const name in old) if (!(name in props)) names.push(name);
+  for (const name of names) {
     const value = props[name];
     const isLive = LIVE.includes(name);
     if (name === "key" || name === "mount") continue;
     if (value === (isLive ? Reflect.get(element, name) : old[name])) continue;
     if (isLive || name.startsWith("on")) Reflect.set(element, name, value ?? "");
     else if (name === "vars") {
+      for (const key in value) {
+        // eslint-disable-next-line no-restricted-properties
+        if (value[key] !== old.vars?.[key]) element.style.setProperty(`--${key}`, value[key]);
+      }
+    } else if (name === "moveTo") {
       // eslint-disable-next-line no-restricted-properties
-      for (const key in value) element.style.setProperty(`--${key}`, value[key]);
+      element.style.transform = value ? `translate(${value[0]}px, ${value[1]}px)` : "";
     } else if (name.startsWith("aria-") && typeof value === "boolean") {
       element.setAttribute(name, String(value));
     } else if (value === false || value === null || value === undefined) {

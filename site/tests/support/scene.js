@@ -44,10 +44,10 @@ export function readScene(root) {
       if (value) scene[list].push({ ...boxOf(first(node)), name: `${name} ${value}`, within });
     }
     for (const child of children) visit(child, within);
-    if (props.class === "flying") {
+    if (props.moveTo) {
       const chip = scene.chips.at(-1);
-      chip.x += parseFloat(props.vars.x);
-      chip.y += parseFloat(props.vars.y);
+      chip.x += props.moveTo[0];
+      chip.y += props.moveTo[1];
     }
   };
   visit(root, {});

@@ -24,7 +24,7 @@ import { transportButtons } from "./transport.js";
 /** @typedef {"stage" | "sentence" | "buttons" | "scrubber" | "lanes" | "tools"} Part */
 
 const EMPTY_STAGE_HEIGHT = 288;
-/** When events pass faster than this, only the stage and the scrubber keep up with every one. */
+/** When events pass faster than this, only the stage keeps up with every one. */
 const MIN_REPORT_MS = 200;
 /** Briefer events would only flicker, so the stage too is drawn at that interval. */
 const MIN_ANIMATED_MS = 80;
@@ -264,9 +264,8 @@ export class Player {
       playhead.advance(surfaces.stage.isDisplayed ? elapsed : Infinity);
       const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS;
       if (isDue || !playhead.isPlaying) this.report();
-      else if (playhead.shown !== shown) {
-        if (playhead.beatMs / this.speed >= MIN_ANIMATED_MS) surfaces.stage.draw();
-        surfaces.scrubber.draw();
+      else if (playhead.shown !== shown && playhead.beatMs / this.speed >= MIN_ANIMATED_MS) {
+        surfaces.stage.draw();
       }
     }
     loop.isRunning = this.isPlaying;

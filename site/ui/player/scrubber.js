@@ -27,30 +27,29 @@ export class Scrubber {
   /** @param {Player} player */
   constructor(player) {
     this.player = player;
-    /** @private @type {{ inputs: unknown[], view: VNode } | null} they are not drawn per frame */
+    /** @private @type {{ inputs: unknown[], view: VNode } | null} they are not drawn per event */
     this.marks = null;
   }
 
   /** @param {number} width */
   view(width) {
     const { player } = this;
-    const { t, playhead: { beats, shown, count }, limits: { first, last } } = player;
+    const { t, playhead: { beats, count }, limits: { first, last } } = player;
     const xOf = (/** @type {number} */ position) =>
       INSET + clamp((position - first) / (last - first || 1), 0, 1) * (width - 2 * INSET);
     const inputs = [beats, first, last, width];
     if (!this.marks?.inputs.every((input, i) => input === inputs[i])) {
       this.marks = { inputs, view: this.marksView(first, last, xOf) };
     }
-    const x = xOf(shown);
+    const x = xOf(count);
     const value = clamp(count, first, last) - first;
     const oninput = (/** @type {any} */ { target }) => player.moveTo(first + Number(target.value));
     return [
       h("svg", { width, "height": HEIGHT, "aria-hidden": true }, width > 0 && [
         rect({ x: INSET, y: 25, w: width - 2 * INSET, h: 4 }, 2, "hair"),
-        this.marks.view]),
-      // These two move on every frame, so they are layers that need no painting.
-      h("i", { class: "played", vars: { part: Math.max(x - INSET, 0) / (width - 2 * INSET) } }),
-      h("i", { class: "thumb", vars: { x: `${Math.max(x, INSET)}px` } }),
+        this.marks.view,
+        rect({ x: INSET, y: 25, w: x - INSET, h: 4 }, 2, "indigo"),
+        rect({ x: x - 7, y: 20, w: 14, h: 14 }, 7, "indigo", "sheet", { "stroke-width": 2 })]),
       h("input", { "type": "range", "min": 0, "max": last - first, "value": String(value), oninput,
         "aria-label": t("player.timeline"), "aria-valuetext": value === 0 ? t("player.start")
           : t("player.position", { count: value, total: last - first }) }),

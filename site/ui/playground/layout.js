@@ -88,8 +88,8 @@ export class Layout {
     const isNear = hasStage && !isGolden && (hasGuide || source.goal !== "");
     const examples = this.has("examples") && examplesMenu(playground);
     return frame({
-      state: [hasGuide && "guided", !hasStage && "plain", hasDrawers && `drawer-${this.drawer}`]
-        .filter(Boolean).join(" "),
+      state: [hasGuide && "guided", !hasStage && "plain", hasDrawers && `drawer-${this.drawer}`,
+        sweeps.some(Boolean) && "with-sweep"].filter(Boolean).join(" "),
       player: hasStage && [examples, !hasGuide && controls, this.player(Boolean(script)),
         isNear ? verdict : hasGuide && this.failure(), hasDrawers && script],
       lanes: hasStage && [playground.shows("picture") && playground.player.lanesView(),

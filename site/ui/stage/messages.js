@@ -211,7 +211,7 @@ export class Messages {
     const wire = !isDropped && arrow(path, ARROWS[spec.kind] ?? "indigo", 2.5);
     if (part < ARRIVES) {
       return { still: h("g", props, wire), flying: h("div",
-        { "class": "flying", "aria-hidden": true, "vars": { x: `${x}px`, y: `${y}px` }, ...props },
+        { "class": "flying", "aria-hidden": true, "moveTo": [x, y], ...props },
         h("svg", { width: 1, height: 1 }, chip(spec, 0, 0, size))) };
     }
     const fallen = ease((part - ARRIVES) / (1 - ARRIVES));
