@@ -35,6 +35,7 @@ test("the steps follow presses, the scrubber, free play, Undo and Run @smoke",
     await button("play.script").click();
     await button("play.undo").click();
     await expect.poll(() => saved(page)).toBeNull();
+    await expect(status).toHaveText(pattern("en", "play.same")); // the guide's story is back
 
     await timeline.press("End");
     await hasStatuses("done done done done done done");
