@@ -112,6 +112,13 @@ test("without a stage the faults are buttons, and a bad field is refused", async
   await expect(plain.button("play.crash")).toBeDisabled();
 });
 
+test("an embed with a stage can restart a running broker", async ({ page, site }) => {
+  const play = await openLesson({ page, site },
+    '<klog-playground controls="crash restart" script="send tea"></klog-playground>');
+  await play.press("restart-cleanly");
+  await expect(play.script).toHaveValue("send tea\nrestart\n");
+});
+
 test("an error is shown at its line and in the sentence", async ({ page, site }) => {
   const play = await open({ page, site });
   await play.script.fill("send tea\n");

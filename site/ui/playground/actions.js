@@ -95,9 +95,11 @@ export class Actions {
     const hasStage = playground.shows("picture") || playground.shows("log");
     const names = [...new Set(playground.controls)].filter((name) =>
       Object.hasOwn(BUTTONS, name) && name !== "send" && !(hasStage && FAULTS.includes(name)));
-    // On the stage, a running broker has Unplug in place of Restart.
+    // On the stage, a running broker has Unplug in place of Restart. An author's lesson may need
+    // both; the course's short bars do not.
     const isLong = names.length > ROOM.wide;
-    if (hasStage && isLong && this.has("crash") && this.has("restart")) names.push("restart");
+    if (hasStage && (isLong || !playground.context.course) && this.has("crash")
+      && this.has("restart")) names.push("restart");
     const withMenu = this.has("broker") && names.find((name) => ON_BROKER.includes(name));
     const tools = names.map((name) => {
       const [iconName = "", ...before] = BUTTONS[name] ?? [];
