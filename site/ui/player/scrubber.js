@@ -44,12 +44,6 @@ export class Scrubber {
     const x = xOf(count);
     const value = clamp(count, first, last) - first;
     const oninput = (/** @type {any} */ { target }) => player.moveTo(first + Number(target.value));
-    // Where the value would not change, Firefox scrolls the page instead.
-    const onkeydown = (/** @type {KeyboardEvent} */ event) => {
-      if (event.key !== "Home" && event.key !== "End") return;
-      event.preventDefault();
-      player.moveTo(event.key === "Home" ? first : last);
-    };
     return [
       h("svg", { width, "height": HEIGHT, "aria-hidden": true }, width > 0 && [
         rect({ x: INSET, y: 25, w: width - 2 * INSET, h: 4 }, 2, "hair"),
@@ -57,8 +51,7 @@ export class Scrubber {
         rect({ x: INSET, y: 25, w: x - INSET, h: 4 }, 2, "indigo"),
         rect({ x: x - 7, y: 20, w: 14, h: 14 }, 7, "indigo", "sheet", { "stroke-width": 2 })]),
       h("input", { "type": "range", "min": 0, "max": last - first, "value": String(value), oninput,
-        onkeydown, "aria-label": t("player.timeline"),
-        "aria-valuetext": value === 0 ? t("player.start")
+        "aria-label": t("player.timeline"), "aria-valuetext": value === 0 ? t("player.start")
           : t("player.position", { count: value, total: last - first }) }),
     ];
   }
