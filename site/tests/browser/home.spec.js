@@ -24,6 +24,7 @@ for (const [path, width, height] of [["en/", 1280, 800], ["", 390, 844]]) {
       await endsWith(2);
       await idempotent.check();
       await endsWith(1);
+      await page.evaluate(() => scrollTo(0, 0)); // in Firefox, Playwright centres what it clicks
       for (const each of [page.getByRole("heading", { level: 1 }), teas, retry, idempotent]) {
         await expect(each).toBeInViewport({ ratio: 1 });
       }
