@@ -1,6 +1,7 @@
 // Plays a story: the stage, a sentence, the transport and the lanes, all following one playhead.
 
 import { h } from "../dom.js";
+import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
 import { lanesPicture } from "./lanes.js";
 import { PACES, Playhead } from "./playhead.js";
@@ -23,7 +24,6 @@ import { transportButtons } from "./transport.js";
 /** @typedef {(actor: string) => Fault[]} Faults */
 /** @typedef {"stage" | "sentence" | "buttons" | "scrubber" | "lanes" | "tools"} Part */
 
-const EMPTY_STAGE_HEIGHT = 288;
 /** When events pass faster than this, only the stage keeps up with every one. */
 const MIN_REPORT_MS = 200;
 /** Briefer events would only flicker, so the stage too is drawn at that interval. */
@@ -245,7 +245,7 @@ export class Player {
    */
   stageView(width, height) {
     const isReady = this.recording !== null && width > 0;
-    const least = isReady ? this.stage.height(width) : EMPTY_STAGE_HEIGHT;
+    const least = isReady ? this.stage.height(width) : STANDARD_HEIGHT;
     return [h("div", { class: "strut", vars: { height: `${least}px` } }),
       isReady && h("div", { class: "canvas" }, this.stagePicture(width, Math.max(least, height))),
       !this.recording && h("div", { class: "empty" }, this.empty)];
