@@ -28,6 +28,11 @@ const (
 	GroupAuthorizationFailed           Code = 30
 	InvalidTimestamp                   Code = 32
 	UnsupportedVersion                 Code = 35
+	TopicAlreadyExists                 Code = 36
+	InvalidPartitions                  Code = 37
+	InvalidReplicationFactor           Code = 38
+	InvalidReplicaAssignment           Code = 39
+	InvalidConfig                      Code = 40
 	InvalidRequest                     Code = 42
 	UnsupportedForMessageFormat        Code = 43
 	PolicyViolation                    Code = 44
@@ -45,6 +50,8 @@ const (
 	InvalidRecord                      Code = 87
 	ProducerFenced                     Code = 90
 	UnknownTopicID                     Code = 100
+	MismatchedEndpointType             Code = 114
+	UnsupportedEndpointType            Code = 115
 	TransactionAbortable               Code = 120
 )
 
@@ -65,6 +72,11 @@ var names = map[Code]string{
 	GroupAuthorizationFailed:           "GROUP_AUTHORIZATION_FAILED",
 	InvalidTimestamp:                   "INVALID_TIMESTAMP",
 	UnsupportedVersion:                 "UNSUPPORTED_VERSION",
+	TopicAlreadyExists:                 "TOPIC_ALREADY_EXISTS",
+	InvalidPartitions:                  "INVALID_PARTITIONS",
+	InvalidReplicationFactor:           "INVALID_REPLICATION_FACTOR",
+	InvalidReplicaAssignment:           "INVALID_REPLICA_ASSIGNMENT",
+	InvalidConfig:                      "INVALID_CONFIG",
 	InvalidRequest:                     "INVALID_REQUEST",
 	UnsupportedForMessageFormat:        "UNSUPPORTED_FOR_MESSAGE_FORMAT",
 	PolicyViolation:                    "POLICY_VIOLATION",
@@ -82,6 +94,8 @@ var names = map[Code]string{
 	InvalidRecord:                      "INVALID_RECORD",
 	ProducerFenced:                     "PRODUCER_FENCED",
 	UnknownTopicID:                     "UNKNOWN_TOPIC_ID",
+	MismatchedEndpointType:             "MISMATCHED_ENDPOINT_TYPE",
+	UnsupportedEndpointType:            "UNSUPPORTED_ENDPOINT_TYPE",
 	TransactionAbortable:               "TRANSACTION_ABORTABLE",
 }
 

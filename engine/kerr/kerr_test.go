@@ -33,6 +33,11 @@ func TestCodesHaveKafkasNumbersAndNames(t *testing.T) {
 		{30, "GROUP_AUTHORIZATION_FAILED", kerr.GroupAuthorizationFailed},
 		{32, "INVALID_TIMESTAMP", kerr.InvalidTimestamp},
 		{35, "UNSUPPORTED_VERSION", kerr.UnsupportedVersion},
+		{36, "TOPIC_ALREADY_EXISTS", kerr.TopicAlreadyExists},
+		{37, "INVALID_PARTITIONS", kerr.InvalidPartitions},
+		{38, "INVALID_REPLICATION_FACTOR", kerr.InvalidReplicationFactor},
+		{39, "INVALID_REPLICA_ASSIGNMENT", kerr.InvalidReplicaAssignment},
+		{40, "INVALID_CONFIG", kerr.InvalidConfig},
 		{42, "INVALID_REQUEST", kerr.InvalidRequest},
 		{43, "UNSUPPORTED_FOR_MESSAGE_FORMAT", kerr.UnsupportedForMessageFormat},
 		{44, "POLICY_VIOLATION", kerr.PolicyViolation},
@@ -48,6 +53,8 @@ func TestCodesHaveKafkasNumbersAndNames(t *testing.T) {
 		{87, "INVALID_RECORD", kerr.InvalidRecord},
 		{90, "PRODUCER_FENCED", kerr.ProducerFenced},
 		{100, "UNKNOWN_TOPIC_ID", kerr.UnknownTopicID},
+		{114, "MISMATCHED_ENDPOINT_TYPE", kerr.MismatchedEndpointType},
+		{115, "UNSUPPORTED_ENDPOINT_TYPE", kerr.UnsupportedEndpointType},
 		{120, "TRANSACTION_ABORTABLE", kerr.TransactionAbortable},
 	}
 	for _, r := range rows {
