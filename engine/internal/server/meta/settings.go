@@ -1,7 +1,9 @@
 package meta
 
 import (
+	"cmp"
 	"errors"
+	"math"
 
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/partition"
@@ -17,6 +19,8 @@ type Settings struct {
 	MaxLogBytes            int64 // of all logs together; zero is no limit
 	Snapshots, Fencing     bool  // see partition.Config
 	ProducerIDExpirationMs int64 // without Snapshots, zero is never
+	AutoCreate             AutoCreate
+	FetchMaxBytes          int64 // of the records in a response; zero is no limit
 
 	// Of klog serve's process, which applies them itself.
 	MaxMemoryBytes                   int64 // MaxLogBytes, if the logs are in memory
@@ -34,11 +38,38 @@ type Settings struct {
 	SegmentBytes, SegmentMs        int64
 	IndexBytes, IndexIntervalBytes int64
 	MaxMessageBytes                int64
-	TimestampAfterMaxMs            int64 // zero is no limit
+	TimestampAfterMaxMs            int64  // zero is no limit
+	TimestampBeforeMaxMs           int64  // zero is no limit
+	LogAppendTime                  bool   // message.timestamp.type
+	Compression                    string // compression.type; "" and "producer" keep the producer's
+	FlushMessages, FlushMs         int64  // zero is "not given": see FlushLimits
 	MinISR                         int64
 	Deletes, Compacts              bool                 // cleanup.policy
 	Retention                      partition.Retention  // applies only if Deletes
 	Compaction                     partition.Compaction // applies only if Compacts, or on demand
+}
+
+// AutoCreate says which requests create a topic that does not exist.
+type AutoCreate int
+
+// The states of auto.create.topics.enable.
+const (
+	CreateOnFirstUse AutoCreate = iota // not given: any Metadata or Produce request
+	CreateOnRequest                    // true: a Metadata request that allows it
+	CreateNever                        // false
+)
+
+// FlushAtOnce is the FlushMs of flush.ms=0.
+const FlushAtOnce = -1
+
+// FlushLimits returns flush.messages and flush.ms in effect, where math.MaxInt64 is no limit.
+//
+// Differs from Kafka: if neither is given, each batch is synced.
+func (s *Settings) FlushLimits() (messages, ms int64) {
+	if s.FlushMs == 0 {
+		return cmp.Or(s.FlushMessages, 1), math.MaxInt64
+	}
+	return cmp.Or(s.FlushMessages, math.MaxInt64), max(s.FlushMs, 0)
 }
 
 // Override is a setting that a topic has of its own, in its canonical spelling.

@@ -1,6 +1,7 @@
 package meta
 
 import (
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -40,6 +41,7 @@ func TestEachDriverKeepsItsDefaults(t *testing.T) {
 	serve.MaxPartitions, serve.MaxMemoryBytes, serve.CleanIntervalMs = 1000, 256<<20, 15_000
 	serve.MaxConnections, serve.ConnectionIdleMs = 1024, 600_000
 	serve.MaxRequestBytes, serve.MaxQueuedBytes = 100<<20, 128<<20
+	serve.Compression, serve.MinISR, serve.FetchMaxBytes = "producer", 1, 55<<20
 	for d, want := range map[Driver]Settings{Scenario: scenario, Serve: serve} {
 		if got := Defaults(d); got != want {
 			t.Errorf("driver %d starts with\n%+v, want\n%+v", d, got, want)
@@ -80,13 +82,14 @@ func TestKafkaNamesHaveTheirUnitsAndPrecedence(t *testing.T) {
 func TestEverySettingChangesOnlyItself(t *testing.T) {
 	for _, d := range []Driver{Scenario, Serve} {
 		for _, k := range Keys(d) {
-			candidates := append(strings.Split(k.Values(), "|"), "25", "2", "0.25")
+			candidates := append(strings.Split(k.Values(), "|"), "2500", "2", "0.25")
 			text := candidates[slices.IndexFunc(candidates, func(text string) bool {
 				_, ok := k.Read(text)
 				return ok && text != k.Default
 			})]
 			base := Defaults(d)
 			base.ProducerIDExpirationMs = 1 // or else it depends on snapshots
+			base.FlushMessages = 1          // or else it depends on flush.ms
 			g := give(t, d, k.Name+"="+text)
 			changed := slices.DeleteFunc(base.Apply(g).InEffect(d), func(o Override) bool {
 				return slices.Contains(base.InEffect(d), o)
@@ -99,6 +102,32 @@ func TestEverySettingChangesOnlyItself(t *testing.T) {
 				k.Topic && topic != base.Apply(g) {
 				t.Errorf("%s as a topic's setting: %v, %+v", k.Name, err, topic)
 			}
+		}
+	}
+}
+
+func TestEachBatchIsSyncedUnlessAFlushSettingIsGiven(t *testing.T) {
+	const never = math.MaxInt64
+	for typed, want := range map[string][2]int64{
+		"":                             {1, never},
+		"flush.messages=10":            {10, never},
+		"flush.ms=1s":                  {never, 1000},
+		"flush.ms=0":                   {never, 0},
+		"flush.ms=5 flush.messages=10": {10, 5},
+	} {
+		s := Defaults(Serve).Apply(give(t, Serve, typed))
+		if messages, ms := s.FlushLimits(); [2]int64{messages, ms} != want {
+			t.Errorf("%q gives %d records and %d ms, want %v", typed, messages, ms, want)
+		}
+	}
+}
+
+func TestAutoCreateHasThreeStates(t *testing.T) {
+	for typed, want := range map[string]AutoCreate{"": CreateOnFirstUse,
+		"auto.create.topics.enable=true":        CreateOnRequest,
+		"KAFKA_AUTO_CREATE_TOPICS_ENABLE=false": CreateNever} {
+		if got := Defaults(Serve).Apply(give(t, Serve, typed)).AutoCreate; got != want {
+			t.Errorf("%q gives state %d, want %d", typed, got, want)
 		}
 	}
 }
@@ -140,6 +169,7 @@ func TestAMissingSettingIsExplainedOrCorrected(t *testing.T) {
 	}{
 		{Scenario, "max.connections", "only klog serve"},
 		{Serve, "default.replication.factor", "only a scenario"},
+		{Serve, "fsync", "use flush.messages or flush.ms"},
 		{Serve, "acks", "clients"},
 		{Serve, "KAFKA_LOG_DIRS", "--dir"},
 		{Serve, "max.compaction.lag.ms", "does not have"},

@@ -93,6 +93,8 @@ func WhyNot(d Driver, typed string, l narration.Language) string {
 	switch {
 	case r != nil && d == Scenario:
 		return l.Say("only klog serve has this setting", "setting นี้มีเฉพาะใน klog serve")
+	case r != nil && r.name == "fsync":
+		return "only a scenario has this setting; use flush.messages or flush.ms to sync less often"
 	case r != nil:
 		return "only a scenario has this setting"
 	}
@@ -135,8 +137,8 @@ const clientSettings = `acks auto.commit.interval.ms auto.offset.reset batch.siz
 
 // kafkaSettings are Kafka's broker and topic settings that the table lacks: the well-known ones,
 // and those that look like a misspelling of ours. A word that ends in a dot is a family.
-const kafkaSettings = `advertised.listeners auto.create.topics.enable auto.leader.rebalance.enable
-	broker. compression. controlled. controller. delete.topic.enable fetch.max.bytes
+const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
+	broker. compression. controlled. controller. delete.topic.enable
 	file.delete.delay.ms flush. group. inter.broker. leader. listener. listeners local.retention.
 	log.cleaner. log.cleaner.max.compaction.lag.ms log.dir log.dirs log.flush. log.local.
 	log.message. log.preallocate log.roll.jitter.
@@ -158,8 +160,9 @@ func isKafkaSetting(name string) bool {
 
 // Number returns the setting's value in s, or 0 if it is not a number.
 func (k Key) Number(s Settings) int64 {
-	if k.row == nil || k.row.field == nil {
+	if k.row == nil {
 		return 0
 	}
-	return *k.row.field(&s)
+	n, _ := option.Int(k.row.get(&s))
+	return n
 }

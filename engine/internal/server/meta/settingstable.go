@@ -1,6 +1,7 @@
 package meta
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 
@@ -27,7 +28,7 @@ type row struct {
 
 	scenario, serve *use // nil if the driver does not take it
 
-	// A number names its field. The other kinds have both functions.
+	// A number names its field. The other kinds have both functions, and either outranks the field.
 	field func(*Settings) *int64
 	read  func(*Settings) string
 	write func(*Settings, option.Value)
@@ -45,6 +46,19 @@ var table = []row{
 		min: 1, max: math.MaxInt32,
 		scenario: &use{"1", MaxScenarioPartitions}, serve: &use{preset: "1"},
 		field: func(s *Settings) *int64 { return &s.Partitions }},
+	{name: "auto.create.topics.enable", about: "true or false selects Kafka's rules",
+		kind: option.KindSwitch, serve: &use{preset: "on first use"},
+		read:  func(s *Settings) string { return [...]string{"", "on", "off"}[s.AutoCreate] },
+		write: func(s *Settings, v option.Value) { s.AutoCreate = CreateNever - AutoCreate(v.N) }},
+	{name: "flush.messages", kafka: "log.flush.interval.messages",
+		about: "sync after this many records", min: 1, topic: true,
+		serve: &use{preset: "1, or no limit with flush.ms"},
+		field: func(s *Settings) *int64 { return &s.FlushMessages },
+		read:  func(s *Settings) string { n, _ := s.FlushLimits(); return itoa(n) }},
+	{name: "flush.ms", kafka: "log.flush.interval.ms", about: "sync after this much time",
+		kind: option.KindTime, topic: true, serve: &use{preset: "no limit"},
+		read:  func(s *Settings) string { _, ms := s.FlushLimits(); return itoa(ms) },
+		write: func(s *Settings, v option.Value) { s.FlushMs = cmp.Or(v.N, FlushAtOnce) }},
 	{name: "fsync", about: "whether a batch is synced before its ack", kind: option.KindSwitch,
 		scenario: &use{preset: "on"},
 		read:     func(s *Settings) string { return option.OnOff(!s.SkipSync) },
@@ -88,6 +102,22 @@ var table = []row{
 		about: "how far ahead a record may be stamped", kind: option.KindTime, min: 1, topic: true,
 		serve: &use{preset: "3600000"},
 		field: func(s *Settings) *int64 { return &s.TimestampAfterMaxMs }},
+	{name: "message.timestamp.before.max.ms", kafka: "log.message.timestamp.before.max.ms",
+		about: "how far back a record may be stamped", kind: option.KindTime, min: 1, topic: true,
+		serve: &use{preset: "no limit"},
+		field: func(s *Settings) *int64 { return &s.TimestampBeforeMaxMs },
+		read:  func(s *Settings) string { return itoa(cmp.Or(s.TimestampBeforeMaxMs, math.MaxInt64)) }},
+	{name: "message.timestamp.type", kafka: "log.message.timestamp.type",
+		about: "LogAppendTime uses the broker's clock",
+		kind:  option.KindChoice, choices: "CreateTime|LogAppendTime", topic: true,
+		serve: &use{preset: "CreateTime"},
+		read:  (*Settings).timestampType,
+		write: func(s *Settings, v option.Value) { s.LogAppendTime = v.N == 1 }},
+	{name: "compression.type", about: "or store as uncompressed, gzip, snappy, lz4 or zstd",
+		kind: option.KindChoice, choices: "producer|uncompressed|gzip|snappy|lz4|zstd", topic: true,
+		serve: &use{preset: "producer"},
+		read:  func(s *Settings) string { return cmp.Or(s.Compression, "producer") },
+		write: func(s *Settings, v option.Value) { s.Compression = v.Text }},
 
 	{name: "cleanup.policy", kafka: "log.cleanup.policy", about: "or use compact or compact,delete",
 		kind: option.KindChoice, choices: "delete|compact|compact,delete|delete,compact", topic: true,
@@ -127,7 +157,8 @@ var table = []row{
 		min: 1, max: MaxScenarioBrokers, scenario: &use{preset: "1"},
 		field: func(s *Settings) *int64 { return &s.Replicas }},
 	{name: "min.insync.replicas", about: "the smallest ISR that takes acks=all",
-		min: 1, max: MaxScenarioBrokers, topic: true, scenario: &use{preset: "1"},
+		min: 1, max: math.MaxInt32, topic: true,
+		scenario: &use{"1", MaxScenarioBrokers}, serve: &use{preset: "1"},
 		field: func(s *Settings) *int64 { return &s.MinISR }},
 	{name: "replica.lag.time.max.ms", about: "how long a follower may be behind and stay in the ISR",
 		kind: option.KindTime, min: 1, max: MaxScenarioMs, scenario: &use{preset: "30000"},
@@ -140,6 +171,9 @@ var table = []row{
 		read:  (*Settings).truncation,
 		write: func(s *Settings, v option.Value) { s.TruncateToHighWatermark = v.Text != "epoch" }},
 
+	{name: "fetch.max.bytes", about: "the most record data in a Fetch response",
+		kind: option.KindSize, min: 1024, max: math.MaxInt32, serve: &use{preset: "57671680"},
+		field: func(s *Settings) *int64 { return &s.FetchMaxBytes }},
 	{name: "max.memory.bytes", about: "of records, without --dir",
 		kind: option.KindSize, min: 1, serve: &use{preset: "268435456"},
 		field: func(s *Settings) *int64 { return &s.MaxMemoryBytes }},
@@ -181,6 +215,13 @@ func (s *Settings) policy() string {
 	return "delete"
 }
 
+func (s *Settings) timestampType() string {
+	if s.LogAppendTime {
+		return "LogAppendTime"
+	}
+	return "CreateTime"
+}
+
 func (s *Settings) truncation() string {
 	if s.TruncateToHighWatermark {
 		return "high-watermark"
@@ -189,14 +230,14 @@ func (s *Settings) truncation() string {
 }
 
 func (r *row) get(s *Settings) string {
-	if r.field == nil {
+	if r.read != nil {
 		return r.read(s)
 	}
 	return itoa(*r.field(s))
 }
 
 func (r *row) set(s *Settings, v option.Value) {
-	if r.field == nil {
+	if r.write != nil {
 		r.write(s, v)
 	} else {
 		*r.field(s) = v.N
