@@ -43,6 +43,7 @@ type Broker struct {
 	options Options
 	cmd     *exec.Cmd
 	exited  chan struct{}
+	markers int // written by Settle
 }
 
 // Start starts a broker, and returns when it serves clients.
