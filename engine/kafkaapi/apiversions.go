@@ -1,9 +1,7 @@
 package kafkaapi
 
 import (
-	"encoding/binary"
 	"fmt"
-	"io"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
@@ -33,12 +31,19 @@ func (c call) apiVersions(body []byte) ([]byte, error) {
 		c.APIVersion, response.ErrorCode = 0, int16(kerr.UnsupportedVersion)
 		response.ApiKeys = []kmsg.ApiVersionsResponseApiKey{apiVersionsRange}
 	case c.APIVersion >= 3:
-		name, version, err := clientSoftware(body)
+		decoded, err := c.decode(body)
 		if err != nil {
 			return nil, fmt.Errorf("ApiVersions request: %w", err)
 		}
-		if !isSoftwareName(name) || !isSoftwareName(version) {
+		req := decoded.(*kmsg.ApiVersionsRequest)
+		if !isSoftwareName(req.ClientSoftwareName) || !isSoftwareName(req.ClientSoftwareVersion) {
 			response.ErrorCode, response.ApiKeys = int16(kerr.InvalidRequest), nil
+		}
+	}
+	if err := c.injected(""); err != nil && response.ErrorCode == 0 {
+		response.ErrorCode, response.ApiKeys = int16(wireCode(err)), nil
+		if wireCode(err) == kerr.UnsupportedVersion {
+			c.APIVersion, response.ApiKeys = 0, []kmsg.ApiVersionsResponseApiKey{apiVersionsRange}
 		}
 	}
 	return c.frame(response, 0), nil
@@ -46,7 +51,7 @@ func (c call) apiVersions(body []byte) ([]byte, error) {
 
 // isSoftwareName accepts ASCII letters and digits, with dots and hyphens between them. A regular
 // expression would add 300 kB to the program.
-func isSoftwareName(name []byte) bool {
+func isSoftwareName(name string) bool {
 	for i, c := range name {
 		alphanumeric := '0' <= c && c <= '9' || 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z'
 		if !alphanumeric && (c != '.' && c != '-' || i == 0 || i == len(name)-1) {
@@ -54,33 +59,4 @@ func isSoftwareName(name []byte) bool {
 		}
 	}
 	return len(name) > 0
-}
-
-// clientSoftware returns the two strings of a flexible ApiVersions request. body starts at the
-// header's tagged fields. kmsg would allocate for each tagged field.
-func clientSoftware(body []byte) (name, version []byte, err error) {
-	if len(body) > maxRequestBytes {
-		return nil, nil, fmt.Errorf("%d bytes, and the limit is %d", len(body), maxRequestBytes)
-	}
-	take := func(size uint64) (taken []byte) {
-		if size > uint64(len(body)) {
-			size, err = 0, io.ErrUnexpectedEOF
-		}
-		taken, body = body[:size], body[size:]
-		return taken
-	}
-	number := func() uint64 {
-		n, size := binary.Uvarint(body)
-		if take(uint64(size)); size == 0 {
-			err = io.ErrUnexpectedEOF
-		}
-		return n
-	}
-	for tags := number(); tags > 0 && err == nil; tags-- {
-		number()
-		take(number())
-	}
-	name = take(number() - 1)
-	version = take(number() - 1)
-	return name, version, err
 }

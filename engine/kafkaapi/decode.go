@@ -2,74 +2,130 @@ package kafkaapi
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
+	"math"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// decode returns the request in body, whose record data it refers to.
-func (b *Broker) decode(c call, body []byte) (req kmsg.Request, err error) {
-	req = kmsg.RequestForKey(c.APIKey)
+// Decoding turns a few bytes into a large struct, so only record data may make a request large.
+const (
+	maxEntries      = 10_000  // in all the arrays of one request
+	maxRequestBytes = 1 << 20 // of a request other than Produce
+)
+
+var (
+	errEntries   = fmt.Errorf("more than %d topics, partitions and other entries", maxEntries)
+	errTruncated = errors.New("it ends in the middle of a field")
+	errLength    = errors.New("a field has an invalid length")
+)
+
+// decode returns the request that follows the client id, and refers to its record data. kmsg
+// allocates for each entry that a request announces, so a scanner counts them first.
+func (c call) decode(data []byte) (kmsg.Request, error) {
+	if c.APIKey != kmsg.Produce.Int16() && len(data) > maxRequestBytes {
+		return nil, fmt.Errorf("%d bytes, and the limit is %d", len(data), maxRequestBytes)
+	}
+	req := kmsg.RequestForKey(c.APIKey)
 	req.SetVersion(c.APIVersion)
-	if c.APIKey == kmsg.Produce.Int16() {
-		if produceEntries(body) > maxEntries {
-			return nil, errEntries
-		}
-		return req, req.ReadFrom(body)
+	s := scanner{rest: data, flexible: req.IsFlexible()}
+	s.skipTags() // the header's
+	body := s.rest
+	if s.skip(layoutOf(c.APIKey, c.APIVersion)); s.err != nil {
+		return nil, s.err
 	}
-	if len(body) > maxRequestBytes {
-		return nil, fmt.Errorf("%d bytes, and the limit is %d", len(body), maxRequestBytes)
-	}
-	b.withWorkspace(func(*workspace) {
-		if err = req.ReadFrom(body); err == nil && entries(req) > maxEntries {
-			err = errEntries
-		}
-	})
-	return req, err
+	return req, req.ReadFrom(body)
 }
 
-// entries counts the topics and partitions of a decoded request.
-func entries(req kmsg.Request) (n int) {
-	switch req := req.(type) {
-	case *kmsg.MetadataRequest:
-		n = len(req.Topics)
-	case *kmsg.FetchRequest:
-		req.ForgottenTopics = nil // only for fetch sessions, and not worth keeping through a wait
-		for _, t := range req.Topics {
-			n += 1 + len(t.Partitions)
-		}
-	case *kmsg.ListOffsetsRequest:
-		for _, t := range req.Topics {
-			n += 1 + len(t.Partitions)
-		}
-	}
-	return n
+// scanner walks over a request without allocating. It stops at its first error.
+type scanner struct {
+	rest     []byte
+	flexible bool
+	entries  int64
+	err      error
 }
 
-// produceEntries adds up the counts of topics and partitions that a Produce request announces, for
-// which kmsg allocates before it reads them. It stops beyond maxEntries.
-func produceEntries(body []byte) int64 {
-	take := func(size int64) []byte {
-		taken := body[:min(max(size, 0), int64(len(body)))]
-		body = body[len(taken):]
-		return taken
-	}
-	length := func(size int64) int64 { // 0 for null, and at the end of the body
-		var b [8]byte
-		copy(b[:], take(size))
-		return max(int64(binary.BigEndian.Uint64(b[:]))>>(64-8*size), 0)
-	}
-	take(length(2)) // transactional id
-	take(6)         // acks and timeout
-	topics := length(4)
-	total := topics
-	for ; topics > 0 && total <= maxEntries; topics-- {
-		take(length(2)) // name
-		partitions := length(4)
-		for total += partitions; partitions > 0 && total <= maxEntries; partitions-- {
-			take(4)         // index
-			take(length(4)) // records
+func (s *scanner) skip(f *field) {
+	switch f.kind {
+	case fixedField:
+		s.take(int64(f.size))
+	case stringField:
+		size := s.length(2)
+		if size > math.MaxInt16 { // Kafka's limit, in flexible versions too
+			s.fail(errLength)
 		}
+		s.take(size)
+	case bytesField:
+		s.take(s.length(4))
+	case arrayField:
+		n := s.length(4)
+		for s.count(n); n > 0 && s.err == nil; n-- {
+			s.skip(&f.sub[0])
+		}
+	case structField:
+		for i := range f.sub {
+			s.skip(&f.sub[i])
+		}
+		s.skipTags()
 	}
-	return total
+}
+
+// skipTags counts each byte of a tagged field as an entry, since it may hold an array or more tags.
+func (s *scanner) skipTags() {
+	if !s.flexible {
+		return
+	}
+	n := s.uvarint()
+	for s.count(n); n > 0 && s.err == nil; n-- {
+		s.uvarint() // the tag
+		size := s.uvarint()
+		s.count(size)
+		s.take(size)
+	}
+}
+
+// length reads a length, which has width bytes unless the version is flexible. Null is 0.
+func (s *scanner) length(width int64) int64 {
+	if s.flexible {
+		return max(s.uvarint()-1, 0)
+	}
+	var b [8]byte
+	copy(b[:], s.take(width))
+	return max(int64(binary.BigEndian.Uint64(b[:]))>>(64-8*width), 0)
+}
+
+func (s *scanner) uvarint() int64 {
+	n, size := binary.Uvarint(s.rest)
+	switch {
+	case size == 0:
+		s.fail(errTruncated)
+	case size < 0 || size > binary.MaxVarintLen32 || n > math.MaxInt32:
+		s.fail(errLength)
+	default:
+		s.rest = s.rest[size:]
+		return int64(n)
+	}
+	return 0
+}
+
+func (s *scanner) take(size int64) (taken []byte) {
+	if size > int64(len(s.rest)) {
+		s.fail(errTruncated)
+		return nil
+	}
+	taken, s.rest = s.rest[:size], s.rest[size:]
+	return taken
+}
+
+func (s *scanner) count(entries int64) {
+	if s.entries += entries; s.entries > maxEntries {
+		s.fail(errEntries)
+	}
+}
+
+func (s *scanner) fail(err error) {
+	if s.err == nil {
+		s.err, s.rest = err, nil
+	}
 }

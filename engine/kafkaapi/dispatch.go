@@ -4,22 +4,15 @@ import (
 	"encoding/binary"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/wire"
 )
 
-// ErrDropped is the result of a request that Config.DropRequest or Config.DropAck has hit.
+// ErrDropped is the result of a request if a fault rule drops it or its response.
 var ErrDropped = errors.New("dropped on purpose")
-
-// Decoding turns a few bytes into a large struct, so only record data may make a request large.
-const (
-	maxEntries      = 10_000  // topics and partitions in one request
-	maxRequestBytes = 1 << 20 // of a request other than Produce
-)
-
-var errEntries = fmt.Errorf("more than %d topics and partitions", maxEntries)
 
 // Conn is what a request needs from its connection.
 type Conn struct {
@@ -42,17 +35,17 @@ type api struct {
 // handler answers a decoded request as Handle does.
 type handler func(*Broker, call, kmsg.Request) ([]byte, error)
 
-// apis lists all but ApiVersions, which advertises them. No version is flexible.
+// apis lists all but ApiVersions, which advertises them.
 //
 // Some versions are there for librdkafka, which silently stops compressing unless it sees Produce
 // 0, Fetch 10 and FindCoordinator. Kafka also advertises Produce 0 to 2 and refuses them.
 var apis = []api{
-	{kmsg.Produce, 0, 8, handlerOf((*Broker).produce)},
+	{kmsg.Produce, 0, 13, handlerOf((*Broker).produce)},
 	{kmsg.Fetch, 4, 11, handlerOf((*Broker).fetch)},
-	{kmsg.ListOffsets, 1, 5, handlerOf((*Broker).listOffsets)},
-	{kmsg.Metadata, 0, 8, handlerOf((*Broker).metadata)},
-	{kmsg.FindCoordinator, 0, 2, handlerOf((*Broker).findCoordinator)},
-	{kmsg.InitProducerID, 0, 1, handlerOf((*Broker).initProducerID)},
+	{kmsg.ListOffsets, 1, 10, handlerOf((*Broker).listOffsets)},
+	{kmsg.Metadata, 0, 13, handlerOf((*Broker).metadata)},
+	{kmsg.FindCoordinator, 0, 6, handlerOf((*Broker).findCoordinator)},
+	{kmsg.InitProducerID, 0, 5, handlerOf((*Broker).initProducerID)},
 }
 
 func handlerOf[R kmsg.Request](handle func(*Broker, call, R) ([]byte, error)) handler {
@@ -62,8 +55,15 @@ func handlerOf[R kmsg.Request](handle func(*Broker, call, R) ([]byte, error)) ha
 // call is one request in progress.
 type call struct {
 	wire.RequestHeader
-	conn *Conn
+	conn   *Conn
+	faults hits // the fault rules that act on it
+
+	// stream, if not nil, lets a handler leave a streamer there instead of returning a frame.
+	stream *streamer
 }
+
+// streamer passes a response frame to write, a few pieces at a time.
+type streamer func(write func(pieces [][]byte) error) error
 
 // Handle answers the request in a frame's payload. It returns the response frame, or nil for a
 // Produce request with acks=0. Requests of one connection must be handled one after the other.
@@ -71,25 +71,32 @@ type call struct {
 // Errors: a request that is malformed, unsupported or dropped, or that has acks=0 and failed. There
 // is no response then: close the connection, as Kafka does.
 func (b *Broker) Handle(conn *Conn, payload []byte) ([]byte, error) {
+	return b.handle(conn, payload, nil)
+}
+
+func (b *Broker) handle(conn *Conn, payload []byte, stream *streamer) ([]byte, error) {
 	header, body, err := wire.DecodeRequestHeader(payload, 1)
 	if err != nil {
 		return nil, fmt.Errorf("invalid request header: %w", err)
 	}
-	c := call{header, conn}
+	c := call{RequestHeader: header, conn: conn, stream: stream}
 	if c.APIKey == kmsg.ApiVersions.Int16() {
-		return c.apiVersions(body)
+		return b.withFaults(c, nil, func(c call) ([]byte, error) { return c.apiVersions(body) })
 	}
 	a, err := c.findAPI()
 	var req kmsg.Request
 	if err == nil {
-		req, err = b.decode(c, body)
+		req, err = c.decode(body)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s request (API key %d, version %d): %w", kmsg.NameForKey(c.APIKey),
 			c.APIKey, c.APIVersion, err)
 	}
-	defer b.poll()
-	return a.handle(b, c, req)
+	topics := func(yield func(string) bool) { slices.Values(b.topicsOf(req))(yield) }
+	return b.withFaults(c, topics, func(c call) ([]byte, error) {
+		defer b.poll()
+		return a.handle(b, c, req)
+	})
 }
 
 func (c call) findAPI() (*api, error) {
@@ -107,15 +114,20 @@ func (c call) findAPI() (*api, error) {
 			return &apis[i], nil
 		}
 	}
-	return nil, errors.New("not supported: this broker only produces and fetches, without consumer " +
-		"groups, transactions, admin APIs or SASL")
+	return nil, errors.New("not supported: this broker has topics and their records, " +
+		"without consumer groups, transactions, ACLs or SASL")
 }
 
 // frame encodes a response. size is an estimate of its bytes.
 func (c call) frame(response kmsg.Response, size int) []byte {
 	response.SetVersion(c.APIVersion)
 	frame := make([]byte, wire.LenPrefix, size+128)
-	frame = response.AppendTo(binary.BigEndian.AppendUint32(frame, uint32(c.CorrelationID)))
+	frame = binary.BigEndian.AppendUint32(frame, uint32(c.CorrelationID))
+	// A client must read the header of ApiVersions before it knows the broker's versions.
+	if response.IsFlexible() && c.APIKey != kmsg.ApiVersions.Int16() {
+		frame = append(frame, 0) // no tagged fields
+	}
+	frame = response.AppendTo(frame)
 	binary.BigEndian.PutUint32(frame, uint32(len(frame)-wire.LenPrefix))
 	return frame
 }

@@ -56,7 +56,7 @@ func TestBadRequestsFailWithoutALargeAllocation(t *testing.T) {
 		"empty":           {nil, "invalid request header"},
 		"cut short":       {payload(produceRequest("t", numbered(0, 0)))[:50], "Produce request"},
 		"Produce 2":       {payload(&kmsg.ProduceRequest{Version: 2}), "before Kafka 0.11"},
-		"Fetch 12":        {payload(&kmsg.FetchRequest{Version: 12}), "versions are 4 to 11"},
+		"Fetch 3":         {payload(&kmsg.FetchRequest{Version: 3}), "versions are 4 to"},
 		"JoinGroup":       {payload(&kmsg.JoinGroupRequest{}), "without consumer groups"},
 		"an unknown key":  {logtest.Pack(int16(-7), zeros[:8]), "API key -7"},
 		"many topics":     {logtest.Pack(produce, int32(1e6), zeros), "more than 10000"},
@@ -121,19 +121,10 @@ func checkResponse(t *testing.T, input, frame []byte) {
 	if key != kmsg.ApiVersions.Int16() || version >= 0 && version <= 4 {
 		response.SetVersion(version)
 	}
-	if err := response.ReadFrom(frame[8:]); err != nil || int(be.Uint32(frame)) != len(frame)-4 ||
+	err := response.ReadFrom(responseBody(response, frame))
+	if err != nil || int(be.Uint32(frame)) != len(frame)-4 ||
 		!slices.Equal(frame[4:8], input[4:8]) {
 		t.Fatalf("2: % x, %v", frame, err)
-	}
-	if key == kmsg.Produce.Int16() {
-		req, body := kmsg.ProduceRequest{Version: version}, input[10+max(int16(be.Uint16(input[8:])), 0):]
-		count, err := produceEntries(body), req.ReadFrom(body)
-		for _, topic := range req.Topics {
-			count -= int64(1 + len(topic.Partitions))
-		}
-		if count != 0 || err != nil {
-			t.Fatalf("3: the count is off by %d", count)
-		}
 	}
 }
 

@@ -16,16 +16,30 @@ var (
 
 var errCoordinatorType = kerr.New(kerr.InvalidRequest, "unknown type of coordinator")
 
+// findCoordinator refuses every key. From version 4 a request has several, and an answer for each.
 func (b *Broker) findCoordinator(c call, req *kmsg.FindCoordinatorRequest) ([]byte, error) {
-	const group, transaction = 0, 1
-	err := errCoordinatorType
-	switch req.CoordinatorType {
-	case group:
-		err = errGroups
-	case transaction:
-		err = errTransactions
+	err := c.injected("")
+	if err == nil {
+		err = coordinatorRefusal(req.CoordinatorType)
+		b.warn("%v", err)
 	}
-	b.warn("%v", err)
-	return c.frame(&kmsg.FindCoordinatorResponse{ErrorCode: int16(err.Code), ErrorMessage: &err.Msg,
-		NodeID: -1, Port: -1}, 0), nil
+	code, message := int16(wireCode(err)), err.Error()
+	response := &kmsg.FindCoordinatorResponse{ErrorCode: code, ErrorMessage: &message,
+		NodeID: -1, Port: -1}
+	for _, key := range req.CoordinatorKeys {
+		response.Coordinators = append(response.Coordinators, kmsg.FindCoordinatorResponseCoordinator{
+			Key: key, ErrorCode: code, ErrorMessage: &message, NodeID: -1, Port: -1})
+	}
+	return c.frame(response, 0), nil
+}
+
+func coordinatorRefusal(coordinatorType int8) error {
+	const group, transaction = 0, 1
+	switch coordinatorType {
+	case group:
+		return errGroups
+	case transaction:
+		return errTransactions
+	}
+	return errCoordinatorType
 }

@@ -58,10 +58,18 @@ func ask[R kmsg.Response](f *fixture, req kmsg.Request) R {
 		f.t.Fatalf("frame % x, %v", frame, err)
 	}
 	response := req.ResponseKind()
-	if err := response.ReadFrom(frame[8:]); err != nil {
+	if err := response.ReadFrom(responseBody(response, frame)); err != nil {
 		f.t.Fatal(err)
 	}
 	return response.(R)
+}
+
+// responseBody returns what follows the header of a response frame.
+func responseBody(response kmsg.Response, frame []byte) []byte {
+	if response.IsFlexible() && response.Key() != kmsg.ApiVersions.Int16() {
+		return frame[9:]
+	}
+	return frame[8:]
 }
 
 func produceRequest(topic string, records []byte) *kmsg.ProduceRequest {

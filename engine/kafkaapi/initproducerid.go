@@ -6,17 +6,27 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-var errEmptyID = kerr.New(kerr.InvalidRequest, "the transactional id is empty")
+var (
+	errEmptyID  = kerr.New(kerr.InvalidRequest, "the transactional id is empty")
+	errHalfOfID = kerr.New(kerr.InvalidRequest, "give both a producer id and an epoch, or neither")
+)
 
-// initProducerID hands out a new id with epoch 0.
+// initProducerID hands out a new id with epoch 0. So does Kafka for a producer that sends its
+// present id, unless it is transactional.
 //
-// Source: TransactionCoordinator.handleInitProducerId, 4.1.0.
+// Source: KafkaApis.handleInitProducerIdRequest and TransactionCoordinator, 4.1.0.
 func (b *Broker) initProducerID(c call, req *kmsg.InitProducerIDRequest) ([]byte, error) {
-	id, err := int64(-1), error(errTransactions)
-	if req.TransactionalID == nil {
+	id, err := int64(-1), c.injected("")
+	switch {
+	case err != nil:
+	case (req.ProducerID == -1) != (req.ProducerEpoch == -1):
+		err = errHalfOfID
+	case req.TransactionalID == nil:
 		id, err = b.core.InitProducerID()
-	} else if *req.TransactionalID == "" {
+	case *req.TransactionalID == "":
 		err = errEmptyID
+	default:
+		err = errTransactions
 	}
 	response := &kmsg.InitProducerIDResponse{ProducerID: id, ProducerEpoch: -1,
 		ErrorCode: b.report("producer ids", err)}

@@ -9,7 +9,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"sync/atomic"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
@@ -51,25 +50,27 @@ type Config struct {
 	Retention  *partition.Retention
 	Compaction *partition.Compaction
 
-	// Every Nth Produce request fails with ErrDropped: before it is handled, or after.
+	// Every Nth Produce request fails with ErrDropped: before it is handled, or after. They are short
+	// for the fault rules "Produce,drop-request,every=N" and "Produce,drop-response,every=N".
 	DropRequest, DropAck int64
 
 	// These may be nil, and are called from many goroutines.
-	Narrate func(line string) // a line for each batch and each new topic or producer id
+	Narrate func(line string) // a line for each batch, fault, new topic and producer id
 	Warn    func(line string) // what the operator should know
 	Thai    bool              // the language of Narrate
 
-	given meta.Given // by Set
+	given  meta.Given // by Set
+	faults []rule     // by AddFault
 }
 
 // Broker answers Kafka requests.
 //
-// Concurrency: Handle, Clean and ExpireProducers may be called from many goroutines.
+// Concurrency: Handle, AddFault, Clean and ExpireProducers may be called from many goroutines.
 type Broker struct {
 	cfg  Config
 	core *broker.Broker
 
-	produces   atomic.Int64 // requests so far
+	faults     ruleSet
 	workspaces chan *workspace
 	encoder    codec.Encoder // used only by the broker's Clean, which runs one at a time
 }
@@ -94,6 +95,9 @@ func Open(cfg Config) (*Broker, error) {
 	b := &Broker{cfg: cfg, workspaces: make(chan *workspace, workspaceCount)}
 	for range workspaceCount {
 		b.workspaces <- &workspace{}
+	}
+	for _, r := range cfg.rules() {
+		b.faults.add(r)
 	}
 	b.core = broker.New(broker.Config{Metadata: meta.NewCluster(cfg.settings()), FS: cfg.FS,
 		Dir: cmp.Or(cfg.Dir, "."), NowMs: cfg.NowMs, Warn: cfg.Warn, AsKafka: true,
@@ -144,6 +148,9 @@ func (b *Broker) warn(format string, args ...any) {
 
 // wireCode returns the error code that a client gets for err.
 func wireCode(err error) kerr.Code {
+	if isInjected(err) {
+		return kerr.CodeOf(err)
+	}
 	switch code := kerr.CodeOf(err); code {
 	case kerr.UnknownTopicID: // these versions of the protocol use names
 		return kerr.UnknownTopicOrPartition
@@ -167,6 +174,7 @@ func explainLimit(err error) error {
 func (b *Broker) report(subject string, err error) int16 {
 	code := wireCode(err)
 	switch {
+	case err == nil, isInjected(err):
 	case errors.Is(err, partition.ErrStopped):
 		b.warn("%s: refuses writes after a storage error, until the broker is restarted", subject)
 	case errors.Is(err, segment.ErrWrite):

@@ -29,20 +29,24 @@ func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) ([]byte, erro
 	response := &kmsg.ListOffsetsResponse{}
 	for name, run := range queries.topics {
 		found, result := b.core.Metadata().Topic(name), kmsg.ListOffsetsResponseTopic{Topic: name}
+		injected := c.injected(name)
 		for _, q := range run {
-			result.Partitions = append(result.Partitions, b.listOffset(found, q))
+			result.Partitions = append(result.Partitions, b.listOffset(c, found, q, injected))
 		}
 		response.Topics = append(response.Topics, result)
 	}
 	return c.frame(response, 0), nil
 }
 
-func (b *Broker) listOffset(t *meta.Topic, q offsetQuery) kmsg.ListOffsetsResponseTopicPartition {
+func (b *Broker) listOffset(c call, t *meta.Topic, q offsetQuery,
+	injected error) kmsg.ListOffsetsResponseTopicPartition {
 	r := kmsg.NewListOffsetsResponseTopicPartition()
 	switch r.Partition = q.Partition; {
+	case injected != nil:
+		r.ErrorCode = c.errorCode(injected)
 	case q.mentions > 1:
 		r.ErrorCode = int16(kerr.InvalidRequest)
-	case q.Timestamp < broker.Earliest: // the other special values need version 7 or later
+	case q.Timestamp < lowestTimestamp(c.APIVersion):
 		r.ErrorCode = int16(kerr.UnsupportedVersion)
 	default:
 		at, err := b.core.OffsetAt(partitionOf(t, q.Partition), q.Timestamp, q.CurrentLeaderEpoch)
@@ -51,4 +55,17 @@ func (b *Broker) listOffset(t *meta.Topic, q offsetQuery) kmsg.ListOffsetsRespon
 		b.reportRead(err)
 	}
 	return r
+}
+
+// lowestTimestamp returns the last of the special timestamps that a version knows.
+func lowestTimestamp(version int16) int64 {
+	switch {
+	case version >= 9:
+		return broker.LatestTiered
+	case version == 8:
+		return broker.EarliestLocal
+	case version == 7:
+		return broker.MaxTimestamp
+	}
+	return broker.Earliest
 }

@@ -3,6 +3,8 @@ package kafkaapi
 import (
 	"fmt"
 
+	"github.com/twmb/franz-go/pkg/kmsg"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
@@ -21,7 +23,7 @@ func (b *Broker) narrate(subject, en, th string, args ...any) {
 }
 
 // narrateBatch says what was sent, what the broker decided and what was dropped.
-func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16, f fault) {
+func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16) {
 	if b.cfg.Narrate == nil {
 		return
 	}
@@ -41,22 +43,49 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16,
 	}
 	var outcome string
 	switch {
-	case f == dropRequest:
+	case c.faults.has(dropRequest):
 		outcome = "network " + words.RequestDropped()
 	case e.Err == nil || d.Kind == producer.OutOfOrder || d.Kind == producer.Fenced:
 		outcome = words.Decision(d)
 	default:
-		outcome = fmt.Sprintf("%v: %v", wireCode(e.Err), e.Err)
+		outcome = fmt.Sprintf("%v: %v", codeName(wireCode(e.Err)), e.Err)
 	}
-	if f == dropAck && acks == partition.AcksNone {
+	if dropAck := c.faults.has(dropResponse); dropAck && acks == partition.AcksNone {
 		outcome += words.Say(" · no ack to drop, but the connection is closed",
 			" · ไม่มี ack ให้ทิ้ง แต่ปิด connection")
-	} else if f == dropAck {
+	} else if dropAck {
 		outcome += " · ack " + words.AckDropped()
 	}
 	b.narrate(meta.PartitionName(printable(topic), e.Index), "{0} sends {1}{2:byte}, acks={3} → {4}",
 		"{0} ส่ง {1}{2} byte, acks={3} → {4}",
 		c.client(), sent, len(e.Records), narration.Acks(acks), outcome)
+}
+
+// narrateFaults prints a line for each rule that hits a request. A drop of a Produce request or of
+// its response is part of each batch's line instead.
+func (b *Broker) narrateFaults(c call) {
+	words := narration.Language{Thai: b.cfg.Thai}
+	for _, r := range c.faults {
+		var outcome string
+		switch {
+		case r.action == delay:
+			outcome = words.Say("the response is delayed by {0} ms", "หน่วง response ไว้ {0} ms", r.delayMs)
+		case r.action == answerError:
+			outcome = words.Say("fails with {0}", "ตอบ error {0}", codeName(r.code))
+		case r.api == kmsg.Produce:
+			continue
+		case r.action == dropRequest:
+			outcome = words.Say("the request is dropped", "ทิ้ง request")
+		default:
+			outcome = words.Say("the response is dropped", "ทิ้ง response")
+		}
+		var topic string
+		if r.topic != "" {
+			topic = words.Say(" for {0}", " ของ topic {0}", r.topic)
+		}
+		b.narrate("fault", "{0} sends {1}{2} → {3}", "{0} ส่ง {1}{2} → {3}",
+			c.client(), apiName(r.api), topic, outcome)
+	}
 }
 
 // client returns the client id for a line of narration.

@@ -21,31 +21,11 @@ var (
 	errNotABatch = batch.ErrCorrupt.WithMsg("a batch in the request has an invalid length or magic")
 )
 
-// fault is what is done to a Produce request on purpose.
-type fault int
-
-const (
-	noFault fault = iota
-	dropRequest
-	dropAck
-)
-
-func (b *Broker) nextFault() fault {
-	switch n := b.produces.Add(1); {
-	case b.cfg.DropRequest > 0 && n%b.cfg.DropRequest == 0:
-		return dropRequest
-	case b.cfg.DropAck > 0 && n%b.cfg.DropAck == 0:
-		return dropAck
-	}
-	return noFault
-}
-
 // produce appends the batches of a request, and answers once for each partition.
 //
 // Source: KafkaApis.handleProduceRequest, 4.1.0.
 func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
-	fault := b.nextFault()
-	entries := b.batchesOf(req, fault)
+	entries := b.batchesOf(c, req)
 	p := &request.Produce{Acks: req.Acks, TimeoutMs: req.TimeoutMillis, Entries: entries.values}
 	done := make(chan struct{})
 	b.core.Produce(p, func() { close(done) })
@@ -53,20 +33,20 @@ func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 
 	response, recordErrors := &kmsg.ProduceResponse{}, maxEntries
 	var failure error
-	for name, run := range entries.topics {
-		result := kmsg.ProduceResponseTopic{Topic: name}
+	for key, run := range entries.topics {
+		var result kmsg.ProduceResponseTopic
+		result.Topic, result.TopicID = c.splitTopicKey(key)
+		name := b.topicLabel(c, key)
 		for _, e := range run {
-			b.narrateBatch(c, name, e, req.Acks, fault)
-			if fault != dropRequest {
-				result.Partitions = append(result.Partitions, b.produceResult(name, e, &recordErrors))
+			b.narrateBatch(c, name, e, req.Acks)
+			if !c.faults.has(dropRequest) {
+				result.Partitions = append(result.Partitions, b.produceResult(c, name, e, &recordErrors))
 			}
 			failure = cmp.Or(failure, e.Err)
 		}
 		response.Topics = append(response.Topics, result)
 	}
 	switch {
-	case fault != noFault:
-		return nil, ErrDropped
 	case req.Acks != partition.AcksNone:
 		return c.frame(response, 0), nil
 	case failure != nil:
@@ -76,16 +56,14 @@ func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 }
 
 // batchesOf returns a batch, or the reason to refuse it, for each partition of a request.
-func (b *Broker) batchesOf(req *kmsg.ProduceRequest, fault fault) partitionSet[request.Entry] {
+func (b *Broker) batchesOf(c call, req *kmsg.ProduceRequest) partitionSet[request.Entry] {
 	var entries partitionSet[request.Entry]
 	var refusal error // of the whole request
 	for _, t := range req.Topics {
-		found, topicErr := (*meta.Topic)(nil), ErrDropped
-		if fault != dropRequest {
-			found, topicErr = b.topicOrCreate(t.Topic)
-		}
+		key := c.topicKey(t.Topic, t.TopicID)
+		found, topicErr := b.produceTopic(c, key)
 		for _, part := range t.Partitions {
-			e := entries.at(t.Topic, part.Partition)
+			e := entries.at(key, part.Partition)
 			e.Partition, e.Err = partitionOf(found, part.Partition), cmp.Or(e.Err, topicErr)
 			if e.Err == nil && !found.Has(part.Partition) {
 				e.Err = partition.ErrUnknownPartition
@@ -102,6 +80,21 @@ func (b *Broker) batchesOf(req *kmsg.ProduceRequest, fault fault) partitionSet[r
 	}
 	entries.groupByTopic()
 	return entries
+}
+
+// produceTopic returns the topic to append to, or the error for all its partitions.
+func (b *Broker) produceTopic(c call, key string) (*meta.Topic, error) {
+	if !c.usesTopicIDs() {
+		if err := c.injected(key); err != nil {
+			return nil, err
+		}
+		return b.topicOrCreate(key)
+	}
+	t, err := b.findTopic(c, key)
+	if err == nil {
+		err = c.injected(t.Name)
+	}
+	return t, err
 }
 
 // checkRecordSet returns the one batch that a request has for a partition, without any incomplete
@@ -149,7 +142,7 @@ func firstBatchSize(data []byte) (size int, ok bool) {
 }
 
 // produceResult takes the refused records that it lists from the response's allowance.
-func (b *Broker) produceResult(topic string, e request.Entry,
+func (b *Broker) produceResult(c call, topic string, e request.Entry,
 	allowance *int) kmsg.ProduceResponseTopicPartition {
 	r := kmsg.NewProduceResponseTopicPartition()
 	r.Partition, r.BaseOffset, r.LogStartOffset = e.Index, e.Base, e.LogStart
@@ -159,7 +152,8 @@ func (b *Broker) produceResult(topic string, e request.Entry,
 		}
 		return r
 	}
-	r.ErrorCode = b.report(meta.PartitionName(topic, e.Index), e.Err)
+	b.report(meta.PartitionName(topic, e.Index), e.Err)
+	r.ErrorCode = c.errorCode(e.Err)
 	r.BaseOffset, r.ErrorMessage = -1, kmsg.StringPtr(e.Err.Error())
 	if refused, ok := errors.AsType[*batch.RecordsError](e.Err); ok {
 		for _, index := range refused.Indexes[:min(len(refused.Indexes), *allowance)] {

@@ -97,16 +97,3 @@ func TestWhatKafkaToleratesInAProduceRequest(t *testing.T) {
 		}
 	}
 }
-
-func TestTheClientsSoftwareIsReadPastTaggedFields(t *testing.T) {
-	const body = "\x02\x00\x01x\x05\x00" + "\x05till\x021"
-	if name, version, err := clientSoftware([]byte(body)); string(name) != "till" ||
-		string(version) != "1" || err != nil {
-		t.Errorf("%q, %q, %v", name, version, err)
-	}
-	for size := range len(body) {
-		if _, _, err := clientSoftware([]byte(body[:size])); err == nil {
-			t.Errorf("%d bytes are enough", size)
-		}
-	}
-}

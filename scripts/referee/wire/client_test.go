@@ -42,6 +42,7 @@ type client struct {
 	nowMs  int64  // the broker's time at the start
 
 	conn   *connection
+	ids    []knownID
 	labels map[string]bool
 	input  hash.Hash // of the labels and the requests
 	facts  recording.Facts
@@ -117,7 +118,7 @@ func (c *client) decode(req kmsg.Request, payload []byte) kmsg.Response {
 	}
 	err := response.ReadFrom(body)
 	if err != nil || binary.BigEndian.Uint32(payload) != requestID ||
-		!response.IsFlexible() && len(response.AppendTo(nil)) != len(body) {
+		len(response.AppendTo(nil)) != len(body) {
 		c.t.Fatalf("invalid %T % x: %v", response, payload[:min(len(payload), 200)], err)
 	}
 	return response
@@ -125,6 +126,7 @@ func (c *client) decode(req kmsg.Request, payload []byte) kmsg.Response {
 
 // exchange sends a request that only prepares the case, and is not compared.
 func (c *client) exchange(req kmsg.Request) kmsg.Response {
+	c.fillIDs(req)
 	_, _ = c.connection().Write(encode(req, requestID))
 	payload, outcome := c.conn.receive(patience)
 	if outcome != answered {
@@ -135,6 +137,7 @@ func (c *client) exchange(req kmsg.Request) kmsg.Response {
 
 // ask sends a request, and notes the answer under a label that is unique in the case.
 func (c *client) ask(label string, req kmsg.Request) {
+	c.fillIDs(req)
 	c.askFrame(label, req, encode(req, requestID), patience)
 }
 
@@ -159,6 +162,7 @@ func (c *client) askFrame(label string, req kmsg.Request, frame []byte, limit ti
 // start sends a request that should wait, on a connection of its own. Each call of check notes
 // whether it is answered within a limit.
 func (c *client) start(label string, req kmsg.Request) (check func(string, time.Duration)) {
+	c.fillIDs(req)
 	conn, frame := c.dial(), encode(req, requestID)
 	c.t.Cleanup(func() { conn.Close() })
 	_, _ = conn.Write(frame)
@@ -176,7 +180,7 @@ func (c *client) noteInput(label string, frame []byte) {
 		c.t.Fatalf("the label %q is used twice", label)
 	}
 	c.labels[label] = true
-	fmt.Fprintf(c.input, "%s\n%s", label, frame)
+	fmt.Fprintf(c.input, "%s\n%s", label, c.withoutIDs(frame))
 }
 
 func (c *client) note(label string, req kmsg.Request, payload []byte, outcome string) {

@@ -32,7 +32,7 @@ func (c *client) describe(label string, response kmsg.Response) {
 	switch r := response.(type) {
 	case *kmsg.ProduceResponse: // Kafka's order is that of a hash map
 		slices.SortFunc(r.Topics, func(a, b kmsg.ProduceResponseTopic) int {
-			return cmp.Compare(a.Topic, b.Topic)
+			return cmp.Compare(a.Topic+c.idText(a.TopicID), b.Topic+c.idText(b.TopicID))
 		})
 		for _, t := range r.Topics {
 			slices.SortFunc(t.Partitions, func(a, b kmsg.ProduceResponseTopicPartition) int {
@@ -53,7 +53,7 @@ func (c *client) describe(label string, response kmsg.Response) {
 			return strings.HasPrefix(label, "all topics") && !strings.HasPrefix(*t.Topic, c.topic)
 		})
 		slices.SortFunc(r.Topics, func(a, b kmsg.MetadataResponseTopic) int {
-			return cmp.Compare(*a.Topic, *b.Topic)
+			return cmp.Compare(*cmp.Or(a.Topic, new("")), *cmp.Or(b.Topic, new("")))
 		})
 		for _, t := range r.Topics {
 			slices.SortFunc(t.Partitions, func(a, b kmsg.MetadataResponseTopicPartition) int {
@@ -128,6 +128,8 @@ func (c *client) text(name string, v reflect.Value) string {
 			items = append(items, c.text(name, v.Index(i)))
 		}
 		return "[" + strings.Join(items, ",") + "]"
+	case reflect.Array:
+		return c.idText(v.Interface().([16]byte))
 	case reflect.String:
 		if (name == "ErrorMessage" || name == "ClusterID") && v.Len() > 0 {
 			return "(text)"

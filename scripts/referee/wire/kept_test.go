@@ -27,8 +27,7 @@ const (
 var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) bool{
 	"apis": like(
 		`api-versions, version [0-4]: ApiKeys\.\w+: \S+ NONE`,
-		`api-versions, version [0-4]: ApiKeys\.(Produce: 0-13 0-8|Fetch: 4-18 4-11|`+
-			`ListOffsets: 1-10 1-5|Metadata: 0-13 0-8|FindCoordinator: 0-6 0-2|InitProducerID: 0-5 0-1)`,
+		`api-versions, version [0-4]: ApiKeys\.Fetch: 4-18 4-11`,
 		`api-versions, version [34]: (Supported|Finalized)Features\S*: \S+ (NONE|-1)`,
 		`unsupported, newer \w+: Outcome: answered closed`),
 	"topic-creation": like(
@@ -36,8 +35,6 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 			`Produce to a new topic): \S+(ErrorCode: 3 0|Partitions\S*: NONE \S+|`+onlyWeStore+`)`,
 		`creation, (Metadata for an internal topic|Produce to a bad name): `+
 			`\S+(ErrorCode: 3 17|IsInternal: true false)`),
-	"metadata-epoch": like(
-		`(metadata, .*|unsupported, bytes after the request): \S+LeaderEpoch: 0 -1`),
 	"coordinators": like(
 		`coordinators, group coordinator.*: ErrorCode: 0 30`,
 		`coordinators, transaction(al id| coordinator.*): ErrorCode: 0 53`,

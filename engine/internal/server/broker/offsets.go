@@ -3,7 +3,13 @@ package broker
 import "kaenlog/engine/internal/format/request"
 
 // The special timestamps of OffsetAt.
-const Earliest, Latest = -2, -1
+const (
+	Latest        = -1 // the high watermark
+	Earliest      = -2 // the log start offset
+	MaxTimestamp  = -3 // the first record with the highest timestamp
+	EarliestLocal = -4 // the same as Earliest, without tiered storage
+	LatestTiered  = -5 // nothing, without tiered storage
+)
 
 // Position is the answer to ListOffsets. What is unknown or does not apply is -1.
 type Position struct {
@@ -11,8 +17,8 @@ type Position struct {
 	LeaderEpoch         int32 // in which the offset was or will be written
 }
 
-// OffsetAt answers ListOffsets: see partition.Partition.OffsetForTime. The timestamps Earliest and
-// Latest ask for the log start offset and the high watermark. leaderEpoch is as in a FetchEntry.
+// OffsetAt answers ListOffsets: see partition.Partition.OffsetForTime. The timestamp may be a
+// special one. leaderEpoch is as in a FetchEntry.
 //
 // Source: Partition.fetchOffsetForTimestamp and UnifiedLog.fetchOffsetByTimestamp, 4.1.0.
 func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
@@ -26,7 +32,11 @@ func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 		return at, err
 	}
 	switch timestampMs {
-	case Earliest:
+	case LatestTiered:
+		return at, nil
+	case MaxTimestamp:
+		at.Offset, at.TimestampMs, err = p.Log.OffsetOfMaxTime()
+	case Earliest, EarliestLocal:
 		at.Offset = p.Log.Start()
 	case Latest:
 		at.Offset = p.Log.HighWatermark()
@@ -35,4 +45,12 @@ func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 	}
 	at.LeaderEpoch = p.Epochs().At(at.Offset)
 	return at, err
+}
+
+// LeaderEpoch returns the epoch that a partition's new batches carry, or NoEpoch if it is not open.
+func (b *Broker) LeaderEpoch(id request.Partition) int32 {
+	if p := b.Partition(id); p != nil {
+		return p.Epochs().Latest()
+	}
+	return NoEpoch
 }

@@ -1,0 +1,189 @@
+package kafkaapi
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"strings"
+
+	kafkaerr "github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/text/option"
+	"kaenlog/engine/kerr"
+)
+
+// rule is a parsed fault rule.
+type rule struct {
+	api   kmsg.Key
+	topic string // "" matches any request
+
+	action  action
+	delayMs int64     // for delay
+	code    kerr.Code // for answerError
+
+	every int64 // 1 is always
+	once  bool
+}
+
+type action int
+
+const (
+	dropRequest action = iota + 1
+	dropResponse
+	delay
+	answerError
+)
+
+const (
+	useAction = "drop-request, drop-response, delay=TIME or error=NAME"
+	useWhen   = "once, every=N or always"
+)
+
+// ruleParts are the words that may follow the API. A rule has at most one of each kind.
+var ruleParts = map[string]struct{ kind, example string }{
+	"topic":         {"topic", "topic=orders"},
+	"drop-request":  {"action", "drop-request"},
+	"drop-response": {"action", "drop-response"},
+	"delay":         {"action", "delay=2s"},
+	"error":         {"action", "error=NOT_LEADER_OR_FOLLOWER"},
+	"once":          {"frequency", "once"},
+	"every":         {"frequency", "every=3"},
+	"always":        {"frequency", "always"},
+}
+
+// parseRule reads API[,topic=NAME],ACTION[,WHEN]. The parts after the API may be in any order.
+func parseRule(text string) (rule, error) {
+	r := rule{every: 1}
+	if err := r.read(strings.Split(text, ",")); err != nil {
+		return rule{}, fmt.Errorf("invalid fault rule %s: %w", option.Quote(text), err)
+	}
+	return r, nil
+}
+
+func (r *rule) read(parts []string) (err error) {
+	if r.api, err = parseAPI(parts[0]); err != nil {
+		return err
+	}
+	given := map[string]string{} // by kind
+	for _, part := range parts[1:] {
+		word, value, hasValue := strings.Cut(part, "=")
+		word = option.Fold(word)
+		p, known := ruleParts[word]
+		switch {
+		case !known:
+			return fmt.Errorf("unknown part %s: use topic=NAME, an action (%s) and a frequency (%s)",
+				option.Quote(part), useAction, useWhen)
+		case hasValue && p.example == word:
+			return fmt.Errorf("%s takes no value: write %[1]s alone, and every=N for a count", word)
+		case !hasValue && p.example != word:
+			return fmt.Errorf("%s needs a value, as in %s", word, p.example)
+		case given[p.kind] != "":
+			return fmt.Errorf("%s and %s: a rule has one %s, so write a rule for each",
+				option.Quote(given[p.kind]), option.Quote(part), p.kind)
+		}
+		given[p.kind] = part
+		if err := r.set(word, strings.TrimSpace(value)); err != nil {
+			return err
+		}
+	}
+	if r.action == 0 {
+		return errors.New("it has no action: add a comma and " + useAction)
+	}
+	return nil
+}
+
+func (r *rule) set(word, value string) (err error) {
+	switch word {
+	case "topic":
+		if !namesTopics(r.api) {
+			return fmt.Errorf("%s requests name no topic: leave out topic=", apiName(r.api))
+		}
+		if r.topic = value; !kafkafmt.IsTopicName(value) {
+			return errors.New(option.Invalid(word, value,
+				"up to 249 letters, digits, dots, underscores and hyphens, or leave it out for any topic"))
+		}
+	case "drop-request":
+		r.action = dropRequest
+	case "drop-response":
+		r.action = dropResponse
+	case "delay":
+		v, ok := option.Spec{Kind: option.KindDuration, Min: 1, Max: maxDelayMs}.Read(value)
+		if r.action, r.delayMs = delay, v.N; !ok {
+			return errors.New(option.Invalid(word, value, "a time from 1ms to 1d, such as 500ms or 2s"))
+		}
+	case "error":
+		r.action = answerError
+		r.code, err = parseCode(value)
+	case "once":
+		r.once = true
+	case "every":
+		if r.every, _ = option.Int(option.Fold(value)); r.every < 1 {
+			return errors.New(option.Invalid(word, value, "a whole number, 1 or more"))
+		}
+	}
+	return err
+}
+
+const maxDelayMs = 24 * 60 * 60 * 1000
+
+// apiName returns Kafka's spelling, which has Id where kmsg has ID.
+func apiName(key kmsg.Key) string { return strings.Replace(key.Name(), "ID", "Id", 1) }
+
+// parseAPI finds an announced API by its name in any case, with or without underscores.
+func parseAPI(text string) (kmsg.Key, error) {
+	var names []string
+	for _, a := range advertised() {
+		key := kmsg.Key(a.ApiKey)
+		if strings.EqualFold(strings.ReplaceAll(strings.TrimSpace(text), "_", ""), key.Name()) {
+			return key, nil
+		}
+		names = append(names, apiName(key))
+	}
+	return 0, fmt.Errorf("unknown API %s: start the rule with %s", option.Quote(text),
+		option.Or(strings.Join(names, "|"), "or"))
+}
+
+// codeName returns Kafka's name of an error code, or CODE_N if it has none. kerr lists only the
+// codes that the engine uses, but franz-go has an outdated name for one of those.
+func codeName(code kerr.Code) string {
+	name := code.String()
+	if e := kafkaerr.TypedErrorForCode(int16(code)); strings.HasPrefix(name, "CODE_") &&
+		e.Code == int16(code) {
+		return e.Message
+	}
+	return name
+}
+
+// parseCode reads an error's name in any case, or a number, which need not be one that Kafka has.
+func parseCode(text string) (kerr.Code, error) {
+	if n, ok := option.Int(option.Fold(text)); ok && n != 0 && n >= -1 && n <= math.MaxInt16 {
+		return kerr.Code(n), nil
+	}
+	var names []string
+	for code := kerr.UnknownServerError; ; code++ {
+		if code == kerr.None {
+			continue
+		}
+		e := kafkaerr.TypedErrorForCode(int16(code))
+		if e.Code != int16(code) { // Kafka's codes have no gaps
+			break
+		}
+		if strings.EqualFold(text, codeName(code)) || strings.EqualFold(text, e.Message) {
+			return code, nil
+		}
+		names = append(names, codeName(code))
+	}
+	if near := option.Near(text, names); len(near) > 0 && len(near) <= 5 {
+		return 0, fmt.Errorf("unknown error %s: did you mean %s?", option.Quote(text),
+			option.Or(strings.Join(near, "|"), "or"))
+	}
+	return 0, errors.New(option.Invalid("error", text, "Kafka's name of an error, such as "+
+		"NOT_LEADER_OR_FOLLOWER, or its code: -1, or 1 to 32767"))
+}
+
+// namesTopics reports whether an API's requests name topics.
+func namesTopics(key kmsg.Key) bool {
+	return key != kmsg.ApiVersions && key != kmsg.InitProducerID && key != kmsg.FindCoordinator
+}
