@@ -9,7 +9,7 @@ import (
 // at least HeaderSize bytes, and believe what they find: StoredSize and ParseProduced are
 // what makes a Batch out of bytes that nobody has looked at yet.
 //
-// Concurrency: any number of readers; only Stamp and SetMaxTimestamp write.
+// Concurrency: any number of readers; only Stamp and the Set methods write.
 type Batch []byte
 
 // BaseOffset gives the offset of the batch's first record.
@@ -138,9 +138,14 @@ func (b Batch) Stamp(baseOffset int64, leaderEpoch int32) {
 // the largest. It also clears the unused attributes, and rewrites the CRC.
 //
 // Source: DefaultRecordBatch.setMaxTimestamp, 4.1.0.
-func (b Batch) SetMaxTimestamp(ms int64) {
+func (b Batch) SetMaxTimestamp(ms int64) { b.setTimestamp(0, ms) }
+
+// SetLogAppendTime is SetMaxTimestamp for the broker's time: ms becomes every record's timestamp.
+func (b Batch) SetLogAppendTime(ms int64) { b.setTimestamp(bitLogAppendTime, ms) }
+
+func (b Batch) setTimestamp(typeBit int16, ms int64) {
 	const kept = codecMask | bitTransactional | bitControl | bitDeleteHorizon
-	binary.BigEndian.PutUint16(b[posAttributes:], uint16(b.Attributes()&kept))
+	binary.BigEndian.PutUint16(b[posAttributes:], uint16(b.Attributes()&kept|typeBit))
 	binary.BigEndian.PutUint64(b[posMaxTimestamp:], uint64(ms))
 	binary.BigEndian.PutUint32(b[posCRC:], b.ComputeCRC())
 }

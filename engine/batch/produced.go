@@ -22,8 +22,9 @@ package batch
 //	  control bit                                                ErrInvalidRecord    87
 //	  producer id without a sequence                             ErrInvalidRecord    87
 //	  records fewer, more, malformed; deltas not 0, 1, 2 …       ErrInvalidRecord    87
-//	  with Rules: a timestamp too far ahead                      a RecordsError      32
+//	  with Rules: a timestamp too far ahead or behind            a RecordsError      32
 //	  with Rules: a record without a key                         a RecordsError      87
+//	  with Rules: too large in the topic's codec                 ErrTooLarge         10
 //	  larger than segment.bytes                                  ErrSegmentTooSmall  18
 //	the partition's own: the sequence is not the expected one                        45
 

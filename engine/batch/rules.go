@@ -25,6 +25,19 @@ type Rules struct {
 
 	// Renumber admits an uncompressed batch whose offset deltas are not 0, 1, 2 …, and corrects them.
 	Renumber bool
+
+	// TimestampBeforeMaxMs, if positive, refuses a record stamped more than this before NowMs. It is
+	// Kafka's message.timestamp.before.max.ms. A record without a timestamp passes.
+	TimestampBeforeMaxMs int64
+
+	// LogAppendTime says that the broker will stamp the batch, so neither limit on timestamps applies.
+	// It refuses a batch that claims to be stamped already.
+	LogAppendTime bool
+
+	// Compress, if set, converts a batch whose codec is not Codec, as Kafka's compression.type does.
+	// It is called inside Decompress, and never with CodecNone. See codec.Encoder.Append.
+	Compress func(codec Codec, dst, records []byte) ([]byte, error)
+	Codec    Codec
 }
 
 // RecordsError refuses a well-formed batch because of some of its records.
@@ -44,8 +57,8 @@ func (e *RecordsError) Unwrap() error { return e.Err }
 var errTimestamp = kerr.New(kerr.InvalidTimestamp, "a record is stamped too far in the future")
 
 // Validate checks a batch from ParseProduced in one walk over its records, and does not change it.
-// It returns the batch to store, which is b unless it was renumbered, and the largest timestamp of
-// its records. The header may claim another: see SetMaxTimestamp.
+// It returns the batch to store, which is b unless it was renumbered or converted, and the largest
+// timestamp of its records. The header may claim another: see SetMaxTimestamp.
 //
 // Errors: as in the table in produced.go.
 // Source: UnifiedLog.analyzeAndValidateRecords and LogValidator, 4.1.0.
@@ -70,7 +83,7 @@ func (r *Rules) Validate(b Batch) (valid Batch, maxTimestamp int64, err error) {
 	if err := checkHeader(b); err != nil {
 		return nil, 0, err
 	}
-	maxTimestamp, err = r.checkRecords(b)
+	valid, maxTimestamp, err = r.checkRecords(b)
 	if r.Renumber && b.Codec() == CodecNone && isMisnumbered(err) {
 		if b, err = renumbered(b); err == nil {
 			return r.Validate(b) // its size may have changed too
@@ -79,17 +92,18 @@ func (r *Rules) Validate(b Batch) (valid Batch, maxTimestamp int64, err error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	if size := b.Size(); size > r.SegmentBytes {
+	if size := valid.Size(); size > r.SegmentBytes {
 		return nil, 0, ErrSegmentTooSmall.At(posLength, "size", bytesText(size),
 			"at most "+itoa(r.SegmentBytes)+" (segment.bytes)")
 	}
-	return b, maxTimestamp, nil
+	return valid, maxTimestamp, nil
 }
 
 // recordCheck is the input and the result of a walk behind a Decompressor. A closure would be
 // allocated for each batch, so these are pooled.
 type recordCheck struct {
 	rules        Rules
+	batch        Batch // as it was sent, and then as it is stored
 	maxTimestamp int64
 	run          func(Iter) error
 }
@@ -97,23 +111,31 @@ type recordCheck struct {
 var recordChecks = sync.Pool{New: func() any {
 	c := &recordCheck{}
 	c.run = func(it Iter) (err error) {
-		c.maxTimestamp, err = c.rules.walk(&it)
+		c.batch, c.maxTimestamp, err = c.rules.accept(c.batch, &it)
 		return err
 	}
 	return c
 }}
 
-func (r *Rules) checkRecords(b Batch) (maxTimestamp int64, err error) {
+func (r *Rules) checkRecords(b Batch) (valid Batch, maxTimestamp int64, err error) {
 	if b.Codec() == CodecNone {
 		it := b.Records()
-		return r.walk(&it)
+		return r.accept(b, &it)
 	}
 	c := recordChecks.Get().(*recordCheck)
 	defer recordChecks.Put(c)
-	c.rules = *r
+	c.rules, c.batch = *r, b
 	err = r.Decompress(b, c.run)
-	c.rules = Rules{}
-	return c.maxTimestamp, err
+	valid, c.rules, c.batch = c.batch, Rules{}, nil
+	return valid, c.maxTimestamp, err
+}
+
+// accept checks the records of b, and converts it while they are still decompressed.
+func (r *Rules) accept(b Batch, it *Iter) (valid Batch, maxTimestamp int64, err error) {
+	if maxTimestamp, err = r.walk(it); err == nil && r.Compress != nil && b.Codec() != r.Codec {
+		b, err = r.convert(it.b)
+	}
+	return b, maxTimestamp, err
 }
 
 func (r *Rules) walk(it *Iter) (maxTimestamp int64, err error) {
@@ -126,11 +148,9 @@ func (r *Rules) walk(it *Iter) (maxTimestamp int64, err error) {
 	if b.LogAppendTime() {
 		base, deltaMask = b.MaxTimestamp(), 0
 	}
-	nowMs, afterMaxMs, requireKeys := r.NowMs, r.TimestampAfterMaxMs, r.RequireKeys
-	if afterMaxMs <= 0 {
-		afterMaxMs = math.MaxInt64
-	}
-	unstamped := r.TimestampAfterMaxMs > 0 && b.LogAppendTime() && base == noTimestamp
+	nowMs, requireKeys := r.NowMs, r.RequireKeys
+	beforeMaxMs, afterMaxMs := r.limit(r.TimestampBeforeMaxMs), r.limit(r.TimestampAfterMaxMs)
+	wrongType := r.refusesType(b)
 	var refused *RecordsError
 	maxTimestamp = noTimestamp
 	for i := int32(0); it.Next(); i++ {
@@ -141,8 +161,9 @@ func (r *Rules) walk(it *Iter) (maxTimestamp int64, err error) {
 		}
 		timestamp := base + record.TimestampDelta&deltaMask
 		maxTimestamp = max(maxTimestamp, timestamp)
-		if requireKeys && record.Key == nil || timestamp-nowMs > afterMaxMs || unstamped {
-			refused = r.refuse(refused, record, timestamp)
+		if requireKeys && record.Key == nil || wrongType || timestamp-nowMs > afterMaxMs ||
+			nowMs-timestamp > beforeMaxMs && timestamp != noTimestamp {
+			refused = r.refuse(refused, b, record)
 		}
 	}
 	if it.err == nil && refused != nil {
@@ -151,8 +172,25 @@ func (r *Rules) walk(it *Iter) (maxTimestamp int64, err error) {
 	return maxTimestamp, it.err
 }
 
-// refuse adds a record that has no key or an invalid timestamp to e, which may be nil.
-func (r *Rules) refuse(e *RecordsError, record *Record, timestamp int64) *RecordsError {
+// limit returns the distance from NowMs that a limit on timestamps allows.
+func (r *Rules) limit(ms int64) int64 {
+	if ms <= 0 || r.LogAppendTime {
+		return math.MaxInt64
+	}
+	return ms
+}
+
+// refusesType reports whether b claims log append time where a producer may not.
+//
+// Source: LogValidator.validateTimestamp, 4.1.0.
+func (r *Rules) refusesType(b Batch) bool {
+	return b.LogAppendTime() &&
+		(r.LogAppendTime || r.TimestampAfterMaxMs > 0 && b.MaxTimestamp() == noTimestamp)
+}
+
+// refuse adds a record of b that has no key or an invalid timestamp to e, which may be nil.
+func (r *Rules) refuse(e *RecordsError, b Batch, record *Record) *RecordsError {
+	timestamp := b.TimestampOf(record)
 	if e == nil {
 		e = &RecordsError{}
 	}
@@ -160,8 +198,12 @@ func (r *Rules) refuse(e *RecordsError, record *Record, timestamp int64) *Record
 	case keyless && e.Err == nil:
 		e.Err = ErrInvalidRecord.WithMsg("a record in a compacted topic needs a key").In("", record.Pos)
 	case keyless || errors.Is(e.Err, errTimestamp):
-	case timestamp == noTimestamp:
+	case r.refusesType(b):
 		e.Err = errTimestamp.WithMsg("a producer must not ask for log append time").In("", posAttributes)
+	case r.NowMs-timestamp > r.limit(r.TimestampBeforeMaxMs):
+		e.Err = errTimestamp.WithMsg("a record is stamped too far in the past").
+			At(record.Pos, "timestamp", itoa(timestamp), "at most "+itoa(r.TimestampBeforeMaxMs)+
+				" ms before "+itoa(r.NowMs)+" (message.timestamp.before.max.ms)")
 	default:
 		e.Err = errTimestamp.At(record.Pos, "timestamp", itoa(timestamp), "at most "+
 			itoa(r.TimestampAfterMaxMs)+" ms after "+itoa(r.NowMs)+" (message.timestamp.after.max.ms)")

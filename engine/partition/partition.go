@@ -101,6 +101,8 @@ type Partition struct {
 	cleaned  int64       // where the last compaction ended; guarded by cleaning
 	closing  atomic.Bool // Close waits for cleaning, so a compaction gives up
 
+	converting sync.Mutex // held while a batch changes its codec and is appended; taken before mu
+
 	mu      sync.Mutex // the append's lock: judge, assign, append, window
 	table   *producer.Table
 	stamped batch.Batch // the batch that is appended, as it is stored; used again and again

@@ -27,6 +27,8 @@ type Result struct {
 	Verdict    producer.Verdict
 	Judged     bool // the batch carried a producer id and came as far as the judgement
 	Err        error
+
+	AppendTimeMs int64 // with ProduceRules.LogAppendTime, what a new batch was stamped with
 }
 
 func refused(err error) Result { return Result{Base: -1, Last: -1, Err: err} }
@@ -81,6 +83,16 @@ type ProduceRules struct {
 	// Decompress replaces Config.Decompress, so that a new batch can be held to a stricter format
 	// than those already stored.
 	Decompress batch.Decompressor
+
+	TimestampBeforeMaxMs int64 // as in batch.Rules
+
+	// LogAppendTime stamps a batch with the time at which it gets its offsets.
+	LogAppendTime bool
+
+	// Convert stores every batch with Codec, which may be batch.CodecNone. It needs Config.Compress,
+	// which must then be safe for concurrent use.
+	Convert bool
+	Codec   batch.Codec
 }
 
 // correctedBatches spares an allocation for each batch of a client that never sets the field.
@@ -88,18 +100,34 @@ var correctedBatches = sync.Pool{New: func() any { return new(batch.Batch) }}
 
 // AppendWith is Append with further rules.
 func (p *Partition) AppendWith(rules ProduceRules, records []byte, acks int16) Result {
-	b, maxTimestamp, err := p.validate(rules, records, acks)
+	b, err := batch.ParseProduced(records)
 	if err != nil {
 		return p.refuse(err)
 	}
-	if rules.CorrectMaxTimestamp && (b.MaxTimestamp() != maxTimestamp || b.LogAppendTime()) {
+	if rules.Convert && b.Codec() != rules.Codec {
+		// A converted batch can be far larger than its request, so only one waits for the log.
+		p.converting.Lock()
+		defer p.converting.Unlock()
+	}
+	b, maxTimestamp, err := p.validate(rules, b, acks)
+	if err != nil {
+		return p.refuse(err)
+	}
+	if rules.LogAppendTime ||
+		rules.CorrectMaxTimestamp && (b.MaxTimestamp() != maxTimestamp || b.LogAppendTime()) {
 		corrected := correctedBatches.Get().(*batch.Batch)
 		defer correctedBatches.Put(corrected)
 		*corrected = append((*corrected)[:0], b...) // the request's bytes stay as they are
 		b = *corrected
-		b.SetMaxTimestamp(maxTimestamp)
+		if !rules.LogAppendTime {
+			b.SetMaxTimestamp(maxTimestamp)
+		}
 	}
-	return p.append(b)
+	r := p.append(b, rules.LogAppendTime)
+	if r.Err == nil && b.LogAppendTime() && rules.LogAppendTime { // a duplicate is not stamped
+		r.AppendTimeMs = b.MaxTimestamp()
+	}
+	return r
 }
 
 // Flush returns when all offsets below end are durable. Concurrent calls share one sync. end must
@@ -112,12 +140,8 @@ func (p *Partition) Flush(end int64) error { return p.sync.wait(end) }
 func (p *Partition) FlushedEnd() int64 { return p.sync.upTo() }
 
 // validate checks what can be checked outside the lock: see batch.Rules.Validate.
-func (p *Partition) validate(extra ProduceRules, records []byte,
+func (p *Partition) validate(extra ProduceRules, b batch.Batch,
 	acks int16) (_ batch.Batch, maxTimestamp int64, err error) {
-	b, err := batch.ParseProduced(records)
-	if err != nil {
-		return nil, 0, err
-	}
 	if acks != AcksNone && acks != AcksLeader && acks != AcksAll {
 		return nil, 0, ErrRequiredAcks.At(kerr.NoPos, "acks", strconv.Itoa(int(acks)), "-1, 0 or 1")
 	}
@@ -126,14 +150,20 @@ func (p *Partition) validate(extra ProduceRules, records []byte,
 	if extra.Decompress != nil {
 		rules.Decompress = extra.Decompress
 	}
-	if extra.TimestampAfterMaxMs > 0 && p.cfg.NowMs != nil {
+	rules.LogAppendTime = extra.LogAppendTime
+	if (extra.TimestampAfterMaxMs > 0 || extra.TimestampBeforeMaxMs > 0) && p.cfg.NowMs != nil {
 		rules.TimestampAfterMaxMs, rules.NowMs = extra.TimestampAfterMaxMs, p.cfg.NowMs()
+		rules.TimestampBeforeMaxMs = extra.TimestampBeforeMaxMs
+	}
+	if extra.Convert {
+		rules.Compress, rules.Codec = p.cfg.Compress, extra.Codec
 	}
 	return rules.Validate(b)
 }
 
-// append is the part under the partition's lock.
-func (p *Partition) append(sent batch.Batch) Result {
+// append is the part under the partition's lock. With stamp it writes the time into sent: here, so
+// that the times are in the order of the offsets.
+func (p *Partition) append(sent batch.Batch, stamp bool) Result {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.stopped != nil {
@@ -157,6 +187,9 @@ func (p *Partition) append(sent batch.Batch) Result {
 		if err := p.cfg.Admit(sent); err != nil {
 			return p.refuse(err)
 		}
+	}
+	if stamp {
+		sent.SetLogAppendTime(p.cfg.NowMs())
 	}
 	//lesson:begin under-lock
 	// p.mu is held: one batch at a time comes through here. Whether the log

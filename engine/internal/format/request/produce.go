@@ -34,6 +34,10 @@ type Entry struct {
 	Err                  error
 	Base, Last, LogStart int64
 	Verdict              producer.Verdict
+
+	// AppendTimeMs is the time that the broker stamped on the batch, or -1. As in Kafka, a duplicate
+	// gets its original's max timestamp, whoever chose that.
+	AppendTimeMs int64
 }
 
 // Produce is a decoded Produce request.

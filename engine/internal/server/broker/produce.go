@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/server/delay"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/producer"
 )
 
 // ErrTimedOut is the outcome of an acks=all entry that was not replicated in time. The batch stays
@@ -52,6 +53,7 @@ func (b *Broker) Produce(req *request.Produce, done func()) {
 
 // append writes one entry, and returns its partition unless it was refused.
 func (b *Broker) append(e *request.Entry, acks int16) (*Partition, error) {
+	e.AppendTimeMs = -1
 	p, err := b.find(e.Partition)
 	if err != nil {
 		return nil, request.Refuse(b.sink(nil), err)
@@ -70,6 +72,11 @@ func (b *Broker) append(e *request.Entry, acks int16) (*Partition, error) {
 		return nil, r.Err
 	}
 	e.Base, e.Last = r.Base, r.Last
+	if r.Verdict.Kind == producer.Duplicate {
+		e.AppendTimeMs = r.Verdict.Original.TimestampMs
+	} else if p.rules.LogAppendTime {
+		e.AppendTimeMs = r.AppendTimeMs
+	}
 	p.changed() // it may have rolled
 	return p, nil
 }
