@@ -76,8 +76,20 @@ func SettingsHelp() string {
 	return b.String()
 }
 
-// settings returns this driver's defaults, changed by the fields and then by Set.
-func (c *Config) settings() meta.Settings {
+// describeTopic lists the settings of a topic that has these overrides.
+func (b *Broker) describeTopic(overrides []meta.Override) []meta.ConfigEntry {
+	return b.cfg.brokerConfig().DescribeTopic(overrides)
+}
+
+func (c *Config) brokerConfig() meta.BrokerConfig {
+	return meta.BrokerConfig{NodeID: nodeID, Defaults: c.defaults(), Given: c.given}
+}
+
+// settings returns the defaults, changed by Set.
+func (c *Config) settings() meta.Settings { return c.defaults().Apply(c.given) }
+
+// defaults returns this driver's defaults, changed by the fields.
+func (c *Config) defaults() meta.Settings {
 	s := meta.Defaults(meta.Serve)
 	s.Snapshots, s.Fencing = true, true
 	s.Partitions, s.MaxLogBytes = max(c.Partitions, s.Partitions), c.MaxLogBytes
@@ -93,5 +105,8 @@ func (c *Config) settings() meta.Settings {
 	if c.Retention != nil {
 		s.Deletes, s.Retention = true, *c.Retention
 	}
-	return s.Apply(c.given)
+	// A log in memory has small segments, which must not refuse what a topic allows.
+	s.SegmentsFitBatches = c.MaxLogBytes > 0 && !c.given.Has("segment.bytes") &&
+		s.SegmentBytes >= s.MaxMessageBytes
+	return s
 }

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"math"
+	"slices"
 
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/wire"
 )
 
 // Settings are the values of all settings, for a broker or for one of its topics. Unless a field
@@ -21,6 +23,7 @@ type Settings struct {
 	ProducerIDExpirationMs int64 // without Snapshots, zero is never
 	AutoCreate             AutoCreate
 	FetchMaxBytes          int64 // of the records in a response; zero is no limit
+	SegmentsFitBatches     bool  // a topic's max.message.bytes raises its default segment.bytes
 
 	// Of klog serve's process, which applies them itself.
 	MaxMemoryBytes                   int64 // MaxLogBytes, if the logs are in memory
@@ -146,21 +149,44 @@ func (s Settings) Apply(g Given) Settings {
 
 // With returns the settings of a topic that has these overrides.
 //
-// Errors: a name that is not a topic's setting, or a value that no driver takes.
+// It skips a Kafka setting that is not implemented: checkUnimplemented is for those.
+//
+// Errors: a name that is not a topic's setting, or a value that cannot take effect.
 func (s Settings) With(overrides []Override) (Settings, error) {
 	for _, o := range overrides {
 		r, _ := findRow(o.Name)
-		if r == nil || !r.topic || r.name != o.Name {
+		if r == nil && isKafkaSetting(o.Name) {
+			continue
+		} else if r == nil || !r.topic || r.name != o.Name {
 			return Settings{}, errors.New(option.Quote(o.Name) + " is not a setting of a topic")
 		}
-		spec := r.spec()
-		v, ok := spec.Read(o.Text)
+		v, ok := r.readOverride(o.Text)
 		if !ok {
-			return Settings{}, errors.New(option.Invalid(o.Name, o.Text, spec.Advice(o.Text, false)))
+			return Settings{}, errors.New(option.Invalid(o.Name, o.Text, r.spec().Advice(o.Text, false)))
 		}
 		r.set(&s, v)
 	}
+	isSegmentBytes := func(o Override) bool { return o.Name == "segment.bytes" }
+	if s.SegmentsFitBatches && !slices.ContainsFunc(overrides, isSegmentBytes) {
+		s.SegmentBytes = max(s.SegmentBytes, min(s.MaxMessageBytes, wire.MaxFrameBytes))
+	}
 	return s, nil
+}
+
+// readOverride reads a value that any driver takes, or one that only a request may give.
+func (r *row) readOverride(text string) (option.Value, bool) {
+	if n, _ := option.Int(text); n < 0 && r.name == "retention.bytes" {
+		return option.Value{N: -1}, true
+	}
+	switch r.name + "=" + text {
+	case "max.message.bytes=0", "index.interval.bytes=0":
+		return option.Value{N: 1}, true // zero means the default here, and every batch exceeds both
+	case "min.cleanable.dirty.ratio=1.0":
+		return option.Value{Ratio: 1}, true
+	case "cleanup.policy=":
+		return option.Value{}, true
+	}
+	return r.spec().Read(text)
 }
 
 // InEffect lists the value of each setting that a driver takes, in the table's order. It leaves

@@ -139,7 +139,7 @@ const clientSettings = `acks auto.commit.interval.ms auto.offset.reset batch.siz
 // and those that look like a misspelling of ours. A word that ends in a dot is a family.
 const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
 	broker. compression. controlled. controller. delete.topic.enable
-	file.delete.delay.ms flush. group. inter.broker. leader. listener. listeners local.retention.
+	file.delete.delay.ms flush. follower. group. inter.broker. leader. listener. listeners local.retention.
 	log.cleaner. log.cleaner.max.compaction.lag.ms log.dir log.dirs log.flush. log.local.
 	log.message. log.preallocate log.roll.jitter.
 	log.segment.delete.delay.ms max.compaction.lag.ms max.connection.creation.rate max.connections.

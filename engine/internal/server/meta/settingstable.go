@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"strconv"
+	"strings"
 
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/wire"
@@ -42,7 +43,7 @@ type use struct {
 
 // table is the one list of settings. To add one, add a row here and a field to Settings.
 var table = []row{
-	{name: "partitions", kafka: "num.partitions", about: "of a new topic",
+	{name: "partitions", kafka: "num.partitions", about: "the number of partitions of a new topic",
 		min: 1, max: math.MaxInt32,
 		scenario: &use{"1", MaxScenarioPartitions}, serve: &use{preset: "1"},
 		field: func(s *Settings) *int64 { return &s.Partitions }},
@@ -51,7 +52,7 @@ var table = []row{
 		read:  func(s *Settings) string { return [...]string{"", "on", "off"}[s.AutoCreate] },
 		write: func(s *Settings, v option.Value) { s.AutoCreate = CreateNever - AutoCreate(v.N) }},
 	{name: "flush.messages", kafka: "log.flush.interval.messages",
-		about: "sync after this many records", min: 1, topic: true,
+		about: "sync after N records", min: 1, topic: true,
 		serve: &use{preset: "1, or no limit with flush.ms"},
 		field: func(s *Settings) *int64 { return &s.FlushMessages },
 		read:  func(s *Settings) string { n, _ := s.FlushLimits(); return itoa(n) }},
@@ -81,7 +82,7 @@ var table = []row{
 		scenario: &use{preset: "1073741824"}, serve: &use{preset: "1 GiB on disk, 8 MiB in memory"},
 		field: func(s *Settings) *int64 { return &s.SegmentBytes }},
 	{name: "segment.ms", kafka: "log.roll.ms log.roll.hours",
-		about: "roll when a segment spans more time", kind: option.KindTime, min: 1, topic: true,
+		about: "the time span at which a segment rolls", kind: option.KindTime, min: 1, topic: true,
 		scenario: &use{preset: "604800000"}, serve: &use{preset: "no limit"},
 		field: func(s *Settings) *int64 { return &s.SegmentMs }},
 	{name: "segment.index.bytes", kafka: "log.index.size.max.bytes",
@@ -90,7 +91,7 @@ var table = []row{
 		scenario: &use{preset: "10485760"}, serve: &use{preset: "10485760"},
 		field: func(s *Settings) *int64 { return &s.IndexBytes }},
 	{name: "index.interval.bytes", kafka: "log.index.interval.bytes",
-		about: "of log between index entries",
+		about: "the distance between index entries",
 		kind:  option.KindSize, min: 1, max: math.MaxInt32, topic: true,
 		scenario: &use{preset: "4096"}, serve: &use{preset: "4096"},
 		field: func(s *Settings) *int64 { return &s.IndexIntervalBytes }},
@@ -113,18 +114,18 @@ var table = []row{
 		serve: &use{preset: "CreateTime"},
 		read:  (*Settings).timestampType,
 		write: func(s *Settings, v option.Value) { s.LogAppendTime = v.N == 1 }},
-	{name: "compression.type", about: "or store as uncompressed, gzip, snappy, lz4 or zstd",
+	{name: "compression.type", about: "or uncompressed, gzip, snappy, lz4 or zstd",
 		kind: option.KindChoice, choices: "producer|uncompressed|gzip|snappy|lz4|zstd", topic: true,
 		serve: &use{preset: "producer"},
 		read:  func(s *Settings) string { return cmp.Or(s.Compression, "producer") },
 		write: func(s *Settings, v option.Value) { s.Compression = v.Text }},
 
-	{name: "cleanup.policy", kafka: "log.cleanup.policy", about: "or use compact or compact,delete",
+	{name: "cleanup.policy", kafka: "log.cleanup.policy", about: "one of delete, compact and compact,delete",
 		kind: option.KindChoice, choices: "delete|compact|compact,delete|delete,compact", topic: true,
 		scenario: &use{preset: "delete"}, serve: &use{preset: "delete"},
 		read: (*Settings).policy,
 		write: func(s *Settings, v option.Value) {
-			s.Deletes, s.Compacts = v.Text != "compact", v.Text != "delete"
+			s.Deletes, s.Compacts = strings.Contains(v.Text, "delete"), strings.Contains(v.Text, "compact")
 		}},
 	{name: "retention.ms", kafka: "log.retention.ms log.retention.minutes log.retention.hours",
 		about: "delete a segment whose newest record is older; -1 is no limit",
@@ -156,7 +157,7 @@ var table = []row{
 	{name: "replicas", kafka: "default.replication.factor", about: "the number of brokers",
 		min: 1, max: MaxScenarioBrokers, scenario: &use{preset: "1"},
 		field: func(s *Settings) *int64 { return &s.Replicas }},
-	{name: "min.insync.replicas", about: "the smallest ISR that takes acks=all",
+	{name: "min.insync.replicas", about: "the fewest in-sync replicas for acks=all",
 		min: 1, max: math.MaxInt32, topic: true,
 		scenario: &use{"1", MaxScenarioBrokers}, serve: &use{preset: "1"},
 		field: func(s *Settings) *int64 { return &s.MinISR }},
@@ -174,13 +175,13 @@ var table = []row{
 	{name: "fetch.max.bytes", about: "the most record data in a Fetch response",
 		kind: option.KindSize, min: 1024, max: math.MaxInt32, serve: &use{preset: "57671680"},
 		field: func(s *Settings) *int64 { return &s.FetchMaxBytes }},
-	{name: "max.memory.bytes", about: "of records, without --dir",
+	{name: "max.memory.bytes", about: "the most record data kept without --dir",
 		kind: option.KindSize, min: 1, serve: &use{preset: "268435456"},
 		field: func(s *Settings) *int64 { return &s.MaxMemoryBytes }},
-	{name: "max.partitions", about: "of all topics together",
+	{name: "max.partitions", about: "the most partitions in all topics together",
 		min: 1, max: math.MaxInt32, serve: &use{preset: "1000"},
 		field: func(s *Settings) *int64 { return &s.MaxPartitions }},
-	{name: "max.connections", about: "open at once",
+	{name: "max.connections", about: "the most connections open at once",
 		min: 1, max: math.MaxInt32, serve: &use{preset: "1024"},
 		field: func(s *Settings) *int64 { return &s.MaxConnections }},
 	{name: "connections.max.idle.ms", about: "when an idle or stalled connection is closed",
@@ -189,7 +190,7 @@ var table = []row{
 	{name: "socket.request.max.bytes", about: "the largest request",
 		kind: option.KindSize, min: 1, max: wire.MaxFrameBytes, serve: &use{preset: "104857600"},
 		field: func(s *Settings) *int64 { return &s.MaxRequestBytes }},
-	{name: "queued.max.request.bytes", about: "of all buffered requests and responses",
+	{name: "queued.max.request.bytes", about: "the most memory for requests and responses",
 		kind: option.KindSize, min: 1, serve: &use{preset: "134217728"},
 		field: func(s *Settings) *int64 { return &s.MaxQueuedBytes }},
 }
@@ -211,8 +212,10 @@ func (s *Settings) policy() string {
 		return "compact,delete"
 	case s.Compacts:
 		return "compact"
+	case s.Deletes:
+		return "delete"
 	}
-	return "delete"
+	return ""
 }
 
 func (s *Settings) timestampType() string {
