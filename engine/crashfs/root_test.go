@@ -39,7 +39,7 @@ func (p *promises) serve(t testing.TB, fsys vfs.FS, batches int) error {
 		return err
 	}
 	if p.topicID == [16]byte{} {
-		created, err := b.CreateTopic(topic, 2, overrides)
+		created, err := b.CreateTopic(topic, 2, overrides, false)
 		if err != nil {
 			return err
 		}
@@ -72,10 +72,10 @@ func (p promises) check(t *testing.T, f *crashfs.FS) {
 	must(err)
 	found := b.Metadata().Topic(topic)
 	if found == nil && p.topicID == [16]byte{} {
-		found, err = b.CreateTopic(topic, 2, overrides)
+		found, err = b.CreateTopic(topic, 2, overrides, false)
 		must(err)
 	}
-	if found == nil || len(found.Partitions) != 2 || !slices.Equal(found.Overrides, overrides) ||
+	if found == nil || len(found.Partitions()) != 2 || !slices.Equal(found.Overrides(), overrides) ||
 		p.topicID != [16]byte{} && found.ID != p.topicID {
 		must(fmt.Errorf("the topic is %+v", found))
 	}

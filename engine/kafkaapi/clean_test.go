@@ -95,7 +95,7 @@ func TestACompactedTopicNeedsKeysAndReportsAFailedPass(t *testing.T) {
 func TestATopicsOwnRetentionAppliesUnderTheDefaults(t *testing.T) {
 	f := start(t, Config{})
 	if _, err := f.core.CreateTopic("brief", 1,
-		[]meta.Override{{Name: "retention.ms", Text: "10"}}); err != nil {
+		[]meta.Override{{Name: "retention.ms", Text: "10"}}, false); err != nil {
 		t.Fatal(err)
 	}
 	f.produce("brief", keyedAt(f.nowMs))

@@ -31,7 +31,7 @@ func (b *Broker) topicOrCreate(name string) (*meta.Topic, error) {
 	t, created, err := b.core.TopicOrCreate(name)
 	if created {
 		b.narrate(name, "is created with {0:partition}", "สร้าง topic ใหม่ มี {0} partition",
-			len(t.Partitions))
+			len(t.Partitions()))
 	}
 	return t, err
 }

@@ -189,14 +189,14 @@ func (p *Partition) clean(pass *cleaner.Pass, spans []segment.Span, r *Compactio
 //
 // Source: Cleaner.groupSegmentsBySize, 4.1.0.
 func (p *Partition) groupSize(spans []segment.Span, end int64) int {
-	maxIndex := cmp.Or(p.cfg.IndexBytes, segment.DefaultIndexBytes)
+	limit := p.limits.Load()
 	var n int
 	var size, index, timeIndex int64
 	for ; spans[n].Base < end; n++ {
 		s := spans[n]
 		offsets, times := p.log.IndexSizes(s.Base)
 		size, index, timeIndex = size+s.Size, index+offsets, timeIndex+times
-		if size > p.cfg.SegmentBytes || max(index, timeIndex) > maxIndex ||
+		if size > limit.segmentBytes || max(index, timeIndex) > limit.indexBytes ||
 			s.Size > 0 && s.End-1-spans[0].Base > math.MaxInt32 {
 			break
 		}

@@ -94,6 +94,8 @@ type Partition struct {
 	log  *segment.Log
 	sync *syncer
 
+	limits atomic.Pointer[limits] // outrank cfg
+
 	// cleaning lets one truncation, retention pass or compaction run at a time. It is taken
 	// before mu.
 	cleaning sync.Mutex
@@ -136,16 +138,11 @@ func OpenReadOnly(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
 }
 
 func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error) {
-	if cfg.MaxMessageBytes == 0 {
-		cfg.MaxMessageBytes = DefaultMaxMessageBytes
-	}
-	if cfg.SegmentBytes == 0 {
-		cfg.SegmentBytes = segment.DefaultSegmentBytes
-	}
 	if cfg.Gate == nil {
 		cfg.Gate = NoReplicas{}
 	}
 	p := &Partition{cfg: cfg, fs: fsys, dir: dir}
+	p.limits.Store(limitsOf(cfg))
 	p.forgetProducers()
 	// Which snapshot is valid depends on where the log ends, so the windows come after opening.
 	var active activeProducers

@@ -145,8 +145,9 @@ func (p *Partition) validate(extra ProduceRules, b batch.Batch,
 	if acks != AcksNone && acks != AcksLeader && acks != AcksAll {
 		return nil, 0, ErrRequiredAcks.At(kerr.NoPos, "acks", strconv.Itoa(int(acks)), "-1, 0 or 1")
 	}
-	rules := batch.Rules{MaxMessageBytes: p.cfg.MaxMessageBytes, SegmentBytes: p.cfg.SegmentBytes,
-		RequireKeys: p.cfg.RequireKeys, Decompress: p.cfg.Decompress, Renumber: extra.Renumber}
+	limit := p.limits.Load()
+	rules := batch.Rules{MaxMessageBytes: limit.maxMessageBytes, SegmentBytes: limit.segmentBytes,
+		RequireKeys: limit.requireKeys, Decompress: p.cfg.Decompress, Renumber: extra.Renumber}
 	if extra.Decompress != nil {
 		rules.Decompress = extra.Decompress
 	}

@@ -74,7 +74,7 @@ func (s *Session) retain(c *command, at *sim.Replica) *Error {
 	switch {
 	case deleted:
 		s.printAt(at, "broker", retains, at.Log().Start(), len(at.Segments()))
-	case !at.Partition.Topic.Settings.Deletes:
+	case !at.Partition.Topic.Settings().Deletes:
 		s.printKept(at, onlyCompact)
 	case at.Log().HighWatermark() < firstSegmentEnd(at):
 		s.printKept(at, uncommitted, at.Log().HighWatermark())

@@ -172,7 +172,7 @@ func (h *clusterHistory) step() {
 	case action == "topic" && len(h.cluster.Metadata().Topics()) == 1 && h.chance(70):
 		h.do("topic bills min.insync.replicas=%d segment.bytes=150", pick(h, 1, 2))
 	case action == "topic":
-		h.do("topic %s partitions=%d", p.Topic.Name, len(p.Topic.Partitions)+1)
+		h.do("topic %s partitions=%d", p.Topic.Name, len(p.Topic.Partitions())+1)
 	case action == "wait":
 		h.do("wait %s", pick(h, "1s", "20s", "31s"))
 	case action == "replicate":

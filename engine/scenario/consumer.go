@@ -132,7 +132,7 @@ func (s *Session) restartConsumer(name string, t *meta.Topic) error {
 	case s.isPartitioned():
 		s.print("consumer", forgetsAll, name)
 	default:
-		s.print("consumer", forgets, name, s.consumers[i].positions[t.Partitions[0]])
+		s.print("consumer", forgets, name, s.consumers[i].positions[t.Partitions()[0]])
 	}
 	c := s.consumers[i]
 	s.tell().StartConsumer(name)
@@ -160,7 +160,7 @@ func (s *Session) subscribe(t *meta.Topic) error {
 	if !slices.Contains(c.topics, t) {
 		c.topics = append(c.topics, t)
 	}
-	added := slices.DeleteFunc(slices.Clone(t.Partitions), func(p *meta.Partition) bool {
+	added := slices.DeleteFunc(slices.Clone(t.Partitions()), func(p *meta.Partition) bool {
 		_, ok := c.positions[p]
 		return ok
 	})

@@ -110,7 +110,7 @@ func (s *Session) describeConsumer(processed jsonenc.Array, lost []polledRecord)
 	}
 	s.describe("consumer", func() jsonenc.Object {
 		c := s.consumer
-		first := c.topics[0].Partitions[0]
+		first := c.topics[0].Partitions()[0]
 		o := jsonenc.Object{"name", c.name, "position", c.positions[first],
 			"committed", c.committedAt(first), "polled", encode(c.polled), "processed", processed,
 			"lost", encode(lost)}

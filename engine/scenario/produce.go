@@ -145,7 +145,7 @@ func (s *Session) send(c *command) *Error {
 func (s *Session) choosePartitions(c *command, p *client) []int32 {
 	const keysShown = 8
 	went, t := make([]int32, len(c.Batch)), s.target().Partition.Topic
-	count, turn, keyless := len(t.Partitions), p.turn[t], false
+	count, turn, keyless := len(t.Partitions()), p.turn[t], false
 	var hashed []string
 	for i, r := range c.Batch {
 		switch {
@@ -186,12 +186,12 @@ func (s *Session) encode(c *command, one *sent) error {
 		}
 		p.Epoch = epoch
 	}
-	records, spacing := make([][]batch.NewRecord, len(t.Partitions)), c.Get("--spacing").N
+	records, spacing := make([][]batch.NewRecord, len(t.Partitions())), c.Get("--spacing").N
 	for i, r := range c.Batch {
 		r.Timestamp = max(s.cluster.NowMs()-int64(len(c.Batch)-1-i)*spacing, 0)
 		records[one.went[i]] = append(records[one.went[i]], r)
 	}
-	for i, at := range t.Partitions {
+	for i, at := range t.Partitions() {
 		if records[i] == nil {
 			continue
 		}

@@ -215,7 +215,7 @@ func (s *Session) printISRChanged(r *sim.Replica, e sim.ISRChanged) {
 }
 
 func (s *Session) printIfUnderMinISR(r *sim.Replica, isr replica.Set) {
-	settings := &r.Partition.Topic.Settings
+	settings := r.Partition.Topic.Settings()
 	if least := min(settings.MinISR, settings.Replicas); int64(len(isr.Names())) < least {
 		s.printAt(r, "ISR", underMinISR, least)
 	}

@@ -88,15 +88,15 @@ func (s *Session) partitions(c *command, scope scope) ([]*meta.Partition, *Error
 		return partitionsOf(topics), nil
 	}
 	t, index := topics[0], c.Get("--partition").N
-	if index >= int64(len(t.Partitions)) {
-		return nil, s.impossible(c, errNoPartition, t.Name, index, len(t.Partitions))
+	if index >= int64(len(t.Partitions())) {
+		return nil, s.impossible(c, errNoPartition, t.Name, index, len(t.Partitions()))
 	}
-	return t.Partitions[index:][:1], nil
+	return t.Partitions()[index:][:1], nil
 }
 
 func partitionsOf(topics []*meta.Topic) (all []*meta.Partition) {
 	for _, t := range topics {
-		all = append(all, t.Partitions...)
+		all = append(all, t.Partitions()...)
 	}
 	return all
 }
@@ -132,8 +132,8 @@ func (s *Session) canChangeTopic(c *command, _ *sim.Replica) *Error {
 		if overrides := topicOverrides(c); len(overrides) > 0 {
 			return s.impossible(c, errTopicFixed, t.Name, overrides[0].Name)
 		}
-		if added -= int64(len(t.Partitions)); added <= 0 {
-			return s.impossible(c, errTopicExists, t.Name, len(t.Partitions))
+		if added -= int64(len(t.Partitions())); added <= 0 {
+			return s.impossible(c, errTopicExists, t.Name, len(t.Partitions()))
 		}
 	} else if len(metadata.Topics()) == maxTopics {
 		return s.impossible(c, errTopics, maxTopics)
@@ -155,7 +155,7 @@ func (s *Session) topic(c *command) *Error {
 	name, total := c.Get("NAME").Text, c.Number("partitions", 1)
 	defer func() { s.step.explained = len(s.step.events) }() // empty logs open, which is no news
 	if t := s.cluster.Metadata().Topic(name); t != nil {
-		before := len(t.Partitions)
+		before := len(t.Partitions())
 		if err := s.cluster.AddPartitions(t, total); err != nil {
 			return s.failure(c, err)
 		}
@@ -168,19 +168,19 @@ func (s *Session) topic(c *command) *Error {
 		return s.failure(c, err)
 	}
 	if s.printTopic(t); c.Has("min.insync.replicas") {
-		s.noteMinISR(t.Settings)
+		s.noteMinISR(*t.Settings())
 	}
 	return nil
 }
 
 func (s *Session) printTopic(t *meta.Topic) {
-	s.print("topic", verbatim, s.say(topicHas, t.Name, len(t.Partitions))+s.leaders(t))
+	s.print("topic", verbatim, s.say(topicHas, t.Name, len(t.Partitions()))+s.leaders(t))
 }
 
 // leaders ends a line about a topic with the leaders of its partitions, if there is a choice.
 func (s *Session) leaders(t *meta.Topic) string {
 	var names []string
-	for _, p := range t.Partitions {
+	for _, p := range t.Partitions() {
 		names = append(names, p.Leader.String())
 	}
 	switch {

@@ -71,3 +71,28 @@ func (c Config) emit(e trace.Event) {
 		c.Trace.Emit(e)
 	}
 }
+
+// Reconfigure applies cfg's SegmentBytes, SegmentMs, IndexBytes and IndexIntervalBytes from the
+// next append on. The active segment keeps its index interval.
+//
+// Errors: a value that Open would refuse; nothing has changed then.
+// Concurrency: beside any call.
+// Source: UnifiedLog.updateConfig, 4.1.0.
+func (l *Log) Reconfigure(cfg Config) error {
+	next := l.cfg
+	next.SegmentBytes, next.SegmentMs = cfg.SegmentBytes, cfg.SegmentMs
+	next.IndexBytes, next.IndexIntervalBytes = cfg.IndexBytes, cfg.IndexIntervalBytes
+	next, err := next.withDefaults()
+	if err == nil {
+		l.reconfigured.Store(&next)
+	}
+	return err
+}
+
+// limits returns the configuration with the values that Reconfigure can change.
+func (l *Log) limits() *Config {
+	if cfg := l.reconfigured.Load(); cfg != nil {
+		return cfg
+	}
+	return &l.cfg
+}

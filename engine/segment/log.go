@@ -7,6 +7,7 @@ import (
 	"path"
 	"strconv"
 	"sync"
+	"sync/atomic"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/storage/oserr"
@@ -22,7 +23,9 @@ import (
 type Log struct {
 	fs  vfs.FS
 	dir string
-	cfg Config
+	cfg Config // as opened: see limits
+
+	reconfigured atomic.Pointer[Config]
 
 	readOnly bool
 	unlock   *func() // nil if read-only; a pointer keeps Log comparable
@@ -102,9 +105,9 @@ func (l *Log) Append(b batch.Batch, nowMs int64) error {
 	if err := l.Writable(); err != nil {
 		return err
 	}
-	if b.Size() > l.cfg.SegmentBytes {
+	if b.Size() > l.limits().SegmentBytes {
 		return ErrTooLarge.At(batch.PosLength, "batch size", strconv.FormatInt(b.Size(), 10),
-			"at most "+strconv.FormatInt(l.cfg.SegmentBytes, 10))
+			"at most "+strconv.FormatInt(l.limits().SegmentBytes, 10))
 	}
 	first, last := b.BaseOffset(), b.LastOffset()
 	if last == math.MaxInt64 || last < first && first >= l.end { // the log end has no number
@@ -153,13 +156,13 @@ func (l *Log) write(b batch.Batch, nowMs int64) error {
 }
 
 func (l *Log) shouldRoll(b batch.Batch, nowMs int64) bool {
-	s := l.active()
+	s, cfg := l.active(), l.limits()
 	//lesson:begin roll
 	if b.LastOffset()-s.base > math.MaxInt32 {
 		return true // even if s is empty: the new one gets another name
 	}
-	return s.size > 0 && (s.size+b.Size() > l.cfg.SegmentBytes ||
-		l.isOld(s, b, nowMs) || s.idx.full(l.cfg.IndexBytes))
+	return s.size > 0 && (s.size+b.Size() > cfg.SegmentBytes ||
+		l.isOld(s, b, nowMs) || s.idx.full(cfg.IndexBytes))
 	//lesson:end roll
 }
 
@@ -178,7 +181,7 @@ func (l *Log) isOld(s *segment, b batch.Batch, nowMs int64) bool {
 	case s.clock.known:
 		first = s.clock.firstMs
 	}
-	return first >= 0 && last > first && last-first > l.cfg.SegmentMs
+	return first >= 0 && last > first && last-first > l.limits().SegmentMs
 }
 
 // Roll starts a new segment at the log end offset, unless the active one is empty.
@@ -218,7 +221,7 @@ func (l *Log) roll(base int64) error {
 	if err := l.syncLog(old, mark{old.size, l.end}); err != nil {
 		return err
 	}
-	s, err := createSegment(l.fs, l.dir, base, l.cfg)
+	s, err := createSegment(l.fs, l.dir, base, *l.limits())
 	if err != nil {
 		return err
 	}

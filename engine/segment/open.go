@@ -174,7 +174,7 @@ func (l *Log) replay(observe func(batch.Batch)) error {
 	if l.cfg.CleanStop && l.resume(s, fileSize) {
 		return nil
 	}
-	s.idx = newIndexes(s.base, l.cfg.IndexIntervalBytes)
+	s.idx = newIndexes(s.base, l.limits().IndexIntervalBytes)
 	scan := NewScanner(s.log, fileSize, s.base)
 	for scan.Next() {
 		s.idx.note(scan.Header(), scan.Pos())

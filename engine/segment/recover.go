@@ -80,7 +80,7 @@ func (l *Log) TruncateTail() (Report, error) {
 // scan checks every batch of the file and gathers the report and the indexes.
 func (l *Log) scan(s *segment, fileSize int64) (Report, *indexes, error) {
 	var r Report
-	idx := newIndexes(s.base, l.cfg.IndexIntervalBytes)
+	idx := newIndexes(s.base, l.limits().IndexIntervalBytes)
 	scan := NewScanner(s.log, fileSize, s.base)
 	label := s.label
 	for scan.Next() {

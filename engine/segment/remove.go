@@ -109,7 +109,7 @@ func (l *Log) truncate(offset int64) error {
 
 // indexBelow scans the batches of s that end below offset, and returns their indexes and their end.
 func (l *Log) indexBelow(s *segment, offset int64) (*indexes, mark, error) {
-	idx, to := newIndexes(s.base, l.cfg.IndexIntervalBytes), mark{0, s.base}
+	idx, to := newIndexes(s.base, l.limits().IndexIntervalBytes), mark{0, s.base}
 	v, err := s.hold()
 	if err != nil {
 		return nil, to, err
@@ -155,7 +155,7 @@ func (l *Log) cutActive(idx *indexes, from int64, to mark) error {
 func (l *Log) rebase(base int64) error {
 	old := l.active()
 	s := &segment{fs: l.fs, dir: l.dir, base: base, label: l.cfg.segmentLabel(base), next: -1,
-		idx: newIndexes(base, l.cfg.IndexIntervalBytes), synced: mark{0, base}}
+		idx: newIndexes(base, l.limits().IndexIntervalBytes), synced: mark{0, base}}
 	err := old.close()
 	if err == nil {
 		err = l.removeFiles(old.name(IndexSuffix), old.name(TimeIndexSuffix))

@@ -52,7 +52,7 @@ func (l *Log) recovered(x *indexes) {
 //
 // Source: LogLoader.recoverLog and LogSegment.readNextOffset, 4.1.0.
 func (l *Log) resume(s *segment, fileSize int64) bool {
-	x := newIndexes(s.base, l.cfg.IndexIntervalBytes)
+	x := newIndexes(s.base, l.limits().IndexIntervalBytes)
 	if !x.load(s, fileSize) {
 		return false
 	}

@@ -117,7 +117,7 @@ func (w *swap) write(filter func(batch.Batch) (batch.Batch, error), last *segmen
 	if err != nil {
 		return err
 	}
-	w.idx = newIndexes(w.base, w.l.cfg.IndexIntervalBytes)
+	w.idx = newIndexes(w.base, w.l.limits().IndexIntervalBytes)
 	var buf []byte
 	flush := func() error {
 		_, err := f.Append(buf)

@@ -231,6 +231,6 @@ func (w *swap) recover(entries []vfs.Entry, committed bool) error {
 // check scans the .swap file before the old segments are given up for it, and builds its indexes.
 func (w *swap) check() error {
 	s := &segment{fs: w.l.fs, dir: w.l.dir, base: w.base, next: w.end, older: true, swapped: true}
-	w.idx = newIndexes(w.base, w.l.cfg.IndexIntervalBytes)
+	w.idx = newIndexes(w.base, w.l.limits().IndexIntervalBytes)
 	return s.scan(w.add)
 }

@@ -130,7 +130,7 @@ var produceMutations = []mutation{
 	{
 		name: "scenarios: acknowledged without fsync",
 		edits: []edit{{"engine/internal/server/broker/produce.go",
-			"\tif !p.Topic.Settings.SkipSync && ", "\tif false && "}},
+			"\tif !p.Topic.Settings().SkipSync && ", "\tif false && "}},
 		packages: scenarioTests,
 		run:      "RandomScenarios",
 	},

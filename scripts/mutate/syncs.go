@@ -30,7 +30,7 @@ var syncMutations = []mutation{
 	{
 		name: "a topic's lowest partition is created first",
 		edits: []edit{
-			{topicsFile, "slices.Backward(t.Partitions)", "t.Partitions"},
+			{topicsFile, "slices.Backward(partitions)", "partitions"},
 			{topicsFile, "\tslices.Reverse(opened)\n", ""}},
 		packages: powerCuts,
 		run:      "DataRoot",

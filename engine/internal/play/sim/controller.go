@@ -37,17 +37,18 @@ func (c *Cluster) CreateTopic(name string, partitions int64,
 		return nil, err
 	}
 	c.metadata.Add(t)
-	return t, c.host(t.Partitions)
+	return t, c.host(t.Partitions())
 }
 
 // AddPartitions raises the number of a topic's partitions to total.
 //
-// Errors: those of meta.Cluster.AddPartitions; nothing has changed then.
+// Errors: those of meta.Cluster.NewPartitions; nothing has changed then.
 func (c *Cluster) AddPartitions(t *meta.Topic, total int64) error {
-	added, err := c.metadata.AddPartitions(t, total)
+	added, err := c.metadata.NewPartitions(t, total)
 	if err != nil {
 		return err
 	}
+	c.metadata.AddPartitions(t, added)
 	return c.host(added)
 }
 

@@ -19,7 +19,7 @@ func (s *Story) KeptWithinLimits(r *sim.Replica, why string) {
 	if s.isOff() {
 		return
 	}
-	l, limit := s.partitions[r.Partition].replicas[r.ID], r.Partition.Topic.Settings.Retention.Ms
+	l, limit := s.partitions[r.Partition].replicas[r.ID], r.Partition.Topic.Settings().Retention.Ms
 	if limit < 0 || len(l.batches) == 0 || l.batches[0].segment != l.segments[0].Base {
 		s.Kept(r, why)
 		return

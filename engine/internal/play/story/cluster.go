@@ -79,7 +79,7 @@ func (p *partition) row() row { return row{"partitions", p.id} }
 func (s *Story) addPartition(e *event, m *meta.Partition) {
 	if m.Index == 0 {
 		var settings jsonenc.Object
-		for _, setting := range m.Topic.Settings.InEffect(meta.Scenario) {
+		for _, setting := range m.Topic.Settings().InEffect(meta.Scenario) {
 			if key, _ := meta.Find(meta.Scenario, setting.Name); key.Topic {
 				settings = append(settings, setting.Name, setting.Text)
 			}
@@ -188,5 +188,5 @@ func (s *Story) isrChanged(p *partition, change sim.ISRChanged) {
 	}
 	e.text = s.say("{0} drops {1} from the in-sync replicas{2}, for lagging more than {3}.",
 		"{0} เอา {1} ออกจาก ISR{2} เพราะตามไม่ทันนานเกิน {3}", p.leader.Name,
-		list(change.From&^change.To), s.in(p), duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
+		list(change.From&^change.To), s.in(p), duration(p.Topic.Settings().ReplicaLagTimeMaxMs))
 }

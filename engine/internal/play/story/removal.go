@@ -15,7 +15,7 @@ func (s *Story) belowLogStart() string {
 }
 
 func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
-	why, limits := s.belowLogStart(), l.Partition.Topic.Settings.Retention
+	why, limits := s.belowLogStart(), l.Partition.Topic.Settings().Retention
 	switch d.Reason {
 	case "truncation":
 		s.dropLastSegment(s.truncation(l), l)

@@ -35,7 +35,7 @@ func (s *Story) whyFull(l *log) (label, why string) {
 	} else {
 		size = l.partition.leader.from(l.next.last)[0].size
 	}
-	limits, batches := l.Partition.Topic.Settings, l.from(l.active().Base)
+	limits, batches := l.Partition.Topic.Settings(), l.from(l.active().Base)
 	switch {
 	case l.active().Size+size > limits.SegmentBytes:
 		return s.say("roll: full", "roll: เต็ม"), s.say(

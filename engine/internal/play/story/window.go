@@ -75,7 +75,7 @@ func (s *Story) rebuilt(l *log) string {
 		count += w.count
 	}
 	source := s.say("its last segment", "segment สุดท้าย")
-	if l.Partition.Topic.Settings.Snapshots {
+	if l.Partition.Topic.Settings().Snapshots {
 		source = s.say("a snapshot and its log", "snapshot กับ log")
 	} else if l.active().Size == 0 {
 		source = s.say("its last segment with data", "segment สุดท้ายที่มีข้อมูล")

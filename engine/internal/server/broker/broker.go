@@ -8,7 +8,8 @@
 //
 //	produce.go, fetch.go, offsets.go   the requests of clients
 //	partition.go, replication.go       a partition on this broker; its role, and followers' fetches
-//	topics.go, clean.go                creating topics; retention and compaction
+//	topics.go, deletetopic.go          creating, changing and deleting topics
+//	clean.go, logstart.go              retention and compaction; DeleteRecords
 //	root.go, recover.go, cleanstop.go  a data root that outlives the process
 //	coordinator.go                     committed offsets
 package broker
@@ -83,9 +84,10 @@ type Broker struct {
 	checkpoints *replica.Checkpoints // nil without followers
 	root        *root                // nil unless OpenRoot was called
 
-	creating sync.Mutex   // held while a topic is created
+	admin    sync.Mutex   // held while a topic or a log start is changed
 	cleaning sync.Mutex   // held during Clean
-	logBytes atomic.Int64 // in the logs after the last Clean, and offered to them since
+	counting sync.Mutex   // held during recountLogBytes
+	logBytes atomic.Int64 // in the logs at the last recount, and offered to them since
 }
 
 // New returns a broker without partitions. Either Start or OpenRoot comes next.

@@ -10,7 +10,7 @@ import (
 // the cleanup policy includes delete, only the segments below the log start go.
 func (p *Partition) Retain() error {
 	defer p.changed()
-	if s := &p.Topic.Settings; s.Deletes {
+	if s := p.Topic.Settings(); s.Deletes {
 		return p.Log.Retain(s.Retention)
 	}
 	return p.Log.Retain(partition.Retention{Ms: -1, Bytes: -1})
@@ -19,7 +19,7 @@ func (p *Partition) Retain() error {
 // Compact runs one cleaner pass, whatever the cleanup policy: see partition.Partition.Compact.
 func (p *Partition) Compact() (partition.CompactionReport, error) {
 	defer p.changed()
-	return p.Log.Compact(p.Topic.Settings.Compaction)
+	return p.Log.Compact(p.Topic.Settings().Compaction)
 }
 
 // Cleaned is what Clean did to a partition.
@@ -38,14 +38,27 @@ func (b *Broker) Clean(report func(Cleaned)) {
 	defer b.cleaning.Unlock()
 	cleaned := false
 	for _, p := range b.Partitions() {
-		if s := &p.Topic.Settings; s.Deletes && s.LimitsRetention() || s.Compacts {
+		if s := p.Topic.Settings(); s.Deletes && s.LimitsRetention() || s.Compacts ||
+			p.hasSegmentBelowStart() {
 			report(p.clean())
 			cleaned = true
 		}
 	}
-	if !cleaned { // nothing was freed, so a full log stays full
-		return
+	if cleaned { // or nothing was freed, and a full log stays full
+		b.recountLogBytes()
 	}
+}
+
+// hasSegmentBelowStart reports whether DeleteRecords has left a segment to delete.
+func (p *Partition) hasSegmentBelowStart() bool {
+	bases := p.Log.Segments()
+	return len(bases) > 1 && bases[1] <= p.Log.Start()
+}
+
+// recountLogBytes gives the bytes that were freed back to Settings.MaxLogBytes.
+func (b *Broker) recountLogBytes() {
+	b.counting.Lock()
+	defer b.counting.Unlock()
 	// What is appended during this sum may be counted twice, until the next call.
 	counted, stored := b.logBytes.Load(), int64(0)
 	for _, p := range b.Partitions() {
@@ -56,11 +69,11 @@ func (b *Broker) Clean(report func(Cleaned)) {
 
 func (p *Partition) clean() Cleaned {
 	c := Cleaned{Name: p.Name(), OldStart: p.Log.Start()}
-	if p.Topic.Settings.Deletes {
+	if p.Topic.Settings().Deletes || p.hasSegmentBelowStart() {
 		c.Err = p.Retain()
 	}
 	c.NewStart, c.Compaction.Skipped = p.Log.Start(), true
-	if p.Topic.Settings.Compacts {
+	if p.Topic.Settings().Compacts {
 		r, err := p.Compact()
 		if c.Err = errors.Join(c.Err, err); err == nil {
 			c.Compaction = r

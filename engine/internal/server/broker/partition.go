@@ -61,7 +61,7 @@ func (b *Broker) add(partitions ...*Partition) {
 }
 
 func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Partition {
-	s, c := &m.Topic.Settings, &b.cfg
+	s, c := m.Topic.Settings(), &b.cfg
 	return &Partition{Partition: m, Log: log, broker: b,
 		rules: partition.ProduceRules{CorrectMaxTimestamp: c.AsKafka, Renumber: c.AsKafka,
 			TimestampAfterMaxMs: s.TimestampAfterMaxMs, Decompress: c.Codec.Produced},
@@ -75,7 +75,7 @@ func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Part
 }
 
 func (b *Broker) logConfig(m *meta.Partition) partition.Config {
-	s, c := &m.Topic.Settings, &b.cfg
+	s, c := m.Topic.Settings(), &b.cfg
 	cfg := partition.Config{
 		Config: segment.Config{SegmentBytes: s.SegmentBytes, SegmentMs: s.SegmentMs,
 			IndexBytes: s.IndexBytes, IndexIntervalBytes: s.IndexIntervalBytes,

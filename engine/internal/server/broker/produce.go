@@ -96,7 +96,7 @@ func reportsLogStart(err error) bool {
 
 // commit flushes the offsets below end, and advances the high watermark.
 func (p *Partition) commit(end int64) error {
-	if !p.Topic.Settings.SkipSync && p.Log.FlushedEnd() < end {
+	if !p.Topic.Settings().SkipSync && p.Log.FlushedEnd() < end {
 		if err := p.Log.Flush(end); err != nil {
 			return err
 		}

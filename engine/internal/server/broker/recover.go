@@ -35,6 +35,9 @@ func (b *Broker) recoverPartition(m *meta.Partition) (*Partition, error) {
 		}
 	}
 	p := b.newPartition(m, log)
+	if err := p.restoreLogStart(); err != nil {
+		return nil, errors.Join(err, log.Close())
+	}
 	p.replica.LeadAlone(log, epochs)
 	m.Epoch = p.Epochs().Latest()
 	b.warnOfLostTail(p)

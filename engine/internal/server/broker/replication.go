@@ -58,7 +58,7 @@ func (p *Partition) CommitISR() {
 // that replicates saves it before any client learns of it.
 func (p *Partition) advance() error {
 	end, replicates := p.Log.FlushedEnd(), p.broker.replicates()
-	if p.Topic.Settings.SkipSync {
+	if p.Topic.Settings().SkipSync {
 		end = p.Log.LogEnd()
 	}
 	if replicates {

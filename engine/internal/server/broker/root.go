@@ -31,6 +31,10 @@ var kafkaFiles = []string{"meta.properties", "bootstrap.checkpoint", "__cluster_
 type root struct {
 	unlock   func()
 	lastStop map[string]stoppedPartition // during OpenRoot, after a clean stop
+
+	// These are guarded by Broker.admin.
+	createdMs int64               // of the newest topic; rises with each, so that ids differ
+	deleted   map[string][16]byte // topics whose files could not all be removed yet
 }
 
 // OpenRoot starts a broker that is a cluster by itself, and keeps the metadata in its data root. It
@@ -54,7 +58,7 @@ func (b *Broker) OpenRoot() error {
 	} else if err != nil {
 		return err
 	}
-	b.root = &root{unlock: sync.OnceFunc(unlock)}
+	b.root = &root{unlock: sync.OnceFunc(unlock), deleted: map[string][16]byte{}}
 	if err := b.load(counts); err != nil {
 		return errors.Join(err, b.Close())
 	}
@@ -77,6 +81,9 @@ func (b *Broker) load(counts map[string]int64) error {
 		return err
 	}
 	defer clear(b.root.lastStop)
+	if err := b.resumeDeletions(stored, counts); err != nil {
+		return err
+	}
 	for _, name := range slices.Sorted(maps.Keys(counts)) {
 		t, err := b.cfg.Metadata.NewTopic(name, counts[name], stored[name].Overrides, 0)
 		if errors.Is(err, meta.ErrLimit) {
@@ -92,7 +99,7 @@ func (b *Broker) load(counts map[string]int64) error {
 		delete(stored, name)
 	}
 	if len(stored) > 0 {
-		b.forgetMissingTopics()
+		b.restoreTopicsFile()
 	}
 	return nil
 }
@@ -134,14 +141,10 @@ func (b *Broker) listTopics() (map[string]int64, error) {
 			return nil, fmt.Errorf("it belongs to a Kafka broker, which wrote %s; use another "+
 				"directory, and copy into it any partitions that you want to read", f.Name)
 		}
-		i := strings.LastIndexByte(f.Name, '-')
-		name := f.Name[:max(i, 0)]
-		index, err := strconv.ParseUint(f.Name[i+1:], 10, 30)
 		if !f.Dir {
 			continue
 		}
-		named := err == nil && kafkafmt.IsTopicName(name) &&
-			f.Name == meta.PartitionName(name, int32(index))
+		name, index, named := parsePartitionName(f.Name)
 		switch inside, err := b.cfg.FS.ReadDir(path.Join(b.cfg.Dir, f.Name)); {
 		case err != nil && named:
 			return nil, err
@@ -154,6 +157,15 @@ func (b *Broker) listTopics() (map[string]int64, error) {
 		}
 	}
 	return counts, nil
+}
+
+// parsePartitionName is the inverse of meta.PartitionName.
+func parsePartitionName(dir string) (topic string, index int32, ok bool) {
+	dash := strings.LastIndexByte(dir, '-')
+	n, err := strconv.ParseUint(dir[dash+1:], 10, 30)
+	topic, index = dir[:max(dash, 0)], int32(n)
+	return topic, index, err == nil && kafkafmt.IsTopicName(topic) &&
+		dir == meta.PartitionName(topic, index)
 }
 
 func isSegment(f vfs.Entry) bool {

@@ -28,7 +28,7 @@ func (f *fixture) boot(s meta.Settings) error {
 func withBills(t *testing.T) (*fixture, *meta.Topic) {
 	f := &fixture{t: t, disk: crashfs.New()}
 	must(t, f.boot(alone))
-	bills, err := f.CreateTopic("bills", 2, compacted)
+	bills, err := f.CreateTopic("bills", 2, compacted, false)
 	must(t, err)
 	return f, bills
 }
@@ -40,12 +40,12 @@ func TestATopicKeepsItsIDAndOverridesAndTakesTheRestFromTheBroker(t *testing.T) 
 	must(t, f.boot(meta.Settings{SegmentBytes: 500}))
 	for _, before := range []*meta.Topic{bills, orders} {
 		now := f.Metadata().Topic(before.Name)
-		if now.ID != before.ID || len(now.Partitions) != len(before.Partitions) ||
-			now.Settings.Compacts != (before == bills) || now.Settings.SegmentBytes != 500 {
+		if now.ID != before.ID || len(now.Partitions()) != len(before.Partitions()) ||
+			now.Settings().Compacts != (before == bills) || now.Settings().SegmentBytes != 500 {
 			t.Errorf("was %+v, is %+v", before, now)
 		}
 	}
-	entries := f.produce(1, bills.Partitions[1].ID(), orders.Partitions[0].ID()).Entries
+	entries := f.produce(1, bills.Partitions()[1].ID(), orders.Partitions()[0].ID()).Entries
 	if kerr.CodeOf(entries[0].Err) != kerr.InvalidRecord || entries[1].Err != nil {
 		t.Errorf("a record without a key: %+v", entries)
 	}
@@ -58,7 +58,7 @@ func TestATopicWithoutALineOpensWithAStableID(t *testing.T) {
 	found := f.Metadata().Topic("bills")
 	must(t, f.boot(alone))
 	if again := f.Metadata().Topic("bills"); found.ID == [16]byte{} || again.ID != found.ID ||
-		len(again.Partitions) != 2 || again.Settings.Compacts {
+		len(again.Partitions()) != 2 || again.Settings().Compacts {
 		t.Errorf("%+v, then %+v", found, again)
 	}
 }
@@ -66,7 +66,7 @@ func TestATopicWithoutALineOpensWithAStableID(t *testing.T) {
 func TestRemovingATopicsDirectoriesRemovesItsIDAndOverrides(t *testing.T) {
 	f, bills := withBills(t)
 	must(t, f.Close())
-	for _, p := range bills.Partitions {
+	for _, p := range bills.Partitions() {
 		f.removeNewPartition(p.Name())
 	}
 	must(t, f.cfg.FS.SyncDir("."))
@@ -75,7 +75,7 @@ func TestRemovingATopicsDirectoriesRemovesItsIDAndOverrides(t *testing.T) {
 		t.Errorf("stored: %v, %v", stored, err)
 	}
 	again, created, err := f.TopicOrCreate("bills")
-	if err != nil || !created || again.ID == bills.ID || again.Settings.Compacts {
+	if err != nil || !created || again.ID == bills.ID || again.Settings().Compacts {
 		t.Errorf("%+v, %v", again, err)
 	}
 }
@@ -102,7 +102,7 @@ func TestTheDataRootNeverLooksLikeKafkas(t *testing.T) {
 	f, bills := withBills(t)
 	orders, _, err := f.TopicOrCreate("orders")
 	must(t, err)
-	f.produce(partition.AcksAll, orders.Partitions[0].ID(), bills.Partitions[0].ID())
+	f.produce(partition.AcksAll, orders.Partitions()[0].ID(), bills.Partitions()[0].ID())
 	_, err = f.InitProducerID()
 	f.Clean(func(c Cleaned) { must(t, c.Err) })
 	must(t, errors.Join(err, f.Poll(), f.Close()))
@@ -121,9 +121,9 @@ func TestCleanFollowsEachTopicsPolicy(t *testing.T) {
 	kept, _, err := f.TopicOrCreate("kept")
 	must(t, err)
 	brief, err := f.CreateTopic("brief", 1, []meta.Override{{Name: "cleanup.policy", Text: "delete"},
-		{Name: "retention.bytes", Text: "0"}})
+		{Name: "retention.bytes", Text: "0"}}, false)
 	must(t, err)
-	f.produce(1, kept.Partitions[0].ID(), brief.Partitions[0].ID())
+	f.produce(1, kept.Partitions()[0].ID(), brief.Partitions()[0].ID())
 	var cleaned []string
 	f.Clean(func(c Cleaned) {
 		must(t, c.Err)

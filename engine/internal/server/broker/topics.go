@@ -4,66 +4,176 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
+
+// The methods that change topics need the data root that OpenRoot has opened. With validateOnly
+// they return the error that they would, except the file system's, and change nothing.
 
 // TopicOrCreate returns a topic, which it creates with the broker's settings on first use.
 //
 // Errors: those of CreateTopic, except meta.ErrExists.
 func (b *Broker) TopicOrCreate(name string) (t *meta.Topic, created bool, err error) {
-	if t = b.cfg.Metadata.Topic(name); t != nil {
+	cluster := b.cfg.Metadata
+	if t = cluster.Topic(name); t != nil {
 		return t, false, nil
 	}
-	t, err = b.CreateTopic(name, b.cfg.Metadata.Settings.Partitions, nil)
-	if err == meta.ErrExists {
-		return b.cfg.Metadata.Topic(name), false, nil
+	b.admin.Lock()
+	defer b.admin.Unlock()
+	if t = cluster.Topic(name); t != nil {
+		return t, false, nil
+	}
+	if err = meta.CheckName(name); err == nil {
+		t, err = b.createTopic(name, cluster.Settings.Partitions, nil, false)
 	}
 	return t, err == nil, err
 }
 
-// CreateTopic creates a topic in the data root that OpenRoot has opened.
+// CreateTopic creates a topic.
 //
-// Errors: those of meta.CheckName and meta.Cluster.NewTopic; the file system's. Nothing is left.
+// Errors: those of meta.CheckName, and of meta.Cluster's CheckCollision and NewTopic; the file
+// system's. Nothing is left.
 // Durability: a crash leaves no topic, or one with all its partitions, its id and its overrides.
-func (b *Broker) CreateTopic(name string, partitions int64,
-	overrides []meta.Override) (*meta.Topic, error) {
-	cluster := b.cfg.Metadata
-	if err := meta.CheckName(name); err != nil {
+// Source: ReplicationControlManager.createTopics, 4.1.0.
+func (b *Broker) CreateTopic(name string, partitions int64, overrides []meta.Override,
+	validateOnly bool) (*meta.Topic, error) {
+	b.admin.Lock()
+	defer b.admin.Unlock()
+	err := meta.CheckName(name)
+	if err == nil && b.cfg.Metadata.Topic(name) == nil { // a stored name may collide
+		err = b.cfg.Metadata.CheckCollision(name)
+	}
+	if err != nil {
 		return nil, err
 	}
-	b.creating.Lock()
-	defer b.creating.Unlock()
-	t, err := cluster.NewTopic(name, partitions, overrides, b.cfg.NowMs())
-	if err != nil {
+	return b.createTopic(name, partitions, overrides, validateOnly)
+}
+
+func (b *Broker) createTopic(name string, partitions int64, overrides []meta.Override,
+	validateOnly bool) (*meta.Topic, error) {
+	b.root.createdMs = max(b.cfg.NowMs(), b.root.createdMs+1)
+	t, err := b.cfg.Metadata.NewTopic(name, partitions, overrides, b.root.createdMs)
+	if err != nil || validateOnly {
+		return t, err
+	}
+	if err := b.removeDeleted(name); err != nil { // or the new topic would open the old one's logs
 		return nil, err
 	}
 	// The line comes first, since it means nothing without the directories.
-	if err = meta.SaveTopics(b.cfg.FS, b.cfg.Dir, append(cluster.Topics(), t)); err == nil {
+	if err = b.saveTopics(t.Stored()); err == nil {
 		err = b.openTopic(t)
 	}
 	if err != nil {
-		b.forgetMissingTopics()
+		b.restoreTopicsFile()
 		return nil, err
 	}
 	return t, nil
 }
 
-// forgetMissingTopics removes the stored lines that have no topic. If that fails, they are ignored.
-func (b *Broker) forgetMissingTopics() {
-	_ = meta.SaveTopics(b.cfg.FS, b.cfg.Dir, b.cfg.Metadata.Topics())
+// AddPartitions raises the number of a topic's partitions to total.
+//
+// Errors: partition.ErrUnknownPartition for an unknown topic; those of meta.Cluster.NewPartitions;
+// the file system's. Nothing has changed then.
+// Durability: a crash leaves all of the new partitions, or none.
+// Source: ReplicationControlManager.createPartitions, 4.1.0.
+func (b *Broker) AddPartitions(name string, total int64, validateOnly bool) error {
+	b.admin.Lock()
+	defer b.admin.Unlock()
+	t := b.cfg.Metadata.Topic(name)
+	if t == nil {
+		return UnknownTopic(name)
+	}
+	added, err := b.cfg.Metadata.NewPartitions(t, total)
+	if err != nil || validateOnly {
+		return err
+	}
+	if err = b.openPartitions(added); err == nil {
+		b.cfg.Metadata.AddPartitions(t, added)
+	}
+	return err
 }
+
+// AlterTopic replaces a topic's overrides with what edit makes of a copy of them. They apply from
+// the next request on.
+//
+// Errors: partition.ErrUnknownPartition for an unknown topic; those of edit and meta.Settings.With;
+// the file system's. Nothing has changed then.
+// Durability: a crash leaves all the old overrides, or all the new ones.
+// Source: ConfigurationControlManager.incrementalAlterConfigs, 4.1.0.
+func (b *Broker) AlterTopic(name string, edit func([]meta.Override) ([]meta.Override, error),
+	validateOnly bool) error {
+	b.admin.Lock()
+	defer b.admin.Unlock()
+	t := b.cfg.Metadata.Topic(name)
+	if t == nil {
+		return UnknownTopic(name)
+	}
+	overrides, err := edit(slices.Clone(t.Overrides()))
+	if err != nil {
+		return err
+	}
+	settings, err := b.cfg.Metadata.Settings.With(overrides)
+	if err != nil || validateOnly {
+		return err
+	}
+	if err := b.saveTopics(meta.StoredTopic{Name: name, ID: t.ID, Overrides: overrides}); err != nil {
+		b.restoreTopicsFile()
+		return err
+	}
+	t.Alter(overrides, settings)
+	for _, m := range t.Partitions() {
+		// With has checked the ranges, so this does not fail.
+		err = errors.Join(err, b.Partition(m.ID()).Log.Reconfigure(b.logConfig(m)))
+	}
+	return err
+}
+
+// UnknownTopic returns the error for a name that no topic has.
+func UnknownTopic(name string) error {
+	return partition.ErrUnknownPartition.WithMsg(fmt.Sprintf("the topic %.60q does not exist", name))
+}
+
+// saveTopics stores the line of every topic, but these lines for the topics that they name.
+func (b *Broker) saveTopics(changed ...meta.StoredTopic) error {
+	var lines []meta.StoredTopic
+	for _, t := range b.cfg.Metadata.Topics() {
+		if !slices.ContainsFunc(changed, func(c meta.StoredTopic) bool { return c.Name == t.Name }) {
+			lines = append(lines, t.Stored())
+		}
+	}
+	// A start recognises what is left of a deleted topic by its id.
+	for _, name := range slices.Sorted(maps.Keys(b.root.deleted)) {
+		lines = append(lines, meta.StoredTopic{Name: name, ID: b.root.deleted[name]})
+	}
+	return meta.SaveTopics(b.cfg.FS, b.cfg.Dir, append(lines, changed...))
+}
+
+// restoreTopicsFile brings the file into line with the topics in memory. If that fails, a line that
+// has no topic is ignored, and a change that was reported as failed may apply after a restart.
+func (b *Broker) restoreTopicsFile() { _ = b.saveTopics() }
 
 // openTopic opens or creates all partitions of a topic, or none, and adds it to the metadata.
 func (b *Broker) openTopic(t *meta.Topic) error {
+	err := b.openPartitions(t.Partitions())
+	if err == nil {
+		b.cfg.Metadata.Add(t)
+	}
+	return err
+}
+
+// openPartitions opens or creates all of these partitions of a topic, or none.
+func (b *Broker) openPartitions(partitions []*meta.Partition) error {
 	var opened []*Partition
 	var created []string
 	// The highest index comes first: after a crash, it says how many there should be.
-	for _, m := range slices.Backward(t.Partitions) {
+	for _, m := range slices.Backward(partitions) {
 		if _, err := b.cfg.FS.Stat(b.cfg.dir(m)); errors.Is(err, fs.ErrNotExist) {
 			created = append(created, b.cfg.dir(m))
 		}
@@ -81,7 +191,6 @@ func (b *Broker) openTopic(t *meta.Topic) error {
 	}
 	slices.Reverse(opened)
 	b.add(opened...)
-	b.cfg.Metadata.Add(t)
 	return nil
 }
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"sync"
 
 	"kaenlog/engine/internal/format/kafkafmt"
@@ -14,26 +15,12 @@ import (
 // The errors of creating a topic or adding partitions.
 var (
 	ErrTopicName  = kerr.New(kerr.InvalidTopicException, "invalid topic name")
-	ErrExists     = kerr.New(kerr.InvalidRequest, "the topic exists")
-	ErrPartitions = kerr.New(kerr.InvalidRequest, "the number of partitions can only grow")
+	ErrExists     = kerr.New(kerr.TopicAlreadyExists, "the topic already exists")
+	ErrPartitions = kerr.New(kerr.InvalidPartitions, "invalid number of partitions")
 	ErrLimit      = kerr.New(kerr.PolicyViolation, "a limit of the broker is reached")
 )
 
 var internalTopics = []string{"__cluster_metadata", "__consumer_offsets", "__transaction_state"}
-
-// Topic is a topic. Only Cluster.AddPartitions changes one that has been added.
-type Topic struct {
-	Name       string
-	ID         [16]byte
-	Overrides  []Override
-	Settings   Settings // the cluster's, with Overrides applied
-	Partitions []*Partition
-}
-
-// Has reports whether there is a partition with this index. t may be nil.
-func (t *Topic) Has(index int32) bool {
-	return t != nil && index >= 0 && int(index) < len(t.Partitions)
-}
 
 // PartitionName returns the name of a partition's directory, such as orders-0.
 func PartitionName(topic string, index int32) string {
@@ -43,14 +30,15 @@ func PartitionName(topic string, index int32) string {
 // Cluster is the metadata that all brokers of a cluster share. Every broker has a replica of every
 // partition.
 //
-// Concurrency: one goroutine at a time may create a topic, beside any number of readers.
-// AddPartitions and elections need the only access.
+// Concurrency: one goroutine at a time may add, change or remove topics, beside any number of
+// readers. An election needs the only access.
 type Cluster struct {
 	Settings    Settings
 	ProducerIDs ProducerIDs
 
 	mu         sync.RWMutex
 	byName     map[string]*Topic
+	byID       map[[16]byte]*Topic
 	topics     []*Topic
 	partitions []*Partition
 }
@@ -58,7 +46,7 @@ type Cluster struct {
 // NewCluster returns a cluster without topics.
 func NewCluster(s Settings) *Cluster {
 	s.Replicas, s.Partitions = max(s.Replicas, 1), max(s.Partitions, 1)
-	return &Cluster{Settings: s, byName: map[string]*Topic{}}
+	return &Cluster{Settings: s, byName: map[string]*Topic{}, byID: map[[16]byte]*Topic{}}
 }
 
 // Topic returns the topic of this name, or nil.
@@ -66,6 +54,13 @@ func (c *Cluster) Topic(name string) *Topic {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	return c.byName[name]
+}
+
+// TopicByID returns the topic with this id, or nil.
+func (c *Cluster) TopicByID(id [16]byte) *Topic {
+	c.mu.RLock()
+	defer c.mu.RUnlock()
+	return c.byID[id]
 }
 
 // Topics returns the topics in the order in which they were added.
@@ -94,59 +89,98 @@ func CheckName(name string) error {
 	return nil
 }
 
+// CheckCollision returns an error if a topic's name differs from this one only in dots and
+// underscores. Kafka refuses that, since its metrics would confuse the two.
+//
+// Source: ReplicationControlManager.validateNewTopicNames, 4.1.0.
+func (c *Cluster) CheckCollision(name string) error {
+	plain := strings.ReplaceAll(name, ".", "_")
+	for _, t := range c.Topics() {
+		if t.Name != name && strings.ReplaceAll(t.Name, ".", "_") == plain {
+			return ErrTopicName.WithMsg("the topic name " + name + " collides with the topic " +
+				t.Name + ": names must differ in more than dots and underscores")
+		}
+	}
+	return nil
+}
+
 // NewTopic returns a topic that Add can add. Its id depends only on its name and on createdMs,
 // which is 0 for a topic that was found without a stored id.
 //
-// Errors: ErrExists, ErrPartitions, ErrLimit; those of Settings.With.
+// Errors: ErrExists; those of Settings.With and NewPartitions.
 func (c *Cluster) NewTopic(name string, partitions int64, overrides []Override,
 	createdMs int64) (*Topic, error) {
 	if c.Topic(name) != nil {
-		return nil, ErrExists
+		return nil, ErrExists.WithMsg("the topic " + name + " already exists")
 	}
 	settings, err := c.Settings.With(overrides)
 	if err != nil {
 		return nil, err
 	}
-	t := &Topic{Name: name, ID: topicID(name, createdMs), Overrides: overrides, Settings: settings}
-	return t, c.grow(t, partitions)
+	t := &Topic{Name: name, ID: TopicID(name, createdMs)}
+	t.state.Store(&topicState{overrides: overrides, settings: settings})
+	added, err := c.NewPartitions(t, partitions)
+	if err != nil {
+		return nil, err
+	}
+	t.grow(added)
+	return t, nil
+}
+
+// NewPartitions returns the partitions that would raise a topic's number to total, for
+// AddPartitions. Partition P goes to broker P modulo the number of brokers, with all replicas in
+// sync.
+//
+// Errors: ErrPartitions, ErrLimit.
+func (c *Cluster) NewPartitions(t *Topic, total int64) (added []*Partition, _ error) {
+	have, most := int64(len(t.Partitions())), c.Settings.MaxPartitions
+	switch {
+	case total <= 0 && have == 0:
+		return nil, ErrPartitions.WithMsg("a topic needs at least 1 partition")
+	case total <= have:
+		return nil, ErrPartitions.WithMsg(fmt.Sprintf("cannot change the number of partitions of "+
+			"%s from %d to %d: it can only grow", t.Name, have, total))
+	case most > 0 && int64(len(c.Partitions()))+total-have > most:
+		return nil, ErrLimit.WithMsg(fmt.Sprintf("the topics need more than %d partitions in all; "+
+			"raise max.partitions", most))
+	}
+	for i := have; i < total; i++ {
+		added = append(added, &Partition{Topic: t, Index: int32(i),
+			Leader: replica.ID(i % c.Settings.Replicas), ISR: 1<<c.Settings.Replicas - 1})
+	}
+	return added, nil
 }
 
 // Add makes a new topic visible.
 func (c *Cluster) Add(t *Topic) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.byName[t.Name], c.topics = t, append(c.topics, t)
-	c.partitions = append(c.partitions, t.Partitions...)
+	c.byName[t.Name], c.byID[t.ID], c.topics = t, t, append(c.topics, t)
+	c.partitions = append(c.partitions, t.Partitions()...)
 }
 
-// AddPartitions raises the number of a topic's partitions to total, and returns the new ones.
-//
-// Errors: ErrPartitions, ErrLimit; nothing has changed then.
-func (c *Cluster) AddPartitions(t *Topic, total int64) ([]*Partition, error) {
-	before := len(t.Partitions)
-	if err := c.grow(t, total); err != nil {
-		return nil, err
-	}
+// AddPartitions makes the result of NewPartitions visible.
+func (c *Cluster) AddPartitions(t *Topic, added []*Partition) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	t.grow(added)
+	c.listPartitions()
+}
+
+// Remove forgets a topic.
+func (c *Cluster) Remove(t *Topic) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	delete(c.byName, t.Name)
+	delete(c.byID, t.ID)
+	c.topics = slices.DeleteFunc(slices.Clone(c.topics), func(other *Topic) bool { return other == t })
+	c.listPartitions()
+}
+
+// listPartitions builds a new list, since readers may hold the old one.
+func (c *Cluster) listPartitions() {
 	c.partitions = nil
 	for _, t := range c.topics {
-		c.partitions = append(c.partitions, t.Partitions...)
+		c.partitions = append(c.partitions, t.Partitions()...)
 	}
-	return t.Partitions[before:], nil
-}
-
-// grow gives partition P to broker P modulo the number of brokers, with all replicas in sync.
-func (c *Cluster) grow(t *Topic, total int64) error {
-	added, most := total-int64(len(t.Partitions)), c.Settings.MaxPartitions
-	switch {
-	case added <= 0:
-		return ErrPartitions
-	case most > 0 && int64(len(c.Partitions()))+added > most:
-		return ErrLimit.WithMsg(fmt.Sprintf("the topics need more than %d partitions in all; "+
-			"raise max.partitions", most))
-	}
-	for i := total - added; i < total; i++ {
-		t.Partitions = append(t.Partitions, &Partition{Topic: t, Index: int32(i),
-			Leader: replica.ID(i % c.Settings.Replicas), ISR: 1<<c.Settings.Replicas - 1})
-	}
-	return nil
 }

@@ -27,12 +27,17 @@ import (
 
 // StoredTopic is a line of that file.
 type StoredTopic struct {
+	Name      string
 	ID        [16]byte
 	Overrides []Override
 }
 
-// topicID needs no random source, and differs for a topic that is created again later.
-func topicID(name string, createdMs int64) (id [16]byte) {
+// Stored returns the topic's line.
+func (t *Topic) Stored() StoredTopic { return StoredTopic{t.Name, t.ID, t.Overrides()} }
+
+// TopicID returns the id of a topic that is created at this time. It needs no random source, and
+// differs for a topic that is created again later.
+func TopicID(name string, createdMs int64) (id [16]byte) {
 	hash := fnv.New128a()
 	fmt.Fprint(hash, createdMs, " ", name)
 	return [16]byte(hash.Sum(nil))
@@ -64,6 +69,7 @@ func parseTopic(fields []string) (t StoredTopic, ok bool) {
 	if len(fields) < 2 {
 		return t, false
 	}
+	t.Name = fields[0]
 	id, err := base64.RawURLEncoding.DecodeString(fields[1])
 	if copy(t.ID[:], id); err != nil || len(id) != len(t.ID) || t.ID == [16]byte{} {
 		return t, false
@@ -81,7 +87,7 @@ func parseTopic(fields []string) (t StoredTopic, ok bool) {
 // SaveTopics replaces the stored topics of a data root.
 //
 // Durability: a crash leaves the old list or the new one.
-func SaveTopics(fsys vfs.FS, root string, topics []*Topic) error {
+func SaveTopics(fsys vfs.FS, root string, topics []StoredTopic) error {
 	file := path.Join(root, kafkafmt.TopicsFile)
 	if len(topics) == 0 {
 		return fsys.Remove(file)

@@ -1,0 +1,176 @@
+package broker
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+
+	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/segment"
+	"kaenlog/engine/vfs"
+)
+
+// A topic has many files, so its deletion is decided by one: an empty marker in the data root that
+// is named after the topic's id, and so needs no space on a full disk.
+//
+//  1. Create the marker, and sync. From here on the topic does not exist.
+//  2. Remove the topic's directories, and sync.
+//  3. Remove its line, and then the marker.
+//
+// A start that finds a marker continues at step 2.
+
+// DeleteTopic deletes a topic with its records, its producers' state and its overrides. The next
+// Poll answers the fetches that wait for it.
+//
+// Errors: partition.ErrUnknownTopic; the file system's, and then the topic is still there. Files
+// that cannot be removed are a warning.
+// Durability: a crash leaves the whole topic, or nothing of it.
+// Concurrency: a request that is using one of its logs gets an error that IsDeleted recognises.
+// Source: ReplicationControlManager.deleteTopic, 4.1.0.
+//
+// Differs from Kafka: it removes the files a minute later.
+func (b *Broker) DeleteTopic(id [16]byte) error {
+	b.admin.Lock()
+	defer b.admin.Unlock()
+	t := b.cfg.Metadata.TopicByID(id)
+	if t == nil {
+		return partition.ErrUnknownTopic
+	}
+	if err := b.createMarker(b.cfg.Dir, kafkafmt.DeletedTopicFile(id)); err != nil {
+		return fmt.Errorf("deleting the topic %s: %w", t.Name, err)
+	}
+	b.cfg.Metadata.Remove(t)
+	for _, p := range b.remove(t) {
+		_ = p.Log.Close() // what it could not save is not needed
+		p.committed()
+	}
+	b.recountLogBytes()
+	b.root.deleted[t.Name] = id
+	if err := b.removeDeleted(t.Name); err != nil {
+		b.warn("%v; the next start tries again", err)
+	}
+	return nil
+}
+
+// createMarker durably creates an empty file, or else leaves none.
+func (b *Broker) createMarker(dir, name string) error {
+	f, err := b.cfg.FS.Create(path.Join(dir, name))
+	if err != nil {
+		return err
+	}
+	if err = errors.Join(f.Close(), b.cfg.FS.SyncDir(dir)); err != nil {
+		_ = b.cfg.FS.Remove(path.Join(dir, name))
+		_ = b.cfg.FS.SyncDir(dir)
+	}
+	return err
+}
+
+// remove stops routing requests to a topic's partitions, and returns them.
+func (b *Broker) remove(t *meta.Topic) (removed []*Partition) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	for _, m := range t.Partitions() {
+		removed = append(removed, b.byID[m.ID()])
+		delete(b.byID, m.ID())
+	}
+	b.partitions = slices.DeleteFunc(slices.Clone(b.partitions),
+		func(p *Partition) bool { return p.Topic == t })
+	return removed
+}
+
+// IsDeleted reports whether a request failed because its topic was deleted under it. Nothing else
+// closes a log beside a request.
+func IsDeleted(err error) bool {
+	return errors.Is(err, partition.ErrClosed) || errors.Is(err, segment.ErrClosed) ||
+		errors.Is(err, vfs.ErrClosed)
+}
+
+// removeDeleted takes steps 2 and 3, if a topic of this name still needs them.
+func (b *Broker) removeDeleted(name string) error {
+	id, ok := b.root.deleted[name]
+	if !ok {
+		return nil
+	}
+	if err := b.removePartitionDirs(name); err != nil {
+		return err
+	}
+	delete(b.root.deleted, name)
+	b.restoreTopicsFile()
+	// If it stays, it matches no topic, since a new one has another id.
+	_ = b.cfg.FS.Remove(path.Join(b.cfg.Dir, kafkafmt.DeletedTopicFile(id)))
+	return nil
+}
+
+func (b *Broker) removePartitionDirs(topic string) error {
+	files, err := b.cfg.FS.ReadDir(b.cfg.Dir)
+	for _, f := range files {
+		if name, _, ok := parsePartitionName(f.Name); ok && f.Dir && name == topic && err == nil {
+			err = removeAll(b.cfg.FS, path.Join(b.cfg.Dir, f.Name))
+		}
+	}
+	if err == nil {
+		err = b.cfg.FS.SyncDir(b.cfg.Dir)
+	}
+	if err != nil {
+		return fmt.Errorf("removing the files of the deleted topic %s: %w", topic, err)
+	}
+	return nil
+}
+
+// removeAll removes a directory with all that it holds. It does not follow links.
+func removeAll(fsys vfs.FS, dir string) error {
+	files, err := fsys.ReadDir(dir)
+	for i := 0; i < len(files) && err == nil; i++ {
+		if name := path.Join(dir, files[i].Name); files[i].Dir {
+			err = removeAll(fsys, name)
+		} else {
+			err = fsys.Remove(name)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return fsys.Remove(dir)
+}
+
+// resumeDeletions finishes the deletions that a crash interrupted, before any topic is opened. It
+// takes their topics out of counts.
+func (b *Broker) resumeDeletions(stored map[string]meta.StoredTopic,
+	counts map[string]int64) error {
+	files, err := b.cfg.FS.ReadDir(b.cfg.Dir)
+	if err != nil {
+		return err
+	}
+	markers := map[string]bool{}
+	for _, f := range files {
+		if kafkafmt.IsDeletedTopicFile(f.Name) {
+			markers[f.Name] = true
+		}
+	}
+	if len(markers) == 0 {
+		return nil
+	}
+	// After a kill, a marker may not be durable yet.
+	if err := b.cfg.FS.SyncDir(b.cfg.Dir); err != nil {
+		return err
+	}
+	for _, f := range files {
+		name, _, ok := parsePartitionName(f.Name)
+		if ok && markers[kafkafmt.DeletedTopicFile(cmp.Or(stored[name].ID, meta.TopicID(name, 0)))] {
+			if err := b.removePartitionDirs(name); err != nil {
+				return err
+			}
+			delete(counts, name)
+		}
+	}
+	for _, f := range files {
+		if markers[f.Name] {
+			err = errors.Join(err, b.cfg.FS.Remove(path.Join(b.cfg.Dir, f.Name)))
+		}
+	}
+	return err
+}
