@@ -30,7 +30,7 @@ const (
 var (
 	indexSuffixes = []string{segment.IndexSuffix, segment.TimeIndexSuffix, txnIndexSuffix}
 	formats       = append([]string{segment.LogSuffix, snapshotSuffix, kraftSuffix, offsetsSuffix,
-		leaderEpochsName, metadataName, incompleteName}, indexSuffixes...)
+		leaderEpochsName, metadataName, incompleteName, kafkafmt.LogStartSuffix}, indexSuffixes...)
 	// A broker's files that are recognized but not decoded.
 	uncheckedNames = append([]string{vfs.LockFileName, cleanShutdownName, propertiesName,
 		"quorum-state"}, serveNames...)

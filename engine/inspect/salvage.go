@@ -339,7 +339,7 @@ func (s *salvage) writeTxnIndex(c *txnIndexCheck, base int64) error {
 func (s *salvage) copyMetadata() error {
 	for _, f := range s.others {
 		wanted := f.format == leaderEpochsName || f.format == metadataName ||
-			f.belongsToKRaft() ||
+			f.belongsToKRaft() || f.format == kafkafmt.LogStartSuffix ||
 			// A later snapshot would acknowledge the retry of a batch that was lost.
 			f.format == snapshotSuffix && f.Base <= min(s.firstLost, s.NextOffset, s.txns.staleFrom)
 		switch {

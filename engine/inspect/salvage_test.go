@@ -66,6 +66,19 @@ func TestOneFlippedBitCostsOnlyItsBatch(t *testing.T) {
 	}
 }
 
+// Without that file, the salvaged copy would serve records that were deleted.
+func TestSalvageKeepsTheLogStart(t *testing.T) {
+	src, dst, start := fresh(t), fresh(t), dir+"/"+segment.FileName(4, ".start")
+	put(t, src, dir+"/"+segment.FileName(0, ".log"), logtest.Log(0, 3))
+	put(t, src, start, nil)
+	_, err := inspect.Salvage(&inspect.Target{FS: src, Name: dir, Label: dir},
+		&inspect.Target{FS: dst, Name: dir, Label: dir}, inspect.SalvageOptions{}, &losses{})
+	_, missing := dst.Stat(start)
+	if err != nil || missing != nil || faultPositions(t, dst, dir) != "" {
+		t.Error(err, missing)
+	}
+}
+
 func TestSalvageAcrossSegments(t *testing.T) {
 	type dir = map[int64][]byte
 	log, cat := logtest.Log, slices.Concat[[]byte]

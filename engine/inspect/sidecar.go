@@ -22,6 +22,10 @@ func (w *walker) sidecar(f *File) bool {
 		w.routine(f.Label, "%s state file, not checked", owner)
 		return true
 	}
+	if f.format == kafkafmt.LogStartSuffix {
+		w.routine(f.Label, "log start offset %d, set by DeleteRecords", f.Base)
+		return true
+	}
 	var summary string
 	err := w.t.read(f, func(r *io.SectionReader) (err error) {
 		summary, err = w.decodeSidecar(f, r)

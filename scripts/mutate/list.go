@@ -6,6 +6,7 @@ import "slices"
 const (
 	produceFile = "engine/partition/produce.go"
 	topicsFile  = "engine/internal/server/broker/topics.go"
+	deleteFile  = "engine/internal/server/broker/deletetopic.go"
 	windowFile  = "engine/producer/window.go"
 	logFile     = "engine/segment/log.go"
 	openFile    = "engine/segment/open.go"

@@ -42,6 +42,20 @@ var syncMutations = []mutation{
 		run:      "DataRoot",
 	},
 	{
+		name: "the marker of a deletion is not synced",
+		edits: []edit{{deleteFile,
+			"errors.Join(f.Close(), b.cfg.FS.SyncDir(dir))", "f.Close()"}},
+		packages: powerCuts,
+		run:      "AChangeToATopic",
+	},
+	{
+		name: "the removal of a deleted topic's directories is not synced",
+		edits: []edit{{deleteFile,
+			"\t\terr = b.cfg.FS.SyncDir(b.cfg.Dir)\n", "\t\terr = nil\n"}},
+		packages: powerCuts,
+		run:      "AChangeToATopic",
+	},
+	{
 		name: "no sync of the segment that a roll leaves",
 		edits: []edit{{logFile,
 			"\tif err := l.syncLog(old, mark{old.size, l.end}); err != nil {\n",

@@ -40,7 +40,8 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	if t == nil {
 		return partition.ErrUnknownTopic
 	}
-	if err := b.createMarker(b.cfg.Dir, kafkafmt.DeletedTopicFile(id)); err != nil {
+	marker := kafkafmt.DeletedTopicFile(id)
+	if err := b.createMarker(b.cfg.Dir, marker); err != nil {
 		return fmt.Errorf("deleting the topic %s: %w", t.Name, err)
 	}
 	b.cfg.Metadata.Remove(t)
@@ -49,10 +50,13 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 		p.committed()
 	}
 	b.recountLogBytes()
-	b.root.deleted[t.Name] = id
-	if err := b.removeDeleted(t.Name); err != nil {
+	if err := b.removePartitionDirs(t.Name); err != nil { // no retry: it may be a failed sync
+		b.root.deleted[t.Name] = id
 		b.warn("%v; the next start tries again", err)
+		return nil
 	}
+	b.restoreTopicsFile()
+	b.removeMarker(b.cfg.Dir, marker) // if it stays, no new topic has its id
 	return nil
 }
 
@@ -63,10 +67,16 @@ func (b *Broker) createMarker(dir, name string) error {
 		return err
 	}
 	if err = errors.Join(f.Close(), b.cfg.FS.SyncDir(dir)); err != nil {
-		_ = b.cfg.FS.Remove(path.Join(dir, name))
-		_ = b.cfg.FS.SyncDir(dir)
+		b.removeMarker(dir, name)
 	}
 	return err
+}
+
+// removeMarker durably removes a file, if it can.
+func (b *Broker) removeMarker(dir, name string) {
+	if b.cfg.FS.Remove(path.Join(dir, name)) == nil {
+		_ = b.cfg.FS.SyncDir(dir)
+	}
 }
 
 // remove stops routing requests to a topic's partitions, and returns them.
@@ -87,22 +97,6 @@ func (b *Broker) remove(t *meta.Topic) (removed []*Partition) {
 func IsDeleted(err error) bool {
 	return errors.Is(err, partition.ErrClosed) || errors.Is(err, segment.ErrClosed) ||
 		errors.Is(err, vfs.ErrClosed)
-}
-
-// removeDeleted takes steps 2 and 3, if a topic of this name still needs them.
-func (b *Broker) removeDeleted(name string) error {
-	id, ok := b.root.deleted[name]
-	if !ok {
-		return nil
-	}
-	if err := b.removePartitionDirs(name); err != nil {
-		return err
-	}
-	delete(b.root.deleted, name)
-	b.restoreTopicsFile()
-	// If it stays, it matches no topic, since a new one has another id.
-	_ = b.cfg.FS.Remove(path.Join(b.cfg.Dir, kafkafmt.DeletedTopicFile(id)))
-	return nil
 }
 
 func (b *Broker) removePartitionDirs(topic string) error {
@@ -169,8 +163,8 @@ func (b *Broker) resumeDeletions(stored map[string]meta.StoredTopic,
 	}
 	for _, f := range files {
 		if markers[f.Name] {
-			err = errors.Join(err, b.cfg.FS.Remove(path.Join(b.cfg.Dir, f.Name)))
+			b.removeMarker(b.cfg.Dir, f.Name)
 		}
 	}
-	return err
+	return nil
 }

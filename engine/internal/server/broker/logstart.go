@@ -24,7 +24,7 @@ var ErrNotDeletable = kerr.New(kerr.PolicyViolation, "records cannot be deleted 
 //
 // Errors: an unknown partition; ErrNotDeletable; segment.ErrOffsetOutOfRange if the offset is
 // negative or above the high watermark; the file system's. Nothing has changed then.
-// Durability: the log start survives a crash, and so do the records below it that fix the offsets.
+// Durability: the log start survives a crash, whatever the flush policy.
 // Source: Partition.deleteRecordsOnLeader, 4.1.0.
 //
 // Differs from Kafka: it saves the log start once a minute, so a crash can bring records back.
@@ -39,8 +39,8 @@ func (b *Broker) DeleteRecords(id request.Partition, offset int64) (logStart int
 	if offset == Latest {
 		offset = end
 	}
-	switch {
-	case !p.Topic.Settings().Deletes:
+	switch s := p.Topic.Settings(); {
+	case s.Compacts && !s.Deletes:
 		err = ErrNotDeletable
 	case offset < 0 || offset > end:
 		err = segment.ErrOffsetOutOfRange.WithMsg(fmt.Sprintf("invalid offset %d: use 0 to %d, "+
@@ -56,17 +56,18 @@ func (b *Broker) DeleteRecords(id request.Partition, offset int64) (logStart int
 
 func (p *Partition) advanceLogStart(offset int64) error {
 	// A stopped partition refuses here. Without the sync, a crash could leave the log shorter.
-	if err := errors.Join(p.Log.AdvanceLogStart(0), p.Log.Flush(offset)); err != nil {
+	if err := errors.Join(p.Log.AdvanceLogStart(p.Log.Start()), p.Log.Flush(offset)); err != nil {
 		return err
 	}
-	if err := p.broker.createMarker(p.broker.cfg.dir(p.Partition), startFile(offset)); err != nil {
+	dir := p.broker.cfg.dir(p.Partition)
+	if err := p.broker.createMarker(dir, startFile(offset)); err != nil {
 		return err
 	}
 	defer p.changed()
 	saved, _ := p.savedLogStarts()
 	for _, old := range saved {
 		if old < offset {
-			_ = p.removeLogStart(old) // it is outranked
+			_ = p.broker.cfg.FS.Remove(path.Join(dir, startFile(old))) // it is outranked
 		}
 	}
 	return p.Log.AdvanceLogStart(offset)
@@ -104,10 +105,6 @@ func (p *Partition) savedLogStarts() (offsets []int64, _ error) {
 		}
 	}
 	return offsets, err
-}
-
-func (p *Partition) removeLogStart(offset int64) error {
-	return p.broker.cfg.FS.Remove(path.Join(p.broker.cfg.dir(p.Partition), startFile(offset)))
 }
 
 func startFile(offset int64) string { return segment.FileName(offset, kafkafmt.LogStartSuffix) }

@@ -34,7 +34,7 @@ type root struct {
 
 	// These are guarded by Broker.admin.
 	createdMs int64               // of the newest topic; rises with each, so that ids differ
-	deleted   map[string][16]byte // topics whose files could not all be removed yet
+	deleted   map[string][16]byte // topics whose files could not all be removed
 }
 
 // OpenRoot starts a broker that is a cluster by itself, and keeps the metadata in its data root. It

@@ -63,8 +63,9 @@ func (b *Broker) createTopic(name string, partitions int64, overrides []meta.Ove
 	if err != nil || validateOnly {
 		return t, err
 	}
-	if err := b.removeDeleted(name); err != nil { // or the new topic would open the old one's logs
-		return nil, err
+	if _, left := b.root.deleted[name]; left { // the new topic would open the old one's logs
+		return nil, fmt.Errorf("the files of the deleted topic %s could not be removed; "+
+			"fix the cause, and restart the broker", name)
 	}
 	// The line comes first, since it means nothing without the directories.
 	if err = b.saveTopics(t.Stored()); err == nil {
