@@ -8,8 +8,8 @@ import (
 )
 
 // encoders compresses for compaction and for compression.type. There are as few as there are
-// workspaces, and for the same reason. They are apart from those because a batch is compressed while
-// a workspace holds its records. The zero value is ready for use.
+// workspaces, and for the same reason. They are apart from those because a batch is compressed
+// while a workspace holds its records. The zero value is ready for use.
 type encoders struct {
 	once sync.Once
 	free chan *codec.Encoder

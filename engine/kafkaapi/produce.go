@@ -12,7 +12,6 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/producer"
 )
 
 var (
@@ -147,9 +146,7 @@ func (b *Broker) produceResult(c call, topic string, e request.Entry,
 	r := kmsg.NewProduceResponseTopicPartition()
 	r.Partition, r.BaseOffset, r.LogStartOffset = e.Index, e.Base, e.LogStart
 	if e.Err == nil {
-		if e.Verdict.Kind == producer.Duplicate {
-			r.LogAppendTime = e.Verdict.Original.TimestampMs
-		}
+		r.LogAppendTime = e.AppendTimeMs
 		return r
 	}
 	b.report(meta.PartitionName(topic, e.Index), e.Err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"math"
 	"os/signal"
 	"strconv"
 	"strings"
@@ -77,12 +78,13 @@ func (c brokerCommand) serve(o *brokerOptions) error {
 			stop()
 		}()
 		log.print("listening on " + addr.String() + "; " + storage)
-		var cleaner sync.WaitGroup
-		cleaner.Go(func() { o.clean(ctx) })
+		var background sync.WaitGroup
+		background.Go(func() { o.clean(ctx) })
+		background.Go(func() { o.flush(ctx) })
 		o.server.Serve(ctx, listeners...)
 		stop()
 		closeErr = o.server.Broker.Close()
-		cleaner.Wait()
+		background.Wait()
 		return nil // an error would be left to the signal, and never printed
 	})
 	if closeErr != nil {
@@ -126,6 +128,23 @@ func (o *brokerOptions) clean(ctx context.Context) {
 			return
 		case <-time.After(interval):
 			o.server.Broker.Clean()
+		}
+	}
+}
+
+// flush syncs the partitions as flush.ms asks, until ctx ends. While no record waits for that, it
+// has no timer.
+func (o *brokerOptions) flush(ctx context.Context) {
+	for ctx.Err() == nil {
+		var due <-chan time.Time
+		waitMs, sooner := o.server.Broker.FlushDue()
+		if waitMs < math.MaxInt64/int64(time.Millisecond) {
+			due = time.After(time.Duration(waitMs) * time.Millisecond)
+		}
+		select {
+		case <-ctx.Done():
+		case <-sooner:
+		case <-due:
 		}
 	}
 }

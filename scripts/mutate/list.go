@@ -130,8 +130,8 @@ var produceMutations = []mutation{
 	},
 	{
 		name: "scenarios: acknowledged without fsync",
-		edits: []edit{{"engine/internal/server/broker/produce.go",
-			"\tif !p.Topic.Settings().SkipSync && ", "\tif false && "}},
+		edits: []edit{{"engine/internal/server/broker/flush.go",
+			"\tif s.SkipSync {", "\tif true {"}},
 		packages: scenarioTests,
 		run:      "RandomScenarios",
 	},

@@ -7,6 +7,7 @@
 // demos, and kafkaapi, for real clients.
 //
 //	produce.go, fetch.go, offsets.go   the requests of clients
+//	producerules.go, flush.go          what a topic asks of a batch, and when it is synced
 //	partition.go, replication.go       a partition on this broker; its role, and followers' fetches
 //	topics.go, deletetopic.go          creating, changing and deleting topics
 //	clean.go, logstart.go              retention and compaction; DeleteRecords
@@ -76,6 +77,8 @@ type Demo struct {
 type Broker struct {
 	cfg     Config
 	waiting delay.Queue
+
+	flushTimer flushTimer
 
 	mu         sync.RWMutex
 	byID       map[request.Partition]*Partition
@@ -163,7 +166,7 @@ func (b *Broker) ExpireProducers() {
 func (b *Broker) Poll() (err error) {
 	if b.replicates() {
 		for _, p := range b.Partitions() {
-			err = errors.Join(err, p.advance())
+			err = errors.Join(err, p.advance(p.Topic.Settings()))
 		}
 	}
 	b.waiting.Poll(b.cfg.NowMs())

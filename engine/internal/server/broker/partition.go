@@ -22,7 +22,8 @@ type Partition struct {
 
 	broker  *Broker
 	replica *replica.Replica
-	rules   partition.ProduceRules
+
+	flushing flushState
 
 	// Produce requests wait for the high watermark or the role to change, fetches for any change.
 	producers, consumers delay.Key
@@ -62,9 +63,7 @@ func (b *Broker) add(partitions ...*Partition) {
 
 func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Partition {
 	s, c := m.Topic.Settings(), &b.cfg
-	return &Partition{Partition: m, Log: log, broker: b,
-		rules: partition.ProduceRules{CorrectMaxTimestamp: c.AsKafka, Renumber: c.AsKafka,
-			TimestampAfterMaxMs: s.TimestampAfterMaxMs, Decompress: c.Codec.Produced},
+	p := &Partition{Partition: m, Log: log, broker: b,
 		replica: replica.New(
 			replica.Config{Count: int(s.Replicas), MinISR: int(max(s.MinISR, 1)),
 				LagTimeMaxMs:            cmp.Or(s.ReplicaLagTimeMaxMs, replica.DefaultLagTimeMaxMs),
@@ -72,6 +71,8 @@ func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Part
 				TruncateToHighWatermark: s.TruncateToHighWatermark},
 			replica.Host{ID: c.ID, FS: c.FS, Dir: c.dir(m), SkipSync: s.SkipSync, NowMs: c.NowMs,
 				Trace: b.sink(m), Checkpoints: b.checkpoints, Alive: c.Alive})}
+	p.flushing.lastMs.Store(c.NowMs())
+	return p
 }
 
 func (b *Broker) logConfig(m *meta.Partition) partition.Config {

@@ -18,7 +18,7 @@ var ErrTimedOut = kerr.New(kerr.RequestTimedOut, "appended, but not replicated i
 // returns, or from a later Poll if the request has to wait for replicas. It skips an entry that has
 // an error already.
 //
-// Durability: unless fsync is off, an entry without an error survives a crash.
+// Durability: by default, an entry without an error survives a crash. See flush.go for the others.
 // Source: ReplicaManager.appendRecords, 4.1.0.
 func (b *Broker) Produce(req *request.Produce, done func()) {
 	//lesson:begin produce-answer
@@ -64,17 +64,19 @@ func (b *Broker) append(e *request.Entry, acks int16) (*Partition, error) {
 	if err != nil {
 		return nil, request.Refuse(b.sink(p.Partition), err)
 	}
-	r := p.Log.AppendWith(p.rules, e.Records, acks)
+	rules := b.produceRules(p.Topic.Settings())
+	r := p.Log.AppendWith(rules, e.Records, acks)
 	if e.Verdict = r.Verdict; reportsLogStart(r.Err) {
 		e.LogStart = p.Log.Start()
 	}
 	if r.Err != nil {
+		p.withdrawLost() // by the sync of a roll
 		return nil, r.Err
 	}
 	e.Base, e.Last = r.Base, r.Last
 	if r.Verdict.Kind == producer.Duplicate {
 		e.AppendTimeMs = r.Verdict.Original.TimestampMs
-	} else if p.rules.LogAppendTime {
+	} else if rules.LogAppendTime {
 		e.AppendTimeMs = r.AppendTimeMs
 	}
 	p.changed() // it may have rolled
@@ -94,14 +96,13 @@ func reportsLogStart(err error) bool {
 	return false
 }
 
-// commit flushes the offsets below end, and advances the high watermark.
+// commit flushes the offsets below end if the topic asks for it, and advances the high watermark.
 func (p *Partition) commit(end int64) error {
-	if !p.Topic.Settings().SkipSync && p.Log.FlushedEnd() < end {
-		if err := p.Log.Flush(end); err != nil {
-			return err
-		}
+	s := p.Topic.Settings() // once: the two steps must agree
+	if err := p.flushByCount(s, end); err != nil {
+		return err
 	}
-	return p.advance()
+	return p.advance(s)
 }
 
 // awaitReplicas queues an acks=all request until the high watermarks have passed it.
@@ -132,6 +133,8 @@ func checkReplicas(req *request.Produce, pending []*Partition, expired bool) boo
 			if !p.replica.Enough() || p.broker.cfg.Demo.TooFewReplicas {
 				e.Err = partition.ErrNotEnough
 			}
+		case !p.broker.replicates(): // it was published, until another's sync failed and cut it off
+			e.Err = partition.ErrStopped
 		case expired:
 			e.Err = ErrTimedOut
 		default:

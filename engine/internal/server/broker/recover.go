@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/partition"
+	"kaenlog/engine/vfs"
 )
 
 // recoverPartition opens or creates a partition of a data root, ready to take requests.
@@ -59,7 +60,8 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	if err := log.Close(); err != nil {
 		return nil, err
 	}
-	r, err := inspect.Recover(&inspect.Target{FS: fsys, Name: dir, Label: m.Name()}, false, nil)
+	active, _ := log.ActiveFile()
+	r, err := repair(&inspect.Target{FS: fsys, Name: dir, Label: m.Name()}, active)
 	// Without space for the copy, a tail that holds no intact batch is not worth refusing to start.
 	unsaved := oserr.DiskFull(err) && r.Good == 0
 	if err != nil && !unsaved {
@@ -85,4 +87,27 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", m.Name(),
 		r.Dropped, r.NextOffset, saved)
 	return log, nil
+}
+
+// repair cuts the active segment at its first bad batch. inspect refuses a file that does not start
+// like a batch, but a power cut can leave zeros for the start of the first write and keep the rest.
+func repair(t *inspect.Target, active string) (inspect.RepairReport, error) {
+	r, err := inspect.Repair(t, inspect.RepairOptions{})
+	misnamed := r.Behind.Batches > 0 && r.Behind.Pos == 0 // its first batch is intact
+	if errors.Is(err, inspect.ErrNotALog) && !r.KRaft && !misnamed && r.Kept == 0 &&
+		startsWithZeros(t.FS, active) {
+		return inspect.Repair(t, inspect.RepairOptions{Force: true})
+	}
+	return r, err
+}
+
+func startsWithZeros(fsys vfs.FS, name string) bool {
+	f, err := fsys.Open(name)
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	var baseOffset [8]byte
+	_, err = f.ReadAt(baseOffset[:], 0)
+	return err == nil && baseOffset == [8]byte{}
 }

@@ -3,6 +3,7 @@ package broker
 import (
 	"math"
 
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 )
 
@@ -56,9 +57,9 @@ func (p *Partition) CommitISR() {
 
 // advance raises the high watermark to what the leader and all in-sync followers have. A broker
 // that replicates saves it before any client learns of it.
-func (p *Partition) advance() error {
+func (p *Partition) advance(s *meta.Settings) error {
 	end, replicates := p.Log.FlushedEnd(), p.broker.replicates()
-	if p.Topic.Settings().SkipSync {
+	if !syncsEachBatch(s) {
 		end = p.Log.LogEnd()
 	}
 	if replicates {

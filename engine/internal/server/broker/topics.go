@@ -129,6 +129,7 @@ func (b *Broker) AlterTopic(name string, edit func([]meta.Override) ([]meta.Over
 		return err
 	}
 	t.Alter(overrides, settings)
+	b.rescheduleFlush()
 	for _, m := range t.Partitions() {
 		// With has checked the ranges, so this does not fail.
 		err = errors.Join(err, b.Partition(m.ID()).Log.Reconfigure(b.logConfig(m)))
