@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"reflect"
 	"strings"
 
 	kafkaerr "github.com/twmb/franz-go/pkg/kerr"
@@ -119,7 +120,8 @@ func (r *rule) set(word, value string) (err error) {
 	case "once":
 		r.once = true
 	case "every":
-		if r.every, _ = option.Int(option.Fold(value)); r.every < 1 {
+		v, ok := option.Spec{Kind: option.KindInt, Min: 1, Max: option.NoLimit}.Read(value)
+		if r.every = v.N; !ok {
 			return errors.New(option.Invalid(word, value, "a whole number, 1 or more"))
 		}
 	}
@@ -161,6 +163,9 @@ func parseCode(text string) (kerr.Code, error) {
 	if n, ok := option.Int(option.Fold(text)); ok && n != 0 && n >= -1 && n <= math.MaxInt16 {
 		return kerr.Code(n), nil
 	}
+	if text == "0" || strings.EqualFold(text, kerr.None.String()) {
+		return 0, fmt.Errorf("error=%s means success: name an error, or leave the rule out", text)
+	}
 	var names []string
 	for code := kerr.UnknownServerError; ; code++ {
 		if code == kerr.None {
@@ -185,5 +190,8 @@ func parseCode(text string) (kerr.Code, error) {
 
 // namesTopics reports whether an API's requests name topics.
 func namesTopics(key kmsg.Key) bool {
-	return key != kmsg.ApiVersions && key != kmsg.InitProducerID && key != kmsg.FindCoordinator
+	request := reflect.TypeOf(key.Request()).Elem()
+	_, topics := request.FieldByName("Topics")
+	_, resources := request.FieldByName("Resources")
+	return topics || resources
 }

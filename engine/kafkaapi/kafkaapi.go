@@ -1,8 +1,11 @@
 // Package kafkaapi is a single-node Kafka broker without its sockets. It decodes requests, passes
-// them to the broker that scenarios also drive, and encodes the responses. klog serve adds TCP.
+// them to the broker that scenarios also use, and encodes the responses. klog serve adds TCP, and
+// so does package kaenlog/scripts/kafkatest for Go tests.
 //
-// It is for learning, and for testing how clients retry. It has no consumer groups, transactions,
-// replication or authentication. site/docs/serve.md lists the APIs and the differences from Kafka.
+// Use it to learn Kafka and to test clients. They can produce, consume, and manage topics and their
+// settings, with the protocol versions of Kafka 4.1. Fault rules drop, delay or fail chosen
+// requests: see Broker.AddFault. There are no consumer groups, transactions, replication or
+// authentication. site/docs/serve.md lists the APIs and the differences from Kafka.
 package kafkaapi
 
 import (

@@ -170,6 +170,20 @@ func TestFranzGoReportsThatGroupsAndTransactionsAreRefused(t *testing.T) {
 	}
 }
 
+func TestFaultFlagsAddUp(t *testing.T) {
+	b := serveBroker(t, "--fault", "produce,topic=b,error=invalid_record", "--fault=Produce,delay=1ms")
+	c := b.client(t)
+	for topic, want := range map[string]error{"a": nil, "b": kerr.InvalidRecord} {
+		if err := c.ProduceSync(within(t), &kgo.Record{Topic: topic}).FirstErr(); !errors.Is(err, want) {
+			t.Errorf("topic %s: got %v, want %v", topic, err, want)
+		}
+	}
+	c.Close()
+	if out := b.stop(t); strings.Count(out, "\nfault ") != 3 || strings.Contains(out, "klog:") {
+		t.Error(out)
+	}
+}
+
 // produceThroughKills sends the numbers below count while every seventh ack is dropped and the
 // broker is killed 20 times, and returns what is stored.
 func produceThroughKills(t *testing.T, count int, opts ...kgo.Opt) []string {

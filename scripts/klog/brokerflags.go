@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"math"
 	"net"
 	"strconv"
@@ -15,40 +16,51 @@ import (
 )
 
 const brokerUsage = "usage: klog serve [--addr HOST:PORT] [--dir DATA] [--partitions N] " +
-	"[--drop-ack N] [flags]"
+	"[--fault RULE] [flags]"
 
 const brokerIntro = `klog serve: a single Kafka broker for real clients, with faults
 
 ` + brokerUsage + `
 
 flags:
-  --addr HOST:PORT       where to listen, default 127.0.0.1:9092; port 0 is any free port
-  --advertise HOST:PORT  the address that clients are told to use, behind a proxy or a port mapping
-  --dir DATA             keep records in this directory; by default they are in memory
-  --partitions N         of each new topic, default 1; a topic is created on first use
-  --drop-ack N           handle every Nth Produce request, then close its connection unanswered
-  --drop-request N       close the connection instead of handling every Nth Produce request
-  --quiet                do not print a line for each batch
-  --lang en|th           the language of those lines, default en
-  --config NAME=VALUE    change a setting below; may be repeated
-  --help                 this text
+  --addr HOST:PORT       the address to listen on (default 127.0.0.1:9092); port 0 picks a free one
+  --advertise HOST:PORT  the address to give to clients, behind a proxy or a port mapping
+  --dir DATA             store records in this directory (default: in memory)
+  --partitions N         the default number of partitions of a new topic (default 1)
+  --fault RULE           inject a fault, as described below; may be repeated
+  --drop-ack N           short for --fault Produce,drop-response,every=N
+  --drop-request N       short for --fault Produce,drop-request,every=N
+  --quiet                print only the address and warnings, not each batch and fault
+  --lang en|th           the language of the lines about batches and faults (default en)
+  --config NAME=VALUE    change one of the settings below; may be repeated
+  --help                 show this help
 
-It is for learning, and for testing how clients retry. There are no consumer groups, transactions,
-replicas or authentication: for production data, use Kafka. Ctrl-C stops it cleanly.
+Use it to learn Kafka and to test clients. They can produce, consume, and manage topics and their
+settings. By default a topic is created on first use. There are no consumer groups, transactions,
+replication or authentication, so keep production data in Kafka. Ctrl-C stops the broker cleanly.
 
-A size may have a unit (1MB is 1,000,000 bytes; 1MiB), and so may a time (1.5s, 7d).
-Kafka's broker names work too, also in the form KAFKA_LOG_RETENTION_MS.
+A fault rule is API[,topic=NAME],ACTION[,WHEN], without spaces:
+  API     Kafka's name of a request, such as Produce, Fetch, Metadata or CreateTopics
+  ACTION  drop-request   close the connection without handling the request
+          drop-response  handle the request, then close the connection
+          delay=TIME     handle the request, then wait before responding
+          error=NAME     respond with a Kafka error, given by name or code, and change nothing
+  WHEN    once, every=N or always (the default)
+For example:
+  --fault Produce,topic=orders,error=NOT_LEADER_OR_FOLLOWER,every=3
+  --fault Fetch,delay=2s,once
+
+Sizes and times may have units: 1MB (1,000,000 bytes), 1MiB, 1.5s, 7d.
+Settings also accept Kafka's broker names, such as log.retention.ms or KAFKA_LOG_RETENTION_MS.
 
 settings and their defaults:
 `
-
-// memorySegmentBytes is the default segment.bytes in memory, where a file is copied as it grows.
-const memorySegmentBytes = 8 << 20
 
 const (
 	useAddress = "HOST:PORT, such as 127.0.0.1:9092"
 	useDir     = "the path of a directory, or leave the flag out to keep records in memory"
 	useConfig  = "NAME=VALUE with a setting from klog serve --help"
+	useFault   = "API[,topic=NAME],ACTION[,WHEN] without spaces, such as Fetch,delay=2s,once"
 )
 
 var brokerFlags = []demo.Flag{
@@ -56,6 +68,7 @@ var brokerFlags = []demo.Flag{
 	{Name: "advertise", Kind: demo.KindText, Use: useAddress},
 	{Name: "dir", Kind: demo.KindPath, Use: useDir},
 	{Name: "partitions", Kind: demo.KindInt, Min: 1, Max: math.MaxInt32},
+	{Name: "fault", Kind: demo.KindPath, Use: useFault},
 	{Name: "drop-ack", Kind: demo.KindInt, Max: math.MaxInt32},
 	{Name: "drop-request", Kind: demo.KindInt, Max: math.MaxInt32},
 	{Name: "quiet", Kind: demo.KindBool},
@@ -74,6 +87,9 @@ type brokerOptions struct {
 
 func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
 	given, help, err := cli.ParseFlags(brokerFlags, args)
+	if err != nil && hasSplitRule(args) {
+		err = fmt.Errorf("%w; a fault rule is %s", err, useFault)
+	}
 	v, invalid := demo.Spec{Flags: brokerFlags}.Read(given)
 	if err := cmp.Or(err, invalid); help || err != nil {
 		return nil, help, err
@@ -88,17 +104,22 @@ func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
 	}
 	b := &o.broker
 	if o.dir == "" {
-		b.MaxLogBytes = b.Number("max.memory.bytes")
-		b.SegmentBytes = max(memorySegmentBytes, b.Number("max.message.bytes"))
+		kafkaserver.SetMemoryDefaults(b)
 	}
-	o.server.Limits = kafkaserver.Limits{
-		Connections:   b.Number("max.connections"),
-		IdleMs:        b.Number("connections.max.idle.ms"),
-		FrameBytes:    b.Number("socket.request.max.bytes"),
-		BufferedBytes: b.Number("queued.max.request.bytes"),
-	}
+	o.server.Limits = kafkaserver.LimitsOf(b)
 	o.warning, err = b.Check()
 	return o, false, err
+}
+
+// hasSplitRule reports whether a space seems to have split a fault rule into several arguments.
+func hasSplitRule(args []string) bool {
+	for i, arg := range args {
+		if arg == "--fault" && i+2 < len(args) && !strings.HasPrefix(args[i+1], "-") &&
+			!strings.HasPrefix(args[i+2], "-") {
+			return true
+		}
+	}
+	return false
 }
 
 // set applies a flag that is a setting, or that needs more checks than its kind has.
@@ -115,6 +136,8 @@ func (o *brokerOptions) set(g demo.Set) error {
 			return invalid(useConfig)
 		}
 		return o.broker.Set(name, value)
+	case "fault":
+		return o.broker.AddFault(g.Text)
 	case "dir":
 		if strings.HasPrefix(g.Text, "--") {
 			return invalid(useDir)

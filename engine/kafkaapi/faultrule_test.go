@@ -1,0 +1,77 @@
+package kafkaapi
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+func TestRulesAreRead(t *testing.T) {
+	for text, want := range map[string]rule{
+		"Produce,topic=Orders,error=NOT_LEADER_OR_FOLLOWER,every=3": {api: kmsg.Produce,
+			topic: "Orders", action: answerError, code: 6, every: 3},
+		"fetch,ONCE,delay=1.5s": {api: kmsg.Fetch, action: delay, delayMs: 1500, every: 1, once: true},
+
+		"INIT_PRODUCER_ID,drop-request":      {api: kmsg.InitProducerID, action: dropRequest, every: 1},
+		"ApiVersions, drop-response, always": {api: kmsg.ApiVersions, action: dropResponse, every: 1},
+	} {
+		if got, err := parseRule(text); got != want || err != nil {
+			t.Errorf("%s: got %+v, %v", text, got, err)
+		}
+	}
+}
+
+func TestAnErrorIsANameOrACode(t *testing.T) {
+	for text, want := range map[string]string{
+		"unknown_server_error":        "UNKNOWN_SERVER_ERROR",
+		"-1":                          "UNKNOWN_SERVER_ERROR",
+		"NOT_LEADER_FOR_PARTITION":    "NOT_LEADER_OR_FOLLOWER",
+		"5":                           "LEADER_NOT_AVAILABLE",
+		"SHARE_SESSION_LIMIT_REACHED": "SHARE_SESSION_LIMIT_REACHED", // Kafka 4.1's last
+		"32767":                       "CODE_32767",
+	} {
+		if code, err := parseCode(text); codeName(code) != want || err != nil {
+			t.Errorf("%s: got %s, %v", text, codeName(code), err)
+		}
+	}
+}
+
+func TestAnInvalidRuleSaysWhatToWrite(t *testing.T) {
+	for text, want := range map[string]string{
+		"":                              "start the rule with Produce, Fetch, ",
+		"JoinGroup,drop-request":        `unknown API "JoinGroup": start the rule with Produce, `,
+		"delay=2s":                      " InitProducerId",
+		"Produce":                       "no action: add a comma and drop-request, drop-response, ",
+		"Produce,topic=a,once":          "no action",
+		"Produce,drop-ack":              `unknown part "drop-ack": use topic=NAME, an action (drop-`,
+		"Produce,drop-request,":         `unknown part ""`,
+		"Produce,drop-request=3":        "write drop-request alone, and every=N for a count",
+		"Produce,delay":                 "delay needs a value, as in delay=2s",
+		"Produce,delay=2":               "use a time from 1ms to 1d, such as 500ms or 2s",
+		"Produce,delay=0s":              "use a time",
+		"Produce,delay=2d":              "use a time",
+		"Produce,delay=1s,error=6":      `"delay=1s" and "error=6": a rule has one action`,
+		"Produce,delay=1s,once,every=2": "a rule has one frequency",
+		"Produce,topic=a,topic=b":       "a rule has one topic, so write a rule for each",
+		"Produce,delay=1s,every=0":      `invalid every "0": use a whole number, 1 or more`,
+		"Produce,delay=1s,every=x":      "use a whole number",
+		"Produce,topic=*,delay=1s":      "leave it out for any topic",
+		"Produce,topic=,delay=1s":       "leave it out for any topic",
+		"InitProducerId,topic=a":        "InitProducerId requests name no topic: leave out topic=",
+		"Produce,error=NOT_LEADER":      "did you mean NOT_LEADER_OR_FOLLOWER?",
+		"Produce,error=RequestTimedOut": "did you mean REQUEST_TIMED_OUT?",
+		"Produce,error=NONE":            "means success: name an error",
+		"Produce,error=-2":              "or its code: -1, or 1 to 32767",
+		"Produce,error=32768":           "or its code",
+		"Produce,error=":                "or its code",
+
+		"Produce,delay=1s,every=99999999999999999999": "use a whole number",
+	} {
+		var cfg Config
+		if err := cfg.AddFault(text); err == nil || !strings.Contains(err.Error(), want) ||
+			cfg.faults != nil {
+			t.Errorf("%q: got %v, want %q", text, err, want)
+		}
+	}
+}
