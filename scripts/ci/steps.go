@@ -39,7 +39,7 @@ var slowChecks = []step{
 	{"webkit", "smoke tests in WebKitGTK", (*session).webkitTests},
 	{"generators", "the examples for site generators", (*session).generatorTests},
 	{"edge", "the Cloudflare worker in workerd", (*session).edgeTests},
-	{"clients", "kcat, kafka-python and kafkajs against klog serve", (*session).clientTests},
+	{"clients", "kcat and the Python and Node clients against klog serve", (*session).clientTests},
 	{"go-js", "Go tests compiled to wasm, in Node", (*session).jsTests},
 	{"bench", "tests of the benchmark module", (*session).benchTests},
 	{"install", "make install, make package and the git-URL install", (*session).installTests},

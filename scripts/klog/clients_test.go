@@ -12,7 +12,8 @@ import (
 	"testing"
 )
 
-// These tests need kcat, kafka-python and kafkajs, so the runner's full tier turns them on.
+// These tests need kcat, kafka-python, kafkajs and @platformatic/kafka, so the runner's full tier
+// turns them on.
 func needClients(t *testing.T) {
 	if os.Getenv("KLOG_TEST_CLIENTS") == "" {
 		t.Skip("run: go run ./scripts/ci -all -only tools,npm,clients")
@@ -49,17 +50,29 @@ producer.connect()
   .then(() => producer.send({ topic: "t", messages: [{ value: process.env.VALUE }], OPTION }))
   .then(() => producer.disconnect())' >&2
 kcat -b 127.0.0.1:9092 -t t -C -e`
+	// It is an ES module, and import does not search NODE_PATH.
+	platformatic = `cd "$NODE_PATH/.."
+node --input-type=module -e '
+import { Producer } from "@platformatic/kafka";
+const producer = new Producer({ clientId: "c", bootstrapBrokers: ["127.0.0.1:9092"], OPTION });
+await producer.send({ messages: [{ topic: "t", value: Buffer.from(process.env.VALUE) }] });
+await producer.close()' >&2
+kcat -b 127.0.0.1:9092 -t t -C -e`
 )
 
 func TestClientsProduceAndConsumeWithEachCodec(t *testing.T) {
 	needClients(t)
 	type run struct{ script, option, codec string }
 	runs := map[string]run{"kcat": {kcat, "", "none"}, "kafka-python": {kafkaPython, "", "none"},
-		"kafkajs": {kafkajs, "", "none"}, "kafkajs gzip": {kafkajs, "compression: 1", "gzip"}}
+		"kafkajs": {kafkajs, "", "none"}, "kafkajs gzip": {kafkajs, "compression: 1", "gzip"},
+		"platformatic":            {platformatic, "", "none"},
+		"platformatic idempotent": {platformatic, "idempotent: true", "none"}}
 	for _, codec := range []string{"gzip", "snappy", "lz4", "zstd"} {
 		runs["kcat "+codec] = run{kcat, "-z " + codec, codec}
 		runs["kafka-python "+codec] = run{kafkaPython, `compression_type="` + codec + `"`, codec}
+		runs["platformatic "+codec] = run{platformatic, `compression: "` + codec + `"`, codec}
 	}
+	delete(runs, "platformatic zstd") // it takes zstd from Node, and Node 20 has none
 	for name, r := range runs {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -105,7 +118,7 @@ var (
 // that one. Each text block must be part of what they or the broker print; "…" matches anything.
 func TestClientsPrintWhatTheChaptersAndTheManualShow(t *testing.T) {
 	needClients(t)
-	for _, page := range []string{"site/docs/serve.md",
+	for _, page := range []string{"site/docs/serve.md", "site/docs/faults.md",
 		"site/content/en/03-produce.md", "site/content/th/03-produce.md",
 		"site/content/en/07-idem.md", "site/content/th/07-idem.md"} {
 		t.Run(page, func(t *testing.T) {
