@@ -22,7 +22,7 @@ func TestCleanDeletesNothingByDefault(t *testing.T) {
 	for range 3 {
 		f.produce("t", keyedAt(1))
 	}
-	if f.Clean(); len(f.fetch(fetchRequest("t", 0)).RecordBatches) != 3*70 {
+	if f.Clean(); len(f.stored("t")) != 3*70 {
 		t.Error("records are missing")
 	}
 }

@@ -94,6 +94,20 @@ func (f *fixture) fetch(req *kmsg.FetchRequest) kmsg.FetchResponseTopicPartition
 	return ask[*kmsg.FetchResponse](f, req).Topics[0].Partitions[0]
 }
 
+// stored returns all batches of a topic's first partition. One fetch covers only one segment.
+func (f *fixture) stored(topic string) (all []byte) {
+	f.t.Helper()
+	for offset := int64(0); ; {
+		records := batch.Batch(f.fetch(fetchRequest(topic, offset)).RecordBatches)
+		if len(records) == 0 {
+			return all
+		}
+		for all = append(all, records...); len(records) > 0; records = records[records.Size():] {
+			offset = records.LastOffset() + 1
+		}
+	}
+}
+
 func (f *fixture) describe(topic string) kmsg.MetadataResponseTopic {
 	f.t.Helper()
 	return ask[*kmsg.MetadataResponse](f, &kmsg.MetadataRequest{Version: 8,

@@ -89,13 +89,15 @@ func probeStruct(req kmsg.Request, v reflect.Value, first int) (f field, present
 // probeSequence probes a string, bytes or an array. Only an untagged one grows by the same amount
 // for its first element as for its second.
 func probeSequence(req kmsg.Request, v reflect.Value) (f field, present bool) {
+	v.SetZero()
+	unset := len(req.AppendTo(nil)) // null and empty take the same room, unless the field is tagged
 	var sizes [3]int
 	for n := range sizes {
 		setLength(v, n)
 		sizes[n] = len(req.AppendTo(nil))
 	}
 	switch {
-	case sizes[1] == sizes[0] || sizes[1]-sizes[0] != sizes[2]-sizes[1]:
+	case sizes[0] != unset || sizes[1] == sizes[0] || sizes[1]-sizes[0] != sizes[2]-sizes[1]:
 		return f, false
 	case v.Kind() != reflect.Slice:
 		return field{kind: stringField}, true

@@ -80,7 +80,7 @@ func TestRetentionFreesAFullDiskAndWritesResume(t *testing.T) {
 				acked++
 			}
 			f.wantWarning("t-0: the disk is full; writes resume")
-			if stored := f.fetch(fetchRequest("t", 0)).RecordBatches; len(stored) != int(acked)*69 {
+			if stored := f.stored("t"); len(stored) != int(acked)*69 {
 				t.Fatalf("capacity %d: %d bytes for %d batches", capacity, len(stored), acked)
 			}
 			disk := f.cfg.FS.(*smallDisk)

@@ -162,8 +162,8 @@ func TestAFullDiskIsAnErrorAndLosesNothingAcknowledged(t *testing.T) {
 		failed = !f.disk.Waiting()
 		f.crash()
 		r := f.produce("t", numbered(0, acked))
-		stored := f.fetch(fetchRequest("t", 0))
-		if r.BaseOffset != int64(acked) || len(stored.RecordBatches) != int(acked+1)*69 ||
+		stored := f.stored("t")
+		if r.BaseOffset != int64(acked) || len(stored) != int(acked+1)*69 ||
 			len(f.describe("t").Partitions) != 2 {
 			t.Fatalf("call %d, %d acknowledged: %+v, %+v", n, acked, r, stored)
 		}
