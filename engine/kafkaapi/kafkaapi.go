@@ -68,14 +68,15 @@ type Config struct {
 
 // Broker answers Kafka requests.
 //
-// Concurrency: Handle, AddFault, Clean and ExpireProducers may be called from many goroutines.
+// Concurrency: Handle, AddFault, Clean and ExpireProducers may be called from many goroutines, and
+// FlushDue from one beside them.
 type Broker struct {
 	cfg  Config
 	core *broker.Broker
 
 	faults     ruleSet
 	workspaces chan *workspace
-	encoder    codec.Encoder // used only by the broker's Clean, which runs one at a time
+	encoder    encoders
 }
 
 // workspace is the memory for work that needs far more than its request's size. There are only a
@@ -189,8 +190,9 @@ func (b *Broker) report(subject string, err error) int16 {
 	case code == kerr.KafkaStorageError:
 		b.warn("%s: %v", subject, err)
 	case code == kerr.InvalidTimestamp: // its numbers would make each warning a new one
-		b.warn("%s: refuses records stamped too far in the future; check the producer's clock and "+
-			"that it sends milliseconds, or raise message.timestamp.after.max.ms", subject)
+		b.warn("%s: refuses records with invalid timestamps; check the producer's clock and that it "+
+			"sends milliseconds, or raise message.timestamp.after.max.ms or "+
+			"message.timestamp.before.max.ms", subject)
 	case code == kerr.PolicyViolation, code == kerr.InvalidTopicException, err == errTransactions:
 		b.warn("%v", err)
 	}

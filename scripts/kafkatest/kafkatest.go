@@ -18,7 +18,8 @@ import (
 // broker when the test ends, and fails the test if the broker cannot start.
 //
 // The zero Config is a broker in memory, on the system's clock, that writes its warnings to the
-// test's log. Retention and compaction run only when the test calls the broker's Clean.
+// test's log. Retention and compaction run only when the test calls the broker's Clean, and
+// flush.ms needs its FlushDue.
 func Start(t testing.TB, cfg kafkaapi.Config) (broker *kafkaapi.Broker, addr string) {
 	t.Helper()
 	if cfg.Warn == nil {
