@@ -52,15 +52,15 @@ var slowChecks = []step{
 // benchmarks measure and judge nothing. `make bench` runs all but those of the engine and of warm
 // runs, which print figures alone.
 var benchmarks = []step{
-	{"beside", "klog beside Kafka, into scripts/bench/RESULTS.md", (*session).besideBench},
-	{"tools", "what the benchmarks need is installed", (*session).installBenchTools},
+	{"beside", "klog compared with Kafka, into scripts/bench/RESULTS.md", (*session).besideBench},
+	{"tools", "install what the benchmarks need", (*session).installBenchTools},
 	{"npm", "development tools of site/, pinned by its lock file", (*session).installNpm},
-	{"go", "the engine", (*session).goBench},
+	{"go", "the engine's Go benchmarks", (*session).goBench},
 	{"build", "build the site and its downloads", (*session).build},
 	{"sizes", "sizes and their targets, into scripts/bench/SIZES.md", (*session).sizesBench},
-	{"site", "the site, into scripts/bench/SITE.md", (*session).siteBench},
-	{"edge", "the edge beside the library's hello, into scripts/bench/EDGE.md", (*session).edgeBench},
-	{"browser", "from Run to the verdict, worker alive", (*session).browserBench},
+	{"site", "page speed, into scripts/bench/SITE.md", (*session).siteBench},
+	{"edge", "edge latency, into scripts/bench/EDGE.md", (*session).edgeBench},
+	{"browser", "from Run to the result, with a warm worker", (*session).browserBench},
 }
 
 // goCode is all Go code of this repository; ./... would also take in what npm packages bring.
