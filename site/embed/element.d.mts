@@ -4,36 +4,44 @@ import type { DemoResult, KlogError, PlayResult, Progress } from "./klog.mjs";
 
 export type KlogDemoName = "produce" | "dedup" | "recovery";
 
-/** Also the element's custom states, such as :state(same) in a style sheet. */
+/** The element's state. Each is also a custom state for CSS, such as `:state(same)`. */
 export type KlogDemoState = "idle" | "loading" | "running" | "same" | "own" | "differs" | "stopped"
   | "failed";
 
 export type KlogPlaygroundState = KlogDemoState | "solved";
 
-/** A run, and the verdict on it. `text` and `bytes` are the Thai output in every language. */
+/** A demo run and its verdict. `text` and `bytes` are the Thai output, whatever the language. */
 export interface KlogDemoResult extends DemoResult {
-  /** identical to the golden output; no golden output for these flags; not identical */
+  /**
+   * The comparison with the golden (reference) output: "same" if it matches, "differs" if it does
+   * not, and "own" if these flags have no golden output.
+   */
   state: "same" | "own" | "differs";
-  /** the verdict as the reader sees it */
+  /** The verdict as displayed to the reader. */
   words: string;
 }
 
+/** A script run and its verdict. */
 export interface KlogPlaygroundResult extends PlayResult {
-  /** the script that ran */
+  /** The script that ran. */
   script: string;
   /**
-   * solved: the goal is met; same, differs: compared with the expected output; failed: the script
-   * has errors; own: none of these
+   * - "solved": the goal is met.
+   * - "same", "differs": the transcript matches, or differs from, the expected output.
+   * - "failed": the script has errors.
+   * - "own": none of these apply.
    */
   state: "solved" | "same" | "differs" | "failed" | "own";
-  /** the verdict as the reader sees it */
+  /** The verdict as displayed to the reader. */
   words: string;
 }
 
 export interface KlogDemoEventMap {
   "klog-ready": CustomEvent<{ version: string }>;
   "klog-progress": CustomEvent<Progress>;
-  /** options: the flags that the attributes or the reader set, by their names in JSON */
+  /**
+   * A run is about to start. `options` has the flags set by attributes or the reader, in camelCase.
+   */
   "klog-run": CustomEvent<{ demo: KlogDemoName; options: Record<string, string | boolean> }>;
   "klog-result": CustomEvent<KlogDemoResult>;
   "klog-error": CustomEvent<KlogError>;
@@ -44,22 +52,22 @@ export interface KlogPlaygroundEventMap extends Omit<KlogDemoEventMap, "klog-run
   "klog-result": CustomEvent<KlogPlaygroundResult>;
 }
 
-/** What both elements have. A getter reads its attribute, and never throws. */
+/** Members common to both elements. Properties reflect attributes, and getters never throw. */
 export interface KlogElement extends HTMLElement {
   loading: "click" | "lazy" | "eager";
   timeout: number;
   theme: "auto" | "light" | "dark";
   base: string;
   workerUrl: string | null;
-  /** Stops a run, or its loading. */
+  /** Stops the current run or download. */
   stop(): void;
-  /** Stops, and returns to the author's flags or script. */
+  /** Stops the current run and restores the initial flags or script. */
   reset(): void;
 }
 
 export interface KlogDemoElement extends KlogElement {}
 export class KlogDemoElement extends HTMLElement {
-  /** the run that is shown */
+  /** The result that is displayed, or null. */
   readonly result: KlogDemoResult | null;
   readonly state: KlogDemoState;
   demo: KlogDemoName;
@@ -73,7 +81,7 @@ export class KlogDemoElement extends HTMLElement {
   nowMs: string | null;
   preview: boolean;
   icons: string | null;
-  /** Runs the demo. It never rejects: on an error it resolves with null, after klog-error. */
+  /** Runs the demo. It never rejects: on an error it fires klog-error and resolves with null. */
   run(): Promise<KlogDemoResult | null>;
   addEventListener<K extends keyof KlogDemoEventMap>(type: K,
     listener: (this: KlogDemoElement, event: KlogDemoEventMap[K]) => unknown,
@@ -89,7 +97,7 @@ export class KlogDemoElement extends HTMLElement {
 
 export interface KlogPlaygroundElement extends KlogElement {}
 export class KlogPlaygroundElement extends HTMLElement {
-  /** the last run; its `script` is the reader's */
+  /** The last result, or null. Its `script` includes the reader's edits. */
   readonly result: KlogPlaygroundResult | null;
   readonly state: KlogPlaygroundState;
   script: string | null;
@@ -100,7 +108,7 @@ export class KlogPlaygroundElement extends HTMLElement {
   goal: string | null;
   expected: string | null;
   icons: string | null;
-  /** Runs the reader's script. It never rejects, and resolves with null if it could not run. */
+  /** Runs the current script. It never rejects, and resolves with null if the script cannot run. */
   run(): Promise<KlogPlaygroundResult | null>;
   addEventListener<K extends keyof KlogPlaygroundEventMap>(type: K,
     listener: (this: KlogPlaygroundElement, event: KlogPlaygroundEventMap[K]) => unknown,
@@ -115,8 +123,8 @@ export class KlogPlaygroundElement extends HTMLElement {
 }
 
 /**
- * Defines <klog-demo>, under another name if one is given, unless the name is taken. Does nothing
- * where there are no custom elements, as in Node.
+ * Registers <klog-demo>, optionally under another tag name. It does nothing if the name is already
+ * registered, or if custom elements are unavailable, as in Node.
  */
 export function define(tag?: string, registry?: CustomElementRegistry): void;
 

@@ -1,202 +1,229 @@
-// The types of klog.mjs, kaen-log's engine in JavaScript.
+// Type declarations for klog.mjs, the JavaScript API of kaen-log.
 
-/** What an option may be: whole numbers past 53 bits as decimal strings or BigInts. */
+/** An option's value. Pass integers above 2^53 - 1 as decimal strings or BigInts. */
 export type OptionValue = string | number | bigint | boolean | undefined;
 
+/** Options of `produceDemo`. */
 export interface ProduceOptions {
-  /** required acks of the section "offsets": 0, 1 or "all"; the broker refuses others */
+  /**
+   * The acks setting in the "offsets" section: 0, 1 (default) or "all". The broker rejects other
+   * integers.
+   */
   acks?: OptionValue;
-  /** batches sent in the section "offsets", 1 to 64 */
+  /** The number of batches to send in the "offsets" section, from 1 to 64. Default: 3. */
   batches?: OptionValue;
-  /** also tear the file's tail, reopen it and cut it */
+  /**
+   * Also leave a torn batch at the end of the file, then reopen and truncate it. Default: false.
+   */
   truncateTail?: OptionValue;
-  /** the broker's clock and the records' base timestamp, in milliseconds */
+  /** The broker's clock and the records' base timestamp, in ms. Default: 1700000000000. */
   nowMs?: OptionValue;
-  /** a path in the engine's own memory file system */
+  /** A directory in the engine's in-memory file system to write the segments to. */
   dir?: OptionValue;
-  /** language of the output: "th", the default, or "en" */
+  /** The output language: "th" (default) or "en". */
   lang?: OptionValue;
-  /** add the story to the result */
+  /** Include `story` in the result. Default: false. */
   story?: OptionValue;
 }
 
+/** Options of `dedupDemo`. */
 export interface DedupOptions {
-  /** producer id; the section "limits" uses the next one */
+  /** The producer id; the "limits" section uses this id plus 1. Default: 1000. */
   pid?: OptionValue;
-  /** sequences of the batch whose ack is lost: "7..9" */
+  /** The sequence range of the batch whose ack is lost. Default: "7..9". */
   seq?: OptionValue;
-  /** also send that batch again */
+  /** Retry that batch. Default: false. */
   resend?: OptionValue;
+  /** The broker's clock and the records' base timestamp, in ms. Default: 1700000000000. */
   nowMs?: OptionValue;
+  /** A directory in the engine's in-memory file system to write the segments to. */
   dir?: OptionValue;
-  /** language of the output: "th", the default, or "en" */
+  /** The output language: "th" (default) or "en". */
   lang?: OptionValue;
-  /** add the story to the result */
+  /** Include `story` in the result. Default: false. */
   story?: OptionValue;
 }
 
+/** Options of `recoveryDemo`. */
 export interface RecoveryOptions {
+  /** The broker's clock and the records' base timestamp, in ms. Default: 1700000000000. */
   nowMs?: OptionValue;
+  /** A directory in the engine's in-memory file system to write the segments to. */
   dir?: OptionValue;
-  /** language of the output: "th", the default, or "en" */
+  /** The output language: "th" (default) or "en". */
   lang?: OptionValue;
-  /** add the story to the result */
+  /** Include `story` in the result. Default: false. */
   story?: OptionValue;
 }
 
-/** A measured value; an integer past 53 bits is a decimal string. */
+/** A value from a run. Integers above 2^53 - 1 are decimal strings. */
 export type Value = number | string | boolean;
 
+/** One line of a demo's output, with the values that it shows. */
 export interface Line {
-  /** names the kind of line within its section; the rows of a table share one */
+  /** Identifies the kind of line within its section. The rows of a table share an id. */
   id: string;
   text: string;
   values: Record<string, Value>;
 }
 
+/** One section of a demo's output. */
 export interface Section {
   id: string;
   title: string;
   lines: Line[];
 }
 
-/** Something that happened in the run; the other fields depend on the type. */
+/** A trace event from the engine. Its other fields depend on `type`. */
 export interface Event {
   step: number;
   type: string;
   [field: string]: unknown;
 }
 
-/** The shape of a run: the same data that the command line prints with --format json. */
+/** A demo run as data, the same as the command line prints with `--format json`. */
 export interface RunShape {
   demo: string;
   flags: Record<string, Value>;
-  /** the flags are those of the golden file */
+  /** True if the options are those of the golden output, the demo's reference output. */
   golden: boolean;
   sections: Section[];
   events: Event[];
-  /** with the option story; its steps belong to the sections */
+  /** Present with the `story` option. It has one step for each section. */
   story?: Story;
 }
 
+/** The result of `produceDemo`, `dedupDemo` or `recoveryDemo`. */
 export interface DemoResult extends RunShape {
-  /** the output as text */
+  /** The output as text. */
   text: string;
-  /** the output as the engine made it, UTF-8 */
+  /** The output as UTF-8 bytes. */
   bytes: Uint8Array;
   elapsedMs: number;
 }
 
-/** What a command line gave: a run's shape too, when the command was a demo that ran. */
+/** The result of `run`. It also has the fields of `RunShape` if the command ran a demo. */
 export interface CommandResult extends Partial<RunShape> {
-  /** standard output */
+  /** Standard output. */
   text: string;
   bytes: Uint8Array;
-  /** 0 done, 1 failed, 2 wrong words */
+  /** The exit status: 0 for success, 1 for a failure, 2 for a usage error. */
   exit: number;
   stderr: string;
   elapsedMs: number;
 }
 
-/** A place on a request's way through the broker; the power fails right after it. */
+/** A stage in the broker's handling of a Produce request. The power fails right after it. */
 export type Station = "receive" | "assign" | "page-cache" | "sync" | "publish" | "answer";
 
 /**
- * What a producer knows of its batch: the answer said that it is written; the answer said that it
- * is not replicated; no answer came; none was asked for (acks 0).
+ * What the producer knows about its batch:
+ * - "written": the response reported success.
+ * - "not-replicated": the response reported that the batch was appended but not replicated.
+ * - "unanswered": no response arrived.
+ * - "unasked": it requested no response (acks=0).
  */
 export type Belief = "written" | "not-replicated" | "unanswered" | "unasked";
 
+/** Options of the "power-cut" experiment. */
 export interface PowerCutOptions {
-  /** 0, 1 or "all"; default 1 */
+  /** The acks setting: 0, 1 (default) or "all". */
   acks?: OptionValue;
-  /** the broker syncs before it answers; default true */
+  /** Whether the broker calls fsync before it responds. Default: true. */
   syncFirst?: OptionValue;
-  /** a Station; default "answer" */
+  /** The `Station` after which the power fails. Default: "answer". */
   cut?: OptionValue;
 }
 
-/** Of every state that the crash can leave on the disk, what recovery makes; each counts once. */
+/** The result of running recovery on every disk state that the power cut could leave. */
 export interface PowerCutShape {
   acks: 0 | 1 | -1;
   syncFirst: boolean;
   cut: Station;
   belief: Belief;
-  /** how many there are: the sum of the next three */
+  /** The number of possible disk states: `whole + gone + torn`. */
   states: number;
-  /** the batch is in the log, every byte of it */
+  /** The number of states in which the complete batch is in the log. */
   whole: number;
-  /** nothing of the batch is there */
+  /** The number of states in which none of the batch is on disk. */
   gone: number;
-  /** a part of the batch is there, and recovery cuts it off */
+  /** The number of states in which part of the batch is on disk, and recovery truncates it. */
   torn: number;
-  /** states in which the batch that was synced and acknowledged before is there: all */
+  /** The number of states that keep the previous, synced and acknowledged batch: always all. */
   earlier: number;
   batchBytes: number;
-  /** of the broker, from the request to the power's failure */
+  /** The broker's events from the request to the power cut. */
   events: Event[];
 }
 
+/** Options of the "resend" experiment. */
 export interface ResendOptions {
-  /** the producer has an id and numbers its records; default true */
+  /** Whether the producer has a producer id and sequence numbers. Default: true. */
   idempotent?: OptionValue;
-  /** 0, which is Kafka's default, or 256, where each batch gets a segment of its own; default 0 */
+  /** 0 (default) for Kafka's default segment size, or 256 for one segment per batch. */
   segmentBytes?: OptionValue;
   /**
-   * what happens, at most 64 moves with commas between: "send", "lose-request" and "lose-ack" send
-   * the next batch, "again:N" sends batch N once more, "restart" restarts the broker; default ""
+   * Up to 64 comma-separated actions. "send", "lose-request" and "lose-ack" each send the next
+   * batch, "again:N" retries batch N, and "restart" restarts the broker. Default: "".
    */
   moves?: OptionValue;
 }
 
-/** A move, and how things are after it. Sequences are -1 without a producer id. */
+/** One action and the state after it. Sequence numbers are -1 without idempotence. */
 export interface ResendStep {
   move: "send" | "lose-request" | "lose-ack" | "again" | "restart";
-  /** from 1; 0 for a restart */
+  /** The batch number, starting at 1; 0 for a restart. */
   batch: number;
   firstSeq: number;
   lastSeq: number;
-  /** what the producer put on the wire in this move, and the CRC-32C of all that it sent so far */
+  /** The number of bytes that the producer sent in this step. */
   sentBytes: number;
+  /** The CRC-32C of all bytes that the producer has sent so far. */
   sentSum: number;
-  /** what reached the producer, likewise */
+  /** The number of bytes that the producer received in this step. */
   heardBytes: number;
+  /** The CRC-32C of all bytes that the producer has received so far. */
   heardSum: number;
-  /** the request reached the broker: code and base offset are its answer, heard or not */
+  /**
+   * True if the request reached the broker. Then `code` and `base` are the error code and base
+   * offset in its response, even if that response was lost.
+   */
   served: boolean;
   code: number;
   base: number;
   verdict: "" | "APPEND" | "DUPLICATE" | "OUT_OF_ORDER_SEQUENCE_NUMBER";
   expected: number;
   got: number;
-  /** what the broker's window held before the move and holds after it, oldest first: "0..1" */
+  /** The sequence ranges in the broker's dedup window before this step, oldest first: "0..1". */
   before: string[];
+  /** The dedup window after this step. */
   window: string[];
-  /** what fell out of the window; "" for nothing */
+  /** The sequence range that was evicted from the window, or "". */
   evicted: string;
   logEnd: number;
   segments: number;
 }
 
-/** What came of the moves. */
+/** The result of the "resend" experiment. */
 export interface ResendShape {
   idempotent: boolean;
   segmentBytes: 0 | 256;
   steps: ResendStep[];
-  /** each batch that was sent, with the number of its copies in the log at the end */
+  /** Each batch that was sent. `copies` is how many times it appears in the final log. */
   batches: {
     firstSeq: number; lastSeq: number; records: number; bytes: number; copies: number;
   }[];
 }
 
+/** Options of the "cut" experiment. */
 export interface CutOptions {
-  /** bytes of the recovery demo's torn log that are left, 0 to 1425; default all of them */
+  /** The number of bytes to keep of the recovery demo's torn log, from 0 to 1425 (default). */
   at?: OptionValue;
-  /** the torn tail is cut off before the batch is appended; default true */
+  /** Whether to truncate the torn tail before appending the new batch. Default: true. */
   truncate?: OptionValue;
 }
 
-/** A batch in a segment file. */
+/** A batch in a segment file: its byte position and size, and its first and last offsets. */
 export interface CutBatch {
   pos: number;
   size: number;
@@ -204,62 +231,71 @@ export interface CutBatch {
   last: number;
 }
 
-/** What became of a batch that was appended behind a cut. */
+/** The result of cutting a log short and then appending a batch. */
 export interface CutShape {
   at: number;
   truncate: boolean;
-  /** what opening found: the log end, and the bytes behind the last whole batch */
+  /** The log end offset when the shortened log was opened. */
   logEnd: number;
+  /** The number of bytes after the last complete batch. */
   torn: number;
-  /** what a produce request was answered: 0, or 56 (KAFKA_STORAGE_ERROR) behind torn bytes */
+  /** The Produce error code: 0, or 56 (KAFKA_STORAGE_ERROR) if the log still has a torn tail. */
   code: number;
   codeName: string;
-  /** the broker's reason for a refusal; "" for none */
+  /** Why the broker rejected the batch, or "". */
   refusal: string;
-  /** after the refusal a writer appended the batch that does not look what it appends to */
+  /** True if the broker rejected the batch, and it was then appended without any check. */
   blind: boolean;
-  /** the batch, as its writer put it at the file's end */
+  /** The new batch, as it was written at the end of the file. */
   appended: CutBatch;
-  /** what is found when the log is opened again */
+  /** The file size when the log is reopened. */
   fileSize: number;
+  /** The batches that can be read after reopening. */
   read: CutBatch[];
-  /** where reading stops: fileSize where nothing is in its way */
+  /** The byte position at which reading stops. It equals `fileSize` if the whole file is valid. */
   stop: number;
   /**
-   * what is in its way: a length that says more bytes than there are; as many bytes as the length
-   * says, with another CRC; a length or a magic that no batch has; nothing
+   * Why reading stops:
+   * - "too-short": a batch's length field runs past the end of the file.
+   * - "other-crc": a batch fails its CRC check.
+   * - "no-batch": the length or the magic byte is invalid.
+   * - "": reading reached the end of the file.
    */
   obstacle: "too-short" | "other-crc" | "no-batch" | "";
-  /** the engine's reason; "" for none */
+  /** The engine's error message for `obstacle`, or "". */
   reason: string;
-  /** the appended batch is among those that are read */
+  /** True if the appended batch is in `read`. */
   found: boolean;
 }
 
+/** Options of the "every-cut" experiment. */
 export interface EveryCutOptions {
-  /** the shortest length to recover, in bytes; default 0 */
+  /** The shortest log length to recover, in bytes. Default: 0. */
   from?: OptionValue;
-  /** the longest, at most 1425; default all bytes of the log */
+  /** The longest log length to recover, in bytes. Default and maximum: 1425, the whole log. */
   to?: OptionValue;
 }
 
-/** What recovery keeps of the first bytes of the recovery demo's torn log. */
+/** What recovery keeps of the recovery demo's torn log when it is cut at each length. */
 export interface EveryCutShape {
   from: number;
   to: number;
-  /** one for each length, in order; last is -1 where no batch is whole */
+  /**
+   * One entry per length, in order. `kept` is in bytes. `last` is the last offset, or -1 if no
+   * batch is complete.
+   */
   outcomes: { length: number; kept: number; batches: number; logEnd: number; last: number }[];
 }
 
-/** The experiments of the lessons, by their names: what each takes, and what it tells. */
+/** The options and the result type of each experiment, by name. */
 export interface Experiments {
-  /** what a power cut at a moment of a produce request leaves, and what the producer believes */
+  /** Cuts the power during a Produce request, and compares the disk with the producer's view. */
   "power-cut": { options: PowerCutOptions; shape: PowerCutShape };
-  /** what is in the log when requests and answers get lost and batches are sent again */
+  /** Loses requests and acks, retries batches, and reports what ends up in the log. */
   "resend": { options: ResendOptions; shape: ResendShape };
-  /** what becomes of a batch that is appended behind a cut */
+  /** Cuts a log short, then appends a batch and tries to read it back. */
   "cut": { options: CutOptions; shape: CutShape };
-  /** what recovery keeps of each length of a log */
+  /** Runs recovery on every prefix of a log. */
   "every-cut": { options: EveryCutOptions; shape: EveryCutShape };
 }
 
@@ -268,27 +304,28 @@ export type ExperimentName = keyof Experiments;
 export type ExperimentResult<Name extends ExperimentName> =
   Experiments[Name]["shape"] & { elapsedMs: number };
 
+/** Options of `inspect`. */
 export interface InspectOptions {
-  /** also the records of batches that are not compressed, each an item behind its batch */
+  /** Also list the records of uncompressed batches, each after its batch. Default: false. */
   records?: OptionValue;
-  /** the file name, which selects the format and gives the base offset; default "bytes" */
+  /** The file name, which determines the file format and the base offset. Default: "bytes". */
   name?: OptionValue;
 }
 
-/** A whole number; past 53 bits a decimal string. */
+/** An integer. Values above 2^53 - 1 are decimal strings. */
 export type Integer = number | string;
 
-/** The file itself, the first item. */
+/** The file's name, base offset and size. This is the first item. */
 export interface FileItem {
   type: "file";
   file: string;
   base: Integer;
   size: Integer;
-  /** where the base offset is from, when it is not from the name */
+  /** The source of the base offset, if it is not the file name. */
   baseFrom?: string;
 }
 
-/** A batch whose header could be read, sound or not: what is wrong is in a fault behind it. */
+/** A batch with a readable header. If the batch is damaged, a `FaultItem` follows. */
 export interface BatchItem {
   type: "batch";
   pos: Integer;
@@ -311,7 +348,7 @@ export interface BatchItem {
   deleteHorizon: boolean;
 }
 
-/** A good message of magic 0 or 1, which is not decoded. */
+/** A valid message in a legacy format (magic 0 or 1). It is not decoded. */
 export interface OldItem {
   type: "old";
   pos: Integer;
@@ -320,28 +357,32 @@ export interface OldItem {
   magic: Integer;
 }
 
-/** A record; binary data is in the Hex field, and text that needs escapes is in both. */
+/**
+ * A record. A binary key or value is in `keyHex` or `valueHex`; text that needs escaping is in both
+ * the plain and the hex field.
+ */
 export interface RecordItem {
   type: "record";
   offset: Integer;
   timestamp: Integer;
+  /** The number of headers. */
   headers: Integer;
   key?: string | null;
   keyHex?: string;
   value?: string | null;
   valueHex?: string;
-  /** present if there are headers */
+  /** The headers, if there are any. */
   headerList?: Pick<RecordItem, "key" | "keyHex" | "value" | "valueHex">[];
-  /** of a control batch: Kafka's name, such as "COMMIT", or "of another type" */
+  /** In a control batch: Kafka's name for the marker, such as "COMMIT", or "of another type". */
   marker?: string;
-  /** of a record of __consumer_offsets; a deleted commit lacks the optional fields */
+  /** The decoded commit in a `__consumer_offsets` record. A tombstone has no optional fields. */
   offsetCommit?: {
     group: string; topic: string; partition: Integer; deleted: boolean;
     offset?: Integer; leaderEpoch?: Integer; timestamp?: Integer; metadata?: string;
   };
 }
 
-/** Offsets that are missing before the batch at pos, which is legal. */
+/** A range of offsets that is missing before the batch at `pos`. A gap is not a fault. */
 export interface GapItem {
   type: "gap";
   file: string;
@@ -350,26 +391,28 @@ export interface GapItem {
   lastOffset: Integer;
 }
 
+/** Damage found in the file. */
 export interface FaultItem {
   type: "fault";
   file: string;
-  /** where the batch that is wrong begins */
+  /** The byte position of the damaged batch. */
   pos: Integer;
-  /** bytes from pos on that could not be gone over; 0 where the walk went on */
+  /** The number of bytes from `pos` that were left unscanned; 0 if the scan continued. */
   unread: Integer;
-  /** with the place of the very field */
+  /** What is wrong, including the position of the invalid field. */
   reason: string;
-  /** unreadable bytes from pos on, including a bad batch that was stepped over */
+  /** The number of unreadable bytes from `pos`, including a damaged batch that was skipped. */
   size?: Integer;
 }
 
+/** An informational message, such as that a batch was not decompressed. */
 export interface NoteItem {
   type: "note";
   file: string;
   text: string;
 }
 
-/** What the file came to, the last item. */
+/** The totals for the file. This is the last item. */
 export interface EndItem {
   type: "end";
   file: string;
@@ -379,14 +422,14 @@ export interface EndItem {
   oldMessages: Integer;
   faults: Integer;
   unreadableBytes?: Integer;
-  /** records under a valid CRC that were not decoded, such as compressed ones */
+  /** The number of records with a valid CRC that were not decoded, such as compressed ones. */
   undecodedRecords?: Integer;
   preallocatedBytes?: Integer;
 }
 
 type Detail<Type, Numbers extends string> = { type: Type; file: string } & Record<Numbers, Integer>;
 
-/** A run of intact batches after a fault, or an entry of a file that is not a segment. */
+/** A range of intact batches after a fault, or an entry in an index, snapshot or checkpoint. */
 export type DetailItem =
   | Detail<"intact", "pos" | "batches" | "firstOffset" | "lastOffset">
   | Detail<"indexEntry", "offset" | "pos">
@@ -400,47 +443,49 @@ export type DetailItem =
 export type DumpItem = FileItem | BatchItem | OldItem | RecordItem | GapItem | FaultItem
   | NoteItem | EndItem | DetailItem;
 
-/** What klog dump prints with --format json, in the order of the file. */
+/** The output of `klog dump --format json`. The items are in file order. */
 export interface DumpShape {
   command: "dump";
-  /** the name that was given */
+  /** The `name` option. */
   path: string;
   items: DumpItem[];
   faults: Integer;
 }
 
+/** The result of `inspect`. */
 export interface InspectResult extends DumpShape {
-  /** what klog dump prints */
+  /** The text output of `klog dump`. */
   text: string;
-  /** the same, UTF-8 */
+  /** The text output as UTF-8 bytes. */
   bytes: Uint8Array;
-  /** 1 where there are faults, else 0 */
+  /** The exit status: 1 if there are faults, otherwise 0. */
   exit: number;
-  /** a line on the faults, or nothing */
+  /** A one-line summary of the faults, or "". */
   stderr: string;
   elapsedMs: number;
 }
 
+/** Options of `play`. */
 export interface PlayOptions {
-  /** language of the transcript and of errors: "en", the default, or "th" */
+  /** The language of the transcript and of errors: "en" (default) or "th". */
   lang?: OptionValue;
-  /** add the story to the result */
+  /** Include `story` in the result. Default: false. */
   story?: OptionValue;
-  /** commands, one a line, that must run without an error after the script */
+  /** Commands to run after the script, one per line. The goal is met if they all succeed. */
   goal?: OptionValue;
 }
 
-/** A problem in a script. An error that the broker returns is not one. */
+/** An error in a script. Error responses from the broker are not script errors. */
 export interface PlayError {
-  /** from 1 */
+  /** The line number, starting at 1. */
   line: number;
-  /** from 1, in code points */
+  /** The column in code points, starting at 1. */
   column: number;
   code: "syntax" | "limit" | "impossible" | "expect";
   message: string;
 }
 
-/** A key or a value that is not UTF-8 is also given in hex. */
+/** A record. A key or value that is not valid UTF-8 is also given in hex. */
 export interface PlayRecord extends PlayPartition {
   key: string | null;
   keyHex?: string;
@@ -448,13 +493,13 @@ export interface PlayRecord extends PlayPartition {
   valueHex?: string;
 }
 
-/** Which log something is about. These fields are there only if a script has several. */
+/** A topic partition. These fields are present only if the script uses several partitions. */
 export interface PlayPartition {
   topic?: string;
   partition?: number;
 }
 
-/** A batch that entered a broker's log. It replaces those at or after pos in its file. */
+/** A batch added to a broker's log. It replaces any batches at or after `pos` in its file. */
 export interface PlayBatch {
   file: string;
   pos: number;
@@ -462,132 +507,145 @@ export interface PlayBatch {
   baseOffset: Integer;
   lastOffset: Integer;
   leaderEpoch: number;
-  /** the number of the send that it came from; 0 if that is unknown */
+  /** The number of the `send` that produced it, or 0 if unknown. */
   batch: number;
-  /** only in a rewritten segment: the indexes of the send's records that remain */
+  /** Only in a compacted segment: the indexes of the original records that remain. */
   kept?: number[];
 }
 
-/** A consumer after a step. */
+/** A consumer's state after a step. */
 export interface PlayConsumer {
   name: string;
-  /** the next offset that it will fetch, in partition 0 of its topic */
+  /** The next offset to fetch from partition 0 of its topic. */
   position: Integer;
-  /** -1 for none */
+  /** The committed offset, or -1 if there is none. */
   committed: Integer;
-  /** with several partitions: both for each one that it reads */
+  /** With several partitions: the position and committed offset of each one that it reads. */
   partitions?: (Required<PlayPartition> & { position: Integer; committed: Integer })[];
-  /** fetched, and not processed yet */
+  /** Records that were fetched but not yet processed. */
   polled: (PlayRecord & { offset: Integer })[];
-  /** in this step */
+  /** Records that were processed in this step. */
   processed: (PlayRecord & { offset: Integer; repeated: boolean })[];
-  /** never processed, and skipped by a restart in this step */
+  /** Unprocessed records that a restart skipped in this step. */
   lost: (PlayRecord & { offset: Integer })[];
 }
 
-/** A broker and its log of orders-0 after a step. Its lists have only what the step changed. */
+/** A broker and its replica of orders-0 after a step. The arrays list only the step's changes. */
 export interface PlayBroker {
   name: string;
   up: boolean;
   isolated: boolean;
-  /** while it is down: the offsets that it would start with */
+  /** While the broker is down, these three offsets are the ones that it would restart with. */
   logStart: Integer;
   logEnd: Integer;
   highWatermark: Integer;
-  /** bytes from synced on are only in the page cache; a batch that ends after size is gone or torn */
+  /**
+   * The segments that changed. Bytes from `synced` onward are only in the page cache. A batch that
+   * ends beyond `size` is lost or torn.
+   */
   segments: {
     file: string; baseOffset: Integer; size: number; synced: number;
-    /** compaction replaced the file, and batches has all that is now in it */
+    /** True if compaction replaced the file. Then `batches` lists its full contents. */
     rewritten?: boolean;
   }[];
-  /** the .log files that are gone */
+  /** The names of the .log files that were removed. */
   removed: string[];
-  /** written, copied or rewritten, in order; a crash in the same step may have lost them again */
+  /**
+   * The batches that were written, replicated or rewritten, in order. A crash in the same step may
+   * have lost them again.
+   */
   batches: PlayBatch[];
   /**
-   * A follower cut its log to this offset, before it copied more. A batch that is gone was lost if
-   * its base offset is at least this (or else logEnd); otherwise it was cleaned.
+   * The offset to which a follower truncated its log before it fetched more. A removed batch was
+   * lost if its base offset is at least `truncatedTo ?? logEnd`; otherwise retention or compaction
+   * removed it.
    */
   truncatedTo?: Integer;
-  /** forget all earlier windows before applying these */
+  /** If true, discard all earlier dedup windows before applying `windows`. */
   windowsReset: boolean;
-  /** each remembered batch, oldest first: its sequences ("0..1") and its base offset */
+  /** Each producer's dedup window, oldest batch first: sequence ranges ("0..1") and offsets. */
   windows: { producerId: number; window: string[]; baseOffsets: Integer[] }[];
 }
 
-/** A produce request. Producer id and sequences are -1 without idempotence. */
+/** A Produce request. The producer id and sequence numbers are -1 without idempotence. */
 export interface PlayRequest extends PlayPartition {
-  /** the N of "resend N" */
+  /** The batch number, as in `resend N`. */
   batch: number;
   producer: string;
   producerId: number;
   firstSeq: number;
   lastSeq: number;
   acks: number;
-  /** of the batch, in bytes */
+  /** The size of the batch in bytes. */
   size: number;
-  /** the leader that it was sent to */
+  /** The leader that the request was sent to. */
   broker: string;
-  /** these three are what "expect" sees; error is "PENDING" while acks=all waits */
+  /**
+   * The error name, or "PENDING" while an acks=all request waits. `expect` checks this field,
+   * `verdict` and `baseOffset`.
+   */
   error: string;
   verdict:
     "APPEND" | "DUPLICATE" | "OUT_OF_ORDER_SEQUENCE_NUMBER" | "INVALID_PRODUCER_EPOCH" | "NONE";
   baseOffset: Integer;
-  /** the producer received a response */
+  /** True if the producer received a response. */
   responded: boolean;
-  /** where the batch was appended, if it was */
+  /** Where the batch was appended, if it was. */
   written?: { file: string; pos: number; baseOffset: Integer; lastOffset: Integer };
-  /** for a send; a resend has those of its batch */
+  /** The records of a `send`. A `resend` repeats the records of its original batch. */
   records?: PlayRecord[];
 }
 
-/** One command of a scenario. */
+/** The result of one command in a scenario. */
 export interface PlayStep {
   line: number;
-  /** in canonical spelling */
+  /** The command in its canonical form. */
   command: string;
   ok: boolean;
-  /** its part of the transcript */
+  /** This step's part of the transcript. */
   text: string;
   nowMs: Integer;
-  /** the scenario reference lists their types and fields */
+  /** The trace events. The scenario reference lists their types and fields. */
   events: Event[];
-  /** empty for config */
+  /** The state of each broker. It is empty for `config`. */
   brokers: PlayBroker[];
-  /** after producer and send: that producer's new state */
+  /** After `producer` and `send`: the producer's new state. */
   producer?: { name: string; id: number; acks: number; epoch: number; nextSeq: number;
-    /** with several partitions; nextSeq itself is that of orders-0 */
+    /** With several partitions: each one's next sequence. The outer `nextSeq` is for orders-0. */
     partitions?: (Required<PlayPartition> & { nextSeq: number })[] };
-  /** after send and resend */
+  /** After `send` and `resend`: the request. */
   request?: PlayRequest;
-  /** with several partitions: one for each batch of the step; request is the last */
+  /** With several partitions: one request per batch. `request` is the last of them. */
   requests?: PlayRequest[];
-  /** earlier requests that got their result in this step, without records and written */
+  /** Earlier requests that completed in this step, without `records` and `written`. */
   completed?: PlayRequest[];
-  /** of orders-0, with more than one replica */
+  /** With more than one replica: the leader and the in-sync replicas of orders-0. */
   cluster?: { leader: string; leaderEpoch: number; isr: string[] };
-  /** after fetch and poll; error is "PENDING" if it waits, until the step that completes it */
+  /**
+   * After `fetch` and `poll`: the result. If the fetch has to wait, `error` is "PENDING", and a
+   * later step reports the result.
+   */
   fetch?: {
     topic?: string; partition?: number;
     offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[];
     minBytes?: number; deadlineMs?: Integer;
   };
-  /** with several partitions: all of the step; fetch is the last */
+  /** With several partitions: every fetch in this step. `fetch` is the last of them. */
   fetches?: NonNullable<PlayStep["fetch"]>[];
-  /** after consumer, poll, process and commit */
+  /** After `consumer`, `poll`, `process` and `commit`: the consumer's state. */
   consumer?: PlayConsumer;
-  /** after lookup */
+  /** After `lookup`: how the broker found the offset. */
   lookup?: {
     topic?: string; partition?: number;
     offset: Integer; file: string;
-    /** the segment's index, and which entry was used; -1 for none */
+    /** The segment's offset index. `entry` is the index of the entry that was used, or -1. */
     entries: { offset: Integer; pos: number }[]; entry: number;
-    /** the positions of the batch headers that were read; the last is the batch at pos */
+    /** The positions of the batch headers that were read. The last one is `pos`. */
     scanned: number[]; pos: number; size: number;
-    /** the bytes that were read, and the segment's size */
+    /** The bytes read from the index, the headers and the batch, and the segment's size. */
     indexBytes: number; headerBytes: number; batchBytes: number; segmentBytes: number;
   };
-  /** after "show log": what is in the files; a damaged batch has no offsets */
+  /** After `show log`: the batches in the segment files. A damaged batch has no offsets. */
   log?: {
     topic?: string; partition?: number;
     batches: {
@@ -595,7 +653,7 @@ export interface PlayStep {
       baseOffset?: Integer; lastOffset?: Integer;
     }[];
   };
-  /** after "show batch": its bytes, and its fields by their position in the file */
+  /** After `show batch`: the batch's bytes, and its fields with their positions in the file. */
   batch?: {
     topic?: string; partition?: number;
     file: string; pos: number; hex: string;
@@ -603,319 +661,369 @@ export interface PlayStep {
   };
 }
 
-/** A code for programs, and a sentence in the run's language. */
+/** A machine-readable code and an explanation in the run's language. */
 export interface Reason<Code extends string> {
   code: Code;
   text: string;
 }
 
 /**
- * The state of a story: for each table, the type of its rows. A field that is named after a table,
- * in the singular, is the id of a row there. Later releases may add tables, fields and values.
+ * The row type of each table in a story's state. A field with a table's name in the singular, such
+ * as `replica`, contains the id of a row in that table. Later releases may add tables, fields and
+ * values.
  */
 export interface StoryTables {
-  /** ids such as "broker:A" and "producer:till" */
+  /** The participants. Ids look like "broker:A" and "producer:till". */
   actors: {
     role: "producer" | "broker" | "coordinator" | "consumer";
     name: string;
     up: boolean;
-    /** it cannot reach the other brokers */
+    /** True if it cannot reach the other brokers. */
     isolated: boolean;
-    /** of an idempotent producer */
+    /** The producer id of an idempotent producer, otherwise null. */
     producerId: Integer | null;
   };
-  /** the id is the setting's name; the value is in effect unless a topic has its own */
+  /** The settings, by name. A topic may override a value. */
   settings: { value: string };
-  /** the id is the name; settings has those that are in effect for the topic */
+  /** The topics, by name, with their effective settings. */
   topics: { settings: Record<string, string> };
-  /** ids such as "orders-0"; leader and isr are actors */
+  /** The partitions. Ids look like "orders-0". `leader` and `isr` contain actor ids. */
   partitions: {
     topic: string; index: number; leader: string; epoch: number; isr: string[];
-    /** why none of its records can be read */
+    /** Why none of its records can be read, or null. */
     unreadable: Reason<"leader-down"> | null;
   };
-  /** While its broker is down, a replica has the offsets that it would start with. */
+  /** The replicas. While its broker is down, a replica shows the offsets it would restart with. */
   replicas: {
     actor: string; partition: string;
     logStart: Integer; logEnd: Integer; highWatermark: Integer;
-    /** the last step of a segment swap that a crash has interrupted */
+    /** The last completed step of a segment swap that a crash interrupted, or null. */
     swap: "cleaned" | "swap" | "deleted" | null;
   };
-  /** The bytes from synced on are only in the page cache. */
+  /** The segment files. Bytes from `synced` onward are only in the page cache. */
   segments: { replica: string; file: string; baseOffset: Integer; size: number; synced: number };
-  /** The batches in the segments. One may have no copies left after compaction. */
+  /** The batches in the segments. Compaction can leave a batch with no records. */
   batches: {
     replica: string; segment: string; pos: number; size: number;
     baseOffset: Integer; lastOffset: Integer; epoch: number;
   };
-  /** What producers have sent. A record stays the same through retries and on every replica. */
+  /** The records that producers sent. A record keeps its id across retries and replicas. */
   records: Omit<PlayRecord, keyof PlayPartition> & {
-    /** what labels call it */
+    /** The short name used in labels. */
     name: string;
-    /** an actor */
+    /** The producer's actor id. */
     producer: string;
     partition: string;
     timeMs: Integer;
     sequence: number | null;
-    /** its producer was told that it is written */
+    /** True if the producer received a successful ack for it. */
     acknowledged: boolean;
+    /** Why consumers cannot read it, or null. */
     unreadable: Reason<"not-written" | "uncommitted" | "damaged" | "not-on-leader" | "lost"
       | "compacted" | "deleted"> | null;
   };
-  /** A record at an offset of one replica. Its batch is null once the file no longer has it. */
+  /** A record stored at an offset of one replica. `batch` is null once it has left the file. */
   copies: {
     record: string; replica: string; batch: string | null; offset: Integer;
     standing: "cached" | "synced" | "torn" | "corrupt" | "stranded" | "lost" | "compacted"
       | "deleted";
-    /** below this replica's high watermark, or it was when it was last intact */
+    /** True if it is below this replica's high watermark, or was when it was last intact. */
     committed: boolean;
-    /** the leader had the record already when it wrote this one */
+    /** True if the leader already had the record when it wrote this copy. */
     duplicate: boolean;
   };
-  /** The batches that a replica remembers of one producer, oldest first. */
+  /** The dedup windows: a producer's most recent batches on one replica, oldest first. */
   windows: {
     replica: string; producerId: Integer; epoch: number;
     batches: { firstSeq: number; lastSeq: number; baseOffset: Integer; lastOffset: Integer }[];
   };
-  /** The requests that are parked at a broker, with these four fields of their events. */
+  /** The requests that are waiting at a broker. The first four fields match their events. */
   waiting: {
     from: string; to: string; partitions: string[]; records: string[];
-    /** of a fetch: what it would get now, and what it waits for */
+    /** For a fetch: the bytes that are available now, and the minimum that it waits for. */
     bytes: number | null; minBytes: number | null;
   };
-  /** A partition that a consumer reads, and the next offset that it will fetch. */
+  /** A partition assigned to a consumer, and the next offset to fetch. */
   assignments: { actor: string; partition: string; group: string; position: Integer };
   /** A group's committed offset. */
   commits: { group: string; partition: string; offset: Integer };
-  /** What a consumer has done with the record at an offset. */
+  /** What a consumer did with the record at an offset. */
   reads: {
     actor: string; record: string; offset: Integer;
-    /** it is waiting to be processed */
+    /** True if it was fetched and is waiting to be processed. */
     polled: boolean;
-    /** how often; more than once is a repeat */
+    /** How many times it was processed. */
     processed: number;
-    /** it is processed, and the consumer has processed its record more than once, at any offset */
+    /**
+     * True if it was processed and the consumer has processed the same record more than once, at
+     * any offset.
+     */
     repeated: boolean;
-    /** a restart resumed after it, although it was never processed */
+    /** True if a restart resumed after it although it was never processed. */
     skipped: boolean;
   };
   /** How a broker found an offset. The first event of a later step removes the row. */
   lookups: {
     replica: string; offset: Integer; segment: string;
-    /** the segment's offset index: the last offset of a batch, and where that batch begins */
+    /** The segment's offset index. Each entry is a batch's last offset and its byte position. */
     entries: { offset: Integer; pos: number }[];
-    /** the index in entries of the one that the scan began at; null for the segment's start */
+    /** The index in `entries` at which the scan began, or null for the start of the segment. */
     entry: number | null;
-    /** the batches whose headers were read, in order, and the last of them */
+    /** The ids of the batches whose headers were read, in order. `found` is the last one. */
     scanned: string[]; found: string;
-    /** of the index and the segment; the segment's size */
+    /** The bytes read from the index and the segment, and the segment's size. */
     bytesRead: number; segmentBytes: number;
   };
 }
 
-/** Sets some fields of a row, and makes the row if there is none. Null removes the row. */
+/** A state change. It creates or updates a row, or removes the row if `set` is null. */
 export type StoryChange = {
   [Table in keyof StoryTables]:
     { table: Table; id: string; set: Partial<StoryTables[Table]> | null };
 }[keyof StoryTables];
 
-/** A message, or something that happens at one actor. */
+/** A message between two actors, or a local event at one actor. */
 export interface StoryEvent {
-  /** counts from 1, through all steps */
+  /** A sequence number that starts at 1 and continues across steps. */
   id: number;
   timeMs: Integer;
-  /** the manual's page "Step JSON" lists the kinds */
+  /** The event type. The "Step JSON" page of the manual lists the kinds. */
   kind: string;
-  /** an actor; null for the clock and for a setup */
+  /** The id of the sending or acting actor; null for "clock" and "setup" events. */
   from: string | null;
-  /** an actor; null unless it is a message */
+  /** The id of the receiving actor; null for a local event. */
   to: string | null;
+  /** What happened to a message; null for a local event. */
   fate: "delivered" | "dropped" | "error" | "waiting" | null;
-  /** Kafka's name of a response's error */
+  /** The Kafka error name in a response, or null. */
   error: string | null;
-  /** of a response: the id of its request, which may be in an earlier step */
+  /** For a response: the id of its request, which may be in an earlier step. */
   request: number | null;
-  /** the id of the message that led to this */
+  /** The id of the message that caused this event, or null. */
   cause: number | null;
   partitions: string[];
   records: string[];
-  /** about 12 characters */
+  /** A short label of about 12 characters. */
   label: string;
-  /** one sentence */
+  /** A one-sentence explanation. */
   text: string;
-  /** they take effect when the message arrives */
+  /** The state changes. For a message, they take effect when it arrives. */
   changes: StoryChange[];
 }
 
-/** All that it takes to draw a run. */
+/** The messages, state changes and narration needed to animate a run. */
 export interface Story {
-  /** the state before the first step */
+  /** The changes that build the initial state. */
   setup: StoryChange[];
-  /** the events of each step of a script, or each section of a demo */
+  /** The events of each step of a script, or of each section of a demo. */
   steps: StoryEvent[][];
-  /** false if the story reached its size limit, and lacks the later steps */
+  /** False if the story reached its size limit, in which case later steps are missing. */
   complete: boolean;
 }
 
+/** The story of a scenario. */
 export interface PlayStory extends Story {
-  /** lines that could follow the script */
+  /** Suggestions for the script's next line. */
   commands: {
     line: string;
-    /** the line's first word, and the actor and the partition that it names */
+    /** The command name, and the actor and partition that the line refers to. */
     name: string; actor: string | null; partition: string | null;
-    /** why it cannot run now */
+    /** Why the command cannot run now, or null if it can. */
     impossible: string | null;
   }[];
-  /** hints about lines that are valid, but probably not what was meant */
+  /** Warnings about lines that are valid but probably mistakes. */
   notes: { line: number; column: number; message: string }[];
 }
 
-/** What klog play prints with --format json. */
+/** The output of `klog play --format json`. */
 export interface PlayShape {
-  /** there are no errors */
+  /** True if `errors` is empty. */
   ok: boolean;
-  /** 0; 1 if something went wrong in the run; 2 if the script does not parse, and nothing ran */
+  /** The exit status: 0 for success, 1 if the run failed, 2 if the script does not parse. */
   exit: number;
   errors: PlayError[];
-  /** the transcript */
+  /** The transcript. */
   text: string;
   steps: PlayStep[];
-  /** with the option story */
+  /** Present with the `story` option. */
   story?: PlayStory;
-  /** with the option goal; the code "script" means that the script itself has an error */
+  /**
+   * Present with the `goal` option. `holds` is true if the goal is met. The code "script" means
+   * that the script itself has an error.
+   */
   goal?: { holds: boolean; unmet: Reason<PlayError["code"] | "script"> | null };
 }
 
+/** The result of `play`. */
 export interface PlayResult extends PlayShape {
-  /** the transcript, UTF-8 */
+  /** The transcript as UTF-8 bytes. */
   bytes: Uint8Array;
-  /** the errors, one a line */
+  /** The error messages, one per line. */
   stderr: string;
   elapsedMs: number;
 }
 
-/** Bytes of the program that have arrived, of the raw size. */
+/** Download progress of the wasm module, in uncompressed bytes. */
 export interface Progress {
   loaded: number;
-  /** 0: not known */
+  /** The total size, or 0 if unknown. */
   total: number;
 }
 
-/** What a call is doing. */
+/** The phase of a call: queued behind another call, loading the engine, or running. */
 export type Phase = "waiting" | "loading" | "running";
 
 /**
- * How a call goes. A callback that throws makes that call reject, with code "usage", its name in
- * field and what it threw in cause; it is called no more, and the engine and other calls go on.
+ * Cancellation, progress and timeout options for one call.
+ *
+ * If a callback throws, it is not called again, and the call rejects with the code "usage", the
+ * callback's name in `field` and the thrown value in `cause`. Other calls are not affected.
  */
 export interface CallOptions {
-  /** aborting it ends the worker; the next call starts a new one */
+  /** Cancels the call. Aborting a running call terminates the worker; the next call restarts it. */
   signal?: AbortSignal;
-  /** called while the program loads, when this call is the one that loads it */
+  /** Reports download progress if this call has to load the wasm module. */
   onProgress?: (progress: Progress) => void;
-  /** called when the call begins to wait for its turn, to load the engine, and to run */
+  /** Called when the call enters each phase. */
   onPhase?: (phase: Phase) => void;
-  /** milliseconds for the call itself, loading apart; 0: no limit */
+  /** The timeout in milliseconds, not counting loading; 0 for none. */
   timeoutMs?: number;
 }
 
+/**
+ * The code of a `KlogError`.
+ *
+ * From the engine:
+ * - "invalid-option": an option is unknown or has an invalid value.
+ * - "usage": an argument is invalid, or a callback threw.
+ * - "failed": the operation failed.
+ * - "panic": an internal error. Later calls still work.
+ *
+ * While loading the wasm module or a script:
+ * - "http": the server returned an error status.
+ * - "network": the file could not be fetched or read.
+ * - "html": the server returned an HTML page instead of the file.
+ * - "empty", "cut-short": the file is empty, or truncated.
+ * - "not-wasm": the file is not a valid wasm module.
+ * - "integrity": the file does not match its expected checksum.
+ * - "stalled": no data arrived for `stallMs`.
+ * - "policy": the page's Content Security Policy (CSP) blocks the file or WebAssembly.
+ * - "no-wasm": the browser lacks WebAssembly or another required API.
+ *
+ * From the worker:
+ * - "worker-forbidden": the page is not allowed to start the worker.
+ * - "worker-failed": the worker did not start.
+ * - "worker-died": the worker exited or crashed.
+ *
+ * During a call:
+ * - "ended": the wasm module terminated.
+ * - "timeout": the call exceeded `timeoutMs`.
+ * - "stopped": `stop()` was called.
+ * - "budget": the call exceeded the operation limit of the main thread; it needs a worker.
+ */
 export type ErrorCode =
-  | "invalid-option" | "usage" | "failed" | "panic" // from the engine
-  | "http" | "network" | "html" | "empty" | "cut-short" | "not-wasm" // loading the program
-  | "integrity" // loading: its bytes are not those that are wanted (SHA-256)
-  | "stalled" // loading: nothing came for too long
-  | "policy" | "no-wasm" // the page's policy, or the browser
-  | "worker-forbidden" | "worker-failed" | "worker-died" // the worker
-  | "ended" | "timeout" | "stopped" // a call under way
-  | "budget"; // a call that did too much for where it can't be stopped: it needs a worker
+  | "invalid-option" | "usage" | "failed" | "panic"
+  | "http" | "network" | "html" | "empty" | "cut-short" | "not-wasm"
+  | "integrity" | "stalled" | "policy" | "no-wasm"
+  | "worker-forbidden" | "worker-failed" | "worker-died"
+  | "ended" | "timeout" | "stopped" | "budget";
 
-/** Every rejection, but for an aborted signal's own reason. */
+/** The error that calls reject with. An aborted call rejects with its signal's reason instead. */
 export interface KlogError extends Error {
   name: "KlogError";
   code: ErrorCode;
-  /** the option, setting or argument that is wrong */
+  /** The name of the invalid option or argument, if any. */
   field: string | undefined;
-  /** what a callback threw, or a getter of what was given */
+  /** The value thrown by a callback, or by a getter on an argument. */
   cause?: unknown;
-  /** figures for a message of the caller's own */
+  /** Structured data for building your own error message. */
   detail: ErrorDetail;
 }
 
+/** Details of a `KlogError`. Which fields are present depends on its code. */
 export interface ErrorDetail {
-  /** HTTP status */
+  /** The HTTP status. */
   status?: number;
-  /** bytes that arrived */
+  /** The number of bytes received. */
   loaded?: number;
-  /** bytes that were expected */
+  /** The number of bytes expected. */
   total?: number;
-  /** which file */
+  /** The URL of the file. */
   url?: string;
-  /** the file is the worker's script; else it is the program */
+  /** "worker" if the file is the worker's script. */
   part?: "worker";
-  /** the type that the server gave it */
+  /** The Content-Type that the server sent. */
   type?: string;
-  /** the limit that was reached, in milliseconds */
+  /** The time limit that was exceeded, in milliseconds. */
   limitMs?: number;
-  /** the directive of the page's policy (CSP) that forbids it */
+  /** The CSP directive that blocked the file. */
   directive?: string;
-  /** what is missing in that directive */
+  /** The source to add to that directive. */
   missing?: string;
-  /** the page is a file on disk or in a sandboxed frame: it is of no origin that may fetch */
+  /** True if the page has an opaque origin, as on file:// or in a sandboxed iframe. */
   opaque?: boolean;
 }
 
+/** Options of `loadKlog`. */
 export interface LoadOptions {
-  /** the program: where it is, its bytes, or compiled; default: beside this module */
+  /** The wasm module, as a URL, bytes or a compiled module. Default: the one in the package. */
   wasm?: string | URL | ArrayBuffer | Uint8Array | WebAssembly.Module;
-  /** its raw size, for progress and to notice that it was cut short */
+  /** The module's uncompressed size in bytes, used for progress and to detect truncation. */
   wasmSize?: number;
   /**
-   * The worker's script; default: beside this module. false runs the engine in the caller's
-   * own context, which is also what happens where there are no workers.
+   * The URL of the worker's script. Default: the one in the package. With `false`, or where
+   * `Worker` is unavailable, the engine runs on the calling thread.
    */
   worker?: string | URL | false;
-  /** default limit for a call, in milliseconds; 0, the default: none */
+  /** The default timeout for calls, in milliseconds. Default: 0, for none. */
   timeoutMs?: number;
-  /** loading fails when no byte came for so many milliseconds; default 30000; 0: never */
+  /** Loading fails after this many milliseconds without data; 0 for never. Default: 30000. */
   stallMs?: number;
+  /** Cancels loading. */
   signal?: AbortSignal;
+  /** Reports download progress. */
   onProgress?: (progress: Progress) => void;
 }
 
-/** Where the engine runs: a worker from its URL, from a blob, or the caller's own context. */
+/** Where the engine runs: in a worker loaded from its URL or a blob, or on the calling thread. */
 export type Rung = "url" | "blob" | "main";
 
-/** Options and settings are plain objects; each is read once, at the call. */
+/** A loaded engine. Options must be plain objects, and are read once, when you call a method. */
 export interface Klog {
-  /** the engine's version */
+  /** The engine's version. */
   readonly version: string;
-  /** where the engine runs now; null between a stop and the next call */
+  /** Where the engine is running; null after it stops, until the next call. */
   readonly rung: Rung | null;
+  /** Runs the produce demo, which follows a Produce request from frame to response. */
   produceDemo(options?: ProduceOptions, call?: CallOptions): Promise<DemoResult>;
+  /** Runs the dedup demo, which shows how the broker deduplicates an idempotent producer. */
   dedupDemo(options?: DedupOptions, call?: CallOptions): Promise<DemoResult>;
+  /** Runs the recovery demo, which truncates a torn tail and rebuilds the dedup window. */
   recoveryDemo(options?: RecoveryOptions, call?: CallOptions): Promise<DemoResult>;
-  /** a whole command line, as one string or in words, without "klog" */
+  /**
+   * Runs a `klog` command line, given as a string or as an array of arguments, without the leading
+   * "klog". A command that fails still resolves: check `exit` and `stderr`.
+   */
   run(line: string | readonly string[], call?: CallOptions): Promise<CommandResult>;
   /**
-   * What is in a segment file's bytes, as klog dump tells it; damage is no rejection. The bytes
-   * are copied at the call, all that the view has then: what becomes of them later, by a getter
-   * of the options at the latest, changes nothing. At most 1 GiB of them, and 256 MiB to tell,
-   * as text and as JSON each.
+   * Lists the contents of a segment file, like `klog dump`. A damaged file still resolves: check
+   * `faults`. The bytes are copied immediately, so you can reuse the buffer. The input may be at
+   * most 1 GiB, and the text and JSON reports at most 256 MiB each.
    */
   inspect(bytes: ArrayBufferView | ArrayBufferLike, options?: InspectOptions,
     call?: CallOptions): Promise<InspectResult>;
   /**
-   * Plays a scenario, given as text or as the bytes of a file. An error in the script is no
-   * rejection: see ok and errors.
+   * Runs a scenario script, given as a string or as UTF-8 bytes. A script with errors still
+   * resolves: check `ok` and `errors`.
    */
   play(script: string | ArrayBufferView | ArrayBufferLike, options?: PlayOptions,
     call?: CallOptions): Promise<PlayResult>;
-  /** an experiment of the lessons, on files of its own */
+  /** Runs one of the course's experiments, in a separate in-memory file system. */
   experiment<Name extends ExperimentName>(name: Name, options?: Experiments[Name]["options"],
     call?: CallOptions): Promise<ExperimentResult<Name>>;
-  /** ends the worker and rejects what is under way; the next call starts a new one */
+  /** Terminates the worker and rejects pending calls. The next call starts a new worker. */
   stop(): void;
 }
 
-/** Loads the engine and starts it. */
+/** Loads and starts the engine. Rejects with a `KlogError` if it cannot. */
 export function loadKlog(options?: LoadOptions): Promise<Klog>;

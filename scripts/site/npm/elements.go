@@ -120,7 +120,7 @@ func ElementsManifest(site, module string) (any, error) {
 		Parameters: []cemParam{{"tag", cemType{"string"}, true},
 			{"registry", cemType{"CustomElementRegistry"}, true}},
 		Return:      cemReturn{cemType{"void"}},
-		Description: "Defines " + demo.Tag + ", optionally under another name, unless it is taken."})
+		Description: "Registers " + demo.Tag + " if needed, optionally under another name."})
 	export("js", "define", "define")
 	return cemPackage{SchemaVersion: "2.1.0", Readme: "README.md", Modules: []cemModule{m}}, nil
 }
