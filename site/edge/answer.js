@@ -31,7 +31,7 @@ export const takesBody = ({ method }, path) =>
  */
 export async function answer(request, url, path, readBody) {
   if (path === null) { // the glue could make no request of it, and its instance would stay
-    return problem(request, 400, "Bad Request", "not-found", "the path can't be read");
+    return problem(request, 400, "Bad Request", "not-found", "invalid URL escape in the path");
   }
   return keptAnswer(request, url, __KLOG_EDGE__) ?? ask(request, readBody);
 }
@@ -46,7 +46,7 @@ async function ask(request, readBody) {
   try {
     body = await readBody();
   } catch {
-    return problem(request, 400, "Bad Request", "body", "the body did not arrive whole", "bytes");
+    return problem(request, 400, "Bad Request", "body", "incomplete request body", "bytes");
   }
   const headers = new Headers(request.headers);
   headers.delete("if-none-match"); // with 304 an instance would not end
@@ -60,7 +60,7 @@ async function ask(request, readBody) {
   } catch (error) {
     console.error("klog:", error instanceof Error ? error.message : error);
     return problem(request, 500, "Internal Server Error", "panic",
-      "klog broke; the next request works");
+      "internal error; later requests are not affected");
   }
 }
 

@@ -11,8 +11,10 @@
 export async function answerFile(request, url, assets) {
   if (request.method !== "GET" && request.method !== "HEAD") {
     await request.body?.cancel();
-    return new Response("405: GET หรือ HEAD เท่านั้น · only GET and HEAD\n", { status: 405,
-      headers: { "allow": "GET, HEAD", "content-type": "text/plain; charset=utf-8" } });
+    return new Response("405: GET หรือ HEAD เท่านั้น · method not allowed: use GET or HEAD\n", {
+      status: 405,
+      headers: { "allow": "GET, HEAD", "content-type": "text/plain; charset=utf-8" },
+    });
   }
   const at = (/** @type {string} */ path) => {
     const address = new URL(url);

@@ -42,11 +42,11 @@ const PATIENCE_MS = 20_000;
  */
 export function run(request, klogBody, build) {
   return new Promise((resolve, reject) => {
-    const clock = setTimeout(() => reject(new Error("the program does not answer")), PATIENCE_MS);
+    const clock = setTimeout(() => reject(new Error("the wasm module timed out")), PATIENCE_MS);
     // Of an answer that has begun the rest comes: an instance ends by giving its last byte.
     let hasBegun = false;
     const ended = () => {
-      if (!hasBegun) reject(new Error("the program ended without an answer"));
+      if (!hasBegun) reject(new Error("the wasm module exited without a response"));
     };
     glue.fetch(request, { KLOG_BUILD: build }, { klogBody, ended }).then(async (response) => {
       hasBegun = true;

@@ -77,7 +77,7 @@ async function resolveWasm({ wasm, wasmSize }) {
   const bytes = await readFile(url);
   if (bytes === null) return { ...program, url };
   if (bytes.length < size) {
-    throw klogError("cut-short", `${url} is cut short: ${bytes.length} of ${size} bytes`,
+    throw klogError("cut-short", `${url} is truncated: got ${bytes.length} of ${size} bytes`,
       { url, loaded: bytes.length, total: size });
   }
   await verifyChecksum(new Uint8Array(bytes), program, url);
@@ -96,7 +96,7 @@ function absolute(where, option) {
   try {
     return new URL(where, own ? import.meta.url : page).href;
   } catch {
-    throw klogError("usage", `${option} must be the address of a file`, {}, option);
+    throw klogError("usage", `${option} must be a URL`, {}, option);
   }
 }
 

@@ -27,7 +27,7 @@ export function provide(detail) {
  */
 export async function loadScript(url, { integrity, nonce, stallMs }) {
   const error = (/** @type {ErrorCode} */ code, /** @type {ErrorDetail} */ detail = {}) =>
-    klogError(code, `${url}: ${code}`, { url, ...detail });
+    klogError(code, `cannot load the script ${url} (${code})`, { url, ...detail });
   const stall = new StallTimeout({ url }, stallMs);
   const script = document.createElement("script");
   const listening = new AbortController();

@@ -86,7 +86,7 @@ export function plainEntries(input, argument, label) {
     throw klogError("usage", `${label} must be an object`, {}, argument);
   }
   const object = /** @type {Record<string, unknown>} */ (input);
-  const names = callUserCode(`${label} can't be read`, argument, () => {
+  const names = callUserCode(`cannot read ${label}`, argument, () => {
     const prototype = Object.getPrototypeOf(object);
     const isPlain = prototype === null || Object.getPrototypeOf(prototype) === null;
     return isPlain ? Object.keys(object) : null;
@@ -96,7 +96,7 @@ export function plainEntries(input, argument, label) {
       argument);
   }
   return names.map((name) => /** @type {[string, unknown]} */ (
-    [name, callUserCode(`${name} can't be read`, name, () => object[name])]))
+    [name, callUserCode(`cannot read ${name}`, name, () => object[name])]))
     .filter(([, value]) => value !== undefined);
 }
 

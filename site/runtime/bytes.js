@@ -56,12 +56,12 @@ export function toBytes(data) {
 export function copyBytes(data) {
   const view = toBytes(data);
   if (view === null) {
-    throw klogError("usage", "bytes must be a Uint8Array, another view, or an ArrayBuffer, with "
-      + `its memory; found is ${typeName(data)}`, {}, "bytes");
+    throw klogError("usage", "bytes must be a typed array, DataView or ArrayBuffer that is not "
+      + `detached, got ${typeName(data)}`, {}, "bytes");
   }
   if (view.length > MAX_BYTES) { // some browsers cannot post more
-    throw klogError("failed", `${view.length} bytes are more than the limit of ${MAX_BYTES} `
-      + "bytes; klog dump has no limit", {}, "bytes");
+    throw klogError("failed", `input too large: ${view.length} bytes, the limit is ${MAX_BYTES} `
+      + "bytes; use klog dump, which has no limit", {}, "bytes");
   }
   try {
     return view.slice();

@@ -145,7 +145,7 @@ export async function callFiles(engine, script, call) {
 function scriptBytes(script) {
   const maxLength = 2 ** 20 + 1;
   if (typeof script === "string" && LONE_SURROGATE.test(script)) {
-    throw klogError("usage", "the script contains half of a surrogate pair", {}, "script");
+    throw klogError("usage", "the script contains a lone UTF-16 surrogate", {}, "script");
   }
   const bytes = typeof script === "string"
     ? new TextEncoder().encode(script.slice(0, maxLength)) : toBytes(script);
@@ -186,13 +186,13 @@ function parseJSON(json) {
  * @returns {string | string[]}
  */
 function validateLine(line) {
-  const args = callUserCode("the command line can't be read", "line", () =>
+  const args = callUserCode("cannot read the command line", "line", () =>
     typeof line === "string" ? [line] : Array.isArray(line) ? [...line] : [null]);
   if (!args.every((word) => typeof word === "string")) {
     throw klogError("usage", "the command line must be a string or an array of strings");
   }
   if (args.some((word) => LONE_SURROGATE.test(word))) {
-    throw klogError("usage", "the command line contains half of a surrogate pair");
+    throw klogError("usage", "the command line contains a lone UTF-16 surrogate");
   }
   return typeof line === "string" ? line : args;
 }
@@ -208,16 +208,15 @@ function validateOptions(options) {
     if (name === "") throw klogError("invalid-option", 'unknown option ""', {}, name);
     if (!OPTION_TYPES.includes(typeof value)) {
       const type = value === null ? "null" : typeof value;
-      throw klogError("invalid-option", `${name} is of type ${type}, allowed is a string, `
-        + "a number, a BigInt or a boolean", {}, name);
+      throw klogError("invalid-option", `${name} must be a string, number, BigInt or boolean, `
+        + `got ${type}`, {}, name);
     }
     if (typeof value === "number" && !Number.isSafeInteger(value)) {
-      throw klogError("invalid-option", `${name} is ${value}, allowed is a whole number that a `
-        + "number holds exactly (at most 2^53 - 1); give a larger one as a string or a BigInt",
-      {}, name);
+      throw klogError("invalid-option", `invalid ${name} ${value}: use a safe integer, `
+        + "or a string or BigInt for values above 2^53 - 1", {}, name);
     }
     if (LONE_SURROGATE.test(name) || LONE_SURROGATE.test(String(value))) {
-      throw klogError("invalid-option", `${name} contains half of a surrogate pair`, {}, name);
+      throw klogError("invalid-option", `${name} contains a lone UTF-16 surrogate`, {}, name);
     }
   }
   return Object.fromEntries(entries); // keeps "__proto__" as an ordinary key

@@ -295,7 +295,7 @@ function sendRequest(link, request, { signal, reporter, isReply, limitMs }) {
       clearTimeout(timer);
       timer = limitMs > 0 ? setTimeout(() => {
         cleanup();
-        reject(klogError("timeout", `no answer within ${limitMs} ms`, { limitMs }));
+        reject(klogError("timeout", `the call timed out after ${limitMs} ms`, { limitMs }));
       }, Math.min(limitMs, MAX_DELAY_MS)) : undefined;
     };
     const release = whenAborted(signal, () => {

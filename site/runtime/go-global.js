@@ -88,7 +88,7 @@ function withFallback(target, fallback) {
  * @param {string} name
  */
 function notSupported(name) {
-  return Object.assign(new Error(`there are no files: ${name}`), { code: "ENOSYS" });
+  return Object.assign(new Error(`${name} is not supported: no file system`), { code: "ENOSYS" });
 }
 
 /**

@@ -115,7 +115,7 @@ async function launch(module, makeGo, steps) {
 function exitError(error, output) {
   if (error instanceof Error && error.name === "KlogError") return error;
   const fatalLine = output.match(/^(?:panic|fatal error): .*$/m)?.[0];
-  const reason = fatalLine ?? (error === null ? "it exited" : String(error));
+  const reason = fatalLine ?? (error === null ? "unexpected exit" : String(error));
   const code = fatalLine?.startsWith("panic") ? "panic" : "ended";
-  return klogError(code, `the wasm module ended: ${reason}`);
+  return klogError(code, `the wasm module terminated: ${reason}`);
 }

@@ -72,7 +72,7 @@ export function createHostFor(post, createRuntime, load) {
   async function call({ id, method, args }) {
     const startTime = performance.now();
     try {
-      if (!runtime) throw klogError("ended", "the engine is not open");
+      if (!runtime) throw klogError("ended", "the engine has not been started");
       const answer = await runtime.call(method, args);
       const elapsedMs = performance.now() - startTime;
       const transfer = [answer.bytes.buffer];

@@ -73,7 +73,7 @@ async function load(program, url, stall, onProgress) {
   if (fileType === "gzip") return compile(await gunzip(bytes), program, url);
   if (error || bytes.length < Math.max(program.size, MAGIC.length)) {
     const of = program.size ? ` of ${program.size}` : "";
-    throw klogError("cut-short", `${url} is cut short: ${bytes.length}${of} bytes`,
+    throw klogError("cut-short", `${url} is truncated: got ${bytes.length}${of} bytes`,
       { url, loaded: bytes.length, total: program.size });
   }
   return compile(bytes, program, url);

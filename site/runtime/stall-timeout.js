@@ -50,7 +50,7 @@ export class StallTimeout {
     this.timer = setTimeout(() => {
       const { detail, stallMs } = this;
       this.controller.abort(klogError("stalled",
-        `${detail.url} stalled: after ${loaded} bytes none came for ${stallMs} ms`,
+        `${detail.url} stalled: no data received for ${stallMs} ms after ${loaded} bytes`,
         { ...detail, loaded, limitMs: stallMs }));
     }, this.stallMs);
   }

@@ -11,13 +11,13 @@ const EMPTY_MODULE = new Uint8Array([0x00, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
  */
 export async function checkWasmSupport(url) {
   if (typeof WebAssembly !== "object") {
-    throw klogError("no-wasm", "this browser has no WebAssembly");
+    throw klogError("no-wasm", "this browser does not support WebAssembly");
   }
   try {
     await WebAssembly.instantiate(EMPTY_MODULE); // WebKit blocks instantiation but not compilation
   } catch {
-    throw klogError("policy", "the page's policy forbids WebAssembly ('wasm-unsafe-eval' is "
-      + "missing in its script-src)",
+    throw klogError("policy", "the page's CSP blocks WebAssembly: add 'wasm-unsafe-eval' to "
+      + "script-src",
     { url, directive: "script-src", missing: "'wasm-unsafe-eval'" });
   }
 }

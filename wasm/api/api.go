@@ -169,5 +169,5 @@ func unknownDemo(name string) *Error {
 		names = append(names, s.Function)
 	}
 	return &Error{Name: ErrorName, Code: CodeUsage,
-		Message: "there is no demo " + cli.Quote(name) + ", only " + strings.Join(names, ", ")}
+		Message: "unknown demo " + cli.Quote(name) + ": use " + strings.Join(names, ", ")}
 }

@@ -118,8 +118,8 @@ func TestBadOptionsSayWhichAndTheNextCallWorks(t *testing.T) {
 		{"dedupDemo", "dir", "", CodeInvalidOption, "dir", `invalid dir "": use the path`},
 		{"dedupDemo", "dir", "a\x00", CodeInvalidOption, "dir", `invalid dir "a\x00": use`},
 		{"dedup_demo", "seq", "7..9", CodeUsage, "",
-			`there is no demo "dedup_demo", only produceDemo, dedupDemo, recoveryDemo`},
-		{"", "", "", CodeUsage, "", `there is no demo ""`},
+			`unknown demo "dedup_demo": use produceDemo, dedupDemo, recoveryDemo`},
+		{"", "", "", CodeUsage, "", `unknown demo ""`},
 	} {
 		r, err := a.Demo(c.demo, []demo.Set{{Name: c.name, Text: c.text}})
 		e := ErrorOf(err)
@@ -152,7 +152,7 @@ func TestCommandLinesAnswerAsTheNativeKlogDoes(t *testing.T) {
 		{"", 2, "", "klog: no command\nusage: ", false},
 		{"version", 0, "klog " + Version() + "\n", "", false},
 		{"klog produce-demo --acks '", 2, "",
-			"klog: at character 26: the quote ' is not closed\nusage: ", false},
+			"klog: at character 26: missing closing quote '\nusage: ", false},
 		{"klog produce-demo --acks '1 1'", 2, "", `klog: produce-demo: invalid --acks "1 1"`, false},
 		{"klog dmup x", 2, "", `klog: unknown command "dmup", did you mean dump?`, false},
 		{"klog dump", 2, "", `klog: dump: PATH is missing`, false},

@@ -48,14 +48,14 @@ func ErrorOf(err error) *Error {
 
 // PanicError gives the error for what recover returned.
 func PanicError(recovered any) *Error {
-	text := "a value of an unknown kind"
+	text := "panic with an unknown value"
 	switch v := recovered.(type) {
 	case error:
 		text = v.Error()
 	case string:
 		text = v
 	}
-	return &Error{Name: ErrorName, Code: CodePanic, Message: "klog broke: " + cli.OneLine(text)}
+	return &Error{Name: ErrorName, Code: CodePanic, Message: "internal error: " + cli.OneLine(text)}
 }
 
 // errorOf tells wrong options from failures; spec is the demo that was called.

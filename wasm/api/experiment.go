@@ -34,8 +34,8 @@ func Experiment(name string, given []demo.Set) ([]byte, error) {
 		}
 		names += ", " + e.name
 	}
-	return nil, &Error{Name: ErrorName, Code: CodeUsage, Message: "there is no experiment " +
-		cli.Quote(name) + ", only" + names[1:]}
+	return nil, &Error{Name: ErrorName, Code: CodeUsage, Message: "unknown experiment " +
+		cli.Quote(name) + ": use" + names[1:]}
 }
 
 // encodeEach returns the JSON of each item, which cli.AppendObject writes as an array.

@@ -91,7 +91,7 @@ func (d dump) write(out *Pages, format string, most int) (cli.Result, error) {
 	r := cli.Run(append(args, "--", d.name), cli.Env{Stdout: &w,
 		Place: func(string) (vfs.FS, string, error) { return d.file, fileName(d.name), nil }})
 	if w.left < 0 {
-		return r, tooLong("what there is to tell of these bytes takes more than ", most)
+		return r, tooLong("report too large: the limit is ", most)
 	}
 	return r, nil
 }
@@ -124,14 +124,15 @@ func fileName(typed string) string {
 
 // TooManyBytes is the error for n bytes, where n is past the limit.
 func TooManyBytes(n int64) *Error {
-	e := tooLong(strconv.FormatInt(n, 10)+" bytes are more than the limit of ", MaxInspectBytes)
+	e := tooLong("input too large: "+strconv.FormatInt(n, 10)+" bytes, the limit is ",
+		MaxInspectBytes)
 	e.Field = BytesField
 	return e
 }
 
 func tooLong(what string, limit int) *Error {
 	return &Error{Name: ErrorName, Code: CodeFailed, Message: what +
-		strconv.Itoa(limit) + " bytes; klog dump has no limit"}
+		strconv.Itoa(limit) + " bytes; use klog dump, which has no limit"}
 }
 
 var errFull = errors.New("the report is too long")

@@ -135,12 +135,12 @@ func TestTheLimitsOfInspectAreSaid(t *testing.T) {
 		got, err := inspect(data, nil, most)
 		e := ErrorOf(err)
 		if fits != (e == nil) || !fits && (e.Code != CodeFailed || got.JSON != nil ||
-			!strings.HasPrefix(e.Message, "what there is to tell of these bytes takes more than ")) {
+			!strings.HasPrefix(e.Message, "report too large: the limit is ")) {
 			t.Errorf("at most %d: %v", most, err)
 		}
 	}
-	const message = "1073741825 bytes are more than the limit of 1073741824 bytes; " +
-		"klog dump has no limit"
+	const message = "input too large: 1073741825 bytes, the limit is 1073741824 bytes; " +
+		"use klog dump, which has no limit"
 	e := TooManyBytes(MaxInspectBytes + 1)
 	if e.Code != CodeFailed || e.Field != "bytes" || e.Message != message {
 		t.Errorf("%+v", e)

@@ -10,8 +10,8 @@ import (
 // pauseEvery is how many steps a call does between two pauses: about as many as a demo does.
 const pauseEvery = 64
 
-var errSpent = errors.New("the call did more than it may do where nothing can stop it; " +
-	"in a worker there is no such limit")
+var errSpent = errors.New("the call exceeded the operation limit of the main thread: " +
+	"run the engine in a worker, which has no limit")
 
 // Limit lets each call from now on do no more than so many steps, a step being one call of its
 // file system, and has it pause now and then. It is for a program whose host can't end it while it

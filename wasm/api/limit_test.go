@@ -52,7 +52,7 @@ func TestADemoEndsAtItsLimitAndTheNextCallWorks(t *testing.T) {
 				r, err := a.Demo(spec.Name, given)
 				e := ErrorOf(err)
 				if e == nil || e.Code != CodeBudget || e.Field != "" || r.JSON != nil ||
-					!strings.Contains(e.Message, "in a worker there is no such limit") {
+					!strings.Contains(e.Message, "run the engine in a worker") {
 					t.Fatalf("%s %v with %d of %d steps: %+v, %v", spec.Name, dir, most, need, e, r)
 				}
 				if _, err := a.Draw(spec.Name, given); ErrorOf(err).Code != CodeBudget {
@@ -72,7 +72,7 @@ func TestACommandLineAtItsLimitFailsAsOnAFullDisk(t *testing.T) {
 	a := New()
 	a.Limit(10, func() {})
 	r := a.Run([]string{"produce-demo", "--dir", "d"})
-	if r.Exit != 1 || !strings.Contains(r.Stderr, "more than it may do") || len(r.Text) > 0 {
+	if r.Exit != 1 || !strings.Contains(r.Stderr, "exceeded the operation limit") || len(r.Text) > 0 {
 		t.Fatalf("%d %s", r.Exit, r.Stderr)
 	}
 	a.Limit(10_000, func() {})

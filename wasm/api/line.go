@@ -64,8 +64,7 @@ func (s *splitter) step() (wrong string) {
 		s.open = true
 		return s.quotation(c)
 	case strings.IndexByte("|<>&;`", c) >= 0:
-		return "there is no shell here that knows " + string(c) +
-			" (in quotes it is a sign like others)"
+		return "shell operator " + string(c) + " is not supported: quote it to pass it as text"
 	default:
 		s.open = true
 		s.word.WriteByte(c)
@@ -90,5 +89,5 @@ func (s *splitter) quotation(quote byte) (wrong string) {
 		}
 		s.word.WriteByte(c)
 	}
-	return "the quote " + string(quote) + " is not closed"
+	return "missing closing quote " + string(quote)
 }

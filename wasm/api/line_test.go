@@ -43,16 +43,16 @@ func TestACommandLineIsTakenApartIntoWords(t *testing.T) {
 
 func TestALineThatCantBeTakenApartSaysWhere(t *testing.T) {
 	for line, want := range map[string]string{
-		`'`:                         `at character 1: the quote ' is not closed`,
-		`klog --dir "a b`:           `at character 12: the quote " is not closed`,
-		`"a\"`:                      `at character 1: the quote " is not closed`,
-		`"a\`:                       `at character 1: the quote " is not closed`,
-		`ก้อน 'x`:                   `at character 6: the quote ' is not closed`,
-		`klog produce-demo > o.txt`: `at character 19: there is no shell here that knows >`,
-		`klog help | less`:          `at character 11: there is no shell here that knows |`,
-		`klog help; klog help`:      `at character 10: there is no shell here that knows ;`,
-		"`date`":                    "at character 1: there is no shell here that knows `",
-		`a &`:                       `at character 3: there is no shell here that knows &`,
+		`'`:                         `at character 1: missing closing quote '`,
+		`klog --dir "a b`:           `at character 12: missing closing quote "`,
+		`"a\"`:                      `at character 1: missing closing quote "`,
+		`"a\`:                       `at character 1: missing closing quote "`,
+		`ก้อน 'x`:                   `at character 6: missing closing quote '`,
+		`klog produce-demo > o.txt`: `at character 19: shell operator > is not supported`,
+		`klog help | less`:          `at character 11: shell operator | is not supported`,
+		`klog help; klog help`:      `at character 10: shell operator ; is not supported`,
+		"`date`":                    "at character 1: shell operator ` is not supported",
+		`a &`:                       `at character 3: shell operator & is not supported`,
 	} {
 		words, err := SplitLine(line)
 		e := ErrorOf(err)

@@ -214,14 +214,14 @@ func TestOptionsRefuseWhatDigitsCannotBeTrusted(t *testing.T) {
 		v     any
 		says  string
 	}{
-		{"a fraction", 1.5, "acks is 1.5"},
+		{"a fraction", 1.5, "invalid acks 1.5"},
 		{"the first integer that has a double", float64(1 << 53), "9.007199254740992e+15"},
 		{"its negative", -float64(1 << 53), "-9.007199254740992e+15"},
 		{"not a number", number.Get("NaN"), "NaN"},
 		{"infinity", number.Get("POSITIVE_INFINITY"), "+Inf"},
-		{"null", nil, "of type null"},
-		{"an object", js.Global().Get("Object").New(), "of type object"},
-		{"a symbol", js.Global().Call("Symbol", "s"), "of type symbol"},
+		{"null", nil, "got null"},
+		{"an object", js.Global().Get("Object").New(), "got object"},
+		{"a symbol", js.Global().Call("Symbol", "s"), "got symbol"},
 	} {
 		t.Run(test.story, func(t *testing.T) {
 			object := js.Global().Get("Object").New()

@@ -80,14 +80,14 @@ func optionText(name string, v js.Value) (string, error) {
 	case js.TypeNumber:
 		f := v.Float()
 		if f != math.Trunc(f) || math.Abs(f) > maxSafe { // NaN differs from itself
-			return "", &Error{Code: CodeInvalidOption, Field: name, Message: name + " is " +
-				strconv.FormatFloat(f, 'g', -1, 64) + ", allowed is a whole number that a number " +
-				"holds exactly (at most 2^53 - 1); give a larger one as a string or a BigInt"}
+			return "", &Error{Code: CodeInvalidOption, Field: name, Message: "invalid " + name +
+				" " + strconv.FormatFloat(f, 'g', -1, 64) + ": use a safe integer, " +
+				"or a string or BigInt for values above 2^53 - 1"}
 		}
 		return strconv.FormatInt(int64(f), 10), nil
 	default:
-		return "", &Error{Code: CodeInvalidOption, Field: name, Message: name + " is of type " +
-			kind.String() + ", allowed is a string, a number, a BigInt or a boolean"}
+		return "", &Error{Code: CodeInvalidOption, Field: name, Message: name +
+			" must be a string, number, BigInt or boolean, got " + kind.String()}
 	}
 }
 

@@ -94,7 +94,8 @@ func quality(ranges []mediaRange, essence string) int {
 
 func notAcceptable(offered []string) answer {
 	a := problem(Problem{Status: http.StatusNotAcceptable, Reason: ReasonNotAcceptable,
-		Field: "Accept", Detail: "this can be had as " + strings.Join(offered, " or ")})
+		Field:  "Accept",
+		Detail: "no supported media type in Accept: use " + strings.Join(offered, " or ")})
 	a.header.Set("Vary", "Accept")
 	return a
 }

@@ -22,7 +22,7 @@ func (h *Handler) run(_ http.ResponseWriter, r *http.Request, name string) answe
 	spec, ok := SpecOf(name)
 	if !ok {
 		return problem(Problem{Status: http.StatusNotFound, Reason: ReasonNotFound, Field: "demo",
-			Detail: "there is no demo " + cli.Quote(name) + ", only " + demoNames()})
+			Detail: "unknown demo " + cli.Quote(name) + ": use " + demoNames()})
 	}
 	flags, wrong := ParseQuery(spec, r.URL.RawQuery)
 	if wrong != nil {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"kaenlog/engine/cli"
 	"kaenlog/wasm/api"
 )
 
@@ -99,7 +100,7 @@ func (h *Handler) answer(w http.ResponseWriter, r *http.Request) (a answer) {
 	at, name, ok := find(r.URL.Path)
 	if !ok {
 		a = problem(Problem{Status: http.StatusNotFound, Reason: ReasonNotFound,
-			Detail: "nothing is here; there are " + paths()})
+			Detail: "unknown path " + cli.Quote(r.URL.Path) + ": use " + paths()})
 		a.share()
 		return a
 	}
@@ -109,12 +110,13 @@ func (h *Handler) answer(w http.ResponseWriter, r *http.Request) (a answer) {
 		a = options(methods)
 	case !slices.Contains(methods, r.Method):
 		a = problem(Problem{Status: http.StatusMethodNotAllowed, Reason: ReasonMethod,
-			Detail: "here the methods are " + strings.Join(methods, ", ")})
+			Detail: "method " + cli.Quote(r.Method) + " is not allowed: use " +
+				strings.Join(methods, ", ")})
 		a.header.Set("Allow", strings.Join(methods, ", "))
 	case len(r.URL.RawQuery) > MaxQueryBytes:
 		a = problem(Problem{Status: http.StatusRequestURITooLong, Reason: ReasonTooLong,
-			Detail: "the query has " + strconv.Itoa(len(r.URL.RawQuery)) + " bytes, allowed are " +
-				strconv.Itoa(MaxQueryBytes)})
+			Detail: "query string too long: " + strconv.Itoa(len(r.URL.RawQuery)) +
+				" bytes, the limit is " + strconv.Itoa(MaxQueryBytes)})
 	default:
 		a = at.do(h, w, r, name)
 	}

@@ -187,14 +187,15 @@ func TestWrongQueriesAreProblemsWhateverTagIsSent(t *testing.T) {
 	for query, want := range map[string][3]string{
 		"acks=x": {"invalid-option", "acks",
 			`invalid acks "x": use 0, 1 or all`},
-		"dir=a": {"unknown-parameter", "dir", "dir is not taken here: runs are in memory"},
-		"format=js": {"unknown-parameter", "format", "format is not taken here: the header Accept " +
-			"says text/plain or application/json"},
+		"dir=a": {"unknown-parameter", "dir",
+			`unsupported parameter "dir": over HTTP, demos always run in memory`},
+		"format=js": {"unknown-parameter", "format", `unsupported parameter "format": ` +
+			"set the Accept header to text/plain or application/json"},
 		"batchs=1": {"unknown-parameter", "batchs", `unknown parameter "batchs", did you mean batches?`},
 		"nowMs=1":  {"unknown-parameter", "nowMs", `unknown parameter "nowMs", did you mean now-ms?`},
 		"zzz": {"unknown-parameter", "zzz",
-			`unknown parameter "zzz", known are acks, batches, truncate-tail, now-ms, lang, story`},
-		"acks=%": {"invalid-option", "acks", `the query can't be read: invalid URL escape "%"`},
+			`unknown parameter "zzz": use acks, batches, truncate-tail, now-ms, lang, story`},
+		"acks=%": {"invalid-option", "acks", `invalid query string: invalid URL escape "%"`},
 	} {
 		got := ask("GET", "/v1/demos/produce?"+query, nil, "If-None-Match", "*")
 		p := problemOf(t, got)
@@ -246,7 +247,7 @@ func TestRoutesMethodsAndOrigins(t *testing.T) {
 	}
 	got := ask("GET", "/v1/demos/idem", nil)
 	if p := problemOf(t, got); got.status != 404 || p.Field != "demo" ||
-		p.Detail != `there is no demo "idem", only produce, dedup, recovery` ||
+		p.Detail != `unknown demo "idem": use produce, dedup, recovery` ||
 		got.header.Get("Access-Control-Allow-Origin") != "*" {
 		t.Errorf("GET /v1/demos/idem: %d %+v", got.status, p)
 	}
@@ -280,7 +281,8 @@ func TestNothingAcceptable(t *testing.T) {
 	} {
 		got := ask("GET", path, nil, "Accept", "image/png", "If-None-Match", "*")
 		p := problemOf(t, got)
-		if got.status != 406 || p.Field != "Accept" || p.Detail != "this can be had as "+kinds {
+		if got.status != 406 || p.Field != "Accept" ||
+			p.Detail != "no supported media type in Accept: use "+kinds {
 			t.Errorf("GET %s: %d %+v", path, got.status, p)
 		}
 	}

@@ -19,7 +19,7 @@ func (h *Handler) inspect(w http.ResponseWriter, r *http.Request, _ string) answ
 	if _, ok := Negotiate(r.Header.Values("Accept"), kinds); !ok {
 		return notAcceptable(kinds)
 	}
-	data, wrong := readBody(w, r, api.BytesField, "; klog dump has no limit")
+	data, wrong := readBody(w, r, api.BytesField, "; use klog dump for larger files")
 	if wrong != nil {
 		return problem(*wrong)
 	}
@@ -50,7 +50,7 @@ const maxReportBytes = 24 << 20
 // where it is: the server looks at it to know whether to wait for the rest.
 func readBody(w http.ResponseWriter, r *http.Request, field, advice string) ([]byte, *Problem) {
 	tooLarge := &Problem{Status: http.StatusRequestEntityTooLarge, Reason: ReasonTooLong,
-		Field: field, Detail: "the body is larger than " + strconv.Itoa(MaxSegmentBytes) +
+		Field: field, Detail: "request body exceeds the limit of " + strconv.Itoa(MaxSegmentBytes) +
 			" bytes" + advice}
 	if r.ContentLength > MaxSegmentBytes {
 		return nil, tooLarge
@@ -67,10 +67,11 @@ func readBody(w http.ResponseWriter, r *http.Request, field, advice string) ([]b
 	}
 	// What the reader says of it names sockets, which are nobody's business.
 	broken := &Problem{Status: http.StatusBadRequest, Reason: ReasonBody, Field: field,
-		Detail: "the body did not arrive whole"}
+		Detail: "incomplete request body"}
 	var waited interface{ Timeout() bool }
 	if errors.As(err, &waited) && waited.Timeout() {
-		broken.Status, broken.Detail = http.StatusRequestTimeout, "the body did not arrive in time"
+		broken.Status = http.StatusRequestTimeout
+		broken.Detail = "timed out reading the request body"
 	}
 	return nil, broken
 }

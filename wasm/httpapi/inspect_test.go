@@ -141,7 +141,7 @@ func TestABodyThatStalls(t *testing.T) {
 	w := httptest.NewRecorder()
 	httpapi.New("b1").ServeHTTP(w, r)
 	if w.Code != http.StatusRequestTimeout ||
-		!strings.Contains(w.Body.String(), `"detail":"the body did not arrive in time"`) {
+		!strings.Contains(w.Body.String(), `"detail":"timed out reading the request body"`) {
 		t.Errorf("status %d: %s", w.Code, w.Body)
 	}
 }

@@ -23,7 +23,7 @@ func (h *Handler) play(w http.ResponseWriter, r *http.Request, _ string) answer 
 	if !ok {
 		return notAcceptable(runKinds)
 	}
-	script, wrong := readBody(w, r, scriptField, ", the 1 MiB limit of a script")
+	script, wrong := readBody(w, r, scriptField, "; a script may be at most 1 MiB")
 	if wrong != nil {
 		return problem(*wrong)
 	}

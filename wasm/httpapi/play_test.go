@@ -33,7 +33,7 @@ func TestPlayRefusesBadScriptsAndLimitsByName(t *testing.T) {
 		{"", "send a\n wait 5", 400,
 			`"reason":"invalid-script","field":"script","line":2,"column":7,"detail":"line 2, column 7`},
 		{"?lang=fr", "", 400, `"field":"lang"`},
-		{"", big + big, 413, "the 1 MiB limit of a script"},
+		{"", big + big, 413, "a script may be at most 1 MiB"},
 		{"", strings.Repeat("roll\n", 10_001), 413, "limit of 10,000 commands"},
 		{"", big + strings.Repeat("resend\n", 4), 413, "the log exceeds the limit of 4 MiB"},
 		{"", big + strings.Repeat("fetch 0\n", 4), 413, "the output exceeds the limit of 4 MiB"},

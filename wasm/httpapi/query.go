@@ -71,15 +71,15 @@ func unknown(spec demo.Spec, g demo.Set) *Problem {
 	p := &Problem{Status: http.StatusBadRequest, Reason: ReasonUnknown, Field: g.Name}
 	switch g.Name {
 	case "dir":
-		p.Detail = "dir is not taken here: runs are in memory"
+		p.Detail = `unsupported parameter "dir": over HTTP, demos always run in memory`
 	case "format":
-		p.Detail = "format is not taken here: the header Accept says text/plain or " +
+		p.Detail = `unsupported parameter "format": set the Accept header to text/plain or ` +
 			"application/json"
 	default:
 		p.Field = cli.OneLine(p.Field)
 		p.Detail = "unknown parameter " + cli.Quote(g.Name) + cli.DidYouMean(g.Name, names)
 		if !strings.HasSuffix(p.Detail, "?") {
-			p.Detail += ", known are " + strings.Join(names, ", ")
+			p.Detail += ": use " + strings.Join(names, ", ")
 		}
 	}
 	return p
@@ -99,7 +99,7 @@ func pairs(raw string) ([]demo.Set, *Problem) {
 		}
 		if err != nil {
 			return nil, &Problem{Status: http.StatusBadRequest, Reason: ReasonInvalid,
-				Field: cli.OneLine(sent), Detail: "the query can't be read: " +
+				Field: cli.OneLine(sent), Detail: "invalid query string: " +
 					cli.OneLine(err.Error())}
 		}
 		if !valued {
@@ -117,7 +117,8 @@ func noParameters(raw string) *Problem {
 		return wrong
 	}
 	return &Problem{Status: http.StatusBadRequest, Reason: ReasonUnknown,
-		Field: cli.OneLine(given[0].Name), Detail: "no parameters are taken here"}
+		Field:  cli.OneLine(given[0].Name),
+		Detail: "unknown parameter " + cli.Quote(given[0].Name) + ": this endpoint takes none"}
 }
 
 // canonical is what Flags says of it. Values of flags have no signs that a query would escape.

@@ -146,7 +146,7 @@ test("what is no bytes is refused, with the field", async () => {
   for (const [data, found] of rows) {
     const error = await refusal(any.inspect(data));
     assert.deepEqual([error.code, error.field], ["usage", "bytes"]);
-    assert.ok(error.message.endsWith(`; found is ${found}`), error.message);
+    assert.ok(error.message.endsWith(`, got ${found}`), error.message);
   }
   assert.equal((await refusal(any.inspect())).field, "bytes");
 });
@@ -186,7 +186,7 @@ test("a view is all of its bytes, or refused: shrunk memory, a class that lies",
   for (const view of views) {
     const error = await refusal(klog.inspect(view));
     assert.deepEqual([error.code, error.field], ["usage", "bytes"]);
-    assert.match(error.message, /with its memory; found is \[object (Uint8Array|Uint16Array|Data)/);
+    assert.match(error.message, /not detached, got \[object (Uint8Array|Uint16Array|Data)/);
   }
   assert.match((await klog.inspect(all)).text, /size 1;/);
   memory.resize(length);
@@ -197,7 +197,8 @@ test("a view is all of its bytes, or refused: shrunk memory, a class that lies",
 test("more than the limit is refused before anything is copied", async () => {
   const error = await refusal(klog.inspect(new Uint8Array(2 ** 30 + 1)));
   assert.deepEqual([error.code, error.field, error.message], ["failed", "bytes",
-    "1073741825 bytes are more than the limit of 1073741824 bytes; klog dump has no limit"]);
+    "input too large: 1073741825 bytes, the limit is 1073741824 bytes; "
+      + "use klog dump, which has no limit"]);
 });
 
 test("options are read before the bytes, and whatever a getter does to those is seen", async () => {
@@ -261,7 +262,7 @@ test("wrong options are refused as a demo's are", async () => {
     [{ record: true }, "record", /did you mean records\?$/],
     [{ name: "" }, "name", /^invalid name "": use the path/],
     [{ name: "a\0b" }, "name", /without zero bytes$/],
-    [{ name: "\ud800" }, "name", /half of a surrogate pair/],
+    [{ name: "\ud800" }, "name", /lone UTF-16 surrogate/],
     [{ format: "json" }, "format", /known are records, name$/],
     [{ "": "x" }, "", /^unknown option ""/],
   ];

@@ -96,13 +96,13 @@ test("bad options reject with name, code and field", async () => {
     [{ acks: 40000 }, "acks", /40000/],
     [{ batches: 0 }, "batches", /from 1 to 64/],
     [{ batches: 1.5 }, "batches", /1\.5/],
-    [{ nowMs: 2 ** 53 }, "nowMs", /string or a BigInt/],
+    [{ nowMs: 2 ** 53 }, "nowMs", /string or BigInt/],
     [{ nowMs: NaN }, "nowMs", /^nowMs is NaN, allowed/],
     [{ nowMs: Infinity }, "nowMs", /^nowMs is Infinity, allowed/],
     [{ nowMs: -Infinity }, "nowMs", /^nowMs is -Infinity, allowed/],
-    [{ dir: "a\ud800" }, "dir", /half of a surrogate pair/],
-    [{ acks: "\udc001" }, "acks", /half of a surrogate pair/],
-    [{ ["\ud83d"]: 1 }, "\ud83d", /half of a surrogate pair/],
+    [{ dir: "a\ud800" }, "dir", /lone UTF-16 surrogate/],
+    [{ acks: "\udc001" }, "acks", /lone UTF-16 surrogate/],
+    [{ ["\ud83d"]: 1 }, "\ud83d", /lone UTF-16 surrogate/],
     [JSON.parse('{"__proto__": 1}'), "__proto__", /unknown/],
     [JSON.parse('{"constructor": 1}'), "constructor", /unknown/],
     [{ nowMs: 2n ** 63n }, "nowMs", /use a whole number/],
@@ -300,7 +300,7 @@ test("a server that sends nothing, or no more, is given up", async (t) => {
     const error = await refusal(module.loadKlog({ worker: false, wasm, stallMs: 200 }));
     assert.equal(error.code, "stalled");
     assert.deepEqual([error.detail.loaded, error.detail.limitMs], [loaded, 200]);
-    assert.match(error.message, /none came for 200 ms/);
+    assert.match(error.message, /no data received for 200 ms/);
   }
   const signal = AbortSignal.timeout(50);
   await assert.rejects(module.loadKlog({ worker: false, wasm, signal, stallMs: 0 }),

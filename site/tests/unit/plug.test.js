@@ -67,10 +67,10 @@ test("without options the broker syncs, answers, and loses nothing", async () =>
 test("options that are wrong are refused by name, and the next call works", async () => {
   for (const [options, field, message] of /** @type {[object, string, RegExp][]} */ ([
     [{ acks: 2 }, "acks", /^invalid acks "2": use 0, 1 or all$/],
-    [{ acks: 0.5 }, "acks", /^acks is 0.5, allowed is a whole number/],
+    [{ acks: 0.5 }, "acks", /^invalid acks 0.5: use a safe integer/],
     [{ syncFirst: 2 }, "syncFirst", /^invalid syncFirst "2": use true or false$/],
     [{ cut: "power" }, "cut", /^invalid cut "power": use receive, .* or answer$/],
-    [{ cut: null }, "cut", /^cut is of type null/],
+    [{ cut: null }, "cut", /^cut must be a string, number, BigInt or boolean, got null/],
     [{ sync: true }, "sync", /^unknown option "sync"/],
   ])) {
     const given = /** @type {PowerCutOptions} */ (options);

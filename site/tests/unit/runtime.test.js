@@ -74,7 +74,7 @@ test("a program that exits during a call rejects it, and the next call works", a
       return new Promise(() => {});
     },
   }));
-  await rejects(runtime.call("demo", []), "ended", /it exited/);
+  await rejects(runtime.call("demo", []), "ended", /unexpected exit/);
   assert.equal(await runtime.call("demo", []), answer);
   assert.equal(starts.count, 2);
 });
@@ -178,7 +178,8 @@ test("what a program asks of files and of its process says that there are none",
     fs.fsync(1, (/** @type {unknown} */ error) => told.push(error));
     fs.write(1, new Uint8Array(4), 1, 2, null, (/** @type {unknown[]} */ ...done) =>
       told.push(...done));
-    assert.deepEqual(told, ["ENOSYS", "there are no files: open", "ENOSYS", null, null, 2]);
+    assert.deepEqual(told,
+    ["ENOSYS", "open is not supported: no file system", "ENOSYS", null, null, 2]);
     assert.equal(fs.constants.O_CREAT, -1);
     const mine = own.process;
     assert.deepEqual([mine.pid, mine.ppid, mine.getuid(), mine.getegid()], [-1, -1, -1, -1]);
