@@ -17,21 +17,21 @@ help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /\1|/p' $(MAKEFILE_LIST) | awk -F'|' '{printf "make %-10s %s\n", $$1, $$2}'
 
 # Not `go run`: it does not pass a termination signal on, and the server would stay.
-serve: ## build everything and serve it on 127.0.0.1 (PORT=8080, or the next free port)
+serve: ## build the site and serve it on 127.0.0.1 (PORT=8080, or the next free port)
 	@test -e .build/site || echo "the first build takes a minute or two, later ones seconds"
 	@go build -o .build/site ./scripts/site
 	@exec .build/site serve -port $(PORT) -out $(OUT)
 
-build: ## build the complete static site into dist/ (OUT=dist, AT=https://its.address/)
+build: ## build the static site into dist/ (OUT=dist; AT=URL, its public address)
 	@go run ./scripts/site build -out $(OUT) $(if $(AT),-at $(AT))
 
-dist: ## build it with the offline zip and single file, in dist/downloads/ (OUT, AT)
+dist: ## build the site, plus the offline zip and single-file course in dist/downloads/ (OUT, AT)
 	@go run ./scripts/site dist -out $(OUT) $(if $(AT),-at $(AT))
 
-edge: ## build a worker for Cloudflare, the API and the site, into .build/edge/ (AT)
+edge: ## build the Cloudflare worker (HTTP API and site) into .build/edge/ (AT)
 	@go run ./scripts/site edge $(if $(AT),-at $(AT))
 
-edge-dev: edge ## run that worker here in Cloudflare's own runtime (PORT; needs Node)
+edge-dev: edge ## run the Cloudflare worker locally with wrangler (PORT; needs Node)
 	@test -e site/node_modules/.bin/wrangler || npm --prefix site ci --no-audit --no-fund
 	@WRANGLER_SEND_METRICS=false exec site/node_modules/.bin/wrangler dev \
 		-c .build/edge/wrangler.jsonc --ip 127.0.0.1 --port $(PORT)
@@ -44,30 +44,30 @@ package: OUT = .build/release
 package: ## write the npm tarball, offline zip, klog archives and checksums to .build/release/ (OUT)
 	@go run ./scripts/site package -out "$(OUT)"
 
-test: ## run the fast tier: lint, types, Go, Node and Chromium smoke tests
+test: ## run the fast tests: lint, types, Go, Node and Chromium smoke tests
 	@go run ./scripts/ci
 
-test-all: ## run the full tier: also other browsers, hosts, installs, crash matrices, mutations
+test-all: ## run all tests: also other browsers, hosts, installs, crash matrices, mutations
 	@go run ./scripts/ci -all
 
 test-kafka: ## compare with a real Apache Kafka 4.1.0; installs a JDK and Maven if they are missing
 	@go run ./scripts/ci kafka
 
-browsers: ## run every browser test in Chromium and Firefox, WebKit's, and all site generators
+browsers: ## run all browser tests (Chromium, Firefox, WebKit) and the site generator examples
 	@BROWSER_TESTS=all go run ./scripts/ci -all \
 		-only tools,npm,build,node,browser,firefox,webkit,generators
 
-lint: ## only format, vet, staticcheck, types and lint
+lint: ## run the static checks: gofmt, go vet, staticcheck, tsc and ESLint
 	@go run ./scripts/ci -only npm,gofmt,vet,staticcheck,js
 
-bench: ## klog beside Kafka, and the site, into scripts/bench/*.md (BENCH=go: the engine)
+bench: ## benchmark klog, Kafka and the site into scripts/bench/*.md (BENCH=go: the engine)
 	@go run ./scripts/ci bench -only $(BENCH)
 
-fuzz: ## run each fuzz target for a while, one after the other (FUZZTIME=10s)
+fuzz: ## run each fuzz target in turn (FUZZTIME=10s each)
 	@go run ./scripts/ci fuzz -time $(FUZZTIME)
 
 fmt: ## format the Go files
 	@gofmt -w engine wasm scripts
 
-clean: ## remove what was built (not node_modules)
+clean: ## remove the build output (keeps node_modules)
 	@rm -rf dist .build

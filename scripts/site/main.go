@@ -29,18 +29,26 @@ import (
 const usage = `usage: go run ./scripts/site COMMAND
 
   build [-out DIR] [-at URL]                  build the static site
-  dist [-out DIR] [-at URL]                   build it with the offline downloads
-  edge [-out DIR] [-at URL] [-bare]           build it with the Cloudflare worker
-  serve [-host HOST] [-port PORT] [-out DIR]  build it and serve it
+  dist [-out DIR] [-at URL]                   build the site and its offline downloads
+  edge [-out DIR] [-at URL] [-bare]           build the site and the Cloudflare worker
+  serve [-host HOST] [-port PORT] [-out DIR]  build the site and serve it
   package [-out DIR]                          write the release files and their checksums
-  check                                       check the pages against the sources
+  check                                       validate the pages without writing them
   repro                                       check that two builds are identical
-  sizes                                       print sizes beside their targets
-  npm-prepare                                 run by npm for a git-URL install
+  sizes                                       print file sizes and their targets
+  npm-prepare                                 build the package (npm runs this for a git URL)
+
+options:
+  -out DIR    output directory; only an earlier build in it is replaced
+              (default dist; edge: .build/edge; package: .build/release)
+  -at URL     public URL of the site, for link previews and the 404 page
+  -bare       also build a minimal reference worker, for tests
+  -host HOST  address to listen on (default 127.0.0.1)
+  -port PORT  first port to try; 0 picks any free port (default 8080)
 `
 
 // errUsage marks wrong words on the command line; what was wrong has been printed.
-var errUsage = errors.New("wrong words")
+var errUsage = errors.New("usage error")
 
 func main() {
 	ctx, stop := untilSignal()
@@ -66,19 +74,19 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	out, host, port, at, bare := "dist", "127.0.0.1", 8080, "", false
 	switch command {
 	case "build", "dist":
-		flags.StringVar(&out, "out", out, "folder of the site; an earlier build's is replaced")
+		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
 		flags.Bool("heavy", false, "ignored: size never fails a build")
-		flags.StringVar(&at, "at", at, "address that the site will have, for its cards and its 404 page")
+		flags.StringVar(&at, "at", at, "public URL of the site, for link previews and the 404 page")
 	case "edge":
-		flags.StringVar(&out, "out", ".build/edge", "folder of the deployment")
-		flags.StringVar(&at, "at", at, "address that the site will have")
-		flags.BoolVar(&bare, "bare", bare, "beside it a worker of the library alone, for tests")
+		flags.StringVar(&out, "out", ".build/edge", "output directory")
+		flags.StringVar(&at, "at", at, "public URL of the site")
+		flags.BoolVar(&bare, "bare", bare, "also build a minimal reference worker, for tests")
 	case "serve":
-		flags.StringVar(&out, "out", out, "folder of the site; an earlier build's is replaced")
+		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
 		flags.StringVar(&host, "host", host, "address to listen on")
-		flags.IntVar(&port, "port", port, "first port to try; 0: any")
+		flags.IntVar(&port, "port", port, "first port to try; 0 picks any free port")
 	case "package":
-		flags.StringVar(&out, "out", ".build/release", "folder of the release files")
+		flags.StringVar(&out, "out", ".build/release", "output directory")
 	case "check", "repro", "sizes", "npm-prepare":
 	case "":
 		fmt.Fprint(stderr, usage)
@@ -96,7 +104,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		return errUsage // the flag set has said it
 	}
 	if flags.NArg() > 0 {
-		fmt.Fprintf(stderr, "site: %s takes no argument, found %q\n%s", command, flags.Arg(0),
+		fmt.Fprintf(stderr, "site: %s takes no arguments, got %q\n%s", command, flags.Arg(0),
 			usage)
 		return errUsage
 	}
@@ -152,11 +160,11 @@ func buildAndServe(
 func wrongValue(port int, out string, address error) string {
 	switch {
 	case port < 0 || port > 65535:
-		return fmt.Sprintf("-port %d: allowed are 0 to 65535", port)
+		return fmt.Sprintf("invalid -port %d: use 0 to 65535", port)
 	case out == "": // it would stand for the working directory
-		return "-out is empty: allowed is the name of a folder"
+		return "-out is empty: use a directory path"
 	case address != nil:
-		return "-at: " + address.Error()
+		return "invalid -at " + address.Error()
 	}
 	return ""
 }
@@ -173,8 +181,7 @@ func siteAddress(at string) (string, error) {
 		u.RawQuery != "" || u.ForceQuery || u.Fragment != "" || u.User != nil ||
 		strings.TrimSuffix(path.Clean("/"+u.Path), "/") != strings.TrimSuffix(u.Path, "/") ||
 		strings.HasSuffix(u.Path, ".html") {
-		return "", fmt.Errorf("%q is no address of a site: want one like https://example.org/kaen-log/",
-			at)
+		return "", fmt.Errorf("%q: use a base URL such as https://example.org/kaen-log/", at)
 	}
 	return strings.TrimSuffix(u.String(), "/") + "/", nil
 }

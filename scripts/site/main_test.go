@@ -18,9 +18,9 @@ func TestWrongWordsAreSaidAndNothingIsBuilt(t *testing.T) {
 	}{
 		{nil, "usage: go run"},
 		{[]string{"bild"}, `unknown command "bild"`},
-		{[]string{"build", "dist"}, `takes no argument, found "dist"`},
+		{[]string{"build", "dist"}, `takes no arguments, got "dist"`},
 		{[]string{"build", "-port", "1"}, "-port"},
-		{[]string{"serve", "-port", "70000"}, "allowed are 0 to 65535"},
+		{[]string{"serve", "-port", "70000"}, "invalid -port 70000: use 0 to 65535"},
 		{[]string{"serve", "-port", "many"}, "many"},
 		{[]string{"build", "-out", ""}, "-out is empty"},
 	} {
@@ -36,7 +36,7 @@ func TestWrongWordsAreSaidAndNothingIsBuilt(t *testing.T) {
 func TestCheckSaysThatPagesAndSourcesAgree(t *testing.T) {
 	var out, bad bytes.Buffer
 	err := run(t.Context(), []string{"check"}, &out, &bad)
-	if err != nil || !strings.HasPrefix(out.String(), "pages and sources agree: ") {
+	if err != nil || !strings.HasPrefix(out.String(), "all pages are valid: ") {
 		t.Errorf("%v, %q", err, out.String())
 	}
 }
@@ -67,7 +67,7 @@ func TestServeSaysWhatIsWrongWithItsAddressBeforeItBuilds(t *testing.T) {
 	defer taken.Close()
 	port := strconv.Itoa(taken.Addr().(*net.TCPAddr).Port)
 	err = run(t.Context(), []string{"serve", "-port", port, "-out", dir}, &out, &bad)
-	if err == nil || !strings.Contains(bad.String(), "port "+port+" is in use: ") {
+	if err == nil || !strings.Contains(bad.String(), "port "+port+" is in use; using port ") {
 		t.Errorf("error %v, said %q", err, &bad)
 	}
 }

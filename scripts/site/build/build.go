@@ -170,7 +170,7 @@ func Check(root string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(stdout, "pages and sources agree: %d files\n", len(files))
+	fmt.Fprintf(stdout, "all pages are valid: %d files\n", len(files))
 	return nil
 }
 

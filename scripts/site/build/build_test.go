@@ -152,7 +152,7 @@ func TestTheOutputFolderIsCheckedBeforeCompiling(t *testing.T) {
 	}
 	var stdout strings.Builder
 	err := Site(t.Context(), t.TempDir(), dir, "", &stdout)
-	if err == nil || !strings.Contains(err.Error(), dir+" is left as it is") || stdout.Len() > 0 {
+	if err == nil || !strings.Contains(err.Error(), "refusing to replace "+dir) || stdout.Len() > 0 {
 		t.Errorf("a folder that no build wrote: error %v, output %q", err, &stdout)
 	}
 	err = Site(t.Context(), t.TempDir(), filepath.Join(dir, "dist"), "", &stdout)

@@ -67,7 +67,7 @@ func Edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer
 			return interrupt.Cause(ctx, err)
 		}
 	}
-	fmt.Fprintf(stdout, "the worker and the site are in %s\n", out)
+	fmt.Fprintf(stdout, "wrote the worker and the site to %s\n", out)
 	fmt.Fprintln(stdout, "note: API requests exceed the 10 ms CPU limit of Cloudflare's free plan")
 	return nil
 }

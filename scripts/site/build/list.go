@@ -19,7 +19,7 @@ type download struct {
 func (d download) list() []byte {
 	var b bytes.Buffer
 	fmt.Fprintf(&b, "%s  %s\n#\n", output.SHA256(d.data), d.name)
-	fmt.Fprintf(&b, "# %d bytes, packed, with %d files in it: bytes unpacked, SHA-256, name\n#\n",
+	fmt.Fprintf(&b, "# %d bytes compressed, %d files. Columns: size, SHA-256, name\n#\n",
 		len(d.data), len(d.holds))
 	for _, name := range d.holds.Names() {
 		fmt.Fprintf(&b, "# %9d %s %s\n", len(d.holds[name]), output.SHA256(d.holds[name]), name)

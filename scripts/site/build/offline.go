@@ -71,7 +71,7 @@ func sayCourseSize(o output.Files) error {
 		}
 	}
 	if now := megabytes(courseBytes(o)); !bytes.Equal(said, []byte(page.SayCourseSize(now))) {
-		return fmt.Errorf("the pages say %s of a course of %s MB: a page holds the text %s twice",
+		return fmt.Errorf("the pages show %s, but the course is %s MB: a page contains %s twice",
 			said, now, blank)
 	}
 	return nil

@@ -85,7 +85,7 @@ func fill(shell []byte, marks []mark) ([]byte, error) {
 		lower := strings.ToLower(m.text)
 		for _, bad := range []string{"</script", "<script", "<!--"} {
 			if strings.Contains(lower, bad) {
-				return nil, fmt.Errorf("what is put in the place of %s has %q in it", m.name, bad)
+				return nil, fmt.Errorf("the replacement for %s must not contain %q", m.name, bad)
 			}
 		}
 		shell = bytes.Replace(shell, []byte(m.name), []byte(m.text), 1)
@@ -125,7 +125,8 @@ func withinOneFile(name string, html []byte, pages output.Files) ([]byte, error)
 			to = path.Join(path.Dir(name), file)
 		}
 		if pages[to] == nil && to != licences.FileName {
-			fault = fmt.Errorf("%s: %q leads to %s, which is not in the one file", name, target, to)
+			fault = fmt.Errorf("%s: link %q points to %s, which is not in the single file",
+				name, target, to)
 		}
 		to = "#/" + to
 		if hasID {

@@ -16,10 +16,10 @@ const (
 )
 
 // readFirstText says which file to open. Its lines end as every system's simplest editor wants.
-const readFirstText = "Open index.html with a browser. It is in Thai; " +
+const readFirstText = "Open index.html in a browser. It is in Thai; " +
 	"en/index.html is in English.\r\n" +
-	"Keep all files of this folder together. No network is needed.\r\n" +
-	"Each part's licence is in licenses.txt.\r\n" +
+	"Keep all the files in this folder together. It works offline.\r\n" +
+	"The licences are in licenses.txt.\r\n" +
 	"\r\n" +
 	"เปิด index.html ด้วย browser หน้านั้นเป็นภาษาไทย ส่วน en/index.html เป็นภาษาอังกฤษ\r\n" +
 	"เก็บทุก file ใน folder นี้ไว้ด้วยกัน ไม่ต้องต่อเน็ต\r\n" +

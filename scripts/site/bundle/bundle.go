@@ -109,7 +109,7 @@ func (b *Bundler) bundled(entry string, result *api.BuildResult) ([]byte, error)
 		return nil, fmt.Errorf("bundle site/%s:\n%s", entry, strings.Join(messages(all), "\n"))
 	}
 	if len(result.OutputFiles) != 1 {
-		return nil, fmt.Errorf("bundle site/%s: %d files came out, want 1", entry,
+		return nil, fmt.Errorf("bundle site/%s: got %d output files, want 1", entry,
 			len(result.OutputFiles))
 	}
 	var meta struct {
@@ -195,7 +195,7 @@ func asFunction(name, module string) (string, error) {
 	body, list, ok := strings.Cut(strings.TrimSpace(module), "export{")
 	list, isLast := strings.CutSuffix(list, "};")
 	if !ok || !isLast || strings.ContainsAny(list, "{}") {
-		return "", fmt.Errorf("a module that does not end with its one export is no function:\n%s",
+		return "", fmt.Errorf("the module must end with one export to become a function:\n%s",
 			module)
 	}
 	var members []string

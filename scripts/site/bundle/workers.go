@@ -53,8 +53,8 @@ func gluePlugin(glue map[string]string) api.Plugin {
 			func(a api.OnLoadArgs) (api.OnLoadResult, error) {
 				text, ok := glue[a.Path]
 				if !ok {
-					return api.OnLoadResult{}, fmt.Errorf("github.com/syumai/workers gave no %s",
-						a.Path)
+					return api.OnLoadResult{}, fmt.Errorf(
+						"github.com/syumai/workers did not generate %s", a.Path)
 				}
 				return api.OnLoadResult{Contents: &text, Loader: api.LoaderJS}, nil
 			})

@@ -63,7 +63,7 @@ func (g *Guide) addTrack(s *story, rest script, errs *source.Errors) {
 		// The playhead moves from event to event, so it could not tell such a step from the last.
 		from, to := track.Bounds[i], track.Bounds[i+1]
 		if ok && from < to && len(slices.Concat(played.Story.Steps[from:to]...)) == 0 {
-			errs.Add(step[0].Pos, "nothing happens on the stage in step %d: join it to another",
+			errs.Add(step[0].Pos, "nothing happens on the stage in step %d: merge it with another",
 				s.first+i+1)
 		}
 	}

@@ -111,7 +111,7 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{ofRetry(flip, drop), `:1: the first step cannot have "switch"`},
 		{ofRetry(`{"run": ["crash"]}`), `:1: the scenario has no line "crash"`},
 		{ofRetry(`{"run": ["resend", "crash"]}`), `:1: the first step runs past the scenario's end`},
-		{ofRetry(drop, `{"run": ["crash"]}`), `:2: found "crash", but the scenario goes on with ` +
+		{ofRetry(drop, `{"run": ["crash"]}`), `:2: found "crash", but the scenario continues with ` +
 			`"resend" at site/content/scenarios/retry.klog:6`},
 		{ofRetry(drop), `:1: the steps stop before "resend"`},
 		{ofRetry(drop, `{"run": ["resend"], "expect": ["crash"]}`), `:2: want an expect command`},

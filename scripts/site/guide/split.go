@@ -30,7 +30,7 @@ func split(lines script, steps []*step, errs *source.Errors) bool {
 				n := 1 + countPassive(lines[1:], slices.Concat(written[j+1:], runs(steps[i+1:])))
 				s.run, lines = append(s.run, lines[:n]...), lines[n:]
 			default:
-				errs.Add(want.Pos, "found %q, but the scenario goes on with %q at %s", want.text,
+				errs.Add(want.Pos, "found %q, but the scenario continues with %q at %s", want.text,
 					lines[0].text, lines[0].Pos)
 				return false
 			}

@@ -51,7 +51,7 @@ func licencesIn(dir string) ([]licenceFile, error) {
 		files = append(files, licenceFile{name: e.Name(), text: strings.Trim(text, "\n")})
 	}
 	if len(files) == 0 {
-		return nil, fmt.Errorf("no licence in %s, and dist/ ships a part of it", dir)
+		return nil, fmt.Errorf("no licence file in %s, whose code is included in dist/", dir)
 	}
 	return files, nil
 }
@@ -87,7 +87,7 @@ func ForPrograms(t toolchain.Go, env []string, programs ...string) ([]Licence, e
 	if err != nil {
 		return nil, err
 	}
-	all := []Licence{{name: "kaen-log", why: "pages, scripts, program", files: own}, std}
+	all := []Licence{{name: "kaen-log", why: "pages, scripts, wasm modules", files: own}, std}
 	modules, err := t.LinkedModules(env, programs...)
 	if err != nil {
 		return nil, err
@@ -97,7 +97,7 @@ func ForPrograms(t toolchain.Go, env []string, programs ...string) ([]Licence, e
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, Licence{name: m.Path + " " + m.Version, why: "program", files: files})
+		all = append(all, Licence{name: m.Path + " " + m.Version, why: "wasm modules", files: files})
 	}
 	return all, nil
 }
@@ -121,7 +121,7 @@ func stdLicence(t toolchain.Go) (Licence, error) {
 		return Licence{}, err
 	}
 	name := "Go " + strings.TrimPrefix(strings.TrimSpace(string(version)), "go")
-	return Licence{name: name, why: "program (standard library and runtime), wasm_exec.js",
+	return Licence{name: name, why: "wasm modules (standard library and runtime), wasm_exec.js",
 		files: files}, nil
 }
 
@@ -175,7 +175,7 @@ func npmLicences(site string, inputs map[string]bool) ([]Licence, error) {
 // Text formats licences as one plain text file.
 func Text(all []Licence) []byte {
 	var b bytes.Buffer
-	b.WriteString("What kaen-log ships, and the terms of each part.\n\n")
+	b.WriteString("The software included in kaen-log, and its licences.\n\n")
 	for _, l := range all {
 		fmt.Fprintf(&b, "  %s: %s\n", l.name, l.why)
 	}

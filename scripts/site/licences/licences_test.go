@@ -18,8 +18,8 @@ func TestLicencesCoverWhatAProgramLinks(t *testing.T) {
 	}
 	text := string(Text(all))
 	for _, want := range []string{
-		"kaen-log: pages, scripts, program",
-		"github.com/hack-pad/hackpadfs v0.2.4: program",
+		"kaen-log: pages, scripts, wasm modules",
+		"github.com/hack-pad/hackpadfs v0.2.4: wasm modules",
 		"github.com/evanw/esbuild",
 		"Go 1.",
 		"Apache License",

@@ -23,10 +23,10 @@ type Files map[string][]byte
 // Add adds a file under a valid path that is not yet in use.
 func (o Files) Add(name string, data []byte) error {
 	if !fs.ValidPath(name) || name == "." {
-		return fmt.Errorf("%q is no path of a file in dist/", name)
+		return fmt.Errorf("invalid output path %q", name)
 	}
 	if _, ok := o[name]; ok {
-		return fmt.Errorf("two files of dist/ are called %s", name)
+		return fmt.Errorf("duplicate output file %s", name)
 	}
 	o[name] = data
 	return nil
@@ -86,7 +86,7 @@ func (o Files) Publish(ctx context.Context, out string) error {
 	}
 	work, err := os.MkdirTemp(filepath.Dir(out), workPattern)
 	if err != nil {
-		return fmt.Errorf("%s cannot be made: nothing can be written in %s: %w", out,
+		return fmt.Errorf("cannot create %s: cannot write to %s: %w", out,
 			filepath.Dir(out), withoutPath(err))
 	}
 	err = interrupt.Cause(ctx, o.write(filepath.Join(work, workNew)))
@@ -129,7 +129,7 @@ func (o Files) CheckNoPaths(folders ...string) error {
 		for _, folder := range folders {
 			if strings.Count(filepath.ToSlash(folder), "/") > 1 &&
 				bytes.Contains(o[name], []byte(folder)) {
-				return fmt.Errorf("dist/%s holds the path %s of the building machine", name, folder)
+				return fmt.Errorf("dist/%s contains the build machine's path %s", name, folder)
 			}
 		}
 	}

@@ -99,7 +99,7 @@ func TestAFolderThatCannotBeMadeIsNamed(t *testing.T) {
 	put(t, dir, "file", "x")
 	for _, sub := range []string{"sub", "sub/deeper"} {
 		out := filepath.Join(dir, "file", sub)
-		want := out + " cannot be made: " + filepath.Join(dir, "file") + " is no folder"
+		want := "cannot create " + out + ": " + filepath.Join(dir, "file") + " is not a directory"
 		if err := CheckReplaceable(out); err == nil ||
 			!strings.Contains(err.Error(), want) {
 			t.Errorf("error %v, want %s", err, want)
@@ -114,7 +114,7 @@ func TestAFolderThatCannotBeMadeIsNamed(t *testing.T) {
 	}
 	out := filepath.Join(closed, "dist")
 	err := Files{"index.html": nil}.Publish(t.Context(), out)
-	if err == nil || !strings.Contains(err.Error(), out+" cannot be made") ||
+	if err == nil || !strings.Contains(err.Error(), "cannot create "+out) ||
 		strings.Contains(err.Error(), ".dist-") {
 		t.Errorf("error %v", err)
 	}

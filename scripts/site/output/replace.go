@@ -52,19 +52,19 @@ func decodeManifest(data []byte) (manifest, error) {
 		return m, err
 	}
 	if m.Generator != manifestGenerator || m.Format != manifestFormat {
-		return m, fmt.Errorf("its generator is %.40q, format %d", m.Generator, m.Format)
+		return m, fmt.Errorf("unexpected generator %.40q or format %d", m.Generator, m.Format)
 	}
 	same, err := m.encode()
 	if err == nil && !bytes.Equal(data, same) {
-		err = errors.New("it has changed since")
+		err = errors.New("it was edited")
 	}
 	return m, err
 }
 
 // refusal says why a folder is not replaced.
 func refusal(out, name, why string) error {
-	return fmt.Errorf("%s is left as it is: %q in it %s; choose another -out (OUT with make), "+
-		"or move away what is there", out, name, why)
+	return fmt.Errorf("refusing to replace %s: %q %s; choose another -out (OUT with make), "+
+		"or move the existing files", out, name, why)
 }
 
 // CheckReplaceable returns an error unless out is missing, empty, or contains only unmodified files
@@ -89,7 +89,7 @@ func fileAbove(out string) string {
 // checkFolder is CheckReplaceable of dir, which errors call out.
 func checkFolder(dir, out string) error {
 	if file := fileAbove(out); file != "" {
-		return fmt.Errorf("%s cannot be made: %s is no folder; choose another -out "+
+		return fmt.Errorf("cannot create %s: %s is not a directory; choose another -out "+
 			"(OUT with make)", out, file)
 	}
 	switch info, err := os.Lstat(dir); {
@@ -98,7 +98,7 @@ func checkFolder(dir, out string) error {
 	case err != nil:
 		return err
 	case !info.IsDir():
-		return fmt.Errorf("%s is left as it is: it is no folder; choose another -out "+
+		return fmt.Errorf("refusing to replace %s: not a directory; choose another -out "+
 			"(OUT with make)", out)
 	}
 	entries, err := os.ReadDir(dir)
@@ -125,11 +125,11 @@ func checkFolder(dir, out string) error {
 		case d.IsDir() && folders[name]:
 			return nil
 		case !d.Type().IsRegular() || !listed:
-			return refusal(out, name, "was not written by a build of kaen-log")
+			return refusal(out, name, "was not written by a kaen-log build")
 		}
 		same, err := holds(file, want)
 		if err == nil && !same {
-			err = refusal(out, name, "has changed since the build that wrote it")
+			err = refusal(out, name, "was modified after the last build")
 		}
 		return err
 	})
@@ -142,12 +142,12 @@ func readManifest(dir, out, first string) (map[string]manifestEntry, map[string]
 	info, err := os.Lstat(file)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		return nil, nil, refusal(out, first, "was not written by a build of kaen-log (there is no "+
+		return nil, nil, refusal(out, first, "was not written by a kaen-log build (there is no "+
 			ManifestName+")")
 	case err != nil:
 		return nil, nil, err
 	case !info.Mode().IsRegular() || info.Size() > maxManifest:
-		return nil, nil, refusal(out, ManifestName, "is not a build's list of files")
+		return nil, nil, refusal(out, ManifestName, "is not a build manifest")
 	}
 	data, err := os.ReadFile(file)
 	if err != nil {
@@ -156,7 +156,7 @@ func readManifest(dir, out, first string) (map[string]manifestEntry, map[string]
 	m, err := decodeManifest(data)
 	if err != nil {
 		return nil, nil, refusal(out, ManifestName,
-			fmt.Sprintf("is not what a build of this version of kaen-log writes (%v)", err))
+			fmt.Sprintf("is not a valid manifest for this version of kaen-log (%v)", err))
 	}
 	files, folders := map[string]manifestEntry{}, map[string]bool{}
 	for _, e := range m.Files {
@@ -220,8 +220,8 @@ func replace(out, work string, rename func(from, to string) error) error {
 	}
 	if had {
 		if back := rename(old, out); back != nil {
-			return fmt.Errorf("%w; the earlier site could not be put back either (%w): "+
-				"it is kept in %s", err, back, old)
+			return fmt.Errorf("%w; restoring the previous site also failed (%w): "+
+				"it is saved in %s", err, back, old)
 		}
 	}
 	return errors.Join(err, os.RemoveAll(work))
@@ -240,9 +240,9 @@ func Leftovers(out string) ([]string, error) {
 			continue
 		}
 		work := filepath.Join(filepath.Dir(out), e.Name())
-		line := "left over from a build that was ended, unless one is running: " + work
+		line := "temporary directory of an interrupted or running build: " + work
 		if _, err := os.Lstat(filepath.Join(work, workOld)); err == nil {
-			line += " (the site that was to be replaced is in " +
+			line += " (the previous site is in " +
 				filepath.Join(work, workOld) + ")"
 		}
 		lines = append(lines, line)

@@ -96,7 +96,7 @@ func TestAFolderThatNoBuildMadeIsLeftAsItIs(t *testing.T) {
 		"thesis and manifest":   {map[string]string{ManifestName: "{}", "thesis.txt": "T"}, ManifestName},
 		"a repository":          {map[string]string{ManifestName: "{}", ".git/HEAD": "x"}, ManifestName},
 		"a cut manifest":        {map[string]string{ManifestName: ourText[:40]}, ManifestName},
-		"a manifest and a byte": {map[string]string{ManifestName: ourText + " "}, "has changed"},
+		"a manifest and a byte": {map[string]string{ManifestName: ourText + " "}, "was edited"},
 		"another generator": {map[string]string{ManifestName: strings.Replace(ourText,
 			manifestGenerator, "other", 1)}, "other"},
 		"another format": {map[string]string{ManifestName: strings.Replace(ourText,
@@ -177,13 +177,13 @@ func TestWhatWasPutIntoAnEarlierSiteIsLeftAsItIs(t *testing.T) {
 func TestAnOutThatIsNoFolderIsLeftAsItIs(t *testing.T) {
 	dir := t.TempDir()
 	put(t, dir, "file", "mine")
-	refused(t, filepath.Join(dir, "file"), "no folder")
+	refused(t, filepath.Join(dir, "file"), "not a directory")
 	for name, to := range map[string]string{"link": earlier(t), "dangling": "nowhere"} {
 		link := filepath.Join(dir, name)
 		if err := os.Symlink(to, link); err != nil {
 			t.Skip("no links here: ", err)
 		}
-		refused(t, link, "no folder")
+		refused(t, link, "not a directory")
 	}
 }
 
@@ -286,7 +286,7 @@ func TestAFilePutInAtTheLastMomentIsLeftAsItIs(t *testing.T) {
 		}
 		return os.Rename(from, to)
 	})
-	if err == nil || !strings.Contains(err.Error(), out+" is left as it is") ||
+	if err == nil || !strings.Contains(err.Error(), "refusing to replace "+out) ||
 		!strings.Contains(err.Error(), "mine.txt") {
 		t.Errorf("error %v, want one that names %s and mine.txt", err, out)
 	}

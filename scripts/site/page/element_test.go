@@ -140,7 +140,7 @@ func TestAFileThatTheBuildDidNotMakeIsRefused(t *testing.T) {
 	assets := withFiles()
 	assets.Embed.Files = assets.Embed.Files[:7]
 	_, err := render(site, assets, sampleRepo())
-	if err == nil || !strings.Contains(err.Error(), "the build made no file klog.mjs") {
+	if err == nil || !strings.Contains(err.Error(), "the build did not produce klog.mjs") {
 		t.Errorf("rendered: %v", err)
 	}
 }

@@ -51,7 +51,7 @@ func (e Embed) file(name string) (EmbedFile, error) {
 			return f, nil
 		}
 	}
-	return EmbedFile{}, fmt.Errorf("the build made no file %s", name)
+	return EmbedFile{}, fmt.Errorf("the build did not produce %s", name)
 }
 
 // Fill replaces each {{embed:…}} in text, and returns the first error. The site's URL may be empty.

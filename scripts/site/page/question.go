@@ -144,7 +144,7 @@ func (l *layout) predict(n *markdown.Directive) template.HTML {
 	l.addID(n, "predict-"+p.ID)
 	i := slices.IndexFunc(blocks, func(b ast.Node) bool { return b.Kind() == ast.KindThematicBreak })
 	if i < 1 || i == len(blocks)-1 {
-		l.errorf(n, "a predict needs a question, a line ---, and an explanation")
+		l.errorf(n, ":::predict needs a question, a line ---, and an explanation")
 		return ""
 	}
 	return l.execute("predict", fields{"Run": p, "Number": l.count["predict"], "Lang": l.Lang,

@@ -43,7 +43,7 @@ func filterByID[T any](items []T, kind, id string, idOf func(T) string) (found [
 		}
 	}
 	if found == nil {
-		err = fmt.Errorf("no %s %q: there are %s", kind, id, strings.Join(slices.Compact(ids), ", "))
+		err = fmt.Errorf("unknown %s %q: use %s", kind, id, strings.Join(slices.Compact(ids), ", "))
 	}
 	return found, err
 }

@@ -40,7 +40,7 @@ func Repro(ctx context.Context, root string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(stdout, "reproducible: %d files of dist/ are the same bytes from two folders\n", n)
+	fmt.Fprintf(stdout, "reproducible: builds in two directories produced %d identical files\n", n)
 	return nil
 }
 
@@ -73,10 +73,10 @@ func compareFolders(a, b string) (int, error) {
 		return 0, err
 	}
 	if !slices.Equal(filesA, filesB) {
-		return 0, fmt.Errorf("two builds have other files:\n%q\n%q", filesA, filesB)
+		return 0, fmt.Errorf("the two builds have different file lists:\n%q\n%q", filesA, filesB)
 	}
 	if len(filesA) == 0 {
-		return 0, fmt.Errorf("no file in %s", a)
+		return 0, fmt.Errorf("no files in %s", a)
 	}
 	for _, name := range filesA {
 		dataA, err := os.ReadFile(filepath.Join(a, name))

@@ -28,9 +28,9 @@ func TestComparingFoldersNamesWhatDiffers(t *testing.T) {
 	}{
 		"one byte":  {map[string]string{"x": "same", "y": "12x45"}, "y (5 and 5 bytes) at byte 2"},
 		"shorter":   {map[string]string{"x": "same", "y": "123"}, "y (5 and 3 bytes) at byte 3"},
-		"missing":   {map[string]string{"x": "same"}, "other files"},
-		"one more":  {map[string]string{"x": "same", "y": "12345", "z": ""}, "other files"},
-		"no folder": {nil, "other files"},
+		"missing":   {map[string]string{"x": "same"}, "different file lists"},
+		"one more":  {map[string]string{"x": "same", "y": "12345", "z": ""}, "different file lists"},
+		"no folder": {nil, "different file lists"},
 	} {
 		_, err := compareFolders(a, write(row.files))
 		if err == nil || !strings.Contains(err.Error(), row.says) {

@@ -47,13 +47,14 @@ func handler(dir string) http.Handler {
 		h.Set("Referrer-Policy", "no-referrer")
 		if r.Method != http.MethodGet && r.Method != http.MethodHead {
 			h.Set("Allow", "GET, HEAD")
-			answer(w, http.StatusMethodNotAllowed, "405: GET หรือ HEAD เท่านั้น · only GET and HEAD")
+			answer(w, http.StatusMethodNotAllowed,
+				"405: GET หรือ HEAD เท่านั้น · method not allowed: use GET or HEAD")
 			return
 		}
 		root, err := os.OpenRoot(dir)
 		if err != nil {
 			answer(w, http.StatusServiceUnavailable,
-				"503: ยังไม่มีเว็บที่ build แล้ว · no built site here: make build")
+				"503: ยังไม่มีเว็บที่ build แล้ว · the site is not built: run make build")
 			return
 		}
 		defer root.Close()
@@ -121,7 +122,7 @@ func redirectToFolder(w http.ResponseWriter, r *http.Request, site fs.FS, name s
 }
 
 func notFound(w http.ResponseWriter) {
-	answer(w, http.StatusNotFound, "404: ไม่มีหน้านี้ · no such page")
+	answer(w, http.StatusNotFound, "404: ไม่มีหน้านี้ · page not found")
 }
 
 func answer(w http.ResponseWriter, status int, text string) {
@@ -183,7 +184,7 @@ func portOf(l net.Listener) int { return l.Addr().(*net.TCPAddr).Port }
 func Listen(host string, port int, stderr io.Writer) (net.Listener, error) {
 	l, err := listen(host, port)
 	if err == nil && port != 0 && portOf(l) != port {
-		fmt.Fprintf(stderr, "site: port %d is in use: %d is taken instead\n", port, portOf(l))
+		fmt.Fprintf(stderr, "site: port %d is in use; using port %d instead\n", port, portOf(l))
 	}
 	return l, err
 }

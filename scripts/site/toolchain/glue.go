@@ -79,8 +79,8 @@ var gluePatch = [][2]string{
 func patched(name, text string, changes [][2]string) (string, error) {
 	for _, change := range changes {
 		if n := strings.Count(text, change[0]); n != 1 {
-			return "", fmt.Errorf("%s has %d times %q, not once: this toolchain, or another version "+
-				"of github.com/syumai/workers, has other files; see scripts/site/toolchain/glue.go",
+			return "", fmt.Errorf("cannot patch %s: found %d matches of %q, want 1; update "+
+				"scripts/site/toolchain/glue.go for this version of Go or github.com/syumai/workers",
 				name, n, change[0])
 		}
 		text = strings.Replace(text, change[0], change[1], 1)

@@ -19,7 +19,7 @@ const gapMax = 256
 
 const dataSection = 11 // WebAssembly core specification, 5.5.14
 
-var errWasm = errors.New("not a WebAssembly program as Go's linker writes it")
+var errWasm = errors.New("not a wasm module from Go's linker")
 
 // segment is a run of bytes that is copied to memory at start.
 type segment struct {
@@ -71,7 +71,7 @@ func readMemory(body []byte) ([]byte, error) {
 	}
 	size := segments[len(segments)-1].end()
 	if size > maxMemory {
-		return nil, fmt.Errorf("%w: %d bytes of memory", errWasm, size)
+		return nil, fmt.Errorf("%w: memory too large (%d bytes)", errWasm, size)
 	}
 	memory := make([]byte, size)
 	for _, s := range segments {
@@ -88,16 +88,16 @@ func readSegments(body []byte) ([]segment, error) {
 	for ; n > 0 && r.err == nil; n-- {
 		const active, i32const, end = 0, 0x41, 0x0b
 		if r.byte() != active || r.byte() != i32const {
-			return nil, fmt.Errorf("%w: a data segment that is not at a constant offset", errWasm)
+			return nil, fmt.Errorf("%w: data segment offset is not a constant", errWasm)
 		}
 		offset := r.sleb()
 		if r.byte() != end || offset < 0 {
-			return nil, fmt.Errorf("%w: a data segment at no plain offset", errWasm)
+			return nil, fmt.Errorf("%w: invalid data segment offset", errWasm)
 		}
 		segments = append(segments, segment{offset, r.take(int64(r.uleb()))})
 	}
 	if r.err == nil && len(r.b) > 0 {
-		r.err = fmt.Errorf("%w: %d bytes behind the data segments", errWasm, len(r.b))
+		r.err = fmt.Errorf("%w: %d extra bytes after the data segments", errWasm, len(r.b))
 	}
 	slices.SortStableFunc(segments, func(a, b segment) int { return int(a.offset - b.offset) })
 	for i := 1; i < len(segments) && r.err == nil; i++ {
@@ -205,6 +205,6 @@ func (r *wasmReader) sleb() int64 {
 func (r *wasmReader) fail() {
 	r.b = nil
 	if r.err == nil {
-		r.err = fmt.Errorf("%w: it ends too early", errWasm)
+		r.err = fmt.Errorf("%w: unexpected end of file", errWasm)
 	}
 }
