@@ -89,7 +89,7 @@ func (b *Broker) load(counts map[string]int64) error {
 		if errors.Is(err, meta.ErrLimit) {
 			return fmt.Errorf("the directory %s makes that topic's partitions 0 to %d, and %w",
 				meta.PartitionName(name, int32(counts[name]-1)), counts[name]-1, err)
-		} else if err != nil {
+		} else if err = cmp.Or(err, meta.CheckUnimplemented(stored[name].Overrides)); err != nil {
 			return badTopicsFile(fmt.Errorf("topic %s: %w", name, err))
 		}
 		t.ID = cmp.Or(stored[name].ID, t.ID)

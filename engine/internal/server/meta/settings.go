@@ -149,13 +149,13 @@ func (s Settings) Apply(g Given) Settings {
 
 // With returns the settings of a topic that has these overrides.
 //
-// It skips a Kafka setting that is not implemented: checkUnimplemented is for those.
+// It skips a Kafka setting that is not implemented: CheckUnimplemented is for those.
 //
 // Errors: a name that is not a topic's setting, or a value that cannot take effect.
 func (s Settings) With(overrides []Override) (Settings, error) {
 	for _, o := range overrides {
 		r, _ := findRow(o.Name)
-		if r == nil && isKafkaSetting(o.Name) {
+		if r == nil && mayBeKafkaSetting(o.Name) {
 			continue
 		} else if r == nil || !r.topic || r.name != o.Name {
 			return Settings{}, errors.New(option.Quote(o.Name) + " is not a setting of a topic")

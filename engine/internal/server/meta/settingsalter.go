@@ -100,7 +100,7 @@ func AlterOverrides(old []Override, changes []ConfigChange) ([]Override, error) 
 		all = append(all, Override{change.Name, text})
 	}
 	slices.SortStableFunc(all, func(a, b Override) int { return strings.Compare(a.Name, b.Name) })
-	if err := checkUnimplemented(all); err != nil {
+	if err := CheckUnimplemented(all); err != nil {
 		return nil, err
 	}
 	return all, nil
@@ -177,9 +177,9 @@ func unsupported(name, value, reason string) error {
 	return invalidConfig("klog serve does not support " + name + "=" + value + ": " + reason)
 }
 
-// checkUnimplemented checks the overrides that Settings.With skips. Each must ask for what the
+// CheckUnimplemented checks the overrides that Settings.With skips. Each must ask for what the
 // broker does anyway, or make no difference.
-func checkUnimplemented(overrides []Override) error {
+func CheckUnimplemented(overrides []Override) error {
 	for _, o := range overrides {
 		c := findTopicConfig(o.Name)
 		if c == nil {

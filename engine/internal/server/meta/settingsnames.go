@@ -139,7 +139,8 @@ const clientSettings = `acks auto.commit.interval.ms auto.offset.reset batch.siz
 // and those that look like a misspelling of ours. A word that ends in a dot is a family.
 const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
 	broker. compression. controlled. controller. delete.topic.enable
-	file.delete.delay.ms flush. follower. group. inter.broker. leader. listener. listeners local.retention.
+	file.delete.delay.ms flush. follower. group. inter.broker. leader. listener. listeners
+	local.retention.
 	log.cleaner. log.cleaner.max.compaction.lag.ms log.dir log.dirs log.flush. log.local.
 	log.message. log.preallocate log.roll.jitter.
 	log.segment.delete.delay.ms max.compaction.lag.ms max.connection.creation.rate max.connections.
@@ -150,12 +151,15 @@ const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
 	transaction. transactional.id.expiration.ms unclean.leader.election.enable`
 
 func isKafkaSetting(name string) bool {
-	inFamily := func(known string) bool {
-		return strings.HasSuffix(known, ".") && strings.HasPrefix(name, known)
-	}
 	return hasWord(kafkaSettings, name) ||
-		slices.ContainsFunc(strings.Fields(kafkaSettings), inFamily) &&
-			Near(Scenario, name) == nil && Near(Serve, name) == nil
+		mayBeKafkaSetting(name) && Near(Scenario, name) == nil && Near(Serve, name) == nil
+}
+
+// mayBeKafkaSetting reports whether kafkaSettings has the name or its family.
+func mayBeKafkaSetting(name string) bool {
+	return slices.ContainsFunc(strings.Fields(kafkaSettings), func(known string) bool {
+		return known == name || strings.HasSuffix(known, ".") && strings.HasPrefix(name, known)
+	})
 }
 
 // Number returns the setting's value in s, or 0 if it is not a number.

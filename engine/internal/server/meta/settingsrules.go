@@ -16,12 +16,13 @@ func (s Settings) Check(g Given) error {
 	}
 	if s.LimitsRetention() && !s.Deletes {
 		return errors.New("retention.ms and retention.bytes have no effect with " +
-			"cleanup.policy=compact; use cleanup.policy=compact,delete")
+			"cleanup.policy=compact; use cleanup.policy=compact,delete, or set them on a topic")
 	}
 	for _, name := range []string{"delete.retention.ms", "min.compaction.lag.ms",
 		"min.cleanable.dirty.ratio"} {
 		if g.Has(name) && !s.Compacts {
-			return errors.New(name + " has no effect without cleanup.policy=compact")
+			return errors.New(name + " has no effect without cleanup.policy=compact; " +
+				"add that, or set both on a topic")
 		}
 	}
 	return nil
@@ -37,7 +38,8 @@ func (s Settings) Warning(g Given) string {
 	switch {
 	case !s.LimitsRetention() && !s.Compacts &&
 		(g.Has("cleanup.policy") || g.Has("log.retention.check.interval.ms")):
-		return "nothing is deleted without retention.ms, retention.bytes or cleanup.policy=compact"
+		return "nothing is deleted without retention.ms, retention.bytes or cleanup.policy=compact, " +
+			"given here or set on a topic"
 	case g.Has("segment.ms"):
 	case s.Compacts && !g.Has("segment.bytes"):
 		return "compaction skips the active segment, which rolls at " + rollsAt +

@@ -107,7 +107,9 @@ var table = []row{
 		about: "how far back a record may be stamped", kind: option.KindTime, min: 1, topic: true,
 		serve: &use{preset: "no limit"},
 		field: func(s *Settings) *int64 { return &s.TimestampBeforeMaxMs },
-		read:  func(s *Settings) string { return itoa(cmp.Or(s.TimestampBeforeMaxMs, math.MaxInt64)) }},
+		read: func(s *Settings) string {
+			return itoa(cmp.Or(s.TimestampBeforeMaxMs, math.MaxInt64))
+		}},
 	{name: "message.timestamp.type", kafka: "log.message.timestamp.type",
 		about: "LogAppendTime uses the broker's clock",
 		kind:  option.KindChoice, choices: "CreateTime|LogAppendTime", topic: true,
