@@ -9,6 +9,8 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/twmb/franz-go/pkg/kmsg"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/inspect"
@@ -293,6 +295,18 @@ type slowFile struct {
 	fs *slowSyncs
 }
 
+// hookSyncs replaces the broker with one on an empty disk under a slowSyncs.
+func (f *fixture) hookSyncs() *slowSyncs {
+	f.disk = crashfs.New()
+	fsys := &slowSyncs{vfs.FromHackpad(f.disk, vfs.Options{Durable: true}), func() {}}
+	f.cfg.FS = fsys
+	var err error
+	if f.Broker, err = Open(f.cfg); err != nil {
+		f.t.Fatal(err)
+	}
+	return fsys
+}
+
 func (s *slowSyncs) Create(name string) (vfs.File, error) {
 	file, err := s.FS.Create(name)
 	if err == nil && strings.HasSuffix(name, "t-0/00000000000000000000.log") {
@@ -307,12 +321,8 @@ func (f slowFile) Sync() error {
 }
 
 func TestATimedSyncHoldsUpNoRequest(t *testing.T) {
-	f, fsys := start(t, configured(t, "flush.ms=0")), &slowSyncs{vfstest.Memory(), func() {}}
-	f.cfg.FS = fsys
-	var err error
-	if f.Broker, err = Open(f.cfg); err != nil {
-		t.Fatal(err)
-	}
+	f := start(t, configured(t, "flush.ms=0"))
+	fsys := f.hookSyncs()
 	f.sendNumbered("t", 0, 1)
 	syncs := 0
 	fsys.during = sync.OnceFunc(func() {
@@ -324,5 +334,24 @@ func TestATimedSyncHoldsUpNoRequest(t *testing.T) {
 	f.flushAfter(0, never)
 	if f.flushAfter(0, 5); syncs != 1 { // the batch that came during the sync waits for the next
 		t.Errorf("%d syncs", syncs)
+	}
+}
+
+func TestABatchThatIsCutOffBeforeItsAnswerGetsAnError(t *testing.T) {
+	f := start(t, Config{})
+	fsys := f.hookSyncs()
+	f.describe("t")
+	f.describe("other")
+	f.override("other", "flush.ms=0")
+	fsys.during = sync.OnceFunc(func() {
+		f.disk.FailAt(0, nil, 0)
+		f.FlushDue()
+	})
+	req := produceRequest("other", numbered(0, 0))
+	req.Topics = append(req.Topics, produceRequest("t", numbered(0, 0)).Topics...)
+	r := ask[*kmsg.ProduceResponse](f, req).Topics
+	if r[0].Partitions[0].ErrorCode != int16(kerr.KafkaStorageError) ||
+		r[1].Partitions[0].ErrorCode != 0 {
+		t.Errorf("%+v", r)
 	}
 }
