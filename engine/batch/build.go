@@ -36,7 +36,7 @@ var NoProducer = Producer{ID: NoProducerID, Epoch: NoProducerEpoch, BaseSequence
 // Source: MemoryRecordsBuilder, 4.1.0.
 func Append(dst []byte, p Producer, recs []NewRecord) ([]byte, error) {
 	if len(recs) == 0 || len(recs) > math.MaxInt32 {
-		return dst, ErrInvalidRecord.WithMsg("a producer's batch has records").
+		return dst, ErrInvalidRecord.WithMsg("a produced batch needs at least one record").
 			At(kerr.NoPos, "recordsCount", itoa(len(recs)), "1 to "+itoa(math.MaxInt32))
 	}
 	base, largest := recs[0].Timestamp, recs[0].Timestamp
@@ -133,5 +133,5 @@ func appendNullable(dst, b []byte) []byte {
 }
 
 func tooLarge(what string, size int64) error {
-	return ErrTooLarge.At(kerr.NoPos, what, bytesText(size), "what a length field can say")
+	return ErrTooLarge.At(kerr.NoPos, what, bytesText(size), "at most "+itoa(math.MaxInt32))
 }

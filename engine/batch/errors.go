@@ -21,12 +21,12 @@ var (
 // of the checks is in produced.go.
 var (
 	ErrNoBatch         = kerr.New(kerr.InvalidRecord, "no record batch")
-	ErrCutShort        = kerr.New(kerr.InvalidRecord, "a record batch cut short")
+	ErrCutShort        = kerr.New(kerr.InvalidRecord, "truncated record batch")
 	ErrManyBatches     = kerr.New(kerr.InvalidRecord, "more than one record batch")
-	ErrBaseOffset      = kerr.New(kerr.InvalidRecord, "a producer hands out no offsets")
+	ErrBaseOffset      = kerr.New(kerr.InvalidRecord, "a produced batch must have base offset 0")
 	ErrTooLarge        = kerr.New(kerr.MessageTooLarge, "the batch is too large")
-	ErrCompressed      = kerr.New(kerr.UnsupportedCompressionType, "the batch is compressed")
-	ErrInvalidRecord   = kerr.New(kerr.InvalidRecord, "the batch contradicts itself")
+	ErrCompressed      = kerr.New(kerr.UnsupportedCompressionType, "unsupported compression type")
+	ErrInvalidRecord   = kerr.New(kerr.InvalidRecord, "invalid record batch")
 	ErrSegmentTooSmall = kerr.New(kerr.RecordListTooLarge, "the batch fits in no segment")
 )
 

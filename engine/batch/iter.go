@@ -127,14 +127,14 @@ func (it *Iter) careful() bool {
 	}
 	if it.left == 0 {
 		if it.pos < len(it.b) {
-			it.err = ErrInvalidRecord.WithMsg("more records than the header counts").
+			it.err = ErrInvalidRecord.WithMsg("more records than the header declares").
 				At(int64(it.pos), "recordsCount", itoa(it.count)+" and "+
 					bytesText(len(it.b)-it.pos)+" left over", "no bytes left over")
 		}
 		return false
 	}
 	if it.pos == len(it.b) {
-		it.err = ErrInvalidRecord.WithMsg("fewer records than the header counts").
+		it.err = ErrInvalidRecord.WithMsg("fewer records than the header declares").
 			At(int64(it.pos), "recordsCount", itoa(it.count), itoa(it.count-it.left))
 		return false
 	}

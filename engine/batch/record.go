@@ -70,7 +70,7 @@ func (r *Record) parse(b []byte, pos int) (int, error) {
 		return pos, c.err
 	}
 	if left := len(b) - c.pos; body < MinRecordSize-1 || int(body) > left {
-		return pos, ErrInvalidRecord.WithMsg("a record's length does not fit").
+		return pos, ErrInvalidRecord.WithMsg("invalid record length").
 			At(int64(pos), "length", itoa(body), itoa(MinRecordSize-1)+" to "+itoa(left))
 	}
 	c.b = b[:c.pos+int(body)]
@@ -113,10 +113,10 @@ func (c *cursor) refuse(pos int, msg, field, found, allowed string) {
 
 func (c *cursor) refuseVarint(field string, n, most int) {
 	if n == 0 {
-		c.refuse(c.pos, "a record ends inside a field", field, bytesText(len(c.b)-c.pos), "more")
+		c.refuse(c.pos, "truncated record", field, bytesText(len(c.b)-c.pos), "more")
 		return
 	}
-	c.refuse(c.pos, "a varint does not end", field, "over "+bytesText(most),
+	c.refuse(c.pos, "varint is too long", field, "over "+bytesText(most),
 		"at most "+itoa(most))
 }
 
@@ -166,7 +166,7 @@ func (c *cursor) nullable(field string) []byte {
 		return nil
 	}
 	if left := len(c.b) - c.pos; int(n) > left {
-		c.refuse(at, "a length reaches past its record", field, itoa(n), "at most "+itoa(left))
+		c.refuse(at, "field length exceeds the record", field, itoa(n), "at most "+itoa(left))
 		return nil
 	}
 	from := c.pos
@@ -178,7 +178,7 @@ func (c *cursor) nullable(field string) []byte {
 // header takes two at least: a count alone cannot ask for memory.
 func (c *cursor) headerCount(n int32, at int) int32 {
 	if most := (len(c.b) - c.pos) / 2; c.err == nil && (n < 0 || int(n) > most) {
-		c.refuse(at, "a header count does not fit", "headersCount", itoa(n), "0 to "+itoa(most))
+		c.refuse(at, "invalid header count", "headersCount", itoa(n), "0 to "+itoa(most))
 		return 0
 	}
 	return n
@@ -187,7 +187,7 @@ func (c *cursor) headerCount(n int32, at int) int32 {
 func (c *cursor) header() (key, value []byte) {
 	at := c.pos
 	if key = c.nullable("headerKeyLength"); key == nil {
-		c.refuse(at, "a header without a key", "headerKeyLength", "negative", "0 or more")
+		c.refuse(at, "record header has a null key", "headerKeyLength", "negative", "0 or more")
 		return nil, nil
 	}
 	return key, c.nullable("headerValueLength")
@@ -196,8 +196,8 @@ func (c *cursor) header() (key, value []byte) {
 // end gives the error that was met, or one of its own when bytes are left over.
 func (c *cursor) end() error {
 	if left := len(c.b) - c.pos; left > 0 {
-		c.refuse(c.pos, "a record has bytes behind its last header", "length",
-			bytesText(left)+" too long", "the bytes of its fields")
+		c.refuse(c.pos, "trailing bytes after the record's last header", "length",
+			bytesText(left)+" too long", "the size of its fields")
 	}
 	return c.err
 }

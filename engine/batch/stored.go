@@ -127,7 +127,7 @@ func checkCodec(b Batch) error {
 	case c.Known():
 		return ErrCompressed.At(posAttributes, "attributes", c.String(), CodecNone.String())
 	default:
-		return ErrInvalidRecord.WithMsg("no such compression").
+		return ErrInvalidRecord.WithMsg("unknown compression type").
 			At(posAttributes, "attributes", c.String(), CodecNone.String())
 	}
 }

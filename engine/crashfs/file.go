@@ -13,7 +13,7 @@ import (
 var (
 	errNegative = errors.New("negative offset")
 	errTooLarge = errors.New("file would be too large")
-	errAppend   = errors.New("WriteAt through a handle opened for appending")
+	errAppend   = errors.New("WriteAt on a file opened for appending")
 )
 
 // handle is an open file or directory. It keeps its node, not its name: it goes on working

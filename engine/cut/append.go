@@ -107,7 +107,7 @@ func (a *Appended) write(c *sim.Cluster) error {
 	a.New = Batch{a.New.Pos, b.Size(), a.LogEnd, b.LastOffset()}
 	refuses := a.Torn > 0 && !a.Truncate
 	if refuses != a.Blind || !a.Blind && (a.Code != kerr.None || answer.BaseOffset != a.LogEnd) {
-		return errors.New("the broker answers " + a.Code.String() + ": " + a.Reason)
+		return errors.New("the broker returned " + a.Code.String() + ": " + a.Reason)
 	}
 	if !a.Blind {
 		return nil
@@ -137,7 +137,7 @@ func (a *Appended) readBack(node *sim.Replica) error {
 		pos, end = pos+one.Size, one.Last+1
 	}
 	if p.LogEnd() != end || a.New.Pos+a.New.Size != a.FileSize {
-		return errors.New("the log does not end behind what is read, or its file behind the batch")
+		return errors.New("the log end offset or the file size does not match the batches read")
 	}
 	r, err := p.TruncateTail()
 	if err != nil {

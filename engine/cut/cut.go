@@ -76,10 +76,10 @@ func start(b []byte) (*sim.Cluster, error) {
 // afterwards: torn were those behind the last whole batch, size is the file's after it.
 func fault(opened, read []byte, torn, size int64, r segment.Report) error {
 	if size != r.Kept || torn != r.Dropped || r.Kept+torn != int64(len(opened)) {
-		return errors.New("recovery left another file than it says")
+		return errors.New("the file after recovery does not match the recovery report")
 	}
 	if string(read) != string(opened[:r.Kept]) {
-		return errors.New("what is read is not what recovery kept")
+		return errors.New("the batches read differ from those that recovery kept")
 	}
 	return nil
 }

@@ -53,7 +53,7 @@ func recovered(b []byte) (Outcome, error) {
 	}
 	o.Kept, o.Batches, o.LogEnd = r.Kept, int64(r.Batches), p.LogEnd()
 	if o.LogEnd != o.Last+1 {
-		return o, errors.New("the log does not end behind its last offset")
+		return o, errors.New("the log end offset does not follow the last offset")
 	}
 	read, err := p.Read(0, readLimit)
 	if err != nil {

@@ -68,7 +68,7 @@ func (c *Conn) Serve() error {
 			continue
 		}
 		if _, err := c.out.Write(response); err != nil {
-			return fmt.Errorf("answering: %w", err)
+			return fmt.Errorf("writing the response: %w", err)
 		}
 	}
 }

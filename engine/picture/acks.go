@@ -121,7 +121,7 @@ func (a *acked) answer(from int) error {
 	case kerr.InvalidRequiredAcks:
 		a.step("told", "acks code", a.acks, int64(code)).with("error", code.String())
 	default:
-		return fmt.Errorf("request %d was answered with %s", a.r.sent.CorrelationID, code)
+		return fmt.Errorf("request %d failed with %s", a.r.sent.CorrelationID, code)
 	}
 	x, class := a.x, "way moves"
 	if a.r.refused != nil { // past the stations that it never came to

@@ -48,7 +48,7 @@ func (b *batchDrawing) walk() error {
 		b.records = append(b.records, layout.Field{From: from, Size: rest.Pos - from})
 	}
 	if err := errors.Join(b.header.Err, rest.Err); err != nil {
-		return fmt.Errorf("the batch can't be taken apart: %w", err)
+		return fmt.Errorf("decoding the batch: %w", err)
 	}
 	return nil
 }

@@ -104,5 +104,5 @@ func sectionRequests(run *demo.Run, id string) ([]*request, []demo.Line, error) 
 			from += len(lines)
 		}
 	}
-	return nil, nil, fmt.Errorf("the run has no requests of section %s", id)
+	return nil, nil, fmt.Errorf("the run has no requests in section %s", id)
 }

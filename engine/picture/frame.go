@@ -12,7 +12,7 @@ func drawFrame(c *canvas) error {
 	w := layout.Walk{Bytes: c.run.Bytes.Frame}
 	w.Frame()
 	if w.Err != nil {
-		return fmt.Errorf("the frame can't be taken apart: %w", w.Err)
+		return fmt.Errorf("decoding the frame: %w", w.Err)
 	}
 	g := &grid{canvas: c, y: c.legend(), b: w.Bytes, owner: w.Owner}
 	g.paint()

@@ -254,7 +254,7 @@ func TestAWindowThatIsNotWhatWasReadBackIsNoPicture(t *testing.T) {
 			return events
 		})
 		if p, err := picture.Of(changed, "rebuild"); err == nil ||
-			!strings.Contains(err.Error(), "read back") {
+			!strings.Contains(err.Error(), "rebuilt window") {
 			t.Errorf("%s: %v, %v", story, p, err)
 		}
 	}
@@ -267,7 +267,7 @@ func TestABatchThatNobodyJudgedIsNoPictureOfItsSegment(t *testing.T) {
 			return ok && j.FirstSeq == 0
 		})
 	})
-	if _, err := picture.Of(run, "rebuild"); err == nil || !strings.Contains(err.Error(), "judged") {
+	if _, err := picture.Of(run, "rebuild"); err == nil || !strings.Contains(err.Error(), "sequence") {
 		t.Errorf("drawn: %v", err)
 	}
 }
@@ -287,14 +287,14 @@ func TestHalfAJudgementIsNoPicture(t *testing.T) {
 	} {
 		for _, name := range picture.Names("dedup") {
 			_, err := picture.Of(changed, name)
-			if err == nil || !strings.Contains(err.Error(), "half judged") {
+			if err == nil || !strings.Contains(err.Error(), "incomplete sequence check") {
 				t.Errorf("%s: without %s: %v", name, story, err)
 			}
 		}
 	}
 	appends := withEvents(run, func(events []any) []any { return events[:44] })
 	_, err := picture.Of(appends, "verdicts")
-	if err == nil || !strings.Contains(err.Error(), "appended") {
+	if err == nil || !strings.Contains(err.Error(), "no duplicate") {
 		t.Errorf("verdicts of appends alone: %v", err)
 	}
 }

@@ -20,7 +20,7 @@ func drawRebuild(c *canvas) error {
 	f.store(h.events)
 	before := len(h.appended) - len(f.batches) // in other segments
 	if before < 0 {
-		return errors.New("the last segment has batches that nobody judged")
+		return errors.New("the last segment has batches without a sequence check")
 	}
 	c.step("file", "batches bytes", int64(len(f.batches)), f.bytes)
 	c.text("name", 0, 12, "last segment")
@@ -42,11 +42,11 @@ func drawRebuild(c *canvas) error {
 	again := requests(h.reopened)
 	if h.rebuilt == nil || len(again) == 0 || again[0].judged == nil ||
 		again[0].judged.Verdict != "DUPLICATE" {
-		return errors.New("no window was read back, or no batch known again")
+		return errors.New("the run has no rebuilt window or no duplicate batch")
 	}
 	said := strings.Join(h.rebuilt.Window, " ")
 	if said != strings.Join(held, " ") {
-		return errors.New("the broker read back " + said + ", which the headers don't say")
+		return errors.New("the rebuilt window " + said + " does not match the batch headers")
 	}
 	c.step("rebuilt", "producer batches", h.rebuilt.Producer, int64(len(held))).
 		with("window", "["+said+"]")

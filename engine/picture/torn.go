@@ -78,7 +78,7 @@ func (f *tornFile) gather() error {
 	f.store(f.run.Events[:torn])
 	after := requests(f.run.Events[torn:])
 	if len(f.batches) == 0 || len(after) == 0 || after[0].written == nil {
-		return errors.New("nothing was written before the tear, or after the cut")
+		return errors.New("nothing was written before the torn write, or after the truncation")
 	}
 	f.next = after[0]
 	f.bytes = max(f.truncated.From, f.next.written.Pos+f.next.written.Size)

@@ -26,7 +26,7 @@ func drawVerdicts(c *canvas) error {
 		}
 	}
 	if h.y == 0 {
-		return errors.New("every batch was appended")
+		return errors.New("the run has no duplicate or refused batch")
 	}
 	c.p.Height = h.y - 14
 	return nil

@@ -66,14 +66,14 @@ func (c *canvas) history() (*history, error) {
 			h.appended = append(h.appended, j)
 		}
 		if !fits || h.appended == nil || len(j.window) == 0 {
-			return nil, errors.New("seq " + j.seq + " was half judged")
+			return nil, errors.New("seq " + j.seq + " has an incomplete sequence check")
 		}
 		j.logEnd = logEnd
 		h.slots = max(h.slots, len(j.window))
 		h.all = append(h.all, j)
 	}
 	if h.all == nil {
-		return nil, errors.New("no batch was judged")
+		return nil, errors.New("the run has no sequence check")
 	}
 	return h, nil
 }

@@ -54,7 +54,7 @@ func beliefAfter(r *sim.Batch) (Belief, error) {
 	case r.Result.Code == kerr.NotEnoughReplicasAfterAppend:
 		return NotReplicated, nil
 	}
-	return "", fmt.Errorf("the broker answered %v", r.Result.Code)
+	return "", fmt.Errorf("the broker returned %v", r.Result.Code)
 }
 
 // prepare returns a disk whose log holds one acknowledged batch, and that batch.
@@ -69,7 +69,7 @@ func prepare() (*crashfs.FS, []byte, error) {
 		return nil, nil, err
 	}
 	if belief, _ := beliefAfter(r); belief != Written {
-		return nil, nil, errors.New("it was not acknowledged")
+		return nil, nil, errors.New("the batch was not acknowledged")
 	}
 	all := make(crashfs.Choice, len(disk.Pending()))
 	for i := range all {
@@ -107,7 +107,7 @@ func fail(disk *crashfs.FS, s Setup, after sim.Stage) (*failure, error) {
 			}
 		}})
 	if err == nil && f.request.Reached != after {
-		err = errors.New("the request never passed the station")
+		err = errors.New("the request never reached that stage")
 	}
 	return f, err
 }
@@ -128,7 +128,7 @@ func (o *Outcome) count(left *crashfs.FS, earlier, full []byte) error {
 		return err
 	}
 	if size := node.Active().Size; size != int64(len(log)) {
-		return fmt.Errorf("recovery left %d bytes of a log of %d", size, len(log))
+		return fmt.Errorf("recovery kept %d of the log's %d bytes", size, len(log))
 	}
 	hasEarlier := bytes.HasPrefix(log, earlier)
 	if hasEarlier {
@@ -139,7 +139,7 @@ func (o *Outcome) count(left *crashfs.FS, earlier, full []byte) error {
 	case bytes.Equal(log, full):
 		o.Whole++
 	case hasEarlier && len(log) > len(earlier):
-		return fmt.Errorf("recovery left %d bytes that nobody sent", len(log)-len(earlier))
+		return fmt.Errorf("recovery left %d bytes that were never sent", len(log)-len(earlier))
 	case torn:
 		o.Torn++
 	default:

@@ -137,11 +137,11 @@ func Run(s Setup) (*Outcome, error) {
 	}
 	disk, earlier, err := prepare()
 	if err != nil {
-		return nil, fmt.Errorf("the batch before: %w", err)
+		return nil, fmt.Errorf("writing the first batch: %w", err)
 	}
 	w, err := fail(disk, s, stage)
 	if err != nil {
-		return nil, fmt.Errorf("acks %d, cut at %s: %w", s.Acks, s.Cut, err)
+		return nil, fmt.Errorf("acks %d, power cut at %s: %w", s.Acks, s.Cut, err)
 	}
 	o := &Outcome{Setup: s, BatchBytes: int64(len(w.stored)), Events: w.events}
 	if o.Belief, err = beliefAfter(w.request); err != nil {

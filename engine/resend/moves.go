@@ -134,7 +134,7 @@ func (t *player) count(s *Step, end int64) (wrong string, err error) {
 	}
 	for _, b := range log {
 		if !t.found(b[batch.HeaderSize:]) {
-			return "a batch is in the log that nobody sent", nil
+			return "the log contains a batch that was never sent", nil
 		}
 	}
 	if s.Batch > 0 {
@@ -142,7 +142,7 @@ func (t *player) count(s *Step, end int64) (wrong string, err error) {
 		end += int64((sent.Copies - was) * sent.Records)
 	}
 	if end != s.LogEnd {
-		return "the log's end moved by something else than the batch", nil
+		return "the log end offset does not match the batches written", nil
 	}
 	return "", nil
 }
@@ -164,7 +164,7 @@ func (s *Step) wrong(written bool) string {
 	isSent, isHeard := s.Kind != Restart, s.Kind == Send || s.Kind == Again
 	if isSent != (s.Sent.Bytes > 0) || isHeard != (s.Heard.Bytes > 0) ||
 		s.Served != (isSent && s.Kind != LoseRequest) {
-		return "a request or an answer came where this move lets none come"
+		return "unexpected or missing request or response for this move"
 	}
 	verdict, code := "", kerr.None
 	switch {
@@ -180,7 +180,7 @@ func (s *Step) wrong(written bool) string {
 		verdict, code = producer.OutOfOrder.String(), kerr.OutOfOrderSequenceNumber
 	}
 	if s.Verdict != verdict || s.Code != int16(code) {
-		return "the answer is not that of the verdict"
+		return "the response does not match the verdict"
 	}
 	return ""
 }

@@ -106,7 +106,7 @@ type Story struct {
 	Batches []Batch
 }
 
-const movesAllowed = "send, lose-request, lose-ack, again:N with N a batch sent before, or restart"
+const movesAllowed = "send, lose-request, lose-ack, restart, or again:N to resend batch N"
 
 // refuse says what of a setup there is not, and what there is.
 func refuse(field, found, allowed string) error {

@@ -15,15 +15,15 @@ var (
 	// ErrNotAFile: a link, a directory or a device has the name of a segment's file. What a log
 	// holds would be missing without a word, and an index is written over, wherever a link
 	// leads; put the file itself there, or remove an index.
-	ErrNotAFile = kerr.New(kerr.KafkaStorageError, "a segment's file is no ordinary file")
+	ErrNotAFile = kerr.New(kerr.KafkaStorageError, "segment file is not a regular file")
 
 	// ErrOldFormat: the log goes on with messages of magic 0 or 1 whose CRC is right. They are
 	// good records that this engine can't read, so they are not cut either.
 	ErrOldFormat = kerr.New(kerr.UnsupportedForMessageFormat,
-		"good messages of an old format, which are not cut")
+		"the log has valid messages in an old format (magic 0 or 1), which are not supported")
 
 	// ErrFull: every offset up to 9223372036854775807 was handed out.
-	ErrFull = kerr.New(kerr.KafkaStorageError, "no offset is left")
+	ErrFull = kerr.New(kerr.KafkaStorageError, "offset overflows int64")
 
 	// ErrReadOnly: the log was opened with OpenReadOnly.
 	ErrReadOnly = kerr.New(kerr.KafkaStorageError, "log is read-only")

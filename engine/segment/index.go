@@ -162,7 +162,7 @@ func mendFile(fsys vfs.FS, name string, want []byte) (vfs.File, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return createFile(fsys, name, want)
 	case err != nil:
-		return nil, fmt.Errorf("looking at %s: %w", name, err)
+		return nil, fmt.Errorf("stat %s: %w", name, err)
 	case !e.Regular:
 		return nil, ErrNotAFile.In(name, 0)
 	}

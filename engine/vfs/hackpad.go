@@ -26,7 +26,7 @@ type Options struct {
 func NewMemory() (FS, error) {
 	m, err := mem.NewFS()
 	if err != nil {
-		return nil, fmt.Errorf("making a file system in memory: %w", err)
+		return nil, fmt.Errorf("creating an in-memory file system: %w", err)
 	}
 	return FromHackpad(m, Options{}), nil
 }

@@ -28,9 +28,9 @@ import (
 // The kinds of errors of this package; those of the file system itself (fs.ErrNotExist and
 // its like) come through wrapped as they are.
 var (
-	ErrInUse  = kerr.New(kerr.KafkaStorageError, "file is open elsewhere")
+	ErrInUse  = kerr.New(kerr.KafkaStorageError, "file is in use")
 	ErrClosed = kerr.New(kerr.KafkaStorageError, "file is closed")
-	ErrExist  = kerr.New(kerr.KafkaStorageError, "file exists already")
+	ErrExist  = kerr.New(kerr.KafkaStorageError, "file already exists")
 )
 
 // FS is what the engine needs of a file system. Names are slash-separated, relative to its

@@ -64,8 +64,8 @@ func ReadBatchResponse(r io.Reader, correlationID int32) (PartitionResponse, err
 	}
 	if resp.CorrelationID != correlationID || len(resp.Topics) != 1 ||
 		len(resp.Topics[0].Partitions) != 1 {
-		return PartitionResponse{}, fmt.Errorf("the answer is to request %d, and not of one partition "+
-			"to request %d", resp.CorrelationID, correlationID)
+		return PartitionResponse{}, fmt.Errorf("unexpected response with correlation id %d: "+
+			"expected id %d and exactly one partition", resp.CorrelationID, correlationID)
 	}
 	return resp.Topics[0].Partitions[0], nil
 }

@@ -44,7 +44,7 @@ func TestAnAnswerIsReadForItsOwnRequestAlone(t *testing.T) {
 		if err == nil || got.BaseOffset != 0 {
 			t.Errorf("%s: %+v, %v", story, got, err)
 		}
-		if story == "another request" && !strings.Contains(err.Error(), "to request 8") {
+		if story == "another request" && !strings.Contains(err.Error(), "correlation id 8") {
 			t.Error(err)
 		}
 	}

@@ -16,7 +16,7 @@ var (
 	// ErrUnexpectedEOF is fewer bytes than were announced.
 	ErrUnexpectedEOF = kerr.New(kerr.InvalidRequest, "unexpected end")
 	// ErrUnsupported is an api key or version that the engine does not serve.
-	ErrUnsupported = kerr.New(kerr.UnsupportedVersion, "a request that is not served")
+	ErrUnsupported = kerr.New(kerr.UnsupportedVersion, "unsupported request")
 	// ErrRead is a connection that broke; its cause is in the error's chain.
 	ErrRead = kerr.New(kerr.UnknownServerError, "reading a frame")
 )

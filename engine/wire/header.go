@@ -29,7 +29,7 @@ func AppendRequestHeader(dst []byte, h RequestHeader, version int16) []byte {
 		dst = be.AppendUint16(dst, math.MaxUint16)
 	} else {
 		if len(*h.ClientID) > math.MaxInt16 {
-			panic("wire: a client id of " + bytesText(len(*h.ClientID)))
+			panic("wire: client id is too long: " + bytesText(len(*h.ClientID)))
 		}
 		dst = be.AppendUint16(dst, uint16(len(*h.ClientID)))
 		dst = append(dst, *h.ClientID...)

@@ -80,7 +80,7 @@ func (r *reader) uvarint(field string) uint32 {
 	v, n := batch.Uvarint(r.b[r.pos:])
 	switch {
 	case n == 0:
-		r.err = endsIn(int64(r.pos), field, bytesText(r.left()), "a whole varint")
+		r.err = endsIn(int64(r.pos), field, bytesText(r.left()), "a complete varint")
 		return 0
 	case n < 0:
 		r.refuse(r.pos, field, "a varint of over "+itoa(-n)+" bytes", "at most "+itoa(-n))

@@ -118,7 +118,7 @@ func ReadSnapshot(r *io.SectionReader, visit func(Producer)) error {
 		return ErrVersion.WithMsg(fmt.Sprintf("valid CRC, but version %d is not decoded", version))
 	}
 	if count := int32At(header, posCount); headerSize+count*entrySize != r.Size() {
-		return damaged(posCount, "a count of %d producers does not fit the file's size", count)
+		return damaged(posCount, "the producer count %d does not match the file size", count)
 	}
 	entries := newEntryReader(r, headerSize, entrySize)
 	for b := entries.next(); b != nil; b = entries.next() {
@@ -171,7 +171,7 @@ func (x *TxnIndex) Next() (AbortedTxn, bool) {
 		txn.LastOffset <= x.previous || txn.LastStableOffset < 0 ||
 		txn.LastStableOffset-1 > txn.LastOffset {
 		x.entries.err = damaged(pos,
-			"impossible transaction: producer %d, offsets %d..%d, last stable %d",
+			"invalid aborted transaction: producer %d, offsets %d..%d, last stable %d",
 			txn.ProducerID, txn.FirstOffset, txn.LastOffset, txn.LastStableOffset)
 	}
 	x.previous = txn.LastOffset
