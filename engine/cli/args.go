@@ -60,7 +60,7 @@ func read(spec demo.Spec, args []string) (words, error) {
 				rest = rest[1:]
 			}
 			if len(rest) > 0 {
-				note("unexpected word " + Quote(rest[0]))
+				note("unexpected argument " + Quote(rest[0]))
 			}
 			break
 		}
@@ -87,9 +87,9 @@ func read(spec demo.Spec, args []string) (words, error) {
 			if kind == demo.KindBool {
 				text = "true"
 			} else if i+1 == len(args) {
-				note("--" + name + " needs a value: " + allowed(spec, name))
+				note("--" + name + " needs a value: use " + allowed(spec, name))
 			} else if isFlag(spec, args[i+1]) {
-				note("--" + name + " needs a value, but the flag " + Quote(args[i+1]) + " follows")
+				note("--" + name + " needs a value, but is followed by the flag " + Quote(args[i+1]))
 			} else {
 				i++
 				text = args[i]
@@ -197,14 +197,14 @@ func formats(spec demo.Spec) string {
 // value after a switch that needs none, or a dash that a text program has made longer.
 func unexpected(spec demo.Spec, args []string) string {
 	word := args[len(args)-1]
-	what := "unexpected word " + Quote(word)
+	what := "unexpected argument " + Quote(word)
 	if longDash(word) {
-		return what + " (flags begin with two plain hyphens)"
+		return what + " (start a flag with two hyphens, not a dash)"
 	}
 	if _, isBool := option.Bool(word); isBool && len(args) > 1 {
 		name, _, valued, ok := splitFlag(args[len(args)-2])
 		if kind, known := kindOf(spec, name); ok && known && !valued && kind == demo.KindBool {
-			return what + " (--" + name + "=" + word + " is how to say it)"
+			return what + " (write --" + name + "=" + word + ")"
 		}
 	}
 	return what
@@ -224,7 +224,7 @@ func unknownFlag(spec demo.Spec, name string) string {
 	}
 	for _, other := range commands() {
 		if f, ok := other.FlagOf(name); ok && f.Name == name {
-			return what + ", which is " + other.Commands[0] + "'s"
+			return what + " (it belongs to klog " + other.Commands[0] + ")"
 		}
 	}
 	return what

@@ -24,7 +24,7 @@ func (env Env) check(typed string, out *report) string {
 	t.SkipSegment = func(first, last int64) bool { return !out.filter.hasOffsets(first, last) }
 	if root := inspect.ListRoot(t); root != nil {
 		if len(root.Partitions) == 0 {
-			out.Note(t.Label, "this data root has no partitions")
+			out.Note(t.Label, "this data directory has no partitions")
 		}
 		out.root(root)
 		return ""
@@ -46,7 +46,7 @@ type summary struct {
 var partitionShape = shape{"partition", "", []named{{"segments", ": segments ", false},
 	{"size", ", size ", false}, {"batches", ", batches ", false}, {"records", ", records ", false},
 	{"base", ", base offset ", false}, {"nextOffset", ", next offset ", false},
-	{"oldMessages", ", messages of magic 0 and 1: ", true}, {"gaps", ", gaps ", true},
+	{"oldMessages", ", old-format messages (magic 0 or 1) ", true}, {"gaps", ", gaps ", true},
 	{"undecodedRecords", ", records not decoded ", true}, {"faults", ", faults ", true},
 	{"unreadableBytes", ", unreadable bytes ", true}}}
 
@@ -86,7 +86,7 @@ func (r *report) root(root *inspect.Root) {
 	}
 	for _, label := range root.Misnamed {
 		r.Fault(&inspect.Fault{File: label,
-			Reason: label + ": Kafka does not start with a directory that is not named TOPIC-N"})
+			Reason: label + ": not named TOPIC-N, so Kafka does not start; move it elsewhere"})
 	}
 	for _, t := range root.Files {
 		walk(t)

@@ -98,7 +98,7 @@ func InTree(fsys vfs.FS) func(dir string) (vfs.FS, string, error) {
 // dump, verify and recover tell there what they found, faults too; a fault is exit status 1.
 func Run(args []string, env Env) Result {
 	if len(args) == 0 {
-		return wrong("no command", usage)
+		return wrong("missing command", usage)
 	}
 	word, rest := args[0], args[1:]
 	switch word {
@@ -114,7 +114,7 @@ func Run(args []string, env Env) Result {
 		return runCommand(spec, word, rest, env)
 	}
 	if len(word) > 1 && word[0] == '-' {
-		return wrong("no command before "+Quote(word)+": flags stand after the command", usage)
+		return wrong("missing command before "+Quote(word)+": put flags after the command", usage)
 	}
 	return unknownCommand(word, env.Others)
 }
@@ -130,7 +130,7 @@ func otherOf(word string, others []Other) (Other, bool) {
 
 func version(rest []string) Result {
 	if len(rest) > 0 {
-		return wrong("version: unexpected word "+Quote(rest[0]), "usage: klog version")
+		return wrong("version: unexpected argument "+Quote(rest[0]), "usage: klog version")
 	}
 	return Result{Stdout: []byte("klog " + Version + "\n")}
 }
@@ -190,7 +190,7 @@ func (env Env) Demo(spec demo.Spec, given []demo.Set) (*demo.Run, error) {
 	if dir != "" {
 		if !utf8.ValidString(dir) || strings.IndexByte(dir, 0) >= 0 {
 			return nil, &demo.FlagError{Field: "dir", JSON: "dir", Found: dir,
-				Allowed: "a path in UTF-8 without zero bytes"}
+				Allowed: "a UTF-8 path without NUL bytes"}
 		}
 		if fsys, o.Dir, err = env.Place(dir); err != nil {
 			return nil, newDirError(dir, "", err)

@@ -97,13 +97,13 @@ func TestIntactBatchesAfterDamage(t *testing.T) {
 		ok("recover p --salvage new", "first offset 12, last offset 29", "lost offsets 18"),
 		ok("verify new", "batches 34,"), fails("recover p --salvage new", "already exists"))
 	play(t, oneLog(lt.Overwrite(lt.Log(0, 20), 200, true)),
-		fails("verify p", "faults 1,", "batches 18,"))
+		fails("verify p", "found 1 fault:", "batches 18,"))
 	raised := lt.Overwrite(lt.Log(0, 20), 109, int64(65539))
-	play(t, oneLog(raised), fails("verify p", "at byte 109: suspect", "faults 1,"),
+	play(t, oneLog(raised), fails("verify p", "at byte 109: suspect", "found 1 fault:"),
 		ok("recover p", "kept 109", "damage 18;"))
-	play(t, files{"copy": raised[109:]}, fails("verify copy", "at byte 0: suspect", "faults 1,"))
+	play(t, files{"copy": raised[109:]}, fails("verify copy", "at byte 0: suspect", "found 1 fault:"))
 	play(t, files{"p/#0.log": lt.Overwrite(lt.Log(0, 3), 200, true), "p/#9.log": lt.Log(9, 2),
-		"p/#9.snapshot": lt.Snapshot()}, fails("verify p"), ok("recover p", "not looked at 1"),
+		"p/#9.snapshot": lt.Snapshot()}, fails("verify p"), ok("recover p", "not checked 1"),
 		ok("recover p/#0.log", "!set aside"), ok("verify p", "missing offsets 3..8"))
 }
 
@@ -117,7 +117,7 @@ func TestRecoverRefusesWhatIsNotATornLog(t *testing.T) {
 	}
 	for _, base := range []string{"#100", "#3"} {
 		play(t, files{"p/" + base + ".log": lt.Log(0, 3)},
-			fails("verify p", "name and contents differ", "batches 3,", "faults 1,"),
+			fails("verify p", "wrong file name", "batches 3,", "found 1 fault:"),
 			fails("recover p", "(#0.log)"), ok("recover p --salvage new"), ok("verify new/#0.log"))
 	}
 	play(t, files{"#10-1.checkpoint": kraft, "torn": kraft[:len(kraft)-9],
@@ -138,7 +138,7 @@ func TestRecoverUpdatesTheFilesBesideTheLog(t *testing.T) {
 		"transactions 1", "#6.snapshot: producer id 7", "!producer id 9", "topic id A"}
 	const change = "transaction: p/#0.log: producer id 8, first offset 5, last offset 5, " +
 		"was aborted, now open"
-	play(t, torn, fails("verify p", "faults 1,", "beyond the log end 6"),
+	play(t, torn, fails("verify p", "found 1 fault:", "beyond the log end 6"),
 		ok("recover p --dry-run", "would be rebuilt", "would be set aside", change),
 		ok("recover p --dry-run --format json", `{"type":"transaction","file":"p/#0.log",`+
 			`"producerId":8,"firstOffset":5,"lastOffset":5,"was":"aborted","now":"open"}`),
@@ -214,17 +214,17 @@ func TestDataRootAndSeveralPaths(t *testing.T) {
 	root := files{"r/a-0/#0.log": lt.Log(0, 2), "r/a-0/#6.log": lt.Log(6, 1),
 		"r/a-1/#0.log": lt.Log(0, 2)[:198], "r/meta.properties": []byte("version=1"), "r/junk/x": nil,
 		"r/replication-offset-checkpoint": []byte("0\n1\na 0 9\n")}
-	summary := []string{"r/a-0: segments 2, size 327, batches 3, records 9,", "verify: faults 1,",
+	summary := []string{"r/a-0: segments 2, size 327, batches 3, records 9,", "verify: found 1 fault:",
 		"r/junk: not checked", "!index missing", "!r/a-0/#0", "a-0/partition.metadata: missing"}
 	play(t, root, fails("verify r", summary...), fails("dump r", summary[0], "!pos 0"),
-		fails("dump r --key k7", `"value-7"`), fails("recover r", "name one partition"),
+		fails("dump r --key k7", `"value-7"`), fails("recover r", "specify one of its partition"),
 		fails("verify r/a-0 r/a-1 r/meta.properties r/replication-offset-checkpoint", summary[1]),
 		fails("verify missing r/a-0", "missing: file does not exist", "next offset 9"),
 		ok("verify r/a-0 r/a-0/#6.log --format=json", `"path":"r/a-0","paths":["r/a-0",`))
 	root["r/replication-offset-checkpoint"] = make([]byte, 10)
 	root["r/b-0/#0.index"] = nil
-	play(t, root, fails("verify r", "verify: faults 3,", "r/b-0: no segment"))
-	play(t, files{"r/meta.properties": nil}, ok("verify r", "r: this data root has no partitions"))
+	play(t, root, fails("verify r", "verify: found 3 faults;", "r/b-0: no segment"))
+	play(t, files{"r/meta.properties": nil}, ok("verify r", "data directory has no partitions"))
 }
 
 func TestFilters(t *testing.T) {
@@ -243,7 +243,7 @@ func TestWarningsBeyondTheLogItself(t *testing.T) {
 	const lostTail = "may have lost its tail"
 	play(t, files{"p/#0.log": append(lt.Batch(0), make([]byte, 218)...),
 		"p/#0.index": lt.Pack([]int32{8, 218})}, fails("verify p", lostTail),
-		ok("recover p --salvage new", lostTail), fails("recover p/#0.index", "name the .log"),
+		ok("recover p --salvage new", lostTail), fails("recover p/#0.index", "specify the .log"),
 		ok("recover p", lostTail))
 	play(t, files{"p/#0.log": lt.Log(0, 10)[:190], "p/#0.timeindex": lt.Pack(lt.Time+29, int32(29)),
 		"p/#30.snapshot": lt.Snapshot()}, fails("verify p", "an index refers to offset 29"),
@@ -262,8 +262,8 @@ func TestDirectoriesThatStopABrokerAreFaults(t *testing.T) {
 		"r/lost+found/x": nil, "r/remote-log-index-cache/x": nil, "r/notes.txt": nil}
 	play(t, root, ok("verify r", "r/lost+found: not checked")) // a controller's root
 	root["r/recovery-point-offset-checkpoint"] = nil
-	play(t, root, fails("verify r", "faults 2, the first: r/a-0.bak: Kafka does not start",
-		"r/lost+found: Kafka does not start", "r/a-0.bak: segments 1"))
+	play(t, root, fails("verify r", "2 faults; the first: r/a-0.bak: not named TOPIC-N",
+		"r/lost+found: not named TOPIC-N", "r/a-0.bak: segments 1"))
 }
 
 func TestRecoverKeepsIntactKRaftMetadata(t *testing.T) {
@@ -284,6 +284,6 @@ func TestCompressionThatJavaCannotReadIsAFaultButNeverCut(t *testing.T) {
 	play(t, oneLog(lt.Batch(0), legacy, lt.Batch(6), lt.Batch(9)[:30]),
 		fails("dump p --records", "the Java client", "offsets 3..5", `!"k3"`, `"k6"`),
 		ok("recover p --salvage new", "first offset 3, last offset 5"), ok("verify new", "batches 2,"),
-		ok("recover p", "bytes behind them 30, next offset 9", "only --salvage"),
-		fails("verify p", "the Java client", "faults 1,"))
+		ok("recover p", "bytes dropped 30, next offset 9", "only --salvage"),
+		fails("verify p", "the Java client", "found 1 fault:"))
 }

@@ -10,19 +10,25 @@ import (
 // usage is klog's usage line, without a command.
 const usage = "usage: klog COMMAND [flags]; \"klog help\" lists the commands"
 
+const flagSyntax = `
+Write a flag as --name value or --name=value; -name also works. A boolean flag is --name,
+--name=true or --name=false. If a flag is repeated, the last value wins. -- ends the flags.
+
+`
+
 // help answers "klog help" and "klog help COMMAND".
 func help(rest []string, others []Other) Result {
 	if len(rest) == 0 {
 		return Result{Stdout: []byte(allHelp(others))}
 	}
 	if len(rest) > 1 {
-		return wrong("help: unexpected word "+Quote(rest[1]), "usage: klog help [COMMAND]")
+		return wrong("help: unexpected argument "+Quote(rest[1]), "usage: klog help [COMMAND]")
 	}
 	switch rest[0] {
 	case "help", "--help", "-help", "-h":
 		return Result{Stdout: []byte(allHelp(others))}
 	case "version":
-		const text = "klog version: prints klog's version\n\nusage: klog version\n"
+		const text = "klog version: print the version\n\nusage: klog version\n"
 		return Result{Stdout: []byte(text)}
 	}
 	if spec, ok := specOf(rest[0]); ok {
@@ -36,13 +42,13 @@ func help(rest []string, others []Other) Result {
 
 func allHelp(others []Other) string {
 	var b strings.Builder
-	b.WriteString("klog: a small, honest broker log after Apache Kafka 4.1\n\n")
+	b.WriteString("klog: a small broker and log tools, modelled on Apache Kafka 4.1\n\n")
 	b.WriteString("usage: klog COMMAND [flags]\n\ncommands:\n")
 	rows := [][2]string{}
 	for _, s := range commands() {
 		what := s.Summary
 		for _, other := range s.Commands[1:] {
-			what += " (also " + other + ")"
+			what += " (alias: " + other + ")"
 		}
 		rows = append(rows, [2]string{s.Commands[0], what})
 	}
@@ -50,11 +56,11 @@ func allHelp(others []Other) string {
 		rows = append(rows, [2]string{o.Name, o.Summary})
 	}
 	rows = append(rows,
-		[2]string{"help", "this text; with a command after it, that command's flags"},
-		[2]string{"version", "klog's version"})
+		[2]string{"help", "show this help, or the help for a command"},
+		[2]string{"version", "print the version"})
 	writeRows(&b, rows)
-	b.WriteString("\n\"klog COMMAND --help\" shows a command's flags, of a demo with an example.\n" +
-		"exit status: 0 done, 1 failed, 2 wrong words\n")
+	b.WriteString("\nRun \"klog COMMAND --help\" for a command's flags.\n" +
+		"exit status: 0 success, 1 failure, 2 usage error\n")
 	return b.String()
 }
 
@@ -63,7 +69,7 @@ func commandHelp(spec demo.Spec) string {
 	command := spec.Commands[0]
 	b.WriteString("klog " + command + ": " + spec.Summary + "\n")
 	if len(spec.Commands) > 1 {
-		b.WriteString("also called " + strings.Join(spec.Commands[1:], ", ") + "\n")
+		b.WriteString("alias: " + strings.Join(spec.Commands[1:], ", ") + "\n")
 	}
 	b.WriteString("\n" + usageLine(spec) + "\n\nflags:\n")
 	rows := [][2]string{}
@@ -73,12 +79,10 @@ func commandHelp(spec demo.Spec) string {
 			rows = append(rows, [2]string{"", f.Allowed() + ", default " + f.Default})
 		}
 	}
-	rows = append(rows, [2]string{"--format " + formats(spec), "how it is printed, default text"},
-		[2]string{"--help", "this text"})
+	rows = append(rows, [2]string{"--format " + formats(spec), "output format, default text"},
+		[2]string{"--help", "show this help"})
 	writeRows(&b, rows)
-	b.WriteString("\nA flag is written --name value or --name=value; one hyphen does too. " +
-		"A switch is\n--name, --name=true or --name=false. Of a flag given twice the last " +
-		"counts. -- ends\nthe flags.\n\n")
+	b.WriteString(flagSyntax)
 	if spec.Name == playSpec.Name {
 		return b.String() + playNote + scenario.NewSession(scenario.Options{}).Help("")
 	}
@@ -88,7 +92,7 @@ func commandHelp(spec demo.Spec) string {
 			return b.String()
 		}
 	}
-	b.WriteString("example, which prints the golden output " + spec.GoldenName + ".txt:\n" +
+	b.WriteString("example (prints the reference output " + spec.GoldenName + ".txt):\n" +
 		"  " + GoldenCommand(spec) + "\n")
 	return b.String()
 }

@@ -25,7 +25,7 @@ func PlayLang() demo.Flag {
 // PlayFlags returns the options of a scenario that every host has: see PlayOptions.
 func PlayFlags() []demo.Flag {
 	return []demo.Flag{PlayLang(), demo.StoryFlag(), {Name: "goal", JSON: "goal", Kind: demo.KindText,
-		Help: "commands to try after the script; the JSON says whether they pass"}}
+		Help: "commands to run after the script; the JSON reports whether they pass"}}
 }
 
 // PlayOptions returns the options that the values of PlayFlags stand for. The story and the goal
@@ -39,16 +39,18 @@ func PlayOptions(v demo.Values, json bool) scenario.Options {
 }
 
 var playSpec = demo.Spec{Name: "play", Commands: []string{"play"},
-	Summary: "plays a scenario: your own records, lost acks and crashes",
+	Summary: "run a scenario script on a simulated cluster",
 	Flags: append(PlayFlags(),
 		demo.Flag{Name: "check", JSON: "check", Kind: demo.KindPath, Use: "the path of a file",
 			Help: "compare the output with this file, and show the first difference"},
 		demo.Flag{Name: "export", JSON: "export", Kind: demo.KindPath,
 			Help: "write the resulting Kafka files to this new or empty directory"})}
 
-const playNote = `FILE is a scenario, or - for standard input. Without it, you get a prompt.
-The exit status is 1 for a failed expect or --check, or an impossible command.
-It is 2 if the script does not parse, and nothing runs. One command a line:
+const playNote = `FILE is a scenario script, or - for standard input.
+Without FILE, klog prompts for commands. The exit status is 1 if an expect or --check
+fails or a command cannot run. It is 2 for a syntax error, and then nothing runs.
+
+script commands, one per line:
 
 `
 
@@ -83,7 +85,7 @@ func (env Env) play(w words) Result {
 	switch {
 	case interactive && (w.format != "text" || v["check"] != ""),
 		len(w.paths) == 0 && env.OpenScript == nil:
-		return wrong("play: FILE is missing", usageLine(playSpec))
+		return wrong("play: missing FILE", usageLine(playSpec))
 	case !w.json && (v.Bool("story") || v["goal"] != ""):
 		return wrong("play: --story and --goal need --format json", usageLine(playSpec))
 	case file == "-" && v["check"] == "-":
@@ -125,7 +127,7 @@ func (env Env) playInto(r *Result, file string, interactive bool, format string,
 	case format == "mermaid" && r.Exit != ExitWrong:
 		diagram, complete := s.Mermaid()
 		if r.Stdout = []byte(diagram); !complete {
-			err = errors.New("the diagram is too long, and lacks the later commands")
+			err = errors.New("the diagram is too long, so the later commands are omitted")
 		}
 	default:
 		r.Stdout = []byte(s.Text())
@@ -181,7 +183,7 @@ func (env Env) compare(got []byte, golden string) error {
 func excerpt(text []byte, start, at int) string {
 	const around = 100
 	if start == len(text) {
-		return "nothing more"
+		return "end of file"
 	}
 	line, end := text[max(start, at-around):min(len(text), at+around)], ""
 	if before, _, found := bytes.Cut(line, []byte("\n")); found {
@@ -217,7 +219,7 @@ func requireEmpty(fsys vfs.FS, dir string) error {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case len(entries) > 0:
-		return errors.New("it is not empty: use a new or empty directory")
+		return errors.New("directory is not empty: use a new or empty directory")
 	}
 	return err
 }

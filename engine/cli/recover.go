@@ -19,7 +19,7 @@ func (env Env) recover(w words, out *report) string {
 		return describe(t, err)
 	}
 	if inspect.ListRoot(t) != nil {
-		return t.Label + " is a data root: name one partition directory"
+		return t.Label + " is a data directory: specify one of its partition directories"
 	}
 	if dir, ok := w.value("salvage"); ok {
 		return env.salvage(t, dir, w, out)
@@ -32,9 +32,10 @@ func (env Env) recover(w words, out *report) string {
 	case err == nil:
 		out.repaired(&r, dry, r.File != t.Label)
 	case errors.Is(err, inspect.ErrNotALog), errors.Is(err, segment.ErrOldFormat):
-		hint = "; nothing was changed (--force cuts it anyway)"
+		hint = "; nothing was changed (use --force to truncate it anyway)"
 		if r.Behind.Batches > 0 && !r.KRaft {
-			hint = "; nothing was changed (--salvage DIR copies what is intact, --force cuts it anyway)"
+			hint = "; nothing was changed (use --salvage DIR to copy the intact batches, " +
+				"or --force to truncate it anyway)"
 		}
 	case t.Label == "-" && errors.Is(err, fs.ErrNotExist):
 		hint = "; recover cannot read standard input"
@@ -54,8 +55,8 @@ func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition bool) {
 		r.field("result", "; ", would+"cut")
 	}
 	if p.Cut != "" {
-		r.field("cut", ", and kept in ", p.Cut)
-		r.done = "; " + p.File + " was cut, its tail is in " + p.Cut
+		r.field("cut", ", and saved in ", p.Cut)
+		r.done = "; " + p.File + " was truncated, and its tail is saved in " + p.Cut
 	}
 	if p.Reason != "" {
 		r.field("reason", "; ", p.Reason)
@@ -68,11 +69,11 @@ func (r *report) repaired(p *inspect.RepairReport, dry, wholePartition bool) {
 		r.number("behindFirstOffset", ", offsets ", p.Behind.FirstOffset)
 		r.number("behindLastOffset", "..", p.Behind.LastOffset)
 		if dry && !r.json && !p.KRaft {
-			r.say("; --salvage DIR keeps them")
+			r.say("; use --salvage DIR to keep them")
 		}
 	}
 	if p.Misplaced > 0 {
-		r.number("misplacedBehind", "\n  valid CRC but out of order, after the damage: batches ",
+		r.number("misplacedBehind", "\n  batches after the damage with a valid CRC but out of order: ",
 			p.Misplaced)
 	}
 	if p.Undecodable > 0 {

@@ -68,15 +68,15 @@ var (
 	noteShape  = shape{"note", "note: ", nil}
 	endShape   = shape{"end", "", []named{{"batches", ": batches ", false},
 		{"records", ", records ", false}, {"nextOffset", ", next offset ", false},
-		{"oldMessages", ", messages of magic 0 and 1: ", true}, {"faults", ", faults ", true},
+		{"oldMessages", ", old-format messages (magic 0 or 1) ", true}, {"faults", ", faults ", true},
 		{"unreadableBytes", ", unreadable bytes ", true},
 		{"undecodedRecords", ", records not decoded ", true}, {"preallocatedBytes", "", true}}}
 	recovered = shape{"recovered", "", []named{{"batches", ": batches ", false},
-		{"kept", ", bytes kept ", false}, {"dropped", ", bytes behind them ", false},
+		{"kept", ", bytes kept ", false}, {"dropped", ", bytes dropped ", false},
 		{"nextOffset", ", next offset ", false},
-		{"goodBehind", ", good batches behind the damage ", true},
-		{"olderSegments", ", older segments not looked at ", true},
-		{"laterSegments", ", segments behind this one ", true}}}
+		{"goodBehind", ", intact batches after the damage ", true},
+		{"olderSegments", ", older segments not checked ", true},
+		{"laterSegments", ", later segments ", true}}}
 )
 
 func (r *report) begin(command string, paths []string) {
@@ -218,10 +218,18 @@ func (r *report) result(command, failure string) Result {
 		what = "writing the output: " + r.err.Error() + r.done
 	case failure != "":
 	case r.faults > 0 && !r.handled:
-		what += "faults " + strconv.FormatInt(r.faults, 10) + ", the first: " + r.firstFault
+		what += faultCount(r.faults) + r.firstFault
 	default:
 		return res
 	}
 	res.Exit, res.Stderr = ExitFailed, "klog: "+OneLine(what)+"\n"
 	return res
+}
+
+// faultCount introduces the first of n faults.
+func faultCount(n int64) string {
+	if n == 1 {
+		return "found 1 fault: "
+	}
+	return "found " + strconv.FormatInt(n, 10) + " faults; the first: "
 }

@@ -35,7 +35,7 @@ func OptionMessage(spec demo.Spec, e *demo.FlagError) string {
 	if len(names) == 0 {
 		return what
 	}
-	return what + ", known are " + strings.Join(names, ", ")
+	return what + ": use " + strings.Join(names, ", ")
 }
 
 // maxLine is how many characters of an error's text are told; of a longer one the middle is

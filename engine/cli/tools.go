@@ -15,9 +15,9 @@ import (
 
 var filterFlags = []demo.Flag{
 	{Name: "from-offset", JSON: "fromOffset", Kind: demo.KindInt, Max: math.MaxInt64,
-		Help: "select offsets from N on"},
+		Help: "select offsets greater than or equal to N"},
 	{Name: "to-offset", JSON: "toOffset", Kind: demo.KindInt, Max: math.MaxInt64,
-		Help: "select offsets up to and including N"},
+		Help: "select offsets less than or equal to N"},
 	{Name: "producer", JSON: "producer", Kind: demo.KindInt, Min: -1, Max: math.MaxInt64,
 		Help: "select one producer id; -1 for batches without one"},
 	{Name: "key", JSON: "key", Kind: demo.KindText,
@@ -27,33 +27,34 @@ var filterFlags = []demo.Flag{
 // tools are the commands that work on files. Unlike demos, they have no JavaScript function.
 var tools = []demo.Spec{
 	{Name: "dump", Commands: []string{"dump"},
-		Summary: "lists the contents of log files, partitions or a data root",
+		Summary: "list the batches and records in Kafka log files",
 		Flags: append([]demo.Flag{{Name: "records", JSON: "records", Kind: demo.KindBool,
 			Help: "also list the records; --key implies it"}}, filterFlags...)},
 	{Name: "verify", Commands: []string{"verify"},
-		Summary: "checks log files, partitions or a data root", Flags: filterFlags},
+		Summary: "check Kafka log files for corruption", Flags: filterFlags},
 	{Name: "recover", Commands: []string{"recover"},
-		Summary: "truncates a torn segment, or salvages a damaged partition",
+		Summary: "truncate a torn segment, or salvage a damaged partition",
 		Flags: []demo.Flag{
 			{Name: "dry-run", JSON: "dryRun", Kind: demo.KindBool,
 				Help: "report what would happen, and change nothing"},
 			{Name: "force", JSON: "force", Kind: demo.KindBool,
-				Help: "proceed even if the file is not a torn log"},
+				Help: "proceed even if the file does not look like a torn log segment"},
 			{Name: "salvage", JSON: "salvage", Kind: demo.KindPath,
-				Help: "copy all intact batches to this new directory instead"}}},
+				Help: "copy all intact batches to this new directory instead of truncating"}}},
 }
 
-const checkNote = `PATH is a file, a partition directory, a data root, or - for standard input.
-The exit status is 1 for a fault. Offset filters skip segments outside their range; no
-filter hides a fault in a file that is read. A batch may decompress to 16 MiB.
+const checkNote = `PATH is a file, a partition directory, a broker's data directory, or - for
+standard input. The exit status is 1 if a fault (corrupt or inconsistent data) is found.
+The offset filters skip segments outside their range, but every fault in a file that is
+read is reported. Records are decoded if their batch decompresses to at most 16 MiB.
 `
 
 // toolNotes end the tools' help, in their order.
 var toolNotes = []string{checkNote, checkNote,
-	`PATH is a segment, or a partition directory for its last segment. Everything from the
-first bad batch on moves to NAME.cut, including intact batches: try --dry-run first.
-Faulty indexes are rebuilt, for a directory also in older segments. It refuses to run
-beside a broker or another writer.
+	`PATH is a segment file, or a partition directory to recover its last segment.
+Everything from the first bad batch on, including intact batches, is moved to NAME.cut,
+so try --dry-run first. Damaged indexes are rebuilt; for a directory, that includes those
+of older segments. Stop the broker first: recover refuses a partition that is in use.
 `}
 
 func takesManyPaths(spec demo.Spec) bool { return spec.Name == "dump" || spec.Name == "verify" }
@@ -65,7 +66,7 @@ func commands() []demo.Spec {
 	return slices.Concat(demo.Specs(), []demo.Spec{playSpec}, tools)
 }
 
-const pathAllowed = "the path of a file or a directory, not empty"
+const pathAllowed = "the path of a file or a directory"
 
 func runTool(spec demo.Spec, w words, env Env) Result {
 	if what := usageFault(spec, w); what != "" {
@@ -96,7 +97,7 @@ func usageFault(spec demo.Spec, w words) string {
 		return flagMessage("--"+bad.Field, bad)
 	}
 	if len(w.paths) == 0 {
-		return "PATH is missing: " + pathAllowed
+		return "missing PATH: give " + pathAllowed
 	}
 	for i, typed := range w.paths {
 		if what := PathFault("PATH", typed); what != "" {
@@ -143,7 +144,7 @@ func PathFault(name, typed string) string {
 	case typed == "":
 		return option.Invalid(name, typed, pathAllowed)
 	case !utf8.ValidString(typed) || strings.IndexByte(typed, 0) >= 0:
-		return option.Invalid(name, typed, "a path in UTF-8 without zero bytes")
+		return option.Invalid(name, typed, "a UTF-8 path without NUL bytes")
 	}
 	return ""
 }

@@ -126,10 +126,10 @@ func TestVerifyNamesAFaultWithFilePositionAndReason(t *testing.T) {
 	b := kafkaBytes(t)
 	b[100] ^= 1
 	fsys := tree(t, segmentName, append(b, 1, 2, 3))
-	const first = segmentName + ": at byte 88: the CRC differs: crc is "
+	const first = segmentName + ": at byte 88: CRC mismatch: stored "
 	for _, format := range []string{"text", "json"} {
 		r := Run([]string{"verify", segmentName, "--format", format}, Env{Place: InTree(fsys)})
-		if r.Exit != 1 || !strings.HasPrefix(r.Stderr, "klog: verify: faults 1, the first: "+first) ||
+		if r.Exit != 1 || !strings.HasPrefix(r.Stderr, "klog: verify: found 1 fault: "+first) ||
 			strings.Count(r.Stderr, "\n") != 1 || !strings.Contains(string(r.Stdout), first) {
 			t.Errorf("exit %d, stderr %s, stdout %s", r.Exit, r.Stderr, r.Stdout)
 		}
@@ -153,7 +153,7 @@ func TestJSONOfEachTool(t *testing.T) {
 			`"control":false,"logAppendTime":false,"deleteHorizon":false},`},
 		{"verify x.log", `{"command":"verify","path":"x.log","items":[{"type":"file","file":` +
 			`"x.log","base":0,"size":153,"baseFrom":"its first batch, else 0"},{"type":"fault","file":` +
-			`"x.log","pos":152,"unread":1,"reason":"x.log: at byte 152: the bytes end`},
+			`"x.log","pos":152,"unread":1,"reason":"x.log: at byte 152: incomplete batch`},
 		{"recover x.log --dry-run", `{"command":"recover","path":"x.log","items":[{"type":` +
 			`"recovered","file":"x.log","batches":2,"kept":152,"dropped":1,"nextOffset":3,` +
 			`"goodBehind":0,"olderSegments":0,"laterSegments":0,` +
@@ -207,8 +207,8 @@ func TestAReportThatCantBeWrittenEndsTheWalk(t *testing.T) {
 func TestWhatRecoverDidIsToldWhereItsReportIsNot(t *testing.T) {
 	fsys := tree(t, segmentName, append(kafkaBytes(t), 1, 2, 3))
 	r := Run([]string{"recover", segmentName}, Env{Place: InTree(fsys), Stdout: &full{0}})
-	want := "klog: writing the output: no space; " + segmentName + " was cut, its tail is in " +
-		segmentName + ".cut\n"
+	want := "klog: writing the output: no space; " + segmentName +
+		" was truncated, and its tail is saved in " + segmentName + ".cut\n"
 	if r.Exit != 1 || r.Stderr != want {
 		t.Errorf("exit %d, %q, want %q", r.Exit, r.Stderr, want)
 	}

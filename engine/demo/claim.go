@@ -28,7 +28,7 @@ const markerHead = "kaen-log demo, format 1"
 
 // ErrForeign: the directory holds something that no demo wrote, or that changed since.
 // Nothing in it was touched.
-var ErrForeign = errors.New("directory holds what no demo wrote")
+var ErrForeign = errors.New("refusing to overwrite files that a demo did not create")
 
 // ErrRunning: a demo is running in the directory, or was ended before it was done. Nothing in it
 // was touched.
@@ -79,15 +79,15 @@ func (c *claimed) Create(name string) (vfs.File, error) {
 // demo wrote earlier may be gone in part, and nothing else.
 func acquire(fsys vfs.FS, dir string) (*claimed, error) {
 	if dir == "" || !fs.ValidPath(dir) {
-		return nil, fmt.Errorf("%q is no path of a directory", dir)
+		return nil, fmt.Errorf("invalid directory path %q", dir)
 	}
 	switch st, err := fsys.Stat(dir); {
 	case errors.Is(err, fs.ErrNotExist):
 		if err := fsys.MkdirAll(dir); err != nil { // durable when the log in it is
-			return nil, fmt.Errorf("making directory %s: %w", dir, err)
+			return nil, fmt.Errorf("creating directory %s: %w", dir, err)
 		}
 	case err != nil:
-		return nil, fmt.Errorf("looking at %s: %w", dir, err)
+		return nil, fmt.Errorf("stat %s: %w", dir, err)
 	case st.Regular:
 		return nil, fmt.Errorf("%w: %s is a file", ErrForeign, dir)
 	}
@@ -96,7 +96,7 @@ func acquire(fsys vfs.FS, dir string) (*claimed, error) {
 	}
 	if _, _, err := ownFiles(fsys, dir); err != nil {
 		if errors.Is(err, fs.ErrNotExist) { // another run removes what is its own
-			err = foreign(dir, "", "changes while it is looked at")
+			err = foreign(dir, "", "changed while it was being checked")
 		}
 		return nil, err
 	}
@@ -114,7 +114,7 @@ func acquire(fsys vfs.FS, dir string) (*claimed, error) {
 // power cut a directory is refused without it, too, unless it holds just what a marker says.
 func (c *claimed) begin() error {
 	name := path.Join(c.dir, RunningName)
-	err := writeFile(c.FS, name, "a demo is running here, or was ended before it was done\n", false)
+	err := writeFile(c.FS, name, "a demo is running here, or was killed before it finished\n", false)
 	if errors.Is(err, vfs.ErrExist) {
 		return running(c.dir)
 	}
@@ -122,8 +122,8 @@ func (c *claimed) begin() error {
 }
 
 func running(dir string) error {
-	return fmt.Errorf("%w, or was ended there: %s; choose an empty directory, or delete this one "+
-		"when none is running", ErrRunning, path.Join(dir, RunningName))
+	return fmt.Errorf("%w, or was killed: found %s; choose an empty directory, or delete this one "+
+		"if no demo is running", ErrRunning, path.Join(dir, RunningName))
 }
 
 // removeEarlier removes what a demo wrote here before, after a second look: what came between
@@ -147,7 +147,7 @@ func (c *claimed) removeEarlier() error {
 // end takes the running file away: the directory is free.
 func (c *claimed) end() error {
 	if err := c.Remove(path.Join(c.dir, RunningName)); err != nil {
-		return fmt.Errorf("ending the run: %w", err)
+		return fmt.Errorf("finishing the run: %w", err)
 	}
 	if !c.FS.Durable() {
 		return nil
@@ -161,7 +161,7 @@ func (c *claimed) abandon() error {
 	for i := len(c.created) - 1; i >= 0; i-- {
 		err := c.Remove(path.Join(c.dir, c.created[i]))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("removing what the failed demo wrote: %w", err)
+			return fmt.Errorf("removing the failed demo's files: %w", err)
 		}
 	}
 	for i := len(c.made) - 1; i >= 0; i-- {
@@ -229,7 +229,7 @@ func readMarker(fsys vfs.FS, dir string, files []string) (map[string]written, er
 	if errors.Is(err, fs.ErrNotExist) {
 		for _, name := range files {
 			if !isMarker(name) {
-				return nil, foreign(dir, name, "is not from a demo")
+				return nil, foreign(dir, name, "was not written by a demo")
 			}
 		}
 		return nil, nil
@@ -239,7 +239,7 @@ func readMarker(fsys vfs.FS, dir string, files []string) (map[string]written, er
 	}
 	const most = 1 << 20 // a marker lists a few dozen files
 	if !st.Regular || st.Size > most {
-		return nil, foreign(dir, MarkerName, "is not a demo's")
+		return nil, foreign(dir, MarkerName, "is not a demo's marker file")
 	}
 	b, err := vfs.ReadFile(fsys, path.Join(dir, MarkerName))
 	if err != nil {
@@ -251,7 +251,7 @@ func readMarker(fsys vfs.FS, dir string, files []string) (map[string]written, er
 func parseMarker(dir, text string) (map[string]written, error) {
 	lines, ok := strings.CutPrefix(text, markerHead+"\n")
 	if !ok || !strings.HasSuffix(text, "\n") {
-		return nil, foreign(dir, MarkerName, "is not a demo's, or was cut off")
+		return nil, foreign(dir, MarkerName, "is truncated or is not a demo's marker file")
 	}
 	own := map[string]written{}
 	for lines != "" {
@@ -262,7 +262,7 @@ func parseMarker(dir, text string) (map[string]written, error) {
 		size, err1 := strconv.ParseInt(sizeText, 10, 64)
 		sum, err2 := strconv.ParseUint(sumText, 16, 32)
 		if err1 != nil || err2 != nil || size < 0 || !fs.ValidPath(name) {
-			return nil, foreign(dir, MarkerName, "has a line that no demo wrote")
+			return nil, foreign(dir, MarkerName, "has an invalid line")
 		}
 		own[name] = written{size, uint32(sum)}
 	}
@@ -280,7 +280,7 @@ func checkOwn(fsys vfs.FS, dir string, files, dirs []string, own map[string]writ
 	}
 	for _, d := range dirs {
 		if !needed[d] {
-			return foreign(dir, d, "is not from a demo")
+			return foreign(dir, d, "was not written by a demo")
 		}
 	}
 	for _, name := range files {
@@ -289,11 +289,11 @@ func checkOwn(fsys vfs.FS, dir string, files, dirs []string, own map[string]writ
 		}
 		want, ok := own[name]
 		if !ok {
-			return foreign(dir, name, "is not from a demo")
+			return foreign(dir, name, "was not written by a demo")
 		}
 		st, err := fsys.Stat(path.Join(dir, name))
 		if err != nil {
-			return fmt.Errorf("looking at %s: %w", name, err)
+			return fmt.Errorf("stat %s: %w", name, err)
 		}
 		if st.Size != want.size { // asked first: a large file need not be read
 			return foreign(dir, name, "has changed since a demo wrote it")
@@ -324,7 +324,7 @@ func (c *claimed) complete() error {
 	}
 	marker := path.Join(c.dir, MarkerName)
 	if err := c.Remove(marker); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("replacing the marker: %w", err)
+		return fmt.Errorf("replacing the marker file: %w", err)
 	}
 	if err := writeFile(c.FS, marker, text, true); err != nil {
 		return err

@@ -57,7 +57,7 @@ func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer
 		d.story.NumberRecords(int64(d.o.SeqFirst))
 	}
 	a := d.env.send(d.client, d.node, partition.AcksLeader, d.batches[by], faults)
-	a.claim(a.judged.Verdict != "", "a batch with a producer id is judged")
+	a.claim(a.judged.Verdict != "", "a batch with a producer id gets a sequence check")
 	return a
 }
 
@@ -148,7 +148,7 @@ func (d *dedup) resend() *Section {
 func duplicateClaim(a answer, base int64) {
 	a.claim(a.judged.Verdict == producer.Duplicate.String() && a.code == kerr.None &&
 		a.base == base && a.judged.BaseOffset == base && a.wrote(0),
-		"a duplicate is answered with its old offsets and writes nothing")
+		"a duplicate gets its original offsets and writes nothing")
 }
 
 func outOfOrderClaim(a answer) {

@@ -17,7 +17,7 @@ import (
 )
 
 // ErrClaim: something that a demo is about to print does not hold. Nothing was printed.
-var ErrClaim = errors.New("a claim of the demo does not hold")
+var ErrClaim = errors.New("demo assertion failed")
 
 // Do runs a demo with the engine and gives what there is to print. With o.Dir empty it
 // runs in a memory of its own and fsys may be nil; otherwise o.Dir is a directory in fsys,
@@ -100,7 +100,7 @@ func (e *env) run(name string) (sections []Section, err error) {
 		case "recovery":
 			made = recoveryDemo(e)
 		default:
-			must(fmt.Errorf("there is no demo %q", name))
+			must(fmt.Errorf("unknown demo %q", name))
 		}
 	})
 	if err != nil {

@@ -34,7 +34,7 @@ func frameSection(e *env) *Section {
 	e.bytes.Frame = frame
 	route, err := wire.PeekRoute(frame)
 	must(err)
-	claim(int(route.Size) == len(body), "the length is that of the payload")
+	claim(int(route.Size) == len(body), "the frame length equals the payload size")
 
 	s := newSection("frame", "frame หนึ่งอัน · {routeBytes} byte แรกส่งงานต่อได้โดยไม่ต้องแตะ body",
 		wire.RouteSize)
@@ -105,7 +105,7 @@ func headerSection(e *env) *Section {
 	header, decoded, err := wire.DecodeProduce(v2)
 	must(err)
 	_, _, trap := wire.DecodeProduce(v1)
-	claim(trap != nil, "a body of version 13 behind header v1 is refused")
+	claim(trap != nil, "a version 13 body after header v1 is refused")
 
 	s := newSection("header-v2", "กับดักของ header v2")
 	s.say("sizes", "header v1 ยาว {v1Bytes} byte · header v2 ยาว {v2Bytes} byte", h1, h2)
@@ -138,7 +138,7 @@ func lengthSection(c *sim.Cluster) *Section {
 func leftConnection(c *sim.Cluster, size int32, actual int) string {
 	data := append(binary.BigEndian.AppendUint32(nil, uint32(size)), make([]byte, actual)...)
 	kind := wire.KindName(c.SendBytes(data))
-	claim(kind != "", "a frame of a wrong length is refused")
+	claim(kind != "", "a frame with a wrong length is refused")
 	return kind
 }
 
@@ -240,7 +240,7 @@ func acksClaims(acks int16, a answer) {
 		a.claim(a.wrote(1), "acks 0 and 1 write a record")
 	case partition.AcksAll:
 		a.claim(a.wrote(1) && a.code == kerr.NotEnoughReplicasAfterAppend && a.base == -1,
-			"acks -1 writes a record and says that there are not enough replicas")
+			"acks -1 writes a record and reports too few replicas")
 	default:
 		a.claim(a.wrote(0) && a.code == kerr.InvalidRequiredAcks && a.base == -1,
 			"other acks are refused and write nothing")

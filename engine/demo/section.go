@@ -42,7 +42,7 @@ func fill(template string, values []any) Line {
 		before, rest, _ := strings.Cut(template, "{")
 		name, after, ok := strings.Cut(rest, "}")
 		if !ok {
-			panic("demo: more values than places in " + template)
+			panic("demo: more values than placeholders in " + template)
 		}
 		value := valueOf(name, v)
 		text.WriteString(before)

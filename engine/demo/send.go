@@ -64,7 +64,7 @@ type answer struct {
 // claim ends the demo, unless what it says of this answer holds.
 func (a answer) claim(holds bool, what string) {
 	if !holds {
-		must(fmt.Errorf("%w: %s (request %d: judged %q, answered %v, base offset %d, "+
+		must(fmt.Errorf("%w: %s (request %d: verdict %q, error %v, base offset %d, "+
 			"log end %d to %d, %d bytes written)", ErrClaim, what, a.correlationID,
 			a.judged.Verdict, a.code, a.base, a.before, a.after, a.bytes))
 	}
@@ -81,7 +81,7 @@ func (e *env) send(c *sim.Client, n *sim.Replica, acks int16, records []byte, f 
 	r, err := c.Send(records, acks, f)
 	must(err)
 	if r.Result.Code == kerr.KafkaStorageError { // a disk's fault is no part of any lesson
-		must(fmt.Errorf("the broker can't write: %s", *r.Result.ErrorMessage))
+		must(fmt.Errorf("the broker cannot write: %s", *r.Result.ErrorMessage))
 	}
 	e.tap(true, r.Frame)
 	a := answer{correlationID: r.CorrelationID, heard: r.Response != nil, code: r.Result.Code,

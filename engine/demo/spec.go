@@ -24,46 +24,46 @@ const MaxNowMs = 1 << 62
 
 var flagNowMs = Flag{Name: "now-ms", JSON: "nowMs", Kind: KindInt, Default: "1700000000000",
 	Golden: "1700000000000", Max: MaxNowMs,
-	Help: "the broker's clock and the records' base timestamp, in ms"}
+	Help: "broker clock and base timestamp of the records, in Unix ms"}
 
 var flagDir = Flag{Name: "dir", JSON: "dir", Kind: KindPath,
-	Help: "directory to write segments to; absent: in memory"}
+	Help: "write the segments to this directory instead of memory"}
 
 var flagLang = Flag{Name: "lang", JSON: "lang", Kind: KindChoice, Choices: "th|en", Default: "th",
-	Help: "language of the output"}
+	Help: "output language"}
 
 var specs = []Spec{
 	{
 		Name: "produce", Commands: []string{"produce-demo"}, Function: "produceDemo",
 		GoldenName: "03-produce",
-		Summary:    "a produce request from its frame to its answer, and a torn tail",
+		Summary:    "trace a Produce request, from its bytes to the response",
 		Flags: []Flag{
-			AcksFlag("required acks of section offsets; all is -1, and the broker refuses others"),
+			AcksFlag("acks for the \"offsets\" section; all is the same as -1"),
 			{Name: "batches", JSON: "batches", Kind: KindInt, Default: "3", Golden: "3", Min: 1, Max: 64,
-				Help: "batches sent in section offsets"},
+				Help: "number of batches to send in the \"offsets\" section"},
 			{Name: "truncate-tail", JSON: "truncateTail", Kind: KindBool, Default: "false", Golden: "true",
-				Help: "also tear the file's tail, reopen it and cut it"},
+				Help: "also simulate a torn write, then truncate it in recovery"},
 			flagNowMs, flagLang, StoryFlag(), flagDir,
 		},
 	},
 	{
 		Name: "dedup", Commands: []string{"idem-demo", "dedup-demo"}, Function: "dedupDemo",
 		GoldenName: "07-idem",
-		Summary:    "the idempotent producer: resend, gap, overflow, restart",
+		Summary:    "show how an idempotent producer avoids duplicates",
 		Flags: []Flag{
 			{Name: "pid", JSON: "pid", Kind: KindInt, Default: "1000", Golden: "1000",
-				Max: math.MaxInt64 - 1, Help: "producer id; section limits uses the next one"},
+				Max: math.MaxInt64 - 1, Help: "producer id; the \"limits\" section also uses the next id"},
 			{Name: "seq", JSON: "seq", Kind: KindRange, Default: "7..9", Golden: "7..9", Max: 9999,
-				Help: "sequences of the batch whose ack is lost, first..last"},
+				Help: "first and last sequence number of the batch whose ack is lost"},
 			{Name: "resend", JSON: "resend", Kind: KindBool, Default: "false", Golden: "true",
-				Help: "also send that batch again"},
+				Help: "also resend the batch whose ack is lost"},
 			flagNowMs, flagLang, StoryFlag(), flagDir,
 		},
 	},
 	{
 		Name: "recovery", Commands: []string{"recovery-demo"}, Function: "recoveryDemo",
 		GoldenName: "recovery",
-		Summary:    "both recoveries: the torn tail is cut, the window is rebuilt",
+		Summary:    "show recovery: truncate a torn tail, rebuild producer state",
 		Flags:      []Flag{flagNowMs, flagLang, StoryFlag(), flagDir},
 	},
 }

@@ -50,7 +50,7 @@ func tornSection(e *env, c *sim.Cluster) *Section {
 	must(node.Start())
 	p, still := node.Log(), e.fileSize(file)
 	claim(still == torn && p.LogEnd() == end && p.TornBytes() == int64(part),
-		"opening finds the log's end and leaves the file as it is")
+		"opening finds the log end and leaves the file unchanged")
 	s.say("reopened", "เปิดใหม่ · log end offset ที่อ่านได้ {logEnd}", p.LogEnd())
 	s.say("still-long", "แต่ file ยังยาว {bytes} byte · O_APPEND เขียนที่ท้าย file จริง", still)
 	s.say("why-cut", "ไม่ใช่ที่ท้ายส่วนที่ครบ · ถ้าไม่ตัดทิ้ง batch ถัดไปจะไปนั่งหลังขยะ")
@@ -65,7 +65,7 @@ func (s *Section) cut(e *env, c *sim.Cluster, file string) {
 	must(err)
 	after, end := e.fileSize(file), p.LogEnd()
 	claim(after == r.Kept && r.Dropped > 0 && (!r.HasLast || r.LastOffset == end-1),
-		"the file is cut behind its last whole batch")
+		"the file is truncated after its last complete batch")
 	s.say("scanned", "scan ไป {batches} batch", r.Batches)
 	if r.HasLast {
 		s.say("last-valid", "offset ที่ครบตัวสุดท้าย Some({offset})", r.LastOffset)

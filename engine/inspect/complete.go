@@ -10,7 +10,7 @@ import (
 	"kaenlog/engine/segment"
 )
 
-const indexRepair = "klog recover on the partition rebuilds the index"
+const indexRepair = "run klog recover on the partition to rebuild the index"
 
 // isClosed reports whether Kafka trusts the indexes of a segment that ends before next: it was
 // rolled, or its broker stopped cleanly. The indexes of any other segment may lag behind the log.
@@ -66,8 +66,8 @@ func (t *Target) requireComplete(all indexChecks) {
 		times.entries-tail.timeEntries > minUnindexedEntries &&
 		tail.end-tail.pos > minUnindexedEntries*segment.DefaultIndexIntervalBytes {
 		offsets.fault(offsets.entries*offsets.entrySize, 0, fmt.Sprintf(
-			"entries are missing: the time index has %d for the log from byte %d on, and this has none; %s",
-			times.entries-tail.timeEntries, tail.pos, indexRepair))
+			"entries are missing: none for the log from byte %d on, where the time index has %d; %s",
+			tail.pos, times.entries-tail.timeEntries, indexRepair))
 	}
 }
 

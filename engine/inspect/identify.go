@@ -18,7 +18,7 @@ func (r *reader) identify() {
 	if f.Named = f.isSegment(); !f.Named {
 		f.Base = r.firstOffset()
 	} else if r.kraft {
-		r.wrongName = ErrNotALog.WithMsg("name and contents differ: this is a KRaft snapshot")
+		r.wrongName = ErrNotALog.WithMsg("wrong file name: this is a KRaft snapshot")
 		return
 	}
 	r.base = f.Base
@@ -35,7 +35,7 @@ func (r *reader) identify() {
 	}
 	r.base = first.First
 	r.wrongName = ErrNotALog.WithMsg(fmt.Sprintf(
-		"name and contents differ: the name says offset %d, but the batches start at %d (%s)",
+		"wrong file name: it has base offset %d, but the batches start at %d (%s)",
 		f.Base, r.base, segment.FileName(r.base, segment.LogSuffix)))
 }
 

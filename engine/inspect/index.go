@@ -292,13 +292,13 @@ func (w *walker) reportIndex(c *indexCheck) {
 		w.fault(fault)
 	}
 	if c.neverSynced {
-		w.note(label, "no entries, as after a power cut: this engine needs none, but Kafka does; %s",
+		w.note(label, "no entries, as after a power cut: klog does not need them, but Kafka does; %s",
 			indexRepair)
 		return
 	}
 	if c.err != nil {
 		if errors.Is(c.err, fs.ErrNotExist) && w.single == nil && len(c.faults) == 0 {
-			w.routine(label, "index missing: reading by offset takes longer")
+			w.routine(label, "index missing: lookups by offset are slower")
 		}
 		return
 	}
@@ -307,13 +307,13 @@ func (w *walker) reportIndex(c *indexCheck) {
 		text += ", then " + bytesText(zeros) + " of zeros"
 	}
 	if c.unchecked > 0 {
-		text += fmt.Sprintf(", pointing into damage %d", c.unchecked)
+		text += fmt.Sprintf(", entries in damaged ranges %d", c.unchecked)
 	}
 	if c.pastEnd > 0 {
 		w.note(label, lostTailNote, c.pastEnd)
 	}
 	if c.wrong > 0 {
-		w.note(label, "%s, wrong %d; if the log is right, klog recover on it rebuilds the index",
+		w.note(label, "%s, wrong entries %d; if the log is intact, klog recover rebuilds the index",
 			text, c.wrong)
 	} else {
 		w.routine(label, "%s", text)

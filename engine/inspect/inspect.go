@@ -12,20 +12,20 @@ import (
 // The kinds of errors of this package.
 var (
 	// ErrNoSegment: the directory holds no file with a segment's name.
-	ErrNoSegment = kerr.New(kerr.KafkaStorageError, "no segment in this directory")
+	ErrNoSegment = kerr.New(kerr.KafkaStorageError, "no segment (.log file) in this directory")
 
 	// ErrNotAFile: a device, a pipe, or a symbolic link that does not lead to a directory.
-	ErrNotAFile = kerr.New(kerr.KafkaStorageError, "neither an ordinary file nor a directory")
+	ErrNotAFile = kerr.New(kerr.KafkaStorageError, "not a regular file or a directory")
 
 	// ErrNotALog: the file is not a torn log, so nothing was changed. The message says why.
-	ErrNotALog = kerr.New(kerr.KafkaStorageError, "not a torn log")
+	ErrNotALog = kerr.New(kerr.KafkaStorageError, "not a log segment with a torn tail")
 
 	// ErrChanged: the file grew or shrank between being scanned and being cut. Nothing was
 	// cut; somebody else writes to it.
-	ErrChanged = kerr.New(kerr.KafkaStorageError, "the file changed while it was looked at")
+	ErrChanged = kerr.New(kerr.KafkaStorageError, "the file changed while it was being read")
 
 	// ErrInterrupted: Recover was asked to end before it had cut anything.
-	ErrInterrupted = kerr.New(kerr.KafkaStorageError, "interrupted, and nothing was changed")
+	ErrInterrupted = kerr.New(kerr.KafkaStorageError, "interrupted; nothing was changed")
 )
 
 // Target is what to look at.
@@ -143,7 +143,7 @@ func doing(what string, f *File, err error) error {
 
 // faultOf makes a fault of an error that says what is wrong with a file's bytes.
 func faultOf(e *kerr.Error, label string, pos, size int64) *Fault {
-	return &Fault{File: label, Pos: pos, Size: size, Reason: labelled(e, label).Error()}
+	return &Fault{File: label, Pos: pos, Size: size, Reason: reason(e, label)}
 }
 
 // labelled gives the same error in the file that a person knows; kerr moves a position that

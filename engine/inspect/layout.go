@@ -142,7 +142,7 @@ func (t *Target) listFiles(kafkaSwaps bool) (listing, error) {
 	}
 	entries, err := t.FS.ReadDir(t.Name) // follows a symbolic link
 	if err != nil && !e.Dir {
-		err = labelled(ErrNotAFile.WithMsg(ErrNotAFile.Msg+", but a link or special file").
+		err = labelled(ErrNotAFile.WithMsg(ErrNotAFile.Msg+" (a symbolic link or special file)").
 			WithCause(err), t.Label)
 	}
 	l := listing{dir: t.Name}

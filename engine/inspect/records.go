@@ -33,7 +33,7 @@ func (r *reader) decode(decoder Decoder, v Visitor) (d decoded) {
 	case !codec.Known():
 		return decoded{skipped: "unknown " + codec.String()}
 	case codec != batch.CodecNone && decoder == nil:
-		return decoded{skipped: "this build has no " + codec.String() + " decoder; the klog command has"}
+		return decoded{skipped: "this build has no " + codec.String() + " decoder; use the klog command"}
 	case size > limit:
 		return decoded{skipped: fmt.Sprintf("the batch is larger than %d MiB", limit>>20)}
 	}

@@ -170,7 +170,7 @@ func (p *repair) scan() error {
 	}
 	defer r.log.Close()
 	if p.NextOffset = f.Base; r.wrongName != nil {
-		p.Reason = labelled(r.wrongName, f.Label).Error()
+		p.Reason = reason(r.wrongName, f.Label)
 	}
 	for r.next() {
 		indexes.compare(&r.extent)
@@ -219,7 +219,7 @@ func (p *repair) visit(r *reader) {
 	case r.kind == zeroTail:
 		p.Preallocated, p.Reason = true, p.File+": "+preallocated(&r.extent)
 	default:
-		p.Reason = labelled(r.fault, p.File).Error()
+		p.Reason = reason(r.fault, p.File)
 	}
 	isOld := r.kind == oldMessage || r.kind == misplaced && r.head.Magic() != batch.Magic
 	if isOld && p.Reason != "" && p.oldBehind == nil {
@@ -228,7 +228,7 @@ func (p *repair) visit(r *reader) {
 }
 
 var (
-	errKRaft       = ErrNotALog.WithMsg("this is a KRaft snapshot, which is only valid whole")
+	errKRaft       = ErrNotALog.WithMsg("this is a KRaft snapshot, which must stay complete")
 	errMetadataLog = ErrNotALog.WithMsg(
 		"this is a KRaft metadata log, which must not lose batches: restore it from another controller")
 )
@@ -245,15 +245,15 @@ func (p *repair) refusal(r *reader) *kerr.Error {
 	case p.Kept > 0 || p.Dropped == 0:
 		return nil
 	case !r.f.holdsBatches():
-		return ErrNotALog.WithMsg("not a log: name the .log file or its directory instead")
+		return ErrNotALog.WithMsg("not a log segment: specify the .log file or its directory")
 	case r.f.Named && r.startsLikeABatch():
 		return nil
 	case p.Behind.Batches > 0:
-		return ErrNotALog.WithMsg(fmt.Sprintf("not a torn log: no batch at its start, "+
-			"but %d intact from byte %d on", p.Behind.Batches, p.Behind.Pos))
+		return ErrNotALog.WithMsg(fmt.Sprintf("not a torn tail: the file does not start with a batch, "+
+			"but intact batches (%d) follow from byte %d", p.Behind.Batches, p.Behind.Pos))
 	}
 	start := r.find.Peek(0)
-	return ErrNotALog.WithMsg(fmt.Sprintf("not a torn log: it starts with %q, not with a batch",
+	return ErrNotALog.WithMsg(fmt.Sprintf("not a log segment: it starts with %q, not with a batch",
 		start[:min(len(start), 8)]))
 }
 
@@ -264,7 +264,8 @@ func (p *repair) apply(interrupted func() bool) (err error) {
 		}
 	}
 	if err = p.repairSidecars(); err != nil && p.Dropped > 0 {
-		err = fmt.Errorf("%s was cut; repeat the command to update the files beside it: %w", p.File, err)
+		err = fmt.Errorf("%s was truncated; run recover again to update its indexes and snapshots: %w",
+			p.File, err)
 	}
 	return err
 }

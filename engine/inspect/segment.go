@@ -52,7 +52,7 @@ func (w *walker) segment(f *File, number, files int) (*Sum, error) {
 		s.fault(faultOf(r.wrongName, f.Label, 0, 0))
 	}
 	if f.kafkaSwap {
-		w.note(f.Label, "from an unfinished compaction: read as the segment that Kafka makes of it")
+		w.note(f.Label, "from an unfinished compaction: read as the segment it becomes on startup")
 	}
 	for !w.v.Stop() && r.next() {
 		indexes.compare(&r.extent)
@@ -174,7 +174,7 @@ func (s *segmentWalk) finish() {
 	s.endRun()
 	f := s.r.f
 	if s.sum.Old > 0 {
-		s.note(f.Label, "messages of magic 0 and 1: valid CRC, not decoded")
+		s.note(f.Label, "old-format messages (magic 0 or 1): valid CRC, not decoded")
 	}
 	if s.r.kraft && !s.footer {
 		s.fault(faultOf(batch.ErrTorn.WithMsg("the KRaft snapshot has no footer"), f.Label, f.Size, 0))

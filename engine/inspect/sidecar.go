@@ -43,7 +43,7 @@ func (w *walker) sidecar(f *File) bool {
 		if f.format == metadataName && f.Size == 0 && errors.Is(err, kafkafmt.ErrDamaged) {
 			fault.Reason += ", so Kafka does not start; " + metadataRepair
 		} else if path.Base(f.name) == logStartsName {
-			fault.Reason += "; without this file, Kafka serves records again that were deleted"
+			fault.Reason += "; without this file, Kafka serves deleted records again"
 		}
 		w.fault(fault)
 		return false

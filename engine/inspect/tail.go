@@ -58,7 +58,7 @@ func (t *Target) truncate(c cut, interrupted func() bool) (saved string, err err
 	if c.save {
 		suffix, err := t.keep(log, f, c.pos, interrupted)
 		if err != nil {
-			return "", doing("keeping the tail of ", f, err)
+			return "", doing("saving the tail of ", f, err)
 		}
 		// Bytes that were added meanwhile are not in the copy, so they must not be cut.
 		if err = c.unchanged(log); err == nil && interrupted() {
@@ -69,10 +69,10 @@ func (t *Target) truncate(c cut, interrupted func() bool) (saved string, err err
 			return "", err
 		}
 		saved = f.Label + suffix
-		syncing = "its tail is in " + saved + ", syncing "
+		syncing = "the tail is saved in " + saved + ", syncing "
 	}
 	if err := log.Truncate(c.pos); err != nil {
-		return "", doing("cutting ", f, err)
+		return "", doing("truncating ", f, err)
 	}
 	if err := log.Sync(); err != nil {
 		return "", doing(syncing, f, err)

@@ -90,7 +90,7 @@ func (w *walker) otherFiles() {
 		switch {
 		case f.badSwap:
 			w.fault(faultOf(kafkafmt.ErrDamaged.WithMsg("damaged, and Kafka would replace the old "+
-				"segments with it; klog recover --salvage keeps those"), f.Label, 0, 0))
+				"segments with it; use klog recover --salvage to keep them"), f.Label, 0, 0))
 		case f.leftover != "":
 			w.note(f.Label, "leftover file, not checked: %s", f.leftover)
 		case f.isSegment(), f.regular && f.format == kraftSuffix, w.indexesASegment(f):

@@ -29,7 +29,7 @@ func TestAWalkGoesOnBehindABatchWhoseCRCDiffers(t *testing.T) {
 		c[bit/8] ^= 1 << (bit % 8)
 		put(t, fsys, name, c)
 		s := walk(t, fsys, name, false)
-		if len(s.all) != 6 || !strings.HasPrefix(s.all[3], "fault 71 0 "+name+": at byte 88: the CRC") ||
+		if len(s.all) != 6 || !strings.HasPrefix(s.all[3], "fault 71 0 "+name+": at byte 88: CRC mis") ||
 			s.all[4] != "batch 152 3..3 none" || s.all[5] != "end 2 2 0 1 4" {
 			t.Fatalf("bit %d: %q", bit, s.all)
 		}
@@ -82,8 +82,8 @@ func TestWhatABatchCanBe(t *testing.T) {
 		{"a message of magic 1, then zeros", append(old(0), make([]byte, 40)...),
 			[]string{"begin 0 77", "old 0 0", "end 0 0 1 0 1"}},
 		{"a damaged message of magic 1", append(old(0)[:36], 'x'),
-			[]string{"begin 0 37", "fault 0 0 " + name + ": at byte 16: a message of an old format: " +
-				"magic is 1, allowed is 2: at byte 12: the CRC differs: ", "end 0 0 0 1 0"}},
+			[]string{"begin 0 37", "fault 0 0 " + name + ": at byte 16: old message format: " +
+				"magic is 1, expected 2: at byte 12: CRC mismatch: ", "end 0 0 0 1 0"}},
 		{"one between good ones", append(append(old(0), append(old(1)[:36], 'x')...), old(2)...),
 			[]string{"begin 0 111", "old 0 0", "fault 37 0 ", "old 74 2", "end 0 0 2 1 3"}},
 	} {
@@ -126,7 +126,7 @@ func TestTheSegmentsOfADirectoryFollowEachOther(t *testing.T) {
 	s = walk(t, fsys, dir, false)
 	expect(t, s, "begin 0 220", "batch 0", "batch 71", "batch 152",
 		"fault 152 0 "+name+": at byte 152: offset out of order: lastOffset is 3, "+
-			"allowed is below 3", "end 2 3 0 1 3",
+			"expected below 3", "end 2 3 0 1 3",
 		"begin 3 71", "batch 0 3..3", "end 1 1 0 0 4")
 }
 
@@ -153,7 +153,7 @@ func TestADirectoryWithASegmentsNameIsAFault(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := walk(t, fsys, dir, false)
-	if !strings.HasPrefix(s.all[0], "fault 0 0 "+dir+"/00000000000000000004.log: a segment's file") {
+	if !strings.HasPrefix(s.all[0], "fault 0 0 "+dir+"/00000000000000000004.log: segment file is") {
 		t.Errorf("got %q", s.all)
 	}
 	at := &inspect.Target{FS: fsys, Name: dir, Label: dir}

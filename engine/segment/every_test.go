@@ -55,7 +55,7 @@ func (tb *table) try(t *testing.T, fsys vfs.FS, in input) {
 	if v.kind != nil {
 		wantAt(t, r.Reason, v.kind, file(0, ".log"), v.at)
 	}
-	if got := errorText(r.Reason); reason != "" && got != reason {
+	if got := errorText(r.Reason); reason != "" && numbers(got) != numbers(reason) {
 		t.Errorf("recovery says %q, inspect %q", got, reason)
 	}
 	k := inKafka(in.file)

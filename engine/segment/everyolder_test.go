@@ -2,6 +2,7 @@ package segment_test
 
 import (
 	"bytes"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -26,7 +27,7 @@ func TestVerifyAndAReaderNameTheSameDamage(t *testing.T) {
 			verified, read, suspect := "", "", false
 			if s := walkToFault(t, fsys, dir); s.fault != nil {
 				verified = named(s.fault.Reason)
-				suspect = s.fault.Pos == int64(at) && bit < 64 && strings.Contains(verified, "suspect")
+				suspect = s.fault.Pos == int64(at) && bit < 64 && strings.Contains(s.fault.Reason, "suspect")
 			}
 			l := open(t, fsys, segment.Config{})
 			if err := readThrough(t, l); err != nil {
@@ -52,8 +53,13 @@ func TestVerifyAndAReaderNameTheSameDamage(t *testing.T) {
 		"by nobody", both, nobody)
 }
 
+var (
+	number   = regexp.MustCompile(`0x[0-9a-f]+|-?\d+`)
+	expected = regexp.MustCompile(`, (allowed is|expected|computed) .*`)
+)
+
+// numbers returns an error's file, position and values. Package inspect words the rest differently.
+func numbers(reason string) string { return strings.Join(number.FindAllString(reason, -1), " ") }
+
 // named is what an error names, without what would be allowed there.
-func named(reason string) string {
-	place, _, _ := strings.Cut(reason, ", allowed is ")
-	return place
-}
+func named(reason string) string { return numbers(expected.ReplaceAllString(reason, "")) }

@@ -56,13 +56,13 @@ func TestAByteChangedByHandIsNamedByVerifyAndByARead(t *testing.T) {
 		reason    string
 	}{
 		{213 + 8, 213 + 8, "not a record batch: length is "},
-		{213 + 10, 213 + 8, "the bytes end inside a batch: length is "},
+		{213 + 10, 213 + 8, "incomplete batch: length is "},
 		{213 + 5, 213, "offset out of order: lastOffset is "},
 		{213 + 16, 213 + 16, "not a record batch: magic is "},
-		{213 + 20, 213 + 17, "the CRC differs: crc is "},
-		{213 + 50, 213 + 17, "the CRC differs: crc is "},
-		{502 + 200, 502 + 17, "the CRC differs: crc is "},
-		{1277, 1141 + 17, "the CRC differs: crc is "},
+		{213 + 20, 213 + 17, "CRC mismatch: stored "},
+		{213 + 50, 213 + 17, "CRC mismatch: stored "},
+		{502 + 200, 502 + 17, "CRC mismatch: stored "},
+		{1277, 1141 + 17, "CRC mismatch: stored "},
 	} {
 		changed := bytes.Clone(good)
 		changed[c.at] ^= 0xa0

@@ -18,7 +18,9 @@ const promptHelp = `
   help COMMAND  show a command's options
   save FILE     write the commands so far to a new file
   reset         start again with an empty log
-  exit          leave; Tab completes, and the up arrow recalls a line
+  exit          quit
+
+Press Tab to complete a word, and the up arrow for earlier commands.
 `
 
 // prompter returns cli.Env's Prompt, or nil if standard input is not a terminal.
@@ -45,7 +47,7 @@ func prompt(s *scenario.Session, out io.Writer) error {
 		head, tail := string(runes[:pos]), string(runes[pos:])
 		return head[:strings.LastIndexByte(head, ' ')+1], complete(s, head), tail
 	})
-	fmt.Fprintln(out, `Try "send tea", then "show log". help lists the commands.`)
+	fmt.Fprintln(out, `Try "send tea", then "show log". Type "help" to list the commands.`)
 	for script := ""; ; {
 		line, err := editor.Prompt("> ")
 		switch {
@@ -55,7 +57,7 @@ func prompt(s *scenario.Session, out io.Writer) error {
 			fmt.Fprintln(out)
 			return nil
 		case err != nil:
-			return fmt.Errorf("prompting: %w", err)
+			return fmt.Errorf("reading the command: %w", err)
 		}
 		if strings.TrimSpace(line) != "" {
 			editor.AppendHistory(line)

@@ -26,7 +26,7 @@ func startPrompt(t *testing.T, args ...string) (*exec.Cmd, *os.File) {
 		t.Fatal(err)
 	}
 	program.Close() // so that reading ends with the command
-	press(t, person, "", "help lists the commands", "> ")
+	press(t, person, "", "to list the commands", "> ")
 	return cmd, person
 }
 

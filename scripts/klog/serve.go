@@ -33,27 +33,27 @@ const (
 	maxHeaderBytes = 16 << 10 // the query with them
 )
 
-const serveHelp = `klog serve-http: the demos over HTTP, as at the edge
+const serveHelp = `klog serve-http: serve the demos over HTTP
 
 usage: klog serve-http [--host HOST] [--port N] [--log text|json]
 
 flags:
-  --host HOST      the address to listen on, default 127.0.0.1: this machine alone
-  --port N         a whole number from 0 to 65535, default 8090; 0: any that is free
-  --log text|json  how each request is told on standard error, default text
-  --help           this text
+  --host HOST      address to listen on, default 127.0.0.1 (local connections only)
+  --port N         port to listen on, default 8090; 0 picks a free port
+  --log text|json  format of the request log on standard error, default text
+  --help           show this help
 
-It prints its address, answers until it is interrupted, then ends once the requests that run are
-answered, after 10 seconds at most. There is nothing to log in to and nothing is kept: give it
-another --host only where everybody there may use it.
+The server prints its address and runs until it is interrupted. It then waits up to 10 seconds
+for requests in progress. It stores nothing and has no authentication, so change --host only
+on a network that you trust.
 
 routes:
-  GET  /v1/demos             the demos and their flags
-  GET  /v1/demos/dedup       a run: text, or JSON with the header Accept: application/json;
-                             flags as parameters: ?resend&seq=7..9
-  POST /v1/play              the body is a scenario; text or JSON, as for a demo
-  POST /v1/inspect           the body is a segment file of up to 1 MiB
-  GET  /openapi.json         all this for programs
+  GET  /v1/demos             list the demos and their flags
+  GET  /v1/demos/dedup       run a demo; returns text, or JSON with Accept: application/json;
+                             flags are query parameters: ?resend&seq=7..9
+  POST /v1/play              run the scenario in the request body; returns text or JSON
+  POST /v1/inspect           dump the segment file in the request body, up to 1 MiB
+  GET  /openapi.json         the OpenAPI description of these routes
 `
 
 const serveUsage = "usage: klog serve-http [--host HOST] [--port N] [--log text|json]"
@@ -66,7 +66,7 @@ type server struct {
 
 // command makes klog serve-http a command of this program.
 func (s server) command() cli.Other {
-	return cli.Other{Name: "serve-http", Summary: "the demos over HTTP, until it is interrupted",
+	return cli.Other{Name: "serve-http", Summary: "serve the demos over HTTP",
 		Run: s.run}
 }
 
@@ -79,7 +79,7 @@ type settings struct {
 
 var serveFlags = []demo.Flag{
 	{Name: "host", Kind: demo.KindPath, Default: "127.0.0.1",
-		Use: "an address or a name of this machine"},
+		Use: "an IP address or a host name of this machine"},
 	{Name: "port", Kind: demo.KindInt, Default: "8090", Max: 65535},
 	{Name: "log", Kind: demo.KindChoice, Default: "text", Choices: "text|json"},
 }
@@ -116,7 +116,7 @@ func (s server) serve(o settings) error {
 	defer stderr.close()
 	log := slog.New(handler)
 	if addr, ok := listener.Addr().(*net.TCPAddr); ok && !addr.IP.IsLoopback() {
-		log.Warn("not this machine alone: whoever reaches the address may use it")
+		log.Warn("listening on a non-loopback address without authentication")
 	}
 	if _, err := fmt.Fprintf(s.stdout, "http://%s/v1/demos\n", listener.Addr()); err != nil {
 		listener.Close()
@@ -158,7 +158,7 @@ func (s server) until(web *http.Server, listener net.Listener, log *slog.Logger)
 	defer cancel()
 	err := web.Shutdown(ctx)
 	if errors.Is(err, context.DeadlineExceeded) {
-		log.Warn("requests that took too long were given up")
+		log.Warn("shutdown timed out; aborted the requests in progress")
 		return web.Close()
 	}
 	return err

@@ -183,7 +183,7 @@ var specs = []spec{
 	{
 		name: "replicate", args: optionalBroker,
 		options: onLog(),
-		summary: message{"one fetch by a follower; without a name, all until nothing changes",
+		summary: message{"make a follower fetch once; by default, all fetch until caught up",
 			"ให้ follower fetch หนึ่งครั้ง ถ้าไม่ระบุคือทุกตัวจนไม่มีอะไรเปลี่ยน"},
 	},
 	{
@@ -192,7 +192,7 @@ var specs = []spec{
 	},
 	{
 		name: "heal", args: optionalBroker,
-		summary: message{"reconnect an isolated broker; without a name, all",
+		summary: message{"reconnect an isolated broker; by default all",
 			"ให้ broker กลับมาติดต่อตัวอื่นได้ ถ้าไม่ระบุคือทุกตัว"},
 	},
 	{
