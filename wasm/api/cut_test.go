@@ -108,11 +108,11 @@ func TestBadOptionsOfCutsSayWhich(t *testing.T) {
 		{"cut", "at=7.5", "at", `invalid at "7.5": ` + bytes + "0 to 1425"},
 		{"cut", "at", "at", `invalid at "": ` + bytes + "0 to 1425"},
 		{"cut", "truncate=maybe", "truncate", `invalid truncate "maybe": use true or false`},
-		{"cut", "from=1", "from", `unknown option "from", known are at, truncate`},
+		{"cut", "from=1", "from", `unknown option "from": use at, truncate`},
 		{"every-cut", "from=1426", "from", `invalid from "1426": ` + bytes + "0 to 1425"},
 		{"every-cut", "to=x", "to", `invalid to "x": ` + bytes + "0 to 1425"},
 		{"every-cut", "from=700 to=699", "to", `invalid to "699": ` + bytes + "700 to 1425"},
-		{"every-cut", "at=1", "at", `unknown option "at", known are from, to`},
+		{"every-cut", "at=1", "at", `unknown option "at": use from, to`},
 	} {
 		told, err := Experiment(c.name, setsOf(strings.Fields(c.option)))
 		e := ErrorOf(err)

@@ -97,9 +97,9 @@ func TestBadOptionsOfInspectSayWhich(t *testing.T) {
 		{"records", "maybe", "records", `invalid records "maybe": use true or false`},
 		{"records", "", "records", `invalid records "": use true or false`},
 		{"name", "", "name", `invalid name "": use the path of a file`},
-		{"name", "a\x00", "name", `invalid name "a\x00": use a path in UTF-8`},
+		{"name", "a\x00", "name", `invalid name "a\x00": use a UTF-8 path`},
 		{"record", "true", "record", `unknown option "record", did you mean records?`},
-		{"dir", "x", "dir", `unknown option "dir", known are records, name`},
+		{"dir", "x", "dir", `unknown option "dir": use records, name`},
 	} {
 		_, err := Inspect(nil, []demo.Set{{Name: c.name, Text: c.text}})
 		e := ErrorOf(err)

@@ -69,7 +69,7 @@ func TestBadOptionsOfAPowerCutSayWhich(t *testing.T) {
 		{"cut", "page cache", "cut", `invalid cut "page cache": use receive, assign, ` +
 			"page-cache, sync, publish or answer"},
 		{"cuts", "sync", "cuts", `unknown option "cuts", did you mean cut?`},
-		{"seed", "1", "seed", `unknown option "seed", known are acks, syncFirst, cut`},
+		{"seed", "1", "seed", `unknown option "seed": use acks, syncFirst, cut`},
 	} {
 		told, err := Experiment("power-cut", []demo.Set{{Name: c.name, Text: c.text}})
 		e := ErrorOf(err)

@@ -98,7 +98,7 @@ func TestAStoryWithoutOptionsIsEmptyAndIdempotent(t *testing.T) {
 }
 
 func TestBadOptionsOfAStorySayWhich(t *testing.T) {
-	const moves = "send, lose-request, lose-ack, again:N with N a batch sent before, or restart"
+	const moves = "send, lose-request, lose-ack, restart, or again:N to resend batch N"
 	for _, c := range []struct{ name, text, field, message string }{
 		{"idempotent", "2", "idempotent", `invalid idempotent "2": use true or false`},
 		{"segmentBytes", "257", "segmentBytes", `invalid segmentBytes "257": use 0 or 256`},
@@ -106,7 +106,7 @@ func TestBadOptionsOfAStorySayWhich(t *testing.T) {
 		{"moves", "sent", "moves", `invalid moves "sent": use ` + moves},
 		{"moves", "again:1", "moves", `invalid moves "again:1": use ` + moves},
 		{"move", "send", "move", `unknown option "move", did you mean moves?`},
-		{"pid", "1", "pid", `unknown option "pid", known are idempotent, segmentBytes, moves`},
+		{"pid", "1", "pid", `unknown option "pid": use idempotent, segmentBytes, moves`},
 	} {
 		told, err := Experiment("resend", []demo.Set{{Name: c.name, Text: c.text}})
 		e := ErrorOf(err)

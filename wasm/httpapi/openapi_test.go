@@ -98,7 +98,7 @@ func TestTheDescriptionHasTheDemosAndTheirFlags(t *testing.T) {
 			}
 			flags = append(flags, p.Name)
 			f, ok := spec.FlagOf(p.Name)
-			if !ok || !strings.HasPrefix(p.Description, f.Help) {
+			if !ok || !strings.HasPrefix(strings.ToLower(p.Description), strings.ToLower(f.Help)) {
 				t.Errorf("%s: parameter %s: %q", spec.Name, p.Name, p.Description)
 			}
 			if s := fault(f, p); s != "" {

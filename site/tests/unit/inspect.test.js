@@ -94,8 +94,8 @@ test("damage is no rejection", async () => {
   const [fault] = result.items.filter(({ type }) => type === "fault");
   assert.ok(fault?.type === "fault");
   assert.deepEqual([fault.pos, fault.unread], [71, 0]);
-  assert.match(fault.reason, /^bytes: at byte 88: the CRC differs/);
-  assert.match(result.stderr, /^klog: dump: faults 1, the first: bytes: at byte 88/);
+  assert.match(fault.reason, /^bytes: at byte 88: CRC mismatch/);
+  assert.match(result.stderr, /^klog: dump: found 1 fault: bytes: at byte 88/);
 });
 
 test("numbers past 53 bits are decimal strings", async () => {
@@ -261,9 +261,9 @@ test("wrong options are refused as a demo's are", async () => {
     [{ records: null }, "records", /null/],
     [{ record: true }, "record", /did you mean records\?$/],
     [{ name: "" }, "name", /^invalid name "": use the path/],
-    [{ name: "a\0b" }, "name", /without zero bytes$/],
+    [{ name: "a\0b" }, "name", /without NUL bytes$/],
     [{ name: "\ud800" }, "name", /lone UTF-16 surrogate/],
-    [{ format: "json" }, "format", /known are records, name$/],
+    [{ format: "json" }, "format", /: use records, name$/],
     [{ "": "x" }, "", /^unknown option ""/],
   ];
   for (const [options, field, says] of rows) {

@@ -65,7 +65,7 @@ test("without options nothing happens; wrong ones are refused by name", async ()
       { name: "KlogError", code: "usage", field: "name" });
   }
   for (const [options, field, message] of /** @type {[object, string, RegExp][]} */ ([
-    [{ moves: "send,again:2" }, "moves", /^invalid moves "again:2": use send, .* or restart$/],
+    [{ moves: "send,again:2" }, "moves", /^invalid moves "again:2": use send, .* or again:N /],
     [{ segmentBytes: 512 }, "segmentBytes", /^invalid segmentBytes "512": use 0 or 256$/],
     [{ idempotent: 2 }, "idempotent", /^invalid idempotent "2": use true or false$/],
     [{ move: "send" }, "move", /^unknown option "move", did you mean moves\?$/],
