@@ -66,14 +66,18 @@ func (c *Config) Check() (warning string, err error) {
 
 // SettingsHelp describes the settings and klog serve's defaults, for people to read.
 func SettingsHelp() string {
-	var b strings.Builder
+	var ofBroker, ofTopic strings.Builder
 	for _, k := range meta.Keys(meta.Serve) {
-		fmt.Fprintf(&b, "  %-31s %s; %s\n", k.Name, k.Default, k.About)
+		b := &ofBroker
+		if k.Topic {
+			b = &ofTopic
+		}
+		fmt.Fprintf(b, "  %-31s %s; %s\n", k.Name, k.Default, k.About)
 		if len(k.KafkaNames) > 0 {
-			fmt.Fprintf(&b, "%36s(%s)\n", "", strings.Join(k.KafkaNames, ", "))
+			fmt.Fprintf(b, "%36s(%s)\n", "", strings.Join(k.KafkaNames, ", "))
 		}
 	}
-	return b.String()
+	return ofBroker.String() + "\nsettings that a topic can override:\n" + ofTopic.String()
 }
 
 // describeTopic lists the settings of a topic that has these overrides.
