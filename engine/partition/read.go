@@ -1,6 +1,9 @@
 package partition
 
-import "kaenlog/engine/batch"
+import (
+	"kaenlog/engine/batch"
+	"kaenlog/engine/segment"
+)
 
 // Read returns whole batches from offset on, all below the high watermark: see segment.Log.Read.
 func (p *Partition) Read(offset int64, maxBytes int) ([]byte, error) {
@@ -10,6 +13,11 @@ func (p *Partition) Read(offset int64, maxBytes int) ([]byte, error) {
 // Fetch appends the batches from offset up to the high watermark to dst: see segment.Log.Fetch.
 func (p *Partition) Fetch(dst []byte, offset int64, maxBytes int, minOne bool) ([]byte, error) {
 	return p.log.Fetch(dst, offset, p.HighWatermark(), maxBytes, minOne)
+}
+
+// Slice locates the bytes from offset up to the high watermark: see segment.Log.Slice.
+func (p *Partition) Slice(offset int64, maxBytes int, minOne bool) (segment.Slice, error) {
+	return p.log.Slice(offset, p.HighWatermark(), maxBytes, minOne)
 }
 
 // Available returns the size of the batches from offset up to the high watermark: see
