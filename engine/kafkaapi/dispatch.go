@@ -41,7 +41,7 @@ type handler func(*Broker, call, kmsg.Request) ([]byte, error)
 // 0, Fetch 10 and FindCoordinator. Kafka also advertises Produce 0 to 2 and refuses them.
 var apis = []api{
 	{kmsg.Produce, 0, 13, handlerOf((*Broker).produce)},
-	{kmsg.Fetch, 4, 11, handlerOf((*Broker).fetch)},
+	{kmsg.Fetch, 4, 18, handlerOf((*Broker).fetch)},
 	{kmsg.ListOffsets, 1, 10, handlerOf((*Broker).listOffsets)},
 	{kmsg.Metadata, 0, 13, handlerOf((*Broker).metadata)},
 	{kmsg.FindCoordinator, 0, 6, handlerOf((*Broker).findCoordinator)},

@@ -1,6 +1,9 @@
 package kafkaapi
 
 import (
+	"cmp"
+	"math"
+
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/broker"
@@ -8,9 +11,17 @@ import (
 	"kaenlog/engine/partition"
 )
 
-// maxFetchBytes caps the records of one response, like Kafka's fetch.max.bytes of 55 MiB. It is
-// lower because records pass through memory here, to have their CRC checked.
-const maxFetchBytes = 4 << 20
+// The first versions of Fetch with a feature.
+const (
+	fetchReplicaState  = 15
+	fetchCurrentLeader = 16
+)
+
+// maxRecordBytes leaves room in a frame, whose length is an int32, for the other fields.
+const maxRecordBytes = math.MaxInt32 - 4*maxRequestBytes
+
+// fetchEntries are the partitions of a fetch. Their topics are given by topicKey.
+type fetchEntries = partitionSet[broker.FetchEntry]
 
 // fetch always answers with session id 0, which tells the client to send full requests.
 //
@@ -19,67 +30,80 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) ([]byte, error) {
 	if req.SessionEpoch != 0 && req.SessionEpoch != -1 {
 		return c.frame(&kmsg.FetchResponse{ErrorCode: int16(kerr.FetchSessionIDNotFound)}, 0), nil
 	}
-	var known, unknown partitionSet[broker.FetchEntry]
-	for _, t := range req.Topics {
-		found := b.core.Metadata().Topic(t.Topic)
-		for _, p := range t.Partitions {
-			e := broker.FetchEntry{Partition: partitionOf(found, p.Partition), Offset: p.FetchOffset,
-				MaxBytes: int(p.PartitionMaxBytes), LeaderEpoch: max(p.CurrentLeaderEpoch, broker.NoEpoch)}
-			if found.Has(p.Partition) {
-				*known.at(t.Topic, p.Partition) = e
-			} else {
-				e.Err, e.LogStart, e.HighWatermark = partition.ErrUnknownPartition, -1, -1
-				*unknown.at(t.Topic, p.Partition) = e
-			}
-		}
+	if len(req.Topics) == 0 {
+		return c.frame(&kmsg.FetchResponse{ErrorCode: int16(kerr.CodeOf(c.injected("")))}, 0), nil
 	}
-	// The unknown partitions come last in the response, and do not end a wait.
-	entries, readable := known, len(known.values)
-	for i, e := range unknown.values {
-		*entries.at(unknown.keys[i].topic, e.Index) = e
+	entries, readable, injected := b.fetchEntries(c, req)
+	replica := req.ReplicaID
+	if req.Version >= fetchReplicaState {
+		replica = req.ReplicaState.ID
 	}
-	f := &broker.Fetch{MinBytes: int(req.MinBytes), MaxBytes: min(int(req.MaxBytes), maxFetchBytes),
-		MaxWaitMs: int64(req.MaxWaitMillis), FromReplica: req.ReplicaID >= 0,
-		Entries: entries.values[:readable]}
-	if frame := b.read(c, req, f, &entries, false); frame != nil {
-		return frame, nil
+	limit := min(int64(req.MaxBytes), b.core.Metadata().Settings.FetchMaxBytes, maxRecordBytes)
+	f := &broker.Fetch{MinBytes: int(req.MinBytes), MaxWaitMs: int64(req.MaxWaitMillis),
+		MaxBytes: int(limit), FromReplica: replica >= 0, Entries: entries.values[:readable]}
+	r := &fetchResponse{version: req.Version, readCommitted: req.IsolationLevel == 1,
+		toReplica: f.FromReplica}
+	if b.prepare(f, r); !f.Satisfied() && !injected && c.conn.Wait != nil {
+		r.release(f.Entries)
+		b.await(c.conn, f)
+		b.prepare(f, r)
 	}
-	b.await(c.conn, f)
-	return b.read(c, req, f, &entries, true), nil
+	for i := range f.Entries {
+		b.reportRead(f.Entries[i].Err)
+	}
+	r.encode(c, b.core, &entries, readable)
+	if c.stream != nil {
+		*c.stream = r.stream
+		return nil, nil
+	}
+	return r.bytes()
 }
 
-// read returns the response to a fetch, or nil if it should wait first. The entries of f are the
-// first of all.
-func (b *Broker) read(c call, req *kmsg.FetchRequest, f *broker.Fetch,
-	all *partitionSet[broker.FetchEntry], waited bool) []byte {
-	var frame []byte
-	b.withWorkspace(func(w *workspace) {
-		w.records = b.core.Read(f, w.records[:0])
-		response, size := &kmsg.FetchResponse{}, len(w.records)
-		if !waited && !f.Satisfied() {
-			return
-		}
-		for name, run := range all.topics {
-			result := kmsg.FetchResponseTopic{Topic: name}
-			for _, e := range run {
-				result.Partitions = append(result.Partitions, fetchResult(e, req.IsolationLevel))
+// fetchEntries returns the partitions of a request. The first are readable. The others have an
+// error already, which ends a wait only if it is injected.
+func (b *Broker) fetchEntries(c call, req *kmsg.FetchRequest) (all fetchEntries, readable int,
+	injected bool) {
+	var refused fetchEntries
+	for _, t := range req.Topics {
+		key := c.topicKey(t.Topic, t.TopicID)
+		found, unknown := b.findTopic(c, key)
+		fault := c.injected(b.topicLabel(c, key))
+		injected = injected || fault != nil
+		for _, p := range t.Partitions {
+			e := broker.FetchEntry{Partition: partitionOf(found, p.Partition), Offset: p.FetchOffset,
+				MaxBytes: int(p.PartitionMaxBytes), LeaderEpoch: max(p.CurrentLeaderEpoch, broker.NoEpoch),
+				LastEpoch: p.LastFetchedEpoch, LogStart: -1, HighWatermark: -1}
+			switch {
+			case fault != nil || unknown != nil:
+				e.Err = cmp.Or(fault, unknown)
+			case !found.Has(p.Partition):
+				e.Err = partition.ErrUnknownPartition
+			default:
+				*all.at(key, p.Partition) = e
+				continue
 			}
-			response.Topics = append(response.Topics, result)
-			size += len(name) + 64*(1+len(run))
+			*refused.at(key, p.Partition) = e
 		}
-		frame = c.frame(response, size)
-	})
-	for _, e := range f.Entries {
-		b.reportRead(e.Err)
 	}
-	return frame
+	readable = len(all.values)
+	for i, e := range refused.values {
+		*all.at(refused.keys[i].topic, e.Index) = e
+	}
+	return all, readable, injected
+}
+
+// prepare reads the beginning of a response into r.
+func (b *Broker) prepare(f *broker.Fetch, r *fetchResponse) {
+	b.withWorkspace(func(w *workspace) {
+		r.buffer = pieceBuffers.Get().(*[]byte)
+		buffers := broker.FetchBuffers{Records: *r.buffer, Scratch: w.records}
+		b.core.Prepare(f, &buffers)
+		*r.buffer, w.records = buffers.Records, buffers.Scratch
+	})
 }
 
 // await is the long poll. The connection's wait is the timer for the fetch's deadline.
 func (b *Broker) await(conn *Conn, f *broker.Fetch) {
-	if conn.Wait == nil {
-		return
-	}
 	ready := make(chan struct{})
 	cancel := b.core.Await(f, func() { close(ready) })
 	defer cancel()
@@ -90,28 +114,10 @@ func (b *Broker) await(conn *Conn, f *broker.Fetch) {
 	}
 }
 
-func fetchResult(e broker.FetchEntry, isolation int8) kmsg.FetchResponseTopicPartition {
-	const readCommitted = 1
-	r := kmsg.NewFetchResponseTopicPartition()
-	r.Partition, r.ErrorCode, r.RecordBatches = e.Index, int16(wireCode(e.Err)), e.Records
-	if r.RecordBatches == nil {
-		r.RecordBatches = []byte{} // not null, which some clients cannot read
-	}
-	r.HighWatermark, r.LastStableOffset = e.HighWatermark, e.LastStable()
-	r.LogStartOffset = e.LogStart
-	// Kafka's list is null without read_committed, after an error in reading, and if no batch fits.
-	noneFits := len(e.Records) == 0 && e.Offset < e.HighWatermark && e.MaxBytes > 0
-	if e.Err == nil && isolation == readCommitted && !noneFits ||
-		e.Err == partition.ErrUnknownPartition {
-		r.AbortedTransactions = []kmsg.FetchResponseTopicPartitionAbortedTransaction{}
-	}
-	return r
-}
-
 // reportRead warns of a read that failed because of the log, not the request.
 func (b *Broker) reportRead(err error) {
-	switch wireCode(err) {
-	case kerr.None, kerr.OffsetOutOfRange, kerr.UnknownTopicOrPartition,
+	switch kerr.CodeOf(err) {
+	case kerr.None, kerr.OffsetOutOfRange, kerr.UnknownTopicOrPartition, kerr.UnknownTopicID,
 		kerr.NotLeaderOrFollower, kerr.FencedLeaderEpoch, kerr.UnknownLeaderEpoch:
 	default:
 		b.warn("reading the log: %v; check it with klog verify", err)

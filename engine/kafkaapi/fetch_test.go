@@ -19,9 +19,10 @@ func TestEveryAdvertisedVersionProducesAndFetches(t *testing.T) {
 			t.Errorf("Produce %d: %+v", version, r)
 		}
 	}
-	for version := int16(4); version <= 11; version++ {
+	for version := int16(4); version <= 18; version++ {
 		req := fetchRequest("t", 4)
-		req.Version, req.IsolationLevel = version, 1
+		req.Version, req.IsolationLevel, req.Topics[0].TopicID = version, 1, f.topicID("t")
+		req.ReplicaState.Default()
 		if r := f.fetch(req); len(r.RecordBatches) != 2*69 || r.HighWatermark != 6 ||
 			r.LastStableOffset != 6 || r.PreferredReadReplica != -1 {
 			t.Errorf("Fetch %d: %+v", version, r)
@@ -70,7 +71,11 @@ func TestALongPoll(t *testing.T) {
 }
 
 func TestFetchErrorsAndTheCapOnItsSize(t *testing.T) {
-	f := start(t, Config{})
+	var cfg Config
+	if err := cfg.Set("fetch.max.bytes", "3MiB"); err != nil {
+		t.Fatal(err)
+	}
+	f := start(t, cfg)
 	if r := f.fetch(fetchRequest("t", 0)); r.ErrorCode != 3 || r.HighWatermark != -1 {
 		t.Errorf("an unknown topic: %+v", r)
 	}
@@ -79,7 +84,7 @@ func TestFetchErrorsAndTheCapOnItsSize(t *testing.T) {
 		f.produce("t", large)
 	}
 	req := fetchRequest("t", 0)
-	if size := len(f.fetch(req).RecordBatches); size != 4*len(large) {
+	if size := len(f.fetch(req).RecordBatches); size != 3<<20 {
 		t.Errorf("%d bytes", size)
 	}
 	req.SessionID, req.SessionEpoch = 9, 1

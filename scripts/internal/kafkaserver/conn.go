@@ -23,8 +23,10 @@ type conn struct {
 	socket net.Conn
 	ctx    context.Context // ends when the server stops
 
-	in       *bufio.Reader
-	received int64 // of the current request
+	in         *bufio.Reader
+	received   int64       // of the current request
+	out        net.Buffers // a field, to avoid an allocation for each write
+	responding bool        // the current response has begun
 }
 
 func (c *conn) serve() {
@@ -75,16 +77,30 @@ func (c *conn) exchange(api *kafkaapi.Conn) error {
 	} else if err != nil {
 		return err
 	}
-	response, err := c.server.Broker.Handle(api, payload)
-	if response == nil {
-		return err
+	c.responding = false
+	err = c.server.Broker.Stream(api, payload, c.write)
+	if errors.Is(err, io.ErrUnexpectedEOF) && c.responding {
+		return io.EOF // the records were deleted while they were being sent
 	}
-	c.server.buffer(c, int64(len(response)))
-	c.socket.SetWriteDeadline(time.Now().Add(c.idle()))
-	if c.ctx.Err() != nil {
-		c.socket.SetWriteDeadline(time.Now().Add(stopTime))
+	return err
+}
+
+// write sends the next pieces of a response with one system call. Only they count as buffered.
+func (c *conn) write(pieces [][]byte) error {
+	var size int64
+	for _, piece := range pieces {
+		size += int64(len(piece))
 	}
-	_, err = c.socket.Write(response)
+	c.server.buffer(c, size)
+	if !c.responding { // one deadline for the whole response
+		c.responding = true
+		c.socket.SetWriteDeadline(time.Now().Add(c.idle()))
+		if c.ctx.Err() != nil {
+			c.socket.SetWriteDeadline(time.Now().Add(stopTime))
+		}
+	}
+	c.out = pieces
+	_, err := c.out.WriteTo(c.socket)
 	return err
 }
 

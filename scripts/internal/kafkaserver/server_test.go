@@ -1,6 +1,7 @@
 package kafkaserver
 
 import (
+	"bytes"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -235,6 +236,30 @@ func TestAConsumerThatDoesNotReadBlocksNobody(t *testing.T) {
 	producer.Write(append(produce(1, 1, 1), fetch(2, 0, 0)...))
 	producer.want(1)
 	producer.want(2)
+}
+
+func TestLargeResponsesToManyConsumersFitInASmallBuffer(t *testing.T) {
+	const batches, consumers = 40, 6
+	f := start(t, kafkaapi.Config{}, func(l *Limits) { l.BufferedBytes = 4 << 20 })
+	producer, request := f.dial(), produce(0, 1, 200_000)
+	for range batches {
+		producer.Write(request)
+		producer.want(0)
+	}
+	want, err := f.Broker.Handle(&kafkaapi.Conn{}, fetch(1, 0, 0)[wire.LenPrefix:])
+	if len(want) < batches*200_000 {
+		t.Fatalf("%d bytes, %v", len(want), err)
+	}
+	var all []client
+	for range consumers {
+		all = append(all, f.dial(fetch(1, 0, 0)))
+	}
+	got := make([]byte, len(want))
+	for _, c := range all { // the others wait with full socket buffers
+		if _, err := io.ReadFull(c, got); err != nil || !bytes.Equal(got, want) {
+			t.Fatalf("the response differs from Handle's: %v", err)
+		}
+	}
 }
 
 func TestStoppingAnswersALongPollAndClosesEveryConnection(t *testing.T) {

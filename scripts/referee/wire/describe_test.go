@@ -144,7 +144,7 @@ func (c *client) text(name string, v reflect.Value) string {
 	}
 	text := fmt.Sprint(v.Interface())
 	switch name {
-	case "NodeID", "ControllerID", "Leader", "Replicas", "ISR":
+	case "NodeID", "ControllerID", "Leader", "LeaderID", "Replicas", "ISR":
 		if v.Int() == int64(c.broker.nodeID()) {
 			return "(self)"
 		}

@@ -22,7 +22,7 @@ func fetchRequests(c *client) {
 	c.read("an empty log", 0)
 	c.fill(c.topic, 0, 2)
 	c.fill(c.topic, 1, 1)
-	for version := int16(4); version <= 11; version++ {
+	for version := int16(4); version <= 18; version++ {
 		c.ask(fmt.Sprint("version ", version),
 			fetch(version, c.topic, from(2, 0), from(0, 3), from(1, 9)))
 	}

@@ -27,7 +27,6 @@ const (
 var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) bool{
 	"apis": like(
 		`api-versions, version [0-4]: ApiKeys\.\w+: \S+ NONE`,
-		`api-versions, version [0-4]: ApiKeys\.Fetch: 4-18 4-11`,
 		`api-versions, version [34]: (Supported|Finalized)Features\S*: \S+ (NONE|-1)`,
 		`unsupported, newer \w+: Outcome: answered closed`),
 	"topic-creation": like(
@@ -65,10 +64,6 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`idempotence, epoch -2: \S+(ErrorCode: 47 0|`+onlyWeStore+`)`),
 
 	"fetch-sessions": like(`fetch, session \d, epoch 0: SessionID: \(id\) 0`),
-	"fetch-size": like(
-		`.*\.PartialBatchBytes: [1-9]\d* 0`,
-		`default-size, over 4 MiB: \S+RecordBatches(: 5 3|\[[34]\]\S+ \S+ NONE)`,
-		`segments, from an older segment: \S+RecordBatches(: 1 2|\[1\]\S+ NONE \S+)`),
 	"restart-window": like(
 		`restart, the first again: \S+(ErrorCode: 45 0|BaseOffset: -1 0|LogAppendTime: -1 now\+0)`),
 	"restart-epoch": like(

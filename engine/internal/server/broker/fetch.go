@@ -27,34 +27,34 @@ type FetchEntry struct {
 	Offset      int64
 	MaxBytes    int
 	LeaderEpoch int32 // as the client knows it
+	LastEpoch   int32 // of the batch before Offset, or NoEpoch; only Prepare checks it
 
-	// The outcome, set by Read. After an error both offsets are -1.
+	// The outcome, set by Read and Prepare. After an error both offsets are -1.
 	Err                     error
-	Records                 []byte // whole batches, from the one that holds Offset
+	Records                 []byte // from the batch that holds Offset
 	LogStart, HighWatermark int64
+
+	// Set by Prepare only.
+	Rest     Remainder // what follows Records
+	TooLarge bool      // there is a batch, but it exceeds a positive limit
+	Diverged *EpochEnd // if the client's log differs from this one before Offset
 
 	segment int64 // the base of the segment that Offset was in when the wait began
 }
 
-// Read answers a fetch with what is below the high watermarks now, in the order of its entries.
+// Read answers a scenario's fetch with what is below the high watermarks, in the order of entries.
 // The first batch that it finds ignores both size limits, so that a consumer always advances. The
 // records are appended to buf, which Read returns for reuse.
 //
 // Source: ReplicaManager.readFromLog, 4.1.0.
 //
-// Differs from Kafka: a read continues across segments, and never ends inside a batch.
+// Differs from Kafka: a read continues across segments, and never ends inside a batch. Released
+// transcripts show that. Prepare follows Kafka.
 func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 	start := len(buf)
 	for i := range f.Entries {
 		e, from := &f.Entries[i], len(buf)
-		e.Records, e.LogStart, e.HighWatermark = nil, -1, -1
-		var p *Partition
-		if p, e.Err = b.find(e.Partition); e.Err == nil {
-			e.Err = p.replica.CheckFetch(e.LeaderEpoch)
-		}
-		if e.Err == nil && f.FromReplica {
-			e.Err = unknownReplica(e.LeaderEpoch)
-		}
+		p := b.begin(f, e)
 		if e.Err == nil && !p.unpublished(e.Offset) {
 			//lesson:begin fetch-limit
 			used := from - start // by the earlier partitions
@@ -70,18 +70,35 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 	return buf
 }
 
-// Satisfied reports whether what Read has found is an answer: an error, or MinBytes of records. A
-// driver can save itself Await then.
+// begin clears an entry's outcome, and returns its partition. It sets e.Err if that cannot be read.
+func (b *Broker) begin(f *Fetch, e *FetchEntry) (p *Partition) {
+	e.Records, e.LogStart, e.HighWatermark = nil, -1, -1
+	e.Rest, e.TooLarge, e.Diverged = Remainder{}, false, nil
+	if p, e.Err = b.find(e.Partition); e.Err == nil {
+		e.Err = p.replica.CheckFetch(e.LeaderEpoch)
+	}
+	if e.Err == nil && f.FromReplica {
+		e.Err = unknownReplica(e.LeaderEpoch)
+	}
+	return p
+}
+
+// Size returns the size of the entry's records.
+func (e *FetchEntry) Size() int { return len(e.Records) + e.Rest.Len() }
+
+// Satisfied reports whether what Prepare has found is an answer: an error, a diverging epoch or
+// MinBytes of records. A driver can skip Await then.
 //
 // Source: ReplicaManager.fetchMessages, 4.1.0.
 func (f *Fetch) Satisfied() bool {
 	size := 0
-	for _, e := range f.Entries {
-		if size += len(e.Records); e.Err != nil {
+	for i := range f.Entries {
+		e := &f.Entries[i]
+		if size += e.Size(); e.Err != nil || e.Diverged != nil {
 			return true
 		}
 	}
-	return size >= f.MinBytes
+	return size >= min(f.MinBytes, f.MaxBytes) || f.MaxWaitMs <= 0
 }
 
 // LastStable returns the last stable offset. Without transactions, that is the high watermark.

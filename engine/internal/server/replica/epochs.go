@@ -74,10 +74,10 @@ func (c Epochs) from(start int64) Epochs {
 	return c
 }
 
-// end returns the largest known epoch up to the given one, and the offset at which it ends. If none
+// End returns the largest known epoch up to the given one, and the offset at which it ends. If none
 // is that old, it returns the given epoch and the first known offset. For NoEpoch or an epoch above
 // the latest, both results are NoEpoch.
-func (c Epochs) end(epoch int32, logEnd int64) (int32, int64) {
+func (c Epochs) End(epoch int32, logEnd int64) (int32, int64) {
 	if epoch == NoEpoch || epoch > c.Latest() {
 		return NoEpoch, NoEpoch
 	}

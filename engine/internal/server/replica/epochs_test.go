@@ -36,7 +36,7 @@ func TestWhereAnEpochEnds(t *testing.T) {
 	c := Epochs{{2, 3}, {4, 8}}
 	for epoch, want := range map[int32]string{NoEpoch: "-1 -1", 1: "1 3", 2: "2 8", 3: "2 8",
 		4: "4 10", 5: "-1 -1"} {
-		if got := fmt.Sprint(c.end(epoch, 10)); got != want {
+		if got := fmt.Sprint(c.End(epoch, 10)); got != want {
 			t.Errorf("epoch %d: got %s, want %s", epoch, got, want)
 		}
 	}

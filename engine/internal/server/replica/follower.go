@@ -65,7 +65,7 @@ func (r *Replica) Apply(res Response) error {
 //
 // Source: AbstractFetcherThread.getOffsetTruncationState, 4.1.0.
 func (r *Replica) divergence(res Response) int64 {
-	epoch, end := r.epochs.end(res.Epoch, r.log.LogEnd())
+	epoch, end := r.epochs.End(res.Epoch, r.log.LogEnd())
 	if epoch == res.Epoch {
 		return min(end, res.EpochEnd)
 	}

@@ -88,7 +88,7 @@ func (r *Replica) Serve(f Fetch) Response {
 		HighWatermark: r.log.HighWatermark()}
 	//lesson:begin compare-epochs
 	if res.Err == nil && f.LastEpoch != NoEpoch {
-		res.Epoch, res.EpochEnd = r.epochs.end(f.LastEpoch, res.End)
+		res.Epoch, res.EpochEnd = r.epochs.End(f.LastEpoch, res.End)
 		if res.Epoch == NoEpoch || f.Offset < res.Start {
 			res.Err = segment.ErrOffsetOutOfRange
 			return res

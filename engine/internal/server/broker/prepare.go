@@ -1,0 +1,107 @@
+package broker
+
+import (
+	"errors"
+
+	"kaenlog/engine/partition"
+	"kaenlog/engine/segment"
+)
+
+// PieceBytes is how much of a response is read at a time, apart from the end of a batch. It is
+// small enough to stay in the CPU's cache from the read over the CRC to the socket.
+const PieceBytes = 256 << 10
+
+// EpochEnd is a leader epoch, and the offset that follows its last record.
+type EpochEnd struct {
+	Epoch  int32
+	Offset int64
+}
+
+// FetchBuffers are the memory of Prepare, which reuses and grows them.
+type FetchBuffers struct {
+	Records []byte // the entries refer to it afterwards
+	Scratch []byte
+}
+
+// Prepare answers a fetch by Kafka's rules: each entry gets bytes of one segment, below the high
+// watermark and within both limits, and they may end inside a batch. The first batch of the
+// response ignores the limits.
+//
+// It reads about PieceBytes, so a small response is complete. Of a larger one it checks each
+// entry's first batch, whose damage is that entry's error, and leaves the bytes in Rest. No entry
+// has Records after one that has a Rest.
+//
+// Source: ReplicaManager.readFromLog and Partition.readRecords, 4.1.0.
+func (b *Broker) Prepare(f *Fetch, buffers *FetchBuffers) {
+	buffers.Records = buffers.Records[:0]
+	used := 0
+	for i := range f.Entries {
+		e := &f.Entries[i]
+		p := b.begin(f, e)
+		if e.Err == nil && e.LastEpoch >= 0 {
+			e.Diverged, e.Err = p.divergence(e.LastEpoch, e.Offset)
+		}
+		if e.Err == nil && e.Diverged == nil && !p.unpublished(e.Offset) {
+			limit := min(e.MaxBytes, f.MaxBytes-used)
+			readable := limit > 0 && e.Offset < p.Log.HighWatermark()
+			p.prepare(e, buffers, limit, used)
+			e.TooLarge = readable && e.Size() == 0
+		}
+		switch {
+		case e.Err == nil:
+			e.LogStart, e.HighWatermark = p.Log.Start(), p.Log.HighWatermark()
+			used += e.Size()
+		case IsDeleted(e.Err):
+			e.Err = partition.ErrUnknownTopic
+		}
+	}
+}
+
+// prepare finds an entry's records. The earlier entries have used some bytes of the response.
+func (p *Partition) prepare(e *FetchEntry, buffers *FetchBuffers, limit, used int) {
+	for {
+		if e.Rest.slice, e.Err = p.Log.Slice(e.Offset, limit, used == 0); e.Err != nil {
+			return
+		}
+		// ErrClosed means that the cleaner has just removed the segment, unless Slice returns it too.
+		if e.readFirst(buffers, PieceBytes-used); !errors.Is(e.Err, segment.ErrClosed) {
+			return
+		}
+	}
+}
+
+// readFirst reads the start of an entry's records. Without room, it only checks the first batch.
+func (e *FetchEntry) readFirst(buffers *FetchBuffers, room int) {
+	rest := &e.Rest
+	rest.offset = e.Offset
+	if room <= 0 {
+		probe := rest.slice
+		if buffers.Scratch, e.Err = probe.Append(buffers.Scratch[:0], 1); e.Err != nil {
+			*rest = Remainder{}
+		}
+		return
+	}
+	from := len(buffers.Records)
+	var err error
+	buffers.Records, err = rest.slice.Append(buffers.Records, room)
+	e.Records = buffers.Records[from:]
+	if rest.started = len(e.Records) > 0; !rest.started {
+		e.Err = err // damage is reported to the fetch that begins at it
+	}
+	if err != nil {
+		*rest = Remainder{}
+	}
+}
+
+// divergence compares the epoch of the client's last batch with this log. It returns nil if they
+// agree up to offset.
+func (p *Partition) divergence(lastEpoch int32, offset int64) (*EpochEnd, error) {
+	epoch, end := p.replica.Epochs().End(lastEpoch, p.Log.LogEnd())
+	switch {
+	case epoch == NoEpoch || offset < p.Log.Start():
+		return nil, segment.ErrOffsetOutOfRange
+	case epoch < lastEpoch || end < offset:
+		return &EpochEnd{epoch, end}, nil
+	}
+	return nil, nil
+}
