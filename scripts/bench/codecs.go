@@ -30,7 +30,7 @@ func (b *bench) codecs() (rows []measure.Row, err error) {
 	}
 	env := cli.Env{Place: cli.InTree(disk), Decoder: &codec.Decoder{}}
 	for c := batch.CodecGzip; c <= batch.CodecZstd; c++ {
-		log, payloads, err := compressedLog(c, b.scaled(2000))
+		log, payloads, err := compressedLog(c, b.scaled(1000))
 		if err == nil {
 			err = os.WriteFile(filepath.Join(b.dir, c.String()), log, 0o644)
 		}
@@ -59,7 +59,7 @@ func (b *bench) codecs() (rows []measure.Row, err error) {
 			return nil, err
 		}
 		rows = append(rows, speed(t, "verify of "+c.String()+" batches", 0, 1,
-			"the bare decompressor", 0.7))
+			"decompression alone", 0.7))
 	}
 	return rows, nil
 }

@@ -22,29 +22,26 @@ const compactionMapBytes = 128 << 20
 // larger pass's heap with its offset map.
 func (b *bench) compactions() ([]measure.Row, error) {
 	const smallSize, largeSize = 100 << 20, 1 << 30
-	var small, large, ratios, heaps []float64
-	for range b.longRounds {
-		s, _, err := b.compactOnce(int64(b.scaled(smallSize)))
-		if err != nil {
-			return nil, err
-		}
-		l, heap, err := b.compactOnce(int64(b.scaled(largeSize)))
-		if err != nil {
-			return nil, err
-		}
-		small, large = append(small, float64(s)), append(large, float64(l))
-		ratios = append(ratios, (float64(l)/largeSize)/(float64(s)/smallSize))
-		heaps = append(heaps, float64(heap)/compactionMapBytes)
+	large, heap, err := b.compactOnce(int64(b.scaled(largeSize))) // long enough to be steady
+	if err != nil {
+		return nil, err
 	}
-	heap := measure.SpreadOf(heaps)
+	var small, ratios []float64
+	for range b.longRounds {
+		took, _, err := b.compactOnce(int64(b.scaled(smallSize)))
+		if err != nil {
+			return nil, err
+		}
+		small = append(small, float64(took))
+		ratios = append(ratios, (float64(large)/largeSize)/(float64(took)/smallSize))
+	}
 	return []measure.Row{
-		{What: "time per byte to compact 1 GiB", Here: nanoseconds(measure.SpreadOf(large).Median),
-			Beside: "itself with 100 MiB; linear is 1",
-			There:  nanoseconds(measure.SpreadOf(small).Median),
-			Ratio:  measure.SpreadOf(ratios), Reach: 1.5, AtMost: true},
-		{What: "peak heap to compact 1 GiB",
-			Here:   fmt.Sprintf("%.0f MiB", heap.Median*(compactionMapBytes>>20)),
-			Beside: "its offset map", There: "128 MiB", Ratio: heap, Reach: 1.25, AtMost: true},
+		{What: "time per byte to compact 1 GiB", Here: rounded(large),
+			Beside: "100 MiB; linear is 1", There: nanoseconds(measure.SpreadOf(small).Median),
+			Ratio: measure.SpreadOf(ratios), Reach: 1.5, AtMost: true},
+		{What: "peak heap to compact 1 GiB", Here: fmt.Sprintf("%d MiB", heap>>20),
+			Beside: "its offset map", There: "128 MiB", Reach: 1.25, AtMost: true,
+			Ratio: measure.SpreadOf([]float64{float64(heap) / compactionMapBytes})},
 	}, nil
 }
 

@@ -74,10 +74,10 @@ func (b *bench) openings() ([]measure.Row, error) {
 	for _, o := range all {
 		times := float64(o.Bytes) / float64(first.Bytes)
 		row := measure.Row{
-			What: fmt.Sprintf("bytes read on opening with %s of 1 MiB",
+			What: fmt.Sprintf("bytes read to open a log with %s of 1 MiB",
 				counted(o.Older, "older segment")),
 			Here:   fmt.Sprintf("%d B (%d names listed, %s)", o.Bytes, o.Names, rounded(o.Took)),
-			Beside: "itself with 1", There: fmt.Sprintf("%d B", first.Bytes),
+			Beside: "1 older segment", There: fmt.Sprintf("%d B", first.Bytes),
 			Ratio: measure.Spread{Median: times, Least: times, Most: times},
 			Reach: 1.2, AtMost: true,
 		}
@@ -91,8 +91,8 @@ func (b *bench) memory() ([]measure.Row, error) {
 	producers := b.scaled(1_000_000)
 	each := ours.ProducerMemory(producers)
 	return []measure.Row{{
-		What: "memory a producer, 1,000,000 producers, five batches each",
-		Here: fmt.Sprintf("%.0f MB in all", each*float64(producers)/1e6), Beside: "–", There: "–",
+		What: "memory per producer, 1,000,000 producers, five batches each",
+		Here: fmt.Sprintf("%.0f MB in total", each*float64(producers)/1e6), Beside: "–", There: "–",
 		Ratio: measure.Spread{Median: each, Least: each, Most: each},
 		Reach: 256, AtMost: true, Unit: " B",
 	}}, nil

@@ -50,18 +50,21 @@ func (b *bench) largeSegments() (rows []measure.Row, err error) {
 			peak = max(peak, float64(measure.PeakRSS(cmd.ProcessState))/(1<<20))
 			return nil
 		}
-		t, err := b.compare(1, 1, once("small", func() error { return run(exit, "verify", small) }),
-			once("large", func() error { return run(exit, "verify", large) }))
-		salvaged := filepath.Join(at, "salvaged")
-		dumped := make(chan error) // only memory is measured from here on, so two can run at once
-		go func() { dumped <- run(exit, "dump", "--records", large) }()
-		if err := errors.Join(err, run(0, "recover", large, "--salvage", salvaged),
-			run(0, "verify", salvaged), os.RemoveAll(salvaged), <-dumped,
-			run(0, "recover", large)); err != nil {
+		t, err := measure.Compare(b.ctx, measure.Plan{Rounds: b.longRounds, Turns: 1, Ops: 1},
+			[]measure.Subject{once("small", func() error { return run(exit, "verify", small) }),
+				once("large", func() error { return run(exit, "verify", large) })})
+		if err == nil && state == "damaged" { // nine tenths of it are healthy, so this covers both
+			salvaged := filepath.Join(at, "salvaged")
+			dumped := make(chan error) // only memory is measured from here on, so two can run at once
+			go func() { dumped <- run(exit, "dump", "--records", large) }()
+			err = errors.Join(run(0, "recover", large, "--salvage", salvaged),
+				run(0, "verify", salvaged), os.RemoveAll(salvaged), <-dumped, run(0, "recover", large))
+		}
+		if err != nil {
 			return nil, err
 		}
 		rows = append(rows, measure.Row{What: "time to verify a " + state + " segment of 2 GiB",
-			Here: rounded(t.Op(1)), Beside: "itself with 200 MiB; linear is 10.2",
+			Here: rounded(t.Op(1)), Beside: "200 MiB; linear is 10.2",
 			There: rounded(t.Op(0)), Ratio: t.Speed(0, 1), Reach: 12, AtMost: true})
 		if peak > 0 {
 			rows = append(rows, measure.Row{What: "peak memory on a " + state + " segment of 2 GiB",

@@ -54,16 +54,17 @@ type options struct {
 func parseFlags(args []string, stderr io.Writer) (o options, err error) {
 	flags := flag.NewFlagSet("bench", flag.ContinueOnError)
 	flags.SetOutput(stderr)
-	flags.StringVar(&o.dir, "dir", "", "keep temporary files below this directory, whose disk is "+
-		"the one measured (default: .build of the repository)")
+	flags.StringVar(&o.dir, "dir", "", "directory for temporary files, which selects the disk to "+
+		"measure (default: .build of the repository)")
 	flags.StringVar(&o.out, "out", "", "write the results here, - for stdout (default: RESULTS.md "+
 		"of this module; with -only or -quick: stdout)")
 	only := flags.String("only", "", "the parts to run, separated by commas: "+
 		strings.Join(names(), ", "))
-	flags.IntVar(&o.rounds, "rounds", 5, "rounds of each comparison: more are slower and steadier")
-	flags.IntVar(&o.longRounds, "long-rounds", 3, "rounds of compaction, start, restart and stream")
-	flags.BoolVar(&o.quick, "quick", false, "try the benchmark out with one round of tiny sizes; "+
-		"the figures mean nothing")
+	flags.IntVar(&o.rounds, "rounds", 5, "rounds of each comparison; more rounds reduce noise")
+	flags.IntVar(&o.longRounds, "long-rounds", 3,
+		"rounds of large, compaction, start, restart and stream")
+	flags.BoolVar(&o.quick, "quick", false, "smoke test: one round with tiny sizes; "+
+		"the results are not meaningful")
 	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
 		return o, err
 	} else if err != nil {
@@ -161,7 +162,7 @@ func choose(only string) ([]part, error) {
 		}
 	}
 	if len(wanted) > 0 {
-		return nil, fmt.Errorf("no part is called %s", strings.Join(wanted, ", "))
+		return nil, fmt.Errorf("unknown part %s", strings.Join(wanted, ", "))
 	}
 	return chosen, nil
 }
@@ -174,7 +175,7 @@ type bench struct {
 	stderr io.Writer
 
 	versions []version      // set by klogVersions
-	kafka    *brokers.Kafka // set by allTargets
+	kafka    *brokers.Kafka // set by kafkaTargets
 }
 
 // all runs the chosen parts, and adds their rows to r.
@@ -191,7 +192,7 @@ func (b *bench) all(r *results) error {
 			return fmt.Errorf("%s: %w", p.name, err)
 		}
 		r.rows[p.table] = append(r.rows[p.table], rows...)
-		fmt.Fprintf(b.stderr, "        %.0f s, %.0f s in all\n", time.Since(start).Seconds(),
+		fmt.Fprintf(b.stderr, "        %.0f s, %.0f s in total\n", time.Since(start).Seconds(),
 			time.Since(begin).Seconds())
 	}
 	return nil

@@ -68,7 +68,7 @@ func TestARowHasTheRatioOfTheReleaseBesideOurs(t *testing.T) {
 	rows := compareFigure("w", []string{thisTree, release, kafkaFsync}, costs, nanoseconds).rows()
 	got := measure.Table(rows, release)
 	want := "| w | 20ns | " + release + " | 10ns | **0.50** | – | at least 0.95 | **missed** |\n" +
-		"| w | 20ns | " + kafkaFsync + " | 40ns | **2.00** | 4.00 | – | figure only |\n"
+		"| w | 20ns | " + kafkaFsync + " | 40ns | **2.00** | 4.00 | – | no target |\n"
 	if !strings.HasSuffix(got, want) {
 		t.Errorf("got\n%swant at the end\n%s", got, want)
 	}
@@ -86,7 +86,7 @@ func TestRowsArePrintedIfTheyCannotBeSaved(t *testing.T) {
 	if !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("%v, want an error for the missing directory", err)
 	}
-	for _, want := range []string{"figures mean nothing", "| franz-go (kgo)", "| bytes read on"} {
+	for _, want := range []string{"not meaningful", "| franz-go (kgo)", "| bytes read to"} {
 		if !strings.Contains(out.String(), want) {
 			t.Errorf("no %q in\n%s", want, &out)
 		}

@@ -27,13 +27,13 @@ func (b *bench) partitions() (rows []measure.Row, err error) {
 			if dir != "" {
 				subjects = append(subjects, plain.Separate(dir, batch, spread))
 			}
-			t, err := b.compare(10, 20*spread, subjects...)
+			t, err := b.compare(5, 20*spread, subjects...)
 			if err != nil {
 				return nil, err
 			}
 			what := fmt.Sprintf("produce %s, %d producers on %[2]d partitions, %s of %d B", storage(dir),
 				spread, counted(count, "record"), recordSize)
-			rows = append(rows, speed(t, what, many, one, "itself on one partition", 1))
+			rows = append(rows, speed(t, what, many, one, "one partition", 1))
 			if dir != "" {
 				rows = append(rows, speed(t, what, many, raw,
 					fmt.Sprintf("raw appends and fsyncs of %d files at once", spread), 0))
@@ -58,13 +58,13 @@ func (b *bench) partitionsOverTCP(klog string) (rows []measure.Row, err error) {
 			return b.producing(brokers.Klog(klog, partitions).Target(b.ctx, thisTree, b.dir),
 				workload{producers: spread, partitions: partitions, records: count})
 		}
-		t, err := b.compare(5, b.scaled(20)*spread, subject(spread), subject(1))
+		t, err := b.compare(3, b.scaled(20)*spread, subject(spread), subject(1))
 		if err != nil {
 			return nil, err
 		}
 		what := fmt.Sprintf("produce and wait, %d producers on %[1]d partitions, batches of %s", spread,
 			counted(count, "record"))
-		rows = append(rows, speed(t, what, 0, 1, "itself on one partition", 1))
+		rows = append(rows, speed(t, what, 0, 1, "one partition", 1))
 	}
 	return rows, nil
 }

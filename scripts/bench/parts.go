@@ -27,12 +27,12 @@ var parts = []part{
 		func(b *bench) ([]measure.Row, error) { return b.synced(1) }},
 	{"many", "produce with sync, 16 producers", engineTable, false,
 		func(b *bench) ([]measure.Row, error) { return b.synced(16) }},
-	{"release", "produce beside " + release, engineTable, false, (*bench).besideRelease},
+	{"release", "produce compared with " + release, engineTable, false, (*bench).besideRelease},
 	{"partitions", "produce to 16 partitions and to one", engineTable, false, (*bench).partitions},
 	{"scenario", "scenarios of 1,000 and 10,000 commands", engineTable, false, (*bench).scenarios},
 	{"replay", "scenarios of 50 and 100 commands in wasm", engineTable, false, (*bench).replay},
 	{"append", "segment append", engineTable, false, (*bench).appends},
-	{"visit", "visiting every record", engineTable, false, (*bench).visits},
+	{"visit", "iterating over records", engineTable, false, (*bench).visits},
 	{"recovery", "recovery scan", engineTable, false, (*bench).recoveries},
 	{"open", "opening with 1 to 1000 older segments", engineTable, false, (*bench).openings},
 	{"compaction", "compaction of 100 MiB and 1 GiB", engineTable, false, (*bench).compactions},
@@ -40,11 +40,13 @@ var parts = []part{
 
 	{"start", "klog serve: a start on an empty directory", serveTable, true, (*bench).starts},
 	{"restart", "klog serve: a start on a large segment", serveTable, false, (*bench).restarts},
-	{"tcp", "klog serve: produce beside " + release + ", and to 16 partitions", serveTable, false,
-		(*bench).overTCP},
+	{"tcp", "klog serve: produce compared with " + release + ", and to 16 partitions", serveTable,
+		false, (*bench).overTCP},
 	// Last, because they share a JVM that runs until the end.
 	{"serve", "klog serve: producers that wait for acks", serveTable, true, (*bench).besideOthers},
-	{"stream", "klog serve: writing and reading 1 GiB", serveTable, true, (*bench).streaming},
+	{"nosync", "klog serve: the same without fsync", serveTable, true, (*bench).unsynced},
+	{"stream", "klog serve: writing and reading 128 MiB", serveTable, true, (*bench).streaming},
+	{"read", "klog serve: reading 1 GiB", serveTable, true, (*bench).reading},
 }
 
 // The batch of the figures: 100 records of 100 bytes of key and value.
@@ -156,7 +158,7 @@ func visiting(name string, want uint64, visit franz.Visitor) measure.Subject {
 				return err
 			}
 			if sum != want {
-				return errors.New("other records were seen")
+				return errors.New("the decoders returned different records")
 			}
 		}
 		return nil
@@ -188,7 +190,7 @@ func (b *bench) visitsOf(batch []byte, crc bool) (rows []measure.Row, err error)
 	}
 	own := func() (uint64, error) { return ours.Visit(batch, crc) }
 	subjects := []measure.Subject{
-		visiting("this log", want, own),
+		visiting("klog", want, own),
 		visiting("franz-go (kmsg)", want, franz.Kmsg(batch, crc)),
 		visiting("franz-go (kgo)", want, franz.Kgo(batch, crc)),
 	}
@@ -196,15 +198,15 @@ func (b *bench) visitsOf(batch []byte, crc bool) (rows []measure.Row, err error)
 	if err != nil {
 		return nil, err
 	}
-	what, reach := "every record of 100 × 100 B visited, CRC off", 3.0
+	what, reach := "iterate over 100 records of 100 B, CRC off", 3.0
 	if crc {
-		what, reach = "every record of 100 × 100 B visited, CRC on", 2.0
+		what, reach = "iterate over 100 records of 100 B, CRC on", 2.0
 	}
 	fastest := t.Fastest(1, 2)
 	for i, s := range subjects[1:] {
 		row := speed(t, what, 0, i+1, s.Name, 0)
 		if i+1 == fastest {
-			row.Beside, row.Reach = s.Name+", the faster", reach
+			row.Beside, row.Reach = s.Name+", the faster of the two", reach
 		}
 		rows = append(rows, row)
 	}

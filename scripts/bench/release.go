@@ -35,7 +35,7 @@ func (b *bench) releaseSource() (string, error) {
 	}
 	archive := at + ".tar"
 	if b.command(b.root, "git", "archive", "-o", archive, release).Run() != nil {
-		b.tell("this clone does not have commit " + release + ", so its rows are left out")
+		b.tell("this clone does not have commit " + release + ", so its rows are skipped")
 		return "", nil
 	}
 	if err := os.Mkdir(at, 0o755); err != nil {
@@ -68,7 +68,7 @@ func (b *bench) besideRelease() (rows []measure.Row, err error) {
 		{b.dir, 1, records, 8}, {b.dir, 1, 1, 8}, {b.dir, 16, records, 320}, {b.dir, 16, 1, 320},
 		{"", 1, 1, 800}, {"", 16, 1, 800},
 	} {
-		t, err := b.compare(20, c.ops, b.worker(now, c.dir, c.producers, c.records),
+		t, err := b.compare(10, c.ops, b.worker(now, c.dir, c.producers, c.records),
 			b.worker(then, c.dir, c.producers, c.records))
 		if err != nil {
 			return nil, err

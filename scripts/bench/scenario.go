@@ -75,7 +75,7 @@ func (b *bench) scenarios() (rows []measure.Row, err error) {
 		if restarts {
 			what += ", with a crash and a restart in every 50"
 		}
-		const beside = "itself with 1,000"
+		const beside = "1,000 commands"
 		rows = append(rows, measure.Row{What: "time of" + what, Beside: beside,
 			Here: rounded(t.Op(1)), There: rounded(t.Op(0)), Ratio: t.Speed(0, 1), Reach: target,
 			AtMost: true}, measure.Row{What: "memory of" + what, Beside: beside,

@@ -22,11 +22,13 @@ type workload struct {
 
 var workloads = []workload{{1, 1, 1, 1.3}, {1, 1, records, 1.3}, {16, 1, 1, 5}, {16, 1, records, 5}}
 
+const produceSynced = "produce and wait"
+
 // overTCP measures producers that wait for each ack, on klog serve alone.
 func (b *bench) overTCP() (rows []measure.Row, err error) {
 	targets, err := b.klogTargets()
 	if err == nil && len(targets) > 1 {
-		rows, err = b.acknowledged(targets, 20)
+		rows, err = b.acknowledged(produceSynced, targets, 6)
 	}
 	if err != nil {
 		return nil, err
@@ -42,12 +44,13 @@ func (b *bench) besideOthers() ([]measure.Row, error) {
 	if err != nil {
 		return nil, err
 	}
-	rows, err := b.acknowledged(targets, 5)
+	rows, err := b.acknowledged(produceSynced, targets, 2)
 	return slices.DeleteFunc(rows, func(r measure.Row) bool { return r.Beside == release }), err
 }
 
 // acknowledged runs every workload on the targets, with this many turns in a round.
-func (b *bench) acknowledged(targets []brokers.Target, turns int) (rows []measure.Row, err error) {
+func (b *bench) acknowledged(what string, targets []brokers.Target, turns int) (rows []measure.Row,
+	err error) {
 	for _, w := range workloads {
 		var subjects []measure.Subject
 		for _, target := range targets {
@@ -59,7 +62,7 @@ func (b *bench) acknowledged(targets []brokers.Target, turns int) (rows []measur
 			return nil, err
 		}
 		rows = append(rows, comparison{
-			what: fmt.Sprintf("produce and wait, %s, batches of %s", counted(w.producers, "producer"),
+			what: fmt.Sprintf("%s, %s, batches of %s", what, counted(w.producers, "producer"),
 				counted(w.records, "record")),
 			names: targetNames(targets), speed: t.Speed,
 			cost:  func(i int) string { return rounded(t.Op(i)) },
@@ -113,7 +116,7 @@ func (b *bench) warmUp(fsync, shipped brokers.Target) error {
 	for _, c := range []struct {
 		target   brokers.Target
 		requests int
-	}{{fsync, 1600}, {shipped, 9600}} {
+	}{{fsync, 800}, {shipped, 6400}} {
 		plan := measure.Plan{Rounds: 1, Turns: 1, Ops: b.scaled(c.requests)}
 		for _, w := range workloads {
 			_, err := measure.Compare(b.ctx, plan, []measure.Subject{b.producing(c.target, w)})
@@ -121,15 +124,19 @@ func (b *bench) warmUp(fsync, shipped brokers.Target) error {
 				return err
 			}
 		}
-		if _, err := b.stream(c.target, b.scaled(128<<10)); err != nil {
+		if _, err := b.stream(c.target, b.scaled(64<<10)); err != nil {
 			return err
 		}
 	}
 	// Small batches and fetches make many requests of few bytes.
 	const small = 4 << 10
-	_, err := b.stream(shipped, b.scaled(48<<10), kgo.ProducerBatchMaxBytes(small),
-		kgo.FetchMaxPartitionBytes(small))
-	return err
+	count := b.scaled(48 << 10)
+	topic, err := b.filled(shipped, count, kgo.ProducerBatchMaxBytes(small))
+	if err != nil {
+		return err
+	}
+	_, err = topic.CountBytes(b.ctx, count, small)
+	return errors.Join(err, topic.Close())
 }
 
 // streamed is what writing a topic and reading it back cost.
@@ -139,47 +146,47 @@ type streamed struct {
 }
 
 // stream writes count records to a new topic, and reads them.
-func (b *bench) stream(target brokers.Target, count int, opts ...kgo.Opt) (s streamed, err error) {
+func (b *bench) stream(target brokers.Target, count int) (s streamed, err error) {
 	defer wrap(&err, target.Name)
 	topic, err := target.Open()
 	if err != nil {
 		return s, err
 	}
 	defer func() { err = errors.Join(err, topic.Close()) }()
-	if s.write, err = topic.Write(b.ctx, count, opts...); err != nil {
+	if s.write, err = topic.Write(b.ctx, count); err != nil {
 		return s, err
 	}
 	if err := topic.Sync(); err != nil {
 		return s, err
 	}
-	s.read, err = topic.Read(b.ctx, count, opts...)
+	s.read, err = topic.Read(b.ctx, count)
 	s.peakMemory = topic.PeakMemory()
 	return s, err
 }
 
-// streaming measures writing 1 GiB without waiting, and reading it.
+// streaming measures writing 128 MiB without waiting, and reading it.
 func (b *bench) streaming() ([]measure.Row, error) {
 	targets, err := b.allTargets()
 	if err != nil {
 		return nil, err
 	}
 	samples, err := measure.Sample(b.ctx, b.longRounds, len(targets), func(i int) (streamed, error) {
-		return b.stream(targets[i], b.scaled(1<<30/brokers.StreamRecordSize))
+		return b.stream(targets[i], b.scaled(128<<20/brokers.StreamRecordSize))
 	})
 	if err != nil {
 		return nil, err
 	}
 	names := targetNames(targets)
-	write := compareFigure("write 1 GiB without waiting", names,
+	write := compareFigure("write 128 MiB without waiting", names,
 		samples.Figure(func(s streamed) float64 { return float64(s.write) }), nanoseconds)
-	read := compareFigure("read 1 GiB", names,
+	read := compareFigure("read 128 MiB with franz-go", names,
 		samples.Figure(func(s streamed) float64 { return float64(s.read) }), nanoseconds)
 	read.goals[fake] = 1
 	rows := append(write.rows(), read.rows()...)
 
 	peak := samples.Figure(func(s streamed) float64 { return float64(s.peakMemory) / (1 << 20) })
 	if peak.Of(0).Least > 0 {
-		row := measure.Row{What: "peak memory while writing and reading 1 GiB", Here: "–",
+		row := measure.Row{What: "peak memory while writing and reading 128 MiB", Here: "–",
 			Beside: fake, There: fmt.Sprintf("%.0f MiB", peak.Of(slices.Index(names, fake)).Median),
 			Ratio: peak.Of(0), Reach: 100, AtMost: true, Unit: " MiB"}
 		if old := slices.Index(names, release); old >= 0 {

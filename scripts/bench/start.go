@@ -35,6 +35,12 @@ func (b *bench) firstAck(topic *brokers.Topic, launched time.Time, stored int) (
 // klogStarts is how often klog starts in a round: a single start is too short to be steady.
 const klogStarts = 25
 
+// How many times less time and memory than Kafka a start must take.
+const (
+	startGoal  = 200
+	memoryGoal = 35
+)
+
 // starts measures a start on an empty directory.
 func (b *bench) starts() ([]measure.Row, error) {
 	targets, err := b.klogTargets()
@@ -52,11 +58,15 @@ func (b *bench) starts() ([]measure.Row, error) {
 		return nil, err
 	}
 	names := targetNames(targets)
-	rows := compareFigure("start on an empty directory, to the first ack", names,
-		samples.Figure(func(s startup) float64 { return float64(s.took) }), nanoseconds).rows()
+	took := compareFigure("start on an empty directory, to the first ack", names,
+		samples.Figure(func(s startup) float64 { return float64(s.took) }), nanoseconds)
+	took.goals[kafkaShipped] = startGoal
+	rows := took.rows()
 	memory := samples.Figure(func(s startup) float64 { return float64(s.memory) })
 	if memory.Of(0).Least > 0 {
-		rows = append(rows, compareFigure("memory at that ack", names, memory, byteSize).rows()...)
+		resident := compareFigure("memory at that ack", names, memory, byteSize)
+		resident.goals[kafkaShipped] = memoryGoal
+		rows = append(rows, resident.rows()...)
 	}
 	return rows, nil
 }
@@ -103,7 +113,7 @@ func (b *bench) restarts() (rows []measure.Row, err error) {
 		names = append(names, v.name)
 	}
 	samples, err := measure.Sample(b.ctx, b.longRounds, len(names), func(i int) (restarted, error) {
-		return b.restart(versions[i], b.scaled(512<<20/brokers.StreamRecordSize))
+		return b.restart(versions[i], b.scaled(128<<20/brokers.StreamRecordSize))
 	})
 	if err != nil {
 		return nil, err
@@ -113,7 +123,7 @@ func (b *bench) restarts() (rows []measure.Row, err error) {
 		passes float64 // the most times that the start may read the segment
 	}{afterKill: {"a kill", 1.1}, afterStop: {"a clean stop", 0.1}} {
 		took := samples.Figure(func(r restarted) float64 { return float64(r.after[after].took) })
-		rows = append(rows, compareFigure("start with an active segment of 512 MiB after "+c.event+
+		rows = append(rows, compareFigure("start with an active segment of 128 MiB after "+c.event+
 			", to the first ack", names, took, nanoseconds).rows()...)
 
 		read := samples.Figure(func(r restarted) float64 { return float64(r.after[after].read) })

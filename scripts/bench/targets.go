@@ -14,7 +14,7 @@ import (
 const (
 	thisTree     = "this tree"
 	kafkaFsync   = "Kafka with flush.messages=1"
-	kafkaShipped = "Kafka as shipped"
+	kafkaShipped = "Kafka with default settings"
 	fake         = "kfake"
 )
 
@@ -25,6 +25,9 @@ func (b *bench) buildKlog(source, dir string) error {
 	return b.command(source, "go", "build", "-o", dir+string(filepath.Separator),
 		"./scripts/klog").Run()
 }
+
+// binaries returns the directory into which klogVersions builds a version.
+func (b *bench) binaries(name string) string { return filepath.Join(b.dir, "bin", name) }
 
 // version is klog serve of one source tree.
 type version struct {
@@ -45,7 +48,7 @@ func (b *bench) klogVersions() ([]version, error) {
 		if v.source == "" {
 			continue
 		}
-		dir := filepath.Join(b.dir, "bin", v.name)
+		dir := b.binaries(v.name)
 		if err := b.buildKlog(v.source, dir); err != nil {
 			return nil, err
 		}
@@ -62,30 +65,33 @@ func (b *bench) klogTargets() (targets []brokers.Target, err error) {
 	return targets, err
 }
 
-// allTargets returns every broker, this tree's first. The first call starts Kafka and warms it up,
-// and it runs until the end of the benchmark.
-func (b *bench) allTargets() ([]brokers.Target, error) {
-	targets, errKlog := b.klogTargets()
-	self, errSelf := os.Executable()
-	err := errors.Join(errKlog, errSelf)
-	if err != nil {
-		return nil, err
-	}
+// kafkaTargets returns Kafka with and without fsync. The first call starts it and warms it up, and
+// it runs until the end of the benchmark.
+func (b *bench) kafkaTargets() (fsync, shipped brokers.Target, err error) {
 	cold := b.kafka == nil
 	if cold {
 		if b.kafka, err = brokers.StartKafka(b.dir); err != nil {
-			return nil, err
+			return fsync, shipped, err
 		}
 	}
-	fsync := b.kafka.Target(b.ctx, kafkaFsync, true)
-	shipped := b.kafka.Target(b.ctx, kafkaShipped, false)
+	fsync = b.kafka.Target(b.ctx, kafkaFsync, true)
+	shipped = b.kafka.Target(b.ctx, kafkaShipped, false)
 	if cold {
-		if err := b.warmUp(fsync, shipped); err != nil {
-			return nil, err
-		}
+		err = b.warmUp(fsync, shipped)
 	}
+	return fsync, shipped, err
+}
+
+// allTargets returns every broker, this tree's first.
+func (b *bench) allTargets() ([]brokers.Target, error) {
+	targets, errKlog := b.klogTargets()
+	self, errSelf := os.Executable()
+	if err := errors.Join(errKlog, errSelf); err != nil {
+		return nil, err
+	}
+	fsync, shipped, err := b.kafkaTargets()
 	return append(targets, fsync, shipped,
-		brokers.Command{self, fakeCommand}.Target(b.ctx, fake, b.dir)), nil
+		brokers.Command{self, fakeCommand}.Target(b.ctx, fake, b.dir)), err
 }
 
 func targetNames(targets []brokers.Target) (names []string) {

@@ -58,9 +58,9 @@ const DefaultTopic = "orders"
 type Command []string
 
 // Klog returns the command that runs klog serve of the given binary.
-func Klog(binary string, partitions int) Command {
-	return Command{binary, "serve", "--addr", "127.0.0.1:0", "--quiet",
-		"--partitions", strconv.Itoa(partitions), "--dir"}
+func Klog(binary string, partitions int, flags ...string) Command {
+	return slices.Concat(Command{binary, "serve", "--addr", "127.0.0.1:0", "--quiet",
+		"--partitions", strconv.Itoa(partitions)}, flags, Command{"--dir"})
 }
 
 // Target runs a new process for each topic, in a new directory below dir.

@@ -91,6 +91,15 @@ func TestATargetStoresWhatIsWrittenAndLeavesNothing(t *testing.T) {
 	if _, err := topic.Read(ctx, count); err != nil {
 		t.Error(err)
 	}
+	for _, limit := range []int32{1, brokers.ResponseBytes} {
+		const least = count * brokers.StreamRecordSize
+		if size, err := topic.CountBytes(ctx, count, limit); size < least || size > least*11/10 {
+			t.Errorf("fetches of %d bytes counted %d, %v", limit, size, err)
+		}
+	}
+	if _, err := topic.CountBytes(ctx, count+1, 1); err == nil {
+		t.Error("CountBytes accepted a log that is too short")
+	}
 	if offset, _, err := topic.Ping(ctx); err != nil || offset != count {
 		t.Errorf("the next record got offset %d, %v; want %d", offset, err, count)
 	}

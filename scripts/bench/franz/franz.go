@@ -18,8 +18,8 @@ type Visitor func() (sum uint64, err error)
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 var (
-	errCRC   = errors.New("crc differs")
-	errShort = errors.New("a record is cut short")
+	errCRC   = errors.New("CRC mismatch")
+	errShort = errors.New("truncated record")
 )
 
 // Kmsg visits with franz-go's generated structs alone, one Record used again and again. It has

@@ -105,13 +105,13 @@ func TestATableSaysWhatIsReached(t *testing.T) {
 		row   measure.Row
 		want  string
 	}{
-		{"at the limit", measure.Row{Ratio: one(0.8), Reach: 0.8}, "reached"},
-		{"above it", measure.Row{Ratio: one(12.5), Reach: 12}, "reached"},
+		{"at the limit", measure.Row{Ratio: one(0.8), Reach: 0.8}, "met"},
+		{"above it", measure.Row{Ratio: one(12.5), Reach: 12}, "met"},
 		{"below it", measure.Row{Ratio: one(0.79), Reach: 0.8}, "**missed**"},
-		{"at most, at the limit", measure.Row{Ratio: one(256), Reach: 256, AtMost: true}, "reached"},
-		{"at most, below", measure.Row{Ratio: one(1), Reach: 1.2, AtMost: true}, "reached"},
+		{"at most, at the limit", measure.Row{Ratio: one(256), Reach: 256, AtMost: true}, "met"},
+		{"at most, below", measure.Row{Ratio: one(1), Reach: 1.2, AtMost: true}, "met"},
 		{"at most, above", measure.Row{Ratio: one(257), Reach: 256, AtMost: true}, "**missed**"},
-		{"nothing to reach", measure.Row{Ratio: one(0.1)}, "figure only"},
+		{"nothing to reach", measure.Row{Ratio: one(0.1)}, "no target"},
 	} {
 		if got := c.row.Verdict(); got != c.want {
 			t.Errorf("%s: %s, want %s", c.story, got, c.want)
@@ -130,7 +130,7 @@ func TestATableHasAColumnForTheReleaseOnlyIfARowNeedsIt(t *testing.T) {
 	row.Released = 2.5
 	got = measure.Table([]measure.Row{row}, "v2")
 	want = "| **2.00** (1.50 to 12.0) | 2.50 | at least 3 | **missed** |\n"
-	if !strings.HasSuffix(got, want) || !strings.Contains(got, "| the same for v2 | target |") {
+	if !strings.HasSuffix(got, want) || !strings.Contains(got, "| ratio of v2 | target |") {
 		t.Errorf("got\n%swant the release, and at the end\n%s", got, want)
 	}
 }

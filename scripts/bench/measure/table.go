@@ -16,7 +16,7 @@ type Row struct {
 
 	Released float64 // the median that the last release has in place of Ratio; 0 for none
 
-	Reach  float64 // what the median must reach; 0: a figure only
+	Reach  float64 // what the median must reach; 0: a no target
 	AtMost bool    // or must not pass
 	Unit   string  // of Ratio; "" for times
 }
@@ -25,9 +25,9 @@ type Row struct {
 func (r Row) Verdict() string {
 	switch {
 	case r.Reach == 0:
-		return "figure only"
+		return "no target"
 	case r.AtMost == (r.Ratio.Median <= r.Reach) || r.Ratio.Median == r.Reach:
-		return "reached"
+		return "met"
 	default:
 		return "**missed**"
 	}
@@ -76,8 +76,9 @@ func (r Row) released() string {
 func Table(rows []Row, release string) string {
 	const releasedColumn = 5
 	anyReleased := slices.ContainsFunc(rows, func(r Row) bool { return r.Released != 0 })
-	header := []string{"what", "this log", "beside", "the other", "ratio: median (least to most)",
-		"the same for " + release, "target", "result"}
+	header := []string{"benchmark", "klog", "baseline", "baseline's value",
+		"ratio: median (min to max)",
+		"ratio of " + release, "target", "result"}
 	lines := [][]string{header, slices.Repeat([]string{"---"}, len(header))}
 	for _, r := range rows {
 		lines = append(lines, []string{r.What, r.Here, r.Beside, r.There, r.ratio(), r.released(),

@@ -44,7 +44,7 @@ func Openings(dir string, b []byte, segmentBytes int64, older []int,
 			return nil, err
 		}
 		if best.Older != n {
-			return nil, fmt.Errorf("%d older segments were opened, %d made", best.Older, n)
+			return nil, fmt.Errorf("opened %d older segments, want %d", best.Older, n)
 		}
 		all = append(all, best)
 	}

@@ -46,7 +46,7 @@ func Recover(dir string) measure.Subject {
 					return err
 				}
 				if report.Kept != size || report.Dropped != 0 {
-					return fmt.Errorf("%d of %d bytes kept", report.Kept, size)
+					return fmt.Errorf("recovery kept %d of %d bytes", report.Kept, size)
 				}
 			}
 			return nil

@@ -1,6 +1,5 @@
-// How long the edge takes, beside the hello of github.com/syumai/workers in the same runtime: whole
-// requests, one of each in turn, and starts from nothing to the first answer. Into
-// scripts/bench/EDGE.md.
+// Compares the edge worker's request latency and cold start with those of a hello-world worker in
+// the same runtime, and writes scripts/bench/EDGE.md.
 
 import { writeFileSync } from "node:fs";
 import { performance } from "node:perf_hooks";
@@ -44,7 +43,7 @@ async function started(name, path) {
   return took;
 }
 
-const rows = [["what", "edge, ms", "hello, ms", "ratio", `at most ${MOST}`],
+const rows = [["benchmark", "klog, ms", "baseline, ms", "ratio", `target: at most ${MOST}`],
   ["---", "---", "---", "---", "---"]];
 
 /**
@@ -55,7 +54,7 @@ function row(what, pairs) {
   const ratio = median(pairs.map(([a, b]) => a / b));
   rows.push([what, median(pairs.map(([a]) => a)).toFixed(1),
     median(pairs.map(([, b]) => b)).toFixed(1), ratio.toFixed(2),
-    ratio <= MOST ? "reached" : "**missed**"]);
+    ratio <= MOST ? "met" : "**missed**"]);
 }
 
 const [edge, bare] = [await start("worker"), await start("bare")];
@@ -75,13 +74,14 @@ const starts = [];
 for (let i = 0; i < STARTS; i++) {
   starts.push([await started("worker", ours), await started("bare", theirs)]);
 }
-row(`from nothing to the first answer, median of ${STARTS}`, starts);
+row(`cold start to the first response, median of ${STARTS}`, starts);
 
-const table = `# The edge, measured
+const table = `# Edge latency
 
-Made by \`make bench\`; nothing here is written by hand. Beside a hello of github.com/syumai/workers
-in Cloudflare's runtime on the same machine: a request of each in turn, whole, from a connection
-that is kept. A ratio is the median of the ratios of each round. Both make an instance a request.
+Made by \`make bench\`. The baseline is a hello-world worker built with
+github.com/syumai/workers. Both run in Cloudflare's runtime on the same machine, and create a wasm
+instance for each request. Requests alternate between them on keep-alive connections, and are timed
+to the end of the response. A ratio is the median of each round's ratio.
 
 ${rows.map((cells) => `| ${cells.join(" | ")} |\n`).join("")}
 ${machine({})}`;

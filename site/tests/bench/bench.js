@@ -43,9 +43,9 @@ const round = (ms) => ms.toFixed(1).padStart(7);
 const site = await serve();
 const browser = await chromium.launch(settings.launchOptions);
 const page = await browser.newPage();
-console.log(`From Run to the verdict, worker alive, in ms; ${PRESSES} presses, `
+console.log(`From Run to the result with a warm worker, in ms; ${PRESSES} clicks, `
   + `Chromium ${browser.version()}`);
-console.log(`${"".padEnd(10)}${["first", "median", "least", "most"].map((word) =>
+console.log(`${"".padEnd(10)}${["first", "median", "min", "max"].map((word) =>
   word.padStart(7)).join("")}`);
 for (const name of /** @type {Name[]} */ (Object.keys(sizes))) {
   await page.goto(`${site.url}en/demos.html`);
@@ -57,7 +57,7 @@ for (const name of /** @type {Name[]} */ (Object.keys(sizes))) {
   const times = [];
   for (let i = 0; i < PRESSES; i++) times.push(await press(run, verdict));
   const figures = [first, median(times), Math.min(...times), Math.max(...times)];
-  const over = median(times) > AIM_MS ? `  over the aim of ${AIM_MS}` : "";
+  const over = median(times) > AIM_MS ? `  over the target of ${AIM_MS}` : "";
   console.log(`${name.padEnd(10)}${figures.map(round).join("")}${over}`);
 }
 await browser.close();

@@ -44,7 +44,7 @@ async function once(url) {
   try {
     const result = await lighthouse(url, { port, logLevel: "error", output: "json",
       onlyCategories: [...CATEGORIES] });
-    if (!result) throw new Error("Lighthouse gives nothing");
+    if (!result) throw new Error("Lighthouse returned no result");
     const { categories, audits, runtimeError } = result.lhr;
     if (runtimeError) throw new Error(runtimeError.message);
     const score = (/** @type {string} */ name) => Math.round((categories[name]?.score ?? 0) * 100);
