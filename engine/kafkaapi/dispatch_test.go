@@ -1,10 +1,7 @@
 package kafkaapi
 
 import (
-	"encoding/binary"
 	"fmt"
-	"runtime"
-	"slices"
 	"strings"
 	"testing"
 
@@ -39,6 +36,11 @@ func TestGroupsAndTransactionsAreRefusedWithAHint(t *testing.T) {
 	if group.ErrorCode != 30 || txn.ErrorCode != 53 || id.ErrorCode != 53 || id.ProducerID != -1 {
 		t.Error(group, txn, id)
 	}
+	batched := ask[*kmsg.FindCoordinatorResponse](f,
+		&kmsg.FindCoordinatorRequest{Version: 6, CoordinatorKeys: []string{"a", "b"}}).Coordinators
+	if len(batched) != 2 || batched[1].Key != "b" || batched[1].ErrorCode != 30 {
+		t.Error(batched)
+	}
 	f.wantWarning("assign partitions yourself")
 	f.wantWarning("remove the transactional id")
 }
@@ -48,6 +50,9 @@ func TestBadRequestsFailWithoutALargeAllocation(t *testing.T) {
 	produce = produce[:len(produce)-4]
 	metadata := payload(&kmsg.MetadataRequest{Version: 1})
 	metadata = metadata[:len(metadata)-4]
+	flexible := payload(&kmsg.ProduceRequest{Version: 13})
+	million := []byte{0xc0, 0x84, 0x3d} // as a varint
+	header, noTopics := flexible[:len(flexible)-10], flexible[:len(flexible)-2]
 	zeros := make([]byte, 8<<20)
 	for story, c := range map[string]struct {
 		payload []byte
@@ -61,70 +66,22 @@ func TestBadRequestsFailWithoutALargeAllocation(t *testing.T) {
 		"an unknown key":  {logtest.Pack(int16(-7), zeros[:8]), "API key -7"},
 		"many topics":     {logtest.Pack(produce, int32(1e6), zeros), "more than 10000"},
 		"many partitions": {logtest.Pack(produce, int32(1), int16(0), int32(1e6), zeros), "than 10000"},
+		"compact array":   {logtest.Pack(noTopics, million, zeros), "more than 10000"},
+		"many tags":       {logtest.Pack(noTopics, int8(1), million, zeros), "more than 10000"},
+		"a large tag":     {logtest.Pack(noTopics, []byte{1, 1, 0}, million, zeros), "more than 10000"},
+		"header tags":     {logtest.Pack(header, million, zeros), "more than 10000"},
+		"2^32 tags":       {logtest.Pack(header, int32(-1), int8(15)), "invalid length"},
+		"a long string":   {logtest.Pack(header, int8(0), million, zeros), "invalid length"},
 		"large Metadata":  {logtest.Pack(metadata, int32(1e6), zeros), "the limit is 1048576"},
 		"long Metadata":   {logtest.Pack(metadata, int32(10_001), zeros[:30_000]), "more than 10000"},
 	} {
 		f := start(t, Config{})
-		var before, after runtime.MemStats
-		runtime.ReadMemStats(&before)
-		frame, err := f.Handle(&f.conn, c.payload)
-		runtime.ReadMemStats(&after)
-		if allocated := after.TotalAlloc - before.TotalAlloc; frame != nil || err == nil ||
-			!strings.Contains(err.Error(), c.want) || allocated > 2<<20 {
+		var frame []byte
+		var err error
+		allocated := bytesAllocatedBy(func() { frame, err = f.Handle(&f.conn, c.payload) })
+		if frame != nil || err == nil || !strings.Contains(err.Error(), c.want) || allocated > 2<<20 {
 			t.Errorf("%s: %v, after allocating %d bytes", story, err, allocated)
 		}
-	}
-}
-
-// FuzzRequest handles any payload on a broker that has one topic. Invariants:
-//  1. It does not panic, and it does not change the payload.
-//  2. A response is one frame with the request's correlation id, and kmsg can decode it.
-//  3. The count that guards a Produce request is the number of entries that kmsg finds in it.
-//  4. Nothing is created outside the data root, and the broker can open what it wrote.
-func FuzzRequest(f *testing.F) {
-	requests := []kmsg.Request{produceRequest("t", numbered(0, 1)), fetchRequest("t", 0),
-		offsetsRequest(5, 0), offsetsRequest(1, -1), &kmsg.ApiVersionsRequest{Version: 3},
-		&kmsg.MetadataRequest{Version: 8, Topics: []kmsg.MetadataRequestTopic{{Topic: new("u")}}},
-		&kmsg.InitProducerIDRequest{}, &kmsg.FindCoordinatorRequest{Version: 2}}
-	for name := range logtest.Codecs {
-		requests = append(requests, produceRequest("t", logtest.Compress(name, logtest.Batch(0))))
-	}
-	for _, req := range requests {
-		f.Add(payload(req), true)
-	}
-	spare := start(f, Config{}).workspaces // shared, because each has a buffer of 16 MiB
-	f.Fuzz(func(t *testing.T, input []byte, seal bool) {
-		b := start(t, Config{MaxPartitions: 4})
-		b.workspaces, b.conn.Wait = spare, func(<-chan struct{}, int64) bool { return false }
-		b.produce("t", numbered(0, 0))
-		if at := len(payload(produceRequest("t", []byte{}))); seal && len(input) > at+61 {
-			input = slices.Concat(input[:at-4], logtest.Pack(int32(len(input)-at)), logtest.Seal(input[at:]))
-		}
-		original := slices.Clone(input)
-		frame, err := b.Handle(&b.conn, input)
-		if !slices.Equal(input, original) {
-			t.Fatal("1: the payload changed")
-		}
-		if err == nil && frame != nil {
-			checkResponse(t, input, frame)
-		}
-		if b.crash(); len(must(b.cfg.FS.ReadDir("."))) != 1 {
-			t.Fatal("4: a file outside the data root")
-		}
-	})
-}
-
-func checkResponse(t *testing.T, input, frame []byte) {
-	be := binary.BigEndian
-	key, version := int16(be.Uint16(input)), int16(be.Uint16(input[2:]))
-	response := kmsg.ResponseForKey(key)
-	if key != kmsg.ApiVersions.Int16() || version >= 0 && version <= 4 {
-		response.SetVersion(version)
-	}
-	err := response.ReadFrom(responseBody(response, frame))
-	if err != nil || int(be.Uint32(frame)) != len(frame)-4 ||
-		!slices.Equal(frame[4:8], input[4:8]) {
-		t.Fatalf("2: % x, %v", frame, err)
 	}
 }
 
