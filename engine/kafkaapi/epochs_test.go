@@ -68,6 +68,9 @@ func TestTheLeaderEpochOfACopiedPartitionNeverFalls(t *testing.T) {
 	} {
 		f := start(t, Config{Retention: &partition.Retention{Ms: -1, Bytes: 0}})
 		f.copyIn(c.files)
+		if got := f.describe("t").Partitions[0].LeaderEpoch; got != c.epoch {
+			t.Errorf("%s: Metadata reports epoch %d", story, got)
+		}
 		if got := string(must(vfs.ReadFile(f.cfg.FS, "data/t-0/"+epochsFile))); got != c.checkpoint {
 			t.Errorf("%s: the checkpoint is %q", story, got)
 		}

@@ -155,10 +155,10 @@ func wireCode(err error) kerr.Code {
 	if isInjected(err) {
 		return kerr.CodeOf(err)
 	}
-	switch code := kerr.CodeOf(err); code {
-	case kerr.UnknownTopicID: // these versions of the protocol use names
+	switch code := kerr.CodeOf(err); {
+	case code == kerr.UnknownTopicID, broker.IsDeleted(err): // but see call.errorCode
 		return kerr.UnknownTopicOrPartition
-	case kerr.UnknownServerError: // an error of the file system
+	case code == kerr.UnknownServerError: // an error of the file system
 		return kerr.KafkaStorageError
 	default:
 		return code
@@ -178,7 +178,7 @@ func explainLimit(err error) error {
 func (b *Broker) report(subject string, err error) int16 {
 	code := wireCode(err)
 	switch {
-	case err == nil, isInjected(err):
+	case err == nil, isInjected(err), broker.IsDeleted(err):
 	case errors.Is(err, partition.ErrStopped):
 		b.warn("%s: refuses writes after a storage error, until the broker is restarted", subject)
 	case errors.Is(err, segment.ErrWrite):

@@ -26,12 +26,16 @@ func partitionOf(t *meta.Topic, index int32) request.Partition {
 	return request.Partition{Topic: t.ID, Index: index}
 }
 
-// topicOrCreate returns a topic, which the broker creates on first use.
-func (b *Broker) topicOrCreate(name string) (*meta.Topic, error) {
-	t, created, err := b.core.TopicOrCreate(name)
-	if created {
-		b.narrate(name, "is created with {0:partition}", "สร้าง topic ใหม่ มี {0} partition",
-			len(t.Partitions()))
+// useTopic returns the topic that a request names, which that may create: see broker.UseTopic.
+func (b *Broker) useTopic(name string, use broker.TopicUse) (*meta.Topic, error) {
+	t, created, err := b.core.UseTopic(name, use)
+	if created != nil {
+		en, th := "is created with {0:partition}", "สร้าง topic ใหม่ มี {0} partition"
+		if use != broker.DescribeOrCreate {
+			en += " on first use; with auto.create.topics.enable=true this request would not create it"
+			th += " เมื่อมีการใช้ครั้งแรก ถ้าตั้ง auto.create.topics.enable=true request นี้จะไม่สร้าง topic"
+		}
+		b.narrate(name, en, th, len(created.Partitions()))
 	}
 	return t, err
 }
@@ -112,7 +116,7 @@ func refuseMetadata(req *kmsg.MetadataRequest, code kerr.Code) *kmsg.MetadataRes
 
 func (b *Broker) describeByID(c call, req *kmsg.MetadataRequest,
 	id [16]byte) kmsg.MetadataResponseTopic {
-	if t := b.topicByID(id); t != nil {
+	if t := b.core.Metadata().TopicByID(id); t != nil {
 		return b.describeFound(c, req, t)
 	}
 	r := kmsg.NewMetadataResponseTopic()
@@ -132,10 +136,14 @@ func (b *Broker) describeFound(c call, req *kmsg.MetadataRequest,
 
 func (b *Broker) describeByName(c call, req *kmsg.MetadataRequest,
 	name string) kmsg.MetadataResponseTopic {
-	t, err := (*meta.Topic)(nil), c.injected(name)
-	if err == nil {
-		t, err = b.topicOrCreate(name)
+	if err := c.injected(name); err != nil {
+		return b.topicMetadata(req, name, nil, err)
 	}
+	use := broker.Describe
+	if req.AllowAutoTopicCreation || req.Version < 4 { // which cannot forbid it
+		use = broker.DescribeOrCreate
+	}
+	t, err := b.useTopic(name, use)
 	return b.topicMetadata(req, name, t, err)
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -87,7 +88,7 @@ func (b *Broker) produceTopic(c call, key string) (*meta.Topic, error) {
 		if err := c.injected(key); err != nil {
 			return nil, err
 		}
-		return b.topicOrCreate(key)
+		return b.useTopic(key, broker.ProduceTo)
 	}
 	t, err := b.findTopic(c, key)
 	if err == nil {
@@ -162,4 +163,4 @@ func (b *Broker) produceResult(c call, topic string, e request.Entry,
 	return r
 }
 
-var recordErrorMessage = "the record has a timestamp too far in the future, or needs a key"
+var recordErrorMessage = "the record has an invalid timestamp, or needs a key"

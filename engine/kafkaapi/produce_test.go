@@ -98,7 +98,8 @@ func TestFaultsHitEveryNthRequestAndAreNarrated(t *testing.T) {
 	const one, dropped = "orders-0  till sends 1 record, ",
 		" · ack dropped: the producer cannot tell what happened\n"
 	const size = ", 69 bytes, acks=all → "
-	want := "orders    is created with 1 partition\n" +
+	want := "orders    is created with 1 partition on first use; " +
+		"with auto.create.topics.enable=true this request would not create it\n" +
 		one + "seq 0..0" + size + "APPEND at offset 0: seq 0 is the next one expected\n" +
 		one + "seq 1..1" + size + "APPEND at offset 1: seq 1 is the next one expected" + dropped +
 		one + "seq 1..1" + size + "DUPLICATE: the window has seq 1..1 at offset 1; nothing is written\n" +

@@ -6,6 +6,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -37,7 +38,7 @@ func (c call) splitTopicKey(key string) (name string, id [16]byte) {
 // findTopic returns the topic of a topicKey, or nil and the error to answer.
 func (b *Broker) findTopic(c call, key string) (*meta.Topic, error) {
 	if name, id := c.splitTopicKey(key); c.usesTopicIDs() {
-		if t := b.topicByID(id); t != nil {
+		if t := b.core.Metadata().TopicByID(id); t != nil {
 			return t, nil
 		}
 		return nil, partition.ErrUnknownTopic
@@ -58,18 +59,9 @@ func (b *Broker) topicLabel(c call, key string) string {
 	return base64.RawURLEncoding.EncodeToString([]byte(key)) // as Kafka prints an id
 }
 
-func (b *Broker) topicByID(id [16]byte) *meta.Topic {
-	for _, t := range b.core.Metadata().Topics() {
-		if t.ID == id {
-			return t
-		}
-	}
-	return nil
-}
-
 // errorCode is wireCode, except that a request that uses topic ids learns that an id is unknown.
 func (c call) errorCode(err error) int16 {
-	if c.usesTopicIDs() && kerr.CodeOf(err) == kerr.UnknownTopicID {
+	if c.usesTopicIDs() && (kerr.CodeOf(err) == kerr.UnknownTopicID || broker.IsDeleted(err)) {
 		return int16(kerr.UnknownTopicID)
 	}
 	return int16(wireCode(err))
@@ -105,7 +97,7 @@ func (b *Broker) topicsOf(req kmsg.Request) (names []string) {
 				names = append(names, v.String())
 			}
 		case reflect.Array:
-			if t := b.topicByID(v.Interface().([16]byte)); t != nil {
+			if t := b.core.Metadata().TopicByID(v.Interface().([16]byte)); t != nil {
 				names = append(names, t.Name)
 			}
 		}

@@ -46,6 +46,7 @@ type client struct {
 	labels map[string]bool
 	input  hash.Hash // of the labels and the requests
 	facts  recording.Facts
+	asked  []apiVersion // of the answered requests in facts
 }
 
 func play(t *testing.T, tc testCase, b broker, nowMs int64) *client {
@@ -185,6 +186,7 @@ func (c *client) noteInput(label string, frame []byte) {
 
 func (c *client) note(label string, req kmsg.Request, payload []byte, outcome string) {
 	if outcome == answered {
+		c.asked = append(c.asked, apiVersion{req.Key(), req.GetVersion()})
 		c.describe(label, c.decode(req, payload))
 	} else {
 		c.facts.Add(label, outcomeField+"="+outcome)

@@ -3,6 +3,7 @@ package wire
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
@@ -36,13 +37,12 @@ func unsupportedRequests(c *client) {
 	}
 	c.ask("Fetch 3", fetch(3, c.topic, from(0, 0)))
 	c.ask("ListOffsets 0", listOffsets(0, c.topic, query{}))
-	c.ask("newer Produce", produce(9, c.topic, part{0, plain(1).bytes()}))
-	c.ask("newer Fetch", fetch(12, c.topic, from(0, 99)))
-	c.ask("newer ListOffsets", listOffsets(6, c.topic, query{timestampMs: -2}))
-	c.ask("newer Metadata", metadata(9, c.topic))
-	c.ask("newer InitProducerId", &kmsg.InitProducerIDRequest{Version: 2, TransactionalID: new("")})
-	c.ask("newer FindCoordinator", &kmsg.FindCoordinatorRequest{Version: 3, CoordinatorType: 2})
-	c.ask("newer API", &kmsg.DescribeClusterRequest{})
+	c.ask("Produce 14", produce(14, c.topic, part{0, plain(1).bytes()}))
+	c.ask("Fetch 19", fetch(19, c.topic, from(0, 99)))
+	c.ask("ListOffsets 11", listOffsets(11, c.topic, query{timestampMs: -2}))
+	c.ask("Metadata 14", metadata(14, c.topic))
+	c.ask("FindCoordinator 7", &kmsg.FindCoordinatorRequest{Version: 7})
+	c.ask("another API", &kmsg.DescribeUserSCRAMCredentialsRequest{})
 
 	req := metadata(8, c.topic)
 	frame := encode(req, requestID)
@@ -57,6 +57,15 @@ func unsupportedRequests(c *client) {
 	askCutShort(c, "Metadata cut short", req, 4)
 	askCutShort(c, "Produce cut short", produce(8, c.topic, part{0, plain(1).bytes()}), 1)
 	askCutShort(c, "Fetch cut short", fetch(4, c.topic, from(0, 0)), 1)
+	askCutShort(c, "flexible Metadata cut short", metadata(13, c.topic), 1)
+	askCutShort(c, "flexible Produce cut short", produce(12, c.topic, part{0, plain(1).bytes()}), 1)
+	tagged := metadata(13, c.topic)
+	tagged.UnknownTags.Set(9, []byte("body"))
+	tagged.Topics[0].UnknownTags.Set(300, nil)
+	frame = encode(tagged, requestID)
+	const headerTags = 14 + len("referee")
+	frame = slices.Concat(frame[:headerTags], []byte{1, 5, 2, 'h', 'i'}, frame[headerTags+1:])
+	c.askFrame("unknown tagged fields", tagged, overwrite(frame, 0, int32(len(frame)-4)), patience)
 	c.ask("over 10,000 partitions", with(fetch(11, c.topic), func(r *kmsg.FetchRequest) {
 		for range 10_001 {
 			r.Topics[0].Partitions = append(r.Topics[0].Partitions, from(0, 99))
@@ -66,7 +75,9 @@ func unsupportedRequests(c *client) {
 
 func describeTopics(c *client) {
 	other := c.newTopic("other")
-	for version := range int16(9) {
+	c.id(c.topic)
+	c.id(other)
+	for version := range int16(14) {
 		c.ask(fmt.Sprint("version ", version), metadata(version, c.topic))
 	}
 	empty := func(r *kmsg.MetadataRequest) { r.Topics = []kmsg.MetadataRequestTopic{} }
@@ -79,6 +90,33 @@ func describeTopics(c *client) {
 	}))
 	for i, name := range []string{"", ".", "..", "a/b", "ก", strings.Repeat("x", 250)} {
 		c.ask(fmt.Sprint("bad name ", i), metadata(6, name))
+	}
+	c.ask("all topics, version 13", metadata(13))
+	describeByID(c, other)
+}
+
+func describeByID(c *client, other string) {
+	type topic = kmsg.MetadataRequestTopic
+	known, unknown := topic{TopicID: c.id(c.topic)}, topic{TopicID: unknownID}
+	named := topic{Topic: &other}
+	for _, version := range []int16{10, 11, 12, 13} {
+		for _, row := range []struct {
+			name   string
+			topics []topic
+		}{
+			{"an id", []topic{known}},
+			{"an id twice, and an unknown one", []topic{known, unknown, known}},
+			{"an id and a name", []topic{named, known}},
+			{"an id with another topic's name", []topic{{Topic: &other, TopicID: known.TopicID}}},
+			{"neither a name nor an id", []topic{{}}},
+			{"neither, beside a name", []topic{{}, named}},
+			{"neither, beside an id", []topic{{}, known}},
+			{"a bad name", []topic{{Topic: new("a b")}}},
+		} {
+			c.ask(fmt.Sprintf("%s, version %d", row.name, version), &kmsg.MetadataRequest{
+				Version: version, Topics: row.topics, IncludeClusterAuthorizedOperations: true,
+				IncludeTopicAuthorizedOperations: true})
+		}
 	}
 }
 
@@ -98,10 +136,11 @@ func createTopics(c *client) {
 func coordinators(c *client) {
 	initID := func(version int16, id *string) *kmsg.InitProducerIDRequest {
 		return &kmsg.InitProducerIDRequest{Version: version, TransactionalID: id,
-			TransactionTimeoutMillis: minuteMs}
+			TransactionTimeoutMillis: minuteMs, ProducerID: -1, ProducerEpoch: -1}
 	}
 	find := func(version int16, kind int8) *kmsg.FindCoordinatorRequest {
-		return &kmsg.FindCoordinatorRequest{Version: version, CoordinatorKey: "x", CoordinatorType: kind}
+		return &kmsg.FindCoordinatorRequest{Version: version, CoordinatorKey: "x", CoordinatorType: kind,
+			CoordinatorKeys: []string{"x", "y", "x"}}
 	}
 	// Kafka answers 14 to 16 until it has ids to give and its internal topics are loaded.
 	ready := func(code int16) bool { return code < 14 || code > 16 }
@@ -110,18 +149,26 @@ func coordinators(c *client) {
 			ready(c.exchange(find(2, 1)).(*kmsg.FindCoordinatorResponse).ErrorCode) &&
 			ready(c.exchange(initID(1, new("first"))).(*kmsg.InitProducerIDResponse).ErrorCode)
 	})
-	for version := range int16(2) {
+	for version := range int16(6) {
 		c.ask(fmt.Sprint("producer id, version ", version), initID(version, nil))
 		c.ask(fmt.Sprint("empty id, version ", version), initID(version, new("")))
 	}
 	c.ask("producer id, negative timeout", with(initID(1, nil), func(r *kmsg.InitProducerIDRequest) {
 		r.TransactionTimeoutMillis = -1
 	}))
+	for _, present := range [][2]int{{7, 0}, {7, 3}, {7, -1}, {-1, 0}, {-2, -2}} {
+		for _, version := range []int16{3, 5} {
+			req := initID(version, nil)
+			req.ProducerID, req.ProducerEpoch = int64(present[0]), int16(present[1])
+			c.ask(fmt.Sprintf("producer id and epoch %v, version %d", present, version), req)
+		}
+	}
 	c.ask("transactional id", initID(1, new("second")))
-	for version := range int16(3) {
+	c.ask("no keys", &kmsg.FindCoordinatorRequest{Version: 6})
+	for version := range int16(7) {
 		c.ask(fmt.Sprint("group coordinator, version ", version), find(version, 0))
 	}
-	for version := int16(1); version <= 2; version++ {
+	for version := int16(1); version <= 6; version++ {
 		c.ask(fmt.Sprint("transaction coordinator, version ", version), find(version, 1))
 		c.ask(fmt.Sprint("share coordinator, version ", version), find(version, 2))
 		c.ask(fmt.Sprint("unknown coordinator, version ", version), find(version, 9))

@@ -54,6 +54,10 @@ func (c *client) describe(label string, response kmsg.Response) {
 				return cmp.Compare(a.Partition, b.Partition)
 			})
 		}
+	case *kmsg.FindCoordinatorResponse:
+		if r.Version >= 4 {
+			r.NodeID = -1 // it is not on the wire, and its default is our broker's id
+		}
 	case *kmsg.MetadataResponse: // here too, and Kafka also has the topics of the other cases
 		r.Topics = slices.DeleteFunc(r.Topics, func(t kmsg.MetadataResponseTopic) bool {
 			return strings.HasPrefix(label, "all topics") && !strings.HasPrefix(*t.Topic, c.topic)

@@ -28,19 +28,20 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 	"apis": like(
 		`api-versions, version [0-4]: ApiKeys\.\w+: \S+ NONE`,
 		`api-versions, version [34]: (Supported|Finalized)Features\S*: \S+ (NONE|-1)`,
-		`unsupported, newer \w+: Outcome: answered closed`),
+		`unsupported, another API: Outcome: answered closed`),
 	"topic-creation": like(
 		`creation, (Metadata (for a new topic|that forbids creation|for a colliding name)|`+
 			`Produce to a new topic): \S+(ErrorCode: 3 0|Partitions\S*: NONE \S+|`+onlyWeStore+`)`,
 		`creation, (Metadata for an internal topic|Produce to a bad name): `+
 			`\S+(ErrorCode: 3 17|IsInternal: true false)`),
 	"coordinators": like(
-		`coordinators, group coordinator.*: ErrorCode: 0 30`,
-		`coordinators, transaction(al id| coordinator.*): ErrorCode: 0 53`,
-		`coordinators, (group|transaction) coordinator.*: ((NodeID|Port): \(self\) -1|Host: \S+ )`,
+		`coordinators, group coordinator.*: \S*ErrorCode: 0 30`,
+		`coordinators, transaction(al id| coordinator.*): \S*ErrorCode: 0 53`,
+		`coordinators, (group|transaction) coordinator.*: \S*((NodeID|Port): \(self\) -1|Host: \S+ )`,
 		`coordinators, transactional id: (ProducerID: \(id\)|ProducerEpoch: 0) -1`,
 		`coordinators, transactional batch: \S+ErrorCode: 49 53`),
-	"error-message": like(`.*Partitions\[\d\]\.ErrorMessage: null \(text\)`),
+	"error-message": like(`.*Partitions\[\d\]\.ErrorMessage: null \(text\)`,
+		`coordinators, .*Coordinators\[\d\]\.ErrorMessage: (null)? \(text\)`),
 	"limits": like(
 		`unsupported, over 10,000 partitions: Outcome: answered closed`,
 		`default-size, 17 MiB when decompressed: \S+(ErrorCode: 0 10|`+onlyKafkaStores+`)`),
@@ -49,6 +50,7 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`(framing|compression), undecodable .*ErrorCode: -1 87`,
 		`records, (an endless record length|gzip, offset deltas \S+): \S+ErrorCode: -1 87`,
 		`record-sets, length 2147483647: \S+ErrorCode: -1 87`,
+		`metadata, neither.*, version 1[23]: \S*ErrorCode: -1 42`,
 		`record-sets, null records: Outcome: unanswered answered`),
 	"invalid-read": like(
 		`(fetch|list-offsets), isolation level 2: \S+: (-1 \d+|0 NONE)`,
@@ -59,6 +61,10 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`records, what was stored: \S+\[6\]\.Records: 12@\S+,12@\S+ 12@\S+,13@\S+`,
 		`records, what was stored: \S+\[7\]\.(Records: 514@\S+ 14@\S+|Size: 82 81)`),
 	"refused-but-stored": like(`produce, the log end after those: \S+Offset: 2 0`),
+	"deleted-max-timestamp": like(
+		`special-offsets, after a deletion at -3: \S+(Offset: 0 2|Timestamp: past\+40 past\+20)`),
+	"segment-without-timestamps": like(`special-offsets, version \d+ at \d+: ` +
+		`\S+(Offset: -1 2|Timestamp: -1 past\+30|LeaderEpoch: -1 0)`),
 	"negative-epoch": like(
 		`idempotence, a gap in epoch -1: \S+(ErrorCode: 0 45|`+onlyKafkaStores+`)`,
 		`idempotence, epoch -2: \S+(ErrorCode: 47 0|`+onlyWeStore+`)`),

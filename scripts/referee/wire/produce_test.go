@@ -20,7 +20,7 @@ const (
 func produceRequests(c *client) {
 	type request = kmsg.ProduceRequest
 	one, two, corrupt := plain(1).bytes(), plain(2).bytes(), overwrite(plain(1).bytes(), 17, int32(0))
-	for version := int16(3); version <= 8; version++ {
+	for version := int16(3); version <= 13; version++ {
 		c.ask(fmt.Sprint("version ", version), produce(version, c.topic, part{0, two}))
 		c.ask(fmt.Sprint("an error in version ", version), produce(version, c.topic, part{0, corrupt}))
 	}
@@ -59,7 +59,26 @@ func produceRequests(c *client) {
 	c.ask("no batch, then valid", produce(8, refused, part{0, []byte{}}, part{0, one}))
 	c.ask("valid, then no batch", produce(8, refused, part{0, one}, part{0, []byte{}}))
 	c.ask("the log end after those", listOffsets(5, refused, query{0, -1, nil}))
+	produceByID(c, other)
 	c.ask("the log ends", listOffsets(5, c.topic, query{0, -1, nil}, query{1, -1, nil}))
+}
+
+func produceByID(c *client, other string) {
+	type request = kmsg.ProduceRequest
+	one := plain(1).bytes()
+	for _, acks := range []int16{-1, 0, 2} {
+		c.ask(fmt.Sprint("an unknown id, acks ", acks),
+			with(produce(13, "missing", part{0, one}, part{7, []byte{}}),
+				func(r *request) { r.Acks = acks }))
+	}
+	c.ask("the zero id", produce(13, "", part{0, one}))
+	c.ask("an unknown partition by id", produce(13, c.topic, part{2, one}, part{1, one}))
+	c.ask("several ids", with(produce(13, other, part{1, one}), func(r *request) {
+		r.Topics = slices.Concat(r.Topics, produce(13, "missing", part{0, one}).Topics,
+			produce(13, c.topic, part{1, one}).Topics, produce(13, other, part{0, one}).Topics)
+	}))
+	c.ask("a transactional batch for an unknown id", produce(13, "missing",
+		part{0, plain(1).by(1, 0, 0).edited(func(d *draft) { d.Attributes = transactionalBit })}))
 }
 
 func recordSets(c *client) {

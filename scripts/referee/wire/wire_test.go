@@ -4,9 +4,12 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"slices"
 	"strconv"
 	"testing"
 	"time"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
@@ -29,6 +32,8 @@ var cases = []testCase{
 	{"unsupported", settings{}, unsupportedRequests},
 	{"metadata", settings{partitions: 2}, describeTopics},
 	{"creation", settings{}, createTopics},
+	{"auto-create-true", settings{}, autoCreation(true)},
+	{"auto-create-false", settings{}, autoCreation(false)},
 	{"coordinators", settings{}, coordinators},
 
 	{"produce", settings{partitions: 2}, produceRequests},
@@ -49,6 +54,7 @@ var cases = []testCase{
 	{"segments", settings{segmentBytes: 150}, fetchAcrossSegments},
 	{"waiting", settings{partitions: 2}, waitingFetches},
 	{"list-offsets", settings{partitions: 2}, listOffsetsRequests},
+	{"special-offsets", settings{partitions: 2, segmentBytes: 150}, specialOffsets},
 
 	randomCase(1), randomCase(2), randomCase(3),
 }
@@ -57,15 +63,41 @@ func TestWire(t *testing.T) {
 	if referee.Live() {
 		startKafka(t)
 	}
+	var played []*client
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
 			ours := c.playOurs(t)
+			played = append(played, ours)
 			input := fmt.Sprintf("%+v %x", c.settings, ours.input.Sum(nil))
 			answers := referee.Answers(t, c.name, input, func() recording.Facts { return c.playKafka(t) })
 			compare(t, c.name, answers, ours.facts)
 		})
 	}
+	if len(played) == len(cases) {
+		t.Run("coverage", func(t *testing.T) { checkCoverage(t, played) })
+	}
 	t.Run("unrecorded", playUnrecorded)
+}
+
+type apiVersion struct{ key, version int16 }
+
+// checkCoverage fails unless the cases have compared both ends of each API's range of versions.
+func checkCoverage(t *testing.T, played []*client) {
+	play(t, testCase{name: "coverage", script: func(c *client) {
+		for _, api := range c.exchange(&kmsg.ApiVersionsRequest{}).(*kmsg.ApiVersionsResponse).ApiKeys {
+			if api.ApiKey == kmsg.Produce.Int16() {
+				api.MinVersion = 3 // the lower ones are announced, but refused
+			}
+			for _, version := range []int16{api.MinVersion, api.MaxVersion} {
+				if !slices.ContainsFunc(played, func(c *client) bool {
+					return slices.Contains(c.asked, apiVersion{api.ApiKey, version})
+				}) {
+					t.Errorf("no case compares %s version %d with Kafka: add a c.ask, and record it",
+						kmsg.NameForKey(api.ApiKey), version)
+				}
+			}
+		}
+	}}, startOurs(t, settings{}), ourNowMs)
 }
 
 // playUnrecorded plays new random sequences, or the one that WIRE_SEED names.
