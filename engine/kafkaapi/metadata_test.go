@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/engine/vfs"
 )
 
 func TestWhichRequestsCreateATopic(t *testing.T) {
@@ -63,5 +65,26 @@ func TestAnIDDoesNotReachTheTopicThatTookItsName(t *testing.T) {
 		if !slices.Equal(codes, []int64{100}) || len(f.stored("t")) > 0 {
 			t.Errorf("%s: errors %v", key.Name(), codes)
 		}
+	}
+}
+
+func TestInMemoryATopicKeepsItsIDAcrossARestartButNotADeletion(t *testing.T) {
+	f := start(t, Config{})
+	var ids [][16]byte
+	create := func() {
+		f.describe("t")
+		ids = append(ids, f.core.Metadata().Topic("t").ID)
+	}
+	for range 2 {
+		f.nowMs++
+		f.cfg.FS = must(vfs.NewMemory())
+		f.Broker = must(Open(f.cfg))
+		create()
+	}
+	if err := f.core.DeleteTopic(ids[1]); err != nil {
+		t.Fatal(err)
+	}
+	if create(); ids[0] != ids[1] || ids[1] == ids[2] {
+		t.Errorf("%x", ids)
 	}
 }

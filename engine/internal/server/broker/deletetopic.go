@@ -40,6 +40,7 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	if t == nil {
 		return partition.ErrUnknownTopic
 	}
+	b.root.idsByName = false
 	marker := kafkafmt.DeletedTopicFile(id)
 	if err := b.createMarker(b.cfg.Dir, marker); err != nil {
 		return fmt.Errorf("deleting the topic %s: %w", t.Name, err)

@@ -35,6 +35,11 @@ type root struct {
 	// These are guarded by Broker.admin.
 	createdMs int64               // of the newest topic; rises with each, so that ids differ
 	deleted   map[string][16]byte // topics whose files could not all be removed
+
+	// idsByName is set while a root in memory that began empty has deleted no topic. A topic's id
+	// then depends only on its name. Such a broker forgets its topics when it stops, and a client
+	// that outlives it, such as franz-go, would refuse a topic that came back with another id.
+	idsByName bool
 }
 
 // OpenRoot starts a broker that is a cluster by itself, and keeps the metadata in its data root. It
@@ -52,13 +57,19 @@ func (b *Broker) OpenRoot() error {
 	if err != nil {
 		return err
 	}
+	emptyInMemory := false
+	if !fsys.Durable() {
+		files, err := fsys.ReadDir(dir)
+		emptyInMemory = err == nil && len(files) == 0
+	}
 	unlock, err := vfs.Lock(fsys, dir, vfs.LockOptions{})
 	if errors.Is(err, vfs.ErrInUse) {
 		return vfs.ErrInUse.WithMsg("another process is using it; stop that one first")
 	} else if err != nil {
 		return err
 	}
-	b.root = &root{unlock: sync.OnceFunc(unlock), deleted: map[string][16]byte{}}
+	b.root = &root{unlock: sync.OnceFunc(unlock), deleted: map[string][16]byte{},
+		idsByName: emptyInMemory}
 	if err := b.load(counts); err != nil {
 		return errors.Join(err, b.Close())
 	}

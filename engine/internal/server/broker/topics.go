@@ -58,7 +58,9 @@ func (b *Broker) CreateTopic(name string, partitions int64, overrides []meta.Ove
 
 func (b *Broker) createTopic(name string, partitions int64, overrides []meta.Override,
 	validateOnly bool) (*meta.Topic, error) {
-	b.root.createdMs = max(b.cfg.NowMs(), b.root.createdMs+1)
+	if !b.root.idsByName {
+		b.root.createdMs = max(b.cfg.NowMs(), b.root.createdMs+1)
+	}
 	t, err := b.cfg.Metadata.NewTopic(name, partitions, overrides, b.root.createdMs)
 	if err != nil || validateOnly {
 		return t, err
