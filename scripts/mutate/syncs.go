@@ -12,9 +12,9 @@ var syncMutations = []mutation{
 	},
 	{
 		name: "the broker answers before the sync",
-		edits: []edit{{"engine/internal/server/broker/produce.go",
-			"\t\tif err := p.Log.Flush(end); err != nil {\n",
-			"\t\tif err := error(nil); err != nil {\n"}},
+		edits: []edit{{flushFile,
+			"\terr := p.Log.Flush(end)\n",
+			"\terr := error(nil)\n"}},
 		packages: powerCuts,
 		run:      "EveryCrash/^W1",
 	},

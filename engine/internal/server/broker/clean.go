@@ -71,6 +71,7 @@ func (p *Partition) clean() Cleaned {
 	c := Cleaned{Name: p.Name(), OldStart: p.Log.Start()}
 	if p.Topic.Settings().Deletes || p.hasSegmentBelowStart() {
 		c.Err = p.Retain()
+		p.withdrawLost() // by the sync of a roll
 	}
 	c.NewStart, c.Compaction.Skipped = p.Log.Start(), true
 	if p.Topic.Settings().Compacts {

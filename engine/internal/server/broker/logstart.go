@@ -56,7 +56,7 @@ func (b *Broker) DeleteRecords(id request.Partition, offset int64) (logStart int
 
 func (p *Partition) advanceLogStart(offset int64) error {
 	// A stopped partition refuses here. Without the sync, a crash could leave the log shorter.
-	if err := errors.Join(p.Log.AdvanceLogStart(p.Log.Start()), p.Log.Flush(offset)); err != nil {
+	if err := errors.Join(p.Log.AdvanceLogStart(p.Log.Start()), p.flush(offset)); err != nil {
 		return err
 	}
 	dir := p.broker.cfg.dir(p.Partition)
