@@ -24,6 +24,7 @@ type Rules struct {
 	TimestampAfterMaxMs, NowMs int64
 
 	// Renumber admits an uncompressed batch whose offset deltas are not 0, 1, 2 …, and corrects them.
+	// It does the same for a compressed one that is converted.
 	Renumber bool
 
 	// TimestampBeforeMaxMs, if positive, refuses a record stamped more than this before NowMs. It is
@@ -132,8 +133,18 @@ func (r *Rules) checkRecords(b Batch) (valid Batch, maxTimestamp int64, err erro
 
 // accept checks the records of b, and converts it while they are still decompressed.
 func (r *Rules) accept(b Batch, it *Iter) (valid Batch, maxTimestamp int64, err error) {
-	if maxTimestamp, err = r.walk(it); err == nil && r.Compress != nil && b.Codec() != r.Codec {
-		b, err = r.convert(it.b)
+	plain := Batch(it.b)
+	if maxTimestamp, err = r.walk(it); r.Compress == nil || b.Codec() == r.Codec {
+		return b, maxTimestamp, err
+	}
+	if r.Renumber && isMisnumbered(err) { // it is written anew in any case
+		if plain, err = renumbered(plain); err == nil {
+			again := plain.Records()
+			maxTimestamp, err = r.walk(&again)
+		}
+	}
+	if err == nil {
+		b, err = r.convert(plain)
 	}
 	return b, maxTimestamp, err
 }

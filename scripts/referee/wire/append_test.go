@@ -124,7 +124,9 @@ func compressionType(c *client) {
 	c.ask("zstd, Produce 3", produce(3, c.topic, part{0, plain(1).bytes()}))
 	c.ask("zstd, Produce 6 in zstd", produce(6, c.topic, part{0, plain(1).in(zstdCodec).bytes()}))
 	c.send("zstd, a duplicate", plain(3).by(7, 0, 0).bytes())
-	c.send("zstd, offset deltas 0,2", plain(2).edited(func(d *draft) { d.records[1].OffsetDelta = 2 }))
+	gap := func(d *draft) { d.records[1].OffsetDelta = 2 }
+	c.send("zstd, offset deltas 0,2", plain(2).edited(gap))
+	c.send("zstd, offset deltas 0,2 in gzip", plain(2).in(gzipCodec).edited(gap))
 	for _, version := range []int16{4, 9, 10} {
 		c.ask(fmt.Sprint("zstd, Fetch ", version), fetch(version, c.topic, from(0, 15)))
 	}
