@@ -33,7 +33,7 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`creation, (Metadata (for a new topic|that forbids creation|for a colliding name)|`+
 			`Produce to a new topic): \S+(ErrorCode: 3 0|Partitions\S*: NONE \S+|`+onlyWeStore+`)`,
 		`creation, (Metadata for an internal topic|Produce to a bad name): `+
-			`\S+(ErrorCode: 3 17|IsInternal: true false)`),
+			`\S+ErrorCode: 3 17`),
 	"coordinators": like(
 		`coordinators, group coordinator.*: \S*ErrorCode: 0 30`,
 		`coordinators, transaction(al id| coordinator.*): \S*ErrorCode: 0 53`,

@@ -57,9 +57,12 @@ func (g *generator) request() kmsg.Request {
 		for _, index := range g.partitions() {
 			parts = append(parts, part{index, g.batch(index)})
 		}
-		req := produce(g.version(3, 8), g.topic, parts...)
+		req := produce(g.version(3, 13), g.topic, parts...)
 		if len(parts) > 1 && parts[0].index == parts[1].index {
-			req.Version = 8 // refusing one of the two for zstd would show wire/refused-but-stored
+			req.Version = max(req.Version, 7) // refusing one for zstd would show wire/refused-but-stored
+		}
+		if req.Version == 13 && g.oneIn(8) {
+			req.Topics[0].TopicID = unknownID
 		}
 		req.Acks = []int16{-1, -1, -1, -1, 1, 1, 1, 0}[g.IntN(8)]
 		return req
@@ -70,16 +73,16 @@ func (g *generator) request() kmsg.Request {
 			p.CurrentLeaderEpoch = g.epoch()
 			positions = append(positions, p)
 		}
-		req := fetch(g.version(4, 11), g.topic, positions...)
+		req := fetch(g.version(4, 18), g.topic, positions...)
 		req.IsolationLevel = int8(g.IntN(2))
 		return req
 	}
 	var queries []query
 	for _, index := range g.partitions() {
-		ms := []int64{-2, -1, g.timestampMs(), g.timestampMs()}[g.IntN(4)]
+		ms := []int64{-5, -4, -3, -3, -2, -1, g.timestampMs(), g.timestampMs()}[g.IntN(8)]
 		queries = append(queries, query{index, ms, new(g.epoch())})
 	}
-	return listOffsets(g.version(1, 5), g.topic, queries...)
+	return listOffsets(g.version(1, 10), g.topic, queries...)
 }
 
 // timestampMs rises with the steps, but not strictly.
