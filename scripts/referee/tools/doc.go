@@ -1,0 +1,7 @@
+// Package tools runs Kafka's own command-line tools against Kafka and against klog serve, and
+// compares what they print. It needs Java for both sides, so only make test-kafka runs it.
+//
+// Each line of testdata/session.txt is a command without its --bootstrap-server, and they run in
+// order on one broker. Text after " < " is the standard input, in which "|" ends a line. The
+// arguments may name the other files in testdata.
+package tools

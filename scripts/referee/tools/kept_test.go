@@ -1,0 +1,36 @@
+package tools
+
+import (
+	"regexp"
+	"strings"
+
+	"kaenlog/scripts/referee"
+)
+
+// like matches a difference that is written as "COMMAND; KEY; KAFKA; OURS" against whole-line
+// patterns. In them, NONE is what one side does not print.
+func like(patterns ...string) func(referee.Diff) bool {
+	all := strings.ReplaceAll(strings.Join(patterns, "|"), "NONE", regexp.QuoteMeta(referee.Absent))
+	re := regexp.MustCompile("^(?:" + all + ")$")
+	return func(d referee.Diff) bool {
+		return re.MatchString(strings.Join([]string{d.Case, d.Key, d.Kafka, d.Ours}, "; "))
+	}
+}
+
+// Each id has a row, with its reason, in site/docs/differences.md.
+var suite = &referee.Suite{Name: "tools", Kept: map[string]func(referee.Diff) bool{
+	"apis": like(`.*; line \d+: Elr; \s*LastKnownElr: ; N/A\s+LastKnownElr: N/A`),
+	"config-defaults": like(
+		`.*; line \d+: (retention|segment)\.ms synonyms; .*`,
+		`.* --all; line 1: (file.delete.delay.ms|flush.messages|(retention|segment).ms)( synonyms)?; .*`,
+		`.* --all; line 1: (flush.ms|segment.jitter.ms) synonyms; \{\}; .*`,
+		`.* --broker NODE --all; line 1: log\.(flush.interval.\w+|retention.(check.interval.ms|hours|`+
+			`minutes|ms)|roll.(jitter.)?ms|segment.delete.delay.ms)( synonyms)?; .*`),
+	"broker-configs": like(
+		`.*; line \d+: min.insync.replicas(( sensitive)?; \w+; NONE| synonyms; \{DYNAMIC_DEFAULT.*)`,
+		`.* --broker NODE --all; line 1: .*; NONE`,
+		`.* --broker NODE --all; line 1: (max.(connections|memory.bytes|partitions)|(broker|node).id|`+
+			`queued.max.request.bytes)( \w+)?; .*`,
+		`.* --broker NODE --all; line 1: auto.create.topics.enable synonyms; .*`,
+		`.* --alter --broker NODE .*; (status; 0; 1|line 1; .*; NONE|errors; \[\]; .*InvalidRequest.*)`),
+}}
