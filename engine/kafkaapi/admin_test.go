@@ -91,3 +91,20 @@ func TestTheIDOfANewTopicDeletesItAfterACrash(t *testing.T) {
 		}
 	}
 }
+
+func TestARecordErrorNamesTheRuleOfItsTopic(t *testing.T) {
+	for setting, want := range map[[2]string]string{
+		{"cleanup.policy", "compact"}:            "needs a key",
+		{"message.timestamp.before.max.ms", "5"}: "has a timestamp",
+	} {
+		f := start(t, Config{})
+		create, _, _, _ := adminRequests()
+		create.Topics[0].Configs[0].Name, create.Topics[0].Configs[0].Value = setting[0], &setting[1]
+		ask[kmsg.Response](f, create)
+		f.nowMs += 6
+		refused := f.produce("orders", numbered(0, 0)).ErrorRecords
+		if len(refused) != 1 || !strings.Contains(*refused[0].ErrorMessage, want) {
+			t.Errorf("%s: %+v lacks %q", setting[0], refused, want)
+		}
+	}
+}

@@ -154,13 +154,16 @@ func (b *Broker) produceResult(c call, topic string, e request.Entry,
 	r.ErrorCode = c.errorCode(e.Err)
 	r.BaseOffset, r.ErrorMessage = -1, kmsg.StringPtr(e.Err.Error())
 	if refused, ok := errors.AsType[*batch.RecordsError](e.Err); ok {
+		// The Java producer shows this in place of the partition's message.
+		reason := "a record in a compacted topic needs a key"
+		if kerr.CodeOf(e.Err) == kerr.InvalidTimestamp {
+			reason = "this record or another in its batch has a timestamp that the topic does not allow"
+		}
 		for _, index := range refused.Indexes[:min(len(refused.Indexes), *allowance)] {
 			r.ErrorRecords = append(r.ErrorRecords, kmsg.ProduceResponseTopicPartitionErrorRecord{
-				RelativeOffset: index, ErrorMessage: &recordErrorMessage})
+				RelativeOffset: index, ErrorMessage: &reason})
 		}
 		*allowance -= len(r.ErrorRecords)
 	}
 	return r
 }
-
-var recordErrorMessage = "the record has an invalid timestamp, or needs a key"
