@@ -62,7 +62,9 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`records, what was stored: \S+\[7\]\.(Records: 514@\S+ 14@\S+|Size: 82 81)`),
 	"refused-but-stored": like(`produce, the log end after those: \S+Offset: 2 0`),
 	"deleted-max-timestamp": like(
-		`special-offsets, after a deletion at -3: \S+(Offset: 0 2|Timestamp: past\+40 past\+20)`),
+		`special-offsets, after a deletion at -3: \S+(Offset: 0 2|Timestamp: past\+40 past\+20)`,
+		`log-start, past the largest timestamp, the largest timestamp: `+
+			`\S+(Offset: 10 11|Timestamp: now-68 now-69)`),
 	"segment-without-timestamps": like(`special-offsets, version \d+ at \d+: ` +
 		`\S+(Offset: -1 2|Timestamp: -1 past\+30|LeaderEpoch: -1 0)`),
 	"negative-epoch": like(

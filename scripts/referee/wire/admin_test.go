@@ -1,0 +1,93 @@
+package wire
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+func init() {
+	cases = append(cases,
+		testCase{"create-topics", settings{}, createTopicsRequests},
+		testCase{"create-errors", settings{}, refusedTopics},
+		testCase{"assignments", settings{}, replicaAssignments},
+		testCase{"create-partitions", settings{}, createPartitionsRequests},
+		testCase{"delete-topics", settings{}, deleteTopicsRequests},
+		testCase{"recreated", settings{}, recreatedTopic},
+		testCase{"delete-records", settings{partitions: 2}, deleteRecordsRequests},
+		testCase{"log-start", settings{segmentBytes: 200}, afterDeleteRecords},
+		testCase{"describe-cluster", settings{}, describeClusterRequests})
+	normalisers = append(normalisers, normaliseAdmin)
+
+	suite.Kept["admin-error-message"] = like(
+		`(create-errors|create-partitions|delete-topics|recreated), .*ErrorMessage: null \(text\)`)
+}
+
+// normaliseAdmin sorts what Kafka shuffles or keeps in a hash map. A new topic's defaults are left
+// to the cases of DescribeConfigs, but a topic named "…-defaults" shows their names and flags.
+func normaliseAdmin(c *client, response kmsg.Response) {
+	switch r := response.(type) {
+	case *kmsg.CreateTopicsResponse:
+		sortBy(r.Topics, func(t kmsg.CreateTopicsResponseTopic) string { return t.Topic })
+		for i, t := range r.Topics {
+			kept := t.Configs[:0]
+			for _, s := range t.Configs {
+				if s.Source == int8(kmsg.ConfigSourceDynamicTopicConfig) {
+					kept = append(kept, s)
+				} else if strings.HasSuffix(t.Topic, "-defaults") {
+					s.Value, s.Source = nil, 0
+					kept = append(kept, s)
+				}
+			}
+			r.Topics[i].Configs = kept
+		}
+	case *kmsg.CreatePartitionsResponse:
+		sortBy(r.Topics, func(t kmsg.CreatePartitionsResponseTopic) string { return t.Topic })
+	case *kmsg.DeleteTopicsResponse:
+		sortBy(r.Topics, func(t kmsg.DeleteTopicsResponseTopic) string {
+			return *cmp.Or(t.Topic, new("")) + c.idText(t.TopicID)
+		})
+	case *kmsg.DeleteRecordsResponse:
+		sortBy(r.Topics, func(t kmsg.DeleteRecordsResponseTopic) string { return t.Topic })
+		for _, t := range r.Topics {
+			sortBy(t.Partitions, func(p kmsg.DeleteRecordsResponseTopicPartition) int32 {
+				return p.Partition
+			})
+		}
+	}
+}
+
+func sortBy[T any, K cmp.Ordered](items []T, key func(T) K) {
+	slices.SortFunc(items, func(a, b T) int { return cmp.Compare(key(a), key(b)) })
+}
+
+// change is ask for a request that Kafka's broker applies only after it has answered.
+func (c *client) change(label string, req kmsg.Request) {
+	c.ask(label, req)
+	if b, ok := c.broker.(kafkaBroker); ok {
+		if err := b.Settle(); err != nil {
+			c.t.Fatal(err)
+		}
+	}
+}
+
+// listTopics notes the case's topics and their partitions.
+func (c *client) listTopics(when string) { c.ask("all topics "+when, metadata(8)) }
+
+func describeClusterRequests(c *client) {
+	type request = kmsg.DescribeClusterRequest
+	for version := range int16(3) {
+		c.ask(fmt.Sprint("version ", version), &request{Version: version, EndpointType: 1})
+		c.ask(fmt.Sprint("everything, version ", version), &request{Version: version, EndpointType: 1,
+			IncludeClusterAuthorizedOperations: true, IncludeFencedBrokers: true})
+	}
+	for version := int16(1); version <= 2; version++ {
+		for _, endpoint := range []int8{0, 2, 3} {
+			c.ask(fmt.Sprintf("endpoint type %d, version %d", endpoint, version),
+				&request{Version: version, EndpointType: endpoint})
+		}
+	}
+}
