@@ -18,20 +18,20 @@ import (
 const brokerUsage = "usage: klog serve [--addr HOST:PORT] [--dir DATA] [--partitions N] " +
 	"[--fault RULE] [flags]"
 
-const brokerIntro = `klog serve: a single Kafka broker for real clients, with faults
+const brokerIntro = `klog serve: run a single Kafka broker for real clients, with fault injection
 
 ` + brokerUsage + `
 
 flags:
-  --addr HOST:PORT       the address to listen on (default 127.0.0.1:9092); port 0 picks a free one
+  --addr HOST:PORT       the address to listen on, default 127.0.0.1:9092; port 0 picks a free one
   --advertise HOST:PORT  the address to give to clients, behind a proxy or a port mapping
-  --dir DATA             store records in this directory (default: in memory)
-  --partitions N         the default number of partitions of a new topic (default 1)
+  --dir DATA             store records in this directory; by default they are in memory
+  --partitions N         the partitions of a new topic if its request gives no number, default 1
   --fault RULE           inject a fault, as described below; may be repeated
   --drop-ack N           short for --fault Produce,drop-response,every=N
   --drop-request N       short for --fault Produce,drop-request,every=N
   --quiet                print only the address and warnings, not each batch and fault
-  --lang en|th           the language of the lines about batches and faults (default en)
+  --lang en|th           the language of the lines about batches and faults, default en
   --config NAME=VALUE    change one of the settings below; may be repeated
   --help                 show this help
 

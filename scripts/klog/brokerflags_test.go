@@ -41,11 +41,11 @@ func TestServeAppliesItsOwnSettings(t *testing.T) {
 func TestServeReportsFlagsThatAreWrongOrHaveNoEffect(t *testing.T) {
 	for line, want := range map[string]string{
 		"--quiet=maybe":                     `invalid --quiet "maybe": use true or false`,
-		"--quiet yes":                       "--quiet=yes is how to say it",
+		"--quiet yes":                       "write --quiet=yes",
 		"--quite":                           "did you mean --quiet?",
 		"--format json":                     `unknown flag "--format"`,
-		"data":                              `unexpected word "data"`,
-		"--addr":                            "--addr needs a value: HOST:PORT",
+		"data":                              `unexpected argument "data"`,
+		"--addr":                            "--addr needs a value: use HOST:PORT",
 		"--addr 9092":                       `invalid --addr "9092": use HOST:PORT`,
 		"--advertise :1":                    `invalid --advertise ":1"`,
 		"--advertise host:65536":            `invalid --advertise "host:65536"`,
