@@ -206,7 +206,7 @@ func TestWrongWords(t *testing.T) {
 		{[]string{"idem-demo", "--seq", "-1..0"}, `idem-demo: invalid --seq "-1..0"`},
 		{[]string{"idem-demo", "--seq", "0..10000"}, `idem-demo: invalid --seq "0..10000"`},
 		{[]string{"recovery-demo", "--dir", ""},
-			`recovery-demo: invalid --dir "": use the path of a directory, not empty`},
+			`recovery-demo: invalid --dir "": use the path of a directory`},
 		{[]string{"recovery-demo", "--dir", "a\xff"},
 			`recovery-demo: invalid --dir "a\xff": use a UTF-8 path`},
 		{[]string{"recovery-demo", "--dir", "a\x00"},

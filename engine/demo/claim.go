@@ -28,7 +28,7 @@ const markerHead = "kaen-log demo, format 1"
 
 // ErrForeign: the directory holds something that no demo wrote, or that changed since.
 // Nothing in it was touched.
-var ErrForeign = errors.New("refusing to overwrite files that a demo did not create")
+var ErrForeign = errors.New("cannot use this directory for a demo")
 
 // ErrRunning: a demo is running in the directory, or was ended before it was done. Nothing in it
 // was touched.

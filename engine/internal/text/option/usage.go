@@ -24,7 +24,7 @@ func (s Spec) Usage(thai bool) string {
 	case KindRatio:
 		return say("a number from 0 up to, but not including, 1", "ตัวเลขตั้งแต่ 0 แต่น้อยกว่า 1")
 	case KindPath:
-		return say("the path of a directory, not empty", "path ของ directory ที่ไม่เป็นค่าว่าง")
+		return say("the path of a directory", "path ของ directory")
 	case KindText:
 		return say("any text", "ข้อความใดก็ได้")
 	}
