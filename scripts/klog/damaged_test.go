@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"os"
 	"os/exec"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -75,11 +77,14 @@ func TestAByteChangedByHandIsNamedByVerifyAndByARead(t *testing.T) {
 		fault, _, _ := strings.Cut(rest, "\n")
 		place := fmt.Sprintf("%s: at byte %d: %s", log, c.named, c.reason)
 		if exit == nil || exit.ExitCode() != 1 || !strings.HasPrefix(fault, place) ||
-			!strings.HasPrefix(string(exit.Stderr), "klog: verify: faults ") ||
+			!strings.HasPrefix(string(exit.Stderr), "klog: verify: found ") ||
 			!strings.Contains(string(exit.Stderr), fault) {
 			t.Errorf("byte %d: %v, %s\nwant a fault %s", c.at, err, out, place)
 		}
-		if err := readUntilError(t, "orders-0"); err == nil || err.Error() != fault {
+		// A read has its own wording, with the same file, position and values.
+		numbers := regexp.MustCompile(`0x[0-9a-f]+|-?\d+`).FindAllString
+		if err := readUntilError(t, "orders-0"); err == nil ||
+			!slices.Equal(numbers(err.Error(), -1), numbers(fault, -1)) {
 			t.Errorf("byte %d: verify says %q, a read %v", c.at, fault, err)
 		}
 	}

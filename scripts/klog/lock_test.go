@@ -57,7 +57,7 @@ func TestRecoverRefusesBesideAKafkaBroker(t *testing.T) {
 	wantRecover(t, "root/t-0", logName, refusal)
 	wantRecover(t, ".", "root/t-0 --dry-run", "would be cut")
 	lock.Close()
-	wantRecover(t, ".", "root/t-0", "cut, and kept")
+	wantRecover(t, ".", "root/t-0", "cut, and saved")
 }
 
 func TestRecoverKeepsOutBrokersAndWritersButNotOtherRepairs(t *testing.T) {
@@ -67,7 +67,7 @@ func TestRecoverKeepsOutBrokersAndWritersButNotOtherRepairs(t *testing.T) {
 		Guard: func(work func(func() bool) error) error {
 			guarded = true
 			wantRecover(t, ".", "link", "locked by another writer")
-			wantRecover(t, ".", "root/t-1", "cut, and kept")
+			wantRecover(t, ".", "root/t-1", "cut, and saved")
 			// Elsewhere, the fcntl locks of one process do not conflict.
 			if runtime.GOOS == "linux" && lockLikeKafka(lock) == nil {
 				t.Error("a broker could start during the repair")
