@@ -45,7 +45,7 @@ func (b browser) path() (string, error) {
 	}
 	path, err := exec.LookPath(given)
 	if err != nil {
-		why := fmt.Sprintf("does not run (%v)", err)
+		why := fmt.Sprintf("cannot be run (%v)", err)
 		if errors.Is(err, fs.ErrNotExist) || errors.Is(err, exec.ErrNotFound) {
 			why = "does not exist"
 		}

@@ -111,7 +111,7 @@ func TestDependentsAreTheChecksThatAskForAPrerequisite(t *testing.T) {
 	t.Setenv("PATH", "") // so that no check starts a program
 	t.Setenv("DIST", "")
 	checks := slices.Concat(fastChecks, slowChecks)
-	for prerequisite, hint := range map[string]string{"npm": "name npm in", "build": "name build in"} {
+	for prerequisite, hint := range map[string]string{"npm": "add npm to", "build": "add build to"} {
 		later := checks[slices.Index(names(checks), prerequisite)+1:]
 		for _, name := range dependents[prerequisite] {
 			if !slices.Contains(names(later), name) {
@@ -173,7 +173,7 @@ func TestAWrongBrowserIsNamedAndNothingIsInstalled(t *testing.T) {
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	for _, b := range browsers {
 		for path, want := range map[string]string{"/nope": "does not exist",
-			"no-such-browser": "does not exist", bin: "does not run"} {
+			"no-such-browser": "does not exist", bin: "cannot be run"} {
 			t.Setenv(b.env, path)
 			err := (&session{ctx: t.Context(), out: &bytes.Buffer{}}).installTools()
 			if err == nil || !strings.Contains(err.Error(), b.env+" is ") ||

@@ -46,9 +46,9 @@ type fuzzTarget struct {
 func fuzz(ctx context.Context, args []string, stdout io.Writer) error {
 	flags := flag.NewFlagSet("ci fuzz", flag.ContinueOnError)
 	each := flags.Duration("time", 10*time.Second, "how long each target runs")
-	only := flags.String("only", "", "names of the targets to run, with commas")
-	workers := flags.Int("workers", 0, "processes at once; 0: as many as there are CPUs")
-	list := flags.Bool("list", false, "list the targets and run none")
+	only := flags.String("only", "", "comma-separated targets to run")
+	workers := flags.Int("workers", 0, "number of parallel processes; 0 for one per CPU")
+	list := flags.Bool("list", false, "list the targets without running them")
 	err := flags.Parse(args)
 	switch {
 	case errors.Is(err, flag.ErrHelp):
@@ -56,8 +56,8 @@ func fuzz(ctx context.Context, args []string, stdout io.Writer) error {
 	case err != nil:
 		return errUsage
 	case flags.NArg() > 0 || *each < time.Second || *workers < 0:
-		fmt.Fprintln(flags.Output(), "ci fuzz: no further words, -time of 1s or more, -workers of 0 "+
-			"or more")
+		fmt.Fprintln(flags.Output(), "ci fuzz: takes no arguments; -time must be at least 1s, "+
+			"and -workers at least 0")
 		return errUsage
 	}
 	root, err := tree.Root()
@@ -87,7 +87,7 @@ func chooseTargets(all []fuzzTarget, names string) ([]fuzzTarget, error) {
 	wanted := strings.Split(names, ",")
 	for _, name := range wanted {
 		if !slices.ContainsFunc(all, func(t fuzzTarget) bool { return t.name == name }) {
-			return nil, fmt.Errorf("no fuzz target is called %q: see -list", name)
+			return nil, fmt.Errorf("unknown fuzz target %q: see -list", name)
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(t fuzzTarget) bool {
@@ -157,7 +157,7 @@ func isFuzz(f *ast.FuncDecl) bool {
 // fuzzAll runs the targets and prints a line for each.
 func fuzzAll(s *session, targets []fuzzTarget, each time.Duration, workers int) error {
 	if len(targets) == 0 {
-		return errors.New("there is no fuzz target")
+		return errors.New("no fuzz targets found")
 	}
 	fmt.Fprintf(s.out, "%d targets, each for %s\n", len(targets), each)
 	fmt.Fprintf(s.out, "%-20s %-20s %8s %10s %6s  result\n", "target", "package", "seconds",
@@ -213,7 +213,7 @@ func (t *fuzzTarget) run(s *session, each time.Duration, workers int) (output []
 		}
 	}
 	if err == nil && !progress {
-		err = errors.New("the time was over before the first execution: give it more")
+		err = errors.New("timed out before the first execution: increase -time")
 	}
 	return output, err
 }

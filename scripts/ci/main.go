@@ -50,7 +50,7 @@ func main() {
 // errMissingTool marks a check that cannot run on this machine. It is skipped, or fails in CI.
 var errMissingTool = errors.New("missing tool")
 
-var errUsage = errors.New("wrong words")
+var errUsage = errors.New("usage error")
 
 func run(ctx context.Context, args []string, stdout io.Writer) error {
 	if len(args) > 0 && args[0] == "fuzz" {
@@ -63,9 +63,9 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		byDefault, all, args = kafkaChecks, kafkaChecks, args[1:]
 	}
 	flags := flag.NewFlagSet("ci", flag.ContinueOnError)
-	only := flags.String("only", "", "names of the checks to run, with commas")
-	full := flags.Bool("all", false, "run the full tier: every check and test, also after a failure")
-	list := flags.Bool("list", false, "list the checks and run none")
+	only := flags.String("only", "", "comma-separated checks to run")
+	full := flags.Bool("all", false, "run every check and test, and continue after a failure")
+	list := flags.Bool("list", false, "list the checks without running them")
 	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
 		return err
 	} else if err != nil {
@@ -106,7 +106,7 @@ func choose(all []step, names string) ([]step, error) {
 		}
 	}
 	if len(wanted) > 0 {
-		return nil, fmt.Errorf("no check is called %s: see -list", strings.Join(wanted, ", "))
+		return nil, fmt.Errorf("unknown check %s: see -list", strings.Join(wanted, ", "))
 	}
 	return chosen, nil
 }
@@ -153,7 +153,7 @@ func runSteps(s *session, steps []step) error {
 			o.state = failed
 			fmt.Fprintf(s.out, "%s: %v\n", one.name, err)
 		}
-		fmt.Fprintf(s.out, "-- %s: %s after %.1f s, %.0f s in all --\n", one.name, o.state,
+		fmt.Fprintf(s.out, "-- %s: %s after %.1f s, %.0f s total --\n", one.name, o.state,
 			o.took.Seconds(), time.Since(begin).Seconds())
 		outcomes = append(outcomes, o)
 	}
@@ -192,7 +192,7 @@ func summarize(out io.Writer, outcomes []outcome, took time.Duration) error {
 		}
 		fmt.Fprintf(out, "%-8s %7.1f s  %-12s %s\n", o.state, o.took.Seconds(), o.name, what)
 	}
-	fmt.Fprintf(out, "%.0f s in all\n%s%d passed, %d failed, %d skipped", took.Seconds(), untested,
+	fmt.Fprintf(out, "%.0f s total\n%s%d passed, %d failed, %d skipped", took.Seconds(), untested,
 		count[passed], count[failed], count[skipped])
 	if count[notRun] > 0 {
 		fmt.Fprintf(out, ", %d not run", count[notRun])

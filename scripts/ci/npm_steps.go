@@ -80,7 +80,7 @@ func (s *session) npmRun(script string, env []string, used ...browser) error {
 // needNpm says what to run first where -only left out the step that installs node_modules.
 func (s *session) needNpm() error {
 	if _, err := os.Stat(filepath.Join(s.root, "site", "node_modules")); err != nil {
-		return errors.New("site/node_modules is missing: name npm in -only too, before this")
+		return errors.New("site/node_modules is missing: add npm to -only")
 	}
 	return nil
 }
@@ -113,7 +113,7 @@ func (s *session) needSite() error {
 		return nil
 	}
 	if _, err := os.Stat(filepath.Join(s.root, "dist", "manifest.json")); err != nil {
-		return errors.New("no built site in dist/: run `make build` first, or name build in -only too")
+		return errors.New("no built site in dist/: run `make build` first, or add build to -only")
 	}
 	return nil
 }

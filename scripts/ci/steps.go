@@ -94,7 +94,7 @@ func (s *session) gofmt() error {
 		return err
 	}
 	if changed != "" {
-		return fmt.Errorf("not formatted; `make fmt` does it:\n%s", changed)
+		return fmt.Errorf("these files are not formatted; run `make fmt`:\n%s", changed)
 	}
 	fmt.Fprintf(s.out, "%d files\n", len(files))
 	return nil

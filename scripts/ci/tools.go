@@ -145,13 +145,13 @@ func (s *session) aptInstall(missing []need) error {
 // checkNode says whether Node and npm are there and new enough. Debian's own may be older than
 // the tools need, so it is not installed from here.
 func (s *session) checkNode() error {
-	const fix = "install Node 20.16 or newer, npm with it"
+	const fix = "install Node 20.16 or newer, with npm"
 	version, err := s.ask(program("node", "--version"))
 	if err != nil {
-		return fmt.Errorf("node does not run: %s (%w)", fix, err)
+		return fmt.Errorf("cannot run node: %s (%w)", fix, err)
 	}
 	if !newEnough(version) {
-		return fmt.Errorf("node is %s: %s", version, fix)
+		return fmt.Errorf("unsupported node version %s: %s", version, fix)
 	}
 	if _, err := exec.LookPath("npm"); err != nil {
 		return fmt.Errorf("npm is missing: %s", fix)
@@ -199,7 +199,7 @@ func (s *session) installNpm() error {
 	want := hex.EncodeToString(sum[:]) + "\n"
 	stamp := filepath.Join(s.root, "site", filepath.FromSlash(stampName))
 	if have, err := os.ReadFile(stamp); err == nil && string(have) == want {
-		fmt.Fprintln(s.out, "site/node_modules is what the lock file says")
+		fmt.Fprintln(s.out, "site/node_modules is up to date")
 		return nil
 	}
 	// Playwright would download browsers of its own; the checks use the one that is installed.
