@@ -110,7 +110,7 @@ test("bad options reject with name, code and field", async () => {
     [{ truncateTail: null }, "truncateTail", /null/],
     [{ acks: () => 1 }, "acks", /function/],
     [{ acks: {} }, "acks", /object/],
-    [{ dir: "" }, "dir", /not empty/],
+    [{ dir: "" }, "dir", /^invalid dir "": use the path of a directory/],
     [{ ack: 1 }, "ack", /unknown/],
   ];
   for (const [options, field, says] of rows) {
