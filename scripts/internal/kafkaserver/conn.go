@@ -66,16 +66,19 @@ func (c *conn) exchange(api *kafkaapi.Conn) error {
 	if err != nil {
 		return err
 	}
-	if limit := c.server.Limits.FrameBytes; int64(binary.BigEndian.Uint32(prefix)) > limit {
+	size := int64(binary.BigEndian.Uint32(prefix))
+	if limit := c.server.Limits.FrameBytes; size > limit {
 		return fmt.Errorf("a request announces more than %d bytes (socket.request.max.bytes); "+
 			"is the client using TLS or HTTP?", limit)
 	}
 	c.received = 0
-	payload, err := wire.ReadFrame(c)
-	if errors.Is(err, wire.ErrUnexpectedEOF) {
+	payload, pooled, err := c.readRequest(int(size))
+	if errors.Is(err, wire.ErrUnexpectedEOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return io.EOF // the client has left
 	} else if err != nil {
 		return err
+	} else if pooled != nil {
+		defer releasePayload(pooled)
 	}
 	c.responding = false
 	err = c.server.Broker.Stream(api, payload, c.write)
