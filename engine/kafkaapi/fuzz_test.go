@@ -78,8 +78,9 @@ func TestTheLongestStringInAnyFieldGetsAResponse(t *testing.T) {
 	id := f.core.Metadata().Topic("t").ID
 	for _, a := range advertised() {
 		req := validRequest(a.ApiKey, a.MaxVersion, id)
-		eachField(reflect.ValueOf(req).Elem(), func(_ string, v reflect.Value) {
-			if v.Kind() == reflect.String || v.Kind() == reflect.Pointer {
+		eachField(reflect.ValueOf(req).Elem(), func(name string, v reflect.Value) {
+			// Fetch's ClusterID is tagged, so its bytes count towards maxEntries.
+			if name != "ClusterID" && (v.Kind() == reflect.String || v.Kind() == reflect.Pointer) {
 				original := reflect.ValueOf(v.Interface())
 				setLength(v, math.MaxInt16)
 				ask[kmsg.Response](startWithTopic(t), req)
