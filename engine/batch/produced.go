@@ -62,7 +62,7 @@ func ParseProduced(records []byte) (Batch, error) {
 		}
 		if b.Size() < have {
 			return nil, ErrManyBatches.At(b.Size(), "records",
-				bytesText(have-b.Size())+" behind the first batch", "none")
+				bytesText(have-b.Size())+" after the first batch", "none")
 		}
 	}
 	if err := checkMagic(magic); err != nil {
@@ -100,14 +100,14 @@ func checkHeader(b Batch) error {
 	}
 	if want := int64(delta) + 1; int64(count) != want {
 		return ErrInvalidRecord.At(posCount, "recordsCount", itoa(count),
-			itoa(want)+", lastOffsetDelta + 1")
+			itoa(want)+" (lastOffsetDelta + 1)")
 	}
 	if b.IsControl() {
-		return ErrInvalidRecord.WithMsg("a producer writes no control batches").
-			At(posAttributes, "attributes", "control", "not control")
+		return ErrInvalidRecord.WithMsg("a producer must not send control batches").
+			At(posAttributes, "attributes", "a control batch", "a data batch")
 	}
 	if b.HasProducerID() && !b.HasSequence() {
-		return ErrInvalidRecord.WithMsg("a producer id without a sequence").
+		return ErrInvalidRecord.WithMsg("a batch with a producer id needs a sequence number").
 			At(posBaseSequence, "baseSequence", itoa(b.BaseSequence()), "0 or more")
 	}
 	return nil

@@ -55,7 +55,7 @@ const (
 func (e *RecordsError) Error() string { return e.Err.Error() }
 func (e *RecordsError) Unwrap() error { return e.Err }
 
-var errTimestamp = kerr.New(kerr.InvalidTimestamp, "a record is stamped too far in the future")
+var errTimestamp = kerr.New(kerr.InvalidTimestamp, "record timestamp is too far in the future")
 
 // Validate checks a batch from ParseProduced in one walk over its records, and does not change it.
 // It returns the batch to store, which is b unless it was renumbered or converted, and the largest
@@ -167,7 +167,7 @@ func (r *Rules) walk(it *Iter) (maxTimestamp int64, err error) {
 	for i := int32(0); it.Next(); i++ {
 		record := &it.r
 		if record.OffsetDelta != i {
-			return 0, ErrInvalidRecord.WithMsg("a record out of its place").
+			return 0, ErrInvalidRecord.WithMsg("record offsets are not consecutive").
 				At(record.Pos, offsetDeltaField, itoa(record.OffsetDelta), itoa(i))
 		}
 		timestamp := base + record.TimestampDelta&deltaMask
@@ -210,9 +210,9 @@ func (r *Rules) refuse(e *RecordsError, b Batch, record *Record) *RecordsError {
 		e.Err = ErrInvalidRecord.WithMsg("a record in a compacted topic needs a key").In("", record.Pos)
 	case keyless || errors.Is(e.Err, errTimestamp):
 	case r.refusesType(b):
-		e.Err = errTimestamp.WithMsg("a producer must not ask for log append time").In("", posAttributes)
+		e.Err = errTimestamp.WithMsg("a producer must not set LogAppendTime").In("", posAttributes)
 	case r.NowMs-timestamp > r.limit(r.TimestampBeforeMaxMs):
-		e.Err = errTimestamp.WithMsg("a record is stamped too far in the past").
+		e.Err = errTimestamp.WithMsg("record timestamp is too far in the past").
 			At(record.Pos, "timestamp", itoa(timestamp), "at most "+itoa(r.TimestampBeforeMaxMs)+
 				" ms before "+itoa(r.NowMs)+" (message.timestamp.before.max.ms)")
 	default:

@@ -304,7 +304,7 @@ func TestWhatCantBeTakenBackIsTold(t *testing.T) {
 		}
 		r := b.Produce(plain(1), 1)
 		if !errors.Is(r.Err, partition.ErrStopped) ||
-			!strings.Contains(r.Err.Error(), "start the machine anew") {
+			!strings.Contains(r.Err.Error(), "reboot before opening") {
 			t.Errorf("a later batch is told %v", r.Err)
 		}
 	})

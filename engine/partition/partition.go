@@ -20,7 +20,7 @@ const DefaultMaxMessageBytes = 1048588
 // The kinds of errors of this package; those of batch, segment and wire come through.
 var (
 	ErrStopped = kerr.New(kerr.KafkaStorageError,
-		"partition stopped after a failed write or sync, open and recover it")
+		"partition stopped after a failed write or sync; reopen and recover it")
 	ErrClosed       = kerr.New(kerr.KafkaStorageError, "partition is closed")
 	ErrRequiredAcks = kerr.New(kerr.InvalidRequiredAcks, "invalid required acks")
 	ErrNotEnough    = kerr.New(kerr.NotEnoughReplicasAfterAppend,
@@ -124,7 +124,7 @@ type Partition struct {
 // Errors: see segment.Open.
 func Open(fsys vfs.FS, dir string, cfg Config) (*Partition, error) {
 	if cfg.NowMs == nil {
-		return nil, fmt.Errorf("opening partition %s: a clock is missing", dir)
+		return nil, fmt.Errorf("opening partition %s: no clock is configured", dir)
 	}
 	return load(fsys, dir, cfg, false)
 }

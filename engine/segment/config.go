@@ -55,12 +55,12 @@ func (c Config) withDefaults() (Config, error) {
 		}
 	}
 	if c.SegmentBytes < 1 || c.SegmentBytes > math.MaxInt32 {
-		return c, fmt.Errorf("segment.bytes is %d, allowed is 1 to %d", c.SegmentBytes, math.MaxInt32)
+		return c, fmt.Errorf("invalid segment.bytes %d: use 1 to %d", c.SegmentBytes, math.MaxInt32)
 	}
 	const least = 2 * timeIndexEntrySize // one entry, and one kept free for the roll
 	if c.IndexBytes < least || c.SegmentMs < 0 || c.IndexIntervalBytes < 0 {
-		return c, fmt.Errorf("segment.index.bytes is %d, allowed is %d or more; "+
-			"segment.ms %d and index.interval.bytes %d may not be negative",
+		return c, fmt.Errorf("invalid configuration: segment.index.bytes (%d) must be at least %d, "+
+			"and segment.ms (%d) and index.interval.bytes (%d) must not be negative",
 			c.IndexBytes, least, c.SegmentMs, c.IndexIntervalBytes)
 	}
 	return c, nil

@@ -353,7 +353,7 @@ func takenBack(err, failed error) error {
 	if failed == nil {
 		return err
 	}
-	return fmt.Errorf("%w; it can't be taken back, start the machine anew before opening the log: %w",
+	return fmt.Errorf("%w; the write could not be rolled back, so reboot before opening the log: %w",
 		err, failed)
 }
 

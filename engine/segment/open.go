@@ -35,7 +35,7 @@ func Open(fsys vfs.FS, dir string, cfg Config, observe func(batch.Batch)) (*Log,
 		return nil, err
 	}
 	if err := vfs.MkdirAllSync(fsys, dir); err != nil {
-		return nil, fmt.Errorf("making directory %s: %w", dir, err)
+		return nil, fmt.Errorf("creating directory %s: %w", dir, err)
 	}
 	unlock, err := vfs.Lock(fsys, dir, vfs.LockOptions{})
 	if err != nil {

@@ -116,7 +116,7 @@ func (l *Log) scan(s *segment, fileSize int64) (Report, *indexes, error) {
 
 func (l *Log) cut(s *segment, from int64, to mark) error {
 	if err := s.log.Truncate(to.size); err != nil {
-		return fmt.Errorf("cutting %s: %w", s.name(LogSuffix), err)
+		return fmt.Errorf("truncating %s: %w", s.name(LogSuffix), err)
 	}
 	l.cfg.emit(trace.Truncated{File: s.label, From: from, To: to.size})
 	s.cutTo(to)
