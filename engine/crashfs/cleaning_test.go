@@ -211,7 +211,7 @@ func TestCleaningSurvivesEveryCrash(t *testing.T) {
 						}
 					}
 					// A restart without a power cut, unless the error asks for one (A7).
-					if dies || !strings.Contains(fmt.Sprint(err), "start the machine anew") &&
+					if dies || !strings.Contains(fmt.Sprint(err), "reboot before opening") &&
 						!slices.ContainsFunc(f.Pending(), isAdriftName) {
 						c.reopen(t, f)
 					}
