@@ -36,7 +36,7 @@ var layers = []string{
 	"internal/server/replica internal/server/delay",
 	"partition inspect codec",
 	"segment internal/storage/cleaner internal/storage/resync internal/storage/atomicfile",
-	"internal/format/request internal/text/narration",
+	"internal/format/request internal/text/narration internal/text/errtext",
 	"wire producer internal/format/kafkafmt internal/format/layout internal/storage/logtest",
 	"batch vfs/vfstest internal/text/jsonenc",
 	"vfs internal/text/option",

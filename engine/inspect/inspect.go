@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/vfs"
 )
@@ -145,6 +146,9 @@ func doing(what string, f *File, err error) error {
 func faultOf(e *kerr.Error, label string, pos, size int64) *Fault {
 	return &Fault{File: label, Pos: pos, Size: size, Reason: reason(e, label)}
 }
+
+// reason describes damage in the file named label, for a report.
+func reason(e *kerr.Error, label string) string { return errtext.Plain(labelled(e, label)) }
 
 // labelled gives the same error in the file that a person knows; kerr moves a position that
 // is none to the one given.

@@ -3,19 +3,9 @@ package kafkaapi
 import (
 	"cmp"
 
-	"github.com/twmb/franz-go/pkg/kmsg"
-
+	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 )
-
-func init() {
-	apis = append(apis,
-		api{kmsg.CreateTopics, 2, 7, handlerOf((*Broker).createTopics)},
-		api{kmsg.DeleteTopics, 1, 6, handlerOf((*Broker).deleteTopics)},
-		api{kmsg.DeleteRecords, 0, 2, handlerOf((*Broker).deleteRecords)},
-		api{kmsg.CreatePartitions, 0, 3, handlerOf((*Broker).createPartitions)},
-		api{kmsg.DescribeCluster, 0, 2, handlerOf((*Broker).describeCluster)})
-}
 
 // What the handlers of CreateTopics, DeleteTopics and CreatePartitions share.
 
@@ -53,5 +43,5 @@ func (b *Broker) adminResult(topic string, err error) (code int16, message *stri
 	if err == nil {
 		return 0, nil
 	}
-	return b.report(printable(topic), err), new(explainLimit(err).Error())
+	return b.report(printable(topic), err), new(errtext.Plain(explainLimit(err)))
 }

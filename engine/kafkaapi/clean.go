@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 )
@@ -33,6 +34,7 @@ func (b *Broker) reportCleaned(c broker.Cleaned) {
 	case errors.Is(err, partition.ErrStopped), errors.Is(err, segment.ErrWrite):
 		b.report(c.Name, err)
 	default:
-		b.warn("%s cannot be cleaned: %v; check the disk, and the log with klog verify", c.Name, err)
+		b.warn("%s cannot be cleaned: %s; check the disk, and the log with klog verify", c.Name,
+			errtext.Plain(err))
 	}
 }

@@ -13,10 +13,6 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-func init() {
-	apis = append(apis, api{kmsg.DescribeConfigs, 1, 4, handlerOf((*Broker).describeConfigs)})
-}
-
 // maxDescribedConfigs bounds a response, which may be 500 times the size of its request.
 const maxDescribedConfigs = 200_000
 

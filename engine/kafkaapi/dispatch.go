@@ -46,6 +46,14 @@ var apis = []api{
 	{kmsg.Metadata, 0, 13, handlerOf((*Broker).metadata)},
 	{kmsg.FindCoordinator, 0, 6, handlerOf((*Broker).findCoordinator)},
 	{kmsg.InitProducerID, 0, 5, handlerOf((*Broker).initProducerID)},
+
+	{kmsg.CreateTopics, 2, 7, handlerOf((*Broker).createTopics)},
+	{kmsg.DeleteTopics, 1, 6, handlerOf((*Broker).deleteTopics)},
+	{kmsg.CreatePartitions, 0, 3, handlerOf((*Broker).createPartitions)},
+	{kmsg.DeleteRecords, 0, 2, handlerOf((*Broker).deleteRecords)},
+	{kmsg.DescribeConfigs, 1, 4, handlerOf((*Broker).describeConfigs)},
+	{kmsg.IncrementalAlterConfigs, 0, 1, handlerOf((*Broker).incrementalAlterConfigs)},
+	{kmsg.DescribeCluster, 0, 2, handlerOf((*Broker).describeCluster)},
 }
 
 func handlerOf[R kmsg.Request](handle func(*Broker, call, R) ([]byte, error)) handler {

@@ -7,6 +7,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 )
@@ -120,6 +121,6 @@ func (b *Broker) reportRead(err error) {
 	case kerr.None, kerr.OffsetOutOfRange, kerr.UnknownTopicOrPartition, kerr.UnknownTopicID,
 		kerr.NotLeaderOrFollower, kerr.FencedLeaderEpoch, kerr.UnknownLeaderEpoch:
 	default:
-		b.warn("reading the log: %v; check it with klog verify", err)
+		b.warn("reading the log: %s; check it with klog verify", errtext.Plain(err))
 	}
 }

@@ -10,11 +10,6 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-func init() {
-	apis = append(apis,
-		api{kmsg.IncrementalAlterConfigs, 0, 1, handlerOf((*Broker).incrementalAlterConfigs)})
-}
-
 var (
 	errResourceTwice = kerr.New(kerr.InvalidRequest, "the request names this resource twice")
 	errNoTopicName   = kerr.New(kerr.InvalidRequest, "the topic name is empty")

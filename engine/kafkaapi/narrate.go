@@ -9,6 +9,7 @@ import (
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
@@ -48,7 +49,7 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16)
 	case e.Err == nil || d.Kind == producer.OutOfOrder || d.Kind == producer.Fenced:
 		outcome = words.Decision(d)
 	default:
-		outcome = fmt.Sprintf("%v: %v", codeName(wireCode(e.Err)), e.Err)
+		outcome = codeName(wireCode(e.Err)) + ": " + errtext.Plain(e.Err)
 	}
 	if dropAck := c.faults.has(dropResponse); dropAck && acks == partition.AcksNone {
 		outcome += words.Say(" · no ack to drop, but the connection is closed",

@@ -111,7 +111,7 @@ func TestFaultsHitEveryNthRequestAndAreNarrated(t *testing.T) {
 		one + "seq 2..2" + size +
 		"INVALID_PRODUCER_EPOCH: epoch 0 is fenced, because this id has reached epoch 1\n" +
 		"orders-0  till sends 1 byte, acks=all → INVALID_RECORD: at byte 0: truncated record batch: " +
-		"records is 1 byte, allowed is at least 61" + dropped
+		"records is 1 byte, expected at least 61" + dropped
 	if got := f.narration.String(); got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}

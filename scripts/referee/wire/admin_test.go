@@ -9,23 +9,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-func init() {
-	cases = append(cases,
-		testCase{"create-topics", settings{}, createTopicsRequests},
-		testCase{"create-errors", settings{}, refusedTopics},
-		testCase{"assignments", settings{}, replicaAssignments},
-		testCase{"create-partitions", settings{}, createPartitionsRequests},
-		testCase{"delete-topics", settings{}, deleteTopicsRequests},
-		testCase{"recreated", settings{}, recreatedTopic},
-		testCase{"delete-records", settings{partitions: 2}, deleteRecordsRequests},
-		testCase{"log-start", settings{segmentBytes: 200}, afterDeleteRecords},
-		testCase{"describe-cluster", settings{}, describeClusterRequests})
-	normalisers = append(normalisers, normaliseAdmin)
-
-	suite.Kept["admin-error-message"] = like(
-		`(create-errors|create-partitions|delete-topics|recreated), .*ErrorMessage: null \(text\)`)
-}
-
 // normaliseAdmin sorts what Kafka shuffles or keeps in a hash map. A new topic's defaults are left
 // to the cases of DescribeConfigs, but a topic named "…-defaults" shows their names and flags.
 func normaliseAdmin(c *client, response kmsg.Response) {

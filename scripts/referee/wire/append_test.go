@@ -16,16 +16,6 @@ import (
 
 // The topic settings that change what an append accepts or stores.
 
-func init() {
-	cases = append(cases,
-		testCase{"log-append-time", settings{}, logAppendTime},
-		testCase{"old-timestamps", settings{}, oldTimestamps},
-		testCase{"compression-type", settings{}, compressionType},
-		testCase{"converted-size", settings{}, convertedSize},
-		testCase{"our-codecs", settings{}, ourCodecs},
-		testCase{"durability", settings{}, durabilitySettings})
-}
-
 // switchTopic makes a new topic with these NAME=VALUE settings the one that send and read use.
 func (c *client) switchTopic(name string, pairs ...string) {
 	create := kmsg.CreateTopicsRequestTopic{Topic: name, NumPartitions: 1, ReplicationFactor: 1}

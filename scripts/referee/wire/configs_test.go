@@ -11,27 +11,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-func init() {
-	cases = append(cases,
-		testCase{"describe-configs", settings{}, describeConfigsRequests},
-		testCase{"alter-configs", settings{}, alterConfigsRequests},
-		testCase{"config-values", settings{}, configValues},
-		testCase{"config-effects", settings{}, configEffects})
-
-	suite.Kept["config-defaults"] = like(
-		`describe-configs, a topic: \S+\.(file.delete.delay.ms|flush.messages)\.(Value|Synonyms): .*`,
-		`describe-configs, .*\.(flush.ms|segment.jitter.ms)\.Synonyms: \[\] \S+`,
-		// The suite starts Kafka with our defaults of these.
-		`describe-configs, .*\.(retention.ms|segment.ms)\.(Source: 4 5|Synonyms: \[4:.*)`)
-	suite.Kept["broker-configs"] = like(
-		`describe-configs, the broker: \S+ReadOnly: false true`,
-		`describe-configs, a topic: \S+min.insync.replicas\.(Source: 3 5|Synonyms: \[3:.*)`,
-		`describe-configs, the default broker: \S+(Configs: 1 0|min.insync.replicas\S+ \S+ NONE)`,
-		`describe-configs, other resources: Resources\[[12]\]\.Error(Code: 0 42|Message: .*)`,
-		`alter-configs, the default broker: \S+Error(Code: 0 42|Message: null \(text\))`)
-	suite.Kept["unsupported-configs"] = like(`config-values, unsupported .*: ErrorCode: 0 40`)
-}
-
 type (
 	configQuery   = kmsg.DescribeConfigsRequestResource
 	configChanges = kmsg.IncrementalAlterConfigsRequestResource

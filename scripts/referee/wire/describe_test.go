@@ -27,14 +27,9 @@ import (
 
 const outcomeField = "Outcome"
 
-// normalisers remove what differs from run to run in the responses of further APIs.
-var normalisers []func(*client, kmsg.Response)
-
 // describe notes every field of a response.
 func (c *client) describe(label string, response kmsg.Response) {
-	for _, normalise := range normalisers {
-		normalise(c, response)
-	}
+	normaliseAdmin(c, response)
 	switch r := response.(type) {
 	case *kmsg.ProduceResponse: // Kafka's order is that of a hash map
 		slices.SortFunc(r.Topics, func(a, b kmsg.ProduceResponseTopic) int {

@@ -7,12 +7,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-func init() {
-	cases = append(cases, testCase{"fetch-versions", settings{partitions: 2}, fetchVersions},
-		testCase{"fetch-large", settings{partitions: 2}, largeFetches},
-		testCase{"fetch-deleted", settings{}, fetchDeletedTopic})
-}
-
 func fetchVersions(c *client) {
 	const zstd = 4
 	c.fill(c.topic, 0, 2)

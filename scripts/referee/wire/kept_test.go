@@ -71,6 +71,21 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`idempotence, a gap in epoch -1: \S+(ErrorCode: 0 45|`+onlyKafkaStores+`)`,
 		`idempotence, epoch -2: \S+(ErrorCode: 47 0|`+onlyWeStore+`)`),
 
+	"admin-error-message": like(
+		`(create-errors|create-partitions|delete-topics|recreated), .*ErrorMessage: null \(text\)`),
+	"config-defaults": like(
+		`describe-configs, a topic: \S+\.(file.delete.delay.ms|flush.messages)\.(Value|Synonyms): .*`,
+		`describe-configs, .*\.(flush.ms|segment.jitter.ms)\.Synonyms: \[\] \S+`,
+		// The suite starts Kafka with our defaults of these.
+		`describe-configs, .*\.(retention.ms|segment.ms)\.(Source: 4 5|Synonyms: \[4:.*)`),
+	"broker-configs": like(
+		`describe-configs, the broker: \S+ReadOnly: false true`,
+		`describe-configs, a topic: \S+min.insync.replicas\.(Source: 3 5|Synonyms: \[3:.*)`,
+		`describe-configs, the default broker: \S+(Configs: 1 0|min.insync.replicas\S+ \S+ NONE)`,
+		`describe-configs, other resources: Resources\[[12]\]\.Error(Code: 0 42|Message: .*)`,
+		`alter-configs, the default broker: \S+Error(Code: 0 42|Message: null \(text\))`),
+	"unsupported-configs": like(`config-values, unsupported .*: ErrorCode: 0 40`),
+
 	"fetch-sessions": like(`fetch, session \d, epoch 0: SessionID: \(id\) 0`),
 	"restart-window": like(
 		`restart, the first again: \S+(ErrorCode: 45 0|BaseOffset: -1 0|LogAppendTime: -1 now\+0)`),

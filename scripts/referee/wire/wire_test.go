@@ -56,6 +56,32 @@ var cases = []testCase{
 	{"list-offsets", settings{partitions: 2}, listOffsetsRequests},
 	{"special-offsets", settings{partitions: 2, segmentBytes: 150}, specialOffsets},
 
+	{"fetch-versions", settings{partitions: 2}, fetchVersions},
+	{"fetch-large", settings{partitions: 2}, largeFetches},
+	{"fetch-deleted", settings{}, fetchDeletedTopic},
+
+	{"log-append-time", settings{}, logAppendTime},
+	{"old-timestamps", settings{}, oldTimestamps},
+	{"compression-type", settings{}, compressionType},
+	{"converted-size", settings{}, convertedSize},
+	{"our-codecs", settings{}, ourCodecs},
+	{"durability", settings{}, durabilitySettings},
+
+	{"create-topics", settings{}, createTopicsRequests},
+	{"create-errors", settings{}, refusedTopics},
+	{"assignments", settings{}, replicaAssignments},
+	{"create-partitions", settings{}, createPartitionsRequests},
+	{"delete-topics", settings{}, deleteTopicsRequests},
+	{"recreated", settings{}, recreatedTopic},
+	{"delete-records", settings{partitions: 2}, deleteRecordsRequests},
+	{"log-start", settings{segmentBytes: 200}, afterDeleteRecords},
+	{"describe-cluster", settings{}, describeClusterRequests},
+
+	{"describe-configs", settings{}, describeConfigsRequests},
+	{"alter-configs", settings{}, alterConfigsRequests},
+	{"config-values", settings{}, configValues},
+	{"config-effects", settings{}, configEffects},
+
 	randomCase(1), randomCase(2), randomCase(3),
 }
 

@@ -15,7 +15,7 @@ import (
 var (
 	ErrTwice   = kerr.New(kerr.InvalidRecord, "partition named twice in one request")
 	ErrUnheard = kerr.New(kerr.UnknownServerError,
-		"a batch of a request with acks 0 was refused, and closing is the only way to say so")
+		"a request with acks=0 failed, so its connection is closed")
 )
 
 // Partition identifies a partition of a topic.
