@@ -129,7 +129,9 @@ func otherOf(word string, others []Other) (Other, bool) {
 }
 
 func version(rest []string) Result {
-	if len(rest) > 0 {
+	if len(rest) == 1 && (rest[0] == "--help" || rest[0] == "-h") {
+		return help([]string{"version"}, nil)
+	} else if len(rest) > 0 {
 		return wrong("version: unexpected argument "+Quote(rest[0]), "usage: klog version")
 	}
 	return Result{Stdout: []byte("klog " + Version + "\n")}

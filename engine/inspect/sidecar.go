@@ -23,7 +23,8 @@ func (w *walker) sidecar(f *File) bool {
 		return true
 	}
 	if f.format == kafkafmt.LogStartSuffix {
-		w.routine(f.Label, "log start offset %d, set by DeleteRecords", f.Base)
+		w.note(f.Label, "the log starts at offset %d: DeleteRecords has hidden the earlier records",
+			f.Base)
 		return true
 	}
 	var summary string

@@ -81,8 +81,8 @@ func (r *rule) read(parts []string) (err error) {
 		case !hasValue && p.example != word:
 			return fmt.Errorf("%s needs a value, as in %s", word, p.example)
 		case given[p.kind] != "":
-			return fmt.Errorf("%s and %s: a rule has one %s, so write a rule for each",
-				option.Quote(given[p.kind]), option.Quote(part), p.kind)
+			return fmt.Errorf("a rule can have only one %s: write separate rules for %s and %s",
+				p.kind, option.Quote(given[p.kind]), option.Quote(part))
 		}
 		given[p.kind] = part
 		if err := r.set(word, strings.TrimSpace(value)); err != nil {
@@ -184,7 +184,7 @@ func parseCode(text string) (kerr.Code, error) {
 		return 0, fmt.Errorf("unknown error %s: did you mean %s?", option.Quote(text),
 			option.Or(strings.Join(near, "|"), "or"))
 	}
-	return 0, errors.New(option.Invalid("error", text, "Kafka's name of an error, such as "+
+	return 0, errors.New(option.Invalid("error", text, "a Kafka error name, such as "+
 		"NOT_LEADER_OR_FOLLOWER, or its code: -1, or 1 to 32767"))
 }
 

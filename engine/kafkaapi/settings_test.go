@@ -68,10 +68,10 @@ func TestSettingsThatCannotTakeEffectAreReported(t *testing.T) {
 		"listeners=x":                           "use --addr instead",
 		"cleanup.policy=":                       "use delete or compact or compact,delete",
 		"cleanup.policy=delete":                 "warning: nothing is deleted",
-		"log.retention.check.interval.ms=5":     "warning: nothing is deleted",
+		"log.retention.check.interval.ms=5":     "",
 		"cleanup.policy=compact":                "warning: compaction skips the active segment",
 		"retention.bytes=1000":                  "warning: retention.bytes deletes whole segments",
-		"log.cleaner.min.compaction.lag.ms=0":   "no effect without cleanup.policy=compact",
+		"log.cleaner.min.compaction.lag.ms=0":   "needs cleanup.policy=compact",
 		"min.cleanable.dirty.ratio=1":           "use a number from 0",
 		"cleanup.policy=compact retention.ms=5": "use cleanup.policy=compact,delete",
 

@@ -26,7 +26,7 @@ flags:
   --addr HOST:PORT       the address to listen on, default 127.0.0.1:9092; port 0 picks a free one
   --advertise HOST:PORT  the address to give to clients, behind a proxy or a port mapping
   --dir DATA             store records in this directory; by default they are in memory
-  --partitions N         the partitions of a new topic if its request gives no number, default 1
+  --partitions N         the number of partitions for new topics, default 1
   --fault RULE           inject a fault, as described below; may be repeated
   --drop-ack N           short for --fault Produce,drop-response,every=N
   --drop-request N       short for --fault Produce,drop-request,every=N
@@ -40,7 +40,7 @@ settings. By default a topic is created on first use. There are no consumer grou
 replication or authentication, so keep production data in Kafka. Ctrl-C stops the broker cleanly.
 
 A fault rule is API[,topic=NAME],ACTION[,WHEN], without spaces:
-  API     Kafka's name of a request, such as Produce, Fetch, Metadata or CreateTopics
+  API     a Kafka API name, such as Produce, Fetch, Metadata or CreateTopics
   ACTION  drop-request   close the connection without handling the request
           drop-response  handle the request, then close the connection
           delay=TIME     handle the request, then wait before responding
@@ -49,6 +49,9 @@ A fault rule is API[,topic=NAME],ACTION[,WHEN], without spaces:
 For example:
   --fault Produce,topic=orders,error=NOT_LEADER_OR_FOLLOWER,every=3
   --fault Fetch,delay=2s,once
+
+With --dir, each batch is synced before its ack. If you relax that with flush.messages or flush.ms,
+a power cut can lose acknowledged records.
 
 Sizes and times may have units: 1MB (1,000,000 bytes), 1MiB, 1.5s, 7d.
 Settings also accept Kafka's broker names, such as log.retention.ms or KAFKA_LOG_RETENTION_MS.

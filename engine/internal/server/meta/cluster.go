@@ -138,8 +138,8 @@ func (c *Cluster) NewPartitions(t *Topic, total int64) (added []*Partition, _ er
 	case total <= 0 && have == 0:
 		return nil, ErrPartitions.WithMsg("a topic needs at least 1 partition")
 	case total <= have:
-		return nil, ErrPartitions.WithMsg(fmt.Sprintf("cannot change the number of partitions of "+
-			"%s from %d to %d: it can only grow", t.Name, have, total))
+		return nil, ErrPartitions.WithMsg(fmt.Sprintf("invalid number of partitions %d: "+
+			"the topic %s already has %d, and can only grow", total, t.Name, have))
 	case most > 0 && int64(len(c.Partitions()))+total-have > most:
 		return nil, ErrLimit.WithMsg(fmt.Sprintf("the topics need more than %d partitions in all; "+
 			"raise max.partitions", most))

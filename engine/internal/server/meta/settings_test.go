@@ -94,7 +94,7 @@ func TestEverySettingChangesOnlyItself(t *testing.T) {
 			changed := slices.DeleteFunc(base.Apply(g).InEffect(d), func(o Override) bool {
 				return slices.Contains(base.InEffect(d), o)
 			})
-			if !slices.Equal(changed, []Override{{k.Name, text}}) {
+			if v, _ := k.Read(text); !slices.Equal(changed, []Override{{k.Name, v.Text}}) {
 				t.Errorf("%s=%s changes %v", k.Name, text, changed)
 			}
 			topic, err := base.With(changed)

@@ -53,7 +53,7 @@ func TestARefusalNamesTheSettingAndTheReason(t *testing.T) {
 		"segment.index.bytes=23":           "segment.index.bytes=23: use 24 or more",
 		"message.timestamp.after.max.ms=0": "message.timestamp.after.max.ms=0: use 1 or more",
 		"preallocate=TRUE":                 "preallocate=true: a segment's file grows",
-		"max.compaction.lag.ms=100":        "max.compaction.lag.ms=100: compaction has no deadline",
+		"max.compaction.lag.ms=100":        "max.compaction.lag.ms=100: segment.ms and",
 
 		"cleanup.policy=delete" + strings.Repeat(",delete", 200): "at most 800 bytes",
 	} {

@@ -67,7 +67,7 @@ var topicConfigs = []topicConfig{
 		broker: "log.local.retention.ms", preset: "-2", about: noTiers},
 	{name: "max.compaction.lag.ms", typ: typeLong, min: 1,
 		broker: "log.cleaner.max.compaction.lag.ms", preset: noLimit, fixed: true,
-		about: "compaction has no deadline, and starts by segment.ms and min.cleanable.dirty.ratio"},
+		about: "segment.ms and min.cleanable.dirty.ratio decide when compaction starts"},
 	{name: "max.message.bytes", typ: typeInt},
 	{name: "message.timestamp.after.max.ms", typ: typeLong},
 	{name: "message.timestamp.before.max.ms", typ: typeLong},

@@ -21,8 +21,8 @@ func (s Settings) Check(g Given) error {
 	for _, name := range []string{"delete.retention.ms", "min.compaction.lag.ms",
 		"min.cleanable.dirty.ratio"} {
 		if g.Has(name) && !s.Compacts {
-			return errors.New(name + " has no effect without cleanup.policy=compact; " +
-				"add that, or set both on a topic")
+			return errors.New(name + " needs cleanup.policy=compact: set both on a topic, " +
+				"or add that policy here to compact every topic")
 		}
 	}
 	return nil
@@ -36,8 +36,7 @@ func (s Settings) Warning(g Given) string {
 		rollsAt = itoa(segmentBytes>>20) + " MiB"
 	}
 	switch {
-	case !s.LimitsRetention() && !s.Compacts &&
-		(g.Has("cleanup.policy") || g.Has("log.retention.check.interval.ms")):
+	case !s.LimitsRetention() && !s.Compacts && g.Has("cleanup.policy"):
 		return "nothing is deleted without retention.ms, retention.bytes or cleanup.policy=compact, " +
 			"given here or set on a topic"
 	case g.Has("segment.ms"):

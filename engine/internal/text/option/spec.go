@@ -34,7 +34,7 @@ type Spec struct {
 	Name     string
 	Kind     Kind
 	Min, Max int64  // in bytes or milliseconds, whatever the Unit
-	Choices  string // for KindChoice: "text|json"
+	Choices  string // for KindChoice: "text|json"; for KindSwitch, the spellings to suggest
 	Unit     int64  // for KindTime: the milliseconds in a bare 1; zero is 1
 }
 
@@ -156,7 +156,7 @@ func (s Spec) Values() string {
 	case KindAcks:
 		return "0|1|all"
 	case KindSwitch:
-		return "on|off"
+		return cmp.Or(s.Choices, "on|off")
 	case KindChoice:
 		return s.Choices
 	}
