@@ -10,7 +10,7 @@ import (
 var kafkaChecks = []step{
 	{"java", "install a JDK and Maven if they are missing", (*session).installJava},
 	{"start", "download Kafka, compile its drivers and start it", (*session).kafkaStarts},
-	{"suites", "wire, files, repairs and lessons against Kafka", (*session).kafkaSuites},
+	{"suites", "wire, files, repairs, lessons and tools against Kafka", (*session).kafkaSuites},
 }
 
 // oldestJava is the oldest release that a Kafka 4 broker runs on.
