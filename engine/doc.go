@@ -30,7 +30,7 @@
 //	│   │ producer.Table.Update  the window of five batches
 //	│   └
 //	│                            then, for each batch:
-//	│   partition.Flush          one fsync for all who wait, unless fsync is off
+//	│   partition.Flush          one fsync for all who wait, unless a setting defers it
 //	│   the high watermark       rises to what every in-sync replica has
 //	│ delay.Queue                acks=all waits here until it has passed the batches
 //	▼ the driver                 encodes the response, or nothing for acks=0
@@ -42,6 +42,9 @@
 // its base offset and a position by the sparse index, walks the headers to the batch, and checks
 // the CRC of each batch that it returns. An index is a hint: what it points to is checked, and a
 // wrong one costs time (segment/doc.go has the one exception).
+//
+// That is a scenario's read. For real clients, broker.Broker.Prepare follows Kafka's sizes, and
+// kafkaapi sends a large response in pieces that it reads from a segment.Slice.
 //
 // # Recovery
 //

@@ -7,9 +7,11 @@
 // demos, and kafkaapi, for real clients.
 //
 //	produce.go, fetch.go, offsets.go   the requests of clients
-//	producerules.go, flush.go          what a topic asks of a batch, and when it is synced
+//	producerules.go, flush.go          what a topic's settings ask of an append; when it is synced
+//	prepare.go, remainder.go           a real client's fetch, which is read in pieces
 //	partition.go, replication.go       a partition on this broker; its role, and followers' fetches
 //	topics.go, deletetopic.go          creating, changing and deleting topics
+//	autocreate.go, placement.go        which requests may create a topic, and with which replicas
 //	clean.go, logstart.go              retention and compaction; DeleteRecords
 //	root.go, recover.go, cleanstop.go  a data root that outlives the process
 //	coordinator.go                     committed offsets
