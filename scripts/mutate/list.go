@@ -91,8 +91,8 @@ var produceMutations = []mutation{
 					"\t\tv = p.judge(sent)\n",
 				"\tif judged {\n"},
 			{produceFile,
-				"func (p *Partition) append(sent batch.Batch) Result {\n",
-				"func (p *Partition) append(sent batch.Batch) Result {\n" +
+				"func (p *Partition) append(sent batch.Batch, stamp bool) Result {\n",
+				"func (p *Partition) append(sent batch.Batch, stamp bool) Result {\n" +
 					"\tvar v producer.Verdict\n\tjudged := sent.HasProducerID()\n\tif judged {\n" +
 					"\t\tp.mu.Lock()\n\t\tv = p.judge(sent)\n\t\tp.mu.Unlock()\n" +
 					"\t\truntime.Gosched()\n\t}\n"},

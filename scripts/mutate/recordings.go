@@ -3,7 +3,7 @@ package main
 // recordingMutations each change a rule, and only Kafka's recorded answers may notice.
 var recordingMutations = []mutation{
 	recorded("wire", "a header's max timestamp is trusted", edit{
-		"engine/internal/server/broker/partition.go",
+		"engine/internal/server/broker/producerules.go",
 		"CorrectMaxTimestamp: c.AsKafka", "CorrectMaxTimestamp: false"}),
 	recorded("files", "compaction enters the high watermark's segment",
 		edit{"engine/partition/compact.go", "&& s.End <= c.End", "&& s.Base < c.End"}),

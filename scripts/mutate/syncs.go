@@ -217,11 +217,9 @@ var syncMutations = []mutation{
 	},
 	{
 		name: "the plug: answered before the sync",
-		edits: []edit{
-			{"engine/internal/server/broker/produce.go",
-				"\t\tif err := p.Log.Flush(end); err != nil {\n",
-				"\t\tif err := error(nil); err != nil {\n"},
-		},
+		edits: []edit{{flushFile,
+			"\terr := p.Log.Flush(end)\n",
+			"\terr := error(nil)\n"}},
 		packages: plugTests,
 	},
 	{
