@@ -102,7 +102,11 @@ func (a *adapter) create(name string, perm hackpadfs.FileMode) (File, error) {
 	}
 	const flags = hackpadfs.FlagReadWrite | hackpadfs.FlagAppend |
 		hackpadfs.FlagCreate | hackpadfs.FlagExclusive
-	return a.openLocked(name, flags, perm)
+	f, err := a.openLocked(name, flags, perm)
+	if errors.Is(err, fs.ErrExist) { // another process has created it since the check
+		return nil, ErrExist.In(name, 0).WithCause(fs.ErrExist)
+	}
+	return f, err
 }
 
 func (a *adapter) openLocked(name string, flags int, perm hackpadfs.FileMode) (File, error) {
