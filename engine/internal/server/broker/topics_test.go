@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 
 	"kaenlog/engine/crashfs"
@@ -117,6 +118,26 @@ func TestATopicIsNotCreatedOverFilesThatCouldNotBeRemoved(t *testing.T) {
 	if refused == nil || !strings.Contains(warned, "deleted topic orders") ||
 		f.Metadata().Topic("orders") != nil {
 		t.Errorf("%v; warned %q", refused, warned)
+	}
+}
+
+func TestRecordsAndTopicsAreDeletedOnAFullDisk(t *testing.T) {
+	f, _ := withOrders(t, alone)
+	_, _, err := f.TopicOrCreate("bills")
+	must(t, errors.Join(err, f.Close()))
+	full := vfstest.Wrap(f.cfg.FS)
+	f.Broker = New(Config{Metadata: meta.NewCluster(alone), FS: full, Dir: ".", NowMs: f.cfg.NowMs})
+	must(t, f.OpenRoot())
+	full.FailIf(false, func(_ int, c vfstest.Call) error {
+		if c.Op == "append" {
+			return syscall.ENOSPC
+		}
+		return nil
+	})
+	_, err = f.DeleteRecords(f.Metadata().Topic("orders").Partitions()[0].ID(), 3)
+	must(t, errors.Join(err, f.DeleteTopic(f.Metadata().Topic("bills").ID), f.boot(alone)))
+	if left := f.Partitions(); len(left) != 1 || left[0].Log.Start() != 3 {
+		t.Errorf("partitions: %v", left)
 	}
 }
 
