@@ -699,7 +699,8 @@ export interface Reason<Code extends string> {
 
 /**
  * The row type of each table in a story's state. A field with a table's name in the singular, such
- * as `replica`, contains the id of a row in that table. Later releases may add tables, fields and
+ * as `replica`, contains the id of a row in that table. Optional fields appear only in a script
+ * with transactions, and may be added to a row later. Later releases may add tables, fields and
  * values.
  */
 export interface StoryTables {
@@ -712,6 +713,8 @@ export interface StoryTables {
     isolated: boolean;
     /** The producer id of an idempotent producer, otherwise null. */
     producerId: Integer | null;
+    /** A consumer's isolation level. Without this field it is "read_uncommitted". */
+    isolation?: "read_committed" | "read_uncommitted";
   };
   /** The settings, by name. A topic may override a value. */
   settings: { value: string };
@@ -727,6 +730,8 @@ export interface StoryTables {
   replicas: {
     actor: string; partition: string;
     logStart: Integer; logEnd: Integer; highWatermark: Integer;
+    /** The last stable offset: read_committed reads below it. It is at most the high watermark. */
+    lastStable?: Integer;
     /** The last completed step of a segment swap that a crash interrupted, or null. */
     swap: "cleaned" | "swap" | "deleted" | null;
   };
@@ -751,6 +756,10 @@ export interface StoryTables {
     /** Why consumers cannot read it, or null. */
     unreadable: Reason<"not-written" | "uncommitted" | "damaged" | "not-on-leader" | "lost"
       | "compacted" | "deleted"> | null;
+    /** Why a read_committed consumer does not get it although it is readable, or null. */
+    hidden?: Reason<"open" | "aborted" | "behind-open" | "marker"> | null;
+    /** Present if it is a transaction's marker. Its key and its value are then null. */
+    marker?: "commit" | "abort";
   };
   /** A record stored at an offset of one replica. `batch` is null once it has left the file. */
   copies: {
@@ -761,6 +770,8 @@ export interface StoryTables {
     committed: boolean;
     /** True if the leader already had the record when it wrote this copy. */
     duplicate: boolean;
+    /** Of a record in a transaction: what the next marker of its producer in this log says. */
+    outcome?: "open" | "committed" | "aborted";
   };
   /** The dedup windows: a producer's most recent batches on one replica, oldest first. */
   windows: {
@@ -820,6 +831,54 @@ export interface StoryTables {
   lags: { group: string; partition: string; lag: Integer };
   /** A group's committed offset. */
   commits: { group: string; partition: string; offset: Integer };
+  /** An offset that an open transaction has sent. It becomes a commit if that commits. */
+  pendingCommits: { group: string; partition: string; offset: Integer; transaction: string };
+  /** What the coordinator knows of each transactional id, which is the row's id. */
+  transactions: {
+    state: "Empty" | "Ongoing" | "PrepareCommit" | "PrepareAbort" | "CompleteCommit"
+      | "CompleteAbort";
+    /** The actor id of the producer that started last with this id. */
+    producer: string;
+    producerId: Integer; epoch: number;
+    /** The partitions of the transaction, until it is complete; those that have their marker. */
+    partitions: string[]; marked: string[];
+    /** Whether it has consumer offsets, which take a marker in the coordinator's own log. */
+    offsets: "none" | "added" | "marked";
+    /** When the coordinator aborts it, if it is "Ongoing"; otherwise null. */
+    deadlineMs: Integer | null;
+  };
+  /** The transactional producers, and what each believes. The id is the actor's. */
+  producers: {
+    actor: string;
+    /** Its transactional id. `transactions` has that row once the coordinator has heard of it. */
+    transactionalId: string;
+    /** Null until the coordinator has answered. */
+    epoch: number | null;
+    /** How many transactions it has begun. */
+    count: number;
+    /**
+     * - "idle": it is between transactions.
+     * - "open": it has begun one.
+     * - "committing", "aborting": it has asked to end it, and has no answer yet.
+     * - "failed": a request has failed, so it can only abort.
+     * - "fenced": it knows that it can do nothing more.
+     */
+    status: "idle" | "open" | "committing" | "aborting" | "failed" | "fenced";
+    /** True once another producer has taken its transactional id, whether it knows or not. */
+    zombie: boolean;
+  };
+  /** The requests that the network holds back. The fields match their events. */
+  held: {
+    kind: string; from: string; to: string; label: string; partitions: string[]; records: string[];
+  };
+  /** What processing a record did outside Kafka, such as an SMS. No abort removes a row. */
+  effects: {
+    actor: string; record: string;
+    /** The script's name for it. */
+    name: string;
+    /** True if the same effect had happened for this record before. */
+    repeated: boolean;
+  };
   /** What a consumer did with the record at an offset. */
   reads: {
     actor: string; record: string; offset: Integer;
@@ -834,6 +893,8 @@ export interface StoryTables {
     repeated: boolean;
     /** True if a restart resumed after it although it was never processed. */
     skipped: boolean;
+    /** True if the consumer was sent it, and dropped it because its transaction had aborted. */
+    dropped?: boolean;
   };
   /** How a broker found an offset. The first event of a later step removes the row. */
   lookups: {
@@ -867,7 +928,7 @@ export interface StoryEvent {
   /** The id of the receiving actor; null for a local event. */
   to: string | null;
   /** What happened to a message; null for a local event. */
-  fate: "delivered" | "dropped" | "error" | "waiting" | null;
+  fate: "delivered" | "dropped" | "error" | "waiting" | "held" | null;
   /** The Kafka error name in a response, or null. */
   error: string | null;
   /** For a response: the id of its request, which may be in an earlier step. */
