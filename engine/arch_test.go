@@ -34,6 +34,7 @@ var layers = []string{
 	"internal/play/assignor",
 	"internal/server/broker",
 	"internal/server/meta",
+	"internal/server/txn",
 	"internal/server/replica internal/server/delay internal/server/group",
 	"partition inspect codec",
 	"segment internal/storage/cleaner internal/storage/resync internal/storage/atomicfile",

@@ -50,7 +50,12 @@ const (
 	DuplicateSequenceNumber            Code = 46
 	InvalidProducerEpoch               Code = 47
 	InvalidTxnState                    Code = 48
+	InvalidProducerIDMapping           Code = 49
+	InvalidTransactionTimeout          Code = 50
+	ConcurrentTransactions             Code = 51
+	TransactionCoordinatorFenced       Code = 52
 	TransactionalIDAuthorizationFailed Code = 53
+	OperationNotAttempted              Code = 55
 	KafkaStorageError                  Code = 56
 	UnknownProducerID                  Code = 59
 	NonEmptyGroup                      Code = 68
@@ -64,8 +69,10 @@ const (
 	FencedInstanceID                   Code = 82
 	GroupSubscribedToTopic             Code = 86
 	InvalidRecord                      Code = 87
+	UnstableOffsetCommit               Code = 88
 	ProducerFenced                     Code = 90
 	UnknownTopicID                     Code = 100
+	TransactionalIDNotFound            Code = 105
 	MismatchedEndpointType             Code = 114
 	UnsupportedEndpointType            Code = 115
 	TransactionAbortable               Code = 120
@@ -110,7 +117,12 @@ var names = map[Code]string{
 	DuplicateSequenceNumber:            "DUPLICATE_SEQUENCE_NUMBER",
 	InvalidProducerEpoch:               "INVALID_PRODUCER_EPOCH",
 	InvalidTxnState:                    "INVALID_TXN_STATE",
+	InvalidProducerIDMapping:           "INVALID_PRODUCER_ID_MAPPING",
+	InvalidTransactionTimeout:          "INVALID_TRANSACTION_TIMEOUT",
+	ConcurrentTransactions:             "CONCURRENT_TRANSACTIONS",
+	TransactionCoordinatorFenced:       "TRANSACTION_COORDINATOR_FENCED",
 	TransactionalIDAuthorizationFailed: "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
+	OperationNotAttempted:              "OPERATION_NOT_ATTEMPTED",
 	KafkaStorageError:                  "KAFKA_STORAGE_ERROR",
 	UnknownProducerID:                  "UNKNOWN_PRODUCER_ID",
 	NonEmptyGroup:                      "NON_EMPTY_GROUP",
@@ -124,8 +136,10 @@ var names = map[Code]string{
 	FencedInstanceID:                   "FENCED_INSTANCE_ID",
 	GroupSubscribedToTopic:             "GROUP_SUBSCRIBED_TO_TOPIC",
 	InvalidRecord:                      "INVALID_RECORD",
+	UnstableOffsetCommit:               "UNSTABLE_OFFSET_COMMIT",
 	ProducerFenced:                     "PRODUCER_FENCED",
 	UnknownTopicID:                     "UNKNOWN_TOPIC_ID",
+	TransactionalIDNotFound:            "TRANSACTIONAL_ID_NOT_FOUND",
 	MismatchedEndpointType:             "MISMATCHED_ENDPOINT_TYPE",
 	UnsupportedEndpointType:            "UNSUPPORTED_ENDPOINT_TYPE",
 	TransactionAbortable:               "TRANSACTION_ABORTABLE",

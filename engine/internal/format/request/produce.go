@@ -47,6 +47,9 @@ type Produce struct {
 	TimeoutMs     int32
 	Entries       []Entry
 
+	TransactionalID *string // or nil
+	Version         int16   // of the request: from 12 on, a leader adds its partition to a transaction
+
 	topics []wire.ProduceTopic
 	sink   trace.Sink
 }
@@ -62,6 +65,7 @@ func decode(payload []byte, pos int64, sink trace.Sink) (*Produce, error) {
 			Size: int64(wire.LenPrefix + len(payload))})
 	}
 	r := &Produce{CorrelationID: header.CorrelationID, Acks: body.Acks, TimeoutMs: body.TimeoutMs,
+		TransactionalID: body.TransactionalID, Version: header.APIVersion,
 		topics: body.Topics, sink: sink}
 	for _, topic := range body.Topics {
 		for _, p := range topic.Partitions {

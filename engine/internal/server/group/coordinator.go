@@ -34,6 +34,7 @@ var (
 	ErrIDRequired    = kerr.New(kerr.MemberIDRequired, "join again with this member id")
 	ErrSubscribed    = kerr.New(kerr.GroupSubscribedToTopic, "the group's members read this topic")
 	ErrNoPartition   = kerr.New(kerr.UnknownTopicOrPartition, "the partition does not exist")
+	ErrUnstable      = kerr.New(kerr.UnstableOffsetCommit, "an open transaction commits this offset")
 	ErrProtocol      = kerr.New(kerr.InconsistentGroupProtocol,
 		"the member has no protocol type or assignor in common with the group")
 

@@ -6,7 +6,10 @@ import (
 	"kaenlog/engine/internal/format/kafkafmt"
 )
 
-// Record is a record for __consumer_offsets. A nil Value deletes its key.
+// OffsetsTopic holds the groups and their committed offsets.
+const OffsetsTopic = "__consumer_offsets"
+
+// Record is a record for OffsetsTopic. A nil Value deletes its key.
 type Record struct {
 	Group      string
 	Key, Value []byte

@@ -84,6 +84,7 @@ type Offset struct {
 	LeaderEpoch int32
 	Metadata    string
 	TimeMs      int64 // of the commit; set by the coordinator
+	Pending     bool  // of a fetched one: an open transaction has another, so it is not stable
 
 	Err error // the outcome of committing or deleting it
 }

@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/kerr"
 )
@@ -20,10 +21,16 @@ var (
 	ErrLimit      = kerr.New(kerr.PolicyViolation, "a limit of the broker is reached")
 )
 
-// OffsetsTopic is the group coordinator's topic.
-const OffsetsTopic = "__consumer_offsets"
+// The topics of the two coordinators.
+const (
+	OffsetsTopic      = group.OffsetsTopic
+	TransactionsTopic = "__transaction_state"
+)
 
-var internalTopics = []string{"__cluster_metadata", OffsetsTopic, "__transaction_state"}
+var internalTopics = []string{"__cluster_metadata", OffsetsTopic, TransactionsTopic}
+
+// IsInternal reports whether a topic is a coordinator's.
+func IsInternal(name string) bool { return name == OffsetsTopic || name == TransactionsTopic }
 
 // PartitionName returns the name of a partition's directory, such as orders-0.
 func PartitionName(topic string, index int32) string {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/wire"
@@ -33,6 +34,7 @@ type Settings struct {
 	MaxRequestBytes, MaxQueuedBytes  int64
 
 	Groups group.Settings // of the group coordinator
+	Txns   txn.Settings   // of the transaction coordinator
 
 	Consumers ConsumerSettings // of a scenario's consumers
 
