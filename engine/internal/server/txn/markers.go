@@ -34,7 +34,6 @@ func (c *Coordinator) MarkerWritten(m Marker, nowMs int64) {
 }
 
 func (c *Coordinator) completeIfMarked(t *transaction, nowMs int64) {
-	//lesson:begin complete
 	if len(t.Partitions) > 0 {
 		return // these still lack their marker
 	}
@@ -43,7 +42,6 @@ func (c *Coordinator) completeIfMarked(t *transaction, nowMs int64) {
 	} else {
 		t.State = CompleteAbort
 	}
-	//lesson:end complete
 	before := t.Producer
 	if t.Partitions = nil; t.nextID != -1 {
 		t.Producer, t.nextID = Producer{ID: t.nextID}, -1
