@@ -26,7 +26,8 @@ const requestTimeoutMs = 30_000
 
 // Client is a producer: it numbers batches and sends them to the leaders.
 type Client struct {
-	Name string // in messages
+	Name string      // in messages
+	Txn  *Transactor // nil without a transactional id
 
 	// These identify the next batch. ID is batch.NoProducerID unless the client is idempotent.
 	ID        int64
@@ -62,7 +63,7 @@ func (c *Cluster) NewClient(name string, idempotent bool) *Client {
 	client := &Client{Name: name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch,
 		Sequences: map[*meta.Partition]int32{}, NextCorrelationID: 1, cluster: c,
 		connections: map[*Node]*connection{}}
-	c.emitExtra(nil, nil, ClientStarted{client.actor(), idempotent})
+	c.emitExtra(nil, nil, ClientStarted{client.actor(), idempotent, nil})
 	if !idempotent {
 		return client
 	}

@@ -11,6 +11,8 @@ type Consumer struct {
 	Name, Group string
 	Positions   map[*meta.Partition]int64
 
+	ReadCommitted bool // set it before the consumer's first request
+
 	coordinator *Coordinator
 	isMember    bool
 }

@@ -41,6 +41,7 @@ type (
 	ClientStarted struct {
 		Actor      Actor
 		Idempotent bool
+		Transactor *Transactor // nil without a transactional id
 	}
 
 	// Parked is a broker or the coordinator keeping a request waiting.

@@ -13,6 +13,7 @@ type Fetch struct {
 	Offset             int64
 	MinBytes, MaxBytes int
 	MaxWaitMs          int64
+	ReadCommitted      bool
 
 	Node       *Node // the leader at the time
 	State      State
@@ -21,6 +22,8 @@ type Fetch struct {
 	Err        error
 	Batches    []batch.Batch
 	Offsets    Offsets // of the broker when it answered
+	LastStable int64
+	Dropped    []bool // for each of Batches: it is aborted, and the consumer drops it; may be nil
 
 	sent    *Message
 	broker  *broker.Broker // the run that received it

@@ -3,6 +3,7 @@ package sim
 import (
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/trace"
 )
@@ -145,6 +146,8 @@ func (e Committed) Fields() []trace.Field {
 type CoordinatorRestarted struct {
 	Groups []Group    // as it has loaded them
 	Lost   []*Message // the requests
+
+	Transactions []txn.Description // as it has loaded them
 }
 
 // Type implements trace.Event.

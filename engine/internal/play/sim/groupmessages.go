@@ -44,6 +44,7 @@ type (
 		Group      string
 		Partitions []*meta.Partition
 		Offsets    []int64 // -1 for none
+		Unstable   []bool  // for each partition: UNSTABLE_OFFSET_COMMIT
 	}
 
 	// Commit stores a consumer's positions. All are accepted, or none.

@@ -31,7 +31,8 @@ type Fate int
 const (
 	Delivered   Fate = iota
 	Dropped          // on purpose: see Faults
-	Unreachable      // the addressee is down
+	Unreachable      // the addressee is down, or has given up waiting for it
+	Delayed          // it stays in the network until Cluster.Deliver
 )
 
 // Message is the Extra event of a request or a response crossing the network. It comes before the
@@ -39,19 +40,31 @@ const (
 type Message struct {
 	ID       int      // from 1
 	Request  *Message // that a response answers; nil for a request
+	Held     *Message // of a request that Deliver brings: the same request when it was Delayed
 	From, To Actor
 	Fate     Fate
 
 	// Body is the same for a request and its response, and holds the outcome once that is sent:
-	// *Request, *Fetch, *Fetched, *InitProducerID, or a pointer to one in groupmessages.go.
+	// *Request, *Fetch, *Fetched, *InitProducerID, or a pointer to one in groupmessages.go or
+	// txnevents.go.
 	Body any
 }
 
 // Type implements trace.Event.
-func (*Message) Type() string { return "message" }
+func (m *Message) Type() string {
+	if h := m.Txn(); h != nil {
+		return h.name
+	}
+	return "message"
+}
 
 // Fields implements trace.Event.
-func (m *Message) Fields() []trace.Field { return Fields("id", int64(m.ID)) }
+func (m *Message) Fields() []trace.Field {
+	if m.Txn() != nil {
+		return m.txnFields()
+	}
+	return Fields("id", int64(m.ID))
+}
 
 // request sends a request. p is its partition, if it has exactly one.
 func (c *Cluster) request(from, to Actor, p *meta.Partition, fate Fate, body any) *Message {
