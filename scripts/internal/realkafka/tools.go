@@ -22,6 +22,7 @@ var toolClasses = map[string]string{
 	"kafka-console-producer": "org.apache.kafka.tools.ConsoleProducer",
 	"kafka-console-consumer": "org.apache.kafka.tools.consumer.ConsoleConsumer",
 	"kafka-consumer-groups":  "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
+	"kafka-transactions":     "org.apache.kafka.tools.TransactionsCommand",
 	"kafka-dump-log":         "kafka.tools.DumpLogSegments",
 }
 
