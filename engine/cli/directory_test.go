@@ -211,6 +211,37 @@ func TestGroupRecords(t *testing.T) {
 		ok("dump p --records", "member m-1", "!topic orders", "value \"other\"\n"))
 }
 
+func TestTransactionRecords(t *testing.T) {
+	key := lt.Pack(int16(0), int16(4), []byte("till"))
+	ongoing := lt.Pack(int16(0), int64(7), int16(3), int32(60000), int8(1), int32(1), int16(6),
+		[]byte("orders"), int32(2), int32(0), int32(3), int64(20), int64(10))
+	rotated := lt.Pack(int16(1), int64(8), int16(0), int32(500), int8(4), int8(1), int64(30),
+		int64(-1), []byte{2, 0, 8}, int64(7), []byte{2, 2}, int16(2))
+	play(t, oneLog(lt.Batch(0, batch.NewRecord{Key: key, Value: ongoing},
+		batch.NewRecord{Key: key, Value: rotated}, batch.NewRecord{Key: key},
+		batch.NewRecord{Key: key, Value: []byte("other")})),
+		ok("dump p --records", "transaction: till, state Ongoing, producer 7 epoch 3, timeout ms 60000, "+
+			"started 10, timestamp 20, topic orders 0 3\n", "CompleteCommit, producer 8 epoch 0, "+
+			"previous producer 7, version 2, timeout ms 500, timestamp 30\n",
+			"transaction: till  deleted", "value \"other\"\n"),
+		ok("dump p --records --format json", `"transactionMetadata":{"transactionalId":"till",`,
+			`"deleted":true}`, `"nextProducerId":-1,"transactionVersion":2,`, `"topics":[]}`,
+			`"startTimestamp":10,"timestamp":20,"topics":[{"topic":"orders","partitions":[0,3]}]}`))
+}
+
+func TestAMarkerShowsItsCoordinatorEpoch(t *testing.T) {
+	control := func(offset int64, kind int16, value []byte) []byte {
+		b := lt.Batch(offset, batch.NewRecord{Key: lt.Pack(int16(0), kind), Value: value})
+		return lt.Seal(lt.Overwrite(b, batch.PosAttributes, int16(0x20)))
+	}
+	epoch := func(n int32) []byte { return lt.Pack(int16(0), n) }
+	play(t, oneLog(control(0, 1, epoch(5)), control(1, 0, epoch(-1)), control(2, 1, epoch(5)[:5]),
+		control(3, 2, epoch(5))),
+		ok("dump p --records", "marker COMMIT, coordinator epoch 5\n",
+			"marker ABORT, coordinator epoch -1\n", "marker COMMIT\n", "marker LEADER_CHANGE\n"),
+		ok("dump p --records --format json", `"marker":"COMMIT","coordinatorEpoch":5}`))
+}
+
 func TestEveryFileOfAPartitionIsCheckedOrMentioned(t *testing.T) {
 	p := files{"p/#3.log": slices.Concat(lt.Marker(7, 7, false), lt.Batch(8)),
 		"p/#3.txnindex": lt.Aborted(7, 4, 7),

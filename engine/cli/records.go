@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"encoding/binary"
 	"encoding/hex"
 	"slices"
 	"strconv"
@@ -32,13 +33,26 @@ func (r *report) Record(b batch.Batch, rec *batch.Record) {
 		r.headers(rec)
 	}
 	if b.IsControl() {
-		r.field("marker", "  marker ", markerOf(rec.Key))
+		r.marker(rec)
 	} else if commit, ok := kafkafmt.ParseOffsetCommit(rec.Key, rec.Value); ok {
 		r.offsetCommit(&commit)
 	} else if group, ok := kafkafmt.ParseGroupMetadata(rec.Key, rec.Value); ok {
 		r.groupMetadata(&group)
+	} else if txn, ok := kafkafmt.ParseTransaction(rec.Key, rec.Value); ok {
+		r.transactionMetadata(&txn)
 	}
 	r.shut()
+}
+
+// marker adds a control record's type. The value of one that ends a transaction is an int16
+// version and the coordinator's epoch.
+func (r *report) marker(rec *batch.Record) {
+	kind := markerOf(rec.Key)
+	r.field("marker", "  marker ", kind)
+	if (kind == kafkafmt.Commit || kind == kafkafmt.Abort) && len(rec.Value) >= 6 {
+		r.number("coordinatorEpoch", ", coordinator epoch ",
+			int64(int32(binary.BigEndian.Uint32(rec.Value[2:]))))
+	}
 }
 
 func markerOf(key []byte) string { return cmp.Or(kafkafmt.ControlType(key), "of another type") }
@@ -95,7 +109,7 @@ func (r *report) groupMetadata(g *kafkafmt.GroupMetadata) {
 			r.number("sessionTimeoutMs", "", int64(m.SessionTimeoutMs))
 			r.number("rebalanceTimeoutMs", "", int64(m.RebalanceTimeoutMs))
 			if assigned, ok := kafkafmt.ParseAssignment(m.Assignment); ok && g.ProtocolType == "consumer" {
-				r.assignment(assigned)
+				r.topicPartitions("assignment", assigned)
 			}
 			r.close('}')
 			r.flushIfFull()
@@ -105,9 +119,32 @@ func (r *report) groupMetadata(g *kafkafmt.GroupMetadata) {
 	r.close('}')
 }
 
-func (r *report) assignment(assigned []kafkafmt.TopicPartitions) {
-	r.open("assignment", '[')
-	for _, t := range assigned {
+func (r *report) transactionMetadata(t *kafkafmt.Transaction) {
+	unless := func(usual int64, key, text string, n int64) {
+		if r.json || n != usual {
+			r.number(key, text, n)
+		}
+	}
+	r.open("transactionMetadata", '{')
+	r.field("transactionalId", "  transaction: ", t.ID)
+	if r.mark("deleted", t.Deleted); !t.Deleted {
+		r.field("state", ", state ", kafkafmt.TransactionStates[t.State])
+		r.number("producerId", ", producer ", t.ProducerID)
+		r.number("producerEpoch", " epoch ", int64(t.ProducerEpoch))
+		unless(-1, "previousProducerId", ", previous producer ", t.PreviousProducerID)
+		unless(-1, "nextProducerId", ", next producer ", t.NextProducerID)
+		unless(0, "transactionVersion", ", version ", int64(t.ClientVersion))
+		r.number("timeoutMs", ", timeout ms ", int64(t.TimeoutMs))
+		unless(-1, "startTimestamp", ", started ", t.StartMs)
+		r.number("timestamp", ", timestamp ", t.UpdatedMs)
+		r.topicPartitions("topics", t.Partitions)
+	}
+	r.close('}')
+}
+
+func (r *report) topicPartitions(key string, topics []kafkafmt.TopicPartitions) {
+	r.open(key, '[')
+	for _, t := range topics {
 		r.open("", '{')
 		r.field("topic", ", topic ", t.Topic)
 		r.open("partitions", '[')

@@ -375,6 +375,8 @@ export interface RecordItem {
   headerList?: Pick<RecordItem, "key" | "keyHex" | "value" | "valueHex">[];
   /** In a control batch: Kafka's name for the marker, such as "COMMIT", or "of another type". */
   marker?: string;
+  /** In a COMMIT or ABORT marker: the epoch of the coordinator that wrote it. */
+  coordinatorEpoch?: Integer;
   /** The decoded commit in a `__consumer_offsets` record. A tombstone has no optional fields. */
   offsetCommit?: {
     group: string; topic: string; partition: Integer; deleted: boolean;
@@ -390,6 +392,19 @@ export interface RecordItem {
       /** Present if it is in the consumer protocol's format. */
       assignment?: { topic: string; partitions: Integer[] }[];
     }[];
+  };
+  /** A decoded `__transaction_state` record. A tombstone has no optional fields. */
+  transactionMetadata?: {
+    transactionalId: string; deleted: boolean;
+    /** Kafka's name, such as "Ongoing" or "PrepareCommit". */
+    state?: string;
+    producerId?: Integer; producerEpoch?: Integer;
+    /** -1, except when the producer's epochs have run out. */
+    previousProducerId?: Integer; nextProducerId?: Integer;
+    /** 2 if the client uses KIP-890's protocol, else 0. */
+    transactionVersion?: Integer;
+    timeoutMs?: Integer; startTimestamp?: Integer; timestamp?: Integer;
+    topics?: { topic: string; partitions: Integer[] }[];
   };
 }
 

@@ -168,8 +168,9 @@ class Inspector {
         bytesView(t, detail.batch),
         detail.error && h("p", { class: "alert", lang: "en" }, detail.error),
         detail.records.length > 0 && table(t("inspect.records"), ["offset", "key", "value"],
-          detail.records.map(({ offset, key, keyHex, value, valueHex, marker }) => [offset,
-            key ?? keyHex ?? "null", marker ?? value ?? valueHex ?? "null"])))));
+          detail.records.map((r) => [r.offset, r.key ?? r.keyHex ?? "null",
+            r.coordinatorEpoch === undefined ? r.marker ?? r.value ?? r.valueHex ?? "null"
+              : `${r.marker}, coordinator epoch ${r.coordinatorEpoch}`])))));
   }
 
   /** @param {Report} report */
