@@ -37,6 +37,7 @@ var layers = []string{
 	"internal/server/txn",
 	"internal/server/replica internal/server/delay internal/server/group",
 	"partition inspect codec",
+	"internal/storage/txnindex",
 	"segment internal/storage/cleaner internal/storage/resync internal/storage/atomicfile",
 	"internal/format/request internal/text/narration internal/text/errtext",
 	"wire producer internal/format/kafkafmt internal/format/layout internal/storage/logtest",

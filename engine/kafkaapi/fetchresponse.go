@@ -68,7 +68,7 @@ func (r *fetchResponse) partition(core *broker.Broker, e *broker.FetchEntry, rea
 	r.int32(e.Index)
 	r.int16(int16(code))
 	r.int64(e.HighWatermark)
-	r.int64(e.LastStable())
+	r.int64(e.LastStable)
 	if r.version >= 5 {
 		r.int64(e.LogStart)
 	}

@@ -49,7 +49,8 @@ func (b *Broker) listOffset(c call, t *meta.Topic, q offsetQuery,
 	case q.Timestamp < lowestTimestamp(c.APIVersion):
 		r.ErrorCode = int16(kerr.UnsupportedVersion)
 	default:
-		at, err := b.core.OffsetAt(partitionOf(t, q.Partition), q.Timestamp, q.CurrentLeaderEpoch)
+		at, err := b.core.OffsetAt(partitionOf(t, q.Partition), q.Timestamp, q.CurrentLeaderEpoch,
+			false)
 		r.Offset, r.Timestamp, r.LeaderEpoch = at.Offset, at.TimestampMs, at.LeaderEpoch
 		r.ErrorCode = int16(wireCode(err))
 		b.reportRead(err)

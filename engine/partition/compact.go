@@ -37,6 +37,10 @@ type CompactionReport struct {
 	// were removed because their delete horizon had passed.
 	Kept, Superseded, Keyless, Tombstones, TombstonesKept int64
 
+	// With Config.Transactions: the records of aborted transactions, and the markers that were
+	// removed because their delete horizon had passed.
+	Aborted, Markers int64
+
 	EmptyBatches int64 // kept without records
 	HorizonMs    int64 // the earliest delete horizon of a kept tombstone, or -1
 
@@ -47,8 +51,9 @@ type CompactionReport struct {
 
 // Compact removes the records that a later one with the same key supersedes, and tombstones past
 // their delete horizon. Offsets do not change. It stops below the active segment, the segment that
-// holds the high watermark and the first segment younger than c.MinLagMs, or earlier if the offset
-// map fills up.
+// holds the last stable offset and the first segment younger than c.MinLagMs, or earlier if the
+// offset map fills up. With Config.Transactions it also removes aborted records, and markers: see
+// cleaner.Transactions.
 //
 // Durability: segments are replaced in groups, oldest first. A crash leaves each group old or new.
 // Errors: a damaged batch, or a compressed one without Config.Decompress and Config.Compress, with
@@ -70,8 +75,9 @@ func (p *Partition) Compact(c Compaction) (CompactionReport, error) {
 		Decompress: p.cfg.Decompress, Compress: p.cfg.Compress}
 	var spans []segment.Span
 	if err := p.change(func() error {
-		spans, cfg.NowMs, cfg.End = p.log.Spans(), p.cfg.NowMs(), p.HighWatermark()
-		cfg.LastBatches = p.lastBatches(cfg.End)
+		spans, cfg.NowMs, cfg.End = p.log.Spans(), p.cfg.NowMs(), p.LastStableOffset()
+		cfg.LastBatches = p.lastBatches(p.HighWatermark())
+		cfg.Transactions = p.endedTransactions(cfg.End)
 		return nil
 	}); err != nil {
 		return CompactionReport{}, err
@@ -102,6 +108,9 @@ func (p *Partition) lastBatches(highWatermark int64) map[int64]bool {
 	offsets := map[int64]bool{}
 	for _, id := range p.table.IDs() {
 		w, _ := p.table.Window(id)
+		if s := p.txns.producers[id]; s != nil && s.epoch != w.Epoch() && s.marker < highWatermark {
+			continue
+		}
 		for i := w.Len() - 1; i >= 0; i-- {
 			if last := w.At(i).LastOffset; last < highWatermark {
 				offsets[last] = true
@@ -112,7 +121,22 @@ func (p *Partition) lastBatches(highWatermark int64) map[int64]bool {
 	return offsets
 }
 
-// dirtyRange sets c.From, lowers c.End from the high watermark to the base of the first segment
+// endedTransactions returns what a pass up to end needs to know about transactions, or nil if they
+// are off. p.mu is held.
+func (p *Partition) endedTransactions(end int64) *cleaner.Transactions {
+	if !p.cfg.Transactions {
+		return nil
+	}
+	t := cleaner.NewTransactions(p.txns.aborted.Overlapping(0, end))
+	for id, s := range p.txns.producers {
+		if _, ok := p.window(id); !ok {
+			t.LastEpochs[id] = s.epoch
+		}
+	}
+	return t
+}
+
+// dirtyRange sets c.From, lowers c.End from the last stable offset to the base of the first segment
 // that cannot be cleaned, and returns the dirty share of the bytes below it. A segment in which
 // the last pass ended counts as both clean and dirty.
 //
@@ -169,7 +193,10 @@ func (p *Partition) clean(pass *cleaner.Pass, spans []segment.Span, r *Compactio
 	}
 	for spans[0].Base < pass.End {
 		n := p.groupSize(spans, pass.End)
-		if err := p.log.Rewrite(spans[0].Base, spans[n-1].End, filter, p.change); err != nil {
+		from, to := spans[0].Base, spans[n-1].End
+		if err := p.log.Rewrite(from, to, filter, func(swap func() error) error {
+			return p.change(func() error { return p.swapWithIndex(pass.Transactions, from, to, swap) })
+		}); err != nil {
 			return err
 		}
 		spans, r.SegmentsAfter = spans[n:], r.SegmentsAfter-int64(n-1)
@@ -180,8 +207,28 @@ func (p *Partition) clean(pass *cleaner.Pass, spans []segment.Span, r *Compactio
 	r.Kept, r.TombstonesKept = n[cleaner.Kept]+n[cleaner.KeptTombstone], n[cleaner.KeptTombstone]
 	r.Superseded, r.Keyless = n[cleaner.Superseded], n[cleaner.Keyless]
 	r.Tombstones, r.EmptyBatches = n[cleaner.ExpiredTombstone], pass.EmptyBatches
-	r.HorizonMs = pass.HorizonMs
+	r.HorizonMs, r.Aborted, r.Markers = pass.HorizonMs, n[cleaner.Aborted], n[cleaner.ExpiredMarker]
 	return p.change(p.removeStraySnapshots)
+}
+
+// swapWithIndex swaps in the cleaned segment for the offsets from one up to another, and gives it
+// their .txnindex entries. p.mu is held.
+//
+// An entry is dropped only if the old segments have no batch of its transaction either. So the
+// index is right for both sets of segments, whichever a crash leaves. The entry goes first, because
+// without its marker it would hide the producer's later records.
+func (p *Partition) swapWithIndex(t *cleaner.Transactions, from, to int64,
+	swap func() error) error {
+	if t != nil {
+		p.txns.aborted.Keep(from, to, t.Indexed)
+	}
+	if err := p.saveAborted(); err != nil {
+		return err
+	}
+	if err := swap(); err != nil {
+		return err
+	}
+	return p.tidyAborted()
 }
 
 // groupSize returns how many of the first segments that begin below end are merged into one. Their

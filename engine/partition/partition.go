@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/storage/txnindex"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
@@ -82,6 +83,11 @@ type Config struct {
 	// ProducerIDExpirationMs, if positive, is when ExpireProducers forgets an idle producer. An
 	// unknown producer may then start at any sequence, because it may be one that has expired.
 	ProducerIDExpirationMs int64
+
+	// Transactions turns on markers, the last stable offset and the .txnindex files. Without it, a
+	// transactional batch is like any other. With it, a transactional producer is always fenced, and
+	// a log that has one takes snapshots.
+	Transactions bool
 }
 
 // Partition is this broker's copy of one partition of a topic, as its leader or as a follower.
@@ -107,6 +113,7 @@ type Partition struct {
 
 	mu      sync.Mutex // the append's lock: judge, assign, append, window
 	table   *producer.Table
+	txns    transactions
 	stamped batch.Batch // the batch that is appended, as it is stored; used again and again
 	stopped error       // nil while the partition takes produces
 
@@ -114,10 +121,12 @@ type Partition struct {
 
 	pubMu     sync.RWMutex
 	published int64 // the high watermark
+	stable    stability
 }
 
 // Open opens the partition in dir, or begins it there, and rebuilds the producers' windows
-// from the last segment that holds a batch or, with Config.Snapshots, for the whole log.
+// from the last segment that holds a batch or, with Config.Snapshots or Config.Transactions, for
+// the whole log.
 //
 // A torn tail is left as it is: reads work, produces are refused until TruncateTail.
 //
@@ -143,11 +152,13 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 	}
 	p := &Partition{cfg: cfg, fs: fsys, dir: dir}
 	p.limits.Store(limitsOf(cfg))
+	p.txns.aborted = txnindex.New(fsys, dir)
 	p.forgetProducers()
 	// Which snapshot is valid depends on where the log ends, so the windows come after opening.
-	var active activeProducers
+	active := activeProducers{cleanStop: cfg.CleanStop}
 	observe := active.observe
-	if !cfg.Snapshots { // the windows come from a scan, which must not be skipped
+	restores := cfg.Snapshots || cfg.Transactions
+	if !restores { // the windows come from a scan, which must not be skipped
 		observe, cfg.RestartAsKafka, cfg.CleanStop = p.table.Observe, false, false
 	} else if !cfg.RestartAsKafka {
 		observe = nil // it might be given an older segment
@@ -162,7 +173,7 @@ func load(fsys vfs.FS, dir string, cfg Config, readOnly bool) (*Partition, error
 		return nil, err
 	}
 	p.log, p.age.openedEnd = log, log.End()
-	if cfg.Snapshots {
+	if restores {
 		if err := p.restoreProducers(readOnly, active); err != nil {
 			log.Close()
 			return nil, fmt.Errorf("restoring the producers of %s: %w", dir, err)
@@ -183,6 +194,7 @@ func (p *Partition) rebuilt() {
 	p.published = end
 	p.pubMu.Unlock()
 	p.emit(trace.Published{LogEnd: end, HighWatermark: end})
+	p.republishTransactions()
 }
 
 // TruncateTail recovers the partition: see segment.Log.TruncateTail. The windows are those
@@ -250,7 +262,7 @@ func (p *Partition) TornBytes() int64 { return p.log.TornBytes() }
 func (p *Partition) ProducerIDs() []int64 {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.table.IDs()
+	return p.windowIDs()
 }
 
 // Window gives a copy of a producer's window; false when it was never seen. In a partition that
@@ -258,7 +270,7 @@ func (p *Partition) ProducerIDs() []int64 {
 func (p *Partition) Window(id int64) (producer.Window, bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return p.table.Window(id)
+	return p.window(id)
 }
 
 // Close closes the files; it syncs no batch that was not answered. With Config.Snapshots it saves
@@ -317,4 +329,5 @@ func (p *Partition) AdvanceHighWatermark(end int64) {
 	if p.cfg.Trace != nil {
 		p.emit(trace.Published{LogEnd: p.published, HighWatermark: p.published})
 	}
+	p.settle()
 }

@@ -93,6 +93,19 @@ type ProduceRules struct {
 	// which must then be safe for concurrent use.
 	Convert bool
 	Codec   batch.Codec
+
+	// The rest applies to transactional batches, with Config.Transactions.
+
+	// EpochPerTransaction is transaction.version 2: even an unknown producer starts at sequence 0.
+	EpochPerTransaction bool
+
+	// FromCoordinator checks only the batch's epoch. The group coordinator writes for a producer
+	// without knowing its sequences, and gives every batch the sequence 0.
+	FromCoordinator bool
+
+	// Guard refuses the batch with INVALID_TXN_STATE if its producer has got a marker since. Take it
+	// before checking that the transaction is open, or a late batch could begin one that never ends.
+	Guard Guard
 }
 
 // correctedBatches spares an allocation for each batch of a client that never sets the field.
@@ -123,7 +136,7 @@ func (p *Partition) AppendWith(rules ProduceRules, records []byte, acks int16) R
 			b.SetMaxTimestamp(maxTimestamp)
 		}
 	}
-	r := p.append(b, rules.LogAppendTime)
+	r := p.append(b, &rules)
 	if r.Err == nil && b.LogAppendTime() && rules.LogAppendTime { // a duplicate is not stamped
 		r.AppendTimeMs = b.MaxTimestamp()
 	}
@@ -162,9 +175,9 @@ func (p *Partition) validate(extra ProduceRules, b batch.Batch,
 	return rules.Validate(b)
 }
 
-// append is the part under the partition's lock. With stamp it writes the time into sent: here, so
-// that the times are in the order of the offsets.
-func (p *Partition) append(sent batch.Batch, stamp bool) Result {
+// append is the part under the partition's lock. With LogAppendTime it writes the time into sent:
+// here, so that the times are in the order of the offsets.
+func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.stopped != nil {
@@ -173,7 +186,7 @@ func (p *Partition) append(sent batch.Batch, stamp bool) Result {
 	var v producer.Verdict
 	judged := sent.HasProducerID()
 	if judged {
-		v = p.judge(sent)
+		v = p.judge(sent, rules)
 		switch v.Kind {
 		case producer.Duplicate:
 			return Result{Base: v.Original.FirstOffset(), Last: v.Original.LastOffset,
@@ -183,13 +196,16 @@ func (p *Partition) append(sent batch.Batch, stamp bool) Result {
 			r.Verdict, r.Judged = v, true
 			return r
 		}
+		if err := p.checkTransaction(sent, rules); err != nil {
+			return p.refuse(err)
+		}
 	}
 	if p.cfg.Admit != nil {
 		if err := p.cfg.Admit(sent); err != nil {
 			return p.refuse(err)
 		}
 	}
-	if stamp {
+	if rules.LogAppendTime {
 		sent.SetLogAppendTime(p.cfg.NowMs())
 	}
 	//lesson:begin under-lock
@@ -211,11 +227,19 @@ func (p *Partition) append(sent batch.Batch, stamp bool) Result {
 	//lesson:end under-lock
 }
 
-// write appends b, and takes a snapshot if b is the first batch of its segment. The windows do not
-// include b yet, and the older segments are durable.
+// write appends b, and follows the transaction that it belongs to.
 func (p *Partition) write(b batch.Batch) error {
+	if p.cfg.Transactions && p.txns.concerns(b) {
+		return p.writeTransactional(b)
+	}
+	return p.writeBatch(b)
+}
+
+// writeBatch appends b, and takes a snapshot if b is the first batch of its segment. The producer
+// state does not include b yet, and the older segments are durable.
+func (p *Partition) writeBatch(b batch.Batch) error {
 	err := p.log.Append(b, p.cfg.NowMs())
-	if err == nil && p.cfg.Snapshots && p.log.ActiveBase() == b.BaseOffset() {
+	if err == nil && p.takesSnapshots() && p.log.ActiveBase() == b.BaseOffset() {
 		err = p.snapshot(b.BaseOffset())
 	}
 	return err
@@ -237,14 +261,17 @@ func (p *Partition) stopIfWriteFailed(err error) {
 	}
 }
 
-func (p *Partition) judge(b batch.Batch) producer.Verdict {
+func (p *Partition) judge(b batch.Batch, rules *ProduceRules) producer.Verdict {
 	id, epoch := b.ProducerID(), b.ProducerEpoch()
 	v := p.table.Judge(id, epoch, b.BaseSequence(), b.LastSequence())
+	if p.cfg.Transactions && p.txns.concerns(b) {
+		v = p.judgeTransactional(v, b, rules)
+	}
 	if p.cfg.Trace != nil {
 		e := trace.Judged{Producer: id, Epoch: epoch, FirstSeq: b.BaseSequence(),
 			LastSeq: b.LastSequence(), Verdict: v.Kind.String(), Expected: v.Expected,
 			Got: v.Got, BaseOffset: -1, LastOf: -1, Window: []string{}}
-		if w, ok := p.table.Window(id); ok {
+		if w, ok := p.window(id); ok {
 			e.Window = w.Ranges()
 		}
 		if v.Kind == producer.Duplicate {

@@ -19,66 +19,56 @@ import (
 	"kaenlog/engine/vfs"
 )
 
-// DefaultProducerIDExpirationMs is Kafka's producer.id.expiration.ms.
-const DefaultProducerIDExpirationMs = 24 * 60 * 60 * 1000
-
-// A snapshot is named after an offset, and holds the producers' windows below that offset. It is
+// A snapshot is named after an offset, and holds the producer state below that offset. It is
 // written only when the log is durable up to there. It can always be rebuilt from the log.
 const snapshotSuffix = ".snapshot"
 
-// ExpireProducers forgets the producers whose last batch is stamped ProducerIDExpirationMs ago or
-// earlier. Opening does so too; after that, the caller decides how often to check.
-//
-// Source: ProducerStateManager.removeExpiredProducers, 4.1.0.
-func (p *Partition) ExpireProducers() {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.expireProducers()
-}
+// takesSnapshots reports whether the producer state is saved. An open transaction and a fenced
+// epoch must outlive the batches that they come from.
+func (p *Partition) takesSnapshots() bool { return p.cfg.Snapshots || p.txns.used }
 
-func (p *Partition) expireProducers() {
-	if p.cfg.ProducerIDExpirationMs <= 0 || p.cfg.NowMs == nil {
-		return
-	}
-	for _, id := range p.table.Expire(p.cfg.NowMs() - p.cfg.ProducerIDExpirationMs) {
-		p.emit(trace.ProducerExpired{Producer: id})
-	}
-}
-
-func (p *Partition) forgetProducers() {
-	p.table = producer.NewTable()
-	p.table.Fencing, p.table.AnyFirstSequence = p.cfg.Fencing, p.cfg.ProducerIDExpirationMs > 0
-}
-
-func (p *Partition) traceWindows() {
-	for _, id := range p.table.IDs() {
-		w, _ := p.table.Window(id)
-		p.emit(trace.WindowRebuilt{Producer: id, Window: w.Ranges()})
-	}
-}
-
-// snapshot saves the windows as the state below offset, unless that is saved already. p.mu is held.
+// snapshot saves the producer state as that below offset, unless that is saved already. p.mu is
+// held.
 //
 // Source: ProducerStateManager.takeSnapshot, 4.1.0.
+func (p *Partition) snapshot(offset int64) error {
+	if !p.takesSnapshots() || offset <= p.snapshotted {
+		return nil
+	}
+	return p.writeSnapshot(offset, p.snapshotEntries())
+}
+
+// snapshotEntries returns the producer state in the form of a snapshot.
 //
 // Differs from Kafka: it writes one entry for each producer, with the newest batch. Here each batch
 // of the window has one, oldest first. Kafka loads a producer's last entry that has not expired.
 // That must be the newest batch or none, so no entry is stamped later than the newest.
-func (p *Partition) snapshot(offset int64) error {
-	if !p.cfg.Snapshots || offset <= p.snapshotted {
-		return nil
-	}
-	var entries []kafkafmt.Producer
-	for _, id := range p.table.IDs() {
-		w, _ := p.table.Window(id)
-		newestMs := w.At(w.Len() - 1).TimestampMs
+func (p *Partition) snapshotEntries() (entries []kafkafmt.Producer) {
+	for _, id := range p.knownIDs() {
+		s := p.producerState(id)
+		e := kafkafmt.Producer{ID: id, Epoch: int64(s.Epoch), LastSequence: -1, LastOffset: -1,
+			CoordinatorEpoch: int64(s.CoordinatorEpoch), TxnFirstOffset: s.TransactionStart}
+		w, ok := p.window(id)
+		if !ok {
+			entries = append(entries, e)
+		}
 		for i := range w.Len() {
 			a := w.At(i)
-			entries = append(entries, kafkafmt.Producer{ID: id, Epoch: int64(w.Epoch()),
-				LastSequence: int64(a.LastSeq), LastOffset: a.LastOffset,
-				OffsetDelta: int64(a.OffsetDelta), Timestamp: min(a.TimestampMs, newestMs),
-				CoordinatorEpoch: -1, TxnFirstOffset: -1})
+			e.LastSequence, e.LastOffset = int64(a.LastSeq), a.LastOffset
+			e.OffsetDelta, e.Timestamp = int64(a.OffsetDelta), min(a.TimestampMs, s.LastTimestampMs)
+			entries = append(entries, e)
 		}
+		entries[len(entries)-1].Timestamp = s.LastTimestampMs // which may be a marker's
+	}
+	return entries
+}
+
+// writeSnapshot saves the index of aborted transactions first: see txnrecovery.go.
+func (p *Partition) writeSnapshot(offset int64, entries []kafkafmt.Producer) error {
+	if err := p.saveAborted(); errors.Is(err, segment.ErrDiskFull) {
+		return nil
+	} else if err != nil {
+		return err
 	}
 	name := segment.FileName(offset, snapshotSuffix)
 	err := atomicfile.Write(p.fs, path.Join(p.dir, name), kafkafmt.EncodeSnapshot(entries))
@@ -88,7 +78,8 @@ func (p *Partition) snapshot(offset int64) error {
 		return segment.ErrWrite.WithCause(err)
 	}
 	p.snapshotted = offset
-	p.emit(trace.SnapshotWritten{File: name, Producers: p.table.Len()})
+	producers := slices.CompactFunc(entries, func(a, b kafkafmt.Producer) bool { return a.ID == b.ID })
+	p.emit(trace.SnapshotWritten{File: name, Producers: len(producers)})
 	return nil
 }
 
@@ -100,13 +91,18 @@ func (p *Partition) isMissing(name string) bool {
 
 // activeProducers holds the windows that the active segment alone yields. Opening collects them
 // while it scans that segment, which then need not be read again. table is nil if it saw no batch.
-type activeProducers struct{ table *producer.Table }
+type activeProducers struct {
+	table         *producer.Table
+	transactional bool // it saw a transactional batch or a marker
+	cleanStop     bool // see segment.Config
+}
 
 func (a *activeProducers) observe(b batch.Batch) {
 	if a.table == nil {
 		a.table = producer.NewTable()
 		a.table.Fencing = true // any change of epoch starts a new window
 	}
+	a.transactional = a.transactional || b.IsTransactional()
 	a.table.Observe(b)
 }
 
@@ -133,9 +129,48 @@ func (p *Partition) restoreProducers(readOnly bool, active activeProducers) erro
 	if err != nil {
 		return err
 	}
+	trusted, err := p.loadAborted(files, active)
+	if err != nil {
+		return err
+	}
+	obsolete, err := p.loadNewestSnapshot(files, trusted)
+	if below := p.trustedBelow(files); err == nil && below < p.snapshotted {
+		obsolete, err = p.loadNewestSnapshot(files, below)
+	}
+	if err != nil {
+		return err
+	}
+	var atBase []kafkafmt.Producer
+	switch plain := !p.cfg.Transactions ||
+		!active.transactional && !p.txns.used && p.txns.aborted.Empty(); {
+	case plain && active.table != nil && p.snapshotted >= p.log.ActiveBase():
+		active.replay(p.snapshotted, p.table)
+	case !p.cfg.Transactions:
+		err = p.log.Replay(p.snapshotted, p.table.Observe)
+	default:
+		atBase, err = p.replayTransactions()
+	}
+	if err == errCompacted {
+		if obsolete, err = p.loadNewestSnapshot(files, -1); err == nil {
+			atBase, err = p.replayTransactions()
+		}
+	}
+	if err != nil || readOnly {
+		return err
+	}
+	if err := p.removeFiles(obsolete); err != nil {
+		return err
+	}
+	return p.saveRecovered(atBase)
+}
+
+// loadNewestSnapshot replaces the producer state with that of the newest valid snapshot at or below
+// limit. It returns the snapshots that are later, damaged, or earlier and not at a segment's base.
+func (p *Partition) loadNewestSnapshot(files []vfs.Entry,
+	limit int64) (obsolete []string, err error) {
+	p.forgetProducers()
 	bases, loaded := p.log.Segments(), false
 	p.snapshotted = bases[0]
-	var obsolete []string
 	for _, f := range slices.Backward(files) {
 		name, isTemp := strings.CutSuffix(f.Name, atomicfile.TempSuffix)
 		offset, ok := segment.ParseFileName(name, snapshotSuffix)
@@ -143,12 +178,12 @@ func (p *Partition) restoreProducers(readOnly bool, active activeProducers) erro
 		switch {
 		case !ok || !f.Regular:
 			continue
-		case isTemp || offset > p.log.End():
+		case isTemp || offset > limit:
 		case loaded:
 			_, keep = slices.BinarySearch(bases, offset)
 		default:
 			if loaded, err = p.loadSnapshot(name, offset); err != nil {
-				return err
+				return nil, err
 			}
 			keep = loaded
 		}
@@ -156,15 +191,7 @@ func (p *Partition) restoreProducers(readOnly bool, active activeProducers) erro
 			obsolete = append(obsolete, f.Name)
 		}
 	}
-	if active.table != nil && p.snapshotted >= p.log.ActiveBase() {
-		active.replay(p.snapshotted, p.table)
-	} else if err := p.log.Replay(p.snapshotted, p.table.Observe); err != nil {
-		return err
-	}
-	if readOnly {
-		return nil
-	}
-	return p.removeFiles(obsolete)
+	return obsolete, nil
 }
 
 // removeSnapshots durably removes the snapshots whose offsets are obsolete. p.mu is held.
@@ -188,7 +215,7 @@ func (p *Partition) removeSnapshots(obsolete func(offset int64) bool) error {
 
 // removeStraySnapshots keeps the newest snapshot and those at the base of a segment.
 func (p *Partition) removeStraySnapshots() error {
-	if !p.cfg.Snapshots {
+	if !p.takesSnapshots() {
 		return nil
 	}
 	bases := p.log.Segments()
@@ -222,6 +249,9 @@ func (p *Partition) loadSnapshot(name string, offset int64) (bool, error) {
 			p.table.Update(e.ID, int16(e.Epoch), producer.Appended{LastSeq: int32(e.LastSequence),
 				OffsetDelta: int32(e.OffsetDelta), LastOffset: e.LastOffset, TimestampMs: e.Timestamp})
 		}
+		if p.cfg.Transactions {
+			p.txns.load(e)
+		}
 	})
 	if errors.Is(err, kafkafmt.ErrDamaged) || errors.Is(err, kafkafmt.ErrVersion) {
 		return false, nil
@@ -229,6 +259,6 @@ func (p *Partition) loadSnapshot(name string, offset int64) (bool, error) {
 		return false, err
 	}
 	p.snapshotted = offset
-	p.emit(trace.SnapshotLoaded{File: name, Producers: p.table.Len()})
+	p.emit(trace.SnapshotLoaded{File: name, Producers: len(p.knownIDs())})
 	return true, nil
 }

@@ -19,13 +19,17 @@ func limitsOf(cfg Config) *limits {
 }
 
 // Reconfigure applies cfg's MaxMessageBytes and RequireKeys, and what segment.Log.Reconfigure does,
-// from the next append on. It ignores the other fields.
+// from the next append on. It also turns Transactions on, in a log that has had none. It ignores
+// the other fields.
 //
-// Errors: a value that Open would refuse; nothing has changed then.
+// Errors: a value that Open would refuse, with nothing changed; a log that has a .txnindex file.
 func (p *Partition) Reconfigure(cfg Config) error {
 	err := p.log.Reconfigure(cfg.Config)
 	if err == nil {
 		p.limits.Store(limitsOf(cfg))
+	}
+	if err == nil && cfg.Transactions {
+		err = p.enableTransactions()
 	}
 	return err
 }

@@ -53,4 +53,5 @@ func (p *Partition) SetHighWatermark(offset int64) {
 		p.published = offset
 		p.emit(trace.Published{LogEnd: offset, HighWatermark: offset})
 	}
+	p.settle()
 }

@@ -40,6 +40,7 @@ func (p *Partition) AdvanceLogStart(offset int64) error {
 			"at most "+strconv.FormatInt(limit, 10)+", the high watermark")
 	}
 	p.log.AdvanceStart(offset)
+	p.logStartMoved()
 	return nil
 }
 
@@ -73,7 +74,16 @@ func (p *Partition) Retain(r Retention) error {
 	if !changed {
 		return nil
 	}
-	return p.change(p.removeStraySnapshots)
+	p.logStartMoved()
+	return p.change(p.tidy)
+}
+
+// tidy follows the removal of segments in the files beside them. p.mu is held.
+func (p *Partition) tidy() error {
+	if err := p.tidyAborted(); err != nil {
+		return err
+	}
+	return p.removeStraySnapshots()
 }
 
 // deleteWhile deletes the oldest segments for as long as they breach a rule.
@@ -128,7 +138,7 @@ func (p *Partition) deleteOldest(s segment.Span, wasActive bool, rule string) er
 		return nil
 	}
 	// Rolling also takes a snapshot, without which a restart would forget the producers of s.
-	needsSnapshot := func() bool { return p.cfg.Snapshots && p.snapshotted < s.End }
+	needsSnapshot := func() bool { return p.takesSnapshots() && p.snapshotted < s.End }
 	if active := s.Base == p.log.ActiveBase(); active || needsSnapshot() {
 		if err := p.roll(); err != nil && (active || !errors.Is(err, segment.ErrDiskFull)) {
 			return err

@@ -69,7 +69,9 @@ func (p *Partition) reset(offset int64) error {
 	p.snapshotted, p.cleaned = offset, offset
 	p.sync.reset(offset)
 	p.rewind(offset)
-	return nil
+	p.txns.aborted.Cut(0)
+	p.republishTransactions()
+	return p.tidyAborted()
 }
 
 // change runs a change to the segments under the append's lock, if the log can be written. An I/O
@@ -98,12 +100,13 @@ func (p *Partition) rewind(highWatermark int64) {
 		p.published = highWatermark
 		p.emit(trace.Published{LogEnd: highWatermark, HighWatermark: highWatermark})
 	}
+	p.settle()
 }
 
 // replayProducers rebuilds the windows from the newest snapshot, or else from the whole log.
 func (p *Partition) replayProducers() (err error) {
 	p.forgetProducers()
-	if p.cfg.Snapshots {
+	if p.cfg.Snapshots || p.cfg.Transactions {
 		err = p.restoreProducers(false, activeProducers{})
 	} else {
 		err = p.log.Replay(p.log.Segments()[0], p.table.Observe)
@@ -113,5 +116,6 @@ func (p *Partition) replayProducers() (err error) {
 	}
 	p.expireProducers()
 	p.traceWindows()
+	p.republishTransactions()
 	return nil
 }

@@ -135,10 +135,16 @@ func (t *Table) restarted(w *Window, epoch int16, a Appended) bool {
 // Expire forgets the producers whose newest batch is stamped cutoffMs or earlier, and returns their
 // ids.
 func (t *Table) Expire(cutoffMs int64) (expired []int64) {
+	return t.ExpireIf(func(_, newestMs int64) bool { return newestMs <= cutoffMs })
+}
+
+// ExpireIf is Expire for the producers that idle selects, by their id and the timestamp of their
+// newest batch.
+func (t *Table) ExpireIf(idle func(id, newestMs int64) bool) (expired []int64) {
 	kept := t.ids[:0]
 	for _, id := range t.ids {
 		w := *t.lookup(id)
-		if w.At(w.Len()-1).TimestampMs <= cutoffMs {
+		if idle(id, w.At(w.Len()-1).TimestampMs) {
 			delete(t.index, id)
 			expired = append(expired, id)
 		} else if kept = append(kept, id); expired != nil {

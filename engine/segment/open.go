@@ -214,8 +214,8 @@ func (l *Log) observeOlder(observe func(batch.Batch)) error {
 	return nil
 }
 
-// Replay calls observe with the header of each batch from offset on, in order. The header is valid
-// during the call only.
+// Replay calls observe with the header of each batch from offset on, in order, and with the whole
+// of a control batch. It is valid during the call only.
 //
 // Errors: damage, as for Read.
 // Concurrency: by the writer, as Append.
@@ -248,7 +248,11 @@ func (s *segment) observe(observe func(batch.Batch)) (bool, error) {
 			return false, s.at(ErrOffsetOrder.At(scan.Pos(), "lastOffset",
 				strconv.FormatInt(last, 10), "below "+strconv.FormatInt(s.next, 10)), 0)
 		}
-		observe(scan.Header())
+		if whole := scan.Buffered(); whole != nil && whole.IsControl() {
+			observe(whole)
+		} else {
+			observe(scan.Header())
+		}
 	}
 	if err := scan.Err(); err != nil {
 		return false, s.at(err, 0)

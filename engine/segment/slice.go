@@ -1,8 +1,10 @@
 package segment
 
 import (
+	"encoding/binary"
 	"fmt"
 	"slices"
+	"sort"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/vfs"
@@ -55,6 +57,57 @@ func (l *Log) Slice(offset, limit int64, maxBytes int, minOne bool) (Slice, erro
 
 // Len returns the number of bytes that have not been read.
 func (s *Slice) Len() int { return int(max(s.end-s.walk.pos, 0)) }
+
+// OffsetBound returns an offset above all of the slice's, without reading it: that of the first
+// index entry at or after its end, or else the end of its segment. The slice must not be empty.
+//
+// Source: LogSegment.fetchUpperBoundOffset, 4.1.0.
+func (s *Slice) OffsetBound() int64 {
+	w := s.walk
+	if s.end >= w.size {
+		return w.end
+	}
+	s.log.files.RLock()
+	defer s.log.files.RUnlock()
+	v, err := s.hold()
+	if err != nil {
+		return w.end
+	}
+	defer v.release()
+	s.log.mu.RLock()
+	var inMemory []offsetEntry
+	if w.s.idx != nil {
+		inMemory = w.s.idx.offsets
+	}
+	s.log.mu.RUnlock()
+	w.view, w.pos = v, -1
+	e, ok := v.entryFrom(inMemory, s.end)
+	if ok {
+		w.follow(e) // an entry is only a hint
+	}
+	if w.pos < s.end {
+		return w.end
+	}
+	return w.s.base + int64(e.rel)
+}
+
+// entryFrom returns the first index entry at or after a position: of those in memory if there are
+// any, or else of the file.
+func (v view) entryFrom(inMemory []offsetEntry, pos int64) (offsetEntry, bool) {
+	count, at := len(inMemory), func(i int) offsetEntry { return inMemory[i] }
+	if count == 0 && v.hints != nil {
+		var b [indexEntrySize]byte
+		count, at = int(v.hintCount), func(i int) offsetEntry {
+			_, _ = v.hints.ReadAt(b[:], int64(i)*indexEntrySize) // a wrong entry is not followed
+			be := binary.BigEndian
+			return offsetEntry{int32(be.Uint32(b[:])), int32(be.Uint32(b[4:]))}
+		}
+	}
+	if i := sort.Search(count, func(i int) bool { return int64(at(i).pos) >= pos }); i < count {
+		return at(i), true
+	}
+	return offsetEntry{}, false
+}
 
 // Append reads the next size bytes, and on to the end of a batch or of the slice, and appends them
 // to dst. Every batch is checked in full, also one of which the slice has only the beginning.

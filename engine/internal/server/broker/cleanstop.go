@@ -11,6 +11,7 @@ import (
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/txnindex"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -31,14 +32,19 @@ type stoppedPartition struct {
 func (b *Broker) fingerprint(name string) string {
 	dir := path.Join(b.cfg.Dir, name)
 	files, err := b.cfg.FS.ReadDir(dir)
-	files = slices.DeleteFunc(files, func(f vfs.Entry) bool { return !isSegment(f) })
-	if err != nil || len(files) == 0 {
+	logs := slices.DeleteFunc(slices.Clone(files), func(f vfs.Entry) bool { return !isSegment(f) })
+	if err != nil || len(logs) == 0 {
 		return ""
 	}
-	log := files[len(files)-1]
+	log := logs[len(logs)-1]
+	stem := strings.TrimSuffix(log.Name, segment.LogSuffix)
+	suffixes := []string{segment.IndexSuffix, segment.TimeIndexSuffix}
+	if slices.ContainsFunc(files, func(f vfs.Entry) bool { return f.Name == stem+txnindex.Suffix }) {
+		suffixes = append(suffixes, txnindex.Suffix)
+	}
 	text := fmt.Sprint(log.Name, " ", log.Size)
-	for _, suffix := range []string{segment.IndexSuffix, segment.TimeIndexSuffix} {
-		file := path.Join(dir, strings.TrimSuffix(log.Name, segment.LogSuffix)+suffix)
+	for _, suffix := range suffixes {
+		file := path.Join(dir, stem+suffix)
 		if e, err := b.cfg.FS.Stat(file); err != nil || !e.Regular {
 			return ""
 		}

@@ -3,19 +3,25 @@ package broker
 import (
 	"slices"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/delay"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/partition"
 )
 
 // NoEpoch is an unknown leader epoch. A client that sends it is not checked.
 const NoEpoch = replica.NoEpoch
+
+// AbortedTransaction names records that a read_committed client drops.
+type AbortedTransaction = partition.AbortedTransaction
 
 // Fetch is a consumer's request, and after Read its result.
 type Fetch struct {
 	MinBytes, MaxBytes int
 	MaxWaitMs          int64
 	FromReplica        bool // it claims to be a follower's, but those come through ServeFollower
+	ReadCommitted      bool // stop at the last stable offset, and list the aborted transactions
 	Entries            []FetchEntry
 
 	TimedOut bool // set by Await
@@ -29,10 +35,12 @@ type FetchEntry struct {
 	LeaderEpoch int32 // as the client knows it
 	LastEpoch   int32 // of the batch before Offset, or NoEpoch; only Prepare checks it
 
-	// The outcome, set by Read and Prepare. After an error both offsets are -1.
+	// The outcome, set by Read and Prepare. After an error the offsets are -1.
 	Err                     error
 	Records                 []byte // from the batch that holds Offset
 	LogStart, HighWatermark int64
+	LastStable              int64
+	Aborted                 []AbortedTransaction // with ReadCommitted: all that overlap the records
 
 	// Set by Prepare only.
 	Rest     Remainder // what follows Records
@@ -42,9 +50,9 @@ type FetchEntry struct {
 	segment int64 // the base of the segment that Offset was in when the wait began
 }
 
-// Read answers a scenario's fetch with what is below the high watermarks, in the order of entries.
-// The first batch that it finds ignores both size limits, so that a consumer always advances. The
-// records are appended to buf, which Read returns for reuse.
+// Read answers a scenario's fetch with what is below the high watermarks or the last stable
+// offsets, in the order of entries. The first batch that it finds ignores both size limits, so that
+// a consumer always advances. The records are appended to buf, which Read returns for reuse.
 //
 // Source: ReplicaManager.readFromLog, 4.1.0.
 //
@@ -54,33 +62,53 @@ func (b *Broker) Read(f *Fetch, buf []byte) []byte {
 	start := len(buf)
 	for i := range f.Entries {
 		e, from := &f.Entries[i], len(buf)
-		p := b.begin(f, e)
-		if e.Err == nil && !p.unpublished(e.Offset) {
+		p, log := b.begin(f, e)
+		if e.Err == nil && !p.unpublished(log, e.Offset) {
 			//lesson:begin fetch-limit
 			used := from - start // by the earlier partitions
 			limit := min(e.MaxBytes, f.MaxBytes-used)
 			minOne := used == 0 // return one batch, whatever its size
-			buf, e.Err = p.Log.Fetch(buf, e.Offset, limit, minOne)
+			buf, e.Err = log.Fetch(buf, e.Offset, limit, minOne)
 			//lesson:end fetch-limit
 		}
-		if e.Err == nil {
-			e.Records, e.LogStart, e.HighWatermark = buf[from:], p.Log.Start(), p.Log.HighWatermark()
+		if f.ReadCommitted && len(buf) > from {
+			e.Aborted, e.Err = p.Log.Aborted(e.Offset, endOf(buf[from:]))
 		}
+		if e.Err != nil {
+			buf = buf[:from]
+			continue
+		}
+		e.Records = buf[from:]
+		e.setOffsets(p)
 	}
 	return buf
 }
 
-// begin clears an entry's outcome, and returns its partition. It sets e.Err if that cannot be read.
-func (b *Broker) begin(f *Fetch, e *FetchEntry) (p *Partition) {
-	e.Records, e.LogStart, e.HighWatermark = nil, -1, -1
+// endOf returns the offset that follows some whole batches.
+func endOf(batches batch.Batch) (end int64) {
+	for ; len(batches) > 0; batches = batches[batches.Size():] {
+		end = batches.LastOffset() + 1
+	}
+	return end
+}
+
+func (e *FetchEntry) setOffsets(p *Partition) {
+	e.LogStart, e.HighWatermark = p.Log.Start(), p.Log.HighWatermark()
+	e.LastStable = min(p.Log.LastStableOffset(), e.HighWatermark) // both may have moved in between
+}
+
+// begin clears an entry's outcome, and returns its partition and the part of that which the fetch
+// may read. It sets e.Err if there is none.
+func (b *Broker) begin(f *Fetch, e *FetchEntry) (p *Partition, log partition.View) {
+	e.Records, e.Aborted, e.LogStart, e.HighWatermark, e.LastStable = nil, nil, -1, -1, -1
 	e.Rest, e.TooLarge, e.Diverged = Remainder{}, false, nil
 	if p, e.Err = b.find(e.Partition); e.Err == nil {
-		e.Err = p.replica.CheckFetch(e.LeaderEpoch)
+		log, e.Err = p.Log.View(f.ReadCommitted), p.replica.CheckFetch(e.LeaderEpoch)
 	}
 	if e.Err == nil && f.FromReplica {
 		e.Err = unknownReplica(e.LeaderEpoch)
 	}
-	return p
+	return p, log
 }
 
 // Size returns the size of the entry's records.
@@ -101,12 +129,9 @@ func (f *Fetch) Satisfied() bool {
 	return size >= min(f.MinBytes, f.MaxBytes) || f.MaxWaitMs <= 0
 }
 
-// LastStable returns the last stable offset. Without transactions, that is the high watermark.
-func (e *FetchEntry) LastStable() int64 { return e.HighWatermark }
-
 // unpublished reports whether an offset is in the log, but not readable yet. That is not an error.
-func (p *Partition) unpublished(offset int64) bool {
-	return offset > p.Log.HighWatermark() && offset <= p.Log.LogEnd()
+func (p *Partition) unpublished(log partition.View, offset int64) bool {
+	return offset > log.End && offset <= p.Log.LogEnd()
 }
 
 // unknownReplica is the error for a follower's fetch from a broker that is not a replica.
@@ -156,7 +181,7 @@ func (e *FetchEntry) locate(bases []int64) {
 }
 
 // ready reports whether a fetch can be answered before its time is up: MinBytes are available, or a
-// partition has an error, or an offset is above the high watermark or in an older segment than it.
+// partition has an error, or an offset is above the readable end or in an older segment than it.
 // An offset at the log end belongs to the segment that was active when the wait began.
 func (f *Fetch) ready(partitions []*Partition) bool {
 	//lesson:begin fetch-ready
@@ -168,9 +193,10 @@ func (f *Fetch) ready(partitions []*Partition) bool {
 			return true
 		}
 		limit := int64(max(e.MaxBytes, 1))
-		available, err := p.Log.Available(e.Offset, limit)
+		log := p.Log.View(f.ReadCommitted)
+		available, err := log.Available(e.Offset, limit)
 		missing -= available
-		if err != nil || missing > 0 && p.rolledSince(e) {
+		if err != nil || missing > 0 && p.rolledSince(e, log.End) {
 			return true
 		}
 	}
@@ -178,12 +204,11 @@ func (f *Fetch) ready(partitions []*Partition) bool {
 	//lesson:end fetch-ready
 }
 
-// rolledSince reports whether the high watermark is in a later segment than the entry's offset.
+// rolledSince reports whether the readable end is in a later segment than the entry's offset.
 // Such a reader is not kept waiting: its segment will not grow.
 //
 // Source: DelayedFetch.tryComplete, 4.1.0.
-func (p *Partition) rolledSince(e *FetchEntry) bool {
-	end := p.Log.HighWatermark()
+func (p *Partition) rolledSince(e *FetchEntry, end int64) bool {
 	return e.Offset < end && slices.ContainsFunc(p.Log.Segments(), func(base int64) bool {
 		return e.segment < base && base <= end
 	})

@@ -71,7 +71,7 @@ func TestOffsetsBetweenTheHighWatermarkAndTheLogEndAreEmpty(t *testing.T) {
 			t.Errorf("offset %d: %+v", offset, e)
 		}
 	}
-	if latest, err := f.OffsetAt(request.Partition{}, Latest, NoEpoch); latest.Offset != 1 {
+	if latest, err := f.OffsetAt(request.Partition{}, Latest, NoEpoch, false); latest.Offset != 1 {
 		t.Errorf("the latest offset is %+v, %v", latest, err)
 	}
 }

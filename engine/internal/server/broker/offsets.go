@@ -4,7 +4,7 @@ import "kaenlog/engine/internal/format/request"
 
 // The special timestamps of OffsetAt.
 const (
-	Latest        = -1 // the high watermark
+	Latest        = -1 // the high watermark, or the last stable offset
 	Earliest      = -2 // the log start offset
 	MaxTimestamp  = -3 // the first record with the highest timestamp
 	EarliestLocal = -4 // the same as Earliest, without tiered storage
@@ -18,11 +18,12 @@ type Position struct {
 }
 
 // OffsetAt answers ListOffsets: see partition.Partition.OffsetForTime. The timestamp may be a
-// special one. leaderEpoch is as in a FetchEntry.
+// special one. leaderEpoch is as in a FetchEntry. With readCommitted, a record at or above the last
+// stable offset is not found.
 //
 // Source: Partition.fetchOffsetForTimestamp and UnifiedLog.fetchOffsetByTimestamp, 4.1.0.
 func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
-	leaderEpoch int32) (Position, error) {
+	leaderEpoch int32, readCommitted bool) (Position, error) {
 	at := Position{-1, -1, NoEpoch}
 	p, err := b.find(id)
 	if err == nil {
@@ -31,6 +32,7 @@ func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 	if err != nil {
 		return at, err
 	}
+	end := p.Log.View(readCommitted).End
 	switch timestampMs {
 	case LatestTiered:
 		return at, nil
@@ -39,9 +41,13 @@ func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 	case Earliest, EarliestLocal:
 		at.Offset = p.Log.Start()
 	case Latest:
-		at.Offset = p.Log.HighWatermark()
+		at.Offset = end
 	default:
 		at.Offset, at.TimestampMs, err = p.Log.OffsetForTime(timestampMs)
+	}
+	isRecord := timestampMs != Earliest && timestampMs != EarliestLocal && timestampMs != Latest
+	if readCommitted && isRecord && at.Offset >= end {
+		at.Offset, at.TimestampMs = -1, -1
 	}
 	at.LeaderEpoch = p.Epochs().At(at.Offset)
 	return at, err

@@ -85,6 +85,7 @@ func (b *Broker) logConfig(m *meta.Partition) partition.Config {
 		MaxMessageBytes: s.MaxMessageBytes, RequireKeys: s.Compacts,
 		Decompress: c.Codec.Stored, Compress: c.Codec.Compress,
 		Snapshots: s.Snapshots, Fencing: s.Fencing, ProducerIDExpirationMs: s.ProducerIDExpirationMs,
+		Transactions: c.AsKafka || c.Metadata.Settings.Transactions,
 	}
 	if s.Snapshots { // or they grow for ever
 		cfg.ProducerIDExpirationMs = cmp.Or(s.ProducerIDExpirationMs,
@@ -94,6 +95,19 @@ func (b *Broker) logConfig(m *meta.Partition) partition.Config {
 		cfg.Admit = b.admit
 	}
 	return cfg
+}
+
+// EnableTransactions turns transactions on in the open partitions, and through the cluster's
+// settings in all that are opened later. With Config.AsKafka they are always on.
+//
+// Concurrency: not beside other calls.
+func (b *Broker) EnableTransactions() {
+	b.cfg.Metadata.Settings.Transactions = true
+	for _, p := range b.Partitions() {
+		if err := p.Log.Reconfigure(b.logConfig(p.Partition)); err != nil {
+			b.warn("%s: %v", p.Name(), err) // and it refuses markers
+		}
+	}
 }
 
 // admit enforces Settings.MaxLogBytes. A refused batch counts too: the log stays full until Clean,

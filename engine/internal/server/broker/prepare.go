@@ -24,8 +24,8 @@ type FetchBuffers struct {
 }
 
 // Prepare answers a fetch by Kafka's rules: each entry gets bytes of one segment, below the high
-// watermark and within both limits, and they may end inside a batch. The first batch of the
-// response ignores the limits.
+// watermark or the last stable offset and within both limits, and they may end inside a batch. The
+// first batch of the response ignores the limits. Aborted may go beyond the records.
 //
 // It reads about PieceBytes, so a small response is complete. Of a larger one it checks each
 // entry's first batch, whose damage is that entry's error, and leaves the bytes in Rest. No entry
@@ -37,19 +37,22 @@ func (b *Broker) Prepare(f *Fetch, buffers *FetchBuffers) {
 	used := 0
 	for i := range f.Entries {
 		e := &f.Entries[i]
-		p := b.begin(f, e)
+		p, log := b.begin(f, e)
 		if e.Err == nil && e.LastEpoch >= 0 {
 			e.Diverged, e.Err = p.divergence(e.LastEpoch, e.Offset)
 		}
-		if e.Err == nil && e.Diverged == nil && !p.unpublished(e.Offset) {
+		if e.Err == nil && e.Diverged == nil && !p.unpublished(log, e.Offset) {
 			limit := min(e.MaxBytes, f.MaxBytes-used)
-			readable := limit > 0 && e.Offset < p.Log.HighWatermark()
-			p.prepare(e, buffers, limit, used)
+			readable := limit > 0 && e.Offset < log.End
+			end := e.prepare(log, buffers, limit, used, f.ReadCommitted)
+			if f.ReadCommitted && e.Size() > 0 {
+				e.listAborted(p, end)
+			}
 			e.TooLarge = readable && e.Size() == 0
 		}
 		switch {
 		case e.Err == nil:
-			e.LogStart, e.HighWatermark = p.Log.Start(), p.Log.HighWatermark()
+			e.setOffsets(p)
 			used += e.Size()
 		case IsDeleted(e.Err):
 			e.Err = partition.ErrUnknownTopic
@@ -57,16 +60,28 @@ func (b *Broker) Prepare(f *Fetch, buffers *FetchBuffers) {
 	}
 }
 
-// prepare finds an entry's records. The earlier entries have used some bytes of the response.
-func (p *Partition) prepare(e *FetchEntry, buffers *FetchBuffers, limit, used int) {
+// prepare finds an entry's records. The earlier entries have used some bytes of the response. With
+// bounded, it returns an offset above the records.
+func (e *FetchEntry) prepare(log partition.View, buffers *FetchBuffers, limit, used int,
+	bounded bool) (end int64) {
 	for {
-		if e.Rest.slice, e.Err = p.Log.Slice(e.Offset, limit, used == 0); e.Err != nil {
-			return
+		if e.Rest.slice, e.Err = log.Slice(e.Offset, limit, used == 0); e.Err != nil {
+			return 0
+		}
+		if bounded && e.Rest.Len() > 0 {
+			end = e.Rest.slice.OffsetBound()
 		}
 		// ErrClosed means that the cleaner has just removed the segment, unless Slice returns it too.
 		if e.readFirst(buffers, PieceBytes-used); !errors.Is(e.Err, segment.ErrClosed) {
-			return
+			return end
 		}
+	}
+}
+
+// listAborted lists the aborted transactions from the entry's offset up to end.
+func (e *FetchEntry) listAborted(p *Partition, end int64) {
+	if e.Aborted, e.Err = p.Log.Aborted(e.Offset, end); e.Err != nil {
+		e.Records, e.Rest = nil, Remainder{}
 	}
 }
 

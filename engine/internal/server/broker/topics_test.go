@@ -155,7 +155,7 @@ func TestATopicCanBeDeletedUnderItsRequests(t *testing.T) {
 		var running, started sync.WaitGroup
 		for _, request := range []func() error{
 			func() error { return f.produce(1, id).Entries[0].Err },
-			func() error { _, err := f.OffsetAt(id, 0, NoEpoch); return err },
+			func() error { _, err := f.OffsetAt(id, 0, NoEpoch, false); return err },
 			func() error { return f.AlterTopic("orders", setTo(), false) },
 			func() error { f.Clean(func(Cleaned) {}); _, err := f.DeleteRecords(id, Latest); return err },
 		} {

@@ -22,6 +22,7 @@ type Settings struct {
 	MaxPartitions          int64 // of all topics together; zero is no limit
 	MaxLogBytes            int64 // of all logs together; zero is no limit
 	Snapshots, Fencing     bool  // see partition.Config
+	Transactions           bool  // likewise; not a setting, but set by Broker.EnableTransactions
 	ProducerIDExpirationMs int64 // without Snapshots, zero is never
 	AutoCreate             AutoCreate
 	FetchMaxBytes          int64 // of the records in a response; zero is no limit

@@ -4,9 +4,6 @@
 // then rewrites each batch from the log start on, without the records that are no longer needed.
 //
 // Source: Cleaner and MemoryRecords.filterTo, 4.1.0.
-//
-// Differs from Kafka: transactions are not tracked. Markers stay, and a transactional record, which
-// may have been aborted, supersedes nothing and gets no delete horizon.
 package cleaner
 
 import (
@@ -25,6 +22,10 @@ type Config struct {
 	// LastBatches has the last offset of each active producer's last batch.
 	LastBatches map[int64]bool
 
+	// If Transactions is nil, markers stay, and a transactional record, which may have been aborted,
+	// supersedes nothing and gets no delete horizon.
+	Transactions *Transactions
+
 	Decompress batch.Decompressor
 	Compress   func(codec batch.Codec, dst, records []byte) ([]byte, error)
 }
@@ -40,6 +41,8 @@ const (
 	Superseded
 	Keyless
 	ExpiredTombstone
+	Aborted
+	ExpiredMarker
 	fates
 )
 
@@ -78,12 +81,13 @@ func (p *Pass) Index(b batch.Batch) error {
 	if b.Codec() != batch.CodecNone && p.Compress == nil {
 		return batch.ErrCompressed.At(batch.PosAttributes, "attributes", b.Codec().String(), "none")
 	}
+	counts := !p.inDoubt(b) && !p.Transactions.isAborted(b)
 	err := p.Decompress.Walk(b, func(it batch.Iter) error {
 		for it.Next() {
 			r := it.Record()
 			offset := b.OffsetOf(r)
 			switch {
-			case offset < p.From || offset >= p.End || r.Key == nil || b.IsTransactional():
+			case offset < p.From || offset >= p.End || r.Key == nil || !counts:
 			case p.offsets.put(r.Key, offset):
 				p.reached = offset + 1
 			default:
@@ -95,6 +99,9 @@ func (p *Pass) Index(b batch.Batch) error {
 	p.Reach(b.LastOffset() + 1)
 	return err
 }
+
+// inDoubt reports whether the pass cannot tell if a batch was aborted.
+func (p *Pass) inDoubt(b batch.Batch) bool { return p.Transactions == nil && b.IsTransactional() }
 
 // Reach notes that Index has seen every batch below offset, such as the end of a segment.
 func (p *Pass) Reach(offset int64) { p.reached = max(p.reached, offset) }
@@ -128,7 +135,10 @@ func (p *Pass) fate(b batch.Batch, r *batch.Record) Fate {
 // lies beyond a range that a full map has shortened.
 func (p *Pass) Filter(b batch.Batch) (batch.Batch, error) {
 	if b.IsControl() {
-		return b, nil
+		return p.filterMarker(b)
+	}
+	if t := p.Transactions; t != nil && b.IsTransactional() {
+		t.hasBatches[b.ProducerID()] = true
 	}
 	if b.Codec() == batch.CodecNone { // without a closure, which would be allocated
 		return p.filter(b, b.Records())
@@ -147,9 +157,9 @@ func (p *Pass) filter(b batch.Batch, records batch.Iter) (out batch.Batch, err e
 		return nil, err
 	}
 	horizon, had := b.BaseTimestamp(), b.HasDeleteHorizon()
-	set := tombstones && !had && !b.IsTransactional()
+	set := tombstones && !had && !p.inDoubt(b)
 	if set {
-		horizon = p.NowMs + min(p.DeleteRetentionMs, math.MaxInt64-max(p.NowMs, 0))
+		horizon = p.newHorizon()
 	}
 	if tombstones && (had || set) && (p.HorizonMs < 0 || horizon < p.HorizonMs) {
 		p.HorizonMs = horizon
@@ -167,11 +177,19 @@ func (p *Pass) filter(b batch.Batch, records batch.Iter) (out batch.Batch, err e
 	return out, err
 }
 
+func (p *Pass) newHorizon() int64 {
+	return p.NowMs + min(p.DeleteRetentionMs, math.MaxInt64-max(p.NowMs, 0))
+}
+
 // judge notes the fate of each record, and reports how many stay and whether a tombstone does.
 func (p *Pass) judge(b batch.Batch, it batch.Iter) (staying int32, tombstones bool, err error) {
 	p.fates = p.fates[:0]
+	aborted := p.Transactions.isAborted(b)
 	for it.Next() {
-		f := p.fate(b, it.Record())
+		f := Aborted
+		if !aborted {
+			f = p.fate(b, it.Record())
+		}
 		p.fates = append(p.fates, f)
 		p.Records[f]++
 		tombstones = tombstones || f.stays() && it.Record().Value == nil
