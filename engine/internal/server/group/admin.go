@@ -35,7 +35,7 @@ func (c *Coordinator) Delete(groupID string, nowMs int64) error {
 }
 
 func (c *Coordinator) delete(g *group, cause Cause) {
-	for _, p := range g.partitions() {
+	for _, p := range g.partitions(true) {
 		c.deleteOffset(g, p)
 	}
 	g.state = Dead

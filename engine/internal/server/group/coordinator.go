@@ -10,6 +10,7 @@
 //	join.go, sync.go, leave.go   the requests of members
 //	rebalance.go, deadline.go    the changes of state, and the timeouts that cause some
 //	offsets.go, admin.go         committed offsets; describing and deleting
+//	pending.go                   offsets in an open transaction
 //	records.go                   what is stored, and how a start reads it back
 //
 // Source: GroupMetadataManager, ClassicGroup and OffsetMetadataManager, 4.1.0.
@@ -63,6 +64,7 @@ type Config struct {
 // them durable; only then may it deliver the replies, or any result of those calls.
 type Output struct {
 	Records []Record
+	Pending []Record // follow Records, in the transaction that CommitInTransaction was called for
 	Events  []Event
 	Replies []Reply
 }
@@ -83,11 +85,14 @@ type Coordinator struct {
 	nowMs  int64
 	nextMs int64 // no group has an earlier deadline
 	out    Output
+
+	inTransaction map[int64][]*group // by producer id: the groups in which it has pending offsets
 }
 
 // New returns a coordinator without groups. Replay gives it those of a log.
 func New(cfg Config) *Coordinator {
-	return &Coordinator{cfg: cfg, groups: map[string]*group{}, nextMs: never}
+	return &Coordinator{cfg: cfg, groups: map[string]*group{}, nextMs: never,
+		inTransaction: map[int64][]*group{}}
 }
 
 // Take returns the output so far, and forgets it.

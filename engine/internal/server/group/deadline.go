@@ -77,7 +77,8 @@ func (c *Coordinator) idleEndMs(g *group) int64 {
 	if len(g.offsets) == 0 {
 		ms = c.cfg.EmptyRetentionMs
 	}
-	if g.state != Empty || len(g.pending) > 0 || ms == 0 || since > never-ms {
+	if g.state != Empty || len(g.pending) > 0 || len(g.uncommitted) > 0 || ms == 0 ||
+		since > never-ms {
 		return never
 	}
 	return since + ms

@@ -24,6 +24,7 @@ type group struct {
 	first      *firstRebalance // while a group that was Empty waits for joins
 
 	offsets      map[Partition]Offset
+	uncommitted  map[Partition][]pendingOffset // in the order of the log
 	offsetBytes  int
 	lastCommitMs int64
 

@@ -13,6 +13,11 @@ import (
 // Commit handles an OffsetCommit request, and sets each offset's outcome. As in Kafka, it checks
 // who commits, but not that the partition is assigned to it or has such an offset.
 func (c *Coordinator) Commit(req *Commit, nowMs int64) {
+	c.commit(req, false, nowMs, c.storeOffset)
+}
+
+func (c *Coordinator) commit(req *Commit, inTransaction bool, nowMs int64,
+	store func(*group, Offset)) {
 	c.advance(nowMs)
 	var valid []*Offset
 	for i := range req.Offsets {
@@ -26,18 +31,18 @@ func (c *Coordinator) Commit(req *Commit, nowMs int64) {
 		return
 	}
 	isNew := c.groups[req.Group] == nil
-	g, err := c.groupToCommit(req)
+	g, err := c.groupToCommit(req, inTransaction)
 	for _, o := range valid {
 		if o.Err = err; err == nil {
-			o.Err = c.checkOffset(g, o)
+			o.Err = c.checkOffset(g, o, inTransaction)
 		}
 		if o.Err == nil {
 			o.TimeMs = nowMs
-			c.storeOffset(g, *o)
+			store(g, *o)
 		}
 	}
 	if err == nil {
-		if isNew && len(g.offsets) == 0 { // no record tells of it
+		if isNew && len(g.offsets)+len(g.uncommitted) == 0 { // no record tells of it
 			delete(c.groups, g.id)
 		}
 		c.account(g)
@@ -46,10 +51,10 @@ func (c *Coordinator) Commit(req *Commit, nowMs int64) {
 
 // groupToCommit returns the group if the sender may commit for it. A client that assigns
 // partitions itself creates one.
-func (c *Coordinator) groupToCommit(req *Commit) (*group, error) {
+func (c *Coordinator) groupToCommit(req *Commit, inTransaction bool) (*group, error) {
 	g, isMember := c.groups[req.Group], req.Generation >= 0
 	switch {
-	case len(req.Group) > maxNameBytes:
+	case len(req.Group) > maxNameBytes, req.Group == "" && inTransaction:
 		return nil, ErrGroupID
 	case g == nil && isMember && req.ReportsMissingGroup:
 		return nil, ErrNotFound
@@ -62,10 +67,14 @@ func (c *Coordinator) groupToCommit(req *Commit) (*group, error) {
 		return c.create(req.Group), nil
 	case g.state == Empty && !isMember:
 		return g, nil
+	case inTransaction && !isMember && req.MemberID == "" && req.InstanceID == "":
+		return g, nil // an old producer cannot say which member it works for
 	}
 	m, err := g.current(req.Identity, req.Generation)
 	if err != nil {
 		return nil, err
+	} else if inTransaction { // the next owner waits for the marker, so no phase is too late
+		return g, nil
 	}
 	// Members commit while the group waits for joins. After that, they own nothing until they sync.
 	if g.state == CompletingRebalance {
@@ -75,7 +84,7 @@ func (c *Coordinator) groupToCommit(req *Commit) (*group, error) {
 	return g, nil
 }
 
-func (c *Coordinator) checkOffset(g *group, o *Offset) error {
+func (c *Coordinator) checkOffset(g *group, o *Offset, inTransaction bool) error {
 	most := c.cfg.MaxOffsetMetadataBytes
 	if most > 0 && int64(len(o.Metadata)) > most {
 		units := int64(0)
@@ -89,6 +98,8 @@ func (c *Coordinator) checkOffset(g *group, o *Offset) error {
 	}
 	if len(o.Metadata) > maxNameBytes {
 		return ErrMetadata
+	} else if inTransaction { // the old offset stays until the marker
+		return c.checkBytes(o.bytes())
 	}
 	return c.checkBytes(g.growth(*o))
 }
@@ -108,7 +119,7 @@ func (c *Coordinator) Committed(groupID string, partitions []Partition, nowMs in
 	c.advance(nowMs)
 	g := cmp.Or(c.groups[groupID], &group{})
 	if partitions == nil {
-		partitions = g.partitions()
+		partitions = g.partitions(false)
 	}
 	offsets := make([]Offset, len(partitions))
 	for i, p := range partitions {
@@ -116,15 +127,21 @@ func (c *Coordinator) Committed(groupID string, partitions []Partition, nowMs in
 		if !ok {
 			o = Offset{Partition: p, Offset: -1, LeaderEpoch: -1}
 		}
+		o.Pending = len(g.uncommitted[p]) > 0
 		offsets[i] = o
 	}
 	return offsets
 }
 
 // partitions returns those in which the group has an offset, by topic and index.
-func (g *group) partitions() (all []Partition) {
+func (g *group) partitions(withPending bool) (all []Partition) {
 	for p := range g.offsets {
 		all = append(all, p)
+	}
+	for p := range g.uncommitted {
+		if _, listed := g.offsets[p]; withPending && !listed {
+			all = append(all, p)
+		}
 	}
 	slices.SortFunc(all, func(a, b Partition) int {
 		return cmp.Or(strings.Compare(a.Topic, b.Topic), cmp.Compare(a.Index, b.Index))
@@ -181,7 +198,7 @@ func (g *group) subscribedTopics() (map[string]bool, bool) {
 func (c *Coordinator) DropDeletedTopics(nowMs int64) {
 	c.advance(nowMs)
 	for _, g := range c.sorted() {
-		for _, p := range g.partitions() {
+		for _, p := range g.partitions(true) {
 			if !c.cfg.Exists(p) {
 				c.deleteOffset(g, p)
 			}

@@ -42,6 +42,7 @@ func (c *Coordinator) storeOffset(g *group, o Offset) {
 	}.Encode()
 	c.out.Records = append(c.out.Records, Record{g.id, key, value})
 	//lesson:end commit-record
+	overtake(g.uncommitted[o.Partition])
 	c.setOffset(g, o)
 }
 
@@ -62,12 +63,18 @@ func (c *Coordinator) setOffset(g *group, o Offset) {
 	//lesson:end latest-commit
 }
 
+// unsetOffset removes a partition's offsets, the pending ones too, and reports whether it had any.
 func (c *Coordinator) unsetOffset(g *group, p Partition) bool {
 	old, ok := g.offsets[p]
 	if ok {
 		c.addOffsetBytes(g, -old.bytes())
 		delete(g.offsets, p)
 	}
+	for _, o := range g.uncommitted[p] {
+		c.addOffsetBytes(g, -o.bytes())
+		ok = true
+	}
+	delete(g.uncommitted, p)
 	return ok
 }
 
@@ -89,20 +96,31 @@ func (c *Coordinator) Replay(key, value []byte, belongs func(groupID string) boo
 	}
 }
 
-func (c *Coordinator) replayOffset(o kafkafmt.OffsetCommit) {
-	g, p := c.groups[o.Group], Partition{o.Topic, int32(o.Partition)}
-	switch {
-	case g == nil && o.Deleted:
-		return
-	case g == nil:
+// replayedGroup returns the group of a stored offset, which may be the first record to name it.
+func (c *Coordinator) replayedGroup(o kafkafmt.OffsetCommit) *group {
+	g := c.groups[o.Group]
+	if g == nil {
 		g = c.create(o.Group)
 		g.stateMs = o.Timestamp
 	}
-	if o.Deleted {
-		c.unsetOffset(g, p)
+	return g
+}
+
+func offsetOf(o kafkafmt.OffsetCommit) Offset {
+	return Offset{Partition: Partition{o.Topic, int32(o.Partition)}, Offset: o.Offset,
+		LeaderEpoch: int32(o.LeaderEpoch), Metadata: o.Metadata, TimeMs: o.Timestamp}
+}
+
+func (c *Coordinator) replayOffset(stored kafkafmt.OffsetCommit) {
+	if stored.Deleted && c.groups[stored.Group] == nil {
+		return
+	}
+	g, o := c.replayedGroup(stored), offsetOf(stored)
+	if stored.Deleted {
+		c.unsetOffset(g, o.Partition)
 	} else {
-		c.setOffset(g, Offset{Partition: p, Offset: o.Offset, LeaderEpoch: int32(o.LeaderEpoch),
-			Metadata: o.Metadata, TimeMs: o.Timestamp})
+		overtake(g.uncommitted[o.Partition])
+		c.setOffset(g, o)
 	}
 	if g.state == Empty { // the deadline of any other does not depend on its offsets
 		c.account(g)

@@ -144,9 +144,11 @@ func (c *Cluster) NewTopic(name string, partitions int64, overrides []Override,
 // Errors: ErrPartitions, ErrLimit.
 func (c *Cluster) NewPartitions(t *Topic, total int64) (added []*Partition, _ error) {
 	have, most := int64(len(t.Partitions())), c.Settings.MaxPartitions
-	// The coordinator's first partition does not count, so groups also work at the limit.
-	if most > 0 && (t.Name == OffsetsTopic || c.Topic(OffsetsTopic) != nil) {
-		most++
+	// A coordinator's first partition does not count, so that it also works at the limit.
+	for _, name := range [...]string{OffsetsTopic, TransactionsTopic} {
+		if most > 0 && (t.Name == name || c.Topic(name) != nil) {
+			most++
+		}
 	}
 	switch {
 	case total <= 0 && have == 0:
