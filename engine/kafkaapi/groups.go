@@ -18,7 +18,7 @@ import (
 // Concurrency: one call at a time, beside Handle and Clean.
 func (b *Broker) PollGroups() (waitMs int64, sooner <-chan struct{}) {
 	defer b.poll()
-	return b.core.PollGroups()
+	return b.core.PollCoordinators()
 }
 
 // coordinator returns the coordinator for a request about a group, or the error to answer.

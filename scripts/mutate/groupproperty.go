@@ -6,7 +6,7 @@ var groupPropertyMutations = []mutation{
 	inRandomGroups("a stale generation is accepted", edit{"engine/internal/server/group/group.go",
 		"if generation != g.generation {", "if false {"}),
 	inRandomGroups("the coordinator answers before it syncs",
-		edit{"engine/internal/server/broker/coordinator.go",
+		edit{"engine/internal/server/broker/runner.go",
 			"if err = unsettled.settle(); err != nil {", "if _ = unsettled; err != nil {"}),
 	inRandomGroups("a partition is handed on before it is revoked",
 		edit{"engine/internal/play/assignor/sticky.go", "if mustWait {", "if mustWait && false {"}),

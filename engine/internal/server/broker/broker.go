@@ -1,5 +1,5 @@
 // Package broker is one Kafka broker without its sockets, encodings and clock. It owns the
-// partitions with their replicas and checkpoints, producer ids, cleaning, the group coordinator
+// partitions with their replicas and checkpoints, producer ids, cleaning, the coordinators
 // and the queue of waiting requests.
 //
 // A driver supplies a clock, a disk and a transport. It passes requests in, and calls Poll after
@@ -7,15 +7,17 @@
 // demos, and kafkaapi, for real clients.
 //
 //	produce.go, fetch.go, offsets.go   the requests of clients
-//	producerules.go, flush.go          what a topic's settings ask of an append; when it is synced
+//	producerules.go, flush.go          what a new batch has to satisfy; when it is synced
 //	prepare.go, remainder.go           a real client's fetch, which is read in pieces
 //	partition.go, replication.go       a partition on this broker; its role, and followers' fetches
 //	topics.go, deletetopic.go          creating, changing and deleting topics
 //	autocreate.go, placement.go        which requests may create a topic, and with which replicas
 //	clean.go, logstart.go              retention and compaction; DeleteRecords
 //	root.go, recover.go, cleanstop.go  a data root that outlives the process
-//	coordinator.go, groups.go          the group coordinator; its start and its timer
-//	offsetslog.go                      its log
+//	groups.go, transactions.go         the two coordinators
+//	coordinators.go                    their start and their timer
+//	runner.go, statelog.go             how each runs its state machine; its log
+//	markers.go                         the end of a transaction in its partitions
 package broker
 
 import (
@@ -56,7 +58,8 @@ type Config struct {
 	AsKafka bool
 	Codec   Codec
 
-	Groups GroupHooks
+	Groups       GroupHooks
+	Transactions TxnHooks
 
 	Demo Demo
 }
@@ -83,9 +86,13 @@ type Broker struct {
 	cfg     Config
 	waiting delay.Queue
 
-	flushTimer, groupTimer timer
+	flushTimer, coordinatorTimer timer
 
-	coordinator atomic.Pointer[Coordinator] // nil until a group is used
+	// The coordinators are nil until they are used.
+	groups       atomic.Pointer[Coordinator]
+	transactions atomic.Pointer[TxnCoordinator]
+
+	producerLocks [64]sync.Mutex // see lockProducer
 
 	mu         sync.RWMutex
 	byID       map[request.Partition]*Partition
@@ -167,8 +174,8 @@ func (b *Broker) ExpireProducers() {
 }
 
 // Poll acts on what has changed: it advances the high watermarks that wait for followers, saves the
-// checkpoints, acts on the groups' timeouts, and completes the requests that need wait no longer,
-// oldest first.
+// checkpoints, acts on the coordinators' timeouts, and completes the requests that need wait no
+// longer, oldest first.
 //
 // Errors: the file system's, in saving a checkpoint.
 func (b *Broker) Poll() (err error) {
@@ -177,9 +184,7 @@ func (b *Broker) Poll() (err error) {
 			err = errors.Join(err, p.advance(p.Topic.Settings()))
 		}
 	}
-	if c := b.coordinator.Load(); c != nil {
-		c.Poll()
-	}
+	b.pollCoordinators()
 	b.waiting.Poll(b.cfg.NowMs())
 	return err
 }

@@ -39,8 +39,8 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	t := b.cfg.Metadata.TopicByID(id)
 	if t == nil {
 		return partition.ErrUnknownTopic
-	} else if t.Name == OffsetsTopic {
-		return errInternal
+	} else if meta.IsInternal(t.Name) {
+		return errInternal(t.Name)
 	}
 	// Last, when a full disk has room again. If it fails, createTopic and the next start try again.
 	defer func() { _ = b.dropDeletedOffsets() }()

@@ -1,181 +1,97 @@
 package broker
 
 import (
-	"errors"
 	"fmt"
-	"math"
-	"slices"
 
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/vfs"
+	"kaenlog/engine/internal/server/txn"
 )
 
-// OffsetsTopic holds the groups and their committed offsets.
-const OffsetsTopic = meta.OffsetsTopic
+// GroupHooks connect a coordinator to its driver. Both may be nil.
+type GroupHooks struct {
+	// Observe is called in the events' order, outside all locks, and before the replies that an event
+	// has caused. It must not call the coordinator.
+	Observe func(group.Event)
 
-// offsetsOverrides are that topic's settings in a data root. A batch has room for a record of
-// group.Settings.MaxGroupBytes, and a start reads little more than two segments.
-var offsetsOverrides = []meta.Override{
-	{Name: "cleanup.policy", Text: "compact"},
-	{Name: "compression.type", Text: "producer"},
-	{Name: "max.message.bytes", Text: "5242880"},
-	{Name: "segment.bytes", Text: "8388608"},
+	// NewMemberID returns a different id each time. The default is the prefix and a UUID.
+	NewMemberID func(prefix string) string
 }
 
-// errInternal refuses a client's change to OffsetsTopic.
-var errInternal = meta.ErrTopicName.WithMsg("only the group coordinator may change " + OffsetsTopic)
-
-// In a scenario a segment is small, so that compaction keeps the log short.
-const scenarioSegmentBytes = 16 << 10
-
-// OpenCoordinator starts a coordinator that is a broker of its own, with its log in the root of
-// fsys. Its groups never expire, and it takes a commit in any partition.
-func OpenCoordinator(fsys vfs.FS, nowMs func() int64, hooks GroupHooks) (*Coordinator, error) {
-	cluster := meta.NewCluster(meta.Settings{SegmentBytes: scenarioSegmentBytes, Compacts: true,
-		Groups: group.Settings{MaxGroupBytes: scenarioSegmentBytes * 3 / 4}})
-	t, err := cluster.NewTopic(OffsetsTopic, 1, nil, 0)
-	if err != nil {
-		return nil, err
-	}
-	cluster.Add(t)
-	b := New(Config{Metadata: cluster, FS: fsys, NowMs: nowMs, Groups: hooks})
-	if err := b.Start(); err != nil {
-		return nil, err
-	}
-	c, err := b.startCoordinator(t, func(group.Partition) bool { return true })
-	if err != nil {
-		return nil, errors.Join(err, b.Close())
-	}
-	return c, nil
+// Coordinator runs a group.Coordinator on the log of OffsetsTopic; its methods are described there,
+// and its errors, durability and concurrency at runner. A join or a sync waits inside its group,
+// which has to know who has come, so it is not in the broker's queue.
+type Coordinator struct {
+	runner
+	exists  func(group.Partition) bool
+	idCount uint64 // guarded by mu
 }
 
-// Close stops a coordinator that OpenCoordinator has started. Waiting requests get no response.
-func (c *Coordinator) Close() error { return c.broker.Close() }
-
-// Coordinator returns the group coordinator of a broker that has a data root. Its first use creates
-// OffsetsTopic, or takes over one that was copied into the root.
-//
-// Errors: ErrNotCoordinator.
-//
-// Differs from Kafka: a new topic has one partition, not 50, which would take 200 open files.
-func (b *Broker) Coordinator() (*Coordinator, error) {
-	if c := b.coordinator.Load(); c != nil {
-		return c, nil
-	}
-	b.admin.Lock()
-	defer b.admin.Unlock()
-	if c := b.coordinator.Load(); c != nil {
-		return c, nil
-	}
-	var err error
-	if t := b.cfg.Metadata.Topic(OffsetsTopic); t == nil {
-		_, err = b.createTopic(OffsetsTopic, 1, offsetsOverrides, false)
-	} else {
-		err = b.alterTopic(t, offsetsOverrides)
-	}
-	if err == nil {
-		err = b.resumeCoordinator()
-	}
-	if err != nil {
-		b.warn("the group coordinator cannot start: %v", err)
-		return nil, ErrNotCoordinator.WithCause(err)
-	}
-	return b.coordinator.Load(), nil
+type groupMachine struct {
+	*group.Coordinator
+	observe  func(group.Event)
+	producer *batch.Producer // of the pending records
 }
 
-// resumeCoordinator starts the coordinator if the data root has its topic. One that was copied
-// there stays as it is until a client uses groups.
-func (b *Broker) resumeCoordinator() error {
-	cluster := b.cfg.Metadata
-	t := cluster.Topic(OffsetsTopic)
-	if t == nil || !slices.Contains(t.Overrides(), offsetsOverrides[0]) {
-		return nil
+func (m *groupMachine) take() output {
+	taken := m.Take()
+	out := output{replies: taken.Replies}
+	for _, r := range taken.Records {
+		out.records = append(out.records, record{r.Group, r.Key, r.Value, nil})
 	}
-	_, err := b.startCoordinator(t, func(p group.Partition) bool {
-		return cluster.Topic(p.Topic).Has(p.Index)
-	})
-	if err != nil {
-		return fmt.Errorf("reading %s: %w", OffsetsTopic, err)
+	for _, r := range taken.Pending {
+		out.records = append(out.records, record{r.Group, r.Key, r.Value, m.producer})
 	}
-	_ = b.dropDeletedOffsets() // a crash may have interrupted it; createTopic tries again
+	if m.observe != nil && len(taken.Events) > 0 {
+		out.tell = func() {
+			for _, e := range taken.Events {
+				m.observe(e)
+			}
+		}
+	}
+	return out
+}
+
+func (m *groupMachine) abandon() []group.Reply {
+	m.Abandon(ErrNotCoordinator)
+	return m.Take().Replies
+}
+
+func (b *Broker) startGroups(t *meta.Topic, exists func(group.Partition) bool) error {
+	c := &Coordinator{exists: exists, runner: runner{broker: b, log: b.stateLog(t),
+		stuck: "groups cannot rebalance or commit"}}
+	c.load = c.loadGroups
+	if err := c.start(); err != nil {
+		return err
+	}
+	b.groups.Store(c)
+	b.coordinatorTimer.wake()
 	return nil
 }
 
-func (b *Broker) startCoordinator(t *meta.Topic,
-	exists func(group.Partition) bool) (*Coordinator, error) {
-	c := &Coordinator{broker: b, exists: exists}
-	for _, m := range t.Partitions() {
-		c.log = append(c.log, b.Partition(m.ID()))
+func (c *Coordinator) loadGroups() (machine, error) {
+	hooks, nowMs := c.broker.cfg.Groups, c.broker.cfg.NowMs()
+	cfg := group.Config{Settings: c.broker.cfg.Metadata.Settings.Groups, Exists: c.exists,
+		NewMemberID: hooks.NewMemberID}
+	if cfg.NewMemberID == nil {
+		cfg.NewMemberID = c.newMemberID
 	}
-	if _, err := c.loaded(); err != nil {
-		return nil, err
-	}
-	c.nextMs.Store(math.MaxInt64)
-	b.coordinator.Store(c)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	c.noteDeadline()
-	return c, nil
-}
-
-// dropDeletedOffsets deletes the offsets of the topics that do not exist.
-func (b *Broker) dropDeletedOffsets() (err error) {
-	if c := b.coordinator.Load(); c != nil {
-		_, err = c.run((*group.Coordinator).DropDeletedTopics)
-	}
-	return err
-}
-
-// ListGroups returns all groups. Unlike Coordinator, it does not create their topic.
-func (b *Broker) ListGroups() ([]group.Description, error) {
-	if b.cfg.Metadata.Topic(OffsetsTopic) == nil {
-		return nil, nil
-	}
-	c, err := b.Coordinator()
+	groups := group.New(cfg)
+	err := c.log.replay(func(e logEntry, belongs func(string) bool) {
+		if commit, _, ok := kafkafmt.ParseMarker(e.batch); ok {
+			groups.EndTransaction(e.batch.ProducerID(), commit, belongs)
+		} else if e.batch.IsTransactional() {
+			groups.ReplayPending(e.key, e.value, e.batch.ProducerID(), belongs, nowMs)
+		} else if !e.batch.IsControl() {
+			groups.Replay(e.key, e.value, belongs, nowMs)
+		}
+	})
 	if err != nil {
 		return nil, err
 	}
-	return c.List()
-}
-
-// PollGroups acts on the groups' timeouts. Call it again after waitMs, which is math.MaxInt64 if
-// there are none, or when sooner receives.
-//
-// Concurrency: beside requests and Close.
-func (b *Broker) PollGroups() (waitMs int64, sooner <-chan struct{}) {
-	waitMs = math.MaxInt64
-	if c := b.coordinator.Load(); c != nil {
-		c.Poll()
-		if ms, ok := c.NextDeadline(); ok {
-			waitMs = max(ms-b.cfg.NowMs(), 0)
-		}
-	}
-	return waitMs, b.groupTimer.channel()
-}
-
-// Poll acts on the deadlines up to now.
-func (c *Coordinator) Poll() {
-	if ms, ok := c.NextDeadline(); ok && ms <= c.broker.cfg.NowMs() {
-		_, _ = c.run((*group.Coordinator).Poll) // it has warned, and answered those that waited
-	}
-}
-
-// NextDeadline returns a time before which Poll has nothing to do, or false if it never has.
-func (c *Coordinator) NextDeadline() (ms int64, ok bool) {
-	ms = c.nextMs.Load()
-	return ms, ms != math.MaxInt64
-}
-
-// noteDeadline publishes the next deadline, and wakes the driver's timer if it has come closer.
-func (c *Coordinator) noteDeadline() {
-	ms := int64(math.MaxInt64)
-	if c.groups != nil {
-		ms, _ = c.groups.NextDeadline()
-	}
-	if ms < c.nextMs.Swap(ms) {
-		c.broker.groupTimer.wake()
-	}
+	return &groupMachine{Coordinator: groups, observe: hooks.Observe}, nil
 }
 
 // newMemberID returns the prefix and a UUID, which it derives from the clock and a count since the
@@ -192,4 +108,130 @@ func (c *Coordinator) newMemberID(prefix string) string {
 	low ^= mix(high)
 	return fmt.Sprintf("%s-%08x-%04x-%04x-%04x-%012x", prefix, high>>32, high>>16&0xffff,
 		high&0xffff, low>>48, low&(1<<48-1))
+}
+
+// call makes one call of the state machine: see runner.run.
+func (c *Coordinator) call(f func(groups *group.Coordinator, nowMs int64)) (int64, error) {
+	return c.run(func(m machine, nowMs int64) { f(m.(*groupMachine).Coordinator, nowMs) })
+}
+
+// Poll acts on the deadlines up to now.
+func (c *Coordinator) Poll() {
+	if c.isDue() {
+		_, _ = c.call((*group.Coordinator).Poll) // it has warned, and answered those that waited
+	}
+}
+
+// Join calls j.Done once it has the result: before it returns, or from a later call.
+func (c *Coordinator) Join(j *group.Join) {
+	taken := false
+	_, err := c.call(func(g *group.Coordinator, nowMs int64) { taken = true; g.Join(j, nowMs) })
+	if !taken {
+		j.Deliver(err)
+	}
+}
+
+// Sync calls s.Done in the same way.
+func (c *Coordinator) Sync(s *group.Sync) {
+	taken := false
+	_, err := c.call(func(g *group.Coordinator, nowMs int64) { taken = true; g.Sync(s, nowMs) })
+	if !taken {
+		s.Deliver(err)
+	}
+}
+
+// ask runs a call that is answered at once. An error of the log replaces its own.
+func (c *Coordinator) ask(call func(*group.Coordinator, int64) error) (refusal error) {
+	_, err := c.call(func(g *group.Coordinator, nowMs int64) { refusal = call(g, nowMs) })
+	if err != nil {
+		return err
+	}
+	return refusal
+}
+
+// Heartbeat keeps a member's session alive.
+func (c *Coordinator) Heartbeat(id group.Identity, generation int32) error {
+	return c.ask(func(g *group.Coordinator, nowMs int64) error {
+		return g.Heartbeat(id, generation, nowMs)
+	})
+}
+
+// Leave removes members, and sets each one's outcome.
+func (c *Coordinator) Leave(groupID string, leavers []group.Leaver) error {
+	return c.ask(func(g *group.Coordinator, nowMs int64) error {
+		return g.Leave(groupID, leavers, nowMs)
+	})
+}
+
+// Commit sets each offset's outcome. It returns where in the log the stored ones begin, if there
+// are any.
+func (c *Coordinator) Commit(req *group.Commit) (firstLogOffset int64) {
+	return c.commit(req, func(m *groupMachine, nowMs int64) { m.Commit(req, nowMs) })
+}
+
+// commitInTransaction does the same for a producer that has joined its transaction.
+func (c *Coordinator) commitInTransaction(req *group.Commit, p txn.Producer) int64 {
+	return c.commit(req, func(m *groupMachine, nowMs int64) {
+		m.producer = &batch.Producer{ID: p.ID, Epoch: p.Epoch}
+		m.CommitInTransaction(req, p.ID, nowMs)
+	})
+}
+
+func (c *Coordinator) commit(req *group.Commit, f func(*groupMachine, int64)) int64 {
+	end, err := c.run(func(m machine, nowMs int64) { f(m.(*groupMachine), nowMs) })
+	for i := range req.Offsets {
+		if o := &req.Offsets[i]; o.Err == nil {
+			o.Err, end = err, end-1
+		}
+	}
+	return end
+}
+
+// WriteMarker ends a transaction in a partition of OffsetsTopic, which settles its offsets.
+func (c *Coordinator) WriteMarker(m txn.Marker) (offset int64, _ error) {
+	p := c.log[m.Partition.Index]
+	err := c.ask(func(g *group.Coordinator, _ int64) (err error) {
+		if offset, err = p.appendMarker(m); err == nil {
+			g.EndTransaction(m.Producer.ID, m.Commit,
+				func(groupID string) bool { return c.log.partitionOf(groupID) == p })
+		}
+		return err
+	})
+	return offset, err
+}
+
+// Committed returns a group's offsets in some partitions or, given nil, all that it has.
+func (c *Coordinator) Committed(groupID string,
+	partitions []group.Partition) (offsets []group.Offset, err error) {
+	_, err = c.call(func(g *group.Coordinator, nowMs int64) {
+		offsets = g.Committed(groupID, partitions, nowMs)
+	})
+	return offsets, err
+}
+
+// DeleteOffsets deletes some of a group's offsets, and sets each one's outcome.
+func (c *Coordinator) DeleteOffsets(groupID string, offsets []group.Offset) error {
+	return c.ask(func(g *group.Coordinator, nowMs int64) error {
+		return g.DeleteOffsets(groupID, offsets, nowMs)
+	})
+}
+
+// Describe returns a group.
+func (c *Coordinator) Describe(groupID string) (d group.Description, _ error) {
+	err := c.ask(func(g *group.Coordinator, nowMs int64) (err error) {
+		d, err = g.Describe(groupID, nowMs)
+		return err
+	})
+	return d, err
+}
+
+// List returns all groups, without their members.
+func (c *Coordinator) List() (all []group.Description, err error) {
+	_, err = c.call(func(g *group.Coordinator, nowMs int64) { all = g.List(nowMs) })
+	return all, err
+}
+
+// Delete deletes an empty group with its offsets.
+func (c *Coordinator) Delete(groupID string) error {
+	return c.ask(func(g *group.Coordinator, nowMs int64) error { return g.Delete(groupID, nowMs) })
 }

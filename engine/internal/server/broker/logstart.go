@@ -40,8 +40,8 @@ func (b *Broker) DeleteRecords(id request.Partition, offset int64) (logStart int
 		offset = end
 	}
 	switch s := p.Topic.Settings(); {
-	case p.Topic.Name == OffsetsTopic:
-		err = errInternal
+	case meta.IsInternal(p.Topic.Name):
+		err = errInternal(p.Topic.Name)
 	case s.Compacts && !s.Deletes:
 		err = ErrNotDeletable
 	case offset < 0 || offset > end:

@@ -91,7 +91,7 @@ func (b *Broker) logConfig(m *meta.Partition) partition.Config {
 		cfg.ProducerIDExpirationMs = cmp.Or(s.ProducerIDExpirationMs,
 			partition.DefaultProducerIDExpirationMs)
 	}
-	if s.MaxLogBytes > 0 && m.Topic.Name != OffsetsTopic { // consumers must commit when it is full
+	if s.MaxLogBytes > 0 && !meta.IsInternal(m.Topic.Name) { // clients must commit when it is full
 		cfg.Admit = b.admit
 	}
 	return cfg

@@ -5,6 +5,8 @@ import (
 
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/delay"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
@@ -21,17 +23,31 @@ var ErrTimedOut = kerr.New(kerr.RequestTimedOut, "appended, but not replicated i
 // Durability: by default, an entry without an error survives a crash. See flush.go for the others.
 // Source: ReplicaManager.appendRecords, 4.1.0.
 func (b *Broker) Produce(req *request.Produce, done func()) {
-	//lesson:begin produce-answer
-	// A request has an entry for each partition. First write them all.
-	pending := make([]*Partition, len(req.Entries)) // nil once settled
+	b.acknowledge(req, b.appendAll(req), done)
+}
+
+// appendAll writes the batches, and returns each entry's partition unless it was refused.
+func (b *Broker) appendAll(req *request.Produce) []*Partition {
+	if p, ok := b.transactionalProducer(req); ok {
+		defer b.lockProducer(p.ID).Unlock()
+		b.checkTransaction(req, p)
+	}
+	written := make([]*Partition, len(req.Entries))
 	for i := range req.Entries {
 		e := &req.Entries[i]
 		if e.LogStart = -1; e.Err == nil {
-			pending[i], e.Err = b.append(e, req.Acks)
+			written[i], e.Err = b.append(e, req)
 		}
 	}
-	// Then sync and publish. In this order, a journalling file system
-	// can commit all the partitions at once.
+	return written
+}
+
+// acknowledge settles the entries that were written. It sets each one's partition to nil then.
+func (b *Broker) acknowledge(req *request.Produce, pending []*Partition, done func()) {
+	//lesson:begin produce-answer
+	// A request has an entry for each partition, and append has written
+	// them all. Now sync and publish. In this order, a journalling file
+	// system can commit all the partitions at once.
 	for i, p := range pending {
 		e := &req.Entries[i]
 		if p != nil {
@@ -52,22 +68,23 @@ func (b *Broker) Produce(req *request.Produce, done func()) {
 }
 
 // append writes one entry, and returns its partition unless it was refused.
-func (b *Broker) append(e *request.Entry, acks int16) (*Partition, error) {
+func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, error) {
 	e.AppendTimeMs = -1
 	p, err := b.find(e.Partition)
 	if err != nil {
 		return nil, request.Refuse(b.sink(nil), err)
 	}
-	if err = p.replica.CheckProduce(acks); e.Repeated {
+	if err = p.replica.CheckProduce(req.Acks); e.Repeated {
 		err = request.ErrTwice
-	} else if p.Topic.Name == OffsetsTopic {
-		err = errInternal
+	} else if meta.IsInternal(p.Topic.Name) {
+		err = errInternal(p.Topic.Name)
 	}
 	if err != nil {
 		return nil, request.Refuse(b.sink(p.Partition), err)
 	}
 	rules := b.produceRules(p.Topic.Settings())
-	r := p.Log.AppendWith(rules, e.Records, acks)
+	rules.EpochPerTransaction = protocolOf(req) == txn.V2
+	r := p.Log.AppendWith(rules, e.Records, req.Acks)
 	if e.Verdict = r.Verdict; reportsLogStart(r.Err) {
 		e.LogStart = p.Log.Start()
 	}
@@ -92,7 +109,7 @@ func (b *Broker) append(e *request.Entry, acks int16) (*Partition, error) {
 func reportsLogStart(err error) bool {
 	switch kerr.CodeOf(err) {
 	case kerr.None, kerr.OutOfOrderSequenceNumber, kerr.InvalidProducerEpoch, kerr.InvalidRecord,
-		kerr.InvalidTimestamp:
+		kerr.InvalidTimestamp, kerr.InvalidTxnState:
 		return true
 	}
 	return false

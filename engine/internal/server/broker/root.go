@@ -112,7 +112,7 @@ func (b *Broker) load(counts map[string]int64) error {
 	if len(stored) > 0 {
 		b.restoreTopicsFile()
 	}
-	return b.resumeCoordinator()
+	return b.resumeCoordinators()
 }
 
 func badTopicsFile(err error) error {

@@ -95,8 +95,8 @@ func (b *Broker) AddPartitions(name string, total int64, validateOnly bool) erro
 	t := b.cfg.Metadata.Topic(name)
 	if t == nil {
 		return UnknownTopic(name)
-	} else if name == OffsetsTopic { // its groups would be in the wrong partitions
-		return errInternal
+	} else if meta.IsInternal(name) { // its records would be in the wrong partitions
+		return errInternal(name)
 	}
 	added, err := b.cfg.Metadata.NewPartitions(t, total)
 	if err != nil || validateOnly {
@@ -122,8 +122,8 @@ func (b *Broker) AlterTopic(name string, edit func([]meta.Override) ([]meta.Over
 	t := b.cfg.Metadata.Topic(name)
 	if t == nil {
 		return UnknownTopic(name)
-	} else if name == OffsetsTopic {
-		return errInternal
+	} else if meta.IsInternal(name) {
+		return errInternal(name)
 	}
 	overrides, err := edit(slices.Clone(t.Overrides()))
 	if err == nil && validateOnly {

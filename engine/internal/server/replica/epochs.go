@@ -54,6 +54,15 @@ func (c Epochs) assign(epoch int32, offset int64) Epochs {
 	return append(slices.Clip(c), EpochStart{epoch, offset})
 }
 
+// Raise returns the cache with one more epoch, which starts at offset. Without any entry, the
+// offsets before it are of epoch 0.
+func (c Epochs) Raise(offset int64) Epochs {
+	if len(c) == 0 {
+		c = Epochs{{}}
+	}
+	return c.assign(c.Latest()+1, offset)
+}
+
 // below drops the epochs that start at end or later.
 func (c Epochs) below(end int64) Epochs {
 	for len(c) > 0 && c[len(c)-1].Offset >= end {

@@ -1,0 +1,225 @@
+package broker
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+
+	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/txn"
+	"kaenlog/engine/vfs"
+)
+
+// The coordinators' topics.
+const (
+	OffsetsTopic      = meta.OffsetsTopic      // the groups and their committed offsets
+	TransactionsTopic = meta.TransactionsTopic // the transactional ids
+)
+
+// internalOverrides are those topics' settings in a data root. A batch has room for a record of
+// group.Settings.MaxGroupBytes, and a start reads little more than two segments.
+var internalOverrides = []meta.Override{
+	{Name: "cleanup.policy", Text: "compact"},
+	{Name: "compression.type", Text: "producer"},
+	{Name: "max.message.bytes", Text: "5242880"},
+	{Name: "segment.bytes", Text: "8388608"},
+}
+
+// errInternal refuses a client's change to a coordinator's topic.
+func errInternal(topic string) error {
+	if topic == OffsetsTopic {
+		return meta.ErrTopicName.WithMsg("only the group coordinator may change " + topic)
+	}
+	return meta.ErrTopicName.WithMsg("only the transaction coordinator may change " + topic)
+}
+
+// In a scenario a segment is small, so that compaction keeps the log short.
+const scenarioSegmentBytes = 16 << 10
+
+func anyPartition(group.Partition) bool { return true }
+
+// OpenCoordinator starts a coordinator that is a broker of its own, with its log in the root of
+// fsys. Its groups never expire, and it takes a commit in any partition.
+func OpenCoordinator(fsys vfs.FS, nowMs func() int64, hooks GroupHooks) (*Coordinator, error) {
+	cluster := meta.NewCluster(meta.Settings{SegmentBytes: scenarioSegmentBytes, Compacts: true,
+		Transactions: true, Groups: group.Settings{MaxGroupBytes: scenarioSegmentBytes * 3 / 4}})
+	b := New(Config{Metadata: cluster, FS: fsys, NowMs: nowMs, Groups: hooks})
+	t, err := b.hostInternal(OffsetsTopic)
+	if err == nil {
+		err = b.startGroups(t, anyPartition)
+	}
+	if err != nil {
+		return nil, errors.Join(err, b.Close())
+	}
+	return b.groups.Load(), nil
+}
+
+// ScenarioTxns is what a scenario gives to its transaction coordinator.
+type ScenarioTxns struct {
+	Observe       func(txn.Event) // as in TxnHooks
+	NewProducerID func() (int64, error)
+	Version       txn.Version
+}
+
+// OpenTransactions starts a transaction coordinator beside one that OpenCoordinator has started.
+// Its ids never expire, it takes any partition, and its driver carries the markers.
+func (c *Coordinator) OpenTransactions(cfg ScenarioTxns) (*TxnCoordinator, error) {
+	b := c.broker
+	t, err := b.hostInternal(TransactionsTopic)
+	if err != nil {
+		return nil, err
+	}
+	b.cfg.Transactions.Observe = cfg.Observe
+	b.raiseEpochs(t)
+	err = b.startTransactions(t, txn.Config{Settings: txn.Settings{Version: int64(cfg.Version)},
+		NewProducerID: cfg.NewProducerID, Exists: anyPartition})
+	return b.transactions.Load(), err
+}
+
+func (b *Broker) hostInternal(name string) (*meta.Topic, error) {
+	t, err := b.cfg.Metadata.NewTopic(name, 1, nil, 0)
+	if err != nil {
+		return nil, err
+	}
+	b.cfg.Metadata.Add(t)
+	return t, b.Host(t.Partitions())
+}
+
+// Close stops a coordinator that OpenCoordinator has started. Waiting requests get no response.
+func (c *Coordinator) Close() error { return c.broker.Close() }
+
+// Coordinator returns the group coordinator of a broker that has a data root. Its first use creates
+// OffsetsTopic, or takes over one that was copied into the root.
+//
+// Errors: ErrNotCoordinator.
+//
+// Differs from Kafka: a new topic has one partition, not 50, which would take 200 open files.
+func (b *Broker) Coordinator() (*Coordinator, error) {
+	err := b.ensureStarted(OffsetsTopic, func() bool { return b.groups.Load() != nil })
+	return b.groups.Load(), err
+}
+
+// TxnCoordinator does the same for the transaction coordinator and TransactionsTopic.
+func (b *Broker) TxnCoordinator() (*TxnCoordinator, error) {
+	err := b.ensureStarted(TransactionsTopic, func() bool { return b.transactions.Load() != nil })
+	return b.transactions.Load(), err
+}
+
+func (b *Broker) ensureStarted(topic string, running func() bool) (err error) {
+	if running() {
+		return nil
+	}
+	b.admin.Lock()
+	defer b.admin.Unlock()
+	if running() {
+		return nil
+	}
+	t := b.cfg.Metadata.Topic(topic)
+	if t == nil {
+		t, err = b.createTopic(topic, 1, internalOverrides, false)
+	} else {
+		err = b.alterTopic(t, internalOverrides)
+	}
+	if err == nil {
+		err = b.startCoordinator(t)
+	}
+	if err != nil {
+		b.warn("the coordinator of %s cannot start: %v", topic, err)
+		return ErrNotCoordinator.WithCause(err)
+	}
+	return nil
+}
+
+// resumeCoordinators starts those whose topics the data root has, and finishes the transactions
+// that were decided. A topic that was copied there stays as it is until a client uses it.
+func (b *Broker) resumeCoordinators() error {
+	for _, name := range [...]string{OffsetsTopic, TransactionsTopic} {
+		t := b.cfg.Metadata.Topic(name)
+		if t == nil || !slices.Contains(t.Overrides(), internalOverrides[0]) {
+			continue
+		}
+		if name == TransactionsTopic {
+			b.raiseEpochs(t)
+		}
+		if err := b.startCoordinator(t); err != nil {
+			return err
+		}
+	}
+	b.pollCoordinators()
+	return nil
+}
+
+func (b *Broker) startCoordinator(t *meta.Topic) (err error) {
+	cluster := b.cfg.Metadata
+	exists := func(p group.Partition) bool { return cluster.Topic(p.Topic).Has(p.Index) }
+	if t.Name == TransactionsTopic {
+		err = b.startTransactions(t, txn.Config{Settings: cluster.Settings.Txns,
+			NewProducerID: b.InitProducerID, Exists: exists})
+	} else if err = b.startGroups(t, exists); err == nil {
+		_ = b.dropDeletedOffsets() // a crash may have interrupted it; createTopic tries again
+	}
+	if err != nil {
+		return fmt.Errorf("reading %s: %w", t.Name, err)
+	}
+	return nil
+}
+
+// dropDeletedOffsets deletes the offsets of the topics that do not exist.
+func (b *Broker) dropDeletedOffsets() (err error) {
+	if c := b.groups.Load(); c != nil {
+		_, err = c.call((*group.Coordinator).DropDeletedTopics)
+	}
+	return err
+}
+
+// ListGroups returns all groups. Unlike Coordinator, it does not create their topic.
+func (b *Broker) ListGroups() ([]group.Description, error) {
+	if b.cfg.Metadata.Topic(OffsetsTopic) == nil {
+		return nil, nil
+	}
+	c, err := b.Coordinator()
+	if err != nil {
+		return nil, err
+	}
+	return c.List()
+}
+
+// ListTransactions does the same for the transactional ids.
+func (b *Broker) ListTransactions() ([]txn.Description, error) {
+	if b.cfg.Metadata.Topic(TransactionsTopic) == nil {
+		return nil, nil
+	}
+	c, err := b.TxnCoordinator()
+	if err != nil {
+		return nil, err
+	}
+	return c.List()
+}
+
+// PollCoordinators acts on the timeouts of groups and transactions. Call it again after waitMs,
+// which is math.MaxInt64 if there are none, or when sooner receives.
+//
+// Concurrency: beside requests and Close.
+func (b *Broker) PollCoordinators() (waitMs int64, sooner <-chan struct{}) {
+	if waitMs = b.pollCoordinators(); waitMs != math.MaxInt64 {
+		waitMs = max(waitMs-b.cfg.NowMs(), 0)
+	}
+	b.waiting.Poll(b.cfg.NowMs()) // a marker may have let readers go on
+	return waitMs, b.coordinatorTimer.channel()
+}
+
+// pollCoordinators returns their next deadline, or math.MaxInt64.
+func (b *Broker) pollCoordinators() (nextMs int64) {
+	nextMs = math.MaxInt64
+	if c := b.transactions.Load(); c != nil {
+		c.Poll()
+		nextMs, _ = c.NextDeadline()
+	}
+	if c := b.groups.Load(); c != nil {
+		c.Poll()
+		nextMs = min(nextMs, c.nextMs.Load())
+	}
+	return nextMs
+}
