@@ -52,6 +52,11 @@ func (f *fixture) drain() {
 		for _, o := range g.offsets {
 			total += o.bytes()
 		}
+		for _, pending := range g.uncommitted {
+			for _, o := range pending {
+				total += o.bytes()
+			}
+		}
 	}
 	if int64(total) != f.c.bytes {
 		f.Fatalf("%d bytes are counted, but %d are held", f.c.bytes, total)
