@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/group"
@@ -68,7 +69,7 @@ func (p *till) write(n int64) error {
 	}
 	records, _ := batch.Append(nil, batch.Producer{ID: p.producer.ID, Epoch: p.producer.Epoch,
 		BaseSequence: p.sequence}, []batch.NewRecord{{Timestamp: 9, Value: []byte{byte(n)}}})
-	batch.Batch(records).SetTransactional()
+	kafkafmt.SetTransactional(records)
 	for _, m := range p.b.Metadata().Topic(topic).Partitions() {
 		req.Entries = append(req.Entries, request.Entry{Partition: m.ID(), Records: records})
 	}
@@ -139,8 +140,8 @@ func readCommitted(t *testing.T, b *broker.Broker, m *meta.Partition) (values []
 	return values, e.LastStable == b.Partition(m.ID()).Log.LogEnd()
 }
 
-// committedAfter starts a broker on f, and returns the transactions that have taken effect. It fails
-// unless each has done so everywhere or nowhere, and a new producer can go on.
+// committedAfter starts a broker on f, and returns the transactions that have taken effect. It
+// fails unless each has done so everywhere or nowhere, and a new producer can go on.
 func committedAfter(t *testing.T, f *crashfs.FS, v txn.Version) string {
 	p, err := openTill(disk(f), v)
 	if err != nil {

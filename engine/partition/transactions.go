@@ -84,6 +84,13 @@ func fenced(got, current int16) producer.Verdict {
 	return producer.Verdict{Kind: producer.Fenced, Expected: int32(current), Got: int32(got)}
 }
 
+// ProducerEpoch returns the epoch of a producer's last batch or marker, or -1.
+func (p *Partition) ProducerEpoch(id int64) int16 {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.producerState(id).Epoch
+}
+
 // InTransaction reports whether a producer has an open transaction here, with this epoch. Its
 // further batches then need no check with the coordinator.
 //

@@ -7,7 +7,8 @@ import "encoding/binary"
 var TransactionStates = [...]string{"Empty", "Ongoing", "PrepareCommit", "PrepareAbort",
 	"CompleteCommit", "CompleteAbort", "Dead", "PrepareEpochFence"}
 
-// Transaction is a transactional id as __transaction_state stores it. If Deleted is set, only ID is.
+// Transaction is a transactional id as __transaction_state stores it. If Deleted is set, only ID
+// is.
 type Transaction struct {
 	ID string
 

@@ -27,12 +27,16 @@ var internalOverrides = []meta.Override{
 	{Name: "segment.bytes", Text: "8388608"},
 }
 
+func coordinatorOf(topic string) string {
+	if topic == OffsetsTopic {
+		return "the group coordinator"
+	}
+	return "the transaction coordinator"
+}
+
 // errInternal refuses a client's change to a coordinator's topic.
 func errInternal(topic string) error {
-	if topic == OffsetsTopic {
-		return meta.ErrTopicName.WithMsg("only the group coordinator may change " + topic)
-	}
-	return meta.ErrTopicName.WithMsg("only the transaction coordinator may change " + topic)
+	return meta.ErrTopicName.WithMsg("only " + coordinatorOf(topic) + " may change " + topic)
 }
 
 // In a scenario a segment is small, so that compaction keeps the log short.
@@ -126,7 +130,7 @@ func (b *Broker) ensureStarted(topic string, running func() bool) (err error) {
 		err = b.startCoordinator(t)
 	}
 	if err != nil {
-		b.warn("the coordinator of %s cannot start: %v", topic, err)
+		b.warn("%s cannot start: %v", coordinatorOf(topic), err)
 		return ErrNotCoordinator.WithCause(err)
 	}
 	return nil

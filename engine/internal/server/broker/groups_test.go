@@ -167,17 +167,17 @@ func TestTheTimerLearnsOfEachEarlierDeadline(t *testing.T) {
 	f, _ := withBills(t)
 	var events []group.EventKind
 	f.cfg.Groups.Observe = func(e group.Event) { events = append(events, e.Kind) }
-	_, sooner := f.PollGroups()
+	_, sooner := f.PollCoordinators()
 	j := f.join(func() {})
 	if len(sooner) != 1 {
 		t.Fatal("the timer sleeps on")
 	}
-	waitMs, _ := f.PollGroups()
+	waitMs, _ := f.PollCoordinators()
 	if j.Result.Generation != 1 || waitMs != 100 {
 		t.Fatalf("%+v; the next poll is in %d ms", j.Result, waitMs)
 	}
 	f.nowMs += waitMs
-	if f.PollGroups(); !slices.Contains(events, group.MemberRemoved) {
+	if f.PollCoordinators(); !slices.Contains(events, group.MemberRemoved) {
 		t.Errorf("events: %v", events)
 	}
 }
@@ -195,7 +195,7 @@ func TestAnEventWaitsForThoseBeforeIt(t *testing.T) {
 		}
 		go f.join(func() {})
 		synctest.Wait()
-		go f.PollGroups()
+		go f.PollCoordinators()
 		synctest.Wait()
 		close(slow)
 		synctest.Wait()

@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/segment"
 )

@@ -22,7 +22,9 @@ func (b *Broker) lockProducer(id int64) *sync.Mutex {
 	return mu
 }
 
-func (p *Partition) name() txn.Partition { return txn.Partition{Topic: p.Topic.Name, Index: p.Index} }
+func (p *Partition) name() txn.Partition {
+	return txn.Partition{Topic: p.Topic.Name, Index: p.Index}
+}
 
 // WriteMarker appends a marker to a partition that this broker leads. It calls done as Produce does
 // for acks=all.
@@ -76,7 +78,8 @@ func (b *Broker) appendMarker(m txn.Marker) (_ *Partition, offset int64, err err
 
 func (p *Partition) appendMarker(m txn.Marker) (offset int64, _ error) {
 	r := p.Log.AppendMarker(partition.Marker{ProducerID: m.Producer.ID,
-		ProducerEpoch: m.Producer.Epoch, CoordinatorEpoch: m.CoordinatorEpoch, Commit: m.Commit})
+		ProducerEpoch: m.Producer.Epoch, CoordinatorEpoch: m.CoordinatorEpoch, Commit: m.Commit,
+		LogAppendTime: p.Topic.Settings().LogAppendTime})
 	if r.Err != nil {
 		p.withdrawLost() // by the sync of a roll
 		return -1, r.Err

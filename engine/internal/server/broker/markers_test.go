@@ -10,6 +10,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
@@ -54,7 +55,7 @@ func (f *till) request(version int16, sequence int32, from ...txn.Producer) *req
 	for i, p := range from {
 		b, _ := batch.Append(nil, batch.Producer{ID: p.ID, Epoch: p.Epoch, BaseSequence: sequence},
 			[]batch.NewRecord{{Value: []byte("v")}})
-		batch.Batch(b).SetTransactional()
+		kafkafmt.SetTransactional(b)
 		req.Entries = append(req.Entries, request.Entry{Partition: f.bills(i).ID(), Records: b})
 	}
 	return req
@@ -132,7 +133,8 @@ func TestAMarkerThatFailsIsWrittenLater(t *testing.T) {
 		f := newTill(t)
 		must(t, f.Close())
 		fsys := vfstest.Wrap(f.cfg.FS)
-		f.Broker = New(Config{Metadata: meta.NewCluster(withTxns), FS: fsys, Dir: ".", NowMs: f.cfg.NowMs})
+		f.Broker = New(Config{Metadata: meta.NewCluster(withTxns), FS: fsys, Dir: ".",
+			NowMs: f.cfg.NowMs})
 		must(t, f.OpenRoot())
 		f.sendBoth()
 		full := true

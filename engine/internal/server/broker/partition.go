@@ -85,7 +85,7 @@ func (b *Broker) logConfig(m *meta.Partition) partition.Config {
 		MaxMessageBytes: s.MaxMessageBytes, RequireKeys: s.Compacts,
 		Decompress: c.Codec.Stored, Compress: c.Codec.Compress,
 		Snapshots: s.Snapshots, Fencing: s.Fencing, ProducerIDExpirationMs: s.ProducerIDExpirationMs,
-		Transactions: c.AsKafka || c.Metadata.Settings.Transactions,
+		Transactions: b.takesTransactions(),
 	}
 	if s.Snapshots { // or they grow for ever
 		cfg.ProducerIDExpirationMs = cmp.Or(s.ProducerIDExpirationMs,

@@ -46,6 +46,10 @@ func targetCodec(compressionType string) (batch.Codec, bool) {
 	return batch.CodecNone, compressionType == "uncompressed"
 }
 
+func (b *Broker) takesTransactions() bool {
+	return b.cfg.AsKafka || b.cfg.Metadata.Settings.Transactions
+}
+
 // protocolOf returns the transaction protocol that a request follows.
 func protocolOf(req *request.Produce) txn.Version {
 	if req.Version >= 12 {
@@ -69,7 +73,7 @@ func producerOf(e *request.Entry) (txn.Producer, bool) {
 // Source: KafkaApis.handleProduceRequest and ReplicaManager.handleProduceAppend, 4.1.0.
 func (b *Broker) transactionalProducer(req *request.Produce) (first txn.Producer, found bool) {
 	var err error
-	for i := 0; b.cfg.Metadata.Settings.Transactions && i < len(req.Entries); i++ {
+	for i := 0; b.takesTransactions() && i < len(req.Entries); i++ {
 		switch p, ok := producerOf(&req.Entries[i]); {
 		case !ok:
 		case req.TransactionalID == nil:
@@ -132,9 +136,9 @@ func joinTransaction(req txn.Check, partitions []*Partition, ask func(txn.Check)
 	outcomes := make([]error, len(partitions))
 	var asked []int
 	for i, p := range partitions {
-		if w, ok := p.Log.Window(req.Producer.ID); ok && w.Epoch() > req.Producer.Epoch {
+		if seen := p.Log.ProducerEpoch(req.Producer.ID); seen > req.Producer.Epoch {
 			outcomes[i] = partition.ErrFenced.WithMsg(fmt.Sprintf(
-				"the producer has epoch %d, and the partition has seen %d", req.Producer.Epoch, w.Epoch()))
+				"the producer has epoch %d, and the partition has seen %d", req.Producer.Epoch, seen))
 		} else if !p.Log.InTransaction(req.Producer.ID, req.Producer.Epoch) {
 			asked, req.Partitions = append(asked, i), append(req.Partitions, p.name())
 		}

@@ -69,7 +69,7 @@ func (l stateLog) append(records []record, nowMs int64) (a appended, _ error) {
 		if err != nil {
 			return a, err
 		} else if producer != nil {
-			batch.Batch(b).SetTransactional()
+			kafkafmt.SetTransactional(b)
 		}
 		segments := len(p.Log.Segments())
 		r := p.Log.AppendWith(partition.ProduceRules{FromCoordinator: true}, b, partition.AcksLeader)

@@ -1,5 +1,6 @@
 // Package txn is the transaction coordinator as a state machine. A request and the time go in; an
-// answer, events and the records for __transaction_state come out. It has no goroutine, clock or I/O.
+// answer, events and the records for __transaction_state come out. It has no goroutine, clock or
+// I/O.
 //
 //	Empty ──a partition──▶ Ongoing ──commit──▶ PrepareCommit ──all markers──▶ CompleteCommit
 //	        is added          └──abort, fence──▶ PrepareAbort ──all markers──▶ CompleteAbort
