@@ -62,7 +62,7 @@ test("a lane is hatched while its actor is off, and has a bar while it waits", a
   assert.deepEqual([1, 2, 3, 5, 8].map((step) => statuses[recording.startOf(step)]), [
     { off: [], waiting: [] }, { off: [], waiting: ["producer:app"] }, { off: [], waiting: [] },
     { off: ["broker:A"], waiting: [] }, { off: [], waiting: [] },
-  ].map((status) => ({ ...status, frozen: [] })));
+  ].map((status) => ({ ...status, frozen: [], open: [], held: [] })));
   const player = playerOf(recording);
   const drawn = (step) => {
     player.playhead.cue(step, step);

@@ -3,14 +3,17 @@
 import { h } from "../dom.js";
 import { around, between } from "../stage/geometry.js";
 import { arrow, chip, chipWidth, glyph, hatch, label, line, rect } from "../stage/marks.js";
+import { DASHED } from "../stage/shapes.js";
 import { beatsWithin } from "./beats.js";
 import {
   CHIP_SIZE, MARGIN, columnOf, lanesOf, leftOf, nearest, spread, take,
 } from "./lanes-layout.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Point } from "../stage/geometry.js" */
 /** @import { Column, Lane } from "./lanes-layout.js" */
 /** @import { Player } from "./player.js" */
+/** @import { Status } from "./tracks.js" */
 
 /**
  * @typedef {object} Strip
@@ -23,7 +26,25 @@ import {
  */
 
 /** @type {Record<string, string>} by the kind of a chip */
-const ARROW_COLOURS = { ok: "same", error: "differs", dropped: "cut" };
+const ARROW_COLOURS = { ok: "same", error: "differs", dropped: "cut", held: "differs" };
+
+/** @typedef {(span: { x: number, w: number }, y: number) => Child} Bar */
+/** @type {(colour: string, half: number) => Bar} */
+const bar = (colour, half) => ({ x, w }, y) =>
+  rect({ x, y: y - half, w: w + 0.5, h: 2 * half }, 0, colour);
+/** @type {(colour: string, shift: number, more?: object) => Bar} */
+const rail = (colour, shift, more) => ({ x, w }, y) =>
+  line([[x, y + shift], [x + w, y + shift]], colour, 1.5, more);
+
+/** @type {Record<keyof Status, [icon: string, draw: Bar]>} */
+const STATUSES = {
+  off: ["", (span, y) => hatch({ ...span, y: y - 4, h: 8 })],
+  open: ["", (span, y) => [bar("indigo-bg", 5), rail("indigo", -5), rail("indigo", 5)]
+    .map((draw) => draw(span, y))],
+  waiting: ["wait", bar("line", 2)],
+  frozen: ["freeze", bar("tint-1", 5)],
+  held: ["clock", rail("differs", 0, DASHED)],
+};
 
 /**
  * @param {Player} player
@@ -42,8 +63,8 @@ function laneView({ stage }, { actors, y }, left, right) {
 }
 
 /**
- * Draws the hatching of an actor that is off, and the bar of one that waits or is frozen. They
- * begin and end in the middle of the column of the event that changes them.
+ * Draws what lasts on an actor's lane. It begins and ends in the middle of the column of the event
+ * that changes it.
  * @param {Player} player
  * @param {Lane} lane
  * @param {Column} column
@@ -51,16 +72,14 @@ function laneView({ stage }, { actors, y }, left, right) {
  */
 function statusView({ tracks: { statuses } }, { actors, y }, { beat, x, w }, isFirst) {
   if (actors.length > 1) return null;
-  return /** @type {const} */ (["off", "waiting", "frozen"]).map((status) => {
+  return /** @type {const} */ (["open", "off", "waiting", "frozen", "held"]).map((status) => {
     const [before, after] = [beat.event.index, beat.end]
       .map((count) => statuses[count]?.[status].includes(actors[0]?.id ?? ""));
     const span = { x: before ? x : x + w / 2, w: before && after ? w : w / 2 };
     if (!before && !after) return null;
-    const [mark, colour, half] =
-      status === "frozen" ? ["freeze", "tint-1", 5] : ["wait", "line", 2];
-    return h("g", { "data-status": status }, status === "off" ? hatch({ ...span, y: y - 4, h: 8 })
-      : [rect({ ...span, w: span.w + 0.5, y: y - half, h: 2 * half }, 0, colour), isFirst && before
-        && [rect(around([x + 5, y], 16, 16), 0, "sheet"), glyph(mark, x + 5, y, 13, "ink")]]);
+    const [mark, draw] = STATUSES[status];
+    return h("g", { "data-status": status }, draw(span, y), mark && isFirst && before
+      && [rect(around([x + 5, y], 16, 16), 0, "sheet"), glyph(mark, x + 5, y, 13, "ink")]);
   });
 }
 
@@ -75,9 +94,11 @@ function messageView({ x, w, chip: { kind } }, from, to, isFaint) {
   /** @type {[Point, Point]} */
   const [start, end] = [[x + w / 2, from + Math.sign(to - from) * 10], [x + w / 2 + 12, to]];
   const colour = isFaint ? "hair" : ARROW_COLOURS[kind] ?? "indigo";
-  if (kind !== "dropped") return arrow([start, end], colour);
+  if (kind !== "dropped" && kind !== "held") return arrow([start, end], colour);
   const fall = between(start, end, 0.6);
-  return [line([start, fall], colour), glyph("cross", ...fall, 13, colour)];
+  return [line([start, fall], colour, 1.5, kind === "held" ? DASHED : {}),
+    kind === "held" && rect(around(fall, 12, 12), 6, "sheet"),
+    glyph(kind === "held" ? "clock" : "cross", ...fall, 13, colour)];
 }
 
 /**

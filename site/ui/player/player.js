@@ -4,7 +4,7 @@ import { h } from "../dom.js";
 import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
 import { lanesPicture } from "./lanes.js";
-import { HEIGHT_WITH_GROUP } from "./lanes-layout.js";
+import { CROWDED_HEIGHT } from "./lanes-layout.js";
 import { PACES, Playhead } from "./playhead.js";
 import { Recording } from "./recording.js";
 import { Scrubber } from "./scrubber.js";
@@ -212,7 +212,7 @@ export class Player {
   }
 
   lanesView() {
-    const least = this.tracks.hasGroup ? HEIGHT_WITH_GROUP : 0;
+    const least = this.tracks.isCrowded ? CROWDED_HEIGHT : 0;
     return this.surfaces.lanes.view({ vars: { least: `${least}px` } });
   }
 

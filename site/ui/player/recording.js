@@ -7,7 +7,7 @@
 
 const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segments", "batches",
   "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups",
-  "groups", "members", "lags"];
+  "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects"];
 
 export class Recording {
   /**

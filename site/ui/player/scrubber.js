@@ -17,6 +17,7 @@ const TICK_GAP = 5;
 const MARKERS = {
   lost: ["cross", "cut"],
   dropped: ["cross", "cut"],
+  held: ["clock", "differs"],
   fault: ["fault", "ink"],
   frozen: ["freeze", "ink"],
   group: ["group", "indigo"],

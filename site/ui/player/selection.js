@@ -50,7 +50,7 @@ export function accountOf(t, recording, selected, count) {
     if (repeat) {
       return t("player.duplicate", { name, cause: setterOf(past, repeat[0], "duplicate")?.text });
     }
-    const reason = record?.unreadable ?? partition?.unreadable;
+    const reason = record?.unreadable ?? partition?.unreadable ?? record?.hidden;
     if (reason) return reason.text;
     const workers = [...state.reads.values()].filter((read) => read.record === selected.record
       && read.repeated && state.members.has(read.actor));

@@ -1,13 +1,14 @@
-// What the lanes show apart from events: the cast, and who is off, waiting or frozen.
+// What the lanes show apart from events: the cast, and who is off, waiting or frozen, is in a
+// transaction, or has a request held in the network.
 
 /** @import { StoryChange } from "../../embed/klog.mjs" */
 /** @import { Recording } from "./recording.js" */
 
 /** @typedef {{ id: string, role: string, name: string }} Actor */
-/** @typedef {{ off: string[], waiting: string[], frozen: string[] }} Status ids of actors */
+/** @typedef {Record<"off" | "open" | "waiting" | "frozen" | "held", string[]>} Status of actors */
 /**
  * statuses[n] holds after n events.
- * @typedef {{ actors: Actor[], statuses: Status[], hasGroup: boolean }} Tracks
+ * @typedef {{ actors: Actor[], statuses: Status[], isCrowded: boolean }} Tracks
  */
 
 const ROLES = ["producer", "broker", "coordinator", "consumer"];
@@ -27,9 +28,13 @@ export function tracksOf({ story, events }, [fromStep = 0, toStep = Infinity] = 
   const frozen = new Set();
   /** @type {Map<string, string>} who sent each parked request */
   const parked = new Map();
-  let hasGroup = false;
+  /** @type {Set<string>} */
+  const open = new Set();
+  /** @type {Map<string, string>} who sent each held request */
+  const held = new Map();
+  let isCrowded = false;
   /** @type {Status} */
-  let status = { off: [], waiting: [], frozen: [] };
+  let status = { off: [], open: [], waiting: [], frozen: [], held: [] };
 
   /** @param {StoryChange[]} changes */
   function statusAfter(changes) {
@@ -39,18 +44,25 @@ export function tracksOf({ story, events }, [fromStep = 0, toStep = Infinity] = 
         if (set?.role) actors.set(id, { id, role: set.role, name: set.name ?? "" });
         if (set?.up === false) off.add(id);
         else if (!set || set.up) off.delete(id);
-      } else if (table === "waiting") {
-        if (!set) parked.delete(id);
-        else if (set.from) parked.set(id, set.from);
+        if (set?.isolation) isCrowded = true;
+      } else if (table === "waiting" || table === "held") {
+        const senders = table === "held" ? held : parked;
+        if (!set) senders.delete(id);
+        else if (set.from) senders.set(id, set.from);
+      } else if (table === "producers") {
+        isCrowded = true;
+        if (!set || set.status === "idle" || set.status === "fenced") open.delete(id);
+        else if (set.status) open.add(id);
       } else if (table === "members") {
-        hasGroup = true;
+        isCrowded = true;
         if (set?.frozen) frozen.add(id);
         else if (!set || set.frozen === false) frozen.delete(id);
       } else continue;
       isChanged = true;
     }
     if (isChanged) {
-      status = { off: [...off], waiting: [...new Set(parked.values())], frozen: [...frozen] };
+      status = { off: [...off], waiting: [...new Set(parked.values())], frozen: [...frozen],
+        open: [...open], held: [...new Set(held.values())] };
     }
     return status;
   }
@@ -62,5 +74,5 @@ export function tracksOf({ story, events }, [fromStep = 0, toStep = Infinity] = 
     if (step >= fromStep && step < toStep) active.add(from).add(to);
   }
   const cast = [...actors.values()].filter(({ id, role }) => role === "broker" || active.has(id));
-  return { actors: cast.sort((a, b) => rank(a) - rank(b)), statuses, hasGroup };
+  return { actors: cast.sort((a, b) => rank(a) - rank(b)), statuses, isCrowded };
 }

@@ -1,6 +1,7 @@
 // Draws the actors: a card for each broker, and a circle with a few words for each client.
 
 import { h } from "../dom.js";
+import { busTileView } from "./clients.js";
 import { around } from "./geometry.js";
 import { tileView } from "./groups.js";
 import { chip, chipOf, chipWidth, fitChip, tintOf } from "./marks.js";
@@ -45,6 +46,10 @@ export function brokerView(t, moment, id, card) {
       label(cast.nameOf(id), left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
       mark && glyph(mark, left + 53, middle - 10, 16, colour, leads ? colour : "none"),
       label(status.text, left, middle + 15, { ...words, max: room }),
+    ] : layout.isHeadLow ? [
+      glyph(up ? "broker" : "cross", left + 8, card.y + 14, 18, colour),
+      label([title, status.text].filter(Boolean).join(" · "), left + 21, card.y + 14,
+        { weight: 700, anchor: "start", colour: up ? "ink" : "cut", max: card.w - 34 }),
     ] : [
       glyph(up ? "broker" : "cross", left + 12, middle, 28, colour),
       label(measure(title, 15, 700) <= room - 30 ? title : cast.nameOf(id), left + 30, middle - 8,
@@ -88,6 +93,7 @@ export function clientView(t, moment, id, { x, y, r, text, tray, tile, others },
   const { name = "", role = "producer" } = cast.actors.get(id) ?? {};
   const icon = cast.iconOf(id, icons);
   if (tile && roster) return tileView(t, moment, roster, id, { tile, others, icon });
+  if (tile) return busTileView(t, moment, id, { tile, others, icon });
   const isActive = id === moment.active;
   const isDown = moment.state.actors.get(id)?.up === false;
   const most = Math.floor((text.h - 16) / 15);

@@ -65,14 +65,14 @@ export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
  * @param {Moment} moment
  * @param {NonNullable<Frame["faults"]>} faultsOf
  */
-export const memberButtons = ({ layout: { roster }, seats, cast, state }, faultsOf) =>
+export const memberButtons = ({ layout: { roster, bus }, seats, cast, state }, faultsOf) =>
   [...seats].map(([id, { tile, y }]) => {
     const [fault] = faultsOf(id);
-    if (!tile || !fault || !roster?.hasButtons || !state.members.has(id)) return null;
+    if (!tile || !fault || !(bus ?? roster)?.hasButtons || !state.members.has(id)) return null;
     const name = `${fault.label} ${cast.nameOf(id)}`;
     const box = { x: tile.x + tile.w - MEMBER_BUTTON, y: y - BUTTON.h / 2, w: MEMBER_BUTTON - 3,
       h: BUTTON.h };
-    const { isCompact } = roster;
+    const isCompact = roster?.isCompact ?? true;
     return button(!isCompact && [icon(fault.icon), h("span", null, fault.label)], fault.press,
       { "class": isCompact ? "cell" : "fault", "vars": at(isCompact ? tile : box),
         "key": id, "disabled": fault.disabled, "aria-label": name, "title": name });
@@ -101,7 +101,9 @@ export function cellButtons(t, moment, selected, onSelect) {
   return cells.length > 0 && h("div", { "role": "toolbar", "aria-label": t("stage.records"),
     onkeydown }, cells.map((each) => {
     const { log, copy, box } = each;
-    const { value, word } = cellOf(t, moment, copy);
+    const { value, word: standing, outcome, marker } = cellOf(t, moment, copy);
+    const word = [standing, marker && t("stage.say.marker"),
+      outcome && t(`stage.say.outcome.${outcome}`)].filter(Boolean).join(", ");
     const isSelected = copy.id === selected?.copy;
     const name = t("stage.record", { value, offset: copy.offset,
       log: moment.layout.rows.length > 1 && !moment.layout.isCluster ? log.replica.partition

@@ -11,7 +11,8 @@ import { CLIENT_ICONS } from "./shapes.js";
 /** Ages are worth showing once the clock has moved this far. */
 const AGES_FROM_MS = 3_600_000;
 /** The tables whose rows call for a mark of their own. */
-const MARKED = ["assignments", "commits", "windows", "lookups", "members"];
+const MARKED = ["assignments", "commits", "windows", "lookups", "members", "producers", "held",
+  "effects"];
 
 /**
  * Returns the two lines of a record's cell: key and value, or only a name that is neither.
@@ -38,6 +39,10 @@ export class Cast {
     this.names = new Set();
     /** @type {Map<string, string[]>} who is ever in each group; "" has those without one */
     this.groups = new Map();
+    /** @type {Map<string, Set<string>>} the groups that ever read each partition */
+    this.read = new Map();
+    /** @type {Set<string>} the producers that are ever transactional */
+    this.transactional = new Set();
     /** @private @type {Set<string>} the members, while the changes are read */
     this.members = new Set();
     /** @private @type {Map<string, Event[]>} */
@@ -66,9 +71,18 @@ export class Cast {
     this.coordinator = named("coordinator")[0] ?? "";
     const seated = [...this.groups.values()].flat();
     for (const id of this.consumers) if (!seated.includes(id)) this.enrol("", id);
+    /** whether the story is about transactions, and so has their layout */
+    this.hasBus = this.uses.has("producers") || this.uses.has("isolation");
     /** whether the consumers are tiles, with a line from each of their partitions */
-    this.hasRoster = this.uses.has("members")
-      || this.brokers.length === 1 && this.partitions.length > 1 && this.uses.has("assignments");
+    this.hasRoster = !this.hasBus && (this.uses.has("members")
+      || this.brokers.length === 1 && this.partitions.length > 1 && this.uses.has("assignments"));
+    /** @type {Map<string, string>} a consumer, and the producer that has the same name */
+    this.applications = new Map(this.consumers.flatMap((id) => this.producers
+      .filter((other) => this.nameOf(other) === this.nameOf(id)).map((other) => [id, other])));
+    const paired = [...this.applications].flat();
+    const single = (/** @type {string[]} */ ids) => ids.filter((id) => !paired.includes(id));
+    /** in the order in which records flow */
+    this.clients = [...single(this.producers), ...paired, ...single(this.consumers)];
   }
 
   /**
@@ -89,6 +103,11 @@ export class Cast {
     if (table === "members" && !set) this.members.delete(id);
     if (!set) return;
     if (MARKED.includes(table)) this.uses.add(table);
+    if (table === "actors" && set.isolation) this.uses.add("isolation");
+    if (table === "producers") this.transactional.add(id);
+    if (table === "assignments" && set.partition) {
+      this.read.set(set.partition, new Set(this.read.get(set.partition)).add(set.group ?? ""));
+    }
     if (table === "actors" && set.role) {
       this.actors.set(id, { id, role: set.role, name: set.name ?? "" });
     } else if (table === "partitions" && set.topic && !this.partitions.includes(id)) {

@@ -1,5 +1,7 @@
 // The state as sentences, for those who cannot see the stage.
 
+import { isHeldBack } from "./clients.js";
+
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { State } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
@@ -12,11 +14,16 @@ const MAX_RECORDS = 20;
  * @param {State} state
  * @param {StoryTables["copies"]} copy
  */
-function describeCopy(t, { records }, { record, offset, standing, committed, duplicate }) {
+function describeCopy(t, { records, actors }, copy) {
+  const { record, offset, standing, committed, duplicate, outcome } = copy;
+  const { marker, producer = "" } = records.get(record) ?? {};
   const isIntact = standing === "synced" || standing === "cached";
   const marks = [standing !== "synced" && t(`stage.cell.${standing}`),
     isIntact && !committed && t("stage.legend.uncommitted"),
-    duplicate && t("stage.cell.duplicate")].filter(Boolean).join(", ");
+    duplicate && t("stage.cell.duplicate"), marker && t("stage.say.marker"),
+    outcome && t(`stage.say.outcome.${outcome}`),
+    (marker || outcome) && t("stage.say.owner", { name: actors.get(producer)?.name }),
+  ].filter(Boolean).join(", ");
   return `${offset} ${records.get(record)?.name}${marks && ` (${marks})`}`;
 }
 
@@ -39,6 +46,7 @@ function describeLog(t, state, id, replica) {
   const windows = [...state.windows.values()].filter((window) => window.replica === id);
   return [
     t("stage.say.log", { ...replica, name, status: status.filter(Boolean).join(", ") }),
+    replica.lastStable !== undefined && t("stage.say.stable", replica),
     copies.length > 0 && t("stage.say.records",
       { list: [...copies.length > listed.length ? ["…"] : [], ...listed].join("; ") }),
     segments.length > 1 && t("stage.say.segments",
@@ -47,6 +55,43 @@ function describeLog(t, state, id, replica) {
       list: batches.map(({ firstSeq, lastSeq }) =>
         [...new Set([firstSeq, lastSeq])].join("..")).join(", ") })),
   ].filter(Boolean).join(" ");
+}
+
+/**
+ * @param {Translate} t
+ * @param {State} state
+ */
+function describeTransactions(t, state) {
+  const nameOf = (/** @type {string} */ id) => state.actors.get(id)?.name ?? "";
+  const recordOf = (/** @type {string} */ id) => state.records.get(id)?.name ?? "";
+  return [
+    ...[...state.transactions].map(([id, row]) => {
+      const logs = [...row.partitions, ...row.offsets === "none" ? [] : [t("stage.offsets")]];
+      const marked = [...row.marked, ...row.offsets === "marked" ? [t("stage.offsets")] : []];
+      return [t("stage.say.transaction", { ...row, id }),
+        logs.length > 0 && t("stage.say.covers", { list: logs.join(", ") }),
+        marked.length > 0 && t("stage.say.marked", { list: marked.join(", ") }),
+      ].filter(Boolean).join(" ");
+    }),
+    ...[...state.producers.values()].map((row) => t("stage.say.producer", { ...row,
+      name: nameOf(row.actor), list: [row.epoch !== null && t("stage.epoch", row),
+        row.zombie && t("stage.txn.zombie"), t(`stage.txn.${row.status}`, { n: row.count }),
+      ].filter(Boolean).join(", ") })),
+    ...[...state.pendingCommits.values()].map((row) => t("stage.say.pending", row)),
+    ...[...state.held.values()].slice(-MAX_RECORDS).map(({ from, to, label }) =>
+      t("stage.say.held", { from: nameOf(from), to: nameOf(to), label })),
+    ...[...state.actors].flatMap(([id, { name, isolation }]) => {
+      const dropped = [...state.reads.values()].filter((read) => read.actor === id && read.dropped)
+        .slice(-MAX_RECORDS).map(({ record }) => recordOf(record));
+      return [isolation && t("stage.say.isolation", { name, isolation }),
+        isHeldBack(state, id) && t("stage.say.held-back", { name }),
+        dropped.length > 0 && t("stage.say.dropped", { name, list: dropped.join(", ") }),
+      ].flatMap((each) => each || []);
+    }),
+    ...[...state.effects.values()].slice(-MAX_RECORDS).map(({ actor, record, name, repeated }) =>
+      t(repeated ? "stage.say.effect.again" : "stage.say.effect",
+        { actor: nameOf(actor), record: recordOf(record), name })),
+  ];
 }
 
 /**
@@ -62,6 +107,7 @@ export function describe(t, state) {
     ...[...state.waiting.values()].slice(-MAX_RECORDS).map((request) => t("stage.say.waiting",
       { from: nameOf(request.from), to: nameOf(request.to) })
       + (request.minBytes ? ` (${t("stage.min-bytes", request)})` : "")),
+    ...describeTransactions(t, state),
     ...[...state.groups].map(([name, group]) => t("stage.say.group",
       { ...group, name, state: t(`stage.group.${group.state}`) })),
     ...[...state.members.values()].map(({ actor, group, status, frozen }) => t("stage.say.member", {

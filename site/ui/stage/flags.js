@@ -1,5 +1,6 @@
 // The flags on a log: the broker's above it, and the consumers' below.
 
+import { ROW } from "./bus.js";
 import { clamp, mix } from "./geometry.js";
 import { flag, flagWidth } from "./marks.js";
 
@@ -16,6 +17,9 @@ import { flag, flagWidth } from "./marks.js";
  * @property {boolean} isAbove
  * @property {string} colour
  * @property {boolean} isSolid
+ * @property {boolean} [isDashed]
+ * @property {boolean} [isClose] it takes a shorter text before it leaves its pole
+ * @property {string} [group] whose offset it is
  */
 
 /** Hands out the room on one line of text. */
@@ -53,6 +57,30 @@ export class Line {
 }
 
 /**
+ * Returns the last stable offset, the high watermark and the log end. Those that coincide share a
+ * flag, which is named after the first.
+ * @param {Translate} t
+ * @param {Pick<Log["replica"], "lastStable" | "highWatermark" | "logEnd">} replica
+ * @param {boolean} isCompact a shared flag would fill the line, and so is abbreviated
+ * @returns {Flag[]}
+ */
+function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
+  const bounds = Object.entries({ lso: lastStable, hw: highWatermark, end: logEnd })
+    .filter(([, offset]) => offset !== undefined);
+  return [...new Set(bounds.map(([, offset]) => offset))].map((offset, i, all) => {
+    const names = bounds.filter(([, each]) => each === offset).map(([name]) => name);
+    const [id = ""] = names;
+    const [long, short] = ["long", "short"]
+      .map((length) => names.map((name) => t(`stage.bound.${name}.${length}`)));
+    const texts = [long, [long?.[0], ...short?.slice(1) ?? []], short, short?.slice(0, 2),
+      short?.slice(0, 1)].slice(isCompact && names.length > 1 ? 2 : 0)
+      .map((words) => `${words?.join(" = ")} ${offset}`);
+    return { id, offset: Number(offset), texts, side: i > 0 && i === all.length - 1 ? 1 : -1,
+      isAbove: true, colour: "ink", isSolid: i === 0, isClose: true };
+  });
+}
+
+/**
  * Returns a log's flags, the most important first.
  * @param {Translate} t
  * @param {Moment} moment
@@ -62,7 +90,8 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
   const leads = partition.leader === row.broker;
   /** @type {Flag[]} */
   const flags = [];
-  if (layout.isCluster || event?.kind === "high-watermark"
+  if (layout.bus && leads) flags.push(...boundsOf(t, replica, layout.isCompact));
+  else if (layout.isCluster || event?.kind === "high-watermark"
     && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
     const short = t("stage.flag.hw", { offset });
@@ -78,9 +107,11 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
   const commits = new Map([...state.commits.values()].filter(here)
     .map(({ group, offset }) => [group, Number(offset)]));
   // Within one group the lines say whose position it is, so only a stale one needs a name.
-  const isOneGroup = cast.uses.has("members") && cast.groups.size === 1;
-  /** @type {(kind: string, name: string, offset: number, isStale?: boolean) => void} */
-  const add = (kind, name, offset, isStale = false) => {
+  const isOneGroup = cast.hasRoster && cast.uses.has("members") && cast.groups.size === 1;
+  /**
+   * @type {(kind: string, group: string, name: string, offset: number, isStale?: boolean) => void}
+   */
+  const add = (kind, group, name, offset, isStale = false) => {
     const [text, short] = [t(`stage.flag.${kind}`, { offset }),
       t(`stage.flag.${kind}.short`, { offset })];
     const isSolid = kind !== "committed";
@@ -88,22 +119,28 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
     const texts = !isNamed ? [text, text, text, text, short]
       : [text, text, short, isSolid ? offset : short, offset].map((each) => `${name}: ${each}`);
     flags.push({ id: `${isSolid} ${name}`, offset, side: isSolid ? 1 : -1, isAbove: false,
-      colour: isStale ? "cut" : "indigo", isSolid,
+      colour: isStale ? "cut" : "indigo", isSolid, group,
       texts: [...texts, ...isOneGroup ? [short] : [], `${offset}`] });
   };
+  for (const { group, offset } of [...state.pendingCommits.values()].filter(here)) {
+    flags.push({ id: `pending ${group}`, offset: Number(offset), side: 1, isAbove: false,
+      colour: "indigo", isSolid: false, isDashed: true, group,
+      texts: [t("stage.flag.pending", { offset })] });
+  }
   for (const { actor, group, position, standing } of positions) {
     if (standing === "stale") {
-      add("position", cast.nameOf(actor), Number(position), true);
+      add("position", group, cast.nameOf(actor), Number(position), true);
       continue;
     }
     const committed = commits.get(group);
     commits.delete(group);
-    add(committed === Number(position) ? "both" : "position", cast.nameOf(actor), Number(position));
+    add(committed === Number(position) ? "both" : "position", group, cast.nameOf(actor),
+      Number(position));
     if (committed !== undefined && committed !== Number(position)) {
-      add("committed", group, committed);
+      add("committed", group, group, committed);
     }
   }
-  commits.forEach((offset, group) => add("committed", group, offset));
+  commits.forEach((offset, group) => add("committed", group, group, offset));
   return flags;
 }
 
@@ -122,7 +159,8 @@ function arrange(columns, flags, line) {
       const { x, side } = columns.boundary(each.offset);
       const words = each.texts[level] ?? each.texts.at(-1) ?? "";
       const text = side < 0 ? `‹ ${words}` : side > 0 ? `${words} ›` : words;
-      const left = line.take(x, flagWidth(text), each.side, level === 0 ? 0 : 90);
+      const isAttached = level === 0 || each.isClose && level < levels - 1;
+      const left = line.take(x, flagWidth(text), each.side, isAttached ? 0 : 90);
       return { ...each, x, text: left === null ? "" : text, left: left ?? x };
     });
     if (level >= levels - 1 || placed.every(({ text }) => text)) return placed;
@@ -136,13 +174,19 @@ function arrange(columns, flags, line) {
  * @param {Flag[]} flags
  * @param {{ over: Line, offsets: Map<string, number> | undefined, settled: number }} motion
  */
-export function flagsView({ columns, layout }, { row }, flags, { over, offsets, settled }) {
-  const { card, y, h } = row;
+export function flagsView({ columns, layout, cast }, { row, replica }, flags, motion) {
+  const { over, offsets, settled } = motion;
+  const { card, y, h, lines = 1 } = row;
+  const groups = [...cast.read.get(replica.partition) ?? []];
+  /** Counts the lines under the log from 1; the one above it is 0. */
+  const lineOf = (/** @type {Flag} */ { isAbove, group = "" }) =>
+    isAbove ? 0 : 1 + Math.max(groups.indexOf(group), 0) % lines;
   const under = new Line(layout.isCluster ? layout.start - 2 : card.x + 3, card.x + card.w - 3);
-  const drawn = [true, false].flatMap((isAbove) => {
-    const level = isAbove ? row.over : row.flags;
+  const drawn = [...Array(lines + 1).keys()].flatMap((n) => {
+    const isAbove = n === 0;
+    const level = isAbove ? row.over : row.flags && row.flags + (n - 1) * ROW.line;
     const line = level === null ? new Line(0, 0) : isAbove ? over : under;
-    return arrange(columns, flags.filter((each) => each.isAbove === isAbove), line).map((each) => {
+    return arrange(columns, flags.filter((each) => lineOf(each) === n), line).map((each) => {
       const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, each.x, settled);
       return flag(each, { x, foot: y + h + (isAbove ? 4 : -6), y: level ?? y - 4,
         left: clamp(each.left + x - each.x, line.from, line.to - flagWidth(each.text)) });

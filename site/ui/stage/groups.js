@@ -30,6 +30,10 @@ const LOOKS = {
 };
 const LIST_PITCH = 23;
 
+/** @type {(t: Translate, state: StoryTables["groups"]["state"]) => Chip} */
+export const stateChip = (t, state) =>
+  ({ kind: STATES[state] ?? "note", label: t(`stage.group.${state}`) });
+
 /**
  * Draws a group's box, with its name, generation and state at the top.
  * @param {Translate} t
@@ -42,8 +46,7 @@ export function groupView(t, name, group, box) {
   const inset = isCompact ? 5 : 8;
   const [left, right] = [box.x + inset, box.x + box.w - inset];
   const generation = group ? t(`stage.generation.${box.w < 200 ? "short" : "long"}`, group) : "";
-  const state = group && fitChip({ kind: STATES[group.state] ?? "note",
-    label: t(`stage.group.${group.state}`) }, box.w - 2 * inset, 12);
+  const state = group && fitChip(stateChip(t, group.state), box.w - 2 * inset, 12);
   const detail = { colour: "soft", anchor: /** @type {const} */ ("end") };
   return h("g", { "data-group": name, "data-state": group?.state },
     rect(box, 10, "none", "line", { "stroke-width": 1.3, "stroke-dasharray": "6 4" }),
@@ -65,6 +68,7 @@ export function groupView(t, name, group, box) {
  * @property {string} [corner] an icon at the top right
  * @property {string} [more] after the name
  * @property {boolean} [isActive]
+ * @property {boolean} [isSteady] the name stays at the top, however few the lines
  * @property {number} [reserved] the room for a button at the right
  */
 
@@ -72,12 +76,14 @@ export function groupView(t, name, group, box) {
  * @param {Tile} spec
  * @param {Box} box
  */
-export function tile({ name, look, lines, icon, corner, more = "", isActive, reserved = 0 }, box) {
+export function tile(spec, box) {
+  const { name, look, lines, icon, corner, more = "", isActive, isSteady, reserved = 0 } = spec;
   const [fill, outline, dashes, mark] = LOOKS[look];
   const left = box.x + (icon ? 36 : 5);
   const max = box.x + box.w - reserved - left - 3;
-  const shown = lines.slice(0, Math.floor((box.h - 19) / 14));
-  const top = box.y + box.h / 2 - 7 * shown.length - 0.5;
+  const most = Math.floor((box.h - 19) / 14);
+  const shown = lines.slice(0, most);
+  const top = box.y + box.h / 2 - 7 * (isSteady ? most : shown.length) - 0.5;
   const small = icon ? "" : mark || corner;
   const size = icon ? 14 : 13;
   const colour = look === "plain" ? "indigo" : outline;
@@ -93,6 +99,18 @@ export function tile({ name, look, lines, icon, corner, more = "", isActive, res
 }
 
 /**
+ * @param {Moment["state"]} state
+ * @param {string} id of a client
+ * @returns {Tile["look"]}
+ */
+export function lookOf({ actors, members }, id) {
+  const { frozen, status } = members.get(id) ?? {};
+  const actor = actors.get(id);
+  return !actor ? "unstarted" : !actor.up ? "off" : frozen ? "frozen"
+    : status === "out" || status === "waiting" ? status : "plain";
+}
+
+/**
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Roster} roster
@@ -103,9 +121,7 @@ export function tileView(t, moment, { isCompact, hasButtons }, id, { tile: box, 
   const { state, cast } = moment;
   const member = state.members.get(id);
   const actor = state.actors.get(id);
-  const status = member?.status;
-  const look = !actor ? "unstarted" : !actor.up ? "off" : member?.frozen ? "frozen"
-    : status === "out" || status === "waiting" ? status : "plain";
+  const look = lookOf(state, id);
   const hasButton = hasButtons && member;
   return h("g", { "data-actor": id, "data-look": look, "opacity": !actor && 0.5 }, tile({
     name: cast.nameOf(id), look, more: others > 0 ? ` +${others}` : "",

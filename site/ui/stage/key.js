@@ -1,7 +1,10 @@
 // The picture key: each mark, drawn as the stage draws it, with its meaning.
 
 import { h } from "../dom.js";
+import { applicationFrame, say } from "./clients.js";
+import { entriesView, outsideBox, transactionEntries } from "./coordinator.js";
 import { groupView, tile } from "./groups.js";
+import { verdictsOf } from "./log.js";
 import { cell, chip, flag, flagWidth } from "./marks.js";
 import { DOTTED, glyph, label, line, rect } from "./shapes.js";
 import { assignmentLine } from "./wires.js";
@@ -9,6 +12,7 @@ import { assignmentLine } from "./wires.js";
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Tile } from "./groups.js" */
+/** @import { Words } from "./lessons.js" */
 /** @import { Cell, Chip } from "./marks.js" */
 
 const [WIDTH, HEIGHT] = [140, 84];
@@ -22,12 +26,18 @@ const record = (spec) => cell({ value: "tea", above: "table1", tint: "tint-0", l
 const pair = () => ["tea", "rice"].map((value, i) => cell({ value, tint: `tint-${i}`,
   look: "synced" }, { x: X - 53 + 56 * i, y: Y - 17, w: 50, h: 32 }));
 
-/** @type {(text: string, colour: string, isSolid: boolean, side: number) => Child} */
-function flagged(text, colour, isSolid, side) {
+/**
+ * @param {string} text
+ * @param {string} colour
+ * @param {boolean} isSolid
+ * @param {number} side
+ */
+function flagged(text, colour, isSolid, side, isDashed = false) {
   const [x, y] = [side < 0 ? X + 56 : X, Y + side * 31];
   const left = Math.max(Math.min(x - (isSolid && side > 0 ? 0 : flagWidth(text)),
     WIDTH - 1 - flagWidth(text)), 1);
-  const { pole, banner } = flag({ text, colour, isSolid }, { x, foot: Y - side * 14, y, left });
+  const { pole, banner } = flag({ text, colour, isSolid, isDashed },
+    { x, foot: Y - side * 14, y, left });
   return [pair(), pole, banner];
 }
 
@@ -65,6 +75,48 @@ function groupMarks(t) {
     frozen: member("frozen", "frozen", "indigo"),
     out: member("out", "out.short", "cut"),
     left: member("off", "left", "soft"),
+  };
+}
+
+/**
+ * @param {Translate} t
+ * @returns {Record<string, Child>}
+ */
+function transactionMarks(t) {
+  /** @type {(outcome: NonNullable<Cell["outcome"]>) => Child} */
+  const ending = (outcome) => record({ above: "till", outcome, verdicts: verdictsOf(t, outcome) });
+  const box = { x: 2, y: 8, w: WIDTH - 4, h: HEIGHT - 16 };
+  /** @type {(name: string, look: Tile["look"], ...lines: Words[]) => Child} */
+  const client = (name, look, ...lines) => tile({ name, look, lines }, box);
+  const epoch = { text: t("stage.epoch", { epoch: 0 }), colour: "ink" };
+  const open = say(t, "txn.open", "indigo", { n: 1 });
+  const [left, right] = [{ ...box, w: box.w / 2 }, { ...box, x: X, w: box.w / 2 }];
+  return {
+    open: ending("open"),
+    kept: ending("committed"),
+    aborted: ending("aborted"),
+    marker: /** @type {const} */ (["commit", "abort"]).map((marker, i) => cell({ marker,
+      value: marker, above: "till", tint: "wash", look: "synced" },
+    { x: X - 63 + 66 * i, y: Y - 28, w: 60, h: 52 })),
+    stable: flagged(["lso", "hw", "end"].map((name) => t(`stage.bound.${name}.short`))
+      .join(" = ").concat(" 2"), "ink", true, -1),
+    isolation: client("kitchen", "plain", { text: "read_committed", colour: "ink" },
+      say(t, "reader.held", "differs"), say(t, "reader.dropped", "cut", { records: "tea", n: 1 })),
+    transactional: client("till", "plain", epoch, open),
+    zombie: client("till", "out", epoch, say(t, "txn.zombie", "cut"), open),
+    state: [rect({ ...box, y: 2, h: HEIGHT - 4 }, 10, "sheet", "line"),
+      entriesView(transactionEntries(t, "till", { state: "PrepareCommit", epoch: 1,
+        partitions: ["orders-0", "bills-0"], marked: ["orders-0"], offsets: "none" }),
+      { x: 10, y: 6, w: WIDTH - 20, h: HEIGHT })],
+    pending: flagged(t("stage.flag.pending", { offset: 1 }), "indigo", false, 1, true),
+    held: [line([[8, Y - 20], [WIDTH - 8, Y - 20]], "line"),
+      line([[X, Y - 20], [X, Y + 6]], "differs"),
+      chip({ kind: "held", label: t("stage.held", { label: "tea" }) }, X, Y + 6, 12)],
+    application: [tile({ name: "biller", look: "plain", lines: [], corner: "consumer" }, left),
+      tile({ name: "biller", look: "plain", lines: [], corner: "producer" }, right),
+      applicationFrame(left, right)],
+    outside: outsideBox(t, [false, true].map((repeated) =>
+      ({ name: "SMS", label: "SMS tea", tint: "tint-0", repeated })), { ...box, y: 6, h: 72 }),
   };
 }
 
@@ -132,6 +184,7 @@ function marks(t) {
       unanswered: line(wire, "line", 1.5, DOTTED),
     },
     groups: groupMarks(t),
+    transactions: transactionMarks(t),
   };
 }
 

@@ -3,8 +3,9 @@
 // A wide stage has producers, brokers and consumers from left to right; a narrow one, from top to
 // bottom. Cards and their buttons are anchored at the top left, so that a press which adds a
 // client or a mark does not move them. A roster stands to the right of the cards in any width,
-// unless several brokers leave it no room.
+// unless several brokers leave it no room. A story with transactions has its clients on a bus.
 
+import { Bus, CARD, ROW, busBands } from "./bus.js";
 import { clamp } from "./geometry.js";
 import { COMPACT_BELOW, Roster, rosterHeight, rosterWidth } from "./roster.js";
 import { measure } from "./text.js";
@@ -23,6 +24,7 @@ import { measure } from "./text.js";
  * @property {number | null} over the broker's flags, and the names of segments
  * @property {number | null} captions one for each cell
  * @property {number | null} flags the consumers'
+ * @property {number} [lines] how many lines those have, if more than one
  * @property {number | null} note
  */
 
@@ -57,6 +59,7 @@ function bands(cast, width, height = 0) {
   const [brokers, rows] = [cast.brokers.length, rowsPerPage(cast)];
   const flags = cast.uses.has("assignments") ? FLAGS : 0;
   const menu = cast.partitions.length > rows ? MENU : 0;
+  if (cast.hasBus) return busBands(cast, width, rows, menu);
   const gap = isNarrow ? 4 : 8;
   const roster = cast.hasRoster ? rosterHeight(cast, width) : 0;
   const isBeside = cast.hasRoster && (brokers === 1 || width >= CLUSTER_BESIDE_FROM);
@@ -70,7 +73,7 @@ function bands(cast, width, height = 0) {
   const cards = brokers > 1 ? brokers * ((brokers > 3 ? 52 : 60) + flags + gap) - gap
     : rows > 1 ? HEAD + 18 + rows * (row + flags) : 172;
   const least = Math.max(top + cards + bottom, menu + roster + 2 * margin);
-  return { isNarrow, isBeside, isCompact, margin, menu, gap, top, bottom, least };
+  return { isNarrow, isBeside, isCompact, margin, menu, gap, top, bottom, least, bus: null };
 }
 
 /**
@@ -89,16 +92,17 @@ export class Layout {
    * @param {boolean} hasMemberButtons
    */
   constructor(cast, width, height, faults, hasMemberButtons) {
-    const { isNarrow, isBeside, isCompact, margin, menu, gap, top, bottom } =
-      bands(cast, width, height);
+    const spaces = bands(cast, width, height);
+    const { isNarrow, isBeside, isCompact, margin, menu, gap, top, bottom } = spaces;
+    const bus = this.bus = spaces.bus && new Bus(cast, width, height, spaces, hasMemberButtons);
     const isCluster = cast.brokers.length > 1;
     const side = clamp(Math.round(width * 0.28), 206, 250);
     const column = rosterWidth(isBeside ? width : COMPACT_BELOW, hasMemberButtons);
     /** between the cards and a roster beside them; else 0 */
     this.aisle = !isBeside ? 0 : isCluster ? 150 : clamp(Math.round(width * 0.18), 56, 116);
     const left = isNarrow ? margin : isBeside ? 190 : side;
-    const right = isBeside ? this.aisle + column + margin : isNarrow ? (isCluster ? 84 : 6)
-      : cast.consumers.length > 0 ? side : isCluster ? 112 : 24;
+    const right = bus ? bus.right : isBeside ? this.aisle + column + margin
+      : isNarrow ? (isCluster ? 84 : 6) : cast.consumers.length > 0 ? side : isCluster ? 112 : 24;
     this.width = width;
     this.height = height;
     this.isNarrow = isNarrow;
@@ -111,9 +115,12 @@ export class Layout {
     this.rows = [];
     /** the line of offsets */
     this.axis = 0;
+    /** whether a lone broker's head is only one line */
+    this.isHeadLow = bus !== null && faults === 0;
     /** all the cards together */
     this.area = { x: left, y: top, w: width - left - right, h: height - top - bottom };
     if (isCluster) this.stackBrokers(cast, gap);
+    else if (bus) this.stackFlagged(cast);
     else if (rowsPerPage(cast) > 1) this.stackPartitions(cast);
     else this.placeLog(cast);
 
@@ -126,21 +133,20 @@ export class Layout {
     this.buttonsEnd = this.buttons + buttons;
     /** the left edge of the first cell */
     this.start = isCluster ? this.buttonsEnd + (isNarrow ? 2 : 8)
-      : left + (rowsPerPage(cast) === 1 ? (isCompact ? 4 : 14)
-        : cast.topics.size > 1 ? (isCompact ? 54 : 80) : isCompact ? 37 : 50);
+      : left + nameWidth(cast, isCompact);
     const room = left + this.area.w - this.start - (isCompact || isCluster && isNarrow ? 4 : 14);
     this.slots = slotsFor(cast, room, isCompact);
     this.pitch = room / this.slots;
 
-    this.seats = { producer: this.seat(cast.producers.length, true),
-      consumer: this.seat(cast.hasRoster ? 0 : cast.consumers.length, false) };
+    this.seats = { producer: this.seat(bus ? 0 : cast.producers.length, true),
+      consumer: this.seat(bus || cast.hasRoster ? 0 : cast.consumers.length, false) };
     const { x, y, w, h } = this.area;
     const rosterTop = (isBeside ? menu : height - bottom) + margin;
     this.roster = cast.hasRoster ? new Roster(cast, { x: isBeside ? width - margin - column : x,
       y: rosterTop, w: Math.min(column, isBeside ? column : w), h: height - margin - rosterTop },
     hasMemberButtons) : null;
     /** @type {Box} on a narrow stage it borrows the end of the consumer's wire */
-    this.coordinator = this.roster?.coordinator
+    this.coordinator = (bus ?? this.roster)?.coordinator
       ?? (isNarrow ? { x: width - 96, y: y + h + 11, w: 90, h: 30 }
         : { x: x + w - 124, y: y + h + 6, w: 124, h: 28 });
     /** @type {Box | null} */
@@ -191,6 +197,37 @@ export class Layout {
       this.rows.push({ broker, index, card, y, h, over: over > 5 ? y - 10 : null, captions: null,
         note: null, flags: under > 8 ? y + h + 15 : null });
     }
+  }
+
+  /**
+   * One card in which every log has the broker's flags, and the consumers' if it has any. Under
+   * a single log each group gets a line, as far as the room goes.
+   * @private
+   * @param {Cast} cast
+   */
+  stackFlagged(cast) {
+    const { area: card } = this;
+    const [broker = ""] = cast.brokers;
+    const count = rowsPerPage(cast);
+    const head = (this.isHeadLow ? CARD.bareHead : CARD.head) + CARD.axis;
+    const [groups] = cast.read.values();
+    const lines = count > 1 ? 1 : clamp(groups?.size ?? 1, 1,
+      Math.floor((card.h - head - ROW.over - ROW.bare - 48) / ROW.line));
+    const unders = cast.partitions.slice(0, count).map((id) =>
+      (this.menu > 0 ? cast.read.size > 0 : cast.read.has(id))
+        ? ROW.flags + (lines - 1) * ROW.line : ROW.bare);
+    const each = (card.h - head - unders.reduce((a, b) => a + b, 0)) / count - ROW.over;
+    const h = Math.min(each, count > 1 ? 52 : 66);
+    const air = Math.min((each - h) / 2, 24);
+    let top = card.y + head;
+    this.cards.set(broker, card);
+    this.axis = top - 7 + air;
+    unders.forEach((under, index) => {
+      const y = top + air + ROW.over;
+      top = y + h + under + air;
+      this.rows.push({ broker, index, card, y, h, over: y - 11, captions: null, note: null,
+        flags: under > ROW.bare ? y + h + 14 : null, lines });
+    });
   }
 
   /**
@@ -261,19 +298,32 @@ export class Layout {
 }
 
 /**
+ * Returns the room to the left of a lone broker's cells, for the names of its partitions.
+ * @param {Cast} cast
+ * @param {boolean} isCompact
+ */
+function nameWidth(cast, isCompact) {
+  if (rowsPerPage(cast) === 1) return isCompact ? 4 : 14;
+  if (cast.hasBus && isCompact) return cast.topics.size > 1 ? 44 : 26;
+  return cast.topics.size > 1 ? (isCompact ? 54 : 80) : isCompact ? 37 : 50;
+}
+
+/**
  * Returns how many offsets to show at once: the whole log if its names then fit their cells.
  * @param {Cast} cast
  * @param {number} room
  * @param {boolean} isCompact
  */
-function slotsFor({ names, uses, extent, brokers, partitions, hasRoster }, room, isCompact) {
-  const hasCaptions = uses.has("assignments") && !(hasRoster && partitions.length > 1);
+function slotsFor(cast, room, isCompact) {
+  const { names, uses, extent, brokers, partitions, hasRoster, hasBus } = cast;
+  const hasCaptions = uses.has("assignments") && !hasBus && !(hasRoster && partitions.length > 1);
   const hasLongWords = hasCaptions
     || ["compacted", "deleted", "stranded", "ages"].some((name) => uses.has(name));
   const widest = Math.max(0, ...[...names].map((name) => measure(name)));
   const least = clamp(widest + (brokers.length > 1 ? 16 : isCompact ? 3 : 12),
-    uses.has("duplicates") ? 66 : hasLongWords ? 59 : isCompact ? 39 : hasRoster ? 54 : 48, 76);
+    uses.has("duplicates") ? 66 : hasLongWords ? 59 : hasBus ? (isCompact ? 47 : 62)
+      : isCompact ? 39 : hasRoster ? 54 : 48, 76);
   const wanted = extent + (uses.has("segments") ? 1 : 0);
-  const most = Math.max(least, brokers.length > 1 || hasRoster ? 60 : 78);
+  const most = Math.max(least, brokers.length > 1 || hasRoster || hasBus && isCompact ? 60 : 78);
   return Math.max(2, clamp(wanted, Math.floor(room / most), Math.floor(room / least)));
 }

@@ -26,6 +26,10 @@ import { measure } from "./text.js";
 const LOOKS = { cached: "cached", synced: "synced", torn: "damaged", corrupt: "damaged",
   stranded: "damaged", lost: "lost", compacted: "ghost", deleted: "ghost" };
 
+/** @type {(t: Translate, outcome: string) => string[]} */
+export const verdictsOf = (t, outcome) =>
+  [t(`stage.outcome.${outcome}`), t(`stage.outcome.${outcome}.short`)].filter(Boolean);
+
 /**
  * @param {Translate} t
  * @param {Moment} moment
@@ -33,16 +37,23 @@ const LOOKS = { cached: "cached", synced: "synced", torn: "damaged", corrupt: "d
  * @returns {Cell}
  */
 export function cellOf(t, { state, recording, cast }, copy) {
-  const { standing, committed, duplicate } = copy;
+  const { standing, committed, duplicate, outcome } = copy;
   const record = state.records.get(copy.record);
   const [key, value] = partsOf(record ?? {});
   const sequence = record?.sequence ?? null;
   const epoch = cast.uses.has("truncate") && cast.uses.has("elect")
     ? state.batches.get(copy.batch ?? "")?.epoch ?? null : null;
   const isIntact = standing === "synced" || standing === "cached";
+  const marker = record?.marker;
+  // Whose transaction it is matters more than its key, once there is more than one answer.
+  const owner = (outcome || marker) && (!key || cast.transactional.size > 1)
+    && cast.nameOf(record?.producer ?? "");
   return {
     value,
-    above: key || (sequence !== null ? `seq ${sequence}` : epoch !== null ? `epoch ${epoch}` : ""),
+    above: owner || key || (sequence !== null && !cast.hasBus ? `seq ${sequence}`
+      : epoch !== null ? `epoch ${epoch}` : ""),
+    ...marker && { marker },
+    ...outcome && { outcome, verdicts: verdictsOf(t, outcome) },
     inline: key && `${key}=${value}`,
     tint: tintOf(recording, copy.record),
     look: LOOKS[standing] ?? "synced",
@@ -100,7 +111,8 @@ function cellsView(t, moment, log, selected, { before, settled }) {
   const { event, layout, columns } = moment;
   const { row } = log;
   const captionOf = row.captions === null ? null : captionsOf(t, moment, log);
-  const readOf = !captionOf && log.partition.leader === row.broker && readsOf(moment);
+  const readOf = !captionOf && !layout.bus && log.partition.leader === row.broker
+    && readsOf(moment);
   const isAbout = ["duplicate", "lookup"].includes(event?.kind ?? "") && event?.from === row.broker;
   const drawn = columns.shown.map((column, slot) => {
     const box = moment.cellBox(row, slot);
@@ -118,6 +130,7 @@ function cellsView(t, moment, log, selected, { before, settled }) {
     const door = isFromLeft ? layout.start : layout.start + layout.slots * layout.pitch - box.w;
     return h("g", { "data-copy": copy.id, "data-standing": copy.standing,
       "data-committed": `${copy.committed}`, "data-offset": column.from,
+      "data-outcome": copy.outcome, "data-marker": spec.marker,
       "transform": isNew && `translate(${(door - box.x) * (1 - settled)} 0)`,
       "opacity": old?.standing !== copy.standing && !isSinking && 0.3 + 0.7 * settled },
     cell({ ...spec, ...readOf && !spec.word && workOf(t, readOf(copy), box) }, box,
@@ -197,14 +210,19 @@ function nameView(t, moment, { row, replica, partition }) {
   const commit = [...state.commits.values()].find(isHere);
   const n = [...state.lags.values()].find(isHere)?.lag
     ?? (commit && Math.max(Number(replica.logEnd) - Number(commit.offset), 0));
-  const lag = n !== undefined && (height >= 30 || row.flags !== null) && t("stage.lag", { n });
+  const lag = n !== undefined && !layout.bus && (height >= 30 || row.flags !== null)
+    && t("stage.lag", { n });
+  // Beside a coordinator there is no room for a topic and a number on one line.
+  const isSplit = layout.bus && layout.isCompact && cast.topics.size > 1;
+  const below = isSplit ? `P${partition.index}` : lag;
   const middle = y + Math.max(height / 2, lag ? 14 : 0);
   const border = (row.over ?? y + 4) - 9;
   return [
     row.index > 0 && line([[card.x, border], [card.x + card.w, border]], "hair", 1),
-    label(cast.topics.size > 1 ? replica.partition : `P${partition.index}`, x,
-      middle - (lag ? 8 : 0), { size: cast.topics.size > 1 ? 12 : 15, weight: 700, max }),
-    lag && label(lag, x, middle + 8, { colour: "soft", max: max + 2 }),
+    label(isSplit ? partition.topic : cast.topics.size > 1 ? replica.partition
+      : `P${partition.index}`, x, middle - (below ? 8 : 0),
+    { size: cast.topics.size > 1 ? 12 : 15, weight: 700, max: max + (isSplit ? 3 : 0) }),
+    below && label(below, x, middle + 8, { colour: "soft", max: max + 2 }),
   ];
 }
 
@@ -230,7 +248,8 @@ function shortLogView(t, { layout, columns }, { row, copies }) {
  */
 export function logView(t, moment, log, selected, motion) {
   const { card } = log.row;
-  const over = new Line(moment.layout.start - 2, card.x + card.w - 3);
+  const { bus, isCluster, start } = moment.layout;
+  const over = new Line(bus && !isCluster ? card.x + 3 : start - 2, card.x + card.w - 3);
   const flags = flagsView(moment, log, flagsOf(t, moment, log),
     { over, offsets: motion.before.get(log.id)?.offsets, settled: motion.settled });
   return h("g", { "data-log": log.id }, nameView(t, moment, log), windowView(moment, log),

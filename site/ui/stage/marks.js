@@ -8,6 +8,7 @@ import { fit, measure } from "./text.js";
 export { CLIENT_ICONS, arrow, glyph, hatch, icon, label, line, rect } from "./shapes.js";
 export { fit, measure } from "./text.js";
 
+/** @import { VNode } from "../dom.js" */
 /** @import { Event, Recording } from "../player/recording.js" */
 /** @import { Box } from "./geometry.js" */
 
@@ -31,10 +32,14 @@ const CHIPS = {
   elect: ["indigo-bg", "indigo", "indigo", "elect"],
   group: ["indigo-bg", "indigo", "indigo", "group"],
   frozen: ["ink", "ink", "sheet", "freeze"],
+  open: ["indigo-bg", "indigo", "indigo"],
+  held: ["sheet", "differs", "differs", "clock"],
+  effect: ["tint", "ink", "ink", "mail"],
+  repeat: ["differs", "differs", "sheet", "mail"],
   note: ["wash", "none", "ink"],
 };
 /** Messages are pills, apart from errors. What happens at one actor is square. */
-const PILLS = ["data", "request", "ok", "dropped", "waiting", "future"];
+const PILLS = ["data", "request", "ok", "dropped", "waiting", "held", "future"];
 
 /** A chip that must be narrower than this gives up its icon and margins before its letters. */
 const TIGHT_BELOW = 92;
@@ -45,7 +50,9 @@ const TIGHT_BELOW = 92;
 const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "error",
   crash: "fault", damage: "fault", isolate: "fault", truncate: "lost", skip: "lost",
   heal: "restart", elect: "elect", group: "group", freeze: "frozen", thaw: "restart",
-  evict: "lost", "poll-timeout": "error" };
+  evict: "lost", "poll-timeout": "error", begin: "open", transaction: "open",
+  "txn-timeout": "error", fence: "error", filter: "lost", effect: "effect",
+  "txn-failed": "error", unstable: "waiting" };
 
 /** @type {WeakMap<Recording, Map<string, string>>} */
 const tints = new WeakMap();
@@ -62,7 +69,7 @@ export function tintOf(recording, record = "") {
     const order = new Map();
     for (const { changes } of [{ changes: recording.story.setup }, ...recording.events]) {
       for (const { table, id, set } of changes) {
-        if (table !== "records" || set?.name === undefined) continue;
+        if (table !== "records" || set?.name === undefined || set.marker) continue;
         const name = set.key ?? set.value;
         if (!order.has(name)) order.set(name, order.size);
         byRecord.set(id, `tint-${order.get(name) % TINTS}`);
@@ -73,7 +80,7 @@ export function tintOf(recording, record = "") {
 }
 
 /**
- * Returns the chip of an event. A message that will be dropped looks as it was sent if isSent.
+ * Returns the chip of an event. If isSent, one that is dropped or held looks as it was sent.
  * @param {Event} event
  * @param {Recording} recording
  * @returns {Chip}
@@ -85,7 +92,7 @@ export function chipOf(event, recording, isSent = false) {
     const isRestart = kind === "start" && /^(broker|coordinator)/.test(from ?? "");
     return { ...chip, kind: isRestart ? "restart" : LOCAL[kind] ?? "note" };
   }
-  if (fate === "dropped" && !isSent) return { ...chip, kind: "dropped" };
+  if ((fate === "dropped" || fate === "held") && !isSent) return { ...chip, kind: fate };
   if (event.error !== null) return { ...chip, kind: "error" };
   const isFetch = kind.endsWith("fetch");
   const carries = records.length > 0 && isFetch === (request !== null);
@@ -124,7 +131,8 @@ export function chip(spec, x, y, size = 13) {
   return h("g", { "data-chip": spec.kind },
     rect(around([x, y], chipWidth(spec, size), height), PILLS.includes(spec.kind) ? height / 2 : 4,
       fill === "tint" ? spec.tint ?? "wash" : fill, outline,
-      { "stroke-width": size > 12 ? 1.5 : 1, ...spec.kind === "waiting" && DASHED }),
+      { "stroke-width": size > 12 ? 1.5 : 1,
+        ...(spec.kind === "waiting" || spec.kind === "held") && DASHED }),
     mark && glyph(mark, x - measure(spec.label, size) / 2 - 2, y, 13, ink),
     label(spec.label, x + (mark ? 8 : 0), y, { size, colour: ink, weight: 600 }));
 }
@@ -140,10 +148,44 @@ export function chip(spec, x, y, size = 13) {
  * @property {boolean} [isDuplicate]
  * @property {boolean} [isDone] has a tick
  * @property {string} [word] for the band at the foot
+ * @property {"open" | "committed" | "aborted"} [outcome] of its transaction
+ * @property {string[]} [verdicts] the outcome's words, from the longest, if the band is free
+ * @property {"commit" | "abort"} [marker]
  */
 
 /** A cell needs this height for a band, and 14 more for a key as well. */
 const BAND_FROM = 34;
+
+/** The band's fill and text. */
+const OUTCOMES = { open: ["indigo", "sheet"], committed: ["same-bg", "same"],
+  aborted: ["wash", "ink"] };
+
+/** @type {(box: Box, fill: string, stroke: string, more?: object) => VNode} */
+export function octagon({ x, y, w, h: height }, fill, stroke, more) {
+  const cut = Math.min(Math.min(w, height) * 0.29, 11);
+  const [across, down] = [w - 2 * cut, height - 2 * cut];
+  return path(`M${x + cut} ${y}h${across}l${cut} ${cut}v${down}l${-cut} ${cut}h${-across}`
+    + `l${-cut} ${-cut}v${-down}z`, fill, stroke, more);
+}
+
+/**
+ * Draws a transaction's marker, with whose it is if there is room.
+ * @param {Cell} spec
+ * @param {Box} box
+ */
+function markerCell({ marker, value, above, look, isHollow }, box) {
+  const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
+  const owner = box.h >= 46 && above;
+  const shift = owner ? 6 : 0;
+  return [
+    rect(box, 0, "none"),
+    octagon(box, isHollow ? "sheet" : "wash", "soft",
+      look === "cached" ? { "stroke-width": 1.6, ...DASHED } : {}),
+    owner && label(owner, x, y - 15, { max: box.w - 10 }),
+    glyph(marker === "commit" ? "ok" : "cross", x, y - 8 + shift, 14, "ink"),
+    label(value, x, y + 6 + shift, { max: box.w }),
+  ];
+}
 
 /**
  * Draws a record in a box. The bar that it rests on, and its lift, are outside the box.
@@ -157,7 +199,15 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
   const y = box.y - 3 * (1 - sunk);
   const isBroken = look === "lost" || look === "damaged";
   const isGhost = look === "ghost";
-  const band = spec.word && height >= BAND_FROM ? (height > 54 ? 18 : 15) : 0;
+  const bar = sunk > 0 && look !== "lost" && !isGhost
+    && rect({ x, y: box.y + height + 2, w: w * sunk, h: 3 }, 1.5, "soft");
+  if (spec.marker && !isBroken && !isGhost) return [markerCell(spec, { ...box, y }), bar];
+  const outcome = isBroken || isGhost ? undefined : spec.outcome;
+  const isAborted = outcome === "aborted";
+  const verdict = outcome && !isDuplicate && (spec.verdicts?.find((each) =>
+    measure(each, 12, 400) <= w - 2) ?? spec.verdicts?.at(-1));
+  const word = verdict || spec.word;
+  const band = word && height >= BAND_FROM ? (height > 54 ? 18 : 15) : 0;
   const body = height - band;
   const alarm = isBroken ? "cut" : isDuplicate && !isGhost ? "differs" : "";
   const above = body >= 29 && spec.above;
@@ -167,24 +217,28 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
     && measure(value, each) <= room - 4) ?? 12;
   const middle = x + w / 2 + (isHollow ? 3 : 0);
   const colour = isGhost ? "soft" : "ink";
+  const [bandFill, bandText = colour] = alarm ? [alarm, "sheet"] : verdict ? OUTCOMES[outcome] : [];
+  const valueY = y + body / 2 + (above ? 7 : 0);
+  const strike = Math.min(measure(value, size) + 8, w - 4) / 2;
   return [
-    rect({ x, y, w, h: height }, 6, isBroken ? "cut-bg" : isGhost || isHollow ? "sheet" : tint),
+    rect({ x, y, w, h: height }, 6,
+      isBroken ? "cut-bg" : isGhost || isHollow || isAborted ? "sheet" : tint),
     isBroken ? [hatch({ x: x + 2, y: y + 2, w: w - 4, h: height - 4 }),
       rect(around([middle, y + body / 2], Math.min(room, measure(value, size) + 6),
         above ? 26 : 15), 3, "cut-bg")]
       : isHollow && !isGhost && path(`M${x} ${y + 6}q0-6 6-6v${height}q-6 0-6-6z`, tint),
-    band > 0 && alarm
-      && path(`M${x} ${y + body}h${w}v${band - 6}q0 6-6 6h${12 - w}q-6 0-6-6z`, alarm),
+    band > 0 && bandFill
+      && path(`M${x} ${y + body}h${w}v${band - 6}q0 6-6 6h${12 - w}q-6 0-6-6z`, bandFill),
     rect({ x, y, w, h: height }, 6, "none", alarm || "soft", {
       "stroke-width": look === "synced" && !alarm ? 1 : alarm && !band ? 2.5 : 1.6,
       ...look === "cached" ? DASHED : isGhost && DOTTED }),
     above && label(above, middle, y + body / 2 - 7, { colour, max: w - (w < 46 ? 2 : 7) }),
-    label(value, middle, y + body / 2 + (above ? 7 : 0),
-      { size, colour, weight: isGhost ? 400 : 600, max: room }),
-    band > 0 && label(spec.word ?? "", x + w / 2, y + body + band / 2 - 1,
-      { colour: alarm ? "sheet" : colour, max: w - 2 }),
-    sunk > 0 && look !== "lost" && !isGhost
-      && rect({ x, y: box.y + height + 2, w: w * sunk, h: 3 }, 1.5, "soft"),
+    label(value, middle, valueY,
+      { size, colour, weight: isGhost || isAborted ? 400 : 600, max: room }),
+    isAborted && line([[middle - strike, valueY + 1], [middle + strike, valueY + 1]], "ink", 1.2),
+    band > 0 && label(word ?? "", x + w / 2, y + body + band / 2 - 1,
+      { colour: bandText, max: w - 2 }),
+    bar,
     spec.isDone && [rect(around([x + w - 6, y + height - 1], 13, 13), 7, "same", "sheet"),
       glyph("ok", x + w - 6, y + height - 1, 10, "sheet")],
   ];
@@ -195,14 +249,16 @@ export const flagWidth = (text) => measure(text) + 12;
 
 /**
  * Draws a flag on a pole, which stands at x from foot to y. The flag starts at left.
- * @param {{ text: string, colour: string, isSolid: boolean }} spec text is "" for a bare pole
+ * @param {{ text: string, colour: string, isSolid: boolean, isDashed?: boolean }} spec text is ""
+ *   for a bare pole
  * @param {{ x: number, foot: number, y: number, left: number }} at
  */
-export function flag({ text, colour, isSolid }, { x, foot, y, left }) {
+export function flag({ text, colour, isSolid, isDashed }, { x, foot, y, left }) {
   const w = flagWidth(text);
   return {
     pole: line([[x, foot], [x, y], [text ? left + w / 2 : x, y]], colour, 2),
-    banner: text && [rect({ x: left, y: y - 8, w, h: 16 }, 2, isSolid ? colour : "sheet", colour),
+    banner: text && [rect({ x: left, y: y - 8, w, h: 16 }, 2, isSolid ? colour : "sheet", colour,
+      isDashed ? DASHED : {}),
       label(text, left + w / 2, y, { colour: isSolid ? "sheet" : colour, weight: 600 })],
   };
 }

@@ -1,15 +1,18 @@
 // The messages on the stage: the one that travels, those that wait, and the last one dropped.
 
 import { h } from "../dom.js";
-import { along, around, between, clamp, distance, ease, overlap, resample } from "./geometry.js";
+import {
+  along, around, between, clamp, distance, ease, elbow, overlap, resample,
+} from "./geometry.js";
 import { ARRIVES, chip, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
-import { arrow } from "./shapes.js";
+import { arrow, line } from "./shapes.js";
 import { measure } from "./text.js";
 import { boxOf, hasCoordinator, route } from "./wires.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
+/** @import { Bus } from "./bus.js" */
 /** @import { Box, Point } from "./geometry.js" */
 /** @import { Chip } from "./marks.js" */
 /** @import { Moment } from "./moment.js" */
@@ -33,9 +36,9 @@ function solidsOf(moment) {
   const { area, width, menu } = layout;
   return [area, layout.isCluster && { ...area, y: area.y - 17, h: 17 },
     menu > 0 && { x: 0, y: 0, w: width, h: menu }, layout.legend,
-    hasCoordinator(moment) && layout.coordinator, layout.roster?.box,
+    hasCoordinator(moment) && layout.coordinator, layout.roster?.box, layout.bus?.outside,
     ...[...seats].flatMap(([id, { x, text, tray, tile, others }]) => {
-      if (tile) return [];
+      if (tile) return layout.bus ? [tile] : [];
       const w = Math.min(measure(cast.nameOf(id), 15, 700) + (others && 30), text.w);
       return [boxOf(moment, id), tray, ...layout.isNarrow ? [text]
         : [{ ...text, x: x - w / 2, w }, { ...text, y: text.y + 17, h: text.h - 17 }]];
@@ -70,7 +73,7 @@ export class Messages {
     this.solids = solidsOf(moment);
     this.flight = event?.to ? this.plan(event) : null;
     const isDropping = event?.fate === "dropped";
-    if (this.flight && !isDropping) {
+    if (this.flight && !isDropping && event?.fate !== "held") {
       this.solids.push(this.box(this.flight.spec, along(this.flight.track, 1), this.size));
     }
 
@@ -88,7 +91,26 @@ export class Messages {
     const parked = waiting && this.park(waiting.from, waiting.to,
       { kind: "waiting", label: t("stage.waits", { what }) }, 0);
     this.resting = [wreck && !isDropping && wreckView(wreck, wreck.at, 1),
-      parked && chip(parked.spec, ...parked.at, parked.size)];
+      parked && chip(parked.spec, ...parked.at, parked.size), this.hanging(t)];
+  }
+
+  /**
+   * Draws the oldest request that the network holds back, on a string under its line. One that is
+   * being delivered has left.
+   * @private
+   * @param {Translate} t
+   */
+  hanging(t) {
+    const { state, layout: { bus }, event } = this.moment;
+    const changed = event?.changes.filter(({ table, set }) => table === "held" && !set);
+    const held = [...state.held].filter(([id]) => !changed?.some((each) => each.id === id));
+    const [, first] = held[0] ?? [];
+    if (!bus || !first) return null;
+    const [x, y] = bus.hanger;
+    const more = held.length > 1 ? ` +${held.length - 1}` : "";
+    const spec = fitChip({ kind: "held", label: t("stage.held", first) + more }, 1.9 * x + 60, 12);
+    return h("g", { "data-held": held.length }, line([[x, bus.y], [x, y]], "differs"),
+      chip(spec, Math.max(x, chipWidth(spec, 12) / 2 + 3), y, 12));
   }
 
   /**
@@ -153,6 +175,10 @@ export class Messages {
     if (!path) return null;
     const points = resample(path, 4);
     const whole = chipOf(event, moment.recording, true);
+    const { bus, isCluster } = moment.layout;
+    if (bus && (!isCluster || event.fate === "held")) {
+      return this.planOnBus(event, fitChip(whole, WIDTHS[0] ?? 0, size), path, bus);
+    }
     for (const max of this.widths) {
       const spec = fitChip(whole, max, size);
       for (const margin of [10, 2]) {
@@ -171,6 +197,32 @@ export class Messages {
   }
 
   /**
+   * Returns a track along the network's line. It ends beside the addressee's wire, to leave the
+   * arrow in sight. A held request goes only as far as where it hangs, and later on from there.
+   * @private
+   * @param {Event} event
+   * @param {Chip} spec
+   * @param {Point[]} path
+   * @param {Bus} bus
+   */
+  planOnBus({ fate, changes }, spec, path, { y, hanger }) {
+    const w = chipWidth(spec, this.size);
+    const isLate = changes.some(({ table, set }) => table === "held" && !set);
+    const from = isLate ? hanger[0] : along(path, 0)[0];
+    const to = along(path, 1)[0];
+    const reach = w / 2 + 16;
+    const side = Math.sign(from - to) || -1;
+    /** @type {(x: number) => Point} */
+    const at = (x) => this.inside([x, y], w);
+    if (fate === "held") return { spec, path, track: [at(from), at(hanger[0]), hanger] };
+    const stop = at(to + side * reach);
+    const track = [Math.abs(from - to) < reach ? stop : at(from), stop];
+    if (!isLate) return { spec, path, track };
+    return { spec, track: [hanger, ...track],
+      path: elbow(hanger, [from, y], [to, y], along(path, 1)) };
+  }
+
+  /**
    * Finds a free place for a chip on or below the wire between two actors, about half way.
    * @private
    * @param {string} from
@@ -185,16 +237,17 @@ export class Messages {
     if (!path) return null;
     const seat = moment.seats.get(from) ?? moment.seats.get(to);
     /** @type {Point} */
-    const half = seat && layout.isNarrow && !layout.roster
+    const half = seat && layout.isNarrow && !seat.tile
       ? [(seat.x + layout.width - 20) / 2, seat.y] : along(path, 0.5);
     const size = below > 0 && layout.isNarrow ? 12 : this.size;
     const aisle = layout.area.x + layout.area.w + layout.aisle / 2;
     const points = [half, ...resample(path, 6),
-      ...layout.aisle ? resample([[aisle, 0], [aisle, layout.height]], 6) : []]
+      ...layout.aisle ? resample([[aisle, 0], [aisle, layout.height]], 6) : [],
+      ...layout.bus ? resample([[0, layout.bus.y], [layout.width, layout.bus.y]], 6) : []]
       .sort((a, b) => distance(a, half) - distance(b, half));
     for (const max of this.widths.slice(0, -1)) {
       const spec = fitChip(whole, max, size);
-      for (const drop of [below, below + 8, 0, -30]) {
+      for (const drop of layout.bus ? [0] : [below, below + 8, 0, -30]) {
         const at = points.map(([x, y]) => this.inside([x, y + drop], chipWidth(spec, size)))
           .find((each) => !this.solids.some((box) => overlap(this.box(spec, each, size, 2), box)));
         if (!at) continue;
@@ -220,7 +273,9 @@ export class Messages {
     const gaps = isDropped ? track.map((at) => distance(at, fall?.half ?? along(path, 0.5))) : [];
     const way = isDropped ? track.slice(0, gaps.indexOf(Math.min(...gaps)) + 1) : track;
     const [x, y] = along(way, ease(Math.min(part / ARRIVES, 1)));
-    const wire = !isDropped && arrow(path, ARROWS[spec.kind] ?? "indigo", 2.5);
+    const isHeld = event.fate === "held";
+    if (isHeld && part >= ARRIVES) return {}; // it hangs, like those before it
+    const wire = !isDropped && !isHeld && arrow(path, ARROWS[spec.kind] ?? "indigo", 2.5);
     if (part < ARRIVES) {
       return { still: h("g", props, wire), flying: h("div",
         { "class": "flying", "aria-hidden": true, "moveTo": [x, y], ...props },

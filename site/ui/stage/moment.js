@@ -95,7 +95,7 @@ export class Moment {
 
     /** @type {Map<string, Seat & { others: number }>} others are the clients that share it */
     this.seats = new Map([...this.seat(cast.producers, layout.seats.producer),
-      ...this.seat(cast.consumers, layout.seats.consumer),
+      ...this.seat(cast.consumers, layout.seats.consumer), ...this.seatOnBus(),
       ...layout.roster?.sections.flatMap(({ group, actors, seats }) => this.seat(actors, seats)
         .filter(([id]) => this.groupOf(id) === group)) ?? []]);
     /** the consumer whose reads are marked on the log */
@@ -120,9 +120,32 @@ export class Moment {
    * @param {string[]} actors
    */
   newest(actors) {
-    const last = (/** @type {string} */ id) =>
-      this.cast.recent(id, (this.event?.index ?? -1) + 1, 1)[0]?.index ?? -1;
-    return actors.reduce((best, id) => last(id) > last(best) ? id : best, actors[0] ?? "");
+    return actors.reduce((best, id) => this.lastSeen(id) > this.lastSeen(best) ? id : best,
+      actors[0] ?? "");
+  }
+
+  /**
+   * Returns the index of an actor's last event so far, or -1.
+   * @private
+   * @param {string} id
+   */
+  lastSeen(id) {
+    return this.cast.recent(id, (this.event?.index ?? -1) + 1, 1)[0]?.index ?? -1;
+  }
+
+  /**
+   * Seats the clients in their row; of too many, those that were active last.
+   * @private
+   * @returns {[string, Seat & { others: number }][]}
+   */
+  seatOnBus() {
+    const { cast: { clients }, layout: { bus } } = this;
+    if (!bus) return [];
+    const newest = [...clients].sort((a, b) => this.lastSeen(b) - this.lastSeen(a))
+      .slice(0, bus.capacity);
+    const shown = clients.filter((id) => newest.includes(id));
+    return bus.seats(shown).map((seat, i) => [shown[i] ?? "",
+      { ...seat, others: i === shown.length - 1 ? clients.length - shown.length : 0 }]);
   }
 
   /**

@@ -39,6 +39,8 @@ const ICONS = {
   thaw: "M12 3c4 5 6 8 6 11.5a6 6 0 0 1-12 0C6 11 8 8 12 3z",
   group: "M4 8h15M15 4l4 4-4 4M20 16H5M9 12l-4 4 4 4",
   leave: "M10 4H5v16h5M10 12h11M17 8l4 4-4 4",
+  onward: "M3 12h17M14 6l6 6-6 6",
+  mail: "M3 5h18v14H3zM3 6l9 7 9-7",
   bin: "M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13",
   plus: "M12 5v14M5 12h14",
   script: "M4 7l5 5-5 5M12 18h8",

@@ -7,6 +7,8 @@ import { h } from "../dom.js";
 import { brokerView, clientView, coordinatorView, legendView } from "./actors.js";
 import { cellButtons, faultButtons, memberButtons, pageButtons, partitionMenu } from "./buttons.js";
 import { Cast } from "./cast.js";
+import { applicationsView } from "./clients.js";
+import { ledgerView, outsideView } from "./coordinator.js";
 import { flagsOf } from "./flags.js";
 import { clamp, ease } from "./geometry.js";
 import { groupView, listsView } from "./groups.js";
@@ -174,7 +176,7 @@ export class Stage {
    */
   actors(moment, messages) {
     const { t, icons } = this;
-    const { width, height, cards, legend, isCluster, roster } = moment.layout;
+    const { width, height, cards, legend, isCluster, roster, bus } = moment.layout;
     return h("g", null, rect({ x: 0, y: 0, w: width, h: height }, 0, "floor"),
       h("g", null, roster?.sections.map(({ group, box }) =>
         group && groupView(t, group, moment.state.groups.get(group), box)),
@@ -182,7 +184,10 @@ export class Stage {
       h("g", null, wiresView(moment)),
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
       h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
-      h("g", null, axisView(t, moment)), hasCoordinator(moment) && coordinatorView(t, moment),
+      h("g", null, axisView(t, moment)),
+      hasCoordinator(moment) && (bus ? ledgerView : coordinatorView)(t, moment),
+      bus && h("g", null, applicationsView(moment),
+        bus.outside && outsideView(t, moment, bus.outside)),
       h("g", null, legend && legendView(t, legend, isCluster)), messages.resting);
   }
 

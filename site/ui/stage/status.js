@@ -8,7 +8,7 @@ import { measure } from "./text.js";
 /** @import { Moment } from "./moment.js" */
 
 /** @type {(text: string, colour: string) => Words} */
-const strong = (text, colour) => ({ text, colour, isStrong: true });
+export const strong = (text, colour) => ({ text, colour, isStrong: true });
 
 /**
  * Draws a line, in its short form if the whole does not fit.
@@ -30,7 +30,7 @@ export function wordsView({ text, short = text, colour, isStrong }, x, y, anchor
  * @param {Moment} moment
  * @param {string[]} records
  */
-const list = (t, { state }, records) => records.length > 2
+export const list = (t, { state }, records) => records.length > 2
   ? t("stage.status.several", { n: records.length })
   : records.map((id) => state.records.get(id)?.name).join(", ");
 

@@ -6,6 +6,7 @@ import { DASHED, DOTTED, glyph, line, rect } from "./shapes.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
+/** @import { Bus } from "./bus.js" */
 /** @import { Box, Point } from "./geometry.js" */
 /** @import { Moment } from "./moment.js" */
 
@@ -26,7 +27,7 @@ export function boxOf({ layout, seats, cast }, id) {
  */
 export const hasCoordinator = ({ cast, layout, event }) => cast.coordinator !== ""
   && ([event?.from, event?.to].includes(cast.coordinator)
-    || cast.uses.has("members")
+    || cast.uses.has("members") || cast.hasBus
     || (!layout.isNarrow || cast.hasRoster) && cast.uses.has("commits"));
 
 /**
@@ -45,6 +46,9 @@ export function route(moment, from, to, partition) {
   const [start, end] = [boxOf(moment, from), boxOf(moment, to)];
   if (!start || !end || from === to) return null;
   const seat = seats.get(from);
+  if (layout.bus && (seat || [from, to].includes(cast.coordinator))) {
+    return layout.bus.route(start, end);
+  }
   if (!seat) return betweenBrokers(moment, from, to);
 
   const edge = end.x + end.w;
@@ -126,6 +130,21 @@ const assignmentsView = (moment, id) => [...moment.state.assignments.values()]
   });
 
 /**
+ * Draws the network's line, and a wire to it from each client, the leader and the coordinator.
+ * @param {Moment} moment
+ * @param {Bus} bus
+ */
+function busView(moment, bus) {
+  const { seats, leader, cast, state } = moment;
+  return [line([[bus.row.x, bus.y], [bus.row.x + bus.row.w, bus.y]], "line"),
+    [...seats.keys(), leader, cast.coordinator].map((id) => {
+      const box = boxOf(moment, id);
+      return box && line(elbow(...bus.port(box)), "line", 1.5,
+        { "data-wire": `network ${id}`, ...!state.actors.get(id)?.up && DOTTED });
+    })];
+}
+
+/**
  * Draws a wire from each client and running follower to the leader.
  * @param {Moment} moment
  */
@@ -146,7 +165,7 @@ export function wiresView(moment) {
   };
   return [
     cast.brokers.filter((id) => id !== leader && isUp(id)).map((id) => wire(id, leader)),
-    [...seats.keys()].map((id) => {
+    layout.bus ? busView(moment, layout.bus) : [...seats.keys()].map((id) => {
       if (cast.producers.includes(id)) return wire(id, leader);
       if (layout.roster) return assignmentsView(moment, id);
       return [

@@ -1,0 +1,122 @@
+// Draws the clients of a story with transactions: tiles that say what each believes and has read.
+
+import { h } from "../dom.js";
+import { around } from "./geometry.js";
+import { lookOf, tile } from "./groups.js";
+import { glyph, rect } from "./shapes.js";
+import { clientStatus, list, strong } from "./status.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Box } from "./geometry.js" */
+/** @import { Words } from "./lessons.js" */
+/** @import { Moment } from "./moment.js" */
+
+/** A narrower tile has no glyph. */
+const GLYPH_FROM = 150;
+
+/**
+ * Returns a strong line, with its short form if it has one.
+ * @type {(t: Translate, key: string, colour: string, values?: object) => Words}
+ */
+export const say = (t, key, colour, values) => {
+  const text = t(`stage.${key}`, values);
+  return { ...strong(text, colour), short: t(`stage.${key}.short`, values) || text };
+};
+
+/** @type {(t: Translate, moment: Moment, id: string) => (Words | false | undefined)[]} */
+function producerLines(t, moment, id) {
+  const producer = moment.state.producers.get(id);
+  const usual = clientStatus(t, moment, id);
+  if (!producer) return [{ text: t("stage.role.producer"), colour: "soft" }, ...usual];
+  const { status, zombie, epoch, count: n, transactionalId } = producer;
+  const short = t("stage.epoch", { epoch });
+  const [last] = moment.cast.recent(id, moment.count, 1);
+  return [
+    epoch !== null && { text: `id ${transactionalId} · ${short}`, short, colour: "ink" },
+    zombie && say(t, "txn.zombie", "cut"),
+    say(t, `txn.${status}`, status === "fenced" || status === "failed" ? "cut"
+      : status === "idle" ? "soft" : "indigo", { n }),
+    ...last?.error ? [strong(last.label, "differs")]
+      : usual.filter(({ colour }) => status === "open" && last?.kind !== "begin"
+        || colour === "cut"),
+  ];
+}
+
+/**
+ * Reports whether the next record of a consumer is one that an open transaction keeps from it.
+ * @param {Moment["state"]} state
+ * @param {string} id
+ */
+export function isHeldBack({ actors, assignments, replicas, copies, records }, id) {
+  if (actors.get(id)?.isolation !== "read_committed") return false;
+  const own = [...assignments.values()].filter(({ actor }) => actor === id);
+  return own.length > 0 && [...copies.values()].some(({ record, replica, offset }) =>
+    ["open", "behind-open"].includes(records.get(record)?.hidden?.code ?? "")
+    && own.some(({ partition, position }) =>
+      position === offset && partition === replicas.get(replica)?.partition));
+}
+
+/** @type {(t: Translate, moment: Moment, id: string) => (Words | false | undefined)[]} */
+function consumerLines(t, moment, id) {
+  const { state } = moment;
+  const isolation = state.actors.get(id)?.isolation ?? "read_uncommitted";
+  const reads = [...state.reads.values()].filter(({ actor }) => actor === id);
+  /** @type {(field: "dropped" | "processed", key: string, colour: string) => Words | false} */
+  const tally = (field, key, colour) => {
+    const records = reads.filter((read) => read[field]).map(({ record }) => record);
+    return records.length > 0
+      && say(t, key, colour, { records: list(t, moment, records), n: records.length });
+  };
+  const counted = t("stage.status.processed",
+    { n: reads.filter(({ processed }) => processed).length });
+  const usual = clientStatus(t, moment, id)
+    .map((words) => words.text === counted ? tally("processed", "reader.did", "same") : words);
+  const isPlain = (/** @type {Words | false} */ words) => words && !words.isStrong;
+  return [
+    { text: isolation, colour: "ink" },
+    isHeldBack(state, id) && say(t, "reader.held", "differs"),
+    ...usual.filter((words) => !isPlain(words)),
+    tally("dropped", "reader.dropped", "cut"),
+    ...usual.filter(isPlain),
+  ];
+}
+
+/**
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} id
+ * @param {{ tile: Box, others: number, icon: string }} seat
+ */
+export function busTileView(t, moment, id, { tile: box, others, icon }) {
+  const { state, cast, layout } = moment;
+  const isProducer = cast.producers.includes(id);
+  const usual = lookOf(state, id);
+  const look = usual === "plain" && state.producers.get(id)?.zombie ? "out" : usual;
+  const lines = look === "unstarted" ? [] : look === "off" && !state.members.has(id)
+    ? [say(t, "member.crashed", "soft")]
+    : (isProducer ? producerLines : consumerLines)(t, moment, id).flatMap((each) => each || []);
+  const corner = layout.bus?.hasButtons && state.members.has(id) ? "pause" : icon;
+  return h("g", { "data-actor": id, "data-look": look, "opacity": look === "unstarted" && 0.5 },
+    tile({ name: cast.nameOf(id), look, lines, more: others > 0 ? ` +${others}` : "",
+      isActive: id === moment.active, isSteady: true,
+      ...box.w >= GLYPH_FROM && corner === icon ? { icon } : { corner } }, box));
+}
+
+/**
+ * Frames the two tiles of an application, with an arrow from its consumer to its producer.
+ * @param {Box} consumer
+ * @param {Box} producer
+ */
+export const applicationFrame = (consumer, producer) => [
+  rect({ x: consumer.x - 1, y: consumer.y - 1, w: consumer.w + producer.w + 2, h: consumer.h + 2 },
+    9, "none", "ink", { "stroke-width": 2 }),
+  rect(around([producer.x, producer.y + producer.h], 22, 13), 6, "ink"),
+  glyph("onward", producer.x, producer.y + producer.h, 14, "sheet"),
+];
+
+/** @param {Moment} moment */
+export const applicationsView = ({ cast, seats }) => [...cast.applications].map((ids) => {
+  const [consumer, producer] = ids.map((id) => seats.get(id)?.tile);
+  return consumer && producer
+    && h("g", { "data-application": cast.nameOf(ids[0]) }, applicationFrame(consumer, producer));
+});

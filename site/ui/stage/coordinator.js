@@ -1,0 +1,181 @@
+// Draws what the coordinator knows in a story with transactions, and what happened outside Kafka.
+
+import { h } from "../dom.js";
+import { around } from "./geometry.js";
+import { stateChip } from "./groups.js";
+import { chip, chipWidth, fitChip, octagon, tintOf } from "./marks.js";
+import { DASHED, glyph, label, line, rect } from "./shapes.js";
+import { measure } from "./text.js";
+
+/** @import { StoryTables } from "../../embed/klog.mjs" */
+/** @import { Child } from "../dom.js" */
+/** @import { Translate } from "../types.js" */
+/** @import { Box } from "./geometry.js" */
+/** @import { Chip } from "./marks.js" */
+/** @import { Moment } from "./moment.js" */
+
+/** @typedef {StoryTables["transactions"]} Transaction */
+/** @typedef {{ h: number, draw: (box: Box) => Child }} Entry one line of the card */
+
+/** @type {Record<Transaction["state"], Chip["kind"]>} */
+const STATES = { Empty: "note", Ongoing: "open", PrepareCommit: "waiting",
+  PrepareAbort: "waiting", CompleteCommit: "ok", CompleteAbort: "lost" };
+const HEAD = 23;
+const LINE = 15;
+const RULE = 5;
+/** More partitions than this are only counted. */
+const MAX_LISTED = 3;
+
+/**
+ * A line with a text at each end. The right one keeps its room.
+ * @param {string} left
+ * @param {string} right
+ * @returns {Entry}
+ */
+const ends = (left, right, weight = 400, colour = "ink") => ({ h: LINE, draw: ({ x, y, w }) => [
+  label(left, x, y + 7, { anchor: "start", weight, colour, max: w - measure(right, 12, 400) - 3 }),
+  label(right, x + w, y + 7, { anchor: "end", colour }),
+] });
+
+/** @type {(spec: Chip) => Entry} */
+const chipped = (spec) => ({ h: 23, draw: ({ x, y, w }) => {
+  const fitted = { ...spec, isTight: chipWidth(spec, 12) > w + 4 };
+  const shown = chipWidth(fitted, 12) > w + 4 ? fitChip(spec, w + 4, 12) : fitted;
+  return chip(shown, x - 2 + chipWidth(shown, 12) / 2, y + 11, 12);
+} });
+
+/**
+ * A log that is owed a marker: a dashed outline until it has one.
+ * @param {string} name
+ * @param {"" | "ok" | "cross"} mark
+ * @returns {Entry}
+ */
+const owed = (name, mark) => ({ h: LINE + 1, draw: ({ x, y, w }) =>
+  h("g", { "data-owed": name, "data-marked": `${mark !== ""}` },
+    octagon(around([x + 7, y + 8], 14, 14), mark ? "ink" : "sheet", "ink",
+      mark ? {} : { "stroke-dasharray": "2 2" }),
+    mark && glyph(mark, x + 7, y + 8, 10, "sheet"),
+    label(name, x + 19, y + 8, { anchor: "start", weight: mark ? 700 : 400, max: w - 19 })) });
+
+/**
+ * @param {Translate} t
+ * @param {string} id
+ * @param {Omit<Transaction, "producer" | "producerId" | "deadlineMs">} transaction
+ */
+export function transactionEntries(t, id, { state, epoch, partitions, marked, offsets }) {
+  const mark = state.endsWith("Abort") ? "cross" : "ok";
+  const [n, all] = [marked.length, partitions.length];
+  return [
+    ends(id, t("stage.epoch", { epoch }), 700),
+    chipped({ kind: STATES[state] ?? "note", label: state }),
+    ...all > MAX_LISTED ? [owed(t("stage.markers", { n, all }), n === all ? mark : "")]
+      : partitions.map((name) => owed(name, marked.includes(name) ? mark : "")),
+    ...offsets === "none" ? [] : [owed(t("stage.offsets"), offsets === "marked" ? mark : "")],
+  ];
+}
+
+/**
+ * Returns a group's lines: its state if it has members, and its offsets.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} name
+ */
+function groupEntries(t, { state }, name) {
+  const group = state.groups.get(name);
+  const offsets = (/** @type {"commits" | "pendingCommits"} */ table) =>
+    [...state[table].values()].filter((row) => row.group === name)
+      .sort((a, b) => a.partition.localeCompare(b.partition, "en", { numeric: true }))
+      .map((row) => row.offset).join(", ");
+  const [committed, pending] = [offsets("commits"), offsets("pendingCommits")];
+  return [
+    ends(group ? name : t("stage.group", { name }),
+      group ? t("stage.generation.short", group) : "", 700),
+    ...group ? [chipped(stateChip(t, group.state))] : [],
+    ends(t("stage.flag.committed", { offset: committed || "–" }), "", 400, "indigo"),
+    ...pending ? [ends(t("stage.flag.pending", { offset: pending }), "", 700, "indigo")] : [],
+  ];
+}
+
+/**
+ * Draws entries from the top of a box, as many as fit.
+ * @param {Entry[]} entries
+ * @param {Box} box
+ */
+export function entriesView(entries, box) {
+  let { y } = box;
+  return entries.map((entry) => {
+    y += entry.h;
+    return y <= box.y + box.h && entry.draw({ ...box, y: y - entry.h, h: entry.h });
+  });
+}
+
+/**
+ * Draws the coordinator's card. If it is too full, what concerns the current event comes first.
+ * @param {Translate} t
+ * @param {Moment} moment
+ */
+export function ledgerView(t, moment) {
+  const { layout: { coordinator: box, isCompact }, cast, state, active, event } = moment;
+  const { up = true } = state.actors.get(cast.coordinator) ?? {};
+  const isActive = active === cast.coordinator;
+  const actors = [event?.from ?? "", event?.to ?? ""];
+  const groups = new Set([...state.groups.keys(),
+    ...[...state.commits.values(), ...state.pendingCommits.values()].map(({ group }) => group)]);
+  const blocks = [
+    ...[...state.transactions].map(([id, row]) => ({ props: { "data-transaction": id,
+      "data-state": row.state }, entries: transactionEntries(t, id, row),
+    isCurrent: actors.includes(row.producer) || row.state.startsWith("Prepare") })),
+    ...[...groups].map((name) => ({ props: { "data-offsets": name },
+      entries: groupEntries(t, moment, name),
+      isCurrent: actors.some((id) => state.members.get(id)?.group === name) })),
+  ].map((block) => ({ ...block, h: block.entries.reduce((sum, each) => sum + each.h, RULE) }));
+  if (blocks.reduce((sum, each) => sum + each.h, HEAD) > box.h) {
+    blocks.sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent));
+  }
+  const inset = isCompact ? 6 : 10;
+  const foot = box.y + box.h;
+  let top = box.y + HEAD;
+  const shown = blocks.map((block) => ({ ...block, y: (top += block.h) - block.h }))
+    .filter(({ y }) => y + RULE + LINE <= foot);
+  const more = shown.length < blocks.length ? ` +${blocks.length - shown.length}` : "";
+  const left = box.x + inset + (isCompact && up ? 0 : 20);
+  return h("g", { "data-actor": cast.coordinator, "data-up": `${up}` },
+    rect(box, 10, up ? "sheet" : "floor", !up ? "cut" : isActive ? "indigo" : "hair",
+      { "stroke-width": isActive ? 2 : 1.3, ...!up && DASHED }),
+    (!isCompact || !up) && glyph(up ? "coordinator" : "cross", left - 13, box.y + 12, 16,
+      up ? "indigo" : "cut"),
+    label(t(up ? "stage.role.coordinator" : "stage.status.off") + more, left, box.y + 12,
+      { weight: 700, anchor: "start", colour: up ? "ink" : "cut", max: box.x + box.w - left - 2 }),
+    shown.map(({ props, entries, y }) => h("g", { ...props, opacity: !up && 0.7 },
+      line([[box.x + 1, y], [box.x + box.w - 1, y]], "hair", 1),
+      entriesView(entries,
+        { x: box.x + inset, y: y + 3, w: box.w - 2 * inset, h: foot - y - 3 }))));
+}
+
+/**
+ * Draws the newest two effects in a box that no wire reaches.
+ * @param {Translate} t
+ * @param {{ name: string, label: string, tint: string, repeated: boolean }[]} effects
+ * @param {Box} box
+ */
+export function outsideBox(t, effects, box, isActive = false) {
+  const x = box.x + box.w / 2;
+  const more = effects.length > 2 ? ` +${effects.length - 2}` : "";
+  return h("g", { "data-outside": effects.length },
+    rect(box, 10, "none", isActive ? "indigo" : "line",
+      { "stroke-width": isActive ? 2 : 1.3, "stroke-dasharray": "6 4" }),
+    label(t("stage.outside") + more, x, box.y + 11, { weight: 700, max: box.w - 4 }),
+    effects.slice(-2).map((each, i) => chip(fitChip({ kind: each.repeated ? "repeat" : "effect",
+      label: each.repeated ? t("stage.effect.again", each) : each.label, tint: each.tint },
+    box.w - 6, 12), x, box.y + 32 + i * 23, 12)));
+}
+
+/**
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Box} box
+ */
+export const outsideView = (t, { state, recording, event }, box) => outsideBox(t,
+  [...state.effects.values()].map(({ name, record, repeated }) => ({ name, repeated,
+    label: `${name} ${state.records.get(record)?.name}`, tint: tintOf(recording, record) })),
+  box, event?.kind === "effect");
