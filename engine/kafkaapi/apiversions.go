@@ -5,6 +5,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 )
 
@@ -23,7 +24,7 @@ func advertised() (all []kmsg.ApiVersionsResponseApiKey) {
 // apiVersions answers a version that it does not know in version 0, which every client can read.
 //
 // Source: ApiVersionsRequest.isValid and getErrorResponse, 4.1.0.
-func (c call) apiVersions(body []byte) ([]byte, error) {
+func (b *Broker) apiVersions(c call, body []byte) ([]byte, error) {
 	response := kmsg.NewPtrApiVersionsResponse()
 	response.ApiKeys = advertised()
 	switch {
@@ -46,7 +47,22 @@ func (c call) apiVersions(body []byte) ([]byte, error) {
 			c.APIVersion, response.ApiKeys = 0, []kmsg.ApiVersionsResponseApiKey{apiVersionsRange}
 		}
 	}
+	if response.ErrorCode == 0 {
+		b.announceFeatures(response)
+	}
 	return c.frame(response, 0), nil
+}
+
+// announceFeatures tells a client which transaction protocol to use. Without an epoch it would
+// ignore that, and it heeds a change only with a higher one.
+func (b *Broker) announceFeatures(r *kmsg.ApiVersionsResponse) {
+	const name = "transaction.version"
+	level := int16(b.core.Metadata().Settings.Txns.Protocol())
+	r.SupportedFeatures = []kmsg.ApiVersionsResponseSupportedFeature{
+		{Name: name, MinVersion: int16(txn.V1), MaxVersion: int16(txn.V2)}}
+	r.FinalizedFeatures = []kmsg.ApiVersionsResponseFinalizedFeature{
+		{Name: name, MinVersionLevel: level, MaxVersionLevel: level}}
+	r.FinalizedFeaturesEpoch = max(b.startMs, 0)
 }
 
 // isSoftwareName accepts ASCII letters and digits, with dots and hyphens between them. A regular

@@ -74,6 +74,15 @@ var apis = []api{
 	{kmsg.DeleteGroups, 0, 2, handlerOf((*Broker).deleteGroups)},
 	{kmsg.OffsetDelete, 0, 0, handlerOf((*Broker).offsetDelete)},
 	{kmsg.ConsumerGroupHeartbeat, 0, 1, handlerOf((*Broker).consumerGroupHeartbeat)},
+
+	{kmsg.AddPartitionsToTxn, 0, 3, handlerOf((*Broker).addPartitionsToTxn)},
+	{kmsg.AddOffsetsToTxn, 0, 4, handlerOf((*Broker).addOffsetsToTxn)},
+	{kmsg.TxnOffsetCommit, 0, 5, handlerOf((*Broker).txnOffsetCommit)},
+	{kmsg.EndTxn, 0, 5, handlerOf((*Broker).endTxn)},
+	{kmsg.WriteTxnMarkers, 1, 1, handlerOf((*Broker).writeTxnMarkers)},
+	{kmsg.ListTransactions, 0, 2, handlerOf((*Broker).listTransactions)},
+	{kmsg.DescribeTransactions, 0, 0, handlerOf((*Broker).describeTransactions)},
+	{kmsg.DescribeProducers, 0, 0, handlerOf((*Broker).describeProducers)},
 }
 
 func handlerOf[R kmsg.Request](handle func(*Broker, call, R) ([]byte, error)) handler {
@@ -109,7 +118,7 @@ func (b *Broker) handle(conn *Conn, payload []byte, stream *streamer) ([]byte, e
 	}
 	c := call{RequestHeader: header, conn: conn, stream: stream}
 	if c.APIKey == kmsg.ApiVersions.Int16() {
-		return b.withFaults(c, nil, func(c call) ([]byte, error) { return c.apiVersions(body) })
+		return b.withFaults(c, nil, func(c call) ([]byte, error) { return b.apiVersions(c, body) })
 	}
 	a, err := c.findAPI()
 	var req kmsg.Request
@@ -141,8 +150,8 @@ func (c call) findAPI() (*api, error) {
 			return &apis[i], nil
 		}
 	}
-	return nil, errors.New("not supported: this broker has topics and classic consumer groups, " +
-		"without transactions, ACLs or SASL")
+	return nil, errors.New("not supported: this broker has topics, classic consumer groups " +
+		"and transactions, without ACLs or SASL")
 }
 
 // frame encodes a response. size is an estimate of its bytes.

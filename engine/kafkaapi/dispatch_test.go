@@ -26,23 +26,6 @@ func TestAnUnknownApiVersionsVersionIsAnsweredInVersion0(t *testing.T) {
 	}
 }
 
-func TestTransactionsAreRefusedWithAHint(t *testing.T) {
-	f := start(t, Config{})
-	txn := ask[*kmsg.FindCoordinatorResponse](f,
-		&kmsg.FindCoordinatorRequest{Version: 2, CoordinatorType: 1})
-	id := ask[*kmsg.InitProducerIDResponse](f,
-		&kmsg.InitProducerIDRequest{TransactionalID: kmsg.StringPtr("x")})
-	if txn.ErrorCode != 53 || id.ErrorCode != 53 || id.ProducerID != -1 {
-		t.Error(txn, id)
-	}
-	batched := ask[*kmsg.FindCoordinatorResponse](f, &kmsg.FindCoordinatorRequest{Version: 6,
-		CoordinatorType: 1, CoordinatorKeys: []string{"a", "b"}}).Coordinators
-	if len(batched) != 2 || batched[1].Key != "b" || batched[1].ErrorCode != 53 {
-		t.Error(batched)
-	}
-	f.wantWarning("remove the transactional id")
-}
-
 func TestBadRequestsFailWithoutALargeAllocation(t *testing.T) {
 	produce := payload(&kmsg.ProduceRequest{Version: 8})
 	produce = produce[:len(produce)-4]
@@ -60,7 +43,7 @@ func TestBadRequestsFailWithoutALargeAllocation(t *testing.T) {
 		"cut short":       {payload(produceRequest("t", numbered(0, 0)))[:50], "Produce request"},
 		"Produce 2":       {payload(&kmsg.ProduceRequest{Version: 2}), "before Kafka 0.11"},
 		"Fetch 3":         {payload(&kmsg.FetchRequest{Version: 3}), "versions are 4 to"},
-		"EndTxn":          {payload(&kmsg.EndTxnRequest{}), "without transactions"},
+		"CreateACLs":      {payload(&kmsg.CreateACLsRequest{}), "without ACLs"},
 		"an unknown key":  {logtest.Pack(int16(-7), zeros[:8]), "API key -7"},
 		"many topics":     {logtest.Pack(produce, int32(1e6), zeros), "more than 10000"},
 		"many partitions": {logtest.Pack(produce, int32(1), int16(0), int32(1e6), zeros), "than 10000"},

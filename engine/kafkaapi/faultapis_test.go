@@ -8,12 +8,18 @@ import (
 	"testing"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/engine/internal/server/txn"
 )
 
 // faultRequest returns a valid request about the topics, which exist unless the API creates them.
 // writes is whether it changes the disk.
 func (f *fixture) faultRequest(key kmsg.Key, version int16,
 	topics ...string) (req kmsg.Request, writes bool) {
+	if req, writes = f.txnFaultRequest(key, topics); req != nil {
+		req.SetVersion(version)
+		return req, writes
+	}
 	if namesGroups(key) || key == kmsg.ListGroups {
 		return f.groupFaultRequest(key, version, topics)
 	}
@@ -121,6 +127,39 @@ func (f *fixture) groupFaultRequest(key kmsg.Key, version int16,
 	}
 	req.SetVersion(version)
 	return req, writes
+}
+
+// txnFaultRequest is faultRequest for an open transaction. It returns nil for the other APIs.
+func (f *fixture) txnFaultRequest(key kmsg.Key, topics []string) (req kmsg.Request, writes bool) {
+	begin := func() *transactor {
+		p := f.transactor("x", txn.V1)
+		p.send(p.addOffsetsRequest())
+		return p
+	}
+	switch key {
+	case kmsg.AddPartitionsToTxn:
+		return begin().addRequest(0, topics...), true
+	case kmsg.AddOffsetsToTxn:
+		return f.transactor("x", txn.V1).addOffsetsRequest(), true
+	case kmsg.TxnOffsetCommit:
+		return begin().offsetsRequest(0, 1, topics...), true
+	case kmsg.EndTxn:
+		return begin().endRequest(true), true
+	case kmsg.WriteTxnMarkers:
+		return begin().abortRequest(topics...), true
+	case kmsg.ListTransactions:
+		return key.Request(), false
+	case kmsg.DescribeTransactions:
+		return &kmsg.DescribeTransactionsRequest{TransactionalIDs: []string{begin().id}}, false
+	case kmsg.DescribeProducers:
+		r := &kmsg.DescribeProducersRequest{}
+		for _, name := range topics {
+			r.Topics = append(r.Topics,
+				kmsg.DescribeProducersRequestTopic{Topic: name, Partitions: []int32{0}})
+		}
+		return r, false
+	}
+	return nil, false
 }
 
 // errorCodes returns the codes other than 0 anywhere in a response.

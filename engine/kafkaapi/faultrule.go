@@ -202,7 +202,8 @@ func namesTopics(key kmsg.Key) bool {
 	request := reflect.TypeOf(key.Request()).Elem()
 	_, topics := request.FieldByName("Topics")
 	_, resources := request.FieldByName("Resources")
-	return (topics || resources) && key != kmsg.ConsumerGroupHeartbeat // which is refused whole
+	return (topics || resources || key == kmsg.WriteTxnMarkers) &&
+		key != kmsg.ConsumerGroupHeartbeat // which is refused whole
 }
 
 // namesGroups reports whether an API's requests name groups.

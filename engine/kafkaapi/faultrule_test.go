@@ -40,7 +40,7 @@ func TestAnErrorIsANameOrACode(t *testing.T) {
 func TestAnInvalidRuleSaysWhatToWrite(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                              "start the rule with Produce, Fetch, ",
-		"EndTxn,drop-request":           `unknown API "EndTxn": start the rule with Produce, `,
+		"CreateAcls,drop-request":       `unknown API "CreateAcls": start the rule with Produce, `,
 		"delay=2s":                      " InitProducerId",
 		"Produce":                       "no action: add a comma and drop-request, drop-response, ",
 		"Produce,topic=a,once":          "no action",

@@ -18,6 +18,9 @@ const (
 	fetchCurrentLeader = 16
 )
 
+// readCommitted is the isolation level that stops at the last stable offset.
+const readCommitted = 1
+
 // maxRecordBytes leaves room in a frame, whose length is an int32, for the other fields.
 const maxRecordBytes = math.MaxInt32 - 4*maxRequestBytes
 
@@ -41,8 +44,9 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) ([]byte, error) {
 	}
 	limit := min(int64(req.MaxBytes), b.core.Metadata().Settings.FetchMaxBytes, maxRecordBytes)
 	f := &broker.Fetch{MinBytes: int(req.MinBytes), MaxWaitMs: int64(req.MaxWaitMillis),
-		MaxBytes: int(limit), FromReplica: replica >= 0, Entries: entries.values[:readable]}
-	r := &fetchResponse{version: req.Version, readCommitted: req.IsolationLevel == 1,
+		MaxBytes: int(limit), FromReplica: replica >= 0, Entries: entries.values[:readable],
+		ReadCommitted: req.IsolationLevel == readCommitted}
+	r := &fetchResponse{version: req.Version, readCommitted: f.ReadCommitted,
 		toReplica: f.FromReplica}
 	if b.prepare(f, r); !f.Satisfied() && !injected && c.conn.Wait != nil {
 		r.release(f.Entries)
@@ -50,7 +54,9 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) ([]byte, error) {
 		b.prepare(f, r)
 	}
 	for i := range f.Entries {
-		b.reportRead(f.Entries[i].Err)
+		if b.reportRead(f.Entries[i].Err); f.ReadCommitted {
+			b.narrateHeldRead(c, &f.Entries[i])
+		}
 	}
 	r.encode(c, b.core, &entries, readable)
 	if c.stream != nil {
@@ -73,7 +79,7 @@ func (b *Broker) fetchEntries(c call, req *kmsg.FetchRequest) (all fetchEntries,
 		for _, p := range t.Partitions {
 			e := broker.FetchEntry{Partition: partitionOf(found, p.Partition), Offset: p.FetchOffset,
 				MaxBytes: int(p.PartitionMaxBytes), LeaderEpoch: max(p.CurrentLeaderEpoch, broker.NoEpoch),
-				LastEpoch: p.LastFetchedEpoch, LogStart: -1, HighWatermark: -1}
+				LastEpoch: p.LastFetchedEpoch, LogStart: -1, HighWatermark: -1, LastStable: -1}
 			switch {
 			case fault != nil || unknown != nil:
 				e.Err = cmp.Or(fault, unknown)

@@ -73,7 +73,12 @@ func (r *fetchResponse) partition(core *broker.Broker, e *broker.FetchEntry, rea
 		r.int64(e.LogStart)
 	}
 	if !read || r.readCommitted && e.Err == nil && !e.TooLarge && e.Diverged == nil {
-		r.length(0) // aborted transactions
+		r.length(len(e.Aborted))
+		for _, t := range e.Aborted {
+			r.int64(t.ProducerID)
+			r.int64(t.FirstOffset)
+			r.tags(0)
+		}
 	} else {
 		r.length(-1)
 	}

@@ -6,20 +6,17 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// This code is not retriable, and unlike UNSUPPORTED_VERSION it is one that clients expect.
-var errTransactions = kerr.New(kerr.TransactionalIDAuthorizationFailed,
-	"transactions are not supported: remove the transactional id, and use an idempotent producer")
-
 var (
 	errCoordinatorType = kerr.New(kerr.InvalidRequest, "unknown type of coordinator")
 	errNoCoordinator   = kerr.New(kerr.CoordinatorNotAvailable,
-		"the group coordinator cannot start: see the broker's warnings")
+		"the coordinator cannot start: see the broker's warnings")
 )
 
 // The types of coordinator.
 const groupCoordinator, transactionCoordinator = 0, 1
 
-// findCoordinator names this broker for every group. From version 4 a request has several keys.
+// findCoordinator names this broker for every group and transactional id. From version 4 a request
+// has several keys.
 //
 // Source: KafkaApis.handleFindCoordinatorRequest, 4.1.0.
 func (b *Broker) findCoordinator(c call, req *kmsg.FindCoordinatorRequest) ([]byte, error) {
@@ -49,8 +46,9 @@ func (b *Broker) coordinatorOf(c call, coordinatorType int8,
 		}
 	case err != nil:
 	case coordinatorType == transactionCoordinator:
-		err = errTransactions
-		b.warn("%v", err)
+		if _, err = b.core.TxnCoordinator(); err != nil {
+			err = errNoCoordinator
+		}
 	default:
 		err = errCoordinatorType
 		b.warn("%v", err)

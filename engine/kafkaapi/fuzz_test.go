@@ -10,13 +10,14 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/wire"
 )
 
-// FuzzRequest handles any payload on a broker that has one topic and two groups. Its seeds are a
-// valid request for every API and version. With seal, the batches of a Produce request get valid
-// checksums.
+// FuzzRequest handles any payload on a broker that has one topic, two groups and a transaction.
+// Its seeds are a valid request for every API and version. With seal, the batches of a Produce
+// request get valid checksums.
 // Invariants:
 //  1. It does not panic, and it does not change the payload.
 //  2. Decoding allocates at most 8 MiB and twice the payload, and the whole request 256 MiB.
@@ -27,6 +28,11 @@ func FuzzRequest(f *testing.F) {
 	first := startWithTopic(f)
 	for _, req := range validRequests(first) {
 		f.Add(payload(req), true)
+	}
+	for _, protocol := range []txn.Version{txn.V1, txn.V2} {
+		p := transactor{f: first, id: "x", protocol: protocol, sequences: [3]int32{1},
+			Producer: txn.Producer{ID: first.describeTransaction("x").ProducerID}}
+		f.Add(payload(p.produceRequest(0, "v")), true)
 	}
 	for name := range logtest.Codecs {
 		f.Add(payload(produceRequest("t", logtest.Compress(name, logtest.Batch(0)))), true)
@@ -100,14 +106,18 @@ func refusalOf(key kmsg.Key) int64 {
 	return 0
 }
 
-// startWithTopic starts a broker that has a batch in the topic t, a member in the group g, and an
-// offset in the empty group e. The ids of the topic and the member are always the same.
+// startWithTopic starts a broker that has a batch in the topic t, a member in the group g, an
+// offset in the empty group e, and an open transaction of x in t and g. The ids of the topic, the
+// member and the producer are always the same.
 func startWithTopic(t testing.TB) *fixture {
 	f := start(t, Config{MaxPartitions: 4})
 	f.conn.Wait = func(<-chan struct{}, int64) bool { return false }
 	f.produce("t", numbered(0, 0))
 	f.stableGroup()
 	f.commitCode(commitRequest("e", 0, 1))
+	p := f.transactor("x", txn.V1)
+	p.write(0, "v")
+	p.send(p.addOffsetsRequest())
 	return f
 }
 
@@ -130,10 +140,11 @@ func (f *fixture) validRequest(key, version int16, id [16]byte) kmsg.Request {
 		"TimeoutMillis": 1000, "ReplicaID": -1, "MaxBytes": 1000, "PartitionMaxBytes": 1000,
 		"NumPartitions": 1, "ReplicationFactor": 1, "Count": 2, "Offset": 1, "EndpointType": 1,
 		"ResourceType": kmsg.ConfigResourceTypeTopic, "ResourceName": "t", "Name": "retention.ms",
-		"Value": "1000", "TransactionID": nil, "TransactionalID": nil, "ReplicaAssignment": nil,
+		"Value": "1000", "TransactionID": nil, "TransactionalID": "x", "ReplicaAssignment": nil,
 		"Assignment": nil, "ClusterID": nil, "Group": "g", "Groups[]": "g", "MemberID": member,
 		"InstanceID": nil, "Generation": 1, "ProtocolType": "consumer", "Protocol": "range",
-		"SessionTimeoutMillis": 10_000}
+		"SessionTimeoutMillis": 10_000, "TransactionalIDs[]": "x", "TransactionTimeoutMillis": 1000,
+		"ProducerID": f.describeTransaction("x").ProducerID, "ProducerEpoch": 0}
 	switch k := kmsg.Key(key); {
 	case k == kmsg.CreateTopics:
 		values["Topic"] = "new"
@@ -141,6 +152,8 @@ func (f *fixture) validRequest(key, version int16, id [16]byte) kmsg.Request {
 		values["Topic"] = nil // a name or an id, but not both
 	case k == kmsg.Metadata && version < 12:
 		values["TopicID"] = nil
+	case k == kmsg.InitProducerID:
+		values["TransactionalID"] = "new"
 	case k == kmsg.JoinGroup:
 		values["Name"] = "range"
 	case k == kmsg.OffsetFetch:

@@ -128,5 +128,5 @@ func (f *fixture) describeGroup(groupID string) kmsg.DescribeGroupsResponseGroup
 // pass moves the clock, as the driver's timer would see it.
 func (f *fixture) pass(ms int64) {
 	f.nowMs += ms
-	f.PollGroups()
+	f.PollCoordinators()
 }

@@ -11,16 +11,6 @@ import (
 
 // What the handlers of the group APIs share.
 
-// PollGroups removes the group members whose time has run out, and ends the rebalances that waited
-// for them. Call it again after waitMs, or when sooner receives. While there is no deadline, waitMs
-// is math.MaxInt64. Without these calls, a deadline takes effect at the next group request.
-//
-// Concurrency: one call at a time, beside Handle and Clean.
-func (b *Broker) PollGroups() (waitMs int64, sooner <-chan struct{}) {
-	defer b.poll()
-	return b.core.PollCoordinators()
-}
-
 // coordinator returns the coordinator for a request about a group, or the error to answer.
 func (b *Broker) coordinator(c call, groupID string) (*broker.Coordinator, error) {
 	if err := c.forGroup(groupID).injected(""); err != nil {
@@ -70,10 +60,10 @@ func (b *Broker) groupCode(groupID string, err error) int16 {
 // answers every mention, so a small request could ask for gigabytes.
 const maxRepeatedBytes = 1 << 20
 
-// entryBytes is more than the fixed fields of any entry in a response about groups.
+// entryBytes is more than the fixed fields of any entry in a response about groups or transactions.
 const entryBytes = 32
 
-var errRepeats = fmt.Errorf("a request names groups or partitions so often that the repeated "+
+var errRepeats = fmt.Errorf("a request names groups, ids or partitions so often that the repeated "+
 	"answers exceed %d bytes", maxRepeatedBytes)
 
 // responseSize estimates the bytes of a response. The zero value is ready for use.

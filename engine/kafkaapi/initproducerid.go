@@ -3,16 +3,14 @@ package kafkaapi
 import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 )
 
-var (
-	errEmptyID  = kerr.New(kerr.InvalidRequest, "the transactional id is empty")
-	errHalfOfID = kerr.New(kerr.InvalidRequest, "give both a producer id and an epoch, or neither")
-)
+var errHalfOfID = kerr.New(kerr.InvalidRequest, "give both a producer id and an epoch, or neither")
 
-// initProducerID hands out a new id with epoch 0. So does Kafka for a producer that sends its
-// present id, unless it is transactional.
+// initProducerID hands out the next epoch of a transactional id. Any other producer gets a new id
+// with epoch 0, even if it sends its present one.
 //
 // Source: KafkaApis.handleInitProducerIdRequest and TransactionCoordinator, 4.1.0.
 func (b *Broker) initProducerID(c call, req *kmsg.InitProducerIDRequest) ([]byte, error) {
@@ -23,10 +21,8 @@ func (b *Broker) initProducerID(c call, req *kmsg.InitProducerIDRequest) ([]byte
 		err = errHalfOfID
 	case req.TransactionalID == nil:
 		id, err = b.core.InitProducerID()
-	case *req.TransactionalID == "":
-		err = errEmptyID
 	default:
-		err = errTransactions
+		return c.frame(b.initTransactions(c, req), 0), nil
 	}
 	response := &kmsg.InitProducerIDResponse{ProducerID: id, ProducerEpoch: -1,
 		ErrorCode: b.report("producer ids", err)}
@@ -36,4 +32,14 @@ func (b *Broker) initProducerID(c call, req *kmsg.InitProducerIDRequest) ([]byte
 			c.client(), id)
 	}
 	return c.frame(response, 0), nil
+}
+
+func (b *Broker) initTransactions(c call, req *kmsg.InitProducerIDRequest) kmsg.Response {
+	current, next := txn.Producer{ID: req.ProducerID, Epoch: req.ProducerEpoch}, txn.NoProducer
+	coordinator, err := b.core.TxnCoordinator()
+	if err == nil {
+		next, err = coordinator.Init(*req.TransactionalID, req.TransactionTimeoutMillis, current)
+	}
+	return &kmsg.InitProducerIDResponse{ProducerID: next.ID, ProducerEpoch: next.Epoch,
+		ErrorCode: b.txnCode(c, *req.TransactionalID, current, err)}
 }

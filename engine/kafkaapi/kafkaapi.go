@@ -2,9 +2,9 @@
 // them to the broker that scenarios also use, and encodes the responses. klog serve adds TCP, and
 // so does package kaenlog/scripts/kafkatest for Go tests.
 //
-// Use it to learn Kafka and to test clients. They can produce, consume alone or in groups, and
-// manage topics and their settings, with the protocol versions of Kafka 4.1. Fault rules drop,
-// delay or fail chosen requests: see Broker.AddFault. There are no transactions, replication or
+// Use it to learn Kafka and to test clients. They can produce, consume alone or in groups, use
+// transactions, and manage topics and their settings, with the protocol versions of Kafka 4.1.
+// Fault rules drop, delay or fail chosen requests: see Broker.AddFault. There is no replication or
 // authentication. site/docs/serve.md lists the APIs and the differences from Kafka.
 package kafkaapi
 
@@ -58,7 +58,7 @@ type Config struct {
 	DropRequest, DropAck int64
 
 	// These may be nil, and are called from many goroutines.
-	Narrate func(line string) // a line for each batch, fault, rebalance, new topic and producer
+	Narrate func(line string) // lines about batches, faults, groups, transactions and topics
 	Warn    func(line string) // what the operator should know
 	Thai    bool              // the language of Narrate
 
@@ -69,12 +69,14 @@ type Config struct {
 // Broker answers Kafka requests.
 //
 // Concurrency: Handle, AddFault, Clean and ExpireProducers may be called from many goroutines, and
-// FlushDue and PollGroups each from one beside them.
+// FlushDue and PollCoordinators each from one beside them.
 type Broker struct {
-	cfg  Config
-	core *broker.Broker
+	cfg     Config
+	core    *broker.Broker
+	startMs int64
 
 	faults     ruleSet
+	held       heldReads
 	workspaces chan *workspace
 	encoder    encoders
 }
@@ -96,7 +98,7 @@ func Open(cfg Config) (*Broker, error) {
 	if cfg.FS == nil || cfg.NowMs == nil {
 		return nil, errors.New("the broker needs a file system and a clock")
 	}
-	b := &Broker{cfg: cfg, workspaces: make(chan *workspace, workspaceCount)}
+	b := &Broker{cfg: cfg, startMs: cfg.NowMs(), workspaces: make(chan *workspace, workspaceCount)}
 	for range workspaceCount {
 		b.workspaces <- &workspace{}
 	}
@@ -104,11 +106,13 @@ func Open(cfg Config) (*Broker, error) {
 		b.faults.add(r)
 	}
 	var groups broker.GroupHooks
+	var transactions broker.TxnHooks
 	if cfg.Narrate != nil {
-		groups.Observe = b.narrateGroup
+		groups.Observe, transactions.Observe = b.narrateGroup, b.narrateTransaction
 	}
 	b.core = broker.New(broker.Config{Metadata: meta.NewCluster(cfg.settings()), FS: cfg.FS,
 		Dir: cmp.Or(cfg.Dir, "."), NowMs: cfg.NowMs, Warn: cfg.Warn, AsKafka: true, Groups: groups,
+		Transactions: transactions,
 		Codec: broker.Codec{Produced: b.decompressor(false), Stored: b.decompressor(true),
 			Compress: b.encoder.Append}})
 	if err := b.core.OpenRoot(); err != nil {
@@ -123,6 +127,17 @@ func (b *Broker) Close() error { return b.core.Close() }
 
 // ExpireProducers forgets idle producers. Call it regularly; Kafka does so every ten minutes.
 func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
+
+// PollCoordinators acts on the timeouts of group members, rebalances and transactions. Call it
+// again after waitMs, or when sooner receives. While there is no deadline, waitMs is math.MaxInt64.
+// Without these calls, a group's deadline takes effect at the next group request, and no
+// transaction times out.
+//
+// Concurrency: one call at a time, beside Handle and Clean.
+func (b *Broker) PollCoordinators() (waitMs int64, sooner <-chan struct{}) {
+	defer b.poll()
+	return b.core.PollCoordinators()
+}
 
 // poll ends the waits that a request or a cleaning has made unnecessary. Only a broker with
 // followers can fail in it.
@@ -197,7 +212,7 @@ func (b *Broker) report(subject string, err error) int16 {
 		b.warn("%s: refuses records with invalid timestamps; check the producer's clock and that it "+
 			"sends milliseconds, or raise message.timestamp.after.max.ms or "+
 			"message.timestamp.before.max.ms", subject)
-	case code == kerr.PolicyViolation, code == kerr.InvalidTopicException, err == errTransactions:
+	case code == kerr.PolicyViolation, code == kerr.InvalidTopicException:
 		b.warn("%v", err)
 	}
 	return int16(code)

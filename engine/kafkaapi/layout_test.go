@@ -30,10 +30,10 @@ func fullRequest(key, version int16) kmsg.Request {
 	return req
 }
 
-// The scanner's count protects kmsg only if both read a request alike. The APIs of
-// transactions show that this needs nothing for a particular API.
+// The scanner's count protects kmsg only if both read a request alike. Two APIs
+// that the broker lacks show that this needs nothing for a particular API.
 func TestTheScannerReadsWhatKmsgWrites(t *testing.T) {
-	keys := []kmsg.Key{kmsg.AddPartitionsToTxn, kmsg.TxnOffsetCommit}
+	keys := []kmsg.Key{kmsg.CreateACLs, kmsg.ElectLeaders}
 	for _, a := range advertised() {
 		keys = append(keys, kmsg.Key(a.ApiKey))
 	}

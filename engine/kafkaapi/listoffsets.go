@@ -11,7 +11,8 @@ import (
 // offsetQuery is what a ListOffsets request asks about one partition.
 type offsetQuery struct {
 	kmsg.ListOffsetsRequestTopicPartition
-	mentions int
+	mentions      int
+	readCommitted bool
 }
 
 // listOffsets answers once for each partition.
@@ -22,7 +23,7 @@ func (b *Broker) listOffsets(c call, req *kmsg.ListOffsetsRequest) ([]byte, erro
 	for _, t := range req.Topics {
 		for _, p := range t.Partitions {
 			q := queries.at(t.Topic, p.Partition)
-			*q = offsetQuery{p, q.mentions + 1}
+			*q = offsetQuery{p, q.mentions + 1, req.IsolationLevel == readCommitted}
 		}
 	}
 	queries.groupByTopic()
@@ -50,7 +51,7 @@ func (b *Broker) listOffset(c call, t *meta.Topic, q offsetQuery,
 		r.ErrorCode = int16(kerr.UnsupportedVersion)
 	default:
 		at, err := b.core.OffsetAt(partitionOf(t, q.Partition), q.Timestamp, q.CurrentLeaderEpoch,
-			false)
+			q.readCommitted)
 		r.Offset, r.Timestamp, r.LeaderEpoch = at.Offset, at.TimestampMs, at.LeaderEpoch
 		r.ErrorCode = int16(wireCode(err))
 		b.reportRead(err)

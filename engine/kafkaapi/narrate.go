@@ -38,6 +38,9 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16)
 			}
 			sent += "seq " + producer.Range(header.BaseSequence(), d.LastSeq) + ", "
 		}
+		if header.IsTransactional() {
+			sent += words.Say("in a transaction, ", "ใน transaction, ")
+		}
 		if header.Codec() != batch.CodecNone {
 			sent += header.Codec().String() + ", "
 		}

@@ -132,18 +132,13 @@ func (b *Broker) partitionList(topics []kafkafmt.TopicPartitions) string {
 
 // offsetList is partitionList for the offsets whose error has a code.
 func (b *Broker) offsetList(offsets []group.Offset, code kerr.Code) string {
-	var topics []kafkafmt.TopicPartitions
+	var partitions []group.Partition
 	for _, o := range offsets {
-		if wireCode(o.Err) != code {
-			continue
+		if wireCode(o.Err) == code {
+			partitions = append(partitions, o.Partition)
 		}
-		if len(topics) == 0 || topics[len(topics)-1].Topic != o.Topic {
-			topics = append(topics, kafkafmt.TopicPartitions{Topic: o.Topic})
-		}
-		last := &topics[len(topics)-1]
-		last.Partitions = append(last.Partitions, o.Index)
 	}
-	return b.partitionList(topics)
+	return b.partitionList(byTopic(partitions))
 }
 
 // narrateRefusedCommit prints a line for each kind of error, except those of fault rules.

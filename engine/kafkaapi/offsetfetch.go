@@ -19,7 +19,7 @@ func (b *Broker) offsetFetch(c call, req *kmsg.OffsetFetchRequest) ([]byte, erro
 	response := &kmsg.OffsetFetchResponse{}
 	var size responseSize
 	for _, g := range req.Groups {
-		r, err := b.fetchOffsets(c.forGroup(g.Group), g, &size)
+		r, err := b.fetchOffsets(c.forGroup(g.Group), g, req.RequireStable, &size)
 		if err != nil {
 			return nil, err
 		}
@@ -31,14 +31,21 @@ func (b *Broker) offsetFetch(c call, req *kmsg.OffsetFetchRequest) ([]byte, erro
 	return b.largeFrame(c, response, size.total), nil
 }
 
-// fetchOffsets answers for one group. Null topics ask for all its offsets.
-func (b *Broker) fetchOffsets(c call, g kmsg.OffsetFetchRequestGroup,
+// fetchOffsets answers for one group. Null topics ask for all its offsets. With stable, an offset
+// that an open transaction may replace is an error.
+func (b *Broker) fetchOffsets(c call, g kmsg.OffsetFetchRequestGroup, stable bool,
 	size *responseSize) (r kmsg.OffsetFetchResponseGroup, tooLarge error) {
 	offsets, err := b.committed(c, g)
 	r.Group = g.Group
 	if err != nil && c.APIVersion >= 2 { // version 1 reports it for each partition
 		r.ErrorCode = b.groupCode(g.Group, err)
 		return r, nil
+	}
+	for i, o := range offsets {
+		if stable && o.Pending {
+			offsets[i] = group.Offset{Partition: o.Partition, Offset: -1, LeaderEpoch: -1,
+				Err: group.ErrUnstable}
+		}
 	}
 	if g.Topics == nil {
 		bytes := 0

@@ -27,7 +27,8 @@ var (
 // Source: KafkaApis.handleProduceRequest, 4.1.0.
 func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 	entries := b.batchesOf(c, req)
-	p := &request.Produce{Acks: req.Acks, TimeoutMs: req.TimeoutMillis, Entries: entries.values}
+	p := &request.Produce{Acks: req.Acks, TimeoutMs: req.TimeoutMillis, Entries: entries.values,
+		TransactionalID: req.TransactionID, Version: req.Version}
 	done := make(chan struct{})
 	b.core.Produce(p, func() { close(done) })
 	<-done
@@ -39,6 +40,7 @@ func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 		result.Topic, result.TopicID = c.splitTopicKey(key)
 		name := b.topicLabel(c, key)
 		for _, e := range run {
+			e.Err = c.forVersion(e.Err)
 			b.narrateBatch(c, name, e, req.Acks)
 			if !c.faults.has(dropRequest) {
 				result.Partitions = append(result.Partitions, b.produceResult(c, name, e, &recordErrors))
@@ -69,8 +71,8 @@ func (b *Broker) batchesOf(c call, req *kmsg.ProduceRequest) partitionSet[reques
 			if e.Err == nil && !found.Has(part.Partition) {
 				e.Err = partition.ErrUnknownPartition
 			}
-			records, err := checkRecordSet(req.Version, part.Records)
-			if err == errTransactions || err == errNotABatch {
+			records, err := checkRecordSet(req, part.Records)
+			if err == broker.ErrNoTransactionalID || err == errNotABatch {
 				refusal = cmp.Or(refusal, err)
 			}
 			e.Records, e.Err = records, cmp.Or(e.Err, err)
@@ -102,7 +104,7 @@ func (b *Broker) produceTopic(c call, key string) (*meta.Topic, error) {
 // one after it. It refuses what the partition would accept, but this broker or version does not.
 //
 // Source: ProduceRequest.validateRecords and UnifiedLog.trimInvalidBytes, 4.1.0.
-func checkRecordSet(version int16, records []byte) ([]byte, error) {
+func checkRecordSet(req *kmsg.ProduceRequest, records []byte) ([]byte, error) {
 	size, ok := firstBatchSize(records)
 	if !ok {
 		return records, errNotABatch
@@ -111,9 +113,9 @@ func checkRecordSet(version int16, records []byte) ([]byte, error) {
 	switch {
 	case err != nil:
 		return records, err
-	case b.IsTransactional():
-		return b, errTransactions
-	case b.Codec() == batch.CodecZstd && version < 7:
+	case b.IsTransactional() && req.TransactionID == nil:
+		return b, broker.ErrNoTransactionalID
+	case b.Codec() == batch.CodecZstd && req.Version < 7:
 		return b, errZstd
 	}
 	if size, ok = firstBatchSize(records[size:]); !ok {

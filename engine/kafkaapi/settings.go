@@ -98,7 +98,7 @@ func (c *Config) settings() meta.Settings { return c.defaults().Apply(c.given) }
 // defaults returns this driver's defaults, changed by the fields.
 func (c *Config) defaults() meta.Settings {
 	s := meta.Defaults(meta.Serve)
-	s.Snapshots, s.Fencing = true, true
+	s.Snapshots, s.Fencing, s.Transactions = true, true, true
 	s.Partitions, s.MaxLogBytes = max(c.Partitions, s.Partitions), c.MaxLogBytes
 	s.MaxPartitions = cmp.Or(c.MaxPartitions, s.MaxPartitions)
 	s.SegmentBytes = cmp.Or(c.SegmentBytes, segment.DefaultSegmentBytes)

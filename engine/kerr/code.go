@@ -76,6 +76,7 @@ const (
 	MismatchedEndpointType             Code = 114
 	UnsupportedEndpointType            Code = 115
 	TransactionAbortable               Code = 120
+	InvalidRegularExpression           Code = 128
 )
 
 var names = map[Code]string{
@@ -143,6 +144,7 @@ var names = map[Code]string{
 	MismatchedEndpointType:             "MISMATCHED_ENDPOINT_TYPE",
 	UnsupportedEndpointType:            "UNSUPPORTED_ENDPOINT_TYPE",
 	TransactionAbortable:               "TRANSACTION_ABORTABLE",
+	InvalidRegularExpression:           "INVALID_REGULAR_EXPRESSION",
 }
 
 // String gives Kafka's name of the code, or "CODE_<n>" for one not listed here.

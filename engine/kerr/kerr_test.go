@@ -56,6 +56,7 @@ func TestCodesHaveKafkasNumbersAndNames(t *testing.T) {
 		{114, "MISMATCHED_ENDPOINT_TYPE", kerr.MismatchedEndpointType},
 		{115, "UNSUPPORTED_ENDPOINT_TYPE", kerr.UnsupportedEndpointType},
 		{120, "TRANSACTION_ABORTABLE", kerr.TransactionAbortable},
+		{128, "INVALID_REGULAR_EXPRESSION", kerr.InvalidRegularExpression},
 	}
 	for _, r := range rows {
 		if int16(r.code) != r.number || r.code.String() != r.name {

@@ -155,18 +155,6 @@ func TestFranzGoProducesAndConsumesWithEachCodec(t *testing.T) {
 	wantVerified(t, dir)
 }
 
-func TestFranzGoReportsThatTransactionsAreRefused(t *testing.T) {
-	b := serveBroker(t, "--quiet")
-	txn := b.client(t, kgo.TransactionalID("x")).BeginTransaction()
-	if !errors.Is(txn, kerr.TransactionalIDAuthorizationFailed) {
-		t.Error(txn)
-	}
-	out := b.stop(t)
-	if strings.Count(out, "are not supported") != 1 || strings.Count(out, "\n") != 2 {
-		t.Error(out)
-	}
-}
-
 func TestFaultFlagsAddUp(t *testing.T) {
 	b := serveBroker(t, "--fault", "produce,topic=b,error=invalid_record", "--fault=Produce,delay=1ms")
 	c := b.client(t)

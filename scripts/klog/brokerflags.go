@@ -30,13 +30,13 @@ flags:
   --fault RULE           inject a fault, as described below; may be repeated
   --drop-ack N           short for --fault Produce,drop-response,every=N
   --drop-request N       short for --fault Produce,drop-request,every=N
-  --quiet                print only the address and warnings, not batches, groups and faults
-  --lang en|th           the language of the lines about batches, groups and faults, default en
+  --quiet                print only the address and warnings, not what clients do
+  --lang en|th           the language of the lines about what clients do, default en
   --config NAME=VALUE    change one of the settings below; may be repeated
   --help                 show this help
 
-Use it to learn Kafka and to test clients. They can produce, consume alone or in groups, and manage
-topics and their settings. By default a topic is created on first use. There are no transactions,
+Use it to learn Kafka and to test clients. They can produce, consume alone or in groups, use
+transactions, and manage topics. By default a topic is created on first use. There is no
 replication or authentication, so keep production data in Kafka. Ctrl-C stops the broker cleanly.
 
 A fault rule is API[,topic=NAME][,group=ID],ACTION[,WHEN], without spaces:

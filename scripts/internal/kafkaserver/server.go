@@ -51,7 +51,7 @@ func (s *Server) Serve(ctx context.Context, listeners ...net.Listener) {
 	s.conns = map[*conn]int64{}
 	var running sync.WaitGroup
 	running.Go(func() { s.expireProducers(ctx) })
-	running.Go(func() { RunTimer(ctx, s.Broker.PollGroups) })
+	running.Go(func() { RunTimer(ctx, s.Broker.PollCoordinators) })
 	for _, listener := range listeners {
 		context.AfterFunc(ctx, func() { listener.Close() })
 		running.Go(func() {

@@ -38,6 +38,7 @@ func docRows(t *testing.T, page string, headings ...string) map[string]string {
 func TestTheManualHasEachSettingAndItsDefault(t *testing.T) {
 	serve := docRows(t, "serve.md", "Retention and compaction", "Settings and limits")
 	maps.Copy(serve, docRows(t, "groups.md", "Settings"))
+	maps.Copy(serve, docRows(t, "transactions.md", "Settings"))
 	for d, rows := range map[Driver]map[string]string{
 		Scenario: docRows(t, "scenario-reference.md", "Settings"),
 		Serve:    serve,

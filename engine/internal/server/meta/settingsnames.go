@@ -137,6 +137,9 @@ var fixedSettings = []struct {
 	{"offsets.topic.replication.factor", "1", typeShort, "there is one broker"},
 	{"offsets.topic.num.partitions", "1", typeInt, "__consumer_offsets has one partition"},
 	{"group.coordinator.rebalance.protocols", "classic", typeList, "there is no other group protocol"},
+	{"transaction.state.log.replication.factor", "1", typeShort, "there is one broker"},
+	{"transaction.state.log.min.isr", "1", typeInt, "there is one broker"},
+	{"transaction.state.log.num.partitions", "1", typeInt, "__transaction_state has one partition"},
 }
 
 // CheckFixed reports whether a setting has only one value in klog serve, and refuses any other.
@@ -181,7 +184,7 @@ const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
 	producer.id.expiration.check.interval.ms queued.max.requests quota. remote. replica.
 	replica.fetch.min.bytes replication. request.timeout.ms sasl. security.
 	segment.jitter.ms share. socket. ssl.
-	transaction. transactional.id.expiration.ms unclean.leader.election.enable`
+	transaction. unclean.leader.election.enable`
 
 func isKafkaSetting(name string) bool {
 	return hasWord(kafkaSettings, name) ||
