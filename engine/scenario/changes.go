@@ -74,6 +74,8 @@ func (s *Session) changesOf(n *sim.Replica) changes {
 			if from > 0 && s.sends[from-1].batches[0].bytes.HasProducerID() {
 				c.producers = append(c.producers, s.sends[from-1].batches[0].bytes.ProducerID())
 			}
+		case trace.MarkerWritten:
+			c.producers = append(c.producers, e.Producer)
 		case trace.SegmentSwapped:
 			c.swapped = append(c.swapped, e.Base)
 		case trace.WindowRebuilt:

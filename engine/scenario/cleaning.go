@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
 )
@@ -26,11 +27,16 @@ var (
 		"หยุดที่ segment ที่อายุยังไม่ถึง min.compaction.lag.ms"}
 	watermarkInside = message{"stops at the segment that holds the high watermark, {0}",
 		"หยุดที่ segment ที่มี high watermark อยู่ คือ offset {0}"}
+	openInside = message{"stops at the segment that holds the last stable offset, {0}",
+		"หยุดที่ segment ที่มี last stable offset อยู่ คือ offset {0}"}
 	cleans = message{"cleans below offset {0}: keeps {1:record}",
 		"compact ช่วงก่อน offset {0}: เก็บไว้ {1} record"}
 	andRemoves     = message{", removes {0:older value}", " ลบค่าเก่า {0} ตัว"}
 	removesKeyless = message{"removes {0:record} without a key", "ลบ {0} record ที่ไม่มี key"}
-	removesStones  = message{"removes {0:tombstone} past the delete horizon",
+	removesAborted = message{"removes {0:aborted record}", "ลบ {0} record ที่ abort ไปแล้ว"}
+	removesMarkers = message{"removes {0:marker} with no record left to decide on",
+		"ลบ {0} marker ที่ไม่เหลือ record ใน transaction แล้ว"}
+	removesStones = message{"removes {0:tombstone} past the delete horizon",
 		"ลบ {0} tombstone ที่เลย delete horizon แล้ว"}
 	keepsStones = message{"keeps {0:tombstone}; the delete horizon is in {1}",
 		"เก็บ {0} tombstone ไว้ก่อน อีก {1} จะถึง delete horizon"}
@@ -159,24 +165,13 @@ func (s *Session) cleaned(r partition.CompactionReport) string {
 	return text
 }
 
-// durationText writes a duration as a script would, in the largest unit up to hours that fits.
-func durationText(ms int64) string {
-	for _, unit := range []struct {
-		ms   int64
-		name string
-	}{{3_600_000, "h"}, {60_000, "m"}, {1000, "s"}} {
-		if ms > 0 && ms%unit.ms == 0 {
-			return itoa(ms/unit.ms) + unit.name
-		}
-	}
-	return itoa(ms) + "ms"
-}
-
 func (s *Session) printReport(at *sim.Replica, r partition.CompactionReport) {
 	if r.Skipped {
 		switch segments, end := at.Segments(), at.Log().HighWatermark(); {
 		case len(segments) == 1:
 			s.printKept(at, onlyActive)
+		case at.LastStable() < min(end, segments[1].Base):
+			s.printKept(at, openInside, at.LastStable())
 		case end <= segments[0].Base:
 			s.printKept(at, uncommitted, end)
 		case end < segments[1].Base:
@@ -190,12 +185,18 @@ func (s *Session) printReport(at *sim.Replica, r partition.CompactionReport) {
 	if r.Keyless > 0 {
 		s.printAt(at, "cleaner", removesKeyless, r.Keyless)
 	}
+	if r.Aborted > 0 {
+		s.printAt(at, "cleaner", removesAborted, r.Aborted)
+	}
+	if r.Markers > 0 {
+		s.printAt(at, "cleaner", removesMarkers, r.Markers)
+	}
 	if r.Tombstones > 0 {
 		s.printAt(at, "cleaner", removesStones, r.Tombstones)
 	}
 	if r.TombstonesKept > 0 {
 		s.printAt(at, "cleaner", keepsStones, r.TombstonesKept,
-			durationText(r.HorizonMs-s.cluster.NowMs()))
+			narration.Duration(r.HorizonMs-s.cluster.NowMs()))
 	}
 	if r.EmptyBatches > 0 {
 		s.printAt(at, "cleaner", keepsEmpty, r.EmptyBatches)

@@ -254,12 +254,16 @@ func TestCompletion(t *testing.T) {
 	s := play("producer till; producer bar; topic bills; consumer ann --group cooks",
 		scenario.Options{})
 	for line, want := range map[string]string{
-		"res": "resend restart", "SEND a --d": "--drop", "send a --drop ": "request ack",
+		"res": "resend restart", "SEND a --dr": "--drop", "send a --drop ": "request ack",
 		"send a --from t": "till", "poll --from ": "ann", "thaw ": "ann", "expect --group ": "cooks",
 		"restart co": "coordinator",
 		"show ": "log producers files index batch replicas consumers offsets partitions groups " +
-			"--on --topic --partition",
-		"fetch e": "earliest", "poll --topic ": "orders bills", "topic b": "bills",
+			"transactions --on --topic --partition",
+		"txn ":                    "begin commit abort offsets --from --consumer --drop --delay --crash-after",
+		"txn offsets --consumer ": "ann", "process --to b": "bills",
+		"expect txn-state=o":         "txn-state=Ongoing",
+		"fetch 0 --isolation read_c": "read_committed",
+		"fetch e":                    "earliest", "poll --topic ": "orders bills", "topic b": "bills",
 		"topic bills par": "partitions=", "send --json ": "",
 		"nothing ":             "",
 		"expect log-end=1 log": "log-start= log-end= log=", "expect verdict=d": "verdict=DUPLICATE",

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
@@ -24,6 +25,8 @@ var (
 		"{0} ยังไม่เคย commit จึงเริ่มที่ log start คือ offset {1}"}
 	startsAtEnd = message{"{0} has no committed offset, so it starts at the high watermark, {1}",
 		"{0} ยังไม่เคย commit จึงเริ่มที่ high watermark คือ offset {1}"}
+	startsAtStable = message{"{0} has no committed offset, so it starts at the last stable offset, {1}",
+		"{0} ยังไม่เคย commit จึงเริ่มที่ last stable offset คือ {1}"}
 	forgets = message{"{0} restarts, and forgets its position, {1}",
 		"{0} restart จึงลืม position เดิมคือ {1}"}
 	forgetsAll = message{"{0} restarts, and forgets its positions",
@@ -36,6 +39,11 @@ var (
 		"position {0} อยู่นอกช่วงของ log จึงกลับไปเริ่มที่ log start คือ offset {1}"}
 	resetsToEnd = message{"finds position {0} out of range, and resets to the high watermark, {1}",
 		"position {0} อยู่นอกช่วงของ log จึงไปเริ่มที่ high watermark คือ offset {1}"}
+	resetsToStable = message{
+		"finds position {0} out of range, and resets to the last stable offset, {1}",
+		"position {0} อยู่นอกช่วงของ log จึงไปเริ่มที่ last stable offset คือ {1}"}
+	sendsSMS = message{"{0} sends an SMS for each, which no abort takes back: {1}",
+		"{0} ส่ง SMS ออกไป record ละหนึ่งข้อความ ซึ่ง abort เรียกคืนไม่ได้: {1}"}
 	seeks       = message{"{0} moves its position from {1} to {2}", "{0} ย้าย position จาก {1} ไปที่ {2}"}
 	hasPosition = message{"{0} is at position {1}, with {2:record} to process",
 		"{0} อยู่ที่ position {1} มี {2} record รอ process"}
@@ -59,6 +67,7 @@ type consumer struct {
 	group     *ledger
 	topics    []*meta.Topic             // the one that it started with, then those that it has named
 	positions map[*meta.Partition]int64 // those of run
+	unstable  map[*meta.Partition]bool  // without --group: where it has not found one at first
 	polled    []polledRecord            // not processed yet
 }
 
@@ -100,6 +109,23 @@ func (c *consumer) assigned() []*meta.Partition {
 		_, ok := c.positions[p]
 		return !ok
 	})
+}
+
+func (c *consumer) positionText(p *meta.Partition) string {
+	if position, ok := c.positions[p]; ok {
+		return itoa(position)
+	}
+	return "-"
+}
+
+// owns reports whether a partition is the consumer's. It has no position there while the committed
+// offset is unstable.
+func (c *consumer) owns(p *meta.Partition) bool {
+	if c.member != nil {
+		return slices.Contains(c.member.Owned, p)
+	}
+	_, placed := c.positions[p]
+	return placed || c.unstable[p]
 }
 
 func (c *consumer) addTopic(t *meta.Topic) {
@@ -148,17 +174,19 @@ func (s *Session) restartConsumer(name string, cmd *command) error {
 	case s.isPartitioned():
 		s.print("consumer", forgetsAll, name)
 	default:
-		s.print("consumer", forgets, name, c.positions[t.Partitions()[0]])
+		s.print("consumer", forgets, name, c.positionText(t.Partitions()[0]))
 	}
-	lost := s.dropPolled(c)
+	lost, readsCommitted := s.dropPolled(c), cmd.Get("--isolation").Text == syntax.ReadCommitted
 	if group := cmd.Get("--group"); group.Given() {
 		c.member = coordinator.NewMember(name, group.Text, sim.MemberConfig{Topic: t,
-			InstanceID: cmd.Get("--instance").Text, AutoCommit: cmd.Has("--auto-commit")})
+			InstanceID: cmd.Get("--instance").Text, AutoCommit: cmd.Has("--auto-commit"),
+			ReadsCommitted: readsCommitted})
 		c.run = &c.member.Consumer
 		s.printEffects()
 	} else {
 		s.tell().StartConsumer(name)
 		c.member, c.run = nil, coordinator.NewConsumer(name)
+		c.run.ReadCommitted, c.unstable = readsCommitted, map[*meta.Partition]bool{}
 	}
 	if s.groups[c.run.Group] == nil {
 		s.groups[c.run.Group] = &ledger{seen: map[identity]bool{}}
@@ -216,15 +244,29 @@ func (s *Session) subscribe(c *consumer, t *meta.Topic) {
 		_, ok := c.positions[p]
 		return ok
 	})
-	for i, found := range c.run.Locate(added) {
-		line := startsAtBeginning
-		if found.Origin == sim.FromCommit {
-			line = startsAtCommit
-		} else if found.Latest {
-			line = startsAtEnd
-		}
-		s.printAt(s.cluster.LeaderOf(added[i]), "consumer", line, c.name, found.Offset)
+	found := c.run.Locate(added)
+	for _, e := range found {
+		s.printPositioned(e)
 	}
+	if len(found) < len(added) {
+		for _, p := range added {
+			c.unstable[p] = true
+		}
+		s.printEffects()
+	}
+}
+
+func (s *Session) printPositioned(e sim.Positioned) {
+	line := startsAtBeginning
+	switch {
+	case e.Origin == sim.FromCommit:
+		line = startsAtCommit
+	case e.Latest && e.Consumer.ReadCommitted:
+		line = startsAtStable
+	case e.Latest:
+		line = startsAtEnd
+	}
+	s.printAt(s.cluster.LeaderOf(e.Partition), "consumer", line, e.Consumer.Name, e.Offset)
 }
 
 // byConsumer makes a command of a consumer. Without any, it starts the default one.
@@ -242,9 +284,13 @@ func byConsumer(run func(*Session, *command, *consumer) *Error, scope scope) run
 // ownTargets returns those of the command's targets that are the consumer's. One that is not a
 // member makes them all its own.
 func (s *Session) ownTargets(c *consumer) (own []*sim.Replica) {
+	var last *meta.Topic
 	for _, r := range s.step.targets {
-		s.subscribe(c, r.Partition.Topic)
-		if _, ok := c.positions[r.Partition]; ok {
+		if t := r.Partition.Topic; t != last {
+			s.subscribe(c, t)
+			last = t
+		}
+		if c.owns(r.Partition) {
 			own = append(own, r)
 		}
 	}
@@ -261,15 +307,21 @@ func (s *Session) poll(cmd *command, c *consumer) *Error {
 	targets, left := s.ownTargets(c), cmd.Number("N", math.MaxInt64)
 	s.last.fetches, s.last.polledNone = nil, targets == nil
 	var positions []string
+	unstable := false
 	for _, r := range targets {
-		if left > 0 && !s.step.overflow {
+		if _, ok := c.positions[r.Partition]; !ok {
+			unstable = true
+		} else if left > 0 && !s.step.overflow {
 			left -= s.pollPartition(c, r, left)
 		}
-		position := itoa(c.positions[r.Partition])
+		position := c.positionText(r.Partition)
 		if s.isPartitioned() {
 			position = s.say(positionIn, position, r.Partition.Name())
 		}
 		positions = append(positions, position)
+	}
+	if unstable {
+		s.last.polledNone, s.last.memberError = true, kerr.UnstableOffsetCommit.String()
 	}
 	if targets == nil {
 		s.printEmptyPoll(c.member)
@@ -287,14 +339,17 @@ func (s *Session) poll(cmd *command, c *consumer) *Error {
 func (s *Session) pollPartition(c *consumer, leader *sim.Replica, most int64) (count int64) {
 	p := leader.Partition
 	fetch := func() *sim.Fetch {
-		f := &sim.Fetch{Consumer: c.name, Partition: p, Offset: c.positions[p], MaxBytes: math.MaxInt32}
+		f := &sim.Fetch{Consumer: c.name, Partition: p, Offset: c.positions[p], MaxBytes: math.MaxInt32,
+			ReadCommitted: c.run.ReadCommitted}
 		s.cluster.Fetch(f)
 		return f
 	}
 	f := fetch()
 	if kerr.CodeOf(f.Err) == kerr.OffsetOutOfRange {
 		line, to := resets, c.run.Reset(p, sim.FromOutOfRange)
-		if to.Latest {
+		if to.Latest && c.run.ReadCommitted {
+			line = resetsToStable
+		} else if to.Latest {
 			line = resetsToEnd
 		}
 		s.printAt(leader, "consumer", line, f.Offset, to.Offset)
@@ -304,10 +359,16 @@ func (s *Session) pollPartition(c *consumer, leader *sim.Replica, most int64) (c
 		c.positions[p] = f.Batches[n-1].LastOffset() + 1
 	}
 	s.printFetchSent(f, func(yield func(record) bool) {
-		for r := range recordsFrom(f.Batches, f.Offset) {
+		for r := range recordsOf(f) {
+			if r.isMarker || r.isDropped {
+				if !yield(r) {
+					return
+				}
+				continue
+			}
 			// A copy, or each poll would keep all that it has fetched in memory.
-			c.polled = append(c.polled,
-				polledRecord{record{r.offset, bytes.Clone(r.key), bytes.Clone(r.value)}, p})
+			r.key, r.value = bytes.Clone(r.key), bytes.Clone(r.value)
+			c.polled = append(c.polled, polledRecord{r, p})
 			s.cluster.Spend(pollOperations)
 			if count++; !yield(r) || count == most || s.cluster.Operations() > maxOperations {
 				c.positions[p] = r.offset + 1
@@ -342,19 +403,46 @@ func (s *Session) process(cmd *command, c *consumer) *Error {
 	if c.repeated += int64(len(repeated)); len(repeated) > 0 {
 		s.print("REPEATED", repeatsRecords, len(repeated), valuesOf(repeated))
 	}
+	done := c.polled[:n]
 	c.polled = c.polled[n:]
 	s.tell().Processed(c.name, int(n))
 	s.describeConsumer(c, processed, nil)
-	return nil
+	return s.passOn(cmd, c, done)
+}
+
+// passOn does what --sms and --to ask for with the records that a consumer has processed.
+func (s *Session) passOn(cmd *command, c *consumer, records []polledRecord) *Error {
+	if len(records) > 0 && cmd.Has("--sms") {
+		for _, r := range records {
+			s.sms.add(syntax.Quote(r.value))
+		}
+		s.print("SMS", sendsSMS, c.name, valuesOf(records))
+	}
+	if len(records) == 0 || !cmd.Has("--to") {
+		return nil
+	}
+	send := cmd.Derived("send")
+	for _, r := range records {
+		send.Batch = append(send.Batch, batch.NewRecord{Key: r.key, Value: r.value})
+	}
+	first := s.cluster.Metadata().Topic(cmd.Get("--to").Text).Partitions()[0]
+	s.step.targets = []*sim.Replica{s.cluster.LeaderOf(first)}
+	return s.send(send)
 }
 
 func (s *Session) commit(_ *command, c *consumer) *Error {
 	defer s.describeConsumer(c, nil, nil)
+	if p := s.current; p != nil && p.Txn != nil && p.Txn.Phase == sim.InTransaction {
+		defer s.print("note", noteCommit, p.name)
+	}
 	if c.member != nil {
 		s.commitAsMember(c)
 		return nil
 	}
 	for _, r := range s.ownTargets(c) {
+		if _, ok := c.positions[r.Partition]; !ok {
+			continue
+		}
 		done := c.run.Commit(r.Partition)
 		if done.Err != nil {
 			s.last.memberError = errorName(done.Err)
@@ -369,7 +457,7 @@ func (s *Session) commit(_ *command, c *consumer) *Error {
 func (s *Session) seek(cmd *command, c *consumer) *Error {
 	for _, r := range s.ownTargets(c) {
 		p, to := r.Partition, cmd.Get("OFFSET")
-		from := c.positions[p]
+		from := c.positionText(p)
 		if to.Text == "earliest" || to.Text == "latest" {
 			c.run.SeekToEnd(p, to.Text == "latest", sim.FromSeek)
 		} else {

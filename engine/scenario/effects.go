@@ -45,19 +45,24 @@ func (s *Session) printEffects() {
 			s.printCommitted(e)
 		case sim.CoordinatorRestarted:
 			s.printCoordinatorRestarted(e)
+		case sim.Positioned:
+			if e.Late {
+				s.printPositioned(e)
+			}
 		}
+		s.printTxnEvent(located)
 	}
 	s.step.explained = len(s.step.events)
 }
 
 // printRoll says so if the command has started a new segment.
 func (s *Session) printRoll(r *sim.Replica) {
-	for e := range s.eventsAt(r, 0) {
+	for e := range s.eventsAt(r, s.step.request) {
 		if e, ok := e.(trace.Rolled); ok {
 			s.printAt(r, "disk", rolled, sim.Segment{Base: e.Base}.Name())
 		}
 	}
-	s.printProducerState(r, 0)
+	s.printProducerState(r, s.step.request)
 }
 
 // printProducerState reports the snapshots and expiries among the step's events from index from on.

@@ -27,7 +27,8 @@ type results struct {
 
 	fetchIsLast bool
 
-	memberError string            // if the last was a member's commit, or a poll without a fetch
+	memberError string            // if the last was a member's commit, a poll without a fetch, or deliver
+	call        *sim.Call         // if the last was a transactional producer's, and there is no memberError
 	polledNone  bool              // the last poll had no partition to fetch from
 	revoked     []sim.MemberEvent // during the last rebalance or poll
 }
@@ -43,6 +44,8 @@ type unknown struct {
 	needs     string // the command that gives it one
 	elsewhere bool   // that has run, but on other partitions than the expectation names
 	notOwner  string // the member that it is about, which does not own the partition
+
+	notTransactional bool // the current producer
 }
 
 func (s *Session) expect(c *command) *Error {
@@ -57,6 +60,10 @@ func (s *Session) expect(c *command) *Error {
 		switch p := s.target().Partition; {
 		case err != nil:
 			return s.failure(c, err)
+		case why.notTransactional && s.current != nil:
+			text = name + ": " + s.say(errNotTransactional, s.current.name)
+		case why.notTransactional:
+			text = name + ": " + s.say(errNoTransactor)
 		case why.notOwner != "":
 			text = name + ": " + s.say(notOwned, why.notOwner, p.Name())
 		case why.elsewhere && c.Has("--partition"):
@@ -86,7 +93,8 @@ func (s *Session) expect(c *command) *Error {
 // isOfPartition reports whether an expectation is always about the command's one target.
 func isOfPartition(name string) bool {
 	return slices.Contains([]string{"log-start", "log-end", "high-watermark", "segments", "log",
-		"leader", "leader-epoch", "isr", "position", "committed"}, name)
+		"leader", "leader-epoch", "isr", "position", "committed", "last-stable", "readable", "aborted",
+		"markers"}, name)
 }
 
 // actual returns a value in canonical form, or why there is none.
@@ -109,6 +117,16 @@ func (s *Session) actual(c *command, want syntax.Value) (text string, why unknow
 	case "log":
 		text, err = logValues(r, len(want.Text)+maxShown)
 		return text, why, err
+	case "last-stable":
+		return itoa(r.LastStable()), why, err
+	case "readable", "aborted", "markers":
+		text, err = transactionValues(r, name, len(want.Text)+maxShown)
+		return text, why, err
+	case "txn-state":
+		state, why := s.transactionState()
+		return string(state), why, nil
+	case "sms":
+		return s.sms.String(), why, nil
 	case "leader":
 		return s.cluster.LeaderOf(p).Name, why, nil
 	case "leader-epoch":
@@ -138,6 +156,9 @@ func (s *Session) isSelected(c *command, p *meta.Partition) bool {
 func (r *results) actual(name string, selected func(*meta.Partition) bool) (string, unknown) {
 	if name == "error" && r.memberError != "" {
 		return r.memberError, unknown{}
+	}
+	if c := r.call; name == "error" && c != nil && (c.Kind != sim.CallSend || c.Outcome() != noError) {
+		return c.Outcome(), unknown{}
 	}
 	if name == "keys" || name == "values" || name == "offsets" || name == "error" && r.fetchIsLast {
 		fetches := slices.DeleteFunc(slices.Clone(r.fetches),
@@ -211,7 +232,12 @@ func logValues(n *sim.Replica, limit int) (string, error) {
 }
 
 // requestError returns the result of a request on the broker's side.
-func requestError(r *sim.Batch) string { return outcome(r.State, r.Result.Code) }
+func requestError(r *sim.Batch) string {
+	if r.Delayed {
+		return kerr.RequestTimedOut.String()
+	}
+	return outcome(r.State, r.Result.Code)
+}
 
 func outcome(state sim.State, code kerr.Code) string {
 	switch state {
@@ -224,7 +250,7 @@ func outcome(state sim.State, code kerr.Code) string {
 }
 
 func (s *Session) briefValue(name, text string) string {
-	if text == "" && (name == "assigned" || name == "revoked" || name == "members") {
+	if text == "" && slices.Contains([]string{"assigned", "revoked", "members", "markers", "sms"}, name) {
 		return s.say(nothing)
 	}
 	return s.brief(text)

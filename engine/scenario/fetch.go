@@ -32,7 +32,12 @@ var (
 		"fetch จาก offset {0} รอครบ {1} ms แล้ว จึงส่งเท่าที่มี {2} byte"}
 	fetchLost = message{"is down, so the waiting fetch from offset {0} is lost",
 		"ดับไป fetch จาก offset {0} ที่รออยู่จึงหายไปด้วย"}
-	fencedFetch = message{"FENCED_LEADER_EPOCH: a new leader epoch has begun, so fetch again",
+	stopsAtStable = message{
+		"returns nothing from the last stable offset on: a transaction is open at offset {0}",
+		"ไม่ส่งอะไรตั้งแต่ last stable offset เป็นต้นไป เพราะมี transaction เปิดอยู่ที่ offset {0}"}
+	dropsAborted = message{"drops {0:aborted record}: {1}", "ทิ้ง {0} record ที่ abort ไปแล้ว: {1}"}
+	skipsMarkers = message{"skips {0:marker}, at offset {1}", "ข้าม {0} marker ที่ offset {1}"}
+	fencedFetch  = message{"FENCED_LEADER_EPOCH: a new leader epoch has begun, so fetch again",
 		"FENCED_LEADER_EPOCH: ขึ้น leader epoch ใหม่แล้ว ต้อง fetch อีกครั้ง"}
 )
 
@@ -40,16 +45,30 @@ var (
 type record struct {
 	offset     int64
 	key, value []byte
+
+	isMarker, isDropped bool // no application gets it then
 }
 
-// recordsFrom yields the records from an offset on. A read returns whole batches, so the first may
-// begin earlier.
+// recordsFrom yields the records from an offset on, without markers. A read returns whole batches,
+// so the first may begin earlier.
 func recordsFrom(batches []batch.Batch, from int64) iter.Seq[record] {
 	return func(yield func(record) bool) {
-		for _, b := range batches {
+		for r := range recordsOf(&sim.Fetch{Batches: batches, Offset: from}) {
+			if !r.isMarker && !yield(r) {
+				return
+			}
+		}
+	}
+}
+
+// recordsOf yields all that a fetch has read from its offset on.
+func recordsOf(f *sim.Fetch) iter.Seq[record] {
+	return func(yield func(record) bool) {
+		for i, b := range f.Batches {
 			for it := b.Records(); it.Next(); {
-				r := record{b.OffsetOf(it.Record()), it.Record().Key, it.Record().Value}
-				if r.offset >= from && !yield(r) {
+				r := record{b.OffsetOf(it.Record()), it.Record().Key, it.Record().Value, b.IsControl(),
+					f.Dropped != nil && f.Dropped[i]}
+				if r.offset >= f.Offset && !yield(r) {
 					return
 				}
 			}
@@ -59,27 +78,28 @@ func recordsFrom(batches []batch.Batch, from int64) iter.Seq[record] {
 
 func (s *Session) fetch(c *command, r *sim.Replica) *Error {
 	f := &sim.Fetch{Partition: r.Partition, Offset: c.Get("OFFSET").N,
-		MinBytes: int(c.Number("--min-bytes", 1)),
-		MaxBytes: int(min(math.MaxInt32, c.Number("--max-bytes", math.MaxInt32)))}
+		ReadCommitted: c.Get("--isolation").Text == syntax.ReadCommitted,
+		MinBytes:      int(c.Number("--min-bytes", 1)),
+		MaxBytes:      int(min(math.MaxInt32, c.Number("--max-bytes", math.MaxInt32)))}
 	switch offsets, _ := r.Offsets(); c.Get("OFFSET").Text { // an error is the fetch's too
 	case "earliest":
 		f.Offset = offsets.Start
 	case "latest":
-		f.Offset = offsets.HighWatermark
+		f.Offset = r.Latest(f.ReadCommitted)
 	}
 	if c.Has("--min-bytes") || c.Has("--max-wait") {
 		f.MaxWaitMs = c.Number("--max-wait", defaultMaxWaitMs)
 	}
 	s.cluster.Fetch(f)
 	s.last.fetches = nil
-	s.printFetchSent(f, recordsFrom(f.Batches, f.Offset))
+	s.printFetchSent(f, recordsOf(f))
 	return nil
 }
 
 // printFetchSent reports a new fetch, and adds it to those that expect sees.
 func (s *Session) printFetchSent(f *sim.Fetch, records iter.Seq[record]) {
 	s.last.fetches, s.last.fetchIsLast = append(s.last.fetches, fetchResult{Fetch: f}), true
-	s.last.memberError = ""
+	s.last.memberError, s.last.call = "", nil
 	if f.State == sim.Lost {
 		s.printAt(f.Node.Replica(f.Partition), "broker", brokerDown)
 	}
@@ -100,7 +120,7 @@ func (s *Session) printFetchEnded(f *sim.Fetch) {
 	default:
 		s.printAt(at, "broker", wakes, f.Offset, size)
 	}
-	s.printFetch(f, recordsFrom(f.Batches, f.Offset))
+	s.printFetch(f, recordsOf(f))
 }
 
 // printFetch reports the state of a fetch, and keeps the records of the latest for expect.
@@ -108,9 +128,12 @@ func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
 	table, count := newTable("rll", "offset", "key", "value"), 0
 	var keys, values, offsets list
 	var all jsonenc.Array
+	var hidden hiddenRecords
 	for r := range records {
-		if s.overflows(table.Size() + len(all)) {
+		if s.overflows(table.Size() + len(all) + hidden.size()) {
 			return
+		} else if hidden.add(r, s.options.JSON) {
+			continue
 		}
 		count++
 		table.Add(offsets.add(itoa(r.offset)), keys.add(syntax.Quote(r.key)),
@@ -142,6 +165,7 @@ func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
 		if len(f.Batches) > 0 && f.Batches[0].BaseOffset() < f.Offset {
 			s.printAt(at, "consumer", skips, f.Batches[0].BaseOffset(), f.Offset)
 		}
+		s.printHidden(f, &hidden)
 		s.printAt(at, "consumer", fetched, count, f.Offsets.HighWatermark)
 	}
 	if count > 0 {
@@ -152,8 +176,49 @@ func (s *Session) printFetch(f *sim.Fetch, records iter.Seq[record]) {
 		if f.MaxWaitMs > 0 {
 			o = append(o, "minBytes", f.MinBytes, "deadlineMs", f.DeadlineMs)
 		}
+		if f.ReadCommitted {
+			o = append(o, "isolation", syntax.ReadCommitted, "lastStable", f.LastStable,
+				"dropped", hidden.json)
+		}
 		return o
 	})
+}
+
+// hiddenRecords are those of a response that the application does not get.
+type hiddenRecords struct {
+	markers, values   list // the offsets of the former, and the dropped records
+	nMarkers, dropped int
+	json              jsonenc.Array // of the dropped records
+}
+
+// add reports whether the record is one of them.
+func (h *hiddenRecords) add(r record, wantsJSON bool) bool {
+	if r.isMarker {
+		h.nMarkers++
+		h.markers.add(itoa(r.offset))
+	} else if r.isDropped {
+		h.dropped++
+		if h.values.add(syntax.Quote(r.value)); wantsJSON {
+			h.json.Add(r.json())
+		}
+	}
+	return r.isMarker || r.isDropped
+}
+
+func (h *hiddenRecords) size() int { return h.markers.Len() + h.values.Len() + len(h.json) }
+
+// printHidden says what transactions have kept from a reader.
+func (s *Session) printHidden(f *sim.Fetch, h *hiddenRecords) {
+	at := f.Node.Replica(f.Partition)
+	if f.ReadCommitted && f.LastStable < f.Offsets.HighWatermark {
+		s.printAt(at, "broker", stopsAtStable, f.LastStable)
+	}
+	if h.dropped > 0 {
+		s.printAt(at, "consumer", dropsAborted, h.dropped, h.values.String())
+	}
+	if h.nMarkers > 0 {
+		s.printAt(at, "consumer", skipsMarkers, h.nMarkers, h.markers.String())
+	}
 }
 
 func fetchError(f *sim.Fetch) string { return outcome(f.State, kerr.CodeOf(f.Err)) }

@@ -77,6 +77,13 @@ func (s *Session) unknownConsumer(c *command, name string) *Error {
 
 // canAct refuses poll, process, commit and seek. A fenced member gets its error as a result.
 func (s *Session) canAct(c *command, r *sim.Replica) *Error {
+	if to := c.Get("--to"); to.Given() {
+		if s.cluster.Metadata().Topic(to.Text) == nil {
+			return s.unknownName(c, "topic", to.Text, errNoTopic, errMeantTopic)
+		} else if err := s.canSend(c.Derived("send"), r); err != nil {
+			return err
+		}
+	}
 	who := s.consumerOf(c)
 	if who == nil && c.Has("--from") {
 		return s.unknownConsumer(c, c.Get("--from").Text)
@@ -154,7 +161,7 @@ func (s *Session) commitAsMember(c *consumer) {
 	for _, r := range s.ownTargets(c) {
 		partitions = append(partitions, r.Partition)
 	}
-	s.last.memberError = errorName(c.member.Commit(partitions).Err)
+	s.last.memberError = errorName(c.member.Commit(c.run.Placed(partitions)).Err)
 	s.step.otherwise = func() { s.print("consumer", commitsNothing, c.name) }
 }
 
@@ -216,6 +223,8 @@ func (s *Session) consumerValue(cmd *command, name string) (text string, why unk
 	case "position":
 		if position, ok := c.positions[p]; ok {
 			return itoa(position), why
+		} else if c.owns(p) {
+			return "-1", why
 		} else if c.member != nil {
 			return "", unknown{notOwner: c.name}
 		}
@@ -270,6 +279,8 @@ func (s *Session) partitionsValue(cmd *command, name string, c *consumer, groupN
 				found = append(found, m.Owned...)
 			}
 		}
+	case c.member != nil:
+		found = c.member.Owned
 	default:
 		found = c.assigned()
 	}

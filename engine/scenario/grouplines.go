@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/kerr"
 )
 
@@ -130,10 +131,10 @@ func (s *Session) printGroupEvent(e sim.GroupEvent, later []sim.Event) {
 		text = s.say(leavesGroup, e.Subject.Name, name) + end
 	case e.Kind == group.MemberRemoved && e.Cause == group.SessionExpired:
 		text = s.say(sessionEnds, s.memberName(e.Subject), name,
-			durationText(settings.SessionTimeoutMs)) + end
+			narration.Duration(settings.SessionTimeoutMs)) + end
 	case e.Kind == group.MemberRemoved:
 		text = s.say(missesRound, s.memberName(e.Subject), name,
-			durationText(settings.MaxPollIntervalMs)) + end
+			narration.Duration(settings.MaxPollIntervalMs)) + end
 	case e.Kind == group.RebalanceStarted && sim.JoinReason(e.Detail) != sim.JoinFirst &&
 		(e.Cause == group.Rejoined || e.Cause == group.SubscriptionChanged):
 		text = s.say(rejoins, e.Subject.Name, name) + s.say(rejoinsFor[sim.JoinReason(e.Detail)]) +
@@ -193,7 +194,7 @@ func (s *Session) printMemberEvent(e sim.MemberEvent, later []sim.Event) {
 		s.print("consumer", verbatim, s.say(closes, m.Name)+static)
 	case e.Kind == sim.PollTimedOut:
 		s.print("consumer", verbatim, s.say(pollTimesOut, m.Name,
-			durationText(s.config.Settings.Consumers.MaxPollIntervalMs))+static)
+			narration.Duration(s.config.Settings.Consumers.MaxPollIntervalMs))+static)
 	case e.Kind == sim.Dismissed:
 		s.print("consumer", isDismissed, m.Name, m.Group, errorName(e.Err))
 	case e.Kind == sim.PartitionsLost:
@@ -213,8 +214,14 @@ func (s *Session) printMemberEvent(e sim.MemberEvent, later []sim.Event) {
 func (s *Session) printTaken(e sim.MemberEvent, later []sim.Event) {
 	var added []string
 	for _, next := range later {
-		if found, ok := next.Event.(sim.Positioned); ok && len(added) < len(e.Partitions) {
+		if len(added) == len(e.Partitions) {
+			break
+		}
+		switch found := next.Event.(type) {
+		case sim.Positioned:
 			added = append(added, s.say(fromOffset, next.Partition.Name(), found.Offset))
+		case sim.Unstable:
+			added = append(added, next.Partition.Name())
 		}
 	}
 	switch name, kept := e.Member.Name, partitionNames(e.Kept); {

@@ -42,6 +42,9 @@ func (s *Session) appendStep(c *command, ok bool) {
 		events.Add(trace.Entry{Step: number, Event: s.locateEvent(e)})
 	}
 	s.eventsJSON = events
+	if s.cluster != nil {
+		s.describeTransactions()
+	}
 	var brokers jsonenc.List
 	nowMs, detail := s.config.NowMs, s.step.detail
 	if s.cluster != nil {

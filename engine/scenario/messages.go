@@ -57,6 +57,8 @@ var (
 	ackUnasked = message{"none, because acks=0", "ไม่มี เพราะ acks=0"}
 	ackMissing = message{"none: the producer cannot tell what happened",
 		"ไม่ได้รับ ack ทำให้ producer ไม่รู้ผล"}
+	ackTimesOut = message{"none: the producer gives up with REQUEST_TIMED_OUT",
+		"ไม่ได้รับ ack ทำให้ producer เลิกรอด้วย REQUEST_TIMED_OUT"}
 	ackWaits = message{"waits for the high watermark, now {0}, to pass the batch; ISR {1}",
 		"รอให้ high watermark ซึ่งตอนนี้คือ {0} เลย batch นี้ไป · ISR {1}"}
 	ackWaitsForOthers = message{"waits for the other batches of the same request",
@@ -121,9 +123,11 @@ var (
 		"มี offset ที่ไม่เข้ากับส่วนก่อนหน้า"}
 	hasBadHeader = message{"has an invalid header", "มี header ผิดรูปแบบ"}
 
-	segmentSize   = message{"{0}, {1:byte}", "{0}, {1} byte"}
-	batchPlace    = message{"{0}, {1:byte} at position {2}", "{0}, {1} byte ที่ตำแหน่ง {2}"}
-	batchIs       = message{"(the batch {0})", "(batch {0})"}
+	segmentSize = message{"{0}, {1:byte}", "{0}, {1} byte"}
+	batchPlace  = message{"{0}, {1:byte} at position {2}", "{0}, {1} byte ที่ตำแหน่ง {2}"}
+	batchIs     = message{"(the batch {0})", "(batch {0})"}
+	hasStable   = message{"last stable offset {0}; high watermark {1}",
+		"last stable offset {0} · high watermark {1}"}
 	batchIsEmpty  = message{"(empty)", "(ว่าง)"}
 	stateSynced   = message{"synced", "sync แล้ว"}
 	stateDamaged  = message{"damaged", "เสีย"}

@@ -56,12 +56,15 @@ var refusals = []struct {
 }
 
 func (s *Session) printRefusal(at *sim.Replica) {
-	for e := range s.eventsAt(at, 0) {
+	for e := range s.eventsAt(at, s.step.request) {
 		refused, ok := e.(trace.Refused)
 		if !ok {
 			continue
 		}
 		why := refused.Reason
+		if code := kerr.Code(refused.Code); s.cluster.HasTransactions() && refusesTransaction(code) {
+			why = s.narrator().Refusal(code)
+		}
 		for _, known := range refusals {
 			if known.code == kerr.Code(refused.Code) {
 				why = s.say(known.why)
@@ -90,6 +93,10 @@ func (s *Session) ack(r *sim.Batch) string {
 	switch code := r.Result.Code; {
 	case r.Acks == partition.AcksNone:
 		return s.say(ackUnasked)
+	case r.Delayed:
+		return s.say(ackTimesOut)
+	case r.IsLate():
+		return s.narrator().Unheard(r.From)
 	case r.State == sim.Pending && len(r.Batches) > 1 && !awaitsReplicas(r):
 		return s.say(ackWaitsForOthers)
 	case r.State == sim.Pending:

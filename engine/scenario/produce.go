@@ -27,11 +27,13 @@ type client struct {
 
 // sent is a send, which resend can repeat.
 type sent struct {
-	number  int // from 1
-	from    *client
-	acks    int16
-	batches []*sentBatch // by partition
-	went    []int32      // the partition of each record
+	number     int // from 1, once it has batches
+	from       *client
+	transactor *sim.Transactor // the run of from that has made it; nil outside a transaction
+	topic      *meta.Topic
+	acks       int16
+	batches    []*sentBatch // by partition
+	went       []int32      // the partition of each record
 }
 
 // sentBatch is the part of a send for one partition.
@@ -46,6 +48,12 @@ func (s *sent) batchFor(p *meta.Partition) *sentBatch {
 	return s.batches[slices.IndexFunc(s.batches, func(b *sentBatch) bool { return b.partition == p })]
 }
 
+// partitions returns those that get records.
+func (s *sent) partitions() []*meta.Partition {
+	return slices.DeleteFunc(slices.Clone(s.topic.Partitions()),
+		func(p *meta.Partition) bool { return !slices.Contains(s.went, p.Index) })
+}
+
 // label names a batch by its send, and by a letter if that has several, as in 3b.
 func (b *sentBatch) label() string {
 	if len(b.batches) == 1 {
@@ -55,17 +63,25 @@ func (b *sentBatch) label() string {
 }
 
 func (s *Session) newProducer(name string, idempotent bool, acks int16) *client {
-	p := s.byName[name]
+	return s.adopt(s.cluster.NewClient(name, idempotent), acks)
+}
+
+// adopt makes a new run of a producer the current one.
+func (s *Session) adopt(run *sim.Client, acks int16) *client {
+	p := s.byName[run.Name]
 	if p == nil {
-		p = &client{name: name}
-		s.byName[name], s.producers = p, append(s.producers, p)
+		p = &client{name: run.Name}
+		s.byName[p.name], s.producers = p, append(s.producers, p)
 	}
-	p.Client, p.acks, s.current = s.cluster.NewClient(name, idempotent), acks, p
+	p.Client, p.acks, s.current = run, acks, p
 	p.turn = map[*meta.Topic]int{}
 	return p
 }
 
 func (s *Session) startProducer(c *command) *Error {
+	if s.crashTransactor(c.Get("NAME").Text); c.Has("--transactional") {
+		return s.startTransactor(c)
+	}
 	acks := partition.AcksLeader
 	if c.Has("--acks") {
 		acks = int16(c.Get("--acks").N)
@@ -103,6 +119,9 @@ func (s *Session) canSend(c *command, _ *sim.Replica) *Error {
 	if p == nil && c.Has("--from") {
 		return s.unknownName(c, "producer", c.Get("--from").Text, errNoProducer, errMeantProducer)
 	}
+	if p != nil && p.Txn != nil {
+		return s.canSendInTransaction(c, p)
+	}
 	for _, name := range []string{"--seq", "--epoch"} {
 		if c.Has(name) && (p == nil || !p.Idempotent()) {
 			return s.impossible(c, errNeedsID, name)
@@ -116,13 +135,27 @@ func (s *Session) send(c *command) *Error {
 	if p == nil {
 		p = s.newProducer(defaultProducer, false, partition.AcksLeader)
 	}
-	one := &sent{number: len(s.sends) + 1, from: p, acks: int16(c.Number("--acks", int64(p.acks))),
-		went: s.choosePartitions(c, p)}
+	defer s.describeProducer(p)
+	one := &sent{from: p, transactor: p.Txn, topic: s.target().Partition.Topic,
+		acks: int16(c.Number("--acks", int64(p.acks)))}
+	if p.Txn == nil || p.Txn.Err == nil { // or else it refuses the records
+		one.went = s.choosePartitions(c, p)
+	}
+	if p.Txn != nil {
+		return s.sendInTransaction(c, one)
+	}
+	return s.dispatch(c, one)
+}
+
+// dispatch makes the batches of a send, and transmits them for the first time.
+func (s *Session) dispatch(c *command, one *sent) *Error {
+	p := one.from
 	epoch, sequences := p.Epoch, maps.Clone(p.Sequences)
 	if err := s.encode(c, one); err != nil {
 		return s.failure(c, err)
 	}
 	s.sends = append(s.sends, one)
+	one.number = len(s.sends)
 	if err := s.transmit(c, one, sends); err != nil {
 		return err
 	}
@@ -135,7 +168,6 @@ func (s *Session) send(c *command) *Error {
 		}
 	}
 	s.noteLikelyMistake(c)
-	s.describeProducer(p)
 	return nil
 }
 
@@ -179,7 +211,7 @@ func (s *Session) choosePartitions(c *command, p *client) []int32 {
 
 // encode makes a batch for each partition that gets records, under --epoch and --seq if given.
 func (s *Session) encode(c *command, one *sent) error {
-	p, t := one.from, s.target().Partition.Topic
+	p, t := one.from, one.topic
 	if c.Has("--epoch") {
 		epoch := int16(c.Get("--epoch").N)
 		if epoch > p.Epoch {

@@ -25,10 +25,12 @@ type replicaFunc func(*Session, *command, *sim.Replica) *Error
 var runners = map[string]runner{
 	"config":    {run: (*Session).configure},
 	"topic":     {run: (*Session).topic, ready: (*Session).canChangeTopic},
-	"producer":  {run: (*Session).startProducer},
+	"producer":  {run: (*Session).startProducer, ready: (*Session).canStartProducer},
 	"send":      {run: (*Session).send, ready: (*Session).canSend},
 	"delete":    {run: (*Session).send, ready: (*Session).canSend},
 	"resend":    {run: (*Session).resend, ready: (*Session).canResend},
+	"txn":       {run: (*Session).txn, ready: (*Session).canTxn},
+	"deliver":   {run: (*Session).deliver, ready: (*Session).canDeliver},
 	"fetch":     {run: onEach((*Session).fetch)},
 	"lookup":    {run: onEach((*Session).lookup), ready: (*Session).needUp},
 	"consumer":  {run: (*Session).startConsumer, ready: (*Session).canStartConsumer},

@@ -102,13 +102,14 @@ type Session struct {
 	byName    map[string]*client
 	current   *client
 	sends     []*sent
-	waiting   map[*sim.Request]*sent
-	origins   map[origin]int // the number of the send, for the batches of orders-0
+	waiting   map[*sim.Request]*sent // for replicas, or in the network
+	origins   map[origin]int         // the number of the send, for the batches of orders-0
 	last      results
 
 	consumers []*consumer        // in the order in which they first started
 	consumer  *consumer          // the current one
 	groups    map[string]*ledger // also of the consumers that are groups of their own
+	sms       *list              // the values of all process --sms
 
 	step       step   // the command that is running
 	text       []byte // the transcript
@@ -140,7 +141,7 @@ func (s *Session) Reset() {
 			MaxWork: workFactor * s.options.MaxBytes, MaxOperations: maxOperations,
 			Settings: meta.Defaults(meta.Scenario)},
 		byName: map[string]*client{}, waiting: map[*sim.Request]*sent{}, origins: map[origin]int{},
-		given: meta.Given{}, groups: map[string]*ledger{}}
+		given: meta.Given{}, groups: map[string]*ledger{}, sms: &list{}}
 }
 
 // Play parses a whole script and then runs it. Nothing runs if it does not parse. The run goes on
@@ -229,6 +230,12 @@ func (s *Session) names(command string) (all []string) {
 	case "consumer":
 		for _, c := range s.consumers {
 			all = append(all, c.name)
+		}
+	case "transactional id":
+		if s.cluster != nil {
+			for _, t := range s.cluster.Coordinator().Transactions() {
+				all = append(all, t.ID)
+			}
 		}
 	case "group":
 		if s.cluster != nil && s.cluster.Coordinator() != nil {

@@ -7,8 +7,10 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/layout"
+	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/play/txntext"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
@@ -49,6 +51,8 @@ func (s *Session) show(c *command) *Error {
 		return s.failure(c, s.showPartitions())
 	case what == "offsets":
 		return s.failure(c, s.showOffsets())
+	case what == "transactions":
+		return s.failure(c, s.showTransactions())
 	case what == "groups":
 		s.showGroups()
 	case what == "consumers":
@@ -86,6 +90,10 @@ func batches(data []byte) iter.Seq2[int, batch.Batch] {
 
 func (s *Session) showLog(r *sim.Replica) error {
 	var list jsonenc.Array
+	outcomes, err := s.storedOutcomes(r)
+	if err != nil {
+		return err
+	}
 	for _, segment := range r.Segments() {
 		data, err := r.ReadFile(segment.Name())
 		if err != nil {
@@ -94,8 +102,12 @@ func (s *Session) showLog(r *sim.Replica) error {
 		s.printAt(r, "segment", segmentSize, segment.Name(), segment.Size)
 		table := newTable("rrrrrll", "pos", "size", "offsets", "producer", "seq", "state", "records")
 		for pos, b := range batches(data) {
-			if table.Add(s.logRow(segment, pos, b)...); s.options.JSON {
-				list.Add(storedJSON(segment, pos, b))
+			outcome := isolation.None
+			if len(outcomes) > 0 && batch.CheckStored(b) == nil {
+				outcome, outcomes = outcomes[0], outcomes[1:]
+			}
+			if table.Add(s.logRow(segment, pos, b, outcome)...); s.options.JSON {
+				list.Add(storedJSON(segment, pos, b, outcome))
 			}
 			if s.overflows(table.Size() + len(list)) {
 				return nil
@@ -105,26 +117,61 @@ func (s *Session) showLog(r *sim.Replica) error {
 			s.printTable(table)
 		}
 	}
-	s.describeAt(r.Partition, "log", func() jsonenc.Object { return jsonenc.Object{"batches", list} })
+	o := jsonenc.Object{"batches", list}
+	if s.cluster.HasTransactions() {
+		offsets, _ := r.Offsets() // a log that cannot be opened is restart's error
+		s.printAt(r, "broker", hasStable, r.LastStable(), offsets.HighWatermark)
+		o = append(o, "lastStable", r.LastStable())
+	}
+	s.describeAt(r.Partition, "log", func() jsonenc.Object { return o })
 	return nil
 }
 
-func storedJSON(segment sim.Segment, pos int, b batch.Batch) jsonenc.Object {
+// storedOutcomes returns the outcome of each intact batch in the files, if there are transactions.
+func (s *Session) storedOutcomes(r *sim.Replica) ([]isolation.Outcome, error) {
+	if !s.cluster.HasTransactions() {
+		return nil, nil
+	}
+	var intact []batch.Batch
+	for _, segment := range r.Segments() {
+		data, err := r.ReadFile(segment.Name())
+		if err != nil {
+			return nil, err
+		}
+		for _, b := range batches(data) {
+			if batch.CheckStored(b) == nil {
+				intact = append(intact, b)
+			}
+		}
+	}
+	return isolation.Outcomes(intact), nil
+}
+
+func storedJSON(segment sim.Segment, pos int, b batch.Batch, of isolation.Outcome) jsonenc.Object {
 	o := jsonenc.Object{"file", segment.Name(), "pos", pos, "size", len(b)}
 	if batch.CheckStored(b) != nil {
 		return append(o, "damaged", true)
 	}
-	return append(o, "damaged", false, "baseOffset", b.BaseOffset(), "lastOffset", b.LastOffset())
+	o = append(o, "damaged", false, "baseOffset", b.BaseOffset(), "lastOffset", b.LastOffset())
+	if marker := isolation.OfMarker(b); marker != isolation.None {
+		return append(o, "marker", txntext.Decision(marker == isolation.Committed))
+	} else if of != isolation.None {
+		return append(o, "outcome", string(of))
+	}
+	return o
 }
 
-func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch) []string {
+func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch,
+	of isolation.Outcome) []string {
 	row := []string{itoa(int64(pos)), itoa(int64(len(b))), "-", "-", "-", s.say(stateSynced), ""}
 	if err := batch.CheckStored(b); err != nil {
 		row[5], row[6] = s.say(stateDamaged), s.say(batchIs, s.say(damage(err)))
 		return row
 	}
 	row[2] = itoa(b.BaseOffset()) + ".." + itoa(b.LastOffset())
-	if b.HasProducerID() {
+	if b.IsControl() {
+		row[3] = itoa(b.ProducerID())
+	} else if b.HasProducerID() {
 		row[3], row[4] = itoa(b.ProducerID()), producer.Range(b.BaseSequence(), b.LastSequence())
 	}
 	if int64(pos+len(b)) > segment.Synced {
@@ -133,13 +180,18 @@ func (s *Session) logRow(segment sim.Segment, pos int, b batch.Batch) []string {
 	var records []string
 	for it := b.Records(); it.Next(); {
 		text := syntax.RecordText(it.Record().Key, it.Record().Value)
-		if b.Count() <= b.LastOffsetDelta() { // compaction has left gaps
+		if b.IsControl() {
+			text = "(" + txntext.Decision(isolation.OfMarker(b) == isolation.Committed) + " marker)"
+		} else if b.Count() <= b.LastOffsetDelta() { // compaction has left gaps
 			text = itoa(b.OffsetOf(it.Record())) + ":" + text
 		}
 		records = append(records, text)
 	}
 	if b.Count() == 0 {
 		records = append(records, s.say(batchIsEmpty))
+	}
+	if of != isolation.None {
+		records = append(records, "("+string(of)+")")
 	}
 	if s.isReplicated() {
 		records = append(records, "(epoch "+itoa(int64(b.LeaderEpoch()))+")")

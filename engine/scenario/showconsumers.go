@@ -5,13 +5,15 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/txntext"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 )
 
 var (
-	noCommits = message{"nothing has been committed yet", "ยังไม่มีการ commit"}
-	noGroups  = message{"no member has started yet", "ยังไม่มี member"}
+	noCommits     = message{"nothing has been committed yet", "ยังไม่มีการ commit"}
+	inTransaction = message{" (in a transaction of producer {0})", " (ใน transaction ของ producer {0})"}
+	noGroups      = message{"no member has started yet", "ยังไม่มี member"}
 )
 
 // offsetText writes a missing offset as a dash.
@@ -55,13 +57,21 @@ func (s *Session) showOffsets() error {
 	}
 	s.print("offsets", verbatim, sim.OffsetsDir)
 	align := "rlr"
-	if coordinator.GroupNames() != nil {
+	if coordinator.GroupNames() != nil || s.cluster.HasTransactions() {
 		align = "rll"
 	}
 	table := newTable(align, "offset", "key", "value")
 	for _, r := range all {
-		if c := r.Commit; c != nil {
-			table.Add(itoa(r.LogOffset), c.Group+" "+c.Topic+" "+itoa(c.Partition), itoa(c.Offset))
+		if r.IsMarker {
+			table.Add(itoa(r.LogOffset), "producer "+itoa(r.ProducerID),
+				"("+txntext.Decision(r.Commit)+" marker)")
+			continue
+		} else if c := r.Offset; c != nil {
+			value := itoa(c.Offset)
+			if r.ProducerID >= 0 {
+				value += s.say(inTransaction, r.ProducerID)
+			}
+			table.Add(itoa(r.LogOffset), c.Group+" "+c.Topic+" "+itoa(c.Partition), value)
 			continue
 		}
 		value := "generation " + itoa(int64(r.Generation))

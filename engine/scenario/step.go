@@ -24,8 +24,11 @@ type step struct {
 
 	groups []string // those that the command has concerned
 
+	allTransactions bool // the JSON lists all transactional ids, changed or not
+
 	targets   []*sim.Replica // what the command acts on; none for config
 	explained int            // the events before this index need no lines from printEffects
+	request   int            // the index of the first event of the Produce request that is being reported
 	otherwise func()         // prints a line if there is no other; may be nil
 	overflow  bool           // the command stopped early, because its output cannot fit
 }

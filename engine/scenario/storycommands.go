@@ -18,6 +18,7 @@ const maxOfferedConsumers = 2 * maxMembers
 // those, and for none. A test checks that every command that acts is here.
 var offered = []string{
 	"topic new", "producer " + defaultProducer, "send tea", "delete table1", "resend",
+	"txn begin", "txn commit", "txn abort", "txn offsets", "deliver",
 	"fetch earliest", "lookup 0 --on {broker}",
 	"consumer " + defaultConsumer, "poll --from {consumer}", "process --from {consumer}",
 	"commit --from {consumer}", "seek earliest --from {consumer}", "rebalance",

@@ -26,44 +26,63 @@ func (s *Session) resend(c *command) *Error {
 // transmit makes a request for each leader of a send's batches, and prints the outcomes.
 func (s *Session) transmit(c *command, one *sent, verb message) *Error {
 	faults := sim.Faults{DropRequest: c.Get("--drop").Text == "request",
-		DropAck: c.Get("--drop").Text == "ack", Keep: c.Get("--keep").N}
+		DropAck: c.Get("--drop").Text == "ack", Keep: c.Get("--keep").N, Delay: c.Has("--delay")}
 	if c.Has("--crash-after") {
 		faults.CrashAfter = sim.Receive + sim.Stage(c.Get("--crash-after").N)
 	}
 	var outgoing []sim.Outgoing
 	for _, b := range one.batches {
-		outgoing = append(outgoing, sim.Outgoing{Partition: b.partition, Records: b.bytes})
+		outgoing = append(outgoing,
+			sim.Outgoing{Partition: b.partition, Records: b.bytes, Transactor: one.transactor})
 	}
 	s.last.send, s.last.batches, s.last.fetchIsLast = one, nil, false
-	s.last.memberError = ""
+	s.last.memberError, s.last.call = "", nil
 	for _, batches := range sim.ByLeader(outgoing) {
 		for _, b := range batches {
 			s.printSending(one.batchFor(b.Partition), verb)
 		}
-		wasUp := s.cluster.LeaderOf(batches[0].Partition).Up()
+		fate := sim.Delivered
+		switch {
+		case faults.DropRequest:
+			fate = sim.Dropped
+		case faults.Delay:
+			fate = sim.Delayed
+		case !s.cluster.LeaderOf(batches[0].Partition).Up():
+			fate = sim.Unreachable
+		}
 		r, err := one.from.SendRequest(batches, one.acks, faults)
 		if err != nil {
 			return s.failure(c, err)
 		}
-		s.step.explained = len(s.step.events)
-		switch {
-		case faults.DropRequest:
-			s.print("network", verbatim, s.words.RequestDropped())
-		case !wasUp:
-			s.printOn(r.Node, "broker", brokerDown)
-		default:
-			for _, b := range r.Batches {
-				s.printDecision(b, one.batchFor(b.Partition))
-				s.printWrite(b)
-			}
-		}
-		s.printAcks(r)
+		s.printResult(r, one, fate)
 		s.track(c, r, one)
 	}
 	slices.SortFunc(s.last.batches, func(a, b *sim.Batch) int {
 		return int(a.Partition.Index - b.Partition.Index)
 	})
 	return nil
+}
+
+// printResult reports what has become of a request, from the events that are not explained yet.
+func (s *Session) printResult(r *sim.Request, one *sent, fate sim.Fate) {
+	s.step.request, s.step.explained = s.step.explained, len(s.step.events)
+	for _, e := range s.step.events[s.step.request:] {
+		s.printTxnEvent(e)
+	}
+	switch fate {
+	case sim.Dropped:
+		s.print("network", verbatim, s.words.RequestDropped())
+	case sim.Delayed:
+		s.print("network", verbatim, s.narrator().Held())
+	case sim.Unreachable:
+		s.printOn(r.Node, "broker", brokerDown)
+	default:
+		for _, b := range r.Batches {
+			s.printDecision(b, one.batchFor(b.Partition))
+			s.printWrite(b)
+		}
+	}
+	s.printAcks(r)
 }
 
 func (s *Session) printSending(one *sentBatch, verb message) {
@@ -83,7 +102,7 @@ func (s *Session) printSending(one *sentBatch, verb message) {
 
 // printAcks says what the producer has heard of a request, and reports a crash in its place.
 func (s *Session) printAcks(r *sim.Request) {
-	if r.Batches[0].Reached == sim.NoStage {
+	if r.Batches[0].Reached == sim.NoStage && !r.Delayed {
 		s.emit(r.Node, nil, event{"request-lost", "correlationId", int64(r.CorrelationID)})
 	}
 	if r.Crashed && r.State != sim.Done {
@@ -99,7 +118,7 @@ func (s *Session) printAcks(r *sim.Request) {
 
 // track remembers a request for expect, for the JSON, and for the end of its wait.
 func (s *Session) track(c *command, r *sim.Request, one *sent) {
-	if r.State == sim.Pending {
+	if r.State == sim.Pending || r.Delayed {
 		s.waiting[r] = one
 	}
 	for _, b := range r.Batches {

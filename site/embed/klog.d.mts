@@ -657,6 +657,9 @@ export interface PlayStep {
     topic?: string; partition?: number;
     offset: Integer; error: string; records: (PlayRecord & { offset: Integer })[];
     minBytes?: number; deadlineMs?: Integer;
+    /** Under read_committed. `dropped` are the aborted records of the response. */
+    isolation?: "read_committed"; lastStable?: Integer;
+    dropped?: (PlayRecord & { offset: Integer })[];
   };
   /** With several partitions: every fetch in this step. `fetch` is the last of them. */
   fetches?: NonNullable<PlayStep["fetch"]>[];
@@ -679,6 +682,27 @@ export interface PlayStep {
     /** Only after `show groups`. */
     partitions?: (Required<PlayPartition> & { committed: Integer; lag: Integer })[];
   }[];
+  /** A transactional producer's call. A `send` is here only if it waits, or has no batch. */
+  txn?: {
+    call: "init" | "begin" | "send" | "offsets" | "commit" | "abort";
+    /** The producer's name, and its transactional id. */
+    producer: string; id: string;
+    /** "NONE", "PENDING" or a Kafka error. `sent` is false if the client has sent nothing. */
+    error: string; sent: boolean;
+    producerId: number; epoch: number;
+  };
+  /** Earlier calls that were pending, and ended in this step. */
+  txnCompleted?: NonNullable<PlayStep["txn"]>[];
+  /** The transactional ids whose state has changed, or all of them after `show transactions`. */
+  transactions?: {
+    id: string; state: string; producerId: number; epoch: number;
+    /** Once the transaction is decided, those that lack their marker. */
+    partitions: string[];
+  }[];
+  /** After `deliver`: the late requests and their results. */
+  delivered?: {
+    request: "produce" | "end-txn" | "txn-offset-commit"; producer: string; error: string;
+  }[];
   /** After `lookup`: how the broker found the offset. */
   lookup?: {
     topic?: string; partition?: number;
@@ -696,7 +720,10 @@ export interface PlayStep {
     batches: {
       file: string; pos: number; size: number; damaged: boolean;
       baseOffset?: Integer; lastOffset?: Integer;
+      outcome?: "open" | "committed" | "aborted"; marker?: "commit" | "abort";
     }[];
+    /** Once a transactional producer has started. */
+    lastStable?: Integer;
   };
   /** After `show batch`: the batch's bytes, and its fields with their positions in the file. */
   batch?: {

@@ -8,9 +8,11 @@ import (
 	"slices"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/trace"
@@ -23,6 +25,10 @@ const ClientID = "kaen-producer"
 // requestTimeoutMs is how long a request lets the broker wait for replicas, and how long its
 // producer waits for the response.
 const requestTimeoutMs = 30_000
+
+// lastProduceOfV1 is the version of a Produce request under transaction.version 1. The broker is
+// told so, although the frame has the only version that package wire encodes.
+const lastProduceOfV1 = 11
 
 // Client is a producer: it numbers batches and sends them to the leaders.
 type Client struct {
@@ -60,9 +66,7 @@ func (n *Node) connect() *connection {
 // NewClient returns a producer. An idempotent one asks the first running broker for an id. While
 // all are down, it gets the id that it would get later, and no message is sent.
 func (c *Cluster) NewClient(name string, idempotent bool) *Client {
-	client := &Client{Name: name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch,
-		Sequences: map[*meta.Partition]int32{}, NextCorrelationID: 1, cluster: c,
-		connections: map[*Node]*connection{}}
+	client := c.newClient(name)
 	c.emitExtra(nil, nil, ClientStarted{client.actor(), idempotent, nil})
 	if !idempotent {
 		return client
@@ -78,6 +82,12 @@ func (c *Cluster) NewClient(name string, idempotent bool) *Client {
 		client.ID, _ = c.metadata.ProducerIDs.Next(c.nowMs)
 	}
 	return client
+}
+
+func (c *Cluster) newClient(name string) *Client {
+	return &Client{Name: name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch,
+		Sequences: map[*meta.Partition]int32{}, NextCorrelationID: 1, cluster: c,
+		connections: map[*Node]*connection{}}
 }
 
 func (c *Client) actor() Actor { return Actor{ProducerRole, c.Name} }
@@ -98,6 +108,10 @@ func (c *Client) Producer(p *meta.Partition) batch.Producer {
 // Errors: those of batch.Append.
 func (c *Client) NextBatch(p *meta.Partition, records []batch.NewRecord) (batch.Batch, error) {
 	b, err := batch.Append(nil, c.Producer(p), records)
+	if err == nil && c.Txn != nil {
+		kafkafmt.SetTransactional(b)
+		c.Txn.unacked[p] = append(c.Txn.unacked[p], c.Producer(p))
+	}
 	if err == nil && c.Idempotent() {
 		c.Sequences[p] = batch.IncrementSequence(c.Sequences[p], int32(len(records)))
 	}
@@ -108,6 +122,8 @@ func (c *Client) NextBatch(p *meta.Partition, records []batch.NewRecord) (batch.
 type Outgoing struct {
 	Partition *meta.Partition
 	Records   []byte
+
+	Transactor *Transactor // that has made it, if any; the same for all batches of a request
 }
 
 // ByLeader groups batches into one request for each leader, in the order of their first batches.
@@ -126,7 +142,8 @@ func ByLeader(batches []Outgoing) (requests [][]Outgoing) {
 
 // Send sends one batch to Topic's partition 0: see SendRequest.
 func (c *Client) Send(records []byte, acks int16, faults Faults) (*Batch, error) {
-	r, err := c.SendRequest([]Outgoing{{c.cluster.Leader().Partition, records}}, acks, faults)
+	r, err := c.SendRequest([]Outgoing{{Partition: c.cluster.Leader().Partition, Records: records}},
+		acks, faults)
 	if r == nil {
 		return nil, err
 	}
@@ -144,11 +161,23 @@ func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Re
 		return nil, errors.ErrUnsupported
 	}
 	r := newRequest(n, c.NextCorrelationID, acks, batches, faults)
+	r.From = c.Name
 	c.NextCorrelationID++
 	conn, size := c.connectionTo(n), int64(len(r.Frame))
+	if faults.Delay {
+		conn = n.connect() // of its own, as it has to outlive the client's
+	}
 	cluster.emit(nil, nil, trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
 	cluster.work += size
-	conn.sent += size
+	if conn.sent += size; faults.Delay {
+		r.Delayed, r.deadline = true, &deadline{}
+		held := cluster.delay(c.actor(), n.actor(), r, func(late *Message) error {
+			r.sent = late
+			return n.receive(n.connect(), r)
+		})
+		cluster.emitExtra(nil, nil, TimedOut{held.ID})
+		return r, nil
+	}
 	r.sent = cluster.request(c.actor(), n.actor(), nil, fateAt(n, faults.DropRequest), r)
 	r.deadline = &deadline{r.sent.ID, cluster.nowMs + requestTimeoutMs, acks == partition.AcksNone}
 	cluster.deadlines = append(cluster.deadlines, r.deadline)
@@ -157,12 +186,6 @@ func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Re
 		return r, nil
 	}
 	c.connections[n] = conn
-	for _, b := range batches {
-		if len(b.Records) >= batch.HeaderSize { // the broker validates each record
-			cluster.operations += int64(batch.Batch(b.Records).Count())
-		}
-	}
-	conn.toBroker.Write(r.Frame)
 	return r, n.receive(conn, r)
 }
 
@@ -191,8 +214,12 @@ func newRequest(n *Node, correlationID int32, acks int16, batches []Outgoing, f 
 	header := wire.AppendRequestHeader(make([]byte, wire.LenPrefix), wire.RequestHeader{
 		APIKey: wire.APIProduce, APIVersion: wire.ProduceVersion,
 		CorrelationID: correlationID, ClientID: &clientID}, 2)
-	r.Frame = wire.AppendProduceRequest(header, &wire.ProduceRequest{
-		Acks: acks, TimeoutMs: requestTimeoutMs, Topics: []wire.ProduceTopic{topic}})
+	body := &wire.ProduceRequest{Acks: acks, TimeoutMs: requestTimeoutMs,
+		Topics: []wire.ProduceTopic{topic}}
+	if t := batches[0].Transactor; t != nil {
+		body.TransactionalID = &t.TransactionalID
+	}
+	r.Frame = wire.AppendProduceRequest(header, body)
 	r.FrameSize = len(r.Frame)
 	binary.BigEndian.PutUint32(r.Frame, uint32(r.FrameSize-wire.LenPrefix))
 	return r
@@ -206,7 +233,6 @@ func (c *Cluster) SendBytes(data []byte) error {
 		return ErrDown
 	}
 	conn := n.connect()
-	conn.toBroker.Write(data)
 	r := &Request{Node: n, Frame: data, FrameSize: len(data), deadline: &deadline{}}
 	r.sent = c.request(Actor{Role: ProducerRole}, n.actor(), nil, Delivered, r)
 	return n.receive(conn, r)
@@ -214,6 +240,12 @@ func (c *Cluster) SendBytes(data []byte) error {
 
 // receive has the broker read the next frame and handle it.
 func (n *Node) receive(conn *connection, r *Request) error {
+	for _, b := range r.Batches {
+		if len(b.Records) >= batch.HeaderSize { // the broker validates each record
+			n.cluster.operations += int64(batch.Batch(b.Records).Count())
+		}
+	}
+	conn.toBroker.Write(r.Frame)
 	r.State, n.produces[r], n.current = Pending, true, r
 	defer func() { n.current = nil }()
 	req, err := conn.requests.Next()
@@ -221,9 +253,16 @@ func (n *Node) receive(conn *connection, r *Request) error {
 		r.end(Lost)
 		return err
 	}
+	if len(r.Batches) > 0 && r.Batches[0].Transactor != nil &&
+		r.Batches[0].Transactor.Version == txn.V1 {
+		req.Version = lastProduceOfV1
+	}
 	conn.broker.Produce(req, func() { n.respond(r, req) })
 	if r.waits = r.State == Pending; r.waits {
 		n.cluster.waitingProduces++
+		if t := r.transactor(); t != nil {
+			t.inFlight++
+		}
 		n.cluster.emitExtra(n, nil, Parked{r.sent})
 		r.Frame = nil
 		req.DropRecords() // thousands of retries of one large batch may wait
@@ -247,12 +286,17 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	r.err = r.readResults(req, frame)
 	switch {
 	case frame == nil:
+	case r.IsLate():
+		n.cluster.respond(r.sent, nil, Unreachable)
 	case r.faults.DropAck:
 		n.cluster.emit(nil, nil, trace.AckLost{CorrelationID: r.CorrelationID})
 		n.cluster.respond(r.sent, nil, Dropped)
 	default:
 		r.Response, r.deadline.met = frame, true
 		n.cluster.respond(r.sent, nil, Delivered)
+		if c := n.cluster.coordinator; r.transactor() != nil {
+			c.answered = append(c.answered, r.Batches...)
+		}
 	}
 	if r.faults.CrashAfter == Answer {
 		n.crashFor(r)

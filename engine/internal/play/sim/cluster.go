@@ -3,6 +3,7 @@
 // all run on it. What a broker does with a request is decided in package broker.
 //
 // A member of a consumer group is in member.go and memberjoin.go; rebalance.go says when it acts.
+// A transactional producer is in transactor.go, and txncoordinator.go carries the markers.
 //
 // Produce requests and responses cross the network as real frames. Nothing blocks and there are no
 // goroutines, so the same calls always give the same events and the same files.
@@ -54,7 +55,9 @@ type Cluster struct {
 	nowMs    int64
 	metadata *meta.Cluster
 	nodes    []*Node
-	messages int // sent so far
+	messages int       // sent so far
+	markers  int       // written so far
+	delayed  []delayed // oldest first
 
 	coordinator *Coordinator // nil until it is needed
 
@@ -108,9 +111,9 @@ func (c *Cluster) Leader() *Replica { return c.LeaderOf(c.metadata.Partitions()[
 // NowMs returns the time.
 func (c *Cluster) NowMs() int64 { return c.nowMs }
 
-// Wait advances the clock. It stops only where a request times out or a follower lags too far, and
-// there and at both ends the followers catch up. Then idle producers expire. Groups have stops of
-// their own in between.
+// Wait advances the clock. It stops only where a request or a transaction times out or a follower
+// lags too far, and there and at both ends the followers catch up. Then idle producers expire. Groups
+// have stops of their own in between.
 //
 // Errors: only failures of the simulation.
 //
@@ -118,12 +121,13 @@ func (c *Cluster) NowMs() int64 { return c.nowMs }
 // ten minutes.
 func (c *Cluster) Wait(ms int64) error {
 	for until := c.nowMs + ms; ; {
-		if err := c.Replicate(); err != nil {
+		if err := errors.Join(c.coordinator.expireTransactions(), c.Replicate()); err != nil {
 			return err
 		}
 		nextMs, shrunk := c.shrinkISRs()
+		markers := c.markers
 		err := c.Settle()
-		if err == nil && shrunk {
+		if err == nil && (shrunk || c.markers != markers) {
 			err = c.Replicate() // the followers learn the new high watermark
 		}
 		if err = errors.Join(err, c.coordinator.tick()); err != nil {
@@ -147,9 +151,12 @@ func (c *Cluster) Wait(ms int64) error {
 	return nil
 }
 
-// nextDeadline returns when the next waiting request times out, or math.MaxInt64.
+// nextDeadline returns when the next waiting request or transaction times out, or math.MaxInt64.
 func (c *Cluster) nextDeadline() int64 {
 	next := int64(math.MaxInt64)
+	if c.HasTransactions() {
+		next, _ = c.coordinator.txns.NextDeadline()
+	}
 	for _, n := range c.nodes {
 		if !n.Up() {
 			continue
@@ -162,10 +169,18 @@ func (c *Cluster) nextDeadline() int64 {
 }
 
 // Settle lets the brokers act on what has changed: see broker.Broker.Poll. Each request that was
-// waiting and has ended is an event.
+// waiting and has ended is an event. Transactions then go as far as they can without replication.
 //
 // Errors: only failures of the simulation.
-func (c *Cluster) Settle() (err error) {
+func (c *Cluster) Settle() error {
+	err := c.poll()
+	for err == nil && c.coordinator.takeTurn() {
+		err = errors.Join(c.poll(), c.coordinator.err)
+	}
+	return err
+}
+
+func (c *Cluster) poll() (err error) {
 	c.work += produceWork*c.waitingProduces + fetchWork*c.waitingFetches
 	c.operations += pollOperations * int64(len(c.nodes)*len(c.metadata.Partitions()))
 	for _, n := range c.nodes {

@@ -15,11 +15,17 @@ type Consumer struct {
 
 	coordinator *Coordinator
 	isMember    bool
+	asksAgain   bool // during a Locate of partitions whose offsets were unstable
+
+	// Who it was when it last got its share, which a transaction's offsets carry.
+	joinedAs group.Identity
+	joinedIn int32
 }
 
 // NewConsumer returns a consumer that is not a Member, and has no position yet.
 func (c *Coordinator) NewConsumer(name string) *Consumer {
-	return &Consumer{Name: name, Group: name, Positions: map[*meta.Partition]int64{}, coordinator: c}
+	return &Consumer{Name: name, Group: name, Positions: map[*meta.Partition]int64{}, coordinator: c,
+		joinedAs: group.Identity{Group: name}, joinedIn: -1}
 }
 
 func (c *Consumer) request(p *meta.Partition, body any) *Message {
@@ -33,7 +39,8 @@ func (c *Consumer) Committed(p *meta.Partition) int64 {
 }
 
 // Locate finds the consumer's position in partitions that are new to it: the committed offset or,
-// without one, where auto.offset.reset says.
+// without one, where auto.offset.reset says. A member or a read_committed consumer finds none where
+// an open transaction has an offset.
 func (c *Consumer) Locate(partitions []*meta.Partition) (found []Positioned) {
 	if len(partitions) == 0 {
 		return nil
@@ -41,14 +48,21 @@ func (c *Consumer) Locate(partitions []*meta.Partition) (found []Positioned) {
 	cluster, body := c.coordinator.cluster, &OffsetFetch{Group: c.Group, Partitions: partitions}
 	sent := c.request(nil, body)
 	for _, p := range partitions {
-		body.Offsets = append(body.Offsets, c.Committed(p))
+		o := c.coordinator.committed(c.Group, p)
+		unstable := o.Pending && (c.isMember || c.ReadCommitted)
+		if unstable {
+			o.Offset = -1
+		}
+		body.Offsets, body.Unstable = append(body.Offsets, o.Offset), append(body.Unstable, unstable)
 		if !c.isMember { // only this limits the number of such consumers
 			c.coordinator.spendOnLog()
 		}
 	}
 	cluster.respond(sent, nil, Delivered)
 	for i, p := range partitions {
-		if offset := body.Offsets[i]; offset >= 0 {
+		if offset := body.Offsets[i]; body.Unstable[i] {
+			cluster.emit(nil, p, Unstable{c})
+		} else if offset >= 0 {
 			found = append(found, c.position(p, Positioned{Offset: offset, Origin: FromCommit}))
 		} else {
 			found = append(found, c.Reset(p, FromReset))
@@ -62,12 +76,13 @@ func (c *Consumer) Reset(p *meta.Partition, why Origin) Positioned {
 	return c.SeekToEnd(p, c.coordinator.settings().ResetToLatest, why)
 }
 
-// SeekToEnd moves the position to the high watermark, or else to the log start.
+// SeekToEnd moves the position to the end of what the consumer may read, or else to the log start.
 func (c *Consumer) SeekToEnd(p *meta.Partition, latest bool, why Origin) Positioned {
 	// A log that cannot be opened is an error of its broker's restart.
-	offsets, _ := c.coordinator.cluster.LeaderOf(p).Offsets()
+	leader := c.coordinator.cluster.LeaderOf(p)
+	offsets, _ := leader.Offsets()
 	if latest {
-		return c.position(p, Positioned{Offset: offsets.HighWatermark, Origin: why, Latest: true})
+		return c.position(p, Positioned{Offset: leader.Latest(c.ReadCommitted), Origin: why, Latest: true})
 	}
 	return c.position(p, Positioned{Offset: offsets.Start, Origin: why})
 }
@@ -78,7 +93,7 @@ func (c *Consumer) SeekTo(p *meta.Partition, offset int64) Positioned {
 }
 
 func (c *Consumer) position(p *meta.Partition, e Positioned) Positioned {
-	e.Consumer, c.Positions[p] = c, e.Offset
+	e.Consumer, e.Partition, e.Late, c.Positions[p] = c, p, c.asksAgain, e.Offset
 	if c.isMember {
 		c.coordinator.cluster.emit(nil, p, e)
 	} else {
@@ -102,12 +117,25 @@ func (c *Consumer) newCommit(partitions []*meta.Partition) *Commit {
 	return commit
 }
 
-func (c *Consumer) send(commit *Commit, from group.Identity) {
-	req := &group.Commit{Identity: from, Generation: commit.Generation}
-	for i, p := range commit.Partitions {
-		req.Offsets = append(req.Offsets,
-			group.Offset{Partition: nameOf(p), Offset: commit.Offsets[i], LeaderEpoch: -1})
+func (c *Commit) offsets() (all []group.Offset) {
+	for i, p := range c.Partitions {
+		all = append(all, group.Offset{Partition: nameOf(p), Offset: c.Offsets[i], LeaderEpoch: -1})
 	}
+	return all
+}
+
+// Placed returns those of some partitions in which the consumer has a position.
+func (c *Consumer) Placed(partitions []*meta.Partition) (placed []*meta.Partition) {
+	for _, p := range partitions {
+		if _, ok := c.Positions[p]; ok {
+			placed = append(placed, p)
+		}
+	}
+	return placed
+}
+
+func (c *Consumer) send(commit *Commit, from group.Identity) {
+	req := &group.Commit{Identity: from, Generation: commit.Generation, Offsets: commit.offsets()}
 	var only *meta.Partition
 	if len(commit.Partitions) == 1 {
 		only = commit.Partitions[0]

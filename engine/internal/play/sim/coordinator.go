@@ -11,6 +11,7 @@ import (
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
 )
@@ -36,6 +37,12 @@ type Coordinator struct {
 	members []*Member          // that have not ended, oldest first
 	byID    map[string]*Member // every id that has been handed out
 	joining *Member            // whose JoinGroup was the last
+
+	txns        *broker.TxnCoordinator // nil before the first Transactor
+	attempts    map[txn.Marker]*attempt
+	interrupted bool     // the power is about to fail, so it takes no note of a marker
+	calls       []*Call  // that have not ended, oldest first
+	answered    []*Batch // whose Transactors have yet to hear of it
 }
 
 // Coordinator returns the coordinator, or nil before StartCoordinator.
@@ -58,6 +65,9 @@ func (c *Cluster) StartCoordinator() (*Coordinator, error) {
 func (c *Coordinator) open() (err error) {
 	c.core, err = broker.OpenCoordinator(vfs.FromHackpad(c.disk, vfs.Options{Durable: true}),
 		c.cluster.NowMs, broker.GroupHooks{Observe: c.observe, NewMemberID: c.newMemberID})
+	if err == nil && c.txns != nil {
+		err = c.openTransactions()
+	}
 	return err
 }
 
@@ -77,7 +87,7 @@ func (c *Coordinator) Restart() error {
 			m.pending, m.rejoin, m.lastPollMs = nil, JoinReconnected, c.cluster.nowMs
 		}
 	}
-	e := CoordinatorRestarted{Lost: c.waiting}
+	e := CoordinatorRestarted{Lost: c.waiting, Transactions: c.Transactions()}
 	c.waiting = nil
 	for _, name := range c.groups {
 		e.Groups = append(e.Groups, c.Group(name))
@@ -92,8 +102,12 @@ func (c *Coordinator) settings() *meta.ConsumerSettings {
 	return &c.cluster.metadata.Settings.Consumers
 }
 
-// spendOnLog counts the Work of decoding the whole log.
-func (c *Coordinator) spendOnLog() { c.cluster.work += decodeWork * c.core.Size() }
+// spendOnLog counts the Work of decoding the whole logs.
+func (c *Coordinator) spendOnLog() {
+	if c.cluster.work += decodeWork * c.core.Size(); c.txns != nil {
+		c.cluster.work += decodeWork * c.txns.Size()
+	}
+}
 
 // newMemberID returns an id that sorts as the member's name does: no character of a name sorts
 // before a space.
@@ -169,11 +183,15 @@ func (c *Coordinator) Group(name string) Group {
 
 // CommittedOffset returns a group's offset in a partition, or -1. It sends no message.
 func (c *Coordinator) CommittedOffset(groupName string, p *meta.Partition) int64 {
+	return c.committed(groupName, p).Offset
+}
+
+func (c *Coordinator) committed(groupName string, p *meta.Partition) group.Offset {
 	found, err := c.core.Committed(groupName, []group.Partition{nameOf(p)})
 	if c.fail(err); err != nil {
-		return -1
+		return group.Offset{Offset: -1}
 	}
-	return found[0].Offset
+	return found[0]
 }
 
 // Lag returns the high watermark minus the group's offset or, without one, minus the log start. As
@@ -194,10 +212,10 @@ func (c *Coordinator) Compact() (partition.CompactionReport, error) {
 	return report, err
 }
 
-// StoredRecord is a record of the coordinator's log: a commit, or else a group.
+// StoredRecord is a record of the coordinator's log: a marker, a commit, or else a group.
 type StoredRecord struct {
-	LogOffset int64
-	Commit    *kafkafmt.OffsetCommit
+	broker.StoredRecord
+	Offset *kafkafmt.OffsetCommit
 
 	Group      string
 	Generation int32
@@ -209,14 +227,16 @@ func (c *Coordinator) Records() (all []StoredRecord, _ error) {
 	c.spendOnLog()
 	records, err := c.core.Records()
 	for _, r := range records {
-		if commit, ok := kafkafmt.ParseOffsetCommit(r.Key, r.Value); ok {
-			all = append(all, StoredRecord{LogOffset: r.LogOffset, Commit: &commit})
+		if r.IsMarker {
+			all = append(all, StoredRecord{StoredRecord: r})
+		} else if commit, ok := kafkafmt.ParseOffsetCommit(r.Key, r.Value); ok {
+			all = append(all, StoredRecord{StoredRecord: r, Offset: &commit})
 		} else if g, ok := kafkafmt.ParseGroupMetadata(r.Key, r.Value); ok {
 			var members []group.Member
 			for _, m := range g.Members {
 				members = append(members, group.Member{ID: m.ID, Assignment: m.Assignment})
 			}
-			all = append(all, StoredRecord{r.LogOffset, nil, g.Group, g.Generation, c.shares(members)})
+			all = append(all, StoredRecord{r, nil, g.Group, g.Generation, c.shares(members)})
 		}
 	}
 	return all, err

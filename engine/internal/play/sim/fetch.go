@@ -2,6 +2,7 @@ package sim
 
 import (
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 )
@@ -40,6 +41,7 @@ func (c *Cluster) Fetch(f *Fetch) {
 	}
 	c.work += fetchWork
 	f.request = broker.Fetch{MinBytes: f.MinBytes, MaxBytes: f.MaxBytes, MaxWaitMs: f.MaxWaitMs,
+		ReadCommitted: f.ReadCommitted,
 		Entries: []broker.FetchEntry{
 			{Partition: p.ID(), Offset: f.Offset, MaxBytes: f.MaxBytes, LeaderEpoch: p.Epoch}}}
 	n.broker.Await(&f.request, func() {
@@ -72,7 +74,11 @@ func (c *Cluster) answer(f *Fetch) {
 	if len(f.Batches) > 0 { // the consumer skips the records before its offset
 		c.operations += min(max(f.Offset-f.Batches[0].BaseOffset(), 0), int64(f.Batches[0].Count()))
 	}
-	f.State, f.TimedOut, f.Err = Done, f.request.TimedOut, f.request.Entries[0].Err
+	entry := &f.request.Entries[0]
+	f.State, f.TimedOut, f.Err, f.LastStable = Done, f.request.TimedOut, entry.Err, entry.LastStable
+	if len(entry.Aborted) > 0 {
+		f.Dropped = isolation.Dropped(f.Batches, entry.Aborted)
+	}
 	f.Offsets, _ = f.Node.Replica(f.Partition).Offsets() // cannot fail while it is up
 	c.respond(f.sent, f.Partition, Delivered)
 }

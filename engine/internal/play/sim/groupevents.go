@@ -101,10 +101,12 @@ func (e MemberEvent) Fields() []trace.Field {
 
 // Positioned is a consumer setting its position in the Event's partition, other than by reading.
 type Positioned struct {
-	Consumer *Consumer
-	Offset   int64
-	Origin   Origin
-	Latest   bool // it has gone to the high watermark
+	Consumer  *Consumer
+	Partition *meta.Partition
+	Offset    int64
+	Origin    Origin
+	Late      bool // a member has had to ask again, because the offset was unstable
+	Latest    bool // it has gone to the high watermark, or the last stable offset
 }
 
 // Origin is where a position comes from.

@@ -39,6 +39,8 @@ type MemberConfig struct {
 	Topic      *meta.Topic
 	InstanceID string // "" unless it is static
 	AutoCommit bool
+
+	ReadsCommitted bool // becomes Consumer.ReadCommitted
 }
 
 // MemberState is how far a member is in joining its group.
@@ -59,7 +61,7 @@ const (
 func (c *Coordinator) NewMember(name, groupName string, cfg MemberConfig) *Member {
 	m := &Member{Consumer: *c.NewConsumer(name), MemberConfig: cfg, Generation: -1, State: Unjoined,
 		rejoin: JoinFirst}
-	m.Group, m.isMember = groupName, true
+	m.Group, m.isMember, m.ReadCommitted = groupName, true, cfg.ReadsCommitted
 	if c.members = append(c.members, m); !slices.Contains(c.groups, groupName) {
 		c.groups = append(c.groups, groupName)
 	}
@@ -201,7 +203,7 @@ func (m *Member) Commit(partitions []*meta.Partition) *Commit { return m.commit(
 
 func (m *Member) autoCommit() {
 	if m.AutoCommit {
-		m.commit(m.Owned, true)
+		m.commit(m.Placed(m.Owned), true)
 	}
 }
 

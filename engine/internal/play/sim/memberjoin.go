@@ -157,6 +157,7 @@ func (m *Member) assign(joined group.JoinResult) (encoded map[string][]byte, pla
 // again, so that the next generation can hand that on.
 func (m *Member) take(share []*meta.Partition) {
 	m.State, m.rejoin, m.prepared = Stable, "", false
+	m.joinedAs, m.joinedIn = m.identity(), m.Generation
 	if slices.ContainsFunc(share, func(p *meta.Partition) bool { return p.Topic != m.Topic }) {
 		m.rejoin = JoinOtherTopic // it is static, and has got the share of its last run
 		return

@@ -35,8 +35,8 @@ const (
 	Delayed          // it stays in the network until Cluster.Deliver
 )
 
-// Message is the Extra event of a request or a response crossing the network. It comes before the
-// events that it causes at the addressee.
+// Message is the event of a request or a response crossing the network. It comes before the events
+// that it causes at the addressee, and is Extra unless it has a TxnHeader.
 type Message struct {
 	ID       int      // from 1
 	Request  *Message // that a response answers; nil for a request
@@ -68,17 +68,54 @@ func (m *Message) Fields() []trace.Field {
 
 // request sends a request. p is its partition, if it has exactly one.
 func (c *Cluster) request(from, to Actor, p *meta.Partition, fate Fate, body any) *Message {
+	return c.carry(p, &Message{From: from, To: to, Fate: fate, Body: body})
+}
+
+func (c *Cluster) carry(p *meta.Partition, m *Message) *Message {
 	c.messages++
-	m := &Message{ID: c.messages, From: from, To: to, Fate: fate, Body: body}
-	c.emitExtra(nil, p, m)
+	if m.ID = c.messages; m.Txn() != nil {
+		c.emit(nil, p, m)
+	} else {
+		c.emitExtra(nil, p, m)
+	}
 	return m
 }
 
 // respond sends the response to a request.
 func (c *Cluster) respond(to *Message, p *meta.Partition, fate Fate) {
-	c.messages++
-	c.emitExtra(nil, p,
-		&Message{ID: c.messages, Request: to, From: to.To, To: to.From, Fate: fate, Body: to.Body})
+	c.carry(p, &Message{Request: to, From: to.To, To: to.From, Fate: fate, Body: to.Body})
+}
+
+// delayed is a request that stays in the network.
+type delayed struct {
+	*Message
+	handle func(late *Message) error
+}
+
+// delay sends a request that arrives only with Deliver, if its addressee is up then.
+func (c *Cluster) delay(from, to Actor, body any, handle func(*Message) error) *Message {
+	m := c.request(from, to, nil, Delayed, body)
+	c.delayed = append(c.delayed, delayed{m, handle})
+	return m
+}
+
+// Delayed returns the number of requests that are in the network.
+func (c *Cluster) Delayed() int { return len(c.delayed) }
+
+// Deliver lets the oldest of them arrive, and returns it.
+//
+// Errors: only failures of the simulation.
+func (c *Cluster) Deliver() (*Message, error) {
+	d := c.delayed[0]
+	c.delayed[0], c.delayed = delayed{}, c.delayed[1:]
+	late := &Message{Held: d.Message, From: d.From, To: d.To, Body: d.Body}
+	if r, ok := d.Body.(*Request); ok {
+		r.Delayed, late.Fate = false, fateAt(r.Node, false)
+	}
+	if c.carry(nil, late); late.Fate != Delivered {
+		return late, nil
+	}
+	return late, d.handle(late)
 }
 
 // fateAt returns the fate of a client's request to a node.

@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
@@ -99,7 +100,8 @@ func (n *Node) Start() error {
 	var b *broker.Broker
 	b = broker.New(broker.Config{ID: n.ID, Metadata: c.metadata, FS: n.fs, NowMs: c.NowMs,
 		Trace: func(p *meta.Partition) trace.Sink { return process{n, b, p} },
-		Alive: func(id replica.ID) bool { return c.nodes[id].Reachable() }, Demo: c.cfg.Demo})
+		Alive: func(id replica.ID) bool { return c.nodes[id].Reachable() }, Demo: c.cfg.Demo,
+		Transactions: broker.TxnHooks{Check: func(req txn.Check) []error { return n.check(b, req) }}})
 	c.emitExtra(n, nil, Starting{})
 	n.broker, n.produces, n.fetches = b, map[*Request]bool{}, map[*Fetch]bool{}
 	for _, r := range n.Replicas() {

@@ -3,6 +3,8 @@ package sim
 import (
 	"math"
 	"slices"
+
+	"kaenlog/engine/internal/server/meta"
 )
 
 // This file decides which members act when. A member starts a join only while it polls. It then
@@ -29,11 +31,15 @@ func (m *Member) Poll() error {
 
 func (c *Coordinator) poll(polling []*Member) error {
 	nowMs := c.cluster.nowMs
-	for _, m := range polling {
-		m.lastPollMs = nowMs
+	unplaced := make([][]*meta.Partition, len(polling)) // since their offsets were unstable
+	for i, m := range polling {
+		m.lastPollMs, unplaced[i] = nowMs, m.unplaced()
 	}
 	err := c.converse(polling)
-	for _, m := range polling {
+	for i, m := range polling {
+		m.asksAgain = true
+		m.Locate(without(unplaced[i], without(unplaced[i], m.unplaced())))
+		m.asksAgain = false
 		if m.State == Stable && nowMs >= m.nextAutoCommitMs {
 			m.nextAutoCommitMs = nowMs + AutoCommitIntervalMs
 			m.autoCommit()
@@ -41,6 +47,8 @@ func (c *Coordinator) poll(polling []*Member) error {
 	}
 	return err
 }
+
+func (m *Member) unplaced() []*meta.Partition { return without(m.Owned, m.Placed(m.Owned)) }
 
 // converse lets all running members handle their responses, and those that poll also heartbeat and
 // join, until nothing changes.

@@ -7,6 +7,7 @@ import (
 	"path"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -80,6 +81,26 @@ func (r *Replica) Offsets() (Offsets, error) {
 		r.stored = &o
 	}
 	return *r.stored, nil
+}
+
+// LastStable returns the last stable offset, also while the broker is down. For a log that cannot
+// be opened, which Offsets reports, it is 0.
+func (r *Replica) LastStable() int64 {
+	if log := r.Log(); log != nil {
+		return log.LastStableOffset()
+	}
+	offsets, _ := r.Offsets()
+	batches, _ := r.Batches()
+	return isolation.LastStable(batches, offsets.Start, offsets.HighWatermark)
+}
+
+// Latest returns the end of what a consumer may read.
+func (r *Replica) Latest(readCommitted bool) int64 {
+	if readCommitted {
+		return r.LastStable()
+	}
+	offsets, _ := r.Offsets()
+	return offsets.HighWatermark
 }
 
 func (r *Replica) openReadOnly() (*partition.Partition, error) {

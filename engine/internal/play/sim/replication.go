@@ -53,9 +53,12 @@ func (c *Cluster) Replicate(partitions ...*meta.Partition) error {
 	if len(partitions) == 0 {
 		partitions = c.metadata.Partitions()
 	}
-	for _, p := range partitions {
-		if err := c.replicate(p); err != nil {
-			return err
+	for markers := -1; markers != c.markers; { // one partition's progress can put a marker in another
+		markers = c.markers
+		for _, p := range partitions {
+			if err := c.replicate(p); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -28,6 +28,7 @@ const StageNames = "receive|assign|page-cache|sync|publish|answer"
 // Faults is what goes wrong with one request.
 type Faults struct {
 	DropRequest, DropAck bool
+	Delay                bool // alone: see Cluster.Deliver; the client gives up at once
 
 	// CrashAfter cuts the power when the first batch has passed a stage. If the request skips it, as
 	// a duplicate skips the write, the power fails before the next stage that it reaches.
@@ -50,7 +51,8 @@ const (
 
 // Request is one Produce request, as both sides see it.
 type Request struct {
-	Node          *Node // the leader at the time
+	From          string // the client's name
+	Node          *Node  // the leader at the time
 	CorrelationID int32
 	Acks          int16
 	Batches       []*Batch
@@ -58,6 +60,7 @@ type Request struct {
 	FrameSize     int
 	Response      []byte // the frame that it received, or nil
 	State         State
+	Delayed       bool // it is still in the network, and Lost so far
 
 	// If Faults.CrashAfter took effect: the results of Node.Unsynced at that moment.
 	Crashed        bool
@@ -90,7 +93,21 @@ func (r *Request) end(state State) {
 	delete(r.Node.produces, r)
 	if c := r.Node.cluster; r.waits {
 		c.endedProduces = append(c.endedProduces, r)
+		if t := r.transactor(); t != nil {
+			t.inFlight--
+		}
 	}
+}
+
+// IsLate reports whether the request was delayed, so that its client waits for no response.
+func (r *Request) IsLate() bool { return r.faults.Delay }
+
+// transactor returns the Transactor that waits for the response, or nil.
+func (r *Request) transactor() *Transactor {
+	if len(r.Batches) == 0 || r.IsLate() {
+		return nil
+	}
+	return r.Batches[0].Transactor
 }
 
 // Verdict returns what the broker did with the batch: the name of a producer.Kind, or NONE if it

@@ -19,6 +19,8 @@ type TxnHeader struct {
 	name string // the message's Type
 }
 
+type txnBody interface{ header() *TxnHeader }
+
 func (h *TxnHeader) header() *TxnHeader { return h }
 
 // The Bodies of those messages. Each attempt has its own. Their Messages are not Extra.
@@ -56,6 +58,7 @@ type (
 		TxnHeader
 		Commit bool
 		Result txn.Producer // what the producer goes on with
+		Repeat bool         // the coordinator had made that decision before
 	}
 
 	// CheckTxn is a leader's question to the coordinator, in the middle of a Produce request.
@@ -72,13 +75,14 @@ type (
 		Partition *meta.Partition // nil in OffsetsMarked
 		Offset    int64           // of the marker, as soon as the leader has written it; or -1
 
+		Waited     bool  // for replicas
 		LastStable int64 // the leader's when it answered
 	}
 )
 
 // Txn returns the header of a transaction's message, or nil for any other.
 func (m *Message) Txn() *TxnHeader {
-	if body, ok := m.Body.(interface{ header() *TxnHeader }); ok {
+	if body, ok := m.Body.(txnBody); ok {
 		return body.header()
 	}
 	return nil
@@ -150,6 +154,12 @@ type Call struct {
 	// The Transactor's, at the time of the event.
 	Producer txn.Producer
 	Phase    Phase
+
+	NewEpoch bool // it has given the producer another id or epoch
+
+	stages []stage // that remain
+	faults TxnFaults
+	asked  string // the name of its last request
 }
 
 // Type implements trace.Event.

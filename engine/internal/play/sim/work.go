@@ -58,7 +58,8 @@ func operationsOf(disk *crashfs.FS) int64 {
 
 // spendCompaction counts the records that a cleaner pass has indexed and filtered.
 func (c *Cluster) spendCompaction(r partition.CompactionReport) {
-	c.operations += cleanOperations * (r.Kept + r.Superseded + r.Keyless + r.Tombstones)
+	c.operations += cleanOperations * (r.Kept + r.Superseded + r.Keyless + r.Tombstones +
+		r.Aborted + r.Markers)
 }
 
 // exhausted reports whether the cluster has exceeded a limit of its Config.

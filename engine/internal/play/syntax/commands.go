@@ -62,9 +62,10 @@ var specs = []spec{
 			"สร้าง topic หรือเพิ่ม partition ให้ topic เดิมด้วย partitions=N"},
 	},
 	{
-		name:    "producer",
-		args:    []param{{name: "NAME", kind: kindName, hint: "producer"}},
-		options: []param{{name: "--idempotent"}, acksOption},
+		name: "producer", check: checkProducer,
+		args: []param{{name: "NAME", kind: kindName, hint: "producer"}},
+		options: []param{{name: "--idempotent"}, acksOption, {name: "--transactional"},
+			{name: "--id", kind: kindName, hint: "transactional id", placeholder: "ID"}},
 		summary: message{"start or restart a producer, and make it the current one",
 			"เริ่มหรือ restart producer แล้วใช้ตัวนี้ส่ง batch ถัดไป"},
 	},
@@ -74,7 +75,7 @@ var specs = []spec{
 			param{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
 			param{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
 			crashAfterOption, keepOption,
-			param{name: "--spacing", kind: kindDuration, hint: "DURATION"}),
+			param{name: "--spacing", kind: kindDuration, hint: "DURATION"}, delayOption),
 			jsonOption),
 		summary: message{"send records as a batch; a record is KEY=VALUE, or VALUE alone",
 			"ส่ง record เป็น batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
@@ -94,11 +95,21 @@ var specs = []spec{
 			"ส่ง batch ที่ N ซ้ำแบบเดิมทุก byte ถ้าไม่ระบุคือ batch ล่าสุด"},
 	},
 	{
+		name: "txn", check: checkTxn, args: txnArgs, options: txnOptions,
+		summary: message{"begin, commit or abort a transaction, or add a consumer's offsets to it",
+			"เริ่ม commit หรือ abort transaction หรือใส่ offset ของ consumer เข้าไปด้วย"},
+	},
+	{
+		name: "deliver",
+		summary: message{"let the requests that --delay has kept in the network arrive",
+			"ปล่อย request ที่ --delay ค้างไว้ใน network ให้ไปถึงปลายทาง"},
+	},
+	{
 		name: "fetch", words: "earliest|latest",
 		args: []param{{name: "OFFSET", kind: kindInt, min: math.MinInt64}},
 		options: onLog(param{name: "--max-bytes", kind: kindSize, hint: "N"},
 			param{name: "--min-bytes", kind: kindSize, hint: "N", max: math.MaxInt32},
-			param{name: "--max-wait", kind: kindDuration, hint: "DURATION"}),
+			param{name: "--max-wait", kind: kindDuration, hint: "DURATION"}, isolationOption),
 		summary: message{"read from an offset, as a consumer does; the fetch can wait for data",
 			"อ่านตั้งแต่ offset ที่ระบุ แบบเดียวกับ consumer และให้รอข้อมูลได้"},
 	},
@@ -111,7 +122,7 @@ var specs = []spec{
 	{
 		name: "consumer", check: checkConsumer, args: memberArg,
 		options: []param{topicOption, groupOption, {name: "--auto-commit"},
-			{name: "--instance", kind: kindName, hint: "ID"}},
+			{name: "--instance", kind: kindName, hint: "ID"}, isolationOption},
 		summary: message{"start or restart a consumer at its committed offset, or a member of a group",
 			"เริ่มหรือ restart consumer จาก offset ที่ commit ไว้ ใส่ --group เพื่อเข้า group"},
 	},
@@ -122,7 +133,9 @@ var specs = []spec{
 			"ให้ consumer ดึง N record ถัดไป ถ้าไม่ระบุคือทั้งหมด"},
 	},
 	{
-		name: "process", args: optionalCount, options: []param{fromConsumer},
+		name: "process", args: optionalCount,
+		options: []param{fromConsumer,
+			{name: "--to", kind: kindName, hint: "topic", placeholder: "TOPIC"}, {name: "--sms"}},
 		summary: message{"process N of the polled records; by default all",
 			"process record ที่ poll มา N ตัว ถ้าไม่ระบุคือทั้งหมด"},
 	},
@@ -234,7 +247,8 @@ var specs = []spec{
 	{
 		name: "show", check: checkShow, options: onLog(onOption),
 		args: []param{{name: "argument", kind: kindChoice,
-			hint: "log|producers|files|index|batch|replicas|consumers|offsets|partitions|groups"},
+			hint: "log|producers|files|index|batch|replicas|consumers|offsets|partitions|groups|" +
+				"transactions"},
 			{name: "OFFSET", kind: kindInt, optional: true}},
 		summary: message{"print the log, the batch at an offset, or other state",
 			"แสดง log, batch ที่ offset นั้น หรือสถานะอื่น"},
@@ -272,7 +286,7 @@ func checkFaults(p *Parser, c *Command) *Error {
 	if keep := c.Get("--keep"); keep.Given() && !c.Has("--crash-after") {
 		return p.fail(keep.Column, errKeep)
 	}
-	return nil
+	return checkDelay(p, c, "--drop", "--crash-after")
 }
 
 func checkDelete(p *Parser, c *Command) *Error {

@@ -24,7 +24,7 @@ var expectations = []param{
 	{name: "leader-epoch", kind: kindInt},
 	{name: "isr", kind: kindBrokers},
 	{name: "processed", kind: kindValues},
-	{name: "position", kind: kindInt},
+	{name: "position", kind: kindInt, min: -1},
 	{name: "committed", kind: kindInt, min: -1},
 	{name: "lost", kind: kindInt},
 	{name: "repeated", kind: kindInt},
@@ -39,12 +39,19 @@ var expectations = []param{
 	{name: "group-state", kind: kindChoice,
 		hint: "Empty|PreparingRebalance|CompletingRebalance|Stable|Dead"},
 	{name: "lag", kind: kindInt, min: math.MinInt64},
+	{name: "last-stable", kind: kindInt},
+	{name: "readable", kind: kindValues},
+	{name: "aborted", kind: kindValues},
+	{name: "markers", kind: kindMarkers},
+	{name: "txn-state", kind: kindChoice, hint: txnStates},
+	{name: "sms", kind: kindValues},
 }
 
 // The expectations that --on, --group and --from apply to.
 var (
-	perBroker = []string{"log-start", "log-end", "high-watermark", "segments", "log"}
-	perGroup  = []string{"processed", "committed", "lost", "repeated", "assigned", "revoked",
+	perBroker = []string{"log-start", "log-end", "high-watermark", "segments", "log",
+		"last-stable", "readable", "aborted", "markers"}
+	perGroup = []string{"processed", "committed", "lost", "repeated", "assigned", "revoked",
 		"members", "idle", "generation", "group-state", "lag"}
 	perConsumer = append([]string{"position"}, perGroup...)
 )

@@ -41,7 +41,7 @@ func (l *lexer) skipJSONOption() bool {
 	}); end >= 0 {
 		name = name[:end]
 	}
-	if full, ok := optionName(word{{text: name}}, []param{jsonOption}); !ok || full != "--json" {
+	if full, ok := optionName(word{{text: name}}, []param{jsonOption}, true); !ok || full != "--json" {
 		return false
 	}
 	l.moveTo(l.pos + len(name))

@@ -35,6 +35,7 @@ const (
 	kindOffsets
 	kindPartitions // a list in any order
 	kindNames      // the same
+	kindMarkers
 	kindBrokers
 	kindKey
 )
@@ -51,6 +52,7 @@ var (
 		`รายการ เช่น tea,"khao soi","",null`}
 	useBrokers = message{"a list such as A,B", "รายการ เช่น A,B"}
 	useNames   = message{"a list such as ann,bob", "รายการ เช่น ann,bob"}
+	useMarkers = message{"a list such as abort,commit", "รายการ เช่น abort,commit"}
 	useKey     = message{"a key, without a value", "key อย่างเดียว ไม่ต้องมี value"}
 	useOffsets = message{"a list such as 0,1,2", "รายการ เช่น 0,1,2"}
 )
@@ -101,7 +103,7 @@ func (p *param) read(w word) (v Value, ok bool) {
 		v.Text, ok = errorName(text)
 	case kindVerdict:
 		_, v.Text, ok = option.Choice(constantName(text), verdicts)
-	case kindValues, kindOffsets, kindPartitions, kindNames:
+	case kindValues, kindOffsets, kindPartitions, kindNames, kindMarkers:
 		v.Text, ok = p.readList(w)
 	case kindBrokers:
 		v.Text, ok = readBrokers(text)
@@ -117,8 +119,8 @@ func (p *param) read(w word) (v Value, ok bool) {
 }
 
 func (p *param) isList() bool {
-	return slices.Contains([]kind{kindValues, kindOffsets, kindPartitions, kindNames, kindBrokers},
-		p.kind)
+	return slices.Contains([]kind{kindValues, kindOffsets, kindPartitions, kindNames, kindMarkers,
+		kindBrokers}, p.kind)
 }
 
 // readBrokers returns a set of brokers in order.
@@ -151,6 +153,12 @@ func (p *param) readList(w word) (string, bool) {
 			items = append(items, itoa(n))
 		case p.kind == kindNames:
 			items = append(items, Quote([]byte(item.text())))
+		case p.kind == kindMarkers:
+			_, marker, ok := option.Choice(item.text(), "commit|abort")
+			if !ok {
+				return "", false
+			}
+			items = append(items, marker)
 		default:
 			items = append(items, Quote(item.data()))
 		}
@@ -176,6 +184,8 @@ func (p *param) usage(l language) string {
 		return l.say(useOffsets)
 	case kindNames:
 		return l.say(useNames)
+	case kindMarkers:
+		return l.say(useMarkers)
 	case kindBrokers:
 		return l.say(useBrokers)
 	case kindKey:

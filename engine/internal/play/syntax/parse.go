@@ -119,7 +119,7 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 	for len(words) > 0 && err == nil {
 		w := words[0]
 		words = words[1:]
-		if name, ok := optionName(w, c.options); ok {
+		if name, ok := optionName(w, c.options, c.records || given < len(c.args)); ok {
 			words, err = p.option(c, name, w, words)
 			continue
 		}
@@ -164,8 +164,9 @@ func (s *spec) needs(given int) string {
 }
 
 // optionName returns the option that a word names, as "--name". One long dash counts as "--" only
-// before something like an option's name, so that a value may begin with it.
-func optionName(w word, options []param) (string, bool) {
+// before something like an option's name, so that a value may begin with it. canBeValue says
+// that the word would otherwise be an argument or an option's value.
+func optionName(w word, options []param, canBeValue bool) (string, bool) {
 	first, _ := utf8.DecodeRuneInString(w[0].text)
 	if w[0].quoted || !option.IsDash(first) {
 		return "", false
@@ -174,17 +175,23 @@ func optionName(w word, options []param) (string, bool) {
 	if strings.HasPrefix(name, "--") {
 		return name, true
 	}
-	exact := findParam(options, "-"+name) != nil
 	known := slices.DeleteFunc(names(options), func(known string) bool {
-		return !exact && slices.Contains(exactOptions, known)
+		return canBeValue && slices.Contains(twoDashOptions, known)
 	})
+	if !slices.Contains(known, "-"+name) {
+		known = slices.DeleteFunc(known, func(s string) bool { return slices.Contains(exactOptions, s) })
+	}
 	return "-" + name, first != '-' && len(name) > 3 && option.Near(name, known) != nil
 }
 
-// exactOptions follow a long dash only if spelled in full, since a record such as —top is valid in
-// released scripts. Every new option of send or consumer belongs here.
-var exactOptions = []string{"--topic", "--partition", "--json", "--group", "--instance",
-	"--auto-commit"}
+// A record or a name such as —top or —delay is valid in released scripts. So exactOptions follow a
+// long dash only if spelled in full, and twoDashOptions only where no value could stand. Every new
+// option belongs in the second list.
+var (
+	exactOptions = []string{"--topic", "--partition", "--json", "--group", "--instance",
+		"--auto-commit"}
+	twoDashOptions = []string{"--delay", "--transactional", "--id", "--isolation", "--to", "--sms"}
+)
 
 // option reads an option and its value, and returns the words after them.
 func (p *Parser) option(c *Command, name string, w word, rest []word) ([]word, *Error) {
@@ -200,7 +207,7 @@ func (p *Parser) option(c *Command, name string, w word, rest []word) ([]word, *
 		c.Echo = append(c.Echo, name)
 		return rest, nil
 	case given == nil && len(rest) > 0:
-		if _, isOption := optionName(rest[0], c.options); !isOption {
+		if _, isOption := optionName(rest[0], c.options, true); !isOption {
 			given, rest = rest[0], rest[1:]
 		}
 	}

@@ -15,11 +15,15 @@ var synonyms = map[string]string{
 	"create-topic": "topic", "partitions": "config partitions=N", "subscribe": "consumer",
 	"partition": "isolate", "join": "rebalance", "close": "leave", "unsubscribe": "leave",
 	"pause": "freeze", "resume": "thaw", "unfreeze": "thaw", "rewind": "seek", "replay": "seek",
-	"group": "consumer NAME --group G",
+	"group": "consumer NAME --group G", "transaction": "txn", "begin": "txn begin",
+	"abort": "txn abort", "rollback": "txn abort",
 
-	"--key":            "send KEY=VALUE",
-	"--partitions":     "topic NAME partitions=N",
-	"--from-beginning": "fetch earliest",
+	"--key":              "send KEY=VALUE",
+	"--partitions":       "topic NAME partitions=N",
+	"--from-beginning":   "fetch earliest",
+	"--isolation-level":  "--isolation read_committed",
+	"--read-committed":   "--isolation read_committed",
+	"--transactional-id": "--transactional --id ID",
 
 	"config replication.factor":             "config replicas=N",
 	"config unclean.leader.election.enable": "elect BROKER --unclean",
@@ -35,13 +39,16 @@ var synonyms = map[string]string{
 	"config group.id":                       "consumer NAME --group G",
 	"config group.instance.id":              "consumer NAME --group G --instance ID",
 	"config enable.auto.commit":             "consumer NAME --group G --auto-commit",
+	"config transactional.id":               "producer NAME --transactional --id ID",
+	"config isolation.level":                "consumer NAME --isolation read_committed",
 
 	"config topic":             "topic NAME",
 	"topic replication.factor": "config replicas=N",
 
 	"expect hw": "high-watermark", "expect leo": "log-end", "expect log-end-offset": "log-end",
 	"expect log-start-offset": "log-start", "expect state": "group-state",
-	"expect assignment": "assigned",
+	"expect assignment": "assigned", "expect lso": "last-stable",
+	"expect last-stable-offset": "last-stable", "expect transaction-state": "txn-state",
 }
 
 // explanations are for Kafka's names that have no spelling here.

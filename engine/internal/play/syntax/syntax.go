@@ -41,6 +41,11 @@ type Command struct {
 // Name returns the command's name, such as "send".
 func (c *Command) Name() string { return c.name }
 
+// Derived returns another command in the same place, without arguments.
+func (c *Command) Derived(name string) *Command {
+	return &Command{spec: findSpec(name), Line: c.Line, Column: c.Column}
+}
+
 // Get returns the last value of an argument, an option or a setting.
 func (c *Command) Get(name string) Value {
 	for i := len(c.Values) - 1; i >= 0; i-- {

@@ -37,7 +37,8 @@ type Settings struct {
 	Groups group.Settings // of the group coordinator
 	Txns   txn.Settings   // of the transaction coordinator
 
-	Consumers ConsumerSettings // of a scenario's consumers
+	Consumers            ConsumerSettings // of a scenario's consumers
+	TransactionTimeoutMs int64            // of its transactional producers
 
 	// Of replication.
 	Replicas                int64 // of every partition, which is also the number of brokers

@@ -38,6 +38,7 @@ func TestEachDriverKeepsItsDefaults(t *testing.T) {
 	scenario.Retention.Ms, scenario.Replicas, scenario.MinISR = 604_800_000, 1, 1
 	scenario.ReplicaLagTimeMaxMs, scenario.ReplicaFetchMaxBytes = 30_000, 1<<20
 	scenario.Consumers = ConsumerSettings{false, 45_000, 300_000, "range"}
+	scenario.TransactionTimeoutMs, scenario.Txns.Version = 60_000, 2
 	serve.ProducerIDExpirationMs = partition.DefaultProducerIDExpirationMs
 	serve.TimestampAfterMaxMs, serve.Compaction.MinDirtyRatio = 3_600_000, 0.5
 	serve.MaxPartitions, serve.MaxMemoryBytes, serve.CleanIntervalMs = 1000, 256<<20, 15_000

@@ -162,14 +162,14 @@ var serveFlags = map[string]string{"log.dir": "--dir", "log.dirs": "--dir", "lis
 
 // consumerSettings are the settings of clients that a scenario takes.
 const consumerSettings = `auto.offset.reset max.poll.interval.ms partition.assignment.strategy
-	session.timeout.ms`
+	session.timeout.ms transaction.timeout.ms`
 
 const clientSettings = `acks auto.commit.interval.ms batch.size bootstrap.servers
 	buffer.memory client.id delivery.timeout.ms enable.auto.commit enable.idempotence
 	fetch.max.wait.ms fetch.min.bytes group.id heartbeat.interval.ms isolation.level linger.ms
 	max.block.ms max.in.flight.requests.per.connection max.partition.fetch.bytes
 	max.poll.records max.request.size retries retry.backoff.ms
-	transaction.timeout.ms transactional.id`
+	transactional.id`
 
 // kafkaSettings are Kafka's broker and topic settings that the table lacks: the well-known ones,
 // and those that look like a misspelling of ours. A word that ends in a dot is a family.

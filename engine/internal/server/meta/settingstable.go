@@ -202,7 +202,7 @@ var table = []row{
 		field: func(s *Settings) *int64 { return &s.Groups.MaxBytes }},
 
 	{name: "transaction.version", about: "the transaction protocol that clients are told to use",
-		min: 1, max: 2, serve: &use{preset: "2"},
+		min: 1, max: 2, scenario: &use{preset: "2"}, serve: &use{preset: "2"},
 		field: func(s *Settings) *int64 { return &s.Txns.Version }},
 	{name: "transaction.max.timeout.ms", about: "the longest timeout that a producer may ask for",
 		kind: option.KindTime, min: 1, max: math.MaxInt32, serve: &use{preset: "900000"},
@@ -232,6 +232,9 @@ var table = []row{
 		scenario: &use{preset: "range"},
 		read:     func(s *Settings) string { return s.Consumers.Assignor },
 		write:    func(s *Settings, v option.Value) { s.Consumers.Assignor = v.Text }},
+	{name: "transaction.timeout.ms", about: "how long a producer's transaction may stay open",
+		kind: option.KindTime, min: 1, max: 900_000, scenario: &use{preset: "60000"},
+		field: func(s *Settings) *int64 { return &s.TransactionTimeoutMs }},
 
 	{name: "fetch.max.bytes", about: "the most record data in a Fetch response",
 		kind: option.KindSize, min: 1024, max: math.MaxInt32, serve: &use{preset: "57671680"},
