@@ -27,8 +27,8 @@ type results struct {
 
 	fetchIsLast bool
 
-	memberError string            // if the last was a member's commit, a poll without a fetch, or deliver
-	call        *sim.Call         // if the last was a transactional producer's, and there is no memberError
+	memberError string            // of a member's commit, a poll without a fetch, or deliver
+	call        *sim.Call         // of a transactional producer, unless there is a memberError
 	polledNone  bool              // the last poll had no partition to fetch from
 	revoked     []sim.MemberEvent // during the last rebalance or poll
 }
@@ -250,7 +250,8 @@ func outcome(state sim.State, code kerr.Code) string {
 }
 
 func (s *Session) briefValue(name, text string) string {
-	if text == "" && slices.Contains([]string{"assigned", "revoked", "members", "markers", "sms"}, name) {
+	notRecords := []string{"assigned", "revoked", "members", "markers", "sms"}
+	if text == "" && slices.Contains(notRecords, name) {
 		return s.say(nothing)
 	}
 	return s.brief(text)

@@ -238,6 +238,19 @@ func (s *Session) printTaken(e sim.MemberEvent, later []sim.Event) {
 	}
 }
 
+func (s *Session) printPositioned(e sim.Positioned) {
+	line := startsAtBeginning
+	switch {
+	case e.Origin == sim.FromCommit:
+		line = startsAtCommit
+	case e.Latest && e.Consumer.ReadCommitted:
+		line = startsAtStable
+	case e.Latest:
+		line = startsAtEnd
+	}
+	s.printAt(s.cluster.LeaderOf(e.Partition), "consumer", line, e.Consumer.Name, e.Offset)
+}
+
 // printEmptyPoll reports a poll that has not fetched.
 func (s *Session) printEmptyPoll(m *sim.Member) {
 	if s.concern(m.Group); m.State == sim.Fenced {

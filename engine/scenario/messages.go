@@ -1,6 +1,9 @@
 package scenario
 
-import "kaenlog/engine/internal/text/narration"
+import (
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/text/narration"
+)
 
 // message is a template in English and Thai. See narration.Language.Say.
 type message struct{ en, th string }
@@ -65,6 +68,44 @@ var (
 		"รอ batch อื่นที่อยู่ใน request เดียวกัน"}
 	ackOfBatch = message{"(batch {0}) {1}", "(batch {0}) {1}"}
 	mayRemain  = message{"; the batch may still be in the log", " แต่ batch อาจยังอยู่ใน log"}
+)
+
+// Consumers.
+var (
+	startsAtBeginning = message{"{0} has no committed offset, so it starts at the log start, {1}",
+		"{0} ยังไม่เคย commit จึงเริ่มที่ log start คือ offset {1}"}
+	startsAtEnd = message{"{0} has no committed offset, so it starts at the high watermark, {1}",
+		"{0} ยังไม่เคย commit จึงเริ่มที่ high watermark คือ offset {1}"}
+	startsAtStable = message{
+		"{0} has no committed offset, so it starts at the last stable offset, {1}",
+		"{0} ยังไม่เคย commit จึงเริ่มที่ last stable offset คือ {1}"}
+	forgets = message{"{0} restarts, and forgets its position, {1}",
+		"{0} restart จึงลืม position เดิมคือ {1}"}
+	forgetsAll = message{"{0} restarts, and forgets its positions",
+		"{0} restart จึงลืม position เดิมทั้งหมด"}
+	startsAtCommit = message{"{0} starts at its committed offset, {1}",
+		"{0} เริ่มที่ offset {1} ซึ่ง commit ไว้"}
+	losesRecords = message{"{0:record} committed but never processed: {1}",
+		"มี {0} record ที่ commit ไปแล้วแต่ยังไม่ได้ process: {1}"}
+	resets = message{"finds position {0} out of range, and resets to the log start, {1}",
+		"position {0} อยู่นอกช่วงของ log จึงกลับไปเริ่มที่ log start คือ offset {1}"}
+	resetsToEnd = message{"finds position {0} out of range, and resets to the high watermark, {1}",
+		"position {0} อยู่นอกช่วงของ log จึงไปเริ่มที่ high watermark คือ offset {1}"}
+	resetsToStable = message{
+		"finds position {0} out of range, and resets to the last stable offset, {1}",
+		"position {0} อยู่นอกช่วงของ log จึงไปเริ่มที่ last stable offset คือ {1}"}
+	sendsSMS = message{"{0} sends an SMS for each, which no abort takes back: {1}",
+		"{0} ส่ง SMS ออกไป record ละหนึ่งข้อความ ซึ่ง abort เรียกคืนไม่ได้: {1}"}
+	seeks       = message{"{0} moves its position from {1} to {2}", "{0} ย้าย position จาก {1} ไปที่ {2}"}
+	hasPosition = message{"{0} is at position {1}, with {2:record} to process",
+		"{0} อยู่ที่ position {1} มี {2} record รอ process"}
+	positionIn    = message{"{0} in {1}", "{0} ใน {1}"}
+	processes     = message{"{0} processes {1}", "{0} process {1}"}
+	processesNone = message{"{0} has nothing to process; poll fetches more",
+		"{0} ไม่มี record รอ process ต้อง poll ก่อน"}
+	repeatsRecords = message{"{0:record} processed before: {1}", "มี {0} record ที่ process ซ้ำ: {1}"}
+	commits        = message{"{0} commits position {1}, as record {2} of " + sim.OffsetsDir,
+		"{0} commit position {1} เก็บเป็น record ที่ {2} ของ " + sim.OffsetsDir}
 )
 
 // Notes on what a learner probably did not mean.

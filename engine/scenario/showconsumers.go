@@ -12,8 +12,9 @@ import (
 
 var (
 	noCommits     = message{"nothing has been committed yet", "ยังไม่มีการ commit"}
-	inTransaction = message{" (in a transaction of producer {0})", " (ใน transaction ของ producer {0})"}
-	noGroups      = message{"no member has started yet", "ยังไม่มี member"}
+	inTransaction = message{" (in a transaction of producer {0})",
+		" (ใน transaction ของ producer {0})"}
+	noGroups = message{"no member has started yet", "ยังไม่มี member"}
 )
 
 // offsetText writes a missing offset as a dash.

@@ -28,7 +28,7 @@ type step struct {
 
 	targets   []*sim.Replica // what the command acts on; none for config
 	explained int            // the events before this index need no lines from printEffects
-	request   int            // the index of the first event of the Produce request that is being reported
+	request   int            // the first event of the Produce request that is being reported
 	otherwise func()         // prints a line if there is no other; may be nil
 	overflow  bool           // the command stopped early, because its output cannot fit
 }

@@ -196,12 +196,14 @@ func (s *Session) deliver(c *command) *Error {
 			one := s.waiting[r]
 			delete(s.waiting, r)
 			for _, b := range r.Batches {
-				s.printAt(replicaOf(b), "network", deliversBatch, one.batchFor(b.Partition).label(), m.From.Name)
+				s.printAt(replicaOf(b), "network", deliversBatch, one.batchFor(b.Partition).label(),
+					m.From.Name)
 			}
 			s.printResult(r, one, m.Fate)
 			s.track(c, r, one)
 			s.last.send, batches = one, append(batches, r.Batches...)
-			entry = append(entry, "request", "produce", "error", firstUnusual(r.Batches, requestError, noError))
+			entry = append(entry, "request", "produce",
+				"error", firstUnusual(r.Batches, requestError, noError))
 		} else {
 			entry = append(entry, "request", m.Type(), "error", errorName(m.Txn().Err))
 			if refusal == noError {
@@ -297,8 +299,8 @@ func (s *Session) transactionState() (txn.State, unknown) {
 	return s.cluster.Coordinator().Transaction(s.current.Txn.TransactionalID).State, unknown{}
 }
 
-// transactionValues lists a log's markers, or its readable or aborted values. It stops once the list
-// is longer than limit.
+// transactionValues lists a log's markers, or its readable or aborted values. It stops once the
+// list is longer than limit.
 func transactionValues(r *sim.Replica, name string, limit int) (string, error) {
 	offsets, _ := r.Offsets() // Batches reports its error
 	batches, err := r.Batches()

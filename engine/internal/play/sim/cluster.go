@@ -112,8 +112,8 @@ func (c *Cluster) Leader() *Replica { return c.LeaderOf(c.metadata.Partitions()[
 func (c *Cluster) NowMs() int64 { return c.nowMs }
 
 // Wait advances the clock. It stops only where a request or a transaction times out or a follower
-// lags too far, and there and at both ends the followers catch up. Then idle producers expire. Groups
-// have stops of their own in between.
+// lags too far, and there and at both ends the followers catch up. Then idle producers expire.
+// Groups have stops of their own in between.
 //
 // Errors: only failures of the simulation.
 //

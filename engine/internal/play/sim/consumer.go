@@ -82,7 +82,8 @@ func (c *Consumer) SeekToEnd(p *meta.Partition, latest bool, why Origin) Positio
 	leader := c.coordinator.cluster.LeaderOf(p)
 	offsets, _ := leader.Offsets()
 	if latest {
-		return c.position(p, Positioned{Offset: leader.Latest(c.ReadCommitted), Origin: why, Latest: true})
+		end := leader.Latest(c.ReadCommitted)
+		return c.position(p, Positioned{Offset: end, Origin: why, Latest: true})
 	}
 	return c.position(p, Positioned{Offset: offsets.Start, Origin: why})
 }

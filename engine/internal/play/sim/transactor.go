@@ -211,8 +211,8 @@ func (t *Transactor) SendOffsets(from *Consumer, partitions []*meta.Partition,
 
 // End commits or aborts the transaction, once its batches have their responses.
 //
-// Differs from Kafka: after INVALID_PRODUCER_EPOCH, Java's producer refuses a commit by itself. This
-// one asks, so that the coordinator is seen to refuse it.
+// Differs from Kafka: after INVALID_PRODUCER_EPOCH, Java's producer refuses a commit by itself.
+// This one asks, so that the coordinator is seen to refuse it.
 func (t *Transactor) End(commit bool, faults TxnFaults) (*Call, error) {
 	call, phase, mustBump := &Call{Kind: CallAbort}, Aborting, false
 	if commit {

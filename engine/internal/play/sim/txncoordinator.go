@@ -17,7 +17,9 @@ import (
 const TransactionsDir = broker.TransactionsTopic + "-0"
 
 // HasTransactions reports whether a Transactor has started.
-func (c *Cluster) HasTransactions() bool { return c.coordinator != nil && c.coordinator.txns != nil }
+func (c *Cluster) HasTransactions() bool {
+	return c.coordinator != nil && c.coordinator.txns != nil
+}
 
 // startTransactions prepares the coordinator and the brokers for the first Transactor.
 func (c *Cluster) startTransactions() error {
