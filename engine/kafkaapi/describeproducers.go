@@ -5,6 +5,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/errtext"
@@ -19,9 +20,8 @@ func (b *Broker) describeProducers(c call, req *kmsg.DescribeProducersRequest) (
 	var size responseSize
 	for _, t := range req.Topics {
 		result := kmsg.DescribeProducersResponseTopic{Topic: t.Topic}
-		refusal := cmp.Or(c.injected(t.Topic), meta.CheckName(t.Topic))
 		for _, index := range t.Partitions {
-			r := b.producersOf(t.Topic, index, refusal)
+			r := b.producersOf(t.Topic, index, c.injected(t.Topic))
 			bytes := entryBytes + len(nameOrEmpty(r.ErrorMessage)) + 2*entryBytes*len(r.ActiveProducers)
 			if err := size.add(partitionKey{t.Topic, index}, bytes); err != nil {
 				return nil, err
@@ -36,7 +36,9 @@ func (b *Broker) describeProducers(c call, req *kmsg.DescribeProducersRequest) (
 func (b *Broker) producersOf(topic string, index int32,
 	err error) (r kmsg.DescribeProducersResponseTopicPartition) {
 	t := b.core.Metadata().Topic(topic)
-	if t == nil {
+	if !kafkafmt.IsTopicName(topic) {
+		err = cmp.Or(err, meta.CheckName(topic))
+	} else if t == nil {
 		err = cmp.Or(err, broker.UnknownTopic(topic))
 	}
 	p := b.core.Partition(partitionOf(t, index))

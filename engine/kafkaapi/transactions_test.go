@@ -154,6 +154,20 @@ func TestRepeatedIDsCannotMultiplyAResponse(t *testing.T) {
 	}
 }
 
+// kafka-transactions find-hanging asks about every partition.
+func TestDescribeProducersCoversTheInternalTopics(t *testing.T) {
+	f := startGroups(t)
+	p := f.transactor("till-1", txn.V2)
+	p.commitOffset(0, 1)
+	r := ask[*kmsg.DescribeProducersResponse](f, &kmsg.DescribeProducersRequest{
+		Topics: []kmsg.DescribeProducersRequestTopic{{Topic: "__consumer_offsets", Partitions: []int32{0}},
+			{Topic: "__transaction_state", Partitions: []int32{0}}}})
+	if active := r.Topics[0].Partitions[0].ActiveProducers; firstCode(r) != 0 || len(active) != 1 ||
+		active[0].ProducerID != p.ID || active[0].CurrentTxnStartOffset != 0 {
+		t.Errorf("%+v", r)
+	}
+}
+
 // Kafka never answers such a request.
 func TestAPartitionNamedTwiceGetsOneMarker(t *testing.T) {
 	f := startGroups(t)
