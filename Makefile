@@ -10,11 +10,11 @@ FUZZTIME ?= 10s
 # Some shells leave the ~ in PREFIX=~/dir unexpanded.
 BINDIR = $(DESTDIR)$(patsubst ~%,$(HOME)%,$(PREFIX))/bin
 
-.PHONY: help serve build browsers dist edge edge-dev install package test test-all test-kafka test-groups lint bench fuzz fmt clean
+.PHONY: help serve build browsers dist edge edge-dev install package test test-all test-kafka test-groups test-transactions lint bench fuzz fmt clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
-	@sed -n 's/^\([a-z-]*\):.*## /\1|/p' $(MAKEFILE_LIST) | awk -F'|' '{printf "make %-11s %s\n", $$1, $$2}'
+	@sed -n 's/^\([a-z-]*\):.*## /\1|/p' $(MAKEFILE_LIST) | awk -F'|' '{printf "make %-17s %s\n", $$1, $$2}'
 
 # Not `go run`: it does not pass a termination signal on, and the server would stay.
 serve: ## build the site and serve it on 127.0.0.1 (PORT=8080, or the next free port)
@@ -55,6 +55,9 @@ test-kafka: ## compare with a real Apache Kafka 4.1.0; installs a JDK and Maven 
 
 test-groups: ## run seven clients' group consumers and 20 kills against klog serve; installs the clients
 	@go run ./scripts/ci groups
+
+test-transactions: ## run three clients' transactions, and Kafka Streams through 20 kills, against klog serve
+	@go run ./scripts/ci transactions
 
 browsers: ## run all browser tests (Chromium, Firefox, WebKit) and the site generator examples
 	@BROWSER_TESTS=all go run ./scripts/ci -all \

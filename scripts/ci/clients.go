@@ -13,6 +13,21 @@ var groupChecks = []step{
 	{"kills", "a group reads 100,000 records through 20 kills", (*session).groupKills},
 }
 
+// transactionChecks are `make test-transactions`.
+var transactionChecks = []step{
+	{"tools", "install a JDK, Maven and the Python clients", (*session).installTransactionTools},
+	{"clients", "the transactional producers of three clients", (*session).transactionClients},
+	{"streams", "Kafka Streams counts words through 20 kills", (*session).streamsKills},
+}
+
+func (s *session) installTransactionTools() error { return s.mustInstall(jdk, maven, kafkaPython) }
+
+func (s *session) transactionClients() error {
+	return s.withClients("all", "-v", "-run=^TestClientsRunTransactions")
+}
+
+func (s *session) streamsKills() error { return s.withClients("all", "-v", "-run=^TestStreams") }
+
 // installGroupTools fails if one is missing: the run would pass without the clients.
 func (s *session) installGroupTools() error {
 	return errors.Join(s.checkNode(), s.mustInstall(jdk, maven, kcat, kafkaPython))
@@ -38,8 +53,10 @@ func (s *session) groupClients() error {
 
 func (s *session) groupKills() error { return s.withClients("all", "-v", "-run=^TestGroup.*Kill") }
 
-func (s *session) javaClient() error {
-	return s.withClients("all", "-run=^TestClientsConsumeInAGroup$/^java$")
+// javaClients runs Streams with one kill of each side.
+func (s *session) javaClients() error {
+	return s.withClients("all", "-short", "-run=^TestClientsConsumeInAGroup$/^java$|"+
+		"^TestClientsRunTransactions$/^java-version-2$|^TestStreams")
 }
 
 // withClients runs tests of scripts/klog. They mostly wait for the clients' heartbeats and commit

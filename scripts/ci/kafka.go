@@ -11,7 +11,8 @@ var kafkaChecks = []step{
 	{"java", "install a JDK and Maven if they are missing", (*session).installJava},
 	{"start", "download Kafka, compile its drivers and start it", (*session).kafkaStarts},
 	{"suites", "wire, files, repairs, lessons and tools against Kafka", (*session).kafkaSuites},
-	{"consumer", "Java's group consumer against klog serve", (*session).javaClient},
+	{"consumer", "Java's consumer, transactions and Streams against klog serve",
+		(*session).javaClients},
 }
 
 // oldestJava is the oldest release that a Kafka 4 broker runs on.

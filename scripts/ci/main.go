@@ -4,6 +4,7 @@
 //	go run ./scripts/ci [-all] [-only NAME,NAME…] [-list]
 //	go run ./scripts/ci kafka
 //	go run ./scripts/ci groups
+//	go run ./scripts/ci transactions
 //	go run ./scripts/ci bench
 //	go run ./scripts/ci fuzz [-time 10s] [-only TARGET,TARGET…] [-workers N] [-list]
 //
@@ -54,7 +55,8 @@ var errMissingTool = errors.New("missing tool")
 var errUsage = errors.New("usage error")
 
 // otherLists are the checks outside the two tiers, by the first argument that selects them.
-var otherLists = map[string][]step{"bench": benchmarks, "kafka": kafkaChecks, "groups": groupChecks}
+var otherLists = map[string][]step{"bench": benchmarks, "kafka": kafkaChecks, "groups": groupChecks,
+	"transactions": transactionChecks}
 
 func run(ctx context.Context, args []string, stdout io.Writer) error {
 	if len(args) > 0 && args[0] == "fuzz" {

@@ -38,15 +38,18 @@ var (
 		[]string{"webkit2gtk-driver", "xvfb", "xauth"},
 		"install WebKitWebDriver and xvfb-run (Linux only)"}
 	kcat        = need{"kcat", onPath("kcat"), []string{"kcat"}, "install kcat"}
-	kafkaPython = need{"kafka-python", func(s *session) bool { return s.python() != "" },
-		[]string{"python3-kafka", "python3-snappy", "python3-lz4", "python3-zstandard"},
-		"install kafka-python and its codecs, or set KAFKA_PYTHON to a Python that has them"}
+	kafkaPython = need{"a Python client", func(s *session) bool { return s.python() != "" },
+		[]string{"python3-kafka", "python3-snappy", "python3-lz4", "python3-zstandard",
+			"python3-confluent-kafka"},
+		"install kafka-python, its codecs and confluent-kafka, or set KAFKA_PYTHON to a Python " +
+			"that has them"}
 )
 
-// python returns a Python that has kafka-python, or "". Debian's may not be the first on the PATH.
+// python returns a Python that has both clients, or "". Debian's may not be the first on the PATH.
 func (s *session) python() string {
+	const imports = "import kafka, lz4, snappy, zstandard, confluent_kafka"
 	for _, name := range []string{cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3"), "/usr/bin/python3"} {
-		if _, err := s.ask(program(name, "-c", "import kafka, lz4, snappy, zstandard")); err == nil {
+		if _, err := s.ask(program(name, "-c", imports)); err == nil {
 			return name
 		}
 	}

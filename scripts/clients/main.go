@@ -1,8 +1,10 @@
-// Command clients runs the usual group consumer of a Go client library, for the tests in
-// scripts/klog. It is a module of its own, so that the main one does not require these libraries.
+// Command clients drives Go client libraries for the tests in scripts/klog. It is a module of its
+// own, so that the main one does not require these libraries.
 //
 //	clients franz-go|sarama|kafka-go ADDRESS GROUP TOPIC
+//	clients transactions ADDRESS
 //
+// transactions.go describes the second form. The first runs the library's usual group consumer.
 // Every client's driver behaves alike. It keeps the library's default settings, but starts at the
 // earliest offset, and prints each record's value on a line. When standard input ends, it closes
 // the consumer and exits with status 0. The other drivers are kcat.sh and kafka_python.py here,
@@ -26,8 +28,15 @@ var drivers = map[string]func(ctx context.Context, addr, group, topic string) er
 	"franz-go": runFranzGo, "sarama": runSarama, "kafka-go": runKafkaGo}
 
 func main() {
+	if len(os.Args) == 3 && os.Args[1] == "transactions" {
+		if err := runTransactions(os.Args[2]); err != nil {
+			log.Fatal(err)
+		}
+		return
+	}
 	if len(os.Args) != 5 || drivers[os.Args[1]] == nil {
-		log.Fatal("usage: clients franz-go|sarama|kafka-go ADDRESS GROUP TOPIC")
+		log.Fatal("usage: clients franz-go|sarama|kafka-go ADDRESS GROUP TOPIC\n" +
+			"       clients transactions ADDRESS")
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	go func() {

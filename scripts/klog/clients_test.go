@@ -20,16 +20,18 @@ func needClients(t *testing.T) {
 	}
 }
 
-// allClients reports whether to add the slow tests of groups, as make test-groups does: Java, the
-// Go clients and 20 kills.
+// allClients reports whether to add the slow tests, as make test-groups and make test-transactions
+// do: Java, the Go clients' groups and 20 kills.
 func allClients() bool { return os.Getenv("KLOG_TEST_CLIENTS") == "all" }
+
+func python() string { return cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3") }
 
 // shell runs commands that are written for the default address against b.
 func (b *liveBroker) shell(t *testing.T, script string) (stdout, stderr string, err error) {
 	t.Helper()
 	modules, _ := filepath.Abs("../../site/node_modules")
 	script = strings.NewReplacer("127.0.0.1:9092", b.addr,
-		"python3 ", cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3")+" ").Replace(script)
+		"python3 ", python()+" ").Replace(script)
 	cmd := exec.CommandContext(within(t), "sh", "-ec", script)
 	var out, errs strings.Builder
 	cmd.Dir, cmd.Stdout, cmd.Stderr = cmp.Or(b.cmd.Dir, t.TempDir()), &out, &errs
@@ -89,14 +91,6 @@ func TestClientsProduceAndConsumeWithEachCodec(t *testing.T) {
 			wantCodec(t, dir, "t", r.codec)
 			wantVerified(t, dir)
 		})
-	}
-}
-
-func TestClientsFailOnTransactionsWithoutRetrying(t *testing.T) {
-	needClients(t)
-	out, errs, err := serveBroker(t).shell(t, "kcat -b 127.0.0.1:9092 -P -t t -X transactional.id=x")
-	if err == nil || !strings.Contains(out+errs, "transactions are not supported") {
-		t.Errorf("%v\n%s%s", err, out, errs)
 	}
 }
 

@@ -5,15 +5,9 @@ package main
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"io"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -21,9 +15,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
-
-	"kaenlog/scripts/internal/procgroup"
-	"kaenlog/scripts/internal/realkafka"
 )
 
 // testGroup is group g, which reads topic t, as an administrator sees it.
@@ -38,7 +29,12 @@ type testGroup struct {
 }
 
 func serveGroup(t *testing.T, partitions int32, args ...string) *testGroup {
-	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
+	return serveGroupFor(t, 4*time.Minute, partitions, args...)
+}
+
+// serveGroupFor is serveGroup for a test that gives up after limit.
+func serveGroupFor(t *testing.T, limit time.Duration, partitions int32, args ...string) *testGroup {
+	ctx, cancel := context.WithTimeout(t.Context(), limit)
 	t.Cleanup(cancel)
 	g := &testGroup{t: t, ctx: ctx, dir: t.TempDir(), partitions: partitions}
 	g.args = append(args, "--dir", g.dir, "--partitions", fmt.Sprint(partitions))
@@ -55,7 +51,7 @@ func (g *testGroup) start() {
 	}
 	g.liveBroker = serveBroker(g.t, args...)
 	g.admin = g.client(g.t, kgo.RecordPartitioner(kgo.ManualPartitioner()),
-		kgo.DefaultProduceTopic("t"))
+		kgo.DefaultProduceTopic("t"), kgo.ClientID(testClientID))
 }
 
 func (g *testGroup) must(err error) {
@@ -155,106 +151,6 @@ func (g *testGroup) produce(from, to int) {
 		}
 	}
 	g.must(g.admin.ProduceSync(g.ctx, records...).FirstErr())
-}
-
-// goDriver builds the driver of the Go clients.
-var goDriver = sync.OnceValues(func() (string, error) {
-	path, _ := filepath.Abs("../../.build/tools/clients")
-	out, err := exec.Command("go", "-C", "../clients", "build", "-o", path, ".").CombinedOutput()
-	if err != nil {
-		return "", fmt.Errorf("building scripts/clients: %w\n%s", err, out)
-	}
-	return path, nil
-})
-
-// driverCommand returns the start of the command line of a client's driver, which
-// scripts/clients/main.go describes.
-func driverCommand(client string) ([]string, error) {
-	switch client {
-	case "librdkafka":
-		return []string{"sh", "../clients/kcat.sh"}, nil
-	case "kafka-python":
-		python := cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3")
-		return []string{python, "../clients/kafka_python.py"}, nil
-	case "kafkajs":
-		return []string{"node", "../../site/tests/clients/kafkajs.js"}, nil
-	case "java":
-		cmd, err := realkafka.Java("GroupConsumer")
-		if err != nil {
-			return nil, err
-		}
-		return cmd.Args, nil
-	}
-	path, err := goDriver()
-	return []string{path, client}, err
-}
-
-// driver is a running consumer of one client library.
-type driver struct {
-	g              *testGroup
-	client         string
-	stdin          io.Closer
-	stdout, stderr lines
-	exited         chan struct{}
-	err            error // set when exited is closed
-}
-
-func (g *testGroup) startDriver(client string, settings ...string) *driver {
-	g.t.Helper()
-	args, err := driverCommand(client)
-	g.must(err)
-	cmd := exec.CommandContext(g.ctx, args[0],
-		slices.Concat(args[1:], []string{g.addr, "g", "t"}, settings)...)
-	procgroup.CancelWith(cmd, syscall.SIGKILL)
-	d := &driver{g: g, client: client, exited: make(chan struct{})}
-	cmd.Stdout, cmd.Stderr = &d.stdout, &d.stderr
-	d.stdin, err = cmd.StdinPipe()
-	g.must(errors.Join(err, cmd.Start()))
-	go func() {
-		defer close(d.exited)
-		d.err = cmd.Wait()
-	}()
-	g.t.Cleanup(func() {
-		if <-d.exited; g.t.Failed() {
-			g.t.Logf("%s read %q, and ended with %v:\n%s", client, d.read(), d.err, &d.stderr.text)
-		}
-	})
-	return d
-}
-
-// read returns the values that the consumer has printed, sorted.
-func (d *driver) read() []string {
-	d.stdout.mu.Lock()
-	defer d.stdout.mu.Unlock()
-	return slices.Sorted(strings.FieldsSeq(d.stdout.text.String()))
-}
-
-func (d *driver) awaitValues(want []string) {
-	d.g.t.Helper()
-	d.g.await(func() error {
-		select {
-		case <-d.exited:
-			d.g.t.Fatalf("%s ended by itself\n%s", d.client, d.g.stop(d.g.t))
-		default:
-		}
-		for _, value := range want {
-			if !slices.Contains(d.read(), value) {
-				return fmt.Errorf("%s has not read %s", d.client, value)
-			}
-		}
-		return nil
-	})
-}
-
-// close closes the consumer, which must have read these values, once each, and no others.
-func (d *driver) close(want ...[]string) {
-	d.g.t.Helper()
-	d.stdin.Close()
-	<-d.exited
-	all := slices.Sorted(slices.Values(slices.Concat(want...)))
-	if d.err != nil || !slices.Equal(d.read(), all) {
-		d.g.t.Fatalf("%s must read %q and exit with status 0", d.client, all)
-	}
 }
 
 // A name such as java+sarama is a mixed group, which the first client leads.
