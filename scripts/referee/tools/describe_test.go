@@ -19,7 +19,7 @@ var replacements = []struct {
 	{regexp.MustCompile(`(TopicId|Cluster ID): \S+`), "$1: (id)"},
 	{regexp.MustCompile(`(executing topic command : |failed due to \S+Exception: ).+`), "${1}(text)"},
 	{regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`), "(uuid)"},
-	{regexp.MustCompile(`(Timestamp":|CreateTime: )\d{13}`), "${1}(time)"},
+	{regexp.MustCompile(`(Timestamp(?:Ms)?["=:]+|CreateTime: )\d{13}`), "${1}(time)"},
 	// The formatters end no line.
 	{regexp.MustCompile(`\}\{"key"`), "}\n{\"key\""},
 	// Kafka's batches depend on timing, and so do the sequences, which no producer has set.
@@ -41,6 +41,9 @@ func (b *target) describe(tool string, r realkafka.ToolResult) (facts recording.
 	if tool == "kafka-consumer-groups" { // the widths of its columns depend on the port
 		out = regexp.MustCompile(` +`).ReplaceAllString(out, " ")
 		out = strings.ReplaceAll(out, b.addr+" ("+b.nodeID+")", "(self)")
+	}
+	if out = b.nameProducers(out); tool == "kafka-transactions" {
+		out = b.transactionsTable(out)
 	}
 	for _, r := range replacements {
 		out = r.pattern.ReplaceAllString(out, r.with)

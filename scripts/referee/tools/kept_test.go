@@ -31,8 +31,11 @@ var suite = &referee.Suite{Name: "tools", Kept: map[string]func(referee.Diff) bo
 			`offsets.retention.minutes|max.groups(.bytes)?)( \w+)?; .*`,
 		`.* --broker NODE --all; line 1: (group.initial.rebalance.delay.ms|`+
 			`offsets.topic.(num.partitions|replication.factor)) synonyms; .*`),
-	"offsets-topic": like(`.* --topic __consumer_offsets; line 1: ` +
-		`(segment.bytes; 104857600; 8388608|max.message.bytes; NONE; 5242880)`),
+	"offsets-topic": like(
+		`.* --topic __(consumer_offsets|transaction_state); line 1: `+
+			`(segment.bytes; 104857600; 8388608|max.message.bytes; NONE; 5242880)`,
+		`.* --topic __transaction_state; line 1: (compression.type; uncompressed; producer|`+
+			`unclean.leader.election.enable; false; NONE)`),
 	"broker-configs": like(
 		`.*; line \d+: min.insync.replicas(( sensitive)?; \w+; NONE| synonyms; \{DYNAMIC_DEFAULT.*)`,
 		`.* --broker NODE --all; line 1: .*; NONE`,

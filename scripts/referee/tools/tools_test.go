@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -29,6 +30,14 @@ type target struct {
 	addr, nodeID, dir string
 	settle            func() error // waits until a command's changes are visible
 	member            *kgo.Client
+
+	producers     map[string]*kgo.Client // by transactional id
+	producerNames map[string]string      // by producer id
+}
+
+func newTarget(addr, nodeID, dir string, settle func() error) *target {
+	return &target{addr: addr, nodeID: nodeID, dir: dir, settle: settle,
+		producers: map[string]*kgo.Client{}, producerNames: map[string]string{}}
 }
 
 func TestToolsPrintWhatTheyPrintWithKafka(t *testing.T) {
@@ -45,11 +54,10 @@ func TestToolsPrintWhatTheyPrintWithKafka(t *testing.T) {
 	}
 	defer tools.Close()
 	klog, dir := buildKlog(t), t.TempDir()
-	ours := &target{addr: startKlog(t, klog, dir), nodeID: "0", dir: dir,
-		settle: func() error { return nil }}
+	ours := newTarget(startKlog(t, klog, dir), "0", dir, func() error { return nil })
 	broker := referee.StartBroker(t, realkafka.Options{
 		Settings: map[string]string{"broker.session.timeout.ms": "20000"}})
-	kafka := &target{addr: broker.Addr, nodeID: "1", dir: broker.LogDir, settle: broker.Settle}
+	kafka := newTarget(broker.Addr, "1", broker.LogDir, broker.Settle)
 	for i, command := range strings.Split(string(session), "\n") {
 		if command != "" && command[0] != '#' {
 			suite.Compare(t, fmt.Sprintf("session.txt:%d: %s", i+1, command),
@@ -118,9 +126,13 @@ func (b *target) run(t *testing.T, tools *realkafka.Tools, command string) recor
 	case "leave":
 		b.member.Close()
 		return recording.Facts{{Key: "member", Value: "closed"}}
+	case "begin":
+		return done(t, command, b.begin(t.Context(), args[1], args[2], args[3:]))
+	case "commit", "abort":
+		return done(t, command, b.end(t.Context(), args[1], args[0] == "commit"))
 	case "kafka-dump-log":
 	default:
-		args = append(args, "--bootstrap-server", b.addr)
+		args = slices.Insert(args, 1, "--bootstrap-server", b.addr)
 	}
 	result, err := tools.Run(args[0], strings.ReplaceAll(input+"|", "|", "\n"), args[1:]...)
 	if err == nil {
@@ -134,4 +146,11 @@ func (b *target) run(t *testing.T, tools *realkafka.Tools, command string) recor
 			result.Stderr)
 	}
 	return b.describe(args[0], result)
+}
+
+func done(t *testing.T, command string, err error) recording.Facts {
+	if err != nil {
+		t.Fatalf("%s: %v", command, err)
+	}
+	return recording.Facts{{Key: "producer", Value: "done"}}
 }
