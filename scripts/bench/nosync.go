@@ -24,9 +24,13 @@ func (b *bench) unsyncedTargets() ([]brokers.Target, error) {
 	if err == nil {
 		_, err = b.klogVersions()
 	}
-	klog := brokers.Klog(filepath.Join(b.binaries(thisTree), "klog"), 1,
-		"--config", fmt.Sprint("flush.messages=", int64(math.MaxInt64)))
-	return []brokers.Target{klog.Target(b.ctx, thisTree, b.dir), shipped}, err
+	return []brokers.Target{b.unsyncedKlog(), shipped}, err
+}
+
+// unsyncedKlog needs the binary that klogVersions builds.
+func (b *bench) unsyncedKlog() brokers.Target {
+	return brokers.Klog(filepath.Join(b.binaries(thisTree), "klog"), 1, "--config",
+		fmt.Sprint("flush.messages=", int64(math.MaxInt64))).Target(b.ctx, thisTree, b.dir)
 }
 
 // unsynced measures producers that wait for each ack, with no fsync on either side.

@@ -42,6 +42,8 @@ var parts = []part{
 	{"restart", "klog serve: a start on a large segment", serveTable, false, (*bench).restarts},
 	{"tcp", "klog serve: produce compared with " + release + ", and to 16 partitions", serveTable,
 		false, (*bench).overTCP},
+	{"aborts", "klog serve: read_committed after 100,000 aborts", serveTable, false, (*bench).aborts},
+	{"transactions", "klog serve: transactions", serveTable, true, (*bench).transactions},
 	// Last, because they share a JVM that runs until the end.
 	{"serve", "klog serve: producers that wait for acks", serveTable, true, (*bench).besideOthers},
 	{"nosync", "klog serve: the same without fsync", serveTable, true, (*bench).unsynced},

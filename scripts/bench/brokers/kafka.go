@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -41,17 +42,21 @@ type Kafka struct {
 }
 
 // StartKafka starts Kafka in a new directory below dir.
-func StartKafka(dir string) (*Kafka, error) {
+func StartKafka(dir string) (*Kafka, error) { return StartKafkaWith(dir, nil) }
+
+// StartKafkaWith is StartKafka with further server properties.
+func StartKafkaWith(dir string, more map[string]string) (*Kafka, error) {
 	at, remove, err := plain.Dir(dir)
 	if err != nil {
 		return nil, err
 	}
-	broker, err := realkafka.Start(realkafka.Options{Dir: at, Benchmark: true,
-		Settings: map[string]string{
-			// By default the files of a deleted topic stay for a minute or more.
-			"log.initial.task.delay.ms":   "100",
-			"log.segment.delete.delay.ms": "100",
-		}})
+	settings := map[string]string{
+		// By default the files of a deleted topic stay for a minute or more.
+		"log.initial.task.delay.ms":   "100",
+		"log.segment.delete.delay.ms": "100",
+	}
+	maps.Copy(settings, more)
+	broker, err := realkafka.Start(realkafka.Options{Dir: at, Benchmark: true, Settings: settings})
 	if err != nil {
 		return nil, errors.Join(err, remove())
 	}
