@@ -27,6 +27,7 @@
 //	│   │ producer.Table.Judge   APPEND, DUPLICATE or OUT_OF_ORDER_SEQUENCE_NUMBER
 //	│   │ batch.Batch.Stamp      offsets and leader epoch, on a copy
 //	│   │ segment.Log.Append     rolls if it must, writes, indexes
+//	│   │ transactions.observe   opens or ends a transaction, if the batch is part of one
 //	│   │ producer.Table.Update  the window of five batches
 //	│   └
 //	│                            then, for each batch:
@@ -67,6 +68,14 @@
 // broker/coordinator.go appends its records to __consumer_offsets, and answers once they are
 // synced. The members are real clients or, in a scenario, sim's, whose leader uses assignor.
 //
+// # Transactions
+//
+// txn is their coordinator, a state machine whose records go to __transaction_state. It ends a
+// transaction with a marker in each partition, through partition.Partition.AppendMarker. A
+// partition follows the open ones in its producer state, and lists the aborted ones in txnindex. A
+// read_committed fetch stops at the last stable offset, and gets that list with its records: the
+// client drops the aborted ones.
+//
 // # Scenarios
 //
 // syntax parses a script, and scenario runs it on sim and writes the transcript. story turns sim's
@@ -96,6 +105,6 @@
 //
 // # What is not here
 //
-// There is no consensus protocol or transaction. The engine has no clock, random source
-// or file system of its own: all three are given to it.
+// There is no consensus protocol. The engine has no clock, random source or file system of its own:
+// all three are given to it.
 package engine

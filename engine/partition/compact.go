@@ -76,6 +76,9 @@ func (p *Partition) Compact(c Compaction) (CompactionReport, error) {
 	var spans []segment.Span
 	if err := p.change(func() error {
 		spans, cfg.NowMs, cfg.End = p.log.Spans(), p.cfg.NowMs(), p.LastStableOffset()
+		if p.cfg.RestartAsKafka { // what lies below the log start is not dirty
+			p.cleaned = max(p.cleaned, p.log.Start())
+		}
 		cfg.LastBatches = p.lastBatches(p.HighWatermark())
 		cfg.Transactions = p.endedTransactions(cfg.End)
 		return nil
@@ -123,6 +126,9 @@ func (p *Partition) lastBatches(highWatermark int64) map[int64]bool {
 
 // endedTransactions returns what a pass up to end needs to know about transactions, or nil if they
 // are off. p.mu is held.
+//
+// Differs from Kafka: it takes the records of a transaction that was aborted below the log start
+// for committed ones. Here they are removed, because the log start may be lower after a restart.
 func (p *Partition) endedTransactions(end int64) *cleaner.Transactions {
 	if !p.cfg.Transactions {
 		return nil

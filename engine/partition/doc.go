@@ -15,7 +15,11 @@
 //	read.go, lookup.go        reads below the high watermark
 //	replica.go, truncate.go   what leaders and followers need: copying batches, and truncation
 //	retention.go, compact.go  cleaning
-//	producers.go              snapshots and expiry of the windows
+//	producerstate.go          what is known about each producer, and its expiry
+//	producers.go              snapshots of that
+//	transactions.go           the rules for transactional batches and markers
+//	txnstate.go, stable.go    open and aborted transactions; the last stable offset
+//	txnrecovery.go            how they are rebuilt from snapshots, .txnindex files and the log
 //
 // Retain, Compact, TruncateTo and ResetTo remove records. They run one at a time, and only when
 // they are called: the partition has no timer.

@@ -102,10 +102,6 @@ type ProduceRules struct {
 	// FromCoordinator checks only the batch's epoch. The group coordinator writes for a producer
 	// without knowing its sequences, and gives every batch the sequence 0.
 	FromCoordinator bool
-
-	// Guard refuses the batch with INVALID_TXN_STATE if its producer has got a marker since. Take it
-	// before checking that the transaction is open, or a late batch could begin one that never ends.
-	Guard Guard
 }
 
 // correctedBatches spares an allocation for each batch of a client that never sets the field.
@@ -196,8 +192,8 @@ func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {
 			r.Verdict, r.Judged = v, true
 			return r
 		}
-		if err := p.checkTransaction(sent, rules); err != nil {
-			return p.refuse(err)
+		if !sent.IsTransactional() && p.txns.isOpen(sent.ProducerID()) {
+			return p.refuse(errInTransaction)
 		}
 	}
 	if p.cfg.Admit != nil {

@@ -13,7 +13,7 @@ import (
 type stability struct {
 	used      bool
 	firstOpen int64      // the first offset of the oldest open transaction, or noOffset
-	ended     []endedTxn // those whose markers the high watermark may not have passed, oldest first
+	ended     []endedTxn // those whose markers the high watermark may not have passed
 	aborted   *txnindex.Index
 
 	firstUnstable int64 // the lowest first offset of them all, or noOffset
@@ -70,10 +70,11 @@ func (p *Partition) publishTransactions() {
 func (p *Partition) republishTransactions() {
 	p.pubMu.Lock()
 	defer p.pubMu.Unlock()
-	t := &p.txns
-	p.stable = stability{used: t.used || p.stable.used, firstOpen: t.firstOpen(), ended: t.ended,
-		aborted: t.aborted, traced: p.stable.traced}
-	t.ended = nil
+	s, t, end := &p.stable, &p.txns, p.log.End()
+	// After a truncation, the replay has not met the markers below its snapshot.
+	s.ended = slices.DeleteFunc(s.ended, func(e endedTxn) bool { return e.marker >= end })
+	s.ended, t.ended = append(s.ended, t.ended...), nil
+	s.used, s.firstOpen, s.aborted = s.used || t.used, t.firstOpen(), t.aborted
 	p.findUnstable()
 }
 

@@ -16,8 +16,6 @@ import (
 var (
 	errInTransaction = kerr.New(kerr.InvalidTxnState,
 		"the producer has an open transaction here, so its batch must be transactional")
-	errTransactionEnded = kerr.New(kerr.InvalidTxnState,
-		"the transaction ended before its batch was appended")
 	errCoordinatorFenced = kerr.New(kerr.TransactionCoordinatorFenced,
 		"the marker is from an earlier coordinator")
 	errInvalidMarker = kerr.New(kerr.InvalidRecord,
@@ -98,8 +96,7 @@ func (p *Partition) ProducerEpoch(id int64) int16 {
 func (p *Partition) InTransaction(id int64, epoch int16) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	s := p.txns.producers[id]
-	return s != nil && s.first >= 0 && s.epoch == epoch
+	return p.txns.isOpen(id) && p.txns.producers[id].epoch == epoch
 }
 
 // attempt is the lowest sequence with which a producer has tried to begin a transaction, since its
@@ -154,35 +151,6 @@ func (p *Partition) judgeTransactional(v producer.Verdict, b batch.Batch,
 		}
 	}
 	return v
-}
-
-// checkTransaction returns why a batch that is in sequence does not fit its producer's transaction.
-//
-// Source: ProducerAppendInfo.appendDataBatch and UnifiedLog.analyzeAndValidateProducerState, 4.1.0.
-func (p *Partition) checkTransaction(b batch.Batch, rules *ProduceRules) error {
-	switch s := p.txns.producers[b.ProducerID()]; {
-	case s == nil:
-	case !b.IsTransactional() && s.first >= 0:
-		return errInTransaction
-	case rules.Guard.set && s.marker >= rules.Guard.logEnd:
-		return errTransactionEnded
-	}
-	return nil
-}
-
-// Guard is a moment in a partition's log: see ProduceRules.Guard. The zero value guards nothing.
-//
-// Source: VerificationGuard, 4.1.0.
-type Guard struct {
-	set    bool
-	logEnd int64
-}
-
-// Guard returns the present moment.
-func (p *Partition) Guard() Guard {
-	p.mu.Lock() // a marker is in the log before it is in the producer state
-	defer p.mu.Unlock()
-	return Guard{true, p.log.End()}
 }
 
 // writeTransactional is write for a batch that changes the state of transactions.

@@ -55,6 +55,11 @@ func (t *transactions) concerns(b batch.Batch) bool {
 	return b.HasProducerID() && (b.IsTransactional() || t.producers[b.ProducerID()] != nil)
 }
 
+func (t *transactions) isOpen(id int64) bool {
+	s := t.producers[id]
+	return s != nil && s.first >= 0
+}
+
 func (t *transactions) firstOpen() int64 {
 	if len(t.open) == 0 {
 		return noOffset

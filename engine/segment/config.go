@@ -29,9 +29,10 @@ type Config struct {
 	RollByTimestamp bool
 
 	// RestartAsKafka makes the files after a restart equal Kafka's. Close completes the active
-	// segment's time index, and the index interval is counted from the restart. A segment without
-	// timestamps ages from its file's modification time, so the broker's clock must be the file
-	// system's. Open observes no older segment, so a partition ignores this without Snapshots.
+	// segment's time index, and the index interval is counted from the restart or a truncation. A
+	// segment without timestamps ages from its file's modification time, so the broker's clock must
+	// be the file system's. Open observes no older segment, so a partition ignores this without
+	// Snapshots or Transactions.
 	RestartAsKafka bool
 
 	// CleanStop says that the active segment's indexes are as Close left them with RestartAsKafka.

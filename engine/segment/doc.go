@@ -13,8 +13,9 @@
 // that of an entry which points into a record's value in which a whole batch stands, with a
 // right CRC and the very offset of the entry.
 //
-// Other files in the directory are left alone, except those of a compaction (C1 to C4). A directory
-// has one writer at a time: on OS files, Open locks it. OpenReadOnly needs no lock.
+// Other files in the directory are left alone, except those of a compaction (C1 to C4). The
+// partition keeps the .snapshot and .txnindex files. A directory has one writer at a time: on OS
+// files, Open locks it. OpenReadOnly needs no lock.
 //
 // Differs from Kafka: it locks a whole data root, not each partition.
 //
@@ -130,7 +131,7 @@
 //	C4  The .deleted files are removed, and then the marker.
 //
 // Package crashfs enumerates all of this in operations_test.go, matrix_test.go and
-// cleaning_test.go, through the broker.
+// cleaning_test.go, through the broker. txnlog_test.go does the same for the .txnindex files.
 //
 // Source: LogSegment, OffsetIndex and TimeIndex under
 // storage/src/main/java/org/apache/kafka/storage/internals/log/, 4.1.0.

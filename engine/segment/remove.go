@@ -139,6 +139,9 @@ func (l *Log) cutActive(idx *indexes, from int64, to mark) error {
 	if err != nil {
 		return err
 	}
+	if l.cfg.RestartAsKafka {
+		idx.bytesSinceEntry = 0
+	}
 	l.mu.Lock()
 	s.older, s.left, s.next, s.idx, s.size = false, false, -1, idx, to.size
 	s.label = l.cfg.segmentLabel(s.base)

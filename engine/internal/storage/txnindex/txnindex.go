@@ -43,6 +43,8 @@ type Index struct {
 	dir   string
 	files map[string]content // by name
 
+	namesUnsynced bool // a file was created or removed since the directory was last synced
+
 	mu      sync.RWMutex
 	entries []Entry // by LastOffset
 }
@@ -106,8 +108,8 @@ func (x *Index) read(e vfs.Entry, base int64) error {
 	return err
 }
 
-// Empty reports whether the index has neither an entry nor a file.
-func (x *Index) Empty() bool { return len(x.entries) == 0 && len(x.files) == 0 }
+// Empty reports whether the index has neither an entry nor a file, even after a crash.
+func (x *Index) Empty() bool { return len(x.entries)+len(x.files) == 0 && !x.namesUnsynced }
 
 // search returns the position of the first entry whose marker is at or above offset.
 func (x *Index) search(offset int64) int {
@@ -151,7 +153,7 @@ func (x *Index) WriteLast(base int64) error {
 	}
 	open := x.fs.OpenAppend
 	if !exists {
-		open = x.fs.Create
+		open, x.namesUnsynced = x.fs.Create, true
 	}
 	x.files[name] = content{}
 	f, err := open(path.Join(x.dir, name))
@@ -201,7 +203,7 @@ func (x *Index) Save(bases []int64) error {
 		return nil
 	}
 	x.Keep(0, bases[0], nil)
-	wanted, namesChanged := map[string]bool{}, false
+	wanted := map[string]bool{}
 	for i, base := range bases {
 		entries := x.entries[x.search(base):]
 		if i+1 < len(bases) {
@@ -209,7 +211,7 @@ func (x *Index) Save(bases []int64) error {
 		}
 		if len(entries) > 0 {
 			name := segment.FileName(base, Suffix)
-			wanted[name], namesChanged = true, namesChanged || x.files[name].unsynced
+			wanted[name] = true
 			if err := x.save(name, entries); err != nil {
 				return err
 			}
@@ -218,7 +220,7 @@ func (x *Index) Save(bases []int64) error {
 	var obsolete []string
 	for name := range x.files {
 		if !wanted[name] {
-			obsolete, namesChanged = append(obsolete, name), true
+			obsolete, x.namesUnsynced = append(obsolete, name), true
 		}
 	}
 	slices.Sort(obsolete)
@@ -228,10 +230,12 @@ func (x *Index) Save(bases []int64) error {
 		}
 		delete(x.files, name)
 	}
-	if !namesChanged {
+	if !x.namesUnsynced {
 		return nil
 	}
-	return x.fs.SyncDir(x.dir)
+	err := x.fs.SyncDir(x.dir)
+	x.namesUnsynced = err != nil
+	return err
 }
 
 // save makes a file hold the entries durably, apart from its name if WriteLast created it.
