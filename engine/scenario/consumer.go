@@ -152,7 +152,7 @@ func (s *Session) restartConsumer(name string, cmd *command) error {
 		c.member, c.run = nil, coordinator.NewConsumer(name)
 		c.run.ReadCommitted, c.unstable = readsCommitted, map[*meta.Partition]bool{}
 	}
-	if s.groups[c.run.Group] == nil {
+	if s.tell().SetIsolation(name, readsCommitted); s.groups[c.run.Group] == nil {
 		s.groups[c.run.Group] = &ledger{seen: map[identity]bool{}}
 	}
 	s.consumer, c.group, c.topics, c.positions = c, s.groups[c.run.Group], nil, c.run.Positions
@@ -367,6 +367,7 @@ func (s *Session) passOn(cmd *command, c *consumer, records []polledRecord) *Err
 		for _, r := range records {
 			s.sms.add(syntax.Quote(r.value))
 		}
+		s.tell().SentSMS()
 		s.print("SMS", sendsSMS, c.name, valuesOf(records))
 	}
 	if len(records) == 0 || !cmd.Has("--to") {

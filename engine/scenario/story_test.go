@@ -52,6 +52,7 @@ func truthOf(s *Session) (all truth) {
 		}
 	}
 	groupFacts(s, fact)
+	transactionFacts(s, fact)
 	slices.Sort(all.facts)
 	all.facts = slices.Compact(all.facts) // after a reset, a consumer may poll a record again
 	return all
@@ -103,7 +104,7 @@ func factsOf(state storytest.State) (facts []string) {
 		fact("window", w["replica"], w["producerId"], w["epoch"], ranges)
 	}
 	for _, a := range state["assignments"] {
-		if a["standing"] == "moving" {
+		if a["standing"] == "moving" || a["position"] == nil {
 			continue
 		}
 		committed := any(-1)
@@ -119,6 +120,7 @@ func factsOf(state storytest.State) (facts []string) {
 		}
 	}
 	groupFactsOf(state, fact)
+	transactionFactsOf(state, fact)
 	slices.Sort(facts)
 	return slices.Compact(facts)
 }

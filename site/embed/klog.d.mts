@@ -916,7 +916,7 @@ export interface StoryTables {
   /** What processing a record did outside Kafka, such as an SMS. No abort removes a row. */
   effects: {
     actor: string; record: string;
-    /** The script's name for it. */
+    /** What it is, such as "SMS". */
     name: string;
     /** True if the same effect had happened for this record before. */
     repeated: boolean;

@@ -23,11 +23,16 @@ type actor struct {
 	logs     []*log
 	starting *event       // until it has opened its logs
 	request  *sim.Request // the last one that it received
+	marker   incomingMarker
 	parked   []*parked
 
 	producerID int64
-	reader     reader
-	member     *member // nil unless it is a consumer in a group
+	txn        *transactor // nil unless it is a transactional producer
+	asked      *event      // its last request to the coordinator
+
+	reader         reader
+	readsCommitted bool
+	member         *member // nil unless it is a consumer in a group
 }
 
 func (a *actor) row() row { return row{"actors", a.id} }
@@ -92,6 +97,7 @@ func (s *Story) addPartition(e *event, m *meta.Partition) {
 	for _, n := range s.cluster.Nodes() {
 		l := &log{Replica: n.Replica(m), id: n.Name + "/" + p.id, broker: s.broker(n.ID), partition: p,
 			lost: map[place]*recordCopy{}, windows: map[int64]window{}}
+		l.unmarked = map[int64][]*stored{}
 		p.replicas, l.broker.logs = append(p.replicas, l), append(l.broker.logs, l)
 	}
 	p.leader = p.replicas[m.Leader]
@@ -100,6 +106,9 @@ func (s *Story) addPartition(e *event, m *meta.Partition) {
 	for _, l := range p.replicas {
 		s.add(e, l.row(), "actor", l.broker.id, "partition", p.id, "logStart", 0, "logEnd", 0,
 			"highWatermark", 0, "swap", nil)
+		if s.hasTransactions {
+			s.set(e, l.row(), "lastStable", 0)
+		}
 		s.touch(e, l)
 	}
 }

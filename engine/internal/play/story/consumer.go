@@ -1,7 +1,6 @@
 package story
 
 import (
-	"math"
 	"slices"
 	"strings"
 
@@ -19,6 +18,7 @@ type reader struct {
 	polled    []*read           // in the order in which it processes them
 	forgotten map[address]*read // what was polled at its last restart
 	hasSought bool              // since its last start
+	start     *event
 
 	responses map[*partition]*event // the last fetch response, until Polled completes it
 }
@@ -66,6 +66,8 @@ func (s *Story) StartConsumer(name string) {
 	e.text = s.say("{0} starts as a consumer.", "{0} เริ่มทำงานเป็น consumer", name)
 	if !again {
 		a.reader = reader{reads: map[place]*read{}, responses: map[*partition]*event{}}
+	}
+	if a.reader.start = e; !again {
 		return
 	}
 	s.forgetPolled(e, a)
@@ -155,7 +157,12 @@ func (s *Story) Skipped(name string, m *meta.Partition, offset int64) {
 func (s *Story) fetch(e *event, f *sim.Fetch) {
 	p := s.partitions[f.Partition]
 	e.kind, e.partitions = "fetch", []*partition{p}
-	if e.to.member != nil && f.Err == nil && len(f.Batches) == 0 && e.request.parked == nil {
+	if e.request == nil {
+		s.setIsolation(e, e.from, f.ReadCommitted)
+	}
+	isHeldUp := e.request != nil && f.Err == nil && len(f.Batches) == 0 && s.isHeldUp(f, p.leader)
+	if e.to.member != nil && f.Err == nil && len(f.Batches) == 0 && e.request.parked == nil &&
+		!isHeldUp {
 		e.idle = func() bool { return s.hasRead(e.to) }
 		e.request.idle = e.idle
 	}
@@ -169,6 +176,8 @@ func (s *Story) fetch(e *event, f *sim.Fetch) {
 		e.label, e.text = "fetch "+itoa(f.Offset), s.asksFor(e, p, f.Offset)
 	case f.Err != nil:
 		s.sayError(e, kerr.CodeOf(f.Err))
+	case isHeldUp:
+		s.sayHeldUp(e, p.leader)
 	case len(f.Batches) == 0 && e.request.parked != nil:
 		e.label = s.say("nothing", "ไม่มี")
 		e.text = s.say("The max wait of {2} is over, so {0} answers {1} with no records.",
@@ -187,9 +196,11 @@ func (s *Story) fetch(e *event, f *sim.Fetch) {
 		e.to.reader.responses[p], e.fetch = e, f
 		s.returns(e, nil)
 	default:
-		end := f.Batches[len(f.Batches)-1].LastOffset() + 1
-		s.returns(e, p.replicas[f.Node.ID].copiesIn(f.Offset, end, math.MaxInt))
-		s.sayWholeBatch(e, p.replicas[f.Node.ID], f)
+		l := p.replicas[f.Node.ID]
+		d := l.sortOut(f, f.Batches[len(f.Batches)-1].LastOffset()+1)
+		s.returns(e, d.sent)
+		s.sayWholeBatch(e, l, f)
+		s.sayDelivery(e, f, d)
 	}
 }
 
@@ -240,7 +251,8 @@ func (s *Story) returns(e *event, copies []*recordCopy) {
 	}
 }
 
-// Polled says that a consumer has taken count records of its last fetch from a partition.
+// Polled says that a consumer has taken count records of its last fetch from a partition, and has
+// moved on to a position.
 func (s *Story) Polled(name string, m *meta.Partition, count int, position int64) {
 	if s.isOff() {
 		return
@@ -250,22 +262,29 @@ func (s *Story) Polled(name string, m *meta.Partition, count int, position int64
 	if delete(a.reader.responses, p); e == nil {
 		return
 	}
-	copies := p.replicas[e.fetch.Node.ID].copiesIn(e.fetch.Offset, math.MaxInt64, count)
+	f := e.fetch
+	d := p.replicas[f.Node.ID].sortOut(f, position)
 	e.fetch = nil
-	s.returns(e, copies)
+	s.returns(e, d.sent)
 	s.setPosition(e, a, p, position)
-	for _, c := range copies {
-		r := a.reader.reads[c.place]
-		if r == nil {
-			r = &read{id: s.newID("k"), by: a, place: c.place}
-			a.reader.reads[c.place] = r
-			s.add(e, r.row(), "actor", a.id, "record", c.record.id, "offset", c.offset, "polled", true,
-				"processed", 0, "repeated", false, "skipped", false)
-		} else {
-			s.set(e, r.row(), "polled", true, "skipped", false)
-		}
-		a.reader.polled = append(a.reader.polled, r)
+	for _, c := range d.kept[:min(count, len(d.kept))] {
+		a.reader.polled = append(a.reader.polled, s.readOf(e, a, c, true))
 	}
+	s.sayDelivery(e, f, d)
+}
+
+// readOf returns the row of a copy that a consumer has been sent.
+func (s *Story) readOf(e *event, a *actor, c *recordCopy, isPolled bool) *read {
+	r := a.reader.reads[c.place]
+	if r == nil {
+		r = &read{id: s.newID("k"), by: a, place: c.place}
+		a.reader.reads[c.place] = r
+		s.add(e, r.row(), "actor", a.id, "record", c.record.id, "offset", c.offset, "polled", isPolled,
+			"processed", 0, "repeated", false, "skipped", false)
+	} else if isPolled {
+		s.set(e, r.row(), "polled", true, "skipped", false)
+	}
+	return r
 }
 
 // Processed tells of a consumer that has processed the oldest count of its polled records.
@@ -317,6 +336,8 @@ func (s *Story) whyRepeated(first, again *read) string {
 	case first.offset != again.offset:
 		return s.say("the retry put it at offset {1} as well as {0}",
 			"การส่งซ้ำทำให้มีทั้งที่ offset {0} และ {1}", first.offset, again.offset)
+	case a.member == nil && !a.reader.hasSought && s.hasTransactions:
+		return s.say("its offset was never committed", "offset ยังไม่เคยถูก commit")
 	case a.member == nil || a.reader.hasSought:
 		return s.say("it has gone back to an earlier offset", "ย้อนกลับไปอ่าน offset เดิม")
 	case first.by != a && a.member.standing(again.record.partition.Partition) != owned:
@@ -343,6 +364,12 @@ func (s *Story) offsetFetch(e *event, f *sim.OffsetFetch) {
 			e.label = "offset " + itoa(offset)
 			found = append(found, e.label+s.in(e.partitions[i]))
 		}
+	}
+	if slices.Contains(f.Unstable, true) {
+		e.fail(kerr.UnstableOffsetCommit)
+		e.text = s.say("The coordinator answers {0} with {1}: a transaction has an offset pending.",
+			"coordinator ตอบ {0} ด้วย {1} เพราะมี offset ของ transaction รออยู่", e.to.name, e.err)
+		return
 	}
 	if len(found) == 0 {
 		e.label = s.say("none", "ไม่มี")

@@ -169,6 +169,7 @@ func (s *Story) coordinatorRestarted(what sim.CoordinatorRestarted) {
 		}
 		g.setOwners(loaded.Members)
 	}
+	s.reloaded(e, what.Transactions)
 	s.showGroups(e)
 }
 

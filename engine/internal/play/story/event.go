@@ -13,6 +13,7 @@ const (
 	dropped   = "dropped" // the network lost it, or its addressee was down
 	failed    = "error"   // a response with an error code
 	waiting   = "waiting" // a request that the broker has parked
+	delayed   = "held"    // a request that stays in the network
 )
 
 // event is a message, or something that happens at one actor.
@@ -34,6 +35,11 @@ type event struct {
 	isDoubled bool       // of a request: the broker has written its records a second time
 	parked    *parked    // of a request that waits
 	fetch     *sim.Fetch // of a response, until Polled
+
+	held    row    // of a request that stays in the network
+	isLate  bool   // of a request: it was held, and arrives now
+	isFirst bool   // of a request for a producer id: the producer has none yet
+	subject string // of a transaction's request: what it asks to do
 
 	loss     string      // why a record is lost, if the leader no longer has it after this event
 	lastLoss string      // the end of that sentence, if this event takes the last copy from a follower

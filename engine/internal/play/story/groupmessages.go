@@ -165,10 +165,7 @@ func (s *Story) commit(e *event, c *sim.Commit) {
 		stored = e
 	}
 	for i, p := range e.partitions {
-		name := c.Consumer.Group
-		s.commits[position{name, p}] = c.Offsets[i]
-		s.show(stored, row{"commits", name + "/" + p.id}, "group", name, "partition", p.id,
-			"offset", c.Offsets[i])
+		s.setCommit(stored, position{c.Consumer.Group, p}, c.Offsets[i])
 	}
 	s.showGroups(stored)
 	e.label = "ok"
@@ -180,21 +177,37 @@ func (s *Story) commit(e *event, c *sim.Commit) {
 	}
 }
 
+func (s *Story) setCommit(e *event, at position, offset int64) {
+	s.commits[at] = offset
+	s.show(e, row{"commits", at.group + "/" + at.partition.id}, "group", at.group,
+		"partition", at.partition.id, "offset", offset)
+}
+
+// offsetsIn names an offset for each partition in a sentence.
+func (s *Story) offsetsIn(partitions []*partition, offsets []int64) string {
+	if len(offsets) > maxShares {
+		return s.say("its positions in {0} partitions", "position ของทั้ง {0} partition", len(offsets))
+	}
+	var places []string
+	for i, p := range partitions {
+		places = append(places, itoa(offsets[i])+s.in(p))
+	}
+	return plural(len(places), "offset ", s.say("offsets ", "offset ")) + s.list(places)
+}
+
 func (s *Story) askCommit(e *event, c *sim.Commit) {
-	var places, offsets []string
-	for i, p := range e.partitions {
-		places, offsets = append(places, itoa(c.Offsets[i])+s.in(p)), append(offsets, itoa(c.Offsets[i]))
+	var offsets []string
+	for _, offset := range c.Offsets {
+		offsets = append(offsets, itoa(offset))
 	}
-	what := plural(len(places), "offset ", s.say("offsets ", "offset ")) + s.list(places)
-	if e.label = "commit " + strings.Join(offsets, " "); len(places) > maxShares {
-		what = s.say("its positions in {0} partitions", "position ของทั้ง {0} partition", len(places))
-	}
+	what := s.offsetsIn(e.partitions, c.Offsets)
+	e.label = "commit " + strings.Join(offsets, " ")
 	if len(offsets) > 1 && width(e.label) > maxLabel {
 		e.label = "commit ×" + itoa(int64(len(offsets)))
 	}
 	e.text = s.say("{0} commits {1}, which says that it is done with all before {2}.",
 		"{0} commit {1} เป็นการบอกว่าทุกอย่างก่อนหน้านั้นเสร็จแล้ว",
-		e.from.name, what, plural(len(places), "it", "those"))
+		e.from.name, what, plural(len(offsets), "it", "those"))
 	if c.Auto {
 		e.text = s.say("{0} auto-commits {1}, which covers all that it has polled.",
 			"{0} auto-commit {1} ซึ่งครอบคลุมทุก record ที่ poll มาแล้ว", e.from.name, what)

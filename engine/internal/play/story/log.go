@@ -40,6 +40,7 @@ type log struct {
 	stale     []*record // see record.touch
 	fetches   []*parked
 	asked     int64 // the offset of a follower's last fetch
+	stability
 
 	next     stored  // the offsets and the epoch of the batch that is about to be written
 	swapStep string  // of a segment swap that has not finished
@@ -63,6 +64,11 @@ type stored struct {
 	producerID, timeMs int64
 	standing           string
 	copies             []*recordCopy // without the compacted ones
+
+	isTransactional bool
+	outcome         string    // of a transaction's records
+	endedAt         int64     // the offset of their marker
+	ends            []*stored // of a marker: the batches that it follows
 }
 
 // recordCopy is a record at an offset of one replica.
@@ -70,6 +76,8 @@ type recordCopy struct {
 	id string
 	place
 	duplicate bool
+	log       *log
+	batch     *stored
 
 	standing  string
 	committed bool
@@ -160,10 +168,14 @@ func (s *Story) write(e *event, l *log, b *stored) {
 			delete(l.lost, c.place)
 		}
 		c.id, c.standing, c.record.unwritten = s.newID("c"), cached, ""
+		c.log, c.batch, c.record.copies = l, b, append(c.record.copies, c)
 		s.add(e, c.row(), "record", c.record.id, "replica", l.id, "batch", b.id, "offset", c.offset,
 			"standing", cached, "committed", false, "duplicate", c.duplicate)
 		s.update(e, l, c, cached)
 		e.records = append(e.records, c.record)
+	}
+	if s.track(e, l, b); b.isTransactional && b.marker() == "" {
+		s.setOutcome(e, b, nil)
 	}
 	s.setOffsets(e, l, sim.Offsets{Start: l.offsets.Start, End: b.last + 1,
 		HighWatermark: l.offsets.HighWatermark})
@@ -210,9 +222,15 @@ func (s *Story) update(e *event, l *log, c *recordCopy, standing string) {
 	}
 }
 
+func isIntact(standing string) bool { return standing == cached || standing == synced }
+
 // restand gives all of a batch's copies a new standing, and adds their records to the event.
 func (s *Story) restand(e *event, l *log, b *stored, standing string) {
 	changed := b.standing != standing
+	if b.isTransactional && isIntact(standing) != isIntact(b.standing) && standing != deleted &&
+		standing != compacted {
+		l.isShaken = true
+	}
 	b.standing = standing
 	for _, c := range b.copies {
 		if standing == lost && c.record.cleaned == deleted { // as the leader has done already
@@ -236,11 +254,18 @@ func (s *Story) setOffsets(e *event, l *log, now sim.Offsets) (passed []*record)
 		return nil
 	}
 	s.set(e, l.row(), "logStart", now.Start, "logEnd", now.End, "highWatermark", now.HighWatermark)
-	s.showGroups(e)
+	if s.showGroups(e); s.hasTransactions { // settle finds out the rest
+		s.setLastStable(e, l, min(max(l.lastStable, now.Start), now.HighWatermark))
+	}
 	between := func(x, y int64) []*recordCopy {
 		copies := l.copiesIn(min(x, y), max(x, y), math.MaxInt)
 		for _, c := range copies {
 			s.update(e, l, c, c.standing)
+			for _, ended := range c.batch.ends {
+				for _, each := range ended.copies {
+					each.record.touch()
+				}
+			}
 		}
 		return copies
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 // namingKinds are the kinds whose labels name their partitions already.
-var namingKinds = []string{"sync-group", "take", "revoke"}
+var namingKinds = []string{"sync-group", "take", "revoke", "add-partitions"}
 
 // Mermaid returns the story as a Mermaid sequence diagram: an arrow for each message, and a note
 // for each local event.
@@ -32,6 +32,8 @@ func (s *Story) Mermaid() string {
 			label += " · " + strings.Join(partitionIDs(e.partitions), ", ")
 		}
 		switch {
+		case e.fate == delayed: // its arrow is drawn when it arrives
+			line("Note right of "+ids[e.from], s.say("{0} is held up", "{0} ค้างอยู่", label))
 		case e.from == nil:
 			line(noteOverAll, label)
 		case e.to == nil:

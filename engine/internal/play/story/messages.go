@@ -14,11 +14,18 @@ func (s *Story) message(m *sim.Message) {
 	if s.isLeftOut(m) {
 		return
 	}
+	if s.answered != s.actors[m.From] { // or else its request shows the change
+		s.showProducer(s.lastKept(), s.answered)
+	}
+	s.answered = nil
 	e := s.tell("", nil)
 	e.from, e.to, e.fate = s.actor(e, m.From), s.actor(e, m.To), delivered
-	if m.Fate != sim.Delivered {
+	if m.Fate == sim.Delayed {
+		e.fate = delayed
+	} else if m.Fate != sim.Delivered {
 		e.fate = dropped
 	}
+	e.isLate = m.Held != nil
 	if m.Request == nil {
 		s.requests[m.ID] = e
 	} else if e.request = s.requests[m.Request.ID]; e.request != nil {
@@ -28,6 +35,29 @@ func (s *Story) message(m *sim.Message) {
 		e.cause, e.partitions = e.from.handling, e.request.partitions
 		s.unpark(e, e.request.parked)
 	}
+	s.describe(e, m)
+	if e.to.role == sim.CoordinatorRole {
+		s.showGroups(e)
+	}
+	if s.showProducer(e, e.from); e.to.txn != nil {
+		s.answered = e.to
+	}
+	if e.isLate {
+		e.cause = s.requests[m.Held.ID]
+		s.remove(e, e.cause.held)
+	}
+	switch {
+	case e.fate == delayed:
+		s.hold(e)
+	case e.fate == dropped:
+	case e.kind == "check-txn" && e.request != nil: // the leader goes on with the batch
+	default:
+		e.to.handling, s.busy = e, append(s.busy, e.to)
+	}
+}
+
+// describe fills in the event of a message from its body.
+func (s *Story) describe(e *event, m *sim.Message) {
 	switch body := m.Body.(type) {
 	case *sim.Request:
 		s.produce(e, m, body)
@@ -49,12 +79,8 @@ func (s *Story) message(m *sim.Message) {
 		s.leaveGroup(e, body)
 	case *sim.OffsetFetch:
 		s.offsetFetch(e, body)
-	}
-	if e.to.role == sim.CoordinatorRole {
-		s.showGroups(e)
-	}
-	if e.fate != dropped {
-		e.to.handling, s.busy = e, append(s.busy, e.to)
+	default:
+		s.txnMessage(e, m)
 	}
 }
 
@@ -106,7 +132,7 @@ func (s *Story) errorText(code kerr.Code) string {
 	case kerr.KafkaStorageError:
 		return s.say("its log needs recovery", "log ยังไม่ได้กู้")
 	}
-	return s.say("error code {0}", "error code {0}", int64(code))
+	return cmp.Or(s.txnErrorText(code), s.say("error code {0}", "error code {0}", int64(code)))
 }
 
 func (s *Story) sayError(e *event, code kerr.Code) {
@@ -114,9 +140,13 @@ func (s *Story) sayError(e *event, code kerr.Code) {
 	if e.request.refusal != "" && len(e.partitions) == 1 {
 		why = e.request.refusal
 	}
+	to := e.to.name
+	if e.to.role == sim.CoordinatorRole {
+		to = s.say("the coordinator", "coordinator")
+	}
 	e.fail(code)
 	e.text = s.say("{0} answers {1} with {2}, {3}: {4}.", "{0} ตอบ {1} ด้วย {2} ({3}) เพราะ{4}",
-		e.from.name, e.to.name, e.label, e.err, s.clause(why))
+		e.from.name, to, e.label, e.err, s.clause(why))
 	if e.from.role == sim.CoordinatorRole && !s.words.Thai {
 		e.text = "The " + e.text
 	}
@@ -126,7 +156,7 @@ func (s *Story) sayError(e *event, code kerr.Code) {
 type parked struct {
 	id                      string
 	offset, bytes, minBytes int64 // of a fetch
-	isOver                  bool
+	isOver, readsCommitted  bool
 }
 
 func (p *parked) row() row { return row{"waiting", p.id} }
@@ -143,17 +173,28 @@ func (s *Story) park(m *sim.Message) {
 	e.label, e.partitions, e.records = s.say("waits", "รอ"), request.partitions, request.records
 	e.text = s.say("With acks=all, {0} holds the ack back until every in-sync replica has {1}.",
 		"{0} ยังไม่ส่ง ack เพราะ acks=all ต้องรอให้ทุกตัวใน ISR มี {1} ก่อน", a.name, s.names(e.records))
+	if request.kind == "write-marker" {
+		e.text = s.say("{0} holds its answer back until every in-sync replica has the marker.",
+			"{0} ยังไม่ตอบ เพราะต้องรอให้ทุกตัวใน ISR มี marker ก่อน", a.name)
+	}
 	var bytes, minBytes any
 	if f, ok := m.Body.(*sim.Fetch); ok {
 		l := s.partitions[f.Partition].replicas[f.Node.ID]
 		l.fetches = append(l.fetches, p)
 		p.offset, p.bytes = f.Offset, l.bytesIn(f.Offset, l.offsets.HighWatermark)
+		if p.readsCommitted = f.ReadCommitted; p.readsCommitted && s.hasTransactions {
+			p.bytes = l.bytesIn(f.Offset, l.lastStable)
+		}
 		p.minBytes = int64(min(f.MinBytes, f.MaxBytes))
 		bytes, minBytes = p.bytes, p.minBytes
 		e.text = s.say("{0} has {1} of the {2:byte} wanted, so the fetch waits for up to {3}.",
 			"{0} มีข้อมูล {1} จาก {2} byte ที่ขอ จึงพัก fetch ไว้ไม่เกิน {3}",
 			a.name, bytes, minBytes, duration(f.MaxWaitMs))
-		if next := l.recordsIn(f.Offset, f.Offset+1); len(next) > 0 && p.bytes == 0 {
+		if p.bytes == 0 && s.isHeldUp(f, l) {
+			e.text = s.say("The fetch waits for up to {0}, because read_committed cannot pass {1}.",
+				"ต้องพัก fetch ไว้ไม่เกิน {0} เพราะ read_committed ติด{1}", duration(f.MaxWaitMs),
+				s.clause(s.obstacle(l)))
+		} else if next := l.recordsIn(f.Offset, f.Offset+1); len(next) > 0 && p.bytes == 0 {
 			e.text = s.say("{0} is not below the high watermark yet, so the fetch waits for up to {1}.",
 				"high watermark ยังไม่ผ่าน {0} จึงต้องพัก fetch ไว้ไม่เกิน {1}", next[0].name,
 				duration(f.MaxWaitMs))
@@ -194,6 +235,9 @@ func (l *log) bytesIn(first, end int64) (size int64) {
 func (s *Story) fillFetches(e *event, l *log, from int64) {
 	l.fetches = slices.DeleteFunc(l.fetches, func(p *parked) bool { return p.isOver })
 	for _, p := range l.fetches {
+		if p.readsCommitted && s.hasTransactions {
+			continue // see setLastStable
+		}
 		if more := l.bytesIn(max(from, p.offset), l.offsets.HighWatermark); more > 0 {
 			p.bytes += more
 			s.set(e, p.row(), "bytes", p.bytes)

@@ -1,6 +1,9 @@
 package story
 
-import "kaenlog/engine/internal/play/sim"
+import (
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/trace"
+)
 
 // Observe takes the next event. It ignores those of a cluster that is not the one of Begin.
 func (s *Story) Observe(e sim.Event) {
@@ -22,6 +25,9 @@ func (s *Story) Observe(e sim.Event) {
 	case sim.MemberEvent:
 		s.settle()
 		s.memberEvent(what)
+	case sim.TxnEvent, sim.OffsetsMarked, sim.Call, sim.TxnFailed, sim.Unstable:
+		s.settle()
+		s.observeTransaction(p, what)
 	case sim.Positioned:
 		s.positioned(p, what)
 	case sim.Committed:
@@ -63,6 +69,21 @@ func (s *Story) Observe(e sim.Event) {
 	}
 }
 
+func (s *Story) observeTransaction(p *partition, e trace.Event) {
+	switch what := e.(type) {
+	case sim.TxnEvent:
+		s.transactionChanged(what.Event)
+	case sim.OffsetsMarked:
+		s.offsetsMarked(what.WriteMarker)
+	case sim.Call:
+		s.called(what)
+	case sim.TxnFailed:
+		s.transactionFailed(what)
+	case sim.Unstable:
+		s.unstable(p, what)
+	}
+}
+
 // touch has the next settle look at a log, and give what it finds to an event.
 func (s *Story) touch(e *event, l *log) {
 	if l.latest == nil {
@@ -89,6 +110,7 @@ func (s *Story) settle() {
 				HighWatermark: l.offsets.Start}
 		}
 		s.setOffsets(e, l, offsets)
+		s.settleTransactions(e, l)
 		for _, change := range l.appends {
 			s.readWindow(change.event, l, change.producerID)
 		}

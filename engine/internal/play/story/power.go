@@ -63,7 +63,7 @@ func (s *Story) setUp(e *event, a *actor, up bool) {
 	for _, each := range a.parked {
 		s.unpark(e, each)
 	}
-	a.parked, a.request = nil, nil
+	a.parked, a.request, a.marker = nil, nil, incomingMarker{}
 }
 
 func (s *Story) stopped(a *actor) {

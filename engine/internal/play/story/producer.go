@@ -2,9 +2,11 @@ package story
 
 import (
 	"cmp"
+	"slices"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/producer"
@@ -28,6 +30,7 @@ func (s *Story) producerStarted(started sim.ClientStarted) {
 		e.text = s.say("{0} starts as a producer without a producer id.",
 			"{0} เริ่มทำงานเป็น producer ที่ไม่มี producer id", a.name)
 	}
+	s.transactorStarted(e, started.Transactor, again)
 }
 
 func (s *Story) setProducerID(e *event, a *actor, id int64) {
@@ -83,7 +86,7 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 	}
 	names, how := s.names(e.records), s.say(", with acks={0}", " ด้วย acks={0}", narration.Acks(r.Acks))
 	if b := batch.Batch(r.Batches[0].Records); len(r.Batches) == 1 && len(e.records) > 0 &&
-		b.HasProducerID() {
+		b.HasProducerID() && !b.IsTransactional() {
 		names += " (" + sequences(b.BaseSequence(), b.LastSequence()) + ")"
 	}
 	if e.label = s.brief("{0}", "{0}", e.records); again != "" {
@@ -93,20 +96,33 @@ func (s *Story) produce(e *event, m *sim.Message, r *sim.Request) {
 	case m.Fate == sim.Dropped:
 		how = s.say(", but the network drops the request", " แต่ request หายระหว่างทาง")
 		s.leaveUnwritten(e, e.records, s.say("the request was dropped", "request หายระหว่างทาง"))
+	case m.Fate == sim.Delayed:
+		how = s.say(", but the request is held up in the network", " แต่ request ค้างอยู่ในเครือข่าย")
+		s.leaveUnwritten(e, e.records, s.say("the request is held up in the network",
+			"request ยังค้างอยู่ในเครือข่าย"))
 	case m.Fate == sim.Unreachable:
 		how = s.say(", which is down", " ซึ่งดับอยู่")
 		s.leaveUnwritten(e, e.records, s.say("the leader was down", "leader ดับอยู่"))
 	case r.Acks == 0:
 		how = s.say(", and with acks=0 wants no answer", " ด้วย acks=0 คือไม่รอคำตอบ")
+	case again == "" && e.from.txn != nil:
+		how = s.say(", in its transaction, under epoch {0}", " ภายใน transaction ด้วย epoch {0}",
+			int64(batch.Batch(r.Batches[0].Records).ProducerEpoch()))
 	case knownID != batch.NoProducerID && knownID != e.from.producerID:
 		how = s.say(", under the new producer id {0}", " ด้วย producer id ใหม่คือ {0}", e.from.producerID)
 	case again != "" && !e.records[0].acknowledged:
 		how = s.say(", because it has had no ack", " เพราะยังไม่ได้ ack")
 	}
-	e.to.request = r
+	if e.fate != delayed {
+		e.to.request, e.to.marker = r, incomingMarker{}
+	}
 	e.text = s.say("{0} sends {2} to {1}{3}{4}.", "{0} ส่ง {2} ไปที่ {1}{3}{4}",
 		e.from.name, e.to.name, names, again, how)
-	if again == "" && m.Fate == sim.Delivered {
+	if e.isLate && e.fate == delivered {
+		e.label = s.brief("late {0}", "{0} มาช้า", e.records)
+		e.text = s.say("The old request of {0} with {2} reaches {1} at last.",
+			"request เก่าของ {0} ที่มี {2} เพิ่งมาถึง {1}", e.from.name, e.to.name, names)
+	} else if again == "" && m.Fate == sim.Delivered {
 		s.explainPartitions(e)
 	}
 }
@@ -128,6 +144,12 @@ func (s *Story) answerProduce(e *event, r *sim.Request) {
 	}
 	from, to, names := e.from.name, e.to.name, s.names(e.records)
 	switch {
+	case e.request.isLate:
+		if code != kerr.None {
+			e.fail(code)
+			e.request.refusal = cmp.Or(e.request.refusal, s.errorText(code))
+		}
+		s.sayLateAnswer(e)
 	case code != kerr.None && e.fate == dropped:
 		e.fail(code)
 		e.text = s.say("The network drops the error, so {0} cannot know what became of {1}.",
@@ -151,6 +173,10 @@ func (s *Story) answerProduce(e *event, r *sim.Request) {
 	case len(s.cluster.Nodes()) == 1 && s.partitions[r.Batches[0].Partition].leader.hasUnsynced():
 		e.text = s.say("{0} acknowledges {2} to {1} without waiting for the disk.",
 			"{0} ส่ง ack ของ {2} ให้ {1} ทันที โดยไม่รอให้ลง disk", from, to, names)
+	case e.to.txn != nil:
+		e.text = s.say("{0} acknowledges {1} as written; whether {2} depends on the transaction.",
+			"{0} ส่ง ack ว่าเขียน {1} แล้ว ส่วนจะมีผลหรือไม่ขึ้นกับ transaction", from, names,
+			plural(len(e.records), "it counts", "they count"))
 	case e.request.parked != nil:
 		e.text = s.say("Only now does {0} acknowledge {2}, and the ack reaches {1}.",
 			"ถึงตอนนี้ {0} จึงส่ง ack ของ {2} ไปถึง {1}", from, to, names)
@@ -172,4 +198,76 @@ func (s *Story) timedOut(messageID int) {
 	e.text = s.say("After {0} without an answer, {1} gives up, and cannot tell what became of {2}.",
 		"{1} รอคำตอบมา {0} แล้วจึงเลิกรอ โดยไม่รู้ว่าเกิดอะไรขึ้นกับ {2}",
 		duration(e.timeMs-request.timeMs), e.from.name, s.names(e.records))
+}
+
+// keyIn is a key in a topic.
+type keyIn struct {
+	topic *meta.Topic
+	key   string
+}
+
+// Partitioning says whether the producer chooses the partitions of its next records, or was told
+// which one to use.
+func (s *Story) Partitioning(isChosen bool) {
+	if !s.isOff() {
+		s.isPartitioning = isChosen
+	}
+}
+
+// explainPartitions rewrites the sentence of a send to say why its records go where they go, if the
+// producer had a choice.
+func (s *Story) explainPartitions(e *event) {
+	if !s.isPartitioning || len(e.records) == 0 {
+		return
+	}
+	first, from, names := e.records[0], e.from.name, s.names(e.records)
+	topic, to := first.partition.Topic, s.partitionNames(e.partitions)
+	count := len(topic.Partitions())
+	before := s.homes[keyIn{topic, string(first.key)}]
+	moved, old := s.noteHomes(e.records)
+	other := slices.IndexFunc(e.records, func(r *record) bool {
+		return string(r.key) != string(first.key) || (r.key == nil) != (first.key == nil)
+	})
+	switch {
+	case count == 1:
+	case moved != nil:
+		e.text = s.say("{0} sends {1} to {2}: with {3} partitions, the hash of {4} picks {5}, no "+
+			"longer {6}.", "{0} ส่ง {1} ไปที่ {2} เพราะพอมี {3} partition แล้ว hash ของ {4} ชี้ไปที่ {5} แทน {6}",
+			from, names, to, count, shorten(moved.key), s.partitionName(moved.partition),
+			s.partitionName(old))
+	case other >= 0 && slices.ContainsFunc(e.records, func(r *record) bool { return r.key == nil }):
+		e.text = s.say("{0} sends {1} to {2}: a key's hash picks a partition, and without a key they "+
+			"take turns.", "{0} ส่ง {1} ไปที่ {2} โดยตัวที่มี key ไปตาม hash ส่วนตัวที่ไม่มีจะวนไปทีละ partition",
+			from, names, to)
+	case other >= 0:
+		e.text = s.say("{0} sends {1} to {2}: the hash of each record's key picks its partition.",
+			"{0} ส่ง {1} ไปที่ {2} โดยเลือก partition จาก hash ของ key ของแต่ละ record", from, names, to)
+	case first.key == nil:
+		e.text = s.say("{0} sends {1} to {2}: without a key, it takes the partitions in turn.",
+			"{0} ส่ง {1} ไปที่ {2} เพราะเมื่อไม่มี key จะวนไปทีละ partition", from, names, to)
+	case before != nil:
+		e.text = s.say("{0} sends {1} to {2}, because the same key, {3}, picks the same partition.",
+			"{0} ส่ง {1} ไปที่ {2} เพราะ key เดิมคือ {3} ย่อมได้ partition เดิม",
+			from, names, to, shorten(first.key))
+	default:
+		e.text = s.say("{0} sends {1} to {2}, the partition that the hash of the key {3} picks.",
+			"{0} ส่ง {1} ไปที่ {2} เพราะ hash ของ key {3} ชี้ไปที่ partition นี้",
+			from, names, to, shorten(first.key))
+	}
+}
+
+// noteHomes remembers where the records' keys go. It returns the first record whose key went to
+// another partition last time, and that partition.
+func (s *Story) noteHomes(all []*record) (moved *record, old *partition) {
+	for _, r := range all {
+		if r.key == nil {
+			continue
+		}
+		key := keyIn{r.partition.Topic, string(r.key)}
+		if home := s.homes[key]; moved == nil && home != nil && home != r.partition {
+			moved, old = r, home
+		}
+		s.homes[key] = r.partition
+	}
+	return moved, old
 }

@@ -17,13 +17,17 @@ type record struct {
 	number      int64  // see NumberRecords
 	key         []byte
 	isTombstone bool
+	marker      string // commit or abort, if it is one
 	partition   *partition
 
 	acknowledged bool
+	hasSMS       bool
+	copies       []*recordCopy     // all that it has ever had
 	held         [][holdings]int32 // by broker: how many of its copies are held in each way
 	stale        replica.Set       // the replicas that have it in their stale list
 
 	why       string // the reason why it is unreadable, as last reported; "" if it is readable
+	hidden    string // why read_committed does not get it, as last reported
 	unwritten string // why no broker has written it so far; "" once one has
 	cleaned   string // compacted or deleted, once a broker has cleaned a copy
 	cleaning  string // why it did
@@ -124,6 +128,9 @@ func (s *Story) review(e *event, p *partition) (taken []*record) {
 			r.why = why
 			r.touch()
 			s.set(e, r.row(), "unreadable", s.explain(r))
+		}
+		if s.hasTransactions {
+			s.reviewHidden(e, r)
 		}
 		r.stale &^= replica.Of(leader.ID)
 	}

@@ -92,8 +92,12 @@ func (s *Story) written(l *log, w trace.Written) {
 	l.cutting = nil
 	b.pos, b.size = w.Pos, w.Size
 	duplicate := false
-	if l.Leads() {
+	if marker := l.broker.marker; l.Leads() && marker.record != nil {
+		b.producerID, b.timeMs, b.isTransactional = marker.producerID, s.nowMs, true
+		b.copies = []*recordCopy{{place: place{marker.record, b.base}}}
+	} else if l.Leads() {
 		data := l.incoming()
+		b.isTransactional = batch.Batch(data).IsTransactional()
 		b.producerID, b.timeMs = batch.Batch(data).ProducerID(), batch.Batch(data).MaxTimestamp()
 		for i, r := range s.sent[&data[0]] {
 			c := &recordCopy{place: place{r, b.base + int64(i)}, duplicate: r.heldBy(l.ID) > heldDamaged}
@@ -102,6 +106,7 @@ func (s *Story) written(l *log, w trace.Written) {
 	} else {
 		original := l.partition.leader.from(b.last)[0]
 		b.producerID, b.timeMs = original.producerID, original.timeMs
+		b.isTransactional = original.isTransactional
 		for _, c := range original.copies {
 			b.copies = append(b.copies, &recordCopy{place: c.place, duplicate: c.duplicate})
 		}
@@ -115,6 +120,10 @@ func (s *Story) written(l *log, w trace.Written) {
 		l.appends = append(l.appends, change)
 	}
 	s.review(e, l.partition)
+	s.sayAppend(e, l, &b, duplicate)
+}
+
+func (s *Story) sayAppend(e *event, l *log, b *stored, duplicate bool) {
 	names, at := s.names(e.records), s.words.Offsets(b.base, b.last)+s.in(l.partition)
 	_, isKnown := l.windows[b.producerID]
 	switch e.label = s.brief("+ {0}", "+ {0}", e.records); {
@@ -129,6 +138,8 @@ func (s *Story) written(l *log, w trace.Written) {
 	case duplicate:
 		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
 			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+	case b.isTransactional:
+		s.sayTransactional(e, l, b)
 	case b.producerID >= 0 && !isKnown && len(l.windows) > 0:
 		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
 			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
@@ -149,7 +160,9 @@ func (l *log) incoming() []byte {
 // rejects adds the event of a leader writing nothing.
 func (s *Story) rejects(kind string, l *log, why string) *event {
 	e := s.tellAt(kind, l)
-	if data := l.incoming(); len(data) > 0 {
+	if marker := l.broker.marker.record; marker != nil {
+		e.records = []*record{marker}
+	} else if data := l.incoming(); len(data) > 0 {
 		e.records = s.sent[&data[0]]
 	}
 	s.leaveUnwritten(e, e.records, why)
@@ -185,7 +198,7 @@ func (s *Story) judged(l *log, j trace.Judged) {
 }
 
 func (s *Story) refused(l *log, r trace.Refused) {
-	if s.ongoing("refuse", l) == nil && l.broker.request != nil {
+	if s.ongoing("refuse", l) == nil && (l.broker.request != nil || l.broker.marker.record != nil) {
 		s.refuse(l, s.errorText(kerr.Code(r.Code)))
 	}
 }
@@ -231,7 +244,7 @@ func (s *Story) published(l *log, to int64) {
 	case to < from || len(e.records) == 0:
 		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
 			l.Name, in, to)
-	case l.isAppending() && l.broker.request.Acks == 0:
+	case l.isAppending() && l.broker.marker.record == nil && l.broker.request.Acks == 0:
 		e.text = s.say("{3} {4} readable{1}, but with acks=0 {0} sends no ack, so {2} never learns that.",
 			"อ่าน {3} ได้แล้ว{1} แต่เมื่อใช้ acks=0 จะไม่มี ack จาก {0} ทำให้ {2} ไม่รู้ผลเลย",
 			l.Name, in, e.cause.from.name, s.names(e.records), plural(len(e.records), "is", "are"))
@@ -260,4 +273,57 @@ func (s *Story) expired(l *log, id int64) {
 	e.text = s.say("{0} forgets producer id {2}{1}, idle for over producer.id.expiration.ms.",
 		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกิน producer.id.expiration.ms",
 		l.Name, s.in(l.partition), id)
+}
+
+func (s *Story) rolled(l *log, base int64) {
+	e := s.tellAt("roll", l)
+	e.label = s.say("roll", "segment ใหม่")
+	why := s.say("the script asks for a roll", "script สั่ง roll")
+	if l.rolling = e; l.isAppending() {
+		l.rolling = nil
+		e.label, why = s.whyFull(l)
+	}
+	s.addSegment(e, l, sim.Segment{Base: base})
+	s.sayRoll(e, l, why)
+}
+
+// isAppending reports whether the broker is handling a message that brings this log a batch.
+func (l *log) isAppending() bool {
+	m := l.broker.handling
+	return m != nil && ((m.kind == "produce" || m.kind == "write-marker") && l.Leads() ||
+		m.kind == "replica-fetch" && !l.Leads())
+}
+
+func (s *Story) sayRoll(e *event, l *log, why string) {
+	e.text = s.say("{0} starts a new segment{1} at offset {2}: {3}.",
+		"{0} เริ่ม segment ใหม่{1} ที่ offset {2} เพราะ{3}",
+		l.Name, s.in(l.partition), l.active().Base, s.clause(why))
+}
+
+// whyFull says which limit keeps the incoming batch out of the active segment. The released trace
+// event has no reason, so this follows segment.Log.shouldRoll.
+func (s *Story) whyFull(l *log) (label, why string) {
+	var size int64
+	switch {
+	case l.Leads() && l.broker.marker.record != nil:
+		size = markerSize
+	case l.Leads():
+		size = int64(len(l.incoming()))
+	default:
+		size = l.partition.leader.from(l.next.last)[0].size
+	}
+	limits, batches := l.Partition.Topic.Settings(), l.from(l.active().Base)
+	switch {
+	case l.active().Size+size > limits.SegmentBytes:
+		return s.say("roll: full", "roll: เต็ม"), s.say(
+			"the active one has {0} bytes, and {1} more would exceed segment.bytes, {2}",
+			"อันเดิมมี {0} byte ถ้าเพิ่มอีก {1} จะเกิน segment.bytes ที่ตั้งไว้ {2}",
+			l.active().Size, size, limits.SegmentBytes)
+	case len(batches) > 0 && s.nowMs-batches[0].timeMs > limits.SegmentMs:
+		return s.say("roll: too old", "roll: เก่าเกิน"), s.say(
+			"the active one is older than segment.ms, {0}",
+			"อันเดิมมีอายุเกิน segment.ms ที่ตั้งไว้ {0}", duration(limits.SegmentMs))
+	}
+	return "roll: index",
+		s.say("the index of the active one is full", "index ของอันเดิมเต็มแล้ว")
 }

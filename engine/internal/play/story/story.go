@@ -65,6 +65,10 @@ type world struct {
 	commits   map[position]int64
 	processed map[work][]*read // once for each time
 	shown     map[row][]any    // the fields of the rows that show keeps up to date
+
+	hasTransactions bool // a transactional producer has started
+	transactions    map[string]*transaction
+	answered        *actor // the producer that got the last response, until it has acted on it
 }
 
 // New returns an empty story whose JSON may take about maxBytes.
@@ -85,7 +89,8 @@ func (s *Story) Begin(c *sim.Cluster) {
 	s.world = world{cluster: c, nowMs: c.NowMs(), actors: map[sim.Actor]*actor{},
 		partitions: map[*meta.Partition]*partition{}, sent: map[*byte][]*record{},
 		attempts: map[*record]*event{}, requests: map[int]*event{}, homes: map[keyIn]*partition{},
-		commits: map[position]int64{}, processed: map[work][]*read{}, shown: map[row][]any{}}
+		commits: map[position]int64{}, processed: map[work][]*read{}, shown: map[row][]any{},
+		transactions: map[string]*transaction{}}
 	s.begun = len(s.pending)
 	e := s.tell("setup", nil)
 	e.label = s.say("new log", "log ใหม่")
@@ -135,6 +140,7 @@ func (s *Story) EndStep() {
 		s.finishWait()
 		s.settle()
 		s.showGroups(s.lastKept())
+		s.showProducer(s.lastKept(), s.answered)
 		s.rest()
 	}
 	s.takeSetup()

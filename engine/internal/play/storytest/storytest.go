@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"iter"
 	"maps"
 	"math"
 	"reflect"
@@ -92,7 +93,7 @@ func (s State) Where(table, field, value string) (rows []Row) {
 var references = map[string]string{"actor": "actors", "producer": "actors", "leader": "actors",
 	"from": "actors", "to": "actors", "topic": "topics", "partition": "partitions",
 	"replica": "replicas", "segment": "segments", "batch": "batches", "record": "records",
-	"found": "batches"}
+	"found": "batches", "transaction": "transactions"}
 
 // Replay applies a story, and calls check with the state after each step. It returns the first
 // event that is malformed, or the first error of check.
@@ -103,7 +104,8 @@ func (s Story) Replay(check func(step int, state State) error) error {
 	for step, list := range s.Steps {
 		for _, e := range list {
 			state.Apply(e.Changes)
-			err := cmp.Or(e.checkLinks(events, answered), e.checkReferences(state), state.checkGroups())
+			err := cmp.Or(e.checkLinks(events, answered), e.checkReferences(state), state.checkGroups(),
+				state.checkTransactions())
 			if events = append(events, e); err != nil {
 				return fmt.Errorf("step %d, event %d (%s): %w", step, e.ID, e.Text, err)
 			}
@@ -118,6 +120,8 @@ func (s Story) Replay(check func(step int, state State) error) error {
 // checkLinks checks an event against the earlier ones, which are indexed by id.
 func (e Event) checkLinks(earlier []Event, answered map[int]bool) error {
 	isResponse := strings.HasPrefix(e.To, "producer:") || strings.HasPrefix(e.To, "consumer:") ||
+		e.Kind == "write-marker" && e.To == "coordinator:" ||
+		e.Kind == "check-txn" && e.From == "coordinator:" ||
 		e.Kind == "replica-fetch" && earlier[len(earlier)-1].Kind == e.Kind &&
 			earlier[len(earlier)-1].Request == 0
 	switch {
@@ -134,7 +138,7 @@ func (e Event) checkLinks(earlier []Event, answered map[int]bool) error {
 	}
 	r := earlier[e.Request]
 	if r.Kind != e.Kind || r.From != e.To || r.To != e.From || r.Request != 0 || r.Fate == "dropped" ||
-		answered[r.ID] {
+		r.Fate == "held" || answered[r.ID] {
 		return fmt.Errorf("it does not answer %+v", r)
 	}
 	answered[r.ID] = true
@@ -203,8 +207,9 @@ func (s State) CheckFiles(replica string, files map[string][]byte) error {
 		b, r := s["batches"][c.Text("batch")], s["records"][c.Text("record")]
 		switch c["standing"] {
 		case "cached", "synced":
-			got = append(got, fmt.Sprintf("%s: batch at %v: offset %v: %v=%v",
-				s["segments"][b.Text("segment")]["file"], b["pos"], c["offset"], r["key"], r["value"]))
+			got = append(got, fmt.Sprintf("%s: batch at %v: offset %v: %v=%v, marker %v",
+				s["segments"][b.Text("segment")]["file"], b["pos"], c["offset"], r["key"], r["value"],
+				r["marker"]))
 		case "torn", "corrupt", "stranded":
 			damaged[b.Text("pos")+b.Text("segment")] = true
 		default:
@@ -225,31 +230,43 @@ func (s State) CheckFiles(replica string, files map[string][]byte) error {
 		return fmt.Errorf("%s has\n%s\nbut its files have\n%s", replica, strings.Join(got, "\n"),
 			strings.Join(want, "\n"))
 	}
-	return nil
+	return s.checkOutcomes(replica, files)
 }
 
-// describeFile lists a segment's batches and records, up to the first that is damaged.
+// intactBatches yields a segment's batches by position, up to the first that is damaged.
+func intactBatches(name string, data []byte) iter.Seq2[int64, batch.Batch] {
+	return func(yield func(int64, batch.Batch) bool) {
+		next, _ := strconv.ParseInt(strings.TrimSuffix(name, ".log"), 10, 64)
+		limit := next + math.MaxInt32 // an index entry has 32 bits for the offset
+		for pos := int64(0); int64(len(data))-pos >= batch.HeaderSize; {
+			b := batch.Batch(data[pos:])
+			if b.Size() < batch.HeaderSize || b.Size() > int64(len(b)) {
+				return
+			}
+			if b = b[:b.Size()]; batch.CheckStored(b) != nil ||
+				b.BaseOffset() < next || b.LastOffset() > limit || !yield(pos, b) {
+				return
+			}
+			pos, next = pos+b.Size(), b.LastOffset()+1
+		}
+	}
+}
+
+// describeFile lists a segment's intact batches and their records.
 func describeFile(name string, data []byte) []string {
 	lines := []string{fmt.Sprintf("%s: %d bytes", name, len(data))}
-	next, _ := strconv.ParseInt(strings.TrimSuffix(name, ".log"), 10, 64)
-	limit := next + math.MaxInt32 // an index entry has 32 bits for the offset
-	for pos := int64(0); int64(len(data))-pos >= batch.HeaderSize; {
-		b := batch.Batch(data[pos:])
-		if b.Size() < batch.HeaderSize || b.Size() > int64(len(b)) {
-			break
-		}
-		if b = b[:b.Size()]; batch.CheckStored(b) != nil ||
-			b.BaseOffset() < next || b.LastOffset() > limit {
-			break
-		}
+	for pos, b := range intactBatches(name, data) {
 		lines = append(lines, fmt.Sprintf("%s: batch at %d: %d bytes, %d..%d, epoch %d", name, pos,
 			len(b), b.BaseOffset(), b.LastOffset(), b.LeaderEpoch()))
 		for it := b.Records(); it.Next(); {
 			r := it.Record()
-			lines = append(lines, fmt.Sprintf("%s: batch at %d: offset %d: %v=%v", name, pos,
-				b.OffsetOf(r), text(r.Key), text(r.Value)))
+			key, value, marker := text(r.Key), text(r.Value), any(nil)
+			if b.IsControl() {
+				key, value, marker = nil, nil, markerOf(r)
+			}
+			lines = append(lines, fmt.Sprintf("%s: batch at %d: offset %d: %v=%v, marker %v", name, pos,
+				b.OffsetOf(r), key, value, marker))
 		}
-		pos, next = pos+b.Size(), b.LastOffset()+1
 	}
 	return lines
 }

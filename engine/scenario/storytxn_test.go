@@ -1,0 +1,118 @@
+package scenario
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/storytest"
+	"kaenlog/engine/internal/server/txn"
+)
+
+// transactionFacts asks the logs, the coordinator and the producers for their state.
+func transactionFacts(s *Session, fact func(...any)) {
+	if !s.cluster.HasTransactions() {
+		return
+	}
+	for _, p := range s.cluster.Metadata().Partitions() {
+		for _, n := range s.cluster.Nodes() {
+			fact("stable", n.Name+"/"+p.Name(), n.Replica(p).LastStable())
+		}
+		values, _ := transactionValues(s.cluster.LeaderOf(p), "readable", MaxScriptBytes)
+		for value := range strings.FieldsSeq(strings.ReplaceAll(values, ",", " ")) {
+			fact("readable", p.Name(), value)
+		}
+	}
+	for _, t := range s.cluster.Coordinator().Transactions() {
+		fact("transaction", t.ID, t.State, t.Producer.ID, t.Producer.Epoch)
+		for _, each := range t.Partitions {
+			if p := s.cluster.PartitionOf(each); p != nil {
+				fact("unmarked", t.ID, p.Name())
+			} else {
+				fact("unmarked", t.ID, "offsets")
+			}
+		}
+	}
+	for _, p := range s.producers {
+		if t := p.Txn; t != nil && t.ID != txn.NoProducer.ID {
+			fact("producer", "producer:"+p.name, t.ID, t.Epoch, t.Phase == sim.InTransaction,
+				t.Phase == sim.Abortable, t.Phase == sim.Fatal)
+		}
+	}
+	fact("held", s.cluster.Delayed())
+}
+
+// transactionFactsOf returns the facts of transactionFacts, from the story.
+func transactionFactsOf(state storytest.State, fact func(...any)) {
+	if state["producers"] == nil {
+		return
+	}
+	for id, r := range state["replicas"] {
+		fact("stable", id, r["lastStable"])
+	}
+	for _, r := range state["records"] {
+		if r["unreadable"] == nil && r["hidden"] == nil {
+			fact("readable", r["partition"], strings.ReplaceAll(r.Text("value"), "<nil>", "null"))
+		}
+	}
+	for id, t := range state["transactions"] {
+		fact("transaction", id, t["state"], t["producerId"], t["epoch"])
+		for _, p := range t["partitions"].([]any) {
+			if !slices.Contains(t["marked"].([]any), p) {
+				fact("unmarked", id, p)
+			}
+		}
+		if t["offsets"] == "added" {
+			fact("unmarked", id, "offsets")
+		}
+	}
+	for id, p := range state["producers"] {
+		if status := p["status"]; p["epoch"] != nil {
+			fact("producer", id, state["actors"][id]["producerId"], p["epoch"], status == "open",
+				status == "failed", status == "fenced")
+		}
+	}
+	fact("held", len(state["held"]))
+}
+
+func (w *scriptWriter) nextInTransaction(s *Session) string {
+	if len(w.queued) > 0 || w.IntN(4) == 0 {
+		return w.next(s)
+	}
+	name := w.one("p", "p", "p", "q")
+	from, at := w.sometimes("--from "+name), w.sometimes("--partition 0", "--topic bills")
+	fault := w.sometimes("--delay", "--delay", "--drop ack", "--drop request")
+	w.values++
+	send := fmt.Sprintf("send %s=v%d%s%s", w.one("a", "b", "c"), w.values, at, from)
+	end := "txn " + w.one("commit", "commit", "abort") + from
+	level := w.one("", " --isolation read_committed", " --isolation read_committed")
+	w.queued = strings.Split(w.one("txn begin"+from+";"+send, "txn begin"+from+";"+send, send,
+		send+fault, end, end+fault, end+" --crash-after "+w.one("prepare", "marker"),
+		"producer "+name+" --transactional"+w.sometimes("--id p"), "deliver", "replicate",
+		"txn offsets"+from+fault, "consumer "+w.one("k", "m")+w.sometimes("--group g")+level,
+		"poll"+w.sometimes("1")+";process"+w.sometimes("--sms", "--to bills"),
+		"fetch 0"+at+level+w.sometimes("--max-wait 20s"),
+		w.one("wait 61s", "restart coordinator", "wait 8d")), ";")
+	return w.next(s)
+}
+
+func TestTheStoriesOfRandomTransactionsAddUpToTheEngine(t *testing.T) {
+	scripts := uint64(300)
+	if testing.Short() {
+		scripts = 8
+	}
+	for version := range uint64(2) {
+		t.Run(fmt.Sprint("version ", version+1), func(t *testing.T) {
+			t.Parallel()
+			for seed := version; seed < scripts; seed += 2 {
+				w := &scriptWriter{Rand: rand.New(rand.NewPCG(seed, 2)), left: 70}
+				w.queued = []string{fmt.Sprint(w.config(), " transaction.version=", version+1), "topic bills",
+					"producer q --transactional", "producer p --transactional"}
+				checkStory(t, w.nextInTransaction)
+			}
+		})
+	}
+}
