@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -13,18 +14,21 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 )
 
-// maxListedBatches is how many of the newest batches the playground offers to resend.
-const maxListedBatches = 50
+// How many of the newest batches the playground offers to resend, and of the producers to choose.
+const maxListedBatches, maxListedProducers = 50, 12
 
 var errCannotPress = message{"That cannot be done at this point of the script.",
 	"ถึงจุดนี้ของ script ยังทำแบบนี้ไม่ได้"}
+
+var errAlwaysIdempotent = message{"A transactional producer is always idempotent.",
+	"transactional producer เป็น idempotent เสมอ"}
 
 // FlipSwitch returns a script with one of the playground's switches, such as "epochs", in its other
 // position, and whether that is on.
 //
 // Errors: there is no switch of that name.
 func FlipSwitch(script, name string) (flipped string, isOn bool, err error) {
-	isOn = !slices.Contains(control.SwitchesOn(syntax.Lines(script)), name)
+	isOn = !control.IsOn(script, name)
 	flipped, ok := control.SetSwitch(script, name, isOn)
 	if !ok {
 		return "", false, errors.New("unknown switch " + strconv.Quote(name))
@@ -58,7 +62,11 @@ func Playground() func(script []byte, request map[string]string) (json []byte, s
 		}
 		switch edit {
 		case "switch":
-			p.script, _ = control.SetSwitch(p.script, request["name"], request["on"] == "true")
+			name, isOn := request["name"], request["on"] == "true"
+			p.script, _ = control.SetSwitch(p.script, name, isOn)
+			if name == "idempotent" && !isOn && control.IsOn(p.script, name) {
+				return refuse(p.say(errAlwaysIdempotent)), p.Session
+			}
 		case "records":
 			p.script = control.SetRecords(p.script, request["records"])
 		case "undo":
@@ -157,10 +165,12 @@ func (p *playground) press(edit string) (refusal string) {
 	if p.readState(started); edit == "flip" {
 		lines = started.flipLines(p.request)
 	} else {
-		lines = p.state.Line(p.request["name"], p.request)
+		if lines = p.state.Line(p.request["name"], p.request); lines == "" {
+			refusal = p.state.Refusal(p.request["name"], p.request)
+		}
 	}
 	if lines == "" {
-		return p.say(errCannotPress)
+		return cmp.Or(refusal, p.say(errCannotPress))
 	}
 	if _, errs := syntax.NewParser(p.words).Script([]byte(lines)); errs != nil {
 		return strings.TrimSpace(lines) + ": " + errs[0].Message
@@ -196,26 +206,65 @@ func (p *playground) readState(s *Session) {
 			state.Current = c.controlState()
 		}
 	}
-	start, _ := syntax.NewParser(s.words).Line(state.NextMember())
-	state.CanAddMember = start != nil && s.canStartConsumer(start, nil) == nil
+	state.WhyNot = s.whyNotLine
+	state.CanAddMember = s.whyNotLine(state.NextMember()) == ""
+	p.readSenders(s)
+}
+
+// readSenders fills in the producers, and the topics that they can send to.
+func (p *playground) readSenders(s *Session) {
+	state := &p.state
+	state.Producers, state.Sender, state.Topics = nil, control.Producer{}, nil
+	for _, each := range s.producers {
+		one := control.Producer{Name: each.name}
+		if each.Txn != nil {
+			one.ID = each.Txn.TransactionalID
+		}
+		if state.Producers = append(state.Producers, one); each == s.current {
+			state.Sender = one
+		}
+	}
+	state.TransactionTimeoutMs = s.cluster.Metadata().Settings.TransactionTimeoutMs
+	for _, each := range s.cluster.Metadata().Partitions() {
+		if each.Index == 0 {
+			state.Topics = append(state.Topics, control.Topic{Name: each.Topic.Name})
+		}
+		s.cluster.Unmetered(func() {
+			offsets, _ := s.cluster.LeaderOf(each).Offsets() // as in readState
+			t := &state.Topics[len(state.Topics)-1]
+			t.LogStarts = append(t.LogStarts, offsets.Start)
+		})
+	}
+}
+
+// whyNotLine returns the error that a line would get, or "" if it can run or does not parse.
+func (s *Session) whyNotLine(line string) string {
+	defer func(targets []*sim.Replica) { s.step.targets = targets }(s.step.targets)
+	if c, _ := syntax.NewParser(s.words).Line(line); c != nil {
+		if err := s.whyNot(c); err != nil {
+			return err.Message
+		}
+	}
+	return ""
 }
 
 func (c *consumer) controlState() control.Consumer {
-	state := control.Consumer{Name: c.name, HasPolled: len(c.polled) > 0}
+	state := control.Consumer{Name: c.name, HasPolled: len(c.polled) > 0,
+		ReadCommitted: c.run.ReadCommitted}
+	if t := c.topics[0]; t.Name != sim.Topic {
+		state.Topic = t.Name
+	}
 	if m := c.member; m != nil {
 		state.Group, state.Instance = m.Group, m.InstanceID
 		state.AutoCommit, state.Frozen, state.Closed = m.AutoCommit, m.Frozen, m.Ended()
 		state.OwnsNothing = len(m.Owned) == 0
-		if m.Topic.Name != sim.Topic {
-			state.Topic = m.Topic.Name
-		}
 	}
 	return state
 }
 
 func (p *playground) stateJSON(s *Session) jsonenc.Object {
 	p.readState(s)
-	var brokers, consumers, batches jsonenc.List
+	var brokers, consumers, producers, topics, batches jsonenc.List
 	for _, n := range s.cluster.Nodes() {
 		brokers = append(brokers, jsonenc.Object{"name", n.Name, "actor", brokerID(n.Name),
 			"up", n.Up(), "isolated", n.Isolated,
@@ -226,6 +275,13 @@ func (p *playground) stateJSON(s *Session) jsonenc.Object {
 			"isMember", c.Group != "", "frozen", c.Frozen,
 			"ready", p.state.Ready(control.Fields{"member": c.Name})})
 	}
+	for _, each := range p.state.Producers[max(len(p.state.Producers)-maxListedProducers, 0):] {
+		producers = append(producers, jsonenc.Object{"name", each.Name,
+			"ready", p.state.Ready(control.Fields{"producer": each.Name})})
+	}
+	for _, t := range p.state.Topics {
+		topics = append(topics, t.Name)
+	}
 	for _, one := range s.sends[max(len(s.sends)-maxListedBatches, 0):] {
 		b := one.batches[0].bytes
 		batches = append(batches, jsonenc.Object{"batch", one.number,
@@ -234,5 +290,6 @@ func (p *playground) stateJSON(s *Session) jsonenc.Object {
 	return jsonenc.Object{"ready", p.state.Ready(nil), "record", p.state.NextRecord(),
 		"value", p.state.NextValue(), "consumers", consumers, "consumer", p.state.Current.Name,
 		"readyWithRecord", p.state.Ready(control.Fields{"record": "any"}),
+		"producers", producers, "producer", p.state.Sender.Name, "topics", topics,
 		"brokers", brokers, "batches", batches}
 }

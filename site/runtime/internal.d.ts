@@ -158,6 +158,11 @@ export interface ControlState {
   consumers: { name: string; actor: string; isMember: boolean; frozen: boolean; ready: string[] }[];
   /** the name of the current consumer, or "" */
   consumer: string;
+  producers: { name: string; ready: string[] }[];
+  /** the name of the current producer, or "" */
+  producer: string;
+  /** the default one first */
+  topics: string[];
   /** the newest ones that were sent */
   batches: { batch: number; firstSeq: number; lastSeq: number }[];
 }

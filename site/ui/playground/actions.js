@@ -15,7 +15,7 @@ import { icon } from "../stage/marks.js";
 /** The fields and menus beside the buttons, with their first values. */
 export const FIELDS = { record: "", acks: "", stage: "answer", batch: "1", bytes: "30", broker: "A",
   duration: "10s", step: "cleaned", offset: "0", "max-bytes": "", "min-bytes": "1", member: "",
-  key: "table1" };
+  key: "table1", producer: "", topic: "orders" };
 
 export const STAGES = ["receive", "assign", "page-cache", "sync", "publish", "answer"];
 
@@ -42,12 +42,21 @@ export const BUTTONS = {
   "wait": ["clock", "duration"], "add-partition": ["plus"], "add-member": ["plus"],
   "rebalance": ["group"], "replay": ["restart"], "leave": ["leave"], "freeze": ["freeze"],
   "thaw": ["play"], "wait-session": ["clock"], "wait-poll": ["clock"],
-  "restart-coordinator": ["power"],
+  "restart-coordinator": ["power"], "txn-producer": ["till"], "second-producer": ["plus"],
+  "begin": ["play"], "txn-commit": ["ok"], "txn-abort": ["cross"], "txn-offsets": ["coordinator"],
+  "crash-commit": ["power"], "delay-commit": ["wait"], "delay-send": ["wait"], "deliver": ["next"],
+  "wait-txn": ["clock"], "fetch-committed": ["consumer"], "fetch-uncommitted": ["consumer"],
+  "process-sms": ["bowl"],
 };
 export const SWITCHES = ["idempotent", "fsync-setting", "small-segments", "snapshots", "fencing",
-  "replicas", "epochs", "round-robin", "cooperative", "auto-commit"];
-export const ACTIONS =
-  ["record", "records", "key", "acks", "broker", "member", ...Object.keys(BUTTONS), ...SWITCHES];
+  "replicas", "epochs", "round-robin", "cooperative", "auto-commit", "txn-v2", "read-committed"];
+export const ACTIONS = ["record", "records", "key", "acks", "broker", "member", "producer", "topic",
+  ...Object.keys(BUTTONS), ...SWITCHES];
+
+/** A bar that is long without these folds them away once more, under a heading. */
+const TRANSACTIONS = ["txn-producer", "second-producer", "begin", "txn-commit", "txn-abort",
+  "txn-offsets", "crash-commit", "delay-commit", "delay-send", "deliver", "wait-txn",
+  "fetch-committed", "fetch-uncommitted", "process-sms", "txn-v2", "read-committed"];
 
 /** These sit on the brokers and members of a stage. */
 const FAULTS = ["crash", "restart", "isolate", "heal", "elect", "freeze", "thaw"];
@@ -55,7 +64,11 @@ const FAULTS = ["crash", "restart", "isolate", "heal", "elect", "freeze", "thaw"
 const CHOOSERS = {
   broker: ["crash", "restart", "isolate", "heal", "elect", "replicate-one", "restart-no-truncate",
     "fsync", "elect-unclean"],
-  member: ["poll", "process", "commit", "consumer", "replay", "leave", "freeze", "thaw"],
+  member: ["poll", "process", "commit", "consumer", "replay", "leave", "freeze", "thaw",
+    "process-sms"],
+  producer: ["send", "delete", "drop-request", "drop-ack", "crash-after", "delay-send",
+    "txn-producer", "second-producer", "begin", "txn-commit", "txn-abort", "txn-offsets",
+    "crash-commit", "delay-commit"],
 };
 /** How many tools a narrow bar and a wide one show without folding, and a wide one if it folds. */
 const ROOM = { narrow: 3, wide: 6, folded: 3 };
@@ -78,6 +91,7 @@ export class Actions {
     this.t = playground.t;
     this.fields = { ...FIELDS };
     this.isOpen = false;
+    this.showsTransactions = false;
     /** @type {string[]} buttons that come first, where a long bar does not fold them away */
     this.featured = [];
   }
@@ -98,30 +112,48 @@ export class Actions {
   }
 
   /**
+   * The buttons that the bar has beside Send.
+   * @private
+   */
+  get buttons() {
+    const { playground } = this;
+    const featured = this.featured.filter((name) => this.has(name));
+    return [...new Set([...featured, ...playground.controls])].filter((name) =>
+      Object.hasOwn(BUTTONS, name) && name !== "send"
+      && !(playground.layout.hasStage && FAULTS.includes(name)));
+  }
+
+  /**
+   * The buttons and switches under the heading for transactions.
+   * @private
+   */
+  get underHeading() {
+    const isLong = this.buttons.filter((name) => !TRANSACTIONS.includes(name)).length > ROOM.wide;
+    return isLong ? this.playground.controls.filter((name) => TRANSACTIONS.includes(name)) : [];
+  }
+
+  /**
    * Returns the bar, or null if it would be empty.
    * @param {{ isFilled?: boolean, extra?: Child }} [options] isFilled: Send is the filled button
    */
   view({ isFilled = true, extra } = {}) {
-    const { t, playground, fields } = this;
-    const hasStage = playground.shows("picture") || playground.shows("log");
-    const featured = this.featured.filter((name) => this.has(name));
-    const names = [...new Set([...featured, ...playground.controls])].filter((name) =>
-      Object.hasOwn(BUTTONS, name) && name !== "send" && !(hasStage && FAULTS.includes(name)));
+    const { t, playground, fields, underHeading } = this;
+    const { hasStage } = playground.layout;
+    const names = this.buttons
+      .filter((name) => !underHeading.includes(name) || this.featured.includes(name));
     // On the stage, a running broker has Unplug in place of Restart. An author's lesson may need
     // both; the course's short bars do not.
     const isLong = names.length > ROOM.wide;
     if (hasStage && (isLong || !playground.context.course) && this.has("crash")
       && this.has("restart")) names.push("restart");
     const tools = names.map((name) => {
-      const [iconName = "", ...before] = BUTTONS[name] ?? [];
-      const label = t(hasStage && name === "restart" ? "play.restart-cleanly" : `play.${name}`);
       const menu = this.chooser(name);
-      const hasMenu = menu && names.find((each) => this.chooser(each) === menu) === name;
-      return h("span", { class: "action" }, hasMenu && this.field(menu),
-        before.map((field) => this.field(field)),
-        tool(iconName, label, () => this.press(name), { "aria-disabled": !this.isReady(name) }));
+      const hasMenu = menu && menu !== "producer"
+        && names.find((each) => this.chooser(each) === menu) === name;
+      return this.action(name, hasMenu && this.field(menu));
     });
     const first = [
+      ...underHeading.length === 0 ? this.senderMenus() : [],
       this.has("records") && this.recordsField(), this.has("key") && this.field("key"),
       this.has("record") && this.recordField(),
       this.has("acks") && select("acks", fields.acks,
@@ -135,17 +167,62 @@ export class Actions {
     const far = isLong ? tools.splice(ROOM.folded) : [];
     return h("div", { "class": "bar", "data-fold": folds && (isLong ? "always" : "narrow"),
       "data-open": this.isOpen }, h("div", null, first, h("span", { class: "near" }, tools),
-      folds && button([h("span", null, t("play.more")), icon("down", 18)], () => {
-        this.isOpen = !this.isOpen;
-        playground.context.update();
-      }, { "class": "tool more", "aria-expanded": this.isOpen }),
-      extra && h("span", { class: "extra" }, extra), isLong && h("span", { class: "far" }, far)));
+      folds && this.disclosure("isOpen", t("play.more"), "more"),
+      extra && h("span", { class: "extra" }, extra),
+      isLong && h("span", { class: "far" }, far, underHeading.length > 0 && this.transactions())));
   }
 
-  /** Returns the switches, or null if there are none. */
-  switches() {
-    const { t, playground } = this;
-    const names = SWITCHES.filter((name) => this.has(name));
+  /**
+   * @private
+   * @param {string} name of a button
+   * @param {Child} [menu]
+   */
+  action(name, menu) {
+    const [iconName = "", ...before] = BUTTONS[name] ?? [];
+    const isClean = this.playground.layout.hasStage && name === "restart";
+    return h("span", { class: "action" }, menu, before.map((field) => this.field(field)),
+      tool(iconName, this.t(isClean ? "play.restart-cleanly" : `play.${name}`),
+        () => this.press(name), { "aria-disabled": !this.isReady(name) }));
+  }
+
+  /**
+   * @private
+   * @param {"isOpen" | "showsTransactions"} flag
+   * @param {string} label
+   * @param {string} kind
+   */
+  disclosure(flag, label, kind) {
+    return button([h("span", null, label), icon("down", 18)], () => {
+      this[flag] = !this[flag];
+      this.playground.context.update();
+    }, { "class": `tool ${kind}`, "aria-expanded": this[flag] });
+  }
+
+  /** @private */
+  senderMenus() {
+    return /** @type {const} */ (["producer", "topic"])
+      .map((menu) => this.has(menu) && this.field(menu));
+  }
+
+  /** @private */
+  transactions() {
+    const { underHeading } = this;
+    const label = this.t("play.transactions");
+    const names = underHeading
+      .filter((name) => Object.hasOwn(BUTTONS, name) && !this.featured.includes(name));
+    return [this.disclosure("showsTransactions", label, "heading"), this.showsTransactions
+      && h("span", { "class": "section", "role": "group", "aria-label": label }, this.senderMenus(),
+        names.map((name) => this.action(name)), this.switches(true))];
+  }
+
+  /**
+   * Returns the switches, or null if there are none.
+   * @param {boolean} [isUnderHeading] those under the heading for transactions, and not the others
+   */
+  switches(isUnderHeading = false) {
+    const { t, playground, underHeading } = this;
+    const names = SWITCHES
+      .filter((name) => this.has(name) && underHeading.includes(name) === isUnderHeading);
     const on = this.described?.on;
     if (names.length === 0) return null;
     return h("div", { "class": "switches", "data-unknown": !on }, names.map((name) => {
@@ -206,7 +283,7 @@ export class Actions {
    * @param {string} name
    */
   chooser(name) {
-    return /** @type {const} */ (["broker", "member"])
+    return /** @type {const} */ (["broker", "member", "producer"])
       .find((menu) => this.has(menu) && CHOOSERS[menu].includes(name));
   }
 
@@ -218,25 +295,23 @@ export class Actions {
     const { state, fields } = this;
     if (!state) return true;
     const menu = this.chooser(name);
-    const chosen = menu && (menu === "broker" ? state.brokers : state.consumers)
-      .find((each) => each.name === fields[menu]);
+    const actors = { broker: state.brokers, member: state.consumers, producer: state.producers };
+    const chosen = menu && actors[menu].find((each) => each.name === fields[menu]);
     const hasRecord = fields.record || this.has("key");
     return (chosen ? chosen.ready : hasRecord ? state.readyWithRecord : state.ready).includes(name);
   }
 
   /**
-   * A button that looks disabled takes a press while the state is about to change.
+   * A button that looks disabled takes a press too: the engine then says why it cannot work.
    * @private
    * @param {string} name
    */
   press(name) {
     const { playground, fields } = this;
-    const isCurrent = playground.presses.isEmpty
-      && playground.answer?.script === playground.script;
-    if (isCurrent && !this.isReady(name)) return;
     playground.presses.add({ ...fields, edit: "button", name,
       broker: this.has("broker") ? fields.broker : "", key: this.has("key") ? fields.key : "" });
     if (name === "add-member") fields.member = ""; // the menu follows the new one
+    if (name === "txn-producer" || name === "second-producer") fields.producer = "";
   }
 
   /**
@@ -261,7 +336,9 @@ export class Actions {
         this.input(name, { type: "number", min: 0, inputmode: "numeric" }));
     }
     const chosen = this.fields[name];
-    const fallback = name === "member" ? this.state?.consumer ?? "" : FIELDS[name];
+    /** @type {Partial<Record<Field, string | undefined>>} */
+    const current = { member: this.state?.consumer, producer: this.state?.producer };
+    const fallback = current[name] ?? FIELDS[name];
     const value = menu.some(([each]) => each === chosen) ? chosen : fallback;
     return h("span", { class: `menu-${name}` },
       select(label, value, menu, (option) => this.set(name, option)));
@@ -272,8 +349,13 @@ export class Actions {
    * @param {Field} field
    */
   menu(field) {
-    const { brokers = [{ name: FIELDS.broker }], consumers = [], batches = [] } = this.state ?? {};
-    if (field === "member") return consumers[0] ? consumers.map(({ name }) => [name]) : [["", "–"]];
+    const { brokers = [{ name: FIELDS.broker }], consumers = [], producers = [], batches = [],
+      topics = [FIELDS.topic] } = this.state ?? {};
+    if (field === "member" || field === "producer") {
+      const clients = field === "member" ? consumers : producers;
+      return clients[0] ? clients.map(({ name }) => [name]) : [["", "–"]];
+    }
+    if (field === "topic") return topics.map((name) => [name]);
     if (field === "broker") return brokers.map(({ name }) => [name]);
     if (field !== "batch") return MENUS[field]?.map((value) => [value]);
     return batches.length === 0 ? [[FIELDS.batch]] : batches.map(({ batch, firstSeq, lastSeq }) =>

@@ -19,6 +19,7 @@ export function exampleOf(script) {
 const FEATURED = {
   partitions: ["add-partition", "poll", "process"],
   groups: ["add-member", "poll", "process"],
+  transactions: ["txn-commit", "txn-abort", "fetch-committed"],
 };
 
 /**

@@ -1,7 +1,7 @@
 // Package control holds the rules of the playground's controls: the line that a button appends to
-// a script and when it can (this file, record.go, group.go), and the edits that switches and other
-// controls make (switch.go, edit.go). It runs nothing: package scenario describes a run to it as a
-// State.
+// a script and when it can (this file, record.go, group.go, transaction.go), and the edits that
+// switches and other controls make (switch.go, edit.go). It runs nothing: package scenario
+// describes a run to it as a State.
 package control
 
 import (
@@ -27,6 +27,15 @@ type State struct {
 	Current                          Consumer
 	CanAddMember                     bool
 	SessionTimeoutMs, PollIntervalMs int64
+
+	Topics               []Topic    // the default one first
+	Producers            []Producer // in the order in which they first started
+	Sender               Producer   // the current one
+	TransactionTimeoutMs int64
+
+	// WhyNot returns the error that a line would get if it ran now, or "". A line that does not parse
+	// has none.
+	WhyNot func(line string) string
 
 	Script
 }
@@ -65,8 +74,8 @@ func (s *Script) Read(c *syntax.Command) {
 }
 
 // Fields holds the values of the fields and menus beside the buttons, by name. Without "broker", a
-// button acts on the leader, or on the first follower that qualifies; without "member", on the
-// current consumer.
+// button acts on the leader, or on the first follower that qualifies; without "member" or
+// "producer", on the current one; without "topic", on the default one.
 type Fields map[string]string
 
 // press is one press of a button.
@@ -83,16 +92,17 @@ type button struct {
 }
 
 var buttons = []button{
-	{"send", nil, press.send},
-	{"delete", func(p press) bool { return p.key() != "" },
-		func(p press) string { return "delete " + quote(p.key()) + p.acks() }},
-	{"drop-request", nil, func(p press) string { return p.send() + " --drop request" }},
-	{"drop-ack", nil, func(p press) string { return p.send() + " --drop ack" }},
-	{"new-epoch", nil, func(p press) string { return p.send() + " --epoch " + itoa(p.Epoch+1) }},
+	writing("send", nil, press.send),
+	writing("delete", func(p press) bool { return p.key() != "" },
+		func(p press) string { return "delete " + quote(p.key()) + p.route() }),
+	writing("drop-request", nil, func(p press) string { return p.send() + " --drop request" }),
+	writing("drop-ack", nil, func(p press) string { return p.send() + " --drop ack" }),
+	{"new-epoch", func(p press) bool { return !p.isTransactional() },
+		func(p press) string { return p.send() + " --epoch " + itoa(p.Epoch+1) }},
 	{"retry", func(p press) bool { return p.hasBatch }, fixed("resend")},
 	{"retry-any", func(p press) bool { return p.Batches > 0 }, press.resend},
-	{"crash-after", press.isLeaderUp,
-		func(p press) string { return p.send() + " --crash-after " + p.fields["stage"] }},
+	writing("crash-after", press.isLeaderUp,
+		func(p press) string { return p.send() + " --crash-after " + p.fields["stage"] }),
 	{"replicate", func(p press) bool { return p.isCluster() && p.Leader.isReachable() },
 		fixed("replicate")},
 	{"replicate-one", func(p press) bool { return p.Leader.isReachable() && p.follower(false) != "" },
@@ -125,8 +135,7 @@ var buttons = []button{
 			" --max-wait 10s"
 	}},
 	{"poll", press.isRunning, from("poll")},
-	{"process", func(p press) bool { return p.isRunning() && p.consumer().HasPolled },
-		from("process")},
+	{"process", press.canProcess, from("process")},
 	{"commit", press.isRunning, from("commit")},
 	{"consumer", nil, press.restartConsumer},
 	{"lookup", press.isLeaderUp, func(p press) string { return "lookup " + p.fields["offset"] }},
@@ -143,8 +152,26 @@ var buttons = []button{
 	{"thaw", func(p press) bool { return p.consumer().Frozen }, naming("thaw")},
 	{"wait-session", nil, func(p press) string { return waitPast(p.SessionTimeoutMs) }},
 	{"wait-poll", nil, func(p press) string { return waitPast(p.PollIntervalMs) }},
-	{"restart-coordinator", func(p press) bool { return len(p.Consumers) > 0 },
-		fixed("restart coordinator")},
+	{"restart-coordinator", func(p press) bool {
+		return len(p.Consumers) > 0 || slices.ContainsFunc(p.Producers, Producer.isTransactional)
+	}, fixed("restart coordinator")},
+	{"txn-producer", func(p press) bool { return p.runs(p.startTransactional()) },
+		press.startTransactional},
+	{"second-producer", func(p press) bool { return p.isTransactional() && p.runs(p.startRival()) },
+		press.startRival},
+	{"begin", func(p press) bool { return p.runs(firstLine(p.begin())) }, press.begin},
+	txn("txn-commit", "commit", ""),
+	txn("txn-abort", "abort", ""),
+	{"txn-offsets", func(p press) bool { return p.isTransactional() && p.runs(p.addOffsets()) },
+		press.addOffsets},
+	txn("crash-commit", "commit", " --crash-after marker"),
+	txn("delay-commit", "commit", " --delay"),
+	writing("delay-send", nil, func(p press) string { return p.send() + " --delay" }),
+	{"deliver", func(p press) bool { return p.runs("deliver") }, fixed("deliver")},
+	{"wait-txn", nil, func(p press) string { return waitPast(p.TransactionTimeoutMs) }},
+	{"fetch-committed", nil, fetchAll(readCommitted)},
+	{"fetch-uncommitted", nil, fetchAll(readUncommitted)},
+	{"process-sms", press.canProcess, from("process --sms")},
 }
 
 // Line returns the line that a button appends, or "" if it cannot work in this state or is unknown.
@@ -156,6 +183,20 @@ func (s *State) Line(name string, fields Fields) string {
 		}
 	}
 	return ""
+}
+
+// Refusal returns the engine's reason why a button cannot work in this state, or "" if only the
+// button's own rule forbids it.
+func (s *State) Refusal(name string, fields Fields) string {
+	i := slices.IndexFunc(buttons, func(b button) bool { return b.name == name })
+	if i < 0 {
+		return ""
+	}
+	p := press{s, fields}
+	if name == "second-producer" && !p.isTransactional() { // it has no id to take
+		return s.WhyNot("txn begin" + p.sender())
+	}
+	return s.WhyNot(firstLine(buttons[i].line(p)))
 }
 
 // Ready returns the names of the buttons that can work in this state.
@@ -176,8 +217,16 @@ func (p press) isCluster() bool  { return len(p.Brokers) > 1 }
 func (p press) isLeaderUp() bool { return p.Leader.Up }
 func (p press) isUp() bool       { return p.broker().Up }
 func (p press) canCompact() bool { return p.Leader.Up && p.Compacts }
-func (p press) acks() string     { return p.option("acks") }
-func (p press) send() string     { return "send " + p.record() + p.acks() }
+func (p press) send() string     { return "send " + p.record() + p.route() }
+
+// route returns the options that say where records go, and how. A transaction is always acks=all.
+func (p press) route() string {
+	_, topic := p.topic()
+	if p.isTransactional() {
+		return topic + p.sender()
+	}
+	return topic + p.sender() + p.option("acks")
+}
 
 // option writes a field as the option of the same name, unless it is empty.
 func (p press) option(name string) string {

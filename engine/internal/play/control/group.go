@@ -8,14 +8,15 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 )
 
-// The first member that a control starts.
-const firstMember, firstGroup = "k1", "cooks"
+// The first member that a control starts, and the line for the first consumer without a group.
+const firstMember, firstGroup, firstConsumer = "k1", "cooks", "consumer kitchen"
 
 // Consumer is the state of one consumer. Its names are written as in a script.
 type Consumer struct {
 	Name                       string
 	Group, Topic, Instance     string // "" if it started without that option
 	AutoCommit, Frozen, Closed bool
+	ReadCommitted              bool
 	HasPolled                  bool // it has records to process
 	OwnsNothing                bool // it is a member without partitions
 }
@@ -23,10 +24,10 @@ type Consumer struct {
 // start returns the line that starts the consumer with its options.
 func (c Consumer) start() string {
 	line := "consumer " + c.Name
-	if c.Group == "" {
-		return line
+	if c.Group != "" {
+		line += " --group " + c.Group
 	}
-	if line += " --group " + c.Group; c.Topic != "" {
+	if c.Topic != "" {
 		line += " --topic " + c.Topic
 	}
 	if c.AutoCommit {
@@ -34,6 +35,9 @@ func (c Consumer) start() string {
 	}
 	if c.Instance != "" {
 		line += " --instance " + c.Instance
+	}
+	if c.ReadCommitted {
+		line += " --isolation " + readCommitted
 	}
 	return line
 }
@@ -54,6 +58,7 @@ func (p press) consumer() Consumer {
 
 func (p press) isRunning() bool       { return p.consumer().isRunning() }
 func (p press) isRunningMember() bool { return p.isRunning() && p.consumer().isMember() }
+func (p press) canProcess() bool      { return p.isRunning() && p.consumer().HasPolled }
 func (p press) hasMembers() bool      { return slices.ContainsFunc(p.Consumers, Consumer.isMember) }
 
 // from returns a command for the chosen consumer. A member is always named, so that the script
@@ -76,7 +81,7 @@ func (p press) restartConsumer() string {
 	if c := p.consumer(); c.Name != "" {
 		return c.start()
 	}
-	return "consumer kitchen"
+	return firstConsumer
 }
 
 // NextMember returns the line that starts another member like the newest one.

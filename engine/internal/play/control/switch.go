@@ -7,13 +7,20 @@ import (
 	"kaenlog/engine/internal/server/meta"
 )
 
-// option is a switch that adds or removes the option of its name.
+// option is a switch that adds or removes an option. It is on if any line says so.
 type option struct {
 	control string
+	isOn    func(line syntax.Line) bool
 	set     func(lines []syntax.Line, isOn bool) []syntax.Line
 }
 
-var options = []option{{"idempotent", setIdempotent}, {"auto-commit", setAutoCommit}}
+var options = []option{
+	{"idempotent",
+		func(l syntax.Line) bool { return has(l, "--idempotent") || has(l, "--transactional") },
+		setIdempotent},
+	{"auto-commit", func(l syntax.Line) bool { return has(l, "--auto-commit") }, setAutoCommit},
+	{"read-committed", readsCommitted, setReadCommitted},
+}
 
 // setting is a switch that adds or removes one setting of config.
 type setting struct {
@@ -37,12 +44,13 @@ var settings = []setting{
 		func(s meta.Settings) bool { return s.Consumers.Assignor == "roundrobin" }},
 	{"cooperative", "partition.assignment.strategy", "cooperative-sticky",
 		func(s meta.Settings) bool { return s.Consumers.Assignor == "cooperative-sticky" }},
+	{"txn-v2", "transaction.version", "1", func(s meta.Settings) bool { return s.Txns.Version == 2 }},
 }
 
 // SwitchesOn returns the names of the switches that are on in a script.
 func SwitchesOn(lines []syntax.Line) (names []string) {
 	for _, o := range options {
-		if slices.ContainsFunc(lines, func(l syntax.Line) bool { return has(l, "--"+o.control) }) {
+		if slices.ContainsFunc(lines, o.isOn) {
 			names = append(names, o.control)
 		}
 	}
@@ -59,6 +67,11 @@ func SwitchesOn(lines []syntax.Line) (names []string) {
 		}
 	}
 	return names
+}
+
+// IsOn reports whether a switch is on in a script.
+func IsOn(script, name string) bool {
+	return slices.Contains(SwitchesOn(syntax.Lines(script)), name)
 }
 
 // SetSwitch returns a script with a switch in the given position, or false for an unknown switch.

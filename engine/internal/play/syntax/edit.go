@@ -54,13 +54,17 @@ func (l Line) Arguments() string {
 	return rest[size:]
 }
 
-// Without returns the text of a line that parses, without the words that give a setting or a switch
-// such as --idempotent.
+// Without returns the text of a line that parses, without the words that give a setting, a switch
+// such as --idempotent, or an option and its value.
 func (l Line) Without(name string) string {
 	text := []rune(l.Text)
 	for _, v := range slices.Backward(l.Command.Values) {
 		if v.name == name {
 			from, to := l.span(v.Column)
+			before, _ := l.span(from) // the previous word may be the option's name
+			if strings.EqualFold(strings.TrimSpace(string(text[before:from])), name) {
+				from = before
+			}
 			text = slices.Delete(text, from, to)
 		}
 	}
