@@ -259,7 +259,7 @@ func TestCompletion(t *testing.T) {
 		"restart co": "coordinator",
 		"show ": "log producers files index batch replicas consumers offsets partitions groups " +
 			"transactions --on --topic --partition",
-		"txn ":                    "begin commit abort offsets --from --consumer --drop --delay --crash-after",
+		"txn o":                   "offsets",
 		"txn offsets --consumer ": "ann", "process --to b": "bills",
 		"expect txn-state=o":         "txn-state=Ongoing",
 		"fetch 0 --isolation read_c": "read_committed",

@@ -75,13 +75,6 @@ func (c *consumer) assigned() []*meta.Partition {
 	})
 }
 
-func (c *consumer) positionText(p *meta.Partition) string {
-	if position, ok := c.positions[p]; ok {
-		return itoa(position)
-	}
-	return "-"
-}
-
 // owns reports whether a partition is the consumer's. It has no position there while the committed
 // offset is unstable.
 func (c *consumer) owns(p *meta.Partition) bool {
@@ -276,7 +269,7 @@ func (s *Session) poll(cmd *command, c *consumer) *Error {
 	}
 	if targets == nil {
 		s.printEmptyPoll(c.member)
-	} else {
+	} else if len(c.positions) > 0 {
 		s.print("consumer", hasPosition, c.name, strings.Join(positions, ", "), len(c.polled))
 	}
 	s.describeConsumer(c, nil, nil)
@@ -419,12 +412,4 @@ func (s *Session) seek(cmd *command, c *consumer) *Error {
 	}
 	s.describeConsumer(c, nil, nil)
 	return nil
-}
-
-func valuesOf(records []polledRecord) string {
-	var values list
-	for _, r := range records {
-		values.add(syntax.Quote(r.value))
-	}
-	return values.String()
 }

@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
 )
@@ -160,6 +161,13 @@ func (r *results) actual(name string, selected func(*meta.Partition) bool) (stri
 	if c := r.call; name == "error" && c != nil && (c.Kind != sim.CallSend || c.Outcome() != noError) {
 		return c.Outcome(), unknown{}
 	}
+	if c := r.call; c != nil && c.Kind == sim.CallSend && c.Outcome() != noError {
+		if name == "verdict" {
+			return noError, unknown{}
+		} else if name == "base-offset" {
+			return "-1", unknown{}
+		}
+	}
 	if name == "keys" || name == "values" || name == "offsets" || name == "error" && r.fetchIsLast {
 		fetches := slices.DeleteFunc(slices.Clone(r.fetches),
 			func(f fetchResult) bool { return !selected(f.Partition) })
@@ -233,7 +241,7 @@ func logValues(n *sim.Replica, limit int) (string, error) {
 
 // requestError returns the result of a request on the broker's side.
 func requestError(r *sim.Batch) string {
-	if r.Delayed {
+	if r.Delayed && r.Acks != partition.AcksNone {
 		return kerr.RequestTimedOut.String()
 	}
 	return outcome(r.State, r.Result.Code)

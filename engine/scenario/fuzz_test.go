@@ -24,7 +24,11 @@ func FuzzPlay(f *testing.F) {
 	for _, script := range []string{zombie + "thaw b; process; commit; seek 0; show groups; poll",
 		staticPair + "consumer c --group g --instance 1 --auto-commit; poll; wait 6m; show offsets",
 		cooperative + pair + "topic orders partitions=5; poll --from a; restart coordinator; leave b; " +
-			"rebalance; expect --group g members=a,b assigned=1,0 lag=0"} {
+			"rebalance; expect --group g members=a,b assigned=1,0 lag=0",
+		fenced + "send a --from till --delay; txn commit --from till; deliver; show transactions",
+		version1 + unmarked + "txn begin; send a; restart B; heal; wait 2m; show log; " + isolated,
+		pendingOffset + "consumer c --isolation read_committed; poll; process --to orders --sms; " +
+			"txn abort --crash-after marker; expect markers= readable=a txn-state=Empty"} {
 		f.Add([]byte(strings.ReplaceAll(script, "; ", "\n")), false)
 	}
 	f.Fuzz(func(t *testing.T, script []byte, thai bool) {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/play/txntext"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
@@ -23,6 +24,21 @@ func offsetText(offset int64) string {
 		return "-"
 	}
 	return itoa(offset)
+}
+
+func (c *consumer) positionText(p *meta.Partition) string {
+	if position, ok := c.positions[p]; ok {
+		return itoa(position)
+	}
+	return "-"
+}
+
+func valuesOf(records []polledRecord) string {
+	var values list
+	for _, r := range records {
+		values.add(syntax.Quote(r.value))
+	}
+	return values.String()
 }
 
 // showConsumers has a row for each consumer and partition. The totals are in a consumer's first.

@@ -175,7 +175,9 @@ func (c *Client) SendRequest(batches []Outgoing, acks int16, faults Faults) (*Re
 			r.sent = late
 			return n.receive(n.connect(), r)
 		})
-		cluster.emitExtra(nil, nil, TimedOut{held.ID})
+		if acks != partition.AcksNone {
+			cluster.emitExtra(nil, nil, TimedOut{held.ID})
+		}
 		return r, nil
 	}
 	r.sent = cluster.request(c.actor(), n.actor(), nil, fateAt(n, faults.DropRequest), r)

@@ -51,13 +51,13 @@ type Config struct {
 
 // Cluster is the clock, the network, the brokers and their metadata.
 type Cluster struct {
-	cfg      Config
-	nowMs    int64
-	metadata *meta.Cluster
-	nodes    []*Node
-	messages int       // sent so far
-	markers  int       // written so far
-	delayed  []delayed // oldest first
+	cfg       Config
+	nowMs     int64
+	metadata  *meta.Cluster
+	nodes     []*Node
+	messages  int       // sent so far
+	txnWrites int       // markers, and calls that have gone on after a wait
+	delayed   []delayed // oldest first
 
 	coordinator *Coordinator // nil until it is needed
 
@@ -125,9 +125,9 @@ func (c *Cluster) Wait(ms int64) error {
 			return err
 		}
 		nextMs, shrunk := c.shrinkISRs()
-		markers := c.markers
+		writes := c.txnWrites
 		err := c.Settle()
-		if err == nil && (shrunk || c.markers != markers) {
+		if err == nil && (shrunk || c.txnWrites != writes) {
 			err = c.Replicate() // the followers learn the new high watermark
 		}
 		if err = errors.Join(err, c.coordinator.tick()); err != nil {

@@ -53,8 +53,8 @@ func (c *Cluster) Replicate(partitions ...*meta.Partition) error {
 	if len(partitions) == 0 {
 		partitions = c.metadata.Partitions()
 	}
-	for markers := -1; markers != c.markers; { // one partition's progress can put a marker in another
-		markers = c.markers
+	for writes := -1; writes != c.txnWrites; { // a transaction's progress in one may write to another
+		writes = c.txnWrites
 		for _, p := range partitions {
 			if err := c.replicate(p); err != nil {
 				return err

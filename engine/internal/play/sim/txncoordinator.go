@@ -175,7 +175,7 @@ func (c *Coordinator) sendMarker(m txn.Marker) {
 	})
 	if leader.Log().LogEnd() > end {
 		body.Offset = end
-		cluster.markers++
+		cluster.txnWrites++
 	}
 	if body.Waited = a.waits; a.waits {
 		cluster.emitExtra(leader.Node, p, Parked{sent})
@@ -227,6 +227,7 @@ func (c *Coordinator) takeTurn() (acted bool) {
 	for _, call := range c.calls {
 		if cluster.operations += memberOperations; call.Transactor.canProceed() {
 			call.Transactor.proceed()
+			cluster.txnWrites++
 			return true // the markers go first again
 		}
 	}

@@ -62,6 +62,8 @@ func (p *Parser) Notes(c *Command, known func(option, name string) bool) (notes 
 		case n > 0:
 			note(noteOption, option.Quote(joinWords(records[i:i+n], " ")), spelling)
 			i += n - 1
+		case "-"+source == delayOption.name:
+			note(noteOption, option.Quote(source), delayOption.name)
 		case nearOption(c, source) != "":
 			note(noteOption, option.Quote(source), nearOption(c, source))
 		case len(rest) > 0 && strings.HasPrefix(source, "key=") &&

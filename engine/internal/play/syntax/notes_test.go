@@ -22,6 +22,8 @@ func TestARecordThatLooksLikeSomethingElseGetsANote(t *testing.T) {
 		"send tea acks=all":              {"10", "for the option, write --acks all"},
 		"send ชา ACKS -1":                {"9", "--acks all"},
 		"send a acks:0 drop ack":         {"8", "--acks 0", "15", "--drop ack"},
+		"send a -delay":                  {"8", "write --delay"},
+		"send a —delay":                  {"8", "write --delay"},
 		"send a -acks=1":                 {"8", "--acks 1"},
 		"send a drop-request":            {"8", "--drop request"},
 		"send a crash after sync keep 3": {"8", "--crash-after sync", "25", "--keep 3"},

@@ -126,7 +126,7 @@ func (n Narrator) offsetsMarked(e sim.OffsetsMarked) string {
 		effect = n.Say("the transaction's offsets count", "offset ใน transaction จึงมีผล")
 	}
 	return n.Say("writes the {0} marker as record {1} of "+sim.OffsetsDir+": {2}",
-		"เขียน {0} marker เป็น record ที่ {1} ของ "+sim.OffsetsDir+" {2}",
+		"เขียน {0} marker เป็น record ที่ {1} ของ "+sim.OffsetsDir+" · {2}",
 		Decision(e.Commit), e.Offset, effect)
 }
 
