@@ -203,7 +203,8 @@ func TestMarkersAndTheirIndexSurviveEveryCrash(t *testing.T) {
 func TestADataRootForgetsTheEntryOfATornMarker(t *testing.T) {
 	f := crashfs.New()
 	b := withTopic(t, disk(f))
-	n := node{b.Partitions()[0], b} // it has one record
+	n := node{b.Partitions()[0], b}
+	first := n.Log.LogEnd()
 	if _, err := runTxnLog(n, "1- 1a 2+"); err != nil {
 		t.Fatal(err)
 	}
@@ -218,8 +219,8 @@ func TestADataRootForgetsTheEntryOfATornMarker(t *testing.T) {
 				t.Fatalf("%v; %s", err, after.Origin())
 			}
 			p := b.Partitions()[0].Log
-			want := []partition.AbortedTransaction{{ProducerID: 1, FirstOffset: 1},
-				{ProducerID: 2, FirstOffset: 3}}[:p.LogEnd()-3]
+			want := []partition.AbortedTransaction{{ProducerID: 1, FirstOffset: first},
+				{ProducerID: 2, FirstOffset: first + 2}}[:p.LogEnd()-first-2]
 			got, err := p.Aborted(0, p.LogEnd())
 			if errors.Join(err, b.Close()) != nil || !slices.Equal(got, want) ||
 				p.InTransaction(2, 0) != (len(want) == 1) {

@@ -192,7 +192,7 @@ func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {
 			r.Verdict, r.Judged = v, true
 			return r
 		}
-		if !sent.IsTransactional() && p.txns.isOpen(sent.ProducerID()) {
+		if p.txns.used && !sent.IsTransactional() && p.txns.isOpen(sent.ProducerID()) {
 			return p.refuse(errInTransaction)
 		}
 	}

@@ -52,7 +52,7 @@ func (t *transactions) add(id int64) *txnProducer {
 
 // concerns reports whether observe would change anything.
 func (t *transactions) concerns(b batch.Batch) bool {
-	return b.HasProducerID() && (b.IsTransactional() || t.producers[b.ProducerID()] != nil)
+	return (b.IsTransactional() || t.used && t.producers[b.ProducerID()] != nil) && b.HasProducerID()
 }
 
 func (t *transactions) isOpen(id int64) bool {
