@@ -71,8 +71,8 @@ const serveNotes = `
   100 ms. Kafka's initial rebalance delay is 0. A round is the median of 40 first records, or of 5
   rebalances, after one round to warm up. klog serve syncs what it stores about a group.
 - **Transactions** are begin, one record of 100 B and commit, from Java's producer with its default
-  settings, in version 2 of the protocol. One JVM is the client of both brokers. Each row has a Kafka
-  of its own, warmed up with 15,000 transactions, whose __transaction_state has flush.messages=1
+  settings, in version 2 of the protocol. One JVM is the client of both brokers. Each row has a
+  Kafka of its own, warmed up with 15,000 transactions. Its __transaction_state has flush.messages=1
   too. Kafka answers a commit before it writes the marker, and retries the next Produce every 20 ms
   until it has; the second row shortens that to 1 ms.
 - **After 100,000 aborts**, a fetch asks for the one record that follows them, in the same segment.

@@ -5,5 +5,5 @@
 // order on one broker. Text after " < " is the standard input, in which "|" ends a line. The
 // arguments may name the other files in testdata; NODE is the broker's id, and DIR its data
 // directory. "join GROUP TOPIC" starts a consumer that stays in its group until "leave".
-// "begin ID TOPIC VALUE…" writes in a transaction, which stays open until "commit ID" or "abort ID".
+// "begin ID TOPIC VALUE…" writes in a transaction, which is open until "commit ID" or "abort ID".
 package tools

@@ -131,8 +131,10 @@ func (b *target) run(t *testing.T, tools *realkafka.Tools, command string) recor
 	case "commit", "abort":
 		return done(t, command, b.end(t.Context(), args[1], args[0] == "commit"))
 	case "kafka-dump-log":
-	default:
+	case "kafka-transactions": // it takes the option only before its command
 		args = slices.Insert(args, 1, "--bootstrap-server", b.addr)
+	default:
+		args = append(args, "--bootstrap-server", b.addr)
 	}
 	result, err := tools.Run(args[0], strings.ReplaceAll(input+"|", "|", "\n"), args[1:]...)
 	if err == nil {
