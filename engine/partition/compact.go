@@ -128,7 +128,8 @@ func (p *Partition) lastBatches(highWatermark int64) map[int64]bool {
 // are off. p.mu is held.
 //
 // Differs from Kafka: it takes the records of a transaction that was aborted below the log start
-// for committed ones. Here they are removed, because the log start may be lower after a restart.
+// for committed ones. Here they are removed. Opening does not know the log start, and a replay that
+// met those records without their marker would leave the transaction open for ever.
 func (p *Partition) endedTransactions(end int64) *cleaner.Transactions {
 	if !p.cfg.Transactions {
 		return nil

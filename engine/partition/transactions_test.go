@@ -263,3 +263,15 @@ func TestCompactionRemovesATransactionInThreePasses(t *testing.T) {
 	l.stop(true)
 	l.verify()
 }
+
+func TestAMarkerNeedsNoRoomInTheOffsetMap(t *testing.T) {
+	l := openTxnLog(t, inServe)
+	for _, key := range []string{"a", "b"} {
+		l.send(1, key)
+		l.end(1, commit)
+	}
+	l.must(l.Roll())
+	if r, err := l.Compact(partition.Compaction{MapBytes: 48}); err != nil || r.End != 2 {
+		t.Errorf("a map for one key reaches offset %d, want 2: %v", r.End, err)
+	}
+}

@@ -75,7 +75,13 @@ func (p *Pass) Keys() int64 { return p.offsets.keys }
 //
 // Errors: a malformed record; batch.ErrCompressed if the pass cannot rewrite the batch's codec.
 func (p *Pass) Index(b batch.Batch) error {
-	if b.LastOffset() < p.From || b.BaseOffset() >= p.limit || b.IsControl() {
+	if b.LastOffset() < p.From || b.BaseOffset() >= p.limit {
+		return nil
+	}
+	if b.IsControl() {
+		if p.Transactions != nil { // it has no key for the map, so it fits
+			p.Reach(b.LastOffset() + 1)
+		}
 		return nil
 	}
 	if b.Codec() != batch.CodecNone && p.Compress == nil {
