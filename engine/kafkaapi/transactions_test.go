@@ -12,8 +12,8 @@ import (
 	"kaenlog/engine/internal/server/txn"
 )
 
-// scripts/referee/wire compares the answers with Kafka's. These tests cover what it cannot: crashes,
-// our own limits, the clock and narration.
+// scripts/referee/wire compares the answers with Kafka's. These tests cover what it cannot:
+// crashes, our own limits, the clock and narration.
 
 func underBothProtocols(t *testing.T, test func(*testing.T, txn.Version)) {
 	for _, protocol := range []txn.Version{txn.V1, txn.V2} {
@@ -41,7 +41,8 @@ func TestApiVersionsAnnouncesTheTransactionProtocol(t *testing.T) {
 		f.crash()
 		if next := ask[*kmsg.ApiVersionsResponse](f, req); first.FinalizedFeaturesEpoch < 0 ||
 			next.FinalizedFeaturesEpoch <= first.FinalizedFeaturesEpoch {
-			t.Errorf("features epochs %d, then %d", first.FinalizedFeaturesEpoch, next.FinalizedFeaturesEpoch)
+			t.Errorf("features epochs %d, then %d", first.FinalizedFeaturesEpoch,
+				next.FinalizedFeaturesEpoch)
 		}
 	}
 }
@@ -160,7 +161,8 @@ func TestDescribeProducersCoversTheInternalTopics(t *testing.T) {
 	p := f.transactor("till-1", txn.V2)
 	p.commitOffset(0, 1)
 	r := ask[*kmsg.DescribeProducersResponse](f, &kmsg.DescribeProducersRequest{
-		Topics: []kmsg.DescribeProducersRequestTopic{{Topic: "__consumer_offsets", Partitions: []int32{0}},
+		Topics: []kmsg.DescribeProducersRequestTopic{
+			{Topic: "__consumer_offsets", Partitions: []int32{0}},
 			{Topic: "__transaction_state", Partitions: []int32{0}}}})
 	if active := r.Topics[0].Partitions[0].ActiveProducers; firstCode(r) != 0 || len(active) != 1 ||
 		active[0].ProducerID != p.ID || active[0].CurrentTxnStartOffset != 0 {

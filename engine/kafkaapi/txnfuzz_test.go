@@ -19,8 +19,8 @@ import (
 //  1. It does not panic, every response decodes, and none reports an error of the broker itself.
 //  2. A record or an offset is accepted only into an open transaction of its own id and epoch.
 //  3. read_committed returns the committed transactions' records, up to the first one that is open.
-//  4. OffsetFetch returns each partition's latest committed offset, and with require_stable an error
-//     just where one is pending.
+//  4. OffsetFetch returns each partition's latest committed offset, and with require_stable an
+//     error just where one is pending.
 //  5. A transaction is committed only by a commit with its epoch, and none stays prepared.
 //  6. Once the producers fall silent, no partition has an open transaction, after a crash too.
 func FuzzTransactions(f *testing.F) {

@@ -35,6 +35,7 @@ const (
 	InvalidSessionTimeout              Code = 26
 	RebalanceInProgress                Code = 27
 	InvalidCommitOffsetSize            Code = 28
+	TopicAuthorizationFailed           Code = 29
 	GroupAuthorizationFailed           Code = 30
 	InvalidTimestamp                   Code = 32
 	UnsupportedVersion                 Code = 35
@@ -103,6 +104,7 @@ var names = map[Code]string{
 	InvalidSessionTimeout:              "INVALID_SESSION_TIMEOUT",
 	RebalanceInProgress:                "REBALANCE_IN_PROGRESS",
 	InvalidCommitOffsetSize:            "INVALID_COMMIT_OFFSET_SIZE",
+	TopicAuthorizationFailed:           "TOPIC_AUTHORIZATION_FAILED",
 	GroupAuthorizationFailed:           "GROUP_AUTHORIZATION_FAILED",
 	InvalidTimestamp:                   "INVALID_TIMESTAMP",
 	UnsupportedVersion:                 "UNSUPPORTED_VERSION",

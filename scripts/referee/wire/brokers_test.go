@@ -136,6 +136,9 @@ func startKafka(t *testing.T) {
 		"group.coordinator.rebalance.protocols":    "classic",
 		"num.network.threads":                      "1", // see settle
 		"num.io.threads":                           "1",
+
+		"transaction.abort.timed.out.transaction.cleanup.interval.ms": "200",
+		"add.partitions.to.txn.retry.backoff.max.ms":                  "20000",
 	}})
 }
 

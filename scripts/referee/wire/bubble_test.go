@@ -5,9 +5,9 @@ import (
 	"sync"
 )
 
-// Our side of a group case runs in a bubble of testing/synctest. Time passes there only when every
-// goroutine is blocked, so a timeout costs nothing, and a request that is unanswered is certainly
-// waiting. A bubble cannot use sockets.
+// Our side of a case of groups or transactions runs in a bubble of testing/synctest. Time passes
+// there only when every goroutine is blocked, so a timeout costs nothing, and a request that is
+// unanswered is certainly waiting. A bubble cannot use sockets.
 
 var pipeAddr = &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 9092}
 

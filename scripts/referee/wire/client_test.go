@@ -41,12 +41,13 @@ type client struct {
 	topic  string // exists from the start
 	nowMs  int64  // the broker's time at the start
 
-	conn   *connection
-	ids    []knownID
-	labels map[string]bool
-	input  hash.Hash // of the labels and the requests
-	facts  recording.Facts
-	asked  []apiVersion // of the answered requests in facts
+	conn      *connection
+	ids       []knownID
+	producers []int64 // see learnProducer
+	labels    map[string]bool
+	input     hash.Hash // of the labels and the requests
+	facts     recording.Facts
+	asked     []apiVersion // of the answered requests in facts
 }
 
 func play(t *testing.T, tc testCase, b broker, nowMs int64) *client {

@@ -49,6 +49,12 @@ func (c *client) describe(label string, response kmsg.Response) {
 				return cmp.Compare(a.Partition, b.Partition)
 			})
 		}
+	case *kmsg.ApiVersionsResponse: // the other features are of what only Kafka has
+		const name = "transaction.version"
+		r.SupportedFeatures = slices.DeleteFunc(r.SupportedFeatures,
+			func(f kmsg.ApiVersionsResponseSupportedFeature) bool { return f.Name != name })
+		r.FinalizedFeatures = slices.DeleteFunc(r.FinalizedFeatures,
+			func(f kmsg.ApiVersionsResponseFinalizedFeature) bool { return f.Name != name })
 	case *kmsg.FindCoordinatorResponse:
 		if r.Version >= 4 {
 			r.NodeID = -1 // it is not on the wire, and its default is our broker's id
@@ -157,7 +163,9 @@ func (c *client) text(name string, v reflect.Value) string {
 			return "(self)"
 		}
 	case "ProducerID", "FinalizedFeaturesEpoch":
-		if v.Int() >= 0 {
+		if name == "ProducerID" && c.producers != nil {
+			return c.producerText(v.Int())
+		} else if v.Int() >= 0 {
 			return "(id)"
 		}
 	case "SessionID":
@@ -165,7 +173,7 @@ func (c *client) text(name string, v reflect.Value) string {
 			return "(id)"
 		}
 	case "Timestamp", "LogAppendTime", "CommitTimestamp", "ExpireTimestamp",
-		"CurrentStateTimestamp":
+		"CurrentStateTimestamp", "StartTimestamp", "LastTimestamp":
 		return c.timestamp(v.Int())
 	}
 	return strings.ReplaceAll(text, " ", ",")
@@ -202,10 +210,11 @@ func (c *client) describeBatches(key string, data []byte) (count, rest int) {
 			records = append(records, "undecodable")
 		}
 		c.facts.Add(fmt.Sprintf("%s[%d]", key, count), fmt.Sprintf("Offsets=%d..%d Size=%d Epoch=%d "+
-			"ValidCRC=%t Attributes=%#x Times=%s..%s Producer=%d/%d/%d Count=%d Records=%s",
+			"ValidCRC=%t Attributes=%#x Times=%s..%s Producer=%s/%d/%d Count=%d Records=%s",
 			b.BaseOffset(), b.LastOffset(), size, b.LeaderEpoch(), b.CRC() == b.ComputeCRC(),
 			b.Attributes(), c.timestamp(b.BaseTimestamp()), c.timestamp(b.MaxTimestamp()),
-			b.ProducerID(), b.ProducerEpoch(), b.BaseSequence(), b.Count(), strings.Join(records, ",")))
+			c.producerText(b.ProducerID()), b.ProducerEpoch(), b.BaseSequence(), b.Count(),
+			strings.Join(records, ",")))
 	}
 }
 

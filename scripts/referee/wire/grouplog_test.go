@@ -32,7 +32,7 @@ func (g *group) noteRecords(label string) {
 	for data := response.Topics[0].Partitions[0].RecordBatches; len(data) > 0; {
 		b := batch.Batch(data[:must(batch.StoredSize(data, int64(len(data))))])
 		data, g.logOffset = data[len(b):], b.LastOffset()+1
-		for it := b.Records(); it.Next(); {
+		for it := b.Records(); it.Next() && !b.IsControl(); {
 			if r, owner := g.decodeRecord(it.Record().Key, it.Record().Value); owner == g.id {
 				records = append(records, r)
 			}
@@ -68,17 +68,12 @@ func (g *group) decodeRecord(key, value []byte) (r logRecord, owner string) {
 }
 
 func (g *group) describePart(key string, part logPart) {
-	recent := func(ms *int64) {
-		if *ms >= g.nowMs && *ms < g.nowMs+hourMs {
-			*ms = g.nowMs
-		}
-	}
 	switch v := part.(type) {
 	case *kmsg.OffsetCommitValue:
-		recent(&v.CommitTimestamp)
-		recent(&v.ExpireTimestamp)
+		g.recent(&v.CommitTimestamp)
+		g.recent(&v.ExpireTimestamp)
 	case *kmsg.GroupMetadataValue:
-		if recent(&v.CurrentStateTimestamp); v.Leader != nil {
+		if g.recent(&v.CurrentStateTimestamp); v.Leader != nil {
 			g.rename(v.Leader)
 		}
 		for i := range v.Members {

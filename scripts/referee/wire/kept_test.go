@@ -26,19 +26,15 @@ const (
 // Each id has a row, with its reason, in site/docs/differences.md.
 var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) bool{
 	"apis": like(
-		`api-versions, version [0-4]: ApiKeys\.\w+: \S+ NONE`,
-		`api-versions, version [34]: (Supported|Finalized)Features\S*: \S+ (NONE|-1)`,
+		`(api-versions, version [0-4]|txn-feature, ApiVersions): `+
+			`(ApiKeys\.\w+: \S+ NONE|ApiKeys.AddPartitionsToTxn: 0-5 0-3|SupportedFeatures.*)`,
+		`txn-versions, AddPartitionsToTxn of a broker: Outcome: answered closed`,
 		`unsupported, another API: Outcome: answered closed`),
 	"topic-creation": like(
 		`creation, (Metadata (for a new topic|that forbids creation|for a colliding name)|`+
 			`Produce to a new topic): \S+(ErrorCode: 3 0|Partitions\S*: NONE \S+|`+onlyWeStore+`)`,
 		`creation, (Metadata for an internal topic|Produce to a bad name): `+
 			`\S+ErrorCode: 3 17`),
-	"coordinators": like(
-		`coordinators, transaction(al id| coordinator.*): \S*ErrorCode: 0 53`,
-		`coordinators, transaction coordinator.*: \S*((NodeID|Port): \(self\) -1|Host: \S+ )`,
-		`coordinators, transactional id: (ProducerID: \(id\)|ProducerEpoch: 0) -1`,
-		`coordinators, transactional batch: \S+ErrorCode: 49 53`),
 	"error-message": like(`.*Partitions\[\d\]\.ErrorMessage: null \(text\)`,
 		`coordinators, .*Coordinators\[\d\]\.ErrorMessage: (null)? \(text\)`,
 		`group-admin, \d+ admin ConsumerGroupHeartbeat v\d: ErrorMessage: null \(text\)`),
@@ -87,8 +83,9 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 	"unsupported-configs": like(`config-values, unsupported .*: ErrorCode: 0 40`),
 
 	"offsets-topic": like(
-		`group-log, its settings: \S+segment.bytes.Value: 104857600 8388608`,
-		`group-log, (CreateTopics|CreatePartitions|IncrementalAlterConfigs): `+
+		`(group|txn)-log, its settings: \S+segment.bytes.Value: 104857600 8388608`,
+		`txn-log, its settings: \S+compression.type.Value: uncompressed producer`,
+		`(group|txn)-log, (CreateTopics|CreatePartitions|IncrementalAlterConfigs): `+
 			`\S+(ErrorCode: (0|36) 17|ErrorMessage: null \(text\))`),
 	"offset-expiry": like(
 		`group-commit, .* with a retention time: Log\S+(Version: 1 4|ExpireTimestamp: now\+0 -1)`),
@@ -101,6 +98,11 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`group-pending, .* with an instance id: (ErrorCode: -1 25|MemberID:  b.1)`,
 		`group-static, blank 1 .*`,
 		`group-delete-offsets, .* twice: Log\[1\]\S+ \S+ NONE`),
+
+	"overtaken-batch": like(
+		`txn-overtaken, .* the second batch: \S+(ErrorCode: 45 0|BaseOffset: -1 0)`),
+	"last-epoch": like(`txn-last-epoch, .* commit: __transaction_state\S+` +
+		`(Next: -1/-1 p2/-1|Previous: -1 p1|Size: \d+ \d+)`),
 
 	"fetch-sessions": like(`fetch, session \d, epoch 0: SessionID: \(id\) 0`),
 	"restart-window": like(

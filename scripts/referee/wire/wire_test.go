@@ -57,6 +57,23 @@ var cases = []testCase{
 	{"group-timeouts", settings{}, groupTimeouts},
 	randomGroupCase(1), randomGroupCase(2), randomGroupCase(3),
 
+	{"txn-log", settings{partitions: 2}, stateTopicRequests},
+	{"txn-versions", settings{partitions: 2}, transactionVersions},
+	{"txn-refused", settings{partitions: 2}, refusedTransactions},
+	{"txn-end", settings{partitions: 2}, underBothProtocols(endStories...)},
+	{"txn-produce", settings{partitions: 2}, underBothProtocols(produceStories...)},
+	{"txn-overtaken", settings{partitions: 2}, overtakenBatch},
+	{"txn-fencing", settings{partitions: 2}, underBothProtocols(fencingStories...)},
+	{"txn-offsets", settings{partitions: 2}, underBothProtocols(offsetStories...)},
+	{"txn-read", settings{partitions: 2}, committedReads},
+	{"txn-waiting", settings{partitions: 2}, waitingForCommit},
+	{"txn-admin", settings{partitions: 2}, transactionAdmin},
+	{"txn-markers", settings{partitions: 2}, writtenMarkers},
+	{"txn-timeouts", settings{partitions: 2}, transactionTimeouts},
+	{"txn-feature", settings{partitions: 2}, firstFeatureVersion},
+	{"txn-last-epoch", settings{partitions: 2}, lastEpoch},
+	randomTransactionCase(1), randomTransactionCase(2),
+
 	{"produce", settings{partitions: 2}, produceRequests},
 	{"record-sets", settings{}, recordSets},
 	{"records", settings{}, malformedRecords},
@@ -161,6 +178,9 @@ func playUnrecorded(t *testing.T) {
 		if seed < first+10 {
 			sequences = append(sequences, randomGroupCase(seed))
 		}
+		if seed < first+3 {
+			sequences = append(sequences, randomTransactionCase(seed))
+		}
 		for _, c := range sequences {
 			if compare(t, c.name, c.playKafka(t), c.playOurs(t).facts); t.Failed() {
 				t.Fatalf("repeat it with WIRE_SEED=%d", seed)
@@ -170,7 +190,7 @@ func playUnrecorded(t *testing.T) {
 }
 
 func (c testCase) playOurs(t *testing.T) (played *client) {
-	if !strings.HasPrefix(c.name, "group-") {
+	if !strings.HasPrefix(c.name, "group-") && !strings.HasPrefix(c.name, "txn-") {
 		return play(t, c, startOurs(t, c.settings, listenOnLoopback), ourNowMs)
 	}
 	synctest.Test(t, func(t *testing.T) {

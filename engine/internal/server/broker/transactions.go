@@ -10,6 +10,7 @@ import (
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/server/txn"
+	"kaenlog/engine/kerr"
 )
 
 // TxnHooks connect transactions to a driver. Both may be nil, and neither may call this broker.
@@ -147,9 +148,27 @@ func (c *TxnCoordinator) End(req txn.End) (txn.Producer, error) {
 	})
 }
 
+// errAddInternal has the code that Kafka answers, also without ACLs.
+var errAddInternal = kerr.New(kerr.TopicAuthorizationFailed,
+	"a producer cannot add an internal topic to its transaction")
+
 // AddPartitions adds partitions to a transaction, and returns each one's outcome.
 func (c *TxnCoordinator) AddPartitions(id string, p txn.Producer,
 	partitions []txn.Partition) []error {
+	isInternal := func(p txn.Partition) bool { return IsInternalTopic(p.Topic) }
+	if !slices.ContainsFunc(partitions, isInternal) {
+		return c.add(id, p, partitions)
+	}
+	outcomes := slices.Repeat([]error{txn.ErrNotAttempted}, len(partitions))
+	for i, p := range partitions {
+		if isInternal(p) {
+			outcomes[i] = errAddInternal
+		}
+	}
+	return outcomes
+}
+
+func (c *TxnCoordinator) add(id string, p txn.Producer, partitions []txn.Partition) []error {
 	return c.callEach(len(partitions), func(m *txn.Coordinator, nowMs int64) []error {
 		return m.AddPartitions(id, p, partitions, nowMs)
 	})
@@ -168,7 +187,7 @@ func (c *TxnCoordinator) AddOffsets(id string, p txn.Producer, groupID string) e
 	if err != nil {
 		return err
 	}
-	return c.AddPartitions(id, p, []txn.Partition{groups.log.partitionOf(groupID).name()})[0]
+	return c.add(id, p, []txn.Partition{groups.log.partitionOf(groupID).name()})[0]
 }
 
 // CommitOffsets handles a TxnOffsetCommit request, with the results of Coordinator.Commit. The

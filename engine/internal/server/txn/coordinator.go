@@ -42,7 +42,7 @@ var (
 	ErrNotAdded = kerr.New(kerr.TransactionAbortable,
 		"the partition was not added to the transaction")
 	ErrNoPartition  = kerr.New(kerr.UnknownTopicOrPartition, "the partition does not exist")
-	ErrNotAttempted = kerr.New(kerr.OperationNotAttempted, "another partition does not exist")
+	ErrNotAttempted = kerr.New(kerr.OperationNotAttempted, "another partition was refused")
 )
 
 const (

@@ -1,0 +1,33 @@
+//go:build linux || darwin
+
+package main
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func TestTheManualsTransactionRunsAsPrinted(t *testing.T) {
+	needClients(t)
+	page, err := os.ReadFile("../../site/docs/transactions.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	blocks := regexp.MustCompile("(?s)```\\w+\n(.*?)```").FindAllStringSubmatch(string(page), 4)
+	script, printed, narrated := blocks[1][1], blocks[2][1], blocks[3][1]
+	b := serveBroker(t)
+	out, errs, err := b.shell(t, script)
+	if err != nil || out != printed {
+		t.Errorf("%v\n%s%s", err, out, errs)
+	}
+	rest := b.stop(t)
+	for line := range strings.Lines(narrated) {
+		_, after, found := strings.Cut(rest, line)
+		if !found {
+			t.Fatalf("no line %q in:\n%s", line, rest)
+		}
+		rest = after
+	}
+}
