@@ -85,15 +85,20 @@ func (s *Session) canReplicate(c *command, r *sim.Replica) *Error {
 
 func (s *Session) replicate(c *command) *Error {
 	s.step.otherwise = func() { s.printWhyNoFetch(c.Has("BROKER")) }
+	if !c.Has("BROKER") {
+		var partitions []*meta.Partition
+		for _, r := range s.step.targets {
+			partitions = append(partitions, r.Partition)
+		}
+		return s.failure(c, s.cluster.Replicate(partitions...))
+	}
 	for _, r := range s.step.targets {
-		var err error
-		if !c.Has("BROKER") {
-			err = s.cluster.Replicate(r.Partition)
-		} else if !r.Leads() {
-			var fetch *sim.Fetched
-			if fetch, err = s.cluster.FetchOnce(r); fetch != nil {
-				fetch.Changed = true // it was asked for, so it is reported in any case
-			}
+		if r.Leads() {
+			continue
+		}
+		fetch, err := s.cluster.FetchOnce(r)
+		if fetch != nil {
+			fetch.Changed = true // it was asked for, so it is reported in any case
 		}
 		if err != nil {
 			return s.failure(c, err)

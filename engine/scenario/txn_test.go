@@ -246,7 +246,8 @@ func TestTransactions(t *testing.T) {
 			if testing.Short() {
 				return
 			}
-			if s := play(script, scenario.Options{Thai: true, JSON: true}); s.Exit() != 0 {
+			s := play(script, scenario.Options{Thai: true, JSON: true, Story: true})
+if s.JSON(); s.Exit() != 0 {
 				t.Errorf("in Thai: %v", s.Errors())
 			}
 		})

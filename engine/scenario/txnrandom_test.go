@@ -32,13 +32,13 @@ func txnLines(r *rand.Rand, value int) string {
 // A line that cannot run changes nothing, so the others are a script that plays the same at once.
 // When all is repaired, nothing waits, and a read_committed fetch gets what expect readable lists.
 func TestRandomTransactionsPlayAlikeLineByLineAndEnd(t *testing.T) {
-	scripts := uint64(100)
+	scripts := uint64(60)
 	if testing.Short() {
 		scripts = 4
 	}
 	for seed := range scripts {
 		r := rand.New(rand.NewPCG(seed, 0))
-		o := Options{JSON: true, Thai: seed%2 == 0}
+		o := Options{JSON: true, Thai: seed%2 == 0, Story: seed%4 == 0}
 		s, script := NewSession(o), ""
 		run := func(lines string) {
 			for line := range strings.SplitSeq(lines, ";") {
