@@ -35,12 +35,16 @@ var suite = &referee.Suite{Name: "tools", Kept: map[string]func(referee.Diff) bo
 		`.* --topic __(consumer_offsets|transaction_state); line 1: `+
 			`(segment.bytes; 104857600; 8388608|max.message.bytes; NONE; 5242880)`,
 		`.* --topic __transaction_state; line 1: (compression.type; uncompressed; producer|`+
-			`unclean.leader.election.enable; false; NONE)`),
+			`unclean.leader.election.enable; false; NONE)`,
+		`.* --broker NODE --all; line 1: transaction.state.log.(min.isr|num.partitions|`+
+			`replication.factor) synonyms; .*`),
 	"broker-configs": like(
 		`.*; line \d+: min.insync.replicas(( sensitive)?; \w+; NONE| synonyms; \{DYNAMIC_DEFAULT.*)`,
 		`.* --broker NODE --all; line 1: .*; NONE`,
 		`.* --broker NODE --all; line 1: (max.(connections|memory.bytes|partitions)|(broker|node).id|`+
 			`queued.max.request.bytes)( \w+)?; .*`,
+		`.* --broker NODE --all; line 1: (max.transactional.ids|max.transactions.bytes|`+
+			`transaction.version)( \w+)?; NONE; .*`,
 		`.* --broker NODE --all; line 1: auto.create.topics.enable synonyms; .*`,
 		`.* --alter --broker NODE .*; (status; 0; 1|line 1; .*; NONE|errors; \[\]; .*InvalidRequest.*)`),
 }}
