@@ -45,6 +45,7 @@ func (c *Coordinator) findToEnd(req End) (_ *transaction, isRetry bool, _ error)
 	if err != nil {
 		return nil, false, err
 	}
+	//lesson:begin late-commit
 	ended := t.State != Ongoing && t.State != Empty
 	switch behind := int(t.Producer.Epoch) - int(p.Epoch); {
 	case req.Version == V1 && behind == 0:
@@ -57,6 +58,7 @@ func (c *Coordinator) findToEnd(req End) (_ *transaction, isRetry bool, _ error)
 		return t, true, nil // a retry: the next one has not begun
 	}
 	return nil, false, ErrFenced
+	//lesson:end late-commit
 }
 
 func refusedEnd(s State, commit bool) string {

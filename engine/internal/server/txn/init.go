@@ -18,6 +18,7 @@ func (c *Coordinator) Init(id string, timeoutMs int32, current Producer,
 	if err != nil {
 		return NoProducer, err
 	}
+	//lesson:begin fence-zombie
 	if t.State == Ongoing { // its producer may still be running
 		if err := c.abort(t, Fenced, nowMs); err != nil {
 			return NoProducer, err
@@ -27,6 +28,7 @@ func (c *Coordinator) Init(id string, timeoutMs int32, current Producer,
 		return NoProducer, ErrConcurrent // ask again after the markers
 	}
 	next, err := c.nextProducer(t, current) // a higher epoch
+	//lesson:end fence-zombie
 	if err != nil {
 		return NoProducer, err
 	}
