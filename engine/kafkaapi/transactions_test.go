@@ -10,6 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/txn"
+	"kaenlog/engine/internal/storage/logtest"
 )
 
 // scripts/referee/wire compares the answers with Kafka's. These tests cover what it cannot:
@@ -64,6 +65,20 @@ func TestAnOpenTransactionSurvivesAPowerCut(t *testing.T) {
 			t.Errorf("after it: %q, %v", values, f.offsetsOf("g"))
 		}
 	})
+}
+
+func TestACopiedPartitionKeepsItsOutcomesAndItsOpenTransactionCanBeAborted(t *testing.T) {
+	f := start(t, Config{})
+	f.copyIn(map[string][]byte{logName(0): slices.Concat(
+		logtest.Transactional(0, 7), logtest.Marker(1, 7, false),
+		logtest.Transactional(2, 8), logtest.Marker(3, 8, true),
+		logtest.Transactional(4, 9), logtest.Transactional(5, 8), logtest.Marker(6, 8, true))})
+	before := len(f.committedValues(0))
+	open := &transactor{f: f, Producer: txn.Producer{ID: 9}}
+	wantCodes(t, []int64{open.send(open.abortRequest("t"))}, 0)
+	if after := len(f.committedValues(0)); before != 1 || after != 2 {
+		t.Errorf("read_committed has %d records before the abort, and %d after it", before, after)
+	}
 }
 
 func TestATimeoutWakesAWaitingReader(t *testing.T) {

@@ -7,7 +7,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/storage/logtest"
 )
@@ -152,7 +151,8 @@ func committedFetch(index int32, offset int64) *kmsg.FetchRequest {
 	return req
 }
 
-// committedValues reads a partition of t as a read_committed consumer does.
+// committedValues reads a partition of t as a read_committed consumer does. Each batch must have
+// one record.
 func (f *fixture) committedValues(index int32) (values []string) {
 	f.t.Helper()
 	for offset := int64(0); ; {
@@ -160,18 +160,16 @@ func (f *fixture) committedValues(index int32) (values []string) {
 		if len(p.RecordBatches) == 0 {
 			return values
 		}
+		var aborted []logtest.Abort
+		for _, a := range p.AbortedTransactions {
+			aborted = append(aborted, logtest.Abort{ProducerID: a.ProducerID, FirstOffset: a.FirstOffset})
+		}
+		var taken []int64
+		taken, offset = logtest.ReadCommitted(p.RecordBatches, aborted)
 		for b := batch.Batch(p.RecordBatches); len(b) > 0; b = b[b.Size():] {
-			i := slices.IndexFunc(p.AbortedTransactions,
-				func(a kmsg.FetchResponseTopicPartitionAbortedTransaction) bool {
-					return a.ProducerID == b.ProducerID() && a.FirstOffset <= b.BaseOffset()
-				})
-			commit, _, isMarker := kafkafmt.ParseMarker(b[:b.Size()])
-			if it := b[:b.Size()].Records(); !isMarker && i < 0 && it.Next() {
+			if it := b[:b.Size()].Records(); slices.Contains(taken, b.BaseOffset()) && it.Next() {
 				values = append(values, string(it.Record().Value))
-			} else if isMarker && !commit && i >= 0 {
-				p.AbortedTransactions = slices.Delete(p.AbortedTransactions, i, i+1)
 			}
-			offset = b.LastOffset() + 1
 		}
 	}
 }
