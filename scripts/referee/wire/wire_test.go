@@ -40,6 +40,7 @@ var cases = []testCase{
 
 	// After "creation", which needs a Kafka without __consumer_offsets.
 	{"group-log", settings{}, offsetsTopicRequests},
+	{"txn-log", settings{partitions: 2}, stateTopicRequests}, // before a restart raises its epoch
 	{"group-restart", settings{partitions: 2}, groupsAfterRestart},
 	{"group-versions", settings{}, groupVersions},
 	{"group-states", settings{}, groupStates},
@@ -57,7 +58,6 @@ var cases = []testCase{
 	{"group-timeouts", settings{}, groupTimeouts},
 	randomGroupCase(1), randomGroupCase(2), randomGroupCase(3),
 
-	{"txn-log", settings{partitions: 2}, stateTopicRequests},
 	{"txn-versions", settings{partitions: 2}, transactionVersions},
 	{"txn-refused", settings{partitions: 2}, refusedTransactions},
 	{"txn-end", settings{partitions: 2}, underBothProtocols(endStories...)},

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
@@ -49,6 +50,8 @@ func TestEachDriverKeepsItsDefaults(t *testing.T) {
 		NewMemberTimeoutMs: 300_000,
 		EmptyRetentionMs:   600_000, MaxGroups: 10_000, MaxMembers: 1000, MaxOffsetMetadataBytes: 4096,
 		MaxGroupBytes: 4 << 20, MaxBytes: 128 << 20}
+	serve.Txns = txn.Settings{Version: 2, MaxTimeoutMs: 900_000, IDExpirationMs: 604_800_000,
+		MaxIDs: 10_000, MaxBytes: 32 << 20}
 	for d, want := range map[Driver]Settings{Scenario: scenario, Serve: serve} {
 		if got := Defaults(d); got != want {
 			t.Errorf("driver %d starts with\n%+v, want\n%+v", d, got, want)
@@ -89,7 +92,7 @@ func TestKafkaNamesHaveTheirUnitsAndPrecedence(t *testing.T) {
 func TestEverySettingChangesOnlyItself(t *testing.T) {
 	for _, d := range []Driver{Scenario, Serve} {
 		for _, k := range Keys(d) {
-			candidates := append(strings.Split(k.Values(), "|"), "2500", "2", "0.25", "7000")
+			candidates := append(strings.Split(k.Values(), "|"), "2500", "2", "0.25", "7000", "1")
 			text := candidates[slices.IndexFunc(candidates, func(text string) bool {
 				_, ok := k.Read(text)
 				return ok && text != k.Default
