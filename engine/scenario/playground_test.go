@@ -359,10 +359,14 @@ func TestFlipLosesNothingElse(t *testing.T) {
 }
 
 func TestAPressOnTheLastRunAnswersAsAReplayWould(t *testing.T) {
-	for _, script := range []string{"", "config replicas=2", "sned a\n", "send a\nflip 0\n"} {
+	plain := strings.Fields("heal send drop-ack crash crash restart retry")
+	for script, names := range map[string][]string{"": plain, "config replicas=2": plain,
+		"sned a\n": plain, "send a\nflip 0\n": plain,
+		"config transaction.version=1\n": strings.Fields("begin send delay-commit send deliver " +
+			"second-producer send crash txn-commit send restart crash-commit fetch-committed")} {
 		answer := scenario.Playground()
 		answer([]byte(script), request{"everyStep": "true", "goal": "expect log-end=2"})
-		for i, name := range []string{"heal", "send", "drop-ack", "crash", "crash", "restart", "retry"} {
+		for i, name := range names {
 			r := request{"edit": "button", "name": name, "newest": "true", "goal": "expect log-end=2"}
 			if i > 4 {
 				r["lang"] = "th"

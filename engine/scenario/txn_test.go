@@ -169,10 +169,13 @@ var txnScripts = map[string]string{
 	"a timeout's marker is replicated in the wait": mirrored + opened + "wait 1m; " +
 		"expect txn-state=CompleteAbort; expect --on B last-stable=2",
 
-	"compaction stops at an open transaction": begun + "send k=a k=b; roll; compact; expect log=a,b; " +
-		"txn commit; roll; compact; expect log=b",
+	"compaction stops at an open transaction": begun + "send k=a k=b; roll; compact; " +
+		"expect log=a,b; txn commit; roll; compact; expect log=b",
 	"an aborted value replaces nothing": begun + "send k=a; txn commit; txn begin; send k=b; " +
 		"txn abort; roll; compact; expect log=a; " + isolated + "expect values=a",
+	"without fsync a crash can take the marker": "config fsync=off; " + opened + "fsync; " +
+		"txn commit; crash; restart; expect txn-state=CompleteCommit last-stable=0; txn begin; " +
+		"send rice; txn abort; expect aborted=tea,rice",
 	"retention keeps an abort known": "config retention.bytes=100; " + opened + "roll; send rice; " +
 		"txn abort; retain; fetch earliest --isolation read_committed; expect log=rice values=",
 
@@ -235,6 +238,9 @@ var versionScripts = map[string]string{
 		"expect error=INVALID_PRODUCER_EPOCH; txn abort; txn begin; send b; txn commit; " +
 		"expect readable=b",
 	"but not commit": opened + "wait 1m; txn commit; expect error=INVALID_TXN_STATE",
+	"version 2 lets a marker go some time after its records": "config delete.retention.ms=1s; " +
+		begun + "send k=a; txn abort; roll; compact; compact; expect log= markers=abort; wait 1s; " +
+		"compact; expect markers=",
 	"version 1 fences a new partition first": version1 + two + fenced +
 		"send a --from till --partition 1; expect error=PRODUCER_FENCED",
 }
@@ -247,7 +253,7 @@ func TestTransactions(t *testing.T) {
 				return
 			}
 			s := play(script, scenario.Options{Thai: true, JSON: true, Story: true})
-if s.JSON(); s.Exit() != 0 {
+			if s.JSON(); s.Exit() != 0 {
 				t.Errorf("in Thai: %v", s.Errors())
 			}
 		})
