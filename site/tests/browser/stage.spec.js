@@ -93,8 +93,36 @@ for (const width of [320, 1000]) {
   });
 }
 
+const TRANSACTION = ["topic bills", "producer till --transactional",
+  "consumer kitchen --isolation read_committed", "txn begin", "send tea", "txn abort", "txn begin",
+  "send rice", "send 40 --topic bills", "poll"];
+
+test("a phone shows an open transaction, whom it holds up, and then its markers", async (
+  { page, site }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  const { element, cells, sentence, press, toEnd, expectCells, t } =
+    await open({ page, site }, TRANSACTION, { controls: "txn-commit" });
+  const picture = element.locator("[part=picture]");
+  const [aborted, abort] = ["tea, offset 0 on orders-0, in an aborted transaction",
+    "abort, offset 1 on orders-0, marker"];
+  await expectCells(aborted, abort, "rice, offset 2 on orders-0, in an open transaction",
+    "40, offset 0 on bills-0, in an open transaction");
+  await expect(picture.getByText(t("stage.reader.held"))).toBeVisible();
+  await cells.first().click();
+  await expect(sentence).toContainText("abort");
+  const { height } = await picture.boundingBox();
+  await press("txn-commit");
+  await toEnd();
+  await expectCells(aborted, abort, "rice, offset 2 on orders-0, in a committed transaction",
+    "commit, offset 3 on orders-0, marker", "40, offset 0 on bills-0, in a committed transaction",
+    "commit, offset 1 on bills-0, marker");
+  await expect(picture.getByText("CompleteCommit")).toBeVisible();
+  await expect(picture.getByText(t("stage.reader.held"))).toBeHidden();
+  expect((await picture.boundingBox()).height).toBe(height);
+});
+
 for (const [lang, width, script] of [["th", 320, CLUSTER], ["en", 800, CLUSTER],
-  ["th", 390, GROUP]]) {
+  ["th", 390, GROUP], ["th", 320, TRANSACTION]]) {
   test(`no label in ${lang} overlaps another or is clipped at ${width} px`, async (
     { page, site }) => {
     await page.setViewportSize({ width, height: 800 });

@@ -31,6 +31,27 @@ export function randomGroupScript(seed) {
   "rebalance", ...Array.from({ length: 3 + below(4) }, lines), ""].join("\n");
 }
 
+/** Returns a script with transactions that depends only on the seed. */
+export function randomTransactionScript(seed) {
+  const { below, one, sometimes } = dice(seed);
+  const producer = () => `producer ${one("till", "app", "a-producer-with-a-long-name")}`
+    + ` --transactional${sometimes("--id till")}`;
+  const consumer = () => `consumer ${one("app", "kitchen", "a-consumer-with-a-long-name")}`
+    + one("", " --isolation read_committed") + sometimes("--group cooks", "--topic bills");
+  const send = () => `send ${one("tea", "table1=rice table2=ข้าวซอยไก่", "40 --topic bills")}`
+    + sometimes("--delay", "--drop ack");
+  const end = () => `txn ${one("commit", "commit", "abort")}`
+    + sometimes("--delay", "--drop ack", "--crash-after marker", "--crash-after prepare");
+  const lines = () => one(`txn begin\n${send()}\n${send()}\n${end()}`,
+    `txn begin\n${send()}`, end(),
+    producer(), `${consumer()}\npoll`, "poll\nprocess --sms\ntxn offsets", "deliver", "wait 61s",
+    "fetch 0 --isolation read_committed", "replicate", "crash A\nrestart A",
+    "txn commit --from till");
+  return [`config partitions=${one(1, 1, 2, 8)} replicas=${one(1, 1, 1, 3)}`
+    + sometimes("transaction.version=1", "fsync=off"), "topic bills partitions=1", producer(),
+  consumer(), "txn begin", send(), ...Array.from({ length: 4 + below(5) }, lines), ""].join("\n");
+}
+
 /** Returns a script that depends only on the seed. */
 export function randomScript(seed) {
   const { below, one, sometimes } = dice(seed);

@@ -11,7 +11,9 @@ import { Recording } from "../../ui/player/recording.js";
 import { Stage } from "../../ui/stage/stage.js";
 import { dist } from "../support/dist.js";
 import "../support/messages.js";
-import { randomGroupScript, randomScript } from "../support/random-script.js";
+import {
+  randomGroupScript, randomScript, randomTransactionScript,
+} from "../support/random-script.js";
 import { examples } from "../support/scenarios.js";
 import { SLACK, contains, gap, readScene } from "../support/scene.js";
 
@@ -66,11 +68,11 @@ function checkRoom({ texts, buttons, lines, actors, chips, copies, groups }, sta
 function checkMessage({ chips, actors, lines }, { id, from, to, fate }) {
   const [sender, addressee] =
     [from, to].map((actor) => actors.find(({ within }) => within.actor === actor));
-  const chip = chips.find(({ within }) => within.message === id);
+  const chip = chips.find(({ within }) => fate === "held" ? within.held : within.message === id);
   assert.ok(sender && addressee && chip, "the message and both its actors are drawn");
   const arrow = lines.find(({ within }) => within.message === id);
-  if (fate === "dropped") {
-    assert.ok(chip.within.chip === "dropped" && !arrow, "it falls off the wire");
+  if (fate === "dropped" || fate === "held") {
+    assert.ok(chip.within.chip === fate && !arrow, "it leaves the wire");
     return;
   }
   const point = ([x, y]) => ({ x, y, w: 0, h: 0 });
@@ -133,6 +135,25 @@ function checkGroups({ groups, actors, lines, texts }, state) {
     .filter((line) => !drawn.includes(line)), []);
 }
 
+/** Each cell, flag and line of the coordinator that is on show says what the state says. */
+function checkTransactions({ copies, texts }, state) {
+  for (const { within } of copies) {
+    const { outcome, record } = state.copies.get(within.copy);
+    assert.deepEqual([within.outcome, within.marker], [outcome, state.records.get(record).marker]);
+  }
+  for (const { name, within } of texts) {
+    const replica = state.replicas.get(within.log);
+    if (replica && /^(‹ )?(LSO|last stable)/.test(name)) {
+      assert.equal(Number(/\d+/.exec(name)[0]), replica.lastStable);
+    }
+    const transaction = state.transactions.get(within.transaction);
+    if (transaction) assert.equal(within.state, transaction.state);
+    if (transaction?.partitions.includes(within.owed)) {
+      assert.equal(within.marked, `${transaction.marked.includes(within.owed)}`);
+    }
+  }
+}
+
 function checkStory(name, story, { lang, width, buttons }) {
   const recording = new Recording(story);
   const stage = new Stage(translator(lang), () => {});
@@ -160,7 +181,8 @@ function checkStory(name, story, { lang, width, buttons }) {
       checkRoom(scene, { x: 0, y: 0, w: width, h: height });
       assert.deepEqual(places(scene), fixed, "the buttons stay still");
       if (event.to) checkMessage(scene, event);
-      checkGroups(scene, recording.stateAt(event.index + 1));
+      const isOnBus = scene.lines.some(({ within }) => within.wire?.startsWith("network"));
+      (isOnBus ? checkTransactions : checkGroups)(scene, recording.stateAt(event.index + 1));
       if (event === recording.events.at(-1)) checkState(scene, finalState(story));
     } catch (error) {
       error.message = `${name}\nat ${width} px in ${lang} with ${buttons} faults, `
@@ -218,6 +240,18 @@ test("random scripts with groups", async () => {
     joins += story.steps.flat().filter(({ kind }) => kind === "join-group").length;
   }
   assert.ok(joins > 8, `only ${joins} joins`);
+});
+
+test("random scripts with transactions", async () => {
+  let markers = 0;
+  for (let seed = 0; seed < (isFull ? 12 : 2); seed++) {
+    const lang = seed % 2 ? "th" : "en";
+    const { script, story } = await playable(randomTransactionScript(seed), lang);
+    checkStory(`seed ${seed}:\n${script}`, story,
+      { lang, width: WIDTHS[(seed + 1) % WIDTHS.length], buttons: seed % 3 });
+    markers += story.steps.flat().filter(({ kind }) => kind === "write-marker").length;
+  }
+  assert.ok(markers > 0);
 });
 
 test("the largest cast", { skip: !isFull }, async () => {

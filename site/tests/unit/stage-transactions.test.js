@@ -1,0 +1,130 @@
+// What the stage, the lanes and the text for screen readers show of transactions.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { translator } from "../../ui/i18n.js";
+import { accountOf } from "../../ui/player/selection.js";
+import { tracksOf } from "../../ui/player/tracks.js";
+import { describe } from "../../ui/stage/describe.js";
+import { Stage } from "../../ui/stage/stage.js";
+import "../support/messages.js";
+import { record } from "../support/recordings.js";
+import { readScene } from "../support/scene.js";
+
+const t = translator("en");
+const TILL = "producer till --transactional";
+const KITCHEN = "consumer kitchen --isolation read_committed";
+
+async function play(...lines) {
+  const recording = await record(...lines);
+  const stage = new Stage(t, () => {});
+  stage.load(recording);
+  const at = (time, width = 762) => {
+    const scene = readScene(stage.view({ width, height: 0, time }));
+    /** Returns the texts within a group of shapes, such as an actor. */
+    const words = (name, value) => scene.texts.filter(({ within }) =>
+      value === undefined ? name in within : within[name] === value).map((text) => text.name);
+    return { ...scene, words,
+      cells: scene.copies.map(({ within }) => words("copy", within.copy).join(" ")),
+      flags: words("log").filter((text) => /^(LSO|last stable|HW|high water)/.test(text)) };
+  };
+  const { events } = recording;
+  return { recording, stage, events, at, end: at(events.length),
+    text: (count = events.length) => describe(t, recording.stateAt(count)).join("\n") };
+}
+
+test("cells say whose transaction they are in and how it ended, and markers take offsets",
+  async () => {
+    const { end, text, recording, events } = await play(TILL, "txn begin", "send tea", "txn abort",
+      "txn begin", "send rice", "txn commit", "txn begin", "send soup");
+    assert.deepEqual(end.cells,
+      ["till tea aborted", "till abort", "till rice committed", "till commit", "till soup open"]);
+    assert.match(text(), /0 tea \(in an aborted transaction, from till\); 1 abort \(marker, /);
+    const [id, tea] = [...recording.stateAt(events.length).records][0];
+    assert.equal(accountOf(t, recording, { record: id, copy: null }, events.length).text,
+      tea.hidden.text);
+  });
+
+test("the last stable offset has its own flag only while it is behind", async () => {
+  const { at, end, recording, events } = await play(TILL, "txn begin", "send tea rice",
+    "txn commit");
+  assert.deepEqual(at(recording.startOf(3), 390).flags, ["LSO 0", "HW = end 2"]);
+  assert.deepEqual(at(events.length, 390).flags, ["LSO = HW = end 3"]);
+  assert.deepEqual(end.flags, ["last stable offset = high watermark = log end 3"]);
+});
+
+test("only a read_committed consumer drops records, and is held up", async () => {
+  const { end, text } = await play(TILL, KITCHEN, "consumer screen", "txn begin", "send tea",
+    "txn abort", "txn begin", "send rice", "poll --from kitchen", "poll --from screen");
+  assert.deepEqual(end.words("actor", "consumer:kitchen"),
+    ["kitchen", "read_committed", "held at the LSO", "dropped tea"]);
+  assert.deepEqual(end.words("actor", "consumer:screen"),
+    ["screen", "read_uncommitted", "holds tea, rice"]);
+  assert.match(text(), /kitchen is held at the last stable offset\.\nkitchen has dropped .*: tea/);
+});
+
+test("a coordinator that is off between two markers shows which log has one", async () => {
+  const { at, end, events, text } = await play("topic bills", TILL, "txn begin", "send tea",
+    "send 40 --topic bills", "txn commit --crash-after marker");
+  const crash = events.find(({ kind }) => kind === "crash").id;
+  const scene = at(crash, 390);
+  assert.deepEqual(scene.words("actor", "coordinator").slice(0, 4),
+    ["power off", "till", "epoch 1", "PrepareCommit"]);
+  assert.deepEqual(scene.cells.map((cell) => cell.split(" ").at(-1)).sort(),
+    ["commit", "committed", "open"]);
+  assert.match(text(crash), /in the state PrepareCommit/);
+  assert.ok(end.words("transaction").includes("CompleteCommit"));
+});
+
+test("a zombie believes in its transaction until it is fenced", async () => {
+  const { at, end, recording } = await play(TILL, "txn begin", "send tea",
+    "producer till2 --transactional --id till", "txn commit --from till");
+  assert.deepEqual(at(recording.startOf(4)).words("actor", "producer:till"),
+    ["till", "id till · epoch 0", "zombie", "txn 1 is open"]);
+  assert.ok(end.words("actor", "producer:till").includes("fenced"));
+});
+
+test("a delayed request hangs in one place, and goes on from there", async () => {
+  const { at, end, events, recording, text } = await play(TILL, "txn begin", "send tea",
+    "txn commit --delay", "txn begin", "send rice", "deliver");
+  const held = events.find(({ fate }) => fate === "held");
+  const late = events.find(({ cause, to }) => cause === held.id && to === held.to);
+  const hanging = (time) => at(time).chips.find(({ within }) => within.held);
+  for (let time = held.id; time < late.id; time++) {
+    assert.deepEqual(hanging(time), hanging(held.id));
+  }
+  const middle = ({ x, w }) => Math.round(x + w / 2);
+  const leaving = at(late.index + 0.001).chips.find(({ within }) => within.message);
+  assert.equal(middle(leaving), middle(hanging(held.id)));
+  assert.deepEqual([hanging(late.index + 0.5), end.words("held")], [undefined, []]);
+  assert.match(text(held.id), /A request from till to coordinator is delayed/);
+  const { statuses } = tracksOf(recording);
+  assert.deepEqual([held.index, held.id, late.id].map((count) => statuses[count].held.length),
+    [0, 1, 0]);
+  assert.deepEqual([1, 2].map((step) => statuses[recording.startOf(step)].open),
+    [[], ["producer:till"]]);
+});
+
+const ROUND = ["consumer app --isolation read_committed", "producer app --transactional", "poll",
+  "txn begin", "process --sms", "send 40 --topic bills", "txn offsets"];
+
+test("an application's offset is pending until the commit, and its SMS stay sent", async () => {
+  const { at, end, recording, text } = await play("topic bills", "producer till", "send tea",
+    ROUND, ROUND.with(0, ROUND[1]).with(1, ROUND[0]), "txn commit");
+  assert.deepEqual(at(recording.startOf(10)).words("offsets"),
+    ["group app", "committed –", "pending 1"]);
+  assert.deepEqual(end.words("offsets"), ["group app", "committed 1"]);
+  assert.deepEqual(end.words("outside"), ["outside Kafka", "SMS tea", "SMS again"]);
+  const [consumer, producer] = ["consumer:app", "producer:app"]
+    .map((id) => end.actors.find(({ within }) => within.actor === id));
+  assert.ok(Math.abs(consumer.x + consumer.w - producer.x) < 0.2, "its two tiles touch");
+  assert.match(text(), /Outside Kafka, once more: SMS for tea, by app/);
+});
+
+test("on a phone it is no higher than a group of three partitions", async () => {
+  const group = await play("config partitions=3", "consumer ann --group g", "rebalance");
+  const { stage } = await play("topic bills", "producer till", "send tea", KITCHEN, ROUND,
+    "txn commit --delay");
+  for (const width of [288, 320, 390]) assert.ok(stage.height(width) <= group.stage.height(width));
+});
