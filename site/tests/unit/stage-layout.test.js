@@ -22,6 +22,8 @@ const RANDOM = isFull ? 200 : 14;
 const WIDTHS = [288, 320, 390, 600, 730, 762, 930];
 /** A chip stops this near to its addressee, or nearer. */
 const NEAR = 22;
+/** A bus is further from the cards, if a request is to hang under it. */
+const NEAR_ON_BUS = 32;
 
 let klog;
 before(async () => {
@@ -65,20 +67,20 @@ function checkRoom({ texts, buttons, lines, actors, chips, copies, groups }, sta
   }
 }
 
-function checkMessage({ chips, actors, lines }, { id, from, to, fate }) {
+function checkMessage({ chips, actors, lines }, { id, from, to, fate, error }, near) {
   const [sender, addressee] =
     [from, to].map((actor) => actors.find(({ within }) => within.actor === actor));
   const chip = chips.find(({ within }) => fate === "held" ? within.held : within.message === id);
   assert.ok(sender && addressee && chip, "the message and both its actors are drawn");
   const arrow = lines.find(({ within }) => within.message === id);
   if (fate === "dropped" || fate === "held") {
-    assert.ok(chip.within.chip === fate && !arrow, "it leaves the wire");
+    assert.ok([fate, error && "error"].includes(chip.within.chip) && !arrow, "it leaves the wire");
     return;
   }
   const point = ([x, y]) => ({ x, y, w: 0, h: 0 });
   assert.ok(gap(point(arrow.points[0]), sender) <= 5, "the arrow starts at the sender");
   assert.ok(gap(point(arrow.points.at(-1)), addressee) <= 7, "the arrow ends at the addressee");
-  assert.ok(gap(chip, addressee) <= NEAR, "the chip ends at the addressee");
+  assert.ok(gap(chip, addressee) <= near, "the chip ends at the addressee");
 }
 
 /** Applies the changes as the manual describes, without the player's own code. */
@@ -180,8 +182,8 @@ function checkStory(name, story, { lang, width, buttons }) {
       scene = at(event.index + 1);
       checkRoom(scene, { x: 0, y: 0, w: width, h: height });
       assert.deepEqual(places(scene), fixed, "the buttons stay still");
-      if (event.to) checkMessage(scene, event);
       const isOnBus = scene.lines.some(({ within }) => within.wire?.startsWith("network"));
+      if (event.to) checkMessage(scene, event, isOnBus ? NEAR_ON_BUS : NEAR);
       (isOnBus ? checkTransactions : checkGroups)(scene, recording.stateAt(event.index + 1));
       if (event === recording.events.at(-1)) checkState(scene, finalState(story));
     } catch (error) {

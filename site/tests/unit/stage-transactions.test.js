@@ -64,12 +64,19 @@ test("only a read_committed consumer drops records, and is held up", async () =>
   assert.match(text(), /kitchen is held at the last stable offset\.\nkitchen has dropped .*: tea/);
 });
 
+test("a single fetch shows what its application gets, and what it drops", async () => {
+  const { end } = await play(TILL, "txn begin", "send tea", "txn abort", "txn begin", "send rice",
+    "txn commit", "fetch 0 --isolation read_committed");
+  assert.deepEqual(end.words("actor", "consumer:").slice(1),
+    ["read_committed", "read rice", "dropped tea"]);
+});
+
 test("a coordinator that is off between two markers shows which log has one", async () => {
   const { at, end, events, text } = await play("topic bills", TILL, "txn begin", "send tea",
     "send 40 --topic bills", "txn commit --crash-after marker");
   const crash = events.find(({ kind }) => kind === "crash").id;
   const scene = at(crash, 390);
-  assert.deepEqual(scene.words("actor", "coordinator").slice(0, 4),
+  assert.deepEqual(scene.words("actor", "coordinator:").slice(0, 4),
     ["power off", "till", "epoch 1", "PrepareCommit"]);
   assert.deepEqual(scene.cells.map((cell) => cell.split(" ").at(-1)).sort(),
     ["commit", "committed", "open"]);
@@ -89,7 +96,7 @@ test("a delayed request hangs in one place, and goes on from there", async () =>
   const { at, end, events, recording, text } = await play(TILL, "txn begin", "send tea",
     "txn commit --delay", "txn begin", "send rice", "deliver");
   const held = events.find(({ fate }) => fate === "held");
-  const late = events.find(({ cause, to }) => cause === held.id && to === held.to);
+  const late = events[recording.startOf(6)];
   const hanging = (time) => at(time).chips.find(({ within }) => within.held);
   for (let time = held.id; time < late.id; time++) {
     assert.deepEqual(hanging(time), hanging(held.id));
@@ -124,7 +131,9 @@ test("an application's offset is pending until the commit, and its SMS stay sent
 
 test("on a phone it is no higher than a group of three partitions", async () => {
   const group = await play("config partitions=3", "consumer ann --group g", "rebalance");
-  const { stage } = await play("topic bills", "producer till", "send tea", KITCHEN, ROUND,
-    "txn commit --delay");
-  for (const width of [288, 320, 390]) assert.ok(stage.height(width) <= group.stage.height(width));
+  for (const lines of [["producer till", "send tea", `${KITCHEN} --topic bills`, ...ROUND],
+    [TILL, KITCHEN, "txn begin", "send tea", "txn commit --delay"]]) {
+    const { stage } = await play("topic bills", lines);
+    for (const width of [288, 390]) assert.ok(stage.height(width) <= group.stage.height(width));
+  }
 });

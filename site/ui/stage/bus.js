@@ -79,7 +79,7 @@ export class Bus {
     this.capacity = Math.max(MIN_SEATS, Math.floor(width / 125));
 
     const side = bus.column === 0 || bus.isBelow ? 0
-      : isCompact ? clamp(measure("CompleteCommit") + 16, 108, 132) : clamp(width * 0.24, 160, 210);
+      : isCompact ? clamp(measure("CompleteCommit") + 15, 108, 132) : clamp(width * 0.24, 160, 210);
     /** the room to the right of the cards */
     this.right = margin + (this.isCluster ? GUTTER.w + (side && 30) : side && margin + 1) + side;
     this.edge = width - this.right;

@@ -4,7 +4,7 @@ import { h } from "../dom.js";
 import { around } from "./geometry.js";
 import { lookOf, tile } from "./groups.js";
 import { glyph, rect } from "./shapes.js";
-import { clientStatus, list, strong } from "./status.js";
+import { clientStatus, say, strong } from "./status.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
@@ -13,15 +13,6 @@ import { clientStatus, list, strong } from "./status.js";
 
 /** A narrower tile has no glyph. */
 const GLYPH_FROM = 150;
-
-/**
- * Returns a strong line, with its short form if it has one.
- * @type {(t: Translate, key: string, colour: string, values?: object) => Words}
- */
-export const say = (t, key, colour, values) => {
-  const text = t(`stage.${key}`, values);
-  return { ...strong(text, colour), short: t(`stage.${key}.short`, values) || text };
-};
 
 /** @type {(t: Translate, moment: Moment, id: string) => (Words | false | undefined)[]} */
 function producerLines(t, moment, id) {
@@ -36,9 +27,8 @@ function producerLines(t, moment, id) {
     zombie && say(t, "txn.zombie", "cut"),
     say(t, `txn.${status}`, status === "fenced" || status === "failed" ? "cut"
       : status === "idle" ? "soft" : "indigo", { n }),
-    ...last?.error ? [strong(last.label, "differs")]
-      : usual.filter(({ colour }) => status === "open" && last?.kind !== "begin"
-        || colour === "cut"),
+    ...last?.error && last.fate !== "dropped" ? [strong(last.label, "differs")]
+      : usual.filter(({ colour }) => colour === "cut" || colour === "differs"),
   ];
 }
 
@@ -60,24 +50,12 @@ export function isHeldBack({ actors, assignments, replicas, copies, records }, i
 function consumerLines(t, moment, id) {
   const { state } = moment;
   const isolation = state.actors.get(id)?.isolation ?? "read_uncommitted";
-  const reads = [...state.reads.values()].filter(({ actor }) => actor === id);
-  /** @type {(field: "dropped" | "processed", key: string, colour: string) => Words | false} */
-  const tally = (field, key, colour) => {
-    const records = reads.filter((read) => read[field]).map(({ record }) => record);
-    return records.length > 0
-      && say(t, key, colour, { records: list(t, moment, records), n: records.length });
-  };
-  const counted = t("stage.status.processed",
-    { n: reads.filter(({ processed }) => processed).length });
-  const usual = clientStatus(t, moment, id)
-    .map((words) => words.text === counted ? tally("processed", "reader.did", "same") : words);
-  const isPlain = (/** @type {Words | false} */ words) => words && !words.isStrong;
+  const usual = clientStatus(t, moment, id);
   return [
     { text: isolation, colour: "ink" },
     isHeldBack(state, id) && say(t, "reader.held", "differs"),
-    ...usual.filter((words) => !isPlain(words)),
-    tally("dropped", "reader.dropped", "cut"),
-    ...usual.filter(isPlain),
+    // A member's partitions matter less here than what it has read.
+    ...usual.sort((a, b) => Number(!a.isStrong) - Number(!b.isStrong)),
   ];
 }
 
@@ -110,8 +88,8 @@ export function busTileView(t, moment, id, { tile: box, others, icon }) {
 export const applicationFrame = (consumer, producer) => [
   rect({ x: consumer.x - 1, y: consumer.y - 1, w: consumer.w + producer.w + 2, h: consumer.h + 2 },
     9, "none", "ink", { "stroke-width": 2 }),
-  rect(around([producer.x, producer.y + producer.h], 22, 13), 6, "ink"),
-  glyph("onward", producer.x, producer.y + producer.h, 14, "sheet"),
+  rect(around([producer.x, producer.y + producer.h + 2], 18, 12), 6, "ink"),
+  glyph("onward", producer.x, producer.y + producer.h + 2, 12, "sheet"),
 ];
 
 /** @param {Moment} moment */

@@ -70,11 +70,10 @@ function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
   return [...new Set(bounds.map(([, offset]) => offset))].map((offset, i, all) => {
     const names = bounds.filter(([, each]) => each === offset).map(([name]) => name);
     const [id = ""] = names;
-    const [long, short] = ["long", "short"]
+    const [long, short] = [isCompact && names.length > 1 ? "short" : "long", "short"]
       .map((length) => names.map((name) => t(`stage.bound.${name}.${length}`)));
     const texts = [long, [long?.[0], ...short?.slice(1) ?? []], short, short?.slice(0, 2),
-      short?.slice(0, 1)].slice(isCompact && names.length > 1 ? 2 : 0)
-      .map((words) => `${words?.join(" = ")} ${offset}`);
+      short?.slice(0, 1)].map((words) => `${words?.join(" = ")} ${offset}`);
     return { id, offset: Number(offset), texts, side: i > 0 && i === all.length - 1 ? 1 : -1,
       isAbove: true, colour: "ink", isSolid: i === 0, isClose: true };
   });

@@ -1,12 +1,13 @@
 // The picture key: each mark, drawn as the stage draws it, with its meaning.
 
 import { h } from "../dom.js";
-import { applicationFrame, say } from "./clients.js";
+import { applicationFrame } from "./clients.js";
 import { entriesView, outsideBox, transactionEntries } from "./coordinator.js";
 import { groupView, tile } from "./groups.js";
 import { verdictsOf } from "./log.js";
 import { cell, chip, flag, flagWidth } from "./marks.js";
 import { DOTTED, glyph, label, line, rect } from "./shapes.js";
+import { say } from "./status.js";
 import { assignmentLine } from "./wires.js";
 
 /** @import { Child } from "../dom.js" */

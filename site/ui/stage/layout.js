@@ -321,7 +321,7 @@ function slotsFor(cast, room, isCompact) {
     || ["compacted", "deleted", "stranded", "ages"].some((name) => uses.has(name));
   const widest = Math.max(0, ...[...names].map((name) => measure(name)));
   const least = clamp(widest + (brokers.length > 1 ? 16 : isCompact ? 3 : 12),
-    uses.has("duplicates") ? 66 : hasLongWords ? 59 : hasBus ? (isCompact ? 47 : 62)
+    uses.has("duplicates") ? 66 : hasLongWords ? 59 : hasBus ? (isCompact ? 45 : 62)
       : isCompact ? 39 : hasRoster ? 54 : 48, 76);
   const wanted = extent + (uses.has("segments") ? 1 : 0);
   const most = Math.max(least, brokers.length > 1 || hasRoster || hasBus && isCompact ? 60 : 78);

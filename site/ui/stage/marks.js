@@ -237,7 +237,7 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
       { size, colour, weight: isGhost || isAborted ? 400 : 600, max: room }),
     isAborted && line([[middle - strike, valueY + 1], [middle + strike, valueY + 1]], "ink", 1.2),
     band > 0 && label(word ?? "", x + w / 2, y + body + band / 2 - 1,
-      { colour: bandText, max: w - 2 }),
+      { colour: bandText, max: verdict ? w : w - 2 }),
     bar,
     spec.isDone && [rect(around([x + w - 6, y + height - 1], 13, 13), 7, "same", "sheet"),
       glyph("ok", x + w - 6, y + height - 1, 10, "sheet")],

@@ -47,10 +47,12 @@ function solidsOf(moment) {
 }
 
 /**
- * Returns the last message that was dropped, until other records are sent.
+ * Returns the last message that was dropped, until other records are sent. On a bus it would lie
+ * in the way of all others, so it goes with its event.
  * @param {Moment} moment
  */
-function lastDropped({ recording, event }) {
+function lastDropped({ recording, event, layout }) {
+  if (layout.bus) return event?.fate === "dropped" ? event : undefined;
   const end = (event?.index ?? -1) + 1;
   const recent = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end);
   const dropped = recent.findLast(({ fate }) => fate === "dropped");
@@ -78,9 +80,12 @@ export class Messages {
     }
 
     const dropped = lastDropped(moment);
+    // Nobody waits for the answer to a late request. What matters is whether it was refused.
+    const isRefusal = layout.bus && dropped?.error;
     const wreck = dropped && this.park(dropped.from ?? "", dropped.to ?? "", {
-      kind: "dropped",
-      label: t(dropped.request === null ? "stage.dropped.request" : "stage.dropped", dropped),
+      kind: isRefusal ? "error" : "dropped",
+      label: isRefusal ? dropped.label
+        : t(dropped.request === null ? "stage.dropped.request" : "stage.dropped", dropped),
     }, layout.isNarrow ? 26 : 30);
     /** where the current message falls */
     this.fall = isDropping && wreck || null;

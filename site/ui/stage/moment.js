@@ -101,7 +101,8 @@ export class Moment {
     /** the consumer whose reads are marked on the log */
     this.reader = this.newest(cast.consumers);
     /** the actor at which the current event is now */
-    this.active = this.event?.to && count > index ? this.event.to : this.event?.from;
+    this.active = this.event?.to && count > index && this.event.fate !== "held" ? this.event.to
+      : this.event?.from;
   }
 
   /**

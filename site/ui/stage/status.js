@@ -11,6 +11,15 @@ import { measure } from "./text.js";
 export const strong = (text, colour) => ({ text, colour, isStrong: true });
 
 /**
+ * Returns a strong line, with its short form if it has one.
+ * @type {(t: Translate, key: string, colour: string, values?: object) => Words}
+ */
+export const say = (t, key, colour, values) => {
+  const text = t(`stage.${key}`, values);
+  return { ...strong(text, colour), short: t(`stage.${key}.short`, values) || text };
+};
+
+/**
  * Draws a line, in its short form if the whole does not fit.
  * @param {Words} words
  * @param {number} x
@@ -30,7 +39,7 @@ export function wordsView({ text, short = text, colour, isStrong }, x, y, anchor
  * @param {Moment} moment
  * @param {string[]} records
  */
-export const list = (t, { state }, records) => records.length > 2
+const list = (t, { state }, records) => records.length > 2
   ? t("stage.status.several", { n: records.length })
   : records.map((id) => state.records.get(id)?.name).join(", ");
 
@@ -80,12 +89,9 @@ function membership(t, moment, id) {
   const { status, frozen, lag, group = "" } = state.members.get(id) ?? {};
   const recent = cast.recent(id, count);
   /** @type {(name: string, colour: string, list?: string) => Words} */
-  const say = (name, colour, list) => {
-    const text = t(`stage.member.${name}`, { list });
-    return { ...strong(text, colour), short: t(`stage.member.${name}.short`, { list }) || text };
-  };
+  const member = (name, colour, list) => say(t, `member.${name}`, colour, { list });
   if (!state.actors.get(id)?.up) {
-    return [say(recent.some(({ kind }) => kind === "stop") ? "left" : "crashed", "soft")];
+    return [member(recent.some(({ kind }) => kind === "stop") ? "left" : "crashed", "soft")];
   }
   const assignments = [...state.assignments.values()].filter(({ actor }) => actor === id);
   const [owned, moving, stale] = ["owned", "moving", "stale"].map((standing) =>
@@ -95,16 +101,16 @@ function membership(t, moment, id) {
   const commit = recent.find(({ kind, step }) =>
     ["offset-commit", "refuse"].includes(kind) && step === recent[0]?.step);
   return [
-    commit?.error || commit?.kind === "refuse" ? say("refused", "differs") : null,
-    status === "out" ? say("out", "cut") : null,
-    stale ? say("stale", "cut", stale) : null,
-    frozen ? say("frozen", "indigo") : null,
+    commit?.error || commit?.kind === "refuse" ? member("refused", "differs") : null,
+    status === "out" ? member("out", "cut") : null,
+    stale ? member("stale", "cut", stale) : null,
+    frozen ? member("frozen", "indigo") : null,
     owned ? { text: `${owned} · ${t("stage.lag", { n: lag })}`, short: owned, colour: "ink" }
     : null,
-    moving ? say("moving", "ink", moving)
+    moving ? member("moving", "ink", moving)
       : status === "waiting" && state.groups.get(group)?.state === "CompletingRebalance"
-        ? say("syncing", "ink") : status === "waiting" || status === "idle" || status === "new"
-          ? say(status, "ink") : null,
+        ? member("syncing", "ink") : status === "waiting" || status === "idle" || status === "new"
+          ? member(status, "ink") : null,
     ...work(t, moment, id),
   ];
 }
@@ -151,21 +157,25 @@ function work(t, moment, id) {
   for (const read of reads) times.set(read.record, (times.get(read.record) ?? 0) + read.processed);
   const repeated = [...times.keys()].filter((record) => (times.get(record) ?? 0) > 1);
   const n = times.get(repeated[0] ?? "");
-  /** @type {(field: "skipped" | "polled" | "processed", colour: string) => Words | null} */
-  const tally = (field, colour) => {
-    const records = reads.filter((read) => read[field]).map(({ record }) => record);
-    const values = { records: list(t, moment, records), n: records.length };
-    return records.length > 0 ? strong(t(`stage.status.${field}`, values), colour) : null;
-  };
-  const answer = moment.cast.recent(id, moment.count, 1)
-    .find(({ kind, request }) => kind === "fetch" && request !== null);
+  /** @type {(name: string, colour: string, records?: string[]) => Words | null} */
+  const count = (name, colour, records = []) => records.length === 0 ? null
+    : say(t, `${moment.cast.hasBus ? "reader" : "status"}.${name}`, colour,
+      { records: list(t, moment, records), n: records.length });
+  /** @param {"skipped" | "polled" | "processed" | "dropped"} field */
+  const having = (field) => reads.filter((read) => read[field]).map(({ record }) => record);
+  const [last, before] = moment.cast.recent(id, moment.count, 2);
+  const dropped = last?.kind === "filter" ? last.records : [];
+  const answer = [dropped.length > 0 ? before : last]
+    .find((event) => event?.kind === "fetch" && event.request !== null);
   return [
     n ? strong(t(`stage.status.${repeated.length > 1 ? "repeats" : n > 2 ? "repeated" : "twice"}`,
       { records: list(t, moment, repeated), n }), "differs") : null,
-    tally("skipped", "cut"), tally("polled", "indigo"),
+    count("skipped", "cut", having("skipped")), count("polled", "indigo", having("polled")),
     answer?.error ? strong(answer.label, "differs") : null,
-    reads.length === 0 && answer?.records.length
-      ? strong(t("stage.status.read", { records: list(t, moment, answer.records) }), "same") : null,
-    n ? null : tally("processed", "same"),
+    // A single fetch leaves no reads, only its events.
+    reads.length > 0 ? null
+      : count("read", "same", answer?.records.filter((record) => !dropped.includes(record))),
+    n ? null : count("processed", "same", having("processed")),
+    count("dropped", "cut", reads.length > 0 ? having("dropped") : dropped),
   ];
 }
