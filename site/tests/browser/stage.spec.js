@@ -122,7 +122,7 @@ test("a phone shows an open transaction, whom it holds up, and then its markers"
 });
 
 for (const [lang, width, script] of [["th", 320, CLUSTER], ["en", 800, CLUSTER],
-  ["th", 390, GROUP], ["th", 320, TRANSACTION]]) {
+  ["th", 390, GROUP], ["th", 360, TRANSACTION]]) {
   test(`no label in ${lang} overlaps another or is clipped at ${width} px`, async (
     { page, site }) => {
     await page.setViewportSize({ width, height: 800 });

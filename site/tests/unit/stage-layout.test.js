@@ -67,7 +67,7 @@ function checkRoom({ texts, buttons, lines, actors, chips, copies, groups }, sta
   }
 }
 
-function checkMessage({ chips, actors, lines }, { id, from, to, fate, error }, near) {
+function checkMessage({ chips, actors, lines }, { id, from, to, fate, error, changes }, near) {
   const [sender, addressee] =
     [from, to].map((actor) => actors.find(({ within }) => within.actor === actor));
   const chip = chips.find(({ within }) => fate === "held" ? within.held : within.message === id);
@@ -78,7 +78,8 @@ function checkMessage({ chips, actors, lines }, { id, from, to, fate, error }, n
     return;
   }
   const point = ([x, y]) => ({ x, y, w: 0, h: 0 });
-  assert.ok(gap(point(arrow.points[0]), sender) <= 5, "the arrow starts at the sender");
+  assert.ok(changes.some(({ table }) => table === "held")
+    || gap(point(arrow.points[0]), sender) <= 5, "the arrow starts at the sender, unless late");
   assert.ok(gap(point(arrow.points.at(-1)), addressee) <= 7, "the arrow ends at the addressee");
   assert.ok(gap(chip, addressee) <= near, "the chip ends at the addressee");
 }

@@ -79,6 +79,7 @@ export class Messages {
       this.solids.push(this.box(this.flight.spec, along(this.flight.track, 1), this.size));
     }
 
+    const hanging = this.hanging(t);
     const dropped = lastDropped(moment);
     // Nobody waits for the answer to a late request. What matters is whether it was refused.
     const isRefusal = layout.bus && dropped?.error;
@@ -96,7 +97,7 @@ export class Messages {
     const parked = waiting && this.park(waiting.from, waiting.to,
       { kind: "waiting", label: t("stage.waits", { what }) }, 0);
     this.resting = [wreck && !isDropping && wreckView(wreck, wreck.at, 1),
-      parked && chip(parked.spec, ...parked.at, parked.size), this.hanging(t)];
+      parked && chip(parked.spec, ...parked.at, parked.size), hanging];
   }
 
   /**
@@ -114,8 +115,10 @@ export class Messages {
     const [x, y] = bus.hanger;
     const more = held.length > 1 ? ` +${held.length - 1}` : "";
     const spec = fitChip({ kind: "held", label: t("stage.held", first) + more }, 1.9 * x + 60, 12);
+    const at = this.inside([x, y], chipWidth(spec, 12));
+    this.solids.push(this.box(spec, at, 12));
     return h("g", { "data-held": held.length }, line([[x, bus.y], [x, y]], "differs"),
-      chip(spec, Math.max(x, chipWidth(spec, 12) / 2 + 3), y, 12));
+      chip(spec, ...at, 12));
   }
 
   /**
