@@ -129,6 +129,12 @@ test("an application's offset is pending until the commit, and its SMS stay sent
   assert.match(text(), /Outside Kafka, once more: SMS for tea, by app/);
 });
 
+test("a phone has room for two transactions in each of two topics", async () => {
+  const round = ["txn begin", "send tea", "send 40 --topic bills", "txn commit"];
+  const { at, events } = await play("topic bills", TILL, round, round);
+  assert.equal(at(events.length, 358).cells.length, 8);
+});
+
 test("on a phone it is no higher than a group of three partitions", async () => {
   const group = await play("config partitions=3", "consumer ann --group g", "rebalance");
   for (const lines of [["producer till", "send tea", `${KITCHEN} --topic bills`, ...ROUND],

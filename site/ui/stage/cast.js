@@ -126,7 +126,7 @@ export class Cast {
       if (set.duplicate) this.uses.add("duplicates");
     } else if (table === "segments" && Number(set.baseOffset) > 0) this.uses.add("segments");
     else if (table === "waiting" && set.minBytes) this.uses.add("min-bytes");
-    else if (table === "records" && this.names.size < 50) {
+    else if (table === "records" && !set.marker && this.names.size < 50) {
       for (const name of partsOf(set)) this.names.add(name);
     }
   }
