@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/internal/format/kafkafmt"
+	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
 
@@ -41,8 +42,20 @@ func (t *Target) stoppedCleanly(dir string) bool {
 		t.inRoot(dir, cleanShutdownName) != nil
 }
 
-// logStart returns the partition's entry in its data root's checkpoint, or else 0.
-func (t *Target) logStart(dir string) (start int64) {
+// logStart returns the partition's log start as klog serve or Kafka has saved it, or else 0.
+func (t *Target) logStart(dir string) int64 {
+	start := t.checkpointedStart(dir)
+	files, _ := t.FS.ReadDir(dir) // listing the partition reports an error
+	for _, f := range files {
+		if offset, ok := segment.ParseFileName(f.Name, kafkafmt.LogStartSuffix); ok {
+			start = max(start, offset)
+		}
+	}
+	return start
+}
+
+// checkpointedStart returns the partition's entry in its data root's checkpoint, or else 0.
+func (t *Target) checkpointedStart(dir string) (start int64) {
 	f := t.inRoot(dir, logStartsName)
 	if f == nil {
 		return 0

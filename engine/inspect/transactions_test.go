@@ -189,6 +189,10 @@ func TestRecordsBelowTheLogStartNeedNoAbortEntry(t *testing.T) {
 	files := txnLog("7 | 7- 8")
 	files["log-start-offset-checkpoint"] = []byte("0\n2\norders 0 1\norders 1 0\n")
 	mustBeHealthy(t, filesOf(t, files), dir)
+
+	files = txnLog("7 | 7- 8")
+	files[dir+"/00000000000000000001.start"] = nil // as klog serve saves it
+	mustBeHealthy(t, filesOf(t, files), dir)
 }
 
 func TestSalvageReportsRecordsThatChangeTheirFate(t *testing.T) {
