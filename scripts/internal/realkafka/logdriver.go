@@ -68,6 +68,7 @@ type LogOptions struct {
 	NowMs                  int64 // the log's clock
 	ProducerIDExpirationMs int32 // 0 means Kafka's default, one day
 	MapBytes               int32 // of the cleaner's offset map; 0 means 256 KiB
+	LogStart               int64 // as in log-start-offset-checkpoint
 
 	// Unless Clean says that the last stop was clean, Kafka recovers the segment that holds
 	// RecoveryPoint and all later ones.
@@ -93,6 +94,7 @@ func (d *LogDriver) Open(dir string, o LogOptions) (*Log, error) {
 	l := &Log{d, dir}
 	return l, l.call("open", fields{"settings": o.Settings, "ms": o.NowMs, "clean": o.Clean,
 		"recoveryPoint": o.RecoveryPoint, "mapBytes": cmp.Or(o.MapBytes, 256<<10),
+		"logStart":               o.LogStart,
 		"producerIdExpirationMs": cmp.Or(o.ProducerIDExpirationMs, 24*60*60*1000)}, nil)
 }
 
@@ -142,6 +144,33 @@ func (l *Log) Append(batch []byte, leaderEpoch int32) (a Appended, err error) {
 	return a, err
 }
 
+// AppendTransactional appends a transactional batch that the coordinator has accepted, under
+// transaction.version 1 or 2.
+func (l *Log) AppendTransactional(batch []byte, version int) (a Appended, err error) {
+	err = l.call("append", fields{"batch": batch, "transactionVersion": version}, &a)
+	return a, err
+}
+
+// Marker ends a producer's transaction.
+type Marker struct {
+	ProducerID       int64
+	ProducerEpoch    int16
+	CoordinatorEpoch int32
+	Commit           bool
+}
+
+// AppendMarker appends a marker from the coordinator, stamped with the log's clock.
+func (l *Log) AppendMarker(m Marker) (a Appended, err error) {
+	err = l.call("marker", fields{"producerId": m.ProducerID, "producerEpoch": m.ProducerEpoch,
+		"coordinatorEpoch": m.CoordinatorEpoch, "commit": m.Commit}, &a)
+	return a, err
+}
+
+// DeleteRecords raises the log start offset, at most to the high watermark.
+func (l *Log) DeleteRecords(offset int64) error {
+	return l.call("deleteRecords", fields{"offset": offset}, nil)
+}
+
 // LogEnd, given to SetHighWatermark, stands for the log end offset.
 const LogEnd = math.MaxInt64
 
@@ -188,9 +217,31 @@ func (l *Log) ExpireProducers() error { return l.call("expireProducers", fields{
 // Read returns the bytes that a fetch from offset gets, up to the high watermark or the log end.
 // They come from one segment, and may end inside a batch. The first batch ignores maxBytes.
 func (l *Log) Read(offset int64, maxBytes int32, toLogEnd bool) ([]byte, error) {
-	var r struct{ Bytes []byte }
-	err := l.call("read", fields{"offset": offset, "maxBytes": maxBytes, "toLogEnd": toLogEnd}, &r)
-	return r.Bytes, err
+	isolation := "HIGH_WATERMARK"
+	if toLogEnd {
+		isolation = "LOG_END"
+	}
+	f, err := l.read(offset, maxBytes, isolation)
+	return f.Bytes, err
+}
+
+// Fetched is the result of ReadCommitted.
+type Fetched struct {
+	Bytes   []byte
+	Aborted []AbortedTransaction
+}
+
+// AbortedTransaction tells a consumer to drop a producer's records from an offset to its marker.
+type AbortedTransaction struct{ ProducerID, FirstOffset int64 }
+
+// ReadCommitted is Read up to the last stable offset.
+func (l *Log) ReadCommitted(offset int64, maxBytes int32) (Fetched, error) {
+	return l.read(offset, maxBytes, "TXN_COMMITTED")
+}
+
+func (l *Log) read(offset int64, maxBytes int32, isolation string) (f Fetched, err error) {
+	err = l.call("read", fields{"offset": offset, "maxBytes": maxBytes, "isolation": isolation}, &f)
+	return f, err
 }
 
 // OffsetForTime returns the offset and the timestamp of the first record that is stamped ms or
@@ -203,7 +254,7 @@ func (l *Log) OffsetForTime(ms int64) (offset, foundMs int64, err error) {
 
 // LogState is the result of State.
 type LogState struct {
-	LogStart, LogEnd, HighWatermark, RecoveryPoint int64
+	LogStart, LogEnd, HighWatermark, LastStable, RecoveryPoint int64
 
 	Segments  []struct{ BaseOffset, Size, Modified int64 }
 	Producers []ProducerState // by id
@@ -214,7 +265,11 @@ type ProducerState struct {
 	ID            int64
 	Epoch         int16
 	LastTimestamp int64
-	Batches       []struct { // oldest first
+
+	CoordinatorEpoch int32 // of its last marker, or -1
+	TransactionStart int64 // the first offset of its open transaction, or -1
+
+	Batches []struct { // oldest first
 		FirstSequence, LastSequence int32
 		BaseOffset, LastOffset      int64
 	}

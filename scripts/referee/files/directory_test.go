@@ -11,17 +11,34 @@ import (
 	"strings"
 	"time"
 
+	hackos "github.com/hack-pad/hackpadfs/os"
+
 	"kaenlog/engine/batch"
 	"kaenlog/engine/segment"
+	"kaenlog/engine/vfs"
 )
 
 // directory is the partition directory of one subject.
 type directory struct {
 	path  string
 	times []int64 // that the clock has shown
+
+	logStart int64 // at the last stop; a broker saves it outside the log
+
+	dropped []int64 // the segments that a drop has cut, whose indexes are not compared
 }
 
 func (d *directory) setTime(ms int64) { d.times = append(d.times, ms) }
+
+// place returns the directory as our engine names it.
+func (d *directory) place() (fsys vfs.FS, name string) {
+	root := hackos.NewFS()
+	if volume := filepath.VolumeName(d.path); volume != "" {
+		root = must(root.SubVolume(volume)).(*hackos.FS)
+	}
+	parent := must(root.Sub(must(root.FromOSPath(filepath.Dir(d.path)))))
+	return vfs.FromHackpad(parent, vfs.Options{}), filepath.Base(d.path)
+}
 
 // names lists the segments' files, and anything that a compaction left. Snapshots differ by
 // design, and only our repair saves the bytes that it cuts.
@@ -72,7 +89,8 @@ func (d *directory) describe(running bool) string {
 	unused := must(os.Stat(d.file(active, segment.LogSuffix))).Size() == 0
 	for _, name := range d.names() {
 		file, base, kind := filepath.Join(d.path, name), number(name[:20]), name[21:]
-		if (running || unused) && base == active && strings.HasSuffix(kind, "index") {
+		skipped := (running || unused) && base == active || slices.Contains(d.dropped, base)
+		if skipped && strings.HasSuffix(kind, "index") {
 			continue
 		}
 		data := must(os.ReadFile(file))
@@ -83,7 +101,7 @@ func (d *directory) describe(running bool) string {
 			if base != active || !unused { // Kafka recreates an empty segment to roll it
 				ages = fmt.Appendln(ages, modifiedMs(file))
 			}
-		case "index", "timeindex":
+		case "index", "timeindex", "txnindex":
 		default:
 			text.WriteString(name + " ")
 		}
@@ -97,6 +115,9 @@ func (d *directory) describe(running bool) string {
 // Kafka creates these files on first use, and preallocates them with zeros.
 func (d *directory) activeIndexes() string {
 	be, base := binary.BigEndian, d.active()
+	if slices.Contains(d.dropped, base) {
+		return "not compared"
+	}
 	entries := func(suffix string, size int) [][]byte {
 		data, err := os.ReadFile(d.file(base, suffix))
 		if !os.IsNotExist(err) {
@@ -116,10 +137,14 @@ func (d *directory) activeIndexes() string {
 	return text
 }
 
+func (d *directory) snapshotFiles() []string {
+	return must(filepath.Glob(filepath.Join(d.path, "*.snapshot")))
+}
+
 // snapshots returns a digest of the producer snapshots.
 func (d *directory) snapshots() string {
 	var all []byte
-	for _, file := range must(filepath.Glob(filepath.Join(d.path, "*.snapshot"))) {
+	for _, file := range d.snapshotFiles() {
 		all = append(append(all, filepath.Base(file)...), must(os.ReadFile(file))...)
 	}
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(all))

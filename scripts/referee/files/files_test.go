@@ -20,6 +20,10 @@ const (
 	recordedSeeds = 36
 	liveSeeds     = 300
 	stepsPerSeed  = 60
+
+	recordedTransactionSeeds = 16
+	liveTransactionSeeds     = 32
+	stepsPerTransactionSeed  = 90
 )
 
 func TestMain(m *testing.M) { suite.Main(m) }
@@ -52,6 +56,21 @@ func TestMoreSeeds(t *testing.T) {
 	}
 }
 
+func TestTransactionSeeds(t *testing.T) {
+	seeds := uint64(recordedTransactionSeeds)
+	if referee.Live() {
+		seeds += liveTransactionSeeds
+	} else if testing.Short() {
+		seeds /= 4
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			compare(t, fmt.Sprintf("transactions/%02d", seed),
+				randomTransactions(seed, stepsPerTransactionSeed), seed < recordedTransactionSeeds)
+		})
+	}
+}
+
 // compare plays a script on both logs, and prints it if they differ.
 func compare(t *testing.T, name, script string, recorded bool) {
 	t.Parallel()
@@ -66,7 +85,8 @@ func compare(t *testing.T, name, script string, recorded bool) {
 	}()
 	ask := func() recording.Facts {
 		dir := newDirectory(t)
-		p := &player{log: newKafkaLog(must(driver()), dir.path, s), dir: dir}
+		p := &player{log: newKafkaLog(must(driver()), dir, s), dir: dir,
+			expirationMs: s.int(expirationMs)}
 		if slices.ContainsFunc(steps, func(words []string) bool { return words[0] == "handover" }) {
 			p.log, p.heir = &ourLog{dir: dir, settings: s}, p.log
 		}
@@ -79,7 +99,8 @@ func compare(t *testing.T, name, script string, recorded bool) {
 		kafka = ask()
 	}
 	dir := newDirectory(t)
-	ours := &player{log: &ourLog{dir: dir, settings: s}, dir: dir, kafka: kafka}
+	ours := &player{log: &ourLog{dir: dir, settings: s}, dir: dir, kafka: kafka,
+		expirationMs: s.int(expirationMs)}
 	suite.Compare(t, name, kafka, ours.play(steps))
 }
 

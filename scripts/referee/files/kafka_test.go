@@ -10,13 +10,13 @@ import (
 // kafkaLog is the subject that runs in Kafka's classes.
 type kafkaLog struct {
 	driver  *realkafka.LogDriver
-	dir     string
+	dir     *directory
 	options realkafka.LogOptions
 	log     *realkafka.Log
 	cached  *realkafka.LogState // saves round trips, which take most of the suite's time
 }
 
-func newKafkaLog(driver *realkafka.LogDriver, dir string, s settings) *kafkaLog {
+func newKafkaLog(driver *realkafka.LogDriver, dir *directory, s settings) *kafkaLog {
 	topic := maps.Clone(s)
 	topic["internal.segment.bytes"] = s["segment.bytes"] // which may be below 1 MiB
 	for _, name := range []string{"segment.bytes", expirationMs, mapBytes, restartAsKafka} {
@@ -48,8 +48,8 @@ func (k *kafkaLog) changed() *realkafka.Log {
 }
 
 func (k *kafkaLog) open(clean bool) {
-	k.options.Clean, k.cached = clean, nil
-	k.log = must(k.driver.Open(k.dir, k.options))
+	k.options.Clean, k.options.LogStart, k.cached = clean, k.dir.logStart, nil
+	k.log = must(k.driver.Open(k.dir.path, k.options))
 }
 
 func (k *kafkaLog) stop(clean bool) {
@@ -69,12 +69,25 @@ func (k *kafkaLog) setTime(ms int64) {
 }
 
 func (k *kafkaLog) append(batch []byte) string {
-	a, err := k.changed().Append(batch, 0)
+	return kafkaResult(k.changed().Append(batch, 0))
+}
+
+func (k *kafkaLog) appendTransactional(batch []byte, version int) string {
+	return kafkaResult(k.changed().AppendTransactional(batch, version))
+}
+
+func (k *kafkaLog) appendMarker(m realkafka.Marker) string {
+	return kafkaResult(k.changed().AppendMarker(m))
+}
+
+func kafkaResult(a realkafka.Appended, err error) string {
 	return describeAppend(a.BaseOffset, a.LastOffset, a.Duplicate, refusalCode(err))
 }
 
 func (k *kafkaLog) setHighWatermark(offset int64) { check(k.changed().SetHighWatermark(offset)) }
 func (k *kafkaLog) truncate(offset int64)         { check(k.changed().TruncateTo(offset)) }
+func (k *kafkaLog) deleteRecords(offset int64)    { check(k.changed().DeleteRecords(offset)) }
+func (k *kafkaLog) lastStable() int64             { return k.state().LastStable }
 func (k *kafkaLog) roll()                         { check(k.changed().Roll()) }
 func (k *kafkaLog) retain()                       { must(k.changed().Retain()) }
 func (k *kafkaLog) compact(force bool) bool       { return must(k.changed().Compact(force)).Ran }
@@ -83,6 +96,11 @@ func (k *kafkaLog) expire()                       { check(k.changed().ExpireProd
 func (k *kafkaLog) read(offset int64) ([]byte, int16) {
 	data, err := k.log.Read(offset, 1, false)
 	return data, refusalCode(err)
+}
+
+func (k *kafkaLog) readCommitted(offset int64, maxBytes int) (realkafka.Fetched, int16) {
+	f, err := k.log.ReadCommitted(offset, int32(maxBytes))
+	return f, refusalCode(err)
 }
 
 // search hides an offset at or above the high watermark, as Kafka's Partition does.
@@ -101,8 +119,12 @@ func (k *kafkaLog) offsets() (start, highWatermark, end int64) {
 
 func (k *kafkaLog) producers() (all []producerEntry) {
 	for _, p := range k.state().Producers {
-		last := p.Batches[len(p.Batches)-1]
-		all = append(all, producerEntry{p.ID, p.Epoch, last.LastSequence, last.LastOffset})
+		e := producerEntry{p.ID, p.Epoch, -1, -1, p.LastTimestamp, p.CoordinatorEpoch,
+			p.TransactionStart}
+		if n := len(p.Batches); n > 0 {
+			e.lastSequence, e.lastOffset = p.Batches[n-1].LastSequence, p.Batches[n-1].LastOffset
+		}
+		all = append(all, e)
 	}
 	return all
 }

@@ -1,18 +1,16 @@
 package files
 
 import (
-	"path/filepath"
+	"cmp"
 	"slices"
 	"strconv"
-
-	hackos "github.com/hack-pad/hackpadfs/os"
 
 	"kaenlog/engine/inspect"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
-	"kaenlog/engine/vfs"
+	"kaenlog/scripts/internal/realkafka"
 )
 
 // ourLog is the subject that runs in our engine, on real files that it does not sync.
@@ -24,13 +22,9 @@ type ourLog struct {
 }
 
 func (o *ourLog) open(clean bool) {
-	s, root := o.settings, hackos.NewFS()
+	s := o.settings
 	asKafka := s[restartAsKafka] == "true"
-	if volume := filepath.VolumeName(o.dir.path); volume != "" {
-		root = must(root.SubVolume(volume)).(*hackos.FS)
-	}
-	parent := must(root.Sub(must(root.FromOSPath(filepath.Dir(o.dir.path)))))
-	fsys, name := vfs.FromHackpad(parent, vfs.Options{}), filepath.Base(o.dir.path)
+	fsys, name := o.dir.place()
 	o.log = must(partition.Open(fsys, name,
 		partition.Config{
 			Config: segment.Config{SegmentBytes: s.int("segment.bytes"),
@@ -38,13 +32,14 @@ func (o *ourLog) open(clean bool) {
 				IndexIntervalBytes: s.int("index.interval.bytes"),
 				RollByTimestamp:    true, RestartAsKafka: asKafka, CleanStop: clean && asKafka},
 			NowMs:       func() int64 { return o.nowMs },
-			RequireKeys: s.policy("compact"), Snapshots: true, Fencing: true,
+			RequireKeys: s.policy("compact"), Snapshots: true, Fencing: true, Transactions: true,
 			ProducerIDExpirationMs: s.int(expirationMs)}))
 	if o.log.TornBytes() > 0 { // repaired as by klog serve
 		check(o.log.Close())
 		must(inspect.Recover(&inspect.Target{FS: fsys, Name: name, Label: name}, false, nil))
 		o.open(false)
 	}
+	o.deleteRecords(min(o.dir.logStart, o.log.LogEnd()))
 }
 
 // stop simulates a kill by undoing what Close writes.
@@ -55,9 +50,20 @@ func (o *ourLog) stop(clean bool) {
 	check(o.log.Close())
 }
 
-func (o *ourLog) append(batch []byte) string {
-	rules := partition.ProduceRules{CorrectMaxTimestamp: true, Renumber: true}
-	r := o.log.AppendWith(rules, batch, partition.AcksLeader)
+func (o *ourLog) append(batch []byte) string { return o.appendTransactional(batch, 0) }
+
+func (o *ourLog) appendTransactional(batch []byte, version int) string {
+	rules := partition.ProduceRules{CorrectMaxTimestamp: true, Renumber: true,
+		EpochPerTransaction: version == 2}
+	return o.flush(o.log.AppendWith(rules, batch, partition.AcksLeader))
+}
+
+func (o *ourLog) appendMarker(m realkafka.Marker) string {
+	return o.flush(o.log.AppendMarker(partition.Marker{ProducerID: m.ProducerID,
+		ProducerEpoch: m.ProducerEpoch, CoordinatorEpoch: m.CoordinatorEpoch, Commit: m.Commit}))
+}
+
+func (o *ourLog) flush(r partition.Result) string {
 	check(o.log.Flush(o.log.LogEnd()))
 	return describeAppend(r.Base, r.Last, r.Verdict.Kind == producer.Duplicate,
 		int16(kerr.CodeOf(r.Err)))
@@ -66,6 +72,8 @@ func (o *ourLog) append(batch []byte) string {
 func (o *ourLog) setTime(ms int64)              { o.nowMs = ms }
 func (o *ourLog) setHighWatermark(offset int64) { o.log.SetHighWatermark(offset) }
 func (o *ourLog) truncate(offset int64)         { check(o.log.TruncateTo(offset)) }
+func (o *ourLog) deleteRecords(offset int64)    { check(o.log.AdvanceLogStart(offset)) }
+func (o *ourLog) lastStable() int64             { return o.log.LastStableOffset() }
 func (o *ourLog) roll()                         { check(o.log.Roll()) }
 func (o *ourLog) expire()                       { o.log.ExpireProducers() }
 
@@ -95,6 +103,25 @@ func (o *ourLog) read(offset int64) ([]byte, int16) {
 	return data, int16(kerr.CodeOf(err))
 }
 
+// readCommitted reads as Broker.Prepare does.
+func (o *ourLog) readCommitted(offset int64, maxBytes int) (f realkafka.Fetched, code int16) {
+	view := o.log.View(true)
+	if view.End < offset && offset <= o.log.LogEnd() {
+		return f, 0
+	}
+	slice, err := view.Slice(offset, maxBytes, true)
+	if err != nil || slice.Len() == 0 {
+		return f, int16(kerr.CodeOf(err))
+	}
+	for _, a := range must(o.log.Aborted(offset, slice.OffsetBound())) {
+		f.Aborted = append(f.Aborted, realkafka.AbortedTransaction(a))
+	}
+	for slice.Len() > 0 {
+		f.Bytes = must(slice.Append(f.Bytes, slice.Len()))
+	}
+	return f, 0
+}
+
 func (o *ourLog) search(ms int64) (offset, foundMs int64) {
 	offset, foundMs, err := o.log.OffsetForTime(ms)
 	check(err)
@@ -106,10 +133,14 @@ func (o *ourLog) offsets() (start, highWatermark, end int64) {
 }
 
 func (o *ourLog) producers() (all []producerEntry) {
-	for _, id := range slices.Sorted(slices.Values(o.log.ProducerIDs())) {
-		w, _ := o.log.Window(id)
-		last := w.At(w.Len() - 1)
-		all = append(all, producerEntry{id, w.Epoch(), last.LastSeq, last.LastOffset})
+	for _, p := range o.log.Producers() {
+		e := producerEntry{p.ID, p.Epoch, p.LastSequence, -1, p.LastTimestampMs, p.CoordinatorEpoch,
+			p.TransactionStart}
+		if w, _ := o.log.Window(p.ID); w.Len() > 0 {
+			e.lastOffset = w.At(w.Len() - 1).LastOffset
+		}
+		all = append(all, e)
 	}
+	slices.SortFunc(all, func(a, b producerEntry) int { return cmp.Compare(a.id, b.id) })
 	return all
 }

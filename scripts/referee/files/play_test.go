@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
+	"kaenlog/scripts/internal/realkafka"
 	"kaenlog/scripts/internal/recording"
+	"kaenlog/scripts/referee"
 )
 
 // A subject is one of the two logs. A result that is not a refusal's error code is the same text
@@ -17,6 +19,9 @@ type subject interface {
 	stop(clean bool)
 	setTime(ms int64)
 	append(batch []byte) (result string)
+	appendTransactional(batch []byte, version int) (result string)
+	appendMarker(m realkafka.Marker) (result string)
+	deleteRecords(offset int64)
 	setHighWatermark(offset int64)
 	truncate(offset int64)
 	roll()
@@ -24,8 +29,10 @@ type subject interface {
 	compact(force bool) (ran bool)
 	expire()
 	read(offset int64) (data []byte, code int16)
+	readCommitted(offset int64, maxBytes int) (f realkafka.Fetched, code int16)
 	search(ms int64) (offset, foundMs int64)
 	offsets() (start, highWatermark, end int64)
+	lastStable() int64
 	producers() []producerEntry // by id
 }
 
@@ -42,8 +49,12 @@ func describeAppend(base, last int64, duplicate bool, code int16) string {
 type producerEntry struct {
 	id           int64
 	epoch        int16
-	lastSequence int32
-	lastOffset   int64
+	lastSequence int32 // -1 if it has no batch in this epoch
+	lastOffset   int64 // likewise
+
+	timestampMs      int64
+	coordinatorEpoch int32
+	transactionStart int64
 }
 
 // player runs a script on one subject.
@@ -60,6 +71,11 @@ type player struct {
 	pending   []int64 // the ends of the batches above a high watermark that is held
 	restarted bool
 	timeless  bool // a segment may have no record as late as its largest timestamp
+
+	transactional bool
+	expirationMs  int64             // of producers
+	activeBase    int64             // after the previous step
+	latest        map[string]string // of the facts that are added only when they change
 }
 
 // Two kept differences after which the logs would never agree again.
@@ -73,7 +89,7 @@ func (p *player) key(what string) string { return fmt.Sprint(p.step, " ", what) 
 func (p *player) add(what string, value any) { p.facts.Add(p.key(what), value) }
 
 func (p *player) play(steps [][]string) recording.Facts {
-	p.nowMs = startMs
+	p.nowMs, p.transactional, p.latest = startMs, hasTransactions(steps), map[string]string{}
 	p.setTime()
 	p.log.open(true)
 	p.dir.stamp()
@@ -133,6 +149,10 @@ func (p *player) query(op string, args []string) bool {
 			p.add(op, fmt.Sprintf("%d bytes from %d, %08x", len(data),
 				batch.Batch(data).BaseOffset(), crc32.ChecksumIEEE(data)))
 		}
+	case "fetch":
+		p.fetch(number(args[0]), int(number(args[1])))
+	case "consume":
+		p.consume()
 	case "search":
 		if p.timeless {
 			op += " among timeless segments"
@@ -151,7 +171,18 @@ func (p *player) query(op string, args []string) bool {
 func (p *player) change(op string, args []string) {
 	switch op {
 	case "send":
-		p.send(args[0], args[1:])
+		p.send(encode(args[0], args[1:]), p.log.append)
+	case "txn":
+		p.send(referee.AsTransactional(encode(args[1], args[2:])), func(b []byte) string {
+			return p.log.appendTransactional(b, int(number(args[0])))
+		})
+	case "commit", "abort":
+		p.append(op, func() string { return p.log.appendMarker(parseMarker(op, args[0])) })
+	case "delete":
+		_, highWatermark, _ := p.log.offsets()
+		p.log.deleteRecords(min(number(args[0]), highWatermark))
+	case "drop":
+		p.drop(int(number(args[0])))
 	case "roll":
 		p.log.roll()
 	case "retain":
@@ -178,7 +209,12 @@ func (p *player) change(op string, args []string) {
 		p.log = cmp.Or(p.heir, p.log)
 		p.log.setTime(p.nowMs)
 		p.reopen(true)
+	case "takeover":
+		p.stop()
+		p.adoptSnapshots()
+		p.reopen(true)
 	case "kill", "tear", "flip":
+		p.dir.logStart, _, _ = p.log.offsets()
 		p.log.stop(false)
 		p.dir.damage(op, args)
 		p.reopen(false)
@@ -191,17 +227,31 @@ func (p *player) change(op string, args []string) {
 	}
 }
 
-func (p *player) send(producer string, records []string) {
-	sent := batch.Batch(encode(producer, records))
+// drop truncates as a follower does, which keeps what is below the high watermark.
+func (p *player) drop(batches int) {
+	_, end, before := p.log.offsets()
+	if p.pending = p.pending[:max(0, len(p.pending)-batches)]; len(p.pending) > 0 {
+		end = p.pending[len(p.pending)-1]
+	}
+	if p.log.truncate(end); end < before {
+		p.restarted = true // the producers come from a snapshot
+		p.dir.dropped = append(p.dir.dropped, p.dir.active())
+	}
+}
+
+func (p *player) send(sent batch.Batch, write func([]byte) string) {
 	p.timeless = p.timeless || sent.MaxTimestamp() < 0
+	what := "send"
+	if p.restarted {
+		what += " after a restart"
+	}
+	p.append(what, func() string { return write(sent) })
+}
+
+func (p *player) append(what string, write func() (result string)) {
 	active := p.dir.active()
 	_, _, before := p.log.offsets()
-	result := p.log.append(sent)
-	if p.restarted {
-		p.add("send after a restart", result)
-	} else {
-		p.add("send", result)
-	}
+	p.add(what, write())
 	if _, _, end := p.log.offsets(); end > before {
 		p.pending = append(p.pending, end)
 	} else if p.dir.active() != active {
@@ -213,9 +263,17 @@ func (p *player) send(producer string, records []string) {
 }
 
 func (p *player) stop() {
+	if p.transactional {
+		p.consume()
+	}
+	start, _, end := p.log.offsets()
 	p.log.stop(true)
 	p.dir.stamp()
 	p.add("files after a clean stop", p.dir.describe(false))
+	if p.dir.logStart = start; p.transactional {
+		p.add("snapshot after a clean stop", p.snapshot(end))
+		p.dir.verify()
+	}
 }
 
 func (p *player) reopen(clean bool) {
@@ -227,6 +285,10 @@ func (p *player) reopen(clean bool) {
 
 // addProducers lists the producers apart whose batches retention has deleted.
 func (p *player) addProducers(when string) {
+	if p.transactional {
+		p.add("producer state", describeProducers(p.log.producers()))
+		return
+	}
 	start, _, _ := p.log.offsets()
 	inLog, deleted := "{", "{"
 	for _, e := range p.log.producers() {
@@ -247,4 +309,7 @@ func (p *player) observe() {
 	p.add("offsets", fmt.Sprint(start, highWatermark, end))
 	p.add("files", p.dir.describe(true))
 	p.add("active indexes", p.dir.activeIndexes())
+	if p.transactional {
+		p.observeTransactions()
+	}
 }

@@ -3,10 +3,12 @@ package files
 import (
 	"bytes"
 	"maps"
+	"slices"
 	"strconv"
 	"strings"
 
 	"kaenlog/engine/batch"
+	"kaenlog/scripts/internal/realkafka"
 )
 
 // startMs is the clock when a script begins.
@@ -66,6 +68,18 @@ func check(err error) {
 	if err != nil {
 		panic(err)
 	}
+}
+
+func hasTransactions(steps [][]string) bool {
+	return slices.ContainsFunc(steps, func(words []string) bool {
+		return words[0] == "txn" || words[0] == "commit" || words[0] == "abort"
+	})
+}
+
+func parseMarker(op, word string) realkafka.Marker {
+	parts := strings.Split(word, "/")
+	return realkafka.Marker{ProducerID: number(parts[0]), ProducerEpoch: int16(number(parts[1])),
+		CoordinatorEpoch: int32(number(parts[2])), Commit: op == "commit"}
 }
 
 // encode builds the batch of a send step.

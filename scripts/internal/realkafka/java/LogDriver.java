@@ -26,23 +26,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.ControlRecordType;
+import org.apache.kafka.common.record.EndTransactionMarker;
 import org.apache.kafka.common.record.FileRecords;
 import org.apache.kafka.common.record.MemoryRecords;
+import org.apache.kafka.common.record.RecordBatch;
 import org.apache.kafka.common.record.Records;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.server.common.RequestLocal;
 import org.apache.kafka.server.storage.log.FetchIsolation;
 import org.apache.kafka.server.util.Scheduler;
+import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.Cleaner;
+import org.apache.kafka.storage.internals.log.FetchDataInfo;
 import org.apache.kafka.storage.internals.log.LogAppendInfo;
 import org.apache.kafka.storage.internals.log.LogCleanerManager;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.apache.kafka.storage.internals.log.LogDirFailureChannel;
 import org.apache.kafka.storage.internals.log.LogSegment;
+import org.apache.kafka.storage.internals.log.LogStartOffsetIncrementReason;
 import org.apache.kafka.storage.internals.log.LogToClean;
 import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.RecordValidationException;
 import org.apache.kafka.storage.internals.log.SkimpyOffsetMap;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
+import org.apache.kafka.storage.internals.log.VerificationGuard;
 import org.apache.kafka.storage.internals.utils.Throttler;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 
@@ -118,6 +126,9 @@ public final class LogDriver {
             case "open" -> open(request);
             case "time" -> clock.set(request.path("ms").asLong());
             case "append" -> append(request, reply);
+            case "marker" -> appendMarker(request, reply);
+            case "deleteRecords" -> log.maybeIncrementLogStartOffset(
+                offset, LogStartOffsetIncrementReason.ClientRecordDeletion);
             case "highWatermark" -> log.updateHighWatermark(offset);
             case "truncate" -> log.truncateTo(offset);
             case "roll" -> log.roll();
@@ -149,7 +160,7 @@ public final class LogDriver {
         cleanedTo = Optional.empty();
         mapBytes = request.path("mapBytes").asInt();
         int expiration = request.path("producerIdExpirationMs").asInt();
-        log = UnifiedLog.create(dir, new LogConfig(settings), 0,
+        log = UnifiedLog.create(dir, new LogConfig(settings), request.path("logStart").asLong(),
             request.path("recoveryPoint").asLong(), tasks, STATS, clock, 900_000,
             new ProducerStateManagerConfig(expiration, false), 600_000,
             new LogDirFailureChannel(1), request.path("clean").asBoolean(), Optional.empty());
@@ -170,9 +181,31 @@ public final class LogDriver {
         MemoryRecords records =
             MemoryRecords.readableRecords(ByteBuffer.wrap(request.path("batch").binaryValue()));
         long end = log.logEndOffset();
-        LogAppendInfo info = log.appendAsLeader(records, request.path("leaderEpoch").asInt());
+        int leaderEpoch = request.path("leaderEpoch").asInt();
+        LogAppendInfo info = request.has("transactionVersion")
+            ? appendVerified(records, leaderEpoch, request.path("transactionVersion").asInt())
+            : log.appendAsLeader(records, leaderEpoch);
         reply.put("baseOffset", info.firstOffset()).put("lastOffset", info.lastOffset());
         reply.put("appendTime", info.logAppendTime()).put("duplicate", log.logEndOffset() == end);
+    }
+
+    /** Appends as ReplicaManager does after the coordinator has agreed. */
+    private LogAppendInfo appendVerified(MemoryRecords records, int leaderEpoch, int version) {
+        RecordBatch batch = records.firstBatch();
+        VerificationGuard guard = log.maybeStartTransactionVerification(
+            batch.producerId(), batch.baseSequence(), batch.producerEpoch(), version >= 2);
+        return log.appendAsLeader(
+            records, leaderEpoch, AppendOrigin.CLIENT, RequestLocal.noCaching(), guard);
+    }
+
+    private void appendMarker(JsonNode request, ObjectNode reply) throws IOException {
+        EndTransactionMarker marker = new EndTransactionMarker(
+            request.path("commit").asBoolean() ? ControlRecordType.COMMIT : ControlRecordType.ABORT,
+            request.path("coordinatorEpoch").asInt());
+        MemoryRecords records = MemoryRecords.withEndTransactionMarker(clock.milliseconds(),
+            request.path("producerId").asLong(), request.path("producerEpoch").shortValue(), marker);
+        LogAppendInfo info = log.appendAsLeader(records, 0, AppendOrigin.COORDINATOR);
+        reply.put("baseOffset", info.firstOffset()).put("lastOffset", info.lastOffset());
     }
 
     /** Chooses the range and tests the dirty ratio as LogCleanerManager does, then runs a pass. */
@@ -195,9 +228,12 @@ public final class LogDriver {
     }
 
     private void read(long offset, JsonNode request, ObjectNode reply) throws IOException {
-        FetchIsolation limit = request.path("toLogEnd").asBoolean()
-            ? FetchIsolation.LOG_END : FetchIsolation.HIGH_WATERMARK;
-        Records records = log.read(offset, request.path("maxBytes").asInt(), limit, true).records;
+        FetchIsolation limit = FetchIsolation.valueOf(request.path("isolation").asText());
+        FetchDataInfo info = log.read(offset, request.path("maxBytes").asInt(), limit, true);
+        ArrayNode aborted = reply.putArray("aborted");
+        info.abortedTransactions.ifPresent(all -> all.forEach(txn -> aborted.addObject()
+            .put("producerId", txn.producerId()).put("firstOffset", txn.firstOffset())));
+        Records records = info.records;
         ByteBuffer bytes = ByteBuffer.allocate(records.sizeInBytes());
         if (records instanceof FileRecords file) {
             file.readInto(bytes, 0);
@@ -217,6 +253,7 @@ public final class LogDriver {
     private void state(ObjectNode reply) {
         reply.put("logStart", log.logStartOffset()).put("logEnd", log.logEndOffset());
         reply.put("highWatermark", log.highWatermark()).put("recoveryPoint", log.recoveryPoint());
+        reply.put("lastStable", log.lastStableOffset());
         ArrayNode segments = reply.putArray("segments");
         for (LogSegment s : log.logSegments()) {
             segments.addObject().put("baseOffset", s.baseOffset()).put("size", s.size())
@@ -226,6 +263,8 @@ public final class LogDriver {
         new TreeMap<>(log.producerStateManager().activeProducers()).forEach((id, entry) -> {
             ArrayNode batches = producers.addObject().put("id", id)
                 .put("epoch", entry.producerEpoch()).put("lastTimestamp", entry.lastTimestamp())
+                .put("coordinatorEpoch", entry.coordinatorEpoch())
+                .put("transactionStart", entry.currentTxnFirstOffset().orElse(-1))
                 .putArray("batches");
             entry.batchMetadata().forEach(b -> batches.addObject()
                 .put("firstSequence", b.firstSeq()).put("lastSequence", b.lastSeq)
