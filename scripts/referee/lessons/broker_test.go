@@ -31,6 +31,8 @@ type broker struct {
 	topic string
 	index int32
 	conn  net.Conn // nil while it is down
+
+	readCommitted bool // the isolation level of its fetches
 }
 
 func createTopic(t *testing.T, kafka *realkafka.Broker, topic string, partitions int32,
@@ -72,7 +74,7 @@ func write(conn net.Conn, req kmsg.Request) error {
 	return err
 }
 
-// exchange sends a request of a version without tagged fields, and reads its response.
+// exchange sends a request, and reads its response.
 func exchange(conn net.Conn, req kmsg.Request) (kmsg.Response, error) {
 	var header struct{ Size, CorrelationID int32 }
 	if err := errors.Join(conn.SetDeadline(time.Now().Add(timeout)), write(conn, req),
@@ -82,6 +84,9 @@ func exchange(conn net.Conn, req kmsg.Request) (kmsg.Response, error) {
 	body, response := make([]byte, header.Size-4), req.ResponseKind()
 	if _, err := io.ReadFull(conn, body); err != nil {
 		return nil, err
+	}
+	if req.IsFlexible() {
+		body = body[1:] // the header has no tagged fields
 	}
 	return response, response.ReadFrom(body)
 }
@@ -158,8 +163,13 @@ func (b *broker) produce(data []byte, acks int16, _ bool) (code int16, baseOffse
 func (b *broker) fetchOn(conn net.Conn, topic string, offset int64, minBytes, maxBytes int32,
 	maxWait time.Duration) readResult {
 	start := time.Now()
+	var isolation int8
+	if b.readCommitted {
+		isolation = 1
+	}
 	response, err := exchange(conn, &kmsg.FetchRequest{Version: 6, ReplicaID: asConsumer,
-		MaxWaitMillis: int32(maxWait.Milliseconds()), MinBytes: minBytes, MaxBytes: maxBytes,
+		IsolationLevel: isolation,
+		MaxWaitMillis:  int32(maxWait.Milliseconds()), MinBytes: minBytes, MaxBytes: maxBytes,
 		Topics: []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{
 			{Partition: b.index, FetchOffset: offset, PartitionMaxBytes: maxBytes}}}}})
 	if err != nil {
@@ -167,6 +177,7 @@ func (b *broker) fetchOn(conn net.Conn, topic string, offset int64, minBytes, ma
 	}
 	p := response.(*kmsg.FetchResponse).Topics[0].Partitions[0]
 	return readResult{code: p.ErrorCode, data: p.RecordBatches, highWatermark: p.HighWatermark,
+		lastStable: p.LastStableOffset, aborted: p.AbortedTransactions,
 		timedOut: time.Since(start) > maxWait*9/10}
 }
 
@@ -231,7 +242,7 @@ const roller = "(roller)"
 func (b *broker) commits() (all []string) {
 	for offset, end := int64(0), b.listOffset(offsetsTopic, asConsumer, latest); offset < end; {
 		r := b.fetchOn(b.conn, offsetsTopic, offset, 1, noLimit, 0)
-		decoded, next := decode(r.data, offset)
+		decoded, next := r.decode(offset)
 		must(b.t, errors.Join(r.err, kerr.ErrorForCode(r.code), decoded.Err))
 		for _, one := range decoded.Records {
 			var key kmsg.OffsetCommitKey

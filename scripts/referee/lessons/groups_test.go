@@ -32,12 +32,20 @@ func (rs *readers) committed(r *reader, partition int) int64 {
 	return p.Offset
 }
 
+// isPending reports whether an open transaction has an offset for the partition.
+func (rs *readers) isPending(r *reader, partition int) bool {
+	return call[*kmsg.OffsetFetchResponse](rs.admin(), &kmsg.OffsetFetchRequest{Version: 7,
+		Group: rs.groupID(r.group), RequireStable: true, Topics: []kmsg.OffsetFetchRequestTopic{
+			{Topic: rs.prefix + r.topic, Partitions: []int32{int32(partition)}}},
+	}).Topics[0].Partitions[0].ErrorCode == kerr.UnstableOffsetCommit.Code
+}
+
 // generation reads the coordinator's generation from its log, since no response has it.
 func (rs *readers) generation(group string) (generation int32) {
 	b, id := rs.admin(), rs.groupID(group)
 	for offset, end := int64(0), b.listOffset(offsetsTopic, asConsumer, latest); offset < end; {
 		r := b.fetchOn(b.conn, offsetsTopic, offset, 1, noLimit, 0)
-		decoded, next := decode(r.data, offset)
+		decoded, next := r.decode(offset)
 		must(rs.t, errors.Join(r.err, kerr.ErrorForCode(r.code), decoded.Err))
 		for _, one := range decoded.Records {
 			var key kmsg.GroupMetadataKey
@@ -88,10 +96,8 @@ func joined[T cmp.Ordered](items []T) string {
 func (s subject) observe(name, partition string) any {
 	r, index := s.reader, int(number(s.t, cmp.Or(partition, "0")))
 	switch name {
-	case "error":
-		if s.lastError != "" {
-			return s.lastError
-		}
+	case "sms":
+		return s.topics["orders"][0].spell("values", s.texted)
 	case "position":
 		return s.do(r, "position", index).Position
 	case "committed":

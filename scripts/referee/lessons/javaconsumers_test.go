@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"kaenlog/scripts/internal/realkafka"
@@ -13,6 +14,7 @@ import (
 
 // javaConsumers is a JVM that runs KafkaConsumers: see realkafka's java/Consumers.java.
 type javaConsumers struct {
+	mu      sync.Mutex
 	stdin   io.Writer
 	replies *json.Decoder
 }
@@ -22,6 +24,7 @@ type consumerState struct {
 	Assigned   []int
 	GivenUp    []int // since the previous operation
 	Generation int
+	MemberID   string
 	Joining    bool // it has sent JoinGroup, and has not taken its assignment yet
 	MustJoin   bool
 
@@ -49,11 +52,13 @@ func startConsumers(t *testing.T) *javaConsumers {
 			t.Logf("the consumers' output:\n%s", output[max(0, len(output)-4000):])
 		}
 	})
-	return &javaConsumers{stdin, json.NewDecoder(stdout)}
+	return &javaConsumers{stdin: stdin, replies: json.NewDecoder(stdout)}
 }
 
 func (j *javaConsumers) call(t *testing.T, words ...any) (state consumerState) {
 	t.Helper()
+	j.mu.Lock()
+	defer j.mu.Unlock()
 	_, err := fmt.Fprintln(j.stdin, words...)
 	if err == nil {
 		err = j.replies.Decode(&state)

@@ -9,8 +9,8 @@
 //
 // A key starts with the script's line. An expectation's value is the one that Kafka gave.
 // testdata/cases has scripts that test a statement of the course, but are not shown in it.
-// testdata/partitions has such scripts with several partitions or a consumer group. Of those, here
-// or in the course, only the expectations are compared.
+// testdata/partitions has such scripts with several partitions, a consumer group or transactions.
+// Of those, here or in the course, only the expectations and the transactional calls are compared.
 package lessons
 
 import (

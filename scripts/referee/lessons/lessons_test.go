@@ -35,6 +35,7 @@ var unconfirmed = map[string]struct {
 	"kip-101-loss":         {reason: "it needs several brokers, and a rule that Kafka 0.11 replaced"},
 	"sparse-index":         {reason: "it expects the bytes that our lookup reads; Kafka counts none"},
 	"torn-tail":            {reason: "Kafka has no --no-truncate: it always removes a torn tail"},
+	"between-markers":      {reason: "Kafka cannot be stopped between two markers"},
 	"snapshots": {played: true,
 		reason: "after a restart, Kafka knows only a producer's latest batch, and refuses the retry"},
 }
@@ -82,7 +83,9 @@ func TestScriptsGiveTheSameResultsOnKafka(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			script := readScript(t, dir, name)
 			steps, err := parse(script)
-			must(t, err)
+			if must(t, err); hasTransactions(steps) {
+				t.Parallel() // they wait for timeouts together
+			}
 			facts := referee.Answers(t, name, script, func() recording.Facts {
 				return kafka.play(t, filepath.Base(name), steps)
 			})

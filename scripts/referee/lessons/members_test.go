@@ -51,7 +51,7 @@ type readers struct {
 	runs      int
 	processed []delivery
 	revoked   []delivery // partitions, in the last rebalance or poll
-	lastError string     // of a commit
+	texted    []record   // by process --sms
 }
 
 func newReaders(r *router, java *javaConsumers) *readers {
@@ -132,7 +132,7 @@ func (rs *readers) run(control *player, topic string) {
 	case "poll":
 		rs.poll(r, control)
 	case "process":
-		rs.process(r, control.count(noLimit))
+		rs.process(r, control)
 	case "commit":
 		rs.lastError = rs.do(r, "commit").Error
 	case "seek":
@@ -166,6 +166,7 @@ func (rs *readers) start(control *player, topic string) {
 	if instance := control.option("--instance", ""); instance != "" {
 		settings["group.instance.id"] = instance
 	}
+	settings["isolation.level"] = control.option("--isolation", "read_uncommitted")
 	args := []any{rs.prefix + topic}
 	for name, value := range settings {
 		args = append(args, name+"="+value)
@@ -272,18 +273,21 @@ func (rs *readers) poll(r *reader, control *player) {
 	}
 	var fetched []record
 	for _, p := range partitionsOf(r, control) {
+		if rs.isPending(r, p) && rs.do(r, "locate", p).Position < 0 {
+			continue
+		}
 		for _, one := range rs.do(r, "fetch", p, control.count(noLimit)-len(fetched)).Records {
 			fetched, r.polled = append(fetched, one), append(r.polled, delivery{one, p, r, false})
 		}
 	}
-	for _, p := range rs.topics[r.topic] { // which answer the expectations about a fetch
-		p.fetched.records = fetched
-	}
+	rs.setFetched(fetched)
 }
 
-func (rs *readers) process(r *reader, most int) {
-	n := min(most, len(r.polled))
+func (rs *readers) process(r *reader, control *player) {
+	n := min(control.count(noLimit), len(r.polled))
+	var records []record
 	for _, d := range r.polled[:n] {
+		records = append(records, d.record)
 		d.repeated = slices.ContainsFunc(rs.processed, func(other delivery) bool {
 			return other.by.group == r.group && other.by.topic == r.topic &&
 				other.partition == d.partition && other.Offset == d.Offset
@@ -291,4 +295,11 @@ func (rs *readers) process(r *reader, most int) {
 		rs.processed = append(rs.processed, d)
 	}
 	r.polled = r.polled[n:]
+	if control.option("--sms", "") != "" {
+		rs.texted = append(rs.texted, records...)
+	}
+	if to := control.option("--to", ""); to != "" && n > 0 {
+		control.step.name, control.step.args = "send", nil
+		rs.send(control, rs.producer, rs.topics[to], records)
+	}
 }

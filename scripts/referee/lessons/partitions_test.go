@@ -7,10 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
-	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
@@ -20,29 +18,36 @@ import (
 	"kaenlog/scripts/referee"
 )
 
-// needsRouter reports whether a script has several partitions, or a consumer group.
+// needsRouter reports whether a script has several partitions, a consumer group or transactions.
 func needsRouter(steps []step) bool {
-	return slices.ContainsFunc(steps, func(s step) bool {
+	return hasTransactions(steps) || slices.ContainsFunc(steps, func(s step) bool {
 		return s.name == "topic" || s.options["--group"] != "" ||
 			s.name == "config" && strings.Contains(s.Command, " partitions=")
 	})
 }
 
-// expectedFacts returns a script's expectations, which our engine must meet.
-func expectedFacts(t *testing.T, script string, steps []step) (expected recording.Facts) {
-	for _, s := range steps {
+// expectedFacts returns a script's expectations, which our engine must meet, and what it answered
+// to the calls of transactional producers.
+func expectedFacts(t *testing.T, script string, steps []step) recording.Facts {
+	var result struct{ Steps []struct{ Txn *txnResult } }
+	must(t, playJSON(script, &result))
+	var expected report
+	for i, s := range steps {
+		if txn := result.Steps[i].Txn; txn != nil && s.name != "send" {
+			expected.addTransaction(s, *txn)
+		}
 		for _, e := range s.expectations() {
-			expected.Add(e.key, e.want)
+			expected.facts.Add(e.key, e.want)
 		}
 	}
 	for _, err := range scenario.Play([]byte(script), scenario.Options{}).Errors() {
 		t.Error(err)
 	}
-	return expected
+	return expected.facts
 }
 
-// router plays a script with a player for each partition, and Java consumers. It takes one
-// producer at a time, and unquoted records, which franz-go's partitioner places by their keys.
+// router plays a script with a player for each partition, and Java consumers. It takes
+// unquoted records, which franz-go's partitioner places by their keys.
 type router struct {
 	t      *testing.T
 	kafka  *realkafka.Broker
@@ -50,29 +55,46 @@ type router struct {
 
 	settings map[string]string // of config
 	topics   map[string][]*player
-	producer producer // as it starts in each partition
-	turn     int      // how many sends of that producer had no keys
 	readers  *readers
 
-	reached []*player // by the last send
-	placed  []string  // the partition of each of its records
+	producers map[string]*sender
+	producer  *sender
+	txnConfig txnConfig
+	delayed   []func() (code int16) // the requests that wait for deliver
+
+	sent      []partitionBatch // by the last send
+	placed    []string         // the partition of each of its records
+	lastError string           // empty if the player of a partition has it
 }
 
-// route plays a script on a broker that only such scripts use.
-func (k *servers) route(t *testing.T, name string, steps []step) recording.Facts {
+func (k *servers) startForRouters() {
+	k.mu.Lock()
+	defer k.mu.Unlock()
 	if k.groupBroker == nil {
 		k.groupBroker = referee.StartBroker(k.t, realkafka.Options{Settings: map[string]string{
+			"transaction.abort.timed.out.transaction.cleanup.interval.ms": "100",
+
 			"group.min.session.timeout.ms":     "100",
 			"group.initial.rebalance.delay.ms": fmt.Sprint(initialDelay.Milliseconds())}})
 		k.consumers = startConsumers(k.t)
 	}
+}
+
+// route plays a script on a broker that only such scripts use.
+func (k *servers) route(t *testing.T, name string, steps []step) recording.Facts {
+	k.startForRouters()
 	r := &router{t: t, kafka: k.groupBroker, prefix: name + ".", topics: map[string][]*player{},
-		producer: producer{batch.NoProducer, 1}}
+		producer: newSender(producer{batch.NoProducer, 1}), txnConfig: newTxnConfig(steps)}
+	r.producers = map[string]*sender{"app": r.producer}
 	r.readers = newReaders(r, k.consumers)
 	defer r.readers.stop()
 	var config []string
 	for ; steps[0].name == "config"; steps = steps[1:] {
-		config = append(config, slices.DeleteFunc(slices.Clone(steps[0].args), r.readers.configure)...)
+		for _, arg := range steps[0].args {
+			if !r.readers.configure(arg) && !r.txnConfig.set(t, arg) {
+				config = append(config, arg)
+			}
+		}
 	}
 	r.settings = r.create("orders", config)
 	facts := recording.Facts{{Key: playedBy, Value: byBroker}}
@@ -101,37 +123,49 @@ func (r *router) run(control *player) {
 			control.unsupported("a change of settings")
 		}
 	case "producer":
-		control.target, control.producers = topic[0].target, map[string]*producer{}
-		control.startProducer(s.args[0])
-		r.producer, r.turn = *control.producer, 0
-		for _, players := range r.topics {
-			for _, p := range players {
-				p.producer = new(r.producer)
-			}
-		}
+		r.startProducer(control)
 	case "send":
-		r.send(control, topic)
-		clear(s.options) // its players have checked them
+		r.send(control, r.from(control), topic, parseRecords(control))
 	case "resend":
-		for _, p := range r.reached {
-			p.run(s)
-		}
-		clear(s.options)
+		r.resend(control)
+	case "txn":
+		r.transact(control, r.from(control))
+	case "deliver":
+		r.deliver()
+	case "fetch":
+		p := topic[number(r.t, control.option("--partition", "0"))]
+		reading := p.isolated(control.option("--isolation", "") == "read_committed")
+		reading.run(s)
+		r.lastError = reading.fetched.err
+		r.setFetched(reading.fetched.records)
+		clear(s.options) // the player has checked them
 	case "expect":
-		partition, subject := control.option("--partition", ""), r.readers.subject(control)
-		for _, e := range s.expectations() {
-			if e.name == "partition" {
-				control.facts.Add(e.key, strings.Join(r.placed, ","))
-			} else if value := subject.observe(e.name, partition); value != nil {
-				control.facts.Add(e.key, value)
-			} else {
-				control.facts.Add(e.key, topic[number(r.t, cmp.Or(partition, "0"))].observe(e.name))
-			}
-		}
+		r.expect(control, topic)
 	case "show":
 		clear(s.options)
 	default:
 		r.readers.run(control, topicName)
+		if s.name == "wait" {
+			r.awaitMarkers()
+		}
+	}
+}
+
+func (r *router) expect(control *player, topic []*player) {
+	partition, subject := control.option("--partition", ""), r.readers.subject(control)
+	for _, e := range control.step.expectations() {
+		value := subject.observe(e.name, partition)
+		switch {
+		case e.name == "partition":
+			value = strings.Join(r.placed, ",")
+		case e.name == "txn-state":
+			value = r.producer.txn.state()
+		case e.name == "error" && r.lastError != "":
+			value = r.lastError
+		case value == nil:
+			value = topic[number(r.t, cmp.Or(partition, "0"))].observe(e.name)
+		}
+		control.facts.Add(e.key, value)
 	}
 }
 
@@ -160,39 +194,15 @@ func (r *router) addPlayers(name string, first *broker, count int32) {
 		partition := *first
 		partition.index = i
 		partition.offsets() // waits until the broker leads it
-		r.topics[name] = append(r.topics[name], &player{t: r.t, target: &partition, up: true,
-			producer: new(r.producer)})
+		r.topics[name] = append(r.topics[name], &player{t: r.t, target: &partition, up: true})
 	}
 }
 
-// send places records without a key as a scenario does: Java's producer would choose at random.
-func (r *router) send(control *player, topic []*player) {
-	s, chosen := control.step, control.option("--partition", "")
-	records, turn := make([][]record, len(topic)), r.turn
-	r.reached, r.placed = nil, nil
-	for _, arg := range s.args {
-		if strings.Contains(arg, `"`) {
-			control.unsupported("a quoted record")
-		}
-		one, i := record{Value: &arg}, turn%len(topic)
-		if key, value, keyed := strings.Cut(arg, "="); keyed {
-			one = record{Key: &key, Value: &value}
-			i = kgo.StickyKeyPartitioner(nil).ForTopic("").
-				Partition(&kgo.Record{Key: []byte(key)}, len(topic))
-		}
-		if chosen != "" {
-			i = int(number(r.t, chosen))
-		} else if one.Key == nil {
-			r.turn = turn + 1
-		}
-		records[i] = append(records[i], one)
-		r.placed = append(r.placed, fmt.Sprint(i))
-	}
-	for i, p := range topic {
-		if s.Request.Records = records[i]; records[i] != nil {
-			p.shiftMs = time.Now().UnixMilli() - s.NowMs
-			p.run(s)
-			r.reached = append(r.reached, p)
+// setFetched gives the last fetch's records to the players, which answer expectations about it.
+func (r *router) setFetched(records []record) {
+	for _, players := range r.topics {
+		for _, p := range players {
+			p.fetched.records = records
 		}
 	}
 }

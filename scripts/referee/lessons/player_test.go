@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -36,7 +37,8 @@ type servers struct {
 	broker *realkafka.Broker
 	driver *realkafka.LogDriver
 
-	groupBroker *realkafka.Broker // for a router
+	mu          sync.Mutex // guards the start of these two, which routers share
+	groupBroker *realkafka.Broker
 	consumers   *javaConsumers
 }
 

@@ -26,6 +26,8 @@ type readResult struct {
 	code          int16
 	data          []byte // it may end inside a batch
 	highWatermark int64
+	lastStable    int64
+	aborted       []kmsg.FetchResponseTopicPartitionAbortedTransaction // only under read_committed
 	timedOut      bool
 	err           error // there was no answer
 }
@@ -83,7 +85,7 @@ func (p *player) readOn(r readResult, offset int64, maxBytes int32) fetched {
 	f := fetched{next: offset}
 	for end := r.highWatermark; ; r = p.target.read(f.next, noLimit) {
 		must(p.t, r.err)
-		decoded, next := decode(r.data, f.next)
+		decoded, next := r.decode(f.next)
 		must(p.t, decoded.Err)
 		for _, one := range decoded.Records {
 			f.records = append(f.records, record{one.Offset, textOf(one.Key), textOf(one.Value)})
@@ -95,10 +97,13 @@ func (p *player) readOn(r readResult, offset int64, maxBytes int32) fetched {
 	}
 }
 
-// decode returns the records from an offset on, and the offset to fetch next.
-func decode(data []byte, offset int64) (kgo.FetchPartition, int64) {
-	return kgo.ProcessFetchPartition(kgo.ProcessFetchPartitionOpts{Offset: offset},
-		&kmsg.FetchResponseTopicPartition{RecordBatches: data}, kgo.DefaultDecompressor(), nil)
+// decode returns the records from an offset on, without those that the response lists as aborted,
+// and the offset to fetch next.
+func (r readResult) decode(offset int64) (kgo.FetchPartition, int64) {
+	return kgo.ProcessFetchPartition(
+		kgo.ProcessFetchPartitionOpts{Offset: offset, IsolationLevel: kgo.ReadCommitted()},
+		&kmsg.FetchResponseTopicPartition{RecordBatches: r.data, AbortedTransactions: r.aborted},
+		kgo.DefaultDecompressor(), nil)
 }
 
 func textOf(data []byte) *string {
@@ -195,8 +200,9 @@ func (p *player) observe(name string) any {
 	case "segments":
 		return len(p.state().segments)
 	case "log":
-		start := p.state().start
-		return p.spell("values", p.readOn(p.target.read(start, noLimit), start, noLimit).records)
+		return p.spell("values", p.readAll())
+	case "last-stable", "readable", "aborted", "markers":
+		return p.observeTransactions(name)
 	case "error":
 		if p.lastError == nil {
 			p.unsupported("expect error in a partition that no request has reached")
@@ -221,6 +227,11 @@ func (p *player) observe(name string) any {
 	}
 	p.unsupported("expect " + name)
 	return nil
+}
+
+func (p *player) readAll() []record {
+	start := p.state().start
+	return p.readOn(p.target.read(start, noLimit), start, noLimit).records
 }
 
 // spell lists the records' keys, values or offsets. Our parser gives them the canonical spelling

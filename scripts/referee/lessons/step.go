@@ -51,7 +51,7 @@ func parse(script string) ([]step, error) {
 			case !strings.HasPrefix(word, "--"):
 				s.args = append(s.args, word)
 			case word == "--idempotent", word == "--offsets", word == "--no-truncate",
-				word == "--unclean":
+				word == "--unclean", word == "--transactional", word == "--delay", word == "--sms":
 				s.options[word] = "on"
 			default:
 				s.options[word], words = words[1], words[1:]

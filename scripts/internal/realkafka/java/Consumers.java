@@ -19,6 +19,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.logging.log4j.LogManager;
@@ -113,6 +114,7 @@ public final class Consumers {
                 case "step" -> consumer.poll(STEP);
                 case "fetch" -> reply.put("records", fetch(partition(words[2]), words[3]));
                 case "position" -> reply.put("position", consumer.position(partition(words[2])));
+                case "locate" -> reply.put("position", locate(partition(words[2])));
                 case "seek" -> consumer.seek(partition(words[2]), Long.parseLong(words[3]));
                 case "commit" -> reply.put("error", commit());
                 case "freeze" -> freeze();
@@ -129,6 +131,7 @@ public final class Consumers {
             givenUp.clear();
             synchronized (coordinator) {
                 reply.put("generation", field(field(coordinator, "generation"), "generationId"));
+                reply.put("memberId", field(field(coordinator, "generation"), "memberId"));
                 reply.put("joining", field(coordinator, "joinFuture") != null);
                 reply.put("mustJoin", field(coordinator, "rejoinNeeded"));
             }
@@ -139,7 +142,16 @@ public final class Consumers {
             return new TopicPartition(topic, Integer.parseInt(index));
         }
 
-        /** Reads up to the high watermark, and returns at most max records. */
+        /** Returns the position, or -1 if the consumer has none and finds none within a second. */
+        private long locate(TopicPartition partition) {
+            try {
+                return consumer.position(partition, Duration.ofSeconds(1));
+            } catch (TimeoutException e) {
+                return -1;
+            }
+        }
+
+        /** Reads as far as the isolation level allows, and returns at most max records. */
         private List<Map<String, Object>> fetch(TopicPartition from, String max) {
             List<TopicPartition> one = List.of(from);
             List<Map<String, Object>> records = new ArrayList<>();
