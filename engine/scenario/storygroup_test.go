@@ -144,16 +144,22 @@ func TestAnEventOfAGroupOrAKeyGivesItsReason(t *testing.T) {
 		{oneMember + "consumer k1 --group g; poll", "park", "waits", "until the old k1"},
 		{oneMember + "restart coordinator", "start", "start", "commits back from its disk"},
 	} {
-		events, _ := finalState(t, strings.TrimSuffix(c.script, "; "))
-		var told []string
-		if !slices.ContainsFunc(events, func(e storytest.Event) bool {
-			if e.Kind == c.kind {
-				told = append(told, fmt.Sprintf("%q, %q", e.Label, e.Text))
-			}
-			return e.Kind == c.kind && e.Label == c.label && strings.Contains(e.Text, c.text)
-		}) {
-			t.Errorf("%s: want %q, %q in\n%s", c.script, c.label, c.text, strings.Join(told, "\n"))
+		checkTold(t, c.script, c.kind, c.label, c.text)
+	}
+}
+
+// checkTold looks for an event with this kind and label, and with the text in its sentence.
+func checkTold(t *testing.T, script, kind, label, text string) {
+	t.Helper()
+	events, _ := finalState(t, strings.TrimSuffix(script, "; "))
+	var told []string
+	if !slices.ContainsFunc(events, func(e storytest.Event) bool {
+		if e.Kind == kind {
+			told = append(told, fmt.Sprintf("%q, %q", e.Label, e.Text))
 		}
+		return e.Kind == kind && e.Label == label && strings.Contains(e.Text, text)
+	}) {
+		t.Errorf("%s: want %q, %q in\n%s", script, label, text, strings.Join(told, "\n"))
 	}
 }
 

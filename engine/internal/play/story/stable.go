@@ -219,12 +219,12 @@ func (r *record) whyHidden() (why string) {
 			why = isMarker
 		case b.outcome == aborted:
 			why = aborted
+		case c.offset < leader.lastStable: // after a restart, even if its marker is not replicated yet
+			return ""
 		case b.outcome != "" && b.endedAt >= leader.offsets.HighWatermark:
 			why = open
-		case c.offset >= leader.lastStable:
-			why = behindOpen
 		default:
-			return ""
+			why = behindOpen
 		}
 	}
 	return why
