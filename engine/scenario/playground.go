@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"strconv"
@@ -17,11 +16,13 @@ import (
 // How many of the newest batches the playground offers to resend, and of the producers to choose.
 const maxListedBatches, maxListedProducers = 50, 12
 
-var errCannotPress = message{"That cannot be done at this point of the script.",
-	"ถึงจุดนี้ของ script ยังทำแบบนี้ไม่ได้"}
-
-var errAlwaysIdempotent = message{"A transactional producer is always idempotent.",
-	"transactional producer เป็น idempotent เสมอ"}
+var (
+	errCannotPress = message{"That cannot be done at this point of the script.",
+		"ถึงจุดนี้ของ script ยังทำแบบนี้ไม่ได้"}
+	errNotNow           = message{"Not now: {0}.", "ยังทำไม่ได้: {0}"}
+	errAlwaysIdempotent = message{"A transactional producer is always idempotent.",
+		"transactional producer เป็น idempotent เสมอ"}
+)
 
 // FlipSwitch returns a script with one of the playground's switches, such as "epochs", in its other
 // position, and whether that is on.
@@ -164,13 +165,13 @@ func (p *playground) press(edit string) (refusal string) {
 	started := p.started()
 	if p.readState(started); edit == "flip" {
 		lines = started.flipLines(p.request)
-	} else {
-		if lines = p.state.Line(p.request["name"], p.request); lines == "" {
-			refusal = p.state.Refusal(p.request["name"], p.request)
+	} else if lines = p.state.Line(p.request["name"], p.request); lines == "" {
+		if why := p.state.Refusal(p.request["name"], p.request); why != "" {
+			return p.say(errNotNow, why)
 		}
 	}
 	if lines == "" {
-		return cmp.Or(refusal, p.say(errCannotPress))
+		return p.say(errCannotPress)
 	}
 	if _, errs := syntax.NewParser(p.words).Script([]byte(lines)); errs != nil {
 		return strings.TrimSpace(lines) + ": " + errs[0].Message

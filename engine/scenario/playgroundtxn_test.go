@@ -74,7 +74,8 @@ func TestAButtonThatCannotWorkGivesTheErrorOfItsLine(t *testing.T) {
 		{"crash\n", "roll", "roll"},
 	} {
 		want := scenario.Play([]byte(c[0]+c[2]), scenario.Options{}).Errors()
-		if got := pressButton(t, c[0], c[1], nil); len(want) != 1 || got.Refusal != want[0].Message {
+		got := pressButton(t, c[0], c[1], nil)
+		if len(want) != 1 || got.Refusal != "Not now: "+want[0].Message+"." {
 			t.Errorf("%s after %q: got %q, want %v", c[1], c[0], got.Refusal, want)
 		}
 	}

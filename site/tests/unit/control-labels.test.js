@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { BUTTONS, FIELDS, SWITCHES } from "../../ui/playground/actions.js";
+import { BUTTONS, FIELDS, SWITCHES } from "../../ui/playground/action-tables.js";
 
 test("every button, switch and field of the playground has a label", () => {
   const file = new URL("../../content/en/messages/controls.json", import.meta.url);

@@ -5,71 +5,16 @@ import { range } from "../batch-view.js";
 import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
+import {
+  BUTTONS, CHOOSERS, FAULTS, FIELDS, MENUS, SWITCHES, TRANSACTIONS,
+} from "./action-tables.js";
 
 /** @import { ControlState } from "../../runtime/internal.js" */
 /** @import { Child } from "../dom.js" */
 /** @import { Fault } from "../stage/stage.js" */
+/** @import { Field } from "./action-tables.js" */
 /** @import { Playground } from "./playground.js" */
-/** @typedef {keyof typeof FIELDS} Field */
 
-/** The fields and menus beside the buttons, with their first values. */
-export const FIELDS = { record: "", acks: "", stage: "answer", batch: "1", bytes: "30", broker: "A",
-  duration: "10s", step: "cleaned", offset: "0", "max-bytes": "", "min-bytes": "1", member: "",
-  key: "table1", producer: "", topic: "orders" };
-
-export const STAGES = ["receive", "assign", "page-cache", "sync", "publish", "answer"];
-
-/** @type {Record<string, string[]>} */
-const MENUS = {
-  stage: STAGES,
-  duration: ["500ms", "10s", "31s", "1h", "25h", "8d"],
-  step: ["cleaned", "swap", "deleted", "done"],
-  key: ["table1", "table2", "table3", "table4", "table5", "table6"],
-};
-
-/** @type {Record<string, [icon: string, ...fields: Field[]]>} */
-export const BUTTONS = {
-  "send": ["producer"], "delete": ["cross"], "drop-request": ["cross"], "drop-ack": ["cross"],
-  "new-epoch": ["producer"], "retry": ["restart"], "retry-any": ["restart", "batch"],
-  "crash-after": ["power", "stage"], "replicate": ["broker"], "replicate-one": ["broker"],
-  "crash": ["power"], "tear": ["fault", "bytes"], "restart": ["restart"],
-  "restart-no-truncate": ["restart"], "fsync": ["download"], "isolate": ["isolate"],
-  "heal": ["heal"], "elect": ["elect"], "elect-unclean": ["elect"], "roll": ["plus"],
-  "compact": ["compact"], "compact-crash": ["power", "step"], "retain": ["bin"],
-  "fetch": ["consumer"], "fetch-from": ["consumer", "offset", "max-bytes"],
-  "fetch-wait": ["wait", "min-bytes"], "poll": ["consumer"], "process": ["bowl"],
-  "commit": ["coordinator"], "consumer": ["restart"], "lookup": ["search", "offset"],
-  "wait": ["clock", "duration"], "add-partition": ["plus"], "add-member": ["plus"],
-  "rebalance": ["group"], "replay": ["restart"], "leave": ["leave"], "freeze": ["freeze"],
-  "thaw": ["play"], "wait-session": ["clock"], "wait-poll": ["clock"],
-  "restart-coordinator": ["power"], "txn-producer": ["till"], "second-producer": ["plus"],
-  "begin": ["play"], "txn-commit": ["ok"], "txn-abort": ["cross"], "txn-offsets": ["coordinator"],
-  "crash-commit": ["power"], "delay-commit": ["wait"], "delay-send": ["wait"], "deliver": ["next"],
-  "wait-txn": ["clock"], "fetch-committed": ["consumer"], "fetch-uncommitted": ["consumer"],
-  "process-sms": ["bowl"],
-};
-export const SWITCHES = ["idempotent", "fsync-setting", "small-segments", "snapshots", "fencing",
-  "replicas", "epochs", "round-robin", "cooperative", "auto-commit", "txn-v2", "read-committed"];
-export const ACTIONS = ["record", "records", "key", "acks", "broker", "member", "producer", "topic",
-  ...Object.keys(BUTTONS), ...SWITCHES];
-
-/** A bar that is long without these folds them away once more, under a heading. */
-const TRANSACTIONS = ["txn-producer", "second-producer", "begin", "txn-commit", "txn-abort",
-  "txn-offsets", "crash-commit", "delay-commit", "delay-send", "deliver", "wait-txn",
-  "fetch-committed", "fetch-uncommitted", "process-sms", "txn-v2", "read-committed"];
-
-/** These sit on the brokers and members of a stage. */
-const FAULTS = ["crash", "restart", "isolate", "heal", "elect", "freeze", "thaw"];
-/** The buttons whose actor a menu chooses. The menu goes before the first of them. */
-const CHOOSERS = {
-  broker: ["crash", "restart", "isolate", "heal", "elect", "replicate-one", "restart-no-truncate",
-    "fsync", "elect-unclean"],
-  member: ["poll", "process", "commit", "consumer", "replay", "leave", "freeze", "thaw",
-    "process-sms"],
-  producer: ["send", "delete", "drop-request", "drop-ack", "crash-after", "delay-send",
-    "txn-producer", "second-producer", "begin", "txn-commit", "txn-abort", "txn-offsets",
-    "crash-commit", "delay-commit"],
-};
 /** How many tools a narrow bar and a wide one show without folding, and a wide one if it folds. */
 const ROOM = { narrow: 3, wide: 6, folded: 3 };
 const TEXT = { type: "text", autocomplete: "off", autocapitalize: "off" };
@@ -165,11 +110,15 @@ export class Actions {
 
     const folds = this.has("send") && tools.length > ROOM.narrow || isLong;
     const far = isLong ? tools.splice(ROOM.folded) : [];
+    const { isOpen, showsTransactions } = this;
+    const heading = underHeading.length > 0 && this.disclosure(t("play.transactions"), "heading",
+      showsTransactions, { showsTransactions: !showsTransactions });
+    const more = folds && this.disclosure(t("play.more"), "more", isOpen,
+      { isOpen: !isOpen, showsTransactions: false });
     return h("div", { "class": "bar", "data-fold": folds && (isLong ? "always" : "narrow"),
-      "data-open": this.isOpen }, h("div", null, first, h("span", { class: "near" }, tools),
-      folds && this.disclosure("isOpen", t("play.more"), "more"),
-      extra && h("span", { class: "extra" }, extra),
-      isLong && h("span", { class: "far" }, far, underHeading.length > 0 && this.transactions())));
+      "data-open": isOpen }, h("div", null, first, h("span", { class: "near" }, tools, heading),
+      more, extra && h("span", { class: "extra" }, extra),
+      showsTransactions ? this.transactions() : isLong && h("span", { class: "far" }, far)));
   }
 
   /**
@@ -187,51 +136,56 @@ export class Actions {
 
   /**
    * @private
-   * @param {"isOpen" | "showsTransactions"} flag
    * @param {string} label
    * @param {string} kind
+   * @param {boolean} isExpanded
+   * @param {{ isOpen?: boolean, showsTransactions: boolean }} change what a press does
    */
-  disclosure(flag, label, kind) {
+  disclosure(label, kind, isExpanded, change) {
     return button([h("span", null, label), icon("down", 18)], () => {
-      this[flag] = !this[flag];
+      Object.assign(this, change);
       this.playground.context.update();
-    }, { "class": `tool ${kind}`, "aria-expanded": this[flag] });
+    }, { "class": `tool ${kind}`, "aria-expanded": isExpanded });
   }
 
   /** @private */
   senderMenus() {
     return /** @type {const} */ (["producer", "topic"])
-      .map((menu) => this.has(menu) && this.field(menu));
-  }
-
-  /** @private */
-  transactions() {
-    const { underHeading } = this;
-    const label = this.t("play.transactions");
-    const names = underHeading
-      .filter((name) => Object.hasOwn(BUTTONS, name) && !this.featured.includes(name));
-    return [this.disclosure("showsTransactions", label, "heading"), this.showsTransactions
-      && h("span", { "class": "section", "role": "group", "aria-label": label }, this.senderMenus(),
-        names.map((name) => this.action(name)), this.switches(true))];
+      .map((menu) => this.has(menu) && h("span", { class: "action" }, this.field(menu)));
   }
 
   /**
-   * Returns the switches, or null if there are none.
-   * @param {boolean} [isUnderHeading] those under the heading for transactions, and not the others
+   * They take the place of the other folded buttons, so that the stage stays in view.
+   * @private
    */
-  switches(isUnderHeading = false) {
-    const { t, playground, underHeading } = this;
-    const names = SWITCHES
-      .filter((name) => this.has(name) && underHeading.includes(name) === isUnderHeading);
-    const on = this.described?.on;
+  transactions() {
+    const names = this.underHeading.filter((name) => !this.featured.includes(name));
+    return h("span", { "class": "far section", "role": "group",
+      "aria-label": this.t("play.transactions") },
+    names.filter((name) => !SWITCHES.includes(name)).map((name) => this.action(name)),
+    this.senderMenus(),
+    names.filter((name) => SWITCHES.includes(name)).map((name) => this.switchFor(name)));
+  }
+
+  /** Returns the switches, or null if there are none. */
+  switches() {
+    const { underHeading } = this;
+    const names = SWITCHES.filter((name) => this.has(name) && !underHeading.includes(name));
     if (names.length === 0) return null;
-    return h("div", { "class": "switches", "data-unknown": !on }, names.map((name) => {
-      const last = playground.presses.pending
-        .findLast((each) => each.edit === "switch" && each.name === name);
-      const isOn = last?.edit === "switch" ? last.on : on?.includes(name) ?? false;
-      return toggle(t(`play.${name}`), isOn,
-        (checked) => playground.presses.add({ edit: "switch", name, on: checked }));
-    }));
+    return h("div", { "class": "switches", "data-unknown": !this.described?.on },
+      names.map((name) => this.switchFor(name)));
+  }
+
+  /**
+   * @private
+   * @param {string} name
+   */
+  switchFor(name) {
+    const { presses } = this.playground;
+    const last = presses.pending.findLast((each) => each.edit === "switch" && each.name === name);
+    const isOn = last?.edit === "switch" ? last.on : this.described?.on.includes(name) ?? false;
+    return toggle(this.t(`play.${name}`), isOn,
+      (checked) => presses.add({ edit: "switch", name, on: checked }));
   }
 
   /**

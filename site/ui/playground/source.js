@@ -5,7 +5,7 @@ import { fetchFile } from "../../runtime/fetch-file.js";
 import { shorten } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
-import { ACTIONS } from "./actions.js";
+import { ACTIONS } from "./action-tables.js";
 
 /** @import { Translate } from "../types.js" */
 

@@ -3,7 +3,7 @@
 import { table } from "../controls.js";
 import { h } from "../dom.js";
 import { Recording } from "../player/recording.js";
-import { STAGES } from "../playground/actions.js";
+import { STAGES } from "../playground/action-tables.js";
 
 /** @import { Story } from "../../embed/klog.mjs" */
 

@@ -152,9 +152,8 @@ var buttons = []button{
 	{"thaw", func(p press) bool { return p.consumer().Frozen }, naming("thaw")},
 	{"wait-session", nil, func(p press) string { return waitPast(p.SessionTimeoutMs) }},
 	{"wait-poll", nil, func(p press) string { return waitPast(p.PollIntervalMs) }},
-	{"restart-coordinator", func(p press) bool {
-		return len(p.Consumers) > 0 || slices.ContainsFunc(p.Producers, Producer.isTransactional)
-	}, fixed("restart coordinator")},
+	{"restart-coordinator", func(p press) bool { return len(p.Consumers) > 0 || p.hasTransactions() },
+		fixed("restart coordinator")},
 	{"txn-producer", func(p press) bool { return p.runs(p.startTransactional()) },
 		press.startTransactional},
 	{"second-producer", func(p press) bool { return p.isTransactional() && p.runs(p.startRival()) },

@@ -73,6 +73,10 @@ func txn(name, verb, options string) button {
 
 func (p press) runs(line string) bool { return p.WhyNot(line) == "" }
 
+func (p press) hasTransactions() bool {
+	return slices.ContainsFunc(p.Producers, Producer.isTransactional)
+}
+
 // begin starts a transactional producer first, if the chosen one is not.
 func (p press) begin() string {
 	if !p.isTransactional() {

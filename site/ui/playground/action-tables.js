@@ -1,0 +1,62 @@
+// The names of the controls that change the scenario, with their icons, fields and places.
+
+/** @typedef {keyof typeof FIELDS} Field */
+
+/** The fields and menus beside the buttons, with their first values. */
+export const FIELDS = { record: "", acks: "", stage: "answer", batch: "1", bytes: "30", broker: "A",
+  duration: "10s", step: "cleaned", offset: "0", "max-bytes": "", "min-bytes": "1", member: "",
+  key: "table1", producer: "", topic: "orders" };
+
+export const STAGES = ["receive", "assign", "page-cache", "sync", "publish", "answer"];
+
+/** @type {Record<string, string[]>} */
+export const MENUS = {
+  stage: STAGES,
+  duration: ["500ms", "10s", "31s", "1h", "25h", "8d"],
+  step: ["cleaned", "swap", "deleted", "done"],
+  key: ["table1", "table2", "table3", "table4", "table5", "table6"],
+};
+
+/** @type {Record<string, [icon: string, ...fields: Field[]]>} */
+export const BUTTONS = {
+  "send": ["producer"], "delete": ["cross"], "drop-request": ["cross"], "drop-ack": ["cross"],
+  "new-epoch": ["producer"], "retry": ["restart"], "retry-any": ["restart", "batch"],
+  "crash-after": ["power", "stage"], "replicate": ["broker"], "replicate-one": ["broker"],
+  "crash": ["power"], "tear": ["fault", "bytes"], "restart": ["restart"],
+  "restart-no-truncate": ["restart"], "fsync": ["download"], "isolate": ["isolate"],
+  "heal": ["heal"], "elect": ["elect"], "elect-unclean": ["elect"], "roll": ["plus"],
+  "compact": ["compact"], "compact-crash": ["power", "step"], "retain": ["bin"],
+  "fetch": ["consumer"], "fetch-from": ["consumer", "offset", "max-bytes"],
+  "fetch-wait": ["wait", "min-bytes"], "poll": ["consumer"], "process": ["bowl"],
+  "commit": ["coordinator"], "consumer": ["restart"], "lookup": ["search", "offset"],
+  "wait": ["clock", "duration"], "add-partition": ["plus"], "add-member": ["plus"],
+  "rebalance": ["group"], "replay": ["restart"], "leave": ["leave"], "freeze": ["freeze"],
+  "thaw": ["play"], "wait-session": ["clock"], "wait-poll": ["clock"],
+  "restart-coordinator": ["power"], "txn-producer": ["till"], "second-producer": ["plus"],
+  "begin": ["play"], "txn-commit": ["ok"], "txn-abort": ["cross"], "txn-offsets": ["coordinator"],
+  "crash-commit": ["power"], "delay-commit": ["wait"], "delay-send": ["wait"], "deliver": ["next"],
+  "wait-txn": ["clock"], "fetch-committed": ["consumer"], "fetch-uncommitted": ["consumer"],
+  "process-sms": ["bowl"],
+};
+export const SWITCHES = ["idempotent", "fsync-setting", "small-segments", "snapshots", "fencing",
+  "replicas", "epochs", "round-robin", "cooperative", "auto-commit", "txn-v2", "read-committed"];
+export const ACTIONS = ["record", "records", "key", "acks", "broker", "member", "producer", "topic",
+  ...Object.keys(BUTTONS), ...SWITCHES];
+
+/** A bar that is long without these folds them away under a heading of their own. */
+export const TRANSACTIONS = ["txn-producer", "second-producer", "begin", "txn-commit", "txn-abort",
+  "txn-offsets", "crash-commit", "delay-commit", "delay-send", "deliver", "wait-txn",
+  "fetch-committed", "fetch-uncommitted", "process-sms", "txn-v2", "read-committed"];
+
+/** These sit on the brokers and members of a stage. */
+export const FAULTS = ["crash", "restart", "isolate", "heal", "elect", "freeze", "thaw"];
+/** The buttons whose actor a menu chooses. The menu goes before the first of them. */
+export const CHOOSERS = {
+  broker: ["crash", "restart", "isolate", "heal", "elect", "replicate-one", "restart-no-truncate",
+    "fsync", "elect-unclean"],
+  member: ["poll", "process", "commit", "consumer", "replay", "leave", "freeze", "thaw",
+    "process-sms"],
+  producer: ["send", "delete", "drop-request", "drop-ack", "crash-after", "delay-send",
+    "txn-producer", "second-producer", "begin", "txn-commit", "txn-abort", "txn-offsets",
+    "crash-commit", "delay-commit"],
+};
