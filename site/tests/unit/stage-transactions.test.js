@@ -72,7 +72,7 @@ test("a single fetch shows what its application gets, and what it drops", async 
 });
 
 test("a coordinator that is off between two markers shows which log has one", async () => {
-  const { at, end, events, text } = await play("topic bills", TILL, "txn begin", "send tea",
+  const { at, events, text } = await play("topic bills", TILL, "txn begin", "send tea",
     "send 40 --topic bills", "txn commit --crash-after marker");
   const crash = events.find(({ kind }) => kind === "crash").id;
   const scene = at(crash, 390);
@@ -81,7 +81,7 @@ test("a coordinator that is off between two markers shows which log has one", as
   assert.deepEqual(scene.cells.map((cell) => cell.split(" ").at(-1)).sort(),
     ["commit", "committed", "open"]);
   assert.match(text(crash), /in the state PrepareCommit/);
-  assert.ok(end.words("transaction").includes("CompleteCommit"));
+  assert.ok(at(events.length, 390).words("transaction").includes("CompleteCommit"));
 });
 
 test("a zombie believes in its transaction until it is fenced", async () => {

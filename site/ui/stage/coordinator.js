@@ -5,7 +5,7 @@ import { around } from "./geometry.js";
 import { stateChip } from "./groups.js";
 import { chip, chipWidth, fitChip, octagon, tintOf } from "./marks.js";
 import { DASHED, glyph, label, line, rect } from "./shapes.js";
-import { measure } from "./text.js";
+import { fit, measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
@@ -39,9 +39,9 @@ const ends = (left, right, weight = 400, colour = "ink") => ({ h: LINE, draw: ({
 
 /** @type {(spec: Chip) => Entry} */
 const chipped = (spec) => ({ h: 23, draw: ({ x, y, w }) => {
-  const fitted = { ...spec, isTight: chipWidth(spec, 12) > w + 4 };
-  const shown = chipWidth(fitted, 12) > w + 4 ? fitChip(spec, w + 4, 12) : fitted;
-  return chip(shown, x - 2 + chipWidth(shown, 12) / 2, y + 11, 12);
+  // The state's name matters more than its icon.
+  const shown = { ...spec, isTight: chipWidth(spec, 12) > w + 4, label: fit(spec.label, w - 2) };
+  return chip(shown, x - 3 + chipWidth(shown, 12) / 2, y + 11, 12);
 } });
 
 /**
