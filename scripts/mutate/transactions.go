@@ -29,6 +29,19 @@ var transactionMutations = []mutation{
 		packages: powerCuts,
 		run:      "WholeOrAbsent",
 	},
+	{
+		name: "a snapshot is written before the transaction index is synced",
+		edits: []edit{{"engine/partition/producers.go",
+			"if err := p.saveAborted(); errors.Is(", "if err := error(nil); errors.Is("}},
+		packages: powerCuts,
+		run:      "Marker|Txn",
+	},
+	{
+		name: "a transaction is stable before its marker is replicated",
+		edits: []edit{{"engine/partition/stable.go",
+			"return e.marker < p.published", "return e.marker <= p.published"}},
+		packages: []string{"./engine/partition"},
+	},
 }
 
 func inRandomTransactions(name string, e edit) mutation {
