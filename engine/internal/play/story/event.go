@@ -39,7 +39,7 @@ type event struct {
 	held    row    // of a request that stays in the network
 	isLate  bool   // of a request: it was held, and arrives now
 	isFirst bool   // of a request for a producer id: the producer has none yet
-	subject string // of a transaction's request: what it asks to do
+	subject string // of a transaction's request: what it asks to do; of a timeout: whose it is
 
 	loss     string      // why a record is lost, if the leader no longer has it after this event
 	lastLoss string      // the end of that sentence, if this event takes the last copy from a follower

@@ -228,6 +228,7 @@ func (s *Story) finishWait() {
 	if s.tick(); left > 0 && eventful {
 		s.last().text = s.say("Nothing else happens in the remaining {0}.",
 			"อีก {0} ที่เหลือไม่มีอะไรเกิดขึ้น", duration(left))
+		s.recallTimeouts(s.last(), left)
 	}
 }
 

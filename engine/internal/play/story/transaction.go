@@ -216,6 +216,26 @@ func (s *Story) fence(t *transaction, by *actor, before txn.Description) *event 
 	return e
 }
 
+// recallTimeouts rewrites the last sentence of a wait in which transactions have timed out, so
+// that the step ends on their abort.
+func (s *Story) recallTimeouts(e *event, leftMs int64) {
+	var authors []string
+	for _, each := range s.pending {
+		if each.kind == "txn-timeout" {
+			authors = append(authors, each.subject)
+		}
+	}
+	if len(authors) == 1 {
+		e.text = s.say("The timeout has aborted the transaction of {0}; the last {1} changes nothing.",
+			"transaction ของ {0} ถูก abort เพราะครบ timeout ส่วนอีก {1} ที่เหลือไม่มีอะไรเกิดขึ้น",
+			authors[0], duration(leftMs))
+	} else if len(authors) > 1 {
+		e.text = s.say("Timeouts have aborted {0} transactions; the last {1} changes nothing.",
+			"มี {0} transaction ถูก abort เพราะครบ timeout ส่วนอีก {1} ที่เหลือไม่มีอะไรเกิดขึ้น",
+			len(authors), duration(leftMs))
+	}
+}
+
 func (s *Story) prepared(t *transaction, cause txn.Cause, request *event,
 	before txn.Description) (e *event) {
 	switch cause {
@@ -225,6 +245,7 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *event,
 	case txn.TimedOut:
 		s.rest()
 		e = s.tellCoordinator("txn-timeout", s.say("timeout", "หมดเวลา"))
+		e.subject = t.author.name
 		e.text = s.say("The transaction of {0} has been open for {1}, its timeout, so the coordinator "+
 			"aborts it.", "transaction ของ {0} เปิดค้างมา {1} จนครบ timeout แล้ว coordinator จึงสั่ง abort",
 			t.author.name, duration(int64(t.TimeoutMs)))
