@@ -208,6 +208,24 @@ func TestARecordSaysWhyReadCommittedHidesIt(t *testing.T) {
 	}
 }
 
+func TestAnAssignmentSaysWhereATransactionStoppedItsPoll(t *testing.T) {
+	const reader = "send a; " + teaIsOpen + "consumer k --isolation read_committed"
+	for script, want := range map[string]string{
+		reader:                                 "<nil>",
+		reader + "; poll":                      "1",
+		reader + " --group g; rebalance; poll": "1",
+		reader + "; poll; consumer k":          "<nil>",
+		reader + "; txn commit; poll":          "<nil>",
+		teaIsOpen + "consumer k; poll":         "<nil>",
+	} {
+		_, state := finalState(t, script)
+		row := state["assignments"]["consumer:k/orders-0"]
+		if got := fmt.Sprint(row["heldAt"]); row == nil || got != want {
+			t.Errorf("%s: got %v, want heldAt %s", script, row, want)
+		}
+	}
+}
+
 func TestAProducerIsAZombieBeforeItKnows(t *testing.T) {
 	_, state := finalState(t, teaIsOpen+takeOver+"txn begin")
 	till, spare := state["producers"]["producer:till"], state["producers"]["producer:spare"]

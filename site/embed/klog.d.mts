@@ -837,6 +837,8 @@ export interface StoryTables {
      * - "stale": the member believes that it owns it, but the group has dropped the member.
      */
     standing: "owned" | "moving" | "stale";
+    /** The offset at which an open transaction last stopped a poll. It stays after that ends. */
+    heldAt?: Integer;
   };
   /** The consumer groups, by name. A consumer that started without `--group` has none. */
   groups: {

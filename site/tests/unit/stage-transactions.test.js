@@ -64,6 +64,16 @@ test("only a read_committed consumer drops records, and is held up", async () =>
   assert.match(text(), /kitchen is held at the last stable offset\.\nkitchen has dropped .*: tea/);
 });
 
+test("a consumer is held up only from its poll, until the transaction ends", async () => {
+  const { at, recording, text } = await play(TILL, KITCHEN, "txn begin", "send tea", "poll",
+    "txn commit", "txn begin", "send rice", "poll", "wait 1s");
+  const counts = [4, 5, 6, 8, 9].map((step) => recording.startOf(step));
+  const held = [false, true, false, false, true];
+  assert.deepEqual(counts.map((count) =>
+    at(count).words("actor", "consumer:kitchen").includes("held at the LSO")), held);
+  assert.deepEqual(counts.map((count) => text(count).includes("kitchen is held")), held);
+});
+
 test("a single fetch shows what its application gets, and what it drops", async () => {
   const { end } = await play(TILL, "txn begin", "send tea", "txn abort", "txn begin", "send rice",
     "txn commit", "fetch 0 --isolation read_committed");

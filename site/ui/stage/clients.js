@@ -33,13 +33,13 @@ function producerLines(t, moment, id) {
 }
 
 /**
- * Reports whether the next record of a consumer is one that an open transaction keeps from it.
+ * Reports whether a consumer has polled up to a record that an open transaction still holds back.
  * @param {Moment["state"]} state
  * @param {string} id
  */
-export function isHeldBack({ actors, assignments, replicas, copies, records }, id) {
-  if (actors.get(id)?.isolation !== "read_committed") return false;
-  const own = [...assignments.values()].filter(({ actor }) => actor === id);
+export function isHeldBack({ assignments, replicas, copies, records }, id) {
+  const own = [...assignments.values()]
+    .filter(({ actor, position, heldAt }) => actor === id && position === heldAt);
   return own.length > 0 && [...copies.values()].some(({ record, replica, offset }) =>
     ["open", "behind-open"].includes(records.get(record)?.hidden?.code ?? "")
     && own.some(({ partition, position }) =>

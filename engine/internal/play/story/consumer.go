@@ -159,6 +159,8 @@ func (s *Story) fetch(e *event, f *sim.Fetch) {
 	e.kind, e.partitions = "fetch", []*partition{p}
 	if e.request == nil {
 		s.setIsolation(e, e.from, f.ReadCommitted)
+	} else if f.Err == nil {
+		s.setHeldAt(e, f, p)
 	}
 	isHeldUp := e.request != nil && f.Err == nil && len(f.Batches) == 0 && s.isHeldUp(f, p.leader)
 	if e.to.member != nil && f.Err == nil && len(f.Batches) == 0 && e.request.parked == nil &&

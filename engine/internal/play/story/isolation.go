@@ -121,6 +121,13 @@ func (s *Story) isHeldUp(f *sim.Fetch, l *log) bool {
 		max(f.Offset, l.lastStable) < l.offsets.HighWatermark
 }
 
+// setHeldAt notes where an open transaction has stopped the poll that e answers, if one has.
+func (s *Story) setHeldAt(e *event, f *sim.Fetch, p *partition) {
+	if r := assignment(e.to, p); s.shown[r] != nil && s.isHeldUp(f, p.leader) {
+		s.set(e, r, "heldAt", max(f.Offset, p.leader.lastStable))
+	}
+}
+
 // sayHeldUp tells a read_committed fetch that gets nothing because a transaction is open.
 func (s *Story) sayHeldUp(e *event, l *log) {
 	e.label = s.say("nothing", "ไม่มี")
