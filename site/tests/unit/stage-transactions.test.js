@@ -74,6 +74,15 @@ test("a consumer is held up only from its poll, until the transaction ends", asy
   assert.deepEqual(counts.map((count) => text(count).includes("kitchen is held")), held);
 });
 
+test("a narrow tile shortens its isolation level, and does not cut it", async () => {
+  const { at, end, events } = await play(TILL, "producer app --transactional", KITCHEN,
+    "consumer screen");
+  const levels = ({ words }) =>
+    ["consumer:kitchen", "consumer:screen"].map((id) => words("actor", id)[1]);
+  assert.deepEqual(levels(at(events.length, 358)), ["committed", "uncommitted"]);
+  assert.deepEqual(levels(end), ["read_committed", "read_uncommitted"]);
+});
+
 test("a single fetch shows what its application gets, and what it drops", async () => {
   const { end } = await play(TILL, "txn begin", "send tea", "txn abort", "txn begin", "send rice",
     "txn commit", "fetch 0 --isolation read_committed");
