@@ -132,6 +132,14 @@ test("a delayed request hangs in one place, and goes on from there", async () =>
     [[], ["producer:till"]]);
 });
 
+test("a producer's tile does not show a refusal that never reaches it", async () => {
+  const { end, events } = await play(TILL, "txn begin", "send tea", "txn commit --delay",
+    "txn begin", "send rice", "deliver");
+  assert.equal(events.at(-1).error, "PRODUCER_FENCED");
+  assert.deepEqual(end.words("actor", "producer:till"),
+    ["till", "id till · epoch 1", "txn 2 is open"]);
+});
+
 const ROUND = ["consumer app --isolation read_committed", "producer app --transactional", "poll",
   "txn begin", "process --sms", "send 40 --topic bills", "txn offsets"];
 
