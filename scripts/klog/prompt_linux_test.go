@@ -54,7 +54,7 @@ func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
 	cmd, person := startPrompt(t, "--export", export)
 	press(t, person, "send old\r", "success", "> ")
 	press(t, person, "reset\r", "\n", "> ")
-	press(t, person, "sen\tชาเย็น --d\ta\t\r", "dropped: the producer", "> ")
+	press(t, person, "sen\tชาเย็น --dr\ta\t\r", "dropped: the producer", "> ")
 	press(t, person, "\x1b[A\r", "APPEND at offset 1", "> ")
 	press(t, person, "tear 1\r", "put crash before it", "> ")
 	press(t, person, "z", "z")
