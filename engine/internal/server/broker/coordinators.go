@@ -152,6 +152,7 @@ func (b *Broker) resumeCoordinators() error {
 		}
 	}
 	b.pollCoordinators()
+	b.warnOfHangingTransactions()
 	return nil
 }
 

@@ -2,6 +2,7 @@ package broker
 
 import (
 	"math"
+	"slices"
 	"sync"
 
 	"kaenlog/engine/internal/format/request"
@@ -185,4 +186,27 @@ func (c *TxnCoordinator) isSettled(m txn.Marker, err error) bool {
 		return true
 	}
 	return false // the partition has stopped, and has told its producers why
+}
+
+// warnOfHangingTransactions reports the open transactions that no marker will end.
+func (b *Broker) warnOfHangingTransactions() {
+	known := map[int64][]txn.Partition{} // by producer id
+	if c := b.transactions.Load(); c != nil {
+		all, _ := c.List() // it has warned
+		for _, d := range all {
+			known[d.Producer.ID] = d.Partitions
+		}
+	}
+	for _, p := range b.Partitions() {
+		if p.Log.LastStableOffset() == p.Log.HighWatermark() {
+			continue
+		}
+		for _, s := range p.Log.Producers() {
+			if s.TransactionStart >= 0 && !slices.Contains(known[s.ID], p.name()) {
+				b.warn("%s: a transaction hangs, and read_committed stops at its offset %d: the "+
+					"coordinator does not know it; end it with kafka-transactions abort --topic %s "+
+					"--partition %d --start-offset %[2]d", p.Name(), s.TransactionStart, p.Topic.Name, p.Index)
+			}
+		}
+	}
 }

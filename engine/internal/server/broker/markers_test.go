@@ -232,6 +232,27 @@ func TestNoBatchSlipsPastAConcurrentMarker(t *testing.T) {
 	}
 }
 
+func TestAStartWarnsOnlyOfATransactionThatTheCoordinatorDoesNotKnow(t *testing.T) {
+	f := newTill(t)
+	f.send(f.request(13, 0, f.producer), kerr.None)
+	warnings := func() (lines []string) {
+		must(t, f.Close())
+		f.Broker = New(Config{Metadata: meta.NewCluster(withTxns), FS: f.cfg.FS, Dir: ".",
+			NowMs: f.cfg.NowMs, Warn: func(line string) { lines = append(lines, line) }})
+		must(t, f.OpenRoot())
+		return lines
+	}
+	if lines := warnings(); lines != nil {
+		t.Errorf("with the coordinator's log: %q", lines)
+	}
+	must(t, f.Close())
+	f.removeNewPartition(TransactionsTopic + "-0")
+	const advice = "abort --topic bills --partition 0 --start-offset 0"
+	if lines := warnings(); len(lines) != 1 || !strings.HasSuffix(lines[0], advice) {
+		t.Errorf("without it: %q", lines)
+	}
+}
+
 func TestOnlyTheTransactionCoordinatorChangesItsTopic(t *testing.T) {
 	f := newTill(t)
 	state := f.Metadata().Topic(TransactionsTopic)
