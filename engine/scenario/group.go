@@ -109,6 +109,8 @@ func (s *Session) canAct(c *command, r *sim.Replica) *Error {
 func (s *Session) canControlMember(c *command, _ *sim.Replica) *Error {
 	name := c.Get("NAME").Text
 	switch who := s.findConsumer(name); {
+	case who == nil && c.Name() == "freeze" && s.byName[name] != nil:
+		return s.impossible(c, errFreezeProducer, name)
 	case who == nil:
 		return s.unknownConsumer(c, name)
 	case who.member == nil:

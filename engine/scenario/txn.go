@@ -28,6 +28,10 @@ var (
 		"ยังไม่มี consumer ให้เริ่มด้วย consumer NAME ก่อน"}
 	errTransactionalIDs = message{"the transactional ids exceed the limit of {0}: reuse one with --id",
 		"จำนวน transactional id เกินขีดจำกัด {0} ให้ใช้ id เดิมซ้ำด้วย --id"}
+	errFreezeProducer = message{"{0} is a producer, and freeze is for a group's members: " +
+		"a producer hangs for as long as the script gives it no command",
+		"{0} เป็น producer แต่ freeze ใช้กับ member ของ group " +
+			"ถ้าจะให้ producer ค้าง ก็แค่ไม่ต้องสั่งอะไร"}
 	errNothingDelayed = message{"no request is delayed: give --delay to a send or a txn before it",
 		"ไม่มี request ค้างอยู่ ให้ใส่ --delay ที่ send หรือ txn ก่อน"}
 
@@ -39,6 +43,8 @@ var (
 		"ยังไม่มี transactional producer"}
 	noteCommit = message{"commit stores a consumer's position; txn commit ends the transaction of {0}",
 		"commit ใช้เก็บ position ของ consumer ถ้าจะจบ transaction ของ {0} ให้ใช้ txn commit"}
+	noteNoRequest = message{"{0} has no effect, because no request goes to the coordinator",
+		"{0} ไม่มีผล เพราะไม่มี request ไปที่ coordinator"}
 )
 
 func (s *Session) narrator() txntext.Narrator { return txntext.Narrator{Language: s.words} }
@@ -143,14 +149,29 @@ func (s *Session) txn(c *command) *Error {
 	faults := sim.TxnFaults{DropRequest: c.Get("--drop").Text == "request",
 		DropAck: c.Get("--drop").Text == "ack", Delay: c.Has("--delay"),
 		CrashAfter: sim.CrashPoint(c.Get("--crash-after").Text)}
+	var err error
 	switch kind := sim.CallKind(c.Get("argument").Text); kind {
 	case sim.CallBegin:
-		return s.failure(c, s.noteCall(p.Txn.Begin()))
+		err = s.noteCall(p.Txn.Begin())
 	case sim.CallOffsets:
 		from := s.offsetsSource(c)
-		return s.failure(c, s.noteCall(p.Txn.SendOffsets(from.run, from.assigned(), faults)))
+		err = s.noteCall(p.Txn.SendOffsets(from.run, from.assigned(), faults))
 	default:
-		return s.failure(c, s.noteCall(p.Txn.End(kind == sim.CallCommit, faults)))
+		err = s.noteCall(p.Txn.End(kind == sim.CallCommit, faults))
+	}
+	if err == nil && !s.last.call.Sent && s.last.call.Awaits == "" {
+		s.noteUnusedFaults(c)
+	}
+	return s.failure(c, err)
+}
+
+// noteUnusedFaults points out the faults of a call that has ended without a request.
+func (s *Session) noteUnusedFaults(c *command) {
+	for _, name := range []string{"--drop", "--delay", "--crash-after"} {
+		if c.Has(name) {
+			s.printEffects()
+			s.print("note", noteNoRequest, name)
+		}
 	}
 }
 

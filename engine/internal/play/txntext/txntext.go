@@ -158,8 +158,12 @@ func (n Narrator) call(c sim.Call) string {
 	case c.Err != nil && c.Sent:
 		return ""
 	case c.Err != nil:
-		return n.Say("{0} refuses by itself, and sends nothing ({1}): {2}",
-			"{0} ปฏิเสธเองโดยไม่ส่งอะไรออกไป ({1}) เพราะ{2}", name, codeOf(c.Err), n.whyRefused(c))
+		if c.Kind != sim.CallSend {
+			kind = "txn " + kind
+		}
+		return n.Say("{0} refuses the {1} by itself, and sends nothing ({2}): {3}",
+			"{0} ปฏิเสธ {1} เองโดยไม่ส่งอะไรออกไป ({2}) เพราะ{3}",
+			name, kind, codeOf(c.Err), n.whyRefused(c))
 	case c.Kind == sim.CallInit:
 		return n.Say("{0} starts with producer id {1} and epoch {2}, acks=all",
 			"{0} เริ่มทำงานด้วย producer id {1} และ epoch {2}, acks=all", name, c.Producer.ID, epoch)
