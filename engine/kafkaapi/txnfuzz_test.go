@@ -12,7 +12,7 @@ import (
 	"kaenlog/engine/internal/server/txn"
 )
 
-// FuzzTransactions runs four producers with two transactional ids, so each has a rival. Each three
+// FuzzTransactionAPIs runs four producers with two transactional ids, so each has a rival. Each three
 // bytes are a step: an action, a producer and a variation. Steps also send requests late, change a
 // producer's protocol, move the clock, clean and restart the broker. The bytes left over choose a
 // setting. Invariants:
@@ -23,7 +23,7 @@ import (
 //     error just where one is pending.
 //  5. A transaction is committed only by a commit with its epoch, and none stays prepared.
 //  6. Once the producers fall silent, no partition has an open transaction, after a crash too.
-func FuzzTransactions(f *testing.F) {
+func FuzzTransactionAPIs(f *testing.F) {
 	f.Add([]byte{txnInit, 0, 0, txnWrite, 0, 0, txnOffset, 0, 1, txnHold, 0, 0, txnCommit, 0, 0,
 		txnWrite, 0, 1, txnCommit, lateProducer, 0, txnRestart, 0, 0, txnInit, 2, 0, txnWrite, 0, 0,
 		txnInit, 1, 0, txnWrite, 1, 0, txnTime, 0, 255, txnAbort, 1, 0, txnBump, 1, 0})
