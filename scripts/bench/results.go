@@ -75,8 +75,8 @@ const serveNotes = `
   Kafka of its own, warmed up with 15,000 transactions. Its __transaction_state has flush.messages=1
   too. Kafka answers a commit before it writes the marker, and retries the next Produce every 20 ms
   until it has; the second row shortens that to 1 ms.
-- **After 100,000 aborts**, a fetch asks for the one record that follows them, in the same segment.
-  The baseline is a log of the same size without an abort.
+- **After 100,000 aborts**, each fetch asks for one of the 200 records that follow them, in the same
+  segment. The baseline is a log of the same size without an abort.
 `
 
 const engineNotes = `

@@ -7,6 +7,7 @@ import (
 
 	"kaenlog/scripts/bench/brokers"
 	"kaenlog/scripts/bench/measure"
+	"kaenlog/scripts/bench/ours"
 )
 
 const (
@@ -17,11 +18,15 @@ const (
 	// That wait can be most of a transaction's time, so a second Kafka runs with a short one.
 	retryBackoff   = "add.partitions.to.txn.retry.backoff.ms"
 	kafkaQuickTxns = kafkaFsync + " and " + retryBackoff + "=1"
+
+	// A fetch reads each header from the last index entry to its offset. That distance differs
+	// between two logs by chance, so the fetches cover many intervals of the index.
+	fetchedRecords = 200
 )
 
 // transactions compares the transactions of one Java producer, with fsync on both sides.
 func (b *bench) transactions() (rows []measure.Row, err error) {
-	ours, err := b.klogTargets()
+	targets, err := b.klogTargets()
 	if err != nil {
 		return nil, err
 	}
@@ -30,7 +35,7 @@ func (b *bench) transactions() (rows []measure.Row, err error) {
 		return nil, err
 	}
 	defer java.Close()
-	klog := committing(java, ours[0]) // the last release has no transactions
+	klog := committing(java, targets[0]) // the last release has no transactions
 	warm := measure.Plan{Rounds: 1, Turns: 1, Ops: b.scaled(10_000)}
 	if _, err := measure.Compare(b.ctx, warm, []measure.Subject{klog}); err != nil {
 		return nil, err
@@ -103,7 +108,13 @@ func (b *bench) aborts() (_ []measure.Row, err error) {
 		if err := topic.Transact(b.ctx, count, commit); err != nil {
 			return nil, err
 		}
-		offset, _, err := topic.Ping(b.ctx)
+		producer, err := topic.Producer(ours.Records(1, 100))
+		if err != nil {
+			return nil, err
+		}
+		end, err := producer.Send(b.ctx, fetchedRecords)
+		producer.Close()
+		offset := end - fetchedRecords
 		if err == nil && offset != 2*int64(count) { // a record and a marker each
 			err = fmt.Errorf("%d transactions end at offset %d", count, offset)
 		}
@@ -112,7 +123,7 @@ func (b *bench) aborts() (_ []measure.Row, err error) {
 		}
 		subjects = append(subjects, measure.Subject{Name: fmt.Sprint("commit=", commit),
 			Begin: func() (measure.Work, error) {
-				reader, err := topic.ReadCommittedAt(b.ctx, offset)
+				reader, err := topic.ReadCommitted(b.ctx, offset, end)
 				if err != nil {
 					return measure.Work{}, err
 				}
@@ -120,7 +131,7 @@ func (b *bench) aborts() (_ []measure.Row, err error) {
 				return measure.Work{Do: do, End: func() error { reader.Close(); return nil }}, do(1)
 			}})
 	}
-	t, err := b.compare(20, 200, subjects...)
+	t, err := b.compare(20, fetchedRecords, subjects...)
 	if err != nil {
 		return nil, err
 	}

@@ -78,14 +78,15 @@ func (t *Topic) Transact(ctx context.Context, count int, commit bool) error {
 	return errors.Join(errs...)
 }
 
-// CommittedReader repeats one read_committed fetch.
+// CommittedReader fetches a range of offsets with read_committed, one batch at a time, in a loop.
 type CommittedReader struct {
-	client  *kgo.Client
-	request *kmsg.FetchRequest
+	client   *kgo.Client
+	request  *kmsg.FetchRequest
+	from, to int64
 }
 
-// ReadCommittedAt returns a reader of the batches from an offset of partition 0.
-func (t *Topic) ReadCommittedAt(ctx context.Context, offset int64) (*CommittedReader, error) {
+// ReadCommitted returns a reader of partition 0 between two offsets.
+func (t *Topic) ReadCommitted(ctx context.Context, from, to int64) (*CommittedReader, error) {
 	client, err := t.client()
 	if err != nil {
 		return nil, err
@@ -97,12 +98,12 @@ func (t *Topic) ReadCommittedAt(ctx context.Context, offset int64) (*CommittedRe
 		return nil, err
 	}
 	position := kmsg.NewFetchRequestTopicPartition()
-	position.FetchOffset, position.PartitionMaxBytes = offset, 1<<20
+	position.FetchOffset, position.PartitionMaxBytes = from, 1
 	request := kmsg.NewPtrFetchRequest()
 	request.IsolationLevel, request.MaxBytes = 1, ResponseBytes
 	request.Topics = []kmsg.FetchRequestTopic{{Topic: t.Name, TopicID: found.Topics[0].TopicID,
 		Partitions: []kmsg.FetchRequestTopicPartition{position}}}
-	return &CommittedReader{client, request}, nil
+	return &CommittedReader{client, request, from, to}, nil
 }
 
 // Fetch fetches n times. Each response must have records, none of them aborted.
@@ -118,6 +119,10 @@ func (r *CommittedReader) Fetch(ctx context.Context, n int) error {
 		if p.ErrorCode != 0 || len(p.RecordBatches) == 0 || len(p.AbortedTransactions) > 0 {
 			return fmt.Errorf("a fetch returned error code %d, %d bytes and %d aborted transactions",
 				p.ErrorCode, len(p.RecordBatches), len(p.AbortedTransactions))
+		}
+		position := &r.request.Topics[0].Partitions[0]
+		if position.FetchOffset++; position.FetchOffset == r.to {
+			position.FetchOffset = r.from
 		}
 	}
 	return nil
