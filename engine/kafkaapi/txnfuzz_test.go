@@ -12,10 +12,10 @@ import (
 	"kaenlog/engine/internal/server/txn"
 )
 
-// FuzzTransactionAPIs runs four producers with two transactional ids, so each has a rival. Each three
-// bytes are a step: an action, a producer and a variation. Steps also send requests late, change a
-// producer's protocol, move the clock, clean and restart the broker. The bytes left over choose a
-// setting. Invariants:
+// FuzzTransactionAPIs runs four producers with two transactional ids, so each has a rival. Each
+// three bytes are a step: an action, a producer and a variation. Steps also send requests late,
+// change a producer's protocol, move the clock, clean and restart the broker. The bytes left over
+// choose a setting. Invariants:
 //  1. It does not panic, every response decodes, and none reports an error of the broker itself.
 //  2. A record or an offset is accepted only into an open transaction of its own id and epoch.
 //  3. read_committed returns the committed transactions' records, up to the first one that is open.
