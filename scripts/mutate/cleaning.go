@@ -19,7 +19,7 @@ var cleaningMutations = []mutation{
 	{
 		name: "compaction goes past the high watermark",
 		edits: []edit{{"engine/partition/compact.go",
-			"p.cfg.NowMs(), p.HighWatermark()", "p.cfg.NowMs(), p.LogEnd()"}},
+			"p.cfg.NowMs(), p.LastStableOffset()", "p.cfg.NowMs(), p.LogEnd()"}},
 		packages: []string{"./engine/partition"},
 		run:      "HighWatermark",
 	},

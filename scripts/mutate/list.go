@@ -76,7 +76,7 @@ var produceMutations = []mutation{
 	{
 		name: "judge skipped",
 		edits: []edit{{produceFile,
-			"\t\tv = p.judge(sent)\n",
+			"\t\tv = p.judge(sent, rules)\n",
 			"\t\tv.Got = sent.BaseSequence()\n"}},
 		packages: []string{"./engine/partition", "./engine/demo"},
 	},
@@ -88,13 +88,13 @@ var produceMutations = []mutation{
 		edits: []edit{
 			{produceFile,
 				"\tvar v producer.Verdict\n\tjudged := sent.HasProducerID()\n\tif judged {\n" +
-					"\t\tv = p.judge(sent)\n",
+					"\t\tv = p.judge(sent, rules)\n",
 				"\tif judged {\n"},
 			{produceFile,
-				"func (p *Partition) append(sent batch.Batch, stamp bool) Result {\n",
-				"func (p *Partition) append(sent batch.Batch, stamp bool) Result {\n" +
+				"func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {\n",
+				"func (p *Partition) append(sent batch.Batch, rules *ProduceRules) Result {\n" +
 					"\tvar v producer.Verdict\n\tjudged := sent.HasProducerID()\n\tif judged {\n" +
-					"\t\tp.mu.Lock()\n\t\tv = p.judge(sent)\n\t\tp.mu.Unlock()\n" +
+					"\t\tp.mu.Lock()\n\t\tv = p.judge(sent, rules)\n\t\tp.mu.Unlock()\n" +
 					"\t\truntime.Gosched()\n\t}\n"},
 			{produceFile, "\t\"errors\"\n", "\t\"errors\"\n\t\"runtime\"\n"},
 		},
