@@ -133,20 +133,25 @@ func checkEdits(root string, mutations []mutation) error {
 	return errors.Join(faults...)
 }
 
-// checkGreen runs the tests that judge the mutations once without any.
-func (r runner) checkGreen(ctx context.Context, dir string, mutations []mutation) error {
-	for _, race := range []bool{false, true} {
-		m := mutation{name: "no mutation", race: race}
-		for _, one := range mutations {
-			if one.race == race {
-				m.packages = append(m.packages, one.packages...)
+// baselines returns a run without edits for each package, of only the tests that judge a mutation.
+func baselines(mutations []mutation) (all []mutation) {
+	for _, m := range mutations {
+		for _, name := range m.packages {
+			i := slices.IndexFunc(all,
+				func(b mutation) bool { return b.packages[0] == name && b.race == m.race })
+			if i < 0 {
+				all = append(all, mutation{packages: []string{name}, run: m.run, race: m.race})
+			} else {
+				all[i].run += "|" + m.run // an empty pattern matches every test
 			}
 		}
-		if len(m.packages) == 0 {
-			continue
-		}
-		slices.Sort(m.packages)
-		m.packages = slices.Compact(m.packages)
+	}
+	return all
+}
+
+// checkGreen runs the tests that judge the mutations once without any.
+func (r runner) checkGreen(ctx context.Context, dir string, mutations []mutation) error {
+	for _, m := range baselines(mutations) {
 		res, err := r.test(ctx, dir, m)
 		if err != nil {
 			return err

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"kaenlog/scripts/internal/tree"
 )
 
 // repository makes a module with one package and its test.
@@ -126,6 +128,17 @@ func TestAPlaceThatIsNotThereOnceIsAnError(t *testing.T) {
 	}
 }
 
+// The mutations run last in the full tier. This finds a stale one in the fast tier.
+func TestEveryMutationAppliesToTheSource(t *testing.T) {
+	root, err := tree.Root()
+	if err == nil {
+		err = checkEdits(root, mutations)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestTestsThatFailAnywayAreAnError(t *testing.T) {
 	root := repository(t)
 	file := filepath.Join(root, "other", "other_test.go")
@@ -137,6 +150,15 @@ func TestTestsThatFailAnywayAreAnError(t *testing.T) {
 	_, err := r.all(t.Context(), []mutation{change("wrong sign", "a + b", "a - b")})
 	if err == nil || !strings.Contains(err.Error(), "TestRed") {
 		t.Fatalf("error %v, want one that names TestRed", err)
+	}
+	narrow := change("wrong sign", "a + b", "a - b")
+	narrow.run = "SumAdds"
+	if err := r.checkGreen(t.Context(), root, []mutation{narrow}); err != nil {
+		t.Errorf("a test that judges no mutation was run: %v", err)
+	}
+	both := []mutation{narrow, change("judged by all tests", "a + b", "a")}
+	if err := r.checkGreen(t.Context(), root, both); err == nil {
+		t.Error("TestRed was not run")
 	}
 }
 
