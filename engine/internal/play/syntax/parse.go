@@ -250,14 +250,16 @@ func endsWithComma(w word) bool {
 func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 	v, ok := param.read(w)
 	hasWords := c.words != "" && param == &c.args[0]
-	if _, text, isWord := option.Choice(w.text(), c.words); hasWords && isWord {
-		v.Text, ok = text, true
-	}
-	if _, _, isBroker := option.Choice(w.text(), BrokerNames); !ok && isBroker &&
-		param.name == "OFFSET" && findParam(c.options, onOption.name) != nil {
-		return p.fail(w.column(), errNeedsOn, w.text())
+	if hasWords {
+		if _, text, isWord := option.Choice(w.text(), c.words); isWord {
+			v.Text, ok = text, true
+		}
 	}
 	if !ok {
+		if _, _, isBroker := option.Choice(w.text(), BrokerNames); isBroker &&
+			param.name == "OFFSET" && findParam(c.options, onOption.name) != nil {
+			return p.fail(w.column(), errNeedsOn, w.text())
+		}
 		usage := param.advice(w, p.language)
 		if hasWords && param.name == "BROKER" {
 			usage = p.or(BrokerNames + "|" + c.words)

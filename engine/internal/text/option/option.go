@@ -68,10 +68,11 @@ func Range(text string) (first, last int64, ok bool) {
 // Choice returns the index of text in a list such as "text|json", and its spelling there.
 func Choice(text, choices string) (index int, name string, ok bool) {
 	text = Fold(text)
-	for i, choice := range strings.Split(choices, "|") {
+	for choice := range strings.SplitSeq(choices, "|") {
 		if Fold(choice) == text {
-			return i, choice, true
+			return index, choice, true
 		}
+		index++
 	}
 	return 0, "", false
 }
