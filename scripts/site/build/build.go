@@ -95,8 +95,8 @@ func assemble(
 		steps []func() error
 	}{
 		{"compiling the engine to WebAssembly", []func() error{b.compile, inMemory(b.compress)}},
-		{"bundling scripts and styles", []func() error{inMemory(b.scripts), b.copies,
-			inMemory(b.packageFiles), inMemory(b.search)}},
+		{"bundling scripts and styles", []func() error{inMemory(b.load), inMemory(b.scripts),
+			b.copies, inMemory(b.packageFiles), inMemory(b.search)}},
 		{"rendering pages", append(extras, inMemory(b.pages), inMemory(b.offline))},
 	} {
 		fmt.Fprintln(stdout, stage.name)
@@ -119,6 +119,7 @@ type builder struct {
 	out    output.Files
 	inputs map[string]bool // what went into the bundles
 
+	sources     *page.Sources
 	assets      page.Assets
 	npm         npm.Package
 	lessonTerms []byte // of what is shipped without the API
@@ -131,9 +132,15 @@ type builder struct {
 	err          error   // the first from bundling or adding a file
 }
 
+// load plays and checks the course's scripts.
+func (b *builder) load() (err error) {
+	b.sources, err = page.Load(os.DirFS(b.tools.Root))
+	return err
+}
+
 // pages renders the pages.
 func (b *builder) pages() error {
-	files, err := page.Render(os.DirFS(b.tools.Root), b.assets)
+	files, err := b.sources.Render(b.assets)
 	if err != nil {
 		return err
 	}
@@ -147,7 +154,11 @@ func (b *builder) pages() error {
 
 // Check renders the pages and writes nothing: what a writer asks after each change.
 func Check(root string, stdout io.Writer) error {
-	files, err := page.Render(os.DirFS(root), page.Assets{})
+	sources, err := page.Load(os.DirFS(root))
+	if err != nil {
+		return err
+	}
+	files, err := sources.Render(page.Assets{})
 	if err != nil {
 		return err
 	}

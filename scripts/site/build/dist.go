@@ -1,8 +1,6 @@
 package build
 
 import (
-	"os"
-
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
 )
@@ -37,6 +35,6 @@ func (b *builder) render(medium page.Medium, packed string) (output.Files, error
 	if medium == page.Zip {
 		data["client"] = b.assets.Data["client"]
 	}
-	return page.Render(os.DirFS(b.tools.Root), page.Assets{Medium: medium, CSS: b.assets.CSS,
+	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS,
 		JS: b.assets.JS, Search: b.assets.Search, Embed: b.assets.Embed, Data: data})
 }

@@ -218,6 +218,9 @@ func TestWhatIsPutIntoTheShellStaysInItsPlace(t *testing.T) {
 
 func TestPagesOfADiskSaySo(t *testing.T) {
 	b := &builder{tools: toolchain.Go{Root: "../../.."}}
+	if err := b.load(); err != nil {
+		t.Fatal(err)
+	}
 	said := map[page.Medium]string{page.Zip: "only from this folder", page.Single: "in this one file"}
 	for medium, words := range said {
 		pages, err := b.render(medium, "engine.js")

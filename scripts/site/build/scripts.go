@@ -4,7 +4,6 @@ import (
 	"encoding/base64"
 	"errors"
 	"maps"
-	"os"
 	"strconv"
 	"strings"
 
@@ -23,7 +22,7 @@ type defines = map[string]any
 func (b *builder) scripts() error {
 	wasmExec, err1 := b.tools.WasmExec()
 	glue, err2 := b.tools.Glue(toolchain.PageRuntime)
-	client, err3 := page.ClientData(os.DirFS(b.tools.Root))
+	client, err3 := b.sources.ClientData()
 	pkg, err4 := npm.ReadPackage(b.tools.Root)
 	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return err

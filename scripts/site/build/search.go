@@ -3,7 +3,6 @@ package build
 import (
 	"encoding/base64"
 	"encoding/json"
-	"os"
 
 	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/page"
@@ -12,7 +11,7 @@ import (
 // search adds a script for each language that has the search and its index. The index is packed,
 // so that it is small on a host that does not compress, and in the saved course.
 func (b *builder) search() error {
-	indexes, err := page.SearchIndexes(os.DirFS(b.tools.Root), b.assets)
+	indexes, err := b.sources.SearchIndexes(b.assets)
 	if err != nil {
 		return err
 	}

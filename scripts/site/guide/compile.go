@@ -40,7 +40,7 @@ func (g *Guide) compile(steps []*step, errs *source.Errors) {
 		}
 		current.steps = append(current.steps, s.run)
 		what := fmt.Sprintf("step %d fails", i+1)
-		if _, ok := slices.Concat(current.lines(), s.expect).play(what, errs); !ok {
+		if slices.Concat(current.lines(), s.expect).run(scenario.Options{}, what, errs).Exit() != 0 {
 			return
 		}
 		g.Steps = append(g.Steps, compiled)

@@ -70,12 +70,18 @@ type result struct {
 	Story struct{ Steps [][]json.RawMessage } // the events of each command
 }
 
-// play runs the script, and reports its errors.
-func (s script) play(what string, errs *source.Errors) (r result, ok bool) {
-	session := scenario.Play([]byte(s.text()), scenario.Options{JSON: true, Story: true})
+// run runs the script, and reports its errors.
+func (s script) run(o scenario.Options, what string, errs *source.Errors) *scenario.Session {
+	session := scenario.Play([]byte(s.text()), o)
 	for _, err := range session.Errors() {
 		errs.Add(s[min(err.Line, len(s))-1].Pos, "%s: %s", what, err.Message)
 	}
+	return session
+}
+
+// play is run with the story.
+func (s script) play(what string, errs *source.Errors) (r result, ok bool) {
+	session := s.run(scenario.Options{JSON: true, Story: true}, what, errs)
 	if err := json.Unmarshal(session.JSON(), &r); err != nil {
 		errs.Add(s[0].Pos, "%s: %v", what, err)
 	}

@@ -2,12 +2,10 @@ package page
 
 import (
 	"encoding/json"
-	"io/fs"
 	"strings"
 
 	"kaenlog/engine/demo"
 	"kaenlog/scripts/site/preset"
-	"kaenlog/scripts/site/source"
 )
 
 // Client is the data that is bundled into the elements' scripts. A page of the course gets only
@@ -65,11 +63,11 @@ func NoContent() Content {
 		Confirmed: map[string]Mark{}}
 }
 
-// ClientData returns the data for the scripts. The file system and errors are as for Render.
-func ClientData(repo fs.FS) (Client, error) {
-	c := &course{repo: repo, errs: &source.Errors{}}
+// ClientData returns the data for the scripts. Errors are as for Load.
+func (s *Sources) ClientData() (Client, error) {
+	c := s.newCourse(Assets{})
 	client := Client{Messages: map[string]map[string]string{}, Content: NoContent()}
-	if err := c.run(c.loadClientData, func() { c.addExamples(&client.Content) }); err != nil {
+	if err := c.run(c.loadEditions, func() { c.addExamples(&client.Content) }); err != nil {
 		return Client{}, err
 	}
 	client.Content.Presets, client.Content.Positions = c.presets, positionsOf(c.presets)

@@ -2,7 +2,6 @@ package page
 
 import (
 	"encoding/json"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -12,7 +11,7 @@ import (
 
 func clientData(t *testing.T) Client {
 	t.Helper()
-	client, err := ClientData(os.DirFS(repoDir))
+	client, err := repoSources(t).ClientData()
 	if err != nil {
 		t.Fatal(err)
 	}

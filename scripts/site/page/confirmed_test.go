@@ -17,15 +17,16 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 		t.Fatal(err)
 	}
 	repo := overlay{os.DirFS(repoDir), fstest.MapFS{changed: {Data: append(script, "# edited\n"...)}}}
-	pages, err := Render(repo, testAssets)
+	sources, err := Load(repo)
 	if err != nil {
 		t.Fatal(err)
 	}
+	pages := renderFrom(t, sources, testAssets)
 	for _, c := range []struct{ page, id, want string }{
 		{"en/04-fetch", "golden-long-poll", "Confirmed on a Kafka 4.1.0 broker"},
 		{"04-fetch", "golden-long-poll", "ยืนยันกับ broker ของ Kafka 4.1.0"},
 		{"en/04-fetch", "playground-park-fetch", "Confirmed on a Kafka 4.1.0 broker"}, // its example
-		{"en/04-fetch", "golden-out-of-range", "Confirmed on the log classes of Kafka 4.1.0"},
+		{"en/04-fetch", "golden-out-of-range", "Confirmed on Kafka 4.1.0's own log code"},
 		{"en/06-compaction", "golden-last-value", "so the fetch was repeated"},
 		{"en/06-compaction", "golden-swap-crash", "The power cut was simulated"},
 		{"en/04-fetch", "golden-min-bytes", ""},            // changed since it was recorded
@@ -41,7 +42,7 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 			t.Errorf("%s#%s: found %t, with the mark %.200q; want %q", c.page, c.id, found, mark, c.want)
 		}
 	}
-	client, err := ClientData(repo)
+	client, err := sources.ClientData()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -43,6 +43,7 @@
 //	[^key]                      a citation of site/content/references
 //	[text](page#id)             a link; [text](term:id) links to the glossary
 //
+// Load (sources.go) plays the course's scripts.
 // Render (page.go) works in phases and stops after the first that finds errors: load the data
 // files, resolve each page's inline markup (walk.go), arrange its blocks into parts (layout.go),
 // and check the pages against each other (pages.go) before writing them out (view.go). ClientData

@@ -3,7 +3,6 @@ package page
 import (
 	"strings"
 	"testing"
-	"testing/fstest"
 )
 
 func TestEachScenarioIsInExactlyOneSubject(t *testing.T) {
@@ -15,12 +14,16 @@ func TestEachScenarioIsInExactlyOneSubject(t *testing.T) {
 		{`{"retries": "lost-ack"}`, `"retries" must be a list of scenarios`},
 		{`{"soups": ["lost-ack"]}`, `missing message "example.subject.soups"`},
 	} {
-		repo := fstest.MapFS{}
+		repo := sampleRepo()
 		for name, file := range copySite(t) {
 			repo["site/"+name] = file
 		}
 		repo[examplesFile].Data = []byte(c.json)
-		client, err := ClientData(repo)
+		sources, err := Load(repo)
+		if err != nil {
+			t.Fatal(err)
+		}
+		client, err := sources.ClientData()
 		switch {
 		case c.want == "" && (err != nil || len(client.Content.Subjects) != 1):
 			t.Errorf("%s: got %v, %v; want one subject", c.json, client.Content.Subjects, err)

@@ -40,22 +40,31 @@ func runDemo(spec demo.Spec, values []demo.Set, lang string) (*demo.Run, error) 
 	return demo.Do(spec, nil, options)
 }
 
-// loadDemos runs each demo and compares its output with the golden file.
-func (e *edition) loadDemos() {
-	e.demos = map[string]*goldenDemo{}
+// loadDemos runs each demo in each language, and compares its output with the golden file.
+func (c *course) loadDemos() {
+	c.demosIn = map[string]map[string]*goldenDemo{}
+	for _, lang := range Languages() {
+		c.demosIn[lang] = map[string]*goldenDemo{}
+		for _, spec := range demo.Specs() {
+			dir, want := "engine/demo/golden/", golden.Text(spec.GoldenName)
+			if lang == "en" {
+				dir, want = dir+"en/", golden.English(spec.GoldenName)
+			}
+			file := dir + spec.GoldenName + ".txt"
+			run, err := runDemo(spec, append(goldenValues(spec), demo.Set{Name: "story", Text: "true"}),
+				lang)
+			if err != nil {
+				c.errs.Add(source.Start(file), "running the demo %q: %v", spec.Name, err)
+				continue
+			}
+			compareGolden(file, want, run.Text(), c.errs)
+			c.demosIn[lang][spec.Name] = &goldenDemo{spec, run}
+		}
+	}
+}
+
+func (e *edition) checkFlagMessages() {
 	for _, spec := range demo.Specs() {
-		file, want := "engine/demo/golden/"+e.Dir+spec.GoldenName+".txt", golden.Text(spec.GoldenName)
-		if e.Lang == "en" {
-			want = golden.English(spec.GoldenName)
-		}
-		run, err := runDemo(spec, append(goldenValues(spec), demo.Set{Name: "story", Text: "true"}),
-			e.Lang)
-		if err != nil {
-			e.errs.Add(source.Start(file), "running the demo %q: %v", spec.Name, err)
-			continue
-		}
-		compareGolden(file, want, run.Text(), e.errs)
-		e.demos[spec.Name] = &goldenDemo{spec, run}
 		for _, f := range goldenFlags(spec) {
 			e.messages.Require("flag." + f.Name)
 		}

@@ -2,14 +2,10 @@ package page
 
 import (
 	"html/template"
-	"io/fs"
 	"strings"
 
-	"kaenlog/scripts/site/excerpt"
-	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/linebreak"
 	"kaenlog/scripts/site/messages"
-	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/site/source"
 )
 
@@ -52,21 +48,16 @@ const (
 // site root; the other has a folder.
 func Languages() []string { return []string{"th", "en"} }
 
-// course is the state of one build that both languages share.
+// course is the state of one rendering that both languages share.
 type course struct {
-	repo       fs.FS
+	*Sources
 	assets     Assets
 	errs       *source.Errors
 	editions   []*edition // in the order of Languages
 	order      []string   // page names
 	route      []routePart
-	presets    map[string]preset.Preset
-	scenarios  map[string]string
-	guides     map[string]*guide.Guide
-	marks      map[string]Mark // of the scenarios that Kafka has confirmed
 	terms      map[string]*source.Node
 	references map[string]*source.Node
-	excerpts   map[string]excerpt.Excerpt
 	runs       map[string][]byte   // the files of recorded runs, by path
 	used       map[source.Pos]bool // references, excerpts and guides that a page uses
 }
@@ -82,15 +73,12 @@ type edition struct {
 	pages     map[string]*document
 }
 
-// Render returns the site's pages and favicon by path, such as "en/index.html". The file system is
-// rooted at the repository. Links within the site are relative.
-//
-// Errors: all problems that one phase found, each as a line "file:line: message".
-func Render(repo fs.FS, assets Assets) (map[string][]byte, error) {
-	c := &course{repo: repo, assets: assets, errs: &source.Errors{}, used: map[source.Pos]bool{},
-		runs: map[string][]byte{}}
+// Render returns the site's pages and favicon by path, such as "en/index.html". Links within the
+// site are relative. Errors are as for Load.
+func (s *Sources) Render(assets Assets) (map[string][]byte, error) {
+	c := s.newCourse(assets)
 	var files map[string][]byte
-	err := c.run(c.loadClientData, c.loadPageData, c.parsePages, c.layOutPages, c.checkPages,
+	err := c.run(c.loadEditions, c.loadProseData, c.parsePages, c.layOutPages, c.checkPages,
 		func() { files = c.renderFiles() })
 	if err != nil {
 		return nil, err
@@ -109,29 +97,21 @@ func (c *course) run(phases ...func()) error {
 	return nil
 }
 
-// loadClientData loads what both the pages and the scripts need.
-func (c *course) loadClientData() {
-	c.presets, c.scenarios = preset.Load(c.repo, c.errs)
-	c.loadMarks()
+// loadEditions loads the messages, which both the pages and the scripts need.
+func (c *course) loadEditions() {
 	catalogues := messages.Load(c.repo, Languages(), c.errs)
 	if catalogues == nil {
 		return
 	}
 	for i, lang := range Languages() {
-		e := &edition{course: c, Lang: lang, messages: catalogues[lang]}
+		e := &edition{course: c, Lang: lang, messages: catalogues[lang], demos: c.demosIn[lang]}
 		if i > 0 {
 			e.Dir, e.Root = lang+"/", "../"
 		}
-		e.loadDemos()
+		e.checkFlagMessages()
 		e.checkPictureMessages()
 		c.editions = append(c.editions, e)
 	}
-}
-
-func (c *course) loadPageData() {
-	c.loadProseData()
-	c.guides = guide.Load(c.repo, c.presets, c.scenarios, c.errs)
-	c.excerpts = excerpt.Find(c.repo, c.errs)
 }
 
 // loadProseData loads what parsePages needs.

@@ -118,10 +118,7 @@ func TestAssetsAreRelativeToThePage(t *testing.T) {
 
 func TestRenderingTwiceGivesTheSameBytes(t *testing.T) {
 	a := renderSite(t)
-	b, err := renderRepo()
-	if err != nil {
-		t.Fatal(err)
-	}
+	b := renderFrom(t, repoSources(t), testAssets)
 	for name := range a {
 		if string(a[name]) != string(b[name]) {
 			t.Errorf("%s differs between two renderings", name)

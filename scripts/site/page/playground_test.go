@@ -58,10 +58,11 @@ func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
 	write("presets/mango.json", `{"two-mangoes": {"script": ["send mango"], "views": "script",
 		"goal": ["expect duplicated=mango"], "solution": ["send mango", "resend"]}}`)
 
-	pages, err := Render(repo, testAssets)
+	sources, err := Load(repo)
 	if err != nil {
 		t.Fatal(err)
 	}
+	pages := renderFrom(t, sources, testAssets)
 	for _, l := range langs {
 		transcript := scenario.Play([]byte(script), scenario.Options{Thai: l.code == "th"}).Text()
 		wants(t, html.UnescapeString(string(pages[l.dir+"mango.html"])), `data-page="mango"`,
@@ -73,7 +74,7 @@ func TestANewChapterNeedsOnlyContentFiles(t *testing.T) {
 			`rel="prev" href="index.html"`)
 		wants(t, string(pages[l.dir+"index.html"]), `rel="next" href="mango.html"`)
 	}
-	client, err := ClientData(repo)
+	client, err := sources.ClientData()
 	if err != nil {
 		t.Fatal(err)
 	}

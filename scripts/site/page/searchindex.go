@@ -1,7 +1,6 @@
 package page
 
 import (
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -44,11 +43,11 @@ type SearchEntry struct {
 	Script  string   `json:"script,omitempty"` // of an example
 }
 
-// SearchIndexes returns the index of each language. The arguments and errors are as for Render.
-func SearchIndexes(repo fs.FS, assets Assets) (map[string]SearchIndex, error) {
-	c := &course{repo: repo, assets: assets, errs: &source.Errors{}, used: map[source.Pos]bool{}}
+// SearchIndexes returns the index of each language. Errors are as for Load.
+func (s *Sources) SearchIndexes(assets Assets) (map[string]SearchIndex, error) {
+	c := s.newCourse(assets)
 	indexes := map[string]SearchIndex{}
-	err := c.run(c.loadClientData, c.loadProseData, c.parsePages, func() {
+	err := c.run(c.loadEditions, c.loadProseData, c.parsePages, func() {
 		index, keywords := c.loadSearchWords()
 		for i, e := range c.editions {
 			index.Entries, index.Messages = e.searchEntries(c.editions[1-i]), e.searchMessages()

@@ -1,14 +1,13 @@
 package page
 
 import (
-	"os"
 	"regexp"
 	"strings"
 	"testing"
 )
 
 func TestEverySearchResultLeadsToAPlace(t *testing.T) {
-	indexes, err := SearchIndexes(os.DirFS(repoDir), testAssets)
+	indexes, err := repoSources(t).SearchIndexes(testAssets)
 	if err != nil {
 		t.Fatal(err)
 	}

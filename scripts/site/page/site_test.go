@@ -135,22 +135,57 @@ func render(site fstest.MapFS, assets Assets, repo fstest.MapFS) (map[string][]b
 	for name, f := range site {
 		repo["site/"+name] = f
 	}
-	return Render(repo, assets)
+	sources, err := Load(repo)
+	if err != nil {
+		return nil, err
+	}
+	return sources.Render(assets)
 }
 
 // renderTestSite renders the test site.
 func renderTestSite(t *testing.T) map[string][]byte {
 	t.Helper()
-	pages, err := render(copySite(t), testAssets, sampleRepo())
+	return renderTestSiteWith(t, testAssets)
+}
+
+func renderTestSiteWith(t *testing.T, assets Assets) map[string][]byte {
+	t.Helper()
+	pages, err := render(copySite(t), assets, sampleRepo())
 	if err != nil {
 		t.Fatal(err)
 	}
 	return pages
 }
 
-func renderRepo() (map[string][]byte, error) { return Render(os.DirFS(repoDir), testAssets) }
+var loadRepoOnce = sync.OnceValues(func() (*Sources, error) { return Load(os.DirFS(repoDir)) })
 
-var renderRepoOnce = sync.OnceValues(renderRepo)
+// repoSources returns the real site's sources, which all tests share.
+func repoSources(t *testing.T) *Sources {
+	t.Helper()
+	sources, err := loadRepoOnce()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return sources
+}
+
+// renderFrom renders sources that must have no errors.
+func renderFrom(t *testing.T, sources *Sources, assets Assets) map[string][]byte {
+	t.Helper()
+	pages, err := sources.Render(assets)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return pages
+}
+
+var renderRepoOnce = sync.OnceValues(func() (map[string][]byte, error) {
+	sources, err := loadRepoOnce()
+	if err != nil {
+		return nil, err
+	}
+	return sources.Render(testAssets)
+})
 
 // renderSite returns the real site, which all tests share.
 func renderSite(t *testing.T) map[string][]byte {

@@ -1,0 +1,47 @@
+package page
+
+import (
+	"io/fs"
+
+	"kaenlog/scripts/site/excerpt"
+	"kaenlog/scripts/site/guide"
+	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/source"
+)
+
+// Sources is a repository whose scripts have all been played and checked. That takes longer than
+// writing the pages, so a build loads it once and renders every medium from it.
+type Sources struct {
+	repo      fs.FS
+	presets   map[string]preset.Preset
+	scenarios map[string]string
+	guides    map[string]*guide.Guide
+	marks     map[string]Mark                   // of the scenarios that Kafka has confirmed
+	demosIn   map[string]map[string]*goldenDemo // by language and demo name
+	excerpts  map[string]excerpt.Excerpt
+}
+
+// Load reads a file system that is rooted at the repository.
+//
+// Errors: all problems that one phase found, each as a line "file:line: message".
+func Load(repo fs.FS) (*Sources, error) {
+	s := &Sources{repo: repo}
+	c := s.newCourse(Assets{})
+	err := c.run(func() {
+		s.presets, s.scenarios = preset.Load(repo, c.errs)
+		c.loadMarks()
+		c.loadDemos()
+	}, func() {
+		s.guides = guide.Load(repo, s.presets, s.scenarios, c.errs)
+		s.excerpts = excerpt.Find(repo, c.errs)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
+}
+
+func (s *Sources) newCourse(assets Assets) *course {
+	return &course{Sources: s, assets: assets, errs: &source.Errors{}, used: map[source.Pos]bool{},
+		runs: map[string][]byte{}}
+}
