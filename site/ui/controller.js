@@ -127,7 +127,10 @@ export class Controller {
       },
       onProgress: (progress) => {
         if (signal.aborted) return;
-        this.set("loading", t("run.progress", progress));
+        // Short enough for the two lines that a phone reserves, so that the page does not move.
+        const { loaded, total } = progress;
+        const percent = Math.floor(100 * loaded / Math.max(total, loaded));
+        this.set("loading", total ? t("run.progress", { percent }) : t("run.loading"));
         onProgress?.(progress);
       },
     };

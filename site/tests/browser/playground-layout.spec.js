@@ -89,6 +89,23 @@ for (const viewport of [DESKTOP, PHONE]) {
   });
 }
 
+test("on a phone the text stays still while the engine loads", async ({ page, site }) => {
+  const { hold, letGo } = gate();
+  site.spoil(/\.wasm$/, hold);
+  const play = await open({ page, site }, PHONE, "08-replication.html");
+  await play.step("Send soup").focus();
+  await expect(play.stage).toBeVisible();
+  const heights = await play.element.evaluateHandle((element) => {
+    const seen = new Set();
+    new MutationObserver(() => seen.add(element.offsetHeight))
+      .observe(element.shadowRoot, { subtree: true, childList: true, characterData: true });
+    return seen;
+  });
+  letGo();
+  await expect(play.element.getByText("Ready: Run checks it")).toBeVisible();
+  expect(await heights.evaluate((seen) => [...seen])).toHaveLength(1);
+});
+
 test("the playground page shows an example where the reader chose it", async ({ page, site }) => {
   const play = await open({ page, site }, DESKTOP, "playground.html");
   const { sentence } = play;
