@@ -52,9 +52,9 @@ var wordings = map[string]wording{
 	"position": {"The consumer's position is {0}, but should be {1}.",
 		"position ของ consumer "},
 	"committed": {"The committed offset is {0}, but should be {1}.", "offset ที่ commit ไว้ "},
-	"lost": {"{0:record} got committed and never processed, but it should be {1}.",
+	"lost": {"The commits skip {0:record}, which nobody processed. They should skip {1}.",
 		"จำนวน record ที่ commit แล้วแต่ไม่ได้ process "},
-	"repeated": {"{0:record} got processed again, but it should be {1}.",
+	"repeated": {"Consumers have processed {0:record} again, but should have processed {1} again.",
 		"จำนวน record ที่ process ซ้ำ "},
 	"bytes-read": {"The last lookup read {0:byte}, but should read {1}.",
 		"จำนวน byte ที่ lookup อ่าน "},
@@ -106,7 +106,7 @@ var (
 		"consumer ไม่ได้อ่าน partition นี้"}
 	sayNoTxn = message{"The producer in use is not transactional.",
 		"producer ที่ใช้อยู่ไม่ใช่ transactional producer"}
-	sayAfterGoal = message{"The check adds some steps after yours. {0}",
+	sayAfterGoal = message{"The check went on from where you stopped. {0}",
 		"ตอนตรวจจะทำต่อจาก script อีกเล็กน้อย แล้วพบว่า {0}"}
 	sayScriptFails = message{"Line {0} has an error, so the goal is not checked: {1}",
 		"บรรทัด {0} มี error จึงยังไม่ได้ตรวจเป้าหมาย: {1}"}
