@@ -86,8 +86,9 @@ func TestFeedbackIsTheAuthorsCommentOrASentence(t *testing.T) {
 		{"", "send --from p --json \"#\" # Start p.", "en", "Start p."},
 		{"", `expect log=tea,"a,b"`, "en", `The log holds no record, but should hold tea, "a,b".`},
 		{"send tea", "expect log-end=1 log=", "th", "record ใน log ตอนนี้คือ tea แต่เป้าหมายคือไม่มี"},
-		{"send a", "resend\nexpect verdict=DUPLICATE", "en", "The check went on from where you stopped. " +
-			"The last batch was appended, but should be recognised as a duplicate."},
+		{"send a", "resend\nexpect verdict=DUPLICATE", "en",
+			"The check went on from where you stopped. " +
+				"The last batch was appended, but should be recognised as a duplicate."},
 		{"config replicas=2 partitions=2", "expect --on B segments=2", "en",
 			"Broker B, Partition orders-0: The log has 1 segment, but should have 2."},
 		{"consumer c", "expect --from c committed=1", "en",
