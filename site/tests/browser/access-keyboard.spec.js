@@ -99,7 +99,7 @@ test("a pinned player never covers what has the focus", async ({ page, site }) =
   }
 });
 
-test("the focus stays in sight when its column grows taller than the window @smoke",
+test("the focus stays in sight when its column grows taller than the window",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
     await page.goto(`${site.url}en/recovery.html`);

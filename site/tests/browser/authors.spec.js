@@ -31,8 +31,9 @@ const playgroundOn = (root, lang, at = 0) =>
   playgroundOf(root.locator("klog-playground").nth(at), lang);
 
 for (const lang of ["th", "en"]) {
-  test(`the guide's examples run under its strictest policy (${lang})${
-    lang === "th" ? " @smoke" : ""}`, async ({ page, site, other: mine }) => {
+  test(`the guide's examples run under its strictest policy (${lang})`, async ({
+    page, site, other: mine,
+  }) => {
     const { code, files } = await guide(page, site, lang);
     const policy = code("Content-Security-Policy: ").replace(/^.*?: /, "").replace(/\s+/g, " ");
     const add = (name, body) =>

@@ -87,7 +87,7 @@ for (const [lang, { path }] of Object.entries(languages)) {
 }
 
 for (const [kind, lang] of [["tag", "th"], ["frame", "en"]]) {
-  test(`"Embed this": the ${kind} runs on another origin with the reader's flags @smoke`,
+  test(`"Embed this": the ${kind} runs on another origin with the reader's flags`,
     async ({ page, site }) => {
       site.spoil(FILES, shared);
       await page.goto(`${site.url}${languages[lang].path}07-idem.html`);

@@ -117,7 +117,7 @@ test("the reader's script survives a page turn and a reload", async ({ page, dis
   await expect(playground.fault("crash")).toBeVisible();
 });
 
-test("a share link opens in the single file @smoke", async ({ page, disk }) => {
+test("a share link opens in the single file", async ({ page, disk }) => {
   const url = disk.singleURL("#/en/playground.html");
   await page.goto(url);
   const playground = playgroundOf(page.locator("#playground-full"));
@@ -202,7 +202,7 @@ test("a link to a place goes there, again and again, and back leads to where the
     await expect.poll(drift).toBeLessThan(4);
   });
 
-test("back leads to the same words where notes above them were open @smoke",
+test("back leads to the same words where notes above them were open",
   async ({ page, disk }) => {
     await page.setViewportSize({ width: 360, height: 640 });
     await page.goto(disk.singleURL("#/en/03-produce.html"));

@@ -9,7 +9,7 @@ import { gate, missing } from "../support/server.js";
 
 const SAME = identical("en", sizes.recovery);
 
-test("run() right after a stop, reset, change or removal starts a new run @smoke",
+test("run() right after a stop, reset, change or removal starts a new run",
   async ({ page, write }) => {
     const heard = await hear(page);
     for (const moment of /** @type {const} */ (["stop", "reset", "lang", "leave"])) {

@@ -36,7 +36,7 @@ test("nothing is put on the global object, of the page or of the worker",
     expect(ofWorker).toEqual([]);
   });
 
-test("at 320 px a long output and a long error fit @smoke", async ({ page, site }) => {
+test("at 320 px a long output and a long error fit", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   const demo = await open({ page, site }, "th", "produce");
   await demo.openFlags();

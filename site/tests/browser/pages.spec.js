@@ -75,7 +75,7 @@ test.use({ reducedMotion: "reduce" });
 for (const { path, lang } of pages) {
   const tag = lang === "th" || SAMPLES.test(path) ? [] : "@exhaustive";
   test(`/${path}: everything works, is accessible and fits a phone`,
-    { tag: path === "en/demos.html" ? "@smoke" : tag },
+    { tag },
     async ({ page, site, browserName }) => {
       test.slow();
       const inAllLooks = browserName === "chromium" && SAMPLES.test(path);

@@ -142,7 +142,7 @@ test("a note is shown at its line, and not in the transcript", async ({ page, si
   await expect(play.element.getByText("--acks all")).toHaveCount(0);
 });
 
-test("undo, reset and a reload lose nothing @smoke", async ({ page, site }) => {
+test("undo, reset and a reload lose nothing @firefox", async ({ page, site }) => {
   const play = await open({ page, site });
   await play.press("send", "send", "send", "undo", "reset");
   await expect(play.script).toHaveValue("");

@@ -37,7 +37,7 @@ async function expectBlank({ verified, section, quiz, predict }) {
   }
 }
 
-test("progress survives a reload, in both languages, until it is cleared @smoke",
+test("progress survives a reload, in both languages, until it is cleared",
   async ({ page, site }) => {
     await work(await openChapter({ page, site }, "en"), "en");
     const chapter = await openChapter({ page, site }, "th");

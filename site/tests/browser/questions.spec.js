@@ -92,7 +92,7 @@ test("the engine checks every prediction, and agrees with the page's answer",
     }
   });
 
-test("a number may have Thai digits, separators and spaces @smoke", async ({ page, site }) => {
+test("a number may have Thai digits, separators and spaces", async ({ page, site }) => {
   const { region, guess, status } = (await openChapter({ page, site }, "th")).predict();
   await guess.fill("๙๘๗,๖๕๔,๓๒๑");
   await guess.press("Enter");

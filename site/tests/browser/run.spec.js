@@ -36,7 +36,7 @@ test("all three demos are identical, with one worker @smoke", async ({ page, sit
   expect(fetched(site, ENGINE)).toHaveLength(2);
 });
 
-test("the engine loads when a demo nears the window, and only once @smoke",
+test("the engine loads when a demo nears the window, and only once @firefox",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 320, height: 240 }); // the first demo is far below
     await page.goto(`${site.url}en/demos.html`);
@@ -140,7 +140,7 @@ test("editing a flag discards the verdict, and a loading run uses the new value"
     await expect(marked).toHaveCount(0);
   });
 
-test("a byte that the engine prints differently is located, for the golden flags only @smoke",
+test("a byte that the engine prints differently is located, for the golden flags only @firefox",
   async ({ page, site }) => {
     site.spoil(WASM, changed("scan ไป", 0, "z".charCodeAt(0)));
     const bytes = golden("03-produce.txt");
@@ -161,7 +161,7 @@ test("a byte that the engine prints differently is located, for the golden flags
     }
   });
 
-test("Run plays a section from its opening state, and nothing moves @smoke",
+test("Run plays a section from its opening state, and nothing moves @firefox",
   async ({ page, site }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto(`${site.url}en/07-idem.html`);

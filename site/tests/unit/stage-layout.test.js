@@ -196,8 +196,9 @@ function checkStory(name, story, { lang, width, buttons }) {
   return recording.events.length;
 }
 
-test("every example", async () => {
-  for (const { file, lang, script } of examples.filter((each) => isFull || each.lang === "en")) {
+test(isFull ? "every example" : "every third example", async () => {
+  const some = examples.filter(({ lang }) => lang === "en").filter((_, i) => i % 3 === 0);
+  for (const { file, lang, script } of isFull ? examples : some) {
     const { story } = await klog.play(script, { lang, story: true });
     // An example's two languages get different widths.
     const isNarrow = (file.length % 2 === 1) === (lang === "en");
