@@ -23,6 +23,11 @@ func (c *course) loadGlossary() {
 	for id, n := range c.terms {
 		source.CheckID(n.Pos, id, c.errs)
 		n.CheckFields(append(Languages(), "term"), []string{"see"}, []string{"not"}, c.errs)
+		if not := n.Fields["not"]; not != nil {
+			for _, wrong := range not.Items {
+				c.misspellings = append(c.misspellings, misspelling{wrong.Text, n.Get("term")})
+			}
+		}
 	}
 }
 
@@ -83,16 +88,14 @@ func (e *edition) titleOf(link string) string {
 	return d.Heading
 }
 
+// misspelling is a spelling that the glossary rules out, and the term to use.
+type misspelling struct{ wrong, term string }
+
 // checkSpelling reports the spellings in text that the glossary rules out.
 func (c *course) checkSpelling(pos source.Pos, text string) {
-	for _, t := range c.terms {
-		if t.Fields["not"] == nil {
-			continue
-		}
-		for _, wrong := range t.Fields["not"].Items {
-			if containsWord(text, wrong.Text) {
-				c.errs.Add(pos, "%q: the glossary says %q", wrong.Text, t.Get("term"))
-			}
+	for _, m := range c.misspellings {
+		if containsWord(text, m.wrong) {
+			c.errs.Add(pos, "%q: the glossary says %q", m.wrong, m.term)
 		}
 	}
 }

@@ -60,6 +60,8 @@ type course struct {
 	references map[string]*source.Node
 	runs       map[string][]byte   // the files of recorded runs, by path
 	used       map[source.Pos]bool // references, excerpts and guides that a page uses
+
+	misspellings []misspelling // of the terms
 }
 
 // edition is the course in one language.

@@ -19,7 +19,8 @@ var widgetMessages = []struct {
 	prefixes []string
 }{
 	{demoTag, []string{"demo.", "flag."}},
-	{examplesControl, []string{"example.", "confirmed."}},
+	{examplesControl, exampleMessages},
+	{windowLayout, exampleMessages},
 	{regexp.MustCompile(`views="[^"]*retry-sweep`), []string{"retry-sweep."}},
 	{regexp.MustCompile(`views="[^"]*crash-sweep`), []string{"crash-sweep."}},
 	{regexp.MustCompile(`views="[^"]*cut-`), []string{"cut.", "cut-append.", "cut-sweep."}},
@@ -28,11 +29,18 @@ var widgetMessages = []struct {
 	{regexp.MustCompile(`<div class="marks"`), []string{"key."}},
 }
 
+var exampleMessages = []string{"example.", "confirmed."}
+
+// These search whole pages. A pattern that starts with a literal does so many times faster than
+// one that starts with alternatives.
 var (
 	demoTag         = regexp.MustCompile(`<klog-demo demo="([^"]+)"`)
 	presetTag       = regexp.MustCompile(`<klog-playground [^>]*preset="([^"]+)"`)
 	toolTag         = regexp.MustCompile(`<klog-inspector|<section class="http"`)
-	examplesControl = regexp.MustCompile(`controls="[^"]*examples|data-layout="window"`)
+	examplesControl = regexp.MustCompile(`controls="[^"]*examples`)
+	windowLayout    = regexp.MustCompile(`data-layout="window"`)
+	scenarioAttrs   = []*regexp.Regexp{regexp.MustCompile(` preset="([^"]+)"`),
+		regexp.MustCompile(` data-scenario="([^"]+)"`)}
 )
 
 // CommonMessages returns those of a language's messages that every page's script has.
@@ -88,18 +96,20 @@ func (v *pageView) Data() pageData {
 		}
 	}
 	content.Positions = positionsOf(content.Presets)
-	for name, script := range v.scenarios {
-		if strings.Contains(html, ` preset="`+name+`"`) ||
-			strings.Contains(html, ` data-scenario="`+name+`"`) {
-			content.Examples[name] = script
-			data.Messages["example."+name] = messages["example."+name]
+	for _, attr := range scenarioAttrs {
+		for _, match := range attr.FindAllStringSubmatch(html, -1) {
+			name := match[1]
+			if script, ok := v.scenarios[name]; ok {
+				content.Examples[name] = script
+				data.Messages["example."+name] = messages["example."+name]
+			}
 		}
 	}
 	for _, match := range demoTag.FindAllStringSubmatch(html, -1) {
 		// Run verifies the Thai original too.
 		content.Demos[match[1]] = v.describeDemo(match[1], v.editions[0], v.edition)
 	}
-	if examplesControl.MatchString(html) {
+	if examplesControl.MatchString(html) || windowLayout.MatchString(html) {
 		v.addExamples(content)
 	}
 	for _, widget := range widgetMessages {
