@@ -209,7 +209,10 @@ func smallEnv(env []string) []string {
 	return small
 }
 
-func (s *session) repro() error { return s.show(program("go", "run", "./scripts/site", "repro")) }
+func (s *session) repro() error {
+	return s.show(program("go", "run", "./scripts/site", "repro",
+		fmt.Sprintf("-cached=%t", !s.exhaustive)))
+}
 
 func (s *session) mutations() error { return s.show(program("go", "run", "./scripts/mutate")) }
 

@@ -34,7 +34,7 @@ const usage = `usage: go run ./scripts/site COMMAND
   serve [-host HOST] [-port PORT] [-out DIR]  build the site and serve it
   package [-out DIR]                          write the release files and their checksums
   check                                       validate the pages without writing them
-  repro                                       check that two builds are identical
+  repro [-cached]                             check that two builds are identical
   sizes                                       print file sizes and their targets
   npm-prepare                                 build the package (npm runs this for a git URL)
 
@@ -43,6 +43,7 @@ options:
               (default dist; edge: .build/edge; package: .build/release)
   -at URL     public URL of the site, for link previews and the 404 page
   -bare       also build a minimal reference worker, for tests
+  -cached     let both builds use Go's build cache, which is faster
   -host HOST  address to listen on (default 127.0.0.1)
   -port PORT  first port to try; 0 picks any free port (default 8080)
 `
@@ -71,7 +72,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	flags := flag.NewFlagSet(command, flag.ContinueOnError)
 	flags.SetOutput(stderr)
 	flags.Usage = func() { fmt.Fprint(stderr, usage) }
-	out, host, port, at, bare := "dist", "127.0.0.1", 8080, "", false
+	out, host, port, at, bare, cached := "dist", "127.0.0.1", 8080, "", false, false
 	switch command {
 	case "build", "dist":
 		flags.StringVar(&out, "out", out, "output directory; replaces an earlier build")
@@ -87,7 +88,9 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		flags.IntVar(&port, "port", port, "first port to try; 0 picks any free port")
 	case "package":
 		flags.StringVar(&out, "out", ".build/release", "output directory")
-	case "check", "repro", "sizes", "npm-prepare":
+	case "repro":
+		flags.BoolVar(&cached, "cached", cached, "let both builds use Go's build cache")
+	case "check", "sizes", "npm-prepare":
 	case "":
 		fmt.Fprint(stderr, usage)
 		return errUsage
@@ -132,13 +135,20 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 	case "check":
 		return interrupt.Do(ctx, func() error { return build.Check(root, stdout) })
 	case "repro":
-		return interrupt.Cause(ctx, release.Repro(ctx, root, stdout))
+		return interrupt.Cause(ctx, repro(ctx, root, cached, stdout))
 	case "sizes":
 		return build.Sizes(ctx, root, stdout)
 	case "npm-prepare":
 		return release.NPMPrepare(ctx, root, stderr)
 	}
 	return buildAndServe(ctx, root, out, host, port, stdout, stderr)
+}
+
+func repro(ctx context.Context, root string, cached bool, stdout io.Writer) error {
+	if cached {
+		return release.ReproCached(ctx, root, stdout)
+	}
+	return release.Repro(ctx, root, stdout)
 }
 
 // buildAndServe listens first, so that a bad address is reported before the build.

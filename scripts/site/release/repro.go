@@ -17,6 +17,16 @@ import (
 // Repro builds two copies of the sources in different folders and compares the results byte for
 // byte. The second build has an empty cache, so that it cannot reuse the first one's modules.
 func Repro(ctx context.Context, root string, stdout io.Writer) error {
+	return repro(ctx, root, false, stdout)
+}
+
+// ReproCached is Repro with one build cache for both. It checks the generator, but takes it on
+// trust that compiling and compressing the same input gives the same module.
+func ReproCached(ctx context.Context, root string, stdout io.Writer) error {
+	return repro(ctx, root, true, stdout)
+}
+
+func repro(ctx context.Context, root string, cached bool, stdout io.Writer) error {
 	temp, err := os.MkdirTemp("", "kaenlog-repro-")
 	if err != nil {
 		return err
@@ -42,7 +52,10 @@ func Repro(ctx context.Context, root string, stdout io.Writer) error {
 	if err := buildCopy(ctx, first, plain, nil); err != nil {
 		return err
 	}
-	env := []string{"GOCACHE=" + filepath.Join(temp, "cache"), "TZ=Asia/Bangkok", "LANG=th_TH.UTF-8"}
+	env := []string{"TZ=Asia/Bangkok", "LANG=th_TH.UTF-8"}
+	if !cached {
+		env = append(env, "GOCACHE="+filepath.Join(temp, "cache"))
+	}
 	if err := buildCopy(ctx, second, trimmed, env); err != nil {
 		return err
 	}
