@@ -12,9 +12,10 @@ import (
 )
 
 // siteLane lists the checks that run beside the others, because few checks keep two cores busy.
-// Each lane keeps its order: two go commands at once would compile the same packages twice, and
-// two browser suites would only slow each other down.
-var siteLane = []string{"js", "node", "browser", "firefox", "webkit", "generators", "edge"}
+// A lane runs one check at a time: two go commands at once would compile the same packages twice,
+// and two browser suites would only slow each other down. This lane outlasts the other, so it
+// ends with the checks that keep both cores busy.
+var siteLane = []string{"js", "node", "webkit", "edge", "generators", "firefox", "browser"}
 
 // dependents lists, for a check, the later ones that use what it leaves behind.
 var dependents = map[string][]string{
@@ -49,6 +50,9 @@ func runSteps(s *session, steps []step) error {
 		lane := s.parallel && slices.Contains(siteLane, one.name)
 		lanes[lane] = append(lanes[lane], i)
 	}
+	slices.SortFunc(lanes[true], func(a, b int) int {
+		return slices.Index(siteLane, steps[a].name) - slices.Index(siteLane, steps[b].name)
+	})
 	r.buffered = len(lanes) > 1
 	var running sync.WaitGroup
 	for _, lane := range lanes {
