@@ -20,6 +20,7 @@ const MOST = 400;
  */
 async function tabTo(page, wanted, key = "Tab") {
   const target = await wanted.elementHandle();
+  const faults = [];
   for (let i = 0; i < MOST; i++) {
     await page.keyboard.press(key);
     const { found, fault } = await page.evaluate((element) => {
@@ -37,8 +38,8 @@ async function tabTo(page, wanted, key = "Tab") {
       return { found: focused === element,
         fault: isInSight && isMarked ? "" : `${name}: ${fault}` };
     }, target);
-    expect.soft(fault).toBe("");
-    if (found) return;
+    if (fault) faults.push(fault);
+    if (found) return expect.soft(faults).toEqual([]);
   }
   throw new Error(`Tab does not come to ${wanted}`);
 }

@@ -1,18 +1,22 @@
 // A window of 1280 pixels magnified to 400 %: 320 pixels, with a quarter of the height. A phone's
-// 320 with everything used is in pages.spec.js.
+// 320 is in pages.spec.js, which has the Thai pages.
 
 import { expect } from "@playwright/test";
 
 import { misfits } from "../support/fit.js";
 import { pages } from "../support/pages.js";
 import { test } from "../support/seen.js";
+import { exhaustiveIf } from "../support/tier.js";
 import { settled } from "../support/use.js";
 
-test("every page fits a window magnified to 400 %", async ({ look, site }) => {
-  const page = await look({ width: 320, height: 256, scale: 4 });
-  for (const { path } of pages) {
-    await page.goto(site.url + path);
-    await settled(page);
-    expect.soft(await page.evaluate(misfits), `/${path}`).toEqual([]);
-  }
-});
+for (const lang of ["en", "th"]) {
+  test(`${lang}: every page fits a window magnified to 400 %`, exhaustiveIf(lang === "th"),
+    async ({ look, site }) => {
+      const page = await look({ width: 320, height: 256, scale: 4 });
+      for (const { path } of pages.filter((each) => each.lang === lang)) {
+        await page.goto(site.url + path);
+        await settled(page);
+        expect.soft(await page.evaluate(misfits), `/${path}`).toEqual([]);
+      }
+    });
+}

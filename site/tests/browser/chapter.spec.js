@@ -40,7 +40,7 @@ test("a whole demo gets its check mark for the golden flags only", async ({ page
 
 for (const width of [390, 1280]) {
   test(`at ${width} px a section's anchor leads to it after its element has rendered`,
-    { tag: "@firefox" }, async ({ page, site }) => {
+    { tag: width === 390 ? "@firefox" : [] }, async ({ page, site }) => {
       await page.setViewportSize({ width, height: 700 });
       for (const [path, demo, id] of [["en/03-produce.html", "produce", "torn-tail"],
         ["07-idem.html", "dedup", "gap"], ["en/demos.html", "dedup", "restart"],

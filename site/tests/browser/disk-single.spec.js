@@ -9,6 +9,7 @@ import { demoOn, identical, languages, sizes } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pages } from "../support/pages.js";
 import { playgroundOf } from "../support/playground.js";
+import { isExhaustive } from "../support/tier.js";
 import { settled, useAll } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
@@ -149,10 +150,12 @@ test("a share link opens in the single file", async ({ page, disk }) => {
   await expect(playground.script).toHaveValue(work);
 });
 
+// The build checks the links of every page too.
 test("every link leads to a page and a place that are there", async ({ page, disk }) => {
   test.slow();
   await page.goto(disk.singleURL());
-  for (const what of pages) {
+  const broken = [];
+  for (const what of pages.filter(({ file }) => isExhaustive || /index|glossary/.test(file))) {
     await page.goto(disk.singleURL(`#/${what.file}`));
     await expect(page).toHaveTitle(headOf(what.html).title);
     await expect(page.locator("html")).toHaveAttribute("lang", what.lang);
@@ -164,9 +167,10 @@ test("every link leads to a page and a place that are there", async ({ page, dis
       const [, file = "", id] = /^#\/([^#]+)(?:#(.+))?$/.exec(link) ?? [];
       if (file === "licenses.txt") continue;
       const html = pages.find((each) => each.file === file)?.html ?? "";
-      expect.soft(html.includes(id ? `id="${id}"` : "<h1"), `${what.file}: ${link}`).toBe(true);
+      if (!html.includes(id ? `id="${id}"` : "<h1")) broken.push(`${what.file}: ${link}`);
     }
   }
+  expect(broken).toEqual([]);
 });
 
 test("a link to a place goes there, again and again, and back leads to where the reader was",

@@ -20,6 +20,7 @@ test("every page's links and files are there", async ({ disk }) => {
   const fileOf = (/** @type {string} */ url) => fileURLToPath(url.replace(/#.*$/, ""));
   /** @type {Map<string, Set<string>>} the ids in the files that links lead to */
   const idsIn = new Map();
+  const broken = [];
   for (const { file, lang } of pages) {
     const html = readFileSync(fileOf(disk.urlOf(file)), "utf8");
     expect(html, file).toContain(`<html lang="${lang}"`);
@@ -29,15 +30,16 @@ test("every page's links and files are there", async ({ disk }) => {
     for (const link of new Set(links)) {
       if (link.startsWith("https:")) continue;
       const target = fileOf(link);
-      expect.soft(relative(disk.folder, target).split(sep)[0], `${file}: ${link}`).not.toBe("..");
+      const isOutside = relative(disk.folder, target).split(sep)[0] === "..";
       const ids = idsIn.get(target) ?? new Set(existsSync(target)
         ? readFileSync(target, "utf8").match(/(?<= id=")[^"]*/g) ?? [""] : []);
       idsIn.set(target, ids);
       const { hash } = new URL(link);
-      expect.soft(hash ? ids.has(decodeURIComponent(hash.slice(1))) : ids.size > 0,
-        `${file}: ${link}`).toBe(true);
+      const exists = hash ? ids.has(decodeURIComponent(hash.slice(1))) : ids.size > 0;
+      if (isOutside || !exists) broken.push(`${file}: ${link}`);
     }
   }
+  expect(broken).toEqual([]);
 });
 
 // The site has the same script, so these only need to reach the engine in every way.

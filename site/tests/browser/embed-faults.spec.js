@@ -14,6 +14,7 @@ import { strict } from "../support/element-rows.js";
 import { identical, sizes } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { broken, empty, gate, half, html, missing } from "../support/server.js";
+import { isExhaustive } from "../support/tier.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Fault, Site } from "../support/server.js" */
@@ -248,6 +249,7 @@ for (const origin of ["its own", "another"]) {
           pattern("en", `error.${key}`, { file: file === WASM ? WASM_FILE : VIEWS_FILE }));
         expect(await heard("error")).toMatchObject([{ code }]);
         await expect(host.getByText(FALLBACK)).toBeVisible();
+        if (fault !== missing && !isExhaustive) continue; // each retry loads the engine
         current = null;
         await run.click();
         await expect(status).toHaveText(IDENTICAL);

@@ -6,14 +6,14 @@ import { expect } from "@playwright/test";
 import { FALLBACK, elementOn, tag, test, watch } from "../support/element.js";
 import { demoOn, identical, open, saveData, sizes } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
+import { isExhaustive } from "../support/tier.js";
 
 /** @import { Page } from "@playwright/test" */
 /** @import { Name } from "../support/fixture.js" */
 
 const names = /** @type {Name[]} */ (Object.keys(sizes));
-const TIMES = 60;
-/** So many times take all the memory that one ever needs. */
-const WARM = 20;
+/** The page is measured after WARM times, and again after TIMES. */
+const [WARM, TIMES] = isExhaustive ? [20, 60] : [5, 15];
 
 /**
  * What the page holds, once what nobody needs is gone; null where the browser does not tell.

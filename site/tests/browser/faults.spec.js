@@ -11,6 +11,7 @@ import { policyWith } from "../support/policy.js";
 import {
   begunWith, broken, empty, gate, html, missing, patient, silent, typed, under,
 } from "../support/server.js";
+import { isExhaustive } from "../support/tier.js";
 
 const WASM = /\.wasm$/;
 const WORKER = /\/worker\.[^/]*\.js$/;
@@ -97,6 +98,7 @@ for (const [name, fault, error] of [
       await expect(demo.status).toHaveText(identical("en"));
       await expect(demo.alert).toHaveText(pattern("en", `error.${error}`));
       await expect(demo.alert).toHaveText(pattern("en", "error.main-thread"));
+      if (error !== "missing" && !isExhaustive) return; // each recovery loads the engine again
       await expectRecovery(site, demo);
       await expect.poll(() => page.workers()).toHaveLength(1);
     });

@@ -31,11 +31,9 @@ for (const [where, html] of [["after", mkdocs + SCRIPT], ["before", SCRIPT + mkd
         await expect(element.locator("[part=goal] pre")).toHaveText("expect log-end=3");
       }
       await expect(page.locator("klog-demo").first().getByText("Inside.")).toBeVisible();
-      for (const element of await page.locator("klog-demo").all()) {
-        const { run, status } = demoOf(element, "en");
-        await run.click();
-        await expect(status).toHaveText(identical("en"));
-      }
+      const states = await page.locator("klog-demo").evaluateAll((all) =>
+        Promise.all(all.map((element) => element.run().then(() => element.state))));
+      expect(new Set(states)).toEqual(new Set(["same"]));
       const shown = await page.locator("body").innerText();
       expect(shown).not.toContain("Inside.");
       expect(shown.match(/Outside\./g)).toHaveLength(mkdocs.match(/Outside\./g).length);

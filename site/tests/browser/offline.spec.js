@@ -14,6 +14,7 @@ import {
 import { pages } from "../support/pages.js";
 import { playgroundOf, usePlaygrounds } from "../support/playground.js";
 import { gate, html, missing } from "../support/server.js";
+import { isExhaustive } from "../support/tier.js";
 import { runDemos } from "../support/use.js";
 
 /** @import { Fault } from "../support/server.js" */
@@ -128,7 +129,7 @@ const faults = [
 for (const [name, file, fault, code, values] of faults) {
   test(`${name}: it is said, nothing is left, and the next press saves`,
     async ({ page, server }) => {
-      for (const lang of langs) {
+      for (const lang of isExhaustive ? langs : ["en"]) {
         server.spoil(file, fault);
         await page.goto(`${server.origin}/${languages[lang].path}`);
         const foot = footOf(page, lang);

@@ -7,6 +7,7 @@ import { expect } from "@playwright/test";
 import { golden } from "../support/dist.js";
 import { pages } from "../support/pages.js";
 import { test } from "../support/seen.js";
+import { isExhaustive } from "../support/tier.js";
 
 const printed = ["03-produce.txt", "07-idem.txt", "recovery.txt"]
   .map((name) => golden(name).toString()).join("\n").split("\n");
@@ -91,7 +92,7 @@ function missing(goldenLines) {
 
 test("every page is all there without scripts", async ({ look, site }) => {
   const page = await look({ noScripts: true });
-  for (const { path } of pages) {
+  for (const { path } of pages.filter(({ lang }) => isExhaustive || lang === "th")) {
     await page.goto(site.url + path);
     expect.soft(await page.evaluate(missing, printed), `/${path}`).toEqual([]);
   }

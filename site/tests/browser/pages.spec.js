@@ -1,8 +1,8 @@
-// Every page, after using everything on it: no request leaves the origin, the console is silent,
-// axe finds nothing, and all of it fits a phone. The generator gives both languages the same
-// structure, so each page is tested in Thai, and two in English. A few that have every kind of
-// widget between them are also tested for contrast in each colour scheme. access-narrow.spec.js
-// checks that every page fits in both languages.
+// Every page: no request leaves the origin, the console is silent, axe finds nothing, and all of it
+// fits a phone. The generator gives both languages the same structure, so each page is tested in
+// Thai, and two in English. A few samples have every kind of widget between them. On those,
+// everything is used first, and contrast is tested in each colour scheme. `make browsers` uses
+// everything on every page.
 //
 // axe is injected by the driver, so that the pages' policy need not be loosened.
 
@@ -11,11 +11,12 @@ import { createRequire } from "node:module";
 
 import { expect } from "@playwright/test";
 
-import { listen, test } from "../support/fixture.js";
+import { listen, saveData, test } from "../support/fixture.js";
 import { misfits } from "../support/fit.js";
 import { TEXT, faint } from "../support/inks.js";
 import { pattern } from "../support/messages.js";
 import { pages } from "../support/pages.js";
+import { exhaustiveIf, isExhaustive } from "../support/tier.js";
 import { settled, useAll } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
@@ -67,15 +68,15 @@ async function openAll(page) {
   await expect(page.locator(".busy")).toHaveCount(0);
 }
 
-const SAMPLES = /^(en\/(demos|playground)|recovery|inspect|http|authors)\./;
+const SAMPLES = /^(en\/(demos|playground)|primer|recovery|inspect|http|authors)\./;
 
 // Players that were started would otherwise draw every frame of a long test.
 test.use({ reducedMotion: "reduce" });
 
 for (const { path, lang } of pages) {
-  const tag = lang === "th" || SAMPLES.test(path) ? [] : "@exhaustive";
-  test(`/${path}: everything works, is accessible and fits a phone`,
-    { tag },
+  const isUsed = isExhaustive || SAMPLES.test(path);
+  test(`/${path}${isUsed ? ", after using everything," : ""} is accessible and fits a phone`,
+    exhaustiveIf(lang !== "th" && !SAMPLES.test(path)),
     async ({ page, site, browserName }) => {
       test.slow();
       const inAllLooks = browserName === "chromium" && SAMPLES.test(path);
@@ -87,9 +88,12 @@ for (const { path, lang } of pages) {
         if (!url.startsWith(site.url) && !url.startsWith("data:")) foreign.push(url);
       });
 
+      if (!isUsed) await saveData(page);
       await page.goto(site.url + path);
-      await useAll(page, lang);
-      await useInspector(page, lang);
+      if (isUsed) {
+        await useAll(page, lang);
+        await useInspector(page, lang);
+      }
       await openAll(page);
       expect.soft(foreign).toEqual([]);
       expect.soft(logged).toEqual([]);

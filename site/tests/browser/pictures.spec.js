@@ -116,7 +116,8 @@ test("a font with a tall line does not make a step scroll", { tag: "@firefox" },
   });
 
 for (const [width, height] of [[360, 640], [320, 256]]) {
-  test(`in a window of ${width} x ${height} each step scrolls into view`, { tag: "@firefox" },
+  test(`in a window of ${width} x ${height} each step scrolls into view`,
+    { tag: width === 320 ? "@firefox" : [] },
     async ({ page, site, browserName }) => {
       await page.setViewportSize({ width, height });
       let left = browserName === "firefox" ? 3 : Infinity; // each key takes it five times as long

@@ -21,6 +21,7 @@ async function work(chapter, lang) {
 }
 
 async function expectWork({ verified, quiz, predict }, lang) {
+  await verified.waitFor();
   await expect(verified).toHaveAttribute("href", "#torn");
   await expect(quiz().radios.nth(1)).toBeChecked();
   await expect(quiz().status).not.toBeEmpty();

@@ -36,6 +36,10 @@ async function countAnnouncements(status) {
 // The generator checks that every question has feedback for each answer, and one right answer.
 test("a question explains each answer, and has one right answer", async ({ page, site }) => {
   const chapter = await openChapter({ page, site }, "th");
+  for (const kind of ["quiz", "predict"]) {
+    await expect(page.getByRole("region", { name: pattern("th", `page.${kind}`) }))
+      .toHaveCount(await page.locator(`section.${kind}`).count());
+  }
   for (const { region, radios, check, status } of [chapter.quiz(0), chapter.quiz(1)]) {
     await expect(region.getByRole("group").first()).toHaveAccessibleName(/\S{3}/);
     const results = [];
@@ -71,26 +75,29 @@ test("a question works by keyboard, and announces its result once @smoke",
 
 test("the engine checks every prediction, and agrees with the page's answer",
   async ({ page, site }) => {
-    for await (const { region, guess, run, status, answer }
-      of allQuestions({ page, site }, "predict")) {
-      await run.click();
-      await expect(guess).toBeFocused();
-      await expect(guess).toHaveAccessibleDescription(text("th", "predict.empty"));
-      await guess.fill("abc");
-      await guess.press("Enter");
-      await expect(guess).toHaveAccessibleDescription(text("th", "predict.number"));
-      await expect(answer).toBeHidden();
-      await guess.fill(WRONG);
-      await expect(guess).toHaveAttribute("aria-invalid", "false");
-      await guess.press("Enter");
-      await expect(status).toHaveText(wrong("th"));
-      await expect(answer).toBeVisible();
+    for await (const { region, guess, run, status } of allQuestions({ page, site }, "predict")) {
       await guess.fill(await region.locator(".predict-value strong").textContent());
       await run.click();
       await expect(status).toHaveText(pattern("th", "predict.right"));
       await expect(run).toBeFocused();
     }
   });
+
+test("only a number is checked, and a wrong one reveals the answer", async ({ page, site }) => {
+  const { guess, run, status, answer } = (await openChapter({ page, site }, "th")).predict();
+  await run.click();
+  await expect(guess).toBeFocused();
+  await expect(guess).toHaveAccessibleDescription(text("th", "predict.empty"));
+  await guess.fill("abc");
+  await guess.press("Enter");
+  await expect(guess).toHaveAccessibleDescription(text("th", "predict.number"));
+  await expect(answer).toBeHidden();
+  await guess.fill(WRONG);
+  await expect(guess).toHaveAttribute("aria-invalid", "false");
+  await guess.press("Enter");
+  await expect(status).toHaveText(wrong("th"));
+  await expect(answer).toBeVisible();
+});
 
 test("a number may have Thai digits, separators and spaces", async ({ page, site }) => {
   const { region, guess, status } = (await openChapter({ page, site }, "th")).predict();

@@ -9,6 +9,7 @@ import { demoOf, demoOn, identical, open, saveData, sizes, test } from "../suppo
 import { pattern, text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
 import { changed, gate, missing } from "../support/server.js";
+import { exhaustiveIf } from "../support/tier.js";
 
 const WASM = /\.wasm$/;
 const ENGINE = /\.wasm$|\/worker\./;
@@ -59,6 +60,7 @@ test("the engine loads when a demo nears the window, and only once @firefox",
 
 for (const lang of ["th", "en"]) {
   test(`${lang}: with Save-Data the engine waits for a click, and its size is shown`,
+    exhaustiveIf(lang === "en"),
     async ({ page, site }) => {
       await saveData(page);
       const chapter = await openChapter({ page, site }, lang);

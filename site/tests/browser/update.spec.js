@@ -9,6 +9,7 @@ import { text } from "../support/messages.js";
 import { answerQuiz, cachesOf, footOf, isSaved, registrations, save, test }
   from "../support/offline.js";
 import { html, missing } from "../support/server.js";
+import { exhaustiveIf } from "../support/tier.js";
 
 /** @import { BrowserContext, Page } from "@playwright/test" */
 /** @import { Build, Host } from "../support/deploy.js" */
@@ -178,7 +179,9 @@ test("a new version that can't be saved is said, and the saved one stays",
   });
 
 for (const [what, fault] of /** @type {const} */ ([["404", missing], ["HTML", html]])) {
-  test(`${what} in place of sw.js changes nothing`, async ({ page, server }) => {
+  test(`${what} in place of sw.js changes nothing`, exhaustiveIf(what === "404"), async ({
+    page, server,
+  }) => {
     const first = built();
     await save(page, `${server.origin}/en/`, "en");
     server.deploy("/", next(first));

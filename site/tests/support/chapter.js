@@ -1,7 +1,7 @@
 // Chapter 3 as a reader finds it: one demo element for each section, questions and check marks.
 
 import { demoOf, languages } from "./fixture.js";
-import { pattern, text } from "./messages.js";
+import { text } from "./messages.js";
 
 /** The sections of the chapter's demo, with their sizes in the Thai golden file. */
 export const sections = { "frame": "629", "header-v2": "805", "length-check": "434",
@@ -14,10 +14,10 @@ export async function openChapter({ page, site }, lang) {
 
 /** @param {import("@playwright/test").Page} page */
 export function chapterOn(page, lang) {
-  const regions = (key) => page.getByRole("region", { name: pattern(lang, key) });
   const button = (parent, key) =>
     parent.getByRole("button", { name: text(lang, key), exact: true });
-  const [quizzes, predicts] = [regions("page.quiz"), regions("page.predict")];
+  // A role query over a whole chapter is slow. questions.spec.js checks the regions' names.
+  const [quizzes, predicts] = [page.locator("section.quiz"), page.locator("section.predict")];
   return {
     quizzes, predicts,
     section: (id) => demoOf(page.locator(`klog-demo[section=${id}]`), lang),

@@ -56,7 +56,7 @@ export async function useGuides(page, lang) {
   for (const id of ids) {
     const { element, list, steps, status } = guideOf(page, id, lang);
     await list.scrollIntoViewIfNeeded();
-    await expect(element.locator("[part=picture] svg").first()).toBeVisible();
+    await element.locator("[part=picture] svg").first().waitFor();
     let before = await list.evaluate(places);
     const { tracks } = JSON.parse(await element.getAttribute("data-guide"));
     for (const [i, step] of (await steps.all()).entries()) {

@@ -84,8 +84,7 @@ export async function isSaved(page, lang, build, parts = [lang]) {
   const foot = footOf(page, lang);
   const { files, bytes } = savedOf(build, parts);
   const size = { files: files.length, bytes };
-  await expect(foot.status("save.done", size).or(foot.status("save.done-evictable", size)))
-    .toBeVisible();
+  await foot.status("save.done", size).or(foot.status("save.done-evictable", size)).waitFor();
   await expect(foot.remove).toBeVisible();
 }
 

@@ -5,3 +5,9 @@ export const isExhaustive = process.env.BROWSER_TESTS === "all";
 
 /** `make test-all`, or more. */
 export const isFull = isExhaustive || process.env.TEST_TIER === "full";
+
+/**
+ * The details of a browser test that is one of several variants.
+ * @param {boolean} isRepetition true leaves it to `make browsers`
+ */
+export const exhaustiveIf = (isRepetition) => ({ tag: isRepetition ? "@exhaustive" : [] });
