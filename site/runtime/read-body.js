@@ -75,10 +75,11 @@ export async function readBody(body, { expected, stall, headBytes, onHead, onDat
       });
       if (done || !value) break;
       bytes.append(value);
-      stall.restart(bytes.length);
+      stall.pause(); // unpacking on a slow CPU is no fault of the network
       if (!headSent && bytes.length >= headBytes) sendHead();
       onProgress?.({ loaded: bytes.length, total: expected });
       if (headSent) await onData?.(bytes.contents);
+      stall.restart(bytes.length);
     }
     stall.cancel(); // processing the bytes has no time limit
     if (!headSent) sendHead();

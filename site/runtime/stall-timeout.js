@@ -55,6 +55,11 @@ export class StallTimeout {
     }, this.stallMs);
   }
 
+  /** Stops the timer until the next restart. */
+  pause() {
+    clearTimeout(this.timer);
+  }
+
   /** Stops the timer for good. */
   cancel() {
     clearTimeout(this.timer);

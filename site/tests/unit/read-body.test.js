@@ -112,3 +112,20 @@ test("nothing more is received of a body whose first bytes are refused", async (
   assert.ok(body.wasCancelled());
   assert.equal(body.given(), 2);
 });
+
+test("time spent on the bytes is no stall, but the wait for the next ones is", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const stall = new StallTimeout({ url: "x" }, 100);
+  let source;
+  const stream = new ReadableStream({ start: (controller) => void (source = controller) });
+  source.enqueue(counting(HEAD));
+  const reading = readBody(stream, { expected: 0, stall, headBytes: HEAD, onHead() {},
+    onData: async () => t.mock.timers.tick(1000) });
+  await new Promise(setImmediate);
+  t.mock.timers.tick(99);
+  assert.equal(stall.signal.aborted, false);
+  t.mock.timers.tick(1);
+  assert.equal(stall.signal.reason.code, "stalled");
+  source.close();
+  await reading;
+});
