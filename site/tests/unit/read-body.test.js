@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setImmediate as turn } from "node:timers/promises";
 
 import { StallTimeout } from "../../runtime/stall-timeout.js";
 import { readBody } from "../../runtime/read-body.js";
@@ -121,7 +122,7 @@ test("time spent on the bytes is no stall, but the wait for the next ones is", a
   source.enqueue(counting(HEAD));
   const reading = readBody(stream, { expected: 0, stall, headBytes: HEAD, onHead() {},
     onData: async () => t.mock.timers.tick(1000) });
-  await new Promise(setImmediate);
+  await turn();
   t.mock.timers.tick(99);
   assert.equal(stall.signal.aborted, false);
   t.mock.timers.tick(1);
