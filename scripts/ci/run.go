@@ -13,7 +13,7 @@ import (
 
 // siteLane lists the checks that run beside the others, because few checks keep two cores busy.
 // A lane runs one check at a time: two go commands at once would compile the same packages twice,
-// and two browser suites would only slow each other down. This lane outlasts the other, so it
+// and two browser suites would only slow each other down. This lane usually finishes last, so it
 // ends with the checks that keep both cores busy.
 var siteLane = []string{"js", "node", "webkit", "edge", "generators", "firefox", "browser"}
 

@@ -9,7 +9,7 @@ import { demoOn, identical, languages, sizes } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pages } from "../support/pages.js";
 import { playgroundOf } from "../support/playground.js";
-import { isExhaustive } from "../support/tier.js";
+import { exhaustiveIf, isExhaustive } from "../support/tier.js";
 import { settled, useAll } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
@@ -89,8 +89,8 @@ test("a reader turns from page to page, in both languages, and back", async ({ p
 });
 
 for (const what of pages.filter(({ file }) => /^en\/(recovery|http|playground)/.test(file))) {
-  const tag = what.file === "en/playground.html" ? "@exhaustive" : []; // the zip runs this page
-  test(`${what.file}: all of it works in the one file`, { tag }, async ({ page, disk }) => {
+  const details = exhaustiveIf(what.file === "en/playground.html"); // the zip runs this page
+  test(`${what.file}: all of it works in the one file`, details, async ({ page, disk }) => {
     test.slow();
     const heard = listen(page);
     await page.goto(disk.singleURL(`#/${what.file}`));
@@ -150,7 +150,7 @@ test("a share link opens in the single file", async ({ page, disk }) => {
   await expect(playground.script).toHaveValue(work);
 });
 
-// The build checks the links of every page too.
+// Outside `make browsers`, on four pages. The build checks the links of all of them.
 test("every link leads to a page and a place that are there", async ({ page, disk }) => {
   test.slow();
   await page.goto(disk.singleURL());

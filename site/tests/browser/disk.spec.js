@@ -12,6 +12,7 @@ import { dist } from "../support/dist.js";
 import { demoOn, languages } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pages, pagesWith } from "../support/pages.js";
+import { exhaustiveIf } from "../support/tier.js";
 import { useAll } from "../support/use.js";
 
 /** @import { Change } from "../support/disk.js" */
@@ -44,8 +45,8 @@ test("every page's links and files are there", async ({ disk }) => {
 
 // The site has the same script, so these only need to reach the engine in every way.
 for (const { file, lang } of pages.filter((each) => /^(recovery|en\/playground)/.test(each.file))) {
-  const tag = file === "recovery.html" ? "@exhaustive" : []; // the single file runs this chapter
-  test(`${file}: all of it works from a disk`, { tag }, async ({ page, disk }) => {
+  const details = exhaustiveIf(file === "recovery.html"); // the single file runs this chapter
+  test(`${file}: all of it works from a disk`, details, async ({ page, disk }) => {
     test.slow();
     const heard = listen(page);
     await page.goto(disk.urlOf(file));
