@@ -32,6 +32,7 @@ func Handle(t Test, s os.Signal) {
 	if signal.Ignored(s) {
 		handled := make(chan os.Signal, 1)
 		signal.Notify(handled, s)
-		t.Cleanup(func() { signal.Stop(handled) })
+		// After signal.Stop the signal would be ignored again, but signal.Ignored would deny it.
+		t.Cleanup(func() { signal.Ignore(s) })
 	}
 }

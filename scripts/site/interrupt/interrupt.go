@@ -36,19 +36,15 @@ func Cause(ctx context.Context, err error) error {
 	return err
 }
 
-// WaitDelay is how long a command may take to exit after it is signalled.
-const WaitDelay = 10 * time.Second
+// waitDelay is how long a command may take to exit after it is signalled.
+const waitDelay = 10 * time.Second
 
 // Command returns a command whose process group is signalled when ctx ends, so that it can remove
-// its temporary files, and that is killed after WaitDelay.
+// its temporary files, and that is killed after waitDelay.
 func Command(ctx context.Context, dir, name string, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Dir = dir
-	cmd.WaitDelay = WaitDelay
-	end := syscall.SIGTERM
-	if name == "go" {
-		end = syscall.SIGINT // the one after which it tidies up
-	}
-	procgroup.CancelWith(cmd, end)
+	cmd.WaitDelay = waitDelay
+	procgroup.CancelWith(cmd, syscall.SIGTERM)
 	return cmd
 }

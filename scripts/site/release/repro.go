@@ -12,6 +12,7 @@ import (
 	"kaenlog/scripts/internal/tree"
 	"kaenlog/scripts/site/interrupt"
 	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/toolchain"
 )
 
 // Repro builds two copies of the sources in different folders and compares the results byte for
@@ -69,12 +70,12 @@ func repro(ctx context.Context, root string, cached bool, stdout io.Writer) erro
 
 // compileGenerator compiles the generator of the sources in dir to the file tool, with env.
 func compileGenerator(ctx context.Context, dir, tool string, env ...string) error {
-	compile := interrupt.Command(ctx, dir, "go", "build", "-buildvcs=false", "-o", tool,
-		"./scripts/site")
-	env = append(env, "GOTMPDIR="+filepath.Dir(tool)) // of a compile that is ended
-	compile.Env = append(os.Environ(), env...)
-	if out, err := compile.CombinedOutput(); err != nil {
-		return fmt.Errorf("go build ./scripts/site in %s: %w\n%s", dir, err, out)
+	compiler, err := toolchain.New(ctx, dir)
+	if err == nil {
+		_, err = compiler.Run(env, "build", "-buildvcs=false", "-o", tool, "./scripts/site")
+	}
+	if err != nil {
+		return fmt.Errorf("in %s: %w", dir, err)
 	}
 	return nil
 }

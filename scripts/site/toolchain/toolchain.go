@@ -7,11 +7,13 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 
-	"kaenlog/scripts/site/interrupt"
+	"kaenlog/scripts/internal/procgroup"
 )
 
 // Go is the toolchain that supplies both the standard library and the matching wasm_exec.js.
@@ -31,9 +33,19 @@ func New(ctx context.Context, root string) (Go, error) {
 }
 
 // Run runs the go command with the extra variables env and returns its standard output.
+//
+// A cancelled command is killed with its children, because go may keep compiling after a signal
+// that it can catch. Their temporary files are in a directory that Run removes.
 func (t Go) Run(env []string, args ...string) ([]byte, error) {
-	cmd := interrupt.Command(t.ctx, t.Root, "go", args...)
-	cmd.Env = append(os.Environ(), env...)
+	temp, err := os.MkdirTemp("", "kaenlog-go-")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(temp)
+	cmd := exec.CommandContext(t.ctx, "go", args...)
+	procgroup.CancelWith(cmd, syscall.SIGKILL)
+	cmd.Dir = t.Root
+	cmd.Env = slices.Concat(os.Environ(), []string{"TMPDIR=" + temp, "GOTMPDIR=" + temp}, env)
 	var out, bad bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &bad
 	if err := cmd.Run(); err != nil {
@@ -72,7 +84,6 @@ func (t Go) Binaries(env, pkgs []string, flags ...string) ([][]byte, error) {
 	}
 	defer os.RemoveAll(dir)
 	args := []string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid=", "-o", dir}
-	env = append([]string{"GOTMPDIR=" + dir}, env...) // go leaves a folder when it is ended
 	if _, err := t.Run(env, slices.Concat(args, flags, pkgs)...); err != nil {
 		return nil, err
 	}
