@@ -6,9 +6,9 @@ import { callCheck, callDemo, callPlay } from "../runtime/calls.js";
 import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { translator } from "../ui/i18n.js";
-import { commandsOf } from "../ui/playground/action-tables.js";
-import { namesIn, textOf } from "../ui/playground/lesson.js";
+import { textOf } from "../ui/playground/lesson.js";
 import { sourceOf } from "../ui/playground/source.js";
+import { commandsIn, exerciseWarnings } from "./exercise.js";
 import { fileAt, readBytes } from "./files.js";
 import { descendants } from "./html.js";
 import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
@@ -116,11 +116,8 @@ async function checkPlayground(context, page, element) {
   const { setup, script, start, goal, solution, commands, steps, expected } = source;
   if (setup && files.src) context.parts.add(resolve(files.src));
   const places = new Places(page, element, source, files.src);
-  for (const control of commands ? source.controls : []) {
-    const missing = commandsOf(control).filter((name) => !namesIn(commands).includes(name));
-    if (missing.length === 0 || !("controls" in props)) continue;
-    report.warn(places.of("controls", control, 1), `the control ${control} can never work: ` +
-      `remove it, or add ${missing.join(" and ")} to commands`);
+  for (const { part, text, message } of exerciseWarnings(element, source)) {
+    report.warn(places.of(part, text, 1), message);
   }
 
   // A lesson may show a script that fails, if its expected output has the failure.
@@ -156,7 +153,9 @@ async function checkPlayground(context, page, element) {
   for (const { part, line, message } of problems) {
     const place = part === "script" ? places.inScript(lineAt(setup, Infinity) - 1 + line)
       : places.of(part, parts[part], line);
-    report.error(place, part === "goal" && await suggestion(engine, goal, line) || message);
+    const advice = part === "goal" && (await suggestion(engine, goal, line) ||
+      !commandsIn(goal).includes("expect") && "the goal checks nothing: add an expect line");
+    report.error(place, advice || message);
   }
   if (goal && !solution) {
     report.warn(places.of("goal", goal, 1),

@@ -12,6 +12,8 @@ export const GLOBAL = new RegExp("^(id|class(name)?|style|title|lang|dir|hidden|
   "tabindex|translate|slot|(export)?parts?|key|ref|markdown|(data-|aria-|item|[vx]-|on|@).*|" +
   ".*:.*)$");
 const OF_STEP = ["data-run", "data-expect"];
+/** The slots of which the element reads only the first. */
+const SINGLE = ["setup", "goal", "solution", "expected"];
 /** What generators and test tools add to any element. */
 const OF_TOOLS = /^data-(v-|astro-|svelte|source|line$|test|cy$)/;
 /** The element reads more spellings of a switch than its type has. */
@@ -19,6 +21,12 @@ const SWITCH = /^(true|false|yes|no|on|off|[01\u0e50\u0e51])$/i;
 
 /** @type {{ tagName?: string, attributes: Items, slots: Items }[] | undefined} */
 let declarations;
+
+/** @param {Node} element */
+function declarationOf(element) {
+  declarations ??= JSON.parse(String(readExport("custom-elements.json"))).modules[0].declarations;
+  return declarations?.find(({ tagName }) => tagName === element.tag);
+}
 
 /**
  * Reports whether a tag can only be a misspelling.
@@ -35,8 +43,7 @@ export const unknownTag = ({ tag, start }) =>
  * @returns {Pitfall[]}
  */
 export function markupErrors(element) {
-  declarations ??= JSON.parse(String(readExport("custom-elements.json"))).modules[0].declarations;
-  const known = declarations?.find(({ tagName }) => tagName === element.tag);
+  const known = declarationOf(element);
   const [attributes = [], slots = []] = [known?.attributes, known?.slots]
     .map((list) => list?.map(({ name }) => name).filter(Boolean));
   const found = descendants(element).filter(({ tag }) => isUnknownTag(tag)).map(unknownTag);
@@ -51,6 +58,12 @@ export function markupErrors(element) {
     if (wanted) add(offset, `invalid ${name}="${value}": use ${wanted}`);
     if (attributes.includes(name)) continue;
     add(offset, `unknown attribute "${name}": use ${attributes.join(", ")}`);
+  }
+  for (const name of SINGLE) {
+    const children = descendants(element).filter(({ props }) => props.slot === name);
+    for (const { start } of children.slice(name in element.props ? 0 : 1)) {
+      add(start, `the element already has its ${name}, and ignores this one: merge them`);
+    }
   }
   for (const { props, places, start } of [element, ...descendants(element)]) {
     const { slot } = props;
@@ -79,11 +92,24 @@ function wantedOf(name, type, value) {
 }
 
 /**
- * A step may have data of the author's own, so an unknown name is only a warning.
+ * A child may have attributes of the author's own, so an unknown name is only a warning.
  * @param {Node} element
  * @returns {Pitfall[]}
  */
-export const markupWarnings = (element) => descendants(element)
+export const markupWarnings = (element) => [...ignoredBySteps(element), ...misspeltSlots(element)];
+
+/** @type {(element: Node) => Pitfall[]} */
+function misspeltSlots(element) {
+  const slots = declarationOf(element)?.slots?.map(({ name }) => name).filter(Boolean) ?? [];
+  return descendants(element).filter(({ props }) => !props.slot)
+    .flatMap(({ props, places }) => Object.entries(places)
+      .filter(([name]) => !GLOBAL.test(name) && slots.includes(props[name] ?? ""))
+      .map(([name, offset]) =>
+        ({ offset, message: `"${name}" does not fill a slot: write slot="${props[name]}"` })));
+}
+
+/** @type {(element: Node) => Pitfall[]} */
+const ignoredBySteps = (element) => descendants(element)
   .filter(({ props }) => props.slot === "step").flatMap(({ places }) => Object.entries(places))
   .filter(([name]) => name.startsWith("data-")
     ? !OF_STEP.includes(name) && !OF_TOOLS.test(name) : !GLOBAL.test(name))

@@ -62,7 +62,7 @@ test("check accepts right lessons, and takes nothing else for one", () => {
 });
 
 test("check names the line of each mistake", () => {
-  // Each line is followed by the beginning of its message, if it has one.
+  // Each line is followed by the beginnings of its messages.
   const pages = {
     "a.html": [
       ['<klog-playground id="x"'], ['  controls="retyr"></klog-playground>', "Unknown controls"],
@@ -96,7 +96,8 @@ test("check names the line of each mistake", () => {
       ['  data-expct="expect log="', 'warning: a step ignores "data-expct"'],
       ['  expect="log="', 'warning: a step ignores "expect"'],
       ['  data-expect="repeated=0">', "after step 1: not a command: write `expect repeated=0`"],
-      ['<p slt="step" data-run="resend">Retry', "data-run works only on a child with slot"],
+      ['<p slt="step" data-run="resend">Retry', "data-run works only on a child with slot",
+        'warning: "slt" does not fill a slot'],
       ["</klog-playground>"],
       ['<klog-playground id="x" commands="consumer"', 'warning: line 2 has id="x" too'],
       ['  controls="consumer record undo'],
@@ -107,6 +108,20 @@ test("check names the line of each mistake", () => {
       ["</klog-playground>"],
       ['<klog-demo demo="dedup" resend="flase"></klog-demo>', "invalid resend"],
       ['<klog-demo truncate-tail="Off"></klog-demo>'],
+    ],
+    "f.html": [
+      ['<klog-playground setup="send tea --drop ack" commands="resend wait" controls="wait"'],
+      ['  views="picture" goal="expect log=tea,tea">'],
+      ['<pre slot="goal">', "the element already has its goal"], ["expect log=</pre>"],
+      ['<p solt="hint">Retry.</p>', 'warning: "solt" does not fill a slot: write slot="hint"'],
+      ['<pre slot="solution"># Ask again.'],
+      ["  resend</pre>", "warning: the solution uses resend, which readers cannot enter"],
+      ['<pre slot="solution"></pre>', "the element already has its solution"],
+      ['</klog-playground><klog-playground commands="resend" views="picture" solution="resend"'],
+      ['  setup="send tea --drop ack" goal="fetch 0">', "the goal checks nothing"],
+      ['</klog-playground><klog-playground solution="send tea">'],
+      ["<pre>expect log=tea</pre>", "warning: a <pre> without a slot is the starting script: if " +
+        "this one is the goal", "log: expected tea"], ["</klog-playground>"],
     ],
     "b.md": [
       ["```klog"], ["send tea acks=all", "warning: "], ["tear 1", "tear needs"], ["```"], [""],
@@ -130,7 +145,7 @@ test("check names the line of each mistake", () => {
     ...Object.fromEntries(Object.entries(pages)
       .map(([name, lines]) => [name, lines.map(([line]) => `${line}\n`).join("")])) });
   const want = Object.entries(pages).flatMap(([name, lines]) =>
-    lines.flatMap(([, message], i) => message ? `${name}:${i + 1}: ${message}` : []));
+    lines.flatMap(([, ...messages], i) => messages.map((each) => `${name}:${i + 1}: ${each}`)));
   const { status, stderr } = kaenLog(folder, "check .");
   const got = stderr.trimEnd().split("\n")
     .map((line) => want.find((each) => line.toLowerCase().startsWith(each.toLowerCase())) ?? line);
