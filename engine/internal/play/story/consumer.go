@@ -192,7 +192,7 @@ func (s *Story) fetch(e *event, f *sim.Fetch) {
 	case len(f.Batches) == 0:
 		e.label = s.say("nothing", "ไม่มี")
 		e.text = s.say("{0} has nothing more for {1}{3} below the high watermark, {2}.",
-			"{0} ไม่มีอะไรให้ {1} อ่านเพิ่ม{3} ก่อนถึง high watermark คือ {2}",
+			"{0} ไม่มีอะไรให้ {1} อ่านเพิ่ม{3} ตอนนี้ high watermark อยู่ที่ {2}",
 			e.from.name, e.to.name, f.Offsets.HighWatermark, s.in(p))
 	case e.to.reader.responses != nil: // a poll may take only a few records of a long log
 		e.to.reader.responses[p], e.fetch = e, f

@@ -220,7 +220,7 @@ func (s *Story) synced(l *log, upTo int64) {
 	e := s.tellAt("fsync", l)
 	s.sync(e, l, upTo)
 	e.label = "fsync"
-	e.text = s.say("fsync puts {1} on the disk of {0}{2}.", "fsync เขียน {1} ลง disk ของ {0}{2} แล้ว",
+	e.text = s.say("fsync puts {1} on the disk of {0}{2}.", "fsync เขียน {1}{2} ลง disk ของ {0} แล้ว",
 		l.Name, s.names(e.records), s.in(l.partition))
 }
 
