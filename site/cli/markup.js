@@ -22,12 +22,6 @@ const SWITCH = /^(true|false|yes|no|on|off|[01\u0e50\u0e51])$/i;
 /** @type {{ tagName?: string, attributes: Items, slots: Items }[] | undefined} */
 let declarations;
 
-/** @param {Node} element */
-function declarationOf(element) {
-  declarations ??= JSON.parse(String(readExport("custom-elements.json"))).modules[0].declarations;
-  return declarations?.find(({ tagName }) => tagName === element.tag);
-}
-
 /**
  * Reports whether a tag can only be a misspelling.
  * @param {string} tag
@@ -43,7 +37,8 @@ export const unknownTag = ({ tag, start }) =>
  * @returns {Pitfall[]}
  */
 export function markupErrors(element) {
-  const known = declarationOf(element);
+  declarations ??= JSON.parse(String(readExport("custom-elements.json"))).modules[0].declarations;
+  const known = declarations?.find(({ tagName }) => tagName === element.tag);
   const [attributes = [], slots = []] = [known?.attributes, known?.slots]
     .map((list) => list?.map(({ name }) => name).filter(Boolean));
   const found = descendants(element).filter(({ tag }) => isUnknownTag(tag)).map(unknownTag);
@@ -92,21 +87,28 @@ function wantedOf(name, type, value) {
 }
 
 /**
- * A child may have attributes of the author's own, so an unknown name is only a warning.
+ * Returns what the element ignores, but an author may have meant.
  * @param {Node} element
  * @returns {Pitfall[]}
  */
-export const markupWarnings = (element) => [...ignoredBySteps(element), ...misspeltSlots(element)];
+export const markupWarnings = (element) =>
+  [...ignoredBySteps(element), ...forgottenSlots(element)];
 
-/** @type {(element: Node) => Pitfall[]} */
-function misspeltSlots(element) {
-  const slots = declarationOf(element)?.slots?.map(({ name }) => name).filter(Boolean) ?? [];
-  return descendants(element).filter(({ props }) => !props.slot)
-    .flatMap(({ props, places }) => Object.entries(places)
-      .filter(([name]) => !GLOBAL.test(name) && slots.includes(props[name] ?? ""))
-      .map(([name, offset]) =>
-        ({ offset, message: `"${name}" does not fill a slot: write slot="${props[name]}"` })));
-}
+/**
+ * Fallback content comes before or after a lesson's parts, so words among them are a part too.
+ * @type {(element: Node) => Pitfall[]}
+ */
+const forgottenSlots = (element) => [element, ...descendants(element)].flatMap(({ children }) => {
+  const siblings = children.filter((child) => typeof child !== "string");
+  const isPart = siblings.map((child) => [child, ...descendants(child)].some(hasSlot));
+  return siblings.slice(isPart.indexOf(true) + 1, Math.max(isPart.lastIndexOf(true), 0))
+    .filter((child) => /^(p|li)$/.test(child.tag) && !isPart[siblings.indexOf(child)])
+    .map(({ tag, start }) => ({ offset: start, message: `this <${tag}> has no slot, so the ` +
+      'playground never shows it: add one, such as slot="hint"' }));
+});
+
+/** @type {(node: Node) => boolean} */
+const hasSlot = ({ props }) => Boolean(props.slot);
 
 /** @type {(element: Node) => Pitfall[]} */
 const ignoredBySteps = (element) => descendants(element)
