@@ -106,6 +106,7 @@ var produceMutations = []mutation{
 			"\tif hinted {\n",
 			"\tif hinted && offset < 0 {\n"}},
 		packages: []string{"./engine/segment"},
+		run:      "TestLookupReportsWhatAReadTouches",
 	},
 	{
 		name: "length check after the allocation",
