@@ -4,6 +4,30 @@ import { h, render } from "../dom.js";
 
 /** @import { Child } from "../dom.js" */
 
+/** @type {Set<Surface>} those that wait to be measured */
+const pending = new Set();
+
+/**
+ * Measures a surface before the next paint. All sizes are read before anything is drawn, because
+ * a read after a change makes the browser lay out the page again.
+ * @param {Surface} surface
+ */
+function measureSoon(surface) {
+  if (pending.size === 0) queueMicrotask(measurePending);
+  pending.add(surface);
+}
+
+function measurePending() {
+  const sizes = [...pending].map((surface) => {
+    const { clientWidth = 0, clientHeight = 0 } = surface.element ?? {};
+    return { surface, clientWidth, clientHeight };
+  });
+  pending.clear();
+  for (const { surface, clientWidth, clientHeight } of sizes) {
+    surface.resize(clientWidth, clientHeight);
+  }
+}
+
 export class Surface {
   /**
    * @param {Record<string, unknown>} props
@@ -30,10 +54,10 @@ export class Surface {
       this.element = element;
       this.draw();
       // Drawing inside the observer's callback could resize what other observers have just seen.
-      this.observer ??= new ResizeObserver(() => requestAnimationFrame(() => this.measure()));
+      this.observer ??= new ResizeObserver(() => requestAnimationFrame(() => measureSoon(this)));
       this.observer.disconnect();
       this.observer.observe(element);
-      queueMicrotask(() => this.measure());
+      measureSoon(this);
     };
     return h("div", { ...this.props, ...props, key: this, mount });
   }
@@ -42,12 +66,15 @@ export class Surface {
     if (this.element) render(this.element, this.content(this.width, this.height));
   }
 
-  /** @private */
-  measure() {
-    const { clientWidth = 0, clientHeight = 0 } = this.element ?? {};
-    if (!clientWidth || (clientWidth === this.width && clientHeight === this.height)) return;
-    this.width = clientWidth;
-    this.height = clientHeight;
+  /**
+   * Draws again if the size is new. A hidden surface has no width, and keeps its picture.
+   * @param {number} width
+   * @param {number} height
+   */
+  resize(width, height) {
+    if (!width || (width === this.width && height === this.height)) return;
+    this.width = width;
+    this.height = height;
     this.draw();
   }
 }
