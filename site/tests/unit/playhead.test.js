@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { PACES, Playhead } from "../../ui/player/playhead.js";
-import { clockText } from "../../ui/player/sentence.js";
+import { clockText, fittingSize } from "../../ui/player/sentence.js";
 import { text } from "../support/messages.js";
 import { FAILOVER, record } from "../support/recordings.js";
 
@@ -93,4 +93,10 @@ test("the clock shows story time in one unit", () => {
   const t = (key, values) => text("en", key, values);
   assert.deepEqual([0, 5, 500, 30_000, 90_000, 300_000, 7 * 86_400_000].map((ms) =>
     clockText(t, ms)), ["+0 s", "+5 ms", "+0.5 s", "+30 s", "+90 s", "+5 min", "+7 d"]);
+});
+
+test("a sentence leaves room for the gap before a long error name", () => {
+  const sizeWith = (name) => fittingSize(`The coordinator answers biller with error 51, ${name}: `
+    + "the last transaction still needs its markers.", [14, 13, 12], 256, 104);
+  assert.deepEqual(["CONCURRENT TRANSACTIONS", "CONCURRENT_TRANSACTIONS"].map(sizeWith), [14, 13]);
 });

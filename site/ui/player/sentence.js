@@ -14,6 +14,8 @@ const LINE_HEIGHT = 1.35;
 const PADDING = 6;
 /** The part of a line that wrapping leaves in use. */
 const LINE_FILL = 0.88;
+/** A word such as an error's name, which can leave a gap of its own length when it wraps. */
+const LONG_WORD = /\w{14,}/g;
 /** @type {[string, number][]} */
 const UNITS = [["d", 86_400_000], ["h", 3_600_000], ["min", 60_000]];
 
@@ -61,8 +63,9 @@ function elapsedMs({ playhead: { recording: { events, steps }, beats, time }, li
  * @param {number} width
  * @param {number} height
  */
-function fittingSize(text, sizes, width, height) {
-  const length = measure(text, 14, 400) / 14;
+export function fittingSize(text, sizes, width, height) {
+  const gaps = (text.match(LONG_WORD) ?? []).join("");
+  const length = measure(text + gaps, 14, 400) / 14;
   return sizes.find((size) =>
     Math.ceil(length * size / (width * LINE_FILL)) * size * LINE_HEIGHT <= height - PADDING)
     ?? null;
