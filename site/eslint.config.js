@@ -17,7 +17,7 @@ const globals = Object.fromEntries([
   "performance", "process", "reportError", "requestAnimationFrame", "ResizeObserver", "Response",
   "setTimeout", "structuredClone", "SVGElement", "SVGGraphicsElement", "SVGSVGElement", "Text",
   "TextDecoder", "TextEncoder", "URL", "WebAssembly", "window", "Worker",
-  "clearInterval", "ReadableStream", "Request", "setInterval",
+  "clearInterval", "DOMPoint", "DOMRect", "ReadableStream", "Request", "setInterval",
   "DOMParser", "Event", "EventTarget", "history", "HTMLScriptElement",
   "HTMLSelectElement", "scrollTo", "scrollY",
 ].map((name) => [name, "readonly"]));

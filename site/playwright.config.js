@@ -46,7 +46,11 @@ const chromiumForTests = { ...chromium, launchOptions: { ...chromium.launchOptio
 const firefox = {
   browserName: /** @type {const} */ ("firefox"),
   channel: "moz-firefox",
-  launchOptions: { executablePath: process.env.FIREFOX || "/usr/bin/firefox-esr" },
+  launchOptions: {
+    executablePath: process.env.FIREFOX || "/usr/bin/firefox-esr",
+    // Scrollbars take no room, as on a phone and in Playwright's Chromium.
+    firefoxUserPrefs: { "ui.useOverlayScrollbars": 1 },
+  },
 };
 
 /**

@@ -91,7 +91,7 @@ for (const [name, fault, error] of [
   ["stalled", silent, "stalled"],
 ]) {
   test(`the worker's script is ${name}: the main thread runs the engine`,
-    async ({ page, site }) => {
+    async ({ page, site, browserName }) => {
       if (error === "stalled") site.spoil(DEMOS, patient(1500));
       site.spoil(WORKER, fault);
       const demo = await start({ page, site });
@@ -100,6 +100,8 @@ for (const [name, fault, error] of [
       await expect(demo.alert).toHaveText(pattern("en", "error.main-thread"));
       if (error !== "missing" && !isExhaustive) return; // each recovery loads the engine again
       await expectRecovery(site, demo);
+      // Firefox's driver still lists a worker that was terminated before its script came.
+      if (error === "stalled" && browserName === "firefox") return;
       await expect.poll(() => page.workers()).toHaveLength(1);
     });
 }

@@ -5,6 +5,7 @@ import { expect } from "@playwright/test";
 import { test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { pattern } from "../support/messages.js";
+import { usePrintStyles } from "../support/print.js";
 import { gate } from "../support/server.js";
 
 /** The key under which release 2 saved the script of the preset that this guide has taken over. */
@@ -133,7 +134,7 @@ test("a merged section keeps its anchors and the script that release 2 saved",
 test("in print the steps are a numbered list", async ({ page, site }) => {
   const { list, hasStatuses } = await open({ page, site }, "playground-old-truncation");
   await hasStatuses(/^next/);
-  await page.emulateMedia({ media: "print" });
+  await usePrintStyles(page);
   await expect(list).toHaveCSS("list-style-type", "decimal");
   await expect(list.locator(".guide-label").filter({ visible: true })).toHaveCount(5);
   await expect(list.locator(".guide-status, input").filter({ visible: true })).toHaveCount(0);

@@ -5,6 +5,7 @@ import { expect } from "@playwright/test";
 import { EVERYTHING, bare } from "../support/element.js";
 import { test } from "../support/fixture.js";
 import { openLesson, playgroundOf } from "../support/playground.js";
+import { usePrintStyles } from "../support/print.js";
 
 const TWICE = 'controls="retry share" script="send tea --drop ack" goal="expect log=tea,tea"';
 
@@ -120,7 +121,7 @@ test("paper has the whole script and the whole transcript", async ({ page, site 
     views="picture script transcript"><pre>${script}</pre></klog-playground>`);
   const result = () => element.evaluate((host) => host.result?.text);
   await expect.poll(result).toContain("THE-END");
-  await page.emulateMedia({ media: "print" });
+  await usePrintStyles(page);
   expect(await element.locator(".ui pre:visible").evaluateAll((all) => all
     .filter((pre) => pre.scrollWidth <= pre.clientWidth && pre.scrollHeight <= pre.clientHeight)
     .map((pre) => pre.textContent))).toEqual([script, await result()]);

@@ -6,6 +6,7 @@ import { openChapter } from "../support/chapter.js";
 import { saveData } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { allPictures, pictureOf, shapesOf } from "../support/pictures.js";
+import { usePrintStyles } from "../support/print.js";
 import { test } from "../support/seen.js";
 
 test.beforeEach(({ page }) => saveData(page)); // pictures need no engine
@@ -169,7 +170,7 @@ test("a picture fits a window of 240 px", async ({ page, site }) => {
 
 test("on paper no text overlaps a picture", async ({ page, site }) => {
   await page.setViewportSize({ width: 718, height: 1000 });
-  await page.emulateMedia({ media: "print" });
+  await usePrintStyles(page);
   for await (const { key, image, status } of allPictures({ page, site }, "th")) {
     const [svg, words] = [await image.boundingBox(), await status.boundingBox()];
     expect(svg.x + svg.width <= words.x || svg.y + svg.height <= words.y, key).toBe(true);

@@ -1,9 +1,8 @@
 // The player in an embedded playground: transport, scrubber, sentence, lanes, selection, downloads.
 
-import { readFileSync } from "node:fs";
-
 import { expect } from "@playwright/test";
 
+import { download } from "../support/download.js";
 import { test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { openLesson } from "../support/playground.js";
@@ -139,9 +138,8 @@ test("the stage and the timeline download as SVG that stands alone", async ({ pa
   const { element } = await open({ page, site }, [...FAILOVER, "send <b>"]);
   const blank = await page.context().newPage(); // the lesson's policy forbids parsing markup
   for (const name of ["Stage", "Timeline"]) {
-    const saved = page.waitForEvent("download");
-    await element.getByRole("button", { name: `Download ${name} SVG` }).click();
-    const file = readFileSync(await (await saved).path(), "utf8");
+    const { data } = await download(element.getByRole("button", { name: `Download ${name} SVG` }));
+    const file = String(data);
     expect(file).not.toMatch(/var\(|currentColor/i);
     const { root, words } = await blank.evaluate((source) => {
       const svg = new DOMParser().parseFromString(source, "image/svg+xml").documentElement;

@@ -26,7 +26,7 @@ test("the transcript follows the pinned player, and Run brings its script back",
 }) => {
   const play = await open({ page, site }, DESKTOP, "08-replication.html");
   await play.step("Send soup").click();
-  await page.mouse.wheel(0, 250);
+  await page.evaluate(() => window.scrollTo(0, 250)); // the click may have scrolled
   for (const part of [play.stage, play.timeline, play.output.getByText("> send soup")]) {
     await expect(part).toBeInViewport(WHOLE);
   }

@@ -6,6 +6,7 @@ import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
 import { openLesson, playgroundOf } from "../support/playground.js";
+import { usePrintStyles } from "../support/print.js";
 
 async function open({ page, site }, path = "en/playground.html", preset = "full") {
   await page.goto(site.url + path);
@@ -99,7 +100,9 @@ test("without a stage the faults are buttons, and a bad field is refused", async
   const play = await openLesson({ page, site }, `<klog-playground views="picture script"
     controls="lookup" script="send tea"></klog-playground><klog-playground views="script"
     controls="broker crash restart" script="config replicas=2"></klog-playground>`);
-  await play.field("spinbutton", "offset").fill("0.5");
+  const offset = play.field("spinbutton", "offset");
+  await offset.press("ControlOrMeta+a"); // in Firefox, fill() keeps a number's old digits
+  await offset.pressSequentially("0.5");
   await play.press("lookup");
   await expect(play.sentence).toContainText("lookup 0.5: ");
   await expect(play.script).toHaveValue("send tea\n");
@@ -230,7 +233,7 @@ test("a chapter's exercise says what is missing, and prints its hints", async ({
   await expect(play.status).toHaveText(/^Not solved yet: The broker has not lost/);
   const copy = page.locator(".exercise-help summary").first();
   await expect(copy).toBeHidden();
-  await page.emulateMedia({ media: "print" });
+  await usePrintStyles(page);
   await expect(copy).toBeVisible();
 });
 

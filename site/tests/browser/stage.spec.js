@@ -4,6 +4,7 @@ import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
 import { openLesson } from "../support/playground.js";
+import { usePrintStyles } from "../support/print.js";
 
 async function open(given, lines, { controls = "send", lang = "en" } = {}) {
   const playground = await openLesson(given, `<meta charset="utf-8"><klog-playground lang="${lang}"
@@ -48,7 +49,7 @@ test("an embed starts from its stage, prints once played, and rests its faults w
     const { element, button, fault, timeline, toEnd } = await openLesson({ page, site },
       '<klog-playground controls="crash" views="picture" script="send tea"></klog-playground>');
     const printsStage = async () => {
-      await page.emulateMedia({ media: "print" });
+      await usePrintStyles(page);
       const isShown = await element.locator("[part=picture]").isVisible();
       await page.emulateMedia({ media: "screen" });
       return isShown;

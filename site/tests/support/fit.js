@@ -85,6 +85,12 @@ export function misfits() {
     }
     return box.left < -SLACK || box.right > clientWidth + SLACK ? "is outside the window" : "";
   };
+  // For SVG text, in place of getBoundingClientRect, which Firefox pads.
+  const screenBox = ({ x, y, width, height }, matrix) => {
+    const [from, to] = [new DOMPoint(x, y), new DOMPoint(x + width, y + height)]
+      .map((point) => point.matrixTransform(matrix));
+    return new DOMRect(from.x, from.y, to.x - from.x, to.y - from.y);
+  };
   /** @type {Set<Element>} */
   const told = new Set();
   /** @type {string[]} */
@@ -96,10 +102,10 @@ export function misfits() {
     const range = document.createRange();
     range.selectNodeContents(node);
     const svg = element instanceof SVGElement ? element.closest("svg") : null;
-    const boxes = svg ? [element.getBoundingClientRect()] : [...range.getClientRects()];
-    const fault = boxes.filter(({ width }) => width > 0)
-      .map((box) => cutOff(element, box)).find((text) => text !== "");
     const matrix = svg && element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
+    const boxes = matrix ? [screenBox(element.getBBox(), matrix)] : [...range.getClientRects()];
+    const fault = boxes.filter(({ width }) => width !== 0)
+      .map((box) => cutOff(element, box)).find((text) => text !== "");
     const scale = matrix ? Math.hypot(matrix.a, matrix.b) : 1;
     const size = parseFloat(getComputedStyle(element).fontSize) * scale;
     if (size < 11.99) small.push(`${near(element)} in ${size.toFixed(1)} px`);
