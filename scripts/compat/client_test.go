@@ -13,13 +13,20 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
+
+	"kaenlog/engine/kafkaapi"
 )
 
-// client sends single Kafka requests without retries, in versions that every release has.
+// client sends single Kafka requests without retries.
 type client struct {
 	t *testing.T
 	// exchange sends a request frame and returns the response frame.
 	exchange func(frame []byte) ([]byte, error)
+}
+
+// clientOf returns a client of a broker in this process.
+func clientOf(t *testing.T, b *kafkaapi.Broker, conn *kafkaapi.Conn) client {
+	return client{t, func(frame []byte) ([]byte, error) { return b.Handle(conn, frame[4:]) }}
 }
 
 func (c client) try(request kmsg.Request) (kmsg.Response, error) {
@@ -27,8 +34,11 @@ func (c client) try(request kmsg.Request) (kmsg.Response, error) {
 	if err != nil {
 		return nil, err
 	}
-	response := request.ResponseKind()
-	return response, response.ReadFrom(frame[8:]) // after the size and the correlation id
+	response, body := request.ResponseKind(), frame[8:] // after the size and the correlation id
+	if response.IsFlexible() {
+		body = body[1:] // and the header's tags
+	}
+	return response, response.ReadFrom(body)
 }
 
 func (c client) send(request kmsg.Request) kmsg.Response {
@@ -79,16 +89,34 @@ func (c client) listOffset(topic string, index int32, timestamp int64) int64 {
 	return r.(*kmsg.ListOffsetsResponse).Topics[0].Partitions[0].Offset
 }
 
+// commitRequest commits an offset of partition 0, for a group without members.
+func commitRequest(group, topic string, offset int64) kmsg.Request {
+	return &kmsg.OffsetCommitRequest{Version: 5, Group: group, Generation: -1,
+		Topics: []kmsg.OffsetCommitRequestTopic{{Topic: topic,
+			Partitions: []kmsg.OffsetCommitRequestTopicPartition{{Offset: offset, Metadata: &group}}}}}
+}
+
+// fetch returns what a consumer takes from one response, and its next offset.
+func (c client) fetch(
+	topic string, index int32, offset int64, readCommitted bool,
+) (kgo.FetchPartition, int64) {
+	options := kgo.ProcessFetchPartitionOpts{Offset: offset}
+	request := &kmsg.FetchRequest{Version: 4, ReplicaID: -1, MaxBytes: 1 << 20,
+		Topics: []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{
+			{Partition: index, FetchOffset: offset, PartitionMaxBytes: 1 << 20}}}}}
+	if readCommitted {
+		request.IsolationLevel, options.IsolationLevel = 1, kgo.ReadCommitted()
+	}
+	r := c.send(request).(*kmsg.FetchResponse).Topics[0].Partitions[0]
+	return kgo.ProcessFetchPartition(options, &r, kgo.DefaultDecompressor(), nil)
+}
+
 // consume returns a line with a partition's offsets, and one for each record.
 func (c client) consume(topic string, index int32) []string {
 	offset, end := c.listOffset(topic, index, -2), c.listOffset(topic, index, -1)
 	lines := []string{fmt.Sprintf("%s-%d: log start %d, log end %d", topic, index, offset, end)}
 	for offset < end {
-		r := c.send(&kmsg.FetchRequest{Version: 4, ReplicaID: -1, MaxBytes: 1 << 20,
-			Topics: []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{
-				{Partition: index, FetchOffset: offset, PartitionMaxBytes: 1 << 20}}}}})
-		fetched, next := kgo.ProcessFetchPartition(kgo.ProcessFetchPartitionOpts{Offset: offset},
-			&r.(*kmsg.FetchResponse).Topics[0].Partitions[0], kgo.DefaultDecompressor(), nil)
+		fetched, next := c.fetch(topic, index, offset, false)
 		if fetched.Err != nil || next <= offset {
 			c.t.Fatalf("%s-%d: no records at offset %d (%v)", topic, index, offset, fetched.Err)
 		}
@@ -125,6 +153,7 @@ type newBatch struct {
 	timeMs, producerID int64
 	sequence           int32
 	codec              kgo.CompressionCodec
+	transactional      bool
 }
 
 // of encodes records that are written as in a scenario: KEY=VALUE, KEY=null or VALUE.
@@ -150,6 +179,9 @@ func (n newBatch) of(t *testing.T, records ...string) []byte {
 		check(t, err)
 		data, codec := compressor.Compress(new(bytes.Buffer), b.Records)
 		b.Records, b.Attributes = data, int16(codec)
+	}
+	if n.transactional {
+		b.Attributes |= 0x10
 	}
 	data := b.AppendTo(nil)
 	binary.BigEndian.PutUint32(data[8:], uint32(len(data)-12))

@@ -59,15 +59,20 @@ func TestReleasedDataDirectoriesOpenWhole(t *testing.T) {
 	requireReleased(t, "data-tools.txt", tools)
 }
 
+// openAt opens a data directory in this process, on the caller's clock.
+func openAt(t *testing.T, dir string, nowMs *int64) (*kafkaapi.Broker, client) {
+	disk, name := onDisk(t, dir)
+	b, err := kafkaapi.Open(kafkaapi.Config{FS: disk, Dir: name,
+		NowMs: func() int64 { return *nowMs }})
+	check(t, err)
+	return b, clientOf(t, b, &kafkaapi.Conn{})
+}
+
 // requireProducerState opens dir with a clock that stands before the release's broker started. So
 // no producer has expired, and only the directory can keep new producer ids above the old ones.
 func requireProducerState(t *testing.T, dir string, state clientState) {
-	disk, name := onDisk(t, dir)
-	b, err := kafkaapi.Open(kafkaapi.Config{FS: disk, Dir: name,
-		NowMs: func() int64 { return state.TimeMs }})
-	check(t, err)
+	b, c := openAt(t, dir, &state.TimeMs)
 	defer func() { check(t, b.Close()) }()
-	c := client{t, func(frame []byte) ([]byte, error) { return b.Handle(&kafkaapi.Conn{}, frame[4:]) }}
 	end := c.listOffset("orders", 0, -1)
 	for _, r := range state.Retries {
 		if got := c.produce("orders", 0, r.Batch); got != r.Answer {
@@ -105,7 +110,7 @@ func (k klog) recordDataDirectory(t *testing.T) {
 	}
 	for i, codec := range []kgo.CompressionCodec{kgo.GzipCompression(), kgo.SnappyCompression(),
 		kgo.Lz4Compression(), kgo.ZstdCompression()} {
-		n := newBatch{state.TimeMs, state.ProducerIDs[1], int32(2 * i), codec}
+		n := newBatch{state.TimeMs, state.ProducerIDs[1], int32(2 * i), codec, false}
 		b.produce("orders", 1, n.of(t, fmt.Sprintf("table%d=%s", i, strings.Repeat("tea ", 10)),
 			fmt.Sprint("last=", i))) // compaction rewrites the batch without this record
 	}

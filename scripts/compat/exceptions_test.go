@@ -21,7 +21,7 @@ type exception struct {
 }
 
 // correctable matches the records of results, which are all that readRecord is used for.
-var correctable = regexp.MustCompile(`^v\d+/([\w-]+\.txt|scenarios/[\w-]+\.txtar)$`)
+var correctable = regexp.MustCompile(`^v\d+/((stories/)?[\w-]+\.txt|scenarios/[\w-]+\.txtar)$`)
 
 func readExceptions(t *testing.T) (all []exception) {
 	paths, err := filepath.Glob("testdata/exceptions/*")

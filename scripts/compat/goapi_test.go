@@ -25,6 +25,9 @@ const goAPIFile = "go-api.txtar"
 // jsOnly is the one public package that is empty outside GOOS=js.
 const jsOnly = "kaenlog/wasm/bridge"
 
+// nativeOnly is the one public package outside engine/ and wasm/. It listens on a socket.
+const nativeOnly = "kaenlog/scripts/kafkatest"
+
 func TestGoAPIIsCompatible(t *testing.T) {
 	t.Parallel()
 	native, js := compiled(t, nil), compiled(t, []string{"GOOS=js", "GOARCH=wasm"})
@@ -35,21 +38,25 @@ func TestGoAPIIsCompatible(t *testing.T) {
 		check(t, err)
 		snapshot.Files = append(snapshot.Files, txtar.File{Name: path, Data: declarations(pkg)})
 	}
+	pkg, err := native.Import(nativeOnly)
+	check(t, err)
+	snapshot.Files = append(snapshot.Files, txtar.File{Name: nativeOnly, Data: declarations(pkg)})
 	record(t, goAPIFile, txtar.Format(&snapshot))
 
 	for _, path := range recorded(t, goAPIFile) {
 		archive, err := txtar.ParseFile(path)
 		check(t, err)
-		t.Run(recordName(path)+"/js", func(t *testing.T) { compareAPI(t, archive.Files, js) })
-		files := slices.DeleteFunc(archive.Files, func(f txtar.File) bool { return f.Name == jsOnly })
-		t.Run(recordName(path)+"/native", func(t *testing.T) { compareAPI(t, files, native) })
+		t.Run(recordName(path)+"/js", func(t *testing.T) { compareAPI(t, archive.Files, js, nativeOnly) })
+		t.Run(recordName(path)+"/native", func(t *testing.T) {
+			compareAPI(t, archive.Files, native, jsOnly)
+		})
 	}
 }
 
-func compareAPI(t *testing.T, files []txtar.File, current types.Importer) {
+func compareAPI(t *testing.T, files []txtar.File, current types.Importer, except string) {
 	old := &released{files, current, map[string]*types.Package{}}
 	for _, file := range files {
-		if strings.Contains(file.Name, "/internal/") {
+		if file.Name == except || strings.Contains(file.Name, "/internal/") {
 			continue
 		}
 		before, err := old.Import(file.Name)
@@ -78,7 +85,7 @@ func compiled(t *testing.T, env []string) types.Importer {
 	}
 	list("./engine/...", "./wasm/...")
 	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
-		if _, ok := exports[path]; !ok { // only a release imports it
+		if _, ok := exports[path]; !ok { // nativeOnly, or only a release imports it
 			list(path)
 		}
 		file := exports[path]
@@ -145,5 +152,6 @@ func declarations(pkg *types.Package) []byte {
 		}
 	}
 	lines = slices.Concat([]string{"package " + pkg.Name()}, slices.Sorted(maps.Keys(imports)), lines)
-	return []byte(strings.Join(lines, "\n") + "\n")
+	// The compiler names the unnamed results of some functions "#rv1" and so on.
+	return []byte(strings.ReplaceAll(strings.Join(lines, "\n"), "#rv", "_rv") + "\n")
 }

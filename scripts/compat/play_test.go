@@ -27,6 +27,7 @@ var scripts = map[string]string{
 		show log --on B
 		expect leader=A log-end=4`,
 	"failing":    "send tea\nexpect log-end=2\nsend rice",
+	"slip":       "send tea acks=all",
 	"impossible": "tear 1",
 	"invalid":    "send tea\nno-such-command",
 	"oversized":  strings.Repeat("#", 1<<20+1),
@@ -75,6 +76,7 @@ func TestScenariosAreCompatible(t *testing.T) {
 		features = append(features, jsonFields(t, "play", out)...)
 	}
 	requireReleased(t, "play.txt", features)
+	k.requireStories(t)
 }
 
 // grammar lists the commands, options, settings and fixed values that the prompt completes.
@@ -112,6 +114,8 @@ func (k klog) playResults(t *testing.T) (features []string) {
 		"play invalid --format json", "play oversized", "play missing", "play tour --lang xx",
 		"play tour --check english.txt", "play tour --lang th --check english.txt",
 		"play tour --format text --export tour-0", "verify tour-0", "play tour --export .", "play",
+		"play slip", "play tour --format mermaid", "play slip --goal roll --format json",
+		"play slip --goal restart --format json",
 	} {
 		out, status := k.run(t, dir, line)
 		features = append(features, fmt.Sprintf("klog %s: exit status %d", line, status))

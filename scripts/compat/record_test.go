@@ -63,6 +63,11 @@ func recorded(t *testing.T, name string) []string {
 	return paths
 }
 
+// facts are the lines of a record.
+type facts []string
+
+func (f *facts) add(format string, args ...any) { *f = append(*f, fmt.Sprintf(format, args...)) }
+
 // requireReleased fails for each recorded line that features lacks. Additions pass.
 func requireReleased(t *testing.T, name string, features []string) {
 	t.Helper()
@@ -137,7 +142,7 @@ func appendFields(fields []string, path string, value any) []string {
 // variantOf returns the value by which programs select an array's item, or "".
 func variantOf(item any) string {
 	object, _ := item.(map[string]any)
-	for _, key := range []string{"type", "id", "name"} {
+	for _, key := range []string{"type", "table", "id", "name"} {
 		if variant, ok := object[key].(string); ok {
 			return variant
 		}

@@ -83,11 +83,6 @@ func (b *broker) exchange(frame []byte) ([]byte, error) {
 	return append(size, payload...), err
 }
 
-// facts are the lines of a record.
-type facts []string
-
-func (f *facts) add(format string, args ...any) { *f = append(*f, fmt.Sprintf(format, args...)) }
-
 func TestBrokerIsCompatible(t *testing.T) {
 	t.Parallel()
 	k := builtKlog(t)

@@ -18,6 +18,11 @@ async function restoreStorage({ page, site }, storage) {
   await page.evaluate((items) => void Object.assign(localStorage, items), storage);
 }
 
+/** Returns the sorted pages of the route's lessons, or of those with a mark. */
+const lessonsOn = (page, mark = "") =>
+  page.getByRole("navigation", { name: text("en", "page.route") }).getByRole("link", { name: mark })
+    .evaluateAll((links) => links.map((link) => link.getAttribute("href")).sort());
+
 /** Opens the playground that a selector finds on a page of the site, or in an author's HTML. */
 async function openPlace({ page, site }, { path, html, selector }) {
   if (html) await openLesson({ page, site }, html);
@@ -58,6 +63,31 @@ for (const { release, text: json } of recorded("scripts.json")) {
   });
 }
 
+for (const { release, text: json } of recorded("route.json")) {
+  test(`lessons solved in ${release} are marked on the route @smoke`, async ({ page, site }) => {
+    const { storage, solved } = JSON.parse(json);
+    await restoreStorage({ page, site }, storage);
+    await page.goto(`${site.url}en/`);
+    await expect.poll(() => lessonsOn(page, text("en", "route.solved"))).toEqual(solved);
+  });
+}
+
+for (const { release, text: html } of recorded("lesson.html")) {
+  test(`a lesson written for ${release} plays and can be solved @smoke`, async ({ page, site }) => {
+    const { element: steps } = await openLesson({ page, site }, html);
+    await steps.getByRole("button", { name: "Order again" }).click();
+    await expect.poll(() => steps.evaluate(({ result }) => result?.steps.map((s) => s.command)))
+      .toEqual(["producer till", "send tea --drop ack", "wait 30s", "resend"]);
+    const { element, status, press } = playgroundOf(page.locator("#exercise"));
+    await element.scrollIntoViewIfNeeded();
+    await press("wait");
+    await expect(status).toContainText("The log has tea only once.");
+    await press("retry");
+    await expect(element).toHaveJSProperty("state", "solved");
+    await expect(element.getByText("A retry looks like").filter({ visible: true })).toHaveCount(1);
+  });
+}
+
 test("the playground accepts every released control, view and preset", async ({ page, site }) => {
   const lines = new Set(recorded("playground.txt").flatMap((file) => file.text.match(/.+/g)));
   const all = (name) => [...lines].flatMap((line) => line.split(`${name}=`)[1] ?? []);
@@ -82,10 +112,12 @@ for (const { release, text: worker } of recorded("sw.js.txt")) {
     const foot = footOf(page, "en");
     await foot.save.click();
     await expect(foot.remove).toBeVisible();
-    // That worker saved every part, and its pages wrote no list of parts.
-    expect(await page.evaluate(async () =>
-      (await caches.open("kaen-log / standing")).delete("/parts"))).toBe(true);
-    await isSaved(page, "en", old, PARTS);
+    const parts = release === "v1" ? PARTS : ["en"];
+    if (release === "v1") { // that worker saved every part, and its pages wrote no list of parts
+      expect(await page.evaluate(async () =>
+        (await caches.open("kaen-log / standing")).delete("/parts"))).toBe(true);
+    }
+    await isSaved(page, "en", old, parts);
     const countCaches = async () => Object.keys(await cachesOf(page))
       .filter((name) => !name.endsWith("standing")).length;
 
@@ -96,7 +128,7 @@ for (const { release, text: worker } of recorded("sw.js.txt")) {
     await server.goDown();
     await foot.take.click();
     await expect(page.getByText("old build")).toBeHidden();
-    await isSaved(page, "en", built(), PARTS);
+    await isSaved(page, "en", built(), parts);
     await expect.poll(countCaches).toBe(1);
   });
 }
@@ -127,14 +159,29 @@ if (recording) {
     record("local-storage.json", toJSON(await storageOf(page)));
   });
 
+  test("@record the route with every lesson solved", async ({ page, site }) => {
+    await page.goto(`${site.url}en/`);
+    const solved = await lessonsOn(page);
+    for (const name of solved) {
+      const { element, script } = await openPlace({ page, site },
+        { path: `en/${name}`, selector: "klog-playground[solution] >> nth=0" });
+      await element.evaluate((host) => Object.assign(host, { views: "script" }).run());
+      await script.fill(await element.getAttribute("solution"));
+      await expect(element).toHaveJSProperty("state", "solved");
+    }
+    record("route.json", toJSON({ storage: await storageOf(page), solved }));
+  });
+
   test("@record saved scripts and a share link", async ({ page, site }) => {
     const html = `<klog-playground id="mine">send tea</klog-playground>
-      <klog-playground goal="expect log-end=2">send rice</klog-playground>`;
+      <klog-playground goal="expect log-end=2">send rice</klog-playground>
+      <klog-playground setup="producer till" commands="send">send soup</klog-playground>`;
     const saved = [
       { path: "en/playground.html", selector: "#playground-full" },
       { path: "03-produce.html", selector: "#playground-exercise-produce" },
       { html, selector: "#mine" },
       { html, selector: "[goal]" },
+      { html, selector: "[setup]" },
     ].map((place, i) => ({ ...place,
       script: `# script ${i + 1}\nsend "ข้าวซอย" table${i}=tea\n` }));
     for (const place of saved) {

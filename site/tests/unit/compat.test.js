@@ -2,8 +2,9 @@
 // fixtures/ is the record of one release and is never edited. See site/docs/compatibility.md.
 
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { spawnSync } from "node:child_process";
+import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
@@ -11,6 +12,7 @@ import { isDeepStrictEqual } from "node:util";
 import { ts } from "@custom-elements-manifest/analyzer";
 
 import { dist } from "../support/dist.js";
+import { makeFolder } from "../support/pack.js";
 import { pages } from "../support/pages.js";
 import { record, recorded } from "../support/releases.js";
 
@@ -35,8 +37,9 @@ test("file names, page URLs and anchors", () => {
 });
 
 test("package exports and the elements' manifest", () => {
-  const { name, exports } = readJSON("embed/package.json");
+  const { name, exports, bin } = readJSON("embed/package.json");
   const features = Object.keys(exports).map((path) => `import ${name}${path.slice(1)}`);
+  features.push(...Object.keys(bin).map((command) => `command ${command}`));
   for (const module of readJSON("embed/custom-elements.json").modules) {
     features.push(...module.exports.map((each) => `${module.path} ${each.kind} ${each.name}`));
     for (const element of module.declarations.filter(({ tagName }) => tagName)) {
@@ -65,23 +68,25 @@ test("the playground's controls, views and presets", () => {
     ...views.map(({ name }) => `views=${name}`), ...presets.map((name) => `preset=${name}`)]);
 });
 
-/** The fields that differ from the release. The exception "exercise-goals" says why. */
-const CORRECTED = ["goal of exercise-produce", "goal of exercise-recovery",
-  "goal of exercise-replication"];
+/** The fields that differ from a release. The exception "exercise-goals" says why. */
+const CORRECTED = ["v2: goal of exercise-produce", "v2: goal of exercise-recovery",
+  "v2: goal of exercise-replication"];
 
 // An element without an id saves its reader's script under a checksum of these four fields.
 test("a released preset keeps its script, goal, controls and views", () => {
   const folder = new URL("../../content/presets/", import.meta.url);
   const read = (url) => JSON.parse(readFileSync(url, "utf8"));
   const now = Object.assign({}, ...readdirSync(folder).map((file) => read(new URL(file, folder))));
-  const released = read(new URL("../fixtures/v2/presets.json", import.meta.url));
-  const changed = Object.entries(released).flatMap(([name, preset]) => {
-    const { setup, script = [] } = now[name];
-    const bundled = { ...now[name], ...setup && { script: [...setup, ...script] } };
-    return ["script", "goal", "controls", "views"]
-      .filter((field) => !isDeepStrictEqual(bundled[field], preset[field]))
-      .map((field) => `${field} of ${name}`);
-  });
+  const bundled = (name) => {
+    const { setup, script, goal, controls, views } = now[name];
+    return { script: setup ? [...setup, ...script ?? []] : script, goal, controls, views };
+  };
+  const rows = Object.keys(now).map((name) => `  "${name}": ${JSON.stringify(bundled(name))}`);
+  record("presets.json", `{\n${rows.join(",\n")}\n}\n`);
+  const changed = recorded("presets.json").flatMap(({ release, text }) =>
+    Object.entries(JSON.parse(text)).flatMap(([name, preset]) => Object.entries(bundled(name))
+      .filter(([field, value]) => !isDeepStrictEqual(value, preset[field]))
+      .map(([field]) => `${release}: ${field} of ${name}`)));
   assert.deepEqual(changed.sort(), CORRECTED, "add a new preset, or an exception");
 });
 
@@ -162,6 +167,53 @@ test("results of the JavaScript API", async () => {
       expect log-end=0`, { lang: "th" }),
     playBytes: await klog.play(new TextEncoder().encode("no-such-command")),
     english: await klog.recoveryDemo({ lang: "en" }),
+    story: await klog.play("send tea acks=all", { story: true, goal: "expect log-end=9" }),
+    demoStory: (await klog.dedupDemo({ story: true })).story,
     stop: klog.stop(),
+  }));
+});
+
+test("kaen-log play and kaen-log check", () => {
+  const cwd = makeFolder();
+  const write = (name, text) => {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), text);
+  };
+  const command = join(dist, "embed", readJSON("embed/package.json").bin["kaen-log"]);
+  const run = (line) => spawnSync(process.execPath, [command, ...line.split(" ")],
+    { cwd, input: "send rice", encoding: "utf8" });
+  const playground = (attributes) => `<klog-playground ${attributes}></klog-playground>\n`;
+  for (const { release, text } of recorded("lesson.html")) write(`right/${release}.html`, text);
+  for (const [name, text] of Object.entries({
+    "files/tea.klog": "send tea",
+    "right/src.html": playground('src="/tea.klog"'),
+    "right/cluster.klog": "config replicas=3 fsync=off\nsend tea\ncrash A\nwait 5m\nrestart A",
+    "right/rice.klog": "send rice",
+    "right/rice.txt": run("play").stdout,
+    "slip.klog": "send tea acks=all",
+    "wrong/expect.klog": "send tea\nexpect log=rice",
+    "wrong/syntax.klog": "no-such-command",
+    "wrong/golden.klog": "send tea",
+    "wrong/golden.txt": "> send rice\n",
+    "wrong/golden.th.txt": "> send rice\n",
+    "wrong/fence.md": "```klog\ntear 1\n```\n",
+    "wrong/solution.html": playground('goal="expect log=tea" solution="send rice"'),
+    ...Object.fromEntries(["md", "markdown", "mdx", "html", "htm", "vue"]
+      .map((ending) => [`wrong/preset.${ending}`, playground('preset="no-such-preset"')])),
+  })) write(name, text);
+
+  requireReleased("command.txt", [
+    "version", "--help", "no-such-command", "play - --lang th", "play wrong/expect.klog",
+    "play wrong/syntax.klog", "play missing", "play files/tea.klog --check right/rice.txt",
+    "play slip.klog --format json --story --goal roll", "play slip.klog --format mermaid",
+    "check right --strict --root files", "check wrong", "check slip.klog",
+    "check slip.klog --strict", "check missing",
+  ].flatMap((line) => {
+    const { status, stdout, stderr } = run(line);
+    const places = stderr.match(/^wrong\/[\w.]+:\d+/gm) ?? [];
+    const facts = [`exit status ${status}`, ...places.map((place) => `reports ${place}`)];
+    if (line.includes("--lang")) facts.push(`prints ${JSON.stringify(stdout)}`);
+    return [...facts.map((fact) => `kaen-log ${line}: ${fact}`),
+      ...line.includes("json") ? fieldsOf("play", JSON.parse(stdout)) : []];
   }));
 });

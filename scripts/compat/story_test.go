@@ -1,0 +1,170 @@
+package compat
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/txtar"
+)
+
+// storyNames lists the kinds, tables, fields, settings and commands in a release's stories.
+const storyNames = "story-names.txt"
+
+type object = map[string]any
+
+// requireStories compares the story of each demo and recorded scenario with its record.
+func (k klog) requireStories(t *testing.T) {
+	if recording != "" {
+		names := map[string]bool{}
+		collect := func(name string) bool { names[name] = true; return true }
+		for name, story := range k.stories(t, filepath.Join("testdata", recording)) {
+			record(t, name, outlineOf(t, story, collect))
+		}
+		record(t, storyNames, []byte(strings.Join(slices.Sorted(maps.Keys(names)), "\n")+"\n"))
+	}
+	var fields []string
+	for _, path := range recorded(t, storyNames) {
+		text, err := os.ReadFile(path)
+		check(t, err)
+		names := strings.Split(string(text), "\n")
+		isReleased := func(name string) bool { return slices.Contains(names, name) }
+		for name, story := range k.stories(t, filepath.Dir(path)) {
+			requireEqual(t, filepath.Join(filepath.Dir(path), name), outlineOf(t, story, isReleased))
+			fields = append(fields, jsonFields(t, "story", story)...)
+		}
+	}
+	requireReleased(t, "story.txt", fields)
+}
+
+// stories returns today's story JSON for a release's scenarios, by the name of its record.
+func (k klog) stories(t *testing.T, release string) map[string][]byte {
+	all := map[string][]byte{}
+	add := func(name, command string, script []byte) {
+		out, _ := k.pipe(t, script, t.TempDir(), command+" --format json --story")
+		var result struct{ Story json.RawMessage }
+		check(t, json.Unmarshal(out, &result))
+		all["stories/"+name+".txt"] = result.Story
+	}
+	for _, demo := range []string{"produce-demo --truncate-tail", "dedup-demo --resend",
+		"recovery-demo"} {
+		add(strings.Fields(demo)[0], demo, nil)
+	}
+	for _, name := range []string{"tour", "slip"} {
+		add(name, "play -", []byte(scripts[name]))
+	}
+	paths, err := filepath.Glob(filepath.Join(release, "scenarios", "*"))
+	check(t, err)
+	for _, path := range paths {
+		archive, err := txtar.ParseFile(path)
+		check(t, err)
+		add(strings.TrimSuffix(filepath.Base(path), ".txtar"), "play -", archive.Files[0].Data)
+	}
+	return all
+}
+
+// outline is a story as a program for one release reads it: a line for each event, change and
+// command, without the wording, and without the names that the release did not have.
+type outline struct {
+	facts
+	knows   func(name string) bool
+	numbers map[any]any // by event id: its number among the events of known kinds
+}
+
+func outlineOf(t *testing.T, data []byte, knows func(string) bool) []byte {
+	var story struct {
+		Setup    []any
+		Steps    [][]object
+		Complete bool
+		Commands []object
+	}
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder.UseNumber()
+	check(t, decoder.Decode(&story))
+	o := outline{knows: knows, numbers: map[any]any{}}
+	o.changes(story.Setup)
+	for i, events := range story.Steps {
+		o.add("step %d", i+1)
+		for _, event := range events {
+			o.event(event)
+		}
+	}
+	o.add("complete %t", story.Complete)
+	for _, c := range story.Commands {
+		if knows(fmt.Sprint("command ", c["line"])) {
+			o.add("next %q %s %s %s possible=%t", c["line"], c["name"], o.value("", c["actor"]),
+				o.value("", c["partition"]), c["impossible"] == nil)
+		}
+	}
+	return []byte(strings.Join(o.facts, "\n") + "\n")
+}
+
+func (o *outline) event(e object) {
+	kind, changes := e["kind"], e["changes"].([]any)
+	if o.knows(fmt.Sprint("kind ", kind)) {
+		o.numbers[e["id"]] = len(o.numbers) + 1
+		e["request"], e["cause"] = o.numbers[e["request"]], o.numbers[e["cause"]]
+		maps.DeleteFunc(e, func(name string, value any) bool {
+			return value == nil || name == "id" || name == "kind" || name == "changes"
+		})
+		o.add("%d %s %s", len(o.numbers), kind, o.value("event", e))
+	}
+	o.changes(changes)
+}
+
+func (o *outline) changes(changes []any) {
+	for _, each := range changes {
+		c := each.(object)
+		table := fmt.Sprint("table ", c["table"])
+		if !o.knows(table) || c["table"] == "settings" && !o.knows(fmt.Sprint("setting ", c["id"])) {
+			continue
+		}
+		if set := o.value(table, c["set"]); set != "{}" {
+			o.add("  %s %s %s", c["table"], c["id"], set)
+		}
+	}
+}
+
+func (o *outline) value(path string, value any) string {
+	var parts []string
+	switch value := value.(type) {
+	case object:
+		for _, name := range slices.Sorted(maps.Keys(value)) {
+			if name != "text" && name != "label" && o.knows(path+"."+name) {
+				parts = append(parts, name+"="+o.value(path+"."+name, value[name]))
+			}
+		}
+		return "{" + strings.Join(parts, " ") + "}"
+	case []any:
+		for _, item := range value {
+			parts = append(parts, o.value(path, item))
+		}
+		return "[" + strings.Join(parts, " ") + "]"
+	case string:
+		return fmt.Sprintf("%q", value)
+	case nil:
+		return "null"
+	}
+	return fmt.Sprint(value)
+}
+
+func TestAnOutlineHasNeitherWordingNorAdditions(t *testing.T) {
+	const story = `{"complete": true, "notes": [{"line": 1}], "commands": [{"line": "new"}],
+		"setup": [{"table": "settings", "id": "new", "set": {"value": "1"}}],
+		"steps": [[{"id": 1, "kind": "new", "changes": [{"table": "new", "id": "n1", "set": null}]},
+			{"id": 2, "kind": "append", "label": "+ tea", "new": 1, "changes": []},
+			{"id": 3, "kind": "append", "cause": 2, "text": "A appends tea.", "changes": [
+				{"table": "copies", "id": "c1", "set": {"new": 1}},
+				{"table": "copies", "id": "c2", "set": {"offset": 7, "new": 1}}]}]]}`
+	const want = "step 1\n1 append {}\n2 append {cause=1}\n  copies c2 {offset=7}\ncomplete true\n"
+	isOld := func(name string) bool { return !strings.HasSuffix(name, "new") }
+	if got := outlineOf(t, []byte(story), isOld); string(got) != want {
+		t.Errorf("got:\n%swant:\n%s", got, want)
+	}
+}
