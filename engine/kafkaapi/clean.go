@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
@@ -27,11 +28,11 @@ func (b *Broker) reportCleaned(c broker.Cleaned) {
 	if r := c.Compaction; !r.Skipped {
 		b.narrate(c.Name, "compaction below offset {0} keeps {1:record} and removes {2}",
 			"compaction ช่วงก่อน offset {0} เก็บไว้ {1} record ลบ {2} record",
-			r.End, r.Kept, r.Superseded+r.Keyless+r.Tombstones)
+			r.End, r.Kept, r.Superseded+r.Keyless+r.Tombstones+r.Aborted)
 	}
 	switch err := c.Err; {
-	case err == nil, errors.Is(err, partition.ErrClosed), errors.Is(err, segment.ErrClosed):
-	case errors.Is(err, partition.ErrStopped), errors.Is(err, segment.ErrWrite):
+	case err == nil, broker.IsDeleted(err):
+	case errors.Is(err, partition.ErrStopped), errors.Is(err, segment.ErrWrite), oserr.Transient(err):
 		b.report(c.Name, err)
 	default:
 		b.warn("%s cannot be cleaned: %s; check the disk, and the log with klog verify", c.Name,

@@ -128,10 +128,10 @@ func (b *Broker) Close() error { return b.core.Close() }
 // ExpireProducers forgets idle producers. Call it regularly; Kafka does so every ten minutes.
 func (b *Broker) ExpireProducers() { b.core.ExpireProducers() }
 
-// PollCoordinators acts on the timeouts of group members, rebalances and transactions. Call it
-// again after waitMs, or when sooner receives. While there is no deadline, waitMs is math.MaxInt64.
-// Without these calls, a group's deadline takes effect at the next group request, and no
-// transaction times out.
+// PollCoordinators acts on the timeouts of group members, rebalances and transactions, and retries
+// what a storage error has interrupted. Call it again after waitMs, or when sooner receives. While
+// there is no deadline, waitMs is math.MaxInt64. Without these calls, a group's deadline takes
+// effect at the next group request, and no transaction times out.
 //
 // Concurrency: one call at a time, beside Handle and Clean.
 func (b *Broker) PollCoordinators() (waitMs int64, sooner <-chan struct{}) {

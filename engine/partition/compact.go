@@ -57,7 +57,7 @@ type CompactionReport struct {
 //
 // Durability: segments are replaced in groups, oldest first. A crash leaves each group old or new.
 // Errors: a damaged batch, or a compressed one without Config.Decompress and Config.Compress, with
-// nothing changed. An I/O error during a swap stops the partition. ErrClosed if Close interrupts.
+// nothing changed. An I/O error during a swap is as in Retain. ErrClosed if Close interrupts.
 // Concurrency: beside producers and readers, who wait only during a swap.
 // Source: Cleaner.doClean and LogCleanerManager.cleanableOffsets, 4.1.0.
 //

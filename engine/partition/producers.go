@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -65,14 +64,14 @@ func (p *Partition) snapshotEntries() (entries []kafkafmt.Producer) {
 
 // writeSnapshot saves the index of aborted transactions first: see txnrecovery.go.
 func (p *Partition) writeSnapshot(offset int64, entries []kafkafmt.Producer) error {
-	if err := p.saveAborted(); errors.Is(err, segment.ErrDiskFull) {
+	if err := p.saveAborted(); oserr.Transient(err) {
 		return nil
 	} else if err != nil {
 		return err
 	}
 	name := segment.FileName(offset, snapshotSuffix)
 	err := atomicfile.Write(p.fs, path.Join(p.dir, name), kafkafmt.EncodeSnapshot(entries))
-	if oserr.DiskFull(err) && p.isMissing(name) {
+	if oserr.Transient(err) {
 		return nil // a restart replays more of the log
 	} else if err != nil {
 		return segment.ErrWrite.WithCause(err)
@@ -81,12 +80,6 @@ func (p *Partition) writeSnapshot(offset int64, entries []kafkafmt.Producer) err
 	producers := slices.CompactFunc(entries, func(a, b kafkafmt.Producer) bool { return a.ID == b.ID })
 	p.emit(trace.SnapshotWritten{File: name, Producers: len(producers)})
 	return nil
-}
-
-// isMissing tells a file that could not be written from one whose directory could not be synced.
-func (p *Partition) isMissing(name string) bool {
-	_, err := p.fs.Stat(path.Join(p.dir, name))
-	return errors.Is(err, fs.ErrNotExist)
 }
 
 // activeProducers holds the windows that the active segment alone yields. Opening collects them
@@ -219,10 +212,14 @@ func (p *Partition) removeStraySnapshots() error {
 		return nil
 	}
 	bases := p.log.Segments()
-	return p.removeSnapshots(func(offset int64) bool {
+	err := p.removeSnapshots(func(offset int64) bool {
 		_, isBase := slices.BinarySearch(bases, offset)
 		return !isBase && offset < p.snapshotted
 	})
+	if oserr.Transient(err) {
+		return nil // they do no harm until the next pass
+	}
+	return err
 }
 
 func (p *Partition) removeFiles(names []string) error {
@@ -234,7 +231,7 @@ func (p *Partition) removeFiles(names []string) error {
 			return err
 		}
 	}
-	return p.fs.SyncDir(p.dir)
+	return oserr.FromSync(p.fs.SyncDir(p.dir))
 }
 
 // loadSnapshot fills the table from a snapshot, and reports false if the file is not a valid one.

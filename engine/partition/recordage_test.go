@@ -8,7 +8,7 @@ import (
 	"kaenlog/engine/codec"
 	"kaenlog/engine/internal/storage/logtest"
 	"kaenlog/engine/partition"
-	"kaenlog/engine/vfs"
+	"kaenlog/engine/vfs/vfstest"
 )
 
 func TestRetentionKeepsYoungRecordsBehindAStoredHeaderThatIsWrong(t *testing.T) {
@@ -23,7 +23,8 @@ func TestRetentionKeepsYoungRecordsBehindAStoredHeaderThatIsWrong(t *testing.T) 
 		"compressed":        logtest.Compress("snappy", stamped(5000, 1000, 0)),
 		"far in the future": stamped(5000, 1e15, -1),
 	} {
-		fsys, err := vfs.NewMemory()
+		var err error
+		fsys := vfstest.Memory()
 		nowMs := int64(5100)
 		var p *partition.Partition
 		for _, records := range [][]byte{stamped(1000, 1000, 1000), stored, nil} {
@@ -41,6 +42,13 @@ func TestRetentionKeepsYoungRecordsBehindAStoredHeaderThatIsWrong(t *testing.T) 
 		if err != nil {
 			t.Fatal(err)
 		}
+		fsys.FailIf(false, func(_ int, c vfstest.Call) error {
+			return map[string]error{"readat": vfstest.ErrInjected}[c.Op]
+		})
+		if err := p.Retain(partition.Retention{Ms: 100, Bytes: -1}); err == nil || p.Start() != 0 {
+			t.Errorf("%s, unreadable: the log starts at %d, %v", story, p.Start(), err)
+		}
+		fsys.FailIf(false, nil)
 		for _, start := range []int64{0, 4} {
 			if err := p.Retain(partition.Retention{Ms: 100, Bytes: -1}); err != nil || p.Start() != start {
 				t.Errorf("%s, at %d: the log starts at %d, %v", story, nowMs, p.Start(), err)

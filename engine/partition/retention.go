@@ -49,7 +49,8 @@ func (p *Partition) AdvanceLogStart(offset int64) error {
 // the active segment is due, the log rolls first. Producers stay known.
 //
 // Durability: each deletion is durable before the next, so a crash leaves a suffix of the log.
-// Errors: damage in a segment whose age is needed; an I/O error, which stops the partition.
+// Errors: damage in a segment whose age is needed; an I/O error, which stops the partition unless
+// it is a full disk or a lack of file descriptors.
 // Concurrency: beside producers and readers. A reader that is too late gets OFFSET_OUT_OF_RANGE.
 // Source: UnifiedLog.deleteOldSegments, 4.1.0.
 //
@@ -65,6 +66,7 @@ func (p *Partition) Retain(r Retention) error {
 	for _, rule := range []string{byLogStart, bySize, byTime} {
 		deleted, err := p.deleteWhile(rule, r, spans)
 		if err != nil {
+			p.logStartMoved() // it may have, before the error
 			return err
 		}
 		if deleted {
@@ -97,7 +99,7 @@ func (p *Partition) deleteWhile(rule string, r Retention,
 		}
 		due, err := p.breaches(rule, r, s, logBytes)
 		if err == nil && due && rule == byTime {
-			due = !p.holdsYoungRecord(s, r.Ms)
+			due, err = p.recordsExpired(s, r.Ms)
 		}
 		if err == nil && due {
 			err = p.change(func() error { return p.deleteOldest(s, active, rule) })

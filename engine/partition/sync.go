@@ -22,6 +22,9 @@ type syncer struct {
 
 	durable atomic.Int64 // offsets below are durable; changed under mu
 
+	// waiters is not global, since a channel belongs to the testing/synctest bubble that made it.
+	waiters sync.Pool
+
 	mu      sync.Mutex
 	running bool // somebody leads, or was told to
 	waiting []*waiter
@@ -39,14 +42,13 @@ type waiter struct {
 	woken chan bool // true: to lead
 }
 
-var waiters = sync.Pool{New: func() any { return &waiter{woken: make(chan bool, 1)} }}
-
 // idleYields is how many yields in a row may bring nobody before the leader goes alone.
 const idleYields = 256
 
 func newSyncer(log *segment.Log, appending sync.Locker, emit func(trace.Event),
 	stop func(error)) *syncer {
-	return &syncer{log: log, appending: appending, emit: emit, stop: stop}
+	return &syncer{log: log, appending: appending, emit: emit, stop: stop,
+		waiters: sync.Pool{New: func() any { return &waiter{woken: make(chan bool, 1)} }}}
 }
 
 // reset says that everything below end is durable, as after opening.
@@ -70,8 +72,8 @@ func (s *syncer) wait(end int64) error {
 		defer s.mu.Unlock()
 		return s.err
 	}
-	w := waiters.Get().(*waiter)
-	defer waiters.Put(w)
+	w := s.waiters.Get().(*waiter)
+	defer s.waiters.Put(w)
 	w.end, w.err, w.leads = end, nil, !s.running
 	s.waiting = append(s.waiting, w)
 	if s.running {

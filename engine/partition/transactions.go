@@ -1,7 +1,6 @@
 package partition
 
 import (
-	"errors"
 	"strconv"
 
 	"kaenlog/engine/batch"
@@ -165,8 +164,8 @@ func (p *Partition) writeTransactional(b batch.Batch) error {
 		return err
 	}
 	if p.txns.observe(b) && err == nil {
-		// On a full disk the entry waits in memory, and no snapshot is taken until it is saved.
-		if err := p.txns.aborted.WriteLast(p.log.ActiveBase()); err != nil && !oserr.DiskFull(err) {
+		// After a transient error the entry waits in memory, and no snapshot is taken until it is saved.
+		if err := p.txns.aborted.WriteLast(p.log.ActiveBase()); err != nil && !oserr.Transient(err) {
 			return segment.ErrWrite.WithCause(err)
 		}
 	}
@@ -179,7 +178,7 @@ func (p *Partition) writeTransactional(b batch.Batch) error {
 
 // saveAborted makes the .txnindex files durable, and match the segments. p.mu is held.
 //
-// Errors: segment.ErrDiskFull, after which it can be called again; segment.ErrWrite.
+// Errors: a transient one, after which it can be called again; segment.ErrWrite.
 func (p *Partition) saveAborted() error {
 	if p.txns.aborted.Empty() {
 		return nil
@@ -187,16 +186,18 @@ func (p *Partition) saveAborted() error {
 	switch err := p.txns.aborted.Save(p.log.Segments()); {
 	case err == nil:
 		return nil
+	case !oserr.Transient(err):
+		return segment.ErrWrite.WithCause(err)
 	case oserr.DiskFull(err):
 		return segment.ErrDiskFull.WithCause(err)
 	default:
-		return segment.ErrWrite.WithCause(err)
+		return err
 	}
 }
 
-// tidyAborted is saveAborted where the files may wait for space.
+// tidyAborted is saveAborted where the files may wait until a transient error has passed.
 func (p *Partition) tidyAborted() error {
-	if err := p.saveAborted(); !errors.Is(err, segment.ErrDiskFull) {
+	if err := p.saveAborted(); !oserr.Transient(err) {
 		return err
 	}
 	return nil

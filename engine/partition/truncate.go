@@ -82,11 +82,11 @@ func (p *Partition) change(apply func() error) error {
 	if p.stopped != nil {
 		return p.stopped
 	}
-	err := p.log.Writable()
+	err := p.log.Retry()
 	if err == nil {
 		err = apply()
-		p.stopIfWriteFailed(err)
 	}
+	p.stopIfWriteFailed(err)
 	return err
 }
 

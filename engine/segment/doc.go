@@ -130,8 +130,14 @@
 //	C3  The old logs are renamed to .log.deleted. Then the swap is renamed to BASE.log.
 //	C4  The .deleted files are removed, and then the marker.
 //
+// A full disk or a lack of file descriptors does not break the log, unless a sync reports it:
+//
+//	E1  the interrupted change is finished (D1, C2 to C4) or rolled back (W7, R2, C1) before any
+//	    other, so a crash meanwhile finds a state from above. See Retry.
+//
 // Package crashfs enumerates all of this in operations_test.go, matrix_test.go and
-// cleaning_test.go, through the broker. txnlog_test.go does the same for the .txnindex files.
+// cleaning_test.go, through the broker. txnlog_test.go does the same for the .txnindex files,
+// and outage_test.go for E1.
 //
 // Source: LogSegment, OffsetIndex and TimeIndex under
 // storage/src/main/java/org/apache/kafka/storage/internals/log/, 4.1.0.

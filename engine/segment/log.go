@@ -30,6 +30,8 @@ type Log struct {
 	readOnly bool
 	unlock   *func() // nil if read-only; a pointer keeps Log comparable
 
+	unfinished *func() error // see Retry; belongs to the writer
+
 	// files is shared by a read for as long as it runs. Removing, replacing or cutting a segment
 	// takes it exclusively, before mu: an open file cannot be removed or renamed.
 	files sync.RWMutex
@@ -98,11 +100,12 @@ func (l *Log) active() *segment { return l.segs[len(l.segs)-1] }
 // validated.
 //
 // Durability: none before Sync, but a roll syncs the segment that it leaves.
-// Errors: ErrTooLarge, ErrOffsetOrder, ErrTornTail, ErrDiskFull, ErrBroken, ErrClosed: nothing was
-// written. ErrWrite: the file may end in a part of the batch; the log takes no more.
+// Errors: ErrTooLarge, ErrOffsetOrder, ErrTornTail, ErrDiskFull, ErrBroken, ErrClosed, or a lack of
+// file descriptors: nothing was written. ErrWrite: the file may end in a part of the batch; the log
+// takes no more.
 // Source: LogSegment.append and LogSegment.shouldRoll, 4.1.0.
 func (l *Log) Append(b batch.Batch, nowMs int64) error {
-	if err := l.Writable(); err != nil {
+	if err := l.Retry(); err != nil {
 		return err
 	}
 	if b.Size() > l.limits().SegmentBytes {
@@ -118,7 +121,7 @@ func (l *Log) Append(b batch.Batch, nowMs int64) error {
 			strconv.FormatInt(first, 10), "at least "+strconv.FormatInt(l.end, 10))
 	}
 	if l.shouldRoll(b, nowMs) {
-		if err := l.rollOrBreak(b.BaseOffset()); err != nil {
+		if err := l.roll(b.BaseOffset()); err != nil {
 			return err
 		}
 	}
@@ -131,8 +134,8 @@ func (l *Log) write(b batch.Batch, nowMs int64) error {
 		return l.breakBy(err)
 	}
 	if n, err := s.log.Append(b); err != nil {
-		if oserr.DiskFull(err) && s.log.Truncate(s.size) == nil { // W7
-			return ErrDiskFull.WithCause(err)
+		if oserr.Transient(err) { // W7
+			return l.undo(err, func() error { return s.log.Truncate(s.size) })
 		}
 		return l.breakBy(fmt.Errorf("%d of %d bytes written to %s: %w",
 			n, len(b), s.name(LogSuffix), err))
@@ -187,27 +190,45 @@ func (l *Log) isOld(s *segment, b batch.Batch, nowMs int64) bool {
 // Roll starts a new segment at the log end offset, unless the active one is empty.
 //
 // Durability: the old segment and the new one's name are durable when it returns.
-// Errors: those of Writable and ErrDiskFull, with nothing changed; ErrWrite, after which the log
-// takes no more.
+// Errors: those of Writable, ErrDiskFull and a lack of file descriptors, with nothing changed;
+// ErrWrite, after which the log takes no more.
 func (l *Log) Roll() error {
-	if err := l.Writable(); err != nil || l.active().size == 0 {
+	if err := l.Retry(); err != nil || l.active().size == 0 {
 		return err
 	}
-	return l.rollOrBreak(l.end)
-}
-
-func (l *Log) rollOrBreak(base int64) error {
-	err := l.roll(base)
-	if err == nil || errors.Is(err, ErrDiskFull) {
-		return err
-	}
-	return l.breakBy(err)
+	return l.roll(l.end)
 }
 
 // roll makes a new active segment. The old one is durable before the new one exists, so a
 // torn batch can only be in the last segment (I1, R1 to R4).
 func (l *Log) roll(base int64) error {
 	old := l.active()
+	if err := l.seal(old); err != nil {
+		return l.breakBy(err)
+	}
+	s, err := createSegment(l.fs, l.dir, base, *l.limits())
+	if err != nil {
+		return l.breakUnlessTransient(err)
+	}
+	if err := l.syncDir(); oserr.Transient(err) {
+		// Durably: if a crash brought it back, it would hide the old segment's later batches.
+		return l.undo(err, func() error { return l.removeSegment(s) })
+	} else if err != nil {
+		return l.breakBy(takenBack(err, s.discard()))
+	}
+	l.mu.Lock()
+	old.next, old.sealed = base, sealed{old.size, old.idx.maxTimestamp, true}
+	l.segs = append(l.segs, s)
+	l.mu.Unlock()
+	if err := old.leave(); err != nil {
+		return l.breakUnlessTransient(err)
+	}
+	l.cfg.emit(trace.Rolled{Base: base})
+	return nil
+}
+
+// seal completes the active segment's indexes, and syncs its log.
+func (l *Log) seal(old *segment) error {
 	if err := old.mendIndexes(); err != nil {
 		return err
 	}
@@ -215,28 +236,10 @@ func (l *Log) roll(base int64) error {
 	old.idx.noteTime()
 	l.mu.Unlock()
 	// Before the new segment exists: after a kill, nothing completes an older one's indexes.
-	if err := old.deferIndexesIfFull(old.fileIndexes()); err != nil {
+	if err := old.deferIndexes(old.fileIndexes()); err != nil {
 		return err
 	}
-	if err := l.syncLog(old, mark{old.size, l.end}); err != nil {
-		return err
-	}
-	s, err := createSegment(l.fs, l.dir, base, *l.limits())
-	if err != nil {
-		return err
-	}
-	if err := l.syncDir(); err != nil {
-		return takenBack(err, s.discard())
-	}
-	l.mu.Lock()
-	old.next, old.sealed = base, sealed{old.size, old.idx.maxTimestamp, true}
-	l.segs = append(l.segs, s)
-	l.mu.Unlock()
-	if err := old.leave(); err != nil {
-		return err
-	}
-	l.cfg.emit(trace.Rolled{Base: base})
-	return nil
+	return l.syncLog(old, mark{old.size, l.end})
 }
 
 // SyncTarget is a moment of the log: syncing its file makes every offset below End
@@ -350,7 +353,7 @@ func (l *Log) withdraw() error {
 	l.cfg.emit(trace.Truncated{File: s.label, From: s.size, To: synced.size})
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	s.size, l.end = synced.size, synced.end
+	s.size, l.end = synced.size, max(synced.end, s.base) // no sync may have set the mark yet
 	return nil
 }
 
@@ -378,7 +381,7 @@ func (l *Log) syncDir() error {
 	if l.fs.Durable() {
 		if err := l.fs.SyncDir(l.dir); err != nil {
 			l.cfg.emit(trace.SyncFailed{File: l.dirLabel(), Reason: err.Error()})
-			return fmt.Errorf("syncing directory %s: %w", l.dir, err)
+			return fmt.Errorf("syncing directory %s: %w", l.dir, oserr.FromSync(err))
 		}
 	}
 	l.cfg.emit(trace.Synced{File: l.dirLabel(), UpTo: -1, Shared: 1})

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
@@ -81,7 +82,9 @@ func (l *Log) load(observe func(batch.Batch)) error {
 	}
 	if len(found) == 0 {
 		s, err := createSegment(l.fs, l.dir, 0, l.cfg)
-		if err != nil {
+		if oserr.DiskFull(err) {
+			return ErrDiskFull.WithCause(err)
+		} else if err != nil {
 			return err
 		}
 		l.segs = []*segment{s}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/trace"
 )
 
@@ -23,10 +24,10 @@ func (l *Log) AdvanceStart(offset int64) {
 // DeleteOldest removes the oldest segment, unless it is the active one. reason goes into the trace.
 //
 // Durability: the removal is durable when it returns (D1).
-// Errors: those of Writable, with nothing changed; ErrWrite, after which the log takes no more.
+// Errors: as Roll, but the segment may be gone for readers already; Retry then removes its files.
 // Concurrency: by the writer, as Append. It waits for the reads in progress.
 func (l *Log) DeleteOldest(reason string) error {
-	if err := l.Writable(); err != nil || len(l.segs) == 1 {
+	if err := l.Retry(); err != nil || len(l.segs) == 1 {
 		return err
 	}
 	s := l.segs[0]
@@ -35,10 +36,7 @@ func (l *Log) DeleteOldest(reason string) error {
 	l.segs[0], l.segs = nil, l.segs[1:]
 	l.mu.Unlock()
 	l.files.Unlock()
-	if err := l.remove(s, l.span(s).Size, reason); err != nil {
-		return l.breakBy(err)
-	}
-	return nil
+	return l.complete(func() error { return l.remove(s, l.span(s).Size, reason) })
 }
 
 // TruncateTo removes the batches that end at or above offset. The log then ends after the last
@@ -50,7 +48,7 @@ func (l *Log) DeleteOldest(reason string) error {
 // Concurrency: by the writer, while no sync runs. It waits for the reads in progress.
 // Source: LocalLog.truncateTo and LogSegment.truncateTo, 4.1.0.
 func (l *Log) TruncateTo(offset int64) error {
-	if err := l.Writable(); err != nil || offset >= l.end {
+	if err := l.Retry(); err != nil || offset >= l.end {
 		return err
 	}
 	l.files.Lock()
@@ -65,7 +63,7 @@ func (l *Log) TruncateTo(offset int64) error {
 // Concurrency: as TruncateTo.
 // Source: LocalLog.truncateFullyAndStartAt, 4.1.0.
 func (l *Log) ResetTo(offset int64) error {
-	if err := l.Writable(); err != nil {
+	if err := l.Retry(); err != nil {
 		return err
 	}
 	l.files.Lock()
@@ -181,18 +179,24 @@ func (l *Log) rebase(base int64) error {
 	return s.mendIndexes()
 }
 
-// remove durably removes the files of a segment that is no longer in the list.
+// remove is removeSegment with an event in the trace.
 func (l *Log) remove(s *segment, size int64, reason string) error {
+	err := l.removeSegment(s)
+	if err == nil {
+		l.cfg.emit(trace.SegmentDeleted{File: l.cfg.segmentLabel(s.base), Base: s.base, Size: size,
+			Reason: reason})
+	}
+	return err
+}
+
+// removeSegment durably removes the files of a segment that is not in the list.
+func (l *Log) removeSegment(s *segment) error {
 	err := s.close()
 	if err == nil {
 		err = l.removeFiles(s.name(IndexSuffix), s.name(TimeIndexSuffix), s.name(LogSuffix))
 	}
 	if err == nil {
 		err = l.syncNames()
-	}
-	if err == nil {
-		l.cfg.emit(trace.SegmentDeleted{File: l.cfg.segmentLabel(s.base), Base: s.base, Size: size,
-			Reason: reason})
 	}
 	return err
 }
@@ -209,8 +213,9 @@ func (l *Log) removeFiles(names ...string) error {
 
 // syncNames syncs the directory after a removal or a rename, which a failure cannot undo (A7).
 func (l *Log) syncNames() error {
-	if err := l.syncDir(); err != nil {
+	err := l.syncDir()
+	if err != nil && !oserr.Transient(err) {
 		return takenBack(err, errNameChanged)
 	}
-	return nil
+	return err
 }

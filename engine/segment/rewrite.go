@@ -1,6 +1,7 @@
 package segment
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"math"
@@ -73,6 +74,7 @@ func (s *segment) scan(visit func(batch.Batch) error) error {
 // Durability: a crash leaves all of the old segments or the new one (C1 to C4).
 // Errors: those of Scan, of filter and of writing the new file, with nothing changed; those of
 // Writable; ErrWrite, after which the log takes no more, and Open finishes or discards the swap.
+// After ErrDiskFull or a lack of file descriptors, Retry must succeed before the next Scan.
 // Concurrency: as LargestTimestamp. The swap waits for the reads in progress, and blocks new ones.
 // Source: Cleaner.cleanSegments, 4.1.0.
 func (l *Log) Rewrite(base, end int64, filter func(batch.Batch) (batch.Batch, error),
@@ -91,13 +93,14 @@ func (l *Log) Rewrite(base, end int64, filter func(batch.Batch) (batch.Batch, er
 	err := w.write(filter, old[len(old)-1])
 	if err == nil {
 		err = asWriter(func() error {
-			if err := l.Writable(); err != nil {
+			if err := l.Retry(); err != nil {
 				return err
 			}
-			if err := w.run(); err != nil {
-				return l.breakBy(err)
+			err := l.complete(w.run)
+			if l.unfinished != nil && !w.committed { // the copy may be what fills the disk
+				return cmp.Or(l.complete(w.abandon), err)
 			}
-			return nil
+			return err
 		})
 	}
 	if err != nil {
@@ -162,8 +165,13 @@ func (w *swap) add(b batch.Batch) error {
 
 // install puts the new segment into the list, in place of the old ones. Nobody is reading.
 func (w *swap) install() {
+	if w.installed != nil {
+		w.installed.swapped = !w.renamed
+		return
+	}
 	s := &segment{fs: w.l.fs, dir: w.l.dir, base: w.base, next: w.end, older: true, left: true,
-		sealed: sealed{w.size, w.idx.maxTimestamp, true}}
+		sealed: sealed{w.size, w.idx.maxTimestamp, true}, swapped: !w.renamed}
+	w.installed = s
 	w.l.mu.Lock()
 	defer w.l.mu.Unlock()
 	from := segmentOf(w.l.segs, w.base)

@@ -62,7 +62,7 @@ func (s *segment) sync(upTo mark) error {
 	s.syncMu.Lock()
 	defer s.syncMu.Unlock()
 	if s.syncErr == nil && !s.left {
-		s.syncErr = s.log.Sync()
+		s.syncErr = oserr.FromSync(s.log.Sync())
 		if s.syncErr == nil && upTo.size > s.synced.size {
 			s.synced = upTo
 		}
@@ -114,9 +114,7 @@ func createSegment(fsys vfs.FS, dir string, base int64, cfg Config) (*segment, e
 	s := &segment{fs: fsys, dir: dir, base: base, label: cfg.segmentLabel(base), next: -1,
 		idx: newIndexes(base, cfg.IndexIntervalBytes)}
 	var err error
-	if s.log, err = fsys.Create(s.name(LogSuffix)); oserr.DiskFull(err) {
-		return nil, ErrDiskFull.WithCause(err)
-	} else if err != nil {
+	if s.log, err = fsys.Create(s.name(LogSuffix)); err != nil {
 		return nil, err
 	}
 	if err := s.mendIndexes(); err != nil {
@@ -145,12 +143,12 @@ func (s *segment) mendIndexes() error {
 	}
 	index, err := mendFile(s.fs, s.name(IndexSuffix), s.idx.appendOffsets(nil, 0))
 	if err != nil {
-		return s.deferIndexesIfFull(err)
+		return s.deferIndexes(err)
 	}
 	timeIndex, err := mendFile(s.fs, s.name(TimeIndexSuffix), s.idx.appendTimes(nil, 0))
 	if err != nil {
 		index.Close()
-		return s.deferIndexesIfFull(err)
+		return s.deferIndexes(err)
 	}
 	s.index, s.timeIndex = index, timeIndex
 	s.idx.filed = &entryCount{len(s.idx.offsets), len(s.idx.times)}
@@ -165,13 +163,13 @@ func (s *segment) appendIndexes(offsets int) error {
 		s.size-int64(x.offsets[x.filed.offsets].pos) < indexBlock*x.interval {
 		return nil
 	}
-	return s.deferIndexesIfFull(s.fileIndexes())
+	return s.deferIndexes(s.fileIndexes())
 }
 
-// deferIndexesIfFull returns err, unless it says that the disk is full. Then the index files lag
-// until mendIndexes finds space: they are hints, and retention must be able to roll without them.
-func (s *segment) deferIndexesIfFull(err error) error {
-	if !oserr.DiskFull(err) {
+// deferIndexes returns err, unless it is transient. Then the index files lag until
+// mendIndexes succeeds: they are hints, and retention must be able to roll without them.
+func (s *segment) deferIndexes(err error) error {
+	if !oserr.Transient(err) {
 		return err
 	}
 	s.idx.filed = nil
@@ -208,15 +206,14 @@ func (s *segment) closeIndexes() error {
 		return nil
 	}
 	err := s.fileIndexes()
-	if oserr.DiskFull(err) {
-		err = nil // the next opening rebuilds them
-	}
 	for _, f := range []vfs.File{s.index, s.timeIndex} {
 		if ferr := f.Close(); err == nil {
 			err = ferr
 		}
 	}
-	s.index, s.timeIndex = nil, nil
+	if s.index, s.timeIndex = nil, nil; oserr.Transient(err) {
+		return nil // the next opening rebuilds them
+	}
 	return err
 }
 

@@ -34,6 +34,10 @@ type swap struct {
 	size      int64    // of the new segment
 	old       []int64  // the bases of the segments that it replaces
 	idx       *indexes // of the new segment
+
+	// How far it has come, since run is repeated after a transient error.
+	committed, renamed bool
+	installed          *segment
 }
 
 func (w *swap) name(suffix string) string { return w.l.nameAt(w.base, suffix) }
@@ -77,6 +81,9 @@ func (w *swap) step(name string, change func() error) error {
 }
 
 func (w *swap) createMarker() error {
+	if w.committed {
+		return nil
+	}
 	f, err := w.l.fs.Create(w.marker())
 	if err != nil {
 		return err
@@ -84,7 +91,22 @@ func (w *swap) createMarker() error {
 	return f.Close()
 }
 
-func (w *swap) commit() error { return w.l.fs.Rename(w.name(cleanedSuffix), w.name(swapSuffix)) }
+func (w *swap) commit() (err error) {
+	if !w.committed {
+		err = w.l.fs.Rename(w.name(cleanedSuffix), w.name(swapSuffix))
+		w.committed = err == nil
+	}
+	return err
+}
+
+// abandon durably removes the marker of a swap that was not committed. It would give a later swap
+// the wrong end.
+func (w *swap) abandon() error {
+	if err := w.l.removeFiles(w.marker()); err != nil {
+		return err
+	}
+	return w.l.syncNames()
+}
 
 // switchReaders replaces the old segments while nobody reads.
 func (w *swap) switchReaders() error {
@@ -94,14 +116,15 @@ func (w *swap) switchReaders() error {
 	if err == nil {
 		err = w.rename()
 	}
-	if err == nil {
-		w.install()
-	}
+	w.install() // also after an error, since the old files may be gone
 	return err
 }
 
 // retireOld renames the old logs to .deleted, and removes their indexes.
 func (w *swap) retireOld() error {
+	if w.renamed { // the new segment has the name of the first old one
+		return nil
+	}
 	for _, base := range w.old {
 		err := w.l.fs.Rename(w.l.nameAt(base, LogSuffix), w.l.nameAt(base, deletedSuffix))
 		if err == nil || errors.Is(err, fs.ErrNotExist) { // renamed before a crash
@@ -122,8 +145,9 @@ func (w *swap) rename() error {
 	if err == nil {
 		err = s.closeIndexes()
 	}
-	if err == nil {
+	if err == nil && !w.renamed {
 		err = w.l.fs.Rename(w.name(swapSuffix), w.name(LogSuffix))
+		w.renamed = err == nil
 	}
 	if err == nil {
 		err = w.l.syncNames()

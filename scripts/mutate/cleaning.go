@@ -5,7 +5,7 @@ var cleaningMutations = []mutation{
 	{
 		name: "no sync of the directory after a removal or a rename",
 		edits: []edit{{"engine/segment/remove.go",
-			"\tif err := l.syncDir(); err != nil {\n", "\tif err := error(nil); err != nil {\n"}},
+			"\terr := l.syncDir()\n", "\terr := error(nil)\n"}},
 		packages: powerCuts,
 		run:      "Cleaning",
 	},

@@ -37,7 +37,7 @@ var syncMutations = []mutation{
 	},
 	{
 		name:     "the removal of a topic that could not be created is not synced",
-		edits:    []edit{{topicsFile, "\t_ = b.cfg.FS.SyncDir(b.cfg.Dir)\n", ""}},
+		edits:    []edit{{topicsFile, "\tb.syncRemovals(b.cfg.Dir)\n", ""}},
 		packages: powerCuts,
 		run:      "DataRoot",
 	},
@@ -51,23 +51,34 @@ var syncMutations = []mutation{
 	{
 		name: "the removal of a deleted topic's directories is not synced",
 		edits: []edit{{deleteFile,
-			"\t\terr = b.cfg.FS.SyncDir(b.cfg.Dir)\n", "\t\terr = nil\n"}},
+			"\t\terr = b.syncDir(b.cfg.Dir)\n", "\t\terr = nil\n"}},
 		packages: powerCuts,
 		run:      "AChangeToATopic",
 	},
 	{
 		name: "no sync of the segment that a roll leaves",
 		edits: []edit{{logFile,
-			"\tif err := l.syncLog(old, mark{old.size, l.end}); err != nil {\n",
-			"\tif err := error(nil); err != nil {\n"}},
+			"\treturn l.syncLog(old, mark{old.size, l.end})\n", "\treturn nil\n"}},
 		packages: powerCuts,
 		run:      "EveryCrash/^R:_a_roll_behind",
 	},
 	{
+		name:     "the rollback of a roll is not synced after an outage",
+		edits:    []edit{{logFile, "return l.removeSegment(s) })", "return s.discard() })"}},
+		packages: powerCuts,
+		run:      "Outage/no_descriptors",
+	},
+	{
+		name:     "a change that an outage has interrupted is forgotten",
+		edits:    []edit{{"engine/segment/retry.go", "l.unfinished = &change", "l.unfinished = nil"}},
+		packages: powerCuts,
+		run:      "Outage/no_descriptors",
+	},
+	{
 		name: "no sync of the directory after a roll",
 		edits: []edit{{logFile,
-			"\tif err := l.syncDir(); err != nil {\n\t\treturn takenBack(",
-			"\tif err := error(nil); err != nil {\n\t\treturn takenBack("}},
+			"\tif err := l.syncDir(); oserr.",
+			"\tif err := error(nil); oserr."}},
 		packages: powerCuts,
 	},
 	{
@@ -183,7 +194,7 @@ var syncMutations = []mutation{
 	{
 		name: "the removal of a snapshot is not synced",
 		edits: []edit{{"engine/partition/producers.go",
-			"\treturn p.fs.SyncDir(p.dir)\n", "\treturn nil\n"}},
+			"\treturn oserr.FromSync(p.fs.SyncDir(p.dir))\n", "\treturn nil\n"}},
 		packages: powerCuts,
 		run:      "ASnapshot",
 	},

@@ -32,7 +32,7 @@ var transactionMutations = []mutation{
 	{
 		name: "a snapshot is written before the transaction index is synced",
 		edits: []edit{{"engine/partition/producers.go",
-			"if err := p.saveAborted(); errors.Is(", "if err := error(nil); errors.Is("}},
+			"if err := p.saveAborted(); oserr.", "if err := error(nil); oserr."}},
 		packages: powerCuts,
 		run:      "Marker|Txn",
 	},

@@ -14,6 +14,7 @@
 //	autocreate.go, placement.go        which requests may create a topic, and with which replicas
 //	clean.go, logstart.go              retention and compaction; DeleteRecords
 //	root.go, recover.go, cleanstop.go  a data root that outlives the process
+//	retry.go, damage.go                what follows a transient error, and a damaged batch
 //	groups.go, transactions.go         the two coordinators
 //	coordinators.go                    their start and their timer
 //	runner.go, statelog.go             how each runs its state machine; its log
@@ -87,6 +88,7 @@ type Broker struct {
 	waiting delay.Queue
 
 	flushTimer, coordinatorTimer timer
+	retries                      retries
 
 	// The coordinators are nil until they are used.
 	groups       atomic.Pointer[Coordinator]
@@ -195,6 +197,7 @@ func (b *Broker) NextDeadline() (ms int64, ok bool) { return b.waiting.NextDeadl
 // Close syncs and closes all partitions. Waiting requests get no response. After OpenRoot it also
 // records the clean stop, and unlocks the data root.
 func (b *Broker) Close() (err error) {
+	b.cancelRetries()
 	b.mu.Lock()
 	open := b.partitions
 	b.partitions = nil // a second call records nothing: the root may be another broker's by then

@@ -39,9 +39,10 @@ func (b *Broker) Clean(report func(Cleaned)) {
 	cleaned := false
 	for _, p := range b.Partitions() {
 		if s := p.Topic.Settings(); s.Deletes && s.LimitsRetention() || s.Compacts ||
-			p.hasSegmentBelowStart() {
-			report(p.clean())
-			cleaned = true
+			p.hasSegmentBelowStart() || p.cleanFailed {
+			c := p.clean()
+			cleaned, p.cleanFailed = true, c.Err != nil
+			report(c)
 		}
 	}
 	if cleaned { // or nothing was freed, and a full log stays full
@@ -69,7 +70,7 @@ func (b *Broker) recountLogBytes() {
 
 func (p *Partition) clean() Cleaned {
 	c := Cleaned{Name: p.Name(), OldStart: p.Log.Start()}
-	if p.Topic.Settings().Deletes || p.hasSegmentBelowStart() {
+	if p.Topic.Settings().Deletes || p.hasSegmentBelowStart() || p.cleanFailed {
 		c.Err = p.Retain()
 		p.withdrawLost() // by the sync of a roll
 	}

@@ -163,7 +163,7 @@ func (b *Broker) startCoordinator(t *meta.Topic) (err error) {
 		err = b.startTransactions(t, txn.Config{Settings: cluster.Settings.Txns,
 			NewProducerID: b.InitProducerID, Exists: exists})
 	} else if err = b.startGroups(t, exists); err == nil {
-		_ = b.dropDeletedOffsets() // a crash may have interrupted it; createTopic tries again
+		b.untilDone("offsets", b.dropDeletedOffsets) // a crash may have interrupted it
 	}
 	if err != nil {
 		return fmt.Errorf("reading %s: %w", t.Name, err)
@@ -203,12 +203,12 @@ func (b *Broker) ListTransactions() ([]txn.Description, error) {
 	return c.List()
 }
 
-// PollCoordinators acts on the timeouts of groups and transactions. Call it again after waitMs,
-// which is math.MaxInt64 if there are none, or when sooner receives.
+// PollCoordinators acts on the timeouts of groups and transactions, and retries what an error has
+// interrupted. Call it again after waitMs, which may be math.MaxInt64, or when sooner receives.
 //
 // Concurrency: beside requests and Close.
 func (b *Broker) PollCoordinators() (waitMs int64, sooner <-chan struct{}) {
-	if waitMs = b.pollCoordinators(); waitMs != math.MaxInt64 {
+	if waitMs = min(b.pollRetries(), b.pollCoordinators()); waitMs != math.MaxInt64 {
 		waitMs = max(waitMs-b.cfg.NowMs(), 0)
 	}
 	b.waiting.Poll(b.cfg.NowMs()) // a marker may have let readers go on

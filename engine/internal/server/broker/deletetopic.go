@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"slices"
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/partition"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
@@ -42,11 +44,9 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 	} else if meta.IsInternal(t.Name) {
 		return errInternal(t.Name)
 	}
-	// Last, when a full disk has room again. If it fails, createTopic and the next start try again.
-	defer func() { _ = b.dropDeletedOffsets() }()
+	defer b.untilDone("offsets", b.dropDeletedOffsets) // last, when a full disk has room again
 	b.root.idsByName = false
-	marker := kafkafmt.DeletedTopicFile(id)
-	if err := b.createMarker(b.cfg.Dir, marker); err != nil {
+	if err := b.createMarker(b.cfg.Dir, kafkafmt.DeletedTopicFile(id)); err != nil {
 		return fmt.Errorf("deleting the topic %s: %w", t.Name, err)
 	}
 	b.cfg.Metadata.Remove(t)
@@ -56,14 +56,29 @@ func (b *Broker) DeleteTopic(id [16]byte) error {
 		p.committed()
 	}
 	b.recountLogBytes()
-	if err := b.removePartitionDirs(t.Name); err != nil { // no retry: it may be a failed sync
-		b.root.deleted[t.Name] = id
-		b.warn("%v; the next start tries again", err)
-		return nil
-	}
-	b.restoreTopicsFile()
-	b.removeMarker(b.cfg.Dir, marker) // if it stays, no new topic has its id
+	b.root.deleted[t.Name] = id
+	b.untilDone("delete "+t.Name, func() error { return b.finishDeletion(t) })
 	return nil
+}
+
+// finishDeletion does steps 2 and 3.
+func (b *Broker) finishDeletion(t *meta.Topic) error {
+	var dirs []string
+	for _, p := range t.Partitions() {
+		dirs = append(dirs, p.Name())
+	}
+	err := b.removePartitionDirs(t.Name, dirs...)
+	switch {
+	case err == nil:
+		delete(b.root.deleted, t.Name)
+		b.restoreTopicsFile()
+		b.removeMarker(b.cfg.Dir, kafkafmt.DeletedTopicFile(t.ID)) // no new topic has its id
+	case oserr.Transient(err):
+		b.warn("%v; the broker keeps trying", err)
+	default:
+		b.warn("%v; fix the cause, and restart the broker", err)
+	}
+	return err
 }
 
 // createMarker durably creates an empty file, or else leaves none.
@@ -78,11 +93,16 @@ func (b *Broker) createMarker(dir, name string) error {
 	return err
 }
 
-// removeMarker durably removes a file, if it can.
+// removeMarker durably removes a file, as soon as it can.
 func (b *Broker) removeMarker(dir, name string) {
-	if b.cfg.FS.Remove(path.Join(dir, name)) == nil {
-		_ = b.cfg.FS.SyncDir(dir)
-	}
+	file := path.Join(dir, name)
+	b.untilDone("remove "+file, func() error {
+		err := b.cfg.FS.Remove(file)
+		if err == nil {
+			b.syncRemovals(dir)
+		}
+		return err
+	})
 }
 
 // remove stops routing requests to a topic's partitions, and returns them.
@@ -105,15 +125,13 @@ func IsDeleted(err error) bool {
 		errors.Is(err, vfs.ErrClosed)
 }
 
-func (b *Broker) removePartitionDirs(topic string) error {
-	files, err := b.cfg.FS.ReadDir(b.cfg.Dir)
-	for _, f := range files {
-		if name, _, ok := parsePartitionName(f.Name); ok && f.Dir && name == topic && err == nil {
-			err = removeAll(b.cfg.FS, path.Join(b.cfg.Dir, f.Name))
-		}
+// removePartitionDirs durably removes those of a topic's directories that still exist.
+func (b *Broker) removePartitionDirs(topic string, dirs ...string) (err error) {
+	for i := 0; i < len(dirs) && err == nil; i++ {
+		err = removeAll(b.cfg.FS, path.Join(b.cfg.Dir, dirs[i]))
 	}
 	if err == nil {
-		err = b.cfg.FS.SyncDir(b.cfg.Dir)
+		err = b.syncDir(b.cfg.Dir)
 	}
 	if err != nil {
 		return fmt.Errorf("removing the files of the deleted topic %s: %w", topic, err)
@@ -123,6 +141,9 @@ func (b *Broker) removePartitionDirs(topic string) error {
 
 // removeAll removes a directory with all that it holds. It does not follow links.
 func removeAll(fsys vfs.FS, dir string) error {
+	if e, err := fsys.Stat(dir); errors.Is(err, fs.ErrNotExist) || err == nil && !e.Dir {
+		return nil
+	}
 	files, err := fsys.ReadDir(dir)
 	for i := 0; i < len(files) && err == nil; i++ {
 		if name := path.Join(dir, files[i].Name); files[i].Dir {
@@ -161,7 +182,7 @@ func (b *Broker) resumeDeletions(stored map[string]meta.StoredTopic,
 	for _, f := range files {
 		name, _, ok := parsePartitionName(f.Name)
 		if ok && markers[kafkafmt.DeletedTopicFile(cmp.Or(stored[name].ID, meta.TopicID(name, 0)))] {
-			if err := b.removePartitionDirs(name); err != nil {
+			if err := b.removePartitionDirs(name, f.Name); err != nil {
 				return err
 			}
 			delete(counts, name)

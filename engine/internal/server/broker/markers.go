@@ -141,37 +141,47 @@ func (c *TxnCoordinator) finishAll() {
 	}
 }
 
-// finish writes the markers of a prepared transaction, and completes it. Poll tries again those
-// that fail.
-//
-// Durability: a marker is as durable as the record that says that it is written, whatever its own
-// topic's flush settings. Nothing would write it again.
+// finish writes the markers of a prepared transaction, and completes it. Poll tries again what
+// fails.
 func (c *TxnCoordinator) finish(id string, producerID int64) {
-	b := c.broker
-	defer b.lockProducer(producerID).Unlock()
+	defer c.broker.lockProducer(producerID).Unlock()
 	// Only now: under V1, a marker that someone else has written would end the next transaction.
 	markers := c.markersOf(func(*txn.Coordinator) []string { return []string{id} })
 	if len(markers) == 0 || markers[0].Producer.ID != producerID {
 		return
 	}
-	req, written := b.appendMarkers(markers)
+	stored, _ := c.settled.LoadOrStore(id, map[txn.Partition]bool{})
+	settled, count := stored.(map[txn.Partition]bool), len(markers)
+	missing := slices.DeleteFunc(slices.Clone(markers),
+		func(m txn.Marker) bool { return settled[m.Partition] })
+	for i, e := range c.writeDurably(missing) {
+		settled[missing[i].Partition] = c.isSettled(missing[i], e.Err)
+	}
+	markers = slices.DeleteFunc(markers, func(m txn.Marker) bool { return !settled[m.Partition] })
+	if err := c.MarkerWritten(markers...); err != nil || len(markers) < count { // it has warned
+		c.retryAfter(txn.RetryMs)
+		return
+	}
+	c.settled.Delete(id)
+}
+
+// writeDurably appends and publishes markers, and returns each one's outcome.
+//
+// Durability: a marker is as durable as the record that says that it is written, whatever its own
+// topic's flush settings. Nothing would write it again.
+func (c *TxnCoordinator) writeDurably(markers []txn.Marker) []request.Entry {
+	req, written := c.broker.appendMarkers(markers)
 	mustSync := syncsEachBatch(c.log[0].Topic.Settings())
-	settled := markers[:0]
-	for i, m := range markers {
-		e, p := &req.Entries[i], written[i]
+	for i, p := range written {
+		e := &req.Entries[i]
 		if p != nil && mustSync {
 			e.Err = p.flush(e.Last + 1)
 		}
 		if p != nil && e.Err == nil {
 			e.Err = p.commit(e.Last + 1)
 		}
-		if c.isSettled(m, e.Err) {
-			settled = append(settled, m)
-		} else {
-			c.retryAfter(txn.RetryMs)
-		}
 	}
-	_ = c.MarkerWritten(settled...) // it has warned, and will load the decision again
+	return req.Entries
 }
 
 // isSettled reports whether a marker need not be tried again after this outcome.
@@ -185,7 +195,11 @@ func (c *TxnCoordinator) isSettled(m txn.Marker, err error) bool {
 			"find-hanging", m.Partition.Topic, m.Partition.Index, m.ID, err)
 		return true
 	}
-	return false // the partition has stopped, and has told its producers why
+	if !IsDeleted(err) {
+		c.broker.warn("%s-%d cannot store a transaction's marker, and read_committed waits for it: %v",
+			m.Partition.Topic, m.Partition.Index, err)
+	}
+	return false
 }
 
 // warnOfHangingTransactions reports the open transactions that no marker will end.

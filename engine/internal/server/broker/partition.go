@@ -23,7 +23,8 @@ type Partition struct {
 	broker  *Broker
 	replica *replica.Replica
 
-	flushing flushState
+	flushing    flushState
+	cleanFailed bool // guarded by Broker.cleaning
 
 	// Produce requests wait for the high watermark or the role to change, fetches for any change.
 	producers, consumers delay.Key

@@ -1,12 +1,16 @@
 package broker
 
 import (
+	"errors"
 	"math"
 	"sync"
 	"sync/atomic"
 
 	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/kerr"
+	"kaenlog/engine/partition"
+	"kaenlog/engine/segment"
 )
 
 // ErrNotCoordinator is what a client gets when the coordinator cannot read or write its log. The
@@ -34,7 +38,7 @@ type output struct {
 // runner runs a machine on the log of an internal topic.
 //
 // Errors: any call may get ErrNotCoordinator. The runner then forgets all that is not in its log,
-// as a restart does.
+// as a restart does, and Poll loads the log again after a pause.
 // Durability: no answer depends on a record that is less durable than an acknowledged Produce.
 // Concurrency: it may be called from many goroutines. It holds no lock during a sync, so calls
 // share them.
@@ -45,7 +49,8 @@ type runner struct {
 	load   func() (machine, error) // from the log
 	stuck  string                  // what cannot be done without the log, for a warning
 
-	nextMs atomic.Int64 // the next deadline, so that most Polls need no lock
+	nextMs   atomic.Int64 // the next deadline, so that most Polls need no lock
+	resumeMs atomic.Int64 // after an error, no deadline is earlier than this
 
 	mu      sync.Mutex
 	machine machine       // nil after an error, until the next call loads it
@@ -67,7 +72,7 @@ func (r *runner) run(call func(m machine, nowMs int64)) (_ int64, err error) {
 	r.mu.Lock()
 	if r.machine == nil {
 		if r.machine, err = r.load(); err != nil {
-			r.noteDeadline() // none, until a request tries again
+			r.pause(err)
 			r.mu.Unlock()
 			return -1, r.report(err)
 		}
@@ -77,7 +82,9 @@ func (r *runner) run(call func(m machine, nowMs int64)) (_ int64, err error) {
 	out := m.take()
 	written, err := r.log.append(out.records, nowMs)
 	if err != nil {
-		out.replies = append(out.replies, r.unload(m)...)
+		out.replies = append(out.replies, r.unload(m, err)...)
+	} else if len(out.records) > 0 {
+		r.resumeMs.Store(0)
 	}
 	r.noteDeadline()
 	unsettled, tell := r.log.unsettled(), r.takeTurn(out.tell)
@@ -86,7 +93,7 @@ func (r *runner) run(call func(m machine, nowMs int64)) (_ int64, err error) {
 	if err == nil {
 		if err = unsettled.settle(); err != nil {
 			r.mu.Lock()
-			out.replies = append(out.replies, r.unload(m)...)
+			out.replies = append(out.replies, r.unload(m, err)...)
 			r.mu.Unlock()
 		}
 	}
@@ -121,12 +128,27 @@ func (r *runner) takeTurn(tell func()) func(happened bool) {
 }
 
 // unload drops a machine that is ahead of the log, and returns the requests that wait in it.
-func (r *runner) unload(m machine) []group.Reply {
+func (r *runner) unload(m machine, cause error) []group.Reply {
 	if r.machine != m { // another request has met the same error
 		return nil
 	}
 	r.machine = nil
+	r.pause(cause)
 	return m.abandon()
+}
+
+// stoppedRetryMs is the pause after an error that has stopped a partition of the log. Each try
+// reads the whole log, and can only help the other partitions.
+const stoppedRetryMs = 60_000
+
+// pause postpones the next Poll. A deadline whose record cannot be written would stay due.
+func (r *runner) pause(cause error) {
+	waitMs := int64(txn.RetryMs)
+	if errors.Is(cause, partition.ErrStopped) {
+		waitMs = stoppedRetryMs
+	}
+	r.resumeMs.Store(r.broker.cfg.NowMs() + waitMs)
+	r.noteDeadline()
 }
 
 // report warns of an error of the log, and returns the one for the client.
@@ -135,7 +157,11 @@ func (r *runner) report(err error) error {
 		return nil
 	}
 	if !IsDeleted(err) { // the broker is stopping
-		r.broker.warn("%s: %v; %s until that is fixed", r.log[0].Topic.Name, err, r.stuck)
+		until := "that is fixed"
+		if errors.Is(err, partition.ErrStopped) || errors.Is(err, segment.ErrWrite) {
+			until += " and the broker is restarted"
+		}
+		r.broker.warn("%s: %v; %s until %s", r.log[0].Topic.Name, err, r.stuck, until)
 	}
 	return ErrNotCoordinator.WithCause(err)
 }
@@ -150,9 +176,10 @@ func (r *runner) isDue() bool { return r.nextMs.Load() <= r.broker.cfg.NowMs() }
 
 // noteDeadline publishes the next deadline, and wakes the driver's timer if it has come closer.
 func (r *runner) noteDeadline() {
-	ms := int64(math.MaxInt64)
+	ms := r.resumeMs.Load()
 	if r.machine != nil {
-		ms, _ = r.machine.NextDeadline()
+		due, _ := r.machine.NextDeadline()
+		ms = max(ms, due)
 	}
 	if ms < r.nextMs.Swap(ms) {
 		r.broker.coordinatorTimer.wake()

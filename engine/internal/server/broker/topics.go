@@ -66,8 +66,8 @@ func (b *Broker) createTopic(name string, partitions int64, overrides []meta.Ove
 		return t, err
 	}
 	if _, left := b.root.deleted[name]; left { // the new topic would open the old one's logs
-		return nil, fmt.Errorf("the files of the deleted topic %s could not be removed; "+
-			"fix the cause, and restart the broker", name)
+		return nil, fmt.Errorf("the files of the deleted topic %s could not be removed yet: "+
+			"see the broker's warnings", name)
 	}
 	if err := b.dropDeletedOffsets(); err != nil { // it would inherit them
 		return nil, fmt.Errorf("deleting the offsets of a deleted topic: %w", errors.Unwrap(err))
@@ -174,9 +174,11 @@ func (b *Broker) saveTopics(changed ...meta.StoredTopic) error {
 	return meta.SaveTopics(b.cfg.FS, b.cfg.Dir, append(lines, changed...))
 }
 
-// restoreTopicsFile brings the file into line with the topics in memory. If that fails, a line that
+// restoreTopicsFile brings the file into line with the topics in memory. Until then, a line that
 // has no topic is ignored, and a change that was reported as failed may apply after a restart.
-func (b *Broker) restoreTopicsFile() { _ = b.saveTopics() }
+func (b *Broker) restoreTopicsFile() {
+	b.untilDone("topics", func() error { return b.saveTopics() })
+}
 
 // openTopic opens or creates all partitions of a topic, or none, and adds it to the metadata.
 func (b *Broker) openTopic(t *meta.Topic) error {
@@ -223,5 +225,5 @@ func (b *Broker) removeNewPartition(dir string) {
 		_ = b.cfg.FS.Remove(path.Join(dir, file)) // it may not have been created
 	}
 	// Or a crash could bring it back without the higher partitions, or without the topic's line.
-	_ = b.cfg.FS.SyncDir(b.cfg.Dir)
+	b.syncRemovals(b.cfg.Dir)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"kaenlog/engine/internal/server/group"
@@ -32,15 +33,25 @@ type TxnCoordinator struct {
 
 	// retryMs is when Poll looks for markers that no request is writing, or math.MaxInt64.
 	retryMs atomic.Int64
+
+	// settled holds, by transactional id, the partitions that have its prepared transaction's marker.
+	// The machine forgets them whenever it is loaded again, and each retry would add a marker.
+	settled sync.Map
 }
 
 type txnMachine struct {
 	*txn.Coordinator
 	observe func(txn.Event)
+	settled *sync.Map
 }
 
 func (m *txnMachine) take() (out output) {
 	taken := m.Take()
+	for _, e := range taken.Events {
+		if e.Kind == txn.Prepared { // what is left there is from the transaction before
+			m.settled.Delete(e.Transaction.ID)
+		}
+	}
 	for _, r := range taken.Records {
 		out.records = append(out.records, record{owner: r.ID, key: r.Key, value: r.Value})
 	}
@@ -72,7 +83,7 @@ func (b *Broker) startTransactions(t *meta.Topic, cfg txn.Config) error {
 		}
 		m.Resume(b.cfg.NowMs())
 		c.retryAfter(0)
-		return &txnMachine{m, b.cfg.Transactions.Observe}, nil
+		return &txnMachine{m, b.cfg.Transactions.Observe, &c.settled}, nil
 	}
 	if err := c.start(); err != nil {
 		return err
@@ -234,17 +245,19 @@ func (c *TxnCoordinator) List() (all []txn.Description, _ error) {
 
 // Poll acts on the deadlines up to now.
 func (c *TxnCoordinator) Poll() {
-	due := c.isDue()
-	if due { // an error is a warning, and the next request loads the machine again
+	if ms, _ := c.NextDeadline(); ms > c.broker.cfg.NowMs() {
+		return
+	}
+	if c.isDue() { // an error is a warning, and a later Poll tries again
 		_ = c.call(func(m *txn.Coordinator, nowMs int64) error { m.Poll(nowMs); return nil })
 	}
-	if c.writesMarkers() && (due || c.retryMs.Load() <= c.broker.cfg.NowMs()) {
+	if c.writesMarkers() {
 		c.finishAll()
 	}
 }
 
 // NextDeadline returns a time before which Poll has nothing to do, or false if it never has.
 func (c *TxnCoordinator) NextDeadline() (ms int64, ok bool) {
-	ms = min(c.nextMs.Load(), c.retryMs.Load())
+	ms = min(c.nextMs.Load(), max(c.retryMs.Load(), c.resumeMs.Load()))
 	return ms, ms != math.MaxInt64
 }

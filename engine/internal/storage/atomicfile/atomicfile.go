@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"path"
 
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/vfs"
 )
 
@@ -42,5 +43,5 @@ func write(fsys vfs.FS, name string, data []byte) error {
 	if err := fsys.Rename(temp, name); err != nil {
 		return err
 	}
-	return fsys.SyncDir(path.Dir(name))
+	return oserr.FromSync(fsys.SyncDir(path.Dir(name)))
 }

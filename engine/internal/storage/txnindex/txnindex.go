@@ -22,6 +22,7 @@ import (
 
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/storage/atomicfile"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/segment"
 	"kaenlog/engine/vfs"
 )
@@ -233,7 +234,7 @@ func (x *Index) Save(bases []int64) error {
 	if !x.namesUnsynced {
 		return nil
 	}
-	err := x.fs.SyncDir(x.dir)
+	err := oserr.FromSync(x.fs.SyncDir(x.dir))
 	x.namesUnsynced = err != nil
 	return err
 }
