@@ -73,6 +73,19 @@ func (t *Target) checkpointedStart(dir string) (start int64) {
 	return start
 }
 
+// noteLogStart explains the file in which klog serve keeps a log start. Kafka does not read it.
+func (w *walker) noteLogStart(f *File) {
+	dir := path.Dir(f.name)
+	if w.t.inRoot(dir, propertiesName) != nil && w.t.checkpointedStart(dir) < f.Base {
+		w.note(f.Label, "Kafka ignores this file, and may serve the deleted records below offset %d: "+
+			"its %s does not hide them; delete them again with kafka-delete-records.sh", f.Base,
+			logStartsName)
+		return
+	}
+	w.note(f.Label, "the log starts at offset %d: DeleteRecords has hidden the earlier records",
+		f.Base)
+}
+
 // checkTopicID mentions a partition of Kafka's that has no partition.metadata.
 //
 // Source: LogManager.isStrayKraftReplica, 4.1.0.

@@ -23,8 +23,7 @@ func (w *walker) sidecar(f *File) bool {
 		return true
 	}
 	if f.format == kafkafmt.LogStartSuffix {
-		w.note(f.Label, "the log starts at offset %d: DeleteRecords has hidden the earlier records",
-			f.Base)
+		w.noteLogStart(f)
 		return true
 	}
 	var summary string

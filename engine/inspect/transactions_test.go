@@ -300,3 +300,15 @@ func FuzzTransactions(f *testing.F) {
 		mustBeHealthy(t, fsys, dir)
 	})
 }
+
+func TestALogStartThatKafkaWouldIgnoreIsReported(t *testing.T) {
+	for checkpoint, want := range map[string]bool{"0\n0\n": true, "0\n1\norders 0 1\n": false} {
+		files := txnLog(". .")
+		files[dir+"/00000000000000000001.start"], files["meta.properties"] = nil, nil
+		files["log-start-offset-checkpoint"] = []byte(checkpoint)
+		got := fmt.Sprint(walk(t, filesOf(t, files), dir, false).notes)
+		if strings.Contains(got, "Kafka ignores this file") != want {
+			t.Errorf("%q: %s", checkpoint, got)
+		}
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/storage/oserr"
 	"kaenlog/engine/internal/text/errtext"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -123,10 +124,14 @@ func (b *Broker) await(conn *Conn, f *broker.Fetch) {
 
 // reportRead warns of a read that failed because of the log, not the request.
 func (b *Broker) reportRead(err error) {
-	switch kerr.CodeOf(err) {
-	case kerr.None, kerr.OffsetOutOfRange, kerr.UnknownTopicOrPartition, kerr.UnknownTopicID,
-		kerr.NotLeaderOrFollower, kerr.FencedLeaderEpoch, kerr.UnknownLeaderEpoch:
+	switch wireCode(err) {
+	case kerr.None, kerr.OffsetOutOfRange, kerr.UnknownTopicOrPartition, kerr.NotLeaderOrFollower,
+		kerr.FencedLeaderEpoch, kerr.UnknownLeaderEpoch:
 	default:
-		b.warn("reading the log: %s; check it with klog verify", errtext.Plain(err))
+		if oserr.Transient(err) {
+			b.report("reading the log", err)
+		} else if !broker.IsDamage(err) {
+			b.warn("reading the log: %s; check it with klog verify", errtext.Plain(err))
+		}
 	}
 }

@@ -84,7 +84,13 @@ type damagedFile struct {
 }
 
 func (d *damagingFS) Create(name string) (vfs.File, error) {
-	f, err := d.FS.Create(name)
+	return d.open(name, d.FS.Create)
+}
+
+func (d *damagingFS) Open(name string) (vfs.File, error) { return d.open(name, d.FS.Open) }
+
+func (d *damagingFS) open(name string, open func(string) (vfs.File, error)) (vfs.File, error) {
+	f, err := open(name)
 	if name == d.name {
 		f = damagedFile{f, d}
 	}
@@ -213,7 +219,7 @@ func TestAnInjectedErrorIsAnsweredAtOnceAndNamesTheLeader(t *testing.T) {
 	r := ask[*kmsg.FetchResponse](f, req)
 	served, refused := r.Topics[0].Partitions[0], r.Topics[1].Partitions[0]
 	if len(served.RecordBatches) != 69 || refused.ErrorCode != int16(kerr.NotLeaderOrFollower) ||
-		refused.CurrentLeader.LeaderID != nodeID || len(r.Brokers) != 1 || r.Brokers[0].Host != "here" {
+		refused.CurrentLeader.LeaderID != 0 || len(r.Brokers) != 1 || r.Brokers[0].Host != "here" {
 		t.Errorf("%+v", r)
 	}
 }

@@ -14,21 +14,11 @@ import (
 	// by default, the operating system's for --dir. This file is the only place that knows
 	// its pitfalls; each of them has a test beside it.
 	"github.com/hack-pad/hackpadfs"
-	"github.com/hack-pad/hackpadfs/mem"
 )
 
 // Options say what FromHackpad can't ask the file system itself.
 type Options struct {
 	Durable bool // its Sync reaches a disk
-}
-
-// NewMemory gives an empty file system in memory; it lives as long as it is kept.
-func NewMemory() (FS, error) {
-	m, err := mem.NewFS()
-	if err != nil {
-		return nil, fmt.Errorf("creating an in-memory file system: %w", err)
-	}
-	return FromHackpad(m, Options{}), nil
 }
 
 // FromHackpad makes the engine's FS of a hackpadfs file system, which nobody else may
@@ -38,7 +28,7 @@ func FromHackpad(under hackpadfs.FS, o Options) FS {
 		open: map[string]*handles{}}
 }
 
-// adapter keeps count of the open handles of each name: with hackpadfs/mem a write through
+// adapter keeps count of the open handles of each name: in memory, a write through
 // a handle whose file was renamed or removed brings the old name back, and a second handle
 // may never see what the first appended.
 type adapter struct {
@@ -193,8 +183,8 @@ func (a *adapter) Remove(name string) error {
 func (a *adapter) Rename(from, to string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for name := range a.open {
-		if within(name, from) || within(name, to) {
+	for _, top := range [...]string{from, to} {
+		if name, found := a.openWithin(top); found {
 			return ErrInUse.In(name, 0)
 		}
 	}
@@ -208,9 +198,16 @@ func (a *adapter) Rename(from, to string) error {
 	return hackpadfs.Rename(a.under, from, to)
 }
 
-// within tells whether name is top, or stands below it.
-func within(name, top string) bool {
-	return name == top || strings.HasPrefix(name, top+"/")
+// openWithin returns an open file that is top, or stands below it. Only a directory needs a search.
+func (a *adapter) openWithin(top string) (name string, found bool) {
+	if e, err := a.Stat(top); err == nil && e.Dir {
+		for name := range a.open {
+			if strings.HasPrefix(name, top+"/") {
+				return name, true
+			}
+		}
+	}
+	return top, a.open[top] != nil
 }
 
 func (a *adapter) SyncDir(name string) error {

@@ -13,6 +13,7 @@
 //	topics.go, deletetopic.go          creating, changing and deleting topics
 //	autocreate.go, placement.go        which requests may create a topic, and with which replicas
 //	clean.go, logstart.go              retention and compaction; DeleteRecords
+//	memory.go                          the limit on logs that are in memory
 //	root.go, recover.go, cleanstop.go  a data root that outlives the process
 //	retry.go, damage.go                what follows a transient error, and a damaged batch
 //	groups.go, transactions.go         the two coordinators
@@ -93,6 +94,7 @@ type Broker struct {
 	// The coordinators are nil until they are used.
 	groups       atomic.Pointer[Coordinator]
 	transactions atomic.Pointer[TxnCoordinator]
+	dormant      sync.Map // by topic name: see isDormant
 
 	producerLocks [64]sync.Mutex // see lockProducer
 
@@ -107,6 +109,7 @@ type Broker struct {
 	cleaning sync.Mutex   // held during Clean
 	counting sync.Mutex   // held during recountLogBytes
 	logBytes atomic.Int64 // in the logs at the last recount, and offered to them since
+	full     atomic.Bool  // admit has refused the latest batch
 }
 
 // New returns a broker without partitions. Either Start or OpenRoot comes next.

@@ -3,6 +3,7 @@ package broker
 import (
 	"errors"
 
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/partition"
 )
 
@@ -19,7 +20,11 @@ func (p *Partition) Retain() error {
 // Compact runs one cleaner pass, whatever the cleanup policy: see partition.Partition.Compact.
 func (p *Partition) Compact() (partition.CompactionReport, error) {
 	defer p.changed()
-	return p.Log.Compact(p.Topic.Settings().Compaction)
+	c := p.Topic.Settings().Compaction
+	if p.isFull() { // it will get no dirtier
+		c.MinDirtyRatio = min(c.MinDirtyRatio, meta.AnyDirt)
+	}
+	return p.Log.Compact(c)
 }
 
 // Cleaned is what Clean did to a partition.
@@ -38,8 +43,8 @@ func (b *Broker) Clean(report func(Cleaned)) {
 	defer b.cleaning.Unlock()
 	cleaned := false
 	for _, p := range b.Partitions() {
-		if s := p.Topic.Settings(); s.Deletes && s.LimitsRetention() || s.Compacts ||
-			p.hasSegmentBelowStart() || p.cleanFailed {
+		_ = p.rollPastDamage() // an append reports its error
+		if p.needsCleaning() {
 			c := p.clean()
 			cleaned, p.cleanFailed = true, c.Err != nil
 			report(c)
@@ -50,30 +55,27 @@ func (b *Broker) Clean(report func(Cleaned)) {
 	}
 }
 
+func (p *Partition) needsCleaning() bool {
+	s := p.Topic.Settings()
+	return !p.broker.isDormant(p.Topic.Name) && (s.Deletes && s.LimitsRetention() || s.Compacts ||
+		p.hasSegmentBelowStart() || p.rollsToFreeMemory() || p.cleanFailed)
+}
+
 // hasSegmentBelowStart reports whether DeleteRecords has left a segment to delete.
 func (p *Partition) hasSegmentBelowStart() bool {
 	bases := p.Log.Segments()
 	return len(bases) > 1 && bases[1] <= p.Log.Start()
 }
 
-// recountLogBytes gives the bytes that were freed back to Settings.MaxLogBytes.
-func (b *Broker) recountLogBytes() {
-	b.counting.Lock()
-	defer b.counting.Unlock()
-	// What is appended during this sum may be counted twice, until the next call.
-	counted, stored := b.logBytes.Load(), int64(0)
-	for _, p := range b.Partitions() {
-		stored += p.Log.Size()
-	}
-	b.logBytes.Add(stored - counted)
-}
-
 func (p *Partition) clean() Cleaned {
 	c := Cleaned{Name: p.Name(), OldStart: p.Log.Start()}
-	if p.Topic.Settings().Deletes || p.hasSegmentBelowStart() || p.cleanFailed {
-		c.Err = p.Retain()
-		p.withdrawLost() // by the sync of a roll
+	if p.rollsToFreeMemory() {
+		c.Err = p.Roll()
 	}
+	if p.Topic.Settings().Deletes || p.hasSegmentBelowStart() || p.cleanFailed {
+		c.Err = errors.Join(c.Err, p.Retain())
+	}
+	p.withdrawLost() // by the sync of a roll
 	c.NewStart, c.Compaction.Skipped = p.Log.Start(), true
 	if p.Topic.Settings().Compacts {
 		r, err := p.Compact()

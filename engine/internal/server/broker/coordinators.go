@@ -123,25 +123,36 @@ func (b *Broker) ensureStarted(topic string, running func() bool) (err error) {
 	t := b.cfg.Metadata.Topic(topic)
 	if t == nil {
 		t, err = b.createTopic(topic, 1, internalOverrides, false)
-	} else {
-		err = b.alterTopic(t, internalOverrides)
 	}
 	if err == nil {
 		err = b.startCoordinator(t)
 	}
 	if err != nil {
-		b.warn("%s cannot start: %v", coordinatorOf(topic), err)
+		b.warn("%s cannot start: %v", coordinatorOf(topic), withRepair(err))
 		return ErrNotCoordinator.WithCause(err)
+	}
+	if _, was := b.dormant.LoadAndDelete(topic); was {
+		b.restoreTopicsFile()
 	}
 	return nil
 }
 
+// isDormant reports whether a coordinator's topic was found without its settings in the topics
+// file, and has not been needed since. It may have been copied in to be read, so it stays as it is.
+func (b *Broker) isDormant(topic string) bool {
+	_, dormant := b.dormant.Load(topic)
+	return dormant
+}
+
 // resumeCoordinators starts those whose topics the data root has, and finishes the transactions
-// that were decided. A topic that was copied there stays as it is until a client uses it.
+// that were decided.
 func (b *Broker) resumeCoordinators() error {
+	if slices.ContainsFunc(b.Partitions(), (*Partition).hasOpenTransaction) {
+		b.dormant.Delete(TransactionsTopic)
+	}
 	for _, name := range [...]string{OffsetsTopic, TransactionsTopic} {
 		t := b.cfg.Metadata.Topic(name)
-		if t == nil || !slices.Contains(t.Overrides(), internalOverrides[0]) {
+		if t == nil || b.isDormant(name) {
 			continue
 		}
 		if name == TransactionsTopic {

@@ -36,6 +36,9 @@ import (
 //
 // Differs from Kafka: it removes the files a minute later.
 func (b *Broker) DeleteTopic(id [16]byte) error {
+	if b.isDormant(OffsetsTopic) { // it may have offsets of the topic
+		_, _ = b.Coordinator() // it has warned
+	}
 	b.admin.Lock()
 	defer b.admin.Unlock()
 	t := b.cfg.Metadata.TopicByID(id)

@@ -221,9 +221,8 @@ func TestACopiedOffsetsTopicIsLeftAloneUntilGroupsAreUsed(t *testing.T) {
 	}
 	must(t, f.boot(alone))
 	_, _, err := f.TopicOrCreate("bills")
-	if must(t, err); f.Metadata().Topic(OffsetsTopic).Settings().Compacts {
-		t.Error("it is compacted already")
-	}
+	must(t, errors.Join(err, f.boot(alone)))
+	f.Clean(func(c Cleaned) { t.Error(c.Name, "is cleaned already") })
 	f.wantOffset("my-group", 7)
 	f.wantOffset("misplaced", -1)
 	must(t, errors.Join(f.commitOffset("my-group", 8, ""), f.boot(alone)))

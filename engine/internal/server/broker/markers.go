@@ -78,6 +78,9 @@ func (b *Broker) appendMarker(m txn.Marker) (_ *Partition, offset int64, err err
 }
 
 func (p *Partition) appendMarker(m txn.Marker) (offset int64, _ error) {
+	if err := p.rollPastDamage(); err != nil {
+		return -1, err
+	}
 	r := p.Log.AppendMarker(partition.Marker{ProducerID: m.Producer.ID,
 		ProducerEpoch: m.Producer.Epoch, CoordinatorEpoch: m.CoordinatorEpoch, Commit: m.Commit,
 		LogAppendTime: p.Topic.Settings().LogAppendTime})
@@ -202,6 +205,10 @@ func (c *TxnCoordinator) isSettled(m txn.Marker, err error) bool {
 	return false
 }
 
+func (p *Partition) hasOpenTransaction() bool {
+	return p.Log.LastStableOffset() < p.Log.HighWatermark()
+}
+
 // warnOfHangingTransactions reports the open transactions that no marker will end.
 func (b *Broker) warnOfHangingTransactions() {
 	known := map[int64][]txn.Partition{} // by producer id
@@ -212,7 +219,7 @@ func (b *Broker) warnOfHangingTransactions() {
 		}
 	}
 	for _, p := range b.Partitions() {
-		if p.Log.LastStableOffset() == p.Log.HighWatermark() {
+		if !p.hasOpenTransaction() {
 			continue
 		}
 		for _, s := range p.Log.Producers() {

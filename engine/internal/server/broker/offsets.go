@@ -50,7 +50,7 @@ func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 		at.Offset, at.TimestampMs = -1, -1
 	}
 	at.LeaderEpoch = p.Epochs().At(at.Offset)
-	return at, err
+	return at, p.checkRead(err)
 }
 
 // LeaderEpoch returns the epoch that a partition's new batches carry, or NoEpoch if it is not open.

@@ -3,10 +3,9 @@ package broker
 import (
 	"cmp"
 	"errors"
-	"fmt"
 	"path"
+	"sync/atomic"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/server/delay"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -24,7 +23,8 @@ type Partition struct {
 	replica *replica.Replica
 
 	flushing    flushState
-	cleanFailed bool // guarded by Broker.cleaning
+	damaged     atomic.Pointer[string] // the last log file that was found damaged while it was active
+	cleanFailed bool                   // guarded by Broker.cleaning
 
 	// Produce requests wait for the high watermark or the role to change, fetches for any change.
 	producers, consumers delay.Key
@@ -92,7 +92,7 @@ func (b *Broker) logConfig(m *meta.Partition) partition.Config {
 		cfg.ProducerIDExpirationMs = cmp.Or(s.ProducerIDExpirationMs,
 			partition.DefaultProducerIDExpirationMs)
 	}
-	if s.MaxLogBytes > 0 && !meta.IsInternal(m.Topic.Name) { // clients must commit when it is full
+	if isLimited(m.Topic) {
 		cfg.Admit = b.admit
 	}
 	return cfg
@@ -109,16 +109,6 @@ func (b *Broker) EnableTransactions() {
 			b.warn("%s: %v", p.Name(), err) // and it refuses markers
 		}
 	}
-}
-
-// admit enforces Settings.MaxLogBytes. A refused batch counts too: the log stays full until Clean,
-// and a small batch cannot overtake a large one.
-func (b *Broker) admit(sent batch.Batch) error {
-	if limit := b.cfg.Metadata.Settings.MaxLogBytes; b.logBytes.Add(sent.Size()) > limit {
-		return meta.ErrLimit.WithMsg(fmt.Sprintf("the log in memory is full at %d bytes; "+
-			"use --dir, or raise max.memory.bytes", limit))
-	}
-	return nil
 }
 
 // changed has the next Poll check the fetches that wait for this partition.

@@ -44,7 +44,7 @@ func (b *Broker) Prepare(f *Fetch, buffers *FetchBuffers) {
 		if e.Err == nil && e.Diverged == nil && !p.unpublished(log, e.Offset) {
 			limit := min(e.MaxBytes, f.MaxBytes-used)
 			readable := limit > 0 && e.Offset < log.End
-			end := e.prepare(log, buffers, limit, used, f.ReadCommitted)
+			end := e.prepare(p, log, buffers, limit, used, f.ReadCommitted)
 			if f.ReadCommitted && e.Size() > 0 {
 				e.listAborted(p, end)
 			}
@@ -62,10 +62,11 @@ func (b *Broker) Prepare(f *Fetch, buffers *FetchBuffers) {
 
 // prepare finds an entry's records. The earlier entries have used some bytes of the response. With
 // bounded, it returns an offset above the records.
-func (e *FetchEntry) prepare(log partition.View, buffers *FetchBuffers, limit, used int,
-	bounded bool) (end int64) {
+func (e *FetchEntry) prepare(p *Partition, log partition.View, buffers *FetchBuffers,
+	limit, used int, bounded bool) (end int64) {
 	for {
-		if e.Rest.slice, e.Err = log.Slice(e.Offset, limit, used == 0); e.Err != nil {
+		e.Rest.partition = p
+		if e.Rest.slice, e.Err = log.Slice(e.Offset, limit, used == 0); p.checkRead(e.Err) != nil {
 			return 0
 		}
 		if bounded && e.Rest.Len() > 0 {
@@ -90,15 +91,15 @@ func (e *FetchEntry) readFirst(buffers *FetchBuffers, room int) {
 	rest := &e.Rest
 	rest.offset = e.Offset
 	if room <= 0 {
-		probe := rest.slice
-		if buffers.Scratch, e.Err = probe.Append(buffers.Scratch[:0], 1); e.Err != nil {
+		probe := *rest
+		if buffers.Scratch, e.Err = probe.read(buffers.Scratch[:0], 1); e.Err != nil {
 			*rest = Remainder{}
 		}
 		return
 	}
 	from := len(buffers.Records)
 	var err error
-	buffers.Records, err = rest.slice.Append(buffers.Records, room)
+	buffers.Records, err = rest.read(buffers.Records, room)
 	e.Records = buffers.Records[from:]
 	if rest.started = len(e.Records) > 0; !rest.started {
 		e.Err = err // damage is reported to the fetch that begins at it

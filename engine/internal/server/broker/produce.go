@@ -78,6 +78,8 @@ func (b *Broker) append(e *request.Entry, req *request.Produce) (*Partition, err
 		err = request.ErrTwice
 	} else if meta.IsInternal(p.Topic.Name) {
 		err = errInternal(p.Topic.Name)
+	} else if err == nil {
+		err = p.rollPastDamage()
 	}
 	if err != nil {
 		return nil, request.Refuse(b.sink(p.Partition), err)

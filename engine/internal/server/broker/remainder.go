@@ -17,10 +17,11 @@ import (
 //
 // Differs from Kafka: it checks no CRC, and keeps a removed segment's file for a minute.
 type Remainder struct {
-	slice   segment.Slice
-	offset  int64 // of the fetch
-	started bool  // the client gets at least one batch
-	padding int   // bytes still owed after the slice has failed
+	partition *Partition
+	slice     segment.Slice
+	offset    int64 // of the fetch
+	started   bool  // the client gets at least one batch
+	padding   int   // bytes still owed after the slice has failed
 }
 
 // Len returns the number of bytes that Append has yet to return.
@@ -36,7 +37,7 @@ func (r *Remainder) Append(dst []byte, size int) ([]byte, error) {
 		r.padding -= size
 		return append(dst, make([]byte, size)...), nil
 	}
-	out, err := r.slice.Append(dst, size)
+	out, err := r.read(dst, size)
 	r.started = r.started || len(out) > len(dst)
 	if err == nil {
 		return out, nil
@@ -49,6 +50,11 @@ func (r *Remainder) Append(dst []byte, size int) ([]byte, error) {
 	head = head[:min(len(head), missing)]
 	r.slice, r.padding = segment.Slice{}, missing-len(head)
 	return append(out, head...), nil
+}
+
+func (r *Remainder) read(dst []byte, size int) ([]byte, error) {
+	out, err := r.slice.Append(dst, size)
+	return out, r.partition.checkRead(err)
 }
 
 // paddingHead returns the start of a batch of more than size bytes. Its only record has a key of

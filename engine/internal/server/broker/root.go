@@ -71,7 +71,7 @@ func (b *Broker) OpenRoot() error {
 	b.root = &root{unlock: sync.OnceFunc(unlock), deleted: map[string][16]byte{},
 		idsByName: emptyInMemory}
 	if err := b.load(counts); err != nil {
-		return errors.Join(err, b.Close())
+		return errors.Join(withRepair(err), b.Close())
 	}
 	return nil
 }
@@ -96,11 +96,18 @@ func (b *Broker) load(counts map[string]int64) error {
 		return err
 	}
 	for _, name := range slices.Sorted(maps.Keys(counts)) {
-		t, err := b.cfg.Metadata.NewTopic(name, counts[name], stored[name].Overrides, 0)
+		overrides := stored[name].Overrides
+		if meta.IsInternal(name) {
+			if !slices.Contains(overrides, internalOverrides[0]) {
+				b.dormant.Store(name, true)
+			}
+			overrides = internalOverrides
+		}
+		t, err := b.cfg.Metadata.NewTopic(name, counts[name], overrides, 0)
 		if errors.Is(err, meta.ErrLimit) {
 			return fmt.Errorf("the directory %s makes that topic's partitions 0 to %d, and %w",
 				meta.PartitionName(name, int32(counts[name]-1)), counts[name]-1, err)
-		} else if err = cmp.Or(err, meta.CheckUnimplemented(stored[name].Overrides)); err != nil {
+		} else if err = cmp.Or(err, meta.CheckUnimplemented(overrides)); err != nil {
 			return badTopicsFile(fmt.Errorf("topic %s: %w", name, err))
 		}
 		t.ID = cmp.Or(stored[name].ID, t.ID)
@@ -115,9 +122,11 @@ func (b *Broker) load(counts map[string]int64) error {
 	return b.resumeCoordinators()
 }
 
+// badTopicsFile must not suggest a start without the file. The broker's retention and compaction
+// would then apply to topics that were to keep their records.
 func badTopicsFile(err error) error {
-	return fmt.Errorf("%s: %w; correct the file, or delete it to open every topic with the broker's "+
-		"settings", kafkafmt.TopicsFile, err)
+	return fmt.Errorf("%s: %w; it has the topics' own settings, so correct it or restore it from a "+
+		"backup; site/docs/serve.md says how to rebuild it", kafkafmt.TopicsFile, err)
 }
 
 // checkWritable creates and removes a file. A full disk passes, since retention may free it.

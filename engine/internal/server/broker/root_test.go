@@ -83,13 +83,15 @@ func TestRemovingATopicsDirectoriesRemovesItsIDAndOverrides(t *testing.T) {
 // Guessing could apply the broker's retention to a topic that was to keep its records.
 func TestADamagedTopicsFileStopsTheStart(t *testing.T) {
 	const id = "AQIDBAUGBwgJCgsMDQ4PEA"
-	for _, text := range []string{"1\n0\n", "0\n2\nbills " + id + "\n", "0\n1\nbills short\n",
+	for _, text := range []string{"", "0\n", "0\n1\nbills " + id + " retention.ms=86",
+		"1\n0\n", "0\n2\nbills " + id + "\n", "0\n1\nbills short\n",
 		"0\n2\nbills " + id + "\nother " + id + "\n", "0\n1\nbills " + id + " retention.ms\n",
 		"0\n1\nbills " + id + " retention.ms=soon\n", "0\n1\nbills " + id + " replicas=3\n"} {
 		f, _ := withBills(t)
 		must(t, atomicfile.Write(f.cfg.FS, kafkafmt.TopicsFile, []byte(text)))
 		err := f.boot(alone)
-		if err == nil || !strings.HasPrefix(err.Error(), "topic-metadata: ") {
+		if err == nil || !strings.HasPrefix(err.Error(), "topic-metadata: ") ||
+			strings.Contains(err.Error(), "delete") {
 			t.Errorf("%q: %v", text, err)
 		}
 		if left, _ := vfs.ReadFile(f.cfg.FS, kafkafmt.TopicsFile); string(left) != text {

@@ -74,6 +74,9 @@ func (r *runner) run(call func(m machine, nowMs int64)) (_ int64, err error) {
 		if r.machine, err = r.load(); err != nil {
 			r.pause(err)
 			r.mu.Unlock()
+			for _, p := range r.log {
+				_ = p.checkRead(err)
+			}
 			return -1, r.report(err)
 		}
 	}

@@ -66,7 +66,7 @@ func (l stateLog) append(records []record, nowMs int64) (a appended, _ error) {
 		}
 		records = records[len(next):]
 		b, err := batch.Append(nil, *cmp.Or(producer, &batch.NoProducer), next)
-		if err != nil {
+		if err = cmp.Or(err, p.rollPastDamage()); err != nil {
 			return a, err
 		} else if producer != nil {
 			kafkafmt.SetTransactional(b)

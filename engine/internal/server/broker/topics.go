@@ -161,10 +161,15 @@ func UnknownTopic(name string) error {
 
 // saveTopics stores the line of every topic, but these lines for the topics that they name.
 func (b *Broker) saveTopics(changed ...meta.StoredTopic) error {
-	var lines []meta.StoredTopic
-	for _, t := range b.cfg.Metadata.Topics() {
+	topics := b.cfg.Metadata.Topics()
+	lines := make([]meta.StoredTopic, 0, len(topics)+len(changed))
+	for _, t := range topics {
 		if !slices.ContainsFunc(changed, func(c meta.StoredTopic) bool { return c.Name == t.Name }) {
-			lines = append(lines, t.Stored())
+			line := t.Stored()
+			if b.isDormant(t.Name) { // so that it stays dormant
+				line.Overrides = nil
+			}
+			lines = append(lines, line)
 		}
 	}
 	// A start recognises what is left of a deleted topic by its id.

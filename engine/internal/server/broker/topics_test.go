@@ -2,6 +2,7 @@ package broker
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"runtime"
 	"slices"
@@ -219,5 +220,27 @@ func TestALogStartAboveADamagedLogHidesNoNewRecord(t *testing.T) {
 	must(t, f.boot(alone))
 	if log := f.Partitions()[0].Log; log.Start() != 4 || log.LogEnd() != 5 {
 		t.Errorf("offsets %d to %d", log.Start(), log.LogEnd())
+	}
+}
+
+func BenchmarkCreatingAndDeletingATopicInMemory(b *testing.B) {
+	for _, others := range []struct{ topics, partitions int64 }{{1, 1}, {1, 900}, {900, 1}} {
+		b.Run(fmt.Sprintf("beside %+v", others), func(b *testing.B) {
+			broker := New(Config{Metadata: meta.NewCluster(meta.Settings{MaxLogBytes: 1, Snapshots: true}),
+				FS: vfstest.Empty(b), Dir: ".", AsKafka: true, NowMs: func() int64 { return 1 }})
+			err := broker.OpenRoot()
+			for i := int64(0); i < others.topics && err == nil; i++ {
+				_, err = broker.CreateTopic(fmt.Sprint("other.", i), others.partitions, nil, false)
+			}
+			for err == nil && b.Loop() {
+				var t *meta.Topic
+				if t, err = broker.CreateTopic("scratch", 4, nil, false); err == nil {
+					err = broker.DeleteTopic(t.ID)
+				}
+			}
+			if err != nil {
+				b.Fatal(err)
+			}
+		})
 	}
 }

@@ -152,7 +152,7 @@ var table = []row{
 		about: "the share of new bytes that starts a compaction", kind: option.KindRatio, topic: true,
 		serve: &use{preset: "0.5"},
 		read:  (*Settings).dirtyRatio,
-		write: func(s *Settings, v option.Value) { s.Compaction.MinDirtyRatio = max(v.Ratio, anyDirt) }},
+		write: func(s *Settings, v option.Value) { s.Compaction.MinDirtyRatio = max(v.Ratio, AnyDirt) }},
 	{name: "log.retention.check.interval.ms", about: "how often retention and compaction run",
 		kind: option.KindTime, min: 1, max: math.MaxInt32, serve: &use{preset: "15000"},
 		field: func(s *Settings) *int64 { return &s.CleanIntervalMs }},
@@ -259,12 +259,12 @@ var table = []row{
 		field: func(s *Settings) *int64 { return &s.MaxQueuedBytes }},
 }
 
-// anyDirt stands for a dirty ratio of 0, since to the cleaner zero means a pass even if nothing
+// AnyDirt stands for a dirty ratio of 0, since to the cleaner zero means a pass even if nothing
 // is dirty.
-const anyDirt = math.SmallestNonzeroFloat64
+const AnyDirt = math.SmallestNonzeroFloat64
 
 func (s *Settings) dirtyRatio() string {
-	if s.Compaction.MinDirtyRatio <= anyDirt {
+	if s.Compaction.MinDirtyRatio <= AnyDirt {
 		return "0"
 	}
 	return strconv.FormatFloat(s.Compaction.MinDirtyRatio, 'g', -1, 64)

@@ -1,6 +1,7 @@
 package meta
 
 import (
+	"bytes"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -23,7 +24,8 @@ import (
 //	bills mBk6Zl1cT0aYw9tQx4ZJ1g cleanup.policy=compact
 //
 // The directories say which topics exist, and with how many partitions. So a topic without a line
-// opens with the broker's settings, and a line without a directory is ignored.
+// opens with the broker's settings, unless it is a coordinator's. A line without a directory is
+// ignored.
 
 // StoredTopic is a line of that file.
 type StoredTopic struct {
@@ -53,6 +55,11 @@ func LoadTopics(fsys vfs.FS, root string) (map[string]StoredTopic, error) {
 		return stored, nil
 	} else if err != nil {
 		return nil, err
+	}
+	// Kafka takes an empty checkpoint for one without entries, and a cut number is still a number.
+	if bytes.Count(data, []byte("\n")) < 2 || data[len(data)-1] != '\n' {
+		return nil, kafkafmt.ErrDamaged.WithMsg("the file is empty or cut short: it needs a version, " +
+			"a count and the topics, with a newline after each")
 	}
 	err = kafkafmt.ReadCheckpoint(kafkafmt.Bytes(data), "NAME ID [SETTING=VALUE...], each id once",
 		func(fields []string) bool {
@@ -92,13 +99,13 @@ func SaveTopics(fsys vfs.FS, root string, topics []StoredTopic) error {
 	if len(topics) == 0 {
 		return fsys.Remove(file)
 	}
-	var lines []string
+	data := kafkafmt.AppendCheckpointHeader(make([]byte, 0, 48*len(topics)), len(topics))
 	for _, t := range topics {
-		line := t.Name + " " + base64.RawURLEncoding.EncodeToString(t.ID[:])
+		data = base64.RawURLEncoding.AppendEncode(append(append(data, t.Name...), ' '), t.ID[:])
 		for _, o := range t.Overrides {
-			line += " " + o.Name + "=" + o.Text
+			data = append(data, " "+o.Name+"="+o.Text...)
 		}
-		lines = append(lines, line)
+		data = append(data, '\n')
 	}
-	return atomicfile.Write(fsys, file, kafkafmt.EncodeCheckpoint(lines))
+	return atomicfile.Write(fsys, file, data)
 }
