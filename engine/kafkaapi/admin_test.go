@@ -45,13 +45,13 @@ orders    till ลบ topic นี้พร้อม record ทั้งหม�
 		for _, grow.ValidateOnly = range []bool{true, false, false} {
 			ask[kmsg.Response](f, grow)
 		}
-		got := f.narration.String()
+		got := f.changes()
 		f.produce("orders", numbered(0, 0))
 		f.narration.Reset()
 		for _, req := range []kmsg.Request{truncate, remove, truncate, remove} {
 			ask[kmsg.Response](f, req)
 		}
-		if got += f.narration.String(); got != want {
+		if got += f.changes(); got != want {
 			t.Errorf("got\n%swant\n%s", got, want)
 		}
 	}

@@ -33,9 +33,9 @@ func (b *Broker) describeCluster(c call, req *kmsg.DescribeClusterRequest) ([]by
 		response.ErrorCode, response.ErrorMessage = b.adminResult("cluster", err)
 		return c.frame(response, 0), nil
 	}
-	response.ClusterID, response.ControllerID = clusterID, nodeID
+	response.ClusterID, response.ControllerID = clusterID, b.core.NodeID()
 	response.Brokers = []kmsg.DescribeClusterResponseBroker{
-		{NodeID: nodeID, Host: c.conn.Host, Port: c.conn.Port}}
+		{NodeID: b.core.NodeID(), Host: c.conn.Host, Port: c.conn.Port}}
 	if req.IncludeClusterAuthorizedOperations {
 		response.ClusterAuthorizedOperations = allClusterOperations
 	}

@@ -73,12 +73,12 @@ func (b *Broker) describeResource(kind kmsg.ConfigResourceType,
 		if name == "" { // the defaults that requests have set for all brokers
 			return nil, nil
 		}
-		if err := checkBrokerID(name); err != nil {
+		if err := b.checkBrokerID(name); err != nil {
 			return nil, err
 		}
 		return b.cfg.brokerConfig().DescribeBroker(), nil
 	case kmsg.ConfigResourceTypeBrokerLogger: // there are no loggers
-		return nil, checkBrokerID(name)
+		return nil, b.checkBrokerID(name)
 	}
 	return nil, errResourceType
 }
@@ -115,10 +115,10 @@ func checkResourceType(kind kmsg.ConfigResourceType) error {
 	return kerr.New(kerr.InvalidRequest, fmt.Sprintf("unknown resource type %d", kind))
 }
 
-func checkBrokerID(name string) error {
-	if id, err := strconv.Atoi(name); err != nil || id != nodeID {
+func (b *Broker) checkBrokerID(name string) error {
+	if id, err := strconv.Atoi(name); err != nil || id != int(b.core.NodeID()) {
 		return kerr.New(kerr.InvalidRequest,
-			fmt.Sprintf("invalid broker id %.60q: the only broker is %d", name, nodeID))
+			fmt.Sprintf("invalid broker id %.60q: the only broker is %d", name, b.core.NodeID()))
 	}
 	return nil
 }

@@ -61,6 +61,8 @@ var apis = []api{
 	{kmsg.DeleteRecords, 0, 2, handlerOf((*Broker).deleteRecords)},
 	{kmsg.DescribeConfigs, 1, 4, handlerOf((*Broker).describeConfigs)},
 	{kmsg.IncrementalAlterConfigs, 0, 1, handlerOf((*Broker).incrementalAlterConfigs)},
+	{kmsg.AlterConfigs, 0, 2, handlerOf((*Broker).alterConfigs)},
+	{kmsg.DescribeLogDirs, 1, 4, handlerOf((*Broker).describeLogDirs)},
 	{kmsg.DescribeCluster, 0, 2, handlerOf((*Broker).describeCluster)},
 
 	{kmsg.JoinGroup, 0, 9, handlerOf((*Broker).joinGroup)},
@@ -95,6 +97,8 @@ type call struct {
 	conn   *Conn
 	faults hits // the fault rules that act on it
 
+	answer *answer // nil without narration
+
 	// stream, if not nil, lets a handler leave a streamer there instead of returning a frame.
 	stream *streamer
 }
@@ -117,6 +121,10 @@ func (b *Broker) handle(conn *Conn, payload []byte, stream *streamer) ([]byte, e
 		return nil, fmt.Errorf("invalid request header: %w", err)
 	}
 	c := call{RequestHeader: header, conn: conn, stream: stream}
+	if b.cfg.Narrate != nil {
+		c.answer = &answer{}
+		defer b.narrateRefusals(c)
+	}
 	if c.APIKey == kmsg.ApiVersions.Int16() {
 		return b.withFaults(c, nil, func(c call) ([]byte, error) { return b.apiVersions(c, body) })
 	}
@@ -129,6 +137,7 @@ func (b *Broker) handle(conn *Conn, payload []byte, stream *streamer) ([]byte, e
 		return nil, fmt.Errorf("%s request (API key %d, version %d): %w", kmsg.NameForKey(c.APIKey),
 			c.APIKey, c.APIVersion, err)
 	}
+	c.answer.noteRequest(req)
 	return b.withFaults(c, req, func(c call) ([]byte, error) {
 		defer b.poll()
 		return a.handle(b, c, req)
@@ -156,7 +165,9 @@ func (c call) findAPI() (*api, error) {
 
 // frame encodes a response. size is an estimate of its bytes.
 func (c call) frame(response kmsg.Response, size int) []byte {
-	response.SetVersion(c.APIVersion)
+	if response.SetVersion(c.APIVersion); c.answer != nil {
+		c.answer.response, c.answer.faults = response, c.faults
+	}
 	frame := make([]byte, wire.LenPrefix, size+128)
 	frame = binary.BigEndian.AppendUint32(frame, uint32(c.CorrelationID))
 	// A client must read the header of ApiVersions before it knows the broker's versions.

@@ -26,10 +26,10 @@ func (c *Config) AddFault(rule string) error {
 
 // AddFault sets a fault rule, and returns a function that lifts it. A rule is
 //
-//	API[,topic=NAME][,group=ID],ACTION[,WHEN]
+//	API[,topic=NAME][,group=ID][,client=ID],ACTION[,WHEN]
 //
 // where API is Kafka's name of a request; ACTION is drop-request, drop-response, delay=TIME or
-// error=NAME; and WHEN is once, every=N or always, the default. An example is
+// error=NAME; and WHEN is once, always (the default), or any of after=N, every=N and times=N, as in
 // "Produce,topic=orders,error=NOT_LEADER_OR_FOLLOWER,every=3". site/docs/faults.md has the details.
 //
 // Errors: an invalid rule.
@@ -84,15 +84,15 @@ func (s *ruleSet) add(r rule) (remove func()) {
 }
 
 // count counts a request for each rule that it matches, and returns the rules that are due.
-func (s *ruleSet) count(api kmsg.Key, topics, groups []string) (due hits) {
+func (s *ruleSet) count(api kmsg.Key, client string, topics, groups []string) (due hits) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, r := range s.rules {
 		if r.api != api || r.topic != "" && !slices.Contains(topics, r.topic) ||
-			r.group != "" && !slices.Contains(groups, r.group) {
+			r.group != "" && !slices.Contains(groups, r.group) || r.client != "" && r.client != client {
 			continue
 		}
-		if r.matched++; r.matched%r.every == 0 && (!r.once || r.matched == 1) {
+		if r.matched++; r.isDue(r.matched) {
 			due = append(due, r.rule)
 		}
 	}
@@ -148,7 +148,7 @@ func (b *Broker) withFaults(c call, req kmsg.Request,
 		return handle(c)
 	}
 	api := kmsg.Key(c.APIKey)
-	c.faults = b.faults.count(api, b.topicsOf(req), groupsOf(req)).effective()
+	c.faults = b.faults.count(api, nameOrEmpty(c.ClientID), b.topicsOf(req), groupsOf(req)).effective()
 	b.narrateFaults(c)
 	// A dropped Produce request still passes its handler, which only narrates its batches.
 	if !c.faults.has(dropRequest) || api == kmsg.Produce {

@@ -187,3 +187,25 @@ fault     till ส่ง Metadata → ทิ้ง request
 		}
 	}
 }
+
+func TestARuleChoosesRequestsByCountAndClient(t *testing.T) {
+	for when, want := range map[string]string{
+		"times=2":                 "xx......",
+		"after=3":                 "...xxxxx",
+		"once,after=3":            "...x....",
+		"after=1,every=2,times=2": "..x.x...",
+		"client=till,after=0":     "xxxxxxxx",
+		"client=Till":             "........",
+	} {
+		f, _ := startWithRules(t, Config{}, "Produce,drop-request,"+when)
+		got := []byte("........")
+		for i := range got {
+			if f.outcome("t") == "dropped" {
+				got[i] = 'x'
+			}
+		}
+		if string(got) != want {
+			t.Errorf("%s: got %s, want %s", when, got, want)
+		}
+	}
+}

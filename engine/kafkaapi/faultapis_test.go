@@ -64,6 +64,12 @@ func (f *fixture) faultRequest(key kmsg.Key, version int16,
 			r.Resources, writes = append(r.Resources, kmsg.IncrementalAlterConfigsRequestResource{
 				ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: name, Configs: []kmsg.
 						IncrementalAlterConfigsRequestResourceConfig{{Name: "segment.ms", Value: new("9")}}}), true
+		case *kmsg.AlterConfigsRequest:
+			r.Resources, writes = append(r.Resources, kmsg.AlterConfigsRequestResource{
+				ResourceType: kmsg.ConfigResourceTypeTopic, ResourceName: name, Configs: []kmsg.
+						AlterConfigsRequestResourceConfig{{Name: "segment.ms", Value: new("9")}}}), true
+		case *kmsg.DescribeLogDirsRequest:
+			r.Topics = append(r.Topics, kmsg.DescribeLogDirsRequestTopic{Topic: name})
 		case *kmsg.ApiVersionsRequest:
 			r.ClientSoftwareName, r.ClientSoftwareVersion = "till", "1"
 		case *kmsg.InitProducerIDRequest:
@@ -238,8 +244,9 @@ func TestEveryAPIHonoursEveryAction(t *testing.T) {
 					want["topic=b,drop-request"] = faultResult{dropped: true}
 					want["topic=c,drop-request"] = plain
 				}
-				if key == kmsg.OffsetDelete || key == kmsg.OffsetFetch && version > 1 {
-					parts = 1 // the whole group fails
+				if key == kmsg.OffsetDelete || key == kmsg.OffsetFetch && version > 1 ||
+					key == kmsg.DescribeLogDirs {
+					parts = 1 // the whole group or directory fails
 				}
 				if namesGroups(key) {
 					want["group=g,error=6"] = faultResult{codes: slices.Repeat([]int64{6}, parts)}

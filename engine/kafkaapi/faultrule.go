@@ -17,15 +17,22 @@ import (
 
 // rule is a parsed fault rule.
 type rule struct {
-	api          kmsg.Key
-	topic, group string // "" matches any request
+	api                  kmsg.Key
+	topic, group, client string // "" matches any request
 
 	action  action
 	delayMs int64     // for delay
 	code    kerr.Code // for answerError
 
-	every int64 // 1 is always
-	once  bool
+	after int64 // matching requests that pass first
+	every int64 // of those that follow; 1 is each
+	times int64 // the most that it acts on; 0 is no limit
+}
+
+// isDue reports whether the rule acts on the nth request that matches it, counted from 1.
+func (r *rule) isDue(n int64) bool {
+	n -= r.after
+	return n > 0 && n%r.every == 0 && (r.times == 0 || n/r.every <= r.times)
 }
 
 type action int
@@ -39,13 +46,14 @@ const (
 
 const (
 	useAction = "drop-request, drop-response, delay=TIME or error=NAME"
-	useWhen   = "once, every=N or always"
+	useWhen   = "once, times=N, every=N, after=N or always"
 )
 
 // ruleParts are the words that may follow the API. A rule has at most one of each kind.
 var ruleParts = map[string]struct{ kind, example string }{
 	"topic":         {"topic", "topic=orders"},
 	"group":         {"group", "group=billing"},
+	"client":        {"client", "client=till"},
 	"drop-request":  {"action", "drop-request"},
 	"drop-response": {"action", "drop-response"},
 	"delay":         {"action", "delay=2s"},
@@ -53,10 +61,12 @@ var ruleParts = map[string]struct{ kind, example string }{
 	"once":          {"frequency", "once"},
 	"every":         {"frequency", "every=3"},
 	"always":        {"frequency", "always"},
+	"times":         {"times", "times=3"},
+	"after":         {"after", "after=10"},
 }
 
-// parseRule reads API[,topic=NAME][,group=ID],ACTION[,WHEN], with the parts after the API in any
-// order.
+// parseRule reads API[,topic=NAME][,group=ID][,client=ID],ACTION[,WHEN], with the parts after the
+// API in any order.
 func parseRule(text string) (rule, error) {
 	r := rule{every: 1}
 	if err := r.read(strings.Split(text, ",")); err != nil {
@@ -76,8 +86,8 @@ func (r *rule) read(parts []string) (err error) {
 		p, known := ruleParts[word]
 		switch {
 		case !known:
-			return fmt.Errorf("unknown part %s: use topic=NAME, group=ID, an action (%s) and "+
-				"a frequency (%s)", option.Quote(part), useAction, useWhen)
+			return fmt.Errorf("unknown part %s: use topic=NAME, group=ID, client=ID, an action (%s) "+
+				"and a frequency (%s)", option.Quote(part), useAction, useWhen)
 		case hasValue && p.example == word:
 			return fmt.Errorf("%s takes no value: write %[1]s alone, and every=N for a count", word)
 		case !hasValue && p.example != word:
@@ -90,6 +100,10 @@ func (r *rule) read(parts []string) (err error) {
 		if err := r.set(word, strings.TrimSpace(value)); err != nil {
 			return err
 		}
+	}
+	if when := given["frequency"]; given["times"] != "" && when != "" && !strings.Contains(when, "=") {
+		return fmt.Errorf("%s contradicts %s: leave one out", option.Quote(given["times"]),
+			option.Quote(when))
 	}
 	if r.action == 0 {
 		return errors.New("it has no action: add a comma and " + useAction)
@@ -114,6 +128,10 @@ func (r *rule) set(word, value string) (err error) {
 		if r.group = value; value == "" {
 			return errors.New(option.Invalid(word, value, "a group id, or leave it out for any group"))
 		}
+	case "client":
+		if r.client = value; value == "" {
+			return errors.New(option.Invalid(word, value, "a client.id, or leave it out for any client"))
+		}
 	case "drop-request":
 		r.action = dropRequest
 	case "drop-response":
@@ -127,14 +145,24 @@ func (r *rule) set(word, value string) (err error) {
 		r.action = answerError
 		r.code, err = parseCode(value)
 	case "once":
-		r.once = true
+		r.times = 1
+	case "times":
+		r.times, err = parseCount(word, value, 1)
 	case "every":
-		v, ok := option.Spec{Kind: option.KindInt, Min: 1, Max: option.NoLimit}.Read(value)
-		if r.every = v.N; !ok {
-			return errors.New(option.Invalid(word, value, "a whole number, 1 or more"))
-		}
+		r.every, err = parseCount(word, value, 1)
+	case "after":
+		r.after, err = parseCount(word, value, 0)
 	}
 	return err
+}
+
+func parseCount(word, value string, least int64) (int64, error) {
+	v, ok := option.Spec{Kind: option.KindInt, Min: least, Max: option.NoLimit}.Read(value)
+	if !ok {
+		use := fmt.Sprintf("a whole number, %d or more", least)
+		return 0, errors.New(option.Invalid(word, value, use))
+	}
+	return v.N, nil
 }
 
 const maxDelayMs = 24 * 60 * 60 * 1000

@@ -11,7 +11,7 @@ func TestRulesAreRead(t *testing.T) {
 	for text, want := range map[string]rule{
 		"Produce,topic=Orders,error=NOT_LEADER_OR_FOLLOWER,every=3": {api: kmsg.Produce,
 			topic: "Orders", action: answerError, code: 6, every: 3},
-		"fetch,ONCE,delay=1.5s": {api: kmsg.Fetch, action: delay, delayMs: 1500, every: 1, once: true},
+		"fetch,ONCE,delay=1.5s": {api: kmsg.Fetch, action: delay, delayMs: 1500, every: 1, times: 1},
 
 		"INIT_PRODUCER_ID,drop-request":      {api: kmsg.InitProducerID, action: dropRequest, every: 1},
 		"ApiVersions, drop-response, always": {api: kmsg.ApiVersions, action: dropResponse, every: 1},
@@ -44,7 +44,7 @@ func TestAnInvalidRuleSaysWhatToWrite(t *testing.T) {
 		"delay=2s":                      " InitProducerId",
 		"Produce":                       "no action: add a comma and drop-request, drop-response, ",
 		"Produce,topic=a,once":          "no action",
-		"Produce,drop-ack":              `unknown part "drop-ack": use topic=NAME, group=ID, an `,
+		"Produce,drop-ack":              `unknown part "drop-ack": use topic=NAME, group=ID, cl`,
 		"Produce,drop-request,":         `unknown part ""`,
 		"Produce,drop-request=3":        "write drop-request alone, and every=N for a count",
 		"Produce,delay":                 "delay needs a value, as in delay=2s",
@@ -53,6 +53,10 @@ func TestAnInvalidRuleSaysWhatToWrite(t *testing.T) {
 		"Produce,delay=2d":              "use a time",
 		"Produce,delay=1s,error=6":      `only one action: write separate rules for "delay=1s" and`,
 		"Produce,delay=1s,once,every=2": "a rule can have only one frequency",
+		"Produce,delay=1s,once,times=2": `"times=2" contradicts "once"`,
+		"Produce,delay=1s,times=0":      "1 or more",
+		"Produce,delay=1s,after=-1":     "0 or more",
+		"Produce,delay=1s,client=":      "leave it out for any client",
 		"Produce,topic=a,topic=b":       "a rule can have only one topic: write separate rules",
 		"Produce,delay=1s,every=0":      `invalid every "0": use a whole number, 1 or more`,
 		"Produce,delay=1s,every=x":      "use a whole number",

@@ -49,6 +49,9 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) ([]byte, error) {
 		ReadCommitted: req.IsolationLevel == readCommitted}
 	r := &fetchResponse{version: req.Version, readCommitted: f.ReadCommitted,
 		toReplica: f.FromReplica}
+	for i := 0; b.cfg.Narrate != nil && i < readable; i++ {
+		b.narrateReset(c, &f.Entries[i])
+	}
 	if b.prepare(f, r); !f.Satisfied() && !injected && c.conn.Wait != nil {
 		r.release(f.Entries)
 		b.await(c.conn, f)
@@ -57,6 +60,11 @@ func (b *Broker) fetch(c call, req *kmsg.FetchRequest) ([]byte, error) {
 	for i := range f.Entries {
 		if b.reportRead(f.Entries[i].Err); f.ReadCommitted {
 			b.narrateHeldRead(c, &f.Entries[i])
+		}
+	}
+	for i, key := range entries.keys {
+		if e := &entries.values[i]; e.Err != nil && !isInjected(e.Err) && b.cfg.Narrate != nil {
+			b.narrateRefusedFetch(c, b.topicLabel(c, key.topic), e, r.code(e.Err, i < readable))
 		}
 	}
 	r.encode(c, b.core, &entries, readable)

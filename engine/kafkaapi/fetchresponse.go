@@ -58,7 +58,7 @@ func (r *fetchResponse) encode(c call, core *broker.Broker, all *fetchEntries, r
 		}
 		r.tags(0)
 	}
-	r.endpoints(c.conn)
+	r.endpoints(core.NodeID(), c.conn)
 	r.size += len(r.frame)
 	binary.BigEndian.PutUint32(r.frame, uint32(r.size-wire.LenPrefix))
 }
@@ -98,7 +98,7 @@ func (r *fetchResponse) partition(core *broker.Broker, e *broker.FetchEntry, rea
 	} else if p := core.Partition(e.Partition); moved && p != nil && r.version >= fetchCurrentLeader {
 		r.withLeader = true
 		r.taggedField(1, func() {
-			r.int32(nodeID)
+			r.int32(core.NodeID())
 			r.int32(p.Epochs().Latest())
 			r.tags(0)
 		})
@@ -121,7 +121,7 @@ func (r *fetchResponse) code(err error, read bool) kerr.Code {
 }
 
 // endpoints ends the response, and gives a consumer the address of a leader that it names.
-func (r *fetchResponse) endpoints(conn *Conn) {
+func (r *fetchResponse) endpoints(nodeID int32, conn *Conn) {
 	if !r.withLeader || r.toReplica {
 		r.tags(0)
 		return

@@ -57,6 +57,6 @@ func (b *Broker) coordinatorOf(c call, coordinatorType int8,
 		return kmsg.FindCoordinatorResponseCoordinator{Key: key, NodeID: -1, Port: -1,
 			ErrorCode: b.groupCode(key, err), ErrorMessage: new(err.Error())}
 	}
-	return kmsg.FindCoordinatorResponseCoordinator{Key: key, NodeID: nodeID, Host: c.conn.Host,
-		Port: c.conn.Port, ErrorMessage: new("")}
+	return kmsg.FindCoordinatorResponseCoordinator{Key: key, NodeID: b.core.NodeID(),
+		Host: c.conn.Host, Port: c.conn.Port, ErrorMessage: new("")}
 }

@@ -23,6 +23,14 @@ var (
 // Differs from Kafka: a broker's settings are fixed while it runs.
 func (b *Broker) incrementalAlterConfigs(c call,
 	req *kmsg.IncrementalAlterConfigsRequest) ([]byte, error) {
+	return c.frame(b.alterResources(c, req, meta.AlterOverrides), 0), nil
+}
+
+// overridesEdit returns what some changes make of a topic's overrides.
+type overridesEdit func(old []meta.Override, changes []meta.ConfigChange) ([]meta.Override, error)
+
+func (b *Broker) alterResources(c call, req *kmsg.IncrementalAlterConfigsRequest,
+	edit overridesEdit) *kmsg.IncrementalAlterConfigsResponse {
 	type resource struct {
 		kind kmsg.ConfigResourceType
 		name string
@@ -39,7 +47,7 @@ func (b *Broker) incrementalAlterConfigs(c call,
 		case named[resource{r.ResourceType, r.ResourceName}] > 1:
 			err = errResourceTwice
 		case r.ResourceType == kmsg.ConfigResourceTypeTopic:
-			err = b.alterTopic(c, r, req.ValidateOnly)
+			err = b.alterTopic(c, r, edit, req.ValidateOnly)
 		case r.ResourceType == kmsg.ConfigResourceTypeBroker:
 			err = errAlterBroker
 		default:
@@ -53,11 +61,11 @@ func (b *Broker) incrementalAlterConfigs(c call,
 		}
 		response.Resources = append(response.Resources, result)
 	}
-	return c.frame(response, 0), nil
+	return response
 }
 
 func (b *Broker) alterTopic(c call, r kmsg.IncrementalAlterConfigsRequestResource,
-	validateOnly bool) error {
+	edit overridesEdit, validateOnly bool) error {
 	name, changes := r.ResourceName, make([]meta.ConfigChange, len(r.Configs))
 	for i, config := range r.Configs {
 		changes[i] = meta.ConfigChange{Op: meta.ConfigOp(config.Op),
@@ -79,7 +87,7 @@ func (b *Broker) alterTopic(c call, r kmsg.IncrementalAlterConfigsRequestResourc
 	var before, after []meta.Override
 	err := b.core.AlterTopic(name, func(old []meta.Override) (_ []meta.Override, err error) {
 		before = old
-		after, err = meta.AlterOverrides(old, changes)
+		after, err = edit(old, changes)
 		return after, err
 	}, validateOnly)
 	if err == nil && !validateOnly {

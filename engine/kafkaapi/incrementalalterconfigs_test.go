@@ -68,7 +68,7 @@ func TestATopicKeepsOnlyItsOverridesAcrossARestart(t *testing.T) {
 
 func TestAStoredSettingThatCannotBeHonouredStopsTheStart(t *testing.T) {
 	for setting, want := range map[string]string{"preallocate=true": "does not support preallocate",
-		"node.id=1": `unknown topic setting "node.id"`} {
+		"log.dir=a": `unknown topic setting "log.dir"`} {
 		f := start(t, Config{})
 		f.describe("orders")
 		if err := f.Close(); err != nil {
@@ -101,7 +101,7 @@ func TestOnlyAChangedSettingIsNarrated(t *testing.T) {
 		f.alterConfigs("orders", "retention.ms=5", "segment.ms")
 		f.alterConfigs("orders", "retention.ms=6", "segment.ms=x")
 		f.alterConfigs("orders", "retention.ms")
-		if got := f.narration.String(); got != want {
+		if got := f.changes(); got != want {
 			t.Errorf("got\n%swant\n%s", got, want)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
+	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/oserr"
@@ -35,6 +36,8 @@ type Config struct {
 	FS    vfs.FS
 	Dir   string // the data root in FS; it is created if it is missing
 	NowMs func() int64
+
+	DirLabel string // what DescribeLogDirs calls the data root; by default Dir, or else "memory"
 
 	Partitions    int64 // of a new topic; default 1
 	MaxPartitions int64 // of all topics together
@@ -76,9 +79,13 @@ type Broker struct {
 	startMs int64
 
 	faults     ruleSet
-	held       heldReads
 	workspaces chan *workspace
 	encoder    encoders
+
+	// For the narration.
+	held   recent[request.Partition, int64] // where a partition last held up a reader
+	starts recent[reader, int32]            // the generation in which a member last asked
+	resets recent[reader, reset]
 }
 
 // workspace is the memory for work that needs far more than its request's size. There are only a

@@ -55,6 +55,7 @@ func (b *Broker) listOffset(c call, t *meta.Topic, q offsetQuery,
 		r.Offset, r.Timestamp, r.LeaderEpoch = at.Offset, at.TimestampMs, at.LeaderEpoch
 		r.ErrorCode = int16(wireCode(err))
 		b.reportRead(err)
+		b.noteListedOffset(readerOf(c, partitionOf(t, q.Partition)), q.Timestamp, at.Offset)
 	}
 	return r
 }

@@ -13,10 +13,7 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-const (
-	nodeID    = 0
-	clusterID = "kaen-log"
-)
+const clusterID = "kaen-log"
 
 // partitionOf returns the id of a topic's partition. If t is nil, that names no partition.
 func partitionOf(t *meta.Topic, index int32) request.Partition {
@@ -81,8 +78,8 @@ func (b *Broker) metadata(c call, req *kmsg.MetadataRequest) ([]byte, error) {
 		return cmp.Compare(nameOrEmpty(x.Topic), nameOrEmpty(y.Topic))
 	})
 	response.Brokers = []kmsg.MetadataResponseBroker{
-		{NodeID: nodeID, Host: c.conn.Host, Port: c.conn.Port}}
-	response.ClusterID, response.ControllerID = kmsg.StringPtr(clusterID), nodeID
+		{NodeID: b.core.NodeID(), Host: c.conn.Host, Port: c.conn.Port}}
+	response.ClusterID, response.ControllerID = kmsg.StringPtr(clusterID), b.core.NodeID()
 	if req.IncludeClusterAuthorizedOperations {
 		response.AuthorizedOperations = allClusterOperations
 	}
@@ -158,10 +155,10 @@ func (b *Broker) topicMetadata(req *kmsg.MetadataRequest, name string, t *meta.T
 	if t != nil {
 		r.TopicID = t.ID
 	}
-	replicas := []int32{nodeID}
+	replicas := []int32{b.core.NodeID()}
 	for i := int32(0); t.Has(i); i++ {
 		r.Partitions = append(r.Partitions, kmsg.MetadataResponseTopicPartition{Partition: i,
-			Leader: nodeID, LeaderEpoch: b.core.LeaderEpoch(partitionOf(t, i)),
+			Leader: b.core.NodeID(), LeaderEpoch: b.core.LeaderEpoch(partitionOf(t, i)),
 			Replicas: replicas, ISR: replicas})
 	}
 	return r

@@ -28,6 +28,7 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16)
 	if b.cfg.Narrate == nil {
 		return
 	}
+	c.answer.noteNarrated()
 	words, sent := narration.Language{Thai: b.cfg.Thai}, ""
 	d := narration.Decision{Verdict: e.Verdict, Base: e.Base, Last: e.Last}
 	if header, err := batch.ParseProduced(e.Records); err == nil {
@@ -51,6 +52,10 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16)
 		outcome = "network " + words.RequestDropped()
 	case e.Err == nil || d.Kind == producer.OutOfOrder || d.Kind == producer.Fenced:
 		outcome = words.Decision(d)
+		if d.Kind == producer.Duplicate && b.core.DiffersFromOriginal(e) {
+			outcome += words.Say(" · not a retry: these records differ, and are acknowledged but lost",
+				" · ไม่ใช่ retry: record ชุดนี้ไม่ตรงกับของเดิม จึงได้ ack แต่ข้อมูลหาย")
+		}
 	default:
 		outcome = codeName(wireCode(e.Err)) + ": " + errtext.Plain(e.Err)
 	}

@@ -58,6 +58,10 @@ func (b *Broker) narrateGroup(e group.Event) {
 	case group.RebalanceStarted:
 		cause := cmp.Or(rebalanceCauses[e.Cause],
 			[2]string{"a member was removed", "มี member หลุดจาก group"})
+		if e.Revoked {
+			cause = [2]string{"{0} has given up partitions, which need a new owner",
+				"{0} คืน partition แล้ว จึงต้องหาเจ้าของใหม่"}
+		}
 		if e.Cause != group.Rejoined && e.Cause != group.SubscriptionChanged {
 			reason = "" // it adds nothing to the line before
 		}
@@ -162,12 +166,17 @@ func (b *Broker) narrateRefusedCommit(c call, commit *group.Commit) {
 
 // narrateRefusal prints what a member or another client could not do, and why.
 func (b *Broker) narrateRefusal(c call, who group.Identity, what string, err error) {
-	name := c.client()
-	if who.MemberID != "" {
-		name = memberName(who.MemberID)
+	c.answer.noteNarrated()
+	b.narrate(printable(who.Group), "{0} {1} → {2}: {3}", "{0} {1} → {2}: {3}",
+		c.sender(who.MemberID), what, codeName(wireCode(err)), errtext.Plain(err))
+}
+
+// sender names the member that has sent a request, or else its client.
+func (c call) sender(memberID string) string {
+	if memberID == "" {
+		return c.client()
 	}
-	b.narrate(printable(who.Group), "{0} {1} → {2}: {3}", "{0} {1} → {2}: {3}", name, what,
-		codeName(wireCode(err)), errtext.Plain(err))
+	return memberName(memberID)
 }
 
 func (b *Broker) narrateDeletedOffsets(c call, groupID string, offsets []group.Offset) {

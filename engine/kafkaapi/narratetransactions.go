@@ -2,12 +2,10 @@ package kafkaapi
 
 import (
 	"fmt"
-	"sync"
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/internal/format/kafkafmt"
-	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
@@ -82,6 +80,7 @@ func (b *Broker) narrateDecision(subject string, e txn.Event) {
 }
 
 func (b *Broker) narrateTxnRefusal(c call, id string, p txn.Producer, err error) {
+	c.answer.noteNarrated()
 	what := apiName(kmsg.Key(c.APIKey))
 	if p != txn.NoProducer {
 		what += fmt.Sprint(", epoch ", p.Epoch)
@@ -102,6 +101,7 @@ func (b *Broker) narratePendingOffsets(id string, commit *group.Commit) {
 
 // narrateMarker prints the outcome of a marker that a client has sent.
 func (b *Broker) narrateMarker(c call, subject string, m txn.Marker, offset int64, err error) {
+	c.answer.noteNarrated()
 	outcome := b.words().Say("APPEND at offset {0}", "APPEND ที่ offset {0}", offset)
 	if err != nil {
 		outcome = codeName(wireCode(err)) + ": " + errtext.Plain(err)
@@ -115,30 +115,10 @@ func (b *Broker) narrateMarker(c call, subject string, m txn.Marker, offset int6
 		outcome)
 }
 
-// heldReads remembers where a partition last held up a reader, so that a consumer that keeps
-// fetching causes one line. The zero value is ready for use.
-type heldReads struct {
-	mu sync.Mutex
-	at map[request.Partition]int64
-}
-
-func (h *heldReads) isNew(p request.Partition, lastStable int64) bool {
-	h.mu.Lock()
-	defer h.mu.Unlock()
-	if before, ok := h.at[p]; ok && before == lastStable {
-		return false
-	}
-	if h.at == nil || len(h.at) >= maxEntries { // those of deleted topics would pile up
-		h.at = map[request.Partition]int64{}
-	}
-	h.at[p] = lastStable
-	return true
-}
-
 // narrateHeldRead says why a read_committed fetch got nothing from a partition that has records.
 func (b *Broker) narrateHeldRead(c call, e *broker.FetchEntry) {
 	if b.cfg.Narrate == nil || e.Err != nil || e.Offset < e.LastStable ||
-		e.Offset >= e.HighWatermark || !b.held.isNew(e.Partition, e.LastStable) {
+		e.Offset >= e.HighWatermark || !b.held.store(e.Partition, e.LastStable) {
 		return
 	}
 	if t := b.core.Metadata().TopicByID(e.Topic); t != nil {

@@ -47,6 +47,7 @@ func (b *Broker) fetchOffsets(c call, g kmsg.OffsetFetchRequestGroup, stable boo
 				Err: group.ErrUnstable}
 		}
 	}
+	b.narrateStarts(c, g.Group, offsets)
 	if g.Topics == nil {
 		bytes := 0
 		for i, o := range offsets {

@@ -89,7 +89,7 @@ func (b *Broker) describeTopic(overrides []meta.Override) []meta.ConfigEntry {
 }
 
 func (c *Config) brokerConfig() meta.BrokerConfig {
-	return meta.BrokerConfig{NodeID: nodeID, Defaults: c.defaults(), Given: c.given}
+	return meta.BrokerConfig{Defaults: c.defaults(), Given: c.given}
 }
 
 // settings returns the defaults, changed by Set.

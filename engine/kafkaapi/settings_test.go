@@ -124,3 +124,18 @@ func TestOffsetsAreKeptUnlessARetentionIsGiven(t *testing.T) {
 		}
 	}
 }
+
+func TestASettingIsAcceptedIfItIsTrueHere(t *testing.T) {
+	for setting, want := range map[string]bool{
+		"default.replication.factor=1": true, "default.replication.factor=3": false,
+		"KAFKA_DELETE_TOPIC_ENABLE=TRUE": true, "delete.topic.enable=false": false,
+		"process.roles=controller,broker": true, "process.roles=broker": false,
+		"unclean.leader.election.enable=false": true, "log.preallocate=true": false,
+		"KAFKA_BROKER_ID=1001": true, "node.id=-1": false,
+	} {
+		name, value, _ := strings.Cut(setting, "=")
+		if err := new(Config).Set(name, value); (err == nil) != want {
+			t.Errorf("%s: %v", setting, err)
+		}
+	}
+}

@@ -61,7 +61,7 @@ func TestAnInvalidTopicNameCreatesNothingAndCannotForgeALine(t *testing.T) {
 		t.Error(top, inside)
 	}
 	text := f.narration.String()
-	if strings.Count(text, "\n") != 15 || strings.Contains(text, "\x1b") {
+	if strings.Count(text, "\n") != 2*15 || strings.Contains(text, "\x1b") {
 		t.Error(text)
 	}
 	if r := f.describe(strings.Repeat("a", 249)); r.ErrorCode != 0 {

@@ -47,6 +47,7 @@ func (c brokerCommand) run(args []string) cli.Result {
 func (c brokerCommand) serve(o *brokerOptions) error {
 	log := &brokerLog{stdout: newLineQueue(c.stdout, "klog: serve: %s"),
 		stderr: newLineQueue(c.stderr, "klog: serve: %s"), typedDir: o.dir}
+	log.stdout.timestamps, log.stderr.timestamps = o.timestamps, o.timestamps
 	defer log.close()
 	listeners, err := listen(o.addr, log.warn) // first: if the port is taken, no file is created
 	if err != nil {
@@ -107,6 +108,7 @@ func (o *brokerOptions) open(log *brokerLog) (storage string, err error) {
 	} else {
 		cfg.FS, cfg.Dir, err = place(o.dir)
 		log.fsDir = cfg.Dir
+		cfg.DirLabel, _ = resolve(o.dir) // place reports its error
 		storage = "records are in " + o.dir
 	}
 	if err == nil {

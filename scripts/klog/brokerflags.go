@@ -31,6 +31,7 @@ flags:
   --drop-ack N           short for --fault Produce,drop-response,every=N
   --drop-request N       short for --fault Produce,drop-request,every=N
   --quiet                print only the address and warnings, not what clients do
+  --timestamps           begin each line with the local date and time
   --lang en|th           the language of the lines about what clients do, default en
   --config NAME=VALUE    change one of the settings below; may be repeated
   --help                 show this help
@@ -38,17 +39,23 @@ flags:
 Use it to learn Kafka and to test clients. They can produce, consume alone or in groups, use
 transactions, and manage topics. By default a topic is created on first use. There is no
 replication or authentication, so keep production data in Kafka. Ctrl-C stops the broker cleanly.
+To test an application, pass --config auto.create.topics.enable=true. Otherwise merely asking about
+a topic creates it, and Spring Boot then never applies the settings that it has for that topic.
 
-A fault rule is API[,topic=NAME][,group=ID],ACTION[,WHEN], without spaces:
+A fault rule is API[,topic=NAME][,group=ID][,client=ID],ACTION[,WHEN], without spaces:
   API     a Kafka API name, such as Produce, Fetch, Metadata or OffsetCommit
   ACTION  drop-request   close the connection without handling the request
           drop-response  handle the request, then close the connection
           delay=TIME     handle the request, then wait before responding
           error=NAME     respond with a Kafka error, given by name or code, and change nothing
-  WHEN    once, every=N or always (the default)
+  WHEN    once, always (the default), or any of these:
+          after=N        let the first N matching requests pass
+          every=N        act on every Nth after those
+          times=N        stop after acting N times
 For example:
   --fault Produce,topic=orders,error=NOT_LEADER_OR_FOLLOWER,every=3
   --fault Fetch,delay=2s,once
+  --fault Produce,client=till,drop-response,after=10,times=3
   --fault Heartbeat,group=billing,error=UNKNOWN_MEMBER_ID,once
 
 With --dir, each batch is synced before its ack. If you relax that with flush.messages or flush.ms,
@@ -76,17 +83,19 @@ var brokerFlags = []demo.Flag{
 	{Name: "drop-ack", Kind: demo.KindInt, Max: math.MaxInt32},
 	{Name: "drop-request", Kind: demo.KindInt, Max: math.MaxInt32},
 	{Name: "quiet", Kind: demo.KindBool},
+	{Name: "timestamps", Kind: demo.KindBool},
 	{Name: "lang", Kind: demo.KindChoice, Choices: "en|th"},
 	{Name: "config", Kind: demo.KindPath, Use: useConfig},
 }
 
 // brokerOptions are the values of klog serve's flags.
 type brokerOptions struct {
-	addr, dir string
-	quiet     bool
-	warning   string // about the settings
-	broker    kafkaapi.Config
-	server    kafkaserver.Server
+	addr, dir  string
+	quiet      bool
+	timestamps bool
+	warning    string // about the settings
+	broker     kafkaapi.Config
+	server     kafkaserver.Server
 }
 
 func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
@@ -99,6 +108,7 @@ func parseBrokerFlags(args []string) (o *brokerOptions, help bool, err error) {
 		return nil, help, err
 	}
 	o = &brokerOptions{addr: v["addr"], dir: v["dir"], quiet: v.Bool("quiet"),
+		timestamps: v.Bool("timestamps"),
 		broker: kafkaapi.Config{DropAck: v.Int("drop-ack"), DropRequest: v.Int("drop-request"),
 			Thai: v["lang"] == "th"}}
 	for _, g := range given {

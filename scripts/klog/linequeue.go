@@ -18,6 +18,8 @@ const (
 //
 // Concurrency: Write may be called from many goroutines.
 type lineQueue struct {
+	timestamps bool // each Write begins with its time; set it before the first
+
 	wake chan struct{}
 	done chan struct{}
 
@@ -47,7 +49,7 @@ func (q *lineQueue) Write(p []byte) (int, error) {
 	if q.pending += lines; q.skipped > 0 || len(q.queued) >= maxQueuedBytes {
 		q.skipped += lines
 	} else {
-		q.queued = append(q.queued, p...)
+		q.queued = append(q.stamp(q.queued), p...)
 	}
 	select {
 	case q.wake <- struct{}{}:
@@ -64,7 +66,7 @@ func (q *lineQueue) copyTo(w io.Writer, notice string) {
 		lines := q.pending
 		text, q.queued = q.queued, text[:0]
 		if q.skipped > 0 {
-			text, q.skipped = fmt.Appendf(text, notice+"\n", skippedText(q.skipped)), 0
+			text, q.skipped = fmt.Appendf(q.stamp(text), notice+"\n", skippedText(q.skipped)), 0
 		}
 		q.mu.Unlock()
 		if len(text) > 0 {
@@ -74,6 +76,13 @@ func (q *lineQueue) copyTo(w io.Writer, notice string) {
 		q.pending -= lines
 		q.mu.Unlock()
 	}
+}
+
+func (q *lineQueue) stamp(text []byte) []byte {
+	if !q.timestamps {
+		return text
+	}
+	return time.Now().AppendFormat(text, "2006-01-02T15:04:05.000Z07:00 ")
 }
 
 func skippedText(lines int) string {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 )
 
 func TestAStalledReaderBlocksNoWriteAndLearnsHowManyLinesItMissed(t *testing.T) {
@@ -39,6 +40,21 @@ func TestClosingGivesUpOnAReaderThatNeverReads(t *testing.T) {
 		io.WriteString(q, "one\ntwo\n")
 		if lost := q.close(); lost != 2 {
 			t.Errorf("%d lines lost, want 2", lost)
+		}
+	})
+}
+
+func TestALineHasTheTimeAtWhichItWasWritten(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out strings.Builder
+		q := newLineQueue(&out, "%s")
+		q.timestamps = true
+		time.Sleep(1500 * time.Millisecond)
+		io.WriteString(q, "tea\n")
+		q.close()
+		stamp, line, _ := strings.Cut(out.String(), " ")
+		if at, err := time.Parse(time.RFC3339, stamp); !at.Equal(time.Now()) || line != "tea\n" {
+			t.Errorf("%q: %v", &out, err)
 		}
 	})
 }

@@ -33,6 +33,18 @@ func normaliseAdmin(c *client, response kmsg.Response) {
 		sortBy(r.Topics, func(t kmsg.DeleteTopicsResponseTopic) string {
 			return *cmp.Or(t.Topic, new("")) + c.idText(t.TopicID)
 		})
+	case *kmsg.DescribeLogDirsResponse: // Kafka also has the topics of the other cases
+		for i := range r.Dirs {
+			d := &r.Dirs[i]
+			d.Dir, d.TotalBytes, d.UsableBytes = "", min(d.TotalBytes, 1), min(d.UsableBytes, 1)
+			d.Topics = append([]kmsg.DescribeLogDirsResponseDirTopic{}, slices.DeleteFunc(d.Topics,
+				func(t kmsg.DescribeLogDirsResponseDirTopic) bool { return t.Topic != c.topic })...)
+			for _, t := range d.Topics {
+				sortBy(t.Partitions, func(p kmsg.DescribeLogDirsResponseDirTopicPartition) int32 {
+					return p.Partition
+				})
+			}
+		}
 	case *kmsg.DeleteRecordsResponse:
 		sortBy(r.Topics, func(t kmsg.DeleteRecordsResponseTopic) string { return t.Topic })
 		for _, t := range r.Topics {
@@ -73,4 +85,22 @@ func describeClusterRequests(c *client) {
 				&request{Version: version, EndpointType: endpoint})
 		}
 	}
+}
+
+func describeLogDirsRequests(c *client) {
+	type topics = []kmsg.DescribeLogDirsRequestTopic
+	ask := func(label string, version int16, t topics) {
+		c.ask(label, &kmsg.DescribeLogDirsRequest{Version: version, Topics: t})
+	}
+	for i := range 3 {
+		c.send(fmt.Sprint("batch ", i), plain(2).bytes())
+	}
+	for version := int16(1); version <= 4; version++ {
+		ask(fmt.Sprint("version ", version), version, topics{{Topic: c.topic, Partitions: []int32{0}}})
+	}
+	ask("everything", 3, nil)
+	ask("no topic", 3, topics{})
+	ask("no partition", 3, topics{{Topic: c.topic}})
+	ask("unknown and repeated", 3, topics{{Topic: c.topic, Partitions: []int32{1, 1, 2, -1}},
+		{Topic: "no such", Partitions: []int32{0}}, {Topic: c.topic, Partitions: []int32{0}}})
 }

@@ -41,11 +41,13 @@ type settings struct {
 	retentionMs, timestampAfterMaxMs         int64
 }
 
+// nodeID is the node.id of both sides.
+const nodeID int32 = 1
+
 // broker is what a script can do to either side, apart from sending requests.
 type broker interface {
 	addr() string
 	dial() net.Conn
-	nodeID() int32
 	create(c *client, topic string)
 	clean() // starts retention and compaction, unless they run by themselves
 	restart()
@@ -74,6 +76,9 @@ func startOurs(t *testing.T, s settings, listen func() net.Listener) *ourBroker 
 	if s.retentionMs > 0 {
 		b.cfg.Retention = &partition.Retention{Ms: s.retentionMs, Bytes: -1}
 	}
+	if err := b.cfg.Set("node.id", fmt.Sprint(nodeID)); err != nil {
+		t.Fatal(err)
+	}
 	b.start()
 	t.Cleanup(func() { b.stop() })
 	return b
@@ -101,7 +106,6 @@ func (b *ourBroker) start() {
 }
 
 func (b *ourBroker) addr() string                   { return b.listener.Addr().String() }
-func (b *ourBroker) nodeID() int32                  { return 0 }
 func (b *ourBroker) create(c *client, topic string) { c.exchange(metadata(8, topic)) }
 func (b *ourBroker) clean()                         { b.broker.Clean() }
 
@@ -149,9 +153,8 @@ type kafkaBroker struct {
 	settings
 }
 
-func (b kafkaBroker) addr() string  { return b.Addr }
-func (b kafkaBroker) nodeID() int32 { return 1 }
-func (b kafkaBroker) clean()        {}
+func (b kafkaBroker) addr() string { return b.Addr }
+func (b kafkaBroker) clean()       {}
 
 func (b kafkaBroker) dial() net.Conn { return must(net.Dial("tcp", b.Addr)) }
 

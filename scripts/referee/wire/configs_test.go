@@ -104,7 +104,7 @@ func describeConfigsRequests(c *client) {
 		req.IncludeSynonyms = version%2 == 0
 		c.askConfigs(fmt.Sprint("version ", version+1), req)
 	}
-	self := fmt.Sprint(c.broker.nodeID())
+	self := fmt.Sprint(nodeID)
 	broker := describeConfigs(4, configsOf(brokerResource, self, "auto.create.topics.enable",
 		"compression.type", "connections.max.idle.ms", "default.replication.factor",
 		"delete.topic.enable", "fetch.max.bytes", "log.cleaner.min.cleanable.ratio",
@@ -113,6 +113,8 @@ func describeConfigsRequests(c *client) {
 		"socket.request.max.bytes"))
 	broker.IncludeSynonyms = true
 	c.askConfigs("the broker", broker)
+	c.askConfigs("the node id", describeConfigs(4,
+		configsOf(brokerResource, self, "node.id", "broker.id", "log.cleaner.enable")))
 	c.askConfigs("the default broker", describeConfigs(4, configsOf(brokerResource, "")))
 
 	known := configsOf(topicResource, c.topic, "cleanup.policy")
@@ -171,6 +173,50 @@ func alterConfigsRequests(c *client) {
 	validate = alterConfigs(1, changesTo(brokerResource, "", "set log.retention.ms=5"))
 	validate.ValidateOnly = true
 	c.ask("the default broker", validate)
+}
+
+// replaceConfigsRequests covers the older AlterConfigs.
+func replaceConfigsRequests(c *client) {
+	replace := func(version int16, resources ...configChanges) *kmsg.AlterConfigsRequest {
+		req := &kmsg.AlterConfigsRequest{Version: version}
+		for _, r := range resources {
+			resource := kmsg.AlterConfigsRequestResource{ResourceType: r.ResourceType,
+				ResourceName: r.ResourceName}
+			for _, config := range r.Configs {
+				resource.Configs = append(resource.Configs,
+					kmsg.AlterConfigsRequestResourceConfig{Name: config.Name, Value: config.Value})
+			}
+			req.Resources = append(req.Resources, resource)
+		}
+		return req
+	}
+	topic := func(changes ...string) configChanges {
+		return changesTo(topicResource, c.topic, changes...)
+	}
+	try := func(label string, req *kmsg.AlterConfigsRequest) {
+		c.ask(label, req)
+		c.askConfigs(label+", described", describeConfigs(4,
+			configsOf(topicResource, c.topic, "retention.bytes", "cleanup.policy")))
+	}
+	try("version 0", replace(0, topic("set retention.bytes=5000", "set cleanup.policy=compact")))
+	try("one is left out", replace(1, topic("set retention.bytes=6000")))
+	try("validate only", with(replace(2, topic("set cleanup.policy=compact")),
+		func(r *kmsg.AlterConfigsRequest) { r.ValidateOnly = true }))
+	try("one bad value", replace(2, topic("set cleanup.policy=compact", "set segment.ms=x")))
+	try("an unknown key", replace(2, topic("set no.such=1")))
+	try("a key twice", replace(2, topic("set retention.bytes=1", "set retention.bytes=2")))
+	try("null", replace(2, topic("set retention.bytes")))
+	try("no setting", replace(2, topic()))
+	c.ask("no resource", replace(2))
+	try("bad topics", replace(2,
+		changesTo(topicResource, "no-such", "set segment.ms=5"),
+		changesTo(topicResource, "no-such-2", "set segment.ms=x"),
+		changesTo(topicResource, "a b", "set segment.ms=x"),
+		changesTo(topicResource, "", "set segment.ms=5"),
+		topic("set retention.bytes=7000")))
+	c.ask("bad resources", replace(2, changesTo(3, "x", "set a=1"),
+		changesTo(brokerResource, "7", "set log.retention.ms=5"),
+		changesTo(kmsg.ConfigResourceTypeBrokerLogger, "1", "set a=1")))
 }
 
 // configValues tries the edges of each setting's syntax and range.

@@ -107,7 +107,7 @@ func replicaAssignments(c *client) {
 		t.ReplicaAssignment = all
 		return creation(7, t)
 	}
-	self := c.broker.nodeID()
+	self := nodeID
 	c.ask("with a count", assigned(1, -1, on(0, self)))
 	c.ask("with a factor", assigned(-1, 1, on(0, self)))
 	c.ask("no broker", assigned(-1, -1, on(0)))

@@ -57,7 +57,7 @@ func (c *client) describe(label string, response kmsg.Response) {
 			func(f kmsg.ApiVersionsResponseFinalizedFeature) bool { return f.Name != name })
 	case *kmsg.FindCoordinatorResponse:
 		if r.Version >= 4 {
-			r.NodeID = -1 // it is not on the wire, and its default is our broker's id
+			r.NodeID = -1 // it is not on the wire
 		}
 	case *kmsg.MetadataResponse: // here too, and Kafka also has the topics of the other cases
 		r.Topics = slices.DeleteFunc(r.Topics, func(t kmsg.MetadataResponseTopic) bool {
@@ -155,7 +155,7 @@ func (c *client) text(name string, v reflect.Value) string {
 	text := fmt.Sprint(v.Interface())
 	switch name {
 	case "NodeID", "ControllerID", "Leader", "LeaderID", "Replicas", "ISR":
-		if v.Int() == int64(c.broker.nodeID()) {
+		if v.Int() == int64(nodeID) {
 			return "(self)"
 		}
 	case "Port":

@@ -80,6 +80,7 @@ var suite = &referee.Suite{Name: "wire", Kept: map[string]func(referee.Diff) boo
 		`describe-configs, the default broker: \S+(Configs: 1 0|min.insync.replicas\S+ \S+ NONE)`,
 		`describe-configs, other resources: Resources\[[12]\]\.Error(Code: 0 42|Message: .*)`,
 		`alter-configs, the default broker: \S+Error(Code: 0 42|Message: null \(text\))`),
+	"log-dirs":            like(`log-dirs, version 4: \S+(Total|Usable)Bytes: 1 -1`),
 	"unsupported-configs": like(`config-values, unsupported .*: ErrorCode: 0 40`),
 
 	"offsets-topic": like(

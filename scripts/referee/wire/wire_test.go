@@ -114,9 +114,11 @@ var cases = []testCase{
 	{"delete-records", settings{partitions: 2}, deleteRecordsRequests},
 	{"log-start", settings{segmentBytes: 200}, afterDeleteRecords},
 	{"describe-cluster", settings{}, describeClusterRequests},
+	{"log-dirs", settings{partitions: 2, segmentBytes: 150}, describeLogDirsRequests},
 
 	{"describe-configs", settings{}, describeConfigsRequests},
 	{"alter-configs", settings{}, alterConfigsRequests},
+	{"replace-configs", settings{}, replaceConfigsRequests},
 	{"config-values", settings{}, configValues},
 	{"config-effects", settings{}, configEffects},
 

@@ -8,6 +8,7 @@
 //
 //	produce.go, fetch.go, offsets.go   the requests of clients
 //	producerules.go, flush.go          what a new batch has to satisfy; when it is synced
+//	duplicate.go                       whether a duplicate is really a retry
 //	prepare.go, remainder.go           a real client's fetch, which is read in pieces
 //	partition.go, replication.go       a partition on this broker; its role, and followers' fetches
 //	topics.go, deletetopic.go          creating, changing and deleting topics

@@ -134,10 +134,13 @@ func (b *Broker) checkAssignments(assignments []Assignment) error {
 	return nil
 }
 
+// NodeID returns the id by which clients know a broker that is a cluster by itself.
+func (b *Broker) NodeID() int32 { return int32(b.cfg.Metadata.Settings.NodeID) }
+
 func (b *Broker) checkBrokers(brokers []int32) error {
-	if !slices.Equal(brokers, []int32{int32(b.cfg.ID)}) {
+	if !slices.Equal(brokers, []int32{b.NodeID()}) {
 		return refuse(kerr.InvalidReplicaAssignment, "invalid replica assignment: "+
-			"assign each partition to broker %d alone, the only one in this cluster", int(b.cfg.ID))
+			"assign each partition to broker %d alone, the only one in this cluster", b.NodeID())
 	}
 	return nil
 }

@@ -8,6 +8,8 @@ type Event struct {
 	Member string // the id of the member concerned, if there is one
 	Detail string // the member's own reason; of MemberReplaced, its old id
 
+	Revoked bool // of Rejoined: it has given up partitions that its last assignment lacked
+
 	// The group afterwards. Only GenerationStarted and Assigned list the members, with Metadata and,
 	// for Assigned, Assignment.
 	Group Description
@@ -34,8 +36,8 @@ type Cause int
 const (
 	NoCause             Cause = iota
 	Joined                    // a new member has joined
-	Rejoined                  // the leader has joined again
-	SubscriptionChanged       // a member has joined again with other metadata
+	Rejoined                  // a member has joined again with the same topics
+	SubscriptionChanged       // a member has joined again with other topics
 	Left                      // by LeaveGroup
 	SessionExpired            // no heartbeat within the session timeout
 	NotRejoined               // within the rebalance timeout

@@ -89,18 +89,18 @@ func (c *Coordinator) join(g *group, j *Join) error {
 	if err != nil {
 		return err
 	}
-	cause := Rejoined // the leader does so when a topic has more partitions
-	if !m.hasProtocols(distinct(j.Protocols)) {
-		cause = SubscriptionChanged
-	} else if g.state == CompletingRebalance || g.state == Stable && m != g.leader {
+	// A leader joins again unchanged when a topic has more partitions.
+	if m.hasProtocols(distinct(j.Protocols)) &&
+		(g.state == CompletingRebalance || g.state == Stable && m != g.leader) {
 		c.reply(j, g.joinResult(m)) // it has lost the first response
 		return nil
 	}
 	if err := c.checkMemberBytes(g, m.growth(j)); err != nil {
 		return err
 	}
+	why := g.whyRejoined(m, j)
 	c.await(m, j)
-	c.rebalance(g, Event{Cause: cause, Member: m.ID, Detail: j.Reason})
+	c.rebalance(g, why)
 	return nil
 }
 
@@ -159,11 +159,12 @@ func (c *Coordinator) replaceStatic(g *group, m *member, j *Join) error {
 	c.answerJoin(m, refusedJoin(oldID, ErrFenced))
 	c.answerSync(m, SyncResult{Err: ErrFenced})
 	m.ID, m.owesSync, m.isNew = c.newMemberID(g, j), false, false
+	why := g.whyRejoined(m, j)
 	c.await(m, j)
 	c.keepAlive(m)
 	c.emit(g, Event{Kind: MemberReplaced, Member: m.ID, Detail: oldID})
 	if g.state != Stable || g.vote() != g.protocol {
-		c.rebalance(g, Event{Cause: SubscriptionChanged, Member: m.ID, Detail: j.Reason})
+		c.rebalance(g, why)
 		return nil
 	}
 	c.store(g)

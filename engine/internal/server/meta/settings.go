@@ -17,6 +17,7 @@ import (
 // says otherwise, zero means the engine's default, which is Kafka's.
 type Settings struct {
 	// Of the broker.
+	NodeID                 int64 // what clients call a broker that is a cluster by itself
 	SkipSync               bool  // fsync=off; opening, rolling and stopping still sync
 	Partitions             int64 // of a new topic
 	MaxPartitions          int64 // of all topics together; zero is no limit

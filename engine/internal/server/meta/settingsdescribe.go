@@ -32,7 +32,6 @@ type ConfigEntry struct {
 
 // BrokerConfig is how a broker was started. Its settings are Defaults.Apply(Given).
 type BrokerConfig struct {
-	NodeID   int32
 	Defaults Settings
 	Given    Given
 }
@@ -70,13 +69,7 @@ func (b BrokerConfig) DescribeTopic(overrides []Override) []ConfigEntry {
 
 // DescribeBroker lists the broker's settings by name, under Kafka's names where it has them.
 func (b BrokerConfig) DescribeBroker() []ConfigEntry {
-	id := itoa(int64(b.NodeID))
-	entries := []ConfigEntry{
-		constant("broker.id", id, typeInt, "the id of this broker"),
-		constant("node.id", id, typeInt, "the id of this broker"),
-		constant("default.replication.factor", "1", typeInt, oneReplica),
-		constant("delete.topic.enable", "true", typeBoolean, "clients may delete topics"),
-	}
+	var entries []ConfigEntry
 	for _, f := range fixedSettings {
 		entries = append(entries, constant(f.name, f.value, f.typ, f.about))
 	}
@@ -84,6 +77,11 @@ func (b BrokerConfig) DescribeBroker() []ConfigEntry {
 	for _, k := range Keys(Serve) {
 		e := b.describe(k.row, &settings)
 		entries = append(entries, e)
+		if k.Name == "node.id" { // Kafka lists both names, each as a setting of its own
+			own := *k.row
+			own.kafka = ""
+			entries = append(entries, b.describe(&own, &settings))
+		}
 		// A name in minutes or hours is listed only if it can state the value exactly.
 		for _, name := range k.KafkaNames {
 			n := k.Number(settings)

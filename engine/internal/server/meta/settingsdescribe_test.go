@@ -43,10 +43,10 @@ func TestATopicIsDescribedWithTheValuesInEffect(t *testing.T) {
 }
 
 func TestTheBrokerIsDescribedUnderKafkasNames(t *testing.T) {
-	entries := BrokerConfig{NodeID: 3, Defaults: Defaults(Serve), Given: give(t, Serve,
-		"retention.ms=90m max.message.bytes=2MB auto.create.topics.enable=no")}.DescribeBroker()
+	entries := BrokerConfig{Defaults: Defaults(Serve), Given: give(t, Serve,
+		"node.id=3 retention.ms=90m max.message.bytes=2MB auto.create.topics.enable=no")}.DescribeBroker()
 	for name, want := range map[string]string{
-		"node.id":                   "3 5",
+		"node.id":                   "3 4",
 		"message.max.bytes":         "2000000 4",
 		"max.message.bytes":         "absent",
 		"log.retention.ms":          "5400000 4",

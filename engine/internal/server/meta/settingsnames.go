@@ -134,6 +134,12 @@ var fixedSettings = []struct {
 	typ         ConfigType
 	about       string
 }{
+	{"default.replication.factor", "1", typeInt, "there is one broker"},
+	{"delete.topic.enable", "true", typeBoolean, "clients may always delete topics"},
+	{"log.cleaner.enable", "true", typeBoolean, "compaction always runs"},
+	{"process.roles", "broker,controller", typeList, "the broker is its own controller"},
+	{"share.coordinator.state.topic.replication.factor", "1", typeShort, "there is one broker"},
+	{"share.coordinator.state.topic.min.isr", "1", typeShort, "there is one broker"},
 	{"offsets.topic.replication.factor", "1", typeShort, "there is one broker"},
 	{"offsets.topic.num.partitions", "1", typeInt, "__consumer_offsets has one partition"},
 	{"group.coordinator.rebalance.protocols", "classic", typeList, "there is no other group protocol"},
@@ -144,14 +150,23 @@ var fixedSettings = []struct {
 
 // CheckFixed reports whether a setting has only one value in klog serve, and refuses any other.
 func CheckFixed(typed, value string) (fixed bool, err error) {
+	name := plainName(typed)
+	check := func(only, about string) error {
+		items := strings.Split(option.Fold(value), ",") // a list may be in any order
+		if slices.Sort(items); strings.Join(items, ",") == only {
+			return nil
+		}
+		return errors.New(option.Invalid(name, value, only+", or leave it out: "+about))
+	}
 	for _, f := range fixedSettings {
-		if f.name != plainName(typed) {
-			continue
+		if f.name == name {
+			return true, check(f.value, f.about)
 		}
-		if option.Fold(value) != f.value {
-			err = errors.New(option.Invalid(f.name, value, f.value+", or leave it out: "+f.about))
+	}
+	for _, c := range topicConfigs {
+		if c.broker == name && name != "" {
+			return true, check(c.preset, c.about)
 		}
-		return true, err
 	}
 	return false, nil
 }
@@ -180,7 +195,7 @@ const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
 	log.cleaner. log.cleaner.max.compaction.lag.ms log.dir log.dirs log.flush. log.local.
 	log.message. log.preallocate log.roll.jitter.
 	log.segment.delete.delay.ms max.compaction.lag.ms max.connection.creation.rate max.connections.
-	message.timestamp. metadata. node.id num. offsets. preallocate process.roles
+	message.timestamp. metadata. num. offsets. preallocate process.roles
 	producer.id.expiration.check.interval.ms queued.max.requests quota. remote. replica.
 	replica.fetch.min.bytes replication. request.timeout.ms sasl. security.
 	segment.jitter.ms share. socket. ssl.

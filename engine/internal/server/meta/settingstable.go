@@ -236,6 +236,9 @@ var table = []row{
 		kind: option.KindTime, min: 1, max: 900_000, scenario: &use{preset: "60000"},
 		field: func(s *Settings) *int64 { return &s.TransactionTimeoutMs }},
 
+	{name: "node.id", kafka: "broker.id", about: "the id of this broker",
+		max: math.MaxInt32, serve: &use{preset: "0"},
+		field: func(s *Settings) *int64 { return &s.NodeID }},
 	{name: "fetch.max.bytes", about: "the most record data in a Fetch response",
 		kind: option.KindSize, min: 1024, max: math.MaxInt32, serve: &use{preset: "57671680"},
 		field: func(s *Settings) *int64 { return &s.FetchMaxBytes }},
