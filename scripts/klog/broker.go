@@ -78,7 +78,7 @@ func (c brokerCommand) serve(o *brokerOptions) error {
 			signal.Reset(signals.Heeded()...)
 			stop()
 		}()
-		log.print("listening on " + addr.String() + "; " + storage)
+		log.announce("listening on " + addr.String() + "; " + storage)
 		var background sync.WaitGroup
 		background.Go(func() { o.clean(ctx) })
 		background.Go(func() { kafkaserver.RunTimer(ctx, o.server.Broker.FlushDue) })

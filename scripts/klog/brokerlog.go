@@ -11,12 +11,16 @@ import (
 
 // brokerLog prints klog serve's narration and warnings, and never blocks.
 //
-// Concurrency: print and warn may be called from many goroutines.
+// Concurrency: narrate and warn may be called from many goroutines.
 type brokerLog struct {
 	stdout, stderr *lineQueue
 
 	// The data directory as --dir names it, and as the broker's file system does.
 	typedDir, fsDir string
+
+	// Until announce, only the goroutine that opens the broker narrates.
+	announced bool
+	early     []string
 
 	mu     sync.Mutex
 	since  time.Time
@@ -28,7 +32,22 @@ func (l *brokerLog) typedPaths(text string) string {
 	return cli.TypedPaths(l.typedDir, l.fsDir, text)
 }
 
-func (l *brokerLog) print(line string) { io.WriteString(l.stdout, line+"\n") }
+// announce prints the first line, from which scripts read the port, and then what the start did.
+func (l *brokerLog) announce(first string) {
+	l.announced = true
+	for _, line := range append([]string{first}, l.early...) {
+		l.print(line)
+	}
+	l.early = nil
+}
+
+func (l *brokerLog) print(line string) {
+	if !l.announced {
+		l.early = append(l.early, line)
+		return
+	}
+	io.WriteString(l.stdout, line+"\n")
+}
 
 func (l *brokerLog) narrate(line string) {
 	if strings.Contains(line, "/") { // only a storage error names a path

@@ -58,3 +58,16 @@ func TestALineHasTheTimeAtWhichItWasWritten(t *testing.T) {
 		}
 	})
 }
+
+func TestTheAddressComesBeforeWhatTheStartHasNarrated(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var out strings.Builder
+		log := &brokerLog{stdout: newLineQueue(&out, "%s")}
+		log.narrate("timed out")
+		log.announce("listening")
+		log.narrate("sends")
+		if log.stdout.close(); out.String() != "listening\ntimed out\nsends\n" {
+			t.Error(&out)
+		}
+	})
+}
