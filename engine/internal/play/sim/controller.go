@@ -93,13 +93,11 @@ func (c *Cluster) Rejoin(n *Node) (err error) {
 	return err
 }
 
-// Elect makes a replica the leader of its partition: see meta.Partition.Elect.
+// Elect makes a replica the leader of its partition: see meta.Partition.Elect. It may be down: an
+// election can set off a Faults.CrashAfter, and those decided with it must still take place.
 //
-// Errors: ErrDown, meta.ErrOutOfSync; nothing has changed then.
+// Errors: meta.ErrOutOfSync; nothing has changed then.
 func (c *Cluster) Elect(r *Replica, allowUnclean bool) error {
-	if !r.Up() {
-		return ErrDown
-	}
 	var reachable replica.Set
 	for _, n := range c.nodes {
 		if n.Reachable() {
@@ -116,9 +114,11 @@ func (c *Cluster) Elect(r *Replica, allowUnclean bool) error {
 // announce tells the brokers of a new leader epoch.
 func (c *Cluster) announce(leader *Replica, unclean bool) (err error) {
 	p := leader.Partition
-	c.emit(nil, p, Elected{leader.Node, p.Epoch, leader.Log().LogEnd(), p.ISR, unclean})
-	// Sooner or later, each broker writes all the epochs again.
-	c.operations += int64(len(c.nodes)*len(leader.hosted().Epochs())) / epochsPerOperation
+	offsets, _ := leader.Offsets() // a log that cannot be opened is an error of its restart
+	c.emit(nil, p, Elected{leader.Node, p.Epoch, offsets.End, p.ISR, unclean})
+	if leader.Up() { // sooner or later, each broker writes all the epochs again
+		c.operations += int64(len(c.nodes)*len(leader.hosted().Epochs())) / epochsPerOperation
+	}
 	for _, n := range c.nodes {
 		if n.Up() {
 			err = errors.Join(err, n.Replica(p).run((*broker.Partition).ApplyRole))
