@@ -79,7 +79,7 @@ func requestJSON(one *sentBatch, r *sim.Batch) jsonenc.Object {
 }
 
 // sendJSON describes a batch of a send or a resend. Only the send has the records.
-func sendJSON(c *command, one *sentBatch, r *sim.Batch) jsonenc.Object {
+func (s *Session) sendJSON(c *command, one *sentBatch, r *sim.Batch) jsonenc.Object {
 	o := requestJSON(one, r)
 	if w := r.Written; w.Size > 0 {
 		o = append(o, "written", jsonenc.Object{"file", w.File, "pos", w.Pos,
@@ -88,7 +88,7 @@ func sendJSON(c *command, one *sentBatch, r *sim.Batch) jsonenc.Object {
 	if c.Batch != nil {
 		var records jsonenc.Array
 		for i, record := range c.Batch {
-			if one.went[i] == one.partition.Index {
+			if one.went[i] == one.partition.Index && !s.overflows(len(records)) {
 				records.Add(story.AppendRecord(nil, record.Key, record.Value))
 			}
 		}

@@ -11,6 +11,9 @@ import (
 func (s *Session) printEffects() {
 	events := s.step.events[s.step.explained:]
 	for i, located := range events {
+		if s.overflows(0) {
+			break
+		}
 		n, p := located.Node, located.Partition
 		switch e := located.Event.(type) {
 		case sim.Elected:

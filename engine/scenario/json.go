@@ -40,6 +40,9 @@ func (s *Session) appendStep(c *command, ok bool) {
 		}
 		number++
 		events.Add(trace.Entry{Step: number, Event: s.locateEvent(e)})
+		if s.overflows(len(events)) {
+			return
+		}
 	}
 	s.eventsJSON = events
 	if s.cluster != nil {

@@ -213,7 +213,7 @@ func (s *Session) choosePartitions(c *command, p *client) []int32 {
 
 // encode makes a batch for each partition that gets records, under --epoch and --seq if given.
 func (s *Session) encode(c *command, one *sent) error {
-	p, t := one.from, one.topic
+	p := one.from
 	if c.Has("--epoch") {
 		epoch := int16(c.Get("--epoch").N)
 		if epoch > p.Epoch {
@@ -221,19 +221,19 @@ func (s *Session) encode(c *command, one *sent) error {
 		}
 		p.Epoch = epoch
 	}
-	records, spacing := make([][]batch.NewRecord, len(t.Partitions())), c.Get("--spacing").N
-	for i, r := range c.Batch {
-		r.Timestamp = max(s.cluster.NowMs()-int64(len(c.Batch)-1-i)*spacing, 0)
-		records[one.went[i]] = append(records[one.went[i]], r)
-	}
-	for i, at := range t.Partitions() {
-		if records[i] == nil {
-			continue
+	records, spacing := make([]batch.NewRecord, 0, len(c.Batch)), c.Get("--spacing").N
+	for _, at := range one.partitions() {
+		records = records[:0]
+		for i, r := range c.Batch {
+			if one.went[i] == at.Index {
+				r.Timestamp = max(s.cluster.NowMs()-int64(len(c.Batch)-1-i)*spacing, 0)
+				records = append(records, r)
+			}
 		}
 		if c.Has("--seq") {
 			p.Sequences[at] = int32(c.Get("--seq").N)
 		}
-		b, err := p.NextBatch(at, records[i])
+		b, err := p.NextBatch(at, records)
 		if err != nil {
 			return err
 		}

@@ -33,11 +33,19 @@ type step struct {
 	request   int            // the first event of the Produce request that is being reported
 	otherwise func()         // prints a line if there is no other; may be nil
 	overflow  bool           // the command stopped early, because its output cannot fit
+	foreseen  int            // a lower bound for the size of text: see foresee
 }
 
 // observe leaves out the batches that recovery finds intact: an event for each would make every
-// restart as large as the log.
+// restart as large as the log. A follower's fetch replaces an idle one before it, which is never
+// reported, and of which a wait can have a million.
 func (st *step) observe(e sim.Event) {
+	if _, ok := e.Event.(*sim.Fetched); ok && len(st.events) > st.explained {
+		last := len(st.events) - 1
+		if before, ok := st.events[last].Event.(*sim.Fetched); ok && !before.IsNews() {
+			st.events = st.events[:last]
+		}
+	}
 	if checked, ok := e.Event.(trace.BatchChecked); !e.Extra && (!ok || !checked.OK) {
 		st.events = append(st.events, e)
 	}
@@ -87,7 +95,7 @@ func (s *Session) run(c *command) *Error {
 		s.text = append(s.text, '\n')
 	}
 	s.text = append(s.text, s.step.text.String()...)
-	if s.options.JSON {
+	if s.options.JSON && !s.overflows(0) {
 		s.appendStep(c, len(s.errors) == errorsBefore)
 	}
 	if exceeded := s.checkLimits(c); exceeded != nil {

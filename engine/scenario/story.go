@@ -25,6 +25,7 @@ func (s *Session) tell() *story.Story {
 // observe gets every event of the cluster.
 func (s *Session) observe(e sim.Event) {
 	s.step.observe(e)
+	s.foresee(e)
 	s.tell().Observe(e)
 }
 

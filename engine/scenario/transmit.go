@@ -133,7 +133,7 @@ func (s *Session) track(c *command, r *sim.Request, one *sent) {
 		}
 		s.last.batches = append(s.last.batches, b)
 		s.describeEach(b.Partition, "request", "requests",
-			func() jsonenc.Object { return sendJSON(c, part, b) })
+			func() jsonenc.Object { return s.sendJSON(c, part, b) })
 	}
 }
 

@@ -35,7 +35,7 @@ type Config struct {
 	Settings meta.Settings // the zero value is one broker with one partition
 	TopicID  [16]byte      // of Topic
 
-	// If positive, Replicate and waiting fetches give up when Work or Operations exceeds its limit.
+	// If positive, Wait, Replicate and waiting fetches give up when Work or Operations exceeds it.
 	MaxWork, MaxOperations int64
 
 	// Either or both may be nil. Observe also learns whose event it is, and gets the Extra ones.
@@ -62,6 +62,7 @@ type Cluster struct {
 	coordinator *Coordinator // nil until it is needed
 
 	work, operations int64 // the latter without the calls of the disks that nodes still count
+	abandoned        bool
 
 	// The requests that a broker has kept waiting: how many still do, and those that have ended since
 	// the last Settle.
@@ -133,7 +134,7 @@ func (c *Cluster) Wait(ms int64) error {
 		if err = errors.Join(err, c.coordinator.tick()); err != nil {
 			return err
 		}
-		if c.timeOut(c.nowMs); c.nowMs == until {
+		if c.timeOut(c.nowMs); c.nowMs == until || c.exhausted() {
 			break
 		}
 		nextMs = min(until, nextMs, c.nextDeadline())

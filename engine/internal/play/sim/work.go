@@ -62,9 +62,12 @@ func (c *Cluster) spendCompaction(r partition.CompactionReport) {
 		r.Aborted + r.Markers)
 }
 
-// exhausted reports whether the cluster has exceeded a limit of its Config.
+// Abandon ends the work in progress early, for a caller that has exceeded a limit of its own.
+func (c *Cluster) Abandon() { c.abandoned = true }
+
+// exhausted reports whether the cluster is abandoned, or has exceeded a limit of its Config.
 func (c *Cluster) exhausted() bool {
-	return c.cfg.MaxWork > 0 && c.work > c.cfg.MaxWork ||
+	return c.abandoned || c.cfg.MaxWork > 0 && c.work > c.cfg.MaxWork ||
 		c.cfg.MaxOperations > 0 && c.Operations() > c.cfg.MaxOperations
 }
 

@@ -67,7 +67,12 @@ func (s *Story) change(e *event, r row, fields any) {
 	}
 	before := len(e.changes)
 	e.changes.Add(jsonenc.Object{"table", r.table, "id", r.id, "set", fields})
-	s.pendingBytes += len(e.changes) - before
+	s.spend(len(e.changes) - before)
+}
+
+// spend counts bytes of the current step against the limit.
+func (s *Story) spend(bytes int) {
+	s.pendingBytes += bytes
 	s.full = int64(len(s.setup)+len(s.steps)+s.pendingBytes) > s.maxBytes
 }
 

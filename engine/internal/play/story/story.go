@@ -34,6 +34,7 @@ type Story struct {
 
 	pending      []*event // of the current step
 	pendingBytes int
+	weighed      int // how many of pending weigh has seen
 	begun        int // the index in pending of the last Begin
 
 	isNumbered bool // see NumberRecords
@@ -161,7 +162,7 @@ func (s *Story) EndStep() {
 		s.steps.Add(events)
 		s.told = told
 	}
-	s.pending, s.pendingBytes = nil, 0
+	s.pending, s.pendingBytes, s.weighed = nil, 0, 0
 }
 
 // takeSetup makes the first cluster's setup the state before the first step.
@@ -214,10 +215,22 @@ func (s *Story) tick() {
 		return
 	}
 	s.rest()
+	s.weigh()
 	s.nowMs += passed
 	e := s.tell("clock", nil)
 	e.label = "+" + duration(passed)
 	e.text = s.say("The clock moves on by {0}.", "เวลาผ่านไป {0}", duration(passed))
+}
+
+// weigh applies the limit during a wait, and frees the events that will be left out.
+func (s *Story) weigh() {
+	const leastEventBytes = 150 // the names of its fields, and their shortest values
+	from := min(s.weighed, len(s.pending))
+	kept := slices.DeleteFunc(s.pending[from:],
+		func(e *event) bool { return e.idle != nil && e.idle() })
+	s.weighed = from + len(kept)
+	s.pending = s.pending[:s.weighed]
+	s.spend(leastEventBytes * len(kept))
 }
 
 // finishWait tells of the rest of a step's time. A reader's step ends on this sentence, so after

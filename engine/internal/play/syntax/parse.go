@@ -116,6 +116,10 @@ func (p *Parser) Line(line string) (*Command, *Error) {
 // arguments reads the words after a command's name, and the JSON at which l may have stopped.
 func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 	given := 0
+	if c.records { // a line can have half a million, and growing would copy them many times
+		c.Batch, c.Echo = slices.Grow(c.Batch, len(words)), slices.Grow(c.Echo, len(words))
+		c.recordWords = words[:0] // overwrites only the words that have been read
+	}
 	for len(words) > 0 && err == nil {
 		w := words[0]
 		words = words[1:]
