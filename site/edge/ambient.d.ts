@@ -48,7 +48,10 @@ declare global {
   /** In a worker of a page, for the library's glue: the program. */
   var klogProgram: WebAssembly.Module;
   const __KLOG_EDGE__: Edge;
+  var fs: { writeSync(fd: number, bytes: Uint8Array): number };
   var Go: new () => {
+    exit: (code: number) => void;
+    _scheduledTimeouts: Map<number, number>;
     importObject: WebAssembly.Imports;
     run(instance: WebAssembly.Instance, context: object): Promise<void>;
   };

@@ -2,7 +2,7 @@
 // program (wasm/edge), but for those that are known without one.
 
 import { keptAnswer, notModified } from "./conditional-get.js";
-import { run } from "./program.js";
+import { OutOfMemory, run } from "./program.js";
 
 /** What of a body is read: one byte more than the program takes, so that it can say so. */
 export const MOST = __KLOG_EDGE__.maxBody + 1;
@@ -58,6 +58,10 @@ async function ask(request, readBody) {
     return notModified(request, headers.get("etag"))
       ?? new Response(isHead || bytes.byteLength === 0 ? null : bytes, { status, headers });
   } catch (error) {
+    if (error instanceof OutOfMemory) {
+      return problem(request, 413, "Request Entity Too Large", "too-long",
+        "the request exceeds the memory limit of this worker: send less, or use klog serve-http");
+    }
     console.error("klog:", error instanceof Error ? error.message : error);
     return problem(request, 500, "Internal Server Error", "panic",
       "internal error; later requests are not affected");

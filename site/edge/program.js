@@ -13,15 +13,31 @@ import glue from "virtual:workers-glue";
 
 /** @import { Context } from "./ambient.js" */
 
-const { Go } = globalThis; // which the glue has put there
+const { Go, fs } = globalThis; // which the glue has put there
+
+/** An instance has needed more than the maximum that the build gives its memory. */
+export class OutOfMemory extends Error {}
+
+// Go's runtime reports that only in print. It then exits, before any other instance can run.
+let isOutOfMemory = false;
+const print = fs.writeSync.bind(fs);
+fs.writeSync = (fd, bytes) => {
+  isOutOfMemory ||= /out of memory|cannot allocate/.test(new TextDecoder().decode(bytes));
+  return isOutOfMemory ? bytes.length : print(fd, bytes);
+};
 
 /** Go's support class, as the glue finds it: it tells when an instance has ended. */
 globalThis.Go = class extends Go {
   /**
    * @param {WebAssembly.Instance} instance
-   * @param {{ ctx: Context & { ended: () => void } }} context
+   * @param {{ ctx: Context & { ended: () => void, reject: (error: Error) => void } }} context
    */
   async run(instance, context) {
+    this.exit = () => {
+      if (isOutOfMemory) context.ctx.reject(new OutOfMemory());
+      isOutOfMemory = false;
+      this._scheduledTimeouts.forEach((timer) => clearTimeout(timer)); // they would keep its memory
+    };
     try {
       await super.run(instance, context);
     } finally {
@@ -48,7 +64,8 @@ export function run(request, klogBody, build) {
     const ended = () => {
       if (!hasBegun) reject(new Error("the wasm module exited without a response"));
     };
-    glue.fetch(request, { KLOG_BUILD: build }, { klogBody, ended }).then(async (response) => {
+    const context = { klogBody, ended, reject };
+    glue.fetch(request, { KLOG_BUILD: build }, context).then(async (response) => {
       hasBegun = true;
       const bytes = await response.arrayBuffer();
       resolve({ status: response.status, headers: new Headers(response.headers), bytes });

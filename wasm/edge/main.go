@@ -14,6 +14,7 @@ import (
 	"bytes"
 	"io"
 	"net/http"
+	"runtime/debug"
 	"syscall/js"
 
 	"github.com/syumai/workers"
@@ -22,6 +23,7 @@ import (
 )
 
 func main() {
+	debug.SetMemoryLimit(64 << 20) // collect well before maxEdgeMemory of scripts/site/build
 	context := js.Global().Get("context")
 	handler := httpapi.New(context.Get("env").Get("KLOG_BUILD").String())
 	body := context.Get("ctx").Get("klogBody")

@@ -84,7 +84,10 @@ func worker(
 	if err != nil {
 		return err
 	}
-	wasm := modules[0]
+	wasm, err := limitMemory(modules[0])
+	if err != nil {
+		return err
+	}
 	bundles := &bundle.Bundler{Site: filepath.Join(t.Root, "site"), Inputs: map[string]bool{}}
 	script, err := workerScript(bundles, entry, glue, wasm)
 	if err != nil {

@@ -16,9 +16,9 @@ export const built = resolve(process.env.EDGE ?? "../.build/edge");
 Object.assign(process.env, { WRANGLER_SEND_METRICS: "false", CLOUDFLARE_CF_FETCH_ENABLED: "false",
   WRANGLER_LOG_PATH: join(built, "logs") });
 
-/** Put around a worker: tells how many instances of Go there are. */
+/** Put around a worker: tells how many instances of Go there are, and the last one's memory. */
 const COUNTING = `import worker from "./worker.js";
-const counts = { made: 0, live: 0 };
+const counts = { made: 0, live: 0, lastBytes: 0 };
 const { Go } = globalThis;
 globalThis.Go = class extends Go {
   async run(...given) {
@@ -28,6 +28,7 @@ globalThis.Go = class extends Go {
       await super.run(...given);
     } finally {
       counts.live--;
+      counts.lastBytes = given[0].exports.mem.buffer.byteLength;
     }
   }
 };
@@ -57,7 +58,7 @@ export async function start(name = "worker") {
   const origin = (await runtime.ready).origin;
   return {
     origin,
-    /** @returns {Promise<{ made: number, live: number }>} */
+    /** @returns {Promise<{ made: number, live: number, lastBytes: number }>} */
     counts: async () => (await fetch(`${origin}/test/counts`)).json(),
     memory,
     stop: () => runtime.dispose(),

@@ -71,6 +71,22 @@ test("50 at once are answered, each with its own", { timeout: 300_000 }, async (
   await until(noneLives);
 });
 
+test("a script is answered or refused within 96 MiB", { timeout: 300_000 }, async () => {
+  const stuck = ["config replicas=2 replica.lag.time.max.ms=365d", "producer p --transactional",
+    "txn begin", "send tea", "replicate", "isolate B", "txn commit", "wait 364d"].join("\n");
+  for (const [body, status, says] of /** @type {[string, number, RegExp][]} */ ([
+    [stuck, 413, /line 8.* the output exceeds/],
+    [`send${" x".repeat(500_000)}`, 413, /"too-long".* memory limit/],
+    [`send${" x".repeat(100_000)}`, 200, /100000 records/],
+  ])) {
+    const answer = await fetch(`${edge.origin}/v1/play`, { method: "POST", body });
+    assert.match(await answer.text(), says);
+    assert.equal(answer.status, status);
+    await until(noneLives);
+    assert.ok((await edge.counts()).lastBytes <= 96 * 2 ** 20);
+  }
+});
+
 test("a body that breaks off leaves nothing", { timeout: 60_000 }, async () => {
   const { hostname, port } = new URL(edge.origin);
   const socket = connect(Number(port), hostname);
