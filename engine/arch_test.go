@@ -29,7 +29,7 @@ var layers = []string{
 	"picture power resend cut",
 	"scenario demo demo/golden kafkaapi",
 	"internal/play/story internal/play/storytest internal/play/control",
-	"internal/play/txntext",
+	"internal/play/txntext internal/play/kafkanote",
 	"internal/play/syntax",
 	"internal/play/sim",
 	"internal/play/assignor internal/play/isolation",

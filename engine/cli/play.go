@@ -63,10 +63,15 @@ func PlayErrors(file string, s *scenario.Session) string {
 	return b.String()
 }
 
-// playNotes does the same for its notes.
+// playNotes does the same for its notes of both kinds.
 func playNotes(file string, s *scenario.Session) string {
+	notes := slices.Clone(s.Notes())
+	for _, n := range s.KafkaNotes() {
+		n.Message += " [" + n.ID + "]"
+		notes = append(notes, n.Note)
+	}
 	var b strings.Builder
-	for _, n := range s.Notes() {
+	for _, n := range notes {
 		line := fmt.Sprintf("%s:%d:%d: note: %s", file, n.Line, n.Column, n.Message)
 		b.WriteString(OneLine(line) + "\n")
 	}

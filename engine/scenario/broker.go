@@ -133,6 +133,7 @@ func (s *Session) restart(c *command) *Error {
 		}
 	}
 	s.step.explained = len(s.step.events)
+	s.watcher.Restarted(n)
 	return s.failure(c, s.cluster.Rejoin(n))
 }
 

@@ -3,6 +3,7 @@ package scenario
 import (
 	"strings"
 
+	"kaenlog/engine/internal/play/kafkanote"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
@@ -35,6 +36,7 @@ func (s *Session) configure(c *command) *Error {
 // start creates the cluster, once config can no longer change it.
 func (s *Session) start() error {
 	s.cluster = sim.New(s.config)
+	s.watcher = kafkanote.New(s.cluster, s.words)
 	s.noteMinISR(s.config.Settings)
 	defer s.tellSetup()
 	return s.cluster.Start()

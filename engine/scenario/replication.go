@@ -160,6 +160,7 @@ func (s *Session) canElect(c *command, r *sim.Replica) *Error {
 }
 
 func (s *Session) elect(c *command, r *sim.Replica) *Error {
+	s.watcher.Electing(r, c.Has("--unclean"))
 	return s.failure(c, s.cluster.Elect(r, c.Has("--unclean")))
 }
 

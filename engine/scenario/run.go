@@ -95,6 +95,7 @@ func (s *Session) execute(c *command) *Error {
 	if s.reportGroups(); s.step.text.Len() == printed && s.step.otherwise != nil {
 		s.step.otherwise()
 	}
+	s.addKafkaNotes(c)
 	return s.failure(c, err)
 }
 

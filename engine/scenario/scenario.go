@@ -15,6 +15,7 @@ import (
 	"strconv"
 	"strings"
 
+	"kaenlog/engine/internal/play/kafkanote"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
@@ -120,6 +121,9 @@ type Session struct {
 	errors     []*Error
 	notes      []Note
 	rejected   bool // the script did not parse
+
+	watcher    *kafkanote.Watcher // of cluster
+	kafkaNotes []KafkaNote
 
 	teller teller
 }

@@ -26,6 +26,7 @@ func (s *Session) tell() *story.Story {
 func (s *Session) observe(e sim.Event) {
 	s.step.observe(e)
 	s.foresee(e)
+	s.watcher.Observe(e)
 	s.tell().Observe(e)
 }
 

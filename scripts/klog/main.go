@@ -53,7 +53,7 @@ func run(args []string, stdout, stderr io.Writer, line *progress, stops *interru
 	out := line.above(stdout)
 	r := cli.Run(args, cli.Env{Place: place, Stdout: out, Progress: line.tell, Guard: stops.guard,
 		Decoder: &codec.Decoder{}, OpenStream: openStream, OpenScript: openScript,
-		Prompt: prompter(stdout, stops),
+		Prompt: prompter(stdout, stderr, stops),
 		Others: []cli.Other{brokerCommand{out, stderr, stops}.command(),
 			server{out, stderr, stops}.command()}})
 	if len(r.Stdout) > 0 {

@@ -24,7 +24,7 @@ Press Tab to complete a word, and the up arrow for earlier commands.
 `
 
 // prompter returns cli.Env's Prompt, or nil if standard input is not a terminal.
-func prompter(out io.Writer, stops *interrupts) func(*scenario.Session) error {
+func prompter(out, stderr io.Writer, stops *interrupts) func(*scenario.Session) error {
 	fd := int(os.Stdin.Fd())
 	state, err := term.GetState(fd)
 	if err != nil {
@@ -33,11 +33,11 @@ func prompter(out io.Writer, stops *interrupts) func(*scenario.Session) error {
 	return func(s *scenario.Session) error {
 		restore := func() { term.Restore(fd, state) } // the editor turns echo off
 		stops.cleanup.Store(&restore)
-		return prompt(s, out)
+		return prompt(s, out, stderr)
 	}
 }
 
-func prompt(s *scenario.Session, out io.Writer) error {
+func prompt(s *scenario.Session, out, stderr io.Writer) error {
 	editor := liner.NewLiner()
 	defer editor.Close()
 	editor.SetCtrlCAborts(true)
@@ -64,6 +64,7 @@ func prompt(s *scenario.Session, out io.Writer) error {
 		}
 		word, rest, _ := strings.Cut(strings.TrimSpace(line), " ")
 		text, rest := "", strings.TrimSpace(rest)
+		var kafkaNotes []scenario.KafkaNote
 		switch strings.ToLower(word) {
 		case "exit", "quit":
 			return nil
@@ -77,10 +78,11 @@ func prompt(s *scenario.Session, out io.Writer) error {
 		case "save":
 			err = saveScript(strings.Trim(rest, `"`), script)
 		default:
-			noted := len(s.Notes())
+			noted, kafkaNoted := len(s.Notes()), len(s.KafkaNotes())
 			if text, err = s.Run(line); err == nil {
 				script += line + "\n"
 			}
+			kafkaNotes = s.KafkaNotes()[kafkaNoted:]
 			for _, n := range s.Notes()[noted:] {
 				text += "  note      " + cli.OneLine(n.Message) + "\n"
 			}
@@ -94,6 +96,9 @@ func prompt(s *scenario.Session, out io.Writer) error {
 			text = "  ERROR     " + cli.OneLine(err.Error()) + "\n"
 		}
 		fmt.Fprint(out, text)
+		for _, n := range kafkaNotes {
+			fmt.Fprintf(stderr, "  note      %s [%s]\n", n.Message, n.ID)
+		}
 	}
 }
 

@@ -52,7 +52,9 @@ func press(t *testing.T, person *os.File, keys string, want ...string) {
 func TestThePromptCompletesRecallsAndHelps(t *testing.T) {
 	export := filepath.Join(t.TempDir(), "out")
 	cmd, person := startPrompt(t, "--export", export)
+	press(t, person, "config replicas=2\r", "ISR", "> ")
 	press(t, person, "send old\r", "success", "> ")
+	press(t, person, "restart A\r", "[restarted-leader]", "> ")
 	press(t, person, "reset\r", "\n", "> ")
 	press(t, person, "sen\tชาเย็น --dr\ta\t\r", "dropped: the producer", "> ")
 	press(t, person, "\x1b[A\r", "APPEND at offset 1", "> ")

@@ -14,7 +14,7 @@ import { descendants } from "./html.js";
 import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
 import { lineAt } from "./page.js";
 import { Places } from "./places.js";
-import { checkScript, differenceOf } from "./scripts.js";
+import { checkScript, differenceOf, reportKafkaNotes } from "./scripts.js";
 
 /** @import { Source } from "../ui/playground/source.js" */
 /** @import { Context, Page } from "./check.js" */
@@ -134,7 +134,10 @@ async function checkPlayground(context, page, element) {
     if (found && !differences.includes(null)) {
       report.error(files.expected ? { file: files.expected, line: found.line }
         : places.of("expected", new TextDecoder().decode(expected), found.line), found.message);
-    } else if (!goal && steps.length === 0) return;
+    } else if (!goal && steps.length === 0) {
+      const run = await callPlay(engine, script);
+      return reportKafkaNotes(report, run, (line) => places.inScript(line));
+    }
   }
   const run = await checkScript(context, script, (line) => places.inScript(line));
   if (!run.ok) return;
@@ -156,6 +159,11 @@ async function checkPlayground(context, page, element) {
     const advice = part === "goal" && (await suggestion(engine, goal, line) ||
       !commandsIn(goal).includes("expect") && "the goal checks nothing: add an expect line");
     report.error(place, advice || message);
+  }
+  if (solution) {
+    const before = lineAt(setup, Infinity) - 1;
+    reportKafkaNotes(report, await callPlay(engine, setup + solution), (line) =>
+      line > before ? places.of("solution", solution, line - before) : places.inScript(line));
   }
   if (goal && !solution) {
     report.warn(places.of("goal", goal, 1),

@@ -26,6 +26,14 @@ export class Report {
     if (this.add(place, `warning: ${message}`)) this.warnings++;
   }
 
+  /**
+   * Prints what is no fault of the lesson, and so is not counted.
+   * @type {(place: Place, message: string) => void}
+   */
+  note(place, message) {
+    this.add(place, `note: ${message}`);
+  }
+
   /** @private @type {(place: Place, message: string) => boolean} */
   add({ file, line }, message) {
     const text = `${file}:${line}: ${message}`;

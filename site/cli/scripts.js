@@ -19,7 +19,19 @@ export async function checkScript({ engine, report }, script, placeOf) {
   const run = await callPlay(engine, script, { story: true });
   for (const { line, message } of run.story?.notes ?? []) report.warn(placeOf(line), message);
   for (const { line, message } of run.errors) report.error(placeOf(line), message);
+  reportKafkaNotes(report, run, placeOf);
   return run;
+}
+
+/**
+ * @param {Context["report"]} report
+ * @param {import("../embed/klog.mjs").PlayShape} run
+ * @param {(line: number) => Place} placeOf
+ */
+export function reportKafkaNotes(report, { steps }, placeOf) {
+  for (const { line, kafkaNotes = [] } of steps) {
+    for (const { id, message } of kafkaNotes) report.note(placeOf(line), `${message} [${id}]`);
+  }
 }
 
 /**

@@ -45,6 +45,21 @@ test("the scrubber, Back and Next move by events @smoke", async ({ page, site })
   await expect(sentence).toContainText("drops the ack");
 });
 
+test("a note on Kafka shows from its step on, until closed @smoke", async ({ page, site }) => {
+  const { element, scrubber, back } = await open({ page, site },
+    ["config replicas=2", "crash A", "wait 1m", "elect B"]);
+  const note = element.getByRole("note");
+  await expect(note).toContainText(/wait 1m.*Kafka would replace A/);
+  await back.click();
+  await expect(note).toBeVisible();
+  await back.click();
+  await expect(note).toHaveCount(0);
+  await scrubber.press("End");
+  await note.getByRole("button", { name: text("en", "player.close-note") }).click();
+  await expect(note).toHaveCount(0);
+  await expect(scrubber).toBeFocused();
+});
+
 test("Play runs to the end, and frames are only requested until then", async ({ page, site }) => {
   await page.clock.install();
   const { element, scrubber, play, pause } = await open({ page, site }, RETRY);

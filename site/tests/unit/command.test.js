@@ -35,6 +35,19 @@ test("play prints what klog play prints, with its exit statuses", () => {
   assert.equal(kaenLog(folder, "play b.klog").status, 2);
 });
 
+test("a note on Kafka goes to standard error, and fails nothing", () => {
+  const script = "config replicas=2\ncrash A\nwait 1m\n";
+  const played = kaenLog(makeFolder(), "play", script);
+  assert.match(played.stderr, /^<stdin>:3:1: note: Kafka would .* \[no-failover\]\n$/);
+  const checked = kaenLog(folderOf({ "a.klog": script, "a.txt": played.stdout,
+    "b.html": `<klog-playground expected="a.txt" script="${script}"></klog-playground>`,
+    "c.html": `<klog-playground setup="config replicas=2" goal="expect leader=B log=tea"
+      solution="send tea\nreplicate\nelect B --unclean"></klog-playground>` }), "check . --strict");
+  assert.deepEqual(checked.stderr.match(/^\S+ \w+/gm),
+    ["b.html:3: note", "c.html:4: note", "a.klog:3: note"]);
+  assert.deepEqual([played.status, checked.status], [0, 0]);
+});
+
 test("check accepts right lessons, and takes nothing else for one", () => {
   const wrong = '<klog-playground script="sned"></klog-playground>';
   const folder = folderOf({

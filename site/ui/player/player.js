@@ -3,6 +3,7 @@
 import { h } from "../dom.js";
 import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
+import { kafkaNotesView } from "./kafka-notes.js";
 import { lanesPicture } from "./lanes.js";
 import { CROWDED_HEIGHT } from "./lanes-layout.js";
 import { PACES, Playhead } from "./playhead.js";
@@ -23,7 +24,9 @@ import { transportButtons } from "./transport.js";
 /** @import { Account, Selected } from "./selection.js" */
 
 /** @typedef {(actor: string) => Fault[]} Faults */
-/** @typedef {"stage" | "sentence" | "buttons" | "scrubber" | "lanes" | "tools"} Part */
+/**
+ * @typedef {"stage" | "sentence" | "buttons" | "scrubber" | "kafkaNotes" | "lanes" | "tools"} Part
+ */
 
 /** When events pass faster than this, only the stage keeps up with every one. */
 const MIN_REPORT_MS = 200;
@@ -49,6 +52,8 @@ export class Player {
     /** @type {Account | null} */
     this.account = null;
     this.notice = "";
+    /** @type {Set<string>} the ids of the notes on Kafka that the reader has closed */
+    this.closedNotes = new Set();
     /** the reader's setting */
     this.speed = 1;
     /** @private @type {Faults} */
@@ -73,6 +78,8 @@ export class Player {
         (width, height) => sentenceView(this, width, height)),
       buttons: new Surface({ class: "transport-buttons" }, () => transportButtons(this)),
       scrubber: new Surface({ class: "scrubber" }, (width) => this.scrubber.view(width)),
+      kafkaNotes: new Surface({ class: "kafka-notes", "aria-live": "polite" },
+        () => kafkaNotesView(this)),
       lanes: new Surface({ class: "lanes", tabindex: -1, onkeydown: this.onkeydown },
         (width, height) => lanesPicture(this, width, height)),
       tools: new Surface({ class: "player-tools" }, () => this.tools.view()),
@@ -195,7 +202,7 @@ export class Player {
    *   ends the transport; empty stands on the stage until there is a story
    */
   view({ faults = () => [], extra, range = [0, Infinity], empty = null } = {}) {
-    const { stage, sentence, buttons, scrubber } = this.surfaces;
+    const { stage, sentence, buttons, scrubber, kafkaNotes } = this.surfaces;
     this.faults = faults;
     this.empty = empty;
     if (String(range) !== String(this.range)) {
@@ -208,7 +215,7 @@ export class Player {
     const isUnplayed = this.playhead.count <= this.limits.first;
     return h("div", { class: isUnplayed ? "player unplayed" : "player", onkeydown: this.onkeydown },
       stage.view(), sentence.view(),
-      h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra));
+      h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra), kafkaNotes.view());
   }
 
   lanesView() {

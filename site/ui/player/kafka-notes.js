@@ -1,0 +1,27 @@
+// What Kafka would have done differently. A note stays from its step until the next note, or until
+// the reader closes it: one press may play several steps, and the outcome may come later.
+
+import { h } from "../dom.js";
+import { tool } from "./transport.js";
+
+/** @import { Player } from "./player.js" */
+
+/** @param {Player} player */
+export function kafkaNotesView(player) {
+  const { t, recording, step, closedNotes, surfaces } = player;
+  const noted = recording?.steps.filter((each, i) => each.kafkaNotes && i <= step).at(-1);
+  const notes = noted?.kafkaNotes?.filter(({ id }) => !closedNotes.has(id)) ?? [];
+  if (!noted || notes.length === 0) return null;
+
+  function close() {
+    for (const { id } of notes) closedNotes.add(id);
+    surfaces.scrubber.element?.querySelector("input")?.focus(); // the button is about to go
+    surfaces.kafkaNotes.draw();
+  }
+
+  return h("div", { role: "note" },
+    h("div", null,
+      h("b", null, t("player.kafka-note"), " ", h("code", { translate: "no" }, noted.command)),
+      notes.map(({ id, message }) => h("p", { "data-note": id }, message))),
+    tool("cross", t("player.close-note"), close));
+}
