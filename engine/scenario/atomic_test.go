@@ -2,16 +2,25 @@ package scenario_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"kaenlog/engine/scenario"
 )
 
 func TestAnElectionCoversAllPartitionsAlthoughItsWinnerCrashes(t *testing.T) {
-	passes(t, "config replicas=2 partitions=2; send rice --partition 1; replicate; "+
+	s := play("config replicas=2 partitions=2; send rice --partition 1; replicate; "+
 		"send tea --partition 0 --acks all --crash-after answer; isolate B; elect A; "+
 		"expect --partition 0 leader=A leader-epoch=1; expect --partition 1 leader=A leader-epoch=1; "+
-		"restart A; heal; send soup --partition 1; replicate; expect --partition 1 --on B log=rice,soup")
+		"restart A; heal; send soup --partition 1; replicate; expect --partition 1 --on B log=rice,soup",
+		scenario.Options{Story: true})
+	if s.Exit() != 0 {
+		t.Fatal(s.Errors())
+	}
+	const want = "orders-1 can be read while its leader, A,"
+	if !strings.Contains(string(s.JSON()), want) {
+		t.Errorf("the story lacks %q", want)
+	}
 }
 
 // Each command can run at first, and some end a wait that crashes a broker between two partitions.

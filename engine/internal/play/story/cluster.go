@@ -172,7 +172,7 @@ func (s *Story) elected(p *partition, elected sim.Elected) {
 	e := s.tell("elect", now.broker)
 	p.leader, e.partitions, e.label = now, []*partition{p}, s.say("elected", "เป็น leader")
 	s.set(e, p.row(), "leader", now.broker.id, "epoch", int64(elected.Epoch),
-		"isr", s.brokerIDs(elected.ISR), "unreadable", nil)
+		"isr", s.brokerIDs(elected.ISR), "unreadable", s.whyClosed(p))
 	s.showGroups(e)
 	e.loss = s.say("{0} became the leader without it",
 		"{0} ขึ้นเป็น leader โดยไม่มีสำเนา", now.Name)
