@@ -30,7 +30,7 @@ func TestKafkaNotesComeOnlyWhereKafkaWouldDiffer(t *testing.T) {
 
 		{"crash C; send tea --acks all; wait 1m", "wait 1m: dead-follower", "drop C"},
 		{"crash C; send tea; wait 5s; wait 6s; wait 7s", "wait 6s: dead-follower", ""},
-		{"crash C; wait 1m; send tea", "send tea: dead-follower", ""},
+		{tea + "crash C; wait 1m; send tea", "send tea: dead-follower", ""},
 		{"crash B; crash C; send tea --acks all; wait 1m", "wait 1m: dead-follower-min-isr", ""},
 		{"isolate C; send tea --acks all; wait 1m", "", ""},
 		{"config replica.lag.time.max.ms=5s; crash C; send tea --acks all; wait 1m", "", ""},

@@ -12,27 +12,27 @@ var (
 	restartedLeader = message{"restarted-leader",
 		"{0} still leads after its restart. Kafka would have elected an up-to-date replica such as " +
 			"{1}, and {0} would return as a follower.",
-		"{0} restart แล้วยังเป็น leader ต่อ ถ้าเป็น Kafka replica ที่ข้อมูลครบอย่าง {1} จะขึ้นมาแทน " +
+		"{0} restart แล้วยังเป็น leader ต่อ ถ้าเป็น Kafka จะเลือก replica ที่ข้อมูลครบอย่าง {1} มาแทน " +
 			"และ {0} จะกลับมาเป็น follower"}
 	restartedLeaderLoss = message{"restarted-leader-loss",
 		"{0} has lost committed records, yet still leads, so followers erase them when they fetch. " +
 			"Kafka would have elected a replica such as {1}, and kept them.",
 		"{0} เสีย record ที่ commit แล้วแต่ยังเป็น leader พอ follower มา fetch จึงลบตามไปด้วย " +
-			"ถ้าเป็น Kafka replica อย่าง {1} จะขึ้นมาแทน และ record จะไม่หาย"}
+			"ถ้าเป็น Kafka จะเลือก replica อย่าง {1} มาแทน และ record จะไม่หาย"}
 	restartedFollower = message{"restarted-follower",
 		"{0} lacks committed records after its restart, yet counts as in sync. Kafka takes a " +
 			"follower that stops out of the ISR until it has caught up.",
 		"{0} restart มาโดยขาด record ที่ commit แล้ว แต่ยังนับว่าอยู่ใน ISR ถ้าเป็น Kafka " +
-			"follower ที่ดับจะหลุดจาก ISR จนกว่าจะตามทัน"}
+			"จะเอา follower ที่ดับออกจาก ISR จนกว่าจะตามทัน"}
 	deadFollower = message{"dead-follower",
 		"Kafka would drop {0} from the ISR about 9 s after it went down, and acknowledge acks=all " +
 			"once the rest have the record. Here {0} stays until replica.lag.time.max.ms passes.",
-		"ถ้าเป็น Kafka {0} จะหลุดจาก ISR หลังดับราว 9 วินาที แล้ว acks=all จะรอแค่ตัวที่เหลือ " +
+		"ถ้าเป็น Kafka จะเอา {0} ออกจาก ISR หลังดับราว 9 วินาที แล้ว acks=all จะรอแค่ตัวที่เหลือ " +
 			"แต่ที่นี่ต้องรอ {0} จนครบ replica.lag.time.max.ms"}
 	deadFollowerMinISR = message{"dead-follower-min-isr",
 		"Kafka would drop {0} from the ISR about 9 s after it went down, and from then on refuse " +
 			"acks=all with NOT_ENOUGH_REPLICAS. Here {0} stays until replica.lag.time.max.ms passes.",
-		"ถ้าเป็น Kafka {0} จะหลุดจาก ISR หลังดับราว 9 วินาที จากนั้น acks=all ที่ส่งมาใหม่จะได้ " +
+		"ถ้าเป็น Kafka จะเอา {0} ออกจาก ISR หลังดับราว 9 วินาที จากนั้น acks=all ที่ส่งมาใหม่จะได้ " +
 			"NOT_ENOUGH_REPLICAS แต่ที่นี่ต้องรอ {0} จนครบ replica.lag.time.max.ms"}
 	electionNotNeeded = message{"election-not-needed",
 		"The leader {0} was still running. While its controller hears from the leader, Kafka " +
