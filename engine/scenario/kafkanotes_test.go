@@ -50,7 +50,8 @@ func TestKafkaNotesComeOnlyWhereKafkaWouldDiffer(t *testing.T) {
 		{alone + "heal C; replicate; crash A; elect B --unclean", "", ""},
 	} {
 		script := "config replicas=3 min.insync.replicas=2 fsync=off; " + c.script
-		s, thai := play(script, scenario.Options{JSON: true}), play(script, scenario.Options{Thai: true})
+		s := play(script, scenario.Options{JSON: true})
+		thai := play(script, scenario.Options{Thai: true})
 		var got []string
 		for i, n := range s.KafkaNotes() {
 			got = append(got, strings.Split(script, "; ")[n.Line-1]+": "+n.ID)
