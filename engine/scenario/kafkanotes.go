@@ -23,3 +23,16 @@ func (s *Session) addKafkaNotes(c *command) {
 		*s.step.field("kafkaNotes") = all
 	}
 }
+
+// noteRefusedElection covers an elect that is told to add --unclean, where Kafka would not need it.
+func (s *Session) noteRefusedElection(c *command) {
+	if c.Name() != "elect" {
+		return
+	}
+	for _, r := range s.step.targets {
+		if !r.Partition.ISR.Has(r.ID) {
+			s.watcher.Electing(r, false)
+		}
+	}
+	s.addKafkaNotes(c)
+}

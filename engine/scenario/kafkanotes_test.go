@@ -67,3 +67,13 @@ func TestKafkaNotesComeOnlyWhereKafkaWouldDiffer(t *testing.T) {
 		}
 	}
 }
+
+func TestARefusedElectionOfAnEligibleReplicaHasANote(t *testing.T) {
+	for broker, want := range map[string]int{"A": 0, "B": 1, "C": 0, "B --topic none": 0} {
+		s := play("config replicas=3 min.insync.replicas=2; isolate C; send tea; wait 1m; isolate B; "+
+			"send rice; wait 1m; crash A; elect "+broker, scenario.Options{JSON: true})
+		if got := strings.Count(string(s.JSON()), `"eligible-leader"`); got != want || s.Exit() != 1 {
+			t.Errorf("%s: %v, and exit status %d", broker, s.KafkaNotes(), s.Exit())
+		}
+	}
+}

@@ -83,6 +83,7 @@ func (s *Session) execute(c *command) *Error {
 		}
 	}
 	if err := s.whyNot(c); err != nil {
+		s.noteRefusedElection(c)
 		return err
 	}
 	s.step.explained = len(s.step.events)
