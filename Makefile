@@ -10,6 +10,10 @@ FUZZTIME ?= 10s
 # Some shells leave the ~ in PREFIX=~/dir unexpanded.
 BINDIR = $(DESTDIR)$(patsubst ~%,$(HOME)%,$(PREFIX))/bin
 
+# The site builder takes longer to compile than to run, so only its compressor is fully optimised.
+QUICK_BUILD = CGO_ENABLED=0 GOGC=400 go build -ldflags=-w \
+	-gcflags='all=-l -dwarf=false' -gcflags=./scripts/site/archive/...=
+
 .PHONY: help serve build browsers dist edge edge-dev install package test test-all test-kafka test-groups test-transactions lint bench fuzz fmt clean
 .DEFAULT_GOAL := help
 
@@ -18,8 +22,8 @@ help: ## list the targets
 
 # Not `go run`: it does not pass a termination signal on, and the server would stay.
 serve: ## build the site and serve it on 127.0.0.1 (PORT=8080, or the next free port)
-	@test -e .build/site || echo "the first build takes a minute or two, later ones seconds"
-	@go build -o .build/site ./scripts/site
+	@test -e .build/site || echo "the first build takes about a minute, later ones seconds"
+	@$(QUICK_BUILD) -o .build/site ./scripts/site
 	@exec .build/site serve -port $(PORT) -out $(OUT)
 
 build: ## build the static site into dist/ (OUT=dist; AT=URL, its public address)
@@ -44,7 +48,7 @@ package: OUT = .build/release
 package: ## write the npm tarball, offline zip, klog archives and checksums to .build/release/ (OUT)
 	@go run ./scripts/site package -out "$(OUT)"
 
-test: ## run the fast tests: lint, types, Go, Node and Chromium smoke tests
+test: ## build the product and test it in Go, Node and Chromium (.ci/run adds lint and more)
 	@go run ./scripts/ci
 
 test-all: ## run all tests: also other browsers, hosts, installs, crash matrices, mutations

@@ -160,9 +160,10 @@ func buildAndServe(
 		return err
 	}
 	defer listener.Close()
-	if err := build.Site(ctx, root, out, "", stdout); err != nil {
+	if err := build.Preview(ctx, root, out, stdout); err != nil {
 		return err
 	}
+	fmt.Fprintln(stdout, "this build is lightly compressed: run `make build` before you deploy it")
 	return server.Serve(ctx, listener, out, stdout)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 
+	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/toolchain"
@@ -26,7 +27,7 @@ func InMemory(
 	if downloads {
 		more = append(more, (*builder).downloads)
 	}
-	b, err := assemble(ctx, root, "", stdout, more...)
+	b, err := assemble(ctx, root, "", lzma.Best, stdout, more...)
 	if err != nil {
 		return Artifacts{}, err
 	}

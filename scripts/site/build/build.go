@@ -12,6 +12,7 @@ import (
 	"path"
 	"path/filepath"
 
+	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/interrupt"
 	"kaenlog/scripts/site/licences"
@@ -32,12 +33,17 @@ const (
 
 // Site builds the site into the folder out; site is its address with a final slash, or "".
 func Site(ctx context.Context, root, out, site string, stdout io.Writer) error {
-	return build(ctx, root, out, site, stdout)
+	return build(ctx, root, out, site, lzma.Best, stdout)
+}
+
+// Preview is Site for this machine: it compresses quickly, so its engine is a larger download.
+func Preview(ctx context.Context, root, out string, stdout io.Writer) error {
+	return build(ctx, root, out, "", lzma.Quick, stdout)
 }
 
 // Dist is Site with the offline downloads.
 func Dist(ctx context.Context, root, out, site string, stdout io.Writer) error {
-	return build(ctx, root, out, site, stdout, (*builder).downloads)
+	return build(ctx, root, out, site, lzma.Best, stdout, (*builder).downloads)
 }
 
 // build makes the whole site from the sources at root and puts it in the folder out, in place
@@ -50,7 +56,8 @@ func Dist(ctx context.Context, root, out, site string, stdout io.Writer) error {
 //
 // Steps of more add to it what is no part of it, and what its pages can lead to.
 func build(
-	ctx context.Context, root, out, site string, stdout io.Writer, more ...func(*builder) error,
+	ctx context.Context, root, out, site string, effort lzma.Effort, stdout io.Writer,
+	more ...func(*builder) error,
 ) error {
 	if err := output.CheckReplaceable(out); err != nil {
 		return err // before the work, not after
@@ -62,7 +69,7 @@ func build(
 	for _, line := range left {
 		fmt.Fprintln(stdout, line)
 	}
-	b, err := assemble(ctx, root, site, stdout, more...)
+	b, err := assemble(ctx, root, site, effort, stdout, more...)
 	if err != nil {
 		return err
 	}
@@ -75,14 +82,15 @@ func build(
 
 // assemble builds the site in memory and prints a line for each stage.
 func assemble(
-	ctx context.Context, root, site string, stdout io.Writer, more ...func(*builder) error,
+	ctx context.Context, root, site string, effort lzma.Effort, stdout io.Writer,
+	more ...func(*builder) error,
 ) (*builder, error) {
 	tools, err := toolchain.New(ctx, root)
 	if err != nil {
 		return nil, interrupt.Cause(ctx, err)
 	}
 	b := &builder{tools: tools, site: filepath.Join(root, "site"), out: output.Files{},
-		inputs: map[string]bool{}, assets: page.Assets{Site: site, Installable: true}}
+		inputs: map[string]bool{}, assets: page.Assets{Site: site, Installable: true}, effort: effort}
 	inMemory := func(step func() error) func() error {
 		return func() error { return interrupt.Do(ctx, step) }
 	}
@@ -118,6 +126,7 @@ type builder struct {
 	site   string
 	out    output.Files
 	inputs map[string]bool // what went into the bundles
+	effort lzma.Effort     // for what every reader downloads
 
 	sources     *page.Sources
 	assets      page.Assets

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
 )
@@ -21,7 +22,7 @@ func TestTheWholeSite(t *testing.T) {
 		t.Fatal(err)
 	}
 	out := filepath.Join(t.TempDir(), "dist")
-	err = build(t.Context(), root, out, "", io.Discard, (*builder).downloads)
+	err = build(t.Context(), root, out, "", lzma.Best, io.Discard, (*builder).downloads)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/demo"
+	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/interrupt"
 	"kaenlog/scripts/site/licences"
@@ -39,7 +40,7 @@ func Edge(ctx context.Context, root, out, at string, bare bool, stdout io.Writer
 			return err
 		}
 	}
-	err := build(ctx, root, filepath.Join(out, "site"), at, stdout, (*builder).headers)
+	err := build(ctx, root, filepath.Join(out, "site"), at, lzma.Best, stdout, (*builder).headers)
 	if err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func (b *builder) compile() error {
 func (b *builder) compress() error {
 	var all sync.WaitGroup
 	for module, effort := range map[*wasmModule]lzma.Effort{
-		&b.lessonWasm: lzma.Best, &b.edgeWasm: lzma.Quick, &b.inspectorWasm: lzma.Quick,
+		&b.lessonWasm: b.effort, &b.edgeWasm: lzma.Quick, &b.inspectorWasm: lzma.Quick,
 	} {
 		all.Go(func() { module.packed = b.pack(module.raw, effort) })
 	}

@@ -9,7 +9,6 @@ import (
 	"regexp"
 	"strings"
 
-	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/licences"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/page"
@@ -54,7 +53,7 @@ func (b *builder) single() (download, error) {
 		{page.ShellStyles, hashSource(shellStyle) + " " + hashSource(style)},
 		{page.ShellIcon, encode(rendered[favicon])},
 		{page.ShellScript, string(script)},
-		{page.ShellPages, encode(b.pack(b.must(indented(all)), lzma.Best))},
+		{page.ShellPages, encode(b.pack(b.must(indented(all)), b.effort))},
 		{page.ShellEngine, b.packedWasm()},
 	})
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 
 	"kaenlog/scripts/internal/tree"
 	"kaenlog/scripts/site/archive"
+	"kaenlog/scripts/site/archive/lzma"
 	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/toolchain"
 )
@@ -33,7 +34,7 @@ comments and blank lines.
 
 // Sizes prints a Markdown table of sizes and their targets. A missed target is no error.
 func Sizes(ctx context.Context, root string, stdout io.Writer) error {
-	b, err := assemble(ctx, root, "", io.Discard, (*builder).downloads)
+	b, err := assemble(ctx, root, "", lzma.Best, io.Discard, (*builder).downloads)
 	if err != nil {
 		return err
 	}

@@ -189,12 +189,12 @@ func Listen(host string, port int, stderr io.Writer) (net.Listener, error) {
 	return l, err
 }
 
-// Serve prints its address and serves dir until ctx ends, then lets running requests finish.
+// Serve prints its addresses and serves dir until ctx ends, then lets running requests finish.
 func Serve(ctx context.Context, l net.Listener, dir string, stdout io.Writer) error {
 	server := &http.Server{Handler: handler(dir), ReadHeaderTimeout: 10 * time.Second}
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
-	fmt.Fprintf(stdout, "%s\n", addressOf(l.Addr()))
+	fmt.Fprintf(stdout, "%s\nEnglish: %[1]sen/\n", addressOf(l.Addr()))
 	select {
 	case err := <-done:
 		return err

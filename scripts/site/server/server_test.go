@@ -236,13 +236,17 @@ func TestServePrintsItsAddressAndStopsWhenTold(t *testing.T) {
 		t.Fatal(err)
 	}
 	go func() { done <- Serve(ctx, l, built(t), in) }()
-	line, err := bufio.NewReader(out).ReadString('\n')
+	lines := bufio.NewReader(out)
+	line, err := lines.ReadString('\n')
 	if err != nil {
 		t.Fatal(err)
 	}
 	address := strings.TrimSuffix(line, "\n")
 	if !strings.HasPrefix(address, "http://127.0.0.1:") || !strings.HasSuffix(address, "/") {
 		t.Fatalf("printed %q, want the address alone on its line", line)
+	}
+	if line, _ := lines.ReadString('\n'); line != "English: "+address+"en/\n" {
+		t.Errorf("printed %q, want the English address", line)
 	}
 	res, err := http.Get(address)
 	if err != nil {

@@ -32,6 +32,9 @@ func New(ctx context.Context, root string) (Go, error) {
 	return t, err
 }
 
+// LessGC saves the compiler a fifth of its time, for more memory. It changes no output.
+const LessGC = "GOGC=400"
+
 // Run runs the go command with the extra variables env and returns its standard output.
 //
 // A cancelled command is killed with its children, because go may keep compiling after a signal
@@ -45,7 +48,8 @@ func (t Go) Run(env []string, args ...string) ([]byte, error) {
 	cmd := exec.CommandContext(t.ctx, "go", args...)
 	procgroup.CancelWith(cmd, syscall.SIGKILL)
 	cmd.Dir = t.Root
-	cmd.Env = slices.Concat(os.Environ(), []string{"TMPDIR=" + temp, "GOTMPDIR=" + temp}, env)
+	cmd.Env = slices.Concat([]string{LessGC}, os.Environ(),
+		[]string{"TMPDIR=" + temp, "GOTMPDIR=" + temp}, env)
 	var out, bad bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &out, &bad
 	if err := cmd.Run(); err != nil {
