@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
@@ -39,11 +40,34 @@ func TestChoosingStepsKeepsTheirOrder(t *testing.T) {
 
 func TestStepsHaveNamesOfTheirOwn(t *testing.T) {
 	for _, list := range append(slices.Collect(maps.Values(otherLists)),
-		slices.Concat(fastChecks, slowChecks)) {
+		slices.Concat(ciChecks, slowChecks)) {
 		all := names(list)
 		slices.Sort(all)
 		if unique := slices.Compact(slices.Clone(all)); len(unique) != len(all) {
 			t.Errorf("a name is used twice: %q", all)
+		}
+	}
+}
+
+func TestCIRunsEveryCheckOfItsTier(t *testing.T) {
+	makefile, err := os.ReadFile("../../Makefile")
+	lint := regexp.MustCompile(`\nlint:.*\n.* -only (.+)`).FindSubmatch(makefile)
+	if lint == nil {
+		t.Fatalf("the Makefile has no checks for lint (%v)", err)
+	}
+	got, err := choose(ciChecks, fastChecks+","+string(lint[1])+","+restChecks)
+	if err != nil || len(got) != len(ciChecks) {
+		t.Errorf("CI runs %q (%v), want %q", names(got), err, names(ciChecks))
+	}
+}
+
+func TestEachPackageIsInOnePart(t *testing.T) {
+	for path, isFast := range map[string]bool{"engine": false, "engine/batch": true,
+		"scripts/klog": true, "scripts/site": false, "scripts/site/page": false, "scripts/new": true} {
+		path = "kaenlog/" + path
+		if fastPart.hasPackage(path) != isFast || restPart.hasPackage(path) == isFast ||
+			!whole.hasPackage(path) {
+			t.Errorf("%s: want it in make test: %t, or else in -rest", path, isFast)
 		}
 	}
 }
@@ -150,7 +174,7 @@ func TestAnInterruptEndsTheFullTier(t *testing.T) {
 func TestDependentsAreTheChecksThatAskForAPrerequisite(t *testing.T) {
 	t.Setenv("PATH", "") // so that no check starts a program
 	t.Setenv("DIST", "")
-	checks := slices.Concat(fastChecks, slowChecks)
+	checks := slices.Concat(ciChecks, slowChecks)
 	for prerequisite, hint := range map[string]string{"npm": "add npm to", "build": "add build to"} {
 		later := checks[slices.Index(names(checks), prerequisite)+1:]
 		for _, name := range dependents[prerequisite] {
@@ -244,10 +268,10 @@ func TestBrowserStepsSayWhatMustRunFirst(t *testing.T) {
 	}
 }
 
-func TestNpmInstallsOnlyWhenTheLockFileChanged(t *testing.T) {
+func TestNpmInstallsOnlyWhatIsMissingOrChanged(t *testing.T) {
 	root := t.TempDir()
 	bin := filepath.Join(root, "bin")
-	npm := "#!/bin/sh\nmkdir -p node_modules\necho x >> ../calls\n"
+	npm := "#!/bin/sh\nmkdir -p node_modules\necho $2 >> ../calls\n"
 	for name, text := range map[string]string{
 		"bin/npm": npm, "bin/node": "#!/bin/sh\necho v20.16.0\n",
 		"site/package-lock.json": "{}",
@@ -263,8 +287,10 @@ func TestNpmInstallsOnlyWhenTheLockFileChanged(t *testing.T) {
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	s := &session{ctx: t.Context(), root: root, out: &bytes.Buffer{}}
 	lock := filepath.Join(root, "site", "package-lock.json")
-	for i, want := range []string{"x\n", "x\n", "x\nx\n"} {
-		if i == 2 {
+	const some, all = "--omit=dev\n", "--include=dev\n"
+	for i, want := range []string{some, some, some + all, some + all, some + all + all} {
+		s.part = []part{fastPart, fastPart, whole, fastPart, whole}[i]
+		if i == 4 {
 			if err := os.WriteFile(lock, []byte(`{"changed":1}`), 0o644); err != nil {
 				t.Fatal(err)
 			}

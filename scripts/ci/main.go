@@ -1,7 +1,7 @@
-// Command ci installs what the checks need and runs them: `make test`, and with -all
-// `make test-all`.
+// Command ci installs what the checks need and runs them: `make test`, with -rest what
+// .ci/run adds to that and `make lint`, and with -all `make test-all`.
 //
-//	go run ./scripts/ci [-all] [-exhaustive] [-serial] [-only NAME,NAME…] [-list]
+//	go run ./scripts/ci [-rest | -all] [-exhaustive] [-serial] [-only NAME,NAME…] [-list]
 //	go run ./scripts/ci kafka
 //	go run ./scripts/ci groups
 //	go run ./scripts/ci transactions
@@ -13,6 +13,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -53,7 +54,7 @@ var errMissingTool = errors.New("missing tool")
 
 var errUsage = errors.New("usage error")
 
-// otherLists are the checks outside the two tiers, by the first argument that selects them.
+// otherLists are the checks outside the tiers, by the first argument that selects them.
 var otherLists = map[string][]step{"bench": benchmarks, "kafka": kafkaChecks, "groups": groupChecks,
 	"transactions": transactionChecks}
 
@@ -61,13 +62,14 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 	if len(args) > 0 && args[0] == "fuzz" {
 		return fuzz(ctx, args[1:], stdout)
 	}
-	byDefault, all := fastChecks, slices.Concat(fastChecks, slowChecks)
+	all := slices.Concat(ciChecks, slowChecks)
 	isTier := len(args) == 0 || otherLists[args[0]] == nil
 	if !isTier {
-		byDefault, all, args = otherLists[args[0]], otherLists[args[0]], args[1:]
+		all, args = otherLists[args[0]], args[1:]
 	}
 	flags := flag.NewFlagSet("ci", flag.ContinueOnError)
 	only := flags.String("only", "", "comma-separated checks to run")
+	rest := flags.Bool("rest", false, "run what CI adds to make test and make lint")
 	full := flags.Bool("all", false, "run every check and test, and continue after a failure")
 	exhaustive := flags.Bool("exhaustive", false, "like -all, with the variants that it leaves out")
 	serial := flags.Bool("serial", false, "run one check at a time, and show its output as it comes")
@@ -84,8 +86,13 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		return nil
 	}
 	*full = *full || *exhaustive
-	if !*full && *only == "" {
-		all = byDefault
+	part := whole
+	switch {
+	case !isTier || *full:
+	case *rest:
+		part, *only = restPart, cmp.Or(*only, restChecks)
+	case *only == "":
+		part, *only = fastPart, fastChecks
 	}
 	chosen, err := choose(all, *only)
 	if err != nil {
@@ -96,7 +103,7 @@ func run(ctx context.Context, args []string, stdout io.Writer) error {
 		return err
 	}
 	strict, _ := strconv.ParseBool(os.Getenv("CI"))
-	return runSteps(&session{ctx: ctx, root: root, out: stdout, full: *full,
+	return runSteps(&session{ctx: ctx, root: root, out: stdout, part: part, full: *full,
 		exhaustive: *exhaustive, strict: strict, parallel: isTier && !*serial}, chosen)
 }
 

@@ -24,7 +24,8 @@ func (s *session) browserTests() error {
 	if s.full {
 		return s.onSite("test:browser", chromium)
 	}
-	return s.onSite("test:smoke", chromium)
+	scripts := map[part]string{whole: "test:smoke", fastPart: "test:fast", restPart: "test:rest"}
+	return s.onSite(scripts[s.part], chromium)
 }
 
 func (s *session) firefoxTests() error { return s.onSite("test:firefox", firefox) }

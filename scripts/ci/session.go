@@ -21,11 +21,21 @@ type session struct {
 	root string
 	out  io.Writer
 
+	part       part // of each check's tests
 	full       bool // the full tier
 	exhaustive bool // also the variants that the full tier leaves out
 	parallel   bool // the checks run in two lanes
 	strict     bool // a missing tool fails its check
 }
+
+// part divides a check's tests between `make test` and -rest, so that CI runs each once.
+type part int
+
+const (
+	whole part = iota
+	fastPart
+	restPart
+)
 
 // command is a program to run in a folder of the repository.
 type command struct {

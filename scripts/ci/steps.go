@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
 	"kaenlog/scripts/internal/tree"
+	"kaenlog/scripts/site/toolchain"
 )
 
 // staticcheck is run at one version, so that a new release of it turns nothing red.
@@ -17,8 +19,14 @@ const staticcheck = "honnef.co/go/tools/cmd/staticcheck@v0.8.2"
 // nextGo is the newest supported Go release; go.mod names the oldest.
 const nextGo = "go1.27.3"
 
-// fastChecks are `make test`. The full tier runs more tests in go, node and browser.
-var fastChecks = []step{
+// The checks of `make test` and of -rest. With those of `make lint`, they are all of ciChecks.
+const (
+	fastChecks = "tools,npm,build,go,compat,node,browser"
+	restChecks = "tools,go,compat,race,browser"
+)
+
+// ciChecks are what .ci/run runs. The full tier runs more tests in go, node and browser.
+var ciChecks = []step{
 	{"tools", "install missing system packages", (*session).installTools},
 	{"npm", "install the development tools of site/", (*session).installNpm},
 	{"gofmt", "Go formatting", (*session).gofmt},
@@ -80,6 +88,12 @@ const sequentialSweeps = "^TestEveryDamage|^TestEachCallFails|^TestRunThatFails|
 // onGoCode makes a command of args that is given all the Go code.
 func onGoCode(args ...string) command { return program(append(args, goCode...)...) }
 
+// compiling speeds up a command that mostly compiles. It is not for tests: some measure memory.
+func compiling(c command) command {
+	c.env = append([]string{toolchain.LessGC}, c.env...)
+	return c
+}
+
 // browserEnv compiles for the browser.
 var browserEnv = []string{"GOOS=js", "GOARCH=wasm", "CGO_ENABLED=0"}
 
@@ -101,9 +115,10 @@ func (s *session) gofmt() error {
 }
 
 func (s *session) vet() error {
-	return errors.Join(s.show(onGoCode("go", "vet")),
-		s.show(command{dir: clientsDir, args: []string{"go", "vet", "."}}),
-		s.show(command{env: browserEnv, args: []string{"go", "vet", "./engine/...", "./wasm/..."}}))
+	clients := command{dir: clientsDir, args: []string{"go", "vet", "."}}
+	wasm := command{env: browserEnv, args: []string{"go", "vet", "./engine/...", "./wasm/..."}}
+	return errors.Join(s.show(compiling(onGoCode("go", "vet"))), s.show(compiling(clients)),
+		s.show(compiling(wasm)))
 }
 
 // crossVet uses the flags of a release build, so that both share the build cache.
@@ -112,7 +127,7 @@ func (s *session) crossVet() error {
 	for _, goos := range []string{"darwin", "windows"} {
 		vet := onGoCode("go", "vet", "-trimpath")
 		vet.env = []string{"GOOS=" + goos, "GOARCH=amd64", "CGO_ENABLED=0"}
-		faults = append(faults, s.show(vet))
+		faults = append(faults, s.show(compiling(vet)))
 	}
 	return errors.Join(faults...)
 }
@@ -122,7 +137,7 @@ func (s *session) staticcheck() error {
 	// Installed and not `go run`: that would compile the tool itself for the browser.
 	install := program("go", "install", staticcheck)
 	install.env = []string{"GOBIN=" + dir}
-	if err := s.show(install); err != nil {
+	if err := s.show(compiling(install)); err != nil {
 		return err
 	}
 	tool := filepath.Join(dir, "staticcheck")
@@ -130,14 +145,25 @@ func (s *session) staticcheck() error {
 		s.show(command{env: browserEnv, args: append([]string{tool, "./wasm/..."}, differInWasm...)}))
 }
 
-func (s *session) build() error { return s.show(program("go", "run", "./scripts/site", "dist")) }
+func (s *session) build() error {
+	return s.show(compiling(program("go", "run", "./scripts/site", "dist")))
+}
+
+// tooling matches the packages whose tests are about the build, the checks and the source's rules.
+var tooling = regexp.MustCompile(`^kaenlog/(engine|scripts/(ci|mutate|site)(/.*)?)$`)
+
+// hasPackage reports whether the go check tests a package in this part.
+func (p part) hasPackage(path string) bool {
+	return path != compat && (p == whole || tooling.MatchString(path) == (p == restPart))
+}
 
 func (s *session) goTests() error {
 	list, err := s.ask(onGoCode("go", "list"))
 	if err != nil {
 		return err
 	}
-	packages := slices.DeleteFunc(strings.Fields(list), func(p string) bool { return p == compat })
+	packages := slices.DeleteFunc(strings.Fields(list),
+		func(path string) bool { return !s.part.hasPackage(path) })
 	short := fmt.Sprintf("-short=%t", !s.full)
 	return s.show(program(append([]string{"go", "test", "-vet=off", short}, packages...)...))
 }
@@ -145,7 +171,11 @@ func (s *session) goTests() error {
 // compat compiles what it tests in subprocesses, so Go's test cache cannot tell when to rerun it.
 const compat = "kaenlog/scripts/compat"
 
-func (s *session) compatTests() error { return s.show(program("go", "test", "-count=1", compat)) }
+// compatTests leaves the Go API to -rest: it needs the same build for wasm as vet does.
+func (s *session) compatTests() error {
+	tests := map[part]string{whole: "-run=.", fastPart: "-skip=GoAPI", restPart: "-run=GoAPI"}
+	return s.show(program("go", "test", "-vet=off", "-count=1", tests[s.part], compat))
+}
 
 // nextGoTests builds klog and the site with the newest Go and compares their golden output.
 func (s *session) nextGoTests() error {

@@ -74,7 +74,10 @@ func (s *session) require(n need) error {
 }
 
 func (s *session) installTools() error {
-	needs := []need{chromium.need("chromium-headless-shell"), compiler, thaiFonts}
+	needs := []need{chromium.need("chromium-headless-shell")}
+	if s.part != fastPart {
+		needs = append(needs, compiler, thaiFonts)
+	}
 	if s.full {
 		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython)
 	}
@@ -185,10 +188,11 @@ func (s *session) hasThaiFont() bool {
 	return err == nil && strings.Contains(families, "Tlwg Typo")
 }
 
-// stampName tells which lock file node_modules was installed from, and by which Node.
+// stampName tells which lock file node_modules was installed from, by which Node, and how.
 const stampName = "node_modules/.kaenlog-installed"
 
-// installNpm runs npm ci when node_modules is not what the lock file says.
+// installNpm runs npm ci when node_modules is not what the lock file says. `make test` needs
+// only the dependencies in site/package.json, and not its devDependencies.
 func (s *session) installNpm() error {
 	lock, err := os.ReadFile(filepath.Join(s.root, "site", "package-lock.json"))
 	if err != nil {
@@ -199,17 +203,21 @@ func (s *session) installNpm() error {
 		return err
 	}
 	sum := sha256.Sum256(append(lock, version...))
-	want := hex.EncodeToString(sum[:]) + "\n"
+	const all = "--include=dev"
+	id, which := hex.EncodeToString(sum[:])+" ", all
+	if s.part == fastPart {
+		which = "--omit=dev"
+	}
 	stamp := filepath.Join(s.root, "site", filepath.FromSlash(stampName))
-	if have, err := os.ReadFile(stamp); err == nil && string(have) == want {
+	if have, _ := os.ReadFile(stamp); string(have) == id+all || string(have) == id+which {
 		fmt.Fprintln(s.out, "site/node_modules is up to date")
 		return nil
 	}
 	// Playwright would download browsers of its own; the checks use the one that is installed.
 	err = s.show(command{dir: "site", env: []string{"PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD=1"},
-		args: []string{"npm", "ci", "--no-audit", "--no-fund"}})
+		args: []string{"npm", "ci", which, "--no-audit", "--no-fund"}})
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(stamp, []byte(want), 0o644)
+	return os.WriteFile(stamp, []byte(id+which), 0o644)
 }

@@ -25,7 +25,7 @@ async function openWithFlags(given, lang, name) {
   return demo;
 }
 
-test("all three demos are identical, with one worker @smoke", async ({ page, site }) => {
+test("all three demos are identical, with one worker @smoke @fast", async ({ page, site }) => {
   await open({ page, site }, "th", "produce");
   for (const [name, size] of Object.entries(sizes)) {
     const { run, status, alert } = demoOn(page, "th", name);
