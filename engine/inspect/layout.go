@@ -34,7 +34,7 @@ var (
 	// A broker's files that are recognized but not decoded.
 	uncheckedNames = append([]string{vfs.LockFileName, cleanShutdownName, propertiesName,
 		"quorum-state"}, serveNames...)
-	serveNames = []string{kafkafmt.ProducerIDFile, kafkafmt.CleanShutdownFile, kafkafmt.TopicsFile}
+	serveNames = []string{kafkafmt.ProducerIDFile, kafkafmt.CleanShutdownFile}
 )
 
 // leftovers explains the suffixes that are added to the name of a file that is not in use.
@@ -64,7 +64,7 @@ func classify(name string) (format, leftover string) {
 			return suffix, leftover
 		}
 	}
-	if slices.Contains(uncheckedNames, name) {
+	if slices.Contains(uncheckedNames, name) || name == kafkafmt.TopicsFile {
 		return name, leftover
 	}
 	return "", leftover

@@ -107,6 +107,9 @@ func (w *walker) decodeSidecar(f *File, r *io.SectionReader) (summary string, er
 			err = kafkafmt.ErrDamaged.WithMsg("aborted transaction past the end of the segment").
 				In("", (count-beyond)*kafkafmt.AbortedTxnSize)
 		}
+	case kafkafmt.TopicsFile:
+		summary = "klog serve state file, settings not checked, topics"
+		err = kafkafmt.ReadTopicsFile(r, func(fields []string) bool { count++; return len(fields) > 1 })
 	case leaderEpochsName:
 		summary = "leader epochs"
 		err = kafkafmt.ReadLeaderEpochs(r, func(epoch, start int64) {

@@ -312,3 +312,12 @@ func TestALogStartThatKafkaWouldIgnoreIsReported(t *testing.T) {
 		}
 	}
 }
+
+func TestAnEmptyTopicsFileIsAFault(t *testing.T) {
+	for text, healthy := range map[string]bool{"": false, "0\n1\norders id\n": true} {
+		fsys := filesOf(t, map[string][]byte{"topic-metadata": []byte(text)})
+		if got := faultPositions(t, fsys, "topic-metadata"); (got == "") != healthy {
+			t.Errorf("%q: faults at %q", text, got)
+		}
+	}
+}

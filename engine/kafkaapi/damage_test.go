@@ -59,9 +59,10 @@ func TestWritesAfterKnownDamageSurviveACrash(t *testing.T) {
 }
 
 func TestDamageInACoordinatorsLogNamesItsRepair(t *testing.T) {
-	for _, dir := range []string{"__consumer_offsets-0", "__transaction_state-0"} {
+	for batches, dir := range map[int64]string{100: "__consumer_offsets-0", 3: "__consumer_offsets-0",
+		99: "__transaction_state-0"} {
 		f := startGroups(t)
-		for n := range int64(100) {
+		for n := range batches {
 			f.commitCode(commitRequest("g", 0, n))
 			f.transactor("x", txn.V2)
 		}
@@ -93,6 +94,8 @@ func TestTheCoordinatorsTopicsAreKnownByName(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.boot(f.disk)
+	f.wantWarning("t has no line in topic-metadata, so the broker's retention")
+	f.warnings.Reset()
 	f.pass(60_000)
 	if p := f.fetch(committedFetch(0, 0)); p.LastStableOffset != 2 || f.warnings.Len() > 0 {
 		t.Errorf("the transaction has not timed out: %+v\n%s", p, &f.warnings)

@@ -31,6 +31,9 @@ func (b *Broker) useTopic(name string, use broker.TopicUse) (*meta.Topic, error)
 		if use != broker.DescribeOrCreate {
 			en += " on first use; with auto.create.topics.enable=true this request would not create it"
 			th += " เมื่อมีการใช้ครั้งแรก ถ้าตั้ง auto.create.topics.enable=true request นี้จะไม่สร้าง topic"
+		} else if t == nil {
+			en += "; as in Kafka, the client gets an error and has to ask again"
+			th += " แต่ client จะได้ error และต้องถามอีกครั้ง เหมือนใน Kafka"
 		}
 		b.narrate(name, en, th, len(created.Partitions()))
 	}

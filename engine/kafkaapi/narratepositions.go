@@ -61,7 +61,7 @@ func startText(words narration.Language, p *broker.Partition, committed int64) s
 	text := words.Say("at offset {0}, which the group committed last",
 		"offset {0} ตามที่ group commit ไว้ล่าสุด", committed)
 	if end := p.Log.HighWatermark(); committed >= p.Log.Start() && committed < end {
-		text += words.Say("; any work already done on {0} is repeated",
+		text += words.Say("; if anyone had processed {0} already, that work is repeated",
 			" ถ้าเคย process {0} ไปแล้วก็จะทำซ้ำ", words.Offsets(committed, end-1))
 	}
 	return text

@@ -81,7 +81,7 @@ func TestTheNarrationSaysWhereAMemberStartsAndWhy(t *testing.T) {
 	f.commitCode(commitRequest("g", 0, 3))
 	f.wantLine(where, "") // not from a member
 	f.wantLine(where, memberName(f.stableGroup())+" asks where to start in t-0 → at offset 3, which "+
-		"the group committed last; any work already done on offsets 3..4 is repeated")
+		"the group committed last; if anyone had processed offsets 3..4 already, that work is repeated")
 	f.wantLine(where, "")
 	f.wantLine(fetchRequest("t", 3), "")
 

@@ -65,6 +65,7 @@ func TestABatchThatJavaCannotReadIsRefusedButStaysUsableIfStored(t *testing.T) {
 	linked = logtest.Seal(logtest.Overwrite(linked, batch.HeaderSize+4, []byte("\x40\x40\xc0")))
 	f := start(t, Config{Compaction: &partition.Compaction{}})
 	f.copyIn(map[string][]byte{logName(0): linked, logName(3): nil})
+	f.warnings.Reset() // that the copy will be compacted
 	f.Clean()
 	sent, found := f.produce("t", linked), f.listOffset(logtest.Time+1, -1)
 	if sent.ErrorCode != 87 || found.Offset != 1 || f.warnings.Len() > 0 {

@@ -152,3 +152,21 @@ func IsTopicName(name string) bool {
 	return name != "" && name != "." && name != ".." && len(name) <= 249 &&
 		strings.Trim(name, legal) == ""
 }
+
+// ReadTopicsFile visits the lines of a TopicsFile. Unlike a checkpoint it must not be empty, and it
+// must end in a newline, since a setting that is cut short may still be a number.
+//
+// Errors: as ReadCheckpoint.
+func ReadTopicsFile(r *io.SectionReader, topic func(fields []string) bool) error {
+	var last [1]byte
+	if r.Size() >= int64(len("0\n0\n")) {
+		if _, err := r.ReadAt(last[:], r.Size()-1); err != nil {
+			return err
+		}
+	}
+	if last[0] != '\n' {
+		return damaged(r.Size(), "the file is empty or cut short: expected a version, a count and the "+
+			"topics, with a newline after each")
+	}
+	return ReadCheckpoint(r, "NAME ID [SETTING=VALUE...], each id once", topic)
+}

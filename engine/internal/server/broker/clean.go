@@ -55,9 +55,11 @@ func (b *Broker) Clean(report func(Cleaned)) {
 	}
 }
 
+// cleans reports whether a topic's policy removes any records.
+func cleans(s *meta.Settings) bool { return s.Deletes && s.LimitsRetention() || s.Compacts }
+
 func (p *Partition) needsCleaning() bool {
-	s := p.Topic.Settings()
-	return !p.broker.isDormant(p.Topic.Name) && (s.Deletes && s.LimitsRetention() || s.Compacts ||
+	return !p.broker.isDormant(p.Topic.Name) && (cleans(p.Topic.Settings()) ||
 		p.hasSegmentBelowStart() || p.rollsToFreeMemory() || p.cleanFailed)
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io/fs"
+	"maps"
 	"path"
 	"slices"
 	"strings"
@@ -59,12 +60,19 @@ func (b *Broker) fingerprint(name string) string {
 
 const stopLine = "%s %d %q\n"
 
-// markCleanStop records the partitions that were closed without an error.
+// markCleanStop records the partitions that were closed without an error. After a start that has
+// failed, those that it did not reach are as the last stop left them.
 func (b *Broker) markCleanStop(closed []*Partition) {
 	var text []byte
 	for _, p := range closed {
 		text = fmt.Appendf(text, stopLine, p.Name(), p.Log.LogEnd(), b.fingerprint(p.Name()))
+		delete(b.root.lastStop, p.Name())
 	}
+	for _, name := range slices.Sorted(maps.Keys(b.root.lastStop)) {
+		p := b.root.lastStop[name]
+		text = fmt.Appendf(text, stopLine, name, p.logEnd, p.fingerprint)
+	}
+	clear(b.root.lastStop)
 	if len(text) > 0 {
 		_ = atomicfile.Write(b.cfg.FS, b.cleanStopFile(), text) // without it, a start reads more
 	}

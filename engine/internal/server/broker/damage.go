@@ -27,8 +27,11 @@ func IsDamage(err error) bool { return damagedFile(err) != "" }
 
 // repairOf names a salvage, since a cut would also lose the intact batches after the damage.
 func repairOf(file string) string {
-	return fmt.Sprintf("to keep every intact batch, run klog recover %s --salvage NEW while the "+
-		"broker is stopped, and put the directory NEW in its place", path.Dir(file))
+	return "to keep every intact batch, stop the broker and " + salvageOf(file)
+}
+
+func salvageOf(file string) string {
+	return "run klog recover " + path.Dir(file) + " --salvage NEW; then swap the two directories"
 }
 
 // withRepair adds the repair to an error that is about a damaged batch.

@@ -61,7 +61,14 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 		return nil, err
 	}
 	active, _ := log.ActiveFile()
-	r, err := repair(&inspect.Target{FS: fsys, Name: dir, Label: m.Name()}, active)
+	target := &inspect.Target{FS: fsys, Name: dir, Label: m.Name()}
+	// No write was torn then, and any client would make the coordinator reuse the cut offsets.
+	if cfg.CleanStop && meta.IsInternal(m.Topic.Name) {
+		if r, _ := inspect.Repair(target, inspect.RepairOptions{DryRun: true}); r.Good > 0 {
+			return nil, fmt.Errorf("%s is damaged at byte %d; %s", active, r.Kept, repairOf(active))
+		}
+	}
+	r, err := repair(target, active)
 	// Without space for the copy, a tail that holds no intact batch is not worth refusing to start.
 	unsaved := oserr.DiskFull(err) && r.Good == 0
 	if err != nil && !unsaved {
@@ -82,7 +89,7 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	}
 	if r.Good > 0 {
 		saved += fmt.Sprintf("; intact batches among them: %d; to keep those, stop the broker before "+
-			"it takes a write, append that file to the log, and run klog recover --salvage", r.Good)
+			"it takes a write, append that file to the log, and %s", r.Good, salvageOf(active))
 	}
 	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", m.Name(),
 		r.Dropped, r.NextOffset, saved)

@@ -91,7 +91,6 @@ func (b *Broker) load(counts map[string]int64) error {
 	if b.root.lastStop, err = b.takeCleanStop(); err != nil {
 		return err
 	}
-	defer clear(b.root.lastStop)
 	if err := b.resumeDeletions(stored, counts); err != nil {
 		return err
 	}
@@ -114,8 +113,13 @@ func (b *Broker) load(counts map[string]int64) error {
 		if err := b.openTopic(t); err != nil {
 			return err
 		}
+		if _, listed := stored[name]; !listed && !meta.IsInternal(name) && cleans(t.Settings()) {
+			b.warn("%s has no line in %s, so the broker's retention and compaction apply to it", name,
+				kafkafmt.TopicsFile)
+		}
 		delete(stored, name)
 	}
+	clear(b.root.lastStop)
 	if len(stored) > 0 {
 		b.restoreTopicsFile()
 	}

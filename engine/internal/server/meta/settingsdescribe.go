@@ -71,7 +71,9 @@ func (b BrokerConfig) DescribeTopic(overrides []Override) []ConfigEntry {
 func (b BrokerConfig) DescribeBroker() []ConfigEntry {
 	var entries []ConfigEntry
 	for _, f := range fixedSettings {
-		entries = append(entries, constant(f.name, f.value, f.typ, f.about))
+		if f.typ != 0 {
+			entries = append(entries, constant(f.name, f.value, f.typ, f.about))
+		}
 	}
 	settings := b.Defaults.Apply(b.Given)
 	for _, k := range Keys(Serve) {

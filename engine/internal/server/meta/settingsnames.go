@@ -131,15 +131,15 @@ func Near(d Driver, typed string) []string {
 // value, since people copy them from the configuration of a single Kafka broker.
 var fixedSettings = []struct {
 	name, value string
-	typ         ConfigType
+	typ         ConfigType // 0 is not described, since the broker has no such part
 	about       string
 }{
 	{"default.replication.factor", "1", typeInt, "there is one broker"},
 	{"delete.topic.enable", "true", typeBoolean, "clients may always delete topics"},
 	{"log.cleaner.enable", "true", typeBoolean, "compaction always runs"},
-	{"process.roles", "broker,controller", typeList, "the broker is its own controller"},
-	{"share.coordinator.state.topic.replication.factor", "1", typeShort, "there is one broker"},
-	{"share.coordinator.state.topic.min.isr", "1", typeShort, "there is one broker"},
+	{"process.roles", "broker,controller", 0, "the broker is its own controller"},
+	{"share.coordinator.state.topic.replication.factor", "1", 0, "there is one broker"},
+	{"share.coordinator.state.topic.min.isr", "1", 0, "there is one broker"},
 	{"offsets.topic.replication.factor", "1", typeShort, "there is one broker"},
 	{"offsets.topic.num.partitions", "1", typeInt, "__consumer_offsets has one partition"},
 	{"group.coordinator.rebalance.protocols", "classic", typeList, "there is no other group protocol"},

@@ -1,7 +1,6 @@
 package meta
 
 import (
-	"bytes"
 	"encoding/base64"
 	"errors"
 	"fmt"
@@ -56,12 +55,7 @@ func LoadTopics(fsys vfs.FS, root string) (map[string]StoredTopic, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	// Kafka takes an empty checkpoint for one without entries, and a cut number is still a number.
-	if bytes.Count(data, []byte("\n")) < 2 || data[len(data)-1] != '\n' {
-		return nil, kafkafmt.ErrDamaged.WithMsg("the file is empty or cut short: it needs a version, " +
-			"a count and the topics, with a newline after each")
-	}
-	err = kafkafmt.ReadCheckpoint(kafkafmt.Bytes(data), "NAME ID [SETTING=VALUE...], each id once",
+	err = kafkafmt.ReadTopicsFile(kafkafmt.Bytes(data),
 		func(fields []string) bool {
 			t, ok := parseTopic(fields)
 			if ok = ok && !ids[t.ID]; ok {
