@@ -82,7 +82,8 @@ export function serveLesson(site, files) {
 /** Opens an author's page, and returns its first playground. */
 export async function openLesson({ page, site }, body, files = {}) {
   serveLesson(site, { ...files, "index.html": `<!doctype html><html lang="en"><title>Lesson</title>
-    <link rel="icon" href="/favicon.svg"><script defer src="/embed/klog-demo.js"></script>${body}` });
+    <link rel="icon" href="/favicon.svg">
+    <script defer src="/embed/klog-demo.js"></script>${body}` });
   await page.goto(`${site.url}lesson/index.html`);
   return playgroundOf(page.locator("klog-playground").first());
 }
