@@ -71,6 +71,8 @@ func TestDamageInACoordinatorsLogNamesItsRepair(t *testing.T) {
 			if _, err := Open(f.cfg); err == nil ||
 				!strings.Contains(err.Error(), "klog recover data/"+dir+" --salvage") {
 				t.Errorf("%s: %v", dir, err)
+			} else if batches > 3 && !strings.Contains(err.Error(), "CRC mismatch: stored 0x") {
+				t.Errorf("%s is not worded as in klog verify: %v", dir, err)
 			}
 		}
 	}

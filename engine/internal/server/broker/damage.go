@@ -2,7 +2,6 @@ package broker
 
 import (
 	"errors"
-	"fmt"
 	"path"
 
 	"kaenlog/engine/internal/text/errtext"
@@ -36,10 +35,17 @@ func salvageOf(file string) string {
 
 // withRepair adds the repair to an error that is about a damaged batch.
 func withRepair(err error) error {
-	if file := damagedFile(err); file != "" {
-		return fmt.Errorf("%w; %s", err, repairOf(file))
+	if IsDamage(err) {
+		return damageError{err}
 	}
 	return err
+}
+
+type damageError struct{ cause error }
+
+func (e damageError) Unwrap() error { return e.cause }
+func (e damageError) Error() string {
+	return errtext.Plain(e.cause) + "; " + repairOf(damagedFile(e.cause))
 }
 
 // checkRead acts on the outcome of a read in a data root, and returns it.
