@@ -27,5 +27,3 @@ require (
 	github.com/mattn/go-runewidth v0.0.31 // indirect
 	golang.org/x/tools v0.53.0 // indirect
 )
-
-tool github.com/syumai/workers/cmd/workers-assets-gen

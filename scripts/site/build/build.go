@@ -38,7 +38,7 @@ func Site(ctx context.Context, root, out, site string, stdout io.Writer) error {
 
 // Preview is Site for this machine: it compresses quickly, so its engine is a larger download.
 func Preview(ctx context.Context, root, out string, stdout io.Writer) error {
-	return build(ctx, root, out, "", lzma.Quick, stdout)
+	return build(ctx, root, out, "", lzma.Fastest, stdout)
 }
 
 // Dist is Site with the offline downloads.

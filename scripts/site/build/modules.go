@@ -27,9 +27,13 @@ func (b *builder) compile() error {
 // compress packs the modules side by side. Only the chapters' module is worth the best effort: each
 // of the others serves one page.
 func (b *builder) compress() error {
+	others := b.effort
+	if others == lzma.Best {
+		others = lzma.Quick
+	}
 	var all sync.WaitGroup
 	for module, effort := range map[*wasmModule]lzma.Effort{
-		&b.lessonWasm: b.effort, &b.edgeWasm: lzma.Quick, &b.inspectorWasm: lzma.Quick,
+		&b.lessonWasm: b.effort, &b.edgeWasm: others, &b.inspectorWasm: others,
 	} {
 		all.Go(func() { module.packed = b.pack(module.raw, effort) })
 	}

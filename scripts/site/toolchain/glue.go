@@ -28,19 +28,20 @@ var PageRuntime = Runtime{"browser", [][2]string{
 
 // Glue returns the patched JavaScript files of github.com/syumai/workers for runtime, by name, with
 // this toolchain's wasm_exec.js in place of the library's.
+//
+// It reads them from the module. The library's generator only copies them, and would have to be
+// compiled first.
 func (t Go) Glue(runtime Runtime) (map[string]string, error) {
-	dir, err := os.MkdirTemp("", "kaenlog-glue-")
+	dir, err := t.Run(nil, "list", "-find", "-f={{.Dir}}",
+		"github.com/syumai/workers/cmd/workers-assets-gen")
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(dir)
-	if _, err := t.Run(nil, "tool", "workers-assets-gen", "-mode=go", "-runtime="+runtime.name,
-		"-o="+filepath.Join(dir, "glue")); err != nil {
-		return nil, err
-	}
 	files := map[string]string{}
-	for _, name := range []string{"worker.mjs", "runtime.mjs", "wasm_exec.js"} {
-		data, err := os.ReadFile(filepath.Join(dir, "glue", name))
+	for name, asset := range map[string]string{
+		"worker.mjs": "common/worker.mjs", "runtime.mjs": "runtime/" + runtime.name + ".mjs",
+	} {
+		data, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(dir)), "assets", asset))
 		if err != nil {
 			return nil, err
 		}

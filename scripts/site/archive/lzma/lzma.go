@@ -18,10 +18,12 @@ type Effort struct {
 	longEnough int32 // the length of a match that is taken without looking for a better one
 }
 
-// Best is several times slower than Quick, and leaves a wasm module about a sixth smaller.
+// Best is several times slower than Quick, and leaves a wasm module about a sixth smaller. Fastest
+// takes nearly the first match that it finds.
 var (
-	Quick = Effort{depth: 2, longEnough: 16}
-	Best  = Effort{depth: 32, longEnough: 80}
+	Fastest = Effort{depth: 1, longEnough: 4}
+	Quick   = Effort{depth: 2, longEnough: 16}
+	Best    = Effort{depth: 32, longEnough: 80}
 )
 
 // Compress returns data, which must be shorter than 2 GiB, as a .lzma file that states its length.

@@ -34,14 +34,15 @@ func TestAnotherDecoderReadsIt(t *testing.T) {
 	for size := 1; size < 300; size += 1 + size/8 {
 		inputs = append(inputs, edited(uint64(size), size))
 	}
-	for i, data := range inputs {
-		effort := []Effort{Best, Best, Quick}[i%3]
-		r, err := witness.NewReader(bytes.NewReader(Compress(data, effort)))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got, err := io.ReadAll(r); err != nil || !bytes.Equal(got, data) {
-			t.Fatalf("%d bytes came back as %d others: %v", len(data), len(got), err)
+	for _, data := range inputs {
+		for _, effort := range []Effort{Best, Quick, Fastest} {
+			r, err := witness.NewReader(bytes.NewReader(Compress(data, effort)))
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got, err := io.ReadAll(r); err != nil || !bytes.Equal(got, data) {
+				t.Fatalf("%d bytes came back as %d others: %v", len(data), len(got), err)
+			}
 		}
 	}
 }
