@@ -54,7 +54,7 @@ func gluePlugin(glue map[string]string) api.Plugin {
 				text, ok := glue[a.Path]
 				if !ok {
 					return api.OnLoadResult{}, fmt.Errorf(
-						"github.com/syumai/workers did not generate %s", a.Path)
+						"the glue of github.com/syumai/workers has no %s", a.Path)
 				}
 				return api.OnLoadResult{Contents: &text, Loader: api.LoaderJS}, nil
 			})

@@ -15,7 +15,7 @@ import (
 // Effort is how hard the encoder looks for matches.
 type Effort struct {
 	depth      int   // earlier positions that are compared with each position
-	longEnough int32 // the length of a match that is taken without looking for a better one
+	longEnough int32 // a match of this length is taken without looking for a better one; 4 or more
 }
 
 // Best is several times slower than Quick, and leaves a wasm module about a sixth smaller. Fastest
