@@ -4,6 +4,7 @@ import (
 	"path"
 
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/repair"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/partition"
@@ -23,6 +24,7 @@ func newBroker(fsys vfs.FS, s meta.Settings, edit func(*broker.Config)) *broker.
 	cfg := broker.Config{Metadata: meta.NewCluster(s), FS: fsys, Dir: path.Dir(where),
 		NowMs: func() int64 { return 9 }}
 	edit(&cfg)
+	cfg.Repair = repair.Tail
 	return broker.New(cfg)
 }
 

@@ -16,6 +16,7 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
 	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/internal/repair"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/storage/oserr"
@@ -119,7 +120,7 @@ func Open(cfg Config) (*Broker, error) {
 	}
 	b.core = broker.New(broker.Config{Metadata: meta.NewCluster(cfg.settings()), FS: cfg.FS,
 		Dir: cmp.Or(cfg.Dir, "."), NowMs: cfg.NowMs, Warn: cfg.Warn, AsKafka: true, Groups: groups,
-		Transactions: transactions,
+		Transactions: transactions, Repair: repair.Tail,
 		Codec: broker.Codec{Produced: b.decompressor(false), Stored: b.decompressor(true),
 			Compress: b.encoder.Append}})
 	if err := b.core.OpenRoot(); err != nil {

@@ -55,6 +55,10 @@ type Config struct {
 	// Alive reports whether another broker may join an ISR. Only a cluster of several needs it.
 	Alive func(replica.ID) bool
 
+	// Repair cuts a damaged tail off a log of a data root: see package repair. Without it, OpenRoot
+	// refuses such a log.
+	Repair func(RepairRequest) (RepairReport, error)
+
 	// AsKafka turns on the rules that real clients rely on and the lessons leave out: a batch's max
 	// timestamp and offsets are corrected, segments roll by their records' timestamps, and a start
 	// reads no more than Kafka does.

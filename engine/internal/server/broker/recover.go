@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"kaenlog/engine/inspect"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -13,6 +12,23 @@ import (
 	"kaenlog/engine/partition"
 	"kaenlog/engine/vfs"
 )
+
+// RepairRequest asks Config.Repair to cut a closed log's last segment at its first bad batch.
+type RepairRequest struct {
+	FS         vfs.FS
+	Dir, Label string // of the partition: in FS, and in messages
+	DryRun     bool   // only report
+	Force      bool   // cut the segment even if it does not look like a torn log
+}
+
+// RepairReport is what Config.Repair found, also if it failed.
+type RepairReport struct {
+	Kept, Dropped int64 // bytes before and after the cut
+	Good          int64 // intact batches after the cut
+	NextOffset    int64
+	Cut           string // the file that holds the dropped bytes, or ""
+	BadStart      bool   // it refused the segment, which does not start like a batch
+}
 
 // recoverPartition opens or creates a partition of a data root, ready to take requests.
 //
@@ -61,14 +77,24 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 		return nil, err
 	}
 	active, _ := log.ActiveFile()
-	target := &inspect.Target{FS: fsys, Name: dir, Label: m.Name()}
+	if b.cfg.Repair == nil {
+		return nil, fmt.Errorf("%s is damaged; %s", active, repairOf(active))
+	}
+	req := RepairRequest{FS: fsys, Dir: dir, Label: m.Name()}
 	// No write was torn then, and any client would make the coordinator reuse the cut offsets.
 	if cfg.CleanStop && meta.IsInternal(m.Topic.Name) {
-		if r, _ := inspect.Repair(target, inspect.RepairOptions{DryRun: true}); r.Good > 0 {
+		dry := req
+		dry.DryRun = true
+		if r, _ := b.cfg.Repair(dry); r.Good > 0 {
 			return nil, fmt.Errorf("%s is damaged at byte %d; %s", active, r.Kept, repairOf(active))
 		}
 	}
-	r, err := repair(target, active)
+	r, err := b.cfg.Repair(req)
+	// A power cut can leave zeros for the start of the first write, and keep the rest.
+	if r.BadStart && startsWithZeros(fsys, active) {
+		req.Force = true
+		r, err = b.cfg.Repair(req)
+	}
 	// Without space for the copy, a tail that holds no intact batch is not worth refusing to start.
 	unsaved := oserr.DiskFull(err) && r.Good == 0
 	if err != nil && !unsaved {
@@ -94,18 +120,6 @@ func (b *Broker) recoverLog(m *meta.Partition) (*partition.Partition, error) {
 	b.warn("%s: recovery truncated %d bytes, and the log now ends at offset %d%s", m.Name(),
 		r.Dropped, r.NextOffset, saved)
 	return log, nil
-}
-
-// repair cuts the active segment at its first bad batch. inspect refuses a file that does not start
-// like a batch, but a power cut can leave zeros for the start of the first write and keep the rest.
-func repair(t *inspect.Target, active string) (inspect.RepairReport, error) {
-	r, err := inspect.Repair(t, inspect.RepairOptions{})
-	misnamed := r.Behind.Batches > 0 && r.Behind.Pos == 0 // its first batch is intact
-	if errors.Is(err, inspect.ErrNotALog) && !r.KRaft && !misnamed && r.Kept == 0 &&
-		startsWithZeros(t.FS, active) {
-		return inspect.Repair(t, inspect.RepairOptions{Force: true})
-	}
-	return r, err
 }
 
 func startsWithZeros(fsys vfs.FS, name string) bool {

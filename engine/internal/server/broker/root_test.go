@@ -135,3 +135,13 @@ func TestCleanFollowsEachTopicsPolicy(t *testing.T) {
 		t.Errorf("cleaned %v, want %v", cleaned, want)
 	}
 }
+
+func TestWithoutARepairATornTailIsRefused(t *testing.T) {
+	f, _ := withBills(t)
+	must(t, f.Close())
+	const log = "bills-0/00000000000000000000.log"
+	must(t, atomicfile.Write(f.cfg.FS, log, []byte("torn")))
+	if err := f.boot(alone); err == nil || !strings.Contains(err.Error(), log+" is damaged") {
+		t.Errorf("got %v", err)
+	}
+}
