@@ -2,12 +2,16 @@
 // is clipped, each message ends at its addressee, and the last frame shows the engine's state.
 
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 
 import { translator } from "../../ui/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
+import { arrangeBus } from "../../ui/stage/arrange/bus.js";
+import { arrangeCircles } from "../../ui/stage/arrange/circles.js";
+import { arrangeRoster } from "../../ui/stage/arrange/roster.js";
 import { Stage } from "../../ui/stage/stage.js";
 import { dist } from "../support/dist.js";
 import "../support/messages.js";
@@ -157,10 +161,11 @@ function checkTransactions({ copies, texts }, state) {
   }
 }
 
-function checkStory(name, story, { lang, width, buttons }) {
+function checkStory(name, story, { lang, width, buttons, arrange }) {
   const recording = new Recording(story);
   const stage = new Stage(translator(lang), () => {});
   stage.load(recording);
+  if (arrange) stage.story.arrange = arrange;
   const height = stage.height(width);
   const members = new Set(recording.stateAt(Infinity).members.keys());
   const faults = (id) => id.startsWith("broker")
@@ -258,6 +263,25 @@ test("random scripts with transactions", async () => {
     markers += story.steps.flat().filter(({ kind }) => kind === "write-marker").length;
   }
   assert.ok(markers > 0);
+});
+
+test("every arranger can stage the same story", async () => {
+  for (const replicas of [1, 3]) {
+    const { story } = await playable([`config replicas=${replicas}`, "send tea --drop ack",
+      "resend", "replicate", "consumer cook", "poll", "commit", "consumer bar"].join("\n"), "en");
+    for (const arrange of [arrangeCircles, arrangeRoster, arrangeBus]) {
+      for (const width of [390, 930]) {
+        assert.ok(checkStory(arrange.name, story, { lang: "en", width, buttons: 1, arrange }) > 9);
+      }
+    }
+  }
+});
+
+test("the drawing imports no arranger", () => {
+  const dir = new URL("../../ui/stage/", import.meta.url);
+  const imports = readdirSync(dir).filter((file) => file.endsWith(".js")).flatMap((file) =>
+    readFileSync(new URL(file, dir), "utf8").match(/arrange\/\w+\.js/g) ?? []);
+  assert.deepEqual(imports, ["arrange/choose.js"], "add what the drawing needs to the Layout type");
 });
 
 test("the largest cast", { skip: !isFull }, async () => {

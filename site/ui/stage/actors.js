@@ -1,9 +1,7 @@
 // Draws the actors: a card for each broker, and a circle with a few words for each client.
 
 import { h } from "../dom.js";
-import { busTileView } from "./clients.js";
-import { around } from "./geometry.js";
-import { tileView } from "./groups.js";
+import { tileView } from "./clients.js";
 import { chip, chipOf, chipWidth, fitChip, tintOf } from "./marks.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
 import { brokerStatus, clientStatus, wordsView } from "./status.js";
@@ -17,6 +15,8 @@ import { fit, measure } from "./text.js";
 /** The events at a broker that its log shows well enough without a chip. */
 const ON_LOG = ["append", "fsync", "high-watermark", "park"];
 const TRAY = 3;
+/** A lower head has one line of text. */
+const TWO_LINES_FROM = 44;
 
 /**
  * @param {Translate} t
@@ -46,7 +46,7 @@ export function brokerView(t, moment, id, card) {
       label(cast.nameOf(id), left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
       mark && glyph(mark, left + 53, middle - 10, 16, colour, leads ? colour : "none"),
       label(status.text, left, middle + 15, { ...words, max: room }),
-    ] : layout.isHeadLow ? [
+    ] : layout.head < TWO_LINES_FROM ? [
       glyph(up ? "broker" : "cross", left + 8, card.y + 14, 18, colour),
       label([title, status.text].filter(Boolean).join(" · "), left + 21, card.y + 14,
         { weight: 700, anchor: "start", colour: up ? "ink" : "cut", max: card.w - 34 }),
@@ -85,15 +85,17 @@ function headView(t, { event, layout, columns, recording, cast, count, leader },
  * @param {Translate} t
  * @param {Moment} moment
  * @param {string} id
- * @param {Seat & { others: number }} seat
+ * @param {Seat} seat
  * @param {Record<string, string>} icons by name
  */
-export function clientView(t, moment, id, { x, y, r, text, tray, tile, others }, icons) {
-  const { cast, layout: { isNarrow, roster } } = moment;
+export function clientView(t, moment, id, seat, icons) {
+  const { box, caption: text, tray, others = 0 } = seat;
+  const { cast, layout: { isNarrow } } = moment;
   const { name = "", role = "producer" } = cast.actors.get(id) ?? {};
   const icon = cast.iconOf(id, icons);
-  if (tile && roster) return tileView(t, moment, roster, id, { tile, others, icon });
-  if (tile) return busTileView(t, moment, id, { tile, others, icon });
+  if (!text) return tileView(t, moment, id, seat, icon);
+  const r = box.w / 2;
+  const [x, y] = [box.x + r, box.y + r];
   const isActive = id === moment.active;
   const isDown = moment.state.actors.get(id)?.up === false;
   const most = Math.floor((text.h - 16) / 15);
@@ -106,7 +108,7 @@ export function clientView(t, moment, id, { x, y, r, text, tray, tile, others },
   const at = text.x + text.w / (isNarrow ? 1 : 2);
   const top = isNarrow ? y - 7.5 * lines.length : text.y + 9;
   return h("g", { "data-actor": id },
-    rect(around([x, y], 2 * r, 2 * r), r, "sheet", isDown ? "cut" : isActive ? "indigo" : "hair",
+    rect(box, r, "sheet", isDown ? "cut" : isActive ? "indigo" : "hair",
       { "stroke-width": isActive ? 2 : 1.3, ...isDown && DASHED }),
     glyph(icon, x, y - 1, r * 1.3, "indigo"),
     label(fit(name, text.w - measure(more, 15, 700), 15, 700) + more, at, top,
@@ -127,24 +129,6 @@ function trayView({ state, recording }, id, tray) {
   return done.slice(-TRAY).map((record, i) => chip(fitChip({ kind: "append",
     label: state.records.get(record)?.name ?? "", tint: tintOf(recording, record) }, tray.w, 12),
   tray.x + tray.w / 2, tray.y + tray.h - 10 - i * 23, 12));
-}
-
-/**
- * @param {Translate} t
- * @param {Moment} moment
- */
-export function coordinatorView(t, { layout: { coordinator: box }, cast, state, active }) {
-  const [x, y] = [box.x + box.w / 2, box.y + box.h / 2];
-  const { up = true } = state.actors.get(cast.coordinator) ?? {};
-  const isActive = active === cast.coordinator;
-  const hasGlyph = box.w >= 120;
-  return h("g", { "data-actor": cast.coordinator, "data-up": `${up}` },
-    rect(box, 8, up ? "sheet" : "floor", !up ? "cut" : isActive ? "indigo" : "hair",
-      { "stroke-width": isActive ? 2 : 1.3, ...!up && DASHED }),
-    hasGlyph && glyph(up ? "coordinator" : "cross", box.x + 17, y, 18, up ? "indigo" : "cut"),
-    label(t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off"),
-      x + (hasGlyph ? 10 : 0), y,
-      { weight: 700, colour: up ? "ink" : "cut", max: box.w - (hasGlyph ? 34 : 6) }));
 }
 
 /**

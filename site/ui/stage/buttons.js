@@ -3,9 +3,8 @@
 import { button, select } from "../controls.js";
 import { h } from "../dom.js";
 import { clamp } from "./geometry.js";
-import { BUTTON, rowsPerPage } from "./layout.js";
+import { BUTTON } from "./layout.js";
 import { cellOf, copyAt } from "./log.js";
-import { MEMBER_BUTTON } from "./roster.js";
 import { icon } from "./shapes.js";
 
 /** @import { Child } from "../dom.js" */
@@ -65,16 +64,14 @@ export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
  * @param {Moment} moment
  * @param {NonNullable<Frame["faults"]>} faultsOf
  */
-export const memberButtons = ({ layout: { roster, bus }, seats, cast, state }, faultsOf) =>
-  [...seats].map(([id, { tile, y }]) => {
+export const memberButtons = ({ seats, cast, state }, faultsOf) =>
+  [...seats].map(([id, seat]) => {
     const [fault] = faultsOf(id);
-    if (!tile || !fault || !(bus ?? roster)?.hasButtons || !state.members.has(id)) return null;
+    if (!seat.button || !fault || !state.members.has(id)) return null;
     const name = `${fault.label} ${cast.nameOf(id)}`;
-    const box = { x: tile.x + tile.w - MEMBER_BUTTON, y: y - BUTTON.h / 2, w: MEMBER_BUTTON - 3,
-      h: BUTTON.h };
-    const isCompact = roster?.isCompact ?? true;
+    const isCompact = seat.button === seat.box;
     return button(!isCompact && [icon(fault.icon), h("span", null, fault.label)], fault.press,
-      { "class": isCompact ? "cell" : "fault", "vars": at(isCompact ? tile : box),
+      { "class": isCompact ? "cell" : "fault", "vars": at(seat.button),
         "key": id, "disabled": fault.disabled, "aria-label": name, "title": name });
   });
 
@@ -142,11 +139,11 @@ export function pageButtons(t, { layout, columns }, show) {
  * @param {(page: number) => void} show
  */
 export function partitionMenu(t, { cast, layout, page }, show) {
-  const rows = rowsPerPage(cast);
+  const rows = layout.pageSize;
   const options = Array.from({ length: Math.ceil(cast.partitions.length / rows) }, (_, i) => {
     const names = cast.partitions.slice(i * rows, (i + 1) * rows);
     return [`${i}`, [...new Set([names[0], names.at(-1)])].join(" … ")];
   });
-  return layout.menu > 0 && h("div", { class: "partitions" },
+  return options.length > 1 && h("div", { class: "partitions" },
     select(t("stage.partition"), `${page}`, options, (value) => show(Number(value))));
 }

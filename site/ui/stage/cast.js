@@ -11,8 +11,7 @@ import { CLIENT_ICONS } from "./shapes.js";
 /** Ages are worth showing once the clock has moved this far. */
 const AGES_FROM_MS = 3_600_000;
 /** The tables whose rows call for a mark of their own. */
-const MARKED = ["assignments", "commits", "windows", "lookups", "members", "producers", "held",
-  "effects"];
+const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held", "effects"];
 
 /**
  * Returns the two lines of a record's cell: key and value, or only a name that is neither.
@@ -71,11 +70,6 @@ export class Cast {
     this.coordinator = named("coordinator")[0] ?? "";
     const seated = [...this.groups.values()].flat();
     for (const id of this.consumers) if (!seated.includes(id)) this.enrol("", id);
-    /** whether the story is about transactions, and so has their layout */
-    this.hasBus = this.uses.has("producers") || this.uses.has("isolation");
-    /** whether the consumers are tiles, with a line from each of their partitions */
-    this.hasRoster = !this.hasBus && (this.uses.has("members")
-      || this.brokers.length === 1 && this.partitions.length > 1 && this.uses.has("assignments"));
     /** @type {Map<string, string>} a consumer, and the producer that has the same name */
     this.applications = new Map(this.consumers.flatMap((id) => this.producers
       .filter((other) => this.nameOf(other) === this.nameOf(id)).map((other) => [id, other])));
@@ -103,7 +97,7 @@ export class Cast {
     if (table === "members" && !set) this.members.delete(id);
     if (!set) return;
     if (MARKED.includes(table)) this.uses.add(table);
-    if (table === "actors" && set.isolation) this.uses.add("isolation");
+    if (table === "producers" || table === "actors" && set.isolation) this.uses.add("transactions");
     if (table === "producers") this.transactional.add(id);
     if (table === "assignments" && set.partition) {
       this.read.set(set.partition, new Set(this.read.get(set.partition)).add(set.group ?? ""));

@@ -1,18 +1,16 @@
-// Draws the clients of a story with transactions: tiles that say what each believes and has read.
+// Draws the clients that are tiles, which say what each believes and has read.
 
 import { h } from "../dom.js";
-import { around } from "./geometry.js";
-import { lookOf, tile } from "./groups.js";
+import { around, rightOf } from "./geometry.js";
+import { tile } from "./groups.js";
 import { glyph, rect } from "./shapes.js";
 import { clientStatus, say, strong } from "./status.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
+/** @import { Seat } from "./layout.js" */
 /** @import { Words } from "./lessons.js" */
 /** @import { Moment } from "./moment.js" */
-
-/** A narrower tile has no glyph. */
-const GLYPH_FROM = 150;
 
 /** @type {(t: Translate, moment: Moment, id: string) => (Words | false | undefined)[]} */
 function producerLines(t, moment, id) {
@@ -59,25 +57,45 @@ function consumerLines(t, moment, id) {
   ];
 }
 
+/** @type {(t: Translate, moment: Moment, id: string) => Words[]} */
+function linesOf(t, moment, id) {
+  const { state, cast } = moment;
+  const actor = state.actors.get(id);
+  if (!actor) return [];
+  if (!cast.uses.has("transactions")) return clientStatus(t, moment, id);
+  if (!actor.up && !state.members.has(id)) return [say(t, "member.crashed", "soft")];
+  const lines = (cast.producers.includes(id) ? producerLines : consumerLines)(t, moment, id);
+  return lines.flatMap((each) => each || []);
+}
+
+/**
+ * @param {Moment["state"]} state
+ * @param {string} id
+ */
+function lookOf({ actors, members, producers }, id) {
+  const { frozen, status } = members.get(id) ?? {};
+  const actor = actors.get(id);
+  if (!actor?.up) return actor ? "off" : "unstarted";
+  if (producers.get(id)?.zombie) return "out";
+  return frozen ? "frozen" : status === "out" || status === "waiting" ? status : "plain";
+}
+
 /**
  * @param {Translate} t
  * @param {Moment} moment
  * @param {string} id
- * @param {{ tile: Box, others: number, icon: string }} seat
+ * @param {Seat} seat
+ * @param {string} icon
  */
-export function busTileView(t, moment, id, { tile: box, others, icon }) {
-  const { state, cast, layout } = moment;
-  const isProducer = cast.producers.includes(id);
-  const usual = lookOf(state, id);
-  const look = usual === "plain" && state.producers.get(id)?.zombie ? "out" : usual;
-  const lines = look === "unstarted" ? [] : look === "off" && !state.members.has(id)
-    ? [say(t, "member.crashed", "soft")]
-    : (isProducer ? producerLines : consumerLines)(t, moment, id).flatMap((each) => each || []);
-  const corner = layout.bus?.hasButtons && state.members.has(id) ? "pause" : icon;
+export function tileView(t, moment, id, seat, icon) {
+  const { box, others, isSteady = false } = seat;
+  const look = lookOf(moment.state, id);
+  const button = moment.state.members.has(id) && seat.button;
+  const icons = button === box ? { corner: "pause" } : seat.glyph === "corner" ? { corner: icon }
+    : seat.glyph && { icon, reserved: button ? button.w + 3 : 0 };
   return h("g", { "data-actor": id, "data-look": look, "opacity": look === "unstarted" && 0.5 },
-    tile({ name: cast.nameOf(id), look, lines, more: others > 0 ? ` +${others}` : "",
-      isActive: id === moment.active, isSteady: true,
-      ...box.w >= GLYPH_FROM && corner === icon ? { icon } : { corner } }, box));
+    tile({ name: moment.cast.nameOf(id), look, lines: linesOf(t, moment, id), isSteady,
+      more: others ? ` +${others}` : "", isActive: id === moment.active, ...icons }, box));
 }
 
 /**
@@ -92,9 +110,9 @@ export const applicationFrame = (consumer, producer) => [
   glyph("onward", producer.x, producer.y + producer.h + 2, 12, "sheet"),
 ];
 
-/** @param {Moment} moment */
+/** @param {Moment} moment in which the seats of an application may touch */
 export const applicationsView = ({ cast, seats }) => [...cast.applications].map((ids) => {
-  const [consumer, producer] = ids.map((id) => seats.get(id)?.tile);
-  return consumer && producer
+  const [consumer, producer] = ids.map((id) => seats.get(id)?.box);
+  return consumer && producer?.x === rightOf(consumer) && producer.y === consumer.y
     && h("g", { "data-application": cast.nameOf(ids[0]) }, applicationFrame(consumer, producer));
 });

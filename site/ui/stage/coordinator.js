@@ -1,4 +1,4 @@
-// Draws what the coordinator knows in a story with transactions, and what happened outside Kafka.
+// Draws the coordinator with what it knows, and what happened outside Kafka.
 
 import { h } from "../dom.js";
 import { around } from "./geometry.js";
@@ -110,14 +110,37 @@ export function entriesView(entries, box) {
 }
 
 /**
- * Draws the coordinator's card. If it is too full, what concerns the current event comes first.
+ * Draws the coordinator: its ledger if the box has room for an entry, or else only its name.
  * @param {Translate} t
  * @param {Moment} moment
  */
-export function ledgerView(t, moment) {
-  const { layout: { coordinator: box, isCompact }, cast, state, active, event } = moment;
+export function coordinatorView(t, moment) {
+  const { layout: { coordinator: box }, cast, state, active } = moment;
   const { up = true } = state.actors.get(cast.coordinator) ?? {};
   const isActive = active === cast.coordinator;
+  const hasRoom = box.h >= HEAD + RULE + LINE;
+  return h("g", { "data-actor": cast.coordinator, "data-up": `${up}` },
+    rect(box, hasRoom ? 10 : 8, up ? "sheet" : "floor", !up ? "cut" : isActive ? "indigo" : "hair",
+      { "stroke-width": isActive ? 2 : 1.3, ...!up && DASHED }),
+    hasRoom ? ledgerView(t, moment, up) : nameView(t, box, up));
+}
+
+/** @type {(t: Translate, box: Box, up: boolean) => Child} */
+function nameView(t, box, up) {
+  const hasGlyph = box.w >= 120;
+  const [x, y] = [box.x + box.w / 2 + (hasGlyph ? 10 : 0), box.y + box.h / 2];
+  return [
+    hasGlyph && glyph(up ? "coordinator" : "cross", box.x + 17, y, 18, up ? "indigo" : "cut"),
+    label(t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off"), x, y,
+      { weight: 700, colour: up ? "ink" : "cut", max: box.w - (hasGlyph ? 34 : 6) })];
+}
+
+/**
+ * If the ledger is too full, what concerns the current event comes first.
+ * @type {(t: Translate, moment: Moment, up: boolean) => Child}
+ */
+function ledgerView(t, moment, up) {
+  const { layout: { coordinator: box, isCompact }, state, event } = moment;
   const actors = [event?.from ?? "", event?.to ?? ""];
   const groups = new Set([...state.groups.keys(),
     ...[...state.commits.values(), ...state.pendingCommits.values()].map(({ group }) => group)]);
@@ -139,9 +162,7 @@ export function ledgerView(t, moment) {
     .filter(({ y }) => y + RULE + LINE <= foot);
   const more = shown.length < blocks.length ? ` +${blocks.length - shown.length}` : "";
   const left = box.x + inset + (isCompact && up ? 0 : 20);
-  return h("g", { "data-actor": cast.coordinator, "data-up": `${up}` },
-    rect(box, 10, up ? "sheet" : "floor", !up ? "cut" : isActive ? "indigo" : "hair",
-      { "stroke-width": isActive ? 2 : 1.3, ...!up && DASHED }),
+  return [
     (!isCompact || !up) && glyph(up ? "coordinator" : "cross", left - 13, box.y + 12, 16,
       up ? "indigo" : "cut"),
     label(t(up ? "stage.role.coordinator" : "stage.status.off") + more, left, box.y + 12,
@@ -149,7 +170,7 @@ export function ledgerView(t, moment) {
     shown.map(({ props, entries, y }) => h("g", { ...props, opacity: !up && 0.7 },
       line([[box.x + 1, y], [box.x + box.w - 1, y]], "hair", 1),
       entriesView(entries,
-        { x: box.x + inset, y: y + 3, w: box.w - 2 * inset, h: foot - y - 3 }))));
+        { x: box.x + inset, y: y + 3, w: box.w - 2 * inset, h: foot - y - 3 })))];
 }
 
 /**

@@ -1,6 +1,5 @@
 // The flags on a log: the broker's above it, and the consumers' below.
 
-import { ROW } from "./bus.js";
 import { clamp, mix } from "./geometry.js";
 import { flag, flagWidth } from "./marks.js";
 
@@ -89,7 +88,7 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
   const leads = partition.leader === row.broker;
   /** @type {Flag[]} */
   const flags = [];
-  if (layout.bus && leads) flags.push(...boundsOf(t, replica, layout.isCompact));
+  if (cast.uses.has("transactions") && leads) flags.push(...boundsOf(t, replica, layout.isCompact));
   else if (layout.isCluster || event?.kind === "high-watermark"
     && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
@@ -106,7 +105,7 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
   const commits = new Map([...state.commits.values()].filter(here)
     .map(({ group, offset }) => [group, Number(offset)]));
   // Within one group the lines say whose position it is, so only a stale one needs a name.
-  const isOneGroup = cast.hasRoster && cast.uses.has("members") && cast.groups.size === 1;
+  const isOneGroup = layout.groups?.length === 1 && cast.groups.size === 1;
   /**
    * @type {(kind: string, group: string, name: string, offset: number, isStale?: boolean) => void}
    */
@@ -177,7 +176,8 @@ function arrange(columns, flags, line) {
  */
 export function flagsView({ columns, layout, cast }, { row, replica }, flags, motion) {
   const { over, offsets, settled } = motion;
-  const { card, y, h, lines = 1 } = row;
+  const { card, y, h } = row;
+  const lines = Math.max(row.flags.length, 1);
   const groups = [...cast.read.get(replica.partition) ?? []];
   /** Counts the lines under the log from 1; the one above it is 0. */
   const lineOf = (/** @type {Flag} */ { isAbove, group = "" }) =>
@@ -185,7 +185,7 @@ export function flagsView({ columns, layout, cast }, { row, replica }, flags, mo
   const under = new Line(layout.isCluster ? layout.start - 2 : card.x + 3, card.x + card.w - 3);
   const drawn = [...Array(lines + 1).keys()].flatMap((n) => {
     const isAbove = n === 0;
-    const level = isAbove ? row.over : row.flags && row.flags + (n - 1) * ROW.line;
+    const level = isAbove ? row.over : row.flags[n - 1] ?? null;
     const line = level === null ? new Line(0, 0) : isAbove ? over : under;
     return arrange(columns, flags.filter((each) => lineOf(each) === n), line).map((each) => {
       const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, each.x, settled);

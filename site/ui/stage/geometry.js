@@ -15,6 +15,10 @@ export const between = (a, b, part) => [mix(a[0], b[0], part), mix(a[1], b[1], p
 export const distance = (a, b) => Math.hypot(a[0] - b[0], a[1] - b[1]);
 /** @type {(centre: Point, w: number, h: number) => Box} */
 export const around = ([x, y], w, h) => ({ x: x - w / 2, y: y - h / 2, w, h });
+/** @type {(box: Box) => number} */
+export const rightOf = ({ x, w }) => x + w;
+/** @type {(box: { y: number, h: number }) => number} */
+export const middleOf = ({ y, h }) => y + h / 2;
 /** @type {(a: Box, b: Box) => boolean} */
 export const overlap = (a, b) =>
   a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
@@ -42,6 +46,12 @@ export const elbow = (...points) => points.flatMap((corner, i) => {
   return sample(4, (part) => between(between(towards(before), corner, part),
     between(corner, towards(after), part), part));
 });
+
+/**
+ * Returns a path by way of the vertical line at x.
+ * @type {(from: Point, x: number, to: Point) => Point[]}
+ */
+export const detour = (from, x, to) => elbow(from, [x, from[1]], [x, to[1]], to);
 
 /** @param {Point[]} path */
 export const lengthOf = (path) =>

@@ -1,10 +1,9 @@
-// Draws the roster: the groups' boxes, the consumers' tiles, and a lone consumer's lists.
+// Draws the groups' boxes, the shape of a tile, and a lone consumer's lists.
 
 import { h } from "../dom.js";
 import { chip, chipWidth, fitChip, tintOf } from "./marks.js";
-import { MEMBER_BUTTON } from "./roster.js";
 import { DASHED, DOTTED, glyph, label, rect } from "./shapes.js";
-import { clientStatus, wordsView } from "./status.js";
+import { wordsView } from "./status.js";
 import { fit, measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
@@ -13,7 +12,6 @@ import { fit, measure } from "./text.js";
 /** @import { Words } from "./lessons.js" */
 /** @import { Chip } from "./marks.js" */
 /** @import { Moment } from "./moment.js" */
-/** @import { Roster } from "./roster.js" */
 
 /** @type {Record<StoryTables["groups"]["state"], Chip["kind"]>} */
 const STATES = { Empty: "note", PreparingRebalance: "waiting", CompletingRebalance: "waiting",
@@ -96,38 +94,6 @@ export function tile(spec, box) {
       { size, weight: 700, anchor: "start", colour: look === "off" ? "soft" : "ink" }),
     shown.map((words, i) => wordsView(words, left, top + 15 + i * 14, "start", max)),
   ];
-}
-
-/**
- * @param {Moment["state"]} state
- * @param {string} id of a client
- * @returns {Tile["look"]}
- */
-export function lookOf({ actors, members }, id) {
-  const { frozen, status } = members.get(id) ?? {};
-  const actor = actors.get(id);
-  return !actor ? "unstarted" : !actor.up ? "off" : frozen ? "frozen"
-    : status === "out" || status === "waiting" ? status : "plain";
-}
-
-/**
- * @param {Translate} t
- * @param {Moment} moment
- * @param {Roster} roster
- * @param {string} id
- * @param {{ tile: Box, others: number, icon: string }} seat
- */
-export function tileView(t, moment, { isCompact, hasButtons }, id, { tile: box, others, icon }) {
-  const { state, cast } = moment;
-  const member = state.members.get(id);
-  const actor = state.actors.get(id);
-  const look = lookOf(state, id);
-  const hasButton = hasButtons && member;
-  return h("g", { "data-actor": id, "data-look": look, "opacity": !actor && 0.5 }, tile({
-    name: cast.nameOf(id), look, more: others > 0 ? ` +${others}` : "",
-    lines: actor ? clientStatus(t, moment, id) : [], isActive: id === moment.active,
-    ...isCompact ? hasButton && { corner: "pause" }
-      : { icon, reserved: hasButton ? MEMBER_BUTTON : 0 } }, box));
 }
 
 /**

@@ -102,7 +102,7 @@ const windowsOf = ({ state }, { id }) => [...state.windows.values()]
 export function windowView(moment, log) {
   const { y, h } = log.row;
   // Every transactional producer has one, and it would only distract until a retry needs it.
-  if (moment.cast.hasBus && !moment.cast.uses.has("duplicate")) return [];
+  if (moment.cast.uses.has("transactions") && !moment.cast.uses.has("duplicate")) return [];
   /** @type {number[][]} */
   const spans = [];
   for (const batch of windowsOf(moment, log).flat()) {

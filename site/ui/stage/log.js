@@ -25,6 +25,8 @@ import { measure } from "./text.js";
 /** @type {Record<Copy["standing"], Cell["look"]>} */
 const LOOKS = { cached: "cached", synced: "synced", torn: "damaged", corrupt: "damaged",
   stranded: "damaged", lost: "lost", compacted: "ghost", deleted: "ghost" };
+/** The room that a topic and a number need on one line. */
+const ONE_LINE_FROM = 48;
 
 /** @type {(t: Translate, outcome: string) => string[]} */
 export const verdictsOf = (t, outcome) =>
@@ -50,7 +52,7 @@ export function cellOf(t, { state, recording, cast }, copy) {
     && cast.nameOf(record?.producer ?? "");
   return {
     value,
-    above: owner || key || (sequence !== null && !cast.hasBus ? `seq ${sequence}`
+    above: owner || key || (sequence !== null && !cast.uses.has("transactions") ? `seq ${sequence}`
       : epoch !== null ? `epoch ${epoch}` : ""),
     ...marker && { marker },
     ...outcome && { outcome, verdicts: verdictsOf(t, outcome) },
@@ -108,11 +110,11 @@ function vacancyView(t, { stray, replica }, { from, to }, box) {
  * @param {Motion} motion
  */
 function cellsView(t, moment, log, selected, { before, settled }) {
-  const { event, layout, columns } = moment;
+  const { event, layout, columns, cast } = moment;
   const { row } = log;
   const captionOf = row.captions === null ? null : captionsOf(t, moment, log);
-  const readOf = !captionOf && !layout.bus && log.partition.leader === row.broker
-    && readsOf(moment);
+  const readOf = !captionOf && !cast.uses.has("transactions")
+    && log.partition.leader === row.broker && readsOf(moment);
   const isAbout = ["duplicate", "lookup"].includes(event?.kind ?? "") && event?.from === row.broker;
   const drawn = columns.shown.map((column, slot) => {
     const box = moment.cellBox(row, slot);
@@ -210,10 +212,9 @@ function nameView(t, moment, { row, replica, partition }) {
   const commit = [...state.commits.values()].find(isHere);
   const n = [...state.lags.values()].find(isHere)?.lag
     ?? (commit && Math.max(Number(replica.logEnd) - Number(commit.offset), 0));
-  const lag = n !== undefined && !layout.bus && (height >= 30 || row.flags !== null)
-    && t("stage.lag", { n });
-  // Beside a coordinator there is no room for a topic and a number on one line.
-  const isSplit = layout.bus && layout.isCompact && cast.topics.size > 1;
+  const lag = n !== undefined && !cast.uses.has("transactions")
+    && (height >= 30 || row.flags.length > 0) && t("stage.lag", { n });
+  const isSplit = max < ONE_LINE_FROM && cast.topics.size > 1;
   const below = isSplit ? `P${partition.index}` : lag;
   const middle = y + Math.max(height / 2, lag ? 14 : 0);
   const border = (row.over ?? y + 4) - 9;
@@ -247,9 +248,8 @@ function shortLogView(t, { layout, columns }, { row, copies }) {
  * @param {Motion} motion
  */
 export function logView(t, moment, log, selected, motion) {
-  const { card } = log.row;
-  const { bus, isCluster, start } = moment.layout;
-  const over = new Line(bus && !isCluster ? card.x + 3 : start - 2, card.x + card.w - 3);
+  const { card, overStart = moment.layout.start - 2 } = log.row;
+  const over = new Line(overStart, card.x + card.w - 3);
   const flags = flagsView(moment, log, flagsOf(t, moment, log),
     { over, offsets: motion.before.get(log.id)?.offsets, settled: motion.settled });
   return h("g", { "data-log": log.id }, nameView(t, moment, log), windowView(moment, log),

@@ -1,19 +1,15 @@
 // The messages on the stage: the one that travels, those that wait, and the last one dropped.
 
 import { h } from "../dom.js";
-import {
-  along, around, between, clamp, distance, ease, elbow, overlap, resample,
-} from "./geometry.js";
+import { along, around, between, distance, ease, overlap, resample } from "./geometry.js";
 import { ARRIVES, chip, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
 import { arrow, line } from "./shapes.js";
 import { measure } from "./text.js";
-import { boxOf, hasCoordinator, route } from "./wires.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { Bus } from "./bus.js" */
-/** @import { Box, Point } from "./geometry.js" */
+/** @import { Point } from "./geometry.js" */
 /** @import { Chip } from "./marks.js" */
 /** @import { Moment } from "./moment.js" */
 
@@ -31,28 +27,24 @@ const ARROWS = { ok: "same", error: "differs" };
  * Returns the boxes that no chip may cover.
  * @param {Moment} moment
  */
-function solidsOf(moment) {
-  const { layout, seats, cast } = moment;
-  const { area, width, menu } = layout;
-  return [area, layout.isCluster && { ...area, y: area.y - 17, h: 17 },
-    menu > 0 && { x: 0, y: 0, w: width, h: menu }, layout.legend,
-    hasCoordinator(moment) && layout.coordinator, layout.roster?.box, layout.bus?.outside,
-    ...[...seats].flatMap(([id, { x, text, tray, tile, others }]) => {
-      if (tile) return layout.bus ? [tile] : [];
-      const w = Math.min(measure(cast.nameOf(id), 15, 700) + (others && 30), text.w);
-      return [boxOf(moment, id), tray, ...layout.isNarrow ? [text]
-        : [{ ...text, x: x - w / 2, w }, { ...text, y: text.y + 17, h: text.h - 17 }]];
+function solidsOf({ layout, seats, cast, hasCoordinator }) {
+  return [...layout.solids, layout.legend, layout.outside, hasCoordinator && layout.coordinator,
+    ...[...seats].flatMap(([id, { box, caption, tray, others = 0 }]) => {
+      if (!caption || layout.isNarrow) return [box, tray, caption];
+      const w = Math.min(measure(cast.nameOf(id), 15, 700) + (others && 30), caption.w);
+      return [box, tray, { ...caption, x: box.x + box.w / 2 - w / 2, w },
+        { ...caption, y: caption.y + 17, h: caption.h - 17 }];
     }),
   ].flatMap((box) => box || []);
 }
 
 /**
- * Returns the last message that was dropped, until other records are sent. On a bus it would lie
- * in the way of all others, so it goes with its event.
+ * Returns the last message that was dropped, until other records are sent. One that cannot fall
+ * off its wire would lie in the way of all others, so it goes with its event.
  * @param {Moment} moment
  */
 function lastDropped({ recording, event, layout }) {
-  if (layout.bus) return event?.fate === "dropped" ? event : undefined;
+  if (layout.fall === 0) return event?.fate === "dropped" ? event : undefined;
   const end = (event?.index ?? -1) + 1;
   const recent = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end);
   const dropped = recent.findLast(({ fate }) => fate === "dropped");
@@ -70,7 +62,7 @@ export class Messages {
     const { event, layout, state } = moment;
     this.moment = moment;
     this.size = layout.isCompact || layout.isNarrow && layout.isCluster ? 12 : 13;
-    this.widths = [...WIDTHS, ...layout.aisle ? [layout.aisle - 5] : []].sort((a, b) => b - a);
+    this.widths = [...WIDTHS, ...layout.clearance ? [layout.clearance] : []].sort((a, b) => b - a);
     /** what is in the way of the next chip */
     this.solids = solidsOf(moment);
     this.flight = event?.to ? this.plan(event) : null;
@@ -82,12 +74,12 @@ export class Messages {
     const hanging = this.hanging(t);
     const dropped = lastDropped(moment);
     // Nobody waits for the answer to a late request. What matters is whether it was refused.
-    const isRefusal = layout.bus && dropped?.error;
+    const isRefusal = moment.cast.uses.has("transactions") && dropped?.error;
     const wreck = dropped && this.park(dropped.from ?? "", dropped.to ?? "", {
       kind: isRefusal ? "error" : "dropped",
       label: isRefusal ? dropped.label
         : t(dropped.request === null ? "stage.dropped.request" : "stage.dropped", dropped),
-    }, layout.isNarrow ? 26 : 30);
+    }, layout.fall, layout.isNarrow ? 12 : this.size);
     /** where the current message falls */
     this.fall = isDropping && wreck || null;
     const waiting = [...state.waiting.values()].findLast(({ from, to }) => moment.seats.has(from)
@@ -95,7 +87,7 @@ export class Messages {
       && from !== event?.to && (from !== event?.from || event.to === null));
     const what = state.records.get(waiting?.records[0] ?? "")?.name ?? "fetch";
     const parked = waiting && this.park(waiting.from, waiting.to,
-      { kind: "waiting", label: t("stage.waits", { what }) }, 0);
+      { kind: "waiting", label: t("stage.waits", { what }) }, 0, this.size);
     this.resting = [wreck && !isDropping && wreckView(wreck, wreck.at, 1),
       parked && chip(parked.spec, ...parked.at, parked.size), hanging];
   }
@@ -107,17 +99,17 @@ export class Messages {
    * @param {Translate} t
    */
   hanging(t) {
-    const { state, layout: { bus }, event } = this.moment;
+    const { state, layout: { hanger, confine }, event } = this.moment;
     const changed = event?.changes.filter(({ table, set }) => table === "held" && !set);
     const held = [...state.held].filter(([id]) => !changed?.some((each) => each.id === id));
     const [, first] = held[0] ?? [];
-    if (!bus || !first) return null;
-    const [x, y] = bus.hanger;
+    if (!hanger || !first) return null;
+    const [x, y] = hanger[1];
     const more = held.length > 1 ? ` +${held.length - 1}` : "";
     const spec = fitChip({ kind: "held", label: t("stage.held", first) + more }, 1.9 * x + 60, 12);
-    const at = this.inside([x, y], chipWidth(spec, 12));
+    const at = confine([x, y], chipWidth(spec, 12));
     this.solids.push(this.box(spec, at, 12));
-    return h("g", { "data-held": held.length }, line([[x, bus.y], [x, y]], "differs"),
+    return h("g", { "data-held": held.length }, line(hanger, "differs"),
       chip(spec, ...at, 12));
   }
 
@@ -132,23 +124,6 @@ export class Messages {
   }
 
   /**
-   * Moves a point so that a chip around it is within the stage, and beside a roster within the
-   * aisle, or to the right of the producer.
-   * @private
-   * @param {Point} point
-   * @param {number} w
-   * @returns {Point}
-   */
-  inside([x, y], w) {
-    const { width, height, area, aisle, isCompact, seats } = this.moment.layout;
-    const [seat] = seats.producer;
-    const edge = area.x + area.w;
-    const left = aisle && x >= edge ? edge : isCompact && seat ? seat.x + seat.r : 0;
-    const right = aisle ? edge + aisle : width;
-    return [clamp(x, left + w / 2 + 2.1, right - w / 2 - 2.1), clamp(y, 15, height - 15)];
-  }
-
-  /**
    * Returns where a chip is when it passes a point of its wire. On a wide stage it steps towards
    * the middle to get past the clients' names.
    * @private
@@ -157,8 +132,8 @@ export class Messages {
    * @param {number} margin
    */
   pass(point, spec, margin) {
-    const { area, isNarrow } = this.moment.layout;
-    const at = this.inside(point, chipWidth(spec, this.size));
+    const { area, isNarrow, confine } = this.moment.layout;
+    const at = confine(point, chipWidth(spec, this.size));
     for (const solid of isNarrow ? [] : this.solids) {
       const box = this.box(spec, at, this.size, margin);
       if (!overlap(box, solid)) continue;
@@ -177,16 +152,15 @@ export class Messages {
     const { moment, size, solids } = this;
     const [from, to] = [event.from ?? "", event.to ?? ""];
     const { partitions } = event;
-    const path = route(moment, from, to,
+    const path = moment.route(from, to,
       partitions.length === 1 || event.kind !== "produce" ? partitions[0] : undefined);
-    const ends = [from, to].flatMap((id) => boxOf(moment, id) ?? []);
+    const ends = [from, to].flatMap((id) => moment.boxOf(id) ?? []);
     if (!path) return null;
     const points = resample(path, 4);
     const whole = chipOf(event, moment.recording, true);
-    const { bus, isCluster } = moment.layout;
-    if (bus && (!isCluster || event.fate === "held")) {
-      return this.planOnBus(event, fitChip(whole, WIDTHS[0] ?? 0, size), path, bus);
-    }
+    const widest = fitChip(whole, WIDTHS[0] ?? 0, size);
+    const flight = moment.layout.flight?.(event, path, chipWidth(widest, size));
+    if (flight) return { spec: widest, ...flight };
     for (const max of this.widths) {
       const spec = fitChip(whole, max, size);
       for (const margin of [10, 2]) {
@@ -205,58 +179,27 @@ export class Messages {
   }
 
   /**
-   * Returns a track along the network's line. It ends beside the addressee's wire, to leave the
-   * arrow in sight. A held request goes only as far as where it hangs, and later on from there.
-   * @private
-   * @param {Event} event
-   * @param {Chip} spec
-   * @param {Point[]} path
-   * @param {Bus} bus
-   */
-  planOnBus({ fate, changes }, spec, path, { y, hanger }) {
-    const w = chipWidth(spec, this.size);
-    const isLate = changes.some(({ table, set }) => table === "held" && !set);
-    const from = isLate ? hanger[0] : along(path, 0)[0];
-    const to = along(path, 1)[0];
-    const reach = w / 2 + 16;
-    const side = Math.sign(from - to) || -1;
-    /** @type {(x: number) => Point} */
-    const at = (x) => this.inside([x, y], w);
-    if (fate === "held") return { spec, path, track: [at(from), at(hanger[0]), hanger] };
-    const stop = at(to + side * reach);
-    const track = [Math.abs(from - to) < reach ? stop : at(from), stop];
-    if (!isLate) return { spec, path, track };
-    return { spec, track: [hanger, ...track],
-      path: elbow(hanger, [from, y], [to, y], along(path, 1)) };
-  }
-
-  /**
    * Finds a free place for a chip on or below the wire between two actors, about half way.
    * @private
    * @param {string} from
    * @param {string} to
    * @param {Chip} whole
    * @param {number} below
+   * @param {number} size
    */
-  park(from, to, whole, below) {
+  park(from, to, whole, below, size) {
     const { moment } = this;
     const { layout } = moment;
-    const path = route(moment, from, to);
+    const path = moment.route(from, to);
     if (!path) return null;
     const seat = moment.seats.get(from) ?? moment.seats.get(to);
-    /** @type {Point} */
-    const half = seat && layout.isNarrow && !seat.tile
-      ? [(seat.x + layout.width - 20) / 2, seat.y] : along(path, 0.5);
-    const size = below > 0 && layout.isNarrow ? 12 : this.size;
-    const aisle = layout.area.x + layout.area.w + layout.aisle / 2;
-    const points = [half, ...resample(path, 6),
-      ...layout.aisle ? resample([[aisle, 0], [aisle, layout.height]], 6) : [],
-      ...layout.bus ? resample([[0, layout.bus.y], [layout.width, layout.bus.y]], 6) : []]
+    const half = seat?.rest ?? along(path, 0.5);
+    const points = [half, ...resample(path, 6), ...resample(layout.parking ?? [], 6)]
       .sort((a, b) => distance(a, half) - distance(b, half));
     for (const max of this.widths.slice(0, -1)) {
       const spec = fitChip(whole, max, size);
-      for (const drop of layout.bus ? [0] : [below, below + 8, 0, -30]) {
-        const at = points.map(([x, y]) => this.inside([x, y + drop], chipWidth(spec, size)))
+      for (const drop of layout.fall === 0 ? [0] : [below, below + 8, 0, -30]) {
+        const at = points.map(([x, y]) => layout.confine([x, y + drop], chipWidth(spec, size)))
           .find((each) => !this.solids.some((box) => overlap(this.box(spec, each, size, 2), box)));
         if (!at) continue;
         this.solids.push(this.box(spec, at, size, 2));

@@ -1,12 +1,13 @@
 // What the stage shows after some events: the state's rows, sorted by where they are drawn.
 
 import { Columns } from "./columns.js";
-import { rowsPerPage } from "./layout.js";
+import { middleOf } from "./geometry.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Recording, State } from "../player/recording.js" */
 /** @import { Cast } from "./cast.js" */
 /** @import { Copy } from "./columns.js" */
+/** @import { Point } from "./geometry.js" */
 /** @import { Layout, Row, Seat } from "./layout.js" */
 
 /**
@@ -60,7 +61,7 @@ export class Moment {
       ?? recording.events.findLast((event) => event.index <= index && event.partitions.length > 0)
         ?.partitions[0] ?? "";
 
-    const rows = rowsPerPage(cast);
+    const rows = layout.pageSize;
     this.page = viewpoint.page ?? Math.floor(Math.max(cast.partitions.indexOf(active), 0) / rows);
     const partitions = cast.partitions.slice(this.page * rows, (this.page + 1) * rows);
     /** @type {Map<string, Log>} by replica */
@@ -93,11 +94,10 @@ export class Moment {
     this.columns = new Columns(layout, this.logs,
       { focus: selected ? [Number(selected.offset)] : focus, first: viewpoint.first });
 
-    /** @type {Map<string, Seat & { others: number }>} others are the clients that share it */
-    this.seats = new Map([...this.seat(cast.producers, layout.seats.producer),
-      ...this.seat(cast.consumers, layout.seats.consumer), ...this.seatOnBus(),
-      ...layout.roster?.sections.flatMap(({ group, actors, seats }) => this.seat(actors, seats)
-        .filter(([id]) => this.groupOf(id) === group)) ?? []]);
+    /** @type {Map<string, Seat>} */
+    this.seats = new Map(layout.seats(this));
+    this.hasCoordinator = cast.coordinator !== ""
+      && (layout.keepsCoordinator || [this.event?.from, this.event?.to].includes(cast.coordinator));
     /** the consumer whose reads are marked on the log */
     this.reader = this.newest(cast.consumers);
     /** the actor at which the current event is now */
@@ -127,7 +127,6 @@ export class Moment {
 
   /**
    * Returns the index of an actor's last event so far, or -1.
-   * @private
    * @param {string} id
    */
   lastSeen(id) {
@@ -135,31 +134,55 @@ export class Moment {
   }
 
   /**
-   * Seats the clients in their row; of too many, those that were active last.
-   * @private
-   * @returns {[string, Seat & { others: number }][]}
-   */
-  seatOnBus() {
-    const { cast: { clients }, layout: { bus } } = this;
-    if (!bus) return [];
-    const newest = [...clients].sort((a, b) => this.lastSeen(b) - this.lastSeen(a))
-      .slice(0, bus.capacity);
-    const shown = clients.filter((id) => newest.includes(id));
-    return bus.seats(shown).map((seat, i) => [shown[i] ?? "",
-      { ...seat, others: i === shown.length - 1 ? clients.length - shown.length : 0 }]);
-  }
-
-  /**
-   * @private
+   * Seats clients in order. If there are too few seats, they share the last one.
    * @param {string[]} clients
    * @param {Seat[]} seats
-   * @returns {[string, Seat & { others: number }][]}
+   * @returns {[string, Seat][]}
    */
-  seat(clients, seats) {
+  share(clients, seats) {
     return seats.map((seat, i) => {
       const sharing = i === seats.length - 1 ? clients.slice(i) : clients.slice(i, i + 1);
       return [this.newest(sharing), { ...seat, others: sharing.length - 1 }];
     });
+  }
+
+  /**
+   * Returns the outline of an actor; undefined for a client that has no seat now.
+   * @param {string} id
+   */
+  boxOf(id) {
+    const { layout, seats, cast } = this;
+    return id === cast.coordinator ? layout.coordinator
+      : seats.get(id)?.box ?? layout.cards.get(id);
+  }
+
+  /**
+   * Returns the path from one actor to another; null if either is not on the stage.
+   * @param {string} from
+   * @param {string} to
+   * @param {string} [partition]
+   * @returns {Point[] | null}
+   */
+  route(from, to, partition) {
+    const { layout, seats, cast, logs, leader } = this;
+    const seat = seats.get(from);
+    if (!seat && seats.has(to)) return this.route(to, from, partition)?.reverse() ?? null;
+    const [start, end] = [this.boxOf(from), this.boxOf(to)];
+    if (!start || !end || from === to) return null;
+    if (!seat) return layout.route(start, end, layout.cards.get(leader));
+    if (to === cast.coordinator) return seat.toCoordinator(end);
+    const log = !layout.isCluster
+      && logs.find(({ replica }) => layout.pageSize === 1 || replica.partition === partition);
+    return seat.toBroker(end, middleOf(log ? log.row : end));
+  }
+
+  /**
+   * @param {string} from
+   * @param {string} to
+   */
+  wire(from, to) {
+    const isDown = this.state.actors.get(to)?.up === false;
+    return { name: `${from} ${to}`, path: this.route(from, to), isDown };
   }
 
   /**

@@ -4,25 +4,27 @@
 // the drawing. Each is kept until its input changes, so that most frames only move one chip.
 
 import { h } from "../dom.js";
-import { brokerView, clientView, coordinatorView, legendView } from "./actors.js";
+import { brokerView, clientView, legendView } from "./actors.js";
+import { chooseArranger } from "./arrange/choose.js";
 import { cellButtons, faultButtons, memberButtons, pageButtons, partitionMenu } from "./buttons.js";
 import { Cast } from "./cast.js";
 import { applicationsView } from "./clients.js";
-import { ledgerView, outsideView } from "./coordinator.js";
+import { coordinatorView, outsideView } from "./coordinator.js";
 import { flagsOf } from "./flags.js";
 import { clamp, ease } from "./geometry.js";
 import { groupView, listsView } from "./groups.js";
-import { Layout, STANDARD_HEIGHT, heightOf } from "./layout.js";
+import { STANDARD_HEIGHT } from "./layout.js";
 import { axisView, logView } from "./log.js";
 import { ARRIVES } from "./marks.js";
 import { Messages } from "./messages.js";
 import { Moment } from "./moment.js";
 import { rect } from "./shapes.js";
 import { useFontOf } from "./text.js";
-import { hasCoordinator, wiresView } from "./wires.js";
+import { wiresView } from "./wires.js";
 
 /** @import { Recording } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
+/** @import { Arranger } from "./layout.js" */
 /** @import { Motion } from "./log.js" */
 
 /** @typedef {{ record: string, copy: string | null }} Selection */
@@ -56,7 +58,7 @@ export class Stage {
   constructor(t, update) {
     this.t = t;
     this.update = update;
-    /** @private @type {{ recording: Recording, cast: Cast } | null} */
+    /** @private @type {{ recording: Recording, cast: Cast, arrange: Arranger } | null} */
     this.story = null;
     /** @private @type {Record<string, string>} */
     this.icons = {};
@@ -77,7 +79,8 @@ export class Stage {
    * @param {{ icons?: Record<string, string> }} [options] glyphs, by the name of a client or group
    */
   load(recording, { icons = {} } = {}) {
-    this.story = { recording, cast: new Cast(recording) };
+    const cast = new Cast(recording);
+    this.story = { recording, cast, arrange: chooseArranger(cast) };
     this.icons = icons;
     this.kept.clear();
   }
@@ -89,7 +92,10 @@ export class Stage {
 
   /** @param {number} width */
   height(width) {
-    return this.story ? heightOf(this.story.cast, width) : STANDARD_HEIGHT;
+    if (!this.story) return STANDARD_HEIGHT;
+    const { cast, arrange } = this.story;
+    return this.keep("height", [width],
+      () => arrange(cast, { width, height: 0, faults: 0, hasMemberButtons: false }).height);
   }
 
   /**
@@ -114,12 +120,12 @@ export class Stage {
     const { t, story, update } = this;
     const { width, time, isCalm, selected, onSelect, faults } = frame;
     if (!story?.cast.brokers.length || width <= 0) return h("div", { class: "scene" });
-    const { recording, cast } = story;
+    const { recording, cast, arrange } = story;
     const height = Math.max(frame.height, this.height(width));
     const buttons = faults?.(cast.brokers[0] ?? "").length ?? 0;
     const hasMemberButtons = cast.consumers.some((id) => faults?.(id).length);
     const layout = this.keep("layout", [width, height, buttons, hasMemberButtons],
-      () => new Layout(cast, width, height, buttons, hasMemberButtons));
+      () => arrange(cast, { width, height, faults: buttons, hasMemberButtons }));
 
     const index = Math.ceil(Math.min(time, recording.events.length)) - 1;
     const part = isCalm ? 1 : Math.min(time - index, 1);
@@ -176,18 +182,17 @@ export class Stage {
    */
   actors(moment, messages) {
     const { t, icons } = this;
-    const { width, height, cards, legend, isCluster, roster, bus } = moment.layout;
+    const { width, height, cards, legend, isCluster, groups, lists, outside } = moment.layout;
     return h("g", null, rect({ x: 0, y: 0, w: width, h: height }, 0, "floor"),
-      h("g", null, roster?.sections.map(({ group, box }) =>
-        group && groupView(t, group, moment.state.groups.get(group), box)),
-      roster?.lists && listsView(t, moment, roster.lists)),
+      h("g", null, groups?.map(({ group, box }) =>
+        groupView(t, group, moment.state.groups.get(group), box)),
+      lists && listsView(t, moment, lists)),
       h("g", null, wiresView(moment)),
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
       h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
       h("g", null, axisView(t, moment)),
-      hasCoordinator(moment) && (bus ? ledgerView : coordinatorView)(t, moment),
-      bus && h("g", null, applicationsView(moment),
-        bus.outside && outsideView(t, moment, bus.outside)),
+      moment.hasCoordinator && coordinatorView(t, moment),
+      h("g", null, applicationsView(moment), outside && outsideView(t, moment, outside)),
       h("g", null, legend && legendView(t, legend, isCluster)), messages.resting);
   }
 

@@ -159,7 +159,7 @@ function work(t, moment, id) {
   const n = times.get(repeated[0] ?? "");
   /** @type {(name: string, colour: string, records?: string[]) => Words | null} */
   const count = (name, colour, records = []) => records.length === 0 ? null
-    : say(t, `${moment.cast.hasBus ? "reader" : "status"}.${name}`, colour,
+    : say(t, `${moment.cast.uses.has("transactions") ? "reader" : "status"}.${name}`, colour,
       { records: list(t, moment, records), n: records.length });
   /** @param {"skipped" | "polled" | "processed" | "dropped"} field */
   const having = (field) => reads.filter((read) => read[field]).map(({ record }) => record);

@@ -1,0 +1,198 @@
+// The layout of a story with transactions, in which everyone talks to the coordinator. The clients
+// are tiles in a row, the logs and the coordinator stand under them, and one line between the two
+// is the network. That leaves a phone most of its width for the logs, where markers take offsets.
+
+import { along, clamp, elbow, middleOf, rightOf } from "../geometry.js";
+import { measure } from "../text.js";
+import {
+  CLUSTER_BESIDE_FROM, COMPACT_BELOW, FLAGS, confine, pagingOf, placeCards, stackBrokers,
+} from "./cards.js";
+
+/** @import { Event } from "../../player/recording.js" */
+/** @import { Cast } from "../cast.js" */
+/** @import { Box, Point } from "../geometry.js" */
+/** @import { Arranger, Flight, Space } from "../layout.js" */
+/** @import { Moment } from "../moment.js" */
+/** @import { Stack } from "./cards.js" */
+
+/** The heights of a stage with a group, compact and not. */
+const HEIGHTS = { compact: 316, roomy: 355 };
+/** A log's row: the broker's flags, the least cell, and its foot with flags and without. */
+const ROW = { over: 19, cell: 34, flags: 24, bare: 7 };
+/** The head of a lone broker's card, with buttons and without, and the axis under it. */
+const CARD = { head: 48, bareHead: 26, axis: 14 };
+/** The room under the network for a request that hangs there. */
+const HANGER = 21;
+/** Several brokers have their wires in a gutter. */
+const GUTTER = { w: 84, lane: 72 };
+const LEAST_COORDINATOR = 146;
+const OUTSIDE = 70;
+const MIN_SEATS = 4;
+const MAX_TILE = 190;
+/** A narrower tile has its glyph in a corner. */
+const GLYPH_FROM = 150;
+/** A producer without transactions has little to say. */
+const PLAIN_SHARE = 0.7;
+
+/** @type {Arranger} */
+export function arrangeBus(cast, space) {
+  const { plan, row, network, coordinator, outside } = divide(cast, space);
+  const { width, height, area, isCompact } = plan;
+  const { isCluster } = pagingOf(cast);
+  const head = space.faults > 0 ? CARD.head : CARD.bareHead;
+  const stack = isCluster ? stackBrokers(cast, plan) : stackFlagged(cast, area, head + CARD.axis);
+  const cards = placeCards(cast, plan, stack, isCompact
+    ? { least: 45, most: 60, names: cast.topics.size > 1 ? 44 : 26 } : { least: 62, most: 78 });
+  const y = row.y + row.h + network / 2;
+  /** @type {Point} */
+  const hanger = [width * 0.22, y + network / 2 + HANGER / 2 - 3];
+
+  /** @type {(box: Box) => Point[]} the points from an actor to the network's line */
+  const port = (box) => {
+    if (box.y < y) return [[box.x + box.w / 2, box.y + box.h], [box.x + box.w / 2, y]];
+    if (isCluster && box.x === area.x) {
+      const lane = rightOf(area) + GUTTER.lane;
+      return [[rightOf(area), middleOf(box)], [lane, middleOf(box)], [lane, y]];
+    }
+    const x = box.x + box.w * (box === coordinator ? 0.75 : 0.65);
+    return [[x, box.y], [x, y]];
+  };
+  /** @type {(from: Box) => (to: Box) => Point[]} */
+  const routeFrom = (from) => (to) => {
+    const [out, back] = [port(from), port(to).reverse()];
+    const isSameLane = out.at(-1)?.[0] === back[0]?.[0];
+    return elbow(...isSameLane ? [...out.slice(0, -1), ...back.slice(1)] : [...out, ...back]);
+  };
+  return {
+    ...cards,
+    head,
+    outside,
+    coordinator,
+    keepsCoordinator: true,
+    seats: (moment) => tilesOf(moment, row).map(({ id, box, others }) => [id, {
+      box, others, isSteady: true, glyph: box.w >= GLYPH_FROM ? "left" : "corner",
+      button: space.hasMemberButtons ? box : null,
+      toBroker: routeFrom(box), toCoordinator: routeFrom(box) }]),
+    wires: (moment) => [{ path: [[row.x, y], [rightOf(row), y]] },
+      ...[...moment.seats.keys(), moment.leader, cast.coordinator].map((id) => {
+        const box = moment.boxOf(id);
+        return { name: `network ${id}`, path: box ? elbow(...port(box)) : null,
+          isDown: !moment.state.actors.get(id)?.up };
+      })],
+    route: (from, to, leader) => cards.route(from, to, leader) ?? routeFrom(from)(to),
+    confine: (at, w) => confine(at, w, 0, width, height),
+    fall: 0,
+    parking: [[0, y], [width, y]],
+    hanger: [[hanger[0], y], hanger],
+    flight: (event, path, w) => isCluster && event.fate !== "held" ? null
+      : flightOf(event, path, w, hanger, (x) => confine([x, y], w, 0, width, height)),
+  };
+}
+
+/**
+ * Divides the stage between the row of tiles, the network, the cards and the coordinator's column.
+ * @param {Cast} cast
+ * @param {Space} space
+ */
+function divide(cast, space) {
+  const { width } = space;
+  const { isCluster, pageSize, menu } = pagingOf(cast);
+  const isCompact = width < COMPACT_BELOW;
+  const isBelow = isCluster && width < CLUSTER_BESIDE_FROM;
+  const [margin, tiles, network] = isCompact ? [3, 62, 28] : [8, 66, 40];
+  const row = { x: margin, y: menu + margin, w: width - 2 * margin, h: tiles };
+  const top = row.y + tiles + network + (cast.uses.has("held") ? HANGER : 0) + (isCluster ? 17 : 0);
+  const effects = cast.uses.has("effects") ? OUTSIDE + 4 : 0;
+  const h = (cast.coordinator ? LEAST_COORDINATOR : 0) + effects;
+  const bottom = margin + (isBelow ? h + 6 : 0);
+  const read = Math.min(cast.read.size, pageSize);
+  const cards = isCluster ? cast.brokers.length * (read > 0 ? 87 : 68)
+    : CARD.head + CARD.axis + pageSize * (ROW.over + ROW.cell + ROW.bare)
+      + (menu > 0 && read > 0 ? pageSize : read) * (ROW.flags - ROW.bare);
+  const height = Math.max(space.height, top + Math.max(cards, isBelow ? 0 : h) + bottom,
+    isCompact ? HEIGHTS.compact : HEIGHTS.roomy);
+
+  const side = h === 0 || isBelow ? 0
+    : isCompact ? clamp(measure("CompleteCommit") + 15, 108, 132) : clamp(width * 0.24, 160, 210);
+  const right = margin + (isCluster ? GUTTER.w + (side && 30) : side && margin + 1) + side;
+  const area = { x: margin, y: top, w: width - margin - right, h: height - top - bottom };
+  const column = isBelow ? { ...area, y: height - bottom + 6, h }
+    : { ...area, x: width - margin - side, w: side };
+  return { plan: { ...space, height, isNarrow: true, isCompact, area }, row, network,
+    coordinator: { ...column, h: column.h - effects },
+    outside: effects ? { ...column, y: column.y + column.h - OUTSIDE, h: OUTSIDE } : null };
+}
+
+/**
+ * One card in which every log has the broker's flags, and the consumers' if it has any. Under
+ * a single log each group gets a line, as far as the room goes.
+ * @type {(cast: Cast, card: Box, head: number) => Stack}
+ */
+function stackFlagged(cast, card, head) {
+  const [broker = ""] = cast.brokers;
+  const { pageSize, menu } = pagingOf(cast);
+  const [groups] = cast.read.values();
+  const lines = pageSize > 1 ? 1 : clamp(groups?.size ?? 1, 1,
+    Math.floor((card.h - head - ROW.over - ROW.bare - 48) / FLAGS));
+  const unders = cast.partitions.slice(0, pageSize).map((id) =>
+    (menu > 0 ? cast.read.size > 0 : cast.read.has(id))
+      ? ROW.flags + (lines - 1) * FLAGS : ROW.bare);
+  const each = (card.h - head - unders.reduce((a, b) => a + b, 0)) / pageSize - ROW.over;
+  const h = Math.min(each, pageSize > 1 ? 52 : 66);
+  const air = Math.min((each - h) / 2, 24);
+  let top = card.y + head;
+  const rows = unders.map((under, index) => {
+    const y = top + air + ROW.over;
+    const flags = Array.from({ length: lines }, (_, n) => y + h + 14 + n * FLAGS);
+    top = y + h + under + air;
+    return { broker, index, card, y, h, over: y - 11, overStart: card.x + 3, captions: null,
+      note: null, flags: under > ROW.bare ? flags : [] };
+  });
+  return { area: card, rows, axis: card.y + head - 7 + air };
+}
+
+/**
+ * Returns a tile for each client; of too many, for those that were active last. The two halves of
+ * an application touch.
+ * @param {Moment} moment
+ * @param {Box} row
+ */
+function tilesOf(moment, row) {
+  const { cast, layout } = moment;
+  const newest = [...cast.clients].sort((a, b) => moment.lastSeen(b) - moment.lastSeen(a))
+    .slice(0, Math.max(MIN_SEATS, Math.floor(layout.width / 125)));
+  const clients = cast.clients.filter((id) => newest.includes(id));
+  const isJoined = clients.map((id, i) => cast.applications.get(clients[i - 1] ?? "") === id);
+  const shares = clients.map((id, i) => cast.producers.includes(id) && !isJoined[i]
+    && !cast.transactional.has(id) ? PLAIN_SHARE : 1);
+  const units = isJoined.filter((each) => !each).length;
+  const sum = shares.reduce((a, b) => a + b, 0);
+  const unit = Math.min((row.w - 4 * (units - 1)) / sum, MAX_TILE);
+  const spare = (row.w - 4 * (units - 1) - unit * sum) / units;
+  let right = row.x - 4 - spare / 2;
+  return clients.map((id, i) => {
+    const box = { ...row, x: right + (isJoined[i] ? 0 : 4 + spare), w: unit * (shares[i] ?? 1) };
+    right = rightOf(box);
+    return { id, box, others: id === clients.at(-1) ? cast.clients.length - clients.length : 0 };
+  });
+}
+
+/**
+ * Returns a track along the network's line. It ends beside the addressee's wire, to leave the
+ * arrow in sight. A held request goes only as far as where it hangs, and later on from there.
+ * @type {(event: Event, path: Point[], w: number, hanger: Point, at: (x: number) => Point) =>
+ *   Flight}
+ */
+function flightOf({ fate, changes }, path, w, hanger, at) {
+  const isLate = changes.some(({ table, set }) => table === "held" && !set);
+  const from = isLate ? hanger[0] : along(path, 0)[0];
+  const to = along(path, 1)[0];
+  const reach = w / 2 + 16;
+  const side = Math.sign(from - to) || -1;
+  if (fate === "held") return { path, track: [at(from), at(hanger[0]), hanger] };
+  const stop = at(to + side * reach);
+  const track = [Math.abs(from - to) < reach ? stop : at(from), stop];
+  if (!isLate) return { path, track };
+  return { track: [hanger, ...track],
+    path: elbow(hanger, [from, stop[1]], [to, stop[1]], along(path, 1)) };
+}

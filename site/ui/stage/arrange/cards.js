@@ -1,0 +1,180 @@
+// The brokers' part of a layout: their cards, buttons, logs and slots.
+//
+// Cards and their buttons are anchored at the top left, so that a press which adds a client or a
+// mark does not move them.
+
+import { clamp, detour, middleOf, rightOf } from "../geometry.js";
+import { BUTTON, STANDARD_HEIGHT } from "../layout.js";
+import { measure } from "../text.js";
+
+/** @import { Cast } from "../cast.js" */
+/** @import { Box, Point } from "../geometry.js" */
+/** @import { Layout, Space } from "../layout.js" */
+
+/** @typedef {Space & Pick<Layout, "isNarrow" | "isCompact" | "area">} Plan the cards' room */
+/** @typedef {Pick<Layout, "area" | "axis" | "rows">} Stack */
+/** @typedef {{ least: number, most: number, names?: number }} Widths of a slot, and of names */
+
+export const COMPACT_BELOW = 600;
+/** Below this width, several brokers leave no room for a column beside them. */
+export const CLUSTER_BESIDE_FROM = 660;
+export const FLAGS = 19;
+const MENU = 48;
+const MAX_ROWS = 6;
+const HEAD = 50;
+
+/**
+ * Returns how many partitions a page has, and the height of their menu if they need one.
+ * @param {Cast} cast
+ */
+export function pagingOf({ brokers, partitions }) {
+  const pageSize = brokers.length > 1 ? 1 : clamp(partitions.length, 1, MAX_ROWS);
+  return { isCluster: brokers.length > 1, pageSize, menu: partitions.length > pageSize ? MENU : 0 };
+}
+
+/**
+ * Returns the least height of the cards, given that of a row among a few.
+ * @type {(cast: Cast, isNarrow: boolean, row: number) => number}
+ */
+export function cardsHeight(cast, isNarrow, row) {
+  const { pageSize } = pagingOf(cast);
+  const brokers = cast.brokers.length;
+  const flags = cast.uses.has("assignments") ? FLAGS : 0;
+  const gap = isNarrow ? 4 : 8;
+  if (brokers > 1) return brokers * ((brokers > 3 ? 52 : 60) + flags + gap) - gap;
+  return pageSize > 1 ? HEAD + 18 + pageSize * ((pageSize > 4 ? 34 : row) + flags) : 172;
+}
+
+/**
+ * Centres the cards on a wide stage that has more room than they need.
+ * @type {(plan: Plan, h: number) => Box}
+ */
+const shrink = ({ area, isNarrow }, h) =>
+  ({ ...area, y: area.y + (isNarrow ? 0 : (area.h - h) / 2), h });
+
+/**
+ * A card for each broker, with one log.
+ * @type {(cast: Cast, plan: Plan) => Stack}
+ */
+export function stackBrokers({ brokers, uses }, plan) {
+  const gap = plan.isNarrow ? 4 : 8;
+  const under = uses.has("assignments") ? 8 + FLAGS : 10;
+  const pitch = Math.min((plan.area.h + gap) / brokers.length, 108 + gap);
+  const area = shrink(plan, pitch * brokers.length - gap);
+  const rows = brokers.map((broker, i) => {
+    const card = { ...area, y: area.y + i * pitch, h: pitch - gap };
+    const h = Math.min(card.h - 20 - under, 54);
+    const y = card.y + 20 + (card.h - 20 - under - h) / 2;
+    return { broker, index: 0, card, y, h, over: y - 10, captions: null, note: null,
+      flags: under > 10 ? [y + h + 16] : [] };
+  });
+  return { area, rows, axis: area.y - 9 };
+}
+
+/**
+ * One card, with a log for each partition. A row lower than overFrom has only a gap over it.
+ * @type {(cast: Cast, plan: Plan, row: { overFrom: number, gap: number }) => Stack}
+ */
+export function stackPartitions(cast, plan, { overFrom, gap }) {
+  const [broker = ""] = cast.brokers;
+  const { pageSize } = pagingOf(cast);
+  const under = cast.uses.has("assignments") ? 7 + FLAGS : 8;
+  const pitch = Math.min((plan.area.h - HEAD - 18) / pageSize, 84 + under);
+  const over = pitch - under >= overFrom ? 20 : gap;
+  const card = shrink(plan, HEAD + 18 + pitch * pageSize);
+  const rows = Array.from({ length: pageSize }, (_, index) => {
+    const y = card.y + HEAD + 16 + index * pitch + over;
+    const h = pitch - over - under;
+    return { broker, index, card, y, h, over: over > gap ? y - 10 : null, captions: null,
+      note: null, flags: under > 8 ? [y + h + 15] : [] };
+  });
+  return { area: card, rows, axis: card.y + HEAD + 7 };
+}
+
+/**
+ * One card with one log, and as many lines under it as its lesson needs.
+ * @type {(cast: Cast, plan: Plan, fillsArea?: boolean) => Stack}
+ */
+export function placeLog({ brokers: [broker = ""], uses }, { area, height, isNarrow }, fillsArea) {
+  const card = { ...area };
+  const has = (/** @type {string[]} */ ...names) => names.some((name) => uses.has(name));
+  const captions = has("lookups", "assignments", "ages") ? 17 : 0;
+  const flags = has("assignments") ? FLAGS : 0;
+  const above = HEAD + (isNarrow ? 38 : 42);
+  const spare = card.h - above - 8 - captions - flags;
+  const note = has("lookups", "windows", "min-bytes", "swap") && spare >= 40 + 22 ? 22 : 0;
+  const h = Math.min(spare - note, height > 340 ? 72 : 60);
+  if (!isNarrow) card.y += (height - STANDARD_HEIGHT) / 2.5;
+  if (!fillsArea) card.h = Math.min(card.h, above + h + 16 + captions + flags + note);
+  const y = card.y + above;
+  const under = y + h + 6;
+  const row = { broker, index: 0, card, y, h, over: y - (isNarrow ? 29 : 31),
+    captions: captions ? under + 9 : null, flags: flags ? [under + captions + 10] : [],
+    note: note ? under + captions + flags + 12 : null };
+  return { area: card, rows: [row], axis: y - (isNarrow ? 14 : 15) };
+}
+
+/**
+ * Shares the width of stacked cards between title, buttons and slots.
+ * @param {Cast} cast
+ * @param {Plan} plan
+ * @param {Stack} stack
+ * @param {Widths} widths
+ */
+export function placeCards(cast, plan, { area, rows, axis }, widths) {
+  const { width, height, faults, isNarrow, isCompact } = plan;
+  const { isCluster, pageSize, menu } = pagingOf(cast);
+  const title = isCluster ? (isNarrow ? 76 : 114)
+    : Math.min(isNarrow ? 116 : 136, area.w - faults * BUTTON.w - 2);
+  const isFolded = faults > 0 && (!isCluster ? title < 60
+    : isNarrow || area.w - title - faults * BUTTON.w < 170);
+  const buttons = area.x + (isFolded && !isCluster ? area.w - BUTTON.folded - 4 : title);
+  const buttonsEnd = buttons + (isFolded ? BUTTON.folded + 2 : faults * BUTTON.w);
+  const names = pageSize === 1 ? (isCompact ? 4 : 14)
+    : widths.names ?? (cast.topics.size > 1 ? (isCompact ? 54 : 80) : isCompact ? 37 : 50);
+  const start = isCluster ? buttonsEnd + (isNarrow ? 2 : 8) : area.x + names;
+  const room = rightOf(area) - start - (isCompact || isCluster && isNarrow ? 4 : 14);
+  const slots = slotsFor(cast, room, isCompact, widths);
+  const cards = new Map(cast.brokers.map((id, i) => [id, rows[i]?.card ?? area]));
+  const solids = [area];
+  if (isCluster) solids.push({ ...area, y: area.y - 17, h: 17 });
+  if (menu > 0) solids.push({ x: 0, y: 0, w: width, h: menu });
+  return { width, height, isNarrow, isCompact, isCluster, cards, area, head: HEAD, buttons,
+    buttonsEnd, isFolded, rows, pageSize, axis, slots, start, pitch: room / slots, solids,
+    route: betweenBrokers([...cards.values()], isNarrow) };
+}
+
+/**
+ * Returns how many offsets to show at once: the whole log if its names then fit their cells.
+ * @type {(cast: Cast, room: number, isCompact: boolean, widths: Widths) => number}
+ */
+function slotsFor({ names, uses, extent, brokers }, room, isCompact, widths) {
+  const hasLongWords = ["compacted", "deleted", "stranded", "ages"].some((name) => uses.has(name));
+  const widest = Math.max(0, ...[...names].map((name) => measure(name)));
+  const least = clamp(widest + (brokers.length > 1 ? 16 : isCompact ? 3 : 12),
+    uses.has("duplicates") ? 66 : hasLongWords ? 59 : widths.least, 76);
+  const wanted = extent + (uses.has("segments") ? 1 : 0);
+  const most = Math.max(least, brokers.length > 1 ? 60 : widths.most);
+  return Math.max(2, clamp(wanted, Math.floor(room / most), Math.floor(room / least)));
+}
+
+/**
+ * Followers' wires nest outwards from the leader, to the right of the cards.
+ * @type {(cards: Box[], isNarrow: boolean) => Layout["route"]}
+ */
+const betweenBrokers = (cards, isNarrow) => (from, to, leader) => {
+  if (!cards.includes(from) || !cards.includes(to)) return null;
+  const [start, end] = from === leader ? [to, from] : [from, to];
+  const far = Math.abs(cards.indexOf(from) - cards.indexOf(to)) - 1;
+  const [edge, y, middle] = [rightOf(end), middleOf(start), middleOf(end)];
+  const port = middle + Math.sign(y - middle) * clamp(end.h / 3 - far * 8, 9, 24);
+  const path = detour([edge, y], edge + (isNarrow ? 38 : 50) + Math.min(far, 1) * 14, [edge, port]);
+  return from === leader ? path.reverse() : path;
+};
+
+/**
+ * Moves a chip of width w to between two edges, and within the stage's height.
+ * @type {(at: Point, w: number, left: number, right: number, height: number) => Point}
+ */
+export const confine = ([x, y], w, left, right, height) =>
+  [clamp(x, left + w / 2 + 2.1, right - w / 2 - 2.1), clamp(y, 15, height - 15)];
