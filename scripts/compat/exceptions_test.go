@@ -1,7 +1,6 @@
 package compat
 
 import (
-	"cmp"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -11,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/rogpeppe/go-internal/txtar"
+
+	"kaenlog/scripts/doctable"
 )
 
 // exception corrects a wrong result of a release. Its file is a txtar archive whose comment is the
@@ -134,34 +135,21 @@ func TestAnExceptionFailsOnceTheOldResultIsBack(t *testing.T) {
 	}
 }
 
-func TestTheManualListsEveryException(t *testing.T) {
-	const manual = root + "/site/docs/compatibility.md"
-	const header = "| exception | release records that it amends | reason |\n| --- | --- | --- |\n"
-	table := header
+func TestManualTables(t *testing.T) {
+	table := doctable.Table{{"exception", "release records that it amends", "reason"}}
 	for _, e := range readExceptions(t) {
 		var records []string
 		for _, p := range e.patches {
 			if _, err := os.Stat("testdata/" + p.Name); err != nil || !correctable.MatchString(p.Name) {
 				t.Errorf("exception %s: %s is not a record of results", e.name, p.Name)
 			}
-			records = append(records, "`"+p.Name+"`")
+			records = append(records, p.Name)
 		}
 		if e.reason == "" || strings.Contains(e.reason, "@@") {
 			t.Errorf("exception %s needs a reason, and -- RECORD -- above each diff", e.name)
 		}
-		table += fmt.Sprintf("| [%s](../../scripts/compat/testdata/exceptions/%s) | %s | %s |\n",
-			strings.TrimSuffix(e.name, ".txtar"), e.name, cmp.Or(strings.Join(records, ", "), "none"),
-			strings.ReplaceAll(e.reason, "|", `\|`))
+		table.Add(fmt.Sprintf("[%s](../../scripts/compat/testdata/exceptions/%s)",
+			strings.TrimSuffix(e.name, ".txtar"), e.name), doctable.Code(records...), e.reason)
 	}
-	text, err := os.ReadFile(manual)
-	check(t, err)
-	listed := regexp.MustCompile(regexp.QuoteMeta(header) + `(\|.*\n)*`).FindString(string(text))
-	switch {
-	case listed == table:
-	case listed != "" && os.Getenv("UPDATE_GOLDEN") == "1" && os.Getenv("CI") == "":
-		check(t, os.WriteFile(manual, []byte(strings.Replace(string(text), listed, table, 1)), 0o644))
-		t.Errorf("updated %s: review it, then run without UPDATE_GOLDEN", manual)
-	default:
-		t.Errorf("%s needs this table; UPDATE_GOLDEN=1 writes it:\n%s", manual, table)
-	}
+	doctable.Check(t, "compatibility.md", "exceptions", table.String())
 }

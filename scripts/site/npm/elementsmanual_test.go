@@ -2,46 +2,26 @@ package npm
 
 import (
 	"cmp"
-	"fmt"
-	"os"
-	"slices"
-	"strings"
 	"testing"
+
+	"kaenlog/scripts/doctable"
 )
 
-const manualIntro = `# Element reference
-
-[Embedding](embedding.md) shows how to use the elements. Every attribute is optional, and has a
-camelCase property; ` + "`lang`" + ` is HTML's own. The tables come from
-[playground.json](../embed/playground.json) and [element.json](../embed/element.json): edit those,
-and run ` + "`UPDATE_GOLDEN=1 go test ./scripts/site/npm`" + `.
-`
-
-func TestTheManualHasTheElementsReference(t *testing.T) {
-	const site, manual = "../../../site", "../../../site/docs/elements.md"
-	demo, err1 := readElement(site, "element.json")
-	playground, err2 := readElement(site, "playground.json")
+func TestManualTables(t *testing.T) {
+	demo, err1 := readElement("../../../site", "element.json")
+	playground, err2 := readElement("../../../site", "playground.json")
 	if err := cmp.Or(err1, err2); err != nil {
 		t.Fatal(err)
 	}
-	playground.inherit(demo)
-	want := manualIntro + reference(playground) + reference(demo) +
-		markdownTable("## Custom properties of both", demo.CSSProperties)
-
-	switch got, _ := os.ReadFile(manual); {
-	case string(got) == want:
-	case os.Getenv("UPDATE_GOLDEN") == "1" && os.Getenv("CI") == "":
-		if err := os.WriteFile(manual, []byte(want), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		t.Errorf("updated %s: review it, then run without UPDATE_GOLDEN", manual)
-	default:
-		t.Errorf("%s differs from the elements' descriptions; UPDATE_GOLDEN=1 rewrites it", manual)
+	for _, doc := range []elementDoc{playground, demo} {
+		doctable.Check(t, "elements.md", doc.Tag, doc.Description+"\n"+reference(doc.Tag, doc, false))
 	}
+	doctable.Check(t, "elements.md", "shared", reference("Shared", demo, true))
+	doctable.Check(t, "elements.md", "css", itemTable(demo.CSSProperties, false).String())
 }
 
-func reference(doc elementDoc) string {
-	text := fmt.Sprintf("\n## `<%s>`\n\n%s\n", doc.Tag, doc.Description)
+// reference lists either an element's own items, or those that both elements share.
+func reference(heading string, doc elementDoc, shared bool) (text string) {
 	for _, list := range []struct {
 		title string
 		items []elementItem
@@ -50,34 +30,20 @@ func reference(doc elementDoc) string {
 		{"views", doc.Views}, {"properties", doc.Properties}, {"methods", doc.Methods},
 		{"events", doc.Events}, {"states", doc.States}, {"parts", doc.Parts},
 	} {
-		if len(list.items) > 0 {
-			text += markdownTable("### "+doc.Tag+" "+list.title, list.items)
+		if table := itemTable(list.items, shared); len(table) > 1 {
+			text += "\n### " + heading + " " + list.title + "\n\n" + table.String()
 		}
 	}
 	return text
 }
 
-// markdownTable leaves out the columns that would be empty.
-func markdownTable(heading string, items []elementItem) string {
-	code := func(text string) string {
-		if text == "" {
-			return ""
-		}
-		return "`" + text + "`"
-	}
-	rows := [][]string{{"name", "type", "default", "description"}, {"---", "---", "---", "---"}}
+func itemTable(items []elementItem, shared bool) doctable.Table {
+	table := doctable.Table{{"name", "type", "default", "description"}}
 	for _, i := range items {
-		rows = append(rows,
-			[]string{cmp.Or(code(i.Name), "(default)"), code(i.Type), code(i.Default), i.En})
-	}
-	text := "\n" + heading + "\n\n"
-	for _, row := range rows {
-		for column, cell := range row {
-			if slices.ContainsFunc(rows[2:], func(other []string) bool { return other[column] != "" }) {
-				text += "| " + strings.ReplaceAll(cell, "|", `\|`) + " "
-			}
+		if i.Shared == shared {
+			table.Add(cmp.Or(doctable.Code(i.Name), "(default)"), doctable.Code(i.Type),
+				doctable.Code(i.Default), i.En)
 		}
-		text += "|\n"
 	}
-	return text
+	return table
 }

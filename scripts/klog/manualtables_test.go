@@ -1,0 +1,39 @@
+package main
+
+import (
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	"kaenlog/scripts/doctable"
+)
+
+func TestManualTables(t *testing.T) {
+	doctable.Check(t, "cli.md", "commands", helpTable(t, "command", "--help"))
+	for command, page := range map[string]string{
+		"dump": "cli.md", "recover": "cli.md", "play": "scenario-running.md",
+		"serve": "serve.md", "serve-http": "http.md",
+	} {
+		doctable.Check(t, page, command, helpTable(t, "flag", command, "--help"))
+	}
+}
+
+// helpTable converts the list under "commands:" or "flags:" in a help text.
+func helpTable(t *testing.T, kind string, args ...string) string {
+	t.Helper()
+	help, err := exec.Command("klog", args...).Output()
+	_, list, found := strings.Cut(string(help), "\n"+kind+"s:\n")
+	if err != nil || !found {
+		t.Fatalf("klog %v lists no %ss (%v)", args, kind, err)
+	}
+	list, _, _ = strings.Cut(list, "\n\n")
+	list = regexp.MustCompile(`\n {3,}`).ReplaceAllString(list, ": ") // a continuation line
+	table := doctable.Table{{kind, "meaning"}}
+	for line := range strings.Lines(list) {
+		if name, meaning, _ := strings.Cut(strings.TrimSpace(line), "  "); name != "--help" {
+			table.Add(doctable.Code(name), strings.TrimSpace(meaning))
+		}
+	}
+	return table.String()
+}
