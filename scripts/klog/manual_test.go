@@ -163,3 +163,18 @@ func piped(t *testing.T, text, command string) string {
 	t.Fatalf("%q is not known here", command)
 	return ""
 }
+
+func TestTheReadmesShowWhatTheDemoPrints(t *testing.T) {
+	excerpt := regexp.MustCompile("\\$ go run ./scripts/klog (.*)\n…\n([^`]+)")
+	for _, name := range []string{"README.md", "README.th.md"} {
+		page, err := os.ReadFile("../../" + name)
+		shown := excerpt.FindSubmatch(page)
+		if shown == nil {
+			t.Fatalf("%s shows no demo (%v)", name, err)
+		}
+		got := cli.Run(strings.Fields(string(shown[1])), cli.Env{Place: place}).Stdout
+		if !bytes.Contains(got, shown[2]) {
+			t.Errorf("%s shows\n%sbut the demo prints\n%s", name, shown[2], got)
+		}
+	}
+}
