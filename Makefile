@@ -70,7 +70,7 @@ browsers: ## run all browser tests (Chromium, Firefox, WebKit) and the site gene
 lint: ## run the static checks: gofmt, go vet, staticcheck, tsc and ESLint
 	@go run ./scripts/ci -only npm,gofmt,vet,staticcheck,js
 
-bench: ## benchmark klog, Kafka and the site into scripts/bench/*.md (BENCH=go: the engine)
+bench: ## benchmark klog, Kafka and the site into site/docs/performance.md (BENCH=go: the engine)
 	@go run ./scripts/ci bench -only $(BENCH)
 
 fuzz: ## run each fuzz target in turn (FUZZTIME=10s each)

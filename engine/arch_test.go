@@ -90,7 +90,7 @@ var mayImport = map[string]struct {
 }
 
 var hackpadEdges = []string{"engine/vfs", "engine/crashfs", "scripts/klog",
-	"scripts/bench/", "wasm/lesson", "wasm/edge"}
+	"wasm/lesson", "wasm/edge"}
 
 const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
 

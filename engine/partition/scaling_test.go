@@ -13,7 +13,7 @@ import (
 )
 
 // smallBatches returns a partition with this many batches of one record, each with its own key.
-func smallBatches(t *testing.T, count int, segmentBytes int64) (*partition.Partition, *crashfs.FS) {
+func smallBatches(t testing.TB, count int, segmentBytes int64) (*partition.Partition, *crashfs.FS) {
 	t.Helper()
 	disk, cfg := crashfs.New(), partition.Config{NowMs: func() int64 { return 0 }}
 	cfg.SegmentBytes = segmentBytes

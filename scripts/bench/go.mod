@@ -3,15 +3,15 @@ module kaenlog/scripts/bench
 go 1.26.0
 
 require (
-	github.com/hack-pad/hackpadfs v0.2.4
-	github.com/klauspost/compress v1.20.5
-	github.com/pierrec/lz4/v4 v4.1.34
 	github.com/twmb/franz-go v1.22.4
-	github.com/twmb/franz-go/pkg/kfake v0.0.0-20260918054303-01f206a7e32c
 	github.com/twmb/franz-go/pkg/kmsg v1.15.2
 	kaenlog v0.0.0
 )
 
-require golang.org/x/crypto v0.59.0 // indirect
+require (
+	github.com/hack-pad/hackpadfs v0.2.4 // indirect
+	github.com/klauspost/compress v1.20.5 // indirect
+	github.com/pierrec/lz4/v4 v4.1.34 // indirect
+)
 
 replace kaenlog => ../..

@@ -1,97 +1,101 @@
 package main
 
 import (
-	"bytes"
 	"errors"
-	"flag"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
-	"time"
-
-	"kaenlog/scripts/bench/measure"
 )
 
-func TestPartsAreChosenInTheirOrder(t *testing.T) {
-	got, err := choose("memory,one")
-	if err != nil || len(got) != 2 || got[0].name != "one" || got[1].name != "memory" {
-		t.Errorf("%+v, %v", got, err)
-	}
-	if all, err := choose(""); err != nil || len(all) != len(parts) {
-		t.Errorf("%d of %d parts, %v", len(all), len(parts), err)
-	}
-	if _, err := choose("one,nothing"); err == nil || !strings.Contains(err.Error(), "nothing") {
-		t.Errorf("%v, want one that names what is not there", err)
-	}
-}
-
-func TestWrongWordsAreSaid(t *testing.T) {
-	for _, args := range [][]string{{"-nope"}, {"more"}, {"-rounds", "0"},
-		{"-long-rounds", "0"}, {"-only", "nothing"}} {
-		var out, bad bytes.Buffer
-		err := run(t.Context(), args, &out, &bad)
-		if !errors.Is(err, errUsage) || out.Len() > 0 || bad.Len() == 0 {
-			t.Errorf("%q: %v, stdout %q, stderr %q", args, err, &out, &bad)
-		}
-	}
-	var bad bytes.Buffer
-	if err := run(t.Context(), []string{"--help"}, &bytes.Buffer{}, &bad); !errors.Is(err,
-		flag.ErrHelp) || !strings.Contains(bad.String(), "-rounds") {
-		t.Errorf("%v, %q", err, &bad)
-	}
-}
-
-func TestTimesAreToldInThreeDigits(t *testing.T) {
-	for d, want := range map[time.Duration]string{
-		12: "12ns", 1234: "1.23µs", 123456: "123µs", 1234567: "1.23ms", 123456789: "123ms",
+func TestARowMarksEachMissedTarget(t *testing.T) {
+	for want, r := range map[string]row{
+		"| w | 1800 kB |  | 1800 |\n":      {"w", "kB", []float64{1800}, 1800, nil},
+		"| w | 5.12 |  | 5 **missed** |\n": {"w", "", []float64{9, 1, 5.123}, 5, nil},
+		"| w | 2 ms | 0.5× Kafka; 2× " + release + " | 0.5; 1.05 **missed** |\n": serveRow(
+			"w", "ms", [][]float64{{2}, {4}, {1}}, 0.5),
+		// Ratios are paired by round, and a release without values is left out.
+		"| w | 30 ms | 3× Kafka (2–4) | none |\n": serveRow(
+			"w", "ms", [][]float64{{100, 2, 30, 400, 5}, {100, 1, 10, 100, 1}}, 0),
 	} {
-		if got := rounded(d); got != want {
-			t.Errorf("%d ns are %q, want %q", d, got, want)
+		if got := r.markdown(); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
 
-func TestOnlyAFullRunReplacesTheResultsByDefault(t *testing.T) {
-	for args, want := range map[string]string{
-		"": "", "-quick": "-", "-only one": "-", "-only one -out one.md": "one.md",
-	} {
-		if o, err := parseFlags(strings.Fields(args), io.Discard); err != nil || o.out != want {
-			t.Errorf("%q: out is %q, %v; want %q", args, o.out, err, want)
+func TestSavingAPartKeepsTheRestOfThePage(t *testing.T) {
+	const a, b = "| **a**: old |\n| one | **missed** |\n| two |\n", "| **b** |\n| three |\n"
+	const page = "# Title\n\n" + a + b + "\n| another table |\n"
+	file := filepath.Join(t.TempDir(), "page.md")
+	for part, old := range map[string]string{"a": a, "b": b} {
+		err := errors.Join(os.WriteFile(file, []byte(page), 0o644), savePart(file, part, "new\n"))
+		if got, _ := os.ReadFile(file); string(got) != strings.Replace(page, old, "new\n", 1) {
+			t.Errorf("part %s: %v\n%s", part, err, got)
+		}
+	}
+	if savePart(file, "c", "new\n") == nil {
+		t.Error("a part without a heading was saved")
+	}
+}
+
+func TestTheManualHasAHeadingForEachPart(t *testing.T) {
+	page, err := os.ReadFile("../../site/docs/performance.md")
+	for name := range parts {
+		if n := strings.Count(string(page), heading(name)); n != 1 {
+			t.Errorf("%d headings for %s, %v", n, name, err)
 		}
 	}
 }
 
-func TestARowHasTheRatioOfTheReleaseBesideOurs(t *testing.T) {
-	costs := measure.Figure{{20}, {10}, {40}}
-	rows := compareFigure("w", []string{thisTree, release, kafkaFsync}, costs, nanoseconds).rows()
-	got := measure.Table(rows, release)
-	want := "| w | 20ns | " + release + " | 10ns | **0.50** | – | at least 0.95 | **missed** |\n" +
-		"| w | 20ns | " + kafkaFsync + " | 40ns | **2.00** | 4.00 | – | no target |\n"
-	if !strings.HasSuffix(got, want) {
-		t.Errorf("got\n%swant at the end\n%s", got, want)
-	}
-	rows = compareFigure("w", []string{thisTree, kafkaFsync}, costs[:2], nanoseconds).rows()
-	if len(rows) != 1 || rows[0].Released != 0 {
-		t.Errorf("without the release: %+v", rows)
+func TestAnUnknownPartIsNamed(t *testing.T) {
+	err := run(t.Context(), []string{"sizes", "nothing"}, t.TempDir())
+	if err == nil || !strings.Contains(err.Error(), `"nothing"`) {
+		t.Errorf("got %v", err)
 	}
 }
 
-func TestRowsArePrintedIfTheyCannotBeSaved(t *testing.T) {
-	dir := t.TempDir()
-	var out bytes.Buffer
-	err := run(t.Context(), []string{"-quick", "-only", "visit,open", "-dir", dir,
-		"-out", filepath.Join(dir, "missing", "results.md")}, &out, io.Discard)
-	if !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("%v, want an error for the missing directory", err)
+func TestSubjectsTakeTurnsInAChangingOrder(t *testing.T) {
+	var order []float64
+	got, err := sample(t.Context(), 9, []float64{1, 2}, func(v float64) (cost, error) {
+		order = append(order, v)
+		return cost{v, 10 * v}, nil
+	})
+	if err != nil || !slices.Equal(got.ms[0], slices.Repeat([]float64{1}, 9)) ||
+		!slices.Equal(got.memory[1], slices.Repeat([]float64{20}, 9)) {
+		t.Errorf("got %v, %v", got, err)
 	}
-	for _, want := range []string{"not meaningful", "| franz-go (kgo)", "| bytes read to"} {
-		if !strings.Contains(out.String(), want) {
-			t.Errorf("no %q in\n%s", want, &out)
+	seen := map[[2]float64]bool{}
+	for round := range slices.Chunk(order, 2) {
+		seen[[2]float64(round)] = true
+	}
+	if len(seen) != 2 || !seen[[2]float64{1, 2}] || !seen[[2]float64{2, 1}] {
+		t.Errorf("the order was %v", order)
+	}
+	_, err = sample(t.Context(), 1, []error{nil, io.EOF},
+		func(err error) (cost, error) { return cost{}, err })
+	if err != io.EOF {
+		t.Errorf("got %v, want the subject's error", err)
+	}
+}
+
+func TestOnlyTheLastRunOfAGoBenchmarkCounts(t *testing.T) {
+	got, err := lastResult("BenchmarkA \t42\t25000000 ns/op\t218022 B/op\t2930 allocs/op\n" +
+		"BenchmarkA \t202\t5500000 ns/op\t217027 B/op\t2924 allocs/op\nPASS\n")
+	if got != (cost{5.5, 2924}) || err != nil {
+		t.Errorf("got %v, %v", got, err)
+	}
+	if _, err := lastResult("PASS\n"); err == nil {
+		t.Error("a benchmark that did not run has a result")
+	}
+}
+
+func TestTheScriptsMeetTheirExpectations(t *testing.T) {
+	for _, text := range [][]byte{script(100), []byte(threeBrokers)} {
+		if _, err := play(text); err != nil {
+			t.Error(err)
 		}
-	}
-	if left, err := os.ReadDir(dir); err != nil || len(left) > 0 {
-		t.Errorf("left behind: %v, %v", left, err)
 	}
 }

@@ -10,196 +10,154 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"kaenlog/scripts/bench/brokers"
-	"kaenlog/scripts/bench/measure"
-	"kaenlog/scripts/bench/ours"
+	"kaenlog/scripts/internal/realkafka"
 )
 
-// workload is a number of producers that each send batches of some records, one at a time.
-type workload struct {
-	producers, partitions, records int
-	fakeGoal                       float64
+// serveRow compares this tree, Kafka and the release, in that order. The target against the
+// release allows for noise.
+func serveRow(what, unit string, values [][]float64, ofKafka float64) row {
+	return compared(what, unit, values, baseline{Name: "Kafka", Target: ofKafka},
+		baseline{Name: release, Target: 1.05})
 }
 
-var workloads = []workload{{1, 1, 1, 1.3}, {1, 1, records, 1.3}, {16, 1, 1, 5}, {16, 1, records, 5}}
+// workload measures a new topic of each broker.
+type workload func([]*brokers.Topic) (costs, error)
 
-const produceSynced = "produce and wait"
-
-// overTCP measures producers that wait for each ack, on klog serve alone.
-func (b *bench) overTCP() (rows []measure.Row, err error) {
-	targets, err := b.klogTargets()
-	if err == nil && len(targets) > 1 {
-		rows, err = b.acknowledged(produceSynced, targets, 6)
+// serve compares klog serve with Kafka and the release.
+func (b *bench) serve() (rows []row, err error) {
+	sources, err := b.sources()
+	if err := errors.Join(err, realkafka.Install()); err != nil {
+		return nil, err
 	}
+	binaries, err := b.buildKlog(sources...)
 	if err != nil {
 		return nil, err
 	}
-	more, err := b.partitionsOverTCP(b.versions[0].serve[0])
-	return append(rows, more...), err
-}
-
-// besideOthers measures the same producers on Kafka and kfake. The rows beside the release are
-// overTCP's, which has time for more turns.
-func (b *bench) besideOthers() ([]measure.Row, error) {
-	targets, err := b.allTargets()
+	beside := func(kafka brokers.Target, fsync bool) (targets []brokers.Target) {
+		for _, binary := range binaries {
+			targets = append(targets, brokers.Klog(b.ctx, binary, b.dir, fsync))
+		}
+		return slices.Insert(targets, 1, kafka)
+	}
+	started, err := sample(b.ctx, 5, beside(brokers.ColdKafka(b.ctx, b.dir), true), b.start)
 	if err != nil {
 		return nil, err
 	}
-	rows, err := b.acknowledged(produceSynced, targets, 2)
-	return slices.DeleteFunc(rows, func(r measure.Row) bool { return r.Beside == release }), err
-}
-
-// acknowledged runs every workload on the targets, with this many turns in a round.
-func (b *bench) acknowledged(what string, targets []brokers.Target, turns int) (rows []measure.Row,
-	err error) {
-	for _, w := range workloads {
-		var subjects []measure.Subject
-		for _, target := range targets {
-			subjects = append(subjects, b.producing(target, w))
-		}
-		each := b.scaled(max(20, 100/w.producers)) // batches of a producer in a turn
-		t, err := b.compare(turns, each*w.producers, subjects...)
-		if err != nil {
-			return nil, err
-		}
-		rows = append(rows, comparison{
-			what: fmt.Sprintf("%s, %s, batches of %s", what, counted(w.producers, "producer"),
-				counted(w.records, "record")),
-			names: targetNames(targets), speed: t.Speed,
-			cost:  func(i int) string { return rounded(t.Op(i)) },
-			goals: map[string]float64{release: releaseGoal, fake: w.fakeGoal},
-		}.rows()...)
+	rows = []row{serveRow("from launch to the first ack", "ms", started.ms, 1.0/200)}
+	if started.memory[0][0] > 0 {
+		rows = append(rows, serveRow("resident memory then", "MiB", started.memory, 1.0/35))
 	}
-	return rows, nil
-}
-
-// producing returns a subject whose operation is one acknowledged batch.
-func (b *bench) producing(target brokers.Target, w workload) measure.Subject {
-	content := ours.Records(w.records, recordSize)
-	return measure.Subject{Name: target.Name, Begin: func() (measure.Work, error) {
-		topic, err := target.Open()
-		if err != nil {
-			return measure.Work{}, err
+	kafka, err := brokers.StartKafka(b.dir)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, kafka.Close()) }()
+	synced, unsynced := kafka.Target(b.ctx, true), kafka.Target(b.ctx, false)
+	// The JVM compiles a path fully after about 15,000 calls.
+	for _, warmUp := range []workload{b.produce(16, 1), b.produce(16, 100), b.read(48<<20, 4<<10)} {
+		if _, err := warmUp.on(unsynced); err != nil {
+			return nil, fmt.Errorf("warming up Kafka: %w", err)
 		}
-		var producers []*brokers.Producer
-		end := func() error {
-			for _, p := range producers {
-				p.Close()
-			}
-			return topic.Close()
-		}
-		for i := range w.producers {
-			p, err := topic.Producer(content)
-			if err != nil {
-				return measure.Work{End: end}, err
-			}
-			p.Partition = int32(i % w.partitions)
-			producers = append(producers, p)
-		}
-		do := func(n int) error {
-			errs := make([]error, len(producers))
-			var all sync.WaitGroup
-			for i, p := range producers {
-				all.Go(func() { _, errs[i] = p.Send(b.ctx, n/len(producers)) })
-			}
-			all.Wait()
-			return errors.Join(errs...)
-		}
-		return measure.Work{Do: do, End: end}, do(w.producers) // connects, and gets producer ids
-	}}
-}
-
-// warmUp runs each kind of request often enough for the JVM to compile its path fully, which takes
-// about 15,000 calls. It counts requests, not seconds, so that a slower machine warms up as far.
-func (b *bench) warmUp(fsync, shipped brokers.Target) error {
-	b.tell("warming up Kafka")
-	// The two share nearly all their code, so most requests go to the faster one.
+	}
 	for _, c := range []struct {
-		target   brokers.Target
-		requests int
-	}{{fsync, 800}, {shipped, 6400}} {
-		plan := measure.Plan{Rounds: 1, Turns: 1, Ops: b.scaled(c.requests)}
-		for _, w := range workloads {
-			_, err := measure.Compare(b.ctx, plan, []measure.Subject{b.producing(c.target, w)})
-			if err != nil {
-				return err
-			}
+		what    string
+		work    workload
+		targets []brokers.Target
+		ofKafka float64
+	}{
+		{"1 producer, 1 record, with fsync", b.produce(1, 1), beside(synced, true), 0},
+		{"16 producers, 100 records, without fsync", b.produce(16, 100), beside(unsynced, false),
+			1 / 1.5},
+		{"reading 1 GiB", b.read(1<<30, 1<<20), beside(unsynced, false), 1 / 1.2},
+	} {
+		measured, err := c.work.on(c.targets...)
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", c.what, err)
 		}
-		if _, err := b.stream(c.target, b.scaled(64<<10)); err != nil {
-			return err
-		}
-	}
-	// Small batches and fetches make many requests of few bytes.
-	const small = 4 << 10
-	count := b.scaled(48 << 10)
-	topic, err := b.filled(shipped, count, kgo.ProducerBatchMaxBytes(small))
-	if err != nil {
-		return err
-	}
-	_, err = topic.CountBytes(b.ctx, count, small)
-	return errors.Join(err, topic.Close())
-}
-
-// streamed is what writing a topic and reading it back cost.
-type streamed struct {
-	write, read time.Duration
-	peakMemory  int64
-}
-
-// stream writes count records to a new topic, and reads them.
-func (b *bench) stream(target brokers.Target, count int) (s streamed, err error) {
-	defer wrap(&err, target.Name)
-	topic, err := target.Open()
-	if err != nil {
-		return s, err
-	}
-	defer func() { err = errors.Join(err, topic.Close()) }()
-	if s.write, err = topic.Write(b.ctx, count); err != nil {
-		return s, err
-	}
-	if err := topic.Sync(); err != nil {
-		return s, err
-	}
-	s.read, err = topic.Read(b.ctx, count)
-	s.peakMemory = topic.PeakMemory()
-	return s, err
-}
-
-// streaming measures writing 128 MiB without waiting, and reading it.
-func (b *bench) streaming() ([]measure.Row, error) {
-	targets, err := b.allTargets()
-	if err != nil {
-		return nil, err
-	}
-	samples, err := measure.Sample(b.ctx, b.longRounds, len(targets), func(i int) (streamed, error) {
-		return b.stream(targets[i], b.scaled(128<<20/brokers.StreamRecordSize))
-	})
-	if err != nil {
-		return nil, err
-	}
-	names := targetNames(targets)
-	write := compareFigure("write 128 MiB without waiting", names,
-		samples.Figure(func(s streamed) float64 { return float64(s.write) }), nanoseconds)
-	read := compareFigure("read 128 MiB with franz-go", names,
-		samples.Figure(func(s streamed) float64 { return float64(s.read) }), nanoseconds)
-	read.goals[fake] = 1
-	rows := append(write.rows(), read.rows()...)
-
-	peak := samples.Figure(func(s streamed) float64 { return float64(s.peakMemory) / (1 << 20) })
-	if peak.Of(0).Least > 0 {
-		row := measure.Row{What: "peak memory while writing and reading 128 MiB", Here: "–",
-			Beside: fake, There: fmt.Sprintf("%.0f MiB", peak.Of(slices.Index(names, fake)).Median),
-			Ratio: peak.Of(0), Reach: 100, AtMost: true, Unit: " MiB"}
-		if old := slices.Index(names, release); old >= 0 {
-			row.Released = peak.Of(old).Median
-		}
-		rows = append(rows, row)
+		rows = append(rows, serveRow(c.what, "ms", measured.ms, c.ofKafka))
 	}
 	return rows, nil
 }
 
-// wrap puts a broker's name before an error.
-func wrap(err *error, name string) {
-	if *err != nil {
-		*err = fmt.Errorf("%s: %w", name, *err)
+func (w workload) on(targets ...brokers.Target) (_ costs, err error) {
+	var topics []*brokers.Topic
+	for _, open := range targets {
+		topic, errOpen := open()
+		if errOpen != nil {
+			return costs{}, errOpen
+		}
+		defer func() { err = errors.Join(err, topic.Close()) }()
+		topics = append(topics, topic)
+	}
+	return w(topics)
+}
+
+// start launches a broker on an empty directory, and waits for its first ack. It returns the
+// median of a second of starts, because one of klog is too short to be steady.
+func (b *bench) start(open brokers.Target) (cost, error) {
+	var ms, memory []float64
+	for begin := time.Now(); time.Since(begin) < time.Second; {
+		launched := time.Now()
+		topic, err := open()
+		if err != nil {
+			return cost{}, err
+		}
+		p, err := topic.Producer(brokers.Records(1, 100))
+		if err == nil {
+			_, err = p.Send(b.ctx, 1)
+			ms, memory = append(ms, msSince(launched)), append(memory, float64(topic.Memory())/(1<<20))
+			p.Close()
+		}
+		if err := errors.Join(err, topic.Close()); err != nil {
+			return cost{}, err
+		}
+	}
+	return cost{quantile(ms, 0.5), quantile(memory, 0.5)}, nil
+}
+
+// produce measures the elapsed time for each batch, from producers that wait for every ack.
+func (b *bench) produce(producers, records int) workload {
+	batches := max(20, 100/producers) // of a producer in a round
+	return func(topics []*brokers.Topic) (costs, error) {
+		clients := make([][]*brokers.Producer, len(topics))
+		for i, topic := range topics {
+			for range producers {
+				p, err := topic.Producer(brokers.Records(records, 100))
+				if err != nil {
+					return costs{}, err
+				}
+				defer p.Close()
+				clients[i] = append(clients[i], p)
+			}
+		}
+		return sample(b.ctx, 41, clients, func(all []*brokers.Producer) (cost, error) {
+			errs, start := make([]error, producers), time.Now()
+			var sending sync.WaitGroup
+			for i, p := range all {
+				sending.Go(func() { _, errs[i] = p.Send(b.ctx, batches) })
+			}
+			sending.Wait()
+			return cost{ms: msSince(start) / float64(producers*batches)}, errors.Join(errs...)
+		})
+	}
+}
+
+// read measures fetching size bytes from the page cache, in batches of up to 1 MB.
+func (b *bench) read(size int, fetchBytes int32) workload {
+	count, batchLimit := size/brokers.StreamRecordSize, kgo.ProducerBatchMaxBytes(min(fetchBytes, 1e6))
+	return func(topics []*brokers.Topic) (costs, error) {
+		for _, topic := range topics {
+			if err := errors.Join(topic.Write(b.ctx, count, batchLimit), topic.Sync()); err != nil {
+				return costs{}, err
+			}
+		}
+		return sample(b.ctx, 5, topics, func(topic *brokers.Topic) (cost, error) {
+			start := time.Now()
+			got, err := topic.CountBytes(b.ctx, count, fetchBytes)
+			if err == nil && got < int64(size) {
+				err = fmt.Errorf("%d records have only %d bytes", count, got)
+			}
+			return cost{ms: msSince(start)}, err
+		})
 	}
 }

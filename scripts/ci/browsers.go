@@ -18,7 +18,7 @@ type browser struct {
 }
 
 var (
-	// Benchmarks need the browser that readers use: the headless shell gives other scores.
+	// Benchmarks need the browser that readers use: the headless shell gives other times.
 	desktopChromium = browser{"Chromium", "CHROME", []string{"chromium", "chromium-browser",
 		"google-chrome", "google-chrome-stable", "chrome",
 		"/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",

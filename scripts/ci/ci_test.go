@@ -256,7 +256,7 @@ func TestBrowserStepsSayWhatMustRunFirst(t *testing.T) {
 	root := t.TempDir()
 	t.Setenv("DIST", "")
 	s := &session{ctx: t.Context(), root: root, out: &bytes.Buffer{}}
-	for _, run := range []func() error{s.browserTests, s.browserBench} {
+	for _, run := range []func() error{s.browserTests, s.siteBench} {
 		err := run()
 		if err == nil || !strings.Contains(err.Error(), "make build") ||
 			!strings.Contains(err.Error(), "npm") {

@@ -57,18 +57,17 @@ var slowChecks = []step{
 	{"mutations", "the tests catch injected bugs", (*session).mutations},
 }
 
-// benchmarks measure and judge nothing. `make bench` runs all but those of the engine and of warm
-// runs, which print figures alone.
+// benchmarks judge nothing. Except for go, they rewrite their rows in site/docs/performance.md.
 var benchmarks = []step{
-	{"beside", "klog compared with Kafka, into scripts/bench/RESULTS.md", (*session).besideBench},
+	{"beside", "scenarios, growth, and klog serve beside Kafka", (*session).besideBench},
 	{"tools", "install what the benchmarks need", (*session).installBenchTools},
 	{"npm", "development tools of site/, pinned by its lock file", (*session).installNpm},
 	{"go", "the engine's Go benchmarks", (*session).goBench},
 	{"build", "build the site and its downloads", (*session).build},
-	{"sizes", "sizes and their targets, into scripts/bench/SIZES.md", (*session).sizesBench},
-	{"site", "page speed, into scripts/bench/SITE.md", (*session).siteBench},
-	{"edge", "edge latency, into scripts/bench/EDGE.md", (*session).edgeBench},
-	{"browser", "from Run to the result, with a warm worker", (*session).browserBench},
+	{"sizes", "sizes and their targets", (*session).sizesBench},
+	{"site", "a learner's waits", (*session).siteBench},
+	{"edge", "edge latency", (*session).edgeBench},
+	{"browser", "another name for site", (*session).siteBench},
 }
 
 // goCode is all Go code of this repository; ./... would also take in what npm packages bring.
@@ -266,10 +265,5 @@ func (s *session) besideBench() error {
 }
 
 func (s *session) sizesBench() error {
-	table, err := s.ask(program("go", "run", "./scripts/site", "sizes"))
-	if err != nil {
-		return err
-	}
-	fmt.Fprintln(s.out, table)
-	return os.WriteFile(filepath.Join(s.root, benchDir, "SIZES.md"), []byte(table+"\n"), 0o644)
+	return s.show(command{dir: benchDir, args: []string{"go", "run", ".", "-only=sizes"}})
 }

@@ -8,22 +8,15 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"math"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
-	"syscall"
-
-	"kaenlog/scripts/bench/plain"
 )
 
-// Target is a broker to be measured.
-type Target struct {
-	Name string
-	Open func() (*Topic, error) // returns a new, empty topic
-}
+// Target is a broker to be measured. It returns a new, empty topic.
+type Target func() (*Topic, error)
 
 // Topic is a topic on a running broker.
 type Topic struct {
@@ -50,72 +43,46 @@ func (t *Topic) Sync() error {
 	})
 }
 
-// DefaultTopic is the topic that a Command must have, or create on first use.
-const DefaultTopic = "orders"
-
-// Command is the command line of a broker, without its last argument, the data directory. The
-// broker's output begins with "listening on HOST:PORT;".
-type Command []string
-
-// Klog returns the command that runs klog serve of the given binary.
-func Klog(binary string, partitions int, flags ...string) Command {
-	return slices.Concat(Command{binary, "serve", "--addr", "127.0.0.1:0", "--quiet",
-		"--partitions", strconv.Itoa(partitions)}, flags, Command{"--dir"})
+// Memory returns the broker's resident set in bytes, or 0 on a system without /proc.
+func (t *Topic) Memory() int64 {
+	status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", t.Pid))
+	_, rest, _ := strings.Cut(string(status), "VmRSS:")
+	var kib int64
+	_, _ = fmt.Sscan(rest, &kib) // leaves 0 if the file is missing
+	return kib << 10
 }
 
-// Target runs a new process for each topic, in a new directory below dir.
-func (c Command) Target(ctx context.Context, name, dir string) Target {
-	return Target{Name: name, Open: func() (*Topic, error) {
-		data, remove, err := plain.Dir(dir)
+const topicName = "orders"
+
+// Klog runs a new klog serve for each topic, in a new directory below dir. Without fsync it has
+// Kafka's default flush.messages. It is killed when ctx ends.
+func Klog(ctx context.Context, binary, dir string, fsync bool) Target {
+	return func() (*Topic, error) {
+		data, err := os.MkdirTemp(dir, "klog-")
 		if err != nil {
 			return nil, err
 		}
-		p, err := c.Start(ctx, data)
+		cmd := exec.CommandContext(ctx, binary, "serve", "--addr", "127.0.0.1:0", "--quiet",
+			"--dir", data)
+		if !fsync {
+			cmd.Args = append(cmd.Args, "--config", fmt.Sprint("flush.messages=", int64(math.MaxInt64)))
+		}
+		cmd.Stderr = os.Stderr
+		out, err := cmd.StdoutPipe()
+		if err == nil {
+			err = cmd.Start()
+		}
 		if err != nil {
-			return nil, errors.Join(err, remove())
+			return nil, errors.Join(err, os.RemoveAll(data))
 		}
-		p.Close = func() error {
-			p.Kill()
-			return remove()
+		t := &Topic{Name: topicName, Pid: cmd.Process.Pid, Dir: data, Close: func() error {
+			_, _ = cmd.Process.Kill(), cmd.Wait()
+			return os.RemoveAll(data)
+		}}
+		line, _ := bufio.NewReader(out).ReadString(';') // the check below covers an early end
+		if _, err := fmt.Sscanf(strings.TrimSuffix(line, ";"), "listening on %s", &t.Addr); err != nil {
+			return nil, errors.Join(fmt.Errorf("klog printed %q instead of its address", line), t.Close())
 		}
-		return &p.Topic, nil
-	}}
-}
-
-// Process is a running Command.
-type Process struct {
-	Topic // without Close
-	cmd   *exec.Cmd
-}
-
-// Start runs the broker on a data directory, and returns when it listens. It is killed when ctx
-// ends.
-func (c Command) Start(ctx context.Context, dir string) (*Process, error) {
-	cmd := exec.CommandContext(ctx, c[0], slices.Concat(c[1:], []string{dir})...)
-	cmd.Stderr = os.Stderr
-	out, err := cmd.StdoutPipe()
-	if err != nil {
-		return nil, err
+		return t, nil
 	}
-	if err := cmd.Start(); err != nil {
-		return nil, err
-	}
-	p := &Process{Topic: Topic{Name: DefaultTopic, Pid: cmd.Process.Pid, Dir: dir}, cmd: cmd}
-	line, _ := bufio.NewReader(out).ReadString(';') // the check below covers an early end
-	if _, err := fmt.Sscanf(strings.TrimSuffix(line, ";"), "listening on %s", &p.Addr); err != nil {
-		p.Kill()
-		return nil, fmt.Errorf("%s printed %q instead of its address", filepath.Base(c[0]), line)
-	}
-	return p, nil
 }
-
-// Stop shuts the broker down cleanly.
-func (p *Process) Stop() error {
-	if err := p.cmd.Process.Signal(syscall.SIGTERM); err != nil {
-		return err
-	}
-	return p.cmd.Wait()
-}
-
-// Kill ends the broker as kill -9 does. It does nothing to one that has ended.
-func (p *Process) Kill() { _, _ = p.cmd.Process.Kill(), p.cmd.Wait() }

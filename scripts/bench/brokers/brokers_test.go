@@ -1,38 +1,35 @@
 package brokers_test
 
 import (
-	"context"
-	"fmt"
 	"os"
-	"os/signal"
+	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
-	"syscall"
 	"testing"
 
-	"github.com/twmb/franz-go/pkg/kfake"
-	"github.com/twmb/franz-go/pkg/kmsg"
-
 	"kaenlog/engine/batch"
+	"kaenlog/engine/segment"
 	"kaenlog/scripts/bench/brokers"
-	"kaenlog/scripts/bench/ours"
 )
 
-// TestMain lets the test binary stand in for a broker.
-func TestMain(m *testing.M) {
-	if len(os.Args) != 3 || !strings.HasPrefix(os.Args[1], "broker-") {
-		os.Exit(m.Run())
+// newTopic builds and starts klog serve, which must leave nothing behind.
+func newTopic(t *testing.T, fsync bool) *brokers.Topic {
+	t.Helper()
+	klog, dir := filepath.Join(t.TempDir(), "klog.exe"), t.TempDir()
+	out, err := exec.Command("go", "-C", "../../klog", "build", "-o", klog).CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, out)
 	}
-	if os.Args[1] == "broker-broken" {
-		fmt.Print("no address")
-		os.Exit(1)
+	topic, err := brokers.Klog(t.Context(), klog, dir, fsync)()
+	if err != nil {
+		t.Fatal(err)
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
-	defer stop()
-	if err := brokers.ServeFake(ctx, os.Args[2], os.Stdout); err != nil {
-		panic(err)
-	}
+	t.Cleanup(func() {
+		topic.Close()
+		requireEmpty(t, dir)
+	})
+	return topic
 }
 
 func requireEmpty(t *testing.T, dir string) {
@@ -43,22 +40,8 @@ func requireEmpty(t *testing.T, dir string) {
 }
 
 func TestAProducerSendsWholeBatches(t *testing.T) {
-	cluster, err := kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, "t"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer cluster.Close()
-	var mu sync.Mutex
-	var counts []int
-	cluster.ControlKey(kmsg.Produce.Int16(), func(r kmsg.Request) (kmsg.Response, error, bool) {
-		mu.Lock()
-		defer mu.Unlock()
-		records := r.(*kmsg.ProduceRequest).Topics[0].Partitions[0].Records
-		counts = append(counts, int(batch.Batch(records).Count()))
-		return nil, nil, false
-	})
-	topic := brokers.Topic{Addr: cluster.ListenAddrs()[0], Name: "t"}
-	p, err := topic.Producer(ours.Records(100, 100))
+	topic := newTopic(t, true)
+	p, err := topic.Producer(brokers.Records(100, 100))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -66,8 +49,15 @@ func TestAProducerSendsWholeBatches(t *testing.T) {
 	if end, err := p.Send(t.Context(), 50); err != nil || end != 5000 {
 		t.Fatalf("the log ends at %d, %v; want 5000", end, err)
 	}
-	mu.Lock()
-	defer mu.Unlock()
+	log, err := os.ReadFile(filepath.Join(topic.Dir, "orders-0",
+		segment.FileName(0, segment.LogSuffix)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var counts []int
+	for b := batch.Batch(log); len(b) > 0; b = b[b.Size():] {
+		counts = append(counts, int(b.Count()))
+	}
 	// franz-go can still be draining after its first flush, and then splits the second batch.
 	if len(counts) == 51 {
 		counts = slices.Replace(counts, 1, 3, counts[1]+counts[2])
@@ -78,21 +68,12 @@ func TestAProducerSendsWholeBatches(t *testing.T) {
 }
 
 func TestATargetStoresWhatIsWrittenAndLeavesNothing(t *testing.T) {
-	ctx, dir := t.Context(), t.TempDir()
-	topic, err := brokers.Command{os.Args[0], "broker-kfake"}.Target(ctx, "kfake", dir).Open()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer requireEmpty(t, dir)
-	defer topic.Close()
+	ctx, topic := t.Context(), newTopic(t, false)
 	const count = 3000
-	if _, err := topic.Write(ctx, count); err != nil {
+	if err := topic.Write(ctx, count); err != nil {
 		t.Fatal(err)
 	}
 	if err := topic.Sync(); err != nil {
-		t.Error(err)
-	}
-	if _, err := topic.Read(ctx, count); err != nil {
 		t.Error(err)
 	}
 	for _, limit := range []int32{1, brokers.ResponseBytes} {
@@ -104,30 +85,20 @@ func TestATargetStoresWhatIsWrittenAndLeavesNothing(t *testing.T) {
 	if _, err := topic.CountBytes(ctx, count+1, 1); err == nil {
 		t.Error("CountBytes accepted a log that is too short")
 	}
-	if offset, _, err := topic.Ping(ctx); err != nil || offset != count {
-		t.Errorf("the next record got offset %d, %v; want %d", offset, err, count)
-	}
-	if _, err := topic.Write(ctx, 1); err == nil {
+	if err := topic.Write(ctx, 1); err == nil {
 		t.Error("Write accepted a log that ends at another offset than its count")
 	}
-	if _, err := os.Stat("/proc/self/io"); err != nil {
-		return
-	}
-	if read := topic.BytesRead(); read < count*brokers.StreamRecordSize {
-		t.Errorf("the broker read %d bytes, fewer than it was sent", read)
-	}
-	if now, peak := topic.Memory(), topic.PeakMemory(); now < 1<<20 || peak < 1<<20 {
-		t.Errorf("memory is %d bytes, and %d at its peak", now, peak)
+	if _, err := os.Stat("/proc/self/status"); err == nil && topic.Memory() < 1<<20 {
+		t.Errorf("memory is %d bytes", topic.Memory())
 	}
 }
 
 func TestABrokerThatDoesNotStartIsReported(t *testing.T) {
 	dir := t.TempDir()
-	for want, command := range map[string]brokers.Command{
-		`printed "no address"`: {os.Args[0], "broker-broken"},
-		"missing-binary":       {"./missing-binary"},
+	for binary, want := range map[string]string{
+		"go": "instead of its address", "./missing-binary": "missing-binary",
 	} {
-		_, err := command.Target(t.Context(), "broken", dir).Open()
+		_, err := brokers.Klog(t.Context(), binary, dir, true)()
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want an error with %s", err, want)
 		}

@@ -5,33 +5,19 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"maps"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"strings"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kerr"
 	"github.com/twmb/franz-go/pkg/kgo"
 	"github.com/twmb/franz-go/pkg/kmsg"
 
-	"kaenlog/scripts/bench/plain"
 	"kaenlog/scripts/internal/realkafka"
 )
 
 // deleteTimeout limits the wait for Kafka to remove a deleted topic's files.
 const deleteTimeout = time.Minute
-
-// InstallKafka downloads Kafka if it is missing, and returns the version of Java that runs it.
-func InstallKafka() (java string, err error) {
-	out, err := exec.Command("java", "--version").Output()
-	if err != nil {
-		return "", fmt.Errorf("running java: %w", err)
-	}
-	java, _, _ = strings.Cut(string(out), "\n")
-	return strings.TrimSpace(java), realkafka.Install()
-}
 
 // Kafka is a running Kafka broker. Its topics share one JVM, which therefore stays warm.
 type Kafka struct {
@@ -42,20 +28,17 @@ type Kafka struct {
 }
 
 // StartKafka starts Kafka in a new directory below dir.
-func StartKafka(dir string) (*Kafka, error) { return StartKafkaWith(dir, nil) }
-
-// StartKafkaWith is StartKafka with further server properties.
-func StartKafkaWith(dir string, more map[string]string) (*Kafka, error) {
-	at, remove, err := plain.Dir(dir)
+func StartKafka(dir string) (*Kafka, error) {
+	at, err := os.MkdirTemp(dir, "kafka-")
 	if err != nil {
 		return nil, err
 	}
+	remove := func() error { return os.RemoveAll(at) }
 	settings := map[string]string{
 		// By default the files of a deleted topic stay for a minute or more.
 		"log.initial.task.delay.ms":   "100",
 		"log.segment.delete.delay.ms": "100",
 	}
-	maps.Copy(settings, more)
 	broker, err := realkafka.Start(realkafka.Options{Dir: at, Benchmark: true, Settings: settings})
 	if err != nil {
 		return nil, errors.Join(err, remove())
@@ -76,13 +59,13 @@ func (k *Kafka) Close() error {
 }
 
 // Target creates its topics on this broker. With fsync, they have flush.messages=1.
-func (k *Kafka) Target(ctx context.Context, name string, fsync bool) Target {
-	return Target{Name: name, Open: func() (*Topic, error) { return k.createTopic(ctx, fsync) }}
+func (k *Kafka) Target(ctx context.Context, fsync bool) Target {
+	return func() (*Topic, error) { return k.createTopic(ctx, fsync) }
 }
 
 // ColdKafka starts a new JVM for each topic, in a new directory below dir.
-func ColdKafka(ctx context.Context, name, dir string) Target {
-	return Target{Name: name, Open: func() (*Topic, error) {
+func ColdKafka(ctx context.Context, dir string) Target {
+	return func() (*Topic, error) {
 		k, err := StartKafka(dir)
 		if err != nil {
 			return nil, err
@@ -93,13 +76,13 @@ func ColdKafka(ctx context.Context, name, dir string) Target {
 		}
 		t.Close = k.Close
 		return t, nil
-	}}
+	}
 }
 
 func (k *Kafka) createTopic(ctx context.Context, fsync bool) (*Topic, error) {
 	k.topics++
 	topic := kmsg.NewCreateTopicsRequestTopic()
-	topic.Topic = fmt.Sprint(DefaultTopic, k.topics)
+	topic.Topic = fmt.Sprint(topicName, k.topics)
 	topic.NumPartitions, topic.ReplicationFactor = 1, 1
 	if fsync {
 		topic.Configs = []kmsg.CreateTopicsRequestTopicConfig{

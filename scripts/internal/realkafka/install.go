@@ -29,11 +29,6 @@ func Java(mainClass string, args ...string) (*exec.Cmd, error) {
 	return java(quickStart, mainClass, args...)
 }
 
-// BenchmarkJava is Java with the JVM's default compilers and collector, for a client that is timed.
-func BenchmarkJava(mainClass string, args ...string) (*exec.Cmd, error) {
-	return java([]string{"-Xmx1g"}, mainClass, args...)
-}
-
 var quickStart = []string{"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx1g"}
 
 func java(jvmFlags []string, mainClass string, args ...string) (*exec.Cmd, error) {

@@ -27,7 +27,7 @@ func TestSourceLinesLeaveOutTestsAndProse(t *testing.T) {
 	root := t.TempDir()
 	for _, name := range []string{"engine/a.go", "site/js/a.js", "scripts/kafkatest/a.go",
 		"engine/a_test.go", "engine/testdata/a.html", "engine/internal/play/storytest/a.go",
-		"site/tests/support/a.js", "site/docs/a.md"} {
+		"site/tests/support/a.js", "site/docs/a.md", "site/docs/a.png"} {
 		file := filepath.Join(root, name)
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			t.Fatal(err)
@@ -38,5 +38,8 @@ func TestSourceLinesLeaveOutTestsAndProse(t *testing.T) {
 	}
 	if lines, err := sourceLines(root); lines != 6 || err != nil {
 		t.Errorf("got %d lines and %v, want the 6 of the first three files", lines, err)
+	}
+	if words, err := manualWords(root); words != 2 || err != nil {
+		t.Errorf("got %d words and %v, want the 2 of a.md", words, err)
 	}
 }

@@ -1,21 +1,24 @@
-// Times klog.play() of the script in the first argument. Prints the median, least and most in ms.
+// node bench-play.js SCRIPT DIST…
+// Times klog.play() of a script in each built site by turns. Prints each one's times in ms as JSON.
 
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 
-import { dist } from "../support/dist.js";
+const WARM_UP = 50, ROUNDS = 100;
 
-const WARM_UP = 50, RUNS = 200;
-
-const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")).href);
-const klog = await loadKlog({ worker: false });
-const times = [];
-for (let i = 0; i < WARM_UP + RUNS; i++) {
-  const start = performance.now();
-  const { ok, stderr } = await klog.play(process.argv[2]);
-  if (!ok) throw new Error(stderr);
-  if (i >= WARM_UP) times.push(performance.now() - start);
+const [script, ...sites] = process.argv.slice(2);
+const engines = [];
+for (const site of sites) {
+  const { loadKlog } = await import(pathToFileURL(join(site, "klog.mjs")).href);
+  engines.push({ klog: await loadKlog({ worker: false }), times: /** @type {number[]} */ ([]) });
 }
-klog.stop();
-times.sort((a, b) => a - b);
-console.log(times[RUNS / 2], times[0], times.at(-1));
+for (let i = 0; i < WARM_UP + ROUNDS; i++) {
+  for (const { klog, times } of engines) {
+    const start = performance.now();
+    const { ok, stderr } = await klog.play(script);
+    if (!ok) throw new Error(stderr);
+    if (i >= WARM_UP) times.push(performance.now() - start);
+  }
+}
+for (const { klog } of engines) klog.stop();
+console.log(JSON.stringify(engines.map(({ times }) => times)));

@@ -1,4 +1,4 @@
-// Measurements of the player: how soon a press moves, how smoothly, and whether controls stay put.
+// Measurements of the player: how soon a press moves, and how smoothly.
 
 import { scrollTo } from "./probes.js";
 
@@ -75,40 +75,4 @@ export async function framesOnTime(element, name, ms) {
   }), ms);
   const due = Math.round(((times.at(-1) ?? 0) - (times[0] ?? 0)) / FRAME_MS);
   return (times.length - 1) / due;
-}
-
-/**
- * Presses the steps of a page's first guide, or else some of the playground's buttons, and returns
- * the farthest that any control of the page moved, in pixels.
- * @param {Page} page
- * @param {number} width of the window
- */
-export async function controlDrift(page, width) {
-  await page.setViewportSize({ width, height: 800 });
-  const playground = page.locator("klog-playground").first();
-  await scrollTo(playground);
-  const steps = await page.locator("ol.guide").first().locator("button, input").all();
-  const send = buttonOf(playground, "Send");
-  const power = playground.getByRole("button", { name: /^(Unplug|Restart) / });
-  const buttons = steps.length > 0 ? steps
-    : [send, send, power, power, buttonOf(playground, "Back"), buttonOf(playground, "Play"), send];
-  // The marks on the stage are buttons too, and move by design.
-  const controls = page.locator("main").locator("button, input, select")
-    .filter({ visible: true }).and(page.locator(":not(.cell)"));
-  let farthest = 0;
-  for (const button of buttons) {
-    await button.scrollIntoViewIfNeeded();
-    await controls.evaluateAll((all) => void Reflect.set(window, "places",
-      all.map((control) => [control, control.getBoundingClientRect()])));
-    await button.dispatchEvent("click");
-    await page.waitForTimeout(1500);
-    farthest = Math.max(farthest, await page.evaluate(() => Math.max(0,
-      .../** @type {[Element, DOMRect][]} */ (Reflect.get(window, "places"))
-        .filter(([control]) => control.checkVisibility())
-        .map(([control, { x, y }]) => {
-          const now = control.getBoundingClientRect();
-          return Math.hypot(now.x - x, now.y - y);
-        }))));
-  }
-  return farthest;
 }

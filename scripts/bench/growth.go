@@ -1,0 +1,112 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"time"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/scenario"
+	"kaenlog/engine/segment"
+	"kaenlog/scripts/bench/brokers"
+)
+
+// growth compares the cost of some work with that of a tenth of it.
+func (b *bench) growth() ([]row, error) {
+	played, errPlay := sample(b.ctx, 9, [][]byte{script(10_000), script(1000)}, play)
+	verified, err := b.verify(math.MaxInt32, 200<<20)
+	if err := errors.Join(errPlay, err); err != nil {
+		return nil, err
+	}
+	shorter := baseline{Name: "1,000 commands", Target: 12}
+	return []row{
+		compared("10,000 commands, restarting every 50", "ms", played.ms, shorter),
+		compared("the bytes that they allocate", "MB", played.memory, shorter),
+		compared("verifying 2 GiB, a tenth damaged", "ms", verified.ms,
+			baseline{Name: "200 MiB", Target: 12}),
+	}, nil
+}
+
+// script returns a scenario of n commands, rounded up to a multiple of 50.
+func script(n int) []byte {
+	var lines []string
+	for end := 0; len(lines) < n; {
+		lines = append(lines, "producer till --idempotent")
+		for range 9 {
+			lines = append(lines, `send table3="khao soi" table8=tea --drop ack`, "resend",
+				"send table5=coffee", fmt.Sprint("fetch ", end), `expect values="khao soi",tea,coffee`)
+			end += 3
+		}
+		lines = append(lines, "roll", "crash", "restart", "wait 30s")
+	}
+	return []byte(strings.Join(lines, "\n"))
+}
+
+// play measures a script with its text and JSON.
+func play(script []byte) (cost, error) {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	start := time.Now()
+	s := scenario.Play(script, scenario.Options{JSON: true})
+	if s.Exit() != 0 || len(s.JSON()) == 0 {
+		return cost{}, fmt.Errorf("the scenario failed: %v", s.Errors())
+	}
+	ms := msSince(start)
+	runtime.ReadMemStats(&after)
+	return cost{ms, float64(after.TotalAlloc-before.TotalAlloc) / 1e6}, nil
+}
+
+// verify times klog verify on a damaged segment of each size.
+func (b *bench) verify(sizes ...int64) (costs, error) {
+	klog, err := b.buildKlog(b.root)
+	if err != nil {
+		return costs{}, err
+	}
+	var dirs []string
+	for _, size := range sizes {
+		dir := filepath.Join(b.dir, fmt.Sprint("damaged", size))
+		defer os.RemoveAll(dir)
+		if err := writeDamaged(dir, size); err != nil {
+			return costs{}, err
+		}
+		dirs = append(dirs, dir)
+	}
+	return sample(b.ctx, 5, dirs, func(dir string) (cost, error) {
+		cmd, start := exec.CommandContext(b.ctx, klog[0], "verify", dir), time.Now()
+		if err := cmd.Run(); cmd.ProcessState.ExitCode() != 1 {
+			return cost{}, fmt.Errorf("klog verify: expected exit status 1: %v", err)
+		}
+		return cost{ms: msSince(start)}, nil
+	})
+}
+
+// writeDamaged fills a new partition directory with batches of 100 records, and then overwrites
+// every tenth MiB, half with zeros and half with random bytes.
+func writeDamaged(dir string, size int64) error {
+	encoded, err := batch.Append(nil, batch.NoProducer, brokers.Records(100, 100))
+	if err := errors.Join(err, os.Mkdir(dir, 0o755)); err != nil {
+		return err
+	}
+	f, err := os.Create(filepath.Join(dir, segment.FileName(0, segment.LogSuffix)))
+	if err != nil {
+		return err
+	}
+	b := batch.Batch(encoded)
+	for i := int64(0); i < size/b.Size() && err == nil; i++ {
+		b.Stamp(i*int64(b.Count()), 0)
+		_, err = f.Write(b)
+	}
+	noise, random := make([]byte, 1<<20), rand.NewChaCha8([32]byte{})
+	for pos := int64(1 << 20); pos < size-2<<20 && err == nil; pos += 10 << 20 {
+		random.Read(noise[len(noise)/2:])
+		_, err = f.WriteAt(noise, pos)
+	}
+	return errors.Join(err, f.Sync(), f.Close())
+}
