@@ -17,10 +17,12 @@ type Partition struct {
 	Leader replica.ID
 	Epoch  int32 // the leader epoch
 	ISR    replica.Set
+
+	name string
 }
 
 // Name returns TOPIC-INDEX.
-func (p *Partition) Name() string { return PartitionName(p.Topic.Name, p.Index) }
+func (p *Partition) Name() string { return p.name }
 
 // ID returns what identifies the partition in a request.
 func (p *Partition) ID() request.Partition {

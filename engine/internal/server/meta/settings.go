@@ -105,7 +105,11 @@ const (
 )
 
 // Defaults returns the settings that a driver starts with.
-func Defaults(d Driver) Settings {
+func Defaults(d Driver) Settings { return defaults[d] }
+
+var defaults = [...]Settings{Scenario: readDefaults(Scenario), Serve: readDefaults(Serve)}
+
+func readDefaults(d Driver) Settings {
 	var s Settings
 	for _, k := range Keys(d) {
 		if v, ok := k.Read(k.Default); ok {

@@ -60,7 +60,9 @@ func plainName(typed string) string {
 	return name
 }
 
-func hasWord(words, word string) bool { return slices.Contains(strings.Fields(words), word) }
+func hasWord(words, word string) bool {
+	return strings.Contains(words, word) && slices.Contains(strings.Fields(words), word)
+}
 
 // spec returns the widest range that any driver takes.
 func (r *row) spec() option.Spec {
