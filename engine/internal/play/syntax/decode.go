@@ -6,7 +6,9 @@ import (
 	"unicode/utf16"
 )
 
-var lineEndings = strings.NewReplacer("\r\n", "\n", "\r", "\n")
+func normalizeLineEndings(text string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n")
+}
 
 // decode converts UTF-16 with a byte order mark to UTF-8, and line endings to \n. It returns false
 // for malformed UTF-16. Whether the result is valid UTF-8 is checked line by line.
@@ -16,7 +18,7 @@ func decode(script []byte) (string, bool) {
 	case bytes.HasPrefix(script, []byte{0xfe, 0xff}):
 		low = 1
 	case !bytes.HasPrefix(script, []byte{0xff, 0xfe}):
-		return lineEndings.Replace(string(script)), true
+		return normalizeLineEndings(string(script)), true
 	}
 	units := make([]uint16, len(script)/2)
 	for i := range units {
@@ -28,5 +30,5 @@ func decode(script []byte) (string, bool) {
 			return "", false
 		}
 	}
-	return lineEndings.Replace(string(runes)), len(script)%2 == 0
+	return normalizeLineEndings(string(runes)), len(script)%2 == 0
 }

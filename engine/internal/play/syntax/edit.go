@@ -21,7 +21,7 @@ func Lines(script string) []Line { return NewParser(narration.Language{}).Lines(
 
 // Lines is the function Lines for the next lines of a script.
 func (p *Parser) Lines(script string) (lines []Line) {
-	for text := range strings.Lines(lineEndings.Replace(script)) {
+	for text := range strings.Lines(normalizeLineEndings(script)) {
 		line := Line{Text: strings.TrimLeft(strings.TrimSuffix(text, "\n"), "\ufeff")}
 		c, err := p.Line(line.Text)
 		if line.Command, line.IsBlank = c, c == nil && err == nil; c != nil {

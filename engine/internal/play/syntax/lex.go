@@ -31,14 +31,14 @@ func (w word) join(text func(piece) string) string {
 	if len(w) == 1 {
 		return text(w[0])
 	}
-	var b strings.Builder
+	b := make([]byte, 0, 64) // on the stack
 	for i, p := range w {
-		b.WriteString(text(p))
+		b = append(b, text(p)...)
 		if i < len(w)-1 {
-			b.WriteRune(p.separator)
+			b = utf8.AppendRune(b, p.separator)
 		}
 	}
-	return b.String()
+	return string(b)
 }
 
 func (w word) column() int { return w[0].column }
@@ -99,7 +99,7 @@ func (l *lexer) words() (words []word, _ *Error) {
 			continue
 		case words == nil:
 			c := findSpec(w.text())
-			takesJSON = c != nil && c.records
+			takesJSON, words = c != nil && c.records, make([]word, 0, 4)
 		}
 		words = append(words, w)
 	}
@@ -135,9 +135,13 @@ func (l *lexer) word() (w word, _ *Error) {
 
 // piece reads up to white space, or past the first unquoted one of the separators.
 func (l *lexer) piece(separators string) (p piece, err *Error) {
-	var text []byte
 	start := l.pos
-	for p.column = l.column; l.pos < len(l.line) && !unicode.IsSpace(l.peek()); {
+	for p.column = l.column; l.pos < len(l.line) && isPlain(l.line[l.pos]); l.pos++ {
+		l.column++
+	}
+	p.source = l.line[start:l.pos]
+	text := append(make([]byte, 0, 64), p.source...) // on the stack
+	for l.pos < len(l.line) && !unicode.IsSpace(l.peek()) {
 		r := l.next()
 		if strings.ContainsRune(separators, r) {
 			p.separator = r
@@ -152,9 +156,14 @@ func (l *lexer) piece(separators string) (p piece, err *Error) {
 		}
 		p.source = l.line[start:l.pos]
 	}
-	p.text = string(text)
+	if p.text = p.source; p.quoted {
+		p.text = string(text)
+	}
 	return p, nil
 }
+
+// isPlain reports whether a byte is a whole character, and no space, quote or separator.
+func isPlain(c byte) bool { return c > ' ' && c <= '~' && c != '"' && c != '=' && c != ',' }
 
 // quoted appends the text up to the closing quote. That is one of the opening quote's kind, so the
 // other kind can be part of the text; if the line has none, any quote closes it.
@@ -211,5 +220,8 @@ func Quote(data []byte) string {
 }
 
 func needsQuotes(r rune) bool {
-	return r == ' ' || r == '=' || r == ',' || !strconv.IsPrint(r) || strings.ContainsRune(quotes, r)
+	if r < utf8.RuneSelf {
+		return !isPlain(byte(r))
+	}
+	return !strconv.IsPrint(r) || strings.ContainsRune(quotes, r)
 }

@@ -99,7 +99,7 @@ func (p *Parser) Line(line string) (*Command, *Error) {
 	case c.spec == nil:
 		return nil, p.unknown(nil, words[0], errCommand, CommandNames())
 	}
-	c.Echo = []string{c.name}
+	c.Echo = append(make([]string, 0, len(words)), c.name)
 	if err := p.arguments(c, words[1:], l); err != nil {
 		return nil, err
 	}
@@ -117,7 +117,7 @@ func (p *Parser) Line(line string) (*Command, *Error) {
 func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 	given := 0
 	if c.records { // a line can have half a million, and growing would copy them many times
-		c.Batch, c.Echo = slices.Grow(c.Batch, len(words)), slices.Grow(c.Echo, len(words))
+		c.Batch = slices.Grow(c.Batch, len(words))
 		c.recordWords = words[:0] // overwrites only the words that have been read
 	}
 	for len(words) > 0 && err == nil {
@@ -285,9 +285,11 @@ func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 }
 
 func (c *Command) addRecord(w word) {
-	r := batch.NewRecord{Value: w.data()}
+	var r batch.NewRecord
 	if key, value := w.cut('='); value != nil {
 		r = batch.NewRecord{Key: key.data(), Value: value.data()}
+	} else {
+		r.Value = w.data()
 	}
 	c.recordWords = append(c.recordWords, w)
 	c.Batch, c.Echo = append(c.Batch, r), append(c.Echo, RecordText(r.Key, r.Value))

@@ -20,6 +20,9 @@ func IsDash(r rune) bool {
 // Fold returns a name or a number in its plain form: trimmed, in lower case, with ASCII digits
 // and hyphens.
 func Fold(text string) string {
+	if isFolded(text) {
+		return text
+	}
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r >= 'A' && r <= 'Z':
@@ -33,6 +36,16 @@ func Fold(text string) string {
 		}
 		return r
 	}, strings.TrimFunc(text, unicode.IsSpace))
+}
+
+// isFolded reports whether text is printable ASCII without spaces or capitals, as most words are.
+func isFolded(text string) bool {
+	for _, c := range []byte(text) {
+		if c <= ' ' || c > '~' || c >= 'A' && c <= 'Z' {
+			return false
+		}
+	}
+	return true
 }
 
 // Int reads a decimal integer. It refuses a leading zero, which could be meant as octal.
@@ -68,11 +81,10 @@ func Range(text string) (first, last int64, ok bool) {
 // Choice returns the index of text in a list such as "text|json", and its spelling there.
 func Choice(text, choices string) (index int, name string, ok bool) {
 	text = Fold(text)
-	for choice := range strings.SplitSeq(choices, "|") {
-		if Fold(choice) == text {
-			return index, choice, true
+	for more := true; more; index++ {
+		if name, choices, more = strings.Cut(choices, "|"); Fold(name) == text {
+			return index, name, true
 		}
-		index++
 	}
 	return 0, "", false
 }

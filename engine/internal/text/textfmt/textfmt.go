@@ -103,28 +103,28 @@ func cells(row string) iter.Seq2[int, string] {
 // Fill replaces each {name} in template with value(name). {name:noun} adds the noun, in the plural
 // unless the value is 1. Values are not searched for placeholders.
 func Fill(template string, value func(name string) string) string {
-	var b strings.Builder
-	for {
-		before, rest, found := strings.Cut(template, "{")
-		b.WriteString(before)
-		if !found {
-			return b.String()
-		}
+	before, rest, found := strings.Cut(template, "{")
+	if !found {
+		return template
+	}
+	b := make([]byte, 0, 256) // on the stack
+	for ; found; before, rest, found = strings.Cut(template, "{") {
 		var placeholder string
 		placeholder, template, _ = strings.Cut(rest, "}")
 		name, noun, counted := strings.Cut(placeholder, ":")
 		text := value(name)
-		b.WriteString(text)
+		b = append(append(b, before...), text...)
 		if !counted {
 			continue
 		}
-		b.WriteString(" " + noun)
+		b = append(append(b, ' '), noun...)
 		switch {
 		case text == "1":
 		case strings.HasSuffix(noun, "ch"):
-			b.WriteString("es")
+			b = append(b, "es"...)
 		default:
-			b.WriteString("s")
+			b = append(b, 's')
 		}
 	}
+	return string(append(b, before...))
 }
