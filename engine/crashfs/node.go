@@ -91,7 +91,7 @@ func (n *node) sync() {
 			o.apply(&n.diskData, o.outcomes()-1)
 		}
 	}
-	n.ops = slices.Clone(n.ops[i:])
+	n.ops = slices.Delete(n.ops, 0, i)
 }
 
 // syncFailed sets adrift what the sync should have written.

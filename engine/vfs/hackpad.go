@@ -25,7 +25,7 @@ type Options struct {
 // write to meanwhile through another adapter of this process.
 func FromHackpad(under hackpadfs.FS, o Options) FS {
 	return &adapter{under: under, durable: o.Durable, windows: runtime.GOOS == "windows",
-		open: map[string]*handles{}}
+		open: map[string]handles{}}
 }
 
 // adapter keeps count of the open handles of each name: in memory, a write through
@@ -37,7 +37,7 @@ type adapter struct {
 	windows bool
 
 	mu   sync.Mutex // also serialises Create, since mem ignores O_EXCL
-	open map[string]*handles
+	open map[string]handles
 }
 
 type handles struct {
@@ -45,12 +45,14 @@ type handles struct {
 	writer  bool
 }
 
+func (h handles) inUse() bool { return h.writer || h.readers > 0 }
+
 func (a *adapter) Durable() bool { return a.durable }
 
 func (a *adapter) Open(name string) (File, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if h := a.open[name]; h != nil && h.writer {
+	if a.open[name].writer {
 		return nil, ErrInUse.In(name, 0)
 	}
 	return a.openLocked(name, hackpadfs.FlagReadOnly, 0)
@@ -59,7 +61,7 @@ func (a *adapter) Open(name string) (File, error) {
 func (a *adapter) OpenAppend(name string) (File, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.open[name] != nil {
+	if a.open[name].inUse() {
 		return nil, ErrInUse.In(name, 0)
 	}
 	return a.openLocked(name, hackpadfs.FlagReadWrite|hackpadfs.FlagAppend, 0)
@@ -105,16 +107,13 @@ func (a *adapter) openLocked(name string, flags int, perm hackpadfs.FileMode) (F
 		return nil, err // f may be a non-nil shell beside an error; it is dropped
 	}
 	h := a.open[name]
-	if h == nil {
-		h = &handles{}
-		a.open[name] = h
-	}
 	writer := flags&hackpadfs.FlagAppend != 0
 	if writer {
 		h.writer = true
 	} else {
 		h.readers++
 	}
+	a.open[name] = h
 	return &file{fs: a, name: name, under: f, writer: writer}, nil
 }
 
@@ -127,7 +126,9 @@ func (a *adapter) closed(f *file) {
 	} else {
 		h.readers--
 	}
-	if !h.writer && h.readers == 0 {
+	if h.inUse() {
+		a.open[f.name] = h
+	} else {
 		delete(a.open, f.name)
 	}
 }
@@ -174,7 +175,7 @@ func (a *adapter) MkdirAll(name string) error {
 func (a *adapter) Remove(name string) error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if a.open[name] != nil {
+	if a.open[name].inUse() {
 		return ErrInUse.In(name, 0)
 	}
 	return hackpadfs.Remove(a.under, name)
@@ -207,7 +208,7 @@ func (a *adapter) openWithin(top string) (name string, found bool) {
 			}
 		}
 	}
-	return top, a.open[top] != nil
+	return top, a.open[top].inUse()
 }
 
 func (a *adapter) SyncDir(name string) error {

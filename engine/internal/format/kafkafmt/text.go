@@ -24,6 +24,9 @@ func Bytes(data []byte) *io.SectionReader {
 // it expected instead, or "".
 func eachLine(r *io.SectionReader,
 	visit func(n int64, fields []string) (expected string)) (int64, error) {
+	if r.Size() == 0 {
+		return 0, nil
+	}
 	const maxLine = 4096
 	in := bufio.NewReaderSize(r, int(min(r.Size()+1, maxLine)))
 	for n, pos := int64(0), int64(0); ; n++ {

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"io/fs"
-	"maps"
 	"path"
 	"slices"
 	"strconv"
@@ -70,12 +69,18 @@ func (f *offsetFile) set(partition string, offset int64) error {
 		return nil
 	}
 	f.offsets[partition] = offset
-	var lines []string
-	for _, name := range slices.Sorted(maps.Keys(f.offsets)) {
-		dash := strings.LastIndexByte(name, '-')
-		lines = append(lines, name[:dash]+" "+name[dash+1:]+" "+strconv.FormatInt(f.offsets[name], 10))
+	names := make([]string, 0, len(f.offsets))
+	for name := range f.offsets {
+		names = append(names, name)
 	}
-	err := atomicfile.Write(f.fs, f.name, kafkafmt.EncodeCheckpoint(lines))
+	slices.Sort(names)
+	data := kafkafmt.AppendCheckpointHeader(make([]byte, 0, 32*len(names)), len(names))
+	for _, name := range names {
+		dash := strings.LastIndexByte(name, '-')
+		data = append(data, name[:dash]+" "+name[dash+1:]+" "...)
+		data = append(strconv.AppendInt(data, f.offsets[name], 10), '\n')
+	}
+	err := atomicfile.Write(f.fs, f.name, data)
 	if err != nil {
 		f.offsets[partition] = before
 	}

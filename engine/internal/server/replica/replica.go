@@ -10,6 +10,7 @@ package replica
 
 import (
 	"errors"
+	"math/bits"
 	"path"
 	"slices"
 	"strings"
@@ -38,7 +39,12 @@ var (
 type ID int
 
 // String returns the broker's name: A for 0.
-func (id ID) String() string { return string(rune('A' + id)) }
+func (id ID) String() string {
+	if id >= 0 && id < 26 {
+		return "ABCDEFGHIJKLMNOPQRSTUVWXYZ"[id : id+1] // without an allocation
+	}
+	return string(rune('A' + id))
+}
 
 // Set is a set of replicas.
 type Set uint
@@ -51,7 +57,7 @@ func (s Set) Has(id ID) bool { return s&Of(id) != 0 }
 
 // Names lists the members in order.
 func (s Set) Names() []string {
-	names := []string{}
+	names := make([]string, 0, bits.OnesCount(uint(s)))
 	for id := ID(0); s>>id != 0; id++ {
 		if s.Has(id) {
 			names = append(names, id.String())
