@@ -40,10 +40,9 @@ func AppendEvents(dst []byte, events []trace.Entry) []byte {
 	return jsonenc.Append(dst, eventList(events))
 }
 
-func eventList(events []trace.Entry) jsonenc.List {
-	list := make(jsonenc.List, len(events))
-	for i, e := range events {
-		list[i] = e
+func eventList(events []trace.Entry) (list jsonenc.Array) {
+	for _, e := range events {
+		list.AddEntry(e)
 	}
 	return list
 }

@@ -27,10 +27,30 @@ type Array []byte
 
 // Add adds an item.
 func (a *Array) Add(value any) {
+	if e, ok := value.(trace.Entry); ok {
+		a.AddEntry(e)
+		return
+	}
+	*a = Append(a.next(), value)
+}
+
+// AddEntry adds a trace event. It is not a case of Append, where calling the event's methods would
+// move the values of every caller to the heap.
+func (a *Array) AddEntry(e trace.Entry) {
+	dst := AppendInt(append(a.next(), `{"step":`...), int64(e.Step))
+	dst = AppendString(append(dst, `,"type":`...), e.Event.Type())
+	for _, f := range e.Event.Fields() {
+		dst = Append(append(AppendString(append(dst, ','), f.Name), ':'), f.Value)
+	}
+	*a = append(dst, '}')
+}
+
+// next returns the bytes that the next item is appended to.
+func (a *Array) next() []byte {
 	if len(*a) > cap(*a)*3/4 { // append alone grows a large slice by only a quarter
 		*a = append(make(Array, 0, 2*cap(*a)), *a...)
 	}
-	*a = Append(comma(*a, len(*a)), value)
+	return comma(*a, len(*a))
 }
 
 // Append appends a value on one line. Integers beyond JavaScript's safe range become decimal
@@ -51,13 +71,6 @@ func Append(dst []byte, value any) []byte {
 		return append(dst, v...)
 	case Array:
 		return append(append(append(dst, '['), v...), ']')
-	case trace.Entry:
-		dst = AppendInt(append(dst, `{"step":`...), int64(v.Step))
-		dst = AppendString(append(dst, `,"type":`...), v.Event.Type())
-		for _, f := range v.Event.Fields() {
-			dst = Append(append(AppendString(append(dst, ','), f.Name), ':'), f.Value)
-		}
-		return append(dst, '}')
 	case []string:
 		dst = append(dst, '[')
 		for i, s := range v {
