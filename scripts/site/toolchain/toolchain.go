@@ -67,13 +67,14 @@ func TargetEnv(goos, goarch string) []string {
 // WasmEnv is the TargetEnv of the wasm modules.
 var WasmEnv = TargetEnv("js", "wasm")
 
+// WasmFlags turn inlining off (-l), which makes the download smaller, except in the runtime and the
+// packages that it inlines from. Calls are slow in WebAssembly, and each allocation makes dozens.
+var WasmFlags = []string{"-gcflags=all=-l", "-gcflags=runtime=", "-gcflags=internal/runtime/...=",
+	"-gcflags=internal/abi=", "-gcflags=internal/byteorder=", "-gcflags=math/bits="}
+
 // Compile builds the main packages pkgs reproducibly and returns their wasm modules in order.
-//
-// Nothing is inlined (-l): in WebAssembly a copy of a function's body costs more than a call to
-// it, in code and in the tables that the runtime keeps beside it. The program is a twelfth
-// lighter to send, and the demos take as long as before.
 func (t Go) Compile(pkgs ...string) ([][]byte, error) {
-	modules, err := t.Binaries(WasmEnv, pkgs, "-gcflags=all=-l")
+	modules, err := t.Binaries(WasmEnv, pkgs, WasmFlags...)
 	for i := 0; err == nil && i < len(modules); i++ {
 		modules[i], err = packData(modules[i])
 	}
