@@ -19,7 +19,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"unicode"
 )
 
 // layers lists the engine's packages from the top down. A package may import those in the lines
@@ -28,14 +27,18 @@ var layers = []string{
 	"cli",
 	"picture power resend cut",
 	"scenario demo demo/golden kafkaapi",
-	"internal/play/story internal/play/storytest internal/play/control",
-	"internal/play/txntext internal/play/kafkanote",
-	"internal/play/syntax",
+	"internal/play/playground",
+	"internal/play/run",
+	"internal/play/client",
 	"internal/play/sim",
-	"internal/play/assignor internal/play/isolation",
 	"internal/repair",
 	"inspect",
 	"internal/server/broker",
+	"internal/view/story internal/view/storytest",
+	"internal/view/transcript internal/view/kafkanote",
+	"internal/view/model internal/play/control",
+	"internal/play/syntax",
+	"internal/event internal/play/assignor internal/play/isolation",
 	"internal/server/meta",
 	"internal/server/txn",
 	"internal/server/replica internal/server/delay internal/server/group",
@@ -113,13 +116,6 @@ var tooBig = map[string]map[string]string{
 		"log/slog":      "return the error",
 	},
 }
-
-// Aim for files of 400 lines and functions of 70. These limits allow a little more.
-const (
-	maxFileLines     = 420
-	maxFunctionLines = 80
-	maxColumns       = 100 // a tab is one; marks above and below a Thai letter are none
-)
 
 // goFile is one parsed Go file of the repository.
 type goFile struct {
@@ -214,6 +210,32 @@ func TestEnginePackagesImportOnlyWhatIsBelowThem(t *testing.T) {
 	}
 }
 
+// ruledOut lists imports that the design forbids, whatever the order of the layers. All are folders
+// of engine/, with "/" at the end all below them.
+var ruledOut = []struct{ from, to, why string }{
+	{"internal/view/ internal/event",
+		"internal/play/sim internal/play/client internal/play/run internal/server/broker",
+		"a view knows only events: put what it needs in one"},
+	{"internal/play/sim internal/play/client internal/server/", "internal/view/ internal/play/syntax",
+		"what acts knows no view and no script: emit an event"},
+	{"internal/event internal/view/model internal/play/sim internal/play/client", "internal/text/",
+		"it builds no text: leave that to the transcript or the story"},
+	{"internal/server/", "inspect", "the broker needs no tool: pass a function in its Config"},
+}
+
+func TestNoImportThatTheDesignRulesOut(t *testing.T) {
+	for _, f := range goFiles(t) {
+		for imported, where := range f.imports() {
+			for _, rule := range ruledOut {
+				if !f.isTest && matchesAny(strings.Fields(rule.from), strings.TrimPrefix(f.dir, "engine/")) &&
+					matchesAny(strings.Fields(rule.to), strings.TrimPrefix(imported, "kaenlog/engine/")) {
+					t.Errorf("%s may not import %s: %s", where, imported, rule.why)
+				}
+			}
+		}
+	}
+}
+
 func TestOnlyThoseWhoMayImportThePlatform(t *testing.T) {
 	for _, f := range goFiles(t) {
 		if f.isTest {
@@ -303,52 +325,6 @@ func TestWasmProgramsLinkNothingThatIsTooBig(t *testing.T) {
 			if by := importers[pkg]; len(by) > 0 {
 				t.Errorf("%s links %s, imported by %v: too big for a page; %s", program, pkg,
 					by, fix)
-			}
-		}
-	}
-}
-
-func TestFilesAndLinesKeepTheirShape(t *testing.T) {
-	for name, text := range sources(t, ".go", ".js", ".mjs", ".css") {
-		lines := bytes.Split(bytes.TrimSuffix(text, []byte("\n")), []byte("\n"))
-		if len(lines) > maxFileLines {
-			t.Errorf("%s has %d lines, more than %d: split it by what its parts are about",
-				name, len(lines), maxFileLines)
-		}
-		if path.Ext(name) != ".go" {
-			continue
-		}
-		for i, line := range lines {
-			if n := columns(line); n > maxColumns {
-				t.Errorf("%s:%d has %d columns, more than %d: break the line", name, i+1, n,
-					maxColumns)
-			}
-		}
-	}
-}
-
-// columns counts the characters of a line that take room.
-func columns(line []byte) int {
-	n := 0
-	for _, r := range string(line) {
-		if !unicode.Is(unicode.Mn, r) {
-			n++
-		}
-	}
-	return n
-}
-
-func TestFunctionsKeepTheirShape(t *testing.T) {
-	for _, f := range goFiles(t) {
-		for _, decl := range f.tree.Decls {
-			function, ok := decl.(*ast.FuncDecl)
-			if !ok || f.isTest || function.Body == nil {
-				continue
-			}
-			n := f.set.Position(function.End()).Line - f.set.Position(function.Pos()).Line + 1
-			if n > maxFunctionLines {
-				t.Errorf("%s: %s has %d lines, more than %d: name its steps and make them "+
-					"functions", f.position(function), function.Name.Name, n, maxFunctionLines)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -89,7 +90,8 @@ func (a *Appended) write(c *sim.Cluster) error {
 		}
 	}
 	_, a.New.Pos = p.ActiveFile()
-	r, err := c.NewClient("", false).Send(next, partition.AcksLeader, sim.Faults{})
+	sender := client.PoolOf(c).NewProducer("", partition.AcksLeader, false)
+	r, err := sender.SendBatch(sender.Adopt(next), sender.Acks, sim.Faults{})
 	if err != nil {
 		return err
 	}

@@ -2,6 +2,7 @@ package demo
 
 import (
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -12,10 +13,10 @@ import (
 type dedup struct {
 	*env
 	node   *sim.Replica
-	client *sim.Client
+	client *client.Producer
 	first  int64 // base offset of the batch whose ack is lost
 
-	batches map[batch.Producer][]byte // a retry is the same slice, by which the story knows it
+	batches map[batch.Producer]sim.Outgoing // a retry is the same slice, by which the story knows it
 }
 
 // dedupDemo is chapter 7: the idempotent producer.
@@ -31,7 +32,8 @@ func dedupDemo(e *env) []*Section {
 
 func newDedup(e *env, sub string, segmentBytes int64) *dedup {
 	c := e.start(sub, segmentBytes)
-	d := &dedup{env: e, node: c.Leader(), client: newClient(c), batches: map[batch.Producer][]byte{}}
+	d := &dedup{env: e, node: c.Leader(), client: newClient(c),
+		batches: map[batch.Producer]sim.Outgoing{}}
 	e.story.Skip() // the client's start: it is this demo that gives the batches their producer ids
 	return d
 }
@@ -50,8 +52,8 @@ func (d *dedup) send(pid int64, first, last int32) answer {
 
 func (d *dedup) sendWith(faults sim.Faults, pid int64, first, last int32) answer {
 	by := batch.Producer{ID: pid, BaseSequence: first}
-	if d.batches[by] == nil {
-		d.batches[by] = d.batch(by, int(last-first)+1, stateAcknowledged)
+	if d.batches[by].ID == 0 {
+		d.batches[by] = d.client.Adopt(d.batch(by, int(last-first)+1, stateAcknowledged))
 	}
 	if d.story.NumberRecords(int64(first)); pid != d.o.PID { // a new process repeats the lost batch
 		d.story.NumberRecords(int64(d.o.SeqFirst))

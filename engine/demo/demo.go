@@ -9,7 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/sim"
-	"kaenlog/engine/internal/play/story"
+
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/trace"
@@ -160,8 +160,8 @@ type env struct {
 
 	bytes Bytes
 
-	story *story.Story // nil unless it was asked for
-	only  string       // in a demo that another one runs: the ID of the section that is printed
+	story *teller
+	only  string // in a demo that another one runs: the ID of the section that is printed
 }
 
 func newEnv(o Options) *env {
@@ -174,13 +174,13 @@ func newEnv(o Options) *env {
 func (e *env) start(sub string, segmentBytes int64) *sim.Cluster {
 	settings := meta.Defaults(meta.Scenario)
 	settings.SegmentBytes = cmp.Or(segmentBytes, settings.SegmentBytes)
-	c := sim.New(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Trace: e.rec, TopicID: topicID,
-		Settings: settings, Observe: e.story.Observe,
+	c, follow := e.story.newCluster(sim.Config{NowMs: e.o.NowMs, FS: e.fs, Trace: e.rec,
+		TopicID: topicID, Settings: settings,
 		Demo: broker.Demo{Dir: path.Join(e.root, sub), Label: path.Join(e.name, sub),
 			TooFewReplicas: true}})
 	e.open = append(e.open, c.Leader())
 	must(c.Leader().Start())
-	e.story.Begin(c)
+	follow()
 	return c
 }
 

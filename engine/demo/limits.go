@@ -47,7 +47,7 @@ func (d *dedup) olderSegments(s *Section) {
 		small.append(d.o.PID, seq, seq)
 	}
 	d.story.Skip() // the section is about the restart
-	segments, before := len(small.node.Segments()), small.windowNow()
+	segments, before := len(small.node.Log().Segments()), small.windowNow()
 	small.reopen()
 	after := small.windowNow()
 	claim(segments == smallBatches && after.Len() < before.Len(),

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -142,7 +143,7 @@ func leftConnection(c *sim.Cluster, size int32, actual int) string {
 	return kind
 }
 
-func offsetsSection(e *env, c *sim.Client, node *sim.Replica) *Section {
+func offsetsSection(e *env, c *client.Producer, node *sim.Replica) *Section {
 	s := newSection("offsets", "broker เป็นคนแจก offset · หนึ่งคำตอบต่อหนึ่ง batch")
 	s.say("acks", "acks ที่ใช้ในหัวข้อนี้ = {acks}", e.o.Acks)
 	t := &table{columns: []column{
@@ -155,7 +156,7 @@ func offsetsSection(e *env, c *sim.Client, node *sim.Replica) *Section {
 	for b := range e.o.Batches {
 		n := b + 2
 		records := e.batch(batch.NoProducer, n, stateAcknowledged)
-		a := e.send(c, node, e.o.Acks, records, sim.Faults{})
+		a := e.send(c, node, e.o.Acks, c.Adopt(records), sim.Faults{})
 		if b == 0 {
 			e.keep(records, a, node.Log())
 		}
@@ -184,7 +185,7 @@ func (e *env) keep(sent []byte, a answer, p *partition.Partition) {
 	e.bytes.Stored = stored
 }
 
-func acksSection(e *env, c *sim.Client, node *sim.Replica) *Section {
+func acksSection(e *env, c *client.Producer, node *sim.Replica) *Section {
 	s := newSection("acks", "acks เปลี่ยนเวลาที่ตอบ ไม่เคยเปลี่ยนสิ่งที่เขียน")
 	t := &table{columns: []column{
 		{head: "  acks", width: 6},
@@ -193,7 +194,8 @@ func acksSection(e *env, c *sim.Client, node *sim.Replica) *Section {
 	}}
 	gateSays := ""
 	for _, acks := range []int16{partition.AcksNone, partition.AcksLeader, partition.AcksAll, 2} {
-		a := e.send(c, node, acks, e.batch(batch.NoProducer, 1, stateAcknowledged), sim.Faults{})
+		b := c.Adopt(e.batch(batch.NoProducer, 1, stateAcknowledged))
+		a := e.send(c, node, acks, b, sim.Faults{})
 		acksClaims(acks, a)
 		moved := decimal(a.before) + " → " + decimal(a.after)
 		values := []any{"acks", acks, "logEndBefore", a.before, "logEndAfter", a.after}

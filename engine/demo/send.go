@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/partition"
@@ -44,10 +45,10 @@ func request(correlationID int32, acks int16, records []byte) *wire.BatchRequest
 }
 
 // newClient returns a producer as the demos' events and frames show it.
-func newClient(c *sim.Cluster) *sim.Client {
-	client := c.NewClient("", false)
-	client.NextCorrelationID = firstCorrelationID
-	return client
+func newClient(c *sim.Cluster) *client.Producer {
+	p := client.PoolOf(c).NewProducer("", partition.AcksLeader, false)
+	p.NextCorrelationID = firstCorrelationID
+	return p
 }
 
 // answer is what the demos print and check of one request.
@@ -76,9 +77,10 @@ func (a answer) wrote(records int64) bool {
 }
 
 // send sends one batch, and checks that a response arrives unless acks is 0 or the ack is dropped.
-func (e *env) send(c *sim.Client, n *sim.Replica, acks int16, records []byte, f sim.Faults) answer {
+func (e *env) send(c *client.Producer, n *sim.Replica, acks int16, b sim.Outgoing,
+	f sim.Faults) answer {
 	before := n.Log().LogEnd()
-	r, err := c.Send(records, acks, f)
+	r, err := c.SendBatch(b, acks, f)
 	must(err)
 	if r.Result.Code == kerr.KafkaStorageError { // a disk's fault is no part of any lesson
 		must(fmt.Errorf("the broker cannot write: %s", *r.Result.ErrorMessage))

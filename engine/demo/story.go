@@ -1,9 +1,12 @@
 package demo
 
 import (
-	"kaenlog/engine/internal/play/story"
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/story"
 )
 
 // maxStoryBytes is more than the largest options need: 10,000 records, sent five times.
@@ -15,17 +18,17 @@ func StoryFlag() Flag {
 		Help: "add messages, state changes and narration to the JSON"}
 }
 
-// newStory returns nil, which does nothing, unless the options ask for a story.
-func newStory(o Options) *story.Story {
+func newStory(o Options) *teller {
 	if !o.Story {
-		return nil
+		return &teller{}
 	}
-	return story.New(narration.Language{Thai: !o.English}, maxStoryBytes)
+	return &teller{Story: story.New(narration.Language{Thai: !o.English}, maxStoryBytes)}
 }
 
 // end gives a finished section the events since the last one.
 func (e *env) end(s *Section) *Section {
 	if e.only == "" || e.only == s.ID {
+		e.story.pause()
 		e.story.EndStep()
 	} else {
 		e.story.Skip()
@@ -34,8 +37,41 @@ func (e *env) end(s *Section) *Section {
 }
 
 func (e *env) storyJSON() []byte {
-	if e.story == nil {
+	if e.story.Story == nil {
 		return nil
 	}
 	return jsonenc.Append(nil, e.story.JSON())
+}
+
+// teller follows one of a demo's clusters at a time. Its Story is nil unless it was asked for.
+type teller struct {
+	*story.Story
+	cluster *sim.Cluster
+}
+
+// pause brings the story up to date.
+func (t *teller) pause() {
+	if t.cluster != nil {
+		t.cluster.Pause()
+	}
+}
+
+// Skip is that of the story.
+func (t *teller) Skip() {
+	t.pause()
+	t.Story.Skip()
+}
+
+// newCluster returns a cluster, and a function that follows it from then on.
+func (t *teller) newCluster(cfg sim.Config) (_ *sim.Cluster, follow func()) {
+	m := model.New()
+	if t.Story != nil {
+		cfg.Observe = func(e event.Event) { t.Observe(m, e) }
+	}
+	c := sim.New(cfg)
+	return c, func() {
+		t.pause()
+		t.cluster = c
+		t.Begin(m)
+	}
 }

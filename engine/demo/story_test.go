@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/demo"
-	"kaenlog/engine/internal/play/storytest"
+	"kaenlog/engine/internal/view/storytest"
 	"kaenlog/engine/vfs"
 )
 

@@ -75,7 +75,8 @@ func (s *Section) cut(e *env, c *sim.Cluster, file string) {
 	s.say("kept", "เหลือไว้ {keptBytes} byte · ตัดทิ้ง {droppedBytes} byte", r.Kept, r.Dropped)
 	s.say("size-after", "ความยาว file หลังตัด {bytes}", after)
 
-	a := e.send(newClient(c), c.Leader(), partition.AcksLeader, e.next(), sim.Faults{})
+	sender := newClient(c)
+	a := e.send(sender, c.Leader(), partition.AcksLeader, sender.Adopt(e.next()), sim.Faults{})
 	a.claim(a.code == kerr.None && a.base == end, "the next batch begins where the log ends")
 	s.say("appendable", "เขียนต่อได้ที่ offset {offset} · ไม่มีรูโหว่คั่นกลาง", a.base)
 	s.say("kafka-rule", "Kafka ใช้กฎเดียวกัน: ขนาดบวกตำแหน่งต้องไม่เกินความยาว file และ CRC ต้องตรง")

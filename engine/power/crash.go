@@ -7,6 +7,8 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/kerr"
@@ -30,14 +32,14 @@ func start(disk *crashfs.FS, syncs bool, sink trace.Sink) (*sim.Cluster, error) 
 
 // send sends a batch of one record, and also returns it as the log would store it.
 func send(c *sim.Cluster, key string, acks int16, f sim.Faults) (*sim.Batch, []byte, error) {
-	client := c.NewClient("", false)
-	b, err := client.NextBatch(c.Leader().Partition, []batch.NewRecord{
+	p := client.PoolOf(c).NewProducer("", acks, false)
+	b, err := p.NextBatch(c.Leader().Partition, []batch.NewRecord{
 		{Timestamp: c.NowMs(), Key: []byte(key), Value: []byte(recordValue)}})
 	if err != nil {
 		return nil, nil, err
 	}
 	offset := c.Leader().Log().LogEnd()
-	r, err := client.Send(b, acks, f)
+	r, err := p.SendBatch(p.Adopt(b), acks, f)
 	b.Stamp(offset, 0)
 	return r, b, err
 }
@@ -94,7 +96,7 @@ func (f *failure) Emit(e trace.Event) {
 }
 
 // fail sends the request to a broker on this disk and cuts the power.
-func fail(disk *crashfs.FS, s Setup, after sim.Stage) (*failure, error) {
+func fail(disk *crashfs.FS, s Setup, after event.Stage) (*failure, error) {
 	f := &failure{}
 	c, err := start(disk, s.SyncFirst, f)
 	if err != nil {

@@ -25,7 +25,7 @@ import (
 	"slices"
 	"strconv"
 
-	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/trace"
 )
@@ -115,15 +115,15 @@ type SetupError struct{ Field, Found, Allowed string }
 func (e *SetupError) Error() string { return option.Invalid(e.Field, e.Found, e.Allowed) }
 
 // check validates the setup, and returns the stage after which the power fails.
-func (s Setup) check() (sim.Stage, error) {
+func (s Setup) check() (event.Stage, error) {
 	if !slices.Contains(Acks(), s.Acks) {
 		return 0, &SetupError{"acks", strconv.Itoa(int(s.Acks)), "0, 1 or all"}
 	}
 	i := slices.Index(Stations(), s.Cut)
 	if i < 0 {
-		return 0, &SetupError{"cut", string(s.Cut), option.Or(sim.StageNames, "or")}
+		return 0, &SetupError{"cut", string(s.Cut), option.Or(event.StageNames, "or")}
 	}
-	return sim.Receive + sim.Stage(i), nil
+	return event.Receive + event.Stage(i), nil
 }
 
 // Run has a broker take one batch and acknowledge it, sends it another one, lets the power fail

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/partition"
 )
@@ -125,7 +126,7 @@ func TestAfterRecoveryTheBatchCanBeSentAgain(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w, err := fail(disk, Setup{Acks: 1}, sim.Answer)
+	w, err := fail(disk, Setup{Acks: 1}, event.Answer)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,6 +7,8 @@ import (
 	"strconv"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
@@ -20,7 +22,7 @@ const recordValue = `{"item":"khao soi","qty":2,"baht":130,"note":"extra noodles
 type player struct {
 	story  *Story
 	node   *sim.Replica
-	client *sim.Client
+	client *client.Producer
 
 	batches     []batch.Batch // as the producer sends them
 	records     int           // in them
@@ -35,7 +37,7 @@ func newPlayer(s Setup) (*player, error) {
 	c := sim.New(sim.Config{NowMs: sim.StartMs,
 		Settings: meta.Settings{SegmentBytes: s.SegmentBytes}})
 	t := &player{story: &Story{Setup: s, Steps: steps}, node: c.Leader(),
-		client: c.NewClient("", s.Idempotent)}
+		client: client.PoolOf(c).NewProducer("", partition.AcksLeader, s.Idempotent)}
 	return t, t.node.Start()
 }
 
@@ -79,7 +81,7 @@ func (t *player) move(step *Step) (err error) {
 		return err
 	}
 	step.Sent, step.Heard, step.Window = t.sent, t.heard, t.window()
-	step.LogEnd, step.Segments = t.node.Log().LogEnd(), len(t.node.Segments())
+	step.LogEnd, step.Segments = t.node.Log().LogEnd(), len(t.node.Log().Segments())
 	wrong, err := t.count(step, end)
 	if wrong == "" {
 		wrong = step.wrong(step.LogEnd > end)
@@ -100,14 +102,15 @@ func (t *player) send(step *Step) error {
 	}
 	sent := &t.story.Batches[step.Batch-1]
 	step.FirstSeq, step.LastSeq = sent.FirstSeq, sent.LastSeq
-	r, err := t.client.Send(t.batches[step.Batch-1], partition.AcksLeader,
+	r, err := t.client.SendBatch(t.client.Adopt(t.batches[step.Batch-1]), partition.AcksLeader,
 		sim.Faults{DropRequest: step.Kind == LoseRequest, DropAck: step.Kind == LoseAck})
 	if err != nil {
 		return err
 	}
 	t.sent.add(r.Frame)
 	t.heard.add(r.Response)
-	step.Served, step.Code, step.Base = r.State == sim.Done, int16(r.Result.Code), r.Result.BaseOffset
+	step.Served = r.State == event.Done
+	step.Code, step.Base = int16(r.Result.Code), r.Result.BaseOffset
 	step.Verdict, step.Expected, step.Got = r.Judged.Verdict, r.Judged.Expected, r.Judged.Got
 	step.Evicted = r.Evicted
 	return nil

@@ -2,12 +2,9 @@ package scenario
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
-
-	"kaenlog/engine/internal/play/syntax"
 )
 
 func TestCheckFindsTheProblemsOfAnExercise(t *testing.T) {
@@ -55,36 +52,6 @@ func TestCheckFindsTheProblemsOfAnExercise(t *testing.T) {
 			return strings.HasPrefix(fmt.Sprintf("%s:%d %s", p.Part, p.Line, p.Message), want)
 		}) {
 			t.Errorf("%+v\nhas the problems %v\nwant %q", c.Exercise, got, c.want)
-		}
-	}
-}
-
-func TestEveryCommandHasAnOrdinaryUseThatRuns(t *testing.T) {
-	unused := maps.Clone(runners)
-	for _, start := range []string{"", "config replicas=2\nsend k=a\nsend b --delay\ncrash B\n",
-		"send a\ncrash\n", "producer p --transactional\nconsumer a --group g\nconsumer b --group g\n" +
-			"rebalance\nfreeze b\n", "config replicas=2\n"} {
-		c := checker{rules: newRules(language{}, "", "")}
-		for _, use := range c.uses(start, start) {
-			name := syntax.Lines(use)[0].Name
-			if _, ok := unused[name]; ok && c.play(start+use).Exit() == 0 {
-				delete(unused, name)
-			}
-		}
-	}
-	for name := range unused {
-		t.Errorf("Check tries no use of %s: give its arguments values in syntax/uses.go", name)
-	}
-}
-
-func TestEveryExpectationHasFeedback(t *testing.T) {
-	if got, want := len(wordings), len(syntax.ExpectationNames()); got != want {
-		t.Errorf("feedback.go words %d expectations, but there are %d", got, want)
-	}
-	for _, name := range syntax.ExpectationNames() {
-		if w := wordings[name]; !strings.Contains(w.en, "{0") || !strings.Contains(w.en, "{1}") ||
-			w.thSubject == "" {
-			t.Errorf("%s needs a row in feedback.go, with what is and what is wanted", name)
 		}
 	}
 }

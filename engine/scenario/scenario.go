@@ -5,36 +5,26 @@
 //	resend
 //	expect verdict=DUPLICATE base-offset=0 log-end=2
 //
-// Package internal/play/syntax parses a script, and this one runs its commands (run.go) on the
-// simulator. The same script always gives the same bytes.
-// site/docs/scenario-reference.md describes the language.
+// The same script always gives the same bytes. site/docs/scenario-reference.md describes the
+// language. This package is the released API, and internal/play/run does the work.
 package scenario
 
 import (
-	"slices"
 	"strconv"
-	"strings"
 
-	"kaenlog/engine/internal/play/kafkanote"
-	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/syntax"
-	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/transcript"
 )
 
 // The limits of a scenario.
 const (
 	MaxScriptBytes = syntax.MaxScriptBytes
 	MaxCommands    = syntax.MaxCommands
-	MaxBytes       = 64 << 20 // of the log, and of the output
+	MaxBytes       = run.MaxBytes // of the log, and of the output
 )
-
-// workFactor times the size limit bounds the bytes that a scenario sends, reads and copies.
-const workFactor = 64
-
-// maxOperations bounds the rest of its time, to a few seconds: see sim.Cluster.Operations.
-const maxOperations = 50_000_000
 
 // Options control a run.
 type Options struct {
@@ -53,10 +43,10 @@ type Options struct {
 
 // The codes of an Error.
 const (
-	CodeSyntax     = "syntax"     // the script does not parse
-	CodeLimit      = "limit"      // it exceeds a limit
-	CodeImpossible = "impossible" // a command cannot run in this state
-	CodeExpect     = "expect"     // an expectation does not hold
+	CodeSyntax     = run.CodeSyntax     // the script does not parse
+	CodeLimit      = run.CodeLimit      // it exceeds a limit
+	CodeImpossible = run.CodeImpossible // a command cannot run in this state
+	CodeExpect     = run.CodeExpect     // an expectation does not hold
 )
 
 // Error is a problem at one place in a script. An error that the broker returns is not one: it is
@@ -79,91 +69,44 @@ type Note struct {
 	Message      string
 }
 
-func syntaxError(e *syntax.Error) *Error {
-	err := &Error{Line: e.Line, Column: e.Column, Code: CodeSyntax, Message: e.Message}
-	if e.Limit {
-		err.Code = CodeLimit
-	}
-	return err
+// KafkaNote says what Kafka would have done differently at a command. Unlike a Note, it points at
+// no mistake. It is no part of the transcript, and does not change the exit status.
+type KafkaNote struct {
+	Note
+	ID string // of the situation, such as "no-failover"; it stays when the wording changes
+}
+
+// File is one of Kafka's files of a partition.
+type File struct {
+	Name string // with several partitions, it begins with the partition's directory, as in orders-2/
+	Data []byte
+}
+
+func (o Options) internal() run.Options {
+	return run.Options{Thai: o.Thai, JSON: o.JSON, MaxBytes: o.MaxBytes, Story: o.Story, Goal: o.Goal}
 }
 
 // Session is a scenario in progress.
 //
 // Concurrency: one goroutine at a time.
 type Session struct {
-	language
-	options Options
-	parser  *syntax.Parser
+	run *run.Session
 
-	given   meta.Given // by config
-	config  sim.Config
-	cluster *sim.Cluster // nil until the first command after config
-
-	producers []*client // in the order in which they first started
-	byName    map[string]*client
-	current   *client
-	sends     []*sent
-	waiting   map[*sim.Request]*sent // for replicas, or in the network
-	origins   map[origin]int         // the number of the send, for the batches of orders-0
-	writes    map[*meta.Partition][]write
-	last      results
-
-	consumers []*consumer        // in the order in which they first started
-	consumer  *consumer          // the current one
-	groups    map[string]*ledger // also of the consumers that are groups of their own
-	sms       *list              // the values of all process --sms
-
-	step       step   // the command that is running
-	text       []byte // the transcript
-	steps      jsonenc.Array
-	eventsJSON jsonenc.Array // reused for each step
-	reported   [syntax.MaxBrokers]reported
-	errors     []*Error
-	notes      []Note
-	rejected   bool // the script did not parse
-
-	watcher    *kafkanote.Watcher // of cluster
-	kafkaNotes []KafkaNote
-
-	teller teller
+	// As far as they have been asked for.
+	errors []*Error
+	notes  []Note
 }
 
 // NewSession returns a session in which nothing has happened yet.
-func NewSession(o Options) *Session {
-	if o.MaxBytes <= 0 || o.MaxBytes > MaxBytes {
-		o.MaxBytes = MaxBytes
-	}
-	s := &Session{options: o}
-	s.Reset()
-	return s
-}
+func NewSession(o Options) *Session { return &Session{run: run.New(o.internal())} }
 
 // Reset undoes everything, and keeps the options.
-func (s *Session) Reset() {
-	l := language{narration.Language{Thai: s.options.Thai}}
-	*s = Session{language: l, options: s.options, parser: syntax.NewParser(l.words),
-		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe,
-			MaxWork: workFactor * s.options.MaxBytes, MaxOperations: maxOperations,
-			Settings: meta.Defaults(meta.Scenario)},
-		byName: map[string]*client{}, waiting: map[*sim.Request]*sent{}, origins: map[origin]int{},
-		given: meta.Given{}, groups: map[string]*ledger{}, sms: &list{},
-		writes: map[*meta.Partition][]write{}}
-}
+func (s *Session) Reset() { *s = Session{run: run.New(s.run.Options())} }
 
 // Play parses a whole script and then runs it. Nothing runs if it does not parse. The run goes on
 // after a failed expectation, and stops at any other error.
 func Play(script []byte, o Options) *Session {
-	s := NewSession(o)
-	commands, errs := s.parser.Script(script)
-	for _, err := range errs {
-		s.errors, s.rejected = append(s.errors, syntaxError(err)), true
-	}
-	for _, c := range commands {
-		if s.run(c) != nil {
-			break
-		}
-	}
-	return s
+	return &Session{run: run.Play(script, o.internal())}
 }
 
 // Run runs one more line, as at a prompt, and returns what the transcript says below the command.
@@ -171,82 +114,72 @@ func Play(script []byte, o Options) *Session {
 // Errors: *Error if the line does not parse or cannot run. The broker and the producers are then
 // unchanged, unless the code is CodeLimit, after which the session takes no more commands.
 func (s *Session) Run(line string) (string, error) {
-	if n := len(s.errors); n > 0 && s.errors[n-1].Code == CodeLimit {
-		return "", s.errors[n-1]
-	}
-	c, err := s.parser.Line(line)
+	text, err := s.run.RunLine(line)
 	if err != nil {
-		return "", syntaxError(err)
+		return "", (*Error)(err)
 	}
-	if c == nil {
-		return "", nil
-	}
-	if err := s.run(c); err != nil {
-		return "", err
-	}
-	_, text, _ := strings.Cut(s.step.text.String(), "\n")
 	return text, nil
 }
 
 // Text returns the transcript.
-func (s *Session) Text() string { return string(s.text) }
+func (s *Session) Text() string { return s.run.Text() }
+
+// JSON returns the result on one line. Steps are empty unless Options.JSON was set. A step lists
+// only what changed, so the size is linear in the script and its transcript. PlayShape in
+// site/embed/klog.d.mts describes the fields.
+func (s *Session) JSON() []byte { return s.run.JSON() }
+
+// Mermaid returns the messages and local events as a Mermaid sequence diagram, and whether it has
+// all of them: the story has a limit. It returns "" unless Options.Story was set.
+func (s *Session) Mermaid() (diagram string, complete bool) { return s.run.Mermaid() }
 
 // Errors returns what went wrong, in order.
-func (s *Session) Errors() []*Error { return s.errors }
+func (s *Session) Errors() []*Error {
+	s.errors = convert(s.errors, s.run.Errors, func(e *run.Error) *Error { return (*Error)(e) })
+	return s.errors
+}
 
 // Notes returns the notes on the commands that have run, in order.
-func (s *Session) Notes() []Note { return s.notes }
+func (s *Session) Notes() []Note {
+	s.notes = convert(s.notes, s.run.Notes, func(n syntax.Note) Note { return Note(n) })
+	return s.notes
+}
+
+// KafkaNotes returns those of the commands that have run, in order. No ID occurs twice.
+func (s *Session) KafkaNotes() []KafkaNote {
+	return convert(nil, s.run.KafkaNotes,
+		func(n run.KafkaNote) KafkaNote { return KafkaNote{Note(n.Note), n.ID} })
+}
 
 // Exit returns the exit status: 0, 1 if something went wrong in the run, or 2 if nothing ran.
-func (s *Session) Exit() int {
-	if s.rejected {
-		return 2
-	}
-	return min(len(s.errors), 1)
-}
+func (s *Session) Exit() int { return s.run.Exit() }
 
 // Help describes a command, or lists all commands if there is none of that name.
-func (s *Session) Help(name string) string { return syntax.Help(s.words, name) }
-
-// Complete returns the words that could replace the last, unfinished word of a line.
-func (s *Session) Complete(line string) []string { return syntax.Names(s.names).Complete(line) }
-
-// knows reports whether --from or --topic names something that exists.
-func (s *Session) knows(option, name string) bool {
-	if option == "--from" {
-		return s.byName[name] != nil
-	}
-	return option == "--topic" && slices.Contains(s.names("topic"), name)
+func (s *Session) Help(name string) string {
+	return syntax.Help(narration.Language{Thai: s.run.Options().Thai}, name)
 }
 
-// names implements syntax.Names.
-func (s *Session) names(command string) (all []string) {
-	switch command {
-	case "producer":
-		for _, p := range s.producers {
-			all = append(all, p.name)
-		}
-	case "topic":
-		if s.cluster == nil {
-			return []string{sim.Topic}
-		}
-		for _, t := range s.cluster.Metadata().Topics() {
-			all = append(all, t.Name)
-		}
-	case "consumer":
-		for _, c := range s.consumers {
-			all = append(all, c.name)
-		}
-	case "transactional id":
-		if s.cluster != nil {
-			for _, t := range s.cluster.Coordinator().Transactions() {
-				all = append(all, t.ID)
-			}
-		}
-	case "group":
-		if s.cluster != nil && s.cluster.Coordinator() != nil {
-			return s.cluster.Coordinator().GroupNames()
-		}
+// Complete returns the words that could replace the last, unfinished word of a line.
+func (s *Session) Complete(line string) []string { return s.run.Complete(line) }
+
+// Files ends the session and returns the files of each partition's leader, sorted by name. A
+// running broker stops cleanly first; the files of one that crashed are as the crash left them.
+func (s *Session) Files() ([]File, error) {
+	files, err := s.run.Files()
+	return convert(nil, files, func(f run.File) File { return File(f) }), err
+}
+
+// AppendBatch appends the JSON that "show batch" has for the bytes at pos of a file. They may be
+// damaged, or only the start of a batch: fields are listed as far as they can be read. Compressed
+// records are one field, and a message of magic 0 or 1 has only the fields that all formats share.
+func AppendBatch(dst []byte, file string, pos int64, b batch.Batch) []byte {
+	return transcript.AppendBatch(dst, file, pos, b)
+}
+
+// convert appends those of the items to done that it does not have yet.
+func convert[From, To any](done []To, all []From, to func(From) To) []To {
+	for _, one := range all[len(done):] {
+		done = append(done, to(one))
 	}
-	return all
+	return done
 }

@@ -17,7 +17,7 @@ const (
 var powerCuts = []string{"./engine/crashfs"}
 
 // scenarioTests include the property test against a model.
-var scenarioTests = []string{"./engine/scenario"}
+var scenarioTests = []string{"./engine/internal/play/run"}
 
 // plugTests are those of the lessons' power switch.
 var plugTests = []string{"./engine/power"}
@@ -68,7 +68,7 @@ var produceMutations = []mutation{
 	},
 	{
 		name: "client id one byte longer",
-		edits: []edit{{"engine/internal/play/sim/client.go",
+		edits: []edit{{"engine/internal/play/sim/produce.go",
 			`"kaen-producer"`,
 			`"kaen-producers"`}},
 		packages: []string{"./engine/demo"},

@@ -242,7 +242,7 @@ var syncMutations = []mutation{
 	{
 		name: "the plug: the power fails before the write",
 		edits: []edit{{"engine/internal/play/sim/request.go",
-			"\t\treturn Assign\n", "\t\treturn PageCache\n"}},
+			"\t\treturn event.Assign\n", "\t\treturn event.PageCache\n"}},
 		packages: plugTests,
 	},
 	{

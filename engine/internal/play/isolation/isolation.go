@@ -8,16 +8,16 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/kafkafmt"
-	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/partition"
 )
 
 // Dropped returns, for each batch of a read_committed response, whether the consumer drops it. A
 // producer's batches are aborted from an entry of the response's list to its next abort marker.
 //
 // Source: CompletedFetch.nextFetchedRecord, 4.1.0.
-func Dropped(batches []batch.Batch, list []broker.AbortedTransaction) []bool {
+func Dropped(batches []batch.Batch, list []partition.AbortedTransaction) []bool {
 	list = slices.Clone(list)
-	slices.SortFunc(list, func(a, b broker.AbortedTransaction) int {
+	slices.SortFunc(list, func(a, b partition.AbortedTransaction) int {
 		return cmp.Compare(a.FirstOffset, b.FirstOffset)
 	})
 	dropped, aborted := make([]bool, len(batches)), map[int64]bool{}

@@ -7,7 +7,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/format/kafkafmt"
-	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/partition"
 )
 
 // logOf builds a batch at each offset. A word is a producer's digit, followed by c or a for its
@@ -35,11 +35,11 @@ func logOf(t *testing.T, words string) (log []batch.Batch) {
 
 func TestAConsumerDropsFromEachListedOffsetToTheAbortMarker(t *testing.T) {
 	log := logOf(t, "1 1c 1 2 - 1 1a 1 2a 1c")
-	list := []broker.AbortedTransaction{{ProducerID: 2, FirstOffset: 3},
+	list := []partition.AbortedTransaction{{ProducerID: 2, FirstOffset: 3},
 		{ProducerID: 1, FirstOffset: 2}}
 	for from := range log { // a fetch may start inside a transaction
 		var got []int
-		overlapping := slices.DeleteFunc(slices.Clone(list), func(a broker.AbortedTransaction) bool {
+		overlapping := slices.DeleteFunc(slices.Clone(list), func(a partition.AbortedTransaction) bool {
 			return a.ProducerID == 1 && from > 6
 		})
 		for i, dropped := range Dropped(log[from:], overlapping) {

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"kaenlog/engine/scenario"
+	"kaenlog/engine/internal/play/run"
 )
 
 // BenchmarkFailover runs a script for its expectations alone. `make bench` reports it.
@@ -14,8 +14,8 @@ func BenchmarkFailover(b *testing.B) {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		if s := scenario.Play(script, scenario.Options{}); s.Exit() != 0 {
-			b.Fatal(s.Errors())
+		if s := run.Play(script, run.Options{Unwatched: true}); s.Exit() != 0 {
+			b.Fatal(s.Errors[0].Message)
 		}
 	}
 }

@@ -1,9 +1,7 @@
-// Package sim is the driver that runs brokers step by step. It plays the clients, the network, the
-// clock and the power supply, and its caller plays the controller. Scenarios, demos and experiments
-// all run on it. What a broker does with a request is decided in package broker.
-//
-// A member of a consumer group is in member.go and memberjoin.go; rebalance.go says when it acts.
-// A transactional producer is in transactor.go, and txncoordinator.go carries the markers.
+// Package sim is the driver that runs brokers step by step. It plays the network, the clock, the
+// disks and the power supply, and its caller plays the controller. Scenarios, demos and experiments
+// all run on it. What a broker does with a request is decided in package broker, and what a client
+// does in package client.
 //
 // Produce requests and responses cross the network as real frames. Nothing blocks and there are no
 // goroutines, so the same calls always give the same events and the same files.
@@ -11,10 +9,10 @@ package sim
 
 import (
 	"errors"
-	"math"
 	"slices"
 
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -26,7 +24,7 @@ import (
 const (
 	StartMs         = 1700000000000 // where the clock usually starts
 	FirstProducerID = meta.FirstProducerID
-	Topic           = "orders" // the topic that exists from the start
+	Topic           = event.FirstTopic
 )
 
 // Config describes a cluster.
@@ -38,9 +36,9 @@ type Config struct {
 	// If positive, Wait, Replicate and waiting fetches give up when Work or Operations exceeds it.
 	MaxWork, MaxOperations int64
 
-	// Either or both may be nil. Observe also learns whose event it is, and gets the Extra ones.
+	// Either or both may be nil. Trace gets only what is a trace.Event.
 	Trace   trace.Sink
-	Observe func(Event)
+	Observe func(event.Event)
 
 	// For the demos and experiments, which have one broker.
 	Demo        broker.Demo
@@ -51,6 +49,8 @@ type Config struct {
 
 // Cluster is the clock, the network, the brokers and their metadata.
 type Cluster struct {
+	Clients Clients // may be nil
+
 	cfg       Config
 	nowMs     int64
 	metadata  *meta.Cluster
@@ -70,14 +70,19 @@ type Cluster struct {
 	endedProduces                   []*Request
 	endedFetches                    []*Fetch
 
-	deadlines []*deadline // of the Produce requests, oldest first
+	timers  timerQueue
+	brokers *Timer     // see runBrokers
+	untilMs int64      // the end of the current wait
+	changed []*Replica // since the last event that listed logs
 }
 
 // New returns a cluster whose brokers are down. Its only topic is Topic.
 func New(cfg Config) *Cluster {
 	c := &Cluster{cfg: cfg, nowMs: cfg.NowMs, metadata: meta.NewCluster(cfg.Settings)}
+	c.brokers = c.NewTimer(BrokersTurn, c.runBrokers)
+	c.Emit(nil, event.ClusterCreated{Settings: c.metadata.Settings})
 	for id := range replica.ID(c.metadata.Settings.Replicas) {
-		n := &Node{ID: id, Name: id.String(), cluster: c, replicas: map[*meta.Partition]*Replica{}}
+		n := &Node{ID: id, Name: id.String(), cluster: c}
 		switch {
 		case id == 0 && cfg.FS != nil:
 			n.fs = cfg.FS
@@ -94,6 +99,7 @@ func New(cfg Config) *Cluster {
 	}
 	t.ID = cfg.TopicID
 	c.metadata.Add(t)
+	c.addReplicas(t.Partitions())
 	return c
 }
 
@@ -108,66 +114,6 @@ func (c *Cluster) LeaderOf(p *meta.Partition) *Replica { return c.nodes[p.Leader
 
 // Leader returns the leader of Topic's partition 0.
 func (c *Cluster) Leader() *Replica { return c.LeaderOf(c.metadata.Partitions()[0]) }
-
-// NowMs returns the time.
-func (c *Cluster) NowMs() int64 { return c.nowMs }
-
-// Wait advances the clock. It stops only where a request or a transaction times out or a follower
-// lags too far, and there and at both ends the followers catch up. Then idle producers expire.
-// Groups have stops of their own in between.
-//
-// Errors: only failures of the simulation.
-//
-// Differs from Kafka: it checks for lag every half of the limit, and for expired producers every
-// ten minutes.
-func (c *Cluster) Wait(ms int64) error {
-	for until := c.nowMs + ms; ; {
-		if err := errors.Join(c.coordinator.expireTransactions(), c.Replicate()); err != nil {
-			return err
-		}
-		nextMs, shrunk := c.shrinkISRs()
-		writes := c.txnWrites
-		err := c.Settle()
-		if err == nil && (shrunk || c.txnWrites != writes) {
-			err = c.Replicate() // the followers learn the new high watermark
-		}
-		if err = errors.Join(err, c.coordinator.tick()); err != nil {
-			return err
-		}
-		if c.timeOut(c.nowMs); c.nowMs == until || c.exhausted() {
-			break
-		}
-		nextMs = min(until, nextMs, c.nextDeadline())
-		if err := c.coordinator.runUntil(nextMs); err != nil {
-			return err
-		}
-		c.timeOut(nextMs - 1) // at nextMs itself, a broker may still answer
-		c.nowMs = nextMs
-	}
-	for _, n := range c.nodes {
-		if n.Up() {
-			n.broker.ExpireProducers()
-		}
-	}
-	return nil
-}
-
-// nextDeadline returns when the next waiting request or transaction times out, or math.MaxInt64.
-func (c *Cluster) nextDeadline() int64 {
-	next := int64(math.MaxInt64)
-	if c.HasTransactions() {
-		next, _ = c.coordinator.txns.NextDeadline()
-	}
-	for _, n := range c.nodes {
-		if !n.Up() {
-			continue
-		}
-		if ms, ok := n.broker.NextDeadline(); ok {
-			next = min(next, ms)
-		}
-	}
-	return next
-}
 
 // Settle lets the brokers act on what has changed: see broker.Broker.Poll. Each request that was
 // waiting and has ended is an event. Transactions then go as far as they can without replication.
@@ -192,12 +138,12 @@ func (c *Cluster) poll() (err error) {
 	slices.SortFunc(c.endedProduces, func(a, b *Request) int { return a.sent.ID - b.sent.ID })
 	for _, r := range c.endedProduces {
 		err = errors.Join(err, r.err)
-		c.emit(r.Node, nil, ProduceEnded{r})
+		c.emit(r.Node, nil, event.ProduceEnded{Produce: r.Body()})
 	}
 	slices.SortFunc(c.endedFetches, func(a, b *Fetch) int { return a.sent.ID - b.sent.ID })
 	for _, f := range c.endedFetches {
 		c.answer(f)
-		c.emit(f.Node, f.Partition, FetchEnded{f})
+		f.leader.emit(event.FetchEnded{Fetch: f.Fetch})
 	}
 	c.waitingProduces -= int64(len(c.endedProduces))
 	c.waitingFetches -= int64(len(c.endedFetches))
@@ -205,19 +151,12 @@ func (c *Cluster) poll() (err error) {
 	return err
 }
 
-// emit reports an event. Either n or p is nil if it concerns no one broker or partition.
-func (c *Cluster) emit(n *Node, p *meta.Partition, e trace.Event) {
-	if c.cfg.Trace != nil {
-		c.cfg.Trace.Emit(e)
-	}
-	if c.cfg.Observe != nil {
-		c.cfg.Observe(Event{Event: e, Node: n, Partition: p})
-	}
-}
-
-// emitExtra reports an event only to Config.Observe.
-func (c *Cluster) emitExtra(n *Node, p *meta.Partition, e trace.Event) {
-	if c.cfg.Observe != nil {
-		c.cfg.Observe(Event{Event: e, Node: n, Partition: p, Extra: true})
-	}
+// Clients are those that act without a call of the driver, when the cluster gives them a turn.
+type Clients interface {
+	// Wake is called during a wait, whenever the brokers have acted.
+	Wake()
+	// Resume continues one call that can go on, and reports whether there was one.
+	Resume() bool
+	// Reconnect is called when the coordinator has lost its waiting requests.
+	Reconnect()
 }

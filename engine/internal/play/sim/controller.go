@@ -3,6 +3,7 @@ package sim
 import (
 	"errors"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -52,10 +53,21 @@ func (c *Cluster) AddPartitions(t *meta.Topic, total int64) error {
 	return c.host(added)
 }
 
-func (c *Cluster) host(partitions []*meta.Partition) (err error) {
+// addReplicas gives every node a replica of new partitions.
+func (c *Cluster) addReplicas(partitions []*meta.Partition) {
 	for _, p := range partitions {
-		c.emitExtra(nil, p, PartitionCreated{})
+		if p.Index == 0 {
+			c.Emit(nil, event.TopicCreated{Name: p.Topic.Name, Settings: *p.Topic.Settings()})
+		}
+		for _, n := range c.nodes {
+			n.replicas = append(n.replicas, &Replica{Node: n, Partition: p})
+		}
+		c.Emit(p, event.PartitionCreated{Topic: p.Topic.Name, Leader: p.Leader, ISR: p.ISR})
 	}
+}
+
+func (c *Cluster) host(partitions []*meta.Partition) (err error) {
+	c.addReplicas(partitions)
 	for _, n := range c.nodes {
 		if !n.Up() {
 			continue
@@ -115,7 +127,8 @@ func (c *Cluster) Elect(r *Replica, allowUnclean bool) error {
 func (c *Cluster) announce(leader *Replica, unclean bool) (err error) {
 	p := leader.Partition
 	offsets, _ := leader.Offsets() // a log that cannot be opened is an error of its restart
-	c.emit(nil, p, Elected{leader.Node, p.Epoch, offsets.End, p.ISR, unclean})
+	c.Emit(p, event.Elected{Leader: leader.ID, Epoch: p.Epoch, Offset: offsets.End, ISR: p.ISR,
+		Unclean: unclean})
 	if leader.Up() { // sooner or later, each broker writes all the epochs again
 		c.operations += int64(len(c.nodes)*len(leader.hosted().Epochs())) / epochsPerOperation
 	}

@@ -1,13 +1,15 @@
 package sim
 
 import (
+	"bytes"
 	"errors"
 	"io/fs"
+	"slices"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/crashfs"
-	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/segment"
-	"kaenlog/engine/trace"
 	"kaenlog/engine/vfs"
 )
 
@@ -18,86 +20,90 @@ const fileWork = 1 << 10
 // because every snapshot stays in memory and repeats all the producers.
 const snapshotWork = 4 << 10
 
-// Segment is a .log file.
-type Segment struct {
-	Base   int64
-	Size   int64
-	Synced int64 // the bytes after these are only in the page cache
-}
-
-// Name returns the file name.
-func (s Segment) Name() string { return segment.FileName(s.Base, segment.LogSuffix) }
-
-// Unsynced returns the number of bytes that are only in the page cache.
-func (s Segment) Unsynced() int64 { return s.Size - s.Synced }
-
-// Segments returns the .log files in order. The slice is valid until the node is next used.
-func (r *Replica) Segments() []Segment { return r.segments }
-
-// Active returns the last segment, which is empty if the broker has not created it yet.
-func (r *Replica) Active() Segment {
-	if len(r.segments) == 0 {
-		return Segment{}
-	}
-	return r.segments[len(r.segments)-1]
-}
-
-// LogBytes returns the size of all segments.
-func (r *Replica) LogBytes() int64 { return r.logBytes }
-
-// listSegments reads the list of segments at a moment when they are all durable.
-func (r *Replica) listSegments() error {
+// Segments reads the list of .log files, in order. A directory cannot say what is synced, so each
+// counts as that.
+func (r *Replica) Segments() (all []event.Segment, _ error) {
 	files, err := r.Files()
-	r.segments, r.logBytes, r.stored, r.stale = nil, 0, nil, false
-	r.listings++
 	for _, f := range files {
 		if base, ok := segment.ParseFileName(f.Name, segment.LogSuffix); ok {
-			r.segments = append(r.segments, Segment{base, f.Size, f.Size})
-			r.logBytes += f.Size
+			all = append(all, event.Segment{Base: base, Size: f.Size, Synced: f.Size})
 		}
 	}
-	r.cluster.work += r.logBytes
+	return all, err
+}
+
+// Active returns the last segment, which is empty if there is none or it cannot be listed.
+func (r *Replica) Active() (active event.Segment) {
+	r.cluster.Unmetered(func() { // what needs it lists the directory anyway
+		if all, _ := r.Segments(); len(all) > 0 {
+			active = all[len(all)-1]
+		}
+	})
+	return active
+}
+
+// listSegments reads the directory for the observer, at a moment when the segments are durable.
+func (r *Replica) listSegments() error {
+	all, err := r.Segments()
+	for _, s := range all {
+		r.cluster.work += s.Size
+	}
+	r.exists, r.stored, r.mustList = all != nil, nil, false
+	r.unreported.segments, r.unreported.allProducers = all, true
+	r.markChanged()
+	r.reportSwaps(all)
 	return err
 }
 
-// Listings counts the times that any segment but the last may have changed.
-func (r *Replica) Listings() int { return r.listings }
-
-// relist lists the segments again after some were removed or replaced.
+// relist lists the segments again after a running broker has removed or replaced some.
 func (r *Replica) relist() error {
-	err := r.listSegments()
-	active := &r.segments[len(r.segments)-1]
+	if err := r.listSegments(); err != nil {
+		return err
+	}
+	active := &r.unreported.segments[len(r.unreported.segments)-1]
 	name := r.path(active.Name())
 	for _, change := range r.disk.Pending() {
 		if change.Kind == crashfs.Write && change.Name == name {
 			active.Synced = min(active.Synced, change.Pos)
 		}
 	}
-	return err
+	return nil
 }
 
-// trackSegments keeps the list current without reading the directory after every request.
-func (r *Replica) trackSegments(e trace.Event) {
-	if len(r.segments) == 0 { // still opening
-		return
+// reportSwaps says what is in those of the segments that compaction has just swapped in.
+func (r *Replica) reportSwaps(all []event.Segment) {
+	var rewritten []event.SegmentContents
+	for i, s := range all {
+		if _, ok := slices.BinarySearch(r.swapped, s.Base); ok {
+			contents := r.contents(s, true)
+			contents.End = all[i+1].Base // the active segment is never swapped
+			rewritten = append(rewritten, contents)
+		}
 	}
-	active := &r.segments[len(r.segments)-1]
-	before := active.Size
-	switch e := e.(type) {
-	case trace.Written:
-		active.Size = e.Pos + e.Size
-	case trace.Truncated:
-		active.Size, active.Synced = e.To, min(active.Synced, e.To)
-	case trace.Synced:
-		active.Synced = max(active.Synced, e.UpTo)
-	case trace.Rolled:
-		r.segments = append(r.segments, Segment{Base: e.Base})
-	case trace.SegmentDeleted, trace.SegmentSwapped, replica.Truncated:
-		r.stale = true
-	case trace.SnapshotWritten:
-		r.cluster.work += snapshotWork * int64(e.Producers)
+	if r.swapped = nil; rewritten != nil {
+		r.cluster.publish(r.Node, r.Partition, event.Rewritten{Segments: rewritten}, nil)
 	}
-	r.logBytes += active.Size - before
+}
+
+// contents scans a segment that has just been listed.
+func (r *Replica) contents(s event.Segment, withRecords bool) event.SegmentContents {
+	var data []byte
+	r.cluster.Unmetered(func() { data, _ = r.ReadFile(s.Name()) })
+	found := event.SegmentContents{Segment: s}
+	for scan := segment.NewScanner(bytes.NewReader(data), int64(len(data)), s.Base); scan.Next(); {
+		b := batch.Batch(data[scan.Pos():])
+		found.Batches = append(found.Batches, describe(b[:b.Size()], scan.Pos(), withRecords))
+	}
+	return found
+}
+
+func describe(b batch.Batch, pos int64, withRecords bool) event.StoredBatch {
+	stored := event.StoredBatch{Pos: pos, Size: b.Size(), Base: b.BaseOffset(), Last: b.LastOffset(),
+		Epoch: b.LeaderEpoch()}
+	for it := b.Records(); withRecords && it.Next(); {
+		stored.Kept = append(stored.Kept, it.Record().OffsetDelta)
+	}
+	return stored
 }
 
 // Files lists the partition's directory.
@@ -137,20 +143,21 @@ func (r *Replica) Damage(pos int64, data []byte) error {
 	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return err
 	}
-	err = r.listSegments()
-	r.cluster.emitExtra(r.Node, r.Partition, Damaged{})
+	if err = r.listSegments(); r.cluster.cfg.Observe != nil {
+		r.emit(event.Damaged{SegmentContents: r.contents(r.Active(), false)})
+	}
 	return err
 }
 
 func (r *Replica) openLastSegment() (vfs.File, error) {
-	if len(r.segments) > 0 {
+	if r.exists {
 		return r.fs.OpenAppend(r.path(r.Active().Name()))
 	}
 	dir := r.dir()
 	if err := vfs.MkdirAllSync(r.fs, dir); err != nil {
 		return nil, err
 	}
-	f, err := r.fs.Create(r.path(Segment{}.Name()))
+	f, err := r.fs.Create(r.path(event.Segment{}.Name()))
 	if err != nil {
 		return nil, err
 	}

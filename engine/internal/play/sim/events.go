@@ -1,98 +1,137 @@
 package sim
 
 import (
+	"slices"
+
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/producer"
 	"kaenlog/engine/trace"
 )
 
-// Event is an event, and where it happened.
-type Event struct {
-	trace.Event
-	Node      *Node           // nil for a client, the network or the controller
-	Partition *meta.Partition // nil unless it concerns one partition
+// Emit reports an event of a client or the controller. p is nil unless it concerns one partition.
+func (c *Cluster) Emit(p *meta.Partition, what any) { c.emit(nil, p, what) }
 
-	// Extra marks a Message and the events in extra.go. They are not part of the released traces.
-	Extra bool
-}
+// Pause brings the observer up to date. A driver calls it before it reads a view.
+func (c *Cluster) Pause() { c.Emit(nil, event.Paused{}) }
 
-// Fields builds the fields of an event from names and values in turn.
-func Fields(pairs ...any) (fields []trace.Field) {
-	for i := 0; i < len(pairs); i += 2 {
-		fields = append(fields, trace.Field{Name: pairs[i].(string), Value: pairs[i+1]})
+func (r *Replica) emit(what any) { r.cluster.emit(r.Node, r.Partition, what) }
+
+// emit reports an event with the state of the logs that have changed. No log may be locked.
+func (c *Cluster) emit(n *Node, p *meta.Partition, what any) {
+	logs := make([]event.LogState, len(c.changed))
+	for i, r := range c.changed {
+		if r.Up() {
+			logs[i] = r.state()
+		} else { // its files have to be read
+			c.Unmetered(func() { logs[i] = r.state() })
+		}
+		r.unreported = unreported{producers: r.unreported.producers[:0]}
 	}
-	return fields
+	c.changed = c.changed[:0]
+	c.publish(n, p, what, logs)
 }
 
-// Elected is the start of a leader epoch.
-type Elected struct {
-	Leader  *Node
-	Epoch   int32
-	Offset  int64
-	ISR     replica.Set
-	Unclean bool
+func (c *Cluster) publish(n *Node, p *meta.Partition, what any, logs []event.LogState) {
+	if c.cfg.Trace != nil {
+		if e, ok := what.(trace.Event); ok {
+			c.cfg.Trace.Emit(e)
+		}
+	}
+	if c.cfg.Observe == nil {
+		return
+	}
+	e := event.Event{TimeMs: c.nowMs, What: what, Logs: logs}
+	if n != nil {
+		e.Broker = n.Name
+	}
+	if p != nil {
+		e.Partition = p.Name()
+	}
+	c.cfg.Observe(e)
 }
 
-// Type implements trace.Event.
-func (Elected) Type() string { return "elected" }
-
-// Fields implements trace.Event.
-func (e Elected) Fields() []trace.Field {
-	return Fields("leader", e.Leader.Name, "leaderEpoch", int64(e.Epoch), "offset", e.Offset,
-		"isr", e.ISR.Names(), "unclean", e.Unclean)
+// unreported is what the next event.LogState of a replica must include.
+type unreported struct {
+	changed      bool
+	segments     []event.Segment
+	producers    []int64
+	allProducers bool
 }
 
-// ISRChanged is a follower joining the ISR, or leaving it by lag.
-type ISRChanged struct{ From, To replica.Set }
-
-// Type implements trace.Event.
-func (ISRChanged) Type() string { return "isr-changed" }
-
-// Fields implements trace.Event.
-func (e ISRChanged) Fields() []trace.Field {
-	return Fields("from", e.From.Names(), "to", e.To.Names())
+// markChanged has the next event list the replica's log, with the windows of some producers.
+func (r *Replica) markChanged(producers ...int64) {
+	c, u := r.cluster, &r.unreported
+	if c.cfg.Observe == nil {
+		return
+	}
+	if !u.changed {
+		u.changed, c.changed = true, append(c.changed, r)
+	}
+	u.producers = append(u.producers, producers...)
 }
 
-// Fetched is a follower's fetch. It follows the events of applying the response.
-type Fetched struct {
-	Partition *meta.Partition
-	Request   replica.Fetch
-	Response  replica.Response // without its records
-	Batches   int              // in the response
-	Err       error            // why the follower could not apply it
-	Offsets   Offsets          // the follower's, afterwards
-	Changed   bool             // either side has learned something
+// follow notes what an event of the broker has changed in the replica.
+func (r *Replica) follow(e trace.Event) {
+	switch e := e.(type) {
+	case trace.Judged:
+		r.markChanged(e.Producer)
+	case trace.MarkerWritten:
+		r.markChanged(e.Producer)
+	case trace.ProducerExpired:
+		r.markChanged(e.Producer)
+	case trace.SwapStep:
+		r.midSwap = e.Step != "done"
+	case trace.Opened:
+		r.midSwap = false
+	case trace.SegmentSwapped:
+		r.swapped, r.mustList = append(r.swapped, e.Base), true
+	case trace.SegmentDeleted, replica.Truncated:
+		r.mustList = true
+	case trace.SnapshotWritten:
+		r.cluster.work += snapshotWork * int64(e.Producers)
+	}
+	r.markChanged()
 }
 
-// IsNews is false for the fetches with which a follower finds that it is up to date.
-func (e *Fetched) IsNews() bool { return e.Changed || e.Err != nil }
-
-// Type implements trace.Event.
-func (*Fetched) Type() string { return "replica-fetched" }
-
-// Fields implements trace.Event.
-func (e *Fetched) Fields() []trace.Field {
-	return Fields("follower", e.Request.From.String(), "offset", e.Request.Offset,
-		"lastEpoch", int64(e.Request.LastEpoch), "batches", int64(e.Batches),
-		"highWatermark", e.Offsets.HighWatermark)
+func (r *Replica) state() event.LogState {
+	offsets, err := r.Offsets()
+	s := event.LogState{Broker: r.Name, Partition: r.Partition.Name(), Offsets: offsets,
+		LastStable: offsets.HighWatermark, Unreadable: event.FailureOf(err).Reason,
+		Segments: r.unreported.segments, AllWindows: r.unreported.allProducers}
+	if r.cluster.HasTransactions() {
+		s.LastStable = r.LastStable()
+	}
+	if s.MidSwap = r.midSwap; s.MidSwap {
+		batches, _ := r.Batches() // Offsets has reported its error
+		for _, b := range batches {
+			s.AfterSwap = append(s.AfterSwap, describe(b, 0, true))
+		}
+	}
+	log, ids := r.Log(), slices.Compact(r.unreported.producers)
+	if log == nil {
+		return s
+	}
+	if s.AllWindows {
+		ids = log.ProducerIDs()
+	}
+	for _, id := range ids {
+		w, ok := log.Window(id)
+		batches := make([]producer.Appended, w.Len())
+		for i := range batches {
+			batches[i] = w.At(i)
+		}
+		s.Windows = append(s.Windows,
+			event.Window{ProducerID: id, Forgotten: !ok, Epoch: w.Epoch(), Batches: batches})
+	}
+	return s
 }
 
-// ProduceEnded is a Produce request that was Pending, and is now Done or Lost.
-type ProduceEnded struct{ Request *Request }
-
-// Type implements trace.Event.
-func (ProduceEnded) Type() string { return "produce-ended" }
-
-// Fields implements trace.Event.
-func (e ProduceEnded) Fields() []trace.Field {
-	return Fields("correlationId", int64(e.Request.CorrelationID))
+// PartitionNames returns the names of partitions, or nil for none.
+func PartitionNames(partitions []*meta.Partition) (names []string) {
+	for _, p := range partitions {
+		names = append(names, p.Name())
+	}
+	return names
 }
-
-// FetchEnded is the same for a consumer's fetch.
-type FetchEnded struct{ Fetch *Fetch }
-
-// Type implements trace.Event.
-func (FetchEnded) Type() string { return "fetch-ended" }
-
-// Fields implements trace.Event.
-func (e FetchEnded) Fields() []trace.Field { return Fields("offset", e.Fetch.Offset) }

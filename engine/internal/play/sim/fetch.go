@@ -2,6 +2,7 @@ package sim
 
 import (
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
@@ -9,35 +10,22 @@ import (
 
 // Fetch is a consumer's request, and once it is Done its result.
 type Fetch struct {
-	Consumer           string // its name in messages
-	Partition          *meta.Partition
-	Offset             int64
-	MinBytes, MaxBytes int
-	MaxWaitMs          int64
-	ReadCommitted      bool
+	event.Fetch
 
-	Node       *Node // the leader at the time
-	State      State
-	DeadlineMs int64
-	TimedOut   bool
-	Err        error
-	Batches    []batch.Batch
-	Offsets    Offsets // of the broker when it answered
-	LastStable int64
-	Dropped    []bool // for each of Batches: it is aborted, and the consumer drops it; may be nil
-
-	sent    *Message
+	leader  *Replica // at the time
+	sent    Sent
 	broker  *broker.Broker // the run that received it
 	request broker.Fetch
 }
 
-// Fetch sends f to its partition's leader. If f is still Pending, Settle completes it.
-func (c *Cluster) Fetch(f *Fetch) {
-	p, n := f.Partition, c.nodes[f.Partition.Leader]
-	f.Node, f.broker, f.DeadlineMs = n, n.broker, c.nowMs+f.MaxWaitMs
-	f.sent = c.request(Actor{ConsumerRole, f.Consumer}, n.actor(), p, fateAt(n, false), f)
-	if !n.Up() {
-		return
+// Fetch sends a request to a partition's leader. If it is still Pending, Settle completes it.
+func (c *Cluster) Fetch(p *meta.Partition, request event.Fetch) *Fetch {
+	n := c.nodes[p.Leader]
+	f := &Fetch{Fetch: request, leader: n.Replica(p), broker: n.broker}
+	f.Broker, f.Partition, f.DeadlineMs = n.Name, p.Name(), c.nowMs+f.MaxWaitMs
+	from := event.Actor{Role: event.ConsumerRole, Name: f.Consumer}
+	if f.sent = c.Request(from, n.actor(), p, fateAt(n, false), f.Fetch); !n.Up() {
+		return f
 	}
 	c.work += fetchWork
 	f.request = broker.Fetch{MinBytes: f.MinBytes, MaxBytes: f.MaxBytes, MaxWaitMs: f.MaxWaitMs,
@@ -45,26 +33,27 @@ func (c *Cluster) Fetch(f *Fetch) {
 		Entries: []broker.FetchEntry{
 			{Partition: p.ID(), Offset: f.Offset, MaxBytes: f.MaxBytes, LeaderEpoch: p.Epoch}}}
 	n.broker.Await(&f.request, func() {
-		if f.State != Pending {
+		if f.State != event.Pending {
 			c.answer(f)
 		} else if n.fetches[f] { // unless the power has failed during this Poll
 			delete(n.fetches, f)
 			c.endedFetches = append(c.endedFetches, f)
 		}
 	})
-	if f.State != Done {
-		f.State, n.fetches[f] = Pending, true
+	if f.State != event.Done {
+		f.State, n.fetches[f] = event.Pending, true
 		c.waitingFetches++
-		c.emitExtra(n, p, Parked{f.sent})
+		f.sent.park()
 	}
+	return f
 }
 
 // answer ends a fetch that waits no longer: the broker reads its log, unless it has gone down or
 // the cluster has exceeded a limit.
 func (c *Cluster) answer(f *Fetch) {
-	waited := f.State == Pending
-	if f.broker != f.Node.broker || waited && c.exhausted() {
-		f.State = Lost
+	waited := f.State == event.Pending
+	if f.broker != f.leader.broker || waited && c.Exhausted() {
+		f.State = event.Lost
 		return
 	}
 	data := f.broker.Read(&f.request, nil)
@@ -75,12 +64,13 @@ func (c *Cluster) answer(f *Fetch) {
 		c.operations += min(max(f.Offset-f.Batches[0].BaseOffset(), 0), int64(f.Batches[0].Count()))
 	}
 	entry := &f.request.Entries[0]
-	f.State, f.TimedOut, f.Err, f.LastStable = Done, f.request.TimedOut, entry.Err, entry.LastStable
+	f.State, f.TimedOut = event.Done, f.request.TimedOut
+	f.Failure, f.LastStable = event.FailureOf(entry.Err), entry.LastStable
 	if len(entry.Aborted) > 0 {
 		f.Dropped = isolation.Dropped(f.Batches, entry.Aborted)
 	}
-	f.Offsets, _ = f.Node.Replica(f.Partition).Offsets() // cannot fail while it is up
-	c.respond(f.sent, f.Partition, Delivered)
+	f.Offsets, _ = f.leader.Offsets() // cannot fail while it is up
+	f.sent.Respond(event.Delivered, f.Fetch)
 }
 
 // split returns the batches that were read from a log.

@@ -2,8 +2,10 @@ package sim
 
 import (
 	"errors"
+	"slices"
 
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -27,7 +29,7 @@ type Node struct {
 	cluster  *Cluster
 	disk     *crashfs.FS // nil with Config.FS
 	fs       vfs.FS
-	replicas map[*meta.Partition]*Replica
+	replicas []*Replica // oldest first
 
 	crashedDisk *crashfs.FS // before the last crash: see process
 
@@ -68,16 +70,13 @@ func (n *Node) Reachable() bool { return n.Up() && !n.Isolated }
 func (n *Node) Isolate(isolated bool) {
 	if isolated != n.Isolated {
 		n.Isolated = isolated
-		n.cluster.emitExtra(n, nil, Isolation{isolated})
+		n.cluster.emit(n, nil, event.Isolation{Isolated: isolated})
 	}
 }
 
 // Replica returns the node's copy of a partition.
 func (n *Node) Replica(p *meta.Partition) *Replica {
-	if n.replicas[p] == nil {
-		n.replicas[p] = &Replica{Node: n, Partition: p}
-	}
-	return n.replicas[p]
+	return n.replicas[slices.IndexFunc(n.replicas, func(r *Replica) bool { return r.Partition == p })]
 }
 
 // Replicas returns the node's copies of all partitions.
@@ -102,17 +101,14 @@ func (n *Node) Start() error {
 		Trace: func(p *meta.Partition) trace.Sink { return process{n, b, p} },
 		Alive: func(id replica.ID) bool { return c.nodes[id].Reachable() }, Demo: c.cfg.Demo,
 		Transactions: broker.TxnHooks{Check: func(req txn.Check) []error { return n.check(b, req) }}})
-	c.emitExtra(n, nil, Starting{})
+	c.emit(n, nil, event.Starting{})
 	n.broker, n.produces, n.fetches = b, map[*Request]bool{}, map[*Fetch]bool{}
-	for _, r := range n.Replicas() {
-		r.segments = nil
-	}
 	err := b.Start()
 	if err != nil {
 		n.halt()
 	}
 	if err = errors.Join(err, n.listSegments()); n.Up() {
-		c.emitExtra(n, nil, Started{})
+		c.emit(n, nil, event.Started{})
 	}
 	return err
 }
@@ -124,7 +120,12 @@ func (n *Node) Stop() error {
 	}
 	err := n.broker.Close()
 	n.halt()
-	n.cluster.emitExtra(n, nil, Stopped{})
+	for _, r := range n.replicas { // its logs are as the events have said, and need not be opened
+		r.unreported = unreported{}
+	}
+	n.cluster.changed = slices.DeleteFunc(n.cluster.changed,
+		func(r *Replica) bool { return r.Node == n })
+	n.cluster.emit(n, nil, event.Stopped{})
 	return err
 }
 
@@ -132,7 +133,7 @@ func (n *Node) Stop() error {
 func (n *Node) halt() {
 	c := n.cluster
 	for r := range n.produces {
-		r.end(Lost)
+		r.end(event.Lost)
 	}
 	for f := range n.fetches {
 		c.endedFetches = append(c.endedFetches, f)
@@ -142,23 +143,23 @@ func (n *Node) halt() {
 
 // observe passes an event of the running broker on, and crashes around it if a request asked to.
 func (n *Node) observe(p *meta.Partition, e trace.Event) {
-	r, reached := n.current, NoStage
+	r, reached := n.current, event.NoStage
 	if r != nil {
 		reached = r.stageEndedBy(p, e)
-		if r.faults.CrashAfter != NoStage && reached > r.faults.CrashAfter { // it was skipped
+		if r.faults.CrashAfter != event.NoStage && reached > r.faults.CrashAfter { // it was skipped
 			n.crashFor(r)
 			return
 		}
 		r.record(p, e, reached)
 	}
 	if p != nil {
-		n.Replica(p).trackSegments(e)
+		n.Replica(p).follow(e)
 	}
-	n.cluster.emit(n, p, e)
+	n.cluster.publish(n, p, e, nil)
 	if step, ok := e.(trace.SwapStep); ok && step.Step == n.crashAfterSwapStep {
 		n.crashErr = n.Crash(0)
 	}
-	if reached != NoStage && reached != Answer && reached == r.faults.CrashAfter {
+	if reached != event.NoStage && reached != event.Answer && reached == r.faults.CrashAfter {
 		n.crashFor(r)
 	}
 }
@@ -168,6 +169,5 @@ func (n *Node) crashFor(r *Request) {
 		r.faults.BeforeCrash(n.disk)
 	}
 	r.Crashed = true
-	r.Unsynced, r.Kept = n.Unsynced(r.faults.Keep)
 	r.err = errors.Join(r.err, n.Crash(r.faults.Keep))
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/vfs"
 )
 
@@ -21,22 +22,12 @@ func (n *Node) reader() vfs.FS {
 	return vfs.FromHackpad(n.disk, vfs.Options{})
 }
 
-// listSegments reads the segments of all partitions at a moment when they are all durable.
+// listSegments reads the directories of all partitions.
 func (n *Node) listSegments() (err error) {
-	for _, r := range n.Replicas() {
+	for _, r := range n.replicas {
 		err = errors.Join(err, r.listSegments())
 	}
 	return err
-}
-
-// Unsynced returns the bytes of the node's logs that are only in the page cache, and how many of
-// them Crash(keep) would keep.
-func (n *Node) Unsynced(keep int64) (unsynced, kept int64) {
-	for _, r := range n.Replicas() {
-		unsynced += r.Active().Unsynced()
-		kept += min(keep, r.Active().Unsynced())
-	}
-	return unsynced, kept
 }
 
 // Crash cuts the power. Of the unsynced changes, only the first keep bytes of each partition's
@@ -57,14 +48,14 @@ func (n *Node) Crash(keep int64) error {
 	n.halt()
 	n.mount(n.disk.Crash(choice))
 	err := n.listSegments()
-	n.cluster.emitExtra(n, nil, PowerCut{})
+	n.cluster.emit(n, nil, event.PowerCut{Keep: keep})
 	return err
 }
 
 // survivors chooses the first keep unsynced bytes of each active segment.
 func (n *Node) survivors(keep int64) (choice crashfs.Choice) {
 	left := map[string]int64{}
-	for _, r := range n.Replicas() {
+	for _, r := range n.replicas {
 		left[r.path(r.Active().Name())] = keep
 	}
 	for _, change := range n.disk.Pending() {

@@ -7,6 +7,7 @@ import (
 	"path"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/isolation"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
@@ -15,23 +16,18 @@ import (
 	"kaenlog/engine/segment"
 )
 
-// SwapSteps lists the steps of replacing segments by their cleaned copy: see trace.SwapStep.
-const SwapSteps = "cleaned|swap|deleted|done"
-
 // Replica is one node's copy of one partition: its files, and the broker's log while that is up.
 type Replica struct {
 	*Node
 	Partition *meta.Partition
 
-	segments []Segment // empty until the broker has created the directory
-	logBytes int64
-	stored   *Offsets // cached while the broker is down
-	listings int      // how often segments was read from the directory
-	stale    bool     // segments is out of date until run returns
+	exists     bool           // it has a segment
+	stored     *event.Offsets // cached while the broker is down
+	mustList   bool           // the broker has removed or replaced segments
+	swapped    []int64        // the bases of the latter, ascending
+	midSwap    bool           // a segment swap has begun, and not ended
+	unreported unreported
 }
-
-// Offsets are the bounds of a log.
-type Offsets struct{ Start, End, HighWatermark int64 }
 
 // Leads reports whether the metadata names this replica as the leader.
 func (r *Replica) Leads() bool { return r.Partition.Leader == r.ID }
@@ -57,24 +53,24 @@ func (r *Replica) dir() string { return cmp.Or(r.cluster.cfg.Demo.Dir, r.Partiti
 func (r *Replica) path(name string) string { return path.Join(r.dir(), name) }
 
 // Offsets returns the broker's offsets or, while it is down, those that it would start with.
-func (r *Replica) Offsets() (Offsets, error) {
+func (r *Replica) Offsets() (event.Offsets, error) {
 	if log := r.Log(); log != nil {
-		return Offsets{log.Start(), log.LogEnd(), log.HighWatermark()}, nil
+		return offsetsOf(log), nil
 	}
-	if len(r.segments) == 0 {
-		return Offsets{}, nil
+	if !r.exists {
+		return event.Offsets{}, nil
 	}
 	if r.stored == nil {
 		log, err := r.openReadOnly()
 		if err != nil {
-			return Offsets{}, err
+			return event.Offsets{}, err
 		}
 		defer log.Close()
-		o := Offsets{log.Start(), log.LogEnd(), log.HighWatermark()}
+		o := offsetsOf(log)
 		if len(r.cluster.nodes) > 1 {
 			saved, err := replica.ReadCheckpoints(r.reader(), ".")
 			if err != nil {
-				return Offsets{}, err
+				return event.Offsets{}, err
 			}
 			o.Start, o.End, o.HighWatermark = saved.Restore(r.Partition.Name(), o.Start, o.End)
 		}
@@ -139,11 +135,9 @@ func (r *Replica) Lookup(offset int64) (segment.Lookup, error) {
 	if !r.Up() {
 		return segment.Lookup{}, ErrDown
 	}
-	r.cluster.work += r.logBytes // the most that it can read, also if it fails
+	r.cluster.work += r.Log().Size() // the most that it can read, also if it fails
 	found, err := r.Log().Lookup(offset)
-	if err == nil {
-		r.cluster.emitExtra(r.Node, r.Partition, LookedUp{offset, found})
-	}
+	r.emit(event.LookedUp{Offset: offset, Lookup: found, Failure: event.FailureOf(err)})
 	return found, err
 }
 
@@ -156,20 +150,53 @@ func (r *Replica) Sync() error { return r.run((*broker.Partition).Sync) }
 func (r *Replica) Roll() error { return r.run((*broker.Partition).Roll) }
 
 // Retain runs one retention pass: see broker.Partition.Retain.
-func (r *Replica) Retain() error { return r.run((*broker.Partition).Retain) }
+func (r *Replica) Retain() error {
+	var deleted bool
+	err := r.run(func(p *broker.Partition) error {
+		err := p.Retain()
+		deleted = r.mustList
+		return err
+	})
+	if err == nil {
+		r.emit(event.Retained{Deleted: deleted})
+	}
+	return err
+}
 
-// Compact runs one cleaner pass: see broker.Partition.Compact. If crashAfter is one of SwapSteps,
-// the power fails after that step of the first swap, and the node is down.
-func (r *Replica) Compact(crashAfter string) (report partition.CompactionReport, err error) {
-	err = r.run(func(p *broker.Partition) (err error) {
+// Recover ends the start of a running broker's log. It truncates a damaged tail if asked to.
+func (r *Replica) Recover(truncate bool) error {
+	log := r.Log()
+	e := event.Recovered{Damaged: log.TornBytes()}
+	if e.Damaged > 0 {
+		e.Pos = r.Active().Size - e.Damaged
+	}
+	if e.Damaged > 0 && truncate {
+		report, err := log.TruncateTail()
+		if err != nil {
+			return err
+		}
+		e.Truncated, e.Defect = true, event.DefectOf(report.Reason)
+	}
+	r.cluster.publish(r.Node, r.Partition, e, nil) // as a follower, it may go on to truncate more
+	return nil
+}
+
+// Compact runs one cleaner pass: see broker.Partition.Compact. If crashAfter is one of
+// event.SwapSteps, the power fails after that step of the first swap, and the node is down.
+func (r *Replica) Compact(crashAfter string) error {
+	var report partition.CompactionReport
+	err := r.run(func(p *broker.Partition) (err error) {
 		r.crashAfterSwapStep, r.crashErr = crashAfter, nil
-		r.cluster.work += 3 * r.logBytes // the offset map, the rewrite, and the copy
+		r.cluster.work += 3 * r.Log().Size() // the offset map, the rewrite, and the copy
 		report, err = p.Compact()
 		r.crashAfterSwapStep = ""
 		r.cluster.spendCompaction(report)
 		return errors.Join(err, r.crashErr)
 	})
-	return report, err
+	if err == nil {
+		r.emit(event.Compacted{CompactionReport: report})
+	}
+	return err
 }
 
 // run runs an operation of the broker that may remove or replace segments.
@@ -178,8 +205,12 @@ func (r *Replica) run(operation func(*broker.Partition) error) error {
 		return ErrDown
 	}
 	err := operation(r.hosted())
-	if r.stale {
+	if r.mustList {
 		err = errors.Join(err, r.relist())
 	}
 	return err
+}
+
+func offsetsOf(log *partition.Partition) event.Offsets {
+	return event.Offsets{Start: log.Start(), End: log.LogEnd(), HighWatermark: log.HighWatermark()}
 }

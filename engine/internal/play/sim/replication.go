@@ -4,46 +4,80 @@ import (
 	"errors"
 	"math"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/segment"
 )
 
 // ErrIsLeader is the error of asking a leader to fetch.
 var ErrIsLeader = errors.New("the broker is the leader")
 
-// FetchOnce has a follower fetch from the leader, if each can reach the other. The event Fetched
-// tells the outcome; it is nil if there was no fetch.
+// FetchOnce has a follower fetch from the leader, if each can reach the other. The fetch is
+// reported even if it finds nothing new.
 //
 // Errors: ErrIsLeader; otherwise only failures of the simulation.
-func (c *Cluster) FetchOnce(follower *Replica) (*Fetched, error) {
-	p, leader := follower.Partition, c.LeaderOf(follower.Partition)
-	if follower == leader {
-		return nil, ErrIsLeader
+func (c *Cluster) FetchOnce(follower *Replica) error {
+	if follower.Leads() {
+		return ErrIsLeader
 	}
+	_, _, err := c.fetch(follower, true)
+	return err
+}
+
+// fetch also reports whether either side has learned something.
+func (c *Cluster) fetch(follower *Replica, asked bool) (e event.Replicated, changed bool, _ error) {
+	p, leader := follower.Partition, c.LeaderOf(follower.Partition)
 	if !follower.Reachable() || !leader.Reachable() {
-		return nil, nil
+		return e, false, nil
 	}
 	hosted := follower.hosted()
-	before, _ := follower.Offsets() // cannot fail while it is up
-	lastEpoch := hosted.Epochs().Latest()
-	e := &Fetched{Partition: p, Request: hosted.NextFetch()}
-	sent := c.request(follower.actor(), leader.actor(), p, Delivered, e)
-	e.Response, e.Changed = leader.hosted().ServeFollower(e.Request)
-	e.Batches = len(c.split(e.Response.Records))
+	before, lastEpoch := offsetsOf(hosted.Log), hosted.Epochs().Latest()
+	e.Request = hosted.NextFetch()
+	sent := c.Request(follower.actor(), leader.actor(), p, event.Delivered, e.ReplicaFetch)
+	res, changed := leader.hosted().ServeFollower(e.Request)
+	batches := c.split(res.Records)
+	e.ReplicaFetch = event.ReplicaFetch{Request: e.Request, Err: kerr.CodeOf(res.Err),
+		Leader:  event.Offsets{Start: res.Start, End: res.End, HighWatermark: res.HighWatermark},
+		Batches: len(batches), Diverges: res.Diverges, Epoch: res.Epoch, EpochEnd: res.EpochEnd}
 	c.work += fetchWork
 	c.operations += replicaFetchOperations
-	c.respond(sent, p, Delivered)
+	sent.Respond(event.Delivered, e.ReplicaFetch)
 	err := follower.run(func(hosted *broker.Partition) error {
-		e.Err = hosted.Apply(e.Response)
+		if err := hosted.Apply(res); err != nil {
+			e.Stuck, e.Cause = err.Error(), stuckCause(err, res)
+		}
 		return nil
 	})
-	e.Offsets, _ = follower.Offsets()
-	e.Response.Records = nil
-	e.Changed = e.Changed || e.Offsets != before || hosted.Epochs().Latest() != lastEpoch
-	c.emit(follower.Node, p, e)
-	e.Changed = c.commitISR(leader) || e.Changed
-	return e, errors.Join(err, c.Settle())
+	for _, b := range batches {
+		if b.HasProducerID() {
+			follower.markChanged(b.ProducerID())
+		}
+	}
+	if e.Offsets = offsetsOf(hosted.Log); e.Offsets != before {
+		follower.markChanged()
+	}
+	isr := p.ISR
+	leader.hosted().CommitISR()
+	changed = changed || e.Offsets != before || hosted.Epochs().Latest() != lastEpoch || p.ISR != isr
+	e.Idle = !asked && !changed && e.Stuck == ""
+	follower.emit(e)
+	c.reportISR(p, isr)
+	return e, changed, errors.Join(err, c.Settle())
+}
+
+func stuckCause(err error, res replica.Response) event.StuckCause {
+	switch {
+	case errors.Is(err, segment.ErrOffsetOrder):
+		return event.Overlap
+	case errors.Is(err, segment.ErrTornTail):
+		return event.TornTail
+	case err == res.Err:
+		return event.LeaderRefused
+	}
+	return event.OtherCause
 }
 
 // Replicate has all followers of these partitions, or else of all, fetch until nothing changes.
@@ -68,24 +102,22 @@ func (c *Cluster) replicate(p *meta.Partition) error {
 	// A flipped leader epoch, which no CRC covers, can make a follower reject what it has just copied,
 	// over and over.
 	var copied, stuck replica.Set
-	for changed := true; changed && !c.exhausted(); {
+	for changed := true; changed && !c.Exhausted(); {
 		changed = false
 		for _, n := range c.nodes {
 			if n.ID == p.Leader || stuck.Has(n.ID) {
 				continue
 			}
-			e, err := c.FetchOnce(n.Replica(p))
+			e, learned, err := c.fetch(n.Replica(p), false)
 			switch {
 			case err != nil:
 				return err
-			case e == nil:
-				continue
-			case e.Err != nil, e.Response.Diverges && copied.Has(n.ID):
+			case e.Stuck != "", e.Diverges && copied.Has(n.ID):
 				stuck |= replica.Of(n.ID)
 			case e.Batches > 0:
 				copied |= replica.Of(n.ID)
 			}
-			changed = changed || e.Changed
+			changed = changed || learned
 		}
 	}
 	return nil
@@ -98,17 +130,18 @@ func (c *Cluster) shrinkISRs() (nextMs int64, shrunk bool) {
 	for _, p := range c.metadata.Partitions() {
 		if leader := c.LeaderOf(p); leader.Up() {
 			nextMs = min(nextMs, leader.hosted().CheckLag())
-			shrunk = c.commitISR(leader) || shrunk
+			isr := p.ISR
+			leader.hosted().CommitISR()
+			shrunk = c.reportISR(p, isr) || shrunk
 		}
 	}
 	return nextMs, shrunk
 }
 
-// commitISR accepts a leader's proposal, and reports whether there was one.
-func (c *Cluster) commitISR(leader *Replica) bool {
-	p, before := leader.Partition, leader.Partition.ISR
-	if leader.hosted().CommitISR(); p.ISR != before {
-		c.emit(nil, p, ISRChanged{before, p.ISR})
+// reportISR reports whether a partition's ISR has changed, also to the observer.
+func (c *Cluster) reportISR(p *meta.Partition, before replica.Set) bool {
+	if p.ISR != before {
+		c.Emit(p, event.ISRChanged{From: before, To: p.ISR})
 	}
 	return p.ISR != before
 }

@@ -2,28 +2,11 @@ package sim
 
 import (
 	"kaenlog/engine/crashfs"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
-	"kaenlog/engine/producer"
 	"kaenlog/engine/trace"
 	"kaenlog/engine/wire"
 )
-
-// Stage is a step of the produce path.
-type Stage int
-
-// The stages, in the order in which a request passes them.
-const (
-	NoStage   Stage = iota
-	Receive         // the frame was read
-	Assign          // offsets were assigned
-	PageCache       // the batch was written
-	Sync            // fsync returned
-	Publish         // the high watermark advanced
-	Answer          // the client has the response
-)
-
-// StageNames lists the names of Receive to Answer.
-const StageNames = "receive|assign|page-cache|sync|publish|answer"
 
 // Faults is what goes wrong with one request.
 type Faults struct {
@@ -32,22 +15,12 @@ type Faults struct {
 
 	// CrashAfter cuts the power when the first batch has passed a stage. If the request skips it, as
 	// a duplicate skips the write, the power fails before the next stage that it reaches.
-	CrashAfter Stage
+	CrashAfter event.Stage
 	Keep       int64 // for that crash: see Node.Crash
 
 	// BeforeCrash, if set, sees the disk at that moment, with its unsynced changes.
 	BeforeCrash func(*crashfs.FS)
 }
-
-// State is how far a request has come.
-type State int
-
-// The states of a request.
-const (
-	Lost    State = iota // it reached no broker, or the broker went down without a result
-	Pending              // the broker waits for replicas, or for records
-	Done                 // the broker has a result, whether or not the client learns it
-)
 
 // Request is one Produce request, as both sides see it.
 type Request struct {
@@ -59,42 +32,44 @@ type Request struct {
 	Frame         []byte // what the client sent; nil once the request waits
 	FrameSize     int
 	Response      []byte // the frame that it received, or nil
-	State         State
-	Delayed       bool // it is still in the network, and Lost so far
+	State         event.State
+	Crashed       bool // Faults.CrashAfter has taken effect
 
-	// If Faults.CrashAfter took effect: the results of Node.Unsynced at that moment.
-	Crashed        bool
-	Unsynced, Kept int64
-
-	faults   Faults
-	sent     *Message
-	deadline *deadline
-	waits    bool  // the broker has kept it waiting
-	err      error // a failure of the simulation
+	faults  Faults
+	sent    Sent
+	timeout *Timer // nil if the client waits for no response
+	waits   bool   // the broker has kept it waiting
+	err     error  // a failure of the simulation
 }
 
 // Batch is the part of a Request for one partition.
 type Batch struct {
 	*Request
 	Outgoing
+	event.Progress
+	Result wire.PartitionResponse // once Done; BaseOffset is -1 before
+}
 
-	Reached Stage                  // the last stage that it passed
-	Result  wire.PartitionResponse // once Done; BaseOffset is -1 before
-
-	Judged   trace.Judged   // zero for a batch without a producer id
-	Assigned trace.Assigned // zero before Assign
-	Written  trace.Written  // zero if nothing was written
-	Evicted  string         // the sequences that it pushed out of the window, or ""
+// Body returns the request as it is now.
+func (r *Request) Body() event.Produce {
+	body := event.Produce{From: r.From, Broker: r.Node.Name, CorrelationID: r.CorrelationID,
+		Acks: r.Acks, FrameSize: r.FrameSize, State: r.State, Late: r.IsLate(),
+		Delayed: r.sent.Fate == event.Delayed, Responded: r.Response != nil, Crashed: r.Crashed}
+	for _, b := range r.Batches {
+		body.Batches = append(body.Batches, event.ProducedBatch{ID: b.ID, Progress: b.Progress,
+			Err: b.Result.Code, BaseOffset: b.Result.BaseOffset})
+	}
+	return body
 }
 
 // end takes a request from its node. Settle reports it if it has waited.
-func (r *Request) end(state State) {
+func (r *Request) end(state event.State) {
 	r.State = state
 	delete(r.Node.produces, r)
 	if c := r.Node.cluster; r.waits {
 		c.endedProduces = append(c.endedProduces, r)
 		if t := r.transactor(); t != nil {
-			t.inFlight--
+			t.InFlight--
 		}
 	}
 }
@@ -102,52 +77,39 @@ func (r *Request) end(state State) {
 // IsLate reports whether the request was delayed, so that its client waits for no response.
 func (r *Request) IsLate() bool { return r.faults.Delay }
 
-// transactor returns the Transactor that waits for the response, or nil.
-func (r *Request) transactor() *Transactor {
+// transactor returns the transactional producer that waits for the response, or nil.
+func (r *Request) transactor() *Transactional {
 	if len(r.Batches) == 0 || r.IsLate() {
 		return nil
 	}
-	return r.Batches[0].Transactor
-}
-
-// Verdict returns what the broker did with the batch: the name of a producer.Kind, or NONE if it
-// did not get that far.
-func (b *Batch) Verdict() string {
-	appended := producer.Append.String()
-	switch {
-	case b.Written.Size > 0:
-		return appended
-	case b.Judged.Verdict == "" || b.Judged.Verdict == appended:
-		return "NONE"
-	}
-	return b.Judged.Verdict
+	return r.Batches[0].Txn
 }
 
 // stageEndedBy returns the stage whose end an event of a partition marks, or NoStage.
-func (r *Request) stageEndedBy(p *meta.Partition, e trace.Event) Stage {
+func (r *Request) stageEndedBy(p *meta.Partition, e trace.Event) event.Stage {
 	switch e.(type) {
 	case trace.FrameRead:
-		return Receive
+		return event.Receive
 	case trace.Assigned:
-		return Assign
+		return event.Assign
 	case trace.Written:
-		return PageCache
+		return event.PageCache
 	case trace.Synced:
 		for _, b := range r.Batches {
-			if b.Partition == p && b.Reached != Assign { // before the write, it is the sync of a roll
-				return Sync
+			if b.Partition == p && b.Reached != event.Assign { // before the write, it is the sync of a roll
+				return event.Sync
 			}
 		}
 	case trace.Published:
-		return Publish
+		return event.Publish
 	case trace.Answered, trace.NoAnswer:
-		return Answer
+		return event.Answer
 	}
-	return NoStage
+	return event.NoStage
 }
 
 // record notes an event for the batch of partition p or, if that is nil, for all batches.
-func (r *Request) record(p *meta.Partition, e trace.Event, reached Stage) {
+func (r *Request) record(p *meta.Partition, e trace.Event, reached event.Stage) {
 	for _, b := range r.Batches {
 		if p != nil && p != b.Partition {
 			continue

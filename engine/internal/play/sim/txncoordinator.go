@@ -3,8 +3,10 @@ package sim
 import (
 	"slices"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/broker"
+	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/server/txn"
@@ -13,16 +15,13 @@ import (
 
 // This file has the Coordinator's part in transactions: its messages to and from the leaders.
 
-// TransactionsDir is the partition that holds the states of the transactional ids.
-const TransactionsDir = broker.TransactionsTopic + "-0"
-
-// HasTransactions reports whether a Transactor has started.
+// HasTransactions reports whether a transactional producer has started.
 func (c *Cluster) HasTransactions() bool {
 	return c.coordinator != nil && c.coordinator.txns != nil
 }
 
-// startTransactions prepares the coordinator and the brokers for the first Transactor.
-func (c *Cluster) startTransactions() error {
+// StartTransactions prepares the coordinator and the brokers for the first transactional id.
+func (c *Cluster) StartTransactions() error {
 	coordinator, err := c.StartCoordinator()
 	if err != nil || c.HasTransactions() {
 		return err
@@ -41,7 +40,7 @@ func (c *Coordinator) openTransactions() (err error) {
 	c.attempts = map[txn.Marker]*attempt{}
 	c.txns, err = c.core.OpenTransactions(broker.ScenarioTxns{
 		Version:       cluster.metadata.Settings.Txns.Protocol(),
-		Observe:       func(e txn.Event) { cluster.emit(nil, nil, TxnEvent{e}) },
+		Observe:       func(e txn.Event) { cluster.Emit(nil, event.TxnChanged{Event: e}) },
 		NewProducerID: func() (int64, error) { return cluster.metadata.ProducerIDs.Next(cluster.nowMs) }})
 	return err
 }
@@ -58,23 +57,18 @@ func (c *Coordinator) Transactions() []txn.Description {
 		return nil
 	}
 	all, err := c.txns.List()
-	c.fail(err)
+	c.Fail(err)
 	return all
 }
 
-// StoredTransaction is a record of TransactionsDir.
-type StoredTransaction struct {
-	LogOffset int64
-	txn.Description
-}
-
 // TransactionRecords returns the records of TransactionsDir, oldest first.
-func (c *Coordinator) TransactionRecords() (all []StoredTransaction, _ error) {
-	c.spendOnLog()
+func (c *Coordinator) TransactionRecords() (all []event.StoredTransaction, _ error) {
+	c.SpendOnLog()
 	records, err := c.txns.Records()
 	for _, r := range records {
 		if t, ok := kafkafmt.ParseTransaction(r.Key, r.Value); ok {
-			all = append(all, StoredTransaction{r.LogOffset, txn.DescriptionOf(t)})
+			all = append(all, event.StoredTransaction{LogOffset: r.LogOffset,
+				Description: txn.DescriptionOf(t)})
 		}
 	}
 	return all, err
@@ -88,31 +82,24 @@ func (c *Cluster) PartitionOf(p txn.Partition) *meta.Partition {
 	return nil
 }
 
-func namesOf(partitions []*meta.Partition) (names []txn.Partition) {
-	for _, p := range partitions {
-		names = append(names, nameOf(p))
-	}
-	return names
-}
-
 // check carries the question of a broker that is handling a Produce request.
 func (n *Node) check(asker *broker.Broker, req txn.Check) []error {
 	if n.broker != asker { // see process
 		return slices.Repeat([]error{ErrDown}, len(req.Partitions))
 	}
 	cluster := n.cluster
-	body := &CheckTxn{TxnHeader: TxnHeader{ID: req.ID, Producer: req.Producer, name: "check-txn"},
+	body := event.TxnMessage{API: event.CheckTxn, ID: req.ID, Producer: req.Producer,
 		Adds: req.Version == txn.V2}
 	for _, p := range req.Partitions {
-		body.Partitions = append(body.Partitions, cluster.PartitionOf(p))
+		body.Partitions = append(body.Partitions, cluster.PartitionOf(p).Name())
 	}
-	cluster.operations += writeOperations
-	sent := cluster.request(n.actor(), Actor{Role: CoordinatorRole}, nil, Delivered, body)
+	cluster.operations += WriteOperations
+	sent := cluster.Request(n.actor(), CoordinatorActor, nil, event.Delivered, body)
 	outcomes := cluster.coordinator.txns.Check(req)
 	if i := slices.IndexFunc(outcomes, func(err error) bool { return err != nil }); i >= 0 {
-		body.Err = outcomes[i]
+		body.Err = kerr.CodeOf(outcomes[i])
 	}
-	cluster.respond(sent, nil, Delivered)
+	sent.Respond(event.Delivered, body)
 	return outcomes
 }
 
@@ -138,23 +125,20 @@ func (a *attempt) isDue(leader *Replica) bool {
 // sendMarker sends a marker, unless it is on its way or bound to fail again.
 func (c *Coordinator) sendMarker(m txn.Marker) {
 	cluster, p := c.cluster, c.cluster.PartitionOf(m.Partition)
-	if cluster.operations += memberOperations; p != nil && !c.attempts[m].isDue(cluster.LeaderOf(p)) {
+	if cluster.operations += MemberOperations; p != nil && !c.attempts[m].isDue(cluster.LeaderOf(p)) {
 		return
 	}
-	cluster.operations += writeOperations
-	body := &WriteMarker{TxnHeader: TxnHeader{ID: m.ID, Producer: m.Producer,
-		Retry: c.attempts[m] != nil, name: "write-marker"}, Commit: m.Commit, Partition: p, Offset: -1}
+	cluster.operations += WriteOperations
 	if p == nil {
-		body.Offset, body.Err = c.core.WriteMarker(m)
-		c.fail(body.Err)
-		cluster.emit(nil, nil, OffsetsMarked{body})
-		c.markerWritten(m)
+		c.markOffsets(m)
 		return
 	}
+	body := event.TxnMessage{API: event.WriteMarker, ID: m.ID, Producer: m.Producer,
+		Retry: c.attempts[m] != nil, Commit: m.Commit, Partitions: []string{p.Name()}, Offset: -1}
 	leader := cluster.LeaderOf(p)
 	a := &attempt{broker: leader.broker, leaderEpoch: p.Epoch, isr: p.ISR, waits: leader.Up()}
 	c.attempts[m] = a
-	sent := cluster.request(Actor{Role: CoordinatorRole}, leader.actor(), p,
+	sent := cluster.Request(CoordinatorActor, leader.actor(), p,
 		fateAt(leader.Node, false), body)
 	if !leader.Up() {
 		return
@@ -165,11 +149,11 @@ func (c *Coordinator) sendMarker(m txn.Marker) {
 			return
 		}
 		a.waits, a.timedOut = false, kerr.CodeOf(err) == kerr.RequestTimedOut
-		body.Offset, body.Err = max(offset, body.Offset), err
+		body.Offset, body.Err = max(offset, body.Offset), kerr.CodeOf(err)
 		body.LastStable = leader.Log().LastStableOffset()
 		if c.attempts[m] != a { // the coordinator has restarted, or has turned to a new leader
-			cluster.respond(sent, p, Unreachable)
-		} else if cluster.respond(sent, p, Delivered); err == nil {
+			sent.Respond(event.Unreachable, body)
+		} else if sent.Respond(event.Delivered, body); err == nil {
 			c.markerWritten(m)
 		}
 	})
@@ -178,18 +162,19 @@ func (c *Coordinator) sendMarker(m txn.Marker) {
 		cluster.txnWrites++
 	}
 	if body.Waited = a.waits; a.waits {
-		cluster.emitExtra(leader.Node, p, Parked{sent})
+		sent.Body = body
+		sent.park()
 	}
 }
 
 func (c *Coordinator) markerWritten(m txn.Marker) {
 	if delete(c.attempts, m); !c.interrupted {
-		c.fail(c.txns.MarkerWritten(m))
+		c.Fail(c.txns.MarkerWritten(m))
 	}
 }
 
-// unmarked returns the brokers' partitions that lack the marker of a transaction that is decided.
-func (c *Coordinator) unmarked(id string) (partitions []*meta.Partition) {
+// Unmarked returns the brokers' partitions that lack the marker of a transaction that is decided.
+func (c *Coordinator) Unmarked(id string) (partitions []*meta.Partition) {
 	for _, m := range c.txns.Markers() {
 		if p := c.cluster.PartitionOf(m.Partition); m.ID == id && p != nil {
 			partitions = append(partitions, p)
@@ -198,38 +183,36 @@ func (c *Coordinator) unmarked(id string) (partitions []*meta.Partition) {
 	return partitions
 }
 
-// crashDuring restarts the coordinator while it ends a transaction.
-func (c *Coordinator) crashDuring(id string, at CrashPoint) {
+// CrashDuring restarts the coordinator while it ends a transaction: before its first marker, or
+// after it.
+func (c *Coordinator) CrashDuring(id string, afterMarker bool) {
 	markers := c.txns.Markers()
 	i := slices.IndexFunc(markers, func(m txn.Marker) bool { return m.ID == id })
-	if at == AfterMarker && i >= 0 {
+	if afterMarker && i >= 0 {
 		c.interrupted = true
 		c.sendMarker(markers[i])
 		c.interrupted = false
 	}
-	c.fail(c.Restart())
+	c.Fail(c.Restart())
 }
 
 // takeTurn lets the producers hear their responses, sends the markers that are due, and continues
 // the calls that can. It reports whether there was a message, which may have woken a request.
 func (c *Coordinator) takeTurn() (acted bool) {
-	if c == nil || c.txns == nil || c.err != nil || c.cluster.exhausted() {
+	if c == nil || c.txns == nil || c.err != nil || c.cluster.Exhausted() {
 		return false
 	}
 	cluster, before := c.cluster, c.cluster.messages
 	for _, b := range c.answered {
-		b.Transactor.hear(b)
+		b.Txn.Answered(b)
 	}
 	c.answered = nil
 	for _, m := range c.txns.Markers() {
 		c.sendMarker(m)
 	}
-	for _, call := range c.calls {
-		if cluster.operations += memberOperations; call.Transactor.canProceed() {
-			call.Transactor.proceed()
-			cluster.txnWrites++
-			return true // the markers go first again
-		}
+	if cluster.Clients.Resume() {
+		cluster.txnWrites++
+		return true // the markers go first again
 	}
 	return cluster.messages != before
 }
@@ -241,4 +224,38 @@ func (c *Coordinator) expireTransactions() (err error) {
 		err = c.cluster.Settle()
 	}
 	return err
+}
+
+// Txns returns the running transaction coordinator, for a client's requests.
+func (c *Coordinator) Txns() *broker.TxnCoordinator { return c.txns }
+
+// pendingOffset is where an open transaction has stored an offset.
+type pendingOffset struct {
+	group     string
+	partition *meta.Partition
+}
+
+// CommitOffsets passes on a TxnOffsetCommit, and returns the offset of its first record.
+func (c *Coordinator) CommitOffsets(t *Transactional, by txn.Producer, req *group.Commit) int64 {
+	id := t.TransactionalID
+	c.addGroup(req.Group)
+	for _, o := range req.Offsets {
+		c.pending[id] = append(c.pending[id],
+			pendingOffset{req.Group, c.cluster.PartitionOf(o.Partition)})
+	}
+	return c.txns.CommitOffsets(id, by, t.Version, req)
+}
+
+// markOffsets writes a marker into the coordinator's own log.
+func (c *Coordinator) markOffsets(m txn.Marker) {
+	offset, err := c.core.WriteMarker(m)
+	c.Fail(err)
+	e := event.OffsetsMarked{ID: m.ID, Commit: m.Commit, Offset: offset}
+	for _, at := range c.pending[m.ID] {
+		e.Committed = append(e.Committed, event.GroupOffset{Group: at.group,
+			Partition: at.partition.Name(), Offset: c.Committed(at.group, at.partition).Offset})
+	}
+	delete(c.pending, m.ID)
+	c.cluster.Emit(nil, e)
+	c.markerWritten(m)
 }

@@ -20,9 +20,9 @@ const (
 
 	replicaFetchOperations = 50 // a follower's request, the response and their events
 
-	heartbeatOperations = 8    // a member's heartbeat
-	memberOperations    = 20   // a member in an event
-	writeOperations     = 200  // a member's request that the coordinator may have to store
+	HeartbeatOperations = 8    // a member's heartbeat
+	MemberOperations    = 20   // a member in an event
+	WriteOperations     = 200  // a member's request that the coordinator may have to store
 	restartOperations   = 2000 // a restart of the coordinator
 )
 
@@ -65,8 +65,8 @@ func (c *Cluster) spendCompaction(r partition.CompactionReport) {
 // Abandon ends the work in progress early, for a caller that has exceeded a limit of its own.
 func (c *Cluster) Abandon() { c.abandoned = true }
 
-// exhausted reports whether the cluster is abandoned, or has exceeded a limit of its Config.
-func (c *Cluster) exhausted() bool {
+// Exhausted reports whether the cluster is abandoned, or has exceeded a limit of its Config.
+func (c *Cluster) Exhausted() bool {
 	return c.abandoned || c.cfg.MaxWork > 0 && c.work > c.cfg.MaxWork ||
 		c.cfg.MaxOperations > 0 && c.Operations() > c.cfg.MaxOperations
 }

@@ -1,10 +1,12 @@
-package sim
+package sim_test
 
 import (
 	"errors"
 	"testing"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/partition"
 )
@@ -12,16 +14,16 @@ import (
 func TestACompactionCountsEverySegmentEvenIfThePowerFails(t *testing.T) {
 	const segments = 50
 	for _, crashAfter := range []string{"", "cleaned"} {
-		c := started(t, Config{Settings: meta.Settings{SegmentBytes: 100}})
-		client := c.NewClient("p", false)
+		c := started(t, sim.Config{Settings: meta.Settings{SegmentBytes: 100}})
+		producer := newProducer(c, false)
 		for range segments + 1 {
-			send(t, client, partition.AcksLeader, Faults{})
+			send(t, c, producer, partition.AcksLeader, sim.Faults{})
 		}
 		before := c.Operations()
-		if _, err := c.Leader().Compact(crashAfter); err != nil {
+		if err := c.Leader().Compact(crashAfter); err != nil {
 			t.Fatal(err)
 		}
-		if calls := (c.Operations() - before) / fileOperations / segments; calls < 40 || calls > 90 {
+		if calls := (c.Operations() - before) / sim.FileOperations / segments; calls < 40 || calls > 90 {
 			t.Errorf("crash after %q: %d calls for each segment, want about 70", crashAfter, calls)
 		}
 	}
@@ -29,20 +31,21 @@ func TestACompactionCountsEverySegmentEvenIfThePowerFails(t *testing.T) {
 
 func TestRecordsCountWhenTheyAreSentAndSkipped(t *testing.T) {
 	const count = 10_000
-	c := started(t, Config{})
-	client, p := c.NewClient("p", true), c.Leader().Partition
-	b, errBatch := client.NextBatch(p, make([]batch.NewRecord, count))
-	_, errSend := client.Send(b, partition.AcksLeader, Faults{})
+	c := started(t, sim.Config{})
+	producer, p := newProducer(c, true), c.Leader().Partition
+	b, errBatch := producer.NextBatch(p, make([]batch.NewRecord, count))
+	_, errSend := producer.SendBatch(producer.Adopt(b), partition.AcksLeader, sim.Faults{})
 	if err := errors.Join(errBatch, errSend); err != nil {
 		t.Fatal(err)
 	}
-	fetchLast := func() { c.Fetch(&Fetch{Partition: p, Offset: count - 1, MaxBytes: 1}) }
+	resend := func() { producer.SendBatch(producer.Adopt(b), partition.AcksLeader, sim.Faults{}) }
+	fetchLast := func() { c.Fetch(p, event.Fetch{Offset: count - 1, MaxBytes: 1}) }
 	for _, tc := range []struct {
 		name string
 		run  func()
 		want int64
 	}{
-		{"a duplicate", func() { client.Send(b, partition.AcksLeader, Faults{}) }, count},
+		{"a duplicate", resend, count},
 		{"a fetch of the last record", fetchLast, count},
 		{"an observer", func() { c.Unmetered(fetchLast) }, 0},
 	} {
@@ -56,14 +59,13 @@ func TestRecordsCountWhenTheyAreSentAndSkipped(t *testing.T) {
 
 func TestFetchesThatEndTogetherStopReadingAtTheLimit(t *testing.T) {
 	const size, limit = 300_000, 1_000_000
-	c := started(t, Config{MaxOperations: limit})
-	client, p := c.NewClient("p", false), c.Leader().Partition
-	b, errBatch := client.NextBatch(p, []batch.NewRecord{{Value: make([]byte, size)}})
-	_, errSend := client.Send(b, partition.AcksLeader, Faults{})
-	fetches := make([]Fetch, 100)
+	c := started(t, sim.Config{MaxOperations: limit})
+	producer, p := newProducer(c, false), c.Leader().Partition
+	b, errBatch := producer.NextBatch(p, []batch.NewRecord{{Value: make([]byte, size)}})
+	_, errSend := producer.SendBatch(producer.Adopt(b), partition.AcksLeader, sim.Faults{})
+	fetches := make([]*sim.Fetch, 100)
 	for i := range fetches {
-		fetches[i] = Fetch{Partition: p, MinBytes: 2 * size, MaxBytes: 2 * size, MaxWaitMs: 1}
-		c.Fetch(&fetches[i])
+		fetches[i] = c.Fetch(p, event.Fetch{MinBytes: 2 * size, MaxBytes: 2 * size, MaxWaitMs: 1})
 	}
 	if err := errors.Join(errBatch, errSend, c.Wait(1)); err != nil {
 		t.Fatal(err)
@@ -72,7 +74,7 @@ func TestFetchesThatEndTogetherStopReadingAtTheLimit(t *testing.T) {
 	for _, f := range fetches {
 		read += len(f.Batches)
 	}
-	if want := limit * waitedBytes / size; read != want {
+	if want := limit * sim.WaitedBytes / size; read != want {
 		t.Errorf("%d fetches hold the batch, want %d", read, want)
 	}
 }

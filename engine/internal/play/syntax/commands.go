@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/batch"
-	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
 )
 
@@ -26,7 +26,7 @@ type spec struct {
 var (
 	acksOption       = param{name: "--acks", kind: kindAcks, hint: "A"}
 	dropOption       = param{name: "--drop", kind: kindChoice, hint: "request|ack"}
-	crashAfterOption = param{name: "--crash-after", kind: kindChoice, hint: sim.StageNames,
+	crashAfterOption = param{name: "--crash-after", kind: kindChoice, hint: event.StageNames,
 		placeholder: "STAGE"}
 	keepOption = param{name: "--keep", kind: kindSize, hint: "BYTES"}
 	fromOption = param{name: "--from", kind: kindName, hint: "producer", placeholder: "NAME"}
@@ -188,7 +188,7 @@ var specs = []spec{
 	},
 	{
 		name: "compact", check: checkCompact, args: optionalBroker,
-		options: onLog(param{name: "--crash-after", kind: kindChoice, hint: sim.SwapSteps,
+		options: onLog(param{name: "--crash-after", kind: kindChoice, hint: event.SwapSteps,
 			placeholder: "STEP"}, param{name: "--offsets"}),
 		summary: message{"keep only each key's last record in the older segments",
 			"เก็บแค่ record ล่าสุดของแต่ละ key ใน segment เก่า"},

@@ -68,7 +68,7 @@ func refusedEnd(s State, commit bool) string {
 	return "there is no open transaction to abort: the state is " + string(s)
 }
 
-// abort ends an open transaction without its producer, whose epoch it takes away.
+// abort ends an open transaction without its producer, and fences it.
 func (c *Coordinator) abort(t *transaction, cause Cause, nowMs int64) error {
 	return c.prepare(t, PrepareAbort, c.cfg.Protocol(), cause, nowMs)
 }

@@ -26,13 +26,7 @@ type Raw []byte
 type Array []byte
 
 // Add adds an item.
-func (a *Array) Add(value any) {
-	if e, ok := value.(trace.Entry); ok {
-		a.AddEntry(e)
-		return
-	}
-	*a = Append(a.next(), value)
-}
+func (a *Array) Add(value any) { *a = Append(a.next(), value) }
 
 // AddEntry adds a trace event. It is not a case of Append, where calling the event's methods would
 // move the values of every caller to the heap.
@@ -47,8 +41,8 @@ func (a *Array) AddEntry(e trace.Entry) {
 
 // next returns the bytes that the next item is appended to.
 func (a *Array) next() []byte {
-	if len(*a) > cap(*a)*3/4 { // append alone grows a large slice by only a quarter
-		*a = append(make(Array, 0, 2*cap(*a)), *a...)
+	if len(*a) >= cap(*a)*3/4 { // append alone grows a large slice by only a quarter
+		*a = append(make(Array, 0, max(2*cap(*a), 192)), *a...)
 	}
 	return comma(*a, len(*a))
 }
@@ -153,4 +147,13 @@ func AppendRune(dst []byte, r rune) []byte {
 func appendEscape(dst []byte, r rune) []byte {
 	const hex = "0123456789abcdef"
 	return append(dst, '\\', 'u', hex[r>>12&15], hex[r>>8&15], hex[r>>4&15], hex[r&15])
+}
+
+// Extend adds fields to the last item, which must be an object that has some.
+func (a *Array) Extend(fields Object) {
+	if len(fields) > 0 {
+		end := len(*a) - 1
+		*a = Append((*a)[:end], fields)
+		(*a)[end] = ',' // in place of the braces between the two
+	}
 }

@@ -1,0 +1,78 @@
+package event
+
+// Consumer is one run of a consumer's process. The zero value is none.
+type Consumer struct {
+	Run  int
+	Name string
+}
+
+// The events of a consumer.
+type (
+	// ConsumerStarted is a new run. The last one of that name loses the records that it has polled.
+	ConsumerStarted struct {
+		Consumer
+		Group                     string // its own name, unless it is a member
+		IsMember                  bool
+		Topic                     string
+		InstanceID                string // of a static member
+		AutoCommit, ReadCommitted bool
+	}
+
+	// Subscribed is a consumer having added a topic, or new partitions of one, to those that it reads.
+	Subscribed struct {
+		Consumer Consumer
+		Topic    string
+		AtStart  bool
+		Unstable bool // it has not found all its positions
+	}
+
+	// Positioned is a consumer setting its position in the Event's partition, other than by reading.
+	Positioned struct {
+		Consumer Consumer
+		From     int64 // -1 for none
+		Offset   int64
+		Origin   Origin
+		Late     bool // a member has had to ask again, because the offset was unstable
+		Latest   bool // it has gone to the high watermark, or the last stable offset
+	}
+
+	// Unstable is a consumer finding an open transaction's offset in the Event's partition. It has no
+	// position there, and asks again at its next poll.
+	Unstable struct{ Consumer Consumer }
+
+	// Polled is a consumer taking the records of a response, up to its new Position.
+	Polled struct {
+		Consumer Consumer
+		Fetch    Fetch
+		Position int64
+	}
+
+	// Processed is an application having worked on the oldest Count of the polled records.
+	Processed struct {
+		Consumer Consumer
+		Count    int
+		SMS      bool // it has sent one for each
+	}
+
+	// Committed is the end of a commit. One that is not Sent has failed because its member knows that
+	// it is in a rebalance, or out of the group.
+	Committed struct {
+		Commit
+		Sent bool
+	}
+
+	// ConsumerExited is the end of a process that has closed its consumer. It loses the records that
+	// it has polled.
+	ConsumerExited struct{ Consumer Consumer }
+)
+
+// Origin is where a position comes from.
+type Origin string
+
+// The origins. The middle two follow auto.offset.reset.
+const (
+	FromCommit     Origin = "commit"
+	FromReset      Origin = "no-commit"
+	FromOutOfRange Origin = "out-of-range"
+	FromSeek       Origin = "seek"
+)

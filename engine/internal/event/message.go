@@ -1,0 +1,81 @@
+package event
+
+import (
+	"strings"
+
+	"kaenlog/engine/kerr"
+)
+
+// Role is a kind of Actor.
+type Role string
+
+// The roles.
+const (
+	ProducerRole    Role = "producer"
+	ConsumerRole    Role = "consumer"
+	BrokerRole      Role = "broker"
+	CoordinatorRole Role = "coordinator"
+)
+
+// Actor is one end of a Message. The coordinator has no name.
+type Actor struct {
+	Role Role
+	Name string
+}
+
+// Fate is what the network does with a Message.
+type Fate int
+
+// The fates.
+const (
+	Delivered   Fate = iota
+	Dropped          // on purpose
+	Unreachable      // the addressee is down, or has given up waiting for it
+	Delayed          // it stays in the network until the driver delivers it
+)
+
+func (a Actor) String() string { return strings.TrimSpace(string(a.Role) + " " + a.Name) }
+
+// Message is a request or a response crossing the network. It comes before the events that it
+// causes at the addressee.
+type Message struct {
+	ID       int
+	Request  int // the one that a response answers; 0 for a request
+	Held     int // of a request that arrives late: the same request when it was Delayed
+	From, To Actor
+	Fate     Fate
+
+	// Body has the same type for a request and its response, which adds the outcome: Produce,
+	// InitProducerID, Fetch, ReplicaFetch, TxnMessage, or a message of a group.
+	Body any
+}
+
+// Parked is a broker or the coordinator keeping a request waiting, with its body so far.
+type Parked struct{ Request Message }
+
+// TimedOut is a producer having had no response for request.timeout.ms.
+type TimedOut struct{ MessageID int }
+
+// State is how far a request has come.
+type State int
+
+// The states of a request.
+const (
+	Lost    State = iota // it reached no broker, or the broker went down without a result
+	Pending              // the broker waits for replicas, or for records
+	Done                 // the broker has a result, whether or not the client learns it
+)
+
+// Failure is an error with its message. The zero value is none.
+type Failure struct {
+	Err    kerr.Code
+	Reason string
+}
+
+// FailureOf describes an error, which may be nil.
+func FailureOf(err error) Failure {
+	if err == nil {
+		return Failure{}
+	}
+	return Failure{kerr.CodeOf(err), err.Error()}
+}

@@ -1,0 +1,159 @@
+// Package playground answers the requests of the element <klog-playground>: it applies an edit to
+// the script, plays the result, and describes the controls.
+package playground
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/internal/play/control"
+	"kaenlog/engine/internal/play/run"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+)
+
+var (
+	errCannotPress = narration.Message{"That cannot be done at this point of the script.",
+		"ถึงจุดนี้ของ script ยังทำแบบนี้ไม่ได้"}
+	errSetupMissing = narration.Message{"The script must begin with the lesson's setup.",
+		"script ต้องขึ้นต้นด้วย setup ของบทเรียนนี้"}
+)
+
+// New returns the function that answers: see scenario.Playground.
+func New() func(script []byte, request map[string]string) (json []byte, s *run.Session) {
+	var last *playground // a press on the script that ran last runs only its own lines
+	return func(data []byte, request map[string]string) ([]byte, *run.Session) {
+		p := newPlayground(string(data), request)
+		edit := request["edit"]
+		steps, err := strconv.Atoi(request["steps"])
+		_, hasSetup := p.rules.Own(p.script)
+		switch {
+		case len(data) > syntax.MaxScriptBytes && edit != "": // it may have been cut short
+			_, errs := p.Parser.Script(data)
+			return refuse(errs[0].Message), p.Session
+		case err == nil && edit == "":
+			commands := run.Commands(p.Parser.Lines(p.script))
+			p.runAll(commands[:min(max(steps, 0), len(commands))])
+			return jsonenc.Append(nil, bytesJSON(p.Started(), request)), p.Session
+		case p.rules.Mistake() != "":
+			return refuse(p.rules.Mistake()), p.Session
+		case !hasSetup:
+			return refuse(p.words.Format(errSetupMissing)), p.Session
+		case edit != "":
+			var refusal string
+			if p.script, refusal = p.rules.Edit(p.script, request); refusal != "" {
+				return refuse(refusal), p.Session
+			}
+		}
+		isPress := edit == "button" || edit == "flip"
+		if isPress && last != nil && last.script == p.script && last.Options() == p.Options() {
+			last.request, last.rules, last.states = request, p.rules, nil
+			p = last
+		} else {
+			p.add(p.script)
+		}
+		last = p
+		firstNew := len(run.Commands(p.lines))
+		if isPress {
+			if refusal := p.press(edit); refusal != "" {
+				return refuse(refusal), p.Session
+			}
+		}
+		return p.answer(firstNew)
+	}
+}
+
+func refuse(why string) []byte { return jsonenc.Append(nil, jsonenc.Object{"refusal", why}) }
+
+// playground is a session that keeps track of what the controls need. It skips the lines that do
+// not parse, so that the controls go on working beside a typo.
+type playground struct {
+	*run.Session
+	request map[string]string
+	words   narration.Language
+	rules   run.Rules
+	script  string
+	lines   []syntax.Line
+
+	state   control.State
+	states  jsonenc.Array // for the controls, before each step, if the request asks for them
+	stopped bool          // by an error
+}
+
+func newPlayground(script string, request map[string]string) *playground {
+	words := narration.Language{Thai: request["lang"] == "th"}
+	s := run.New(run.Options{Thai: words.Thai, JSON: true, Story: true, Goal: request["goal"],
+		Playground: true})
+	return &playground{Session: s, request: request, script: script, words: words,
+		rules: run.NewRules(words, request["setup"], request["commands"])}
+}
+
+// add parses and runs the script's next lines.
+func (p *playground) add(text string) {
+	lines := p.Parser.Lines(text)
+	p.lines = append(p.lines, lines...)
+	p.runAll(run.Commands(lines))
+}
+
+func (p *playground) answer(firstNew int) ([]byte, *run.Session) {
+	result, started := p.Session, p.Started()
+	p.states.Add(p.stateJSON(started))
+	own := p.lines[p.rules.SetupLines:]
+	controls := jsonenc.Object{"on", control.SwitchesOn(p.lines), "records", control.Records(own),
+		"states", p.states}
+	var newest any
+	if p.request["newest"] == "true" {
+		newest = bytesJSON(started, nil)
+	}
+	isBad := func(line syntax.Line) bool { return line.Command == nil && !line.IsBlank }
+	if errs := p.rules.Forbidden(own, p.rules.SetupLines+1); errs != nil {
+		result = run.New(p.Options())
+		result.Reject(errs[:min(len(errs), syntax.MaxErrors)]...)
+	} else if len(p.script) > syntax.MaxScriptBytes || slices.ContainsFunc(p.lines, isBad) {
+		result = run.Play([]byte(p.script), p.Options()) // which runs nothing
+	}
+	return result.JSON("script", p.script, "firstNew", firstNew, "controls", controls,
+		"newest", newest), result
+}
+
+func (p *playground) runAll(commands []*syntax.Command) {
+	for _, c := range commands {
+		if p.request["everyStep"] == "true" {
+			p.states.Add(p.stateJSON(p.Started()))
+		}
+		if p.state.Read(c); p.stopped {
+			continue
+		}
+		p.stopped = p.Run(c) != nil
+		if name := c.Name(); !p.stopped && (name == "producer" || c.Batch != nil) {
+			p.state.Epoch = int64(p.Model().Producer(c.Get("--from").Text).Epoch)
+		}
+	}
+}
+
+// press appends and runs the lines of a button or a flip, or else returns why it cannot.
+func (p *playground) press(edit string) (refusal string) {
+	var lines string
+	started := p.Started()
+	if p.readState(started); edit == "flip" {
+		lines = flipLines(started.Model(), p.request)
+	} else if lines = p.state.Line(p.request["name"], p.request); lines == "" {
+		if why := p.state.Refusal(p.request["name"], p.request); why != "" {
+			return p.rules.NotNow(why)
+		}
+	}
+	if lines == "" {
+		return p.words.Format(errCannotPress)
+	}
+	if refusal := p.rules.Refusal(lines); refusal != "" {
+		return refusal
+	}
+	if _, errs := syntax.NewParser(p.words).Script([]byte(lines)); errs != nil {
+		return strings.TrimSpace(lines) + ": " + errs[0].Message
+	}
+	p.script = control.Append(p.script, lines)
+	p.add(lines)
+	return ""
+}

@@ -1,0 +1,127 @@
+package run
+
+import (
+	"errors"
+
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/view/model"
+)
+
+func (s *runner) fsync(c *command, l *model.Log) *Error {
+	if l.Active().Unsynced() == 0 {
+		return nil
+	}
+	return s.failure(c, s.replica(l).Sync())
+}
+
+func (s *runner) roll(c *command, l *model.Log) *Error { return s.failure(c, s.replica(l).Roll()) }
+
+func (s *runner) retain(c *command, l *model.Log) *Error {
+	return s.failure(c, s.replica(l).Retain())
+}
+
+func (s *runner) canCompact(c *command, at *model.Log) *Error {
+	if c.Has("--offsets") {
+		return nil
+	}
+	return s.needIntact(c, at)
+}
+
+// compact cleans its targets in turn, until --crash-after strikes.
+func (s *runner) compact(c *command) *Error {
+	if c.Has("--offsets") {
+		return s.atCoordinator(c, (*sim.Coordinator).Compact)
+	}
+	for _, l := range s.targets {
+		if err := s.replica(l).Compact(c.Get("--crash-after").Text); err != nil || !l.Up {
+			return s.failure(c, err)
+		}
+	}
+	return nil
+}
+
+func (s *runner) atCoordinator(c *command, act func(*sim.Coordinator) error) *Error {
+	coordinator, err := s.cluster.StartCoordinator()
+	if err == nil {
+		err = act(coordinator)
+	}
+	return s.failure(c, err)
+}
+
+func (s *runner) lookup(c *command, l *model.Log) *Error {
+	found, err := s.replica(l).Lookup(c.Get("OFFSET").N)
+	if s.last.lookup = nil; err == nil { // the broker's error is a result
+		s.last.lookup = &found
+	}
+	return nil
+}
+
+func (s *runner) wait(c *command) *Error {
+	return s.failure(c, s.cluster.Wait(c.Get("DURATION").N))
+}
+
+func (s *runner) crash(c *command) *Error {
+	return s.failure(c, s.replica(s.target()).Crash(c.Get("--keep").N))
+}
+
+func (s *runner) canTear(c *command, r *model.Log) *Error {
+	switch size, n := r.Active().Size, c.Get("BYTES").N; {
+	case r.Up || n <= size:
+		return s.needDown(c, r)
+	case size == 0:
+		return s.impossibleAt(c, r, errEmptySegment)
+	default:
+		return s.impossibleAt(c, r, errTear, n, size)
+	}
+}
+
+func (s *runner) tear(c *command, l *model.Log) *Error {
+	return s.failure(c, s.replica(l).Damage(l.Active().Size-c.Get("BYTES").N, nil))
+}
+
+func (s *runner) canFlip(c *command, r *model.Log) *Error {
+	switch size, pos := r.Active().Size, c.Get("POSITION").N; {
+	case r.Up || pos < size:
+		return s.needDown(c, r)
+	case size == 0:
+		return s.impossibleAt(c, r, errEmptySegment)
+	default:
+		return s.impossibleAt(c, r, errFlip, pos, size-1)
+	}
+}
+
+func (s *runner) flip(c *command, l *model.Log) *Error {
+	r, pos := s.replica(l), c.Get("POSITION").N
+	data, err := r.ReadFile(l.Active().Name())
+	if err != nil {
+		return s.failure(c, err)
+	}
+	s.cluster.Spend(s.out.Flipping(data, pos))
+	data[pos] ^= 1
+	return s.failure(c, r.Damage(pos, data[pos:]))
+}
+
+func (s *runner) restart(c *command) *Error {
+	if c.Broker().Text == syntax.Coordinator {
+		return s.atCoordinator(c, (*sim.Coordinator).Restart)
+	}
+	n := s.replica(s.target()).Node
+	if n.Up() {
+		if err := errors.Join(n.Stop(), s.cluster.Settle()); err != nil {
+			return s.failure(c, err)
+		}
+	}
+	if err := n.Start(); err != nil {
+		return s.failure(c, err)
+	}
+	for _, r := range n.Replicas() {
+		if err := r.Recover(!c.Has("--no-truncate")); err != nil {
+			return s.failure(c, err)
+		}
+	}
+	if s.watcher != nil {
+		s.watcher.Restarted(s.target().Broker)
+	}
+	return s.failure(c, s.cluster.Rejoin(n))
+}

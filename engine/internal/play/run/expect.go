@@ -1,0 +1,103 @@
+package run
+
+import (
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/transcript"
+)
+
+// unknown is why an expectation has no value to compare with.
+type unknown struct {
+	needs     string // the command that gives it one
+	elsewhere bool   // that has run, but on other partitions than the expectation names
+	notOwner  string // the member that it is about, which does not own the partition
+
+	notTransactional bool // the current producer
+}
+
+// miss is an expectation that does not hold.
+type miss struct {
+	want syntax.Value
+	got  string
+	why  unknown
+	text string
+}
+
+func (s *runner) canExpect(c *command, _ *model.Log) *Error {
+	if from := c.Get("--from"); from.Given() && s.model.Consumer(from.Text) == nil {
+		return s.unknownConsumer(c, from.Text)
+	}
+	if group := c.Get("--group"); group.Given() && s.model.Group(group.Text) == nil {
+		return s.unknownName(c, "group", group.Text, errNoGroup, errMeantGroup)
+	}
+	return nil
+}
+
+// expect notes each expectation that does not hold. That does not end a script.
+func (s *runner) expect(c *command) *Error {
+	for _, want := range c.Values {
+		if strings.HasPrefix(want.Name(), "--") {
+			continue
+		}
+		q := query{model: s.model, last: &s.last, command: c, at: s.target(), name: want.Name(),
+			limit: len(want.Text) + syntax.MaxBrief}
+		got, why, err := q.answer()
+		if s.cluster.Spend(q.operations); err != nil {
+			return s.failure(c, err)
+		}
+		if got != want.Text || why != (unknown{}) {
+			s.misses = append(s.misses, miss{want: want, got: got, why: why})
+			m := &s.misses[len(s.misses)-1]
+			m.text = s.explain(c, *m)
+			s.out.Verdict("FAILED", m.text)
+		}
+	}
+	if s.misses == nil {
+		s.out.Verdict("ok", "")
+	}
+	return nil
+}
+
+// explain returns the message of a miss.
+func (s *runner) explain(c *command, m miss) string {
+	name, why, p := m.want.Name(), m.why, s.target().Partition
+	switch current := s.model.Producer(""); {
+	case why.notTransactional && current != nil:
+		return name + ": " + s.say(errNotTransactional, current.Name)
+	case why.notTransactional:
+		return name + ": " + s.say(errNoTransactor)
+	case why.notOwner != "":
+		return name + ": " + s.say(transcript.NotOwned, why.notOwner, p.Name)
+	case why.elsewhere && c.Has("--partition"):
+		return s.say(errNotThere, name, why.needs, p.Name)
+	case why.elsewhere:
+		return s.say(errNotThere, name, why.needs, p.Topic.Name)
+	case why.needs != "":
+		return s.say(errTooEarly, name, why.needs)
+	}
+	text := s.say(errExpect, name, s.briefValue(name, m.want.Text), s.briefValue(name, m.got))
+	if isOfPartition(name) {
+		return transcript.Tag(s.model, p) + text
+	}
+	return text
+}
+
+// isOfPartition reports whether an expectation is always about the command's one target.
+func isOfPartition(name string) bool {
+	return slices.Contains([]string{"log-start", "log-end", "high-watermark", "segments", "log",
+		"leader", "leader-epoch", "isr", "position", "committed", "last-stable", "readable", "aborted",
+		"markers"}, name)
+}
+
+func (s language) briefValue(name, text string) string {
+	notRecords := []string{"assigned", "revoked", "members", "markers", "sms"}
+	if text == "" && slices.Contains(notRecords, name) {
+		return s.say(nothing)
+	} else if text == "" {
+		return s.say(noRecords)
+	}
+	return syntax.Brief(text)
+}

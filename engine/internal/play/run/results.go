@@ -1,0 +1,151 @@
+package run
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/producer"
+	"kaenlog/engine/segment"
+)
+
+const noError = "NONE"
+
+// results is what the script's clients have got from their last requests, which may still end.
+type results struct {
+	send    *client.Send    // nil before the first
+	batches []*sim.Batch    // of that send or its resend, by partition
+	fetches []fetchResult   // of the last fetch or poll
+	lookup  *segment.Lookup // nil unless the last one found a batch
+
+	fetchIsLast bool
+	clientError string              // of a commit, a poll without a fetch, or deliver
+	call        *client.Call        // of a transactional producer, unless there is a clientError
+	polledNone  bool                // the last poll had no partition to fetch from
+	revoked     []event.MemberEvent // during the last rebalance or poll
+}
+
+// fetchResult is a fetch whose records the consumer has taken up to an offset.
+type fetchResult struct {
+	*event.Fetch
+	end   int64
+	lists map[string]string // see list
+}
+
+func (r *results) sent(s *client.Send, batches []*sim.Batch) {
+	r.send, r.batches, r.fetchIsLast, r.clientError, r.call = s, batches, false, "", nil
+}
+
+func (r *results) fetched(f *event.Fetch, end int64) {
+	r.fetches = append(r.fetches, fetchResult{f, end, map[string]string{}})
+	r.fetchIsLast, r.clientError, r.call = true, "", nil
+}
+
+func (r *results) called(call *client.Call, err error) error {
+	r.call, r.clientError = call, ""
+	return err
+}
+
+// actual returns a value of the last requests, as far as they were for the selected partitions.
+func (r *results) actual(name string, selected func(partition string) bool) (string, unknown) {
+	if name == "error" && r.clientError != "" {
+		return r.clientError, unknown{}
+	}
+	if c := r.call; name == "error" && c != nil &&
+		(c.Kind != event.CallSend || c.Outcome() != noError) {
+		return c.Outcome(), unknown{}
+	}
+	if c := r.call; c != nil && c.Kind == event.CallSend && c.Outcome() != noError {
+		if name == "verdict" {
+			return noError, unknown{}
+		} else if name == "base-offset" {
+			return "-1", unknown{}
+		}
+	}
+	if name == "keys" || name == "values" || name == "offsets" || name == "error" && r.fetchIsLast {
+		fetches := slices.DeleteFunc(slices.Clone(r.fetches),
+			func(f fetchResult) bool { return !selected(f.Partition) })
+		if len(fetches) == 0 && (r.fetches != nil || !r.polledNone) {
+			return "", unknown{needs: "fetch", elsewhere: r.fetches != nil}
+		}
+		return fetchValue(fetches, name), unknown{}
+	}
+	if r.send != nil && name == "partition" {
+		var went syntax.List
+		for _, p := range r.send.Placed {
+			went.Add(itoa(int64(p.Index)))
+		}
+		return went.String(), unknown{}
+	}
+	batches := slices.DeleteFunc(slices.Clone(r.batches),
+		func(b *sim.Batch) bool { return !selected(b.Partition.Name()) })
+	switch {
+	case len(batches) == 0:
+		return "", unknown{needs: "send", elsewhere: r.send != nil}
+	case name == "error":
+		return firstUnusual(batches, requestError, noError), unknown{}
+	case name == "verdict":
+		return firstUnusual(batches, (*sim.Batch).Verdict, producer.Append.String()), unknown{}
+	}
+	return itoa(batches[0].Result.BaseOffset), unknown{}
+}
+
+func requestError(b *sim.Batch) string { return syntax.ProduceResult(b.Body(), b.Result.Code) }
+
+func fetchValue(fetches []fetchResult, name string) string {
+	if name == "error" {
+		return firstUnusual(fetches,
+			func(f fetchResult) string { return syntax.Result(f.State, f.Err) }, noError)
+	}
+	var all syntax.List
+	for _, f := range fetches {
+		if items := f.list(name); items != "" {
+			all.Add(items)
+		}
+	}
+	return all.String()
+}
+
+// list returns the keys, values or offsets that the application has got. It parses them only once.
+func (f fetchResult) list(name string) string {
+	if text, ok := f.lists[name]; ok || f.State != event.Done {
+		return text
+	}
+	var all syntax.List
+	for r := range f.Records(f.end) {
+		switch {
+		case r.IsMarker || r.IsDropped:
+		case name == "keys":
+			all.Add(syntax.Quote(r.Key))
+		case name == "values":
+			all.Add(syntax.Quote(r.Value))
+		default:
+			all.Add(itoa(r.Offset))
+		}
+	}
+	f.lists[name] = all.String()
+	return all.String()
+}
+
+// firstUnusual returns the first result that is not the usual one, so that none can go unnoticed.
+func firstUnusual[T any](all []T, result func(T) string, usual string) string {
+	for _, one := range all {
+		if text := result(one); text != usual {
+			return text
+		}
+	}
+	return usual
+}
+
+// lookupValue returns one of the values that expect can check.
+func lookupValue(k segment.Lookup, name string) int64 {
+	switch name {
+	case "batch-bytes":
+		return int64(len(k.Batch))
+	case "index-entries":
+		return int64(len(k.Entries))
+	}
+	return event.BytesRead(k)
+}

@@ -1,0 +1,113 @@
+package run
+
+import (
+	"slices"
+	"strconv"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/kafkanote"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/transcript"
+)
+
+type message = narration.Message
+
+// language picks one side of a message.
+type language struct{ words narration.Language }
+
+func (l language) say(m message, args ...any) string { return l.words.Format(m, args...) }
+
+// runner carries out commands. It acts through the cluster and the clients, and takes what it needs
+// to know from the model.
+type runner struct {
+	language
+	model   *model.Model
+	out     *transcript.Writer // nil if nobody watches, as is watcher
+	watcher *kafkanote.Watcher
+
+	given   meta.Given // by config
+	config  sim.Config
+	cluster *sim.Cluster // nil until the first command after config
+	pool    *client.Pool
+
+	// The latest run of each name.
+	producers map[string]*client.Producer
+	consumers map[string]*client.Consumer
+
+	targets []*model.Log // what the running command acts on; none for config
+	last    results
+	revoked []event.MemberEvent // since the last poll or rebalance began
+	misses  []miss              // of the running command
+}
+
+func (s *runner) configure(c *command) *Error {
+	c.AddSettings(s.given)
+	s.config.Settings = meta.Defaults(meta.Scenario).Apply(s.given)
+	s.out.Configured(s.config.Settings)
+	return nil
+}
+
+// perform runs a command whose targets are set, and lets the cluster react.
+func (s *runner) perform(c *command) *Error {
+	s.out.Acting(s.targets)
+	if err := actions[c.Name()].run(s, c); err != nil {
+		s.cluster.Pause()
+		return err
+	}
+	s.out.Acted()
+	err := s.cluster.Settle()
+	s.cluster.Pause()
+	s.out.Settled()
+	return s.failure(c, err)
+}
+
+// partition returns the cluster's partition for the model's.
+func (s *runner) partition(p *model.Partition) *meta.Partition {
+	return s.cluster.Metadata().Topic(p.Topic.Name).Partitions()[p.Index]
+}
+
+// replica returns the cluster's replica for a log of the model.
+func (s *runner) replica(l *model.Log) *sim.Replica {
+	return s.cluster.Nodes()[l.ID].Replica(s.partition(l.Partition))
+}
+
+// names implements syntax.Names.
+func (s *runner) names(kind string) []string {
+	switch m := s.model; kind {
+	case "producer":
+		return namesOf(m.Producers, func(p *model.Producer) string { return p.Name })
+	case "consumer":
+		return namesOf(m.Consumers, func(c *model.Consumer) string { return c.Name })
+	case "group":
+		return namesOf(m.Groups, func(g *model.Group) string { return g.Name })
+	case "transactional id":
+		return namesOf(m.Transactions, func(t *model.Transaction) string { return t.ID })
+	case "topic":
+		if m.Topics == nil {
+			return []string{sim.Topic}
+		}
+		return namesOf(m.Topics, func(t *model.Topic) string { return t.Name })
+	}
+	return nil
+}
+
+func namesOf[T any](all []T, name func(T) string) (names []string) {
+	for _, one := range all {
+		names = append(names, name(one))
+	}
+	return names
+}
+
+// knows reports whether --from or --topic names something that exists.
+func (s *runner) knows(option, name string) bool {
+	if option == "--from" {
+		return s.producers[name] != nil
+	}
+	return option == "--topic" && slices.Contains(s.names("topic"), name)
+}
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }

@@ -1,0 +1,237 @@
+// Package run plays a scenario: its commands (commands.go), its expectations (query.go), and a
+// lesson's goal and rules. Package scenario is its released face.
+package run
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/play/sim"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/kafkanote"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/story"
+	"kaenlog/engine/internal/view/transcript"
+)
+
+// MaxBytes limits the log, and the output.
+const MaxBytes = 64 << 20
+
+// workFactor times the size limit bounds the bytes that a scenario sends, reads and copies.
+const workFactor = 64
+
+// maxOperations bounds the rest of its time, to a few seconds: see sim.Cluster.Operations.
+const maxOperations = 50_000_000
+
+// Options control a run. See scenario.Options for all but the last two.
+type Options struct {
+	Thai, JSON, Story bool
+	MaxBytes          int64
+	Goal              string
+
+	// Unwatched builds no transcript and no notes, for a caller that wants only Errors and Model.
+	Unwatched bool
+
+	// Playground adds feedback to the goal's JSON, and leaves out the commands that the story offers.
+	Playground bool
+}
+
+// KafkaNote is a note on Kafka, at a command.
+type KafkaNote struct {
+	syntax.Note
+	ID string
+}
+
+// Session is a scenario in progress.
+//
+// Concurrency: one goroutine at a time.
+type Session struct {
+	runner
+	Parser *syntax.Parser
+
+	Errors     []*Error
+	Notes      []syntax.Note
+	KafkaNotes []KafkaNote
+
+	options  Options
+	story    *story.Story // nil without Options.Story
+	commands []*command   // that have run, for replay
+	rejected bool         // nothing has run, because of Errors
+}
+
+// New returns a session in which nothing has happened yet.
+func New(o Options) *Session {
+	if o.MaxBytes <= 0 || o.MaxBytes > MaxBytes {
+		o.MaxBytes = MaxBytes
+	}
+	words, m := narration.Language{Thai: o.Thai}, model.New()
+	s := &Session{options: o, Parser: syntax.NewParser(words)}
+	s.runner = runner{language: language{words}, model: m, given: meta.Given{},
+		producers: map[string]*client.Producer{}, consumers: map[string]*client.Consumer{},
+		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe, Settings: meta.Defaults(meta.Scenario),
+			MaxWork: workFactor * o.MaxBytes, MaxOperations: maxOperations}}
+	if m.Apply(event.Event{TimeMs: sim.StartMs, What: event.Paused{}}); !o.Unwatched {
+		s.out, s.watcher = transcript.New(m, words, o.JSON, o.MaxBytes), kafkanote.New(m, words)
+	}
+	if o.Story {
+		s.story = story.New(words, o.MaxBytes)
+	}
+	return s
+}
+
+// Play parses a whole script and then runs it: see scenario.Play.
+func Play(script []byte, o Options) *Session {
+	s := New(o)
+	commands, errs := s.Parser.Script(script)
+	for _, err := range errs {
+		s.Reject(syntaxError(err))
+	}
+	for _, c := range commands {
+		if s.Run(c) != nil {
+			break
+		}
+	}
+	return s
+}
+
+// Reject gives the reasons why nothing will run.
+func (s *Session) Reject(errs ...*Error) { s.Errors, s.rejected = append(s.Errors, errs...), true }
+
+// RunLine runs one more line: see scenario.Session.Run.
+func (s *Session) RunLine(line string) (string, *Error) {
+	if n := len(s.Errors); n > 0 && s.Errors[n-1].Code == CodeLimit {
+		return "", s.Errors[n-1]
+	}
+	c, err := s.Parser.Line(line)
+	if err != nil {
+		return "", syntaxError(err)
+	} else if c == nil {
+		return "", nil
+	}
+	if err := s.Run(c); err != nil || s.out == nil {
+		return "", err
+	}
+	return s.out.LastStep(), nil
+}
+
+// Run runs a command and adds it to the output. It returns the error that ends a script, if any;
+// a failed expectation does not.
+func (s *Session) Run(c *command) *Error {
+	if s.options.Story || s.options.Goal != "" {
+		s.commands = append(s.commands, c)
+	}
+	if s.out.Begin(c); s.out != nil {
+		s.Notes = append(s.Notes, s.Parser.Notes(c, s.knows)...)
+	}
+	s.misses = nil
+	err := s.execute(c)
+	for _, m := range s.misses {
+		s.Errors = append(s.Errors,
+			&Error{Line: c.Line, Column: m.want.Column, Code: CodeExpect, Message: m.text})
+	}
+	if err != nil {
+		s.Errors = append(s.Errors, err)
+		s.out.Verdict("ERROR", err.Message)
+	}
+	exceeded := s.checkLimits(c)
+	if !s.out.End(err == nil && s.misses == nil, exceeded == nil) {
+		exceeded = s.impossible(c, errOutputSize, syntax.SizeText(s.options.MaxBytes))
+	}
+	if exceeded != nil { // the command has no step
+		exceeded.Code, s.Errors = CodeLimit, append(s.Errors, exceeded)
+		return exceeded
+	}
+	s.story.EndStep()
+	return err
+}
+
+func (s *Session) execute(c *command) *Error {
+	if c.Name() == "config" {
+		return s.configure(c)
+	}
+	if err := s.start(); err != nil {
+		return s.failure(c, err)
+	}
+	if err := s.whyNot(c); err != nil {
+		s.noteRefusedElection(c)
+		return err
+	}
+	err := s.perform(c)
+	if err == nil && s.watcher != nil {
+		s.addKafkaNotes(c)
+	}
+	return err
+}
+
+// start creates the cluster unless it exists, after which config can no longer change it.
+func (s *Session) start() error {
+	if s.cluster != nil {
+		return nil
+	}
+	s.cluster = sim.New(s.config)
+	s.pool = client.PoolOf(s.cluster)
+	err := s.cluster.Start()
+	s.cluster.Pause()
+	s.story.Begin(s.model)
+	return err
+}
+
+// observe gets every event of the cluster.
+func (s *Session) observe(e event.Event) {
+	s.story.Observe(s.model, e)
+	if member, ok := e.What.(event.MemberEvent); ok && member.Kind == event.Revoked {
+		s.revoked = append(s.revoked, member)
+	}
+	if s.out == nil {
+		return
+	}
+	s.watcher.Observe(e)
+	if s.out.Observe(e); s.out.Overflowed() && s.cluster != nil {
+		s.cluster.Abandon()
+	}
+}
+
+func (s *Session) checkLimits(c *command) *Error {
+	most := s.options.MaxBytes
+	isFull := func(b *model.Broker) bool { return b.LogBytes() > most }
+	switch {
+	case s.cluster == nil:
+	case slices.ContainsFunc(s.model.Brokers, isFull):
+		return s.impossible(c, errLogSize, syntax.SizeText(most))
+	case s.cluster.Work() > s.config.MaxWork:
+		return s.impossible(c, errWork, syntax.SizeText(s.config.MaxWork))
+	case s.cluster.Operations() > s.config.MaxOperations:
+		return s.impossible(c, errOperations, s.config.MaxOperations/1e6)
+	}
+	return nil
+}
+
+// addKafkaNotes gives the step those that its command has led to.
+func (s *Session) addKafkaNotes(c *command) {
+	var all jsonenc.List
+	for _, n := range s.watcher.EndStep() {
+		s.KafkaNotes = append(s.KafkaNotes,
+			KafkaNote{syntax.Note{Line: c.Line, Column: c.Column, Message: n.Message}, n.ID})
+		all = append(all, jsonenc.Object{"id", n.ID, "message", n.Message})
+	}
+	if all != nil {
+		s.out.Field("kafkaNotes", all)
+	}
+}
+
+// noteRefusedElection covers an elect that is told to add --unclean, where Kafka would not need it.
+func (s *Session) noteRefusedElection(c *command) {
+	if c.Name() != "elect" || s.watcher == nil {
+		return
+	}
+	for _, r := range s.targets {
+		if !r.Partition.ISR.Has(r.ID) {
+			s.watcher.Electing(r, false)
+		}
+	}
+	s.addKafkaNotes(c)
+}

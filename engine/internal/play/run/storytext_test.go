@@ -1,0 +1,63 @@
+package run
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/internal/view/storytest"
+)
+
+func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
+	const till, compact = "producer till --idempotent; ", "; roll; compact"
+	for _, c := range []struct{ script, kind, label, text string }{
+		{till + "send bill=90 table1=tea --drop request", "produce", "bill=90, tea",
+			"till sends bill=90 and tea (seq 0..1) to A"},
+		{"send tea rice soup cake", "append", "+ 4 records", "tea, rice and 2 more"},
+		{"send stir-fried-noodles", "append", "+ stir-fried-…", "stir-fried-noodles"},
+		{"send a --drop ack; wait 31s", "clock", "+1 s", "Nothing else happens in the remaining 1 s"},
+		{"topic orders partitions=2", "create", "+ partition", "gets 1 new partition"},
+		{"delete table1", "append", "+ table1=null", "the tombstone for table1"},
+		{till + "send a; send b --seq 5", "produce", "error 45", "SEQUENCE_NUMBER: seq 5 leaves a gap"},
+		{till + "send a; send b --seq 5", "refuse", "refused", "seq 5 leaves a gap"},
+		{till + strings.Repeat("send a; ", 6), "append", "+ a", "pushes seq 0 out of its window"},
+		{till + "send a; roll; send b; restart", "start", "start", "it remembers 1 batch."},
+		{till + "send a; roll; producer app; send b; restart", "start", "start", "remembers no producer"},
+		{"config fsync=off; send a", "produce", "ack", "without waiting for the disk"},
+		{"send a --acks 0", "high-watermark", "HW 1", "with acks=0 A sends no ack"},
+		{"send a --drop ack; resend", "produce", "ack", "the new copy of a, at offset 1"},
+		{"send a --crash-after page-cache --keep 40", "crash", "power off", "only 40 bytes"},
+		{"send a; roll", "roll", "roll", "the script asks"},
+		{"config segment.bytes=100; send a; send b", "roll", "roll: full", "69 more would exceed"},
+		{"config segment.bytes=100 replicas=2; send a; send b; replicate", "roll", "roll: full",
+			"B starts a new segment at offset 1: the active one has 69 bytes, and 69 more"},
+		{"send a; wait 8d; send b", "roll", "roll: too old", "older than segment.ms, 7 d"},
+		{"send a; wait 8d; retain", "roll", "roll", "retention can delete only a closed one"},
+		{"send a; wait 8d; retain", "delete", "delete", "older than retention.ms, 7 d"},
+		{"send k=tea k=rice" + compact, "compact", "compact", "its key, k, has the newer value rice"},
+		{"send k=tea; delete k" + compact, "compact", "compact", "a tombstone has deleted its key"},
+		{"delete k" + compact + "; wait 25h; compact", "compact", "compact", "delete.retention.ms"},
+		{till + "send k=a; producer app; send k=b" + compact, "compact", "compact", "header stays"},
+		{"send a; wait 6d; retain", "keep", "keeps all", "is 6 d old, and retention.ms is 7 d"},
+		{"send k=a; compact", "keep", "keeps all", "roll first"},
+		{"send k=a" + compact + "; compact", "compact", "compact", "nothing to remove"},
+		{"send k=a" + compact + " --crash-after cleaned; restart", "compact", "discard", ".cleaned"},
+		{"send a b; poll 1; commit; poll; commit; compact --offsets", "compact", "compact",
+			"keeps 1 commit, and removes 1 older one"},
+		{"fetch 0 --min-bytes 100; send a", "high-watermark", "HW 1", "only 69 of its 100 bytes"},
+		{"fetch 0 --min-bytes 100; send a; wait 1s", "fetch", "a", "max wait is over"},
+		{"fetch 0 --min-bytes 100; send a; send b", "fetch", "a, b", "138 bytes reach min bytes"},
+		{"send a; fetch 0 --max-bytes 10", "fetch", "a", "69 bytes exceed max bytes, 10"},
+		{"send a b; fetch 1", "fetch", "b", "skips a to read b"},
+		{"send tea; resend; poll; process 1; process", "process", "redo tea", "offset 1 as well as 0"},
+		{"send tea; poll; process; consumer reader; poll; process", "process", "redo tea",
+			"gone back to an earlier offset"},
+	} {
+		events, _ := finalState(t, c.script)
+		slices.Reverse(events)
+		e := events[slices.IndexFunc(events, func(e storytest.Event) bool { return e.Kind == c.kind })]
+		if e.Label != c.label || !strings.Contains(e.Text, c.text) {
+			t.Errorf("%s: %q, %q; want %q, %q", c.script, e.Label, e.Text, c.label, c.text)
+		}
+	}
+}

@@ -1,0 +1,266 @@
+package run
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/isolation"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/txn"
+	"kaenlog/engine/internal/view/storytest"
+)
+
+// transactionFacts asks the logs, the coordinator and the producers for their state.
+func transactionFacts(s *Session, fact func(...any)) {
+	if !s.cluster.HasTransactions() {
+		return
+	}
+	for _, p := range s.cluster.Metadata().Partitions() {
+		for _, n := range s.cluster.Nodes() {
+			fact("stable", n.Name+"/"+p.Name(), n.Replica(p).LastStable())
+		}
+		leader := s.cluster.LeaderOf(p)
+		offsets, _ := leader.Offsets()
+		batches, _ := leader.Batches()
+		lastStable := leader.LastStable()
+		for i, outcome := range isolation.Outcomes(batches) {
+			if outcome != isolation.Aborted && batches[i].BaseOffset() < lastStable {
+				for r := range recordsFrom(batches[i:i+1], offsets.Start) {
+					fact("readable", p.Name(), syntax.Quote(r.Value))
+				}
+			}
+		}
+	}
+	for _, t := range s.cluster.Coordinator().Transactions() {
+		fact("transaction", t.ID, t.State, t.Producer.ID, t.Producer.Epoch)
+		for _, each := range t.Partitions {
+			if p := s.cluster.PartitionOf(each); p != nil {
+				fact("unmarked", t.ID, p.Name())
+			} else {
+				fact("unmarked", t.ID, "offsets")
+			}
+		}
+	}
+	for _, p := range s.producers {
+		if t := p.Txn; t != nil && t.ID != txn.NoProducer.ID {
+			fact("producer", "producer:"+p.Name, t.ID, t.Epoch, t.Phase == event.InTransaction,
+				t.Phase == event.Abortable, t.Phase == event.Fatal)
+		}
+	}
+	fact("held", s.cluster.Delayed())
+}
+
+// transactionFactsOf returns the facts of transactionFacts, from the story.
+func transactionFactsOf(state storytest.State, fact func(...any)) {
+	if state["producers"] == nil {
+		return
+	}
+	for id, r := range state["replicas"] {
+		fact("stable", id, r["lastStable"])
+	}
+	for _, r := range state["records"] {
+		if r["unreadable"] == nil && r["hidden"] == nil {
+			fact("readable", r["partition"], strings.ReplaceAll(r.Text("value"), "<nil>", "null"))
+		}
+	}
+	for id, t := range state["transactions"] {
+		fact("transaction", id, t["state"], t["producerId"], t["epoch"])
+		for _, p := range t["partitions"].([]any) {
+			if !slices.Contains(t["marked"].([]any), p) {
+				fact("unmarked", id, p)
+			}
+		}
+		if t["offsets"] == "added" {
+			fact("unmarked", id, "offsets")
+		}
+	}
+	for id, p := range state["producers"] {
+		if status := p["status"]; p["epoch"] != nil {
+			fact("producer", id, state["actors"][id]["producerId"], p["epoch"], status == "open",
+				status == "failed", status == "fenced")
+		}
+	}
+	fact("held", len(state["held"]))
+}
+
+func (w *scriptWriter) nextInTransaction(s *Session) string {
+	if len(w.queued) > 0 || w.IntN(3) == 0 {
+		return w.next(s)
+	}
+	name := w.one("p", "p", "p", "q")
+	from, at := " --from "+name, w.sometimes("--partition 0", "--topic bills")
+	fault := w.sometimes("--delay", "--delay", "--drop ack", "--drop request")
+	w.values++
+	send := fmt.Sprintf("send %s=v%d%s%s", w.one("a", "b", "c"), w.values, at, from)
+	end := "txn " + w.one("commit", "commit", "abort") + from
+	start := "producer " + name + " --transactional" + w.sometimes("--id p")
+	level := w.one("", " --isolation read_committed", " --isolation read_committed")
+	call := w.one(send, send+fault, end, end+fault, end+" --crash-after "+w.one("prepare", "marker"),
+		"txn offsets"+from+fault)
+	switch t := s.producers[name].Txn; {
+	case t == nil || t.Phase == event.Fatal:
+		call = start
+	case t.Phase == event.Ready:
+		call = "txn begin" + from + ";" + send
+	case t.Phase != event.InTransaction:
+		call = w.one("txn abort"+from, "heal;restart A;replicate")
+	}
+	w.queued = strings.Split(w.one(call, call, call, call, call, call, w.one(start, "deliver"),
+		"deliver", "consumer "+w.one("k", "m")+w.sometimes("--group g")+level,
+		"poll"+w.sometimes("1")+";process"+w.sometimes("--sms", "--to bills"),
+		"replicate;fetch 0"+at+level+w.sometimes("--max-wait 20s"),
+		w.one("wait 61s", "restart coordinator", "wait 8d", "roll;compact")), ";")
+	return w.next(s)
+}
+
+func TestTheStoriesOfRandomTransactionsAddUpToTheEngine(t *testing.T) {
+	scripts := uint64(50)
+	if testing.Short() {
+		scripts = 4
+	}
+	for version := range uint64(2) {
+		t.Run(fmt.Sprint("version ", version+1), func(t *testing.T) {
+			t.Parallel()
+			for seed := version; seed < scripts; seed += 2 {
+				w := &scriptWriter{Rand: rand.New(rand.NewPCG(seed, 2)), left: 70}
+				w.queued = []string{fmt.Sprint(w.config(), " transaction.version=", version+1),
+					"topic bills", "consumer k", "producer q --transactional", "producer p --transactional"}
+				checkStory(t, w.nextInTransaction)
+			}
+		})
+	}
+}
+
+const (
+	begun     = "producer till --transactional; txn begin; "
+	teaIsOpen = begun + "send tea; "
+	version1  = "config transaction.version=1; "
+	takeOver  = "producer spare --transactional --id till; "
+	// A commit that is still on its way while the next transaction is open.
+	lateCommit    = teaIsOpen + "txn commit --delay; txn begin; send rice; deliver; "
+	readCommitted = "fetch 0 --isolation read_committed"
+	// Offset 1 of the consumer k is pending.
+	pending = "send order; consumer k; poll; " + begun + "txn offsets; "
+)
+
+func TestAnEventOfATransactionGivesItsReason(t *testing.T) {
+	const compacts = "config cleanup.policy=compact; " + begun + "send k=tea; txn abort; roll; compact"
+	for _, c := range []struct{ script, kind, label, text string }{
+		{teaIsOpen, "check-txn", "add P0", "so that a marker will come"},
+		{version1 + teaIsOpen, "add-partitions", "add P0", "where a marker must go"},
+		{version1 + teaIsOpen, "check-txn", "in txn?", "checks that the transaction includes P0"},
+		{teaIsOpen, "high-watermark", "HW 1", "with tea keeps the last stable offset at 0"},
+		{begun + "txn commit", "begin", "empty txn", "never heard of"},
+		{teaIsOpen + "txn commit", "end-txn", "ok, epoch 1", "epoch 1 for its next transaction"},
+		{teaIsOpen + "txn commit", "high-watermark", "stable 2", "read_committed can read tea"},
+		{teaIsOpen + "txn commit --drop ack", "end-txn", "ok", "decided to commit already"},
+		{teaIsOpen + "txn abort", "append", "+ abort", "tea stays in the log"},
+		{teaIsOpen + "txn commit --crash-after marker", "start", "start", "the decision to commit"},
+		{teaIsOpen + "txn commit --crash-after marker", "append", "+ commit", "does no harm"},
+		{teaIsOpen + "crash; txn commit", "write-marker", "commit marker", "A, which is down"},
+		{teaIsOpen + "wait 61s", "txn-timeout", "timeout", "open for 1 min"},
+		{teaIsOpen + "wait 61s", "clock", "+1 s", "has aborted the transaction of till"},
+		{teaIsOpen + "producer app --transactional; txn begin; send rice; wait 61s", "clock", "+1 s",
+			"aborted 2 transactions"},
+		{teaIsOpen + takeOver, "fence", "fence, abort", "aborts what till left open"},
+		{begun + takeOver, "fence", "epoch 1", "shuts out till and its epoch 0"},
+		{teaIsOpen + takeOver + "txn commit --from till", "txn-failed", "fenced", "spare has replaced"},
+		{version1 + lateCommit, "transaction", "will commit", "takes the late commit for the"},
+		{version1 + lateCommit + "topic bills; send 60 --topic bills; txn abort", "transaction",
+			"aborted", "is torn"},
+		{lateCommit, "end-txn", "error 90", "refused with PRODUCER_FENCED, and so does no harm"},
+		{teaIsOpen + "send b --delay; txn abort; deliver", "produce", "error 47", "does no harm"},
+		{"send tea --delay; deliver", "produce", "late tea", "reaches A at last"},
+		{teaIsOpen + "fetch 0", "fetch", "tea", "tea may still be aborted"},
+		{teaIsOpen + readCommitted, "fetch", "nothing", "stops at the last stable offset, 0"},
+		{teaIsOpen + readCommitted + " --max-wait 5s", "park", "waits", "cannot pass the open"},
+		{teaIsOpen + "txn abort; " + readCommitted, "filter", "drop tea", "gets nothing"},
+		{teaIsOpen + "txn commit; fetch 1", "fetch", "marker", "only a marker"},
+		{version1 + pending, "add-offsets", "add offsets", "will include offsets of k"},
+		{pending + "txn commit", "transaction", "mark offsets", "makes offset 1 count"},
+		{pending + "txn abort", "transaction", "mark offsets", "drops the pending offsets"},
+		{pending + "seek 0; commit; txn commit", "transaction", "mark offsets", "a later commit wins"},
+		{pending + "consumer k --isolation read_committed", "unstable", "no position", "may still move"},
+		{"send a; poll; process --sms; seek 0; poll; process --sms", "effect", "SMS again", "only what"},
+		{compacts, "compact", "compact", "removes tea: its transaction was aborted"},
+	} {
+		checkTold(t, c.script, c.kind, c.label, c.text)
+	}
+}
+
+func TestARecordSaysWhyReadCommittedHidesIt(t *testing.T) {
+	const rice = "producer app; send rice; "
+	for script, want := range map[string]string{
+		teaIsOpen + rice: "rice behind-open, tea open",
+		teaIsOpen + rice + "txn abort --from till":  "abort marker, tea aborted",
+		teaIsOpen + rice + "txn commit --from till": "commit marker",
+		// A restarted leader forgets that the marker has yet to be replicated.
+		"config replicas=2; " + teaIsOpen + "replicate; crash B; txn commit":            "tea open",
+		"config replicas=2; " + teaIsOpen + "replicate; crash B; txn commit; restart A": "",
+		// The commit is complete, but the power cut takes its marker.
+		"config fsync=off; " + teaIsOpen + "fsync; txn commit; crash; restart": "tea open",
+	} {
+		_, state := finalState(t, strings.TrimSuffix(script, "; "))
+		var got []string
+		for _, r := range state["records"] {
+			if why, ok := r["hidden"].(map[string]any); ok {
+				got = append(got, fmt.Sprint(r["name"], " ", why["code"]))
+			}
+		}
+		if slices.Sort(got); strings.Join(got, ", ") != want {
+			t.Errorf("%s: got %q, want %s", script, got, want)
+		}
+	}
+}
+
+func TestAnAssignmentSaysWhereATransactionStoppedItsPoll(t *testing.T) {
+	const reader = "send a; " + teaIsOpen + "consumer k --isolation read_committed"
+	for script, want := range map[string]string{
+		reader:                                 "<nil>",
+		reader + "; poll":                      "1",
+		reader + " --group g; rebalance; poll": "1",
+		reader + "; poll; consumer k":          "<nil>",
+		reader + "; txn commit; poll":          "<nil>",
+		teaIsOpen + "consumer k; poll":         "<nil>",
+	} {
+		_, state := finalState(t, script)
+		row := state["assignments"]["consumer:k/orders-0"]
+		if got := fmt.Sprint(row["heldAt"]); row == nil || got != want {
+			t.Errorf("%s: got %v, want heldAt %s", script, row, want)
+		}
+	}
+}
+
+func TestAProducerIsAZombieBeforeItKnows(t *testing.T) {
+	_, state := finalState(t, teaIsOpen+takeOver+"txn begin")
+	till, spare := state["producers"]["producer:till"], state["producers"]["producer:spare"]
+	if till["zombie"] != true || till["status"] != "open" || spare["zombie"] != false ||
+		state["transactions"]["till"]["producer"] != "producer:spare" {
+		t.Errorf("got %v, %v and %v", till, spare, state["transactions"])
+	}
+}
+
+func TestAnOffsetIsPendingUntilItsMarker(t *testing.T) {
+	for line, want := range map[string][2]int{"wait 1s": {1, 0}, "restart coordinator": {1, 0},
+		"txn commit": {0, 1}, "txn abort": {0, 0}, "wait 61s": {0, 0}} {
+		_, state := finalState(t, pending+line)
+		if got := [2]int{len(state["pendingCommits"]), len(state["commits"])}; got != want {
+			t.Errorf("after %s: %d pending and committed, want %d", line, got, want)
+		}
+	}
+}
+
+func TestMermaidDrawsAHeldRequestWhenItArrives(t *testing.T) {
+	got, _ := told(lateCommit, Options{}).Mermaid()
+	for _, line := range []string{"Note right of p1: commit is held up", "p3->>p2: commit marker",
+		"p1->>p3: late commit", "p3--xp1: error 90"} {
+		var found bool
+		if _, got, found = strings.Cut(got, "  "+line+"\n"); !found {
+			t.Fatalf("%q is missing, or out of order", line)
+		}
+	}
+}

@@ -1,0 +1,92 @@
+package run
+
+import (
+	"go/ast"
+	goparser "go/parser"
+	"go/token"
+	"go/types"
+	"maps"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/narration"
+)
+
+func TestEveryCommandHasARunnerAndEveryRunnerACommand(t *testing.T) {
+	got, want := slices.Sorted(maps.Keys(actions)), slices.Sorted(slices.Values(syntax.CommandNames()))
+	if !slices.Equal(got, want) {
+		t.Errorf("commands.go has %v, but the command table has %v", got, want)
+	}
+}
+
+func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
+	placeholders := func(e ast.Expr) (found []string) {
+		ast.Inspect(e, func(n ast.Node) bool {
+			if literal, ok := n.(*ast.BasicLit); ok {
+				found = append(found, regexp.MustCompile(`\{.`).FindAllString(literal.Value, -1)...)
+			}
+			return true
+		})
+		slices.Sort(found)
+		return found
+	}
+	checked := 0
+	play, _ := filepath.Glob("../*/*.go")
+	views, _ := filepath.Glob("../../view/*/*.go")
+	facade, _ := filepath.Glob("../../../scenario/*.go")
+	isMessage := regexp.MustCompile(`^(message|narration\.Message)$`).MatchString
+	for _, name := range slices.Concat(play, views, facade) {
+		files := token.NewFileSet()
+		file, err := goparser.ParseFile(files, name, nil, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ast.Inspect(file, func(n ast.Node) bool {
+			if m, ok := n.(*ast.CompositeLit); ok && len(m.Elts) >= 2 &&
+				isMessage(types.ExprString(m.Type)) {
+				texts := m.Elts[len(m.Elts)-2:] // a note on Kafka begins with its id
+				if checked++; !slices.Equal(placeholders(texts[0]), placeholders(texts[1])) {
+					t.Errorf("%s: the placeholders differ", files.Position(m.Pos()))
+				}
+			}
+			return true
+		})
+	}
+	if checked < 350 {
+		t.Errorf("found only %d messages", checked)
+	}
+}
+
+func TestEveryCommandHasAnOrdinaryUseThatRuns(t *testing.T) {
+	unused := maps.Clone(actions)
+	for _, start := range []string{"", "config replicas=2\nsend k=a\nsend b --delay\ncrash B\n",
+		"send a\ncrash\n", "producer p --transactional\nconsumer a --group g\nconsumer b --group g\n" +
+			"rebalance\nfreeze b\n", "config replicas=2\n"} {
+		c := checker{Rules: NewRules(narration.Language{}, "", "")}
+		for _, use := range c.uses(start, start) {
+			name := syntax.Lines(use)[0].Name
+			if _, ok := unused[name]; ok && c.play(start+use).Exit() == 0 {
+				delete(unused, name)
+			}
+		}
+	}
+	for name := range unused {
+		t.Errorf("Check tries no use of %s: give its arguments values in syntax/uses.go", name)
+	}
+}
+
+func TestEveryExpectationHasFeedback(t *testing.T) {
+	if got, want := len(wordings), len(syntax.ExpectationNames()); got != want {
+		t.Errorf("feedback.go words %d expectations, but there are %d", got, want)
+	}
+	for _, name := range syntax.ExpectationNames() {
+		if w := wordings[name]; !strings.Contains(w.en, "{0") || !strings.Contains(w.en, "{1}") ||
+			w.thSubject == "" {
+			t.Errorf("%s needs a row in feedback.go, with what is and what is wanted", name)
+		}
+	}
+}

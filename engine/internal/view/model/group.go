@@ -1,0 +1,177 @@
+package model
+
+import (
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/group"
+)
+
+// Group is a consumer group. A consumer that is not a member has one of its own name.
+type Group struct {
+	Name      string
+	Consumers []*Consumer // whose latest run is in it, oldest first
+	Topics    []*Topic    // that its consumers have read
+	Totals
+
+	// What the coordinator knows. It lists a restarted member twice, until the old run expires.
+	State      group.State // Dead until somebody joins or commits
+	Generation int32
+	Leader     *Run            // or nil
+	Listed     []Listing       // oldest first
+	Owners     map[string]*Run // by partition, in the last assignment
+
+	commits   map[*Partition]int64
+	seen      readSet // processed at least once
+	histories map[*Record]History
+}
+
+// Listing is a member's entry at the coordinator.
+type Listing struct {
+	ID         string
+	Member     *Run
+	Partitions []string
+}
+
+// IsStale reports whether a restart has brought back an id that the member had before its last one.
+func (l Listing) IsStale() bool { return l.ID != l.Member.memberID }
+
+func newGroup(name string) *Group {
+	return &Group{Name: name, State: group.Dead, commits: map[*Partition]int64{},
+		seen: newReadSet(), histories: map[*Record]History{}}
+}
+
+// Group returns the one of that name, or nil.
+func (m *Model) Group(name string) *Group { return m.groups[name] }
+
+// Committed returns the group's offset in a partition, or -1.
+func (g *Group) Committed(p *Partition) int64 {
+	if offset, ok := g.commits[p]; ok {
+		return offset
+	}
+	return -1
+}
+
+// Lag returns the high watermark minus the group's offset or, without one, minus the log start. As
+// in Kafka's tool, it is negative if the offset is beyond the high watermark.
+func (g *Group) Lag(p *Partition) int64 {
+	if offset, ok := g.commits[p]; ok {
+		return p.Leader.HighWatermark - offset
+	}
+	return p.Leader.HighWatermark - p.Leader.Start
+}
+
+// Members returns Listed by name.
+func (g *Group) Members() []Listing {
+	all := slices.Clone(g.Listed)
+	slices.SortFunc(all, func(a, b Listing) int { return strings.Compare(a.ID, b.ID) })
+	return all
+}
+
+// Lists reports whether the coordinator has an entry for a run.
+func (g *Group) Lists(r *Run) bool {
+	return slices.ContainsFunc(g.Listed, func(l Listing) bool { return l.Member == r })
+}
+
+// Awaited returns the members whose JoinGroup, or whose assignment, a rebalance waits for.
+func (g *Group) Awaited() (all []*Run) {
+	for _, l := range g.Members() {
+		if (l.IsStale() || !l.Member.waits) && (g.State == group.PreparingRebalance ||
+			g.State == group.CompletingRebalance && l.Member == g.Leader) {
+			all = append(all, l.Member)
+		}
+	}
+	return all
+}
+
+// HandsOver returns a member that has given up partitions and not joined again yet, or nil.
+func (g *Group) HandsOver() *Run {
+	for _, l := range g.Members() {
+		if l.Member.HasRevoked {
+			return l.Member
+		}
+	}
+	return nil
+}
+
+func (g *Group) create() {
+	if g.State == group.Dead {
+		g.State = group.Empty
+	}
+}
+
+func (g *Group) commit(p *Partition, offset int64) {
+	g.create()
+	g.commits[p] = offset
+}
+
+func (g *Group) indexOf(id string) int {
+	return slices.IndexFunc(g.Listed, func(l Listing) bool { return l.ID == id })
+}
+
+// unlist removes an entry, and returns its partitions.
+func (g *Group) unlist(id string) []string {
+	i := g.indexOf(id)
+	partitions := g.Listed[i].Partitions
+	g.Listed = slices.Delete(g.Listed, i, i+1)
+	return partitions
+}
+
+func (m *Model) groupChanged(e event.GroupChanged) {
+	g, subject := m.Group(e.Group.Name), m.Run(e.Subject.Member)
+	switch e.Kind {
+	case group.MemberAdded:
+		g.Listed, subject.memberID = append(g.Listed, Listing{e.Subject.ID, subject, nil}), e.Subject.ID
+	case group.MemberReplaced:
+		added := Listing{e.Subject.ID, subject, g.unlist(e.Replaced.ID)}
+		g.Listed, subject.memberID = append(g.Listed, added), e.Subject.ID
+		for p, owner := range g.Owners {
+			if owner == m.Run(e.Replaced.Member) {
+				g.Owners[p] = subject
+			}
+		}
+	case group.MemberRemoved:
+		g.unlist(e.Subject.ID)
+	case group.RebalanceStarted:
+		for i := 0; g.State == group.CompletingRebalance && i < len(g.Listed); i++ {
+			g.Listed[i].Partitions = nil // those of two generations ago
+		}
+	case group.GenerationStarted:
+		if e.Group.State == group.Empty {
+			g.Owners = nil
+		}
+	case group.Assigned:
+		g.assign(e.Group.Members)
+	}
+	g.State, g.Generation, g.Leader = e.Group.State, e.Group.Generation, m.Run(e.Group.Leader)
+}
+
+func (g *Group) assign(plan []event.Share) {
+	g.Owners = map[string]*Run{}
+	for _, share := range plan {
+		l := &g.Listed[g.indexOf(share.ID)]
+		l.Partitions = share.Partitions
+		for _, p := range share.Partitions {
+			g.Owners[p] = l.Member
+		}
+	}
+}
+
+func (m *Model) reload(e event.CoordinatorRestarted) {
+	for _, loaded := range e.Groups {
+		g := m.Group(loaded.Name)
+		for _, l := range g.Listed {
+			l.Member.waits = false
+		}
+		g.State, g.Generation, g.Leader = loaded.State, loaded.Generation, m.Run(loaded.Leader)
+		g.Listed = nil
+		for _, share := range loaded.Members {
+			g.Listed = append(g.Listed, Listing{ID: share.ID, Member: m.Run(share.Member)})
+		}
+		g.assign(loaded.Members)
+	}
+	for _, t := range e.Transactions {
+		m.setTransaction(t)
+	}
+}

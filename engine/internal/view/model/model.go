@@ -1,0 +1,128 @@
+// Package model is the one account of what has happened in a cluster: its logs, the fate of each
+// record, and its clients, groups and transactions. It is built from events alone, and has no
+// prose. Expectations, the transcript and the story all read it. Only events change it.
+//
+// A log is kept by the batch, and all copies of a batch share its records. So the model grows with
+// what producers send, and hardly with retries and replicas.
+package model
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/kerr"
+)
+
+// Model is the state after the events so far.
+//
+// Concurrency: one goroutine at a time.
+type Model struct {
+	NowMs      int64
+	Settings   meta.Settings
+	Brokers    []*Broker    // by ID
+	Topics     []*Topic     // oldest first
+	Partitions []*Partition // by topic and index
+
+	// In the order in which they first started.
+	Producers []*Producer
+	Consumers []*Consumer
+	Groups    []*Group // without those of consumers that are not members
+
+	HasTransactions bool           // a transactional producer has started
+	Transactions    []*Transaction // by id
+	SMS             []*Record      // one for each that has gone out
+
+	observer  LogObserver
+	records   []*Record // by id, as are batches and runs
+	batches   []*Batch
+	runs      []*Run
+	markers   map[int]*Batch // by the request that has yet to be answered
+	producers map[string]*Producer
+	consumers map[string]*Consumer
+	groups    map[string]*Group
+}
+
+// New returns a model that has had no event.
+func New() *Model {
+	return &Model{observer: unobserved{}, markers: map[int]*Batch{},
+		producers: map[string]*Producer{}, consumers: map[string]*Consumer{},
+		groups: map[string]*Group{}}
+}
+
+// Apply takes the next event.
+func (m *Model) Apply(e event.Event) {
+	m.NowMs = e.TimeMs
+	switch what := e.What.(type) {
+	case event.Message:
+		m.message(what)
+	case event.ClusterCreated, event.TopicCreated, event.PartitionCreated, event.Elected,
+		event.ISRChanged:
+		m.applyMetadata(e)
+	case event.Starting, event.Started, event.Stopped, event.PowerCut, event.Isolation:
+		m.Broker(e.Broker).apply(what)
+	case event.ProducerStarted:
+		m.startProducer(what)
+	case event.ProducerState:
+		m.producers[what.Name].ProducerState = what
+	case event.RecordsQueued:
+		m.addRecords(what.Records)
+	case event.BatchCreated:
+		m.addBatch(m.Partition(e.Partition), what)
+	case event.ConsumerStarted:
+		m.startConsumer(what)
+	case event.Subscribed:
+		m.Run(what.Consumer).subscribe(m.Topic(what.Topic))
+	case event.Positioned:
+		m.Run(what.Consumer).Positions[m.Partition(e.Partition)] = what.Offset
+	case event.Polled:
+		m.polled(what)
+	case event.Processed:
+		m.processed(what)
+	case event.ConsumerExited:
+		m.Consumer(what.Consumer.Name).dropPolled()
+	case event.Membership:
+		m.setMembership(what)
+	case event.GroupChanged:
+		m.groupChanged(what)
+	case event.CoordinatorRestarted:
+		m.reload(what)
+	case event.TxnChanged:
+		m.setTransaction(what.Transaction)
+	case event.OffsetsMarked:
+		m.offsetsMarked(what)
+	default:
+		if e.Broker != "" && e.Partition != "" {
+			m.Log(e.Broker, e.Partition).apply(what)
+		}
+	}
+	for _, state := range e.Logs {
+		m.ApplyLog(state)
+	}
+}
+
+func (m *Model) message(msg event.Message) {
+	isRequest := msg.Request == 0
+	switch body := msg.Body.(type) {
+	case event.Produce:
+		m.produce(msg, body)
+	case event.JoinGroup:
+		m.Run(body.Member).waits = isRequest
+	case event.SyncGroup:
+		m.Run(body.Member).waits = isRequest
+	case event.Commit:
+		for i := 0; !isRequest && body.Err == kerr.None && i < len(body.Offsets); i++ {
+			m.Run(body.Consumer).Group.commit(m.Partition(body.Partitions[i]), body.Offsets[i])
+		}
+	case event.TxnMessage:
+		m.txnMessage(msg, body)
+	}
+}
+
+// find returns the first item that matches, or nil.
+func find[T any](all []*T, matches func(*T) bool) *T {
+	if i := slices.IndexFunc(all, matches); i >= 0 {
+		return all[i]
+	}
+	return nil
+}

@@ -1,0 +1,163 @@
+package model
+
+import (
+	"slices"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/kerr"
+)
+
+// Producer is the latest run of a producer, and what it believes.
+type Producer struct {
+	event.ProducerState
+	Acks            int16
+	TransactionalID string
+}
+
+// Idempotent reports whether the producer has an id.
+func (p *Producer) Idempotent() bool { return p.ID != batch.NoProducerID }
+
+// NextSequence returns that of the producer's next batch for a partition, or -1 without an id.
+func (p *Producer) NextSequence(at *Partition) int32 {
+	if !p.Idempotent() {
+		return batch.NoProducer.BaseSequence
+	}
+	for _, s := range p.Sequences {
+		if s.Partition == at.Name {
+			return s.Next
+		}
+	}
+	return 0
+}
+
+// Producer returns the one of that name or, for "", the one that has started last. It may be nil.
+func (m *Model) Producer(name string) *Producer { return m.producers[name] }
+
+func (m *Model) startProducer(e event.ProducerStarted) {
+	p := m.producers[e.Name]
+	if p == nil {
+		p = &Producer{}
+		m.Producers = append(m.Producers, p)
+	}
+	m.producers[e.Name], m.producers[""] = p, p
+	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
+		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch}}
+	if e.TransactionalID != "" {
+		p.Phase, m.HasTransactions = event.Initializing, true
+	}
+}
+
+// Record is what an application has sent, or a transaction's marker.
+type Record struct {
+	ID         int // 0 for a marker
+	Key, Value []byte
+	Batch      *Batch // nil until it is in one
+	Index      int32  // in that batch
+
+	hasSMS  bool
+	cleaned Standing // Compacted or Deleted, once a broker has done that to a copy
+}
+
+// Batch is what a producer or the coordinator sends to one partition, however often.
+type Batch struct {
+	event.BatchCreated
+	Partition *Partition
+	Records   []*Record
+	Marker    string // "commit" or "abort", if it is one
+
+	Attempts     int  // how often its producer has sent it
+	Appends      int  // how often a leader has written it
+	Acknowledged bool // its sender has had a response without an error
+
+	copies [meta.MaxScenarioBrokers]struct{ oldest, newest *Stored } // in each broker's files
+}
+
+// LastSequence returns that of the batch's last record, or -1 without a producer id.
+func (b *Batch) LastSequence() int32 {
+	if b.Producer.ID == batch.NoProducerID {
+		return batch.NoProducer.BaseSequence
+	}
+	return batch.IncrementSequence(b.Producer.BaseSequence, int32(len(b.Records)-1))
+}
+
+// Records returns all that applications have sent, in order.
+func (m *Model) Records() []*Record { return m.records }
+
+// Batches returns all that producers have made, in order.
+func (m *Model) Batches() []*Batch { return m.batches }
+
+// Batch returns the batch with an id.
+func (m *Model) Batch(id int) *Batch { return m.batches[id-1] }
+
+func (m *Model) addRecords(queued []event.Record) {
+	all := make([]Record, len(queued))
+	for i, r := range queued {
+		all[i] = Record{ID: r.ID, Key: r.Key, Value: r.Value}
+		m.records = append(m.records, &all[i])
+	}
+}
+
+func (m *Model) addBatch(p *Partition, e event.BatchCreated) {
+	b := &Batch{BatchCreated: e, Partition: p, Records: make([]*Record, len(e.Records))}
+	for i, id := range e.Records {
+		r := m.records[id-1]
+		b.Records[i], r.Batch, r.Index = r, b, int32(i)
+	}
+	m.batches = append(m.batches, b)
+}
+
+func (m *Model) produce(msg event.Message, body event.Produce) {
+	for _, part := range body.Batches {
+		b := m.Batch(part.ID)
+		if msg.Request == 0 && msg.Held == 0 {
+			b.Attempts++
+		}
+		switch {
+		case msg.Fate != event.Delivered:
+		case msg.Request == 0:
+			m.Log(msg.To.Name, b.Partition.Name).Incoming = b
+		case part.Err == kerr.None:
+			b.Acknowledged = true
+		}
+	}
+}
+
+// link makes b the newest copy of its batch in its log.
+func (b *Stored) link() {
+	copies := &b.Batch.copies[b.Log.ID]
+	if b.older = copies.newest; b.older == nil {
+		copies.oldest = b
+	} else {
+		b.older.newer = b
+	}
+	copies.newest = b
+}
+
+func (b *Stored) unlink() {
+	copies := &b.Batch.copies[b.Log.ID]
+	if b.older == nil {
+		copies.oldest = b.newer
+	} else {
+		b.older.newer = b.newer
+	}
+	if b.newer == nil {
+		copies.newest = b.older
+	} else {
+		b.newer.older = b.older
+	}
+}
+
+// recordsIn returns those of the batch's records that a log has, in order.
+func (b *Batch) recordsIn(l *Log) (found []*Record) {
+	for s := b.copies[l.ID].newest; s != nil; s = s.older {
+		if s.Standing.IsIntact() && len(s.Records) == len(b.Records) {
+			return b.Records
+		} else if s.Standing.IsIntact() {
+			found = append(found, s.Records...)
+		}
+	}
+	slices.SortFunc(found, func(x, y *Record) int { return int(x.Index - y.Index) })
+	return found
+}

@@ -1,0 +1,361 @@
+package story
+
+import (
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/kerr"
+)
+
+// reader is what has been shown of a consumer's reads.
+type reader struct {
+	reads     map[model.Read]*read
+	hasSought bool                  // since its last start
+	responses map[*partition]*entry // the last fetch response, until polled completes it
+}
+
+// read is a row of the table reads.
+type read struct {
+	id        string
+	processed int
+}
+
+func (r *read) row() row { return row{"reads", r.id} }
+
+func (s *Story) consumer(name string) *actor {
+	return s.actors[event.Actor{Role: event.ConsumerRole, Name: name}]
+}
+
+func (s *Story) consumerStarted(started event.ConsumerStarted) {
+	e := s.tellStart(started.Name)
+	a := e.from
+	if started.IsMember {
+		s.memberStarted(a, s.model.Run(started.Consumer))
+		s.showGroups(e)
+	} else if started.ReadCommitted && e.label != "restart" {
+		e.text = s.say("{0} starts as a consumer with read_committed, so it skips what was aborted.",
+			"{0} เริ่มทำงานเป็น consumer แบบ read_committed จึงจะข้าม record ที่ถูก abort", a.name)
+	}
+	s.setIsolation(e, a, started.ReadCommitted)
+}
+
+// tellStart adds the entry of a consumer that starts or restarts.
+func (s *Story) tellStart(name string) *entry {
+	again, e := s.consumer(name) != nil, s.tell("start", nil)
+	a := s.actor(e, event.Actor{Role: event.ConsumerRole, Name: name})
+	e.from, e.label = a, s.say("start", "เริ่ม")
+	e.text = s.say("{0} starts as a consumer.", "{0} เริ่มทำงานเป็น consumer", name)
+	if !again {
+		a.reader = reader{reads: map[model.Read]*read{}, responses: map[*partition]*entry{}}
+		return e
+	}
+	s.forgetPolled(e, a)
+	s.endMembership(e, a)
+	for _, p := range s.model.Partitions {
+		s.hide(e, assignment(a, s.partitions[p.Name]))
+	}
+	a.reader.hasSought = false
+	e.label = "restart"
+	e.text = s.say("{0} restarts, and forgets its position.", "{0} restart จึงลืม position เดิม", name)
+	if len(e.records) > 0 {
+		e.text = s.say("{0} restarts before it has processed {1}, and forgets its position.",
+			"{0} restart ก่อนจะได้ process {1} และลืม position เดิม", name, s.names(e.records))
+	}
+	return e
+}
+
+// forgetPolled drops the records that a consumer has polled and not processed.
+func (s *Story) forgetPolled(e *entry, a *actor) {
+	for _, r := range s.model.Consumer(a.name).Dropped {
+		s.set(e, a.reader.reads[r].row(), "polled", false)
+		e.concern(s.record(r.Record))
+	}
+}
+
+// positioned tells of a consumer that sets its position in a partition.
+func (s *Story) positioned(p *partition, at event.Positioned) {
+	a := s.consumer(at.Consumer.Name)
+	isStart := at.Origin == event.FromCommit || at.Origin == event.FromReset
+	if m := a.member; isStart && m != nil && m.taking != nil && m.taking.event == s.last() {
+		s.startsAt(a, p, at)
+		s.showGroups(s.last())
+		return
+	}
+	e, name, end := s.tell("seek", a), a.name, s.say("the log start", "log start")
+	e.partitions, e.label = []*partition{p}, "position "+itoa(at.Offset)
+	if s.setPosition(e, a, p, at.Offset); at.Latest {
+		end = s.say("the end of the log", "ท้าย log")
+	}
+	switch end = s.words.Clause(end); at.Origin {
+	case event.FromCommit:
+		e.text = s.say("{0} resumes{1} at its committed offset, {2}.",
+			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}", name, s.in(p), at.Offset)
+	case event.FromReset:
+		e.text = s.say("With nothing committed, {0} begins{1} at {3}, offset {2}.",
+			"{0} ยังไม่เคย commit{1} จึงเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
+	case event.FromOutOfRange:
+		e.text = s.say("{0} gives up its position{1}, and goes to {3}, offset {2}.",
+			"{0} ทิ้ง position เดิม{1} แล้วไปเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
+	default:
+		a.reader.hasSought = true
+		e.text = s.say("{0} seeks to offset {2}{1}, so its next poll reads from there.",
+			"{0} seek ไปที่ offset {2}{1} ครั้งหน้าที่ poll จึงจะอ่านจากตรงนั้น", name, s.in(p), at.Offset)
+	}
+}
+
+func (s *Story) setPosition(e *entry, a *actor, p *partition, offset int64) {
+	if a.member != nil {
+		s.showGroups(e)
+		return
+	}
+	s.show(e, assignment(a, p), "actor", a.id, "partition", p.id, "group", a.name,
+		"position", offset, "standing", owned)
+}
+
+func assignment(a *actor, p *partition) row { return row{"assignments", a.id + "/" + p.id} }
+
+// skipped tells of the records that a consumer has dropped, and its group will never process.
+func (s *Story) skipped(a *actor) {
+	name, all := a.name, s.model.Consumer(a.name).Skipped
+	if all == nil {
+		return
+	}
+	e := s.tell("skip", a)
+	for _, r := range all {
+		s.set(e, a.reader.reads[r].row(), "skipped", true)
+		e.concern(s.record(r.Record))
+	}
+	e.label = s.brief("skips {0}", "ข้าม {0}", e.records)
+	e.text = s.say("{0} never processes {1}, because it had already committed a later offset.",
+		"{0} จะไม่ได้ process {1} อีกเลย เพราะ commit offset ที่อยู่ถัดไปไว้ก่อนแล้ว", name, s.names(e.records))
+}
+
+func (s *Story) fetch(e *entry, f event.Fetch) {
+	p := s.partitions[f.Partition]
+	e.kind, e.partitions = "fetch", []*partition{p}
+	if e.request == nil {
+		s.setIsolation(e, e.from, f.ReadCommitted)
+	} else if f.Err == kerr.None {
+		s.setHeldAt(e, f, p)
+	}
+	isHeldUp := e.request != nil && f.Err == kerr.None && len(f.Batches) == 0 &&
+		s.isHeldUp(f, p.leader)
+	if e.to.member != nil && f.Err == kerr.None && len(f.Batches) == 0 && e.request.parked == nil &&
+		!isHeldUp {
+		e.idle = func() bool { return s.hasRead(e.to) }
+		e.request.idle = e.idle
+	}
+	switch {
+	case e.fate == dropped:
+		e.label = "fetch " + itoa(f.Offset)
+		e.text = s.say("{0} asks for the records from offset {2}{3}, but {1} is down.",
+			"{0} ขอ record ตั้งแต่ offset {2}{3} แต่ {1} ดับอยู่",
+			e.from.name, e.to.name, f.Offset, s.in(p))
+	case e.request == nil:
+		e.label, e.text = "fetch "+itoa(f.Offset), s.asksFor(e, p, f.Offset)
+	case f.Err != kerr.None:
+		s.sayError(e, f.Err)
+	case isHeldUp:
+		s.sayHeldUp(e, p.leader)
+	case len(f.Batches) == 0 && e.request.parked != nil:
+		e.label = s.say("nothing", "ไม่มี")
+		e.text = s.say("The max wait of {2} is over, so {0} answers {1} with no records.",
+			"รอครบ max wait {2} แล้ว {0} จึงตอบ {1} โดยไม่มี record", e.from.name, e.to.name,
+			duration(f.MaxWaitMs))
+	case len(f.Batches) == 0 && len(s.partitions) > 1 && f.Offset >= p.leader.End:
+		e.label = s.say("nothing", "ไม่มี")
+		e.text = s.say("{0} has nothing new for {1}{2}.", "{0} ยังไม่มี record ใหม่ให้ {1}{2}",
+			e.from.name, e.to.name, s.in(p))
+	case len(f.Batches) == 0:
+		e.label = s.say("nothing", "ไม่มี")
+		e.text = s.say("{0} has nothing more for {1}{3} below the high watermark, {2}.",
+			"{0} ไม่มีอะไรให้ {1} อ่านเพิ่ม{3} ตอนนี้ high watermark อยู่ที่ {2}",
+			e.from.name, e.to.name, f.Offsets.HighWatermark, s.in(p))
+	case e.to.reader.responses != nil: // a poll may take only a few records of a long log
+		e.to.reader.responses[p] = e
+		s.returns(e, nil)
+	default:
+		l := p.replicas[s.model.Broker(f.Broker).ID]
+		d := s.deliveryOf(f, f.End())
+		s.returns(e, d.sent)
+		s.sayWholeBatch(e, l, f)
+		s.sayDelivery(e, f, d)
+	}
+}
+
+// hasRead reports whether a consumer has fetched any record in this step.
+func (s *Story) hasRead(a *actor) bool {
+	return slices.ContainsFunc(s.pending,
+		func(e *entry) bool { return e.kind == "fetch" && e.to == a && len(e.records) > 0 })
+}
+
+// sayWholeBatch tells a response that has more than the fetch asked for.
+func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
+	first := f.Batches[0]
+	if before := s.recordsIn(l, first.BaseOffset(), f.Offset); len(before) > 0 {
+		e.text = s.say("{0} sends whole batches, so {1} skips {2} to read {3}.",
+			"{0} ส่งทั้ง batch เสมอ ทำให้ {1} ต้องข้าม {2} ก่อนจะอ่าน {3}",
+			e.from.name, e.to.name, s.names(before), s.names(e.records))
+	} else if len(first) > f.MaxBytes {
+		e.text = s.say("{0} sends the first batch whole, with {1}, although its {2} bytes exceed max "+
+			"bytes, {3}.", "{0} ส่ง batch แรกทั้งอัน ซึ่งมี {1} แม้ขนาด {2} byte จะเกิน max bytes ที่ขอไว้ {3}",
+			e.from.name, s.names(e.records), len(first), f.MaxBytes)
+	}
+}
+
+// returns tells the records of a fetch response.
+func (s *Story) returns(e *entry, copies []*recordCopy) {
+	e.records = recordsOf(copies)
+	e.label = s.brief("{0}", "{0}", e.records)
+	to, from, names := e.to.name, e.from.name, s.names(e.records)
+	i := slices.IndexFunc(copies, func(c *recordCopy) bool { return c.IsDuplicate() })
+	switch waited := e.request.parked; {
+	case i >= 0 && len(copies) == 1:
+		e.text = s.say("{0} reads {1} at offset {2}, unaware that it is a duplicate from a retry.",
+			"{0} อ่าน {1} ที่ offset {2} โดยไม่รู้ว่าเป็นของซ้ำจากการส่งใหม่", to, names, copies[0].Offset())
+	case i >= 0:
+		e.text = s.say("{0} reads {2} from {1}; the {3} at offset {4} is a duplicate from a retry.",
+			"{0} อ่าน {2} จาก {1} โดย {3} ที่ offset {4} เป็นของซ้ำจากการส่งใหม่",
+			to, from, names, copies[i].record.name, copies[i].Offset())
+	case waited == nil:
+		e.text = s.say("{0} reads {2}{3} from {1}.", "{0} อ่าน {2}{3} จาก {1}", to, from, names,
+			s.in(e.partitions[0]))
+	case waited.bytes >= waited.minBytes:
+		e.text = s.say("{3:byte} reach min bytes, so {1} answers the waiting fetch of {0} with {2}.",
+			"มีข้อมูล {3} byte ซึ่งถึง min bytes แล้ว {1} จึงส่ง {2} ให้ {0} ทันที",
+			to, from, names, waited.bytes)
+	default:
+		e.text = s.say("The max wait is over, so {1} answers {0} with the {3:byte} that it has: {2}.",
+			"รอครบ max wait แล้ว {1} จึงส่ง {3} byte เท่าที่มีให้ {0} คือ {2}", to, from, names, waited.bytes)
+	}
+}
+
+// polled completes the response from which a consumer has taken records.
+func (s *Story) polled(p *partition, poll event.Polled) {
+	a := s.consumer(poll.Consumer.Name)
+	e := a.reader.responses[p]
+	if delete(a.reader.responses, p); e == nil {
+		return
+	}
+	d := s.deliveryOf(poll.Fetch, poll.Position)
+	s.returns(e, d.sent)
+	s.setPosition(e, a, p, poll.Position)
+	for _, c := range d.kept {
+		s.readOf(e, a, c, true)
+	}
+	s.sayDelivery(e, poll.Fetch, d)
+}
+
+// readOf returns the row of a copy that a consumer has been sent.
+func (s *Story) readOf(e *entry, a *actor, c *recordCopy, isPolled bool) *read {
+	r := a.reader.reads[c.place()]
+	if r == nil {
+		r = &read{id: s.newID("k")}
+		a.reader.reads[c.place()] = r
+		s.add(e, r.row(), "actor", a.id, "record", c.record.id, "offset", c.Offset(), "polled", isPolled,
+			"processed", 0, "repeated", false, "skipped", false)
+	} else if isPolled {
+		s.set(e, r.row(), "polled", true, "skipped", false)
+	}
+	return r
+}
+
+// processed tells of a consumer's work, and of its SMS.
+func (s *Story) processed(what event.Processed) {
+	if what.Count == 0 {
+		return
+	}
+	name, count := what.Consumer.Name, what.Count
+	a, done := s.consumer(name), s.model.Consumer(name).Done
+	e := s.tell("process", a)
+	var repeated []*record
+	for _, work := range done {
+		r := a.reader.reads[work.Read]
+		if work.RepeatsRecord() {
+			repeated = append(repeated, s.record(work.Record))
+		}
+		if before := work.Before; before.Times == 1 {
+			first := model.Read{Record: work.Record, Offset: before.Offset}
+			if earlier := s.consumer(before.By.Name).reader.reads[first]; earlier != r {
+				s.set(e, earlier.row(), "repeated", true)
+			}
+		}
+		r.processed++
+		e.concern(s.record(work.Record))
+		s.set(e, r.row(), "polled", false, "processed", r.processed, "repeated", work.RepeatsRecord())
+	}
+	if what.SMS {
+		s.sentSMS(e, done)
+	}
+	e.label = s.brief("process {0}", "process {0}", e.records)
+	e.text = s.say("{0} processes {1}.", "{0} นำ {1} ไป process", name, s.names(e.records))
+	if repeated == nil {
+		return
+	}
+	why := s.words.Clause(s.whyRepeated(a, done[slices.IndexFunc(done, model.Work.RepeatsRecord)]))
+	if len(repeated) < count {
+		e.text = s.say("{0} processes {1:record}, and repeats the work on {2}: {3}.",
+			"{0} นำ {1} record ไป process จึงทำ {2} ซ้ำอีกรอบ เพราะ{3}", name, count, s.names(repeated), why)
+		return
+	}
+	e.label = s.brief("redo {0}", "ทำซ้ำ {0}", repeated)
+	e.text = s.say("{0} processes {1} again, and so repeats the work: {2}.",
+		"{0} นำ {1} ไป process อีกรอบ จึงทำงานเดิมซ้ำ เพราะ{2}", name, s.names(repeated), why)
+}
+
+// whyRepeated ends a sentence about a record that is processed again.
+func (s *Story) whyRepeated(a *actor, again model.Work) string {
+	first := again.Before
+	switch {
+	case first.Offset != again.Offset:
+		return s.say("the retry put it at offset {1} as well as {0}",
+			"การส่งซ้ำทำให้มีทั้งที่ offset {0} และ {1}", first.Offset, again.Offset)
+	case a.member == nil && !a.reader.hasSought && s.model.HasTransactions:
+		return s.say("its offset was never committed", "offset ยังไม่เคยถูก commit")
+	case a.member == nil || a.reader.hasSought:
+		return s.say("it has gone back to an earlier offset", "ย้อนกลับไปอ่าน offset เดิม")
+	case first.By.Name != a.name && a.member.standing(again.Record.Batch.Partition) != owned:
+		return s.say("it does not know that {0} has taken over and done it",
+			"ไม่รู้ว่า {0} รับช่วงไปทำแล้ว", first.By.Name)
+	}
+	return s.say("{0} had done it, but not committed it", "{0} ทำไปแล้วแต่ยังไม่ได้ commit",
+		first.By.Name)
+}
+
+func (s *Story) offsetFetch(e *entry, f event.OffsetFetch) {
+	if e.kind = "offset-fetch"; e.request == nil {
+		for _, p := range f.Partitions {
+			e.partitions = append(e.partitions, s.partitions[p])
+		}
+		e.label = s.say("offset?", "ขอ offset")
+		e.text = s.say("{0} asks the coordinator what it has committed.",
+			"{0} ถาม coordinator ว่าเคย commit ไว้ถึงไหน", e.from.name)
+		return
+	}
+	var found []string
+	for i, offset := range f.Offsets {
+		if offset >= 0 {
+			e.label = "offset " + itoa(offset)
+			found = append(found, e.label+s.in(e.partitions[i]))
+		}
+	}
+	if slices.Contains(f.Unstable, true) {
+		e.fail(kerr.UnstableOffsetCommit)
+		e.text = s.say("The coordinator answers {0} with {1}: a transaction has an offset pending.",
+			"coordinator ตอบ {0} ด้วย {1} เพราะมี offset ของ transaction รออยู่", e.to.name, e.err)
+		return
+	}
+	if len(found) == 0 {
+		e.label = s.say("none", "ไม่มี")
+		e.text = s.say("The coordinator has no commit of {0}.", "coordinator ไม่มี commit ของ {0}",
+			e.to.name)
+		return
+	}
+	if len(found) > 1 {
+		e.label = s.say("{0:offset}", "{0} offset", len(found))
+	}
+	e.text = s.say("The coordinator tells {0} that it committed {1}.",
+		"coordinator ตอบ {0} ว่า commit ไว้ที่ {1}", e.to.name, strings.Join(found, ", "))
+}

@@ -1,0 +1,191 @@
+package story
+
+import (
+	"cmp"
+
+	"kaenlog/engine/internal/view/model"
+)
+
+// starting assumes that the start fails, until started says otherwise.
+func (s *Story) starting(a *actor) {
+	s.rest()
+	a.starting = s.tell("start", a)
+	a.starting.label = s.say("cannot start", "เปิดไม่ขึ้น")
+	a.starting.text = s.say("{0} cannot open its logs, and stays down.",
+		"{0} เปิด log ไม่ได้ จึงยังดับอยู่", a.name)
+}
+
+func (s *Story) started(a *actor) {
+	e := a.starting
+	a.starting = nil
+	s.setUp(e, a, true)
+	for _, l := range a.logs {
+		if l.swapStep != "" {
+			l.swapStep = ""
+			s.set(e, l.row(), "swap", nil)
+		}
+		l.allWindows = e
+		s.touch(cmp.Or(l.latest, e), l)
+	}
+	s.settle()
+	e.label = s.say("start", "เปิดเครื่อง")
+	e.text = s.say("{0} starts, and reads its logs from the disk.",
+		"{0} เปิดขึ้นมาและอ่าน log จาก disk", a.name)
+	switch l := a.logs[0]; {
+	case len(a.logs) > 1:
+	case !l.Leads():
+		e.text = s.say("{0} comes back as a follower, with a log that ends at offset {1}.",
+			"{0} กลับมาเป็น follower โดยมี log ที่จบที่ offset {1}", a.name, l.End)
+	case l.TornBytes() > 0:
+		e.text = s.say("{0} starts, and its log ends at offset {1}, but the file still has {2:damaged "+
+			"byte} after that.", "{0} เปิดขึ้นมา log จบที่ offset {1} แต่ท้าย file ยังมีส่วนที่เสียค้างอยู่ {2} byte",
+			a.name, l.End, l.TornBytes())
+	case l.hadWindow:
+		e.text = s.rebuilt(l)
+	default:
+		e.text = s.say("{0} starts, and finds that its log ends at offset {1}.",
+			"{0} เปิดขึ้นมาและพบว่า log จบที่ offset {1}", a.name, l.End)
+	}
+}
+
+// setUp switches a broker on or off. Going down, it forgets all that it had in memory.
+func (s *Story) setUp(e *entry, a *actor, up bool) {
+	s.set(e, a.row(), "up", up)
+	for _, l := range a.logs {
+		if l == l.partition.leader {
+			s.set(e, l.partition.row(), "unreadable", s.whyClosed(l.partition))
+		}
+		if !up {
+			l.appends = nil
+			s.showWindows(e, l)
+		}
+	}
+	for _, each := range a.parked {
+		s.unpark(e, each)
+	}
+	a.parked = nil
+}
+
+func (s *Story) stopped(a *actor) {
+	e := s.tell("stop", a)
+	e.label = s.say("stop", "ปิดเครื่อง")
+	e.text = s.say("{0} stops cleanly, with everything on disk.",
+		"{0} ปิดตามปกติ ทุกอย่างอยู่บน disk แล้ว", a.name)
+	for _, l := range a.logs { // its files are as they were, and need not be opened again
+		l.latest, l.allWindows = nil, nil
+	}
+	s.setUp(e, a, false)
+}
+
+func (s *Story) crashed(a *actor) {
+	for _, l := range a.logs {
+		if l.swapStep != "" {
+			s.interruptSwap(l)
+		}
+	}
+	e := s.tell("crash", a)
+	e.label = s.say("power off", "ไฟดับ")
+	e.loss = s.say("it was only in the page cache of {0} when the power failed",
+		"ยังอยู่แค่ใน page cache ของ {0} ตอนไฟดับ", a.name)
+	e.lastLoss = s.say(", and a power cut at {0} took the last copy",
+		" แล้วสำเนาสุดท้ายก็หายตอน {0} ไฟดับ", a.name)
+	s.setUp(e, a, false)
+	for _, l := range a.logs {
+		s.touch(e, l)
+	}
+	s.settle()
+	var gone, alone []*record
+	for _, r := range e.records { // those that the disk has kept are there too
+		if r.HeldBy(a.logs[0].ID) <= model.HeldDamaged {
+			gone = append(gone, r)
+		}
+	}
+	for _, l := range a.logs {
+		if l.Leads() {
+			alone = append(alone, s.uncopied(l)...)
+		}
+	}
+	switch e.records = gone; {
+	case len(gone) > 0 && len(a.logs) == 1 && a.logs[0].TornBytes() > 0 && !gone[0].acknowledged:
+		e.text = s.say("{0} loses power while writing {1}: only {2:byte} of a batch reach the disk.",
+			"{0} ไฟดับระหว่างเขียน {1} ทำให้ batch ลง disk ได้แค่ {2} byte",
+			a.name, s.names(gone), a.logs[0].TornBytes())
+	case len(gone) > 0 && gone[0].acknowledged && gone[len(gone)-1].acknowledged:
+		e.text = s.say("{0} loses power, and with it {1}: acknowledged, but only in the page cache.",
+			"{0} ไฟดับ และเสีย {1} ที่ได้ ack แล้วแต่ยังอยู่แค่ใน page cache", a.name, s.names(gone))
+	case len(gone) > 0:
+		e.text = s.say("{0} loses power, and with it {1}, which had not reached the disk.",
+			"{0} ไฟดับ และเสีย {1} ที่ยังไม่ลง disk ไปด้วย", a.name, s.names(gone))
+	case len(alone) > 0:
+		e.records = alone
+		e.text = s.say("{0} loses power while it has the only copy of {1}.",
+			"{0} ไฟดับตอนที่ {1} มีอยู่แค่ที่ {0} ที่เดียว", a.name, s.names(alone))
+		if !alone[0].acknowledged {
+			e.text = s.say("{0} loses power with the only copy of {1}, and the producer has had no ack.",
+				"{0} ไฟดับตอนที่มี {1} อยู่ที่เดียว และ producer ยังไม่ได้ ack", a.name, s.names(alone))
+		}
+	default:
+		e.text = s.say("{0} loses power, and keeps what is on its disk.",
+			"{0} ไฟดับ แต่ของที่อยู่บน disk ยังอยู่", a.name)
+	}
+}
+
+// uncopied returns the records of a leader's last batch if there are followers, and none has them.
+func (s *Story) uncopied(l *log) []*record {
+	if len(l.Batches) == 0 || len(l.partition.replicas) == 1 {
+		return nil
+	}
+	all := s.recordsIn(l, l.Batches[len(l.Batches)-1].Base, l.End)
+	for _, other := range l.partition.replicas {
+		if len(all) > 0 && other != l && all[0].HeldBy(other.ID) != model.NotHeld {
+			return nil
+		}
+	}
+	return all
+}
+
+func (s *Story) interruptSwap(l *log) {
+	e := s.tellAt("compact", l)
+	s.set(e, l.row(), "swap", l.swapStep)
+	e.label = "." + l.swapStep
+	switch l.swapStep {
+	case "cleaned":
+		e.text = s.say("{0} writes a compacted copy of its old segments{1}, as a .cleaned file.",
+			"{0} เขียนสำเนาที่ compact แล้วของ segment เก่า{1} เป็น file .cleaned", l.Name, s.in(l.partition))
+	case "swap":
+		e.text = s.say("{0} writes a compacted copy of its old segments{1}, and renames it to .swap.",
+			"{0} เขียนสำเนาที่ compact แล้วของ segment เก่า{1} แล้วเปลี่ยนชื่อเป็น .swap",
+			l.Name, s.in(l.partition))
+	default:
+		e.text = s.say("{0} has a compacted copy{1} as .swap, and renames the old segments to .deleted.",
+			"{0} มีสำเนาที่ compact แล้ว{1} เป็น .swap จึงเปลี่ยนชื่อ segment เก่าเป็น .deleted",
+			l.Name, s.in(l.partition))
+	}
+}
+
+func (s *Story) damaged(l *log) {
+	e := s.tellAt("damage", l)
+	e.loss = s.say("the file was damaged on the disk of {0}", "file บน disk ของ {0} เสีย", l.Name)
+	before := l.Active()
+	s.apply(e)
+	s.settle()
+	spoils := ""
+	if len(e.records) > 0 {
+		spoils = s.say(", which affects {0}", " ซึ่งกระทบ {0}", s.names(e.records))
+	}
+	switch grown := l.Active().Size - before.Size; {
+	case grown < 0:
+		e.label = s.say("torn", "file ขาด")
+		e.text = s.say("The last segment of {0}{1} loses {2:byte} from its end{3}.",
+			"segment สุดท้ายของ {0}{1} ขาดหายไป {2} byte{3}", l.Name, s.in(l.partition), -grown, spoils)
+	case grown > 0:
+		e.label = s.say("torn", "file ขาด")
+		e.text = s.say("An interrupted write leaves {2:byte} of a batch at the end of the log of {0}{1}.",
+			"การเขียนที่ค้างกลางทางทิ้งเศษ batch {2} byte ไว้ท้าย log ของ {0}{1}",
+			l.Name, s.in(l.partition), grown)
+	default:
+		e.label = s.say("bit flip", "bit เพี้ยน")
+		e.text = s.say("A bit flips on the disk of {0}, in the last segment{1}{2}.",
+			"มี bit เพี้ยนบน disk ของ {0} ที่ segment สุดท้าย{1}{2}", l.Name, s.in(l.partition), spoils)
+	}
+}

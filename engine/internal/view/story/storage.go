@@ -1,0 +1,308 @@
+package story
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/kerr"
+	"kaenlog/engine/producer"
+	"kaenlog/engine/trace"
+)
+
+// observeLog follows an event of one replica.
+func (s *Story) observeLog(l *log, e any) {
+	switch e := e.(type) {
+	case replica.Truncated:
+		s.truncated(l, e)
+	case event.Damaged:
+		s.damaged(l)
+	}
+	if len(l.Segments) == 0 { // it is being created
+		return
+	}
+	switch e := e.(type) {
+	case trace.Judged:
+		s.judged(l, e)
+	case trace.Refused:
+		s.refused(l, e)
+	case trace.Written:
+		s.written(l)
+	case trace.Synced:
+		s.synced(l, e.UpTo)
+	case trace.Published:
+		s.published(l, e.HighWatermark)
+	case trace.Rolled:
+		s.rolled(l)
+	case trace.SegmentDeleted:
+		s.segmentDeleted(l, e)
+	case trace.Truncated:
+		s.cutFile(l, e)
+	case trace.SwapStep:
+		if l.swapStep = e.Step; e.Step == "done" {
+			l.swapStep = ""
+		}
+	case trace.SegmentSwapped:
+		if l.compaction == nil {
+			l.compaction = s.tellAt("compact", l)
+			l.resumed = l.broker.starting != nil
+		}
+	case trace.SwapDiscarded:
+		discarded := s.tellAt("compact", l)
+		discarded.label = s.say("discard", "ทิ้งสำเนา")
+		discarded.text = s.say("{0} deletes the unfinished .cleaned copy{1}, and keeps the old segments.",
+			"{0} ลบสำเนา .cleaned ที่ยังไม่เสร็จ{1} ทิ้ง และใช้ segment เดิมต่อ", l.Name, s.in(l.partition))
+	case trace.SnapshotWritten:
+		saved := s.tellAt("snapshot", l)
+		saved.label = "snapshot"
+		saved.text = s.say("{0} saves what it knows of {2:producer}{1} in a snapshot.",
+			"{0} เก็บ window ของ producer {2} ตัว{1} ลง snapshot", l.Name, s.in(l.partition), e.Producers)
+	case trace.ProducerExpired:
+		s.expired(l, e.Producer)
+	case event.Rewritten:
+		s.compacted(l)
+	case event.Compacted:
+		if e.Skipped && l.Up {
+			s.kept(l, l.WhyNotCompacted())
+		}
+	case event.Retained:
+		if !e.Deleted {
+			s.kept(l, l.WhyRetained())
+		}
+	case event.LookedUp:
+		if e.Err == kerr.None {
+			s.lookedUp(l, e)
+		}
+	case event.Replicated:
+		s.fetched(l, e)
+		s.settle()
+	}
+}
+
+// tellAt adds a local event of a replica.
+func (s *Story) tellAt(kind string, l *log) *entry {
+	e := s.tell(kind, l.broker)
+	e.partitions = []*partition{l.partition}
+	s.touch(e, l)
+	return e
+}
+
+// ongoing returns the last event if it is of this kind and replica, and else nil.
+func (s *Story) ongoing(kind string, l *log) *entry {
+	if e := s.last(); e != nil && e == l.latest && e.kind == kind {
+		return e
+	}
+	return nil
+}
+
+// extend continues the last event if it is of this kind and replica, and else adds one.
+func (s *Story) extend(kind string, l *log) *entry {
+	if e := s.ongoing(kind, l); e != nil {
+		return e
+	}
+	return s.tellAt(kind, l)
+}
+
+func (s *Story) written(l *log) {
+	e := s.extend("append", l)
+	l.cutting = nil
+	s.apply(e)
+	b := l.Batches[len(l.Batches)-1]
+	duplicate := l.Leads() && b.HasDuplicates()
+	if duplicate && e.cause != nil {
+		e.cause.isDoubled = true
+	}
+	if change := (windowChange{e, b.Batch.Producer.ID}); b.Batch.Producer.ID >= 0 &&
+		(len(l.appends) == 0 || l.appends[len(l.appends)-1] != change) {
+		l.appends = append(l.appends, change)
+	}
+	s.review(e, l.partition)
+	s.sayAppend(e, l, b, duplicate)
+}
+
+func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
+	names, at := s.names(e.records), s.words.Offsets(b.Base, b.Last)+s.in(l.partition)
+	_, isKnown := l.windows[b.Batch.Producer.ID]
+	switch e.label = s.brief("+ {0}", "+ {0}", e.records); {
+	case !l.Leads():
+		e.text = s.say("{0} copies {1} into its own log{2}, and its log end is now {3}.",
+			"{0} เขียน {1} ลง log ของตัวเอง{2} ตอนนี้ log end เป็น {3}",
+			l.Name, names, s.in(l.partition), b.Last+1)
+	case duplicate && b.Batch.Producer.ID < 0:
+		e.text = s.say("Without a producer id a retry looks like a new batch, so {0} appends {1} "+
+			"again, at {2}.", "batch ไม่มี producer id ทำให้ {0} ไม่รู้ว่าเป็นของส่งซ้ำ "+
+			"จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+	case duplicate:
+		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
+			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+	case b.Batch.Transactional:
+		s.sayTransactional(e, l, b)
+	case b.Batch.Producer.ID >= 0 && !isKnown && len(l.windows) > 0:
+		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
+			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
+			l.Name, names, at, b.Batch.Producer.ID)
+	default:
+		e.text = s.say("{0} appends {1} at {2}, so far only in the page cache.",
+			"{0} เขียน {1} ต่อท้ายที่ {2} ตอนนี้ยังอยู่แค่ใน page cache", l.Name, names, at)
+	}
+}
+
+// rejects adds the event of a leader writing nothing.
+func (s *Story) rejects(kind string, l *log, why string) *entry {
+	e := s.tellAt(kind, l)
+	e.records = s.sent[l.Incoming]
+	s.leaveUnwritten(e, e.records, why)
+	return e
+}
+
+func (s *Story) judged(l *log, j trace.Judged) {
+	var why string
+	switch j.Verdict {
+	case producer.Append.String():
+		return
+	case producer.Duplicate.String():
+		seq := sequences(j.FirstSeq, j.LastSeq)
+		e := s.rejects("duplicate", l, s.say("its sequence was that of an earlier batch",
+			"seq ไปซ้ำกับ batch ก่อนหน้า"))
+		e.label = s.say("seen before", "เคยรับแล้ว")
+		e.text = s.say("{0} finds {1} in this producer's window, at {2}{3}, so it writes nothing.",
+			"{0} พบ {1} ใน window ของ producer นี้ อยู่ที่ {2}{3} แล้ว จึงไม่เขียนซ้ำ",
+			l.Name, seq, s.words.Offsets(j.BaseOffset, j.LastOf), s.in(l.partition))
+		return
+	case producer.Fenced.String():
+		why = s.say("its producer epoch is {0}, and that id has reached epoch {1}",
+			"producer epoch เป็น {0} แต่ id นี้ขึ้น epoch {1} ไปแล้ว", int64(j.Got), int64(j.Expected))
+	default:
+		why = s.say("seq {0} leaves a gap, since the next must be {1}",
+			"seq {0} ทำให้ลำดับขาดช่วง ตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
+		if j.Got < j.Expected {
+			why = s.say("seq {0} is not in its window, and the next must be {1}",
+				"ไม่มี seq {0} ใน window และตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
+		}
+	}
+	s.refuse(l, why)
+}
+
+func (s *Story) refused(l *log, r trace.Refused) {
+	if s.ongoing("refuse", l) == nil && l.Incoming != nil {
+		s.refuse(l, s.errorText(kerr.Code(r.Code)))
+	}
+}
+
+func (s *Story) refuse(l *log, why string) {
+	e := s.rejects("refuse", l, s.say("{0} refused it", "{0} ปฏิเสธ", l.Name))
+	if e.cause != nil {
+		e.cause.refusal = why
+	}
+	e.label = s.say("refused", "ปฏิเสธ")
+	e.text = s.say("{0} refuses the batch with {1}{2}: {3}.", "{0} ปฏิเสธ batch ของ {1}{2} เพราะ{3}",
+		l.Name, s.names(e.records), s.in(l.partition), s.words.Clause(why))
+}
+
+func (s *Story) synced(l *log, upTo int64) {
+	if upTo <= l.Active().Synced || l.broker.starting != nil {
+		return
+	}
+	e := s.tellAt("fsync", l)
+	s.apply(e)
+	e.label = "fsync"
+	e.text = s.say("fsync puts {1} on the disk of {0}{2}.", "fsync เขียน {1}{2} ลง disk ของ {0} แล้ว",
+		l.Name, s.names(e.records), s.in(l.partition))
+}
+
+func (s *Story) published(l *log, to int64) {
+	from := l.HighWatermark
+	if to == from || l.broker.starting != nil {
+		return
+	}
+	if e := l.cutting; e != nil {
+		s.apply(e)
+		return
+	}
+	e := s.tellAt("high-watermark", l)
+	s.apply(e)
+	e.label, e.records = "HW "+itoa(to), recordsOf(s.copiesBetween(l, from, to))
+	s.review(e, l.partition)
+	s.fillFetches(e, l, from)
+	switch in := s.in(l.partition); {
+	case !l.Leads():
+		e.text = s.say("{0} takes the high watermark{1} from the leader's response: it is now {2}.",
+			"{0} รู้ high watermark{1} จากคำตอบของ leader ตอนนี้เป็น {2}", l.Name, in, to)
+	case to < from || len(e.records) == 0:
+		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
+			l.Name, in, to)
+	case l.isAppending() && l.broker.handling.wantsNoAck:
+		e.text = s.say("{3} {4} readable{1}, but with acks=0 {0} sends no ack, so {2} never learns that.",
+			"อ่าน {3} ได้แล้ว{1} แต่เมื่อใช้ acks=0 จะไม่มี ack จาก {0} ทำให้ {2} ไม่รู้ผลเลย",
+			l.Name, in, e.cause.from.name, s.names(e.records), plural(len(e.records), "is", "are"))
+	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
+		e.text = s.say("{3} {4} readable{1}, but the waiting fetch has only {0} of its {2} bytes.",
+			"อ่าน {3} ได้แล้ว{1} แต่ fetch ที่รออยู่เพิ่งได้ {0} จาก {2} byte", l.fetches[0].bytes, in,
+			l.fetches[0].minBytes, s.names(e.records), plural(len(e.records), "is", "are"))
+	case len(l.partition.replicas) > 1:
+		e.text = s.say("Every in-sync replica has {3}, so {0} raises the high watermark{1} to {2}.",
+			"ทุกตัวใน ISR มี {3} แล้ว {0} จึงเลื่อน high watermark{1} ขึ้นเป็น {2}",
+			l.Name, in, to, s.names(e.records))
+	default:
+		e.text = s.say("{0} raises the high watermark{1} to {2}, so consumers can read {3}.",
+			"{0} เลื่อน high watermark{1} ขึ้นเป็น {2} ทำให้ consumer อ่าน {3} ได้แล้ว",
+			l.Name, in, to, s.names(e.records))
+	}
+}
+
+func (s *Story) expired(l *log, id int64) {
+	if _, known := l.windows[id]; !known {
+		return
+	}
+	e := s.tellAt("expire", l)
+	s.forgetWindow(e, l, id)
+	e.label = s.say("forget id", "ลืม id")
+	e.text = s.say("{0} forgets producer id {2}{1}, idle for over producer.id.expiration.ms.",
+		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกิน producer.id.expiration.ms",
+		l.Name, s.in(l.partition), id)
+}
+
+func (s *Story) rolled(l *log) {
+	e := s.tellAt("roll", l)
+	e.label = s.say("roll", "segment ใหม่")
+	why := s.say("the script asks for a roll", "script สั่ง roll")
+	if l.rolling = e; l.isAppending() {
+		l.rolling = nil
+		e.label, why = s.whyFull(l)
+	}
+	s.apply(e)
+	s.sayRoll(e, l, why)
+}
+
+// isAppending reports whether the broker is handling a message that brings this log a batch.
+func (l *log) isAppending() bool {
+	m := l.broker.handling
+	return m != nil && ((m.kind == "produce" || m.kind == "write-marker") && l.Leads() ||
+		m.kind == "replica-fetch" && !l.Leads())
+}
+
+func (s *Story) sayRoll(e *entry, l *log, why string) {
+	e.text = s.say("{0} starts a new segment{1} at offset {2}: {3}.",
+		"{0} เริ่ม segment ใหม่{1} ที่ offset {2} เพราะ{3}",
+		l.Name, s.in(l.partition), l.Active().Base, s.words.Clause(why))
+}
+
+// whyFull says which limit keeps the incoming batch out of the active segment. The released trace
+// event has no reason, so this follows segment.Log.shouldRoll.
+func (s *Story) whyFull(l *log) (label, why string) {
+	size, limits, batches := l.NextSize(), l.Partition.Topic.Settings, l.From(l.Active().Base)
+	switch {
+	case l.Active().Size+size > limits.SegmentBytes:
+		return s.say("roll: full", "roll: เต็ม"), s.say(
+			"the active one has {0} bytes, and {1} more would exceed segment.bytes, {2}",
+			"อันเดิมมี {0} byte ถ้าเพิ่มอีก {1} จะเกิน segment.bytes ที่ตั้งไว้ {2}",
+			l.Active().Size, size, limits.SegmentBytes)
+	case len(batches) > 0 && s.nowMs-slices.Max(batches[0].Batch.TimesMs) > limits.SegmentMs:
+		return s.say("roll: too old", "roll: เก่าเกิน"), s.say(
+			"the active one is older than segment.ms, {0}",
+			"อันเดิมมีอายุเกิน segment.ms ที่ตั้งไว้ {0}", duration(limits.SegmentMs))
+	}
+	return "roll: index",
+		s.say("the index of the active one is full", "index ของอันเดิมเต็มแล้ว")
+}

@@ -1,0 +1,277 @@
+// Package story turns events into what a picture needs: one ordered list of messages and local
+// events, each with a sentence and with the changes that it makes to a set of tables. Scenarios and
+// demos share it. site/docs/step-json.md describes the format.
+//
+// The facts are the model's. The types here add names and row ids, and remember what a row showed
+// last. Time and size grow with what the events change, and not with the size of the logs.
+package story
+
+import (
+	"slices"
+	"strconv"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/model"
+)
+
+// Story is the story of one run. A nil *Story does nothing, so that a driver can call it whether or
+// not it was asked for.
+//
+// Concurrency: one goroutine at a time.
+type Story struct {
+	words    narration.Language
+	maxBytes int64
+	full     bool // it has reached maxBytes, and takes no more
+
+	setup, steps jsonenc.Array
+	told         []*entry // of the steps that have ended
+	cast         []*actor // of all clusters
+	serials      map[string]int
+
+	pending      []*entry // of the current step
+	pendingBytes int
+	weighed      int // how many of pending weigh has seen
+	begun        int // the index in pending of the last Begin
+
+	isNumbered bool // see NumberRecords
+	nextNumber int64
+
+	lookups, shownLookups []row // of the current step, and of the last one with events
+
+	world
+}
+
+// world is what has been reported about the current cluster.
+type world struct {
+	model      *model.Model
+	nowMs      int64
+	rows       []row // that were made
+	actors     map[event.Actor]*actor
+	partitions map[string]*partition
+
+	sent     map[*model.Batch][]*record
+	batchIDs map[*model.Stored]string
+	copies   map[model.Copy]*recordCopy
+	attempts map[*record]*entry // the last request with the batch that begins with this record
+	requests map[int]*entry     // by the ID of the event.Message
+	busy     []*actor           // that are handling a message
+	touched  []*log             // since the last settle
+
+	// Of the event that is being told.
+	unapplied event.Event
+	target    *entry // gets the changes that the model reports
+
+	isPartitioning bool                 // the producer has chosen the partitions of its last records
+	homes          map[keyIn]*partition // where each key went last
+
+	groups []*consumerGroup
+
+	shown map[row][]any // the fields of the rows that show keeps up to date
+
+	showsLastStable bool
+	transactions    map[string]*transaction
+	answered        *actor // the producer that got the last response, until it has acted on it
+}
+
+// New returns an empty story whose JSON may take about maxBytes.
+func New(words narration.Language, maxBytes int64) *Story {
+	return &Story{words: words, maxBytes: maxBytes, serials: map[string]int{}}
+}
+
+func (s *Story) isOff() bool { return s == nil || s.full || s.model == nil }
+
+// Begin starts to follow the model of a cluster whose brokers have started with empty logs. The
+// state of an earlier cluster is removed.
+func (s *Story) Begin(m *model.Model) {
+	if s == nil || s.full {
+		return
+	}
+	s.settle()
+	old := s.rows
+	s.world = world{model: m, nowMs: m.NowMs, actors: map[event.Actor]*actor{},
+		partitions: map[string]*partition{}, sent: map[*model.Batch][]*record{},
+		attempts: map[*record]*entry{}, requests: map[int]*entry{}, homes: map[keyIn]*partition{},
+		batchIDs: map[*model.Stored]string{}, copies: map[model.Copy]*recordCopy{},
+		shown: map[row][]any{}, transactions: map[string]*transaction{}}
+	s.begun = len(s.pending)
+	e := s.tell("setup", nil)
+	e.label = s.say("new log", "log ใหม่")
+	e.text = s.say("The demo moves on to another log.", "ต่อจากนี้ demo ใช้ log อีกอันหนึ่ง")
+	for _, r := range old {
+		s.remove(e, r)
+	}
+	for _, setting := range m.Settings.InEffect(meta.Scenario) {
+		s.add(e, row{"settings", setting.Name}, "value", setting.Text)
+	}
+	for _, n := range m.Brokers {
+		s.actor(e, event.Actor{Role: event.BrokerRole, Name: n.Name})
+	}
+	for _, p := range m.Partitions {
+		s.addPartition(e, p)
+	}
+	s.target = e
+	for _, l := range s.touched {
+		logRows{s}.SegmentAdded(l.Log, l.Active())
+	}
+	m.SetObserver(logRows{s})
+	s.Skip()
+}
+
+// Skip leaves out the events since Begin, and keeps only the state that they have led to. No step
+// may have ended since Begin.
+func (s *Story) Skip() {
+	if s.isOff() {
+		return
+	}
+	s.settle()
+	setup := s.pending[s.begun]
+	for _, e := range s.pending[s.begun+1:] {
+		if len(e.changes) > 0 {
+			setup.changes = append(append(setup.changes, ','), e.changes...)
+		}
+	}
+	s.pending = s.pending[:s.begun+1]
+	if l := s.broker(0).logs[0]; len(l.Batches) > 0 {
+		setup.text = s.say("The demo moves on to another log, with {0} {1} in {2:segment}.",
+			"ต่อจากนี้ demo ใช้ log อีกอันหนึ่ง ซึ่งมี {0} batch ใน {2} segment",
+			len(l.Batches), plural(len(l.Batches), "batch", "batches"), len(l.Segments))
+	}
+}
+
+// EndStep ends a step of a script, or a section of a demo. A step may come before Begin.
+func (s *Story) EndStep() {
+	if s == nil || s.full {
+		return
+	}
+	if s.model != nil {
+		s.finishWait()
+		s.settle()
+		s.showGroups(s.lastKept())
+		s.showProducer(s.lastKept(), s.answered)
+		s.rest()
+	}
+	s.takeSetup()
+	var events jsonenc.Array
+	told := s.told
+	for _, e := range s.pending {
+		if e.idle == nil || !e.idle() {
+			if len(told) == len(s.told) {
+				s.endLookups(e)
+			}
+			told = append(told, e)
+			e.id = len(told)
+			events.Add(e.json())
+			e.changes, e.idle = nil, nil
+		}
+	}
+	if s.full = s.full || int64(len(s.setup)+len(s.steps)+len(events)) > s.maxBytes; !s.full {
+		s.steps.Add(events)
+		s.told = told
+	}
+	s.pending, s.pendingBytes, s.weighed = nil, 0, 0
+}
+
+// takeSetup makes the first cluster's setup the state before the first step.
+func (s *Story) takeSetup() {
+	if s.setup == nil && len(s.pending) > 0 && !s.full {
+		s.setup, s.pending = s.pending[0].changes, s.pending[1:]
+	}
+}
+
+// Complete reports whether every step was within the limit.
+func (s *Story) Complete() bool { return !s.full }
+
+// JSON returns the fields of the story: setup, steps and complete. A step that has not ended is
+// left out.
+func (s *Story) JSON() jsonenc.Object {
+	s.takeSetup()
+	return jsonenc.Object{"setup", s.setup, "steps", s.steps, "complete", !s.full}
+}
+
+// tell adds an event to the step. It was caused by the message that its actor is handling, if any.
+func (s *Story) tell(kind string, at *actor) *entry {
+	e := &entry{timeMs: s.nowMs, kind: kind, from: at}
+	if at != nil {
+		e.cause = at.handling
+	}
+	s.pending = append(s.pending, e)
+	return e
+}
+
+// last returns the step's last event, or nil.
+func (s *Story) last() *entry {
+	if len(s.pending) == 0 {
+		return nil
+	}
+	return s.pending[len(s.pending)-1]
+}
+
+// rest notes that what happens next is not caused by any message so far.
+func (s *Story) rest() {
+	for _, a := range s.busy {
+		a.handling = nil
+	}
+	s.busy = s.busy[:0]
+}
+
+// tick tells of the time that has passed.
+func (s *Story) tick(nowMs int64) {
+	passed := nowMs - s.nowMs
+	if passed == 0 {
+		return
+	}
+	s.rest()
+	s.weigh()
+	s.nowMs += passed
+	e := s.tell("clock", nil)
+	e.label = "+" + duration(passed)
+	e.text = s.say("The clock moves on by {0}.", "เวลาผ่านไป {0}", duration(passed))
+}
+
+// weigh applies the limit during a wait, and frees the events that will be left out.
+func (s *Story) weigh() {
+	const leastEventBytes = 150 // the names of its fields, and their shortest values
+	from := min(s.weighed, len(s.pending))
+	kept := slices.DeleteFunc(s.pending[from:],
+		func(e *entry) bool { return e.idle != nil && e.idle() })
+	s.weighed = from + len(kept)
+	s.pending = s.pending[:s.weighed]
+	s.spend(leastEventBytes * len(kept))
+}
+
+// finishWait tells of the rest of a step's time. A reader's step ends on this sentence, so after
+// other events it says that those were all.
+func (s *Story) finishWait() {
+	left, eventful := s.model.NowMs-s.nowMs, slices.ContainsFunc(s.pending,
+		func(e *entry) bool { return e.kind == "clock" })
+	if s.tick(s.model.NowMs); left > 0 && eventful {
+		s.last().text = s.say("Nothing else happens in the remaining {0}.",
+			"อีก {0} ที่เหลือไม่มีอะไรเกิดขึ้น", duration(left))
+		s.recallTimeouts(s.last(), left)
+	}
+}
+
+func (s *Story) say(en, th string, args ...any) string { return s.words.Say(en, th, args...) }
+
+func (s *Story) newID(prefix string) string {
+	s.serials[prefix]++
+	return prefix + strconv.Itoa(s.serials[prefix])
+}
+
+func itoa(n int64) string { return strconv.FormatInt(n, 10) }
+
+// duration writes a time in the largest unit that it is a multiple of.
+func duration(ms int64) string {
+	for _, unit := range []struct {
+		ms   int64
+		name string
+	}{{86_400_000, " d"}, {3_600_000, " h"}, {60_000, " min"}, {1000, " s"}} {
+		if ms > 0 && ms%unit.ms == 0 {
+			return itoa(ms/unit.ms) + unit.name
+		}
+	}
+	return itoa(ms) + " ms"
+}
