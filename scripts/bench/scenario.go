@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"kaenlog/scripts/site/toolchain"
 )
 
 // failoverPackage has BenchmarkFailover and its script.
@@ -62,12 +64,17 @@ func (b *bench) nativeFailover(sources []string) (costs, error) {
 	})
 }
 
-// wasmFailover compiles without inlining, as the site's builder does.
+// wasmFailover compiles each source with the flags of its own site builder.
 func (b *bench) wasmFailover(sources []string) (costs, error) {
 	goroot, errRoot := b.command(b.root, "go", "env", "GOROOT").Output()
-	tests, err := b.build(sources, []string{"GOOS=js", "GOARCH=wasm"},
-		"test", "-c", "-gcflags=all=-l", "-o", "OUT", failoverPackage)
-	if err := errors.Join(errRoot, err); err != nil {
+	compile := func(sources []string, flags ...string) ([]string, error) {
+		return b.build(sources, []string{"GOOS=js", "GOARCH=wasm"},
+			slices.Concat([]string{"test", "-c", "-o", "OUT"}, flags, []string{failoverPackage})...)
+	}
+	ours, errOurs := compile(sources[:1], toolchain.WasmFlags...)
+	released, err := compile(sources[1:], "-gcflags=all=-l")
+	tests := append(ours, released...)
+	if err := errors.Join(errRoot, errOurs, err); err != nil {
 		return costs{}, err
 	}
 	runner := filepath.Join(strings.TrimSpace(string(goroot)), "lib", "wasm", "wasm_exec_node.js")
