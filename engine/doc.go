@@ -4,17 +4,21 @@
 //
 // Imports point to the right. The names in brackets are the folders of internal.
 //
-//	scenario, demo → [play] sim ──┐   [server]
-//	                              ├→ broker → meta, replica, delay → partition → segment
-//	kafkaapi ─────────────────────┘
+//	scenario → [play] run → client → sim ──┐  [server]
+//	                                       ├→ broker → meta, replica, delay → partition → segment
+//	kafkaapi ──────────────────────────────┘
 //
 // The broker has every rule: it owns topics, partitions and their replicas, producer ids,
 // checkpoints, cleaning and the requests that wait. A driver supplies a clock, a disk and a
 // transport. sim simulates all three, for scenarios and demos. kafkaapi decodes the requests of
-// real clients, for klog serve. So what real clients prove over TCP is what the page runs.
+// real clients, for klog serve.
+//
+// Tests with real clients cover only what the drivers share. klog serve is a single broker, and
+// sets broker.Config.AsKafka. Replication, elections, the lessons' simpler rules and the simulated
+// clients never run over TCP; scripts/referee compares scenarios with Kafka instead.
 //
 // meta holds topics, settings and who leads each partition. replica makes a partition a leader or a
-// follower. delay is the one queue of waiting requests.
+// follower. delay is the queue of waiting Produce and Fetch requests.
 //
 // # The write path
 //
@@ -24,7 +28,7 @@
 //	│   replica.CheckProduce     this broker leads, with enough replicas for acks=all
 //	│   partition.AppendWith     one batch of magic 2, with a valid CRC and records
 //	│   ┌ the partition's lock
-//	│   │ producer.Table.Judge   APPEND, DUPLICATE or OUT_OF_ORDER_SEQUENCE_NUMBER
+//	│   │ producer.Table.Judge   append, duplicate, out of order or fenced
 //	│   │ batch.Batch.Stamp      offsets and leader epoch, on a copy
 //	│   │ segment.Log.Append     rolls if it must, writes, indexes
 //	│   │ transactions.observe   opens or ends a transaction, if the batch is part of one
@@ -49,11 +53,12 @@
 //
 // # Recovery
 //
-// segment.Open scans the last segment for its end, its indexes and the producers' windows. It cuts
-// nothing, and a torn tail makes the log refuse appends. segment.Log.TruncateTail cuts the file at
-// the first batch that is incomplete or invalid. A script does that with restart, and klog serve in
-// broker.Broker.OpenRoot. segment/doc.go argues why a power cut loses nothing that was
-// acknowledged, and the tests in crashfs cut the power at every call to check it.
+// segment.Open scans the last segment for its end, its indexes and the producers' windows; after a
+// clean stop, klog serve reads only its end. Open cuts nothing, and a torn tail makes the log
+// refuse appends. A script's restart calls segment.Log.TruncateTail, which cuts the file at the
+// first batch that is incomplete or invalid. In klog serve, broker.Broker.OpenRoot uses the repair
+// of klog recover, which also saves the tail. segment/doc.go argues why a power cut loses nothing
+// that was synced, and the tests in crashfs cut the power at every call to check it.
 //
 // # Cleaning and replication
 //
@@ -65,8 +70,8 @@
 // # Consumer groups
 //
 // group is the coordinator as a state machine: members join, get their assignment and commit.
-// broker/coordinator.go appends its records to __consumer_offsets, and answers once they are
-// synced. The members are real clients or, in a scenario, sim's, whose leader uses assignor.
+// broker/groups.go runs it, appends its records to __consumer_offsets, and answers once they are
+// synced. The members are real clients or simulated ones, whose leader uses assignor.
 //
 // # Transactions
 //
@@ -78,8 +83,11 @@
 //
 // # Scenarios
 //
-// syntax parses a script, and scenario runs it on sim and writes the transcript. story turns sim's
-// events into the messages and state changes that a page draws, for scenarios and demos alike.
+// syntax parses a script, and run executes its commands with the producers and consumers of client,
+// on sim. What happens is reported as the values of package event. From those, view/model builds
+// the logs, the groups and each record's fate. Expectations read that model, and so do
+// view/transcript, which writes the text, and view/story, which writes the messages and state
+// changes that a page draws, for scenarios and demos alike. scenario is the public API over them.
 //
 // # Which file to read first
 //
@@ -91,7 +99,8 @@
 //  6. partition/doc.go, then produce.go, sync.go
 //  7. internal/server/broker/broker.go, then produce.go, fetch.go
 //  8. internal/play/sim/cluster.go and kafkaapi/dispatch.go: the two drivers
-//  9. scenario/scenario.go, demo/produce.go: what users and lessons do with the simulator
+//  9. internal/event/event.go, internal/view/model/model.go: the account of what has happened
+//  10. internal/play/run/commands.go, demo/produce.go: what scripts and lessons do with all that
 //
 // # The other packages
 //

@@ -633,7 +633,7 @@ export interface PlayStep {
   /** This step's part of the transcript. */
   text: string;
   nowMs: Integer;
-  /** The trace events. The scenario reference lists their types and fields. */
+  /** The trace events. "Running scenarios" lists their types and fields. */
   events: Event[];
   /** The state of each broker. It is empty for `config`. */
   brokers: PlayBroker[];
