@@ -48,11 +48,14 @@ func play(t *testing.T, m *model.Model, block string) string {
 		lines = append(lines, line)
 		if names, ok := strings.CutPrefix(line, "----"); ok {
 			for _, name := range strings.Fields(names) {
+				if tables[name] == nil {
+					t.Fatalf("add %s to the tables", name)
+				}
 				tables[name](m, func(f string, args ...any) { lines = append(lines, fmt.Sprintf(f, args...)) })
 			}
 			break
 		}
-		if t.Log(line); !strings.HasPrefix(line, "#") {
+		if !strings.HasPrefix(line, "#") {
 			m.Apply(parseEvent(line))
 		}
 	}

@@ -35,6 +35,11 @@ var (
 // may also name promoted fields. A LogState stands for a Paused event that lists it. It panics on a
 // mistake.
 func parseEvent(line string) (e event.Event) {
+	defer func() {
+		if why := recover(); why != nil {
+			panic(fmt.Sprintf("%s: %v", line, why))
+		}
+	}()
 	words := strings.Fields(line[:strings.Index(line, "{")])
 	for _, word := range words[:len(words)-1] {
 		if len(word) == 1 {
