@@ -215,7 +215,7 @@ func (s *session) jsTests() error {
 	runner := filepath.Join(goroot, "lib", "wasm", "go_js_wasm_exec")
 	tests := append([]string{"-short", "-skip=" + sequentialSweeps}, differInWasm...)
 	if s.exhaustive {
-		tests = []string{"./engine/..."}
+		tests = []string{"-timeout=30m", "./engine/..."} // property tests are slow in wasm
 	}
 	return s.show(command{env: append(smallEnv(os.Environ()), browserEnv...), only: true,
 		args: slices.Concat([]string{"go", "test", "-vet=off", "-exec=" + runner}, tests,
