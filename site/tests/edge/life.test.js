@@ -78,6 +78,8 @@ test("a script is answered or refused within 96 MiB", { timeout: 300_000 }, asyn
     [stuck, 413, /line 8.* the output exceeds/],
     [`send${" x".repeat(500_000)}`, 413, /"too-long".* memory limit/],
     [`send${" x".repeat(100_000)}`, 200, /100000 records/],
+    // Mostly garbage: it fits only if the collector runs while the script does.
+    [`config replicas=5\n${"send a\n".repeat(9900)}replicate`, 200, /high watermark 9900\n$/],
   ])) {
     const answer = await fetch(`${edge.origin}/v1/play`, { method: "POST", body });
     assert.match(await answer.text(), says);

@@ -3,6 +3,7 @@
 package run
 
 import (
+	"runtime"
 	"slices"
 
 	"kaenlog/engine/internal/event"
@@ -26,6 +27,11 @@ const workFactor = 64
 
 // maxOperations bounds the rest of its time, to a few seconds: see sim.Cluster.Operations.
 const maxOperations = 50_000_000
+
+// yieldEvery is the number of events between two yields to the scheduler in wasm, which has no
+// preemption. Without them a garbage collection can stall until the script ends, while the heap
+// grows past any limit.
+const yieldEvery = 16
 
 // Options control a run. See scenario.Options for all but the last two.
 type Options struct {
@@ -61,6 +67,7 @@ type Session struct {
 	story    *story.Story // nil without Options.Story
 	commands []*command   // that have run, for replay
 	rejected bool         // nothing has run, because of Errors
+	events   int          // observed so far
 }
 
 // New returns a session in which nothing has happened yet.
@@ -90,7 +97,8 @@ func Play(script []byte, o Options) *Session {
 	for _, err := range errs {
 		s.Reject(syntaxError(err))
 	}
-	for _, c := range commands {
+	for i, c := range commands {
+		commands[i] = nil // its records can be collected once it has run
 		if s.Run(c) != nil {
 			break
 		}
@@ -182,6 +190,9 @@ func (s *Session) start() error {
 
 // observe gets every event of the cluster.
 func (s *Session) observe(e event.Event) {
+	if s.events++; runtime.GOARCH == "wasm" && s.events%yieldEvery == 0 {
+		runtime.Gosched()
+	}
 	s.story.Observe(s.model, e)
 	if member, ok := e.What.(event.MemberEvent); ok && member.Kind == event.Revoked {
 		s.revoked = append(s.revoked, member)
