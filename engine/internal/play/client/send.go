@@ -103,6 +103,7 @@ func (c *Producer) Dispatch(s *Send, how Batching, faults sim.Faults) (sent []*s
 // encode makes a batch for each partition that gets records.
 func (c *Producer) encode(s *Send, how Batching) error {
 	records, partitions := make([]batch.NewRecord, 0, len(s.records)), s.Partitions()
+	ids, times := make([]int, 0, len(s.records)), make([]int64, 0, len(s.records)) // of all batches
 	for part, p := range partitions {
 		e := event.BatchCreated{Send: len(c.pool.sends) + 1}
 		if records = records[:0]; len(partitions) > 1 {
@@ -112,9 +113,11 @@ func (c *Producer) encode(s *Send, how Batching) error {
 			if s.Placed[i] == p {
 				timeMs := max(c.cluster.NowMs()-int64(len(s.records)-1-i)*how.SpacingMs, 0)
 				records = append(records, batch.NewRecord{Timestamp: timeMs, Key: r.Key, Value: r.Value})
-				e.Records, e.TimesMs = append(e.Records, r.ID), append(e.TimesMs, timeMs)
+				ids, times = append(ids, r.ID), append(times, timeMs)
 			}
 		}
+		first := len(ids) - len(records)
+		e.Records, e.TimesMs = slices.Clip(ids[first:]), slices.Clip(times[first:])
 		if how.Sequence != nil {
 			c.sequences[p] = *how.Sequence
 		}

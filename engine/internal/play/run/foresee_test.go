@@ -34,7 +34,7 @@ func TestTheOutputLimitStopsACommandWhileItRuns(t *testing.T) {
 		foreseen = private[int](s.out, "step", "foreseen")
 		events := private[[]event.Event](s.out, "step", "events")
 		if len(s.Errors) != 1 || s.Errors[0].Code != CodeLimit || foreseen > limit*11/10 ||
-			len(events) > limit/20 {
+			len(events) > limit/50 {
 			t.Errorf("%s: %v after %d events and %d bytes", name, errorsOf(s), len(events), foreseen)
 		}
 	}

@@ -93,6 +93,7 @@ func (m *Model) Batch(id int) *Batch { return m.batches[id-1] }
 
 func (m *Model) addRecords(queued []event.Record) {
 	all := make([]Record, len(queued))
+	m.records = slices.Grow(m.records, len(queued))
 	for i, r := range queued {
 		all[i] = Record{ID: r.ID, Key: r.Key, Value: r.Value}
 		m.records = append(m.records, &all[i])

@@ -3,6 +3,7 @@ package transcript
 import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/internal/server/txn"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/trace"
@@ -29,6 +30,16 @@ func (w *Writer) isListed(what any) bool {
 	case trace.Event, event.Elected, event.ISRChanged, event.ProduceEnded, event.FetchEnded,
 		event.GroupChanged, event.MemberEvent, event.CoordinatorRestarted, event.TxnChanged,
 		event.OffsetsMarked, event.Call, event.TxnFailed, event.Unstable:
+		return true
+	}
+	return false
+}
+
+// isAppendDetail reports whether an event is one of those that every append has, and that only the
+// JSON reads. They are most of what a long command would keep in memory.
+func isAppendDetail(what any) bool {
+	switch what.(type) {
+	case trace.Assigned, replica.Copying, trace.Written, trace.MarkerWritten:
 		return true
 	}
 	return false

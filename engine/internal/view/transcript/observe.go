@@ -13,7 +13,7 @@ func (w *Writer) Observe(e event.Event) {
 	if w == nil || w.step.command == nil {
 		return
 	}
-	if w.isListed(e.What) {
+	if w.isListed(e.What) && (w.json || !isAppendDetail(e.What)) {
 		e.Logs = nil
 		w.step.events = append(w.step.events, e)
 	}

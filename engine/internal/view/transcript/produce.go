@@ -280,9 +280,10 @@ func (w *Writer) sendJSON(r *attempt, withRecords bool) jsonenc.Object {
 		return o
 	}
 	var records jsonenc.Array
+	fields := make(jsonenc.Object, 0, 8) // reused
 	for _, record := range r.batch.Records {
 		if !w.overflows(len(records)) {
-			records.Add(AppendRecord(nil, record.Key, record.Value))
+			records.Add(AppendRecord(fields, record.Key, record.Value))
 		}
 	}
 	return append(o, "records", records)

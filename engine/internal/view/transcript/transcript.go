@@ -40,7 +40,7 @@ type step struct {
 	targets []*model.Log // what it acts on; nil until Acting
 
 	text      []byte
-	events    []event.Event  // those that the JSON lists
+	events    []event.Event  // those that the JSON lists; without it, see isAppendDetail
 	detail    jsonenc.Object // the command's own JSON fields
 	completed jsonenc.Array  // the waiting requests that ended
 	delivered jsonenc.Array  // the delayed requests that arrived
