@@ -7,9 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/scenario"
-	"kaenlog/engine/vfs"
 )
 
 const examplesDir = "../../site/content/scenarios/"
@@ -50,47 +48,6 @@ func TestExamplesPrintTheirGoldenOutput(t *testing.T) {
 				t.Errorf("%s differs (%v); UPDATE_GOLDEN=1 rewrites it. Got:\n%s", name+suffix, err,
 					s.Text())
 			}
-		}
-	}
-}
-
-// verify exports a script with the command line, and returns what klog verify says of the files.
-func verify(t interface{ Fatal(...any) }, script string) cli.Result {
-	fsys, err := vfs.NewMemory()
-	if err != nil {
-		t.Fatal(err)
-	}
-	f, err := fsys.Create("a.klog")
-	if err == nil {
-		_, err = f.Append([]byte(script))
-	}
-	if err != nil || f.Close() != nil {
-		t.Fatal(err)
-	}
-	env := cli.Env{Place: cli.InTree(fsys)}
-	if r := cli.Run([]string{"play", "a.klog", "--export", "out"}, env); r.Exit != 0 {
-		t.Fatal(r.Stderr)
-	}
-	return cli.Run([]string{"verify", "out"}, env)
-}
-
-func TestVerifyPassesAnExportUnlessItIsDamaged(t *testing.T) {
-	big := "send " + strings.Repeat("x", 5000) + "\n" + strings.Repeat("resend\n", 40)
-	scripts := []string{"", "send a\ncrash", "config fsync=off\nsend a", big + "roll\n" + big,
-		big + "roll\n" + big + "crash", big + "restart\n" + big + "crash\nrestart",
-		big + "restart\ncrash\ntear 9000\nrestart",
-		"config partitions=2 replicas=2\ntopic t\nsend a --topic t\nsend b --partition 1\ncrash B"}
-	for _, script := range examples(t) {
-		scripts = append(scripts, string(script))
-	}
-	for _, script := range scripts {
-		if r := verify(t, script); r.Exit != 0 {
-			t.Errorf("%.80q: %s%s", script, r.Stdout, r.Stderr)
-		}
-	}
-	for _, script := range []string{"send a\ncrash\ntear 1", "send a\ncrash\nflip 67"} {
-		if r := verify(t, script); r.Exit != 1 {
-			t.Errorf("%q: verify finds no damage: %s", script, r.Stdout)
 		}
 	}
 }

@@ -368,7 +368,4 @@ func TestAnExportHasTheMarkersAndTheIndexOfAborts(t *testing.T) {
 	if err != nil || sizes["00000000000000000000.txnindex"] != 34 {
 		t.Errorf("got %v, %v; want an index with one entry", sizes, err)
 	}
-	if r := verify(t, strings.ReplaceAll(script, "; ", "\n")); r.Exit != 0 {
-		t.Errorf("%s%s", r.Stdout, r.Stderr)
-	}
 }

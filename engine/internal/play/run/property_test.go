@@ -12,10 +12,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"kaenlog/engine/cli"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/scenario"
-	"kaenlog/engine/vfs"
 )
 
 // The default run is the same every time. Others: -rapid.seed=0 (random) -rapid.checks=100000.
@@ -252,26 +250,6 @@ func randomHistory(t *rapid.T) *history {
 type fetched struct {
 	Offset int64
 	Value  *string
-}
-
-// verify exports the files of a script, and runs klog verify on them.
-func verify(t *rapid.T, script string) cli.Result {
-	fsys, err := vfs.NewMemory()
-	if err != nil {
-		t.Fatal(err)
-	}
-	f, err := fsys.Create("a.klog")
-	if err == nil {
-		_, err = f.Append([]byte(script))
-	}
-	if err != nil || f.Close() != nil {
-		t.Fatal(err)
-	}
-	env := cli.Env{Place: cli.InTree(fsys)}
-	if r := cli.Run([]string{"play", "a.klog", "--export", "out"}, env); r.Exit != 0 {
-		t.Fatal(r.Stderr)
-	}
-	return cli.Run([]string{"verify", "out"}, env)
 }
 
 // The invariants, each with its preconditions:
