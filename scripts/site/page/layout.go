@@ -63,8 +63,8 @@ func (l *layout) block(n ast.Node) {
 }
 
 func (l *layout) directive(n *markdown.Directive) {
-	if slices.Contains([]string{"inspector", "key", "http", "references", "glossary"}, n.Name) &&
-		(n.Arg != "" || l.count[n.Name] > 1) {
+	once := []string{"inspector", "key", "http", "references", "glossary", "deeper"}
+	if slices.Contains(once, n.Name) && (n.Arg != "" || l.count[n.Name] > 1) {
 		l.errorf(n, ":::%s takes no argument and may appear once on a page", n.Name)
 		return
 	}
@@ -110,6 +110,8 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, block{html: l.elementTable(n)})
 	case "route":
 		l.add(n, block{html: l.routeMap(n)})
+	case "deeper":
+		l.deeper(n)
 	case "anchor":
 		l.anchor(n)
 	case "":
