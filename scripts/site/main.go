@@ -22,6 +22,7 @@ import (
 	"kaenlog/scripts/internal/tree"
 	"kaenlog/scripts/site/build"
 	"kaenlog/scripts/site/interrupt"
+	"kaenlog/scripts/site/page"
 	"kaenlog/scripts/site/release"
 	"kaenlog/scripts/site/server"
 )
@@ -34,6 +35,7 @@ const usage = `usage: go run ./scripts/site COMMAND
   serve [-host HOST] [-port PORT] [-out DIR]  build the site and serve it
   package [-out DIR]                          write the release files and their checksums
   check                                       validate the pages without writing them
+  steps [-lang L] [-page NAME] [-events]      list the guided steps with their key sentences
   repro [-cached]                             check that two builds are identical
   sizes                                       print file sizes and their targets
   npm-prepare                                 build the package (npm runs this for a git URL)
@@ -44,6 +46,9 @@ options:
   -at URL     public URL of the site, for link previews and the 404 page
   -bare       also build a minimal reference worker, for tests
   -cached     let both builds use Go's build cache, which is faster
+  -lang L     en (the default) or th
+  -page NAME  only this page, such as 07-idem
+  -events     list all of a step's events
   -host HOST  address to listen on (default 127.0.0.1)
   -port PORT  first port to try; 0 picks any free port (default 8080)
 `
@@ -90,6 +95,8 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		flags.StringVar(&out, "out", ".build/release", "output directory")
 	case "repro":
 		flags.BoolVar(&cached, "cached", cached, "let both builds use Go's build cache")
+	case "steps":
+		return listSteps(flags, args, stdout)
 	case "check", "sizes", "npm-prepare":
 	case "":
 		fmt.Fprint(stderr, usage)
@@ -101,15 +108,8 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		fmt.Fprintf(stderr, "site: unknown command %q\n%s", command, usage)
 		return errUsage
 	}
-	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
-		return nil
-	} else if err != nil {
-		return errUsage // the flag set has said it
-	}
-	if flags.NArg() > 0 {
-		fmt.Fprintf(stderr, "site: %s takes no arguments, got %q\n%s", command, flags.Arg(0),
-			usage)
-		return errUsage
+	if ok, err := parse(flags, args); !ok {
+		return err
 	}
 	site, err := siteAddress(at)
 	if what := wrongValue(port, out, err); what != "" {
@@ -142,6 +142,40 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		return release.NPMPrepare(ctx, root, stderr)
 	}
 	return buildAndServe(ctx, root, out, host, port, stdout, stderr)
+}
+
+func listSteps(flags *flag.FlagSet, args []string, stdout io.Writer) error {
+	var list page.StepList
+	flags.StringVar(&list.Lang, "lang", "en", "language")
+	flags.StringVar(&list.Page, "page", "", "only this page")
+	flags.BoolVar(&list.Events, "events", false, "list all of a step's events")
+	if ok, err := parse(flags, args); !ok {
+		return err
+	}
+	root, err := tree.Root()
+	if err != nil {
+		return err
+	}
+	sources, err := page.Load(os.DirFS(root))
+	if err != nil {
+		return err
+	}
+	return sources.ListSteps(stdout, list)
+}
+
+// parse reads a command's flags, and reports whether the command should run.
+func parse(flags *flag.FlagSet, args []string) (bool, error) {
+	if err := flags.Parse(args); errors.Is(err, flag.ErrHelp) {
+		return false, nil
+	} else if err != nil {
+		return false, errUsage // the flag set has said it
+	}
+	if flags.NArg() > 0 {
+		fmt.Fprintf(flags.Output(), "site: %s takes no arguments, got %q\n%s", flags.Name(),
+			flags.Arg(0), usage)
+		return false, errUsage
+	}
+	return true, nil
 }
 
 func repro(ctx context.Context, root string, cached bool, stdout io.Writer) error {

@@ -13,6 +13,7 @@ import (
 
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
+	"kaenlog/scripts/site/preset"
 )
 
 const (
@@ -46,7 +47,7 @@ var suite = &referee.Suite{Name: "lessons", Kept: map[string]func(referee.Diff) 
 	},
 	"window-after-restart": func(d referee.Diff) bool {
 		const refused = "OUT_OF_ORDER_SEQUENCE_NUMBER"
-		return d.Case == "snapshots" && slices.Contains(
+		return preset.Original(d.Case) == "snapshots" && slices.Contains(
 			[][2]string{{refused, "DUPLICATE"}, {refused, "NONE"}, {"-1", "0"}},
 			[2]string{d.Kafka, d.Ours})
 	},
@@ -98,7 +99,7 @@ func TestScriptsGiveTheSameResultsOnKafka(t *testing.T) {
 		})
 	}
 	for _, name := range names(t, scenarioDir, ".klog") {
-		if u, listed := unconfirmed[name]; !listed || u.played {
+		if u, listed := unconfirmed[preset.Original(name)]; !listed || u.played {
 			compare(scenarioDir, name)
 		}
 	}
@@ -114,7 +115,7 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 	for _, name := range scenarios {
 		c, err := Confirmed(os.DirFS(repoDir), name, readScript(t, scenarioDir, name))
 		must(t, err)
-		switch reason := unconfirmed[name].reason; {
+		switch reason := unconfirmed[preset.Original(name)].reason; {
 		case c == nil && reason == "":
 			t.Errorf("Kafka has not confirmed %s: record it, or add its reason to unconfirmed; "+
 				"see site/docs/lessons.md#confirmation-by-kafka", name)
@@ -130,7 +131,7 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 		}
 	}
 	for _, name := range names(t, "testdata", ".txt") {
-		if u, listed := unconfirmed[name]; !slices.Contains(scenarios, name) || listed && !u.played {
+		if u, listed := unconfirmed[preset.Original(name)]; !slices.Contains(scenarios, name) || listed && !u.played {
 			t.Errorf("nothing plays %s: delete its recording", name)
 		}
 	}

@@ -23,9 +23,9 @@ func (g *Guide) compile(steps []*step, errs *source.Errors) {
 	var current *story
 	for i, s := range steps {
 		if i > 0 && (s.startsStory || s.departs || s.control != "") {
-			g.addTrack(current, s.rest, errs)
+			g.addTrack(current, s.rest, steps, errs)
 		}
-		compiled := Step{Track: len(g.Tracks), Switch: s.control}
+		compiled := Step{Track: len(g.Tracks), Switch: s.control, Guess: s.guess, Key: s.key}
 		if s.startsStory {
 			current = &story{first: i, setup: s.setup}
 		} else if s.control != "" {
@@ -43,28 +43,35 @@ func (g *Guide) compile(steps []*step, errs *source.Errors) {
 		if slices.Concat(current.lines(), s.expect).run(scenario.Options{}, what, errs).Exit() != 0 {
 			return
 		}
+		if s.guess != nil {
+			s.guess.settle(current.lines(), errs)
+		}
 		g.Steps = append(g.Steps, compiled)
 	}
-	g.addTrack(current, nil, errs)
+	g.addTrack(current, nil, steps, errs)
 }
 
 // addTrack adds a story, followed by lines that none of its steps plays.
-func (g *Guide) addTrack(s *story, rest script, errs *source.Errors) {
+func (g *Guide) addTrack(s *story, rest script, written []*step, errs *source.Errors) {
 	lines := slices.Concat(s.lines(), rest)
 	track := Track{Script: lines.text(), First: s.first, Bounds: []int{len(s.setup.without(""))}}
 	for i, step := range s.steps {
 		track.Bounds = append(track.Bounds, track.Bounds[i]+len(step.without("")))
 	}
-	played, ok := lines.play("the script fails", errs)
+	played, ok := lines.play(false, errs)
 	for _, step := range played.Steps {
 		track.Commands = append(track.Commands, step.Command)
 	}
-	for i, step := range s.steps {
-		// The playhead moves from event to event, so it could not tell such a step from the last.
-		from, to := track.Bounds[i], track.Bounds[i+1]
-		if ok && from < to && len(slices.Concat(played.Story.Steps[from:to]...)) == 0 {
-			errs.Add(step[0].Pos, "nothing happens on the stage in step %d: merge it with another",
-				s.first+i+1)
+	for i := s.first; ok && i < len(g.Steps); i++ {
+		step, events := written[i], g.eventsOf(i, track, played)
+		switch {
+		case len(events) == 0: // the playhead could not tell such a step from the last
+			errs.Add(step.Pos, "nothing happens on the stage in step %d: merge it with another", i+1)
+		case g.Steps[i].Track != len(g.Tracks): // its key and its guess are about its own track
+		case step.key != "" && keyEvent(events, step.key) < 0:
+			errs.Add(step.Pos, "step %d has no event %q: `site steps -events` lists them", i+1, step.key)
+		case step.guess != nil:
+			step.guess.checkTargets(played, errs)
 		}
 	}
 	g.Tracks = append(g.Tracks, track)

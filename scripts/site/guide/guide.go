@@ -5,7 +5,6 @@ package guide
 import (
 	"cmp"
 	"io/fs"
-	"maps"
 	"slices"
 	"strings"
 
@@ -33,6 +32,10 @@ type Step struct {
 	Track  int    `json:"track"`            // what it plays when the steps are taken in order
 	Switch string `json:"switch,omitempty"` // the control that it flips, which starts its track
 	WasOn  bool   `json:"wasOn,omitempty"`  // the switch's position before the step
+	Guess  *Guess `json:"guess,omitempty"`
+
+	// Key overrules the engine's key event: "KIND" is the last of that kind, and "KIND N" the Nth.
+	Key string `json:"key,omitempty"`
 }
 
 // Track is a script that consecutive steps play. A step with its own setup starts a new story on a
@@ -67,6 +70,7 @@ func Load(repo fs.FS, presets map[string]preset.Preset, scenarios map[string]str
 			}
 		}
 	}
+	checkGuessIDs(guides, errs)
 	return guides
 }
 
@@ -77,6 +81,8 @@ type step struct {
 	setup       script // if it starts a story
 	run, expect script
 	control     string // the switch
+	key         string
+	guess       *Guess
 
 	// The first step that departs from a scenario, by a switch or by running past its end, starts a
 	// track. The scenario's track keeps the rest of its lines, so that it prints the golden output.
@@ -86,11 +92,8 @@ type step struct {
 
 // read returns a guide's steps, with a scenario's lines shared out among them.
 func read(n *source.Node, scenarios map[string]string, errs *source.Errors) ([]*step, bool) {
-	rest := *n
-	rest.Fields = maps.Clone(n.Fields)
-	delete(rest.Fields, "steps")
-	rest.CheckFields(nil, []string{"scenario", "preset", "controls", "views"}, []string{"script"},
-		errs)
+	without(n, "steps").CheckFields(nil, []string{"scenario", "preset", "controls", "views"},
+		[]string{"script"}, errs)
 	list := n.Fields["steps"]
 	if list == nil || len(list.Items) == 0 {
 		errs.Add(n.Pos, `a guide needs "steps": a list of objects`)
@@ -123,14 +126,12 @@ func read(n *source.Node, scenarios map[string]string, errs *source.Errors) ([]*
 }
 
 func readStep(n *source.Node, isFirst bool, errs *source.Errors) (*step, bool) {
-	n.CheckFields(nil, []string{"switch"}, []string{"script", "run", "expect"}, errs)
+	without(n, "guess").CheckFields(nil, []string{"switch", "key"},
+		[]string{"script", "run", "expect"}, errs)
 	s := &step{Pos: n.Pos, startsStory: n.Fields["script"] != nil, setup: jsonLines(n, "script"),
-		run: jsonLines(n, "run"), expect: jsonLines(n, "expect"), control: n.Get("switch")}
-	for _, l := range s.expect {
-		if l.name() != "expect" {
-			errs.Add(l.Pos, "want an expect command, found %q", l.text)
-		}
-	}
+		run: jsonLines(n, "run"), expect: jsonLines(n, "expect"), control: n.Get("switch"),
+		key: n.Get("key"), guess: readGuess(n.Fields["guess"], errs)}
+	s.expect.checkExpects(errs)
 	switch {
 	case (s.control == "") == (len(s.run) == 0):
 		errs.Add(n.Pos, `a step needs either "run" or "switch"`)

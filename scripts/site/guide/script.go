@@ -64,10 +64,22 @@ func (s script) without(names ...string) script {
 	})
 }
 
+// checkExpects reports the lines that are not expect commands.
+func (s script) checkExpects(errs *source.Errors) {
+	for _, l := range s {
+		if l.name() != "expect" {
+			errs.Add(l.Pos, "want an expect command, found %q", l.text)
+		}
+	}
+}
+
 // result is the part of a run's JSON that a guide needs.
 type result struct {
 	Steps []struct{ Command string }
-	Story struct{ Steps [][]json.RawMessage } // the events of each command
+	Story struct {
+		Setup []change
+		Steps [][]Event // of each command
+	}
 }
 
 // run runs the script, and reports its errors.
@@ -80,8 +92,9 @@ func (s script) run(o scenario.Options, what string, errs *source.Errors) *scena
 }
 
 // play is run with the story.
-func (s script) play(what string, errs *source.Errors) (r result, ok bool) {
-	session := s.run(scenario.Options{JSON: true, Story: true}, what, errs)
+func (s script) play(isThai bool, errs *source.Errors) (r result, ok bool) {
+	const what = "the script fails"
+	session := s.run(scenario.Options{JSON: true, Story: true, Thai: isThai}, what, errs)
 	if err := json.Unmarshal(session.JSON(), &r); err != nil {
 		errs.Add(s[0].Pos, "%s: %v", what, err)
 	}

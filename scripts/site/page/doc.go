@@ -25,6 +25,7 @@
 //
 // Prose may contain:
 //
+//	:::answer … :::             after a guide: the paragraph that is folded until it has played
 //	:::quiz ID … :::            a question, then "- [ ] answer" items with feedback; one is [x]
 //	:::predict ID DEMO FLAGS = section.line.value
 //	                            a question, a line "---", an explanation and a line ":::"

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"kaenlog/scripts/site/preset"
 	"kaenlog/scripts/site/source"
 )
 
@@ -47,7 +48,7 @@ func (c *course) loadSubjects() []Subject {
 		subjects = append(subjects, subject)
 	}
 	for _, name := range slices.Sorted(maps.Keys(c.scenarios)) {
-		if !listed[name] {
+		if !listed[preset.Original(name)] {
 			c.errs.Add(file.Pos, "scenario %q is missing: add it to a subject", name)
 		}
 	}

@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"encoding/json"
 	"html/template"
+	"slices"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
+	east "github.com/yuin/goldmark/extension/ast"
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/preset"
 )
 
 // guide adds ":::guide NAME": a player, and the list of its steps.
@@ -21,19 +24,15 @@ func (l *layout) guide(n *markdown.Directive) {
 		return
 	}
 	l.used[g.Pos], l.Interactive = true, true
-	id, anchor, text := "guide-"+n.Arg, "", ""
+	id, anchor, text := playerID(n.Arg, g), "", ""
 	if g.Scenario != "" {
-		id, text = "golden-"+g.Scenario, l.goldenText(n, g.Scenario)
+		anchor, text = "golden-"+preset.Original(g.Scenario), l.goldenText(n, g.Scenario)
 	} else {
 		text = scenario.Play([]byte(g.Tracks[0].Script), scenario.Options{Thai: l.Lang == "th"}).Text()
 	}
-	if g.Preset != "" { // the reader's script is saved under the element's id
-		if g.Scenario != "" {
-			anchor = id
-		}
-		id = "playground-" + g.Preset
-	}
-	if id != "golden-"+g.Scenario {
+	if id == anchor {
+		anchor = ""
+	} else {
 		l.addID(n, id)
 	}
 	data, err := json.Marshal(g)
@@ -48,12 +47,41 @@ func (l *layout) guide(n *markdown.Directive) {
 			"Mark": l.markText(g.Scenario)})})
 }
 
+// playerID returns the id of a guide's element, under which the reader's script is saved.
+func playerID(name string, g *guide.Guide) string {
+	switch {
+	case g.Preset != "":
+		return "playground-" + g.Preset
+	case g.Scenario != "":
+		return "golden-" + preset.Original(g.Scenario)
+	}
+	return "guide-" + name
+}
+
+// guideAnswer renders ":::answer", the paragraph that would spoil the guide before it.
+func (l *layout) guideAnswer(n *markdown.Directive) template.HTML {
+	before, ok := n.PreviousSibling().(*markdown.Directive)
+	if !ok || before.Name != "guide" || l.guides[before.Arg] == nil || !n.HasChildren() {
+		l.errorf(n, ":::answer must follow a guide, and contain a paragraph")
+		return ""
+	}
+	g, summary := l.guides[before.Arg], "page.answer.after-steps"
+	if slices.ContainsFunc(g.Steps, func(s guide.Step) bool { return s.Guess != nil }) {
+		summary = "page.answer.after-guess"
+	}
+	return l.execute("answer", fields{"ID": playerID(before.Arg, g), "Summary": summary,
+		"Text": l.html(markdown.Children(n)...)})
+}
+
 type guideStep struct {
 	Label, Text template.HTML
 	IsSwitch    bool
+
+	Question, Right template.HTML // of its guess
+	Choices         []template.HTML
 }
 
-// guideSteps reads the directive's list: in each item, the label and then what to watch.
+// guideSteps reads the directive's list: in each item, the label, any guess, and what happened.
 func (l *layout) guideSteps(n *markdown.Directive, g *guide.Guide) (steps []guideStep) {
 	list, ok := n.FirstChild().(*ast.List)
 	if !ok || !list.IsOrdered() || n.ChildCount() != 1 {
@@ -71,13 +99,59 @@ func (l *layout) guideSteps(n *markdown.Directive, g *guide.Guide) (steps []guid
 			l.errorf(n, "step %d must begin with its label", i+1)
 			continue
 		}
-		label := l.html(markdown.Children(blocks[0])...)
-		if strings.Contains(string(label), "</a>") {
-			l.errorf(item, "a step's label is a button, so it cannot have a link or a citation")
+		step := guideStep{Label: l.buttonLabel(item, "a step's label", markdown.Children(blocks[0])),
+			IsSwitch: g.Steps[i].Switch != ""}
+		blocks = blocks[1:]
+		switch guess := g.Steps[i].Guess; {
+		case guess == nil && !slices.ContainsFunc(blocks, isChoiceList):
+		case guess == nil:
+			l.errorf(item, `step %d has choices, but no "guess" at %s`, i+1, g.Pos)
+		case len(blocks) < 3 || !isChoiceList(blocks[1]):
+			l.errorf(item, "step %d needs a question, a list of - [ ] choices, and why", i+1)
+		default:
+			step.Question = l.html(markdown.Children(blocks[0])...)
+			step.Choices, step.Right = l.choices(blocks[1], guess)
+			blocks = blocks[2:]
 		}
-		steps = append(steps, guideStep{label, l.html(blocks[1:]...), g.Steps[i].Switch != ""})
+		step.Text = l.html(blocks...)
+		steps = append(steps, step)
 	}
 	return steps
+}
+
+func (l *layout) buttonLabel(at ast.Node, what string, words []ast.Node) template.HTML {
+	label := l.html(words...)
+	if strings.Contains(string(label), "</a>") {
+		l.errorf(at, "%s is a button, so it cannot have a link or a citation", what)
+	}
+	return label
+}
+
+// isChoiceList reports whether a block is a list of lines that each begin with a checkbox.
+func isChoiceList(n ast.Node) bool {
+	return n.Kind() == ast.KindList && !slices.ContainsFunc(markdown.Children(n),
+		func(item ast.Node) bool { return item.ChildCount() != 1 || checkboxOf(item) == nil })
+}
+
+func checkboxOf(item ast.Node) *east.TaskCheckBox {
+	box, _ := item.FirstChild().FirstChild().(*east.TaskCheckBox)
+	return box
+}
+
+// choices reads the choices of a guess, and checks that the page marks the one that holds.
+func (l *layout) choices(list ast.Node, g *guide.Guess) (all []template.HTML, right template.HTML) {
+	if list.ChildCount() != g.ChoiceCount() {
+		l.errorf(list, "the list has %d choices, but %s has %d", list.ChildCount(), g.Pos,
+			g.ChoiceCount())
+		return nil, ""
+	}
+	for i, item := range markdown.Children(list) {
+		if checkboxOf(item).IsChecked != (i == g.Right) {
+			l.errorf(item, "the engine finds that choice %d is right: mark only that [x]", g.Right+1)
+		}
+		all = append(all, l.buttonLabel(item, "a choice", markdown.Children(item.FirstChild())[1:]))
+	}
+	return all, all[g.Right]
 }
 
 func (c *course) checkGuidesAreUsed() {

@@ -35,7 +35,7 @@ func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
 		`<klog-playground id="playground-retry" preset="retry" script="send egg`, `data-layout="card"`,
 		`data-guide="{"steps":`, "> resend", "</klog-playground>",
 		`<div class="words steps">`, `<ol class="guide" data-player="playground-retry">`,
-		`<span class="guide-label">Send <code`, "</span></p><p>Watch.</p>",
+		`<span class="guide-label">Send <code`, `</span></p><div class="guide-note"><p>Watch.</p>`,
 		`<p class="guide-step is-switch"><span class="guide-label">Idempotent</span>`,
 		`<div class="words after">`, "<p>After.</p>",
 		part+"<p>Introduction.</p>", `data-layout="pinned"`, "<p>More.</p>",

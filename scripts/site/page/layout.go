@@ -83,6 +83,8 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, l.playground(n))
 	case "guide":
 		l.guide(n)
+	case "answer":
+		l.add(n, block{html: l.guideAnswer(n)})
 	case "exercise":
 		l.add(n, l.exercise(n))
 	case "inspector":

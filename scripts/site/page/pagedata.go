@@ -4,6 +4,8 @@ import (
 	"maps"
 	"regexp"
 	"strings"
+
+	"kaenlog/scripts/site/preset"
 )
 
 // pageData is what a page carries for its script: the part of Client that only some pages use.
@@ -101,7 +103,7 @@ func (v *pageView) Data() pageData {
 			name := match[1]
 			if script, ok := v.scenarios[name]; ok {
 				content.Examples[name] = script
-				data.Messages["example."+name] = messages["example."+name]
+				data.Messages["example."+name] = messages["example."+preset.Original(name)]
 			}
 		}
 	}

@@ -49,6 +49,7 @@ func (l *layout) playground(n *markdown.Directive) block {
 // goldenScenario renders ":::golden SCENARIO".
 func (l *layout) goldenScenario(n *markdown.Directive) block {
 	return block{kind: player, html: l.execute("golden-scenario", fields{"Name": n.Arg,
+		"ID":     "golden-" + preset.Original(n.Arg),
 		"Layout": l.playerLayout(), "Text": l.goldenText(n, n.Arg)}),
 		footnote: l.execute("confirmed", l.markText(n.Arg))}
 }
@@ -64,7 +65,7 @@ func (l *layout) goldenText(n *markdown.Directive, name string) string {
 	if want, ok := source.ReadText(l.repo, file, l.errs); ok {
 		compareGolden(file, string(want), text, l.errs)
 	}
-	l.addID(n, "golden-"+name)
+	l.addID(n, "golden-"+preset.Original(name))
 	if l.section != nil {
 		l.section.Golden = strings.TrimSpace(l.section.Golden + " scenario#" + name)
 	}

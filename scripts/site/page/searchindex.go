@@ -176,7 +176,8 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 // searchText returns a block's prose. It leaves out quizzes and exercises, since a snippet could
 // show a wrong answer or give the right one away.
 func (d *document) searchText(n ast.Node) (text string) {
-	if dir, ok := n.(*markdown.Directive); ok && dir.Name != "guide" && dir.Name != "note" {
+	if dir, ok := n.(*markdown.Directive); ok &&
+		!slices.Contains([]string{"guide", "answer", "note"}, dir.Name) || isChoiceList(n) {
 		return ""
 	}
 	switch n.Kind() {

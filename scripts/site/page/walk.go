@@ -47,8 +47,12 @@ func (d *document) walk(n ast.Node, run *demo.Run) {
 		d.errorf(n, "indented code is not allowed: put it between ``` lines")
 	case *east.TaskCheckBox:
 		list := n.Parent().Parent().Parent()
-		if dir, ok := list.Parent().(*markdown.Directive); !ok || dir.Name != "quiz" {
-			d.errorf(n, "checkboxes are allowed only in :::quiz")
+		owner, want := list.Parent(), "quiz"
+		if owner.Kind() == ast.KindListItem {
+			owner, want = owner.Parent().Parent(), "guide"
+		}
+		if dir, ok := owner.(*markdown.Directive); !ok || dir.Name != want {
+			d.errorf(n, "checkboxes are allowed only in :::quiz, and in a step of :::guide")
 		}
 	case *ast.Text:
 		if n.Parent().Kind() != ast.KindCodeSpan {

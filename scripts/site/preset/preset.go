@@ -31,6 +31,10 @@ type Preset struct {
 	Example  string `json:"-"`                  // the scenario for readers without JavaScript
 }
 
+// Original returns the name of the scenario that "shop-NAME" retells with the till and the kitchen,
+// or else the name itself. A retelling takes its original's title and place in the pages.
+func Original(scenario string) string { return strings.TrimPrefix(scenario, "shop-") }
+
 // Load returns the presets and the scenarios' scripts, each by name.
 func Load(repo fs.FS, errs *source.Errors) (map[string]Preset, map[string]string) {
 	scenarios := map[string]string{}

@@ -1,0 +1,55 @@
+package guide
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"kaenlog/scripts/site/source"
+)
+
+// Event is the part of a story's event that a guide needs.
+type Event struct {
+	Kind, Text string
+	Weight     int
+	Key        bool
+	Changes    []change
+}
+
+type change struct {
+	Table, ID string
+	Set       struct{ Name string }
+}
+
+// Events returns what a step plays, and the index of its key event.
+func (g *Guide) Events(step int, isThai bool) (events []Event, key int) {
+	track := g.Tracks[g.Steps[step].Track]
+	played, _ := fileLines("", track.Script).play(isThai, &source.Errors{}) // Load has checked it
+	events = g.eventsOf(step, track, played)
+	return events, keyEvent(events, g.Steps[step].Key)
+}
+
+func (g *Guide) eventsOf(step int, track Track, played result) []Event {
+	from, to := track.Bounds[step-track.First], track.Bounds[step-track.First+1]
+	if g.Steps[step].Switch != "" {
+		from = track.Bounds[0]
+	}
+	return slices.Concat(played.Story.Steps[from:to]...)
+}
+
+// keyEvent returns the index of the event that a Step's Key names, or -1. The player makes the
+// same choice, in site/ui/player/key-event.js.
+func keyEvent(events []Event, name string) int {
+	kind, number, _ := strings.Cut(name, " ")
+	key, count := -1, 0
+	for i, e := range events {
+		if name == "" && e.Key && (key < 0 || e.Weight >= events[key].Weight) {
+			key = i
+		} else if e.Kind == kind {
+			if count++; number == "" || number == strconv.Itoa(count) {
+				key = i
+			}
+		}
+	}
+	return key
+}
