@@ -111,7 +111,8 @@ func (o *outline) event(e object) {
 		o.numbers[e["id"]] = len(o.numbers) + 1
 		e["request"], e["cause"] = o.numbers[e["request"]], o.numbers[e["cause"]]
 		maps.DeleteFunc(e, func(name string, value any) bool {
-			return value == nil || name == "id" || name == "kind" || name == "changes"
+			return value == nil || name == "id" || name == "kind" || name == "changes" ||
+				name == "weight" || name == "key" // emphasis may change, like wording
 		})
 		o.add("%d %s %s", len(o.numbers), kind, o.value("event", e))
 	}

@@ -987,6 +987,10 @@ export interface StoryEvent {
   label: string;
   /** A one-sentence explanation. */
   text: string;
+  /** How telling the event is: 0 for routine, and more for a result, a fault or a loss. */
+  weight: number;
+  /** True on one event of each step that has events: the last of those that weigh most. */
+  key: boolean;
   /** The state changes. For a message, they take effect when it arrives. */
   changes: StoryChange[];
 }

@@ -181,6 +181,7 @@ func (s *Story) elected(p *partition, elected event.Elected) {
 		how = s.say(" from outside the ISR", " ทั้งที่อยู่นอก ISR")
 	}
 	if len(e.records) > 0 {
+		e.weight = harm
 		lacks = s.say(", but it does not have {0}", " แต่ {1} ไม่มี {0}", s.names(e.records), now.Name)
 	}
 	e.text = s.say("{0} becomes the leader{1}{2} and begins epoch {3}{4}.",

@@ -35,6 +35,7 @@ func (s *Story) consumerStarted(started event.ConsumerStarted) {
 		s.memberStarted(a, s.model.Run(started.Consumer))
 		s.showGroups(e)
 	} else if started.ReadCommitted && e.label != "restart" {
+		e.weight = detail
 		e.text = s.say("{0} starts as a consumer with read_committed, so it skips what was aborted.",
 			"{0} เริ่มทำงานเป็น consumer แบบ read_committed จึงจะข้าม record ที่ถูก abort", a.name)
 	}
@@ -58,8 +59,10 @@ func (s *Story) tellStart(name string) *entry {
 	}
 	a.reader.hasSought = false
 	e.label = "restart"
+	e.weight = detail
 	e.text = s.say("{0} restarts, and forgets its position.", "{0} restart จึงลืม position เดิม", name)
 	if len(e.records) > 0 {
+		e.weight = action
 		e.text = s.say("{0} restarts before it has processed {1}, and forgets its position.",
 			"{0} restart ก่อนจะได้ process {1} และลืม position เดิม", name, s.names(e.records))
 	}
@@ -90,16 +93,19 @@ func (s *Story) positioned(p *partition, at event.Positioned) {
 	}
 	switch end = s.words.Clause(end); at.Origin {
 	case event.FromCommit:
+		e.weight = action
 		e.text = s.say("{0} resumes{1} at its committed offset, {2}.",
 			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}", name, s.in(p), at.Offset)
 	case event.FromReset:
 		e.text = s.say("With nothing committed, {0} begins{1} at {3}, offset {2}.",
 			"{0} ยังไม่เคย commit{1} จึงเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
 	case event.FromOutOfRange:
+		e.weight = surprise
 		e.text = s.say("{0} gives up its position{1}, and goes to {3}, offset {2}.",
 			"{0} ทิ้ง position เดิม{1} แล้วไปเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
 	default:
 		a.reader.hasSought = true
+		e.weight = action
 		e.text = s.say("{0} seeks to offset {2}{1}, so its next poll reads from there.",
 			"{0} seek ไปที่ offset {2}{1} ครั้งหน้าที่ poll จึงจะอ่านจากตรงนั้น", name, s.in(p), at.Offset)
 	}
@@ -161,15 +167,18 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 		s.sayHeldUp(e, p.leader)
 	case len(f.Batches) == 0 && e.request.parked != nil:
 		e.label = s.say("nothing", "ไม่มี")
+		e.weight = outcome
 		e.text = s.say("The max wait of {2} is over, so {0} answers {1} with no records.",
 			"รอครบ max wait {2} แล้ว {0} จึงตอบ {1} โดยไม่มี record", e.from.name, e.to.name,
 			duration(f.MaxWaitMs))
 	case len(f.Batches) == 0 && len(s.partitions) > 1 && f.Offset >= p.leader.End:
 		e.label = s.say("nothing", "ไม่มี")
+		e.weight = detail
 		e.text = s.say("{0} has nothing new for {1}{2}.", "{0} ยังไม่มี record ใหม่ให้ {1}{2}",
 			e.from.name, e.to.name, s.in(p))
 	case len(f.Batches) == 0:
 		e.label = s.say("nothing", "ไม่มี")
+		e.weight = detail
 		e.text = s.say("{0} has nothing more for {1}{3} below the high watermark, {2}.",
 			"{0} ไม่มีอะไรให้ {1} อ่านเพิ่ม{3} ตอนนี้ high watermark อยู่ที่ {2}",
 			e.from.name, e.to.name, f.Offsets.HighWatermark, s.in(p))
@@ -195,10 +204,12 @@ func (s *Story) hasRead(a *actor) bool {
 func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
 	first := f.Batches[0]
 	if before := s.recordsIn(l, first.BaseOffset(), f.Offset); len(before) > 0 {
+		e.weight = outcome
 		e.text = s.say("{0} sends whole batches, so {1} skips {2} to read {3}.",
 			"{0} ส่งทั้ง batch เสมอ ทำให้ {1} ต้องข้าม {2} ก่อนจะอ่าน {3}",
 			e.from.name, e.to.name, s.names(before), s.names(e.records))
 	} else if len(first) > f.MaxBytes {
+		e.weight = outcome
 		e.text = s.say("{0} sends the first batch whole, with {1}, although its {2} bytes exceed max "+
 			"bytes, {3}.", "{0} ส่ง batch แรกทั้งอัน ซึ่งมี {1} แม้ขนาด {2} byte จะเกิน max bytes ที่ขอไว้ {3}",
 			e.from.name, s.names(e.records), len(first), f.MaxBytes)
@@ -207,15 +218,17 @@ func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
 
 // returns tells the records of a fetch response.
 func (s *Story) returns(e *entry, copies []*recordCopy) {
-	e.records = recordsOf(copies)
+	e.records, e.weight = recordsOf(copies), action
 	e.label = s.brief("{0}", "{0}", e.records)
 	to, from, names := e.to.name, e.from.name, s.names(e.records)
 	i := slices.IndexFunc(copies, func(c *recordCopy) bool { return c.IsDuplicate() })
 	switch waited := e.request.parked; {
 	case i >= 0 && len(copies) == 1:
+		e.weight = surprise
 		e.text = s.say("{0} reads {1} at offset {2}, unaware that it is a duplicate from a retry.",
 			"{0} อ่าน {1} ที่ offset {2} โดยไม่รู้ว่าเป็นของซ้ำจากการส่งใหม่", to, names, copies[0].Offset())
 	case i >= 0:
+		e.weight = surprise
 		e.text = s.say("{0} reads {2} from {1}; the {3} at offset {4} is a duplicate from a retry.",
 			"{0} อ่าน {2} จาก {1} โดย {3} ที่ offset {4} เป็นของซ้ำจากการส่งใหม่",
 			to, from, names, copies[i].record.name, copies[i].Offset())
@@ -223,10 +236,12 @@ func (s *Story) returns(e *entry, copies []*recordCopy) {
 		e.text = s.say("{0} reads {2}{3} from {1}.", "{0} อ่าน {2}{3} จาก {1}", to, from, names,
 			s.in(e.partitions[0]))
 	case waited.bytes >= waited.minBytes:
+		e.weight = outcome
 		e.text = s.say("{3:byte} reach min bytes, so {1} answers the waiting fetch of {0} with {2}.",
 			"มีข้อมูล {3} byte ซึ่งถึง min bytes แล้ว {1} จึงส่ง {2} ให้ {0} ทันที",
 			to, from, names, waited.bytes)
 	default:
+		e.weight = outcome
 		e.text = s.say("The max wait is over, so {1} answers {0} with the {3:byte} that it has: {2}.",
 			"รอครบ max wait แล้ว {1} จึงส่ง {3} byte เท่าที่มีให้ {0} คือ {2}", to, from, names, waited.bytes)
 	}
@@ -294,6 +309,7 @@ func (s *Story) processed(what event.Processed) {
 	if repeated == nil {
 		return
 	}
+	e.weight = harm
 	why := s.words.Clause(s.whyRepeated(a, done[slices.IndexFunc(done, model.Work.RepeatsRecord)]))
 	if len(repeated) < count {
 		e.text = s.say("{0} processes {1:record}, and repeats the work on {2}: {3}.",

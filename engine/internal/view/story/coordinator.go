@@ -129,6 +129,7 @@ func (s *Story) coordinatorRestarted(what event.CoordinatorRestarted) {
 		"coordinator ไฟดับ สิ่งที่อยู่แค่ใน memory จึงหายหมด")
 	s.setUp(e, e.from, false)
 	e = s.tellCoordinator("start", s.say("start", "เปิดเครื่อง"))
+	e.weight = fault
 	e.text = s.say("The coordinator starts, and reads the groups and commits back from its disk.",
 		"coordinator เปิดขึ้นมา แล้วอ่าน group กับ offset ที่ commit ไว้กลับมาจาก disk")
 	s.setUp(e, e.from, true)

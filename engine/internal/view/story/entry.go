@@ -28,6 +28,8 @@ type entry struct {
 	partitions  []*partition
 	records     []*record
 	label, text string
+	weight      int
+	isKey       bool
 	changes     jsonenc.Array
 
 	refusal    string  // of a request: why the broker has written nothing
@@ -79,7 +81,8 @@ func (e *entry) json() jsonenc.Object {
 	return jsonenc.Object{"id", e.id, "timeMs", e.timeMs, "kind", e.kind,
 		"from", e.from.ref(), "to", e.to.ref(), "fate", orNull(e.fate), "error", orNull(e.err),
 		"request", e.request.ref(), "cause", e.cause.ref(), "partitions", partitionIDs(e.partitions),
-		"records", recordIDs(e.records), "label", e.label, "text", e.text, "changes", e.changes}
+		"records", recordIDs(e.records), "label", e.label, "text", e.text,
+		"weight", e.weight, "key", e.isKey, "changes", e.changes}
 }
 
 // concern adds a record and its partition to an event.

@@ -17,6 +17,7 @@ func (s *Story) isAnswered(e *entry, member event.Consumer, err kerr.Code) bool 
 		if e.label = s.say("lost", "ไม่มีผู้รับ"); err != kerr.None {
 			e.fail(err)
 		}
+		e.weight = detail
 		e.text = s.say("The coordinator answers {0}, which no longer waits for that answer.",
 			"coordinator ตอบ {0} ซึ่งไม่ได้รอคำตอบนี้แล้ว", s.runName(to))
 	case err != kerr.None:
@@ -105,6 +106,7 @@ func (s *Story) syncGroup(e *entry, sync event.SyncGroup) {
 			"{0} ยังไม่ได้ partition ต้องรอรอบถัดไป หลังจากเจ้าของเดิมคืนแล้ว", m.Name)
 	default:
 		e.label = s.say("none", "ไม่ได้")
+		e.weight = outcome
 		e.text = s.say("{0} stays idle: each partition has one reader per group; all are taken.",
 			"{0} ต้องว่างงาน เพราะใน group หนึ่ง แต่ละ partition มีผู้อ่านได้ตัวเดียว และแบ่งไปหมดแล้ว", m.Name)
 	}
@@ -127,6 +129,7 @@ func (s *Story) heartbeat(e *entry, h event.Heartbeat) {
 		return
 	}
 	if s.sayError(e, h.Err); h.Err == kerr.RebalanceInProgress {
+		e.weight = detail
 		e.text = s.say("The coordinator answers {1}, which tells {0} to join again at its next poll.",
 			"coordinator ตอบด้วย {1} เป็นการบอกให้ {0} join ใหม่ตอน poll ครั้งถัดไป", e.to.name, e.err)
 	}
@@ -139,6 +142,7 @@ func (s *Story) leaveGroup(e *entry, l event.LeaveGroup) {
 		e.text = s.say("{0} leaves the group, so that a member that does poll can take its partitions.",
 			"{0} ขอออกจาก group เพื่อให้ตัวที่ยัง poll อยู่รับ partition ไปแทน", name)
 	case e.request == nil:
+		e.weight = action
 		e.text = s.say("{0} says that it is leaving, so the group need not wait for a timeout.",
 			"{0} บอกว่าจะออกจาก group ตัวอื่นจึงไม่ต้องรอจน timeout", name)
 	case s.isAnswered(e, l.Member, l.Err):
@@ -156,6 +160,7 @@ func (s *Story) commit(e *entry, c event.Commit) {
 	}
 	if code := c.Err; c.Err != kerr.None {
 		e.fail(code)
+		e.weight = surprise
 		e.text = s.say("The coordinator refuses the commit of {0} with {1}: {2}.",
 			"coordinator ปฏิเสธ commit ของ {0} ด้วย {1} เพราะ{2}", e.to.name, e.err,
 			s.words.Clause(s.errorText(code)))
@@ -205,10 +210,12 @@ func (s *Story) askCommit(e *entry, c event.Commit) {
 	if len(offsets) > 1 && width(e.label) > maxLabel {
 		e.label = "commit ×" + itoa(int64(len(offsets)))
 	}
+	e.weight = action
 	e.text = s.say("{0} commits {1}, which says that it is done with all before {2}.",
 		"{0} commit {1} เป็นการบอกว่าทุกอย่างก่อนหน้านั้นเสร็จแล้ว",
 		e.from.name, what, plural(len(offsets), "it", "those"))
 	if c.Auto {
+		e.weight = detail
 		e.text = s.say("{0} auto-commits {1}, which covers all that it has polled.",
 			"{0} auto-commit {1} ซึ่งครอบคลุมทุก record ที่ poll มาแล้ว", e.from.name, what)
 	}

@@ -62,10 +62,12 @@ func (s *Story) sayDelivery(e *entry, f event.Fetch, d delivery) {
 			from, to, s.names(e.records), in)
 		s.filter(e, d)
 	case i >= 0 && !f.ReadCommitted && d.kept[i].Stored.Outcome == isolation.Aborted:
+		e.weight = surprise
 		e.text = s.say("With read_uncommitted, {0} reads {1}{2}, although {3} was aborted.",
 			"{0} ใช้ read_uncommitted จึงได้ {1}{2} ทั้งที่ {3} ถูก abort ไปแล้ว",
 			to, s.names(e.records), in, d.kept[i].record.name)
 	case i >= 0 && !f.ReadCommitted:
+		e.weight = outcome
 		e.text = s.say("With read_uncommitted, {0} reads {1}{2}, although {3} may still be aborted.",
 			"{0} ใช้ read_uncommitted จึงได้ {1}{2} ทั้งที่ {3} ยังอาจถูก abort ได้",
 			to, s.names(e.records), in, d.kept[i].record.name)
@@ -113,6 +115,7 @@ func (s *Story) setHeldAt(e *entry, f event.Fetch, p *partition) {
 // sayHeldUp tells a read_committed fetch that gets nothing because a transaction is open.
 func (s *Story) sayHeldUp(e *entry, l *log) {
 	e.label = s.say("nothing", "ไม่มี")
+	e.weight = outcome
 	e.text = s.say("{0} sends {1} nothing{2}: read_committed stops at the last stable offset, {3}, "+
 		"before {4}.", "{0} ไม่ส่งอะไรให้ {1}{2} เพราะ read_committed หยุดที่ last stable offset คือ {3} "+
 		"ซึ่งติด{4}", e.from.name, e.to.name, s.in(l.partition), l.LastStable, s.words.Clause(s.obstacle(l)))
@@ -143,6 +146,7 @@ func (s *Story) sentSMS(work *entry, done []model.Work) {
 		e.from.name, s.names(e.records))
 	if repeated != nil {
 		e.label = s.say("SMS again", "SMS ซ้ำ")
+		e.weight = harm
 		e.text = s.say("{0} sends the SMS about {1} again: a transaction covers only what is in Kafka.",
 			"{0} ส่ง SMS เรื่อง {1} ซ้ำอีกครั้ง เพราะ transaction ครอบคลุมแค่สิ่งที่อยู่ใน Kafka",
 			e.from.name, s.names(repeated))

@@ -70,9 +70,11 @@ func (s *Story) memberStarted(a *actor, run *model.Run) {
 		e.text = s.say("{0} starts as a consumer for the group {1}, and has no partition until it joins.",
 			"{0} เริ่มทำงานเป็น consumer ของ group {1} แต่จะยังไม่ได้ partition จนกว่าจะ join", a.name, g.Name)
 	case run.InstanceID != "" && run.InstanceID == g.Listed[i].Member.InstanceID:
+		e.weight = action
 		e.text = s.say("{0} restarts, and the group keeps its place, because it has an instance id.",
 			"{0} restart โดย group ยังเก็บที่ไว้ให้ เพราะมี instance id", a.name)
 	default:
+		e.weight = fault
 		e.text = s.say("{0} crashes and restarts; the old {0} stays listed until its session ends.",
 			"{0} crash แล้วเริ่มใหม่ แต่ group ยังนับ {0} ตัวเก่าอยู่จนกว่า session จะหมดอายุ", a.name)
 	}
@@ -96,9 +98,11 @@ func (s *Story) memberEnded(a *actor, isFenced bool) {
 	e.label = s.say("stop", "ปิด")
 	switch {
 	case isFenced:
+		e.weight = surprise
 		e.text = s.say("{0} stops, because another consumer has taken over its instance id.",
 			"{0} หยุดทำงาน เพราะมี consumer ตัวอื่นมาใช้ instance id เดียวกันแล้ว", a.name)
 	case a.member.isListed() && a.member.InstanceID != "":
+		e.weight = outcome
 		e.text = s.say("{0} stops without leaving: it has an instance id, so the group keeps its place.",
 			"{0} ปิดไปโดยไม่ออกจาก group เพราะมี instance id ทำให้ group ยังเก็บที่ไว้ให้", a.name)
 	default:
@@ -113,6 +117,7 @@ func (s *Story) thawed(a *actor) {
 		e.text = s.say("{0} thaws, and goes on where it stopped.", "{0} หายค้างแล้วทำงานต่อจากจุดเดิม",
 			a.name)
 	case len(m.Owned) > 0:
+		e.weight = outcome
 		e.text = s.say("{0} thaws, and still believes that it owns {1}, but the group has dropped it.",
 			"{0} หายค้างและยังเชื่อว่าตัวเองเป็นเจ้าของ {1} ทั้งที่หลุดจาก group ไปแล้ว",
 			a.name, s.partitionNames(e.partitions))
@@ -192,6 +197,7 @@ func (s *Story) revoked(a *actor, what event.MemberEvent) {
 	case what.Kind == event.PartitionsLost || !a.member.isJoining:
 		e.text = s.say("{0} gives up {1} as it closes.", "{0} คืน {1} ก่อนปิดตัว", a.name, names)
 	case len(what.Kept) > 0:
+		e.weight = action
 		e.text = s.say("{0} gives up only {1}, which must move, and goes on reading {2}.",
 			"{0} คืนเฉพาะ {1} ที่ต้องย้าย และยังอ่าน {2} ต่อได้", a.name, names,
 			s.partitionNames(s.partitionsOf(what.Kept)))
@@ -199,6 +205,7 @@ func (s *Story) revoked(a *actor, what event.MemberEvent) {
 		e.text = s.say("{0} gives up {1}, so that another member can take over.",
 			"{0} คืน {1} เพื่อให้ member ตัวอื่นรับไปได้", a.name, names)
 	default:
+		e.weight = action
 		e.text = s.say("{0} stops reading {1}: an eager rebalance first takes all partitions back.",
 			"{0} หยุดอ่าน {1} เพราะ rebalance แบบ eager ให้ทุกตัวคืน partition ทั้งหมดก่อน", a.name, names)
 	}
@@ -236,6 +243,7 @@ func (s *Story) taken(a *actor, added []*partition) {
 	}
 	m.taking = t
 	e.partitions, e.label = added, s.say("take {0}", "รับ {0}", s.partitionLabel(added))
+	e.weight = action
 	e.text = s.say("{0} takes {1}.", "{0} รับ {1}", a.name, s.partitionNames(added))
 }
 
@@ -280,6 +288,7 @@ func (s *Story) startsAt(a *actor, p *partition, at event.Positioned) {
 	}
 	switch e, names := t.event, s.partitionNames(t.partitions); {
 	case t.isMoved:
+		e.weight = outcome
 		e.text = s.say("{1} {3} to {0}, which will start at {2}.", "{1} ย้ายไปอยู่กับ {0} ซึ่งจะเริ่มอ่านที่{2}",
 			a.name, names, where, plural(len(t.partitions), "moves", "move"))
 	case t.isBack:

@@ -171,6 +171,7 @@ func (s *Story) park(m event.Message) {
 	}
 	e := s.tell("park", a)
 	e.label, e.partitions, e.records = s.say("waits", "รอ"), request.partitions, request.records
+	e.weight = outcome
 	e.text = s.say("With acks=all, {0} holds the ack back until every in-sync replica has {1}.",
 		"{0} ยังไม่ส่ง ack เพราะ acks=all ต้องรอให้ทุกตัวใน ISR มี {1} ก่อน", a.name, s.names(e.records))
 	if request.kind == "write-marker" {
@@ -246,6 +247,7 @@ func (s *Story) replicaFetch(e *entry, m event.Message, f event.ReplicaFetch) {
 	switch {
 	case f.Diverges:
 		e.label = s.say("logs differ", "log ไม่ตรงกัน")
+		e.weight = detail
 		e.text = s.say("{0} answers that in its log epoch {1} ends at offset {2}, so their logs differ.",
 			"{0} ตอบว่าใน log ของตัวเอง epoch {1} จบที่ offset {2} แปลว่า log ของสองตัวไม่ตรงกัน",
 			leader.Name, int64(f.Epoch), f.EpochEnd)
@@ -280,6 +282,7 @@ func (s *Story) askLeader(e *entry, p *partition, f replica.Fetch) {
 	follower := p.replicas[f.From]
 	e.records = s.recordsIn(follower, max(follower.asked, p.leader.HighWatermark), f.Offset)
 	if follower.asked = f.Offset; len(e.records) > 0 {
+		e.weight = detail
 		e.text = s.say("{0} asks for offset {2}{3}, which tells {1} that it has {4}.",
 			"{0} ขอ offset {2}{3} ทำให้ {1} รู้ว่า {0} มี {4} แล้ว",
 			e.from.name, e.to.name, f.Offset, s.in(p), s.names(e.records))

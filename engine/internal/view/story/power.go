@@ -29,6 +29,7 @@ func (s *Story) started(a *actor) {
 	}
 	s.settle()
 	e.label = s.say("start", "เปิดเครื่อง")
+	e.weight = action
 	e.text = s.say("{0} starts, and reads its logs from the disk.",
 		"{0} เปิดขึ้นมาและอ่าน log จาก disk", a.name)
 	switch l := a.logs[0]; {
@@ -69,6 +70,7 @@ func (s *Story) setUp(e *entry, a *actor, up bool) {
 func (s *Story) stopped(a *actor) {
 	e := s.tell("stop", a)
 	e.label = s.say("stop", "ปิดเครื่อง")
+	e.weight = routine
 	e.text = s.say("{0} stops cleanly, with everything on disk.",
 		"{0} ปิดตามปกติ ทุกอย่างอยู่บน disk แล้ว", a.name)
 	for _, l := range a.logs { // its files are as they were, and need not be opened again
@@ -105,7 +107,10 @@ func (s *Story) crashed(a *actor) {
 			alone = append(alone, s.uncopied(l)...)
 		}
 	}
-	switch e.records = gone; {
+	if e.records = gone; len(gone) > 0 {
+		e.weight = harm
+	}
+	switch {
 	case len(gone) > 0 && len(a.logs) == 1 && a.logs[0].TornBytes() > 0 && !gone[0].acknowledged:
 		e.text = s.say("{0} loses power while writing {1}: only {2:byte} of a batch reach the disk.",
 			"{0} ไฟดับระหว่างเขียน {1} ทำให้ batch ลง disk ได้แค่ {2} byte",
@@ -118,6 +123,7 @@ func (s *Story) crashed(a *actor) {
 			"{0} ไฟดับ และเสีย {1} ที่ยังไม่ลง disk ไปด้วย", a.name, s.names(gone))
 	case len(alone) > 0:
 		e.records = alone
+		e.weight = surprise
 		e.text = s.say("{0} loses power while it has the only copy of {1}.",
 			"{0} ไฟดับตอนที่ {1} มีอยู่แค่ที่ {0} ที่เดียว", a.name, s.names(alone))
 		if !alone[0].acknowledged {

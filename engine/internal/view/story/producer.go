@@ -22,9 +22,11 @@ func (s *Story) producerStarted(started event.ProducerStarted) {
 	switch {
 	case again:
 		e.label = "restart"
+		e.weight = action
 		e.text = s.say("{0} restarts, and remembers nothing of its last run.",
 			"{0} restart และจำอะไรจากรอบก่อนไม่ได้เลย", a.name)
 	case started.Idempotent:
+		e.weight = detail
 		e.text = s.say("{0} starts as an idempotent producer, which numbers its records.",
 			"{0} เริ่มทำงานเป็น idempotent producer ซึ่งใส่เลข seq ให้ทุก record", a.name)
 	default:
@@ -65,6 +67,7 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 	}
 	if len(r.Batches) == 0 {
 		e.label = s.say("bad frame", "frame เสีย")
+		e.weight = fault
 		e.text = s.say("{0} sends {2:byte} that are not a whole request, so {1} closes the connection.",
 			"{0} ส่งมา {2} byte ซึ่งไม่เป็น request ที่ครบ {1} จึงปิด connection",
 			e.from.name, e.to.name, r.FrameSize)
@@ -163,6 +166,7 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 		e.text = s.say("The network drops the ack, so {0} cannot know that {1} has stored {2}.",
 			"ack หายระหว่างทาง {0} จึงไม่รู้ว่า {1} เก็บ {2} ไว้แล้ว", to, from, names)
 	case len(r.Batches) == 1 && r.Batches[0].Verdict() == producer.Duplicate.String():
+		e.weight = detail
 		e.text = s.say("A duplicate is a success: {0} acknowledges {2} with its original offset, {3}.",
 			"ของซ้ำถือว่าสำเร็จ จึงมี ack ของ {2} จาก {0} ถึง {1} พร้อม offset เดิมคือ {3}",
 			from, to, names, r.Batches[0].BaseOffset)
@@ -171,9 +175,11 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 			"{0} ส่ง ack ของ {2} สำเนาใหม่ที่ offset {3} ส่วนสำเนาเดิมก็ยังอยู่ใน log",
 			from, to, names, r.Batches[0].BaseOffset)
 	case !copied && len(s.model.Brokers) > 1:
+		e.weight = outcome
 		e.text = s.say("With acks=1, {0} acknowledges {2} to {1} without waiting for a follower's copy.",
 			"{0} ส่ง ack ของ {2} ให้ {1} ทันที เพราะ acks=1 ไม่รอให้ follower มีสำเนา", from, to, names)
 	case len(s.model.Brokers) == 1 && e.partitions[0].leader.Active().Unsynced() > 0:
+		e.weight = outcome
 		e.text = s.say("{0} acknowledges {2} to {1} without waiting for the disk.",
 			"{0} ส่ง ack ของ {2} ให้ {1} ทันที โดยไม่รอให้ลง disk", from, to, names)
 	case e.to.txn != nil:
@@ -181,6 +187,7 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 			"{0} ส่ง ack ว่าเขียน {1} แล้ว ส่วนจะมีผลหรือไม่ขึ้นกับ transaction", from, names,
 			plural(len(e.records), "it counts", "they count"))
 	case e.request.parked != nil:
+		e.weight = outcome
 		e.text = s.say("Only now does {0} acknowledge {2}, and the ack reaches {1}.",
 			"ถึงตอนนี้ {0} จึงส่ง ack ของ {2} ไปถึง {1}", from, to, names)
 	default:
@@ -223,9 +230,13 @@ func (s *Story) explainPartitions(e *entry) {
 	other := slices.IndexFunc(e.records, func(r *record) bool {
 		return string(r.Key) != string(first.Key) || (r.Key == nil) != (first.Key == nil)
 	})
+	if count > 1 {
+		e.weight = outcome
+	}
 	switch {
 	case count == 1:
 	case moved != nil:
+		e.weight = surprise
 		e.text = s.say("{0} sends {1} to {2}: with {3} partitions, the hash of {4} picks {5}, no "+
 			"longer {6}.", "{0} ส่ง {1} ไปที่ {2} เพราะพอมี {3} partition แล้ว hash ของ {4} ชี้ไปที่ {5} แทน {6}",
 			from, names, to, count, shorten(moved.Key), s.partitionName(moved.partition),

@@ -193,9 +193,11 @@ func (s *Story) toll(e *entry, l *log) string {
 	switch {
 	case slices.ContainsFunc(gone, func(r *record) bool { return r.acknowledged }):
 		gone = slices.DeleteFunc(gone, func(r *record) bool { return !r.acknowledged })
+		e.weight = harm
 		return s.say(", so {0}, although acknowledged, {1} lost", " ทำให้ {0} หายทั้งที่ได้ ack แล้ว",
 			s.names(gone), plural(len(gone), "is", "are"))
 	case len(gone) > 0:
+		e.weight = harm
 		return s.say(", so {0}, never acknowledged, {1} lost", " ทำให้ {0} ที่ไม่เคยได้ ack หายไป",
 			s.names(gone), plural(len(gone), "is", "are"))
 	case len(e.records) > 0:

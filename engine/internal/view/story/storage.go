@@ -126,19 +126,23 @@ func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
 	_, isKnown := l.windows[b.Batch.Producer.ID]
 	switch e.label = s.brief("+ {0}", "+ {0}", e.records); {
 	case !l.Leads():
+		e.weight = detail
 		e.text = s.say("{0} copies {1} into its own log{2}, and its log end is now {3}.",
 			"{0} เขียน {1} ลง log ของตัวเอง{2} ตอนนี้ log end เป็น {3}",
 			l.Name, names, s.in(l.partition), b.Last+1)
 	case duplicate && b.Batch.Producer.ID < 0:
+		e.weight = harm
 		e.text = s.say("Without a producer id a retry looks like a new batch, so {0} appends {1} "+
 			"again, at {2}.", "batch ไม่มี producer id ทำให้ {0} ไม่รู้ว่าเป็นของส่งซ้ำ "+
 			"จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
 	case duplicate:
+		e.weight = harm
 		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
 			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
 	case b.Batch.Transactional:
 		s.sayTransactional(e, l, b)
 	case b.Batch.Producer.ID >= 0 && !isKnown && len(l.windows) > 0:
+		e.weight = outcome
 		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
 			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
 			l.Name, names, at, b.Batch.Producer.ID)
@@ -233,14 +237,17 @@ func (s *Story) published(l *log, to int64) {
 		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
 			l.Name, in, to)
 	case l.isAppending() && l.broker.handling.wantsNoAck:
+		e.weight = outcome
 		e.text = s.say("{3} {4} readable{1}, but with acks=0 {0} sends no ack, so {2} never learns that.",
 			"อ่าน {3} ได้แล้ว{1} แต่เมื่อใช้ acks=0 จะไม่มี ack จาก {0} ทำให้ {2} ไม่รู้ผลเลย",
 			l.Name, in, e.cause.from.name, s.names(e.records), plural(len(e.records), "is", "are"))
 	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
+		e.weight = outcome
 		e.text = s.say("{3} {4} readable{1}, but the waiting fetch has only {0} of its {2} bytes.",
 			"อ่าน {3} ได้แล้ว{1} แต่ fetch ที่รออยู่เพิ่งได้ {0} จาก {2} byte", l.fetches[0].bytes, in,
 			l.fetches[0].minBytes, s.names(e.records), plural(len(e.records), "is", "are"))
 	case len(l.partition.replicas) > 1:
+		e.weight = outcome
 		e.text = s.say("Every in-sync replica has {3}, so {0} raises the high watermark{1} to {2}.",
 			"ทุกตัวใน ISR มี {3} แล้ว {0} จึงเลื่อน high watermark{1} ขึ้นเป็น {2}",
 			l.Name, in, to, s.names(e.records))
@@ -268,7 +275,7 @@ func (s *Story) rolled(l *log) {
 	e.label = s.say("roll", "segment ใหม่")
 	why := s.say("the script asks for a roll", "script สั่ง roll")
 	if l.rolling = e; l.isAppending() {
-		l.rolling = nil
+		l.rolling, e.weight = nil, outcome
 		e.label, why = s.whyFull(l)
 	}
 	s.apply(e)

@@ -163,9 +163,12 @@ func (s *Story) EndStep() {
 			}
 			told = append(told, e)
 			e.id = len(told)
-			events.Add(e.json())
-			e.changes, e.idle = nil, nil
 		}
+	}
+	chooseKey(told[len(s.told):])
+	for _, e := range told[len(s.told):] {
+		events.Add(e.json())
+		e.changes, e.idle = nil, nil
 	}
 	if s.full = s.full || int64(len(s.setup)+len(s.steps)+len(events)) > s.maxBytes; !s.full {
 		s.steps.Add(events)
@@ -193,7 +196,7 @@ func (s *Story) JSON() jsonenc.Object {
 
 // tell adds an event to the step. It was caused by the message that its actor is handling, if any.
 func (s *Story) tell(kind string, at *actor) *entry {
-	e := &entry{timeMs: s.nowMs, kind: kind, from: at}
+	e := &entry{timeMs: s.nowMs, kind: kind, from: at, weight: usual}
 	if at != nil {
 		e.cause = at.handling
 	}

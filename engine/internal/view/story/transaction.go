@@ -61,6 +61,7 @@ func (s *Story) transactorStarted(e *entry, run *model.Producer, isRestart bool)
 	a.txn = &transactor{Producer: run}
 	s.showProducer(e, a)
 	s.followLastStable(e)
+	e.weight = detail
 	e.text = s.say("{0} starts with the transactional id {1}, a name that outlives any restart.",
 		"{0} เริ่มทำงานด้วย transactional id {1} ซึ่งเป็นชื่อที่ไม่เปลี่ยนแม้จะ restart",
 		a.name, run.TransactionalID)
@@ -138,6 +139,7 @@ func (s *Story) transactionFailed(f event.TxnFailed) {
 		e.text = s.say("After {1}, the transaction of {0} may lack a part, so it can only abort.",
 			"เมื่อได้ {1} แล้ว transaction ของ {0} อาจไม่ครบ จึงทำได้แค่ abort", a.name, name)
 	case a.txn.isZombie:
+		e.weight = surprise
 		e.text = s.say("{0} learns that {1} has replaced it, and stops for good.",
 			"{0} รู้แล้วว่า {1} มาแทนที่ จึงหยุดทำงานถาวร", a.name,
 			s.transactions[a.txn.TransactionalID].owner.name)
@@ -245,6 +247,7 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
 			if p != nil && p.Phase == event.InTransaction {
 				p.isTorn = true
 			}
+			e.weight = harm
 			e.text = s.say("The epoch is still {1}, so the coordinator takes the late {0} for the "+
 				"transaction that is open now.", "epoch ยังเป็น {1} อยู่ coordinator จึงเข้าใจว่า {0} "+
 				"ที่มาช้าเป็นของ transaction ที่เปิดอยู่ตอนนี้", decision, int64(before.Producer.Epoch))
@@ -256,6 +259,7 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
 
 func (s *Story) completed(t *transaction) *entry {
 	e := s.tellCoordinator("transaction", "aborted")
+	e.weight = outcome
 	e.text = s.say("Every marker is written, so the abort is complete: nothing of it counts.",
 		"เขียน marker ครบแล้ว การ abort จึงเสร็จ และไม่มีอะไรใน transaction นี้ที่มีผล")
 	if t.State == txn.CompleteCommit {
@@ -272,6 +276,7 @@ func (s *Story) completed(t *transaction) *entry {
 		e.text = s.say("The late {1} is complete, but {0} believes its transaction is still open.",
 			"{1} ที่มาช้าทำเสร็จแล้ว ทั้งที่ {0} ยังเชื่อว่า transaction เปิดอยู่", t.author.name, decision)
 	default:
+		e.weight = harm
 		e.text = s.say("The {0} is complete, but covers only what came after the late request: the "+
 			"transaction is torn.", "การ {0} เสร็จแล้ว แต่มีผลแค่กับส่วนที่ส่งหลัง request ที่มาช้า "+
 			"transaction นี้จึงขาดเป็นสองท่อน", decision)

@@ -66,6 +66,9 @@ func (s *Story) sayResponseFate(e *entry, h event.TxnMessage) {
 		s.sayError(e, code)
 		e.request.refusal = s.errorText(code)
 	}
+	if e.fate != delivered {
+		e.weight = fault
+	}
 	switch {
 	case e.request.isLate:
 		s.sayLateAnswer(e)
@@ -84,6 +87,7 @@ func (s *Story) sayLateAnswer(e *entry) {
 	e.text = s.say("The late request succeeds, but {0} no longer waits for it, and never finds out.",
 		"request ที่มาช้าทำสำเร็จ แต่ {0} เลิกรอไปแล้ว จึงไม่รู้เรื่องนี้เลย", e.to.name)
 	if e.err != "" {
+		e.weight = surprise
 		e.text = s.say("The late request is refused with {0}, and so does no harm: {1}.",
 			"request ที่มาช้าโดนปฏิเสธด้วย {0} จึงไม่ทำอะไรเสียหาย เพราะ{1}", e.err,
 			s.words.Clause(e.request.refusal))
@@ -176,6 +180,7 @@ func (s *Story) txnOffsetCommit(e *entry, c event.TxnMessage) {
 			s.addPending(e.request, c)
 		}
 		e.label = "pending"
+		e.weight = action
 		e.text = s.say("The coordinator keeps the {0} pending, to count only if the transaction commits.",
 			"coordinator พัก offset ไว้ก่อน จะมีผลก็ต่อเมื่อ transaction นี้ commit",
 			plural(len(c.Offsets), "offset", "offsets"))

@@ -53,6 +53,7 @@ func (s *Story) showWindow(e *entry, l *log, id int64) {
 	s.add(e, row{"windows", l.id + "/" + itoa(id)}, "replica", l.id, "producerId", id,
 		"epoch", int64(now.epoch), "batches", batches)
 	if e.kind == "append" && l.Leads() && old.count == producer.WindowSize && old.epoch == now.epoch {
+		e.weight = outcome
 		e.text = s.say("{0} appends {1}{2}, which pushes {3} out of its window of {4} batches.",
 			"{0} เขียน {1} ต่อท้าย{2} ทำให้ {3} หลุดจาก window ที่จำได้แค่ {4} batch",
 			l.Name, s.names(e.records), s.in(l.partition), old.oldest, old.count)

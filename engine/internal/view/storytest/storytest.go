@@ -34,6 +34,8 @@ type Event struct {
 	Kind, From, To, Fate, Error string
 	Partitions, Records         []string
 	Label, Text                 string
+	Weight                      int
+	Key                         bool
 	Changes                     []Change
 }
 
@@ -110,8 +112,24 @@ func (s Story) Replay(check func(step int, state State) error) error {
 				return fmt.Errorf("step %d, event %d (%s): %w", step, e.ID, e.Text, err)
 			}
 		}
-		if err := check(step, state); err != nil {
+		if err := cmp.Or(checkKey(list), check(step, state)); err != nil {
 			return fmt.Errorf("after step %d: %w", step, err)
+		}
+	}
+	return nil
+}
+
+// checkKey checks that a step's only key event is the last of its heaviest, and is not routine.
+func checkKey(step []Event) error {
+	key := 0
+	for i, e := range step {
+		if e.Weight >= step[key].Weight {
+			key = i
+		}
+	}
+	for i, e := range step {
+		if e.Key != (i == key) || e.Weight < 0 || e.Key && e.Weight == 0 {
+			return fmt.Errorf("event %d (%s) has weight %d and key %t", e.ID, e.Text, e.Weight, e.Key)
 		}
 	}
 	return nil
