@@ -3,7 +3,7 @@
 import { measure } from "../../ui/stage/text.js";
 
 const LISTS = Object.entries({ actor: "actors", chip: "chips", copy: "copies", gap: "gaps",
-  group: "groups" });
+  group: "groups", "key-event": "rings", said: "said" });
 
 function boxOf({ tag, props, children }) {
   if (tag === "rect") return { x: props.x, y: props.y, w: props.width, h: props.height };
@@ -22,7 +22,7 @@ function boxOf({ tag, props, children }) {
  */
 export function readScene(root) {
   const scene = { texts: [], buttons: [], lines: [], actors: [], chips: [], copies: [], gaps: [],
-    groups: [] };
+    groups: [], rings: [], said: [] };
   const first = (node) => node.tag === "rect" ? node : node.children?.map(first).find(Boolean);
   const visit = (node, outer) => {
     if (typeof node === "string") return;

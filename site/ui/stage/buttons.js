@@ -2,6 +2,7 @@
 
 import { button, select } from "../controls.js";
 import { h } from "../dom.js";
+import { targetOf } from "./emphasis.js";
 import { clamp } from "./geometry.js";
 import { BUTTON } from "./layout.js";
 import { cellOf, copyAt } from "./log.js";
@@ -9,6 +10,7 @@ import { icon } from "./shapes.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
+/** @import { Guess } from "./emphasis.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Moment } from "./moment.js" */
 /** @import { Fault, Frame } from "./stage.js" */
@@ -74,6 +76,19 @@ export const memberButtons = ({ seats, cast, state }, faultsOf) =>
       { "class": isCompact ? "cell" : "fault", "vars": at(seat.button),
         "key": id, "disabled": fault.disabled, "aria-label": name, "title": name });
   });
+
+/**
+ * Draws a button over each target of a guess.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Guess} guess
+ * @param {(choice: number) => void} choose
+ */
+export const guessButtons = (t, moment, { targets, labels }, choose) => targets.map((target, i) => {
+  const box = targetOf(moment, target);
+  return box && button(null, () => choose(i), { "class": "target", "vars": at(box),
+    "aria-label": t("stage.guess", { choice: labels[i] }) });
+});
 
 /**
  * Draws a button over each cell. They are one stop for Tab, and the arrow keys go between them.

@@ -15,6 +15,9 @@ export const between = (a, b, part) => [mix(a[0], b[0], part), mix(a[1], b[1], p
 export const distance = (a, b) => Math.hypot(a[0] - b[0], a[1] - b[1]);
 /** @type {(centre: Point, w: number, h: number) => Box} */
 export const around = ([x, y], w, h) => ({ x: x - w / 2, y: y - h / 2, w, h });
+/** @type {(box: Box, by: number) => Box} */
+export const grow = ({ x, y, w, h }, by) =>
+  ({ x: x - by, y: y - by, w: w + 2 * by, h: h + 2 * by });
 /** @type {(box: Box) => number} */
 export const rightOf = ({ x, w }) => x + w;
 /** @type {(box: { y: number, h: number }) => number} */

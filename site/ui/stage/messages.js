@@ -9,7 +9,7 @@ import { measure } from "./text.js";
 /** @import { Child } from "../dom.js" */
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { Point } from "./geometry.js" */
+/** @import { Box, Point } from "./geometry.js" */
 /** @import { Chip } from "./marks.js" */
 /** @import { Moment } from "./moment.js" */
 
@@ -67,8 +67,12 @@ export class Messages {
     this.solids = solidsOf(moment);
     this.flight = event?.to ? this.plan(event) : null;
     const isDropping = event?.fate === "dropped";
-    if (this.flight && !isDropping && event?.fate !== "held") {
-      this.solids.push(this.box(this.flight.spec, along(this.flight.track, 1), this.size));
+    /** @type {Map<number, Box>} where messages come to rest, by the index of their events */
+    this.chips = new Map();
+    if (event && this.flight && !isDropping && event.fate !== "held") {
+      const box = this.box(this.flight.spec, along(this.flight.track, 1), this.size);
+      this.solids.push(box);
+      this.chips.set(event.index, box);
     }
 
     const hanging = this.hanging(t);
@@ -80,6 +84,7 @@ export class Messages {
       label: isRefusal ? dropped.label
         : t(dropped.request === null ? "stage.dropped.request" : "stage.dropped", dropped),
     }, layout.fall, layout.isNarrow ? 12 : this.size);
+    if (wreck) this.chips.set(dropped.index, this.box(wreck.spec, wreck.at, wreck.size, 2));
     /** where the current message falls */
     this.fall = isDropping && wreck || null;
     const waiting = [...state.waiting.values()].findLast(({ from, to }) => moment.seats.has(from)
@@ -88,6 +93,9 @@ export class Messages {
     const what = state.records.get(waiting?.records[0] ?? "")?.name ?? "fetch";
     const parked = waiting && this.park(waiting.from, waiting.to,
       { kind: "waiting", label: t("stage.waits", { what }) }, 0, this.size);
+    if (parked && moment.key?.kind === "park") {
+      this.chips.set(moment.key.index, this.box(parked.spec, parked.at, parked.size));
+    }
     this.resting = [wreck && !isDropping && wreckView(wreck, wreck.at, 1),
       parked && chip(parked.spec, ...parked.at, parked.size), hanging];
   }

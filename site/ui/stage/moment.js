@@ -22,7 +22,11 @@ import { middleOf } from "./geometry.js";
 
 /**
  * What the reader has chosen to look at; null leaves it to the event.
- * @typedef {{ page: number | null, first: number | null, copy: string | null }} Viewpoint
+ * @typedef {object} Viewpoint
+ * @property {number | null} page
+ * @property {number | null} first
+ * @property {string | null} copy
+ * @property {number | null} key the index of the event that a lesson points at
  */
 
 /** An event without records keeps the view of one at most this far back. */
@@ -55,9 +59,12 @@ export class Moment {
     this.layout = layout;
     this.count = count;
     this.event = recording.events[index];
+    /** the event to mark, once it has happened */
+    this.key = viewpoint.key !== null && viewpoint.key < count
+      ? recording.events[viewpoint.key] : undefined;
     const recent = recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
     const selected = state.copies.get(viewpoint.copy ?? "");
-    const active = state.replicas.get(selected?.replica ?? "")?.partition
+    const active = state.replicas.get(selected?.replica ?? "")?.partition ?? this.key?.partitions[0]
       ?? recording.events.findLast((event) => event.index <= index && event.partitions.length > 0)
         ?.partitions[0] ?? "";
 
@@ -78,7 +85,7 @@ export class Moment {
     /** the broker that the wires lead to */
     this.leader = this.logs[0]?.partition.leader ?? cast.brokers[0] ?? "";
 
-    const records = new Set(recent.find((event) =>
+    const records = new Set(this.key?.records.length ? this.key.records : recent.find((event) =>
       event.records.length > 0 && event.step === this.event?.step)?.records);
     const lookups = [...state.lookups.values()].flatMap(({ scanned }) => scanned);
     /** @type {number[]} */

@@ -6,10 +6,13 @@
 import { h } from "../dom.js";
 import { brokerView, clientView, legendView } from "./actors.js";
 import { chooseArranger } from "./arrange/choose.js";
-import { cellButtons, faultButtons, memberButtons, pageButtons, partitionMenu } from "./buttons.js";
+import {
+  cellButtons, faultButtons, guessButtons, memberButtons, pageButtons, partitionMenu,
+} from "./buttons.js";
 import { Cast } from "./cast.js";
 import { applicationsView } from "./clients.js";
 import { coordinatorView, outsideView } from "./coordinator.js";
+import { keyEventView, saidView } from "./emphasis.js";
 import { flagsOf } from "./flags.js";
 import { clamp, ease } from "./geometry.js";
 import { groupView, listsView } from "./groups.js";
@@ -24,6 +27,7 @@ import { wiresView } from "./wires.js";
 
 /** @import { Recording } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
+/** @import { Guess } from "./emphasis.js" */
 /** @import { Arranger } from "./layout.js" */
 /** @import { Motion } from "./log.js" */
 
@@ -45,6 +49,8 @@ import { wiresView } from "./wires.js";
  * @property {Selection | null} [selected]
  * @property {(selection: Selection | null) => void} [onSelect]
  * @property {(actor: string) => Fault[]} [faults]
+ * @property {number | null} [keyEvent] the index of an event, whose subject gets a ring
+ * @property {Guess | null} [guess]
  */
 
 /** The part of a local event in which its effect settles. */
@@ -118,7 +124,10 @@ export class Stage {
   /** @param {Frame} frame */
   view(frame) {
     const { t, story, update } = this;
-    const { width, time, isCalm, selected, onSelect, faults } = frame;
+    const { width, time, isCalm, selected, faults, guess, keyEvent: key = null } = frame;
+    const said = guess?.targets[guess.said ?? -1];
+    const choose = guess?.targets.some(Boolean) && guess.choose;
+    const onSelect = !choose && frame.onSelect; // the targets cover the cells
     if (!story?.cast.brokers.length || width <= 0) return h("div", { class: "scene" });
     const { recording, cast, arrange } = story;
     const height = Math.max(frame.height, this.height(width));
@@ -135,7 +144,7 @@ export class Stage {
     const settled = count === index || !event?.changes.length ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     if (this.paging.index !== index) this.paging = { index, page: null, first: null };
-    const viewpoint = { ...this.paging, copy: selected?.copy ?? null };
+    const viewpoint = { ...this.paging, copy: selected?.copy ?? null, key };
     const momentAt = (/** @type {number} */ applied) =>
       new Moment(recording, cast, layout, { index, count: applied }, viewpoint);
 
@@ -145,7 +154,7 @@ export class Stage {
       return new Map(old.logs.map((log) => [log.id, { copies: log.copies,
         offsets: new Map(flagsOf(t, old, log).map(({ id, offset }) => [id, offset])) }]));
     });
-    const moment = this.keep("moment", [layout, index, count, this.paging, viewpoint.copy],
+    const moment = this.keep("moment", [layout, index, count, this.paging, viewpoint.copy, key],
       () => momentAt(count));
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
@@ -163,7 +172,9 @@ export class Stage {
         this.keep("actors", [moment], () => this.actors(moment, messages)),
         this.keep("logs", [moment, settled, selected?.record], () => h("g", null, moment.logs
           .map((log) => logView(t, moment, log, selected?.record, { before, settled })))),
-        still),
+        still,
+        this.keep("emphasis", [moment, said], () => h("g", null,
+          keyEventView(moment, messages.chips), said && saidView(t, moment, said)))),
       flying,
       h("div", null, partitionMenu(t, moment, (page) => look({ page }))),
       this.keep("cells", [moment, selected?.copy, !onSelect], () => h("div", null,
@@ -171,6 +182,7 @@ export class Stage {
         pageButtons(t, moment, (first) => look({ first })))),
       h("div", null, faults && faultButtons(t, moment, faults, { broker: this.unfolded, open })),
       h("div", null, faults && memberButtons(moment, faults)),
+      h("div", null, guess && choose && guessButtons(t, moment, guess, choose)),
       h("span", { mount: (/** @type {Element} */ probe) => this.measureIn(probe) }));
   }
 

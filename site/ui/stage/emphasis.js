@@ -1,0 +1,100 @@
+// What a lesson points at: the subject of its key event, and the targets of a guess.
+
+import { h } from "../dom.js";
+import { around, grow, rightOf } from "./geometry.js";
+import { copyAt } from "./log.js";
+import { flagWidth } from "./marks.js";
+import { DASHED, label, rect } from "./shapes.js";
+
+/** @import { Event } from "../player/recording.js" */
+/** @import { Translate } from "../types.js" */
+/** @import { Box } from "./geometry.js" */
+/** @import { Moment } from "./moment.js" */
+
+/**
+ * @typedef {object} Guess
+ * @property {string[]} targets for each choice: a partition, an actor's name, or ""
+ * @property {string[]} labels
+ * @property {number | null} said
+ * @property {((choice: number) => void) | null} choose
+ */
+/** @typedef {Box & { r: number }} Outline r is the radius of its corners */
+
+/** @type {(moment: Moment, id: string) => Outline | undefined} */
+function outlineOf(moment, id) {
+  const box = (id !== moment.cast.coordinator || moment.hasCoordinator) && moment.boxOf(id);
+  if (!box) return undefined;
+  return moment.seats.get(id)?.caption ? { ...grow(box, 3), r: box.w / 2 + 3 }
+    : { ...grow(box, 1), r: 10 };
+}
+
+/**
+ * Outlines each run of an event's cells: those that it changed, or else those at its broker.
+ * @type {(moment: Moment, event: Event) => Outline[]}
+ */
+function cellsOf(moment, { records, changes, from, to }) {
+  const changed = changes.flatMap(({ table, id }) => table === "copies" ? id : []);
+  const broker = [from, to].find((id) => moment.layout.cards.has(id ?? "")) ?? moment.leader;
+  return moment.logs.flatMap((log) => {
+    const marked = moment.columns.shown.map((column) => {
+      const copy = copyAt(log, column);
+      return copy !== undefined && records.includes(copy.record)
+        && (changed.length > 0 ? changed.includes(copy.id) : log.row.broker === broker);
+    }).concat(false);
+    return marked.flatMap((isMarked, slot) => {
+      if (!isMarked || marked[slot - 1]) return [];
+      const { x, y, h: height } = moment.cellBox(log.row, slot);
+      const right = rightOf(moment.cellBox(log.row, marked.indexOf(false, slot) - 1));
+      return { x: x - 2, y: y - 3, w: right - x + 4, h: height + 6.5, r: 8 };
+    });
+  });
+}
+
+/**
+ * Rings the key event's cells, or else its message, or else its actor. Of a message that has
+ * failed, the records are not the point.
+ * @param {Moment} moment
+ * @param {Map<number, Box>} chips the messages that are at rest, by the index of their events
+ */
+export function keyEventView(moment, chips) {
+  const { key, seats } = moment;
+  if (!key) return null;
+  const cells = key.fate === "dropped" || key.error ? [] : cellsOf(moment, key);
+  const chip = chips.get(key.index);
+  const actor = seats.has(key.from ?? "") ? key.from : key.to ?? key.from;
+  const rings = cells.length > 0 ? cells
+    : [chip ? { ...grow(chip, 3), r: 12 } : outlineOf(moment, actor ?? "")];
+  return rings.map((ring) => ring
+    && rect(ring, ring.r, "none", "ink", { "stroke-width": 3, "data-key-event": key.id }));
+}
+
+/**
+ * Returns the outline of a partition's row, or of the actor with a name, if it is on the stage.
+ * @type {(moment: Moment, target: string) => Outline | undefined}
+ */
+export function targetOf(moment, target) {
+  const { row } = moment.logs.find(({ replica, partition }) =>
+    replica.partition === target && replica.actor === partition.leader) ?? {};
+  if (row) return { x: row.card.x + 2, y: row.y - 4, w: row.card.w - 4, h: row.h + 10, r: 8 };
+  const actor = [...moment.cast.actors.values()].find(({ name }) => name === target);
+  return actor && outlineOf(moment, actor.id);
+}
+
+/**
+ * Tags what the reader has guessed.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} target
+ */
+export function saidView(t, moment, target) {
+  const box = targetOf(moment, target);
+  if (!box) return null;
+  const text = t("stage.said");
+  const w = flagWidth(text);
+  const x = Math.max(rightOf(box) - w / 2 - 6, box.x + box.w / 2);
+  const y = Math.max(box.y - 2, 9);
+  return h("g", { "data-said": target },
+    rect(box, box.r, "none", "indigo", { "stroke-width": 1.5, ...DASHED }),
+    rect(around([x, y], w, 16), 8, "indigo-bg", "indigo"),
+    label(text, x, y, { colour: "indigo", weight: 600 }));
+}
