@@ -15,6 +15,7 @@ type Fetch struct {
 	MinBytes, MaxBytes          int
 	MaxWaitMs, DeadlineMs       int64
 	ReadCommitted               bool
+	IsPoll                      bool // Polled follows, and moves the position
 
 	State    State
 	TimedOut bool

@@ -187,6 +187,7 @@ func (p *player) run(s step) {
 	case "resend":
 		p.transmit(p.sent[p.count(len(p.sent))-1])
 	case "fetch":
+		p.option("--from", "") // a broker answers every consumer alike
 		p.fetch()
 	case "consumer", "poll", "process", "commit":
 		p.consume()

@@ -167,7 +167,7 @@ func (c *Consumer) position(p *meta.Partition, e event.Positioned) {
 func (c *Consumer) Fetch(p *meta.Partition, most int64) (_ event.Polled, count int64) {
 	fetch := func() event.Fetch {
 		return c.cluster.Fetch(p, event.Fetch{Consumer: c.Name, Offset: c.positions[p],
-			MaxBytes: math.MaxInt32, ReadCommitted: c.ReadCommitted}).Fetch
+			MaxBytes: math.MaxInt32, ReadCommitted: c.ReadCommitted, IsPoll: true}).Fetch
 	}
 	f := fetch()
 	if f.Err == kerr.OffsetOutOfRange {

@@ -31,7 +31,7 @@ var actions = map[string]action{
 	"resend":    {run: (*runner).resend, ready: (*runner).canResend},
 	"txn":       {run: (*runner).txn, ready: (*runner).canTxn},
 	"deliver":   {run: (*runner).deliver, ready: (*runner).canDeliver},
-	"fetch":     {run: onEach((*runner).fetch)},
+	"fetch":     {run: onEach((*runner).fetch), ready: (*runner).canFetch},
 	"lookup":    {run: onEach((*runner).lookup), ready: (*runner).needUp},
 	"consumer":  {run: (*runner).startConsumer, ready: (*runner).canStartConsumer},
 	"poll":      byConsumer((*runner).poll, consumersPartitions),

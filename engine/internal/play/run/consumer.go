@@ -21,11 +21,28 @@ const defaultMaxWaitMs = 500
 // heldOperations is what it counts for to compare one polled record with those of other members.
 const heldOperations = 20
 
+// canFetch needs the consumer that a fetch names to be running. It need not own the partition.
+func (s *runner) canFetch(c *command, _ *model.Log) *Error {
+	switch who := s.consumerOf(c); {
+	case !c.Has("--from"):
+	case who == nil:
+		return s.unknownConsumer(c, c.Get("--from").Text)
+	case who.Frozen:
+		return s.impossible(c, errFrozen, who.Name, c.Name())
+	case who.IsMember && who.Ended():
+		return s.impossible(c, errEnded, who.Name, who.Group.Name)
+	}
+	return nil
+}
+
 func (s *runner) fetch(c *command, l *model.Log) *Error {
-	f := event.Fetch{Offset: c.Get("OFFSET").N,
+	f := event.Fetch{Consumer: c.Get("--from").Text, Offset: c.Get("OFFSET").N,
 		ReadCommitted: c.Get("--isolation").Text == syntax.ReadCommitted,
 		MinBytes:      int(c.Number("--min-bytes", 1)),
 		MaxBytes:      int(min(math.MaxInt32, c.Number("--max-bytes", math.MaxInt32)))}
+	if c.Has("--from") && !c.Has("--isolation") {
+		f.ReadCommitted = s.consumers[f.Consumer].ReadCommitted
+	}
 	switch c.Get("OFFSET").Text {
 	case "earliest":
 		f.Offset = l.Bounds().Start

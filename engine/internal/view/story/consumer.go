@@ -143,7 +143,7 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 	e.kind, e.partitions = "fetch", []*partition{p}
 	if e.request == nil {
 		s.setIsolation(e, e.from, f.ReadCommitted)
-	} else if f.Err == kerr.None {
+	} else if f.Err == kerr.None && f.IsPoll {
 		s.setHeldAt(e, f, p)
 	}
 	isHeldUp := e.request != nil && f.Err == kerr.None && len(f.Batches) == 0 &&
@@ -182,7 +182,7 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 		e.text = s.say("{0} has nothing more for {1}{3} below the high watermark, {2}.",
 			"{0} ไม่มีอะไรให้ {1} อ่านเพิ่ม{3} ตอนนี้ high watermark อยู่ที่ {2}",
 			e.from.name, e.to.name, f.Offsets.HighWatermark, s.in(p))
-	case e.to.reader.responses != nil: // a poll may take only a few records of a long log
+	case f.IsPoll: // a poll may take only a few records of a long log
 		e.to.reader.responses[p] = e
 		s.returns(e, nil)
 	default:

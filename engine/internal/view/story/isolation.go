@@ -60,7 +60,7 @@ func (s *Story) sayDelivery(e *entry, f event.Fetch, d delivery) {
 		e.text = s.say("{0} sends {2}{3}, aborted or not, and tells {1} which transactions to drop.",
 			"{0} ส่ง {2}{3} ให้ตามที่มีใน log พร้อมบอก {1} ว่า transaction ไหนถูก abort",
 			from, to, s.names(e.records), in)
-		s.filter(e, d)
+		s.filter(e, d, f.IsPoll)
 	case i >= 0 && !f.ReadCommitted && d.kept[i].Stored.Outcome == isolation.Aborted:
 		e.weight = surprise
 		e.text = s.say("With read_uncommitted, {0} reads {1}{2}, although {3} was aborted.",
@@ -74,7 +74,7 @@ func (s *Story) sayDelivery(e *entry, f event.Fetch, d delivery) {
 	}
 }
 
-func (s *Story) filter(response *entry, d delivery) {
+func (s *Story) filter(response *entry, d delivery, isPoll bool) {
 	a := response.to
 	e := s.tell("filter", a)
 	e.cause, e.partitions, e.records = response, response.partitions, recordsOf(d.dropped)
@@ -86,7 +86,7 @@ func (s *Story) filter(response *entry, d delivery) {
 			"{0} ทิ้ง {1} เพราะถูก abort ทำให้ application ได้แค่ {2}",
 			a.name, s.located(d.dropped), s.located(d.kept))
 	}
-	for i := 0; a.reader.reads != nil && i < len(d.dropped); i++ {
+	for i := 0; isPoll && i < len(d.dropped); i++ {
 		s.set(e, s.readOf(e, a, d.dropped[i], false).row(), "dropped", true)
 	}
 }
