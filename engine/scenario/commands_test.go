@@ -73,6 +73,9 @@ func TestErrorsSayWhereAndWhatToDo(t *testing.T) {
 		script, want string
 	}{
 		{2, "send a; ; snd b", `3:1: unknown command "snd": did you mean send?`},
+		{1, "consumer kitchen; fetch 0 --from kichen", `2:1: there is no consumer kichen: did you mean`},
+		{1, "consumer k --group g; freeze k; fetch 0 --from k", `3:1: k is frozen`},
+		{1, "consumer k --group g; leave k; fetch 0 --from k", `3:1: k has stopped`},
 		{2, "launch B", `1:1: unknown command "launch": use config, topic, producer, send,`},
 		{2, "send ชา --dorp ack", `1:9: unknown option "--dorp": did you mean --drop? (if it is`},
 		{2, "send a —dorp ack", `1:8: unknown option "—dorp": did you mean --drop?`},

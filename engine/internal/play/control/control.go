@@ -127,12 +127,13 @@ var buttons = []button{
 	{"compact-crash", press.canCompact,
 		func(p press) string { return "compact --crash-after " + p.fields["step"] }},
 	{"retain", press.isLeaderUp, fixed("retain")},
-	{"fetch", nil, func(p press) string { return "fetch " + itoa(p.LogStart) }},
-	{"fetch-from", nil,
-		func(p press) string { return "fetch " + p.fields["offset"] + p.option("max-bytes") }},
+	{"fetch", nil, func(p press) string { return "fetch " + itoa(p.LogStart) + p.fetcher(false) }},
+	{"fetch-from", nil, func(p press) string {
+		return "fetch " + p.fields["offset"] + p.option("max-bytes") + p.fetcher(false)
+	}},
 	{"fetch-wait", nil, func(p press) string {
 		return "fetch " + itoa(p.HighWatermark) + " --min-bytes " + p.fields["min-bytes"] +
-			" --max-wait 10s"
+			" --max-wait 10s" + p.fetcher(false)
 	}},
 	{"poll", press.isRunning, from("poll")},
 	{"process", press.canProcess, from("process")},

@@ -72,6 +72,14 @@ func from(command string) func(press) string {
 	}
 }
 
+// fetcher names the chosen consumer on a fetch, if it runs at that fetch's isolation level.
+func (p press) fetcher(readCommitted bool) string {
+	if c := p.consumer(); c.isRunning() && c.ReadCommitted == readCommitted {
+		return " --from " + c.Name
+	}
+	return ""
+}
+
 // naming returns a command whose argument is the chosen consumer.
 func naming(command string) func(press) string {
 	return func(p press) string { return command + " " + p.consumer().Name }

@@ -147,7 +147,7 @@ func fetchAll(isolation string) func(press) string {
 			if len(t.LogStarts) > 1 {
 				line += " --partition " + strconv.Itoa(i)
 			}
-			lines = append(lines, line+" --isolation "+isolation)
+			lines = append(lines, line+" --isolation "+isolation+p.fetcher(isolation == readCommitted))
 		}
 		return strings.Join(lines, "\n")
 	}

@@ -39,6 +39,9 @@ var (
 	orFrom       = message{", or --from NAME to name a consumer", " หรือใช้ --from NAME เพื่อระบุ consumer"}
 	quoteIfValue = message{" (if it is a value, put it in double quotes)",
 		" (ถ้าเป็น value ให้ใส่ในเครื่องหมายคำพูด)"}
+	notAScript = message{
+		": this text does not look like a script, which has one command on each line, such as send tea",
+		" ข้อความนี้ดูไม่ใช่ script ซึ่งต้องเขียนบรรทัดละหนึ่งคำสั่ง เช่น send tea"}
 
 	errInvalid  = message{"invalid {0} {1}: use {2}", "{0} เป็น {1} ไม่ได้ ค่าที่ใช้ได้: {2}"}
 	errNoValue  = message{"{0} needs a value: use {1}", "{0} ต้องมีค่าตามหลัง ค่าที่ใช้ได้: {1}"}

@@ -61,7 +61,7 @@ func (p *Parser) Script(data []byte) (commands []*Command, errs []*Error) {
 		}
 	}
 	if errs != nil {
-		return nil, errs
+		return nil, p.condense(errs, len(commands))
 	}
 	return commands, nil
 }

@@ -84,6 +84,28 @@ func (p *Parser) unknown(c *Command, w word, m message, known []string) *Error {
 	return err
 }
 
+// minForeignLines is how many lines must be like no command before a text counts as no script.
+const minForeignLines = 3
+
+// condense lists the commands only once in a script's errors. If the lines that are like no command
+// outnumber the good ones, it returns one error about the whole text.
+func (p *Parser) condense(errs []*Error, goodLines int) []*Error {
+	list := p.say(useOneOf, p.or(strings.Join(CommandNames(), "|")))
+	var foreign []*Error
+	for _, err := range errs {
+		if short, ok := strings.CutSuffix(err.Message, list); ok {
+			err.Message, foreign = short, append(foreign, err)
+		}
+	}
+	if len(foreign) >= minForeignLines && len(foreign) > goodLines {
+		foreign[0].Message += p.say(notAScript)
+		return foreign[:1]
+	} else if foreign != nil {
+		foreign[0].Message += list
+	}
+	return errs
+}
+
 // strayValue returns what a word without a name was probably meant as, or "": a topic's number of
 // partitions, or the unit of the value before it.
 func (c *Command) strayValue(w word) string {
