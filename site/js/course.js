@@ -6,6 +6,7 @@ import { enableStepper } from "./stepper.js";
 import { translator } from "../ui/i18n.js";
 import { views } from "../ui/views.js";
 import { all, find } from "./dom.js";
+import { enableFolds } from "./folds.js";
 import { enableGuide } from "./guide.js";
 import { enableLanguageLink } from "./language-link.js";
 import { loadPart } from "./load-part.js";
@@ -98,6 +99,7 @@ export function startPage({ tools = [], single } = {}) {
     ["div.search", (box) => enableSearch(box, root, single?.startSearch)],
     ["template#terms", enableTerms],
     ["a.lang-switch", enableLanguageLink],
+    ["main", enableFolds],
     ["main", enableStickyColumns],
     ["main", openForPrint],
   ];

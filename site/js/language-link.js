@@ -1,6 +1,6 @@
 // The link to the other language leads to the same place, since both have the same ids.
 
-const PLACES = "main :is(h2, h3, klog-playground)[id]";
+const PLACES = "main :is(h2, h3, klog-playground)[id]:not(.fold:not([open]) > .part *)";
 
 /** A reader who rests this long at a place is reading it. */
 const READ_MS = 1000;

@@ -1,7 +1,7 @@
-// Shows the reader's progress along the route: on the front page's cards, and in the menu.
+// Shows the reader's progress along the route: on the front page, in the menu and above a lesson.
 
 import { h, render } from "../ui/dom.js";
-import { all } from "./dom.js";
+import { all, find } from "./dom.js";
 
 /** @import { Translate } from "../ui/types.js" */
 
@@ -36,6 +36,9 @@ export function enableRoute(t) {
       link.classList.toggle("is-solved", isSolved);
       render(mark, isSolved && h("span", { role: "img", "aria-label": t("route.solved") }, "✓"));
     }
+    for (const pip of all("[data-pip]")) {
+      pip.classList.toggle("is-solved", solved.includes(pip.dataset.pip ?? ""));
+    }
     if (!count || !flag) return;
     const lessons = cards.map(({ name }) => name);
     const done = lessons.filter((name) => solved.includes(name)).length;
@@ -48,6 +51,10 @@ export function enableRoute(t) {
       if (name !== next) continue;
       link.setAttribute("aria-current", "step");
       link.append(flag);
+      const start = find(document, "a.start");
+      start.setAttribute("href", link.getAttribute("href"));
+      render(start, [h("b", null, t(done === 0 ? "route.begin" : "route.resume")), " ",
+        h("span", null, find(link, ".route-title").textContent)]);
     }
   };
 }

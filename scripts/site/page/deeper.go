@@ -1,6 +1,8 @@
 package page
 
 import (
+	"slices"
+
 	"github.com/yuin/goldmark/ast"
 
 	"kaenlog/scripts/site/markdown"
@@ -8,6 +10,7 @@ import (
 
 // deeper handles ":::deeper": the lesson ends here, and the sections that follow are optional.
 func (l *layout) deeper(n *markdown.Directive) {
+	l.addID(n, "going-deeper")
 	next := n.NextSibling()
 	for isAnchor(next) {
 		next = next.NextSibling()
@@ -20,4 +23,23 @@ func (l *layout) deeper(n *markdown.Directive) {
 func isAnchor(n ast.Node) bool {
 	d, ok := n.(*markdown.Directive)
 	return ok && d.Name == "anchor"
+}
+
+// MainParts returns the parts before ":::deeper".
+func (d *document) MainParts() []*part {
+	if i := slices.IndexFunc(d.Parts, func(p *part) bool { return p.Summary != "" }); i >= 0 {
+		return d.Parts[:i]
+	}
+	return d.Parts
+}
+
+// Folds returns the parts of each section after ":::deeper".
+func (d *document) Folds() (folds [][]*part) {
+	for _, p := range d.Parts[len(d.MainParts()):] {
+		if p.Summary != "" {
+			folds = append(folds, nil)
+		}
+		folds[len(folds)-1] = append(folds[len(folds)-1], p)
+	}
+	return folds
 }

@@ -75,7 +75,7 @@ func (d *document) explained(text, see *source.Node) fields {
 	return item
 }
 
-// titleOf returns the h2 at "page#id", or else the page's h1.
+// titleOf returns the h1 of the page at "page#id", and the h2 if it is one.
 func (e *edition) titleOf(link string) string {
 	name, id, _ := strings.Cut(link, "#")
 	d := e.pages[name]
@@ -83,7 +83,7 @@ func (e *edition) titleOf(link string) string {
 		return "" // checkLinks reports it
 	}
 	if s := d.sectionByID(id); s != nil {
-		return s.Title
+		return d.Heading + " › " + s.Title
 	}
 	return d.Heading
 }

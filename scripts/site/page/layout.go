@@ -28,6 +28,8 @@ func (d *document) layOut() {
 		l.block(n)
 	}
 	l.blocks[len(l.blocks)-1].html += l.anchors
+	l.blocks[0].html = d.crumb() + l.blocks[0].html
+	l.startLink()
 	d.Parts = arrange(l.blocks)
 	if len(d.citations) > 0 && l.count["references"] == 0 {
 		d.errs.Add(d.citations[0].Pos, "the page has citations but no :::references")
@@ -54,7 +56,7 @@ func (l *layout) block(n ast.Node) {
 		if n.Level == 2 {
 			l.section = l.sectionByID(id)
 		}
-		l.add(n, block{level: n.Level, html: l.html(n)})
+		l.add(n, block{level: n.Level, html: l.html(n), folds: n.Level == 2 && l.count["deeper"] > 0})
 		return
 	case *east.Table:
 		l.addToOutline(n, "a table")

@@ -12,6 +12,7 @@ type block struct {
 	level       int // of a heading
 	isParagraph bool
 	wide        bool
+	folds       bool // an h2 after ":::deeper"
 
 	steps, footnote template.HTML // of a player, which stand in the prose
 }
@@ -29,6 +30,7 @@ const (
 // stays beside the prose after it too.
 type part struct {
 	Prose, Exhibits, Steps, After template.HTML
+	Summary                       template.HTML // its h2, if that folds the section
 
 	level           int // of the h1 or h2 that it starts with; 0 for neither
 	wide, hasPlayer bool
@@ -107,6 +109,8 @@ func newPart(blocks []block) *part {
 	for _, b := range blocks {
 		p.wide = p.wide || b.wide
 		switch {
+		case b.folds:
+			p.Summary = b.html
 		case b.kind == player, b.kind != prose && !p.hasPlayer:
 			p.Exhibits += b.html
 			p.Steps, p.After = b.steps, b.footnote

@@ -44,13 +44,26 @@ func (c *course) partOf(name string) (*routePart, int) {
 
 func (e *edition) partTitle(p *routePart) string { return e.T("page.route.part." + p.id) }
 
-// RoutePlace returns where the page is in the route, such as "Basics, 2 of 5"; "" for no lesson.
+// RoutePlace returns where the page is in the route: "Basics, lesson 2 of 5"; "" for no lesson.
 func (d *document) RoutePlace() string {
 	p, at := d.partOf(d.Name)
 	if p == nil {
 		return ""
 	}
 	return d.T("page.route.place", "part", d.partTitle(p), "number", at+1, "all", len(p.lessons))
+}
+
+// crumb renders the line above a lesson's title. A chapter's name begins with its number, which
+// golden output cites.
+func (d *document) crumb() template.HTML {
+	p, at := d.partOf(d.Name)
+	if p == nil {
+		return ""
+	}
+	prefix, _, _ := strings.Cut(d.Name, "-")
+	chapter, _ := strconv.Atoi(prefix) // 0 if it has none
+	return d.execute("crumb", fields{"Place": d.RoutePlace(), "Lessons": p.lessons, "At": at,
+		"Chapter": chapter})
 }
 
 // routeMap renders ":::route": a card for each lesson. js/route.js adds the reader's progress.
@@ -62,9 +75,9 @@ func (l *layout) routeMap(n *markdown.Directive) template.HTML {
 	count := 0
 	for _, p := range l.route {
 		var cards []fields
-		for _, name := range p.lessons {
-			cards = append(cards, fields{"Name": name, "Title": l.T("page.route.lesson." + name),
-				"Label": l.lessonLabel(name, count == 0), "IsFirst": count == 0})
+		for i, name := range p.lessons {
+			cards = append(cards, fields{"Name": name, "Title": l.pages[name].Heading,
+				"Number": i + 1, "IsFirst": count == 0})
 			count++
 		}
 		parts = append(parts, fields{"Title": l.partTitle(&p), "Lessons": cards,
@@ -73,16 +86,12 @@ func (l *layout) routeMap(n *markdown.Directive) template.HTML {
 	return l.execute("route", fields{"Parts": parts, "Count": count})
 }
 
-// lessonLabel returns the small line of a lesson's card. A chapter's name begins with its number.
-func (e *edition) lessonLabel(name string, isFirst bool) string {
-	prefix, _, _ := strings.Cut(name, "-")
-	if number, err := strconv.Atoi(prefix); err == nil {
-		return e.T("page.route.chapter", "number", number)
+// startLink adds the link to the first lesson after the front page's first paragraph.
+func (l *layout) startLink() {
+	at := slices.IndexFunc(l.blocks, func(b block) bool { return b.isParagraph })
+	if l.Name == homePage && len(l.route) > 0 && at >= 0 {
+		l.blocks[at].html += l.execute("start", l.pages[l.route[0].lessons[0]])
 	}
-	if isFirst {
-		return e.T("page.route.start")
-	}
-	return ""
 }
 
 // menuEntry is a line of the header's menu: a page, or else a part of the route.
