@@ -184,11 +184,20 @@ export type StoredBatch = NonNullable<PlayStep["batch"]> & {
   canFlip: boolean;
 };
 
+/** A run of the script and then of the goal's commands that act, up to the line that is unmet. */
+export interface GoalCheck extends Pick<PlayResult, "story" | "steps"> {
+  /** the first step of the goal */
+  first: number;
+  /** those commands, as a script */
+  lines: string;
+}
+
 export interface PlaygroundAnswer extends PlayResult {
   goal?: {
     holds: boolean;
     /** feedback is the comment on the goal's line, or else a sentence in the run's language */
     unmet: (NonNullable<NonNullable<PlayResult["goal"]>["unmet"]> & { feedback: string }) | null;
+    check: GoalCheck | null;
   };
   /** after the edit */
   script: string;

@@ -37,7 +37,9 @@ export class BatchReader {
     const { playground } = this;
     const { player, shown, stepsBegun, context: { engine }, isGuided } = playground;
     if (!shown) return;
-    const steps = Math.min(stepsBegun, shown.steps.length);
+    const check = playground.check.shown;
+    const script = check ? `${shown.script}\n${check.lines}` : shown.script;
+    const steps = Math.min(stepsBegun, (check ?? shown).steps.length);
     const isLast = steps === shown.steps.length;
     const needsNewest = playground.shows("batch") && !player.isPlaying && !isLast;
     if (playground.shows("batch") && !needsNewest) this.setNewest(shown.newest);
@@ -48,8 +50,8 @@ export class BatchReader {
     this.selected = null;
     if (!place && !needsNewest) return;
     void this.controller.run(async (call) => {
-      const batch = place && await callBatch(engine, shown.script, steps, place, call);
-      const newest = needsNewest ? await callBatch(engine, shown.script, steps, null, call) : null;
+      const batch = place && await callBatch(engine, script, steps, place, call);
+      const newest = needsNewest ? await callBatch(engine, script, steps, null, call) : null;
       if (asked === this.asked) {
         // A flip is added where any press is: at the end, or at a guide's playhead.
         this.selected = batch && { ...batch, canFlip: batch.canFlip && (isLast || isGuided) };

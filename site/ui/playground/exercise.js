@@ -3,9 +3,11 @@
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { card } from "../frame.js";
+import { withSetup } from "./persistence.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Markup } from "./lesson.js" */
+/** @import { SavedScript } from "./persistence.js" */
 /** @import { Playground } from "./playground.js" */
 /** @import { Source } from "./source.js" */
 
@@ -19,6 +21,23 @@ export class Exercise {
     this.earlier = null;
     /** it opened with the reader's saved script, and has not been reset since */
     this.isResumed = false;
+  }
+
+  /**
+   * Returns the script to open with. If the course has replaced the exercise, the former setup is
+   * no part of what the reader wrote.
+   * @param {SavedScript} saved
+   * @param {Source} source
+   */
+  resume(saved, { setup, script }) {
+    const { formerSetup = "" } = this.playground.context.host.dataset;
+    const own = (/** @type {string | null} */ text) =>
+      text?.startsWith(formerSetup) && !text.startsWith(setup) ? text.slice(formerSetup.length)
+        : text;
+    const opening = withSetup(setup, own(saved.load()) ?? script);
+    this.earlier = own(saved.earlier());
+    this.isResumed = opening !== script;
+    return opening;
   }
 
   get isPlayingSolution() {
@@ -37,8 +56,21 @@ export class Exercise {
     playground.presses.clear();
     Object.assign(playground, { script: playground.setup + solution, isGuided: true });
     playground.start({ range: {}, skipsSetup: true });
-    playground.context.host.shadowRoot?.querySelector(".player-stage")
+    this.showStage();
+  }
+
+  showStage() {
+    this.playground.context.host.shadowRoot?.querySelector(".player-stage")
       ?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** What goes beside the verdict: the check's button and, in the course, the way on. */
+  onwardView() {
+    const { t, check, outcome, context } = this.playground;
+    const next = context.course && outcome.state === "solved"
+      && document.querySelector("a.turn-next");
+    return [check.buttonView(), next && h("a", { class: "onward", href: next.getAttribute("href") },
+      t("play.next-lesson", { title: next.lastElementChild?.textContent }))];
   }
 
   earlierView() {

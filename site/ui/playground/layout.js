@@ -98,11 +98,13 @@ export class Layout {
     const [steps, help] = [authorGuide?.view(t), exercise.helpView(source)];
     return frame({
       state: [hasGuide && !source.goal && "guided", steps && "with-steps", !hasStage && "plain",
-        hasDrawers && `drawer-${this.drawer}`, sweeps.some(Boolean) && "with-sweep"]
+        hasDrawers && `drawer-${this.drawer}`, sweeps.some(Boolean) && "with-sweep",
+        playground.check.shown && "checking"]
         .filter(Boolean).join(" "),
       head: task,
-      player: hasStage && [examples, !hasGuide && controls, this.player(Boolean(script)),
-        isNear ? verdict : hasGuide && this.failure(), hasDrawers && script],
+      player: hasStage && [examples, !hasGuide && controls, playground.check.labelView(),
+        this.player(Boolean(script)), isNear ? verdict : hasGuide && this.failure(),
+        hasDrawers && script],
       lanes: hasStage && [steps, steps && controls, help,
         playground.shows("picture") && playground.player.lanesView(),
         hasGuide && !steps && controls, hasDrawers && extras],
@@ -142,7 +144,8 @@ export class Layout {
       this.drawer = this.drawer === name ? "" : name;
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
-    const start = (this.playground.authorGuide ?? guides.get(context.host))?.start ?? 0;
+    const start = this.playground.check.shown?.first
+      ?? (this.playground.authorGuide ?? guides.get(context.host))?.start ?? 0;
     return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
       ...start > 0 && { range: [start, Infinity] },
       extra: this.hasDrawers
@@ -219,8 +222,9 @@ export class Layout {
     // In a guide's what-if, the reader has changed nothing.
     const isBeyond = state === "own" && isGuided && source?.expected && this.name !== "card";
     const status = isBeyond ? this.t("play.beyond") : controller.status;
-    return h("div", { class: "feedback" }, statusLine({ state, status, alert }, hint() || idle),
-      stopButton(controller));
+    return h("div", { class: source?.goal ? "feedback of-goal" : "feedback" },
+      statusLine({ state, status, alert }, hint() || idle),
+      this.playground.exercise.onwardView(), stopButton(controller));
   }
 
   /** Repeats a failure on the stage, because on a phone the verdict is below all the steps. */

@@ -7,6 +7,7 @@ import { translator } from "../i18n.js";
 import { Player } from "../player/player.js";
 import { Actions } from "./actions.js";
 import { BatchReader } from "./batch-reader.js";
+import { Check } from "./check.js";
 import { Exercise } from "./exercise.js";
 import { guides } from "./guide.js";
 import { Layout } from "./layout.js";
@@ -93,6 +94,7 @@ export class Playground {
     this.batches = new BatchReader(this);
     this.actions = new Actions(this);
     this.exercise = new Exercise(this);
+    this.check = new Check(this);
     this.layout = new Layout(this);
     guides.get(context.host)?.attach(this);
   }
@@ -146,9 +148,7 @@ export class Playground {
     if (source.steps.length > 0) this.authorGuide = new AuthorGuide(source);
     this.authorGuide?.attach(this);
     this.saved = savedScriptOf(this.context, source);
-    this.exercise.earlier = this.saved.earlier();
-    this.script = withSetup(this.setup, this.saved.load() ?? source.script);
-    this.exercise.isResumed = this.script !== source.script;
+    this.script = this.exercise.resume(this.saved, source);
     this.isGuided = this.opening !== null && this.script === source.script;
     this.openLink();
   }
@@ -270,6 +270,7 @@ export class Playground {
   }
 
   clear() {
+    this.check.close();
     this.player.pause();
   }
 
@@ -291,6 +292,7 @@ export class Playground {
     this.hasRun = true;
     if (cue?.skipsSetup) cue.range = { from: commandsIn(answer, this.setup) };
     this.display(answer, cue ? cue.range : END);
+    this.check.offer(answer);
     const { difference, ...outcome } = verdictOf(this, answer, cue?.isSwitch);
     Object.assign(this, { difference, outcome });
     this.presses.resume(); // this run may have taken the place of the presses' task
@@ -366,14 +368,15 @@ export class Playground {
    */
   display(answer, range) {
     const { player, t } = this;
-    const { story, steps, exit, errors } = answer;
+    const { story, exit, errors } = answer;
+    this.check.close();
     this.errors = errors;
     this.notes = story?.notes ?? [];
     const isRejected = exit === 2;
     if (story && answer !== this.shown && !(isRejected && this.shown)) { // a typo keeps the picture
       const isSame = confirms(answer, this.shown);
       this.shown = answer;
-      if (!isSame) player.load(story, { steps, icons: this.source?.icons ?? {} });
+      if (!isSame) this.stage(answer);
     }
     const { from = 0, to = Infinity, isFast = false } = range ?? {};
     if (isRejected) player.pause();
@@ -383,6 +386,11 @@ export class Playground {
     this.context.update();
   }
 
+  /** @param {Pick<RecordedRun, "story" | "steps">} run what the player is to show */
+  stage({ story, steps }) {
+    if (story) this.player.load(story, { steps, icons: this.source?.icons ?? {} });
+  }
+
   /** @private */
   moved() {
     // Playing the opening state is the reader's first press.
@@ -390,6 +398,7 @@ export class Playground {
       this.start({ range: null, isAnswered: true });
     }
     this.batches.follow();
+    this.check.follow();
     this.context.update();
   }
 }

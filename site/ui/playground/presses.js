@@ -25,6 +25,7 @@ export class Presses {
   /** @param {PlaygroundEdit} edit */
   add(edit) {
     const { pending, playground } = this;
+    playground.check.close();
     // Of several keystrokes only the last counts. The first press may be with the engine already.
     if (edit.edit === "records" && pending.slice(1).at(-1)?.edit === "records") pending.pop();
     pending.push({ ...edit, steps: Math.min(playground.stepsBegun, Number.MAX_SAFE_INTEGER) });

@@ -2,6 +2,8 @@ package run
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
@@ -14,6 +16,7 @@ const codeScript = "script"
 // gets them there, and leaves this session as it is.
 func (s *Session) replay(story bool) *Session {
 	again := New(Options{Thai: s.options.Thai, MaxBytes: s.options.MaxBytes, Story: story,
+		JSON: story && s.options.Playground, Playground: s.options.Playground,
 		Unwatched: !story}) // a story ends where the transcript exceeds its limit
 	for _, c := range s.commands {
 		again.Run(c)
@@ -29,14 +32,39 @@ type unmet struct {
 
 func (s *Session) goalJSON() jsonenc.Object {
 	u := s.tryGoal(s.options.Goal, func() *Session { return s.replay(false) })
-	if u == nil {
-		return jsonenc.Object{"holds", true, "unmet", nil}
+	goal := jsonenc.Object{"holds", true, "unmet", nil}
+	if u != nil {
+		why := jsonenc.Object{"code", u.Code, "text", u.Message}
+		if s.options.Playground {
+			why = append(why, "feedback", u.feedback)
+		}
+		goal = jsonenc.Object{"holds", false, "unmet", why}
 	}
-	why := jsonenc.Object{"code", u.Code, "text", u.Message}
 	if s.options.Playground {
-		why = append(why, "feedback", u.feedback)
+		goal = append(goal, "check", s.checkJSON(u))
 	}
-	return jsonenc.Object{"holds", false, "unmet", why}
+	return goal
+}
+
+// checkJSON tells the story of the script and then of the goal's commands, up to the line that is
+// unmet. It returns nil if none of them acts.
+func (s *Session) checkJSON(u *unmet) any {
+	parser := *s.Parser
+	commands, errs := parser.Script([]byte(s.options.Goal))
+	commands = slices.DeleteFunc(commands,
+		func(c *command) bool { return onlyLooks(c.Name()) || u != nil && c.Line >= u.Line })
+	if len(commands) == 0 || len(errs)+len(s.Errors) > 0 {
+		return nil
+	}
+	there, lines := s.replay(true), ""
+	for _, c := range commands {
+		if there.Run(c) != nil { // the transcript has reached its limit
+			return nil
+		}
+		lines += strings.Join(c.Echo, " ") + "\n"
+	}
+	return jsonenc.Object{"first", len(s.commands), "lines", lines, "steps", there.out.Steps(),
+		"story", there.storyJSON()}
 }
 
 // tryGoal returns nil if a goal holds. It runs it in the session that place returns, which must be

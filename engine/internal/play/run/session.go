@@ -42,7 +42,8 @@ type Options struct {
 	// Unwatched builds no transcript and no notes, for a caller that wants only Errors and Model.
 	Unwatched bool
 
-	// Playground adds feedback to the goal's JSON, and leaves out the commands that the story offers.
+	// Playground adds feedback and the check's story to the goal's JSON, and leaves out the commands
+	// that a story offers.
 	Playground bool
 }
 
