@@ -45,6 +45,10 @@ func (l *layout) exercise(n *markdown.Directive) block {
 	data := fields{"ID": id, "Name": args[0], "Preset": p, "Layout": l.playerLayout(),
 		"Script": strings.TrimPrefix(p.Script, p.Setup), "Goal": l.withFeedback(p.Goal, sections[1]),
 		"Task": l.html(sections[0]...), "Hints": hints, "Explanation": l.html(sections[3]...)}
+	data["FormerSetup"] = ""
+	if former := l.presets[args[len(args)-1]].Setup; former != p.Setup {
+		data["FormerSetup"] = former // saved scripts begin with it
+	}
 	help := l.execute("exercise-help", data)
 	if strings.Contains(string(help), `<sup class="source">`) { // its id would be on the page twice
 		l.errorf(n, "a hint or an explanation cannot have a citation")
