@@ -14,9 +14,9 @@ import { descendants } from "./html.js";
 import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
 import { lineAt } from "./page.js";
 import { Places } from "./places.js";
-import { checkScript, differenceOf, reportKafkaNotes } from "./scripts.js";
+import { checkScript, differenceOf, reportKafkaNotes, suggestion } from "./scripts.js";
+import { checkSteps } from "./steps.js";
 
-/** @import { Source } from "../ui/playground/source.js" */
 /** @import { Context, Page } from "./check.js" */
 /** @import { Node } from "./html.js" */
 
@@ -168,42 +168,5 @@ async function checkPlayground(context, page, element) {
   if (goal && !solution) {
     report.warn(places.of("goal", goal, 1),
       "nobody has checked that this goal can be met: add a solution");
-  }
-}
-
-/**
- * Returns advice for a line that would parse as an expectation, or "".
- * @type {(engine: Context["engine"], text: string, line: number) => Promise<string>}
- */
-async function suggestion(engine, text, line) {
-  const fixed = `expect ${text.split("\n")[line - 1]?.trim() ?? ""}`;
-  return (await callPlay(engine, fixed)).exit === 2 ? "" : `not a command: write \`${fixed}\``;
-}
-
-/**
- * @param {Context} context
- * @param {Source} source
- * @param {Places} places
- * @param {import("../embed/klog.mjs").PlayResult} run of the whole script
- */
-async function checkSteps({ engine, report }, { script, steps }, places, run) {
-  let end = script.length - steps.map((step) => step.run).join("").length;
-  for (const [index, step] of steps.entries()) {
-    const first = lineAt(script, end);
-    end += step.run.length;
-    const next = lineAt(script, end);
-    // The playhead moves from event to event, so it could not tell such a step from the last.
-    const events = run.story?.steps ?? [];
-    if (!run.steps.some(({ line }, i) => line >= first && line < next && events[i]?.length)) {
-      report.error(places.ofStep(index, "data-run", step.run, 1),
-        `nothing happens on the stage in step ${index + 1}: merge it with another`);
-    }
-    if (!step.expect) continue;
-    const { errors } = await callPlay(engine, script.slice(0, end) + step.expect);
-    for (const { line, message } of errors) {
-      const own = line - next + 1;
-      report.error(places.ofStep(index, "data-expect", step.expect, own),
-        `after step ${index + 1}: ${await suggestion(engine, step.expect, own) || message}`);
-    }
   }
 }

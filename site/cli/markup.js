@@ -11,7 +11,7 @@ import { descendants } from "./html.js";
 export const GLOBAL = new RegExp("^(id|class(name)?|style|title|lang|dir|hidden|inert|role|" +
   "tabindex|translate|slot|(export)?parts?|key|ref|markdown|(data-|aria-|item|[vx]-|on|@).*|" +
   ".*:.*)$");
-const OF_STEP = ["data-run", "data-expect"];
+const OF_STEP = ["data-run", "data-expect", "data-key-event"];
 /** The slots of which the element reads only the first. */
 const SINGLE = ["setup", "goal", "solution", "expected"];
 /** What generators and test tools add to any element. */
@@ -60,12 +60,17 @@ export function markupErrors(element) {
       add(start, `the element already has its ${name}, and ignores this one: merge them`);
     }
   }
+  const inSteps = descendants(element).filter(({ props }) => props.slot === "step")
+    .flatMap((step) => descendants(step)).map(({ start }) => start);
   for (const { props, places, start } of [element, ...descendants(element)]) {
     const { slot } = props;
     if (slot && start !== element.start && !slots.includes(slot)) {
       add(start, `unknown slot "${slot}": use ${slots.join(", ") || "none"}`);
+    } else if ((slot === "question" || slot === "choice") && !inSteps.includes(start)) {
+      add(start, `slot="${slot}" works only inside a child with slot="step"`);
     } else if (slot !== "step") {
-      const name = OF_STEP.find((each) => each in props);
+      const name = OF_STEP.find((each) =>
+        each in props && (slot !== "choice" || each !== "data-expect"));
       if (name) add(places[name] ?? start, `${name} works only on a child with slot="step"`);
     }
   }
@@ -116,4 +121,4 @@ const ignoredBySteps = (element) => descendants(element)
   .filter(([name]) => name.startsWith("data-")
     ? !OF_STEP.includes(name) && !OF_TOOLS.test(name) : !GLOBAL.test(name))
   .map(([name, offset]) =>
-    ({ offset, message: `a step ignores "${name}": use ${OF_STEP.join(" or ")}` }));
+    ({ offset, message: `a step ignores "${name}": use ${OF_STEP.join(", ")}` }));

@@ -39,10 +39,15 @@ export class Places {
     return find(page, inside, end, text, line);
   }
 
-  /** @type {(index: number, attribute: string, text: string, line: number) => Place} */
-  ofStep(index, attribute, text, line) {
-    const { places, start, inside } = descendants(this.element)
-      .filter(({ props }) => props.slot === "step")[index] ?? this.element;
+  /**
+   * Finds a line of an attribute of a step, or of one of its choices.
+   * @type {(index: number, attribute: string, text: string, line: number, choice?: number) => Place}
+   */
+  ofStep(index, attribute, text, line, choice = -1) {
+    /** @type {(parent: Node, slot: string, nth: number) => Node} */
+    const child = (parent, slot, nth) =>
+      descendants(parent).filter(({ props }) => props.slot === slot)[nth] ?? parent;
+    const { places, start, inside } = child(child(this.element, "step", index), "choice", choice);
     return find(this.page, places[attribute] ?? start, inside, text, line);
   }
 

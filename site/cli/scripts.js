@@ -79,3 +79,12 @@ export function differenceOf(want, got) {
   return { line,
     message: `the output differs: expected ${quote(found.want)}, got ${quote(found.got)}` };
 }
+
+/**
+ * Returns advice for a line that would parse as an expectation, or "".
+ * @type {(engine: Context["engine"], text: string, line: number) => Promise<string>}
+ */
+export async function suggestion(engine, text, line) {
+  const fixed = `expect ${text.split("\n")[line - 1]?.trim() ?? ""}`;
+  return (await callPlay(engine, fixed)).exit === 2 ? "" : `not a command: write \`${fixed}\``;
+}

@@ -1,42 +1,58 @@
 // Turns a guide's numbered list into buttons that drive the playground beside it.
 
-import { h, render } from "../ui/dom.js";
+import { render } from "../ui/dom.js";
 import { Guide, guides } from "../ui/playground/guide.js";
-import { stepButton } from "../ui/playground/steps.js";
+import { markupOf } from "../ui/playground/source.js";
+import { stepItems } from "../ui/playground/step-list.js";
 import { all, find } from "./dom.js";
 
 /** @import { KlogPlaygroundElement } from "../embed/element.mjs" */
+/** @import { StepWords } from "../ui/playground/guide.js" */
 /** @import { Page } from "./course.js" */
+
+/**
+ * @param {HTMLElement} item
+ * @returns {StepWords}
+ */
+function wordsOf(item) {
+  const contents = (/** @type {string} */ selector) =>
+    all(selector, item).map((element) => markupOf(element).children);
+  return { label: contents(".guide-label").flat(), intro: [], note: contents(".guide-note").flat(),
+    question: contents(".guess-question").flat(), choices: contents(".guess li") };
+}
 
 /**
  * @param {HTMLElement} list
  * @param {Page} page
  */
-export function enableGuide(list, { t }) {
+export function enableGuide(list, { t, progress }) {
+  const { player } = list.dataset;
   /** @type {KlogPlaygroundElement} */
-  const host = find(document, `#${list.dataset.player}`);
-  const guide = new Guide(JSON.parse(host.dataset.guide ?? ""), update);
-  const rows = all(".guide-step", list).map((placeholder) => {
-    const container = document.createElement("div");
-    const words = [...find(placeholder, ".guide-label").childNodes];
-    placeholder.replaceWith(container);
-    const mount = (/** @type {HTMLElement} */ element) => element.append(...words);
-    return { container, label: h("span", { class: "guide-label", mount }) };
-  });
+  const host = find(document, `#${player}`);
+  /** @type {HTMLDetailsElement | null} */
+  const answer = document.querySelector(`.answer[data-player="${player}"]`);
+  const guide = new Guide(JSON.parse(host.dataset.guide ?? ""), all(":scope > li", list).map(wordsOf), {
+    load: (id) => progress.answer(`guess#${id}`),
+    save: (id, choice) => progress.keepAnswer(`guess#${id}`, choice),
+  }, update);
   let downloaded = "";
 
   function update() {
-    const states = guide.states();
-    rows.forEach(({ container, label }, i) => {
-      const { status = "later", isOn = false } = states[i] ?? {};
-      render(container, stepButton(t, guide, i, label, { status, isOn, progress: downloaded }));
-    });
+    render(list, stepItems(t, guide, downloaded));
+    if (answer && guide.isAnswered) answer.open = true;
+  }
+
+  function restart() {
+    guide.recall();
+    if (answer) answer.open = answer.querySelector(":target") !== null;
+    update();
   }
 
   host.addEventListener("klog-progress", ({ detail: { loaded, total } }) => {
     downloaded = total > 0 && loaded < total ? `${Math.floor(100 * loaded / total)}%` : "";
     update();
   });
+  progress.onClear(() => queueMicrotask(restart)); // once the playground has been reset
   guides.set(host, guide);
-  update();
+  restart();
 }

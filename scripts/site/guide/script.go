@@ -64,10 +64,11 @@ func (s script) without(names ...string) script {
 	})
 }
 
-// checkExpects reports the lines that are not expect commands.
+// checkExpects reports the items that do not end in an expect command. Commands before it, on
+// lines of their own, find out what it needs.
 func (s script) checkExpects(errs *source.Errors) {
 	for _, l := range s {
-		if l.name() != "expect" {
+		if last := (line{text: l.text[strings.LastIndex(l.text, "\n")+1:]}); last.name() != "expect" {
 			errs.Add(l.Pos, "want an expect command, found %q", l.text)
 		}
 	}

@@ -11,11 +11,11 @@ import { chipOf, chipWidth, fitChip, measure } from "../stage/marks.js";
 /** @typedef {{ actors: Actor[], y: number }} Lane the last may hold several actors */
 
 export const CHIP_SIZE = 12;
-const MAX_NAME = 76;
+const MAX_NAME = 84;
 export const MARGIN = 10;
 const MAX_CHIP = 128;
 const MIN_COLUMN = 44;
-const MAX_STRETCH = 1.5;
+const MAX_STRETCH = 1.2;
 const [MIN_PITCH, MAX_PITCH] = [21, 38];
 /** With a group or transactions there are lanes for a broker, the coordinator and five clients. */
 export const CROWDED_HEIGHT = 7 * MIN_PITCH + 6;
@@ -63,16 +63,12 @@ export function take(indexes, column, room) {
 }
 
 /**
- * Yields the current beat and the next, then the past from the newest, then the future.
+ * Yields the beats that have begun, from the newest. A later one would give the story away.
  * @param {number} count how many beats have begun
  * @param {{ first: number, last: number }} limits
  */
 export function* nearest(count, { first, last }) {
-  const next = Math.max(first, Math.min(count, last));
-  if (next > first) yield next - 1;
-  if (next < last) yield next;
-  for (let index = next - 2; index >= first; index--) yield index;
-  for (let index = next + 1; index < last; index++) yield index;
+  for (let index = Math.min(count, last) - 1; index >= first; index--) yield index;
 }
 
 /**

@@ -1,4 +1,4 @@
-// The timeline: a lane for each actor, and a column for each event near the playhead.
+// The timeline: a lane for each actor, and a column for each event up to the playhead.
 
 import { h } from "../dom.js";
 import { around, between } from "../stage/geometry.js";
@@ -20,7 +20,8 @@ import {
  * @property {Column[]} columns
  * @property {number} width
  * @property {number} height
- * @property {number} count how many beats have begun; later ones are faint
+ * @property {number} count how many beats have begun
+ * @property {Column["beat"] | undefined} [told] the beat whose sentence shows
  * @property {Set<number>} [journey] the beats of the selected record; the others are faint
  * @property {(column: Column) => void} [onPress]
  */
@@ -106,14 +107,14 @@ function messageView({ x, w, chip: { kind } }, from, to, isFaint) {
  * @param {Column} column
  * @param {(actor: string | null) => number | undefined} yOf of an actor's lane
  */
-function eventView({ height, count, journey, onPress }, column, yOf) {
+function eventView({ height, told, journey, onPress }, column, yOf) {
   const { index, beat: { event }, x, w } = column;
   const isOnJourney = journey?.has(index);
-  const isFaint = index >= count || (journey !== undefined && !isOnJourney);
+  const isFaint = journey !== undefined && !isOnJourney;
   const spec = isFaint ? { ...column.chip, kind: /** @type {const} */ ("future") } : column.chip;
   const [middle, y] = [x + w / 2, yOf(event.from) ?? height / 2 - 2];
   return h("g", { "data-event": event.id, onclick: onPress && (() => onPress(column)) },
-    h("title", null, index < count && event.text),
+    h("title", null, event.text),
     rect({ x, y: 0, w, h: height }, 0, "none", "none", { "pointer-events": "all" }),
     event.from === null && line([[middle, 4], [middle, height - 8]], isFaint ? "hair" : "line", 1,
       { "stroke-dasharray": "2 3" }),
@@ -122,7 +123,7 @@ function eventView({ height, count, journey, onPress }, column, yOf) {
       event.to ? 12 : 6, "sheet", "ink", { "stroke-width": 2.5, "data-journey": true }),
     chip(spec, middle, y, CHIP_SIZE),
     // A note has no outline, and would vanish on the current column.
-    index === count - 1 && spec.kind === "note"
+    column.beat === told && spec.kind === "note"
       && rect(around([middle, y], chipWidth(spec, CHIP_SIZE), 20), 4, "none", "line"));
 }
 
@@ -139,14 +140,13 @@ export function stripView(player, strip) {
   const lanes = lanesOf(actors, columns, count, height);
   const yOf = (/** @type {string | null} */ id) =>
     lanes.find((lane) => lane.actors.some((actor) => actor.id === id))?.y;
-  const current = strip.onPress && columns.find(({ index }) => index === count - 1);
-  const past = columns.filter(({ index }) => index < count);
+  const current = columns.find(({ beat }) => beat === strip.told);
   return [
     current && rect({ x: current.x, y: 0, w: current.w, h: height - 4 }, 6, "indigo-bg", "none",
       { class: "current" }),
     h("g", null, lanes.map((lane) => laneView(player, lane, left, width - MARGIN))),
     h("g", null, lanes.map((lane) =>
-      past.map((column, i) => statusView(player, lane, column, i === 0)))),
+      columns.map((column, i) => statusView(player, lane, column, i === 0)))),
     h("g", null, columns.map((column) => eventView(strip, column, yOf))),
   ];
 }
@@ -157,12 +157,12 @@ export function stripView(player, strip) {
  * @param {number} height
  */
 export function lanesPicture(player, width, height) {
-  const { t, account, playhead: { recording, beats, count }, tracks, limits } = player;
+  const { t, account, playhead: { recording, beats, count, told }, tracks, limits } = player;
   if (!player.recording || width === 0) return null;
   const room = width - leftOf(tracks.actors) - MARGIN;
   const column = (/** @type {number} */ index) => columnOf(recording, beats, index);
   const journey = account?.journey.map((event) => beatsWithin(beats, event.index))
-    .filter((index) => index >= limits.first);
+    .filter((index) => index >= limits.first && index < count);
   let columns = take(nearest(count, limits), column, room);
   // A journey that reaches outside the window is shown by itself.
   if (journey?.some((index) => !columns.some((each) => each.index === index))) {
@@ -171,12 +171,12 @@ export function lanesPicture(player, width, height) {
 
   /** @param {Column} pressed */
   function onPress({ index, beat: { event: { records: [record] } } }) {
-    if (index !== count - 1) player.moveTo(index + 1);
+    if (index !== count - 1 || told !== beats[index]) player.moveTo(index + 1);
     else player.select(record && !player.selected ? { record, copy: null } : null);
   }
 
   return h("svg", { width, height, "viewBox": `0 0 ${width} ${height}`, "role": "img",
     "aria-label": t("player.lanes") },
   stripView(player,
-    { columns, width, height, count, onPress, ...journey && { journey: new Set(journey) } }));
+    { columns, width, height, count, told, onPress, ...journey && { journey: new Set(journey) } }));
 }

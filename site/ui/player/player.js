@@ -4,13 +4,16 @@ import { h } from "../dom.js";
 import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
 import { kafkaNotesView } from "./kafka-notes.js";
+import { finaleOf, keyEventOf } from "./key-event.js";
 import { lanesPicture } from "./lanes.js";
 import { CROWDED_HEIGHT } from "./lanes-layout.js";
-import { PACES, Playhead } from "./playhead.js";
+import { PACES } from "./pacing.js";
+import { Playhead } from "./playhead.js";
 import { Recording } from "./recording.js";
 import { Scrubber } from "./scrubber.js";
 import { accountOf } from "./selection.js";
-import { sentenceView } from "./sentence.js";
+import { sentenceOf, sentenceView } from "./sentence.js";
+import { getSpeed } from "./speed.js";
 import { Surface } from "./surface.js";
 import { Tools } from "./tools.js";
 import { tracksOf } from "./tracks.js";
@@ -18,9 +21,9 @@ import { transportButtons } from "./transport.js";
 
 /** @import { PlayStep, Story } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
-/** @import { Fault } from "../stage/stage.js" */
+/** @import { Fault, Frame } from "../stage/stage.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { Pace } from "./playhead.js" */
+/** @import { Pace } from "./pacing.js" */
 /** @import { Account, Selected } from "./selection.js" */
 
 /** @typedef {(actor: string) => Fault[]} Faults */
@@ -34,6 +37,8 @@ const MIN_REPORT_MS = 200;
 const MIN_ANIMATED_MS = 80;
 /** A longer frame is a stall or a hidden tab, and does not count as watched. */
 const MAX_FRAME_MS = 250;
+/** More commands with events than this are a story, and not what one press does. */
+const MAX_PRESS_COMMANDS = 3;
 
 export class Player {
   /**
@@ -54,8 +59,8 @@ export class Player {
     this.notice = "";
     /** @type {Set<string>} the ids of the notes on Kafka that the reader has closed */
     this.closedNotes = new Set();
-    /** the reader's setting */
-    this.speed = 1;
+    /** @private @type {Frame["guess"]} */
+    this.guess = undefined;
     /** @private @type {Faults} */
     this.faults = () => [];
     /** @private @type {Child} */
@@ -122,7 +127,7 @@ export class Player {
    */
   load(story, { steps, icons = {} } = {}) {
     this.recording = new Recording(story, steps);
-    this.playhead = new Playhead(this.recording);
+    this.playhead = new Playhead(this.recording, (beat) => sentenceOf(this.t, beat));
     this.tracks = tracksOf(this.recording, this.range);
     this.stage.load(this.recording, { icons });
     this.moved();
@@ -141,12 +146,18 @@ export class Player {
    * Plays the steps from fromStep up to, but not including, toStep.
    * @param {number} fromStep
    * @param {number} [toStep]
-   * @param {{ isFast?: boolean }} [options]
+   * @param {{ isFast?: boolean, key?: string | undefined }} [options] key: makes them one guided
+   *   step, which rests on the event of that name, or with "" on the engine's choice
    */
-  play(fromStep, toStep = Infinity, { isFast = false } = {}) {
-    this.playhead.cue(fromStep, toStep);
-    const pace = toStep === Infinity ? PACES.press : PACES.guided;
-    this.playTo(this.playhead.positionOf(toStep), isFast ? PACES.run : pace);
+  play(fromStep, toStep = Infinity, { isFast = false, key } = {}) {
+    const { playhead } = this;
+    playhead.cue(fromStep, toStep);
+    const end = playhead.positionOf(toStep);
+    const commands = playhead.recording.story.steps.slice(fromStep, toStep)
+      .filter((events) => events.length > 0);
+    if (isFast) this.playTo(end, PACES.run);
+    else if (key === undefined && commands.length > MAX_PRESS_COMMANDS) this.playTo(end, PACES.story);
+    else this.playTo(end, PACES.press, (events) => keyEventOf(events, key) ?? keyEventOf(events));
   }
 
   pause() {
@@ -171,11 +182,12 @@ export class Player {
   /**
    * @param {number} position counted in beats
    * @param {Pace} [pace]
+   * @param {Parameters<Playhead["play"]>[2]} [chooseKey]
    */
-  playTo(position, pace = PACES.watch) {
+  playTo(position, pace = PACES.watch, chooseKey = finaleOf) {
     const { playhead, loop } = this;
     playhead.isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    playhead.play(position, pace);
+    playhead.play(position, pace, chooseKey);
     loop.frameAt = performance.now();
     if (playhead.isPlaying && !loop.isRunning) {
       loop.isRunning = true;
@@ -198,13 +210,15 @@ export class Player {
   }
 
   /**
-   * @param {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child }} [options] extra
-   *   ends the transport; empty stands on the stage until there is a story
+   * @param {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child,
+   *   guess?: Frame["guess"] }} [options] extra ends the transport; empty stands
+   *   on the stage until there is a story
    */
-  view({ faults = () => [], extra, range = [0, Infinity], empty = null } = {}) {
+  view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess } = {}) {
     const { stage, sentence, buttons, scrubber, kafkaNotes } = this.surfaces;
     this.faults = faults;
     this.empty = empty;
+    this.guess = guess;
     if (String(range) !== String(this.range)) {
       this.range = range;
       this.tracks = tracksOf(this.playhead.recording, range);
@@ -238,9 +252,10 @@ export class Player {
    * @param {boolean} [isCalm] shows the end of the current event
    */
   stagePicture(width, height, isCalm = this.playhead.isCalm) {
-    const { time, selected, faults } = this;
+    const { time, selected, faults, guess, playhead: { keyEvent } } = this;
     const onSelect = (/** @type {Selected | null} */ record) => this.select(record);
-    return this.stage.view({ width, height, time, isCalm, selected, onSelect, faults });
+    return this.stage.view(
+      { width, height, time, isCalm, selected, onSelect, faults, keyEvent, guess });
   }
 
   /**
@@ -264,15 +279,14 @@ export class Player {
   frame(now) {
     const { playhead, loop, surfaces } = this;
     if (playhead.isPlaying) {
-      const { shown } = playhead;
-      const elapsed = Math.min(now - loop.frameAt, MAX_FRAME_MS) * this.speed;
+      const { shown, told } = playhead;
+      const elapsed = Math.min(now - loop.frameAt, MAX_FRAME_MS) * getSpeed();
       loop.frameAt = now;
       playhead.advance(surfaces.stage.isDisplayed ? elapsed : Infinity);
       const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS;
-      if (isDue || !playhead.isPlaying) this.report();
-      else if (playhead.shown !== shown && playhead.beatMs / this.speed >= MIN_ANIMATED_MS) {
-        surfaces.stage.draw();
-      }
+      const isAnimated = (playhead.timing?.moveMs ?? 0) / getSpeed() >= MIN_ANIMATED_MS;
+      if (isDue || playhead.told !== told || !playhead.isPlaying) this.report();
+      else if (playhead.shown !== shown && isAnimated) surfaces.stage.draw();
     }
     loop.isRunning = this.isPlaying;
     if (loop.isRunning) requestAnimationFrame((next) => this.frame(next));

@@ -1,41 +1,22 @@
 // Where a story is, and how fast it moves. It has no clock of its own: advance() moves it.
 
 import { beatsOf, beatsWithin } from "./beats.js";
+import { schedule } from "./pacing.js";
 
 /** @import { Beat } from "./beats.js" */
-/** @import { Recording } from "./recording.js" */
+/** @import { Pace, Timing } from "./pacing.js" */
+/** @import { Event, Recording } from "./recording.js" */
 
-/**
- * @typedef {object} Pace
- * @property {number} speed
- * @property {number} stepMs the most that one step may take
- * @property {number} totalMs the most that the whole range may take
- */
-
-/** @satisfies {Record<string, Pace>} */
-export const PACES = {
-  press: { speed: 1, stepMs: 5000, totalMs: 30_000 },
-  guided: { speed: 1, stepMs: 15_000, totalMs: 30_000 },
-  run: { speed: 3, stepMs: 5000, totalMs: 15_000 },
-  watch: { speed: 1, stepMs: 30_000, totalMs: Infinity },
-};
-
-const QUICK_KINDS = ["append", "fsync", "take", "revoke"];
-/** How long each beat is held when nothing may travel. */
-const CALM_MS = 1500;
 /** Far enough into a beat for it to be the current one. */
 const BEGUN = 1e-6;
 
-/** @param {Beat} beat */
-function naturalMs({ event, sends }) {
-  if (sends) return 2400;
-  if (event.to) return 1200;
-  return QUICK_KINDS.includes(event.kind) ? 700 : 1100;
-}
-
 export class Playhead {
-  /** @param {Recording} recording */
-  constructor(recording) {
+  /**
+   * @param {Recording} recording
+   * @param {(beat: Beat) => string} sentenceOf
+   */
+  constructor(recording, sentenceOf = (beat) => beat.event.text) {
+    this.sentenceOf = sentenceOf;
     this.recording = recording;
     this.beats = beatsOf(recording, []);
     /** counts beats: 7.4 is 40 % into the 8th */
@@ -44,8 +25,12 @@ export class Playhead {
     this.target = 0;
     /** reduced motion: a beat shows its end state for as long as it lasts */
     this.isCalm = false;
-    /** @private @type {Map<number, number>} how many times faster than usual each step plays */
-    this.rates = new Map();
+    /** @private @type {{ first: number, timings: Timing[], key: Beat | undefined } | null} */
+    this.plan = null;
+    /** it stands between two steps, where cue() has put it */
+    this.isCued = false;
+    /** @private how much of the current beat's time has passed */
+    this.spentMs = 0;
   }
 
   get isPlaying() {
@@ -76,10 +61,23 @@ export class Playhead {
     return beat.sends[Math.ceil(part * beat.sends.length)] ?? beat.end;
   }
 
-  /** How long the current beat lasts at the pace of the last play(). */
-  get beatMs() {
-    const { beat } = this;
-    return beat ? this.durationOf(beat) : 0;
+  /** Of the current beat, if play() has led to it. */
+  get timing() {
+    return this.plan?.timings[this.count - 1 - this.plan.first];
+  }
+
+  /** The beat whose sentence shows. Playing passes over most, and rests on the key beat. */
+  get told() {
+    const { beat, beats, timing, recording: { events } } = this;
+    if (timing) return timing.told;
+    const key = this.isCued && beat && events.findLast((each) => each.key && each.index < beat.end);
+    return key ? beats[beatsWithin(beats, key.index)] : beat;
+  }
+
+  /** The index of the key event, once it has been played. */
+  get keyEvent() {
+    const key = this.plan?.key;
+    return key && this.time >= key.end ? key.event.index : null;
   }
 
   /**
@@ -101,54 +99,48 @@ export class Playhead {
       (this.beats[beatsWithin(this.beats, cut) - 1]?.end ?? 0) === cut;
     if (!cuts.every(isBoundary)) this.beats = beatsOf(this.recording, cuts);
     this.moveTo(this.positionOf(fromStep));
+    this.isCued = true;
   }
 
   /** @param {number} position */
   moveTo(position) {
     this.position = this.target = Math.max(0, Math.min(position, this.beats.length));
+    this.plan = null;
+    this.isCued = false;
   }
 
   /**
    * Plays from the position up to target. The first beat begins at once.
    * @param {number} target
    * @param {Pace} pace
+   * @param {(events: Event[]) => Event | undefined} chooseKey among the events to be played
    */
-  play(target, { speed, stepMs, totalMs }) {
-    this.target = Math.max(this.position, Math.min(target, this.beats.length));
-    /** @type {Map<number, number>} */
-    const lengths = new Map();
-    for (const beat of this.beats.slice(Math.floor(this.position), this.target)) {
-      lengths.set(beat.event.step, (lengths.get(beat.event.step) ?? 0) + naturalMs(beat));
-    }
-    const rateOf = (/** @type {number} */ ms) => Math.max(speed, ms / stepMs);
-    const total = [...lengths.values()].reduce((sum, ms) => sum + ms / rateOf(ms), 0);
-    const hurry = Math.max(1, total / totalMs);
-    this.rates = new Map([...lengths].map(([step, ms]) => [step, rateOf(ms) * hurry]));
-    if (this.isPlaying) this.position += BEGUN;
+  play(target, pace, chooseKey) {
+    const { position, recording, isCalm, sentenceOf } = this;
+    this.target = Math.max(position, Math.min(target, this.beats.length));
+    if (!this.isPlaying) return;
+    const first = Math.floor(position);
+    const beats = this.beats.slice(first, this.target);
+    const event = chooseKey(recording.events.slice(beats[0]?.event.index, beats.at(-1)?.end));
+    const key = event ? beats[beatsWithin(beats, event.index)] : beats.at(-1);
+    this.isCued = false;
+    this.plan = { first, key, timings: schedule(beats, pace, { key, isCalm, sentenceOf }) };
+    this.position += BEGUN;
+    this.spentMs = (position - first) * (this.timing?.moveMs ?? 0);
     this.advance(0);
   }
 
   /** @param {number} ms */
   advance(ms) {
-    for (let left = ms, beat; left > 0 && this.isPlaying;) {
-      const index = Math.floor(this.position);
-      if (!(beat = this.beats[index])) break;
-      const duration = this.durationOf(beat);
-      const rest = (index + 1 - this.position) * duration;
-      this.position = left < rest ? this.position + left / duration : index + 1;
-      left -= rest;
+    this.spentMs += ms;
+    while (this.isPlaying && this.timing) {
+      const { count, spentMs, timing: { moveMs, holdMs } } = this;
+      // The last end state stays in view anyway, so it is not held.
+      const hasMoved = spentMs >= moveMs || this.isCalm && count === this.target;
+      this.position = hasMoved ? count : count - 1 + Math.max(BEGUN, spentMs / moveMs);
+      if (!this.isPlaying || spentMs < moveMs + holdMs) return;
+      this.spentMs -= moveMs + holdMs;
+      this.position += BEGUN;
     }
-    // The last end state stays in view anyway, so it is not held.
-    if (this.position > this.target || (this.isCalm && this.count === this.target)) {
-      this.position = this.target;
-    }
-  }
-
-  /**
-   * @private
-   * @param {Beat} beat
-   */
-  durationOf(beat) {
-    return (this.isCalm ? CALM_MS : naturalMs(beat)) / (this.rates.get(beat.event.step) ?? 1);
   }
 }

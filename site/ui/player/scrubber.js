@@ -1,4 +1,4 @@
-// The whole story on one line: a range input over ticks for commands and markers for faults.
+// The whole story on one line: a range input over ticks for commands and markers for past faults.
 
 import { h } from "../dom.js";
 import { clamp } from "../stage/geometry.js";
@@ -6,6 +6,8 @@ import { chipOf, glyph, rect } from "../stage/marks.js";
 
 /** @import { VNode } from "../dom.js" */
 /** @import { Player } from "./player.js" */
+
+/** @typedef {{ from: number, view: VNode }} Mark it shows once the playhead is past from */
 
 const HEIGHT = 44;
 /** Half the width of the input's thumb, as in player.css. */
@@ -30,7 +32,7 @@ export class Scrubber {
   /** @param {Player} player */
   constructor(player) {
     this.player = player;
-    /** @private @type {{ inputs: unknown[], view: VNode } | null} they are not drawn per event */
+    /** @private @type {{ inputs: unknown[], marks: Mark[] } | null} they are not drawn per event */
     this.marks = null;
   }
 
@@ -42,7 +44,7 @@ export class Scrubber {
       INSET + clamp((position - first) / (last - first || 1), 0, 1) * (width - 2 * INSET);
     const inputs = [beats, first, last, width];
     if (!this.marks?.inputs.every((input, i) => input === inputs[i])) {
-      this.marks = { inputs, view: this.marksView(first, last, xOf) };
+      this.marks = { inputs, marks: this.marksOf(first, last, xOf) };
     }
     const x = xOf(count);
     const value = clamp(count, first, last) - first;
@@ -50,7 +52,7 @@ export class Scrubber {
     return [
       h("svg", { width, "height": HEIGHT, "aria-hidden": true }, width > 0 && [
         rect({ x: INSET, y: 25, w: width - 2 * INSET, h: 4 }, 2, "hair"),
-        this.marks.view,
+        h("g", null, this.marks.marks.map(({ from, view }) => from < x && view)),
         rect({ x: INSET, y: 25, w: x - INSET, h: 4 }, 2, "indigo"),
         rect({ x: x - 7, y: 20, w: 14, h: 14 }, 7, "indigo", "sheet", { "stroke-width": 2 })]),
       h("input", { "type": "range", "min": 0, "max": last - first, "value": String(value), oninput,
@@ -64,8 +66,9 @@ export class Scrubber {
    * @param {number} first
    * @param {number} last
    * @param {(position: number) => number} xOf
+   * @returns {Mark[]}
    */
-  marksView(first, last, xOf) {
+  marksOf(first, last, xOf) {
     const { recording, beats } = this.player.playhead;
     /** @type {number[]} */
     const ticks = [];
@@ -79,16 +82,16 @@ export class Scrubber {
     });
     /** @type {number[]} */
     const taken = [];
-    const markers = Object.entries(MARKERS).map(([kind, [icon, colour]]) =>
-      wanted[kind]?.map((x) => {
+    const markers = Object.entries(MARKERS).flatMap(([kind, [icon, colour]]) =>
+      (wanted[kind] ?? []).flatMap((x) => {
         // A marker may stand a little to the right of its event, to clear a graver one.
         const place = [x, x + MARKER_GAP / 2].find((each) => each <= xOf(last)
           && taken.every((other) => Math.abs(each - other) >= MARKER_GAP));
-        if (place === undefined) return null;
+        if (place === undefined) return [];
         taken.push(place);
-        return h("g", { "data-marker": kind }, glyph(icon, place, 12, 14, colour));
+        return { from: x, view: h("g", { "data-marker": kind }, glyph(icon, place, 12, 14, colour)) };
       }));
-    return h("g", null, ticks.map((x) => rect({ x: x - 1, y: 23, w: 2, h: 8 }, 1, "line")),
-      markers);
+    const view = h("g", null, ticks.map((x) => rect({ x: x - 1, y: 23, w: 2, h: 8 }, 1, "line")));
+    return [{ from: 0, view }, ...markers];
   }
 }

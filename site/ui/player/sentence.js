@@ -4,10 +4,9 @@ import { h } from "../dom.js";
 import { icon, measure } from "../stage/marks.js";
 
 /** @import { Translate } from "../types.js" */
+/** @import { Beat } from "./beats.js" */
 /** @import { Player } from "./player.js" */
 
-/** A screen reader would fall behind on briefer events, so it only gets the last of them. */
-const MIN_SPOKEN_MS = 600;
 /** Below this width the clock's icon stands above its text; player.css agrees. */
 const NARROW = 560;
 const LINE_HEIGHT = 1.35;
@@ -31,19 +30,22 @@ export function clockText(t, ms) {
   return t(`player.clock.${unit}`, { amount: Number(amount.toFixed(amount < 10 ? 1 : 0)) });
 }
 
+/** @type {(t: Translate, beat: Beat) => string} */
+export const sentenceOf = (t, { event: { text }, sends }) =>
+  sends ? t("player.run", { count: sends.length, text }) : text;
+
 /**
  * Returns the sentence, and the word at its start that is ringed.
  * @param {Player} player
  */
-function narration({ t, notice, account, recording, playhead: { beat, count }, limits }) {
+function narration({ t, notice, account, recording, playhead: { told, count }, limits }) {
   if (notice || !recording) return { mark: "", text: notice };
   if (account) {
     const { name, text } = account;
     return { mark: name, text: text.startsWith(name) ? text.slice(name.length) : ` ${text}` };
   }
-  if (!beat || count <= limits.first) return { mark: "", text: t("player.ready") };
-  const { event: { text }, sends } = beat;
-  return { mark: "", text: sends ? t("player.run", { count: sends.length, text }) : text };
+  if (count <= limits.first) return { mark: "", text: t("player.ready") };
+  return { mark: "", text: told ? sentenceOf(t, told) : "" };
 }
 
 /** @param {Player} player */
@@ -77,18 +79,16 @@ export function fittingSize(text, sizes, width, height) {
  * @param {number} height
  */
 export function sentenceView(player, width, height) {
-  const { t, playhead } = player;
+  const { t } = player;
   const { mark, text } = narration(player);
   const size = width < NARROW ? fittingSize(mark + text, [14, 13, 12], width - 64, height)
     : fittingSize(mark + text, [16, 15, 14, 13, 12], width - 122, height);
-  const isSpoken = playhead.count === playhead.target || !playhead.isPlaying
-    || playhead.beatMs / player.speed >= MIN_SPOKEN_MS;
   return [
     h("span", { class: "clock", title: t("player.clock") },
       player.recording && [icon("clock", 16), clockText(t, elapsedMs(player))]),
     h("p", { class: player.notice && "notice", vars: { size: `${size ?? 12}px` },
       tabindex: width > 0 && text !== "" && (size ?? 12) === 12 && 0,
-      "aria-live": isSpoken ? "polite" : "off", "aria-atomic": true },
+      "aria-live": "polite", "aria-atomic": true },
     mark && h("mark", null, mark), text),
   ];
 }

@@ -59,7 +59,7 @@ function serialize(parent, content, background, title) {
 export function stageFile(player, parent) {
   const width = Math.max(STAGE_WIDTH, player.surfaces.stage.width);
   return serialize(parent, player.stagePicture(width, player.stage.height(width), true),
-    "floor", player.playhead.beat?.event.text ?? player.t("player.start"));
+    "floor", player.playhead.told?.event.text ?? player.t("player.start"));
 }
 
 /**

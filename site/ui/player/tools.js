@@ -5,11 +5,10 @@ import { h } from "../dom.js";
 import { download } from "../export.js";
 import { describe } from "../stage/describe.js";
 import { icon } from "../stage/marks.js";
+import { SPEEDS, getSpeed, setSpeed } from "./speed.js";
 import { stageFile, timelineFile } from "./svg-export.js";
 
 /** @import { Player } from "./player.js" */
-
-const SPEEDS = [0.25, 0.5, 1, 2, 4];
 
 export class Tools {
   /** @param {Player} player */
@@ -29,9 +28,9 @@ export class Tools {
     };
     return [
       h("div", { class: "row" },
-        select(t("player.speed"), String(player.speed),
+        select(t("player.speed"), String(getSpeed()),
           SPEEDS.map((speed) => [String(speed), `${speed}×`]),
-          (speed) => { player.speed = Number(speed); }),
+          (speed) => setSpeed(Number(speed))),
         this.downloadButton(t("player.stage-file"), "stage", stageFile),
         this.downloadButton(t("player.timeline-file"), "timeline", timelineFile),
         button([t("player.state"), icon("down", 14)], toggleState,

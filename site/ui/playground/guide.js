@@ -1,13 +1,22 @@
 // The guided steps of a playground. Which are done follows from its script and playhead alone,
 // however the reader got there.
 
+import { keyEventOf } from "../player/key-event.js";
+import { textOf } from "./lesson.js";
+
+/** @import { Frame } from "../stage/stage.js" */
+/** @import { Content } from "./lesson.js" */
 /** @import { Playground } from "./playground.js" */
 
 /**
  * A guide as scripts/site/guide compiles it, which explains the fields.
  * @typedef {object} Plan
- * @property {{ track: number, switch?: string, wasOn?: boolean }[]} steps
+ * @property {PlanStep[]} steps
  * @property {Track[]} tracks
+ */
+/**
+ * @typedef {{ track: number, switch?: string, wasOn?: boolean, key?: string,
+ *   guess?: { id: string, right: number, on?: string[] } }} PlanStep
  */
 /** @typedef {{ script: string, first: number, bounds: number[], commands: string[] }} Track */
 /**
@@ -17,9 +26,31 @@
  * @property {(from: number) => boolean} hasBegun whether the playhead has passed a command's start
  */
 /** @typedef {"done" | "loading" | "now" | "next" | "later"} Status */
+/**
+ * The intro always shows, and the note once the step has played.
+ * @typedef {Record<"label" | "intro" | "question" | "note", Content> & { choices: Content[] }} StepWords
+ */
+/**
+ * What a step came to when it last played. After a later switch its note may not hold.
+ * @typedef {{ sentence: string, isSwitched: boolean }} Outcome
+ */
+/**
+ * @typedef {object} StepState
+ * @property {PlanStep} step
+ * @property {StepWords} words
+ * @property {string[]} labels of its choices
+ * @property {Status} status
+ * @property {boolean} isOn of a switch
+ * @property {boolean} isAsking its question shows
+ * @property {number | null} choice
+ * @property {Outcome | undefined} outcome
+ */
+/** @typedef {{ load(id: string): number | null, save(id: string, choice: number): void }} Store */
 
-/** A switch that replays more steps than this does so at the speed of Run. */
-const MAX_SLOW_STEPS = 2;
+/** The choice of a reader who would rather not guess. It is not stored. */
+export const SKIPPED = -1;
+/** @type {Outcome} of a step that has not played on this stage */
+const UNSEEN = { sentence: "", isSwitched: false };
 
 /** @type {WeakMap<HTMLElement, Guide>} by element; only the course adds any */
 export const guides = new WeakMap();
@@ -27,13 +58,36 @@ export const guides = new WeakMap();
 export class Guide {
   /**
    * @param {Plan} plan
+   * @param {StepWords[]} words
+   * @param {Store} store of the reader's choices
    * @param {() => void} onChange
    */
-  constructor(plan, onChange) {
+  constructor(plan, words, store, onChange) {
     this.plan = plan;
+    this.words = words;
+    this.store = store;
     this.onChange = onChange;
     /** @type {Playground | null} */
     this.playground = null;
+    /** @private @type {(number | null)[]} */
+    this.choices = [];
+    /** @private @type {(Outcome | undefined)[]} they stay when the playhead goes back */
+    this.outcomes = [];
+    this.recall();
+  }
+
+  /** Forgets all but the stored choices. */
+  recall() {
+    this.choices = this.plan.steps.map(({ guess }, i) => {
+      const choice = guess ? this.store.load(guess.id) : null;
+      return this.words[i]?.choices[choice ?? SKIPPED] ? choice : null;
+    });
+    this.outcomes = this.choices.map((choice) => choice === null ? undefined : UNSEEN);
+  }
+
+  /** The last guess has played, or without one the last step. */
+  get isAnswered() {
+    return Boolean(this.outcomes.at(this.plan.steps.findLastIndex(({ guess }) => guess)));
   }
 
   /** @param {Playground} playground */
@@ -42,16 +96,15 @@ export class Guide {
     playground.opening = this.trackAt(0).bounds[0] ?? 0;
   }
 
-  /** The command at which the timeline starts: after the setup, unless golden output shows it. */
+  /** The command at which the timeline starts: after the setup, unless the script is the reader's. */
   get start() {
-    const { playground, plan: { tracks } } = this;
-    if (!playground || playground.shows("expected")) return 0;
-    return tracks.find(({ script }) => script === playground.shown?.script)?.bounds[0] ?? 0;
+    const shown = this.playground?.shown;
+    return this.plan.tracks.find(({ script }) => script === shown?.script)?.bounds[0] ?? 0;
   }
 
   /**
-   * Returns the status of each step, and the position of those that are switches.
-   * @returns {{ status: Status, isOn: boolean }[]}
+   * Returns the state of each step, and keeps the outcomes of those that are done.
+   * @returns {StepState[]}
    */
   states() {
     const { track, done, hasBegun } = this.place();
@@ -62,31 +115,120 @@ export class Guide {
     if (passed < bounds.length - 1 && hasBegun(bounds[passed] ?? 0)) {
       current = this.playground?.player.recording ? "now" : "loading";
     }
-    return this.plan.steps.map(({ wasOn = false }, i) => ({
-      status: i < first + passed ? "done" : i > first + passed ? "later" : current,
-      isOn: wasOn !== this.isFlipped(i, track),
-    }));
+    return this.plan.steps.map((step, i) => {
+      const status = i < first + passed ? "done" : i > first + passed ? "later" : current;
+      const [words, choice = null] = [/** @type {StepWords} */ (this.words[i]), this.choices[i]];
+      if (status === "done") this.outcomes[i] = this.outcomeOf(i, track) ?? this.outcomes[i] ?? UNSEEN;
+      else if (step.guess && choice === null) this.outcomes[i] = undefined; // it can still be asked
+      const outcome = this.outcomes[i];
+      return { step, words, status, choice, outcome,
+        labels: words.choices.map((label) => label.map(textOf).join("").trim()),
+        isOn: Boolean(step.wasOn) !== this.isFlipped(i, track),
+        isAsking: Boolean(step.guess) && !outcome && (status === "next" || choice !== null) };
+    });
   }
 
   /**
-   * Plays a step from its start, or flips its switch and replays the story up to it.
+   * Returns the guess that the stage offers, or else the one that has just been made.
+   * @returns {Frame["guess"]}
+   */
+  stageGuess() {
+    if (!this.playground?.isGuided) return undefined;
+    const states = this.states();
+    const index = states.findLastIndex(({ status, isAsking, step }) =>
+      isAsking && step.guess?.on?.some(Boolean) || status === "now" || status === "done");
+    const state = states[index];
+    if (!state?.step.guess?.on) return undefined;
+    const { labels, choice, isAsking } = state;
+    return { targets: state.step.guess.on, labels, said: choice === SKIPPED ? null : choice,
+      choose: isAsking && choice === null ? (chosen) => this.choose(index, chosen) : null };
+  }
+
+  /**
+   * Answers a step's question, and plays the step.
+   * @param {number} index
+   * @param {number} choice
+   */
+  choose(index, choice) {
+    const { guess, track } = this.stepAt(index);
+    this.choices[index] = choice;
+    if (guess && choice !== SKIPPED) this.store.save(guess.id, choice);
+    this.play(index, track);
+  }
+
+  /**
+   * Plays a step from its start, or flips its switch and replays the story up to it. A step whose
+   * question is still open stops at its start.
    * @param {number} index
    */
   press(index) {
-    const { steps } = this.plan;
-    const step = /** @type {Plan["steps"][number]} */ (steps[index]);
+    const step = this.stepAt(index);
     const { track: shown } = this.place();
     if (step.switch) {
-      const { script, first, bounds } =
-        this.trackAt(this.isFlipped(index, shown) ? step.track - 1 : step.track);
-      this.playground?.show(script,
-        { from: bounds[0], to: bounds[index - first], isFast: index - first > MAX_SLOW_STEPS });
-      return;
-    }
-    const keepsSwitch = this.trackAt(shown).first <= index
-      && steps.some((_, later) => later > index && this.isFlipped(later, shown));
-    const { script, first, bounds } = this.trackAt(keepsSwitch ? shown : step.track);
-    this.playground?.show(script, { from: bounds[index - first], to: bounds[index - first + 1] });
+      this.choices[index] ??= SKIPPED;
+      this.play(index, this.isFlipped(index, shown) ? step.track - 1 : step.track);
+    } else if (step.guess && this.choices[index] === null) {
+      const { from } = this.rangeOf(index, step.track);
+      this.playground?.show(this.trackAt(step.track).script, { from, to: from });
+    } else this.play(index, this.isSwitched(index, shown) ? shown : step.track);
+  }
+
+  /**
+   * @private
+   * @param {number} index
+   * @param {number} track
+   */
+  play(index, track) {
+    this.playground?.show(this.trackAt(track).script, this.rangeOf(index, track));
+  }
+
+  /**
+   * Returns the commands that a step plays on a track. Its own key event is for its own story.
+   * @private
+   * @param {number} index
+   * @param {number} track
+   */
+  rangeOf(index, track) {
+    const [step, { first, bounds }] = [this.stepAt(index), this.trackAt(track)];
+    const [from = 0, to = 0] = step.switch ? [bounds[0], bounds[index - first]]
+      : bounds.slice(index - first);
+    const isOwn = track >= step.track && !this.isSwitched(index, track);
+    return { from, to, key: isOwn && step.key || "" };
+  }
+
+  /**
+   * Returns what a step has come to, if the player has it.
+   * @private
+   * @param {number} index
+   * @param {number} track
+   * @returns {Outcome | undefined}
+   */
+  outcomeOf(index, track) {
+    const [shown, { script, first }] = [this.playground?.shown, this.trackAt(track)];
+    if (shown?.script !== script || index < first) return undefined;
+    const { from, to, key } = this.rangeOf(index, track);
+    const events = shown.story?.steps.slice(from, to).flat() ?? [];
+    return { sentence: (keyEventOf(events, key) ?? keyEventOf(events))?.text ?? "",
+      isSwitched: this.isSwitched(index, track) };
+  }
+
+  /**
+   * Reports whether a track plays a step with a later switch flipped.
+   * @private
+   * @param {number} index
+   * @param {number} track
+   */
+  isSwitched(index, track) {
+    return this.trackAt(track).first <= index
+      && this.plan.steps.some((_, later) => later > index && this.isFlipped(later, track));
+  }
+
+  /**
+   * @private
+   * @param {number} index
+   */
+  stepAt(index) {
+    return /** @type {PlanStep} */ (this.plan.steps[index]);
   }
 
   /**

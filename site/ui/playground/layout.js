@@ -144,10 +144,10 @@ export class Layout {
       this.drawer = this.drawer === name ? "" : name;
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
-    const start = this.playground.check.shown?.first
-      ?? (this.playground.authorGuide ?? guides.get(context.host))?.start ?? 0;
+    const guide = this.playground.authorGuide ?? guides.get(context.host);
+    const start = this.playground.check.shown?.first ?? guide?.start ?? 0;
     return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
-      ...start > 0 && { range: [start, Infinity] },
+      guess: guide?.stageGuess(), ...start > 0 && { range: [start, Infinity] },
       extra: this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))] });
   }

@@ -11,9 +11,12 @@
 /**
  * @typedef {object} Step
  * @property {Content} label
- * @property {Content} note what to watch
+ * @property {Content} note what to watch; after a guess, why
  * @property {string} run
  * @property {string} expect lines that only a check runs
+ * @property {string} keyEvent the name of the event to rest on; "" for the engine's choice
+ * @property {Content} question of its guess
+ * @property {{ label: Content, expect: string, on: string }[]} choices the right one has expect
  */
 /**
  * Each script is "" or ends with a newline. `script`, `solution` and the steps continue `setup`.
@@ -94,16 +97,28 @@ const partsOf = ({ children }) => children.flatMap((child) => typeof child === "
 function readStep({ props, children }) {
   /** @type {Content | undefined} */
   let label;
+  /** @type {Pick<Step, "question" | "choices">} */
+  const guess = { question: [], choices: [] };
   /** @type {(content: Content) => Content} */
-  const withoutLabel = (content) => content.flatMap((node) => {
-    if (label || typeof node === "string") return [node];
-    if (node.tag !== "b" && node.tag !== "strong") {
-      return /** @type {Content} */ ([{ ...node, children: withoutLabel(node.children) }]);
-    }
-    label = node.children;
+  const withoutParts = (content) => content.flatMap((node) => {
+    if (typeof node === "string") return [node];
+    const { slot, "data-expect": expect = "", "data-on": on = "" } = node.props;
+    if (slot === "question") guess.question.push(...node.children);
+    else if (slot === "choice") guess.choices.push({ label: node.children, expect: dedent(expect), on });
+    else if (!label && (node.tag === "b" || node.tag === "strong")) label = node.children;
+    else return /** @type {Content} */ ([{ ...node, children: withoutParts(node.children) }]);
     return [];
   });
-  const note = withoutLabel(children);
-  return { label: label ?? children, note: label ? note : [],
-    run: dedent(props["data-run"] ?? ""), expect: dedent(props["data-expect"] ?? "") };
+  const rest = withoutParts(children);
+  return { label: label ?? rest, note: label ? rest : [], ...guess,
+    run: dedent(props["data-run"] ?? ""), expect: dedent(props["data-expect"] ?? ""),
+    keyEvent: namesIn(props["data-key-event"] ?? "").join(" ") };
 }
+
+/**
+ * Reports whether a step has part of a guess, but not a question, choices, and one right one.
+ * @param {Step} step
+ */
+export const hasUnsoundGuess = ({ question, choices }) => question.length + choices.length > 0
+  && (question.length === 0 || choices.length < 2
+    || choices.filter(({ expect }) => expect).length !== 1);

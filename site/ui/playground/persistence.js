@@ -1,5 +1,7 @@
 // The reader's script outside the page: in a share link, and in local storage.
 
+import { read } from "../storage.js";
+
 /** @import { Context } from "../types.js" */
 /** @import { Source } from "./source.js" */
 
@@ -133,15 +135,6 @@ export class SavedScript {
     } catch {
       return false; // storage is forbidden or full
     }
-  }
-}
-
-/** @param {string} key */
-function read(key) {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null;
   }
 }
 

@@ -28,7 +28,8 @@ import { verdictOf } from "./verdict.js";
 
 /**
  * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
- * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean }} Range
+ * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean,
+ *   key?: string }} Range
  */
 /**
  * What a run is for.
@@ -145,9 +146,9 @@ export class Playground {
   async load({ signal }) {
     if (this.source) return;
     const source = this.source = await readSource(this.t, this.context.host, signal);
-    if (source.steps.length > 0) this.authorGuide = new AuthorGuide(source);
-    this.authorGuide?.attach(this);
     this.saved = savedScriptOf(this.context, source);
+    if (source.steps.length > 0) this.authorGuide = new AuthorGuide(source, this.saved.key);
+    this.authorGuide?.attach(this);
     this.script = this.exercise.resume(this.saved, source);
     this.isGuided = this.opening !== null && this.script === source.script;
     this.openLink();
@@ -378,10 +379,10 @@ export class Playground {
       this.shown = answer;
       if (!isSame) this.stage(answer);
     }
-    const { from = 0, to = Infinity, isFast = false } = range ?? {};
+    const { from = 0, to = Infinity, isFast = false, key } = range ?? {};
     if (isRejected) player.pause();
     else if (range && from === to) player.seek(from);
-    else if (range) player.play(from, to, { isFast });
+    else if (range) player.play(from, to, { isFast, key });
     if (errors[0] && !player.isPlaying) player.say(t("play.error", errors[0]));
     this.context.update();
   }

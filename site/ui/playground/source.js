@@ -6,7 +6,7 @@ import { shorten } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { ACTIONS, WRITERS } from "./action-tables.js";
-import { namesIn, readLesson } from "./lesson.js";
+import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Lesson, Markup } from "./lesson.js" */
@@ -76,6 +76,8 @@ export async function sourceOf(t, markup, file) {
   const { setup, script, steps, expected } = lesson;
   const number = steps.findIndex(({ run }) => !run) + 1;
   if (number > 0) throw klogError("usage", t("play.bad-step", { number }), {}, "data-run");
+  const unsound = steps.findIndex(hasUnsoundGuess) + 1;
+  if (unsound > 0) throw klogError("usage", t("guide.bad-guess", { number: unsound }), {}, "slot");
   // A preset's controls suit its own commands, but not the author's.
   const fits = attribute("commands") === undefined && preset?.controls !== undefined;
   /** @type {{ controls?: string, views?: string }} */
@@ -109,7 +111,7 @@ export async function sourceOf(t, markup, file) {
  * @param {Element} element
  * @returns {Markup}
  */
-const markupOf = ({ localName, attributes, childNodes }) => ({
+export const markupOf = ({ localName, attributes, childNodes }) => ({
   tag: localName,
   props: Object.fromEntries([...attributes].map(({ name, value }) => [name, value])),
   children: [...childNodes].flatMap((node) => {

@@ -1,40 +1,33 @@
-// Guided steps: the button of one, and the guide that an author's steps make.
+// The guide that an author's steps make.
 
-import { button, toggle } from "../controls.js";
 import { h } from "../dom.js";
-import { icon } from "../stage/marks.js";
+import { read, tryWrite } from "../storage.js";
 import { Guide } from "./guide.js";
+import { textOf } from "./lesson.js";
+import { checksum } from "./persistence.js";
+import { stepItems } from "./step-list.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
-/** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
-/** @import { Status } from "./guide.js" */
+/** @import { PlanStep, StepWords } from "./guide.js" */
+/** @import { Step } from "./lesson.js" */
 /** @import { Source } from "./source.js" */
 
 /**
- * @param {Translate} t
- * @param {Guide} guide
+ * A guess is remembered under its words, so that a changed one is asked again.
+ * @param {Step} step
  * @param {number} index
- * @param {Child} label
- * @param {{ status: Status, isOn: boolean, progress?: string }} state progress: of the download
+ * @returns {PlanStep}
  */
-export function stepButton(t, guide, index, label, { status, isOn, progress }) {
-  const isCurrent = status !== "done" && status !== "later";
-  const props = { "data-status": status, "aria-current": isCurrent && "step" };
-  const press = () => guide.press(index);
-  if (guide.plan.steps[index]?.switch) {
-    return h("div", { class: "guide-step is-switch", ...props }, toggle(label, isOn, press));
-  }
-  const words = {
-    done: [icon("ok", 14), t("guide.done")],
-    loading: progress || t("guide.loading"),
-    now: t("guide.now"),
-    next: [t("guide.next"), icon("next", 14)],
-    later: null,
-  }[status];
-  return button([label, " ", h("span", { class: "guide-status" }, words)], press,
-    { class: "guide-step", ...props });
-}
+const planOf = ({ keyEvent, question, choices }, index) => ({ track: 0, key: keyEvent,
+  ...choices.length > 0 && { guess: {
+    id: checksum(index + question.concat(...choices.map(({ label }) => label)).map(textOf).join()),
+    right: choices.findIndex(({ expect }) => expect), on: choices.map(({ on }) => on) } } });
+
+/** @type {(step: Step) => StepWords} */
+const wordsOf = ({ label, note, question, choices }) => ({ label, question,
+  choices: choices.map((choice) => choice.label),
+  ...choices.length > 0 ? { intro: [], note } : { intro: note, note: [] } });
 
 /**
  * Returns how many commands of an answer are in the first lines of its script.
@@ -48,11 +41,17 @@ export function commandsIn({ steps }, start) {
 
 /** No build has compiled it, so each step counts as one command until the engine has answered. */
 export class AuthorGuide extends Guide {
-  /** @param {Source} source */
-  constructor({ script, steps }) {
+  /**
+   * @param {Source} source
+   * @param {string} storageKey
+   */
+  constructor({ script, steps }, storageKey) {
     const track = { script, first: 0, bounds: [...steps.keys(), steps.length],
       commands: /** @type {string[]} */ ([]) };
-    super({ steps: steps.map(() => ({ track: 0 })), tracks: [track] }, () => {});
+    super({ steps: steps.map(planOf), tracks: [track] }, steps.map(wordsOf), {
+      load: (id) => Number(read(`${storageKey} guess ${id}`) ?? NaN),
+      save: (id, choice) => tryWrite(`${storageKey} guess ${id}`, String(choice)),
+    }, () => {});
     this.track = track;
     this.steps = steps;
     this.isCompiled = false;
@@ -79,10 +78,6 @@ export class AuthorGuide extends Guide {
 
   /** @param {Translate} t */
   view(t) {
-    const states = this.states();
-    return h("ol", { part: "steps", class: "guide" }, this.steps.map(({ label, note }, i) =>
-      h("li", null, stepButton(t, this, i, h("span", { class: "guide-label" }, label),
-        /** @type {(typeof states)[number]} */ (states[i])),
-      note.length > 0 && h("div", { class: "words" }, note))));
+    return h("ol", { part: "steps", class: "guide words" }, stepItems(t, this));
   }
 }

@@ -71,7 +71,7 @@ export class Transcript {
   run() {
     const { playground } = this;
     const { source, script, opening } = playground;
-    const range = { from: 0, isFast: true };
+    const range = { from: opening ?? 0, isFast: true };
     if (source && opening !== null && script !== source.script) {
       void playground.show(source.script, range);
     } else void playground.replay(range);

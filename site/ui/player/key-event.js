@@ -1,0 +1,25 @@
+// The event that some steps rest on. The engine weighs the events, and names each command's own.
+
+/** @import { StoryEvent } from "../../embed/klog.mjs" */
+
+/**
+ * scripts/site/guide makes the same choice, to check and list the course's steps.
+ * @template {StoryEvent} Event
+ * @param {Event[]} events
+ * @param {string} name an author's choice: "KIND" is the last of that kind, and "KIND N" the Nth
+ * @returns {Event | undefined}
+ */
+export function keyEventOf(events, name = "") {
+  const [kind, number] = name.split(" ");
+  if (!kind) return events.filter(({ key }) => key).sort((a, b) => a.weight - b.weight).at(-1);
+  const like = events.filter((event) => event.kind === kind);
+  return like[Number(number ?? like.length) - 1];
+}
+
+/**
+ * A whole story rests on its last news, which still describes the picture at its end.
+ * @template {StoryEvent} Event
+ * @param {Event[]} events
+ */
+export const finaleOf = (events) =>
+  events.findLast(({ key, weight }) => key && weight > 0) ?? keyEventOf(events);

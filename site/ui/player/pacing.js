@@ -1,0 +1,94 @@
+// How long each beat takes, and which of them get a sentence. A sentence that appears stays long
+// enough to be read, so a press has time for few.
+
+/** @import { Beat } from "./beats.js" */
+
+/**
+ * @typedef {object} Pace
+ * @property {number} motionMs the most that the beats may take to move, apart from the key beat
+ * @property {number} totalMs how far pauses for reading may stretch the whole
+ */
+/**
+ * @typedef {object} Timing
+ * @property {Beat} beat
+ * @property {number} moveMs
+ * @property {number} holdMs how long its end state then stands
+ * @property {Beat | undefined} told the beat whose sentence shows meanwhile
+ */
+
+/** @satisfies {Record<string, Pace>} */
+export const PACES = {
+  press: { motionMs: 4400, totalMs: 6000 },
+  run: { motionMs: 13_400, totalMs: 6000 },
+  story: { motionMs: 20_000, totalMs: 30_000 },
+  watch: { motionMs: Infinity, totalMs: Infinity },
+};
+
+const WORD_MS = 250;
+/** Thai has no spaces between words, which have about four characters. */
+const WORDS = /[\u0e01-\u0e5b]{1,4}|[^\s\u0e01-\u0e5b]+/g;
+const KEY_MS = 1000;
+/** Lets the eye find the key event's mark before anything else moves. */
+const KEY_HOLD_MS = 600;
+/** No limited pace has time for more sentences than this. */
+const MAX_CANDIDATES = 16;
+
+/** @param {string} sentence */
+export const readingMs = (sentence) => WORD_MS * (sentence.match(WORDS)?.length ?? 0);
+
+/** @param {Beat} beat */
+const weightOf = ({ event, sends }) => sends ? Math.max(1, event.weight) : event.weight;
+
+/**
+ * @param {Beat} beat
+ * @param {boolean} isCalm nothing travels, so a brief beat would only flash
+ */
+function naturalMs(beat, isCalm) {
+  const isRoutine = weightOf(beat) === 0;
+  if (isCalm) return isRoutine ? 0 : KEY_MS;
+  if (beat.sends) return 2400;
+  if (beat.event.to) return isRoutine ? 550 : 900;
+  return isRoutine ? 250 : 600;
+}
+
+/** @param {Timing[]} timings */
+const lengthOf = (timings) => timings.reduce((sum, each) => sum + each.moveMs + each.holdMs, 0);
+
+/**
+ * Times some beats. The key beat's sentence is the last, and stays.
+ * @param {Beat[]} beats
+ * @param {Pace} pace
+ * @param {{ key: Beat | undefined, isCalm: boolean, sentenceOf: (beat: Beat) => string }} options
+ */
+export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf }) {
+  const natural = beats.reduce((sum, beat) => beat === key ? sum : sum + naturalMs(beat, isCalm), 0);
+  const rate = Math.max(1, natural / motionMs);
+
+  /** @param {Set<Beat | undefined>} spoken */
+  function timingsOf(spoken) {
+    /** @type {Timing | undefined} */
+    let speaking;
+    let unreadMs = 0;
+    return beats.map((beat) => {
+      const isKey = beat === key;
+      /** @type {Timing} */
+      const timing = { beat, told: speaking?.beat, holdMs: isKey && !isCalm ? KEY_HOLD_MS : 0,
+        moveMs: isKey ? KEY_MS : naturalMs(beat, isCalm) / rate };
+      if (isKey || spoken.has(beat)) {
+        if (speaking) speaking.holdMs = Math.max(0, unreadMs);
+        [speaking, timing.told, unreadMs] = [timing, beat, readingMs(sentenceOf(beat))];
+      }
+      unreadMs -= timing.moveMs;
+      return timing;
+    });
+  }
+
+  const candidates = beats.slice(0, key && beats.indexOf(key)).filter(weightOf);
+  if (totalMs === Infinity) return timingsOf(new Set(candidates));
+  const spoken = new Set();
+  const budget = Math.max(totalMs, lengthOf(timingsOf(spoken)));
+  for (const beat of candidates.sort((a, b) => weightOf(b) - weightOf(a)).slice(0, MAX_CANDIDATES)) {
+    if (lengthOf(timingsOf(spoken.add(beat))) > budget) spoken.delete(beat);
+  }
+  return timingsOf(spoken);
+}
