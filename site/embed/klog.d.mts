@@ -953,6 +953,27 @@ export interface StoryTables {
     scanned: string[]; found: string;
     /** The bytes read from the index and the segment, and the segment's size. */
     bytesRead: number; segmentBytes: number;
+    /** The parts of `bytesRead`. The active segment's index is in memory, and counts as 0. */
+    indexBytes: number; headerBytes: number; batchBytes: number;
+  };
+  /** How the last send got its partitions, if there are several. The id is "last". */
+  placements: {
+    actor: string;
+    /** The topic's partitions, and the send's different keys. No key counts as one. */
+    count: number; total: number;
+    /** The first eight keys, each with its first record. */
+    keys: {
+      record: string; partition: string; by: "hash" | "turn" | "sender"; hash: number | null;
+      /** Where the key went last time, if the topic has grown since. */
+      before: { count: number; partition: string } | null;
+    }[];
+  };
+  /** The last fetch, if it has max bytes or may wait. The id is "last". */
+  fetches: {
+    actor: string; replica: string; offset: Integer;
+    minBytes: number | null; maxBytes: number | null;
+    /** The size of the response, and what decided it; 0 and null until there is one. */
+    bytes: number; outcome: "all" | "full" | "oversized" | "enough" | "expired" | null;
   };
 }
 

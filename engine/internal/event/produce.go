@@ -66,6 +66,7 @@ type Record struct {
 	ID         int
 	Partition  string
 	Key, Value []byte
+	Hash       int // of the key, if that chose the partition
 }
 
 // InitProducerID is the Body of a producer asking for its id.

@@ -7,7 +7,8 @@
 
 const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segments", "batches",
   "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups",
-  "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects"];
+  "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects",
+  "placements", "fetches"];
 
 export class Recording {
   /**

@@ -1,6 +1,7 @@
 // Draws the actors: a card for each broker, and a circle with a few words for each client.
 
 import { h } from "../dom.js";
+import { chainView } from "./chain.js";
 import { tileView } from "./clients.js";
 import { chip, chipOf, chipWidth, fitChip, tintOf } from "./marks.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
@@ -93,6 +94,7 @@ export function clientView(t, moment, id, seat, icons) {
   const { cast, layout: { isNarrow } } = moment;
   const { name = "", role = "producer" } = cast.actors.get(id) ?? {};
   const icon = cast.iconOf(id, icons);
+  if (seat.hasChain) return chainView(t, moment, id, box, icon);
   if (!text) return tileView(t, moment, id, seat, icon);
   const r = box.w / 2;
   const [x, y] = [box.x + r, box.y + r];

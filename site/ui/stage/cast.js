@@ -34,6 +34,8 @@ export class Cast {
     this.uses = new Set();
     /** the highest log end */
     this.extent = 0;
+    /** the most lines that the keys of one send need */
+    this.chains = 0;
     /** @type {Set<string>} some of the keys and values, to size the cells */
     this.names = new Set();
     /** @type {Map<string, string[]>} who is ever in each group; "" has those without one */
@@ -98,6 +100,9 @@ export class Cast {
     if (!set) return;
     if (MARKED.includes(table)) this.uses.add(table);
     if (table === "producers" || table === "actors" && set.isolation) this.uses.add("transactions");
+    if (table === "placements") {
+      this.chains = Math.max(this.chains, set.total ?? 0, set.keys?.[0]?.before ? 2 : 0);
+    }
     if (table === "producers") this.transactional.add(id);
     if (table === "assignments" && set.partition) {
       this.read.set(set.partition, new Set(this.read.get(set.partition)).add(set.group ?? ""));

@@ -1,5 +1,6 @@
 // The state as sentences, for those who cannot see the stage.
 
+import { describePlacements } from "./chain.js";
 import { isHeldBack } from "./clients.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
@@ -107,6 +108,7 @@ export function describe(t, state) {
     ...[...state.waiting.values()].slice(-MAX_RECORDS).map((request) => t("stage.say.waiting",
       { from: nameOf(request.from), to: nameOf(request.to) })
       + (request.minBytes ? ` (${t("stage.min-bytes", request)})` : "")),
+    ...describePlacements(t, state),
     ...describeTransactions(t, state),
     ...[...state.groups].map(([name, group]) => t("stage.say.group",
       { ...group, name, state: t(`stage.group.${group.state}`) })),

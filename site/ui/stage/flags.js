@@ -100,7 +100,7 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
 
   const here = (/** @type {{ partition: string }} */ each) => each.partition === replica.partition;
   const positions = [...state.assignments.values()].filter(here)
-    .filter(({ position }) => position !== null)
+    .filter(({ position }) => layout.isPlain ? position && row.flags[0] : position !== null)
     .sort((a, b) => Number(b.actor === reader) - Number(a.actor === reader));
   const commits = new Map([...state.commits.values()].filter(here)
     .map(({ group, offset }) => [group, Number(offset)]));

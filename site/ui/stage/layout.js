@@ -22,6 +22,7 @@
  * @property {boolean} isNarrow records flow down, and not to the right
  * @property {boolean} isCompact margins and words are at their smallest
  * @property {boolean} isCluster
+ * @property {boolean} [isPlain] no lines between logs, and a position only once it has moved
  *
  * @property {Map<string, Box>} cards by broker
  * @property {Box} area all the cards together
@@ -78,6 +79,7 @@
  * @property {(card: Box, y: number) => Point[]} toBroker given the level of the log in question
  * @property {(box: Box) => Point[]} toCoordinator
  * @property {number} [others] how many more clients share it
+ * @property {boolean} [hasChain] it is a card that shows how a producer picks partitions
  * @property {Box} [caption]
  * @property {Box | null} [tray] for the records that it has processed
  * @property {Point} [rest] where its messages wait, if not half way
@@ -90,10 +92,13 @@
  * @typedef {object} Wire
  * @property {Point[] | null} path null if an end is not on the stage
  * @property {string} [name]
+ * @property {string} [colour]
  * @property {boolean} [isDown]
  * @property {StoryTables["assignments"]["standing"]} [standing] if it shows an assignment
  */
 /** @typedef {{ path: Point[], track: Point[] }} Flight a message's arrow, and its chip's way */
 
 export const STANDARD_HEIGHT = 288;
+/** A producer's card: its lines on a narrow stage, and its wire's height over the foot if wide. */
+export const CHAIN = { head: 42, line: 30, most: 3, port: 30 };
 export const BUTTON = { w: 62, h: 44, folded: 44 };

@@ -219,7 +219,8 @@ function nameView(t, moment, { row, replica, partition }) {
   const middle = y + Math.max(height / 2, lag ? 14 : 0);
   const border = (row.over ?? y + 4) - 9;
   return [
-    row.index > 0 && line([[card.x, border], [card.x + card.w, border]], "hair", 1),
+    row.index > 0 && !layout.isPlain
+      && line([[card.x, border], [card.x + card.w, border]], "hair", 1),
     label(isSplit ? partition.topic : cast.topics.size > 1 ? replica.partition
       : `P${partition.index}`, x, middle - (below ? 8 : 0),
     { size: cast.topics.size > 1 ? 12 : 15, weight: 700, max: max + (isSplit ? 3 : 0) }),

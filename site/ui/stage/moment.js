@@ -26,6 +26,7 @@ import { middleOf } from "./geometry.js";
  * @property {number | null} page
  * @property {number | null} first
  * @property {string | null} copy
+ * @property {boolean} isGuessing what comes next is an open question
  * @property {number | null} key the index of the event that a lesson points at
  */
 
@@ -58,6 +59,7 @@ export class Moment {
     this.cast = cast;
     this.layout = layout;
     this.count = count;
+    this.isGuessing = viewpoint.isGuessing;
     this.event = recording.events[index];
     /** the event to mark, once it has happened */
     this.key = viewpoint.key !== null && viewpoint.key < count

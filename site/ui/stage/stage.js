@@ -144,7 +144,8 @@ export class Stage {
     const settled = count === index || !event?.changes.length ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     if (this.paging.index !== index) this.paging = { index, page: null, first: null };
-    const viewpoint = { ...this.paging, copy: selected?.copy ?? null, key };
+    const isGuessing = Boolean(guess?.choose);
+    const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key };
     const momentAt = (/** @type {number} */ applied) =>
       new Moment(recording, cast, layout, { index, count: applied }, viewpoint);
 
@@ -154,7 +155,8 @@ export class Stage {
       return new Map(old.logs.map((log) => [log.id, { copies: log.copies,
         offsets: new Map(flagsOf(t, old, log).map(({ id, offset }) => [id, offset])) }]));
     });
-    const moment = this.keep("moment", [layout, index, count, this.paging, viewpoint.copy, key],
+    const moment = this.keep("moment",
+      [layout, index, count, isGuessing, this.paging, viewpoint.copy, key],
       () => momentAt(count));
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));

@@ -21,9 +21,9 @@ export const assignmentLine = (path, standing) => [
 ];
 
 /** @param {Wire} wire */
-const wireView = ({ path, name, isDown, standing }) => path && (standing
+const wireView = ({ path, name, isDown, standing, colour = "line" }) => path && (standing
   ? h("g", { "data-wire": name, "data-standing": standing }, assignmentLine(path, standing))
-  : line(path, "line", 1.5, { ...name && { "data-wire": name }, ...isDown && DOTTED }));
+  : line(path, colour, 1.5, { ...name && { "data-wire": name }, ...isDown && DOTTED }));
 
 /**
  * Draws a wire from each running follower to the leader, and then the layout's own.

@@ -10,11 +10,12 @@ import (
 //
 // Source: BuiltInPartitioner.partitionForKey. It clears the hash's sign bit, which differs from
 // taking the absolute value.
-func PartitionForKey(key []byte, partitions int) int {
+func PartitionForKey(key []byte, partitions int) (partition, hash int) {
 	//lesson:begin partition-for-key
-	hash := murmur2(key) & 0x7fffffff // never negative
-	return int(hash) % partitions
+	hash = int(murmur2(key) & 0x7fffffff) // never negative
+	partition = hash % partitions
 	//lesson:end partition-for-key
+	return partition, hash
 }
 
 // murmur2 is Austin Appleby's 32-bit MurmurHash2, with Kafka's seed.

@@ -55,15 +55,18 @@ func (c *Producer) Queue(records []batch.NewRecord, t *meta.Topic, only *meta.Pa
 	all, turn := t.Partitions(), c.turn[t]
 	s.Placed, s.records = make([]*meta.Partition, len(records)), make([]event.Record, len(records))
 	for i, r := range records {
+		var index, hash int
 		switch {
 		case only != nil:
 			s.Placed[i] = only
 		case r.Key == nil:
 			s.Placed[i], c.turn[t] = all[turn], (turn+1)%len(all)
 		default:
-			s.Placed[i] = all[PartitionForKey(r.Key, len(all))]
+			index, hash = PartitionForKey(r.Key, len(all))
+			s.Placed[i] = all[index]
 		}
 		s.records[i] = c.pool.newRecord(s.Placed[i], r.Key, r.Value)
+		s.records[i].Hash = hash
 	}
 	c.cluster.Emit(nil, event.RecordsQueued{Records: s.records, Partitioned: only == nil})
 	return s

@@ -45,7 +45,8 @@ func (s *Story) lookedUp(l *log, k event.LookedUp) {
 	s.lookups = append(s.lookups, r)
 	s.set(e, r, "replica", l.id, "offset", k.Offset, "segment", l.segmentID(k.Base),
 		"entries", entries, "entry", entry, "scanned", scanned, "found", found, "bytesRead", read,
-		"segmentBytes", k.SegmentBytes)
+		"segmentBytes", k.SegmentBytes, "indexBytes", k.IndexBytes, "headerBytes", k.HeaderBytes,
+		"batchBytes", k.BatchBytes)
 }
 
 // endLookups has a step's first event remove the lookups of earlier steps.

@@ -65,6 +65,7 @@ func (s *Story) describe(e *entry, m event.Message) {
 		s.initProducerID(e, body)
 	case event.Fetch:
 		s.fetch(e, body)
+		s.showFetch(e, body)
 	case event.ReplicaFetch:
 		s.replicaFetch(e, m, body)
 	case event.Commit:

@@ -68,7 +68,7 @@ func (s *Story) observeCluster(p *partition, what any) {
 	case event.ProducerStarted:
 		s.producerStarted(what)
 	case event.RecordsQueued:
-		s.isPartitioning = what.Partitioned
+		s.isPartitioning, s.queued = what.Partitioned, what.Records
 	case event.ConsumerStarted:
 		s.consumerStarted(what)
 	case event.Subscribed:

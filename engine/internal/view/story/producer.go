@@ -92,6 +92,9 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 		}
 		s.attempts[records[0]] = e
 	}
+	if again == "" {
+		s.showPlacement(e)
+	}
 	names, how := s.names(e.records), s.say(", with acks={0}", " ด้วย acks={0}", narration.Acks(r.Acks))
 	first := s.model.Batch(r.Batches[0].ID)
 	if len(r.Batches) == 1 && len(e.records) > 0 && first.Producer.ID >= 0 && !first.Transactional {

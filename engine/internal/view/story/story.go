@@ -66,6 +66,8 @@ type world struct {
 
 	isPartitioning bool                 // the producer has chosen the partitions of its last records
 	homes          map[keyIn]*partition // where each key went last
+	placements     map[keyIn]placement  // the same, whether or not it arrived
+	queued         []event.Record       // until they are sent
 
 	groups []*consumerGroup
 
@@ -95,7 +97,8 @@ func (s *Story) Begin(m *model.Model) {
 		partitions: map[string]*partition{}, sent: map[*model.Batch][]*record{},
 		attempts: map[*record]*entry{}, requests: map[int]*entry{}, homes: map[keyIn]*partition{},
 		batchIDs: map[*model.Stored]string{}, copies: map[model.Copy]*recordCopy{},
-		shown: map[row][]any{}, transactions: map[string]*transaction{}}
+		placements: map[keyIn]placement{},
+		shown:      map[row][]any{}, transactions: map[string]*transaction{}}
 	s.begun = len(s.pending)
 	e := s.tell("setup", nil)
 	e.label = s.say("new log", "log ใหม่")

@@ -112,7 +112,7 @@ function circles(cards, menu, clients, isProducer) {
 }
 
 /** @type {(cards: Cards, y: number) => Seat} */
-function narrowCircle({ width, area, isCompact, isCluster }, y) {
+export function narrowCircle({ width, area, isCompact, isCluster }, y) {
   const x = isCompact ? Math.min(width * 0.32, 190) : clamp(width * 0.37, 118, 190);
   const lane = rightOf(area) - (isCompact ? 12 : 36);
   const box = around([x, y], 38, 38);

@@ -1,0 +1,53 @@
+package story
+
+import (
+	"math"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/kerr"
+)
+
+// showFetch reports a fetch that has max bytes or may wait, and what decided the size of its
+// response. Any other fetch, and one that fails, removes the row.
+func (s *Story) showFetch(e *entry, f event.Fetch) {
+	r := row{"fetches", "last"}
+	var minBytes, maxBytes, outcome any
+	least := min(f.MinBytes, f.MaxBytes)
+	if f.MaxWaitMs > 0 {
+		minBytes = least
+	}
+	if f.MaxBytes < math.MaxInt32 {
+		maxBytes = f.MaxBytes
+	}
+	if minBytes == nil && maxBytes == nil || f.Err != kerr.None || e.fate == dropped {
+		s.hide(e, r)
+		return
+	}
+	l, consumer, bytes := e.partitions[0].replicas[s.model.Broker(f.Broker).ID], e.from, 0
+	if e.request != nil {
+		consumer = e.to
+		for _, b := range f.Batches {
+			bytes += len(b)
+		}
+		readable := f.Offsets.HighWatermark
+		if f.ReadCommitted {
+			readable = f.LastStable
+		}
+		switch rest := l.From(f.End()); {
+		case bytes > f.MaxBytes:
+			outcome = "oversized"
+		case bytes > 0 && len(rest) > 0 && rest[0].Last < readable:
+			outcome = "full"
+		case minBytes == nil:
+			outcome = "all"
+		case bytes < least:
+			outcome = "expired"
+		default:
+			outcome = "enough"
+		}
+	}
+	fields := []any{"actor", consumer.id, "replica", l.id, "offset", f.Offset, "minBytes", minBytes,
+		"maxBytes", maxBytes, "bytes", bytes, "outcome", outcome}
+	s.shown[r] = fields // every change has the whole row, so that a picture can look ahead
+	s.add(e, r, fields...)
+}
