@@ -4,7 +4,7 @@
 import { all } from "./dom.js";
 
 const COLUMNS = ".part:not(.words-only, .wide, .has-player) > *, "
-  + ".has-player:not(.wide) > .exhibits:has([data-layout=pinned])";
+  + ".has-player:not(.wide) > .exhibits:has([data-layout])";
 /** Between a pinned player and what is scrolled out from under it, in pixels. */
 const MARGIN = 12;
 
@@ -28,6 +28,7 @@ export function enableStickyColumns() {
   for (const root of [document, ...all("klog-demo, klog-playground").map((e) => e.shadowRoot)]) {
     root?.addEventListener("focusin", revealFocus);
   }
+  for (const list of all("ol.guide")) list.addEventListener("click", revealStage, true);
   window.addEventListener("hashchange", uncoverTarget);
   document.addEventListener("click", ({ target }) => {
     const link = target instanceof Element ? target.closest('a[href^="#"]') : null;
@@ -35,6 +36,18 @@ export function enableStickyColumns() {
     if (link.getAttribute("href") === location.hash) setTimeout(showTarget);
     else window.addEventListener("hashchange", showTarget, { once: true });
   });
+}
+
+/**
+ * Scrolls to the stage on which a pressed step plays, in a window too small for both.
+ * @param {Event} event
+ */
+function revealStage({ target }) {
+  const stage = /** @type {Element} */ (target).closest("button, input")?.closest(".part")
+    ?.querySelector("[data-guide]")?.shadowRoot?.querySelector(".player-stage");
+  if (!stage) return;
+  const { top, height } = stage.getBoundingClientRect();
+  if (top < -height / 4) stage.scrollIntoView({ block: "nearest" });
 }
 
 /** Waits for the browser's own scroll, which knows nothing of what sticks. */
@@ -65,8 +78,9 @@ function showTarget() {
  */
 function coverOf(element) {
   const { host = element } = /** @type {Partial<ShadowRoot>} */ (element.getRootNode());
-  const pinned = host.closest(".part")?.querySelector("[data-layout=pinned]");
-  const player = pinned?.shadowRoot?.querySelector(".player-box");
+  const pinned = host.closest(".part")?.querySelector("[data-layout=pinned], [data-guide]");
+  const player = [...pinned?.shadowRoot?.querySelectorAll(".deck, .player-box") ?? []]
+    .find(({ clientHeight }) => clientHeight > 0);
   if (!player || player.contains(element) || element.closest(".exhibits")) return null;
   const [cover, box] = [player.getBoundingClientRect(), element.getBoundingClientRect()];
   const isBeside = box.right <= cover.left;

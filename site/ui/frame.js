@@ -31,13 +31,17 @@ function matchPrevious(spacer) {
  * @param {Child} [boxes.lanes] the rest of the player's card
  * @param {Child} boxes.details
  * @param {string} [boxes.state] classes for the style sheet
+ * @param {{ lanes: number } | false} [boxes.deck] beside the course's steps, the player and its
+ *   lanes are one box
  */
-export const frame = ({ head, player, lanes, details, state = "" }) =>
-  h("div", { class: `boxes ${state}` }, head,
-    player && [h("div", { class: "player-box" }, player),
-      h("div", { class: "spacer", mount: matchPrevious })],
-    lanes && h("div", { class: "lanes-box" }, lanes),
+export function frame({ head, player, lanes, details, state = "", deck }) {
+  const both = [player && h("div", { class: "player-box" }, player),
+    lanes && h("div", { class: "lanes-box" }, lanes)];
+  return h("div", { class: `boxes ${state}` }, head,
+    deck ? [h("div", { class: "deck", vars: deck }, both),
+      h("div", { class: "spacer", mount: matchPrevious })] : both,
     h("div", { class: "details" }, details));
+}
 
 /**
  * A box with a heading row.

@@ -21,7 +21,7 @@
 //	:::http                     a form that sends requests to the HTTP API
 //	```go lesson=NAME           the code between //lesson:begin NAME and //lesson:end NAME
 //
-// A scenario that Kafka has confirmed gets a line that says so, from its recording (confirmed.go).
+// A scenario that Kafka has confirmed gets a badge, from its recording (confirmed.go).
 //
 // Prose may contain:
 //
@@ -37,6 +37,7 @@
 //	                            "files" and "others" list the element's files
 //	:::script KINDS             the commands, options, settings, expectations or errors: the
 //	                            engine's table, joined with site/content/script/KINDS.json
+//	:::deeper                   the end of a lesson: the sections after it fold (deeper.go)
 //	:::anchor ID…               link targets, attached to the next block or else the last
 //	{{demo:section.line.value}} a value of the golden run; line[2] is the third line with that
 //	                            id, and ",id" after the value omits thousands separators

@@ -42,9 +42,8 @@ func (l *layout) guide(n *markdown.Directive) {
 	l.add(n, block{kind: player, html: l.execute("guide", fields{"ID": id, "Anchor": anchor,
 		"Guide": g, "Preset": cmp.Or(g.Preset, g.Scenario), "Script": g.Tracks[0].Script,
 		"JSON": string(data), "Layout": l.playerLayout(), "Text": text,
-		"Runs": l.record(n.Arg, g)}),
-		steps: l.execute("guide-steps", fields{"ID": id, "Steps": l.guideSteps(n, g),
-			"Mark": l.markText(g.Scenario)})})
+		"Runs": l.record(n.Arg, g), "Mark": l.markText(g.Scenario)}),
+		steps: l.execute("guide-steps", fields{"ID": id, "Steps": l.guideSteps(n, g)})})
 }
 
 // playerID returns the id of a guide's element, under which the reader's script is saved.

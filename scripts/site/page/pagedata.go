@@ -23,6 +23,7 @@ var widgetMessages = []struct {
 	{demoTag, []string{"demo.", "flag."}},
 	{examplesControl, exampleMessages},
 	{windowLayout, exampleMessages},
+	{regexp.MustCompile(` data-scenario="`), []string{"confirmed."}},
 	{regexp.MustCompile(`views="[^"]*retry-sweep`), []string{"retry-sweep."}},
 	{regexp.MustCompile(`views="[^"]*crash-sweep`), []string{"crash-sweep."}},
 	{regexp.MustCompile(`views="[^"]*cut-`), []string{"cut.", "cut-append.", "cut-sweep."}},
@@ -103,7 +104,11 @@ func (v *pageView) Data() pageData {
 			name := match[1]
 			if script, ok := v.scenarios[name]; ok {
 				content.Examples[name] = script
-				data.Messages["example."+name] = messages["example."+preset.Original(name)]
+				title := "example." + preset.Original(name)
+				data.Messages[title] = messages[title]
+			}
+			if mark, ok := v.marks[name]; ok {
+				content.Confirmed[name] = mark
 			}
 		}
 	}

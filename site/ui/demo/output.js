@@ -7,12 +7,14 @@ import { h } from "../dom.js";
 /** @import { Translate } from "../types.js" */
 /** @import { Line, Output } from "./verdict.js" */
 
-/** A cell's text; cells are separated by two spaces or more. */
-const CELL = /\S+(?: \S+)*/g;
+/** A cell with the spaces before it; cells are separated by two spaces or more. */
+const CELL = / *\S+(?: \S+)*/g;
+/** The label of a value. Padding follows it, unless it is the longest of its column. */
+const LABEL = /^ *\S.*?(?= {2})|^log end offset(?= \d)|^ +[^[]+(?= \[)/;
 
 /** @param {Line} line */
-const kindOf = ({ id }) =>
-  id === "hex" ? "hex" : /^(table-head|row|row-.*|field-.*)$/.test(id) ? "table" : "text";
+const kindOf = ({ id, text }) => id === "hex" ? "hex"
+  : /^(table-head|row|row-.*|field-.*)$/.test(id) ? "table" : LABEL.test(text) ? "pairs" : "text";
 
 /**
  * @param {Translate} t
@@ -27,6 +29,12 @@ export function sectionsView(t, { sections }, lang) {
     && h("small", { lang, translate: "yes" }, t(`demo.line.${state}`), " ");
   const lineView = (/** @type {Line} */ line) =>
     h("div", { class: "line", ...props(line) }, label(line), showInvisibles(line.text));
+  const pairView = (/** @type {Line} */ line) => {
+    const [name = ""] = LABEL.exec(line.text) ?? [];
+    return h("div", { class: "line", ...props(line) },
+      h("span", null, label(line), showInvisibles(name)),
+      h("span", null, showInvisibles(line.text.slice(name.length))));
+  };
 
   /** @param {Line[]} lines */
   function tableView(lines) {
@@ -35,7 +43,7 @@ export function sectionsView(t, { sections }, lang) {
     const count = hasHead ? rows[0]?.length ?? 1 : Math.min(...rows.map(({ length }) => length));
     return h("table", null, lines.map((line, i) => {
       const row = rows[i] ?? [];
-      const cells = [...row.slice(0, count - 1), row.slice(count - 1).join("  ")];
+      const cells = [...row.slice(0, count - 1), row.slice(count - 1).join("")];
       return h("tr", props(line), cells.map((cell, column) =>
         h(hasHead && i === 0 ? "th" : "td", null, column === 0 && label(line),
           showInvisibles(cell))));
@@ -55,6 +63,7 @@ export function sectionsView(t, { sections }, lang) {
       groups.map((group) => {
         const kind = kindOf(/** @type {Line} */ (group[0]));
         if (kind === "text") return group.map(lineView);
+        if (kind === "pairs") return h("div", { class: "pairs" }, group.map(pairView));
         return scroller(t(`demo.${kind}`, { section: id }), kind === "table" ? tableView(group)
           : h("div", { class: "hex", ...CODE }, group.map(lineView)));
       }));

@@ -63,7 +63,7 @@ export function examplesList(playground) {
 
 /**
  * Says that Kafka has confirmed the script, if it is such an example.
- * @param {Playground} playground
+ * @param {Pick<Playground, "t" | "script">} playground
  */
 export function confirmation({ t, script }) {
   const mark = __KLOG_CONTENT__.confirmed[exampleOf(script)];

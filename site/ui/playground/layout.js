@@ -118,6 +118,7 @@ export class Layout {
         exercise.goalView(source), !hasDrawers && script,
         playground.shows("bytes") && this.bytes.view(),
         sweeps, !hasDrawers && extras, this.paper()],
+      deck: hasGuide && hasDrawers && { lanes: playground.player.tracks.actors.length },
     });
   }
 

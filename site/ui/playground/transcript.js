@@ -3,9 +3,9 @@
 import { Disclosure, button, scroller } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
-import { card } from "../frame.js";
+import { card, layoutOf } from "../frame.js";
 import { icon } from "../stage/marks.js";
-import { exampleOf } from "./examples.js";
+import { confirmation, exampleOf } from "./examples.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
@@ -19,32 +19,33 @@ const MAX_MARKED_LINES = 500;
 const MAX_OWN_STEPS = 12;
 const MAX_OWN_TEXT = 4000;
 /** One line, or all the lines of a table. */
-const BLOCK = /^ {4}.*(?:\n {4}.*)*|^.+/gm;
+const BLOCK = /(?: {4}.*\n?)+|.+\n?/g;
 /** An actor of one or two words, and what it does. */
-const EVENT = /^ {2}(\S+ \S+(?= {2})|\S+) +(.*)/;
+const EVENT = /^( {2}(?:\S+ \S+(?= {2})|\S+))(.*)/s;
 
 /**
- * Puts each line's actor in a column of its own. Tables keep their columns, and scroll.
+ * Puts each line's actor in a column of its own. Tables keep their columns, and scroll. No
+ * character is left out: the style sheet collapses the padding.
  * @param {Translate} t
  * @param {string} text
  */
 const linesView = (t, text) => text.match(BLOCK)?.map((block) => {
   const [, actor, event] = EVENT.exec(block) ?? [];
-  if (actor) return h("p", null, h("b", null, actor), " ", h("span", null, event));
-  const pre = h("pre", { translate: "no", class: block.startsWith(">") && "command" },
-    block.replace(/^ {4}/gm, ""));
+  if (actor) return h("p", null, h("b", null, actor), h("span", null, event));
+  const pre = h("pre", { translate: "no", class: block.startsWith(">") && "command" }, block);
   return block.startsWith("    ") ? scroller(t("play.transcript"), pre) : pre;
 });
 
 /**
- * Scrolls a box, and not the page, until the marker's parent is in view.
+ * Scrolls a box, and not the page, towards the marker's parent, by whole lines.
  * @param {HTMLElement} marker
  */
 const follow = (marker) => requestAnimationFrame(() => {
   const [step, box] = [marker.parentElement, marker.closest(".lines")];
   if (!step || !box) return;
-  const spare = Math.max(0, box.clientHeight - step.offsetHeight - 4);
-  box.scrollTop = step.offsetTop - spare;
+  const most = box.scrollHeight - box.clientHeight;
+  const line = parseFloat(getComputedStyle(box).lineHeight);
+  box.scrollTop = Math.min(step.offsetTop, most - most % line);
 });
 
 export class Transcript {
@@ -53,6 +54,8 @@ export class Transcript {
     this.playground = playground;
     /** under a pinned player, the reader has asked for all of it */
     this.isWhole = false;
+    /** the reader has pressed the badge of Kafka's confirmation */
+    this.explainsMark = false;
     this.printedPanel = new Disclosure(playground.context.update);
     /** @type {{ text: string, count: number, steps: { text: string, lines: Child }[] } | null} */
     this.parsed = null;
@@ -82,30 +85,40 @@ export class Transcript {
    * @param {Child} verdict
    */
   expectedView(expected, verdict) {
-    const { t, context, difference, source, opening, isGuided, script } = this.playground;
+    const { t, context, difference, source, opening, isGuided, script, player } = this.playground;
     const hasLeft = opening !== null && !isGuided && script !== source?.script;
     const { text, count, steps } = this.parsed ??= this.parse(expected ?? new Uint8Array());
+    const departure = difference ? -1
+      : player.recording?.steps.findIndex((step, i) => steps[i]?.text !== step.text) ?? -1;
+    // Beside the course's steps, only what has been played shows, whichever script that is.
+    const isCut = opening !== null && layoutOf(context.host) !== "" && !this.isWhole;
+    const isOther = isCut && departure >= 0 && departure < steps.length;
     const example = exampleOf(source?.script ?? "");
-    const toggleWhole = () => {
-      this.isWhole = !this.isWhole;
+    const title = isOther ? t("play.transcript-other") : !example ? t("play.expected")
+      : t("play.transcript-of", { title: t(`example.${example.replace(/^shop-/, "")}`) });
+    const mark = !isOther && __KLOG_CONTENT__.confirmed[example];
+    const toggle = (/** @type {"isWhole" | "explainsMark"} */ name) => () => {
+      this[name] = !this[name];
       context.update();
     };
     return card({
-      props: { class: this.isWhole ? "card transcript is-whole" : "card transcript" },
-      title: example ? t("play.transcript-of", { title: t(`example.${example}`) })
-        : t("play.expected"),
-      head: verdict,
+      props: { class: `card transcript${this.isWhole ? " is-whole" : isCut ? " is-cut" : ""}` },
+      title,
+      head: [mark && button(t("confirmed.badge", { version: mark.version }), toggle("explainsMark"),
+        { "class": "badge", "aria-expanded": this.explainsMark }), verdict],
       tools: [
-        button(t("play.all-lines", { count }), toggleWhole,
+        button(t("play.all-lines", { count }), toggle("isWhole"),
           { class: "tool whole", "aria-pressed": this.isWhole }),
         button([icon("play", 18), t("run.run")], () => this.run(),
           { part: "run", class: opening === null && "primary" }),
       ],
-    }, difference && differenceView(t, difference),
+    }, mark && h("div", { class: !this.explainsMark && "paper" },
+      confirmation({ t, script: source?.script ?? "" })),
+    difference && differenceView(t, difference),
     hasLeft && h("p", { class: "note" }, t("play.run-restores")),
     h("div", { part: "output", class: "lines", role: "group", tabindex: 0,
       "aria-label": t("play.expected") },
-    steps.length > 0 ? this.stepsView(steps) : h("pre", { translate: "no" }, text)));
+    steps.length > 0 ? this.stepsView(steps, departure) : h("pre", { translate: "no" }, text)));
   }
 
   /**
@@ -122,26 +135,29 @@ export class Transcript {
    * Marks each step that has been played. Another script is followed as far as it agrees, and then
    * in lines of its own.
    * @param {{ text: string, lines: Child }[]} expected
+   * @param {number} departure the first step that differs, or -1
    */
-  stepsView(expected) {
-    const { t, player, steps, difference } = this.playground;
-    const shown = player.recording?.steps ?? [];
-    const firstOther = shown.findIndex(({ text }, i) => expected[i]?.text !== text);
-    const agreed = difference || firstOther < 0 ? shown.length : firstOther;
-    const current = this.currentStep();
-    /** @type {(lines: Child, isCurrent: boolean, state?: string) => Child} */
-    const stepView = (lines, isCurrent, state = "") =>
-      h("div", { class: "step", "aria-current": isCurrent ? "step" : null, "data-state": state },
-        lines, isCurrent && h("i", { key: current, mount: follow }));
-    const end = Math.max(player.stepsDone, current + 1);
+  stepsView(expected, departure) {
+    const { t, player, steps, opening } = this.playground;
+    const shown = player.recording?.steps;
+    const agreed = departure >= 0 ? departure : (shown ?? expected).length;
+    const done = shown ? player.stepsDone : opening ?? 0;
+    const current = Math.max(0, shown ? this.currentStep() : done - 1);
+    /** @type {(lines: Child, at: number, state?: string) => Child} at: its place in the run */
+    const stepView = (lines, at, state = "") => h("div", {
+      "class": `step${at < done ? "" : at === current ? " begun" : " later"}`,
+      "aria-current": at === current ? "step" : null, "data-state": state,
+      "data-hint": at === 0 && player.step < 0 && t("play.more-follows"),
+    }, lines, at === current && h("i", { key: `${at} ${done} ${this.isWhole}`, mount: follow }));
+    const end = Math.max(done, current + 1);
     const start = Math.max(agreed, end - MAX_OWN_STEPS);
-    const own = shown.slice(start, end).map(({ text }, i) =>
-      stepView(linesView(t, text.slice(0, MAX_OWN_TEXT)), start + i === current));
+    const own = (shown ?? []).slice(start, end).map(({ text }, i) =>
+      stepView(linesView(t, text.slice(0, MAX_OWN_TEXT)), start + i));
     return [
       expected.map(({ text, lines }, i) => {
-        const step = i < Math.min(agreed, player.stepsDone) && steps?.[i];
-        return stepView(lines, i < agreed && i === current,
-          !step ? "" : step.text === text ? "same" : "differs");
+        const step = i < Math.min(agreed, done) && steps?.[i];
+        return [i > 0 && "\n", stepView(lines, i < agreed ? i : Infinity,
+          !step ? "" : step.text === text ? "same" : "differs")];
       }),
       own.length > 0 && [h("div", { class: "own" }, t("play.this-run")), own],
     ];
