@@ -39,15 +39,17 @@ export function enableStickyColumns() {
 }
 
 /**
- * Scrolls to the stage on which a pressed step plays, in a window too small for both.
+ * Scrolls to the stage on which a pressed step plays, if much of it is outside the window.
  * @param {Event} event
  */
 function revealStage({ target }) {
   const stage = /** @type {Element} */ (target).closest("button, input")?.closest(".part")
     ?.querySelector("[data-guide]")?.shadowRoot?.querySelector(".player-stage");
   if (!stage) return;
-  const { top, height } = stage.getBoundingClientRect();
-  if (top < -height / 4) stage.scrollIntoView({ block: "nearest" });
+  const { top, bottom, height } = stage.getBoundingClientRect();
+  const unseen = Math.max(-top, bottom - window.innerHeight);
+  if (unseen < height / 8) return;
+  stage.parentElement?.scrollIntoView({ block: top < 0 ? "start" : "nearest" });
 }
 
 /** Waits for the browser's own scroll, which knows nothing of what sticks. */

@@ -5,6 +5,7 @@ import { chromium } from "@playwright/test";
 import { chromium as settings } from "../../playwright.config.js";
 import { serve } from "../support/server.js";
 import { addHello } from "./hello.js";
+import { phoneHeights, wordCounts } from "./lengths.js";
 import { framesOnTime, pressTimes } from "./motion.js";
 import { scrollTo, timeClick, withColdPage } from "./probes.js";
 import { firstPress, slowProxy } from "./slow-network.js";
@@ -83,8 +84,18 @@ async function lateFrames(button) {
     values: onTime.map((part) => 100 * (1 - part)) };
 }
 
+/** @returns {Promise<Row[]>} */
+async function lengths() {
+  return [
+    { what: "the longest Thai lesson at 390 px", unit: "px", target: 30_000,
+      values: [Math.max(...await phoneHeights(browser, site.url))] },
+    { what: "the most English prose before an exercise", unit: "words", target: 1500,
+      values: [Math.max(...await wordCounts(browser, site.url))] },
+  ];
+}
+
 const rows = [...await slowNetwork(), await firstRun(), await press(), await lateFrames("Play"),
-  await lateFrames("Run")];
+  await lateFrames("Run"), ...await lengths()];
 await browser.close();
 await site.close();
 console.log(JSON.stringify(rows));

@@ -1,0 +1,48 @@
+// How long the lessons are.
+
+import { readFileSync } from "node:fs";
+
+/** @import { Browser } from "@playwright/test" */
+
+/** @type {string[]} */
+const lessons = JSON.parse(readFileSync(new URL("../../content/pages.json", import.meta.url),
+  "utf8")).flatMap((/** @type {{ lessons?: string[] }} */ entry) => entry.lessons ?? []);
+
+/**
+ * Returns the height of each Thai lesson on a phone, once its players are drawn.
+ * @param {Browser} browser
+ * @param {string} url of the site
+ */
+export async function phoneHeights(browser, url) {
+  const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
+  const heights = [];
+  for (const name of lessons) {
+    await page.goto(`${url}${name}.html`);
+    for (const stage of await page.locator("main > .part .player-stage").all()) {
+      await stage.scrollIntoViewIfNeeded();
+      await stage.locator(".canvas").waitFor();
+    }
+    heights.push(await page.evaluate(() => document.documentElement.scrollHeight));
+  }
+  await page.close();
+  return heights;
+}
+
+/**
+ * Returns how many words each English lesson has before its exercise. Without scripts, every step,
+ * guess and answer shows.
+ * @param {Browser} browser
+ * @param {string} url of the site
+ */
+export async function wordCounts(browser, url) {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  const counts = [];
+  for (const name of lessons) {
+    await page.goto(`${url}en/${name}.html`);
+    const texts = await page.locator("main > .part:has(~ .part [goal]) > .words").allInnerTexts();
+    if (texts.length === 0) throw new Error(`${name} has no exercise`);
+    counts.push(texts.join(" ").split(/\s+/).filter((word) => /\w/.test(word)).length);
+  }
+  await page.close();
+  return counts;
+}
