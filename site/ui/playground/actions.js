@@ -93,11 +93,14 @@ export class Actions {
   view({ isFilled = true, extra } = {}) {
     const { t, playground, fields, underHeading } = this;
     const { hasStage } = playground.layout;
-    const names = this.buttons
-      .filter((name) => !underHeading.includes(name) || this.featured.includes(name));
+    // With followers, what was sent waits for Replicate, so that is never folded away.
+    const needsReplicate = this.has("send") && this.has("replicate")
+      && (this.state?.brokers.length ?? 0) > 1;
+    const names = this.buttons.filter((name) => name === "replicate" ? !needsReplicate
+      : !underHeading.includes(name) || this.featured.includes(name));
     // On the stage, a running broker has Unplug in place of Restart. An author's lesson may need
     // both; the course's short bars do not.
-    const isLong = names.length > ROOM.wide;
+    const isLong = names.length + Number(needsReplicate) > ROOM.wide;
     if (hasStage && (isLong || !playground.context.course) && this.has("crash")
       && this.has("restart")) names.push("restart");
     const tools = names.map((name) => {
@@ -114,12 +117,14 @@ export class Actions {
         [["", t("play.default")], ["0"], ["1"], ["all"]], (value) => this.set("acks", value)),
       this.has("send") && h("span", { class: "action send" },
         button(t("play.send"), () => this.press("send"), { "class": isFilled && "primary",
-          "aria-disabled": Boolean(playground.source?.commands) && !this.isReady("send") })),
+          "aria-disabled": Boolean(playground.source?.commands) && !this.isReady("send") }),
+        needsReplicate && button(t("play.replicate"), () => this.press("replicate"),
+          { "aria-disabled": !this.isReady("replicate") })),
     ].filter(Boolean);
     if (first.length + tools.length === 0 && !extra) return null;
 
     const folds = this.mayFold && (this.has("send") && tools.length > ROOM.narrow || isLong);
-    const far = folds && isLong ? tools.splice(ROOM.folded) : [];
+    const far = folds && isLong ? tools.splice(ROOM.folded - Number(needsReplicate)) : [];
     const { isOpen, showsTransactions } = this;
     const heading = underHeading.length > 0 && this.disclosure(t("play.transactions"), "heading",
       showsTransactions, { showsTransactions: !showsTransactions });

@@ -96,6 +96,8 @@ export class Layout {
     const examples = this.has("examples") && examplesMenu(playground);
     const task = exercise.taskView(source);
     const [steps, help] = [authorGuide?.view(t), exercise.helpView(source)];
+    const bytes = playground.shows("bytes") && this.bytes.view();
+    const areBytesNear = hasStage && source.goal !== ""; // flipping one may be the solution
     return frame({
       state: [hasGuide && !source.goal && "guided", steps && "with-steps", !hasStage && "plain",
         hasDrawers && `drawer-${this.drawer}`, sweeps.some(Boolean) && "with-sweep",
@@ -105,7 +107,7 @@ export class Layout {
       player: hasStage && [examples, !hasGuide && controls, playground.check.labelView(),
         this.player(Boolean(script)), isNear ? verdict : hasGuide && this.failure(),
         hasDrawers && script],
-      lanes: hasStage && [steps, steps && controls, help,
+      lanes: hasStage && [steps, steps && controls, areBytesNear && bytes, help,
         playground.shows("picture") && playground.player.lanesView(),
         hasGuide && !steps && controls, hasDrawers && extras],
       details: [alert,
@@ -116,7 +118,7 @@ export class Layout {
         playground.shows("batch") && newestView(playground, isGolden),
         isGolden && this.transcript.expectedView(source.expected, verdict),
         exercise.goalView(source), !hasDrawers && script,
-        playground.shows("bytes") && this.bytes.view(),
+        !areBytesNear && bytes,
         sweeps, !hasDrawers && extras, this.paper()],
       deck: hasGuide && hasDrawers && { lanes: playground.player.tracks.actors.length },
     });
