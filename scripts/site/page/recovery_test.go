@@ -101,7 +101,7 @@ func TestRecoveryPagesHalfBatchHasAHeaderAndARecord(t *testing.T) {
 	}
 	recoverySays(t, "every-cut", fmt.Sprintf(" %d byte", record))
 	recoverySays(t, "append", fmt.Sprintf(" %d byte", torn.Size()))
-	recoverySays(t, "together", fmt.Sprintf(" %d byte", batch.HeaderSize))
+	recoverySays(t, "agree", fmt.Sprintf(" %d byte", batch.HeaderSize))
 }
 
 func TestRecoveryPagesDamageTurnsIntoTheOtherKind(t *testing.T) {
@@ -128,7 +128,7 @@ func TestRecoveryPagesDamageInTheMiddleTakesWhatIsBehind(t *testing.T) {
 		}
 		third[i] ^= 1
 	}
-	recoverySays(t, "not-done", fmt.Sprintf(" %d byte", edges[2]))
+	recoverySays(t, "salvage", fmt.Sprintf(" %d byte", edges[2]))
 }
 
 func TestRecoveryPagesWindowIsMadeFromAsManyBatches(t *testing.T) {
