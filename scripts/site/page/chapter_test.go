@@ -87,21 +87,21 @@ func TestChapterSizesAreTheRuns(t *testing.T) {
 	mustSay(t, "batching", strconv.FormatInt(one-batch.HeaderSize, 10)) // a record
 	mustSay(t, "batching", strconv.Itoa(batch.HeaderSize))
 	mustSay(t, "batching", strconv.FormatInt(4*one, 10)) // four of one record
-	mustSay(t, "torn", fmt.Sprintf("%d, %d, ", two, three))
-	mustSay(t, "torn", strconv.FormatInt(one, 10))
+	mustSay(t, "damage", fmt.Sprintf("%d, %d, ", two, three))
+	mustSay(t, "damage", strconv.FormatInt(one, 10))
 
 	// "length is 283, allowed is at most 135"
 	m := regexp.MustCompile(`length is (\d+), .* (\d+)$`).FindStringSubmatch(reason)
 	if m == nil {
 		t.Fatalf("recovery stopped for %q", reason)
 	}
-	mustSay(t, "torn", m[1])
-	mustSay(t, "torn", m[2])
+	mustSay(t, "damage", m[1])
+	mustSay(t, "damage", m[2])
 
 	five, _ := writtenSizes(t, "5")
 	var sum []string
 	for _, size := range five[:5] {
 		sum = append(sum, strconv.FormatInt(size, 10))
 	}
-	mustSay(t, "torn", strings.Join(sum, " + "))
+	mustSay(t, "damage", strings.Join(sum, " + "))
 }
