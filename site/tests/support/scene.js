@@ -11,7 +11,7 @@ function boxOf({ tag, props, children }) {
     return Object.fromEntries(Object.entries(props.vars).map(([name, n]) => [name, parseFloat(n)]));
   }
   const size = props["font-size"];
-  const w = measure(children[0], size, props["font-weight"]);
+  const w = props.textLength ?? measure(children[0], size, props["font-weight"]);
   const shift = { start: 0, middle: w / 2, end: w }[props["text-anchor"]];
   return { x: props.x - shift, y: props.y - size * 0.86, w, h: size };
 }

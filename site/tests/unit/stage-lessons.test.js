@@ -4,6 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { translator } from "../../ui/i18n.js";
+import { describe } from "../../ui/stage/describe.js";
+import { lineUp } from "../../ui/stage/flags.js";
 import { Stage } from "../../ui/stage/stage.js";
 import "../support/messages.js";
 import { record } from "../support/recordings.js";
@@ -44,7 +46,8 @@ test("the key event's own cells have the ring, once it has happened, and stay in
 test("a lost message, or an actor, has the ring of an event without cells", async () => {
   const { view, last } = await play("config replicas=2", "send tea --drop ack", "replicate",
     "crash A", "elect B");
-  assert.deepEqual(view({ keyEvent: last("produce") }).ringed("chips"), [{ chip: "dropped" }]);
+  assert.deepEqual(view({ keyEvent: last("produce") }).ringed("chips").map(({ chip }) => chip),
+    ["dropped"]);
   assert.deepEqual(view({ keyEvent: last("elect") }).ringed("actors").map(({ actor }) => actor),
     ["broker:B"]);
 });
@@ -66,5 +69,124 @@ test("in every arrangement a guess's targets can be pressed, and then one is tag
       assert.deepEqual([after.buttons, after.words("said", name)], [[], ["you said"]]);
       assert.ok(contains(after.said[0], buttons[1]));
     }
+  }
+});
+
+test("a commit rings its flag, and a step rests without the routine after its key event",
+  async () => {
+    const { view, last, recording } = await play("send tea rice", "consumer kitchen", "poll 1",
+      "commit", "poll");
+    const { rings: [ring], texts } = view({ keyEvent: last("offset-commit") });
+    assert.deepEqual(texts.filter((text) => contains(ring, text)).map(({ name }) => name),
+      ["committed 1"]);
+    assert.deepEqual([null, last("append")].map((keyEvent) =>
+      view({ keyEvent, time: recording.startOf(1) }).words("message")), [["ack"], []]);
+  });
+
+test("a long log has an overview, and the cells follow the consumer", async () => {
+  const { view, recording, last } = await play(sends(99), "consumer kitchen", "poll 20", "commit",
+    "seek 60", "send rice");
+  assert.deepEqual(view().words("overview"),
+    ["The whole log · kitchen has 40 to read", "log end 100", "position 60", "committed 20"]);
+  assert.ok(describe(t, recording.stateAt(Infinity))
+    .includes("kitchen has 40 to read in orders-0."));
+  const has = (offset, frame) => view(frame).copies.some(({ within }) => within.offset === offset);
+  assert.ok(has(20, { time: last("offset-commit") + 1 }) && has(60, { time: last("seek") + 1 }));
+  assert.ok(has(99));
+  view().buttons.find(({ name }) => name === "Show where kitchen is").onclick();
+  assert.ok(has(60));
+  assert.deepEqual((await play(sends(5), "consumer kitchen")).view().words("overview"), []);
+});
+
+test("flags stand in the order of their offsets, and within their line", () => {
+  for (let n = 0; n < 4 ** 3 * 8; n++) {
+    const flags = [0, 1, 2].map((i) => ({ offset: n >> 2 * i & 3, side: n >> 6 + i & 1 ? 1 : -1,
+      texts: ["kitchen1: position 2", "cooks: 1", "1"] }));
+    for (const pitch of [5, 50, 150]) {
+      const row = lineUp(flags, (offset) => ({ x: 30 + offset * pitch, side: 0 }), 0,
+        32 + 3 * pitch).filter(({ text }) => text).sort((a, b) => a.left - b.left);
+      assert.equal(row.length, pitch > 5 ? 3 : 2);
+      assert.ok(row[0].left >= 0 && row.at(-1).left + row.at(-1).w <= 32.01 + 3 * pitch);
+      assert.ok(row.slice(1).every(({ offset, left }, i) =>
+        offset >= row[i].offset && left >= row[i].left + row[i].w));
+    }
+  }
+});
+
+test("records that share a name, or are named by a number, are counted", async () => {
+  for (const [name, count] of [["40", "1 record"], ["bill", "1 × bill"]]) {
+    const { view } = await play("producer till --transactional", "txn begin", `send ${name}`,
+      "txn abort", "txn begin", `send ${name}`, "txn commit",
+      "consumer accounts --isolation read_committed", "poll", "process");
+    assert.deepEqual(view().words("actor", "consumer:accounts").slice(2),
+      [`did ${count}`, `dropped ${count}`]);
+  }
+});
+
+test("a consumer's pile accounts for all its work", async () => {
+  for (const [dishes, pile] of [["tea rice soup", ["tea ×2", "rice ×2", "soup"]],
+    ["tea rice soup cake pie", ["3 more", "tea ×2", "rice ×2"]]]) {
+    const { view } = await play(`send ${dishes}`, "consumer kitchen", "poll", "process 2",
+      "consumer kitchen", "poll", "process");
+    assert.deepEqual(view().words("chip"), pile);
+  }
+});
+
+test("an empty script has the producer that its first send will use", async () => {
+  const [empty, sent] = [await play(""), await play("send tea")];
+  assert.deepEqual(empty.view().actors, sent.view().actors);
+});
+
+test("long names that begin alike do not read alike", async () => {
+  const names = ["worker-1", "worker-2", "worker-12", "auditor"].map((n) => `fraud-detection-${n}`);
+  for (const option of ["--group fraud", "--isolation read_committed"]) {
+    const { view } = await play(names.map((name) => `consumer ${name} ${option}`));
+    for (const width of [320, 762]) {
+      const shown = names.map((name) => view({ width }).words("actor", `consumer:${name}`)[0]);
+      assert.equal(new Set(shown).size, names.length, shown.join());
+    }
+  }
+});
+
+test("each topic in use has a row with its lag, and the unused default has none", async () => {
+  const { view } = await play("topic bills", "topic tips", "send a --topic bills",
+    "send b c --topic tips", "consumer ann --group a --topic bills",
+    "consumer bo --group b --topic tips");
+  for (const width of [320, 762]) {
+    assert.deepEqual(view({ width }).words("log"),
+      ["bills", "lag 1", "a", "tips", "lag 2", "b", "c"]);
+  }
+});
+
+test("a mark is left out of a story that has no use for it", async () => {
+  for (const [pattern, lines, use] of [
+    [/^seg/, ["config retention.bytes=0", "send tea", "retain"], ["send rice"]],
+    [/^sent/, ["config partitions=2", "send tea", "consumer kitchen", "poll"], ["process"]],
+    [/epoch/, ["config replicas=2", "send tea", "replicate"], ["elect B"]],
+  ]) {
+    const plays = [await play(lines), await play(lines, use)];
+    assert.deepEqual(plays.map(({ view }) => view().words().some((word) => pattern.test(word))),
+      [false, true], `${pattern}`);
+  }
+});
+
+test("a label is condensed or reworded before it is cut", async () => {
+  for (const lines of [["config replicas=2", "send tea", "replicate", "elect B"],
+    ["topic bills", "producer till", "send noodles", "consumer biller --isolation read_committed",
+      "poll", "process", "seek 0", "poll", "process", "producer biller --transactional",
+      "consumer accounts --topic bills"]]) {
+    const { view } = await play(lines);
+    for (const width of [358, 762]) {
+      assert.deepEqual(view({ width }).words().filter((word) => word.includes("…")), []);
+    }
+  }
+});
+
+test("a large box magnifies the picture, and is filled by it", async () => {
+  const { stage } = await play("send tea");
+  for (const [width, height, zoom] of [[762, 600, 1], [1290, 288, 1], [1290, 600, 1.5]]) {
+    const { props, children: [svg] } = stage.view({ width, height, time: 0 });
+    assert.deepEqual([props.vars.zoom, svg.props.width * zoom, svg.props.height * zoom],
+      [zoom, width, height]);
   }
 });

@@ -49,8 +49,8 @@ test("cells say whose transaction they are in and how it ended, and markers take
 test("the last stable offset has its own flag only while it is behind", async () => {
   const { at, end, recording, events } = await play(TILL, "txn begin", "send tea rice",
     "txn commit");
-  assert.deepEqual(at(recording.startOf(3), 390).flags, ["LSO 0", "HW = end 2"]);
-  assert.deepEqual(at(events.length, 390).flags, ["LSO = HW = end 3"]);
+  assert.deepEqual(at(recording.startOf(3), 390).flags, ["last stable offset 0", "HW 2"]);
+  assert.deepEqual(at(events.length, 390).flags, ["last stable offset 3"]);
   assert.deepEqual(end.flags, ["last stable offset = high watermark = log end 3"]);
 });
 
@@ -147,12 +147,14 @@ test("an application's offset is pending until the commit, and its SMS stay sent
   const { at, end, recording, text } = await play("topic bills", "producer till", "send tea",
     ROUND, ROUND.with(0, ROUND[1]).with(1, ROUND[0]), "txn commit");
   assert.deepEqual(at(recording.startOf(10)).words("offsets"),
-    ["group app", "committed –", "pending 1"]);
+    ["group app", "pending 1"]);
   assert.deepEqual(end.words("offsets"), ["group app", "committed 1"]);
   assert.deepEqual(end.words("outside"), ["outside Kafka", "SMS tea", "SMS again"]);
   const [consumer, producer] = ["consumer:app", "producer:app"]
     .map((id) => end.actors.find(({ within }) => within.actor === id));
-  assert.ok(Math.abs(consumer.x + consumer.w - producer.x) < 0.2, "its two tiles touch");
+  assert.ok(consumer.x + consumer.w + 9 < producer.x, "its two tiles have room for their joint");
+  assert.deepEqual(["consumer:app", "producer:app"].map((id) => end.words("actor", id)[0]),
+    ["app reads", "app writes"]);
   assert.match(text(), /Outside Kafka, once more: SMS for tea, by app/);
 });
 

@@ -72,7 +72,7 @@ test("a doubled order and a lost one stay on the stage", async () => {
 
 test("each lesson's idea is on the log", async () => {
   shows((await play("send tea", "roll", "wait 2d", "send rice")).end,
-    "segment 1 · 72 B", "2 d old", "new");
+    "segment 1 · 72 bytes", "2 d old", "new");
   shows((await play("config index.interval.bytes=100", sends(5), "lookup 3")).end,
     "index ›", "found");
   shows((await play("fetch 0 --min-bytes 100 --max-wait 5s", "send tea")).end,

@@ -3,10 +3,11 @@
 import { h } from "../dom.js";
 import { chainView } from "./chain.js";
 import { tileView } from "./clients.js";
-import { chip, chipOf, chipWidth, fitChip, tintOf } from "./marks.js";
+import { trayView } from "./groups.js";
+import { chip, chipOf, chipWidth, fitChip } from "./marks.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
 import { brokerStatus, clientStatus, wordsView } from "./status.js";
-import { fit, measure } from "./text.js";
+import { measure } from "./text.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
@@ -15,7 +16,6 @@ import { fit, measure } from "./text.js";
 
 /** The events at a broker that its log shows well enough without a chip. */
 const ON_LOG = ["append", "fsync", "high-watermark", "park"];
-const TRAY = 3;
 /** A lower head has one line of text. */
 const TWO_LINES_FROM = 44;
 
@@ -37,8 +37,6 @@ export function brokerView(t, moment, id, card) {
   const title = t("stage.broker", { name: cast.nameOf(id) });
   const mark = !up ? "cross" : leads ? "elect" : isolated ? "isolate" : "";
   const middle = isCluster ? card.y + card.h / 2 : card.y + 27;
-  const words = { anchor: /** @type {const} */ ("start"), colour: status.colour,
-    weight: status.isStrong ? 700 : 400 };
   return h("g", { "data-actor": id, "data-up": `${up}` },
     rect(card, 10, up ? "sheet" : "floor", !up || leads ? colour : "hair",
       { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),
@@ -46,7 +44,7 @@ export function brokerView(t, moment, id, card) {
       glyph("broker", left + 10, middle - 9, 26, colour),
       label(cast.nameOf(id), left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
       mark && glyph(mark, left + 53, middle - 10, 16, colour, leads ? colour : "none"),
-      label(status.text, left, middle + 15, { ...words, max: room }),
+      wordsView(status, left, middle + 15, "start", room),
     ] : layout.head < TWO_LINES_FROM ? [
       glyph(up ? "broker" : "cross", left + 8, card.y + 14, 18, colour),
       label([title, status.text].filter(Boolean).join(" · "), left + 21, card.y + 14,
@@ -55,7 +53,7 @@ export function brokerView(t, moment, id, card) {
       glyph(up ? "broker" : "cross", left + 12, middle, 28, colour),
       label(measure(title, 15, 700) <= room - 30 ? title : cast.nameOf(id), left + 30, middle - 8,
         { size: 15, weight: 700, anchor: "start", max: room - 30 }),
-      label(status.text, left + 30, middle + 10, { ...words, max: room - 30 }),
+      wordsView(status, left + 30, middle + 10, "start", room - 30),
       headView(t, moment, card),
     ]);
 }
@@ -113,24 +111,10 @@ export function clientView(t, moment, id, seat, icons) {
     rect(box, r, "sheet", isDown ? "cut" : isActive ? "indigo" : "hair",
       { "stroke-width": isActive ? 2 : 1.3, ...isDown && DASHED }),
     glyph(icon, x, y - 1, r * 1.3, "indigo"),
-    label(fit(name, text.w - measure(more, 15, 700), 15, 700) + more, at, top,
-      { size: 15, weight: 700, anchor }),
+    label(cast.fit(name, text.w - measure(more, 15, 700), 15) + more, at, top,
+      { size: 15, weight: 700, anchor, max: text.w }),
     lines.map((each, i) => wordsView(each, at, top + 16 + i * 15, anchor, text.w)),
-    tray && trayView(moment, id, tray));
-}
-
-/**
- * Stacks the records that a consumer has processed last, once for each time.
- * @param {Moment} moment
- * @param {string} id
- * @param {Box} tray
- */
-function trayView({ state, recording }, id, tray) {
-  const done = [...state.reads.values()].filter(({ actor, processed }) => actor === id && processed)
-    .slice(-TRAY).flatMap(({ record, processed }) => Array(Math.min(processed, TRAY)).fill(record));
-  return done.slice(-TRAY).map((record, i) => chip(fitChip({ kind: "append",
-    label: state.records.get(record)?.name ?? "", tint: tintOf(recording, record) }, tray.w, 12),
-  tray.x + tray.w / 2, tray.y + tray.h - 10 - i * 23, 12));
+    tray && trayView(t, moment, id, tray));
 }
 
 /**

@@ -148,6 +148,16 @@ export function pageButtons(t, { layout, columns }, show) {
 }
 
 /**
+ * Makes the overview a button that brings the consumer into view.
+ * @type {(t: Translate, moment: Moment, box: Box, show: (first: number) => void) => Child}
+ */
+export function overviewButton(t, { place, columns, cast }, box, show) {
+  const name = place && t("stage.overview.show", { name: cast.nameOf(place.actor) });
+  return place && button(null, () => show(columns.indexOf(Number(place.position) - 1)),
+    { "class": "cell", "vars": at(box), "aria-label": name, "title": name });
+}
+
+/**
  * Draws the menu of partitions, if they do not all fit.
  * @param {Translate} t
  * @param {Moment} moment

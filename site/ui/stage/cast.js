@@ -2,6 +2,7 @@
 // the moment.
 
 import { CLIENT_ICONS } from "./shapes.js";
+import { SQUEEZE, fitAmong, measure } from "./text.js";
 
 /** @import { StoryChange, StoryTables } from "../../embed/klog.mjs" */
 /** @import { Event, Recording } from "../player/recording.js" */
@@ -11,7 +12,10 @@ import { CLIENT_ICONS } from "./shapes.js";
 /** Ages are worth showing once the clock has moved this far. */
 const AGES_FROM_MS = 3_600_000;
 /** The tables whose rows call for a mark of their own. */
-const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held", "effects"];
+const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held", "effects",
+  "reads"];
+/** @type {Actor} who sends, unless a script names a producer */
+const DEFAULT_PRODUCER = { id: "producer:app", role: "producer", name: "app" };
 
 /**
  * Returns the two lines of a record's cell: key and value, or only a name that is neither.
@@ -21,6 +25,9 @@ const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held
 export const partsOf = ({ key, value, name = "" }) => key && name.startsWith(`${key}=`)
   ? [key, name.slice(key.length + 1)] : [key && name === value ? key : "", name];
 
+/** @param {string} partition */
+const topicOf = (partition) => partition.replace(/-\d+$/, "");
+
 export class Cast {
   /** @param {Recording} recording */
   constructor(recording) {
@@ -29,7 +36,8 @@ export class Cast {
     this.actors = new Map();
     /** @type {string[]} */
     this.partitions = [];
-    this.topics = new Set();
+    /** @private @type {Set<string>} the topics that a client ever writes or reads */
+    this.busy = new Set();
     /** @type {Set<string>} tables, standings of copies, kinds of events, and the names below */
     this.uses = new Set();
     /** the highest log end */
@@ -63,7 +71,12 @@ export class Cast {
     }
     const elapsedMs = Number(events.at(-1)?.timeMs ?? 0) - Number(events[0]?.timeMs ?? 0);
     if (elapsedMs >= AGES_FROM_MS || this.uses.has("delete")) this.uses.add("ages");
+    this.dropUnused(events);
+    this.topics = new Set(this.partitions.map(topicOf));
 
+    if ([...this.actors.values()].every(({ role }) => role === "broker")) {
+      this.actors.set(DEFAULT_PRODUCER.id, DEFAULT_PRODUCER);
+    }
     const named = (/** @type {string} */ role) =>
       [...this.actors.values()].filter((actor) => actor.role === role).map(({ id }) => id);
     this.producers = named("producer");
@@ -79,6 +92,31 @@ export class Cast {
     const single = (/** @type {string[]} */ ids) => ids.filter((id) => !paired.includes(id));
     /** in the order in which records flow */
     this.clients = [...single(this.producers), ...paired, ...single(this.consumers)];
+  }
+
+  /**
+   * Forgets what the engine has but the story is not about.
+   * @private
+   * @param {Event[]} events
+   */
+  dropUnused(events) {
+    const { uses, busy } = this;
+    const ofKind = (/** @type {string[]} */ ...kinds) =>
+      events.filter(({ kind }) => kinds.includes(kind));
+    // The topic that every script starts with, if clients only use others.
+    const wanted = new Set([...busy,
+      ...ofKind("create", "fetch").flatMap(({ partitions }) => partitions.map(topicOf))]);
+    if (busy.size > 0) this.partitions = this.partitions.filter((id) => wanted.has(topicOf(id)));
+    // The position of a consumer that gets all its records by single fetches.
+    if (!["reads", "commits", "members"].some((name) => uses.has(name)) && ofKind("fetch")
+      .some(({ to, records }) => records.length > 0 && this.groups.get("")?.includes(to ?? ""))) {
+      uses.delete("assignments");
+      this.read.clear();
+    }
+    // The empty segment that retention leaves of a log that had only one.
+    const [deleted] = ofKind("delete");
+    if (deleted && ofKind("roll").every(({ step }) => step === deleted.step)
+      && ofKind("append").every(({ step }) => step < deleted.step)) uses.delete("segments");
   }
 
   /**
@@ -103,6 +141,9 @@ export class Cast {
     if (table === "placements") {
       this.chains = Math.max(this.chains, set.total ?? 0, set.keys?.[0]?.before ? 2 : 0);
     }
+    if ((table === "records" || table === "assignments" || table === "lags") && set.partition) {
+      this.busy.add(topicOf(set.partition));
+    }
     if (table === "producers") this.transactional.add(id);
     if (table === "assignments" && set.partition) {
       this.read.set(set.partition, new Set(this.read.get(set.partition)).add(set.group ?? ""));
@@ -111,7 +152,6 @@ export class Cast {
       this.actors.set(id, { id, role: set.role, name: set.name ?? "" });
     } else if (table === "partitions" && set.topic && !this.partitions.includes(id)) {
       this.partitions.push(id);
-      this.topics.add(set.topic);
     } else if (table === "members" && set.group) {
       this.members.add(id);
       this.enrol(set.group, id);
@@ -133,6 +173,28 @@ export class Cast {
   /** @param {string | null} id */
   nameOf(id) {
     return this.actors.get(id ?? "")?.name ?? "";
+  }
+
+  /**
+   * Names a partition by as little as tells it from the others.
+   * @param {string} partition
+   */
+  labelOf(partition) {
+    const topic = topicOf(partition);
+    return this.topics.size === 1 ? `P${partition.slice(topic.length + 1)}`
+      : this.partitions.includes(`${topic}-1`) ? partition : topic;
+  }
+
+  /**
+   * Shortens the name of an actor, group or partition for a label, so that no two read alike.
+   * @param {string} name
+   * @param {number} max
+   */
+  fit(name, max, size = 12) {
+    if (measure(name, size, 700) <= max * SQUEEZE) return name;
+    const peers = [[...this.actors.values()].map((actor) => actor.name), [...this.groups.keys()],
+      this.partitions.map((id) => this.labelOf(id))].find((names) => names.includes(name));
+    return fitAmong(name, peers ?? [], max, size, 700);
   }
 
   /**

@@ -1,7 +1,7 @@
 // Draws the clients that are tiles, which say what each believes and has read.
 
 import { h } from "../dom.js";
-import { around, rightOf } from "./geometry.js";
+import { middleOf, rightOf } from "./geometry.js";
 import { tile } from "./groups.js";
 import { glyph, rect } from "./shapes.js";
 import { clientStatus, say, strong } from "./status.js";
@@ -93,26 +93,28 @@ export function tileView(t, moment, id, seat, icon) {
   const button = moment.state.members.has(id) && seat.button;
   const icons = button === box ? { corner: "pause" } : seat.glyph === "corner" ? { corner: icon }
     : seat.glyph && { icon, reserved: button ? button.w + 3 : 0 };
+  const { cast } = moment;
+  const half = seat.glyph === "left" && [...cast.applications].flat().includes(id)
+    ? ` ${t(cast.applications.has(id) ? "stage.half.reads" : "stage.half.writes")}` : "";
   return h("g", { "data-actor": id, "data-look": look, "opacity": look === "unstarted" && 0.5 },
-    tile({ name: moment.cast.nameOf(id), look, lines: linesOf(t, moment, id), isSteady,
-      more: others ? ` +${others}` : "", isActive: id === moment.active, ...icons }, box));
+    tile({ name: cast.nameOf(id), cast, look, lines: linesOf(t, moment, id), isSteady,
+      more: others ? ` +${others}` : half, isActive: id === moment.active, ...icons }, box));
 }
 
 /**
- * Frames the two tiles of an application, with an arrow from its consumer to its producer.
+ * Joins the two tiles of an application, with an arrow from its consumer to its producer.
  * @param {Box} consumer
  * @param {Box} producer
  */
-export const applicationFrame = (consumer, producer) => [
-  rect({ x: consumer.x - 1, y: consumer.y - 1, w: consumer.w + producer.w + 2, h: consumer.h + 2 },
-    9, "none", "ink", { "stroke-width": 2 }),
-  rect(around([producer.x, producer.y + producer.h + 2], 18, 12), 6, "ink"),
-  glyph("onward", producer.x, producer.y + producer.h + 2, 12, "sheet"),
-];
+export function applicationFrame(consumer, producer) {
+  const [x, y] = [rightOf(consumer), middleOf(consumer)];
+  return [rect({ x, y: y - 12, w: producer.x - x, h: 24 }, 0, "indigo"),
+    glyph("next", (x + producer.x) / 2, y, 14, "sheet")];
+}
 
-/** @param {Moment} moment in which the seats of an application may touch */
+/** @param {Moment} moment in which the seats of an application may be side by side */
 export const applicationsView = ({ cast, seats }) => [...cast.applications].map((ids) => {
   const [consumer, producer] = ids.map((id) => seats.get(id)?.box);
-  return consumer && producer?.x === rightOf(consumer) && producer.y === consumer.y
+  return consumer && producer?.y === consumer.y && producer.x > consumer.x
     && h("g", { "data-application": cast.nameOf(ids[0]) }, applicationFrame(consumer, producer));
 });

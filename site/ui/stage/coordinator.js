@@ -5,7 +5,7 @@ import { around } from "./geometry.js";
 import { stateChip } from "./groups.js";
 import { chip, chipWidth, fitChip, octagon, tintOf } from "./marks.js";
 import { DASHED, glyph, label, line, rect } from "./shapes.js";
-import { fit, measure } from "./text.js";
+import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
@@ -40,7 +40,7 @@ const ends = (left, right, weight = 400, colour = "ink") => ({ h: LINE, draw: ({
 /** @type {(spec: Chip) => Entry} */
 const chipped = (spec) => ({ h: 23, draw: ({ x, y, w }) => {
   // The state's name matters more than its icon.
-  const shown = { ...spec, isTight: chipWidth(spec, 12) > w + 4, label: fit(spec.label, w - 2) };
+  const shown = { ...spec, isTight: chipWidth(spec, 12) > w + 4, room: w - 2 };
   return chip(shown, x - 3 + chipWidth(shown, 12) / 2, y + 11, 12);
 } });
 
@@ -91,7 +91,7 @@ function groupEntries(t, { state }, name) {
     ends(group ? name : t("stage.group", { name }),
       group ? t("stage.generation.short", group) : "", 700),
     ...group ? [chipped(stateChip(t, group.state))] : [],
-    ends(t("stage.flag.committed", { offset: committed || "–" }), "", 400, "indigo"),
+    ...committed ? [ends(t("stage.flag.committed", { offset: committed }), "", 400, "indigo")] : [],
     ...pending ? [ends(t("stage.flag.pending", { offset: pending }), "", 700, "indigo")] : [],
   ];
 }

@@ -2,6 +2,7 @@
 
 import { describePlacements } from "./chain.js";
 import { isHeldBack } from "./clients.js";
+import { unreadOf } from "./overview.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { State } from "../player/recording.js" */
@@ -119,6 +120,10 @@ export function describe(t, state) {
     ...[...state.assignments.values()].map((each) => t(`stage.say.${each.standing === "stale"
       || each.position === null ? each.standing : "position"}`,
     { ...each, name: nameOf(each.actor) })),
+    ...[...state.assignments.values()].flatMap((each) => {
+      const n = each.position === null ? 0 : unreadOf(state, each);
+      return n > 0 ? t("stage.say.unread", { ...each, n, name: nameOf(each.actor) }) : [];
+    }),
     ...[...state.lags.values()].map((lag) => t("stage.say.lag", lag)),
     ...[...state.commits.values()].map((commit) => t("stage.say.commit", commit)),
     ...[...state.actors].flatMap(([id, { name }]) => {

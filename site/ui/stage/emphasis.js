@@ -1,7 +1,8 @@
 // What a lesson points at: the subject of its key event, and the targets of a guess.
 
 import { h } from "../dom.js";
-import { around, grow, rightOf } from "./geometry.js";
+import { placeFlags } from "./flags.js";
+import { around, grow, middleOf, rightOf } from "./geometry.js";
 import { copyAt } from "./log.js";
 import { flagWidth } from "./marks.js";
 import { DASHED, label, rect } from "./shapes.js";
@@ -51,19 +52,39 @@ function cellsOf(moment, { records, changes, from, to }) {
 }
 
 /**
- * Rings the key event's cells, or else its message, or else its actor. Of a message that has
- * failed, the records are not the point.
+ * Outlines the flags that a seek, a commit or a new high watermark has set.
+ * @type {(t: Translate, moment: Moment, event: Event) => Outline[]}
+ */
+function bannersOf(t, moment, { kind, from, to, partitions }) {
+  const { group } = [...moment.state.assignments.values()]
+    .find(({ actor }) => actor === from || actor === to) ?? {};
+  const logs = moment.logs.filter(({ replica }) => partitions.includes(replica.partition));
+  return logs.flatMap((log) => {
+    const flags = placeFlags(t, moment, log).filter(({ text }) => text);
+    const own = flags.filter((each) => !each.isAbove && each.group === group);
+    const flag = kind === "seek" ? own.find(({ isSolid }) => isSolid)
+      : kind === "offset-commit" ? own.at(-1)
+        : kind === "high-watermark" && log.row.broker === from
+          && flags.find(({ id }) => id === "hw");
+    return flag ? { ...grow({ x: flag.left, y: flag.y - 8, w: flag.w, h: 16 }, 3), r: 5 } : [];
+  });
+}
+
+/**
+ * Rings the key event's flags or cells, or else its message, or else its actor. A message that has
+ * failed is itself the point.
+ * @param {Translate} t
  * @param {Moment} moment
  * @param {Map<number, Box>} chips the messages that are at rest, by the index of their events
  */
-export function keyEventView(moment, chips) {
+export function keyEventView(t, moment, chips) {
   const { key, seats } = moment;
   if (!key) return null;
-  const cells = key.fate === "dropped" || key.error ? [] : cellsOf(moment, key);
+  const onLog = key.fate !== "dropped" && !key.error
+    && [bannersOf(t, moment, key), cellsOf(moment, key)].find(({ length }) => length > 0);
   const chip = chips.get(key.index);
   const actor = seats.has(key.from ?? "") ? key.from : key.to ?? key.from;
-  const rings = cells.length > 0 ? cells
-    : [chip ? { ...grow(chip, 3), r: 12 } : outlineOf(moment, actor ?? "")];
+  const rings = onLog || [chip ? { ...grow(chip, 3), r: 12 } : outlineOf(moment, actor ?? "")];
   return rings.map((ring) => ring
     && rect(ring, ring.r, "none", "ink", { "stroke-width": 3, "data-key-event": key.id }));
 }
@@ -92,7 +113,11 @@ export function saidView(t, moment, target) {
   const text = t("stage.said");
   const w = flagWidth(text);
   const x = Math.max(rightOf(box) - w / 2 - 6, box.x + box.w / 2);
-  const y = Math.max(box.y - 2, 9);
+  // Between two rows it could mean either, so it stands in its own if the end of that is empty.
+  const { shown } = moment.columns;
+  const isInside = moment.logs.some(({ replica }) =>
+    replica.partition === target && Number(replica.logEnd) <= (shown.at(-1)?.from ?? 0));
+  const y = isInside ? middleOf(box) : Math.max(box.y - 2, 9);
   return h("g", { "data-said": target },
     rect(box, box.r, "none", "indigo", { "stroke-width": 1.5, ...DASHED }),
     rect(around([x, y], w, 16), 8, "indigo-bg", "indigo"),

@@ -1,6 +1,6 @@
 // The flags on a log: the broker's above it, and the consumers' below.
 
-import { clamp, mix } from "./geometry.js";
+import { clamp, mix, rightOf } from "./geometry.js";
 import { flag, flagWidth } from "./marks.js";
 
 /** @import { Translate } from "../types.js" */
@@ -17,50 +17,20 @@ import { flag, flagWidth } from "./marks.js";
  * @property {string} colour
  * @property {boolean} isSolid
  * @property {boolean} [isDashed]
- * @property {boolean} [isClose] it takes a shorter text before it leaves its pole
  * @property {string} [group] whose offset it is
  */
 
-/** Hands out the room on one line of text. */
-export class Line {
-  /**
-   * @param {number} from
-   * @param {number} to
-   */
-  constructor(from, to) {
-    this.from = from;
-    this.to = to;
-    /** @type {[number, number][]} */
-    this.taken = [];
-  }
+/** @typedef {Flag & { x: number, text: string, left: number, w: number }} Placed */
 
-  /**
-   * Takes w pixels on one side of x, or as near as it can. Returns their left edge, or null.
-   * @param {number} x
-   * @param {number} w
-   * @param {number} side
-   * @param {number} reach how far from x they may end up
-   */
-  take(x, w, side, reach) {
-    const wanted = side < 0 ? x - w : x;
-    const gap = (/** @type {number} */ left) => Math.max(left - x, x - left - w, 0);
-    const left = [wanted, side < 0 ? x : x - w, clamp(wanted, this.from, this.to - w),
-      ...this.taken.flatMap(([from, to]) => [to + 2, from - w - 2])]
-      .filter((each) => each >= this.from && each + w <= this.to && gap(each) <= reach
-        && this.taken.every(([from, to]) => each >= to || each + w <= from))
-      .sort((a, b) => gap(a) - gap(b))[0];
-    if (left === undefined) return null;
-    this.taken.push([left, left + w]);
-    return left;
-  }
-}
+/** The widest name on a flag. */
+const NAME = 90;
 
 /**
  * Returns the last stable offset, the high watermark and the log end. Those that coincide share a
  * flag, which is named after the first.
  * @param {Translate} t
  * @param {Pick<Log["replica"], "lastStable" | "highWatermark" | "logEnd">} replica
- * @param {boolean} isCompact a shared flag would fill the line, and so is abbreviated
+ * @param {boolean} isCompact a shared flag would fill the line, and so has only that name
  * @returns {Flag[]}
  */
 function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
@@ -69,12 +39,12 @@ function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
   return [...new Set(bounds.map(([, offset]) => offset))].map((offset, i, all) => {
     const names = bounds.filter(([, each]) => each === offset).map(([name]) => name);
     const [id = ""] = names;
-    const [long, short] = [isCompact && names.length > 1 ? "short" : "long", "short"]
-      .map((length) => names.map((name) => t(`stage.bound.${name}.${length}`)));
-    const texts = [long, [long?.[0], ...short?.slice(1) ?? []], short, short?.slice(0, 2),
-      short?.slice(0, 1)].map((words) => `${words?.join(" = ")} ${offset}`);
+    const [long = [], short = []] = ["long", "short"].map((length) =>
+      (isCompact ? [id] : names).map((name) => t(`stage.bound.${name}.${length}`)));
+    const texts = [long, [long[0]], [(i === 0 ? long : short)[0]], [short[0]]]
+      .map((words) => `${words.join(" = ")} ${offset}`);
     return { id, offset: Number(offset), texts, side: i > 0 && i === all.length - 1 ? 1 : -1,
-      isAbove: true, colour: "ink", isSolid: i === 0, isClose: true };
+      isAbove: true, colour: "ink", isSolid: i === 0 };
   });
 }
 
@@ -96,7 +66,7 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
     flags.push({ id: "hw", offset, side: -1, isAbove: true, colour: leads ? "ink" : "soft",
       isSolid: leads, texts: leads ? [t("stage.flag.watermark", { offset }), short] : [short] });
   }
-  if (!leads) return flags;
+  if (!leads || !cast.uses.has("assignments")) return flags;
 
   const here = (/** @type {{ partition: string }} */ each) => each.partition === replica.partition;
   const positions = [...state.assignments.values()].filter(here)
@@ -104,8 +74,8 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
     .sort((a, b) => Number(b.actor === reader) - Number(a.actor === reader));
   const commits = new Map([...state.commits.values()].filter(here)
     .map(({ group, offset }) => [group, Number(offset)]));
-  // Within one group the lines say whose position it is, so only a stale one needs a name.
-  const isOneGroup = layout.groups?.length === 1 && cast.groups.size === 1;
+  // Where one group reads a log, the lines say whose position it is: only a stale one needs a name.
+  const isOneGroup = cast.read.get(replica.partition)?.size === 1;
   /**
    * @type {(kind: string, group: string, name: string, offset: number, isStale?: boolean) => void}
    */
@@ -113,12 +83,15 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
     const [text, short] = [t(`stage.flag.${kind}`, { offset }),
       t(`stage.flag.${kind}.short`, { offset })];
     const isSolid = kind !== "committed";
-    const isNamed = cast.consumers.length > 1 && (isStale || !isOneGroup);
-    const texts = !isNamed ? [text, text, text, text, short]
-      : [text, text, short, isSolid ? offset : short, offset].map((each) => `${name}: ${each}`);
+    const isNamed = cast.consumers.length > 1 && (isStale || !isOneGroup || !layout.groups);
+    const named = (/** @type {string | number} */ each) =>
+      isNamed ? `${cast.fit(name, NAME)}: ${each}` : `${each}`;
+    const texts = [named(text), named(short),
+      ...isOneGroup && !isStale || !isNamed ? [text, short]
+        : [named(isSolid ? offset : short), named(offset)]];
     flags.push({ id: `${isSolid} ${name}`, offset, side: isSolid ? 1 : -1, isAbove: false,
       colour: isStale ? "cut" : "indigo", isSolid, group,
-      texts: [...texts, ...isOneGroup ? [short] : [], `${offset}`] });
+      texts: [...texts, short, `${offset}`] });
   };
   for (const { group, offset } of [...state.pendingCommits.values()].filter(here)) {
     flags.push({ id: `pending ${group}`, offset: Number(offset), side: 1, isAbove: false,
@@ -143,55 +116,96 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
 }
 
 /**
- * Gives the flags of one line their longest texts with which they all fit; failing that, their
- * shortest, and a bare pole to those that are left.
- * @param {Columns} columns
- * @param {Flag[]} flags
- * @param {Line} line
+ * Stands banners side by side in the order of their offsets, each as near to its pole as it can.
+ * @type {(flags: Placed[], from: number, to: number) => void}
  */
-function arrange(columns, flags, line) {
-  const levels = Math.max(...flags.map(({ texts }) => texts.length));
-  for (let level = 0; ; level++) {
-    line.taken = [];
-    const placed = flags.map((each) => {
-      const { x, side } = columns.boundary(each.offset);
-      const words = each.texts[level] ?? each.texts.at(-1) ?? "";
-      const text = side < 0 ? `‹ ${words}` : side > 0 ? `${words} ›` : words;
-      const isAttached = level === 0 || each.isClose && level < levels - 1;
-      // Flags on one pole stand in a row, so the second has to reach past the first.
-      const reach = flags.filter(({ offset }) => offset === each.offset).length > 1 ? 130 : 90;
-      const left = line.take(x, flagWidth(text), each.side, isAttached ? 0 : reach);
-      return { ...each, x, text: left === null ? "" : text, left: left ?? x };
-    });
-    if (level >= levels - 1 || placed.every(({ text }) => text)) return placed;
+function spread(flags, from, to) {
+  const row = [...flags].sort((a, b) => a.offset - b.offset || a.side - b.side);
+  row.forEach((each, i) => {
+    const { x, w, side } = each;
+    const [low, high] = [row[i - 1]?.x ?? from, row[i + 1]?.x ?? to];
+    each.left = (side < 0 ? [x - w, x] : [x, x - w]).find((left) => left >= low && left + w <= high)
+      ?? clamp(i === 0 ? high - w : low, x - w, x);
+  });
+  let edge = from;
+  for (const each of row) {
+    each.left = Math.max(each.left, edge);
+    edge = each.left + each.w + 2;
   }
+  edge = to;
+  for (const each of row.reverse()) {
+    each.left = Math.min(each.left, edge - each.w);
+    edge = each.left - 2;
+  }
+}
+
+/**
+ * Gives the flags of one line their longest texts with which they all fit; failing that, their
+ * shortest, and a bare pole to the least important.
+ * @param {Flag[]} flags
+ * @param {Columns["boundary"]} boundary
+ * @param {number} from
+ * @param {number} to
+ * @returns {Placed[]}
+ */
+export function lineUp(flags, boundary, from, to) {
+  const last = Math.max(...flags.map(({ texts }) => texts.length)) - 1;
+  for (let level = 0; ; level++) {
+    const placed = flags.map((each, i) => {
+      const { x, side } = boundary(each.offset);
+      const words = each.texts[level] ?? each.texts.at(-1) ?? "";
+      const text = i >= flags.length - (level - last) ? ""
+        : side < 0 ? `‹ ${words}` : side > 0 ? `${words} ›` : words;
+      return { ...each, x, text, left: x, w: flagWidth(text) };
+    });
+    const banners = placed.filter(({ text }) => text);
+    spread(banners, from, to);
+    // A banner may leave its pole, but not stand on that of another offset in its place.
+    const isClear = (/** @type {Placed} */ { x, left, w }) => Math.abs(x - left - w / 2) < w / 2 + 9
+      || placed.every((other) => other.x === x || other.x < left || other.x > left + w);
+    if (banners.every((each) => each.left >= from && (level >= last || isClear(each)))) {
+      return placed;
+    }
+  }
+}
+
+/**
+ * Places a log's flags on its lines, each of which is at y and runs between from and to.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Log} log
+ */
+export function placeFlags(t, moment, log) {
+  const { columns, layout, cast } = moment;
+  const { row, replica } = log;
+  const flags = flagsOf(t, moment, log);
+  const lines = Math.max(row.flags.length, 1);
+  const groups = [...cast.read.get(replica.partition) ?? []];
+  /** Counts the lines under the log from 1; the one above it is 0. */
+  const lineOf = (/** @type {Flag} */ { isAbove, group = "" }) =>
+    isAbove ? 0 : 1 + Math.max(groups.indexOf(group), 0) % lines;
+  return [...Array(lines + 1).keys()].flatMap((n) => {
+    const y = n === 0 ? row.over : row.flags[n - 1] ?? null;
+    const from = (n === 0 ? row.overStart : !layout.isCluster && row.card.x + 3)
+      || layout.start - 2;
+    const to = y === null ? from : rightOf(row.card) - 3;
+    return lineUp(flags.filter((each) => lineOf(each) === n), (offset) => columns.boundary(offset),
+      from, to).map((each) => ({ ...each, y: y ?? row.y - 4, from, to }));
+  });
 }
 
 /**
  * Draws a log's flags. Those that have moved are part of the way from their old offsets.
  * @param {Moment} moment
  * @param {Log} log
- * @param {Flag[]} flags
- * @param {{ over: Line, offsets: Map<string, number> | undefined, settled: number }} motion
+ * @param {ReturnType<typeof placeFlags>} flags
+ * @param {{ offsets: Map<string, number> | undefined, settled: number }} motion
  */
-export function flagsView({ columns, layout, cast }, { row, replica }, flags, motion) {
-  const { over, offsets, settled } = motion;
-  const { card, y, h } = row;
-  const lines = Math.max(row.flags.length, 1);
-  const groups = [...cast.read.get(replica.partition) ?? []];
-  /** Counts the lines under the log from 1; the one above it is 0. */
-  const lineOf = (/** @type {Flag} */ { isAbove, group = "" }) =>
-    isAbove ? 0 : 1 + Math.max(groups.indexOf(group), 0) % lines;
-  const under = new Line(layout.isCluster ? layout.start - 2 : card.x + 3, card.x + card.w - 3);
-  const drawn = [...Array(lines + 1).keys()].flatMap((n) => {
-    const isAbove = n === 0;
-    const level = isAbove ? row.over : row.flags[n - 1] ?? null;
-    const line = level === null ? new Line(0, 0) : isAbove ? over : under;
-    return arrange(columns, flags.filter((each) => lineOf(each) === n), line).map((each) => {
-      const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, each.x, settled);
-      return flag(each, { x, foot: y + h + (isAbove ? 4 : -6), y: level ?? y - 4,
-        left: clamp(each.left + x - each.x, line.from, line.to - flagWidth(each.text)) });
-    });
+export function flagsView({ columns }, { row }, flags, { offsets, settled }) {
+  const drawn = flags.map((each) => {
+    const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, each.x, settled);
+    return flag(each, { x, foot: row.y + row.h + (each.isAbove ? 4 : -6), y: each.y,
+      left: clamp(each.left + x - each.x, each.from, each.to - each.w) });
   });
   return [drawn.map(({ pole }) => pole), drawn.map(({ banner }) => banner)];
 }

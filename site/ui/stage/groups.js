@@ -1,13 +1,14 @@
-// Draws the groups' boxes, the shape of a tile, and a lone consumer's lists.
+// Draws the groups' boxes, the shape of a tile, and a lone consumer's lists and pile.
 
 import { h } from "../dom.js";
 import { chip, chipWidth, fitChip, tintOf } from "./marks.js";
 import { DASHED, DOTTED, glyph, label, rect } from "./shapes.js";
-import { wordsView } from "./status.js";
-import { fit, measure } from "./text.js";
+import { timesOf, wordsView } from "./status.js";
+import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
+/** @import { Cast } from "./cast.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Words } from "./lessons.js" */
 /** @import { Chip } from "./marks.js" */
@@ -26,7 +27,8 @@ const LOOKS = {
   off: ["floor", "soft", DOTTED, "cross"],
   unstarted: ["floor", "soft", DOTTED, ""],
 };
-const LIST_PITCH = 23;
+/** The room of a record in a list, and of the heading over a column or before a line. */
+const LIST = { w: 52, h: 23, head: 30, title: 84 };
 
 /** @type {(t: Translate, state: StoryTables["groups"]["state"]) => Chip} */
 export const stateChip = (t, state) =>
@@ -38,18 +40,20 @@ export const stateChip = (t, state) =>
  * @param {string} name
  * @param {Pick<StoryTables["groups"], "state" | "generation" | "lag"> | undefined} group
  * @param {Box} box
+ * @param {Cast} [cast] whose other names it must not read like
  */
-export function groupView(t, name, group, box) {
+export function groupView(t, name, group, box, cast) {
   const isCompact = box.w < 160;
   const inset = isCompact ? 5 : 8;
   const [left, right] = [box.x + inset, box.x + box.w - inset];
   const generation = group ? t(`stage.generation.${box.w < 200 ? "short" : "long"}`, group) : "";
   const state = group && fitChip(stateChip(t, group.state), box.w - 2 * inset, 12);
   const detail = { colour: "soft", anchor: /** @type {const} */ ("end") };
+  const max = right - left - measure(generation, 12, 400) - 4;
   return h("g", { "data-group": name, "data-state": group?.state },
     rect(box, 10, "none", "line", { "stroke-width": 1.3, "stroke-dasharray": "6 4" }),
-    label(isCompact ? name : t("stage.group", { name }), left, box.y + 11,
-      { weight: 700, anchor: "start", max: right - left - measure(generation, 12, 400) - 4 }),
+    label([t("stage.group", { name }), cast?.fit(name, max) ?? name], left, box.y + 11,
+      { weight: 700, anchor: "start", max }),
     label(generation, right, box.y + 11, detail),
     state && [chip(state, isCompact ? box.x + box.w / 2 : left + chipWidth(state, 12) / 2,
       box.y + 30, 12),
@@ -60,6 +64,7 @@ export function groupView(t, name, group, box) {
 /**
  * @typedef {object} Tile
  * @property {string} name
+ * @property {Cast} [cast] whose other names it must not read like
  * @property {keyof typeof LOOKS} look
  * @property {Words[]} lines the most important first
  * @property {string} [icon] at the left, until the look has a mark
@@ -85,33 +90,71 @@ export function tile(spec, box) {
   const small = icon ? "" : mark || corner;
   const size = icon ? 14 : 13;
   const colour = look === "plain" ? "indigo" : outline;
+  const room = max - (small ? 14 : 0);
+  const title = spec.cast?.fit(name, room - measure(more, size, 700), size) ?? name;
   return [
     rect(box, 8, fill, isActive ? colour : outline,
       { "stroke-width": isActive ? 2.2 : 1.2, ...dashes }),
     icon && glyph(mark || icon, box.x + 19, box.y + box.h / 2, mark ? 20 : 27, colour),
     small && glyph(small, box.x + box.w - 10, box.y + 10, 13, colour),
-    label(fit(name, max - (small ? 14 : 0) - measure(more, size, 700), size, 700) + more, left, top,
-      { size, weight: 700, anchor: "start", colour: look === "off" ? "soft" : "ink" }),
+    label(title + more, left, top,
+      { size, weight: 700, anchor: "start", colour: look === "off" ? "soft" : "ink", max: room }),
     shown.map((words, i) => wordsView(words, left, top + 15 + i * 14, "start", max)),
   ];
 }
 
 /**
- * Lists the newest records in the order of sending, beside the order of processing.
+ * Lists the newest records in the order of sending, and in that of processing: as two columns, or
+ * in a low box as two lines.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Box} box
  */
 export function listsView(t, { state, recording, cast, count, reader }, { x, y, w, h: height }) {
-  const most = Math.floor((height - 18) / LIST_PITCH);
+  if (!cast.uses.has("process")) return null;
+  const isLow = w > 3 * height;
+  const most = Math.floor(isLow ? (w - LIST.title) / LIST.w : (height - LIST.head) / LIST.h);
   const done = cast.recent(reader, count, 200).reverse()
     .flatMap(({ kind, records }) => kind === "process" ? records : []);
-  return Object.entries({ sent: [...state.records.keys()], done }).map(([name, records], side) => {
-    const middle = x + w * (side + 0.5) / 2;
-    return h("g", { "data-list": name },
-      label(t(`stage.list.${name}`), middle, y + 9, { colour: "soft", weight: 600, max: w / 2 }),
-      records.slice(-most).map((record, i) => chip(fitChip({ kind: "append",
-        label: state.records.get(record)?.name ?? "", tint: tintOf(recording, record) },
-      w / 2 - 2, 12), middle, y + 29 + i * LIST_PITCH, 12)));
+  const names = [cast.producers, [reader]].map((ids) => ids.map((id) => cast.nameOf(id)).join());
+  return Object.entries({ sent: [...state.records.keys()], done }).map(([list, records], side) => {
+    const [name = "", verb] = [names[side], t(`stage.list.${list}`)];
+    const [middle, level] = [x + w * (side + 0.5) / 2, y + (side + 0.5) * LIST.h];
+    const chips = records.slice(-most).map((id) => plate(state, recording, id));
+    if (records.length > most) chips[0] = { kind: "note", label: `+${records.length - most + 1}` };
+    const style = { colour: "soft", weight: 600, max: isLow ? LIST.title - 6 : w / 2 - 2 };
+    return h("g", { "data-list": list },
+      isLow ? label([`${name} ${verb}`, verb], x, level, { ...style, anchor: "start" })
+        : [label(name, middle, y + 8, style), label(`${verb} ↓`, middle, y + 22, style)],
+      chips.map((spec, i) => isLow
+        ? chip(fitChip(spec, LIST.w - 3, 12), x + LIST.title + (i + 0.5) * LIST.w, level, 12)
+        : chip(fitChip(spec, w / 2 - 2, 12), middle, y + LIST.head + (i + 0.5) * LIST.h, 12)));
   });
+}
+
+/** @type {(state: Moment["state"], recording: Moment["recording"], record: string) => Chip} */
+const plate = ({ records }, recording, record) =>
+  ({ kind: "append", label: records.get(record)?.name ?? "", tint: tintOf(recording, record) });
+
+/**
+ * Stacks what a consumer has processed, with how many times. Of too many records it shows the
+ * repeated and the newest, on a count of the rest.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {string} id
+ * @param {Box} tray
+ */
+export function trayView(t, { state, recording }, id, tray) {
+  const done = [...timesOf(state, id)];
+  const most = Math.floor(tray.h / LIST.h);
+  const shown = done.length <= most ? done
+    : [...done].sort(([, a], [, b]) => a - b).slice(1 - most);
+  const chips = done.filter((each) => shown.includes(each)).map(([record, n]) => {
+    const spec = fitChip(plate(state, recording, record), tray.w - (n > 1 ? 24 : 0), 12);
+    return n > 1 ? { ...spec, label: `${spec.label} ×${n}` } : spec;
+  }).map((spec) => fitChip(spec, tray.w, 12));
+  const n = done.length - shown.length;
+  if (n > 0) chips.unshift(fitChip({ kind: "note", label: t("stage.more", { n }) }, tray.w, 12));
+  return chips.map((spec, i) =>
+    chip(spec, tray.x + tray.w / 2, tray.y + tray.h - 10 - i * LIST.h, 12));
 }

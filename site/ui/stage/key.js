@@ -6,6 +6,7 @@ import { entriesView, outsideBox, transactionEntries } from "./coordinator.js";
 import { groupView, tile } from "./groups.js";
 import { verdictsOf } from "./log.js";
 import { cell, chip, flag, flagWidth } from "./marks.js";
+import { overviewBar } from "./overview.js";
 import { DOTTED, glyph, label, line, rect } from "./shapes.js";
 import { say } from "./status.js";
 import { assignmentLine } from "./wires.js";
@@ -91,7 +92,7 @@ function transactionMarks(t) {
   const client = (name, look, ...lines) => tile({ name, look, lines }, box);
   const epoch = { text: t("stage.epoch", { epoch: 0 }), colour: "ink" };
   const open = say(t, "txn.open", "indigo", { n: 1 });
-  const [left, right] = [{ ...box, w: box.w / 2 }, { ...box, x: X, w: box.w / 2 }];
+  const [left, right] = [{ ...box, w: box.w / 2 - 5 }, { ...box, x: X + 5, w: box.w / 2 - 5 }];
   return {
     open: ending("open"),
     kept: ending("committed"),
@@ -154,6 +155,10 @@ function marks(t) {
       follower: flagged(t("stage.flag.hw", { offset: 2 }), "soft", false, -1),
       position: flagged(t("stage.flag.position", { offset: 1 }), "indigo", true, 1),
       committed: flagged(t("stage.flag.committed", { offset: 1 }), "indigo", false, 1),
+      overview: overviewBar({ end: 100, kept: [0, 100], unread: [30, 100], shown: [85, 100],
+        flags: [{ id: "", offset: 30, texts: [t("stage.flag.position", { offset: 30 })], side: 1,
+          isAbove: false, colour: "indigo", isSolid: true }] },
+      { x: 4, y: Y - 16, w: WIDTH - 8, h: 10 }),
       batch: [pair(), line([[X - 50, Y - 21], [X - 50, Y - 24], [X + 50, Y - 24], [X + 50, Y - 21]],
         "line")],
       segment: [pair(), line([[X, Y - 36], [X, Y + 21]], "soft", 2), label(
@@ -178,8 +183,8 @@ function marks(t) {
       coordinator: [rect({ x: X - 62, y: Y - 14, w: 124, h: 28 }, 8, "sheet", "line"),
         glyph("coordinator", X - 45, Y, 18, "indigo"),
         label(t("stage.role.coordinator"), X + 10, Y, { weight: 700 })],
-      pile: ["rice", "tea", "tea"].map((text, i) =>
-        chip({ kind: "append", label: text, tint: `tint-${i ? 0 : 1}` }, X, Y + 23 - i * 23, 12)),
+      pile: ["tea ×2", "rice", "soup"].map((text, i) =>
+        chip({ kind: "append", label: text, tint: `tint-${i}` }, X, Y + 23 - i * 23, 12)),
       isolated: [line(wire, "line"), rect({ x: X - 11, y: Y - 4, w: 22, h: 8 }, 0, "sheet"),
         glyph("cross", X, Y, 15, "differs")],
       unanswered: line(wire, "line", 1.5, DOTTED),

@@ -7,7 +7,9 @@ import { label, rect } from "./shapes.js";
 /** @import { Copy } from "./columns.js" */
 /** @import { Log, Moment } from "./moment.js" */
 
-/** @typedef {{ text: string, short?: string, colour: string, isStrong?: boolean }} Words */
+/**
+ * @typedef {{ text: string, short?: string | string[], colour: string, isStrong?: boolean }} Words
+ */
 
 /** @type {[unit: string, ms: number][]} */
 const UNITS = [["days", 86_400_000], ["hours", 3_600_000], ["minutes", 60_000], ["seconds", 1000]];

@@ -3,7 +3,7 @@
 import { h } from "../dom.js";
 import { partsOf } from "./cast.js";
 import { isRemoved } from "./columns.js";
-import { Line, flagsOf, flagsView } from "./flags.js";
+import { flagsView, placeFlags } from "./flags.js";
 import { captionsOf, noteView, readsOf, windowView } from "./lessons.js";
 import { cell, tintOf } from "./marks.js";
 import { label, line, rect } from "./shapes.js";
@@ -11,6 +11,7 @@ import { measure } from "./text.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Column, Copy } from "./columns.js" */
+/** @import { Placed } from "./flags.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Cell } from "./marks.js" */
 /** @import { Log, Moment } from "./moment.js" */
@@ -25,8 +26,6 @@ import { measure } from "./text.js";
 /** @type {Record<Copy["standing"], Cell["look"]>} */
 const LOOKS = { cached: "cached", synced: "synced", torn: "damaged", corrupt: "damaged",
   stranded: "damaged", lost: "lost", compacted: "ghost", deleted: "ghost" };
-/** The room that a topic and a number need on one line. */
-const ONE_LINE_FROM = 48;
 
 /** @type {(t: Translate, outcome: string) => string[]} */
 export const verdictsOf = (t, outcome) =>
@@ -115,7 +114,8 @@ function cellsView(t, moment, log, selected, { before, settled }) {
   const captionOf = row.captions === null ? null : captionsOf(t, moment, log);
   const readOf = !captionOf && !cast.uses.has("transactions")
     && log.partition.leader === row.broker && readsOf(moment);
-  const isAbout = ["duplicate", "lookup"].includes(event?.kind ?? "") && event?.from === row.broker;
+  const isAbout = ["duplicate", "lookup"].includes(event?.kind ?? "") && event?.from === row.broker
+    && event !== moment.key;
   const drawn = columns.shown.map((column, slot) => {
     const box = moment.cellBox(row, slot);
     const copy = copyAt(log, column);
@@ -169,9 +169,9 @@ function batchesView({ state, columns, layout }, log) {
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Log} log
- * @param {Line} over
+ * @param {Placed[]} flags
  */
-function segmentsView(t, { state, columns, cast, layout }, { id, row }, over) {
+function segmentsView(t, { state, columns, cast, layout }, { id, row }, flags) {
   if (!cast.uses.has("segments")) return null;
   const borders = [...state.segments.values()].filter(({ replica }) => replica === id)
     .map(({ baseOffset, size }) => ({ offset: Number(baseOffset), size }))
@@ -182,49 +182,48 @@ function segmentsView(t, { state, columns, cast, layout }, { id, row }, over) {
   return borders.map(({ offset, size, x, side }, i) => {
     const room = (borders[i + 1]?.x ?? end + 10) - x - 8;
     const names = [t("stage.segment", { offset }), t("stage.segment.short", { offset })];
-    const text = [...names.map((name) => `${name} · ${size} B`), ...names]
+    const bytes = t(size > 0 ? "stage.segment.bytes" : "stage.segment.empty", { size });
+    const text = [`${names[0]} · ${bytes}`,
+      ...size > 0 ? names.map((name) => `${name} · ${size} B`) : [], ...names]
       .find((each) => measure(each) <= room) ?? "";
-    const left = text && row.over !== null ? over.take(x + 5, measure(text), 1, 0) : null;
+    const isFree = row.over !== null && flags.every(({ isAbove, left, w }) =>
+      !isAbove || left + w <= x + 5 || left >= x + 5 + measure(text));
     return [
       side === 0 && line([[x, (row.over ?? row.y) - 6], [x, row.y + row.h + 6]], "soft", 2,
         { "data-segment": offset }),
-      left === x + 5 && label(text, left, row.over ?? 0,
+      isFree && label(text, x + 5, row.over ?? 0,
         { colour: "soft", weight: 600, anchor: "start" }),
     ];
   });
 }
 
 /**
- * Names a partition beside its log, with the lag of the active consumer's group.
+ * Names a partition beside its log, with the lag of the active consumer's group, or else another's.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Log} log
  */
-function nameView(t, moment, { row, replica, partition }) {
+function nameView(t, moment, { row, replica }) {
   const { layout, cast, state, reader } = moment;
   if (layout.isCluster || layout.rows.length === 1) return null;
   const { card, y, h: height } = row;
   const [x, max] = [(card.x + layout.start) / 2, layout.start - card.x - 4];
   const group = moment.groupOf(reader)
     || [...state.assignments.values()].find(({ actor }) => actor === reader)?.group;
-  const isHere = (/** @type {{ group: string, partition: string }} */ each) =>
-    each.group === group && each.partition === replica.partition;
-  const commit = [...state.commits.values()].find(isHere);
-  const n = [...state.lags.values()].find(isHere)?.lag
-    ?? (commit && Math.max(Number(replica.logEnd) - Number(commit.offset), 0));
-  const lag = n !== undefined && !cast.uses.has("transactions")
+  const lags = [...state.lags.values(), ...[...state.commits.values()].map((commit) =>
+    ({ ...commit, lag: Math.max(Number(replica.highWatermark) - Number(commit.offset), 0) }))]
+    .filter(({ partition }) => partition === replica.partition);
+  const n = (lags.find((each) => each.group === group) ?? lags[0])?.lag;
+  const lag = n !== undefined && (!cast.uses.has("transactions") || cast.uses.has("members"))
     && (height >= 30 || row.flags.length > 0) && t("stage.lag", { n });
-  const isSplit = max < ONE_LINE_FROM && cast.topics.size > 1;
-  const below = isSplit ? `P${partition.index}` : lag;
   const middle = y + Math.max(height / 2, lag ? 14 : 0);
   const border = (row.over ?? y + 4) - 9;
   return [
     row.index > 0 && !layout.isPlain
       && line([[card.x, border], [card.x + card.w, border]], "hair", 1),
-    label(isSplit ? partition.topic : cast.topics.size > 1 ? replica.partition
-      : `P${partition.index}`, x, middle - (below ? 8 : 0),
-    { size: cast.topics.size > 1 ? 12 : 15, weight: 700, max: max + (isSplit ? 3 : 0) }),
-    below && label(below, x, middle + 8, { colour: "soft", max: max + 2 }),
+    label(cast.fit(cast.labelOf(replica.partition), max), x, middle - (lag ? 8 : 0),
+      { size: cast.topics.size > 1 ? 12 : 15, weight: 700, max }),
+    lag && label(lag, x, middle + 8, { colour: "soft", max: max + 2 }),
   ];
 }
 
@@ -249,12 +248,11 @@ function shortLogView(t, { layout, columns }, { row, copies }) {
  * @param {Motion} motion
  */
 export function logView(t, moment, log, selected, motion) {
-  const { card, overStart = moment.layout.start - 2 } = log.row;
-  const over = new Line(overStart, card.x + card.w - 3);
-  const flags = flagsView(moment, log, flagsOf(t, moment, log),
-    { over, offsets: motion.before.get(log.id)?.offsets, settled: motion.settled });
+  const placed = placeFlags(t, moment, log);
+  const flags = flagsView(moment, log, placed,
+    { offsets: motion.before.get(log.id)?.offsets, settled: motion.settled });
   return h("g", { "data-log": log.id }, nameView(t, moment, log), windowView(moment, log),
-    segmentsView(t, moment, log, over), batchesView(moment, log),
+    segmentsView(t, moment, log, placed), batchesView(moment, log),
     cellsView(t, moment, log, selected, motion), shortLogView(t, moment, log), flags,
     noteView(t, moment, log));
 }

@@ -3,7 +3,7 @@
 import { h } from "../dom.js";
 import { around } from "./geometry.js";
 import { DASHED, DOTTED, glyph, hatch, label, line, path, rect } from "./shapes.js";
-import { fit, measure } from "./text.js";
+import { SQUEEZE, fit, measure } from "./text.js";
 
 export { CLIENT_ICONS, arrow, glyph, hatch, icon, label, line, rect } from "./shapes.js";
 export { fit, measure } from "./text.js";
@@ -44,7 +44,14 @@ const PILLS = ["data", "request", "ok", "dropped", "waiting", "held", "future"];
 /** A chip that must be narrower than this gives up its icon and margins before its letters. */
 const TIGHT_BELOW = 92;
 
-/** @typedef {{ kind: keyof typeof CHIPS, label: string, tint?: string, isTight?: boolean }} Chip */
+/**
+ * @typedef {object} Chip
+ * @property {keyof typeof CHIPS} kind
+ * @property {string} label
+ * @property {string} [tint]
+ * @property {boolean} [isTight]
+ * @property {number} [room] for the label
+ */
 
 /** @type {Record<string, Chip["kind"]>} by the kind of a local event */
 const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "error",
@@ -106,16 +113,21 @@ const padding = ({ kind, isTight }, size) =>
 export const chipHeight = (size = 13) => size > 12 ? 26 : 20;
 
 /** @param {Chip} chip */
-export const chipWidth = (chip, size = 13) => measure(chip.label, size) + padding(chip, size);
+export const chipWidth = (chip, size = 13) =>
+  Math.min(measure(chip.label, size), chip.room ?? Infinity) + padding(chip, size);
 
 /**
- * Shortens a chip's label until the chip is at most max wide.
+ * Shortens a chip's label until the chip is at most max wide. A list keeps its first name.
  * @param {Chip} chip
  * @param {number} max
  */
 export function fitChip(chip, max, size = 13) {
   const spec = { ...chip, isTight: max < TIGHT_BELOW && chipWidth(chip, size) > max };
-  return { ...spec, label: fit(chip.label, max - padding(spec, size), size) };
+  const room = Math.max(max - padding(spec, size), 0);
+  const [, first, others] = chip.kind === "data" && /^([^,]+), ([^+…]+)$/.exec(chip.label) || [];
+  const text = [chip.label, others && `${first} +${others.split(", ").length}`]
+    .find((each) => each && measure(each, size) <= room * SQUEEZE);
+  return { ...spec, room, label: text ?? fit(chip.label, room, size) };
 }
 
 /**
@@ -128,13 +140,14 @@ export function chip(spec, x, y, size = 13) {
   const [fill = "", outline, ink = "", icon] = CHIPS[spec.kind];
   const mark = !spec.isTight && icon;
   const height = chipHeight(size);
+  const max = Math.min(measure(spec.label, size), spec.room ?? Infinity);
   return h("g", { "data-chip": spec.kind },
     rect(around([x, y], chipWidth(spec, size), height), PILLS.includes(spec.kind) ? height / 2 : 4,
       fill === "tint" ? spec.tint ?? "wash" : fill, outline,
       { "stroke-width": size > 12 ? 1.5 : 1,
         ...(spec.kind === "waiting" || spec.kind === "held") && DASHED }),
-    mark && glyph(mark, x - measure(spec.label, size) / 2 - 2, y, 13, ink),
-    label(spec.label, x + (mark ? 8 : 0), y, { size, colour: ink, weight: 600 }));
+    mark && glyph(mark, x - max / 2 - 2, y, 13, ink),
+    label(spec.label, x + (mark ? 8 : 0), y, { size, colour: ink, weight: 600, max }));
 }
 
 /**
@@ -183,7 +196,7 @@ function markerCell({ marker, value, above, look, isHollow }, box) {
       look === "cached" ? { "stroke-width": 1.6, ...DASHED } : {}),
     owner && label(owner, x, y - 15, { max: box.w - 10 }),
     glyph(marker === "commit" ? "ok" : "cross", x, y - 8 + shift, 14, "ink"),
-    label(value, x, y + 6 + shift, { max: box.w }),
+    label(value, x, y + 6 + shift, { max: box.w - 2 }),
   ];
 }
 
@@ -205,7 +218,7 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
   const outcome = isBroken || isGhost ? undefined : spec.outcome;
   const isAborted = outcome === "aborted";
   const verdict = outcome && !isDuplicate && (spec.verdicts?.find((each) =>
-    measure(each, 12, 400) <= w - 2) ?? spec.verdicts?.at(-1));
+    measure(each, 12, 400) <= (w - 2) * SQUEEZE) ?? spec.verdicts?.at(-1));
   const word = verdict || spec.word;
   const band = word && height >= BAND_FROM ? (height > 54 ? 18 : 15) : 0;
   const body = height - band;
@@ -237,7 +250,7 @@ export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
       { size, colour, weight: isGhost || isAborted ? 400 : 600, max: room }),
     isAborted && line([[middle - strike, valueY + 1], [middle + strike, valueY + 1]], "ink", 1.2),
     band > 0 && label(word ?? "", x + w / 2, y + body + band / 2 - 1,
-      { colour: bandText, max: verdict ? w : w - 2 }),
+      { colour: bandText, max: w - 2 }),
     bar,
     spec.isDone && [rect(around([x + w - 6, y + height - 1], 13, 13), 7, "same", "sheet"),
       glyph("ok", x + w - 6, y + height - 1, 10, "sheet")],

@@ -43,8 +43,9 @@ function solidsOf({ layout, seats, cast, hasCoordinator }) {
  * off its wire would lie in the way of all others, so it goes with its event.
  * @param {Moment} moment
  */
-function lastDropped({ recording, event, layout }) {
-  if (layout.fall === 0) return event?.fate === "dropped" ? event : undefined;
+function lastDropped({ recording, event, shown, layout }) {
+  if (shown?.fate === "dropped") return shown;
+  if (layout.fall === 0) return undefined;
   const end = (event?.index ?? -1) + 1;
   const recent = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end);
   const dropped = recent.findLast(({ fate }) => fate === "dropped");
@@ -59,7 +60,7 @@ export class Messages {
    * @param {Moment} moment
    */
   constructor(t, moment) {
-    const { event, layout, state } = moment;
+    const { shown: event, layout, state } = moment;
     this.moment = moment;
     this.size = layout.isCompact || layout.isNarrow && layout.isCluster ? 12 : 13;
     this.widths = [...WIDTHS, ...layout.clearance ? [layout.clearance] : []].sort((a, b) => b - a);
@@ -224,7 +225,7 @@ export class Messages {
    * @returns {{ still?: Child, flying?: Child }}
    */
   view(part) {
-    const { flight, fall, size, moment: { event } } = this;
+    const { flight, fall, size, moment: { shown: event } } = this;
     if (!flight || !event) return {};
     const { spec, path, track } = flight;
     const props = { "data-message": event.id };

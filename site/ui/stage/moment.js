@@ -28,10 +28,13 @@ import { middleOf } from "./geometry.js";
  * @property {string | null} copy
  * @property {boolean} isGuessing what comes next is an open question
  * @property {number | null} key the index of the event that a lesson points at
+ * @property {boolean} isResting a step has ended, after that event
  */
 
 /** An event without records keeps the view of one at most this far back. */
 const LOOK_BACK = 8;
+/** The kinds of events that bring a consumer's position into view, if they have no records. */
+const AT_POSITION = ["fetch", "seek", "offset-commit"];
 
 /**
  * @param {State} state
@@ -64,6 +67,9 @@ export class Moment {
     /** the event to mark, once it has happened */
     this.key = viewpoint.key !== null && viewpoint.key < count
       ? recording.events[viewpoint.key] : undefined;
+    /** the event that is acted out: at rest the key event, in place of routine after it */
+    this.shown = viewpoint.isResting && (this.event?.fate ?? "delivered") === "delivered"
+      ? this.key : this.event;
     const recent = recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
     const selected = state.copies.get(viewpoint.copy ?? "");
     const active = state.replicas.get(selected?.replica ?? "")?.partition ?? this.key?.partitions[0]
@@ -86,6 +92,15 @@ export class Moment {
     this.logs = [...logs.values()];
     /** the broker that the wires lead to */
     this.leader = this.logs[0]?.partition.leader ?? cast.brokers[0] ?? "";
+    /** the consumer whose reads are marked on the log */
+    this.reader = this.newest(cast.consumers);
+    const leaders = this.logs.filter(({ row }) => row.broker === this.leader);
+    /** the leader's log of the partition that was active last */
+    this.log = leaders.find(({ replica }) => replica.partition === active) ?? leaders[0];
+    const places = [...state.assignments.values()].filter(({ partition, position }) =>
+      partition === this.log?.replica.partition && position !== null);
+    /** where the reader is in that log, or else another consumer */
+    this.place = places.find(({ actor }) => actor === this.reader) ?? places[0];
 
     const records = new Set(this.key?.records.length ? this.key.records : recent.find((event) =>
       event.records.length > 0 && event.step === this.event?.step)?.records);
@@ -100,18 +115,21 @@ export class Moment {
       copies.set(offset, { ...copy, id });
       if (records.has(copy.record) || lookups.includes(copy.batch ?? "")) focus.push(offset);
     }
+    if (focus.length === 0 && this.place && cast.uses.has("assignments")
+      && recent.some(({ kind, step, from }) => step === this.event?.step
+        && from === this.place?.actor && AT_POSITION.includes(kind))) {
+      focus.push(Number(this.place.position) - 1);
+    }
     this.columns = new Columns(layout, this.logs,
       { focus: selected ? [Number(selected.offset)] : focus, first: viewpoint.first });
 
     /** @type {Map<string, Seat>} */
     this.seats = new Map(layout.seats(this));
+    const { from, to, fate } = this.shown ?? {};
     this.hasCoordinator = cast.coordinator !== ""
-      && (layout.keepsCoordinator || [this.event?.from, this.event?.to].includes(cast.coordinator));
-    /** the consumer whose reads are marked on the log */
-    this.reader = this.newest(cast.consumers);
-    /** the actor at which the current event is now */
-    this.active = this.event?.to && count > index && this.event.fate !== "held" ? this.event.to
-      : this.event?.from;
+      && (layout.keepsCoordinator || [from, to].includes(cast.coordinator));
+    /** the actor at which that event is now */
+    this.active = to && count > index && fate !== "held" ? to : from;
   }
 
   /**

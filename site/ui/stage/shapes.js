@@ -2,7 +2,7 @@
 
 import { h } from "../dom.js";
 import { along, lengthOf } from "./geometry.js";
-import { fit } from "./text.js";
+import { SQUEEZE, fit, measure } from "./text.js";
 
 /** @import { VNode } from "../dom.js" */
 /** @import { Box, Point } from "./geometry.js" */
@@ -99,7 +99,7 @@ export const rect = (box, radius, fill, stroke = "none", more) => h("rect", {
 
 /**
  * Draws one line of text, centred on y and shortened to max pixels.
- * @param {string} text
+ * @param {string | string[]} text or its forms, of which the first that fits is drawn
  * @param {number} x
  * @param {number} y
  * @param {{ size?: number, colour?: string, weight?: number, max?: number,
@@ -107,9 +107,14 @@ export const rect = (box, radius, fill, stroke = "none", more) => h("rect", {
  */
 export function label(text, x, y, style) {
   const { size = 12, colour = "ink", weight = 400, anchor = "middle", max } = style ?? {};
+  const forms = typeof text === "string" ? [text] : text;
+  const shown = max === undefined ? forms[0] ?? ""
+    : forms.find((each) => measure(each, size, weight) <= max * SQUEEZE)
+      ?? fit(forms.at(-1) ?? "", max, size, weight);
   return h("text", { "x": round(x), "y": round(y + size * 0.36), "font-size": size,
-    "font-weight": weight, "text-anchor": anchor, "fill": paint(colour) },
-  max === undefined ? text : fit(text, max, size, weight));
+    "font-weight": weight, "text-anchor": anchor, "fill": paint(colour),
+    ...shown && max && measure(shown, size, weight) > max
+      && { textLength: round(max), lengthAdjust: "spacingAndGlyphs" } }, shown);
 }
 
 /**

@@ -7,7 +7,8 @@ import { h } from "../dom.js";
 import { brokerView, clientView, legendView } from "./actors.js";
 import { chooseArranger } from "./arrange/choose.js";
 import {
-  cellButtons, faultButtons, guessButtons, memberButtons, pageButtons, partitionMenu,
+  cellButtons, faultButtons, guessButtons, memberButtons, overviewButton, pageButtons,
+  partitionMenu,
 } from "./buttons.js";
 import { Cast } from "./cast.js";
 import { applicationsView } from "./clients.js";
@@ -21,6 +22,7 @@ import { axisView, logView } from "./log.js";
 import { ARRIVES } from "./marks.js";
 import { Messages } from "./messages.js";
 import { Moment } from "./moment.js";
+import { OVERVIEW_HEIGHT, overviewView } from "./overview.js";
 import { rect } from "./shapes.js";
 import { useFontOf } from "./text.js";
 import { wiresView } from "./wires.js";
@@ -55,6 +57,14 @@ import { wiresView } from "./wires.js";
 
 /** The part of a local event in which its effect settles. */
 const SETTLES = 0.6;
+/** A box larger than this magnifies the picture, in eighths, and does not add empty room. */
+const FULL_SIZE = { width: 860, height: 320 };
+/** A log of this many offsets has an overview, if a consumer has a place in it. */
+const LONG_LOG = 12;
+
+/** @param {Cast} cast */
+const footOf = ({ extent, uses }) =>
+  extent >= LONG_LOG && uses.has("assignments") ? OVERVIEW_HEIGHT : 0;
 
 export class Stage {
   /**
@@ -100,8 +110,8 @@ export class Stage {
   height(width) {
     if (!this.story) return STANDARD_HEIGHT;
     const { cast, arrange } = this.story;
-    return this.keep("height", [width],
-      () => arrange(cast, { width, height: 0, faults: 0, hasMemberButtons: false }).height);
+    return this.keep("height", [width], () => footOf(cast)
+      + arrange(cast, { width, height: 0, faults: 0, hasMemberButtons: false }).height);
   }
 
   /**
@@ -124,17 +134,22 @@ export class Stage {
   /** @param {Frame} frame */
   view(frame) {
     const { t, story, update } = this;
-    const { width, time, isCalm, selected, faults, guess, keyEvent: key = null } = frame;
+    const { time, isCalm, selected, faults, guess, keyEvent: key = null } = frame;
     const said = guess?.targets[guess.said ?? -1];
     const choose = guess?.targets.some(Boolean) && guess.choose;
     const onSelect = !choose && frame.onSelect; // the targets cover the cells
-    if (!story?.cast.brokers.length || width <= 0) return h("div", { class: "scene" });
+    if (!story?.cast.brokers.length || frame.width <= 0) return h("div", { class: "scene" });
     const { recording, cast, arrange } = story;
-    const height = Math.max(frame.height, this.height(width));
+    const least = this.height(frame.width);
+    const zoom = Math.max(1, Math.floor(8 * Math.min(frame.width / FULL_SIZE.width,
+      frame.height / Math.max(least, FULL_SIZE.height))) / 8);
+    const [width, height] = [frame.width / zoom, Math.max(frame.height / zoom, least)];
+    const foot = footOf(cast);
+    const overview = foot > 0 && { x: 6, y: height - foot + 2, w: width - 12, h: foot - 6 };
     const buttons = faults?.(cast.brokers[0] ?? "").length ?? 0;
     const hasMemberButtons = cast.consumers.some((id) => faults?.(id).length);
     const layout = this.keep("layout", [width, height, buttons, hasMemberButtons],
-      () => arrange(cast, { width, height, faults: buttons, hasMemberButtons }));
+      () => arrange(cast, { width, height: height - foot, faults: buttons, hasMemberButtons }));
 
     const index = Math.ceil(Math.min(time, recording.events.length)) - 1;
     const part = isCalm ? 1 : Math.min(time - index, 1);
@@ -144,8 +159,10 @@ export class Stage {
     const settled = count === index || !event?.changes.length ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     if (this.paging.index !== index) this.paging = { index, page: null, first: null };
+    const isResting = part === 1 && key !== null && key < index
+      && recording.events[index + 1]?.step !== event?.step;
     const isGuessing = Boolean(guess?.choose);
-    const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key };
+    const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting };
     const momentAt = (/** @type {number} */ applied) =>
       new Moment(recording, cast, layout, { index, count: applied }, viewpoint);
 
@@ -156,7 +173,7 @@ export class Stage {
         offsets: new Map(flagsOf(t, old, log).map(({ id, offset }) => [id, offset])) }]));
     });
     const moment = this.keep("moment",
-      [layout, index, count, isGuessing, this.paging, viewpoint.copy, key],
+      [layout, index, count, isGuessing, this.paging, viewpoint.copy, key, isResting],
       () => momentAt(count));
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
@@ -169,18 +186,22 @@ export class Stage {
       this.unfolded = broker;
       update();
     };
-    return h("div", { class: "scene" },
+    return h("div", { class: "scene", vars: { zoom } },
       h("svg", { width, height, "aria-hidden": true },
         this.keep("actors", [moment], () => this.actors(moment, messages)),
         this.keep("logs", [moment, settled, selected?.record], () => h("g", null, moment.logs
           .map((log) => logView(t, moment, log, selected?.record, { before, settled })))),
+        overview && this.keep("overview", [moment], () => h("g", null,
+          rect({ x: 0, y: height - foot, w: width, h: foot }, 0, "floor"),
+          overviewView(t, moment, overview))),
         still,
         this.keep("emphasis", [moment, said], () => h("g", null,
-          keyEventView(moment, messages.chips), said && saidView(t, moment, said)))),
+          keyEventView(t, moment, messages.chips), said && saidView(t, moment, said)))),
       flying,
       h("div", null, partitionMenu(t, moment, (page) => look({ page }))),
       this.keep("cells", [moment, selected?.copy, !onSelect], () => h("div", null,
         onSelect && cellButtons(t, moment, selected, onSelect),
+        overview && overviewButton(t, moment, overview, (first) => look({ first })),
         pageButtons(t, moment, (first) => look({ first })))),
       h("div", null, faults && faultButtons(t, moment, faults, { broker: this.unfolded, open })),
       h("div", null, faults && memberButtons(moment, faults)),
@@ -199,7 +220,7 @@ export class Stage {
     const { width, height, cards, legend, isCluster, groups, lists, outside } = moment.layout;
     return h("g", null, rect({ x: 0, y: 0, w: width, h: height }, 0, "floor"),
       h("g", null, groups?.map(({ group, box }) =>
-        groupView(t, group, moment.state.groups.get(group), box)),
+        groupView(t, group, moment.state.groups.get(group), box, moment.cast)),
       lists && listsView(t, moment, lists)),
       h("g", null, wiresView(moment)),
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),

@@ -1,7 +1,6 @@
 // The few words under each actor's name.
 
 import { label } from "./shapes.js";
-import { measure } from "./text.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Words } from "./lessons.js" */
@@ -29,19 +28,47 @@ export const say = (t, key, colour, values) => {
  */
 export function wordsView({ text, short = text, colour, isStrong }, x, y, anchor, max) {
   const weight = isStrong ? 700 : 400;
-  return label(measure(text, 12, weight) <= max ? text : short, x, y,
-    { colour, weight, anchor, max });
+  return label([text, short].flat(), x, y, { colour, weight, anchor, max });
 }
 
 /**
- * Names one or two records, or counts more.
+ * Returns a line about records: it names one or two, and counts them where that does not fit. A
+ * name that is a number would read as a count, and one that records share needs a count as well.
  * @param {Translate} t
  * @param {Moment} moment
+ * @param {string} key
+ * @param {string} colour
  * @param {string[]} records
+ * @returns {Words | null}
  */
-const list = (t, { state }, records) => records.length > 2
-  ? t("stage.status.several", { n: records.length })
-  : records.map((id) => state.records.get(id)?.name).join(", ");
+function about(t, { state }, key, colour, records) {
+  const n = records.length;
+  if (n === 0) return null;
+  const names = [...new Set(records.map((id) => state.records.get(id)?.name ?? ""))];
+  const isShared = names.length === 1 && (n > 1 || key.startsWith("reader")
+    && [...state.records.values()].filter(({ name }) => name === names[0]).length > 1);
+  const [text = "", ...short] = [
+    !names.some((name) => /^\d/.test(name))
+      && (isShared ? `${n} × ${names[0]}` : n <= 2 && names.join(", ")),
+    t(n === 1 ? "stage.status.one" : "stage.status.several", { n }),
+  ].flatMap((each) => each ? t(`stage.${key}`, { records: each, n }) : []);
+  return { ...strong(text, colour),
+    short: [...short, t(`stage.${key}.short`, { n }) || t(`stage.${key}`, { records: n, n })] };
+}
+
+/**
+ * Counts how often a consumer has processed each record.
+ * @param {Moment["state"]} state
+ * @param {string} id
+ */
+export function timesOf({ reads }, id) {
+  /** @type {Map<string, number>} */
+  const times = new Map();
+  for (const { actor, record, processed } of reads.values()) {
+    if (actor === id && processed > 0) times.set(record, (times.get(record) ?? 0) + processed);
+  }
+  return times;
+}
 
 /**
  * @param {Translate} t
@@ -57,13 +84,17 @@ export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
   }
   const partition = logs[0]?.partition;
   if (!partition || !layout.isCluster) {
-    return { text: cast.topics.size > 1 ? "" : partition?.topic ?? "", colour: "soft" };
+    const name = cast.topics.size > 1 ? "" : partition?.topic ?? "";
+    return { text: name && t("stage.topic", { name }), short: name, colour: "soft" };
   }
-  const length = layout.isNarrow ? "short" : "long";
-  if (partition.leader === id) return strong(t(`stage.leader.${length}`, partition), "indigo");
+  if (partition.leader === id) {
+    const short = t("stage.leader.short");
+    const text = cast.uses.has("elect") ? t("stage.leader.long", partition) : short;
+    return { ...strong(text, "indigo"), short };
+  }
   if (!partition.isr.includes(id)) return strong(t("stage.status.lagging"), "differs");
   return isolated ? strong(t("stage.status.isolated"), "differs")
-    : { text: t(`stage.follower.${length}`), colour: "soft" };
+    : { text: t("stage.follower.long"), short: t("stage.follower.short"), colour: "soft" };
 }
 
 /**
@@ -96,8 +127,7 @@ function membership(t, moment, id) {
   const assignments = [...state.assignments.values()].filter(({ actor }) => actor === id);
   const [owned, moving, stale] = ["owned", "moving", "stale"].map((standing) =>
     assignments.filter((each) => each.standing === standing)
-      .map(({ partition }) => cast.topics.size > 1 ? partition
-        : `P${state.partitions.get(partition)?.index}`).sort().join(" "));
+      .map(({ partition }) => cast.labelOf(partition)).sort().join(" "));
   const commit = recent.find(({ kind, step }) =>
     ["offset-commit", "refuse"].includes(kind) && step === recent[0]?.step);
   return [
@@ -124,8 +154,7 @@ function losses(t, moment, id) {
   for (const [record, { producer, acknowledged, unreadable }] of moment.state.records) {
     if (producer === id && acknowledged && unreadable?.code === "lost") lost.push(record);
   }
-  return lost.length > 0
-    ? strong(t("stage.status.lost", { records: list(t, moment, lost) }), "cut") : null;
+  return about(t, moment, "status.lost", "cut", lost);
 }
 
 /**
@@ -142,25 +171,22 @@ function outcome(t, moment, id) {
     && ![...state.waiting.values()].some(({ from }) => from === id);
   if (last.fate === "dropped" || isOver) return strong(t("stage.status.unanswered"), "ink");
   if (last.error !== null) return strong(last.label, "differs");
-  const records = list(t, moment, last.records);
-  const key = last.request === null ? "stage.status.sent" : "stage.status.acked";
-  return { ...last.request === null ? { text: t(key, { records }), colour: "ink" }
-    : strong(t(key, { records }), "same"),
-  ...last.records.length > 1 && { short: t(key, { records: last.records.length }) } };
+  if (last.request !== null) return about(t, moment, "status.acked", "same", last.records);
+  const sent = about(t, moment, "status.sent", "ink", last.records);
+  return sent && { ...sent, isStrong: false };
 }
 
 /** @type {(t: Translate, moment: Moment, id: string) => (Words | null)[]} */
 function work(t, moment, id) {
   const reads = [...moment.state.reads.values()].filter(({ actor }) => actor === id);
-  /** @type {Map<string, number>} */
-  const times = new Map();
-  for (const read of reads) times.set(read.record, (times.get(read.record) ?? 0) + read.processed);
+  const times = timesOf(moment.state, id);
   const repeated = [...times.keys()].filter((record) => (times.get(record) ?? 0) > 1);
   const n = times.get(repeated[0] ?? "");
   /** @type {(name: string, colour: string, records?: string[]) => Words | null} */
-  const count = (name, colour, records = []) => records.length === 0 ? null
-    : say(t, `${moment.cast.uses.has("transactions") ? "reader" : "status"}.${name}`, colour,
-      { records: list(t, moment, records), n: records.length });
+  const count = (name, colour, records = []) => about(t, moment,
+    `${moment.cast.uses.has("transactions") ? "reader" : "status"}.${name}`, colour, records);
+  const again = about(t, moment, "status.repeats", "differs", repeated);
+  const first = moment.state.records.get(repeated[0] ?? "")?.name;
   /** @param {"skipped" | "polled" | "processed" | "dropped"} field */
   const having = (field) => reads.filter((read) => read[field]).map(({ record }) => record);
   const [last, before] = moment.cast.recent(id, moment.count, 2);
@@ -168,8 +194,9 @@ function work(t, moment, id) {
   const answer = [dropped.length > 0 ? before : last]
     .find((event) => event?.kind === "fetch" && event.request !== null);
   return [
-    n ? strong(t(`stage.status.${repeated.length > 1 ? "repeats" : n > 2 ? "repeated" : "twice"}`,
-      { records: list(t, moment, repeated), n }), "differs") : null,
+    again && repeated.length === 1 ? { ...again, short: [again.text, again.short ?? []].flat(),
+      text: t(n === 2 ? "stage.status.twice" : "stage.status.repeated", { records: first, n }) }
+    : again,
     count("skipped", "cut", having("skipped")), count("polled", "indigo", having("polled")),
     answer?.error ? strong(answer.label, "differs") : null,
     // A single fetch leaves no reads, only its events.

@@ -2,6 +2,8 @@
 
 const MAX_CACHED = 5000;
 const ELLIPSIS = "…";
+/** A text that is too wide by up to this factor is condensed, and not cut. Fonts differ as much. */
+export const SQUEEZE = 1.15;
 
 let family = 'system-ui, "Leelawadee UI", Thonburi, "Noto Sans Thai", sans-serif';
 /** @type {CanvasRenderingContext2D | null | undefined} */
@@ -54,4 +56,21 @@ export function fit(text, max, size = 12, weight = 600) {
     else fails = middle;
   }
   return fits < 0 ? "" : cut(fits);
+}
+
+/**
+ * Shortens a name, and keeps the part in which it differs from the most similar of some others.
+ * @param {string} name
+ * @param {string[]} others
+ * @param {number} max
+ */
+export function fitAmong(name, others, max, size = 12, weight = 600) {
+  const cut = fit(name, max, size, weight);
+  if (cut === name) return name;
+  const shared = Math.max(0, ...others.map((other) =>
+    name.split("").findIndex((letter, i) => letter !== other[i])));
+  if (shared === 0 || shared < cut.length - 1) return cut;
+  const head = name.slice(0, shared).replace(/[-_.]?\d{0,3}$/, "");
+  const tail = fit(name.slice(head.length), max * 0.6, size, weight);
+  return fit(head + ELLIPSIS, max - measure(tail, size, weight), size, weight) + tail;
 }

@@ -3,7 +3,6 @@
 // is the network. That leaves a phone most of its width for the logs, where markers take offsets.
 
 import { along, clamp, elbow, middleOf, rightOf } from "../geometry.js";
-import { measure } from "../text.js";
 import {
   CLUSTER_BESIDE_FROM, COMPACT_BELOW, FLAGS, confine, pagingOf, placeCards, stackBrokers,
 } from "./cards.js";
@@ -29,6 +28,7 @@ const LEAST_COORDINATOR = 146;
 const OUTSIDE = 70;
 const MIN_SEATS = 4;
 const MAX_TILE = 190;
+const TILE_GAP = 4;
 /** A narrower tile has its glyph in a corner. */
 const GLYPH_FROM = 150;
 /** A producer without transactions has little to say. */
@@ -42,7 +42,7 @@ export function arrangeBus(cast, space) {
   const head = space.faults > 0 ? CARD.head : CARD.bareHead;
   const stack = isCluster ? stackBrokers(cast, plan) : stackFlagged(cast, area, head + CARD.axis);
   const cards = placeCards(cast, plan, stack, isCompact
-    ? { least: 45, most: 60, names: cast.topics.size > 1 ? 44 : 26 } : { least: 62, most: 78 });
+    ? { least: 43, most: 60, names: cast.topics.size > 1 ? 46 : 26 } : { least: 62, most: 78 });
   const y = row.y + row.h + network / 2;
   /** @type {Point} */
   const hanger = [width * 0.22, y + network / 2 + HANGER / 2 - 3];
@@ -113,7 +113,7 @@ function divide(cast, space) {
     isCompact ? HEIGHTS.compact : HEIGHTS.roomy);
 
   const side = h === 0 || isBelow ? 0
-    : isCompact ? clamp(measure("CompleteCommit") + 15, 108, 132) : clamp(width * 0.24, 160, 210);
+    : isCompact ? 112 : clamp(width * 0.24, 160, 210);
   const right = margin + (isCluster ? GUTTER.w + (side && 30) : side && margin + 1) + side;
   const area = { x: margin, y: top, w: width - margin - right, h: height - top - bottom };
   const column = isBelow ? { ...area, y: height - bottom + 6, h }
@@ -153,7 +153,7 @@ function stackFlagged(cast, card, head) {
 
 /**
  * Returns a tile for each client; of too many, for those that were active last. The two halves of
- * an application touch.
+ * an application stand together.
  * @param {Moment} moment
  * @param {Box} row
  */
@@ -167,11 +167,14 @@ function tilesOf(moment, row) {
     && !cast.transactional.has(id) ? PLAIN_SHARE : 1);
   const units = isJoined.filter((each) => !each).length;
   const sum = shares.reduce((a, b) => a + b, 0);
-  const unit = Math.min((row.w - 4 * (units - 1)) / sum, MAX_TILE);
-  const spare = (row.w - 4 * (units - 1) - unit * sum) / units;
-  let right = row.x - 4 - spare / 2;
+  const joint = layout.isCompact ? 10 : 18;
+  const room = row.w - TILE_GAP * (units - 1) - joint * (clients.length - units);
+  const unit = Math.min(room / sum, MAX_TILE);
+  const spare = (room - unit * sum) / units;
+  let right = row.x - TILE_GAP - spare / 2;
   return clients.map((id, i) => {
-    const box = { ...row, x: right + (isJoined[i] ? 0 : 4 + spare), w: unit * (shares[i] ?? 1) };
+    const x = right + (isJoined[i] ? joint : TILE_GAP + spare);
+    const box = { ...row, x, w: unit * (shares[i] ?? 1) };
     right = rightOf(box);
     return { id, box, others: id === clients.at(-1) ? cast.clients.length - clients.length : 0 };
   });

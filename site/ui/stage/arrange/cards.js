@@ -131,7 +131,7 @@ export function placeCards(cast, plan, { area, rows, axis }, widths) {
   const buttons = area.x + (isFolded && !isCluster ? area.w - BUTTON.folded - 4 : title);
   const buttonsEnd = buttons + (isFolded ? BUTTON.folded + 2 : faults * BUTTON.w);
   const names = pageSize === 1 ? (isCompact ? 4 : 14)
-    : widths.names ?? (cast.topics.size > 1 ? (isCompact ? 54 : 80) : isCompact ? 37 : 50);
+    : widths.names ?? (cast.topics.size > 1 ? topicsWidth(cast, width) : isCompact ? 37 : 50);
   const start = isCluster ? buttonsEnd + (isNarrow ? 2 : 8) : area.x + names;
   const room = rightOf(area) - start - (isCompact || isCluster && isNarrow ? 4 : 14);
   const slots = slotsFor(cast, room, isCompact, widths);
@@ -143,6 +143,13 @@ export function placeCards(cast, plan, { area, rows, axis }, widths) {
     buttonsEnd, isFolded, rows, pageSize, axis, slots, start, pitch: room / slots, solids,
     route: betweenBrokers([...cards.values()], isNarrow) };
 }
+
+/**
+ * Returns the room for the names of several topics beside their logs.
+ * @type {(cast: Cast, width: number) => number}
+ */
+const topicsWidth = (cast, width) => clamp(14 + Math.max(
+  ...cast.partitions.map((id) => measure(cast.labelOf(id), 12, 700))), 50, width / 6);
 
 /**
  * Returns how many offsets to show at once: the whole log if its names then fit their cells.

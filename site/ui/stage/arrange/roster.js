@@ -34,7 +34,7 @@ export function arrangeRoster(cast, space) {
     : pageSize > 1 ? stackPartitions(cast, plan, { overFrom: 72, gap: 5 }) : placeLog(cast, plan);
   const hasCaptions = cast.uses.has("assignments") && cast.partitions.length === 1;
   const cards = placeCards(cast, plan, stack,
-    { least: hasCaptions ? 59 : isCompact ? 39 : 54, most: 60 });
+    { least: hasCaptions ? 59 : isCompact ? 39 : 54, most: isCompact ? 60 : 76 });
   const { producers, chipsFrom, legend } = producerSide(cast, cards);
   const { sections, lists } = fillColumn(cast, column, aisle, space.hasMemberButtons);
   const edge = rightOf(cards.area);
@@ -94,7 +94,7 @@ function divide(cast, space) {
   const places = cast.uses.has("members") ? Math.max(tiles, MIN_SEATS) : tiles;
   const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 66);
   const w = isCompact ? clamp(Math.round(width * 0.26), 96, 140)
-    : 168 + (space.hasMemberButtons ? MEMBER_BUTTON - 8 : 0);
+    : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : 200;
 
   const top = menu + (isNarrow ? (isCluster ? 66 : 50) : isCluster ? 28 : pageSize === 1 ? 44 : 12);
   const bottom = isBeside ? margin : h + 2 * margin;
