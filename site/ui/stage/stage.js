@@ -106,6 +106,14 @@ export class Stage {
     return this.story?.cast.iconOf(actor, this.icons) ?? "";
   }
 
+  /**
+   * @param {string} name of an actor
+   * @param {number} max
+   */
+  fitName(name, max) {
+    return this.story?.cast.fit(name, max) ?? name;
+  }
+
   /** @param {number} width */
   height(width) {
     if (!this.story) return STANDARD_HEIGHT;

@@ -15,7 +15,7 @@ import {
 /** @import { Stack } from "./cards.js" */
 
 /** The heights of a stage with a group, compact and not. */
-const HEIGHTS = { compact: 316, roomy: 355 };
+const HEIGHTS = { compact: 316, roomy: 319 };
 /** A log's row: the broker's flags, the least cell, and its foot with flags and without. */
 const ROW = { over: 19, cell: 34, flags: 24, bare: 7 };
 /** The head of a lone broker's card, with buttons and without, and the axis under it. */

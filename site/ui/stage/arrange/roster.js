@@ -92,13 +92,13 @@ function divide(cast, space) {
   const margin = isCompact ? 3 : isNarrow ? 6 : 12;
   const { tiles, rest } = contentsOf(cast);
   const places = cast.uses.has("members") ? Math.max(tiles, MIN_SEATS) : tiles;
-  const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 66);
+  const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 58);
   const w = isCompact ? clamp(Math.round(width * 0.26), 96, 140)
     : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : 200;
 
   const top = menu + (isNarrow ? (isCluster ? 66 : 50) : isCluster ? 28 : pageSize === 1 ? 44 : 12);
   const bottom = isBeside ? margin : h + 2 * margin;
-  const least = top + cardsHeight(cast, isNarrow, isCompact || pageSize > 3 ? 46 : 58) + bottom;
+  const least = top + cardsHeight(cast, isNarrow, 46) + bottom;
   const height = Math.max(space.height, STANDARD_HEIGHT, least, menu + h + 2 * margin);
   const aisle = !isBeside ? 0 : isCluster ? 150 : clamp(Math.round(width * 0.18), 56, 116);
   const left = isNarrow ? margin : 190;
