@@ -2,7 +2,6 @@ package story
 
 import (
 	"cmp"
-	"strings"
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
@@ -145,12 +144,13 @@ func (s *Story) created(m *model.Partition) {
 	s.addPartition(e, m)
 	s.showGroups(e)
 	e.label = s.say("create", "สร้าง topic")
+	e.text = s.say("The new topic {0} starts with {1:empty partition}.",
+		"สร้าง topic {0} ซึ่งมี partition ว่าง {1} อัน", m.Topic.Name, len(e.partitions))
 	if len(e.partitions) < len(m.Topic.Partitions) {
 		e.label = "+ partition"
+		e.text = s.say("The topic {0} gets {1:new partition}, and no record moves.",
+			"topic {0} มี partition เพิ่ม {1} อัน โดย record เดิมไม่ย้ายไปไหน", m.Topic.Name, len(e.partitions))
 	}
-	e.text = s.say("The topic {0} gets {1:new partition}, with a log on every broker.",
-		"topic {0} ได้ partition ใหม่ {1} อัน ซึ่งมี log อยู่ที่ broker ทุกตัว",
-		m.Topic.Name, len(e.partitions))
 }
 
 func (s *Story) isolated(a *actor, isolated bool) {
@@ -176,19 +176,19 @@ func (s *Story) elected(p *partition, elected event.Elected) {
 	e.loss = s.say("{0} became the leader without it",
 		"{0} ขึ้นเป็น leader โดยไม่มีสำเนา", now.Name)
 	e.records = s.review(e, p)
-	how, lacks := "", ""
+	how, lacks := "", s.say(", and begins epoch {0}", " และเริ่ม epoch {0}", int64(elected.Epoch))
 	if elected.Unclean {
 		how = s.say(" from outside the ISR", " ทั้งที่อยู่นอก ISR")
 	}
 	if len(e.records) > 0 {
 		e.weight = harm
-		lacks = s.say(", but it does not have {0}", " แต่ {1} ไม่มี {0}", s.names(e.records), now.Name)
+		lacks = s.say(", but it does not have {0}", " แต่ไม่มี {0} อยู่ใน log", s.names(e.records))
 	}
-	e.text = s.say("{0} becomes the leader{1}{2} and begins epoch {3}{4}.",
-		"{0} ขึ้นเป็น leader{1}{2} และเริ่ม epoch {3}{4}",
-		now.Name, s.in(p), how, int64(elected.Epoch), lacks)
+	e.text = s.say("{0} becomes the leader{1}{2}{3}.", "{0} ขึ้นเป็น leader{1}{2}{3}",
+		now.Name, s.in(p), how, lacks)
 	if old == now {
 		e.label = "epoch " + itoa(int64(elected.Epoch))
+		e.weight = detail
 		e.text = s.say("{0} stays the leader{1}, and begins epoch {2} at offset {3}.",
 			"{0} ยังเป็น leader{1} และเริ่ม epoch {2} ที่ offset {3}",
 			now.Name, s.in(p), int64(elected.Epoch), elected.Offset)
@@ -196,7 +196,7 @@ func (s *Story) elected(p *partition, elected event.Elected) {
 }
 
 func (s *Story) isrChanged(p *partition, change event.ISRChanged) {
-	list := func(set replica.Set) string { return strings.Join(set.Names(), ", ") }
+	list := func(set replica.Set) string { return s.list(set.Names()) }
 	joined := change.To &^ change.From
 	if joined == 0 {
 		s.rest()
@@ -205,11 +205,12 @@ func (s *Story) isrChanged(p *partition, change event.ISRChanged) {
 	e.partitions, e.label = []*partition{p}, "ISR "+change.To.String()
 	s.set(e, p.row(), "isr", s.brokerIDs(change.To))
 	if joined != 0 {
+		e.weight = outcome
 		e.text = s.say("{0} has caught up{1}, and is an in-sync replica again.",
 			"{0} ตามทันแล้ว{1} จึงกลับเข้า ISR", list(joined), s.in(p))
 		return
 	}
 	e.text = s.say("{0} drops {1} from the in-sync replicas{2}, for lagging more than {3}.",
 		"{0} เอา {1} ออกจาก ISR{2} เพราะตามไม่ทันนานเกิน {3}", p.leader.Name,
-		list(change.From&^change.To), s.in(p), duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
+		list(change.From&^change.To), s.in(p), s.duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
 }

@@ -64,7 +64,7 @@ func (s *Story) tellStart(name string) *entry {
 	if len(e.records) > 0 {
 		e.weight = action
 		e.text = s.say("{0} restarts before it has processed {1}, and forgets its position.",
-			"{0} restart ก่อนจะได้ process {1} และลืม position เดิม", name, s.names(e.records))
+			"{0} restart ทั้งที่ยังไม่ได้ประมวลผล {1} และลืม position เดิม", name, s.names(e.records))
 	}
 	return e
 }
@@ -86,7 +86,7 @@ func (s *Story) positioned(p *partition, at event.Positioned) {
 		s.showGroups(s.last())
 		return
 	}
-	e, name, end := s.tell("seek", a), a.name, s.say("the log start", "log start")
+	e, name, end := s.tell("seek", a), a.name, s.say("the start of the log", "ต้น log")
 	e.partitions, e.label = []*partition{p}, "position "+itoa(at.Offset)
 	if s.setPosition(e, a, p, at.Offset); at.Latest {
 		end = s.say("the end of the log", "ท้าย log")
@@ -94,20 +94,22 @@ func (s *Story) positioned(p *partition, at event.Positioned) {
 	switch end = s.words.Clause(end); at.Origin {
 	case event.FromCommit:
 		e.weight = action
-		e.text = s.say("{0} resumes{1} at its committed offset, {2}.",
+		e.text = s.say("{0} asks where it left off{1}, and resumes at its committed offset, {2}.",
 			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}", name, s.in(p), at.Offset)
 	case event.FromReset:
+		e.weight = action
 		e.text = s.say("With nothing committed, {0} begins{1} at {3}, offset {2}.",
 			"{0} ยังไม่เคย commit{1} จึงเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
 	case event.FromOutOfRange:
+		a.reader.hasSought = true
 		e.weight = surprise
-		e.text = s.say("{0} gives up its position{1}, and goes to {3}, offset {2}.",
-			"{0} ทิ้ง position เดิม{1} แล้วไปเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
+		e.text = s.say("The position of {0}{1} is outside the log, so it jumps to offset {2}.",
+			"position ของ {0}{1} อยู่นอกช่วงของ log จึงกระโดดไปที่ offset {2}", name, s.in(p), at.Offset)
 	default:
 		a.reader.hasSought = true
 		e.weight = action
 		e.text = s.say("{0} seeks to offset {2}{1}, so its next poll reads from there.",
-			"{0} seek ไปที่ offset {2}{1} ครั้งหน้าที่ poll จึงจะอ่านจากตรงนั้น", name, s.in(p), at.Offset)
+			"{0} ย้าย position ไปที่ offset {2}{1} แล้ว poll ครั้งหน้าจะอ่านจากตรงนั้น", name, s.in(p), at.Offset)
 	}
 }
 
@@ -135,7 +137,7 @@ func (s *Story) skipped(a *actor) {
 	}
 	e.label = s.brief("skips {0}", "ข้าม {0}", e.records)
 	e.text = s.say("{0} never processes {1}, because it had already committed a later offset.",
-		"{0} จะไม่ได้ process {1} อีกเลย เพราะ commit offset ที่อยู่ถัดไปไว้ก่อนแล้ว", name, s.names(e.records))
+		"{0} จะไม่ได้ประมวลผล {1} อีก เพราะ commit เลยจุดนั้นไปก่อนแล้ว", name, s.names(e.records))
 }
 
 func (s *Story) fetch(e *entry, f event.Fetch) {
@@ -162,6 +164,11 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 	case e.request == nil:
 		e.label, e.text = "fetch "+itoa(f.Offset), s.asksFor(e, p, f.Offset)
 	case f.Err != kerr.None:
+		if f.Err == kerr.OffsetOutOfRange && f.Offset < f.Offsets.Start {
+			e.request.refusal = s.say("the log starts at offset {0}", "log เริ่มที่ offset {0}", f.Offsets.Start)
+		} else if f.Err == kerr.OffsetOutOfRange {
+			e.request.refusal = s.say("the log ends at offset {0}", "log จบที่ offset {0}", f.Offsets.End)
+		}
 		s.sayError(e, f.Err)
 	case isHeldUp:
 		s.sayHeldUp(e, p.leader)
@@ -170,18 +177,17 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 		e.weight = outcome
 		e.text = s.say("The max wait of {2} is over, so {0} answers {1} with no records.",
 			"รอครบ max wait {2} แล้ว {0} จึงตอบ {1} โดยไม่มี record", e.from.name, e.to.name,
-			duration(f.MaxWaitMs))
-	case len(f.Batches) == 0 && len(s.partitions) > 1 && f.Offset >= p.leader.End:
+			s.duration(f.MaxWaitMs))
+	case len(f.Batches) == 0 && f.Offset >= p.leader.End:
 		e.label = s.say("nothing", "ไม่มี")
-		e.weight = detail
-		e.text = s.say("{0} has nothing new for {1}{2}.", "{0} ยังไม่มี record ใหม่ให้ {1}{2}",
-			e.from.name, e.to.name, s.in(p))
+		e.text = s.say("{0} gets nothing new{1}: offset {2} is the end of the log.",
+			"{0} ไม่ได้อะไรเพิ่ม{1} เพราะ offset {2} คือท้าย log แล้ว", e.to.name, s.in(p), f.Offset)
 	case len(f.Batches) == 0:
 		e.label = s.say("nothing", "ไม่มี")
-		e.weight = detail
-		e.text = s.say("{0} has nothing more for {1}{3} below the high watermark, {2}.",
-			"{0} ไม่มีอะไรให้ {1} อ่านเพิ่ม{3} ตอนนี้ high watermark อยู่ที่ {2}",
-			e.from.name, e.to.name, f.Offsets.HighWatermark, s.in(p))
+		e.weight = outcome
+		e.text = s.say("{0} gets nothing{1}: consumers read only below the high watermark, {2}.",
+			"{0} ยังไม่ได้อะไร{1} เพราะอ่านได้แค่ก่อน high watermark ซึ่งอยู่ที่ {2}",
+			e.to.name, s.in(p), f.Offsets.HighWatermark)
 	case f.IsPoll: // a poll may take only a few records of a long log
 		e.to.reader.responses[p] = e
 		s.returns(e, nil)
@@ -210,9 +216,9 @@ func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
 			e.from.name, e.to.name, s.names(before), s.names(e.records))
 	} else if len(first) > f.MaxBytes {
 		e.weight = outcome
-		e.text = s.say("{0} sends the first batch whole, with {1}, although its {2} bytes exceed max "+
-			"bytes, {3}.", "{0} ส่ง batch แรกทั้งอัน ซึ่งมี {1} แม้ขนาด {2} byte จะเกิน max bytes ที่ขอไว้ {3}",
-			e.from.name, s.names(e.records), len(first), f.MaxBytes)
+		e.text = s.say("{0} sends the first batch whole, although its {1} bytes exceed max bytes, {2}.",
+			"{0} ส่ง batch แรกให้ทั้งก้อน แม้ขนาด {1} byte จะเกิน max bytes ที่ขอไว้ {2}",
+			e.from.name, len(first), f.MaxBytes)
 	}
 }
 
@@ -223,27 +229,34 @@ func (s *Story) returns(e *entry, copies []*recordCopy) {
 	to, from, names := e.to.name, e.from.name, s.names(e.records)
 	i := slices.IndexFunc(copies, func(c *recordCopy) bool { return c.IsDuplicate() })
 	switch waited := e.request.parked; {
+	case len(copies) == 0:
+		e.text = s.say("{0} gets no record: compaction has removed what was there.",
+			"{0} ไม่ได้ record เลย เพราะ compaction ลบช่วงนั้นไปแล้ว", to)
 	case i >= 0 && len(copies) == 1:
 		e.weight = surprise
 		e.text = s.say("{0} reads {1} at offset {2}, unaware that it is a duplicate from a retry.",
-			"{0} อ่าน {1} ที่ offset {2} โดยไม่รู้ว่าเป็นของซ้ำจากการส่งใหม่", to, names, copies[0].Offset())
+			"{0} อ่าน {1} ที่ offset {2} โดยไม่รู้ว่าเป็นตัวซ้ำจากการ retry", to, names, copies[0].Offset())
 	case i >= 0:
 		e.weight = surprise
-		e.text = s.say("{0} reads {2} from {1}; the {3} at offset {4} is a duplicate from a retry.",
-			"{0} อ่าน {2} จาก {1} โดย {3} ที่ offset {4} เป็นของซ้ำจากการส่งใหม่",
-			to, from, names, copies[i].record.name, copies[i].Offset())
+		e.text = s.say("{0} reads {1:record}, unaware that the {2} at offset {3} is a duplicate.",
+			"{0} อ่านได้ {1} record โดยไม่รู้ว่า {2} ที่ offset {3} เป็นตัวซ้ำ",
+			to, len(copies), copies[i].record.name, copies[i].Offset())
 	case waited == nil:
-		e.text = s.say("{0} reads {2}{3} from {1}.", "{0} อ่าน {2}{3} จาก {1}", to, from, names,
-			s.in(e.partitions[0]))
+		e.text = s.say("{0} reads {1} from {2}{3}.", "{0} อ่านได้ {1} จาก {2}{3}",
+			to, names,
+			s.words.Offsets(copies[0].Offset(), copies[len(copies)-1].Offset()), s.in(e.partitions[0]))
+	case waited.minBytes == 1:
+		e.weight = outcome
+		e.text = s.say("The fetch was waiting, so {0} gets {1} at once, without asking again.",
+			"fetch รออยู่แล้ว {0} จึงได้ {1} ทันทีที่อ่านได้", to, names)
 	case waited.bytes >= waited.minBytes:
 		e.weight = outcome
-		e.text = s.say("{3:byte} reach min bytes, so {1} answers the waiting fetch of {0} with {2}.",
-			"มีข้อมูล {3} byte ซึ่งถึง min bytes แล้ว {1} จึงส่ง {2} ให้ {0} ทันที",
-			to, from, names, waited.bytes)
+		e.text = s.say("{3:byte} reach min bytes, so {1} sends {2} to {0} at once.",
+			"มีข้อมูล {3} byte ซึ่งถึง min bytes แล้ว {1} จึงส่ง {2} ให้ {0} ทันที", to, from, names, waited.bytes)
 	default:
 		e.weight = outcome
-		e.text = s.say("The max wait is over, so {1} answers {0} with the {3:byte} that it has: {2}.",
-			"รอครบ max wait แล้ว {1} จึงส่ง {3} byte เท่าที่มีให้ {0} คือ {2}", to, from, names, waited.bytes)
+		e.text = s.say("The max wait is over, so {1} sends {0} what it has: {2}.",
+			"รอครบ max wait แล้ว {1} จึงส่งเท่าที่มีให้ {0} คือ {2}", to, from, names)
 	}
 }
 
@@ -304,21 +317,22 @@ func (s *Story) processed(what event.Processed) {
 	if what.SMS {
 		s.sentSMS(e, done)
 	}
-	e.label = s.brief("process {0}", "process {0}", e.records)
-	e.text = s.say("{0} processes {1}.", "{0} นำ {1} ไป process", name, s.names(e.records))
+	e.label = s.brief("process {0}", "ทำ {0}", e.records)
+	e.text = s.say("{0} processes {1}.", "{0} ประมวลผล {1} เสร็จแล้ว", name, s.names(e.records))
+	if len(e.partitions) > 1 {
+		e.text = s.say("{0} processes {1} in that order, partition by partition.",
+			"{0} ประมวลผล {1} ตามลำดับนี้ เพราะอ่านมาทีละ partition", name, s.names(e.records))
+	}
 	if repeated == nil {
 		return
 	}
 	e.weight = harm
 	why := s.words.Clause(s.whyRepeated(a, done[slices.IndexFunc(done, model.Work.RepeatsRecord)]))
-	if len(repeated) < count {
-		e.text = s.say("{0} processes {1:record}, and repeats the work on {2}: {3}.",
-			"{0} นำ {1} record ไป process จึงทำ {2} ซ้ำอีกรอบ เพราะ{3}", name, count, s.names(repeated), why)
-		return
+	if len(repeated) == count {
+		e.label = s.brief("redo {0}", "ทำซ้ำ {0}", repeated)
 	}
-	e.label = s.brief("redo {0}", "ทำซ้ำ {0}", repeated)
-	e.text = s.say("{0} processes {1} again, and so repeats the work: {2}.",
-		"{0} นำ {1} ไป process อีกรอบ จึงทำงานเดิมซ้ำ เพราะ{2}", name, s.names(repeated), why)
+	e.text = s.say("{0} processes {1} again: {2}.", "{0} ประมวลผล {1} ซ้ำอีกรอบ เพราะ{2}",
+		name, s.names(repeated), why)
 }
 
 // whyRepeated ends a sentence about a record that is processed again.
@@ -326,17 +340,17 @@ func (s *Story) whyRepeated(a *actor, again model.Work) string {
 	first := again.Before
 	switch {
 	case first.Offset != again.Offset:
-		return s.say("the retry put it at offset {1} as well as {0}",
-			"การส่งซ้ำทำให้มีทั้งที่ offset {0} และ {1}", first.Offset, again.Offset)
-	case a.member == nil && !a.reader.hasSought && s.model.HasTransactions:
-		return s.say("its offset was never committed", "offset ยังไม่เคยถูก commit")
-	case a.member == nil || a.reader.hasSought:
+		return s.say("the retry put it in the log twice", "การส่งซ้ำทำให้ใน log มีสองชุด")
+	case a.member == nil && !a.reader.hasSought:
+		return s.say("no commit covered that work before the restart",
+			"ก่อน restart ยังไม่ได้ commit งานส่วนนี้")
+	case a.reader.hasSought:
 		return s.say("it has gone back to an earlier offset", "ย้อนกลับไปอ่าน offset เดิม")
 	case first.By.Name != a.name && a.member.standing(again.Record.Batch.Partition) != owned:
-		return s.say("it does not know that {0} has taken over and done it",
-			"ไม่รู้ว่า {0} รับช่วงไปทำแล้ว", first.By.Name)
+		return s.say("it does not know that {0} has taken over", "ไม่รู้ว่า {0} รับช่วงไปทำแล้ว",
+			first.By.Name)
 	}
-	return s.say("{0} had done it, but not committed it", "{0} ทำไปแล้วแต่ยังไม่ได้ commit",
+	return s.say("{0} did that work, but never committed it", "{0} ทำไปแล้วแต่ยังไม่ได้ commit",
 		first.By.Name)
 }
 

@@ -70,18 +70,17 @@ func (s *Story) evicted(what event.GroupChanged) {
 	name, settings := s.runName(s.model.Run(what.Subject.Member)), s.consumerSettings()
 	switch what.Cause {
 	case group.SessionExpired:
-		e.text = s.say("No heartbeat has come from {0} for {1}, the session timeout, so the coordinator "+
-			"drops it.",
-			"ไม่มี heartbeat จาก {0} มา {1} จนครบ session timeout แล้ว coordinator จึงตัดออกจาก group",
-			name, duration(settings.SessionTimeoutMs))
+		e.text = s.say("After {1} without a heartbeat, the coordinator drops {0} from the group.",
+			"{0} ไม่ส่ง heartbeat มา {1} แล้ว coordinator จึงตัดออกจาก group",
+			name, s.duration(settings.SessionTimeoutMs))
 	case group.NotRejoined:
 		e.text = s.say("The rebalance has waited {1} for {0} to join again, so the coordinator drops it.",
 			"rebalance รอให้ {0} join ใหม่มา {1} แล้ว coordinator จึงตัดออกจาก group",
-			name, duration(settings.MaxPollIntervalMs))
+			name, s.duration(settings.MaxPollIntervalMs))
 	default:
 		e.text = s.say("For {1}, {0} has not asked for its partitions, so the coordinator drops it.",
 			"{0} ไม่มาขอ partition ภายใน {1} coordinator จึงตัดออกจาก group",
-			name, duration(settings.MaxPollIntervalMs))
+			name, s.duration(settings.MaxPollIntervalMs))
 	}
 }
 
@@ -119,7 +118,7 @@ func (s *Story) generationStarted(g *consumerGroup) {
 		names = s.say("{0} members", "member {0} ตัว", len(g.Listed))
 	}
 	e.text = s.say("The coordinator has its list of members, {1}, and numbers it generation {0}.",
-		"coordinator ได้รายชื่อ member แล้วคือ {1} จึงนับเป็น generation {0}", int64(g.Generation), names)
+		"coordinator ได้ member ครบแล้วคือ {1} จึงเริ่ม generation {0}", int64(g.Generation), names)
 }
 
 func (s *Story) coordinatorRestarted(what event.CoordinatorRestarted) {

@@ -33,6 +33,8 @@ type entry struct {
 	changes     jsonenc.Array
 
 	refusal    string  // of a request: why the broker has written nothing
+	landing    string  // of a request: the sentence of its append, if the producer chose the partition
+	isRetry    bool    // of a request: its producer has sent the batch before
 	isDoubled  bool    // of a request: the broker has written its records a second time
 	parked     *parked // of a request that waits
 	wantsNoAck bool    // of a request with acks=0
@@ -40,7 +42,7 @@ type entry struct {
 	held    row    // of a request that stays in the network
 	isLate  bool   // of a request: it was held, and arrives now
 	isFirst bool   // of a request for a producer id: the producer has none yet
-	subject string // of a transaction's request: what it asks to do; of a timeout: whose it is
+	subject string // of a transaction's request: what it asks to do
 
 	loss     string      // why a record is lost, if the leader no longer has it after this event
 	lastLoss string      // the end of that sentence, if this event takes the last copy from a follower

@@ -90,7 +90,7 @@ func (s *Story) syncGroup(e *entry, sync event.SyncGroup) {
 	switch {
 	case e.request == nil && sync.Plan != nil:
 		e.text = s.say("{0} sends its plan to the coordinator, which tells each member its share.",
-			"{0} ส่งแผนให้ coordinator นำไปบอก member แต่ละตัวว่าได้ partition ไหน", m.Name)
+			"{0} ส่งแผนให้ coordinator ไปบอก member แต่ละตัวว่าได้ partition ไหน", m.Name)
 	case e.request == nil:
 		e.text = s.say("{0} asks the coordinator which partitions it gets.",
 			"{0} ถาม coordinator ว่าตัวเองได้ partition ไหน", m.Name)
@@ -107,8 +107,8 @@ func (s *Story) syncGroup(e *entry, sync event.SyncGroup) {
 	default:
 		e.label = s.say("none", "ไม่ได้")
 		e.weight = outcome
-		e.text = s.say("{0} stays idle: each partition has one reader per group; all are taken.",
-			"{0} ต้องว่างงาน เพราะใน group หนึ่ง แต่ละ partition มีผู้อ่านได้ตัวเดียว และแบ่งไปหมดแล้ว", m.Name)
+		e.text = s.say("{0} stays idle: every partition already has its one reader in this group.",
+			"{0} ว่างงาน เพราะแต่ละ partition มีผู้อ่านใน group ได้ตัวเดียว และแบ่งไปหมดแล้ว", m.Name)
 	}
 }
 
@@ -161,9 +161,8 @@ func (s *Story) commit(e *entry, c event.Commit) {
 	if code := c.Err; c.Err != kerr.None {
 		e.fail(code)
 		e.weight = surprise
-		e.text = s.say("The coordinator refuses the commit of {0} with {1}: {2}.",
-			"coordinator ปฏิเสธ commit ของ {0} ด้วย {1} เพราะ{2}", e.to.name, e.err,
-			s.words.Clause(s.errorText(code)))
+		e.text = s.say("The commit of {0} fails with {1}: {2}.", "commit ของ {0} ไม่ผ่าน ({1}) เพราะ{2}",
+			e.to.name, e.err, s.words.Clause(s.errorText(code)))
 		return
 	}
 	stored := e.request // the offsets change when it arrives, unless other events lie between
@@ -211,13 +210,13 @@ func (s *Story) askCommit(e *entry, c event.Commit) {
 		e.label = "commit ×" + itoa(int64(len(offsets)))
 	}
 	e.weight = action
-	e.text = s.say("{0} commits {1}, which says that it is done with all before {2}.",
-		"{0} commit {1} เป็นการบอกว่าทุกอย่างก่อนหน้านั้นเสร็จแล้ว",
+	e.text = s.say("{0} commits {1}: everything before {2} counts as done.",
+		"{0} commit {1} เพื่อบอกว่าทุกอย่างก่อนหน้านั้นทำเสร็จแล้ว",
 		e.from.name, what, plural(len(offsets), "it", "those"))
 	if c.Auto {
-		e.weight = detail
-		e.text = s.say("{0} auto-commits {1}, which covers all that it has polled.",
-			"{0} auto-commit {1} ซึ่งครอบคลุมทุก record ที่ poll มาแล้ว", e.from.name, what)
+		e.weight = action
+		e.text = s.say("{0} auto-commits {1}: all that it has polled counts as done.",
+			"{0} auto-commit {1} ทุก record ที่ poll มาจึงนับว่าทำเสร็จแล้ว", e.from.name, what)
 	}
 }
 

@@ -80,11 +80,10 @@ func (s *Story) filter(response *entry, d delivery, isPoll bool) {
 	e.cause, e.partitions, e.records = response, response.partitions, recordsOf(d.dropped)
 	e.label = s.brief("drop {0}", "ทิ้ง {0}", e.records)
 	e.text = s.say("{0} drops the aborted {1}, so its application gets nothing.",
-		"{0} ทิ้ง {1} เพราะถูก abort ทำให้ application ไม่ได้อะไรเลย", a.name, s.located(d.dropped))
+		"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว application จึงไม่ได้อะไรเลย", a.name, s.located(d.dropped))
 	if d.kept != nil {
-		e.text = s.say("{0} drops the aborted {1}, so its application gets only {2}.",
-			"{0} ทิ้ง {1} เพราะถูก abort ทำให้ application ได้แค่ {2}",
-			a.name, s.located(d.dropped), s.located(d.kept))
+		e.text = s.say("{0} drops the aborted {1}, and keeps only {2}.",
+			"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว เหลือแค่ {2}", a.name, s.located(d.dropped), s.located(d.kept))
 	}
 	for i := 0; isPoll && i < len(d.dropped); i++ {
 		s.set(e, s.readOf(e, a, d.dropped[i], false).row(), "dropped", true)
@@ -116,9 +115,9 @@ func (s *Story) setHeldAt(e *entry, f event.Fetch, p *partition) {
 func (s *Story) sayHeldUp(e *entry, l *log) {
 	e.label = s.say("nothing", "ไม่มี")
 	e.weight = outcome
-	e.text = s.say("{0} sends {1} nothing{2}: read_committed stops at the last stable offset, {3}, "+
-		"before {4}.", "{0} ไม่ส่งอะไรให้ {1}{2} เพราะ read_committed หยุดที่ last stable offset คือ {3} "+
-		"ซึ่งติด{4}", e.from.name, e.to.name, s.in(l.partition), l.LastStable, s.words.Clause(s.obstacle(l)))
+	e.text = s.say("{0} gets nothing{1}: read_committed cannot pass {2}.",
+		"{0} ยังไม่ได้อะไร{1} เพราะ read_committed ติด{2}",
+		e.to.name, s.in(l.partition), s.words.Clause(s.obstacle(l)))
 }
 
 func (s *Story) unstable(p *partition, u event.Unstable) {
@@ -141,9 +140,8 @@ func (s *Story) sentSMS(work *entry, done []model.Work) {
 		s.add(e, row{"effects", s.newID("x")}, "actor", e.from.id, "record", r.id, "name", "SMS",
 			"repeated", done[i].RepeatsSMS)
 	}
-	e.text = s.say("{0} sends an SMS about {1}; that is outside Kafka, so no abort can take it back.",
-		"{0} ส่ง SMS เรื่อง {1} ซึ่งอยู่นอก Kafka จึงไม่มี abort ไหนเรียกคืนได้",
-		e.from.name, s.names(e.records))
+	e.text = s.say("{0} sends an SMS about {1}, which no abort can take back.",
+		"{0} ส่ง SMS เรื่อง {1} ออกไปนอก Kafka แล้ว ถึง abort ก็เรียกคืนไม่ได้", e.from.name, s.names(e.records))
 	if repeated != nil {
 		e.label = s.say("SMS again", "SMS ซ้ำ")
 		e.weight = harm

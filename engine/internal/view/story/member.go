@@ -130,13 +130,13 @@ func (s *Story) thawed(a *actor) {
 func (s *Story) pollTimedOut(a *actor) {
 	e := s.tellAlone("poll-timeout", a, s.say("no poll", "ไม่ได้ poll"))
 	a.member.isJoining = false
-	then := s.say("gives up its place", "ต้องออกจาก group เอง")
+	then := s.say("leaves the group", "ต้องออกจาก group เอง")
 	if a.member.InstanceID != "" {
 		then = s.say("stops them", "หยุดส่ง heartbeat")
 	}
-	e.text = s.say("{0} sends heartbeats, but has not polled for the poll interval, {1}, so it {2}.",
-		"{0} ยังส่ง heartbeat อยู่ แต่ไม่ได้ poll มา {1} จนครบ max poll interval จึง{2}",
-		a.name, duration(s.consumerSettings().MaxPollIntervalMs), then)
+	e.text = s.say("{0} sends heartbeats, but has not polled for {1}, so it {2}.",
+		"{0} ยังส่ง heartbeat อยู่ แต่ไม่ได้ poll มา {1} แล้ว จึง{2}",
+		a.name, s.duration(s.consumerSettings().MaxPollIntervalMs), then)
 }
 
 // planned tells of a leader that has run the assignor.
@@ -281,7 +281,7 @@ func (s *Story) startsAt(a *actor, p *partition, at event.Positioned) {
 		where = s.say("the committed {1}, {0}", " offset {0} ที่ commit ไว้", offsets,
 			plural(count, "offset", "offsets"))
 	case 0:
-		where = s.say("{0}, because nothing is committed there", "{0} เพราะยังไม่มี commit", end)
+		where = s.say("{0}: nothing is committed", "{0} เพราะยังไม่มี commit", end)
 	default:
 		where = s.say("offsets {0}: the commit or, without one, {1}",
 			" offset {0} ตามที่ commit ไว้ หรือ{1} ถ้ายังไม่มี commit", offsets, end)

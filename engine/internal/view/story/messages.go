@@ -98,9 +98,9 @@ func (s *Story) errorText(code kerr.Code) string {
 	case kerr.InvalidRequiredAcks:
 		return s.say("acks must be 0, 1 or all", "acks ต้องเป็น 0, 1 หรือ all")
 	case kerr.MessageTooLarge:
-		return s.say("it is larger than max.message.bytes", "batch ใหญ่กว่า max.message.bytes")
+		return s.say("the batch is larger than max.message.bytes", "batch ใหญ่กว่า max.message.bytes")
 	case kerr.RecordListTooLarge:
-		return s.say("it is larger than segment.bytes", "batch ใหญ่กว่า segment.bytes")
+		return s.say("the batch is larger than segment.bytes", "batch ใหญ่กว่า segment.bytes")
 	case kerr.InvalidRecord:
 		return s.say("a compacted topic needs a key on every record",
 			"topic ที่ compact ต้องมี key ทุก record")
@@ -131,7 +131,7 @@ func (s *Story) errorText(code kerr.Code) string {
 	case kerr.FencedInstanceID:
 		return s.say("another consumer has its instance id", "มี consumer ตัวอื่นใช้ instance id นี้แล้ว")
 	case kerr.KafkaStorageError:
-		return s.say("its log needs recovery", "log ยังไม่ได้กู้")
+		return s.say("its log needs recovery", "log ยังไม่ผ่าน recovery")
 	}
 	return cmp.Or(s.txnErrorText(code), s.say("error code {0}", "error code {0}", int64(code)))
 }
@@ -146,8 +146,8 @@ func (s *Story) sayError(e *entry, code kerr.Code) {
 		to = s.say("the coordinator", "coordinator")
 	}
 	e.fail(code)
-	e.text = s.say("{0} answers {1} with {2}, {3}: {4}.", "{0} ตอบ {1} ด้วย {2} ({3}) เพราะ{4}",
-		e.from.name, to, e.label, e.err, s.words.Clause(why))
+	e.text = s.say("{0} answers {1} with {2}: {3}.", "{0} ตอบ {1} ว่า {2} เพราะ{3}",
+		e.from.name, to, e.err, s.words.Clause(why))
 	if e.from.role == event.CoordinatorRole && !s.words.Thai {
 		e.text = "The " + e.text
 	}
@@ -190,19 +190,17 @@ func (s *Story) park(m event.Message) {
 		p.minBytes = int64(min(f.MinBytes, f.MaxBytes))
 		bytes, minBytes = p.bytes, p.minBytes
 		e.text = s.say("{0} has {1} of the {2:byte} wanted, so the fetch waits for up to {3}.",
-			"{0} มีข้อมูล {1} จาก {2} byte ที่ขอ จึงพัก fetch ไว้ไม่เกิน {3}",
-			a.name, bytes, minBytes, duration(f.MaxWaitMs))
+			"{0} มีข้อมูล {1} จาก {2} byte ที่ขอ จึงให้ fetch รอได้ไม่เกิน {3}",
+			a.name, bytes, minBytes, s.duration(f.MaxWaitMs))
 		if p.bytes == 0 && s.isHeldUp(f, l) {
-			e.text = s.say("The fetch waits for up to {0}, because read_committed cannot pass {1}.",
-				"ต้องพัก fetch ไว้ไม่เกิน {0} เพราะ read_committed ติด{1}", duration(f.MaxWaitMs),
-				s.words.Clause(s.obstacle(l)))
+			e.text = s.say("The fetch waits, because read_committed cannot pass {0}.",
+				"fetch ต้องรอ เพราะ read_committed ติด{0}", s.words.Clause(s.obstacle(l)))
 		} else if next := s.recordsIn(l, f.Offset, f.Offset+1); len(next) > 0 && p.bytes == 0 {
-			e.text = s.say("{0} is not below the high watermark yet, so the fetch waits for up to {1}.",
-				"high watermark ยังไม่ผ่าน {0} จึงต้องพัก fetch ไว้ไม่เกิน {1}", next[0].name,
-				duration(f.MaxWaitMs))
+			e.text = s.say("The high watermark has not passed {0} yet, so the fetch waits.",
+				"high watermark ยังไม่ผ่าน {0} ทำให้ fetch ต้องรอ", next[0].name)
 		} else if p.minBytes == 1 {
-			e.text = s.say("{0} has nothing new below the high watermark, so the fetch waits for up to {1}.",
-				"{0} ยังไม่มี record ใหม่ที่อ่านได้ จึงพัก fetch ไว้ไม่เกิน {1}", a.name, duration(f.MaxWaitMs))
+			e.text = s.say("{0} has nothing new, so it holds the fetch for up to {1}.",
+				"{0} ยังไม่มี record ใหม่ จึงให้ fetch รอได้ไม่เกิน {1}", a.name, s.duration(f.MaxWaitMs))
 		}
 	}
 	s.addWaiting(e, request, bytes, minBytes)

@@ -76,7 +76,7 @@ func (s *Story) numbers(all []*record) string {
 	return ""
 }
 
-// names lists up to three records in a sentence.
+// names lists up to four records in a sentence.
 func (s *Story) names(all []*record) string {
 	if numbers := s.numbers(all); numbers != "" {
 		return s.say("orders {0}", "order {0}", numbers)
@@ -84,12 +84,12 @@ func (s *Story) names(all []*record) string {
 	switch len(all) {
 	case 0:
 		return s.say("an empty batch", "batch เปล่า")
-	case 1:
-		return all[0].name
-	case 2:
-		return s.say("{0} and {1}", "{0} กับ {1}", all[0].name, all[1].name)
-	case 3:
-		return s.say("{0}, {1} and {2}", "{0}, {1} และ {2}", all[0].name, all[1].name, all[2].name)
+	case 1, 2, 3, 4:
+		var words []string
+		for _, r := range all {
+			words = append(words, r.name)
+		}
+		return s.list(words)
 	}
 	return s.say("{0}, {1} and {2} more", "{0}, {1} และอีก {2} record", all[0].name, all[1].name,
 		len(all)-2)

@@ -38,9 +38,8 @@ func (s *Story) started(a *actor) {
 		e.text = s.say("{0} comes back as a follower, with a log that ends at offset {1}.",
 			"{0} กลับมาเป็น follower โดยมี log ที่จบที่ offset {1}", a.name, l.End)
 	case l.TornBytes() > 0:
-		e.text = s.say("{0} starts, and its log ends at offset {1}, but the file still has {2:damaged "+
-			"byte} after that.", "{0} เปิดขึ้นมา log จบที่ offset {1} แต่ท้าย file ยังมีส่วนที่เสียค้างอยู่ {2} byte",
-			a.name, l.End, l.TornBytes())
+		e.text = s.say("{0} starts, but its log still ends in {1:damaged byte}.",
+			"{0} เปิดขึ้นมาแล้ว แต่ท้าย log ยังมีส่วนที่เสียค้างอยู่ {1} byte", a.name, l.TornBytes())
 	case l.hadWindow:
 		e.text = s.rebuilt(l)
 	default:
@@ -80,8 +79,10 @@ func (s *Story) stopped(a *actor) {
 }
 
 func (s *Story) crashed(a *actor) {
+	swapStep := ""
 	for _, l := range a.logs {
 		if l.swapStep != "" {
+			swapStep = l.swapStep
 			s.interruptSwap(l)
 		}
 	}
@@ -117,22 +118,35 @@ func (s *Story) crashed(a *actor) {
 			a.name, s.names(gone), a.logs[0].TornBytes())
 	case len(gone) > 0 && gone[0].acknowledged && gone[len(gone)-1].acknowledged:
 		e.text = s.say("{0} loses power, and with it {1}: acknowledged, but only in the page cache.",
-			"{0} ไฟดับ และเสีย {1} ที่ได้ ack แล้วแต่ยังอยู่แค่ใน page cache", a.name, s.names(gone))
+			"{0} ไฟดับ {1} จึงหายทั้งที่ได้ ack แล้ว เพราะยังอยู่แค่ใน page cache", a.name, s.names(gone))
 	case len(gone) > 0:
 		e.text = s.say("{0} loses power, and with it {1}, which had not reached the disk.",
-			"{0} ไฟดับ และเสีย {1} ที่ยังไม่ลง disk ไปด้วย", a.name, s.names(gone))
+			"{0} ไฟดับ {1} จึงหาย เพราะยังไม่ลง disk", a.name, s.names(gone))
 	case len(alone) > 0:
 		e.records = alone
 		e.weight = surprise
 		e.text = s.say("{0} loses power while it has the only copy of {1}.",
-			"{0} ไฟดับตอนที่ {1} มีอยู่แค่ที่ {0} ที่เดียว", a.name, s.names(alone))
+			"{0} ไฟดับ ขณะที่ยังไม่มี broker อื่นได้สำเนาของ {1}", a.name, s.names(alone))
 		if !alone[0].acknowledged {
-			e.text = s.say("{0} loses power with the only copy of {1}, and the producer has had no ack.",
-				"{0} ไฟดับตอนที่มี {1} อยู่ที่เดียว และ producer ยังไม่ได้ ack", a.name, s.names(alone))
+			e.text = s.say("{0} loses power with the only copy of {1}, before any ack.",
+				"{0} ไฟดับ ขณะที่ {1} มีสำเนาเดียวและยังไม่ได้ ack", a.name, s.names(alone))
+		}
+	case swapStep != "":
+		e.text = s.say("{0} loses power in the middle of a compaction, leaving a .{1} file behind.",
+			"{0} ไฟดับกลาง compaction จึงมี file .{1} ค้างอยู่บน disk", a.name, swapStep)
+	case e.cause != nil && e.cause == s.unanswered:
+		request := e.cause
+		e.text = s.say("{0} loses power before it writes {1}, so {2} gets no ack.",
+			"{0} ไฟดับก่อนจะเขียน {1} ทำให้ {2} ไม่ได้ ack", a.name, s.names(request.records), request.from.name)
+		if request.records[0].HeldBy(a.logs[0].ID) > model.HeldDamaged {
+			e.text = s.say("{0} loses power with {1} safe on disk, but {2} gets no ack.",
+				"{0} ไฟดับหลังจาก {1} ลง disk แล้ว แต่ {2} ไม่ได้ ack",
+				a.name, s.names(request.records), request.from.name)
 		}
 	default:
-		e.text = s.say("{0} loses power, and keeps what is on its disk.",
-			"{0} ไฟดับ แต่ของที่อยู่บน disk ยังอยู่", a.name)
+		e.weight = action
+		e.text = s.say("{0} loses power, but no record: its whole log is on the disk.",
+			"{0} ไฟดับ แต่ไม่มี record หาย เพราะทั้ง log อยู่บน disk แล้ว", a.name)
 	}
 }
 
@@ -191,7 +205,7 @@ func (s *Story) damaged(l *log) {
 			l.Name, s.in(l.partition), grown)
 	default:
 		e.label = s.say("bit flip", "bit เพี้ยน")
-		e.text = s.say("A bit flips on the disk of {0}, in the last segment{1}{2}.",
-			"มี bit เพี้ยนบน disk ของ {0} ที่ segment สุดท้าย{1}{2}", l.Name, s.in(l.partition), spoils)
+		e.text = s.say("One bit flips on the disk of {0}{1}{2}.", "มี bit หนึ่งเพี้ยนบน disk ของ {0}{1}{2}",
+			l.Name, s.in(l.partition), spoils)
 	}
 }

@@ -19,6 +19,9 @@ func (s *Story) producerStarted(started event.ProducerStarted) {
 	a := s.actor(e, who)
 	e.from, e.label = a, s.say("start", "เริ่ม")
 	s.setProducerID(e, a, batch.NoProducerID)
+	if s.unanswered != nil && s.unanswered.from == a {
+		s.unanswered = nil
+	}
 	switch {
 	case again:
 		e.label = "restart"
@@ -30,8 +33,8 @@ func (s *Story) producerStarted(started event.ProducerStarted) {
 		e.text = s.say("{0} starts as an idempotent producer, which numbers its records.",
 			"{0} เริ่มทำงานเป็น idempotent producer ซึ่งใส่เลข seq ให้ทุก record", a.name)
 	default:
-		e.text = s.say("{0} starts as a producer without a producer id.",
-			"{0} เริ่มทำงานเป็น producer ที่ไม่มี producer id", a.name)
+		e.text = s.say("{0} starts as a plain producer, which does not number its records.",
+			"{0} เริ่มทำงานเป็น producer ธรรมดา ซึ่งไม่ใส่เลขลำดับให้ record", a.name)
 	}
 	s.transactorStarted(e, s.model.Producer(started.Name), again)
 }
@@ -69,7 +72,7 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 		e.label = s.say("bad frame", "frame เสีย")
 		e.weight = fault
 		e.text = s.say("{0} sends {2:byte} that are not a whole request, so {1} closes the connection.",
-			"{0} ส่งมา {2} byte ซึ่งไม่เป็น request ที่ครบ {1} จึงปิด connection",
+			"{0} ส่งมา {2} byte ซึ่งไม่ครบหนึ่ง request ทำให้ {1} ปิด connection",
 			e.from.name, e.to.name, r.FrameSize)
 		return
 	}
@@ -86,6 +89,7 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 			continue
 		}
 		if retry {
+			e.isRetry = !e.isLate
 			again, e.cause = s.say(" again", " อีกครั้ง"), s.attempts[records[0]]
 		} else {
 			s.setProducerID(e, e.from, b.Producer.ID)
@@ -124,7 +128,9 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 	case again != "" && !e.records[0].acknowledged:
 		how = s.say(", because it has had no ack", " เพราะยังไม่ได้ ack")
 	}
-	e.wantsNoAck = r.Acks == 0
+	if e.wantsNoAck = r.Acks == 0; !e.wantsNoAck && !e.isLate && len(e.records) > 0 {
+		s.unanswered = e
+	}
 	e.text = s.say("{0} sends {2} to {1}{3}{4}.", "{0} ส่ง {2} ไปที่ {1}{3}{4}",
 		e.from.name, e.to.name, names, again, how)
 	if e.isLate && e.fate == delivered {
@@ -139,6 +145,9 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 // answerProduce tells a response. With several batches, it is an error if any of them has one.
 func (s *Story) answerProduce(e *entry, r event.Produce) {
 	e.records, e.label = e.request.records, "ack"
+	if s.unanswered == e.request && e.fate == delivered {
+		s.unanswered = nil
+	}
 	code, copied := kerr.None, true
 	for _, b := range r.Batches {
 		records := s.sent[s.model.Batch(b.ID)]
@@ -171,7 +180,7 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 	case len(r.Batches) == 1 && r.Batches[0].Verdict() == producer.Duplicate.String():
 		e.weight = detail
 		e.text = s.say("A duplicate is a success: {0} acknowledges {2} with its original offset, {3}.",
-			"ของซ้ำถือว่าสำเร็จ จึงมี ack ของ {2} จาก {0} ถึง {1} พร้อม offset เดิมคือ {3}",
+			"การส่งซ้ำถือว่าสำเร็จ {0} จึงส่ง ack ของ {2} พร้อม offset เดิมคือ {3}",
 			from, to, names, r.Batches[0].BaseOffset)
 	case e.request.isDoubled && len(r.Batches) == 1:
 		e.text = s.say("{0} acknowledges the new copy of {2}, at offset {3}; the old one stays too.",
@@ -183,16 +192,20 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 			"{0} ส่ง ack ของ {2} ให้ {1} ทันที เพราะ acks=1 ไม่รอให้ follower มีสำเนา", from, to, names)
 	case len(s.model.Brokers) == 1 && e.partitions[0].leader.Active().Unsynced() > 0:
 		e.weight = outcome
-		e.text = s.say("{0} acknowledges {2} to {1} without waiting for the disk.",
-			"{0} ส่ง ack ของ {2} ให้ {1} ทันที โดยไม่รอให้ลง disk", from, to, names)
+		e.text = s.say("{0} acknowledges {1} from the page cache, without waiting for the disk.",
+			"{0} ส่ง ack ทันทีที่ {1} เข้า page cache โดยไม่รอให้ลง disk", from, names)
 	case e.to.txn != nil:
 		e.text = s.say("{0} acknowledges {1} as written; whether {2} depends on the transaction.",
 			"{0} ส่ง ack ว่าเขียน {1} แล้ว ส่วนจะมีผลหรือไม่ขึ้นกับ transaction", from, names,
 			plural(len(e.records), "it counts", "they count"))
+	case r.Acks < 0 && s.model.IsReplicated() && len(e.partitions[0].ISR.Names()) == 1:
+		e.weight = outcome
+		e.text = s.say("Only {0} is in sync, so even acks=all acknowledges {1} with one copy.",
+			"ISR เหลือแค่ {0} ถึงจะใช้ acks=all ก็ได้ ack ของ {1} จากสำเนาเดียว", from, names)
 	case e.request.parked != nil:
 		e.weight = outcome
-		e.text = s.say("Only now does {0} acknowledge {2}, and the ack reaches {1}.",
-			"ถึงตอนนี้ {0} จึงส่ง ack ของ {2} ไปถึง {1}", from, to, names)
+		e.text = s.say("Every in-sync replica now has {2}, so {0} sends {1} the ack.",
+			"ทุกตัวใน ISR มี {2} แล้ว {0} จึงส่ง ack ให้ {1}", from, to, names)
 	default:
 		e.text = s.say("{0} acknowledges {2}, and the ack reaches {1}.",
 			"{0} ส่ง ack ของ {2} ไปถึง {1}", from, to, names)
@@ -205,12 +218,15 @@ func (s *Story) timedOut(messageID int) {
 	if request == nil || len(request.records) == 0 || s.attempts[request.records[0]] != request {
 		return
 	}
+	if s.unanswered == request {
+		s.unanswered = nil
+	}
 	e := s.tell("timeout", request.from)
 	e.cause, e.partitions, e.records = request, request.partitions, request.records
 	e.label = s.say("timeout", "หมดเวลา")
 	e.text = s.say("After {0} without an answer, {1} gives up, and cannot tell what became of {2}.",
 		"{1} รอคำตอบมา {0} แล้วจึงเลิกรอ โดยไม่รู้ว่าเกิดอะไรขึ้นกับ {2}",
-		duration(e.timeMs-request.timeMs), e.from.name, s.names(e.records))
+		s.duration(e.timeMs-request.timeMs), e.from.name, s.names(e.records))
 }
 
 // keyIn is a key in a topic.
@@ -228,6 +244,7 @@ func (s *Story) explainPartitions(e *entry) {
 	first, from, names := e.records[0], e.from.name, s.names(e.records)
 	topic, to := first.partition.Topic, s.partitionNames(e.partitions)
 	count := len(topic.Partitions)
+	lands := plural(len(e.records), "lands", "land")
 	before := s.homes[keyIn{topic, string(first.Key)}]
 	moved, old := s.noteHomes(e.records)
 	other := slices.IndexFunc(e.records, func(r *record) bool {
@@ -240,25 +257,34 @@ func (s *Story) explainPartitions(e *entry) {
 	case count == 1:
 	case moved != nil:
 		e.weight = surprise
-		e.text = s.say("{0} sends {1} to {2}: with {3} partitions, the hash of {4} picks {5}, no "+
-			"longer {6}.", "{0} ส่ง {1} ไปที่ {2} เพราะพอมี {3} partition แล้ว hash ของ {4} ชี้ไปที่ {5} แทน {6}",
-			from, names, to, count, shorten(moved.Key), s.partitionName(moved.partition),
-			s.partitionName(old))
+		e.text = s.say("With {1} partitions, the hash of {2} picks {3} for {0}, no longer {4}.",
+			"พอมี {1} partition แล้ว hash ของ {2} พา {0} ไป {3} แทน {4}",
+			moved.name, count, shorten(moved.Key), s.partitionName(moved.partition),
+			s.partitionName(old.partition))
+		e.landing = s.say("With {0} partitions, the key {1} moves: {2} lands in {3}, but {4} went to {5}.",
+			"พอมี {0} partition key {1} ก็ย้ายที่ {2} จึงลง {3} ทั้งที่ {4} ลง {5}",
+			count, shorten(moved.Key), moved.name, to, old.name, s.partitionName(old.partition))
 	case other >= 0 && slices.ContainsFunc(e.records, func(r *record) bool { return r.Key == nil }):
 		e.text = s.say("{0} sends {1} to {2}: a key's hash picks a partition, and without a key they "+
 			"take turns.", "{0} ส่ง {1} ไปที่ {2} โดยตัวที่มี key ไปตาม hash ส่วนตัวที่ไม่มีจะวนไปทีละ partition",
 			from, names, to)
 	case other >= 0:
-		e.text = s.say("{0} sends {1} to {2}: the hash of each record's key picks its partition.",
-			"{0} ส่ง {1} ไปที่ {2} โดยเลือก partition จาก hash ของ key ของแต่ละ record", from, names, to)
+		e.text = s.say("{0} sends {1} to {2}: each key's hash picks the partition.",
+			"{0} ส่ง {1} ไป {2} ตาม hash ของแต่ละ key", from, names, to)
 	case first.Key == nil:
 		e.text = s.say("{0} sends {1} to {2}: without a key, it takes the partitions in turn.",
 			"{0} ส่ง {1} ไปที่ {2} เพราะเมื่อไม่มี key จะวนไปทีละ partition", from, names, to)
-	case before != nil:
+		e.landing = s.say("Without a key, the partitions take turns: {0} {2} in {1}.",
+			"ไม่มี key จึงวนไปทีละ partition รอบนี้ {0} ลง {1}", names, to, lands)
+	case before != nil && before.HeldBy(first.partition.leader.ID) > model.HeldDamaged:
+		e.landing = s.say("Same key, same hash, same partition: {0} {3} behind {2} in {1}.",
+			"key เดิม hash เดิม จึงได้ partition เดิม {0} ต่อท้าย {2} ใน {1}", names, to, before.name, lands)
 		e.text = s.say("{0} sends {1} to {2}, because the same key, {3}, picks the same partition.",
 			"{0} ส่ง {1} ไปที่ {2} เพราะ key เดิมคือ {3} ย่อมได้ partition เดิม",
 			from, names, to, shorten(first.Key))
 	default:
+		e.landing = s.say("The hash of the key {2} picks {1}, so {0} {3} there.",
+			"hash ของ key {2} ชี้ไปที่ {1} ดังนั้น {0} จึงลง {1}", names, to, shorten(first.Key), lands)
 		e.text = s.say("{0} sends {1} to {2}, the partition that the hash of the key {3} picks.",
 			"{0} ส่ง {1} ไปที่ {2} เพราะ hash ของ key {3} ชี้ไปที่ partition นี้",
 			from, names, to, shorten(first.Key))
@@ -266,17 +292,17 @@ func (s *Story) explainPartitions(e *entry) {
 }
 
 // noteHomes remembers where the records' keys go. It returns the first record whose key went to
-// another partition last time, and that partition.
-func (s *Story) noteHomes(all []*record) (moved *record, old *partition) {
+// another partition last time, and the record that went there.
+func (s *Story) noteHomes(all []*record) (moved, old *record) {
 	for _, r := range all {
 		if r.Key == nil {
 			continue
 		}
 		key := keyIn{r.partition.Topic, string(r.Key)}
-		if home := s.homes[key]; moved == nil && home != nil && home != r.partition {
+		if home := s.homes[key]; moved == nil && home != nil && home.partition != r.partition {
 			moved, old = r, home
 		}
-		s.homes[key] = r.partition
+		s.homes[key] = r
 	}
 	return moved, old
 }

@@ -25,8 +25,8 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 		s.apply(s.truncation(l))
 		return
 	case "retention.ms":
-		why = s.say("even its newest record is older than retention.ms, {0}",
-			"แม้แต่ record ใหม่สุดในนั้นก็เก่ากว่า retention.ms ที่ตั้งไว้ {0}", duration(limits.Ms))
+		why = s.say("all of it is older than {0}", "ทุก record ในนั้นเก่ากว่า {0} แล้ว",
+			s.duration(limits.Ms))
 	case "retention.bytes":
 		why = s.say("even without it the log fills retention.bytes, {0}",
 			"ถึงไม่มี segment นี้ log ก็ยังเต็ม retention.bytes ที่ตั้งไว้ {0}", limits.Bytes)
@@ -62,23 +62,23 @@ func (s *Story) compacted(l *log) {
 	s.apply(e)
 	replaced, newer := s.explainCompaction(l, e.records)
 	s.review(e, l.partition)
-	does := s.say("compacts its log", "compact log")
+	does := s.say("Compaction", "compaction")
 	if l.resumed {
-		does = s.say("finishes the interrupted compaction", "ทำ compaction ที่ค้างอยู่ให้เสร็จ")
+		does = s.say("The resumed compaction", "compaction ที่กลับมาทำต่อ")
 	}
 	var removes string
 	switch {
 	case len(e.records) == 0:
-		removes = s.say(", and finds nothing to remove", " แต่ไม่มีอะไรให้ลบ")
+		removes = s.say(" finds nothing to remove", " ไม่พบอะไรให้ลบ")
 	case len(e.records) == 1 || len(replaced) == 0:
-		removes = s.say(" and removes {0}: {1}", " และลบ {0} ออก เพราะ{1}", s.names(e.records),
-			s.words.Clause(e.records[0].cleaning))
+		removes = s.say(" removes {0}: {1}", " ลบ {0} เพราะ{1}",
+			s.names(e.records), s.words.Clause(e.records[0].cleaning))
 	case len(replaced) == len(e.records):
-		removes = s.say(" and removes {0}, replaced under the same key by {1}",
-			" และลบ {0} ออก เพราะ key เดียวกันมี {1} ที่ใหม่กว่า", s.names(replaced), s.names(newer))
+		removes = s.say(" removes {0}, replaced under the same key by {1}",
+			" ลบ {0} เพราะ key เดียวกันมี {1} ที่ใหม่กว่า", s.names(replaced), s.names(newer))
 	default:
-		removes = s.say(" and removes {0}; a key keeps at most its newest record",
-			" และลบ {0} ออก แต่ละ key เหลือไม่เกิน record ใหม่สุด", s.names(e.records))
+		removes = s.say(" removes {0}; a key keeps at most its newest record",
+			" ลบ {0} เพราะแต่ละ key เก็บได้แค่ record ใหม่สุด", s.names(e.records))
 	}
 	if len(e.records) == 1 && len(newer) == 1 && newer[0].Value == nil {
 		removes += s.say("; the tombstone stays for now", " ส่วน tombstone ยังเก็บไว้ก่อน")
@@ -86,7 +86,10 @@ func (s *Story) compacted(l *log) {
 		removes += s.say("; its batch header stays", " แต่ยังเก็บ header ของ batch ไว้")
 	}
 	e.label = "compact"
-	e.text = s.say("{0} {1}{2}{3}.", "{0} {1}{2}{3}", l.Name, does, s.in(l.partition), removes)
+	if s.model.IsReplicated() {
+		does += s.say(" at {0}", " ที่ {0}", l.Name)
+	}
+	e.text = s.say("{0}{1}{2}.", "{0}{1}{2}", does, s.in(l.partition), removes)
 }
 
 func (l *log) emptyBatches() (count int) {
@@ -160,8 +163,8 @@ func (s *Story) cutFile(l *log, t trace.Truncated) {
 			"ตอนกู้ log {0} ตัดส่วนท้ายที่เสียทิ้ง", l.Name)
 	}
 	s.apply(e)
-	e.text = s.say("Recovery at {0}{1} cuts off {2:byte} after the last good batch{3}.",
-		"{0} กู้ log{1} โดยตัด {2} byte ที่อยู่หลัง batch ดีตัวสุดท้ายทิ้ง{3}",
+	e.text = s.say("Recovery at {0}{1} cuts off the last {2:byte}{3}.",
+		"recovery ของ {0}{1} ตัดท้าย log ทิ้ง {2} byte{3}",
 		l.Name, s.in(l.partition), t.From-t.To, s.toll(e, l))
 }
 
@@ -172,12 +175,12 @@ func (s *Story) truncated(l *log, t replica.Truncated) {
 	e := s.truncation(l)
 	s.apply(e)
 	e.label = s.say("cut to {0}", "ตัดที่ {0}", t.To)
-	template := [2]string{"{0} cuts its log{1} back to offset {2} to match the leader{3}.",
-		"{0} ตัด log{1} กลับไปที่ offset {2} ให้ตรงกับ leader{3}"}
+	template := [2]string{"{0} cuts its log{1} to match the leader{3}.",
+		"{0} ตัด log{1} ให้ตรงกับ leader{3}"}
 	switch t.Reason {
 	case replica.ToHighWatermark:
-		template = [2]string{"As a follower, {0} cuts its log{1} back to its own high watermark, {2}{3}.",
-			"{0} เป็น follower จึงตัด log{1} กลับไปที่ high watermark ของตัวเองคือ {2}{3}"}
+		template = [2]string{"{0} cuts its log{1} back to its own high watermark, {2}{3}.",
+			"{0} ตัด log{1} กลับไปที่ high watermark ของตัวเองคือ {2}{3}"}
 	case replica.NewStart:
 		template = [2]string{"{0} discards its log{1}, and starts again at offset {2}{3}.",
 			"{0} ทิ้ง log{1} ทั้งหมด แล้วเริ่มใหม่ที่ offset {2}{3}"}
@@ -201,7 +204,7 @@ func (s *Story) toll(e *entry, l *log) string {
 		return s.say(", so {0}, never acknowledged, {1} lost", " ทำให้ {0} ที่ไม่เคยได้ ack หายไป",
 			s.names(gone), plural(len(gone), "is", "are"))
 	case len(e.records) > 0:
-		return s.say(", and drops its copy of {0}", " และเสียสำเนาของ {0} ไป", s.names(e.records))
+		return s.say(", dropping its copy of {0}", " และเสียสำเนาของ {0} ไป", s.names(e.records))
 	}
 	return ""
 }
@@ -230,9 +233,8 @@ func (s *Story) kept(l *log, cause model.IdleCause) {
 		newest = max(newest, slices.Max(l.Batches[i].Batch.TimesMs))
 	}
 	if newest >= 0 {
-		e.text = s.say("{0} deletes nothing{1}: the oldest segment's newest record is {2} old, "+
-			"and retention.ms is {3}.",
-			"{0} ไม่ลบอะไร{1} เพราะ record ใหม่สุดของ segment แรกมีอายุ {2} ยังไม่เกิน retention.ms ที่ตั้งไว้ {3}",
-			l.Name, s.in(l.partition), duration(s.nowMs-newest), duration(limit))
+		e.text = s.say("{0} deletes nothing{1}: its oldest segment is {2} old, and the limit is {3}.",
+			"{0} ยังไม่ลบอะไร{1} เพราะ segment แรกมีอายุ {2} ยังไม่เกิน {3}",
+			l.Name, s.in(l.partition), s.duration(s.nowMs-newest), s.duration(limit))
 	}
 }

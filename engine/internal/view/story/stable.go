@@ -83,8 +83,8 @@ func (s *Story) sayTransactional(e *entry, l *log, b *model.Stored) {
 	switch {
 	case b.Marker() == "" && e.cause.isLate:
 		e.weight = harm
-		e.text = s.say("{0} cannot tell that {1} is late, so at {2} it joins the transaction that is "+
-			"open now.", "{0} ไม่รู้ว่า {1} มาช้า จึงเขียนที่ {2} รวมเข้ากับ transaction ที่เปิดอยู่ตอนนี้",
+		e.text = s.say("{0} cannot tell that {1} is late, so it joins the open transaction, at {2}.",
+			"{0} ไม่รู้ว่า {1} มาช้า จึงเขียนที่ {2} รวมเข้ากับ transaction ที่เปิดอยู่ตอนนี้",
 			l.Name, s.names(e.records), at)
 	case b.Marker() == "":
 		e.text = s.say("{0} appends {1} at {2} right away, although the transaction is still open.",

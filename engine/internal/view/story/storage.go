@@ -127,28 +127,35 @@ func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
 	switch e.label = s.brief("+ {0}", "+ {0}", e.records); {
 	case !l.Leads():
 		e.weight = detail
-		e.text = s.say("{0} copies {1} into its own log{2}, and its log end is now {3}.",
-			"{0} เขียน {1} ลง log ของตัวเอง{2} ตอนนี้ log end เป็น {3}",
-			l.Name, names, s.in(l.partition), b.Last+1)
+		e.text = s.say("{0} copies {1} from the leader into its own log{2}.",
+			"{0} คัดลอก {1} จาก leader ลง log ของตัวเอง{2}", l.Name, names, s.in(l.partition))
 	case duplicate && b.Batch.Producer.ID < 0:
 		e.weight = harm
-		e.text = s.say("Without a producer id a retry looks like a new batch, so {0} appends {1} "+
-			"again, at {2}.", "batch ไม่มี producer id ทำให้ {0} ไม่รู้ว่าเป็นของส่งซ้ำ "+
-			"จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+		e.text = s.say("{0} cannot tell a retry from new data, so it appends {1} again, at {2}.",
+			"{0} แยกไม่ออกว่าเป็นการส่งซ้ำ จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
 	case duplicate:
 		e.weight = harm
 		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
 			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
 	case b.Batch.Transactional:
 		s.sayTransactional(e, l, b)
+	case e.cause != nil && e.cause.landing != "" && len(e.cause.partitions) == 1:
+		if e.cause.weight == surprise {
+			e.weight = surprise
+		}
+		e.text, e.cause.weight = e.cause.landing, detail
+	case e.cause != nil && e.cause.isRetry:
+		e.weight = outcome
+		e.text = s.say("{0} did not have {1}, so the retry writes the only copy, at {2}.",
+			"{0} ยังไม่มี {1} การส่งซ้ำครั้งนี้จึงลง log เป็นชุดเดียวที่ {2}", l.Name, names, at)
 	case b.Batch.Producer.ID >= 0 && !isKnown && len(l.windows) > 0:
 		e.weight = outcome
 		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
 			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
 			l.Name, names, at, b.Batch.Producer.ID)
 	default:
-		e.text = s.say("{0} appends {1} at {2}, so far only in the page cache.",
-			"{0} เขียน {1} ต่อท้ายที่ {2} ตอนนี้ยังอยู่แค่ใน page cache", l.Name, names, at)
+		e.text = s.say("{0} appends {1} to its log, at {2}.", "{0} เขียน {1} ต่อท้าย log ที่ {2}",
+			l.Name, names, at)
 	}
 }
 
@@ -170,19 +177,19 @@ func (s *Story) judged(l *log, j trace.Judged) {
 		e := s.rejects("duplicate", l, s.say("its sequence was that of an earlier batch",
 			"seq ไปซ้ำกับ batch ก่อนหน้า"))
 		e.label = s.say("seen before", "เคยรับแล้ว")
-		e.text = s.say("{0} finds {1} in this producer's window, at {2}{3}, so it writes nothing.",
-			"{0} พบ {1} ใน window ของ producer นี้ อยู่ที่ {2}{3} แล้ว จึงไม่เขียนซ้ำ",
+		e.text = s.say("{0} has seen {1} from this producer, at {2}{3}, so it writes nothing.",
+			"{0} จำได้ว่าเคยรับ {1} ของ producer นี้แล้วที่ {2}{3} จึงไม่เขียนซ้ำ",
 			l.Name, seq, s.words.Offsets(j.BaseOffset, j.LastOf), s.in(l.partition))
 		return
 	case producer.Fenced.String():
-		why = s.say("its producer epoch is {0}, and that id has reached epoch {1}",
-			"producer epoch เป็น {0} แต่ id นี้ขึ้น epoch {1} ไปแล้ว", int64(j.Got), int64(j.Expected))
+		why = s.say("it has epoch {0}, and the producer has reached epoch {1}",
+			"ยังใช้ epoch {0} ขณะที่ producer ขึ้น epoch {1} ไปแล้ว", int64(j.Got), int64(j.Expected))
 	default:
 		why = s.say("seq {0} leaves a gap, since the next must be {1}",
 			"seq {0} ทำให้ลำดับขาดช่วง ตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
 		if j.Got < j.Expected {
-			why = s.say("seq {0} is not in its window, and the next must be {1}",
-				"ไม่มี seq {0} ใน window และตัวถัดไปต้องเป็น {1}", int64(j.Got), int64(j.Expected))
+			why = s.say("it does not remember seq {0}, and expects {1}",
+				"จำ seq {0} ไม่ได้ และกำลังรอ seq {1}", int64(j.Got), int64(j.Expected))
 		}
 	}
 	s.refuse(l, why)
@@ -200,7 +207,7 @@ func (s *Story) refuse(l *log, why string) {
 		e.cause.refusal = why
 	}
 	e.label = s.say("refused", "ปฏิเสธ")
-	e.text = s.say("{0} refuses the batch with {1}{2}: {3}.", "{0} ปฏิเสธ batch ของ {1}{2} เพราะ{3}",
+	e.text = s.say("{0} refuses {1}{2}: {3}.", "{0} ปฏิเสธ {1}{2} เพราะ{3}",
 		l.Name, s.names(e.records), s.in(l.partition), s.words.Clause(why))
 }
 
@@ -211,7 +218,8 @@ func (s *Story) synced(l *log, upTo int64) {
 	e := s.tellAt("fsync", l)
 	s.apply(e)
 	e.label = "fsync"
-	e.text = s.say("fsync puts {1} on the disk of {0}{2}.", "fsync เขียน {1}{2} ลง disk ของ {0} แล้ว",
+	e.text = s.say("fsync copies {1}{2} from the page cache to the disk of {0}.",
+		"fsync เขียน {1}{2} จาก page cache ลง disk ของ {0} แล้ว",
 		l.Name, s.names(e.records), s.in(l.partition))
 }
 
@@ -231,23 +239,23 @@ func (s *Story) published(l *log, to int64) {
 	s.fillFetches(e, l, from)
 	switch in := s.in(l.partition); {
 	case !l.Leads():
-		e.text = s.say("{0} takes the high watermark{1} from the leader's response: it is now {2}.",
-			"{0} รู้ high watermark{1} จากคำตอบของ leader ตอนนี้เป็น {2}", l.Name, in, to)
+		e.text = s.say("{0} learns from the leader that the high watermark{1} is now {2}.",
+			"{0} เพิ่งรู้จาก leader ว่า high watermark{1} เป็น {2} แล้ว", l.Name, in, to)
 	case to < from || len(e.records) == 0:
 		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
 			l.Name, in, to)
 	case l.isAppending() && l.broker.handling.wantsNoAck:
 		e.weight = outcome
-		e.text = s.say("{3} {4} readable{1}, but with acks=0 {0} sends no ack, so {2} never learns that.",
-			"อ่าน {3} ได้แล้ว{1} แต่เมื่อใช้ acks=0 จะไม่มี ack จาก {0} ทำให้ {2} ไม่รู้ผลเลย",
+		e.text = s.say("{3} {4} stored{1}, but with acks=0 {0} sends no ack, so {2} cannot know.",
+			"{3} ลง log แล้ว{1} แต่ {2} ไม่รู้ผล เพราะเมื่อใช้ acks=0 จะไม่มี ack จาก {0}",
 			l.Name, in, e.cause.from.name, s.names(e.records), plural(len(e.records), "is", "are"))
 	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
 		e.weight = outcome
 		e.text = s.say("{3} {4} readable{1}, but the waiting fetch has only {0} of its {2} bytes.",
 			"อ่าน {3} ได้แล้ว{1} แต่ fetch ที่รออยู่เพิ่งได้ {0} จาก {2} byte", l.fetches[0].bytes, in,
 			l.fetches[0].minBytes, s.names(e.records), plural(len(e.records), "is", "are"))
-	case len(l.partition.replicas) > 1:
-		e.weight = outcome
+	case len(l.partition.replicas) > 1 && !l.isAppending():
+		e.weight = action
 		e.text = s.say("Every in-sync replica has {3}, so {0} raises the high watermark{1} to {2}.",
 			"ทุกตัวใน ISR มี {3} แล้ว {0} จึงเลื่อน high watermark{1} ขึ้นเป็น {2}",
 			l.Name, in, to, s.names(e.records))
@@ -273,7 +281,7 @@ func (s *Story) expired(l *log, id int64) {
 func (s *Story) rolled(l *log) {
 	e := s.tellAt("roll", l)
 	e.label = s.say("roll", "segment ใหม่")
-	why := s.say("the script asks for a roll", "script สั่ง roll")
+	why := s.say("the old one is closed on request", "มีคำสั่งให้ปิดอันเดิม")
 	if l.rolling = e; l.isAppending() {
 		l.rolling, e.weight = nil, outcome
 		e.label, why = s.whyFull(l)
@@ -302,13 +310,11 @@ func (s *Story) whyFull(l *log) (label, why string) {
 	switch {
 	case l.Active().Size+size > limits.SegmentBytes:
 		return s.say("roll: full", "roll: เต็ม"), s.say(
-			"the active one has {0} bytes, and {1} more would exceed segment.bytes, {2}",
-			"อันเดิมมี {0} byte ถ้าเพิ่มอีก {1} จะเกิน segment.bytes ที่ตั้งไว้ {2}",
-			l.Active().Size, size, limits.SegmentBytes)
+			"{0} + {1} bytes would exceed segment.bytes, {2}",
+			"{0} + {1} byte จะเกิน segment.bytes ที่ตั้งไว้ {2}", l.Active().Size, size, limits.SegmentBytes)
 	case len(batches) > 0 && s.nowMs-slices.Max(batches[0].Batch.TimesMs) > limits.SegmentMs:
-		return s.say("roll: too old", "roll: เก่าเกิน"), s.say(
-			"the active one is older than segment.ms, {0}",
-			"อันเดิมมีอายุเกิน segment.ms ที่ตั้งไว้ {0}", duration(limits.SegmentMs))
+		return s.say("roll: too old", "roll: เก่าเกิน"), s.say("the last is older than segment.ms, {0}",
+			"อันเดิมมีอายุเกิน segment.ms ที่ตั้งไว้ {0}", s.duration(limits.SegmentMs))
 	}
 	return "roll: index",
 		s.say("the index of the active one is full", "index ของอันเดิมเต็มแล้ว")

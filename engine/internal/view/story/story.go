@@ -60,14 +60,17 @@ type world struct {
 	busy     []*actor           // that are handling a message
 	touched  []*log             // since the last settle
 
+	waitedMs   int64  // in the current step
+	unanswered *entry // the last produce request, while its producer waits for the answer
+
 	// Of the event that is being told.
 	unapplied event.Event
 	target    *entry // gets the changes that the model reports
 
-	isPartitioning bool                 // the producer has chosen the partitions of its last records
-	homes          map[keyIn]*partition // where each key went last
-	placements     map[keyIn]placement  // the same, whether or not it arrived
-	queued         []event.Record       // until they are sent
+	isPartitioning bool                // the producer has chosen the partitions of its last records
+	homes          map[keyIn]*record   // the last of each key
+	placements     map[keyIn]placement // where each key went last, whether or not it arrived
+	queued         []event.Record      // until they are sent
 
 	groups []*consumerGroup
 
@@ -95,7 +98,7 @@ func (s *Story) Begin(m *model.Model) {
 	old := s.rows
 	s.world = world{model: m, nowMs: m.NowMs, actors: map[event.Actor]*actor{},
 		partitions: map[string]*partition{}, sent: map[*model.Batch][]*record{},
-		attempts: map[*record]*entry{}, requests: map[int]*entry{}, homes: map[keyIn]*partition{},
+		attempts: map[*record]*entry{}, requests: map[int]*entry{}, homes: map[keyIn]*record{},
 		batchIDs: map[*model.Stored]string{}, copies: map[model.Copy]*recordCopy{},
 		placements: map[keyIn]placement{},
 		shown:      map[row][]any{}, transactions: map[string]*transaction{}}
@@ -150,7 +153,7 @@ func (s *Story) EndStep() {
 		return
 	}
 	if s.model != nil {
-		s.finishWait()
+		s.tick(s.model.NowMs)
 		s.settle()
 		s.showGroups(s.lastKept())
 		s.showProducer(s.lastKept(), s.answered)
@@ -168,6 +171,7 @@ func (s *Story) EndStep() {
 			e.id = len(told)
 		}
 	}
+	s.endWait(told[len(s.told):])
 	chooseKey(told[len(s.told):])
 	for _, e := range told[len(s.told):] {
 		events.Add(e.json())
@@ -223,20 +227,6 @@ func (s *Story) rest() {
 	s.busy = s.busy[:0]
 }
 
-// tick tells of the time that has passed.
-func (s *Story) tick(nowMs int64) {
-	passed := nowMs - s.nowMs
-	if passed == 0 {
-		return
-	}
-	s.rest()
-	s.weigh()
-	s.nowMs += passed
-	e := s.tell("clock", nil)
-	e.label = "+" + duration(passed)
-	e.text = s.say("The clock moves on by {0}.", "เวลาผ่านไป {0}", duration(passed))
-}
-
 // weigh applies the limit during a wait, and frees the events that will be left out.
 func (s *Story) weigh() {
 	const leastEventBytes = 150 // the names of its fields, and their shortest values
@@ -248,18 +238,6 @@ func (s *Story) weigh() {
 	s.spend(leastEventBytes * len(kept))
 }
 
-// finishWait tells of the rest of a step's time. A reader's step ends on this sentence, so after
-// other events it says that those were all.
-func (s *Story) finishWait() {
-	left, eventful := s.model.NowMs-s.nowMs, slices.ContainsFunc(s.pending,
-		func(e *entry) bool { return e.kind == "clock" })
-	if s.tick(s.model.NowMs); left > 0 && eventful {
-		s.last().text = s.say("Nothing else happens in the remaining {0}.",
-			"อีก {0} ที่เหลือไม่มีอะไรเกิดขึ้น", duration(left))
-		s.recallTimeouts(s.last(), left)
-	}
-}
-
 func (s *Story) say(en, th string, args ...any) string { return s.words.Say(en, th, args...) }
 
 func (s *Story) newID(prefix string) string {
@@ -268,16 +246,3 @@ func (s *Story) newID(prefix string) string {
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
-
-// duration writes a time in the largest unit that it is a multiple of.
-func duration(ms int64) string {
-	for _, unit := range []struct {
-		ms   int64
-		name string
-	}{{86_400_000, " d"}, {3_600_000, " h"}, {60_000, " min"}, {1000, " s"}} {
-		if ms > 0 && ms%unit.ms == 0 {
-			return itoa(ms/unit.ms) + unit.name
-		}
-	}
-	return itoa(ms) + " ms"
-}

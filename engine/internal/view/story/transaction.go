@@ -198,31 +198,11 @@ func (s *Story) fence(t *transaction, by *actor, before txn.Description) *entry 
 		old, int64(t.Producer.Epoch), int64(before.Producer.Epoch))
 	if t.State == txn.PrepareAbort {
 		e.label = s.say("fence, abort", "fence, abort")
-		e.text = s.say("The coordinator aborts what {0} left open, and raises the epoch to {1} to shut "+
-			"it out.", "coordinator สั่ง abort transaction ที่ {0} เปิดค้างไว้ และขึ้น epoch เป็น {1} "+
-			"เพื่อไม่ให้กลับมาเขียนได้อีก", old, int64(t.Producer.Epoch))
+		e.text = s.say("The coordinator aborts what {0} left open, and shuts it out with epoch {1}.",
+			"coordinator สั่ง abort งานที่ {0} เปิดค้างไว้ และขึ้น epoch {1} เพื่อกันไม่ให้เขียนอีก",
+			old, int64(t.Producer.Epoch))
 	}
 	return e
-}
-
-// recallTimeouts rewrites the last sentence of a wait in which transactions have timed out, so
-// that the step ends on their abort.
-func (s *Story) recallTimeouts(e *entry, leftMs int64) {
-	var authors []string
-	for _, each := range s.pending {
-		if each.kind == "txn-timeout" {
-			authors = append(authors, each.subject)
-		}
-	}
-	if len(authors) == 1 {
-		e.text = s.say("The timeout has aborted the transaction of {0}; the last {1} changes nothing.",
-			"transaction ของ {0} ถูก abort เพราะครบ timeout ส่วนอีก {1} ที่เหลือไม่มีอะไรเกิดขึ้น",
-			authors[0], duration(leftMs))
-	} else if len(authors) > 1 {
-		e.text = s.say("Timeouts have aborted {0} transactions; the last {1} changes nothing.",
-			"มี {0} transaction ถูก abort เพราะครบ timeout ส่วนอีก {1} ที่เหลือไม่มีอะไรเกิดขึ้น",
-			len(authors), duration(leftMs))
-	}
 }
 
 func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
@@ -234,10 +214,9 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
 	case txn.TimedOut:
 		s.rest()
 		e = s.tellCoordinator("txn-timeout", s.say("timeout", "หมดเวลา"))
-		e.subject = t.author.name
-		e.text = s.say("The transaction of {0} has been open for {1}, its timeout, so the coordinator "+
-			"aborts it.", "transaction ของ {0} เปิดค้างมา {1} จนครบ timeout แล้ว coordinator จึงสั่ง abort",
-			t.author.name, duration(int64(t.TimeoutMs)))
+		e.text = s.say("The transaction of {0} times out after {1}, so the coordinator aborts it.",
+			"transaction ของ {0} เปิดค้างจนครบ {1} แล้ว coordinator จึงสั่ง abort",
+			t.author.name, s.duration(int64(t.TimeoutMs)))
 	default:
 		decision := event.Decision(t.State == txn.PrepareCommit)
 		e = s.tellCoordinator("transaction", s.say("will {0}", "จะ {0}", decision))
@@ -248,9 +227,10 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
 				p.isTorn = true
 			}
 			e.weight = harm
-			e.text = s.say("The epoch is still {1}, so the coordinator takes the late {0} for the "+
-				"transaction that is open now.", "epoch ยังเป็น {1} อยู่ coordinator จึงเข้าใจว่า {0} "+
-				"ที่มาช้าเป็นของ transaction ที่เปิดอยู่ตอนนี้", decision, int64(before.Producer.Epoch))
+			e.text = s.say(
+				"The epoch is still {1}, so the late {0} ends the transaction that is open now.",
+				"epoch ยังเป็น {1} อยู่ {0} ที่มาช้าจึงไปปิด transaction ที่เปิดอยู่ตอนนี้",
+				decision, int64(before.Producer.Epoch))
 		}
 	}
 	e.partitions = t.partitions
@@ -260,12 +240,13 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
 func (s *Story) completed(t *transaction) *entry {
 	e := s.tellCoordinator("transaction", "aborted")
 	e.weight = outcome
-	e.text = s.say("Every marker is written, so the abort is complete: nothing of it counts.",
-		"เขียน marker ครบแล้ว การ abort จึงเสร็จ และไม่มีอะไรใน transaction นี้ที่มีผล")
+	e.text = s.say("The abort is complete: the records stay in the log, but none of them counts.",
+		"abort เสร็จแล้ว record ยังอยู่ใน log แต่ไม่มีผลสักตัว")
 	if t.State == txn.CompleteCommit {
 		e.label = "committed"
-		e.text = s.say("Every marker is written, so the commit is complete: all of it counts.",
-			"เขียน marker ครบแล้ว การ commit จึงเสร็จ และทุกอย่างใน transaction นี้มีผล")
+		e.text = s.say(
+			"The commit is complete: every marker is written, and the whole transaction counts.",
+			"commit เสร็จแล้ว marker ลงครบ ทุกอย่างใน transaction จึงมีผล")
 	} else if t.partitions == nil && t.offsets == "none" {
 		e.text = s.say("The coordinator knows of no partition to mark, so the abort is complete at once.",
 			"coordinator ไม่มี partition ที่ต้องเขียน marker การ abort จึงเสร็จทันที")
@@ -277,9 +258,8 @@ func (s *Story) completed(t *transaction) *entry {
 			"{1} ที่มาช้าทำเสร็จแล้ว ทั้งที่ {0} ยังเชื่อว่า transaction เปิดอยู่", t.author.name, decision)
 	default:
 		e.weight = harm
-		e.text = s.say("The {0} is complete, but covers only what came after the late request: the "+
-			"transaction is torn.", "การ {0} เสร็จแล้ว แต่มีผลแค่กับส่วนที่ส่งหลัง request ที่มาช้า "+
-			"transaction นี้จึงขาดเป็นสองท่อน", decision)
+		e.text = s.say("The transaction is torn: the {0} covers only what came after the late request.",
+			"transaction ขาดเป็นสองท่อน เพราะ {0} มีผลแค่กับส่วนที่ส่งหลัง request ที่มาช้า", decision)
 	}
 	e.partitions, t.isReloaded = t.partitions, false
 	s.setPartitions(t, nil)
@@ -320,9 +300,10 @@ func (s *Story) reloaded(e *entry, all []txn.Description) {
 		switch t.State {
 		case txn.PrepareCommit, txn.PrepareAbort:
 			t.isReloaded, e.partitions = true, t.partitions
-			e.text = s.say("The coordinator starts, and finds on its disk the decision to {0}, but not "+
-				"which markers it has sent.", "coordinator เปิดขึ้นมาและพบใน disk ว่าตัดสินใจ {0} ไปแล้ว "+
-				"แต่ไม่รู้ว่าส่ง marker ไปถึงไหน", event.Decision(t.State == txn.PrepareCommit))
+			e.text = s.say(
+				"The coordinator restarts, finds its decision to {0} on disk, and carries it out.",
+				"coordinator เปิดขึ้นมา พบใน disk ว่าตัดสินใจ {0} ไปแล้ว จึงทำต่อให้จบ",
+				event.Decision(t.State == txn.PrepareCommit))
 		case txn.Ongoing:
 			if e.partitions == nil {
 				e.text = s.say("The coordinator starts, and finds on its disk that the transaction of {0} "+
@@ -366,9 +347,8 @@ func (s *Story) offsetsMarked(m event.OffsetsMarked) {
 		e.text = s.say("The coordinator writes a marker in its own log, where no offset is pending.",
 			"coordinator เขียน marker ลง log ของตัวเอง ซึ่งไม่มี offset รออยู่")
 	case !m.Commit:
-		e.text = s.say("An abort marker in the coordinator's own log drops the pending offsets, so the "+
-			"records will be read again.",
-			"abort marker ใน log ของ coordinator ทำให้ offset ที่รออยู่ไม่มีผล record เดิมจึงจะถูกอ่านใหม่")
+		e.text = s.say("The abort drops the pending offsets, so the records will be read again.",
+			"abort ทำให้ offset ที่พักไว้ไม่มีผล consumer จึงจะอ่าน record เดิมอีกรอบ")
 	case counted == nil:
 		e.text = s.say("The coordinator marks the pending offsets as committed, but a later commit wins.",
 			"coordinator เขียน commit marker ให้ offset ที่รออยู่ แต่ commit ที่มาทีหลังมีผลเหนือกว่า")

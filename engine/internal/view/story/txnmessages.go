@@ -88,9 +88,8 @@ func (s *Story) sayLateAnswer(e *entry) {
 		"request ที่มาช้าทำสำเร็จ แต่ {0} เลิกรอไปแล้ว จึงไม่รู้เรื่องนี้เลย", e.to.name)
 	if e.err != "" {
 		e.weight = surprise
-		e.text = s.say("The late request is refused with {0}, and so does no harm: {1}.",
-			"request ที่มาช้าโดนปฏิเสธด้วย {0} จึงไม่ทำอะไรเสียหาย เพราะ{1}", e.err,
-			s.words.Clause(e.request.refusal))
+		e.text = s.say("The late request is refused with {0}: {1}.",
+			"request ที่มาช้าโดนปฏิเสธด้วย {0} เพราะ{1}", e.err, s.words.Clause(e.request.refusal))
 	}
 }
 
@@ -105,8 +104,7 @@ func (s *Story) hold(e *entry) {
 func (s *Story) txnErrorText(code kerr.Code) string {
 	switch code {
 	case kerr.ProducerFenced:
-		return s.say("the transactional id has moved on to a newer epoch",
-			"transactional id นี้ขึ้น epoch ใหม่ไปแล้ว")
+		return s.say("its epoch is out of date", "epoch เก่าไปแล้ว")
 	case kerr.ConcurrentTransactions:
 		return s.say("the last transaction still needs its markers",
 			"transaction ก่อนหน้ายังเขียน marker ไม่ครบ")
@@ -128,9 +126,10 @@ func (s *Story) txnErrorText(code kerr.Code) string {
 func (s *Story) initTransactions(e *entry, body event.TxnMessage) {
 	if e.kind = "init-producer-id"; e.request != nil {
 		e.label = "epoch " + itoa(int64(body.Result.Epoch))
-		e.text = s.say("The coordinator gives {0} producer id {1} and epoch {2}; only the newest epoch "+
-			"may write.", "coordinator ให้ producer id {1} กับ epoch {2} แก่ {0} "+
-			"โดยมีแค่ epoch ล่าสุดเท่านั้นที่เขียนได้", e.to.name, body.Result.ID, int64(body.Result.Epoch))
+		e.text = s.say(
+			"The coordinator gives {0} producer id {1} and epoch {2}; only the newest epoch may write.",
+			"{0} ได้ producer id {1} กับ epoch {2} จาก coordinator และมีแค่ epoch ล่าสุดที่เขียนได้",
+			e.to.name, body.Result.ID, int64(body.Result.Epoch))
 		return
 	}
 	e.label, e.isFirst = s.say("id?", "ขอ id"), body.Producer.ID < 0

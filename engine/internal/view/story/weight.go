@@ -21,9 +21,10 @@ var kindWeights = map[string]int{
 	"append": action, "process": action, "create": action, "begin": action, "heal": action,
 	"thaw": action, "keep": action, "park": action, "take": action,
 
-	"lookup": outcome, "delete": outcome, "compact": outcome, "effect": outcome,
+	"lookup": outcome, "delete": outcome, "compact": outcome, "effect": outcome, "freeze": outcome,
+	"isolate": outcome,
 
-	"crash": fault, "damage": fault, "freeze": fault, "isolate": fault, "timeout": fault,
+	"crash": fault, "damage": fault, "timeout": fault,
 	"elect": fault, "isr": fault, "expire": fault, "unstable": fault, "txn-failed": fault,
 
 	"duplicate": surprise, "refuse": surprise, "truncate": surprise, "evict": surprise,

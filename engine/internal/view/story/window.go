@@ -76,8 +76,8 @@ func (s *Story) rebuilt(l *log) string {
 		return s.say("{0} starts, and remembers no producer: it finds none in {1}.",
 			"{0} เปิดขึ้นมาโดยจำ producer ไม่ได้เลย เพราะไม่พบใน {1}", l.Name, source)
 	}
-	return s.say("{0} starts, and rebuilds its dedup window from {1}: it remembers {2} {3}.",
-		"{0} เปิดขึ้นมาและสร้าง window ใหม่จาก {1} จึงจำได้ {2} batch",
+	return s.say("{0} starts, and from {1} it remembers {2} {3}.",
+		"{0} เปิดขึ้นมาและจำได้ {2} batch จาก {1}",
 		l.Name, source, count, plural(count, "batch", "batches"))
 }
 

@@ -195,7 +195,7 @@ func CheckTranslation(english, thai Story) error {
 		o := th[i]
 		isThai := strings.ContainsFunc(o.Text, func(r rune) bool { return unicode.Is(unicode.Thai, r) })
 		if e.Label == "" || o.Label == "" || !strings.HasSuffix(e.Text, ".") ||
-			!isThai && e.Kind != "process" || strings.Contains(e.Text+"."+o.Text, "  ") {
+			!isThai || strings.Contains(e.Text+"."+o.Text, "  ") {
 			return fmt.Errorf("event %d is %q, %q in English and %q, %q in Thai", e.ID, e.Label, e.Text,
 				o.Label, o.Text)
 		}
