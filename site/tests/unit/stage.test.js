@@ -73,10 +73,6 @@ test("a doubled order and a lost one stay on the stage", async () => {
 test("each lesson's idea is on the log", async () => {
   shows((await play("send tea", "roll", "wait 2d", "send rice")).end,
     "segment 1 · 72 bytes", "2 d old", "new");
-  shows((await play("config index.interval.bytes=100", sends(5), "lookup 3")).end,
-    "index ›", "found");
-  shows((await play("fetch 0 --min-bytes 100 --max-wait 5s", "send tea")).end,
-    "the fetch has 71 of 100 min bytes", "fetch waits");
   shows((await play("producer app --idempotent", sends(7))).end,
     "dedup window: 5 batches, seq 2..6");
   shows((await play("config cleanup.policy=compact", "send a=tea a=rice", "roll", "compact")).end,

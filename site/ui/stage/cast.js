@@ -13,7 +13,7 @@ import { SQUEEZE, fitAmong, measure } from "./text.js";
 const AGES_FROM_MS = 3_600_000;
 /** The tables whose rows call for a mark of their own. */
 const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held", "effects",
-  "reads"];
+  "reads", "fetches"];
 /** @type {Actor} who sends, unless a script names a producer */
 const DEFAULT_PRODUCER = { id: "producer:app", role: "producer", name: "app" };
 
@@ -164,8 +164,9 @@ export class Cast {
       if (set.standing) this.uses.add(set.standing);
       if (set.duplicate) this.uses.add("duplicates");
     } else if (table === "segments" && Number(set.baseOffset) > 0) this.uses.add("segments");
-    else if (table === "waiting" && set.minBytes) this.uses.add("min-bytes");
-    else if (table === "records" && !set.marker && this.names.size < 50) {
+    else if (table === "fetches" && (set.maxBytes !== null || Number(set.minBytes) > 1)) {
+      this.uses.add("fetch-limits");
+    } else if (table === "records" && !set.marker && this.names.size < 50) {
       for (const name of partsOf(set)) this.names.add(name);
     }
   }

@@ -8,7 +8,7 @@ import { CHAIN } from "./layout.js";
 import { tintOf } from "./marks.js";
 import { DASHED, arrow, glyph, label, line, rect } from "./shapes.js";
 import { clientStatus, wordsView } from "./status.js";
-import { fit, measure } from "./text.js";
+import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
@@ -64,7 +64,7 @@ function chainsOf(t, { state, recording }, send, isAsked) {
     ({ text, fill: "sheet", stroke: "hair", colour: "soft" });
   return rowSetBy(send, "placements")?.keys.map(({ record, by, hash, partition, before }) => {
     const { key, value } = /** @type {StoryTables["records"]} */ (
-      send.changes.find(({ table, id }) => table === "records" && id === record)?.set);
+      send.changes.find(({ table, id }) => table === "records" && id === record)?.set ?? {});
     return {
       ...isAsked ? unknown("?") : { partition, result: chosen(`P${indexOf(partition)}`),
         hash: number(by === "hash" ? `${hash}` : t(`stage.chain.by.${by}`)),
@@ -172,7 +172,7 @@ export function chainView(t, moment, id, card, icon) {
     ? [[end[0] - 17, ends.at(-1)?.[1] ?? 0], ...moment.route(id, leader, replica.partition) ?? []]
     : [end, ...curve([rightOf(card), end[1]], [area.x, middleOf(row)])];
   const [size, y] = isNarrow ? [13, card.y + 14] : [15, card.y + 24];
-  const name = fit(cast.nameOf(actor), card.w / 3, size, 700);
+  const name = cast.fit(cast.nameOf(actor), card.w / 3, size);
   const left = card.x + (isNarrow ? 28 : 42);
   const trouble = !isAsked && clientStatus(t, moment, id)
     .find(({ isStrong, colour }) => isStrong && colour !== "same");

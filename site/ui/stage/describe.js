@@ -3,6 +3,8 @@
 import { describePlacements } from "./chain.js";
 import { isHeldBack } from "./clients.js";
 import { unreadOf } from "./overview.js";
+import { describeLookups } from "./lookup.js";
+import { describeFetches } from "./sizes.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { State } from "../player/recording.js" */
@@ -109,7 +111,7 @@ export function describe(t, state) {
     ...[...state.waiting.values()].slice(-MAX_RECORDS).map((request) => t("stage.say.waiting",
       { from: nameOf(request.from), to: nameOf(request.to) })
       + (request.minBytes ? ` (${t("stage.min-bytes", request)})` : "")),
-    ...describePlacements(t, state),
+    ...describePlacements(t, state), ...describeFetches(t, state), ...describeLookups(t, state),
     ...describeTransactions(t, state),
     ...[...state.groups].map(([name, group]) => t("stage.say.group",
       { ...group, name, state: t(`stage.group.${group.state}`) })),

@@ -1,13 +1,16 @@
 // The picture key: each mark, drawn as the stage draws it, with its meaning.
 
 import { h } from "../dom.js";
+import { chosen, linkView } from "./chain.js";
 import { applicationFrame } from "./clients.js";
 import { entriesView, outsideBox, transactionEntries } from "./coordinator.js";
 import { groupView, tile } from "./groups.js";
 import { verdictsOf } from "./log.js";
+import { indexView, spanView } from "./lookup.js";
 import { cell, chip, flag, flagWidth } from "./marks.js";
 import { overviewBar } from "./overview.js";
-import { DOTTED, glyph, label, line, rect } from "./shapes.js";
+import { DOTTED, arrow, glyph, label, line, rect } from "./shapes.js";
+import { barsView, limitsOf } from "./sizes.js";
 import { say } from "./status.js";
 import { assignmentLine } from "./wires.js";
 
@@ -123,6 +126,27 @@ function transactionMarks(t) {
 }
 
 /**
+ * @param {Translate} t
+ * @returns {Record<string, Child>}
+ */
+function numberMarks(t) {
+  const box = { x: 4, y: 36, w: WIDTH - 8, h: 34 };
+  const tea = { name: "tea", size: 100, tint: "tint-0" };
+  return {
+    hash: [{ text: "table1", fill: "tint-0", stroke: "soft" },
+      { text: "hash mod 3", fill: "floor" }, chosen("P0")].map((link, i) => [
+      linkView(link, { x: X - 48, y: 1 + 31 * i, w: 96, h: 20 }),
+      i > 0 && arrow([[X, 31 * i - 9], [X, 31 * i]], "line")]),
+    most: barsView([{ ...tea, look: "sent" }, { ...tea, name: "rice", size: 120, look: "left" }],
+      limitsOf(t, { maxBytes: 190 }), box),
+    least: barsView([{ ...tea, look: "plain" }], limitsOf(t, { minBytes: 200 }), box),
+    index: [indexView([{ offset: 2, pos: 144 }], 0, () => X, { ...box, y: 8, h: 42 }),
+      /** @type {const} */ (["unread", "unread", "scanned", "found"]).map((look, i) =>
+        spanView(look, [`${i}`], { x: 5 + 33 * i, y: 50, w: 31, h: 22 }))],
+  };
+}
+
+/**
  * Returns the drawings by group and name.
  * @param {Translate} t
  * @returns {Record<string, Record<string, Child>>}
@@ -166,7 +190,6 @@ function marks(t) {
         { colour: "soft", weight: 600, anchor: "start" })],
       window: [rect({ x: X - 57, y: Y - 22, w: 114, h: 44 }, 8, "indigo-bg", "indigo"), pair()],
       reads: captioned([t("stage.read.processed"), t("stage.read.polled")], ["same", "indigo"]),
-      lookup: captioned([t("stage.lookup.start"), t("stage.lookup.found")], ["indigo", "same"]),
     },
     messages: {
       data: message("data", "tea"),
@@ -189,6 +212,7 @@ function marks(t) {
         glyph("cross", X, Y, 15, "differs")],
       unanswered: line(wire, "line", 1.5, DOTTED),
     },
+    numbers: numberMarks(t),
     groups: groupMarks(t),
     transactions: transactionMarks(t),
   };

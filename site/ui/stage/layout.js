@@ -44,6 +44,7 @@
  * @property {Box | null} [lists] the order in which records were sent, and processed
  * @property {Box | null} [outside] what has happened outside Kafka
  * @property {Box | null} [legend]
+ * @property {Box} [panel] batches to scale, for a fetch or a lookup
  *
  * @property {(moment: Moment) => Wire[]} wires all but the followers'
  * @property {(from: Box, to: Box, leader?: Box) => Point[] | null} route between two servers

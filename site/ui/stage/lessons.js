@@ -1,5 +1,4 @@
-// The marks of single lessons: a lookup's path, a consumer's reads, ages, the dedup window, a
-// fetch that fills, and an interrupted swap.
+// The marks of single lessons: a consumer's reads, ages, the dedup window, and an interrupted swap.
 
 import { label, rect } from "./shapes.js";
 
@@ -24,13 +23,6 @@ function age(t, ms) {
 }
 
 /**
- * @param {Moment} moment
- * @param {Log} log
- */
-const lookupOf = ({ state }, { id }) =>
-  [...state.lookups.values()].find(({ replica }) => replica === id);
-
-/**
  * Returns the function that says what the active consumer, or all of its group, did with a copy.
  * @param {Moment} moment
  */
@@ -52,24 +44,10 @@ export function readsOf(moment) {
  * Returns the function that gives a cell its caption.
  * @param {Translate} t
  * @param {Moment} moment
- * @param {Log} log
  * @returns {(copy: Copy) => Words | null}
  */
-export function captionsOf(t, moment, log) {
+export function captionsOf(t, moment) {
   const { state, cast, event } = moment;
-  const lookup = lookupOf(moment, log);
-  if (lookup) {
-    return ({ batch, offset }) => {
-      const step = lookup.scanned.indexOf(batch ?? "");
-      const isEntry = lookup.entries.some((entry) => entry.offset === offset);
-      if (step < 0) return isEntry ? { text: t("stage.lookup.entry"), colour: "soft" } : null;
-      if (batch === lookup.found) {
-        return { text: t("stage.lookup.found"), colour: "same", isStrong: true };
-      }
-      return { text: t(isEntry ? "stage.lookup.start" : "stage.lookup.scan"), colour: "indigo",
-        isStrong: true };
-    };
-  }
   const readOf = readsOf(moment);
   return (copy) => {
     const { polled, processed, skipped, repeated } = readOf(copy);
@@ -119,22 +97,13 @@ export function windowView(moment, log) {
 }
 
 /**
- * Returns the sentence under a log. It has a meter if part is a number from 0 to 1.
+ * Returns the sentence under a log.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Log} log
- * @returns {{ text: string, part?: number, isWindow?: boolean } | null}
+ * @returns {{ text: string, isWindow?: boolean } | null}
  */
 export function noteOf(t, moment, log) {
-  const lookup = lookupOf(moment, log);
-  if (lookup) {
-    return { text: t("stage.lookup.bytes", lookup), part: lookup.bytesRead / lookup.segmentBytes };
-  }
-  const fetch = [...moment.state.waiting.values()].find(({ minBytes, to, partitions }) =>
-    minBytes && to === log.row.broker && partitions.includes(log.replica.partition));
-  if (fetch) {
-    return { text: t("stage.min-bytes", fetch), part: (fetch.bytes ?? 0) / (fetch.minBytes ?? 1) };
-  }
   if (log.replica.swap) return { text: t(`stage.swap.${log.replica.swap}`) };
   if (!moment.cast.uses.has("windows")) return null;
   const batches = windowsOf(moment, log).at(-1) ?? [];
@@ -153,13 +122,12 @@ export function noteView(t, moment, log) {
   const { note: y, card } = log.row;
   const note = y !== null && noteOf(t, moment, log);
   if (!note) return null;
-  const { text, part, isWindow } = note;
+  const { text, isWindow } = note;
   const x = moment.layout.start + 3;
-  const mark = { x, y: y - 5, w: part === undefined ? (isWindow ? 16 : 0) : card.w / 5, h: 10 };
+  const mark = { x, y: y - 5, w: isWindow ? 16 : 0, h: 10 };
   const left = x + mark.w + (mark.w && 8);
   return [
-    mark.w > 0 && rect(mark, 3, isWindow ? "indigo-bg" : "sheet", "indigo"),
-    part !== undefined && rect({ ...mark, w: mark.w * Math.min(part, 1) }, 3, "indigo"),
+    isWindow && rect(mark, 3, "indigo-bg", "indigo"),
     label(text, left, y, { colour: "indigo", weight: 600, anchor: "start",
       max: card.x + card.w - 6 - left }),
   ];

@@ -111,7 +111,7 @@ function vacancyView(t, { stray, replica }, { from, to }, box) {
 function cellsView(t, moment, log, selected, { before, settled }) {
   const { event, layout, columns, cast } = moment;
   const { row } = log;
-  const captionOf = row.captions === null ? null : captionsOf(t, moment, log);
+  const captionOf = row.captions === null ? null : captionsOf(t, moment);
   const readOf = !captionOf && !cast.uses.has("transactions")
     && log.partition.leader === row.broker && readsOf(moment);
   const isAbout = ["duplicate", "lookup"].includes(event?.kind ?? "") && event?.from === row.broker

@@ -23,6 +23,7 @@ import { ARRIVES } from "./marks.js";
 import { Messages } from "./messages.js";
 import { Moment } from "./moment.js";
 import { OVERVIEW_HEIGHT, overviewView } from "./overview.js";
+import { panelView } from "./panel.js";
 import { rect } from "./shapes.js";
 import { useFontOf } from "./text.js";
 import { wiresView } from "./wires.js";
@@ -233,7 +234,7 @@ export class Stage {
       h("g", null, wiresView(moment)),
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
       h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
-      h("g", null, axisView(t, moment)),
+      h("g", null, axisView(t, moment), panelView(t, moment)),
       moment.hasCoordinator && coordinatorView(t, moment),
       h("g", null, applicationsView(moment), outside && outsideView(t, moment, outside)),
       h("g", null, legend && legendView(t, legend, isCluster)), messages.resting);

@@ -98,13 +98,13 @@ export function stackPartitions(cast, plan, { overFrom, gap }) {
 export function placeLog({ brokers: [broker = ""], uses }, { area, height, isNarrow }, fillsArea) {
   const card = { ...area };
   const has = (/** @type {string[]} */ ...names) => names.some((name) => uses.has(name));
-  const captions = has("lookups", "assignments", "ages") ? 17 : 0;
+  const captions = has("assignments", "ages") ? 17 : 0;
   const flags = has("assignments") ? FLAGS : 0;
   const above = HEAD + (isNarrow ? 38 : 42);
   const spare = card.h - above - 8 - captions - flags;
-  const note = has("lookups", "windows", "min-bytes", "swap") && spare >= 40 + 22 ? 22 : 0;
+  const note = has("windows", "swap") && spare >= 40 + 22 ? 22 : 0;
   const h = Math.min(spare - note, height > 340 ? 72 : 60);
-  if (!isNarrow) card.y += (height - STANDARD_HEIGHT) / 2.5;
+  if (!isNarrow) card.y += Math.max(height - STANDARD_HEIGHT, 0) / 2.5;
   if (!fillsArea) card.h = Math.min(card.h, above + h + 16 + captions + flags + note);
   const y = card.y + above;
   const under = y + h + 6;

@@ -7,6 +7,7 @@ import {
   COMPACT_BELOW, cardsHeight, confine, pagingOf, placeCards, placeLog, stackBrokers,
   stackPartitions,
 } from "./cards.js";
+import { panelHeight } from "./panel.js";
 
 /** @import { Cast } from "../cast.js" */
 /** @import { Box, Point } from "../geometry.js" */
@@ -16,6 +17,8 @@ import {
 /** @typedef {ReturnType<typeof placeCards>} Cards */
 
 const WIDE_FROM = 730;
+/** Over a panel: the least height, and that of a narrow card without flags or a note. */
+const LOW = { height: 206, card: 142 };
 
 /** @type {Arranger} */
 export function arrangeCircles(cast, space) {
@@ -24,10 +27,14 @@ export function arrangeCircles(cast, space) {
   const isNarrow = width < WIDE_FROM;
   const isCompact = pageSize > 1 && width < COMPACT_BELOW;
   const hasConsumers = cast.consumers.length > 0;
-  const top = menu + (isNarrow ? 66 : isCluster ? 28 : pageSize === 1 ? 44 : 12);
+  const isLow = panelHeight(cast) > 0 && !isCluster && pageSize === 1;
+  const top = menu + (isNarrow ? (isLow ? 54 : 66) : isCluster ? 28
+    : pageSize === 1 && !isLow ? 44 : 12);
   const foot = isNarrow ? (hasConsumers ? 50 : 6) : cast.coordinator ? 40 : 12;
-  const least = top + cardsHeight(cast, isNarrow, 48) + foot;
-  const height = Math.max(space.height, STANDARD_HEIGHT, least);
+  const isBare = isLow && isNarrow
+    && !["assignments", "ages", "windows", "swap"].some((name) => cast.uses.has(name));
+  const least = top + (isBare ? LOW.card : cardsHeight(cast, isNarrow, 48)) + foot;
+  const height = Math.max(space.height, isLow ? LOW.height : STANDARD_HEIGHT, least);
   const bottom = !isNarrow && height >= 340 ? 40 : foot;
   const side = clamp(Math.round(width * 0.28), 206, 250);
   const left = isCompact ? 3 : isNarrow ? 6 : side;
@@ -103,7 +110,7 @@ function circles(cards, menu, clients, isProducer) {
     const port = [isProducer ? x + r + 4 : x - r - 4, y];
     return {
       box: around([x, y], 2 * r, 2 * r),
-      caption: { x: x - 54, y: y + r + 4, w: 108, h: lines },
+      caption: { x: x - 54, y: y + r + 4, w: 108, h: Math.min(lines, height - y - r - 8) },
       tray: count === 1 && !isProducer ? { x: x - 50, y: y - r - 74, w: 100, h: 70 } : null,
       toBroker: (card, level) => curve(port, [isProducer ? card.x : rightOf(card), level]),
       toCoordinator: (box) => detour(port, lane, [rightOf(box), middleOf(box)]),

@@ -41,7 +41,8 @@ export function arrangeKeys(cast, space) {
     toBroker: (_, y) => isNarrow ? elbow([lane, port], [lane, door(y)], [edge, door(y)])
       : curve([rightOf(chain), port - CHAIN.port], [area.x, door(y)]) };
   const column = { ...area, x: edge + aisle, w: CONSUMER.w };
-  const consumer = isNarrow ? narrowCircle({ ...cards, isCompact: false }, foot + 26) : wideCircle(column);
+  const consumer = isNarrow ? narrowCircle({ ...cards, isCompact: false }, foot + 26)
+    : wideCircle(column);
   return {
     ...cards,
     head,
@@ -85,9 +86,9 @@ function divide(cast, space) {
   const bottom = (isNarrow && consumers.length > 0 ? CONSUMER.h : margin)
     + (uses.has("process") ? LISTS : 0);
   // Buttons take their room from the cells, since the height is chosen without them.
-  const head = faults > 0 ? 54 : isNarrow ? 26 : 46;
-  const least = (isNarrow ? 26 : 46) + AXIS + 2
-    + pageSize * (under + (isNarrow || pageSize > 3 ? 38 : 48));
+  const head = faults > 0 ? 54 : isNarrow ? 26 : 38;
+  const least = (isNarrow ? 26 : 38) + AXIS + 2
+    + pageSize * (under + (isNarrow || pageSize > 3 ? 38 : 46));
   const height = Math.max(space.height, STANDARD_HEIGHT,
     top + Math.max(least, isNarrow ? 0 : 250) + bottom);
   const h = height - top - bottom;
