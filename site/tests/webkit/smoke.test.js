@@ -30,7 +30,7 @@ test("WebKitGTK", async (t) => {
   await t.test("runs a playground", async () => {
     await browser.goto(`${server.origin}/en/playground.html`);
     await browser.press("klog-playground", pattern("en", "play.send"));
-    await browser.expectText("klog-playground", ".sentence p", /^A acknowledges/);
+    await browser.expectText("klog-playground", ".sentence p", /^A appends/);
   });
   await t.test("runs offline", async () => {
     await browser.goto(`${server.origin}/en/`);

@@ -22,6 +22,7 @@ func lastStepOf(t *testing.T, script string, o Options) []storytest.Event {
 
 func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 	const (
+		till   = "producer till --idempotent; "
 		pair   = "config replicas=2; "
 		split  = "config partitions=2; send table1=tea; "
 		member = "send tea; consumer k --group g; poll; "
@@ -29,13 +30,16 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 	)
 	for _, c := range []struct{ script, kind, text string }{
 		{"producer till", "start", "till starts"},
-		{"send tea", "append", "tea to its log, at offset 0"},
+		{"send tea", "append", "at offset 0, and the log grows by 71 bytes"},
 		{"config fsync=off; send tea", "produce", "without waiting for the disk"},
 		{"config fsync=off; send tea; fsync", "fsync", "copies tea"},
 		{"send tea --drop ack", "produce", "drops the ack"},
 		{"send tea --drop ack; resend", "append", "appends tea again"},
 		{"send tea --drop request; resend", "append", "the only copy"},
-		{"producer till --idempotent; send tea; resend", "duplicate", "writes nothing"},
+		{till + "send tea; resend", "duplicate", "recognises tea"},
+		{till + "send tea; send rice --seq 0", "duplicate", "mistakes rice for a retry of tea"},
+		{till + "send tea --drop request; send rice", "append", "accepts seq 1"},
+		{till + "send tea; send rice --epoch 1", "append", "Epoch 1 starts a new window"},
 		{"send tea --acks 2", "refuse", "acks must be"},
 		{"send tea --crash-after receive", "crash", "before it writes tea"},
 		{"send tea --crash-after page-cache", "crash", "and with it tea"},
@@ -51,6 +55,7 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 		{"consumer kitchen; send tea; fetch 0 --from kitchen", "fetch", "kitchen reads tea"},
 		{"consumer kitchen; send tea; fetch 0 --from kitchen; poll", "fetch", "kitchen reads tea"},
 		{open + "consumer k --isolation read_committed; fetch 0 --from k", "fetch", "k gets nothing"},
+		{"send tea; send rice; fetch 0 --max-bytes 99", "fetch", "gets only tea"},
 		{"send tea; fetch 1", "fetch", "offset 1 is the end of the log"},
 		{"send tea; fetch 2", "fetch", "the log ends at offset 1"},
 		{"send tea; wait 8d; retain; fetch 0", "fetch", "the log starts at offset 1"},
@@ -63,6 +68,7 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 		{pair + "send tea --acks all", "park", "holds the ack back"},
 		{pair + "send tea --acks all; replicate", "produce", "so A sends app the ack"},
 		{pair + "send tea --acks 1; replicate", "high-watermark", "Every in-sync replica has tea"},
+		{"config replicas=3; send tea; isolate C; replicate", "replica-fetch", "still waits for C"},
 		{pair + "crash A; elect B; send tea --acks all", "produce", "Only B is in sync"},
 		{member + "freeze k; wait 1m", "evict", "drops k"},
 		{member + "consumer k2 --group g; rebalance", "sync-group", "k2 stays idle"},

@@ -27,7 +27,7 @@ func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
 		{"send a --acks 0", "high-watermark", "HW 1", "with acks=0 A sends no ack"},
 		{"send a --drop ack; resend", "produce", "ack", "the new copy of a, at offset 1"},
 		{"send a --crash-after page-cache --keep 40", "crash", "power off", "only 40 bytes"},
-		{"send a; roll", "roll", "roll", "closed on request"},
+		{"send a; roll", "roll", "roll", "closes its segment"},
 		{"config segment.bytes=100; send a; send b", "roll", "roll: full", "69 bytes would exceed"},
 		{"config segment.bytes=100 replicas=2; send a; send b; replicate", "roll", "roll: full",
 			"B starts a new segment at offset 1: 69 + 69 bytes"},

@@ -98,8 +98,8 @@ func (s *Story) positioned(p *partition, at event.Positioned) {
 			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}", name, s.in(p), at.Offset)
 	case event.FromReset:
 		e.weight = action
-		e.text = s.say("With nothing committed, {0} begins{1} at {3}, offset {2}.",
-			"{0} ยังไม่เคย commit{1} จึงเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
+		e.text = s.say("{0} has no saved place{1}, so it begins at {3}, offset {2}.",
+			"{0} ยังไม่มีจุดที่บันทึกไว้{1} จึงเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
 	case event.FromOutOfRange:
 		a.reader.hasSought = true
 		e.weight = surprise
@@ -185,8 +185,8 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 	case len(f.Batches) == 0:
 		e.label = s.say("nothing", "ไม่มี")
 		e.weight = outcome
-		e.text = s.say("{0} gets nothing{1}: consumers read only below the high watermark, {2}.",
-			"{0} ยังไม่ได้อะไร{1} เพราะอ่านได้แค่ก่อน high watermark ซึ่งอยู่ที่ {2}",
+		e.text = s.say("{0} gets nothing{1}: the log has more, but not below the high watermark, {2}.",
+			"{0} ยังไม่ได้อะไร{1} แม้ใน log จะมีแล้ว เพราะ high watermark ยังอยู่ที่ {2}",
 			e.to.name, s.in(p), f.Offsets.HighWatermark)
 	case f.IsPoll: // a poll may take only a few records of a long log
 		e.to.reader.responses[p] = e
@@ -206,7 +206,7 @@ func (s *Story) hasRead(a *actor) bool {
 		func(e *entry) bool { return e.kind == "fetch" && e.to == a && len(e.records) > 0 })
 }
 
-// sayWholeBatch tells a response that has more than the fetch asked for.
+// sayWholeBatch tells a response that whole batches make longer or shorter than asked.
 func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
 	first := f.Batches[0]
 	if before := s.recordsIn(l, first.BaseOffset(), f.Offset); len(before) > 0 {
@@ -219,6 +219,11 @@ func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
 		e.text = s.say("{0} sends the first batch whole, although its {1} bytes exceed max bytes, {2}.",
 			"{0} ส่ง batch แรกให้ทั้งก้อน แม้ขนาด {1} byte จะเกิน max bytes ที่ขอไว้ {2}",
 			e.from.name, len(first), f.MaxBytes)
+	} else if isFull(l, f) {
+		e.weight = outcome
+		e.text = s.say("{0} gets only {1}: the next batch would exceed max bytes, {2}.",
+			"{0} ได้แค่ {1} เพราะถ้ารวม batch ถัดไปจะเกิน max bytes ที่ขอไว้ {2}",
+			e.to.name, s.names(e.records), f.MaxBytes)
 	}
 }
 

@@ -117,6 +117,7 @@ func (s *Story) generationStarted(g *consumerGroup) {
 	if len(g.Listed) > maxShares {
 		names = s.say("{0} members", "member {0} ตัว", len(g.Listed))
 	}
+	e.weight = routine
 	e.text = s.say("The coordinator has its list of members, {1}, and numbers it generation {0}.",
 		"coordinator ได้ member ครบแล้วคือ {1} จึงเริ่ม generation {0}", int64(g.Generation), names)
 }

@@ -29,14 +29,10 @@ func (s *Story) showFetch(e *entry, f event.Fetch) {
 		for _, b := range f.Batches {
 			bytes += len(b)
 		}
-		readable := f.Offsets.HighWatermark
-		if f.ReadCommitted {
-			readable = f.LastStable
-		}
-		switch rest := l.From(f.End()); {
+		switch {
 		case bytes > f.MaxBytes:
 			outcome = "oversized"
-		case bytes > 0 && len(rest) > 0 && rest[0].Last < readable:
+		case bytes > 0 && isFull(l, f):
 			outcome = "full"
 		case minBytes == nil:
 			outcome = "all"
@@ -50,4 +46,14 @@ func (s *Story) showFetch(e *entry, f event.Fetch) {
 		"maxBytes", maxBytes, "bytes", bytes, "outcome", outcome}
 	s.shown[r] = fields // every change has the whole row, so that a picture can look ahead
 	s.add(e, r, fields...)
+}
+
+// isFull reports whether a response with batches has left out one that could be read.
+func isFull(l *log, f event.Fetch) bool {
+	readable := f.Offsets.HighWatermark
+	if f.ReadCommitted {
+		readable = f.LastStable
+	}
+	rest := l.From(f.End())
+	return len(rest) > 0 && rest[0].Last < readable
 }

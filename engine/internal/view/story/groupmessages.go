@@ -129,7 +129,7 @@ func (s *Story) heartbeat(e *entry, h event.Heartbeat) {
 		return
 	}
 	if s.sayError(e, h.Err); h.Err == kerr.RebalanceInProgress {
-		e.weight = detail
+		e.weight = routine
 		e.text = s.say("The coordinator answers {1}, which tells {0} to join again at its next poll.",
 			"coordinator ตอบด้วย {1} เป็นการบอกให้ {0} join ใหม่ตอน poll ครั้งถัดไป", e.to.name, e.err)
 	}

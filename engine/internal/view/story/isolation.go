@@ -140,8 +140,8 @@ func (s *Story) sentSMS(work *entry, done []model.Work) {
 		s.add(e, row{"effects", s.newID("x")}, "actor", e.from.id, "record", r.id, "name", "SMS",
 			"repeated", done[i].RepeatsSMS)
 	}
-	e.text = s.say("{0} sends an SMS about {1}, which no abort can take back.",
-		"{0} ส่ง SMS เรื่อง {1} ออกไปนอก Kafka แล้ว ถึง abort ก็เรียกคืนไม่ได้", e.from.name, s.names(e.records))
+	e.text = s.say("{0} sends an SMS about {1}, outside Kafka.", "{0} ส่ง SMS เรื่อง {1} ออกไปนอก Kafka",
+		e.from.name, s.names(e.records))
 	if repeated != nil {
 		e.label = s.say("SMS again", "SMS ซ้ำ")
 		e.weight = harm

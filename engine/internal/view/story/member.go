@@ -205,7 +205,6 @@ func (s *Story) revoked(a *actor, what event.MemberEvent) {
 		e.text = s.say("{0} gives up {1}, so that another member can take over.",
 			"{0} คืน {1} เพื่อให้ member ตัวอื่นรับไปได้", a.name, names)
 	default:
-		e.weight = action
 		e.text = s.say("{0} stops reading {1}: an eager rebalance first takes all partitions back.",
 			"{0} หยุดอ่าน {1} เพราะ rebalance แบบ eager ให้ทุกตัวคืน partition ทั้งหมดก่อน", a.name, names)
 	}
@@ -229,6 +228,11 @@ func (s *Story) taken(a *actor, added []*partition) {
 	}
 	if e == nil {
 		e = s.tell("take", a)
+	}
+	for _, each := range s.pending { // the result of a rebalance says more than its steps
+		if each.kind == "revoke" && each.weight == usual || each.kind == "park" && each.partitions == nil {
+			each.weight = routine
+		}
 	}
 	t := &taking{event: e, isBack: true}
 	for _, p := range added {
@@ -281,6 +285,10 @@ func (s *Story) startsAt(a *actor, p *partition, at event.Positioned) {
 		where = s.say("the committed {1}, {0}", " offset {0} ที่ commit ไว้", offsets,
 			plural(count, "offset", "offsets"))
 	case 0:
+		hasRecords := func(p *partition) bool { return p.leader.End > 0 }
+		if where = end; !slices.ContainsFunc(t.partitions, hasRecords) {
+			break
+		}
 		where = s.say("{0}: nothing is committed", "{0} เพราะยังไม่มี commit", end)
 	default:
 		where = s.say("offsets {0}: the commit or, without one, {1}",

@@ -243,6 +243,7 @@ func (s *Story) replicaFetch(e *entry, m event.Message, f event.ReplicaFetch) {
 		s.askLeader(e, p, f.Request)
 		return
 	}
+	s.sayWhoLacks(e.request, p, offset)
 	switch {
 	case f.Diverges:
 		e.label = s.say("logs differ", "log ไม่ตรงกัน")
@@ -265,7 +266,7 @@ func (s *Story) replicaFetch(e *entry, m event.Message, f event.ReplicaFetch) {
 			leader.Name, e.to.name, f.Leader.HighWatermark)
 	}
 	if f.Diverges || f.Err != kerr.None {
-		e.request.records = nil
+		e.request.records, e.request.weight = nil, routine
 		e.request.text = s.say("{0} asks {1} for offset {2}{3}, and says that its log ends in epoch {4}.",
 			"{0} ขอ offset {2}{3} จาก {1} พร้อมบอกว่า log ของตัวเองจบใน epoch {4}",
 			e.to.name, leader.Name, offset, s.in(p), int64(f.Request.LastEpoch))
@@ -285,6 +286,17 @@ func (s *Story) askLeader(e *entry, p *partition, f replica.Fetch) {
 		e.text = s.say("{0} asks for offset {2}{3}, which tells {1} that it has {4}.",
 			"{0} ขอ offset {2}{3} ทำให้ {1} รู้ว่า {0} มี {4} แล้ว",
 			e.from.name, e.to.name, f.Offset, s.in(p), s.names(e.records))
+	}
+}
+
+// sayWhoLacks rewrites a follower's acknowledgement that is not enough for the high watermark.
+func (s *Story) sayWhoLacks(request *entry, p *partition, offset int64) {
+	for _, l := range p.replicas {
+		if len(request.records) > 0 && p.ISR.Has(l.ID) && l.End < offset {
+			request.text = s.say("{0} reports that it has {1}, but {2} still waits for {3}.",
+				"{0} แจ้งว่ามี {1} แล้ว แต่ {2} ยังต้องรอ {3}",
+				request.from.name, s.names(request.records), p.leader.Name, l.Name)
+		}
 	}
 }
 

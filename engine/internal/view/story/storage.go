@@ -123,13 +123,14 @@ func (s *Story) written(l *log) {
 
 func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
 	names, at := s.names(e.records), s.words.Offsets(b.Base, b.Last)+s.in(l.partition)
-	_, isKnown := l.windows[b.Batch.Producer.ID]
+	sender := b.Batch.Producer
+	window, isKnown := l.windows[sender.ID]
 	switch e.label = s.brief("+ {0}", "+ {0}", e.records); {
 	case !l.Leads():
 		e.weight = detail
 		e.text = s.say("{0} copies {1} from the leader into its own log{2}.",
 			"{0} คัดลอก {1} จาก leader ลง log ของตัวเอง{2}", l.Name, names, s.in(l.partition))
-	case duplicate && b.Batch.Producer.ID < 0:
+	case duplicate && sender.ID < 0:
 		e.weight = harm
 		e.text = s.say("{0} cannot tell a retry from new data, so it appends {1} again, at {2}.",
 			"{0} แยกไม่ออกว่าเป็นการส่งซ้ำ จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
@@ -144,18 +145,32 @@ func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
 			e.weight = surprise
 		}
 		e.text, e.cause.weight = e.cause.landing, detail
+	case sender.ID >= 0 && !isKnown && sender.BaseSequence > 0:
+		e.weight = surprise
+		e.text = s.say("{0} knows nothing of this producer, so it accepts seq {3}, and appends {1}{2}.",
+			"{0} ยังไม่รู้จัก producer นี้ จึงยอมรับ seq {3} และเขียน {1}{2}",
+			l.Name, names, s.in(l.partition), int64(sender.BaseSequence))
+	case isKnown && sender.Epoch > window.epoch:
+		e.weight = outcome
+		e.text = s.say("Epoch {3} starts a new window, so {0} appends {1} as new, at {2}.",
+			"epoch {3} เริ่ม window ใหม่ {0} จึงเขียน {1} เป็นของใหม่ที่ {2}",
+			l.Name, names, at, int64(sender.Epoch))
 	case e.cause != nil && e.cause.isRetry:
 		e.weight = outcome
 		e.text = s.say("{0} did not have {1}, so the retry writes the only copy, at {2}.",
 			"{0} ยังไม่มี {1} การส่งซ้ำครั้งนี้จึงลง log เป็นชุดเดียวที่ {2}", l.Name, names, at)
-	case b.Batch.Producer.ID >= 0 && !isKnown && len(l.windows) > 0:
+	case sender.ID >= 0 && !isKnown && len(l.windows) > 0:
 		e.weight = outcome
 		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
 			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
-			l.Name, names, at, b.Batch.Producer.ID)
+			l.Name, names, at, sender.ID)
+	case sender.ID >= 0:
+		e.text = s.say("{0} appends {1} at {2}, and remembers the producer's number: {3}.",
+			"{0} เขียน {1} ต่อท้ายที่ {2} และจำเลข {3} ของ producer ไว้",
+			l.Name, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()))
 	default:
-		e.text = s.say("{0} appends {1} to its log, at {2}.", "{0} เขียน {1} ต่อท้าย log ที่ {2}",
-			l.Name, names, at)
+		e.text = s.say("{0} appends {1} at {2}, and the log grows by {3} bytes.",
+			"{0} เขียน {1} ต่อท้ายที่ {2} ทำให้ log โตขึ้น {3} byte", l.Name, names, at, b.Size)
 	}
 }
 
@@ -177,9 +192,15 @@ func (s *Story) judged(l *log, j trace.Judged) {
 		e := s.rejects("duplicate", l, s.say("its sequence was that of an earlier batch",
 			"seq ไปซ้ำกับ batch ก่อนหน้า"))
 		e.label = s.say("seen before", "เคยรับแล้ว")
-		e.text = s.say("{0} has seen {1} from this producer, at {2}{3}, so it writes nothing.",
-			"{0} จำได้ว่าเคยรับ {1} ของ producer นี้แล้วที่ {2}{3} จึงไม่เขียนซ้ำ",
-			l.Name, seq, s.words.Offsets(j.BaseOffset, j.LastOf), s.in(l.partition))
+		e.text = s.say("{0} recognises {1} by the number, {2}, and writes nothing{3}.",
+			"{0} จำ {1} ได้จากเลข {2} จึงไม่เขียนซ้ำ{3}", l.Name, s.names(e.records), seq, s.in(l.partition))
+		stored := s.recordsIn(l, j.BaseOffset, j.LastOf+1)
+		if len(stored) == len(e.records) && s.names(stored) != s.names(e.records) {
+			e.weight = harm
+			e.text = s.say("By {3}, {0} mistakes {1} for a retry of {2}, and writes nothing.",
+				"{0} เห็น {3} ซ้ำ จึงเข้าใจผิดว่า {1} คือ {2} ที่ส่งมาอีกรอบ และไม่เขียน",
+				l.Name, s.names(e.records), s.names(stored), seq)
+		}
 		return
 	case producer.Fenced.String():
 		why = s.say("it has epoch {0}, and the producer has reached epoch {1}",
@@ -281,7 +302,7 @@ func (s *Story) expired(l *log, id int64) {
 func (s *Story) rolled(l *log) {
 	e := s.tellAt("roll", l)
 	e.label = s.say("roll", "segment ใหม่")
-	why := s.say("the old one is closed on request", "มีคำสั่งให้ปิดอันเดิม")
+	var why string
 	if l.rolling = e; l.isAppending() {
 		l.rolling, e.weight = nil, outcome
 		e.label, why = s.whyFull(l)
@@ -301,6 +322,10 @@ func (s *Story) sayRoll(e *entry, l *log, why string) {
 	e.text = s.say("{0} starts a new segment{1} at offset {2}: {3}.",
 		"{0} เริ่ม segment ใหม่{1} ที่ offset {2} เพราะ{3}",
 		l.Name, s.in(l.partition), l.Active().Base, s.words.Clause(why))
+	if why == "" {
+		e.text = s.say("{0} closes its segment{1}, and starts a new one at offset {2}.",
+			"{0} ปิด segment เดิม{1} แล้วเริ่มอันใหม่ที่ offset {2}", l.Name, s.in(l.partition), l.Active().Base)
+	}
 }
 
 // whyFull says which limit keeps the incoming batch out of the active segment. The released trace

@@ -15,7 +15,7 @@ const (
 
 // kindWeights lists the kinds that are not routine.
 var kindWeights = map[string]int{
-	"roll": detail, "seek": detail, "group": detail, "assign": detail, "revoke": detail,
+	"roll": detail, "seek": detail, "group": detail, "revoke": detail,
 	"transaction": detail, "setup": detail, "stop": detail,
 
 	"append": action, "process": action, "create": action, "begin": action, "heal": action,
