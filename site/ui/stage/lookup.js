@@ -1,8 +1,7 @@
 // A segment drawn to scale under its index, with the jump and the scan of a lookup.
 
 import { h } from "../dom.js";
-import { Line } from "./flags.js";
-import { clamp, elbow, rightOf } from "./geometry.js";
+import { elbow, overlap, rightOf } from "./geometry.js";
 import { DASHED, arrow, label, line, rect } from "./shapes.js";
 import { say, wordsView } from "./status.js";
 import { measure } from "./text.js";
@@ -39,7 +38,8 @@ export function spanView(look, texts, box) {
  * @param {Box} box its foot is the top of the segment
  */
 export function indexView(entries, chosen, xOf, box) {
-  const room = new Line(box.x, rightOf(box) + 6);
+  /** @type {Box[]} */
+  const taken = [];
   const first = entries[chosen ?? -1];
   const places = new Set();
   return [...first ? [first] : [], ...entries].map((entry) => {
@@ -47,15 +47,17 @@ export function indexView(entries, chosen, xOf, box) {
     if (places.size === places.add(Math.round(x / LEAST)).size) return null;
     const texts = [`offset ${entry.offset}`, `byte ${entry.pos}`];
     const w = Math.max(...texts.map((text) => measure(text, 12, 400))) + 8;
-    const left = room.take(x - w / 2 - 1, w + 2, 1, w / 2);
-    const isShown = left !== null && left < x && x < left + w;
+    const tag = [w / 2, 6, w - 6].map((shift) => ({ ...box, x: x - shift, w, h: 31 }))
+      .find((each) => each.x >= box.x && rightOf(each) <= rightOf(box) + 8
+        && !taken.some((other) => overlap(each, other)));
+    if (tag) taken.push(tag);
     const [fill, outline, colour] = entry === first ? ["indigo", "indigo", "sheet"]
       : ["sheet", "line", "ink"];
-    return !isShown ? line([[x, box.y + box.h - 6], [x, box.y + box.h]], outline)
+    return !tag ? line([[x, box.y + box.h - 6], [x, box.y + box.h]], outline)
       : h("g", { "data-entry": entry === first ? "chosen" : "other" },
         arrow([[x, box.y + 30], [x, box.y + box.h]], outline),
-        rect({ x: left + 1, y: box.y, w, h: 31 }, 4, fill, outline),
-        texts.map((text, i) => label(text, left + 1 + w / 2, box.y + 8.5 + 13 * i, { colour })));
+        rect(tag, 4, fill, outline),
+        texts.map((text, i) => label(text, tag.x + w / 2, box.y + 8.5 + 13 * i, { colour })));
   });
 }
 
@@ -65,22 +67,23 @@ export function indexView(entries, chosen, xOf, box) {
  */
 function pathView(t, lookup, strip, from, to) {
   const [top, y] = [strip.y + strip.h + 2, strip.y + strip.h + 14];
-  const room = new Line(strip.x - NAMES, rightOf(strip) + 6);
-  /** @type {(text: string, middle: number) => Child} */
+  let right = rightOf(strip) + 6;
+  /** @type {(text: string, middle: number) => Child} from right to left */
   const caption = (text, middle) => {
     const w = measure(text) + 8;
-    const left = room.take(clamp(middle - w / 2, room.from, room.to - w), w, 1, strip.w);
-    return left !== null && label(text, left + w / 2, y + 10, { colour: "indigo", weight: 600 });
+    right = Math.min(middle - w / 2, right - w);
+    return label(text, right + w / 2, y + 10, { colour: "indigo", weight: 600 });
   };
   const entry = lookup.entries[lookup.entry ?? -1];
   const n = lookup.scanned.length;
   return [
     arrow([[from + 6, y - 5], [Math.max(to, from + 15), y - 5]], "indigo", 2),
-    caption(t(n > 1 ? "stage.index.scan" : "stage.index.scan.one", { n }), (from + to) / 2),
+    caption(t(n > 1 ? "stage.index.scan" : "stage.index.scan.one", { n }),
+      Math.max((from + to) / 2, strip.x + (entry ? 130 : 30))),
     entry && [
       line(elbow([strip.x, top], [strip.x, y], [from, y], [from, top]), "indigo", 2, DASHED),
       arrow([[from, top + 8], [from, top - 1]], "indigo"),
-      caption(t("stage.index.jump", entry), (strip.x + from) / 2)],
+      caption(t("stage.index.jump", entry), Math.max((strip.x + from) / 2, strip.x + 10))],
   ];
 }
 

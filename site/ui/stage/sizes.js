@@ -2,9 +2,9 @@
 
 import { h } from "../dom.js";
 import { nextEvent, rowSetBy } from "./ahead.js";
-import { Line } from "./flags.js";
+import { lineUp } from "./flags.js";
 import { rightOf } from "./geometry.js";
-import { flag, flagWidth, tintOf } from "./marks.js";
+import { flag, tintOf } from "./marks.js";
 import { DASHED, label, rect } from "./shapes.js";
 import { say, wordsView } from "./status.js";
 import { measure } from "./text.js";
@@ -53,13 +53,10 @@ export function barsView(bars, limits, box) {
     ...limits.map(({ bytes }) => Math.min(bytes * 1.1, Math.max(4 * sum, SPAN.most))));
   const xOf = (/** @type {number} */ bytes) => box.x + box.w * Math.min(bytes / span, 1);
   const cuts = limits.map(({ bytes }) => xOf(bytes));
-  const over = new Line(box.x - 2, rightOf(box) + 2);
-  const flags = limits.map(({ texts, bytes }, i) => {
-    const [x, text] = [xOf(bytes), `${texts[limits.length - 1]}${bytes > span ? " ›" : ""}`];
-    const left = over.take(x, flagWidth(text), i ? 1 : -1, box.w);
-    return flag({ text: left === null ? "" : text, colour: "ink", isSolid: true },
-      { x, foot: box.y + box.h + 4, y: box.y - 14, left: left ?? x });
-  });
+  const flags = lineUp(limits.map(({ texts, bytes }, i) => ({ id: "", offset: bytes, texts,
+    side: i ? 1 : -1, isAbove: true, colour: "ink", isSolid: true })),
+  (bytes) => ({ x: xOf(bytes), side: bytes > span ? 1 : 0 }), box.x - 2, rightOf(box) + 2)
+    .map((each) => flag(each, { ...each, foot: box.y + box.h + 4, y: box.y - 14 }));
   let end = 0;
   return [
     rect({ x: box.x - 3, y: box.y - 3, w: (cuts.at(-1) ?? rightOf(box) + 3) - box.x + 3,
