@@ -39,17 +39,21 @@ export function enableStickyColumns() {
 }
 
 /**
- * Scrolls to the stage on which a pressed step plays, if much of it is outside the window.
+ * Brings a pressed step out from under its stage, and the stage into the window if much of it is
+ * outside.
  * @param {Event} event
  */
 function revealStage({ target }) {
-  const stage = /** @type {Element} */ (target).closest("button, input")?.closest(".part")
-    ?.querySelector("[data-guide]")?.shadowRoot?.querySelector(".player-stage");
-  if (!stage) return;
-  const { top, bottom, height } = stage.getBoundingClientRect();
-  const unseen = Math.max(-top, bottom - window.innerHeight);
-  if (unseen < height / 8) return;
-  stage.parentElement?.scrollIntoView({ block: top < 0 ? "start" : "nearest" });
+  const step = /** @type {Element} */ (target).closest("button, input")?.closest("li");
+  const stage = step?.closest(".part")?.querySelector("[data-guide]")?.shadowRoot
+    ?.querySelector(".player-stage");
+  if (!step || !stage) return;
+  requestAnimationFrame(() => {
+    if (coverOf(step)) show(step, "nearest");
+    const { top, bottom, height } = stage.getBoundingClientRect();
+    if (Math.max(-top, bottom - window.innerHeight) < height / 8) return;
+    stage.parentElement?.scrollIntoView({ block: top < 0 ? "start" : "nearest" });
+  });
 }
 
 /** Waits for the browser's own scroll, which knows nothing of what sticks. */

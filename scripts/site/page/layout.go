@@ -28,8 +28,7 @@ func (d *document) layOut() {
 		l.block(n)
 	}
 	l.blocks[len(l.blocks)-1].html += l.anchors
-	l.blocks[0].html = d.crumb() + l.blocks[0].html
-	l.startLink()
+	l.blocks[0].html = d.crumb() + l.blocks[0].html + d.startLink()
 	d.Parts = arrange(l.blocks)
 	if len(d.citations) > 0 && l.count["references"] == 0 {
 		d.errs.Add(d.citations[0].Pos, "the page has citations but no :::references")

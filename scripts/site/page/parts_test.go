@@ -102,7 +102,7 @@ func TestQuestionsCanBeReadWithoutScripts(t *testing.T) {
 		`<li id="ref-cut">A torn tail is cut.`,
 		`<a href="https://github.com/apache/kafka/blob/4.1.0/storage/src/`, `Kafka 4.1.0, 4.2.0`,
 	)
-	if strings.Contains(page, "<details open") {
+	if regexp.MustCompile(`<details class="(quiz|predict)[^>]* open`).MatchString(page) {
 		t.Error("an answer stands open")
 	}
 }
@@ -112,7 +112,7 @@ func TestTheGlossaryHasEveryTermAndWhereItIsExplained(t *testing.T) {
 	wants(t, string(pages["en/glossary.html"]), `<dl class="glossary">`,
 		`<div id="term-batch"><dt lang="en" translate="no">batch</dt><dd>Records that travel together, `+
 			`see <a href="#term-offset" class="term">offset</a>. <a href="lesson.html#tail">`+
-			`See: What survives a tear?</a></dd></div>`,
+			`See: What is left? › What survives a tear?</a></dd></div>`,
 		`<div id="term-offset"><dt lang="en" translate="no">offset</dt><dd>A record's number.`)
 	wants(t, string(pages["glossary.html"]), `<div id="term-batch">`, `record ที่เดินทางด้วยกัน`)
 }

@@ -86,12 +86,12 @@ func (l *layout) routeMap(n *markdown.Directive) template.HTML {
 	return l.execute("route", fields{"Parts": parts, "Count": count})
 }
 
-// startLink adds the link to the first lesson after the front page's first paragraph.
-func (l *layout) startLink() {
-	at := slices.IndexFunc(l.blocks, func(b block) bool { return b.isParagraph })
-	if l.Name == homePage && len(l.route) > 0 && at >= 0 {
-		l.blocks[at].html += l.execute("start", l.pages[l.route[0].lessons[0]])
+// startLink renders the front page's link to the first lesson.
+func (d *document) startLink() template.HTML {
+	if d.Name != homePage || len(d.route) == 0 {
+		return ""
 	}
+	return d.execute("start", d.pages[d.route[0].lessons[0]])
 }
 
 // menuEntry is a line of the header's menu: a page, or else a part of the route.

@@ -28,9 +28,13 @@ func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
 			previous = name
 		}
 	}
-	wants(t, string(pages["en/index.html"]), `<p class="route-count">13 lessons</p>`,
-		`aria-current="step"><small>start</small> The log <em class="route-flag">start here</em>`,
-		`<small>ch. 9</small> Partitions and keys</a>`, `<span>Next · Basics, 1 of 5</span>`)
+	wants(t, string(pages["en/index.html"]), `<a class="start" href="primer.html"><b>Start</b>`,
+		`<p class="route-count">13 lessons</p>`, `aria-current="step"><small>1</small>`,
+		`The log</span> <em class="route-flag">start here</em>`, `>Partitions and keys</span></a>`,
+		`<span>Next · Basics, lesson 1 of 5</span>`)
+	wants(t, string(pages["en/09-partitions.html"]), `<div class="crumb">Basics, lesson 2 of 5`,
+		`<i data-pip="09-partitions" class="is-current">`, `<small>ch. 9</small>`, `<h1`, ` goal="`,
+		`<a class="onward" href="04-fetch.html">`, `Going deeper</h2>`)
 }
 
 func TestAMistakeInTheRouteIsReported(t *testing.T) {

@@ -8,20 +8,22 @@ import { playgroundOf } from "../support/playground.js";
 
 test.use({ reducedMotion: "reduce" });
 
-for (const [path, width, height] of [["en/", 1280, 800], ["", 390, 844]]) {
+for (const [path, width, height] of [["en/", 1366, 768], ["", 390, 844]]) {
   test(`at ${width} px the first screen doubles tea, and its switch prevents that @smoke`,
     async ({ page, site }) => {
       await page.setViewportSize({ width, height });
       await page.goto(`${site.url}${path}index.html`);
       const [player, guide] = [page.locator("#playground-retry"), page.locator("ol.guide")];
-      const [retry, idempotent] = [guide.getByRole("button").last(), guide.getByRole("switch")];
+      const [retry, idempotent] = [guide.locator(".guide-step").nth(1), guide.getByRole("switch")];
       const teas = player.getByRole("button", { name: /^tea\b/ });
       const endsWith = (count) => expect(async () => {
         await player.getByRole("slider").press("End");
         await expect(teas).toHaveCount(count, { timeout: 500 });
       }).toPass();
 
+      await expect(page.locator("a.start")).toBeInViewport({ ratio: 1 });
       await retry.click();
+      await guide.locator(".guess-skip").click();
       await endsWith(2);
       await idempotent.check();
       await endsWith(1);
@@ -64,6 +66,8 @@ test("solving the first lesson marks the route, until progress is cleared",
     await expect(page.getByText(t("route.done", { done: 1, all: 13 }))).toBeVisible();
     await expect(flagged("route.solved")).toHaveAttribute("href", "primer.html");
     await expect(flagged("route.continue")).toHaveAttribute("href", "09-partitions.html");
+    await expect(page.getByRole("link", { name: `${t("route.resume")} Partitions and keys` }))
+      .toHaveAttribute("href", "09-partitions.html");
     await page.getByRole("button", { name: t("progress.clear") }).click();
     await expect(flagged("route.solved")).toHaveCount(0);
     await expect(flagged("route.start")).toHaveAttribute("href", "primer.html");

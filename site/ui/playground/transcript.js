@@ -122,13 +122,15 @@ export class Transcript {
   }
 
   /**
-   * Returns the step to keep in view: the playhead's, or at rest a table that follows it. A table
-   * has no events, so the playhead never stands on it.
+   * Returns the step to keep in view: the playhead's, or at rest the sentence's or a table that
+   * follows. A table has no events, so the playhead never stands on it.
    */
   currentStep() {
-    const { recording, step, stepsDone, isPlaying } = this.playground.player;
-    const silent = isPlaying || step < 0 ? [] : recording?.steps.slice(step + 1, stepsDone) ?? [];
-    return step + 1 + silent.findLastIndex(({ text }) => text.trimEnd().split("\n", 3).length > 2);
+    const { recording, step, stepsDone, isPlaying, playhead } = this.playground.player;
+    if (isPlaying || step < 0) return step;
+    const silent = recording?.steps.slice(step + 1, stepsDone) ?? [];
+    const table = silent.findLastIndex(({ text }) => text.trimEnd().split("\n", 3).length > 2);
+    return table < 0 ? playhead.told?.event.step ?? step : step + 1 + table;
   }
 
   /**
