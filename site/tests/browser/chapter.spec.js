@@ -12,8 +12,6 @@ import { serve } from "../support/server.js";
 test("Run verifies its own section, which gets a check mark in the contents @smoke",
   async ({ page, site }) => {
     const chapter = await openChapter({ page, site }, "th");
-    // The section on acks has a scenario too, and its mark needs both.
-    await guideOf(page, "golden-acks", "th").steps.first().click();
     for (const [i, [id, size]] of Object.entries(sections).entries()) {
       const { run, status } = chapter.section(id);
       await expect(status).toBeEmpty();
