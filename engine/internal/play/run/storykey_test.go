@@ -38,7 +38,7 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 		{"send tea --drop request; resend", "append", "the only copy"},
 		{till + "send tea; resend", "duplicate", "recognises tea"},
 		{till + "send tea; send rice --seq 0", "duplicate", "mistakes rice for a retry of tea"},
-		{till + "send tea --drop request; send rice", "append", "accepts seq 1"},
+		{"config snapshots=on; " + till + "send rice --seq 1", "append", "accepts seq 1"},
 		{till + "send tea; send rice --epoch 1", "append", "Epoch 1 starts a new window"},
 		{"send tea --acks 2", "refuse", "acks must be"},
 		{"send tea --crash-after receive", "crash", "before it writes tea"},

@@ -144,7 +144,7 @@ func (s *Story) whyQuiet() string {
 	for _, p := range s.model.Partitions {
 		if first := s.copiesIn(s.partitions[p.Name].leader, 0, math.MaxInt64, 1); len(first) > 0 {
 			r := first[0].record
-			return s.say("{0} is {1} old, and still in the log", "{0} มีอายุ {1} แล้ว และยังอยู่ใน log",
+			return s.say("{0} is {1} old, and still in the log", "{0} มีอายุ {1} และยังอยู่ใน log",
 				r.name, s.duration(s.nowMs-r.Batch.TimesMs[r.Index]))
 		}
 	}

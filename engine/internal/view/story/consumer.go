@@ -94,12 +94,12 @@ func (s *Story) positioned(p *partition, at event.Positioned) {
 	switch end = s.words.Clause(end); at.Origin {
 	case event.FromCommit:
 		e.weight = action
-		e.text = s.say("{0} asks where it left off{1}, and resumes at its committed offset, {2}.",
+		e.text = s.say("{0} resumes{1} at its committed offset, {2}.",
 			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}", name, s.in(p), at.Offset)
 	case event.FromReset:
 		e.weight = action
 		e.text = s.say("{0} has no saved place{1}, so it begins at {3}, offset {2}.",
-			"{0} ยังไม่มีจุดที่บันทึกไว้{1} จึงเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
+			"{0} ยังไม่เคยบันทึกว่าอ่านถึงไหน{1} จึงเริ่มที่{3} คือ offset {2}", name, s.in(p), at.Offset, end)
 	case event.FromOutOfRange:
 		a.reader.hasSought = true
 		e.weight = surprise
@@ -176,12 +176,12 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 		e.label = s.say("nothing", "ไม่มี")
 		e.weight = outcome
 		e.text = s.say("The max wait of {2} is over, so {0} answers {1} with no records.",
-			"รอครบ max wait {2} แล้ว {0} จึงตอบ {1} โดยไม่มี record", e.from.name, e.to.name,
-			s.duration(f.MaxWaitMs))
+			"ครบ max wait {2} ก็ยังไม่มี record ใหม่ {0} จึงส่งคำตอบเปล่าให้ {1}",
+			e.from.name, e.to.name, s.duration(f.MaxWaitMs))
 	case len(f.Batches) == 0 && f.Offset >= p.leader.End:
 		e.label = s.say("nothing", "ไม่มี")
 		e.text = s.say("{0} gets nothing new{1}: offset {2} is the end of the log.",
-			"{0} ไม่ได้อะไรเพิ่ม{1} เพราะ offset {2} คือท้าย log แล้ว", e.to.name, s.in(p), f.Offset)
+			"{0} ไม่ได้อะไรเพิ่ม เพราะ offset {2}{1} คือท้าย log แล้ว", e.to.name, s.in(p), f.Offset)
 	case len(f.Batches) == 0:
 		e.label = s.say("nothing", "ไม่มี")
 		e.weight = outcome
@@ -247,9 +247,8 @@ func (s *Story) returns(e *entry, copies []*recordCopy) {
 			"{0} อ่านได้ {1} record โดยไม่รู้ว่า {2} ที่ offset {3} เป็นตัวซ้ำ",
 			to, len(copies), copies[i].record.name, copies[i].Offset())
 	case waited == nil:
-		e.text = s.say("{0} reads {1} from {2}{3}.", "{0} อ่านได้ {1} จาก {2}{3}",
-			to, names,
-			s.words.Offsets(copies[0].Offset(), copies[len(copies)-1].Offset()), s.in(e.partitions[0]))
+		e.text = s.say("{0} reads {1} from {2}{3}.", "{0} อ่าน {1} จาก {2}{3}",
+			to, names, s.words.Offsets(copies[0].Offset(), copies[len(copies)-1].Offset()), s.in(e.partitions[0]))
 	case waited.minBytes == 1:
 		e.weight = outcome
 		e.text = s.say("The fetch was waiting, so {0} gets {1} at once, without asking again.",

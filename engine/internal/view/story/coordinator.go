@@ -71,11 +71,12 @@ func (s *Story) evicted(what event.GroupChanged) {
 	switch what.Cause {
 	case group.SessionExpired:
 		e.text = s.say("After {1} without a heartbeat, the coordinator drops {0} from the group.",
-			"{0} ไม่ส่ง heartbeat มา {1} แล้ว coordinator จึงตัดออกจาก group",
+			"{0} ไม่ส่ง heartbeat นาน {1} จึงโดน coordinator ตัดออกจาก group",
 			name, s.duration(settings.SessionTimeoutMs))
 	case group.NotRejoined:
-		e.text = s.say("The rebalance has waited {1} for {0} to join again, so the coordinator drops it.",
-			"rebalance รอให้ {0} join ใหม่มา {1} แล้ว coordinator จึงตัดออกจาก group",
+		e.text = s.say(
+			"The rebalance has waited {1} for {0} to join again, so the coordinator drops it.",
+			"{0} ไม่มา join ใหม่ภายใน {1} จึงโดน coordinator ตัดออกจาก group",
 			name, s.duration(settings.MaxPollIntervalMs))
 	default:
 		e.text = s.say("For {1}, {0} has not asked for its partitions, so the coordinator drops it.",

@@ -116,15 +116,16 @@ func (s *Story) sayHeldUp(e *entry, l *log) {
 	e.label = s.say("nothing", "ไม่มี")
 	e.weight = outcome
 	e.text = s.say("{0} gets nothing{1}: read_committed cannot pass {2}.",
-		"{0} ยังไม่ได้อะไร{1} เพราะ read_committed ติด{2}",
+		"{0} ยังไม่ได้ record{1} เพราะ read_committed ติด{2}",
 		e.to.name, s.in(l.partition), s.words.Clause(s.obstacle(l)))
 }
 
 func (s *Story) unstable(p *partition, u event.Unstable) {
 	e := s.tell("unstable", s.consumer(u.Consumer.Name))
 	e.partitions, e.label = []*partition{p}, s.say("no position", "ไม่มี position")
-	e.text = s.say("{0} cannot start{1} yet: an open transaction may still move the committed offset.",
-		"{0} ยังเริ่มอ่าน{1} ไม่ได้ เพราะ transaction ที่เปิดอยู่อาจเปลี่ยน offset ที่ commit ไว้",
+	e.text = s.say(
+		"{0} cannot start{1} yet: an open transaction may still move the committed offset.",
+		"{0} ยังเริ่มอ่าน record{1} ไม่ได้ เพราะ transaction ที่เปิดอยู่อาจเปลี่ยน offset ที่ commit ไว้",
 		e.from.name, s.in(p))
 }
 

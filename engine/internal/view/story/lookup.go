@@ -18,9 +18,9 @@ func (s *Story) lookedUp(l *log, k event.LookedUp) {
 			"offset {2}{1}.", "{0} ใช้ index กระโดดไปที่ offset {4} แล้วไล่อ่าน header {3} อันจนเจอ offset {2}{1}",
 			l.Name, s.in(l.partition), k.Offset, len(k.Scanned), k.Entries[k.Entry].Offset)
 	} else {
-		e.text = s.say("No index entry helps, so {0} scans {3:batch header} from the segment's start "+
-			"to find offset {2}{1}.",
-			"ไม่มี index entry ที่ใช้ได้ จึงต้องให้ {0} ไล่อ่าน header {3} อันจากต้น segment จนเจอ offset {2}{1}",
+		e.text = s.say(
+			"No index entry helps, so {0} scans {3:batch header} from the segment's start to find offset {2}{1}.",
+			"index ช่วยไม่ได้ {0} จึงไล่อ่าน header {3} อันจากต้น segment จนเจอ offset {2}{1}",
 			l.Name, s.in(l.partition), k.Offset, len(k.Scanned))
 	}
 	var entries jsonenc.Array

@@ -135,7 +135,7 @@ func (s *Story) pollTimedOut(a *actor) {
 		then = s.say("stops them", "หยุดส่ง heartbeat")
 	}
 	e.text = s.say("{0} sends heartbeats, but has not polled for {1}, so it {2}.",
-		"{0} ยังส่ง heartbeat อยู่ แต่ไม่ได้ poll มา {1} แล้ว จึง{2}",
+		"{0} ยังส่ง heartbeat อยู่ แต่ไม่ได้ poll นาน {1} จึง{2}",
 		a.name, s.duration(s.consumerSettings().MaxPollIntervalMs), then)
 }
 

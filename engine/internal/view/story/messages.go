@@ -318,6 +318,5 @@ func (s *Story) fetched(l *log, f event.Replicated) {
 	e := s.tellAt("refuse", l)
 	e.label = s.say("cannot copy", "เขียนต่อไม่ได้")
 	e.text = s.say("{0} cannot append the leader's batches to its own log{1}, and stays behind.",
-		"{0} เอา batch ของ leader มาต่อท้าย log ของตัวเอง{1} ไม่ได้ จึงค้างอยู่ที่เดิม",
-		l.Name, s.in(l.partition))
+		"{0} เขียน batch ของ leader ต่อท้าย log{1} ไม่ได้ จึงค้างอยู่ที่เดิม", l.Name, s.in(l.partition))
 }

@@ -171,14 +171,14 @@ func (s *Story) interruptSwap(l *log) {
 	switch l.swapStep {
 	case "cleaned":
 		e.text = s.say("{0} writes a compacted copy of its old segments{1}, as a .cleaned file.",
-			"{0} เขียนสำเนาที่ compact แล้วของ segment เก่า{1} เป็น file .cleaned", l.Name, s.in(l.partition))
+			"{0} เขียนผลการ compact{1} ลง file .cleaned โดยยังไม่แตะ segment เก่า", l.Name, s.in(l.partition))
 	case "swap":
 		e.text = s.say("{0} writes a compacted copy of its old segments{1}, and renames it to .swap.",
-			"{0} เขียนสำเนาที่ compact แล้วของ segment เก่า{1} แล้วเปลี่ยนชื่อเป็น .swap",
-			l.Name, s.in(l.partition))
+			"{0} เขียนผลการ compact{1} เสร็จ แล้วเปลี่ยนชื่อ file เป็น .swap", l.Name, s.in(l.partition))
 	default:
-		e.text = s.say("{0} has a compacted copy{1} as .swap, and renames the old segments to .deleted.",
-			"{0} มีสำเนาที่ compact แล้ว{1} เป็น .swap จึงเปลี่ยนชื่อ segment เก่าเป็น .deleted",
+		e.text = s.say(
+			"{0} has a compacted copy{1} as .swap, and renames the old segments to .deleted.",
+			"{0} มีผลการ compact{1} อยู่ใน file .swap แล้ว จึงเปลี่ยนชื่อ segment เก่าเป็น .deleted",
 			l.Name, s.in(l.partition))
 	}
 }

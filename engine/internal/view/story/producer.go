@@ -225,7 +225,7 @@ func (s *Story) timedOut(messageID int) {
 	e.cause, e.partitions, e.records = request, request.partitions, request.records
 	e.label = s.say("timeout", "หมดเวลา")
 	e.text = s.say("After {0} without an answer, {1} gives up, and cannot tell what became of {2}.",
-		"{1} รอคำตอบมา {0} แล้วจึงเลิกรอ โดยไม่รู้ว่าเกิดอะไรขึ้นกับ {2}",
+		"{1} รอคำตอบจนครบ {0} จึงเลิกรอ โดยไม่รู้ว่าเกิดอะไรขึ้นกับ {2}",
 		s.duration(e.timeMs-request.timeMs), e.from.name, s.names(e.records))
 }
 
@@ -261,8 +261,9 @@ func (s *Story) explainPartitions(e *entry) {
 			"พอมี {1} partition แล้ว hash ของ {2} พา {0} ไป {3} แทน {4}",
 			moved.name, count, shorten(moved.Key), s.partitionName(moved.partition),
 			s.partitionName(old.partition))
-		e.landing = s.say("With {0} partitions, the key {1} moves: {2} lands in {3}, but {4} went to {5}.",
-			"พอมี {0} partition key {1} ก็ย้ายที่ {2} จึงลง {3} ทั้งที่ {4} ลง {5}",
+		e.landing = s.say(
+			"With {0} partitions, the key {1} moves: {2} lands in {3}, but {4} went to {5}.",
+			"พอมี {0} partition แล้ว key {1} ก็เปลี่ยนปลายทาง {2} จึงลง {3} ทั้งที่ {4} ลง {5}",
 			count, shorten(moved.Key), moved.name, to, old.name, s.partitionName(old.partition))
 	case other >= 0 && slices.ContainsFunc(e.records, func(r *record) bool { return r.Key == nil }):
 		e.text = s.say("{0} sends {1} to {2}: a key's hash picks a partition, and without a key they "+
@@ -278,13 +279,13 @@ func (s *Story) explainPartitions(e *entry) {
 			"ไม่มี key จึงวนไปทีละ partition รอบนี้ {0} ลง {1}", names, to, lands)
 	case before != nil && before.HeldBy(first.partition.leader.ID) > model.HeldDamaged:
 		e.landing = s.say("Same key, same hash, same partition: {0} {3} behind {2} in {1}.",
-			"key เดิม hash เดิม จึงได้ partition เดิม {0} ต่อท้าย {2} ใน {1}", names, to, before.name, lands)
+			"key เดิมได้ hash เดิมและ partition เดิม {0} จึงต่อท้าย {2} ใน {1}", names, to, before.name, lands)
 		e.text = s.say("{0} sends {1} to {2}, because the same key, {3}, picks the same partition.",
 			"{0} ส่ง {1} ไปที่ {2} เพราะ key เดิมคือ {3} ย่อมได้ partition เดิม",
 			from, names, to, shorten(first.Key))
 	default:
 		e.landing = s.say("The hash of the key {2} picks {1}, so {0} {3} there.",
-			"hash ของ key {2} ชี้ไปที่ {1} ดังนั้น {0} จึงลง {1}", names, to, shorten(first.Key), lands)
+			"{0} ลง {1} เพราะ hash ของ key {2} ชี้ไปที่นั่น", names, to, shorten(first.Key), lands)
 		e.text = s.say("{0} sends {1} to {2}, the partition that the hash of the key {3} picks.",
 			"{0} ส่ง {1} ไปที่ {2} เพราะ hash ของ key {3} ชี้ไปที่ partition นี้",
 			from, names, to, shorten(first.Key))

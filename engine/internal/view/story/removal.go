@@ -25,8 +25,7 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 		s.apply(s.truncation(l))
 		return
 	case "retention.ms":
-		why = s.say("all of it is older than {0}", "ทุก record ในนั้นเก่ากว่า {0} แล้ว",
-			s.duration(limits.Ms))
+		why = s.say("all of it is older than {0}", "ทุก record ในนั้นเก่ากว่า {0}", s.duration(limits.Ms))
 	case "retention.bytes":
 		why = s.say("even without it the log fills retention.bytes, {0}",
 			"ถึงไม่มี segment นี้ log ก็ยังเต็ม retention.bytes ที่ตั้งไว้ {0}", limits.Bytes)

@@ -51,8 +51,9 @@ func (s *Story) observeLog(l *log, e any) {
 	case trace.SwapDiscarded:
 		discarded := s.tellAt("compact", l)
 		discarded.label = s.say("discard", "ทิ้งสำเนา")
-		discarded.text = s.say("{0} deletes the unfinished .cleaned copy{1}, and keeps the old segments.",
-			"{0} ลบสำเนา .cleaned ที่ยังไม่เสร็จ{1} ทิ้ง และใช้ segment เดิมต่อ", l.Name, s.in(l.partition))
+		discarded.text = s.say(
+			"{0} deletes the unfinished .cleaned copy{1}, and keeps the old segments.",
+			"{0} ทิ้งสำเนา .cleaned ที่ยังไม่เสร็จ{1} และใช้ segment เดิมต่อ", l.Name, s.in(l.partition))
 	case trace.SnapshotWritten:
 		saved := s.tellAt("snapshot", l)
 		saved.label = "snapshot"
@@ -320,7 +321,7 @@ func (l *log) isAppending() bool {
 
 func (s *Story) sayRoll(e *entry, l *log, why string) {
 	e.text = s.say("{0} starts a new segment{1} at offset {2}: {3}.",
-		"{0} เริ่ม segment ใหม่{1} ที่ offset {2} เพราะ{3}",
+		"{0} เริ่ม segment ใหม่ที่ offset {2}{1} เพราะ{3}",
 		l.Name, s.in(l.partition), l.Active().Base, s.words.Clause(why))
 	if why == "" {
 		e.text = s.say("{0} closes its segment{1}, and starts a new one at offset {2}.",

@@ -215,7 +215,7 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
 		s.rest()
 		e = s.tellCoordinator("txn-timeout", s.say("timeout", "หมดเวลา"))
 		e.text = s.say("The transaction of {0} times out after {1}, so the coordinator aborts it.",
-			"transaction ของ {0} เปิดค้างจนครบ {1} แล้ว coordinator จึงสั่ง abort",
+			"transaction ของ {0} เปิดค้างจนครบ {1} จึงโดน coordinator สั่ง abort",
 			t.author.name, s.duration(int64(t.TimeoutMs)))
 	default:
 		decision := event.Decision(t.State == txn.PrepareCommit)
