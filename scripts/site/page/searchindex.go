@@ -15,7 +15,8 @@ import (
 const (
 	// searchFile has the words of a reader who asks, in both languages: groups that mean the same
 	// ("synonyms"), those that ask for a definition ("defining"), those that say nothing ("ignored"),
-	// and by "page#id" those that a section answers without using them ("keywords").
+	// names that are looked up whole ("subjects"), and by "page#id" those that a section answers
+	// without using them ("keywords").
 	searchFile    = "site/content/search.json"
 	questionsPage = "questions"
 	referencePage = "reference"
@@ -28,6 +29,7 @@ type SearchIndex struct {
 	Synonyms [][]string        `json:"synonyms"`
 	Defining []string          `json:"defining"`
 	Ignored  []string          `json:"ignored"`
+	Subjects []string          `json:"subjects"`
 	Messages map[string]string `json:"messages"` // "page.search.KEY", by KEY
 }
 
@@ -66,7 +68,7 @@ func (c *course) loadSearchWords() (index SearchIndex, keywords map[string]*sour
 		keywords = n.Fields
 		delete(file.Fields, "keywords")
 	}
-	file.CheckFields(nil, nil, []string{"synonyms", "defining", "ignored"}, c.errs)
+	file.CheckFields(nil, nil, []string{"synonyms", "defining", "ignored", "subjects"}, c.errs)
 	lines := func(field string) (all [][]string) {
 		for _, line := range items(file.Fields[field]) {
 			all = append(all, strings.Split(line, ", "))
@@ -74,7 +76,7 @@ func (c *course) loadSearchWords() (index SearchIndex, keywords map[string]*sour
 		return all
 	}
 	index = SearchIndex{Synonyms: lines("synonyms"), Defining: slices.Concat(lines("defining")...),
-		Ignored: slices.Concat(lines("ignored")...)}
+		Ignored: slices.Concat(lines("ignored")...), Subjects: slices.Concat(lines("subjects")...)}
 	for _, id := range slices.Sorted(maps.Keys(c.terms)) {
 		if t := c.terms[id]; len(items(t.Fields["not"])) > 0 {
 			index.Synonyms = append(index.Synonyms, append(items(t.Fields["not"]), t.Get("term")))

@@ -22,6 +22,7 @@ import { distance, isThai, stem, wordsOf } from "./words.js";
  * @property {string[][]} synonyms
  * @property {string[]} defining
  * @property {string[]} ignored
+ * @property {string[] | null} [subjects]
  * @property {Record<string, string>} messages
  */
 

@@ -14,6 +14,8 @@ import { isThai, respell, splitThai, stem, wordsOf } from "./words.js";
 
 const MAX_WORDS = 24;
 const MAX_SYNONYM_WORDS = 6;
+/** One that the course lacks is no typo: ACLs are not acks. */
+const ACRONYM = /\b[A-Z]{3,4}s?\b/g;
 
 /** @param {string[]} keys */
 const phraseOf = (keys) => keys.join(keys.some(isThai) ? "" : " ");
@@ -60,7 +62,9 @@ export class QueryReader {
     const words = wordsOf(text).flatMap(({ word }) => !isThai(word) ? word
       : word.split(this.thaiPhrases).flatMap((piece, i) => i % 2 ? piece : splitThai(piece)));
     const unfinished = /[a-z]$/i.test(query) ? words.length - 1 : -1;
-    const keys = words.slice(0, MAX_WORDS).map((word, i) => this.keyOf(word, i === unfinished));
+    const acronyms = query.match(ACRONYM)?.map((word) => word.toLowerCase());
+    const keys = words.slice(0, MAX_WORDS).map((word, i) =>
+      acronyms?.includes(word) ? stem(word) : this.keyOf(word, i === unfinished));
     const concepts = [...this.pairs(keys), ...this.concepts(keys)];
     if (concepts.length === 0) return keys.map((phrase) => ({ phrase, others: [], weight: 1 }));
     concepts.sort((a, b) => a.weight - b.weight); // of two with one phrase, the later stays

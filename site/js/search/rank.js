@@ -1,6 +1,7 @@
 // Ranks the entries for a query, by BM25F. It has no DOM, so Node can test and time it.
 
 import { Corpus } from "./corpus.js";
+import { gapOf } from "./coverage.js";
 import { QueryReader } from "./query.js";
 import { snippet } from "./snippet.js";
 
@@ -42,29 +43,36 @@ export class Search {
     /** @private */
     this.reader = new QueryReader(index, this.corpus);
     /** @private */
+    this.subjects = index.subjects ?? [];
+    /** @private */
     this.entries = index.entries.map((entry) => ({ entry,
       names: [entry.title, ...entry.names ?? []].map(nameKey),
       titleLength: this.reader.length(entry.title) || 1 }));
   }
 
   /**
-   * Returns the best entries, each with a snippet of its text.
+   * Returns the best entries, each with a snippet of its text, and what the course lacks.
    * @param {string} typed
    */
   find(typed) {
     const query = typed.slice(0, MAX_QUERY);
-    const concepts = this.reader.read(query);
-    const scores = this.scores(concepts);
+    const asked = this.reader.read(query);
     const named = new Set(query.match(IDENTIFIER)?.map(nameKey));
+    const isNamed = (/** @type {string[]} */ names) => names.some((name) => named.has(name));
+    const gap = this.entries.some(({ names }) => isNamed(names)) ? null
+      : gapOf(this.corpus, this.subjects, query, asked);
+    const concepts = gap?.concepts ?? asked;
+    const scores = this.scores(concepts);
     const weights = this.reader.asksForDefinition(query)
       ? { ...KIND_WEIGHT, term: DEFINITION_WEIGHT } : KIND_WEIGHT;
     const ranked = this.entries.map(({ entry, names }, i) => ({ entry,
       score: (scores[i] ?? 0) * (weights[entry.kind] ?? 1)
-        * (names.some((name) => named.has(name)) ? NAMED_WEIGHT : 1) }))
+        * (isNamed(names) ? NAMED_WEIGHT : 1) }))
       .sort((a, b) => b.score - a.score).slice(0, MAX_RESULTS);
     const least = MIN_SHARE * (ranked[0]?.score ?? 0);
-    return ranked.filter(({ score }) => score > least)
+    const found = ranked.filter(({ score }) => score > least)
       .map(({ entry }) => ({ entry, snippet: snippet(entry, concepts) }));
+    return { found, gap };
   }
 
   /**

@@ -25,7 +25,7 @@ test("the search loads on demand, survives a failure, and works by keyboard @smo
     await expect(status).toHaveText(text("en", "page.search.failed"));
 
     await page.keyboard.type("xylophone");
-    await expect(status).toHaveText(text("en", "page.search.none"));
+    await expect(status).toHaveText(text("en", "page.search.absent", { words: "“xylophone”" }));
     await expect(page.getByRole("search").getByRole("link", { name: "Glossary" })).toBeVisible();
     await page.keyboard.press("Escape");
     await expect(status).toBeHidden();

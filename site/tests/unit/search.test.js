@@ -11,7 +11,7 @@ const [en, th] = await Promise.all(["en", "th"].map(searchIndex));
 const searches = { en: new Search(en), th: new Search(th) };
 
 const places = (lang, query) =>
-  searches[lang].find(query).map(({ entry }) => entry.href.replace(".html", ""));
+  searches[lang].find(query).found.map(({ entry }) => entry.href.replace(".html", ""));
 
 // The prose changes, so a few answers may slip without failing the test.
 for (const lang of ["en", "th"]) {
@@ -21,6 +21,28 @@ for (const lang of ["en", "th"]) {
       answers.split(" ").some((answer) => place === answer || place.startsWith(`${answer}#`))));
     assert.ok(missed.length <= all.length / 10, missed.map(([query, answers]) =>
       `${query}: want ${answers}, got ${places(lang, query).slice(0, 3)}`).join("\n"));
+  });
+
+  test(`${lang}: hardly any of those questions is told that the course lacks its subject`, () => {
+    const all = Object.keys(queries[lang]);
+    const told = all.filter((query) => searches[lang].find(query).gap);
+    assert.ok(told.length <= all.length / 30, told.join("\n"));
+  });
+
+  test(`${lang}: a subject that is not covered is named, however it is asked about`, () => {
+    for (const subject of ["Kafka Connect", "kafka-connect", "schema registry", "ACLs", "acl",
+      "MirrorMaker", "Kafka Streams", "Debezium", "kubernetes", "ksqlDB", "RBAC", "เข้ารหัส"]) {
+      for (const form of ["_", "how do I use _ with a topic?", "_ คืออะไร", "ตั้งค่า_ยังไง"]) {
+        const query = form.replace("_", subject);
+        assert.deepEqual(searches[lang].find(query).gap?.words, [subject], query);
+      }
+    }
+    assert.deepEqual(places(lang, "how do I use Kafka Connect?"), []);
+    assert.equal(searches[lang].find("SASL").gap?.isMentioned, true);
+    for (const query of ["kafka connection refused", "cannot connect to kafka", "ISR", "tomstone",
+      "RecordTooLargeException at com.acme.Xylophone"]) {
+      assert.equal(searches[lang].find(query).gap, null, query);
+    }
   });
 
   test(`${lang}: a name leads to its row of the reference`, () => {
@@ -55,7 +77,7 @@ test("a snippet starts at the sentence with the match, and marks it", () => {
   const text = `${"Nothing to see here. ".repeat(20)}A retry writes it twice. ซ้ำอีก`;
   const search = new Search({ entries: [{ kind: "section", href: "a", title: "A", text }],
     synonyms: [["duplicate", "twice", "ซ้"]], defining: [], ignored: [], messages: {} });
-  const [{ snippet }] = search.find("duplicates");
+  const [{ snippet }] = search.find("duplicates").found;
   assert.deepEqual(snippet.slice(1), ["twice", ". ", "ซ้ำ", "อีก"]);
   assert.match(snippet[0], /^(Nothing to see here\. ){0,4}A retry writes it $/);
 });
