@@ -70,6 +70,19 @@ for (const { release, text: json } of recorded("route.json")) {
     await page.goto(`${site.url}en/`);
     await expect.poll(() => lessonsOn(page, text("en", "route.solved"))).toEqual(solved);
   });
+
+  test(`the solutions saved by ${release} still solve their exercises`, async ({ page, site }) => {
+    test.slow();
+    const { storage, solved } = JSON.parse(json);
+    await restoreStorage({ page, site }, storage);
+    for (const name of solved) {
+      const { element, status, button } =
+        await openPlace({ page, site }, { path: `en/${name}`, selector: "klog-playground[goal]" });
+      await expect(status).toContainText(/solved/i);
+      if (await button("play.restore").isVisible()) await button("play.restore").click();
+      await expect(element, name).toHaveJSProperty("state", "solved");
+    }
+  });
 }
 
 for (const { release, text: html } of recorded("lesson.html")) {

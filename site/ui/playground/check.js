@@ -1,14 +1,13 @@
 // An exercise's check on the stage: what the goal's commands do after the reader's script. Only the
 // player knows of it, so the script, the verdict and the next press are as they would be without.
 
+import { button } from "../controls.js";
 import { h } from "../dom.js";
-import { tool } from "./actions.js";
+import { PACES, readingMs } from "../player/pacing.js";
+import { getSpeed } from "../player/speed.js";
 
 /** @import { GoalCheck, PlaygroundAnswer } from "../../runtime/internal.js" */
 /** @import { Playground } from "./playground.js" */
-
-/** The pause between the press that solves an exercise and its check. */
-const PAUSE_MS = 1500;
 
 export class Check {
   /** @param {Playground} playground */
@@ -45,16 +44,19 @@ export class Check {
     window.clearTimeout(this.timer);
     if (!this.isDue || player.isPlaying) return;
     this.isDue = player.isAtEnd && !player.selected;
-    if (this.isDue) this.timer = window.setTimeout(() => this.play(), PAUSE_MS);
+    const pauseMs = readingMs(player.playhead.told?.event.text ?? "") / getSpeed();
+    if (this.isDue) this.timer = window.setTimeout(() => this.play(), pauseMs);
   }
 
   play() {
     const { playground, offered } = this;
+    const { player } = playground;
     if (!offered) return;
     this.isDue = false;
     this.shown = offered;
     playground.stage(offered);
-    playground.player.play(offered.first, offered.steps.length);
+    player.seek(offered.first);
+    player.playTo(player.playhead.beats.length, PACES.press); // it rests on how the check ends
   }
 
   /** Returns the player to the end of the reader's script. */
@@ -76,8 +78,8 @@ export class Check {
 
   buttonView() {
     const { playground, offered, shown } = this;
-    if (shown) return tool("cross", playground.t("play.close-check"), () => this.close());
-    return offered && tool("play", playground.t("play.play-check"), () => {
+    if (shown) return button(playground.t("play.close-check"), () => this.close());
+    return offered && button(playground.t("play.play-check"), () => {
       this.play();
       playground.exercise.showStage();
     });

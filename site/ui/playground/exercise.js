@@ -86,6 +86,7 @@ export class Exercise {
   taskView({ task, goal, controls }) {
     const { t } = this.playground;
     return [task.length > 0 && h("div", { part: "task", class: "words task-words" }, task),
+      goal !== "" && this.earlierView(),
       goal !== "" && this.isResumed && h("p", { class: "note resumed" },
         t(controls.includes("reset") ? "play.resumed-reset" : "play.resumed"))];
   }

@@ -80,7 +80,7 @@ export class Layout {
     const sweeps = Object.entries(SWEEPS).map(([name, create]) =>
       playground.shows(name) && (this.sweeps[name] ??= create(t, context))(playground.steps));
     const alert = [h("div", { class: "alert", role: "alert", hidden: !warning }, warning),
-      exercise.earlierView()];
+      !source.goal && exercise.earlierView()];
     if (!LIVE.some((view) => playground.shows(view))) {
       return frame({ player: null, details: [sweeps, this.embed(source)], state: "plain" });
     }

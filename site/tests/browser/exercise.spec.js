@@ -1,0 +1,59 @@
+// An exercise's check on the stage, and the way on from a solved one.
+
+import { expect } from "@playwright/test";
+
+import { test } from "../support/fixture.js";
+import { openLesson, playgroundOf } from "../support/playground.js";
+
+test("the check plays on a button, or by itself once solved, and changes nothing @smoke",
+  async ({ page, site }) => {
+    const play = await openLesson({ page, site }, `<klog-playground commands="send"
+      goal="send cake&#10;expect log=tea,rice,cake"></klog-playground>`);
+    const label = play.element.getByText(play.t("play.check"));
+    await play.press("send");
+    await expect(play.button("play.play-check")).toBeVisible();
+    const results = await play.element.evaluateHandle((host) => {
+      const all = [];
+      host.addEventListener("klog-result", ({ detail }) => all.push([detail.state, detail.script]));
+      return all;
+    });
+    await play.button("play.play-check").press("Enter");
+    await expect(label).toBeVisible();
+    await expect(play.button("play.close-check")).toBeFocused();
+    await play.toEnd();
+    await play.element.getByRole("button", { name: /^cake, offset 1/ }).click();
+    await expect(play.element.locator("[part=bytes]")).toContainText(play.t("play.cannot-flip"));
+
+    await play.press("send");
+    await expect(label).toBeHidden();
+    await play.toEnd();
+    await expect(label).toBeVisible({ timeout: 15_000 });
+    await play.toEnd();
+    await expect(play.cells).toHaveCount(3);
+    await play.press("close-check");
+    await expect(play.cells).toHaveCount(2);
+    await expect(play.script).toHaveValue("send tea\nsend rice\n");
+    expect(await results.jsonValue()).toEqual([["solved", "send tea\nsend rice\n"]]);
+  });
+
+test("a solved exercise of the course leads to the next lesson", async ({ page, site }) => {
+  await page.goto(`${site.url}en/09-partitions.html#exercise`);
+  const play = playgroundOf(page.locator("#playground-exercise-partitions"));
+  const next = play.element.getByRole("link", { name: "Next: Fetching records", exact: true });
+  await play.press("poll");
+  await expect(next).toBeHidden();
+  await play.press("add-partition");
+  await next.click();
+  await expect(page).toHaveURL(/04-fetch\.html$/);
+});
+
+test("with three brokers Replicate is in sight, on a phone too", async ({ page, site }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.goto(`${site.url}en/playground.html`);
+  const play = playgroundOf(page.locator("klog-playground"));
+  await play.toggle("replicas").click();
+  await play.press("send");
+  await expect(play.button("play.replicate")).toBeInViewport();
+  await play.button("play.replicate").click();
+  await expect(play.script).toHaveValue(/send tea\nreplicate\n$/);
+});
