@@ -11,7 +11,8 @@ import { card } from "../frame.js";
  * @param {Playground} playground
  * @param {boolean} isFixed it keeps one height and scrolls, because Run stands below it
  */
-export const newestView = ({ t, newest: [bytes, previous] }, isFixed) => (bytes || isFixed)
+export const newestView = ({ t, batches: { newest: [bytes, previous] } }, isFixed) =>
+  (bytes || isFixed)
   && h("div", { part: "batch", class: isFixed ? "newest fixed" : "newest", role: "group",
     "aria-label": t("play.newest"), tabindex: isFixed && 0 },
   bytes ? dumpView(t, bytes, previous) : h("p", { class: "note" }, t("play.no-batch")));
@@ -29,7 +30,7 @@ export class SelectedBytes {
     const { t, bytes, player, context } = playground;
     if (!bytes) {
       return h("p", { class: "note select-record" }, !player.selected ? t("play.select-batch")
-        : !playground.isReadingBytes && t("play.no-bytes"));
+        : !playground.batches.controller.isBusy && t("play.no-bytes"));
     }
     const pos = this.byte !== null && this.byte >= bytes.pos
       && this.byte < bytes.pos + bytes.hex.length / 2 ? this.byte : null;

@@ -117,14 +117,6 @@ export class Playground {
     return this.batches.selected;
   }
 
-  get isReadingBytes() {
-    return this.batches.controller.isBusy;
-  }
-
-  get newest() {
-    return this.batches.newest;
-  }
-
   /** How many steps have begun at the playhead, or will have once the waiting run is shown. */
   get stepsBegun() {
     const { cue, player } = this;
