@@ -145,12 +145,13 @@ export class Transcript {
     const agreed = departure >= 0 ? departure : (shown ?? expected).length;
     const done = shown ? player.stepsDone : opening ?? 0;
     const current = Math.max(0, shown ? this.currentStep() : done - 1);
+    const key = [current, done, !shown, this.isWhole].join(); // a change of any moves the window
     /** @type {(lines: Child, at: number, state?: string) => Child} at: its place in the run */
     const stepView = (lines, at, state = "") => h("div", {
       "class": `step${at < done ? "" : at === current ? " begun" : " later"}`,
       "aria-current": at === current ? "step" : null, "data-state": state,
       "data-hint": at === 0 && player.step < 0 && t("play.more-follows"),
-    }, lines, at === current && h("i", { key: `${at} ${done} ${this.isWhole}`, mount: follow }));
+    }, lines, at === current && h("i", { key, mount: follow }));
     const end = Math.max(done, current + 1);
     const start = Math.max(agreed, end - MAX_OWN_STEPS);
     const own = (shown ?? []).slice(start, end).map(({ text }, i) =>
