@@ -171,7 +171,8 @@ function checkStory(name, story, { lang, width, buttons, arrange }) {
   const faults = (id) => id.startsWith("broker")
     ? Array(buttons).fill({ label: "Unplug", icon: "power" })
     : buttons > 0 && members.has(id) ? [{ label: "Freeze", icon: "freeze" }] : [];
-  const at = (time) => readScene(stage.view({ width, height, time, faults, onSelect() {} }));
+  const at = (time, keyEvent) =>
+    readScene(stage.view({ width, height, time, keyEvent, faults, onSelect() {} }));
   const logs = ({ copies }) => copies.map(({ within }) => within);
   const places = (scene) => scene.buttons
     .filter((button) => button.class === "fault" && !button.name.startsWith("Freeze"))
@@ -191,6 +192,10 @@ function checkStory(name, story, { lang, width, buttons, arrange }) {
       const isOnBus = scene.lines.some(({ within }) => within.wire?.startsWith("network"));
       if (event.to) checkMessage(scene, event, isOnBus ? NEAR_ON_BUS : NEAR);
       (isOnBus ? checkTransactions : checkGroups)(scene, recording.stateAt(event.index + 1));
+      if (event.key && isFull) {
+        checkRoom(at(recording.startOf(event.step + 1), event.index),
+          { x: 0, y: 0, w: width, h: height });
+      }
       if (event === recording.events.at(-1)) checkState(scene, finalState(story));
     } catch (error) {
       error.message = `${name}\nat ${width} px in ${lang} with ${buttons} faults, `

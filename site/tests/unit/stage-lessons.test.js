@@ -48,8 +48,18 @@ test("a lost message, or an actor, has the ring of an event without cells", asyn
     "crash A", "elect B");
   assert.deepEqual(view({ keyEvent: last("produce") }).ringed("chips").map(({ chip }) => chip),
     ["dropped"]);
-  assert.deepEqual(view({ keyEvent: last("elect") }).ringed("actors").map(({ actor }) => actor),
-    ["broker:B"]);
+  assert.deepEqual(view({ keyEvent: last("elect") }).ringed("texts").map(({ actor }) => actor),
+    ["broker:B", "broker:B"]);
+});
+
+test("the ring goes to the one who is dropped, and not to the one who drops it", async () => {
+  for (const [kind, actor, ...lines] of [
+    ["isr", "broker:C", "config replicas=3", "isolate C", "send tea", "wait 60s"],
+    ["evict", "consumer:bo", "consumer ann --group g", "consumer bo --group g", "rebalance",
+      "freeze bo", "wait 46s"]]) {
+    const { view, last } = await play(lines);
+    assert.equal(view({ keyEvent: last(kind) }).ringed("texts")[0].actor, actor);
+  }
 });
 
 test("in every arrangement a guess's targets can be pressed, and then one is tagged", async () => {
@@ -161,7 +171,8 @@ test("each topic in use has a row with its lag, and the unused default has none"
 test("a mark is left out of a story that has no use for it", async () => {
   for (const [pattern, lines, use] of [
     [/^seg/, ["config retention.bytes=0", "send tea", "retain"], ["send rice"]],
-    [/^sent/, ["config partitions=2", "send tea", "consumer kitchen", "poll"], ["process"]],
+    [/sent/, ["config partitions=2", "send tea", "consumer kitchen", "poll"], ["process"]],
+    [/^position/, ["send tea", "consumer kitchen", "fetch 0 --from kitchen"], ["poll"]],
     [/epoch/, ["config replicas=2", "send tea", "replicate"], ["elect B"]],
   ]) {
     const plays = [await play(lines), await play(lines, use)];
@@ -189,4 +200,10 @@ test("a large box magnifies the picture, and is filled by it", async () => {
     assert.deepEqual([props.vars.zoom, svg.props.width * zoom, svg.props.height * zoom],
       [zoom, width, height]);
   }
+});
+
+test("a phone draws both of two consumers", async () => {
+  const { view } = await play("send tea", "consumer kitchen", "consumer accounts", "poll");
+  assert.deepEqual(["kitchen", "accounts"].map((name) =>
+    view({ width: 320 }).words("actor", `consumer:${name}`)[0]), ["kitchen", "accounts"]);
 });

@@ -45,6 +45,10 @@ export function brokerView(t, moment, id, card) {
       label(cast.nameOf(id), left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
       mark && glyph(mark, left + 53, middle - 10, 16, colour, leads ? colour : "none"),
       wordsView(status, left, middle + 15, "start", room),
+    ] : layout.head < TWO_LINES_FROM && !isNarrow ? [
+      glyph(up ? "broker" : "cross", left + 12, card.y + 22, 26, colour),
+      label(title, left + 30, card.y + 22, { size: 15, weight: 700, anchor: "start" }),
+      wordsView(status, card.x + card.w - 12, card.y + 22, "end", card.w - 136),
     ] : layout.head < TWO_LINES_FROM ? [
       glyph(up ? "broker" : "cross", left + 8, card.y + 14, 18, colour),
       label([title, status.text].filter(Boolean).join(" · "), left + 21, card.y + 14,

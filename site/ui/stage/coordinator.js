@@ -40,8 +40,8 @@ const ends = (left, right, weight = 400, colour = "ink") => ({ h: LINE, draw: ({
 /** @type {(spec: Chip) => Entry} */
 const chipped = (spec) => ({ h: 23, draw: ({ x, y, w }) => {
   // The state's name matters more than its icon.
-  const shown = { ...spec, isTight: chipWidth(spec, 12) > w + 4, room: w - 2 };
-  return chip(shown, x - 3 + chipWidth(shown, 12) / 2, y + 11, 12);
+  const shown = { ...spec, isTight: chipWidth(spec, 12) > w + 4, room: w };
+  return chip(shown, x - 4 + chipWidth(shown, 12) / 2, y + 11, 12);
 } });
 
 /**

@@ -30,23 +30,27 @@ function outlineOf(moment, id) {
 }
 
 /**
- * Outlines each run of an event's cells: those that it changed, or else those at its broker.
+ * Outlines each run of an event's cells: the offsets that it changed, or else its records at its
+ * broker. The outline is clear of a cell's bar and of its lift.
  * @type {(moment: Moment, event: Event) => Outline[]}
  */
 function cellsOf(moment, { records, changes, from, to }) {
-  const changed = changes.flatMap(({ table, id }) => table === "copies" ? id : []);
+  const changed = changes.flatMap(({ table, id }) => table === "copies" ? id : [])
+    .flatMap((id) => moment.state.copies.get(id) ?? [])
+    .filter(({ record }) => records.includes(record));
   const broker = [from, to].find((id) => moment.layout.cards.has(id ?? "")) ?? moment.leader;
   return moment.logs.flatMap((log) => {
     const marked = moment.columns.shown.map((column) => {
       const copy = copyAt(log, column);
-      return copy !== undefined && records.includes(copy.record)
-        && (changed.length > 0 ? changed.includes(copy.id) : log.row.broker === broker);
+      return copy !== undefined && (changed.length > 0
+        ? changed.some(({ replica, offset }) => replica === log.id && offset === copy.offset)
+        : records.includes(copy.record) && log.row.broker === broker);
     }).concat(false);
     return marked.flatMap((isMarked, slot) => {
       if (!isMarked || marked[slot - 1]) return [];
       const { x, y, h: height } = moment.cellBox(log.row, slot);
       const right = rightOf(moment.cellBox(log.row, marked.indexOf(false, slot) - 1));
-      return { x: x - 2, y: y - 3, w: right - x + 4, h: height + 6.5, r: 8 };
+      return { x: x - 3, y: y - 5, w: right - x + 6, h: height + 12, r: 7 };
     });
   });
 }
@@ -71,6 +75,20 @@ function bannersOf(t, moment, { kind, from, to, partitions }) {
 }
 
 /**
+ * Returns whom an event is about: who leaves or joins, or else the client, or else where it ends.
+ * @type {(moment: Moment, event: Event) => string}
+ */
+function subjectOf({ seats, recording, cast }, { kind, from, to, changes, partitions, index }) {
+  const history = kind === "isr" ? [...recording.story.setup,
+    ...recording.events.slice(0, index + 1).flatMap((event) => event.changes)] : [];
+  const [before, after] = history.flatMap(({ table, id, set }) =>
+    table === "partitions" && id === partitions[0] && set?.isr ? [set.isr] : []).slice(-2);
+  return cast.brokers.find((id) => before?.includes(id) !== after?.includes(id))
+    ?? changes.find(({ table }) => kind === "evict" && table === "members")?.id
+    ?? (seats.has(from ?? "") ? from : to ?? from) ?? "";
+}
+
+/**
  * Rings the key event's flags or cells, or else its message, or else its actor. A message that has
  * failed is itself the point.
  * @param {Translate} t
@@ -78,15 +96,20 @@ function bannersOf(t, moment, { kind, from, to, partitions }) {
  * @param {Map<number, Box>} chips the messages that are at rest, by the index of their events
  */
 export function keyEventView(t, moment, chips) {
-  const { key, seats } = moment;
+  const { key, layout } = moment;
   if (!key) return null;
   const onLog = key.fate !== "dropped" && !key.error
     && [bannersOf(t, moment, key), cellsOf(moment, key)].find(({ length }) => length > 0);
   const chip = chips.get(key.index);
-  const actor = seats.has(key.from ?? "") ? key.from : key.to ?? key.from;
-  const rings = onLog || [chip ? { ...grow(chip, 3), r: 12 } : outlineOf(moment, actor ?? "")];
+  const actor = subjectOf(moment, key);
+  // Around the whole card, it would look like the border of a leader.
+  const card = layout.isCluster && layout.cards.get(actor);
+  const title = card
+    && { x: card.x + 3, y: middleOf(card) - 26, w: layout.buttons - card.x - 1, h: 52, r: 8 };
+  const rings = onLog
+    || [chip ? { ...grow(chip, 3), r: 12 } : title || outlineOf(moment, actor)];
   return rings.map((ring) => ring
-    && rect(ring, ring.r, "none", "ink", { "stroke-width": 3, "data-key-event": key.id }));
+    && rect(ring, ring.r, "none", "ink", { "stroke-width": 2.5, "data-key-event": key.id }));
 }
 
 /**

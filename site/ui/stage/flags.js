@@ -88,7 +88,8 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
       isNamed ? `${cast.fit(name, NAME)}: ${each}` : `${each}`;
     const texts = [named(text), named(short),
       ...isOneGroup && !isStale || !isNamed ? [text, short]
-        : [named(isSolid ? offset : short), named(offset)]];
+        : [named(kind === "both" ? t("stage.flag.committed.short", { offset }) : short),
+          named(offset)]];
     flags.push({ id: `${isSolid} ${name}`, offset, side: isSolid ? 1 : -1, isAbove: false,
       colour: isStale ? "cut" : "indigo", isSolid, group,
       texts: [...texts, short, `${offset}`] });
@@ -125,7 +126,7 @@ function spread(flags, from, to) {
     const { x, w, side } = each;
     const [low, high] = [row[i - 1]?.x ?? from, row[i + 1]?.x ?? to];
     each.left = (side < 0 ? [x - w, x] : [x, x - w]).find((left) => left >= low && left + w <= high)
-      ?? clamp(i === 0 ? high - w : low, x - w, x);
+      ?? clamp((row.length > 1 ? i === 0 : side > 0) ? high - w : low, x - w, x);
   });
   let edge = from;
   for (const each of row) {

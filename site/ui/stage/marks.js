@@ -42,7 +42,7 @@ const CHIPS = {
 const PILLS = ["data", "request", "ok", "dropped", "waiting", "held", "future"];
 
 /** A chip that must be narrower than this gives up its icon and margins before its letters. */
-const TIGHT_BELOW = 92;
+const TIGHT_BELOW = 105;
 
 /**
  * @typedef {object} Chip

@@ -113,7 +113,7 @@ function divide(cast, space) {
     isCompact ? HEIGHTS.compact : HEIGHTS.roomy);
 
   const side = h === 0 || isBelow ? 0
-    : isCompact ? 112 : clamp(width * 0.24, 160, 210);
+    : isCompact ? 116 : clamp(width * 0.24, 160, 210);
   const right = margin + (isCluster ? GUTTER.w + (side && 30) : side && margin + 1) + side;
   const area = { x: margin, y: top, w: width - margin - right, h: height - top - bottom };
   const column = isBelow ? { ...area, y: height - bottom + 6, h }

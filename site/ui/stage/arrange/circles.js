@@ -19,6 +19,8 @@ import { panelHeight } from "./panel.js";
 const WIDE_FROM = 730;
 /** Over a panel: the least height, and that of a narrow card without flags or a note. */
 const LOW = { height: 206, card: 142 };
+/** A narrow stage has a line for each of this many consumers. */
+const LINES = { most: 2, h: 45 };
 
 /** @type {Arranger} */
 export function arrangeCircles(cast, space) {
@@ -28,9 +30,10 @@ export function arrangeCircles(cast, space) {
   const isCompact = pageSize > 1 && width < COMPACT_BELOW;
   const hasConsumers = cast.consumers.length > 0;
   const isLow = panelHeight(cast) > 0 && !isCluster && pageSize === 1;
-  const top = menu + (isNarrow ? (isLow ? 54 : 66) : isCluster ? 28
+  const lines = Math.min(cast.consumers.length, LINES.most);
+  const top = menu + (isNarrow ? (isLow || lines > 1 && !isCluster ? 54 : 66) : isCluster ? 28
     : pageSize === 1 && !isLow ? 44 : 12);
-  const foot = isNarrow ? (hasConsumers ? 50 : 6) : cast.coordinator ? 40 : 12;
+  const foot = isNarrow ? Math.max(5 + lines * LINES.h, 6) : cast.coordinator ? 40 : 12;
   const isBare = isLow && isNarrow
     && !["assignments", "ages", "windows", "swap"].some((name) => cast.uses.has(name));
   const least = top + (isBare ? LOW.card : cardsHeight(cast, isNarrow, 48)) + foot;
@@ -96,7 +99,10 @@ export function producerSide(cast, cards) {
 function circles(cards, menu, clients, isProducer) {
   const { width, height, area, rows, isNarrow, isCluster } = cards;
   if (clients === 0) return [];
-  if (isNarrow) return [narrowCircle(cards, (isProducer ? menu : area.y + area.h) + 26)];
+  if (isNarrow) {
+    return Array.from({ length: isProducer ? 1 : Math.min(clients, LINES.most) },
+      (_, i) => narrowCircle(cards, (isProducer ? menu : area.y + area.h) + 26 + i * LINES.h));
+  }
   const count = Math.min(clients, 3);
   const x = isProducer ? 58 : width - 58;
   const pitch = (height - menu - 12) / count;
@@ -131,7 +137,8 @@ export function narrowCircle({ width, area, isCompact, isCluster }, y) {
     rest: [(x + width - 20) / 2, y],
     toBroker: (card) => isCluster ? pastFollowers(port, card)
       : elbow(port, [lane, y], [lane, clamp(y, card.y, card.y + card.h)]),
-    toCoordinator: (end) => [port, [end.x, y]],
+    toCoordinator: (end) => y < end.y + end.h ? [port, [end.x, y]]
+      : elbow(port, [end.x + end.w / 2, y], [end.x + end.w / 2, end.y + end.h]),
   };
 }
 
