@@ -180,8 +180,9 @@ const betweenBrokers = (cards, isNarrow) => (from, to, leader) => {
 };
 
 /**
- * Moves a chip of width w to between two edges, and within the stage's height.
+ * Moves a chip of width w to between two edges, and within the stage's height. One that is too
+ * wide crosses the left edge, since the right one may be the stage's.
  * @type {(at: Point, w: number, left: number, right: number, height: number) => Point}
  */
 export const confine = ([x, y], w, left, right, height) =>
-  [clamp(x, left + w / 2 + 2.1, right - w / 2 - 2.1), clamp(y, 15, height - 15)];
+  [Math.min(Math.max(x, left + w / 2 + 2.1), right - w / 2 - 2.1), clamp(y, 15, height - 15)];

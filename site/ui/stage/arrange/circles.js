@@ -126,7 +126,8 @@ function circles(cards, menu, clients, isProducer) {
 
 /** @type {(cards: Cards, y: number) => Seat} */
 export function narrowCircle({ width, area, isCompact, isCluster }, y) {
-  const x = isCompact ? Math.min(width * 0.32, 190) : clamp(width * 0.37, 118, 190);
+  const x = isCompact ? Math.min(width * 0.32, 190)
+    : clamp(Math.min(width * 0.37, rightOf(area) - 110), 118, 190);
   const lane = rightOf(area) - (isCompact ? 12 : 36);
   const box = around([x, y], 38, 38);
   /** @type {Point} */
