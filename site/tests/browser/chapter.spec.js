@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { openChapter, sections } from "../support/chapter.js";
+import { chapterOn, openChapter, sections } from "../support/chapter.js";
 import { FILES, integrityOf, put, shared } from "../support/element.js";
 import { demoOn, identical, languages, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
@@ -20,6 +20,17 @@ test("Run verifies its own section, which gets a check mark in the contents @smo
       await expect(status).toHaveText(identical("th", size));
       await expect(page.locator(`.toc [data-sections~="produce#${id}"]`)).toContainText("✓");
     }
+  });
+
+test("a section with a demo and a scenario needs both for its check mark",
+  async ({ page, site }) => {
+    await page.goto(`${site.url}en/07-idem.html`);
+    const { section, verified } = chapterOn(page, "en");
+    await section("limits").run.click();
+    await expect(section("limits").status).toHaveText(identical("en"));
+    await expect(verified).toHaveCount(0);
+    await guideOf(page, "golden-restart-narrows-window", "en").steps.first().click();
+    await expect(verified).toHaveAttribute("href", "#limits");
   });
 
 test("a whole demo gets its check mark for the golden flags only", async ({ page, site }) => {

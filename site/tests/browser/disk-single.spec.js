@@ -210,8 +210,9 @@ test("back leads to the same words where notes above them were open",
   async ({ page, disk }) => {
     await page.setViewportSize({ width: 360, height: 640 });
     await page.goto(disk.singleURL("#/en/03-produce.html"));
+    await page.locator("#who-numbers").click();
     await page.locator(".picture-steps summary").nth(1).click();
-    const heading = page.locator("#torn");
+    const heading = page.locator("#batching");
     await heading.evaluate((each) => each.scrollIntoView({ block: "center" }));
     await page.evaluate(() => void (location.hash = "#/en/glossary.html"));
     await expectPage(page, sitePage("en/glossary.html"));
