@@ -177,8 +177,8 @@ func (s *Story) commit(e *entry, c event.Commit) {
 	e.text = s.say("The coordinator has stored the offset; a restart of {0} would resume there.",
 		"coordinator เก็บ offset ไว้แล้ว ถ้า {0} restart ก็จะอ่านต่อจากตรงนั้น", e.to.name)
 	if e.to.member != nil {
-		e.text = s.say("The coordinator has stored the commit; whoever takes over will start there.",
-			"coordinator เก็บ commit ไว้แล้ว ตัวไหนมารับช่วงก็จะเริ่มจากตรงนั้น")
+		e.text = s.say("The coordinator has stored {0}; whoever takes over will start there.",
+			"coordinator เก็บ {0} ไว้แล้ว ตัวไหนมารับช่วงก็จะเริ่มจากตรงนั้น", s.offsetsIn(e.partitions, c.Offsets))
 	}
 }
 
@@ -190,7 +190,7 @@ func (s *Story) showCommit(e *entry, at position, offset int64) {
 // offsetsIn names an offset for each partition in a sentence.
 func (s *Story) offsetsIn(partitions []*partition, offsets []int64) string {
 	if len(offsets) > maxShares {
-		return s.say("its positions in {0} partitions", "position ของทั้ง {0} partition", len(offsets))
+		return s.say("positions in {0} partitions", "position ของทั้ง {0} partition", len(offsets))
 	}
 	var places []string
 	for i, p := range partitions {

@@ -145,7 +145,7 @@ func (s *Story) crashed(a *actor) {
 		}
 	default:
 		e.weight = action
-		e.text = s.say("{0} loses power, but no record: its whole log is on the disk.",
+		e.text = s.say("{0} loses power, but every record is safe on its disk.",
 			"{0} ไฟดับ แต่ไม่มี record หาย เพราะทั้ง log อยู่บน disk แล้ว", a.name)
 	}
 }

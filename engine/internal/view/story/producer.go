@@ -207,8 +207,8 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 		e.text = s.say("Every in-sync replica now has {2}, so {0} sends {1} the ack.",
 			"ทุกตัวใน ISR มี {2} แล้ว {0} จึงส่ง ack ให้ {1}", from, to, names)
 	default:
-		e.text = s.say("{0} acknowledges {2}, and the ack reaches {1}.",
-			"{0} ส่ง ack ของ {2} ไปถึง {1}", from, to, names)
+		e.text = s.say("{0} acknowledges {2}, so {1} knows that the write succeeded.",
+			"{0} ส่ง ack กลับมา {1} จึงรู้ว่า {2} ลง log แล้ว", from, to, names)
 	}
 }
 

@@ -193,12 +193,12 @@ func (s *Story) judged(l *log, j trace.Judged) {
 		e := s.rejects("duplicate", l, s.say("its sequence was that of an earlier batch",
 			"seq ไปซ้ำกับ batch ก่อนหน้า"))
 		e.label = s.say("seen before", "เคยรับแล้ว")
-		e.text = s.say("{0} recognises {1} by the number, {2}, and writes nothing{3}.",
+		e.text = s.say("{0} recognises the retry of {1} by its number, {2}, and writes nothing{3}.",
 			"{0} จำ {1} ได้จากเลข {2} จึงไม่เขียนซ้ำ{3}", l.Name, s.names(e.records), seq, s.in(l.partition))
 		stored := s.recordsIn(l, j.BaseOffset, j.LastOf+1)
 		if len(stored) == len(e.records) && s.names(stored) != s.names(e.records) {
 			e.weight = harm
-			e.text = s.say("By {3}, {0} mistakes {1} for a retry of {2}, and writes nothing.",
+			e.text = s.say("Both have {3}, so {0} mistakes {1} for a retry of {2}, and writes nothing.",
 				"{0} เห็น {3} ซ้ำ จึงเข้าใจผิดว่า {1} คือ {2} ที่ส่งมาอีกรอบ และไม่เขียน",
 				l.Name, s.names(e.records), s.names(stored), seq)
 		}
