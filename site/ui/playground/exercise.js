@@ -24,18 +24,18 @@ export class Exercise {
   }
 
   /**
-   * Returns the script to open with. If the course has replaced the exercise, the former setup is
-   * no part of what the reader wrote.
+   * Returns the script to open with. If the course has replaced the exercise, its setup takes the
+   * place of the former one.
    * @param {SavedScript} saved
    * @param {Source} source
    */
   resume(saved, { setup, script }) {
-    const { formerSetup = "" } = this.playground.context.host.dataset;
-    const own = (/** @type {string | null} */ text) =>
-      text?.startsWith(formerSetup) && !text.startsWith(setup) ? text.slice(formerSetup.length)
-        : text;
-    const opening = withSetup(setup, own(saved.load()) ?? script);
-    this.earlier = own(saved.earlier());
+    const { formerSetup } = this.playground.context.host.dataset;
+    const updated = (/** @type {string | null} */ text) =>
+      formerSetup && text?.startsWith(formerSetup) && !text.startsWith(setup)
+        ? setup + text.slice(formerSetup.length) : text;
+    const opening = withSetup(setup, updated(saved.load()) ?? script);
+    this.earlier = updated(saved.earlier());
     this.isResumed = opening !== script;
     return opening;
   }
