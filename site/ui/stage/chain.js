@@ -118,7 +118,7 @@ function downView(t, { key, hash, remainder, result, value, before }, mod, card)
  * @type {(t: Translate, chains: Chain[], mod: string, box: Box, pitch: number) => Drawn}
  */
 function acrossView(t, chains, mod, box, pitch) {
-  const isTight = box.w < 290;
+  const isTight = box.w < 260;
   const widths = [clamp(box.w * 0.24, 56, 150), clamp(box.w * 0.29, 86, 120), isTight ? 0 : 34, 34];
   const gap = (box.w - widths.reduce((a, b) => a + b)) / (isTight ? 2 : 3);
   /** @type {(column: number, row: number) => Box} */
@@ -133,7 +133,7 @@ function acrossView(t, chains, mod, box, pitch) {
   const before = only?.before;
   const first = before ? `mod ${before.count}` : mod;
   const names = !chains.some(({ remainder }) => remainder) ? ["key", "", "", "partition"]
-    : ["key", "hash", ...isTight ? ["", first] : [first, "partition"]];
+    : ["key", "hash", ...isTight ? ["", first] : [first, gap < 28 ? "" : "partition"]];
   return { ends: chains.map((_, i) => [rightOf(box), middleOf(at(3, before ? 1 : i))]), shapes: [
     names.map((name, i) => label(name,
       Math.min(at(i, 0).x + at(i, 0).w / 2, rightOf(box) + 5 - measure(name, 12, 400) / 2),
@@ -170,7 +170,8 @@ export function chainView(t, moment, id, card, icon) {
   /** @type {(log: Moment["logs"][number], end: Point) => Point[]} */
   const wire = ({ row, replica }, end) => isNarrow
     ? [[end[0] - 17, ends.at(-1)?.[1] ?? 0], ...moment.route(id, leader, replica.partition) ?? []]
-    : [end, ...curve([rightOf(card), end[1]], [area.x, middleOf(row)])];
+    : [end, ...curve([rightOf(card), end[1]], [area.x - 8, middleOf(row)]),
+      [area.x, middleOf(row)]];
   const [size, y] = isNarrow ? [13, card.y + 14] : [15, card.y + 24];
   const name = cast.fit(cast.nameOf(actor), card.w / 3, size);
   const left = card.x + (isNarrow ? 28 : 42);

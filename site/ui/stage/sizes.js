@@ -84,14 +84,15 @@ export const limitsOf = (t, fetch) => Object.entries({ min: fetch?.minBytes, max
     : { bytes, texts: [t("stage.sizes.limit", { name, bytes }), `${name} ${bytes}`] });
 
 /**
- * Draws the batches from a fetch's offset on; without a fetch, the newest. During a guess the
- * fetch is the coming one.
+ * Draws the batches from a fetch's offset on; without a fetch, the newest. During a guess, and
+ * before the first with max bytes, the fetch is the coming one.
  * @type {(t: Translate, moment: Moment, box: Box) => Child}
  */
 export function sizesView(t, moment, box) {
   const { state, recording, logs, leader } = moment;
-  const next = moment.isGuessing ? nextEvent(moment) : undefined;
-  const fetch = next?.request === null && rowSetBy(next, "fetches") || state.fetches.get("last");
+  const [next, last] = [nextEvent(moment), state.fetches.get("last")];
+  const coming = next?.request === null && rowSetBy(next, "fetches");
+  const fetch = coming && (moment.isGuessing || !last && coming.maxBytes) ? coming : last;
   const log = fetch?.replica ?? logs.find(({ row }) => row.broker === leader)?.id;
   const { bytes = 0, isAsked, words } = fetch ? verdictOf(t, state, fetch) : {};
   const batches = [...state.batches].filter(([, { replica, lastOffset }]) =>

@@ -11,7 +11,7 @@ import { narrowCircle } from "./circles.js";
 /** @import { Arranger, Seat, Space } from "../layout.js" */
 
 const WIDE_FROM = 730;
-const CONSUMER = { w: 112, h: 50 };
+const CONSUMER = { w: 90, h: 50 };
 const LISTS = 50;
 const AXIS = 16;
 /** A narrow stage spends no room on positions while the logs are this short. */
@@ -31,7 +31,7 @@ export function arrangeKeys(cast, space) {
       note: null, flags: hasFlags ? [y + h + 13] : [] };
   });
   const cards = placeCards(cast, plan, { area, rows, axis: top - 11 },
-    { least: 54, most: 68, ...cast.topics.size === 1 && { names: 42 } });
+    { least: 54, most: 72, ...cast.topics.size === 1 && { names: 42 } });
   const [edge, foot] = [rightOf(area), area.y + area.h];
   /** @type {(y: number) => number} a message for several logs goes to the head of the card */
   const door = (y) => rows.some((row) => middleOf(row) === y) ? y : area.y + 22;
@@ -39,7 +39,8 @@ export function arrangeKeys(cast, space) {
   /** @type {Seat} */
   const producer = { box: chain, hasChain: true, toCoordinator: () => [],
     toBroker: (_, y) => isNarrow ? elbow([lane, port], [lane, door(y)], [edge, door(y)])
-      : curve([rightOf(chain), port - CHAIN.port], [area.x, door(y)]) };
+      : [...curve([rightOf(chain), port - CHAIN.port], [area.x - 8, door(y)]),
+        [area.x, door(y)]] };
   const column = { ...area, x: edge + aisle, w: CONSUMER.w };
   const consumer = isNarrow ? narrowCircle({ ...cards, isCompact: false }, foot + 26)
     : wideCircle(column);
@@ -105,10 +106,10 @@ function divide(cast, space) {
 
 /** @type {(column: Box) => Seat} */
 function wideCircle(column) {
-  const [x, y] = [column.x + column.w / 2 - 8, middleOf(column) + 18];
+  const [x, y] = [column.x + column.w / 2 - 10, middleOf(column) + 18];
   return {
     box: around([x, y], 56, 56),
-    caption: { x: column.x - 14, y: y + 32, w: column.w + 12, h: 62 },
+    caption: { x: x - 52, y: y + 32, w: 104, h: 62 },
     toBroker: (card, level) => [[x - 31, y], ...curve([column.x - 14, y], [rightOf(card), level])],
     toCoordinator: (box) => [[x, y - 31], [x, box.y + box.h]],
   };
