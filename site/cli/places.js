@@ -41,7 +41,8 @@ export class Places {
 
   /**
    * Finds a line of an attribute of a step, or of one of its choices.
-   * @type {(index: number, attribute: string, text: string, line: number, choice?: number) => Place}
+   * @type {(index: number, attribute: string, text: string, line: number,
+   *   choice?: number) => Place}
    */
   ofStep(index, attribute, text, line, choice = -1) {
     /** @type {(parent: Node, slot: string, nth: number) => Node} */

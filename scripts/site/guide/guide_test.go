@@ -96,6 +96,33 @@ func TestAGuideTakesOverItsPresetsControls(t *testing.T) {
 	}
 }
 
+// guessing returns the step resend, with a guess.
+func guessing(fields string) string {
+	return `{"run": ["resend"], "guess": {"id": "teas", ` + fields + `}}`
+}
+
+const choices = `"choices": ["", "expect log-end=2", "fetch 1\nexpect values=tea,tea"]`
+
+func TestTheRightChoiceIsTheOneThatHolds(t *testing.T) {
+	g, err := load(ofRetry(drop, guessing(choices+`, "on": ["", "A", "orders-0"]`)))
+	if err != nil || g.Steps[1].Guess.Right != 2 {
+		t.Errorf("steps %+v, error %v", g.Steps, err)
+	}
+}
+
+func TestAStepRestsOnTheEnginesKeyEventOrItsOwn(t *testing.T) {
+	g, err := load(`"script": [], "steps": [{"run": ["send tea --drop ack"], "key": "produce 1"},
+		{"run": ["resend", "wait 1s"]}, {"switch": "idempotent"}]`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for step, want := range []string{"produce", "append", "duplicate"} {
+		if events, key := g.Events(step, false); events[key].Kind != want || step == 0 && key != 1 {
+			t.Errorf("step %d rests on %+v, want %s", step+1, events[key], want)
+		}
+	}
+}
+
 func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 	const flip = `{"switch": "idempotent"}`
 	for _, c := range []struct{ fields, want string }{
@@ -113,6 +140,15 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{ofRetry(`{"run": ["resend", "crash"]}`), `:1: the first step runs past the scenario's end`},
 		{ofRetry(drop, `{"run": ["crash"]}`), `:2: found "crash", but the scenario continues with ` +
 			`"resend" at site/content/scenarios/retry.klog:6`},
+		{ofRetry(drop, `{"run": ["resend"], "key": "append 2"}`), `:2: step 2 has no event "append 2"`},
+		{ofRetry(drop, guessing(`"choices": [""]`)), `:2: a guess needs "choices"`},
+		{ofRetry(drop, guessing(`"choices": ["", "crash"]`)), `:2: want an expect command`},
+		{ofRetry(drop, guessing(`"choices": ["", "expect log-end=2"]`)), `:2: 0 choices of the guess`},
+		{ofRetry(drop, guessing(`"choices": ["expect log-end=3", "expect error=0"]`)), `:2: 2 choices`},
+		{ofRetry(drop, guessing(`"choices": ["expect log-end=3", "expect x=1"]`)), `:2: choice 2 cannot`},
+		{ofRetry(drop, guessing(choices+`, "on": ["A"]`)), `:2: "on" must be a list`},
+		{ofRetry(drop, guessing(choices+`, "on": ["", "A", "B"]`)), `:2: the stage has no partition or`},
+		{ofRetry(drop, guessing(choices), guessing(choices)), `:3: guess "teas" is already defined`},
 		{ofRetry(drop), `:1: the steps stop before "resend"`},
 		{ofRetry(drop, `{"run": ["resend"], "expect": ["crash"]}`), `:2: want an expect command`},
 		{ofRetry(drop, `{"run": ["resend"],`+"\n"+`"expect": ["expect log-end=2"]}`), `:3: step 2 fails`},

@@ -14,17 +14,17 @@ const (
 )
 
 // renderGuide renders a one-page site with one guide. The body starts on line 8.
-func renderGuide(t *testing.T, body string) (string, error) {
+func renderGuide(t *testing.T, guide, body string) (string, error) {
 	t.Helper()
 	page := "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n" + body
 	site := bareSite(t, page, page)
-	site["content/guides/tea.json"] = &fstest.MapFile{Data: []byte(testGuide)}
+	site["content/guides/tea.json"] = &fstest.MapFile{Data: []byte(guide)}
 	pages, err := render(site, Assets{}, noCode())
 	return html.UnescapeString(string(pages["en/index.html"])), err
 }
 
 func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
-	page, err := renderGuide(t, "Before.\n\n"+testSteps+"\nAfter.\n\nIntroduction.\n\n"+
+	page, err := renderGuide(t, testGuide, "Before.\n\n"+testSteps+"\nAfter.\n\nIntroduction.\n\n"+
 		":::playground lost-ack\n\nMore.\n\n## Two {#two}\n\n:::golden 07-idem#resend\n\n"+
 		"### Sub {#sub}\n\nOne.\n\nTwo.\n\n:::playground free\n")
 	if err != nil {
@@ -54,8 +54,36 @@ func TestMistakesInAGuidesMarkdown(t *testing.T) {
 
 		":::guide tea\n1. A\n2. [B](#top)\n:::\n": `index.md:10: a step's label is a button`,
 	} {
-		if _, err := renderGuide(t, body); err == nil || !strings.Contains(err.Error(), want) {
+		_, err := renderGuide(t, testGuide, body)
+		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q:\n got %v\nwant %s", body, err, want)
+		}
+	}
+}
+
+func TestAPageMustAgreeWithItsGuess(t *testing.T) {
+	const (
+		guide = `{"tea": {"script": ["send tea"], "steps": [{"run": ["resend"],
+			"guess": {"id": "teas", "choices": ["expect log=tea", "expect log=tea,tea"]}}]}}`
+		body = ":::guide tea\n1. Retry\n\n   How many?\n\n   - [ ] One\n   - [x] Two\n\n   Why.\n" +
+			":::\n\n:::answer\nTwice.\n:::\n"
+	)
+	page, err := renderGuide(t, guide, body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, page, `"right":1`, "How many?", "<li>One</li><li>Two</li>", "Answer: Two", "Why.",
+		`<details class="answer" data-player="guide-tea" open>`, "Twice.")
+	for _, c := range [][3]string{
+		{"[ ] One", "[x] One", "the engine finds that choice 2 is right"},
+		{"   - [ ] One\n", "", "the list has 1 choices"},
+		{"   Why.\n", "", "step 1 needs a question"},
+		{"One", "[One](#top)", "a choice is a button"},
+		{":::answer", "Text.\n\n:::answer", ":::answer must follow a guide"},
+	} {
+		_, err := renderGuide(t, guide, strings.Replace(body, c[0], c[1], 1))
+		if err == nil || !strings.Contains(err.Error(), c[2]) {
+			t.Errorf("%q for %q:\n got %v\nwant %s", c[1], c[0], err, c[2])
 		}
 	}
 }

@@ -41,6 +41,8 @@ test("the scrubber, Back and Next move by events @smoke", async ({ page, site })
   await expect(sentence).toContainText("A appends tea");
   await back.click();
   await expect(scrubber).toHaveValue("2");
+  await expect(lanes.locator("[data-event='3']")).toHaveCount(0);
+  await scrubber.fill("7");
   await lanes.locator("[data-event='6']").click();
   await expect(sentence).toContainText("drops the ack");
 });
@@ -65,7 +67,7 @@ test("Play runs to the end, and frames are only requested until then", async ({ 
   const { element, scrubber, play, pause } = await open({ page, site }, RETRY);
   await page.clock.pauseAt(Date.now() + 60_000);
   await play.click();
-  await page.clock.runFor(1500);
+  await page.clock.runFor(500);
   await expect(scrubber).toHaveValue("2");
   await pause.click();
   await page.clock.runFor(5000);
@@ -73,7 +75,7 @@ test("Play runs to the end, and frames are only requested until then", async ({ 
 
   await element.getByRole("combobox", { name: "Speed" }).selectOption("4");
   await play.click();
-  await page.clock.runFor(2700);
+  await page.clock.runFor(5000);
   await expect(scrubber).toHaveValue("11");
   await expect(play).toBeVisible();
 
@@ -87,21 +89,20 @@ test("Play runs to the end, and frames are only requested until then", async ({ 
   await expect(page).toHaveTitle("Lesson");
 });
 
-test("a screen reader gets each sentence, but only the last of a fast play",
-  async ({ page, site }) => {
-    await page.clock.install();
-    const { element, sentence, play } = await open({ page, site }, RETRY);
-    await page.clock.pauseAt(Date.now() + 60_000);
-    await play.click();
-    await expect(sentence).toHaveAttribute("aria-live", "polite");
-    await element.getByRole("combobox", { name: "Speed" }).selectOption("4");
-    await page.clock.runFor(600);
-    await expect(sentence).toHaveAttribute("aria-live", "off");
-    await page.clock.runFor(3000);
-    await expect(sentence).toHaveAttribute("aria-live", "polite");
-    await element.getByRole("button", { name: "State as text" }).click();
-    await expect(element.getByRole("list", { name: "State as text" })).toContainText("tea");
-  });
+test("a screen reader gets the sentence, and the state as text", async ({ page, site }) => {
+  const { element, sentence } = await open({ page, site }, RETRY);
+  await expect(sentence).toHaveAttribute("aria-live", "polite");
+  await element.getByRole("button", { name: "State as text" }).click();
+  await expect(element.getByRole("list", { name: "State as text" })).toContainText("tea");
+});
+
+test("the speed is remembered", async ({ page, site }) => {
+  const { element } = await open({ page, site }, RETRY);
+  const speed = element.getByRole("combobox", { name: "Speed" });
+  await speed.selectOption("0.5");
+  await page.reload();
+  await expect(speed).toHaveValue("0.5");
+});
 
 test("a selected record shows its journey and why it is lost", async ({ page, site }) => {
   const { element, scrubber, sentence, lanes } = await open({ page, site }, FAILOVER);

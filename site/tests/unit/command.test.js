@@ -136,6 +136,19 @@ test("check names the line of each mistake", () => {
       ["<pre>expect log=tea</pre>", "warning: a <pre> without a slot is the starting script: if " +
         "this one is the goal", "log: expected tea"], ["</klog-playground>"],
     ],
+    "g.html": [
+      ['<klog-playground><p slot="step" data-run="send tea"'],
+      ['  data-key-event="crash"><b>Send</b>', 'step 1 has no event "crash": use start, produce'],
+      ['<span slot="question">How many?</span>'],
+      ['<span slot="choice" data-on="B">One</span>', 'the stage has no "B": use orders-0, A, app'],
+      ['<span slot="choice" data-expect="expect log-end=2">Two</span>',
+        "the right choice of step 1: log-end: expected 2, got 1"],
+      ['<p slot="step" data-run="resend"><i slot="question">Now?</i><i slot="choice">No</i>'],
+      ['<i slot="choice" data-expect="# yes">Yes</i></p>', "the right choice of step 2 checks"],
+      ['<p slot="choice">Stray</p></klog-playground>', 'slot="choice" works only inside'],
+      ['<klog-playground><p slot="step" data-run="send tea">', "The guess in step 1 needs"],
+      ['<i slot="question">?</i><i slot="choice">A</i><i slot="choice">B</i></klog-playground>'],
+    ],
     "b.md": [
       ["```klog"], ["send tea acks=all", "warning: "], ["tear 1", "tear needs"], ["```"], [""],
       ['<klog-playground id="a"', "warning: Markdown takes a tag over several lines"],

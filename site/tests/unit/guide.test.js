@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Guide } from "../../ui/playground/guide.js";
+import { Guide, SKIPPED } from "../../ui/playground/guide.js";
 
 const track = (first, bounds, ...commands) =>
   ({ script: commands.join("\n"), first, bounds, commands });
@@ -14,11 +14,12 @@ const WHAT_IF = track(4, [1, 2], "config fsync=off", "send rice");
 const PLAN = { tracks: [PLAIN, SWITCHED, WHAT_IF],
   steps: [{ track: 0 }, { track: 0 }, { track: 1, switch: "idempotent" }, { track: 1 },
     { track: 2 }] };
+const WORDS = PLAN.steps.map(() => ({ choices: [["One"], ["Two"]] }));
 
 /** A guide whose playground shows a script in which each command is one event. */
 function guideAt({ script, commands }, time, state) {
   const shows = [];
-  const guide = new Guide(PLAN, () => {});
+  const guide = new Guide(PLAN, WORDS, null, () => {});
   const recording = { steps: commands.map((command) => ({ command })), startOf: (step) => step };
   guide.attach({ script, shown: { script }, cue: null, context: { controller: { isBusy: true } },
     player: { recording, time, stepsDone: Math.floor(time), isPlaying: false },
@@ -62,11 +63,9 @@ test("the reader's own script keeps the steps that it begins with", () => {
   assert.ok(own("producer app --idempotent", "send egg", "fsync").isOn);
 });
 
-test("the timeline leaves out the setup of a guide that has no golden output", () => {
-  const startOf = (script, isGolden) => guideAt(script, 2, { shows: () => isGolden }).start;
-  assert.deepEqual([PLAIN, SWITCHED, track(0, [], "crash")].map((each) => startOf(each, false)),
+test("the timeline leaves out a guide's setup", () => {
+  assert.deepEqual([PLAIN, SWITCHED, track(0, [], "crash")].map((each) => guideAt(each, 2).start),
     [1, 2, 0]);
-  assert.equal(startOf(PLAIN, true), 0);
 });
 
 test("a press that waits for the engine shows on its step", () => {
@@ -90,4 +89,56 @@ test("a switch replays the story up to itself, either way", () => {
   assert.deepEqual(guideAt(WHAT_IF, 2).press(2), [SWITCHED, 2, 4]);
   assert.deepEqual([PLAIN, SWITCHED, WHAT_IF].map((each) => guideAt(each, 1).isOn),
     [false, true, false]);
+});
+
+/** A guide with a guess in its second step, whose playground jumps to the end of what it shows. */
+function guessing(stored = new Map()) {
+  const steps = PLAN.steps.with(1, { track: 0, guess: { id: "teas", right: 1, on: ["A", "B"] } });
+  const guide = new Guide({ ...PLAN, steps }, WORDS,
+    { load: (id) => stored.get(id) ?? null, save: (id, choice) => stored.set(id, choice) },
+    () => {});
+  const playground = { isGuided: true, show(script, { to }) {
+    const story = { steps: script.split("\n").map((text) => [{ text, key: true, weight: 1 }]) };
+    Object.assign(this, { script, shown: { script, story },
+      player: { recording: { startOf: (step) => step }, time: to, stepsDone: to } });
+    guide.states();
+  } };
+  guide.attach(playground);
+  playground.show(PLAIN.script, { to: 1 });
+  return { guide, playground, stored, state: () => guide.states()[1] };
+}
+
+test("a guess comes before its step, and its answer is remembered", () => {
+  const { guide, stored, state } = guessing();
+  assert.equal(state().isAsking, false);
+  guide.press(1);
+  assert.deepEqual([state().status, state().isAsking, guide.isAnswered], ["next", true, false]);
+  guide.stageGuess().choose(0);
+  assert.deepEqual([state().status, state().isAsking, guide.isAnswered], ["done", false, true]);
+  assert.deepEqual([guide.stageGuess().said, guide.stageGuess().choose], [0, null]);
+
+  const later = guessing(stored);
+  assert.deepEqual([later.state().choice, later.guide.isAnswered], [0, true]);
+  later.guide.press(1);
+  assert.equal(later.state().status, "done");
+  assert.equal(guessing(new Map([["teas", 7]])).state().choice, null);
+});
+
+test("a guess that is skipped or played over can be made later", () => {
+  const { guide, playground, stored, state } = guessing();
+  playground.show(PLAIN.script, { to: 4 });
+  assert.ok(state().outcome);
+  guide.press(0);
+  assert.deepEqual([state().isAsking, state().outcome], [true, undefined]);
+  guide.choose(1, SKIPPED);
+  assert.deepEqual([state().status, stored.size], ["done", 0]);
+});
+
+test("a step keeps its key sentence, and knows when a switch has changed its story", () => {
+  const { guide, state } = guessing();
+  guide.choose(1, 1);
+  guide.press(0);
+  assert.deepEqual(state().outcome, { sentence: "resend", isSwitched: false });
+  guide.press(2);
+  assert.equal(state().outcome.isSwitched, true);
 });

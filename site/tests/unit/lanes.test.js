@@ -38,13 +38,13 @@ function explain(recording, name, where, count = recording.events.length) {
   return accountOf(t, recording, { record: id, copy: copy ?? null }, count);
 }
 
-test("the current event is always in view, and no chip leaves its column", async () => {
+test("the lanes end at the current event, and no chip leaves its column", async () => {
   const player = playerOf(await record(FAILOVER, `send ${"khao-soi-".repeat(9)}`));
   for (const width of [270, 390, 760]) {
     for (const { end } of player.playhead.beats) {
       player.playhead.moveTo(end);
       const picture = lanesPicture(player, width, HEIGHT);
-      assert.ok(eventsOf(picture).includes(end), `event ${end} at ${width} px`);
+      assert.equal(eventsOf(picture).at(-1), end, `event ${end} at ${width} px`);
       let right = 0;
       for (const chip of having(picture, "data-chip")) {
         const { x, y, width: w, height } = chip.children[0].props;

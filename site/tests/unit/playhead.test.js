@@ -1,9 +1,11 @@
-// The playhead: timings, paces, reduced motion, and runs of like sends.
+// The playhead: reading times, key events, reduced motion, and runs of like sends.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { PACES, Playhead } from "../../ui/player/playhead.js";
+import { finaleOf, keyEventOf } from "../../ui/player/key-event.js";
+import { PACES, readingMs } from "../../ui/player/pacing.js";
+import { Playhead } from "../../ui/player/playhead.js";
 import { clockText, fittingSize } from "../../ui/player/sentence.js";
 import { text } from "../support/messages.js";
 import { FAILOVER, record } from "../support/recordings.js";
@@ -11,45 +13,73 @@ import { FAILOVER, record } from "../support/recordings.js";
 const sends = (count) => Array.from({ length: count }, (_, i) => `send order${i}`);
 const runsOf = ({ beats }) => beats.flatMap((beat) => beat.sends?.length ?? []);
 
-/** Plays steps to their end in frames of 10 ms, and returns how long each beat was current. */
-function watch(playhead, from, to, pace) {
+/** Plays steps to their end in frames of 10 ms, and returns how long each value of see() lasted. */
+function watch(playhead, from, to, pace, see = () => playhead.count) {
   playhead.cue(from, to);
-  playhead.play(playhead.positionOf(to), pace);
+  playhead.play(playhead.positionOf(to), pace, pace === PACES.press ? keyEventOf : finaleOf);
   const times = new Map();
   while (playhead.isPlaying) {
-    times.set(playhead.count, (times.get(playhead.count) ?? 0) + 10);
+    times.set(see(), (times.get(see()) ?? 0) + 10);
     playhead.advance(10);
   }
-  return [...times.values()];
+  return times;
 }
-const total = (times) => times.reduce((sum, ms) => sum + ms, 0);
-const near = (actual, expected) =>
-  assert.ok(Math.abs(actual - expected) <= 20, `${actual} is not about ${expected}`);
+const total = (times) => [...times.values()].reduce((sum, ms) => sum + ms, 0);
+const RETRY = ["send tea --drop ack", "wait 30s", "resend", "wait 1s"];
 
-test("a message takes 1200 ms, an append or fsync 700, and anything else 1100", async () => {
-  const playhead = new Playhead(await record("send tea", "send rice", "crash"));
-  assert.deepEqual(watch(playhead, 1, 3, PACES.guided), [1200, 700, 700, 1100, 1200, 1100]);
-  assert.equal(playhead.time, playhead.recording.events.length);
-  near(total(watch(playhead, 1, 3, PACES.run)), 6000 / 3);
+test("a word takes 250 ms, and so do four Thai characters", () => {
+  assert.deepEqual(["A appends tea.", "A เขียน tea แล้ว", ""].map(readingMs), [750, 1250, 0]);
 });
 
-test("a long command settles in 5 s for a press, and takes longer in a guide", async () => {
-  const playhead = new Playhead(await record("config replicas=5", "send tea", "replicate"));
-  near(total(watch(playhead, 2, 3, PACES.press)), 5000);
-  near(total(watch(playhead, 2, 3, PACES.guided)), 15_000);
+test("at any pace a sentence stays until it is read, and routine events get none", async () => {
+  const playhead = new Playhead(await record(FAILOVER));
+  for (const [name, pace] of Object.entries(PACES)) {
+    for (playhead.isCalm of [false, true]) {
+      const times = watch(playhead, 0, Infinity, pace, () => playhead.told);
+      const passing = [...times].filter(([beat]) => beat && beat !== playhead.told);
+      assert.ok(passing.length > 0 || pace === PACES.press, name);
+      for (const [{ event }, ms] of passing) {
+        assert.ok(event.weight > 0 && ms >= readingMs(event.text) - 10, `${name}: ${event.text}`);
+      }
+    }
+  }
 });
 
-test("Run plays a long script in 15 s", async () => {
-  const playhead = new Playhead(await record(sends(60).flatMap((send) => [send, "wait 1s"])));
-  near(total(watch(playhead, 0, Infinity, PACES.run)), 15_000);
+test("a press plays to its end, and rests on its key event", async () => {
+  const playhead = new Playhead(await record(RETRY));
+  const { events } = playhead.recording;
+  const marks = watch(playhead, 1, 4, PACES.press, () => playhead.keyEvent);
+  const key = events.findLast(({ kind }) => kind === "append");
+  assert.deepEqual([...marks.keys()], [null, key.index]);
+  assert.deepEqual([playhead.time, playhead.told.event], [events.length, key]);
+  playhead.moveTo(Infinity); // as the scrubber does
+  assert.deepEqual([playhead.told.event.kind, playhead.keyEvent], ["clock", null]);
+  playhead.cue(3, 3); // as Undo does
+  assert.equal(playhead.told.event, key);
+});
+
+test("an author names a key event by its kind and number", async () => {
+  const { events } = await record(RETRY);
+  assert.deepEqual(["fsync", "fsync 1", "fsync 3", "fsync 0", "fsync x", "crash"]
+    .map((name) => keyEventOf(events, name)?.step ?? null), [2, 0, null, null, null, null]);
+});
+
+test("a press settles in 6 s and Run in 15 s, however much happens", async () => {
+  const playhead = new Playhead(await record("config replicas=5",
+    sends(30).flatMap((send) => [send, "replicate"])));
+  for (const [to, pace, most] of [[2, PACES.press, 6000], [3, PACES.press, 6000],
+    [Infinity, PACES.press, 6000], [Infinity, PACES.run, 15_000]]) {
+    const ms = total(watch(playhead, 1, to, pace));
+    assert.ok(ms > 1000 && ms <= most + 10, `${ms} ms`);
+  }
 });
 
 test("a new press begins at once, wherever the playhead is", async () => {
   const playhead = new Playhead(await record(FAILOVER));
-  playhead.play(Infinity, PACES.press);
+  playhead.play(Infinity, PACES.press, keyEventOf);
   playhead.advance(500);
   playhead.cue(4, 5);
-  playhead.play(playhead.positionOf(5), PACES.guided);
+  playhead.play(playhead.positionOf(5), PACES.press, keyEventOf);
   assert.equal(playhead.beat.event.kind, "crash");
   playhead.advance(Infinity);
   assert.deepEqual([playhead.time, playhead.isPlaying], [playhead.recording.startOf(5), false]);
@@ -57,19 +87,19 @@ test("a new press begins at once, wherever the playhead is", async () => {
 
 test("a range without events does not play", async () => {
   const playhead = new Playhead(await record(FAILOVER));
-  assert.deepEqual(watch(playhead, 0, 1, PACES.guided), []);
-  assert.deepEqual(watch(playhead, 99, Infinity, PACES.press), []);
-  assert.deepEqual(watch(playhead, 4, 2, PACES.press), []);
+  for (const [from, to] of [[0, 1], [99, Infinity], [4, 2]]) {
+    assert.equal(watch(playhead, from, to, PACES.press).size, 0);
+  }
 });
 
-test("with reduced motion each end state is held, and nothing is between two", async () => {
-  const playhead = new Playhead(await record("send tea", "send rice"));
+test("with reduced motion only end states show, and none of a routine event", async () => {
+  const playhead = new Playhead(await record(RETRY));
   playhead.isCalm = true;
-  assert.deepEqual(watch(playhead, 1, 2, PACES.press), [1500, 1500, 1500, 1500]);
-  playhead.cue(0, 1);
-  playhead.play(Infinity, PACES.press);
-  playhead.advance(100);
-  assert.equal(playhead.time, 1);
+  const times = watch(playhead, 0, Infinity, PACES.watch, () => playhead.time);
+  assert.ok(times.size > 1);
+  for (const [time, ms] of times) {
+    assert.ok(playhead.recording.events[time - 1].weight > 0 && ms >= 1000, `event ${time}`);
+  }
 });
 
 test("ten or more like sends are one beat, which moves by whole sends", async () => {
@@ -85,7 +115,7 @@ test("ten or more like sends are one beat, which moves by whole sends", async ()
 
 test("the send of a press is played in full, although it continues a run", async () => {
   const playhead = new Playhead(await record(sends(12)));
-  assert.deepEqual(watch(playhead, 11, Infinity, PACES.press), [1200, 700, 700, 1100, 1200]);
+  assert.equal(watch(playhead, 11, Infinity, PACES.press).size, 5);
   assert.deepEqual(runsOf(playhead), [11]);
 });
 

@@ -61,7 +61,8 @@ const lengthOf = (timings) => timings.reduce((sum, each) => sum + each.moveMs + 
  * @param {{ key: Beat | undefined, isCalm: boolean, sentenceOf: (beat: Beat) => string }} options
  */
 export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf }) {
-  const natural = beats.reduce((sum, beat) => beat === key ? sum : sum + naturalMs(beat, isCalm), 0);
+  const natural = beats.filter((beat) => beat !== key)
+    .reduce((sum, beat) => sum + naturalMs(beat, isCalm), 0);
   const rate = Math.max(1, natural / motionMs);
 
   /** @param {Set<Beat | undefined>} spoken */
@@ -87,7 +88,8 @@ export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf
   if (totalMs === Infinity) return timingsOf(new Set(candidates));
   const spoken = new Set();
   const budget = Math.max(totalMs, lengthOf(timingsOf(spoken)));
-  for (const beat of candidates.sort((a, b) => weightOf(b) - weightOf(a)).slice(0, MAX_CANDIDATES)) {
+  candidates.sort((a, b) => weightOf(b) - weightOf(a));
+  for (const beat of candidates.slice(0, MAX_CANDIDATES)) {
     if (lengthOf(timingsOf(spoken.add(beat))) > budget) spoken.delete(beat);
   }
   return timingsOf(spoken);

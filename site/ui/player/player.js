@@ -21,7 +21,8 @@ import { transportButtons } from "./transport.js";
 
 /** @import { PlayStep, Story } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
-/** @import { Fault, Frame } from "../stage/stage.js" */
+/** @import { Guess } from "../stage/emphasis.js" */
+/** @import { Fault } from "../stage/stage.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Pace } from "./pacing.js" */
 /** @import { Account, Selected } from "./selection.js" */
@@ -59,8 +60,8 @@ export class Player {
     this.notice = "";
     /** @type {Set<string>} the ids of the notes on Kafka that the reader has closed */
     this.closedNotes = new Set();
-    /** @private @type {Frame["guess"]} */
-    this.guess = undefined;
+    /** @private @type {Guess | null} */
+    this.guess = null;
     /** @private @type {Faults} */
     this.faults = () => [];
     /** @private @type {Child} */
@@ -155,8 +156,9 @@ export class Player {
     const end = playhead.positionOf(toStep);
     const commands = playhead.recording.story.steps.slice(fromStep, toStep)
       .filter((events) => events.length > 0);
+    const isStory = key === undefined && commands.length > MAX_PRESS_COMMANDS;
     if (isFast) this.playTo(end, PACES.run);
-    else if (key === undefined && commands.length > MAX_PRESS_COMMANDS) this.playTo(end, PACES.story);
+    else if (isStory) this.playTo(end, PACES.story);
     else this.playTo(end, PACES.press, (events) => keyEventOf(events, key) ?? keyEventOf(events));
   }
 
@@ -211,10 +213,10 @@ export class Player {
 
   /**
    * @param {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child,
-   *   guess?: Frame["guess"] }} [options] extra ends the transport; empty stands
+   *   guess?: Guess | null }} [options] extra ends the transport; empty stands
    *   on the stage until there is a story
    */
-  view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess } = {}) {
+  view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess = null } = {}) {
     const { stage, sentence, buttons, scrubber, kafkaNotes } = this.surfaces;
     this.faults = faults;
     this.empty = empty;

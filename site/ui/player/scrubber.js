@@ -89,7 +89,8 @@ export class Scrubber {
           && taken.every((other) => Math.abs(each - other) >= MARKER_GAP));
         if (place === undefined) return [];
         taken.push(place);
-        return { from: x, view: h("g", { "data-marker": kind }, glyph(icon, place, 12, 14, colour)) };
+        return { from: x,
+          view: h("g", { "data-marker": kind }, glyph(icon, place, 12, 14, colour)) };
       }));
     const view = h("g", null, ticks.map((x) => rect({ x: x - 1, y: 23, w: 2, h: 8 }, 1, "line")));
     return [{ from: 0, view }, ...markers];

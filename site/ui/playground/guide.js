@@ -4,7 +4,7 @@
 import { keyEventOf } from "../player/key-event.js";
 import { textOf } from "./lesson.js";
 
-/** @import { Frame } from "../stage/stage.js" */
+/** @import { Guess } from "../stage/emphasis.js" */
 /** @import { Content } from "./lesson.js" */
 /** @import { Playground } from "./playground.js" */
 
@@ -28,7 +28,8 @@ import { textOf } from "./lesson.js";
 /** @typedef {"done" | "loading" | "now" | "next" | "later"} Status */
 /**
  * The intro always shows, and the note once the step has played.
- * @typedef {Record<"label" | "intro" | "question" | "note", Content> & { choices: Content[] }} StepWords
+ * @typedef {Record<"label" | "intro" | "question" | "note", Content>
+ *   & { choices: Content[] }} StepWords
  */
 /**
  * What a step came to when it last played. After a later switch its note may not hold.
@@ -96,7 +97,7 @@ export class Guide {
     playground.opening = this.trackAt(0).bounds[0] ?? 0;
   }
 
-  /** The command at which the timeline starts: after the setup, unless the script is the reader's. */
+  /** The command at which the timeline starts: after the setup, in any of the guide's scripts. */
   get start() {
     const shown = this.playground?.shown;
     return this.plan.tracks.find(({ script }) => script === shown?.script)?.bounds[0] ?? 0;
@@ -118,8 +119,9 @@ export class Guide {
     return this.plan.steps.map((step, i) => {
       const status = i < first + passed ? "done" : i > first + passed ? "later" : current;
       const [words, choice = null] = [/** @type {StepWords} */ (this.words[i]), this.choices[i]];
-      if (status === "done") this.outcomes[i] = this.outcomeOf(i, track) ?? this.outcomes[i] ?? UNSEEN;
-      else if (step.guess && choice === null) this.outcomes[i] = undefined; // it can still be asked
+      if (status === "done") {
+        this.outcomes[i] = this.outcomeOf(i, track) ?? this.outcomes[i] ?? UNSEEN;
+      } else if (step.guess && choice === null) this.outcomes[i] = undefined; // it is asked again
       const outcome = this.outcomes[i];
       return { step, words, status, choice, outcome,
         labels: words.choices.map((label) => label.map(textOf).join("").trim()),
@@ -130,15 +132,15 @@ export class Guide {
 
   /**
    * Returns the guess that the stage offers, or else the one that has just been made.
-   * @returns {Frame["guess"]}
+   * @returns {Guess | null}
    */
   stageGuess() {
-    if (!this.playground?.isGuided) return undefined;
+    if (!this.playground?.isGuided) return null;
     const states = this.states();
     const index = states.findLastIndex(({ status, isAsking, step }) =>
       isAsking && step.guess?.on?.some(Boolean) || status === "now" || status === "done");
     const state = states[index];
-    if (!state?.step.guess?.on) return undefined;
+    if (!state?.step.guess?.on) return null;
     const { labels, choice, isAsking } = state;
     return { targets: state.step.guess.on, labels, said: choice === SKIPPED ? null : choice,
       choose: isAsking && choice === null ? (chosen) => this.choose(index, chosen) : null };

@@ -150,7 +150,7 @@ export class Layout {
     const guide = this.playground.authorGuide ?? guides.get(context.host);
     const start = this.playground.check.shown?.first ?? guide?.start ?? 0;
     return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
-      guess: guide?.stageGuess(), ...start > 0 && { range: [start, Infinity] },
+      guess: guide?.stageGuess() ?? null, ...start > 0 && { range: [start, Infinity] },
       extra: this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))] });
   }

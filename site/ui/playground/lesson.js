@@ -104,8 +104,9 @@ function readStep({ props, children }) {
     if (typeof node === "string") return [node];
     const { slot, "data-expect": expect = "", "data-on": on = "" } = node.props;
     if (slot === "question") guess.question.push(...node.children);
-    else if (slot === "choice") guess.choices.push({ label: node.children, expect: dedent(expect), on });
-    else if (!label && (node.tag === "b" || node.tag === "strong")) label = node.children;
+    else if (slot === "choice") {
+      guess.choices.push({ label: node.children, expect: dedent(expect), on });
+    } else if (!label && (node.tag === "b" || node.tag === "strong")) label = node.children;
     else return /** @type {Content} */ ([{ ...node, children: withoutParts(node.children) }]);
     return [];
   });

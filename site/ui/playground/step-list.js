@@ -20,7 +20,8 @@ export function stepItems(t, guide, progress) {
     const { words: { intro, note }, step: { guess }, status, isAsking, outcome } = state;
     const isOwn = Boolean(guess) || note.length > 0;
     const sentence = outcome && (outcome.isSwitched || !isOwn) && outcome.sentence;
-    return h("li", { class: `is-${isAsking ? "asking" : guess && index === latest ? "latest" : status}` },
+    const look = isAsking ? "asking" : guess && index === latest ? "latest" : status;
+    return h("li", { class: `is-${look}` },
       stepButton(t, guide, index, state, progress),
       intro.length > 0 && h("div", { class: "guide-note" }, intro),
       guess && guessView(t, guide, index, state),
@@ -86,7 +87,8 @@ function guessView(t, guide, index, { words: { question, choices }, choice }) {
     h("legend", { class: "guess-question" }, question),
     h("div", { class: "guess-choices" }, choices.map((words, i) =>
       h("button", { "type": "button", "aria-pressed": i === choice, "onclick": choose(i) }, words)),
-    h("button", { type: "button", class: "guess-skip", onclick: choose(SKIPPED) }, t("guide.skip"))));
+    h("button", { type: "button", class: "guess-skip", onclick: choose(SKIPPED) },
+      t("guide.skip"))));
 }
 
 /**
@@ -96,7 +98,8 @@ function guessView(t, guide, index, { words: { question, choices }, choice }) {
  */
 function verdict(t, { labels, choice }, right) {
   const said = labels[choice ?? SKIPPED];
-  const key = said === undefined ? "guide.answer" : choice === right ? "guide.right" : "guide.other";
-  return h("b", { class: "guess-verdict" }, t(key, { said: said ?? "", answer: labels[right] ?? "" }),
-    " ");
+  const key = said === undefined ? "guide.answer"
+    : choice === right ? "guide.right" : "guide.other";
+  return h("b", { class: "guess-verdict" },
+    t(key, { said: said ?? "", answer: labels[right] ?? "" }), " ");
 }
