@@ -248,7 +248,8 @@ func (s *Story) returns(e *entry, copies []*recordCopy) {
 			to, len(copies), copies[i].record.name, copies[i].Offset())
 	case waited == nil:
 		e.text = s.say("{0} reads {1} from {2}{3}.", "{0} อ่าน {1} จาก {2}{3}",
-			to, names, s.words.Offsets(copies[0].Offset(), copies[len(copies)-1].Offset()), s.in(e.partitions[0]))
+			to, names, s.words.Offsets(copies[0].Offset(), copies[len(copies)-1].Offset()),
+			s.in(e.partitions[0]))
 	case waited.minBytes == 1:
 		e.weight = outcome
 		e.text = s.say("The fetch was waiting, so {0} gets {1} at once, without asking again.",

@@ -33,7 +33,7 @@ type entry struct {
 	changes     jsonenc.Array
 
 	refusal    string  // of a request: why the broker has written nothing
-	landing    string  // of a request: the sentence of its append, if the producer chose the partition
+	landing    string  // of a request: the sentence of its append, about its partition
 	isRetry    bool    // of a request: its producer has sent the batch before
 	isDoubled  bool    // of a request: the broker has written its records a second time
 	parked     *parked // of a request that waits

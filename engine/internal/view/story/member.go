@@ -230,7 +230,8 @@ func (s *Story) taken(a *actor, added []*partition) {
 		e = s.tell("take", a)
 	}
 	for _, each := range s.pending { // the result of a rebalance says more than its steps
-		if each.kind == "revoke" && each.weight == usual || each.kind == "park" && each.partitions == nil {
+		if each.kind == "revoke" && each.weight == usual ||
+			each.kind == "park" && each.partitions == nil {
 			each.weight = routine
 		}
 	}
