@@ -100,7 +100,7 @@ function guessing(stored = new Map()) {
   const playground = { isGuided: true, show(script, { to }) {
     const story = { steps: script.split("\n").map((text) => [{ text, key: true, weight: 1 }]) };
     Object.assign(this, { script, shown: { script, story },
-      player: { recording: { startOf: (step) => step }, time: to, stepsDone: to } });
+      player: { recording: { startOf: (step) => step }, time: to, stepsDone: to, playhead: {} } });
     guide.states();
   } };
   guide.attach(playground);

@@ -137,12 +137,14 @@ export class Guide {
   stageGuess() {
     if (!this.playground?.isGuided) return null;
     const states = this.states();
+    // Only a question that is answered on the stage may replace the last step's drawing.
+    const isFree = this.playground.player.playhead.keyEvent === null;
     const index = states.findLastIndex(({ status, isAsking, step }) =>
-      isAsking && step.guess?.on?.some(Boolean) || status === "now" || status === "done");
+      isAsking && (isFree || step.guess?.on) || status === "now" || status === "done");
     const state = states[index];
-    if (!state?.step.guess?.on) return null;
+    if (!state?.step.guess) return null;
     const { labels, choice, isAsking } = state;
-    return { targets: state.step.guess.on, labels, said: choice === SKIPPED ? null : choice,
+    return { targets: state.step.guess.on ?? [], labels, said: choice === SKIPPED ? null : choice,
       choose: isAsking && choice === null ? (chosen) => this.choose(index, chosen) : null };
   }
 
