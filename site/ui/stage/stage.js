@@ -31,6 +31,7 @@ import { wiresView } from "./wires.js";
 /** @import { Recording } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guess } from "./emphasis.js" */
+/** @import { Box } from "./geometry.js" */
 /** @import { Arranger } from "./layout.js" */
 /** @import { Motion } from "./log.js" */
 
@@ -142,11 +143,9 @@ export class Stage {
 
   /** @param {Frame} frame */
   view(frame) {
-    const { t, story, update } = this;
+    const { t, story } = this;
     const { time, isCalm, selected, faults, guess, keyEvent: key = null } = frame;
     const said = guess?.targets[guess.said ?? -1];
-    const choose = guess?.targets.some(Boolean) && guess.choose;
-    const onSelect = !choose && frame.onSelect; // the targets cover the cells
     if (!story?.cast.brokers.length || frame.width <= 0) return h("div", { class: "scene" });
     const { recording, cast, arrange } = story;
     const least = this.height(frame.width);
@@ -187,14 +186,6 @@ export class Stage {
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
     const { still, flying } = messages.view(part);
-    const look = (/** @type {object} */ choice) => {
-      this.paging = { ...this.paging, first: null, ...choice };
-      update();
-    };
-    const open = (/** @type {string} */ broker) => {
-      this.unfolded = broker;
-      update();
-    };
     return h("div", { class: "scene", vars: { zoom } },
       h("svg", { width, height, "aria-hidden": true },
         this.keep("actors", [moment], () => this.actors(moment, messages)),
@@ -207,6 +198,31 @@ export class Stage {
         this.keep("emphasis", [moment, said], () => h("g", null,
           keyEventView(t, moment, messages.chips), said && saidView(t, moment, said)))),
       flying,
+      this.controls(frame, moment, overview),
+      h("span", { mount: (/** @type {Element} */ probe) => this.measureIn(probe) }));
+  }
+
+  /**
+   * Draws the buttons that lie over the picture.
+   * @private
+   * @param {Frame} frame
+   * @param {Moment} moment
+   * @param {Box | false} overview
+   */
+  controls(frame, moment, overview) {
+    const { t, update } = this;
+    const { selected, faults, guess } = frame;
+    const choose = guess?.targets.some(Boolean) && guess.choose;
+    const onSelect = !choose && frame.onSelect; // the targets cover the cells
+    const look = (/** @type {object} */ choice) => {
+      this.paging = { ...this.paging, first: null, ...choice };
+      update();
+    };
+    const open = (/** @type {string} */ broker) => {
+      this.unfolded = broker;
+      update();
+    };
+    return [
       h("div", null, partitionMenu(t, moment, (page) => look({ page }))),
       this.keep("cells", [moment, selected?.copy, !onSelect], () => h("div", null,
         onSelect && cellButtons(t, moment, selected, onSelect),
@@ -215,7 +231,7 @@ export class Stage {
       h("div", null, faults && faultButtons(t, moment, faults, { broker: this.unfolded, open })),
       h("div", null, faults && memberButtons(moment, faults)),
       h("div", null, guess && choose && guessButtons(t, moment, guess, choose)),
-      h("span", { mount: (/** @type {Element} */ probe) => this.measureIn(probe) }));
+    ];
   }
 
   /**
