@@ -69,9 +69,10 @@ test("in every arrangement a guess's targets can be pressed, and then one is tag
     for (const width of [320, 762]) {
       const chosen = [];
       const guess = { targets: ["orders-1", "", name], labels: ["P1", "none", name], said: null };
-      const { buttons, copies, said } = view({ width, onSelect() {},
+      const { buttons, copies, said, words } = view({ width, onSelect() {},
         guess: { ...guess, choose: (choice) => chosen.push(choice) } });
       assert.deepEqual(buttons.map((button) => button.name), ["Guess: P1", `Guess: ${name}`]);
+      assert.deepEqual(words("message"), []);
       assert.ok(contains(buttons[0], copies[0]));
       buttons.forEach(({ onclick }) => onclick());
       assert.deepEqual([chosen, said], [[0, 2], []]);
@@ -197,7 +198,7 @@ test("a large box magnifies the picture, and is filled by it", async () => {
   const { stage } = await play("send tea");
   for (const [width, height, zoom] of [[762, 600, 1], [1290, 288, 1], [1290, 600, 1.5]]) {
     const { props, children: [svg] } = stage.view({ width, height, time: 0 });
-    assert.deepEqual([props.vars.zoom, svg.props.width * zoom, svg.props.height * zoom],
+    assert.deepEqual([props.vars["stage-scale"], svg.props.width * zoom, svg.props.height * zoom],
       [zoom, width, height]);
   }
 });

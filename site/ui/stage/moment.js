@@ -28,7 +28,7 @@ import { middleOf } from "./geometry.js";
  * @property {string | null} copy
  * @property {boolean} isGuessing what comes next is an open question
  * @property {number | null} key the index of the event that a lesson points at
- * @property {boolean} isResting a step has ended, after that event
+ * @property {boolean} isResting a step has ended, after that event or before a guess
  */
 
 /** An event without records keeps the view of one at most this far back. */

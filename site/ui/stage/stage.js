@@ -167,9 +167,9 @@ export class Stage {
     const settled = count === index || !event?.changes.length ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     if (this.paging.index !== index) this.paging = { index, page: null, first: null };
-    const isResting = part === 1 && key !== null && key < index
-      && recording.events[index + 1]?.step !== event?.step;
     const isGuessing = Boolean(guess?.choose);
+    const isResting = part === 1 && (key === null ? isGuessing : key < index)
+      && recording.events[index + 1]?.step !== event?.step;
     const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting };
     const momentAt = (/** @type {number} */ applied) =>
       new Moment(recording, cast, layout, { index, count: applied }, viewpoint);
@@ -186,7 +186,7 @@ export class Stage {
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
     const { still, flying } = messages.view(part);
-    return h("div", { class: "scene", vars: { zoom } },
+    return h("div", { class: "scene", vars: { "stage-scale": zoom } },
       h("svg", { width, height, "aria-hidden": true },
         this.keep("actors", [moment], () => this.actors(moment, messages)),
         this.keep("logs", [moment, settled, selected?.record], () => h("g", null, moment.logs
