@@ -28,9 +28,10 @@ export function editorView(playground, isShown) {
   const { t, script, errors, notes, player } = playground;
   const { setup = "", commands = "" } = playground.source ?? {};
   const locked = setup.split("\n").length - 1;
-  const played = playground.check.shown ? 0 : player.recording?.steps[player.step]?.line ?? 0;
+  const played = player.recording?.steps[player.step]?.line ?? 0;
   // At rest in the setup, the reader's first line matters more.
-  const current = isShown && (setup && played <= locked && !player.isPlaying ? locked + 1 : played);
+  const current = isShown && !playground.check.shown
+    && (setup && played <= locked && !player.isPlaying ? locked + 1 : played);
   const lines = script.split("\n");
   const failed = new Set(errors.map(({ line }) => line));
   // One text for all unmarked numbers: a script may have 10,000 lines.
