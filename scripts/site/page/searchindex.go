@@ -156,7 +156,9 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 			all[len(all)-1].Text = "" // it only introduces the list
 			continue
 		} else if !isHeading {
-			all[len(all)-1].Text += d.searchText(n)
+			if last := &all[len(all)-1]; !strings.HasSuffix(last.Href, "#questions") { // the quizzes
+				last.Text += d.searchText(n)
+			}
 			continue
 		}
 		s := SearchEntry{Kind: "section", Href: d.Name + ".html#" + markdown.HeadingID(h),
