@@ -3,6 +3,7 @@
 
 import { expect } from "@playwright/test";
 
+import { unfold } from "../support/chapter.js";
 import { misfits } from "../support/fit.js";
 import { pages } from "../support/pages.js";
 import { test } from "../support/seen.js";
@@ -15,6 +16,7 @@ for (const lang of ["en", "th"]) {
       const page = await look({ width: 320, height: 256, scale: 4 });
       for (const { path } of pages.filter((each) => each.lang === lang)) {
         await page.goto(site.url + path);
+        await unfold(page);
         await settled(page);
         expect.soft(await page.evaluate(misfits), `/${path}`).toEqual([]);
       }

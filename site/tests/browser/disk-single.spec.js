@@ -206,6 +206,13 @@ test("a link to a place goes there, again and again, and back leads to where the
     await expect.poll(drift).toBeLessThan(4);
   });
 
+test("on a phone a link opens its folded section", async ({ page, disk }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto(disk.singleURL("#/en/03-produce.html#differences"));
+  await expect(page.locator(".fold[open] h2")).toHaveId("differences");
+  await expect(page.locator(".fold[open] > .part").first()).toBeInViewport();
+});
+
 test("back leads to the same words where notes above them were open",
   async ({ page, disk }) => {
     await page.setViewportSize({ width: 360, height: 640 });

@@ -21,16 +21,15 @@ for (const [path, width, height] of [["en/", 1366, 768], ["", 390, 844]]) {
         await expect(teas).toHaveCount(count, { timeout: 500 });
       }).toPass();
 
-      await expect(page.locator("a.start")).toBeInViewport({ ratio: 1 });
+      for (const each of [page.locator("h1"), page.locator("a.start"), retry, idempotent]) {
+        await expect(each).toBeInViewport({ ratio: 1 });
+      }
       await retry.click();
       await guide.locator(".guess-skip").click();
       await endsWith(2);
       await idempotent.check();
       await endsWith(1);
-      await page.evaluate(() => scrollTo(0, 0)); // in Firefox, Playwright centres what it clicks
-      for (const each of [page.getByRole("heading", { level: 1 }), teas, retry, idempotent]) {
-        await expect(each).toBeInViewport({ ratio: 1 });
-      }
+      await expect(teas).toBeInViewport({ ratio: 1 });
     });
 }
 

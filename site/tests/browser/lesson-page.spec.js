@@ -29,8 +29,9 @@ test("on a phone a deeper section opens for a link and for print, and stays open
     await page.emulateMedia({ media: "screen" });
     await expect(opened).toHaveCount(0);
 
-    await page.locator("sup.source a:visible").first().press("Enter");
-    await expect(page.locator(".references :target")).toBeInViewport();
+    await page.locator(".toc summary").press("Enter");
+    await page.locator(".toc a").last().press("Enter");
+    await expect(page.locator(".references")).toBeInViewport();
     const id = await folds.first().locator("h2").getAttribute("id");
     await page.goto(`${site.url}en/09-partitions.html#${id}`);
     await expect(opened).toHaveCount(2);

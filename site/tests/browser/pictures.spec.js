@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { openChapter } from "../support/chapter.js";
+import { openChapter, unfold } from "../support/chapter.js";
 import { saveData } from "../support/fixture.js";
 import { text } from "../support/messages.js";
 import { allPictures, pictureOf, shapesOf } from "../support/pictures.js";
@@ -98,6 +98,7 @@ test("a font with a tall line does not make a step scroll", { tag: "@firefox" },
   async ({ page, site }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await page.goto(`${site.url}07-idem.html`);
+    await unfold(page);
     const { figure, image, next, first, status, counter } =
       await pictureOf(page.locator('[data-picture="dedup#marks"]'), "th");
     // Step 2 adds a label to the top row. At this size its box is above the picture in any font.

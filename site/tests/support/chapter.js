@@ -7,8 +7,14 @@ import { text } from "./messages.js";
 export const sections = { "frame": "629", "header-v2": "805", "length-check": "434",
   "offsets": "634", "acks": "1,027", "torn-tail": "1,124" };
 
+/** Opens the sections that a narrow window folds. */
+export const unfold = (page) => page.locator("details.fold").evaluateAll((folds) => {
+  for (const fold of folds) fold.open = true;
+});
+
 export async function openChapter({ page, site }, lang) {
   await page.goto(`${site.url}${languages[lang].path}03-produce.html`);
+  await unfold(page);
   return chapterOn(page, lang);
 }
 
