@@ -13,6 +13,7 @@ import { shorten } from "./i18n.js";
 const MAX_BYTES = 1024;
 /** The CRC covers a batch from this byte on. */
 const CRC_START = 21;
+const HEADER_SIZE = 61;
 
 /** @type {[group: string, fields: RegExp][]} who writes each field; the rest is payload */
 const GROUPS = [
@@ -104,7 +105,7 @@ export const bytesView = (t, batch, pick) => [
 ];
 
 /**
- * The fields that have just changed, all of a batch's bytes in one block, and then all its fields.
+ * The fields that have just changed, the bytes of the header and of the records, and all fields.
  * A byte is marked if it differs from that of the same field in the previous batch, so one that
  * has only moved is not.
  * @param {Translate} t
@@ -123,17 +124,23 @@ export function dumpView(t, batch, previous) {
   }));
   const changed = fields.filter((field) => bytes.get(field)?.some(({ tag }) => tag === "mark"));
   // The records come first, because that is where the reader has typed.
-  const firstRecord = fields.find(({ name }) => name === "recordLength")?.pos ?? 0;
+  const firstRecord = batch.pos + HEADER_SIZE;
   changed.sort((a, b) => Number(a.pos < firstRecord) - Number(b.pos < firstRecord));
+  const size = batch.hex.length / 2;
+  /** @param {BatchBytes["fields"]} some */
+  const dump = (some) => h("p", { class: "dump", "aria-hidden": true }, some.map((field) =>
+    h("span", { "data-group": groupOf(field.name) },
+      h("span", { class: "hex" }, bytes.get(field)))));
   return [
     h("div", { class: "changed", role: "group", tabindex: 0, "aria-label": t("bytes.changes") },
       h("p", { class: "note" }, t(changed.length > 0 ? "bytes.changes" : "bytes.no-changes")),
       h("ul", { class: "fields" },
         changed.map((field) => fieldView(t, batch, field, bytes.get(field))))),
-    h("p", { class: "dump", "aria-hidden": true }, fields.map((field) =>
-      h("span", { "data-group": groupOf(field.name) },
-        h("span", { class: "hex" }, bytes.get(field))))),
-    h("p", { class: "note" }, t("bytes.size", { size: batch.hex.length / 2 }),
+    h("b", null, t("bytes.header", { size: HEADER_SIZE })),
+    dump(fields.filter(({ pos }) => pos < firstRecord)),
+    h("b", null, t("bytes.records", { size: size - HEADER_SIZE })),
+    dump(fields.filter(({ pos }) => pos >= firstRecord)),
+    h("p", { class: "note" }, t("bytes.size", { size }),
       previous && ` ${t("bytes.changed")}`),
     fieldsView(t, batch, (field) => bytes.get(field)),
   ];

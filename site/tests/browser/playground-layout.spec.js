@@ -11,11 +11,11 @@ const DESKTOP = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
 const WHOLE = { ratio: 1 };
 
-async function open({ page, site }, viewport, path) {
+async function open({ page, site }, viewport, path, selector = "klog-playground") {
   await page.setViewportSize(viewport);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${site.url}en/${path}`);
-  const play = playgroundOf(page.locator("klog-playground").first());
+  const play = playgroundOf(page.locator(selector).first());
   return { ...play, stage: play.element.locator("[part=picture]"),
     output: play.element.getByRole("group", { name: play.t("play.expected") }),
     step: (name) => page.getByRole("button", { name }).first() };
@@ -128,7 +128,8 @@ test("the playground page shows an example where the reader chose it", async ({ 
 test("the fields that a keystroke changes are beside the input on a phone", async ({
   page, site,
 }) => {
-  const play = await open({ page, site }, PHONE, "01-batch.html");
+  const play = await open({ page, site }, PHONE, "01-batch.html#playground-type-records",
+    "#playground-type-records");
   await expect(play.element.getByText("71 bytes.")).toBeVisible();
   const input = play.field("textbox", "records");
   await input.press("End");
