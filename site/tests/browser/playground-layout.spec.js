@@ -26,7 +26,7 @@ test("the transcript follows the pinned player, and Run brings its script back",
 }) => {
   const play = await open({ page, site }, DESKTOP, "08-replication.html");
   await play.step("Send soup").click();
-  await page.evaluate(() => window.scrollTo(0, 250)); // the click may have scrolled
+  await page.evaluate(() => window.scrollTo(0, 40)); // the click may have scrolled
   for (const part of [play.stage, play.timeline, play.output.getByText("> send soup")]) {
     await expect(part).toBeInViewport(WHOLE);
   }
@@ -46,29 +46,31 @@ test("on a phone the stage stays above the steps, and hides neither focus nor an
   page, site,
 }) => {
   const play = await open({ page, site }, PHONE, "08-replication.html");
-  const gapTo = async (locator) => {
-    const [above, below] = [await play.timeline.boundingBox(), await locator.boundingBox()];
+  const gapTo = async (locator, timeline = play.timeline) => {
+    const [above, below] = [await timeline.boundingBox(), await locator.boundingBox()];
     return below.y - above.y - above.height;
   };
   await play.button("run.run").focus();
   await expect(play.stage).toBeInViewport(WHOLE);
+  await play.element.getByRole("button", { name: /^All \d+ lines/ }).press("Enter");
   expect(await play.output.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
 
-  await play.step("Restart A").focus();
-  for (const name of ["Send soup", "Unplug A, elect B", "Send rice", "Let B fetch", "Send tea"]) {
+  await play.step("A comes back").focus();
+  for (const name of ["Send soup", "Unplug A, elect B", "Send rice", "B fetches", "Send tea"]) {
     await page.keyboard.press("Shift+Tab");
     await expect(play.step(name)).toBeFocused();
     await expect.poll(() => gapTo(play.step(name))).toBeGreaterThanOrEqual(0);
   }
 
-  const citation = page.locator(".after [id]").first();
-  await page.goto(`${page.url()}#${await citation.getAttribute("id")}`);
-  await expect.poll(() => gapTo(citation)).toBeGreaterThanOrEqual(0);
-  await expect(citation).toBeInViewport();
-
   await play.press("script");
   await expect(play.script).toBeInViewport();
   await expect(play.button("play.reset")).toBeInViewport(WHOLE);
+
+  const part = page.locator(".has-steps:has(.after > p [id])").first();
+  const citation = part.locator(".after > p [id]").first();
+  await page.goto(`${page.url()}#${await citation.getAttribute("id")}`);
+  await expect.poll(() => gapTo(citation, part.getByRole("slider"))).toBeGreaterThanOrEqual(0);
+  await expect(citation).toBeInViewport();
 });
 
 for (const viewport of [DESKTOP, PHONE]) {
@@ -79,7 +81,7 @@ for (const viewport of [DESKTOP, PHONE]) {
     site.spoil(/assets\/page\.en\.\w+\.js$/, hold);
     await page.setViewportSize(viewport);
     await page.goto(`${site.url}en/08-replication.html`, { waitUntil: "commit" });
-    const steps = page.getByRole("list").filter({ hasText: "Let B fetch" }).first();
+    const steps = page.getByRole("list").filter({ hasText: "B fetches" }).first();
     await expect(steps).toBeVisible();
     const before = await steps.boundingBox();
     letGo();

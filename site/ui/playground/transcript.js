@@ -6,6 +6,7 @@ import { h } from "../dom.js";
 import { card, layoutOf } from "../frame.js";
 import { icon } from "../stage/marks.js";
 import { confirmation, exampleOf } from "./examples.js";
+import { guides } from "./guide.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
@@ -94,8 +95,11 @@ export class Transcript {
     const isCut = opening !== null && layoutOf(context.host) !== "" && !this.isWhole;
     const isOther = isCut && departure >= 0 && departure < steps.length;
     const example = exampleOf(source?.script ?? "");
-    const title = isOther ? t("play.transcript-other") : !example ? t("play.expected")
-      : t("play.transcript-of", { title: t(`example.${example.replace(/^shop-/, "")}`) });
+    // An example's title often says how it ends.
+    const isUntold = isCut && guides.get(context.host)?.isAnswered === false;
+    const title = isOther ? t("play.transcript-other") : isUntold ? t("play.transcript")
+      : example ? t("play.transcript-of", { title: t(`example.${example.replace(/^shop-/, "")}`) })
+        : t("play.expected");
     const mark = !isOther && __KLOG_CONTENT__.confirmed[example];
     const toggle = (/** @type {"isWhole" | "explainsMark"} */ name) => () => {
       this[name] = !this[name];
