@@ -50,7 +50,9 @@ function consumerLines(t, moment, id) {
   const isolation = state.actors.get(id)?.isolation ?? "read_uncommitted";
   const usual = clientStatus(t, moment, id);
   return [
-    { text: isolation, short: isolation.replace("read_", ""), colour: "ink" },
+    moment.cast.transactional.size === 0 // the short form would seem to be about offsets
+      ? { text: isolation, short: t("stage.role.consumer"), colour: "soft" }
+      : { text: isolation, short: isolation.replace("read_", ""), colour: "ink" },
     isHeldBack(state, id) && say(t, "reader.held", "differs"),
     // A member's partitions matter less here than what it has read.
     ...usual.sort((a, b) => Number(!a.isStrong) - Number(!b.isStrong)),

@@ -116,7 +116,8 @@ export function listsView(t, { state, recording, cast, count, reader }, { x, y, 
   const most = Math.floor(isLow ? (w - LIST.title) / LIST.w : (height - LIST.head) / LIST.h);
   const done = cast.recent(reader, count, 200).reverse()
     .flatMap(({ kind, records }) => kind === "process" ? records : []);
-  const names = [cast.producers, [reader]].map((ids) => ids.map((id) => cast.nameOf(id)).join());
+  const names = [cast.producers.length === 1 && cast.producers[0] || "", reader]
+    .map((id) => cast.nameOf(id));
   return Object.entries({ sent: [...state.records.keys()], done }).map(([list, records], side) => {
     const [name = "", verb] = [names[side], t(`stage.list.${list}`)];
     const [middle, level] = [x + w * (side + 0.5) / 2, y + (side + 0.5) * LIST.h];
