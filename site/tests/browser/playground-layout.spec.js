@@ -139,6 +139,8 @@ test("the fields that a keystroke changes are beside the input on a phone", asyn
   const value = play.element.getByRole("group", { name: play.t("bytes.changes") })
     .getByRole("listitem").filter({ hasText: "teas" });
   await expect(value.getByRole("mark")).toHaveText(["08", "73"]);
+  await expect(play.element.getByText(play.t("bytes.records", { size: 11 }))).toBeVisible();
+  await expect(play.element.locator(".dump").last()).toHaveText("1400000001087465617300");
   // The keyboard covers half of the screen.
   expect((await value.boundingBox()).y - (await input.boundingBox()).y).toBeLessThan(200);
 });
