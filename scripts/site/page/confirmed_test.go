@@ -11,7 +11,7 @@ import (
 )
 
 func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
-	const changed = "site/content/scenarios/min-bytes.klog"
+	const changed = "site/content/scenarios/shop-min-bytes.klog"
 	script, err := fs.ReadFile(os.DirFS(repoDir), changed)
 	if err != nil {
 		t.Fatal(err)
@@ -47,7 +47,7 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]Mark{"lost-ack": {"4.1.0", []string{"broker", "power-cut"}},
-		"min-bytes": {}, "snapshots": {}} {
+		"shop-min-bytes": {}, "snapshots": {}} {
 		if got := client.Content.Confirmed[name]; !reflect.DeepEqual(got, want) {
 			t.Errorf("the playground's mark of %s is %v, want %v", name, got, want)
 		}
