@@ -2,6 +2,9 @@
 
 /** @import { StoryEvent } from "../../embed/klog.mjs" */
 
+/** The weight of a command in which nothing happens but routine. */
+const DETAIL = 1;
+
 /**
  * scripts/site/guide makes the same choice, to check and list the course's steps.
  * @template {StoryEvent} Event
@@ -22,4 +25,4 @@ export function keyEventOf(events, name = "") {
  * @param {Event[]} events
  */
 export const finaleOf = (events) =>
-  events.findLast(({ key, weight }) => key && weight > 0) ?? keyEventOf(events);
+  events.findLast(({ key, weight }) => key && weight > DETAIL) ?? keyEventOf(events);

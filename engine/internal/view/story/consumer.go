@@ -96,6 +96,11 @@ func (s *Story) positioned(p *partition, at event.Positioned) {
 		e.weight = action
 		e.text = s.say("{0} resumes{1} at its committed offset, {2}.",
 			"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1}", name, s.in(p), at.Offset)
+		if left := p.leader.HighWatermark - at.Offset; left > 0 {
+			e.text = s.say("{0} resumes{1} at its committed offset, {2}, which is {3} behind the end.",
+				"{0} อ่านต่อจาก offset {2} ที่ commit ไว้{1} ซึ่งตามหลังท้าย log อยู่ {3}",
+				name, s.in(p), at.Offset, left)
+		}
 	case event.FromReset:
 		e.weight = action
 		e.text = s.say("{0} has no saved place{1}, so it begins at {3}, offset {2}.",
@@ -248,7 +253,7 @@ func (s *Story) returns(e *entry, copies []*recordCopy) {
 			to, len(copies), copies[i].record.name, copies[i].Offset())
 	case waited == nil:
 		e.text = s.say("{0} reads {1} from {2}{3}.", "{0} อ่าน {1} จาก {2}{3}",
-			to, names, s.words.Offsets(copies[0].Offset(), copies[len(copies)-1].Offset()),
+			to, names, s.offsets(copies[0].Offset(), copies[len(copies)-1].Offset()),
 			s.in(e.partitions[0]))
 	case waited.minBytes == 1:
 		e.weight = outcome
@@ -324,9 +329,17 @@ func (s *Story) processed(what event.Processed) {
 	}
 	e.label = s.brief("process {0}", "ทำ {0}", e.records)
 	e.text = s.say("{0} processes {1}.", "{0} ประมวลผล {1} เสร็จแล้ว", name, s.names(e.records))
-	if len(e.partitions) > 1 {
+	switch p, last := e.partitions[0], done[count-1]; {
+	case len(e.partitions) > 1:
 		e.text = s.say("{0} processes {1} in that order, partition by partition.",
 			"{0} ประมวลผล {1} ตามลำดับนี้ เพราะอ่านมาทีละ partition", name, s.names(e.records))
+	case s.model.HasTransactions:
+	case a.member != nil && a.member.Group.Lag(p.Partition) >= p.leader.HighWatermark-last.Offset:
+		e.text = s.say("{0} processes {1}, which the group counts only after a commit.",
+			"{0} ประมวลผล {1} เสร็จแล้ว แต่ group จะนับก็ต่อเมื่อ commit", name, s.names(e.records))
+	case len(a.reader.reads) == 1 && last.Record.HeldBy(p.leader.ID) > model.HeldDamaged:
+		e.text = s.say("{0} processes {1}, and the record stays in the log.",
+			"{0} ประมวลผล {1} เสร็จแล้ว แต่ record ยังอยู่ใน log", name, s.names(e.records))
 	}
 	if repeated == nil {
 		return

@@ -176,9 +176,14 @@ func (s *Story) commit(e *entry, c event.Commit) {
 	e.label = "ok"
 	e.text = s.say("The coordinator has stored the offset; a restart of {0} would resume there.",
 		"coordinator เก็บ offset ไว้แล้ว ถ้า {0} restart ก็จะอ่านต่อจากตรงนั้น", e.to.name)
-	if e.to.member != nil {
-		e.text = s.say("The coordinator has stored {0}; whoever takes over will start there.",
-			"coordinator เก็บ {0} ไว้แล้ว ตัวไหนมารับช่วงก็จะเริ่มจากตรงนั้น", s.offsetsIn(e.partitions, c.Offsets))
+	if m := e.to.member; m != nil && len(e.partitions) == 1 && !c.Auto {
+		e.weight = action
+		e.text = s.say("The coordinator has stored {0}, so the lag there is now {1}.",
+			"coordinator เก็บ {0} แล้ว lag ตรงนั้นจึงเหลือ {1}",
+			s.offsetsIn(e.partitions, c.Offsets), m.Group.Lag(e.partitions[0].Partition))
+	} else if m != nil {
+		e.text = s.say("The coordinator has stored each partition's offset, for whoever reads it next.",
+			"coordinator เก็บ offset ของแต่ละ partition แล้ว ตัวไหนมารับช่วงก็จะเริ่มจากตรงนั้น")
 	}
 }
 

@@ -187,3 +187,11 @@ func sequences(first, last int32) string {
 	}
 	return "seq " + producer.Range(first, last)
 }
+
+// offsets names a range of offsets in a sentence.
+func (s *Story) offsets(first, last int64) string {
+	if first == last {
+		return "offset " + itoa(first)
+	}
+	return s.say("offsets {0} to {1}", "offset {0} ถึง {1}", first, last)
+}

@@ -40,6 +40,8 @@ func (s *Story) started(a *actor) {
 	case l.TornBytes() > 0:
 		e.text = s.say("{0} starts, but its log still ends in {1:damaged byte}.",
 			"{0} เปิดขึ้นมาแล้ว แต่ท้าย log ยังมีส่วนที่เสียค้างอยู่ {1} byte", a.name, l.TornBytes())
+	case l.End == 0:
+		e.text = s.say("{0} starts, and finds its log empty.", "{0} เปิดขึ้นมาและพบว่า log ว่างเปล่า", a.name)
 	case l.hadWindow:
 		e.text = s.rebuilt(l)
 	default:

@@ -155,16 +155,15 @@ func (s *Story) truncation(l *log) *entry {
 	return l.cutting
 }
 
-func (s *Story) cutFile(l *log, t trace.Truncated) {
+func (s *Story) cutFile(l *log) {
 	e := s.truncation(l)
 	if len(l.Tail) > 0 {
 		e.loss = s.say("recovery cut off the damaged end of the log of {0}",
 			"ตอนกู้ log {0} ตัดส่วนท้ายที่เสียทิ้ง", l.Name)
 	}
 	s.apply(e)
-	e.text = s.say("Recovery at {0}{1} cuts off the last {2:byte}{3}.",
-		"recovery ของ {0}{1} ตัดท้าย log ทิ้ง {2} byte{3}",
-		l.Name, s.in(l.partition), t.From-t.To, s.toll(e, l))
+	e.text = s.say("Recovery at {0}{1} cuts the log at the first damaged batch{2}.",
+		"recovery ของ {0}{1} ตัด log ทิ้งตั้งแต่ batch แรกที่เสีย{2}", l.Name, s.in(l.partition), s.toll(e, l))
 }
 
 func (s *Story) truncated(l *log, t replica.Truncated) {

@@ -75,7 +75,7 @@ func (s *Story) obstacle(l *log) string {
 
 // sayTransactional rewrites the sentence of a leader that has appended a transaction's batch.
 func (s *Story) sayTransactional(e *entry, l *log, b *model.Stored) {
-	at := s.words.Offsets(b.Base, b.Last) + s.in(l.partition)
+	at := s.offsets(b.Base, b.Last) + s.in(l.partition)
 	var ended []*record
 	for _, each := range b.Ends {
 		ended = append(ended, recordsOf(s.copiesOf(each))...)

@@ -38,7 +38,7 @@ func (s *Story) observeLog(l *log, e any) {
 	case trace.SegmentDeleted:
 		s.segmentDeleted(l, e)
 	case trace.Truncated:
-		s.cutFile(l, e)
+		s.cutFile(l)
 	case trace.SwapStep:
 		if l.swapStep = e.Step; e.Step == "done" {
 			l.swapStep = ""
@@ -123,7 +123,7 @@ func (s *Story) written(l *log) {
 }
 
 func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
-	names, at := s.names(e.records), s.words.Offsets(b.Base, b.Last)+s.in(l.partition)
+	names, at := s.names(e.records), s.offsets(b.Base, b.Last)+s.in(l.partition)
 	sender := b.Batch.Producer
 	window, isKnown := l.windows[sender.ID]
 	switch e.label = s.brief("+ {0}", "+ {0}", e.records); {
@@ -165,10 +165,16 @@ func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
 		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
 			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
 			l.Name, names, at, sender.ID)
+	case sender.ID >= 0 && sender.Epoch > 0:
+		e.text = s.say("In epoch {4}, {3} is new to {0}, so it appends {1} at {2}.",
+			"ใน epoch {4} นี้ {0} ยังไม่เคยเห็น {3} จึงเขียน {1} ที่ {2}",
+			l.Name, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()), int64(sender.Epoch))
 	case sender.ID >= 0:
 		e.text = s.say("{0} appends {1} at {2}, and remembers the producer's number: {3}.",
 			"{0} เขียน {1} ต่อท้ายที่ {2} และจำเลข {3} ของ producer ไว้",
 			l.Name, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()))
+	case s.model.IsReplicated() || s.model.HasTransactions || len(s.groups) > 0:
+		e.text = s.say("{0} appends {1} at {2}.", "{0} เขียน {1} ต่อท้ายที่ {2}", l.Name, names, at)
 	default:
 		e.text = s.say("{0} appends {1} at {2}, and the log grows by {3} bytes.",
 			"{0} เขียน {1} ต่อท้ายที่ {2} ทำให้ log โตขึ้น {3} byte", l.Name, names, at, b.Size)
