@@ -111,7 +111,7 @@ func TestScriptsGiveTheSameResultsOnKafka(t *testing.T) {
 }
 
 func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
-	scenarios := names(t, scenarioDir, ".klog")
+	scenarios, confirmed := names(t, scenarioDir, ".klog"), 0
 	for _, name := range scenarios {
 		c, err := Confirmed(os.DirFS(repoDir), name, readScript(t, scenarioDir, name))
 		must(t, err)
@@ -123,6 +123,8 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 			t.Errorf("Kafka has confirmed %s: remove it from unconfirmed", name)
 		case c == nil:
 			t.Logf("%s is not confirmed: %s", name, reason)
+		default:
+			confirmed++
 		}
 	}
 	for name := range unconfirmed {
@@ -131,12 +133,12 @@ func TestEveryScenarioIsConfirmedOrListed(t *testing.T) {
 		}
 	}
 	for _, name := range names(t, "testdata", ".txt") {
-		if u, listed := unconfirmed[preset.Original(name)]; !slices.Contains(scenarios, name) || listed && !u.played {
+		u, listed := unconfirmed[preset.Original(name)]
+		if !slices.Contains(scenarios, name) || listed && !u.played {
 			t.Errorf("nothing plays %s: delete its recording", name)
 		}
 	}
-	count := fmt.Sprintf("Kafka has confirmed %d of the %d scenarios",
-		len(scenarios)-len(unconfirmed), len(scenarios))
+	count := fmt.Sprintf("Kafka has confirmed %d of the %d scenarios", confirmed, len(scenarios))
 	manual, err := os.ReadFile(repoDir + "/site/docs/lessons.md")
 	if must(t, err); !t.Failed() && !strings.Contains(string(manual), count) {
 		t.Errorf("site/docs/lessons.md must say %q", count)

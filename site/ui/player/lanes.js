@@ -57,7 +57,8 @@ function laneView({ stage }, { actors, y }, left, right) {
   const actor = actors.length === 1 ? actors[0] : undefined;
   return [
     actor && glyph(stage.iconOf(actor.id), 22, y, 18, "soft"),
-    actor ? label(stage.fitName(actor.name, left - 43), 36, y, { anchor: "start", weight: 600 })
+    actor ? label(stage.fitName(actor.name, left - 43), 36, y,
+      { anchor: "start", weight: 600, max: left - 43 })
       : label(`+${actors.length}`, 13, y, { anchor: "start", colour: "soft", weight: 600 }),
     line([[left, y], [right, y]], "hair"),
   ];
