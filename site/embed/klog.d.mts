@@ -968,7 +968,7 @@ export interface StoryTables {
       before: { count: number; partition: string } | null;
     }[];
   };
-  /** The last fetch, if it has max bytes or may wait. The id is "last". */
+  /** The last fetch, if it sets max bytes or min bytes. The id is "last". */
   fetches: {
     actor: string; replica: string; offset: Integer;
     minBytes: number | null; maxBytes: number | null;

@@ -13,6 +13,7 @@ type Fetch struct {
 	Consumer, Broker, Partition string
 	Offset                      int64
 	MinBytes, MaxBytes          int
+	HasMinBytes                 bool // or else MinBytes is the default
 	MaxWaitMs, DeadlineMs       int64
 	ReadCommitted               bool
 	IsPoll                      bool // Polled follows, and moves the position

@@ -212,9 +212,9 @@ function marks(t) {
         glyph("cross", X, Y, 15, "differs")],
       unanswered: line(wire, "line", 1.5, DOTTED),
     },
-    numbers: numberMarks(t),
     groups: groupMarks(t),
     transactions: transactionMarks(t),
+    numbers: numberMarks(t),
   };
 }
 

@@ -70,6 +70,9 @@ export class Moment {
     /** the event that is acted out: at rest the key event, in place of routine after it */
     this.shown = viewpoint.isResting && (this.event?.fate ?? "delivered") === "delivered"
       ? this.key : this.event;
+    // The producer's card has its own wires to where a send went.
+    if (layout.isPlain && this.shown !== this.event && this.shown?.kind === "produce"
+      && this.shown.fate === "delivered") this.shown = undefined;
     const recent = recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
     const selected = state.copies.get(viewpoint.copy ?? "");
     const active = state.replicas.get(selected?.replica ?? "")?.partition ?? this.key?.partitions[0]

@@ -38,6 +38,7 @@ func (s *runner) canFetch(c *command, _ *model.Log) *Error {
 func (s *runner) fetch(c *command, l *model.Log) *Error {
 	f := event.Fetch{Consumer: c.Get("--from").Text, Offset: c.Get("OFFSET").N,
 		ReadCommitted: c.Get("--isolation").Text == syntax.ReadCommitted,
+		HasMinBytes:   c.Has("--min-bytes"),
 		MinBytes:      int(c.Number("--min-bytes", 1)),
 		MaxBytes:      int(min(math.MaxInt32, c.Number("--max-bytes", math.MaxInt32)))}
 	if c.Has("--from") && !c.Has("--isolation") {

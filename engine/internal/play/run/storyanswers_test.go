@@ -135,6 +135,7 @@ func TestTheStateHasIdentitiesReadsAndWaits(t *testing.T) {
 		{"send a; send b; fetch 0 --max-bytes 138", "fetches", "bytes outcome", "138 all"},
 		{"fetch 0 --min-bytes 69; send a", "fetches", "minBytes maxBytes outcome", "69 <nil> enough"},
 		{"fetch 0 --min-bytes 70; send a; wait 1s", "fetches", "bytes outcome", "69 expired"},
+		{"fetch 0 --max-wait 1s", "fetches", "outcome", ""},
 		{"fetch 0 --max-bytes 9; fetch 0", "fetches", "outcome", ""},
 		{"send a; lookup 0; wait 1s", "lookups", "offset", ""},
 		{"send tea; fetch 0 --min-bytes 200; send tea", "waiting", "bytes minBytes", "142 200"},

@@ -7,13 +7,13 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// showFetch reports a fetch that has max bytes or may wait, and what decided the size of its
+// showFetch reports a fetch that sets max bytes or min bytes, and what decided the size of its
 // response. Any other fetch, and one that fails, removes the row.
 func (s *Story) showFetch(e *entry, f event.Fetch) {
 	r := row{"fetches", "last"}
 	var minBytes, maxBytes, outcome any
 	least := min(f.MinBytes, f.MaxBytes)
-	if f.MaxWaitMs > 0 {
+	if f.HasMinBytes {
 		minBytes = least
 	}
 	if f.MaxBytes < math.MaxInt32 {

@@ -30,7 +30,7 @@ export function arrangeKeys(cast, space) {
     return { broker: cast.brokers[0] ?? "", index, card: area, y, h, over: null, captions: null,
       note: null, flags: hasFlags ? [y + h + 13] : [] };
   });
-  const cards = placeCards(cast, plan, { area, rows, axis: top - 11 },
+  const cards = placeCards(cast, plan, { area, rows, axis: top - 13 },
     { least: 54, most: 72, ...cast.topics.size === 1 && { names: 42 } });
   const [edge, foot] = [rightOf(area), area.y + area.h];
   /** @type {(y: number) => number} a message for several logs goes to the head of the card */
@@ -39,8 +39,8 @@ export function arrangeKeys(cast, space) {
   /** @type {Seat} */
   const producer = { box: chain, hasChain: true, toCoordinator: () => [],
     toBroker: (_, y) => isNarrow ? elbow([lane, port], [lane, door(y)], [edge, door(y)])
-      : [...curve([rightOf(chain), port - CHAIN.port], [area.x - 8, door(y)]),
-        [area.x, door(y)]] };
+      : [...curve([rightOf(chain), door(y) === y ? port - CHAIN.port : door(y)],
+        [area.x - 8, door(y)]), [area.x, door(y)]] };
   const column = { ...area, x: edge + aisle, w: CONSUMER.w };
   const consumer = isNarrow ? narrowCircle({ ...cards, isCompact: false }, foot + 26)
     : wideCircle(column);
@@ -87,8 +87,8 @@ function divide(cast, space) {
   const bottom = (isNarrow && consumers.length > 0 ? CONSUMER.h : margin)
     + (uses.has("process") ? LISTS : 0);
   // Buttons take their room from the cells, since the height is chosen without them.
-  const head = faults > 0 ? 54 : isNarrow ? 26 : 38;
-  const least = (isNarrow ? 26 : 38) + AXIS + 2
+  const head = faults > 0 ? 54 : isNarrow ? 28 : 38;
+  const least = (isNarrow ? 28 : 38) + AXIS + 2
     + pageSize * (under + (isNarrow || pageSize > 3 ? 38 : 46));
   const height = Math.max(space.height, STANDARD_HEIGHT,
     top + Math.max(least, isNarrow ? 0 : 250) + bottom);
@@ -106,7 +106,7 @@ function divide(cast, space) {
 
 /** @type {(column: Box) => Seat} */
 function wideCircle(column) {
-  const [x, y] = [column.x + column.w / 2 - 10, middleOf(column) + 18];
+  const [x, y] = [column.x + column.w / 2 - 12, middleOf(column) + 18];
   return {
     box: around([x, y], 56, 56),
     caption: { x: x - 52, y: y + 32, w: 104, h: 62 },

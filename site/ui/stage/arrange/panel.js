@@ -6,7 +6,7 @@
 const HEIGHTS = { lookup: 126, sizes: 90 };
 
 /**
- * Returns 0 if the story needs no panel. A fetch that merely waits gets one only on a quiet stage.
+ * Returns 0 if the story needs no panel. Min bytes of 1 gets one only on a quiet stage.
  * @param {Cast} cast
  */
 export function panelHeight({ uses, brokers, partitions }) {
