@@ -104,7 +104,7 @@ test("the focus stays in sight when its column grows taller than the window",
   async ({ page, site }) => {
     await page.setViewportSize({ width: 1280, height: 600 });
     await page.goto(`${site.url}en/recovery.html`);
-    const side = page.locator(".part:has(#where-it-ends) > .exhibits");
+    const side = page.locator(".fold:has(#where-it-ends) .exhibits");
     const code = side.getByRole("group");
     await page.keyboard.press("Tab");
     await expect(page.getByRole("link", { name: "Skip to content" })).toBeInViewport();
