@@ -49,7 +49,9 @@ function revealStage({ target }) {
     ?.querySelector(".player-stage");
   if (!step || !stage) return;
   requestAnimationFrame(() => {
-    if (coverOf(step)) show(step, "nearest");
+    const isAsking = step.querySelector(".guess-skip")?.clientHeight;
+    if (isAsking || coverOf(step)) show(step, "nearest");
+    if (isAsking) return; // nothing plays yet
     const { top, bottom, height } = stage.getBoundingClientRect();
     if (Math.max(-top, bottom - window.innerHeight) < height / 8) return;
     stage.parentElement?.scrollIntoView({ block: top < 0 ? "start" : "nearest" });

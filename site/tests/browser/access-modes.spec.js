@@ -24,7 +24,7 @@ for (const [name, reader] of Object.entries({
     await settled(page);
     expect(await page.evaluate(faint, TEXT)).toEqual([]);
     const player = await openFailover(page, site);
-    for (const event of ["12", "22", "31"]) {
+    for (const event of ["11", "21", "30"]) {
       await player.getByRole("slider").fill(event);
       expect.soft(await page.evaluate(faint, TEXT), `after event ${event}`).toEqual([]);
     }
@@ -35,7 +35,6 @@ test("with reduced motion, a message is only ever seen where it ends", async ({ 
   for (const still of [true, false]) {
     const page = await look({ still });
     const player = await openFailover(page, site);
-    await player.getByRole("slider").fill("1");
     const places = await player.getByRole("button", { name: "Play" }).evaluate(async (play) => {
       const root = play.getRootNode();
       const seen = new Set();
@@ -43,10 +42,10 @@ test("with reduced motion, a message is only ever seen where it ends", async ({ 
       do {
         await new Promise(requestAnimationFrame);
         const chip = root.querySelector(".scene [data-message] [data-chip]");
-        if (chip && root.querySelector(".scrubber input").value === "2") {
+        if (chip && root.querySelector(".scrubber input").value === "1") {
           seen.add(chip.getBoundingClientRect().x);
         }
-      } while (root.querySelector(".scrubber input").value === "2");
+      } while (root.querySelector(".scrubber input").value === "1");
       return seen.size;
     });
     if (still) expect(places).toBe(1);
