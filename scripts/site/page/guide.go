@@ -64,10 +64,13 @@ func (l *layout) guideAnswer(n *markdown.Directive) template.HTML {
 		l.errorf(n, ":::answer must follow a guide, and contain a paragraph")
 		return ""
 	}
-	g, summary := l.guides[before.Arg], "page.answer.after-steps"
-	if slices.ContainsFunc(g.Steps, func(s guide.Step) bool { return s.Guess != nil }) {
-		summary = "page.answer.after-guess"
+	g, guesses := l.guides[before.Arg], 0
+	for _, s := range g.Steps {
+		if s.Guess != nil {
+			guesses++
+		}
 	}
+	summary := "page.answer.after-" + []string{"steps", "guess", "guesses"}[min(guesses, 2)]
 	return l.execute("answer", fields{"ID": playerID(before.Arg, g), "Summary": summary,
 		"Text": l.html(markdown.Children(n)...)})
 }

@@ -73,5 +73,5 @@ test("an author's guess can be skipped, and is remembered once it is made",
     await page.reload();
     await element.getByRole("button", { name: "One", exact: true }).click();
     await page.reload();
-    await expect(note).toHaveText("You said “One”. The answer: Two. It looks new.");
+    await expect(note).toHaveText("How many?You said “One”. The answer: Two. It looks new.");
   });

@@ -43,6 +43,7 @@ import { textOf } from "./lesson.js";
  * @property {Status} status
  * @property {boolean} isOn of a switch
  * @property {boolean} isAsking its question shows
+ * @property {boolean} wasAsked the reader has seen its question on this visit
  * @property {number | null} choice
  * @property {Outcome | undefined} outcome
  */
@@ -52,6 +53,9 @@ import { textOf } from "./lesson.js";
 export const SKIPPED = -1;
 /** @type {Outcome} of a step that has not played on this stage */
 const UNSEEN = { sentence: "", isSwitched: false };
+
+/** @param {Content} content */
+export const plain = (content) => content.map(textOf).join("").trim();
 
 /** @type {WeakMap<HTMLElement, Guide>} by element; only the course adds any */
 export const guides = new WeakMap();
@@ -74,6 +78,8 @@ export class Guide {
     this.choices = [];
     /** @private @type {(Outcome | undefined)[]} they stay when the playhead goes back */
     this.outcomes = [];
+    /** @private @type {Set<number>} */
+    this.asked = new Set();
     this.recall();
   }
 
@@ -123,8 +129,8 @@ export class Guide {
         this.outcomes[i] = this.outcomeOf(i, track) ?? this.outcomes[i] ?? UNSEEN;
       } else if (step.guess && choice === null) this.outcomes[i] = undefined; // it is asked again
       const outcome = this.outcomes[i];
-      return { step, words, status, choice, outcome,
-        labels: words.choices.map((label) => label.map(textOf).join("").trim()),
+      return { step, words, status, choice, outcome, wasAsked: this.asked.has(i),
+        labels: words.choices.map(plain),
         isOn: Boolean(step.wasOn) !== this.isFlipped(i, track),
         isAsking: Boolean(step.guess) && !outcome && (status === "next" || choice !== null) };
     });
@@ -156,6 +162,7 @@ export class Guide {
   choose(index, choice) {
     const { guess, track } = this.stepAt(index);
     this.choices[index] = choice;
+    this.asked.add(index);
     if (guess && choice !== SKIPPED) this.store.save(guess.id, choice);
     this.play(index, track);
   }

@@ -3,7 +3,7 @@
 import { button, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
-import { SKIPPED } from "./guide.js";
+import { SKIPPED, plain } from "./guide.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Guide, StepState } from "./guide.js" */
@@ -17,7 +17,7 @@ export function stepItems(t, guide, progress) {
   const states = guide.states();
   const latest = states.findLastIndex(({ status }) => status === "done");
   return states.map((state, index) => {
-    const { words: { intro, note }, step: { guess }, status, isAsking, outcome } = state;
+    const { words: { intro, question, note }, step: { guess }, status, isAsking, outcome } = state;
     const isOwn = Boolean(guess) || note.length > 0;
     const sentence = outcome && (outcome.isSwitched || !isOwn) && outcome.sentence;
     const look = isAsking ? "asking" : guess && index === latest ? "latest" : status;
@@ -27,7 +27,9 @@ export function stepItems(t, guide, progress) {
       guess && guessView(t, guide, index, state),
       h("div", { "aria-live": guess && "polite" },
         isOwn && h("div", { hidden: (!outcome || Boolean(sentence)) && "until-found" },
-          h("div", { class: "guide-note" }, guess && verdict(t, state, guess.right), note))),
+          h("div", { class: "guide-note" },
+            guess && !state.wasAsked && h("div", { class: "guess-recap" }, plain(question)),
+            guess && verdict(t, state, guess.right), note))),
       sentence && h("p", { class: "guide-note guide-sentence" }, sentence));
   });
 }
