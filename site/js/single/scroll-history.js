@@ -2,6 +2,7 @@
 
 import { all } from "../dom.js";
 
+const PARTS = "main > :is(.part, .fold), .fold[open] > .part";
 const FOCUSABLE = "a[href], button, input, select, textarea, summary, [tabindex]";
 
 /**
@@ -70,11 +71,11 @@ function write(entry, position, hash = location.hash) {
 }
 
 /** @param {number} part */
-const topOf = (part) => all(".part")[part]?.offsetTop ?? 0;
+const topOf = (part) => all(PARTS)[part]?.offsetTop ?? 0;
 
 /** @returns {Position} */
 function currentPosition() {
-  const part = all(".part").filter(({ offsetTop }) => offsetTop <= scrollY).length - 1;
+  const part = all(PARTS).filter(({ offsetTop }) => offsetTop <= scrollY).length - 1;
   return {
     part,
     y: scrollY - topOf(part),

@@ -102,7 +102,7 @@ for (const [width, height] of [[683, 384], [455, 360]]) {
   });
 }
 
-test("the lanes stay under a tall stage, which grows on a large monitor", async ({ page, site }) => {
+test("the lanes stay below a tall stage, which grows at 1920 px", async ({ page, site }) => {
   const { player, stage } = await open({ page, site }, LAPTOP, "10-groups.html");
   await page.evaluate(() => scrollTo(0, 150));
   const above = await player.locator(".player").boundingBox();

@@ -1,5 +1,6 @@
 // The step-through pictures of a page, as a reader finds them.
 
+import { unfold } from "./chapter.js";
 import { text } from "./messages.js";
 import { pagesWith } from "./pages.js";
 
@@ -26,6 +27,7 @@ export async function pictureOf(figure, lang) {
 export async function* allPictures({ page, site }, lang) {
   for (const { path } of illustrated(lang)) {
     await page.goto(site.url + path);
+    await unfold(page);
     for (const figure of await page.locator("figure[data-picture]").all()) {
       yield await pictureOf(figure, lang);
     }
