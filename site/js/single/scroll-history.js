@@ -94,7 +94,9 @@ export function restorePosition({ part, y, opened, focused }) {
   if (element instanceof HTMLElement || element instanceof SVGElement) {
     element.focus({ preventScroll: true });
   }
-  scrollTo(0, topOf(part) + y);
+  const scroll = () => scrollTo(0, topOf(part) + y);
+  scroll();
+  requestAnimationFrame(scroll); // by then the players have taken the place of their fallbacks
 }
 
 /**

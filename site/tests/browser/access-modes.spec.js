@@ -35,17 +35,15 @@ test("with reduced motion, a message is only ever seen where it ends", async ({ 
   for (const still of [true, false]) {
     const page = await look({ still });
     const player = await openFailover(page, site);
-    const places = await player.getByRole("button", { name: "Play" }).evaluate(async (play) => {
-      const root = play.getRootNode();
+    const places = await player.getByRole("button", { name: "Next" }).evaluate(async (next) => {
+      const root = next.getRootNode();
       const seen = new Set();
-      play.click();
+      next.click();
       do {
         await new Promise(requestAnimationFrame);
         const chip = root.querySelector(".scene [data-message] [data-chip]");
-        if (chip && root.querySelector(".scrubber input").value === "1") {
-          seen.add(chip.getBoundingClientRect().x);
-        }
-      } while (root.querySelector(".scrubber input").value === "1");
+        if (chip) seen.add(chip.getBoundingClientRect().x);
+      } while (root.querySelector(".transport").textContent.includes("Pause"));
       return seen.size;
     });
     if (still) expect(places).toBe(1);

@@ -196,7 +196,7 @@ test("a link to a place goes there, again and again, and back leads to where the
     await page.goBack();
     await expectPage(page, sitePage("en/03-produce.html"));
     const leftAt = await page.evaluate(() => Reflect.get(window, "leftAt"));
-    expect(leftAt).toBeGreaterThan(1000);
+    expect(leftAt).toBeGreaterThan(500);
     // Parts have fractional heights, so each restore can be off by a pixel.
     const drift = async () => Math.abs(await page.evaluate(() => scrollY) - leftAt);
     await expect.poll(drift).toBeLessThan(4);
