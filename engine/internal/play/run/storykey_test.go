@@ -31,6 +31,8 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 	for _, c := range []struct{ script, kind, text string }{
 		{"producer till", "start", "till starts"},
 		{"send tea", "append", "at offset 0, and the log grows by 71 bytes"},
+		{"send tea tea", "append", "appends 2 × tea at"},
+		{"send tea tea rice", "append", "appends tea, tea and rice at"},
 		{"config fsync=off; send tea", "produce", "without waiting for the disk"},
 		{"config fsync=off; send tea; fsync", "fsync", "copies tea"},
 		{"send tea --drop ack", "produce", "drops the ack"},

@@ -76,10 +76,14 @@ func (s *Story) numbers(all []*record) string {
 	return ""
 }
 
-// names lists up to four records in a sentence.
+// names lists up to four records in a sentence, or counts them if they have one name.
 func (s *Story) names(all []*record) string {
 	if numbers := s.numbers(all); numbers != "" {
 		return s.say("orders {0}", "order {0}", numbers)
+	}
+	differs := func(r *record) bool { return r.name != all[0].name }
+	if len(all) > 1 && !slices.ContainsFunc(all, differs) {
+		return strconv.Itoa(len(all)) + " × " + all[0].name
 	}
 	switch len(all) {
 	case 0:

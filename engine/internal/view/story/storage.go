@@ -280,7 +280,7 @@ func (s *Story) published(l *log, to int64) {
 	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
 		e.weight = outcome
 		e.text = s.say("{3} {4} readable{1}, but the waiting fetch has only {0} of its {2} bytes.",
-			"อ่าน {3} ได้แล้ว{1} แต่ fetch ที่รออยู่เพิ่งได้ {0} จาก {2} byte", l.fetches[0].bytes, in,
+			"{3} ลง log{1} แล้ว แต่ fetch ที่รออยู่เพิ่งได้ {0} จาก {2} byte", l.fetches[0].bytes, in,
 			l.fetches[0].minBytes, s.names(e.records), plural(len(e.records), "is", "are"))
 	case len(l.partition.replicas) > 1 && !l.isAppending():
 		e.weight = action

@@ -198,9 +198,8 @@ func (s *Story) fence(t *transaction, by *actor, before txn.Description) *entry 
 		old, int64(t.Producer.Epoch), int64(before.Producer.Epoch))
 	if t.State == txn.PrepareAbort {
 		e.label = s.say("fence, abort", "fence, abort")
-		e.text = s.say("The coordinator aborts what {0} left open, and shuts it out with epoch {1}.",
-			"coordinator สั่ง abort งานที่ {0} เปิดค้างไว้ และขึ้น epoch {1} เพื่อกันไม่ให้เขียนอีก",
-			old, int64(t.Producer.Epoch))
+		e.text = s.say("The coordinator aborts what {0} left open, and shuts it out with a new epoch.",
+			"coordinator สั่ง abort งานที่ {0} เปิดค้างไว้ และขึ้น epoch ใหม่เพื่อกันไม่ให้เขียนอีก", old)
 	}
 	return e
 }
