@@ -60,6 +60,7 @@ var attempts = map[string]map[string]int{
 	"exercise-forgotten-tea": {
 		"send send send send":      1,
 		"send send send send send": solved,
+		"roll restart":             1,
 		"roll send restart":        solved,
 	},
 	"exercise-replication": {
