@@ -8,12 +8,13 @@ import { shorten } from "./i18n.js";
 /** @import { Translate } from "./types.js" */
 
 /** @typedef {NonNullable<PlayStep["batch"]>} BatchBytes */
+/** @typedef {{ pos: number | null, set: (pos: number) => void }} Picker the selected byte */
 
 /** More bytes than this are not drawn. */
 const MAX_BYTES = 1024;
 /** The CRC covers a batch from this byte on. */
 const CRC_START = 21;
-const HEADER_SIZE = 61;
+export const HEADER_SIZE = 61;
 
 /** @type {[group: string, fields: RegExp][]} who writes each field; the rest is payload */
 const GROUPS = [
@@ -86,21 +87,49 @@ function fieldsView(t, batch, bytes) {
 }
 
 /**
+ * @param {Picker} pick
+ * @param {string} group
+ * @param {string} label
+ * @param {{ pos: number, digits: string }} byte
+ */
+const choiceView = (pick, group, label, { pos, digits }) => h("label", null,
+  h("input", { type: "radio", name: group, checked: pos === pick.pos, "aria-label": label,
+    onchange: () => pick.set(pos) }), digits);
+
+/**
+ * The first bytes of one record's value, which the list of fields has only after the whole header.
+ * @param {Translate} t
+ * @param {BatchBytes} batch
+ * @param {number} offset
+ * @param {Picker} pick
+ */
+export function valueView(t, batch, offset, pick) {
+  const delta = offset - Number(batch.fields[0]?.value);
+  let isOwn = false;
+  const field = batch.fields.find(({ name, value }) => {
+    if (name === "offsetDelta") isOwn = Number(value) === delta;
+    return isOwn && name === "value";
+  });
+  const bytes = !field ? [] : digitsOf(batch, field).slice(0, 8)
+    .map((digits, i) => ({ pos: field.pos + i, digits }));
+  return field && bytes.length > 0 && h("ul", { class: "fields own" }, fieldView(t, batch, field,
+    bytes.map((byte) => choiceView(pick, "value-byte", t("play.value-byte", byte), byte))));
+}
+
+/**
  * A batch's bytes, field by field. With `pick`, the reader can select one byte.
  * @param {Translate} t
  * @param {BatchBytes} batch
- * @param {{ pos: number | null, set: (pos: number) => void } | false} [pick] a playground's, whose
- *   stage must stay in view; without it, the page scrolls to the bytes
+ * @param {Picker | false} [pick] a playground's, whose stage must stay in view; without it, the
+ *   page scrolls to the bytes
  */
 export const bytesView = (t, batch, pick) => [
   h("p", { key: `${batch.file} ${batch.pos}`, mount: pick === undefined ? reveal : null },
     t("bytes.position", batch), " ", h("code", CODE, batch.file)),
   fieldsView(t, batch, (field) => digitsOf(batch, field).map((digits, i) => {
     const pos = field.pos + i;
-    return !pick ? h("span", null, digits) : h("label", null,
-      h("input", { type: "radio", name: "byte", checked: pos === pick.pos,
-        "aria-label": t("bytes.byte", { ...field, pos, digits }), onchange: () => pick.set(pos) }),
-      digits);
+    return !pick ? h("span", null, digits)
+      : choiceView(pick, "byte", t("bytes.byte", { ...field, pos, digits }), { pos, digits });
   })),
 ];
 

@@ -35,6 +35,7 @@ export class Actions {
     this.playground = playground;
     this.t = playground.t;
     this.fields = { ...FIELDS };
+    this.hasChosenBroker = false;
     this.isOpen = false;
     this.showsTransactions = false;
     /** @type {string[]} buttons that come first, where a long bar does not fold them away */
@@ -103,6 +104,7 @@ export class Actions {
     const isLong = names.length + Number(needsReplicate) > ROOM.wide;
     if (hasStage && (isLong || !playground.context.course) && this.has("crash")
       && this.has("restart")) names.push("restart");
+    if (!this.hasChosenBroker) fields.broker = this.defaultBroker(names);
     const tools = names.map((name) => {
       const menu = this.chooser(name);
       const hasMenu = menu && menu !== "producer"
@@ -135,6 +137,17 @@ export class Actions {
       more, extra && h("span", { class: "extra" }, extra),
       showsTransactions ? this.transactions()
         : far.length > 0 && h("span", { class: "far" }, far)));
+  }
+
+  /**
+   * A menu that serves only the unclean election shows a broker that can be elected.
+   * @private
+   * @param {string[]} names the bar's buttons
+   */
+  defaultBroker(names) {
+    const [only, ...others] = names.filter((name) => this.chooser(name) === "broker");
+    return only === "elect-unclean" && others.length === 0
+      && this.state?.brokers.find(({ ready }) => ready.includes(only))?.name || FIELDS.broker;
   }
 
   /**
@@ -221,7 +234,8 @@ export class Actions {
     /** @type {(name: string, ...controls: string[]) => Fault[]} in order of preference */
     const fault = (name, ...controls) => {
       const control = controls.find((each) => this.has(each));
-      return !control ? [] : [{ name, label: this.t(`play.${control}`),
+      const isReboot = control === "restart" && broker?.up;
+      return !control ? [] : [{ name, label: this.t(isReboot ? "play.reboot" : `play.${control}`),
         icon: BUTTONS[control]?.[0] ?? "", disabled: isRewound || !target.ready.includes(control),
         press: () => this.playground.presses.add({ edit: "button", name: control,
           [broker ? "broker" : "member"]: target.name }) }];
@@ -291,6 +305,7 @@ export class Actions {
    */
   set(name, value) {
     this.fields[name] = value;
+    if (name === "broker") this.hasChosenBroker = true;
     this.playground.context.update();
   }
 

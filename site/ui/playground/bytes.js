@@ -1,6 +1,6 @@
 // The bytes of the selected batch, with the button that flips one, and those of the newest batch.
 
-import { bytesView, dumpView } from "../batch-view.js";
+import { bytesView, dumpView, valueView } from "../batch-view.js";
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { card } from "../frame.js";
@@ -45,10 +45,15 @@ export class SelectedBytes {
         context.host.shadowRoot?.querySelector(".transport input"))?.focus();
     };
     const flip = leave(() => pos !== null && playground.flip(pos));
+    const { recording, selected, time } = player;
+    const [, copy] = [...recording?.stateAt(Math.ceil(time)).copies ?? []].find(([id, each]) =>
+      selected?.copy ? id === selected.copy : each.record === selected?.record) ?? [];
+    const pick = bytes.canFlip && { pos, set };
     return card({ title: t("play.bytes"),
       tools: button(t("play.close"), leave(() => player.select(null)), { class: "tool" }),
       props: { part: "bytes", class: "card bytes", role: "group", "aria-label": t("play.bytes") } },
-    h("div", { class: "body" }, bytesView(t, bytes, bytes.canFlip && { pos, set }),
+    h("div", { class: "body" }, pick && valueView(t, bytes, Number(copy?.offset), pick),
+      bytesView(t, bytes, pick),
       bytes.canFlip ? h("div", { class: "flip" },
         button(t("play.flip"), flip, { disabled: pos === null }),
         h("small", null, t(pos === null ? "play.select-byte" : "play.selected-byte", { pos })))

@@ -1,0 +1,47 @@
+// What the playground's controls offer before the reader has chosen anything.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { valueView } from "../../ui/batch-view.js";
+import { translator } from "../../ui/i18n.js";
+import { Actions } from "../../ui/playground/actions.js";
+import "../support/messages.js";
+
+const t = translator("th");
+const all = (node, tag) =>
+  node.tag === tag ? [node] : node.children?.flatMap((child) => all(child, tag)) ?? [];
+
+function actionsOf(...controls) {
+  const brokers = [{ actor: "A", name: "A", up: false, ready: ["restart"] },
+    { actor: "B", name: "B", up: true, ready: ["restart", "fsync", "elect-unclean"] }];
+  return new Actions({ t, controls, presses: new Set(), player: {}, layout: { hasStage: true },
+    context: { course: true, update() {} }, answer: { controls: { states: [{ brokers }] } } });
+}
+
+test("the unclean election's menu shows a broker that can win, until the reader chooses", () => {
+  const actions = actionsOf("broker", "crash", "restart", "elect-unclean");
+  const [{ props }] = all(actions.view(), "button");
+  assert.equal(props["aria-disabled"], false);
+  props.onclick();
+  assert.deepEqual([...actions.playground.presses].map(({ broker }) => broker), ["B"]);
+  const chosen = (each) => all(each.view(), "select")[0].props.value;
+  actions.set("broker", "A");
+  assert.equal(chosen(actions), "A");
+  assert.equal(chosen(actionsOf("broker", "elect-unclean", "fsync")), "A");
+});
+
+test("only a broker that is off offers to be switched on", () => {
+  const labels = ["A", "B"].map((actor) => actionsOf("restart").faults(actor)[0].label);
+  assert.deepEqual(labels, ["เปิดเครื่อง", "restart"]);
+});
+
+test("the selected record's own value is offered for a flip", () => {
+  const fields = [["baseOffset", "5"], ["offsetDelta", "0"], ["value", "a"], ["offsetDelta", "1"],
+    ["offsetDelta", "3"], ["value", "b"]]
+    .map(([name, value], i) => ({ name, value, pos: 100 + i, size: 1 }));
+  const view = (offset) =>
+    valueView(t, { pos: 100, hex: "050061020662", fields }, offset, { set: (pos) => pos });
+  assert.deepEqual(all(view(8), "input").map(({ props }) => props.onchange()), [105]);
+  assert.equal(view(6), undefined); // its value is cut off
+});
