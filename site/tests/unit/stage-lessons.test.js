@@ -208,3 +208,30 @@ test("a phone draws both of two consumers", async () => {
   assert.deepEqual(["kitchen", "accounts"].map((name) =>
     view({ width: 320 }).words("actor", `consumer:${name}`)[0]), ["kitchen", "accounts"]);
 });
+
+test("a position at the log end stands under an empty slot", async () => {
+  const { view } = await play("send tea rice soup", "consumer kitchen", "poll");
+  for (const width of [390, 762]) {
+    const { texts, copies, words } = view({ width });
+    const soup = copies.at(-1);
+    assert.ok(words().includes("3"));
+    assert.ok(texts.find(({ name }) => name === "position 3").x > soup.x + soup.w);
+  }
+});
+
+test("each producer id has its own dedup window, and the note counts them", async () => {
+  const { view, stage, events } = await play("producer till --idempotent", "send tea", "send rice",
+    "producer bar --idempotent", "send soup");
+  assert.ok(view().words().includes("2 dedup windows, one per producer id"));
+  const frame = stage.view({ width: 762, height: 0, time: events.length });
+  assert.equal(JSON.stringify(frame).match(/data-window/g).length, 2);
+});
+
+test("a stage about bytes splits the newest batch into header and records", async () => {
+  const { view, stage, recording } = await play("send tea", "send tea rice");
+  const note = () => view({ width: 320 }).words().find((text) => text.includes("header"));
+  assert.equal(note(), undefined);
+  stage.load(recording);
+  stage.story.cast.uses.add("batch-bytes");
+  assert.equal(note(), "last batch: header 61 B + records 21 B");
+});

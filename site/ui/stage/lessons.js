@@ -1,5 +1,6 @@
-// The marks of single lessons: a consumer's reads, ages, the dedup window, and an interrupted swap.
+// The marks of single lessons: reads, ages, the dedup window, an interrupted swap, a batch's size.
 
+import { HEADER_SIZE } from "../batch-view.js";
 import { label, rect } from "./shapes.js";
 
 /** @import { Translate } from "../types.js" */
@@ -75,7 +76,7 @@ const windowsOf = ({ state }, { id }) => [...state.windows.values()]
   .filter(({ replica }) => replica === id).map(({ batches }) => batches);
 
 /**
- * Draws the dedup window, behind the cells of the batches in it.
+ * Draws each producer's dedup window, behind the cells of the batches in it.
  * @param {Moment} moment
  * @param {Log} log
  */
@@ -83,15 +84,18 @@ export function windowView(moment, log) {
   const { y, h } = log.row;
   // Every transactional producer has one, and it would only distract until a retry needs it.
   if (moment.cast.uses.has("transactions") && !moment.cast.uses.has("duplicate")) return [];
-  /** @type {number[][]} */
-  const spans = [];
-  for (const batch of windowsOf(moment, log).flat()) {
-    const from = moment.columns.boundary(Number(batch.baseOffset)).x;
-    const to = moment.columns.boundary(Number(batch.lastOffset) + 1).x;
-    const last = spans.at(-1);
-    if (last?.[1] === from) last[1] = to;
-    else if (to > from) spans.push([from, to]);
-  }
+  const spans = windowsOf(moment, log).flatMap((batches) => {
+    /** @type {number[][]} */
+    const own = [];
+    for (const batch of batches) {
+      const from = moment.columns.boundary(Number(batch.baseOffset)).x;
+      const to = moment.columns.boundary(Number(batch.lastOffset) + 1).x;
+      const last = own.at(-1);
+      if (last?.[1] === from) last[1] = to;
+      else if (to > from) own.push([from, to]);
+    }
+    return own;
+  });
   return spans.map(([from = 0, to = 0]) => rect({ x: from - 1, y: y - 5, w: to - from + 2,
     h: h + 12 }, 8, "indigo-bg", "indigo", { "data-window": "", "stroke-width": 2 }));
 }
@@ -105,8 +109,15 @@ export function windowView(moment, log) {
  */
 export function noteOf(t, moment, log) {
   if (log.replica.swap) return { text: t(`stage.swap.${log.replica.swap}`) };
-  if (!moment.cast.uses.has("windows")) return null;
-  const batches = windowsOf(moment, log).at(-1) ?? [];
+  if (!moment.cast.uses.has("windows")) {
+    const newest = log.copies.get(Number(log.replica.logEnd) - 1)?.batch ?? "";
+    const size = moment.cast.uses.has("batch-bytes") && moment.state.batches.get(newest)?.size;
+    return !size ? null
+      : { text: t("stage.batch-bytes", { header: HEADER_SIZE, n: size - HEADER_SIZE }) };
+  }
+  const windows = windowsOf(moment, log).filter((each) => each.length > 0);
+  if (windows[1]) return { text: t("stage.window.several", { n: windows.length }), isWindow: true };
+  const [batches = []] = windows;
   const n = batches.length;
   const seq = [...new Set([batches[0]?.firstSeq, batches.at(-1)?.lastSeq])].join("..");
   return { text: t(n === 0 ? "stage.window.empty" : n === 1 ? "stage.window.one"

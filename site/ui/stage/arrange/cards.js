@@ -102,7 +102,7 @@ export function placeLog({ brokers: [broker = ""], uses }, { area, height, isNar
   const flags = has("assignments") ? FLAGS : 0;
   const above = HEAD + (isNarrow ? 38 : 42);
   const spare = card.h - above - 8 - captions - flags;
-  const note = has("windows", "swap") && spare >= 40 + 22 ? 22 : 0;
+  const note = has("windows", "swap", "batch-bytes") && spare >= 40 + 22 ? 22 : 0;
   const h = Math.min(spare - note, height > 340 ? 72 : 60);
   if (!isNarrow) card.y += Math.max(height - STANDARD_HEIGHT, 0) / 2.5;
   if (!fillsArea) card.h = Math.min(card.h, above + h + 16 + captions + flags + note);
@@ -160,7 +160,8 @@ function slotsFor({ names, uses, extent, brokers }, room, isCompact, widths) {
   const widest = Math.max(0, ...[...names].map((name) => measure(name)));
   const least = clamp(widest + (brokers.length > 1 ? 16 : isCompact ? 3 : 12),
     uses.has("duplicates") ? 66 : hasLongWords ? 59 : widths.least, 76);
-  const wanted = extent + (uses.has("segments") ? 1 : 0);
+  // An empty segment, or a position at the log end, needs the slot after the last record.
+  const wanted = extent + (uses.has("segments") || uses.has("assignments") ? 1 : 0);
   const most = Math.max(least, brokers.length > 1 ? 60 : widths.most);
   return Math.max(2, clamp(wanted, Math.floor(room / most), Math.floor(room / least)));
 }
