@@ -10,6 +10,7 @@ import { textOf } from "../ui/playground/lesson.js";
 import { sourceOf } from "../ui/playground/source.js";
 import { commandsIn, exerciseWarnings } from "./exercise.js";
 import { fileAt, readBytes } from "./files.js";
+import { guessErrors } from "./guesses.js";
 import { descendants } from "./html.js";
 import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
 import { lineAt } from "./page.js";
@@ -42,6 +43,9 @@ export async function checkElement(context, page, element) {
 
   const isDemo = element.tag === "klog-demo";
   report.checked[isDemo ? "demo" : "playground"]++;
+  const unsound = guessErrors(element);
+  for (const { offset, message } of unsound) report.error(at(offset), message);
+  if (unsound.length > 0) return;
   try {
     await (isDemo ? checkDemo(context, element) : checkPlayground(context, page, element));
   } catch (error) {

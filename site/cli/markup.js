@@ -12,6 +12,7 @@ export const GLOBAL = new RegExp("^(id|class(name)?|style|title|lang|dir|hidden|
   "tabindex|translate|slot|(export)?parts?|key|ref|markdown|(data-|aria-|item|[vx]-|on|@).*|" +
   ".*:.*)$");
 const OF_STEP = ["data-run", "data-expect", "data-key-event"];
+const OF_CHOICE = ["data-expect", "data-on"];
 /** The slots of which the element reads only the first. */
 const SINGLE = ["setup", "goal", "solution", "expected"];
 /** What generators and test tools add to any element. */
@@ -60,14 +61,10 @@ export function markupErrors(element) {
       add(start, `the element already has its ${name}, and ignores this one: merge them`);
     }
   }
-  const inSteps = descendants(element).filter(({ props }) => props.slot === "step")
-    .flatMap((step) => descendants(step)).map(({ start }) => start);
   for (const { props, places, start } of [element, ...descendants(element)]) {
     const { slot } = props;
     if (slot && start !== element.start && !slots.includes(slot)) {
       add(start, `unknown slot "${slot}": use ${slots.join(", ") || "none"}`);
-    } else if ((slot === "question" || slot === "choice") && !inSteps.includes(start)) {
-      add(start, `slot="${slot}" works only inside a child with slot="step"`);
     } else if (slot !== "step") {
       const name = OF_STEP.find((each) =>
         each in props && (slot !== "choice" || each !== "data-expect"));
@@ -96,8 +93,8 @@ function wantedOf(name, type, value) {
  * @param {Node} element
  * @returns {Pitfall[]}
  */
-export const markupWarnings = (element) =>
-  [...ignoredBySteps(element), ...forgottenSlots(element)];
+export const markupWarnings = (element) => [...ignoredBy(element, "step", OF_STEP),
+  ...ignoredBy(element, "choice", OF_CHOICE), ...forgottenSlots(element)];
 
 /**
  * Fallback content comes before or after a lesson's parts, so words among them are a part too.
@@ -115,10 +112,10 @@ const forgottenSlots = (element) => [element, ...descendants(element)].flatMap((
 /** @type {(node: Node) => boolean} */
 const hasSlot = ({ props }) => Boolean(props.slot);
 
-/** @type {(element: Node) => Pitfall[]} */
-const ignoredBySteps = (element) => descendants(element)
-  .filter(({ props }) => props.slot === "step").flatMap(({ places }) => Object.entries(places))
-  .filter(([name]) => name.startsWith("data-")
-    ? !OF_STEP.includes(name) && !OF_TOOLS.test(name) : !GLOBAL.test(name))
+/** @type {(element: Node, slot: string, known: string[]) => Pitfall[]} */
+const ignoredBy = (element, slot, known) => descendants(element)
+  .filter(({ props }) => props.slot === slot).flatMap(({ places }) => Object.entries(places))
+  .filter(([name]) => name.startsWith("data-") ? !known.includes(name) && !OF_TOOLS.test(name)
+    : !GLOBAL.test(name) || known.includes(`data-${name}`))
   .map(([name, offset]) =>
-    ({ offset, message: `a step ignores "${name}": use ${OF_STEP.join(", ")}` }));
+    ({ offset, message: `a ${slot} ignores "${name}": use ${known.join(", ")}` }));

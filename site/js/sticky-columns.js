@@ -28,7 +28,10 @@ export function enableStickyColumns() {
   for (const root of [document, ...all("klog-demo, klog-playground").map((e) => e.shadowRoot)]) {
     root?.addEventListener("focusin", revealFocus);
   }
-  for (const list of all("ol.guide")) list.addEventListener("click", revealStage, true);
+  for (const list of all("ol.guide")) {
+    list.addEventListener("click", revealStage, true);
+    followSteps(list);
+  }
   window.addEventListener("hashchange", uncoverTarget);
   document.addEventListener("click", ({ target }) => {
     const link = target instanceof Element ? target.closest('a[href^="#"]') : null;
@@ -58,6 +61,34 @@ function revealStage({ target }) {
   });
 }
 
+/**
+ * Scrolls to what a pressed step unfolds: its note, and then the next step with its question. The
+ * step itself stays in view, and a reader who has scrolled since is left alone.
+ * @param {HTMLElement} list
+ */
+function followSteps(list) {
+  /** @type {Element | null | undefined} */
+  let pressed;
+  list.addEventListener("click", ({ target }) => {
+    pressed = /** @type {Element} */ (target).closest("button, input")?.closest("li");
+  }, true);
+  for (const type of ["wheel", "touchmove", "pointerdown", "keydown", "resize"]) {
+    window.addEventListener(type, () => { pressed = null; }, { capture: true, passive: true });
+  }
+  new ResizeObserver(() => {
+    const player = playerOf(list);
+    if (!player || !pressed?.querySelector("[data-status=done]")) return;
+    const [step, stage] = [pressed.getBoundingClientRect(), player.getBoundingClientRect()];
+    const { bottom } = (pressed.nextElementSibling ?? pressed).getBoundingClientRect();
+    const ceiling = step.right <= stage.left ? Math.max(stage.top, 0) : stage.height;
+    const top = Math.min(bottom + MARGIN - window.innerHeight, step.top - MARGIN - ceiling);
+    const isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+    if (top > 0 && stage.top >= 0 && stage.top < window.innerHeight) {
+      window.scrollBy({ top, behavior: isCalm ? "instant" : "smooth" });
+    }
+  }).observe(list);
+}
+
 /** Waits for the browser's own scroll, which knows nothing of what sticks. */
 function revealFocus() {
   requestAnimationFrame(() => {
@@ -80,15 +111,22 @@ function showTarget() {
   if (target) show(target, "start");
 }
 
+/** @param {Element} element */
+const pinnedOf = (element) =>
+  element.closest(".part")?.querySelector("[data-layout=pinned], [data-guide]");
+
+/** @param {Element} element */
+const playerOf = (element) =>
+  [...pinnedOf(element)?.shadowRoot?.querySelectorAll(".deck, .player-box") ?? []]
+    .find(({ clientHeight }) => clientHeight > 0);
+
 /**
  * Returns the pinned player of an element's section, if the element has scrolled under it.
  * @param {Element} element
  */
 function coverOf(element) {
   const { host = element } = /** @type {Partial<ShadowRoot>} */ (element.getRootNode());
-  const pinned = host.closest(".part")?.querySelector("[data-layout=pinned], [data-guide]");
-  const player = [...pinned?.shadowRoot?.querySelectorAll(".deck, .player-box") ?? []]
-    .find(({ clientHeight }) => clientHeight > 0);
+  const [pinned, player] = [pinnedOf(host), playerOf(host)];
   if (!player || player.contains(element) || element.closest(".exhibits")) return null;
   const [cover, box] = [player.getBoundingClientRect(), element.getBoundingClientRect()];
   const isBeside = box.right <= cover.left;

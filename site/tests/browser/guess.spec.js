@@ -48,7 +48,17 @@ test("a guess can be pressed on the stage", async ({ page, site }) => {
   await element.locator("button.target").first().click();
   await expect(verdict).toHaveText(text("en", "guide.right", { answer: "P0" }));
   await expect(element.locator("[data-said]")).toBeVisible();
+  await expect(steps.nth(2)).toBeFocused();
 });
+
+test("on a phone, a question that opens below the window comes into view",
+  async ({ page, site }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const { element, steps, question } = await open({ page, site });
+    await steps.nth(1).click();
+    await expect(question).toBeInViewport({ ratio: 1 });
+    await expect(element.locator(".sentence")).toBeInViewport();
+  });
 
 test("paper has the question, its answer and the explanation", async ({ page, site }) => {
   const { question, verdict, answer, hasStatuses } = await open({ page, site });
@@ -73,5 +83,8 @@ test("an author's guess can be skipped, and is remembered once it is made",
     await page.reload();
     await element.getByRole("button", { name: "One", exact: true }).click();
     await page.reload();
-    await expect(note).toHaveText("How many?You said “One”. The answer: Two. It looks new.");
+    await expect(note).toHaveText(/^How many\?.*You said “One”. The answer: Two. It looks new.$/);
+    await element.getByRole("button", { name: "Guess again" }).click();
+    await expect(element.getByRole("group", { name: "How many?" })).toBeVisible();
+    await expect(note).toHaveCount(0);
   });

@@ -22,8 +22,11 @@ const readJSON = (name) => JSON.parse(readFileSync(join(dist, name), "utf8"));
 function requireReleased(name, features) {
   const current = new Set(features);
   record(name, `${[...current].sort().join("\n")}\n`);
+  // A Partial type is on one line, so members that are added at its end are too.
+  const isKept = (line) => current.has(line) || /: Partial<\{.*; \}>$/.test(line)
+    && [...current].some((each) => each.startsWith(line.slice(0, -"}>".length)));
   assert.deepEqual(recorded(name).flatMap(({ release, text }) => text.trimEnd().split("\n")
-    .filter((line) => !current.has(line)).map((line) => `${release}/${name}: ${line}`)), []);
+    .filter((line) => !isKept(line)).map((line) => `${release}/${name}: ${line}`)), []);
 }
 
 test("file names, page URLs and anchors", () => {

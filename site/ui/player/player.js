@@ -72,6 +72,8 @@ export class Player {
     this.isStale = false;
     /** @private */
     this.loop = { isRunning: false, frameAt: 0, reportAt: 0, reported: 0 };
+    /** @private @type {(() => void)[]} what the next frames bring up to date, one each */
+    this.chores = [];
 
     this.stage = new Stage(t, () => this.surfaces.stage.draw());
     this.scrubber = new Scrubber(this);
@@ -285,10 +287,16 @@ export class Player {
       const elapsed = Math.min(now - loop.frameAt, MAX_FRAME_MS) * getSpeed();
       loop.frameAt = now;
       playhead.advance(surfaces.stage.isDisplayed ? elapsed : Infinity);
-      const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS;
+      const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS
+        && this.chores.length === 0;
       const isAnimated = (playhead.timing?.moveMs ?? 0) / getSpeed() >= MIN_ANIMATED_MS;
-      if (isDue || playhead.told !== told || !playhead.isPlaying) this.report();
-      else if (playhead.shown !== shown && isAnimated) surfaces.stage.draw();
+      if (playhead.told !== told) surfaces.sentence.draw();
+      if (!playhead.isPlaying) this.report();
+      else if (isDue) this.reportGradually();
+      else {
+        if (playhead.shown !== shown && isAnimated) surfaces.stage.draw();
+        this.chores.shift()?.();
+      }
     }
     loop.isRunning = this.isPlaying;
     if (loop.isRunning) requestAnimationFrame((next) => this.frame(next));
@@ -311,8 +319,21 @@ export class Player {
     queueMicrotask(() => this.isStale && this.draw());
   }
 
+  /**
+   * Drawing everything at once would take longer than a frame on a slow phone.
+   * @private
+   */
+  reportGradually() {
+    const { stage, lanes, ...others } = this.surfaces;
+    Object.assign(this.loop, { reportAt: performance.now(), reported: this.playhead.count });
+    stage.draw();
+    this.chores = [() => lanes.draw(),
+      () => Object.values(others).forEach((surface) => surface.draw()), this.onMove];
+  }
+
   /** @private */
   draw() {
+    this.chores = [];
     this.isStale = false;
     for (const surface of Object.values(this.surfaces)) surface.draw();
   }

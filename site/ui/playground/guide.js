@@ -49,7 +49,7 @@ import { textOf } from "./lesson.js";
  */
 /** @typedef {{ load(id: string): number | null, save(id: string, choice: number): void }} Store */
 
-/** The choice of a reader who would rather not guess. It is not stored. */
+/** The choice of a reader who would rather not guess. The next visit asks again. */
 export const SKIPPED = -1;
 /** @type {Outcome} of a step that has not played on this stage */
 const UNSEEN = { sentence: "", isSwitched: false };
@@ -178,10 +178,25 @@ export class Guide {
     if (step.switch) {
       this.choices[index] ??= SKIPPED;
       this.play(index, this.isFlipped(index, shown) ? step.track - 1 : step.track);
-    } else if (step.guess && this.choices[index] === null) {
-      const { from } = this.rangeOf(index, step.track);
-      this.playground?.show(this.trackAt(step.track).script, { from, to: from });
-    } else this.play(index, this.isSwitched(index, shown) ? shown : step.track);
+    } else if (step.guess && this.choices[index] === null) this.stopBefore(index);
+    else this.play(index, this.isSwitched(index, shown) ? shown : step.track);
+  }
+
+  /** @param {number} index of a step with a guess */
+  askAgain(index) {
+    this.choices[index] = null;
+    this.store.save(this.stepAt(index).guess?.id ?? "", SKIPPED);
+    this.stopBefore(index);
+  }
+
+  /**
+   * @private
+   * @param {number} index
+   */
+  stopBefore(index) {
+    const step = this.stepAt(index);
+    const { script, first, bounds } = this.trackAt(step.switch ? step.track - 1 : step.track);
+    this.playground?.show(script, { from: bounds[index - first], to: bounds[index - first] });
   }
 
   /**

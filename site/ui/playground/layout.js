@@ -14,6 +14,7 @@ import { confirmation, examplesList, examplesMenu } from "./examples.js";
 import { guides } from "./guide.js";
 import { textOf } from "./lesson.js";
 import { shareLink } from "./persistence.js";
+import { stageGuessOf } from "./step-list.js";
 import { Transcript } from "./transcript.js";
 
 /** @import { Child } from "../dom.js" */
@@ -150,7 +151,7 @@ export class Layout {
     const guide = this.playground.authorGuide ?? guides.get(context.host);
     const start = this.playground.check.shown?.first ?? guide?.start ?? 0;
     return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
-      guess: guide?.stageGuess() ?? null, ...start > 0 && { range: [start, Infinity] },
+      guess: stageGuessOf(guide, context.host), ...start > 0 && { range: [start, Infinity] },
       extra: this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))] });
   }

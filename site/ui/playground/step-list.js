@@ -5,6 +5,7 @@ import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
 import { SKIPPED, plain } from "./guide.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guide, StepState } from "./guide.js" */
 
@@ -16,35 +17,63 @@ import { SKIPPED, plain } from "./guide.js";
 export function stepItems(t, guide, progress) {
   const states = guide.states();
   const latest = states.findLastIndex(({ status }) => status === "done");
+  const unanswered = states.findIndex(({ step, outcome }) => step.guess && !outcome);
   return states.map((state, index) => {
-    const { words: { intro, question, note }, step: { guess }, status, isAsking, outcome } = state;
-    const isOwn = Boolean(guess) || note.length > 0;
-    const sentence = outcome && (outcome.isSwitched || !isOwn) && outcome.sentence;
+    const { words: { intro, note }, step: { guess }, status, isAsking, outcome } = state;
     const look = isAsking ? "asking" : guess && index === latest ? "latest" : status;
     return h("li", { class: `is-${look}` },
       stepButton(t, guide, index, state, progress),
-      intro.length > 0 && h("div", { class: "guide-note" }, intro),
+      intro.length > 0 && noteView(unanswered < 0 || index < unanswered, intro),
       guess && guessView(t, guide, index, state),
-      h("div", { "aria-live": guess && "polite" },
-        isOwn && h("div", { hidden: (!outcome || Boolean(sentence)) && "until-found" },
-          h("div", { class: "guide-note" },
-            guess && !state.wasAsked && h("div", { class: "guess-recap" }, plain(question)),
-            guess && verdict(t, state, guess.right), note))),
-      sentence && h("p", { class: "guide-note guide-sentence" }, sentence));
+      guess || note.length > 0
+        ? h("div", { "aria-live": guess && "polite" }, noteView(Boolean(outcome),
+          guess && !state.wasAsked && recapView(t, guide, index, state),
+          outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "),
+          guess && verdict(t, state, guess.right), note))
+        : outcome?.sentence && h("p", { class: "guide-note guide-sentence" }, outcome.sentence));
   });
 }
 
+/** @type {(isShown: boolean, ...words: Child[]) => Child} */
+const noteView = (isShown, ...words) =>
+  h("div", { hidden: !isShown && "until-found" }, h("div", { class: "guide-note" }, words));
+
 /**
  * Moves the focus within a step.
- * @param {Event} event from within the step
+ * @param {EventTarget | null} inside the step
  * @param {string} selector
  */
-function focusIn({ currentTarget }, selector) {
-  const item = /** @type {Element} */ (currentTarget).closest(".guide > li");
+function focusIn(inside, selector = "button, input") {
+  const item = /** @type {Element | null} */ (inside)?.closest(".guide > li");
   const target = /** @type {HTMLElement | null | undefined} */ (item?.querySelector(selector));
   target?.focus({ preventScroll: true });
   target?.scrollIntoView({ block: "nearest" }); // focus() would leave it under a pinned stage
 }
+
+/**
+ * Returns the stage's guess. Its buttons go once one is pressed, so the step takes the focus.
+ * @param {Guide | undefined} guide
+ * @param {HTMLElement} host
+ */
+export function stageGuessOf(guide, host) {
+  const guess = guide?.stageGuess() ?? null;
+  return !guess?.choose ? guess : { ...guess, choose(/** @type {number} */ choice) {
+    focusIn(host.shadowRoot?.querySelector(".is-asking")
+      ?? document.querySelector(`[data-player="${host.id}"] > .is-asking`));
+    guess.choose?.(choice);
+  } };
+}
+
+/**
+ * Repeats a question that was answered on an earlier visit, or played over.
+ * @type {(t: Translate, guide: Guide, index: number, state: StepState) => Child}
+ */
+const recapView = (t, guide, index, { words, choice }) =>
+  h("div", { class: "guess-recap" }, plain(words.question), choice !== null
+    && h("button", { type: "button", class: "tool", onclick(/** @type {Event} */ { target }) {
+      focusIn(target);
+      guide.askAgain(index);
+    } }, t("guide.again")));
 
 /**
  * @param {Translate} t
@@ -71,7 +100,7 @@ function stepButton(t, guide, index, { step, words, status, isOn, isAsking, choi
   }[status];
   return button([label, " ", h("span", { class: "guide-status" }, word)], press,
     { class: "guide-step", ...props, ...isWaiting
-      && { onclick: (/** @type {Event} */ event) => focusIn(event, ".guess") } });
+      && { onclick: (/** @type {Event} */ event) => focusIn(event.target, ".guess") } });
 }
 
 /**
@@ -82,7 +111,7 @@ function stepButton(t, guide, index, { step, words, status, isOn, isAsking, choi
  */
 function guessView(t, guide, index, { words: { question, choices }, choice }) {
   const choose = (/** @type {number} */ chosen) => (/** @type {Event} */ event) => {
-    focusIn(event, "button, input"); // the choices are about to go
+    focusIn(event.target); // the choices are about to go
     guide.choose(index, chosen);
   };
   return h("fieldset", { class: "guess", tabindex: -1 },
