@@ -231,7 +231,6 @@ test("a stage about bytes splits the newest batch into header and records", asyn
   const { view, stage, recording } = await play("send tea", "send tea rice");
   const note = () => view({ width: 320 }).words().find((text) => text.includes("header"));
   assert.equal(note(), undefined);
-  stage.load(recording);
-  stage.story.cast.uses.add("batch-bytes");
+  stage.load(recording, { hasBytes: true });
   assert.equal(note(), "last batch: header 61 B + records 21 B");
 });

@@ -40,6 +40,7 @@ export function columnOf(recording, beats, index) {
   if (beat.sends) {
     const isSame = recording.events[beat.sends.at(-1) ?? 0]?.label === beat.event.label;
     chip.label += `${isSame || chip.label.endsWith("…") ? "" : "…"} × ${beat.sends.length}`;
+    chip.room = MAX_CHIP;
   }
   return { index, beat, chip, x: 0, w: Math.max(MIN_COLUMN, chipWidth(chip, CHIP_SIZE) + 8) };
 }

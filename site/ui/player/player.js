@@ -126,13 +126,13 @@ export class Player {
 
   /**
    * @param {Story} story
-   * @param {{ steps?: PlayStep[], icons?: Record<string, string> }} [options]
+   * @param {{ steps?: PlayStep[], icons?: Record<string, string>, hasBytes?: boolean }} [options]
    */
-  load(story, { steps, icons = {} } = {}) {
+  load(story, { steps, ...options } = {}) {
     this.recording = new Recording(story, steps);
     this.playhead = new Playhead(this.recording, (beat) => sentenceOf(this.t, beat));
     this.tracks = tracksOf(this.recording, this.range);
-    this.stage.load(this.recording, { icons });
+    this.stage.load(this.recording, options);
     this.moved();
   }
 

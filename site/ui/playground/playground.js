@@ -381,7 +381,8 @@ export class Playground {
 
   /** @param {Pick<RecordedRun, "story" | "steps">} run what the player is to show */
   stage({ story, steps }) {
-    if (story) this.player.load(story, { steps, icons: this.source?.icons ?? {} });
+    const hasBytes = this.shows("batch");
+    if (story) this.player.load(story, { steps, icons: this.source?.icons ?? {}, hasBytes });
   }
 
   /** @private */

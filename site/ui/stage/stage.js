@@ -94,10 +94,12 @@ export class Stage {
 
   /**
    * @param {Recording} recording
-   * @param {{ icons?: Record<string, string> }} [options] glyphs, by the name of a client or group
+   * @param {{ icons?: Record<string, string>, hasBytes?: boolean }} [options] glyphs, by the name
+   *   of a client or group; and whether to note the newest batch's size
    */
-  load(recording, { icons = {} } = {}) {
+  load(recording, { icons = {}, hasBytes } = {}) {
     const cast = new Cast(recording);
+    if (hasBytes) cast.uses.add("batch-bytes");
     this.story = { recording, cast, arrange: chooseArranger(cast) };
     this.icons = icons;
     this.kept.clear();
