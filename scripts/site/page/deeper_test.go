@@ -6,7 +6,8 @@ import (
 	"testing"
 )
 
-const beforeDeeper = "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n## A {#a}\n\n:::deeper\n\n"
+const beforeDeeper = "---\ntitle: T\ndescription: D\n---\n\n# T {#top}\n\n" +
+	"## A {#a}\n\n:::deeper\n\n"
 
 func TestEachDeeperSectionIsAnOpenFold(t *testing.T) {
 	page := beforeDeeper + ":::anchor old\n\n## B {#b}\n\nOne.\n\n### C {#c}\n\n## D {#d}\n\nTwo.\n"

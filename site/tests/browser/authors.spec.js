@@ -48,7 +48,7 @@ for (const lang of ["th", "en"]) {
     const seen = await watch(page, mine.url);
     await page.goto(add("index.html", pageWith(lang, '<link rel="stylesheet" href="style.css">',
       script, code('preset="retry"'), code("--idempotent"), code('slot="goal"'),
-      code('slot="step"'), code("<klog-demo "))));
+      code('setup="producer till"'), code("<klog-demo "))));
 
     const [preset, own, exercise, guided] = [0, 1, 2, 3].map((at) => playgroundOn(page, lang, at));
     await preset.press("drop-ack");

@@ -106,7 +106,7 @@ test("a section counts as verified once its transcripts are replayed", async ({ 
   const verified = page.getByText(`✓ ${text(chapter.lang, "progress.verified")}`);
   for (const name of sections.split(" ")) {
     await expect(verified).toHaveCount(0);
-    await playgroundOf(page.locator(`.exhibits:has(${name.replace("scenario#", "#golden-")})`),
+    await playgroundOf(page.locator(`.exhibits:has(${name.replace(/.*#(shop-)?/, "#golden-")})`),
       chapter.lang).button("run.run").click();
   }
   await expect(verified).toHaveCount(1);

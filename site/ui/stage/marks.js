@@ -124,7 +124,8 @@ export const chipWidth = (chip, size = 13) =>
 export function fitChip(chip, max, size = 13) {
   const spec = { ...chip, isTight: max < TIGHT_BELOW && chipWidth(chip, size) > max };
   const room = Math.max(max - padding(spec, size), 0);
-  const [, first, others] = chip.kind === "data" && /^([^,]+), ([^+…]+)$/.exec(chip.label) || [];
+  const [, first, others] = chip.kind === "data"
+    && /^([^,]+), ([^+\u2026]+)$/.exec(chip.label) || [];
   const text = [chip.label, others && `${first} +${others.split(", ").length}`]
     .find((each) => each && measure(each, size) <= room * SQUEEZE);
   return { ...spec, room, label: text ?? fit(chip.label, room, size) };
