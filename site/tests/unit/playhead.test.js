@@ -74,6 +74,13 @@ test("a press settles in 6 s and Run in 15 s, however much happens", async () =>
   }
 });
 
+test("a press with too much routine shows only the rest", async () => {
+  const playhead = new Playhead(await record("config replicas=5", "send tea", "replicate"));
+  const shown = [...watch(playhead, 2, 3, PACES.press, () => playhead.beat).keys()];
+  assert.deepEqual(shown.map(({ event }) => event),
+    playhead.recording.events.filter(({ step, weight }) => step === 2 && weight > 0));
+});
+
 test("a new press begins at once, wherever the playhead is", async () => {
   const playhead = new Playhead(await record(FAILOVER));
   playhead.play(Infinity, PACES.press, keyEventOf);

@@ -30,6 +30,8 @@ const WORDS = /[\u0e01-\u0e5b]{1,4}|[^\s\u0e01-\u0e5b]+/g;
 const KEY_MS = 1000;
 /** Lets the eye find the key event's mark before anything else moves. */
 const KEY_HOLD_MS = 600;
+/** Routine that would have to move faster than this only flickers, and is left out. */
+const MAX_HURRY = 2;
 /** No limited pace has time for more sentences than this. */
 const MAX_CANDIDATES = 16;
 
@@ -41,11 +43,11 @@ const weightOf = ({ event, sends }) => sends ? Math.max(1, event.weight) : event
 
 /**
  * @param {Beat} beat
- * @param {boolean} isCalm nothing travels, so a brief beat would only flash
+ * @param {boolean} isCalm nothing travels
  */
 function naturalMs(beat, isCalm) {
   const isRoutine = weightOf(beat) === 0;
-  if (isCalm) return isRoutine ? 0 : KEY_MS;
+  if (isCalm) return KEY_MS;
   if (beat.sends) return 2400;
   if (beat.event.to) return isRoutine ? 550 : 900;
   return isRoutine ? 250 : 600;
@@ -61,9 +63,12 @@ const lengthOf = (timings) => timings.reduce((sum, each) => sum + each.moveMs + 
  * @param {{ key: Beat | undefined, isCalm: boolean, sentenceOf: (beat: Beat) => string }} options
  */
 export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf }) {
-  const natural = beats.filter((beat) => beat !== key)
-    .reduce((sum, beat) => sum + naturalMs(beat, isCalm), 0);
-  const rate = Math.max(1, natural / motionMs);
+  const rateWith = (/** @type {Beat[]} */ moving) => Math.max(1, moving
+    .reduce((sum, beat) => beat === key ? sum : sum + naturalMs(beat, isCalm), 0) / motionMs);
+  const skipsRoutine = isCalm || rateWith(beats) > MAX_HURRY;
+  const rate = rateWith(skipsRoutine ? beats.filter(weightOf) : beats);
+  const msOf = (/** @type {Beat} */ beat) =>
+    skipsRoutine && weightOf(beat) === 0 ? 0 : naturalMs(beat, isCalm) / rate;
 
   /** @param {Set<Beat | undefined>} spoken */
   function timingsOf(spoken) {
@@ -74,7 +79,7 @@ export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf
       const isKey = beat === key;
       /** @type {Timing} */
       const timing = { beat, told: speaking?.beat, holdMs: isKey && !isCalm ? KEY_HOLD_MS : 0,
-        moveMs: isKey ? KEY_MS : naturalMs(beat, isCalm) / rate };
+        moveMs: isKey ? KEY_MS : msOf(beat) };
       if (isKey || spoken.has(beat)) {
         if (speaking) speaking.holdMs = Math.max(0, unreadMs);
         [speaking, timing.told, unreadMs] = [timing, beat, readingMs(sentenceOf(beat))];

@@ -44,7 +44,8 @@ const MAX_PRESS_COMMANDS = 3;
 export class Player {
   /**
    * @param {Translate} t
-   * @param {() => void} onMove called when the event, the playing state or the selection changes
+   * @param {() => void} onMove called when the event, the playing state or the selection changes;
+   *   while playing, once for each step
    */
   constructor(t, onMove) {
     this.t = t;
@@ -71,7 +72,7 @@ export class Player {
     /** @private the playhead or the selection has changed since everything was drawn */
     this.isStale = false;
     /** @private */
-    this.loop = { isRunning: false, frameAt: 0, reportAt: 0, reported: 0 };
+    this.loop = { isRunning: false, frameAt: 0, reportAt: 0, reported: 0, steps: "" };
     /** @private @type {(() => void)[]} what the next frames bring up to date, one each */
     this.chores = [];
 
@@ -313,6 +314,7 @@ export class Player {
   report() {
     this.loop.reportAt = performance.now();
     this.loop.reported = this.playhead.count;
+    this.loop.steps = "";
     this.isStale = true;
     this.onMove();
     // A press loads and then plays, and its element renders too. All of that is drawn once.
@@ -328,7 +330,10 @@ export class Player {
     Object.assign(this.loop, { reportAt: performance.now(), reported: this.playhead.count });
     stage.draw();
     this.chores = [() => lanes.draw(),
-      () => Object.values(others).forEach((surface) => surface.draw()), this.onMove];
+      () => Object.values(others).forEach((surface) => surface.draw())];
+    const steps = `${this.step} ${this.stepsDone}`;
+    if (steps !== this.loop.steps) this.chores.push(this.onMove);
+    this.loop.steps = steps;
   }
 
   /** @private */

@@ -166,7 +166,8 @@ export class Stage {
     const event = recording.events[index];
     const isMessage = Boolean(event?.to);
     const count = isMessage && part < ARRIVES ? index : index + 1;
-    const settled = count === index || !event?.changes.length ? 1
+    // Routine is too brief to ease, which would redraw the logs on every frame.
+    const settled = count === index || !event?.changes.length || event.weight === 0 ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     if (this.paging.index !== index) this.paging = { index, page: null, first: null };
     const isGuessing = Boolean(guess?.choose);
