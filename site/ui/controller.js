@@ -48,6 +48,10 @@ export class Controller {
     return this.abort !== null;
   }
 
+  get hasWaitingTask() {
+    return this.next !== null;
+  }
+
   /**
    * Runs a task after the current one, in place of any task that is still waiting.
    * @template {Outcome} T

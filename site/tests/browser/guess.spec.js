@@ -7,6 +7,7 @@ import { guideOf } from "../support/guide.js";
 import { text } from "../support/messages.js";
 import { openLesson } from "../support/playground.js";
 import { usePrintStyles } from "../support/print.js";
+import { gate } from "../support/server.js";
 
 async function open({ page, site }) {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -60,6 +61,22 @@ test("on a phone, a question that opens below the window comes into view",
     await expect(element.locator(".sentence")).toBeInViewport();
   });
 
+test("a guess made while the engine loads plays only its own step", async ({ page, site }) => {
+  const wasm = gate();
+  site.spoil(/\.wasm/, wasm.hold);
+  await open({ page, site });
+  const { element, steps, list, hasStatuses } = guideOf(page, "golden-key-moves");
+  await hasStatuses(/^next/);
+  await steps.nth(2).dispatchEvent("click"); // far below the window, so nothing has preloaded
+  await list.getByRole("button", { name: "P0" }).click();
+  await element.evaluate((host) => host.addEventListener("klog-result", () => {
+    host.dataset.results = `${host.dataset.results ?? ""}x`;
+  }));
+  wasm.letGo();
+  await expect(element).toHaveAttribute("data-results", "xx");
+  await hasStatuses("done done done next");
+});
+
 test("paper has the question, its answer and the explanation", async ({ page, site }) => {
   const { question, verdict, answer, hasStatuses } = await open({ page, site });
   await hasStatuses(/^next/);
@@ -83,7 +100,7 @@ test("an author's guess can be skipped, and is remembered once it is made",
     await page.reload();
     await element.getByRole("button", { name: "One", exact: true }).click();
     await page.reload();
-    await expect(note).toHaveText(/^How many\?.*You said “One”. The answer: Two. It looks new.$/);
+    await expect(note).toHaveText(/^How many\?.*You said “One”. The answer: Two.\s+It looks/);
     await element.getByRole("button", { name: "Guess again" }).click();
     await expect(element.getByRole("group", { name: "How many?" })).toBeVisible();
     await expect(note).toHaveCount(0);

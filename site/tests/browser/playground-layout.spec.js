@@ -111,6 +111,9 @@ test("on a phone the text stays still while the engine loads", async ({ page, si
 test("the playground page shows an example where the reader chose it", async ({ page, site }) => {
   const play = await open({ page, site }, DESKTOP, "playground.html");
   const { sentence } = play;
+  await play.element.locator(".examples").waitFor();
+  const count = await play.element.locator(".examples .list button").count();
+  await expect(play.element.locator(".examples .head")).toContainText(String(count));
   await play.element.getByRole("group", { name: play.t("example.subject.replication") })
     .getByRole("button", { name: play.t("example.leader-failure.caption") }).click();
   await expect(play.script).toHaveValue(/^# When the leader fails/);

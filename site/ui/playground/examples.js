@@ -49,13 +49,14 @@ export function examplesMenu(playground) {
 /** @param {Playground} playground */
 export function examplesList(playground) {
   const { t, script } = playground;
-  const { subjects, examples } = __KLOG_CONTENT__;
+  const { subjects } = __KLOG_CONTENT__;
+  const count = subjects.flatMap(({ examples }) => examples).length;
   const current = exampleOf(script);
   const item = (/** @type {string} */ name) => h("button", { type: "button",
     "aria-current": name === current, onclick: () => open(playground, name) },
   t(`example.${name}`), " ", h("small", null, t(`example.${name}.caption`)));
   return card({ title: t("play.examples"), props: { class: "card examples" },
-    tools: h("small", null, t("play.example-count", { count: Object.keys(examples).length })) },
+    tools: h("small", null, t("play.example-count", { count })) },
   h("div", { class: "list" }, subjects.map(({ name, examples: names }) =>
     h("div", { role: "group", "aria-label": t(`example.subject.${name}`) },
       h("p", { "aria-hidden": true }, t(`example.subject.${name}`)), names.map(item)))));

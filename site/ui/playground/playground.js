@@ -50,6 +50,8 @@ const IDLE = { state: "idle", words: "" };
 /** @type {(step: number) => Range} */
 const at = (step) => ({ from: step, to: step });
 const END = at(Infinity);
+/** @returns {Cue} */
+const stay = () => ({ range: null, isAnswered: true });
 
 /** @implements {View} */
 export class Playground {
@@ -277,14 +279,16 @@ export class Playground {
 
   /** @param {Call} call */
   async run(call) {
-    const { script, cue } = this;
+    const { script, cue, context: { controller } } = this;
     const isCurrent = cue?.isAnswered && this.answer?.script === script
       && (!this.isGuided || this.answer.controls.states.length > 1);
     const answer = isCurrent && this.answer || await this.ask(call);
-    if (this.cue === cue) this.cue = null;
+    const isOvertaken = this.cue !== cue && this.cue?.range === null && isRecorded(this.shown);
+    // A run that waited for the engine takes the newest cue, whose own run has yet to follow.
+    if (this.cue === cue) this.cue = cue && controller.hasWaitingTask ? stay() : null;
     this.hasRun = true;
     if (cue?.skipsSetup) cue.range = { from: commandsIn(answer, this.setup) };
-    this.display(answer, cue ? cue.range : END);
+    if (!isOvertaken) this.display(answer, cue ? cue.range : END);
     this.check.offer(answer);
     const { difference, ...outcome } = verdictOf(this, answer, cue?.isSwitch);
     Object.assign(this, { difference, outcome });
@@ -388,9 +392,7 @@ export class Playground {
   /** @private */
   moved() {
     // Playing the opening state is the reader's first press.
-    if (this.player.isPlaying && !this.hasRun && !this.cue) {
-      this.start({ range: null, isAnswered: true });
-    }
+    if (this.player.isPlaying && !this.hasRun && !this.cue) this.start(stay());
     this.batches.follow();
     this.check.follow();
     this.context.update();
