@@ -64,6 +64,7 @@ export interface KlogElement extends HTMLElement {
   theme: "auto" | "light" | "dark";
   base: string;
   workerUrl: string | null;
+  poster: string | null;
   /** Stops the current run or download. */
   stop(): void;
   /** Stops the current run and restores the initial flags or script. */
@@ -150,7 +151,7 @@ type ReactProps<Div, Element, Events, Attributes> = Omit<Div, "ref"> & {
   [Name in keyof Events & string as `on${Name}`]?: (event: Events[Name]) => void;
 } & { ref?: { current: Element | null } | ((element: Element | null) => void) | null | undefined };
 
-type CommonAttributes = Pick<KlogElement, "loading" | "theme" | "base">
+type CommonAttributes = Pick<KlogElement, "loading" | "theme" | "base" | "poster">
   & { timeout: number | string; "worker-url": string; class: string };
 
 type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section" | "seq" | "icons">

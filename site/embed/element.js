@@ -32,6 +32,7 @@ const COMMON = {
   theme: oneOf("auto", "light", "dark"),
   base: url("/", () => setup.home),
   workerUrl: url("", () => null),
+  poster: text,
 };
 /** @type {Record<string, Parser>} */
 const FLAGS = {

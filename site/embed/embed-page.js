@@ -10,7 +10,7 @@ import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
 /** @import { KlogFrameMessage } from "./element.mjs" */
 
 /** A link must not make the page load other files. */
-const FORBIDDEN = ["base", "worker-url", "src", "expected"];
+const FORBIDDEN = ["base", "worker-url", "src", "expected", "poster"];
 const WORDS = ["task", "hint", "explanation"];
 const OF_PLAYGROUND = ["preset", "script", "goal", "controls", "views", "setup", "step"];
 

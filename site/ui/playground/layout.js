@@ -10,9 +10,9 @@ import { SWEEPS } from "../sweeps/sweeps.js";
 import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
 import { editorView } from "./editor.js";
+import { embedView } from "./embed.js";
 import { confirmation, examplesList, examplesMenu } from "./examples.js";
 import { guides } from "./guide.js";
-import { textOf } from "./lesson.js";
 import { shareLink } from "./persistence.js";
 import { stageGuessOf } from "./step-list.js";
 import { Transcript } from "./transcript.js";
@@ -83,7 +83,7 @@ export class Layout {
     const alert = [h("div", { class: "alert", role: "alert", hidden: !warning }, warning),
       !source.goal && exercise.earlierView()];
     if (!LIVE.some((view) => playground.shows(view))) {
-      return frame({ player: null, details: [sweeps, this.embed(source)], state: "plain" });
+      return frame({ player: null, details: [sweeps, embedView(playground, source)], state: "plain" });
     }
     if (this.name === "window") return this.window(source, alert);
     const { hasGuide, hasStage, hasDrawers } = this;
@@ -255,21 +255,6 @@ export class Layout {
     return h("div", { class: "extras" }, hasStage && playground.player.toolsView(),
       playground.shows("transcript") && this.transcript.printedView(hasStage),
       this.has("share") && this.name !== "window" && [this.shareButton(), this.shareBox()],
-      this.has("download") && this.downloads.view(), this.embed(source));
-  }
-
-  /** @param {Source} source */
-  embed({ controls, views, setup, goal, solution, commands, task, hints, explanation }) {
-    const { t, playground } = this;
-    const { context } = playground;
-    const words = this.embedPanel.isOpen ? [...task, ...hints, ...explanation]
-      .map((part) => [part.props.slot ?? "", textOf(part).trim().replace(/\s+/g, " ")]) : [];
-    return this.has("embed") && context.course?.embed !== null
-      && this.embedPanel.view(t, context, () => ({
-        setup, script: playground.script.slice(setup.length), goal, solution, commands,
-        icons: context.host.getAttribute("icons") ?? "",
-        views: views.filter((name) => name !== "expected").join(" "),
-        controls: controls.filter((name) => name !== "embed" && name !== "share").join(" ")
-          || "none" }), words);
+      this.has("download") && this.downloads.view(), embedView(playground, source));
   }
 }
