@@ -4,9 +4,11 @@
 import { check } from "./check.js";
 import { startEngine } from "./engine.js";
 import { play } from "./play.js";
+import { render } from "./render.js";
 
-const USAGE = `usage: kaen-log play [FILE] [OPTIONS]    run a scenario; see kaen-log play --help
+const USAGE = `usage: kaen-log play [FILE] [OPTIONS]     run a scenario; see kaen-log play --help
        kaen-log check FILES... [OPTIONS]  check lessons; see kaen-log check --help
+       kaen-log render FILE [OPTIONS]     draw a scenario as SVG; see kaen-log render --help
        kaen-log version
 `;
 
@@ -20,11 +22,13 @@ async function main([command, ...rest]) {
       return play(startEngine(), rest);
     case "check":
       return check(startEngine(), rest);
+    case "render":
+      return render(startEngine(), rest);
     case "version": case "--version":
       process.stdout.write(`kaen-log ${__KLOG_FILES__.version}\n`);
       return 0;
     case "help": case "--help": case "-h":
-      if (rest[0] === "play" || rest[0] === "check") return main([rest[0], "--help"]);
+      if (rest[0] && /^(play|check|render)$/.test(rest[0])) return main([rest[0], "--help"]);
       process.stdout.write(USAGE);
       return 0;
     default:

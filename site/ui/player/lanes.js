@@ -13,6 +13,7 @@ import {
 /** @import { Point } from "../stage/geometry.js" */
 /** @import { Column, Lane } from "./lanes-layout.js" */
 /** @import { Player } from "./player.js" */
+/** @import { Scene } from "./svg-export.js" */
 /** @import { Status } from "./tracks.js" */
 
 /**
@@ -48,7 +49,7 @@ const STATUSES = {
 };
 
 /**
- * @param {Player} player
+ * @param {Scene} player
  * @param {Lane} lane
  * @param {number} left
  * @param {number} right
@@ -67,7 +68,7 @@ function laneView({ stage }, { actors, y }, left, right) {
 /**
  * Draws what lasts on an actor's lane. It begins and ends in the middle of the column of the event
  * that changes it.
- * @param {Player} player
+ * @param {Scene} player
  * @param {Lane} lane
  * @param {Column} column
  * @param {boolean} isFirst a bar that began out of view says here what it means
@@ -130,7 +131,7 @@ function eventView({ height, told, journey, onPress }, column, yOf) {
 
 /**
  * Draws the lanes under columns that fit its width.
- * @param {Player} player
+ * @param {Scene} player
  * @param {Strip} strip
  */
 export function stripView(player, strip) {

@@ -1,14 +1,36 @@
 // The player's less used controls: its speed, the downloads, and the state as text.
 
 import { button, select } from "../controls.js";
-import { h } from "../dom.js";
+import { h, render } from "../dom.js";
 import { download } from "../export.js";
+import { languageOf } from "../i18n.js";
 import { describe } from "../stage/describe.js";
 import { icon } from "../stage/marks.js";
 import { SPEEDS, getSpeed, setSpeed } from "./speed.js";
 import { stageFile, timelineFile } from "./svg-export.js";
 
 /** @import { Player } from "./player.js" */
+/** @import { Theme } from "./svg-export.js" */
+
+/**
+ * Writes a file in the font and the colours that apply in an element.
+ * @param {Element} parent
+ * @param {(theme: Theme) => string} write
+ */
+function withThemeOf(parent, write) {
+  const probe = parent.appendChild(document.createElement("div"));
+  probe.hidden = true;
+  /** @type {Record<string, string>} */
+  const colours = {};
+  const computed = (/** @type {string} */ token) => {
+    render(probe, h("svg", { fill: `var(--${token})` }));
+    return getComputedStyle(/** @type {Element} */ (probe.firstChild)).fill;
+  };
+  const file = write({ lang: languageOf(parent), font: getComputedStyle(probe).fontFamily,
+    colourOf: (token) => colours[token] ??= computed(token) });
+  probe.remove();
+  return file;
+}
 
 export class Tools {
   /** @param {Player} player */
@@ -50,7 +72,9 @@ export class Tools {
     const { player } = this;
     const save = () => {
       const { element } = player.surfaces.tools;
-      if (element) download(`kaen-log-${name}.svg`, file(player, element));
+      if (!element) return;
+      download(`kaen-log-${name}.svg`,
+        withThemeOf(element, (theme) => file(player, theme, player.surfaces.stage.width)));
     };
     return button([icon("download"), label], save, { "class": "tool", "disabled": !player.recording,
       "aria-label": player.t("player.download", { label }) });

@@ -6,7 +6,7 @@ import { targetOf } from "./emphasis.js";
 import { clamp } from "./geometry.js";
 import { BUTTON } from "./layout.js";
 import { cellOf, copyAt } from "./log.js";
-import { icon } from "./shapes.js";
+import { icon, label } from "./shapes.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
@@ -158,17 +158,35 @@ export function overviewButton(t, { place, columns, cast }, box, show) {
 }
 
 /**
+ * Names each set of partitions that the stage can show at once.
+ * @param {Moment} moment
+ */
+const pagesOf = ({ cast: { partitions }, layout: { pageSize } }) =>
+  Array.from({ length: Math.ceil(partitions.length / pageSize) }, (_, i) => {
+    const names = partitions.slice(i * pageSize, (i + 1) * pageSize);
+    return [...new Set([names[0], names.at(-1)])].join(" … ");
+  });
+
+/**
  * Draws the menu of partitions, if they do not all fit.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {(page: number) => void} show
  */
-export function partitionMenu(t, { cast, layout, page }, show) {
-  const rows = layout.pageSize;
-  const options = Array.from({ length: Math.ceil(cast.partitions.length / rows) }, (_, i) => {
-    const names = cast.partitions.slice(i * rows, (i + 1) * rows);
-    return [`${i}`, [...new Set([names[0], names.at(-1)])].join(" … ")];
-  });
+export function partitionMenu(t, moment, show) {
+  const options = pagesOf(moment).map((name, i) => [`${i}`, name]);
   return options.length > 1 && h("div", { class: "partitions" },
-    select(t("stage.partition"), `${page}`, options, (value) => show(Number(value))));
+    select(t("stage.partition"), `${moment.page}`, options, (value) => show(Number(value))));
+}
+
+/**
+ * Says what that menu would, in a picture that has none.
+ * @param {Translate} t
+ * @param {Moment} moment
+ */
+export function partitionCaption(t, moment) {
+  const [pages, { page, layout }] = [pagesOf(moment), moment];
+  return pages.length > 1
+    && label(`${t("stage.partition")} ${pages[page]} (${page + 1}/${pages.length})`, 12, 24,
+      { anchor: "start", size: 14, max: layout.width - 24 });
 }

@@ -8,7 +8,7 @@ import { brokerView, clientView, legendView } from "./actors.js";
 import { chooseArranger } from "./arrange/choose.js";
 import {
   cellButtons, faultButtons, guessButtons, memberButtons, overviewButton, pageButtons,
-  partitionMenu,
+  partitionCaption, partitionMenu,
 } from "./buttons.js";
 import { Cast } from "./cast.js";
 import { applicationsView } from "./clients.js";
@@ -50,6 +50,7 @@ import { wiresView } from "./wires.js";
  * @property {number} height
  * @property {number} time in events: 7.4 is 40 % into the eighth
  * @property {boolean} [isCalm] nothing travels
+ * @property {boolean} [isFile] only the picture will be kept, without the controls over it
  * @property {Selection | null} [selected]
  * @property {(selection: Selection | null) => void} [onSelect]
  * @property {(actor: string) => Fault[]} [faults]
@@ -198,6 +199,7 @@ export class Stage {
           rect({ x: 0, y: height - foot, w: width, h: foot }, 0, "floor"),
           overviewView(t, moment, overview))),
         still,
+        frame.isFile && partitionCaption(t, moment),
         this.keep("emphasis", [moment, said], () => h("g", null,
           keyEventView(t, moment, messages.chips), said && saidView(t, moment, said)))),
       flying,

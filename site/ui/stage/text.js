@@ -10,6 +10,17 @@ let family = 'system-ui, "Leelawadee UI", Thonburi, "Noto Sans Thai", sans-serif
 let canvas;
 /** @type {Map<string, number>} */
 const widths = new Map();
+/** @type {(text: string, weight: number) => number} in ems */
+let estimate = (text) => text.replace(/\p{M}/gu, "").length * 0.58;
+
+/**
+ * Replaces the estimate that stands in for a canvas with one for a known font.
+ * @param {typeof estimate} widthOf
+ */
+export function useEstimate(widthOf) {
+  estimate = widthOf;
+  widths.clear();
+}
 
 /**
  * Measures in the font of an element from now on, and reports whether that is another font.
@@ -33,7 +44,7 @@ export function measure(text, size = 12, weight = 600) {
   if (width === undefined) {
     canvas ??= globalThis.document?.createElement("canvas").getContext("2d");
     if (canvas) canvas.font = `${weight} ${size}px ${family}`;
-    width = canvas?.measureText(text).width ?? text.replace(/\p{M}/gu, "").length * size * 0.58;
+    width = canvas?.measureText(text).width ?? estimate(text, weight) * size;
     if (widths.size >= MAX_CACHED) widths.clear();
     widths.set(key, width);
   }

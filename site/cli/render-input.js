@@ -1,0 +1,87 @@
+// Reads what `kaen-log render` is to draw: a script, or a lesson in a page.
+
+import { existsSync } from "node:fs";
+
+import { translator } from "../ui/i18n.js";
+import { sourceOf } from "../ui/playground/source.js";
+import { decodeText, fileAt, readBytes, reasonOf } from "./files.js";
+import { findLessons, lineAt } from "./page.js";
+import { Places } from "./places.js";
+
+/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Lang } from "../ui/types.js" */
+/** @import { Node } from "./html.js" */
+/** @import { Place } from "./report.js" */
+
+/**
+ * @typedef {object} Input
+ * @property {string} name for messages
+ * @property {string | Uint8Array} script
+ * @property {Lang} lang
+ * @property {(line: number) => Place} placeOf a line of the script
+ * @property {Source} [lesson]
+ */
+
+const PAGE = /\.(md|mdx|markdown|html?|vue)$/i;
+
+/** A wrong command line. */
+export class UsageError extends Error {}
+
+/**
+ * @param {string} path a file, PAGE#ID, or - for standard input
+ * @returns {Promise<Input>}
+ */
+export async function readInput(path) {
+  const [, page = "", id] = !existsSync(path) && /^(.*)#(.*)$/.exec(path) || ["", path];
+  if (PAGE.test(page)) return readPage(page, id);
+  const name = path === "-" ? "<stdin>" : path;
+  return { name, script: read(path), lang: "en", placeOf: (line) => ({ file: name, line }) };
+}
+
+/** @param {string} path */
+function read(path) {
+  try {
+    return readBytes(path === "-" ? 0 : path);
+  } catch (error) {
+    throw new Error(`open ${path}: ${reasonOf(error)}`, { cause: error });
+  }
+}
+
+/** @type {(file: string, id: string | undefined) => Promise<Input>} */
+async function readPage(file, id) {
+  const text = decodeText(read(file));
+  const { elements, lang } = findLessons(text, /\.(md|mdx|markdown)$/i.test(file));
+  const element = choose(elements.filter(({ tag }) => tag === "klog-playground"), file, id);
+  const name = `${file}:${lineAt(text, element.start)}`;
+  if (text.slice(element.start, element.end).includes("\ufffd")) {
+    throw new Error(`${name}: this is not UTF-8: save the file as UTF-8`);
+  }
+  /** @type {Record<string, string>} by attribute */
+  const files = {};
+  const lesson = await sourceOf(translator("en"), element, (attribute) => {
+    const url = element.props[attribute];
+    if (!url) return null;
+    const found = fileAt(url, file, undefined);
+    if (!found) throw new Error(`there is no file for ${attribute}="${url}"`);
+    return Promise.resolve(read(files[attribute] = found));
+  }).catch((error) => {
+    throw new Error(`${name}: ${error.message}`, { cause: error });
+  });
+  const places = new Places({ file, text, lang }, element, lesson, files.src);
+  return { name, lesson, script: lesson.script, placeOf: (line) => places.inScript(line),
+    lang: /^th\b/i.test(element.props.lang ?? lang ?? "") ? "th" : "en" };
+}
+
+/**
+ * Returns the playground with an id or a number, or else the only one.
+ * @type {(playgrounds: Node[], file: string, id: string | undefined) => Node}
+ */
+function choose(playgrounds, file, id) {
+  const { length } = playgrounds;
+  if (length === 0) throw new Error(`${file} has no <klog-playground>`);
+  const chosen = !id ? length === 1 && playgrounds[0]
+    : playgrounds.find(({ props }) => props.id === id) ?? playgrounds[Number(id) - 1];
+  if (chosen) return chosen;
+  throw new UsageError(`${file} has ${id ? `no playground #${id}` : `${length} playgrounds`}: ` +
+    `use ${playgrounds.map(({ props }, i) => `${file}#${props.id || i + 1}`).join(", ")}`);
+}

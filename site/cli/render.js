@@ -1,0 +1,128 @@
+// kaen-log render: writes a picture of a script or a lesson as SVG.
+
+import { isatty } from "node:tty";
+import { parseArgs } from "node:util";
+
+import { callPlay } from "../runtime/calls.js";
+import tokens from "../ui/css/tokens.css";
+import { Recording } from "../ui/player/recording.js";
+import { lineAt } from "./page.js";
+import { UsageError, readInput } from "./render-input.js";
+import { pictureOf } from "./render-picture.js";
+
+/** @import { PlayStep } from "../embed/klog.mjs" */
+/** @import { Caller } from "../runtime/calls.js" */
+/** @import { Source } from "../ui/playground/source.js" */
+
+const USAGE = "usage: kaen-log render FILE [--step N] [--view stage|timeline] [--lang en|th]\n";
+const HELP = `${USAGE}
+Writes a picture to standard output, as SVG. FILE is a script, - for standard input, or a
+Markdown or HTML page with a <klog-playground>. PAGE#ID or PAGE#2 chooses one of several.
+
+  --step N               draw the state after N commands, or after N of a lesson's guided
+                         steps. 0 is the start, after a lesson's setup. By default the end
+  --view stage|timeline  the actors and their logs, or the events so far. By default stage
+  --lang en|th           the language of the labels. By default the lesson's, or else en
+
+The exit status is 1 if FILE cannot be read or drawn or its script fails, and 2 for a wrong
+command line or a syntax error.
+`;
+
+/**
+ * @param {Caller} engine
+ * @param {string[]} args
+ * @returns {Promise<number>} the exit status
+ */
+export async function render(engine, args) {
+  try {
+    const command = readCommand(args);
+    if (command) return await draw(engine, command);
+    process.stdout.write(HELP);
+    return 0;
+  } catch (error) {
+    const { message, code } = /** @type {NodeJS.ErrnoException} */ (error);
+    const isUsage = error instanceof UsageError || code?.startsWith("ERR_PARSE_ARGS");
+    process.stderr.write(
+      `kaen-log: render: ${message.replace(/\. To specify .*/s, "")}\n${isUsage ? USAGE : ""}`);
+    return isUsage ? 2 : 1;
+  }
+}
+
+/**
+ * Returns null for --help.
+ * @param {string[]} args
+ */
+function readCommand(args) {
+  const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
+    step: { type: "string" }, view: { type: "string" }, lang: { type: "string" },
+    help: { type: "boolean", short: "h" },
+  } });
+  if (values.help) return null;
+  const [path = "-", extra] = positionals;
+  if (extra !== undefined) {
+    throw new UsageError(`unexpected "${extra}": give one FILE, and save the picture with >`);
+  }
+  if (path === "-" && isatty(0)) throw new UsageError("missing FILE");
+  /** @type {<T extends string>(name: "view" | "lang", ...choices: T[]) => T | undefined} */
+  const oneOf = (name, ...choices) => {
+    const value = values[name];
+    const choice = choices.find((each) => each === value?.toLowerCase());
+    if (choice || value === undefined) return choice;
+    throw new UsageError(`invalid --${name} "${value}": use ${choices.join(" or ")}`);
+  };
+  return { path, step: values.step, view: oneOf("view", "stage", "timeline") ?? "stage",
+    lang: oneOf("lang", "en", "th") };
+}
+
+/**
+ * @param {Caller} engine
+ * @param {NonNullable<ReturnType<typeof readCommand>>} command
+ */
+async function draw(engine, command) {
+  const { name, script, lesson, placeOf, lang: own } = await readInput(command.path);
+  const { view, lang = own } = command;
+  const { exit, errors, steps, story } = await callPlay(engine, script, { story: true, lang });
+  // A lesson with an expected output may show a failure on purpose.
+  if (!story || exit === 2 || exit === 1 && !lesson?.expected) {
+    for (const error of errors) {
+      const { file, line } = placeOf(error.line);
+      process.stderr.write(`${file}:${line}: ${error.message}\n`);
+    }
+    return exit;
+  }
+  if (steps.length === 0) throw new Error(`${name}: nothing to draw: the script has no commands`);
+
+  const ends = endsOfSteps(steps, lesson);
+  const { step = String(ends.length - 1) } = command;
+  const number = /^\d+$/.test(step) ? Number(step) : -1;
+  const [start = 0, from = start, to] = [ends[0], ends[number - 1], ends[number]];
+  if (to === undefined) {
+    throw new UsageError(`invalid --step "${step}": use 0 to ${ends.length - 1}`);
+  }
+  if (!story.complete && to > story.steps.length) {
+    const last = ends.findLastIndex((end) => end <= story.steps.length);
+    throw new Error(`${name}: the story is too long to draw: shorten the script` +
+      (last > 0 ? `, or use --step ${last} or less` : ""));
+  }
+  process.stdout.write(pictureOf(new Recording(story, steps), { view, lang, start, from, to,
+    key: lesson?.steps[number - 1]?.keyEvent, icons: lesson?.icons ?? {} }, tokens));
+  return 0;
+}
+
+/**
+ * Returns how many commands have run after each step, from step 0. Without guided steps, each
+ * command after the setup is one.
+ * @param {PlayStep[]} commands
+ * @param {Source | undefined} lesson
+ */
+function endsOfSteps(commands, lesson) {
+  const countIn = (/** @type {string} */ text) => {
+    const end = lineAt(text, Infinity);
+    return commands.filter(({ line }) => line < end).length;
+  };
+  if (!lesson?.steps.length) {
+    return [...commands.keys(), commands.length].slice(countIn(lesson?.setup ?? ""));
+  }
+  let played = lesson.setup + lesson.start;
+  return [countIn(played), ...lesson.steps.map(({ run }) => countIn(played += run))];
+}
