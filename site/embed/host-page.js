@@ -1,5 +1,7 @@
 // Keeps an element working inside somebody else's page: under a strict CSP, in a slide deck, and
-// after a Markdown processor.
+// under a router that swaps pages in.
+
+export { reclaimContent } from "./markdown-repair.js";
 
 /** Below this height, the element is more likely collapsed than clipped. */
 const MIN_HEIGHT = 150;
@@ -77,73 +79,11 @@ export function onShown(host, callback) {
 }
 
 /**
- * Moves back the content that the HTML parser pushed out of an element. Markdown may wrap its start
- * tag in a paragraph, whose end then closes the element. This does nothing unless the markup has
- * exactly the shape that Python-Markdown or CommonMark gives it.
- * @param {HTMLElement} host
+ * Undoes the replacement of a scenario's script element. To run the scripts of a page that it has
+ * swapped in, MkDocs Material replaces each with a copy, which has neither its type nor its slot.
+ * @param {MutationRecord} change
  */
-export function reclaimContent(host) {
-  const { parentElement: parent, ownerDocument: page } = host;
-  if (parent?.localName !== "p" || parent.childNodes.length > 1) return;
-  if (page.readyState === "loading") { // the rest may not be parsed yet
-    return page.addEventListener("DOMContentLoaded", () => reclaimContent(host), { once: true });
-  }
-  if (!reclaimParagraphs(host, parent)) reclaimBlocks(host, parent);
-}
-
-/**
- * CommonMark does it to a start tag of several lines, and the end tag leaves no trace. So only
- * what can belong to nothing else is taken: blocks with a slot, and the script.
- * @param {HTMLElement} host
- * @param {HTMLElement} parent
- */
-function reclaimBlocks(host, parent) {
-  if (host.localName !== "klog-playground" || host.firstChild) return;
-  if (parent.parentElement?.localName.includes("-")) return; // a slot may be that element's
-  let hasScript = host.matches("[script], [src], [preset]");
-  for (let next = parent.nextElementSibling; next && startsLine(next);
-    next = parent.nextElementSibling) {
-    const isScript = !hasScript && (next.matches("script[type='text/klog']")
-      || next.localName === "pre" && !next.hasAttributes() && !next.firstElementChild);
-    if (!isScript && !next.matches("[slot], :is(ol, ul, details):has([slot])")) return;
-    hasScript ||= isScript;
-    host.append(next);
-  }
-}
-
-/**
- * Frameworks, whose nodes must not be moved, put no line breaks between elements.
- * @param {Node} node
- */
-const startsLine = (node) => node.previousSibling?.nodeValue?.endsWith("\n");
-
-/**
- * Python-Markdown, as in MkDocs, does it to the end tag too, which leaves an empty paragraph.
- * @param {HTMLElement} host
- * @param {HTMLElement} parent
- * @returns {boolean} whether it had that shape
- */
-function reclaimParagraphs(host, parent) {
-  const last = host.lastElementChild;
-  const text = host.textContent ?? "";
-  // Indentation before a block becomes a line break. An end tag has a line of its own.
-  const isIndented = last?.localName === "br" && text.trim() === "";
-  if (host.firstChild && !isIndented && !/^\n[^]*\S$/.test(text)) return false;
-
-  let isOneLine = !host.firstChild && startsLine(parent);
-  const content = [];
-  for (let node = parent.nextSibling; node; node = node.nextSibling) {
-    if (node instanceof Element) {
-      const all = [node, ...node.querySelectorAll("*")];
-      if (all.some(({ localName }) => /^h[1-6r]$|-/.test(localName))) return false;
-      if (node.matches("p:empty") && !node.hasAttributes() && (isOneLine || startsLine(node))) {
-        if (isIndented) last.remove();
-        host.append(...content);
-        node.remove();
-        return true;
-      }
-    } else isOneLine = false;
-    content.push(node);
-  }
-  return false;
+export function restoreScenario({ removedNodes: [old], addedNodes: [copy] }) {
+  if (old instanceof HTMLScriptElement && old.matches("[type='text/klog'], [slot]")
+    && copy instanceof HTMLScriptElement && !copy.hasAttributes()) copy.replaceWith(old);
 }

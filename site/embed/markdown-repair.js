@@ -1,0 +1,74 @@
+// Gives an element back the content that Markdown and the HTML parser pushed out of it. Markdown
+// may wrap the start tag in a paragraph, and the first block inside then closes them both.
+
+/** @type {WeakSet<HTMLElement>} */
+const repaired = new WeakSet();
+
+/**
+ * Moves back what follows an element's paragraph, as far as it must be the element's: up to the
+ * last part of a lesson, or to the empty paragraph that Python-Markdown leaves of the end tag.
+ * @param {HTMLElement} host
+ */
+export function reclaimContent(host) {
+  const { parentElement: parent, ownerDocument: page } = host;
+  if (parent?.localName !== "p" || host.nextSibling || repaired.has(host)) return;
+  if (page.readyState === "loading") { // the rest may not be parsed yet
+    return page.addEventListener("DOMContentLoaded", () => reclaimContent(host), { once: true });
+  }
+  const text = host.textContent ?? "";
+  // Markdown follows its own </p> with a line break. Without one, a block closed the paragraph.
+  const isCut = parent.nextSibling instanceof Element
+    && (followsSpace(parent) || /^\s+$/.test(text));
+  const startsLine = !host.previousSibling || host.previousSibling.nodeValue?.endsWith("\n");
+  // An end tag has a line of its own, unless the whole element is on one.
+  let isOpen = isCut || startsLine && (!host.firstChild || /^\n[^]*\S$/.test(text));
+  let lacksScript = text.trim() === "" && !host.matches("[script], [src], [preset]");
+  // Indentation before the first block becomes a <br>, and leaves one more empty paragraph.
+  const indent = isCut && text.trim() === "" ? host.querySelector("br") : null;
+  // Inside another custom element, a slot may be that one's.
+  const takesParts = host.localName === "klog-playground"
+    && !parent.parentElement?.localName.includes("-");
+
+  /** @type {Element | undefined} */
+  let last;
+  for (let next = parent.nextElementSibling; next; next = next.nextElementSibling) {
+    const isAdjacent = next.previousElementSibling === (last ?? parent);
+    const isScript = isOpen && isAdjacent && lacksScript && (isBare(next, "pre:not(:has(*))")
+      || next.matches("script[type='text/klog']"));
+    if (takesParts && (isCut || followsSpace(next))
+      && (isScript || isPart(next))) {
+      if (isScript) lacksScript = false;
+      last = next;
+    } else if (isBare(next, "p:empty")) {
+      if (isOpen && (followsSpace(next) || isCut && !indent)) [last, isOpen] = [next, false];
+    } else if (!isOpen || endsSection(next)) break;
+  }
+  if (!last) return;
+  repaired.add(host);
+  indent?.remove();
+  while (parent.nextSibling && last.parentNode !== host) host.append(parent.nextSibling);
+  for (const child of [...host.children]) if (isBare(child, "p:empty")) child.remove();
+}
+
+/**
+ * A lesson's parts may be wrapped for readers without scripts, but so may a whole other lesson.
+ * @param {Element} element
+ */
+const isPart = (element) => element.hasAttribute("slot")
+  || element.matches(":is(ol, ul, details):has([slot])") && !endsSection(element);
+
+/** @type {(element: Element, selector: string) => boolean} */
+const isBare = (element, selector) => !element.hasAttributes() && element.matches(selector);
+
+/**
+ * Frameworks, whose nodes must not be moved, put no white space between blocks.
+ * @param {Node} node
+ */
+const followsSpace = (node) => /\s$/.test(node.previousSibling?.nodeValue ?? "");
+
+/**
+ * No end tag is looked for beyond a heading, a rule or another custom element.
+ * @param {Element} element
+ */
+const endsSection = (element) => element.localName !== "pre"
+  && [element, ...element.querySelectorAll("*")].some((each) => /^h[1-6r]$|-/.test(each.localName));
