@@ -2,5 +2,8 @@
 
 import { views as elementViews } from "../ui/views.js";
 import { client } from "./client.js";
+import { EmbeddedPlayground } from "./empty-notice.js";
 
-export const views = { ...elementViews, ...client };
+/** @type {typeof elementViews & typeof client} */
+export const views = { ...elementViews, ...client,
+  playground: (context) => new EmbeddedPlayground(context) };
