@@ -1,10 +1,11 @@
 // "kaen-log/element" for bundlers, which move scripts away from their files but follow import().
 
+import { importFailed } from "../ui/reload.js";
 import { start } from "./element.js";
 
 export { KlogDemoElement, KlogPlaygroundElement, define } from "./element.js";
 
 start(globalThis.document?.baseURI, {
-  loadViews: async () => (await import("./klog-views.mjs")).views,
-  loadPacked: async () => (await import("./klog-packed.mjs")).packed,
+  loadViews: async () => (await import("./klog-views.mjs").catch(importFailed)).views,
+  loadPacked: async () => (await import("./klog-packed.mjs").catch(importFailed)).packed,
 });

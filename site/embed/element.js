@@ -2,7 +2,9 @@
 // one and never throws, and a wrong value is reported when the element runs.
 
 import { attributeOf, isOn } from "../ui/attributes.js";
+import { refetch, reloading } from "../ui/reload.js";
 import { Component } from "./component.js";
+import { restoreScenario } from "./host-page.js";
 import { setup } from "./session.js";
 
 /** @import { Kind } from "./component.js" */
@@ -62,12 +64,15 @@ function elementClass(kind, own) {
       const component = new Component(/** @type {any} */ (this), kind);
       components.set(this, component);
       // The parser, or a framework, may add the content after the element is connected.
-      new MutationObserver(() => this.isConnected && component.connect())
-        .observe(this,
-          { childList: true, characterData: true, subtree: true, attributeFilter: ["data-run"] });
+      new MutationObserver((changes) => {
+        changes.forEach(restoreScenario);
+        if (this.isConnected) component.connect();
+      }).observe(this,
+        { childList: true, characterData: true, subtree: true, attributeFilter: ["data-run"] });
       for (const [name, value] of Object.entries(this)) { // set before the class was defined
         Reflect.deleteProperty(this, name);
-        Reflect.set(this, name, value);
+        // A router's `node.src = node.src` assigns undefined, and must not remove the attribute.
+        if (value !== undefined) Reflect.set(this, name, value);
       }
     }
 
@@ -179,6 +184,8 @@ export function start(location, options) {
     setup.home = globalThis.document?.baseURI ?? "";
   }
   Object.assign(setup, options);
+  // The entry script has no hash in its name, so a reload alone would take it from the HTTP cache.
+  if (!setup.loadViews) reloading.prepare = () => refetch(location);
   define();
   if (globalThis.customElements && !customElements.get("klog-playground")) {
     customElements.define("klog-playground", KlogPlaygroundElement);

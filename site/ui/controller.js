@@ -4,8 +4,10 @@
 import { isKlogError, klogError } from "../runtime/error.js";
 import { rejectOnAbort } from "../runtime/signals.js";
 import { errorText } from "./error-text.js";
+import { withReload } from "./reload.js";
 
 /** @import { Progress } from "../embed/klog.mjs" */
+/** @import { Child } from "./dom.js" */
 /** @import { Call, Outcome, State, Translate } from "./types.js" */
 
 /**
@@ -15,7 +17,7 @@ import { errorText } from "./error-text.js";
  * @property {(progress: Progress) => void} [onProgress]
  * @property {(error: unknown) => string | null} [onError] may return a status text, if it shows
  *   the error elsewhere
- * @property {() => string} [notice] a warning to show after a success
+ * @property {() => Child} [notice] a warning to show after a success
  */
 
 /** Counts the busy controllers of the page, and dispatches "change". */
@@ -34,6 +36,7 @@ export class Controller {
     /** @type {State} */
     this.state = "idle";
     this.status = "";
+    /** @type {Child} */
     this.alert = "";
     /** @private @type {AbortController | null} */
     this.abort = null;
@@ -76,7 +79,11 @@ export class Controller {
     this.set("stopped", this.hooks.t("run.stopped"));
   }
 
-  /** @param {State} state */
+  /**
+   * @param {State} state
+   * @param {string} [status]
+   * @param {Child} [alert]
+   */
   set(state, status = "", alert = "") {
     Object.assign(this, { state, status, alert });
     this.hooks.onChange();
@@ -85,7 +92,7 @@ export class Controller {
   /** @param {unknown} error */
   fail(error) {
     const { t, onError } = this.hooks;
-    this.set("failed", t("run.failed"), errorText(t, error));
+    this.set("failed", t("run.failed"), withReload(t, error, errorText(t, error)));
     const status = onError?.(error);
     if (status) this.set("failed", status);
     if (!isKlogError(error)) reportError(error); // a bug, which belongs in the console

@@ -1,6 +1,7 @@
 // Explains the engine's errors to the reader.
 
 import { serializeError } from "../runtime/error.js";
+import { withReload } from "./reload.js";
 
 /** @import { SerializedError } from "../runtime/internal.js" */
 /** @import { Translate } from "./types.js" */
@@ -49,5 +50,6 @@ export function mainThreadNotice(t, engine) {
   // A forbidden blob is not the cause if the worker's own file failed first.
   const reason = engine.reasons.find(({ code }) => code !== "worker-forbidden")
     ?? engine.reasons[0];
-  return reason ? t("error.main-thread", { reason: formatMessage(t, reason) }) : "";
+  if (!reason) return "";
+  return withReload(t, reason, t("error.main-thread", { reason: formatMessage(t, reason) }));
 }

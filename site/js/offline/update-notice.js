@@ -4,8 +4,9 @@
 import { activity } from "../../ui/controller.js";
 import { button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
+import { reloading } from "../../ui/reload.js";
 import { mount } from "../dom.js";
-import { post } from "./registration.js";
+import { post, waitForInstall } from "./registration.js";
 
 /** @import { Translate } from "../../ui/types.js" */
 /** @import { RunLock } from "./run-lock.js" */
@@ -32,6 +33,7 @@ export class UpdateNotice {
     this.isOffered = false;
     /** @private the other tabs have the new version, and this one does not */
     this.isBehind = false;
+    reloading.prepare = () => this.takeNewest();
     activity.addEventListener("change", () => {
       this.update();
       if (!this.lock.isBusy) void this.offer();
@@ -101,6 +103,23 @@ export class UpdateNotice {
     const hasUpdate = isBehind || Boolean(this.isOffered && registration?.waiting);
     this.message = hasUpdate && !lock.isBusy ? message : "";
     this.render();
+  }
+
+  /**
+   * Moves to the newest version, if there is one. Until then, a reload opens the saved page again.
+   * @private
+   */
+  async takeNewest() {
+    const { registration } = this;
+    if (!registration) return;
+    await registration.update();
+    if (registration.installing) await waitForInstall(registration, registration.installing);
+    await this.lock.whenIdle(() => new Promise((resolve) => {
+      const { waiting } = registration;
+      if (!waiting) return resolve();
+      waiting.addEventListener("statechange", () => resolve());
+      post(waiting, "take");
+    }));
   }
 
   /** @private */

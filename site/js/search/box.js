@@ -1,6 +1,10 @@
 // The search box in the header. It is all that a page loads until a reader uses it.
 
 import { setup } from "../../embed/session.js";
+import { render } from "../../ui/dom.js";
+import { errorText } from "../../ui/error-text.js";
+import { languageOf, translator } from "../../ui/i18n.js";
+import { suggestsUpdate, withReload } from "../../ui/reload.js";
 import { find } from "../dom.js";
 import { loadPart } from "../load-part.js";
 
@@ -24,7 +28,8 @@ export function enableSearch(box, root, startSearch) {
       await (startSearch ?? await loadPart(new URL(script, root).href, options))(box);
     } catch (error) {
       reportError(error);
-      status.textContent = failed;
+      const t = translator(languageOf(box));
+      render(status, suggestsUpdate(error) ? withReload(t, error, errorText(t, error)) : failed);
       isStarted = false; // the next key tries again
     }
   };

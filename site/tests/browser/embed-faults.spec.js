@@ -186,7 +186,7 @@ test("a byte of the wasm module changed on another origin: refused, and named @s
         tags: tag(`demo="recovery" lang="${lang}"`) }, { policy: strict("other")(other.url) });
       const { host, run, status, alert } = elementOn(page, 0, lang);
       await run.click();
-      await expect(alert).toHaveText(text(lang, "error.integrity", { file: WASM_FILE }));
+      await expect(alert).toContainText(text(lang, "error.integrity", { file: WASM_FILE }));
       await expect(status).toHaveText(text(lang, "run.failed"));
       await expect(host.getByText(FALLBACK)).toBeVisible();
       expect(await heard("error")).toMatchObject([{ code: "integrity" }]);
@@ -200,7 +200,7 @@ test("a byte of the views changed on another origin: refused, and named",
     await write({ files: `${other.url}embed/` }, { policy: strict("other")(other.url) });
     const { host, run, alert } = elementOn(page);
     await run.click();
-    await expect(alert).toHaveText(text("en", "error.integrity", { file: VIEWS_FILE }));
+    await expect(alert).toContainText(text("en", "error.integrity", { file: VIEWS_FILE }));
     expect(await heard("error")).toMatchObject([{ code: "integrity" }]);
     await expect(host.getByText(FALLBACK)).toBeVisible();
   });
