@@ -8,7 +8,9 @@ import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
-import { adoptStyles, availableHeight, isolateKey, onShown, reclaimContent } from "./host-page.js";
+import { adoptStyles, availableHeight, onShown, reclaimContent } from "./host-page.js";
+import { isolateKey, updateClicker } from "./keys.js";
+import { Moves } from "./moves.js";
 import { getSession, setup } from "./session.js";
 
 /** @import { Call, Context, Outcome, View } from "../ui/types.js" */
@@ -65,6 +67,7 @@ export class Component {
       this.showView();
       this.update();
     });
+    this.moves = new Moves(this);
     onShown(host, () => this.fit());
     this.onHashChange = () => this.view?.openLink?.();
     // Slide decks would take a drag on a slider or a scroller for a swipe.
@@ -106,6 +109,7 @@ export class Component {
       if (old !== this.session) old?.leave(this);
     }
     this.session?.users.add(this);
+    updateClicker(host);
     window.addEventListener("hashchange", this.onHashChange);
     adoptStyles(this.root, this.styles);
     this.showView();
@@ -118,6 +122,7 @@ export class Component {
     this.observer?.disconnect();
     window.removeEventListener("hashchange", this.onHashChange);
     this.session?.leave(this);
+    updateClicker(this.host);
   }
 
   /** Starts the engine now, or when the element nears the window, as `loading` says. */
@@ -148,8 +153,11 @@ export class Component {
   /** Loads the view if it is needed before a run. A busy controller is loading it already. */
   showView() {
     const isNeeded = this.kind.showsView(this.host) || this.flagsPanel.isOpen;
-    if (!isNeeded || this.view || this.controller.isBusy) return;
-    void this.controller.run((call) => this.loadView(call).then(() => IDLE));
+    if (isNeeded && !this.view && !this.controller.isBusy) void this.requestView();
+  }
+
+  requestView() {
+    return this.controller.run((call) => this.loadView(call).then(() => IDLE));
   }
 
   /** @param {Call} call */
@@ -193,6 +201,7 @@ export class Component {
       },
       run: () => this.run(),
       invalidate: () => this.invalidate(),
+      emit: (name, detail) => this.emit(name, detail),
       hint: () => this.hint(),
       update: () => this.update(),
     };
@@ -313,9 +322,9 @@ export class Component {
     } catch { /* old browsers have no custom states */ }
     const content = this.view?.render() ?? null;
     const focused = this.root.activeElement;
-    render(this.root, h("div", { role: "group", class: "frame", lang,
-      "aria-label": kind.label(host) },
-    (kind.isDemo || !content) && this.controls(),
+    render(this.root, h("div", { role: "group", lang,
+      class: host.present ? "frame presenting" : "frame", "aria-label": kind.label(host) },
+    (kind.isDemo && !this.view?.isSlide || !content) && this.controls(),
     h("div", { part: "fallback", hidden: content !== null },
       h("slot", { name: "task" }), h("slot"), h("slot", { name: "step" })),
     content && h("div", { class: "ui" }, content)));
@@ -345,7 +354,8 @@ export class Component {
   fit() {
     if (setup.course) return; // which never does, and is spared the forced layout
     const frame = /** @type {HTMLElement} */ (this.root.firstElementChild);
-    const height = availableHeight(this.host, frame.scrollHeight);
+    const height = availableHeight(this.host,
+      this.host.present ? this.host.clientHeight : frame.scrollHeight);
     frame.classList.toggle("clipped", height < Infinity);
     // eslint-disable-next-line no-restricted-properties -- a strict CSP allows the CSSOM
     frame.style.maxHeight = height < Infinity ? `${height}px` : "";

@@ -21,8 +21,22 @@ export interface KlogDemoResult extends DemoResult {
   words: string;
 }
 
+/** How far the reader has come in a playground's guided steps or exercise. */
+export interface KlogLessonResult {
+  steps: number;
+  /** The furthest step that has run on this visit. Its animation may still be playing. */
+  stepsFinished: number;
+  /** One for each question, counted from 1. An open or skipped one has null for an answer. */
+  guesses: { step: number; choice: number | null; correct: boolean | null }[];
+  hints: number;
+  /** Like `solutionShown`, it lasts through Reset and a reload. */
+  hintsOpened: number;
+  solutionShown: boolean;
+}
+
 /** A script run and its verdict. */
 export interface KlogPlaygroundResult extends PlayResult {
+  lesson: KlogLessonResult;
   /** The script that ran. */
   script: string;
   /**
@@ -50,11 +64,13 @@ export interface KlogDemoEventMap {
 export interface KlogPlaygroundEventMap extends Omit<KlogDemoEventMap, "klog-run" | "klog-result"> {
   "klog-run": CustomEvent<{ script: string }>;
   "klog-result": CustomEvent<KlogPlaygroundResult>;
+  "klog-lesson": CustomEvent<KlogLessonResult>;
 }
 
 /** What embed.html posts to the page that frames it. `height` is in CSS pixels. */
 export type KlogFrameMessage =
-  | { type: "klog-result"; state: KlogPlaygroundResult["state"] }
+  | { type: "klog-result"; state: KlogPlaygroundResult["state"]; lesson?: KlogLessonResult }
+  | { type: "klog-lesson"; lesson: KlogLessonResult }
   | { type: "klog-height"; height: number };
 
 /** Members common to both elements. Properties reflect attributes, and getters never throw. */
@@ -65,6 +81,13 @@ export interface KlogElement extends HTMLElement {
   base: string;
   workerUrl: string | null;
   poster: string | null;
+  present: boolean;
+  /** Plays the next step. It returns false after the last. Early calls wait for the engine. */
+  next(): boolean;
+  /** Returns to the end of the step before. It returns false at the start. */
+  back(): boolean;
+  /** Shows the end of a step, counted from 1, without playing it. 0 is the start. */
+  seek(step: number): void;
   /** Stops the current run or download. */
   stop(): void;
   /** Stops the current run and restores the initial flags or script. */
@@ -151,7 +174,7 @@ type ReactProps<Div, Element, Events, Attributes> = Omit<Div, "ref"> & {
   [Name in keyof Events & string as `on${Name}`]?: (event: Events[Name]) => void;
 } & { ref?: { current: Element | null } | ((element: Element | null) => void) | null | undefined };
 
-type CommonAttributes = Pick<KlogElement, "loading" | "theme" | "base" | "poster">
+type CommonAttributes = Pick<KlogElement, "loading" | "theme" | "base" | "poster" | "present">
   & { timeout: number | string; "worker-url": string; class: string };
 
 type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section" | "seq" | "icons">

@@ -29,7 +29,9 @@ const url = (suffix, fallback) => (value, { baseURI }) => {
 
 /** @type {Record<string, Parser>} */
 const COMMON = {
-  loading: oneOf("click", "lazy", "eager"),
+  loading: (value, host) =>
+    oneOf("click", "lazy", "eager")(value ?? (Reflect.get(host, "present") ? "lazy" : null), host),
+  present: (value) => value !== null && value !== "false",
   timeout: (value) => /^\d+$/.test(value ?? "") ? Number(value) : TIMEOUT_MS,
   theme: oneOf("auto", "light", "dark"),
   base: url("/", () => setup.home),
@@ -109,6 +111,19 @@ function elementClass(kind, own) {
       componentOf(this).reset();
     }
 
+    next() {
+      return componentOf(this).moves.next();
+    }
+
+    back() {
+      return componentOf(this).moves.back();
+    }
+
+    /** @param {number} step */
+    seek(step) {
+      componentOf(this).moves.seek(step);
+    }
+
     get result() {
       return componentOf(this).result;
     }
@@ -117,12 +132,21 @@ function elementClass(kind, own) {
       return componentOf(this).controller.state;
     }
   }
+  reflect(KlogElement.prototype, parsers);
+  return KlogElement;
+}
+
+/**
+ * @param {object} prototype
+ * @param {Record<string, Parser>} parsers
+ */
+function reflect(prototype, parsers) {
   for (const [name, parse] of Object.entries(parsers)) {
     const attribute = attributeOf(name);
     // React sets a property if the element has one, and otherwise drops an attribute that is
     // {false}. So "truncate-tail" is a property too.
     for (const property of new Set([name, attribute])) {
-      Object.defineProperty(KlogElement.prototype, property, {
+      Object.defineProperty(prototype, property, {
         configurable: true,
         enumerable: property === name,
         get() {
@@ -135,7 +159,6 @@ function elementClass(kind, own) {
       });
     }
   }
-  return KlogElement;
 }
 
 export const KlogDemoElement = elementClass({
@@ -146,7 +169,7 @@ export const KlogDemoElement = elementClass({
   input: (host) => ({ demo: host.demo, options: Object.fromEntries(Object.keys(FLAGS)
     .map((name) => [name, host.getAttribute(attributeOf(name))])
     .filter(([, value]) => value !== null)) }),
-  showsView: (host) => host.preview,
+  showsView: (host) => host.preview || host.present,
 }, {
   demo: oneOf("produce", "dedup", "recovery"), section: text, icons: text, ...FLAGS,
   preview: (value) => value !== null && isOn(value),

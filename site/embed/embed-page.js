@@ -6,6 +6,7 @@ import "./demo-classic.js";
 
 import { h, render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
+import { moveOf } from "./keys.js";
 
 /** @import { KlogFrameMessage } from "./element.mjs" */
 
@@ -55,8 +56,16 @@ function update() {
  */
 const tell = (message) => window.parent.postMessage(message, "*");
 
-document.addEventListener("klog-result", (event) =>
-  tell({ type: "klog-result", state: /** @type {CustomEvent} */ (event).detail.state }));
+document.addEventListener("klog-result", (event) => {
+  const { state, lesson } = /** @type {CustomEvent} */ (event).detail;
+  tell({ type: "klog-result", state, ...lesson && { lesson } });
+});
+document.addEventListener("klog-lesson", (event) =>
+  tell({ type: "klog-lesson", lesson: /** @type {CustomEvent} */ (event).detail }));
+// Keys never leave a frame. Past its last step, a presentation gives them back to the deck.
+document.addEventListener("keydown", (event) => {
+  if (moveOf(event) && document.querySelector("[present]")) window.parent.focus();
+});
 new ResizeObserver(() => tell({ type: "klog-height",
   height: Math.ceil(document.documentElement.getBoundingClientRect().height) }))
   .observe(document.documentElement);

@@ -30,18 +30,6 @@ export function adoptStyles(root, texts) {
 }
 
 /**
- * Hides a key from the page if the focused control uses it. The page cannot see into the shadow
- * tree, so its shortcuts would fire too: Space on a button would turn a slide.
- * @param {Event} event
- */
-export function isolateKey(event) {
-  const { key, target, ctrlKey, metaKey } = /** @type {KeyboardEvent} */ (event);
-  if (key === "Tab" || key === "Escape" || ctrlKey || metaKey) return;
-  if (/** @type {Element} */ (target).matches("input, textarea, select")
-    || /^( |Enter|Arrow.*|Home|End|Page.*)$/.test(key)) event.stopPropagation();
-}
-
-/**
  * Returns the height that an element has before an ancestor that cannot scroll cuts it off, as a
  * slide does; Infinity if it is not cut off.
  * @param {HTMLElement} host

@@ -7,6 +7,7 @@ import { translator } from "../ui/i18n.js";
 import { views } from "../ui/views.js";
 import { all, find } from "./dom.js";
 import { enableFolds } from "./folds.js";
+import { toggleFullScreen } from "./full-screen.js";
 import { enableGuide } from "./guide.js";
 import { enableLanguageLink } from "./language-link.js";
 import { loadPart } from "./load-part.js";
@@ -71,6 +72,7 @@ export function startPage({ tools = [], single } = {}) {
     loadViews: async () => ({ ...views, ...single?.client }),
     loadPacked: single?.loadPacked ?? null,
     course: {
+      toggleFullScreen,
       scope: root.pathname + name,
       downloadMB: data.downloadMb ?? "",
       recordedRuns: async (host) => getSession().engine?.rung ? [] : recordedRuns(host),

@@ -1,5 +1,6 @@
 // The contract between an element and the view that it loads on demand.
 
+import type { KlogElement } from "../embed/element.mjs";
 import type { CallOptions } from "../embed/klog.mjs";
 import type { Engine } from "../runtime/engine.js";
 import type { PlaygroundAnswer } from "../runtime/internal.js";
@@ -32,6 +33,7 @@ export interface Course {
   downloadMB: string;
   /** the build's runs of an element's guide; none once the engine has loaded */
   recordedRuns(host: HTMLElement): Promise<RecordedRun[]>;
+  toggleFullScreen(host: KlogElement): Promise<void>;
 }
 
 /** What a playground draws of a run. */
@@ -39,7 +41,7 @@ export type RecordedRun = Pick<PlaygroundAnswer,
   "script" | "exit" | "errors" | "steps" | "story" | "newest" | "controls">;
 
 export interface Context {
-  host: HTMLElement & { base: string };
+  host: KlogElement;
   lang: Lang;
   course: Course | null;
   /** starts the engine if needed */
@@ -51,13 +53,32 @@ export interface Context {
   run(): Promise<unknown>;
   /** discards the result, because its input changed */
   invalidate(): void;
+  emit(name: string, detail: unknown): void;
   /** what to say while nothing has run */
   hint(): string;
   /** schedules a render */
   update(): void;
 }
 
+/** The steps that a clicker goes through, as they are now. Any move outdates it. */
+export interface Walk {
+  /** the one that shows, from 1; 0 before the first */
+  step: number;
+  count: number;
+  hasNext: boolean;
+  next: () => void;
+  /** shows the end of a step */
+  seek: (step: number) => void;
+  view: () => Child;
+}
+
 export interface View {
+  /** null until the steps are known */
+  walk(): Walk | null;
+  /** runs the input, and stops before its first step */
+  open(): Promise<unknown>;
+  /** a demo is presented, and needs no buttons */
+  readonly isSlide?: boolean;
   /** reads the author's input, if that has not been done */
   load?(call: Call): Promise<void>;
   /** the engine is about to be started ahead of use */

@@ -69,6 +69,7 @@ type (
 		Name        string     `json:"name"`
 		Type        *cemType   `json:"type,omitempty"`
 		Syntax      string     `json:"syntax,omitempty"`
+		Parameters  []cemParam `json:"parameters,omitempty"`
 		Return      *cemReturn `json:"return,omitempty"`
 		Default     string     `json:"default,omitempty"`
 		FieldName   string     `json:"fieldName,omitempty"`
@@ -173,9 +174,13 @@ func (doc elementDoc) class() cemClass {
 		}
 	}
 	for _, m := range doc.Methods {
-		class.Members = append(class.Members, cemItem{Kind: "method",
-			Name: strings.TrimSuffix(m.Name, "()"), Return: &cemReturn{cemType{m.Type}},
-			Description: m.description()})
+		name, parameter, _ := strings.Cut(strings.TrimSuffix(m.Name, ")"), "(")
+		method := cemItem{Kind: "method", Name: name, Return: &cemReturn{cemType{m.Type}},
+			Description: m.description()}
+		if name, kind, ok := strings.Cut(parameter, ": "); ok {
+			method.Parameters = []cemParam{{Name: name, Type: cemType{kind}}}
+		}
+		class.Members = append(class.Members, method)
 	}
 	for _, p := range doc.CSSProperties {
 		item := cemItem{Name: p.Name, Default: p.Default, Description: p.description()}

@@ -3,12 +3,13 @@
 import { callDemo } from "../../runtime/calls.js";
 import { klogError, serializeError } from "../../runtime/error.js";
 import { attributeOf, isOn } from "../attributes.js";
-import { CODE, Disclosure, button, scroller, toggle } from "../controls.js";
+import { CODE, Disclosure, button, scroller, statusLine, toggle } from "../controls.js";
 import { differenceText, differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel } from "../export.js";
 import { frame, layoutOf } from "../frame.js";
 import { shorten, translator } from "../i18n.js";
+import { fullScreenButton, slide } from "../present/slide.js";
 import { hexDump, sectionsView } from "./output.js";
 import { DemoPlayer } from "./player.js";
 import { compareOutput } from "./verdict.js";
@@ -87,6 +88,19 @@ export class Demo {
     return callDemo(engine, this.host.demo, { ...options, lang, story: !!this.player }, call);
   }
 
+  async open() {
+    await this.context.run();
+    this.player?.rewind(this.input().options);
+  }
+
+  walk() {
+    return this.player?.walk() ?? null;
+  }
+
+  get isSlide() {
+    return this.host.present && this.player !== null;
+  }
+
   /** Refuses an unknown demo or section, so that the default is not mistaken for it. */
   checkNames() {
     const known = { demo: Object.keys(__KLOG_CONTENT__.demos),
@@ -162,6 +176,12 @@ export class Demo {
 
   render() {
     const { t, tab, host, context, data } = this;
+    if (this.isSlide) {
+      const { controller } = context;
+      const player = [this.player?.view({ isFitted: true, empty: controller.status }),
+        h("div", { class: "feedback" }, statusLine(controller))];
+      return slide(t, context, { player, walk: this.walk() });
+    }
     if (!this.outputs && !host.preview) return null;
     const output = this.outputs?.[tab]
       ?? (this.previews[tab] ??= compareOutput(data, tab, host.section));
@@ -186,8 +206,8 @@ export class Demo {
       this.outputs && this.bytesPanel.render(t("demo.bytes"), () =>
         scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
       context.course?.embed && this.embedPanel.view(t, context, () => this.attributes()));
-    return frame({ player: player?.view(), lanes: player?.lanesView(),
-      details: [printed, extras], state: "demo" });
+    return frame({ player: player?.view({ extra: fullScreenButton(t, context) }),
+      lanes: player?.lanesView(), details: [printed, extras], state: "demo" });
   }
 
   /** Returns the attributes that reproduce the reader's flags. */

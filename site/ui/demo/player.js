@@ -1,6 +1,7 @@
 // Shows a demo's story in a player: one section, or all of them.
 
 import { Player } from "../player/player.js";
+import { storyWalk } from "../present/walks.js";
 
 /** @import { DemoResult, Story } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
@@ -80,8 +81,16 @@ export class DemoPlayer {
     this.player.load(at > 0 ? withSetupBefore(story, at) : story);
   }
 
-  view() {
-    return this.player.view({ range: this.range });
+  /** A section is too long for one press, so each event that is not routine ends a step. */
+  walk() {
+    const { shown, player } = this;
+    return shown && storyWalk(player, ({ step }) => shown.result.sections[step]?.title,
+      ({ weight }) => weight > 0);
+  }
+
+  /** @param {Parameters<Player["view"]>[0]} options */
+  view(options) {
+    return this.player.view({ ...options, range: this.range });
   }
 
   lanesView() {

@@ -67,6 +67,8 @@ export class Player {
     this.faults = () => [];
     /** @private @type {Child} */
     this.empty = null;
+    /** @private the stage has a box of a fixed height */
+    this.isFitted = false;
     /** @private the steps that the transport is limited to */
     this.range = [0, Infinity];
     /** @private the playhead or the selection has changed since everything was drawn */
@@ -165,6 +167,12 @@ export class Player {
     else this.playTo(end, PACES.press, (events) => keyEventOf(events, key) ?? keyEventOf(events));
   }
 
+  /** Skips to where playing would come to rest. */
+  finish() {
+    this.playhead.advance(Infinity);
+    this.moved();
+  }
+
   pause() {
     if (this.isPlaying) this.moveTo(this.playhead.position);
   }
@@ -216,14 +224,16 @@ export class Player {
 
   /**
    * @param {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child,
-   *   guess?: Guess | null }} [options] extra ends the transport; empty stands
+   *   guess?: Guess | null, isFitted?: boolean }} [options] extra ends the transport; empty stands
    *   on the stage until there is a story
    */
-  view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess = null } = {}) {
+  view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess = null,
+    isFitted = false } = {}) {
     const { stage, sentence, buttons, scrubber, kafkaNotes } = this.surfaces;
     this.faults = faults;
     this.empty = empty;
     this.guess = guess;
+    this.isFitted = isFitted;
     if (String(range) !== String(this.range)) {
       this.range = range;
       this.tracks = tracksOf(this.playhead.recording, range);
@@ -257,10 +267,10 @@ export class Player {
    * @param {boolean} [isCalm] shows the end of the current event
    */
   stagePicture(width, height, isCalm = this.playhead.isCalm) {
-    const { time, selected, faults, guess, playhead: { keyEvent } } = this;
+    const { time, selected, faults, guess, isFitted, playhead: { keyEvent } } = this;
     const onSelect = (/** @type {Selected | null} */ record) => this.select(record);
     return this.stage.view(
-      { width, height, time, isCalm, selected, onSelect, faults, keyEvent, guess });
+      { width, height, time, isCalm, selected, onSelect, faults, keyEvent, guess, isFitted });
   }
 
   /**
@@ -273,7 +283,8 @@ export class Player {
     const isReady = this.recording !== null && width > 0;
     const least = isReady ? this.stage.height(width) : STANDARD_HEIGHT;
     return [h("div", { class: "strut", vars: { height: `${least}px` } }),
-      isReady && h("div", { class: "canvas" }, this.stagePicture(width, Math.max(least, height))),
+      isReady && h("div", { class: "canvas" },
+        this.stagePicture(width, this.isFitted ? height : Math.max(least, height))),
       !this.recording && h("div", { class: "empty" }, this.empty)];
   }
 

@@ -51,8 +51,8 @@ export class Exercise {
    */
   togglePlaying(solution) {
     const { playground } = this;
-    if (this.isPlayingSolution) return playground.undo();
-    playground.remember();
+    if (this.isPlayingSolution) return playground.history.undo();
+    playground.history.remember();
     playground.presses.clear();
     Object.assign(playground, { script: playground.setup + solution, isGuided: true });
     playground.start({ range: {}, skipsSetup: true });
@@ -110,11 +110,13 @@ export class Exercise {
     if (hints.length + explanation.length === 0 && !solution) return null;
     const showHint = () => {
       this.hintsShown++;
+      playground.results?.recordHelp();
       context.update();
     };
     const toggleSolution = () => {
-      if (this.isPlayingSolution) playground.undo();
+      if (this.isPlayingSolution) playground.history.undo();
       this.isSolutionShown = !isSolutionShown;
+      playground.results?.recordHelp();
       context.update();
     };
     /** @type {(title: string, words: Markup[], ...more: Child[]) => Child} */

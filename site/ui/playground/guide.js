@@ -2,6 +2,7 @@
 // however the reader got there.
 
 import { keyEventOf } from "../player/key-event.js";
+import { placeOf } from "./guide-place.js";
 import { textOf } from "./lesson.js";
 
 /** @import { Guess } from "../stage/emphasis.js" */
@@ -19,12 +20,6 @@ import { textOf } from "./lesson.js";
  *   guess?: { id: string, right: number, on?: string[] } }} PlanStep
  */
 /** @typedef {{ script: string, first: number, bounds: number[], commands: string[] }} Track */
-/**
- * @typedef {object} Place
- * @property {number} track
- * @property {number} done how many of the track's commands have been played
- * @property {(from: number) => boolean} hasBegun whether the playhead has passed a command's start
- */
 /** @typedef {"done" | "loading" | "now" | "next" | "later"} Status */
 /**
  * The intro always shows, and the note once the step has played.
@@ -80,6 +75,10 @@ export class Guide {
     this.outcomes = [];
     /** @private @type {Set<number>} */
     this.asked = new Set();
+    /** @private @type {{ count: number, track: number } | null} where the last press led */
+    this.last = null;
+    /** @type {number | null} the step whose question that press asked */
+    this.posed = null;
     this.recall();
   }
 
@@ -109,12 +108,45 @@ export class Guide {
     return this.plan.tracks.find(({ script }) => script === shown?.script)?.bounds[0] ?? 0;
   }
 
+  /** It shows one step at a time, so a question waits until it is posed. */
+  get isPresented() {
+    const { playground } = this;
+    return Boolean(playground?.context.host.present && playground.layout.hasStage);
+  }
+
+  /**
+   * How many steps have begun. The last one played counts while the playhead is bound for its end,
+   * since a switch replays earlier steps, and a step may have no events.
+   */
+  get begun() {
+    const { last, playground } = this;
+    if (last && playground?.script === this.trackAt(last.track).script) {
+      const { cue, player: { playhead } } = playground;
+      const { first, bounds } = this.trackAt(last.track);
+      const end = bounds[last.count - first] ?? Infinity;
+      const isBound = cue?.range ? cue.range.to === end
+        : playhead.target === playhead.positionOf(end);
+      if (isBound) return last.count;
+    }
+    return this.states().findLastIndex(({ status }) => status !== "next" && status !== "later") + 1;
+  }
+
+  /** Returns the reader's answer to each question. */
+  guesses() {
+    return this.plan.steps.flatMap(({ guess }, i) => {
+      const choice = this.choices[i] ?? SKIPPED;
+      if (!guess) return [];
+      return { step: i + 1, choice: choice === SKIPPED ? null : choice + 1,
+        correct: choice === SKIPPED ? null : choice === guess.right };
+    });
+  }
+
   /**
    * Returns the state of each step, and keeps the outcomes of those that are done.
    * @returns {StepState[]}
    */
   states() {
-    const { track, done, hasBegun } = this.place();
+    const { track, done, hasBegun } = placeOf(this.playground, this.plan.tracks);
     const { first, bounds } = this.trackAt(track);
     const passed = bounds.slice(1).filter((end) => end <= done).length;
     /** @type {Status} */
@@ -129,10 +161,11 @@ export class Guide {
         this.outcomes[i] = this.outcomeOf(i, track) ?? this.outcomes[i] ?? UNSEEN;
       } else if (step.guess && choice === null) this.outcomes[i] = undefined; // it is asked again
       const outcome = this.outcomes[i];
+      const isDue = status === "next" && (!this.isPresented || this.posed === i);
       return { step, words, status, choice, outcome, wasAsked: this.asked.has(i),
         labels: words.choices.map(plain),
         isOn: Boolean(step.wasOn) !== this.isFlipped(i, track),
-        isAsking: Boolean(step.guess) && !outcome && (status === "next" || choice !== null) };
+        isAsking: Boolean(step.guess) && !outcome && (isDue || choice !== null) };
     });
   }
 
@@ -174,19 +207,42 @@ export class Guide {
    */
   press(index) {
     const step = this.stepAt(index);
-    const { track: shown } = this.place();
+    const { track: shown } = placeOf(this.playground, this.plan.tracks);
     if (step.switch) {
       this.choices[index] ??= SKIPPED;
       this.play(index, this.isFlipped(index, shown) ? step.track - 1 : step.track);
-    } else if (step.guess && this.choices[index] === null) this.stopBefore(index);
+    } else if (step.guess && this.choices[index] === null) this.pose(index);
     else this.play(index, this.isSwitched(index, shown) ? shown : step.track);
   }
 
   /** @param {number} index of a step with a guess */
   askAgain(index) {
-    this.choices[index] = null;
     this.store.save(this.stepAt(index).guess?.id ?? "", SKIPPED);
+    this.pose(index);
+  }
+
+  /**
+   * Stops before a step and asks its question, even if it was answered in a rehearsal.
+   * @param {number} index
+   */
+  pose(index) {
+    this.choices[index] = null;
     this.stopBefore(index);
+    this.posed = index;
+  }
+
+  /**
+   * Plays a step as its author meant it, and skips its question if that is open.
+   * @param {number} index
+   */
+  advance(index) {
+    this.choose(index, this.choices[index] ?? SKIPPED);
+  }
+
+  /** @param {number} count of steps, whose end shows at once */
+  restAfter(count) {
+    if (count === 0) this.stopBefore(0);
+    else this.play(count - 1, this.stepAt(count - 1).track, { isInstant: true });
   }
 
   /**
@@ -195,7 +251,9 @@ export class Guide {
    */
   stopBefore(index) {
     const step = this.stepAt(index);
-    const { script, first, bounds } = this.trackAt(step.switch ? step.track - 1 : step.track);
+    const track = step.switch ? step.track - 1 : step.track;
+    const { script, first, bounds } = this.trackAt(track);
+    Object.assign(this, { last: { count: index, track }, posed: null });
     this.playground?.show(script, { from: bounds[index - first], to: bounds[index - first] });
   }
 
@@ -203,9 +261,11 @@ export class Guide {
    * @private
    * @param {number} index
    * @param {number} track
+   * @param {{ isInstant?: boolean }} [how]
    */
-  play(index, track) {
-    this.playground?.show(this.trackAt(track).script, this.rangeOf(index, track));
+  play(index, track, how) {
+    Object.assign(this, { last: { count: index + 1, track }, posed: null });
+    this.playground?.show(this.trackAt(track).script, { ...this.rangeOf(index, track), ...how });
   }
 
   /**
@@ -275,63 +335,4 @@ export class Guide {
     const step = this.plan.steps[index];
     return Boolean(step?.switch && step.track <= track && this.trackAt(track).first <= index);
   }
-
-  /**
-   * @private
-   * @returns {Place}
-   */
-  place() {
-    const { playground, plan: { tracks } } = this;
-    const start = { track: 0, done: 0, hasBegun: () => false };
-    if (!playground) return start;
-    const { player, cue, script, shown, context } = playground;
-    const awaited = tracks.findIndex((each) => each.script === script);
-    if (awaited >= 0 && cue?.range && context.controller.isBusy) {
-      const { from = 0, to } = cue.range;
-      return { track: awaited, done: from, hasBegun: () => from !== to };
-    }
-    const { recording, stepsDone, time, isPlaying } = player;
-    if (!recording) return start;
-    const track = tracks.findIndex((each) => each.script === shown?.script);
-    if (track < 0) return this.branch(recording.steps.map(({ command }) => command), stepsDone);
-    return { track, done: stepsDone,
-      hasBegun: (from) => isPlaying && stepsDone >= from || time > recording.startOf(from) };
-  }
-
-  /**
-   * Finds where the reader's own script has left the guide: on the track that it follows longest.
-   * @private
-   * @param {string[]} commands
-   * @param {number} done how many of them have been played
-   * @returns {Place}
-   */
-  branch(commands, done) {
-    let [track, longest] = [0, 0];
-    this.plan.tracks.forEach((each, i) => {
-      const { shared, reached } = follow(each, commands);
-      if (shared > longest && reached >= (each.bounds[0] ?? 0)) [track, longest] = [i, shared];
-    });
-    const { reached } = follow(this.trackAt(track), commands.slice(0, done));
-    return { track, done: reached, hasBegun: () => false };
-  }
-}
-
-/**
- * Returns how many commands a script and a track begin with in common, and how far along the track
- * that is. Expectations do not count, since a branch or a switch leaves them out.
- * @param {Track} track
- * @param {string[]} commands
- */
-function follow(track, commands) {
-  const isAction = (/** @type {string} */ command) => !command.startsWith("expect ");
-  const actions = commands.filter(isAction);
-  let [shared, reached] = [0, 0];
-  for (const command of track.commands) {
-    if (isAction(command)) {
-      if (command !== actions[shared]) break;
-      shared++;
-    }
-    reached++;
-  }
-  return { shared, reached };
 }

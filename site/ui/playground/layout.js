@@ -6,15 +6,17 @@ import { h } from "../dom.js";
 import { EmbedPanel, copyBox } from "../export.js";
 import { card, frame, layoutOf } from "../frame.js";
 import { tool } from "../player/transport.js";
+import { fullScreenButton } from "../present/slide.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
 import { editorView } from "./editor.js";
 import { embedView } from "./embed.js";
 import { confirmation, examplesList, examplesMenu } from "./examples.js";
-import { guides } from "./guide.js";
 import { shareLink } from "./persistence.js";
+import { slideOf } from "./presentation.js";
 import { stageGuessOf } from "./step-list.js";
+import { commandsIn } from "./steps.js";
 import { Transcript } from "./transcript.js";
 
 /** @import { Child } from "../dom.js" */
@@ -64,7 +66,7 @@ export class Layout {
   get needsRun() {
     const { player, context: { host, controller } } = this.playground;
     if (this.has("play") && this.name !== "window") return true;
-    if ((host.getAttribute("loading") ?? "click") === "click") return true;
+    if (host.loading === "click") return true;
     return !player.recording && (!this.name || ["failed", "stopped"].includes(controller.state));
   }
 
@@ -83,8 +85,10 @@ export class Layout {
     const alert = [h("div", { class: "alert", role: "alert", hidden: !warning }, warning),
       !source.goal && exercise.earlierView()];
     if (!LIVE.some((view) => playground.shows(view))) {
-      return frame({ player: null, details: [sweeps, embedView(playground, source)], state: "plain" });
+      return frame({ player: null, state: "plain",
+        details: [sweeps, embedView(playground, source)] });
     }
+    if (context.host.present && this.hasStage) return slideOf(playground, source, alert);
     if (this.name === "window") return this.window(source, alert);
     const { hasGuide, hasStage, hasDrawers } = this;
     const controls = this.controls();
@@ -148,12 +152,15 @@ export class Layout {
       this.drawer = this.drawer === name ? "" : name;
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
-    const guide = this.playground.authorGuide ?? guides.get(context.host);
-    const start = this.playground.check.shown?.first ?? guide?.start ?? 0;
+    const { guide, check, shown, setup } = this.playground;
+    const isFitted = context.host.present;
+    const start = check.shown?.first ?? guide?.start
+      ?? (isFitted && shown ? commandsIn(shown, setup) : 0);
     return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
       guess: stageGuessOf(guide, context.host), ...start > 0 && { range: [start, Infinity] },
-      extra: this.hasDrawers
-        && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))] });
+      isFitted, extra: !isFitted && [this.hasDrawers
+        && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))],
+      fullScreenButton(t, context)] });
   }
 
   /** Says why there is no picture yet: the engine is loading, or waits to be asked for. */
@@ -161,7 +168,7 @@ export class Layout {
     const { t, playground } = this;
     const { controller, host } = playground.context;
     if (controller.isBusy) return h("p", { "aria-hidden": true }, controller.status);
-    if (playground.authorGuide) return h("p", null, t("play.press-step"));
+    if (playground.authorGuide && !host.present) return h("p", null, t("play.press-step"));
     return host.getAttribute("loading") !== "lazy" && button(t("play.start"), () => {
       /** @type {HTMLElement | null | undefined} the button is about to go */ (
         host.shadowRoot?.querySelector(".transport input"))?.focus();
@@ -189,8 +196,8 @@ export class Layout {
     const { t, playground } = this;
     const hasGuide = this.hasGuide && this.hasScript;
     return [
-      (hasGuide || this.has("undo")) && button(t("play.undo"), () => playground.undo(),
-        { class: "tool", disabled: !playground.canUndo }),
+      (hasGuide || this.has("undo")) && button(t("play.undo"), () => playground.history.undo(),
+        { class: "tool", disabled: !playground.history.canUndo }),
       (hasGuide || this.has("reset")) && button(t("play.reset"), () => playground.reset(),
         { part: "reset", class: "tool", disabled: !playground.canReset }),
     ];

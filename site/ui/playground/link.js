@@ -20,7 +20,7 @@ export function openLink(playground) {
   playground.warning = linked === null ? t("play.broken-link") : "";
   const script = linked === null ? playground.script : withSetup(setup, linked);
   if (script !== playground.script) {
-    playground.remember();
+    playground.history.remember();
     playground.presses.clear();
     Object.assign(playground, { script, isGuided: false });
     if (playground.answer) playground.replay();

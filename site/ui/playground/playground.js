@@ -8,13 +8,17 @@ import { Player } from "../player/player.js";
 import { Actions } from "./actions.js";
 import { BatchReader } from "./batch-reader.js";
 import { Check } from "./check.js";
+import { END, at, notBefore, playRange, stay } from "./cue.js";
 import { Exercise } from "./exercise.js";
 import { guides } from "./guide.js";
+import { History } from "./history.js";
 import { Layout } from "./layout.js";
 import { closeLink, openLink } from "./link.js";
 import { savedScriptOf, withSetup } from "./persistence.js";
+import { walkOf } from "./presentation.js";
 import { Presses } from "./presses.js";
 import { confirms, isRecorded, showRecorded } from "./recorded.js";
+import { Results } from "./results.js";
 import { readSource } from "./source.js";
 import { AuthorGuide, commandsIn } from "./steps.js";
 import { verdictOf } from "./verdict.js";
@@ -23,35 +27,13 @@ import { verdictOf } from "./verdict.js";
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../../runtime/internal.js" */
 /** @import { Difference } from "../compare.js" */
 /** @import { Call, Context, Outcome, RecordedRun, View } from "../types.js" */
+/** @import { Cue, Range } from "./cue.js" */
 /** @import { SavedScript } from "./persistence.js" */
 /** @import { Source } from "./source.js" */
-
-/**
- * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
- * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean,
- *   key?: string }} Range
- */
-/**
- * What a run is for.
- * @typedef {object} Cue
- * @property {Range | null} range null leaves the player alone
- * @property {boolean} [isAnswered] the last answer will do, if it is for the same script
- * @property {boolean} [isSwitch]
- * @property {boolean} [skipsSetup] the range begins after the setup
- */
-/**
- * What Undo returns to. For a guide's script, it has the playhead and the reader's own script.
- * @typedef {{ script: string, guided?: { step: number, saved: string | null } }} Earlier
- */
 
 const TYPING_MS = 300;
 /** @type {Outcome} */
 const IDLE = { state: "idle", words: "" };
-/** @type {(step: number) => Range} */
-const at = (step) => ({ from: step, to: step });
-const END = at(Infinity);
-/** @returns {Cue} */
-const stay = () => ({ range: null, isAnswered: true });
 
 /** @implements {View} */
 export class Playground {
@@ -65,13 +47,14 @@ export class Playground {
     this.saved = null;
     /** @type {AuthorGuide | null} */
     this.authorGuide = null;
+    /** @type {Results | null} */
+    this.results = null;
     this.script = "";
     /** @type {number | null} if the author's script is a guide's, the step that it opens before */
     this.opening = null;
     /** the script is a guide's: it is not saved, and a control branches from the playhead */
     this.isGuided = false;
-    /** @type {Earlier[]} */
-    this.history = [];
+    this.history = new History(this);
     /** a problem with a link or with storage */
     this.warning = "";
     this.typingTimer = 0;
@@ -100,6 +83,10 @@ export class Playground {
     this.check = new Check(this);
     this.layout = new Layout(this);
     guides.get(context.host)?.attach(this);
+  }
+
+  get guide() {
+    return this.authorGuide ?? guides.get(this.context.host) ?? null;
   }
 
   get setup() {
@@ -145,6 +132,7 @@ export class Playground {
     this.authorGuide?.attach(this);
     this.script = this.exercise.resume(this.saved, source);
     this.isGuided = this.opening !== null && this.script === source.script;
+    this.results = new Results(this);
     this.openLink();
   }
 
@@ -158,12 +146,21 @@ export class Playground {
 
   preloaded() {
     if (this.answer || !this.presses.isEmpty) return;
-    if (!this.waitsForReader) return this.replay();
+    if (!this.waitsForReader) return this.context.host.present ? void this.open() : this.replay();
     void this.context.controller.run(async (call) => {
       const answer = await this.ask(call);
       this.display(answer, isRecorded(this.shown) ? null : at(this.opening ?? 0));
       return IDLE;
     });
+  }
+
+  /** An exercise opens where the reader has to act, after the script. */
+  open() {
+    return this.start({ range: this.source?.goal ? END : at(this.opening ?? 0), skipsSetup: true });
+  }
+
+  walk() {
+    return walkOf(this);
   }
 
   input() {
@@ -176,7 +173,7 @@ export class Playground {
    * @param {Range} [range]
    */
   edit(script, range) {
-    if (script !== this.script) this.remember();
+    if (script !== this.script) this.history.remember();
     this.presses.clear();
     this.save(withSetup(this.setup, script));
     this.replay(range);
@@ -188,7 +185,7 @@ export class Playground {
    * @param {Range & { isSaved?: boolean }} [options]
    */
   show(script, { isSaved = false, ...range } = {}) {
-    if (script !== this.script && (isSaved || !this.isGuided)) this.remember();
+    if (script !== this.script && (isSaved || !this.isGuided)) this.history.remember();
     if (isSaved) this.save(script);
     this.presses.clear();
     Object.assign(this, { script, isGuided: !isSaved });
@@ -200,7 +197,7 @@ export class Playground {
    * @param {string} script
    */
   type(script) {
-    if (!this.typingTimer) this.remember();
+    if (!this.typingTimer) this.history.remember();
     this.save(script);
     window.clearTimeout(this.typingTimer);
     this.typingTimer = window.setTimeout(() => this.replay(), TYPING_MS);
@@ -212,7 +209,7 @@ export class Playground {
    * @param {PlaygroundAnswer} answer
    */
   accept(edit, answer) {
-    if (edit !== "undo" && answer.script !== this.script) this.remember();
+    if (edit !== "undo" && answer.script !== this.script) this.history.remember();
     this.save(answer.script);
     this.answer = answer;
     const isSwitch = edit === "switch";
@@ -227,23 +224,6 @@ export class Playground {
     if (place) this.presses.add({ ...place, edit: "flip", pos });
   }
 
-  get canUndo() {
-    const { history, presses, script } = this;
-    return history.length > 0 || !presses.isEmpty
-      || !this.isGuided && script !== this.source?.script && script !== this.setup;
-  }
-
-  /** After a reload there is no history, so the last line goes. */
-  undo() {
-    if (this.presses.undo()) return this.context.update();
-    const earlier = this.history.pop();
-    if (!earlier) return this.presses.add({ edit: "undo" });
-    const { script, guided } = earlier;
-    this.save(script, guided?.saved);
-    this.isGuided = guided !== undefined;
-    this.start({ range: guided ? at(guided.step) : END, isAnswered: true });
-  }
-
   get canReset() {
     return this.script !== this.source?.script || this.isGuided && this.hasRun;
   }
@@ -252,7 +232,7 @@ export class Playground {
     const { source, opening, context } = this;
     if (!source) return;
     const isChanged = this.script !== source.script;
-    if (isChanged) this.remember();
+    if (isChanged) this.history.remember();
     this.presses.clear();
     this.save(source.script);
     this.exercise.isResumed = false;
@@ -287,30 +267,25 @@ export class Playground {
     // A run that waited for the engine takes the newest cue, whose own run has yet to follow.
     if (this.cue === cue) this.cue = cue && controller.hasWaitingTask ? stay() : null;
     this.hasRun = true;
-    if (cue?.skipsSetup) cue.range = { from: commandsIn(answer, this.setup) };
+    if (cue?.skipsSetup) cue.range &&= notBefore(commandsIn(answer, this.setup), cue.range);
     if (!isOvertaken) this.display(answer, cue ? cue.range : END);
     this.check.offer(answer);
     const { difference, ...outcome } = verdictOf(this, answer, cue?.isSwitch);
     Object.assign(this, { difference, outcome });
     this.presses.resume(); // this run may have taken the place of the presses' task
     const { ok, exit, errors, text, steps, bytes, stderr, elapsedMs } = answer;
-    return { ok, exit, errors, text, steps, bytes, stderr, elapsedMs, script, ...outcome };
+    return { ok, exit, errors, text, steps, bytes, stderr, elapsedMs, script, ...outcome,
+      lesson: this.results?.current() };
   }
 
   render() {
     guides.get(this.context.host)?.onChange();
+    this.results?.announce();
     return this.source && this.layout.render(this.source);
-  }
-
-  remember() {
-    const { script, isGuided, stepsBegun: step } = this;
-    this.history.push(isGuided ? { script, guided: { step, saved: this.saved?.load() ?? null } }
-      : { script });
   }
 
   /**
    * Makes a script the reader's.
-   * @private
    * @param {string} script
    * @param {string | null} saved what to keep in storage
    */
@@ -326,9 +301,10 @@ export class Playground {
     window.clearTimeout(this.typingTimer);
     this.typingTimer = 0;
     this.cue = cue;
-    void this.context.run();
+    const run = this.context.run();
     if (!this.context.controller.isBusy) this.cue = null; // a listener cancelled it
     else void showRecorded(this);
+    return run;
   }
 
   /**
@@ -375,10 +351,8 @@ export class Playground {
       this.shown = answer;
       if (!isSame) this.stage(answer);
     }
-    const { from = 0, to = Infinity, isFast = false, key } = range ?? {};
     if (isRejected) player.pause();
-    else if (range && from === to) player.seek(from);
-    else if (range) player.play(from, to, { isFast, key });
+    else if (range) playRange(player, range);
     if (errors[0] && !player.isPlaying) player.say(t("play.error", errors[0]));
     this.context.update();
   }

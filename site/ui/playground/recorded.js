@@ -2,7 +2,7 @@
 // The engine's own run still follows, and only that gets a verdict.
 
 /** @import { RecordedRun } from "../types.js" */
-/** @import { Cue, Playground } from "./playground.js" */
+/** @import { Playground } from "./playground.js" */
 
 /** @param {RecordedRun | null} run */
 export const isRecorded = (run) => run !== null && !("bytes" in run);

@@ -52,7 +52,7 @@ function focusIn(inside, selector = "button, input") {
 
 /**
  * Returns the stage's guess. Its buttons go once one is pressed, so the step takes the focus.
- * @param {Guide | undefined} guide
+ * @param {Guide | null} guide
  * @param {HTMLElement} host
  */
 export function stageGuessOf(guide, host) {

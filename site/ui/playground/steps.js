@@ -31,7 +31,7 @@ const wordsOf = ({ label, note, question, choices }) => ({ label, question,
 
 /**
  * Returns how many commands of an answer are in the first lines of its script.
- * @param {PlaygroundAnswer} answer
+ * @param {Pick<PlaygroundAnswer, "steps">} answer
  * @param {string} start
  */
 export function commandsIn({ steps }, start) {

@@ -46,6 +46,8 @@ const ICONS = {
   script: "M4 7l5 5-5 5M12 18h8",
   download: "M12 4v11M7 10l5 5 5-5M5 20h14",
   tools: "M4 7h9M17 7h3M15 4.5v5M4 17h3M11 17h9M9 14.5v5",
+  "full-screen": "M4 9V4h5M15 4h5v5M20 15v5h-5M9 20H4v-5",
+  "exit-full-screen": "M9 4v5H4M20 9h-5V4M15 20v-5h5M4 15h5v5",
   undo: "M9 5L4 10l5 5M4 10h10a5 5 0 0 1 0 10h-3",
 };
 

@@ -56,12 +56,16 @@ import { wiresView } from "./wires.js";
  * @property {(actor: string) => Fault[]} [faults]
  * @property {number | null} [keyEvent] the index of an event, whose subject gets a ring
  * @property {Guess | null} [guess]
+ * @property {boolean} [isFitted] the picture is as large as the box allows, and may shrink for it
  */
 
 /** The part of a local event in which its effect settles. */
 const SETTLES = 0.6;
 /** A box larger than this magnifies the picture, in eighths, and does not add empty room. */
 const FULL_SIZE = { width: 860, height: 320 };
+/** A fitted picture is laid out for this width, if it has the height. */
+const FITTED_WIDTH = 680;
+const MIN_ZOOM = 0.2;
 /** A log of this many offsets has an overview, if a consumer has a place in it. */
 const LONG_LOG = 12;
 
@@ -144,6 +148,22 @@ export class Stage {
     return value;
   }
 
+  /**
+   * Returns the picture's scale, and its least height before scaling.
+   * @private
+   * @param {Frame} frame
+   */
+  zoomFor({ width, height, isFitted }) {
+    if (!isFitted) {
+      const least = this.height(width);
+      const room = Math.min(width / FULL_SIZE.width, height / Math.max(least, FULL_SIZE.height));
+      return { least, zoom: Math.max(1, Math.floor(8 * room) / 8) };
+    }
+    let zoom = Math.max(1, width / FITTED_WIDTH);
+    while (zoom > MIN_ZOOM && zoom * this.height(width / zoom) > height) zoom *= 0.97;
+    return { zoom, least: this.height(width / zoom) };
+  }
+
   /** @param {Frame} frame */
   view(frame) {
     const { t, story } = this;
@@ -151,9 +171,8 @@ export class Stage {
     const said = guess?.targets[guess.said ?? -1];
     if (!story?.cast.brokers.length || frame.width <= 0) return h("div", { class: "scene" });
     const { recording, cast, arrange } = story;
-    const least = this.height(frame.width);
-    const zoom = Math.max(1, Math.floor(8 * Math.min(frame.width / FULL_SIZE.width,
-      frame.height / Math.max(least, FULL_SIZE.height))) / 8);
+    const { zoom, least } = this.keep("zoom", [frame.width, frame.height, frame.isFitted],
+      () => this.zoomFor(frame));
     const [width, height] = [frame.width / zoom, Math.max(frame.height / zoom, least)];
     const foot = footOf(cast);
     const overview = foot > 0 && { x: 6, y: height - foot + 2, w: width - 12, h: foot - 6 };

@@ -1,0 +1,34 @@
+// What the player is to do with the result of a run.
+
+/**
+ * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
+ * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean,
+ *   isInstant?: boolean, key?: string }} Range
+ */
+/**
+ * What a run is for.
+ * @typedef {object} Cue
+ * @property {Range | null} range null leaves the player alone
+ * @property {boolean} [isAnswered] the last answer will do, if it is for the same script
+ * @property {boolean} [isSwitch]
+ * @property {boolean} [skipsSetup] the range begins after the setup
+ */
+
+/** @type {(step: number) => Range} */
+export const at = (step) => ({ from: step, to: step });
+export const END = at(Infinity);
+/** @type {(step: number, range: Range) => Range} */
+export const notBefore = (step, { from = 0, to = Infinity }) =>
+  ({ from: Math.max(step, from), to: Math.max(step, to) });
+/** @returns {Cue} */
+export const stay = () => ({ range: null, isAnswered: true });
+
+/**
+ * @param {import("../player/player.js").Player} player
+ * @param {Range} range
+ */
+export function playRange(player, { from = 0, to = Infinity, isFast = false, isInstant, key }) {
+  if (from === to) return player.seek(from);
+  player.play(from, to, { isFast, key });
+  if (isInstant) player.finish();
+}

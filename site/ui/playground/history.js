@@ -1,0 +1,43 @@
+// A playground's Undo.
+
+import { END, at } from "./cue.js";
+
+/** @import { Playground } from "./playground.js" */
+
+/**
+ * What Undo returns to. For a guide's script, it has the playhead and the reader's own script.
+ * @typedef {{ script: string, guided?: { step: number, saved: string | null } }} Earlier
+ */
+
+export class History {
+  /** @param {Playground} playground */
+  constructor(playground) {
+    this.playground = playground;
+    /** @private @type {Earlier[]} */
+    this.entries = [];
+  }
+
+  get canUndo() {
+    const { presses, script, isGuided, source, setup } = this.playground;
+    return this.entries.length > 0 || !presses.isEmpty
+      || !isGuided && script !== source?.script && script !== setup;
+  }
+
+  remember() {
+    const { script, isGuided, saved, stepsBegun: step } = this.playground;
+    this.entries.push(isGuided ? { script, guided: { step, saved: saved?.load() ?? null } }
+      : { script });
+  }
+
+  /** After a reload there is no history, so the last line goes. */
+  undo() {
+    const { playground } = this;
+    if (playground.presses.undo()) return playground.context.update();
+    const earlier = this.entries.pop();
+    if (!earlier) return playground.presses.add({ edit: "undo" });
+    const { script, guided } = earlier;
+    playground.save(script, guided?.saved);
+    playground.isGuided = guided !== undefined;
+    playground.start({ range: guided ? at(guided.step) : END, isAnswered: true });
+  }
+}

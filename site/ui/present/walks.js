@@ -1,0 +1,62 @@
+// What next(), back() and seek() go through: a guide's steps, or else the story's own.
+
+import { h } from "../dom.js";
+import { keyEventOf } from "../player/key-event.js";
+import { PACES } from "../player/pacing.js";
+import { stepItems } from "../playground/step-list.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Player } from "../player/player.js" */
+/** @import { Event } from "../player/recording.js" */
+/** @import { Guide } from "../playground/guide.js" */
+/** @import { Translate, Walk } from "../types.js" */
+
+/**
+ * In a presentation, a step's question takes a press of its own.
+ * @param {Translate} t
+ * @param {Guide} guide
+ * @returns {Walk}
+ */
+export function guideWalk(t, guide) {
+  const { begun, posed, plan: { steps } } = guide;
+  const isPosed = posed === begun;
+  const step = isPosed ? begun + 1 : begun;
+  const asks = guide.isPresented && steps[begun]?.guess && !isPosed;
+  return {
+    step, count: steps.length, hasNext: begun < steps.length,
+    next: () => asks ? guide.pose(begun) : guide.advance(begun),
+    seek: (count) => guide.restAfter(count),
+    // All are there, for paper.
+    view: () => h("ol", { part: "steps", class: "guide words" }, stepItems(t, guide)
+      .map(({ props, children }, i) =>
+        h("li", { ...props, "data-shown": i === step - 1 }, children))),
+  };
+}
+
+/**
+ * @param {Player} player
+ * @param {(event: Event) => Child} labelOf
+ * @param {(event: Event) => boolean} [endsStep] besides the end of a command or a section
+ * @returns {Walk}
+ */
+export function storyWalk(player, labelOf, endsStep) {
+  const { playhead: { beats, target }, limits: { first, last } } = player;
+  const ends = beats.slice(first, last).flatMap(({ event }, i, all) =>
+    endsStep?.(event) || event.step !== all[i + 1]?.event.step ? first + i + 1 : []);
+  const starts = [first, ...ends].slice(0, -1);
+  const step = starts.filter((start) => start < target).length;
+  const event = beats[starts[step - 1] ?? -1]?.event;
+  const play = (/** @type {number} */ index) => {
+    player.moveTo(starts[index] ?? first);
+    player.playTo(ends[index] ?? first, PACES.press, keyEventOf);
+  };
+  return {
+    step, count: ends.length, hasNext: step < ends.length,
+    next: () => play(step),
+    seek(count) {
+      play(count - 1);
+      player.finish();
+    },
+    view: () => event && h("p", { class: "step-title" }, labelOf(event)),
+  };
+}
