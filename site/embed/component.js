@@ -8,8 +8,11 @@ import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
-import { adoptStyles, availableHeight, onShown, reclaimContent } from "./host-page.js";
+import { suggestsUpdate } from "../ui/reload.js";
+import { Poster, fallbackView } from "./fallback.js";
+import { adoptStyles, availableHeight, onShown } from "./host-page.js";
 import { isolateKey, updateClicker } from "./keys.js";
+import { reclaimContent } from "./markdown-repair.js";
 import { Moves } from "./moves.js";
 import { getSession, setup } from "./session.js";
 
@@ -68,6 +71,7 @@ export class Component {
       this.update();
     });
     this.moves = new Moves(this);
+    this.poster = new Poster(() => this.update());
     onShown(host, () => this.fit());
     this.onHashChange = () => this.view?.openLink?.();
     // Slide decks would take a drag on a slider or a scroller for a swipe.
@@ -98,6 +102,7 @@ export class Component {
   connect() {
     const { host, kind } = this;
     reclaimContent(host);
+    this.poster.read(host);
     const lang = languageOf(host);
     const identity = JSON.stringify([lang, host.base, host.workerUrl, kind.identity(host)]);
     if (identity !== this.identity) {
@@ -135,8 +140,11 @@ export class Component {
       if (this.running || this.isReady) return;
       await this.controller.run(async (call) => {
         (await this.loadView(call)).preloading?.();
-        // Nobody has asked for the engine yet, so the reader is not told if it fails.
-        await this.startEngine(call).catch((error) => call.signal.aborted || this.emitError(error));
+        await this.startEngine(call).catch((error) => {
+          // Nobody has asked for the engine yet, so the reader is told only if the stage needs it.
+          if (!this.kind.isDemo && (!host.dataset.runs || suggestsUpdate(error))) throw error;
+          if (!call.signal.aborted) this.emitError(error);
+        });
         return IDLE;
       });
       if (this.isReady && !this.running) this.view?.preloaded?.();
@@ -194,6 +202,8 @@ export class Component {
         const engine = await this.startEngine(/** @type {Call} */ (call));
         return engine.call(method, args, { ...call, timeoutMs: this.host.timeout });
       } },
+      runningEngine: () => this.session?.engine?.rung ? this.session.engine : null,
+      poster: () => this.posterView(),
       addController: () => {
         const controller = this.createController(false);
         this.others.push(controller);
@@ -321,18 +331,25 @@ export class Component {
       }
     } catch { /* old browsers have no custom states */ }
     const content = this.view?.render() ?? null;
+    const hasControls = kind.isDemo && !this.view?.isSlide || !content;
+    const poster = hasControls && this.posterView();
     const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", lang,
       class: host.present ? "frame presenting" : "frame", "aria-label": kind.label(host) },
-    (kind.isDemo && !this.view?.isSlide || !content) && this.controls(),
-    h("div", { part: "fallback", hidden: content !== null },
-      h("slot", { name: "task" }), h("slot"), h("slot", { name: "step" })),
+    hasControls && this.controls(),
+    poster ? h("div", { class: "ui opening" }, poster) : !content && !setup.course
+      && h("p", { class: "ui paper" }, translator(lang)("run.unprinted")),
+    fallbackView(host, content === null),
     content && h("div", { class: "ui" }, content)));
     // The Stop button must not take the focus with it when a run ends.
     if (focused?.matches(".stop[hidden]")) {
       focusNearButton(focused);
     }
     this.fit();
+  }
+
+  posterView() {
+    return this.poster.view(translator(this.lang)("run.poster"));
   }
 
   controls() {

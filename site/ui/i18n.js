@@ -32,13 +32,13 @@ export function shorten(text, limit = 60) {
 }
 
 /**
- * Returns the language of an element, looking through shadow roots.
+ * Returns the language tag of an element, looking through shadow roots; "" if it has none.
  * @param {Element | undefined} element
- * @returns {Lang}
+ * @returns {string}
  */
-export function languageOf(element) {
-  if (!element) return "en";
-  const tag = element.closest("[lang]")?.getAttribute("lang");
-  if (typeof tag === "string") return /^th\b/i.test(tag) ? "th" : "en";
-  return languageOf(/** @type {ShadowRoot} */ (element.getRootNode()).host);
-}
+export const languageTagOf = (element) => !element ? ""
+  : element.closest("[lang]")?.getAttribute("lang")
+    ?? languageTagOf(/** @type {ShadowRoot} */ (element.getRootNode()).host);
+
+/** @type {(element: Element | undefined) => Lang} */
+export const languageOf = (element) => /^th\b/i.test(languageTagOf(element)) ? "th" : "en";

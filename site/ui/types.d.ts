@@ -46,6 +46,10 @@ export interface Context {
   course: Course | null;
   /** starts the engine if needed */
   engine: Pick<Engine, "call">;
+  /** the page's engine, if some element has started it; its calls dispatch no events */
+  runningEngine(): Pick<Engine, "call"> | null;
+  /** the author's picture, unless there is none or it failed to load */
+  poster(): Child;
   controller: Controller;
   /** returns a controller for a separate task, with a status line of its own */
   addController(): Controller;

@@ -14,7 +14,7 @@ import { Scrubber } from "./scrubber.js";
 import { accountOf } from "./selection.js";
 import { sentenceOf, sentenceView } from "./sentence.js";
 import { getSpeed } from "./speed.js";
-import { Surface } from "./surface.js";
+import { PAPER_WIDTH, Surface } from "./surface.js";
 import { Tools } from "./tools.js";
 import { tracksOf } from "./tracks.js";
 import { transportButtons } from "./transport.js";
@@ -40,6 +40,7 @@ const MIN_ANIMATED_MS = 80;
 const MAX_FRAME_MS = 250;
 /** More commands with events than this are a story, and not what one press does. */
 const MAX_PRESS_COMMANDS = 3;
+const PAPER_LANES_HEIGHT = 132;
 
 export class Player {
   /**
@@ -69,6 +70,8 @@ export class Player {
     this.empty = null;
     /** @private the stage has a box of a fixed height */
     this.isFitted = false;
+    /** @private @type {Child} */
+    this.poster = null;
     /** @private the steps that the transport is limited to */
     this.range = [0, Infinity];
     /** @private the playhead or the selection has changed since everything was drawn */
@@ -84,15 +87,16 @@ export class Player {
     /** @type {Record<Part, Surface>} */
     this.surfaces = {
       stage: new Surface({ class: "player-stage", part: "picture" },
-        (width, height) => this.stageView(width, height)),
-      sentence: new Surface({ class: "sentence" },
-        (width, height) => sentenceView(this, width, height)),
+        (width, height) => this.stageView(width, height), () => this.paperPicture()),
+      sentence: new Surface({ class: "sentence" }, (width, height) => this.poster && !this.notice
+        ? h("div", { class: "invitation" }, this.empty) : sentenceView(this, width, height)),
       buttons: new Surface({ class: "transport-buttons" }, () => transportButtons(this)),
       scrubber: new Surface({ class: "scrubber" }, (width) => this.scrubber.view(width)),
       kafkaNotes: new Surface({ class: "kafka-notes", "aria-live": "polite" },
         () => kafkaNotesView(this)),
       lanes: new Surface({ class: "lanes", tabindex: -1, onkeydown: this.onkeydown },
-        (width, height) => lanesPicture(this, width, height)),
+        (width, height) => lanesPicture(this, width, height), () => lanesPicture(this, PAPER_WIDTH,
+          this.tracks.isCrowded ? CROWDED_HEIGHT : PAPER_LANES_HEIGHT)),
       tools: new Surface({ class: "player-tools" }, () => this.tools.view()),
     };
   }
@@ -133,6 +137,7 @@ export class Player {
    */
   load(story, { steps, ...options } = {}) {
     this.recording = new Recording(story, steps);
+    this.poster = null;
     this.playhead = new Playhead(this.recording, (beat) => sentenceOf(this.t, beat));
     this.tracks = tracksOf(this.recording, this.range);
     this.stage.load(this.recording, options);
@@ -224,14 +229,15 @@ export class Player {
 
   /**
    * @param {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child,
-   *   guess?: Guess | null, isFitted?: boolean }} [options] extra ends the transport; empty stands
-   *   on the stage until there is a story
+   *   guess?: Guess | null, isFitted?: boolean, poster?: Child }} [options] extra ends the
+   *   transport; empty stands on the stage, or under the poster, until there is a story
    */
   view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess = null,
-    isFitted = false } = {}) {
+    isFitted = false, poster } = {}) {
     const { stage, sentence, buttons, scrubber, kafkaNotes } = this.surfaces;
     this.faults = faults;
     this.empty = empty;
+    this.poster = !this.recording && poster;
     this.guess = guess;
     this.isFitted = isFitted;
     if (String(range) !== String(this.range)) {
@@ -239,7 +245,7 @@ export class Player {
       this.tracks = tracksOf(this.playhead.recording, range);
       this.isStale = true;
     }
-    if (this.isStale) this.draw();
+    if (this.isStale || !this.recording) this.draw();
     else stage.draw(); // its fault buttons are the element's
     const isUnplayed = this.playhead.count <= this.limits.first;
     return h("div", { class: isUnplayed ? "player unplayed" : "player", onkeydown: this.onkeydown },
@@ -264,13 +270,21 @@ export class Player {
   /**
    * @param {number} width
    * @param {number} height
-   * @param {boolean} [isCalm] shows the end of the current event
    */
-  stagePicture(width, height, isCalm = this.playhead.isCalm) {
-    const { time, selected, faults, guess, isFitted, playhead: { keyEvent } } = this;
+  stagePicture(width, height) {
+    const { time, selected, faults, guess, isFitted, playhead: { keyEvent, isCalm } } = this;
     const onSelect = (/** @type {Selected | null} */ record) => this.select(record);
     return this.stage.view(
       { width, height, time, isCalm, selected, onSelect, faults, keyEvent, guess, isFitted });
+  }
+
+  /** The stage at rest and without its buttons, as a picture that scales. */
+  paperPicture() {
+    const { stage, time, selected, playhead: { keyEvent } } = this;
+    const [width, height] = [PAPER_WIDTH, stage.height(PAPER_WIDTH)];
+    const frame = { width, height, time, selected, keyEvent, isCalm: true, isFile: true };
+    return this.recording && h("svg", { class: "paper-picture", viewBox: `0 0 ${width} ${height}` },
+      stage.view(frame).children[0]);
   }
 
   /**
@@ -280,6 +294,7 @@ export class Player {
    * @param {number} height
    */
   stageView(width, height) {
+    if (this.poster) return this.poster;
     const isReady = this.recording !== null && width > 0;
     const least = isReady ? this.stage.height(width) : STANDARD_HEIGHT;
     return [h("div", { class: "strut", vars: { height: `${least}px` } }),

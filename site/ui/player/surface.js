@@ -28,12 +28,42 @@ function measurePending() {
   }
 }
 
+/** The width of A4 or Letter inside the usual margins. CSS scales a drawing to the real one. */
+export const PAPER_WIDTH = 720;
+
+/** @type {Set<WeakRef<Surface>>} those that have a drawing for paper */
+const printable = new Set();
+const print = globalThis.matchMedia?.("print");
+let isPrinting = print?.matches;
+
+/**
+ * No observer reports the paper's size in time, and a drawing for the window may not suit it.
+ * @param {boolean} value
+ */
+function setPrinting(value) {
+  if (value === isPrinting) return;
+  isPrinting = value;
+  for (const each of printable) {
+    if (each.deref()) each.deref()?.draw();
+    else printable.delete(each);
+  }
+}
+
+if (print) {
+  window.addEventListener("beforeprint", () => setPrinting(true));
+  window.addEventListener("afterprint", () => setPrinting(false));
+  print.addEventListener("change", ({ matches }) => setPrinting(matches));
+}
+
 export class Surface {
   /**
    * @param {Record<string, unknown>} props
    * @param {(width: number, height: number) => Child} content the size is 0 until it is known
+   * @param {() => Child} [paper] takes its place while the page is printed
    */
-  constructor(props, content) {
+  constructor(props, content, paper) {
+    if (print && paper) printable.add(new WeakRef(this));
+    this.paper = paper;
     this.props = props;
     this.content = content;
     /** @type {HTMLElement | null} */
@@ -63,7 +93,8 @@ export class Surface {
   }
 
   draw() {
-    if (this.element) render(this.element, this.content(this.width, this.height));
+    if (!this.element) return;
+    render(this.element, isPrinting && this.paper?.() || this.content(this.width, this.height));
   }
 
   /**

@@ -4,6 +4,7 @@ import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { card } from "../frame.js";
 import { withSetup } from "./persistence.js";
+import { asWritten } from "./writing.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Markup } from "./lesson.js" */
@@ -84,8 +85,9 @@ export class Exercise {
 
   /** @param {Source} source */
   taskView({ task, goal, controls }) {
-    const { t } = this.playground;
-    return [task.length > 0 && h("div", { part: "task", class: "words task-words" }, task),
+    const { t, context } = this.playground;
+    return [task.length > 0
+      && h("div", { part: "task", class: "words task-words" }, asWritten(context, "task", task)),
       goal !== "" && this.earlierView(),
       goal !== "" && this.isResumed && h("p", { class: "note resumed" },
         t(controls.includes("reset") ? "play.resumed-reset" : "play.resumed"))];
@@ -129,12 +131,12 @@ export class Exercise {
           showHint, { disabled: hintsShown === hints.length }),
         solution && button(t("play.show-solution"), toggleSolution,
           { "aria-expanded": isSolutionShown })),
-      h("div", { "aria-live": "polite" }, hints.slice(0, hintsShown).map((hint, i) =>
-        note(t("play.hint-number", { number: i + 1 }), [hint]))),
+      h("div", { "aria-live": "polite" }, asWritten(context, "hint", hints.slice(0, hintsShown))
+        .map((hint, i) => note(t("play.hint-number", { number: i + 1 }), [hint]))),
       isSolutionShown && note(t("play.solution"), [], h("pre", { translate: "no" }, solution),
         button(t(this.isPlayingSolution ? "play.leave-solution" : "play.play-solution"),
           () => this.togglePlaying(solution))),
       (isSolutionShown || outcome.state === "solved") && explanation.length > 0
-        && note(t("play.explanation"), explanation));
+        && note(t("play.explanation"), asWritten(context, "explanation", explanation)));
   }
 }

@@ -15,6 +15,7 @@ import { embedView } from "./embed.js";
 import { confirmation, examplesList, examplesMenu } from "./examples.js";
 import { shareLink } from "./persistence.js";
 import { slideOf } from "./presentation.js";
+import { StandIn } from "./stand-in.js";
 import { stageGuessOf } from "./step-list.js";
 import { commandsIn } from "./steps.js";
 import { Transcript } from "./transcript.js";
@@ -33,6 +34,7 @@ export class Layout {
     this.t = playground.t;
     this.name = layoutOf(playground.context.host);
     this.transcript = new Transcript(playground);
+    this.standIn = new StandIn(playground);
     this.bytes = new SelectedBytes(playground);
     this.downloads = new Downloads(playground);
     this.embedPanel = new EmbedPanel(playground.context.update);
@@ -110,7 +112,8 @@ export class Layout {
         .filter(Boolean).join(" "),
       head: task,
       player: hasStage && [examples, !hasGuide && controls, playground.check.labelView(),
-        this.player(Boolean(script)), isNear ? verdict : hasGuide && this.failure(),
+        this.player(Boolean(script)), this.standIn.view(source),
+        isNear ? verdict : hasGuide && this.failure(),
         areBytesNear && bytes, hasDrawers && script],
       lanes: hasStage && [steps, steps && controls, help,
         playground.shows("picture") && playground.player.lanesView(),
@@ -157,6 +160,7 @@ export class Layout {
     const start = check.shown?.first ?? guide?.start
       ?? (isFitted && shown ? commandsIn(shown, setup) : 0);
     return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
+      poster: context.poster(),
       guess: stageGuessOf(guide, context.host), ...start > 0 && { range: [start, Infinity] },
       isFitted, extra: !isFitted && [this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))],
@@ -242,7 +246,7 @@ export class Layout {
   failure() {
     const { state, alert } = this.playground.context.controller;
     return state === "failed" && alert
-      && h("p", { class: "alert failure", "aria-hidden": true }, alert);
+      && h("p", { class: "alert failure", "aria-hidden": typeof alert === "string" }, alert);
   }
 
   /** The whole transcript, which on a screen is folded away or follows the playhead. */

@@ -4,10 +4,26 @@ import { button, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
 import { SKIPPED, plain } from "./guide.js";
+import { stepWriting } from "./writing.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Guide, StepState } from "./guide.js" */
+/** @import { Writing } from "./writing.js" */
+
+/** @typedef {StepState & { writing?: ReturnType<typeof stepWriting> & { ours: Writing } }} Item */
+
+/**
+ * An author's step is laid out as it is written. Our own sentences in it stay left to right.
+ * @param {Guide} guide
+ * @returns {Item[]}
+ */
+function itemsOf(guide) {
+  if (!guide.playground?.authorGuide) return guide.states();
+  const { host, lang } = guide.playground.context;
+  return guide.states().map((state, index) =>
+    ({ ...state, writing: { ...stepWriting(host, index), ours: { dir: "ltr", lang } } }));
+}
 
 /**
  * @param {Translate} t
@@ -15,13 +31,13 @@ import { SKIPPED, plain } from "./guide.js";
  * @param {string} [progress] of the download
  */
 export function stepItems(t, guide, progress) {
-  const states = guide.states();
+  const states = itemsOf(guide);
   const latest = states.findLastIndex(({ status }) => status === "done");
   const unanswered = states.findIndex(({ step, outcome }) => step.guess && !outcome);
   return states.map((state, index) => {
-    const { words: { intro, note }, step: { guess }, status, isAsking, outcome } = state;
+    const { words: { intro, note }, step: { guess }, status, isAsking, outcome, writing } = state;
     const look = isAsking ? "asking" : guess && index === latest ? "latest" : status;
-    return h("li", { class: `is-${look}` },
+    return h("li", { class: `is-${look}`, ...writing?.step },
       stepButton(t, guide, index, state, progress),
       intro.length > 0 && noteView(unanswered < 0 || index < unanswered, intro),
       guess && guessView(t, guide, index, state),
@@ -30,7 +46,8 @@ export function stepItems(t, guide, progress) {
           guess && !state.wasAsked && recapView(t, guide, index, state),
           outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "),
           guess && verdict(t, state, guess.right), note))
-        : outcome?.sentence && h("p", { class: "guide-note guide-sentence" }, outcome.sentence));
+        : outcome?.sentence
+          && h("p", { class: "guide-note guide-sentence", ...writing?.ours }, outcome.sentence));
   });
 }
 
@@ -66,26 +83,28 @@ export function stageGuessOf(guide, host) {
 
 /**
  * Repeats a question that was answered on an earlier visit, or played over.
- * @type {(t: Translate, guide: Guide, index: number, state: StepState) => Child}
+ * @type {(t: Translate, guide: Guide, index: number, state: Item) => Child}
  */
-const recapView = (t, guide, index, { words, choice }) =>
-  h("div", { class: "guess-recap" }, plain(words.question), choice !== null
-    && h("button", { type: "button", class: "tool", onclick(/** @type {Event} */ { target }) {
-      focusIn(target);
-      guide.askAgain(index);
-    } }, t("guide.again")));
+const recapView = (t, guide, index, { words, choice, writing }) =>
+  h("div", { class: "guess-recap" }, h("span", writing?.question, plain(words.question)),
+    choice !== null && h("button", { type: "button", class: "tool", ...writing?.ours,
+      onclick(/** @type {Event} */ { target }) {
+        focusIn(target);
+        guide.askAgain(index);
+      } }, t("guide.again")));
 
 /**
  * @param {Translate} t
  * @param {Guide} guide
  * @param {number} index
- * @param {StepState} state
+ * @param {Item} state
  * @param {string} [progress]
  */
-function stepButton(t, guide, index, { step, words, status, isOn, isAsking, choice }, progress) {
+function stepButton(t, guide, index, state, progress) {
+  const { step, words, status, isOn, isAsking, choice, writing } = state;
   const isCurrent = status !== "done" && status !== "later";
   const props = { "data-status": status, "aria-current": isCurrent && "step" };
-  const label = h("span", { class: "guide-label" }, words.label);
+  const label = h("span", { class: "guide-label", ...writing?.label }, words.label);
   const press = () => guide.press(index);
   if (step.switch) {
     return h("div", { class: "guide-step is-switch", ...props }, toggle(label, isOn, press));
@@ -98,7 +117,7 @@ function stepButton(t, guide, index, { step, words, status, isOn, isAsking, choi
     next: [t("guide.next"), icon("next", 14)],
     later: null,
   }[status];
-  return button([label, " ", h("span", { class: "guide-status" }, word)], press,
+  return button([label, " ", h("span", { class: "guide-status", ...writing?.ours }, word)], press,
     { class: "guide-step", ...props, ...isWaiting
       && { onclick: (/** @type {Event} */ event) => focusIn(event.target, ".guess") } });
 }
@@ -107,30 +126,32 @@ function stepButton(t, guide, index, { step, words, status, isOn, isAsking, choi
  * @param {Translate} t
  * @param {Guide} guide
  * @param {number} index
- * @param {StepState} state
+ * @param {Item} state
  */
-function guessView(t, guide, index, { words: { question, choices }, choice }) {
+function guessView(t, guide, index, { words: { question, choices }, choice, writing }) {
   const choose = (/** @type {number} */ chosen) => (/** @type {Event} */ event) => {
     focusIn(event.target); // the choices are about to go
     guide.choose(index, chosen);
   };
   return h("fieldset", { class: "guess", tabindex: -1 },
-    h("legend", { class: "guess-question" }, question),
+    h("legend", { class: "guess-question", ...writing?.question }, question),
     h("div", { class: "guess-choices" }, choices.map((words, i) =>
-      h("button", { "type": "button", "aria-pressed": i === choice, "onclick": choose(i) }, words)),
+      h("button", { "type": "button", "aria-pressed": i === choice, "onclick": choose(i),
+        ...writing?.choices[i] }, words)),
     h("button", { type: "button", class: "guess-skip", onclick: choose(SKIPPED) },
-      t("guide.skip"))));
+      h("span", writing?.ours, t("guide.skip")))));
 }
 
 /**
  * @param {Translate} t
- * @param {StepState} state
+ * @param {Item} state
  * @param {number} right
  */
-function verdict(t, { labels, choice }, right) {
+function verdict(t, { labels, choice, writing }, right) {
   const said = labels[choice ?? SKIPPED];
   const key = said === undefined ? "guide.answer"
     : choice === right ? "guide.right" : "guide.other";
-  return h("b", { class: "guess-verdict" },
-    t(key, { said: said ?? "", answer: labels[right] ?? "" }), " ");
+  const parts = t(key, { said: `<${choice}>`, answer: `<${right}>` }).split(/<(\d+)>/);
+  return [h("b", { class: "guess-verdict", ...writing?.ours }, parts.map((part, i) =>
+    i % 2 ? h("bdi", writing?.choices[Number(part)], labels[Number(part)]) : part)), " "];
 }

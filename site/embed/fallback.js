@@ -1,0 +1,56 @@
+// What an element shows before its view: the poster, and the author's content.
+
+import { h } from "../ui/dom.js";
+
+export class Poster {
+  /** @param {() => void} update */
+  constructor(update) {
+    this.update = update;
+    this.attribute = "";
+    /** absolute; "" if there is none, or it failed to load */
+    this.url = "";
+  }
+
+  /**
+   * Resolves each value once, because a router may change the page's URL under the element.
+   * @param {HTMLElement} host
+   */
+  read(host) {
+    const href = host.getAttribute("poster")?.trim() ?? "";
+    if (href === this.attribute) return;
+    this.attribute = href;
+    this.url = href && Object.assign(host.ownerDocument.createElement("a"), { href }).href;
+  }
+
+  /** @param {string} alt */
+  view(alt) {
+    const src = this.url;
+    const onerror = () => {
+      if (src === this.url) this.url = "";
+      this.update();
+    };
+    return src !== "" && h("div", { class: "poster" }, h("img", { src, alt, onerror }));
+  }
+}
+
+/**
+ * A guess's answer is bare text in its step, which no style of ours can reach. So steps with a
+ * guess among them are listed by their labels, questions and choices.
+ * @param {HTMLElement} host
+ * @param {boolean} isShown
+ */
+export function fallbackView(host, isShown) {
+  const guess = isShown && host.querySelector("[slot=step] [slot=choice]")?.closest("[slot=step]");
+  /** @type {(parent: Element, slot: string) => Element[]} */
+  const all = (parent, slot) => [...parent.querySelectorAll(`[slot=${slot}]`)];
+  const item = (/** @type {Element} */ step) => h("li", null,
+    h("b", null, (step.querySelector(":is(b, strong):not([slot=step] [slot] *)")?.textContent
+      ?? [...step.childNodes].map((node) => node.nodeValue))),
+    all(step, "question").map(({ textContent }) => h("div", null, textContent)),
+    h("ul", null, all(step, "choice").map(({ textContent }) => h("li", null, textContent))));
+  return h("div", { part: "fallback", hidden: !isShown },
+    h("slot", { name: "task" }),
+    // Steps that are wrapped in a list go to the default slot.
+    (!guess || guess.parentElement === host) && h("slot"),
+    guess ? h("ol", null, all(host, "step").map(item)) : h("slot", { name: "step" }));
+}

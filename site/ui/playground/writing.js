@@ -1,0 +1,47 @@
+// The direction and language of an author's words. The element around them is left to right, in
+// Thai or English.
+
+import { languageTagOf } from "../i18n.js";
+
+/** @import { Context } from "../types.js" */
+/** @import { Markup } from "./lesson.js" */
+
+/** @typedef {{ dir: string, lang: string }} Writing */
+
+/** @type {(parent: Element, slot: string) => Element[]} */
+const slotted = (parent, slot) => [...parent.querySelectorAll(`[slot=${slot}]`)];
+
+/**
+ * A child that no slot shows has no computed style, so only the host's is read.
+ * @param {Element} host
+ * @param {Element} part the host, or an element inside it
+ * @returns {Writing}
+ */
+function writingOf(host, part = host) {
+  const marked = part.closest("[dir]");
+  const own = marked !== host && host.contains(marked) && marked?.getAttribute("dir");
+  return { dir: own || getComputedStyle(host).direction, lang: languageTagOf(part) };
+}
+
+/**
+ * Gives the copies of a slot's elements what the originals inherit.
+ * @param {Context} context
+ * @param {"task" | "hint" | "explanation"} slot
+ * @param {Markup[]} copies
+ * @returns {Markup[]}
+ */
+export const asWritten = ({ host, course }, slot, copies) => course ? copies : copies.map((copy, i) =>
+  ({ ...copy, props: { ...copy.props, ...writingOf(host, slotted(host, slot)[i]) } }));
+
+/**
+ * Returns the attributes for each part of an author's step.
+ * @param {Element} host
+ * @param {number} index
+ */
+export function stepWriting(host, index) {
+  const step = slotted(host, "step")[index] ?? host;
+  const label = step.querySelector(":is(b, strong):not([slot=step] [slot] *)");
+  return { step: writingOf(host, step), label: writingOf(host, label ?? step),
+    question: writingOf(host, slotted(step, "question")[0] ?? step),
+    choices: slotted(step, "choice").map((choice) => writingOf(host, choice)) };
+}
