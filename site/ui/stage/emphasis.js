@@ -50,7 +50,8 @@ function cellsOf(moment, { records, changes, from, to }) {
       if (!isMarked || marked[slot - 1]) return [];
       const { x, y, h: height } = moment.cellBox(log.row, slot);
       const right = rightOf(moment.cellBox(log.row, marked.indexOf(false, slot) - 1));
-      return { x: x - 3, y: y - 5, w: right - x + 6, h: height + 12, r: 7 };
+      const top = Math.max(y - 5, (log.row.over ?? 0) + 7); // below a flag's text
+      return { x: x - 3, y: top, w: right - x + 6, h: y + height + 7 - top, r: 7 };
     });
   });
 }
