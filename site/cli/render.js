@@ -50,9 +50,13 @@ export async function render(engine, args) {
 
 /**
  * Returns null for --help.
- * @param {string[]} args
+ * @param {string[]} words
  */
-function readCommand(args) {
+function readCommand(words) {
+  // parseArgs would take a negative step for an option.
+  const args = [...words];
+  const at = args.findIndex((word, i) => word === "--step" && /^-\d/.test(args[i + 1] ?? ""));
+  if (at >= 0) args.splice(at, 2, `--step=${args[at + 1]}`);
   const { values, positionals } = parseArgs({ args, allowPositionals: true, options: {
     step: { type: "string" }, view: { type: "string" }, lang: { type: "string" },
     help: { type: "boolean", short: "h" },

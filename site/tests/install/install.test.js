@@ -49,6 +49,8 @@ function checkPackage(source) {
   assert.match(String(check()), /^checked 1 playground: 0 errors/);
   lesson("log=tea,tea");
   assert.throws(check, /lesson\.md:1: the goal is met by `send tea`/);
+  const picture = run(project, "npx", "--no-install", "kaen-log", "render", "lesson.md");
+  assert.match(String(picture), /^<svg .*>tea<\/text>.*<\/svg>\n$/s);
   return readdirSync(join(project, "node_modules/kaen-log")).sort();
 }
 

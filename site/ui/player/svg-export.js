@@ -29,7 +29,7 @@ const MAX_COLUMNS = 1000;
 /** The props that mean something only in a page. */
 const OF_PAGE = /^(on|data-|class$|pointer-events$|lengthAdjust$)/;
 /** @type {Record<string, string>} */
-const ENTITIES = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "\n": "\n" };
+const ENTITIES = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "\n": "\n", "\t": " " };
 
 /**
  * A script's text may have control characters, which XML does not allow.
