@@ -129,7 +129,7 @@ func (c checker) uses(start, text string) []string {
 		}
 		for _, v := range command.Values {
 			if v.IsRecords() {
-				for _, item := range items(v.Text) {
+				for _, item := range items(v.Text, syntax.MaxBrief) {
 					add(&records, item)
 				}
 			}

@@ -48,7 +48,8 @@ func (s *runner) expect(c *command) *Error {
 		if s.cluster.Spend(q.operations); err != nil {
 			return s.failure(c, err)
 		}
-		if got != want.Text || why != (unknown{}) {
+		holds := got == want.Text || c.IgnoresOrder(want) && isPermutation(got, want.Text)
+		if !holds || why != (unknown{}) {
 			s.misses = append(s.misses, miss{want: want, got: got, why: why})
 			m := &s.misses[len(s.misses)-1]
 			m.text = s.explain(c, *m)
@@ -59,6 +60,24 @@ func (s *runner) expect(c *command) *Error {
 		s.out.Verdict("ok", "")
 	}
 	return nil
+}
+
+// isPermutation reports whether two lists have the same items, each as often.
+func isPermutation(a, b string) bool {
+	sorted := func(list string) []string {
+		all := items(list, len(list))
+		slices.Sort(all)
+		return all
+	}
+	return len(a) == len(b) && slices.Equal(sorted(a), sorted(b))
+}
+
+// wanted adds to the words for an expected value that its order is free, if it has one.
+func (s language) wanted(c *command, want syntax.Value, words string) string {
+	if len(items(want.Text, 2)) > 1 && c.IgnoresOrder(want) {
+		return s.words.Say("{0} in any order", "{0} (ลำดับใดก็ได้)", words)
+	}
+	return words
 }
 
 // explain returns the message of a miss.
@@ -78,7 +97,8 @@ func (s *runner) explain(c *command, m miss) string {
 	case why.needs != "":
 		return s.say(errTooEarly, name, why.needs)
 	}
-	text := s.say(errExpect, name, s.briefValue(name, m.want.Text), s.briefValue(name, m.got))
+	text := s.say(errExpect, name, s.wanted(c, m.want, s.briefValue(name, m.want.Text)),
+		s.briefValue(name, m.got))
 	if isOfPartition(name) {
 		return transcript.Tag(s.model, p) + text
 	}

@@ -124,7 +124,7 @@ func (s *runner) feedback(c *command) string {
 	default:
 		w := wordings[name]
 		sentence = s.words.Say(w.en, w.thSubject+"ตอนนี้{0} แต่เป้าหมาย{1}",
-			s.inWords(m.want, m.got), s.inWords(m.want, m.want.Text))
+			s.inWords(m.want, m.got), s.wanted(c, m.want, s.inWords(m.want, m.want.Text)))
 	}
 	if about := s.subjects(c, name); about != nil {
 		return strings.Join(about, ", ") + ": " + sentence
@@ -165,14 +165,14 @@ func (s language) inWords(of syntax.Value, text string) string {
 	case name == "verdict":
 		text = s.say(sayRefused, text)
 	default:
-		text = syntax.Brief(strings.Join(items(text), ", "))
+		text = syntax.Brief(strings.Join(items(text, syntax.MaxBrief), ", "))
 	}
 	return s.words.Say("{0}", "คือ {0}", text)
 }
 
 // items returns the first items of a list in canonical form.
-func items(list string) (all []string) {
-	for list != "" && len(all) < syntax.MaxBrief {
+func items(list string, most int) (all []string) {
+	for list != "" && len(all) < most {
 		item, err := strconv.QuotedPrefix(list)
 		if err != nil || list[0] != '"' {
 			item, _, _ = strings.Cut(list, ",")

@@ -256,7 +256,7 @@ var specs = []spec{
 	},
 	{
 		name: "expect", check: checkExpect, settings: expectations,
-		options: onLog(onOption, fromConsumer, groupOption),
+		options: append(onLog(onOption, fromConsumer, groupOption), anyOrderOption),
 		summary: message{"check the log, the cluster, the consumer or the last request",
 			"ตรวจค่าของ log, cluster, consumer หรือ request ล่าสุด"},
 	},

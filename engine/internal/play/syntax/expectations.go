@@ -59,6 +59,15 @@ var (
 	perConsumer = append([]string{"position"}, perGroup...)
 )
 
+var anyOrderOption = param{name: "--any-order"}
+
+// lists are the expectations that --any-order applies to.
+var lists = names(slices.DeleteFunc(slices.Clone(expectations),
+	func(p param) bool { return !p.isList() }))
+
+// IgnoresOrder reports whether one of the command's expectations is a list in any order.
+func (c *Command) IgnoresOrder(v Value) bool { return v.isList() && c.Has(anyOrderOption.name) }
+
 // IsOfConsumer reports whether an expectation is about a consumer or its group.
 func IsOfConsumer(name string) bool { return slices.Contains(perConsumer, name) }
 
@@ -72,7 +81,8 @@ func checkExpect(p *Parser, c *Command) *Error {
 	for _, option := range []struct {
 		name    string
 		applies []string
-	}{{onOption.name, perBroker}, {groupOption.name, perGroup}, {fromConsumer.name, perConsumer}} {
+	}{{onOption.name, perBroker}, {groupOption.name, perGroup}, {fromConsumer.name, perConsumer},
+		{anyOrderOption.name, lists}} {
 		if v := c.Get(option.name); v.Given() && !slices.ContainsFunc(option.applies, c.Has) {
 			return p.fail(v.Column, errUnused, option.name, p.or(strings.Join(option.applies, "|")))
 		}

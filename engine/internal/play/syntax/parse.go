@@ -194,7 +194,8 @@ func optionName(w word, options []param, canBeValue bool) (string, bool) {
 var (
 	exactOptions = []string{"--topic", "--partition", "--json", "--group", "--instance",
 		"--auto-commit"}
-	twoDashOptions = []string{"--delay", "--transactional", "--id", "--isolation", "--to", "--sms"}
+	twoDashOptions = []string{"--delay", "--transactional", "--id", "--isolation", "--to", "--sms",
+		"--any-order"}
 )
 
 // option reads an option and its value, and returns the words after them.
