@@ -5,14 +5,16 @@ import { normalize, resolve } from "node:path";
 import { parseArgs } from "node:util";
 
 import { checkElement } from "./elements.js";
-import { decodeText, filesIn, isVuePage, readBytes, reasonOf } from "./files.js";
+import { CHECKED, LESSON_TAG, decodeText, filesIn, readBytes, reasonOf } from "./files.js";
+import { formatOf } from "./formats.js";
 import { unknownTag } from "./markup.js";
 import { findLessons, lineAt } from "./page.js";
-import { markdownPitfalls, vuePitfalls } from "./pitfalls.js";
+import { jsxPitfalls, markdownPitfalls, mkDocsPitfalls, vuePitfalls } from "./pitfalls.js";
 import { Report } from "./report.js";
 import { checkScript, checkScriptFile } from "./scripts.js";
 
 /** @import { Caller } from "../runtime/calls.js" */
+/** @import { Format } from "./formats.js" */
 /**
  * @typedef {object} Context
  * @property {Caller} engine
@@ -20,12 +22,12 @@ import { checkScript, checkScriptFile } from "./scripts.js";
  * @property {string | undefined} root the folder that is served as /
  * @property {Set<string>} parts the files that continue a lesson's setup, and so cannot run alone
  */
-/** @typedef {{ file: string, text: string, lang: string | undefined }} Page */
+/** @typedef {{ file: string, text: string, lang: string | undefined, format: Format }} Page */
 
 const USAGE = "usage: kaen-log check FILES... [--strict] [--root DIR]\n";
 const HELP = `${USAGE}
-Checks scripts (NAME.klog) with their golden files (NAME.txt, NAME.th.txt), and in Markdown
-or HTML each <klog-playground>, <klog-demo> and fenced klog script. FILES may be folders.
+Checks scripts (NAME.klog) with their golden files (NAME.txt, NAME.th.txt), and in Markdown,
+HTML or JSX each <klog-playground>, <klog-demo> and fenced klog script. FILES may be folders.
 
   --strict    fail on a warning too
   --root DIR  the folder that is served as /, for a src or expected that begins with /
@@ -48,7 +50,7 @@ export async function check(engine, args) {
     process.stderr.write(`kaen-log: check: ${why}\n${USAGE}`);
     return 2;
   }
-  const { files, help, strict, root } = command;
+  const { files, named, help, strict, root } = command;
   if (help) {
     process.stdout.write(HELP);
     return 0;
@@ -57,11 +59,13 @@ export async function check(engine, args) {
   const context = { engine, report, root, parts: new Set() };
   const isScript = (/** @type {string} */ file) => /\.klog$/i.test(file);
   for (const file of [...files.filter((each) => !isScript(each)), ...files.filter(isScript)]) {
+    report.isLenient = !named.has(file) && formatOf(file).isExtra;
     try {
-      if (!isScript(file)) await checkPage(context, file);
+      if (!named.has(file) && !CHECKED.test(file)) noteUnread(report, file);
+      else if (!isScript(file)) await checkPage(context, file);
       else if (!context.parts.has(resolve(file))) await checkScriptFile(context, file);
     } catch (error) {
-      report.error({ file, line: 1 }, `cannot be checked: ${reasonOf(error)}`);
+      report.flaw({ file, line: 1 }, `cannot be checked: ${reasonOf(error)}`);
     }
   }
   const summary = report.summary();
@@ -88,7 +92,15 @@ function readCommand(args) {
       throw new Error(`${path}: ${reasonOf(error)}`, { cause: error });
     }
   });
-  return { ...values, files: [...new Set(files.map(normalize))] };
+  return { ...values, files: [...new Set(files.map(normalize))],
+    named: new Set(positionals.map(normalize)) };
+}
+
+/** @type {(report: Report, file: string) => void} */
+function noteUnread(report, file) {
+  const text = decodeText(readBytes(file));
+  report.note({ file, line: lineAt(text, text.search(LESSON_TAG)) }, "not checked, because this " +
+    "kind of file is unknown: check the built page, or name the file to have it read as HTML");
 }
 
 /**
@@ -99,9 +111,10 @@ async function checkPage(context, file) {
   const { report } = context;
   const text = decodeText(readBytes(file));
   if (text.includes("k\0l\0o\0g")) throw new Error("it is UTF-16 without a byte order mark");
-  const isMarkdown = /\.(md|mdx|markdown)$/i.test(file);
-  const [isVue, isMDX] = [isVuePage(file), /\.mdx$/i.test(file)];
-  const { elements, unknown, fences, lang } = findLessons(text, isMarkdown);
+  const format = formatOf(file);
+  const { isMarkdown, isCommonMark, isVue, hasExpressions } = format;
+  const { elements, unknown, fences, quoted, lang } = findLessons(text, isMarkdown, format);
+  const page = { file, text, lang, format };
   const at = (/** @type {number} */ offset) => ({ file, line: lineAt(text, offset) });
 
   for (const { script, start } of fences) {
@@ -109,22 +122,27 @@ async function checkPage(context, file) {
     await checkScript(context, script, (line) => ({ file, line: at(start).line + line - 1 }));
   }
   for (const { offset, message } of unknown.map(unknownTag)) report.error(at(offset), message);
+  for (const offset of quoted) report.note(at(offset), "not checked, because it is in a string");
+  const { isLenient } = report;
   for (const element of elements) {
+    report.isLenient = isLenient || Boolean(element.isFenced) && !format.isExtra;
     const { tag, props: { id }, places, start, end, closedBy } = element;
     const first = elements.find(({ props }) => props.id === id) ?? element;
     if (id && first !== element && !/\{[{%]/.test(id)) {
-      report.warn(at(places.id ?? start),
+      report[first.isFenced ? "note" : "warn"](at(places.id ?? start),
         `line ${at(first.start).line} has id="${id}" too: give each element its own`);
     }
-    if (closedBy === "never" || closedBy === "slash" && !isVue && !isMDX) {
-      report.error(at(start), `<${tag}> is not closed: end it with </${tag}>`);
+    if (closedBy === "never" || closedBy === "slash" && !isVue && !hasExpressions) {
+      report.flaw(at(start), `<${tag}> is not closed: end it with </${tag}>`);
     }
     if (text.slice(start, end).includes("\ufffd")) {
       report.error(at(text.indexOf("\ufffd", start)), "this is not UTF-8: save the file as UTF-8");
     }
-    const pitfalls = [...isMarkdown && !isMDX ? markdownPitfalls(text, element) : [],
-      ...isVue ? vuePitfalls(text, element) : []];
+    const pitfalls = isCommonMark && !element.isRaw
+      ? [...markdownPitfalls(text, element), ...mkDocsPitfalls(page, element)] : [];
+    if (isVue) pitfalls.push(...vuePitfalls(text, element));
+    if (format.isJSX) pitfalls.push(...jsxPitfalls(text, element));
     for (const { offset, message } of pitfalls) report.warn(at(offset), message);
-    await checkElement(context, { file, text, lang }, element);
+    await checkElement(context, page, element);
   }
 }

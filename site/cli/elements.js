@@ -8,6 +8,7 @@ import { attributeOf, isOn } from "../ui/attributes.js";
 import { translator } from "../ui/i18n.js";
 import { textOf } from "../ui/playground/lesson.js";
 import { sourceOf } from "../ui/playground/source.js";
+import { checkButtons } from "./buttons.js";
 import { commandsIn, exerciseWarnings } from "./exercise.js";
 import { fileAt, readBytes } from "./files.js";
 import { guessErrors } from "./guesses.js";
@@ -16,6 +17,7 @@ import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
 import { lineAt } from "./page.js";
 import { Places } from "./places.js";
 import { checkScript, differenceOf, reportKafkaNotes, suggestion } from "./scripts.js";
+import { WORDS, checkIcons, checkText } from "./slips.js";
 import { checkSteps } from "./steps.js";
 
 /** @import { Context, Page } from "./check.js" */
@@ -23,6 +25,9 @@ import { checkSteps } from "./steps.js";
 
 /** The attributes that decide what a lesson plays. */
 const PLAYED = /^(script|src|preset|setup|goal|solution|commands|expected|data-run|data-expect)$/;
+const REMOTE = /^\s*(\w+:|\/\/)/;
+/** The engine's problems with an exercise that is too easy, but works. */
+const TOO_EASY = /^the goal (is met by|passes once)/;
 
 const t = translator("en");
 
@@ -38,8 +43,13 @@ export async function checkElement(context, page, element) {
   const unknown = whyUnknown(element);
   if (unknown) return report.warn(at(element.start), `not checked, because ${unknown}`);
 
-  for (const { offset, message } of markupErrors(element)) report.error(at(offset), message);
+  for (const { offset, message } of markupErrors(element)) report.flaw(at(offset), message);
   for (const { offset, message } of markupWarnings(element)) report.warn(at(offset), message);
+  const poster = element.props.poster?.trim();
+  if (poster && !REMOTE.test(poster) && !/\{[{%]/.test(poster) &&
+    !fileAt(poster, page.file, context.root)) {
+    report.flaw(at(element.places.poster ?? element.start), noFile("poster", poster));
+  }
 
   const isDemo = element.tag === "klog-demo";
   report.checked[isDemo ? "demo" : "playground"]++;
@@ -53,8 +63,25 @@ export async function checkElement(context, page, element) {
     const { message, field = "" } = /** @type {Error & { field?: string }} */ (error);
     const step = descendants(element)
       .find(({ props }) => props.slot === "step" && field === "data-run" && !props[field]?.trim());
-    report.error(at(step?.start ?? element.places[attributeOf(field)] ?? element.start), message);
+    // A URL is relative to the built page, which may be elsewhere.
+    report[field === "src" || field === "expected" ? "flaw" : "error"](
+      at(step?.start ?? element.places[attributeOf(field)] ?? element.start), message);
   }
+}
+
+/** @type {(name: string, url: string) => string} */
+const noFile = (name, url) => `there is no file for ${name}="${url}": correct it` +
+  (url.startsWith("/") ? ", or name the site's folder with --root" : "");
+
+/**
+ * Reports whether a component computes more of a lesson than its words.
+ * @type {(node: Node | string) => boolean}
+ */
+function hasComputedPart(node) {
+  if (typeof node === "string") return false;
+  const isWords = [...WORDS, "question", "choice"].includes(node.props.slot ?? "") &&
+    !descendants(node).some(({ props }) => props.slot);
+  return !isWords && (node.isComputed || node.children.some(hasComputedPart));
 }
 
 /**
@@ -62,6 +89,7 @@ export async function checkElement(context, page, element) {
  * @param {Node} element
  */
 function whyUnknown(element) {
+  if (hasComputedPart(element)) return "a template computes its content";
   for (const node of [element, ...descendants(element)]) {
     if (node.tag === "pre" && /^\s*\{|\{[{%]/.test(textOf(node)) && !("v-pre" in element.props)) {
       return "a template computes a <pre>";
@@ -69,9 +97,10 @@ function whyUnknown(element) {
     for (const [key, value] of Object.entries(node.props)) {
       if (key.startsWith("{") || key === "v-bind") return "a template computes its attributes";
       const name = key.replace(/^(v-bind)?:/, "");
+      if (name === "poster" || name === "present") continue;
       if (!PLAYED.test(name) && (node !== element || GLOBAL.test(name))) continue;
       if (name !== key || /\{[{%]/.test(value)) return `a template computes ${name}`;
-      if (/^(src|expected)$/.test(name) && node === element && /^(\w+:|\/\/)/.test(value.trim())) {
+      if (/^(src|expected)$/.test(name) && node === element && REMOTE.test(value)) {
         return `${name} is on another site`;
       }
     }
@@ -107,6 +136,7 @@ async function checkDemo({ engine }, { props }) {
 async function checkPlayground(context, page, element) {
   const { engine, report } = context;
   const { props } = element;
+  await checkText(context, page, element);
   /** @type {Record<string, string>} by attribute */
   const files = {};
   const source = await sourceOf(t, element, (name) => {
@@ -114,8 +144,7 @@ async function checkPlayground(context, page, element) {
     if (!url) return null;
     const file = fileAt(url, page.file, context.root);
     if (file) return Promise.resolve(readBytes(files[name] = file));
-    return Promise.reject(klogError("usage", `there is no file for ${name}="${url}": correct it` +
-      (url.startsWith("/") ? ", or name the site's folder with --root" : ""), {}, name));
+    return Promise.reject(klogError("usage", noFile(name, url), {}, name));
   });
   const { setup, script, start, goal, solution, commands, steps, expected } = source;
   if (setup && files.src) context.parts.add(resolve(files.src));
@@ -123,6 +152,7 @@ async function checkPlayground(context, page, element) {
   for (const { part, text, message } of exerciseWarnings(element, source)) {
     report.warn(places.of(part, text, 1), message);
   }
+  await checkIcons(context, source, places);
 
   // A lesson may show a script that fails, if its expected output has the failure.
   if (expected) {
@@ -162,7 +192,10 @@ async function checkPlayground(context, page, element) {
       : places.of(part, parts[part], line);
     const advice = part === "goal" && (await suggestion(engine, goal, line) ||
       !commandsIn(goal).includes("expect") && "the goal checks nothing: add an expect line");
-    report.error(place, advice || message);
+    report[!advice && TOO_EASY.test(message) ? "flaw" : "error"](place, advice || message);
+  }
+  if (problems.every(({ message }) => TOO_EASY.test(message))) {
+    await checkButtons(context, source, places);
   }
   if (solution) {
     const before = lineAt(setup, Infinity) - 1;

@@ -17,7 +17,7 @@ export const commandsIn = (script) => script.toLowerCase().match(/(?<=^\s*)[a-z]
 
 /** @type {(element: Node, source: Source) => Warning[]} */
 export const exerciseWarnings = (element, source) => [...uselessControls(element, source),
-  ...missingControls(source), ...forgottenSlot(element, source)];
+  ...forgottenSlot(element, source)];
 
 /** @type {(element: Node, source: Source) => Warning[]} */
 function uselessControls({ props }, { commands, controls }) {
@@ -27,15 +27,6 @@ function uselessControls({ props }, { commands, controls }) {
     return missing.length === 0 ? [] : { part: "controls", text: control, message: "the control " +
       `${control} can never work: remove it, or add ${missing.join(" and ")} to commands` };
   });
-}
-
-/** @type {(source: Source) => Warning[]} */
-function missingControls({ start, solution, controls, views }) {
-  if (views.includes("script")) return [];
-  const given = ["expect", "show", ...commandsIn(start), ...controls.flatMap(commandsOf)];
-  return [...new Set(commandsIn(solution))].filter((name) => !given.includes(name)).map((name) =>
-    ({ part: "solution", text: name, message: `the solution uses ${name}, which readers cannot ` +
-      "enter: add its button to controls, or script to views" }));
 }
 
 /** @type {(element: Node, source: Source) => Warning[]} */

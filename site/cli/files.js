@@ -1,23 +1,26 @@
 // Finds and reads an author's files.
 
 import { closeSync, existsSync, openSync, readSync, readdirSync, statSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 
 /** More than the engine's largest output, so that an endless file ends. */
 const MAX_BYTES = 65 * 2 ** 20;
-const CHECKED = /\.(klog|md|mdx|markdown|html?|vue)$/i;
+export const CHECKED = /\.(klog|md|mdx|markdown|qmd|rmd|rst|html?|vue|[jt]sx|astro|svelte)$/i;
+/** A tag with an attribute, or a closing one: more than a mention of its name. */
+export const LESSON_TAG = /<klog-(playground|demo)\s+[\w:{@$]|<\/klog-(playground|demo)>/i;
 /** The folders that site generators serve as they are. */
 const PUBLIC = ["", "public", "static"];
 
 /**
  * Reads a file, or standard input for 0.
  * @param {string | 0} path
+ * @param {number} [enough] it stops once it has this many bytes
  */
-export function readBytes(path) {
+export function readBytes(path, enough = MAX_BYTES) {
   const file = path === 0 ? 0 : openSync(path, "r");
   try {
     const chunks = [];
-    for (let total = 0, size = 1; size > 0 && total < MAX_BYTES; total += size) {
+    for (let total = 0, size = 1; size > 0 && total < enough; total += size) {
       const chunk = Buffer.allocUnsafe(2 ** 16);
       size = readWaiting(file, chunk);
       chunks.push(Buffer.from(chunk.subarray(0, size)));
@@ -54,8 +57,8 @@ export const reasonOf = (error) =>
   /** @type {Error} */ (error).message.replace(/^[A-Z]+: ([^,]*),.*/s, "$1");
 
 /**
- * Returns a file itself, or the scripts and pages in a folder. It skips node_modules, names that
- * begin with a dot, and links to folders.
+ * Returns a file itself, or the files in a folder that are CHECKED or have a lesson's tag. It skips
+ * node_modules, names that begin with a dot, and links to folders.
  * @param {string} path
  * @returns {string[]}
  */
@@ -65,7 +68,22 @@ export function filesIn(path) {
     .filter(({ name }) => !name.startsWith(".") && name !== "node_modules")
     .sort((a, b) => a.name < b.name ? -1 : 1)
     .flatMap((entry) => entry.isDirectory() ? filesIn(join(path, entry.name))
-      : CHECKED.test(entry.name) ? [join(path, entry.name)] : []);
+      : [join(path, entry.name)].filter((file) => CHECKED.test(file) || hasLessonTag(file)));
+}
+
+/**
+ * The package's own files do not count, and neither does a binary file.
+ * @param {string} file
+ */
+function hasLessonTag(file) {
+  const isOurs = /^(klog\b.*|element\..*|custom-elements\.json)$/.test(basename(file)) &&
+    existsSync(join(dirname(file), "klog-demo.js"));
+  try {
+    return !isOurs && statSync(file).isFile() && !decodeText(readBytes(file, 1)).includes("\0") &&
+      LESSON_TAG.test(decodeText(readBytes(file)));
+  } catch {
+    return false; // nor could a site's build read it
+  }
 }
 
 /**
@@ -79,11 +97,18 @@ function foldersAbove(file) {
 }
 
 /**
+ * Reports whether one of those folders has one of some names.
+ * @type {(file: string, ...names: string[]) => boolean}
+ */
+export const hasAbove = (file, ...names) =>
+  foldersAbove(file).some((folder) => names.some((name) => existsSync(join(folder, name))));
+
+/**
  * Reports whether Vue compiles a page.
  * @param {string} page
  */
-export const isVuePage = (page) => /\.vue$/i.test(page) || /\.md$/i.test(page) && foldersAbove(page)
-  .some((folder) => [".vitepress", ".vuepress"].some((name) => existsSync(join(folder, name))));
+export const isVuePage = (page) =>
+  /\.vue$/i.test(page) || /\.md$/i.test(page) && hasAbove(page, ".vitepress", ".vuepress");
 
 /**
  * Returns the file that a URL in a page stands for, or null. Without a root, any folder above the

@@ -1,6 +1,9 @@
 // Parses one element of a page into the markup that lesson.js reads, with the place of each part.
 // It follows HTML's rules as far as a lesson needs them.
 
+import { LITERAL, joinLines, literalOf } from "./jsx.js";
+
+/** @import { Format } from "./formats.js" */
 /**
  * @typedef {object} Node
  * @property {string} tag
@@ -11,6 +14,9 @@
  * @property {number} inside the offset after that
  * @property {number} end the offset after its closing tag
  * @property {"tag" | "slash" | "never"} closedBy
+ * @property {boolean} [isComputed] an expression or a component is among its children
+ * @property {boolean} [isRaw] it is in a raw block, which Markdown leaves alone
+ * @property {boolean} [isFenced] it is in a fence that is no code
  */
 
 const VOID = new Set(["area", "br", "col", "embed", "hr", "img", "input", "link", "meta", "source",
@@ -23,8 +29,9 @@ const BLOCK = /^(p|pre|div|[ou]l|li|d[ldt]|details|summary|blockquote|table|figu
 /** An expression of JSX, with up to two more levels of braces. */
 const BRACES = String.raw`\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}`;
 const ATTRIBUTE = new RegExp(String.raw`[\s/]*([^\s/>][^\s/>=]*)` +
-  String.raw`(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(${BRACES}|[^\s>]*)))?`, "y");
+  String.raw`(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(${LITERAL}|${BRACES}|[^\s>]*)))?`, "y");
 const TAG = /<!--[^]*?(?:-->|$)|<\/([a-z][^\s/>]*)[^>]*>|<[a-z]/gi;
+const TAG_OR_LITERAL = new RegExp(String.raw`${TAG.source}|${LITERAL}|\{/\*[^]*?\*/\}`, "gi");
 
 /** @type {Record<string, string>} */
 const ENTITIES = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: "\u00a0", NewLine: "\n",
@@ -46,9 +53,10 @@ const decode = (text) => text.replace(/&(?:#(x[\da-f]+|\d+);?|(\w+);)/gi, (all, 
  * Parses the opening tag at an offset.
  * @param {string} text
  * @param {number} start
+ * @param {Partial<Format>} [format]
  * @returns {Node}
  */
-export function openingTag(text, start) {
+export function openingTag(text, start, format = {}) {
   const name = /[^\s/>]*/y;
   name.lastIndex = start + 1;
   const tag = name.exec(text)?.[0].toLowerCase() ?? "";
@@ -59,8 +67,11 @@ export function openingTag(text, start) {
     const [all, written = "", double, single, bare] = found;
     const key = written.toLowerCase();
     if (key in props) continue; // the first one counts
+    const value = double ?? single ?? bare ?? "";
+    const isExpression = format.isSvelte ? value.includes("{") : bare?.startsWith("{");
+    const literal = isExpression && format.hasExpressions ? literalOf(value) : null;
     // An expression is marked as Vue marks one.
-    props[bare?.startsWith("{") ? `:${key}` : key] = decode(double ?? single ?? bare ?? "");
+    props[isExpression && literal === null ? `:${key}` : key] = literal ?? decode(value);
     places[key] = at + all.indexOf(written);
   }
   const inside = text.indexOf(">", at) + 1 || text.length;
@@ -85,9 +96,11 @@ export function readRaw(text, node) {
  * opening tag.
  * @param {string} text
  * @param {number} start
+ * @param {Partial<Format>} [format]
  */
-export function parseElement(text, start) {
-  const root = openingTag(text, start);
+export function parseElement(text, start, format = {}) {
+  const root = openingTag(text, start, format);
+  const next = format.hasExpressions ? TAG_OR_LITERAL : TAG;
   if (root.closedBy === "slash") return root;
   const open = [root];
   const close = (/** @type {string} */ tag, /** @type {number} */ end) => {
@@ -95,22 +108,27 @@ export function parseElement(text, start) {
     if (index >= 0) for (const node of open.splice(index)) node.end = end;
   };
   for (let at = root.inside; open.length > 0;) {
-    TAG.lastIndex = at;
-    const found = TAG.exec(text);
+    next.lastIndex = at;
+    const found = next.exec(text);
     if (!found) return { ...root, children: [] };
-    if (found.index > at) open.at(-1)?.children.push(decode(text.slice(at, found.index)));
-    at = TAG.lastIndex;
+    const [parent, words] = [open.at(-1) ?? root, text.slice(at, found.index)];
+    if (words) parent.children.push(decode(format.isJSX ? joinLines(words) : words));
+    if (format.isComponent && (words.includes("{") || /^<[A-Z]/.test(found[0]))) {
+      parent.isComputed = true;
+    }
+    at = next.lastIndex;
     if (found[1]) close(found[1].toLowerCase(), at);
-    if (found[1] || found[0].startsWith("<!")) continue;
+    if (found[0].startsWith("{")) parent.children.push(literalOf(found[0]) ?? "");
+    if (!/^<[a-z]/i.test(found[0])) continue;
 
-    const node = openingTag(text, found.index);
+    const node = openingTag(text, found.index, format);
     if (node.tag === root.tag) return { ...root, children: [] };
-    if (BLOCK.test(node.tag)) close("p", node.start);
+    if (BLOCK.test(node.tag) && !format.isJSX) close("p", node.start);
     if (node.tag === "li" && open.at(-1)?.tag === "li") close("li", node.start);
     open.at(-1)?.children.push(node);
     if (RAW.has(node.tag)) readRaw(text, node);
     else if (!VOID.has(node.tag) && node.closedBy !== "slash") open.push(node);
-    at = node.end + Number(node.tag === "pre" && text[node.end] === "\n");
+    at = node.end + Number(node.tag === "pre" && !format.isJSX && text[node.end] === "\n");
   }
   root.closedBy = "tag";
   return root;

@@ -10,7 +10,7 @@ import { descendants } from "./html.js";
 /** HTML's own attributes, and those of frameworks. */
 export const GLOBAL = new RegExp("^(id|class(name)?|style|title|lang|dir|hidden|inert|role|" +
   "tabindex|translate|slot|(export)?parts?|key|ref|markdown|(data-|aria-|item|[vx]-|on|@).*|" +
-  ".*:.*)$");
+  "suppresshydrationwarning|.*:.*)$");
 const OF_STEP = ["data-run", "data-expect", "data-key-event"];
 const OF_CHOICE = ["data-expect", "data-on"];
 /** The slots of which the element reads only the first. */

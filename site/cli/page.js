@@ -1,49 +1,90 @@
-// Finds the lessons in a Markdown or HTML page: the elements and the fenced scripts.
+// Finds the lessons in a page: the elements and the fenced scripts.
 
+import { LESSON_TAG } from "./files.js";
 import { RAW, openingTag, parseElement, readRaw } from "./html.js";
 import { isUnknownTag } from "./markup.js";
 
+/** @import { Format } from "./formats.js" */
 /** @import { Node } from "./html.js" */
 /** @typedef {{ script: string, start: number }} Fence */
+/**
+ * @typedef {object} Lessons
+ * @property {Node[]} elements
+ * @property {Node[]} unknown
+ * @property {Fence[]} fences
+ * @property {number[]} quoted the offsets of tags in JavaScript's strings
+ * @property {string | undefined} lang
+ */
 
 const COMMENT_OR_TAG = String.raw`<!--[^]*?(?:-->|(?![^]))|(?<tag><[a-z][\w-]*(?=[\s/>]))`;
 /** A fence may be in a list or a quotation. A code span ends within its paragraph. */
 const MARKDOWN = [
   String.raw`^(?<margin>[ \t>]*(?:(?:[-*+]|\d+[.)]) +)?)` +
-    "(?<fence>`{3,}(?=[^`\\n]*$)|~{3,})(?<info>.*)",
+    "(?<fence>`{3,}(?=[^`\\n]*$)|~{3,}|:{3,}(?= *\\{raw\\}))(?<info>.*)",
   "(?<ticks>`+)(?!`)(?:(?!\\n[ \\t]*(?:\\n|```))[^])*?(?<!`)\\k<ticks>(?!`)", "`+", String.raw`\\.`,
   String.raw`\{/\*[^]*?\*/\}`, String.raw`(?<![^])---\n[^]*?\n---$`, COMMENT_OR_TAG,
 ].join("|");
+/** An apostrophe in JSX's text begins no string, and a URL no comment. */
+const JAVASCRIPT = [String.raw`(?<![\w/*])/\*[^]*?\*/|(?<!\S)//.*`,
+  String.raw`(?<string>(?<![\w>])(?<quote>["'])(?:\\.|[^\\\n])*?\k<quote>|` +
+    "`(?:\\\\[^]|[^\\\\`])*`)", COMMENT_OR_TAG].join("|");
+const RST = String.raw`^(?<margin> *)\.\. +raw:: +html *(?<block>(?:\n\s*?^\k<margin>[ \t].*)*)`;
+/** The fences of MyST and Pandoc that hold HTML, and MyST's that hold more Markdown. */
+const RAW_FENCE = /^\s*(\{raw\}\s+html\b|\{\s*=(html\d?|revealjs)\s*\})/i;
+const DIRECTIVE = new RegExp(String.raw`^\s*\{(admonition|attention|caution|danger|error|hint|` +
+  String.raw`important|note|seealso|tip|warning|dropdown|toggle|card|margin|sidebar|topic|only|` +
+  String.raw`container|div|exercise|solution|(tab|grid)(-[\w-]+|s)?)\}`);
 
 /**
  * Tags in comments, scripts and Markdown's code are not lessons.
  * @param {string} text with \n at the end of each line
  * @param {boolean} isMarkdown
+ * @param {Partial<Format>} [format]
+ * @param {number} [from] the offset to begin at
+ * @returns {Lessons}
  */
-export function findLessons(text, isMarkdown) {
-  /** @type {{ elements: Node[], unknown: Node[], fences: Fence[], lang: string | undefined }} */
-  const page = { elements: [], unknown: [], fences: [], lang: undefined };
-  const next = new RegExp(isMarkdown ? MARKDOWN : COMMENT_OR_TAG, "gim");
+export function findLessons(text, isMarkdown, format = {}, from = 0) {
+  /** @type {Lessons} */
+  const page = { elements: [], unknown: [], fences: [], quoted: [], lang: undefined };
+  /** @type {(start: number, body: string, marks: Pick<Node, "isRaw" | "isFenced">) => void} */
+  const enter = (start, body, marks) => {
+    const inner = findLessons(text.slice(0, start) + body, !marks.isRaw, {}, start);
+    page.elements.push(...inner.elements.map((element) => ({ ...element, ...marks })));
+    page.unknown.push(...inner.unknown);
+    page.fences.push(...inner.fences);
+  };
+  const next = new RegExp(isMarkdown ? MARKDOWN : format.isRST ? RST
+    : format.isComponent ? JAVASCRIPT : COMMENT_OR_TAG, "gim");
+  next.lastIndex = from;
   for (let found; (found = next.exec(text));) {
-    const { margin = "", fence, info = "", tag } = found.groups ?? {};
-    const name = tag?.slice(1).toLowerCase() ?? "";
-    if (fence) {
+    const { margin = "", fence, info = "", tag = "", block, string } = found.groups ?? {};
+    const name = tag.slice(1).toLowerCase();
+    if (block) {
+      enter(next.lastIndex - block.length, block, { isRaw: true });
+    } else if (string) {
+      if (LESSON_TAG.test(string)) page.quoted.push(found.index + string.search(LESSON_TAG));
+    } else if (format.hasExpressions && /^<[A-Z]\w*$/.test(tag)) {
+      // The author's own component, such as <KlogLesson>.
+    } else if (fence) {
       const start = next.lastIndex + 1;
       const closing = new RegExp(`^[ \\t>]*${fence}${fence[0]}*[ \\t]*$|(?![^])`, "gm");
       closing.lastIndex = Math.min(start, text.length);
       const body = text.slice(start, closing.exec(text)?.index);
       next.lastIndex = closing.lastIndex;
+      if (RAW_FENCE.test(info)) enter(start, body, { isRaw: true, isFenced: fence[0] !== ":" });
+      if (DIRECTIVE.test(info)) enter(start, body, { isFenced: true });
       if (!/^\s*klog(?![\w-])/i.test(info)) continue;
       const marks = margin.includes(">") ? " \t>" : " \t";
       const indent = new RegExp(`^[${marks}]{0,${margin.length}}`, "gm");
       page.fences.push({ script: body.replace(indent, ""), start });
     } else if (name === "klog-playground" || name === "klog-demo") {
-      const element = parseElement(text, found.index);
+      const element =
+        parseElement(isMarkdown ? unquoted(text, found.index) : text, found.index, format);
       page.elements.push(element);
       next.lastIndex = element.end;
     } else if (isUnknownTag(name)) {
       page.unknown.push(openingTag(text, found.index));
-    } else if (name && (!isMarkdown || name === "script" || name === "style")) {
+    } else if (name && !format.isComponent && (!isMarkdown || /^(script|style)$/.test(name))) {
       const node = openingTag(text, found.index);
       if (RAW.has(name)) readRaw(text, node);
       if (name === "html") page.lang = node.props.lang;
@@ -51,6 +92,16 @@ export function findLessons(text, isMarkdown) {
     }
   }
   return page;
+}
+
+/**
+ * Turns the marks of the block quote that an offset is in into spaces.
+ * @type {(text: string, offset: number) => string}
+ */
+function unquoted(text, offset) {
+  const marks = /^[ \t>]*>/.exec(text.slice(text.lastIndexOf("\n", offset) + 1, offset))?.[0];
+  return marks ? text.slice(0, offset) +
+    text.slice(offset).replaceAll(`\n${marks}`, `\n${" ".repeat(marks.length)}`) : text;
 }
 
 /**

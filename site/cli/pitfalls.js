@@ -1,7 +1,8 @@
-// Markup that is right as HTML, but that CommonMark or Vue changes before the element reads it.
+// Markup that is right as HTML, but that Markdown or Vue changes before the element reads it.
 
 import { descendants } from "./html.js";
 
+/** @import { Page } from "./check.js" */
 /** @import { Node } from "./html.js" */
 /** @typedef {{ offset: number, message: string }} Pitfall */
 
@@ -47,7 +48,74 @@ export function markdownPitfalls(text, { start, inside, end, tag }) {
  * @param {string[]} lines
  */
 const isInList = (lines) =>
-  /^([-*+]|\d+[.)]|[!?=]{3})\s/.test(lines.findLast((line) => /^\S/.test(line)) ?? "");
+  /^([-*+]|\d+[.)]|[!?=]{3}[+!]*)\s/.test(lines.findLast((line) => /^\S/.test(line)) ?? "");
+
+/** @type {(text: string, offset: number) => string} */
+const marginAt = (text, offset) => text.slice(text.lastIndexOf("\n", offset) + 1, offset);
+
+/**
+ * Reports whether Python-Markdown reads an element's content as Markdown, as it does in an
+ * admonition, a tab, a list item or a block quote. Only it has the first two.
+ * @type {(page: Page, element: Node) => boolean}
+ */
+function isNestedInMkDocs({ text, format }, { start }) {
+  const lines = text.slice(0, start + 1).split("\n").filter((line) => line.trim());
+  let depth = Infinity;
+  return !format.isVue && lines.reverse().some((line) => {
+    if (line.search(/\S/) >= depth) return false;
+    depth = line.search(/\S/);
+    return /^\s*[!?=]{3}[+!]* +\S/.test(line) || format.isMkDocs &&
+      /^\s*(>|([-*+]|\d+\.) )/.test(line) && /^( {4}|\t|\s*\S)/.test(marginAt(text, start));
+  });
+}
+
+const EMPHASIS = /\*[^\s*][^*]*\*|(?<![\p{L}\p{M}\w])_+[^\s_].*?_(?![\p{L}\p{M}\w])/u;
+const CODE_LINK_OR_ESCAPE = /`.+`|\[.*\]\(.*\)|\\[\\`*_{}[\]()>#+.!-]/;
+
+/**
+ * The element repairs its structure in the browser, but cannot get back what a script has lost.
+ * @type {(page: Page, element: Node) => Pitfall[]}
+ */
+export function mkDocsPitfalls(page, element) {
+  if (element.tag === "klog-demo" || !isNestedInMkDocs(page, element)) return [];
+  const { text } = page;
+  const margin = marginAt(text, element.start);
+  const found = [];
+  const heading = text.slice(element.start, element.end).indexOf(`\n${margin}#`);
+  if (heading >= 0 && /^( {4}|\t|> )+$/.test(margin)) {
+    found.push({ offset: element.start + heading + 1,
+      message: "MkDocs takes this line for a heading here: indent it further" });
+  }
+  const hasScript = ["script", "src", "preset"].some((name) => name in element.props);
+  for (const node of descendants(element)) {
+    const isScript = /^(setup|goal|solution)$/.test(node.props.slot ?? "") ||
+      node.tag === "pre" && !node.props.slot && !hasScript && element.children.includes(node);
+    // A comment may lose its marks.
+    const script = isScript ? text.slice(node.inside, node.end)
+      .replace(/(?<!\S)#.*/g, (comment) => " ".repeat(comment.length)) : "";
+    const marks = EMPHASIS.exec(script) ?? CODE_LINK_OR_ESCAPE.exec(script);
+    if (!marks) continue;
+    found.push({ offset: node.inside + marks.index, message: "MkDocs takes " +
+      `${marks[0].replace(/\s+/g, " ")} for Markdown here: write &#${marks[0].charCodeAt(0)}; ` +
+      `for each ${marks[0][0]}, or give the script as an attribute` });
+  }
+  return found;
+}
+
+/**
+ * Says whether the site's generator renders Markdown in a part of a lesson. CommonMark does not in
+ * an HTML block, and Python-Markdown does not in a block tag at the start of a line.
+ * @type {(page: Page, element: Node, part: Node) => "yes" | "no" | "maybe"}
+ */
+export function rendersMarkdown(page, element, part) {
+  const { text, format } = page;
+  if (!format.isMarkdown || element.isRaw) return "no";
+  if (!format.isCommonMark || isNestedInMkDocs(page, element) ||
+    "markdown" in element.props || "markdown" in part.props) return "yes";
+  const isBlock = /^[ \t]*\n/.test(text.slice(element.inside, element.end));
+  const isBlockTag = /^(p|div|li)$/.test(part.tag) && /^ {0,3}$/.test(marginAt(text, part.start));
+  return isBlock && (isBlockTag || format.isVue) ? "no" : "maybe";
+}
 
 /**
  * @param {string} text
@@ -73,3 +141,9 @@ export function vuePitfalls(text, element) {
   }
   return found;
 }
+
+/** @type {(text: string, element: Node) => Pitfall[]} */
+export const jsxPitfalls = (text, element) => descendants(element)
+  .filter(({ tag, inside, end }) => tag === "pre" && element.tag !== "klog-demo" &&
+    /^\s*[^\s{<][^{<\n]*\n\s*[^\s{<]/.test(text.slice(inside, end)))
+  .map(({ start }) => ({ offset: start, message: "JSX joins these lines: put them in {`...`}" }));

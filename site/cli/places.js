@@ -11,7 +11,7 @@ import { lineAt } from "./page.js";
 
 export class Places {
   /**
-   * @param {Page} page
+   * @param {Omit<Page, "format">} page
    * @param {Node} element
    * @param {Source} source
    * @param {string | undefined} scriptFile what src names

@@ -45,3 +45,15 @@ test("the selected record's own value is offered for a flip", () => {
   assert.deepEqual(all(view(8), "input").map(({ props }) => props.onchange()), [105]);
   assert.equal(view(6), undefined); // its value is cut off
 });
+
+test("commands bring a menu only while it has a choice", () => {
+  const actions = actionsOf("leave", "fsync");
+  const { state, playground } = actions;
+  playground.source = { menus: ["member", "broker"] };
+  const consumers = [{ name: "ann", ready: [] }];
+  Object.assign(state, { ready: [], consumer: "ann", consumers });
+  const chosen = () => all(actions.view(), "select").map(({ props }) => props.value);
+  assert.deepEqual(chosen(), [""]); // no broker is named, so fsync still goes to the leader
+  consumers.push({ name: "bob", ready: [] });
+  assert.deepEqual(chosen(), ["ann", ""]);
+});

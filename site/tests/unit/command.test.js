@@ -168,7 +168,7 @@ test("check names the line of each mistake", () => {
     ],
     "d.mdx": [
       ["<klog-demo style={{ a: 1 }} onClick={() => go()} />"], ["{/* <klog-demo demo='x' /> */}"],
-      ["<klog-playground><pre>{`send a`}</pre></klog-playground>", "warning: not checked"],
+      ["<klog-playground><pre>{`send ${a}`}</pre></klog-playground>", "warning: not checked"],
     ],
     "c.txt": [["> send tea"], ["  other", "the output differs"]],
     "c.th.txt": [["> send tea\r", "the golden output has CRLF"]],

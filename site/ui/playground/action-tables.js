@@ -62,6 +62,21 @@ export const CHOOSERS = {
 };
 
 /**
+ * Returns the menus that say who presses some buttons, or where they send.
+ * @param {string[]} controls
+ */
+export const menusFor = (controls) => Object.entries({ ...CHOOSERS, topic: ["send", "delete"] })
+  .filter(([, buttons]) => buttons.some((name) => controls.includes(name))).map(([menu]) => menu);
+
+/**
+ * Reports whether one of those menus has several items.
+ * @param {import("../../runtime/internal.js").ControlState | undefined} state
+ * @param {string} menu
+ */
+export const hasChoice = (state, menu) => Boolean(state && { broker: state.brokers,
+  member: state.consumers, producer: state.producers, topic: state.topics }[menu]?.[1]);
+
+/**
  * The controls that write each command. A lesson's `commands` bring the `offered` ones; the
  * `others` add options or need a particular setup, so an author has to list them.
  * @type {Record<string, { offered?: string[], others?: string[] }>}

@@ -6,7 +6,7 @@ import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
 import {
-  BUTTONS, CHOOSERS, FAULTS, FIELDS, MENUS, SWITCHES, TRANSACTIONS,
+  BUTTONS, CHOOSERS, FAULTS, FIELDS, MENUS, SWITCHES, TRANSACTIONS, hasChoice,
 } from "./action-tables.js";
 
 /** @import { ControlState } from "../../runtime/internal.js" */
@@ -54,7 +54,16 @@ export class Actions {
 
   /** @param {string} control */
   has(control) {
-    return this.playground.controls.includes(control);
+    return this.playground.controls.includes(control)
+      || this.isImplied(control) && hasChoice(this.state, control);
+  }
+
+  /**
+   * @private
+   * @param {string} menu
+   */
+  isImplied(menu) {
+    return this.playground.source?.menus.includes(menu) ?? false;
   }
 
   /**
@@ -145,6 +154,7 @@ export class Actions {
    * @param {string[]} names the bar's buttons
    */
   defaultBroker(names) {
+    if (this.isImplied("broker")) return ""; // the engine's choice, as without a menu
     const [only, ...others] = names.filter((name) => this.chooser(name) === "broker");
     return only === "elect-unclean" && others.length === 0
       && this.state?.brokers.find(({ ready }) => ready.includes(only))?.name || FIELDS.broker;
@@ -262,7 +272,7 @@ export class Actions {
   }
 
   /**
-   * Returns the menu that chooses a button's actor, if the author has asked for it.
+   * Returns the menu that chooses a button's actor, if the lesson has it.
    * @private
    * @param {string} name
    */
@@ -341,7 +351,9 @@ export class Actions {
       return clients[0] ? clients.map(({ name }) => [name]) : [["", "–"]];
     }
     if (field === "topic") return topics.map((name) => [name]);
-    if (field === "broker") return brokers.map(({ name }) => [name]);
+    if (field === "broker") {
+      return [...this.isImplied(field) ? [["", "–"]] : [], ...brokers.map(({ name }) => [name])];
+    }
     if (field !== "batch") return MENUS[field]?.map((value) => [value]);
     return batches.length === 0 ? [[FIELDS.batch]] : batches.map(({ batch, firstSeq, lastSeq }) =>
       [`${batch}`, firstSeq < 0 ? `${batch}` : `${batch} (seq ${range(firstSeq, lastSeq)})`]);

@@ -5,7 +5,7 @@ import { fetchFile } from "../../runtime/fetch-file.js";
 import { shorten } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
-import { ACTIONS, WRITERS } from "./action-tables.js";
+import { ACTIONS, WRITERS, menusFor } from "./action-tables.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
 
 /** @import { Translate } from "../types.js" */
@@ -35,6 +35,8 @@ const controlsFor = (commands) => [...new Set(namesIn(commands))]
  * @property {string} start the starting script alone
  * @property {Uint8Array | null} expected the transcript of the author's script
  * @property {string[]} controls
+ * @property {string[]} menus those that `commands` bring, shown while they have a choice. They are
+ *   not among the controls, whose checksum names a reader's saved script
  * @property {string[]} views
  * @property {Record<string, string>} icons glyphs, by the names of clients and groups
  */
@@ -100,6 +102,7 @@ export async function sourceOf(t, markup, file) {
   }));
   return {
     ...lesson, controls, views, icons, start: script,
+    menus: implied.controls && attribute("controls") === undefined ? menusFor(controls) : [],
     script: setup + script + steps.map(({ run }) => run).join(""),
     expected: expectedFile ?? (expected === null ? null : new TextEncoder().encode(expected)),
   };

@@ -1,0 +1,26 @@
+// The kinds of file that lessons are written in.
+
+import { hasAbove, isVuePage } from "./files.js";
+
+/** @typedef {ReturnType<typeof formatOf>} Format */
+
+/** @param {string} file */
+export function formatOf(file) {
+  const is = (/** @type {string} */ endings) => new RegExp(`\\.(${endings})$`, "i").test(file);
+  const isPlain = is("md|markdown");
+  return {
+    isMarkdown: isPlain || is("mdx|qmd|rmd"),
+    /** Markdown that passes a block of HTML on as it is */
+    isCommonMark: isPlain && !hasAbove(file, "_quarto.yml"),
+    isMkDocs: isPlain && hasAbove(file, "mkdocs.yml", "mkdocs.yaml"),
+    isVue: isVuePage(file),
+    isRST: is("rst"),
+    /** markup among JavaScript */
+    isComponent: is("jsx|tsx|astro|svelte"),
+    hasExpressions: is("jsx|tsx|astro|svelte|mdx"),
+    isJSX: is("jsx|tsx"),
+    isSvelte: is("svelte"),
+    /** not a format that released versions look for in a folder: see Report.isLenient */
+    isExtra: is("qmd|rmd|rst|jsx|tsx|astro|svelte"),
+  };
+}

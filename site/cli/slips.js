@@ -1,0 +1,95 @@
+// Warns of what a lesson accepts, but takes in another way than its author meant.
+
+import { callPlay } from "../runtime/calls.js";
+import { Recording } from "../ui/player/recording.js";
+import { commandsOf } from "../ui/playground/action-tables.js";
+import { namesIn } from "../ui/playground/lesson.js";
+import { descendants } from "./html.js";
+import { lineAt } from "./page.js";
+import { rendersMarkdown } from "./pitfalls.js";
+
+/** @import { Source } from "../ui/playground/source.js" */
+/** @import { Context, Page } from "./check.js" */
+/** @import { Node } from "./html.js" */
+/** @import { Places } from "./places.js" */
+
+const SCRIPTS = ["script", "setup", "goal", "solution", "data-run", "data-expect"];
+export const WORDS = ["task", "step", "hint", "explanation"];
+const MARKS = /(?<![\w*])\*\*[^\s*](?:[^*]*[^\s*])?\*\*(?![\w*])|`[^\s`](?:[^`]*[^\s`])?`/g;
+/** The commands that can bring a new client or group onto the stage. */
+const STARTERS = ["producer", "consumer", "send", "delete", "fetch", "txn"];
+
+/** @type {(context: Context, page: Page, element: Node) => Promise<void>} */
+export async function checkText({ engine, report }, page, element) {
+  const { file, text, format } = page;
+  const at = (/** @type {number} */ offset) => ({ file, line: lineAt(text, offset) });
+  for (const node of [element, ...descendants(element)]) {
+    for (const name of SCRIPTS) {
+      if (!await hasEscapedBreak(engine, node.props[name] ?? "")) continue;
+      report.warn(at(node.places[name] ?? node.start), `\\n in ${name} does not start a new ` +
+        `line: write ${format.hasExpressions ? `${name}={"...\\n..."}` : "&#10;"}`);
+    }
+    if (!WORDS.includes(node.props.slot ?? "")) continue;
+    for (const found of proseOf(node).match(MARKS) ?? []) {
+      const renders = rendersMarkdown(page, element, node);
+      const place = at(node.inside + Math.max(text.slice(node.inside, node.end).indexOf(found), 0));
+      const message = `${found.replace(/\s+/g, " ")} with its marks, as a lesson's words are ` +
+        `HTML: use ${found.startsWith("`") ? "<code>" : "<b>"}`;
+      if (renders === "no") report.warn(place, `readers see ${message}`);
+      if (renders === "maybe") report.note(place, `readers may see ${message}`);
+    }
+  }
+}
+
+/** @type {(node: Node | string) => string} */
+const proseOf = (node) => typeof node === "string" ? node
+  : /^(code|pre|kbd|samp|tt|script|style)$/.test(node.tag) ? "..."
+    : node.children.map(proseOf).join("");
+
+/**
+ * Reports whether \n stands between two commands. In quotes or in C:\new it does not, and then one
+ * of the halves does not parse.
+ * @type {(engine: Context["engine"], script: string) => Promise<boolean>}
+ */
+async function hasEscapedBreak(engine, script) {
+  for (const line of script.split("\n")) {
+    const parts = line.split("\\n");
+    for (let i = 1; i < parts.length; i++) {
+      const [before, after] = [parts.slice(0, i).join("\\n"), parts[i]?.trim()];
+      if (!after && before.includes("#")) continue;
+      if ((await callPlay(engine, `${before}\n${after}`)).exit !== 2) return true;
+    }
+  }
+  return false;
+}
+
+/** @type {(context: Context, source: Source, places: Places) => Promise<void>} */
+export async function checkIcons({ engine, report }, source, places) {
+  const { icons, script, setup, solution, goal, commands, controls, views } = source;
+  if (Object.keys(icons).length === 0) return;
+  /** @type {string[][]} the names that each client goes by: its own, and its group's */
+  const clients = [];
+  for (const each of [script, setup + solution + goal]) {
+    const { story, exit } = await callPlay(engine, each, { story: true });
+    if (!story || exit === 2) return;
+    const recording = new Recording(story);
+    const changes = recording.events.flatMap((event) => event.changes);
+    for (const [id, { role, name }] of recording.stateAt(Infinity).actors) {
+      const groups = changes.flatMap((change) =>
+        change.table === "members" && change.id === id && change.set?.group || []);
+      if (role === "producer" || role === "consumer" || role !== "broker" && icons[name]) {
+        clients.push([name, ...groups]);
+      }
+    }
+  }
+  const known = [...new Set(clients.flat())];
+  const usable = views.includes("script") ? commands ? namesIn(commands) : STARTERS
+    : controls.flatMap(commandsOf);
+  // A spare icon does no harm, and neither does one for a client that the reader starts.
+  const isMistake = clients.some((names) => !names.some((name) => icons[name])) &&
+    !controls.includes("examples") && !usable.some((name) => STARTERS.includes(name));
+  for (const name of Object.keys(icons).filter((each) => !known.includes(each))) {
+    report[isMistake ? "warn" : "note"](places.of("icons", name, 1), `icons has "${name}", which ` +
+      `is no client or group of the lesson's scripts${known[0] ? `: use ${known.join(", ")}` : ""}`);
+  }
+}

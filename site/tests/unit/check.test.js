@@ -1,0 +1,152 @@
+// What kaen-log check finds with the buttons, and in each kind of file.
+
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+import { dist } from "../support/dist.js";
+import { makeFolder } from "../support/pack.js";
+
+/** Checks a folder. Each file is its text, and then a pattern for each message about it. */
+function check(files) {
+  const cwd = makeFolder();
+  for (const [name, [text]] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const run = spawnSync(process.execPath,
+    [join(dist, "embed/klog-cli.mjs"), "check", ".", "--strict"], { cwd, encoding: "utf8" });
+  const lines = run.stderr.split("\n").filter((line) => !line.endsWith("]")); // notes on Kafka
+  const wrong = Object.entries(files).flatMap(([name, [, ...want]]) => {
+    const got = lines.filter((line) => line.startsWith(`${name}:`));
+    return got.length === want.length && want.every((each, i) => each.test(got[i])) ? []
+      : { name, got, want };
+  });
+  assert.deepEqual(wrong, []);
+  return run;
+}
+
+const tag = (props, content = "") => `<klog-playground${Object.entries(props)
+  .map(([name, value]) => ` ${name}='${value}'`).join("")}>${content}</klog-playground>`;
+const exercise = (setup, commands, goal, solution, more) =>
+  tag({ views: "picture", setup, commands, goal: `expect ${goal}`, solution, ...more });
+const GROUP = "consumer ann --group g\nconsumer bob --group g\nrebalance";
+const LEAVE = [GROUP, "leave rebalance", "members=bob group-state=Stable", "leave ann\nrebalance"];
+const HANDOVER = [
+  `config partitions=2\nsend a --partition 0\nsend b --partition 1\n${GROUP}\n` +
+    "poll --from ann\nprocess --from ann",
+  "poll process commit leave rebalance", "--group g members=bob lag=0 processed=b,a --any-order",
+  "commit --from ann\nleave ann\nrebalance\npoll --from bob\nprocess --from bob\ncommit"];
+const WRONG = tag({ script: "sned" });
+
+test("an exercise passes if its buttons solve it, by the solution's lines or by others", () => {
+  const { status } = check({
+    "member.html": [exercise(...LEAVE)],
+    "handover.html": [exercise(...HANDOVER)],
+    "topic.html": [exercise("topic t", "send", "--topic t log=a", "send a --topic t")],
+    "producer.html": [exercise("producer p --transactional\ntxn begin\nsend a\nproducer q", "txn",
+      "aborted=a", "txn abort --from p")],
+    "broker.html": [exercise("config replicas=3", "elect", "leader=C", "elect C",
+      { views: "transcript" })],
+    "batch.html": [exercise("", "send", 'log=a,"b c",ชา,a,e,f', 'send a "b c" k=ชา a e f')],
+    "wait.html": [exercise(GROUP, "freeze wait", "members=bob", "freeze ann\nwait 46s")],
+    "other.html": [exercise("send a\nconsumer c\npoll\nprocess", "seek consumer poll process",
+      "repeated=1", "seek 0\npoll 1\nprocess 1", { controls: "consumer poll process" })],
+    "switch.html": [exercise("", "producer send resend", "verdict=DUPLICATE",
+      "producer p --idempotent\nsend a\nresend",
+      { script: "send a\nresend", controls: "idempotent" })],
+    "editor.html": [exercise(...LEAVE, { controls: "none", views: "script" })],
+  });
+  assert.equal(status, 0);
+});
+
+test("check names the line that no button writes, and what to add", () => {
+  check({
+    "member.html": [exercise(...LEAVE, { controls: "leave rebalance" }),
+      /:3: warning: the solution uses `leave ann`, .*: add member to controls/],
+    "handover.html": [exercise(...HANDOVER, { controls: HANDOVER[1] }),
+      /warning: the solution uses `commit --from ann`, .*: add member to controls/],
+    "option.html": [exercise("send a\nconsumer c", "poll process", "sms=a", "poll\nprocess --sms"),
+      /:3: warning: .*`process --sms`.*: set controls="poll process play undo reset process-sms"/],
+    "count.html": [exercise("send a b\nconsumer c", "poll", "position=1", "poll 1"),
+      /warning: .*`poll 1`.*: no control writes it, so add script to views/],
+    "endless.html": [exercise("", "send", "error=LOST", "send a --drop request"),
+      /note: .* drop-request".* not every one was tried/],
+  });
+});
+
+test("the course's exercises can be solved with their buttons", () => {
+  const folder = new URL("../../content/presets/", import.meta.url);
+  const presets = readdirSync(folder)
+    .flatMap((file) => Object.entries(JSON.parse(readFileSync(new URL(file, folder)))));
+  const others = { "exercise-segments": /`config index.interval.bytes=250`/, // typed
+    "exercise-recovery": /note: .* flips/, "exercise-one-bit": /note: .* flips/ };
+  check(Object.fromEntries(presets.filter(([, { solution }]) => solution).map(([name, preset]) => {
+    const props = Object.fromEntries(["setup", "script", "goal", "solution", "commands", "controls"]
+      .map((part) => [part, [preset[part] ?? []].flat().join("\n")]));
+    const views = preset.views.replace("script", "");
+    return [`${name}.html`, [tag({ ...props, views })].concat(others[name] ?? [])];
+  })));
+});
+
+test("check reads raw blocks, nested Markdown and components", () => {
+  const on = (line) => new RegExp(`:${line}: unknown command "sned"`);
+  check({
+    "myst.md": [["```{raw} html", WRONG, "```", ":::{raw} html", "<klog-playground", "", ">sned",
+      "</klog-playground>", ":::", "````{note}", "```{raw} html", WRONG, "```", "````",
+      "```{code-block} html", WRONG, "```"].join("\n"), on(2), on(7), on(12)],
+    "a.qmd": [["```{=html}", WRONG, "```", "```html", WRONG, "```"].join("\n"), on(2)],
+    "a.Rmd": [WRONG, on(1)],
+    "a.rst": [`.. raw:: html\n\n   <hr>\n\n   ${WRONG}\n\n.. code:: html\n\n   ${WRONG}`, on(5)],
+    "a.mdx": ['<klog-playground script={"send \\"}\\"\\n\\u0073ned"} />', on(1)],
+    "a.tsx": ["<p>It's http://a <klog-playground>\n<pre>{`send <b>\nsned`}</pre>{/* x */}" +
+      "</klog-playground></p>", on(3)],
+    "a.astro": [`---\nconst a = 1;\n---\n${WRONG}`, on(4)],
+    "a.svelte": [WRONG, on(1)],
+    "quote.md": ['> <klog-playground>\n> <pre slot="setup">\n> sned\n> </pre>\n' +
+      "> </klog-playground>", on(3)],
+    "tab.md": [`???+ tip\n\n    === "A"\n\n        ${WRONG}`, on(5)],
+    "marks.md": ["!!! tip\n\n    <klog-playground>\n    <pre>send a_b_c # `x`\n    # Next\n" +
+      "    send *a*</pre>\n    </klog-playground>", /:5: warning: .* heading/, /:6: .* takes \*a\*/],
+  });
+});
+
+test("what works in a kind of file that was skipped gets only notes", () => {
+  const { status } = check({
+    "a.jsx": [`// ${WRONG}\n/* ${WRONG} */\n<KlogLesson /><klog-playground script="send a" />`],
+    "b.jsx": ["<klog-playground script={`send ${a}`} />\n" +
+      "<klog-playground>{lines}</klog-playground>", /note: not checked/, /note: not checked/],
+    "c.jsx": [`const code = "${WRONG}";`, /note: not checked, because it is in a string/],
+    "d.jsx": [tag({}, "<pre>send a\nsend b</pre>"), /note: JSX joins/],
+    "a.svelte": [tag({ script: "{command} a" }), /note: not checked/],
+    "a.qmd": [tag({ goal: "expect log=a" }), /note: the goal is met/, /note: nobody has/],
+    "a.njk": [`\n${WRONG}`, /:2: note: not checked, because this kind of file/],
+    "a.bin": [`\0${WRONG}`],
+  });
+  assert.equal(status, 0);
+});
+
+test("check warns of \\n, Markdown and icons only where they go wrong", () => {
+  const step = (words, props) => tag({ setup: "producer shop", ...props },
+    `\n  <p slot="step" data-run="send a">${words}</p>\n`);
+  check({
+    "break.html": [tag({ script: "send a\\nsend b" }), /warning: \\n in script/],
+    "value.html": [tag({ script: 'send "a\\nsend b" C:\\new # ends in \\n' })],
+    "words.md": [step("**Send** `a`"), /:2: warning: .*use <b>/, /:2: warning: .*use <code>/],
+    "words.html": [step("2**3 or 2**4, <code>**a** `b`</code>")],
+    "words.mdx": [step("**Send**")],
+    "nested.md": [`!!! tip\n\n${step("**Send**").replace(/^/gm, "    ")}`],
+    "name.html": [step("Send", { icons: "shoop=till" }), /warning: icons has "shoop".*use shop/],
+    "spare.html": [step("Send", { icons: "shop=till b=till" }), /note: icons has "b"/],
+    "group.html": [tag({ script: `${GROUP}\nleave ann\nleave bob`, icons: "g=till" })],
+    "glyph.html": [step("Send", { icons: "shop=til" }), /:1: Unknown icons/],
+  });
+});
+
+test("a local poster must exist", () => {
+  check({
+    "a.svg": ["<svg/>"],
+    "a.html": [tag({ script: "send a", poster: "a.svg", present: "" })],
+    "b.html": [tag({ script: "send a", poster: "b.svg" }), /:1: there is no file for poster/],
+    "c.html": [tag({ script: "sned", poster: "https://example.com/a.svg" }), /unknown command/],
+  });
+});
