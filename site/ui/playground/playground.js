@@ -237,6 +237,7 @@ export class Playground {
     this.save(source.script);
     this.exercise.isResumed = false;
     this.isGuided = opening !== null;
+    if (context.host.present) return void this.open();
     if (isChanged) return this.replay(this.waitsForReader ? at(opening ?? 0) : END);
     if (!this.waitsForReader) return void (this.answer && this.replay());
     Object.assign(this, { hasRun: false, outcome: IDLE, difference: null });

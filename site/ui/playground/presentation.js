@@ -28,9 +28,10 @@ export function walkOf({ t, source, guide, player, context }) {
  */
 export function slideOf(playground, source, alert) {
   const { t, context, layout, exercise, guide, authorGuide } = playground;
-  // The default controls would take room from a script that is there to be watched.
-  const wantsControls = guide === authorGuide
-    && (context.host.matches("[controls], [commands], [preset]") || source.script === source.setup);
+  // The default controls would take room from a script that is there to be watched. Once a fault
+  // on the stage has changed it, Undo is needed.
+  const wantsControls = guide === authorGuide && (playground.script !== source.script
+    || context.host.matches("[controls], [commands], [preset]") || source.script === source.setup);
   const controls = (source.goal || wantsControls) && layout.controls();
   const batch = playground.shows("batch") && newestView(playground, true);
   const task = exercise.taskView(source);
