@@ -112,8 +112,7 @@ export class Layout {
         .filter(Boolean).join(" "),
       head: task,
       player: hasStage && [examples, !hasGuide && controls, playground.check.labelView(),
-        this.player(Boolean(script)), this.standIn.view(source),
-        isNear ? verdict : hasGuide && this.failure(),
+        this.player(Boolean(script)), isNear ? verdict : hasGuide && this.failure(),
         areBytesNear && bytes, hasDrawers && script],
       lanes: hasStage && [steps, steps && controls, help,
         playground.shows("picture") && playground.player.lanesView(),
@@ -155,16 +154,17 @@ export class Layout {
       this.drawer = this.drawer === name ? "" : name;
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
-    const { guide, check, shown, setup } = this.playground;
+    const { guide, check, shown, setup, source } = this.playground;
     const isFitted = context.host.present;
     const start = check.shown?.first ?? guide?.start
       ?? (isFitted && shown ? commandsIn(shown, setup) : 0);
-    return player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
+    const view = player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
       poster: context.poster(),
       guess: stageGuessOf(guide, context.host), ...start > 0 && { range: [start, Infinity] },
       isFitted, extra: !isFitted && [this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))],
       fullScreenButton(t, context)] });
+    return [view, this.hasStage && source && this.standIn.view(source)];
   }
 
   /** Says why there is no picture yet: the engine is loading, or waits to be asked for. */

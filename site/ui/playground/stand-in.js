@@ -41,7 +41,8 @@ export class StandIn {
 
   /** @param {Source} source */
   view(source) {
-    const { t, script, layout } = this.playground;
+    const { t, script, layout, context } = this.playground;
+    const hasEditor = layout.hasScript && (!context.host.present || source.goal !== "");
     if (!this.isQueued && this.engine) {
       this.isQueued = true;
       // The element's own run reports any error of the engine.
@@ -50,7 +51,7 @@ export class StandIn {
     }
     return this.isNeeded && h("div", { class: "paper stand-in" }, this.picture ?? [
       h("p", { class: "note" }, t("run.unprinted")),
-      !layout.hasScript && h("pre", { translate: "no" }, script)]);
+      !hasEditor && h("pre", { translate: "no" }, script)]);
   }
 
   /**
