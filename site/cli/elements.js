@@ -2,6 +2,7 @@
 
 import { resolve } from "node:path";
 
+import { emptyReason } from "../embed/empty-notice.js";
 import { callCheck, callDemo, callPlay } from "../runtime/calls.js";
 import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
@@ -46,7 +47,7 @@ export async function checkElement(context, page, element) {
   for (const { offset, message } of markupErrors(element)) report.flaw(at(offset), message);
   for (const { offset, message } of markupWarnings(element)) report.warn(at(offset), message);
   const poster = element.props.poster?.trim();
-  if (poster && !REMOTE.test(poster) && !/\{[{%]/.test(poster) &&
+  if (poster && !REMOTE.test(poster) && !element.templated.includes("poster") &&
     !fileAt(poster, page.file, context.root)) {
     report.flaw(at(element.places.poster ?? element.start), noFile("poster", poster));
   }
@@ -88,10 +89,11 @@ function hasComputedPart(node) {
  * Returns why only the finished site knows what an element plays, or "".
  * @param {Node} element
  */
-function whyUnknown(element) {
+export function whyUnknown(element) {
   if (hasComputedPart(element)) return "a template computes its content";
   for (const node of [element, ...descendants(element)]) {
-    if (node.tag === "pre" && /^\s*\{|\{[{%]/.test(textOf(node)) && !("v-pre" in element.props)) {
+    if (node.tag === "pre" && !("v-pre" in element.props) && (/^\s*\{/.test(textOf(node)) ||
+      [node, ...descendants(node)].some(({ templated }) => templated.includes("#text")))) {
       return "a template computes a <pre>";
     }
     for (const [key, value] of Object.entries(node.props)) {
@@ -99,7 +101,7 @@ function whyUnknown(element) {
       const name = key.replace(/^(v-bind)?:/, "");
       if (name === "poster" || name === "present") continue;
       if (!PLAYED.test(name) && (node !== element || GLOBAL.test(name))) continue;
-      if (name !== key || /\{[{%]/.test(value)) return `a template computes ${name}`;
+      if (name !== key || node.templated.includes(key)) return `a template computes ${name}`;
       if (/^(src|expected)$/.test(name) && node === element && REMOTE.test(value)) {
         return `${name} is on another site`;
       }
@@ -152,6 +154,9 @@ async function checkPlayground(context, page, element) {
   for (const { part, text, message } of exerciseWarnings(element, source)) {
     report.warn(places.of(part, text, 1), message);
   }
+  // The page's own code may fill the element in later.
+  const empty = emptyReason(source, props.src ?? null, commandsIn(script).length > 0);
+  if (empty) report.note(places.of("script", "", 1), t(empty, { file: props.src }));
   await checkIcons(context, source, places);
 
   // A lesson may show a script that fails, if its expected output has the failure.

@@ -14,6 +14,8 @@ import { LITERAL, joinLines, literalOf } from "./jsx.js";
  * @property {number} inside the offset after that
  * @property {number} end the offset after its closing tag
  * @property {"tag" | "slash" | "never"} closedBy
+ * @property {string[]} templated the attributes that have a template's braces, and "#text" if its
+ *   text does. Braces that are written as character references do not count
  * @property {boolean} [isComputed] an expression or a component is among its children
  * @property {boolean} [isRaw] it is in a raw block, which Markdown leaves alone
  * @property {boolean} [isFenced] it is in a fence that is no code
@@ -30,6 +32,7 @@ const BLOCK = /^(p|pre|div|[ou]l|li|d[ldt]|details|summary|blockquote|table|figu
 const BRACES = String.raw`\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}`;
 const ATTRIBUTE = new RegExp(String.raw`[\s/]*([^\s/>][^\s/>=]*)` +
   String.raw`(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(${LITERAL}|${BRACES}|[^\s>]*)))?`, "y");
+const TEMPLATE = /\{[{%]/;
 const TAG = /<!--[^]*?(?:-->|$)|<\/([a-z][^\s/>]*)[^>]*>|<[a-z]/gi;
 const TAG_OR_LITERAL = new RegExp(String.raw`${TAG.source}|${LITERAL}|\{/\*[^]*?\*/\}`, "gi");
 
@@ -62,6 +65,7 @@ export function openingTag(text, start, format = {}) {
   const tag = name.exec(text)?.[0].toLowerCase() ?? "";
   /** @type {Pick<Node, "props" | "places">} */
   const { props, places } = { props: Object.create(null), places: Object.create(null) };
+  const templated = [];
   let at = ATTRIBUTE.lastIndex = name.lastIndex;
   for (let found; (found = ATTRIBUTE.exec(text)); at = ATTRIBUTE.lastIndex) {
     const [all, written = "", double, single, bare] = found;
@@ -72,11 +76,12 @@ export function openingTag(text, start, format = {}) {
     const literal = isExpression && format.hasExpressions ? literalOf(value) : null;
     // An expression is marked as Vue marks one.
     props[isExpression && literal === null ? `:${key}` : key] = literal ?? decode(value);
+    if (literal === null && TEMPLATE.test(value)) templated.push(key);
     places[key] = at + all.indexOf(written);
   }
   const inside = text.indexOf(">", at) + 1 || text.length;
   const closedBy = text.slice(at, inside).endsWith("/>") ? "slash" : "never";
-  return { tag, props, places, children: [], start, inside, end: inside, closedBy };
+  return { tag, props, places, templated, children: [], start, inside, end: inside, closedBy };
 }
 
 /**
@@ -113,6 +118,7 @@ export function parseElement(text, start, format = {}) {
     if (!found) return { ...root, children: [] };
     const [parent, words] = [open.at(-1) ?? root, text.slice(at, found.index)];
     if (words) parent.children.push(decode(format.isJSX ? joinLines(words) : words));
+    if (TEMPLATE.test(words)) parent.templated.push("#text");
     if (format.isComponent && (words.includes("{") || /^<[A-Z]/.test(found[0]))) {
       parent.isComputed = true;
     }

@@ -83,6 +83,7 @@ export async function checkIcons({ engine, report }, source, places) {
     }
   }
   const known = [...new Set(clients.flat())];
+  const advice = known.length > 0 ? `: use ${known.join(", ")}` : "";
   const usable = views.includes("script") ? commands ? namesIn(commands) : STARTERS
     : controls.flatMap(commandsOf);
   // A spare icon does no harm, and neither does one for a client that the reader starts.
@@ -90,6 +91,6 @@ export async function checkIcons({ engine, report }, source, places) {
     !controls.includes("examples") && !usable.some((name) => STARTERS.includes(name));
   for (const name of Object.keys(icons).filter((each) => !known.includes(each))) {
     report[isMistake ? "warn" : "note"](places.of("icons", name, 1), `icons has "${name}", which ` +
-      `is no client or group of the lesson's scripts${known[0] ? `: use ${known.join(", ")}` : ""}`);
+      `is no client or group of the lesson's scripts${advice}`);
   }
 }

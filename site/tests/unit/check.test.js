@@ -106,7 +106,7 @@ test("check reads raw blocks, nested Markdown and components", () => {
       "> </klog-playground>", on(3)],
     "tab.md": [`???+ tip\n\n    === "A"\n\n        ${WRONG}`, on(5)],
     "marks.md": ["!!! tip\n\n    <klog-playground>\n    <pre>send a_b_c # `x`\n    # Next\n" +
-      "    send *a*</pre>\n    </klog-playground>", /:5: warning: .* heading/, /:6: .* takes \*a\*/],
+      "    send *a*</pre>\n    </klog-playground>", /:5: warning: .* heading/, /:6: .* \*a\*/],
   });
 });
 
@@ -131,6 +131,9 @@ test("check warns of \\n, Markdown and icons only where they go wrong", () => {
   check({
     "break.html": [tag({ script: "send a\\nsend b" }), /warning: \\n in script/],
     "value.html": [tag({ script: 'send "a\\nsend b" C:\\new # ends in \\n' })],
+    "braces.html": [tag({ setup: "send &#123;{a}}" }, "<pre>send &#123;%</pre>")],
+    "template.html": [tag({}, "<pre><code>send {{ a }}</code></pre>"), /warning: not checked/],
+    "empty.html": [tag({ script: "send a", views: "none" }), /note: .*views/],
     "words.md": [step("**Send** `a`"), /:2: warning: .*use <b>/, /:2: warning: .*use <code>/],
     "words.html": [step("2**3 or 2**4, <code>**a** `b`</code>")],
     "words.mdx": [step("**Send**")],
