@@ -4,7 +4,9 @@ import { existsSync } from "node:fs";
 
 import { translator } from "../ui/i18n.js";
 import { sourceOf } from "../ui/playground/source.js";
-import { decodeText, fileAt, readBytes, reasonOf } from "./files.js";
+import { whyUnknown } from "./elements.js";
+import { CHECKED, decodeText, fileAt, readBytes, reasonOf } from "./files.js";
+import { formatOf } from "./formats.js";
 import { findLessons, lineAt } from "./page.js";
 import { Places } from "./places.js";
 
@@ -22,8 +24,6 @@ import { Places } from "./places.js";
  * @property {Source} [lesson]
  */
 
-const PAGE = /\.(md|mdx|markdown|html?|vue)$/i;
-
 /** A wrong command line. */
 export class UsageError extends Error {}
 
@@ -33,7 +33,7 @@ export class UsageError extends Error {}
  */
 export async function readInput(path) {
   const [, page = "", id] = !existsSync(path) && /^(.*)#(.*)$/.exec(path) || ["", path];
-  if (PAGE.test(page)) return readPage(page, id);
+  if (CHECKED.test(page) && !/\.klog$/i.test(page)) return readPage(page, id);
   const name = path === "-" ? "<stdin>" : path;
   return { name, script: read(path), lang: "en", placeOf: (line) => ({ file: name, line }) };
 }
@@ -50,9 +50,12 @@ function read(path) {
 /** @type {(file: string, id: string | undefined) => Promise<Input>} */
 async function readPage(file, id) {
   const text = decodeText(read(file));
-  const { elements, lang } = findLessons(text, /\.(md|mdx|markdown)$/i.test(file));
+  const format = formatOf(file);
+  const { elements, lang } = findLessons(text, format.isMarkdown, format);
   const element = choose(elements.filter(({ tag }) => tag === "klog-playground"), file, id);
   const name = `${file}:${lineAt(text, element.start)}`;
+  const unknown = whyUnknown(element);
+  if (unknown) throw new Error(`${name}: cannot be drawn, because ${unknown}`);
   if (text.slice(element.start, element.end).includes("\ufffd")) {
     throw new Error(`${name}: this is not UTF-8: save the file as UTF-8`);
   }

@@ -97,6 +97,7 @@ writeFileSync(join(folder, "lesson.md"), `<klog-playground script="sned"></klog-
     send soup">Twice</p>
   <p slot="step" data-run="send soup">Again</p>
 </klog-playground>`);
+writeFileSync(join(folder, "a.vue"), '<klog-playground :setup="more" script="send tea" />');
 const render = (line, input = "") => spawnSync(process.execPath,
   [join(dist, "embed/klog-cli.mjs"), "render", ...line.split(" ")],
   { cwd: folder, input, encoding: "utf8" });
@@ -126,6 +127,7 @@ test("bad input gets a reason, and no picture", () => {
     ["none.klog", "", 1, /open none.klog: no such file/],
     ["-", "# nothing", 1, /no commands/],
     ["-", "send tea\nexpect log=rice", 1, /^<stdin>:2: log: expected rice/],
+    ["a.vue", "", 1, /a.vue:1: .* a template computes setup/],
     ["lesson.md", "", 2, /use lesson.md#1, lesson.md#shop/],
     ["lesson.md#1", "", 2, /^lesson.md:1: unknown command "sned"/],
   ]) {
