@@ -4,32 +4,17 @@
 
 import "./demo-classic.js";
 
-import { h, render } from "../ui/dom.js";
+import { render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
 import { moveOf } from "./keys.js";
+import { childrenOf } from "./frame-lesson.js";
+import { boxSteps } from "./frame-steps.js";
 
 /** @import { KlogFrameMessage } from "./element.mjs" */
 
 /** A link must not make the page load other files. */
 const FORBIDDEN = ["base", "worker-url", "src", "expected", "poster"];
-const WORDS = ["task", "hint", "explanation"];
 const OF_PLAYGROUND = ["preset", "script", "goal", "controls", "views", "setup", "step"];
-
-/**
- * Returns a lesson's children, as plain text. `run` and `watch` belong to the `step` before them.
- * @param {URLSearchParams} given
- */
-function childrenOf(given) {
-  /** @type {{ step: string, run?: string, watch?: string }[]} */
-  const steps = [];
-  for (const [name, value] of given) {
-    if (name === "step") steps.push({ step: value });
-    if (name === "run" || name === "watch") Object.assign(steps.at(-1) ?? {}, { [name]: value });
-  }
-  return [WORDS.map((slot) => given.getAll(slot).map((text) => h("p", { slot }, text))),
-    steps.map(({ step, run, watch }) =>
-      h("p", { "slot": "step", "data-run": run }, h("b", null, step), " ", watch))];
-}
 
 function update() {
   const given = new URLSearchParams(location.hash.slice(1));
@@ -44,7 +29,10 @@ function update() {
     else element.setAttribute(name, value);
   }
   if (isPlayground) render(element, childrenOf(given));
-  if (!element.isConnected) document.getElementById("frame")?.replaceChildren(element);
+  if (!element.isConnected) {
+    document.getElementById("frame")?.replaceChildren(element);
+    if (isPlayground && window.parent !== window) boxSteps(element);
+  }
   const theme = given.get("theme") ?? "";
   document.querySelector("meta[name=color-scheme]")
     ?.setAttribute("content", /^(light|dark)$/.test(theme) ? theme : "light dark");

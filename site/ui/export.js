@@ -2,11 +2,10 @@
 
 import { CODE, Disclosure, button } from "./controls.js";
 import { h } from "./dom.js";
+import { elementCode, frameCode } from "./playground/embed-code.js";
 
+/** @import { Embed } from "./playground/embed-code.js" */
 /** @import { Context, Translate } from "./types.js" */
-
-/** Spelled out, the tag would end this code in the single file, where it is inline. */
-const SCRIPT = "SCRIPT".toLowerCase();
 
 /**
  * Saves data as a file.
@@ -41,39 +40,39 @@ export function copyBox(t, label, text, rows = 4) {
 }
 
 /**
- * Escapes an attribute's value. Line breaks too: in Markdown, a blank line would end the tag.
- * @param {string} text
+ * On a phone, the panel opens below the edge of its drawer.
+ * @param {Element} element
  */
-const escape = (text) => text.replace(/[&"<\n]/g, (character) =>
-  ({ "&": "&amp;", '"': "&quot;", "<": "&lt;" })[character] ?? "&#10;");
+const reveal = (element) => queueMicrotask(() =>
+  element.closest("details:focus-within") && element.scrollIntoView({ block: "nearest" }));
 
 /** The "Embed this" panel. */
 export class EmbedPanel extends Disclosure {
   /**
+   * The panel of a demo, which draws nothing before its run unless it has `preview`.
    * @param {Translate} t
    * @param {Context} context
-   * @param {() => Record<string, string>} state returns the attributes that recreate the element
-   * @param {string[][]} [words] of a lesson: each a slot and its text
+   * @param {() => Record<string, string>} state returns the attributes that recreate it
    */
-  view(t, { host, course, lang }, state, words = []) {
+  view(t, context, state) {
+    return this.lessonView(t, context, () => ({ attributes: { ...state(), preview: "true" } }));
+  }
+
+  /**
+   * @param {Translate} t
+   * @param {Context} context
+   * @param {() => Embed} describe
+   */
+  lessonView(t, { host, course, lang }, describe) {
     return this.render(t("embed.title"), () => {
-      const site = course?.embed;
-      const attributes = Object.entries({ ...state(), lang }).filter(([, value]) => value);
-      const list = attributes.map(([name, value]) => `\n  ${name}="${escape(value)}"`).join("");
-      const children = words.map(([slot, text = ""]) =>
-        `\n  <p slot="${slot}">${escape(text)}</p>`).join("");
-      const source = site
-        ? `src="${escape(site.script)}"\n  integrity="${site.integrity}" crossorigin="anonymous"`
-        : `src="${escape(host.base)}klog-demo.js"`;
-      const tag = `<${SCRIPT} defer ${source}></${SCRIPT}>\n`
-        + `<${host.localName}${list}>${children}</${host.localName}>`;
-      // Without allow-same-origin, WebKit blocks the frame's scripts under a policy of 'self'.
-      const frame = site && `<iframe src="${escape(`${site.frame}#${
-        new URLSearchParams([...attributes, ...words])}`)}"\n  title="kaen-log" width="100%" `
-        + 'height="720" loading="lazy"\n  '
-        + 'sandbox="allow-scripts allow-same-origin allow-downloads"></iframe>';
-      return [copyBox(t, t("embed.tag"), tag, 6), frame && copyBox(t, t("embed.frame"), frame),
-        site && h("p", { class: "note" }, t("embed.version"))];
+      const [site, embed] = [course?.embed, describe()];
+      embed.attributes = { loading: "lazy", lang, ...embed.attributes };
+      return [embed.excerpt && h("p", { class: "note" }, t("guide.excerpt", embed.excerpt)),
+        copyBox(t, t("embed.tag"),
+          elementCode(host.localName, embed, site ?? { script: `${host.base}klog-demo.js` }), 6),
+        h("div", { mount: reveal }),
+        site && [copyBox(t, t("embed.frame"), frameCode(embed, site.frame), 2),
+          h("p", { class: "note" }, t("embed.version"))]];
     }, { part: "embed" });
   }
 }

@@ -13,6 +13,7 @@ type Guess struct {
 	source.Pos `json:"-"`
 	ID         string   `json:"id"`           // under which the reader's choice is remembered
 	Right      int      `json:"right"`        // the choice whose expectation holds
+	Expect     string   `json:"expect"`       // that expectation, for "Embed this"
 	On         []string `json:"on,omitempty"` // for each choice, a partition or an actor, or ""
 
 	choices script // an expect line for each, or "" for a wrong one that has none
@@ -60,7 +61,7 @@ func (g *Guess) settle(lines script, errs *source.Errors) {
 		}
 		failures := scenario.Play([]byte(lines.text()+choice.text), scenario.Options{}).Errors()
 		if len(failures) == 0 {
-			g.Right, holding = i, holding+1
+			g.Right, g.Expect, holding = i, choice.text, holding+1
 		} else if failures[0].Code != scenario.CodeExpect {
 			errs.Add(choice.Pos, "choice %d cannot be checked: %s", i+1, failures[0].Message)
 		}

@@ -86,10 +86,11 @@ test("an author's mistakes are named, and the fallback stays", async ({ page, si
   await expect(found.cells).toHaveAccessibleName(/^found, offset 0/);
 });
 
-test("“Embed this” gives a tag and an iframe for the present state", async ({ page, site }) => {
+test("“Embed this” gives a tag and an iframe of an unsolved exercise", async ({ page, site }) => {
   await page.goto(`${site.url}en/03-produce.html`);
   const source = playgroundOf(page.locator("#playground-exercise-produce"));
   const script = 'send tea # "<&>"\n\npoll\nprocess\ncrash\nrestart\n';
+  const start = await source.script.inputValue();
   await source.script.fill(script);
   await source.button("play.tools").click();
   await source.open("embed.title");
@@ -101,8 +102,9 @@ test("“Embed this” gives a tag and an iframe for the present state", async (
   await page.locator("iframe").scrollIntoViewIfNeeded();
   for (const root of [page, page.frameLocator("iframe")]) {
     const play = playgroundOf(root.locator("klog-playground"));
-    await expect(play.script).toHaveValue(script);
+    await expect(play.script).toHaveValue(start);
     await expect(play.element.locator("[part=task]")).toContainText("Make the kitchen cook");
+    await play.script.fill(script);
     await play.press("send");
     await expect(play.status).toHaveText(play.t("play.solved"));
   }

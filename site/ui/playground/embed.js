@@ -1,6 +1,7 @@
 // "Embed this" for a playground.
 
-import { textOf } from "./lesson.js";
+import { embedOf } from "./embed-lesson.js";
+import { guides } from "./guide.js";
 
 /** @import { Playground } from "./playground.js" */
 /** @import { Source } from "./source.js" */
@@ -10,15 +11,8 @@ import { textOf } from "./lesson.js";
  * @param {Source} source
  */
 export function embedView(playground, source) {
-  const { controls, views, setup, goal, solution, commands, task, hints, explanation } = source;
   const { t, context, layout: { embedPanel } } = playground;
-  const words = embedPanel.isOpen ? [...task, ...hints, ...explanation]
-    .map((part) => [part.props.slot ?? "", textOf(part).trim().replace(/\s+/g, " ")]) : [];
-  return controls.includes("embed") && context.course?.embed !== null
-    && embedPanel.view(t, context, () => ({
-      setup, script: playground.script.slice(setup.length), goal, solution, commands,
-      icons: context.host.getAttribute("icons") ?? "",
-      views: views.filter((name) => name !== "expected").join(" "),
-      controls: controls.filter((name) => name !== "embed" && name !== "share").join(" ")
-        || "none" }), words);
+  const guide = guides.get(context.host);
+  return (guide || source.controls.includes("embed")) && context.course?.embed !== null
+    && embedPanel.lessonView(t, context, () => embedOf(source, playground, guide));
 }

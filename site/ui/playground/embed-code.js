@@ -1,0 +1,129 @@
+// Writes an element as code for another page: as HTML, and as an iframe. It needs no DOM.
+
+/** @import { Content, Lesson, Step } from "./lesson.js" */
+
+/**
+ * An excerpt has the numbers of its steps, in a guide that has others too.
+ * @typedef {Partial<Lesson>
+ *   & { attributes: Record<string, string>, excerpt?: { steps: string } }} Embed
+ */
+
+/**
+ * Vue removes a script tag in lower case. It is computed because, spelled out, it would end this
+ * code in the single file, where it is inline.
+ */
+const SCRIPT = "script".toUpperCase();
+const BLOCK = /^(p|div|pre|[uo]l|li|blockquote|t(able|body|head|[rhd]))$/;
+const INLINE = /^(b|strong|i|em|code|kbd|su[bp])$/;
+
+/**
+ * Escapes what HTML, a Markdown processor or a site's templates would change in a block of HTML.
+ * @param {string} text
+ */
+const escape = (text) => text.replace(/[&<`\t\n]|\{(?=[{%#])/g, (character) =>
+  ({ "&": "&amp;", "<": "&lt;" })[character] ?? `&#${character.charCodeAt(0)};`);
+
+/** @type {(tag: string, attributes: Record<string, string | undefined>) => string} */
+const startTag = (tag, attributes) => `<${tag}${Object.entries(attributes).map(([name, value]) =>
+  value ? ` ${name}="${escape(value).replaceAll('"', "&quot;")}"` : "").join("")}>`;
+
+/** Returns the lines that are not blank: in Markdown, a blank one would end the HTML. */
+const linesOf = (script = "") => script.match(/[^ \t\r\n][^\r\n]*/g) ?? [];
+const compact = (script = "") => linesOf(script).join("\n");
+
+/**
+ * Writes words on one line, without what works only in their own site: footnote marks, relative
+ * links and classes.
+ * @param {Content} content
+ * @param {"html" | "pre" | "text"} form
+ * @returns {string}
+ */
+const write = (content, form) => content.map((node) => {
+  if (typeof node === "string") {
+    const text = form === "pre" ? node : node.replace(/[ \t\r\n]+/g, " ");
+    return form === "text" ? text : escape(text);
+  }
+  const { tag, props: { href, src, alt = "", class: kind }, children } = node;
+  if (tag === "sup" && kind === "source" || tag === "style") return "";
+  const inner = write([alt, ...children], tag === "pre" && form === "html" ? tag : form);
+  if (form === "text") return BLOCK.test(tag) || tag === "br" ? ` ${inner} ` : inner;
+  const isAbsolute = /^https?:/.test(href ?? src ?? "");
+  if (tag === "br" || tag === "img" && isAbsolute) return startTag(tag, { src, alt });
+  return BLOCK.test(tag) || INLINE.test(tag) || tag === "a" && isAbsolute
+    ? `${startTag(tag, { href })}${inner}</${tag}>` : inner;
+}).join("");
+
+/** @type {(content: Content) => string} a lone paragraph needs no tag */
+const htmlOf = (content) =>
+  write(content, "html").trim().replace(/^<p>((?:(?!<p>).)*)<\/p>$/, "$1");
+/** @type {(content: Content) => string} */
+const textOf = (content) => write(content, "text").trim().replace(/ +/g, " ");
+
+/**
+ * Writes a part of a lesson. A <p> cannot contain blocks.
+ * @type {(slot: string, html: string, data?: Record<string, string>, tag?: string) => string}
+ */
+function part(slot, html, data, tag = "p") {
+  const name = html.match(/<\w+/g)?.some((each) => BLOCK.test(each.slice(1))) ? "div" : tag;
+  return `${startTag(name, { slot, ...data }).replaceAll("&#10;", "\n    ")}${html}</${name}>`;
+}
+
+/** @type {(slot: string, script?: string) => string} */
+const pre = (slot, script) => compact(script) && `${startTag("pre", { slot })}${
+  linesOf(script).map((line) => `\n    ${escape(line)}`).join("")}\n  </pre>`;
+
+/** @param {Step} step */
+const stepHTML = ({ label, note, run, expect, keyEvent, question, choices }) => part("step",
+  [`<b>${htmlOf(label)}</b>`, choices[0] && part("question", htmlOf(question), {}, "span"),
+    ...choices.map((choice) => part("choice", htmlOf(choice.label),
+      { "data-on": choice.on, "data-expect": compact(choice.expect) }, "span")),
+    htmlOf(note)].map((line) => line ? `\n    ${line}` : "").join(""),
+  { "data-key-event": keyEvent, "data-expect": compact(expect), "data-run": compact(run) });
+
+/**
+ * Returns the HTML. Markdown leaves the inside of a <div> alone, and v-pre tells Vue to.
+ * @param {string} tag
+ * @param {Embed} embed
+ * @param {{ script: string, integrity?: string }} site
+ */
+export function elementCode(tag, embed, { script: src, integrity }) {
+  /** @type {(slot: string, parts?: Lesson["task"]) => string[]} */
+  const words = (slot, parts = []) => parts.map(({ children }) => part(slot, htmlOf(children)));
+  // Without scripts, these would give the answer away.
+  const folded = [pre("goal", embed.goal), ...words("hint", embed.hints),
+    pre("solution", embed.solution), ...words("explanation", embed.explanation)];
+  const children = [words("task", embed.task), pre("setup", embed.setup), pre("", embed.script),
+    embed.steps?.map(stepHTML), folded.some(Boolean) && ["<details>", ...folded, "</details>"]];
+  return ["<div v-pre>",
+    `${startTag(`${SCRIPT} defer`, { src, integrity, crossorigin: integrity && "anonymous" })
+    }</${SCRIPT}>`,
+    startTag(tag, embed.attributes), ...children.flat().filter(Boolean).map((each) => `  ${each}`),
+    `</${tag}>`, "</div>"].join("\n");
+}
+
+/**
+ * Returns the iframe, whose fragment embed/frame-lesson.js reads.
+ * @param {Embed} embed
+ * @param {string} page the URL of embed.html
+ */
+export function frameCode(embed, page) {
+  const { attributes, setup, script, goal, solution, task, hints: hint, explanation } = embed;
+  const fragment = new URLSearchParams();
+  /** @param {Record<string, string | Content | undefined>} values */
+  const add = (values) => Object.entries(values).forEach(([name, value]) => {
+    const text = typeof value === "object" ? textOf(value) : compact(value);
+    if (text || name === "step" || name === "choice") fragment.append(name, text);
+  });
+  add({ ...attributes, setup, script, goal, solution });
+  for (const [slot, parts = []] of Object.entries({ task, hint, explanation })) {
+    for (const { children } of parts) add({ [slot]: children });
+  }
+  for (const { label: step, run, note: watch, keyEvent, question, choices } of embed.steps ?? []) {
+    add({ step, run, watch, "key-event": keyEvent, question });
+    for (const { label: choice, expect, on } of choices) add({ choice, expect, on });
+  }
+  // Without allow-same-origin, WebKit blocks the frame's scripts under a policy of 'self'.
+  return `${startTag("iframe", { src: `${page}#${fragment}`, title: "kaen-log", width: "100%",
+    height: "720", loading: "lazy", sandbox: "allow-scripts allow-same-origin allow-downloads",
+  })}</iframe>`;
+}
