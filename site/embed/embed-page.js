@@ -6,9 +6,9 @@ import "./demo-classic.js";
 
 import { render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
-import { moveOf } from "./keys.js";
 import { childrenOf } from "./frame-lesson.js";
 import { boxSteps } from "./frame-steps.js";
+import { moveOf } from "./keys.js";
 
 /** @import { KlogFrameMessage } from "./element.mjs" */
 

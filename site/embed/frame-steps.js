@@ -4,7 +4,7 @@
 import styles from "./frame-steps.css";
 
 /** Where the box ends. It is fixed: a frame cannot see the window, and its height follows ours. */
-const HEIGHT = 712;
+const HEIGHT = 708;
 const GAP = 4;
 
 /** @param {Element} element */
@@ -22,8 +22,11 @@ function follow(list) {
   if (!next) return;
   const { top, bottom } = boxOf(list);
   const first = next.matches(".is-asking:focus-within") ? next : played ?? next;
-  list.scrollTop +=
-    Math.min(Math.max(boxOf(next).bottom + GAP - bottom, 0), boxOf(first).top - GAP - top);
+  // For a guess, the words of the step before may go under its button, unless they explain a guess.
+  const button = first.matches(".is-done:has(+ .is-asking)") && first.firstElementChild;
+  const start = button ? boxOf(first).bottom - boxOf(button).height : boxOf(first).top - GAP;
+  const least = Math.min(boxOf(first).top - GAP - top, 0);
+  list.scrollTop += Math.min(Math.max(boxOf(next).bottom + GAP - bottom, least), start - top);
 }
 
 /** @param {Element} host a playground */
@@ -45,7 +48,9 @@ export function boxSteps(host) {
     follow(list);
   };
   new ResizeObserver(() => setTimeout(fit)).observe(host); // not at once, since it resizes the host
-  new MutationObserver(fit).observe(root, { subtree: true, attributeFilter: ["data-status"] });
+  new MutationObserver((changes) => {
+    if (changes.some((each) => each.attributeName) || !steps()?.hasAttribute("style")) fit();
+  }).observe(root, { subtree: true, childList: true, attributeFilter: ["data-status"] });
 
   // A frame that still scrolls when the reader presses something has a fixed height.
   host.addEventListener("click", () => {

@@ -115,7 +115,7 @@ test("free play has the controls that its script uses, their menus, and its cast
   const { attributes } = await freePlay(`config partitions=2\n# producer till --idempotent
     consumer w1 --group cooks\nconsumer w2 --group cooks\nrebalance\n\nSEND kitchen\npoll`);
   assert.equal(attributes.controls, "record send member poll add-member rebalance play undo reset");
-  assert.equal(attributes.icons, "cooks=bowl");
+  assert.equal(attributes.icons, "app=till cooks=bowl");
   assert.equal((await freePlay("send tea --drop ack\nresend\ncrash")).attributes.controls,
     "record send drop-ack retry crash play undo reset");
 });

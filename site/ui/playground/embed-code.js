@@ -4,7 +4,7 @@
 
 /**
  * An excerpt has the numbers of its steps, in a guide that has others too.
- * @typedef {Partial<Lesson>
+ * @typedef {Partial<Omit<Lesson, "expected">>
  *   & { attributes: Record<string, string>, excerpt?: { steps: string } }} Embed
  */
 

@@ -65,13 +65,15 @@ function storyOf({ plan, words }, script) {
   let steps = [];
   plan.steps.slice(first, last).forEach(({ switch: isSwitch, key = "", guess }, i) => {
     const { label, note, question, choices } = /** @type {StepWords} */ (words[first + i]);
+    /** @type {{ right?: number, on?: string[], expect?: string }} */
+    const { right, on, expect = "" } = guess ?? {};
     if (isSwitch) { // the words so far were about the story without it
       steps = steps.map((step, n) => ({ ...step, keyEvent: "", question: [], choices: [],
         note: steps[n + 1] ? [] : [{ tag: "i", props: {}, children: label }, ": ", ...note] }));
     } else {
       steps.push({ label, note, question, run: lines(bounds[i], bounds[i + 1]), expect: "",
         keyEvent: key, choices: choices.map((choice, n) => ({ label: choice,
-          on: guess?.on?.[n] ?? "", expect: n === guess?.right && guess.expect || "" })) });
+          on: on?.[n] ?? "", expect: n === right ? expect : "" })) });
     }
   });
   return { setup: lines(0, bounds[0]), script: "", steps,
@@ -92,19 +94,25 @@ export function embedOf(source, { script, shown }, guide) {
   const lesson = { ...source, ...story ?? (isAuthors ? { script: source.start }
     : { script: script.slice(source.setup.length), steps: [] }) };
   // The engine repeats each command in one spelling.
-  const run = !story && !source.goal && shown?.script === script ? shown : null;
+  const run = shown?.script === script ? shown : null;
+  const [played, state] = [!source.goal && run?.steps || [], run?.controls.states.at(-1)];
   const text = ["", lesson.setup, lesson.script, lesson.goal, lesson.solution,
-    ...lesson.steps.map((step) => step.run), ...run?.steps.map((step) => step.command) ?? [], ""]
+    ...lesson.steps.map((step) => step.run), ...played.map((step) => step.command), ""]
     .join("\n").replace(/\s#.*/g, "").replace(/\n\s*/g, " \n");
   const offered = source.controls.filter((name) => !OF_PAGE.includes(name));
   const controls = isAuthors || source.task[0] || source.commands ? offered
-    : usedControls(offered, text, run?.controls.states.at(-1));
+    : usedControls(offered, text, state);
+  // The engine also starts clients that no line names.
+  const isInCast = (/** @type {string} */ name) =>
+    ["\nproducer", "\nconsumer", "--group"].some((word) => text.includes(`${word} ${name} `))
+    || [state?.producers, state?.consumers].flat().some((client) => client?.name === name)
+      && !(source.goal && script.includes(` ${name}`));
   return { ...lesson, attributes: {
     views: source.views.filter((name) => name !== "expected" && !(story && name === "script"))
       .join(" ") || "transcript",
     commands: source.commands,
     controls: story || !text.trim() ? "" : controls.join(" ") || "none",
-    icons: Object.entries(source.icons).filter(([name]) => ["\nproducer", "\nconsumer", "--group"]
-      .some((word) => text.includes(`${word} ${name} `))).map((pair) => pair.join("=")).join(" "),
+    icons: Object.entries(source.icons).filter(([name]) => isInCast(name))
+      .map((pair) => pair.join("=")).join(" "),
   } };
 }
