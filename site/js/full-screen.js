@@ -13,7 +13,7 @@ export async function toggleFullScreen(host) {
     if (isOn) delete host.dataset.layout;
     else if (layout) host.dataset.layout = layout;
     host.toggleAttribute("present", isOn);
-    focus(isOn ? ".slide-step" : ".full-screen");
+    focus(isOn ? ".next-step" : ".full-screen");
     if (!isOn) requestAnimationFrame(() => window.scrollTo({ top: scrollY, behavior: "instant" }));
   };
   await host.requestFullscreen();

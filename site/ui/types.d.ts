@@ -81,8 +81,8 @@ export interface View {
   walk(): Walk | null;
   /** runs the input, and stops before its first step */
   open(): Promise<unknown>;
-  /** a demo is presented, and needs no buttons */
-  readonly isSlide?: boolean;
+  /** it has `present`, and a stage to present */
+  readonly isSlide: boolean;
   /** reads the author's input, if that has not been done */
   load?(call: Call): Promise<void>;
   /** the engine is about to be started ahead of use */

@@ -1,10 +1,8 @@
 // Accessibility of <klog-demo>: names and roles, announcements, keyboard, contrast and width.
 
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
-
 import { expect } from "@playwright/test";
 
+import { violations } from "../support/axe.js";
 import { elementOn, put, tag, test } from "../support/element.js";
 import { misfits } from "../support/fit.js";
 import { identical, sizes } from "../support/fixture.js";
@@ -15,26 +13,11 @@ import { settled } from "../support/use.js";
 
 /** @import { Page } from "@playwright/test" */
 
-const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
-
-/** @param {Page} page */
-async function violations(page) {
-  return page.evaluate(async () => {
-    const run = Reflect.get(globalThis, "axe").run;
-    /** @type {{ violations: { id: string, nodes: { html: string,
-     *   failureSummary: string }[] }[] }} */
-    const found = await run(document, { resultTypes: ["violations"] });
-    return found.violations.flatMap(({ id, nodes }) => nodes.map(({ html, failureSummary }) =>
-      `${id}: ${html.slice(0, 200)} ${failureSummary}`));
-  });
-}
-
 const lang = "th";
 
 test("everything has a name and a role, before a run and after it @smoke",
   async ({ page, write }) => {
     await write({ lang, tags: tag(`demo="produce" lang="${lang}"`) });
-    await page.evaluate(axe);
     const { host, run, reset, status, flags, flag } = elementOn(page, 0, lang);
     const group = host.getByRole("group").first();
     await expect(group).toHaveAccessibleName(/produce/);

@@ -99,6 +99,20 @@ test.describe("reveal.js @generator", () => {
       expect(await slide(page)).toBe(5);
     });
 
+  test("Page Down alone goes through a presented lesson, however fast it is pressed",
+    async ({ page, author }) => {
+      await openDeck(page, author, `<klog-playground present>
+        <p slot="step" data-run="send tea">Tea</p><p slot="step" data-run="send rice">Rice</p>
+      </klog-playground>`);
+      await expect(page.locator(".reveal.ready .slide-step")).toBeAttached();
+      const slides = [];
+      for (const key of [...Array(7).fill("PageDown"), ...Array(4).fill("PageUp")]) {
+        await page.keyboard.press(key);
+        slides.push(await slide(page));
+      }
+      expect(slides).toEqual([1, 2, 3, 4, 4, 4, 5, 4, 4, 4, 3]);
+    });
+
   test("a playground fits a slide that was hidden, and typing turns no slide",
     async ({ page, author }) => {
       await openDeck(page, author, '<klog-playground preset="full"></klog-playground>');

@@ -81,7 +81,7 @@ for (const [prefix, views] of Object.entries(VIEWS)) {
   test(`${tag}: events and states are those of the types, and the events are dispatched`, () => {
     const events = namesOf(element.events);
     assert.deepEqual(events, namesOf(typeNamed(`${prefix}EventMap`).getProperties()));
-    assert.deepEqual(events, matches(sourceOf(...SHARED), /emit\("([\w-]+)"/g));
+    assert.deepEqual(events, matches(sourceOf(...SHARED, ...views), /emit\("([\w-]+)"/g));
     assert.deepEqual(namesOf(element.cssStates),
       typeNamed(`${prefix}State`).types.map(({ value }) => value).sort());
   });

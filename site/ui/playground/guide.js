@@ -71,6 +71,8 @@ export class Guide {
     this.playground = null;
     /** @private @type {(number | null)[]} */
     this.choices = [];
+    /** @private @type {(number | null)[]} the choices, which stay when a question is asked again */
+    this.answers = [];
     /** @private @type {(Outcome | undefined)[]} they stay when the playhead goes back */
     this.outcomes = [];
     /** @private @type {Set<number>} */
@@ -88,6 +90,7 @@ export class Guide {
       const choice = guess ? this.store.load(guess.id) : null;
       return this.words[i]?.choices[choice ?? SKIPPED] ? choice : null;
     });
+    this.answers = [...this.choices];
     this.outcomes = this.choices.map((choice) => choice === null ? undefined : UNSEEN);
   }
 
@@ -110,8 +113,7 @@ export class Guide {
 
   /** It shows one step at a time, so a question waits until it is posed. */
   get isPresented() {
-    const { playground } = this;
-    return Boolean(playground?.context.host.present && playground.layout.hasStage);
+    return this.playground?.isSlide ?? false;
   }
 
   /**
@@ -134,10 +136,9 @@ export class Guide {
   /** Returns the reader's answer to each question. */
   guesses() {
     return this.plan.steps.flatMap(({ guess }, i) => {
-      const choice = this.choices[i] ?? SKIPPED;
-      if (!guess) return [];
-      return { step: i + 1, choice: choice === SKIPPED ? null : choice + 1,
-        correct: choice === SKIPPED ? null : choice === guess.right };
+      const answer = this.answers[i] ?? null;
+      return !guess ? [] : { step: i + 1, choice: answer === null ? null : answer + 1,
+        correct: answer === null ? null : answer === guess.right };
     });
   }
 
@@ -196,7 +197,10 @@ export class Guide {
     const { guess, track } = this.stepAt(index);
     this.choices[index] = choice;
     this.asked.add(index);
-    if (guess && choice !== SKIPPED) this.store.save(guess.id, choice);
+    if (guess && choice !== SKIPPED) {
+      this.answers[index] = choice;
+      this.store.save(guess.id, choice);
+    }
     this.play(index, track);
   }
 

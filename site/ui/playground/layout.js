@@ -90,7 +90,7 @@ export class Layout {
       return frame({ player: null, state: "plain",
         details: [sweeps, embedView(playground, source)] });
     }
-    if (context.host.present && this.hasStage) return slideOf(playground, source, alert);
+    if (playground.isSlide) return slideOf(playground, source, alert);
     if (this.name === "window") return this.window(source, alert);
     const { hasGuide, hasStage, hasDrawers } = this;
     const controls = this.controls();
@@ -154,8 +154,7 @@ export class Layout {
       this.drawer = this.drawer === name ? "" : name;
       context.update();
     }, { "aria-expanded": this.drawer === name, "data-opens": name });
-    const { guide, check, shown, setup, source } = this.playground;
-    const isFitted = context.host.present;
+    const { guide, check, shown, setup, source, isSlide: isFitted } = this.playground;
     const start = check.shown?.first ?? guide?.start
       ?? (isFitted && shown ? commandsIn(shown, setup) : 0);
     const view = player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
@@ -188,7 +187,8 @@ export class Layout {
     const extra = [!isGolden && !hasGuide && this.needsRun && button(t("run.run"),
       () => playground.replay({ from: 0, isFast: true }),
       { part: "run", class: "tool", disabled: playground.script.trim() === "" }),
-    !(hasGuide && this.hasScript) && this.name !== "window" && this.history()].flat();
+    (playground.context.host.present || !(hasGuide && this.hasScript) && this.name !== "window")
+      && this.history()].flat();
     const bar = actions.view({ isFilled: !isGolden && !hasGuide,
       extra: extra.some(Boolean) ? extra : null });
     const switches = actions.switches();

@@ -89,6 +89,10 @@ export class Playground {
     return this.authorGuide ?? guides.get(this.context.host) ?? null;
   }
 
+  get isSlide() {
+    return this.context.host.present && this.layout.hasStage;
+  }
+
   get setup() {
     return this.source?.setup ?? "";
   }

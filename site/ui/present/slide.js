@@ -40,6 +40,7 @@ export function slide(t, context, { walk, player, intro, side }) {
       h("div", { class: "slide-buttons" },
         tool("back", t("player.previous-step"), () => host.back(), { disabled: step === 0 }),
         h("span", null, count > 0 && `${step} / ${count}`),
-        tool("next", t("player.next-step"), () => host.next(), { disabled: !hasNext }),
+        tool("next", t("player.next-step"), () => host.next(),
+          { class: "tool next-step", disabled: !hasNext }),
         fullScreenButton(t, context))));
 }

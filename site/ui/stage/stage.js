@@ -64,7 +64,7 @@ const SETTLES = 0.6;
 /** A box larger than this magnifies the picture, in eighths, and does not add empty room. */
 const FULL_SIZE = { width: 860, height: 320 };
 /** A fitted picture is laid out for this width, if it has the height. */
-const FITTED_WIDTH = 680;
+const FITTED_WIDTH = 740;
 const MIN_ZOOM = 0.2;
 /** A log of this many offsets has an overview, if a consumer has a place in it. */
 const LONG_LOG = 12;
