@@ -61,7 +61,8 @@ export class StandIn {
   async draw({ setup, start, icons }) {
     const { engine, playground: { t, script, context, isGuided, waitsForReader } } = this;
     if (!engine) return void (this.isQueued = false);
-    const answer = await callPlayground(engine, script, { lang: context.lang },
+    const answer = await callPlayground(engine, script,
+      { lang: context.lang, goal: "", everyStep: false, newest: false },
       { timeoutMs: context.host.timeout });
     if ("refusal" in answer || answer.exit === 2 || !answer.story) return;
     const player = new Player(t, () => {});

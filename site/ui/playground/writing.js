@@ -30,8 +30,9 @@ function writingOf(host, part = host) {
  * @param {Markup[]} copies
  * @returns {Markup[]}
  */
-export const asWritten = ({ host, course }, slot, copies) => course ? copies : copies.map((copy, i) =>
-  ({ ...copy, props: { ...copy.props, ...writingOf(host, slotted(host, slot)[i]) } }));
+export const asWritten = ({ host, course }, slot, copies) => course ? copies
+  : copies.map((copy, i) =>
+    ({ ...copy, props: { ...copy.props, ...writingOf(host, slotted(host, slot)[i]) } }));
 
 /**
  * Returns the attributes for each part of an author's step.
