@@ -1,8 +1,6 @@
 // Keeps an element working inside somebody else's page: under a strict CSP, in a slide deck, and
 // under a router that swaps pages in.
 
-export { reclaimContent } from "./markdown-repair.js";
-
 /** Below this height, the element is more likely collapsed than clipped. */
 const MIN_HEIGHT = 150;
 

@@ -2,32 +2,31 @@
 
 import { expect } from "@playwright/test";
 
-import { built, marked } from "../support/deploy.js";
+import { built, derived, marked } from "../support/deploy.js";
 import { pattern, text } from "../support/messages.js";
-import { save } from "../support/offline.js";
+import { save, test } from "../support/offline.js";
 import { playgroundOf } from "../support/playground.js";
-import { test } from "../support/ways-hosts.js";
 import { copied } from "../support/ways.js";
 
 const UPDATED = pattern("en", "error.updated-probably");
 const reloadIn = (root) => root.getByRole("button", { name: text("en", "run.reload") });
 
 test("Reload gets past a cached entry script, and keeps the reader's script",
-  async ({ page, author }) => {
+  async ({ page, server }) => {
     const before = new Map([...copied(), ["index.html", Buffer.from(`<!doctype html>
       <script defer src="kaen-log/klog-demo.js"></script><klog-playground></klog-playground>`)]]);
     const rename = (words) => words.replace(/klog\.lzma\.\w+\.wasm/g, "klog.lzma.0123456789.wasm");
-    author.spoil(/klog-demo\.js$/, (answer) =>
+    server.spoil(/klog-demo\.js$/, (answer) =>
       ({ ...answer, headers: { ...answer.headers, "cache-control": "max-age=86400" } }));
-    author.deploy("/", before);
-    await page.goto(author.origin);
-    author.deploy("/", new Map([...before].map(([name, body]) =>
+    server.deploy("/", before);
+    await page.goto(server.origin);
+    server.deploy("/", new Map([...before].map(([name, body]) =>
       [rename(name), name.endsWith("klog-demo.js") ? Buffer.from(rename(`${body}`)) : body])));
     const play = playgroundOf(page.locator("klog-playground"));
     await play.script.fill("send mine\n");
     await expect(play.alert).toHaveText(UPDATED);
     await expect(play.alert).toHaveText(/klog\.lzma\.\w+\.wasm is missing/);
-    expect(author.requests.filter((path) => path === "/")).toHaveLength(1);
+    expect(server.requests.filter((path) => path === "/")).toHaveLength(1);
     await Promise.all([page.waitForEvent("load"), reloadIn(page).click()]);
     await expect(play.script).toHaveValue("send mine\n");
     expect(await play.element.evaluate((element) => element.run())).toMatchObject({ ok: true });
@@ -35,11 +34,12 @@ test("Reload gets past a cached entry script, and keeps the reader's script",
 
 for (const isSaved of [false, true]) {
   test(`the ${isSaved ? "saved " : ""}course reloads into the version that has a missing part`,
-    async ({ page, author }) => {
-      author.deploy("/", built());
-      if (isSaved) await save(page, `${author.origin}/en/glossary.html`, "en");
-      await page.goto(`${author.origin}/en/inspect.html`);
-      author.deploy("/", marked(built(), "Second edition"));
+    async ({ page, server }) => {
+      if (isSaved) await save(page, `${server.origin}/en/glossary.html`, "en");
+      await page.goto(`${server.origin}/en/inspect.html`);
+      // The saved course has the inspector's worker, but not its module.
+      server.deploy("/", derived(marked(built(), "Second edition"),
+        (path, bytes) => path.includes("inspector.lzma") ? "another" : bytes));
       if (!isSaved) {
         await page.getByRole("searchbox").click();
         await expect(reloadIn(page.getByRole("search"))).toBeVisible();
