@@ -37,7 +37,8 @@ const typeNamed = (name) => checker.getDeclaredTypeOfSymbol(checker.tryGetMember
 
 /** The sources that draw each element, beside the shared ones. */
 const VIEWS = { KlogDemo: ["ui/demo"], KlogPlayground: ["ui/playground", "ui/sweeps"] };
-const SHARED = ["embed/component.js", "ui/controls.js", "ui/export.js", "ui/player"];
+const SHARED = ["embed/component.js", "embed/fallback.js", "ui/controls.js", "ui/export.js",
+  "ui/player"];
 
 test("the exports are the module's", () => {
   assert.deepEqual(Object.keys(built).sort(), namesOf(exports.filter(({ kind }) => kind === "js")));
