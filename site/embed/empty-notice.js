@@ -7,7 +7,7 @@ import { namesIn } from "../ui/playground/lesson.js";
 import { Playground } from "../ui/playground/playground.js";
 import { SWEEPS } from "../ui/sweeps/sweeps.js";
 
-/** @import { ControlState } from "../runtime/internal.js" */
+/** @import { ControlState, PlaygroundAnswer } from "../runtime/internal.js" */
 /** @import { Source } from "../ui/playground/source.js" */
 /** @import { Call } from "../ui/types.js" */
 
@@ -41,20 +41,20 @@ function canBegin({ controls, views, commands }, state) {
 
 /**
  * Returns the key of the message for a lesson that shows nothing, or "".
- * @param {Playground} playground
  * @param {Source} source
  * @param {string | null} src the attribute
+ * @param {boolean} hasCommands the script that is shown has some
+ * @param {PlaygroundAnswer | null} [answer] the engine's, for that script
  */
-function emptyReason({ answer, script, actions }, source, src) {
+export function emptyReason(source, src, hasCommands, answer) {
   const views = source.views.filter((view) => view !== "none" && view !== "bytes");
   if (views.length === 0) return "empty.views";
   if (views.some((view) => view in SWEEPS)) return ""; // which needs no script
-  // Only the engine can tell a command from a comment.
-  if (answer?.ok ? answer.steps.length > 0 : script !== "") {
+  if (hasCommands) {
     return views.join() === "batch" && answer?.ok && !answer.newest ? "empty.batch" : "";
   }
   if (src !== null && !source.script && !source.goal) return src ? "empty.file" : "empty.src";
-  return canBegin(source, actions.state) ? "" : "empty.script";
+  return canBegin(source, answer?.controls.states[0]) ? "" : "empty.script";
 }
 
 export class EmbeddedPlayground extends Playground {
@@ -71,11 +71,15 @@ export class EmbeddedPlayground extends Playground {
 
   /** @override */
   render() {
-    const content = super.render();
-    const { source, t } = this;
-    if (!source || !content) return content;
+    const { source, answer, script, t } = this;
+    if (!source) return super.render();
     const file = this.context.host.getAttribute("src");
-    const key = this.markupFault || emptyReason(this, source, file);
+    // Only the engine can tell a command from a comment.
+    const hasCommands = answer?.ok ? answer.steps.length > 0 : script !== "";
+    const key = this.markupFault || emptyReason(source, file, hasCommands, answer);
+    if (key && this.isSlide) this.warning = t(key, { file }); // a slide has no row above its stage
+    const content = super.render();
+    if (!content || this.isSlide) return content;
     const notice = key && h("div", { class: "details" },
       h("div", { class: "alert", role: "alert" }, t(key, { file })));
     return h(content.tag, content.props, notice, content.children);

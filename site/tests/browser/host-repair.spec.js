@@ -60,6 +60,7 @@ test("an empty playground says why, unless the reader can fill it", async ({ pag
     [tag('views="picture" controls="none"', '<p slot="task">Do it.</p>'), "script"],
     [tag('loading="eager" commands="resend"'), "script"],
     [tag('loading="eager" views="batch" controls="none"', "crash"), "batch"],
+    [tag('src="" present'), "src"],
     [tag('src=""'), "src"],
     [tag('src="blank.klog"'), "file"],
     [tag('views="bytes" script="send tea"'), "views"],
