@@ -108,6 +108,7 @@ test("every guide, exercise and example reads back, and passes check --strict", 
   const { status, stdout, stderr } = spawnSync(process.execPath,
     [join(dist, "embed/klog-cli.mjs"), "check", "--strict", "."], { cwd: site, encoding: "utf8" });
   assert.equal(status, 0, stderr.replace(/.*: note: .*\n/g, ""));
+  assert.doesNotMatch(stderr, /icons has/);
   assert.match(stdout, new RegExp(`checked ${readdirSync(site).length} playgrounds`));
 });
 
