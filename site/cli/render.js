@@ -6,7 +6,7 @@ import { parseArgs } from "node:util";
 import { callPlay } from "../runtime/calls.js";
 import tokens from "../ui/css/tokens.css";
 import { Recording } from "../ui/player/recording.js";
-import { lineAt } from "./page.js";
+import { boundsOf, commandsIn } from "../ui/playground/steps.js";
 import { UsageError, readInput } from "./render-input.js";
 import { pictureOf } from "./render-picture.js";
 
@@ -116,17 +116,10 @@ async function draw(engine, command) {
 /**
  * Returns how many commands have run after each step, from step 0. Without guided steps, each
  * command after the setup is one.
- * @param {PlayStep[]} commands
+ * @param {PlayStep[]} steps
  * @param {Source | undefined} lesson
  */
-function endsOfSteps(commands, lesson) {
-  const countIn = (/** @type {string} */ text) => {
-    const end = lineAt(text, Infinity);
-    return commands.filter(({ line }) => line < end).length;
-  };
-  if (!lesson?.steps.length) {
-    return [...commands.keys(), commands.length].slice(countIn(lesson?.setup ?? ""));
-  }
-  let played = lesson.setup + lesson.start;
-  return [countIn(played), ...lesson.steps.map(({ run }) => countIn(played += run))];
+function endsOfSteps(steps, lesson) {
+  return lesson?.steps.length ? boundsOf({ steps }, lesson)
+    : [...steps.keys(), steps.length].slice(commandsIn({ steps }, lesson?.setup ?? ""));
 }

@@ -142,7 +142,9 @@ export class Component {
         (await this.loadView(call)).preloading?.();
         await this.startEngine(call).catch((error) => {
           // Nobody has asked for the engine yet, so the reader is told only if the stage needs it.
-          if (!this.kind.isDemo && (!host.dataset.runs || suggestsUpdate(error))) throw error;
+          if (this.kind.isDemo ? host.present : !host.dataset.runs || suggestsUpdate(error)) {
+            throw error;
+          }
           if (!call.signal.aborted) this.emitError(error);
         });
         return IDLE;

@@ -7,7 +7,9 @@ import "./demo-classic.js";
 import { render } from "../ui/dom.js";
 import { KlogDemoElement, KlogPlaygroundElement } from "./element.js";
 import { childrenOf } from "./frame-lesson.js";
+import styles from "./frame-page.css";
 import { boxSteps } from "./frame-steps.js";
+import { adoptStyles } from "./host-page.js";
 import { moveOf } from "./keys.js";
 
 /** @import { KlogFrameMessage } from "./element.mjs" */
@@ -58,4 +60,5 @@ new ResizeObserver(() => tell({ type: "klog-height",
   height: Math.ceil(document.documentElement.getBoundingClientRect().height) }))
   .observe(document.documentElement);
 window.addEventListener("hashchange", update);
+adoptStyles(document, [styles]);
 update();

@@ -9,11 +9,11 @@ const sheets = new WeakMap();
 
 /**
  * Adopts style sheets, because a strict CSP drops style elements.
- * @param {ShadowRoot} root
+ * @param {ShadowRoot | Document} root
  * @param {string[]} texts
  */
 export function adoptStyles(root, texts) {
-  const { ownerDocument } = root;
+  const ownerDocument = root.ownerDocument ?? root;
   const known = sheets.get(ownerDocument) ?? new Map();
   sheets.set(ownerDocument, known);
   try {

@@ -49,21 +49,11 @@ const reveal = (element) => queueMicrotask(() =>
 /** The "Embed this" panel. */
 export class EmbedPanel extends Disclosure {
   /**
-   * The panel of a demo, which draws nothing before its run unless it has `preview`.
-   * @param {Translate} t
-   * @param {Context} context
-   * @param {() => Record<string, string>} state returns the attributes that recreate it
-   */
-  view(t, context, state) {
-    return this.lessonView(t, context, () => ({ attributes: { ...state(), preview: "true" } }));
-  }
-
-  /**
    * @param {Translate} t
    * @param {Context} context
    * @param {() => Embed} describe
    */
-  lessonView(t, { host, course, lang }, describe) {
+  view(t, { host, course, lang }, describe) {
     return this.render(t("embed.title"), () => {
       const [site, embed] = [course?.embed, describe()];
       embed.attributes = { loading: "lazy", lang, ...embed.attributes };

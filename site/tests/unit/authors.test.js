@@ -51,5 +51,5 @@ test("the lessons in the guides pass kaen-log check, pasted into Markdown", () =
   });
   const { stdout, stderr } = spawnSync(process.execPath,
     [join(dist, "embed/klog-cli.mjs"), "check", ...files], { encoding: "utf8" });
-  assert.equal(stdout + stderr, "checked 10 playgrounds: 0 errors, 0 warnings\n");
+  assert.equal(stdout + stderr, "checked 12 playgrounds: 0 errors, 0 warnings\n");
 });

@@ -177,8 +177,9 @@ export class Demo {
   render() {
     const { t, tab, host, context, data } = this;
     if (this.isSlide) {
-      const { controller } = context;
-      const player = [this.player?.view({ isFitted: true, empty: controller.status }),
+      const [{ controller }, poster] = [context, context.poster()];
+      const player = [this.player?.view({ isFitted: true, empty: controller.status, poster }),
+        !poster && !this.player?.isLoaded && h("p", { class: "paper note" }, t("run.unprinted")),
         h("div", { class: "feedback" }, statusLine(controller))];
       return slide(t, context, { player, walk: this.walk() });
     }
@@ -205,7 +206,8 @@ export class Demo {
     const extras = h("div", { class: "extras" }, player?.toolsView(),
       this.outputs && this.bytesPanel.render(t("demo.bytes"), () =>
         scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
-      context.course?.embed && this.embedPanel.view(t, context, () => this.attributes()));
+      context.course?.embed && this.embedPanel.view(t, context,
+        () => ({ attributes: { ...this.attributes(), preview: "true" } })));
     return frame({ player: player?.view({ extra: fullScreenButton(t, context) }),
       lanes: player?.lanesView(), details: [printed, extras], state: "demo" });
   }

@@ -14,5 +14,5 @@ export function embedView(playground, source) {
   const { t, context, layout: { embedPanel } } = playground;
   const guide = guides.get(context.host);
   return (guide || source.controls.includes("embed")) && context.course?.embed !== null
-    && embedPanel.lessonView(t, context, () => embedOf(source, playground, guide));
+    && embedPanel.view(t, context, () => embedOf(source, playground, guide));
 }

@@ -170,9 +170,10 @@ export class Layout {
   emptyStage() {
     const { t, playground } = this;
     const { controller, host } = playground.context;
-    if (controller.isBusy) return h("p", { "aria-hidden": true }, controller.status);
+    const hasFailed = controller.state === "failed" && !this.hasGuide && host.loading === "lazy";
+    if (controller.isBusy || hasFailed) return h("p", { "aria-hidden": true }, controller.status);
     if (playground.authorGuide && !host.present) return h("p", null, t("play.press-step"));
-    return host.getAttribute("loading") !== "lazy" && button(t("play.start"), () => {
+    return host.loading !== "lazy" && !playground.isSlide && button(t("play.start"), () => {
       /** @type {HTMLElement | null | undefined} the button is about to go */ (
         host.shadowRoot?.querySelector(".transport input"))?.focus();
       playground.replay({ from: playground.opening ?? 0 });

@@ -39,13 +39,24 @@ export function commandsIn({ steps }, start) {
   return steps.filter(({ line }) => line < end).length;
 }
 
+/**
+ * Returns how many commands have run before a lesson's first step, and after each.
+ * @param {Pick<PlaygroundAnswer, "steps">} answer
+ * @param {Source} source
+ */
+export function boundsOf(answer, { setup, start, steps }) {
+  let played = setup + start;
+  return [commandsIn(answer, played), ...steps.map(({ run }) => commandsIn(answer, played += run))];
+}
+
 /** No build has compiled it, so each step counts as one command until the engine has answered. */
 export class AuthorGuide extends Guide {
   /**
    * @param {Source} source
    * @param {string} storageKey
    */
-  constructor({ script, steps }, storageKey) {
+  constructor(source, storageKey) {
+    const { script, steps } = source;
     const track = { script, first: 0, bounds: [...steps.keys(), steps.length],
       commands: /** @type {string[]} */ ([]) };
     super({ steps: steps.map(planOf), tracks: [track] }, steps.map(wordsOf), {
@@ -53,7 +64,7 @@ export class AuthorGuide extends Guide {
       save: (id, choice) => tryWrite(`${storageKey} guess ${id}`, String(choice)),
     }, () => {});
     this.track = track;
-    this.steps = steps;
+    this.source = source;
     this.isCompiled = false;
   }
 
@@ -62,13 +73,12 @@ export class AuthorGuide extends Guide {
    * @param {(script: string) => Promise<PlaygroundAnswer>} ask
    */
   async compile(ask) {
-    const { track, steps, playground } = this;
+    const { track, source, playground } = this;
     const answer = !this.isCompiled && await ask(track.script);
     if (!playground || !answer || this.isCompiled || answer.exit === 2) return;
     this.isCompiled = true;
     track.commands = answer.steps.map(({ command }) => command);
-    const bounds = track.bounds = track.bounds.map((i) => commandsIn(answer, track.script
-      .slice(0, track.script.length - steps.slice(i).map(({ run }) => run).join("").length)));
+    const bounds = track.bounds = boundsOf(answer, source);
     this.attach(playground);
     const { cue } = playground;
     if (!cue?.range) return;
