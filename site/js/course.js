@@ -13,7 +13,6 @@ import { enableLanguageLink } from "./language-link.js";
 import { loadPart } from "./load-part.js";
 import { enableSaving } from "./offline/saver.js";
 import { enablePagesMenu } from "./pages-menu.js";
-import { enablePictureKey } from "./picture-key.js";
 import { enablePrediction } from "./predict.js";
 import { openForPrint } from "./print.js";
 import { showProgress } from "./progress-view.js";
@@ -97,7 +96,6 @@ export function startPage({ tools = [], single } = {}) {
     [".colophon", showProgress],
     ["[data-offline-mb] .colophon", enableSaving],
     ["details.pages-menu", enablePagesMenu],
-    [".marks", enablePictureKey],
     ["div.search", (box) => enableSearch(box, root, single?.startSearch)],
     ["template#terms", enableTerms],
     ["a.lang-switch", enableLanguageLink],

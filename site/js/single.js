@@ -4,6 +4,7 @@ import { client } from "../embed/client.js";
 import { unpack } from "../runtime/unpack.js";
 import { h, render } from "../ui/dom.js";
 import { startPage } from "./course.js";
+import { enablePictureKey } from "./picture-key.js";
 import { Progress } from "./progress.js";
 import { startSearch } from "./search/results.js";
 import { parseFragment } from "./single/address.js";
@@ -94,7 +95,8 @@ class Router {
     const { build = "" } = document.documentElement.dataset;
     const progress = this.progress ??= new Progress(new URL(".", location.href).pathname, build);
     progress.removeListeners();
-    startPage({ single: { progress, client, startSearch, loadPacked: async () => this.engine } });
+    startPage({ tools: [[".marks", enablePictureKey]],
+    single: { progress, client, startSearch, loadPacked: async () => this.engine } });
   }
 
   /**

@@ -39,7 +39,7 @@ var exampleMessages = []string{"example.", "confirmed."}
 var (
 	demoTag         = regexp.MustCompile(`<klog-demo demo="([^"]+)"`)
 	presetTag       = regexp.MustCompile(`<klog-playground [^>]*preset="([^"]+)"`)
-	toolTag         = regexp.MustCompile(`<klog-inspector|<section class="http"`)
+	toolTag         = regexp.MustCompile(`<klog-inspector|<section class="http"|<div class="marks"`)
 	examplesControl = regexp.MustCompile(`controls="[^"]*examples`)
 	windowLayout    = regexp.MustCompile(`data-layout="window"`)
 	scenarioAttrs   = []*regexp.Regexp{regexp.MustCompile(` preset="([^"]+)"`),
@@ -54,6 +54,8 @@ func (c Client) CommonMessages(lang string) map[string]string {
 			delete(common, key)
 		}
 	}
+	// Only an author's element can be empty.
+	maps.DeleteFunc(common, func(key, _ string) bool { return strings.HasPrefix(key, "empty.") })
 	return common
 }
 
