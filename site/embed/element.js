@@ -30,7 +30,7 @@ const url = (suffix, fallback) => (value, { baseURI }) => {
 /** @type {Record<string, Parser>} */
 const COMMON = {
   loading: (value, host) =>
-    oneOf("click", "lazy", "eager")(value ?? (Reflect.get(host, "present") ? "lazy" : null), host),
+    oneOf("click", "lazy", "eager")(value ?? (Reflect.get(host, "present") ? "eager" : null), host),
   present: (value) => value !== null && value !== "false",
   timeout: (value) => /^\d+$/.test(value ?? "") ? Number(value) : TIMEOUT_MS,
   theme: oneOf("auto", "light", "dark"),

@@ -51,7 +51,7 @@ export function moveOf(event) {
  * @param {HTMLElement} host
  */
 function isOnScreen(host) {
-  if (host.closest("[hidden], [inert], [aria-hidden=true]")) return false;
+  if (host.closest("[hidden], [inert], [aria-hidden=true], .reveal.overview")) return false;
   if (host.checkVisibility?.({ visibilityProperty: true }) === false) return false;
   const isArriving = document.getAnimations().some((/** @type {any} */ animation) =>
     animation.transitionProperty === "transform"

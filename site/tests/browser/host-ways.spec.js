@@ -111,6 +111,8 @@ test.describe("reveal.js @generator", () => {
         slides.push(await slide(page));
       }
       expect(slides).toEqual([1, 2, 3, 4, 4, 4, 5, 4, 4, 4, 3]);
+      for (const key of ["PageDown", "Escape", "ArrowRight"]) await page.keyboard.press(key);
+      expect(await slide(page), "in the overview").toBe(5);
     });
 
   test("a playground fits a slide that was hidden, and typing turns no slide",

@@ -6,6 +6,7 @@ import { violations } from "../support/axe.js";
 import { test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { openLesson } from "../support/playground.js";
+import { usePrintStyles } from "../support/print.js";
 
 test.use({ reducedMotion: "reduce" });
 
@@ -50,7 +51,8 @@ test("a clicker walks a presentation, and then reaches the deck @smoke @fast",
     await press("PageDown");
     await expectShown(element, "Retry How many? One Two"); // after the rehearsal
     expect(await press("PageDown", "PageDown")).toEqual(["PageDown"]);
-    await expectShown(element, "Retry The answer: Two. It looks new.");
+    // At once, and not when the step has played.
+    expect(await element.locator(".slide-step").innerText()).toMatch(/The answer: Two. It looks/);
   });
 
 test("a script is presented by its commands, whole in any box", async ({ page, site }) => {
@@ -72,6 +74,21 @@ test("a script is presented by its commands, whole in any box", async ({ page, s
     }, size), String(size)).toBeLessThan(5);
   }
 });
+
+test("a presented exercise brings its solution into view, and prints within a slide",
+  async ({ page, site }) => {
+    await page.setViewportSize({ width: 960, height: 700 });
+    const { element, button } = await openLesson({ page, site }, `<klog-playground present
+      setup="send tea" goal="expect log=tea,tea" solution="resend">
+      <p slot="hint">${"A long hint. ".repeat(40)}</p></klog-playground>
+      <klog-playground present>${STEPS.repeat(3)}</klog-playground>`);
+    await expect(page.locator(".canvas")).toHaveCount(2);
+    await element.getByRole("button", { name: "Hint" }).click();
+    await button("play.show-solution").click();
+    await expect(button("play.play-solution")).toBeInViewport();
+    await usePrintStyles(page);
+    expect((await page.locator("[present]").last().boundingBox()).height).toBeLessThan(600);
+  });
 
 test("a lesson that cannot run says why, and does not hold up the deck", async ({ page, site }) => {
   const { element, settled } = await openLesson({ page, site },

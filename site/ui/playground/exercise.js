@@ -65,6 +65,19 @@ export class Exercise {
       ?.scrollIntoView({ block: "nearest" });
   }
 
+  /**
+   * On a slide, what has opened may be below the edge of its box.
+   * @private
+   * @param {string} opened a selector, within the help
+   */
+  helpChanged(opened) {
+    const { results, context } = this.playground;
+    results?.recordHelp();
+    context.update();
+    queueMicrotask(() => context.host.shadowRoot?.querySelector(`.slide .help > ${opened}`)
+      ?.scrollIntoView({ block: "nearest" }));
+  }
+
   /** What goes beside the verdict: the check's button and, in the course, the way on. */
   onwardView() {
     const { t, check, outcome, context } = this.playground;
@@ -112,14 +125,12 @@ export class Exercise {
     if (hints.length + explanation.length === 0 && !solution) return null;
     const showHint = () => {
       this.hintsShown++;
-      playground.results?.recordHelp();
-      context.update();
+      this.helpChanged("[aria-live] > :last-child");
     };
     const toggleSolution = () => {
       if (this.isPlayingSolution) playground.history.undo();
       this.isSolutionShown = !isSolutionShown;
-      playground.results?.recordHelp();
-      context.update();
+      this.helpChanged(".words");
     };
     /** @type {(title: string, words: Markup[], ...more: Child[]) => Child} */
     const note = (title, words, ...more) =>

@@ -197,6 +197,8 @@ export class Guide {
     const { guess, track } = this.stepAt(index);
     this.choices[index] = choice;
     this.asked.add(index);
+    // A slide shows its words at once, since the next press would take them away unread.
+    if (this.isPresented) this.outcomes[index] ??= UNSEEN;
     if (guess && choice !== SKIPPED) {
       this.answers[index] = choice;
       this.store.save(guess.id, choice);

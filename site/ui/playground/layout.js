@@ -188,7 +188,7 @@ export class Layout {
     const extra = [!isGolden && !hasGuide && this.needsRun && button(t("run.run"),
       () => playground.replay({ from: 0, isFast: true }),
       { part: "run", class: "tool", disabled: playground.script.trim() === "" }),
-    (playground.context.host.present || !(hasGuide && this.hasScript) && this.name !== "window")
+    (playground.isSlide || !(hasGuide && this.hasScript)) && this.name !== "window"
       && this.history()].flat();
     const bar = actions.view({ isFilled: !isGolden && !hasGuide,
       extra: extra.some(Boolean) ? extra : null });

@@ -37,7 +37,8 @@ export function slideOf(playground, source, alert) {
   const task = exercise.taskView(source);
   const side = source.goal ? [task, exercise.goalView(source), controls, layout.verdict(),
     exercise.helpView(source), batch, playground.shows("bytes") && layout.bytes.view(),
-    playground.shows("script") && layout.script()] : [controls, batch];
+    playground.shows("script") && layout.script()]
+    : [controls, batch, layout.name === "window" && layout.script()];
   const player = [playground.check.labelView(), layout.player(false), alert,
     !source.goal && layout.verdict()];
   return slide(t, context, { player, walk: walkOf(playground), intro: !source.goal && task,

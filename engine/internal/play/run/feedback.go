@@ -24,7 +24,7 @@ var wordings = map[string]wording{
 		"record ที่ producer ได้ ack แล้ว "},
 	"acknowledged-lost": {"After an ack, the log has lost {0}, but it should have lost {1}.",
 		"record ที่ได้ ack แล้วแต่หายไป "},
-	"duplicated": {"Retries have written {0} again, but should have written {1} again.",
+	"duplicated": {"Retries have duplicated {0}, but should have duplicated {1}.",
 		"record ที่ retry เขียนซ้ำ "},
 	"error": {"The last request ended in {0}, but should end in {1}.",
 		"ผลของ request ล่าสุด "},
