@@ -11,3 +11,9 @@ export const isFull = isExhaustive || process.env.TEST_TIER === "full";
  * @param {boolean} isRepetition true leaves it to `make browsers`
  */
 export const exhaustiveIf = (isRepetition) => ({ tag: isRepetition ? "@exhaustive" : [] });
+
+/**
+ * All of the course's items in the full tier, and otherwise every fifth.
+ * @type {<T>(items: T[]) => T[]}
+ */
+export const sample = (items) => items.filter((_, i) => isFull || i % 5 === 0);

@@ -8,6 +8,7 @@ import { test } from "node:test";
 
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
+import { sample } from "../support/tier.js";
 
 /** Checks a folder. Each file is its text, and then a pattern for each message about it. */
 function check(files) {
@@ -80,7 +81,8 @@ test("the course's exercises can be solved with their buttons", () => {
     .flatMap((file) => Object.entries(JSON.parse(readFileSync(new URL(file, folder)))));
   const others = { "exercise-segments": /`config index.interval.bytes=250`/, // typed
     "exercise-recovery": /note: .* flips/, "exercise-one-bit": /note: .* flips/ };
-  check(Object.fromEntries(presets.filter(([, { solution }]) => solution).map(([name, preset]) => {
+  const exercises = sample(presets.filter(([, { solution }]) => solution));
+  check(Object.fromEntries(exercises.map(([name, preset]) => {
     const props = Object.fromEntries(["setup", "script", "goal", "solution", "commands", "controls"]
       .map((part) => [part, [preset[part] ?? []].flat().join("\n")]));
     const views = preset.views.replace("script", "");

@@ -20,6 +20,7 @@ import { makeGo, programBytes } from "../support/host.js";
 import { makeFolder } from "../support/pack.js";
 import { pages } from "../support/pages.js";
 import { examples } from "../support/scenarios.js";
+import { sample } from "../support/tier.js";
 
 const folder = new URL("../../content/presets/", import.meta.url);
 const joinLines = (_, value) => Array.isArray(value) ? value.join("\n") : value;
@@ -84,7 +85,7 @@ test("every guide, exercise and example reads back, and passes check --strict", 
     seen.add(code);
     return read(parse(code));
   };
-  for (const { name, lang, source, guide } of players) {
+  for (const { name, lang, source, guide } of sample(players)) {
     const type = lang === "en" ? ".md" : ".html";
     for (const [i, { script, commands }] of guide?.plan.tracks.entries() ?? []) {
       const copy = await paste(`${name}-${i}`, embedOf(source, { script }, guide), type);
@@ -101,7 +102,7 @@ test("every guide, exercise and example reads back, and passes check --strict", 
       assert.equal(copy[part].length, source[part].length, name);
     }
   }
-  for (const [name, script] of Object.entries(scripts)) {
+  for (const [name, script] of sample(Object.entries(scripts))) {
     const copy = await paste(name, await freePlay(script), ".md", ".html");
     assert.deepEqual(linesOf(copy.script), linesOf(script), name);
   }
