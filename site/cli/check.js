@@ -112,8 +112,8 @@ async function checkPage(context, file) {
   const text = decodeText(readBytes(file));
   if (text.includes("k\0l\0o\0g")) throw new Error("it is UTF-16 without a byte order mark");
   const format = formatOf(file);
-  const { isMarkdown, isCommonMark, isVue, hasExpressions } = format;
-  const { elements, unknown, fences, quoted, lang } = findLessons(text, isMarkdown, format);
+  const { isCommonMark, isVue, hasExpressions } = format;
+  const { elements, unknown, fences, quoted, lang } = findLessons(text, format);
   const page = { file, text, lang, format };
   const at = (/** @type {number} */ offset) => ({ file, line: lineAt(text, offset) });
 

@@ -38,17 +38,17 @@ const DIRECTIVE = new RegExp(String.raw`^\s*\{(admonition|attention|caution|dang
 /**
  * Tags in comments, scripts and Markdown's code are not lessons.
  * @param {string} text with \n at the end of each line
- * @param {boolean} isMarkdown
- * @param {Partial<Format>} [format]
+ * @param {Partial<Format>} format
  * @param {number} [from] the offset to begin at
  * @returns {Lessons}
  */
-export function findLessons(text, isMarkdown, format = {}, from = 0) {
+export function findLessons(text, format, from = 0) {
+  const { isMarkdown } = format;
   /** @type {Lessons} */
   const page = { elements: [], unknown: [], fences: [], quoted: [], lang: undefined };
   /** @type {(start: number, body: string, marks: Pick<Node, "isRaw" | "isFenced">) => void} */
   const enter = (start, body, marks) => {
-    const inner = findLessons(text.slice(0, start) + body, !marks.isRaw, {}, start);
+    const inner = findLessons(text.slice(0, start) + body, { isMarkdown: !marks.isRaw }, start);
     page.elements.push(...inner.elements.map((element) => ({ ...element, ...marks })));
     page.unknown.push(...inner.unknown);
     page.fences.push(...inner.fences);

@@ -50,8 +50,7 @@ function read(path) {
 /** @type {(file: string, id: string | undefined) => Promise<Input>} */
 async function readPage(file, id) {
   const text = decodeText(read(file));
-  const format = formatOf(file);
-  const { elements, lang } = findLessons(text, format.isMarkdown, format);
+  const { elements, lang } = findLessons(text, formatOf(file));
   const element = choose(elements.filter(({ tag }) => tag === "klog-playground"), file, id);
   const name = `${file}:${lineAt(text, element.start)}`;
   const unknown = whyUnknown(element);

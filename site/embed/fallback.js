@@ -1,6 +1,8 @@
 // What an element shows before its view: the poster, and the author's content.
 
+import { absolute } from "../ui/attributes.js";
 import { h } from "../ui/dom.js";
+import { labelOf, slotted } from "../ui/slots.js";
 
 export class Poster {
   /** @param {() => void} update */
@@ -19,7 +21,7 @@ export class Poster {
     const href = host.getAttribute("poster")?.trim() ?? "";
     if (href === this.attribute) return;
     this.attribute = href;
-    this.url = href && Object.assign(host.ownerDocument.createElement("a"), { href }).href;
+    this.url = href && absolute(href);
   }
 
   /** @param {string} alt */
@@ -41,16 +43,13 @@ export class Poster {
  */
 export function fallbackView(host, isShown) {
   const guess = isShown && host.querySelector("[slot=step] [slot=choice]")?.closest("[slot=step]");
-  /** @type {(parent: Element, slot: string) => Element[]} */
-  const all = (parent, slot) => [...parent.querySelectorAll(`[slot=${slot}]`)];
   const item = (/** @type {Element} */ step) => h("li", null,
-    h("b", null, (step.querySelector(":is(b, strong):not([slot=step] [slot] *)")?.textContent
-      ?? [...step.childNodes].map((node) => node.nodeValue))),
-    all(step, "question").map(({ textContent }) => h("div", null, textContent)),
-    h("ul", null, all(step, "choice").map(({ textContent }) => h("li", null, textContent))));
+    h("b", null, labelOf(step)?.textContent ?? [...step.childNodes].map((node) => node.nodeValue)),
+    slotted(step, "question").map(({ textContent }) => h("div", null, textContent)),
+    h("ul", null, slotted(step, "choice").map(({ textContent }) => h("li", null, textContent))));
   return h("div", { part: "fallback", hidden: !isShown },
     h("slot", { name: "task" }),
     // Steps that are wrapped in a list go to the default slot.
     (!guess || guess.parentElement === host) && h("slot"),
-    guess ? h("ol", null, all(host, "step").map(item)) : h("slot", { name: "step" }));
+    guess ? h("ol", null, slotted(host, "step").map(item)) : h("slot", { name: "step" }));
 }

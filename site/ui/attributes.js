@@ -12,3 +12,9 @@ export const isOn = (text) => !/^(false|no|off|[0\u0e50])$/i.test(text?.trim() ?
  * @param {string} property
  */
 export const attributeOf = (property) => property.replace(/[A-Z]/g, "-$&").toLowerCase();
+
+/**
+ * Resolves a URL against the page. An invalid one stays as it is, and fails when it is fetched.
+ * @param {string} href
+ */
+export const absolute = (href) => Object.assign(document.createElement("a"), { href }).href;

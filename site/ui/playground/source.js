@@ -2,6 +2,7 @@
 
 import { klogError } from "../../runtime/error.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
+import { absolute } from "../attributes.js";
 import { shorten } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
@@ -124,12 +125,6 @@ export const markupOf = ({ localName, attributes, childNodes }) => ({
     return /** @type {Markup["children"]} */ (isCode ? [] : [copy]);
   }),
 });
-
-/**
- * Resolves a URL against the page. An invalid one stays as it is, and fails when it is fetched.
- * @param {string} href
- */
-const absolute = (href) => Object.assign(document.createElement("a"), { href }).href;
 
 /**
  * Decodes a scenario file as the engine does: UTF-8, or UTF-16 with a byte order mark.

@@ -2,14 +2,12 @@
 // Thai or English.
 
 import { languageTagOf } from "../i18n.js";
+import { labelOf, slotted } from "../slots.js";
 
 /** @import { Context } from "../types.js" */
 /** @import { Markup } from "./lesson.js" */
 
 /** @typedef {{ dir: string, lang: string }} Writing */
-
-/** @type {(parent: Element, slot: string) => Element[]} */
-const slotted = (parent, slot) => [...parent.querySelectorAll(`[slot=${slot}]`)];
 
 /**
  * A child that no slot shows has no computed style, so only the host's is read.
@@ -41,8 +39,7 @@ export const asWritten = ({ host, course }, slot, copies) => course ? copies
  */
 export function stepWriting(host, index) {
   const step = slotted(host, "step")[index] ?? host;
-  const label = step.querySelector(":is(b, strong):not([slot=step] [slot] *)");
-  return { step: writingOf(host, step), label: writingOf(host, label ?? step),
+  return { step: writingOf(host, step), label: writingOf(host, labelOf(step) ?? step),
     question: writingOf(host, slotted(step, "question")[0] ?? step),
     choices: slotted(step, "choice").map((choice) => writingOf(host, choice)) };
 }
