@@ -39,6 +39,7 @@ var layers = []string{
 	"internal/view/model internal/play/control",
 	"internal/play/syntax",
 	"internal/event internal/play/assignor internal/play/isolation",
+	"internal/server/controller",
 	"internal/server/meta",
 	"internal/server/txn",
 	"internal/server/replica internal/server/delay internal/server/group",

@@ -69,11 +69,21 @@ type (
 	// Stopped is a clean stop.
 	Stopped struct{}
 
-	// PowerCut is a crash, which the first Keep unsynced bytes of each log survive.
+	// Stopping is the start of a controlled shutdown. The broker runs until Stopped.
+	Stopping struct{}
+
+	// Killed is the death of the process. The page cache survives.
+	Killed struct{}
+
+	// Wiped is a broker that is down getting an empty disk.
+	Wiped struct{}
+
+	// PowerCut is a crash, which the first Keep unsynced bytes of each log survive. It may follow
+	// Killed.
 	PowerCut struct{ Keep int64 }
 
 	// Isolation is a broker being cut off from the others, or reconnected.
-	Isolation struct{ Isolated bool }
+	Isolation struct{ Isolated, FromController bool }
 )
 
 // FirstTopic is the topic that exists from the start.

@@ -162,8 +162,9 @@ func (c *Cluster) NewPartitions(t *Topic, total int64) (added []*Partition, _ er
 	}
 	for i := have; i < total; i++ {
 		added = append(added, &Partition{Topic: t, Index: int32(i),
-			name:   PartitionName(t.Name, int32(i)),
-			Leader: replica.ID(i % c.Settings.Replicas), ISR: 1<<c.Settings.Replicas - 1})
+			name: PartitionName(t.Name, int32(i)),
+			Leadership: Leadership{Leader: replica.ID(i % c.Settings.Replicas),
+				ISR: 1<<c.Settings.Replicas - 1}})
 	}
 	return added, nil
 }

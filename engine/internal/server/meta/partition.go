@@ -10,13 +10,27 @@ import (
 // ErrOutOfSync is the error of electing a broker from outside the ISR.
 var ErrOutOfSync = errors.New("the broker is not in the ISR")
 
-// Partition is a partition of a topic, and who leads it.
-type Partition struct {
-	Topic  *Topic
-	Index  int32
+// NoLeader is the leader of a partition that is offline, which only Kafka mode has.
+const NoLeader replica.ID = -1
+
+// Leadership says who leads a partition, and who may lead it next.
+type Leadership struct {
 	Leader replica.ID
 	Epoch  int32 // the leader epoch
 	ISR    replica.Set
+
+	// Only package controller sets these.
+	ELR            replica.Set // the eligible leader replicas
+	LastKnown      replica.Set // the last leader, while there is none
+	PartitionEpoch int32       // rises with every change
+}
+
+// Partition is a partition of a topic. Its Leadership is the controller's: each broker acts on a
+// copy, which may be out of date.
+type Partition struct {
+	Topic *Topic
+	Index int32
+	Leadership
 
 	name string
 }

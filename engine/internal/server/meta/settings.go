@@ -47,7 +47,15 @@ type Settings struct {
 	ReplicaFetchMaxBytes    int64
 	TruncateToHighWatermark bool // see replica.Config
 
+	// Of a scenario in Kafka mode.
+	KafkaMode                          bool
+	NetworkLatencyMs                   int64 // each way
+	BrokerSessionMs, BrokerHeartbeatMs int64
+	ELRVersion                         int64 // eligible.leader.replicas.version
+	AutoLeaderRebalance                bool
+
 	// A topic may override these.
+	UncleanElection                bool
 	SegmentBytes, SegmentMs        int64
 	IndexBytes, IndexIntervalBytes int64
 	MaxMessageBytes                int64

@@ -1,0 +1,2 @@
+// Package controller is the controller of a cluster.
+package controller
