@@ -46,7 +46,7 @@ type runner struct {
 
 func (s *runner) configure(c *command) *Error {
 	c.AddSettings(s.given)
-	s.config.Settings = meta.Defaults(meta.Scenario).Apply(s.given)
+	s.config.Settings = meta.ScenarioSettings(s.given)
 	s.out.Configured(s.config.Settings)
 	return nil
 }

@@ -14,7 +14,7 @@ var errNotOfTopic = message{": it applies to all topics, so set it with config",
 	" setting นี้ใช้กับทุก topic ให้ตั้งด้วย config"}
 
 func settingParams() (all, ofTopic []param) {
-	for _, k := range meta.Keys(meta.Scenario) {
+	for _, k := range meta.Keys(meta.KafkaScenario) {
 		all = append(all, settingParam(k))
 		if k.Topic || k.Setting == "partitions" {
 			ofTopic = append(ofTopic, settingParam(k))
@@ -38,7 +38,7 @@ func (s *spec) findName(typed string) *param {
 	if !s.takesSettings() {
 		return findParam(s.settings, option.Fold(typed))
 	}
-	k, ok := meta.Find(meta.Scenario, typed)
+	k, ok := meta.Find(meta.KafkaScenario, typed)
 	if !ok || findParam(s.settings, k.Setting) == nil {
 		return nil
 	}
@@ -57,13 +57,13 @@ func (p *param) label() string {
 
 // settingHint returns what follows "unknown name" for a name that findName refused, or "".
 func (l language) settingHint(typed string) string {
-	if _, ok := meta.Find(meta.Scenario, typed); ok {
+	if _, ok := meta.Find(meta.KafkaScenario, typed); ok {
 		return l.say(errNotOfTopic)
 	}
-	if why := meta.WhyNot(meta.Scenario, typed, l.words); why != "" {
+	if why := meta.WhyNot(meta.KafkaScenario, typed, l.words); why != "" {
 		return l.words.Say(": ", " ") + why
 	}
-	if near := meta.Near(meta.Scenario, typed); near != nil {
+	if near := meta.Near(meta.KafkaScenario, typed); near != nil {
 		return l.say(didYouMean, l.or(strings.Join(near, "|")))
 	}
 	return ""

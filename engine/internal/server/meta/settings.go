@@ -108,14 +108,30 @@ type Driver int
 
 // The drivers.
 const (
-	Scenario Driver = iota
+	Scenario Driver = iota // in step mode
 	Serve
+	KafkaScenario // takes all the settings of Scenario, and more
 )
+
+// ScenarioDriver returns the driver of a scenario that has these settings.
+func (s *Settings) ScenarioDriver() Driver {
+	if s.KafkaMode {
+		return KafkaScenario
+	}
+	return Scenario
+}
+
+// ScenarioSettings returns the given settings, over the defaults of the mode that they name.
+func ScenarioSettings(g Given) Settings {
+	s := Settings{}.Apply(g)
+	return Defaults(s.ScenarioDriver()).Apply(g)
+}
 
 // Defaults returns the settings that a driver starts with.
 func Defaults(d Driver) Settings { return defaults[d] }
 
-var defaults = [...]Settings{Scenario: readDefaults(Scenario), Serve: readDefaults(Serve)}
+var defaults = [...]Settings{Scenario: readDefaults(Scenario), Serve: readDefaults(Serve),
+	KafkaScenario: readDefaults(KafkaScenario)}
 
 func readDefaults(d Driver) Settings {
 	var s Settings

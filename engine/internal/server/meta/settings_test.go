@@ -198,3 +198,22 @@ func TestAMissingSettingIsExplainedOrCorrected(t *testing.T) {
 		}
 	}
 }
+
+func TestKafkaModeHasKafkasDefaults(t *testing.T) {
+	want := Defaults(Scenario)
+	if got := ScenarioSettings(give(t, KafkaScenario, "mode=step")); got != want {
+		t.Errorf("mode=step gives %+v", got)
+	}
+	want.KafkaMode, want.NetworkLatencyMs, want.FlushMessages = true, 1, math.MaxInt64
+	want.Snapshots, want.Fencing, want.ELRVersion, want.AutoLeaderRebalance = true, true, 1, true
+	want.BrokerSessionMs, want.BrokerHeartbeatMs = 9000, 2000
+	want.CleanIntervalMs, want.Compaction.MinDirtyRatio = 300_000, 0.5
+	want.Consumers.ResetToLatest, want.Groups.InitialRebalanceDelayMs = true, 3000
+	for typed, messages := range map[string]int64{"": math.MaxInt64, "fsync=off": math.MaxInt64,
+		"fsync=on": 1, "flush.messages=1": 1, "fsync=off flush.messages=7": 7} {
+		want.FlushMessages = messages
+		if got := ScenarioSettings(give(t, KafkaScenario, typed+" mode=kafka")); got != want {
+			t.Errorf("%q gives\n%+v, want\n%+v", typed, got, want)
+		}
+	}
+}

@@ -103,10 +103,10 @@ func findTopicConfig(name string) *topicConfig {
 	return &topicConfigs[i]
 }
 
-// row returns nil if the setting is not implemented.
+// row returns nil if klog serve does not implement the setting.
 func (c *topicConfig) row() *row {
 	for i := range table {
-		if table[i].name == c.name {
+		if table[i].name == c.name && table[i].serve != nil {
 			return &table[i]
 		}
 	}

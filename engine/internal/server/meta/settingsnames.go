@@ -74,6 +74,8 @@ func (r *row) key(d Driver, name string) (Key, bool) {
 	u := r.scenario
 	if d == Serve {
 		u = r.serve
+	} else if d == KafkaScenario {
+		u = cmp.Or(r.kafkaMode, u)
 	}
 	if u == nil {
 		return Key{}, false
@@ -94,7 +96,7 @@ func (r *row) key(d Driver, name string) (Key, bool) {
 func WhyNot(d Driver, typed string, l narration.Language) string {
 	r, name := findRow(typed)
 	switch {
-	case r != nil && d == Scenario:
+	case r != nil && d != Serve:
 		return l.Say("only klog serve has this setting", "setting นี้มีเฉพาะใน klog serve")
 	case r != nil && r.name == "fsync":
 		return "only a scenario has this setting; use flush.messages or flush.ms to sync less often"
@@ -190,7 +192,7 @@ const clientSettings = `acks auto.commit.interval.ms batch.size bootstrap.server
 
 // kafkaSettings are Kafka's broker and topic settings that the table lacks: the well-known ones,
 // and those that look like a misspelling of ours. A word that ends in a dot is a family.
-const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
+const kafkaSettings = `advertised.listeners
 	broker. compression. controlled. controller. delete.topic.enable
 	file.delete.delay.ms flush. follower. group. inter.broker. leader. listener. listeners
 	local.retention.
@@ -201,11 +203,11 @@ const kafkaSettings = `advertised.listeners auto.leader.rebalance.enable
 	producer.id.expiration.check.interval.ms queued.max.requests quota. remote. replica.
 	replica.fetch.min.bytes replication. request.timeout.ms sasl. security.
 	segment.jitter.ms share. socket. ssl.
-	transaction. unclean.leader.election.enable`
+	transaction.`
 
 func isKafkaSetting(name string) bool {
 	return hasWord(kafkaSettings, name) ||
-		mayBeKafkaSetting(name) && Near(Scenario, name) == nil && Near(Serve, name) == nil
+		mayBeKafkaSetting(name) && Near(KafkaScenario, name) == nil && Near(Serve, name) == nil
 }
 
 // mayBeKafkaSetting reports whether kafkaSettings has the name or its family.

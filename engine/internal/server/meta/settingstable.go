@@ -28,6 +28,7 @@ type row struct {
 	topic    bool // a topic may override it
 
 	scenario, serve *use // nil if the driver does not take it
+	kafkaMode       *use // nil if it is as in a scenario
 
 	// A number names its field. The other kinds have both functions, and either outranks the field.
 	field func(*Settings) *int64
@@ -43,6 +44,10 @@ type use struct {
 
 // table is the one list of settings. To add one, add a row here and a field to Settings.
 var table = []row{
+	{name: "mode", about: "whether everybody acts unasked during a wait",
+		kind: option.KindChoice, choices: "step|kafka", kafkaMode: &use{preset: "kafka"},
+		read:  (*Settings).mode,
+		write: func(s *Settings, v option.Value) { s.KafkaMode = v.N == 1 }},
 	{name: "partitions", kafka: "num.partitions", about: "the number of partitions of a new topic",
 		min: 1, max: math.MaxInt32,
 		scenario: &use{"1", MaxScenarioPartitions}, serve: &use{preset: "1"},
@@ -53,7 +58,7 @@ var table = []row{
 		write: func(s *Settings, v option.Value) { s.AutoCreate = CreateNever - AutoCreate(v.N) }},
 	{name: "flush.messages", kafka: "log.flush.interval.messages",
 		about: "sync after this many records", min: 1, topic: true,
-		serve: &use{preset: "1, or no limit with flush.ms"},
+		serve: &use{preset: "1, or no limit with flush.ms"}, kafkaMode: &use{preset: "no limit"},
 		field: func(s *Settings) *int64 { return &s.FlushMessages },
 		read:  func(s *Settings) string { n, _ := s.FlushLimits(); return itoa(n) }},
 	{name: "flush.ms", kafka: "log.flush.interval.ms", about: "sync a partition after this much time",
@@ -61,17 +66,17 @@ var table = []row{
 		read:  func(s *Settings) string { _, ms := s.FlushLimits(); return itoa(ms) },
 		write: func(s *Settings, v option.Value) { s.FlushMs = cmp.Or(v.N, FlushAtOnce) }},
 	{name: "fsync", about: "whether a batch is synced before its ack", kind: option.KindSwitch,
-		scenario: &use{preset: "on"},
-		read:     func(s *Settings) string { return option.OnOff(!s.SkipSync) },
-		write:    func(s *Settings, v option.Value) { s.SkipSync = v.N == 0 }},
+		scenario: &use{preset: "on"}, kafkaMode: &use{preset: "off"},
+		read:  func(s *Settings) string { return option.OnOff(s.SyncsBeforeAck()) },
+		write: (*Settings).setFsync},
 	{name: "snapshots", about: "whether producer state is saved", kind: option.KindSwitch,
-		scenario: &use{preset: "off"},
-		read:     func(s *Settings) string { return option.OnOff(s.Snapshots) },
-		write:    func(s *Settings, v option.Value) { s.Snapshots = v.N == 1 }},
+		scenario: &use{preset: "off"}, kafkaMode: &use{preset: "on"},
+		read:  func(s *Settings) string { return option.OnOff(s.Snapshots) },
+		write: func(s *Settings, v option.Value) { s.Snapshots = v.N == 1 }},
 	{name: "fencing", about: "whether an old producer epoch is refused", kind: option.KindSwitch,
-		scenario: &use{preset: "off"},
-		read:     func(s *Settings) string { return option.OnOff(s.Fencing) },
-		write:    func(s *Settings, v option.Value) { s.Fencing = v.N == 1 }},
+		scenario: &use{preset: "off"}, kafkaMode: &use{preset: "on"},
+		read:  func(s *Settings) string { return option.OnOff(s.Fencing) },
+		write: func(s *Settings, v option.Value) { s.Fencing = v.N == 1 }},
 	{name: "producer.id.expiration.ms", about: "when an idle producer is forgotten",
 		kind: option.KindTime, min: 1, max: math.MaxInt32,
 		scenario: &use{preset: "86400000 with snapshots, else never"}, serve: &use{preset: "86400000"},
@@ -150,11 +155,12 @@ var table = []row{
 		field: func(s *Settings) *int64 { return &s.Compaction.MinLagMs }},
 	{name: "min.cleanable.dirty.ratio", kafka: "log.cleaner.min.cleanable.ratio",
 		about: "the share of new bytes that starts a compaction", kind: option.KindRatio, topic: true,
-		serve: &use{preset: "0.5"},
+		serve: &use{preset: "0.5"}, kafkaMode: &use{preset: "0.5"},
 		read:  (*Settings).dirtyRatio,
 		write: func(s *Settings, v option.Value) { s.Compaction.MinDirtyRatio = max(v.Ratio, AnyDirt) }},
 	{name: "log.retention.check.interval.ms", about: "how often retention and compaction run",
-		kind: option.KindTime, min: 1, max: math.MaxInt32, serve: &use{preset: "15000"},
+		kind: option.KindTime, min: 1, max: math.MaxInt32,
+		serve: &use{preset: "15000"}, kafkaMode: &use{preset: "300000"},
 		field: func(s *Settings) *int64 { return &s.CleanIntervalMs }},
 
 	{name: "replicas", kafka: "default.replication.factor", about: "the number of brokers",
@@ -175,8 +181,30 @@ var table = []row{
 		read:  (*Settings).truncation,
 		write: func(s *Settings, v option.Value) { s.TruncateToHighWatermark = v.Text != "epoch" }},
 
+	{name: "network.latency.ms", about: "how long a message takes, each way",
+		kind: option.KindTime, max: option.Minute, kafkaMode: &use{preset: "1"},
+		field: func(s *Settings) *int64 { return &s.NetworkLatencyMs }},
+	{name: "broker.session.timeout.ms", about: "how long a broker may go without a heartbeat",
+		kind: option.KindTime, min: 1, max: math.MaxInt32, kafkaMode: &use{preset: "9000"},
+		field: func(s *Settings) *int64 { return &s.BrokerSessionMs }},
+	{name: "broker.heartbeat.interval.ms", about: "how often a broker sends a heartbeat",
+		kind: option.KindTime, min: 1, max: math.MaxInt32, kafkaMode: &use{preset: "2000"},
+		field: func(s *Settings) *int64 { return &s.BrokerHeartbeatMs }},
+	{name: "unclean.leader.election.enable", about: "whether a replica that lacks records may lead",
+		kind: option.KindSwitch, choices: "true|false", topic: true, kafkaMode: &use{preset: "false"},
+		read:  func(s *Settings) string { return option.OnOff(s.UncleanElection) },
+		write: func(s *Settings, v option.Value) { s.UncleanElection = v.N == 1 }},
+	{name: "auto.leader.rebalance.enable", about: "whether a preferred leader is elected unasked",
+		kind: option.KindSwitch, choices: "true|false", kafkaMode: &use{preset: "true"},
+		read:  func(s *Settings) string { return option.OnOff(s.AutoLeaderRebalance) },
+		write: func(s *Settings, v option.Value) { s.AutoLeaderRebalance = v.N == 1 }},
+	{name: "eligible.leader.replicas.version", about: "0 turns eligible leader replicas off",
+		max: 1, kafkaMode: &use{preset: "1"},
+		field: func(s *Settings) *int64 { return &s.ELRVersion }},
+
 	{name: "group.initial.rebalance.delay.ms", about: "how long an empty group waits for more members",
-		kind: option.KindTime, max: math.MaxInt32, serve: &use{preset: "0"},
+		kind: option.KindTime, max: math.MaxInt32,
+		serve: &use{preset: "0"}, kafkaMode: &use{preset: "3000"},
 		field: func(s *Settings) *int64 { return &s.Groups.InitialRebalanceDelayMs }},
 	{name: "group.min.session.timeout.ms", about: "the shortest session that a member may ask for",
 		kind: option.KindTime, max: math.MaxInt32, serve: &use{preset: "6000"},
@@ -224,7 +252,8 @@ var table = []row{
 		kind: option.KindTime, min: 1, max: math.MaxInt32, scenario: &use{preset: "300000"},
 		field: func(s *Settings) *int64 { return &s.Consumers.MaxPollIntervalMs }},
 	{name: "auto.offset.reset", about: "where a consumer starts without a valid offset",
-		kind: option.KindChoice, choices: "earliest|latest", scenario: &use{preset: "earliest"},
+		kind: option.KindChoice, choices: "earliest|latest",
+		scenario: &use{preset: "earliest"}, kafkaMode: &use{preset: "latest"},
 		read:  (*Settings).offsetReset,
 		write: func(s *Settings, v option.Value) { s.Consumers.ResetToLatest = v.N == 1 }},
 	{name: "partition.assignment.strategy", about: "how a group's leader shares out the partitions",
@@ -279,6 +308,27 @@ const offsetsRetention = "offsets.retention.minutes"
 // offsetsRetentionMinutes rounds up, and returns -1 for never.
 func (s *Settings) offsetsRetentionMinutes() string {
 	return itoa(cmp.Or((s.Groups.OffsetsRetentionMs+option.Minute-1)/option.Minute, -1))
+}
+
+func (s *Settings) mode() string {
+	if s.KafkaMode {
+		return "kafka"
+	}
+	return "step"
+}
+
+// SyncsBeforeAck returns a scenario's fsync, which in Kafka mode stands for flush.messages=1.
+func (s *Settings) SyncsBeforeAck() bool { return !s.SkipSync && s.FlushMessages <= 1 }
+
+func (s *Settings) setFsync(v option.Value) {
+	switch {
+	case !s.KafkaMode:
+		s.SkipSync = v.N == 0
+	case v.N == 1:
+		s.FlushMessages = 1
+	case s.FlushMessages <= 1:
+		s.FlushMessages = math.MaxInt64
+	}
 }
 
 func (s *Settings) policy() string {
