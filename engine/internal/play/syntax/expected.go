@@ -1,0 +1,83 @@
+package syntax
+
+import (
+	"strings"
+
+	"kaenlog/engine/internal/text/option"
+)
+
+// The forms that only expect has: NAME-count, and LOW..HIGH.
+
+const countSuffix = "-count"
+
+var orRange = message{"; a range is LOW..HIGH", " ถ้าเป็นช่วงให้เขียน LOW..HIGH"}
+
+// findExpectation returns a row of the table, the count of one that is a list, or nil.
+func findExpectation(name string) *param {
+	subject, isCount := strings.CutSuffix(name, countSuffix)
+	switch p := findParam(expectations, subject); {
+	case !isCount:
+		return p
+	case p != nil && p.isList():
+		return &param{name: name, kind: kindInt}
+	}
+	return nil
+}
+
+// Subject returns the name of an expectation or, for a count, that of its list.
+func (v Value) Subject() string { return strings.TrimSuffix(v.name, countSuffix) }
+
+// IsCount reports whether an expectation is the length of a list.
+func (v Value) IsCount() bool { return v.Subject() != v.name }
+
+func (p *param) takesRange() bool {
+	return !strings.HasPrefix(p.name, "--") &&
+		(p.kind == kindInt || p.kind == kindSize || p.kind == kindDuration)
+}
+
+// readExpected is the second try for a word that read has refused.
+func (p *param) readExpected(w word) (v Value, ok bool) {
+	v = Value{param: p, Column: w.column()}
+	switch {
+	case p.kind == kindBrokers:
+		ok = w.is("")
+	case p.takesRange():
+		var low, high option.Value
+		low, high, ok = p.readRange(w.text())
+		v.Text = low.Text + ".." + high.Text
+	}
+	return v, ok
+}
+
+func (p *param) readRange(text string) (low, high option.Value, ok bool) {
+	first, last, _ := strings.Cut(option.Fold(text), "..")
+	low, hasLow := p.spec().Read(first)
+	high, hasHigh := p.spec().Read(last)
+	return low, high, hasLow && hasHigh && low.N <= high.N && !strings.HasPrefix(last, ".")
+}
+
+// moreUsage adds what readExpected takes to a parameter's usage.
+func (p *param) moreUsage(l language) string {
+	if p.takesRange() {
+		return l.say(orRange)
+	}
+	return ""
+}
+
+// Range returns the two ends of an expectation that is a range.
+func (v Value) Range() (low, high option.Value, ok bool) {
+	if !v.takesRange() {
+		return low, high, false
+	}
+	return v.readRange(v.Text)
+}
+
+// Admits reports whether a value in canonical form is the expected one, or in its range.
+func (v Value) Admits(actual string) bool {
+	low, high, isRange := v.Range()
+	if !isRange {
+		return actual == v.Text
+	}
+	n, ok := v.spec().Read(actual)
+	return ok && low.N <= n.N && n.N <= high.N
+}
