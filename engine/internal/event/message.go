@@ -46,7 +46,7 @@ type Message struct {
 	Fate     Fate
 
 	// Body has the same type for a request and its response, which adds the outcome: Produce,
-	// InitProducerID, Fetch, ReplicaFetch, TxnMessage, or a message of a group.
+	// InitProducerID, Metadata, Fetch, ReplicaFetch, TxnMessage, or a message of a group.
 	Body any
 }
 
@@ -55,6 +55,56 @@ type Parked struct{ Request Message }
 
 // TimedOut is a producer having had no response for request.timeout.ms.
 type TimedOut struct{ MessageID int }
+
+// Break is why a client's connection has ended.
+type Break int
+
+// The breaks.
+const (
+	Unbroken       Break = iota
+	Reset                // the broker has closed it, or its process has ended
+	RequestTimeout       // the client has closed it after request.timeout.ms
+	ConnectRefused       // the machine is on, but no broker listens
+	ConnectTimeout       // the machine is silent
+)
+
+// The events of a client's network in Kafka mode.
+type (
+	// Disconnected is a client losing a connection, or failing to make one. Further failures are not
+	// reported until it has connected again.
+	Disconnected struct {
+		Client   Actor
+		Broker   string
+		Why      Break
+		Requests int // that were in flight, and fail
+	}
+
+	// Metadata is the Body of a client asking who leads. It is reported only if it is dropped, or if
+	// LeaderLearned follows.
+	Metadata struct{ Topics []string }
+
+	// LeaderLearned is a client hearing of a newer leader epoch of the Event's partition.
+	LeaderLearned struct {
+		Client Actor
+		From   string // the broker that says so
+		Leader string // "" for none
+		Epoch  int32
+		First  bool // it knew nothing of the partition
+		Hint   bool // it came with an error, and not in a Metadata response
+	}
+
+	// FaultsChanged is a fault rule being set or, if Rule is "", all being lifted.
+	FaultsChanged struct{ Rule string }
+
+	// FaultInjected is a fault rule acting on a request. It has one of the four actions.
+	FaultInjected struct {
+		Client, To                Actor
+		API                       string
+		DropRequest, DropResponse bool
+		DelayMs                   int64
+		Err                       kerr.Code
+	}
+)
 
 // State is how far a request has come.
 type State int
