@@ -1,5 +1,10 @@
 package event
 
+import (
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/kerr"
+)
+
 // Consumer is one run of a consumer's process. The zero value is none.
 type Consumer struct {
 	Run  int
@@ -16,6 +21,7 @@ type (
 		Topic                     string
 		InstanceID                string // of a static member
 		AutoCommit, ReadCommitted bool
+		Settings                  LoopSettings // in step mode, always the defaults
 	}
 
 	// Subscribed is a consumer having added a topic, or new partitions of one, to those that it reads.
@@ -69,10 +75,61 @@ type (
 // Origin is where a position comes from.
 type Origin string
 
-// The origins. The middle two follow auto.offset.reset.
+// The origins. The second and third follow auto.offset.reset.
 const (
 	FromCommit     Origin = "commit"
 	FromReset      Origin = "no-commit"
 	FromOutOfRange Origin = "out-of-range"
 	FromSeek       Origin = "seek"
+
+	FromTruncation Origin = "truncation" // back to where its epoch ends in a new leader's log
+)
+
+// AtOnce is the rate of an application whose work takes no time.
+const AtOnce = -1
+
+// LoopSettings are those of one consumer in Kafka mode, and of its application.
+type LoopSettings struct {
+	meta.ConsumerSettings
+	NeverResets          bool // auto.offset.reset=none
+	MaxPollRecords       int64
+	AutoCommitIntervalMs int64
+	HeartbeatIntervalMs  int64
+	RequestTimeoutMs     int64
+
+	Rate          int64 // records a second, or AtOnce
+	CommitsBefore bool  // without auto-commit: ahead of each poll's work, instead of after it
+}
+
+// The events of a consumer's loop, which only Kafka mode has.
+type (
+	// RateChanged is an application working at a new speed: see LoopSettings.
+	RateChanged struct {
+		Consumer Consumer
+		Rate     int64
+	}
+
+	// ConsumerKilled is the death of a process. It loses the records that it has polled.
+	ConsumerKilled struct{ Consumer Consumer }
+
+	// ConsumerThrew is an exception that reaches the application, about the Event's partition if it
+	// has one. If it is Fatal, the application closes its consumer and exits.
+	ConsumerThrew struct {
+		Consumer  Consumer
+		Exception string // Java's name
+		Fatal     bool
+		Err       kerr.Code // that has caused it, if any
+		Offset    int64     // the position that is out of range or truncated
+	}
+)
+
+// The exceptions of a consumer. An application survives the first three, which come from a commit.
+const (
+	CommitFailedException         = "CommitFailedException"
+	RebalanceInProgressException  = "RebalanceInProgressException"
+	CommitTimeoutException        = "TimeoutException"
+	NoOffsetForPartitionException = "NoOffsetForPartitionException"
+	OffsetOutOfRangeException     = "OffsetOutOfRangeException"
+	LogTruncationException        = "LogTruncationException"
+	FencedInstanceIDException     = "FencedInstanceIdException"
 )

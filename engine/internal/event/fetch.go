@@ -18,6 +18,10 @@ type Fetch struct {
 	ReadCommitted               bool
 	IsPoll                      bool // Polled follows, and moves the position
 
+	// Of a consumer's loop.
+	LeaderEpoch int32 // as the consumer knows it
+	ID          int   // of its FetchServed; 0 without records
+
 	State    State
 	TimedOut bool
 	Failure
@@ -59,6 +63,25 @@ func (f Fetch) End() int64 {
 
 // FetchEnded is a fetch that was Pending, and is now Done or Lost.
 type FetchEnded struct{ Fetch }
+
+// FetchServed is a broker reading records for a consumer's loop. By the time that they are Polled,
+// perhaps a few at a time, its log may have lost them.
+type FetchServed struct{ Fetch }
+
+// OffsetQuery is the Body of a ListOffsets or an OffsetForLeaderEpoch request, for one partition.
+type OffsetQuery struct {
+	Partition   string
+	LeaderEpoch int32 // as the consumer knows it
+
+	// Epoch is replica.NoEpoch for ListOffsets. Otherwise the consumer asks where it ends, and the
+	// response has the largest epoch up to it that the leader knows.
+	Epoch     int32
+	Validates bool // it is OffsetForLeaderEpoch
+	Latest    bool // ListOffsets asks for the high watermark, and not the log start
+
+	Offset int64
+	Err    kerr.Code
+}
 
 // ReplicaFetch is the Body of a follower's fetch.
 type ReplicaFetch struct {

@@ -47,6 +47,9 @@ func (p *Pool) NewConsumer(cfg event.ConsumerStarted) (*Consumer, error) {
 	}
 	p.consumers++
 	cfg.Run = p.consumers
+	if shared := &p.cluster.Metadata().Settings; !shared.KafkaMode {
+		cfg.Settings = DefaultLoopSettings(shared.Consumers)
+	}
 	c := &Consumer{ConsumerStarted: cfg, pool: p, cluster: p.cluster, coordinator: coordinator,
 		positions: map[*meta.Partition]int64{}, joinedAs: group.Identity{Group: cfg.Name}, joinedIn: -1}
 	if p.cluster.Emit(nil, cfg); cfg.IsMember {
