@@ -2,6 +2,7 @@ package event
 
 import (
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/kerr"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/trace"
@@ -15,6 +16,7 @@ type (
 		Acks            int16
 		Idempotent      bool
 		TransactionalID string
+		Settings        meta.ProducerSettings // only in Kafka mode
 	}
 
 	// ProducerState is what a producer believes, after each change.
@@ -30,6 +32,10 @@ type (
 	RecordsQueued struct {
 		Records     []Record
 		Partitioned bool // the producer has chosen their partitions
+
+		// Only Kafka mode has these. A record has no Partition there: see RecordBuffered.
+		From, Topic string
+		Load        bool // a steady load has sent them
 	}
 
 	// BatchCreated is a producer putting records into a batch for the Event's partition.
@@ -43,6 +49,9 @@ type (
 
 		Send int // the number of the send that it belongs to
 		Part int // from 1, if that has several batches
+
+		// Only Kafka mode has this, and it has no Send. A batch is created when it is first sent.
+		From string
 	}
 
 	// ProduceHandled is a Produce request that has got as far as it can without waiting.
