@@ -46,7 +46,7 @@ var layers = []string{
 	"partition codec",
 	"internal/storage/txnindex",
 	"segment internal/storage/cleaner internal/storage/resync internal/storage/atomicfile",
-	"internal/format/request internal/text/narration internal/text/errtext",
+	"internal/format/request internal/text/narration internal/text/errtext internal/fault",
 	"wire producer internal/format/kafkafmt internal/format/layout internal/storage/logtest",
 	"batch vfs/vfstest internal/text/jsonenc",
 	"vfs internal/text/option",

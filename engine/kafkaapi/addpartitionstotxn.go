@@ -7,6 +7,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/txn"
 )
 
@@ -26,7 +27,7 @@ func (b *Broker) addPartitionsToTxn(c call, req *kmsg.AddPartitionsToTxnRequest)
 		}
 	}
 	var outcomes []error
-	if len(partitions) > 0 || !c.faults.has(answerError) {
+	if len(partitions) > 0 || !c.faults.Has(fault.Error) {
 		outcomes = b.addPartitions(c, req, partitions)
 	}
 	response := &kmsg.AddPartitionsToTxnResponse{}

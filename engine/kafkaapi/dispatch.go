@@ -7,6 +7,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/wire"
 )
 
@@ -95,7 +96,7 @@ func handlerOf[R kmsg.Request](handle func(*Broker, call, R) ([]byte, error)) ha
 type call struct {
 	wire.RequestHeader
 	conn   *Conn
-	faults hits // the fault rules that act on it
+	faults fault.Hits // the fault rules that act on it
 
 	answer *answer // nil without narration
 

@@ -4,18 +4,19 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/twmb/franz-go/pkg/kmsg"
+	"kaenlog/engine/internal/fault"
 )
 
 func TestRulesAreRead(t *testing.T) {
-	for text, want := range map[string]rule{
-		"Produce,topic=Orders,error=NOT_LEADER_OR_FOLLOWER,every=3": {api: kmsg.Produce,
-			topic: "Orders", action: answerError, code: 6, every: 3},
-		"fetch,ONCE,delay=1.5s": {api: kmsg.Fetch, action: delay, delayMs: 1500, every: 1, times: 1},
+	for text, want := range map[string]fault.Rule{
+		"Produce,topic=Orders,error=NOT_LEADER_OR_FOLLOWER,every=3": {API: "Produce",
+			Topic: "Orders", Action: fault.Error, Code: 6, Every: 3},
+		"fetch,ONCE,delay=1.5s": {API: "Fetch", Action: fault.Delay, DelayMs: 1500, Every: 1, Times: 1},
 
-		"INIT_PRODUCER_ID,drop-request":      {api: kmsg.InitProducerID, action: dropRequest, every: 1},
-		"ApiVersions, drop-response, always": {api: kmsg.ApiVersions, action: dropResponse, every: 1},
+		"INIT_PRODUCER_ID,drop-request":      {API: "InitProducerId", Action: fault.DropRequest, Every: 1},
+		"ApiVersions, drop-response, always": {API: "ApiVersions", Action: fault.DropResponse, Every: 1},
 	} {
+		want.Text = text
 		if got, err := parseRule(text); got != want || err != nil {
 			t.Errorf("%s: got %+v, %v", text, got, err)
 		}
@@ -31,8 +32,9 @@ func TestAnErrorIsANameOrACode(t *testing.T) {
 		"SHARE_SESSION_LIMIT_REACHED": "SHARE_SESSION_LIMIT_REACHED", // Kafka 4.1's last
 		"32767":                       "CODE_32767",
 	} {
-		if code, err := parseCode(text); codeName(code) != want || err != nil {
-			t.Errorf("%s: got %s, %v", text, codeName(code), err)
+		r, err := parseRule("Produce,error=" + text)
+		if code := r.Code; fault.CodeName(code) != want || err != nil {
+			t.Errorf("%s: got %s, %v", text, fault.CodeName(code), err)
 		}
 	}
 }

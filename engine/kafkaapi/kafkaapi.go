@@ -15,6 +15,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/codec"
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/repair"
 	"kaenlog/engine/internal/server/broker"
@@ -66,8 +67,8 @@ type Config struct {
 	Warn    func(line string) // what the operator should know
 	Thai    bool              // the language of Narrate
 
-	given  meta.Given // by Set
-	faults []rule     // by AddFault
+	given  meta.Given   // by Set
+	faults []fault.Rule // by AddFault
 }
 
 // Broker answers Kafka requests.
@@ -79,7 +80,7 @@ type Broker struct {
 	core    *broker.Broker
 	startMs int64
 
-	faults     ruleSet
+	faults     fault.Set
 	workspaces chan *workspace
 	encoder    encoders
 
@@ -111,7 +112,7 @@ func Open(cfg Config) (*Broker, error) {
 		b.workspaces <- &workspace{}
 	}
 	for _, r := range cfg.rules() {
-		b.faults.add(r)
+		b.faults.Add(r)
 	}
 	var groups broker.GroupHooks
 	var transactions broker.TxnHooks

@@ -6,6 +6,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/meta"
@@ -48,7 +49,7 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16)
 	}
 	var outcome string
 	switch {
-	case c.faults.has(dropRequest):
+	case c.faults.Has(fault.DropRequest):
 		outcome = "network " + words.RequestDropped()
 	case e.Err == nil || d.Kind == producer.OutOfOrder || d.Kind == producer.Fenced:
 		outcome = words.Decision(d)
@@ -57,9 +58,9 @@ func (b *Broker) narrateBatch(c call, topic string, e request.Entry, acks int16)
 				" · ไม่ใช่ retry: record ชุดนี้ไม่ตรงกับของเดิม จึงได้ ack แต่ข้อมูลหาย")
 		}
 	default:
-		outcome = codeName(wireCode(e.Err)) + ": " + errtext.Plain(e.Err)
+		outcome = fault.CodeName(wireCode(e.Err)) + ": " + errtext.Plain(e.Err)
 	}
-	if dropAck := c.faults.has(dropResponse); dropAck && acks == partition.AcksNone {
+	if dropAck := c.faults.Has(fault.DropResponse); dropAck && acks == partition.AcksNone {
 		outcome += words.Say(" · no ack to drop, but the connection is closed",
 			" · ไม่มี ack ให้ทิ้ง แต่ปิด connection")
 	} else if dropAck {
@@ -77,26 +78,26 @@ func (b *Broker) narrateFaults(c call) {
 	for _, r := range c.faults {
 		var outcome string
 		switch {
-		case r.action == delay:
-			outcome = words.Say("the response is delayed by {0} ms", "หน่วง response ไว้ {0} ms", r.delayMs)
-		case r.action == answerError:
-			outcome = words.Say("fails with {0}", "ตอบ error {0}", codeName(r.code))
-		case r.api == kmsg.Produce:
+		case r.Action == fault.Delay:
+			outcome = words.Say("the response is delayed by {0} ms", "หน่วง response ไว้ {0} ms", r.DelayMs)
+		case r.Action == fault.Error:
+			outcome = words.Say("fails with {0}", "ตอบ error {0}", fault.CodeName(r.Code))
+		case c.APIKey == kmsg.Produce.Int16():
 			continue
-		case r.action == dropRequest:
+		case r.Action == fault.DropRequest:
 			outcome = words.Say("the request is dropped", "ทิ้ง request")
 		default:
 			outcome = words.Say("the response is dropped", "ทิ้ง response")
 		}
 		var topic string
-		if r.topic != "" {
-			topic = words.Say(" for {0}", " ของ topic {0}", r.topic)
+		if r.Topic != "" {
+			topic = words.Say(" for {0}", " ของ topic {0}", r.Topic)
 		}
-		if r.group != "" {
-			topic += words.Say(" in group {0}", " ใน group {0}", printable(r.group))
+		if r.Group != "" {
+			topic += words.Say(" in group {0}", " ใน group {0}", printable(r.Group))
 		}
 		b.narrate("fault", "{0} sends {1}{2} → {3}", "{0} ส่ง {1}{2} → {3}",
-			c.client(), apiName(r.api), topic, outcome)
+			c.client(), r.API, topic, outcome)
 	}
 }
 

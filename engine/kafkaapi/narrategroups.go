@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/text/errtext"
@@ -168,7 +169,7 @@ func (b *Broker) narrateRefusedCommit(c call, commit *group.Commit) {
 func (b *Broker) narrateRefusal(c call, who group.Identity, what string, err error) {
 	c.answer.noteNarrated()
 	b.narrate(printable(who.Group), "{0} {1} → {2}: {3}", "{0} {1} → {2}: {3}",
-		c.sender(who.MemberID), what, codeName(wireCode(err)), errtext.Plain(err))
+		c.sender(who.MemberID), what, fault.CodeName(wireCode(err)), errtext.Plain(err))
 }
 
 // sender names the member that has sent a request, or else its client.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/errtext"
@@ -20,7 +21,7 @@ import (
 type answer struct {
 	group, member string // of a request about one group
 	response      kmsg.Response
-	faults        hits
+	faults        fault.Hits
 	narrated      bool // its handler has printed the refusals, with more than the response says
 }
 
@@ -45,14 +46,14 @@ func (b *Broker) narrateRefusals(c call) {
 	}
 	seen := map[[2]any]bool{}
 	eachError(reflect.ValueOf(a.response), a.group, func(subject string, code kerr.Code, why string) {
-		injected := slices.ContainsFunc(a.faults, func(r rule) bool { return r.code == code })
+		injected := slices.ContainsFunc(a.faults, func(r fault.Rule) bool { return r.Code == code })
 		if key := [2]any{subject, code}; !injected && !c.isRoutine(code) && !seen[key] {
 			seen[key] = true
 			if why != "" {
 				why = fmt.Sprintf(": %.300s", strings.Join(strings.FieldsFunc(why, unicode.IsControl), " "))
 			}
 			b.narrate(printable(cmp.Or(subject, "broker")), "{0} sends {1} → {2}{3}",
-				"{0} ส่ง {1} → {2}{3}", c.sender(a.member), apiName(kmsg.Key(c.APIKey)), codeName(code), why)
+				"{0} ส่ง {1} → {2}{3}", c.sender(a.member), apiName(kmsg.Key(c.APIKey)), fault.CodeName(code), why)
 		}
 	})
 }
@@ -106,5 +107,5 @@ func (b *Broker) narrateRefusedFetch(c call, topic string, e *broker.FetchEntry,
 		b.resets.store(readerOf(c, e.Partition), reset{from: e.Offset, earliest: -1, latest: -1})
 	}
 	b.narrate(meta.PartitionName(printable(topic), e.Index), "{0} fetches from offset {1} → {2}: {3}",
-		"{0} fetch จาก offset {1} → {2}: {3}", c.client(), e.Offset, codeName(code), why)
+		"{0} fetch จาก offset {1} → {2}: {3}", c.client(), e.Offset, fault.CodeName(code), why)
 }

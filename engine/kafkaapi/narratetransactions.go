@@ -5,6 +5,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/kafkafmt"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/group"
@@ -86,7 +87,7 @@ func (b *Broker) narrateTxnRefusal(c call, id string, p txn.Producer, err error)
 		what += fmt.Sprint(", epoch ", p.Epoch)
 	}
 	b.narrate(printable(id), "{0} sends {1} → {2}: {3}", "{0} ส่ง {1} → {2}: {3}", c.client(), what,
-		codeName(wireCode(err)), errtext.Plain(err))
+		fault.CodeName(wireCode(err)), errtext.Plain(err))
 }
 
 func (b *Broker) narratePendingOffsets(id string, commit *group.Commit) {
@@ -104,7 +105,7 @@ func (b *Broker) narrateMarker(c call, subject string, m txn.Marker, offset int6
 	c.answer.noteNarrated()
 	outcome := b.words().Say("APPEND at offset {0}", "APPEND ที่ offset {0}", offset)
 	if err != nil {
-		outcome = codeName(wireCode(err)) + ": " + errtext.Plain(err)
+		outcome = fault.CodeName(wireCode(err)) + ": " + errtext.Plain(err)
 	}
 	en, th := "{0} sends an abort marker", "{0} ส่ง abort marker"
 	if m.Commit {

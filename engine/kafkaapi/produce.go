@@ -8,6 +8,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
@@ -42,7 +43,7 @@ func (b *Broker) produce(c call, req *kmsg.ProduceRequest) ([]byte, error) {
 		for _, e := range run {
 			e.Err = c.forVersion(e.Err)
 			b.narrateBatch(c, name, e, req.Acks)
-			if !c.faults.has(dropRequest) {
+			if !c.faults.Has(fault.DropRequest) {
 				result.Partitions = append(result.Partitions, b.produceResult(c, name, e, &recordErrors))
 			}
 			failure = cmp.Or(failure, e.Err)
