@@ -39,6 +39,26 @@ func StartBroker(t testing.TB, o realkafka.Options) *realkafka.Broker {
 	return b
 }
 
+// StartCluster is StartBroker for a cluster. Outside the package cluster, the name of a test that
+// calls it must end in OnACluster, which moves it from `make test-kafka` to `make test-cluster`.
+func StartCluster(t testing.TB, o realkafka.ClusterOptions) *realkafka.Cluster {
+	t.Helper()
+	if o.Dir == "" {
+		o.Dir = t.TempDir()
+	}
+	c, err := realkafka.StartCluster(o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		c.Close()
+		if t.Failed() && testing.Verbose() { // every fault fills it with warnings
+			t.Logf("Kafka's output:\n%s", c.Output())
+		}
+	})
+	return c
+}
+
 // howToRecord names the command that records the answers of this test alone.
 func howToRecord(t testing.TB) string {
 	dir, _ := os.Getwd() // go test runs in the suite's folder

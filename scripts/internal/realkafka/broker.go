@@ -6,12 +6,8 @@ import (
 	"fmt"
 	"maps"
 	"net"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
-	"syscall"
 	"time"
 
 	"github.com/twmb/franz-go/pkg/kgo"
@@ -32,6 +28,8 @@ type Options struct {
 	// Benchmark runs the JVM as Kafka's own scripts do, with a heap of 1 GiB, in place of one that
 	// starts quickly.
 	Benchmark bool
+
+	jvmFlags []string
 }
 
 // Broker is a KRaft node that is both broker and controller, and listens on loopback. It ends with
@@ -40,23 +38,19 @@ type Broker struct {
 	Addr   string // host and port for clients; the same after Restart
 	LogDir string // log.dirs
 
+	*process
 	options Options
-	cmd     *exec.Cmd
-	exited  chan struct{}
 	markers int // written by Settle
 }
 
 // Start starts a broker, and returns when it serves clients.
 func Start(o Options) (*Broker, error) {
-	if err := os.MkdirAll(o.Dir, 0o755); err != nil {
-		return nil, err
-	}
 	addrs, err := freeAddrs(2)
 	if err != nil {
 		return nil, err
 	}
 	b := &Broker{Addr: addrs[0], LogDir: filepath.Join(o.Dir, "data"), options: o}
-	if err := os.WriteFile(b.propertiesFile(), b.properties(addrs[1]), 0o644); err != nil {
+	if err := writeProperties(o.Dir, b.properties(addrs[1])); err != nil {
 		return nil, err
 	}
 	if err := b.Restart(); err != nil {
@@ -78,10 +72,7 @@ func freeAddrs(n int) ([]string, error) {
 	return addrs, nil
 }
 
-func (b *Broker) propertiesFile() string { return filepath.Join(b.options.Dir, "node.properties") }
-func (b *Broker) outputFile() string     { return filepath.Join(b.options.Dir, "output.txt") }
-
-func (b *Broker) properties(controller string) []byte {
+func (b *Broker) properties(controller string) map[string]string {
 	settings := map[string]string{
 		"process.roles":             "broker,controller",
 		"node.id":                   "1",
@@ -103,11 +94,7 @@ func (b *Broker) properties(controller string) []byte {
 		"broker.heartbeat.interval.ms": "200",
 	}
 	maps.Copy(settings, b.options.Settings)
-	var text []byte
-	for _, name := range slices.Sorted(maps.Keys(settings)) {
-		text = fmt.Appendf(text, "%s=%s\n", name, settings[name])
-	}
-	return text
+	return settings
 }
 
 // Restart starts the broker again after Stop or Kill.
@@ -118,29 +105,11 @@ func (b *Broker) Restart() error {
 	if b.options.Benchmark {
 		jvmFlags = []string{"-server", "-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20"}
 	}
-	cmd, err := java(jvmFlags, "Node", b.propertiesFile(), "--cluster-id", ClusterID)
+	p, err := startProcess(b.options.Dir, slices.Concat(jvmFlags, b.options.jvmFlags))
 	if err != nil {
 		return err
 	}
-	output, err := os.Create(b.outputFile())
-	if err != nil {
-		return err
-	}
-	defer output.Close()
-	cmd.Stdout, cmd.Stderr = output, output
-	// The pipe closes when this process ends, however it ends, and Node then halts.
-	if _, err := cmd.StdinPipe(); err != nil {
-		return err
-	}
-	if err := cmd.Start(); err != nil {
-		return err
-	}
-	exited := make(chan struct{})
-	b.cmd, b.exited = cmd, exited
-	go func() {
-		_ = cmd.Wait() // the status is in cmd.ProcessState
-		close(exited)
-	}()
+	b.process = p
 	if err := b.awaitReady(); err != nil {
 		b.Kill()
 		return fmt.Errorf("starting Kafka: %w\n%s", err, b.Output())
@@ -172,38 +141,4 @@ func (b *Broker) awaitReady() error {
 		case <-time.After(20 * time.Millisecond):
 		}
 	}
-}
-
-// Pid returns the process id of the broker's JVM.
-func (b *Broker) Pid() int { return b.cmd.Process.Pid }
-
-// Stop shuts the broker down cleanly. It does nothing to one that has ended.
-func (b *Broker) Stop() error {
-	if err := b.cmd.Process.Signal(syscall.SIGTERM); err != nil && !errors.Is(err, os.ErrProcessDone) {
-		return err
-	}
-	select {
-	case <-b.exited:
-		return nil
-	case <-time.After(timeout):
-		b.Kill()
-		return fmt.Errorf("stopping Kafka: it was killed after %v\n%s", timeout, b.Output())
-	}
-}
-
-// Kill ends the broker as kill -9 does. It does nothing to one that has ended.
-func (b *Broker) Kill() {
-	_ = b.cmd.Process.Kill() // fails only if it has ended
-	<-b.exited
-}
-
-// Output returns the last lines that the broker has logged since it was last started: warnings and
-// errors, unless the environment sets KAFKA_LOG_LEVEL.
-func (b *Broker) Output() string {
-	data, err := os.ReadFile(b.outputFile())
-	if err != nil {
-		return err.Error()
-	}
-	lines := strings.SplitAfter(string(data), "\n")
-	return strings.Join(lines[max(0, len(lines)-100):], "")
 }

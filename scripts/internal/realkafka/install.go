@@ -1,5 +1,5 @@
 // Package realkafka runs Apache Kafka for the tests and benchmarks that compare kaen-log with it:
-// a one-node broker, or any class with Kafka's jars on its class path.
+// a one-node broker, a cluster, or any class with Kafka's jars on its class path.
 //
 // It needs a JDK (17 or later) and Maven on the PATH. On first use it downloads the jars that
 // pom.xml pins and compiles java/, both into the user's cache directory.
@@ -71,7 +71,36 @@ var classPath = sync.OnceValues(func() (string, error) {
 	if err != nil {
 		return "", fmt.Errorf("compiling the Kafka drivers: %w", err)
 	}
-	return classes + string(os.PathListSeparator) + jars, nil
+	// The jars come first, because a class-data archive covers only a prefix without directories.
+	return jars + string(os.PathListSeparator) + classes, nil
+})
+
+// classArchive returns the JVM flag for an archive of the classes that a node loads, already parsed
+// and verified. It starts a broker once to list them. An archive fits only the JDK that made it.
+var classArchive = sync.OnceValues(func() (string, error) {
+	path, err := classPath()
+	if err != nil {
+		return "", err
+	}
+	jdk, err := exec.Command("java", "--version").Output()
+	if err != nil {
+		return "", err
+	}
+	kind := fmt.Sprintf("archive-%.4x", sha256.Sum256(jdk))
+	dir, err := cached(kind, []string{"pom.xml"}, func(dir string, _ []string) error {
+		node, list := filepath.Join(dir, "node"), filepath.Join(dir, "classes.txt")
+		defer os.RemoveAll(node)
+		b, err := Start(Options{Dir: node, jvmFlags: []string{"-XX:DumpLoadedClassList=" + list}})
+		if err != nil {
+			return err
+		}
+		if err := b.Stop(); err != nil {
+			return err
+		}
+		return run(dir, "java", "-Xshare:dump", "-Xmx1g", "-XX:SharedClassListFile="+list,
+			"-XX:SharedArchiveFile=node.jsa", "-cp", filepath.SplitList(path)[0])
+	})
+	return "-XX:SharedArchiveFile=" + filepath.Join(dir, "node.jsa"), err
 })
 
 // cached returns a cache directory that is named after the contents of the embedded inputs. If it

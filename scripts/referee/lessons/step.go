@@ -44,7 +44,7 @@ func parse(script string) ([]step, error) {
 	err := playJSON(script, &result)
 	for i := range result.Steps {
 		s := &result.Steps[i]
-		words := split(s.Command)
+		words := Split(s.Command)
 		s.name, s.options = words[0], map[string]string{}
 		for words = words[1:]; len(words) > 0; words = words[1:] {
 			switch word := words[0]; {
@@ -61,8 +61,8 @@ func parse(script string) ([]step, error) {
 	return result.Steps, err
 }
 
-// split cuts a command in canonical spelling at the spaces outside its Go-style quotes.
-func split(command string) (words []string) {
+// Split cuts a command in canonical spelling at the spaces outside its Go-style quotes.
+func Split(command string) (words []string) {
 	start := 0
 	for i := 0; i < len(command); i++ {
 		if command[i] == ' ' {
