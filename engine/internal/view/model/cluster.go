@@ -2,6 +2,8 @@ package model
 
 import (
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/controller"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 )
 
@@ -15,7 +17,15 @@ type Broker struct {
 	// At its last power cut: the bytes that were only in the page cache, and how many survived.
 	CutUnsynced, CutKept int64
 
+	// In Kafka mode.
+	CutOff   bool // it is Isolated from the controller too
+	Stopping bool // it is in a controlled shutdown
+	Killed   bool // it is down, and its page cache has survived
+	Wiped    bool // it has an empty disk, and has not started on it yet
+	Fenced   bool // as the controller sees it
+
 	starting bool
+	defunct  bool // the process that the controller knows has ended
 }
 
 // Reachable reports whether the broker can exchange fetches with the others.
@@ -40,11 +50,11 @@ func (b *Broker) LogBytes() (size int64) {
 func (b *Broker) apply(what any) {
 	switch what := what.(type) {
 	case event.Isolation:
-		b.Isolated = what.Isolated
+		b.Isolated, b.CutOff = what.Isolated, what.Isolated && what.FromController
 	case event.Starting:
 		b.starting = true
 	case event.Started:
-		b.Up, b.starting = true, false
+		b.Up, b.starting, b.Killed, b.Wiped = true, false, false, false
 	case event.PowerCut:
 		b.CutUnsynced, b.CutKept = b.Unsynced(), 0
 		for _, l := range b.Logs {
@@ -53,13 +63,29 @@ func (b *Broker) apply(what any) {
 		b.halt()
 	case event.Stopped:
 		b.halt()
+	case event.Stopping:
+		b.Stopping = true
+	case event.Killed:
+		b.halt()
+		b.Killed = true
+	case event.Wiped:
+		b.Killed, b.Wiped = false, true
+		for _, l := range b.Logs {
+			l.wipe()
+		}
+	case event.BrokerChanged:
+		if what.Cause == controller.Unfenced {
+			b.Fenced, b.defunct = false, !b.Up
+		} else if what.Cause != controller.ShuttingDown {
+			b.Fenced = true
+		}
 	}
 }
 
 func (b *Broker) halt() {
-	b.Up = false
+	b.Up, b.Stopping, b.Killed, b.defunct = false, false, false, true
 	for _, l := range b.Logs {
-		l.Incoming = nil
+		l.Incoming, l.Knows = nil, meta.Leadership{Leader: meta.NoLeader}
 		l.forgetProducers()
 	}
 }
@@ -76,11 +102,26 @@ type Partition struct {
 	Topic    *Topic
 	Index    int32
 	Replicas []*Log // by broker
-	Leader   *Log   // even if its broker is down
+	Leader   *Log   // even if its broker is down; while Leaderless, the last one
 	Epoch    int32
 	ISR      replica.Set
 
-	appends []leaderAppend
+	// In Kafka mode.
+	Leaderless     bool
+	ELR, LastKnown replica.Set
+	Sends          Sends
+
+	appends   []leaderAppend
+	originals map[span]*Stored // see original.go
+	cleaned   []*Stored        // the originals of the batches that retention or compaction has removed
+}
+
+// LeaderName returns the leader's, or "none".
+func (p *Partition) LeaderName() string {
+	if p.Leaderless {
+		return "none"
+	}
+	return p.Leader.Name
 }
 
 // MinISR returns min.insync.replicas, which counts as no more than the number of replicas.
@@ -99,15 +140,26 @@ func (m *Model) applyMetadata(e event.Event) {
 		t := m.Topic(what.Topic)
 		p = &Partition{Name: e.Partition, Topic: t, Index: int32(len(t.Partitions)), ISR: what.ISR}
 		for _, b := range m.Brokers {
-			l := &Log{Broker: b, Partition: p, model: m, Windows: map[int64]event.Window{}}
+			l := &Log{Broker: b, Partition: p, model: m, Windows: map[int64]event.Window{},
+				Knows: meta.Leadership{Leader: meta.NoLeader}}
 			p.Replicas, b.Logs = append(p.Replicas, l), append(b.Logs, l)
 		}
-		p.Leader, t.Partitions = p.Replicas[what.Leader], append(t.Partitions, p)
+		p.Leader, t.Partitions = p.Replicas[max(what.Leader, 0)], append(t.Partitions, p)
+		p.Leaderless, p.originals = what.Leader == meta.NoLeader, map[span]*Stored{}
 		m.Partitions = PartitionsOf(m.Topics)
 	case event.Elected:
 		p.Leader, p.Epoch, p.ISR = p.Replicas[what.Leader], what.Epoch, what.ISR
 	case event.ISRChanged:
 		p.ISR = what.To
+	case event.PartitionChanged:
+		p.Epoch, p.ISR, p.ELR, p.LastKnown = what.To.Epoch, what.To.ISR, what.To.ELR, what.To.LastKnown
+		if p.Leaderless = what.To.Leader == meta.NoLeader; !p.Leaderless {
+			p.Leader = p.Replicas[what.To.Leader]
+		}
+	case event.Learned:
+		m.Log(e.Broker, e.Partition).Knows = what.Leadership
+	case event.ControllerPower:
+		m.ControllerDown = !what.Up
 	}
 }
 

@@ -32,6 +32,7 @@ type Run struct {
 	subscribed []*Partition
 	memberID   string // the last that the coordinator has given it
 	waits      bool   // for the response to a JoinGroup or a SyncGroup
+	exited     bool   // or it was killed
 }
 
 // Totals is the work of a consumer or of a group.
@@ -81,8 +82,8 @@ func (m *Model) Run(c event.Consumer) *Run {
 	return m.runs[c.Run-1]
 }
 
-// Ended reports whether a member has been fenced or closed, or has crashed.
-func (r *Run) Ended() bool { return r.State.Ended() }
+// Ended reports whether the consumer has been fenced or closed, or has crashed.
+func (r *Run) Ended() bool { return r.exited || r.State.Ended() }
 
 // Idle reports whether a member has joined, and got no partition.
 func (r *Run) Idle() bool { return r.State == event.Stable && len(r.Owned) == 0 }
@@ -152,12 +153,12 @@ func (m *Model) setMembership(e event.Membership) {
 	maps.DeleteFunc(r.Positions, func(p *Partition, _ int64) bool { return !r.Owns(p) })
 }
 
-// Delivered yields the records of a response that has just been sent, up to end and without
-// markers, and for each whether the consumer drops it as aborted.
+// Delivered yields the records of a response, up to end and without markers, and for each whether
+// the consumer drops it as aborted. In step mode, it must just have been sent.
 func (m *Model) Delivered(f event.Fetch, end int64) iter.Seq2[Copy, bool] {
 	return func(yield func(Copy, bool) bool) {
 		i := 0
-		for c := range m.Log(f.Broker, f.Partition).Copies(f.Offset, end) {
+		for c := range copiesOf(m.Log(f.Broker, f.Partition).served(f, end), f.Offset, end) {
 			for f.Dropped != nil && f.Batches[i].LastOffset() < c.Offset() {
 				i++
 			}
@@ -190,6 +191,7 @@ func (m *Model) processed(e event.Processed) {
 		}
 		g.histories[r.Record] = history
 		g.seen.add(r)
+		g.reach(r.Record.Batch.Partition, r.Offset+1)
 		c.Totals.add(c.Done[i])
 		if g.Totals.add(c.Done[i]); e.SMS {
 			r.Record.hasSMS, m.SMS = true, append(m.SMS, r.Record)
@@ -202,6 +204,11 @@ func (t *Totals) add(w Work) {
 	if t.Processed = append(t.Processed, w.Record); w.RepeatsOffset {
 		t.Repeated++
 	}
+}
+
+func (m *Model) exited(c event.Consumer) {
+	m.Run(c).exited = true
+	m.Consumer(c.Name).dropPolled()
 }
 
 // dropPolled empties the consumer's memory.

@@ -98,6 +98,7 @@ type leaderAppend struct {
 }
 
 func (p *Partition) noteAppend(b *Stored) {
+	b.index()
 	if b.Batch.Appends++; b.Batch.Marker == "" {
 		p.appends = append(p.appends, leaderAppend{b.Batch, b.Epoch, b.Base, b.Last})
 	}
@@ -106,8 +107,12 @@ func (p *Partition) noteAppend(b *Stored) {
 // Appends returns how many batches of producers the leaders have written.
 func (p *Partition) Appends() int { return len(p.appends) }
 
-// Candidates returns the leader's log and, while that is down, those that may succeed it: the ISR.
+// Candidates returns the leader's log and, while that is down, those that may succeed it: the ISR
+// or, in Kafka mode, all.
 func (p *Partition) Candidates() []*Log {
+	if p.Leader.model.Settings.KafkaMode && (p.Leaderless || p.Leader.defunct) {
+		return p.Replicas
+	}
 	return slices.DeleteFunc(slices.Clone(p.Replicas),
 		func(l *Log) bool { return !l.Leads() && (p.Leader.Up || !p.ISR.Has(l.ID)) })
 }
@@ -140,8 +145,14 @@ func (l *Log) Err() error {
 // survivors counts the appends that the log has, or that its retention or compaction has removed.
 // The others are lost: the log ends before them, or has reused their offsets.
 func (l *Log) survivors() map[*Batch]int {
-	log := l.Live()
-	copies, claimed := map[*Batch]int{}, make([]bool, len(log))
+	log, copies := l.Live(), map[*Batch]int{}
+	if l.model.Settings.KafkaMode { // two leaders may append at once, so that order says nothing
+		for _, b := range l.history() {
+			copies[b.Batch]++
+		}
+		return copies
+	}
+	claimed := make([]bool, len(log))
 	reusedFrom := int64(math.MaxInt64) // by the appends after this one
 	for _, w := range slices.Backward(l.Partition.appends) {
 		i := sort.Search(len(log), func(i int) bool { return log[i].Last >= w.base })

@@ -23,6 +23,7 @@ type Group struct {
 	Owners     map[string]*Run // by partition, in the last assignment
 
 	commits   map[*Partition]int64
+	progress  map[*Partition]progress
 	seen      readSet // processed at least once
 	histories map[*Record]History
 }
@@ -39,7 +40,7 @@ func (l Listing) IsStale() bool { return l.ID != l.Member.memberID }
 
 func newGroup(name string) *Group {
 	return &Group{Name: name, State: group.Dead, commits: map[*Partition]int64{},
-		seen: newReadSet(), histories: map[*Record]History{}}
+		seen: newReadSet(), histories: map[*Record]History{}, progress: map[*Partition]progress{}}
 }
 
 // Group returns the one of that name, or nil.
@@ -174,4 +175,50 @@ func (m *Model) reload(e event.CoordinatorRestarted) {
 	for _, t := range e.Transactions {
 		m.setTransaction(t)
 	}
+}
+
+// progress is how far a group has come in a partition, whatever it has committed.
+type progress struct{ first, reached int64 }
+
+func (g *Group) reach(p *Partition, offset int64) {
+	first := offset
+	if was, ok := g.progress[p]; ok {
+		first = min(was.first, offset)
+	}
+	g.progress[p] = progress{first, offset}
+}
+
+// passed returns the offset below which the group will read nothing more, unless it goes back.
+func (g *Group) passed(p *Partition) int64 {
+	i := slices.IndexFunc(g.Consumers, func(c *Consumer) bool {
+		return !c.Ended() && c.Position(p) >= 0 && (!c.IsMember || g.Owners[p.Name] == c.Run)
+	})
+	if i >= 0 {
+		return g.Consumers[i].Position(p)
+	}
+	return max(g.Committed(p), g.progress[p].reached)
+}
+
+// Skipped returns the stored records that the group has passed since its first position, and that
+// none of its consumers has processed or still holds. Those that retention deleted before the group
+// came to them count, but not those that compaction removed.
+func (g *Group) Skipped(p *Partition) (skipped []*Record) {
+	start, hasStarted := g.progress[p]
+	if !hasStarted {
+		return nil
+	}
+	end, settled := g.passed(p), map[*Record]bool{}
+	for _, c := range g.Consumers {
+		for _, held := range c.Polled {
+			settled[held.Record] = true
+		}
+	}
+	for _, l := range p.Candidates() {
+		for c := range copiesOf(l.history(), start.first, end) {
+			if r := c.Record; !settled[r] && g.histories[r].Times == 0 && r.cleaned != Compacted {
+				settled[r], skipped = true, append(skipped, r)
+			}
+		}
+	}
+	return skipped
 }

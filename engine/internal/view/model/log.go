@@ -5,8 +5,10 @@ import (
 	"math"
 	"sort"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/isolation"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 )
 
@@ -37,6 +39,7 @@ func (s Standing) IsGone() bool { return s == Lost || s == Compacted || s == Del
 type Log struct {
 	*Broker
 	Partition *Partition
+	Knows     meta.Leadership // in Kafka mode: the broker's own view, without a leader until it has one
 
 	event.Offsets // while the broker is down, those that it would start with
 	LastStable    int64
@@ -51,9 +54,11 @@ type Log struct {
 
 	Incoming *Batch // the last that was delivered to it as the leader, or nil
 
-	model *Model
-	size  int64           // of Segments
-	next  replica.Copying // the batch that is about to be written
+	model   *Model
+	size    int64           // of Segments
+	next    replica.Copying // the batch that is about to be written
+	copying bool            // from a leader
+	judged  batch.Producer  // in the header of Incoming
 
 	// While a power cut has left a segment swap unfinished: see Files and Live.
 	midSwap   bool
@@ -72,7 +77,9 @@ type Stored struct {
 	Base, Last         int64
 	Epoch              int32
 	Standing           Standing
-	Records            []*Record // without the compacted ones
+	Records            []*Record      // without the compacted ones
+	Producer           batch.Producer // as it was written: the Batch may have been renumbered since
+	Copied             bool           // by a follower
 
 	Outcome isolation.Outcome // of a transaction's records
 	Ends    []*Stored         // of a marker: the batches that it decides
@@ -80,6 +87,8 @@ type Stored struct {
 	endedAt      int64     // the offset of the records' marker
 	duplicates   []*Record // that the leader had already
 	older, newer *Stored   // the copies of the same batch in this log
+	original     *Stored   // the leader's append that it is, or is a copy of
+	isCleaned    bool      // of an original: it is in Partition.cleaned
 }
 
 // From returns the batch's records from an offset on.
@@ -122,7 +131,24 @@ func contains(records []*Record, r *Record) bool {
 }
 
 // Leads reports whether the controller names this replica as the leader.
-func (l *Log) Leads() bool { return l.Partition.Leader == l }
+func (l *Log) Leads() bool { return l.Partition.Leader == l && !l.Partition.Leaderless }
+
+// ActsAsLeader reports whether the replica takes itself for the leader.
+func (l *Log) ActsAsLeader() bool { return l.view().Leader == l.ID }
+
+// IsZombie reports whether the replica still leads in an epoch that the controller has ended.
+func (l *Log) IsZombie() bool { return l.ActsAsLeader() && l.view().Epoch < l.Partition.Epoch }
+
+// view returns the leader and the epoch that the broker acts on.
+func (l *Log) view() meta.Leadership {
+	if l.model.Settings.KafkaMode {
+		return l.Knows
+	}
+	return meta.Leadership{Leader: l.Partition.Leader.ID, Epoch: l.Partition.Epoch}
+}
+
+// IsCopying reports whether the write that is under way is a follower's.
+func (l *Log) IsCopying() bool { return l.copying }
 
 // Bounds returns the offsets, which are zero if the log cannot be opened.
 func (l *Log) Bounds() event.Offsets {
@@ -216,11 +242,8 @@ func (l *Log) BytesIn(first, end int64) (size int64) {
 
 // NextSize returns the size of the batch that the log is about to write.
 func (l *Log) NextSize() int64 {
-	if l.Leads() {
-		return l.Incoming.Size
+	if l.copying {
+		return l.fetched().Size
 	}
-	return l.original().Size
+	return l.Incoming.Size
 }
-
-// original returns the leader's copy of the batch that a follower is about to write.
-func (l *Log) original() *Stored { return l.Partition.Leader.From(l.next.Last)[0] }

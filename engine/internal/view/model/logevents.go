@@ -3,6 +3,7 @@ package model
 import (
 	"slices"
 
+	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/replica"
 	"kaenlog/engine/trace"
@@ -20,10 +21,13 @@ func (l *Log) apply(what any) {
 		return
 	}
 	switch now := l.Offsets; e := what.(type) {
+	case trace.Judged:
+		l.judged = batch.Producer{ID: e.Producer, Epoch: e.Epoch, BaseSequence: e.FirstSeq}
 	case trace.Assigned:
-		l.next = replica.Copying{Base: e.Base, Last: e.Last, LeaderEpoch: l.Partition.Epoch}
+		l.next = replica.Copying{Base: e.Base, Last: e.Last, LeaderEpoch: l.view().Epoch}
+		l.copying = false
 	case replica.Copying:
-		l.next = e
+		l.next, l.copying = e, true
 	case trace.Written:
 		l.write(e)
 	case trace.Synced:
@@ -111,13 +115,18 @@ func (l *Log) segmentRemoved(s event.Segment) {
 // write appends the batch that a leader has been sent, or that a follower has fetched.
 func (l *Log) write(w trace.Written) {
 	b := &Stored{Log: l, Segment: l.Active().Base, Pos: w.Pos, Size: w.Size, Base: l.next.Base,
-		Last: l.next.Last, Epoch: l.next.LeaderEpoch, Standing: Cached}
-	if l.Leads() {
-		b.Batch, b.Records, b.duplicates = l.Incoming, l.Incoming.Records, l.Incoming.recordsIn(l)
-		l.Partition.noteAppend(b)
+		Last: l.next.Last, Epoch: l.next.LeaderEpoch, Standing: Cached, Copied: l.copying}
+	if b.Copied {
+		sent := l.fetched()
+		b.Batch, b.Records, b.duplicates = sent.Batch, sent.Records, sent.duplicates
+		b.Producer, b.original = sent.Producer, sent.original
 	} else {
-		original := l.original()
-		b.Batch, b.Records, b.duplicates = original.Batch, original.Records, original.duplicates
+		b.Batch, b.Records, b.duplicates = l.Incoming, l.Incoming.Records, l.Incoming.recordsIn(l)
+		b.Producer, b.original = b.Batch.Producer, b
+		if b.Producer.ID != batch.NoProducerID && b.Marker() == "" {
+			b.Producer = l.judged
+		}
+		l.Partition.noteAppend(b)
 	}
 	b.link()
 	l.Batches, l.size = append(l.Batches, b), l.size+b.Pos+b.Size-l.Active().Size
@@ -136,6 +145,7 @@ func (b *Stored) setStanding(now Standing) {
 		for _, r := range b.Records {
 			r.cleaned = now
 		}
+		b.noteCleaned()
 	} else if b.Batch.Transactional && now.IsIntact() != was.IsIntact() {
 		b.Log.outcomesStale = true
 	}

@@ -24,6 +24,10 @@ type Model struct {
 	Topics     []*Topic     // oldest first
 	Partitions []*Partition // by topic and index
 
+	// In Kafka mode.
+	ControllerDown bool
+	Sends          Sends // of all producers
+
 	// In the order in which they first started.
 	Producers []*Producer
 	Consumers []*Consumer
@@ -57,16 +61,31 @@ func (m *Model) Apply(e event.Event) {
 	case event.Message:
 		m.message(what)
 	case event.ClusterCreated, event.TopicCreated, event.PartitionCreated, event.Elected,
-		event.ISRChanged:
+		event.ISRChanged, event.PartitionChanged, event.Learned, event.ControllerPower:
 		m.applyMetadata(e)
-	case event.Starting, event.Started, event.Stopped, event.PowerCut, event.Isolation:
+	case event.Starting, event.Started, event.Stopped, event.PowerCut, event.Isolation,
+		event.Stopping, event.Killed, event.Wiped, event.BrokerChanged:
 		m.Broker(e.Broker).apply(what)
 	case event.ProducerStarted:
 		m.startProducer(what)
 	case event.ProducerState:
 		m.producers[what.Name].ProducerState = what
 	case event.RecordsQueued:
-		m.addRecords(what.Records)
+		if m.addRecords(what.Records); m.Settings.KafkaMode {
+			m.handedOver(what)
+		}
+	case event.RecordBuffered:
+		p := m.Partition(e.Partition)
+		m.Record(what.Record).Partition = p
+		p.Sends.Sent++
+	case event.BatchRenumbered:
+		m.Batch(what.Batch).Producer = what.Producer
+	case event.ProduceHandled:
+		for _, part := range what.Batches {
+			m.Batch(part.ID).Progress = part.Progress
+		}
+	case event.Completed:
+		m.completed(what)
 	case event.BatchCreated:
 		m.addBatch(m.Partition(e.Partition), what)
 	case event.ConsumerStarted:
@@ -74,13 +93,19 @@ func (m *Model) Apply(e event.Event) {
 	case event.Subscribed:
 		m.Run(what.Consumer).subscribe(m.Topic(what.Topic))
 	case event.Positioned:
-		m.Run(what.Consumer).Positions[m.Partition(e.Partition)] = what.Offset
+		r, p := m.Run(what.Consumer), m.Partition(e.Partition)
+		r.Positions[p] = what.Offset
+		r.Group.reach(p, what.Offset)
+	case event.RateChanged:
+		m.Run(what.Consumer).Settings.Rate = what.Rate
+	case event.ConsumerKilled:
+		m.exited(what.Consumer)
 	case event.Polled:
 		m.polled(what)
 	case event.Processed:
 		m.processed(what)
 	case event.ConsumerExited:
-		m.Consumer(what.Consumer.Name).dropPolled()
+		m.exited(what.Consumer)
 	case event.Membership:
 		m.setMembership(what)
 	case event.GroupChanged:

@@ -14,6 +14,10 @@ type Producer struct {
 	event.ProducerState
 	Acks            int16
 	TransactionalID string
+
+	// In Kafka mode.
+	Settings meta.ProducerSettings
+	Sends    Sends // of all its runs
 }
 
 // Idempotent reports whether the producer has an id.
@@ -43,7 +47,8 @@ func (m *Model) startProducer(e event.ProducerStarted) {
 	}
 	m.producers[e.Name], m.producers[""] = p, p
 	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
-		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch}}
+		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
+		Settings: e.Settings, Sends: p.Sends}
 	if e.TransactionalID != "" {
 		p.Phase, m.HasTransactions = event.Initializing, true
 	}
@@ -56,6 +61,13 @@ type Record struct {
 	Batch      *Batch // nil until it is in one
 	Index      int32  // in that batch
 
+	// In Kafka mode.
+	From      *Producer
+	Topic     *Topic
+	Partition *Partition // nil until the producer has chosen it
+	SentMs    int64
+	Callback  *event.Completed // nil while it waits
+
 	hasSMS  bool
 	cleaned Standing // Compacted or Deleted, once a broker has done that to a copy
 }
@@ -67,9 +79,10 @@ type Batch struct {
 	Records   []*Record
 	Marker    string // "commit" or "abort", if it is one
 
-	Attempts     int  // how often its producer has sent it
-	Appends      int  // how often a leader has written it
-	Acknowledged bool // its sender has had a response without an error
+	Attempts     int            // how often its producer has sent it
+	Appends      int            // how often a leader has written it
+	Acknowledged bool           // by a response without an error or, in Kafka mode, by its callbacks
+	Progress     event.Progress // of its last attempt
 
 	copies [meta.MaxScenarioBrokers]struct{ oldest, newest *Stored } // in each broker's files
 }
@@ -84,6 +97,9 @@ func (b *Batch) LastSequence() int32 {
 
 // Records returns all that applications have sent, in order.
 func (m *Model) Records() []*Record { return m.records }
+
+// Record returns the record with an id.
+func (m *Model) Record(id int) *Record { return m.records[id-1] }
 
 // Batches returns all that producers have made, in order.
 func (m *Model) Batches() []*Batch { return m.batches }
@@ -119,7 +135,7 @@ func (m *Model) produce(msg event.Message, body event.Produce) {
 		case msg.Fate != event.Delivered:
 		case msg.Request == 0:
 			m.Log(msg.To.Name, b.Partition.Name).Incoming = b
-		case part.Err == kerr.None:
+		case part.Err == kerr.None && !m.Settings.KafkaMode: // there, the batch may have expired
 			b.Acknowledged = true
 		}
 	}

@@ -43,6 +43,14 @@ func (l *Log) dropLastSegment() {
 	l.Segments = l.Segments[:len(l.Segments)-1]
 }
 
+func (l *Log) wipe() {
+	for len(l.Segments) > 0 {
+		l.dropLastSegment()
+	}
+	l.Unreadable, l.midSwap, l.Listings = "", false, l.Listings+1
+	l.setOffsets(event.Offsets{}, 0)
+}
+
 func (l *Log) dropFirstSegment() {
 	for ; len(l.Batches) > 0 && l.Batches[0].Segment == l.Segments[0].Base; l.Batches = l.Batches[1:] {
 		l.Batches[0].setStanding(Deleted)
@@ -108,6 +116,7 @@ func (b *Stored) move(segment int64, now event.StoredBatch) {
 	}
 	b.Segment, b.Pos, b.Size, b.Epoch = segment, now.Pos, now.Size, now.Epoch
 	b.Base, b.Last = now.Base, now.Last
+	b.index()
 	b.Log.model.observer.Moved(b, shift)
 }
 

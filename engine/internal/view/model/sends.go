@@ -1,0 +1,72 @@
+package model
+
+import (
+	"kaenlog/engine/internal/event"
+)
+
+// What the applications of Kafka mode have sent, and what their callbacks have told them.
+
+// Sends counts records.
+type Sends struct {
+	Sent, Acknowledged, Failed int
+	SlowestAckMs               int64 // from the send to a successful callback
+}
+
+// Waiting returns how many have had no callback.
+func (s Sends) Waiting() int { return s.Sent - s.Acknowledged - s.Failed }
+
+func (s *Sends) complete(r *Record, nowMs int64) {
+	if r.Failed() {
+		s.Failed++
+		return
+	}
+	s.Acknowledged++
+	s.SlowestAckMs = max(s.SlowestAckMs, nowMs-r.SentMs)
+}
+
+// Acknowledged reports whether the record's application has been told of success.
+func (r *Record) Acknowledged() bool { return r.Batch != nil && r.Batch.Acknowledged }
+
+// Failed reports whether the record's callback has got an exception. A log may have it anyway.
+func (r *Record) Failed() bool { return r.Callback != nil && r.Callback.Exception.Name != "" }
+
+func (m *Model) handedOver(e event.RecordsQueued) {
+	from, topic := m.producers[e.From], m.Topic(e.Topic)
+	for _, queued := range e.Records {
+		r := m.Record(queued.ID)
+		r.From, r.Topic, r.SentMs = from, topic, m.NowMs
+	}
+	m.Sends.Sent += len(e.Records)
+	from.Sends.Sent += len(e.Records)
+}
+
+func (m *Model) completed(e event.Completed) {
+	for _, id := range e.Records {
+		r := m.Record(id)
+		if r.Callback = &e; !r.Failed() {
+			r.Batch.Acknowledged = true
+		}
+		m.Sends.complete(r, m.NowMs)
+		r.From.Sends.complete(r, m.NowMs)
+		if r.Partition != nil {
+			r.Partition.Sends.complete(r, m.NowMs)
+		}
+	}
+}
+
+// Reordered returns the batches whose first copy in the log comes after a batch that their producer
+// has sent later. Any of the Candidates counts.
+func (p *Partition) Reordered() map[*Batch]bool {
+	reordered := map[*Batch]bool{}
+	for _, l := range p.Candidates() {
+		seen, latest := map[*Batch]bool{}, map[*Producer]int{}
+		for _, b := range l.history() {
+			first := b.Batch.Records[0]
+			if !seen[b.Batch] && first.ID < latest[first.From] {
+				reordered[b.Batch] = true
+			}
+			seen[b.Batch], latest[first.From] = true, max(latest[first.From], first.ID)
+		}
+	}
+	return reordered
+}
