@@ -17,6 +17,7 @@ const (
 	OffsetOutOfRange                   Code = 1
 	CorruptMessage                     Code = 2
 	UnknownTopicOrPartition            Code = 3
+	LeaderNotAvailable                 Code = 5
 	NotLeaderOrFollower                Code = 6
 	RequestTimedOut                    Code = 7
 	MessageTooLarge                    Code = 10
@@ -65,9 +66,13 @@ const (
 	FencedLeaderEpoch                  Code = 74
 	UnknownLeaderEpoch                 Code = 75
 	UnsupportedCompressionType         Code = 76
+	OffsetNotAvailable                 Code = 78
 	MemberIDRequired                   Code = 79
+	PreferredLeaderNotAvailable        Code = 80
 	GroupMaxSizeReached                Code = 81
 	FencedInstanceID                   Code = 82
+	EligibleLeadersNotAvailable        Code = 83
+	ElectionNotNeeded                  Code = 84
 	GroupSubscribedToTopic             Code = 86
 	InvalidRecord                      Code = 87
 	UnstableOffsetCommit               Code = 88
@@ -86,6 +91,7 @@ var names = map[Code]string{
 	OffsetOutOfRange:                   "OFFSET_OUT_OF_RANGE",
 	CorruptMessage:                     "CORRUPT_MESSAGE",
 	UnknownTopicOrPartition:            "UNKNOWN_TOPIC_OR_PARTITION",
+	LeaderNotAvailable:                 "LEADER_NOT_AVAILABLE",
 	NotLeaderOrFollower:                "NOT_LEADER_OR_FOLLOWER",
 	RequestTimedOut:                    "REQUEST_TIMED_OUT",
 	MessageTooLarge:                    "MESSAGE_TOO_LARGE",
@@ -134,9 +140,13 @@ var names = map[Code]string{
 	FencedLeaderEpoch:                  "FENCED_LEADER_EPOCH",
 	UnknownLeaderEpoch:                 "UNKNOWN_LEADER_EPOCH",
 	UnsupportedCompressionType:         "UNSUPPORTED_COMPRESSION_TYPE",
+	OffsetNotAvailable:                 "OFFSET_NOT_AVAILABLE",
 	MemberIDRequired:                   "MEMBER_ID_REQUIRED",
+	PreferredLeaderNotAvailable:        "PREFERRED_LEADER_NOT_AVAILABLE",
 	GroupMaxSizeReached:                "GROUP_MAX_SIZE_REACHED",
 	FencedInstanceID:                   "FENCED_INSTANCE_ID",
+	EligibleLeadersNotAvailable:        "ELIGIBLE_LEADERS_NOT_AVAILABLE",
+	ElectionNotNeeded:                  "ELECTION_NOT_NEEDED",
 	GroupSubscribedToTopic:             "GROUP_SUBSCRIBED_TO_TOPIC",
 	InvalidRecord:                      "INVALID_RECORD",
 	UnstableOffsetCommit:               "UNSTABLE_OFFSET_COMMIT",

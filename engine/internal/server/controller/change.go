@@ -20,7 +20,6 @@ const (
 	LeaderRequest     Cause = "leader-request" // AlterPartition
 	PreferredElection Cause = "preferred-election"
 	UncleanElection   Cause = "unclean-election"
-	MinISRChanged     Cause = "min-isr-changed"
 )
 
 // Source is where an election has found the leader.

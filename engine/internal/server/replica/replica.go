@@ -3,7 +3,7 @@
 // has the simple case of a leader (alone.go).
 //
 // It has no network and no controller. Its broker tells each replica its role, passes fetches to
-// it, and commits the ISR changes that the leader proposes.
+// it, and tells a leader what has become of the ISR changes that it proposes.
 //
 // Concurrency: one goroutine at a time.
 package replica
@@ -53,11 +53,14 @@ type Set uint
 func Of(id ID) Set { return 1 << id }
 
 // Has reports whether id is in the set.
-func (s Set) Has(id ID) bool { return s&Of(id) != 0 }
+func (s Set) Has(id ID) bool { return id >= 0 && s&Of(id) != 0 }
+
+// Len returns the number of members.
+func (s Set) Len() int { return bits.OnesCount(uint(s)) }
 
 // Names lists the members in order.
 func (s Set) Names() []string {
-	names := make([]string, 0, bits.OnesCount(uint(s)))
+	names := make([]string, 0, s.Len())
 	for id := ID(0); s>>id != 0; id++ {
 		if s.Has(id) {
 			names = append(names, id.String())
