@@ -9,29 +9,46 @@ import (
 // NowMs returns the time.
 func (c *Cluster) NowMs() int64 { return c.nowMs }
 
-// Wait advances the clock from one timer to the next. Then idle producers expire.
+// Wait advances the clock from one timer to the next. In step mode, idle producers expire then.
 //
 // Errors: only failures of the simulation.
 //
-// Differs from Kafka: it checks for lag every half of the limit, and for expired producers every
-// ten minutes.
+// Differs from Kafka, in step mode: Kafka checks for lag every half of the limit, and for expired
+// producers every ten minutes.
 func (c *Cluster) Wait(ms int64) error {
-	c.untilMs = c.nowMs + ms
-	c.brokers.Set(c.nowMs)
+	stepMode := c.controller == nil
+	if c.untilMs = c.nowMs + ms; stepMode {
+		c.brokers.Set(c.nowMs)
+	}
 	for c.timers.Len() > 0 && c.timers.timers[0].atMs <= c.untilMs && !c.Exhausted() {
 		t := heap.Pop(&c.timers).(*Timer)
-		c.nowMs = max(c.nowMs, t.atMs)
+		if c.nowMs = max(c.nowMs, t.atMs); !stepMode {
+			c.operations += timerOperations
+		}
 		if err := t.fire(); err != nil {
 			return err
 		}
 	}
+	if !c.Exhausted() {
+		c.nowMs = c.untilMs
+	}
 	for _, n := range c.nodes {
-		if n.Up() {
+		if stepMode && n.Up() {
 			n.broker.ExpireProducers()
 		}
 	}
 	c.Pause()
 	return nil
+}
+
+// After calls a function once, when a wait has advanced the clock by so much.
+func (c *Cluster) After(ms int64, fire func() error) {
+	c.NewTimer(BrokersTurn, fire).Set(c.nowMs + ms)
+}
+
+// transmit calls a function when a message that is sent now has crossed the network.
+func (c *Cluster) transmit(arrive func() error) {
+	c.After(c.metadata.Settings.NetworkLatencyMs, arrive)
 }
 
 // runBrokers has the followers catch up, and the brokers act on their deadlines. Its timer fires at

@@ -1,7 +1,9 @@
-// Package sim is the driver that runs brokers step by step. It plays the network, the clock, the
-// disks and the power supply, and its caller plays the controller. Scenarios, demos and experiments
-// all run on it. What a broker does with a request is decided in package broker, and what a client
-// does in package client.
+// Package sim is the driver that runs brokers in simulated time. It plays the network, the clock,
+// the disks and the power supply. Scenarios, demos and experiments all run on it. What a broker does
+// with a request is decided in package broker, and what a client does in package client.
+//
+// In step mode a message takes no time, and the caller plays the controller. In Kafka mode timers
+// carry the messages, and run the controller, the followers and the brokers' background tasks.
 //
 // Produce requests and responses cross the network as real frames. Nothing blocks and there are no
 // goroutines, so the same calls always give the same events and the same files.
@@ -59,7 +61,8 @@ type Cluster struct {
 	txnWrites int       // markers, and calls that have gone on after a wait
 	delayed   []delayed // oldest first
 
-	coordinator *Coordinator // nil until it is needed
+	coordinator *Coordinator    // nil until it is needed
+	controller  *controllerNode // nil in step mode
 
 	work, operations int64 // the latter without the calls of the disks that nodes still count
 	abandoned        bool
@@ -80,6 +83,9 @@ type Cluster struct {
 func New(cfg Config) *Cluster {
 	c := &Cluster{cfg: cfg, nowMs: cfg.NowMs, metadata: meta.NewCluster(cfg.Settings)}
 	c.brokers = c.NewTimer(BrokersTurn, c.runBrokers)
+	if cfg.Settings.KafkaMode {
+		c.controller = newControllerNode(c)
+	}
 	c.Emit(nil, event.ClusterCreated{Settings: c.metadata.Settings})
 	for id := range replica.ID(c.metadata.Settings.Replicas) {
 		n := &Node{ID: id, Name: id.String(), cluster: c}
@@ -109,7 +115,7 @@ func (c *Cluster) Metadata() *meta.Cluster { return c.metadata }
 // Nodes returns the brokers, by ID.
 func (c *Cluster) Nodes() []*Node { return c.nodes }
 
-// LeaderOf returns the replica that leads a partition, even if it is down. Clients always know it.
+// LeaderOf returns the replica that leads a partition, even if it is down. There must be one.
 func (c *Cluster) LeaderOf(p *meta.Partition) *Replica { return c.nodes[p.Leader].Replica(p) }
 
 // Leader returns the leader of Topic's partition 0.
@@ -131,9 +137,7 @@ func (c *Cluster) poll() (err error) {
 	c.work += produceWork*c.waitingProduces + fetchWork*c.waitingFetches
 	c.operations += pollOperations * int64(len(c.nodes)*len(c.metadata.Partitions()))
 	for _, n := range c.nodes {
-		if n.Up() {
-			err = errors.Join(err, n.broker.Poll())
-		}
+		err = errors.Join(err, n.poll())
 	}
 	slices.SortFunc(c.endedProduces, func(a, b *Request) int { return a.sent.ID - b.sent.ID })
 	for _, r := range c.endedProduces {

@@ -10,7 +10,8 @@ import (
 )
 
 // The methods in this file change the metadata, and tell every running broker at once, even an
-// isolated one. A broker that is down learns of the change when it starts.
+// isolated one. A broker that is down learns of the change when it starts. Kafka mode creates its
+// topics like that too, but leaves the rest to controllernode.go.
 
 // Start starts all brokers of a new cluster.
 func (c *Cluster) Start() error {
@@ -18,14 +19,19 @@ func (c *Cluster) Start() error {
 		if err := n.Start(); err != nil {
 			return err
 		}
-		if err := n.applyRoles(c.metadata.Partitions()); err != nil {
+		if c.controller != nil {
+			if err := n.join().learn(c.controller.Image()); err != nil {
+				return err
+			}
+			c.controller.publish()
+		} else if err := n.applyRoles(c.metadata.Partitions()); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// CreateTopic creates a topic.
+// CreateTopic creates a topic. Like AddPartitions, it needs CanPlace.
 //
 // Errors: those of meta.CheckName and meta.Cluster.NewTopic; nothing has changed then.
 func (c *Cluster) CreateTopic(name string, partitions int64,
@@ -60,7 +66,11 @@ func (c *Cluster) addReplicas(partitions []*meta.Partition) {
 			c.Emit(nil, event.TopicCreated{Name: p.Topic.Name, Settings: *p.Topic.Settings()})
 		}
 		for _, n := range c.nodes {
-			n.replicas = append(n.replicas, &Replica{Node: n, Partition: p})
+			r := &Replica{Node: n, Partition: p}
+			r.writeback, n.replicas = c.NewTimer(BrokersTurn, r.writeBack), append(n.replicas, r)
+		}
+		if c.controller != nil {
+			c.controller.Place(p)
 		}
 		c.Emit(p, event.PartitionCreated{Topic: p.Topic.Name, Leader: p.Leader, ISR: p.ISR})
 	}
@@ -78,7 +88,9 @@ func (c *Cluster) host(partitions []*meta.Partition) (err error) {
 		for _, p := range partitions {
 			err = errors.Join(err, n.Replica(p).listSegments())
 		}
-		err = errors.Join(err, n.applyRoles(partitions))
+		if n.Serving() {
+			err = errors.Join(err, n.applyRoles(partitions))
+		}
 	}
 	return err
 }
@@ -96,7 +108,7 @@ func (c *Cluster) Rejoin(n *Node) (err error) {
 		if r.Partition.Restarted(n.ID) {
 			led, err = true, errors.Join(err, c.announce(r, false))
 		} else {
-			err = errors.Join(err, r.run((*broker.Partition).ApplyRole))
+			err = errors.Join(err, r.learn(r.Partition.Leadership))
 		}
 	}
 	if led {
@@ -134,7 +146,7 @@ func (c *Cluster) announce(leader *Replica, unclean bool) (err error) {
 	}
 	for _, n := range c.nodes {
 		if n.Up() {
-			err = errors.Join(err, n.Replica(p).run((*broker.Partition).ApplyRole))
+			err = errors.Join(err, n.Replica(p).learn(p.Leadership))
 		}
 	}
 	return err
@@ -142,7 +154,23 @@ func (c *Cluster) announce(leader *Replica, unclean bool) (err error) {
 
 func (n *Node) applyRoles(partitions []*meta.Partition) (err error) {
 	for _, p := range partitions {
-		err = errors.Join(err, n.Replica(p).run((*broker.Partition).ApplyRole))
+		err = errors.Join(err, n.Replica(p).learn(p.Leadership))
+	}
+	return err
+}
+
+// known returns a running broker's copy of the partition's metadata.
+func (r *Replica) known() meta.Leadership { return r.hosted().Known }
+
+// learn replaces that copy.
+func (r *Replica) learn(l meta.Leadership) error {
+	isNewEpoch := l.Epoch != r.known().Epoch
+	if r.proposal = nil; r.member != nil {
+		r.emit(event.Learned{Leadership: l})
+	}
+	err := r.run(func(p *broker.Partition) error { return p.ApplyRole(l) })
+	if r.member != nil && isNewEpoch {
+		r.startFetching()
 	}
 	return err
 }

@@ -75,6 +75,12 @@ func (r *Replica) markChanged(producers ...int64) {
 // follow notes what an event of the broker has changed in the replica.
 func (r *Replica) follow(e trace.Event) {
 	switch e := e.(type) {
+	case trace.Written:
+		if r.member != nil && r.writeback.index < 0 {
+			r.writeback.Set(r.cluster.nowMs + writebackMs)
+		}
+	case trace.Synced:
+		r.writeback.Stop()
 	case trace.Judged:
 		r.markChanged(e.Producer)
 	case trace.MarkerWritten:

@@ -38,6 +38,13 @@ type Node struct {
 	produces map[*Request]bool // received, and not answered yet
 	fetches  map[*Fetch]bool   // waiting
 
+	// In Kafka mode.
+	member           *member // nil while down
+	runs             int     // of the process, so far
+	cleanEpoch       int64   // the broker epoch that its last clean stop has saved
+	cutOff, powerCut bool
+	onReset          []func() // end the clients' connections
+
 	current *Request // being appended
 
 	crashAfterSwapStep string // during Compact
@@ -66,11 +73,29 @@ func (n *Node) Up() bool { return n.broker != nil }
 // Reachable reports whether the node can exchange fetches with other brokers.
 func (n *Node) Reachable() bool { return n.Up() && !n.Isolated }
 
-// Isolate cuts the node off from the other brokers, or reconnects it. Clients always reach it.
-func (n *Node) Isolate(isolated bool) {
-	if isolated != n.Isolated {
-		n.Isolated = isolated
-		n.cluster.emit(n, nil, event.Isolation{Isolated: isolated})
+// Isolate cuts the node off from the other brokers, or reconnects it to them and to the controller.
+// Clients always reach it.
+func (n *Node) Isolate(isolated bool) { n.isolate(isolated, isolated && n.cutOff) }
+
+// CutOff isolates the node from the controller too.
+func (n *Node) CutOff() { n.isolate(true, true) }
+
+func (n *Node) isolate(isolated, cutOff bool) {
+	c := n.cluster
+	if isolated == n.Isolated && cutOff == n.cutOff {
+		return
+	}
+	if n.member != nil && n.cutOff {
+		n.member.beat.Set(c.nowMs)
+	}
+	n.Isolated, n.cutOff = isolated, cutOff
+	c.emit(n, nil, event.Isolation{Isolated: isolated, FromController: cutOff})
+	for _, other := range c.nodes {
+		for _, r := range other.replicas {
+			if r.member != nil && r.fetcher == nil {
+				r.startFetching()
+			}
+		}
 	}
 }
 
@@ -99,8 +124,9 @@ func (n *Node) Start() error {
 	var b *broker.Broker
 	b = broker.New(broker.Config{ID: n.ID, Metadata: c.metadata, FS: n.fs, NowMs: c.NowMs,
 		Trace: func(p *meta.Partition) trace.Sink { return process{n, b, p} },
-		Alive: func(id replica.ID) bool { return c.nodes[id].Reachable() }, Demo: c.cfg.Demo,
+		Alive: n.mayJoinISR, Demo: c.cfg.Demo,
 		Transactions: broker.TxnHooks{Check: func(req txn.Check) []error { return n.check(b, req) }}})
+	n.powerCut = false
 	c.emit(n, nil, event.Starting{})
 	n.broker, n.produces, n.fetches = b, map[*Request]bool{}, map[*Fetch]bool{}
 	err := b.Start()
@@ -126,6 +152,7 @@ func (n *Node) Stop() error {
 	n.cluster.changed = slices.DeleteFunc(n.cluster.changed,
 		func(r *Replica) bool { return r.Node == n })
 	n.cluster.emit(n, nil, event.Stopped{})
+	n.resetConnections()
 	return err
 }
 
@@ -138,7 +165,15 @@ func (n *Node) halt() {
 	for f := range n.fetches {
 		c.endedFetches = append(c.endedFetches, f)
 	}
-	n.broker, n.produces, n.fetches = nil, nil, nil
+	if n.member != nil {
+		for _, t := range n.member.timers {
+			t.Stop()
+		}
+		for _, r := range n.replicas {
+			r.fetcher, r.proposal = nil, nil
+		}
+	}
+	n.broker, n.member, n.produces, n.fetches = nil, nil, nil, nil
 }
 
 // observe passes an event of the running broker on, and crashes around it if a request asked to.

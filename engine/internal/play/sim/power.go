@@ -11,7 +11,15 @@ import (
 func (n *Node) mount(disk *crashfs.FS) {
 	n.cluster.operations += operationsOf(n.crashedDisk)
 	n.crashedDisk, n.disk = n.disk, disk
-	n.fs = vfs.FromHackpad(disk, vfs.Options{Durable: !n.cluster.cfg.IgnoreSyncs})
+	for _, r := range n.replicas {
+		r.writeback.Stop()
+	}
+	n.releaseFiles()
+}
+
+// releaseFiles forgets the files that a process had open.
+func (n *Node) releaseFiles() {
+	n.fs = vfs.FromHackpad(n.disk, vfs.Options{Durable: !n.cluster.cfg.IgnoreSyncs})
 }
 
 // reader returns a file system that can read the files that the broker has open.
@@ -31,12 +39,12 @@ func (n *Node) listSegments() (err error) {
 }
 
 // Crash cuts the power. Of the unsynced changes, only the first keep bytes of each partition's
-// active segment survive.
+// active segment survive. In Kafka mode, the process need not be running.
 //
 // Errors: ErrDown; errors.ErrUnsupported with Config.FS.
 func (n *Node) Crash(keep int64) error {
 	switch {
-	case !n.Up():
+	case n.powerCut, !n.Up() && n.cluster.controller == nil:
 		return ErrDown
 	case n.disk == nil:
 		return errors.ErrUnsupported
@@ -46,6 +54,7 @@ func (n *Node) Crash(keep int64) error {
 		choice = n.survivors(keep)
 	}
 	n.halt()
+	n.powerCut = true
 	n.mount(n.disk.Crash(choice))
 	err := n.listSegments()
 	n.cluster.emit(n, nil, event.PowerCut{Keep: keep})

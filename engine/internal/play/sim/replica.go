@@ -27,6 +27,11 @@ type Replica struct {
 	swapped    []int64        // the bases of the latter, ascending
 	midSwap    bool           // a segment swap has begun, and not ended
 	unreported unreported
+
+	// In Kafka mode.
+	fetcher   *fetcher  // nil unless it follows
+	proposal  *proposal // likewise, unless it leads
+	writeback *Timer    // set while the log is dirty
 }
 
 // Leads reports whether the metadata names this replica as the leader.
@@ -67,7 +72,7 @@ func (r *Replica) Offsets() (event.Offsets, error) {
 		}
 		defer log.Close()
 		o := offsetsOf(log)
-		if len(r.cluster.nodes) > 1 {
+		if len(r.cluster.nodes) > 1 || r.cluster.controller != nil {
 			saved, err := replica.ReadCheckpoints(r.reader(), ".")
 			if err != nil {
 				return event.Offsets{}, err
@@ -157,7 +162,7 @@ func (r *Replica) Retain() error {
 		deleted = r.mustList
 		return err
 	})
-	if err == nil {
+	if err == nil && (deleted || r.member == nil) { // in Kafka mode, most passes find nothing
 		r.emit(event.Retained{Deleted: deleted})
 	}
 	return err
@@ -193,7 +198,7 @@ func (r *Replica) Compact(crashAfter string) error {
 		r.cluster.spendCompaction(report)
 		return errors.Join(err, r.crashErr)
 	})
-	if err == nil {
+	if err == nil && (!report.Skipped || r.member == nil) {
 		r.emit(event.Compacted{CompactionReport: report})
 	}
 	return err

@@ -33,19 +33,38 @@ func (c *Cluster) fetch(follower *Replica, asked bool) (e event.Replicated, chan
 	if !follower.Reachable() || !leader.Reachable() {
 		return e, false, nil
 	}
-	hosted := follower.hosted()
+	request := follower.hosted().NextFetch()
+	sent := follower.requestFetch(leader, request)
+	res, progress := leader.hosted().ServeFollower(request)
+	e, changed, err := follower.applyFetch(sent, request, res)
+	isr := p.ISR
+	leader.commitISR()
+	changed = changed || progress || p.ISR != isr
+	e.Idle = !asked && !changed && e.Stuck == ""
+	follower.emit(e)
+	c.reportISR(p, isr)
+	return e, changed, errors.Join(err, c.Settle())
+}
+
+// requestFetch reports a follower's request.
+func (r *Replica) requestFetch(leader *Replica, request replica.Fetch) Sent {
+	return r.cluster.Request(r.actor(), leader.actor(), r.Partition, event.Delivered,
+		event.ReplicaFetch{Request: request})
+}
+
+// applyFetch reports the response, and has the follower apply it.
+func (r *Replica) applyFetch(sent Sent, request replica.Fetch,
+	res replica.Response) (e event.Replicated, changed bool, _ error) {
+	c, hosted := r.cluster, r.hosted()
 	before, lastEpoch := offsetsOf(hosted.Log), hosted.Epochs().Latest()
-	e.Request = hosted.NextFetch()
-	sent := c.Request(follower.actor(), leader.actor(), p, event.Delivered, e.ReplicaFetch)
-	res, changed := leader.hosted().ServeFollower(e.Request)
 	batches := c.split(res.Records)
-	e.ReplicaFetch = event.ReplicaFetch{Request: e.Request, Err: kerr.CodeOf(res.Err),
+	e.ReplicaFetch = event.ReplicaFetch{Request: request, Err: kerr.CodeOf(res.Err),
 		Leader:  event.Offsets{Start: res.Start, End: res.End, HighWatermark: res.HighWatermark},
 		Batches: len(batches), Diverges: res.Diverges, Epoch: res.Epoch, EpochEnd: res.EpochEnd}
 	c.work += fetchWork
 	c.operations += replicaFetchOperations
 	sent.Respond(event.Delivered, e.ReplicaFetch)
-	err := follower.run(func(hosted *broker.Partition) error {
+	err := r.run(func(hosted *broker.Partition) error {
 		if err := hosted.Apply(res); err != nil {
 			e.Stuck, e.Cause = err.Error(), stuckCause(err, res)
 		}
@@ -53,19 +72,21 @@ func (c *Cluster) fetch(follower *Replica, asked bool) (e event.Replicated, chan
 	})
 	for _, b := range batches {
 		if b.HasProducerID() {
-			follower.markChanged(b.ProducerID())
+			r.markChanged(b.ProducerID())
 		}
 	}
 	if e.Offsets = offsetsOf(hosted.Log); e.Offsets != before {
-		follower.markChanged()
+		r.markChanged()
 	}
-	isr := p.ISR
-	leader.hosted().CommitISR()
-	changed = changed || e.Offsets != before || hosted.Epochs().Latest() != lastEpoch || p.ISR != isr
-	e.Idle = !asked && !changed && e.Stuck == ""
-	follower.emit(e)
-	c.reportISR(p, isr)
-	return e, changed, errors.Join(err, c.Settle())
+	return e, e.Offsets != before || hosted.Epochs().Latest() != lastEpoch, err
+}
+
+// commitISR accepts what a leader has proposed, as step mode does at once.
+func (r *Replica) commitISR() {
+	if isr := r.hosted().Proposal(); isr != 0 {
+		r.Partition.ISR = isr
+		_ = r.learn(r.Partition.Leadership) // only a new epoch touches the disk
+	}
 }
 
 func stuckCause(err error, res replica.Response) event.StuckCause {
@@ -131,7 +152,7 @@ func (c *Cluster) shrinkISRs() (nextMs int64, shrunk bool) {
 		if leader := c.LeaderOf(p); leader.Up() {
 			nextMs = min(nextMs, leader.hosted().CheckLag())
 			isr := p.ISR
-			leader.hosted().CommitISR()
+			leader.commitISR()
 			shrunk = c.reportISR(p, isr) || shrunk
 		}
 	}

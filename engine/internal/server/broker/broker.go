@@ -43,7 +43,7 @@ import (
 // Config is what a driver gives to a broker.
 type Config struct {
 	ID       replica.ID
-	Metadata *meta.Cluster // shared by the brokers of a cluster
+	Metadata *meta.Cluster // the topics and settings of the cluster
 	FS       vfs.FS
 	Dir      string // the data root in FS
 	NowMs    func() int64
@@ -142,7 +142,11 @@ func (b *Broker) Start() (err error) {
 // Metadata returns what the broker knows about its cluster.
 func (b *Broker) Metadata() *meta.Cluster { return b.cfg.Metadata }
 
-func (b *Broker) replicates() bool { return b.cfg.Metadata.Settings.Replicas > 1 }
+// replicates reports whether the broker has to be told its roles. In Kafka mode, even one does.
+func (b *Broker) replicates() bool {
+	s := &b.cfg.Metadata.Settings
+	return s.Replicas > 1 || s.KafkaMode
+}
 
 // Partition returns the broker's copy of a partition, or nil if it is not open.
 func (b *Broker) Partition(id request.Partition) *Partition {
@@ -212,6 +216,9 @@ func (b *Broker) Close() (err error) {
 	clear(b.byID)
 	b.mu.Unlock()
 	for _, p := range open {
+		if b.cfg.Metadata.Settings.KafkaMode {
+			err = errors.Join(err, p.Checkpoint())
+		}
 		err = errors.Join(err, p.Log.Flush(p.Log.LogEnd()), p.Log.Close())
 	}
 	if b.root != nil {

@@ -47,7 +47,7 @@ func open(t *testing.T, s meta.Settings) *fixture {
 		Trace: func(*meta.Partition) trace.Sink { return &trace.Recorder{} }})
 	must(t, f.Start())
 	for _, p := range f.Partitions() {
-		must(t, p.ApplyRole())
+		must(t, p.ApplyRole(p.Leadership))
 	}
 	f.log = f.Partitions()[0].Log
 	return f

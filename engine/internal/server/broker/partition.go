@@ -17,7 +17,8 @@ import (
 // which has to wake the requests that wait for it.
 type Partition struct {
 	*meta.Partition
-	Log *partition.Partition
+	Log   *partition.Partition
+	Known meta.Leadership // see ApplyRole
 
 	broker  *Broker
 	replica *replica.Replica
@@ -64,13 +65,13 @@ func (b *Broker) add(partitions ...*Partition) {
 
 func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Partition {
 	s, c := m.Topic.Settings(), &b.cfg
-	p := &Partition{Partition: m, Log: log, broker: b,
+	p := &Partition{Partition: m, Log: log, Known: unknownLeadership, broker: b,
 		replica: replica.New(
 			replica.Config{Count: int(s.Replicas), MinISR: int(max(s.MinISR, 1)),
 				LagTimeMaxMs:            cmp.Or(s.ReplicaLagTimeMaxMs, replica.DefaultLagTimeMaxMs),
 				FetchMaxBytes:           int(cmp.Or(s.ReplicaFetchMaxBytes, replica.DefaultFetchMaxBytes)),
 				TruncateToHighWatermark: s.TruncateToHighWatermark},
-			replica.Host{ID: c.ID, FS: c.FS, Dir: c.dir(m), SkipSync: s.SkipSync, NowMs: c.NowMs,
+			replica.Host{ID: c.ID, FS: c.FS, Dir: c.dir(m), SkipSync: !syncsEachBatch(s), NowMs: c.NowMs,
 				Trace: b.sink(m), Checkpoints: b.checkpoints, Alive: c.Alive})}
 	p.flushing.lastMs.Store(c.NowMs())
 	return p

@@ -3,23 +3,33 @@ package broker
 import (
 	"math"
 
+	"kaenlog/engine/internal/server/delay"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
 )
 
-// ApplyRole makes the replica the leader or a follower, as the metadata says. The driver calls it
-// after a start, and for each new leader epoch.
+// unknownLeadership is what a broker knows of a partition when it starts.
+var unknownLeadership = meta.Leadership{Leader: meta.NoLeader, Epoch: NoEpoch, PartitionEpoch: -1}
+
+// ApplyRole updates the broker's copy of the partition's metadata, and makes the replica the leader
+// or a follower as that says. The driver calls it after a start, and for each change.
 //
 // Errors: the file system's.
-func (p *Partition) ApplyRole() error {
-	if !p.broker.replicates() {
+func (p *Partition) ApplyRole(l meta.Leadership) error {
+	isNewEpoch, leads := l.Epoch != p.Known.Epoch, l.Leader == p.broker.cfg.ID
+	if p.Known = l; !p.broker.replicates() {
 		return nil
 	}
 	defer p.committed()
-	if p.Leader == p.broker.cfg.ID {
-		return p.replica.Lead(p.Epoch, p.ISR)
+	switch {
+	case isNewEpoch && leads:
+		return p.replica.Lead(l.Epoch, l.ISR)
+	case isNewEpoch:
+		return p.replica.Follow(l.Epoch)
+	case leads:
+		p.replica.SetISR(l.ISR)
 	}
-	return p.replica.Follow(p.Epoch)
+	return nil
 }
 
 // NextFetch returns the request that this follower sends to its leader next.
@@ -33,8 +43,32 @@ func (p *Partition) ServeFollower(f replica.Fetch) (res replica.Response, progre
 	return res, p.replica.FollowerEnd(f.From) != before
 }
 
+// AwaitFollower is ServeFollower for a fetch that waits for records. It calls done before it
+// returns, or from a later Poll. A new high watermark does not end the wait.
+//
+// Source: DelayedFetch.tryComplete, 4.1.0.
+func (p *Partition) AwaitFollower(f replica.Fetch, maxWaitMs int64,
+	done func(replica.Response)) (progress bool) {
+	res, progress := p.ServeFollower(f)
+	if res.Err != nil || res.Diverges || len(res.Records) > 0 {
+		done(res)
+		return progress
+	}
+	now := p.broker.cfg.NowMs()
+	p.broker.waiting.Add(delay.Request{Keys: []*delay.Key{&p.consumers}, DeadlineMs: now + maxWaitMs,
+		Try:  func(bool) bool { return p.Log.LogEnd() > res.End || p.Known.Epoch != f.LeaderEpoch },
+		Done: func() { done(p.replica.Read(f)) }}, now)
+	return progress
+}
+
 // Apply acts on the leader's response: see replica.Replica.Apply.
-func (p *Partition) Apply(res replica.Response) error { return p.replica.Apply(res) }
+func (p *Partition) Apply(res replica.Response) error {
+	err := p.replica.Apply(res)
+	if s := p.Topic.Settings(); err == nil && !syncsEachBatch(s) { // or the replica has synced
+		err = p.flushByCount(s, p.Log.LogEnd())
+	}
+	return err
+}
 
 // Epochs returns the leader epoch cache.
 func (p *Partition) Epochs() replica.Epochs { return p.replica.Epochs() }
@@ -48,15 +82,19 @@ func (p *Partition) CheckLag() (nextMs int64) {
 	return p.replica.CheckLag()
 }
 
-// CommitISR writes the ISR that a leader has proposed to the metadata, as the controller does.
-func (p *Partition) CommitISR() {
-	if p.broker.replicates() {
-		p.ISR = p.replica.CommitISR()
-	}
-}
+// Proposal returns the ISR that a leader wants the controller to commit, or 0.
+func (p *Partition) Proposal() replica.Set { return p.replica.Proposal() }
 
-// advance raises the high watermark to what the leader and all in-sync followers have. A broker
-// that replicates saves it before any client learns of it.
+// WithdrawProposal tells a leader that the controller has refused it.
+func (p *Partition) WithdrawProposal() { p.replica.SetISR(p.Known.ISR) }
+
+// Checkpoint saves the high watermark and the log start offset of a broker that replicates.
+func (p *Partition) Checkpoint() error { return p.replica.Save() }
+
+// advance raises the high watermark to what the leader and all in-sync followers have.
+//
+// Differs from Kafka: in step mode, a broker that replicates saves it before any client learns of
+// it. In Kafka mode the driver calls Checkpoint every five seconds, so a crash can set it back.
 func (p *Partition) advance(s *meta.Settings) error {
 	end, replicates := p.Log.FlushedEnd(), p.broker.replicates()
 	if !syncsEachBatch(s) {
@@ -69,8 +107,8 @@ func (p *Partition) advance(s *meta.Settings) error {
 		p.Log.AdvanceHighWatermark(end)
 		p.committed()
 	}
-	if replicates {
-		return p.replica.Save()
+	if replicates && !s.KafkaMode {
+		return p.Checkpoint()
 	}
 	return nil
 }

@@ -121,8 +121,6 @@ func WriteEpochs(fsys vfs.FS, dir string, epochs Epochs) error {
 
 // Save writes the high watermark and the log start offset if they have changed, and trims the epoch
 // cache to the log start.
-//
-// Differs from Kafka: it saves the high watermark every five seconds, so a crash can set it back.
 func (r *Replica) Save() error {
 	saved, name, start := r.host.Checkpoints, path.Base(r.host.Dir), r.log.Start()
 	err := errors.Join(saved.highWatermarks.set(name, r.log.HighWatermark()),

@@ -90,7 +90,7 @@ func (r *Replica) copyBatches(data []byte) error {
 		if err := r.setEpochs(r.epochs.assign(b.LeaderEpoch(), b.BaseOffset())); err != nil {
 			return err
 		}
-		r.host.Trace.Emit(Copying{b.BaseOffset(), b.LastOffset(), b.LeaderEpoch()})
+		r.host.Trace.Emit(Copying{b.BaseOffset(), b.LastOffset(), b.LeaderEpoch(), b})
 		if err := r.log.AppendCopy(b); err != nil {
 			return errors.Join(err, r.setEpochs(r.epochs.below(r.log.LogEnd())))
 		}
@@ -158,6 +158,7 @@ func (e Truncated) Fields() []trace.Field {
 type Copying struct {
 	Base, Last  int64
 	LeaderEpoch int32
+	Batch       batch.Batch // its sender may have compacted or lost it since
 }
 
 // Type implements trace.Event.

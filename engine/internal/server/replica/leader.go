@@ -2,7 +2,6 @@ package replica
 
 import (
 	"math"
-	"math/bits"
 
 	"kaenlog/engine/segment"
 )
@@ -81,9 +80,17 @@ type Response struct {
 //
 // Source: Partition.fetchRecords and readRecords, 4.1.0.
 //
-// Differs from Kafka: a fetch never waits, and an error includes the offsets that a follower would
-// ask for next.
+// Differs from Kafka: an error includes the offsets that a follower would ask for next.
 func (r *Replica) Serve(f Fetch) Response {
+	res := r.Read(f)
+	if res.Err == nil && !res.Diverges {
+		r.acknowledge(f.From, f.Offset)
+	}
+	return res
+}
+
+// Read answers a fetch and acknowledges nothing, as after a wait: its follower may be dead by now.
+func (r *Replica) Read(f Fetch) Response {
 	res := Response{Err: r.CheckFetch(f.LeaderEpoch), Start: r.log.Start(), End: r.log.LogEnd(),
 		HighWatermark: r.log.HighWatermark()}
 	//lesson:begin compare-epochs
@@ -101,9 +108,6 @@ func (r *Replica) Serve(f Fetch) Response {
 	}
 	//lesson:end compare-epochs
 	res.Records, res.Err = r.log.FetchUncommitted(nil, f.Offset, r.cfg.FetchMaxBytes)
-	if res.Err == nil {
-		r.acknowledge(f.From, f.Offset)
-	}
 	return res
 }
 
@@ -127,7 +131,12 @@ func (r *Replica) acknowledge(id ID, end int64) {
 }
 
 // FollowerEnd returns a follower's log end offset as the leader knows it, or -1.
-func (r *Replica) FollowerEnd(id ID) int64 { return r.leader.followers[id].end }
+func (r *Replica) FollowerEnd(id ID) int64 {
+	if r.leader == nil {
+		return -1
+	}
+	return r.leader.followers[id].end
+}
 
 // lagsAt returns the time from which a follower is out of sync, unless it catches up before.
 //
@@ -160,19 +169,22 @@ func (r *Replica) CheckLag() (nextMs int64) {
 	return nextMs
 }
 
-// CommitISR is the controller accepting the leader's proposal, if there is one. It returns the ISR.
-func (r *Replica) CommitISR() Set {
-	if l := r.leader; l.proposed != 0 {
-		l.isr, l.proposed = l.proposed, 0
+// Proposal returns the ISR that a leader wants the controller to commit, or 0.
+func (r *Replica) Proposal() Set {
+	if r.leader == nil {
+		return 0
 	}
-	return r.leader.isr
+	return r.leader.proposed
 }
+
+// SetISR tells a leader what the controller has committed. That ends its proposal.
+func (r *Replica) SetISR(isr Set) { r.leader.isr, r.leader.proposed = isr, 0 }
 
 // Enough reports whether the replica leads, with at least min.insync.replicas in the ISR.
 //
 // Source: Partition.isUnderMinIsr and effectiveMinIsr, 4.1.0.
 func (r *Replica) Enough() bool {
-	return r.leader != nil && bits.OnesCount(uint(r.leader.isr)) >= min(r.cfg.MinISR, r.cfg.Count)
+	return r.leader != nil && r.leader.isr.Len() >= min(r.cfg.MinISR, r.cfg.Count)
 }
 
 // End returns the lowest log end offset in the ISR. It also waits for the replicas that are joining

@@ -149,13 +149,13 @@ func TestAFollowerJoinsAtTheHighWatermark(t *testing.T) {
 	f.write(0, Of(a), "0123456789")
 	want(t, "high watermark", f.highWatermark(), 10)
 	f.fetchedBy(b, 3)
-	want(t, "after a fetch at 3", f.CommitISR(), Of(a))
+	want(t, "after a fetch at 3", commitISR(f.Replica), Of(a))
 	f.fetchedBy(b, 10)
 	want(t, "before the commit", f.leader.isr, Of(a))
 	f.dead = Of(b) // so that only the proposal holds the high watermark back
 	f.append("x")
 	want(t, "high watermark while it is joining", f.highWatermark(), 10)
-	want(t, "after the commit", f.CommitISR(), Of(a)|Of(b))
+	want(t, "after the commit", commitISR(f.Replica), Of(a)|Of(b))
 }
 
 func TestAFollowerDoesNotJoinBelowTheStartOfTheEpoch(t *testing.T) {
@@ -163,9 +163,9 @@ func TestAFollowerDoesNotJoinBelowTheStartOfTheEpoch(t *testing.T) {
 	f.write(0, Of(a)|Of(b), "xy")
 	f.write(1, Of(a)|Of(b), "")
 	want(t, "high watermark", f.fetchedBy(c, 1), 0)
-	want(t, "at 1", f.CommitISR(), Of(a)|Of(b))
+	want(t, "at 1", commitISR(f.Replica), Of(a)|Of(b))
 	f.fetchedBy(c, 2)
-	want(t, "at 2", f.CommitISR(), Of(a)|Of(b)|Of(c))
+	want(t, "at 2", commitISR(f.Replica), Of(a)|Of(b)|Of(c))
 }
 
 // Source: PartitionTest.testMaybeShrinkIsr, 4.1.0.
@@ -174,11 +174,11 @@ func TestALaggingFollowerHoldsTheHighWatermarkUntilItsRemovalIsCommitted(t *test
 	f.write(0, Of(a)|Of(b), "0123456789")
 	f.nowMs = 30_000
 	want(t, "next check", f.CheckLag(), 30_001)
-	want(t, "at the limit", f.CommitISR(), Of(a)|Of(b))
+	want(t, "at the limit", commitISR(f.Replica), Of(a)|Of(b))
 	f.nowMs++
 	f.CheckLag()
 	want(t, "before the commit", f.highWatermark(), 0)
-	want(t, "ISR", f.CommitISR(), Of(a))
+	want(t, "ISR", commitISR(f.Replica), Of(a))
 	want(t, "after the commit", f.highWatermark(), 10)
 }
 
@@ -189,7 +189,7 @@ func TestASilentFollowerAtTheLogEndStays(t *testing.T) {
 	f.fetchedBy(b, 10)
 	f.nowMs = 30_001
 	f.CheckLag()
-	want(t, "ISR", f.CommitISR(), Of(a)|Of(b))
+	want(t, "ISR", commitISR(f.Replica), Of(a)|Of(b))
 }
 
 func TestAFollowerThatIsAlwaysOneFetchBehindStays(t *testing.T) {
@@ -201,7 +201,7 @@ func TestAFollowerThatIsAlwaysOneFetchBehindStays(t *testing.T) {
 		f.fetchedBy(b, offset)
 		f.CheckLag()
 	}
-	want(t, "ISR", f.CommitISR(), Of(a)|Of(b))
+	want(t, "ISR", commitISR(f.Replica), Of(a)|Of(b))
 }
 
 func TestTheHighWatermarkWaitsForALiveFollowerThatIsAboutToJoin(t *testing.T) {
@@ -213,7 +213,7 @@ func TestTheHighWatermarkWaitsForALiveFollowerThatIsAboutToJoin(t *testing.T) {
 	f.highWatermark()
 	f.fetchedBy(b, 1) // as far as the leader was at the last fetch, but below the high watermark
 	f.append("z")
-	want(t, "ISR", f.CommitISR(), Of(a))
+	want(t, "ISR", commitISR(f.Replica), Of(a))
 	want(t, "high watermark", f.highWatermark(), 2)
 	f.dead = Of(b)
 	want(t, "once it is dead", f.highWatermark(), 3)
@@ -227,7 +227,7 @@ func TestTheHighWatermarkStopsBelowMinISR(t *testing.T) {
 	want(t, "with all at 10", f.fetchedBy(c, 10), 0)
 	want(t, "acks=all", kerr.CodeOf(f.CheckProduce(partition.AcksAll)), 19)
 	want(t, "acks=1", f.CheckProduce(1), nil)
-	f.CommitISR()
+	commitISR(f.Replica)
 	want(t, "after the commit", f.highWatermark(), 10)
 }
 
@@ -350,4 +350,12 @@ func TestTheEpochCacheMatchesTheLogAfterEveryCrash(t *testing.T) {
 	if crashes < 100 {
 		t.Errorf("only %d crashes", crashes)
 	}
+}
+
+// commitISR accepts a leader's proposal, if it has one, and returns its ISR.
+func commitISR(r *Replica) Set {
+	if isr := r.Proposal(); isr != 0 {
+		r.SetISR(isr)
+	}
+	return r.leader.isr
 }
