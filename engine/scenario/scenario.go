@@ -15,7 +15,6 @@ import (
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/play/syntax"
-	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/transcript"
 )
 
@@ -156,7 +155,7 @@ func (s *Session) Exit() int { return s.run.Exit() }
 
 // Help describes a command, or lists all commands if there is none of that name.
 func (s *Session) Help(name string) string {
-	return syntax.Help(narration.Language{Thai: s.run.Options().Thai}, name)
+	return s.run.Parser.Help(name)
 }
 
 // Complete returns the words that could replace the last, unfinished word of a line.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/view/story"
 )
@@ -26,14 +25,17 @@ var offered = []string{
 	"fsync {broker}", "roll {broker}", "retain {broker}", "compact {broker}", "wait 1s",
 	"crash {broker}", "tear 1 --on {broker}", "flip 0 --on {broker}", "restart {broker}",
 	"replicate {broker}", "isolate {broker}", "heal {broker}",
-	"elect {broker}", "elect {broker} --unclean",
+	"elect {broker}", "elect {broker} --unclean", "elect --preferred",
+	"load 1/s", "load 0", "rate {consumer} 1/s", "fault Produce,drop-response,once", "fault off",
+	"stop {broker}", "kill {broker}", "kill {consumer}", "restart {broker} --blank",
+	"isolate {broker} --controller", "crash controller", "restart controller",
 }
 
 // commandsJSON asks the checks that a run would make about each offered line.
-func (s *runner) commandsJSON() (all jsonenc.Array) {
+func (s *Session) commandsJSON() (all jsonenc.Array) {
 	try := func(line string, actor, partition any) {
-		c, _ := syntax.NewParser(s.words).Line(line)
-		if c == nil { // the command needs a name, or takes no partition
+		c, _ := s.Parser.Fork().Line(line)
+		if c == nil { // the command needs a name or the other mode, or takes no partition
 			return
 		}
 		var impossible any
@@ -80,9 +82,11 @@ func (s *runner) forActors(template string) (lines []string, actors []any) {
 	return lines, actors
 }
 
-// WhyNot returns the error that a line would get, or "" if it can run or does not parse.
-func (s *runner) WhyNot(line string) string {
-	if c, _ := syntax.NewParser(s.words).Line(line); c != nil {
+// WhyNot returns the error that a line would get, or "" if it can run or parses in neither mode.
+func (s *Session) WhyNot(line string) string {
+	if c, err := s.Parser.Fork().Line(line); err != nil && err.OtherMode {
+		return err.Message
+	} else if c != nil {
 		if err := s.whyNot(c); err != nil {
 			return err.Message
 		}

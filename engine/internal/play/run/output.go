@@ -27,7 +27,9 @@ func (s *Session) Exit() int {
 }
 
 // Complete returns the words that could replace the last, unfinished word of a line.
-func (s *Session) Complete(line string) []string { return syntax.Names(s.names).Complete(line) }
+func (s *Session) Complete(line string) []string {
+	return syntax.Names(s.names).Complete(s.Parser.Mode(), line)
+}
 
 // JSON returns the result of a session that is watched, with more fields: names and values in turn.
 func (s *Session) JSON(more ...any) []byte {
@@ -55,6 +57,7 @@ func (s *Session) Started() *Session {
 		return s
 	}
 	again := s.replay(true)
+	again.Parser = s.Parser.Fork()
 	_ = again.start() // an empty disk in memory cannot fail
 	return again
 }

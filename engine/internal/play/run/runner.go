@@ -82,6 +82,9 @@ func (s *runner) names(kind string) []string {
 		return namesOf(m.Producers, func(p *model.Producer) string { return p.Name })
 	case "consumer":
 		return namesOf(m.Consumers, func(c *model.Consumer) string { return c.Name })
+	case "process":
+		return append(namesOf(m.Brokers, func(b *model.Broker) string { return b.Name }),
+			s.names("consumer")...)
 	case "group":
 		return namesOf(m.Groups, func(g *model.Group) string { return g.Name })
 	case "transactional id":

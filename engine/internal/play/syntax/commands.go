@@ -2,11 +2,8 @@ package syntax
 
 import (
 	"math"
-	"strings"
 
-	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/server/meta"
 )
 
 // spec describes a command. Parsing, help and completion all come from it, and a test compares it
@@ -19,12 +16,13 @@ type spec struct {
 	settings []param // its arguments are NAME=VALUE
 	options  []param
 	summary  message
+	mode     Mode // if only one has it
 
 	check func(*Parser, *Command) *Error // what the fields above cannot express; may be nil
 }
 
 var (
-	acksOption       = param{name: "--acks", kind: kindAcks, hint: "A"}
+	acksOption       = param{name: "--acks", kind: kindAcks, hint: "A", mode: stepMode}
 	dropOption       = param{name: "--drop", kind: kindChoice, hint: "request|ack"}
 	crashAfterOption = param{name: "--crash-after", kind: kindChoice, hint: event.StageNames,
 		placeholder: "STAGE"}
@@ -62,20 +60,21 @@ var specs = []spec{
 			"สร้าง topic หรือเพิ่ม partition ให้ topic เดิมด้วย partitions=N"},
 	},
 	{
-		name: "producer", check: checkProducer,
+		name: "producer", check: checkProducer, settings: producerSettings(),
 		args: []param{{name: "NAME", kind: kindName, hint: "producer"}},
-		options: []param{{name: "--idempotent"}, acksOption, {name: "--transactional"},
-			{name: "--id", kind: kindName, hint: "transactional id", placeholder: "ID"}},
+		options: []param{{name: "--idempotent"}, {name: "--acks", kind: kindAcks, hint: "A"},
+			{name: "--transactional", mode: stepMode},
+			{name: "--id", kind: kindName, hint: "transactional id", placeholder: "ID", mode: stepMode}},
 		summary: message{"start or restart a producer, and make it the current one",
 			"เริ่มหรือ restart producer แล้วใช้ตัวนี้ส่ง batch ถัดไป"},
 	},
 	{
 		name: "send", check: checkFaults, records: true,
 		options: append(onLog(fromOption, acksOption,
-			param{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32},
-			param{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16}, dropOption,
-			crashAfterOption, keepOption,
-			param{name: "--spacing", kind: kindDuration, hint: "DURATION"}, delayOption),
+			param{name: "--seq", kind: kindInt, hint: "N", max: math.MaxInt32, mode: stepMode},
+			param{name: "--epoch", kind: kindInt, hint: "N", max: math.MaxInt16, mode: stepMode},
+			dropOption, crashAfterOption, keepOption,
+			param{name: "--spacing", kind: kindDuration, hint: "DURATION", mode: stepMode}, delayOption),
 			jsonOption),
 		summary: message{"send records as a batch; a record is KEY=VALUE, or VALUE alone",
 			"ส่ง record เป็น batch เขียน record เป็น KEY=VALUE หรือ VALUE อย่างเดียว"},
@@ -88,19 +87,26 @@ var specs = []spec{
 			"ส่ง tombstone คือ record ที่มี key นี้และ value เป็น null"},
 	},
 	{
-		name: "resend", check: checkFaults,
+		name: "load", mode: kafkaMode, check: checkLoad, args: []param{rateArg},
+		options: []param{fromOption, topicOption,
+			{name: "--keys", kind: kindInt, hint: "K", min: 1, max: maxLoadKeys}},
+		summary: message{"Kafka mode: send numbered records from now on; load 0 stops",
+			"Kafka mode: ส่ง record ที่มีเลขกำกับไปเรื่อย ๆ หยุดด้วย load 0"},
+	},
+	{
+		name: "resend", mode: stepMode, check: checkFaults,
 		args:    optionalCount,
 		options: []param{dropOption, crashAfterOption, keepOption},
 		summary: message{"send the Nth batch again, byte for byte; by default the last",
 			"ส่ง batch ที่ N ซ้ำแบบเดิมทุก byte ถ้าไม่ระบุคือ batch ล่าสุด"},
 	},
 	{
-		name: "txn", check: checkTxn, args: txnArgs, options: txnOptions,
+		name: "txn", mode: stepMode, check: checkTxn, args: txnArgs, options: txnOptions,
 		summary: message{"begin, commit or abort a transaction, or add a consumer's offsets to it",
 			"เริ่ม commit หรือ abort transaction หรือใส่ offset ของ consumer เข้าไปด้วย"},
 	},
 	{
-		name: "deliver",
+		name: "deliver", mode: stepMode,
 		summary: message{"let the requests that --delay has kept in the network arrive",
 			"ปล่อย request ที่ --delay ค้างไว้ใน network ให้ไปถึงปลายทาง"},
 	},
@@ -121,27 +127,34 @@ var specs = []spec{
 			"หา offset ผ่าน index แล้วนับว่าอ่านไปกี่ byte"},
 	},
 	{
-		name: "consumer", check: checkConsumer, args: memberArg,
+		name: "consumer", check: checkConsumer, args: memberArg, settings: consumerSettings(),
 		options: []param{topicOption, groupOption, {name: "--auto-commit"},
-			{name: "--instance", kind: kindName, hint: "ID"}, isolationOption},
+			{name: "--instance", kind: kindName, hint: "ID"}, isolationOption,
+			{name: "--rate", kind: kindRate, hint: "N/s", mode: kafkaMode},
+			{name: "--commit", kind: kindChoice, hint: "before|after", mode: kafkaMode}},
 		summary: message{"start or restart a consumer at its committed offset, or a member of a group",
 			"เริ่มหรือ restart consumer จาก offset ที่ commit ไว้ ใส่ --group เพื่อเข้า group"},
 	},
 	{
-		name: "poll", args: optionalCount,
+		name: "rate", mode: kafkaMode, args: []param{memberArg[0], rateArg},
+		summary: message{"Kafka mode: change a running consumer's speed",
+			"Kafka mode: เปลี่ยนความเร็วของ consumer ที่ทำงานอยู่"},
+	},
+	{
+		name: "poll", mode: stepMode, args: optionalCount,
 		options: onLog(fromConsumer),
 		summary: message{"fetch the consumer's next N records; by default all",
 			"ให้ consumer ดึง N record ถัดไป ถ้าไม่ระบุคือทั้งหมด"},
 	},
 	{
-		name: "process", args: optionalCount,
+		name: "process", mode: stepMode, args: optionalCount,
 		options: []param{fromConsumer,
 			{name: "--to", kind: kindName, hint: "topic", placeholder: "TOPIC"}, {name: "--sms"}},
 		summary: message{"process N of the polled records; by default all",
 			"process record ที่ poll มา N ตัว ถ้าไม่ระบุคือทั้งหมด"},
 	},
 	{
-		name:    "commit",
+		name: "commit", mode: stepMode,
 		options: onLog(fromConsumer),
 		summary: message{"commit the consumer's position", "commit position ของ consumer"},
 	},
@@ -152,7 +165,7 @@ var specs = []spec{
 			"ย้าย position ของ consumer โดยยังไม่ commit"},
 	},
 	{
-		name: "rebalance",
+		name: "rebalance", mode: stepMode,
 		summary: message{"let all running members join their groups and get their partitions",
 			"ให้ member ทุกตัวที่ทำงานอยู่ join group แล้วรับ partition ของตัวเอง"},
 	},
@@ -182,13 +195,13 @@ var specs = []spec{
 		summary: message{"start a new segment", "ขึ้น segment ใหม่"},
 	},
 	{
-		name: "retain", args: optionalBroker,
+		name: "retain", mode: stepMode, args: optionalBroker,
 		options: onLog(),
 		summary: message{"delete the segments that exceed the retention limits",
 			"ลบ segment ที่เกินขีดจำกัดของ retention"},
 	},
 	{
-		name: "compact", check: checkCompact, args: optionalBroker,
+		name: "compact", mode: stepMode, check: checkCompact, args: optionalBroker,
 		options: onLog(param{name: "--crash-after", kind: kindChoice, hint: event.SwapSteps,
 			placeholder: "STEP"}, param{name: "--offsets"}),
 		summary: message{"keep only each key's last record in the older segments",
@@ -201,7 +214,24 @@ var specs = []spec{
 			"เดินนาฬิกาไปข้างหน้า เช่น 500ms, 30s หรือ 7d"},
 	},
 	{
-		name: "crash", args: optionalBroker,
+		name: "fault", mode: kafkaMode, words: "off",
+		args: []param{{name: "RULE", kind: kindFault}},
+		summary: message{"Kafka mode: drop, delay or fail clients' requests from now on",
+			"Kafka mode: ทำให้ request ของ client หาย ช้า หรือได้ error นับจากนี้"},
+	},
+	{
+		name: "stop", mode: kafkaMode, args: optionalBroker,
+		summary: message{"Kafka mode: shut a broker down, after it has handed over",
+			"Kafka mode: ปิด broker ตามปกติ โดยส่งต่อหน้าที่ leader ก่อน"},
+	},
+	{
+		name: "kill", mode: kafkaMode, check: checkKill,
+		args: []param{{name: "NAME", kind: kindName, hint: "process", optional: true}},
+		summary: message{"Kafka mode: end a broker's or a consumer's process at once",
+			"Kafka mode: จบ process ของ broker หรือ consumer ทันที"},
+	},
+	{
+		name: "crash", check: checkMachine, args: optionalBroker, words: Controller,
 		options: []param{keepOption},
 		summary: message{"cut the power; --keep lets that many unsynced bytes survive",
 			"ดึงปลั๊ก ใช้ --keep กำหนดจำนวน byte ที่ยังไม่ sync แต่รอดมาได้"},
@@ -219,19 +249,21 @@ var specs = []spec{
 			"กลับ bit ต่ำสุดของ byte หนึ่งใน segment สุดท้าย ใช้ตอน broker ดับ"},
 	},
 	{
-		name: "restart", check: checkRestart, args: optionalBroker, words: Coordinator,
-		options: []param{{name: "--no-truncate"}},
+		name: "restart", check: checkMachine, args: optionalBroker,
+		words:   Coordinator + "|" + Controller,
+		options: []param{{name: "--no-truncate", mode: stepMode}, {name: "--blank", mode: kafkaMode}},
 		summary: message{"start the broker and recover the log; a running one stops cleanly first",
 			"เปิด broker แล้วกู้ log ถ้ายังทำงานอยู่จะปิดตามปกติก่อน"},
 	},
 	{
-		name: "replicate", args: optionalBroker,
+		name: "replicate", mode: stepMode, args: optionalBroker,
 		options: onLog(),
 		summary: message{"make a follower fetch once; by default, all fetch until caught up",
 			"ให้ follower fetch หนึ่งครั้ง ถ้าไม่ระบุคือทุกตัวจนไม่มีอะไรเปลี่ยน"},
 	},
 	{
 		name: "isolate", args: optionalBroker,
+		options: []param{{name: "--controller", mode: kafkaMode}},
 		summary: message{"cut a broker off from the others", "ตัดการติดต่อของ broker กับตัวอื่น"},
 	},
 	{
@@ -240,8 +272,10 @@ var specs = []spec{
 			"ให้ broker กลับมาติดต่อตัวอื่นได้ ถ้าไม่ระบุคือทุกตัว"},
 	},
 	{
-		name: "elect", args: []param{brokerArg},
-		options: onLog(param{name: "--unclean"}),
+		name: "elect", check: checkElect,
+		args: []param{{name: "BROKER", kind: kindChoice, hint: BrokerNames, optional: true,
+			mode: stepMode}},
+		options: onLog(param{name: "--preferred", mode: kafkaMode}, param{name: "--unclean"}),
 		summary: message{"make a running broker the leader; one outside the ISR needs --unclean",
 			"ตั้ง broker ที่ทำงานอยู่เป็น leader ถ้าอยู่นอก ISR ต้องใส่ --unclean"},
 	},
@@ -260,70 +294,4 @@ var specs = []spec{
 		summary: message{"check the log, the cluster, the consumer or the last request",
 			"ตรวจค่าของ log, cluster, consumer หรือ request ล่าสุด"},
 	},
-}
-
-func checkConfig(p *Parser, c *Command) *Error {
-	if p.started {
-		return p.fail(c.Column, errLateConfig)
-	}
-	return nil
-}
-
-func checkTopic(p *Parser, c *Command) *Error {
-	switch name := c.Get("NAME"); {
-	case meta.CheckName(name.Text) == nil:
-		return nil
-	case strings.Contains(name.Text, "="):
-		return p.fail(name.Column, errMissing, "NAME", c.synopsis())
-	default:
-		return p.fail(name.Column, errTopicName)
-	}
-}
-
-func checkFaults(p *Parser, c *Command) *Error {
-	if crash := c.Get("--crash-after"); crash.Given() && c.Get("--drop").Text == "request" {
-		return p.fail(crash.Column, errDropAndCrash)
-	}
-	if keep := c.Get("--keep"); keep.Given() && !c.Has("--crash-after") {
-		return p.fail(keep.Column, errKeep)
-	}
-	return checkDelay(p, c, "--drop", "--crash-after")
-}
-
-func checkDelete(p *Parser, c *Command) *Error {
-	c.Batch = []batch.NewRecord{{Key: c.Get("KEY").Data}}
-	return checkFaults(p, c)
-}
-
-func checkConsumer(p *Parser, c *Command) *Error {
-	for _, name := range []string{"--auto-commit", "--instance"} {
-		if c.Has(name) && !c.Has(groupOption.name) {
-			return p.fail(c.Get(name).Column, errNeedsGroup, name)
-		}
-	}
-	return nil
-}
-
-func checkRestart(p *Parser, c *Command) *Error {
-	if v := c.Get("--no-truncate"); v.Given() && c.Broker().Text == Coordinator {
-		return p.fail(v.Column, errExtra, v.name, "restart "+Coordinator)
-	}
-	return nil
-}
-
-func checkShow(p *Parser, c *Command) *Error {
-	switch offset, isBatch := c.Get("OFFSET"), c.Get("argument").Text == "batch"; {
-	case isBatch && !offset.Given():
-		return p.fail(c.Column, errMissing, "OFFSET", "show batch OFFSET")
-	case !isBatch && offset.Given():
-		return p.fail(offset.Column, errExtra, offset.Text, "show "+c.Get("argument").Text)
-	}
-	return nil
-}
-
-func checkCompact(p *Parser, c *Command) *Error {
-	if c.Has("--offsets") && len(c.Values) > 1 {
-		return p.fail(c.Get("--offsets").Column, errOffsetsOnly)
-	}
-	return nil
 }

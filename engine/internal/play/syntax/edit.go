@@ -16,12 +16,14 @@ type Line struct {
 	IsBlank bool     // it has at most a comment
 }
 
-// Lines splits a script into lines, and parses those that it can.
-func Lines(script string) []Line { return NewParser(narration.Language{}).Lines(script) }
+// Lines splits a script into lines, and parses those that it can, of either mode.
+func Lines(script string) []Line { return new(Parser).Lines(script) }
 
 // Lines is the function Lines for the next lines of a script.
 func (p *Parser) Lines(script string) (lines []Line) {
-	for text := range strings.Lines(normalizeLineEndings(script)) {
+	script = normalizeLineEndings(script)
+	p.foreseeMode(script)
+	for text := range strings.Lines(script) {
 		line := Line{Text: strings.TrimLeft(strings.TrimSuffix(text, "\n"), "\ufeff")}
 		c, err := p.Line(line.Text)
 		if line.Command, line.IsBlank = c, c == nil && err == nil; c != nil {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/text/textfmt"
 )
@@ -44,11 +43,15 @@ func (s *spec) synopsis() string {
 }
 
 // Help describes a command, or lists all commands if there is none of that name.
-func Help(words narration.Language, name string) string {
-	l := language{words}
+// Step mode's list has Kafka mode's commands too, so that one can learn of them.
+func (p *Parser) Help(name string) string {
+	l := p.language
 	var head string
 	table := textfmt.Table{Align: "ll"}
-	if c := findSpec(name); c != nil {
+	if c := findSpec(name); c != nil && p.mode == kafkaMode && c.mode == stepMode {
+		return p.otherMode(0, c.name, c.name).Message + "\n"
+	} else if c != nil {
+		c = c.in(p.mode)
 		head = c.synopsis() + "\n  " + l.say(c.summary) + "\n"
 		for _, p := range slices.Concat(c.settings, c.options) {
 			if p.kind != kindSwitch {
@@ -57,7 +60,9 @@ func Help(words narration.Language, name string) string {
 		}
 	} else {
 		for i := range specs {
-			table.Add(specs[i].name, l.say(specs[i].summary))
+			if c := specs[i].in(p.mode); p.mode != kafkaMode || c.mode != stepMode {
+				table.Add(c.name, l.say(c.summary))
+			}
 		}
 	}
 	for line := range table.Lines() {
@@ -67,11 +72,11 @@ func Help(words narration.Language, name string) string {
 }
 
 // Complete returns the words that could replace the last, unfinished word of a line.
-func (n Names) Complete(line string) []string {
+func (n Names) Complete(m Mode, line string) []string {
 	words := strings.Fields(option.Fold(line + "|")) // the mark keeps an empty last word
 	last := strings.TrimSuffix(words[len(words)-1], "|")
 	var matches []string
-	for _, candidate := range n.candidates(words[:len(words)-1], last) {
+	for _, candidate := range n.candidates(m, words[:len(words)-1], last) {
 		if strings.HasPrefix(option.Fold(candidate), last) {
 			matches = append(matches, candidate)
 		}
@@ -79,14 +84,18 @@ func (n Names) Complete(line string) []string {
 	return matches
 }
 
-func (n Names) candidates(before []string, last string) (all []string) {
+func (n Names) candidates(m Mode, before []string, last string) (all []string) {
 	if len(before) == 0 {
-		return CommandNames()
+		return m.commandNames()
 	}
 	c := findSpec(before[0])
 	if c == nil {
 		return nil
 	}
+	if slices.Contains(before, "mode=kafka") {
+		m = kafkaMode
+	}
+	c = c.in(m)
 	if p := findParam(c.options, before[len(before)-1]); p != nil && p.kind != kindSwitch {
 		return n.choices(p, "")
 	}
@@ -124,4 +133,5 @@ func (n Names) choices(p *param, prefix string) (all []string) {
 
 // Names returns the names that a script has given so far to what a command starts, such as all its
 // producers for "producer". The groups are under "group", and there is "transactional id".
+// The brokers and the consumers are under "process".
 type Names func(command string) []string

@@ -38,6 +38,8 @@ const (
 	kindMarkers
 	kindBrokers
 	kindKey
+	kindRate
+	kindFault
 )
 
 const verdicts = "APPEND|DUPLICATE|OUT_OF_ORDER_SEQUENCE_NUMBER|INVALID_PRODUCER_EPOCH|NONE"
@@ -66,6 +68,7 @@ type param struct {
 	min, max    int64     // for kindInt and kindSize; max 0 is no limit
 	optional    bool      // for an argument
 	setting     *meta.Key // for kindSetting
+	mode        Mode      // if only one has it
 }
 
 // spec describes the parameter to package option. The language's own kinds are text to it.
@@ -107,13 +110,19 @@ func (p *param) read(w word) (v Value, ok bool) {
 		v.Text, ok = p.readList(w)
 	case kindBrokers:
 		v.Text, ok = readBrokers(text)
+	case kindRate:
+		v.N, v.Text, ok = readRate(text)
+	case kindFault:
+		v.Data, v.Text, ok = []byte(text), text, true // see checkFault
 	case kindKey:
 		_, value := w.cut('=')
 		v.Data, v.Text, ok = w.data(), Quote(w.data()), w.data() != nil && value == nil
 	default:
 		var read option.Value
 		read, ok = p.spec().Read(text)
-		v.N, v.Text = read.N, read.Text
+		if v.N, v.Text = read.N, read.Text; p.choices() == "true|false" {
+			v.Text = strconv.FormatBool(v.N == 1)
+		}
 	}
 	return v, ok
 }
@@ -190,6 +199,8 @@ func (p *param) usage(l language) string {
 		return l.say(useBrokers)
 	case kindKey:
 		return l.say(useKey)
+	case kindRate:
+		return l.say(useRate)
 	}
 	return p.spec().Usage(l.words.Thai)
 }

@@ -19,12 +19,19 @@ type Parser struct {
 	language
 	line     int
 	commands int
-	started  bool // a command other than config has been read
-	hasGroup bool // a command has named a group
+	started  bool   // a command other than config has been read
+	hasGroup bool   // a command has named a group
+	letters  string // the consumers whose name is one letter, as a broker's is
+
+	mode     Mode
+	modeLine int     // the last line that sets the mode, if foreseeMode has seen it
+	configs  []Value // the last value of each setting
 }
 
 // NewParser returns a parser at the start of a script, whose messages are in the given language.
-func NewParser(words narration.Language) *Parser { return &Parser{language: language{words}} }
+func NewParser(words narration.Language) *Parser {
+	return &Parser{language: language{words}, mode: stepMode}
+}
 
 func (p *Parser) fail(column int, m message, args ...any) *Error {
 	return &Error{Line: p.line, Column: column, Message: p.say(m, args...)}
@@ -45,7 +52,8 @@ func (p *Parser) Script(data []byte) (commands []*Command, errs []*Error) {
 	if !ok {
 		return nil, []*Error{p.fail(1, errUTF16)}
 	}
-	p.line = 0
+	p.line, p.modeLine = 0, 0
+	p.foreseeMode(text)
 	for line := range strings.SplitSeq(text, "\n") {
 		c, err := p.Line(line)
 		if c != nil {
@@ -97,10 +105,15 @@ func (p *Parser) Line(line string) (*Command, *Error) {
 	case p.commands == MaxCommands:
 		return nil, limit(p.fail(c.Column, errCommands, "10,000"))
 	case c.spec == nil:
-		return nil, p.unknown(nil, words[0], errCommand, CommandNames())
+		return nil, p.unknown(nil, words[0], errCommand, p.mode.commandNames())
+	case !p.mode.has(c.mode):
+		return nil, p.otherMode(c.Column, c.name, c.name)
 	}
 	c.Echo = append(make([]string, 0, len(words)), c.name)
 	if err := p.arguments(c, words[1:], l); err != nil {
+		return nil, err
+	}
+	if err := p.checkMode(c, c.Values); err != nil && c.name != "config" { // which may set the mode
 		return nil, err
 	}
 	if c.check != nil {
@@ -137,7 +150,7 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 		case c.settings != nil:
 			words, err = p.setting(c, w, words)
 		default:
-			err = p.fail(w.column(), errExtra, option.Quote(w.text()), c.synopsis())
+			err = p.fail(w.column(), errExtra, option.Quote(w.text()), p.synopsis(c))
 		}
 		given++
 	}
@@ -149,7 +162,7 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 	case l.atJSON:
 		return l.jsonRecord(c)
 	case c.needs(given) != "":
-		return p.fail(c.Column, errMissing, c.needs(given), c.synopsis())
+		return p.fail(c.Column, errMissing, c.needs(given), p.synopsis(c))
 	}
 	return nil
 }
@@ -195,7 +208,7 @@ var (
 	exactOptions = []string{"--topic", "--partition", "--json", "--group", "--instance",
 		"--auto-commit"}
 	twoDashOptions = []string{"--delay", "--transactional", "--id", "--isolation", "--to", "--sms",
-		"--any-order"}
+		"--any-order", "--keys", "--rate", "--commit", "--blank", "--controller", "--preferred"}
 )
 
 // option reads an option and its value, and returns the words after them.
@@ -228,6 +241,8 @@ func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 	param := c.findName(name.text())
 	afterList := len(c.Values) > 0 && c.Values[len(c.Values)-1].isList()
 	switch {
+	case (param == nil || given == nil) && c.in(p.mode).settings == nil:
+		return nil, p.fail(w.column(), errExtra, option.Quote(w.text()), p.synopsis(c))
 	case param == nil && given == nil && afterList:
 		return nil, p.fail(w.column(), errListSpace)
 	case param == nil && given == nil && c.strayValue(w) != "":
@@ -235,7 +250,7 @@ func (p *Parser) setting(c *Command, w word, rest []word) ([]word, *Error) {
 		err.Message += p.say(didYouMean, c.strayValue(w))
 		return nil, err
 	case param == nil:
-		return nil, p.unknown(c, name, errSetting, names(c.settings))
+		return nil, p.unknown(c, name, errSetting, names(c.in(p.mode).settings))
 	case given == nil:
 		return nil, p.fail(w.column(), errNoEquals, param.label())
 	}
@@ -254,6 +269,9 @@ func endsWithComma(w word) bool {
 // add reads a value into the command. The echo shows it after prefix.
 func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 	v, ok := param.read(w)
+	if !ok && c.name == "expect" {
+		v, ok = param.readExpected(w)
+	}
 	hasWords := c.words != "" && param == &c.args[0]
 	if hasWords {
 		if _, text, isWord := option.Choice(w.text(), c.words); isWord {
@@ -266,12 +284,16 @@ func (p *Parser) add(c *Command, param *param, w word, prefix string) *Error {
 			return p.fail(w.column(), errNeedsOn, w.text())
 		}
 		usage := param.advice(w, p.language)
-		if hasWords && param.name == "BROKER" {
-			usage = p.or(BrokerNames + "|" + c.words)
+		if c.name == "expect" {
+			usage += param.moreUsage(p.language)
+		} else if hasWords && param.name == "BROKER" {
+			usage = p.or(strings.TrimSuffix(BrokerNames+"|"+c.in(p.mode).words, "|"))
 		} else if hasWords {
 			usage = p.or(usage + "|" + c.words)
 		}
-		if param.name == "BROKER" && p.hasGroup {
+		if param.name == "BROKER" && p.mode == kafkaMode {
+			usage += p.say(orOtherProcess)
+		} else if param.name == "BROKER" && p.hasGroup {
 			usage += p.say(orMember)
 		}
 		first, _ := utf8.DecodeRuneInString(w.text())
@@ -324,12 +346,7 @@ func findParam(params []param, name string) *param {
 }
 
 // CommandNames returns the names of all commands.
-func CommandNames() (all []string) {
-	for i := range specs {
-		all = append(all, specs[i].name)
-	}
-	return all
-}
+func CommandNames() []string { return anyMode.commandNames() }
 
 func names(params []param) (all []string) {
 	for i := range params {

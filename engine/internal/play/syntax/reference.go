@@ -26,7 +26,7 @@ func Reference(words narration.Language) []Entry {
 			i = len(params)
 			index[[2]string{kind, p.name}], params = i, append(params, p.entry(kind, l))
 		}
-		if e := &params[i]; e.Values != p.entry(kind, l).Values {
+		if e := &params[i]; kind == "option" && e.Values != p.entry(kind, l).Values {
 			e.Values = ""
 		}
 		params[i].Commands = append(params[i].Commands, command)

@@ -25,17 +25,28 @@ func settingParams() (all, ofTopic []param) {
 
 // settingParam has the setting's own name, whichever name k was found by.
 func settingParam(k meta.Key) param {
-	return param{name: k.Setting, kind: kindSetting, setting: &k}
+	p := param{name: k.Setting, kind: kindSetting, setting: &k}
+	switch released, ok := meta.Find(meta.Scenario, k.Name); {
+	case k.Setting == "mode":
+		k.Default = "step"
+	case !ok:
+		p.mode = kafkaMode
+	case strings.HasPrefix(k.Setting, "transaction."):
+		p.mode = stepMode
+	default:
+		k.Default = released.Default
+	}
+	return p
 }
 
 // takesSettings reports whether the command's NAME=VALUE arguments come from the settings table.
-func (s *spec) takesSettings() bool {
-	return s.settings != nil && s.settings[0].kind == kindSetting
-}
+func (s *spec) takesSettings() bool { return s.name == "config" || s.name == "topic" }
 
 // findName returns the parameter that the NAME of NAME=VALUE stands for, or nil.
 func (s *spec) findName(typed string) *param {
-	if !s.takesSettings() {
+	if s.name == "expect" {
+		return findExpectation(option.Fold(typed))
+	} else if !s.takesSettings() {
 		return findParam(s.settings, option.Fold(typed))
 	}
 	k, ok := meta.Find(meta.KafkaScenario, typed)
@@ -72,7 +83,7 @@ func (l language) settingHint(typed string) string {
 // AddSettings adds the settings that the command gives to g.
 func (c *Command) AddSettings(g meta.Given) {
 	for _, v := range c.Values {
-		if v.kind == kindSetting {
+		if v.kind == kindSetting && c.takesSettings() {
 			value, _ := v.setting.Read(v.Text) // the canonical spelling reads as the same value
 			g.Set(*v.setting, value)
 		}

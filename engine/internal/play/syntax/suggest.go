@@ -1,6 +1,7 @@
 package syntax
 
 import (
+	"cmp"
 	"strings"
 
 	"kaenlog/engine/internal/text/option"
@@ -70,9 +71,12 @@ func (p *Parser) unknown(c *Command, w word, m message, known []string) *Error {
 	if c != nil {
 		key = c.name + " " + key
 	}
-	if why, ok := explanations[key]; ok {
+	home := homeOf(c, w.text())
+	if home != "" && p.mode == kafkaMode {
+		err.Message += p.say(didYouMean, home)
+	} else if why, ok := explanations[key]; ok {
 		err.Message += p.say(why)
-	} else if spelling, ok := synonyms[key]; ok {
+	} else if spelling := p.synonym(key); spelling != "" {
 		err.Message += p.say(didYouMean, spelling)
 	} else if hint := p.settingHint(w.text()); c != nil && c.takesSettings() && hint != "" {
 		err.Message += hint
@@ -81,8 +85,39 @@ func (p *Parser) unknown(c *Command, w word, m message, known []string) *Error {
 	} else if known != nil {
 		err.Message += p.say(useOneOf, p.or(strings.Join(known, "|")))
 	}
+	if home != "" && p.mode == stepMode && !strings.HasPrefix(home, "config") {
+		err.Message += p.say(inKafkaMode, home)
+	}
 	return err
 }
+
+var inKafkaMode = message{" (with config mode=kafka, write {0})",
+	" (ถ้าใช้ config mode=kafka ให้เขียน {0})"}
+
+// homeOf returns how to give a setting that another command than c takes, or "".
+func homeOf(c *Command, name string) string {
+	for _, start := range []string{"config", "producer NAME", "consumer NAME"} {
+		p := findSpec(strings.Fields(start)[0]).findName(name)
+		if p != nil && c != nil && c.name != "expect" {
+			return start + " " + p.name + "=VALUE"
+		}
+	}
+	return ""
+}
+
+// synonym returns the spelling in the parser's mode for a key of synonyms, or "".
+func (p *Parser) synonym(key string) string {
+	if p.mode != kafkaMode {
+		return synonyms[key]
+	}
+	if _, setting, ok := strings.Cut(key, " "); ok && synonyms[key] == "" {
+		key = "config " + setting // such as a consumer's group.id
+	}
+	return cmp.Or(kafkaSynonyms[key], synonyms[key])
+}
+
+var kafkaSynonyms = map[string]string{"retry": "wait", "consume": "consumer", "clean": "wait 5m",
+	"join": "consumer NAME --group G", "failover": "stop", "shutdown": "stop", "speed": "rate"}
 
 // minForeignLines is how many lines must be like no command before a text counts as no script.
 const minForeignLines = 3
@@ -90,7 +125,7 @@ const minForeignLines = 3
 // condense lists the commands only once in a script's errors. If the lines that are like no command
 // outnumber the good ones, it returns one error about the whole text.
 func (p *Parser) condense(errs []*Error, goodLines int) []*Error {
-	list := p.say(useOneOf, p.or(strings.Join(CommandNames(), "|")))
+	list := p.say(useOneOf, p.or(strings.Join(p.mode.commandNames(), "|")))
 	var foreign []*Error
 	for _, err := range errs {
 		if short, ok := strings.CutSuffix(err.Message, list); ok {
@@ -127,15 +162,16 @@ func (p *Parser) unknownOption(c *Command, w word) *Error {
 		return p.fail(w.column(), errNoOn, c.name)
 	}
 	for i := range specs {
-		if findParam(specs[i].options, option.Fold(w.text())) != nil {
-			return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, specs[i].synopsis())
+		if s := specs[i].in(p.mode); p.mode.has(s.mode) &&
+			findParam(s.options, option.Fold(w.text())) != nil {
+			return p.fail(w.column(), errOtherOption, option.Fold(w.text()), c.name, s.synopsis())
 		}
 	}
-	err := p.unknown(nil, w, errOption, names(c.options))
+	err := p.unknown(nil, w, errOption, names(c.in(p.mode).options))
 	if c.records {
 		err.Message += p.say(quoteIfValue)
-	} else if c.options == nil && synonyms[option.Fold(w.text())] == "" {
-		err.Message += p.say(useOneOf, c.synopsis())
+	} else if c.in(p.mode).options == nil && synonyms[option.Fold(w.text())] == "" {
+		err.Message += p.say(useOneOf, p.synopsis(c))
 	}
 	return err
 }

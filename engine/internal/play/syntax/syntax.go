@@ -17,13 +17,14 @@ const (
 // BrokerNames are the names of the brokers, separated by bars.
 const BrokerNames = "A|B|C|D|E"
 
-// Coordinator is what restart takes instead of a broker's name.
-const Coordinator = "coordinator"
+// What some commands take instead of a broker's name.
+const Coordinator, Controller = "coordinator", "controller"
 
 // Error is a line that does not parse.
 type Error struct {
 	Line, Column int  // from 1; columns count code points
 	Limit        bool // the script exceeds a limit
+	OtherMode    bool // the line has something that only the other mode takes
 	Message      string
 }
 

@@ -11,7 +11,7 @@ const ReadCommitted = "read_committed"
 const txnStates = "Empty|Ongoing|PrepareCommit|PrepareAbort|CompleteCommit|CompleteAbort"
 
 var (
-	delayOption     = param{name: "--delay"}
+	delayOption     = param{name: "--delay", mode: stepMode}
 	isolationOption = param{name: "--isolation", kind: kindChoice,
 		hint: "read_uncommitted|" + ReadCommitted, placeholder: "LEVEL"}
 
@@ -33,6 +33,8 @@ var (
 
 func checkProducer(p *Parser, c *Command) *Error {
 	switch id, acks := c.Get("--id"), c.Get("--acks"); {
+	case p.mode == kafkaMode:
+		return checkJavaProducer(p, c)
 	case id.Given() && !c.Has("--transactional"):
 		return p.fail(id.Column, errNeedsTransactional)
 	case acks.Given() && acks.N != -1 && c.Has("--transactional"):

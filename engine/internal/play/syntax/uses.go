@@ -39,7 +39,9 @@ func (n Names) Uses(records []string) (all []string) {
 		if s.args == nil && s.settings != nil {
 			var settings []string
 			for j := range s.settings {
-				settings = append(settings, n.choices(&s.settings[j], s.settings[j].name+"=")...)
+				if p := &s.settings[j]; p.name != "mode" { // that would be another exercise
+					settings = append(settings, n.choices(p, p.name+"=")...)
+				}
 			}
 			lines = followedBy(lines, settings)
 		}
@@ -60,6 +62,8 @@ func (n Names) usual(p *param) []string {
 		return []string{"0", "1"}
 	case kindDuration:
 		return []string{"1s", "1m", "1h", "30d"}
+	case kindRate:
+		return []string{"0", "1/s"}
 	case kindKey:
 		return append(n("key"), "other")
 	case kindName:

@@ -1,0 +1,76 @@
+package syntax
+
+import (
+	"strings"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/server/meta"
+)
+
+func checkTopic(p *Parser, c *Command) *Error {
+	switch name := c.Get("NAME"); {
+	case meta.CheckName(name.Text) == nil:
+		return nil
+	case strings.Contains(name.Text, "="):
+		return p.fail(name.Column, errMissing, "NAME", c.synopsis())
+	default:
+		return p.fail(name.Column, errTopicName)
+	}
+}
+
+func checkFaults(p *Parser, c *Command) *Error {
+	if crash := c.Get("--crash-after"); crash.Given() && c.Get("--drop").Text == "request" {
+		return p.fail(crash.Column, errDropAndCrash)
+	}
+	if keep := c.Get("--keep"); keep.Given() && !c.Has("--crash-after") {
+		return p.fail(keep.Column, errKeep)
+	}
+	return checkDelay(p, c, "--drop", "--crash-after")
+}
+
+func checkDelete(p *Parser, c *Command) *Error {
+	c.Batch = []batch.NewRecord{{Key: c.Get("KEY").Data}}
+	return checkFaults(p, c)
+}
+
+// checkMachine refuses the options of crash and restart for what is not a broker.
+func checkMachine(p *Parser, c *Command) *Error {
+	what := c.Broker().Text
+	for _, v := range c.Values {
+		if v.name != brokerArg.name && (what == Coordinator || what == Controller) {
+			return p.fail(v.Column, errExtra, v.name, c.name+" "+what)
+		}
+	}
+	return nil
+}
+
+func checkElect(p *Parser, c *Command) *Error {
+	switch preferred := c.Get("--preferred"); {
+	case preferred.Given() && c.Has("--unclean"):
+		return p.fail(preferred.Column, errContradicts, preferred.name, "--unclean")
+	case p.mode == kafkaMode && !preferred.Given() && !c.Has("--unclean"):
+		return p.fail(c.Column, errMissing, p.or("--preferred|--unclean"), p.synopsis(c))
+	case p.mode == stepMode && !c.Has(brokerArg.name):
+		err := p.fail(c.Column, errMissing, brokerArg.name, p.synopsis(c))
+		err.Message += p.say(orControllerElects)
+		return err
+	}
+	return nil
+}
+
+func checkShow(p *Parser, c *Command) *Error {
+	switch offset, isBatch := c.Get("OFFSET"), c.Get("argument").Text == "batch"; {
+	case isBatch && !offset.Given():
+		return p.fail(c.Column, errMissing, "OFFSET", "show batch OFFSET")
+	case !isBatch && offset.Given():
+		return p.fail(offset.Column, errExtra, offset.Text, "show "+c.Get("argument").Text)
+	}
+	return nil
+}
+
+func checkCompact(p *Parser, c *Command) *Error {
+	if c.Has("--offsets") && len(c.Values) > 1 {
+		return p.fail(c.Get("--offsets").Column, errOffsetsOnly)
+	}
+	return nil
+}

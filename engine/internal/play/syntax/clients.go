@@ -1,0 +1,164 @@
+package syntax
+
+import (
+	"math"
+	"strings"
+
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/option"
+)
+
+// What Kafka mode's producers and consumers take.
+
+const maxRate, maxLoadKeys = 1_000_000, 1000
+
+var (
+	useRate = message{"whole records a second, from 0 to 1000000/s, such as 5/s",
+		"จำนวนเต็มของ record ต่อวินาที ตั้งแต่ 0 ถึง 1000000/s เช่น 5/s"}
+	errJavaRefuses = message{"Java's client refuses this with a ConfigException: {0}",
+		"client ของ Java ไม่ยอมรับค่านี้และจะ throw ConfigException เพราะ {0}"}
+	conflicts = map[meta.ProducerConflict]message{
+		meta.IdempotenceNeedsRetries: {"enable.idempotence=true needs retries above 0",
+			"enable.idempotence=true ต้องใช้ retries มากกว่า 0"},
+		meta.IdempotenceNeedsAcksAll: {"enable.idempotence=true needs acks=all",
+			"enable.idempotence=true ต้องใช้ acks=all"},
+		meta.TooManyInFlight: {
+			"max.in.flight.requests.per.connection above 5 needs enable.idempotence=false",
+			"max.in.flight.requests.per.connection ที่เกิน 5 ต้องใช้ enable.idempotence=false"},
+		meta.DeliveryTimeoutTooShort: {
+			"delivery.timeout.ms must be at least linger.ms + request.timeout.ms, which is {0}",
+			"delivery.timeout.ms ต้องไม่น้อยกว่า linger.ms + request.timeout.ms ซึ่งเท่ากับ {0}"},
+	}
+)
+
+var rateArg = param{name: "N/s", kind: kindRate}
+
+func readRate(text string) (int64, string, bool) {
+	number, hasUnit := strings.CutSuffix(option.Fold(text), "/s")
+	v, ok := option.Spec{Max: maxRate}.Read(number)
+	if !hasUnit {
+		return 0, "0", ok && v.N == 0
+	}
+	return v.N, v.Text + "/s", ok
+}
+
+// Rate returns the records a second that load or rate asks for.
+func (c *Command) Rate() int64 { return c.Get(rateArg.name).N }
+
+func clientSetting(s option.Spec, preset string) param {
+	return param{name: s.Name, kind: kindSetting, mode: kafkaMode,
+		setting: &meta.Key{Spec: s, Default: preset}}
+}
+
+func producerSettings() (all []param) {
+	for _, k := range meta.ProducerKeys {
+		p := clientSetting(k.Spec, "")
+		preset, _ := p.read(word{{text: itoa(k.Default)}})
+		p.setting.Default, all = preset.Text, append(all, p)
+	}
+	return all
+}
+
+// memberSettings are those of a consumer that need --group.
+var memberSettings = []string{"session.timeout.ms", "max.poll.interval.ms",
+	"partition.assignment.strategy"}
+
+func consumerSettings() []param {
+	time := func(name string, least int64) option.Spec {
+		return option.Spec{Name: name, Kind: option.KindTime, Min: least, Max: math.MaxInt32}
+	}
+	all := []param{
+		clientSetting(option.Spec{Name: "enable.auto.commit", Kind: option.KindSwitch,
+			Choices: "true|false"}, "true"),
+		clientSetting(time("auto.commit.interval.ms", 0), "5000"),
+		clientSetting(option.Spec{Name: "auto.offset.reset", Kind: option.KindChoice,
+			Choices: "earliest|latest|none"}, "latest"),
+		clientSetting(option.Spec{Name: "max.poll.records", Min: 1, Max: math.MaxInt32}, "500"),
+		clientSetting(time("request.timeout.ms", 0), "30000"),
+		clientSetting(time("heartbeat.interval.ms", 1), "3000"),
+	}
+	for _, name := range memberSettings {
+		k, _ := meta.Find(meta.KafkaScenario, name)
+		all = append(all, clientSetting(k.Spec, k.Default))
+	}
+	return all
+}
+
+// shorthands are the options that stand for a client's setting in Kafka mode.
+var shorthands = map[string]string{"--acks": "acks", "--idempotent": "enable.idempotence",
+	"--auto-commit": "enable.auto.commit"}
+
+// ProducerSettings returns those of a producer command in Kafka mode.
+func (c *Command) ProducerSettings() (meta.ProducerSettings, meta.ProducerConflict) {
+	given := map[string]int64{}
+	for _, v := range c.Values {
+		if name, ok := shorthands[v.name]; ok {
+			given[name] = v.N
+		} else if v.kind == kindSetting {
+			given[v.name] = v.N
+		}
+	}
+	return meta.ResolveProducer(given)
+}
+
+// AutoCommits reports whether a consumer command leaves auto-commit on in Kafka mode.
+func (c *Command) AutoCommits() bool {
+	return !c.Has("--commit") && c.Number("enable.auto.commit", 1) == 1
+}
+
+func checkShorthands(p *Parser, c *Command) *Error {
+	for _, v := range c.Values {
+		if long := c.Get(shorthands[v.name]); long.Given() && long.N != c.Get(v.name).N {
+			return p.fail(long.Column, errContradicts, long.name+"="+long.Text, v.name)
+		}
+	}
+	return nil
+}
+
+func checkJavaProducer(p *Parser, c *Command) *Error {
+	if acks := c.Get("--acks"); acks.N < -1 || acks.N > 1 {
+		return p.fail(acks.Column, errInvalid, acks.name, option.Quote(acks.Text), p.or("0|1|all"))
+	}
+	if s, conflict := c.ProducerSettings(); conflict != "" {
+		return p.fail(max(c.Get(string(conflict)).Column, c.Column), errJavaRefuses,
+			p.say(conflicts[conflict], itoa(s.LingerMs+s.RequestTimeoutMs)))
+	}
+	return checkShorthands(p, c)
+}
+
+func checkConsumer(p *Parser, c *Command) *Error {
+	for _, name := range append([]string{"--auto-commit", "--instance", "heartbeat.interval.ms"},
+		memberSettings...) {
+		if c.Has(name) && !c.Has(groupOption.name) {
+			return p.fail(c.Get(name).Column, errNeedsGroup, name)
+		}
+	}
+	if v := c.Get("--commit"); v.Given() &&
+		(c.Has("--auto-commit") || c.Get("enable.auto.commit").N == 1) {
+		return p.fail(v.Column, errContradicts, v.name, "enable.auto.commit=true")
+	}
+	if err := checkShorthands(p, c); err != nil {
+		return err
+	}
+	if name := c.Get("NAME").Text; len(name) == 1 && !strings.Contains(p.letters, name) {
+		p.letters += name
+	}
+	return nil
+}
+
+// checkKill reads the name as a broker's, unless a consumer has it.
+func checkKill(p *Parser, c *Command) *Error {
+	name := c.Get("NAME")
+	if v, ok := brokerArg.read(word{{text: name.Text, column: name.Column}}); ok &&
+		!strings.Contains(p.letters, name.Text) {
+		c.Values[0], c.Echo[1] = v, v.Text
+	}
+	return nil
+}
+
+func checkLoad(p *Parser, c *Command) *Error {
+	if v := c.Get("--keys"); v.Given() && c.Rate() == 0 {
+		return p.fail(v.Column, errExtra, v.name, "load 0")
+	}
+	return nil
+}
