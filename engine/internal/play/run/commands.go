@@ -21,7 +21,7 @@ type action struct {
 
 type replicaFunc func(*runner, *command, *model.Log) *Error
 
-// actions has a row for each command in the table of package syntax.
+// actions has a row for each command of step mode in the table of package syntax.
 var actions = map[string]action{
 	"config":    {run: (*runner).configure},
 	"topic":     {run: (*runner).topic, ready: (*runner).canChangeTopic},
@@ -74,7 +74,7 @@ func onEach(run replicaFunc) func(*runner, *command) *Error {
 // whyNot returns why a command cannot run in the started cluster, or nil. It sets the targets, and
 // changes nothing else.
 func (s *runner) whyNot(c *command) (err *Error) {
-	row := actions[c.Name()]
+	row := s.action(c)
 	if s.targets, err = s.targetsOf(c, row.scope); err != nil || row.ready == nil {
 		return err
 	}

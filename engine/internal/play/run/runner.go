@@ -54,7 +54,7 @@ func (s *runner) configure(c *command) *Error {
 // perform runs a command whose targets are set, and lets the cluster react.
 func (s *runner) perform(c *command) *Error {
 	s.out.Acting(s.targets)
-	if err := actions[c.Name()].run(s, c); err != nil {
+	if err := s.action(c).run(s, c); err != nil {
 		s.cluster.Pause()
 		return err
 	}

@@ -237,7 +237,7 @@ func (s *Session) addKafkaNotes(c *command) {
 
 // noteRefusedElection covers an elect that is told to add --unclean, where Kafka would not need it.
 func (s *Session) noteRefusedElection(c *command) {
-	if c.Name() != "elect" || s.watcher == nil {
+	if c.Name() != "elect" || s.watcher == nil || s.config.Settings.KafkaMode {
 		return
 	}
 	for _, r := range s.targets {

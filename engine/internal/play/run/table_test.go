@@ -17,7 +17,9 @@ import (
 )
 
 func TestEveryCommandHasARunnerAndEveryRunnerACommand(t *testing.T) {
-	got, want := slices.Sorted(maps.Keys(actions)), slices.Sorted(slices.Values(syntax.CommandNames()))
+	all := maps.Clone(actions)
+	maps.Copy(all, kafkaActions)
+	got, want := slices.Sorted(maps.Keys(all)), slices.Sorted(slices.Values(syntax.CommandNames()))
 	if !slices.Equal(got, want) {
 		t.Errorf("commands.go has %v, but the command table has %v", got, want)
 	}

@@ -4,6 +4,7 @@ import (
 	"math"
 	"strings"
 
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/option"
 )
@@ -161,4 +162,30 @@ func checkLoad(p *Parser, c *Command) *Error {
 		return p.fail(v.Column, errExtra, v.name, "load 0")
 	}
 	return nil
+}
+
+func checkFault(p *Parser, c *Command) *Error {
+	v := c.Get("RULE")
+	if _, refusal := fault.Parse(string(v.Data), fault.Simulated); refusal != nil && v.Text != "off" {
+		err := &Error{Line: p.line, Column: v.Column, Message: refusal.EN}
+		if p.words.Thai {
+			err.Message = refusal.TH
+		}
+		return err
+	}
+	return nil
+}
+
+// FaultRule returns the rule of a fault command, or false for fault off.
+func (c *Command) FaultRule() (fault.Rule, bool) {
+	rule, refusal := fault.Parse(string(c.Get("RULE").Data), fault.Simulated)
+	return rule, refusal == nil
+}
+
+// ruleText writes a rule in quotes only if more than its commas and equals signs needs them.
+func ruleText(rule string) string {
+	if strings.ContainsFunc(rule, func(r rune) bool { return r != ',' && r != '=' && needsQuotes(r) }) {
+		return Quote([]byte(rule))
+	}
+	return rule
 }

@@ -214,7 +214,7 @@ var specs = []spec{
 			"เดินนาฬิกาไปข้างหน้า เช่น 500ms, 30s หรือ 7d"},
 	},
 	{
-		name: "fault", mode: kafkaMode, words: "off",
+		name: "fault", mode: kafkaMode, check: checkFault, words: "off",
 		args: []param{{name: "RULE", kind: kindFault}},
 		summary: message{"Kafka mode: drop, delay or fail clients' requests from now on",
 			"Kafka mode: ทำให้ request ของ client หาย ช้า หรือได้ error นับจากนี้"},

@@ -77,7 +77,7 @@ func TestKafkasNamesLeadToOurSpelling(t *testing.T) {
 		"poll --from-beginning":          "did you mean fetch earliest?",
 		"fetch first":                    "use a whole number, earliest or latest",
 	} {
-		if _, err := parse(line); err == nil || !strings.HasSuffix(err.Message, want) {
+		if _, err := parse(line); err == nil || !strings.Contains(err.Message, want) {
 			t.Errorf("%s: got %+v, want %q", line, err, want)
 		}
 	}

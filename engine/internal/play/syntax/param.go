@@ -113,7 +113,7 @@ func (p *param) read(w word) (v Value, ok bool) {
 	case kindRate:
 		v.N, v.Text, ok = readRate(text)
 	case kindFault:
-		v.Data, v.Text, ok = []byte(text), text, true // see checkFault
+		v.Data, v.Text, ok = []byte(text), ruleText(text), true // see checkFault
 	case kindKey:
 		_, value := w.cut('=')
 		v.Data, v.Text, ok = w.data(), Quote(w.data()), w.data() != nil && value == nil

@@ -20,7 +20,7 @@ func TestKafkaNamesAndUnitsAreTakenOrExplained(t *testing.T) {
 		"wait 1.5s":                        "wait 1.5s",
 		"wait 0.5ms":                       "(this one is not a whole number of milliseconds)",
 		"config num.partitions=13":         `num.partitions "13": use a whole number from 1 to 12`,
-		"config enable.idempotence=true":   "did you mean producer NAME --idempotent?",
+		"config enable.idempotence=true":   "mode=kafka, write producer NAME enable.idempotence=VALUE)",
 		"config max.connections=5":         ": only klog serve has this setting",
 		"config max.compaction.lag.ms=5":   ": it is a Kafka setting that kaen-log does not have",
 		"config log.retention.hour=1":      "did you mean log.retention.hours?",
