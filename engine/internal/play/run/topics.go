@@ -20,6 +20,8 @@ var (
 		"{0} มีอยู่แล้ว {1} partition แก้ได้แค่ใส่ partitions=N ที่มากกว่าเดิม"}
 	errTopicFixed = message{"{0} exists: set {1} with config, or on a new topic",
 		"{0} มีอยู่แล้ว ให้ตั้ง {1} ด้วย config หรือตั้งตอนสร้าง topic ใหม่"}
+	errCannotPlace = message{"topic needs the controller and an active broker: restart them, and wait",
+		"topic ต้องมี controller และ broker ที่ใช้งานได้อย่างน้อยหนึ่งตัว ให้ restart แล้ว wait ก่อน"}
 	errTopics = message{"the topics exceed the limit of {0}",
 		"จำนวน topic เกินขีดจำกัด {0} topic"}
 	errPartitions = message{"the topics exceed the limit of {0} partitions in all; they have {1}",
@@ -108,6 +110,9 @@ func (s *runner) unknownName(c *command, starter, name string, unknown, meant me
 func (s *runner) target() *model.Log { return s.targets[0] }
 
 func (s *runner) canChangeTopic(c *command, _ *model.Log) *Error {
+	if !s.cluster.CanPlace() {
+		return s.impossible(c, errCannotPlace)
+	}
 	metadata, added := s.model, c.Number("partitions", 1)
 	if t := metadata.Topic(c.Get("NAME").Text); t != nil {
 		if overrides := topicOverrides(c); len(overrides) > 0 {
