@@ -15,6 +15,7 @@ import (
 
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/server/replica"
@@ -60,6 +61,7 @@ type Cluster struct {
 	messages  int       // sent so far
 	txnWrites int       // markers, and calls that have gone on after a wait
 	delayed   []delayed // oldest first
+	faults    fault.Set
 
 	coordinator *Coordinator    // nil until it is needed
 	controller  *controllerNode // nil in step mode
@@ -139,19 +141,14 @@ func (c *Cluster) poll() (err error) {
 	for _, n := range c.nodes {
 		err = errors.Join(err, n.poll())
 	}
-	slices.SortFunc(c.endedProduces, func(a, b *Request) int { return a.sent.ID - b.sent.ID })
-	for _, r := range c.endedProduces {
-		err = errors.Join(err, r.err)
-		c.emit(r.Node, nil, event.ProduceEnded{Produce: r.Body()})
-	}
+	err = errors.Join(err, c.reportEndedProduces())
 	slices.SortFunc(c.endedFetches, func(a, b *Fetch) int { return a.sent.ID - b.sent.ID })
 	for _, f := range c.endedFetches {
 		c.answer(f)
 		f.leader.emit(event.FetchEnded{Fetch: f.Fetch})
 	}
-	c.waitingProduces -= int64(len(c.endedProduces))
 	c.waitingFetches -= int64(len(c.endedFetches))
-	c.endedProduces, c.endedFetches = nil, nil
+	c.endedFetches = nil
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/format/request"
 	"kaenlog/engine/internal/server/broker"
 	"kaenlog/engine/internal/server/meta"
@@ -102,16 +103,11 @@ func (c *Link) Produce(batches []Outgoing, acks int16, faults Faults) (*Request,
 	if faults.CrashAfter != event.NoStage && n.disk == nil {
 		return nil, errors.ErrUnsupported
 	}
-	r := newRequest(n, c.NextCorrelationID, acks, batches, faults)
-	r.From = c.Name
-	c.NextCorrelationID++
-	conn, size := c.connectionTo(n), int64(len(r.Frame))
+	r, conn := c.newRequest(n, batches, acks, requestTimeoutMs, faults), c.connectionTo(n)
 	if faults.Delay {
 		conn = n.connect() // of its own, as it has to outlive the client's
 	}
-	cluster.Emit(nil, trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
-	cluster.work += size
-	if conn.sent += size; faults.Delay {
+	if r.write(conn); faults.Delay {
 		c.delay(r)
 		return r, r.arrive(conn)
 	}
@@ -128,6 +124,14 @@ func (c *Link) Produce(batches []Outgoing, acks int16, faults Faults) (*Request,
 		delete(c.connections, n) // a client gives up a connection that loses bytes
 	}
 	return r, r.arrive(conn)
+}
+
+// write is the client putting the frame on a connection.
+func (r *Request) write(conn *connection) {
+	c, size := r.Node.cluster, int64(r.FrameSize)
+	c.Emit(nil, trace.FrameSent{CorrelationID: r.CorrelationID, Pos: conn.sent, Size: size})
+	c.work += size
+	conn.sent += size
 }
 
 // delay leaves a request in the network. Its producer gives up at once.
@@ -151,8 +155,12 @@ func (r *Request) arrive(conn *connection) error {
 			return err
 		}
 	}
-	r.Node.cluster.emit(r.Node, nil, event.ProduceHandled{Produce: r.Body(), Fate: r.sent.Fate})
+	r.reportHandled()
 	return nil
+}
+
+func (r *Request) reportHandled() {
+	r.Node.cluster.emit(r.Node, nil, event.ProduceHandled{Produce: r.Body(), Fate: r.sent.Fate})
 }
 
 // connectionTo returns the open connection to a node, or a new one. It closes those to brokers that
@@ -168,10 +176,16 @@ func (c *Link) connectionTo(n *Node) *connection {
 	return n.connect()
 }
 
-func newRequest(n *Node, correlationID int32, acks int16, batches []Outgoing, f Faults) *Request {
-	r := &Request{Node: n, CorrelationID: correlationID, Acks: acks, faults: f}
-	topic, clientID := wire.ProduceTopic{ID: batches[0].Partition.Topic.ID}, ClientID
-	for _, b := range batches {
+func (c *Link) newRequest(n *Node, batches []Outgoing, acks int16, timeoutMs int64,
+	f Faults) *Request {
+	r := &Request{From: c.Name, Node: n, CorrelationID: c.NextCorrelationID, Acks: acks, faults: f}
+	c.NextCorrelationID++
+	body, clientID := &wire.ProduceRequest{Acks: acks, TimeoutMs: int32(timeoutMs)}, ClientID
+	for i, b := range batches {
+		if i == 0 || b.Partition.Topic != batches[i-1].Partition.Topic {
+			body.Topics = append(body.Topics, wire.ProduceTopic{ID: b.Partition.Topic.ID})
+		}
+		topic := &body.Topics[len(body.Topics)-1]
 		r.Batches = append(r.Batches,
 			&Batch{Request: r, Outgoing: b, Result: wire.PartitionResponse{BaseOffset: -1}})
 		topic.Partitions = append(topic.Partitions,
@@ -179,9 +193,7 @@ func newRequest(n *Node, correlationID int32, acks int16, batches []Outgoing, f 
 	}
 	header := wire.AppendRequestHeader(make([]byte, wire.LenPrefix), wire.RequestHeader{
 		APIKey: wire.APIProduce, APIVersion: wire.ProduceVersion,
-		CorrelationID: correlationID, ClientID: &clientID}, 2)
-	body := &wire.ProduceRequest{Acks: acks, TimeoutMs: requestTimeoutMs,
-		Topics: []wire.ProduceTopic{topic}}
+		CorrelationID: r.CorrelationID, ClientID: &clientID}, 2)
 	if t := batches[0].Txn; t != nil {
 		body.TransactionalID = &t.TransactionalID
 	}
@@ -224,6 +236,11 @@ func (n *Node) receive(conn *connection, r *Request) error {
 		r.Batches[0].Txn.Version == txn.V1 {
 		req.Version = lastProduceOfV1
 	}
+	if r.Call != nil {
+		for i, b := range r.Batches {
+			req.Entries[i].Err = fault.Injected(r.Call.Injected(b.Partition.Topic.Name))
+		}
+	}
 	conn.broker.Produce(req, func() { n.respond(r, req) })
 	if r.waits = r.State == event.Pending; r.waits {
 		n.cluster.waitingProduces++
@@ -252,6 +269,8 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 	r.end(event.Done)
 	r.err = r.readResults(req, frame)
 	switch {
+	case r.Call != nil:
+		r.reply()
 	case frame == nil:
 	case r.IsLate():
 		r.sent.Respond(event.Unreachable, r.Body())
@@ -276,10 +295,17 @@ func (n *Node) respond(r *Request, req *request.Produce) {
 func (r *Request) readResults(req *request.Produce, frame []byte) error {
 	if frame != nil {
 		response, err := wire.DecodeProduceResponse(frame[wire.LenPrefix:])
-		for i := 0; err == nil && i < len(r.Batches); i++ {
-			r.Batches[i].Result = response.Topics[0].Partitions[i]
+		if err != nil {
+			return err
 		}
-		return err
+		var results []wire.PartitionResponse
+		for _, topic := range response.Topics {
+			results = append(results, topic.Partitions...)
+		}
+		for i, b := range r.Batches {
+			b.Result = results[i]
+		}
+		return nil
 	}
 	for i, b := range r.Batches {
 		if e := req.Entries[i]; e.Err == nil {

@@ -1,6 +1,9 @@
 package sim
 
 import (
+	"errors"
+	"slices"
+
 	"kaenlog/engine/crashfs"
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/meta"
@@ -31,9 +34,10 @@ type Request struct {
 	Batches       []*Batch
 	Frame         []byte // what the client sent; nil once the request waits
 	FrameSize     int
-	Response      []byte // the frame that it received, or nil
+	Response      []byte // the frame that it received in step mode, or nil
 	State         event.State
-	Crashed       bool // Faults.CrashAfter has taken effect
+	Crashed       bool  // Faults.CrashAfter has taken effect
+	Call          *Call // nil in step mode
 
 	faults  Faults
 	sent    Sent
@@ -48,6 +52,7 @@ type Batch struct {
 	Outgoing
 	event.Progress
 	Result wire.PartitionResponse // once Done; BaseOffset is -1 before
+	Hint   Leader                 // in Kafka mode: see Node.LeaderHint
 }
 
 // Body returns the request as it is now.
@@ -62,16 +67,30 @@ func (r *Request) Body() event.Produce {
 	return body
 }
 
-// end takes a request from its node. Settle reports it if it has waited.
+// end takes a request from its node. If it has waited, Settle or a timer reports it.
 func (r *Request) end(state event.State) {
 	r.State = state
 	delete(r.Node.produces, r)
 	if c := r.Node.cluster; r.waits {
-		c.endedProduces = append(c.endedProduces, r)
+		if c.endedProduces = append(c.endedProduces, r); r.Call != nil {
+			c.After(0, c.reportEndedProduces)
+		}
 		if t := r.transactor(); t != nil {
 			t.InFlight--
 		}
 	}
+}
+
+// reportEndedProduces reports the requests that wait no longer, oldest first.
+func (c *Cluster) reportEndedProduces() (err error) {
+	slices.SortFunc(c.endedProduces, func(a, b *Request) int { return a.sent.ID - b.sent.ID })
+	for _, r := range c.endedProduces {
+		err = errors.Join(err, r.err)
+		c.emit(r.Node, nil, event.ProduceEnded{Produce: r.Body()})
+	}
+	c.waitingProduces -= int64(len(c.endedProduces))
+	c.endedProduces = nil
+	return err
 }
 
 // IsLate reports whether the request was delayed, so that its client waits for no response.
