@@ -2,6 +2,7 @@ package run
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"kaenlog/engine/internal/play/syntax"
@@ -11,19 +12,31 @@ import (
 
 // unknown is why an expectation has no value to compare with.
 type unknown struct {
-	needs     string // the command that gives it one
-	elsewhere bool   // that has run, but on other partitions than the expectation names
-	notOwner  string // the member that it is about, which does not own the partition
+	needs     string  // the command that gives it one
+	elsewhere bool    // that has run, but on other partitions than the expectation names
+	notOwner  string  // the member that it is about, which does not own the partition
+	awaits    message // what has yet to happen by itself
 
 	notTransactional bool // the current producer
 }
 
+// briefItems is how many items of a long list a miss repeats in Kafka mode.
+const briefItems = 12
+
+var (
+	errNoAck     = message{"no record has been acknowledged yet", "ยังไม่มี record ที่ได้ ack"}
+	errNotPlaced = message{"the producer has not chosen a partition yet",
+		"producer ยังไม่ได้เลือก partition"}
+	inAll = message{"{0}… ({1} in all)", "{0}… (ทั้งหมด {1} ตัว)"}
+)
+
 // miss is an expectation that does not hold.
 type miss struct {
-	want syntax.Value
-	got  string
-	why  unknown
-	text string
+	want   syntax.Value
+	got    string
+	length int // of the whole list, if got is only its first items
+	why    unknown
+	text   string
 }
 
 func (s *runner) canExpect(c *command, _ *model.Log) *Error {
@@ -42,16 +55,22 @@ func (s *runner) expect(c *command) *Error {
 		if strings.HasPrefix(want.Name(), "--") {
 			continue
 		}
-		q := query{model: s.model, last: &s.last, command: c, at: s.target(), name: want.Name(),
-			limit: len(want.Text) + syntax.MaxBrief}
+		q := query{model: s.model, last: &s.last, command: c, at: s.target(), want: want,
+			name: want.Subject(), limit: len(want.Text) + syntax.MaxBrief}
 		got, why, err := q.answer()
+		if want.IsCount() {
+			got = strconv.Itoa(q.length(got))
+		}
 		if s.cluster.Spend(q.operations); err != nil {
 			return s.failure(c, err)
 		}
-		holds := got == want.Text || c.IgnoresOrder(want) && isPermutation(got, want.Text)
+		holds := want.Admits(got) || c.IgnoresOrder(want) && isPermutation(got, want.Text)
 		if !holds || why != (unknown{}) {
 			s.misses = append(s.misses, miss{want: want, got: got, why: why})
 			m := &s.misses[len(s.misses)-1]
+			if s.model.Settings.KafkaMode && want.IsRecords() {
+				m.shorten(q.length(got))
+			}
 			m.text = s.explain(c, *m)
 			s.out.Verdict("FAILED", m.text)
 		}
@@ -60,6 +79,21 @@ func (s *runner) expect(c *command) *Error {
 		s.out.Verdict("ok", "")
 	}
 	return nil
+}
+
+// shorten cuts a list that is much longer than the expected one, as a load makes them.
+func (m *miss) shorten(length int) {
+	if most := len(items(m.want.Text, length)) + briefItems; length > most {
+		m.got, m.length = strings.Join(items(m.got, most), ","), length
+	}
+}
+
+// actual adds to the words for what a miss has found how long the list is, if it was shortened.
+func (s language) actual(m miss, words string) string {
+	if m.length > 0 {
+		return s.say(inAll, strings.TrimSuffix(words, "…"), m.length)
+	}
+	return words
 }
 
 // isPermutation reports whether two lists have the same items, each as often.
@@ -88,6 +122,8 @@ func (s *runner) explain(c *command, m miss) string {
 		return name + ": " + s.say(errNotTransactional, current.Name)
 	case why.notTransactional:
 		return name + ": " + s.say(errNoTransactor)
+	case why.awaits != message{}:
+		return name + ": " + s.say(why.awaits)
 	case why.notOwner != "":
 		return name + ": " + s.say(transcript.NotOwned, why.notOwner, p.Name)
 	case why.elsewhere && c.Has("--partition"):
@@ -98,8 +134,8 @@ func (s *runner) explain(c *command, m miss) string {
 		return s.say(errTooEarly, name, why.needs)
 	}
 	text := s.say(errExpect, name, s.wanted(c, m.want, s.briefValue(name, m.want.Text)),
-		s.briefValue(name, m.got))
-	if isOfPartition(name) {
+		s.actual(m, s.briefValue(name, m.got)))
+	if isOfPartition(m.want.Subject()) {
 		return transcript.Tag(s.model, p) + text
 	}
 	return text
@@ -109,11 +145,11 @@ func (s *runner) explain(c *command, m miss) string {
 func isOfPartition(name string) bool {
 	return slices.Contains([]string{"log-start", "log-end", "high-watermark", "segments", "log",
 		"leader", "leader-epoch", "isr", "position", "committed", "last-stable", "readable", "aborted",
-		"markers"}, name)
+		"markers", "elr"}, name)
 }
 
 func (s language) briefValue(name, text string) string {
-	notRecords := []string{"assigned", "revoked", "members", "markers", "sms"}
+	notRecords := []string{"assigned", "revoked", "members", "markers", "sms", "isr", "elr"}
 	if text == "" && slices.Contains(notRecords, name) {
 		return s.say(nothing)
 	} else if text == "" {

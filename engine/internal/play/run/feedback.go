@@ -1,6 +1,7 @@
 package run
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -71,6 +72,40 @@ var wordings = map[string]wording{
 	"txn-state": {"The transaction's state is {0}, but should be {1}.", "สถานะของ transaction "},
 	"sms": {"An SMS has gone out for {0}, but should go out for {1}.",
 		"record ที่ส่ง SMS แล้ว "},
+	"elr": {"The eligible leader replicas are {0}, but should be {1}.", "ELR "},
+	"failed": {"Producers have got an exception for {0}, but should get one for {1}.",
+		"record ที่ callback ได้ exception "},
+	"reordered": {"The log has {0} out of order, but should have {1} out of order.",
+		"record ที่ลำดับสลับใน log "},
+	"skipped": {"The group has skipped {0}, but should have skipped {1}.",
+		"record ที่ group ข้ามไปโดยไม่ได้ process "},
+	"slowest-ack": {"The slowest ack took {0}, but should take {1}.", "เวลารอ ack ที่นานที่สุด "},
+}
+
+// counted says in English what NAME-count counts, unless that is "NAME records".
+var counted = map[string]string{
+	"log": "records in the log", "acknowledged-lost": "records lost after an ack",
+	"partition": "records in the last send", "values": "records in the last read",
+	"offsets": "records in the last read", "keys": "records in the last read",
+	"isr": "in-sync replicas", "elr": "eligible leader replicas", "members": "members",
+	"assigned": "assigned partitions", "revoked": "revoked partitions", "markers": "markers",
+	"sms": "SMS messages",
+}
+
+func wordingOf(m miss) wording {
+	name := m.want.Subject()
+	w := wordings[name]
+	switch {
+	case m.want.IsCount():
+		w.en = "The number of " + cmp.Or(counted[name], name+" records") + " is {0}, but should be {1}."
+		if name == "isr" || name == "elr" {
+			w.thSubject = "broker ใน " + w.thSubject
+		}
+		w.thSubject = "จำนวน " + w.thSubject
+	case name == "leader" && m.got == "none":
+		w.en = "There is no leader, but it should be broker {1}."
+	}
+	return w
 }
 
 // resultWords are the results of a request that are not Kafka's errors.
@@ -78,6 +113,7 @@ var resultWords = map[string]message{
 	"error " + noError:             {"success", "สำเร็จ"},
 	"error " + syntax.ErrorPending: {"a wait", "ยังรออยู่"},
 	"error " + syntax.ErrorLost:    {"no result", "ไม่มีผลกลับมา"},
+	"leader none":                  {"none", "ไม่มี leader"},
 	"verdict APPEND":               {"appended", "เขียนลง log"},
 	"verdict DUPLICATE":            {"recognised as a duplicate", "broker รู้ว่าเป็นของซ้ำ"},
 	"verdict NONE":                 {"left unwritten", "ไม่ได้เขียน"},
@@ -110,11 +146,13 @@ var (
 // feedback says in plain words why the expect command that has just run failed.
 func (s *runner) feedback(c *command) string {
 	m := s.misses[0]
-	name := m.want.Name()
+	name := m.want.Subject()
 	var sentence string
 	switch words, isKnown := notYet[m.why.needs]; {
 	case m.why.notTransactional:
 		sentence = s.say(sayNoTxn)
+	case m.why.awaits != message{}:
+		return s.say(sayCannotTry, s.say(m.why.awaits))
 	case m.why.elsewhere:
 		sentence = s.say(sayOtherLog)
 	case isKnown:
@@ -122,9 +160,10 @@ func (s *runner) feedback(c *command) string {
 	case m.why != unknown{}:
 		sentence = s.say(sayNotOwner)
 	default:
-		w := wordings[name]
+		w := wordingOf(m)
 		sentence = s.words.Say(w.en, w.thSubject+"ตอนนี้{0} แต่เป้าหมาย{1}",
-			s.inWords(m.want, m.got), s.wanted(c, m.want, s.inWords(m.want, m.want.Text)))
+			s.actual(m, s.inWords(m.want, m.got)),
+			s.wanted(c, m.want, s.inWords(m.want, m.want.Text)))
 	}
 	if about := s.subjects(c, name); about != nil {
 		return strings.Join(about, ", ") + ": " + sentence
@@ -155,7 +194,9 @@ func (s *runner) subjects(c *command, name string) (all []string) {
 func (s language) inWords(of syntax.Value, text string) string {
 	name := of.Name()
 	words, isResult := resultWords[name+" "+text]
-	switch {
+	switch low, high, isRange := of.Range(); {
+	case isRange && text == of.Text:
+		text = s.words.Say("{0} to {1}", "{0} ถึง {1}", low.Text, high.Text)
 	case text == "" && of.IsRecords() && name != "keys":
 		return s.words.Say("no record", "คือไม่มี")
 	case text == "", text == "-1" && name != "lag" && !of.IsRecords():

@@ -86,12 +86,15 @@ func (s *probe) check() (err error) {
 func (s *probe) checkExpectations() error {
 	for _, name := range syntax.ExpectationNames() {
 		var c *command
-		for _, value := range []string{"9", "B", "NONE", "Empty", "abort"} {
-			if c == nil {
-				c, _ = s.Parser.Line("expect " + name + "=" + value)
+		var err *syntax.Error
+		for _, value := range []string{"9", "B", "NONE", "Empty", "abort", "9s"} {
+			if c, err = s.Parser.Line("expect " + name + "=" + value); err == nil || err.OtherMode {
+				break
 			}
 		}
-		if c == nil {
+		if c == nil && err.OtherMode {
+			continue
+		} else if c == nil {
 			return fmt.Errorf("checkExpectations has no value for %s", name)
 		}
 		_, _ = s.Run(c), s.unwatched.Run(c)

@@ -8,6 +8,7 @@ import (
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -17,25 +18,43 @@ type query struct {
 	last    *results
 	command *command
 	at      *model.Log // the command's target
-	name    string
+	want    syntax.Value
+	name    string // its Subject
 
 	list       syntax.List
 	limit      int   // a longer list differs from the expected one in any case
+	omitted    int   // the items beyond the limit
 	operations int64 // the batches that it has looked at
 }
 
 // values adds those of some records to the list, up to the limit, and returns the list.
 func (q *query) values(all []*model.Record) string {
-	for i := 0; i < len(all) && q.list.Len() <= q.limit; i++ {
-		q.list.Add(syntax.Quote(all[i].Value))
+	for ; len(all) > 0 && q.list.Len() <= q.limit; all = all[1:] {
+		q.list.Add(syntax.Quote(all[0].Value))
 	}
+	q.omitted += len(all)
 	return q.list.String()
+}
+
+// length returns that of the list that answer has returned, as if it had no limit.
+func (q *query) length(list string) int {
+	listed := len(items(list, len(list)))
+	q.operations += int64(listed)
+	return listed + q.omitted
 }
 
 // selects reports whether an expectation about several partitions covers this one.
 func (q *query) selects(p *model.Partition) bool {
 	c, named := q.command, q.at.Partition
 	return p == named || !c.Has("--partition") && (p.Topic == named.Topic || !c.Has("--topic"))
+}
+
+// selectsRecord also covers a record that has failed before it got a partition.
+func (q *query) selectsRecord(r *model.Record) bool {
+	if r.Partition == nil {
+		return !q.command.Has("--partition") && q.selects(r.Topic.Partitions[0])
+	}
+	return q.selects(r.Partition)
 }
 
 // answer returns the value in canonical form, or why there is none.
@@ -57,16 +76,20 @@ func (q *query) answer() (text string, why unknown, err error) {
 		text = strconv.Itoa(len(l.Files()))
 	case "log", "readable", "aborted", "markers":
 		text, err = q.ofLog(), l.Err()
-	case "acknowledged", "acknowledged-lost", "duplicated":
+	case "acknowledged", "acknowledged-lost", "duplicated", "failed", "reordered":
 		text, err = q.ofSends()
+	case "slowest-ack":
+		text, why = q.slowestAck()
 	case "sms":
 		text = q.values(q.model.SMS)
 	case "leader":
-		text = p.Leader.Name
+		text = p.LeaderName()
 	case "leader-epoch":
 		text = itoa(int64(p.Epoch))
 	case "isr":
 		text = p.ISR.String()
+	case "elr":
+		text = p.ELR.String()
 	case "txn-state":
 		current := q.model.Producer("")
 		if why.notTransactional = current == nil || current.TransactionalID == ""; why == (unknown{}) {
@@ -78,6 +101,10 @@ func (q *query) answer() (text string, why unknown, err error) {
 		}
 		text = itoa(lookupValue(*q.last.lookup, q.name))
 	default:
+		if q.last.isOfCallbacks(q.name) {
+			text, why = q.ofCallbacks()
+			break
+		}
 		text, why = q.last.actual(q.name, func(p string) bool { return q.selects(q.model.Partition(p)) })
 	}
 	return text, why, err
@@ -87,7 +114,8 @@ func (q *query) answer() (text string, why unknown, err error) {
 func (q *query) ofLog() string {
 	for _, b := range q.at.Live() {
 		switch q.operations++; {
-		case q.list.Len() > q.limit:
+		case q.name == "markers" && b.Marker() != "" && q.list.Len() > q.limit:
+			q.omitted++
 		case q.name == "markers" && b.Marker() != "":
 			q.list.Add(b.Marker())
 		case q.name == "log" && b.Marker() == "", q.name == "readable" && b.Hidden() == model.Visible,
@@ -98,34 +126,77 @@ func (q *query) ofLog() string {
 	return q.list.String()
 }
 
-// ofSends lists the values for acknowledged, acknowledged-lost or duplicated, in the order of the
-// sends.
+// ofSends lists the values with some fate, in the order of the sends.
 func (q *query) ofSends() (string, error) {
-	copies := map[*model.Batch]int{}
+	copies, reordered := map[*model.Batch]int{}, map[*model.Batch]bool{}
 	for _, p := range q.model.Partitions {
-		if q.name != "acknowledged" && q.selects(p) {
-			found, err := p.Survivors()
-			if err != nil {
-				return "", err
-			}
-			maps.Copy(copies, found)
-			for _, l := range p.Candidates() {
-				q.operations += int64(p.Appends() + len(l.Live()))
-			}
+		if q.name == "acknowledged" || q.name == "failed" || !q.selects(p) {
+			continue
 		}
+		found, err := p.Survivors()
+		if err != nil {
+			return "", err
+		}
+		if maps.Copy(copies, found); q.name == "reordered" {
+			maps.Copy(reordered, p.Reordered())
+		}
+		q.spendOnLogs(p)
 	}
-	for _, b := range q.model.Batches() {
-		switch q.operations++; {
-		case !q.selects(b.Partition):
+	add := func(b *model.Batch, records []*model.Record) {
+		switch {
 		case q.name == "duplicated":
 			for range copies[b] - 1 {
-				q.values(b.Records)
+				q.values(records)
 			}
-		case b.Acknowledged && copies[b] == 0:
-			q.values(b.Records)
+		case q.name == "failed" && records[0].Failed(), q.name == "reordered" && reordered[b],
+			strings.HasPrefix(q.name, "acknowledged") && records[0].Acknowledged() && copies[b] == 0:
+			q.values(records)
+		}
+	}
+	if q.model.Settings.KafkaMode { // the records of a batch are of many sends
+		all := q.model.Records()
+		for i, r := range all {
+			if q.operations++; q.selectsRecord(r) {
+				add(r.Batch, all[i:i+1])
+			}
+		}
+		return q.list.String(), nil
+	}
+	for _, b := range q.model.Batches() {
+		if q.operations++; q.selects(b.Partition) {
+			add(b, b.Records)
 		}
 	}
 	return q.list.String(), nil
+}
+
+func (q *query) spendOnLogs(p *model.Partition) {
+	for _, l := range p.Candidates() {
+		q.operations += int64(p.Appends() + len(l.Live()) + p.Sends.Sent)
+	}
+}
+
+func (q *query) slowestAck() (string, unknown) {
+	slowestMs, why := int64(0), unknown{awaits: errNoAck}
+	for _, p := range q.model.Partitions {
+		if q.selects(p) && p.Sends.Acknowledged > 0 {
+			slowestMs, why = max(slowestMs, p.Sends.SlowestAckMs), unknown{}
+		}
+	}
+	return narration.Duration(slowestMs), why
+}
+
+// skipped lists what a group has passed unprocessed, in the order of the sends.
+func (q *query) skipped(g *model.Group) string {
+	var all []*model.Record
+	for _, p := range model.PartitionsOf(g.Topics) {
+		if q.selects(p) {
+			all = append(all, g.Skipped(p)...)
+			q.spendOnLogs(p)
+		}
+	}
+	slices.SortFunc(all, func(a, b *model.Record) int { return a.ID - b.ID })
+	return q.values(all)
 }
 
 // ofConsumer answers for a consumer or, with --group, for a whole group.
@@ -142,6 +213,8 @@ func (q *query) ofConsumer() (text string, why unknown) {
 	switch q.name {
 	case "processed":
 		return q.values(totals.Processed), why
+	case "skipped":
+		return q.skipped(g), why
 	case "lost":
 		return itoa(totals.Lost), why
 	case "repeated":
@@ -151,7 +224,7 @@ func (q *query) ofConsumer() (text string, why unknown) {
 	case "position":
 		if c.Owns(p) {
 			return itoa(c.Position(p)), why
-		} else if c.IsMember {
+		} else if c.IsMember || q.model.Settings.KafkaMode {
 			return "", unknown{notOwner: c.Name}
 		}
 		return "", unknown{needs: "poll --topic " + p.Topic.Name}

@@ -7,6 +7,7 @@ import (
 	"kaenlog/engine/internal/play/client"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/producer"
 	"kaenlog/engine/segment"
 )
@@ -17,6 +18,7 @@ const noError = "NONE"
 type results struct {
 	send    *client.Send    // nil before the first
 	batches []*sim.Batch    // of that send or its resend, by partition
+	records []*model.Record // of the last send in Kafka mode, instead of those two
 	fetches []fetchResult   // of the last fetch or poll
 	lookup  *segment.Lookup // nil unless the last one found a batch
 
@@ -36,6 +38,11 @@ type fetchResult struct {
 
 func (r *results) sent(s *client.Send, batches []*sim.Batch) {
 	r.send, r.batches, r.fetchIsLast, r.clientError, r.call = s, batches, false, "", nil
+}
+
+func (r *results) handed(records []*model.Record) {
+	r.sent(nil, nil)
+	r.records = records
 }
 
 func (r *results) fetched(f *event.Fetch, end int64) {
@@ -90,6 +97,56 @@ func (r *results) actual(name string, selected func(partition string) bool) (str
 		return firstUnusual(batches, (*sim.Batch).Verdict, producer.Append.String()), unknown{}
 	}
 	return itoa(batches[0].Result.BaseOffset), unknown{}
+}
+
+// isOfCallbacks reports whether an expectation is about a send in Kafka mode.
+func (r *results) isOfCallbacks(name string) bool {
+	return r.records != nil && (name == "verdict" || name == "base-offset" || name == "partition" ||
+		name == "error" && r.clientError == "" && !r.fetchIsLast)
+}
+
+// ofCallbacks returns a value of that send, as far as it has got.
+func (q *query) ofCallbacks() (string, unknown) {
+	records := slices.DeleteFunc(slices.Clone(q.last.records),
+		func(r *model.Record) bool { return q.name != "partition" && !q.selectsRecord(r) })
+	switch q.operations += int64(len(q.last.records)); {
+	case len(records) == 0:
+		return "", unknown{needs: "send", elsewhere: true}
+	case q.name == "error":
+		return firstUnusual(records, q.callbackError, noError), unknown{}
+	case q.name == "verdict":
+		return firstUnusual(records, lastVerdict, producer.Append.String()), unknown{}
+	case q.name == "base-offset":
+		return itoa(records[0].CallbackOffset()), unknown{}
+	}
+	for _, r := range records {
+		if r.Partition != nil {
+			q.list.Add(itoa(int64(r.Partition.Index)))
+		} else if !r.Failed() {
+			return "", unknown{awaits: errNotPlaced}
+		}
+	}
+	return q.list.String(), unknown{}
+}
+
+// callbackError names an exception as Java does, unless the script expects it by its code.
+func (q *query) callbackError(r *model.Record) string {
+	switch {
+	case r.Callback == nil:
+		return syntax.ErrorPending
+	case !r.Failed():
+		return noError
+	case syntax.CodeName(r.Callback.Exception.Err) == q.want.Text && q.want.Text != noError:
+		return q.want.Text
+	}
+	return r.Callback.Exception.Name
+}
+
+func lastVerdict(r *model.Record) string {
+	if r.Batch == nil {
+		return noError
+	}
+	return r.Batch.Progress.Verdict()
 }
 
 func requestError(b *sim.Batch) string { return syntax.ProduceResult(b.Body(), b.Result.Code) }

@@ -20,7 +20,7 @@ var expectations = []param{
 	{name: "values", kind: kindValues},
 	{name: "offsets", kind: kindOffsets},
 	{name: "keys", kind: kindValues},
-	{name: "leader", kind: kindChoice, hint: BrokerNames},
+	{name: "leader", kind: kindChoice, hint: BrokerNames + "|none"},
 	{name: "leader-epoch", kind: kindInt},
 	{name: "isr", kind: kindBrokers},
 	{name: "processed", kind: kindValues},
@@ -32,7 +32,7 @@ var expectations = []param{
 	{name: "batch-bytes", kind: kindSize},
 	{name: "index-entries", kind: kindInt},
 	{name: "assigned", kind: kindPartitions},
-	{name: "revoked", kind: kindPartitions},
+	{name: "revoked", kind: kindPartitions, mode: stepMode},
 	{name: "members", kind: kindNames},
 	{name: "idle", kind: kindInt},
 	{name: "generation", kind: kindInt, min: -1},
@@ -43,11 +43,16 @@ var expectations = []param{
 	{name: "readable", kind: kindValues},
 	{name: "aborted", kind: kindValues},
 	{name: "markers", kind: kindMarkers},
-	{name: "txn-state", kind: kindChoice, hint: txnStates},
-	{name: "sms", kind: kindValues},
+	{name: "txn-state", kind: kindChoice, hint: txnStates, mode: stepMode},
+	{name: "sms", kind: kindValues, mode: stepMode},
 	{name: "acknowledged", kind: kindValues},
 	{name: "acknowledged-lost", kind: kindValues},
 	{name: "duplicated", kind: kindValues},
+	{name: "elr", kind: kindBrokers, mode: kafkaMode},
+	{name: "failed", kind: kindValues, mode: kafkaMode},
+	{name: "reordered", kind: kindValues, mode: kafkaMode},
+	{name: "skipped", kind: kindValues, mode: kafkaMode},
+	{name: "slowest-ack", kind: kindDuration, mode: kafkaMode},
 }
 
 // The expectations that --on, --group and --from apply to.
@@ -55,7 +60,7 @@ var (
 	perBroker = []string{"log-start", "log-end", "high-watermark", "segments", "log",
 		"last-stable", "readable", "aborted", "markers"}
 	perGroup = []string{"processed", "committed", "lost", "repeated", "assigned", "revoked",
-		"members", "idle", "generation", "group-state", "lag"}
+		"members", "idle", "generation", "group-state", "lag", "skipped"}
 	perConsumer = append([]string{"position"}, perGroup...)
 )
 
@@ -78,12 +83,19 @@ func IsOfBroker(name string) bool { return slices.Contains(perBroker, name) }
 func ExpectationNames() []string { return names(expectations) }
 
 func checkExpect(p *Parser, c *Command) *Error {
+	for _, v := range c.Values {
+		if p.mode == stepMode && (v.name == "leader" && v.Text == "none" ||
+			v.name == "error" && strings.HasSuffix(v.Text, "Exception")) {
+			return p.otherMode(v.Column, v.name+"="+v.Text, "")
+		}
+	}
 	for _, option := range []struct {
 		name    string
 		applies []string
 	}{{onOption.name, perBroker}, {groupOption.name, perGroup}, {fromConsumer.name, perConsumer},
 		{anyOrderOption.name, lists}} {
-		if v := c.Get(option.name); v.Given() && !slices.ContainsFunc(option.applies, c.Has) {
+		applies := func(v Value) bool { return slices.Contains(option.applies, v.Subject()) }
+		if v := c.Get(option.name); v.Given() && !slices.ContainsFunc(c.Values, applies) {
 			return p.fail(v.Column, errUnused, option.name, p.or(strings.Join(option.applies, "|")))
 		}
 	}

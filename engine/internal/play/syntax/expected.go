@@ -3,10 +3,11 @@ package syntax
 import (
 	"strings"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/text/option"
 )
 
-// The forms that only expect has: NAME-count, and LOW..HIGH.
+// The forms that only expect has: NAME-count, LOW..HIGH, no brokers, and an exception.
 
 const countSuffix = "-count"
 
@@ -19,7 +20,7 @@ func findExpectation(name string) *param {
 	case !isCount:
 		return p
 	case p != nil && p.isList():
-		return &param{name: name, kind: kindInt}
+		return &param{name: name, kind: kindInt, mode: p.mode}
 	}
 	return nil
 }
@@ -41,6 +42,8 @@ func (p *param) readExpected(w word) (v Value, ok bool) {
 	switch {
 	case p.kind == kindBrokers:
 		ok = w.is("")
+	case p.kind == kindError:
+		_, v.Text, ok = option.Choice(w.text(), strings.Join(event.ExceptionNames(), "|"))
 	case p.takesRange():
 		var low, high option.Value
 		low, high, ok = p.readRange(w.text())
@@ -75,8 +78,10 @@ func (v Value) Range() (low, high option.Value, ok bool) {
 // Admits reports whether a value in canonical form is the expected one, or in its range.
 func (v Value) Admits(actual string) bool {
 	low, high, isRange := v.Range()
-	if !isRange {
+	if !isRange && v.kind != kindDuration {
 		return actual == v.Text
+	} else if !isRange { // a duration keeps the unit that was typed
+		low.N, high.N = v.N, v.N
 	}
 	n, ok := v.spec().Read(actual)
 	return ok && low.N <= n.N && n.N <= high.N

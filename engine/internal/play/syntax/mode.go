@@ -119,7 +119,7 @@ func (p *Parser) checkMode(c *Command, values []Value) *Error {
 		case isBroker && (!p.mode.has(v.mode) || v.Text == Controller && p.mode == stepMode):
 			return p.otherMode(v.Column, c.name+" "+v.Text, c.name)
 		case !p.mode.has(v.mode):
-			return p.otherMode(v.Column, v.label(), v.name)
+			return p.otherMode(v.Column, v.label(), v.Subject())
 		}
 	}
 	return nil
@@ -175,6 +175,8 @@ var instead = map[string]message{
 		"follower จะ fetch เอง ให้เขียน wait 1s แทน"},
 	"rebalance": {"members join by themselves, so write wait 5s",
 		"member จะ join เอง ให้เขียน wait 5s แทน"},
+	"revoked": {"members rebalance by themselves, so expect assigned instead",
+		"member จะ rebalance เอง ให้ expect assigned แทน"},
 	"elect": {"the controller chooses the leader, so stop the leader and wait, " +
 		"or write elect --preferred or elect --unclean",
 		"controller เป็นคนเลือก leader ให้ stop leader แล้ว wait " +

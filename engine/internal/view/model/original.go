@@ -31,7 +31,7 @@ func (l *Log) fetched() *Stored {
 	if !l.model.Settings.KafkaMode {
 		return leader.From(l.next.Last)[0]
 	}
-	return l.Partition.originals[span{l.next.LeaderEpoch, l.next.Base, l.next.Last}]
+	return leader.sent(l.next.Batch)
 }
 
 // served returns the batches of the log's response to a consumer, at least those below end.

@@ -30,6 +30,14 @@ func (r *Record) Acknowledged() bool { return r.Batch != nil && r.Batch.Acknowle
 // Failed reports whether the record's callback has got an exception. A log may have it anyway.
 func (r *Record) Failed() bool { return r.Callback != nil && r.Callback.Exception.Name != "" }
 
+// CallbackOffset returns the offset that the record's application has been told, or -1.
+func (r *Record) CallbackOffset() int64 {
+	if r.Callback == nil || r.Callback.BaseOffset < 0 {
+		return -1
+	}
+	return r.Callback.BaseOffset + int64(r.Index)
+}
+
 func (m *Model) handedOver(e event.RecordsQueued) {
 	from, topic := m.producers[e.From], m.Topic(e.Topic)
 	for _, queued := range e.Records {
