@@ -101,7 +101,11 @@ func (e *edition) describe(r *scriptRow, n *source.Node) bool {
 	case "command":
 		required = []string{"example"}
 		r.text = &source.Node{Pos: n.Pos, Text: e.asSentence(r.Summary)}
-		for _, err := range scenario.Play([]byte(r.Example), scenario.Options{}).Errors() {
+		script := r.Example
+		if strings.HasPrefix(r.Summary, "Kafka mode") {
+			script = "config mode=kafka\n" + script
+		}
+		for _, err := range scenario.Play([]byte(script), scenario.Options{}).Errors() {
 			if err.Code == scenario.CodeSyntax {
 				e.errs.Add(n.Pos, "the example does not parse: %s", err.Message)
 			}

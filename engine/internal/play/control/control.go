@@ -13,6 +13,7 @@ import (
 
 // State is the state that a press applies to. The leader and its offsets are the first partition's.
 type State struct {
+	KafkaMode               bool
 	Brokers                 []Broker
 	Leader                  Broker
 	LogStart, HighWatermark int64
@@ -54,12 +55,18 @@ type Script struct {
 	hasBatch bool     // there is a send or a delete
 	keys     []string // the first few that were sent, without quotes
 	lastKey  string
+	loops    map[string]string // see Loop
 }
 
 // Read takes the script's next command.
 func (s *Script) Read(c *syntax.Command) {
 	if c.Name() == "send" {
 		s.sends++
+	} else if c.Name() == "consumer" {
+		if s.loops == nil {
+			s.loops = map[string]string{}
+		}
+		s.loops[c.Get("NAME").Text] = loopWords(c)
 	}
 	for _, record := range c.Batch {
 		key := string(record.Key)
@@ -143,8 +150,7 @@ var buttons = []button{
 	{"wait", nil, func(p press) string { return "wait " + p.fields["duration"] }},
 	{"add-partition", func(p press) bool { return p.CanAddPartition },
 		func(p press) string { return "topic orders partitions=" + strconv.Itoa(p.Partitions+1) }},
-	{"add-member", func(p press) bool { return p.CanAddMember },
-		func(p press) string { return p.NextMember() + "\nrebalance" }},
+	{"add-member", func(p press) bool { return p.CanAddMember }, press.addMember},
 	{"rebalance", press.hasMembers, fixed("rebalance")},
 	{"replay", func(p press) bool { return p.isRunning() && !p.consumer().OwnsNothing },
 		from("seek earliest")},
@@ -209,7 +215,10 @@ func (s *State) Ready(fields Fields) (names []string) {
 	return names
 }
 
-func (b button) isReady(p press) bool { return b.can == nil || b.can(p) }
+// isReady also asks the engine in Kafka mode, which refuses much of what the buttons write.
+func (b button) isReady(p press) bool {
+	return (b.can == nil || b.can(p)) && (!p.KafkaMode || p.runs(firstLine(b.line(p))))
+}
 
 func fixed(line string) func(press) string { return func(press) string { return line } }
 

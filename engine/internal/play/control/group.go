@@ -15,6 +15,7 @@ const firstMember, firstGroup, firstConsumer = "k1", "cooks", "consumer kitchen"
 type Consumer struct {
 	Name                       string
 	Group, Topic, Instance     string // "" if it started without that option
+	Loop                       string // see Script.Loop
 	AutoCommit, Frozen, Closed bool
 	ReadCommitted              bool
 	HasPolled                  bool // it has records to process
@@ -39,7 +40,7 @@ func (c Consumer) start() string {
 	if c.ReadCommitted {
 		line += " --isolation " + readCommitted
 	}
-	return line
+	return line + c.Loop
 }
 
 func (c Consumer) isMember() bool  { return c.Group != "" }
@@ -90,6 +91,13 @@ func (p press) restartConsumer() string {
 		return c.start()
 	}
 	return firstConsumer
+}
+
+func (p press) addMember() string {
+	if p.KafkaMode {
+		return p.NextMember()
+	}
+	return p.NextMember() + "\nrebalance"
 }
 
 // NextMember returns the line that starts another member like the newest one.

@@ -7,19 +7,33 @@ import (
 	"kaenlog/engine/internal/server/meta"
 )
 
-// option is a switch that adds or removes an option. It is on if any line says so.
+// option is a switch that adds or removes an option.
 type option struct {
 	control string
-	isOn    func(line syntax.Line) bool
+	isOn    func(lines []syntax.Line) bool
 	set     func(lines []syntax.Line, isOn bool) []syntax.Line
 }
 
 var options = []option{
 	{"idempotent",
-		func(l syntax.Line) bool { return has(l, "--idempotent") || has(l, "--transactional") },
+		anyLine(func(l syntax.Line) bool { return has(l, "--idempotent") || has(l, "--transactional") }),
 		setIdempotent},
-	{"auto-commit", func(l syntax.Line) bool { return has(l, "--auto-commit") }, setAutoCommit},
-	{"read-committed", readsCommitted, setReadCommitted},
+	{"auto-commit", anyLine(func(l syntax.Line) bool { return has(l, "--auto-commit") }),
+		setAutoCommit},
+	readCommittedSwitch,
+}
+
+var readCommittedSwitch = option{"read-committed", anyLine(readsCommitted), setReadCommitted}
+
+func anyLine(says func(syntax.Line) bool) func([]syntax.Line) bool {
+	return func(lines []syntax.Line) bool { return slices.ContainsFunc(lines, says) }
+}
+
+func optionsOf(lines []syntax.Line) []option {
+	if Settings(lines).KafkaMode {
+		return kafkaOptions
+	}
+	return options
 }
 
 // setting is a switch that adds or removes one setting of config.
@@ -30,9 +44,9 @@ type setting struct {
 
 var defaults = meta.Defaults(meta.Scenario)
 
-// settings have the value that moves the switch from its default position.
+// settings have the value that moves the switch from its default position in step mode.
 var settings = []setting{
-	{"fsync-setting", "fsync", "off", func(s meta.Settings) bool { return !s.SkipSync }},
+	{"fsync-setting", "fsync", "off", func(s meta.Settings) bool { return s.SyncsBeforeAck() }},
 	{"small-segments", "segment.bytes", "200",
 		func(s meta.Settings) bool { return s.SegmentBytes < defaults.SegmentBytes }},
 	{"snapshots", "snapshots", "on", func(s meta.Settings) bool { return s.Snapshots }},
@@ -47,20 +61,25 @@ var settings = []setting{
 	{"txn-v2", "transaction.version", "1", func(s meta.Settings) bool { return s.Txns.Version == 2 }},
 }
 
-// SwitchesOn returns the names of the switches that are on in a script.
-func SwitchesOn(lines []syntax.Line) (names []string) {
-	for _, o := range options {
-		if slices.ContainsFunc(lines, o.isOn) {
-			names = append(names, o.control)
-		}
-	}
+// Settings returns those that a script's config lines give.
+func Settings(lines []syntax.Line) meta.Settings {
 	given := meta.Given{}
 	for _, line := range lines {
 		if line.Name == "config" && line.Command != nil {
 			line.Command.AddSettings(given)
 		}
 	}
-	inEffect := defaults.Apply(given)
+	return meta.ScenarioSettings(given)
+}
+
+// SwitchesOn returns the names of the switches that are on in a script.
+func SwitchesOn(lines []syntax.Line) (names []string) {
+	for _, o := range optionsOf(lines) {
+		if o.isOn(lines) {
+			names = append(names, o.control)
+		}
+	}
+	inEffect := Settings(lines)
 	for _, s := range settings {
 		if s.isOn(inEffect) {
 			names = append(names, s.control)
@@ -77,6 +96,7 @@ func IsOn(script, name string) bool {
 // SetSwitch returns a script with a switch in the given position, or false for an unknown switch.
 func SetSwitch(script, name string, isOn bool) (string, bool) {
 	lines := syntax.Lines(script)
+	options := optionsOf(lines)
 	i := slices.IndexFunc(settings, func(s setting) bool { return s.control == name })
 	o := slices.IndexFunc(options, func(o option) bool { return o.control == name })
 	switch {
@@ -101,8 +121,11 @@ func (s setting) set(lines []syntax.Line, isOn bool) (edited []syntax.Line) {
 		}
 		edited = append(edited, line)
 	}
-	if isOn == s.isOn(defaults) {
+	if inEffect := Settings(lines); isOn == s.isOn(meta.Defaults(inEffect.ScenarioDriver())) {
 		return edited
+	} else if isOn == s.isOn(defaults) { // the modes have opposite defaults
+		key, _ := meta.Find(meta.Scenario, s.name)
+		s.value = key.Default
 	}
 	return slices.Insert(edited, headerLength(edited),
 		syntax.Line{Text: "config " + s.name + "=" + s.value})

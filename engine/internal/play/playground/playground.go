@@ -150,7 +150,7 @@ func (p *playground) press(edit string) (refusal string) {
 	if refusal := p.rules.Refusal(lines); refusal != "" {
 		return refusal
 	}
-	if _, errs := syntax.NewParser(p.words).Script([]byte(lines)); errs != nil {
+	if _, errs := p.Parser.Fork().Script([]byte(lines)); errs != nil {
 		return strings.TrimSpace(lines) + ": " + errs[0].Message
 	}
 	p.script = control.Append(p.script, lines)

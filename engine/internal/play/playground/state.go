@@ -17,7 +17,7 @@ const maxListedBatches, maxListedProducers = 50, 12
 func (p *playground) readState(s *run.Session) {
 	m := s.Model()
 	state, leader := &p.state, m.Partitions[0].Leader
-	state.Brokers = nil
+	state.Brokers, state.KafkaMode = nil, m.Settings.KafkaMode
 	for _, n := range m.Brokers {
 		b := control.Broker{Name: n.Name, Up: n.Up, Isolated: n.Isolated,
 			InSync: leader.Partition.ISR.Has(n.ID)}
@@ -36,8 +36,8 @@ func (p *playground) readState(s *run.Session) {
 	state.PollIntervalMs = m.Settings.Consumers.MaxPollIntervalMs
 	state.Consumers, state.Current = nil, control.Consumer{}
 	for _, c := range m.Consumers {
-		if state.Consumers = append(state.Consumers, controlState(c)); c == m.Consumer("") {
-			state.Current = controlState(c)
+		if state.Consumers = append(state.Consumers, p.controlState(c)); c == m.Consumer("") {
+			state.Current = p.controlState(c)
 		}
 	}
 	state.WhyNot = s.WhyNot
@@ -65,9 +65,9 @@ func (p *playground) readSenders(m *model.Model) {
 	}
 }
 
-func controlState(c *model.Consumer) control.Consumer {
+func (p *playground) controlState(c *model.Consumer) control.Consumer {
 	state := control.Consumer{Name: c.Name, HasPolled: len(c.Polled) > 0,
-		ReadCommitted: c.ReadCommitted}
+		ReadCommitted: c.ReadCommitted, Loop: p.state.Loop(c.Name)}
 	if c.Topic != event.FirstTopic {
 		state.Topic = c.Topic
 	}
@@ -118,9 +118,10 @@ func (p *playground) stateJSON(s *run.Session) jsonenc.Object {
 		"brokers", brokers, "batches", batches}
 }
 
-// newestSends returns the first batch of each of the newest sends, oldest first.
+// newestSends returns the first batch of each of the newest sends, oldest first. Kafka mode
+// has none that could be sent again.
 func newestSends(m *model.Model, most int) (first []*model.Batch) {
-	for i := len(m.Batches()); i > 0 && len(first) < most; i-- {
+	for i := len(m.Batches()); i > 0 && len(first) < most && !m.Settings.KafkaMode; i-- {
 		if b := m.Batch(i); b.Part <= 1 {
 			first = append(first, b)
 		}

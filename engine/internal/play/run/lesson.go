@@ -136,6 +136,11 @@ func (r Rules) Edit(script string, request map[string]string) (edited, refusal s
 		if name == "idempotent" && !isOn && control.IsOn(script, name) {
 			return "", r.say(errAlwaysIdempotent)
 		}
+		if control.Settings(syntax.Lines(script)).KafkaMode {
+			if _, errs := syntax.NewParser(r.words).Script([]byte(script)); errs != nil {
+				return "", r.NotNow(errs[0].Message)
+			}
+		}
 		var ok bool
 		if own, ok = r.Own(script); !ok {
 			return "", r.say(errSetupFixed)

@@ -18,6 +18,9 @@ const (
 
 func (m Mode) has(only Mode) bool { return m == anyMode || only == anyMode || m == only }
 
+// NeedsKafkaMode reports whether only Kafka mode has the parameter.
+func (v Value) NeedsKafkaMode() bool { return v.mode == kafkaMode }
+
 // in returns the command without what the mode lacks.
 func (s spec) in(m Mode) *spec {
 	for _, params := range []*[]param{&s.args, &s.settings, &s.options} {

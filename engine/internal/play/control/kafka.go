@@ -1,0 +1,57 @@
+package control
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/internal/play/syntax"
+)
+
+// kafkaOptions replace options in Kafka mode, where two of them are settings that are on by default.
+var kafkaOptions = []option{
+	clientSwitch("idempotent", "producer app", "enable.idempotence", func(c *syntax.Command) bool {
+		settings, _ := c.ProducerSettings()
+		return settings.Idempotent
+	}),
+	clientSwitch("auto-commit", "consumer "+firstMember+" --group "+firstGroup, "enable.auto.commit",
+		(*syntax.Command).AutoCommits),
+	readCommittedSwitch,
+}
+
+// clientSwitch is on unless a client has its setting off. Without any client of its kind, turning it
+// off starts the first.
+func clientSwitch(control, first, setting string, isOn func(*syntax.Command) bool) option {
+	starts := func(l syntax.Line) bool { return l.Command != nil && l.Name == strings.Fields(first)[0] }
+	isOff := func(l syntax.Line) bool { return starts(l) && !isOn(l.Command) }
+	return option{control,
+		func(lines []syntax.Line) bool { return !slices.ContainsFunc(lines, isOff) },
+		func(lines []syntax.Line, on bool) []syntax.Line {
+			if !slices.ContainsFunc(lines, starts) {
+				lines = slices.Insert(lines, headerLength(lines), syntax.Lines(first)...)
+			}
+			for i, line := range lines {
+				if !starts(line) {
+					continue
+				}
+				for _, name := range []string{setting, "--" + control} {
+					line = syntax.Lines(line.Without(name))[0]
+				}
+				lines[i].Text = line.With(setting+"="+strconv.FormatBool(on), "NAME")
+			}
+			return lines
+		}}
+}
+
+// loopWords returns the words of a consumer command that only Kafka mode has, each after a space.
+func loopWords(c *syntax.Command) (words string) {
+	for i, v := range c.Values {
+		if v.NeedsKafkaMode() {
+			words += " " + c.Echo[1+i]
+		}
+	}
+	return words
+}
+
+// Loop returns the rate and the settings that a consumer was last started with.
+func (s *Script) Loop(consumer string) string { return s.loops[consumer] }
