@@ -17,6 +17,10 @@ type Pool struct {
 	records, batches, consumers int // so far
 	sends                       []*Send
 
+	senders map[string]*Sender // the latest run of each
+	loads   []*load
+	loaded  int // the records that loads have sent
+
 	members []*Member  // that have not ended, oldest first
 	groups  *sim.Timer // see tick; nil before the first member
 	calls   []*Call    // that have not ended, oldest first
@@ -25,7 +29,7 @@ type Pool struct {
 // PoolOf returns a cluster's pool, which the first call creates.
 func PoolOf(cluster *sim.Cluster) *Pool {
 	if cluster.Clients == nil {
-		cluster.Clients = &Pool{cluster: cluster}
+		cluster.Clients = &Pool{cluster: cluster, senders: map[string]*Sender{}}
 	}
 	return cluster.Clients.(*Pool)
 }

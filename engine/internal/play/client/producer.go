@@ -22,6 +22,8 @@ type Producer struct {
 	pool    *Pool
 	cluster *sim.Cluster
 	turn    map[*meta.Topic]int // the partition for the next records without a key
+
+	replaced bool // a later Sender has its name
 }
 
 // NewProducer starts a producer. An idempotent one asks for an id.
@@ -46,6 +48,9 @@ func (c *Producer) Idempotent() bool { return c.ID != batch.NoProducerID }
 
 // publish reports what the producer believes.
 func (c *Producer) publish() {
+	if c.replaced {
+		return
+	}
 	e := event.ProducerState{Name: c.Name, ID: c.ID, Epoch: c.Epoch}
 	for _, p := range c.cluster.Metadata().Partitions() {
 		if next := c.sequences[p]; next != 0 {
