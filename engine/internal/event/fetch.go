@@ -16,11 +16,8 @@ type Fetch struct {
 	HasMinBytes                 bool // or else MinBytes is the default
 	MaxWaitMs, DeadlineMs       int64
 	ReadCommitted               bool
-	IsPoll                      bool // Polled follows, and moves the position
-
-	// Of a consumer's loop.
-	LeaderEpoch int32 // as the consumer knows it
-	ID          int   // of its FetchServed; 0 without records
+	IsPoll                      bool  // Polled follows, and moves the position
+	LeaderEpoch                 int32 // as a consumer's loop knows it
 
 	State    State
 	TimedOut bool
@@ -63,10 +60,6 @@ func (f Fetch) End() int64 {
 
 // FetchEnded is a fetch that was Pending, and is now Done or Lost.
 type FetchEnded struct{ Fetch }
-
-// FetchServed is a broker reading records for a consumer's loop. By the time that they are Polled,
-// perhaps a few at a time, its log may have lost them.
-type FetchServed struct{ Fetch }
 
 // OffsetQuery is the Body of a ListOffsets or an OffsetForLeaderEpoch request, for one partition.
 type OffsetQuery struct {

@@ -148,8 +148,9 @@ type (
 	OffsetFetch struct {
 		Group      string
 		Partitions []string
-		Offsets    []int64 // -1 for none
-		Unstable   []bool  // for each partition: UNSTABLE_OFFSET_COMMIT
+		Offsets    []int64   // -1 for none
+		Unstable   []bool    // for each partition: UNSTABLE_OFFSET_COMMIT
+		Err        kerr.Code // of a fault rule; there are no offsets then
 	}
 
 	// Commit stores a consumer's positions. All are accepted, or none.

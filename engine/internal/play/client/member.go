@@ -30,7 +30,7 @@ type Member struct {
 
 	assignedFor map[string]int // of a leader: the number of partitions of each topic
 
-	lastPollMs, nextAutoCommitMs int64
+	nextHeartbeatMs int64 // of a loop
 }
 
 func (p *Pool) newMember(c *Consumer) *Member {
@@ -74,6 +74,7 @@ func (m *Member) emit(e event.MemberEvent) {
 
 // Freeze stops the member's process, or lets it continue. Neither sends anything.
 func (m *Member) Freeze(frozen bool) {
+	m.Loop.interrupt()
 	if m.Frozen = frozen; frozen {
 		m.emit(event.MemberEvent{Kind: event.MemberFrozen})
 	} else {
@@ -93,9 +94,16 @@ func (m *Member) Crash() {
 // Errors: only failures of the simulation.
 func (m *Member) Close() error {
 	defer m.cluster.Emit(nil, event.ConsumerExited{Consumer: m.id()})
+	if m.close(); m.State != event.Closed {
+		return nil
+	}
+	return m.pool.runRounds(nil)
+}
+
+func (m *Member) close() {
 	m.polled = nil
 	if m.autoCommit(); m.Ended() {
-		return nil
+		return
 	}
 	if m.State == event.Stable {
 		m.giveUp(event.Revoked, m.Owned)
@@ -104,7 +112,6 @@ func (m *Member) Close() error {
 	}
 	m.leave(false)
 	m.end(event.Closed, event.MemberEvent{Kind: event.MemberClosed})
-	return m.pool.runRounds(nil)
 }
 
 func (m *Member) end(state event.MemberState, e event.MemberEvent) {
@@ -120,10 +127,13 @@ func (m *Member) leave(pollTimedOut bool) {
 	if c := m.coordinator; m.InstanceID == "" && m.State != event.Unjoined && m.ID != "" {
 		body := event.LeaveGroup{Member: m.id(), PollTimedOut: pollTimedOut}
 		leavers := []group.Leaver{{MemberID: m.ID}}
-		sent := m.request(body)
-		c.Fail(c.Groups().Leave(m.Group, leavers))
-		body.Err = kerr.CodeOf(leavers[0].Err)
-		sent.Respond(event.Delivered, body)
+		x := m.newExchange("LeaveGroup")
+		sent := x.request(body)
+		if body.Err = x.refusal; body.Err == kerr.None {
+			c.Fail(c.Groups().Leave(m.Group, leavers))
+			body.Err = kerr.CodeOf(leavers[0].Err)
+		}
+		x.respond(sent.Respond, body, body.Err)
 	}
 	m.ID = ""
 	m.forgetGeneration()
@@ -136,26 +146,39 @@ func (m *Member) forgetGeneration() {
 
 // pollDeadline returns when the member gives up on its application.
 func (m *Member) pollDeadline() int64 {
-	return m.lastPollMs + m.settings().MaxPollIntervalMs
+	return m.lastPollMs + m.Settings.MaxPollIntervalMs
+}
+
+// timeOut leaves the group at the pollDeadline.
+func (m *Member) timeOut() {
+	m.emit(event.MemberEvent{Kind: event.PollTimedOut})
+	m.leave(true)
 }
 
 // heartbeat sends a heartbeat, and reports whether the answer was news.
 func (m *Member) heartbeat() bool {
 	m.cluster.Spend(sim.HeartbeatOperations)
-	err := kerr.CodeOf(m.coordinator.Groups().Heartbeat(m.identity(), m.Generation))
-	if err == kerr.None || m.rejoin != "" && err == kerr.RebalanceInProgress {
+	m.nextHeartbeatMs = m.cluster.NowMs() + m.Settings.HeartbeatIntervalMs
+	x := m.newExchange("Heartbeat")
+	err := x.refusal
+	if err == kerr.None {
+		err = kerr.CodeOf(m.coordinator.Groups().Heartbeat(m.identity(), m.Generation))
+	}
+	if len(x.hits) == 0 && (err == kerr.None || m.rejoin != "" && err == kerr.RebalanceInProgress) {
 		return false
 	}
 	body := event.Heartbeat{Member: m.id(), Generation: m.Generation}
-	sent := m.request(body)
+	sent := x.request(body)
 	body.Err = err
-	sent.Respond(event.Delivered, body)
-	m.handleError(err)
+	if !m.handleError(x.respond(sent.Respond, body, err)) {
+		m.nextHeartbeatMs = m.cluster.NowMs() + consumerBackoffMs
+	}
 	return true
 }
 
-// handleError acts on an error in any response of the coordinator.
-func (m *Member) handleError(err kerr.Code) {
+// handleError acts on an error in any response of the coordinator, and reports whether it could.
+// Only a fault rule gives one that it cannot.
+func (m *Member) handleError(err kerr.Code) bool {
 	switch err {
 	case kerr.None:
 	case kerr.RebalanceInProgress:
@@ -170,20 +193,19 @@ func (m *Member) handleError(err kerr.Code) {
 	case kerr.FencedInstanceID:
 		m.end(event.Fenced, event.MemberEvent{Kind: event.MemberFenced, Err: err})
 	default:
-		m.coordinator.Fail(kerr.New(err, "the coordinator has refused a member's request"))
+		if m.Loop == nil {
+			m.coordinator.Fail(kerr.New(err, "the coordinator has refused a member's request"))
+		}
+		return false
 	}
-}
-
-func (m *Member) autoCommit() {
-	if m.AutoCommit {
-		m.commit(m.placed(m.Owned), true)
-	}
+	return true
 }
 
 // commit commits the positions in some of the member's partitions. With none, it sends nothing.
 func (m *Member) commit(partitions []*meta.Partition, auto bool) kerr.Code {
 	commit, offsets := m.newCommit(partitions)
 	commit.Generation, commit.Auto = m.Generation, auto
+	synced := m.Loop != nil && m.State == event.InSync && m.response != nil // since its last poll
 	switch {
 	case m.State == event.Fenced:
 		commit.Err = kerr.FencedInstanceID
@@ -191,10 +213,9 @@ func (m *Member) commit(partitions []*meta.Partition, auto bool) kerr.Code {
 		return kerr.None
 	case m.State == event.Unjoined:
 		commit.Err = kerr.UnknownMemberID
-	case m.State != event.Stable:
+	case m.State != event.Stable && !synced:
 		commit.Err = kerr.RebalanceInProgress
 	default:
-		m.cluster.Spend(sim.WriteOperations)
 		code := m.sendCommit(commit, offsets, m.identity())
 		m.handleError(code)
 		return code
@@ -209,7 +230,9 @@ func (m *Member) giveUp(kind event.MemberEventKind, partitions []*meta.Partition
 		return
 	}
 	for _, p := range partitions {
-		delete(m.positions, p)
+		if delete(m.positions, p); m.Loop != nil {
+			delete(m.Loop.cursors, p)
+		}
 	}
 	m.Owned = without(m.Owned, partitions)
 	m.emit(event.MemberEvent{Kind: kind, Partitions: sim.PartitionNames(partitions),

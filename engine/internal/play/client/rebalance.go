@@ -42,7 +42,7 @@ func (p *Pool) poll(polling []*Member) error {
 		m.locate(without(unplaced[i], without(unplaced[i], m.unplaced(m.Owned))))
 		m.asksAgain = false
 		if m.State == event.Stable && nowMs >= m.nextAutoCommitMs {
-			m.nextAutoCommitMs = nowMs + AutoCommitIntervalMs
+			m.postponeAutoCommit()
 			m.autoCommit()
 		}
 	}
@@ -98,8 +98,7 @@ func (p *Pool) tick() error {
 	changes := c.Activity()
 	for _, m := range p.members {
 		if m.beats() && p.cluster.NowMs() >= m.pollDeadline() {
-			m.emit(event.MemberEvent{Kind: event.PollTimedOut})
-			m.leave(true)
+			m.timeOut()
 		}
 	}
 	err := p.runRounds(nil)
@@ -121,4 +120,24 @@ func (p *Pool) nextDeadline() int64 {
 		}
 	}
 	return nextMs
+}
+
+// runCoordinator is the groups' timer in Kafka mode, where each member has a Loop.
+func (p *Pool) runCoordinator() error {
+	p.cluster.Coordinator().Groups().Poll()
+	for _, m := range p.members {
+		if m.mustRejoin() && m.rejoin == event.JoinReconnected {
+			m.Loop.interrupt()
+		}
+	}
+	return p.watchCoordinator()
+}
+
+// watchCoordinator sets that timer, and returns any failure of the simulation.
+func (p *Pool) watchCoordinator() error {
+	c := p.cluster.Coordinator()
+	if ms, ok := c.Groups().NextDeadline(); ok {
+		p.groups.Set(ms)
+	}
+	return c.Err()
 }

@@ -61,7 +61,8 @@ func (c *Cluster) StartCoordinator() (*Coordinator, error) {
 
 func (c *Coordinator) open() (err error) {
 	c.core, err = broker.OpenCoordinator(vfs.FromHackpad(c.disk, vfs.Options{Durable: true}),
-		c.cluster.NowMs, broker.GroupHooks{Observe: c.observe, NewMemberID: c.newMemberID})
+		c.cluster.NowMs, c.cluster.metadata.Settings.Groups.InitialRebalanceDelayMs,
+		broker.GroupHooks{Observe: c.observe, NewMemberID: c.newMemberID})
 	if err == nil && c.txns != nil {
 		err = c.openTransactions()
 	}
@@ -80,6 +81,9 @@ func (c *Coordinator) Restart() error {
 	}
 	if c.cluster.Clients != nil {
 		c.cluster.Clients.Reconnect()
+		if c.cluster.metadata.Settings.KafkaMode {
+			c.cluster.Clients.Wake()
+		}
 	}
 	e := event.CoordinatorRestarted{Lost: c.waiting, Transactions: c.Transactions()}
 	c.waiting = 0
@@ -199,6 +203,19 @@ func (c *Coordinator) Committed(groupName string, p *meta.Partition) group.Offse
 		return group.Offset{Offset: -1}
 	}
 	return found[0]
+}
+
+// Holds reports whether a group has committed exactly these offsets. It sends no message.
+func (c *Coordinator) Holds(groupName string, offsets []group.Offset) bool {
+	partitions := make([]group.Partition, len(offsets))
+	for i, o := range offsets {
+		partitions[i] = o.Partition
+	}
+	found, err := c.core.Committed(groupName, partitions)
+	c.Fail(err)
+	return slices.EqualFunc(found, offsets, func(a, b group.Offset) bool {
+		return a.Offset == b.Offset && a.LeaderEpoch == b.LeaderEpoch
+	})
 }
 
 // Compact compacts all the records so far.

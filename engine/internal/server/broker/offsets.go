@@ -1,6 +1,12 @@
 package broker
 
-import "kaenlog/engine/internal/format/request"
+import (
+	"kaenlog/engine/internal/format/request"
+	"kaenlog/engine/kerr"
+)
+
+var errOffsetNotAvailable = kerr.New(kerr.OffsetNotAvailable,
+	"the new leader's high watermark has not reached the start of its epoch")
 
 // The special timestamps of OffsetAt.
 const (
@@ -41,6 +47,9 @@ func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 	case Earliest, EarliestLocal:
 		at.Offset = p.Log.Start()
 	case Latest:
+		if epochs := p.Epochs(); b.replicates() && epochs.At(p.Log.HighWatermark()) < epochs.Latest() {
+			return at, errOffsetNotAvailable // the last leader may have given a higher one
+		}
 		at.Offset = end
 	default:
 		at.Offset, at.TimestampMs, err = p.Log.OffsetForTime(timestampMs)
@@ -51,6 +60,22 @@ func (b *Broker) OffsetAt(id request.Partition, timestampMs int64,
 	}
 	at.LeaderEpoch = p.Epochs().At(at.Offset)
 	return at, p.checkRead(err)
+}
+
+// EndOfEpoch answers OffsetForLeaderEpoch: see replica.Epochs.End. leaderEpoch is as in a
+// FetchEntry.
+//
+// Source: Partition.lastOffsetForLeaderEpoch, 4.1.0.
+func (b *Broker) EndOfEpoch(id request.Partition, epoch, leaderEpoch int32) (int32, int64, error) {
+	p, err := b.find(id)
+	if err == nil {
+		err = p.replica.CheckFetch(leaderEpoch)
+	}
+	if err != nil {
+		return NoEpoch, -1, err
+	}
+	epoch, end := p.Epochs().End(epoch, p.Log.LogEnd())
+	return epoch, end, nil
 }
 
 // LeaderEpoch returns the epoch that a partition's new batches carry, or NoEpoch if it is not open.
