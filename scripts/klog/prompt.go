@@ -88,7 +88,8 @@ func prompt(s *scenario.Session, out, stderr io.Writer) error {
 			}
 		}
 		if bad, ok := errors.AsType[*scenario.Error](err); ok {
-			if err = errors.New(bad.Message); bad.Code == scenario.CodeLimit {
+			_, ended := s.Run("") // not if a limit has refused the line before it ran
+			if err = errors.New(bad.Message); ended != nil {
 				return err
 			}
 		}

@@ -12,14 +12,20 @@ import (
 
 // kafkaActions has the commands that only Kafka mode has, and those that differ in it.
 var kafkaActions = map[string]action{
-	"fetch":   {run: onEach((*runner).fetch), ready: (*runner).canFetchFromLeader},
-	"stop":    {run: (*runner).stop, ready: (*runner).needUp},
-	"kill":    {run: (*runner).kill, ready: (*runner).canKill},
-	"crash":   {run: (*runner).cutPower, ready: (*runner).canCutPower},
-	"restart": {run: (*runner).startAgain},
-	"isolate": {run: (*runner).cutOff, ready: (*runner).canCutOff},
-	"heal":    {run: (*runner).heal},
-	"elect":   {run: (*runner).askForElection, scope: allPartitions},
+	"producer": {run: (*runner).startSender},
+	"send":     {run: (*runner).handOver, ready: (*runner).canHandOver},
+	"delete":   {run: (*runner).handOver, ready: (*runner).canHandOver},
+	"load":     {run: (*runner).load, ready: (*runner).canHandOver},
+	"fault":    {run: (*runner).fault, ready: (*runner).canAddFault},
+	"wait":     {run: (*runner).wait, ready: (*runner).canWait},
+	"fetch":    {run: onEach((*runner).fetch), ready: (*runner).canFetchFromLeader},
+	"stop":     {run: (*runner).stop, ready: (*runner).needUp},
+	"kill":     {run: (*runner).kill, ready: (*runner).canKill},
+	"crash":    {run: (*runner).cutPower, ready: (*runner).canCutPower},
+	"restart":  {run: (*runner).startAgain},
+	"isolate":  {run: (*runner).cutOff, ready: (*runner).canCutOff},
+	"heal":     {run: (*runner).heal},
+	"elect":    {run: (*runner).askForElection, scope: allPartitions},
 }
 
 var (

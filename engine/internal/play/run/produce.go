@@ -99,11 +99,7 @@ func (s *runner) resend(c *command) *Error {
 
 // transmit sends a send's batches with a command's faults, and makes them if it is the first time.
 func (s *runner) transmit(c *command, one *client.Send) *Error {
-	faults := sim.Faults{DropRequest: c.Get("--drop").Text == "request",
-		DropAck: c.Get("--drop").Text == "ack", Keep: c.Get("--keep").N, Delay: c.Has("--delay")}
-	if c.Has("--crash-after") {
-		faults.CrashAfter = event.Receive + event.Stage(c.Get("--crash-after").N)
-	}
+	faults := faultsOf(c)
 	var batches []*sim.Batch
 	var err error
 	if p := s.producers[one.From]; one.Number > 0 {
@@ -113,6 +109,15 @@ func (s *runner) transmit(c *command, one *client.Send) *Error {
 	}
 	s.last.sent(one, batches)
 	return s.failure(c, err)
+}
+
+func faultsOf(c *command) sim.Faults {
+	faults := sim.Faults{DropRequest: c.Get("--drop").Text == "request",
+		DropAck: c.Get("--drop").Text == "ack", Keep: c.Get("--keep").N, Delay: c.Has("--delay")}
+	if c.Has("--crash-after") {
+		faults.CrashAfter = event.Receive + event.Stage(c.Get("--crash-after").N)
+	}
+	return faults
 }
 
 func batchingOf(c *command) client.Batching {

@@ -29,10 +29,12 @@ type runner struct {
 	out     *transcript.Writer // nil if nobody watches, as is watcher
 	watcher *kafkanote.Watcher
 
-	given   meta.Given // by config
-	config  sim.Config
-	cluster *sim.Cluster // nil until the first command after config
-	pool    *client.Pool
+	given    meta.Given // by config
+	config   sim.Config
+	cluster  *sim.Cluster // nil until the first command after config
+	pool     *client.Pool
+	faults   int   // the rules in force
+	maxBytes int64 // see Options
 
 	// The latest run of each name.
 	producers map[string]*client.Producer
@@ -108,7 +110,7 @@ func namesOf[T any](all []T, name func(T) string) (names []string) {
 // knows reports whether --from or --topic names something that exists.
 func (s *runner) knows(option, name string) bool {
 	if option == "--from" {
-		return s.producers[name] != nil
+		return s.model.Producer(name) != nil
 	}
 	return option == "--topic" && slices.Contains(s.names("topic"), name)
 }

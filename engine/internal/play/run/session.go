@@ -68,6 +68,7 @@ type Session struct {
 	story    *story.Story // nil without Options.Story
 	commands []*command   // that have run, for replay
 	rejected bool         // nothing has run, because of Errors
+	exceeded *Error       // the limit that has ended the session
 	events   int          // observed so far
 }
 
@@ -78,7 +79,7 @@ func New(o Options) *Session {
 	}
 	words, m := narration.Language{Thai: o.Thai}, model.New()
 	s := &Session{options: o, Parser: syntax.NewParser(words)}
-	s.runner = runner{language: language{words}, model: m, given: meta.Given{},
+	s.runner = runner{language: language{words}, model: m, given: meta.Given{}, maxBytes: o.MaxBytes,
 		producers: map[string]*client.Producer{}, consumers: map[string]*client.Consumer{},
 		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe, Settings: meta.Defaults(meta.Scenario),
 			MaxWork: workFactor * o.MaxBytes, MaxOperations: maxOperations}}
@@ -108,12 +109,17 @@ func Play(script []byte, o Options) *Session {
 }
 
 // Reject gives the reasons why nothing will run.
-func (s *Session) Reject(errs ...*Error) { s.Errors, s.rejected = append(s.Errors, errs...), true }
+func (s *Session) Reject(errs ...*Error) {
+	s.Errors, s.rejected = append(s.Errors, errs...), true
+	if last := errs[len(errs)-1]; last.Code == CodeLimit {
+		s.exceeded = last
+	}
+}
 
 // RunLine runs one more line: see scenario.Session.Run.
 func (s *Session) RunLine(line string) (string, *Error) {
-	if n := len(s.Errors); n > 0 && s.Errors[n-1].Code == CodeLimit {
-		return "", s.Errors[n-1]
+	if s.exceeded != nil {
+		return "", s.exceeded
 	}
 	c, err := s.Parser.Line(line)
 	if err != nil {
@@ -151,7 +157,7 @@ func (s *Session) Run(c *command) *Error {
 		exceeded = s.impossible(c, errOutputSize, syntax.SizeText(s.options.MaxBytes))
 	}
 	if exceeded != nil { // the command has no step
-		exceeded.Code, s.Errors = CodeLimit, append(s.Errors, exceeded)
+		exceeded.Code, s.exceeded, s.Errors = CodeLimit, exceeded, append(s.Errors, exceeded)
 		return exceeded
 	}
 	s.story.EndStep()
@@ -194,6 +200,9 @@ func (s *Session) observe(e event.Event) {
 	if s.events++; runtime.GOARCH == "wasm" && s.events%yieldEvery == 0 {
 		runtime.Gosched()
 	}
+	if s.hasTooManyEvents() && s.cluster != nil {
+		s.cluster.Abandon()
+	}
 	s.story.Observe(s.model, e)
 	if member, ok := e.What.(event.MemberEvent); ok && member.Kind == event.Revoked {
 		s.revoked = append(s.revoked, member)
@@ -214,6 +223,10 @@ func (s *Session) checkLimits(c *command) *Error {
 	case s.cluster == nil:
 	case slices.ContainsFunc(s.model.Brokers, isFull):
 		return s.impossible(c, errLogSize, syntax.SizeText(most))
+	case s.hasTooManyEvents():
+		return s.impossible(c, errEvents, s.scaled(maxEvents))
+	case s.config.Settings.KafkaMode && s.cluster.Exhausted():
+		return s.impossible(c, errBusy)
 	case s.cluster.Work() > s.config.MaxWork:
 		return s.impossible(c, errWork, syntax.SizeText(s.config.MaxWork))
 	case s.cluster.Operations() > s.config.MaxOperations:
