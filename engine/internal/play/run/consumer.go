@@ -73,15 +73,21 @@ func (s *runner) startConsumer(c *command) *Error {
 // the command's options.
 func (s *runner) restartConsumer(name string, c *command) *Error {
 	if old := s.consumers[name]; old != nil {
-		if s.spendOnHeld(name); old.IsMember {
+		if s.spendOnHeld(name); old.Loop != nil {
+			old.Loop.Kill()
+		} else if old.IsMember {
 			old.Member.Crash()
 		}
 	}
-	started, err := s.pool.NewConsumer(event.ConsumerStarted{Consumer: event.Consumer{Name: name},
+	how := event.ConsumerStarted{Consumer: event.Consumer{Name: name},
 		Group: cmp.Or(c.Get("--group").Text, name), IsMember: c.Has("--group"),
 		Topic: s.target().Partition.Topic.Name, InstanceID: c.Get("--instance").Text,
 		AutoCommit:    c.Has("--auto-commit"),
-		ReadCommitted: c.Get("--isolation").Text == syntax.ReadCommitted})
+		ReadCommitted: c.Get("--isolation").Text == syntax.ReadCommitted}
+	if s.config.Settings.KafkaMode {
+		how.AutoCommit, how.Settings = c.AutoCommits(), s.loopSettings(c)
+	}
+	started, err := s.pool.NewConsumer(how)
 	s.consumers[name] = started
 	return s.failure(c, err)
 }

@@ -19,6 +19,12 @@ var kafkaActions = map[string]action{
 	"fault":    {run: (*runner).fault, ready: (*runner).canAddFault},
 	"wait":     {run: (*runner).wait, ready: (*runner).canWait},
 	"fetch":    {run: onEach((*runner).fetch), ready: (*runner).canFetchFromLeader},
+	"consumer": {run: (*runner).startConsumer, ready: (*runner).canStartLoop},
+	"rate":     {run: (*runner).setRate, ready: (*runner).needLoop},
+	"seek":     {run: actions["seek"].run, ready: (*runner).canSeekInLoop, scope: consumersPartitions},
+	"leave":    {run: (*runner).closeLoop, ready: (*runner).canControlLoop},
+	"freeze":   {run: (*runner).freeze, ready: (*runner).canControlLoop},
+	"thaw":     {run: (*runner).freeze, ready: (*runner).canControlLoop},
 	"stop":     {run: (*runner).stop, ready: (*runner).needUp},
 	"kill":     {run: (*runner).kill, ready: (*runner).canKill},
 	"crash":    {run: (*runner).cutPower, ready: (*runner).canCutPower},
@@ -54,7 +60,10 @@ func (s *runner) canFetchFromLeader(c *command, l *model.Log) *Error {
 	if s.partition(l.Partition).Leader != l.ID {
 		return s.impossible(c, errNoLeader, l.Partition.Name)
 	}
-	return s.canFetch(c, l)
+	if c.Has("--from") {
+		return cmp.Or(s.needLoop(c, l), s.canFetch(c, l))
+	}
+	return nil
 }
 
 func (s *runner) stop(c *command) *Error { return s.failure(c, s.node().Shutdown()) }
@@ -74,10 +83,15 @@ func (s *runner) canKill(c *command, l *model.Log) *Error {
 	case s.model.Producer(name) != nil:
 		return s.impossible(c, errKillWhat, name, "load 0 --from")
 	}
-	return s.unknownConsumer(c, name)
+	return s.needLoop(c, l)
 }
 
 func (s *runner) kill(c *command) *Error {
+	if name := c.Get("NAME"); name.Given() {
+		s.spendOnHeld(name.Text)
+		s.consumers[name.Text].Loop.Kill()
+		return nil
+	}
 	return s.failure(c, s.node().Kill())
 }
 

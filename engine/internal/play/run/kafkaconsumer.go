@@ -1,0 +1,94 @@
+package run
+
+import (
+	"cmp"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/client"
+	"kaenlog/engine/internal/view/model"
+)
+
+var (
+	errHeartbeat = message{"heartbeat.interval.ms must be below session.timeout.ms, which is {0}",
+		"heartbeat.interval.ms ต้องน้อยกว่า session.timeout.ms ซึ่งเท่ากับ {0}"}
+	errLoopEnded = message{"{0} has stopped: start it again with consumer {0}",
+		"{0} หยุดทำงานไปแล้ว ให้เริ่มใหม่ด้วย consumer {0}"}
+	errNotAssigned = message{"{0} owns no partition to seek in: wait until its group gives it one",
+		"{0} ยังไม่มี partition ให้ seek ให้ wait จน group แบ่ง partition ให้ก่อน"}
+	errNeedsMember = message{"{0} is not a member of a group: to hold it up, write {1}",
+		"{0} ไม่ใช่ member ของ group ถ้าจะให้หยุดชั่วคราวให้เขียน {1}"}
+)
+
+// loopSettings returns those of a consumer command, over those of config.
+func (s *runner) loopSettings(c *command) event.LoopSettings {
+	l := client.DefaultLoopSettings(s.config.Settings.Consumers)
+	if reset := c.Get("auto.offset.reset"); reset.Given() {
+		l.ResetToLatest, l.NeverResets = reset.Text == "latest", reset.Text == "none"
+	}
+	l.Assignor = cmp.Or(c.Get("partition.assignment.strategy").Text, l.Assignor)
+	l.SessionTimeoutMs = c.Number("session.timeout.ms", l.SessionTimeoutMs)
+	l.HeartbeatIntervalMs = c.Number("heartbeat.interval.ms", l.HeartbeatIntervalMs)
+	l.MaxPollIntervalMs = c.Number("max.poll.interval.ms", l.MaxPollIntervalMs)
+	l.MaxPollRecords = c.Number("max.poll.records", l.MaxPollRecords)
+	l.AutoCommitIntervalMs = c.Number("auto.commit.interval.ms", l.AutoCommitIntervalMs)
+	l.RequestTimeoutMs = c.Number("request.timeout.ms", l.RequestTimeoutMs)
+	l.Rate, l.CommitsBefore = c.Number("--rate", l.Rate), c.Get("--commit").Text == "before"
+	return l
+}
+
+func (s *runner) canStartLoop(c *command, at *model.Log) *Error {
+	if l := s.loopSettings(c); l.HeartbeatIntervalMs >= l.SessionTimeoutMs {
+		return s.impossible(c, errHeartbeat, itoa(l.SessionTimeoutMs))
+	}
+	return s.canStartConsumer(c, at)
+}
+
+// needLoop refuses a command for a consumer that is not running.
+func (s *runner) needLoop(c *command, _ *model.Log) *Error {
+	name := cmp.Or(c.Get("NAME").Text, c.Get("--from").Text)
+	switch who := s.model.Consumer(name); {
+	case who == nil:
+		return s.unknownConsumer(c, cmp.Or(name, defaultConsumer))
+	case !s.consumers[who.Name].Loop.Ended():
+		return nil
+	case who.IsMember:
+		return s.impossible(c, errEnded, who.Name, who.Group.Name)
+	default:
+		return s.impossible(c, errLoopEnded, who.Name)
+	}
+}
+
+// canControlLoop refuses leave, freeze and thaw. Only leave needs no group.
+func (s *runner) canControlLoop(c *command, l *model.Log) *Error {
+	name := c.Get("NAME").Text
+	switch err := s.needLoop(c, l); {
+	case s.consumers[name] == nil && s.model.Producer(name) != nil:
+		return s.impossible(c, errNeedsMember, name, "load 0 --from "+name)
+	case err != nil:
+		return err
+	case s.consumers[name].IsMember:
+		return s.canControlMember(c, l)
+	case c.Name() != "leave":
+		return s.impossible(c, errNeedsMember, name, "rate "+name+" 0/s")
+	}
+	return nil
+}
+
+func (s *runner) canSeekInLoop(c *command, l *model.Log) *Error {
+	if err := s.needLoop(c, l); err != nil {
+		return err
+	} else if who := s.consumerOf(c); who.IsMember && len(who.Owned) == 0 {
+		return s.impossible(c, errNotAssigned, who.Name)
+	}
+	return s.canAct(c, l)
+}
+
+func (s *runner) closeLoop(c *command) *Error {
+	s.spendOnHeld(c.Get("NAME").Text)
+	return s.failure(c, s.consumers[c.Get("NAME").Text].Loop.Close())
+}
+
+func (s *runner) setRate(c *command) *Error {
+	s.consumers[c.Get("NAME").Text].Loop.SetRate(c.Rate())
+	return nil
+}
