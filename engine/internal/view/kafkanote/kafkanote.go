@@ -1,6 +1,6 @@
 // Package kafkanote says where a scenario goes another way than Kafka would, because the script
 // plays the controller. It only observes, and says nothing where Kafka's outcome depends on timing,
-// as after all brokers have lost power.
+// as after all brokers have lost power. It has nothing to say in Kafka mode.
 //
 // Source: PartitionChangeBuilder.electAnyLeader and maybePopulateTargetElr, and
 // ReplicationControlManager.handleBrokerShutdown and electLeader, 4.1.0.
@@ -61,6 +61,9 @@ func (w *Watcher) say(m message, args ...any) {
 
 // Observe takes the next event.
 func (w *Watcher) Observe(e event.Event) {
+	if w.model.Settings.KafkaMode {
+		return
+	}
 	n, p := w.model.Broker(e.Broker), w.model.Partition(e.Partition)
 	switch what := e.What.(type) {
 	case trace.Published:
@@ -149,6 +152,9 @@ func (w *Watcher) checkFollowers(p *model.Partition, awaited replica.Set) {
 
 // Restarted is called when a broker has recovered its logs, before it gets its roles.
 func (w *Watcher) Restarted(n *model.Broker) {
+	if w.model.Settings.KafkaMode {
+		return
+	}
 	for _, p := range w.model.Partitions {
 		r := p.Replicas[n.ID]
 		switch next := w.successor(r.Partition); {
@@ -165,6 +171,9 @@ func (w *Watcher) Restarted(n *model.Broker) {
 
 // Electing is called before the script elects a replica.
 func (w *Watcher) Electing(r *model.Log, allowUnclean bool) {
+	if w.model.Settings.KafkaMode {
+		return
+	}
 	p := r.Partition
 	switch s, leader := w.of(p), p.Leader; {
 	case !r.Up:
@@ -179,6 +188,9 @@ func (w *Watcher) Electing(r *model.Log, allowUnclean bool) {
 
 // EndStep returns the notes on the command that has just run.
 func (w *Watcher) EndStep() (notes []Note) {
+	if w.model.Settings.KafkaMode {
+		return nil
+	}
 	fenced := w.fenced()
 	for _, p := range w.model.Partitions {
 		switch leader := p.Leader; {

@@ -43,15 +43,20 @@ func (s *Story) tick(nowMs int64) {
 	s.rest()
 	s.weigh()
 	s.nowMs, s.waitedMs = nowMs, s.waitedMs+passed
-	e, unit := s.tell("clock", nil), unitOf(passed)
-	e.label = "+" + s.say("{0} "+unit.symbol, unit.th, passed/unit.ms)
+	e := s.tellClock(passed)
 	e.text = s.say("The wait has lasted {0} so far.", "รอมาแล้ว {0}", s.duration(s.waitedMs))
+}
+
+func (s *Story) tellClock(passedMs int64) *entry {
+	e, unit := s.tell("clock", nil), unitOf(passedMs)
+	e.label = "+" + s.say("{0} "+unit.symbol, unit.th, passedMs/unit.ms)
+	return e
 }
 
 // endWait has a step that ends on the clock say what is still pending, or else why nothing is.
 func (s *Story) endWait(step []*entry) {
 	waited := s.waitedMs
-	if s.waitedMs = 0; len(step) == 0 || step[len(step)-1].kind != "clock" {
+	if s.waitedMs = 0; s.kafka != nil || len(step) == 0 || step[len(step)-1].kind != "clock" {
 		return
 	}
 	e := step[len(step)-1]

@@ -84,8 +84,9 @@ func (p *partition) row() row { return row{"partitions", p.id} }
 func (s *Story) addPartition(e *entry, m *model.Partition) {
 	if m.Index == 0 {
 		var settings jsonenc.Object
-		for _, setting := range m.Topic.Settings.InEffect(meta.Scenario) {
-			if key, _ := meta.Find(meta.Scenario, setting.Name); key.Topic {
+		driver := s.model.Settings.ScenarioDriver()
+		for _, setting := range m.Topic.Settings.InEffect(driver) {
+			if key, _ := meta.Find(driver, setting.Name); key.Topic {
 				settings = append(settings, setting.Name, setting.Text)
 			}
 		}
@@ -113,6 +114,10 @@ func (s *Story) addPartition(e *entry, m *model.Partition) {
 
 // whyClosed returns the field "unreadable" of a partition.
 func (s *Story) whyClosed(p *partition) any {
+	if p.Leaderless {
+		return reason("no-leader", s.say("Nothing in {0} can be read while it has no leader.",
+			"อ่าน {0} ไม่ได้เลยระหว่างที่ไม่มี leader", p.id))
+	}
 	if p.leader.Up {
 		return nil
 	}

@@ -48,16 +48,9 @@ func (s *Story) tellStart(name string) *entry {
 	a := s.actor(e, event.Actor{Role: event.ConsumerRole, Name: name})
 	e.from, e.label = a, s.say("start", "เริ่ม")
 	e.text = s.say("{0} starts as a consumer.", "{0} เริ่มทำงานเป็น consumer", name)
-	if !again {
-		a.reader = reader{reads: map[model.Read]*read{}, responses: map[*partition]*entry{}}
+	if s.resetConsumer(e, a); !again {
 		return e
 	}
-	s.forgetPolled(e, a)
-	s.endMembership(e, a)
-	for _, p := range s.model.Partitions {
-		s.hide(e, assignment(a, s.partitions[p.Name]))
-	}
-	a.reader.hasSought = false
 	e.label = "restart"
 	e.weight = detail
 	e.text = s.say("{0} restarts, and forgets its position.", "{0} restart จึงลืม position เดิม", name)
@@ -308,22 +301,7 @@ func (s *Story) processed(what event.Processed) {
 	name, count := what.Consumer.Name, what.Count
 	a, done := s.consumer(name), s.model.Consumer(name).Done
 	e := s.tell("process", a)
-	var repeated []*record
-	for _, work := range done {
-		r := a.reader.reads[work.Read]
-		if work.RepeatsRecord() {
-			repeated = append(repeated, s.record(work.Record))
-		}
-		if before := work.Before; before.Times == 1 {
-			first := model.Read{Record: work.Record, Offset: before.Offset}
-			if earlier := s.consumer(before.By.Name).reader.reads[first]; earlier != r {
-				s.set(e, earlier.row(), "repeated", true)
-			}
-		}
-		r.processed++
-		e.concern(s.record(work.Record))
-		s.set(e, r.row(), "polled", false, "processed", r.processed, "repeated", work.RepeatsRecord())
-	}
+	repeated := s.showWork(e, a)
 	if what.SMS {
 		s.sentSMS(e, done)
 	}

@@ -68,6 +68,11 @@ func (s *Story) change(e *entry, r row, fields any) {
 	if s.full {
 		return
 	}
+	if s.kafka != nil && e == &s.kafka.entry {
+		set, _ := fields.(jsonenc.Object)
+		s.kafka.add(r, set)
+		return
+	}
 	before := len(e.changes)
 	e.changes.Add(jsonenc.Object{"table", r.table, "id", r.id, "set", fields})
 	s.spend(len(e.changes) - before)

@@ -99,8 +99,9 @@ func (s *Story) showGroup(e *entry, g *consumerGroup) {
 		state = group.Empty
 	}
 	var leader any
+	assignor := s.consumerSettings().Assignor
 	if g.Leader != nil {
-		leader = s.consumer(g.Leader.Name).id
+		leader, assignor = s.consumer(g.Leader.Name).id, g.Leader.Settings.Assignor
 	}
 	var listed []string
 	for _, l := range g.Listed {
@@ -108,7 +109,7 @@ func (s *Story) showGroup(e *entry, g *consumerGroup) {
 	}
 	slices.Sort(listed)
 	s.show(e, row{"groups", g.Name}, "state", string(state), "generation", int64(g.Generation),
-		"assignor", s.consumerSettings().Assignor, "leader", leader, "members", slices.Compact(listed),
+		"assignor", assignor, "leader", leader, "members", slices.Compact(listed),
 		"lag", lag)
 	for _, a := range g.members {
 		s.showMember(e, a)

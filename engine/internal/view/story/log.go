@@ -91,7 +91,9 @@ type logRows struct{ *Story }
 
 // at returns the entry that gets a log's changes, and the log.
 func (s logRows) at(l *model.Log) (*entry, *log) {
-	if s.target == nil {
+	if s.target == nil && s.kafka != nil {
+		s.target = &s.kafka.entry
+	} else if s.target == nil {
 		s.target = cmp.Or(s.lastKept(), &entry{})
 	}
 	return s.target, s.logOf(l)
@@ -179,7 +181,9 @@ func (s logRows) OffsetsMoved(in *model.Log, was event.Offsets, wasStable int64)
 	e, l := s.at(in)
 	if l.Offsets != was {
 		s.set(e, l.row(), "logStart", l.Start, "logEnd", l.End, "highWatermark", l.HighWatermark)
-		s.showGroups(e)
+		if s.kafka == nil || l == l.partition.leader {
+			s.showGroups(e)
+		}
 	}
 	if s.model.HasTransactions && l.LastStable != wasStable {
 		s.showLastStable(e, l, wasStable)

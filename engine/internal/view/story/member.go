@@ -51,8 +51,8 @@ func (s *Story) tellAlone(kind string, at *actor, label string) *entry {
 	return e
 }
 
-// memberStarted completes the entry of a consumer's start.
-func (s *Story) memberStarted(a *actor, run *model.Run) {
+// enrol makes a consumer's run a member of its group.
+func (s *Story) enrol(a *actor, run *model.Run) *consumerGroup {
 	g := s.groupNamed(run.Group.Name)
 	if g == nil {
 		g = &consumerGroup{Group: run.Group, readers: map[*partition]*actor{}}
@@ -62,7 +62,12 @@ func (s *Story) memberStarted(a *actor, run *model.Run) {
 		g.topics = append(g.topics, run.Topics[0])
 	}
 	a.member, g.members = &member{Run: run, group: g}, append(g.members, a)
-	e := s.last()
+	return g
+}
+
+// memberStarted completes the entry of a consumer's start.
+func (s *Story) memberStarted(a *actor, run *model.Run) {
+	e, g := s.last(), s.enrol(a, run)
 	i := slices.IndexFunc(g.listed(), func(old *model.Run) bool { return old.Name == a.name })
 	switch {
 	case i < 0 && len(e.records) > 0: // the sentence about its unprocessed records stays

@@ -15,9 +15,17 @@ func (s *Story) Observe(m *model.Model, e event.Event) {
 		m.Apply(e)
 		return
 	}
+	if s.kafka != nil {
+		s.observeKafka(e)
+		return
+	}
 	if _, isEnd := e.What.(event.Paused); !isEnd { // EndStep tells the rest of the time
 		s.tick(e.TimeMs)
 	}
+	s.observe(e)
+}
+
+func (s *Story) observe(e event.Event) {
 	s.unapplied = e
 	switch p := s.partitions[e.Partition]; e.What.(type) {
 	case event.Message, event.Parked, event.GroupChanged, event.MemberEvent, event.Elected,
@@ -27,7 +35,7 @@ func (s *Story) Observe(m *model.Model, e event.Event) {
 	default:
 		if e.Broker == "" {
 			s.observeCluster(p, e.What)
-		} else if id := m.Broker(e.Broker).ID; p == nil {
+		} else if id := s.model.Broker(e.Broker).ID; p == nil {
 			s.observeBroker(s.broker(id), e.What)
 		} else {
 			s.observeLog(p.replicas[id], e.What)

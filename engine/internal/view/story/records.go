@@ -37,14 +37,23 @@ const leaderDown = "leader-down"
 
 func (r *record) row() row { return row{"records", r.id} }
 
-func (s *Story) record(r *model.Record) *record { return s.sent[r.Batch][r.Index] }
+func (s *Story) record(r *model.Record) *record {
+	if s.kafka != nil {
+		return s.kafka.handed[r.ID-1]
+	}
+	return s.sent[r.Batch][r.Index]
+}
+
+func (s *Story) newRecord(r *model.Record, p *partition) *record {
+	return &record{Record: r, id: s.newID("r"), partition: p, why: model.NotWritten,
+		unwritten: s.say("no broker has written it", "ยังไม่มี broker เขียน")}
+}
 
 // addRecords makes the rows of a batch that is sent for the first time.
 func (s *Story) addRecords(e *entry, b *model.Batch, by *actor) {
 	p := s.partitions[b.Partition.Name]
 	for i := 0; i < len(b.Records) && !s.full; i++ {
-		r := &record{Record: b.Records[i], id: s.newID("r"), partition: p, why: model.NotWritten,
-			unwritten: s.say("no broker has written it", "ยังไม่มี broker เขียน")}
+		r := s.newRecord(b.Records[i], p)
 		var sequence any
 		if b.Marker != "" {
 			r.name, r.short = s.say("the {0} marker", "{0} marker", b.Marker), b.Marker

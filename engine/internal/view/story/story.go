@@ -11,10 +11,10 @@ import (
 	"strconv"
 
 	"kaenlog/engine/internal/event"
-	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // Story is the story of one run. A nil *Story does nothing, so that a driver can call it whether or
@@ -47,6 +47,7 @@ type Story struct {
 // world is what has been reported about the current cluster.
 type world struct {
 	model      *model.Model
+	kafka      *kafkaMode // nil in step mode
 	nowMs      int64
 	rows       []row // that were made
 	actors     map[event.Actor]*actor
@@ -109,7 +110,7 @@ func (s *Story) Begin(m *model.Model) {
 	for _, r := range old {
 		s.remove(e, r)
 	}
-	for _, setting := range m.Settings.InEffect(meta.Scenario) {
+	for _, setting := range m.Settings.InEffect(m.Settings.ScenarioDriver()) {
 		s.add(e, row{"settings", setting.Name}, "value", setting.Text)
 	}
 	for _, n := range m.Brokers {
@@ -121,6 +122,10 @@ func (s *Story) Begin(m *model.Model) {
 	s.target = e
 	for _, l := range s.touched {
 		logRows{s}.SegmentAdded(l.Log, l.Active())
+	}
+	if m.Settings.KafkaMode {
+		s.kafka = &kafkaMode{reporter: report.New(m, s.words), seen: map[string]bool{}}
+		s.showCluster(e)
 	}
 	m.SetObserver(logRows{s})
 	s.Skip()
@@ -152,7 +157,9 @@ func (s *Story) EndStep() {
 	if s == nil || s.full {
 		return
 	}
-	if s.model != nil {
+	if s.kafka != nil {
+		s.endKafkaStep()
+	} else if s.model != nil {
 		s.tick(s.model.NowMs)
 		s.settle()
 		s.showGroups(s.lastKept())

@@ -55,6 +55,9 @@ func (w *Writer) appendBroker(all *jsonenc.Array, n *model.Log) {
 }
 
 func (w *Writer) changesOf(n *model.Log) changes {
+	if w.model.Settings.KafkaMode {
+		return w.netChanges(n)
+	}
 	c := changes{truncatedTo: -1}
 	var next replica.Copying // the batch that is about to be written
 	for _, e := range w.step.events {

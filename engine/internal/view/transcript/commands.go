@@ -16,6 +16,11 @@ func (w *Writer) Acting(targets []*model.Log) {
 	}
 	st, c, at := &w.step, w.step.command, targets[0]
 	st.targets, st.explained, st.printed = targets, len(st.events), len(st.text)
+	if w.model.Settings.KafkaMode {
+		if w.actingKafka(); st.printsNews {
+			return
+		}
+	}
 	switch name := c.Get("NAME").Text; c.Name() {
 	case "topic":
 		if t := w.model.Topic(name); t != nil {
@@ -63,7 +68,7 @@ func (w *Writer) Acting(targets []*model.Log) {
 
 // Acted is called when the command has run, before the cluster reacts.
 func (w *Writer) Acted() {
-	if w == nil {
+	if w == nil || w.step.printsNews {
 		return
 	}
 	if w.step.then != nil {
@@ -111,7 +116,9 @@ func (w *Writer) Settled() {
 	if w == nil {
 		return
 	}
-	w.Effects()
+	if w.Effects(); w.model.Settings.KafkaMode {
+		w.settledKafka()
+	}
 	if w.reportGroups(); len(w.step.text) == w.step.printed && w.step.otherwise != nil {
 		w.step.otherwise()
 	}

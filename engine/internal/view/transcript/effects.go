@@ -9,7 +9,7 @@ import (
 // Effects reports what the command has set off so far: elections, fetches by followers, rebalances,
 // and the ends of requests that were waiting.
 func (w *Writer) Effects() {
-	if w == nil {
+	if w == nil || w.model.Settings.KafkaMode {
 		return
 	}
 	events := w.step.events[w.step.explained:]

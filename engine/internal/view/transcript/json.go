@@ -26,10 +26,14 @@ func (w *Writer) appendStep(ok bool) {
 	c := w.step.command
 	w.steps.Add(jsonenc.Object{"line", c.Line, "command", strings.Join(c.Echo, " "), "ok", ok,
 		"text", string(w.step.text), "nowMs", w.model.NowMs, "events", events, "brokers", brokers})
-	if w.steps.Extend(w.step.detail); w.model.IsReplicated() {
+	if w.steps.Extend(w.step.detail); w.model.IsReplicated() || w.model.Settings.KafkaMode {
 		p := w.model.Partitions[0]
-		w.steps.Extend(jsonenc.Object{"cluster", jsonenc.Object{"leader", p.Leader.Name,
-			"leaderEpoch", int64(p.Epoch), "isr", p.ISR.Names()}})
+		cluster := jsonenc.Object{"leader", p.LeaderName(), "leaderEpoch", int64(p.Epoch),
+			"isr", p.ISR.Names()}
+		if w.model.Settings.KafkaMode {
+			cluster = append(cluster, "elr", p.ELR.Names())
+		}
+		w.steps.Extend(jsonenc.Object{"cluster", cluster})
 	}
 	if w.step.completed != nil {
 		w.steps.Extend(jsonenc.Object{"completed", w.step.completed})

@@ -10,7 +10,7 @@ import (
 
 // Observe takes the next event.
 func (w *Writer) Observe(e event.Event) {
-	if w == nil || w.step.command == nil {
+	if w == nil || w.step.command == nil || w.model.Settings.KafkaMode && w.observeKafka(e) {
 		return
 	}
 	if w.isListed(e.What) && (w.json || !isAppendDetail(e.What)) {

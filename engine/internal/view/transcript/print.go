@@ -44,7 +44,7 @@ func (w *Writer) line(who, broker, tag, text string) {
 		}
 	}
 	if text != "" {
-		w.write("  ", who, column[len(who):], tag, text, "\n")
+		w.write("  ", who, column[min(len(who), len(column)-1):], tag, text, "\n")
 	}
 }
 

@@ -1,6 +1,7 @@
 package transcript
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -252,9 +253,13 @@ func (w *Writer) showReplicas(disk Disk, p *model.Partition) error {
 		role, inSync := "follower", "-"
 		if r.Leads() {
 			role = "leader"
+		} else if r.IsZombie() {
+			role = "stale-leader"
 		}
 		if p.ISR.Has(n.ID) {
 			inSync = "in"
+		} else if p.ELR.Has(n.ID) {
+			inSync = "ELR"
 		}
 		var starts syntax.List
 		for _, e := range epochs {
@@ -280,7 +285,14 @@ func (w *Writer) showPartitions() error {
 		}
 		p, leader := r.Partition, r.Partition.Leader
 		state := strings.Join(append([]string{leader.Name}, troubles(leader.Broker)...), ",")
-		table.Add(slices.Concat([]string{p.Name, state, itoa(int64(p.Epoch)), p.ISR.String()}, row)...)
+		if p.Leaderless {
+			state = p.LeaderName()
+		}
+		isr := cmp.Or(p.ISR.String(), "-")
+		if p.ELR != 0 {
+			isr += " (ELR " + p.ELR.String() + ")"
+		}
+		table.Add(slices.Concat([]string{p.Name, state, itoa(int64(p.Epoch)), isr}, row)...)
 		if w.overflows(table.Size()) {
 			return nil
 		}
@@ -306,6 +318,12 @@ func troubles(n *model.Broker) (all []string) {
 	}
 	if n.Isolated {
 		all = append(all, "isolated")
+	}
+	if n.Stopping {
+		all = append(all, "stopping")
+	}
+	if n.Fenced {
+		all = append(all, "fenced")
 	}
 	return all
 }

@@ -26,6 +26,9 @@ func (w *Writer) Configured(settings meta.Settings) {
 		return
 	}
 	c := w.step.command
+	if c.Has("mode") && settings.KafkaMode {
+		w.print("cluster", actsAlone)
+	}
 	if c.Has("replicas") && settings.Replicas > 1 {
 		line := hasBrokers
 		if settings.Partitions > 1 {
@@ -42,7 +45,7 @@ func (w *Writer) Configured(settings meta.Settings) {
 		}
 		w.printTopic(w.say(topicHas, t.Name, settings.Partitions), leaders)
 	}
-	if c.Has("fsync") && settings.SkipSync {
+	if c.Has("fsync") && !settings.SyncsBeforeAck() {
 		w.print("broker", skipsSync)
 	}
 }
@@ -68,7 +71,7 @@ func (w *Writer) printGrown(t *model.Topic, before int) {
 // leaders returns those of a topic's partitions, if there is a choice.
 func (w *Writer) leaders(t *model.Topic) (names []string) {
 	for i := 0; w.model.IsReplicated() && i < len(t.Partitions); i++ {
-		names = append(names, t.Partitions[i].Leader.Name)
+		names = append(names, t.Partitions[i].LeaderName())
 	}
 	return names
 }

@@ -13,6 +13,7 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // Writer collects the output of one scenario. A nil *Writer builds no text, so that a run can call
@@ -24,6 +25,8 @@ type Writer struct {
 	model    *model.Model
 	json     bool
 	maxBytes int64 // of the text and the JSON together
+
+	reporter *report.Reporter // only in Kafka mode, once the cluster is up
 
 	step  step
 	text  []byte
@@ -57,6 +60,12 @@ type step struct {
 	otherwise func() // prints a line if there is no other; may be nil
 	overflow  bool   // the command stopped early, because its output cannot fit
 	foreseen  int    // a lower bound for the size of text: see foresee
+
+	// In Kafka mode.
+	printsNews bool // and nothing of step mode's
+	news       report.Digest
+	traffic    report.Traffic
+	written    []*model.Stored // to the replicas of orders-0
 }
 
 // New returns a writer whose Observe must get each event after the model.

@@ -1,0 +1,172 @@
+package report
+
+import (
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/fault"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/kerr"
+)
+
+// maxFollowed is how many records are followed at a time, from a send to their callback and their
+// consumers. The others, and those of a load, are routine.
+const maxFollowed = 10
+
+func (r *Reporter) followedOf(records []*model.Record) (found []*model.Record) {
+	for _, each := range records {
+		if r.followed[each] {
+			found = append(found, each)
+		}
+	}
+	return found
+}
+
+func (r *Reporter) observeProducer(what any) {
+	switch what := what.(type) {
+	case event.ProducerStarted:
+		r.about(event.ProducerRole, what.Name)
+		r.producerStarted(what)
+	case event.LoadChanged:
+		if r.about(event.ProducerRole, what.From); what.PerSecond == 0 {
+			r.tell("load", "{0} stops its load on {3}.", "{0} หยุดส่ง load เข้า {3}", what.Topic)
+		} else {
+			r.tell("load", "From now on, {0} sends {4:record} a second to {3}.",
+				"จากนี้ {0} จะส่งเข้า {3} วินาทีละ {4} record", what.Topic, what.PerSecond)
+		}
+	case event.RecordsQueued:
+		if all := r.model.Records(); !what.Load {
+			r.about(event.ProducerRole, what.From)
+			r.handedOver(all[len(all)-len(what.Records):])
+		}
+	case event.SendBlocked:
+		r.about(event.ProducerRole, what.From)
+		r.tell("block", "{0} has used up buffer.memory, so send() blocks for up to {3} (max.block.ms).",
+			"buffer.memory ของ {0} เต็ม send() จึงต้องรอ แต่ไม่เกิน {3} (max.block.ms)",
+			duration(r.model.Producer(what.From).Settings.MaxBlockMs)).Recurs = true
+	case event.Retrying:
+		r.about(event.ProducerRole, what.From)
+		it := r.tellOf(r.model.Batch(what.Batch).Records, "retry", "{0} will retry {2}: {3}.",
+			"{0} จะ retry {2} เพราะ{3}", r.words.Clause(r.cause(what.Exception)))
+		it.Recurs, it.Error = true, what.Exception.Name
+	case event.EpochBumped:
+		r.about(event.ProducerRole, what.From)
+		r.tell("epoch", "{0} cannot continue its sequence in {1}, so it starts again from 0, in producer "+
+			"epoch {3}.", "{0} นับ seq ใน {1} ต่อไม่ได้ จึงขึ้น producer epoch {3} แล้วเริ่มนับจาก 0 ใหม่",
+			int64(what.Epoch)).Recurs = true
+	case event.Completed:
+		r.about(event.ProducerRole, what.From)
+		r.completed(what)
+	}
+}
+
+func (r *Reporter) producerStarted(e event.ProducerStarted) {
+	s, starts, idempotence := e.Settings, r.say("starts", "เริ่มทำงาน"), r.say("off", "ปิด")
+	if r.started[e.Name] {
+		starts = r.say("starts anew", "เริ่มทำงานใหม่")
+	}
+	if r.started[e.Name] = true; s.Idempotent {
+		idempotence = r.say("on", "เปิด")
+	}
+	r.tell("start", "{0} {3}, with acks={4} and idempotence {5}.", "{0} {3}ด้วย acks={4} และ{5} idempotence",
+		starts, narration.Acks(s.Acks), idempotence)
+	if by := "retries=0"; s.IdempotenceOffBy != "" {
+		if s.IdempotenceOffBy == "acks" {
+			by = "acks=" + narration.Acks(s.Acks)
+		}
+		r.tell("setting", "{3} has silently turned idempotence off; Java only logs that at INFO level.",
+			"{3} ทำให้ idempotence ปิดไปเงียบ ๆ โดย Java แค่เขียน log ระดับ INFO", by).
+			Java = "Idempotence will be disabled"
+	}
+	if s.DeliveryTimeoutRaised {
+		r.tell("setting", "delivery.timeout.ms rises to {3}, to cover linger.ms and request.timeout.ms.",
+			"delivery.timeout.ms เพิ่มเป็น {3} เพื่อให้พอสำหรับ linger.ms กับ request.timeout.ms",
+			s.DeliveryTimeoutMs)
+	}
+}
+
+func (r *Reporter) handedOver(records []*model.Record) {
+	if r.awaited+len(records) <= maxFollowed {
+		r.awaited += len(records)
+		for _, each := range records {
+			r.followed[each] = true
+		}
+	}
+	r.tellOf(records, "send", "{0} takes {2}, to send during the next wait.",
+		"{0} รับ {2} ไว้ และจะส่งตอน wait ครั้งถัดไป")
+}
+
+func (r *Reporter) completed(c event.Completed) {
+	records := make([]*model.Record, len(c.Records))
+	for i, id := range c.Records {
+		records[i] = r.model.Record(id)
+	}
+	first, followed := records[0], len(r.followedOf(records))
+	switch r.awaited -= followed; {
+	case c.Exception.Name != "":
+		r.failed(records, c.Exception)
+		return
+	case followed == 0:
+	case first.From.Acks == 0:
+		r.tellOf(records, "ack", "With acks=0, {0} reports success for {2} without any answer.",
+			"{0} ถือว่าส่ง {2} สำเร็จโดยไม่รอคำตอบ เพราะใช้ acks=0")
+	default:
+		r.tellOf(records, "ack", "{0} has the ack for {2}: {3}, after {4}.",
+			"{0} ได้ ack ของ {2} ที่ {3} หลังรอ {4}",
+			r.words.Offsets(c.BaseOffset, c.BaseOffset+int64(len(records))-1),
+			duration(r.model.NowMs-first.SentMs))
+	}
+	if r.lost(records); isNotOnLeader(first) {
+		r.tellOf(records, "missing", "A former leader acknowledges {2}, which the real one does not have.",
+			"leader ตัวเก่าตอบ ack ของ {2} ทั้งที่ leader ตัวจริงไม่มีสำเนา").Recurs = true
+	}
+}
+
+func (r *Reporter) failed(records []*model.Record, x event.Exception) {
+	it := r.tellOf(records, "fail", "{0} gives up on {2} with {3}: {4}.", "{0} ส่ง {2} ไม่สำเร็จ ได้ {3} เพราะ{4}",
+		x.Name, r.words.Clause(r.cause(x)))
+	it.Recurs, it.Error, it.Java = true, x.Name, javaMessage(x, records)
+	if fate := records[0].Fate(); fate == model.Readable || fate == model.Uncommitted {
+		r.tellOf(records, "stored-anyway", "Despite the exception, the log has {2}.",
+			"แม้จะได้ exception แต่ {2} ก็อยู่ใน log แล้ว").Recurs = true
+	}
+}
+
+// cause ends a sentence about an exception.
+func (r *Reporter) cause(x event.Exception) string {
+	return r.words.Format(causes[x.Origin], x.Broker, fault.CodeName(x.Err))
+}
+
+var causes = [...]narration.Message{
+	event.BrokerError:      {"{0} answered {1}", "{0} ตอบว่า {1}"},
+	event.ConnectionLost:   {"the connection closed before {0} answered", "connection ขาดก่อนที่ {0} จะตอบ"},
+	event.NoResponse:       {"{0} did not answer in time", "{0} ไม่ตอบภายในเวลา"},
+	event.BatchExpired:     {"delivery.timeout.ms is over", "ครบ delivery.timeout.ms แล้ว"},
+	event.NoMetadata:       {"no metadata came within max.block.ms", "ไม่ได้ metadata ภายใน max.block.ms"},
+	event.NoMemory:         {"the buffer stayed full for max.block.ms", "buffer เต็มจนครบ max.block.ms"},
+	event.OverRequestSize:  {"max.request.size is too small", "ใหญ่เกิน max.request.size"},
+	event.OverBufferMemory: {"buffer.memory is too small", "ใหญ่เกิน buffer.memory"},
+}
+
+// javaMessage returns the part of an exception's message that people search for, or "".
+func javaMessage(x event.Exception, records []*model.Record) string {
+	switch first := records[0]; {
+	case x.Origin == event.ConnectionLost:
+		return "Disconnected from node"
+	case x.Origin == event.NoResponse:
+		return "Disconnected from node … due to timeout"
+	case x.Origin == event.BatchExpired:
+		return "Expiring " + itoa(int64(len(records))) + " record(s) for " + first.Partition.Name + ":" +
+			itoa(x.Ms) + " ms has passed since batch creation"
+	case x.Origin == event.NoMetadata:
+		return "not present in metadata after " + itoa(x.Ms) + " ms"
+	case x.Origin == event.NoMemory:
+		return "Failed to allocate " + itoa(x.Size) + " bytes"
+	case x.Origin != event.BrokerError && x.Err == kerr.MessageTooLarge:
+		return itoa(x.Size) + " bytes when serialized"
+	case x.Err == kerr.NotEnoughReplicas || x.Err == kerr.NotEnoughReplicasAfterAppend:
+		return "fewer in-sync replicas than required"
+	case x.Err == kerr.OutOfOrderSequenceNumber:
+		return "out of order sequence number"
+	}
+	return ""
+}

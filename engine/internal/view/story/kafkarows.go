@@ -1,0 +1,182 @@
+package story
+
+import (
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/replica"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/transcript"
+	"kaenlog/engine/trace"
+)
+
+// updateRows brings the tables up to date in Kafka mode, after the model has had an event.
+func (s *Story) updateRows(e *entry, ev event.Event) {
+	p, b := s.partitions[ev.Partition], s.model.Broker(ev.Broker)
+	switch ev.What.(type) {
+	case event.Started, event.Stopped, event.Killed, event.PowerCut, event.Wiped:
+		e.loss = s.say("{0} lost it with its page cache or its disk",
+			"หายไปพร้อม page cache หรือ disk ของ {0}", b.Name)
+		s.setUp(e, s.broker(b.ID), b.Up)
+		for _, l := range s.broker(b.ID).logs {
+			if b.Up || b.Wiped {
+				l.swapStep = ""
+			}
+			s.set(e, l.row(), "swap", orNull(l.swapStep))
+			s.review(e, l.partition)
+		}
+		s.showCluster(e)
+	case event.PartitionChanged:
+		p.leader = p.replicas[p.Leader.ID]
+		e.loss = s.say("{0} became the leader without it", "{0} ขึ้นเป็น leader โดยไม่มีสำเนา", p.Leader.Name)
+		s.set(e, p.row(), "unreadable", s.whyClosed(p))
+		s.showCluster(e)
+		s.showGroups(e)
+	case event.PartitionCreated, event.Learned, event.Isolation, event.Stopping, event.BrokerChanged,
+		event.ControllerPower:
+		s.showCluster(e)
+	case trace.Written:
+		if l := p.replicas[b.ID]; !l.IsCopying() && !l.Leads() {
+			e.loss = s.say("{0} wrote it when it was no longer the leader",
+				"{0} เขียนไว้ตอนที่ไม่ได้เป็น leader แล้ว", b.Name)
+		}
+	case trace.Truncated, trace.SegmentDeleted, replica.Truncated:
+		e.loss = s.say("{0} cut it off its log", "{0} ตัดออกจาก log", b.Name)
+	default:
+		s.updateProducer(e, p, ev.What)
+		s.updateConsumer(e, p, ev.What)
+	}
+	if p != nil {
+		s.review(e, p)
+	}
+	for _, state := range ev.Logs {
+		l := s.logOf(s.model.Log(state.Broker, state.Partition))
+		if s.review(e, l.partition); state.AllWindows {
+			s.showWindows(e, l)
+		}
+		for _, w := range state.Windows {
+			s.showWindow(e, l, w.ProducerID)
+		}
+	}
+}
+
+// showCluster reports what the controller has decided, and what the brokers believe.
+func (s *Story) showCluster(e *entry) {
+	s.show(e, row{"controllers", "controller"}, "up", !s.model.ControllerDown)
+	for _, b := range s.model.Brokers {
+		s.show(e, s.broker(b.ID).row(), "isolated", b.Isolated, "cutOff", b.CutOff, "fenced", b.Fenced,
+			"stopping", b.Stopping, "killed", b.Killed)
+	}
+	for _, each := range s.model.Partitions {
+		p := s.partitions[each.Name]
+		var leader any
+		if !p.Leaderless {
+			leader = p.leader.broker.id
+		}
+		s.show(e, p.row(), "leader", leader, "lastLeader", p.leader.broker.id, "epoch", int64(p.Epoch),
+			"isr", s.brokerIDs(p.ISR), "elr", s.brokerIDs(p.ELR))
+		for _, l := range p.replicas {
+			s.show(e, l.row(), "zombie", l.IsZombie())
+		}
+	}
+}
+
+func (s *Story) updateProducer(e *entry, p *partition, what any) {
+	named := func(name string) *actor {
+		return s.actor(e, event.Actor{Role: event.ProducerRole, Name: name})
+	}
+	switch what := what.(type) {
+	case event.ProducerStarted:
+		s.setProducerID(e, named(what.Name), batch.NoProducerID)
+	case event.ProducerState:
+		s.setProducerID(e, named(what.Name), what.ID)
+	case event.RecordsQueued:
+		for _, queued := range what.Records {
+			r := s.newRecord(s.model.Record(queued.ID), nil)
+			s.name(r, r.Key, r.Value)
+			s.kafka.handed = append(s.kafka.handed, r)
+			s.add(e, r.row(), append(transcript.AppendRecord(nil, r.Key, r.Value), "name", r.short,
+				"producer", named(what.From).id, "partition", nil, "timeMs", r.SentMs, "sequence", nil,
+				"acknowledged", false, "unreadable", s.explain(r))...)
+		}
+	case event.RecordBuffered:
+		r := s.record(s.model.Record(what.Record))
+		r.partition = p
+		s.set(e, r.row(), "partition", p.id)
+	case event.BatchCreated:
+		s.showSequences(e, s.model.Batch(what.ID))
+	case event.BatchRenumbered:
+		s.showSequences(e, s.model.Batch(what.Batch))
+	case event.Completed:
+		for _, id := range what.Records {
+			r := s.record(s.model.Record(id))
+			if s.set(e, r.row(), "completedMs", s.nowMs); r.Failed() {
+				s.set(e, r.row(), "exception", what.Exception.Name)
+			} else {
+				s.acknowledge(e, []*record{r})
+			}
+		}
+	}
+}
+
+func (s *Story) showSequences(e *entry, b *model.Batch) {
+	for i := 0; b.Producer.ID != batch.NoProducerID && i < len(b.Records); i++ {
+		s.set(e, s.record(b.Records[i]).row(),
+			"sequence", int64(batch.IncrementSequence(b.Producer.BaseSequence, int32(i))))
+	}
+}
+
+func (s *Story) updateConsumer(e *entry, p *partition, what any) {
+	switch what := what.(type) {
+	case event.ConsumerStarted:
+		s.actor(e, event.Actor{Role: event.CoordinatorRole})
+		a := s.actor(e, event.Actor{Role: event.ConsumerRole, Name: what.Name})
+		s.resetConsumer(e, a)
+		if s.set(e, a.row(), "up", true); what.IsMember {
+			s.enrol(a, s.model.Run(what.Consumer))
+		}
+	case event.ConsumerKilled:
+		s.consumerEnded(e, s.consumer(what.Consumer.Name))
+	case event.ConsumerExited:
+		s.consumerEnded(e, s.consumer(what.Consumer.Name))
+	case event.Positioned:
+		s.setPosition(e, s.consumer(what.Consumer.Name), p, what.Offset)
+	case event.Polled:
+		a := s.consumer(what.Consumer.Name)
+		for c := range s.model.Delivered(what.Fetch, what.Position) {
+			s.readOf(e, a, &recordCopy{Copy: c, record: s.record(c.Record)}, true)
+		}
+		s.setPosition(e, a, s.partitions[what.Fetch.Partition], what.Position)
+		return
+	case event.Processed:
+		s.showWork(e, s.consumer(what.Consumer.Name))
+		return
+	case event.Message:
+		c, ok := what.Body.(event.Commit)
+		if !ok {
+			return
+		}
+		for _, at := range s.partitionsOf(c.Partitions) {
+			if g := s.model.Run(c.Consumer).Group; g.Committed(at.Partition) >= 0 {
+				s.showCommit(e, position{g.Name, at}, g.Committed(at.Partition))
+			}
+		}
+	case event.Membership:
+		if m := s.consumer(what.Member.Name).member; m != nil {
+			m.isJoining = m.State == event.InJoin || m.State == event.InSync
+			m.hasAsked = m.hasAsked || m.isJoining
+		}
+	case event.GroupChanged, event.CoordinatorRestarted:
+	default:
+		return
+	}
+	s.showGroups(e)
+}
+
+func (s *Story) consumerEnded(e *entry, a *actor) {
+	s.set(e, a.row(), "up", false)
+	s.forgetPolled(e, a)
+	s.forgetPositions(e, a)
+	for _, r := range s.model.Consumer(a.name).Skipped {
+		s.set(e, a.reader.reads[r].row(), "skipped", true)
+	}
+}
