@@ -13,7 +13,8 @@ func TestRulesAreRead(t *testing.T) {
 			Topic: "Orders", Action: fault.Error, Code: 6, Every: 3},
 		"fetch,ONCE,delay=1.5s": {API: "Fetch", Action: fault.Delay, DelayMs: 1500, Every: 1, Times: 1},
 
-		"INIT_PRODUCER_ID,drop-request":      {API: "InitProducerId", Action: fault.DropRequest, Every: 1},
+		"INIT_PRODUCER_ID,drop-request": {API: "InitProducerId",
+			Action: fault.DropRequest, Every: 1},
 		"ApiVersions, drop-response, always": {API: "ApiVersions", Action: fault.DropResponse, Every: 1},
 	} {
 		want.Text = text

@@ -53,7 +53,8 @@ func (b *Broker) narrateRefusals(c call) {
 				why = fmt.Sprintf(": %.300s", strings.Join(strings.FieldsFunc(why, unicode.IsControl), " "))
 			}
 			b.narrate(printable(cmp.Or(subject, "broker")), "{0} sends {1} → {2}{3}",
-				"{0} ส่ง {1} → {2}{3}", c.sender(a.member), apiName(kmsg.Key(c.APIKey)), fault.CodeName(code), why)
+				"{0} ส่ง {1} → {2}{3}", c.sender(a.member), apiName(kmsg.Key(c.APIKey)),
+				fault.CodeName(code), why)
 		}
 	})
 }

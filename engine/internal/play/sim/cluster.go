@@ -1,6 +1,6 @@
 // Package sim is the driver that runs brokers in simulated time. It plays the network, the clock,
-// the disks and the power supply. Scenarios, demos and experiments all run on it. What a broker does
-// with a request is decided in package broker, and what a client does in package client.
+// the disks and the power supply. Scenarios, demos and experiments all run on it. What a broker
+// does with a request is decided in package broker, and what a client does in package client.
 //
 // In step mode a message takes no time, and the caller plays the controller. In Kafka mode timers
 // carry the messages, and run the controller, the followers and the brokers' background tasks.
