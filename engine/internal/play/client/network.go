@@ -113,8 +113,6 @@ func (n *network) anyReady() *sim.Node {
 	return nil
 }
 
-func (n *network) inFlight(to *sim.Node) int { return len(n.peers[to.ID].awaited) }
-
 func (n *network) isFull(p *peer) bool { return int64(len(p.awaited)) >= n.maxInFlight }
 
 // connect dials unless it has to back off, and reports whether the connection takes a request.

@@ -18,9 +18,6 @@ func (c *Cluster) LiftFaults() {
 	c.Emit(nil, event.FaultsChanged{})
 }
 
-// HasFaults reports whether there are rules.
-func (c *Cluster) HasFaults() bool { return c.faults.Len() > 0 }
-
 // Intercept counts a client's request, and reports the rules that act on it. The caller carries out
 // their actions.
 func (c *Cluster) Intercept(from, to event.Actor, api, group string, topics ...string) fault.Hits {
