@@ -650,7 +650,20 @@ export interface PlayStep {
   /** Earlier requests that completed in this step, without `records` and `written`. */
   completed?: PlayRequest[];
   /** With more than one replica: the leader and the in-sync replicas of orders-0. */
-  cluster?: { leader: string; leaderEpoch: number; isr: string[] };
+  cluster?: { leader: string; leaderEpoch: number; isr: string[]; elr?: string[] };
+  /** In Kafka mode: what has changed, one for each such line of `text`. */
+  news?: {
+    kind: string; text: string; actor?: string; partitions: string[];
+    /** How many records it concerns. */
+    records: number;
+    /** It has happened `count` times, from `timeMs` to `lastMs`. */
+    timeMs: Integer; lastMs: Integer; count: number;
+    /** The name of an exception or an error code, and a part of Java's message. */
+    error?: string; java?: string;
+  }[];
+  /** After a `wait` in Kafka mode: its records, and those that still wait for their callback. */
+  traffic?: Record<"sent" | "acknowledged" | "failed" | "waiting" | "processed" | "slowestAckMs",
+    number>;
   /**
    * After `fetch` and `poll`: the result. If the fetch has to wait, `error` is "PENDING", and a
    * later step reports the result.
@@ -755,11 +768,15 @@ export interface StoryTables {
     up: boolean;
     /** True if it cannot reach the other brokers. */
     isolated: boolean;
+    /** Of a broker in Kafka mode. `cutOff` is from the controller, and `fenced` is its view. */
+    cutOff?: boolean; fenced?: boolean; stopping?: boolean; killed?: boolean;
     /** The producer id of an idempotent producer, otherwise null. */
     producerId: Integer | null;
     /** A consumer's isolation level. Without this field it is "read_uncommitted". */
     isolation?: "read_committed" | "read_uncommitted";
   };
+  /** Only Kafka mode has a row, whose id is "controller". */
+  controllers: { up: boolean };
   /** The settings, by name. A topic may override a value. */
   settings: { value: string };
   /** The topics, by name, with their effective settings. */
@@ -768,7 +785,9 @@ export interface StoryTables {
   partitions: {
     topic: string; index: number; leader: string; epoch: number; isr: string[];
     /** Why none of its records can be read, or null. */
-    unreadable: Reason<"leader-down"> | null;
+    unreadable: Reason<"leader-down" | "no-leader"> | null;
+    /** In Kafka mode. While it is `leaderless`, `leader` is the last one. */
+    leaderless?: boolean; elr?: string[];
   };
   /** The replicas. While its broker is down, a replica shows the offsets it would restart with. */
   replicas: {
@@ -778,6 +797,8 @@ export interface StoryTables {
     lastStable?: Integer;
     /** The last completed step of a segment swap that a crash interrupted, or null. */
     swap: "cleaned" | "swap" | "deleted" | null;
+    /** In Kafka mode: true if it still leads in an epoch that the controller has ended. */
+    zombie?: boolean;
   };
   /** The segment files. Bytes from `synced` onward are only in the page cache. */
   segments: { replica: string; file: string; baseOffset: Integer; size: number; synced: number };
@@ -792,8 +813,11 @@ export interface StoryTables {
     name: string;
     /** The producer's actor id. */
     producer: string;
+    /** In Kafka mode it is "" until the producer has chosen one. */
     partition: string;
     timeMs: Integer;
+    /** In Kafka mode: when its callback came, and the Java exception in that, if any. */
+    completedMs?: Integer; exception?: string;
     sequence: number | null;
     /** True if the producer received a successful ack for it. */
     acknowledged: boolean;
@@ -990,13 +1014,13 @@ export interface StoryEvent {
   timeMs: Integer;
   /** The event type. The "Step JSON" page of the manual lists the kinds. */
   kind: string;
-  /** The id of the sending or acting actor; null for "clock" and "setup" events. */
+  /** The id of the sending or acting actor; null for the clock, the controller and the like. */
   from: string | null;
   /** The id of the receiving actor; null for a local event. */
   to: string | null;
   /** What happened to a message; null for a local event. */
   fate: "delivered" | "dropped" | "error" | "waiting" | "held" | null;
-  /** The Kafka error name in a response, or null. */
+  /** The Kafka error name in a response, a client's exception in Kafka mode, or null. */
   error: string | null;
   /** For a response: the id of its request, which may be in an earlier step. */
   request: number | null;

@@ -8,7 +8,7 @@
 const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segments", "batches",
   "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups",
   "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects",
-  "placements", "fetches"];
+  "placements", "fetches", "controllers"];
 
 export class Recording {
   /**

@@ -29,7 +29,7 @@ export function brokerView(t, moment, id, card) {
   const { layout, cast, state } = moment;
   const { isCluster, isNarrow } = layout;
   const { up = true, isolated = false } = state.actors.get(id) ?? {};
-  const leads = isCluster && up && id === moment.leader;
+  const leads = isCluster && up && id === moment.leader && !moment.logs[0]?.partition.leaderless;
   const colour = !up ? "cut" : leads || !isCluster ? "indigo" : "soft";
   const status = brokerStatus(t, moment, id);
   const left = card.x + (isNarrow ? 7 : 12);

@@ -38,10 +38,12 @@ function describeCopy(t, { records, actors }, copy) {
  * @param {StoryTables["replicas"]} replica
  */
 function describeLog(t, state, id, replica) {
-  const { name = "", up = true, isolated = false } = state.actors.get(replica.actor) ?? {};
-  const { leader, isr = [], epoch } = state.partitions.get(replica.partition) ?? {};
-  const status = [!up && t("stage.status.off"), isolated && t("stage.status.isolated"),
-    leader === replica.actor ? t("stage.leader.long", { epoch })
+  const { name = "", up = true, isolated = false, killed } = state.actors.get(replica.actor) ?? {};
+  const { leader, leaderless, isr = [], epoch } = state.partitions.get(replica.partition) ?? {};
+  const status = [!up && t(killed ? "stage.status.killed" : state.controllers.size > 0
+    ? "stage.status.down" : "stage.status.off"), isolated && t("stage.status.isolated"),
+    replica.zombie ? t("stage.status.zombie") : leaderless ? t("stage.status.leaderless")
+      : leader === replica.actor ? t("stage.leader.long", { epoch })
       : isr.includes(replica.actor) ? t("stage.follower.long") : t("stage.status.lagging")];
   const copies = [...state.copies.values()].filter((copy) => copy.replica === id)
     .sort((a, b) => Number(a.offset) - Number(b.offset));

@@ -59,7 +59,9 @@ const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "er
   heal: "restart", elect: "elect", group: "group", freeze: "frozen", thaw: "restart",
   evict: "lost", "poll-timeout": "error", begin: "open", transaction: "open",
   "txn-timeout": "error", fence: "error", filter: "lost", effect: "effect",
-  "txn-failed": "error", unstable: "waiting" };
+  "txn-failed": "error", unstable: "waiting", kill: "fault", wipe: "fault", fault: "fault",
+  "controller-down": "fault", "fence-broker": "error", offline: "error", zombie: "error",
+  fail: "error", block: "waiting", lost: "lost" };
 
 /** @type {WeakMap<Recording, Map<string, string>>} */
 const tints = new WeakMap();

@@ -211,7 +211,8 @@ export class Moment {
    * @param {string} to
    */
   wire(from, to) {
-    const isDown = this.state.actors.get(to)?.up === false;
+    const isDown = this.state.actors.get(to)?.up === false
+      || to === this.leader && this.log?.partition.leaderless === true;
     return { name: `${from} ${to}`, path: this.route(from, to), isDown };
   }
 

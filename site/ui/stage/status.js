@@ -77,12 +77,17 @@ export function timesOf({ reads }, id) {
  * @returns {Words}
  */
 export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
-  const { up = true, isolated = false } = state.actors.get(id) ?? {};
+  const { up = true, isolated = false, killed } = state.actors.get(id) ?? {};
+  if (killed) return strong(t("stage.status.killed"), "cut");
   if (!up) {
     const cause = cast.recent(id, count, 50).find(({ kind }) => ["stop", "crash"].includes(kind));
     return strong(t(cause?.kind === "stop" ? "stage.status.stopped" : "stage.status.off"), "cut");
   }
   const partition = logs[0]?.partition;
+  if (logs.some(({ replica }) => replica.actor === id && replica.zombie)) {
+    return say(t, "status.zombie", "differs");
+  }
+  if (partition?.leaderless) return strong(t("stage.status.leaderless"), "differs");
   if (!partition || !layout.isCluster) {
     const name = cast.topics.size > 1 ? "" : partition?.topic ?? "";
     return { text: name && t("stage.topic", { name }), short: name, colour: "soft" };
@@ -105,8 +110,9 @@ export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
  * @returns {Words[]}
  */
 export function clientStatus(t, moment, id) {
+  const isKafkaMode = moment.state.controllers.size > 0;
   const lines = moment.cast.producers.includes(id)
-    ? [losses(t, moment, id), outcome(t, moment, id)]
+    ? [losses(t, moment, id), ...isKafkaMode ? callbacks(t, moment, id) : [outcome(t, moment, id)]]
     : moment.state.members.has(id) ? membership(t, moment, id) : work(t, moment, id);
   return lines.filter((each) => each !== null);
 }
@@ -122,7 +128,8 @@ function membership(t, moment, id) {
   /** @type {(name: string, colour: string, list?: string) => Words} */
   const member = (name, colour, list) => say(t, `member.${name}`, colour, { list });
   if (!state.actors.get(id)?.up) {
-    return [member(recent.some(({ kind }) => kind === "stop") ? "left" : "crashed", "soft")];
+    const end = recent.find(({ kind }) => kind === "stop" || kind === "kill");
+    return [member(end?.kind === "stop" ? "left" : "crashed", "soft")];
   }
   const assignments = [...state.assignments.values()].filter(({ actor }) => actor === id);
   const [owned, moving, stale] = ["owned", "moving", "stale"].map((standing) =>
@@ -155,6 +162,21 @@ function losses(t, moment, id) {
     if (producer === id && acknowledged && unreadable?.code === "lost") lost.push(record);
   }
   return about(t, moment, "status.lost", "cut", lost);
+}
+
+/**
+ * Sorts a producer's records by their callbacks, in Kafka mode.
+ * @type {(t: Translate, moment: Moment, id: string) => (Words | null)[]}
+ */
+function callbacks(t, moment, id) {
+  /** @type {[string[], string[], string[]]} */
+  const [failed, waiting, acked] = [[], [], []];
+  for (const [record, { producer, acknowledged, exception }] of moment.state.records) {
+    if (producer === id) (exception ? failed : acknowledged ? acked : waiting).push(record);
+  }
+  return [about(t, moment, "status.failed", "differs", failed),
+    about(t, moment, "status.pending", "ink", waiting),
+    about(t, moment, "status.acked", "same", acked)];
 }
 
 /**

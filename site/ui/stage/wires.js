@@ -35,6 +35,7 @@ export function wiresView(moment) {
   const followers = cast.brokers.map((id) => {
     const wire = moment.wire(id, leader);
     if (!wire.path || state.actors.get(id)?.up === false) return null;
+    if (moment.log?.partition.leaderless) return null;
     const stub = 20 / lengthOf(wire.path);
     const gap = [id, leader].some(isCutOff) && along(wire.path, isCutOff(id) ? stub : 1 - stub);
     return [wireView(wire),

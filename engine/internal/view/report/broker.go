@@ -14,12 +14,13 @@ import (
 type logState struct {
 	written       []*model.Stored // without those that it is known to have dropped
 	highWatermark int64
+	newest        map[*model.Producer]*model.Stored // the batch that each has sent last
 	isZombie      bool
 }
 
 func (r *Reporter) stateOf(l *model.Log) *logState {
 	if r.logs[l] == nil {
-		r.logs[l] = &logState{}
+		r.logs[l] = &logState{newest: map[*model.Producer]*model.Stored{}}
 	}
 	return r.logs[l]
 }
@@ -122,7 +123,7 @@ func (r *Reporter) observeLog(l *model.Log, what any) {
 func (r *Reporter) written(b *model.Stored) {
 	isFollowed := r.followedOf(b.Records) != nil
 	if b.Copied {
-		if isFollowed {
+		if r.checkOrder(b); isFollowed {
 			r.tellOf(b.Records, "append", "{0} copies {2} from the leader.", "{0} คัดลอก {2} จาก leader").
 				Minor = true
 		}
@@ -133,14 +134,27 @@ func (r *Reporter) written(b *model.Stored) {
 			r.words.Offsets(b.Base, b.Last))
 	}
 	if !b.HasDuplicates() {
+		r.checkOrder(b)
 		return
 	}
 	why := r.say("without idempotence, a retry looks new", "ไม่มี idempotence จึงแยกไม่ออกว่าเป็น retry")
 	if b.Producer.ID >= 0 {
 		why = r.say("it does not know the retry's epoch and sequence", "ไม่รู้จัก epoch กับ seq ของ retry นี้")
 	}
-	r.tellOf(b.Records, "written-twice", "DUPLICATED: {0} has stored {2} again, because {3}.",
+	r.tellOf(b.Records, "written-twice", "DUPLICATED: {0} has stored {2} again: {3}.",
 		"DUPLICATED: {0} เขียน {2} ซ้ำ เพราะ{3}", why).Recurs = true
+}
+
+// checkOrder tells of a batch that a leader appends after a later one of the same producer.
+func (r *Reporter) checkOrder(b *model.Stored) {
+	first, newest := b.Batch.Records[0], r.stateOf(b.Log).newest
+	if last := newest[first.From]; last == nil || last.Standing == model.Lost ||
+		last.Batch.Records[0].ID <= first.ID {
+		newest[first.From] = b
+	} else if !b.Copied {
+		r.tellOf(b.Records, "reordered", "REORDERED: {0} has stored {2} behind a record that was sent later.",
+			"REORDERED: {0} เขียน {2} ไว้หลัง record ที่ส่งมาทีหลัง").Recurs = true
+	}
 }
 
 func (r *Reporter) published(l *model.Log, from int64) {

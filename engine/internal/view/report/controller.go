@@ -67,8 +67,8 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 	names, isNew := list(r.words, (left|joined).Names()), c.From.Leader != c.To.Leader
 	switch {
 	case isNew && p.Leaderless:
-		r.tell("offline", "No replica can safely lead {1}, so writes and reads stop.",
-			"ไม่มี replica ที่เป็น leader ของ {1} ได้อย่างปลอดภัย จึงเขียนและอ่านไม่ได้")
+		r.tell("offline", "There is no leader for {1} now: no live replica is safe to elect.",
+			"{1} ไม่มี leader แล้ว เพราะไม่เหลือ replica ที่เลือกได้อย่างปลอดภัย")
 	case isNew:
 		r.tell("elect", "{0} now leads {1} (epoch {3}, ISR {4}): {5}.",
 			"{0} ขึ้นเป็น leader ของ {1} (epoch {3}, ISR {4}) เพราะ{5}",
@@ -94,7 +94,7 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 			"ISR ของ {1} กลับมาครบ min.insync.replicas จึงเขียนด้วย acks=all ได้แล้ว")
 	}
 	if added := p.ELR &^ c.From.ELR; added != 0 {
-		r.tell("elr", "The ELR of {1} is now {3}: outside the ISR, but still eligible to lead.",
+		r.tell("elr", "The ELR of {1}, those outside the ISR but still eligible to lead, is now {3}.",
 			"ELR ของ {1} ตอนนี้คือ {3} ซึ่งอยู่นอก ISR แต่ยังมีสิทธิ์เป็น leader", p.ELR.String())
 	} else if p.ELR != c.From.ELR && c.Cause == controller.UncleanRegistration {
 		r.tell("elr", "{3} leaves the ELR of {1}, since its log can no longer be trusted.",
@@ -120,7 +120,7 @@ func (r *Reporter) whyElected(c event.PartitionChanged) string {
 		return r.say("an unclean election takes any live replica",
 			" unclean election เลือก replica ตัวไหนก็ได้ที่ยังทำงานอยู่")
 	}
-	return r.say("it is the first in line of the in-sync replicas", "อยู่ลำดับแรกของ replica ใน ISR")
+	return r.say("it is the first in-sync replica in line", "อยู่ลำดับแรกของ replica ใน ISR")
 }
 
 func (r *Reporter) underMinISR(p *model.Partition) {

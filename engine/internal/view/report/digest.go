@@ -9,6 +9,9 @@ import (
 // maxRounds is how often a Digest spells out a cycle, such as a slow consumer's evictions.
 const maxRounds = 3
 
+// momentMs is the time within which the same news about several partitions is one line.
+const momentMs = 10
+
 // Line is an item, together with the like ones that are folded into it.
 type Line struct {
 	Item
@@ -41,6 +44,9 @@ func (d *Digest) Add(it *Item) {
 	case len(rounds) == maxRounds:
 		line = rounds[maxRounds-1]
 	case line != nil && (it.Recurs || line.TimeMs == it.TimeMs && slices.Equal(line.args, it.args)):
+	case line != nil && line == d.Lines[len(d.Lines)-1] && it.TimeMs-line.TimeMs <= momentMs &&
+		!slices.Contains(rounds, line) && slices.Equal(line.args, it.args):
+		line.LastMs = it.TimeMs
 	default:
 		line = &Line{Item: *it, Count: 1, LastMs: it.TimeMs, has: map[*model.Record]bool{}}
 		line.Partitions, line.Records = nil, nil

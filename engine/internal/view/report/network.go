@@ -12,14 +12,20 @@ import (
 // maxAttempts is how many of a followed batch's requests are told.
 const maxAttempts = 3
 
-func (r *Reporter) observeNetwork(what any) {
+// route is a client's way to a partition.
+type route struct {
+	client    event.Actor
+	partition *model.Partition
+}
+
+func (r *Reporter) observeNetwork(p *model.Partition, what any) {
 	switch what := what.(type) {
 	case event.FaultsChanged:
 		if what.Rule == "" {
 			r.tell("fault-rule", "All fault rules are lifted.", "ยกเลิกกฎ fault ทั้งหมดแล้ว")
 		} else {
-			r.tell("fault-rule", "From now on, clients' requests meet the rule {3}.",
-				"จากนี้ request ของ client จะเจอกฎ {3}", what.Rule)
+			r.tell("fault-rule", "A fault rule now applies to clients' requests: {3}.",
+				"เริ่มใช้กฎ fault กับ request ของ client: {3}", what.Rule)
 		}
 	case event.FaultInjected:
 		r.actor = what.Client
@@ -28,7 +34,9 @@ func (r *Reporter) observeNetwork(what any) {
 		r.actor = what.Client
 		r.disconnected(what).Recurs = true
 	case event.LeaderLearned:
-		if r.actor = what.Client; !what.First && what.Leader != "" {
+		old := r.leaders[route{what.Client, p}]
+		r.actor, r.leaders[route{what.Client, p}] = what.Client, what.Leader
+		if !what.First && what.Leader != "" && what.Leader != old {
 			r.tell("metadata", "{0} learns that {3} leads {1}.", "{0} รู้แล้วว่า leader ของ {1} คือ {3}",
 				what.Leader)
 		}
@@ -94,14 +102,13 @@ func (r *Reporter) produce(m event.Message, body event.Produce) {
 	}
 	switch isRequest := m.Request == 0; {
 	case isRequest && m.Fate != event.Delivered:
-		tell("{0} sends {2} to {3}, but the request is lost.", "{0} ส่ง {2} ไปที่ {3} แต่ request ไปไม่ถึง")
+		tell("The request with {2} never reaches {3}.", "request ที่มี {2} ไปไม่ถึง {3}")
 	case isRequest && isRetry:
-		tell("{0} sends {2} to {3} again.", "{0} ส่ง {2} ไปที่ {3} อีกครั้ง").Minor = true
+		tell("{3} receives the retry of {2} from {0}.", "{3} ได้รับ {2} ที่ {0} ส่งซ้ำมา").Minor = true
 	case isRequest:
-		tell("{0} sends {2} to {3}.", "{0} ส่ง {2} ไปที่ {3}")
+		tell("{3} receives {2} from {0}.", "{3} ได้รับ {2} จาก {0}").Minor = true
 	case m.Fate != event.Delivered:
-		tell("The answer of {0} about {2} never reaches {3}.", "คำตอบของ {0} เรื่อง {2} ไปไม่ถึง {3}").
-			Recurs = true
+		tell("The answer of {0} about {2} never reaches {3}.", "คำตอบของ {0} เรื่อง {2} ไปไม่ถึง {3}")
 	case code != kerr.None:
 		it := tell("{0} answers {3} with {4}.", "{0} ตอบ {3} ว่า {4}")
 		it.Minor, it.Error = true, fault.CodeName(code)

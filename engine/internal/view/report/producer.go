@@ -21,7 +21,7 @@ func (r *Reporter) followedOf(records []*model.Record) (found []*model.Record) {
 	return found
 }
 
-func (r *Reporter) observeProducer(what any) {
+func (r *Reporter) observeProducer(p *model.Partition, what any) {
 	switch what := what.(type) {
 	case event.ProducerStarted:
 		r.about(event.ProducerRole, what.Name)
@@ -43,6 +43,12 @@ func (r *Reporter) observeProducer(what any) {
 		r.tell("block", "{0} has used up buffer.memory, so send() blocks for up to {3} (max.block.ms).",
 			"buffer.memory ของ {0} เต็ม send() จึงต้องรอ แต่ไม่เกิน {3} (max.block.ms)",
 			duration(r.model.Producer(what.From).Settings.MaxBlockMs)).Recurs = true
+	case event.BatchCreated:
+		if records := r.model.Batch(what.ID).Records; r.followedOf(records) != nil {
+			r.about(event.ProducerRole, what.From)
+			r.tellOf(records, "batch", "{0} sends a batch with {2} to {3}.", "{0} ส่ง batch ที่มี {2} ไปที่ {3}",
+				r.leaders[route{r.actor, p}])
+		}
 	case event.Retrying:
 		r.about(event.ProducerRole, what.From)
 		it := r.tellOf(r.model.Batch(what.Batch).Records, "retry", "{0} will retry {2}: {3}.",
@@ -73,8 +79,8 @@ func (r *Reporter) producerStarted(e event.ProducerStarted) {
 		if s.IdempotenceOffBy == "acks" {
 			by = "acks=" + narration.Acks(s.Acks)
 		}
-		r.tell("setting", "{3} has silently turned idempotence off; Java only logs that at INFO level.",
-			"{3} ทำให้ idempotence ปิดไปเงียบ ๆ โดย Java แค่เขียน log ระดับ INFO", by).
+		r.tell("setting", "{3} has turned idempotence off, with no error or warning.",
+			"{3} ทำให้ idempotence ปิดไปเอง โดยไม่มี error หรือ warning", by).
 			Java = "Idempotence will be disabled"
 	}
 	if s.DeliveryTimeoutRaised {
@@ -91,8 +97,8 @@ func (r *Reporter) handedOver(records []*model.Record) {
 			r.followed[each] = true
 		}
 	}
-	r.tellOf(records, "send", "{0} takes {2}, to send during the next wait.",
-		"{0} รับ {2} ไว้ และจะส่งตอน wait ครั้งถัดไป")
+	r.tellOf(records, "send", "{0} queues {2}; sending happens during a wait.",
+		"{0} รับ {2} เข้าคิว และจะส่งจริงระหว่าง wait")
 }
 
 func (r *Reporter) completed(c event.Completed) {
@@ -106,7 +112,7 @@ func (r *Reporter) completed(c event.Completed) {
 		r.failed(records, c.Exception)
 		return
 	case followed == 0:
-	case first.From.Acks == 0:
+	case c.BaseOffset < 0 && first.Batch.Producer.ID < 0:
 		r.tellOf(records, "ack", "With acks=0, {0} reports success for {2} without any answer.",
 			"{0} ถือว่าส่ง {2} สำเร็จโดยไม่รอคำตอบ เพราะใช้ acks=0")
 	default:

@@ -45,7 +45,10 @@ func (it *Item) Text() string {
 
 // Key is the same for items that differ only in their partitions, numbers and routine records.
 func (it *Item) Key() string {
-	parts := []string{it.template[0], it.Actor.Name, strconv.Itoa(it.followed)}
+	parts := []string{it.template[0], strconv.Itoa(it.followed)}
+	if strings.Contains(it.template[0], "{0}") {
+		parts = append(parts, it.Actor.Name)
+	}
 	for _, arg := range it.args {
 		if text, ok := arg.(string); ok {
 			parts = append(parts, text)
@@ -65,7 +68,8 @@ type Reporter struct {
 	followed map[*model.Record]bool // see maxFollowed
 	awaited  int                    // how many of those have had no callback
 	logs     map[*model.Log]*logState
-	started  map[string]bool // the producers' names
+	started  map[string]bool  // the producers' names
+	leaders  map[route]string // as the clients believe
 
 	// Of the current event.
 	items      []*Item
@@ -76,7 +80,7 @@ type Reporter struct {
 // New returns a reporter, whose Observe must get each event after the model.
 func New(m *model.Model, words narration.Language) *Reporter {
 	return &Reporter{model: m, words: words, startMs: m.NowMs, followed: map[*model.Record]bool{},
-		logs: map[*model.Log]*logState{}, started: map[string]bool{}}
+		logs: map[*model.Log]*logState{}, started: map[string]bool{}, leaders: map[route]string{}}
 }
 
 // Observe returns the news of an event, if any.
@@ -94,8 +98,8 @@ func (r *Reporter) Observe(e event.Event) []*Item {
 		}
 	}
 	r.observeController(p, e.What)
-	r.observeNetwork(e.What)
-	r.observeProducer(e.What)
+	r.observeNetwork(p, e.What)
+	r.observeProducer(p, e.What)
 	r.observeConsumer(p, e.What)
 	return r.items
 }

@@ -68,12 +68,8 @@ func (s *Story) showCluster(e *entry) {
 	}
 	for _, each := range s.model.Partitions {
 		p := s.partitions[each.Name]
-		var leader any
-		if !p.Leaderless {
-			leader = p.leader.broker.id
-		}
-		s.show(e, p.row(), "leader", leader, "lastLeader", p.leader.broker.id, "epoch", int64(p.Epoch),
-			"isr", s.brokerIDs(p.ISR), "elr", s.brokerIDs(p.ELR))
+		s.show(e, p.row(), "leader", p.leader.broker.id, "leaderless", p.Leaderless,
+			"epoch", int64(p.Epoch), "isr", s.brokerIDs(p.ISR), "elr", s.brokerIDs(p.ELR))
 		for _, l := range p.replicas {
 			s.show(e, l.row(), "zombie", l.IsZombie())
 		}
@@ -95,7 +91,7 @@ func (s *Story) updateProducer(e *entry, p *partition, what any) {
 			s.name(r, r.Key, r.Value)
 			s.kafka.handed = append(s.kafka.handed, r)
 			s.add(e, r.row(), append(transcript.AppendRecord(nil, r.Key, r.Value), "name", r.short,
-				"producer", named(what.From).id, "partition", nil, "timeMs", r.SentMs, "sequence", nil,
+				"producer", named(what.From).id, "partition", "", "timeMs", r.SentMs, "sequence", nil,
 				"acknowledged", false, "unreadable", s.explain(r))...)
 		}
 	case event.RecordBuffered:

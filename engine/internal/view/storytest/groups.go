@@ -1,7 +1,6 @@
 package storytest
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -62,8 +61,8 @@ func (s State) checkMember(m, group Row, owners map[string]string) error {
 // leaderOf returns the leader's replica of a partition.
 func (s State) leaderOf(partition string) Row {
 	replicas := s.Where("replicas", "partition", partition)
-	leader := cmp.Or(s["partitions"][partition]["leader"], s["partitions"][partition]["lastLeader"])
-	return replicas[slices.IndexFunc(replicas, func(r Row) bool { return r["actor"] == leader })]
+	return replicas[slices.IndexFunc(replicas,
+		func(r Row) bool { return r["actor"] == s["partitions"][partition]["leader"] })]
 }
 
 func (r Row) number(field string) int64 {

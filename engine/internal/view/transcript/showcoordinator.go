@@ -32,8 +32,9 @@ func (w *Writer) showConsumers() {
 			processed.Add(syntax.Quote(r.Value))
 		}
 		totals := []string{itoa(c.Lost), itoa(c.Repeated), processed.String()}
-		if len(c.Positions) == 0 {
+		if len(c.Positions) == 0 || c.Ended() && w.model.Settings.KafkaMode {
 			table.Add(append([]string{c.Name, "-", "-"}, totals...)...)
+			continue
 		}
 		for _, p := range c.Placed() {
 			row := []string{Tag(w.model, p) + c.Name, itoa(c.Position(p)), offsetText(c.Group.Committed(p))}
