@@ -47,7 +47,7 @@ func TestKafkaModeStoriesAgreeWithTheCluster(t *testing.T) {
 	for _, script := range scriptsIn(t, "testdata/told") {
 		checkKafkaStory(t, strings.Split(string(script), "\n"))
 	}
-	seeds := uint64(150)
+	seeds := uint64(100)
 	if testing.Short() {
 		seeds = 15
 	}

@@ -141,7 +141,7 @@ func (r *Reporter) written(b *model.Stored) {
 	if b.Producer.ID >= 0 {
 		why = r.say("it does not know the retry's epoch and sequence", "ไม่รู้จัก epoch กับ seq ของ retry นี้")
 	}
-	r.tellOf(b.Records, "written-twice", "DUPLICATED: {0} has stored {2} again: {3}.",
+	r.tellOf(b.Records, "written-twice", "DUPLICATED: {0} has stored {2} again; {3}.",
 		"DUPLICATED: {0} เขียน {2} ซ้ำ เพราะ{3}", why).Recurs = true
 }
 

@@ -78,8 +78,11 @@ func (r *Reporter) Repeats(l *Line) string {
 	switch {
 	case l.Count == 1:
 		return ""
-	case l.Recurs && l.Records != nil && l.Kind != "retry": // the sentence counts the records
+	case l.Recurs && l.Records != nil && l.Kind != "retry" && l.followed == 0:
+		// The sentence counts the records.
 		return r.say(" [until {0}]", " [จนถึง {0}]", r.Clock(l.LastMs))
+	case l.Recurs:
+		return r.say(" [{0} times, until {1}]", " [{0} ครั้ง จนถึง {1}]", l.Count, r.Clock(l.LastMs))
 	}
 	return r.say(" [and {0} more like it, until {1}]", " [และแบบเดียวกันอีก {0} ครั้ง จนถึง {1}]",
 		l.Count-1, r.Clock(l.LastMs))

@@ -108,7 +108,8 @@ func (r *Reporter) produce(m event.Message, body event.Produce) {
 	case isRequest:
 		tell("{3} receives {2} from {0}.", "{3} ได้รับ {2} จาก {0}").Minor = true
 	case m.Fate != event.Delivered:
-		tell("The answer of {0} about {2} never reaches {3}.", "คำตอบของ {0} เรื่อง {2} ไปไม่ถึง {3}")
+		tell("The answer of {0} about {2} never reaches {3}.", "คำตอบของ {0} เรื่อง {2} ไปไม่ถึง {3}").
+			Minor = m.Fate == event.Unreachable // the producer has hung up
 	case code != kerr.None:
 		it := tell("{0} answers {3} with {4}.", "{0} ตอบ {3} ว่า {4}")
 		it.Minor, it.Error = true, fault.CodeName(code)

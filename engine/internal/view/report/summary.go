@@ -104,7 +104,7 @@ func (r *Reporter) pendingReplica(l *model.Log) {
 func (r *Reporter) pendingGroup(g *model.Group) {
 	isSilent := func(l model.Listing) bool { return l.Member.Ended() || l.Member.Frozen }
 	if i := slices.IndexFunc(g.Listed, isSilent); i >= 0 {
-		r.tell("group", "The group {3} counts on the silent {4} until its session.timeout.ms is over.",
+		r.tell("group", "The group {3} keeps a place for the silent {4} until session.timeout.ms is over.",
 			"group {3} ยังนับ {4} ตัวที่เงียบไปเป็น member จนกว่าจะครบ session.timeout.ms",
 			g.Name, g.Listed[i].Member.Name)
 	} else if g.State == group.PreparingRebalance || g.State == group.CompletingRebalance {

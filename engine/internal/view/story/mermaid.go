@@ -31,6 +31,9 @@ func (s *Story) Mermaid() string {
 		if len(s.partitions) > 1 && len(e.partitions) > 0 && !slices.Contains(namingKinds, e.kind) {
 			label += " · " + strings.Join(partitionIDs(e.partitions), ", ")
 		}
+		if s.kafka != nil {
+			label = s.kafka.reporter.Clock(e.timeMs) + " " + label
+		}
 		switch {
 		case e.fate == delayed: // its arrow is drawn when it arrives
 			line("Note right of "+ids[e.from], s.say("{0} is held up", "{0} ค้างอยู่", label))
