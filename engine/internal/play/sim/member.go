@@ -159,7 +159,8 @@ func (n *Node) poll() error {
 		for _, r := range n.replicas {
 			m.requestISR(r)
 		}
-		if ms, ok := n.broker.NextDeadline(); ok {
+		// An unchanged deadline keeps its turn, or a command between two waits would reorder timers.
+		if ms, ok := n.broker.NextDeadline(); ok && (m.deadline.index < 0 || m.deadline.atMs != ms) {
 			m.deadline.Set(ms)
 		}
 	}
