@@ -300,12 +300,10 @@ func (c *Consumer) newCommit(partitions []*meta.Partition) (_ event.Commit, all 
 }
 
 // sendCommit returns the outcome that the consumer sees.
-//
-// Differs from Kafka: a loop leaves out an auto-commit that would change nothing.
 func (c *Consumer) sendCommit(commit event.Commit, offsets []group.Offset,
 	from group.Identity) kerr.Code {
 	x := c.newExchange("OffsetCommit")
-	if c.Loop != nil && commit.Auto && len(x.hits) == 0 && c.coordinator.Holds(c.Group, offsets) {
+	if c.Loop != nil && commit.Auto && len(x.hits) == 0 && c.repeatQuietly(offsets) {
 		return kerr.None
 	} else if c.IsMember || c.Loop != nil {
 		c.cluster.Spend(sim.WriteOperations)
@@ -319,4 +317,16 @@ func (c *Consumer) sendCommit(commit event.Commit, offsets []group.Offset,
 	err := x.respond(sent.Respond, commit, commit.Err)
 	c.cluster.Emit(nil, event.Committed{Commit: commit, Sent: true})
 	return err
+}
+
+// repeatQuietly reports whether a commit would do no more than keep a member's session alive, and
+// does that.
+//
+// Differs from Kafka: it stores such an auto-commit like any other.
+func (c *Consumer) repeatQuietly(offsets []group.Offset) bool {
+	if held := c.coordinator.Holds(c.Group, offsets); !held || !c.IsMember {
+		return held
+	}
+	err := kerr.CodeOf(c.coordinator.Groups().Heartbeat(c.Member.identity(), c.Member.Generation))
+	return err == kerr.None || err == kerr.RebalanceInProgress
 }

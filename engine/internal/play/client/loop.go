@@ -91,10 +91,10 @@ func (l *Loop) Kill() {
 //
 // Differs from Kafka: it takes no time, so it does not retry that commit.
 func (l *Loop) Close() error {
-	if l.stop(); l.IsMember {
-		l.Member.close()
-	} else {
+	if l.stop(); !l.IsMember {
 		l.autoCommit()
+	} else if !l.Member.Ended() {
+		l.Member.close()
 	}
 	l.cluster.Emit(nil, event.ConsumerExited{Consumer: l.id()})
 	return l.pool.watchCoordinator()
@@ -165,10 +165,11 @@ func (l *Loop) turn() error {
 func (l *Loop) beat() {
 	for m := l.Member; m != nil && (m.State == event.InSync || m.State == event.Stable); {
 		switch {
-		case (!l.inPoll || l.lastPollMs < l.cluster.NowMs()) && l.due(m.pollDeadline()):
+		case !l.inPoll && l.due(m.pollDeadline()):
 			m.timeOut()
 		case l.due(max(m.nextHeartbeatMs, l.coordinatorMs)):
 			if m.heartbeat() {
+				m.nextHeartbeatMs = max(m.nextHeartbeatMs, l.coordinatorMs+1) // other requests go first
 				l.net.poke()
 			}
 		default:
@@ -292,8 +293,9 @@ func (l *Loop) commitIfDue() (failed bool) {
 	nowMs, err := l.cluster.NowMs(), kerr.None
 	if nowMs >= l.nextAutoCommitMs {
 		l.postponeAutoCommit()
-		if err = l.autoCommit(); fault.Retriable(err) {
-			l.nextAutoCommitMs = l.coordinatorMs
+		if err = l.autoCommit(); fault.Retriable(err) ||
+			nowMs < l.coordinatorMs && l.nextAutoCommitMs <= l.coordinatorMs {
+			l.nextAutoCommitMs = l.coordinatorMs + 1 // other requests go first
 		}
 	}
 	if l.Settings.AutoCommitIntervalMs < pollTimeoutMs {
