@@ -1,10 +1,8 @@
 package lessons
 
 import (
-	"encoding/binary"
 	"errors"
 	"fmt"
-	"io"
 	"net"
 	"os"
 	"path/filepath"
@@ -68,34 +66,11 @@ func (b *broker) dial() net.Conn {
 	return conn
 }
 
-func write(conn net.Conn, req kmsg.Request) error {
-	_, err := conn.Write(kmsg.NewRequestFormatter(kmsg.FormatterClientID("lessons")).
-		AppendRequest(nil, req, 0))
-	return err
-}
-
-// exchange sends a request, and reads its response.
-func exchange(conn net.Conn, req kmsg.Request) (kmsg.Response, error) {
-	var header struct{ Size, CorrelationID int32 }
-	if err := errors.Join(conn.SetDeadline(time.Now().Add(timeout)), write(conn, req),
-		binary.Read(conn, binary.BigEndian, &header)); err != nil {
-		return nil, err
-	}
-	body, response := make([]byte, header.Size-4), req.ResponseKind()
-	if _, err := io.ReadFull(conn, body); err != nil {
-		return nil, err
-	}
-	if req.IsFlexible() {
-		body = body[1:] // the header has no tagged fields
-	}
-	return response, response.ReadFrom(body)
-}
-
 func call[R kmsg.Response](b *broker, req kmsg.Request) R {
 	if b.conn == nil {
 		b.t.Fatalf("cannot play %T while the broker is down", req)
 	}
-	response, err := exchange(b.conn, req)
+	response, err := realkafka.Exchange(b.conn, req)
 	must(b.t, err)
 	return response.(R)
 }
@@ -148,12 +123,18 @@ func (b *broker) newProducerID() (id int64) {
 	return id
 }
 
-func (b *broker) produce(data []byte, acks int16, _ bool) (code int16, baseOffset int64) {
-	req := &kmsg.ProduceRequest{Version: 8, Acks: acks, TimeoutMillis: int32(timeout.Milliseconds()),
+func (b *broker) produceRequest(sent sentBatch) *kmsg.ProduceRequest {
+	return &kmsg.ProduceRequest{Version: 8, Acks: sent.acks,
+		TimeoutMillis: int32(produceTimeout.Milliseconds()),
 		Topics: []kmsg.ProduceRequestTopic{{Topic: b.topic,
-			Partitions: []kmsg.ProduceRequestTopicPartition{{Partition: b.index, Records: data}}}}}
+			Partitions: []kmsg.ProduceRequestTopicPartition{{Partition: b.index, Records: sent.data}}}}}
+}
+
+func (b *broker) produce(data []byte, acks int16, _ bool) (code int16, baseOffset int64) {
+	req := b.produceRequest(sentBatch{data, acks})
 	if acks == 0 { // Kafka finishes it before it reads the connection's next request
-		must(b.t, write(b.conn, req))
+		_, err := realkafka.Exchange(b.conn, req)
+		must(b.t, err)
 		return 0, -1
 	}
 	p := call[*kmsg.ProduceResponse](b, req).Topics[0].Partitions[0]
@@ -167,7 +148,7 @@ func (b *broker) fetchOn(conn net.Conn, topic string, offset int64, minBytes, ma
 	if b.readCommitted {
 		isolation = 1
 	}
-	response, err := exchange(conn, &kmsg.FetchRequest{Version: 6, ReplicaID: asConsumer,
+	response, err := realkafka.Exchange(conn, &kmsg.FetchRequest{Version: 6, ReplicaID: asConsumer,
 		IsolationLevel: isolation,
 		MaxWaitMillis:  int32(maxWait.Milliseconds()), MinBytes: minBytes, MaxBytes: maxBytes,
 		Topics: []kmsg.FetchRequestTopic{{Topic: topic, Partitions: []kmsg.FetchRequestTopicPartition{

@@ -1,7 +1,8 @@
 // Package lessons tells which of the course's scenarios a real Kafka has confirmed.
 //
 // Its tests play each scenario on a broker or, if the script controls what a broker does by itself,
-// on Kafka's log classes. testdata/NAME.txt records what Kafka answered:
+// on Kafka's log classes. One with several replicas runs on a cluster, where only its expectations
+// are compared. testdata/NAME.txt records what Kafka answered:
 //
 //	played by = broker
 //	3 resend: verdict = DUPLICATE
@@ -31,13 +32,14 @@ const (
 	playedBy  = "played by"
 	byBroker  = "broker"
 	byClasses = "classes"
+	byCluster = "cluster"
 	fetches   = "fetches" // how many requests one fetch of the script took, if more than one
 )
 
 // Confirmation says how Kafka played a script whose expectations all held.
 type Confirmation struct {
 	Version   string
-	PlayedBy  string // "broker" or "classes"
+	PlayedBy  string // "broker", "classes" or "cluster"
 	Refetched bool   // a fetch was repeated, because Kafka reads one segment at a time
 	PowerCut  bool   // a power cut was simulated
 }
@@ -62,7 +64,8 @@ func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
 		Refetched: slices.ContainsFunc(r.Facts, func(f recording.Fact) bool {
 			return strings.HasSuffix(f.Key, ": "+fetches)
 		})}
-	if c.PlayedBy, _ = r.Facts.Get(playedBy); c.PlayedBy != byBroker && c.PlayedBy != byClasses {
+	c.PlayedBy, _ = r.Facts.Get(playedBy)
+	if !slices.Contains([]string{byBroker, byClasses, byCluster}, c.PlayedBy) {
 		return nil, fmt.Errorf("the recording does not say what played %s", name)
 	}
 	return c, nil

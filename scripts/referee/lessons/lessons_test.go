@@ -19,8 +19,6 @@ import (
 const (
 	repoDir     = "../../.."
 	scenarioDir = repoDir + "/site/content/scenarios"
-
-	needsReplicas = "it needs several brokers, whose fetches and elections the script controls"
 )
 
 // unconfirmed lists every scenario of the course that Kafka has not confirmed, with the reason.
@@ -28,15 +26,10 @@ var unconfirmed = map[string]struct {
 	reason string
 	played bool // Kafka plays it, and gives another result
 }{
-	"below-high-watermark": {reason: needsReplicas},
-	"cluster-power-cut":    {reason: needsReplicas},
-	"failover-retry":       {reason: needsReplicas},
-	"leader-failure":       {reason: needsReplicas},
-	"stalled-follower":     {reason: needsReplicas},
-	"kip-101-loss":         {reason: "it needs several brokers, and a rule that Kafka 0.11 replaced"},
-	"sparse-index":         {reason: "it expects the bytes that our lookup reads; Kafka counts none"},
-	"torn-tail":            {reason: "Kafka has no --no-truncate: it always removes a torn tail"},
-	"between-markers":      {reason: "Kafka cannot be stopped between two markers"},
+	"kip-101-loss":    {reason: "it needs a truncation rule that Kafka 0.11 replaced"},
+	"sparse-index":    {reason: "it expects the bytes that our lookup reads; Kafka counts none"},
+	"torn-tail":       {reason: "Kafka has no --no-truncate: it always removes a torn tail"},
+	"between-markers": {reason: "Kafka cannot be stopped between two markers"},
 	"snapshots": {played: true,
 		reason: "after a restart, Kafka knows only a producer's latest batch, and refuses the retry"},
 }
@@ -78,19 +71,35 @@ func readScript(t *testing.T, dir, name string) string {
 	return string(script)
 }
 
+// playedScenarios lists the course's scenarios that Kafka can play.
+func playedScenarios(t *testing.T) []string {
+	return slices.DeleteFunc(names(t, scenarioDir, ".klog"), func(name string) bool {
+		u, listed := unconfirmed[preset.Original(name)]
+		return listed && !u.played
+	})
+}
+
+// kafkaFacts returns Kafka's answers to a script, without the fact that says what played it.
+func kafkaFacts(t *testing.T, name, script string, play func() recording.Facts) recording.Facts {
+	return slices.DeleteFunc(referee.Answers(t, name, script, play),
+		func(f recording.Fact) bool { return f.Key == playedBy })
+}
+
 func TestScriptsGiveTheSameResultsOnKafka(t *testing.T) {
 	kafka := &servers{t: t}
 	compare := func(dir, name string) {
+		script := readScript(t, dir, name)
+		steps, err := parse(script)
+		if must(t, err); needsCluster(steps) && dir == scenarioDir {
+			return
+		}
 		t.Run(name, func(t *testing.T) {
-			script := readScript(t, dir, name)
-			steps, err := parse(script)
-			if must(t, err); hasTransactions(steps) {
+			if hasTransactions(steps) {
 				t.Parallel() // they wait for timeouts together
 			}
-			facts := referee.Answers(t, name, script, func() recording.Facts {
+			facts := kafkaFacts(t, name, script, func() recording.Facts {
 				return kafka.play(t, filepath.Base(name), steps)
 			})
-			facts = slices.DeleteFunc(facts, func(f recording.Fact) bool { return f.Key == playedBy })
 			ours := ourFacts
 			if needsRouter(steps) {
 				ours = expectedFacts
@@ -98,10 +107,8 @@ func TestScriptsGiveTheSameResultsOnKafka(t *testing.T) {
 			suite.Compare(t, name, facts, ours(t, script, steps))
 		})
 	}
-	for _, name := range names(t, scenarioDir, ".klog") {
-		if u, listed := unconfirmed[preset.Original(name)]; !listed || u.played {
-			compare(scenarioDir, name)
-		}
+	for _, name := range playedScenarios(t) {
+		compare(scenarioDir, name)
 	}
 	for _, dir := range []string{"cases/", "partitions/"} {
 		for _, name := range names(t, "testdata/"+dir, ".klog") {

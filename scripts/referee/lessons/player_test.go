@@ -183,11 +183,10 @@ func (p *player) run(s step) {
 	case "producer":
 		p.startProducer(s.args[0])
 	case "send", "delete":
-		p.send()
+		p.transmit(p.nextBatch())
 	case "resend":
 		p.transmit(p.sent[p.count(len(p.sent))-1])
 	case "fetch":
-		p.option("--from", "") // a broker answers every consumer alike
 		p.fetch()
 	case "consumer", "poll", "process", "commit":
 		p.consume()
@@ -291,7 +290,8 @@ func (p *player) startProducer(name string) {
 	p.producer, p.producers[name] = started, started
 }
 
-func (p *player) send() {
+// nextBatch encodes the records of a send, and keeps the batch for resend.
+func (p *player) nextBatch() sentBatch {
 	if p.producer == nil {
 		p.producer = &producer{batch.NoProducer, 1}
 		p.producers["app"] = p.producer
@@ -319,7 +319,7 @@ func (p *player) send() {
 		from.BaseSequence += int32(len(records))
 	}
 	p.sent = append(p.sent, sentBatch{data, p.acks(from.acks)})
-	p.transmit(p.sent[len(p.sent)-1])
+	return p.sent[len(p.sent)-1]
 }
 
 func bytesOf(text *string) []byte {

@@ -45,6 +45,7 @@ func (p *player) fetch() {
 	if p.collectFetch(); p.parked != nil || !p.up {
 		p.unsupported("a fetch while another waits, or the broker is down")
 	}
+	p.option("--from", "") // a broker answers every consumer alike
 	offset := int64(p.count(0))
 	maxBytes := int32(number(p.t, p.option("--max-bytes", strconv.Itoa(noLimit))))
 	if p.step.options["--min-bytes"] == "" && p.step.options["--max-wait"] == "" {

@@ -27,11 +27,12 @@ func TestOnlyAScriptThatKafkaConfirmedHasTheMark(t *testing.T) {
 		{"04-fetch", "golden-long-poll", "ยืนยันกับ broker ของ Kafka 4.1.0"},
 		{"en/04-fetch", "playground-park-fetch", "Confirmed on a Kafka 4.1.0 broker"}, // its example
 		{"en/04-fetch", "golden-out-of-range", "Confirmed on Kafka 4.1.0's own log code"},
+		{"en/04-fetch", "golden-below-high-watermark", "Confirmed on a Kafka 4.1.0 cluster"},
 		{"en/06-compaction", "golden-last-value", "so the fetch was repeated"},
 		{"en/06-compaction", "golden-swap-crash", "The power cut was simulated"},
-		{"en/04-fetch", "golden-min-bytes", ""},            // changed since it was recorded
-		{"en/04-fetch", "golden-below-high-watermark", ""}, // not recorded
-		{"en/07-idem", "playground-snapshot-restart", ""},  // Kafka gave another result
+		{"en/04-fetch", "golden-min-bytes", ""},           // changed since it was recorded
+		{"en/08-replication", "golden-kip-101-loss", ""},  // not recorded
+		{"en/07-idem", "playground-snapshot-restart", ""}, // Kafka gave another result
 		{"en/04-fetch", "playground-exercise-fetch", ""},
 	} {
 		_, exhibit, found := strings.Cut(html.UnescapeString(string(pages[c.page+".html"])),
