@@ -14,7 +14,7 @@ BINDIR = $(DESTDIR)$(patsubst ~%,$(HOME)%,$(PREFIX))/bin
 QUICK_BUILD = CGO_ENABLED=0 GOGC=400 go build -ldflags=-w \
 	-gcflags='all=-l -dwarf=false' -gcflags=./scripts/site/archive/...=
 
-.PHONY: help serve build browsers dist edge edge-dev install package test test-all test-kafka test-groups test-transactions lint bench fuzz fmt clean
+.PHONY: help serve build browsers dist edge edge-dev install package test test-all test-kafka test-cluster test-groups test-transactions lint bench fuzz fmt clean
 .DEFAULT_GOAL := help
 
 help: ## list the targets
@@ -56,6 +56,9 @@ test-all: ## run all tests: also other browsers, hosts, installs, crash matrices
 
 test-kafka: ## compare with a real Apache Kafka 4.1.0; installs a JDK and Maven if they are missing
 	@go run ./scripts/ci kafka
+
+test-cluster: ## compare with a real Kafka cluster of three brokers; installs what test-kafka does
+	@go run ./scripts/ci cluster
 
 test-groups: ## run seven clients' group consumers and 20 kills against klog serve; installs the clients
 	@go run ./scripts/ci groups

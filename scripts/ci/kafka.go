@@ -15,6 +15,14 @@ var kafkaChecks = []step{
 		(*session).javaClients},
 }
 
+// clusterChecks are `make test-cluster`.
+var clusterChecks = []step{
+	{"java", "install a JDK and Maven if they are missing", (*session).installJava},
+	{"start", "download Kafka, start a cluster and test its faults", (*session).clusterStarts},
+	{"lessons", "the course's scenarios with replicas against a cluster", (*session).clusterLessons},
+	{"scenarios", "Kafka-mode scenarios against a cluster", (*session).clusterScenarios},
+}
+
 // oldestJava is the oldest release that a Kafka 4 broker runs on.
 const oldestJava = 17
 
@@ -46,21 +54,33 @@ func (s *session) mustInstall(needs ...need) error {
 	return nil
 }
 
-const referee = "kaenlog/scripts/referee"
+const (
+	referee      = "kaenlog/scripts/referee"
+	clusterSuite = referee + "/cluster"
+	clusterTests = "OnACluster$" // those of other packages that need a cluster
+)
 
 // kafkaStarts runs alone, so that only one process downloads the jars.
-func (s *session) kafkaStarts() error { return s.withKafka(referee) }
+func (s *session) kafkaStarts() error { return s.withKafka("-skip="+clusterTests, referee) }
 
 func (s *session) kafkaSuites() error {
 	list, err := s.ask(program("go", "list", referee+"/..."))
 	if err != nil {
 		return err
 	}
-	return s.withKafka(slices.DeleteFunc(strings.Fields(list),
-		func(p string) bool { return p == referee })...)
+	return s.withKafka("-skip="+clusterTests, slices.DeleteFunc(strings.Fields(list),
+		func(p string) bool { return p == referee || p == clusterSuite })...)
 }
 
-func (s *session) withKafka(packages ...string) error {
+func (s *session) clusterStarts() error { return s.withKafka("-run="+clusterTests, referee) }
+
+func (s *session) clusterLessons() error {
+	return s.withKafka("-run="+clusterTests, referee+"/lessons")
+}
+
+func (s *session) clusterScenarios() error { return s.withKafka("-timeout=25m", clusterSuite) }
+
+func (s *session) withKafka(flag string, packages ...string) error {
 	return s.show(command{env: []string{"REAL_KAFKA=1"},
-		args: append([]string{"go", "test", "-vet=off", "-count=1"}, packages...)})
+		args: append([]string{"go", "test", "-vet=off", "-count=1", flag}, packages...)})
 }

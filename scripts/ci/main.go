@@ -3,6 +3,7 @@
 //
 //	go run ./scripts/ci [-rest | -all] [-exhaustive] [-serial] [-only NAME,NAME…] [-list]
 //	go run ./scripts/ci kafka
+//	go run ./scripts/ci cluster
 //	go run ./scripts/ci groups
 //	go run ./scripts/ci transactions
 //	go run ./scripts/ci bench
@@ -56,7 +57,7 @@ var errUsage = errors.New("usage error")
 
 // otherLists are the checks outside the tiers, by the first argument that selects them.
 var otherLists = map[string][]step{"bench": benchmarks, "kafka": kafkaChecks, "groups": groupChecks,
-	"transactions": transactionChecks}
+	"transactions": transactionChecks, "cluster": clusterChecks}
 
 func run(ctx context.Context, args []string, stdout io.Writer) error {
 	if len(args) > 0 && args[0] == "fuzz" {
