@@ -94,7 +94,9 @@ func TestFaultsOnACluster(t *testing.T) {
 	must(kafka.Wipe(a))
 	await("{-1 1 [] [0 1] [0]} 0 2 1")
 	kafka.Heal(c)
-	must(errors.Join(kafka.Start(realkafka.Controller), kafka.Start(a), kafka.Start(b)))
+	must(errors.Join(kafka.Start(realkafka.Controller), kafka.Start(b)))
+	await("{1 2 [1 2] [] []} 0 2 2")
+	must(kafka.Start(a)) // only now: in Kafka 4.1.0, a replica's new directory clears the ELR
 	await("{1 2 [0 1 2] [] []} 2 2 2")
 	must(conn.SetDeadline(time.Now().Add(time.Minute)))
 	if _, err := conn.Read([]byte{0}); err != io.EOF {
