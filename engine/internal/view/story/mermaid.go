@@ -26,8 +26,14 @@ func (s *Story) Mermaid() string {
 	}
 	noteOverAll := "Note over p1,p" + strconv.Itoa(len(ids))
 	line := func(head, text string) { b.WriteString("  " + head + ": " + escapeMermaid(text) + "\n") }
-	for _, e := range s.told {
+	for i, e := range s.told {
 		label := e.label
+		if e.kind == "traffic" {
+			if i > 0 && s.told[i-1].kind == e.kind {
+				continue
+			}
+			label = s.say("routine traffic", "งานปกติ")
+		}
 		if len(s.partitions) > 1 && len(e.partitions) > 0 && !slices.Contains(namingKinds, e.kind) {
 			label += " · " + strings.Join(partitionIDs(e.partitions), ", ")
 		}
