@@ -70,7 +70,9 @@ func (p *Pool) NewConsumer(cfg event.ConsumerStarted) (*Consumer, error) {
 
 func (c *Consumer) id() event.Consumer { return c.ConsumerStarted.Consumer }
 
-func (c *Consumer) actor() event.Actor { return event.Actor{Role: event.ConsumerRole, Name: c.Name} }
+func (c *Consumer) actor() event.Actor {
+	return event.Actor{Role: event.ConsumerRole, Name: c.Name}
+}
 
 // own returns the partitions of a member, or of a loop.
 func (c *Consumer) own() []*meta.Partition {

@@ -322,6 +322,8 @@ func (l *Loop) throwFor(p *meta.Partition, err kerr.Code) {
 		exception = "TopicAuthorizationException"
 	case err == kerr.GroupAuthorizationFailed:
 		exception = "GroupAuthorizationException"
+	case err == kerr.InconsistentGroupProtocol:
+		exception = "InconsistentGroupProtocolException"
 	case err == kerr.FencedInstanceID:
 		exception = event.FencedInstanceIDException
 	case p != nil && err != kerr.CorruptMessage:

@@ -39,12 +39,15 @@ func TestAConsumersExceptions(t *testing.T) {
 		"LogTruncationException":        strict + "seek 0; send a; wait 1s; crash A; restart A",
 		"CommitFailedException": manual +
 			" --rate 0/s max.poll.interval.ms=5000; wait 9s; rate c 1/s",
-		"RebalanceInProgressException": manual + "; fault OffsetCommit,error=REBALANCE_IN_PROGRESS,once",
-		"TimeoutException":             manual + "; fault OffsetCommit,drop-request",
-		"GroupAuthorizationException":  manual + "; fault JoinGroup,error=GROUP_AUTHORIZATION_FAILED",
-		"KafkaException":               manual + "; fault Fetch,error=CORRUPT_MESSAGE",
+		"RebalanceInProgressException": manual +
+			"; fault OffsetCommit,error=REBALANCE_IN_PROGRESS,once",
+		"TimeoutException":            manual + "; fault OffsetCommit,drop-request",
+		"GroupAuthorizationException": manual + "; fault JoinGroup,error=GROUP_AUTHORIZATION_FAILED",
+		"KafkaException":              manual + "; fault Fetch,error=CORRUPT_MESSAGE",
 		"FencedInstanceIdException": manual +
 			" --instance i; wait 5s; consumer d --group g --instance i",
+		"InconsistentGroupProtocolException": manual +
+			"; consumer d --group g partition.assignment.strategy=roundrobin",
 	} {
 		var got []string
 		for _, e := range loopEvents(t, script+"; wait 70s", Options{Unwatched: true}) {
