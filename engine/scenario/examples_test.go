@@ -57,7 +57,7 @@ func TestTheManualsScenariosPrintWhatItShows(t *testing.T) {
 	blocks := regexp.MustCompile("(?s)```klog\n(.*?)```\n(?:\n```text\n(.*?)```)?")
 	played := 0
 	for _, page := range []string{"../../README.md", "../../site/docs/scenario-tutorial.md",
-		"../../site/docs/scenario-reference.md"} {
+		"../../site/docs/scenario-reference.md", "../../site/docs/kafka-mode.md"} {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)

@@ -25,6 +25,9 @@ func FuzzPlay(f *testing.F) {
 		staticPair + "consumer c --group g --instance 1 --auto-commit; poll; wait 6m; show offsets",
 		cooperative + pair + "topic orders partitions=5; poll --from a; restart coordinator; leave b; " +
 			"rebalance; expect --group g members=a,b assigned=1,0 lag=0",
+		kafka + "producer p retries=1; consumer a --group g --rate 2/s; load 2/s --keys 2; wait 4s; " +
+			`fault "Produce,client=p q,delay=1s"; kill b; stop; kill a; wait 12s; restart B --blank; ` +
+			"elect --unclean; crash controller; expect failed-count=0..2 elr=",
 		fenced + "send a --from till --delay; txn commit --from till; deliver; show transactions",
 		version1 + unmarked + "txn begin; send a; restart B; heal; wait 2m; show log; " + isolated,
 		pendingOffset + "consumer c --isolation read_committed; poll; process --to orders --sms; " +

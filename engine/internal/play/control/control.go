@@ -135,10 +135,10 @@ var buttons = []button{
 		func(p press) string { return "compact --crash-after " + p.fields["step"] }},
 	{"retain", press.isLeaderUp, fixed("retain")},
 	{"fetch", nil, func(p press) string { return "fetch " + itoa(p.LogStart) + p.fetcher(false) }},
-	{"fetch-from", nil, func(p press) string {
+	{"fetch-from", press.hasLeader, func(p press) string {
 		return "fetch " + p.fields["offset"] + p.option("max-bytes") + p.fetcher(false)
 	}},
-	{"fetch-wait", nil, func(p press) string {
+	{"fetch-wait", press.hasLeader, func(p press) string {
 		return "fetch " + itoa(p.HighWatermark) + " --min-bytes " + p.fields["min-bytes"] +
 			" --max-wait 10s" + p.fetcher(false)
 	}},
@@ -224,6 +224,7 @@ func fixed(line string) func(press) string { return func(press) string { return 
 
 func (p press) isCluster() bool  { return len(p.Brokers) > 1 }
 func (p press) isLeaderUp() bool { return p.Leader.Up }
+func (p press) hasLeader() bool  { return !p.KafkaMode || p.runs("fetch 0") }
 func (p press) isUp() bool       { return p.broker().Up }
 func (p press) canCompact() bool { return p.Leader.Up && p.Compacts }
 func (p press) send() string     { return "send " + p.record() + p.route() }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/text/option"
 	"kaenlog/scripts/doctable"
 )
 
@@ -24,6 +25,9 @@ func TestManualTables(t *testing.T) {
 			// Spaces let a long list of choices wrap.
 			table.Add(doctable.Code(strings.ReplaceAll(e.Synopsis, "|", " | ")), e.Summary)
 		case "setting":
+			if e.Commands[0] != "config" { // a client's
+				continue
+			}
 			perTopic := ""
 			if slices.Contains(e.Commands, "topic") {
 				perTopic = "yes"
@@ -33,6 +37,15 @@ func TestManualTables(t *testing.T) {
 			table.Add(doctable.Code(e.Name), description(t, e))
 		}
 	}
+	clients := &doctable.Table{{"command", "settings, with their defaults"}}
+	for _, name := range []string{"producer", "consumer"} {
+		var all []string
+		for _, p := range findSpec(name).settings {
+			all = append(all, p.name+"="+p.setting.Default)
+		}
+		clients.Add(doctable.Code(name), doctable.Code(all...))
+	}
+	tables["client-setting"] = clients
 	for kind, table := range tables {
 		doctable.Check(t, "scenario-reference.md", kind+"s", table.String())
 	}
@@ -55,7 +68,7 @@ func description(t *testing.T, e Entry) string {
 	for _, command := range e.Commands {
 		c := findSpec(command)
 		p := findParam(slices.Concat(c.options, c.settings), e.Name)
-		if p.kind == kindSwitch || p.choices() == BrokerNames {
+		if p.spec().Kind == option.KindSwitch || strings.HasPrefix(p.choices(), BrokerNames) {
 			continue
 		}
 		if choices := strings.Split(p.choices(), "|"); slices.ContainsFunc(choices, isMissing) {

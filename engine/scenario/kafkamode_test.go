@@ -1,0 +1,189 @@
+package scenario_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"kaenlog/engine/scenario"
+)
+
+const kafka = "config mode=kafka replicas=3; "
+
+// refuses checks the only error of a script, and that it is translated.
+func refuses(t *testing.T, script, code, want string) {
+	t.Helper()
+	errs := play(script, scenario.Options{}).Errors()
+	thai := play(script, scenario.Options{Thai: true}).Errors()
+	if len(errs) != 1 || errs[0].Code != code || !strings.Contains(errs[0].Message, want) ||
+		thai[0].Message == errs[0].Message {
+		t.Errorf("%s: got %v, want %s with %q", script, errs, code, want)
+	}
+}
+
+func TestStepModeNamesKafkaModeForWhatItLacks(t *testing.T) {
+	for _, line := range []string{"load 1/s", "rate", "fault off", "stop", "kill A", "crash controller",
+		"restart controller", "restart --blank", "isolate --controller", "elect --preferred",
+		"elect --unclean", "producer p linger.ms=1", "consumer c max.poll.records=1",
+		"consumer c --rate 1/s", "consumer c --commit before", "config network.latency.ms=5",
+		"config delivery.timeout.ms=5", "topic t flush.messages=1", "expect elr=",
+		"config mode=kafka flush.messages=1; config mode=step"} {
+		refuses(t, line, scenario.CodeSyntax, "mode=kafka")
+	}
+}
+
+func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
+	for want, lines := range map[string][]string{
+		"wait": {"resend", "replicate", "poll", "process", "commit", "rebalance", "retain", "compact",
+			"send a --spacing 1s"},
+		"only in step mode":   {"txn begin", "producer p --transactional", "config transaction.version=1"},
+		"elect --preferred":   {"elect B", "elect B --unclean"},
+		"producer NAME acks=": {"send a --acks 1", "delete a --acks 0", "config acks=1"},
+		"--drop ack":          {"send a --seq 1", "send a --epoch 1"},
+		"fault Produce,delay": {"send a --delay", "deliver"},
+		"restart without it":  {"restart --no-truncate"},
+		"ConfigException": {"producer p --idempotent acks=1", "producer p delivery.timeout.ms=30s",
+			"producer p enable.idempotence=true retries=0",
+			"producer p max.in.flight.requests.per.connection=6"},
+		"contradicts": {"producer p --acks 1 acks=0", "config fsync=on; config flush.messages=2",
+			"consumer c --commit before enable.auto.commit=true", "elect --preferred --unclean"},
+		"0, 1 or all":  {"producer p --acks 2", "producer p acks=2"},
+		"--group":      {"consumer c session.timeout.ms=6s", "consumer c group.id=g"},
+		"such as 5/s":  {"load 5", "load 0.5/s", "rate c -1/s"},
+		"unexpected":   {"load 0 --keys 2", "crash controller --keep 1", "restart controller --blank"},
+		"drop-request": {"fault Produce"},
+	} {
+		for _, line := range lines {
+			refuses(t, kafka+line, scenario.CodeSyntax, want)
+		}
+	}
+	for lines, want := range map[string]string{
+		"stop A; stop B; stop C; wait 1s; fetch 0":       "has no leader",
+		"crash controller; topic t":                      "needs the controller",
+		"crash controller; crash controller":             "already down",
+		"kill controller":                                "write crash controller",
+		"kill A; kill A":                                 "restart A",
+		"kill A; crash A; crash A":                       "restart A",
+		"consumer A; kill A":                             "another name",
+		"consumer c; kill c; rate c 1/s":                 "c has stopped",
+		"consumer c; freeze c":                           "rate c 0/s",
+		"seek 0":                                         "there is no consumer",
+		"consumer c --group g; seek 0":                   "wait until",
+		"load 1/s --from p":                              "there is no producer p",
+		"consumer c --group g heartbeat.interval.ms=45s": "must be below",
+	} {
+		refuses(t, kafka+lines, scenario.CodeImpossible, want)
+	}
+}
+
+func TestTheNewWordsAreStillNamesAndRecords(t *testing.T) {
+	passes(t, "config mode=step; producer acks=1; consumer —rate; consumer controller --group kill; "+
+		"topic load; send stop mode=kafka —keys; expect log=stop,kafka,—keys")
+	passes(t, kafka+"consumer a; kill a; kill b; wait 15s; expect isr=A,C")
+}
+
+func TestTheModeMayFollowItsSettings(t *testing.T) {
+	passes(t, "config network.latency.ms=1s; # later; config MODE=Kafka; send a; wait 1s; expect log=")
+	refuses(t, "config mode=kafka replicaz=3; load 1/s", scenario.CodeSyntax, "did you mean replicas")
+
+	s := scenario.NewSession(scenario.Options{})
+	s.Run("config flush.messages=1 mode=kafka")
+	if _, err := s.Run("config mode=step"); err == nil || s.Complete("loa") == nil {
+		t.Error("a session has left the mode that its settings need")
+	}
+}
+
+func TestHelpAndCompletionFollowTheMode(t *testing.T) {
+	sessions := []*scenario.Session{play("", scenario.Options{}), play(kafka, scenario.Options{})}
+	for line, want := range map[string][2]string{
+		"res":                   {"resend restart", "restart"},
+		"lo":                    {"lookup", "load lookup"},
+		"restart co":            {"coordinator", "coordinator controller"},
+		"producer p lin":        {"", "linger.ms="},
+		"config mo":             {"mode=", "mode="},
+		"config mode=kafka net": {"network.latency.ms=", "network.latency.ms="},
+	} {
+		for i, s := range sessions {
+			if got := strings.Join(s.Complete(line), " "); got != want[i] {
+				t.Errorf("%q completes to %q, want %q", line, got, want[i])
+			}
+		}
+	}
+	for i, want := range []string{"elect BROKER [--unclean]", "elect [--preferred] [--unclean]"} {
+		if got := sessions[i].Help("elect"); !strings.HasPrefix(got, want) {
+			t.Errorf("got %s, want %s", got, want)
+		}
+	}
+}
+
+func TestKafkaModesLimitsRefuseBeforeRunning(t *testing.T) {
+	refuses(t, kafka+"load 100000/s; wait 1d", scenario.CodeLimit, "load 0")
+	refuses(t, kafka+"wait 36500d", scenario.CodeLimit, "days")
+	refuses(t, kafka+"send"+strings.Repeat(" a", 50_001), scenario.CodeLimit, "records")
+	refuses(t, kafka+strings.Repeat("fault Fetch,delay=1s; ", 33), scenario.CodeLimit, "fault off")
+
+	s := play(kafka+"load 10/s; wait 1d", scenario.Options{})
+	for _, line := range []string{"wait 1s", "expect acknowledged-count=10"} {
+		if _, err := s.Run(line); err != nil || len(s.Errors()) != 1 {
+			t.Errorf("after a refused wait: %v", s.Errors())
+		}
+	}
+}
+
+func TestEndlessRetriesReachTheLimitOnEvents(t *testing.T) {
+	errs := play(kafka+"producer p delivery.timeout.ms=9d; fault Produce,drop-response; send a; wait 9d",
+		scenario.Options{MaxBytes: 1 << 20}).Errors()
+	if len(errs) != 1 || errs[0].Code != scenario.CodeLimit || !strings.Contains(errs[0].Message, "events") {
+		t.Errorf("got %v", errs)
+	}
+}
+
+func TestAnHourOfTenRecordsASecondFits(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
+	passes(t, kafka+"config partitions=3; consumer a --group g; consumer b --group g; wait 5s; "+
+		"load 10/s; wait 1h; expect acknowledged-count=36000; expect --group g processed-count=36000")
+}
+
+func TestEveryButtonThatKafkaModeOffersWorks(t *testing.T) {
+	const start = "config mode=kafka replicas=2 cleanup.policy=compact\n"
+	const busy = start + "consumer k1 --group g --rate 1/s max.poll.records=2\nsend a=1\nwait 5s\n"
+	for _, script := range []string{start, busy, busy + "stop B\nkill A\nwait 20s\n"} {
+		ready := askPlayground[playgroundAnswer](t, script, nil).Controls.States[0].Ready
+		if !slices.Contains(ready, "send") || !slices.Contains(ready, "wait") {
+			t.Errorf("only %v after\n%s", ready, script)
+		}
+		for _, name := range ready {
+			if got := pressButton(t, script, name, nil); got.Refusal != "" || got.Exit != 0 {
+				t.Errorf("%s: %s %v after\n%s", name, got.Refusal, got.Errors, script)
+			}
+		}
+	}
+	if got := pressButton(t, busy, "retry", nil); !strings.Contains(got.Refusal, "by itself") {
+		t.Errorf("retry: %q", got.Refusal)
+	}
+	if got := pressButton(t, busy, "add-member", nil); got.Script != busy+
+		"consumer k2 --group g --auto-commit --rate 1/s max.poll.records=2\n" {
+		t.Errorf("add-member: %s", got.Script)
+	}
+}
+
+func TestSwitchesStartFromKafkasDefaults(t *testing.T) {
+	const config, member = "config mode=kafka\n", "consumer c --group g\n"
+	for _, c := range []struct{ name, on, want string }{
+		{"fsync-setting", "true", "config fsync=on\n" + member},
+		{"snapshots", "true", member},
+		{"snapshots", "false", "config snapshots=off\n" + member},
+		{"idempotent", "true", member},
+		{"idempotent", "false", "producer app enable.idempotence=false\n" + member},
+		{"auto-commit", "false", "consumer c enable.auto.commit=false --group g\n"},
+		{"txn-v2", "false", ""},
+	} {
+		got := askPlayground[playgroundAnswer](t, config+member,
+			request{"edit": "switch", "name": c.name, "on": c.on})
+		if strings.TrimPrefix(got.Script, config) != c.want || (got.Refusal != "") != (c.want == "") {
+			t.Errorf("%s=%s gives %q %s", c.name, c.on, got.Script, got.Refusal)
+		}
+	}
+}
