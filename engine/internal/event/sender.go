@@ -74,7 +74,7 @@ type Exception struct {
 
 	Broker      string // for BrokerError, ConnectionLost and NoResponse
 	Size, Limit int64  // the bytes needed and the setting's value, for NoMemory and what follows it
-	Ms          int64  // how long it has waited, for NoResponse, BatchExpired, NoMetadata and NoMemory
+	Ms          int64  // the time waited, for NoResponse, BatchExpired, NoMetadata and NoMemory
 }
 
 // ExceptionOrigin says how an Exception arose.
@@ -86,7 +86,7 @@ const (
 	ConnectionLost                              // the connection closed before the response
 	NoResponse                                  // request.timeout.ms has passed
 	BatchExpired                                // delivery.timeout.ms has passed
-	NoMetadata                                  // max.block.ms has passed without the topic's metadata
+	NoMetadata                                  // max.block.ms has passed without metadata
 	NoMemory                                    // max.block.ms has passed without room in the buffer
 	OverRequestSize                             // the record exceeds max.request.size
 	OverBufferMemory                            // the record, or batch.size, exceeds buffer.memory

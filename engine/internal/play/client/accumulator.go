@@ -21,8 +21,8 @@ type sentRecord struct {
 // Send hands over records for a topic or, if only is given, for that partition. The faults act on
 // the first request that has any of them.
 //
-// Differs from Kafka: a send that blocks does not hold up the application. Later records wait behind
-// it as if each had its own thread, so their max.block.ms run at the same time.
+// Differs from Kafka: a send that blocks does not hold up the application. Later records wait
+// behind it as if each had its own thread, so their max.block.ms run at the same time.
 func (s *Sender) Send(records []batch.NewRecord, t *meta.Topic, only *meta.Partition,
 	faults sim.Faults) {
 	s.handOver(records, sentRecord{topic: t, only: only, faults: &faults}, false)

@@ -79,7 +79,7 @@ func (s *Sender) epochStart() batch.Producer {
 }
 
 // isInTurn reports whether a batch may be sent as far as sequences go. Retries go singly and in
-// order. A new batch waits while the sequence is in doubt, or an old epoch's batches are outstanding.
+// order. A new batch waits while the sequence is in doubt, and for an old epoch's batches.
 func (s *Sender) isInTurn(b *producerBatch) bool {
 	q := b.queue
 	if b.isSealed() {
@@ -116,7 +116,8 @@ func (s *Sender) seal(b *producerBatch) (err error) {
 	for _, r := range b.records {
 		e.TimesMs = append(e.TimesMs, r.Timestamp)
 	}
-	b.full, b.number, b.sealed = true, producerOf(encoded), s.producer.register(q.partition, encoded, e)
+	b.full, b.number = true, producerOf(encoded)
+	b.sealed = s.producer.register(q.partition, encoded, e)
 	return nil
 }
 

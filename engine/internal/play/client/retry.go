@@ -76,8 +76,8 @@ func (s *Sender) handleError(b *producerBatch, x event.Exception) {
 }
 
 // split handles a batch that is too large for its topic. Java 4.1.0 refills batches of batch.size
-// from it, outside buffer.memory and with all their retries. Without compression that gives the same
-// batch again, which is refused until it expires.
+// from it, outside buffer.memory and with all their retries. Without compression that gives the
+// same batch again, which is refused until it expires.
 //
 // Differs from Kafka: Java resends it without a back-off.
 func (s *Sender) split(b *producerBatch, x event.Exception) {

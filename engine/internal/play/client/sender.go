@@ -8,9 +8,9 @@ import (
 	"kaenlog/engine/internal/server/meta"
 )
 
-// Sender is one run of the Java producer, for Kafka mode: a Producer that batches, sends and retries
-// by itself. This file has its loop. Records enter in accumulator.go, responses are handled in
-// retry.go, and idempotence.go keeps the sequences.
+// Sender is one run of the Java producer, for Kafka mode: a Producer that batches, sends and
+// retries by itself. This file has its loop. Records enter in accumulator.go, responses are handled
+// in retry.go, and idempotence.go keeps the sequences.
 //
 // Source: KafkaProducer, RecordAccumulator, Sender and TransactionManager.
 type Sender struct {
