@@ -37,6 +37,14 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 	case event.Positioned:
 		r.consumer(what.Consumer)
 		r.positioned(p, what)
+	case event.Message:
+		if q, ok := what.Body.(event.OffsetQuery); ok && q.Err == kerr.OffsetNotAvailable {
+			r.actor, r.partitions = what.To, []*model.Partition{r.model.Partition(q.Partition)}
+			it := r.tell("retry", "{0} cannot find the end of {1} yet: the new leader's high watermark is still "+
+				"behind ({3}).", "{0} ยังหาท้าย log ของ {1} ไม่ได้ เพราะ high watermark ของ leader ใหม่ยังตามไม่ทัน ({3})",
+				q.Err.String())
+			it.Recurs, it.Error = true, q.Err.String()
+		}
 	case event.Processed:
 		r.processed(r.consumer(what.Consumer))
 	case event.Committed:
@@ -90,8 +98,8 @@ func (r *Reporter) threw(x event.ConsumerThrew) {
 		why = r.say("there is no commit, and auto.offset.reset=none",
 			"ยังไม่มี commit และตั้ง auto.offset.reset=none")
 	case event.OffsetOutOfRangeException, event.LogTruncationException:
-		why = r.say("position {0} is gone from the log, and auto.offset.reset=none",
-			" position {0} ไม่อยู่ใน log แล้ว และตั้ง auto.offset.reset=none", x.Offset)
+		why = r.say("position {0} is outside the log, and auto.offset.reset=none",
+			" position {0} อยู่นอกช่วงของ log และตั้ง auto.offset.reset=none", x.Offset)
 	case event.FencedInstanceIDException:
 		why = r.say("another consumer has its instance id", "มี consumer ตัวอื่นใช้ instance id นี้แล้ว")
 	}

@@ -38,7 +38,7 @@ var looks = []look{
 
 	{"setting", outcome, "setting", "ค่าเปลี่ยน"}, {"load", outcome, "load", "load"},
 	{"send", action, "send {0}", "ส่ง {0}"}, {"block", fault, "buffer full", "buffer เต็ม"},
-	{"retry", fault, "retry {0}", "ส่งซ้ำ {0}"}, {"epoch", outcome, "new epoch", "epoch ใหม่"},
+	{"retry", fault, "will retry", "จะ retry"}, {"epoch", outcome, "new epoch", "epoch ใหม่"},
 	{"ack", outcome, "done {0}", "{0} สำเร็จ"}, {"fail", surprise, "exception", "exception"},
 	{"batch", detail, "batch", "batch"}, {"reordered", harm, "out of order", "ลำดับสลับ"},
 	{"stored-anyway", surprise, "in the log", "อยู่ใน log"},

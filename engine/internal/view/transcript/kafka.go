@@ -22,6 +22,7 @@ var (
 	actsAlone = message{"Kafka mode: clients, followers and the controller act by themselves during a wait",
 		"Kafka mode: client, follower และ controller จะทำงานเองระหว่าง wait"}
 	changesNothing = message{"Nothing changes.", "ไม่มีอะไรเปลี่ยน"}
+	takesTime      = message{"This takes effect during a wait.", "คำสั่งนี้จะมีผลระหว่าง wait"}
 	javaSays       = message{`Java says: "{0}"`, `ข้อความของ Java: "{0}"`}
 )
 
@@ -87,9 +88,13 @@ func (w *Writer) settledKafka() {
 			w.printFetchEnded(ended.Fetch)
 		}
 	}
-	if w.Field("news", all); isWait {
+	switch w.Field("news", all); {
+	case isWait:
 		w.printSummary()
-	} else if st.printsNews && len(st.text) == st.printed {
+	case !st.printsNews || len(st.text) > st.printed:
+	case st.command.Name() == "seek" || st.command.Name() == "restart":
+		w.print("note", takesTime)
+	default:
 		w.print("note", changesNothing)
 	}
 }
