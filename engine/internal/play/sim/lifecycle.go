@@ -48,10 +48,10 @@ func (n *Node) Shutdown() error {
 }
 
 // exit ends a controlled shutdown.
+//
+// Differs from Kafka: a broker that is still starting stops cleanly too, where Kafka's just dies.
 func (m *member) exit() error {
-	if m.epoch != 0 {
-		m.node.cleanEpoch = m.epoch
-	}
+	m.node.cleanEpoch = max(m.epoch, m.cleanEpoch)
 	if err := m.node.Stop(); err != nil || m.afterStop == nil {
 		return err
 	}

@@ -19,6 +19,7 @@ type member struct {
 	node        *Node
 	incarnation int
 	epoch       int64 // 0 until it has registered
+	cleanEpoch  int64 // the last run's, and its own as soon as the controller has given it one
 	refused     bool  // its registration, at least once
 	serving     bool
 	image       *controller.Image
@@ -37,7 +38,7 @@ func (n *Node) join() *member {
 	m.beat, m.deadline = m.newTimer(m.heartbeat), m.newTimer(n.poll)
 	m.beat.Set(n.cluster.nowMs)
 	m.scheduleTasks()
-	n.member = m
+	n.member, m.cleanEpoch, n.cleanEpoch = m, n.cleanEpoch, 0
 	n.runs++
 	return m
 }
@@ -99,7 +100,9 @@ func (m *member) register() {
 	n, c := m.node, m.node.cluster
 	epoch, accepted := int64(0), false
 	m.ask(func(k *controllerNode) {
-		epoch, accepted = k.Register(n.ID, m.incarnation, n.cleanEpoch, c.nowMs)
+		if epoch, accepted = k.Register(n.ID, m.incarnation, m.cleanEpoch, c.nowMs); accepted {
+			m.cleanEpoch = epoch
+		}
 	}, func(answered bool) error {
 		if answered && accepted {
 			m.epoch = epoch
