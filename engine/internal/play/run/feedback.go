@@ -113,7 +113,6 @@ var resultWords = map[string]message{
 	"error " + noError:             {"success", "สำเร็จ"},
 	"error " + syntax.ErrorPending: {"a wait", "ยังรออยู่"},
 	"error " + syntax.ErrorLost:    {"no result", "ไม่มีผลกลับมา"},
-	"leader none":                  {"none", "ไม่มี leader"},
 	"verdict APPEND":               {"appended", "เขียนลง log"},
 	"verdict DUPLICATE":            {"recognised as a duplicate", "broker รู้ว่าเป็นของซ้ำ"},
 	"verdict NONE":                 {"left unwritten", "ไม่ได้เขียน"},
@@ -199,7 +198,8 @@ func (s language) inWords(of syntax.Value, text string) string {
 		text = s.words.Say("{0} to {1}", "{0} ถึง {1}", low.Text, high.Text)
 	case text == "" && of.IsRecords() && name != "keys":
 		return s.words.Say("no record", "คือไม่มี")
-	case text == "", text == "-1" && name != "lag" && !of.IsRecords():
+	case text == "", !of.IsRecords() && text == "-1" && name != "lag",
+		name == "leader" && text == "none":
 		return s.words.Say("none", "คือไม่มี")
 	case isResult:
 		text = s.say(words)

@@ -37,17 +37,25 @@ func (s *probe) compareModel() error {
 	d.compare("the cluster", "partitions", len(s.model.Partitions), len(partitions))
 	for _, p := range partitions {
 		got := s.model.Partition(p.Name())
-		d.compare(p.Name(), "leader, epoch and ISR", []any{got.Leader.ID, got.Epoch, got.ISR},
-			[]any{p.Leader, p.Epoch, p.ISR})
+		leader := got.Leader.ID
+		if got.Leaderless {
+			leader = meta.NoLeader
+		}
+		d.compare(p.Name(), "leader, epoch, ISR and ELR", []any{leader, got.Epoch, got.ISR, got.ELR},
+			[]any{p.Leader, p.Epoch, p.ISR, p.ELR})
 		for _, n := range s.cluster.Nodes() {
-			d.ofLog(n.Name+"/"+p.Name(), s.model.Log(n.Name, p.Name()), n.Replica(p))
+			id, l := n.Name+"/"+p.Name(), got.Replicas[n.ID]
+			if d.ofLog(id, l, n.Replica(p)); s.model.Settings.KafkaMode && n.Serving() {
+				d.compare(id, "own view and stopping", []any{l.Knows, l.Stopping},
+					[]any{n.Knows(p), n.Stopping()})
+			}
 		}
 	}
 	for name := range s.topics {
 		d.ofGroup(s.Session, name, s.model.Group(name))
 	}
 	for name, c := range s.consumers {
-		if !c.IsMember {
+		if !c.IsMember || s.model.Settings.KafkaMode {
 			d.ofGroup(s.Session, c.Group, s.model.Consumer(name).Group)
 		}
 	}
@@ -85,6 +93,8 @@ func (d *differences) ofLog(id string, l *model.Log, r *sim.Replica) {
 		if decided := isolation.OfMarker(want); decided != isolation.None {
 			marker = event.Decision(decided == isolation.Committed)
 		} else if want.Count() > 0 {
+			d.compare(id, "a batch's numbering", got.Producer, batch.Producer{ID: want.ProducerID(),
+				Epoch: want.ProducerEpoch(), BaseSequence: want.BaseSequence()})
 			d.compare(id, "a batch's outcome", got.Outcome, outcome)
 			d.compare(id, "a batch is readable", got.Hidden() == model.Visible,
 				outcome != isolation.Aborted && want.BaseOffset() < lastStable)
