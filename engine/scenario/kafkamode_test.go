@@ -119,8 +119,14 @@ func TestHelpAndCompletionFollowTheMode(t *testing.T) {
 func TestKafkaModesLimitsRefuseBeforeRunning(t *testing.T) {
 	refuses(t, kafka+"load 100000/s; wait 1d", scenario.CodeLimit, "load 0")
 	refuses(t, kafka+"wait 36500d", scenario.CodeLimit, "days")
+	refuses(t, kafka+"config broker.heartbeat.interval.ms=20; wait 9d", scenario.CodeLimit, "wait less")
 	refuses(t, kafka+"send"+strings.Repeat(" a", 50_001), scenario.CodeLimit, "records")
 	refuses(t, kafka+strings.Repeat("fault Fetch,delay=1s; ", 33), scenario.CodeLimit, "fault off")
+	crowd := kafka
+	for i := range 25 {
+		crowd += "consumer c" + strings.Repeat("x", i) + "; "
+	}
+	refuses(t, crowd, scenario.CodeLimit, "consumers")
 
 	s := play(kafka+"load 10/s; wait 1d", scenario.Options{})
 	for _, line := range []string{"wait 1s", "expect acknowledged-count=10"} {

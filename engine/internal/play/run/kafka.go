@@ -17,7 +17,7 @@ var kafkaActions = map[string]action{
 	"delete":   {run: (*runner).handOver, ready: (*runner).canHandOver},
 	"load":     {run: (*runner).load, ready: (*runner).canHandOver},
 	"fault":    {run: (*runner).fault, ready: (*runner).canAddFault},
-	"wait":     {run: (*runner).wait, ready: (*runner).canWait},
+	"wait":     {run: (*runner).waitWithinLimit, ready: (*runner).canWait},
 	"fetch":    {run: onEach((*runner).fetch), ready: (*runner).canFetchFromLeader},
 	"consumer": {run: (*runner).startConsumer, ready: (*runner).canStartLoop},
 	"rate":     {run: (*runner).setRate, ready: (*runner).needLoop},

@@ -40,6 +40,9 @@ func (s *runner) canStartLoop(c *command, at *model.Log) *Error {
 	if l := s.loopSettings(c); l.HeartbeatIntervalMs >= l.SessionTimeoutMs {
 		return s.impossible(c, errHeartbeat, itoa(l.SessionTimeoutMs))
 	}
+	if s.consumers[c.Get("NAME").Text] == nil && len(s.consumers) == maxLoops {
+		return s.overLimit(c, errLoops, maxLoops)
+	}
 	return s.canStartConsumer(c, at)
 }
 

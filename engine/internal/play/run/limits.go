@@ -13,6 +13,9 @@ const (
 	maxEvents  = 3_000_000
 	maxDays    = 10
 	maxFaults  = 32
+	maxLoops   = 24 // consumers, each of which may read every record
+
+	maxKafkaOperations = 150_000_000 // each record is also replicated and fetched
 )
 
 var (
@@ -25,9 +28,11 @@ var (
 	errEvents = message{"the events exceed the limit of {0}: " +
 		"lower the load, wait less, or end a fault that keeps the clients retrying",
 		"จำนวน event เกินขีดจำกัด {0} ให้ลด load, wait สั้นลง หรือหยุด fault ที่ทำให้ client retry ไม่จบ"}
-	errBusy = message{"the simulation exceeds its limit of work: " +
+	errBusy = message{"the simulation would exceed its limit of work: " +
 		"wait less, lower the load, or use fewer clients and longer intervals",
-		"งานของการจำลองเกินขีดจำกัด ให้ wait สั้นลง ลด load ลดจำนวน client หรือเพิ่ม interval"}
+		"งานของการจำลองจะเกินขีดจำกัด ให้ wait สั้นลง ลด load ลดจำนวน client หรือเพิ่ม interval"}
+	errLoops = message{"the consumers exceed the limit of {0}: use an earlier one's name again",
+		"จำนวน consumer เกินขีดจำกัด {0} ตัว ให้ใช้ชื่อของตัวก่อนหน้าซ้ำ"}
 	errFaults = message{"the fault rules exceed the limit of {0}: put fault off before it",
 		"จำนวน fault rule เกินขีดจำกัด {0} ให้ใส่ fault off ก่อน"}
 )
@@ -56,6 +61,29 @@ func (s *runner) canWait(c *command, _ *model.Log) *Error {
 	}
 	rate := s.pool.LoadRate()
 	return s.needRoom(c, ms/1000*rate+ms%1000*rate/1000)
+}
+
+// quietMs is long enough for every periodic task to run.
+const quietMs = 10 * option.Minute
+
+// waitWithinLimit gives up early if the heartbeats and empty fetches of the rest of the wait would
+// exceed the limit on operations. A period without events tells what they cost.
+func (s *runner) waitWithinLimit(c *command) *Error {
+	cluster, periods := s.cluster, c.Get("DURATION").N/quietMs
+	events, spent := s.events, cluster.Operations()
+	var check *sim.Timer
+	check = cluster.NewTimer(sim.TimeoutsTurn, func() error {
+		now := cluster.Operations()
+		if periods--; s.events == events && now+periods*(now-spent) > s.config.MaxOperations {
+			cluster.Abandon()
+		}
+		events, spent = s.events, now
+		check.Set(cluster.NowMs() + quietMs)
+		return nil
+	})
+	check.Set(cluster.NowMs() + quietMs)
+	defer check.Stop()
+	return s.wait(c)
 }
 
 func (s *runner) canAddFault(c *command, _ *model.Log) *Error {

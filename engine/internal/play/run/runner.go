@@ -34,6 +34,7 @@ type runner struct {
 	cluster  *sim.Cluster // nil until the first command after config
 	pool     *client.Pool
 	faults   int   // the rules in force
+	events   int   // observed so far
 	maxBytes int64 // see Options
 
 	// The latest run of each name.

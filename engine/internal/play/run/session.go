@@ -69,7 +69,6 @@ type Session struct {
 	commands []*command   // that have run, for replay
 	rejected bool         // nothing has run, because of Errors
 	exceeded *Error       // the limit that has ended the session
-	events   int          // observed so far
 }
 
 // New returns a session in which nothing has happened yet.
@@ -186,6 +185,9 @@ func (s *Session) execute(c *command) *Error {
 func (s *Session) start() error {
 	if s.cluster != nil {
 		return nil
+	}
+	if s.config.Settings.KafkaMode {
+		s.config.MaxOperations = max(maxOperations, s.scaled(maxKafkaOperations))
 	}
 	s.cluster = sim.New(s.config)
 	s.pool = client.PoolOf(s.cluster)

@@ -16,7 +16,7 @@ const (
 	fileOperations  = 12 // a call of a file system, with the engine's work around it
 	batchOperations = 4  // reading a batch
 	cleanOperations = 6  // compacting a record
-	timerOperations = 6  // a timer of Kafka mode
+	timerOperations = 12 // a timer of Kafka mode
 	pollOperations  = 2  // a broker checking one partition's high watermark
 
 	replicaFetchOperations = 50 // a follower's request, the response and their events
