@@ -1,0 +1,258 @@
+package cluster
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kmsg"
+)
+
+// consumer is one run of a Java consumer.
+type consumer struct {
+	name, id, group, topic string
+	ended                  bool
+	positions              map[int32]int64 // of the partitions that it owned at its last poll
+	first                  map[int32]int64 // the first position that it had in each
+	inHand                 map[int64]bool  // polled and not yet processed, by timestamp
+}
+
+// place is a record at an offset.
+type place struct{ timestamp, offset int64 }
+
+// work is the processing of one record.
+type work struct {
+	by *consumer
+	place
+}
+
+var assignors = map[string]string{"range": "Range", "roundrobin": "RoundRobin",
+	"cooperative-sticky": "CooperativeSticky"}
+
+func (p *player) consumer(s step) {
+	name, settings := s.subject(), maps.Clone(p.plan.consumer)
+	maps.Copy(settings, s.settings())
+	if old := p.consumerNamed(name); old != nil && !old.ended {
+		p.killConsumer(old)
+	}
+	c := &consumer{name: name, id: p.newClient(name, settings), topic: p.topicOf(s),
+		group: cmp.Or(s.options["--group"], name) + p.suffix, first: map[int32]int64{},
+		inHand: map[int64]bool{}}
+	start := command{Op: "consumer", Client: c.id, Settings: settings, Topic: c.topic,
+		Rate: number(cmp.Or(s.options["--rate"], "-1"))}
+	if settings["group.id"] = c.group; !s.has("--group") {
+		start.Partitions = len(p.partitionsOf(c.topic))
+	}
+	if s.has("--commit") || settings["enable.auto.commit"] == "false" {
+		settings["enable.auto.commit"] = "false"
+		start.Commit = cmp.Or(s.options["--commit"], "after")
+	}
+	if s.has("--instance") {
+		settings["group.instance.id"] = s.options["--instance"]
+	}
+	const strategy = "partition.assignment.strategy"
+	if class := assignors[settings[strategy]]; class != "" {
+		settings[strategy] = "org.apache.kafka.clients.consumer." + class + "Assignor"
+	}
+	p.consumers = append(p.consumers, c)
+	p.call(start)
+}
+
+// consumerNamed returns the latest run of a consumer, or nil.
+func (p *player) consumerNamed(name string) *consumer {
+	for _, c := range slices.Backward(p.consumers) {
+		if c.name == name {
+			return c
+		}
+	}
+	return nil
+}
+
+func (p *player) consumerWithID(id string) *consumer {
+	return p.consumers[slices.IndexFunc(p.consumers, func(c *consumer) bool { return c.id == id })]
+}
+
+func (p *player) rate(s step) {
+	p.call(command{Op: "rate", Client: p.consumerNamed(s.subject()).id, Rate: number(s.args[1])})
+}
+
+func (p *player) leave(s step) {
+	c := p.consumerNamed(s.subject())
+	c.ended = true
+	p.call(command{Op: "leave", Client: c.id})
+}
+
+// killConsumer cuts a consumer off before it closes, so that it can neither commit nor leave.
+func (p *player) killConsumer(c *consumer) {
+	c.ended = true
+	p.proxy.update(func() { delete(p.proxy.clients, c.id) })
+	p.call(command{Op: "kill", Client: c.id})
+}
+
+func (p *player) noteConsumer(e event) {
+	switch c := p.consumerWithID(e.Client); e.Kind {
+	case "polled":
+		c.inHand[e.Timestamp] = true
+		c.reach(e.Partition, e.Offset)
+	case "processed":
+		delete(c.inHand, e.Timestamp)
+		p.processed = append(p.processed, work{c, place{e.Timestamp, e.Offset}})
+	case "positions":
+		c.positions = e.Positions
+		for index, offset := range e.Positions {
+			c.reach(index, offset)
+		}
+	}
+}
+
+func (c *consumer) reach(index int32, offset int64) {
+	if _, has := c.first[index]; !has && offset >= 0 {
+		c.first[index] = offset
+	}
+}
+
+// asked returns the consumer that an expect line is about, or the newest one of its group.
+func (p *player) asked(s step) *consumer {
+	for _, c := range slices.Backward(p.consumers) {
+		if c.name == s.options["--from"] || c.group == s.options["--group"]+p.suffix ||
+			!s.has("--from") && !s.has("--group") {
+			return c
+		}
+	}
+	p.t.Fatalf("line %d: there is no consumer", s.Line)
+	return nil
+}
+
+// asks reports whether an expect line covers a run of a consumer.
+func (p *player) asks(s step, c *consumer) bool {
+	if s.has("--group") {
+		return c.group == p.asked(s).group
+	}
+	return c.name == p.asked(s).name
+}
+
+func (p *player) processedValues(s step) any {
+	var values []string
+	for _, w := range p.processed {
+		if p.asks(s, w.by) {
+			values = append(values, encode(p.stamped(w.timestamp).Value))
+		}
+	}
+	return values
+}
+
+func (p *player) repeated(s step) any {
+	count, seen := int64(0), map[place]bool{}
+	for _, w := range p.processed {
+		if w.by.group == p.asked(s).group {
+			if seen[w.place] && p.asks(s, w.by) {
+				count++
+			}
+			seen[w.place] = true
+		}
+	}
+	return count
+}
+
+// skipped lists the stored records between the group's first position and where it will go on,
+// that it has not processed and is not about to.
+func (p *player) skipped(s step) any {
+	var values []string
+	group, handled := p.asked(s).group, map[int64]bool{}
+	for _, w := range p.processed {
+		handled[w.timestamp] = handled[w.timestamp] || w.by.group == group
+	}
+	for _, of := range p.selected(s) {
+		next := p.committed(group, of)
+		first := next
+		for _, c := range slices.Backward(p.consumers) {
+			if offset, has := c.first[of.index]; has && c.group == group && c.topic == of.topic {
+				if first = offset; !c.ended {
+					next = max(next, c.positions[of.index])
+					maps.Copy(handled, c.inHand)
+				}
+			}
+		}
+		log, _ := p.log(p.lastLeader(of), of)
+		for _, r := range log {
+			if id := r.Timestamp.UnixMilli(); first <= r.Offset && r.Offset < next && !handled[id] {
+				values, handled[id] = append(values, encode(r.Value)), true
+			}
+		}
+	}
+	return values
+}
+
+// consumed is target for a consumer's offsets, where the default topic is its own.
+func (p *player) consumed(s step) *partition {
+	if s.has("--topic") {
+		return p.target(s)
+	}
+	return p.partitionsOf(p.asked(s).topic)[number(s.options["--partition"])]
+}
+
+func (p *player) position(s step) any {
+	if offset, owns := p.asked(s).positions[p.consumed(s).index]; owns {
+		return offset
+	}
+	return int64(-1)
+}
+
+func (p *player) assigned(s step) any {
+	var indexes []string
+	for _, of := range p.selected(s) {
+		owns := func(c *consumer) bool { return p.asks(s, c) && c.owns(of) }
+		if slices.ContainsFunc(p.consumers, owns) {
+			indexes = append(indexes, fmt.Sprint(of.index))
+		}
+	}
+	return indexes
+}
+
+func (c *consumer) owns(of *partition) bool {
+	_, has := c.positions[of.index]
+	return has && c.topic == of.topic && !c.ended
+}
+
+func (p *player) committed(group string, of *partition) int64 {
+	r, err := p.kafka.Request(coordinator, &kmsg.OffsetFetchRequest{Version: 5, Group: group,
+		Topics: []kmsg.OffsetFetchRequestTopic{{Topic: of.topic, Partitions: []int32{of.index}}}})
+	must(p.t, err)
+	response := r.(*kmsg.OffsetFetchResponse)
+	must(p.t, kerr.ErrorForCode(response.ErrorCode))
+	return response.Topics[0].Partitions[0].Offset
+}
+
+func (p *player) lag(s step) any {
+	c, lag := p.asked(s), int64(0)
+	for _, of := range p.selected(s) {
+		if of.topic == c.topic && (!s.has("--from") || c.owns(of)) {
+			end, err := p.kafka.HighWatermark(p.lastLeader(of), of.topic, of.index)
+			if err != nil {
+				return err
+			}
+			lag += end - max(p.committed(c.group, of), 0)
+		}
+	}
+	return lag
+}
+
+func (p *player) describeGroup(s step) kmsg.DescribeGroupsResponseGroup {
+	r, err := p.kafka.Request(coordinator,
+		&kmsg.DescribeGroupsRequest{Version: 4, Groups: []string{p.asked(s).group}})
+	must(p.t, err)
+	group := r.(*kmsg.DescribeGroupsResponse).Groups[0]
+	must(p.t, kerr.ErrorForCode(group.ErrorCode))
+	return group
+}
+
+func (p *player) members(s step) any {
+	var names []string
+	for _, m := range p.describeGroup(s).Members {
+		names = append(names, p.consumerWithID(m.ClientID).name)
+	}
+	slices.Sort(names)
+	return names
+}

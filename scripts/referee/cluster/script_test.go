@@ -1,0 +1,144 @@
+package cluster
+
+import (
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/scenario"
+)
+
+// step is a command as our parser read it. It has none of our engine's results, so the player
+// cannot borrow one.
+type step struct {
+	Line    int
+	Command string // in canonical spelling
+	NowMs   int64  // the script's clock after the command, from 0
+
+	name    string
+	args    []string
+	options map[string]string // by name, with its dashes
+}
+
+// startMs is where our engine's clock starts.
+const startMs = 1700000000000
+
+// switches are the options that take no value.
+var switches = strings.Fields(`--any-order --auto-commit --blank --controller --idempotent
+	--no-truncate --offsets --preferred --unclean`)
+
+// parse plays a script on our engine, and returns its steps and the expectations that failed.
+func parse(script string) (steps []step, misses []*scenario.Error, err error) {
+	session := scenario.Play([]byte(script), scenario.Options{JSON: true})
+	for _, err := range session.Errors() {
+		if err.Code != scenario.CodeExpect {
+			return nil, nil, err
+		}
+	}
+	var result struct{ Steps []step }
+	err = json.Unmarshal(session.JSON(), &result)
+	for i := range result.Steps {
+		result.Steps[i].NowMs -= startMs
+		result.Steps[i].readCommand()
+	}
+	return result.Steps, session.Errors(), err
+}
+
+func (s *step) readCommand() {
+	words := split(s.Command, ' ')
+	s.name, s.options = words[0], map[string]string{}
+	for words = words[1:]; len(words) > 0; words = words[1:] {
+		switch word := words[0]; {
+		case !strings.HasPrefix(word, "--"):
+			s.args = append(s.args, word)
+		case slices.Contains(switches, word) || len(words) == 1:
+			s.options[word] = "on"
+		default:
+			s.options[word], words = words[1], words[1:]
+		}
+	}
+}
+
+// split cuts text at the separators outside its Go-style quotes.
+func split(text string, separator byte) (parts []string) {
+	if text == "" {
+		return nil
+	}
+	start := 0
+	for i := 0; i < len(text); i++ {
+		if text[i] == separator {
+			parts, start = append(parts, text[start:i]), i+1
+		} else if quoted, err := strconv.QuotedPrefix(text[i:]); err == nil && text[i] == '"' {
+			i += len(quoted) - 1
+		}
+	}
+	return append(parts, text[start:])
+}
+
+func (s step) has(option string) bool { return s.options[option] != "" }
+
+// subject returns the first argument, or "".
+func (s step) subject() string { return strings.Join(s.args[:min(1, len(s.args))], "") }
+
+// settings returns the arguments of the form NAME=VALUE.
+func (s step) settings() map[string]string {
+	all := map[string]string{}
+	for _, arg := range s.args {
+		if name, value, ok := strings.Cut(arg, "="); ok {
+			all[name] = value
+		}
+	}
+	return all
+}
+
+// expectation is one NAME=VALUE of an expect line, and the key of its fact.
+type expectation struct{ name, want, key string }
+
+func (s step) expectations() (all []expectation) {
+	for _, arg := range s.args {
+		if name, want, _ := strings.Cut(arg, "="); s.name == "expect" {
+			all = append(all, expectation{name, want, fmt.Sprintf("%d expect %s", s.Line, arg)})
+		}
+	}
+	return all
+}
+
+// decode returns the bytes of a key or a value.
+func decode(word string) []byte {
+	if word == "null" {
+		return nil
+	}
+	if text, err := strconv.Unquote(word); err == nil && word[0] == '"' {
+		return []byte(text)
+	}
+	return []byte(word)
+}
+
+// encode is the inverse of decode.
+func encode(data []byte) string {
+	text := string(data)
+	if data == nil {
+		return "null"
+	}
+	if quoted := strconv.Quote(text); text == "" || text == "null" || len(quoted) != len(text)+2 ||
+		strings.ContainsAny(text, " ,=") {
+		return quoted
+	}
+	return text
+}
+
+// number reads a count, a rate or a duration in milliseconds, which our parser has accepted. It
+// returns 0 for "".
+func number(text string) int64 {
+	digits := strings.TrimRight(text, "/msdh")
+	scale, known := map[string]float64{"": 1, "/s": 1, "ms": 1, "s": 1e3, "m": 60e3, "h": 3600e3,
+		"d": 86400e3}[text[len(digits):]]
+	n, err := strconv.ParseFloat(digits, 64)
+	if text != "" && (err != nil || !known) {
+		panic("not a number in canonical spelling: " + text)
+	}
+	return int64(math.Round(n * scale))
+}
