@@ -22,9 +22,10 @@ func refuses(t *testing.T, script, code, want string) {
 }
 
 func TestStepModeNamesKafkaModeForWhatItLacks(t *testing.T) {
-	for _, line := range []string{"load 1/s", "rate", "fault off", "stop", "kill A", "crash controller",
+	for _, line := range []string{"load 1/s", "rate", "fault off", "stop", "kill A",
 		"restart controller", "restart --blank", "isolate --controller", "elect --preferred",
-		"elect --unclean", "producer p linger.ms=1", "consumer c max.poll.records=1",
+		"elect --unclean", "crash controller",
+		"producer p linger.ms=1", "consumer c max.poll.records=1",
 		"consumer c --rate 1/s", "consumer c --commit before", "config network.latency.ms=5",
 		"config delivery.timeout.ms=5", "topic t flush.messages=1", "expect elr=",
 		"config mode=kafka flush.messages=1; config mode=step"} {
@@ -36,7 +37,8 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 	for want, lines := range map[string][]string{
 		"wait": {"resend", "replicate", "poll", "process", "commit", "rebalance", "retain", "compact",
 			"send a --spacing 1s"},
-		"only in step mode":   {"txn begin", "producer p --transactional", "config transaction.version=1"},
+		"only in step mode": {"txn begin", "producer p --transactional",
+			"config transaction.version=1"},
 		"elect --preferred":   {"elect B", "elect B --unclean"},
 		"producer NAME acks=": {"send a --acks 1", "delete a --acks 0", "config acks=1"},
 		"--drop ack":          {"send a --seq 1", "send a --epoch 1"},
@@ -119,7 +121,8 @@ func TestHelpAndCompletionFollowTheMode(t *testing.T) {
 func TestKafkaModesLimitsRefuseBeforeRunning(t *testing.T) {
 	refuses(t, kafka+"load 100000/s; wait 1d", scenario.CodeLimit, "load 0")
 	refuses(t, kafka+"wait 36500d", scenario.CodeLimit, "days")
-	refuses(t, kafka+"config broker.heartbeat.interval.ms=20; wait 9d", scenario.CodeLimit, "wait less")
+	refuses(t, kafka+"config broker.heartbeat.interval.ms=20; wait 9d", scenario.CodeLimit,
+		"wait less")
 	refuses(t, kafka+"send"+strings.Repeat(" a", 50_001), scenario.CodeLimit, "records")
 	refuses(t, kafka+strings.Repeat("fault Fetch,delay=1s; ", 33), scenario.CodeLimit, "fault off")
 	crowd := kafka
@@ -137,9 +140,10 @@ func TestKafkaModesLimitsRefuseBeforeRunning(t *testing.T) {
 }
 
 func TestEndlessRetriesReachTheLimitOnEvents(t *testing.T) {
-	errs := play(kafka+"producer p delivery.timeout.ms=9d; fault Produce,drop-response; send a; wait 9d",
-		scenario.Options{MaxBytes: 1 << 20}).Errors()
-	if len(errs) != 1 || errs[0].Code != scenario.CodeLimit || !strings.Contains(errs[0].Message, "events") {
+	errs := play(kafka+"producer p delivery.timeout.ms=9d; "+
+		"fault Produce,drop-response; send a; wait 9d", scenario.Options{MaxBytes: 1 << 20}).Errors()
+	if len(errs) != 1 || errs[0].Code != scenario.CodeLimit ||
+		!strings.Contains(errs[0].Message, "events") {
 		t.Errorf("got %v", errs)
 	}
 }

@@ -24,7 +24,8 @@ test("a script in Kafka mode has the native transcript, steps and story", async 
     const line = ["play", script, "--lang", lang, "--format", "json", "--story"];
     const options = { maxBuffer: 2 ** 26 };
     const native = execFileSync(binary, line, options);
-    const wasm = execFileSync(process.execPath, [join(dist, "embed/klog-cli.mjs"), ...line], options);
+    const wasm =
+      execFileSync(process.execPath, [join(dist, "embed/klog-cli.mjs"), ...line], options);
     assert.ok(wasm.equals(native), `kaen-log ${line.join(" ")} differs from klog`);
     const { text } = await klog.play(readFileSync(script), { lang });
     assert.equal(text, JSON.parse(String(native)).text);

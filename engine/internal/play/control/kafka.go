@@ -8,7 +8,7 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 )
 
-// kafkaOptions replace options in Kafka mode, where two of them are settings that are on by default.
+// kafkaOptions replace options in Kafka mode, where two are settings that are on by default.
 var kafkaOptions = []option{
 	clientSwitch("idempotent", "producer app", "enable.idempotence", func(c *syntax.Command) bool {
 		settings, _ := c.ProducerSettings()
@@ -19,10 +19,11 @@ var kafkaOptions = []option{
 	readCommittedSwitch,
 }
 
-// clientSwitch is on unless a client has its setting off. Without any client of its kind, turning it
-// off starts the first.
+// clientSwitch is on unless a client has its setting off. Without any client of its kind, turning
+// it off starts the first.
 func clientSwitch(control, first, setting string, isOn func(*syntax.Command) bool) option {
-	starts := func(l syntax.Line) bool { return l.Command != nil && l.Name == strings.Fields(first)[0] }
+	command, _, _ := strings.Cut(first, " ")
+	starts := func(l syntax.Line) bool { return l.Command != nil && l.Name == command }
 	isOff := func(l syntax.Line) bool { return starts(l) && !isOn(l.Command) }
 	return option{control,
 		func(lines []syntax.Line) bool { return !slices.ContainsFunc(lines, isOff) },

@@ -138,8 +138,8 @@ func (s *runner) cutOff(c *command) *Error {
 	return nil
 }
 
-// askForElection leaves the first failure for expect. As for kafka-leader-election, a partition that
-// needs no election is none, unless it is so with all of them.
+// askForElection leaves the first failure for expect. As for kafka-leader-election, a partition
+// that needs no election does not count, unless none needs one.
 func (s *runner) askForElection(c *command) *Error {
 	failure, otherwise := kerr.None, kerr.ElectionNotNeeded
 	for _, l := range s.targets {

@@ -27,7 +27,8 @@ func TestKafkaModeScripts(t *testing.T) {
 			if watched.events != unwatched.events {
 				t.Errorf("%d events if watched, and %d if not", watched.events, unwatched.events)
 			}
-			if !slices.ContainsFunc(watched.commands, func(c *command) bool { return c.Name() == "expect" }) {
+			expects := func(c *command) bool { return c.Name() == "expect" }
+			if !slices.ContainsFunc(watched.commands, expects) {
 				t.Error("the script expects nothing")
 			}
 		})

@@ -31,14 +31,15 @@ func (w *scriptWriter) anyKafkaLine(s *Session) string {
 	return w.one(send, send, wait, wait, wait, wait, wait, wait,
 		"producer "+w.one("p", "q")+w.sometimes("acks=0", "--acks 1", "enable.idempotence=false")+
 			w.sometimes("retries=1", "linger.ms=0", "batch.size=0", "retry.backoff.ms=0 retries=9")+
-			w.sometimes("buffer.memory=20kB max.block.ms=1s", "request.timeout.ms=1s delivery.timeout.ms=3s"),
+			w.sometimes("buffer.memory=20kB max.block.ms=1s",
+				"request.timeout.ms=1s delivery.timeout.ms=3s"),
 		"load "+w.one("0", "0", "1/s --keys 2", "1/s --topic bills"),
 		"consumer "+consumer+w.one("", " --group g", " --group g"+w.sometimes("--instance i",
 			"max.poll.interval.ms=2s", "session.timeout.ms=6s"))+w.sometimes("--rate 1/s", "--topic bills")+
 			w.sometimes("--commit before", "enable.auto.commit=false", "--isolation read_committed")+
 			w.sometimes("auto.offset.reset=none", "auto.offset.reset=earliest", "max.poll.records=1"),
-		w.one("leave", "kill", "freeze", "thaw", "seek "+w.one(offset, "earliest", "latest")+at+" --from")+
-			" "+consumer,
+		w.one("leave", "kill", "freeze", "thaw",
+			"seek "+w.one(offset, "earliest", "latest")+at+" --from")+" "+consumer,
 		w.one("rate "+consumer+" "+w.one("0", "9/s"), "restart coordinator", "fault off"),
 		"fault "+fault.Simulated[w.IntN(len(fault.Simulated))].Name+",times=2,"+
 			w.one("drop-request", "drop-response", "delay=2s", fmt.Sprint("error=", 1+w.IntN(90))),
@@ -49,7 +50,8 @@ func (w *scriptWriter) anyKafkaLine(s *Session) string {
 		w.one("elect --preferred", "elect --unclean", "fsync "+broker, "roll "+broker)+at,
 		w.one("tear 9", "flip 70", "flip 7", "flip 15", "lookup "+offset)+on,
 		"fetch "+w.one(offset, "earliest", "latest")+at+w.sometimes("--max-wait 2s", "--from "+consumer),
-		w.one("topic bills"+w.sometimes("unclean.leader.election.enable=true"), "topic orders partitions=4"),
+		w.one("topic bills"+w.sometimes("unclean.leader.election.enable=true"),
+			"topic orders partitions=4"),
 		"show "+w.one("log", "producers", "files", "index", "batch 0", "replicas", "consumers", "offsets",
 			"partitions", "groups", "transactions")+on,
 		"expect "+w.one(syntax.ExpectationNames()...)+"=0"+at)

@@ -184,7 +184,8 @@ func (c *Command) FaultRule() (fault.Rule, bool) {
 
 // ruleText writes a rule in quotes only if more than its commas and equals signs needs them.
 func ruleText(rule string) string {
-	if strings.ContainsFunc(rule, func(r rune) bool { return r != ',' && r != '=' && needsQuotes(r) }) {
+	isSpecial := func(r rune) bool { return r != ',' && r != '=' && needsQuotes(r) }
+	if strings.ContainsFunc(rule, isSpecial) {
 		return Quote([]byte(rule))
 	}
 	return rule
