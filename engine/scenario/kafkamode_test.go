@@ -38,7 +38,7 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 		"wait": {"resend", "replicate", "poll", "process", "commit", "rebalance", "retain", "compact",
 			"send a --spacing 1s"},
 		"only in step mode": {"txn begin", "producer p --transactional",
-			"config transaction.version=1"},
+			"config transaction.version=1", "producer p transactional.id=x"},
 		"elect --preferred":   {"elect B", "elect B --unclean"},
 		"producer NAME acks=": {"send a --acks 1", "delete a --acks 0", "config acks=1"},
 		"--drop ack":          {"send a --seq 1", "send a --epoch 1"},
@@ -49,11 +49,13 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 			"producer p max.in.flight.requests.per.connection=6"},
 		"contradicts": {"producer p --acks 1 acks=0", "config fsync=on; config flush.messages=2",
 			"consumer c --commit before enable.auto.commit=true", "elect --preferred --unclean"},
-		"0, 1 or all":  {"producer p --acks 2", "producer p acks=2"},
-		"--group":      {"consumer c session.timeout.ms=6s", "consumer c group.id=g"},
-		"such as 5/s":  {"load 5", "load 0.5/s", "rate c -1/s"},
-		"unexpected":   {"load 0 --keys 2", "crash controller --keep 1", "restart controller --blank"},
-		"drop-request": {"fault Produce"},
+		"0, 1 or all":    {"producer p --acks 2", "producer p acks=2"},
+		"--group":        {"consumer c session.timeout.ms=6s", "consumer c group.id=g"},
+		"such as 5/s":    {"load 5", "load 0.5/s", "rate c -1/s"},
+		"unexpected":     {"load 0 --keys 2", "crash controller --keep 1", "restart controller --blank"},
+		"missing NAME":   {"producer acks=1", "consumer max.poll.records=1"},
+		"without spaces": {"fault Produce, drop-request"},
+		"drop-request":   {"fault Produce"},
 	} {
 		for _, line := range lines {
 			refuses(t, kafka+line, scenario.CodeSyntax, want)

@@ -33,7 +33,12 @@ var offered = []string{
 
 // commandsJSON asks the checks that a run would make about each offered line.
 func (s *Session) commandsJSON() (all jsonenc.Array) {
+	tried := map[string]bool{}
 	try := func(line string, actor, partition any) {
+		if tried[line] { // kill has two templates
+			return
+		}
+		tried[line] = true
 		c, _ := s.Parser.Fork().Line(line)
 		if c == nil { // the command needs a name or the other mode, or takes no partition
 			return

@@ -65,9 +65,10 @@ func TestBothLanguagesOfAMessageHaveTheSamePlaceholders(t *testing.T) {
 
 func TestEveryCommandHasAnOrdinaryUseThatRuns(t *testing.T) {
 	unused := maps.Clone(actions)
+	maps.Copy(unused, kafkaActions)
 	for _, start := range []string{"", "config replicas=2\nsend k=a\nsend b --delay\ncrash B\n",
 		"send a\ncrash\n", "producer p --transactional\nconsumer a --group g\nconsumer b --group g\n" +
-			"rebalance\nfreeze b\n", "config replicas=2\n"} {
+			"rebalance\nfreeze b\n", "config replicas=2\n", "config mode=kafka\nconsumer a\n"} {
 		c := checker{Rules: NewRules(narration.Language{}, "", "")}
 		for _, use := range c.uses(start, start) {
 			name := syntax.Lines(use)[0].Name

@@ -16,6 +16,8 @@ const maxRate, maxLoadKeys = 1_000_000, 1000
 var (
 	useRate = message{"whole records a second, from 0 to 1000000/s, such as 5/s",
 		"จำนวนเต็มของ record ต่อวินาที ตั้งแต่ 0 ถึง 1000000/s เช่น 5/s"}
+	useRule = message{"API,ACTION[,WHEN] without spaces, such as Produce,drop-response,once",
+		"API,ACTION[,WHEN] โดยไม่เว้นวรรค เช่น Produce,drop-response,once"}
 	errJavaRefuses = message{"Java's client refuses this with a ConfigException: {0}",
 		"client ของ Java ไม่ยอมรับค่านี้และจะ throw ConfigException เพราะ {0}"}
 	conflicts = map[meta.ProducerConflict]message{
@@ -107,7 +109,11 @@ func (c *Command) AutoCommits() bool {
 	return !c.Has("--commit") && c.Number("enable.auto.commit", 1) == 1
 }
 
-func checkShorthands(p *Parser, c *Command) *Error {
+// checkClient refuses a setting in place of the name, and one that its shorthand contradicts.
+func checkClient(p *Parser, c *Command) *Error {
+	if name := c.Get("NAME"); p.mode == kafkaMode && strings.Contains(name.Text, "=") {
+		return p.fail(name.Column, errMissing, name.name, p.synopsis(c))
+	}
 	for _, v := range c.Values {
 		if long := c.Get(shorthands[v.name]); long.Given() && long.N != c.Get(v.name).N {
 			return p.fail(long.Column, errContradicts, long.name+"="+long.Text, v.name)
@@ -124,7 +130,7 @@ func checkJavaProducer(p *Parser, c *Command) *Error {
 		return p.fail(max(c.Get(string(conflict)).Column, c.Column), errJavaRefuses,
 			p.say(conflicts[conflict], itoa(s.LingerMs+s.RequestTimeoutMs)))
 	}
-	return checkShorthands(p, c)
+	return checkClient(p, c)
 }
 
 func checkConsumer(p *Parser, c *Command) *Error {
@@ -138,7 +144,7 @@ func checkConsumer(p *Parser, c *Command) *Error {
 		(c.Has("--auto-commit") || c.Get("enable.auto.commit").N == 1) {
 		return p.fail(v.Column, errContradicts, v.name, "enable.auto.commit=true")
 	}
-	if err := checkShorthands(p, c); err != nil {
+	if err := checkClient(p, c); err != nil {
 		return err
 	}
 	if name := c.Get("NAME").Text; len(name) == 1 && !strings.Contains(p.letters, name) {

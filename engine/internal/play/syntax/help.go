@@ -53,6 +53,9 @@ func (p *Parser) Help(name string) string {
 	} else if c != nil {
 		c = c.in(p.mode)
 		head = c.synopsis() + "\n  " + l.say(c.summary) + "\n"
+		if c.name == "fault" {
+			table.Add(c.args[0].name, l.say(useRule))
+		}
 		for _, p := range slices.Concat(c.settings, c.options) {
 			if p.kind != kindSwitch {
 				table.Add(p.name, p.usage(l))

@@ -60,6 +60,9 @@ func (p *Parser) Notes(c *Command, known func(option, name string) bool) (notes 
 			note(noteSemicolon)
 			return notes
 		case n > 0:
+			if p.mode == kafkaMode && strings.HasPrefix(spelling, acksOption.name) {
+				spelling = "producer NAME " + spelling
+			}
 			note(noteOption, option.Quote(joinWords(records[i:i+n], " ")), spelling)
 			i += n - 1
 		case "-"+source == delayOption.name:

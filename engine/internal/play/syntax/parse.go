@@ -149,6 +149,8 @@ func (p *Parser) arguments(c *Command, words []word, l *lexer) (err *Error) {
 			err = p.add(c, &c.args[given], w, "")
 		case c.settings != nil:
 			words, err = p.setting(c, w, words)
+		case c.name == "fault":
+			err = p.fail(w.column(), errExtra, option.Quote(w.text()), p.say(useRule))
 		default:
 			err = p.fail(w.column(), errExtra, option.Quote(w.text()), p.synopsis(c))
 		}

@@ -74,6 +74,8 @@ func (p *Parser) unknown(c *Command, w word, m message, known []string) *Error {
 	home := homeOf(c, w.text())
 	if home != "" && p.mode == kafkaMode {
 		err.Message += p.say(didYouMean, home)
+	} else if p.mode == kafkaMode && strings.Contains(key, "transaction") {
+		return p.otherMode(w.column(), option.Quote(w.text()), "txn")
 	} else if why, ok := explanations[key]; ok {
 		err.Message += p.say(why)
 	} else if spelling := p.synonym(key); spelling != "" {
@@ -110,8 +112,9 @@ func (p *Parser) synonym(key string) string {
 	if p.mode != kafkaMode {
 		return synonyms[key]
 	}
-	if _, setting, ok := strings.Cut(key, " "); ok && synonyms[key] == "" {
-		key = "config " + setting // such as a consumer's group.id
+	if _, setting, ok := strings.Cut(key, " "); ok &&
+		strings.Contains(synonyms["config "+setting], " NAME --") {
+		key = "config " + setting // an option of a client, such as for group.id
 	}
 	return cmp.Or(kafkaSynonyms[key], synonyms[key])
 }
