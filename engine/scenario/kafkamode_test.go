@@ -154,7 +154,7 @@ func TestAnHourOfTenRecordsASecondFits(t *testing.T) {
 	if testing.Short() {
 		t.Skip("it takes seconds")
 	}
-	passes(t, kafka+"config partitions=3; consumer a --group g; consumer b --group g; wait 5s; "+
+	passes(t, kafka+"config partitions=3; consumer a --group g; consumer b --group g; wait 9s; "+
 		"load 10/s; wait 1h; expect acknowledged-count=36000; expect --group g processed-count=36000")
 }
 
