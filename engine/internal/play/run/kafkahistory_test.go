@@ -69,7 +69,10 @@ func (w *faultWriter) reckless() faultHistory {
 				w.sometimes("auto.offset.reset=earliest", "auto.offset.reset=none"),
 			w.one("kill", "leave")+" "+w.one("kitchen", "grill"),
 			w.one("tear 9", "flip 70", "flip 7")+" --on "+w.broker()), w.wait())
-		h.faults = slices.Insert(h.faults, w.IntN(len(h.faults)), more.faults...)
+		at := w.IntN(len(h.faults))
+		if !slices.Contains(h.faults[max(at-4, 0):at], "load 200/s") { // which a wait would prolong
+			h.faults = slices.Insert(h.faults, at, more.faults...)
+		}
 	}
 	return h
 }

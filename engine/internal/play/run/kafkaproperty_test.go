@@ -163,6 +163,17 @@ func TestKafkaModeLosesNothingAcknowledged(t *testing.T) {
 		func(w *faultWriter) faultHistory { return w.survivable("", "") })
 }
 
+// A partition takes any sequence from a producer that it does not know, hence the first batch.
+func TestKafkaModeKeepsOrderWithoutDuplicatesAfterTheFirstBatch(t *testing.T) {
+	property(func(s *trial, h faultHistory) error {
+		return cmp.Or(s.play(h), s.run("expect duplicated= reordered="))
+	}).check(t, 100, func(w *faultWriter) faultHistory {
+		h := w.survivable(" partitions=1", "")
+		h.setup = append(h.setup, "send first", "wait 1s")
+		return h
+	})
+}
+
 func TestKafkaModeLosesRecordsWithWeakerSettings(t *testing.T) {
 	for _, weaker := range [][2]string{{"", " acks=1"}, {" eligible.leader.replicas.version=0", ""}} {
 		for seed := 0; ; seed++ {

@@ -143,10 +143,10 @@ func (q *query) callbackError(r *model.Record) string {
 }
 
 func lastVerdict(r *model.Record) string {
-	if r.Batch == nil {
+	if r.Batch == nil || r.Batch.Verdict == "" {
 		return noError
 	}
-	return r.Batch.Progress.Verdict()
+	return r.Batch.Verdict
 }
 
 func requestError(b *sim.Batch) string { return syntax.ProduceResult(b.Body(), b.Result.Code) }

@@ -110,13 +110,13 @@ type Partition struct {
 	ISR      replica.Set
 
 	// In Kafka mode.
-	Leaderless     bool
-	ELR, LastKnown replica.Set
-	Sends          Sends
+	Leaderless bool
+	ELR        replica.Set
+	Sends      Sends
 
 	appends   []leaderAppend
-	originals map[span]*Stored // see original.go
-	cleaned   []*Stored        // the originals of the batches that retention or compaction has removed
+	originals map[span][]*Stored // see original.go
+	cleaned   []*Stored          // the originals of the batches that retention or compaction has removed
 }
 
 // LeaderName returns the leader's, or "none".
@@ -148,14 +148,14 @@ func (m *Model) applyMetadata(e event.Event) {
 			p.Replicas, b.Logs = append(p.Replicas, l), append(b.Logs, l)
 		}
 		p.Leader, t.Partitions = p.Replicas[max(what.Leader, 0)], append(t.Partitions, p)
-		p.Leaderless, p.originals = what.Leader == meta.NoLeader, map[span]*Stored{}
+		p.Leaderless, p.originals = what.Leader == meta.NoLeader, map[span][]*Stored{}
 		m.Partitions = PartitionsOf(m.Topics)
 	case event.Elected:
 		p.Leader, p.Epoch, p.ISR = p.Replicas[what.Leader], what.Epoch, what.ISR
 	case event.ISRChanged:
 		p.ISR = what.To
 	case event.PartitionChanged:
-		p.Epoch, p.ISR, p.ELR, p.LastKnown = what.To.Epoch, what.To.ISR, what.To.ELR, what.To.LastKnown
+		p.Epoch, p.ISR, p.ELR = what.To.Epoch, what.To.ISR, what.To.ELR
 		if p.Leaderless = what.To.Leader == meta.NoLeader; !p.Leaderless {
 			p.Leader = p.Replicas[what.To.Leader]
 		}

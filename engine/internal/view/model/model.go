@@ -82,7 +82,7 @@ func (m *Model) Apply(e event.Event) {
 		m.Batch(what.Batch).Producer = what.Producer
 	case event.ProduceHandled:
 		for _, part := range what.Batches {
-			m.Batch(part.ID).Progress = part.Progress
+			m.Batch(part.ID).Verdict = part.Verdict()
 		}
 	case event.Completed:
 		m.completed(what)

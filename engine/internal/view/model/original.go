@@ -1,6 +1,7 @@
 package model
 
 import (
+	"bytes"
 	"cmp"
 	"slices"
 	"sort"
@@ -20,9 +21,20 @@ type span struct {
 
 // index lets the batch's header lead to its original.
 func (b *Stored) index() {
-	if b.Log.model.Settings.KafkaMode {
-		b.Log.Partition.originals[span{b.Epoch, b.Base, b.Last}] = b.original
+	if p, at := b.Log.Partition, (span{b.Epoch, b.Base, b.Last}); b.Log.model.Settings.KafkaMode {
+		p.originals[at] = include(p.originals[at], b.original)
 	}
+}
+
+// hasRecordsOf reports whether the batch is the one in a response, by the keys and the values.
+func (b *Batch) hasRecordsOf(data batch.Batch) bool {
+	for it := data.Records(); it.Next(); {
+		r := b.Records[it.Record().OffsetDelta]
+		if !bytes.Equal(r.Key, it.Record().Key) || !bytes.Equal(r.Value, it.Record().Value) {
+			return false
+		}
+	}
+	return true
 }
 
 // fetched returns the batch that a follower is about to write, as the leader has sent it.
@@ -49,7 +61,14 @@ func (l *Log) served(f event.Fetch, end int64) (all []*Stored) {
 // sent returns a batch of a response as it was sent: the log's own copy, if it still has the same.
 func (l *Log) sent(data batch.Batch) *Stored {
 	at := span{data.LeaderEpoch(), data.BaseOffset(), data.LastOffset()}
-	original := l.Partition.originals[at]
+	all, own := l.Partition.originals[at], l.From(at.last)
+	original := all[0]
+	if len(all) > 1 { // damage, which no CRC finds there, has given one batch the span of another
+		if len(own) > 0 && slices.Contains(all, own[0].original) {
+			all = append([]*Stored{own[0].original}, all...)
+		}
+		original = find(all, func(b *Stored) bool { return b.Batch.hasRecordsOf(data) })
+	}
 	records := original.Batch.Records
 	isWhole := int(data.Count()) == len(records)
 	if !isWhole {
@@ -58,7 +77,7 @@ func (l *Log) sent(data batch.Batch) *Stored {
 			records = append(records, original.Batch.Records[it.Record().OffsetDelta])
 		}
 	}
-	if own := l.From(at.last); len(own) > 0 && own[0].original == original &&
+	if len(own) > 0 && own[0].original == original &&
 		len(own[0].Records) == len(records) && (isWhole || slices.Equal(own[0].Records, records)) {
 		return own[0]
 	}

@@ -14,10 +14,7 @@ type Producer struct {
 	event.ProducerState
 	Acks            int16
 	TransactionalID string
-
-	// In Kafka mode.
-	Settings meta.ProducerSettings
-	Sends    Sends // of all its runs
+	Settings        meta.ProducerSettings // in Kafka mode
 }
 
 // Idempotent reports whether the producer has an id.
@@ -48,7 +45,7 @@ func (m *Model) startProducer(e event.ProducerStarted) {
 	m.producers[e.Name], m.producers[""] = p, p
 	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
 		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
-		Settings: e.Settings, Sends: p.Sends}
+		Settings: e.Settings}
 	if e.TransactionalID != "" {
 		p.Phase, m.HasTransactions = event.Initializing, true
 	}
@@ -79,10 +76,10 @@ type Batch struct {
 	Records   []*Record
 	Marker    string // "commit" or "abort", if it is one
 
-	Attempts     int            // how often its producer has sent it
-	Appends      int            // how often a leader has written it
-	Acknowledged bool           // by a response without an error or, in Kafka mode, by its callbacks
-	Progress     event.Progress // of its last attempt
+	Attempts     int    // how often its producer has sent it
+	Appends      int    // how often a leader has written it
+	Acknowledged bool   // by a response without an error or, in Kafka mode, by its callbacks
+	Verdict      string // on its last attempt, once that has arrived: see event.Progress
 
 	copies [meta.MaxScenarioBrokers]struct{ oldest, newest *Stored } // in each broker's files
 }

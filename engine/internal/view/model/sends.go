@@ -45,7 +45,6 @@ func (m *Model) handedOver(e event.RecordsQueued) {
 		r.From, r.Topic, r.SentMs = from, topic, m.NowMs
 	}
 	m.Sends.Sent += len(e.Records)
-	from.Sends.Sent += len(e.Records)
 }
 
 func (m *Model) completed(e event.Completed) {
@@ -55,7 +54,6 @@ func (m *Model) completed(e event.Completed) {
 			r.Batch.Acknowledged = true
 		}
 		m.Sends.complete(r, m.NowMs)
-		r.From.Sends.complete(r, m.NowMs)
 		if r.Partition != nil {
 			r.Partition.Sends.complete(r, m.NowMs)
 		}
