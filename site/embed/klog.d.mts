@@ -777,6 +777,8 @@ export interface StoryTables {
   };
   /** Only Kafka mode has a row, whose id is "controller". */
   controllers: { up: boolean };
+  /** In Kafka mode: the leader that a client has last heard of, or null for none. */
+  routes: { actor: string; partition: string; leader: string | null };
   /** The settings, by name. A topic may override a value. */
   settings: { value: string };
   /** The topics, by name, with their effective settings. */

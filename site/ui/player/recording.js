@@ -8,7 +8,7 @@
 const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segments", "batches",
   "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups",
   "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects",
-  "placements", "fetches", "controllers"];
+  "placements", "fetches", "controllers", "routes"];
 
 export class Recording {
   /**

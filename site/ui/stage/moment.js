@@ -207,10 +207,20 @@ export class Moment {
   }
 
   /**
-   * @param {string} from
-   * @param {string} to
+   * Returns the broker that an actor takes for the leader. In Kafka mode a client can be wrong.
+   * @param {string} id
    */
-  wire(from, to) {
+  leaderFor(id) {
+    return [...this.state.routes.values()].find(({ actor, partition }) =>
+      actor === id && partition === this.log?.replica.partition)?.leader ?? this.leader;
+  }
+
+  /**
+   * @param {string} from
+   * @param {string} end
+   */
+  wire(from, end) {
+    const to = end === this.leader ? this.leaderFor(from) : end;
     const isDown = this.state.actors.get(to)?.up === false
       || to === this.leader && this.log?.partition.leaderless === true;
     return { name: `${from} ${to}`, path: this.route(from, to), isDown };

@@ -69,10 +69,12 @@ func anyKafkaLines(random *rand.Rand) []string {
 	for i := range 40 {
 		broker, member := pick("A|A|B|C"), pick("k1|k2")
 		choices := []string{
-			fmt.Sprintf("send k%d=v%d", i%3, i) + pick("||| --drop ack| --drop request| --crash-after page-cache"),
+			fmt.Sprintf("send k%d=v%d", i%3, i) +
+				pick("||| --drop ack| --drop request| --crash-after page-cache"),
 			pick("load 2/s|load 0|delete k1|topic orders partitions=3|topic bills"),
-			"producer " + pick("p|q") + pick("| acks=1| acks=0| retries=1| buffer.memory=20000 max.block.ms=9|"+
-				" request.timeout.ms=500 delivery.timeout.ms=900"),
+			"producer " + pick("p|q") +
+				pick("| acks=1| acks=0| retries=1| buffer.memory=20000 max.block.ms=9|"+
+					" request.timeout.ms=500 delivery.timeout.ms=900"),
 			"consumer " + member + pick("| --group g| --group g max.poll.interval.ms=2000") +
 				pick("| --rate 1/s| --rate 1/s --commit before") + " auto.offset.reset=" +
 				pick("earliest|earliest|latest|none"),
@@ -140,7 +142,8 @@ func kafkaTruthOf(s *Session) truth {
 	all := truth{files: map[string]map[string][]byte{}}
 	fact := func(args ...any) { all.facts = append(all.facts, fmt.Sprintln(args...)) }
 	for _, p := range s.model.Partitions {
-		fact(p.Name, "broker:"+p.Leader.Name, p.Leaderless, p.Epoch, len(p.ISR.Names()), len(p.ELR.Names()))
+		fact(p.Name, "broker:"+p.Leader.Name, p.Leaderless, p.Epoch, len(p.ISR.Names()),
+			len(p.ELR.Names()))
 		for _, l := range p.Replicas {
 			id, files := l.Name+"/"+p.Name, map[string][]byte{}
 			entries, _ := s.replica(l).Files()

@@ -71,7 +71,8 @@ func (r *Reporter) observeLog(l *model.Log, what any) {
 	switch state := r.stateOf(l); what := what.(type) {
 	case event.Learned:
 		if state.isZombie && !l.ActsAsLeader() {
-			r.tell("resign", "{0} learns that it no longer leads {1}.", "{0} เพิ่งรู้ว่าไม่ได้เป็น leader ของ {1} แล้ว")
+			r.tell("resign", "{0} learns that it no longer leads {1}.",
+				"{0} เพิ่งรู้ว่าไม่ได้เป็น leader ของ {1} แล้ว")
 			state.isZombie = false
 		}
 	case trace.Written:
@@ -92,7 +93,8 @@ func (r *Reporter) observeLog(l *model.Log, what any) {
 			r.tell("truncate", "{0} discards its log of {1}, and starts again at offset {3}.",
 				"{0} ทิ้ง log ของ {1} ทั้งหมด แล้วเริ่มใหม่ที่ offset {3}", what.To)
 		} else if gone != nil {
-			r.tellOf(gone, "truncate", "To follow the leader, {0} truncates {1} to offset {3}, dropping {2}.",
+			r.tellOf(gone, "truncate",
+				"To follow the leader, {0} truncates {1} to offset {3}, dropping {2}.",
 				"{0} ตัด log ของ {1} กลับไปที่ offset {3} เพื่อตาม leader จึงทิ้ง {2}", what.To)
 		}
 		r.lost(gone)
@@ -152,7 +154,8 @@ func (r *Reporter) checkOrder(b *model.Stored) {
 		last.Batch.Records[0].ID <= first.ID {
 		newest[first.From] = b
 	} else if !b.Copied {
-		r.tellOf(b.Records, "reordered", "REORDERED: {0} has stored {2} behind a record that was sent later.",
+		r.tellOf(b.Records, "reordered",
+			"REORDERED: {0} has stored {2} behind a record that was sent later.",
 			"REORDERED: {0} เขียน {2} ไว้หลัง record ที่ส่งมาทีหลัง").Recurs = true
 	}
 }

@@ -40,8 +40,10 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 	case event.Message:
 		if q, ok := what.Body.(event.OffsetQuery); ok && q.Err == kerr.OffsetNotAvailable {
 			r.actor, r.partitions = what.To, []*model.Partition{r.model.Partition(q.Partition)}
-			it := r.tell("retry", "{0} cannot find the end of {1} yet: the new leader's high watermark is still "+
-				"behind ({3}).", "{0} ยังหาท้าย log ของ {1} ไม่ได้ เพราะ high watermark ของ leader ใหม่ยังตามไม่ทัน ({3})",
+			it := r.tell("retry",
+				"{0} cannot find the end of {1} yet: the new leader's high watermark is still "+
+					"behind ({3}).",
+				"{0} ยังหาท้าย log ของ {1} ไม่ได้ เพราะ high watermark ของ leader ใหม่ยังตามไม่ทัน ({3})",
 				q.Err.String())
 			it.Recurs, it.Error = true, q.Err.String()
 		}
@@ -128,10 +130,12 @@ func (r *Reporter) positioned(p *model.Partition, at event.Positioned) {
 			"position ของ {0} อยู่นอกช่วงของ {1} จึงกระโดดไปที่ offset {3} ({4})", at.Offset, policy)
 	case event.FromTruncation:
 		r.tell("reset", "The new leader of {1} lacks records that {0} has read, so {0} goes back from "+
-			"offset {4} to {3}.", "leader ใหม่ของ {1} ไม่มี record ที่ {0} อ่านไปแล้ว {0} จึงถอยจาก offset {4} ไปที่ {3}",
+			"offset {4} to {3}.",
+			"leader ใหม่ของ {1} ไม่มี record ที่ {0} อ่านไปแล้ว {0} จึงถอยจาก offset {4} ไปที่ {3}",
 			at.Offset, at.From).Java = "Truncation detected"
 	default:
-		r.tell("seek", "{0} seeks to offset {3} in {1}.", "{0} ย้าย position ใน {1} ไปที่ offset {3}", at.Offset)
+		r.tell("seek", "{0} seeks to offset {3} in {1}.",
+			"{0} ย้าย position ใน {1} ไปที่ offset {3}", at.Offset)
 	}
 }
 
@@ -188,7 +192,8 @@ func (r *Reporter) groupChanged(m *model.Run, e event.GroupChanged) {
 	}
 	switch isRemoved := e.Kind == group.MemberRemoved; {
 	case e.Kind == group.MemberAdded:
-		r.tell("group", "{3} joins {4}, and waits for the rebalance.", "{3} เข้า group {4} แล้วรอ rebalance",
+		r.tell("group", "{3} joins {4}, and waits for the rebalance.",
+			"{3} เข้า group {4} แล้วรอ rebalance",
 			name, g)
 	case e.Kind == group.MemberReplaced:
 		r.tell("group", "{3} takes the place of instance {5} in {4}.",

@@ -82,7 +82,8 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 			"{0} ตัด {3} ออกเพราะตามไม่ทันนานเกิน {5} ทำให้ ISR ของ {1} เหลือ {4}",
 			names, p.ISR.String(), duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
 	case left != 0:
-		r.tell("isr", "Without {3}, the ISR of {1} shrinks to {4}.", "เมื่อไม่มี {3} แล้ว ISR ของ {1} จึงเหลือ {4}",
+		r.tell("isr", "Without {3}, the ISR of {1} shrinks to {4}.",
+			"เมื่อไม่มี {3} แล้ว ISR ของ {1} จึงเหลือ {4}",
 			names, p.ISR.String())
 	}
 	switch was, now := len(c.From.ISR.Names()), len(p.ISR.Names()); {

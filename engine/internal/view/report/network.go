@@ -74,7 +74,8 @@ func (r *Reporter) injected(f event.FaultInjected) *Item {
 func (r *Reporter) disconnected(d event.Disconnected) *Item {
 	switch d.Why {
 	case event.RequestTimeout:
-		return r.tell("timeout", "{0} has had no answer from {3} within request.timeout.ms, and hangs up.",
+		return r.tell("timeout",
+			"{0} has had no answer from {3} within request.timeout.ms, and hangs up.",
 			"{0} รอคำตอบจาก {3} จนครบ request.timeout.ms จึงปิด connection", d.Broker)
 	case event.Reset:
 		return r.tell("disconnect", "{0} loses its connection to {3}.", "connection จาก {0} ไป {3} ขาด",

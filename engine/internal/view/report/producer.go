@@ -56,8 +56,9 @@ func (r *Reporter) observeProducer(p *model.Partition, what any) {
 		it.Recurs, it.Error = true, what.Exception.Name
 	case event.EpochBumped:
 		r.about(event.ProducerRole, what.From)
-		r.tell("epoch", "{0} cannot continue its sequence in {1}, so it starts again from 0, in producer "+
-			"epoch {3}.", "{0} นับ seq ใน {1} ต่อไม่ได้ จึงขึ้น producer epoch {3} แล้วเริ่มนับจาก 0 ใหม่",
+		r.tell("epoch",
+			"{0} cannot continue its sequence in {1}, so it starts again from 0, in producer "+
+				"epoch {3}.", "{0} นับ seq ใน {1} ต่อไม่ได้ จึงขึ้น producer epoch {3} แล้วเริ่มนับจาก 0 ใหม่",
 			int64(what.Epoch)).Recurs = true
 	case event.Completed:
 		r.about(event.ProducerRole, what.From)
@@ -73,7 +74,8 @@ func (r *Reporter) producerStarted(e event.ProducerStarted) {
 	if r.started[e.Name] = true; s.Idempotent {
 		idempotence = r.say("on", "เปิด")
 	}
-	r.tell("start", "{0} {3}, with acks={4} and idempotence {5}.", "{0} {3}ด้วย acks={4} และ{5} idempotence",
+	r.tell("start", "{0} {3}, with acks={4} and idempotence {5}.",
+		"{0} {3}ด้วย acks={4} และ{5} idempotence",
 		starts, narration.Acks(s.Acks), idempotence)
 	if by := "retries=0"; s.IdempotenceOffBy != "" {
 		if s.IdempotenceOffBy == "acks" {
@@ -122,13 +124,15 @@ func (r *Reporter) completed(c event.Completed) {
 			duration(r.model.NowMs-first.SentMs))
 	}
 	if r.lost(records); isNotOnLeader(first) {
-		r.tellOf(records, "missing", "A former leader acknowledges {2}, which the real one does not have.",
+		r.tellOf(records, "missing",
+			"A former leader acknowledges {2}, which the real one does not have.",
 			"leader ตัวเก่าตอบ ack ของ {2} ทั้งที่ leader ตัวจริงไม่มีสำเนา").Recurs = true
 	}
 }
 
 func (r *Reporter) failed(records []*model.Record, x event.Exception) {
-	it := r.tellOf(records, "fail", "{0} gives up on {2} with {3}: {4}.", "{0} ส่ง {2} ไม่สำเร็จ ได้ {3} เพราะ{4}",
+	it := r.tellOf(records, "fail", "{0} gives up on {2} with {3}: {4}.",
+		"{0} ส่ง {2} ไม่สำเร็จ ได้ {3} เพราะ{4}",
 		x.Name, r.words.Clause(r.cause(x)))
 	it.Recurs, it.Error, it.Java = true, x.Name, javaMessage(x, records)
 	if fate := records[0].Fate(); fate == model.Readable || fate == model.Uncommitted {
@@ -143,12 +147,15 @@ func (r *Reporter) cause(x event.Exception) string {
 }
 
 var causes = [...]narration.Message{
-	event.BrokerError:      {"{0} answered {1}", "{0} ตอบว่า {1}"},
-	event.ConnectionLost:   {"the connection closed before {0} answered", "connection ขาดก่อนที่ {0} จะตอบ"},
-	event.NoResponse:       {"{0} did not answer in time", "{0} ไม่ตอบภายในเวลา"},
-	event.BatchExpired:     {"delivery.timeout.ms is over", "ครบ delivery.timeout.ms แล้ว"},
-	event.NoMetadata:       {"no metadata came within max.block.ms", "ไม่ได้ metadata ภายใน max.block.ms"},
-	event.NoMemory:         {"the buffer stayed full for max.block.ms", "buffer เต็มจนครบ max.block.ms"},
+	event.BrokerError: {"{0} answered {1}", "{0} ตอบว่า {1}"},
+	event.ConnectionLost: {"the connection closed before {0} answered",
+		"connection ขาดก่อนที่ {0} จะตอบ"},
+	event.NoResponse:   {"{0} did not answer in time", "{0} ไม่ตอบภายในเวลา"},
+	event.BatchExpired: {"delivery.timeout.ms is over", "ครบ delivery.timeout.ms แล้ว"},
+	event.NoMetadata: {"no metadata came within max.block.ms",
+		"ไม่ได้ metadata ภายใน max.block.ms"},
+	event.NoMemory: {"the buffer stayed full for max.block.ms",
+		"buffer เต็มจนครบ max.block.ms"},
 	event.OverRequestSize:  {"max.request.size is too small", "ใหญ่เกิน max.request.size"},
 	event.OverBufferMemory: {"buffer.memory is too small", "ใหญ่เกิน buffer.memory"},
 }

@@ -34,7 +34,8 @@ func (t *Traffic) Add(m *model.Model, what any) {
 }
 
 var counted = [...]narration.Message{{"{0} sent", "ส่ง {0}"}, {"{0} acknowledged", "ได้ ack {0}"},
-	{"{0} failed", "ไม่สำเร็จ {0}"}, {"{0} still waiting", "ยังรออยู่ {0}"}, {"{0} processed", "ประมวลผล {0}"}}
+	{"{0} failed", "ไม่สำเร็จ {0}"}, {"{0} still waiting", "ยังรออยู่ {0}"},
+	{"{0} processed", "ประมวลผล {0}"}}
 
 // Sum returns the sentence about some traffic and the records that wait, or "" without any.
 func (r *Reporter) Sum(t Traffic, waiting int) string {
@@ -95,7 +96,8 @@ func (r *Reporter) pendingReplica(l *model.Log) {
 	switch p := l.Partition; {
 	case l.IsZombie():
 		r.tell("cluster", "{0} still believes that it leads {1}.", "{0} ยังเชื่อว่าตัวเองเป็น leader ของ {1}")
-	case p.Leader.Up && p.ISR.Has(l.ID) && l.End < p.Leader.End && (!l.Reachable() || p.Leader.Isolated):
+	case p.Leader.Up && p.ISR.Has(l.ID) && l.End < p.Leader.End &&
+		(!l.Reachable() || p.Leader.Isolated):
 		r.tell("cluster", "{0} cannot fetch {1} but is still in the ISR, so acks=all and readers wait "+
 			"for it.", "{0} fetch {1} ไม่ได้แต่ยังอยู่ใน ISR ทั้ง acks=all และ consumer จึงต้องรอ")
 	}
@@ -104,7 +106,8 @@ func (r *Reporter) pendingReplica(l *model.Log) {
 func (r *Reporter) pendingGroup(g *model.Group) {
 	isSilent := func(l model.Listing) bool { return l.Member.Ended() || l.Member.Frozen }
 	if i := slices.IndexFunc(g.Listed, isSilent); i >= 0 {
-		r.tell("group", "The group {3} keeps a place for the silent {4} until session.timeout.ms is over.",
+		r.tell("group",
+			"The group {3} keeps a place for the silent {4} until session.timeout.ms is over.",
 			"group {3} ยังนับ {4} ตัวที่เงียบไปเป็น member จนกว่าจะครบ session.timeout.ms",
 			g.Name, g.Listed[i].Member.Name)
 	} else if g.State == group.PreparingRebalance || g.State == group.CompletingRebalance {

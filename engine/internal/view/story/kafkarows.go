@@ -12,7 +12,7 @@ import (
 // updateRows brings the tables up to date in Kafka mode, after the model has had an event.
 func (s *Story) updateRows(e *entry, ev event.Event) {
 	p, b := s.partitions[ev.Partition], s.model.Broker(ev.Broker)
-	switch ev.What.(type) {
+	switch what := ev.What.(type) {
 	case event.Started, event.Stopped, event.Killed, event.PowerCut, event.Wiped:
 		e.loss = s.say("{0} lost it with its page cache or its disk",
 			"หายไปพร้อม page cache หรือ disk ของ {0}", b.Name)
@@ -34,6 +34,11 @@ func (s *Story) updateRows(e *entry, ev event.Event) {
 	case event.PartitionCreated, event.Learned, event.Isolation, event.Stopping, event.BrokerChanged,
 		event.ControllerPower:
 		s.showCluster(e)
+	case event.LeaderLearned:
+		a, leader := s.actor(e, what.Client), s.actors[event.Actor{Role: event.BrokerRole,
+			Name: what.Leader}]
+		s.show(e, row{"routes", a.id + "/" + p.id},
+			"actor", a.id, "partition", p.id, "leader", leader.ref())
 	case trace.Written:
 		if l := p.replicas[b.ID]; !l.IsCopying() && !l.Leads() {
 			e.loss = s.say("{0} wrote it when it was no longer the leader",

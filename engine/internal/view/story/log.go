@@ -181,7 +181,8 @@ func (s logRows) OffsetsMoved(in *model.Log, was event.Offsets, wasStable int64)
 	e, l := s.at(in)
 	if l.Offsets != was {
 		s.set(e, l.row(), "logStart", l.Start, "logEnd", l.End, "highWatermark", l.HighWatermark)
-		if s.kafka == nil || l == l.partition.leader {
+		movesLag := l.HighWatermark != was.HighWatermark || l.Start != was.Start
+		if s.kafka == nil || movesLag && l == l.partition.leader {
 			s.showGroups(e)
 		}
 	}

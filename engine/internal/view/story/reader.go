@@ -24,7 +24,7 @@ func (s *Story) forgetPositions(e *entry, a *actor) {
 	}
 }
 
-// showWork reports what a consumer has just processed, and returns the records that it has repeated.
+// showWork reports what a consumer has just processed, and returns the repeated records.
 func (s *Story) showWork(e *entry, a *actor) (repeated []*record) {
 	for _, work := range s.model.Consumer(a.name).Done {
 		r := a.reader.reads[work.Read]

@@ -19,7 +19,8 @@ var logCommands = []string{"topic", "fetch", "lookup", "fsync", "roll", "tear", 
 	"compact", "show", "expect"}
 
 var (
-	actsAlone = message{"Kafka mode: clients, followers and the controller act by themselves during a wait",
+	actsAlone = message{
+		"Kafka mode: clients, followers and the controller act by themselves during a wait",
 		"Kafka mode: client, follower และ controller จะทำงานเองระหว่าง wait"}
 	changesNothing = message{"Nothing changes.", "ไม่มีอะไรเปลี่ยน"}
 	takesTime      = message{"This takes effect during a wait.", "คำสั่งนี้จะมีผลระหว่าง wait"}
@@ -122,7 +123,8 @@ func (w *Writer) printSummary() {
 		w.print(line.Kind, verbatim, line.Text())
 	}
 	w.print("clock", clock, w.reporter.Clock(w.model.NowMs))
-	w.Field("traffic", jsonenc.Object{"sent", t.Sent, "acknowledged", t.Acknowledged, "failed", t.Failed,
+	w.Field("traffic", jsonenc.Object{"sent", t.Sent, "acknowledged", t.Acknowledged, "failed",
+		t.Failed,
 		"waiting", waiting, "processed", t.Processed, "slowestAckMs", t.SlowestAckMs})
 	for _, g := range w.model.Groups {
 		w.describeGroup(g)

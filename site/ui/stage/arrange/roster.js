@@ -64,7 +64,8 @@ const assignmentsOf = (moment, id) => [...moment.state.assignments.values()]
   .filter(({ actor, partition }) =>
     actor === id && moment.logs.some(({ replica }) => replica.partition === partition))
   .map(({ partition, standing }) =>
-    ({ name: `${id} ${partition}`, path: moment.route(id, moment.leader, partition), standing }));
+    ({ name: `${id} ${partition}`, standing,
+      path: moment.route(id, moment.leaderFor(id), partition) }));
 
 /**
  * Returns the column's sections, the number of their tiles, and the height of everything else.
