@@ -22,6 +22,7 @@ type fetcher struct {
 	request replica.Fetch
 	sent    Sent   // zero until the request has been reported
 	stuck   string // the last response's Replicated.Stuck
+	copied  bool   // any batch
 }
 
 // startFetching replaces a running broker's fetcher by one for the leader that it knows.
@@ -91,10 +92,10 @@ func (f *fetcher) receive(res replica.Response) error {
 	if res.Err == nil || res.Err.Error() != f.stuck {
 		f.report()
 		e, _, err := r.applyFetch(f.sent, f.request, res)
-		if r.emit(e); err != nil {
+		if r.emit(e); err != nil || e.Diverges && f.copied { // it would do so for ever: see replicate
 			return err
 		}
-		f.stuck = e.Stuck
+		f.stuck, f.copied = e.Stuck, f.copied || e.Batches > 0
 	}
 	if f.stuck == "" {
 		return f.send()

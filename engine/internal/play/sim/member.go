@@ -14,7 +14,7 @@ import (
 //
 // Source: BrokerLifecycleManager, 4.1.0.
 //
-// Differs from Kafka: a broker that cannot register keeps trying, instead of exiting after a minute.
+// Differs from Kafka: a broker that cannot register keeps trying. There it exits after a minute.
 type member struct {
 	node        *Node
 	incarnation int

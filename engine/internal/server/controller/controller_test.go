@@ -50,7 +50,7 @@ func (f *fixture) alter(isr replica.Set) AlterPartition {
 	return AlterPartition{f.p, f.p.PartitionEpoch, isr, f.Image().Brokers}
 }
 
-// do takes a step such as "fence AB", and returns an election's error or else the partition's state.
+// do takes a step such as "fence AB", and returns an election's error or the partition's state.
 func (f *fixture) do(step string) string {
 	verb, names, _ := strings.Cut(step, " ")
 	id, set, code := meta.NoLeader, replica.Set(0), kerr.None
@@ -102,7 +102,8 @@ func TestElections(t *testing.T) {
 		"automatic rebalance": {func(s *meta.Settings) { s.AutoLeaderRebalance = true },
 			`stop A: B/1 BC -; start A: B/1 BC -; isr ABC: B/1 ABC -; idle: A/2 ABC -`},
 		"a dead broker is elected in passing": {nil, `fence AB: C/2 C B`},
-		"from the ELR":                        {nil, `isr AB: A/0 AB -; isr A: A/0 A B; fence A: B/1 B A; isr BC: B/1 BC -`},
+		"from the ELR": {nil, `isr AB: A/0 AB -; isr A: A/0 A B;
+			fence A: B/1 B A; isr BC: B/1 BC -`},
 		"last replica standing": {nil, `fence C: A/0 AB -; fence B: A/0 A B; fence A: -/1 - AB;
 			recover A: -/1 - B; heal C: -/1 - B; heal B: B/2 B -`},
 		"without an ELR": {func(s *meta.Settings) { s.ELRVersion = 0 },
