@@ -179,7 +179,9 @@ func TestACommandIsImpossibleExactlyIfItFails(t *testing.T) {
 	for _, script := range []string{"", "send tea; crash; tear 1; restart --no-truncate",
 		"config replicas=2 partitions=2; send tea; crash A; elect B",
 		"consumer a --group g; consumer b --group g; consumer c --group g; rebalance; freeze b; " +
-			"leave c"} {
+			"leave c",
+		"config mode=kafka replicas=2; consumer k --group g; consumer m; kill m; stop B; kill A; " +
+			"wait 15s; crash controller"} {
 		var result struct {
 			Story struct {
 				Commands []struct{ Line, Name, Impossible string }
