@@ -19,7 +19,7 @@ type member struct {
 	node        *Node
 	incarnation int
 	epoch       int64 // 0 until it has registered
-	cleanEpoch  int64 // the last run's, and its own as soon as the controller has given it one
+	cleanEpoch  int64 // the last run's, until the controller gives it an epoch
 	refused     bool  // its registration, at least once
 	serving     bool
 	image       *controller.Image

@@ -116,7 +116,7 @@ type Partition struct {
 
 	appends   []leaderAppend
 	originals map[span][]*Stored // see original.go
-	cleaned   []*Stored          // the originals of the batches that retention or compaction has removed
+	cleaned   []*Stored          // the originals of what retention or compaction has removed
 }
 
 // LeaderName returns the leader's, or "none".

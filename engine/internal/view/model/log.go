@@ -39,7 +39,7 @@ func (s Standing) IsGone() bool { return s == Lost || s == Compacted || s == Del
 type Log struct {
 	*Broker
 	Partition *Partition
-	Knows     meta.Leadership // in Kafka mode: the broker's own view, without a leader until it has one
+	Knows     meta.Leadership // in Kafka mode: the broker's own view, or nothingKnown
 
 	event.Offsets // while the broker is down, those that it would start with
 	LastStable    int64
