@@ -20,7 +20,8 @@ import (
 
 // growth compares the cost of some work with that of a tenth of it.
 func (b *bench) growth() ([]row, error) {
-	played, errPlay := sample(b.ctx, 9, [][]byte{script(10_000), script(1000)}, play)
+	played, errPlay := sample(b.ctx, 9, []string{script(10_000), script(1000)},
+		player(scenario.Options{JSON: true}))
 	verified, err := b.verify(math.MaxInt32, 200<<20)
 	if err := errors.Join(errPlay, err); err != nil {
 		return nil, err
@@ -35,7 +36,7 @@ func (b *bench) growth() ([]row, error) {
 }
 
 // script returns a scenario of n commands, rounded up to a multiple of 50.
-func script(n int) []byte {
+func script(n int) string {
 	var lines []string
 	for end := 0; len(lines) < n; {
 		lines = append(lines, "producer till --idempotent")
@@ -46,15 +47,19 @@ func script(n int) []byte {
 		}
 		lines = append(lines, "roll", "crash", "restart", "wait 30s")
 	}
-	return []byte(strings.Join(lines, "\n"))
+	return strings.Join(lines, "\n")
+}
+
+func player(o scenario.Options) func(string) (cost, error) {
+	return func(script string) (cost, error) { return play([]byte(script), o) }
 }
 
 // play measures a script with its text and JSON.
-func play(script []byte) (cost, error) {
+func play(script []byte, o scenario.Options) (cost, error) {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	start := time.Now()
-	s := scenario.Play(script, scenario.Options{JSON: true})
+	s := scenario.Play(script, o)
 	if s.Exit() != 0 || len(s.JSON()) == 0 {
 		return cost{}, fmt.Errorf("the scenario failed: %v", s.Errors())
 	}

@@ -26,16 +26,17 @@ import (
 // parts are the groups of rows. Each has a heading in the table. The site and the edge need what
 // scripts/ci builds for them.
 var parts = map[string]func(*bench) ([]row, error){
-	"site":      nodeRows("bench-site.js"),
-	"scenarios": (*bench).scenarios,
-	"sizes":     (*bench).sizes,
-	"growth":    (*bench).growth,
-	"serve":     (*bench).serve,
-	"edge":      nodeRows("bench-edge.js"),
+	"site":       nodeRows("bench-site.js"),
+	"scenarios":  (*bench).scenarios,
+	"kafka-mode": (*bench).kafkaMode,
+	"sizes":      (*bench).sizes,
+	"growth":     (*bench).growth,
+	"serve":      (*bench).serve,
+	"edge":       nodeRows("bench-edge.js"),
 }
 
 func main() {
-	only := flag.String("only", "scenarios,growth,serve",
+	only := flag.String("only", "scenarios,kafka-mode,growth,serve",
 		"the parts to measure; the others are sizes, site and edge")
 	dir := flag.String("dir", "", "directory for temporary files, which selects the disk to "+
 		"measure (default: .build of the repository)")

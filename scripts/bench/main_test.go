@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"kaenlog/engine/scenario"
 )
 
 func TestARowMarksEachMissedTarget(t *testing.T) {
@@ -93,8 +95,8 @@ func TestOnlyTheLastRunOfAGoBenchmarkCounts(t *testing.T) {
 }
 
 func TestTheScriptsMeetTheirExpectations(t *testing.T) {
-	for _, text := range [][]byte{script(100), []byte(threeBrokers)} {
-		if _, err := play(text); err != nil {
+	for _, text := range []string{script(100), threeBrokers, quietHour, underLoad(1)} {
+		if _, err := play([]byte(text), scenario.Options{JSON: true}); err != nil {
 			t.Error(err)
 		}
 	}
