@@ -64,8 +64,8 @@
 //
 // The broker applies each topic's cleanup policy. partition.Partition.Retain deletes whole
 // segments, and Compact rewrites them: cleaner decides which records stay, and segment/swap.go
-// replaces the files. Followers fetch from their leader; sim carries those fetches, and a script is
-// the controller.
+// replaces the files. Followers fetch from their leader; sim carries those fetches. In step mode
+// a script elects the leaders. In Kafka mode controller does, and brokers learn of it by messages.
 //
 // # Consumer groups
 //
