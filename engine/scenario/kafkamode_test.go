@@ -51,7 +51,7 @@ func TestKafkaModeSaysWhatToWriteInstead(t *testing.T) {
 			"consumer c --commit before enable.auto.commit=true", "elect --preferred --unclean"},
 		"0, 1 or all":    {"producer p --acks 2", "producer p acks=2"},
 		"--group":        {"consumer c session.timeout.ms=6s", "consumer c group.id=g"},
-		"such as 5/s":    {"load 5", "load 0.5/s", "rate c -1/s"},
+		"such as 5/s":    {"load 5", "load 1/m", "rate c -1/s"},
 		"unexpected":     {"load 0 --keys 2", "crash controller --keep 1", "restart controller --blank"},
 		"missing NAME":   {"producer acks=1", "consumer max.poll.records=1"},
 		"without spaces": {"fault Produce, drop-request"},

@@ -88,6 +88,9 @@ const (
 // AtOnce is the rate of an application whose work takes no time.
 const AtOnce = -1
 
+// RateScale is the rate of one record a second, so that a rate can have three decimals.
+const RateScale = 1000
+
 // LoopSettings are those of one consumer in Kafka mode, and of its application.
 type LoopSettings struct {
 	meta.ConsumerSettings
@@ -97,7 +100,7 @@ type LoopSettings struct {
 	HeartbeatIntervalMs  int64
 	RequestTimeoutMs     int64
 
-	Rate          int64 // records a second, or AtOnce
+	Rate          int64 // see RateScale and AtOnce
 	CommitsBefore bool  // without auto-commit: ahead of each poll's work, instead of after it
 }
 

@@ -12,7 +12,7 @@ type (
 	// LoadChanged is an application starting to send at a steady rate or, with 0, stopping.
 	LoadChanged struct {
 		From, Topic string
-		PerSecond   int64
+		Rate        int64 // see RateScale
 	}
 
 	// SendBlocked is a record finding buffer.memory used up. Later ones wait behind it, without

@@ -13,11 +13,11 @@ import (
 // load is an application that sends to one topic at a steady rate. The values are n1, n2 and so on,
 // counted over all loads.
 type load struct {
-	pool      *Pool
-	from      string // whichever run of the producer is the latest
-	topic     *meta.Topic
-	perSecond int64
-	timer     *sim.Timer
+	pool  *Pool
+	from  string // whichever run of the producer is the latest
+	topic *meta.Topic
+	rate  int64
+	timer *sim.Timer
 
 	keyCount int // 0 is one for each partition, also after the topic has grown
 	keys     [][]byte
@@ -27,19 +27,19 @@ type load struct {
 
 // Load sends records from now on, in place of the producer's earlier load on that topic. They take
 // turns among a number of keys; with 0, there is one key for each partition.
-func (s *Sender) Load(t *meta.Topic, perSecond int64, keys int) {
+func (s *Sender) Load(t *meta.Topic, rate int64, keys int) {
 	p, name := s.producer.pool, s.producer.Name
-	if perSecond == 0 {
+	if rate == 0 {
 		p.StopLoads(name, t)
 		return
 	}
 	p.removeLoads(name, t)
-	l := &load{pool: p, from: name, topic: t, perSecond: perSecond, keyCount: keys,
+	l := &load{pool: p, from: name, topic: t, rate: rate, keyCount: keys,
 		startMs: s.cluster.NowMs()}
 	l.timer = s.cluster.NewTimer(sim.GroupsTurn, l.send)
 	l.timer.Set(l.nextMs())
 	p.loads = append(p.loads, l)
-	s.cluster.Emit(nil, event.LoadChanged{From: name, Topic: t.Name, PerSecond: perSecond})
+	s.cluster.Emit(nil, event.LoadChanged{From: name, Topic: t.Name, Rate: rate})
 }
 
 // StopLoads ends the loads of a producer on a topic. "" is any producer, and nil any topic.
@@ -60,17 +60,17 @@ func (p *Pool) removeLoads(from string, t *meta.Topic) (removed []*load) {
 	return removed
 }
 
-// LoadRate returns the records that all loads together send in a second.
-func (p *Pool) LoadRate() (perSecond int64) {
+// LoadRate returns the rate of all loads together: see event.RateScale.
+func (p *Pool) LoadRate() (rate int64) {
 	for _, l := range p.loads {
-		perSecond += l.perSecond
+		rate += l.rate
 	}
-	return perSecond
+	return rate
 }
 
 // nextMs returns when the next record is due. The first comes after 1 ms, so that a wait of whole
 // seconds, which includes both its ends, has exactly the rate's records.
-func (l *load) nextMs() int64 { return l.startMs + 1 + l.sent*1000/l.perSecond }
+func (l *load) nextMs() int64 { return l.startMs + 1 + l.sent*1000*event.RateScale/l.rate }
 
 func (l *load) send() error {
 	p, partitions := l.pool, len(l.topic.Partitions())

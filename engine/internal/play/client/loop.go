@@ -15,7 +15,7 @@ const (
 	apiTimeoutMs      = 60_000 // default.api.timeout.ms
 	pollTimeoutMs     = 100    // what the application passes to poll
 
-	recordEffort = 1000 // so that a millisecond's effort is the rate in records a second
+	recordEffort = 1000 * event.RateScale // so that a millisecond's effort is the rate
 )
 
 // DefaultLoopSettings adds Java's defaults to the settings that all consumers share.
@@ -68,10 +68,10 @@ func (p *Pool) newLoop(c *Consumer) *Loop {
 func (l *Loop) Ended() bool { return l.ended }
 
 // SetRate changes the application's speed, also for the record that it is working on.
-func (l *Loop) SetRate(perSecond int64) {
+func (l *Loop) SetRate(rate int64) {
 	l.interrupt()
-	l.Settings.Rate = perSecond
-	l.cluster.Emit(nil, event.RateChanged{Consumer: l.id(), Rate: perSecond})
+	l.Settings.Rate = rate
+	l.cluster.Emit(nil, event.RateChanged{Consumer: l.id(), Rate: rate})
 }
 
 // Kill ends the process, if it runs, without a commit or a word to the coordinator.

@@ -27,7 +27,8 @@ var (
 	errNoAck     = message{"no record has been acknowledged yet", "ยังไม่มี record ที่ได้ ack"}
 	errNotPlaced = message{"the producer has not chosen a partition yet",
 		"producer ยังไม่ได้เลือก partition"}
-	inAll = message{"{0}… ({1} in all)", "{0}… (ทั้งหมด {1} ตัว)"}
+	orCount = message{"; for a number, write {0}-count={1}", " ถ้าหมายถึงจำนวน ให้เขียน {0}-count={1}"}
+	inAll   = message{"{0}… ({1} in all)", "{0}… (ทั้งหมด {1} ตัว)"}
 )
 
 // miss is an expectation that does not hold.
@@ -135,6 +136,10 @@ func (s *runner) explain(c *command, m miss) string {
 	}
 	text := s.say(errExpect, name, s.wanted(c, m.want, s.briefValue(name, m.want.Text)),
 		s.actual(m, s.briefValue(name, m.got)))
+	if _, err := strconv.Atoi(m.want.Text); err == nil && m.want.IsRecords() &&
+		s.model.Settings.KafkaMode {
+		text += s.say(orCount, name, m.want.Text)
+	}
 	if isOfPartition(m.want.Subject()) {
 		return transcript.Tag(s.model, p) + text
 	}

@@ -28,7 +28,7 @@ var kafkaActions = map[string]action{
 	"stop":     {run: (*runner).stop, ready: (*runner).needUp},
 	"kill":     {run: (*runner).kill, ready: (*runner).canKill},
 	"crash":    {run: (*runner).cutPower, ready: (*runner).canCutPower},
-	"restart":  {run: (*runner).startAgain},
+	"restart":  {run: (*runner).startAgain, ready: (*runner).canStartAgain},
 	"isolate":  {run: (*runner).cutOff, ready: (*runner).canCutOff},
 	"heal":     {run: (*runner).heal},
 	"elect":    {run: (*runner).askForElection, scope: allPartitions},
@@ -39,6 +39,8 @@ var (
 		"{0} ไม่มี leader ให้ restart broker หรือ elect --unclean แล้ว wait ก่อน"}
 	errControllerDown = message{"the controller is already down: restart controller starts it",
 		"controller ดับอยู่แล้ว เปิดใหม่ได้ด้วย restart controller"}
+	errRestartWhich = message{"{1} leads now, so name the broker: restart {0} or restart {1}",
+		"ตอนนี้ {1} เป็น leader ให้ระบุ broker ด้วย เช่น restart {0} หรือ restart {1}"}
 	errKillWhat = message{"kill takes a broker or a consumer: for {0}, write {1} {0}",
 		"kill ใช้ได้กับ broker หรือ consumer เท่านั้น สำหรับ {0} ให้เขียน {1} {0}"}
 	errKillWhich = message{"{0} is both a broker and a consumer: give the consumer another name",
@@ -111,6 +113,16 @@ func (s *runner) cutPower(c *command) *Error {
 		return s.failure(c, s.cluster.PowerController(false))
 	}
 	return s.crash(c)
+}
+
+// canStartAgain wants a name while a broker is down: the leader may no longer be the one meant.
+func (s *runner) canStartAgain(c *command, l *model.Log) *Error {
+	for _, b := range s.model.Brokers {
+		if !c.Broker().Given() && l.Up && (!b.Up || b.Stopping) && b != l.Broker {
+			return s.impossible(c, errRestartWhich, b.Name, l.Name)
+		}
+	}
+	return nil
 }
 
 func (s *runner) startAgain(c *command) *Error {

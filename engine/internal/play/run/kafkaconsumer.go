@@ -11,6 +11,8 @@ import (
 var (
 	errHeartbeat = message{"heartbeat.interval.ms must be below session.timeout.ms, which is {0}",
 		"heartbeat.interval.ms ต้องน้อยกว่า session.timeout.ms ซึ่งเท่ากับ {0}"}
+	errIsBroker = message{"{0} is a broker: use stop, kill, crash or isolate",
+		"{0} เป็น broker ให้ใช้ stop, kill, crash หรือ isolate"}
 	errLoopEnded = message{"{0} has stopped: start it again with consumer {0}",
 		"{0} หยุดทำงานไปแล้ว ให้เริ่มใหม่ด้วย consumer {0}"}
 	errNotAssigned = message{"{0} owns no partition to seek in: wait until its group gives it one",
@@ -50,6 +52,8 @@ func (s *runner) canStartLoop(c *command, at *model.Log) *Error {
 func (s *runner) needLoop(c *command, _ *model.Log) *Error {
 	name := cmp.Or(c.Get("NAME").Text, c.Get("--from").Text)
 	switch who := s.model.Consumer(name); {
+	case who == nil && s.model.Broker(name) != nil:
+		return s.impossible(c, errIsBroker, name)
 	case who == nil:
 		return s.unknownConsumer(c, cmp.Or(name, defaultConsumer))
 	case !s.consumers[who.Name].Loop.Ended():

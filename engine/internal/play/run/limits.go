@@ -1,6 +1,7 @@
 package run
 
 import (
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/text/option"
 	"kaenlog/engine/internal/view/model"
@@ -60,7 +61,7 @@ func (s *runner) canWait(c *command, _ *model.Log) *Error {
 		return s.overLimit(c, errDays, maxDays)
 	}
 	rate := s.pool.LoadRate()
-	return s.needRoom(c, ms/1000*rate+ms%1000*rate/1000)
+	return s.needRoom(c, (ms/1000*rate+ms%1000*rate/1000)/event.RateScale)
 }
 
 // quietMs is long enough for every periodic task to run.

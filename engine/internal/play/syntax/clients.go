@@ -2,8 +2,10 @@ package syntax
 
 import (
 	"math"
+	"strconv"
 	"strings"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/option"
@@ -14,8 +16,8 @@ import (
 const maxRate, maxLoadKeys = 1_000_000, 1000
 
 var (
-	useRate = message{"whole records a second, from 0 to 1000000/s, such as 5/s",
-		"จำนวนเต็มของ record ต่อวินาที ตั้งแต่ 0 ถึง 1000000/s เช่น 5/s"}
+	useRate = message{"records a second, from 0 to 1000000/s, such as 5/s or 0.125/s",
+		"จำนวน record ต่อวินาที ตั้งแต่ 0 ถึง 1000000/s เช่น 5/s หรือ 0.125/s"}
 	useRule = message{"API,ACTION[,WHEN] without spaces, such as Produce,drop-response,once",
 		"API,ACTION[,WHEN] โดยไม่เว้นวรรค เช่น Produce,drop-response,once"}
 	errJavaRefuses = message{"Java's client refuses this with a ConfigException: {0}",
@@ -38,14 +40,24 @@ var rateArg = param{name: "N/s", kind: kindRate}
 
 func readRate(text string) (int64, string, bool) {
 	number, hasUnit := strings.CutSuffix(option.Fold(text), "/s")
-	v, ok := option.Spec{Max: maxRate}.Read(number)
+	whole, decimals, _ := strings.Cut(number, ".")
+	v, ok := option.Spec{Max: maxRate}.Read(whole)
+	part, err := strconv.ParseUint((decimals + "000")[:3], 10, 16)
+	rate := v.N*event.RateScale + int64(part)
+	ok = ok && err == nil && len(decimals) <= 3 && !strings.HasPrefix(whole, "-")
 	if !hasUnit {
-		return 0, "0", ok && v.N == 0
+		return 0, "0", ok && rate == 0
 	}
-	return v.N, v.Text + "/s", ok
+	return rate, RateText(rate) + "/s", ok && rate <= maxRate*event.RateScale
 }
 
-// Rate returns the records a second that load or rate asks for.
+// RateText writes a rate as a number of records a second.
+func RateText(rate int64) string {
+	decimals := "." + itoa(event.RateScale + rate%event.RateScale)[1:]
+	return itoa(rate/event.RateScale) + strings.TrimRight(decimals, "0.")
+}
+
+// Rate returns what load or rate asks for: see event.RateScale.
 func (c *Command) Rate() int64 { return c.Get(rateArg.name).N }
 
 func clientSetting(s option.Spec, preset string) param {

@@ -43,6 +43,7 @@ var synonyms = map[string]string{
 	"config transactional.id":               "producer NAME --transactional --id ID",
 	"config isolation.level":                "consumer NAME --isolation read_committed",
 
+	"config brokers":           "config replicas=N",
 	"config topic":             "topic NAME",
 	"topic replication.factor": "config replicas=N",
 

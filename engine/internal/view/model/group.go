@@ -178,15 +178,18 @@ func (m *Model) reload(e event.CoordinatorRestarted) {
 }
 
 // progress is how far a group has come in a partition, whatever it has committed.
-type progress struct{ first, reached int64 }
+type progress struct{ first, before, reached int64 }
 
 func (g *Group) reach(p *Partition, offset int64) {
-	first := offset
+	first, before := offset, offset
 	if was, ok := g.progress[p]; ok {
-		first = min(was.first, offset)
+		first, before = min(was.first, offset), was.reached
 	}
-	g.progress[p] = progress{first, offset}
+	g.progress[p] = progress{first, before, offset}
 }
+
+// Leap returns how far the position that has just been set is ahead of the group's work.
+func (g *Group) Leap(p *Partition) int64 { return g.progress[p].reached - g.progress[p].before }
 
 // passed returns the offset below which the group will read nothing more, unless it goes back.
 func (g *Group) passed(p *Partition) int64 {

@@ -15,6 +15,7 @@ type logState struct {
 	written       []*model.Stored // without those that it is known to have dropped
 	highWatermark int64
 	newest        map[*model.Producer]*model.Stored // the batch that each has sent last
+	epoch         int32
 	isZombie      bool
 }
 
@@ -70,6 +71,10 @@ func (r *Reporter) observeBroker(b *model.Broker, what any) {
 func (r *Reporter) observeLog(l *model.Log, what any) {
 	switch state := r.stateOf(l); what := what.(type) {
 	case event.Learned:
+		if l.Leads() && l.ActsAsLeader() && what.Epoch != state.epoch {
+			r.missing(l.Partition)
+		}
+		state.epoch = what.Epoch
 		if state.isZombie && !l.ActsAsLeader() {
 			r.tell("resign", "{0} learns that it no longer leads {1}.",
 				"{0} เพิ่งรู้ว่าไม่ได้เป็น leader ของ {1} แล้ว")
@@ -82,7 +87,7 @@ func (r *Reporter) observeLog(l *model.Log, what any) {
 	case trace.Judged:
 		if what.Verdict == producer.Duplicate.String() {
 			r.tellOf(l.Incoming.Records, "duplicate", "{0} recognises the retry of {2} by its sequence "+
-				"number, and writes nothing.", "{0} จำ {2} ได้จากเลข seq จึงไม่เขียนซ้ำ").Recurs = true
+				"number, and writes nothing.", "{0} รู้จากเลข seq ว่า {2} ถูกส่งซ้ำ จึงไม่เขียนอีก").Recurs = true
 		}
 	case trace.Published:
 		r.published(l, state.highWatermark)

@@ -20,8 +20,8 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 		}
 	case event.RateChanged:
 		r.consumer(what.Consumer)
-		r.tell("rate", "From now on, {0} processes {3:record} a second.",
-			"จากนี้ {0} ประมวลผลได้วินาทีละ {3} record", what.Rate)
+		r.tell("rate", "From now on, {0} processes {3}.",
+			"จากนี้ {0} ประมวลผลได้{3}", r.perSecond(what.Rate))
 	case event.ConsumerKilled:
 		c := r.consumer(what.Consumer)
 		r.tell("kill", "{0} dies, without a last commit or a word to anyone.",
@@ -35,8 +35,13 @@ func (r *Reporter) observeConsumer(p *model.Partition, what any) {
 		r.consumer(what.Consumer)
 		r.threw(what)
 	case event.Positioned:
-		r.consumer(what.Consumer)
+		c := r.consumer(what.Consumer)
 		r.positioned(p, what)
+		isReset := what.Origin == event.FromReset || what.Origin == event.FromOutOfRange
+		if leap := c.Group.Leap(p); isReset && leap > 0 {
+			r.tell("skip", "SKIPPED: that takes {0} past {3:offset} of {4}, without doing the work.",
+				"SKIPPED: {0} จึงข้าม {3} offset ของ {4} ไปโดยไม่ได้ประมวลผล", leap, p.Name)
+		}
 	case event.Message:
 		if q, ok := what.Body.(event.OffsetQuery); ok && q.Err == kerr.OffsetNotAvailable {
 			r.actor, r.partitions = what.To, []*model.Partition{r.model.Partition(q.Partition)}
@@ -82,7 +87,7 @@ func (r *Reporter) skipped(c *model.Consumer) {
 	}
 	if all != nil {
 		r.tellOf(all, "skip", "SKIPPED: {0} has committed past {2} without doing the work.",
-			"SKIPPED: {0} commit เลย {2} ไปแล้ว ทั้งที่ยังไม่ได้ประมวลผล")
+			"SKIPPED: {0} commit ข้าม {2} ไปแล้ว ทั้งที่ยังไม่ได้ประมวลผล")
 	}
 }
 

@@ -73,7 +73,6 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 		r.tell("elect", "{0} now leads {1} (epoch {3}, ISR {4}): {5}.",
 			"{0} ขึ้นเป็น leader ของ {1} (epoch {3}, ISR {4}) เพราะ{5}",
 			int64(p.Epoch), p.ISR.String(), r.whyElected(c))
-		r.missing(p)
 	case joined != 0:
 		r.tell("isr", "{3} has caught up, so the ISR of {1} grows to {4}.",
 			"{3} ตามทันแล้ว ISR ของ {1} จึงเพิ่มเป็น {4}", names, p.ISR.String())
@@ -141,7 +140,8 @@ func (r *Reporter) zombie(l *model.Log) {
 	}
 }
 
-// missing tells of the acknowledged records that only others than the new leader have.
+// missing tells of the acknowledged records that only others than the new leader have. That is
+// certain only once it knows that it leads: until then, a fetch may still bring them.
 func (r *Reporter) missing(p *model.Partition) {
 	var all []*model.Record
 	seen := map[*model.Batch]bool{}
@@ -158,7 +158,7 @@ func (r *Reporter) missing(p *model.Partition) {
 	}
 	if all != nil {
 		r.tellOf(all, "missing", "Acknowledged, but missing from the new leader, {0}: {2}.",
-			"leader ใหม่คือ {0} ไม่มี {2} ทั้งที่ producer ได้ ack ไปแล้ว")
+			"{0} ซึ่งเป็น leader ใหม่ ไม่มีสำเนาของ {2} ทั้งที่ producer ได้ ack ไปแล้ว")
 	}
 }
 

@@ -18,7 +18,8 @@ type Line struct {
 	Count  int // of the instants at which it has happened
 	LastMs int64
 
-	has map[*model.Record]bool
+	has   map[*model.Record]bool
+	total int // the records of all its items, each as often as it comes
 }
 
 // Digest folds the news of one command into lines. The zero value is empty.
@@ -66,6 +67,7 @@ func (l *Line) add(it *Item) {
 			l.Partitions = append(l.Partitions, p)
 		}
 	}
+	l.total += len(it.Records)
 	for _, r := range it.Records {
 		if !l.has[r] {
 			l.has[r], l.Records = true, append(l.Records, r)
@@ -78,6 +80,8 @@ func (r *Reporter) Repeats(l *Line) string {
 	switch {
 	case l.Count == 1:
 		return ""
+	case l.total > len(l.Records) && (l.Kind == "repeat" || l.Kind == "written-twice"):
+		return r.say(" [{0} in all, until {1}]", " [รวม {0} ครั้ง จนถึง {1}]", l.total, r.Clock(l.LastMs))
 	case l.Recurs && l.Records != nil && l.Kind != "retry" && l.followed == 0:
 		// The sentence counts the records.
 		return r.say(" [until {0}]", " [จนถึง {0}]", r.Clock(l.LastMs))

@@ -27,11 +27,11 @@ func (r *Reporter) observeProducer(p *model.Partition, what any) {
 		r.about(event.ProducerRole, what.Name)
 		r.producerStarted(what)
 	case event.LoadChanged:
-		if r.about(event.ProducerRole, what.From); what.PerSecond == 0 {
+		if r.about(event.ProducerRole, what.From); what.Rate == 0 {
 			r.tell("load", "{0} stops its load on {3}.", "{0} หยุดส่ง load เข้า {3}", what.Topic)
 		} else {
-			r.tell("load", "From now on, {0} sends {4:record} a second to {3}.",
-				"จากนี้ {0} จะส่งเข้า {3} วินาทีละ {4} record", what.Topic, what.PerSecond)
+			r.tell("load", "From now on, {0} sends {4} to {3}.",
+				"จากนี้ {0} จะส่งเข้า {3} {4}", what.Topic, r.perSecond(what.Rate))
 		}
 	case event.RecordsQueued:
 		if all := r.model.Records(); !what.Load {
@@ -123,7 +123,7 @@ func (r *Reporter) completed(c event.Completed) {
 			r.words.Offsets(c.BaseOffset, c.BaseOffset+int64(len(records))-1),
 			duration(r.model.NowMs-first.SentMs))
 	}
-	if r.lost(records); isNotOnLeader(first) {
+	if r.lost(records); isNotOnLeader(first) && first.Partition.Leader.ActsAsLeader() {
 		r.tellOf(records, "missing",
 			"A former leader acknowledges {2}, which the real one does not have.",
 			"leader ตัวเก่าตอบ ack ของ {2} ทั้งที่ leader ตัวจริงไม่มีสำเนา").Recurs = true

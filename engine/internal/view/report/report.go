@@ -139,6 +139,14 @@ func duration(ms int64) string {
 	return strings.TrimRight(seconds(ms), "0") + "s"
 }
 
+// perSecond writes a rate.
+func (r *Reporter) perSecond(rate int64) string {
+	if rate == event.RateScale {
+		return r.say("1 record a second", "วินาทีละ 1 record")
+	}
+	return r.say("{0} records a second", "วินาทีละ {0} record", syntax.RateText(rate))
+}
+
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
 
 func list(words narration.Language, all []string) string {

@@ -113,11 +113,14 @@ func (r *Reporter) pendingGroup(g *model.Group) {
 	} else if g.State == group.PreparingRebalance || g.State == group.CompletingRebalance {
 		r.tell("group", "The rebalance of {3} is not over yet.", "group {3} ยัง rebalance ไม่เสร็จ", g.Name)
 	}
-	var lag int64
+	lag, hasCommit := int64(0), false
 	for _, p := range model.PartitionsOf(g.Topics) {
-		lag += g.Lag(p)
+		lag, hasCommit = lag+g.Lag(p), hasCommit || g.Committed(p) >= 0
 	}
-	if lag > 0 {
+	if lag > 0 && !hasCommit {
+		r.tell("lag", "{3} has no commit yet, so the whole log counts as lag: {4:record}.",
+			"{3} ยังไม่เคย commit จึงนับทั้ง log เป็น lag คือ {4} record", g.Name, lag)
+	} else if lag > 0 {
 		r.tell("lag", "The commits of {3} are {4:record} behind.", "commit ของ {3} ตามหลังอยู่ {4} record",
 			g.Name, lag)
 	}

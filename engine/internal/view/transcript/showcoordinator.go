@@ -20,6 +20,9 @@ var (
 )
 
 // showConsumers has a row for each consumer and partition. The totals are in a consumer's first.
+// maxShownProcessed keeps a load from making a row of thousands of values.
+const maxShownProcessed = 12
+
 func (w *Writer) showConsumers() {
 	if len(w.model.Consumers) == 0 {
 		w.print("consumer", noProducers)
@@ -28,7 +31,12 @@ func (w *Writer) showConsumers() {
 	table := newTable("lrrrrl", "consumer", "position", "committed", "lost", "repeated", "processed")
 	for _, c := range w.model.Consumers {
 		var processed syntax.List
-		for _, r := range c.Processed {
+		shown := c.Processed
+		if older := len(shown) - maxShownProcessed; older > 0 && w.model.Settings.KafkaMode {
+			processed.Add(w.words.Say("({0} older)", "(ก่อนหน้านี้ {0})", older))
+			shown = shown[older:]
+		}
+		for _, r := range shown {
 			processed.Add(syntax.Quote(r.Value))
 		}
 		totals := []string{itoa(c.Lost), itoa(c.Repeated), processed.String()}
