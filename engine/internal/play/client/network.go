@@ -228,7 +228,7 @@ func (n *network) preference(p *peer) int {
 		return 4
 	case p.conn != nil:
 		return 1
-	case n.metadata.brokers == nil && !p.node.Reachable():
+	case n.metadata.brokers == nil && !p.node.Informed():
 		return 3
 	}
 	return 2

@@ -26,6 +26,9 @@ func (n *Node) knownLeader(p *meta.Partition) Leader {
 	return Leader{n.cluster.nodes[l.Leader], l.Epoch}
 }
 
+// Informed reports whether the broker serves clients, and hears what the controller decides.
+func (n *Node) Informed() bool { return n.Serving() && !n.cutOff }
+
 // LeaderHint returns the leader that the broker names along with an error, or the zero value.
 //
 // Source: KafkaApis.getCurrentLeader, 4.1.0.
