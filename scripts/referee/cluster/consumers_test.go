@@ -41,7 +41,7 @@ func (p *player) consumer(s step) {
 		group: cmp.Or(s.options["--group"], name) + p.suffix, first: map[int32]int64{},
 		inHand: map[int64]bool{}}
 	start := command{Op: "consumer", Client: c.id, Settings: settings, Topic: c.topic,
-		Rate: number(cmp.Or(s.options["--rate"], "-1"))}
+		Rate: perSecond(cmp.Or(s.options["--rate"], "-1"))}
 	if settings["group.id"] = c.group; !s.has("--group") {
 		start.Partitions = len(p.partitionsOf(c.topic))
 	}
@@ -75,7 +75,7 @@ func (p *player) consumerWithID(id string) *consumer {
 }
 
 func (p *player) rate(s step) {
-	p.call(command{Op: "rate", Client: p.consumerNamed(s.subject()).id, Rate: number(s.args[1])})
+	p.call(command{Op: "rate", Client: p.consumerNamed(s.subject()).id, Rate: perSecond(s.args[1])})
 }
 
 func (p *player) leave(s step) {

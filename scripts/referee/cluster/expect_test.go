@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"kaenlog/scripts/internal/recording"
+	"kaenlog/scripts/referee/lessons"
 )
 
 // grace is how much longer than the script Kafka may take to meet an expect line.
@@ -127,7 +128,7 @@ func (e expectation) judge(got any, anyOrder bool) string {
 		if strings.HasSuffix(e.name, "-count") {
 			return e.judge(int64(len(got)), false)
 		}
-		want := split(e.want, ',')
+		want := lessons.Split(e.want, ',')
 		for i := range want {
 			want[i] = encode(decode(want[i]))
 		}

@@ -27,7 +27,7 @@ type command struct {
 	Records    []*record         `json:"records"`
 	Topic      string            `json:"topic"`
 	Partitions int               `json:"partitions"`
-	Rate       int64             `json:"rate"`
+	Rate       float64           `json:"rate"`
 	Commit     string            `json:"commit"`
 }
 

@@ -17,7 +17,7 @@ import (
 
 const defaultTopic = "orders"
 
-// warmUp loads the classes that the first script would otherwise wait for.
+// warmUp loads the classes that the first script would otherwise wait for. Its expect only waits.
 const warmUp = `config mode=kafka replicas=3 partitions=3
 consumer reader --group readers auto.offset.reset=earliest enable.auto.commit=false
 send tea --drop ack

@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/twmb/franz-go/pkg/kgo"
+
+	"kaenlog/scripts/referee/lessons"
 )
 
 // record is one that the script has handed to a producer. Its timestamp is unique, which tells a
@@ -65,7 +67,7 @@ func (p *player) send(s step) {
 		if s.name == "delete" {
 			arg += "=null"
 		}
-		parts := split(arg, '=')
+		parts := lessons.Split(arg, '=')
 		r := p.newRecord(from, p.topicOf(s), nil, decode(parts[len(parts)-1]))
 		if len(parts) > 1 {
 			r.Key = decode(parts[0])
@@ -81,14 +83,15 @@ func (p *player) send(s step) {
 
 // load follows the script's clock, so it sends the same records as in our engine.
 type load struct {
-	from, topic              string
-	keys                     []string
-	startMs, perSecond, sent int64
+	from, topic   string
+	keys          []string
+	startMs, sent int64
+	perSecond     float64
 }
 
 func (p *player) load(s step) {
 	l := &load{from: p.sender(s), topic: p.topicOf(s), startMs: p.nowMs,
-		perSecond: number(s.subject())}
+		perSecond: perSecond(s.subject())}
 	stops := l.perSecond == 0
 	p.loads = slices.DeleteFunc(p.loads, func(old *load) bool {
 		return (old.from == l.from || stops && !s.has("--from")) &&
@@ -118,7 +121,7 @@ func spreadKeys(count, partitions int) []string {
 
 func (p *player) sendLoads() {
 	for _, l := range p.loads {
-		for ; l.startMs+l.sent*1000/l.perSecond < p.nowMs; l.sent++ {
+		for ; l.startMs+int64(float64(l.sent)*1000/l.perSecond) < p.nowMs; l.sent++ {
 			p.loaded++
 			key, value := l.keys[int(l.sent)%len(l.keys)], fmt.Sprint("n", p.loaded)
 			p.call(command{Op: "send", Client: p.producers[l.from],

@@ -11,6 +11,7 @@ import (
 
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/referee"
+	"kaenlog/scripts/referee/lessons"
 )
 
 const faultsPerHistory = 7
@@ -113,7 +114,7 @@ func (h *history) send() {
 func (h *history) settle(seconds int) {
 	const toDropLaggards = 8
 	h.add("wait %ds", seconds)
-	isr := split(h.ask("isr", ""), ',')
+	isr := lessons.Split(h.ask("isr", ""), ',')
 	isIsolated := func(name string) bool { return h.brokers[nodeIDs[name]].isolated }
 	if len(isr) > 1 && slices.ContainsFunc(isr, isIsolated) {
 		h.add("wait %ds", toDropLaggards)

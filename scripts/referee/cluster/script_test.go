@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/scenario"
+	"kaenlog/scripts/referee/lessons"
 )
 
 // step is a command as our parser read it. It has none of our engine's results, so the player
@@ -48,7 +49,7 @@ func parse(script string) (steps []step, misses []*scenario.Error, err error) {
 }
 
 func (s *step) readCommand() {
-	words := split(s.Command, ' ')
+	words := lessons.Split(s.Command, ' ')
 	s.name, s.options = words[0], map[string]string{}
 	for words = words[1:]; len(words) > 0; words = words[1:] {
 		switch word := words[0]; {
@@ -60,22 +61,6 @@ func (s *step) readCommand() {
 			s.options[word], words = words[1], words[1:]
 		}
 	}
-}
-
-// split cuts text at the separators outside its Go-style quotes.
-func split(text string, separator byte) (parts []string) {
-	if text == "" {
-		return nil
-	}
-	start := 0
-	for i := 0; i < len(text); i++ {
-		if text[i] == separator {
-			parts, start = append(parts, text[start:i]), i+1
-		} else if quoted, err := strconv.QuotedPrefix(text[i:]); err == nil && text[i] == '"' {
-			i += len(quoted) - 1
-		}
-	}
-	return append(parts, text[start:])
 }
 
 func (s step) has(option string) bool { return s.options[option] != "" }
@@ -130,15 +115,24 @@ func encode(data []byte) string {
 	return text
 }
 
-// number reads a count, a rate or a duration in milliseconds, which our parser has accepted. It
+// number reads a count or a duration in milliseconds, which our parser has accepted. It
 // returns 0 for "".
 func number(text string) int64 {
-	digits := strings.TrimRight(text, "/msdh")
-	scale, known := map[string]float64{"": 1, "/s": 1, "ms": 1, "s": 1e3, "m": 60e3, "h": 3600e3,
+	digits := strings.TrimRight(text, "msdh")
+	scale, known := map[string]float64{"": 1, "ms": 1, "s": 1e3, "m": 60e3, "h": 3600e3,
 		"d": 86400e3}[text[len(digits):]]
 	n, err := strconv.ParseFloat(digits, 64)
 	if text != "" && (err != nil || !known) {
 		panic("not a number in canonical spelling: " + text)
 	}
 	return int64(math.Round(n * scale))
+}
+
+// perSecond reads a rate, such as 0.5/s.
+func perSecond(rate string) float64 {
+	n, err := strconv.ParseFloat(strings.TrimSuffix(rate, "/s"), 64)
+	if err != nil {
+		panic("not a rate in canonical spelling: " + rate)
+	}
+	return n
 }

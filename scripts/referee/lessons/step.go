@@ -44,7 +44,7 @@ func parse(script string) ([]step, error) {
 	err := playJSON(script, &result)
 	for i := range result.Steps {
 		s := &result.Steps[i]
-		words := Split(s.Command)
+		words := Split(s.Command, ' ')
 		s.name, s.options = words[0], map[string]string{}
 		for words = words[1:]; len(words) > 0; words = words[1:] {
 			switch word := words[0]; {
@@ -61,11 +61,14 @@ func parse(script string) ([]step, error) {
 	return result.Steps, err
 }
 
-// Split cuts a command in canonical spelling at the spaces outside its Go-style quotes.
-func Split(command string) (words []string) {
+// Split cuts a canonical command, or a part of one, at the separators outside its Go-style quotes.
+func Split(command string, separator byte) (words []string) {
+	if command == "" {
+		return nil
+	}
 	start := 0
 	for i := 0; i < len(command); i++ {
-		if command[i] == ' ' {
+		if command[i] == separator {
 			words, start = append(words, command[start:i]), i+1
 		} else if quoted, err := strconv.QuotedPrefix(command[i:]); err == nil && command[i] == '"' {
 			i += len(quoted) - 1

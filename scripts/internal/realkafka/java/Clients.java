@@ -35,7 +35,7 @@ public final class Clients {
 
     /** A negative rate processes records at once. Partitions are assigned if there are any. */
     public record Command(String op, String client, Map<String, Object> settings,
-        List<Message> records, String topic, int partitions, int rate, String commit) { }
+        List<Message> records, String topic, int partitions, double rate, String commit) { }
 
     /** A record is known by its timestamp. Positions are by partition, and -1 if unknown. */
     public record Event(String kind, String client, long timestamp, int partition, long offset,
@@ -62,7 +62,7 @@ public final class Clients {
         Runtime.getRuntime().halt(0);
     }
 
-    private static void run(Command c) {
+    private static void run(Command c) throws InterruptedException {
         switch (c.op) {
             case "events" -> { }
             case "producer" -> SENDERS.put(c.client, new Sender(c));
@@ -70,7 +70,10 @@ public final class Clients {
             case "close" -> SENDERS.get(c.client).close();
             case "consumer" -> LOOPS.computeIfAbsent(c.client, name -> new Loop(c)).start();
             case "rate" -> LOOPS.get(c.client).rate = c.rate;
-            case "leave" -> LOOPS.get(c.client).closeWithin = Duration.ofSeconds(30);
+            case "leave" -> {
+                LOOPS.get(c.client).closeWithin = Duration.ofSeconds(30);
+                LOOPS.get(c.client).join(1000); // or its last poll could take what is sent next
+            }
             case "kill" -> LOOPS.get(c.client).closeWithin = Duration.ZERO;
             case "end" -> {
                 SENDERS.values().forEach(Sender::abort);
@@ -116,7 +119,7 @@ public final class Clients {
         private final KafkaConsumer<byte[], byte[]> consumer;
         private final Command c;
         private Map<Integer, Long> reported = Map.of();
-        volatile int rate;
+        volatile double rate;
         volatile Duration closeWithin;
 
         Loop(Command c) {
