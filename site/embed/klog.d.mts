@@ -662,8 +662,10 @@ export interface PlayStep {
     error?: string; java?: string;
   }[];
   /** After a `wait` in Kafka mode: its records, and those that still wait for their callback. */
-  traffic?: Record<"sent" | "acknowledged" | "failed" | "waiting" | "processed" | "slowestAckMs",
-    number>;
+  traffic?: {
+    sent: number; acknowledged: number; failed: number; waiting: number; processed: number;
+    slowestAckMs: number;
+  };
   /**
    * After `fetch` and `poll`: the result. If the fetch has to wait, `error` is "PENDING", and a
    * later step reports the result.
@@ -768,12 +770,12 @@ export interface StoryTables {
     up: boolean;
     /** True if it cannot reach the other brokers. */
     isolated: boolean;
-    /** Of a broker in Kafka mode. `cutOff` is from the controller, and `fenced` is its view. */
-    cutOff?: boolean; fenced?: boolean; stopping?: boolean; killed?: boolean;
     /** The producer id of an idempotent producer, otherwise null. */
     producerId: Integer | null;
     /** A consumer's isolation level. Without this field it is "read_uncommitted". */
     isolation?: "read_committed" | "read_uncommitted";
+    /** Of a broker in Kafka mode. `cutOff` is from the controller, and `fenced` is its view. */
+    cutOff?: boolean; fenced?: boolean; stopping?: boolean; killed?: boolean;
   };
   /** Only Kafka mode has a row, whose id is "controller". */
   controllers: { up: boolean };
@@ -787,7 +789,7 @@ export interface StoryTables {
   partitions: {
     topic: string; index: number; leader: string; epoch: number; isr: string[];
     /** Why none of its records can be read, or null. */
-    unreadable: Reason<"leader-down" | "no-leader"> | null;
+    unreadable: Reason<"leader-down"> | null;
     /** In Kafka mode. While it is `leaderless`, `leader` is the last one. */
     leaderless?: boolean; elr?: string[];
   };
@@ -818,8 +820,6 @@ export interface StoryTables {
     /** In Kafka mode it is "" until the producer has chosen one. */
     partition: string;
     timeMs: Integer;
-    /** In Kafka mode: when its callback came, and the Java exception in that, if any. */
-    completedMs?: Integer; exception?: string;
     sequence: number | null;
     /** True if the producer received a successful ack for it. */
     acknowledged: boolean;
@@ -830,6 +830,8 @@ export interface StoryTables {
     hidden?: Reason<"open" | "aborted" | "behind-open" | "marker"> | null;
     /** Present if it is a transaction's marker. Its key and its value are then null. */
     marker?: "commit" | "abort";
+    /** In Kafka mode: when its callback came, and the Java exception in that, if any. */
+    completedMs?: Integer; exception?: string;
   };
   /** A record stored at an offset of one replica. `batch` is null once it has left the file. */
   copies: {

@@ -22,9 +22,9 @@ const readJSON = (name) => JSON.parse(readFileSync(join(dist, name), "utf8"));
 function requireReleased(name, features) {
   const current = new Set(features);
   record(name, `${[...current].sort().join("\n")}\n`);
-  // A Partial type is on one line, so members that are added at its end are too.
-  const isKept = (line) => current.has(line) || /: Partial<\{.*; \}>$/.test(line)
-    && [...current].some((each) => each.startsWith(line.slice(0, -"}>".length)));
+  // A Partial type or an intersection is on one line, and so are members added at its end.
+  const isKept = (line) => current.has(line) || /(: Partial<| & )\{.*; \}>?$/.test(line)
+    && [...current].some((each) => each.startsWith(line.slice(0, line.lastIndexOf("}"))));
   assert.deepEqual(recorded(name).flatMap(({ release, text }) => text.trimEnd().split("\n")
     .filter((line) => !isKept(line)).map((line) => `${release}/${name}: ${line}`)), []);
 }

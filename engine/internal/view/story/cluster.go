@@ -115,7 +115,7 @@ func (s *Story) addPartition(e *entry, m *model.Partition) {
 // whyClosed returns the field "unreadable" of a partition.
 func (s *Story) whyClosed(p *partition) any {
 	if p.Leaderless {
-		return reason("no-leader", s.say("Nothing in {0} can be read while it has no leader.",
+		return reason("leader-down", s.say("Nothing in {0} can be read while it has no leader.",
 			"อ่าน {0} ไม่ได้เลยระหว่างที่ไม่มี leader", p.id))
 	}
 	if p.leader.Up {
