@@ -7,9 +7,6 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// noResponse is the outcome of a request whose connection breaks or times out: NETWORK_EXCEPTION.
-const noResponse kerr.Code = 13
-
 // exchange is a consumer's request to the coordinator, with the fault rules that act on it.
 //
 // Differs from Kafka: a delay holds up the consumer's later requests, and an application that waits
@@ -23,7 +20,7 @@ type exchange struct {
 func (c *Consumer) newExchange(api string) exchange {
 	hits := c.cluster.Intercept(c.actor(), sim.CoordinatorActor, api, c.Group, c.Topic)
 	if hits.Has(fault.DropRequest) {
-		return exchange{c, hits, noResponse}
+		return exchange{c, hits, networkException}
 	}
 	return exchange{c, hits, hits.Code(c.Topic)}
 }
@@ -43,10 +40,10 @@ func (x exchange) respond(send func(event.Fate, any), body any, err kerr.Code) k
 	case x.hits.Has(fault.DropRequest):
 	case x.hits.Has(fault.DropResponse):
 		send(event.Dropped, body)
-		err = noResponse
+		err = networkException
 	case c.IsMember && c.Member.Ended(), x.hits.DelayMs() > c.Settings.RequestTimeoutMs:
 		send(event.Unreachable, body)
-		err = noResponse
+		err = networkException
 	default:
 		send(event.Delivered, body)
 	}

@@ -316,16 +316,11 @@ func (l *Loop) throw(p *meta.Partition, exception string, err kerr.Code) {
 
 // throwFor raises the exception for an error that the consumer cannot handle.
 func (l *Loop) throwFor(p *meta.Partition, err kerr.Code) {
-	exception := "KafkaException"
+	exception := event.KafkaException
 	switch {
-	case err == kerr.TopicAuthorizationFailed:
-		exception = "TopicAuthorizationException"
-	case err == kerr.GroupAuthorizationFailed:
-		exception = "GroupAuthorizationException"
-	case err == kerr.InconsistentGroupProtocol:
-		exception = "InconsistentGroupProtocolException"
-	case err == kerr.FencedInstanceID:
-		exception = event.FencedInstanceIDException
+	case err == kerr.TopicAuthorizationFailed, err == kerr.GroupAuthorizationFailed,
+		err == kerr.InconsistentGroupProtocol, err == kerr.FencedInstanceID:
+		exception = event.ExceptionName(err)
 	case p != nil && err != kerr.CorruptMessage:
 		exception = "IllegalStateException"
 	}

@@ -65,7 +65,7 @@ func (b *Broker) add(partitions ...*Partition) {
 
 func (b *Broker) newPartition(m *meta.Partition, log *partition.Partition) *Partition {
 	s, c := m.Topic.Settings(), &b.cfg
-	p := &Partition{Partition: m, Log: log, Known: unknownLeadership, broker: b,
+	p := &Partition{Partition: m, Log: log, Known: meta.UnknownLeadership, broker: b,
 		replica: replica.New(
 			replica.Config{Count: int(s.Replicas), MinISR: int(max(s.MinISR, 1)),
 				LagTimeMaxMs:            cmp.Or(s.ReplicaLagTimeMaxMs, replica.DefaultLagTimeMaxMs),

@@ -8,9 +8,6 @@ import (
 	"kaenlog/engine/internal/server/replica"
 )
 
-// unknownLeadership is what a broker knows of a partition when it starts.
-var unknownLeadership = meta.Leadership{Leader: meta.NoLeader, Epoch: NoEpoch, PartitionEpoch: -1}
-
 // ApplyRole updates the broker's copy of the partition's metadata, and makes the replica the leader
 // or a follower as that says. The driver calls it after a start, and for each change.
 //

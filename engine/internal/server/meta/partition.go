@@ -25,6 +25,9 @@ type Leadership struct {
 	PartitionEpoch int32       // rises with every change
 }
 
+// UnknownLeadership is what a broker knows of a partition when it starts.
+var UnknownLeadership = Leadership{Leader: NoLeader, Epoch: replica.NoEpoch, PartitionEpoch: -1}
+
 // Partition is a partition of a topic. Its Leadership is the controller's: each broker acts on a
 // copy, which may be out of date.
 type Partition struct {

@@ -7,9 +7,6 @@ import (
 	"kaenlog/engine/internal/server/replica"
 )
 
-// nothingKnown is Log.Knows of a broker that has not heard of the partition.
-var nothingKnown = meta.Leadership{Leader: meta.NoLeader, Epoch: -1, PartitionEpoch: -1}
-
 // Broker is a broker and its machine.
 type Broker struct {
 	ID           replica.ID
@@ -88,7 +85,7 @@ func (b *Broker) apply(what any) {
 func (b *Broker) halt() {
 	b.Up, b.Stopping, b.Killed, b.defunct = false, false, false, true
 	for _, l := range b.Logs {
-		l.Incoming, l.Knows = nil, nothingKnown
+		l.Incoming, l.Knows = nil, meta.UnknownLeadership
 		l.forgetProducers()
 	}
 }
@@ -144,7 +141,7 @@ func (m *Model) applyMetadata(e event.Event) {
 		p = &Partition{Name: e.Partition, Topic: t, Index: int32(len(t.Partitions)), ISR: what.ISR}
 		for _, b := range m.Brokers {
 			l := &Log{Broker: b, Partition: p, model: m, Windows: map[int64]event.Window{},
-				Knows: nothingKnown}
+				Knows: meta.UnknownLeadership}
 			p.Replicas, b.Logs = append(p.Replicas, l), append(b.Logs, l)
 		}
 		p.Leader, t.Partitions = p.Replicas[max(what.Leader, 0)], append(t.Partitions, p)

@@ -85,7 +85,7 @@ func (r *Reporter) partitionChanged(p *model.Partition, c event.PartitionChanged
 			"เมื่อไม่มี {3} แล้ว ISR ของ {1} จึงเหลือ {4}",
 			names, p.ISR.String())
 	}
-	switch was, now := len(c.From.ISR.Names()), len(p.ISR.Names()); {
+	switch was, now := c.From.ISR.Len(), p.ISR.Len(); {
 	case p.Leaderless:
 	case now < p.MinISR() && was >= p.MinISR():
 		r.underMinISR(p)

@@ -70,7 +70,7 @@ func (r *Reporter) Pending() []*Line {
 		r.actor, r.partitions = event.Actor{}, []*model.Partition{p}
 		if p.Leaderless {
 			r.tell("cluster", "There is still no leader for {1}.", "{1} ยังไม่มี leader")
-		} else if len(p.ISR.Names()) < p.MinISR() {
+		} else if p.ISR.Len() < p.MinISR() {
 			r.tell("cluster", "The ISR of {1} is still below min.insync.replicas.",
 				"ISR ของ {1} ยังต่ำกว่า min.insync.replicas")
 		}
