@@ -803,6 +803,11 @@ export interface StoryTables {
     swap: "cleaned" | "swap" | "deleted" | null;
     /** In Kafka mode: true if it still leads in an epoch that the controller has ended. */
     zombie?: boolean;
+    /**
+     * With several brokers, or in Kafka mode. "offline": its broker is down. "eligible": it is in
+     * the ELR. "behind": it is outside the ISR, or has restarted and not been accepted yet.
+     */
+    role?: "leader" | "zombie" | "in-sync" | "behind" | "eligible" | "offline";
   };
   /** The segment files. Bytes from `synced` onward are only in the page cache. */
   segments: { replica: string; file: string; baseOffset: Integer; size: number; synced: number };
@@ -897,6 +902,10 @@ export interface StoryTables {
     generation: number | null;
     /** The sum of the `lags` of the partitions that it owns. */
     lag: Integer;
+    /** In Kafka mode: the records that it can process in a second, or null for any number. */
+    rate?: number | null;
+    /** In Kafka mode: where its unprocessed records are heading. Commits do not affect it. */
+    trend?: "rising" | "falling" | "steady";
   };
   /**
    * For each partition of a group's topics: the leader's high watermark minus the committed offset
@@ -1003,6 +1012,60 @@ export interface StoryTables {
     /** The size of the response, and what decided it; 0 and null until there is one. */
     bytes: number; outcome: "all" | "full" | "oversized" | "enough" | "expired" | null;
   };
+  /** In Kafka mode: the records so far. The id is "all". */
+  totals: {
+    /** `sent` is the sum of the other three. */
+    sent: number; acknowledged: number; waiting: number; failed: number;
+    /** How many `expect acknowledged-lost` and `expect duplicated` list. */
+    lost: number; duplicated: number;
+    /** The id of one such record, or null. */
+    lostRecord: string | null; duplicatedRecord: string | null; failedRecord: string | null;
+  };
+  /**
+   * In Kafka mode, from the first load on: each second, whose number is the id. A second that is
+   * absent had no callback and nothing waiting, and the lag and the trend of the one before.
+   */
+  samples: {
+    /** From 0. `timeMs` is its end, or the end of a wait that has stopped within it. */
+    second: number; timeMs: number;
+    /** The callbacks within it. `slowestAckMs` is 0 without an ack. */
+    acknowledged: number; failed: number; slowestAckMs: number;
+    /** At `timeMs`: the age of the oldest record without a callback, or 0. */
+    oldestWaitingMs: number;
+    /** Of the group of the newest consumer, as for `expect lag`; null without a consumer. */
+    lag: number | null; trend: "rising" | "falling" | "steady";
+  };
+  /** In Kafka mode: the producers. The id is the actor's. */
+  senders: {
+    actor: string;
+    /** The records a second of its loads. */
+    rate: number;
+    /** Its waiting records. `blocked` ones are in no batch, for lack of memory or metadata. */
+    buffered: number; inFlight: number; retrying: number; blocked: number;
+    /** What its batches have reserved of buffer.memory, and whether a send waits for more. */
+    bufferBytes: number; bufferLimit: number; full: boolean;
+    acks: "0" | "1" | "all"; idempotent: boolean;
+    /** The exception of its last retry or failure; null again after an ack with no retry left. */
+    lastError: string | null;
+  };
+  /** In Kafka mode: a batch inside a producer, from its first record until its callbacks. */
+  outgoing: {
+    actor: string; partition: string;
+    /** Batches are numbered from 1, oldest first. */
+    number: number;
+    /** The ids of its first eight records, and how many it has. */
+    records: string[]; count: number;
+    /** Its size, and the size at which it is full. */
+    bytes: number; limit: number;
+    /** "waiting": it is full, and has not been sent. "retrying": it will be sent again. */
+    state: "filling" | "waiting" | "in-flight" | "retrying";
+    /** How often it has been sent, and the exception of the last attempt that failed. */
+    attempts: number; error: string | null;
+  };
+  /** In Kafka mode: the turning points of a run, for a time axis. `kind` is their event's. */
+  marks: { timeMs: number; kind: string; label: string; short: string; weight: number };
+  /** In Kafka mode: the situation and its cause, as `lead`, a space and `rest`. The id is "now". */
+  headlines: { lead: string; rest: string };
 }
 
 /** A state change. It creates or updates a row, or removes the row if `set` is null. */
