@@ -25,7 +25,8 @@ func (g *Guide) compile(steps []*step, errs *source.Errors) {
 		if i > 0 && (s.startsStory || s.departs || s.control != "") {
 			g.addTrack(current, s.rest, steps, errs)
 		}
-		compiled := Step{Track: len(g.Tracks), Switch: s.control, Guess: s.guess, Key: s.key}
+		compiled := Step{Track: len(g.Tracks), Switch: s.control, Guess: s.guess, Key: s.key,
+			Open: s.open}
 		if s.startsStory {
 			current = &story{first: i, setup: s.setup}
 		} else if s.control != "" {
@@ -70,6 +71,8 @@ func (g *Guide) addTrack(s *story, rest script, written []*step, errs *source.Er
 		case g.Steps[i].Track != len(g.Tracks): // its key and its guess are about its own track
 		case step.key != "" && keyEvent(events, step.key) < 0:
 			errs.Add(step.Pos, "step %d has no event %q: `site steps -events` lists them", i+1, step.key)
+		case step.open != "" && step.open != "overview" && !played.hasPartition(step.open):
+			errs.Add(step.Pos, `step %d cannot open %q: use "overview" or a partition`, i+1, step.open)
 		case step.guess != nil:
 			step.guess.checkTargets(played, errs)
 		}

@@ -73,11 +73,8 @@ func (g *Guess) settle(lines script, errs *source.Errors) {
 
 // checkTargets reports a name in On that the stage does not have.
 func (g *Guess) checkTargets(played result, errs *source.Errors) {
-	names, changes := []string{""}, slices.Clone(played.Story.Setup)
-	for _, e := range slices.Concat(played.Story.Steps...) {
-		changes = append(changes, e.Changes...)
-	}
-	for _, c := range changes {
+	names := []string{""}
+	for _, c := range played.changes(len(played.Story.Steps)) {
 		switch c.Table {
 		case "partitions":
 			names = append(names, c.ID)

@@ -35,7 +35,11 @@ type Step struct {
 	Guess  *Guess `json:"guess,omitempty"`
 
 	// Key overrules the engine's key event: "KIND" is the last of that kind, and "KIND N" the Nth.
+	// "headline" rests on the cluster view's headline.
 	Key string `json:"key,omitempty"`
+
+	// Open is what the cluster view shows during the step: a partition, or "overview".
+	Open string `json:"open,omitempty"`
 }
 
 // Track is a script that consecutive steps play. A step with its own setup starts a new story on a
@@ -81,7 +85,7 @@ type step struct {
 	setup       script // if it starts a story
 	run, expect script
 	control     string // the switch
-	key         string
+	key, open   string
 	guess       *Guess
 
 	// The first step that departs from a scenario, by a switch or by running past its end, starts a
@@ -126,11 +130,11 @@ func read(n *source.Node, scenarios map[string]string, errs *source.Errors) ([]*
 }
 
 func readStep(n *source.Node, isFirst bool, errs *source.Errors) (*step, bool) {
-	without(n, "guess").CheckFields(nil, []string{"switch", "key"},
+	without(n, "guess").CheckFields(nil, []string{"switch", "key", "open"},
 		[]string{"script", "run", "expect"}, errs)
 	s := &step{Pos: n.Pos, startsStory: n.Fields["script"] != nil, setup: jsonLines(n, "script"),
 		run: jsonLines(n, "run"), expect: jsonLines(n, "expect"), control: n.Get("switch"),
-		key: n.Get("key"), guess: readGuess(n.Fields["guess"], errs)}
+		key: n.Get("key"), open: n.Get("open"), guess: readGuess(n.Fields["guess"], errs)}
 	s.expect.checkExpects(errs)
 	switch {
 	case (s.control == "") == (len(s.run) == 0):

@@ -18,7 +18,7 @@ type Event struct {
 
 type change struct {
 	Table, ID string
-	Set       struct{ Name string }
+	Set       struct{ Name, Lead, Rest string }
 }
 
 // Events returns what a step plays, and the index of its key event.
@@ -29,12 +29,22 @@ func (g *Guide) Events(step int, isThai bool) (events []Event, key int) {
 	return events, keyEvent(events, g.Steps[step].Key)
 }
 
+// eventsOf returns what a step plays. If it rests on the headline, that counts as its last event.
 func (g *Guide) eventsOf(step int, track Track, played result) []Event {
 	from, to := track.Bounds[step-track.First], track.Bounds[step-track.First+1]
 	if g.Steps[step].Switch != "" {
 		from = track.Bounds[0]
 	}
-	return slices.Concat(played.Story.Steps[from:to]...)
+	events := slices.Concat(played.Story.Steps[from:to]...)
+	if g.Steps[step].Key != "headline" || len(events) == 0 {
+		return events
+	}
+	for _, c := range slices.Backward(played.changes(to)) {
+		if c.Table == "headlines" {
+			return append(events, Event{Kind: "headline", Text: c.Set.Lead + " " + c.Set.Rest})
+		}
+	}
+	return events
 }
 
 // keyEvent returns the index of the event that a Step's Key names, or -1. The player makes the

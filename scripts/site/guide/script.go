@@ -83,6 +83,21 @@ type result struct {
 	}
 }
 
+// changes returns those of the setup and of the first commands.
+func (r result) changes(commands int) []change {
+	changes := slices.Clone(r.Story.Setup)
+	for _, e := range slices.Concat(r.Story.Steps[:commands]...) {
+		changes = append(changes, e.Changes...)
+	}
+	return changes
+}
+
+func (r result) hasPartition(id string) bool {
+	return slices.ContainsFunc(r.changes(len(r.Story.Steps)), func(c change) bool {
+		return c.Table == "partitions" && c.ID == id
+	})
+}
+
 // run runs the script, and reports its errors.
 func (s script) run(o scenario.Options, what string, errs *source.Errors) *scenario.Session {
 	session := scenario.Play([]byte(s.text()), o)

@@ -1,9 +1,11 @@
 // The event that some steps rest on. The engine weighs the events, and names each command's own.
 
-/** @import { StoryEvent } from "../../embed/klog.mjs" */
+/** @import { Story, StoryEvent } from "../../embed/klog.mjs" */
 
 /** The weight of a command in which nothing happens but routine. */
 const DETAIL = 1;
+/** In place of an event's name: rest at the end, on the cluster view's headline. */
+export const HEADLINE = "headline";
 
 /**
  * scripts/site/guide makes the same choice, to check and list the course's steps.
@@ -13,10 +15,22 @@ const DETAIL = 1;
  * @returns {Event | undefined}
  */
 export function keyEventOf(events, name = "") {
+  if (name === HEADLINE) return events.at(-1);
   const [kind, number] = name.split(" ");
   if (!kind) return events.filter(({ key }) => key).sort((a, b) => a.weight - b.weight).at(-1);
   const like = events.filter((event) => event.kind === kind);
   return like[Number(number ?? like.length) - 1];
+}
+
+/**
+ * Returns the headline after some steps; "" if the story has none.
+ * @param {Story} story
+ * @param {number} count
+ */
+export function headlineAfter({ setup, steps }, count) {
+  const changes = [...setup, ...steps.slice(0, count).flat().flatMap((event) => event.changes)];
+  const { lead = "", rest = "" } = changes.findLast((each) => each.table === "headlines")?.set ?? {};
+  return `${lead} ${rest}`.trim();
 }
 
 /**

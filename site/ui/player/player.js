@@ -60,6 +60,8 @@ export class Player {
     /** @type {Account | null} */
     this.account = null;
     this.notice = "";
+    /** it has a time axis in place of the lanes: the cluster view's does, in Kafka mode */
+    this.isTimed = false;
     /** @type {Set<string>} the ids of the notes on Kafka that the reader has closed */
     this.closedNotes = new Set();
     /** @private @type {Guess | null} */

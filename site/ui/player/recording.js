@@ -8,7 +8,8 @@
 const TABLES = ["actors", "settings", "topics", "partitions", "replicas", "segments", "batches",
   "records", "copies", "windows", "waiting", "assignments", "commits", "reads", "lookups",
   "groups", "members", "lags", "transactions", "producers", "pendingCommits", "held", "effects",
-  "placements", "fetches", "controllers", "routes"];
+  "placements", "fetches", "controllers", "routes", "totals", "samples", "senders", "outgoing",
+  "marks", "headlines"];
 
 export class Recording {
   /**
@@ -31,6 +32,38 @@ export class Recording {
     /** @private @type {(object | undefined)[][]} the rows that each applied event replaced */
     this.replaced = [];
     story.setup.forEach((change) => this.apply(change));
+  }
+
+  /** The story's clock at its start. A script's may have moved in its first event. */
+  get startMs() {
+    const first = Number(this.events[0]?.timeMs ?? this.steps[0]?.nowMs ?? 0);
+    return Math.min(first, Number(this.steps[0]?.nowMs ?? first));
+  }
+
+  get endMs() {
+    return this.msAt(this.events.length);
+  }
+
+  /**
+   * Returns the story's clock after some events.
+   * @param {number} count
+   */
+  msAt(count) {
+    return Number(this.events[count - 1]?.timeMs ?? this.startMs);
+  }
+
+  /**
+   * Returns how many events have happened by a time.
+   * @param {number} ms
+   */
+  countAt(ms) {
+    let [low, high] = [0, this.events.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.msAt(middle + 1) <= ms) low = middle + 1;
+      else high = middle;
+    }
+    return low;
   }
 
   /**

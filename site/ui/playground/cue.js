@@ -3,7 +3,7 @@
 /**
  * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
  * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean,
- *   isInstant?: boolean, key?: string }} Range
+ *   isInstant?: boolean, key?: string, open?: string }} Range
  */
 /**
  * What a run is for.

@@ -1,7 +1,7 @@
 // The guided steps of a playground. Which are done follows from its script and playhead alone,
 // however the reader got there.
 
-import { keyEventOf } from "../player/key-event.js";
+import { HEADLINE, headlineAfter, keyEventOf } from "../player/key-event.js";
 import { placeOf } from "./guide-place.js";
 import { textOf } from "./lesson.js";
 
@@ -16,7 +16,7 @@ import { textOf } from "./lesson.js";
  * @property {Track[]} tracks
  */
 /**
- * @typedef {{ track: number, switch?: string, wasOn?: boolean, key?: string,
+ * @typedef {{ track: number, switch?: string, wasOn?: boolean, key?: string, open?: string,
  *   guess?: { id: string, right: number, on?: string[] } }} PlanStep
  */
 /** @typedef {{ script: string, first: number, bounds: number[], commands: string[] }} Track */
@@ -260,7 +260,8 @@ export class Guide {
     const track = step.switch ? step.track - 1 : step.track;
     const { script, first, bounds } = this.trackAt(track);
     Object.assign(this, { last: { count: index, track }, posed: null });
-    this.playground?.show(script, { from: bounds[index - first], to: bounds[index - first] });
+    const start = bounds[index - first];
+    this.playground?.show(script, { from: start, to: start, open: step.open ?? "" });
   }
 
   /**
@@ -285,7 +286,7 @@ export class Guide {
     const [from = 0, to = 0] = step.switch ? [bounds[0], bounds[index - first]]
       : bounds.slice(index - first);
     const isOwn = track >= step.track && !this.isSwitched(index, track);
-    return { from, to, key: isOwn && step.key || "" };
+    return { from, to, key: isOwn && step.key || "", open: step.open ?? "" };
   }
 
   /**
@@ -300,7 +301,8 @@ export class Guide {
     if (shown?.script !== script || index < first) return undefined;
     const { from, to, key } = this.rangeOf(index, track);
     const events = shown.story?.steps.slice(from, to).flat() ?? [];
-    return { sentence: (keyEventOf(events, key) ?? keyEventOf(events))?.text ?? "",
+    const headline = key === HEADLINE && shown.story && headlineAfter(shown.story, to);
+    return { sentence: headline || ((keyEventOf(events, key) ?? keyEventOf(events))?.text ?? ""),
       isSwitched: this.isSwitched(index, track) };
   }
 

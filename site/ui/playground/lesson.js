@@ -15,6 +15,7 @@
  * @property {string} run
  * @property {string} expect lines that only a check runs
  * @property {string} keyEvent the name of the event to rest on; "" for the engine's choice
+ * @property {string} [open] what the cluster view shows: a partition, or "overview"
  * @property {Content} question of its guess
  * @property {{ label: Content, expect: string, on: string }[]} choices the right one has expect
  */
@@ -113,6 +114,7 @@ function readStep({ props, children }) {
   const rest = withoutParts(children);
   return { label: label ?? rest, note: label ? rest : [], ...guess,
     run: dedent(props["data-run"] ?? ""), expect: dedent(props["data-expect"] ?? ""),
+    ...props["data-open"] && { open: props["data-open"].trim() },
     keyEvent: namesIn(props["data-key-event"] ?? "").join(" ") };
 }
 

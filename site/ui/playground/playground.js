@@ -76,6 +76,8 @@ export class Playground {
     this.difference = null;
 
     this.player = new Player(this.t, () => this.moved());
+    /** @type {import("../cluster/index.js").Cluster | null} only with the view of that name */
+    this.cluster = null;
     this.presses = new Presses(this);
     this.batches = new BatchReader(this);
     this.actions = new Actions(this);
@@ -130,7 +132,11 @@ export class Playground {
   /** @param {Call} call */
   async load({ signal }) {
     if (this.source) return;
-    const source = this.source = await readSource(this.t, this.context.host, signal);
+    const source = await readSource(this.t, this.context.host, signal);
+    const part = source.views.includes("cluster") && await this.context.loadCluster();
+    if (part) signal.throwIfAborted();
+    this.source = source;
+    if (part) this.cluster = part.create(this);
     this.saved = savedScriptOf(this.context, source);
     if (source.steps.length > 0) this.authorGuide = new AuthorGuide(source, this.saved.key);
     this.authorGuide?.attach(this);

@@ -19,7 +19,8 @@ import { stepItems } from "./step-list.js";
  * @param {number} index
  * @returns {PlanStep}
  */
-const planOf = ({ keyEvent, question, choices }, index) => ({ track: 0, key: keyEvent,
+const planOf = ({ keyEvent, open, question, choices }, index) => ({ track: 0, key: keyEvent,
+  ...open && { open },
   ...choices.length > 0 && { guess: {
     id: checksum(index + question.concat(...choices.map(({ label }) => label)).map(textOf).join()),
     right: choices.findIndex(({ expect }) => expect), on: choices.map(({ on }) => on) } } });
