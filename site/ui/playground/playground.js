@@ -132,11 +132,8 @@ export class Playground {
   /** @param {Call} call */
   async load({ signal }) {
     if (this.source) return;
-    const source = await readSource(this.t, this.context.host, signal);
-    const part = source.views.includes("cluster") && await this.context.loadCluster();
-    if (part) signal.throwIfAborted();
-    this.source = source;
-    if (part) this.cluster = part.create(this);
+    const source = this.source = await readSource(this.t, this.context.host, signal);
+    if (this.shows("cluster")) this.cluster = this.context.cluster?.create(this) ?? null;
     this.saved = savedScriptOf(this.context, source);
     if (source.steps.length > 0) this.authorGuide = new AuthorGuide(source, this.saved.key);
     this.authorGuide?.attach(this);
