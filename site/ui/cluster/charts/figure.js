@@ -1,0 +1,110 @@
+// The picture under the playhead: flags, the scrubber's track, the charts and the axis.
+
+import { h } from "../../dom.js";
+import { label, line, rect } from "../../stage/shapes.js";
+import { measure } from "../../stage/text.js";
+import { axisOf, durationText } from "./axis.js";
+import { flagView } from "./flags.js";
+import { PLOTS, stallsOf } from "./plots.js";
+import { readingOf } from "./text.js";
+
+/** @import { Translate } from "../../types.js" */
+/** @import { Flag } from "./flags.js" */
+/** @import { Column, Series } from "./series.js" */
+/** @import { Frame } from "./timeline.js" */
+
+/** @typedef {keyof typeof PLOTS} Chart */
+/** @typedef {ReturnType<typeof layoutOf>} Layout */
+
+const WIDE_FROM = 760;
+const MARGIN = 12;
+/** The sizes of each form. The charts start at left and top, and the totals take the side. */
+const FORMS = {
+  wide: { left: 196, side: 178, flagY: 22, trackY: 46, top: 61, pitch: 49, foot: 26, size: 15 },
+  narrow: { left: 112, side: 0, flagY: 16, trackY: 39, top: 46, pitch: 40, foot: 20, size: 14 },
+  compact: { left: 148, side: 0, flagY: 13, trackY: 34, top: 42, pitch: 36, foot: 18, size: 13 },
+};
+
+/** @type {(series: Series, isCompact: boolean) => Chart[]} */
+function chartsOf({ hasLoad, hasConsumer, hasRisingLag }, isCompact) {
+  if (!hasLoad) return [];
+  if (isCompact) return [hasRisingLag ? "lag" : "slowest"];
+  return hasConsumer ? ["acknowledged", "slowest", "lag"] : ["acknowledged", "slowest"];
+}
+
+/**
+ * @param {Series} series
+ * @param {Frame} frame
+ */
+export function layoutOf(series, frame) {
+  const { isCompact = false, buttons } = frame;
+  const charts = chartsOf(series, isCompact);
+  const hasCharts = charts.length > 0;
+  const form = isCompact ? "compact" : frame.width >= WIDE_FROM && hasCharts ? "wide" : "narrow";
+  const sizes = FORMS[form];
+  const width = frame.width - sizes.side;
+  // Two charts share the height that the totals need beside them.
+  const pitch = form === "wide" ? Math.floor(sizes.pitch * 3 / charts.length) : sizes.pitch;
+  const bottom = sizes.top + charts.length * pitch;
+  const hasCorner = form === "wide" || isCompact && Boolean(buttons);
+  const left = hasCorner ? sizes.left : hasCharts ? FORMS.narrow.left : 20;
+  return { ...sizes, form, charts, width, pitch, bottom, left, height: bottom + sizes.foot,
+    flagsLeft: hasCorner ? left - 8 : 4, axis: axisOf(frame, left, width - 20, hasCharts) };
+}
+
+/**
+ * @param {Translate} t
+ * @param {Layout} layout
+ * @param {Column[]} columns
+ * @param {Flag[]} flags
+ */
+export function figureView(t, layout, columns, flags) {
+  const { axis: { left, right, xOf }, charts, top, bottom, pitch, flagY, trackY } = layout;
+  const placed = columns.map((column) =>
+    ({ ...column, left: xOf(column.fromMs), right: xOf(column.toMs) }));
+  const drawn = (placed.at(-1)?.right ?? left) - left;
+  return [
+    h("g", null, stallsOf(placed).map((stall) => rect(
+      { x: stall.left, y: trackY, w: stall.right - stall.left, h: bottom - trackY }, 0, "floor"))),
+    h("g", null, flags.map((flag) => flagView(flag, flagY, bottom))),
+    rect({ x: left - 2, y: trackY - 2, w: right - left + 4, h: 4 }, 2, "hair"),
+    ticksView(t, layout),
+    charts.map((chart, i) => {
+      const base = top + (i + 1) * pitch;
+      return h("g", { "data-chart": chart }, legendView(t, layout, chart, columns.at(-1), base),
+        line([[left, base + 0.5], [right, base + 0.5]], "hair", 1),
+        PLOTS[chart](t, placed, { x: left, y: base - pitch + 9, w: drawn, h: pitch - 9 }));
+    })];
+}
+
+/**
+ * Names a chart, and gives its latest value.
+ * @param {Translate} t
+ * @param {Layout} layout
+ * @param {Chart} chart
+ * @param {Column | undefined} column
+ * @param {number} base
+ */
+function legendView(t, { left, size }, chart, column, base) {
+  const max = left - MARGIN - 6;
+  const [value, note] = readingOf(t, chart, column);
+  const used = measure(value, size, 700) + 4;
+  const names = [t(`cluster.charts.name.${chart}`), t(`cluster.charts.short.${chart}`)];
+  return [
+    label(names.filter(Boolean), MARGIN, base - 10 - size,
+      { anchor: "start", colour: "soft", max }),
+    label(value, MARGIN, base - 8, { anchor: "start", size, weight: 700, max }),
+    label(note, MARGIN + used, base - 7, { anchor: "start", max: max - used })];
+}
+
+/**
+ * @param {Translate} t
+ * @param {Layout} layout
+ */
+function ticksView(t, { axis: { startMs, spanMs, tickMs, xOf }, width, bottom, foot }) {
+  return h("g", null, Array.from({ length: Math.floor(spanMs / tickMs) + 1 }, (_, i) => {
+    const text = durationText(t, i * tickMs, tickMs >= 200 ? Math.max(tickMs, 1000) : tickMs);
+    const x = Math.min(xOf(startMs + i * tickMs), width - 2 - measure(text, 12, 400) / 2);
+    return label(text, x, bottom + foot / 2 + 1, { colour: "soft" });
+  }));
+}

@@ -1,0 +1,118 @@
+// The story's samples and marks in the order of time. Each event is read once, and a chart costs
+// one search for each of its columns, however long the story is.
+
+import { SECOND } from "./axis.js";
+
+/** @import { StoryTables } from "../../../embed/klog.mjs" */
+/** @import { Recording } from "../../player/recording.js" */
+
+/** @typedef {StoryTables["samples"]} Sample */
+/** @typedef {StoryTables["marks"] & { index: number }} Mark index: of its event */
+/** @typedef {Sample & { fromMs: number, toMs: number, rate: number, lag: number }} Column */
+
+/** @type {Sample} */
+const IDLE = { second: -1, acknowledged: 0, failed: 0, slowestAckMs: 0, oldestWaitingMs: 0,
+  timeMs: 0, lag: 0, trend: "steady" };
+
+/**
+ * Counts the items at the start of a sorted list that pass a test.
+ * @type {<T>(list: T[], test: (item: T) => boolean) => number}
+ */
+export function countWhile(list, test) {
+  let [low, high] = [0, list.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const item = list[middle];
+    if (item && test(item)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** @type {(earlier: Sample, later: Sample) => Sample} */
+const merge = (earlier, later) => ({ ...later,
+  acknowledged: earlier.acknowledged + later.acknowledged,
+  failed: earlier.failed + later.failed,
+  slowestAckMs: Math.max(earlier.slowestAckMs, later.slowestAckMs) });
+
+export class Series {
+  /** @param {Recording} recording */
+  constructor(recording) {
+    this.recording = recording;
+    /** @type {Mark[]} */
+    this.marks = [];
+    this.hasLoad = false;
+    this.hasConsumer = false;
+    this.hasRisingLag = false;
+    /** @private @type {Sample[]} */
+    this.samples = [];
+    /** @private @type {Sample[]} each sample merged with the earlier ones of its column */
+    this.merged = [];
+    /** @private the duration of those columns */
+    this.columnMs = 0;
+    /** @private how many events have been read */
+    this.count = 0;
+    /** @private the id of the last sample */
+    this.lastId = "";
+  }
+
+  /** Reads the events that the recording has gained. */
+  catchUp() {
+    const { events } = this.recording;
+    for (const { kind, changes, index } of events.slice(this.count)) {
+      this.hasLoad ||= kind === "load";
+      for (const { table, id, set } of changes) {
+        if (table === "actors") this.hasConsumer ||= set?.role === "consumer";
+        else if (table === "samples" && set) this.addSample(id, set);
+        else if (table === "marks" && set) {
+          this.marks.push(/** @type {Mark} */ ({ ...set, index }));
+        }
+      }
+    }
+    this.count = events.length;
+  }
+
+  /**
+   * @private
+   * @param {string} id
+   * @param {Partial<Sample>} fields
+   */
+  addSample(id, fields) {
+    const { samples, merged } = this;
+    const old = id === this.lastId && samples.pop() || IDLE;
+    merged.splice(samples.length);
+    samples.push({ ...old, ...fields });
+    this.lastId = id;
+    this.hasRisingLag ||= fields.trend === "rising";
+  }
+
+  /**
+   * Returns the columns from the one that has startMs up to untilMs. The last may be narrower.
+   * @param {number} startMs
+   * @param {number} untilMs
+   * @param {number} columnMs whole seconds
+   */
+  columns(startMs, untilMs, columnMs) {
+    if (columnMs !== this.columnMs) Object.assign(this, { columnMs, merged: [] });
+    const { samples, merged, recording: { startMs: originMs } } = this;
+    const columnOf = (/** @type {Sample} */ { second }) => Math.floor(second * SECOND / columnMs);
+    for (const sample of samples.slice(merged.length)) {
+      const last = merged.at(-1) ?? IDLE;
+      merged.push(columnOf(last) === columnOf(sample) ? merge(last, sample) : sample);
+    }
+    /** @type {Column[]} */
+    const columns = [];
+    const firstMs = startMs - (startMs - originMs) % columnMs;
+    for (let fromMs = firstMs; fromMs < untilMs; fromMs += columnMs) {
+      const toMs = Math.min(fromMs + columnMs, untilMs);
+      const count = countWhile(merged, ({ second }) => originMs + second * SECOND < toMs);
+      const last = merged[count - 1] ?? IDLE;
+      // A second in which nothing changes has no sample.
+      const isOwn = originMs + last.second * SECOND >= fromMs;
+      const sample = isOwn ? last : { ...IDLE, trend: last.trend };
+      columns.push({ ...sample, fromMs, toMs, lag: last.lag ?? 0,
+        rate: sample.acknowledged * SECOND / (toMs - fromMs) });
+    }
+    return columns;
+  }
+}
