@@ -28,6 +28,7 @@ import { getSession, setup } from "./session.js";
  * @property {(host: any) => unknown[]} identity the view starts again when any of these changes
  * @property {(host: any) => object} input the detail of klog-run before the view has loaded
  * @property {(host: any) => boolean} showsView whether the view is needed before the first run
+ * @property {(host: any) => boolean} [needsCluster] whether it has the cluster view
  * @property {boolean} [isDemo] the view has flags, and leaves the buttons to the component
  */
 
@@ -172,11 +173,12 @@ export class Component {
 
   /** @param {Call} call */
   async loadView(call) {
-    const views = await /** @type {Session} */ (this.session).load();
+    /** @type {Views} */
+    const views = await this.session?.load(this.kind.needsCluster?.(this.host));
     call.signal.throwIfAborted();
     if (!this.view) {
       adoptStyles(this.root, this.styles = [shellStyles, views.styles]);
-      this.view = this.kind.createView(views, this.context());
+      this.view = this.kind.createView(views, this.context(views));
     }
     const { view } = this;
     await view.load?.(call);
@@ -196,10 +198,13 @@ export class Component {
     return engine;
   }
 
-  /** @returns {Context} */
-  context() {
+  /**
+   * @param {Views} views
+   * @returns {Context}
+   */
+  context({ cluster }) {
     return {
-      host: this.host, lang: this.lang, course: setup.course, controller: this.controller,
+      host: this.host, lang: this.lang, course: setup.course, controller: this.controller, cluster,
       engine: { call: async (method, args, call) => {
         const engine = await this.startEngine(/** @type {Call} */ (call));
         return engine.call(method, args, { ...call, timeoutMs: this.host.timeout });

@@ -7,5 +7,6 @@ export { KlogDemoElement, KlogPlaygroundElement, define } from "./element.js";
 
 start(globalThis.document?.baseURI, {
   loadViews: async () => (await import("./klog-views.mjs").catch(importFailed)).views,
+  loadCluster: async () => (await import("./klog-cluster.mjs").catch(importFailed)).views,
   loadPacked: async () => (await import("./klog-packed.mjs").catch(importFailed)).packed,
 });

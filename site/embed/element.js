@@ -182,6 +182,8 @@ export const KlogPlaygroundElement = elementClass({
     [...host.querySelectorAll("[data-run]")].map((step) => step.dataset.run)],
   input: (host) => ({ script: host.script ?? "" }),
   showsView: () => true,
+  needsCluster: ({ views, preset }) => views === null
+    ? setup.files.clusterPresets?.includes(preset) ?? false : /\bcluster\b/i.test(views),
 }, Object.fromEntries(SOURCE.map((name) => [name, text])));
 
 /**

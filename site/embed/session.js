@@ -5,9 +5,10 @@ import { serverOrigin } from "../runtime/trusted-types.js";
 import { loadScript } from "./script-loader.js";
 
 /** @import { Engine } from "../runtime/engine.js" */
-/** @import { Course } from "../ui/types.js" */
+/** @import { Context, Course } from "../ui/types.js" */
 /** @typedef {typeof import("./client.js").client} Client */
-/** @typedef {typeof import("../ui/views.js").views & Partial<Client>} Views */
+/** @typedef {typeof import("../ui/views.js").views} CommonViews */
+/** @typedef {CommonViews & Partial<Client & Pick<Context, "cluster">>} Views */
 
 /** Where an entry point finds things. It fills this in before it defines the elements. */
 export const setup = {
@@ -19,6 +20,8 @@ export const setup = {
   loadScript,
   /** @type {(() => Promise<Views>) | null} replaces files.views */
   loadViews: null,
+  /** @type {(() => Promise<Views>) | null} replaces files.cluster, if loadViews lacks that view */
+  loadCluster: null,
   /** @type {(() => Promise<string>) | null} replaces the engine's files in home */
   loadPacked: null,
   /** @type {Course | null} */
@@ -60,14 +63,19 @@ export class Session {
     const isBundled = setup.loadPacked !== null && (base === setup.home || !files.wasm);
     const loadPacked = isBundled ? setup.loadPacked : files.packed && (isOpaque || !files.wasm)
       ? once(script(files.packed, files.packedIntegrity)) : null;
-    const loadViews = setup.loadViews ?? script(files.views, files.viewsIntegrity);
+    const loadViews = once(setup.loadViews ?? script(files.views, files.viewsIntegrity));
+    const loadCluster = once(setup.loadCluster ?? setup.loadViews
+      ?? script(files.cluster, files.clusterIntegrity));
+    /** @type {Views | undefined} either script serves whatever needs no cluster view */
+    let loaded;
 
     /** @type {Engine | null} started by its first call */
     this.engine = null;
-    /** @type {() => Promise<Views>} */
-    this.load = once(loadViews);
+    /** @type {(needsCluster?: boolean) => Promise<any>} resolves to Views */
+    this.load = async (needsCluster) =>
+      loaded = await (needsCluster ? loadCluster() : loaded ?? loadViews());
     // The course keeps the client apart, so that its guided steps play sooner.
-    const loadClient = files.client ? script(files.client, "") : this.load;
+    const loadClient = files.client ? script(files.client, "") : () => this.load();
     /** @type {() => Promise<Engine>} */
     this.loadEngine = once(async (failures) => {
       /** @type {Client} */

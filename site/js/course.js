@@ -4,7 +4,7 @@ import { start } from "../embed/element.js";
 import { getSession, setup } from "../embed/session.js";
 import { enableStepper } from "./stepper.js";
 import { translator } from "../ui/i18n.js";
-import { views } from "../ui/views.js";
+import { views as commonViews } from "../ui/views.js";
 import { all, find } from "./dom.js";
 import { enableFolds } from "./folds.js";
 import { toggleFullScreen } from "./full-screen.js";
@@ -23,7 +23,7 @@ import { enableSearch } from "./search/box.js";
 import { enableStickyColumns } from "./sticky-columns.js";
 import { enableTerms } from "./terms.js";
 
-/** @import { Client, Session } from "../embed/session.js" */
+/** @import { Client, Session, Views } from "../embed/session.js" */
 /** @import { Translate } from "../ui/types.js" */
 
 /**
@@ -43,13 +43,14 @@ import { enableTerms } from "./terms.js";
  * The generator describes the build in the data attributes of the html element.
  * @param {object} [options]
  * @param {Part[]} [options.tools] the parts that only this page's script has
+ * @param {Views} [options.views]
  * @param {object} [options.single] what the single file supplies in place of files
  * @param {() => Promise<string>} options.single.loadPacked
  * @param {Client} options.single.client
  * @param {Progress} options.single.progress
  * @param {Parameters<typeof enableSearch>[2]} options.single.startSearch
  */
-export function startPage({ tools = [], single } = {}) {
+export function startPage({ tools = [], views = commonViews, single } = {}) {
   const { lang, dataset: data } = document.documentElement;
   const root = new URL(single ? "." : data.root || ".", document.baseURI);
   const name = data.page ?? "";

@@ -1,4 +1,4 @@
-// The script of every page of the site and of the zip.
+// The script of most pages of the site and of the zip.
 
 import { startPage } from "./course.js";
 

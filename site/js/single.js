@@ -2,7 +2,9 @@
 
 import { client } from "../embed/client.js";
 import { unpack } from "../runtime/unpack.js";
+import { withCluster } from "../ui/cluster/views.js";
 import { h, render } from "../ui/dom.js";
+import { views } from "../ui/views.js";
 import { startPage } from "./course.js";
 import { enablePictureKey } from "./picture-key.js";
 import { Progress } from "./progress.js";
@@ -95,8 +97,8 @@ class Router {
     const { build = "" } = document.documentElement.dataset;
     const progress = this.progress ??= new Progress(new URL(".", location.href).pathname, build);
     progress.removeListeners();
-    startPage({ tools: [[".marks", enablePictureKey]],
-    single: { progress, client, startSearch, loadPacked: async () => this.engine } });
+    startPage({ tools: [[".marks", enablePictureKey]], views: withCluster(views),
+      single: { progress, client, startSearch, loadPacked: async () => this.engine } });
   }
 
   /**

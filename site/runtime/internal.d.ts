@@ -26,6 +26,10 @@ export interface Files {
   views: string;
   /** a Subresource Integrity hash, like packedIntegrity */
   viewsIntegrity: string;
+  /** the same script with the cluster view, and the presets that have that view */
+  cluster: string;
+  clusterIntegrity: string;
+  clusterPresets?: string[];
   /** the script with the engine's client, unless that comes with the views */
   client?: string;
   /** the wasm module embedded in a script, for pages that cannot fetch */

@@ -44,6 +44,8 @@ export interface Context {
   host: KlogElement;
   lang: Lang;
   course: Course | null;
+  /** absent from the smaller script, which only an element without the cluster view gets */
+  cluster: ReturnType<typeof import("./cluster/views.js").withCluster>["cluster"] | undefined;
   /** starts the engine if needed */
   engine: Pick<Engine, "call">;
   /** the page's engine, if some element has started it; its calls dispatch no events */
@@ -138,6 +140,8 @@ declare global {
     /** by preset: the switches that its script has on, and its last send line */
     positions: Record<string, { on: string[]; records: string }>;
     examples: Record<string, string>;
+    /** the examples that are in Kafka mode */
+    kafkaMode: string[];
     /** the examples by subject, in reading order */
     subjects: { name: string; examples: string[] }[];
     /** the examples whose expectations held on Kafka, with the messages that say how */

@@ -35,6 +35,6 @@ func (b *builder) render(medium page.Medium, packed string) (output.Files, error
 	if medium == page.Zip {
 		data["client"] = b.assets.Data["client"]
 	}
-	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS,
-		JS: b.assets.JS, Search: b.assets.Search, Embed: b.assets.Embed, Data: data})
+	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS, JS: b.assets.JS,
+		ClusterJS: b.assets.ClusterJS, Search: b.assets.Search, Embed: b.assets.Embed, Data: data})
 }

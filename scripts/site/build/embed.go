@@ -19,9 +19,10 @@ const (
 	elementScript = "klog-demo.js"  // a classic script
 	elementModule = "klog-demo.mjs" // the same as a module
 
-	// Bundlers follow imports of these two.
-	viewsModule  = "klog-views.mjs"
-	packedModule = "klog-packed.mjs"
+	// Bundlers follow imports of these.
+	viewsModule   = "klog-views.mjs"
+	clusterModule = "klog-cluster.mjs"
+	packedModule  = "klog-packed.mjs"
 )
 
 // embedFiles is what the element's scripts know of the files beside them: the define
@@ -37,29 +38,36 @@ type embedFiles struct {
 	Packed          string `json:"packed"`
 	PackedIntegrity string `json:"packedIntegrity"`
 	Version         string `json:"version"`
+
+	Cluster          string   `json:"cluster"`
+	ClusterIntegrity string   `json:"clusterIntegrity"`
+	ClusterPresets   []string `json:"clusterPresets,omitempty"`
 }
 
 // embed adds the elements' scripts and the files that they load.
-func (b *builder) embed(worker []byte, messages map[string]map[string]string) {
+func (b *builder) embed(worker []byte, client page.Client) {
 	b.assets.Embed = page.Embed{Version: b.npm.Version, Dir: embedDir}
 	wasm := b.lessonWasm.packed
 	packed := defines{"__KLOG_PACKED__": b.packedWasm()}
-	views := b.classic("embed/views.js", nil)
+	withoutCluster := defines{"__KLOG_MESSAGES__": client.MessagesWithoutCluster()}
+	views, cluster := b.classic("embed/views.js", withoutCluster), b.classic("embed/cluster.js", nil)
 	b.packedScript = b.classic("embed/packed.js", packed)
 	files := embedFiles{
 		Version: b.npm.Version,
 		Worker:  b.addEmbedHashed("klog-worker", ".js", worker),
 		Wasm:    b.addEmbedHashed("klog"+packedInfix, ".wasm", wasm),
 		Views:   b.addEmbedHashed("klog-views", ".js", views),
+		Cluster: b.addEmbedHashed("klog-cluster", ".js", cluster),
 		Packed:  b.addEmbedHashed("klog-packed", ".js", b.packedScript),
 
 		WasmSize: int64(len(wasm)), WasmSHA256: output.SHA256(wasm),
 		ViewsIntegrity: integrityOf(views), PackedIntegrity: integrityOf(b.packedScript),
+		ClusterIntegrity: integrityOf(cluster), ClusterPresets: client.ClusterPresets(),
 	}
-	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": entryMessages(messages)}
+	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": entryMessages(client.Messages)}
 	engine := b.engineAssets(files.Wasm, files.Worker)
 	script := b.classic("embed/demo-classic.js", entry)
-	lazy := []string{"./" + viewsModule, "./" + packedModule}
+	lazy := []string{"./" + viewsModule, "./" + clusterModule, "./" + packedModule}
 
 	// No script fetches this one: it is the package's export "./wasm", for the author's own use.
 	b.record(b.out.Add(embedDir+b.rawWasmName(), b.lessonWasm.raw))
@@ -69,7 +77,8 @@ func (b *builder) embed(worker []byte, messages map[string]map[string]string) {
 	b.addEmbed("klog.mjs", b.esm("embed/klog.js", engine))
 	b.addEmbed("klog-demo.bundler.mjs", b.esm("embed/demo-bundler.mjs", entry, lazy...))
 	b.addEmbed("klog.bundler.mjs", b.esm("embed/klog-bundler.js", engine, lazy...))
-	b.addEmbed(viewsModule, b.esm("embed/"+viewsModule, nil))
+	b.addEmbed(viewsModule, b.esm("embed/"+viewsModule, withoutCluster))
+	b.addEmbed(clusterModule, b.esm("embed/"+clusterModule, nil))
 	b.addEmbed(packedModule, b.esm("embed/"+packedModule, packed))
 	b.assets.EmbedPage = embedDir +
 		b.addEmbedHashed("page", ".js", b.classic("embed/embed-page.js", entry))

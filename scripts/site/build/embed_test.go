@@ -20,7 +20,7 @@ var packageNames = []string{
 	"klog-demo.all.js", "klog-demo.js", "klog-demo.mjs", "klog-packed.js", "klog-views.js",
 	"klog-worker.js", "klog.d.mts", "klog.mjs", "klog.wasm", "licenses.txt", "package.json",
 	"klog-demo.bundler.mjs", "klog.bundler.mjs", "klog-views.mjs", "klog-packed.mjs",
-	"klog.lzma.wasm", "klog-cli.mjs",
+	"klog.lzma.wasm", "klog-cli.mjs", "klog-cluster.js", "klog-cluster.mjs",
 }
 
 // checkEmbed looks at the element and its package in a whole site.
@@ -93,7 +93,7 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 		Files   map[string]string
 	}
 	readJSON(t, site[embedDir+integrityFile], &list)
-	if len(list.Files) != 14 || list.Version == "" {
+	if len(list.Files) != 16 || list.Version == "" {
 		t.Errorf("%d files of version %q in %s", len(list.Files), list.Version, integrityFile)
 	}
 	for name, said := range list.Files {
@@ -104,7 +104,8 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 	for _, name := range []string{elementScript, elementModule} {
 		script := string(site[embedDir+name])
 		for file, said := range list.Files {
-			isLate := slices.Contains([]string{"klog-views.js", "klog-packed.js"}, withoutHash(file))
+			isLate := slices.Contains([]string{"klog-views.js", "klog-cluster.js", "klog-packed.js"},
+				withoutHash(file))
 			if isLate && (!strings.Contains(script, file) || !strings.Contains(script, said)) {
 				t.Errorf("%s does not know %s as it is", name, file)
 			}
@@ -116,7 +117,7 @@ func checkIntegrity(t *testing.T, site map[string][]byte) {
 	}
 	const elementAll = "klog-demo.all.js"
 	all := string(site[embedDir+elementAll])
-	for _, other := range []string{"klog-views.", "klog-packed.", "klog-worker."} {
+	for _, other := range []string{"klog-views.", "klog-cluster.", "klog-packed.", "klog-worker."} {
 		if strings.Contains(all, other) {
 			t.Errorf("%s names %s…, and may fetch nothing", elementAll, other)
 		}

@@ -47,7 +47,7 @@ func (b *builder) scripts() error {
 
 	b.record(b.out.Add("klog.mjs", b.esm("embed/klog.js",
 		b.engineAssets(data["wasm"], data["worker"]))))
-	b.embed(worker, client.Messages)
+	b.embed(worker, client)
 	return b.err
 }
 
@@ -68,6 +68,7 @@ func (b *builder) pageScripts(client page.Client) {
 		return paths
 	}
 	b.assets.JS, b.assets.ToolsJS = inEachLanguage("page"), inEachLanguage("page-tools")
+	b.assets.ClusterJS = inEachLanguage("page-cluster")
 	b.assets.Data["client"] = b.asset("client", ".js", b.classic("js/client.js", nil))
 	b.assets.RunsDir = runsDir
 }

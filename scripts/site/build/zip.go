@@ -36,11 +36,10 @@ func (b *builder) zip() (download, error) {
 	for _, name := range []string{b.assets.CSS, b.assets.Data["client"], licences.FileName} {
 		files[name] = b.out[name]
 	}
-	for _, name := range b.assets.JS {
-		files[name] = b.out[name]
-	}
-	for _, name := range b.assets.Search {
-		files[name] = b.out[name]
+	for _, scripts := range []map[string]string{b.assets.JS, b.assets.ClusterJS, b.assets.Search} {
+		for _, name := range scripts {
+			files[name] = b.out[name]
+		}
 	}
 	return zipOf(files, b.tools.Root, b.tools.GOROOT)
 }

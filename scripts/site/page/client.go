@@ -22,6 +22,7 @@ type Content struct {
 	Examples map[string]string        `json:"examples"` // the scenarios' scripts
 
 	Positions map[string]Positions `json:"positions"` // by preset
+	KafkaMode []string             `json:"kafkaMode"` // the examples that are in it
 
 	Subjects  []Subject       `json:"subjects"`
 	Confirmed map[string]Mark `json:"confirmed"` // by scenario
@@ -60,7 +61,7 @@ var flagKinds = map[demo.Kind]string{demo.KindInt: "int", demo.KindRange: "range
 func NoContent() Content {
 	return Content{Demos: map[string]Demo{}, Presets: map[string]preset.Preset{},
 		Examples: map[string]string{}, Positions: map[string]Positions{}, Subjects: []Subject{},
-		Confirmed: map[string]Mark{}}
+		Confirmed: map[string]Mark{}, KafkaMode: []string{}}
 }
 
 // ClientData returns the data for the scripts. Errors are as for Load.
@@ -71,6 +72,7 @@ func (s *Sources) ClientData() (Client, error) {
 		return Client{}, err
 	}
 	client.Content.Presets, client.Content.Positions = c.presets, positionsOf(c.presets)
+	client.Content.KafkaMode = inKafkaMode(c.scenarios)
 	for name := range c.editions[0].demos {
 		client.Content.Demos[name] = c.describeDemo(name, c.editions...)
 	}

@@ -44,6 +44,7 @@ func withFiles() Assets {
 	a.Site = "https://lessons.example/"
 	a.Embed = Embed{Version: "1.2.3", Dir: "embed/", Files: []EmbedFile{
 		{"klog-demo.js", "sha384-abc+/", 11_600}, {"klog-views.0a1b2c3d4e.js", "", 20_000},
+		{"klog-cluster.0a1b2c3d4e.js", "", 30_000},
 		{"klog.lzma.aaaa000011.wasm", "", 890_000}, {"klog-worker.bbbb222233.js", "", 7_000},
 		{"klog-packed.cccc444455.js", "", 1_190_000}, {"klog-demo.all.js", "", 1_230_000},
 		{"klog-demo.mjs", "", 11_700}, {"klog.mjs", "", 9_000},

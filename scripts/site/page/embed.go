@@ -12,7 +12,8 @@ import (
 // embedFiles lists the element's files for ":::element files", which an author copies to a site,
 // and ":::element others". Each has a message "page.embed.FILE".
 var embedFiles = map[string][]string{
-	"files":  {"klog-demo.js", "klog-views.js", "klog.lzma.wasm", "klog-worker.js", "klog-packed.js"},
+	"files": {"klog-demo.js", "klog-views.js", "klog-cluster.js", "klog.lzma.wasm",
+		"klog-worker.js", "klog-packed.js"},
 	"others": {"klog-demo.all.js", "klog-demo.mjs", "klog.mjs"},
 }
 

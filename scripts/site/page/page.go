@@ -14,6 +14,7 @@ type Assets struct {
 	CSS            string
 	JS             map[string]string // by language
 	ToolsJS        map[string]string // in its place, on a page with a part of js/page-tools.js
+	ClusterJS      map[string]string // in its place, on a page with the cluster view
 	RunsDir        string            // the folder for the guides' recorded runs; "" for none
 	Search         map[string]string // by language: the script that the search box loads
 	ScriptsAllowed string            // the script that hides the blocked-scripts notice; "" for none

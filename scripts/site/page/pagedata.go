@@ -1,6 +1,7 @@
 package page
 
 import (
+	"errors"
 	"maps"
 	"regexp"
 	"strings"
@@ -29,7 +30,8 @@ var widgetMessages = []struct {
 	{regexp.MustCompile(`views="[^"]*cut-`), []string{"cut.", "cut-append.", "cut-sweep."}},
 	{regexp.MustCompile(`<section class="http"`), []string{"http."}},
 	{regexp.MustCompile(`<klog-inspector`), []string{"inspect."}},
-	{regexp.MustCompile(`<div class="marks"`), []string{"key."}},
+	{regexp.MustCompile(`<div class="marks"`), []string{"key.", clusterMessages}},
+	{clusterView, []string{clusterMessages}},
 }
 
 var exampleMessages = []string{"example.", "confirmed."}
@@ -80,27 +82,44 @@ func (v *pageView) content() string {
 	return html.String()
 }
 
-// Script returns the path of the page's script.
-func (v *pageView) Script() string {
-	if v.Assets.ToolsJS != nil && toolTag.MatchString(v.content()) {
-		return v.Assets.ToolsJS[v.Lang]
+// widgets returns the page's presets, and its HTML followed by their controls and views.
+func (v *pageView) widgets() (presets map[string]preset.Preset, html string) {
+	presets, html = map[string]preset.Preset{}, v.content()
+	for _, match := range presetTag.FindAllStringSubmatch(html, -1) {
+		name := match[1]
+		if preset.InKafkaMode(v.scenarios[name]) {
+			name = preset.Cluster
+		}
+		if p, ok := v.presets[name]; ok {
+			presets[name] = p
+			html += ` controls="` + p.Controls + `" views="` + p.Views + `"`
+		}
 	}
-	return v.Assets.JS[v.Lang]
+	return presets, html
+}
+
+// Script returns the path of the page's script.
+func (v *pageView) Script() (string, error) {
+	_, html := v.widgets()
+	hasTool := toolTag.MatchString(html)
+	hasCluster := clusterView.MatchString(html) || windowLayout.MatchString(html)
+	switch {
+	case hasTool && hasCluster:
+		return "", errors.New("a page with the cluster view cannot have :::http, :::inspector or :::key")
+	case hasCluster:
+		return v.Assets.ClusterJS[v.Lang], nil
+	case hasTool && v.Assets.ToolsJS != nil:
+		return v.Assets.ToolsJS[v.Lang], nil
+	}
+	return v.Assets.JS[v.Lang], nil
 }
 
 // Data returns the messages, demos, presets and examples of the widgets on this page.
 func (v *pageView) Data() pageData {
-	html := v.content()
+	presets, html := v.widgets()
 	data := pageData{Messages: map[string]string{}, Content: NoContent()}
 	content, messages := &data.Content, v.clientMessages()
-	for _, match := range presetTag.FindAllStringSubmatch(html, -1) {
-		name := match[1]
-		if p, ok := v.presets[name]; ok {
-			content.Presets[name] = p
-			html += ` controls="` + p.Controls + `" views="` + p.Views + `"`
-		}
-	}
-	content.Positions = positionsOf(content.Presets)
+	content.Presets, content.Positions = presets, positionsOf(presets)
 	for _, attr := range scenarioAttrs {
 		for _, match := range attr.FindAllStringSubmatch(html, -1) {
 			name := match[1]
@@ -121,6 +140,7 @@ func (v *pageView) Data() pageData {
 	if examplesControl.MatchString(html) || windowLayout.MatchString(html) {
 		v.addExamples(content)
 	}
+	content.KafkaMode = inKafkaMode(content.Examples)
 	for _, widget := range widgetMessages {
 		if widget.pattern.MatchString(html) {
 			maps.Copy(data.Messages, withPrefix(messages, widget.prefixes))

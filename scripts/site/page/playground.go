@@ -49,8 +49,9 @@ func (l *layout) playground(n *markdown.Directive) block {
 // goldenScenario renders ":::golden SCENARIO".
 func (l *layout) goldenScenario(n *markdown.Directive) block {
 	return block{kind: player, html: l.execute("golden-scenario", fields{"Name": n.Arg,
-		"ID":     "golden-" + preset.Original(n.Arg),
-		"Layout": l.playerLayout(), "Text": l.goldenText(n, n.Arg), "Mark": l.markText(n.Arg)})}
+		"ID":          "golden-" + preset.Original(n.Arg),
+		"InKafkaMode": preset.InKafkaMode(l.scenarios[n.Arg]),
+		"Layout":      l.playerLayout(), "Text": l.goldenText(n, n.Arg), "Mark": l.markText(n.Arg)})}
 }
 
 // goldenText returns a scenario's golden output, and records that the page shows it.

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"io/fs"
 	"path"
+	"regexp"
 	"strings"
 
 	"kaenlog/engine/scenario"
@@ -34,6 +35,14 @@ type Preset struct {
 // Original returns the name of the scenario that "shop-NAME" retells with the till and the kitchen,
 // or else the name itself. A retelling takes its original's title and place in the pages.
 func Original(scenario string) string { return strings.TrimPrefix(scenario, "shop-") }
+
+// Cluster is the preset whose controls and views a scenario in Kafka mode gets.
+const Cluster = "cluster"
+
+var kafkaMode = regexp.MustCompile(`(?m)^config .*\bmode=kafka\b`)
+
+// InKafkaMode reports whether one of the course's own scripts is in Kafka mode.
+func InKafkaMode(script string) bool { return kafkaMode.MatchString(script) }
 
 // Load returns the presets and the scenarios' scripts, each by name.
 func Load(repo fs.FS, errs *source.Errors) (map[string]Preset, map[string]string) {

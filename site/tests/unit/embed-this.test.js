@@ -25,7 +25,8 @@ import { sample } from "../support/tier.js";
 const folder = new URL("../../content/presets/", import.meta.url);
 const joinLines = (_, value) => Array.isArray(value) ? value.join("\n") : value;
 const scripts = Object.fromEntries(examples.map(({ file, script }) => [file.slice(0, -5), script]));
-globalThis.__KLOG_CONTENT__ = { examples: scripts, presets: Object.assign({}, ...readdirSync(folder)
+globalThis.__KLOG_CONTENT__ = { examples: scripts, kafkaMode: [],
+  presets: Object.assign({}, ...readdirSync(folder)
   .map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8"), joinLines))) };
 const engine = createGoRuntime(await WebAssembly.compile(programBytes()), makeGo);
 

@@ -15,6 +15,7 @@ import { install, makeFolder, pack } from "../support/pack.js";
 /** What is in it, without the hashes in the names: everybody who installs it downloads that. */
 const FILES = [
   "LICENSE", "README.md", "custom-elements.json", "element.d.mts", "integrity.json", "klog-cli.mjs",
+  "klog-cluster.js", "klog-cluster.mjs",
   "klog-demo.all.js", "klog-demo.bundler.mjs", "klog-demo.js", "klog-demo.mjs", "klog-packed.js",
   "klog-packed.mjs", "klog-views.js", "klog-views.mjs", "klog-worker.js", "klog.bundler.mjs",
   "klog.d.mts", "klog.lzma.wasm", "klog.mjs", "klog.wasm", "licenses.txt", "package.json",

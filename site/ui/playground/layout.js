@@ -24,8 +24,9 @@ import { Transcript } from "./transcript.js";
 /** @import { Playground } from "./playground.js" */
 /** @import { Source } from "./source.js" */
 
+const STAGES = ["picture", "log", "cluster"];
 /** The views that show the script's run. A sweep has a run of its own. */
-const LIVE = ["picture", "log", "script", "transcript", "expected", "batch"];
+const LIVE = [...STAGES, "script", "transcript", "expected", "batch"];
 
 export class Layout {
   /** @param {Playground} playground */
@@ -51,7 +52,7 @@ export class Layout {
   }
 
   get hasStage() {
-    return this.playground.shows("picture") || this.playground.shows("log");
+    return STAGES.some((view) => this.playground.shows(view));
   }
 
   /** The course's guides always have a script, in a drawer. */

@@ -9,12 +9,12 @@ import { SWEEPS } from "../sweeps/sweeps.js";
 import { ACTIONS, WRITERS, menusFor } from "./action-tables.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
 
-/** @import { Translate } from "../types.js" */
+/** @import { Preset, Translate } from "../types.js" */
 /** @import { Lesson, Markup } from "./lesson.js" */
 
 const KNOWN = {
   controls: [...ACTIONS, "play", "undo", "reset", "examples", "share", "download", "embed"],
-  views: ["picture", "log", "script", "transcript", "expected", "bytes", "batch",
+  views: ["picture", "log", "cluster", "script", "transcript", "expected", "bytes", "batch",
     ...Object.keys(SWEEPS)],
 };
 const DEFAULTS = {
@@ -29,6 +29,16 @@ const GUIDED_DEFAULTS = { controls: "none", views: "picture" };
  */
 const controlsFor = (commands) => [...new Set(namesIn(commands))]
   .flatMap((name) => WRITERS[name]?.offered ?? []).concat("play", "undo", "reset").join(" ");
+
+/**
+ * Returns an example as a preset. The default controls and views are those of step mode.
+ * @param {string} name
+ * @returns {Preset}
+ */
+function presetOf(name) {
+  const { presets, examples, kafkaMode } = __KLOG_CONTENT__;
+  return { ...kafkaMode.includes(name) && presets.cluster, script: examples[name] ?? "" };
+}
 
 /**
  * @typedef {object} Settings
@@ -73,7 +83,7 @@ export async function sourceOf(t, markup, file) {
   const { presets, examples } = __KLOG_CONTENT__;
   const name = attribute("preset");
   if (name) check("preset", name, Object.keys({ ...presets, ...examples }));
-  const preset = name ? presets[name] ?? { script: examples[name] ?? "" } : null;
+  const preset = name ? presets[name] ?? presetOf(name) : null;
   const [scriptFile, expectedFile] = await Promise.all([file("src"), file("expected")]);
   const lesson = readLesson(markup, { preset, file: scriptFile && decode(scriptFile) });
   const { setup, script, steps, expected } = lesson;

@@ -1,0 +1,52 @@
+package page
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"kaenlog/scripts/site/preset"
+)
+
+// The cluster view is large, so each script that has views is built with and without it. A separate
+// part would need a second copy of the modules that it shares with them.
+
+const clusterMessages = "cluster."
+
+var clusterView = regexp.MustCompile(`views="[^"]*\bcluster\b`)
+
+// inKafkaMode returns the names of the scenarios that are in Kafka mode.
+func inKafkaMode(scenarios map[string]string) []string {
+	names := []string{}
+	for _, name := range slices.Sorted(maps.Keys(scenarios)) {
+		if preset.InKafkaMode(scenarios[name]) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// ClusterPresets returns the values of the preset attribute that bring the cluster view.
+func (c Client) ClusterPresets() []string {
+	names := slices.Clone(c.Content.KafkaMode)
+	for name, p := range c.Content.Presets {
+		if slices.Contains(strings.Fields(p.Views), "cluster") {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// MessagesWithoutCluster returns Messages for a script that lacks the cluster view.
+func (c Client) MessagesWithoutCluster() map[string]map[string]string {
+	some := map[string]map[string]string{}
+	for lang, messages := range c.Messages {
+		some[lang] = maps.Clone(messages)
+		maps.DeleteFunc(some[lang], func(key, _ string) bool {
+			return strings.HasPrefix(key, clusterMessages)
+		})
+	}
+	return some
+}
