@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -12,6 +13,7 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
+	"kaenlog/scripts/referee/lessons"
 )
 
 var suite = &referee.Suite{Name: "cluster", Kept: map[string]func(referee.Diff) bool{
@@ -60,17 +62,28 @@ func turn(script string) string {
 	return "" // its test says what is wrong
 }
 
-func TestScriptsHoldOnKafkaAndOnOurEngine(t *testing.T) {
-	files, err := filepath.Glob("testdata/*.klog")
-	must(t, err)
-	type script struct{ name, text, turn string }
-	var scripts []script
-	for _, file := range files {
-		text, err := os.ReadFile(file)
+type script struct{ name, text, turn string }
+
+// readScripts returns this suite's own scripts, and the course's that are in Kafka mode.
+func readScripts(t *testing.T) (scripts []script) {
+	for _, from := range []struct{ prefix, dir string }{
+		{"", "testdata"}, {"course/", "../../../site/content/scenarios"},
+	} {
+		files, err := filepath.Glob(from.dir + "/*.klog")
 		must(t, err)
-		name := strings.TrimSuffix(filepath.Base(file), ".klog")
-		scripts = append(scripts, script{name, string(text), turn(string(text))})
+		for _, file := range files {
+			text, err := os.ReadFile(file)
+			if must(t, err); from.prefix == "" || lessons.InKafkaMode(string(text)) {
+				name := from.prefix + strings.TrimSuffix(filepath.Base(file), ".klog")
+				scripts = append(scripts, script{name, string(text), turn(string(text))})
+			}
+		}
 	}
+	return scripts
+}
+
+func TestScriptsHoldOnKafkaAndOnOurEngine(t *testing.T) {
+	scripts := readScripts(t)
 	slices.SortStableFunc(scripts, func(a, b script) int { return cmp.Compare(a.turn, b.turn) })
 	kafka := &servers{t: t}
 	for _, s := range scripts {
@@ -87,11 +100,14 @@ func TestScriptsHoldOnKafkaAndOnOurEngine(t *testing.T) {
 }
 
 func TestEveryRecordingHasAScript(t *testing.T) {
-	files, err := filepath.Glob("testdata/*.txt")
-	must(t, err)
-	for _, file := range files {
-		if _, err := os.Stat(strings.TrimSuffix(file, ".txt") + ".klog"); err != nil {
-			t.Errorf("nothing plays %s: delete it", file)
+	scripts := readScripts(t)
+	for _, pattern := range []string{"*.txt", "course/*.txt"} {
+		files, err := fs.Glob(os.DirFS("testdata"), pattern)
+		must(t, err)
+		for _, file := range files {
+			if !slices.ContainsFunc(scripts, func(s script) bool { return s.name+".txt" == file }) {
+				t.Errorf("nothing plays testdata/%s: delete it", file)
+			}
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -27,10 +26,6 @@ type step struct {
 // startMs is where our engine's clock starts.
 const startMs = 1700000000000
 
-// switches are the options that take no value.
-var switches = strings.Fields(`--any-order --auto-commit --blank --controller --idempotent
-	--no-truncate --offsets --preferred --unclean`)
-
 // parse plays a script on our engine, and returns its steps and the expectations that failed.
 func parse(script string) (steps []step, misses []*scenario.Error, err error) {
 	session := scenario.Play([]byte(script), scenario.Options{JSON: true})
@@ -48,20 +43,7 @@ func parse(script string) (steps []step, misses []*scenario.Error, err error) {
 	return result.Steps, session.Errors(), err
 }
 
-func (s *step) readCommand() {
-	words := lessons.Split(s.Command, ' ')
-	s.name, s.options = words[0], map[string]string{}
-	for words = words[1:]; len(words) > 0; words = words[1:] {
-		switch word := words[0]; {
-		case !strings.HasPrefix(word, "--"):
-			s.args = append(s.args, word)
-		case slices.Contains(switches, word) || len(words) == 1:
-			s.options[word] = "on"
-		default:
-			s.options[word], words = words[1], words[1:]
-		}
-	}
-}
+func (s *step) readCommand() { s.name, s.args, s.options = lessons.ReadCommand(s.Command) }
 
 func (s step) has(option string) bool { return s.options[option] != "" }
 

@@ -12,20 +12,38 @@
 // testdata/cases has scripts that test a statement of the course, but are not shown in it.
 // testdata/partitions has such scripts with several partitions, a consumer group or transactions.
 // Of those, here or in the course, only the expectations and the transactional calls are compared.
+// Package cluster plays and records the scenarios in Kafka mode.
 package lessons
 
 import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"regexp"
 	"slices"
 	"strings"
 
 	"kaenlog/scripts/internal/recording"
 )
 
-// Dir holds the recordings. It is relative to the repository root.
-const Dir = "scripts/referee/lessons/testdata"
+// The folders of the recordings, relative to the repository root.
+const (
+	Dir          = "scripts/referee/lessons/testdata"
+	kafkaModeDir = "scripts/referee/cluster/testdata/course"
+)
+
+var kafkaMode = regexp.MustCompile(`(?m)^config [^#\n]*\bmode=kafka\b`)
+
+// InKafkaMode reports whether one of the course's scenarios sets that mode.
+func InKafkaMode(script string) bool { return kafkaMode.MatchString(script) }
+
+// File returns the path of a scenario's recording.
+func File(name, script string) string {
+	if InKafkaMode(script) {
+		return kafkaModeDir + "/" + name + ".txt"
+	}
+	return Dir + "/" + name + ".txt"
+}
 
 // The facts that say how a script was played.
 const (
@@ -49,7 +67,7 @@ type Confirmation struct {
 //
 // Errors: a recording that cannot be read, or a script that does not parse.
 func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
-	r, err := recording.ReadFS(repo, Dir+"/"+name+".txt", script)
+	r, err := recording.ReadFS(repo, File(name, script), script)
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, recording.ErrStale) {
 		return nil, nil
 	}
@@ -64,7 +82,9 @@ func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
 		Refetched: slices.ContainsFunc(r.Facts, func(f recording.Fact) bool {
 			return strings.HasSuffix(f.Key, ": "+fetches)
 		})}
-	c.PlayedBy, _ = r.Facts.Get(playedBy)
+	if c.PlayedBy, _ = r.Facts.Get(playedBy); InKafkaMode(script) {
+		c.PlayedBy = byCluster
+	}
 	if !slices.Contains([]string{byBroker, byClasses, byCluster}, c.PlayedBy) {
 		return nil, fmt.Errorf("the recording does not say what played %s", name)
 	}

@@ -71,11 +71,11 @@ func readScript(t *testing.T, dir, name string) string {
 	return string(script)
 }
 
-// playedScenarios lists the course's scenarios that Kafka can play.
+// playedScenarios lists the course's scenarios in step mode that Kafka can play.
 func playedScenarios(t *testing.T) []string {
 	return slices.DeleteFunc(names(t, scenarioDir, ".klog"), func(name string) bool {
 		u, listed := unconfirmed[preset.Original(name)]
-		return listed && !u.played
+		return listed && !u.played || InKafkaMode(readScript(t, scenarioDir, name))
 	})
 }
 

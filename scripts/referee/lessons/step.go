@@ -3,6 +3,7 @@ package lessons
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -44,21 +45,30 @@ func parse(script string) ([]step, error) {
 	err := playJSON(script, &result)
 	for i := range result.Steps {
 		s := &result.Steps[i]
-		words := Split(s.Command, ' ')
-		s.name, s.options = words[0], map[string]string{}
-		for words = words[1:]; len(words) > 0; words = words[1:] {
-			switch word := words[0]; {
-			case !strings.HasPrefix(word, "--"):
-				s.args = append(s.args, word)
-			case word == "--idempotent", word == "--offsets", word == "--no-truncate",
-				word == "--unclean", word == "--transactional", word == "--delay", word == "--sms":
-				s.options[word] = "on"
-			default:
-				s.options[word], words = words[1], words[1:]
-			}
-		}
+		s.name, s.args, s.options = ReadCommand(s.Command)
 	}
 	return result.Steps, err
+}
+
+// switches are the options that take no value.
+var switches = strings.Fields(`--any-order --auto-commit --blank --controller --delay --idempotent
+	--no-truncate --offsets --preferred --sms --transactional --unclean`)
+
+// ReadCommand takes a canonical command apart. Options keep their dashes, and a switch is "on".
+func ReadCommand(command string) (name string, args []string, options map[string]string) {
+	words := Split(command, ' ')
+	name, options = words[0], map[string]string{}
+	for words = words[1:]; len(words) > 0; words = words[1:] {
+		switch word := words[0]; {
+		case !strings.HasPrefix(word, "--"):
+			args = append(args, word)
+		case slices.Contains(switches, word) || len(words) == 1:
+			options[word] = "on"
+		default:
+			options[word], words = words[1], words[1:]
+		}
+	}
+	return name, args, options
 }
 
 // Split cuts a canonical command, or a part of one, at the separators outside its Go-style quotes.

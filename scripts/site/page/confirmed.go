@@ -19,7 +19,7 @@ func (c *course) loadMarks() {
 	for name, script := range c.scenarios {
 		confirmed, err := lessons.Confirmed(c.repo, name, script)
 		if err != nil {
-			c.errs.Add(source.Start(lessons.Dir+"/"+name+".txt"), "%v", err)
+			c.errs.Add(source.Start(lessons.File(name, script)), "%v", err)
 		}
 		if confirmed == nil {
 			continue
