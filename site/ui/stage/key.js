@@ -9,6 +9,7 @@ import { verdictsOf } from "./log.js";
 import { indexView, spanView } from "./lookup.js";
 import { cell, chip, flag, flagWidth } from "./marks.js";
 import { overviewBar } from "./overview.js";
+import { fencedTag, partitionTag, replicaTile } from "./replica.js";
 import { DOTTED, arrow, glyph, label, line, rect } from "./shapes.js";
 import { barsView, limitsOf } from "./sizes.js";
 import { say } from "./status.js";
@@ -147,6 +148,24 @@ function numberMarks(t) {
 }
 
 /**
+ * @param {Translate} t
+ * @returns {Record<string, Child>}
+ */
+function clusterMarks(t) {
+  const box = { x: 2, y: Y - 22, w: WIDTH - 4, h: 44 };
+  return {
+    leading: replicaTile(t, "leader", 24, box),
+    following: replicaTile(t, "in-sync", 24, box),
+    behind: replicaTile(t, "behind", 10, box),
+    eligible: replicaTile(t, "eligible", 24, box),
+    replaced: replicaTile(t, "zombie", 31, box),
+    offline: replicaTile(t, "offline", 10, box),
+    leaderless: partitionTag(t, "P0", { ...box, x: X - 35, w: 70 }, { isLeaderless: true }),
+    fenced: fencedTag(t, X, Y, WIDTH),
+  };
+}
+
+/**
  * Returns the drawings by group and name.
  * @param {Translate} t
  * @returns {Record<string, Record<string, Child>>}
@@ -212,6 +231,7 @@ function marks(t) {
         glyph("cross", X, Y, 15, "differs")],
       unanswered: line(wire, "line", 1.5, DOTTED),
     },
+    cluster: clusterMarks(t),
     groups: groupMarks(t),
     transactions: transactionMarks(t),
     numbers: numberMarks(t),

@@ -63,7 +63,11 @@ const LOCAL = { append: "append", park: "waiting", refuse: "error", timeout: "er
   "controller-down": "fault", "fence-broker": "error", offline: "error", zombie: "error",
   fail: "error", block: "waiting", lost: "lost" };
 
-/** @type {WeakMap<Recording, Map<string, string>>} */
+/**
+ * A recording may grow, so `next` is the first event that is still unread; -1 is the setup.
+ * @type {WeakMap<Recording, { byRecord: Map<string, string>, order: Map<unknown, number>,
+ *   next: number }>}
+ */
 const tints = new WeakMap();
 
 /**
@@ -72,17 +76,16 @@ const tints = new WeakMap();
  * @param {string} [record]
  */
 export function tintOf(recording, record = "") {
-  let byRecord = tints.get(recording);
-  if (!byRecord) {
-    tints.set(recording, byRecord = new Map());
-    const order = new Map();
-    for (const { changes } of [{ changes: recording.story.setup }, ...recording.events]) {
-      for (const { table, id, set } of changes) {
-        if (table !== "records" || set?.name === undefined || set.marker) continue;
-        const name = set.key ?? set.value;
-        if (!order.has(name)) order.set(name, order.size);
-        byRecord.set(id, `tint-${order.get(name) % TINTS}`);
-      }
+  let known = tints.get(recording);
+  if (!known) tints.set(recording, known = { byRecord: new Map(), order: new Map(), next: -1 });
+  const { byRecord, order } = known;
+  for (; known.next < recording.events.length; known.next++) {
+    const changes = recording.events[known.next]?.changes ?? recording.story.setup;
+    for (const { table, id, set } of changes) {
+      if (table !== "records" || set?.name === undefined || set.marker) continue;
+      const name = set.key ?? set.value;
+      if (!order.has(name)) order.set(name, order.size);
+      byRecord.set(id, `tint-${Number(order.get(name)) % TINTS}`);
     }
   }
   return byRecord.get(record) ?? "wash";
