@@ -776,6 +776,8 @@ export interface StoryTables {
     isolation?: "read_committed" | "read_uncommitted";
     /** Of a broker in Kafka mode. `cutOff` is from the controller, and `fenced` is its view. */
     cutOff?: boolean; fenced?: boolean; stopping?: boolean; killed?: boolean;
+    /** Of one of several brokers, or in Kafka mode: it is down after a clean stop. */
+    stopped?: boolean;
   };
   /** Only Kafka mode has a row, whose id is "controller". */
   controllers: { up: boolean };
@@ -837,6 +839,8 @@ export interface StoryTables {
     marker?: "commit" | "abort";
     /** In Kafka mode: when its callback came, and the Java exception in that, if any. */
     completedMs?: Integer; exception?: string;
+    /** In Kafka mode: its way from the send to the callback, unless it has simply arrived. */
+    journey?: string;
   };
   /** A record stored at an offset of one replica. `batch` is null once it has left the file. */
   copies: {

@@ -50,8 +50,8 @@ type (
 		Send int // the number of the send that it belongs to
 		Part int // from 1, if that has several batches
 
-		// Only Kafka mode has this, and it has no Send. A batch is created when it is first sent.
-		From string
+		// Only Kafka mode has these, and it has no Send. A batch is created when it is first sent.
+		From, To string
 	}
 
 	// ProduceHandled is a Produce request that has got as far as it can without waiting.

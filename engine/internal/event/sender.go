@@ -26,8 +26,21 @@ type (
 	RecordBuffered struct {
 		From   string
 		Record int
-		Opens  bool // it is the first of a new batch
-		Hash   int  // of the key, if that chose the partition
+		Hash   int // of the key, if that chose the partition
+
+		// Of the batch. It is full at Limit, which is also its share of buffer.memory.
+		First       int // record
+		Size, Limit int64
+		Acks        int16
+	}
+
+	// BatchFilled is a batch, known by its first record, having no room for the next one.
+	BatchFilled struct{ First int }
+
+	// BatchResent is a retry leaving the producer.
+	BatchResent struct {
+		From, To string
+		Batch    int
 	}
 
 	// Retrying is a batch returning to the buffer after an error.

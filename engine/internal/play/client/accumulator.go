@@ -89,6 +89,7 @@ func (s *Sender) accumulate(r *sentRecord) (*meta.Partition, event.Exception) {
 	b := q.open()
 	if b != nil && b.sizeWith(r.NewRecord) > b.memory {
 		b.full = true
+		s.cluster.Emit(p, event.BatchFilled{First: b.ids[0]})
 		return s.accumulate(r) // the sticky partition may change now
 	}
 	if b == nil {
@@ -104,8 +105,8 @@ func (s *Sender) accumulate(r *sentRecord) (*meta.Partition, event.Exception) {
 	if grown := b.add(r); sticky != nil {
 		sticky.bytes += grown
 	}
-	s.cluster.Emit(p, event.RecordBuffered{From: s.producer.Name, Record: r.id,
-		Opens: len(b.ids) == 1, Hash: hash})
+	s.cluster.Emit(p, event.RecordBuffered{From: s.producer.Name, Record: r.id, Hash: hash,
+		First: b.ids[0], Size: b.size, Limit: b.memory, Acks: s.settings.Acks})
 	return p, event.Exception{}
 }
 

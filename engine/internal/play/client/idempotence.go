@@ -91,7 +91,7 @@ func (s *Sender) isInTurn(b *producerBatch) bool {
 // seal encodes a batch for its first attempt, which gives it a sequence, or after an epoch bump.
 //
 // Errors: those of batch.Append.
-func (s *Sender) seal(b *producerBatch) (err error) {
+func (s *Sender) seal(b *producerBatch, to string) (err error) {
 	q := b.queue
 	if b.renumbered {
 		b.renumbered = false
@@ -100,6 +100,7 @@ func (s *Sender) seal(b *producerBatch) (err error) {
 			event.BatchRenumbered{From: s.producer.Name, Batch: b.sealed.ID, Producer: b.number})
 	}
 	if b.isSealed() {
+		s.cluster.Emit(q.partition, event.BatchResent{From: s.producer.Name, To: to, Batch: b.sealed.ID})
 		return err
 	}
 	if s.settings.Idempotent {
@@ -112,7 +113,7 @@ func (s *Sender) seal(b *producerBatch) (err error) {
 	if err != nil {
 		return err
 	}
-	e := event.BatchCreated{From: s.producer.Name, Records: b.ids}
+	e := event.BatchCreated{From: s.producer.Name, To: to, Records: b.ids}
 	for _, r := range b.records {
 		e.TimesMs = append(e.TimesMs, r.Timestamp)
 	}

@@ -157,7 +157,7 @@ func (s *Sender) sendRequest(to *sim.Node) error {
 	outgoing := make([]sim.Outgoing, len(batches))
 	var faults sim.Faults
 	for i, b := range batches {
-		if err := s.seal(b); err != nil {
+		if err := s.seal(b, to.Name); err != nil {
 			return err
 		}
 		b.queue.inFlight++

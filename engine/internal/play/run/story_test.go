@@ -137,6 +137,9 @@ func number(r storytest.Row, field string) int64 {
 
 // checkStandings checks what the story concludes against the offsets and sizes that it reports.
 func checkStandings(state storytest.State) error {
+	if err := checkRoles(state); err != nil {
+		return err
+	}
 	readable, held := map[string]bool{}, map[string]bool{}
 	for id, c := range state["copies"] {
 		if c["standing"] != "cached" && c["standing"] != "synced" {

@@ -1,6 +1,8 @@
 package model
 
 import (
+	"strconv"
+
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/controller"
 	"kaenlog/engine/internal/server/meta"
@@ -20,6 +22,7 @@ type Broker struct {
 	// In Kafka mode.
 	CutOff   bool // it is Isolated from the controller too
 	Stopping bool // it is in a controlled shutdown
+	Stopped  bool // it is down after a clean stop
 	Killed   bool // it is down, and its page cache has survived
 	Wiped    bool // it has an empty disk, and has not started on it yet
 	Fenced   bool // as the controller sees it
@@ -54,7 +57,7 @@ func (b *Broker) apply(what any) {
 	case event.Starting:
 		b.starting = true
 	case event.Started:
-		b.Up, b.starting, b.Killed, b.Wiped = true, false, false, false
+		b.Up, b.starting, b.Stopped, b.Killed, b.Wiped = true, false, false, false, false
 	case event.PowerCut:
 		b.CutUnsynced, b.CutKept = b.Unsynced(), 0
 		for _, l := range b.Logs {
@@ -63,6 +66,7 @@ func (b *Broker) apply(what any) {
 		b.halt()
 	case event.Stopped:
 		b.halt()
+		b.Stopped = true
 	case event.Stopping:
 		b.Stopping = true
 	case event.Killed:
@@ -83,7 +87,7 @@ func (b *Broker) apply(what any) {
 }
 
 func (b *Broker) halt() {
-	b.Up, b.Stopping, b.Killed, b.defunct = false, false, false, true
+	b.Up, b.Stopping, b.Stopped, b.Killed, b.defunct = false, false, false, false, true
 	for _, l := range b.Logs {
 		l.Incoming, l.Knows = nil, meta.UnknownLeadership
 		l.forgetProducers()
@@ -114,6 +118,18 @@ type Partition struct {
 	appends   []leaderAppend
 	originals map[span][]*Stored // see original.go
 	cleaned   []*Stored          // the originals of what retention or compaction has removed
+	harm      [allReplicas + 1]tallies
+}
+
+// LacksLeader reports whether, in Kafka mode, there is no leader or its process has ended.
+func (p *Partition) LacksLeader() bool { return p.Leaderless || p.Leader.defunct }
+
+// ShortName returns "P2", as on the stage, or "orders-2" if there are several topics.
+func (p *Partition) ShortName() string {
+	if len(p.Topic.Partitions) < len(p.Leader.model.Partitions) {
+		return p.Name
+	}
+	return "P" + strconv.Itoa(int(p.Index))
 }
 
 // LeaderName returns the leader's, or "none".

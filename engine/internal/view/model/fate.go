@@ -110,7 +110,7 @@ func (p *Partition) Appends() int { return len(p.appends) }
 // Candidates returns the leader's log and, while that is down, those that may succeed it: the ISR
 // or, in Kafka mode, all.
 func (p *Partition) Candidates() []*Log {
-	if p.Leader.model.Settings.KafkaMode && (p.Leaderless || p.Leader.defunct) {
+	if p.Leader.model.Settings.KafkaMode && p.LacksLeader() {
 		return p.Replicas
 	}
 	return slices.DeleteFunc(slices.Clone(p.Replicas),

@@ -63,6 +63,14 @@ func (g *Group) Lag(p *Partition) int64 {
 	return p.Leader.HighWatermark - p.Leader.Start
 }
 
+// TotalLag sums up the Lag in the group's topics.
+func (g *Group) TotalLag() (lag int64) {
+	for _, p := range PartitionsOf(g.Topics) {
+		lag += g.Lag(p)
+	}
+	return lag
+}
+
 // Members returns Listed by name.
 func (g *Group) Members() []Listing {
 	all := slices.Clone(g.Listed)

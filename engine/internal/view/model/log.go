@@ -89,6 +89,8 @@ type Stored struct {
 	older, newer *Stored   // the copies of the same batch in this log
 	original     *Stored   // the leader's append that it is, or is a copy of
 	isCleaned    bool      // of an original: it is in Partition.cleaned
+	isCounted    bool      // in batchCopies.uncleaned
+	copied       []*Stored // of an original: by followers
 }
 
 // From returns the batch's records from an offset on.
@@ -138,6 +140,36 @@ func (l *Log) ActsAsLeader() bool { return l.view().Leader == l.ID }
 
 // IsZombie reports whether the replica still leads in an epoch that the controller has ended.
 func (l *Log) IsZombie() bool { return l.ActsAsLeader() && l.view().Epoch < l.Partition.Epoch }
+
+// Role is what a replica is to its partition.
+type Role string
+
+// The roles.
+const (
+	Leader   Role = "leader"
+	Zombie   Role = "zombie"
+	InSync   Role = "in-sync"
+	Behind   Role = "behind"
+	Eligible Role = "eligible"
+	Offline  Role = "offline"
+)
+
+// Role returns the replica's. A former leader that is just about to hear the news is no Zombie.
+func (l *Log) Role() Role {
+	switch p := l.Partition; {
+	case !l.Up && !l.starting:
+		return Offline
+	case l.IsZombie() && (l.CutOff || l.Fenced):
+		return Zombie
+	case p.ELR.Has(l.ID):
+		return Eligible
+	case !p.ISR.Has(l.ID), l.defunct && l.model.Settings.KafkaMode:
+		return Behind
+	case l.Leads():
+		return Leader
+	}
+	return InSync
+}
 
 // view returns the leader and the epoch that the broker acts on.
 func (l *Log) view() meta.Leadership {

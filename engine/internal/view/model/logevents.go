@@ -120,6 +120,7 @@ func (l *Log) write(w trace.Written) {
 		sent := l.fetched()
 		b.Batch, b.Records, b.duplicates = sent.Batch, sent.Records, sent.duplicates
 		b.Producer, b.original = sent.Producer, sent.original
+		b.original.copied = append(b.original.copied, b)
 	} else {
 		b.Batch, b.Records, b.duplicates = l.Incoming, l.Incoming.Records, l.Incoming.recordsIn(l)
 		b.Producer, b.original = b.Batch.Producer, b
@@ -129,6 +130,7 @@ func (l *Log) write(w trace.Written) {
 		l.Partition.noteAppend(b)
 	}
 	b.link()
+	b.count()
 	l.Batches, l.size = append(l.Batches, b), l.size+b.Pos+b.Size-l.Active().Size
 	l.active().Size = b.Pos + b.Size
 	l.model.observer.Written(b)
@@ -152,6 +154,11 @@ func (b *Stored) setStanding(now Standing) {
 	if now.IsGone() {
 		b.unlink()
 	}
+	if copies := &b.Batch.copies[b.Log.ID]; was.IsIntact() && !now.IsIntact() && !b.Log.Up {
+		copies.lostToPower = was == Cached && !b.Log.Wiped
+		copies.lostWithDisk = !copies.lostToPower
+	}
+	b.count()
 	b.Log.model.observer.StandingSet(b, was)
 }
 

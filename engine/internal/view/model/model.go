@@ -27,6 +27,10 @@ type Model struct {
 	// In Kafka mode.
 	ControllerDown bool
 	Sends          Sends // of all producers
+	LastFailed     *Record
+	HasHadLoad     bool
+	answered       int // the records before the oldest that waits
+	opened         int // the Outgoing batches
 
 	// In the order in which they first started.
 	Producers []*Producer
@@ -74,18 +78,15 @@ func (m *Model) Apply(e event.Event) {
 		if m.addRecords(what.Records); m.Settings.KafkaMode {
 			m.handedOver(what)
 		}
-	case event.RecordBuffered:
-		p := m.Partition(e.Partition)
-		m.Record(what.Record).Partition = p
-		p.Sends.Sent++
+	case event.LoadChanged, event.SendBlocked, event.RecordBuffered, event.BatchFilled,
+		event.BatchResent, event.Retrying, event.Completed:
+		m.applySender(e)
 	case event.BatchRenumbered:
 		m.Batch(what.Batch).Producer = what.Producer
 	case event.ProduceHandled:
 		for _, part := range what.Batches {
 			m.Batch(part.ID).Verdict = part.Verdict()
 		}
-	case event.Completed:
-		m.completed(what)
 	case event.BatchCreated:
 		m.addBatch(m.Partition(e.Partition), what)
 	case event.ConsumerStarted:

@@ -89,6 +89,11 @@ func (l *Log) sent(data batch.Batch) *Stored {
 func (b *Stored) noteCleaned() {
 	if p := b.Log.Partition; !b.original.isCleaned {
 		b.original.isCleaned, p.cleaned = true, append(p.cleaned, b.original)
+		b.Batch.cleaned++
+		for _, each := range append(b.original.copied, b.original) {
+			each.count()
+		}
+		b.Batch.recount()
 	}
 }
 

@@ -14,7 +14,11 @@ type Producer struct {
 	event.ProducerState
 	Acks            int16
 	TransactionalID string
-	Settings        meta.ProducerSettings // in Kafka mode
+
+	// In Kafka mode.
+	Settings meta.ProducerSettings
+	Buffer   Buffer
+	Loads    map[*Topic]int64
 }
 
 // Idempotent reports whether the producer has an id.
@@ -39,13 +43,13 @@ func (m *Model) Producer(name string) *Producer { return m.producers[name] }
 func (m *Model) startProducer(e event.ProducerStarted) {
 	p := m.producers[e.Name]
 	if p == nil {
-		p = &Producer{}
+		p = &Producer{Buffer: Buffer{Batched: map[BatchState]int{}}, Loads: map[*Topic]int64{}}
 		m.Producers = append(m.Producers, p)
 	}
 	m.producers[e.Name], m.producers[""] = p, p
 	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
 		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
-		Settings: e.Settings}
+		Settings: e.Settings, Buffer: p.Buffer, Loads: p.Loads}
 	if e.TransactionalID != "" {
 		p.Phase, m.HasTransactions = event.Initializing, true
 	}
@@ -59,11 +63,13 @@ type Record struct {
 	Index      int32  // in that batch
 
 	// In Kafka mode.
-	From      *Producer
-	Topic     *Topic
-	Partition *Partition // nil until the producer has chosen it
-	SentMs    int64
-	Callback  *event.Completed // nil while it waits
+	From        *Producer
+	Topic       *Topic
+	Partition   *Partition // nil until the producer has chosen it
+	Outgoing    *Outgoing  // likewise
+	SentMs      int64
+	CompletedMs int64
+	Callback    *event.Completed // nil while it waits
 
 	hasSMS  bool
 	cleaned Standing // Compacted or Deleted, once a broker has done that to a copy
@@ -81,7 +87,16 @@ type Batch struct {
 	Acknowledged bool   // by a response without an error or, in Kafka mode, by its callbacks
 	Verdict      string // on its last attempt, once that has arrived: see event.Progress
 
-	copies [meta.MaxScenarioBrokers]struct{ oldest, newest *Stored } // in each broker's files
+	copies  [meta.MaxScenarioBrokers]batchCopies
+	cleaned int // of its appends
+}
+
+// batchCopies is those of one batch in one broker's files.
+type batchCopies struct {
+	oldest, newest *Stored
+	uncleaned      int // the intact ones whose original no broker has cleaned
+
+	lostToPower, lostWithDisk bool
 }
 
 // LastSequence returns that of the batch's last record, or -1 without a producer id.
@@ -120,6 +135,9 @@ func (m *Model) addBatch(p *Partition, e event.BatchCreated) {
 		b.Records[i], r.Batch, r.Index = r, b, int32(i)
 	}
 	m.batches = append(m.batches, b)
+	if m.Settings.KafkaMode {
+		m.Outgoing(e).sendTo(m.Broker(e.To))
+	}
 }
 
 func (m *Model) produce(msg event.Message, body event.Produce) {

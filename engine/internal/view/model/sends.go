@@ -45,19 +45,34 @@ func (m *Model) handedOver(e event.RecordsQueued) {
 		r.From, r.Topic, r.SentMs = from, topic, m.NowMs
 	}
 	m.Sends.Sent += len(e.Records)
+	from.Buffer.Blocked += len(e.Records)
 }
 
 func (m *Model) completed(e event.Completed) {
 	for _, id := range e.Records {
 		r := m.Record(id)
-		if r.Callback = &e; !r.Failed() {
+		if r.Callback, r.CompletedMs = &e, m.NowMs; r.Failed() {
+			m.LastFailed = r
+		} else if !r.Batch.Acknowledged {
 			r.Batch.Acknowledged = true
+			r.Batch.recount()
 		}
 		m.Sends.complete(r, m.NowMs)
 		if r.Partition != nil {
 			r.Partition.Sends.complete(r, m.NowMs)
 		}
 	}
+	for m.answered < len(m.records) && m.records[m.answered].Callback != nil {
+		m.answered++
+	}
+}
+
+// OldestWaiting returns the first record that has had no callback, or nil.
+func (m *Model) OldestWaiting() *Record {
+	if m.answered == len(m.records) {
+		return nil
+	}
+	return m.records[m.answered]
 }
 
 // Reordered returns the batches whose first copy in the log comes after a batch that their producer

@@ -88,6 +88,10 @@ func (r *Reporter) observeLog(l *model.Log, what any) {
 		if what.Verdict == producer.Duplicate.String() {
 			r.tellOf(l.Incoming.Records, "duplicate", "{0} recognises the retry of {2} by its sequence "+
 				"number, and writes nothing.", "{0} รู้จากเลข seq ว่า {2} ถูกส่งซ้ำ จึงไม่เขียนอีก").Recurs = true
+		} else if what.Verdict == producer.OutOfOrder.String() && r.followedOf(l.Incoming.Records) != nil {
+			it := r.tellOf(l.Incoming.Records, "refuse", "{0} refuses {2}: its sequence number is not the "+
+				"next one.", "{0} ปฏิเสธ {2} เพราะเลข seq ไม่ต่อจากตัวก่อนหน้า")
+			it.Minor, it.Recurs = true, true
 		}
 	case trace.Published:
 		r.published(l, state.highWatermark)
@@ -144,10 +148,7 @@ func (r *Reporter) written(b *model.Stored) {
 		r.checkOrder(b)
 		return
 	}
-	why := r.say("without idempotence, a retry looks new", "ไม่มี idempotence จึงแยกไม่ออกว่าเป็น retry")
-	if b.Producer.ID >= 0 {
-		why = r.say("it does not know the retry's epoch and sequence", "ไม่รู้จัก epoch กับ seq ของ retry นี้")
-	}
+	why := r.whyTwice(b.Producer)
 	r.tellOf(b.Records, "written-twice", "DUPLICATED: {0} has stored {2} again; {3}.",
 		"DUPLICATED: {0} เขียน {2} ซ้ำ เพราะ{3}", why).Recurs = true
 }

@@ -21,7 +21,7 @@ func (r *Reporter) followedOf(records []*model.Record) (found []*model.Record) {
 	return found
 }
 
-func (r *Reporter) observeProducer(p *model.Partition, what any) {
+func (r *Reporter) observeProducer(what any) {
 	switch what := what.(type) {
 	case event.ProducerStarted:
 		r.about(event.ProducerRole, what.Name)
@@ -43,12 +43,8 @@ func (r *Reporter) observeProducer(p *model.Partition, what any) {
 		r.tell("block", "{0} has used up buffer.memory, so send() blocks for up to {3} (max.block.ms).",
 			"buffer.memory ของ {0} เต็ม send() จึงต้องรอ แต่ไม่เกิน {3} (max.block.ms)",
 			duration(r.model.Producer(what.From).Settings.MaxBlockMs)).Recurs = true
-	case event.BatchCreated:
-		if records := r.model.Batch(what.ID).Records; r.followedOf(records) != nil {
-			r.about(event.ProducerRole, what.From)
-			r.tellOf(records, "batch", "{0} sends a batch with {2} to {3}.", "{0} ส่ง batch ที่มี {2} ไปที่ {3}",
-				r.leaders[route{r.actor, p}])
-		}
+	case event.RecordBuffered, event.BatchCreated, event.BatchResent:
+		r.batched(r.model.Outgoing(what), what)
 	case event.Retrying:
 		r.about(event.ProducerRole, what.From)
 		it := r.tellOf(r.model.Batch(what.Batch).Records, "retry", "{0} will retry {2}: {3}.",
@@ -63,6 +59,36 @@ func (r *Reporter) observeProducer(p *model.Partition, what any) {
 	case event.Completed:
 		r.about(event.ProducerRole, what.From)
 		r.completed(what)
+	}
+}
+
+// batched tells of a followed record on its way out of the producer.
+func (r *Reporter) batched(o *model.Outgoing, what any) {
+	first := o.Records[0]
+	lingerMs := first.From.Settings.LingerMs
+	switch r.about(event.ProducerRole, first.From.Name); what := what.(type) {
+	case event.RecordBuffered:
+		if record := r.model.Record(what.Record); r.followed[record] {
+			r.tellOf([]*model.Record{record}, "buffer", "{0} puts {2} into a batch, which waits for more "+
+				"records for up to {3} (linger.ms).",
+				"{0} ใส่ {2} ลงใน batch ซึ่งจะรอ record อื่นไม่เกิน {3} (linger.ms)", duration(lingerMs)).Minor = true
+		}
+	case event.BatchCreated:
+		if r.followedOf(o.Records) == nil {
+			return
+		}
+		it := r.tellOf(o.Records, "batch", "{0} sends a batch with {2} to {3}.",
+			"{0} ส่ง batch ที่มี {2} ไปที่ {3}", what.To)
+		if o.WasFull {
+			it.Aside = r.say(" It is full.", " เพราะ batch เต็มแล้ว")
+		} else if r.model.NowMs >= o.OpenedMs+lingerMs {
+			it.Aside = r.say(" Its linger.ms is over.", " เพราะครบ linger.ms แล้ว")
+		}
+	case event.BatchResent:
+		if o.Attempts <= maxAttempts && r.followedOf(o.Records) != nil {
+			r.tellOf(o.Records, "resend", "{0} sends the batch with {2} again, to {3}.",
+				"{0} ส่ง batch ที่มี {2} ไปที่ {3} อีกครั้ง", what.To).Minor = true
+		}
 	}
 }
 
@@ -135,7 +161,7 @@ func (r *Reporter) failed(records []*model.Record, x event.Exception) {
 		"{0} ส่ง {2} ไม่สำเร็จ ได้ {3} เพราะ{4}",
 		x.Name, r.words.Clause(r.cause(x)))
 	it.Recurs, it.Error, it.Java = true, x.Name, javaMessage(x, records)
-	if fate := records[0].Fate(); fate == model.Readable || fate == model.Uncommitted {
+	if isStored(records[0]) {
 		r.tellOf(records, "stored-anyway", "Despite the exception, the log has {2}.",
 			"แม้จะได้ exception แต่ {2} ก็อยู่ใน log แล้ว").Recurs = true
 	}

@@ -23,6 +23,7 @@ type Item struct {
 
 	Error string // the name of an exception, or of an error code
 	Java  string // a part of what Java's client says, to search for
+	Aside string // follows the sentence under a picture
 
 	Recurs bool // it comes again and again for as long as its cause lasts
 	Minor  bool // only a picture needs it
@@ -99,7 +100,7 @@ func (r *Reporter) Observe(e event.Event) []*Item {
 	}
 	r.observeController(p, e.What)
 	r.observeNetwork(p, e.What)
-	r.observeProducer(p, e.What)
+	r.observeProducer(e.What)
 	r.observeConsumer(p, e.What)
 	return r.items
 }

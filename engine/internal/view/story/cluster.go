@@ -110,6 +110,17 @@ func (s *Story) addPartition(e *entry, m *model.Partition) {
 		}
 		s.touch(e, l)
 	}
+	s.showRoles(e, p)
+}
+
+func (s *Story) showRoles(e *entry, p *partition) {
+	for _, l := range p.replicas {
+		if s.model.Settings.KafkaMode {
+			s.show(e, l.row(), "role", string(l.Role()), "zombie", l.IsZombie())
+		} else if s.model.IsReplicated() {
+			s.show(e, l.row(), "role", string(l.Role()))
+		}
+	}
 }
 
 // whyClosed returns the field "unreadable" of a partition.
@@ -130,15 +141,7 @@ func (s *Story) in(p *partition) string {
 	if len(s.partitions) == 1 {
 		return ""
 	}
-	return s.say(" in {0}", " ใน {0}", s.partitionName(p))
-}
-
-// partitionName returns "P2", as on the stage, or "orders-2" if there are several topics.
-func (s *Story) partitionName(p *partition) string {
-	if len(p.Topic.Partitions) < len(s.partitions) {
-		return p.id
-	}
-	return "P" + itoa(int64(p.Index))
+	return s.say(" in {0}", " ใน {0}", p.ShortName())
 }
 
 func (s *Story) created(m *model.Partition) {
@@ -177,6 +180,7 @@ func (s *Story) elected(p *partition, elected event.Elected) {
 	p.leader, e.partitions, e.label = now, []*partition{p}, s.say("elected", "เป็น leader")
 	s.set(e, p.row(), "leader", now.broker.id, "epoch", int64(elected.Epoch),
 		"isr", s.brokerIDs(elected.ISR), "unreadable", s.whyClosed(p))
+	s.showRoles(e, p)
 	s.showGroups(e)
 	e.loss = s.say("{0} became the leader without it",
 		"{0} ขึ้นเป็น leader โดยไม่มีสำเนา", now.Name)
@@ -209,6 +213,7 @@ func (s *Story) isrChanged(p *partition, change event.ISRChanged) {
 	e := s.tell("isr", p.leader.broker)
 	e.partitions, e.label = []*partition{p}, "ISR "+change.To.String()
 	s.set(e, p.row(), "isr", s.brokerIDs(change.To))
+	s.showRoles(e, p)
 	if joined != 0 {
 		e.weight = outcome
 		e.text = s.say("{0} has caught up{1}, and is an in-sync replica again.",

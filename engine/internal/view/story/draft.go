@@ -51,6 +51,8 @@ func (s *Story) publish(e *entry, count int) {
 			for _, field := range c.fields {
 				first.set(field)
 			}
+		} else if first != nil && len(c.fields) == 0 {
+			first.fields = nil // most batches come and go within one entry
 		} else {
 			open[c.row], merged = c, append(merged, c)
 		}

@@ -6,6 +6,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -138,8 +139,9 @@ func (s *Story) showMember(e *entry, a *actor) {
 	if m.Generation >= 0 && !m.Ended() {
 		generation = int64(m.Generation)
 	}
-	s.show(e, row{"members", a.id}, "actor", a.id, "group", m.Group.Name, "status", m.status(),
-		"frozen", m.Frozen, "generation", generation, "lag", lag)
+	fields := []any{"actor", a.id, "group", m.Group.Name, "status", m.status(),
+		"frozen", m.Frozen, "generation", generation, "lag", lag}
+	s.show(e, row{"members", a.id}, append(fields, s.paceOf(m)...)...)
 }
 
 // show makes a row, or changes the fields that differ from the last call for it.
@@ -151,14 +153,24 @@ func (s *Story) show(e *entry, r row, fields ...any) {
 	}
 	var changed []any
 	for i := 1; i < len(fields); i += 2 {
-		list, isList := fields[i].([]string)
-		if isList && !slices.Equal(list, old[i].([]string)) || !isList && fields[i] != old[i] {
+		if !isSame(fields[i], old[i]) {
 			changed = append(changed, fields[i-1], fields[i])
 		}
 	}
 	if changed != nil {
 		s.set(e, r, changed...)
 	}
+}
+
+func isSame(value, old any) bool {
+	switch value := value.(type) {
+	case []string:
+		return slices.Equal(value, old.([]string))
+	case jsonenc.Raw:
+		was, _ := old.(jsonenc.Raw)
+		return slices.Equal(value, was)
+	}
+	return value == old
 }
 
 // hide removes a row that show has made, if there is one.

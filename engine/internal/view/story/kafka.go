@@ -17,6 +17,7 @@ const trafficMs = 1000
 // kafkaMode is what only that mode needs.
 type kafkaMode struct {
 	draft
+	gauges
 	reporter *report.Reporter
 	handed   []*record // by ID
 
@@ -32,16 +33,21 @@ type kafkaMode struct {
 	seen  map[string]bool // the keys of the items that recur
 }
 
+func (s *Story) beginKafka(setup *entry) {
+	k := &kafkaMode{reporter: report.New(s.model, s.words), seen: map[string]bool{}}
+	s.kafka, k.startMs, k.headlines.Reporter = k, s.nowMs, k.reporter
+	s.showCluster(setup)
+	s.showGauges(setup)
+}
+
 // observeKafka is Observe in Kafka mode.
 func (s *Story) observeKafka(e event.Event) {
 	k := s.kafka
-	if e.TimeMs/trafficMs != s.nowMs/trafficMs {
-		s.endTraffic()
-		s.weigh()
-	}
-	if s.nowMs, s.waitedMs = e.TimeMs, s.waitedMs+e.TimeMs-s.nowMs; s.isAboutFiles(e.What) {
+	s.waitedMs += e.TimeMs - s.nowMs
+	if s.passSeconds(e.TimeMs); s.isAboutFiles(e.What) {
 		s.endTraffic()
 		s.observeFiles(e)
+		k.headlines.Follow(e)
 		return
 	}
 	before := len(k.changed)
@@ -49,6 +55,8 @@ func (s *Story) observeKafka(e event.Event) {
 	s.model.Apply(e)
 	s.updateRows(&k.entry, e)
 	k.total.Add(s.model, e.What)
+	k.second.Add(s.model, e.What)
+	k.headlines.Follow(e)
 	items := slices.DeleteFunc(k.reporter.Observe(e), func(it *report.Item) bool {
 		return s.isStale(it, e.What)
 	})
@@ -57,7 +65,9 @@ func (s *Story) observeKafka(e event.Event) {
 		return
 	}
 	s.tellTraffic()
+	s.showTotals(&k.entry)
 	for _, it := range items {
+		s.showMark(&k.entry, it, e.What)
 		s.tellNews(it, e.What)
 	}
 	k.routine, k.isCutting = 0, false
@@ -150,6 +160,7 @@ func (s *Story) addTraffic(label, text string) {
 // endTraffic empties the draft. What only follows from the last entry becomes a part of that.
 func (s *Story) endTraffic() {
 	k := s.kafka
+	s.showGauges(&k.entry)
 	if k.isCutting = false; k.routine < len(k.changed) {
 		k.routine, k.routineMs = len(k.changed), s.nowMs
 	}
@@ -159,6 +170,8 @@ func (s *Story) endTraffic() {
 	case last != nil && k.routineMs-last.timeMs < trafficMs:
 		s.publish(last, k.routine)
 		k.routine = 0
+	case s.model.Sends.Waiting() > 0:
+		s.addTraffic(s.say("waiting", "รอ"), k.reporter.Sum(k.traffic, s.model.Sends.Waiting()))
 	default:
 		s.addTraffic(s.say("traffic", "งานปกติ"), s.say("Brokers and clients bring each other up to date.",
 			"broker กับ client อัปเดตสถานะให้กันตามปกติ"))
@@ -180,7 +193,7 @@ func (s *Story) tellNews(it *report.Item, what any) {
 			e.concern(s.record(r))
 		}
 	}
-	e.text, e.err, e.weight = it.Text(), it.Error, look.weight
+	e.text, e.err, e.weight = it.Text()+it.Aside, it.Error, look.weight
 	if e.label = s.brief(look.en, look.th, e.records); it.Minor && it.Kind != "produce" {
 		e.weight = routine
 	}

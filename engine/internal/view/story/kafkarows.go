@@ -69,21 +69,22 @@ func (s *Story) showCluster(e *entry) {
 	s.show(e, row{"controllers", "controller"}, "up", !s.model.ControllerDown)
 	for _, b := range s.model.Brokers {
 		s.show(e, s.broker(b.ID).row(), "isolated", b.Isolated, "cutOff", b.CutOff, "fenced", b.Fenced,
-			"stopping", b.Stopping, "killed", b.Killed)
+			"stopping", b.Stopping, "stopped", b.Stopped, "killed", b.Killed)
 	}
 	for _, each := range s.model.Partitions {
 		p := s.partitions[each.Name]
 		s.show(e, p.row(), "leader", p.leader.broker.id, "leaderless", p.Leaderless,
 			"epoch", int64(p.Epoch), "isr", s.brokerIDs(p.ISR), "elr", s.brokerIDs(p.ELR))
-		for _, l := range p.replicas {
-			s.show(e, l.row(), "zombie", l.IsZombie())
-		}
+		s.showRoles(e, p)
 	}
 }
 
 func (s *Story) updateProducer(e *entry, p *partition, what any) {
 	named := func(name string) *actor {
 		return s.actor(e, event.Actor{Role: event.ProducerRole, Name: name})
+	}
+	if o := s.model.Outgoing(what); o != nil {
+		s.showOutgoing(e, o)
 	}
 	switch what := what.(type) {
 	case event.ProducerStarted:
@@ -115,7 +116,19 @@ func (s *Story) updateProducer(e *entry, p *partition, what any) {
 			} else {
 				s.acknowledge(e, []*record{r})
 			}
+			s.showJourney(e, r)
 		}
+	}
+}
+
+// showJourney tells the way of a record that has not simply arrived. Its events may all be traffic.
+func (s *Story) showJourney(e *entry, r *record) {
+	if s.kafka == nil {
+		return
+	}
+	isAbsent := isMissing(r.why) || r.why == model.Damaged || r.why == model.NotWritten
+	if r.Failed() || isAbsent || r.Outgoing.Attempts > 1 {
+		s.show(e, r.row(), "journey", s.kafka.reporter.Journey(r.Record, r.short))
 	}
 }
 
@@ -166,7 +179,7 @@ func (s *Story) updateConsumer(e *entry, p *partition, what any) {
 			m.isJoining = m.State == event.InJoin || m.State == event.InSync
 			m.hasAsked = m.hasAsked || m.isJoining
 		}
-	case event.GroupChanged, event.CoordinatorRestarted:
+	case event.GroupChanged, event.CoordinatorRestarted, event.RateChanged:
 	default:
 		return
 	}

@@ -42,6 +42,7 @@ var looks = []look{
 	{"retry", fault, "will retry", "จะ retry"}, {"epoch", outcome, "new epoch", "epoch ใหม่"},
 	{"ack", outcome, "done {0}", "{0} สำเร็จ"}, {"fail", surprise, "exception", "exception"},
 	{"batch", detail, "batch", "batch"}, {"reordered", harm, "out of order", "ลำดับสลับ"},
+	{"buffer", routine, "+ {0}", "+ {0}"}, {"resend", routine, "retry", "retry"},
 	{"stored-anyway", surprise, "in the log", "อยู่ใน log"},
 
 	{"rate", action, "new rate", "ปรับความเร็ว"}, {"seek", detail, "position", "position"},

@@ -113,7 +113,7 @@ func (s *Story) list(words []string) string {
 
 func (s *Story) namesOf(all []*partition) (names []string) {
 	for _, p := range all {
-		names = append(names, s.partitionName(p))
+		names = append(names, p.ShortName())
 	}
 	return names
 }

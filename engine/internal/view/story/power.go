@@ -3,6 +3,7 @@ package story
 import (
 	"cmp"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/view/model"
 )
 
@@ -53,7 +54,11 @@ func (s *Story) started(a *actor) {
 // setUp switches a broker on or off. Going down, it forgets all that it had in memory.
 func (s *Story) setUp(e *entry, a *actor, up bool) {
 	s.set(e, a.row(), "up", up)
+	if a.role == event.BrokerRole && s.kafka == nil && s.model.IsReplicated() {
+		s.set(e, a.row(), "stopped", !up && s.model.Broker(a.name).Stopped)
+	}
 	for _, l := range a.logs {
+		s.showRoles(e, l.partition)
 		if l == l.partition.leader {
 			s.set(e, l.partition.row(), "unreadable", s.whyClosed(l.partition))
 		}

@@ -259,12 +259,12 @@ func (s *Story) explainPartitions(e *entry) {
 		e.weight = surprise
 		e.text = s.say("With {1} partitions, the hash of {2} picks {3} for {0}, no longer {4}.",
 			"พอมี {1} partition แล้ว hash ของ {2} พา {0} ไป {3} แทน {4}",
-			moved.name, count, shorten(moved.Key), s.partitionName(moved.partition),
-			s.partitionName(old.partition))
+			moved.name, count, shorten(moved.Key), moved.partition.ShortName(),
+			old.partition.ShortName())
 		e.landing = s.say(
 			"With {0} partitions, the key {1} moves: {2} lands in {3}, but {4} went to {5}.",
 			"พอมี {0} partition แล้ว key {1} ก็เปลี่ยนปลายทาง {2} จึงลง {3} ทั้งที่ {4} ลง {5}",
-			count, shorten(moved.Key), moved.name, to, old.name, s.partitionName(old.partition))
+			count, shorten(moved.Key), moved.name, to, old.name, old.partition.ShortName())
 	case other >= 0 && slices.ContainsFunc(e.records, func(r *record) bool { return r.Key == nil }):
 		e.text = s.say("{0} sends {1} to {2}: a key's hash picks a partition, and without a key they "+
 			"take turns.", "{0} ส่ง {1} ไปที่ {2} โดยตัวที่มี key ไปตาม hash ส่วนตัวที่ไม่มีจะวนไปทีละ partition",

@@ -97,6 +97,7 @@ func (s *Story) review(e *entry, p *partition) (taken []*record) {
 			r.touch()
 			s.set(e, r.row(), "unreadable", s.explain(r))
 		}
+		s.showJourney(e, r)
 		if s.model.HasTransactions {
 			s.reviewHidden(e, r)
 		}

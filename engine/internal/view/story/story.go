@@ -14,7 +14,6 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
-	"kaenlog/engine/internal/view/report"
 )
 
 // Story is the story of one run. A nil *Story does nothing, so that a driver can call it whether or
@@ -124,8 +123,7 @@ func (s *Story) Begin(m *model.Model) {
 		logRows{s}.SegmentAdded(l.Log, l.Active())
 	}
 	if m.Settings.KafkaMode {
-		s.kafka = &kafkaMode{reporter: report.New(m, s.words), seen: map[string]bool{}}
-		s.showCluster(e)
+		s.beginKafka(e)
 	}
 	m.SetObserver(logRows{s})
 	s.Skip()

@@ -250,7 +250,7 @@ func (s *Story) writeMarker(e *entry, m event.Message, body event.TxnMessage) {
 	if e.kind, e.partitions = "write-marker", []*partition{p}; e.request != nil {
 		e.label, e.records = "ok", e.request.records
 		e.text = s.say("{0} confirms that {1} has its marker.", "{0} ยืนยันว่า {1} มี marker แล้ว",
-			e.from.name, s.partitionName(p))
+			e.from.name, p.ShortName())
 		if body.Err != kerr.None {
 			s.leaveUnwritten(e, e.records, s.say("{0} refused it", "{0} ปฏิเสธ", e.from.name))
 		} else if e.fate == delivered {
@@ -263,7 +263,7 @@ func (s *Story) writeMarker(e *entry, m event.Message, body event.TxnMessage) {
 	decision := event.Decision(body.Commit)
 	s.addRecords(e, s.model.Marker(m.ID), t.author)
 	e.label, e.records = decision+" marker", s.sent[s.model.Marker(m.ID)]
-	switch to := s.partitionName(p); {
+	switch to := p.ShortName(); {
 	case e.fate == dropped:
 		s.leaveUnwritten(e, e.records, s.say("the leader was down", "leader ดับอยู่"))
 		e.text = s.say("The marker for {1} cannot reach {0}, which is down, so the {2} stays unfinished.",

@@ -1,0 +1,134 @@
+package report
+
+import (
+	"cmp"
+
+	"kaenlog/engine/batch"
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/partition"
+)
+
+// What has become of one record, and why.
+
+// Journey tells a record's way from its send to its callback, beginning with the given name.
+func (r *Reporter) Journey(of *model.Record, name string) string {
+	o, retried := of.Outgoing, ""
+	if o != nil && o.Attempts > 1 {
+		retried = r.say(", and retried because {0}", " แล้ว retry เพราะ{0}",
+			r.words.Clause(r.cause(o.Exception)))
+	}
+	text := r.say("{0} was sent at {1}{2}.", "{0} ถูกส่งตอน {1}{2}",
+		name, r.roughly(of.SentMs-r.startMs), retried)
+	switch waited := r.roughly(of.CompletedMs - of.SentMs); {
+	case of.Callback == nil:
+	case of.Failed():
+		x := of.Callback.Exception
+		text += r.say(" It failed {0} later with {1}: {2}.", " อีก {0} ต่อมาได้ {1} เพราะ{2}",
+			waited, x.Name, r.words.Clause(r.cause(x)))
+	case o.Acks == partition.AcksNone:
+		text += r.say(" With acks=0, that counted as success.", " และถือว่าสำเร็จทันทีเพราะใช้ acks=0")
+	default:
+		text += r.say(" {0} acknowledged it after {1} (acks={2}).", " ได้ ack จาก {0} หลังรอ {1} (acks={2})",
+			o.To.Name, waited, narration.Acks(o.Acks))
+	}
+	if of.Batch != nil && of.Batch.IsDuplicated() {
+		text += r.say(" The leader stored it again: {0}.", " leader เขียนซ้ำเพราะ{0}",
+			r.whyTwice(of.Batch.Producer))
+	}
+	return text
+}
+
+func isStored(r *model.Record) bool {
+	return r.Fate() == model.Readable || r.Fate() == model.Uncommitted
+}
+
+func (r *Reporter) whyTwice(by batch.Producer) string {
+	if by.ID >= 0 {
+		return r.say("it does not know the retry's epoch and sequence", "ไม่รู้จัก epoch กับ seq ของ retry นี้")
+	}
+	return r.say("without idempotence, a retry looks new", "ไม่มี idempotence จึงแยกไม่ออกว่าเป็น retry")
+}
+
+// whyLost is about an acknowledged record.
+func (r *Reporter) whyLost(lost *model.Record) string {
+	o, leader := lost.Outgoing, lost.Partition.Leader
+	say := func(en, th string) string {
+		return r.say(en, th, recordName(lost), leader.Name, o.To.Name, narration.Acks(o.Acks))
+	}
+	switch byPower, byDisk := lost.Batch.LostBy(leader); {
+	case lost.Batch.Appends == 0:
+		return say("no broker stored {0}, and with acks={3} the producer does not find out",
+			"ไม่มี broker เขียน {0} และ producer ก็ไม่รู้เพราะใช้ acks={3}")
+	case byPower:
+		return say("{0} was only in the page cache of the leader, {1}, when that lost power",
+			"{0} ยังอยู่แค่ใน page cache ตอนที่ leader คือ {1} ไฟดับ")
+	case byDisk || o.To == leader.Broker:
+		return say("{0} has gone from the disk of the leader, {1}", "{0} หายไปจาก disk ของ leader คือ {1}")
+	case o.Acks == partition.AcksAll:
+		return say("{1} became the leader although it was not in sync, and has no copy of {0}",
+			"{1} ขึ้นเป็น leader ทั้งที่ยังตามไม่ทัน จึงไม่มีสำเนาของ {0}")
+	}
+	return say("{2} took {0} with acks={3}, which waits for no copy, and the new leader, {1}, has none",
+		"{2} รับ {0} ด้วย acks={3} ซึ่งไม่รอสำเนา และ leader ใหม่คือ {1} ไม่มี record นี้")
+}
+
+// whyWaiting is about a record without a callback.
+func (r *Reporter) whyWaiting(record *model.Record) string {
+	o, p, from := record.Outgoing, record.Partition, record.From.Name
+	if o == nil {
+		return r.say("{0} has no metadata from a broker yet", "{0} ยังไม่ได้ metadata จาก broker", from)
+	}
+	other := o.To
+	say := func(en, th string) string {
+		return r.say(en, th, from, p.ShortName(), p.Leader.Name, cmp.Or(other, p.Leader.Broker).Name)
+	}
+	switch isFlying, needsAll := o.State == model.InFlight, o.Acks == partition.AcksAll; {
+	case p.Leaderless:
+		return say("{1} has no leader, since no live replica is safe to elect",
+			"{1} ไม่มี leader เพราะไม่เหลือ replica ที่เลือกได้อย่างปลอดภัย")
+	case p.LacksLeader() && r.model.ControllerDown:
+		return say("{1} has lost its leader, {2}, and there is no controller to elect another",
+			"{1} เสีย leader คือ {2} ไป และไม่มี controller มาเลือกตัวใหม่")
+	case p.LacksLeader():
+		return say("{1} has lost its leader, {2}, and gets a new one only when the controller notices",
+			"{1} เสีย leader คือ {2} ไป และจะได้ตัวใหม่ก็ต่อเมื่อ controller รู้")
+	case isFlying && o.To != p.Leader.Broker:
+		return say("{2} leads {1} now, but {0} still waits for {3} to answer, up to request.timeout.ms",
+			"{2} เป็น leader ของ {1} แล้ว แต่ {0} ยังรอคำตอบจาก {3} จนกว่าจะครบ request.timeout.ms")
+	case !r.knowsLeader(event.ProducerRole, from, p):
+		return say("{2} leads {1} now, but {0} has not heard of that yet",
+			"{2} เป็น leader ของ {1} แล้ว แต่ {0} ยังไม่รู้")
+	case needsAll && p.ISR.Len() < p.MinISR():
+		return say("{1} has fewer in-sync replicas than min.insync.replicas, which acks=all needs",
+			"ISR ของ {1} ต่ำกว่า min.insync.replicas จึงเขียนด้วย acks=all ไม่ได้")
+	case needsAll && p.Leader.Isolated && p.ISR.Len() > 1:
+		return say("acks=all needs the followers of {1}, and they cannot reach its leader, {2}",
+			"acks=all ต้องรอ follower ของ {1} ซึ่งติดต่อ leader คือ {2} ไม่ได้")
+	case needsAll && absentFollower(p) != nil:
+		other = absentFollower(p)
+		return say("acks=all needs every in-sync replica, and the silent {3} still counts as one",
+			"acks=all ต้องรอทุกตัวใน ISR และ {3} ที่เงียบไปยังอยู่ใน ISR")
+	case o.Exception.Name != "":
+		return r.say("{0} is retrying, because {1}", "{0} กำลัง retry เพราะ{1}",
+			from, r.words.Clause(r.cause(o.Exception)))
+	case isFlying:
+		return say("{0} has no answer from {2} yet", "{0} ยังไม่ได้คำตอบจาก {2}")
+	}
+	return say("the batch for {1} is still in the buffer of {0}", "batch ของ {1} ยังอยู่ใน buffer ของ {0}")
+}
+
+// absentFollower returns a broker in the ISR that does not fetch, or nil.
+func absentFollower(p *model.Partition) *model.Broker {
+	for _, l := range p.Replicas {
+		if l != p.Leader && p.ISR.Has(l.ID) && (l.Isolated || l.Role() != model.InSync) {
+			return l.Broker
+		}
+	}
+	return nil
+}
+
+func (r *Reporter) knowsLeader(role event.Role, client string, p *model.Partition) bool {
+	return r.leaders[route{event.Actor{Role: role, Name: client}, p}] == p.Leader.Name
+}

@@ -1,0 +1,121 @@
+package report
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/group"
+	"kaenlog/engine/internal/view/model"
+)
+
+// The headlines about consumers that do not keep up.
+
+// regroupMs is how long a trend still reflects the members before a rebalance.
+const regroupMs = 3000
+
+type pace struct {
+	model.Backlogs
+	hasRegrouped bool // within regroupMs
+}
+
+func (h *Headlines) risingLag(now pace) (none Headline) {
+	for _, c := range h.model.Consumers {
+		if g := c.Group; now.Trend(g, model.PartitionsOf(g.Topics)) == model.Rising {
+			if why := h.whyBehind(g, now); why != "" {
+				return h.headline("The lag is growing:|{0}.", "lag เพิ่มขึ้นเรื่อย ๆ:|{0}", why)
+			}
+		}
+	}
+	return none
+}
+
+// whyBehind returns "" if the cause has just gone, which the trend takes a moment to show.
+func (h *Headlines) whyBehind(g *model.Group, now pace) string {
+	for _, l := range g.Listed {
+		if l.Member.Ended() || l.Member.Frozen {
+			return h.say("{0} is silent, and the group waits for it until session.timeout.ms is over",
+				"{0} เงียบไป และ group ต้องรอจนครบ session.timeout.ms", l.Member.Name)
+		}
+	}
+	working, capacity := workersOf(g)
+	switch load := h.loadOn(g.Topics); {
+	case g.State == group.PreparingRebalance || g.State == group.CompletingRebalance:
+		return h.say("{0} is rebalancing, which waits for every member to poll again",
+			"{0} กำลัง rebalance ซึ่งต้องรอให้ member ทุกตัว poll อีกครั้ง", g.Name)
+	case working == nil:
+		return h.say("no consumer of {0} is reading", "ไม่มี consumer ของ {0} อ่านอยู่เลย", g.Name)
+	case capacity != event.AtOnce && load > capacity:
+		return h.say("{0}/s arrive, and {1} handles only {2}/s{3}",
+			"เข้ามาวินาทีละ {0} แต่ {1} ทำได้แค่วินาทีละ {2}{3}",
+			syntax.RateText(load), g.Name, syntax.RateText(capacity), h.idleMember(g))
+	case now.hasRegrouped:
+		return ""
+	}
+	for _, c := range working {
+		for _, p := range c.Placed() {
+			if !p.Leader.Up || !h.knowsLeader(event.ConsumerRole, c.Name, p) {
+				return h.say("{0} has yet to find the new leader of {1}",
+					"{0} ยังหา leader ใหม่ของ {1} ไม่เจอ", c.Name, p.ShortName())
+			}
+		}
+	}
+	for _, c := range working {
+		if now.Trend(g, c.Placed()) == model.Rising {
+			return h.say("{0} does not keep up with its {1:partition}, which no other member may read",
+				"{0} ทำ {1} partition ของตัวเองไม่ทัน และ member อื่นช่วยอ่านไม่ได้", c.Name, len(c.Placed()))
+		}
+	}
+	return ""
+}
+
+// backlog tells of a group that is behind, and falls no further.
+func (h *Headlines) backlog(now pace) (none Headline) {
+	const leastSeconds = 2 // of the load: less than that is work in progress
+	for _, c := range h.model.Consumers {
+		g, partitions := c.Group, model.PartitionsOf(c.Group.Topics)
+		_, capacity := workersOf(g)
+		load := h.loadOn(g.Topics)
+		switch isBehind := g.Backlog(partitions...)*event.RateScale > leastSeconds*load; {
+		case capacity > load && (now.Trend(g, partitions) == model.Falling || isBehind && now.hasRegrouped):
+			return h.headline("{0} is catching up:|it can handle {1}/s, and {2}/s arrive{3}.",
+				"{0} กำลังไล่ทัน|เพราะทำได้วินาทีละ {1} และเข้ามาวินาทีละ {2}{3}",
+				g.Name, syntax.RateText(capacity), syntax.RateText(load), h.idleMember(g))
+		case capacity == load && load > 0 && isBehind:
+			return h.headline("The lag does not drain:|{0} handles just the {1}/s that arrive{2}.",
+				"lag ไม่ลดลง|เพราะ {0} ทำได้วินาทีละ {1} เท่ากับที่เข้ามาพอดี{2}",
+				g.Name, syntax.RateText(load), h.idleMember(g))
+		}
+	}
+	return none
+}
+
+// workersOf returns the consumers that read a partition, and their rates together.
+func workersOf(g *model.Group) (working []*model.Consumer, capacity int64) {
+	for _, c := range g.Consumers {
+		if !c.Ended() && !c.Frozen && (!c.IsMember || len(c.Owned) > 0) {
+			working, capacity = append(working, c), capacity+c.Settings.Rate
+		}
+	}
+	isInstant := func(c *model.Consumer) bool { return c.Settings.Rate == event.AtOnce }
+	if slices.ContainsFunc(working, isInstant) {
+		capacity = event.AtOnce
+	}
+	return working, capacity
+}
+
+func (h *Headlines) idleMember(g *model.Group) string {
+	for _, c := range g.Consumers {
+		if !c.Ended() && c.Idle() {
+			return h.say("; no partition is left for {0}", " ส่วน {0} ไม่มี partition ให้อ่าน", c.Name)
+		}
+	}
+	return ""
+}
+
+func (h *Headlines) loadOn(topics []*model.Topic) (rate int64) {
+	for _, p := range h.model.Producers {
+		rate += p.LoadOn(topics)
+	}
+	return rate
+}

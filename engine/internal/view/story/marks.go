@@ -1,0 +1,57 @@
+package story
+
+import (
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/view/report"
+)
+
+// marks lists the news that gets a flag on the time axis. {0} is its actor, and {1} its partitions
+// or its rate. The short label leaves out what is in brackets.
+var marks = []look{
+	{"crash", fault, "{0} unplugged", "{0} ไฟดับ"},
+	{"kill", fault, "{0} killed", "{0} ถูก kill"},
+	{"shutdown", fault, "{0} stops", "ปิด {0}"},
+	{"isolate", fault, "{0} isolated", "{0} ขาด[การติดต่อ]"},
+	{"controller-down", fault, "[controller ]down", "[controller ]ดับ"},
+	{"fault-rule", fault, "fault[ rule]", "[กฎ ]fault"},
+	{"freeze", fault, "[{0} ]frozen", "[{0} ]ค้าง"},
+	{"elect", outcome, "{0} leads[ {1}]", "{0} เป็น leader[ {1}]"},
+	{"offline", outcome, "no leader[ for {1}]", "[{1} ]ไม่มี leader"},
+	{"start", action, "{0} starts", "เปิด {0}"},
+	{"stop", action, "[{0} ]leaves", "[{0} ]ออก"},
+	{"heal", action, "{0} reconnected", "{0} ต่อกลับ"},
+	{"controller-up", action, "[controller ]back", "[controller ]กลับมา"},
+	{"thaw", action, "[{0} ]thawed", "[{0} ]หายค้าง"},
+	{"load", action, "[{0} sends ]{1}/s", "[{0} ส่ง ]{1}/s"},
+	{"rate", action, "[{0} handles ]{1}/s", "[{0} ทำ ]{1}/s"},
+	{"fence-broker", detail, "[{0} ]fenced", "[{0} ]ถูก fence"},
+}
+
+// showMark makes one row for all that an actor does of one kind at one time.
+func (s *Story) showMark(e *entry, it *report.Item, what any) {
+	i := slices.IndexFunc(marks, func(l look) bool { return l.kind == it.Kind })
+	if i < 0 || s.nowMs == s.kafka.startMs {
+		return
+	}
+	at, object := row{"marks", itoa(s.nowMs-s.kafka.startMs) + "/" + it.Kind + "/" + it.Actor.Name}, ""
+	switch what := what.(type) {
+	case event.Stopped: // its shutdown has the flag
+		return
+	case event.LoadChanged:
+		object = syntax.RateText(what.Rate)
+	case event.RateChanged:
+		object = syntax.RateText(what.Rate)
+	case event.PartitionChanged:
+		if object = it.Partitions[0].ShortName(); s.shown[at] != nil {
+			object = s.say("several", "หลาย partition")
+		}
+	}
+	before, rest, _ := strings.Cut(s.say(marks[i].en, marks[i].th, it.Actor.Name, object), "[")
+	optional, after, _ := strings.Cut(rest, "]")
+	s.show(e, at, "timeMs", s.nowMs, "kind", it.Kind, "label", before+optional+after,
+		"short", before+after, "weight", marks[i].weight)
+}
