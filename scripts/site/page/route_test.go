@@ -11,7 +11,8 @@ import (
 
 func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
 	route := strings.Fields(`primer 09-partitions 04-fetch 05-offsets 10-groups
-		03-produce 07-idem 08-replication 11-transactions 01-batch 02-segments 06-compaction recovery`)
+		03-produce 07-idem 12-producer 08-replication 13-failures 11-transactions
+		01-batch 02-segments 06-compaction recovery`)
 	pages := renderSite(t)
 	lesson := regexp.MustCompile(`data-lesson="([^"]+)"`)
 	for _, l := range langs {
@@ -29,7 +30,7 @@ func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
 		}
 	}
 	wants(t, string(pages["en/index.html"]), `<a class="start" href="primer.html"><b>Start</b>`,
-		`<p class="route-count">13 lessons</p>`, `aria-current="step"><small>1</small>`,
+		`<p class="route-count">15 lessons</p>`, `aria-current="step"><small>1</small>`,
 		`The log</span> <em class="route-flag">start here</em>`, `>Partitions and keys</span></a>`,
 		`<span>Next · Basics, lesson 1 of 5</span>`)
 	wants(t, string(pages["en/09-partitions.html"]), `<div class="crumb">Basics, lesson 2 of 5`,

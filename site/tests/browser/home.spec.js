@@ -62,7 +62,7 @@ test("solving the first lesson marks the route, until progress is cleared",
     await exercise.press("poll", "process");
 
     await page.goBack();
-    await expect(page.getByText(t("route.done", { done: 1, all: 13 }))).toBeVisible();
+    await expect(page.getByText(t("route.done", { done: 1, all: 15 }))).toBeVisible();
     await expect(flagged("route.solved")).toHaveAttribute("href", "primer.html");
     await expect(flagged("route.continue")).toHaveAttribute("href", "09-partitions.html");
     await expect(page.getByRole("link", { name: `${t("route.resume")} Partitions and keys` }))
