@@ -65,3 +65,10 @@ export class Canvas {
     return h("span", { mount });
   }
 }
+
+/**
+ * Returns the custom properties that put a control over a box of the picture.
+ * @param {import("./geometry.js").Box} box
+ */
+export const at = (box) =>
+  Object.fromEntries(Object.entries(box).map(([name, n]) => [name, `${n}px`]));

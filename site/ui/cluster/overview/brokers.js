@@ -1,0 +1,134 @@
+// The middle of the overview: the controller, a column for each broker, a row for each partition.
+
+import { h } from "../../dom.js";
+import { elbow, middleOf, rightOf } from "../../stage/geometry.js";
+import {
+  WORDS_FROM, fencedTag, partitionTag, replicaTile, roleGlyph,
+} from "../../stage/replica.js";
+import { DASHED, glyph, label, line, rect } from "../../stage/shapes.js";
+import { measure } from "../../stage/text.js";
+import { standingOf, troubleOf } from "./words.js";
+
+/** @import { Child } from "../../dom.js" */
+/** @import { Canvas } from "../../stage/canvas.js" */
+/** @import { Box } from "../../stage/geometry.js" */
+/** @import { Scene } from "./overview.js" */
+
+const GLYPHS = { "": "broker", "off": "power", "killed": "kill", "stopped": "stop",
+  "stopping": "wait", "isolated": "isolate", "cut-off": "isolate" };
+
+/** @type {(card: Box, row: Box) => Box} */
+export function tileOf(card, row) {
+  const pad = card.w > 150 ? 8 : 3;
+  return { ...row, x: card.x + pad, w: card.w - 2 * pad };
+}
+
+/** @type {(scene: Scene, id: string, card: Box) => Child} */
+function brokerView(scene, id, card) {
+  const { t, cast, state, layout: { head, isFolded } } = scene;
+  const trouble = troubleOf(scene, id);
+  const isDown = state.actors.get(id)?.up === false;
+  const colour = isDown ? "cut" : trouble ? "differs" : "soft";
+  const isRoomy = card.w > (isFolded ? 160 : 140);
+  const pad = isRoomy ? 12 : card.w < 70 ? 3 : 9;
+  const [left, right] = [card.x + pad, rightOf(card) - pad];
+  const words = trouble
+    ? [t(`cluster.overview.status.${trouble}`), t(`cluster.overview.status.${trouble}.short`)]
+      .filter(Boolean)
+    : [isFolded ? t("stage.faults.short") : isRoomy ? t("cluster.overview.end") : ""];
+  const style = { colour: isFolded && !trouble ? "indigo" : colour, weight: trouble ? 700 : 400 };
+  const y = card.y + head / 2 - (isRoomy || !words[0] ? 0 : 6);
+  const end = right - (isFolded ? 16 : 0);
+  const size = isRoomy ? 22 : 15;
+  return h("g", { "data-actor": id, "data-trouble": trouble },
+    rect(card, 10, isDown ? "floor" : "sheet", trouble ? colour : "hair", isDown ? DASHED : {}),
+    glyph(GLYPHS[trouble], left + size / 2, y, size, colour),
+    label(cast.nameOf(id), left + size + Math.min(pad - 1, 5), y,
+      { size: isRoomy ? 18 : 15, weight: 700, anchor: "start" }),
+    isRoomy ? label(words, end, y, { ...style, anchor: "end", max: end - left - 46 })
+      : label(words, left, y + 15, { ...style, anchor: "start", max: right - left }),
+    isFolded && glyph("down", right - 5, y, 12, "indigo"));
+}
+
+/**
+ * Draws the controller with a wire to each broker, which is dashed while no heartbeat crosses it.
+ * @type {(scene: Scene, box: Box) => Child}
+ */
+function controllerView({ t, state, layout }, box) {
+  const isUp = state.controllers.get("controller")?.up !== false;
+  const [middle, y] = [box.x + box.w / 2, middleOf(box)];
+  const links = [...layout.cards].map(([id, card]) => {
+    const { up, cutOff, fenced } = state.actors.get(id) ?? {};
+    return { card, x: card.x + card.w / 2, fenced, isLive: Boolean(isUp && up && !cutOff) };
+  }).sort((a, b) => Number(a.isLive) - Number(b.isLive)); // a shared stretch is drawn as live
+  const colour = isUp ? "ink" : "cut";
+  const room = box.w - (layout.hasControllerMenu ? 44 : 36);
+  return [
+    links.map(({ card, x, isLive }) => line(elbow([middle, y], [x, y], [x, card.y]),
+      isLive ? "line" : "cut", 1.2, isLive ? {} : DASHED)),
+    h("g", { "data-actor": "controller" },
+      rect(box, box.h / 2, isUp ? "sheet" : "cut-bg", isUp ? "hair" : "cut", isUp ? {} : DASHED),
+      glyph(isUp ? "controller" : "cross", box.x + 16, y, 15, isUp ? "indigo" : "cut"),
+      label(t(isUp ? "cluster.overview.controller" : "cluster.overview.controller.down"),
+        box.x + 26 + room / 2, y, { size: isUp ? 13 : 12, weight: 700, colour, max: room }),
+      layout.hasControllerMenu && glyph("down", rightOf(box) - 11, y, 12, "indigo")),
+    links.map(({ card, x, fenced }) => fenced && fencedTag(t, x, card.y - 5, card.w)),
+  ];
+}
+
+/** @param {Scene} scene */
+export const brokersView = (scene) => h("g", null,
+  [...scene.layout.cards].map(([id, card]) => brokerView(scene, id, card)),
+  scene.layout.controller && controllerView(scene, scene.layout.controller));
+
+/**
+ * Names the glyphs that have no word in their tiles, or else says what a press does.
+ * @type {(scene: Scene, box: Box) => Child}
+ */
+function captionView(scene, box) {
+  const { t, state, layout, back, opens } = scene;
+  const y = middleOf(box);
+  const style = /** @type {const} */ ({ colour: "soft", anchor: "start" });
+  const isThin = layout.isThin && !back;
+  if (!isThin || [...layout.cards.values()].some((card) => tileOf(card, box).w >= WORDS_FROM.w)) {
+    return opens && label(t(isThin ? "cluster.overview.hint.thin" : "cluster.overview.hint"),
+      box.x, y, { ...style, max: box.w });
+  }
+  const roles = new Set([...state.replicas.values()].map((each) => standingOf(scene, each).role));
+  let right = rightOf(box);
+  return /** @type {const} */ (["zombie", "eligible", "offline", "behind", "in-sync", "leader"])
+    .filter((role) => roles.has(role)).map((role) => {
+      const word = t(`cluster.overview.role.${role}`);
+      const x = right - measure(word, 12, 400) - 17;
+      right = x - 12;
+      return x >= box.x && [roleGlyph(role, x + 6, y), label(word, x + 17, y, style)];
+    });
+}
+
+/**
+ * Draws the rows. An event changes few of their tiles, so each is kept.
+ * @param {Scene} scene
+ * @param {Canvas} canvas
+ */
+export function rowsView(scene, canvas) {
+  const { t, cast, state, layout, rows, bands, back, opens } = scene;
+  const isThin = layout.isThin && !back;
+  const heads = isThin && bands.map(({ box }) => [
+    rect({ ...box, y: box.y + 0.5, w: layout.tag, h: box.h - 1 }, 7, "sheet",
+      opens ? "line" : "hair"),
+    opens && glyph("plus", box.x + layout.tag - 10, middleOf(box), 12, "indigo")]);
+  const tags = [...rows].map(([id, row]) => {
+    const partition = state.partitions.get(id);
+    return partition && canvas.keep(`tag ${id}`, [row, partition, opens], () => h("g", null,
+      partitionTag(t, cast.fit(cast.labelOf(id), layout.tag - 20), { ...row, w: layout.tag },
+        { isLeaderless: partition.leaderless, opens: opens && !isThin })));
+  });
+  const tiles = [...state.replicas].map(([id, replica]) => {
+    const [card, row] = [layout.cards.get(replica.actor), rows.get(replica.partition)];
+    const { role, list } = standingOf(scene, replica);
+    return card && row && canvas.keep(`tile ${id}`, [row, role, list, replica.logEnd], () =>
+      h("g", { "data-replica": id, "data-role": role },
+        replicaTile(t, role, Number(replica.logEnd), tileOf(card, row), list)));
+  });
+  return h("g", null, heads, tags, tiles, layout.caption && captionView(scene, layout.caption));
+}

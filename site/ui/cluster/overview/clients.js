@@ -1,0 +1,174 @@
+// The two ends of the overview: producers and groups, and their wires to the partitions.
+
+import { h } from "../../dom.js";
+import { around, curve, middleOf, rightOf } from "../../stage/geometry.js";
+import { formsOf } from "../../stage/replica.js";
+import { DASHED, arrow, glyph, label, line, rect } from "../../stage/shapes.js";
+import { SQUEEZE, measure } from "../../stage/text.js";
+import { assignmentLine } from "../../stage/wires.js";
+import { COUNTS, memberWords, rateText } from "./words.js";
+
+/** @import { StoryTables } from "../../../embed/klog.mjs" */
+/** @import { Child } from "../../dom.js" */
+/** @import { Box, Point } from "../../stage/geometry.js" */
+/** @import { Translate } from "../../types.js" */
+/** @import { GroupSeat, ProducerSeat } from "./layout.js" */
+/** @import { Scene } from "./overview.js" */
+
+const LINE = 15;
+const SOFT = /** @type {const} */ ({ colour: "soft", anchor: "start" });
+
+/**
+ * Draws a client's glyph at the left of a box, as large as fits, and returns the rest of the box.
+ * @type {(scene: Scene, id: string, box: Box) => { mark: Child, x: number, w: number }}
+ */
+function portraitOf({ cast, icons }, id, box) {
+  const size = box.h >= 46 ? 40 : Math.min(box.h - 2, 26);
+  if (box.w - size < (cast.producers.includes(id) ? 60 : 112) || box.h < 20) {
+    return { ...box, mark: null };
+  }
+  const [x, y] = [box.x + size / 2, middleOf(box)];
+  return { x: box.x + size + 6, w: box.w - size - 6, mark: [
+    size === 40 && rect(around([x, y], size, size), size / 2, "sheet", "hair"),
+    glyph(cast.iconOf(id, icons), x, y, Math.min(size, 27), "indigo")] };
+}
+
+/** @type {(scene: Scene, id: string, at: Point, max: number, size: number) => Child} */
+const nameView = ({ cast }, id, [x, y], max, size) =>
+  label(cast.fit(cast.nameOf(id), max, size), x, y, { size, weight: 700, anchor: "start", max });
+
+/**
+ * Draws where a producer's waiting records are, in a column or in one line.
+ * @type {(t: Translate, sender: StoryTables["senders"] | undefined, box: Box) => Child}
+ */
+const countsView = (t, sender, box) => COUNTS.map((name, i) => {
+  const isLine = box.h < 3 * LINE;
+  const { x, y, w, h: height } = isLine ? { ...box, x: box.x + i * box.w / 3, w: box.w / 3 - 6 }
+    : { ...box, y: box.y + i * box.h / 3, h: box.h / 3 };
+  const n = sender?.[name] ?? 0;
+  const word = t(`cluster.overview.count.${name}`);
+  const size = height > 20 ? 13 : 12;
+  const wordWidth = Math.min(measure(word, size, 400), w - 30);
+  const isAlarm = name === "retrying" && n > 0 || name === "buffered" && sender?.full;
+  return [label(word, x, y + height / 2, { ...SOFT, size, max: wordWidth }),
+    label(formsOf(n), isLine ? x + wordWidth + 6 : x + w, y + height / 2,
+      { size, anchor: isLine ? "start" : "end", max: w - wordWidth - 6, weight: n ? 700 : 400,
+        colour: isAlarm ? "differs" : n ? "ink" : "soft" })];
+});
+
+/**
+ * Draws the blocked sends and the last exception, whose name may break between its words.
+ * @type {(t: Translate, sender: StoryTables["senders"], box: Box) => Child}
+ */
+function errorView(t, { blocked, lastError }, box) {
+  const max = box.w - 17;
+  const room = Math.round(box.h / LINE);
+  const lines = blocked > 0 ? [t("cluster.overview.blocked", { n: blocked })] : [];
+  if (lastError && blocked > 0 && room === 1) lines[0] += " · ";
+  else if (lastError) lines.push("");
+  for (const word of lastError?.match(/.[a-z]*/g) ?? []) {
+    const isFull = measure(lines.at(-1) + word) > max * SQUEEZE && lines.length < room;
+    lines.push(isFull ? word : lines.pop() + word);
+  }
+  return lines.length > 0 && [glyph("error", box.x + 7, box.y + 7, 13, "differs"),
+    lines.map((text, i) => label([text, text.replace(/Exception$/, "")], box.x + 17,
+      box.y + 7 + i * LINE, { colour: "differs", weight: 600, anchor: "start", max }))];
+}
+
+/** @type {(scene: Scene, id: string, seat: ProducerSeat) => Child} */
+export function producerView(scene, id, { box, head, slider, counts, error }) {
+  const { t, state, layout } = scene;
+  const sender = state.senders.get(id);
+  const { mark, x, w } = portraitOf(scene, id, head);
+  const y = middleOf(head);
+  const notes = !sender ? [] : sender.rate > 0 && !slider ? [rateText(t, sender.rate)]
+    : head.h < 34 ? [`acks=${sender.acks}`] : [];
+  const role = t("stage.role.producer");
+  const named = Math.min(measure(scene.cast.nameOf(id), 14, 700), w) + 6;
+  return h("g", { "data-actor": id }, rect(box, 10, "sheet", "hair"), mark,
+    head.h < 34 ? [nameView(scene, id, [x, y], w, 14),
+      label([...notes, ""], x + named, y, { ...SOFT, max: w - named })]
+      : [nameView(scene, id, [x, y - 8], w, 15),
+        label(notes[0] ?? role, x, y + 9, { ...SOFT, max: w })],
+    layout.isKafka && countsView(t, sender, counts), sender && errorView(t, sender, error));
+}
+
+/**
+ * Draws a consumer in three lines, two or one.
+ * @type {(scene: Scene, id: string, box: Box) => Child}
+ */
+function memberView(scene, id, box) {
+  const { t, cast } = scene;
+  const { partitions, status, colour } = memberWords(scene, id);
+  const lines = box.h >= 46 ? 3 : box.h >= 32 ? 2 : 1;
+  const { mark, x, w } = lines > 1 ? portraitOf(scene, id, box) : { ...box, mark: null };
+  const y = middleOf(box);
+  const size = 11 + lines;
+  const list = [partitions.join(" "), `${partitions[0]} +${partitions.length - 1}`, ""];
+  if (partitions.length < 2) list.splice(1, 1);
+  else list.splice(1, 0, t("cluster.overview.partitions", { n: partitions.length }));
+  const strong = { ...SOFT, colour, weight: 700, max: w };
+  const tail = lines > 1 ? 0 : Math.min(measure(status.at(-1) ?? "", 12, 700), w * 0.55);
+  const named = Math.min(measure(cast.nameOf(id), size, 700), w - tail - 4);
+  const top = y - (lines - 1) * 8;
+  return h("g", { "data-actor": id }, rect(box, 0, "none"), mark,
+    nameView(scene, id, [x, top], named, size),
+    lines === 3 ? label(list, x, y, { ...SOFT, max: w })
+      : label(list, x + named + 5, top, { ...SOFT, max: w - named - tail - 8 }),
+    lines > 1 ? label(status, x, 2 * y - top - 1, strong)
+      : label(status, x + w, y, { ...strong, anchor: "end", max: tail }));
+}
+
+/** @type {(scene: Scene, seat: GroupSeat) => Child} */
+export function groupView(scene, { name, box, list, hasTitle }) {
+  const { t, cast, state, lists } = scene;
+  const { seats = new Map(), more } = lists.get(name) ?? {};
+  const { state: phase = "Stable", lag } = state.groups.get(name) ?? {};
+  const note = phase === "Stable" || phase === "Empty" ? "" : t(`stage.group.${phase}`);
+  const room = list.w - (note ? measure(note, 12, 400) + 6 : 0);
+  const y = (box.y + list.y) / 2 + 2;
+  return h("g", { "data-group": name || "none" }, rect(box, 10, "none", "line", DASHED),
+    hasTitle && label(name ? [t("stage.group", { name }), cast.fit(name, room, 13)]
+      : t("cluster.overview.consumers"), list.x, y,
+    { size: 13, weight: 700, anchor: "start", max: room }),
+    hasTitle && label(note, rightOf(list), y, { colour: "indigo", anchor: "end" }),
+    [...seats].map(([id, seat]) => memberView(scene, id, seat)),
+    seats.size === 0 && lag !== undefined
+      && label(`${t("stage.group.Empty")} · ${t("stage.lag", { n: Number(lag) })}`, list.x,
+        list.y + 16, { ...SOFT, max: list.w }),
+    more && label(t("cluster.overview.more", { n: more.count }), more.x, middleOf(more), SOFT));
+}
+
+/**
+ * Returns the ends of the wire that records take between a client and a partition, if it is drawn.
+ * @type {(scene: Scene, client: string, partition: string) => [Point, Point] | undefined}
+ */
+export function wireOf({ layout, rows, members }, client, partition) {
+  const { isWide, producers, grid, tag } = layout;
+  const [row, member] = [rows.get(partition), members.get(client)];
+  const producer = producers.get(client)?.box;
+  if (!row) return undefined;
+  if (!isWide) {
+    const last = producer && [...producers.values()].at(-1)?.box;
+    return last && [[grid.x + tag / 2, last.y + last.h], [grid.x + tag / 2, grid.y - 3]];
+  }
+  return producer ? [[rightOf(producer), middleOf(producer)], [row.x, middleOf(row)]]
+    : member && [[rightOf(row), middleOf(row)], [member.x - 2, middleOf(member)]];
+}
+
+/** @param {Scene} scene */
+export function sendingView(scene) {
+  const { cast, layout, rows } = scene;
+  const wires = cast.producers.flatMap((id) =>
+    [...rows.keys()].map((partition) => wireOf(scene, id, partition)));
+  return h("g", null, layout.isWide ? wires.map((ends) => ends && line(curve(...ends), "line", 1.2))
+    : wires[0] && arrow(wires[0], "line"));
+}
+
+/** @param {Scene} scene */
+export const assignmentsView = (scene) => h("g", null, [...scene.state.assignments.values()]
+  .map(({ actor, partition, standing }) => {
+    const ends = wireOf(scene, actor, partition);
+    return ends && h("g", { "data-wire": `${actor} ${partition}`, "data-standing": standing },
+      assignmentLine(curve(...ends), standing));
+  }));

@@ -1,0 +1,140 @@
+// The faults of the brokers and the controller, and their remedies: as buttons or in a menu.
+
+import { button } from "../../controls.js";
+import { h } from "../../dom.js";
+import { at } from "../../stage/canvas.js";
+import { clamp } from "../../stage/geometry.js";
+import { icon } from "../../stage/shapes.js";
+import { TARGET } from "./layout.js";
+import { troubleOf } from "./words.js";
+
+/** @import { Child } from "../../dom.js" */
+/** @import { Box } from "../../stage/geometry.js" */
+/** @import { Controls, Scene } from "./overview.js" */
+
+/** @typedef {{ name: string, disabled: boolean, press(): void }} Choice */
+/** @typedef {{ open: string, set(id: string): void }} Menus which one is open */
+
+export const OF_CONTROLLER = ["crash-controller", "restart-controller", "elect-preferred"];
+/** @type {Record<string, string>} */
+const ICONS = { "stop": "stop", "kill": "kill", "crash": "power", "restart": "restart",
+  "plug": "restart", "isolate": "isolate", "isolate-controller": "fenced", "heal": "heal",
+  "elect": "elect", "crash-controller": "power", "restart-controller": "restart",
+  "elect-preferred": "elect" };
+/** @type {Record<string, string>} what has brought a broker down */
+const CAUSES = { stopped: "stop", killed: "kill", off: "crash" };
+const ITEM_WIDTH = 224;
+
+/** @type {(controls: Controls, names: string[], fields?: Record<string, string>) => Choice[]} */
+const offered = (controls, names, fields = {}) => names.flatMap((name) => {
+  const control = controls.get(name, fields);
+  return control ? { name, disabled: control.disabled, press: () => control.press() } : [];
+});
+
+/**
+ * Returns the choices behind each of a broker's buttons. A remedy takes the place of its fault, and
+ * so keeps the focus.
+ * @param {Controls} controls
+ * @param {string} broker
+ * @param {{ trouble?: string, isolated?: boolean | undefined, isAlone: boolean }} condition
+ */
+export function slotsOf(controls, broker, { trouble = "", isolated, isAlone }) {
+  const get = (/** @type {string[]} */ ...names) => offered(controls, names, { broker });
+  const [power, restart, heal] = [get("stop", "kill", "crash"), get("restart"), get("heal")];
+  const cuts = get("isolate", "isolate-controller");
+  const link = isolated && heal.length > 0 || cuts.length === 0 ? heal : cuts;
+  const slots = [...power.length > 0 ? power.map((each) => [each]) : [restart],
+    ...isAlone && !isolated ? [] : [link, get("elect")]].filter(({ length }) => length > 0);
+  if (!CAUSES[trouble] || !restart[0]) return slots;
+  const place = Math.max(0, power.findIndex(({ name }) => name === CAUSES[trouble]));
+  const remedy = { ...restart[0], name: trouble === "off" ? "plug" : "restart" };
+  return slots.map((_, i) => i === place ? [remedy] : []);
+}
+
+/**
+ * Places a menu under its button, or else over it, in two columns if the picture is low.
+ * @type {(layout: Scene["layout"], opener: Box, count: number) => Box}
+ */
+function menuBox({ width, height }, opener, count) {
+  const below = opener.y + opener.h;
+  const columns = count * TARGET + 4 > Math.max(height - below, opener.y) && count > 1 ? 2 : 1;
+  const w = Math.min(columns * ITEM_WIDTH, width - 8);
+  const tall = Math.min(Math.ceil(count / columns) * TARGET + 2, height - 4);
+  const y = below + tall > height - 2 && opener.y > tall ? opener.y - tall : below;
+  return { x: clamp(opener.x + (opener.w - w) / 2, 4, width - w - 4),
+    y: clamp(y, 2, height - tall - 2), w, h: tall };
+}
+
+/**
+ * Draws a button that opens its choices, or that is the only one.
+ * @param {Scene} scene
+ * @param {Menus} menus
+ * @param {{ id: string, box: Box, choices: Choice[], subject: string, title?: string }} spec with a
+ *   title it is a bare button over a header in the picture
+ */
+function faultButton({ t, layout }, menus, { id, box, choices, subject, title }) {
+  const [first] = choices;
+  if (!first) return null;
+  const wordOf = (/** @type {Choice} */ { name }) => t(`cluster.overview.do.${name}`);
+  const nameOf = (/** @type {Choice} */ choice) => `${wordOf(choice)} ${subject}`.trim();
+  const isMenu = Boolean(title) || choices.length > 1;
+  const isOpen = isMenu && menus.open === id;
+  const items = () => choices.map((choice) => {
+    const hint = t(`cluster.overview.hint.${choice.name}`);
+    return button([icon(ICONS[choice.name] ?? ""),
+      h("span", null, h("b", null, nameOf(choice)), " ", h("small", null, hint))], () => {
+      menus.set("");
+      choice.press();
+    }, { disabled: choice.disabled });
+  });
+  // The focus goes to the opener before an item disappears. Safari gives none to a pressed button.
+  const refocus = (/** @type {any} */ event) => event.currentTarget.firstElementChild.focus();
+  const onblur = (/** @type {any} */ { currentTarget, relatedTarget }) => {
+    if (menus.open === id && relatedTarget && !currentTarget.parentNode.contains(relatedTarget)) {
+      menus.set("");
+    }
+  };
+  return h("div", { onclick: refocus, onkeydown(/** @type {KeyboardEvent} */ event) {
+    if (event.key !== "Escape" || !isOpen) return;
+    event.stopPropagation();
+    refocus(event);
+    menus.set("");
+  } },
+  button(!title && [icon(ICONS[first.name] ?? ""), h("span", null, wordOf(first))],
+    isMenu ? () => menus.set(isOpen ? "" : id) : first.press, {
+      "class": title ? "cell opener" : box.w > 110 ? "fault wide" : "fault", "vars": at(box),
+      "disabled": !title && choices.every(({ disabled }) => disabled), onblur,
+      "aria-label": title ?? nameOf(first), "aria-expanded": isMenu ? isOpen : null,
+      "title": !isMenu && t(`cluster.overview.hint.${first.name}`) }),
+  isOpen && [h("div", { class: "backdrop", onclick: () => menus.set("") }),
+    h("div", { class: "choices", vars: at(menuBox(layout, box, choices.length)) }, items())]);
+}
+
+/** @type {(scene: Scene, controls: Controls, menus: Menus) => Child} */
+export function faultsView(scene, controls, menus) {
+  const { t, cast, state, layout } = scene;
+  const { controller, cards, head } = layout;
+  const isUp = state.controllers.get("controller")?.up;
+  const remedies = isUp ? [] : offered(controls, ["restart-controller"]);
+  const faults = offered(controls, ["crash-controller", "elect-preferred"]);
+  return h("div", null,
+    controller && faultButton(scene, menus, { id: "controller", subject: "",
+      box: { ...controller, y: controller.y - 5, h: TARGET },
+      title: t("stage.faults", { name: t("cluster.overview.controller") }),
+      choices: [remedies, faults].find(({ length }) => length > 0)
+        ?? offered(controls, OF_CONTROLLER) }),
+    [...cards].map(([id, card]) => {
+      const subject = cast.nameOf(id);
+      const slots = slotsOf(controls, subject, { trouble: troubleOf(scene, id),
+        isolated: state.actors.get(id)?.isolated, isAlone: cards.size === 1 });
+      if (layout.isFolded) {
+        return faultButton(scene, menus, { id, subject, box: { ...card, h: head },
+          choices: slots.flat(), title: t("stage.faults", { name: subject }) });
+      }
+      const shown = slots.filter(({ length }) => length > 0);
+      const w = card.w / shown.length;
+      return slots.map((choices) => faultButton(scene, menus, { id, subject, choices,
+        box: { x: card.x + w * shown.indexOf(choices), y: card.y + card.h - TARGET - 6, w,
+          h: TARGET } }));
+    }));
+}

@@ -1,0 +1,209 @@
+// The overview: every broker and partition at once, between the producers and the groups.
+// Like the stage, it is a picture of plain data with real controls over it.
+
+import { h } from "../../dom.js";
+import { Canvas, zoomFor } from "../../stage/canvas.js";
+import { Cast } from "../../stage/cast.js";
+import { STANDARD_HEIGHT } from "../../stage/layout.js";
+import { rect } from "../../stage/shapes.js";
+import { brokersView, rowsView } from "./brokers.js";
+import { assignmentsView, groupView, producerView, sendingView } from "./clients.js";
+import {
+  Sliders, groupControls, guessControls, producerControls, rowControls,
+} from "./controls.js";
+import { ringsView, saidView } from "./emphasis.js";
+import { OF_CONTROLLER, faultsView, slotsOf } from "./faults.js";
+import { arrange, rowsOf, seatsIn } from "./layout.js";
+import { Pills } from "./pills.js";
+import { describe, membersOf } from "./words.js";
+
+/** @import { Recording, State } from "../../player/recording.js" */
+/** @import { Box } from "../../stage/geometry.js" */
+/** @import { Frame as StageFrame } from "../../stage/stage.js" */
+/** @import { Translate } from "../../types.js" */
+/** @import { Layout, Needs } from "./layout.js" */
+
+/** @typedef {{ disabled: boolean, press(fields?: Record<string, string>): void }} Control */
+/** @typedef {{ get(name: string, fields: Record<string, string>): Control | null }} Controls */
+/**
+ * @typedef {StageFrame & { isCompact?: boolean, isRunning?: boolean, controls?: Controls,
+ *   onOpen?: (partition: string) => void }} Frame
+ */
+/**
+ * @typedef {{ recording: Recording, cast: Cast, icons: Record<string, string>,
+ *   isKafka: boolean }} Story
+ */
+/** @typedef {Story & { t: Translate, state: State, count: number }} Facts after count events */
+/**
+ * @typedef {Facts & ReturnType<typeof rowsOf> & { layout: Layout, opens: boolean,
+ *   lists: Map<string, ReturnType<typeof seatsIn>>, members: Map<string, Box> }} Scene
+ */
+
+const FULL_SIZE = { width: 1030, height: 330 };
+
+/** @type {(story: Story, frame: Partial<Frame>) => Needs} */
+function needsOf({ cast, isKafka }, { controls, isCompact = false, isFile }) {
+  const has = (/** @type {string} */ name) => !isFile && Boolean(controls?.get(name, {}));
+  return { isKafka, isCompact, hasAdd: has("add-member"), hasLeave: has("leave"),
+    hasLoad: isKafka && has("load"), hasRate: isKafka && has("rate"),
+    hasControllerMenu: isKafka && OF_CONTROLLER.some(has),
+    faults: !controls || isFile ? 0 : slotsOf(controls, cast.nameOf(cast.brokers[0] ?? ""),
+      { isAlone: cast.brokers.length === 1 }).length };
+}
+
+export class Overview extends Canvas {
+  /**
+   * @param {Translate} t
+   * @param {() => void} update schedules a redraw
+   */
+  constructor(t, update) {
+    super(t, update);
+    /** @private @type {Story | null} */
+    this.story = null;
+    /** @private @type {number | null} the band of thin rows that the reader has enlarged */
+    this.enlarged = null;
+    /** @private */
+    this.menus = { open: "", set(/** @type {string} */ id) {
+      this.open = id;
+      update();
+    } };
+    /** @private */
+    this.sliders = new Sliders(t, update);
+    /** @private */
+    this.pills = new Pills();
+  }
+
+  /**
+   * @param {Recording} recording which may grow afterwards
+   * @param {{ icons?: Record<string, string> }} [options] glyphs, by the name of a client or group
+   */
+  load(recording, { icons = {} } = {}) {
+    if (recording === this.story?.recording) return;
+    const cast = new Cast(recording);
+    if (`${cast.partitions}` !== `${this.story?.cast.partitions}`) this.enlarged = null;
+    const isKafka = recording.story.setup.some(({ table }) => table === "controllers");
+    this.story = { recording, cast, icons, isKafka };
+    this.kept.clear();
+  }
+
+  /**
+   * Returns what a layout depends on: the same object, until the cast grows or the controls change.
+   * @private
+   * @param {Story} story
+   * @param {Partial<Frame>} frame
+   */
+  needs(story, frame) {
+    const { cast } = story;
+    cast.catchUp?.();
+    const needs = needsOf(story, frame);
+    return this.keep("needs", [...Object.values(needs),
+      `${[cast.partitions, cast.producers, ...cast.groups]}`], () => needs);
+  }
+
+  /**
+   * @param {number} width
+   * @param {Partial<Frame>} [frame]
+   */
+  height(width, frame = {}) {
+    const { story } = this;
+    if (!story) return STANDARD_HEIGHT;
+    const needs = this.needs(story, frame);
+    return this.keep("height", [needs, width], () => arrange(story.cast, needs, width, 0).height);
+  }
+
+  /**
+   * Returns the picture after some events as lines of text.
+   * @param {number} count
+   */
+  describe(count) {
+    const { t, story } = this;
+    return story ? describe({ ...story, t, count, state: story.recording.stateAt(count) }) : [];
+  }
+
+  /** @param {Frame} frame */
+  view(frame) {
+    const { t, story } = this;
+    if (!story?.cast.brokers.length || frame.width <= 0) return h("div", { class: "scene" });
+    const { recording, cast } = story;
+    const needs = this.needs(story, frame);
+    const { zoom, layout } = this.keep("layout", [needs, frame.width, frame.height, frame.isFitted],
+      () => {
+        const { zoom } = zoomFor(frame, (width) => this.height(width, frame), FULL_SIZE);
+        return { zoom, layout: arrange(cast, needs, frame.width / zoom, frame.height / zoom) };
+      });
+    const opens = Boolean(frame.onOpen) && !frame.isFile;
+    const enlarged = opens ? this.enlarged : null;
+    const rows = this.keep("rows", [layout, enlarged],
+      () => rowsOf(layout, cast.partitions, enlarged));
+    const count = Math.ceil(Math.min(frame.time, recording.events.length));
+    const facts = { ...story, t, count, state: recording.stateAt(count) };
+    const scene = this.keep("scene", [rows, count, opens], () => {
+      const lists = new Map([...layout.groups].map(([name, { list }]) =>
+        [name, seatsIn(list, membersOf(facts, name))]));
+      const members = new Map([...lists.values()].flatMap(({ seats }) => [...seats]));
+      return { ...facts, ...rows, layout, opens, lists, members };
+    });
+    return h("div", { class: "scene overview", key: this, vars: { "stage-scale": zoom } },
+      h("svg", { "width": layout.width, "height": layout.height, "aria-hidden": true },
+        this.keep("picture", [scene], () => this.picture(scene)), this.emphasis(scene, frame)),
+      !frame.isFile && [
+        this.pills.view(scene, Boolean(frame.isRunning) && !frame.isCalm),
+        this.keep("text", [scene], () => h("ul", { "aria-label": t("cluster.overview.title") },
+          describe(scene).map((line) => h("li", null, line)))),
+        this.controls(scene, frame), this.fontProbe()]);
+  }
+
+  /**
+   * A row of the state never changes, so a part is kept as long as it has the same rows.
+   * @private
+   * @param {Scene} scene
+   */
+  picture(scene) {
+    const { cast, state, layout, rows, members } = scene;
+    const assigned = [...state.assignments].map(([id, { standing }]) => id + standing);
+    return h("g", null, rect({ x: 0, y: 0, w: layout.width, h: layout.height }, 0, "floor"),
+      this.keep("sending", [rows], () => sendingView(scene)),
+      this.keep("assignments", [rows, `${[assigned, ...members.keys()]}`],
+        () => assignmentsView(scene)),
+      this.keep("brokers", [layout, state.controllers.get("controller"),
+        ...cast.brokers.map((id) => state.actors.get(id))], () => brokersView(scene)),
+      rowsView(scene, this),
+      [...layout.producers].map(([id, seat]) =>
+        this.keep(id, [seat, state.senders.get(id)], () => producerView(scene, id, seat))),
+      [...layout.groups.values()].map((seat) => groupView(scene, seat)));
+  }
+
+  /**
+   * Rings the key event once it has happened. Until then, step mode marks each event.
+   * @private
+   * @param {Scene} scene
+   * @param {Frame} frame
+   */
+  emphasis(scene, { keyEvent, guess }) {
+    const { recording: { events }, count, isKafka } = scene;
+    const isKey = typeof keyEvent === "number" && keyEvent < count;
+    const event = isKey ? events[keyEvent] : !isKafka && events[count - 1];
+    const said = guess?.targets[guess.said ?? -1];
+    return h("g", null, event && ringsView(scene, event, isKey), said && saidView(scene, said));
+  }
+
+  /**
+   * @private
+   * @param {Scene} scene
+   * @param {Frame} frame
+   */
+  controls(scene, { controls, guess, onOpen }) {
+    const isGuessing = guess?.choose && guess.targets.some(Boolean); // its targets cover the rows
+    const enlarge = (/** @type {number | null} */ band) => {
+      this.enlarged = band;
+      this.update();
+    };
+    return [
+      controls && producerControls(scene, controls, this.sliders),
+      onOpen && !isGuessing && rowControls(scene, onOpen, enlarge),
+      controls && faultsView(scene, controls, this.menus),
+      controls && groupControls(scene, controls, this.sliders),
+      guess && guessControls(scene, guess),
+    ];
+  }
+}

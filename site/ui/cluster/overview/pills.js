@@ -1,0 +1,71 @@
+// A few of the records that were just acknowledged or processed, travelling along their wires.
+// CSS moves them, so they cost nothing between two drawings.
+
+import { h } from "../../dom.js";
+import { tintOf } from "../../stage/marks.js";
+import { fit } from "../../stage/text.js";
+import { wireOf } from "./clients.js";
+
+/** @import { Child } from "../../dom.js" */
+/** @import { Scene } from "./overview.js" */
+
+/** A wave of pills leaves within this time, and has arrived before the next but one starts. */
+const WAVE_MS = 850;
+const PER_SIDE = 3;
+/** After a jump, only the newest events count. */
+const MAX_EVENTS = 20;
+
+/**
+ * Draws pills for the events from one count up to the scene's.
+ * @param {Scene} scene
+ * @param {number} from
+ */
+export function pillsOf(scene, from) {
+  const { recording, state, count } = scene;
+  const [sent, read] = /** @type {[string[][], string[][]]} */ ([[], []]);
+  for (const { changes } of recording.events.slice(Math.max(from, count - MAX_EVENTS), count)) {
+    for (const { table, id, set } of changes) {
+      if (table === "records" && set?.acknowledged) sent.push([id]);
+      const row = table === "reads" && set?.processed && state.reads.get(id);
+      if (row) read.push([row.record, row.actor]);
+    }
+  }
+  return [sent, read].flatMap((side) => side.slice(-PER_SIDE).flatMap(([id = "", reader], i) => {
+    const record = state.records.get(id);
+    const ends = record && wireOf(scene, reader ?? record.producer, record.partition);
+    if (!ends) return [];
+    const [[x, y], [toX, toY]] = ends;
+    return h("span", { class: "pill", vars: { x: `${x}px`, y: `${y}px`, dx: `${toX - x}px`,
+      dy: `${toY - y}px`, tint: `var(--${tintOf(recording, id)})`,
+      delay: `${i * 1000 / Math.min(side.length, PER_SIDE)}ms` } }, fit(record.name, 48));
+  }));
+}
+
+export class Pills {
+  constructor() {
+    /** @private @type {Child[]} the last two, which take turns in their places */
+    this.waves = [];
+    /** @private */
+    this.last = { number: 0, count: 0, atMs: -Infinity };
+  }
+
+  /**
+   * @param {Scene} scene
+   * @param {boolean} isMoving
+   */
+  view(scene, isMoving) {
+    const { count } = scene;
+    const atMs = performance.now();
+    if (!isMoving || count < this.last.count) {
+      this.waves = [];
+      this.last = { number: 0, count, atMs: -Infinity };
+    }
+    const pills = atMs - this.last.atMs < WAVE_MS ? [] : pillsOf(scene, this.last.count);
+    if (pills.length > 0) {
+      const { number } = this.last;
+      this.waves[number % 2] = h("div", { key: number }, pills);
+      this.last = { number: number + 1, count, atMs };
+    }
+    return h("div", { "class": "pills", "aria-hidden": true }, this.waves);
+  }
+}

@@ -1,0 +1,104 @@
+// What the overview says about each actor, in the picture and to a screen reader.
+
+/** @import { StoryTables } from "../../../embed/klog.mjs" */
+/** @import { Translate } from "../../types.js" */
+/** @import { Facts } from "./overview.js" */
+
+export const COUNTS = /** @type {const} */ (["buffered", "inFlight", "retrying"]);
+
+/** @type {(t: Translate, rate: number | null | undefined) => string} */
+export const rateText = (t, rate) => typeof rate === "number"
+  ? t("cluster.overview.rate", { n: `${Number(rate.toFixed(2))}` }) : t("cluster.overview.at-once");
+
+/**
+ * Returns what is wrong with a broker, or "".
+ * @param {Facts} facts
+ * @param {string} id
+ */
+export function troubleOf({ state }, id) {
+  const { up = true, killed, stopped, stopping, isolated, cutOff } = state.actors.get(id) ?? {};
+  if (!up) return killed ? "killed" : stopped ? "stopped" : "off";
+  return stopping ? "stopping" : cutOff ? "cut-off" : isolated ? "isolated" : "";
+}
+
+/**
+ * Returns a replica's role, and the controller's list that still has it although it is offline.
+ * @param {Facts} facts
+ * @param {StoryTables["replicas"]} replica
+ */
+export function standingOf({ state }, { actor, partition, role: given }) {
+  // In step mode, a lone broker's replicas have no role.
+  const role = given ?? (state.actors.get(actor)?.up ? "leader" : "offline");
+  const { isr, elr } = role === "offline" && state.partitions.get(partition) || {};
+  return { role, list: isr?.includes(actor) ? "ISR" : elr?.includes(actor) ? "ELR" : "" };
+}
+
+/**
+ * Returns the consumers of a group that have started and not gone.
+ * @type {(facts: Facts, group: string) => string[]}
+ */
+export const membersOf = ({ cast, state }, group) => (cast.groups.get(group) ?? []).filter((id) => {
+  const member = state.members.get(id);
+  return (member?.group ?? "") === group
+    && (state.actors.get(id)?.up || member && member.status !== "out");
+});
+
+/**
+ * Returns a consumer's partitions, and the forms of its lag or of what keeps it from reading.
+ * @param {Facts} facts
+ * @param {string} id
+ */
+export function memberWords({ t, cast, state }, id) {
+  const own = [...state.assignments.values()].filter(({ actor }) => actor === id);
+  const partitions = cast.partitions.filter((each) => own.some((row) => row.partition === each))
+    .map((each) => cast.labelOf(each));
+  const member = state.members.get(id);
+  if (!member) return { partitions, status: [""], colour: "ink" };
+  const standing = !state.actors.get(id)?.up ? "crashed" : member.frozen ? "frozen" : member.status;
+  if (standing !== "active") {
+    return { partitions, status: [t(`stage.member.${standing}`)],
+      colour: ["crashed", "frozen", "out"].includes(standing) ? "cut" : "soft" };
+  }
+  const lag = t("stage.lag", { n: Number(member.lag) });
+  const { trend } = member;
+  return { partitions, colour: trend === "rising" ? "differs" : "ink",
+    status: !trend ? [lag] : [t(`cluster.overview.trend.${trend}`, { lag }),
+      lag + { rising: " ↑", falling: " ↓", steady: "" }[trend]] };
+}
+
+/**
+ * Returns the whole overview as lines of text.
+ * @param {Facts} facts
+ */
+export function describe(facts) {
+  const { t, cast, state } = facts;
+  /** @type {(subject: string, ...parts: unknown[]) => string} */
+  const entry = (subject, ...parts) => `${subject}: ${parts.filter(Boolean).join("; ")}`;
+  const replicas = [...state.replicas.values()];
+  const copyOf = (/** @type {StoryTables["replicas"]} */ replica) => {
+    const { role, list } = standingOf(facts, replica);
+    return [`${cast.nameOf(replica.actor)} ${t(`cluster.overview.role.${role}`)}`,
+      list && t("cluster.overview.listed", { list }),
+      `${t("cluster.overview.end")} ${replica.logEnd}`].filter(Boolean).join(", ");
+  };
+  return [
+    ...[...state.controllers.values()].map(({ up }) => entry(t("cluster.overview.controller"),
+      t(up ? "cluster.overview.status.up" : "stage.status.down"))),
+    ...cast.brokers.map((id) => entry(t("cluster.overview.broker", { name: cast.nameOf(id) }),
+      t(`cluster.overview.status.${troubleOf(facts, id) || "up"}`),
+      state.actors.get(id)?.fenced && t("cluster.overview.fenced"))),
+    ...cast.partitions.filter((id) => state.partitions.has(id)).map((id) => entry(cast.labelOf(id),
+      state.partitions.get(id)?.leaderless && t("stage.status.leaderless"),
+      ...replicas.filter(({ partition }) => partition === id).map(copyOf))),
+    ...[...state.senders].map(([id, sender]) => entry(
+      `${t("stage.role.producer")} ${cast.nameOf(id)}`, rateText(t, sender.rate),
+      ...COUNTS.map((name) => `${t(`cluster.overview.count.${name}`)} ${sender[name]}`),
+      sender.blocked > 0 && t("cluster.overview.blocked", { n: sender.blocked }),
+      sender.lastError)),
+    ...[...cast.groups.keys()].flatMap((name) => membersOf(facts, name).map((id) => {
+      const { partitions, status } = memberWords(facts, id);
+      return entry(`${t("stage.role.consumer")} ${cast.nameOf(id)}`,
+        name && t("stage.group", { name }), partitions.join(", "), status[0]);
+    })),
+  ];
+}
