@@ -167,7 +167,11 @@ func TestEveryButtonThatKafkaModeOffersWorks(t *testing.T) {
 			t.Errorf("only %v after\n%s", ready, script)
 		}
 		for _, name := range ready {
-			if got := pressButton(t, script, name, nil); got.Refusal != "" || got.Exit != 0 {
+			fields := request{"rate": "2"}
+			if name == "run" {
+				fields = request{"edit": "run", "ms": "1000"}
+			}
+			if got := pressButton(t, script, name, fields); got.Refusal != "" || got.Exit != 0 {
 				t.Errorf("%s: %s %v after\n%s", name, got.Refusal, got.Errors, script)
 			}
 		}
@@ -176,7 +180,7 @@ func TestEveryButtonThatKafkaModeOffersWorks(t *testing.T) {
 		t.Errorf("retry: %q", got.Refusal)
 	}
 	if got := pressButton(t, busy, "add-member", nil); got.Script != busy+
-		"consumer k2 --group g --auto-commit --rate 1/s max.poll.records=2\n" {
+		"consumer k2 --group g --rate 1/s max.poll.records=2\n" {
 		t.Errorf("add-member: %s", got.Script)
 	}
 }

@@ -7,7 +7,7 @@ import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 /** @import { CallOptions, CommandResult, DemoResult } from "../embed/klog.mjs" */
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
 /** @import { InspectResult, PlayResult, PlayShape, RunShape } from "../embed/klog.mjs" */
-/** @import { PlaygroundAnswer, PlaygroundRequest } from "./internal.js" */
+/** @import { PlaygroundAnswer, PlaygroundRequest, Refusal } from "./internal.js" */
 /** @import { ReplicaPlace, StoredBatch } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
@@ -94,14 +94,14 @@ export async function callPlay(engine, script, options = {}, call = {}) {
 
 /**
  * Applies a control's edit to a scenario, plays the result, and describes the controls. A refusal
- * says why the edit cannot be made.
+ * says why the edit cannot be made. Only a request with `after` can get a PartialAnswer instead.
  *
  * Errors: as callPlay.
  * @param {Caller} engine
  * @param {string} script
  * @param {PlaygroundRequest} request
  * @param {CallOptions} call
- * @returns {Promise<PlaygroundAnswer | { refusal: string }>}
+ * @returns {Promise<PlaygroundAnswer | Refusal>}
  */
 export async function callPlayground(engine, script, request, call) {
   const { json, bytes, stderr = "", elapsedMs } =

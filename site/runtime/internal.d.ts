@@ -1,7 +1,7 @@
 // Internal types of the runtime. They are not part of the published API.
 
 import type {
-  ErrorCode, ErrorDetail, PlayResult, PlayStep, Progress, Rung,
+  ErrorCode, ErrorDetail, PlayResult, PlayStep, Progress, Rung, StoryEvent,
 } from "../embed/klog.mjs";
 
 /** An error serialized for postMessage. */
@@ -140,11 +140,38 @@ export type PlaygroundEdit = (
   | { edit: "switch"; name: string; on: boolean }
   | { edit: "records"; records: string }
   | { edit: "undo" }
+  | { edit: "run"; ms: number }
+  | { edit: "setting"; name: string; value: string }
   | ({ edit: "flip"; pos: number } & ReplicaPlace)
 ) & {
   /** first cut the script after this many steps, and remove its expect lines */
   steps?: number;
+  /** first cut the script at this time of the story; a cluster's setting ignores it */
+  atMs?: number;
+  /** the `events` of the answer that the page has: allows a PartialAnswer */
+  after?: number;
 };
+
+/** Why an edit has changed nothing. */
+export interface Refusal {
+  refusal: string;
+  /** the cluster can run no further */
+  isLimit?: boolean;
+}
+
+/** A row of Kafka mode's settings panel. */
+export interface PanelSetting {
+  name: string;
+  /** a producer's acts from now on, and the cluster's from the start */
+  scope: "producer" | "cluster";
+  /** the one in effect */
+  value: string;
+  choices: string[];
+  /** by the lesson's setup or commands */
+  isLocked: boolean;
+  /** the setting because of which Java has turned this one off, or "" */
+  offBy: string;
+}
 
 export type PlaygroundRequest = (PlaygroundEdit | {}) & {
   lang: string;
@@ -164,6 +191,7 @@ export type PlaygroundRequest = (PlaygroundEdit | {}) & {
 /** What the controls can do at one point of a script. The lists have the names of buttons. */
 export interface ControlState {
   ready: string[];
+  isKafka: boolean;
   /** what Send sends while the record field is empty */
   record: string;
   /** the same, without a key */
@@ -214,7 +242,24 @@ export interface PlaygroundAnswer extends PlayResult {
     records: string;
     /** the last one is the state after the script */
     states: ControlState[];
+    /** in Kafka mode, as is their summary in one line */
+    settings?: PanelSetting[];
+    summary?: string;
   };
+  /** in Kafka mode: the number of the story's events, and its first and last time */
+  events?: number;
+  startMs?: number;
+  nowMs?: number;
   /** the leader's newest batch, if it was asked for */
   newest: StoredBatch | null;
+}
+
+/** What is new after a tick or a press in Kafka mode: see extend.js. */
+export interface PartialAnswer extends Required<Pick<PlaygroundAnswer, "script" | "firstNew"
+  | "controls" | "events" | "startMs" | "nowMs" | "bytes" | "stderr" | "elapsedMs">> {
+  from: number;
+  /** they replace those from that index on */
+  steps: PlayStep[];
+  /** the events to add to each of these steps; a tick has no key event, and may have none at all */
+  story: { steps: StoryEvent[][] };
 }

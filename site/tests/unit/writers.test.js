@@ -5,7 +5,9 @@ import { test } from "node:test";
 
 import { callPlayground } from "../../runtime/calls.js";
 import { createGoRuntime } from "../../runtime/go-runtime.js";
-import { BUTTONS, FIELDS, SWITCHES, commandsOf } from "../../ui/playground/action-tables.js";
+import {
+  BUTTONS, FIELDS, KAFKA_ONLY, SWITCHES, commandsOf, kafkaCommandsOf,
+} from "../../ui/playground/action-tables.js";
 import { makeGo, programBytes } from "../support/host.js";
 
 /** Each button can work after one of these. */
@@ -15,13 +17,17 @@ const SETUPS = ["",
   "consumer k --group g\nfreeze k",
   "producer p --transactional\ntxn begin\nsend a\nconsumer k\npoll\nsend b --delay",
   "producer p --transactional"];
+const KAFKA_SETUPS = ["config mode=kafka\nconsumer k", "config mode=kafka\ncrash controller"];
+const KAFKA_EDITS = [["run", { edit: "run", ms: 1000 }],
+  ["add-member", { edit: "button", name: "add-member" }, true]];
 
 test("a control works with its commands, and is refused without any one of them", async () => {
   const engine = createGoRuntime(await WebAssembly.compile(programBytes()), makeGo);
   const edits = [["records", { edit: "records", records: "a b" }],
     ...Object.keys(BUTTONS).map((name) => [name, { ...FIELDS, broker: "", edit: "button", name }]),
-    ...SWITCHES.map((name) => [name, { edit: "switch", name }])];
-  for (const [control, edit] of edits) {
+    ...SWITCHES.map((name) => [name, { edit: "switch", name }]),
+    ...KAFKA_EDITS];
+  for (const [control, edit, isKafka = KAFKA_ONLY.includes(control)] of edits) {
     const works = async (setup, commands) => {
       for (const position of edit.edit === "switch" ? [{ on: true }, { on: false }] : [{}]) {
         const { refusal, script } = await callPlayground(engine, setup,
@@ -30,9 +36,9 @@ test("a control works with its commands, and is refused without any one of them"
       }
       return false;
     };
-    const needed = commandsOf(control);
+    const needed = (isKafka ? kafkaCommandsOf : commandsOf)(control);
     let found;
-    for (const setup of SETUPS.map((text) => text && `${text}\n`)) {
+    for (const setup of (isKafka ? KAFKA_SETUPS : SETUPS).map((text) => text && `${text}\n`)) {
       if (found === undefined && await works(setup, needed)) found = setup;
     }
     assert.notEqual(found, undefined, `${control} needs more than "${needed}"`);

@@ -60,6 +60,9 @@ func (p *Pool) removeLoads(from string, t *meta.Topic) (removed []*load) {
 	return removed
 }
 
+// Loads returns how many there are.
+func (p *Pool) Loads() int { return len(p.loads) }
+
 // LoadRate returns the rate of all loads together: see event.RateScale.
 func (p *Pool) LoadRate() (rate int64) {
 	for _, l := range p.loads {

@@ -1,19 +1,22 @@
 // Package control holds the rules of the playground's controls: the line that a button appends to
-// a script and when it can (this file, record.go, group.go, transaction.go), and the edits that
-// switches and other controls make (switch.go, edit.go). It runs nothing: package scenario
-// describes a run to it as a State.
+// a script and when it can (this file, record.go, group.go, transaction.go, cluster.go), and the
+// edits that switches and other controls make (switch.go, edit.go, panel.go). It runs nothing:
+// package playground describes a run to it as a State.
 package control
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/text/narration"
 )
 
 // State is the state that a press applies to. The leader and its offsets are the first partition's.
 type State struct {
 	KafkaMode               bool
+	ControllerDown          bool
 	Brokers                 []Broker
 	Leader                  Broker
 	LogStart, HighWatermark int64
@@ -45,6 +48,7 @@ type State struct {
 type Broker struct {
 	Name                 string
 	Up, Isolated, InSync bool
+	Stopping, CutOff     bool // in Kafka mode
 }
 
 func (b Broker) isReachable() bool { return b.Up && !b.Isolated }
@@ -56,17 +60,27 @@ type Script struct {
 	keys     []string // the first few that were sent, without quotes
 	lastKey  string
 	loops    map[string]string // see Loop
+
+	lastProducer *syntax.Command
+	loads        map[string]*syntax.Command // the last that each producer has started
 }
 
 // Read takes the script's next command.
 func (s *Script) Read(c *syntax.Command) {
-	if c.Name() == "send" {
+	if s.loops == nil {
+		s.loops, s.loads = map[string]string{}, map[string]*syntax.Command{}
+	}
+	switch c.Name() {
+	case "send":
 		s.sends++
-	} else if c.Name() == "consumer" {
-		if s.loops == nil {
-			s.loops = map[string]string{}
-		}
+	case "consumer":
 		s.loops[c.Get("NAME").Text] = loopWords(c)
+	case "producer":
+		s.lastProducer = c
+	case "load":
+		if c.Rate() > 0 {
+			s.loads[cmp.Or(c.Get("--from").Text, s.currentProducer().Get("NAME").Text)] = c
+		}
 	}
 	for _, record := range c.Batch {
 		key := string(record.Key)
@@ -180,34 +194,48 @@ var buttons = []button{
 	{"process-sms", press.canProcess, from("process --sms")},
 }
 
+// buttons returns those of the script's mode.
+func (s *State) buttons() []button {
+	if s.KafkaMode {
+		return allKafkaButtons
+	}
+	return buttons
+}
+
+func findButton(among []button, name string) *button {
+	if i := slices.IndexFunc(among, func(b button) bool { return b.name == name }); i >= 0 {
+		return &among[i]
+	}
+	return nil
+}
+
 // Line returns the line that a button appends, or "" if it cannot work in this state or is unknown.
 // The line does not parse if a field has a bad value.
 func (s *State) Line(name string, fields Fields) string {
-	for _, b := range buttons {
-		if p := (press{s, fields}); b.name == name && b.isReady(p) {
-			return b.line(p)
-		}
+	if b, p := findButton(s.buttons(), name), (press{s, fields}); b != nil && b.isReady(p) {
+		return b.line(p)
 	}
 	return ""
 }
 
 // Refusal returns the engine's reason why a button cannot work in this state, or "" if only the
 // button's own rule forbids it.
-func (s *State) Refusal(name string, fields Fields) string {
-	i := slices.IndexFunc(buttons, func(b button) bool { return b.name == name })
-	if i < 0 {
+func (s *State) Refusal(name string, fields Fields, words narration.Language) string {
+	b, p := cmp.Or(findButton(s.buttons(), name), findButton(kafkaButtons, name)), press{s, fields}
+	if b == nil {
 		return ""
+	} else if p.isBlocked(name) {
+		return words.Format(obstacles[name].why, p.broker().Name)
 	}
-	p := press{s, fields}
 	if name == "second-producer" && !p.isTransactional() { // it has no id to take
 		return s.WhyNot("txn begin" + p.sender())
 	}
-	return s.WhyNot(firstLine(buttons[i].line(p)))
+	return s.WhyNot(firstLine(b.line(p)))
 }
 
 // Ready returns the names of the buttons that can work in this state.
 func (s *State) Ready(fields Fields) (names []string) {
-	for _, b := range buttons {
+	for _, b := range s.buttons() {
 		if b.isReady(press{s, fields}) {
 			names = append(names, b.name)
 		}
@@ -217,7 +245,8 @@ func (s *State) Ready(fields Fields) (names []string) {
 
 // isReady also asks the engine in Kafka mode, which refuses much of what the buttons write.
 func (b button) isReady(p press) bool {
-	return (b.can == nil || b.can(p)) && (!p.KafkaMode || p.runs(firstLine(b.line(p))))
+	return (b.can == nil || b.can(p)) && !p.isBlocked(b.name) &&
+		(!p.KafkaMode || p.runs(firstLine(b.line(p))))
 }
 
 func fixed(line string) func(press) string { return func(press) string { return line } }

@@ -93,18 +93,16 @@ func (p press) restartConsumer() string {
 	return firstConsumer
 }
 
-func (p press) addMember() string {
-	if p.KafkaMode {
-		return p.NextMember()
-	}
-	return p.NextMember() + "\nrebalance"
-}
+func (p press) addMember() string { return p.NextMember() + "\nrebalance" }
 
 // NextMember returns the line that starts another member like the newest one.
-func (s *State) NextMember() string {
-	next := Consumer{Name: firstMember, Group: firstGroup}
+func (s *State) NextMember() string { return s.memberLike(nil) }
+
+// memberLike is NextMember within the group that the fields choose, if any.
+func (s *State) memberLike(fields Fields) string {
+	next, group := Consumer{Name: firstMember, Group: firstGroup}, s.chosenGroup(fields)
 	for _, c := range s.Consumers {
-		if c.isMember() {
+		if c.isMember() && (c.Group == group || group == "") {
 			next = c
 		}
 	}

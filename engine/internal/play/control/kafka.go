@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
 )
 
@@ -45,14 +46,20 @@ func clientSwitch(control, first, setting string, isOn func(*syntax.Command) boo
 }
 
 // loopWords returns the words of a consumer command that only Kafka mode has, each after a space.
+// It leaves out the rate, which can change.
 func loopWords(c *syntax.Command) (words string) {
 	for i, v := range c.Values {
-		if v.NeedsKafkaMode() {
+		if v.NeedsKafkaMode() && v.Name() != "--rate" {
 			words += " " + c.Echo[1+i]
 		}
 	}
 	return words
 }
 
-// Loop returns the rate and the settings that a consumer was last started with.
-func (s *Script) Loop(consumer string) string { return s.loops[consumer] }
+// Loop returns the words for a consumer's present rate, and the settings that it last started with.
+func (s *Script) Loop(consumer string, rate int64) string {
+	if rate == event.AtOnce {
+		return s.loops[consumer]
+	}
+	return " --rate " + syntax.RateText(rate) + "/s" + s.loops[consumer]
+}

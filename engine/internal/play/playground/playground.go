@@ -29,6 +29,7 @@ func New() func(script []byte, request map[string]string) (json []byte, s *run.S
 		edit := request["edit"]
 		steps, err := strconv.Atoi(request["steps"])
 		_, hasSetup := p.rules.Own(p.script)
+		setting, _ := p.setting()
 		switch {
 		case len(data) > syntax.MaxScriptBytes && edit != "": // it may have been cut short
 			_, errs := p.Parser.Script(data)
@@ -41,28 +42,57 @@ func New() func(script []byte, request map[string]string) (json []byte, s *run.S
 			return refuse(p.rules.Mistake()), p.Session
 		case !hasSetup:
 			return refuse(p.words.Format(errSetupMissing)), p.Session
+		case setting.IsFixed():
+			if refusal := p.configure(setting); refusal != "" {
+				return refuse(refusal), p.Session
+			}
+			last = p
+			return p.answer(p.progress().steps)
 		case edit != "":
 			var refusal string
 			if p.script, refusal = p.rules.Edit(p.script, request); refusal != "" {
 				return refuse(refusal), p.Session
 			}
 		}
-		isPress := edit == "button" || edit == "flip"
-		if isPress && last != nil && last.script == p.script && last.Options() == p.Options() {
+		isPress := slices.Contains([]string{"button", "flip", "run", "setting"}, edit)
+		isKept := isPress && last != nil && last.script == p.script && last.Options() == p.Options()
+		if isKept {
 			last.request, last.rules, last.states = request, p.rules, nil
 			p = last
 		} else {
 			p.add(p.script)
 		}
-		last = p
-		firstNew := len(run.Commands(p.lines))
-		if isPress {
-			if refusal := p.press(edit); refusal != "" {
-				return refuse(refusal), p.Session
+		before, isUncut := p.progress(), p.script == string(data)
+		if isUncut {
+			last = p // even if the press is refused
+		}
+		if refusal := p.apply(edit); refusal != nil {
+			return refusal, p.Session
+		}
+		if last = p; isKept && isUncut {
+			if partial := p.partialAnswer(before); partial != nil {
+				return partial, p.Session
 			}
 		}
-		return p.answer(firstNew)
+		return p.answer(before.steps)
 	}
+}
+
+// apply makes an edit that depends on the state after the script, or else returns the refusal.
+func (p *playground) apply(edit string) (refusal []byte) {
+	why, isLimit := "", false
+	switch edit {
+	case "button", "flip":
+		why = p.press(edit)
+	case "setting":
+		why = p.setProducer()
+	case "run":
+		why, isLimit = p.tick()
+	}
+	if why == "" {
+		return nil
+	}
+	return jsonenc.Append(nil, jsonenc.Object{"refusal", why, "isLimit", isLimit})
 }
 
 func refuse(why string) []byte { return jsonenc.Append(nil, jsonenc.Object{"refusal", why}) }
@@ -98,24 +128,37 @@ func (p *playground) add(text string) {
 }
 
 func (p *playground) answer(firstNew int) ([]byte, *run.Session) {
-	result, started := p.Session, p.Started()
-	p.states.Add(p.stateJSON(started))
-	own := p.lines[p.rules.SetupLines:]
-	controls := jsonenc.Object{"on", control.SwitchesOn(p.lines), "records", control.Records(own),
-		"states", p.states}
 	var newest any
 	if p.request["newest"] == "true" {
-		newest = bytesJSON(started, nil)
+		newest = bytesJSON(p.Started(), nil)
 	}
+	result := p.result()
+	return result.JSON(append(p.sharedJSON(firstNew), "newest", newest)...), result
+}
+
+// sharedJSON returns the fields that a whole answer and a partial one both have.
+func (p *playground) sharedJSON(firstNew int) (fields jsonenc.Object) {
+	started := p.Started()
+	p.states.Add(p.stateJSON(started))
+	controls := jsonenc.Object{"on", control.SwitchesOn(p.lines),
+		"records", control.Records(p.lines[p.rules.SetupLines:]), "states", p.states}
+	if p.state.KafkaMode {
+		fields, controls = p.clockJSON(), append(controls, p.settingsJSON(started.Model())...)
+	}
+	return append(fields, "script", p.script, "firstNew", firstNew, "controls", controls)
+}
+
+// result returns the session or, if a line is forbidden or does not parse, one with only errors.
+func (p *playground) result() *run.Session {
 	isBad := func(line syntax.Line) bool { return line.Command == nil && !line.IsBlank }
-	if errs := p.rules.Forbidden(own, p.rules.SetupLines+1); errs != nil {
-		result = run.New(p.Options())
-		result.Reject(errs[:min(len(errs), syntax.MaxErrors)]...)
+	if errs := p.rules.Forbidden(p.lines[p.rules.SetupLines:], p.rules.SetupLines+1); errs != nil {
+		rejected := run.New(p.Options())
+		rejected.Reject(errs[:min(len(errs), syntax.MaxErrors)]...)
+		return rejected
 	} else if len(p.script) > syntax.MaxScriptBytes || slices.ContainsFunc(p.lines, isBad) {
-		result = run.Play([]byte(p.script), p.Options()) // which runs nothing
+		return run.Play([]byte(p.script), p.Options()) // which runs nothing
 	}
-	return result.JSON("script", p.script, "firstNew", firstNew, "controls", controls,
-		"newest", newest), result
+	return p.Session
 }
 
 func (p *playground) runAll(commands []*syntax.Command) {
@@ -140,20 +183,27 @@ func (p *playground) press(edit string) (refusal string) {
 	if p.readState(started); edit == "flip" {
 		lines = flipLines(started.Model(), p.request)
 	} else if lines = p.state.Line(p.request["name"], p.request); lines == "" {
-		if why := p.state.Refusal(p.request["name"], p.request); why != "" {
+		if why := p.state.Refusal(p.request["name"], p.request, p.words); why != "" {
 			return p.rules.NotNow(why)
 		}
 	}
 	if lines == "" {
 		return p.words.Format(errCannotPress)
 	}
+	return p.write(lines)
+}
+
+// write adds a control's lines to the script and runs them, or else returns why it cannot.
+func (p *playground) write(lines string) (refusal string) {
 	if refusal := p.rules.Refusal(lines); refusal != "" {
 		return refusal
 	}
 	if _, errs := p.Parser.Fork().Script([]byte(lines)); errs != nil {
 		return strings.TrimSpace(lines) + ": " + errs[0].Message
 	}
-	p.script = control.Append(p.script, lines)
-	p.add(lines)
+	if !p.slide(lines) {
+		p.script = control.Append(p.script, lines)
+		p.add(lines)
+	}
 	return ""
 }

@@ -18,9 +18,10 @@ func (p *playground) readState(s *run.Session) {
 	m := s.Model()
 	state, leader := &p.state, m.Partitions[0].Leader
 	state.Brokers, state.KafkaMode = nil, m.Settings.KafkaMode
+	state.ControllerDown = m.ControllerDown
 	for _, n := range m.Brokers {
 		b := control.Broker{Name: n.Name, Up: n.Up, Isolated: n.Isolated,
-			InSync: leader.Partition.ISR.Has(n.ID)}
+			InSync: leader.Partition.ISR.Has(n.ID), Stopping: n.Stopping, CutOff: n.CutOff}
 		if state.Brokers = append(state.Brokers, b); n == leader.Broker {
 			state.Leader = b
 		}
@@ -40,9 +41,20 @@ func (p *playground) readState(s *run.Session) {
 			state.Current = p.controlState(c)
 		}
 	}
-	state.WhyNot = s.WhyNot
+	state.WhyNot = memoize(s.WhyNot)
 	state.CanAddMember = s.WhyNot(state.NextMember()) == ""
 	p.readSenders(m)
+}
+
+// memoize saves parsing: most buttons write the same line for every broker and client.
+func memoize(whyNot func(line string) string) func(string) string {
+	known := map[string]string{}
+	return func(line string) string {
+		if _, ok := known[line]; !ok {
+			known[line] = whyNot(line)
+		}
+		return known[line]
+	}
 }
 
 // readSenders fills in the producers, and the topics that they can send to.
@@ -67,7 +79,7 @@ func (p *playground) readSenders(m *model.Model) {
 
 func (p *playground) controlState(c *model.Consumer) control.Consumer {
 	state := control.Consumer{Name: c.Name, HasPolled: len(c.Polled) > 0,
-		ReadCommitted: c.ReadCommitted, Loop: p.state.Loop(c.Name)}
+		ReadCommitted: c.ReadCommitted}
 	if c.Topic != event.FirstTopic {
 		state.Topic = c.Topic
 	}
@@ -75,6 +87,10 @@ func (p *playground) controlState(c *model.Consumer) control.Consumer {
 		state.Group, state.Instance = c.Group.Name, c.InstanceID
 		state.AutoCommit, state.Frozen, state.Closed = c.AutoCommit, c.Frozen, c.Ended()
 		state.OwnsNothing = len(c.Owned) == 0
+	}
+	if p.state.KafkaMode { // where auto-commit is one of the settings
+		state.Loop, state.AutoCommit = p.state.Loop(c.Name, c.Settings.Rate), false
+		state.Closed = c.Ended()
 	}
 	return state
 }
@@ -111,7 +127,11 @@ func (p *playground) stateJSON(s *run.Session) jsonenc.Object {
 		batches = append(batches, jsonenc.Object{"batch", b.Send,
 			"firstSeq", int64(b.Producer.BaseSequence), "lastSeq", int64(b.LastSequence())})
 	}
-	return jsonenc.Object{"ready", p.ready(nil), "record", p.state.NextRecord(),
+	ready := p.ready(nil)
+	if p.state.KafkaMode && slices.Contains(ready, "wait") {
+		ready = append(ready, "run")
+	}
+	return jsonenc.Object{"ready", ready, "isKafka", p.state.KafkaMode, "record", p.state.NextRecord(),
 		"value", p.state.NextValue(), "consumers", consumers, "consumer", p.state.Current.Name,
 		"readyWithRecord", p.ready(control.Fields{"record": "any"}),
 		"producers", producers, "producer", p.state.Sender.Name, "topics", topics,

@@ -20,7 +20,7 @@ var kafkaActions = map[string]action{
 	"wait":     {run: (*runner).waitWithinLimit, ready: (*runner).canWait},
 	"fetch":    {run: onEach((*runner).fetch), ready: (*runner).canFetchFromLeader},
 	"consumer": {run: (*runner).startConsumer, ready: (*runner).canStartLoop},
-	"rate":     {run: (*runner).setRate, ready: (*runner).needLoop},
+	"rate":     {run: (*runner).setRate, ready: (*runner).canSetRate},
 	"seek":     {run: actions["seek"].run, ready: (*runner).canSeekInLoop, scope: consumersPartitions},
 	"leave":    {run: (*runner).closeLoop, ready: (*runner).canControlLoop},
 	"freeze":   {run: (*runner).freeze, ready: (*runner).canControlLoop},

@@ -15,6 +15,8 @@ var (
 		"{0} เป็น broker ให้ใช้ stop, kill, crash หรือ isolate"}
 	errLoopEnded = message{"{0} has stopped: start it again with consumer {0}",
 		"{0} หยุดทำงานไปแล้ว ให้เริ่มใหม่ด้วย consumer {0}"}
+	errNobodyRuns = message{"no member of {0} is running: start one with consumer NAME --group {0}",
+		"ไม่มี member ของ {0} ที่ทำงานอยู่ ให้เริ่มด้วย consumer NAME --group {0}"}
 	errNotAssigned = message{"{0} owns no partition to seek in: wait until its group gives it one",
 		"{0} ยังไม่มี partition ให้ seek ให้ wait จน group แบ่ง partition ให้ก่อน"}
 	errNeedsMember = message{"{0} is not a member of a group: to hold it up, write {1}",
@@ -95,7 +97,30 @@ func (s *runner) closeLoop(c *command) *Error {
 	return s.failure(c, s.consumers[c.Get("NAME").Text].Loop.Close())
 }
 
+// loopsNamed returns the running consumers that have a name, or whose group has it.
+func (s *runner) loopsNamed(name string) (loops []*client.Loop) {
+	for _, who := range s.model.Consumers {
+		isMeant := who.Name == name || who.IsMember && who.Group.Name == name
+		if loop := s.consumers[who.Name].Loop; isMeant && !loop.Ended() {
+			loops = append(loops, loop)
+		}
+	}
+	return loops
+}
+
+func (s *runner) canSetRate(c *command, l *model.Log) *Error {
+	switch name := c.Get("NAME").Text; {
+	case s.loopsNamed(name) != nil:
+		return nil
+	case s.consumers[name] == nil && s.model.Group(name) != nil:
+		return s.impossible(c, errNobodyRuns, name)
+	}
+	return s.needLoop(c, l)
+}
+
 func (s *runner) setRate(c *command) *Error {
-	s.consumers[c.Get("NAME").Text].Loop.SetRate(c.Rate())
+	for _, loop := range s.loopsNamed(c.Get("NAME").Text) {
+		loop.SetRate(c.Rate())
+	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/play/control"
+	"kaenlog/engine/internal/play/sim"
 	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/narration"
@@ -73,6 +74,9 @@ func (r Rules) Mistake() string {
 	return ""
 }
 
+// Setup returns the text before the reader's part of a script.
+func (r Rules) Setup() string { return r.setup }
+
 // Own returns the reader's part of a script, and whether the script begins with the setup.
 func (r Rules) Own(script string) (string, bool) {
 	if r.setup == "" {
@@ -127,6 +131,12 @@ func (r Rules) Edit(script string, request map[string]string) (edited, refusal s
 	own, _ := r.Own(script)
 	if steps, err := strconv.Atoi(request["steps"]); err == nil {
 		own = control.Branch(own, steps-r.steps)
+	}
+	if atMs, err := strconv.ParseInt(request["atMs"], 10, 64); err == nil {
+		var ok bool
+		if own, ok = r.Own(control.Cut(r.setup+own, max(atMs, sim.StartMs)-sim.StartMs)); !ok {
+			return "", r.say(errSetupFixed)
+		}
 	}
 	before := own
 	switch request["edit"] {

@@ -60,8 +60,13 @@ func (s *runner) canWait(c *command, _ *model.Log) *Error {
 	if s.cluster.NowMs()-sim.StartMs+ms > maxDays*option.Day {
 		return s.overLimit(c, errDays, maxDays)
 	}
+	return s.needRoom(c, s.loadIn(ms))
+}
+
+// loadIn returns how many records the loads send in some time.
+func (s *runner) loadIn(ms int64) int64 {
 	rate := s.pool.LoadRate()
-	return s.needRoom(c, (ms/1000*rate+ms%1000*rate/1000)/event.RateScale)
+	return (ms/1000*rate + ms%1000*rate/1000) / event.RateScale
 }
 
 // quietMs is long enough for every periodic task to run.

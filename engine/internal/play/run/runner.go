@@ -62,7 +62,10 @@ func (s *runner) perform(c *command) *Error {
 		return err
 	}
 	s.out.Acted()
-	err := s.cluster.Settle()
+	var err error
+	if c.Name() != "wait" || !s.config.Settings.KafkaMode { // where two waits must equal their sum
+		err = s.cluster.Settle()
+	}
 	s.cluster.Pause()
 	s.out.Settled()
 	return s.failure(c, err)

@@ -43,7 +43,7 @@ type Options struct {
 	Unwatched bool
 
 	// Playground adds feedback and the check's story to the goal's JSON, and leaves out the commands
-	// that a story offers.
+	// that a story offers. It allows Tick and Amend.
 	Playground bool
 }
 
@@ -69,6 +69,8 @@ type Session struct {
 	commands []*command   // that have run, for replay
 	rejected bool         // nothing has run, because of Errors
 	exceeded *Error       // the limit that has ended the session
+
+	beforeLast senders // before the last command
 }
 
 // New returns a session in which nothing has happened yet.
@@ -84,6 +86,9 @@ func New(o Options) *Session {
 			MaxWork: workFactor * o.MaxBytes, MaxOperations: maxOperations}}
 	if m.Apply(event.Event{TimeMs: sim.StartMs, What: event.Paused{}}); !o.Unwatched {
 		s.out, s.watcher = transcript.New(m, words, o.JSON, o.MaxBytes), kafkanote.New(m, words)
+		if o.Playground {
+			s.out.AllowAmending()
+		}
 	}
 	if o.Story {
 		s.story = story.New(words, o.MaxBytes)
@@ -135,12 +140,22 @@ func (s *Session) RunLine(line string) (string, *Error) {
 // Run runs a command and adds it to the output. It returns the error that ends a script, if any;
 // a failed expectation does not.
 func (s *Session) Run(c *command) *Error {
+	s.begin(c)
+	return s.finish(c, story.Part{})
+}
+
+func (s *Session) begin(c *command) {
+	s.beforeLast = s.countSenders()
 	if s.options.Story || s.options.Goal != "" {
 		s.commands = append(s.commands, c)
 	}
 	if s.out.Begin(c); s.out != nil {
 		s.Notes = append(s.Notes, s.Parser.Notes(c, s.knows)...)
 	}
+}
+
+// finish runs a command whose step has begun.
+func (s *Session) finish(c *command, part story.Part) *Error {
 	s.misses = nil
 	err := s.execute(c)
 	for _, m := range s.misses {
@@ -159,7 +174,7 @@ func (s *Session) Run(c *command) *Error {
 		exceeded.Code, s.exceeded, s.Errors = CodeLimit, exceeded, append(s.Errors, exceeded)
 		return exceeded
 	}
-	s.story.EndStep()
+	s.story.EndPart(part)
 	return err
 }
 

@@ -116,6 +116,17 @@ func (c *Command) ProducerSettings() (meta.ProducerSettings, meta.ProducerConfli
 	return meta.ResolveProducer(given)
 }
 
+// WithoutSetting returns a client's command without a setting and its shorthand.
+func (c *Command) WithoutSetting(name string) *Command {
+	rest := &Command{spec: c.spec, Echo: []string{c.name}}
+	for i, v := range c.Values {
+		if v.name != name && shorthands[v.name] != name {
+			rest.Values, rest.Echo = append(rest.Values, v), append(rest.Echo, c.Echo[1+i])
+		}
+	}
+	return rest
+}
+
 // AutoCommits reports whether a consumer command leaves auto-commit on in Kafka mode.
 func (c *Command) AutoCommits() bool {
 	return !c.Has("--commit") && c.Number("enable.auto.commit", 1) == 1

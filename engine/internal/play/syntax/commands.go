@@ -137,8 +137,8 @@ var specs = []spec{
 	},
 	{
 		name: "rate", mode: kafkaMode, args: []param{memberArg[0], rateArg},
-		summary: message{"Kafka mode: change a running consumer's speed",
-			"Kafka mode: เปลี่ยนความเร็วของ consumer ที่ทำงานอยู่"},
+		summary: message{"Kafka mode: change the speed of a consumer, or of a group's members",
+			"Kafka mode: เปลี่ยนความเร็วของ consumer หรือของทุก member ใน group"},
 	},
 	{
 		name: "poll", mode: stepMode, args: optionalCount,

@@ -89,6 +89,18 @@ func (l Line) With(word, after string) string {
 	return string(text[:end]) + " " + word + string(text[end:])
 }
 
+// Replacing returns the text of a line that parses, with a word in place of a setting.
+func (l Line) Replacing(name, word string) string {
+	text := []rune(l.Text)
+	for _, v := range slices.Backward(l.Command.Values) {
+		if v.name == name {
+			from, to := l.span(v.Column)
+			text = slices.Replace(text, from, to, []rune(" "+word)...)
+		}
+	}
+	return string(text)
+}
+
 // span returns the code points of the word at a column, with the space before it.
 func (l Line) span(column int) (from, to int) {
 	words, _ := NewParser(narration.Language{}).newLexer(l.Text).words()

@@ -14,6 +14,7 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/view/model"
+	"kaenlog/engine/internal/view/report"
 )
 
 // Story is the story of one run. A nil *Story does nothing, so that a driver can call it whether or
@@ -26,6 +27,7 @@ type Story struct {
 	full     bool // it has reached maxBytes, and takes no more
 
 	setup, steps jsonenc.Array
+	lastPartPos  int      // where the events of the last Part begin in steps
 	told         []*entry // of the steps that have ended
 	cast         []*actor // of all clusters
 	serials      map[string]int
@@ -151,11 +153,23 @@ func (s *Story) Skip() {
 }
 
 // EndStep ends a step of a script, or a section of a demo. A step may come before Begin.
-func (s *Story) EndStep() {
+func (s *Story) EndStep() { s.EndPart(Part{}) }
+
+// Part is a piece of a step in Kafka mode. The zero value is a whole step.
+type Part struct {
+	Continues bool // its events belong to the last step
+	IsOpen    bool // it is of a wait that may go on, so it has no summary and no key event
+}
+
+// EndPart is EndStep for a part of a step.
+func (s *Story) EndPart(part Part) {
 	if s == nil || s.full {
 		return
 	}
-	if s.kafka != nil {
+	if part.IsOpen {
+		s.endTraffic()
+		s.kafka.total = report.Traffic{}
+	} else if s.kafka != nil {
 		s.endKafkaStep()
 	} else if s.model != nil {
 		s.tick(s.model.NowMs)
@@ -177,17 +191,44 @@ func (s *Story) EndStep() {
 		}
 	}
 	s.endWait(told[len(s.told):])
-	chooseKey(told[len(s.told):])
+	if !part.IsOpen {
+		chooseKey(told[len(s.told):])
+	}
 	for _, e := range told[len(s.told):] {
+		if e.weight == usual {
+			e.weight = e.usualWeight()
+		}
 		events.Add(e.json())
 		e.changes, e.idle = nil, nil
 	}
 	if s.full = s.full || int64(len(s.setup)+len(s.steps)+len(events)) > s.maxBytes; !s.full {
-		s.steps.Add(events)
+		s.addPart(part, events)
 		s.told = told
 	}
 	s.pending, s.pendingBytes, s.weighed = nil, 0, 0
 }
+
+func (s *Story) addPart(part Part, events jsonenc.Array) {
+	if part.Continues {
+		open := s.steps[:len(s.steps)-len("]")]
+		if len(events) > 0 && open[len(open)-1] != '[' {
+			open = append(open, ',')
+		}
+		s.steps = append(append(open, events...), ']')
+	} else {
+		s.steps.Add(events)
+	}
+	s.lastPartPos = len(s.steps) - len("]") - len(events)
+}
+
+// LastPart returns the events of the step or the part that has ended last.
+func (s *Story) LastPart() jsonenc.Array { return s.steps[s.lastPartPos : len(s.steps)-len("]")] }
+
+// Count returns the number of events in the steps that have ended.
+func (s *Story) Count() int { return len(s.told) }
+
+// Size returns the bytes of their JSON.
+func (s *Story) Size() int { return len(s.steps) }
 
 // takeSetup makes the first cluster's setup the state before the first step.
 func (s *Story) takeSetup() {

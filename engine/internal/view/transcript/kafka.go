@@ -39,7 +39,7 @@ func (w *Writer) observeKafka(e event.Event) (isDone bool) {
 	case event.FetchEnded:
 		st.events = append(st.events, e)
 	case trace.Written:
-		if l := w.logOf(e); w.json && l.Partition == w.model.Partitions[0] {
+		if l := w.logOf(e); w.json && !w.isAmendable && l.Partition == w.model.Partitions[0] {
 			st.written = append(st.written, l.Batches[len(l.Batches)-1])
 		}
 	case replica.Truncated, trace.SegmentSwapped:

@@ -32,6 +32,9 @@ type Writer struct {
 	text  []byte
 	steps jsonenc.Array
 
+	isAmendable bool
+	before      checkpoint
+
 	eventsJSON, brokersJSON jsonenc.Array // reused for each step
 	reported                [syntax.MaxBrokers]reported
 	origins                 map[origin]*model.Batch // for orders-0
@@ -99,8 +102,8 @@ func (w *Writer) End(ok, keep bool) (fits bool) {
 	if w == nil {
 		return true
 	}
-	textBefore, stepsBefore := len(w.text), len(w.steps)
-	if textBefore > 0 {
+	w.takeCheckpoint()
+	if len(w.text) > 0 {
 		w.text = append(w.text, '\n')
 	}
 	w.text = append(w.text, w.step.text...)
@@ -109,7 +112,7 @@ func (w *Writer) End(ok, keep bool) (fits bool) {
 	}
 	fits = !w.step.overflow && int64(len(w.text)+len(w.steps)) <= w.maxBytes
 	if !fits || !keep {
-		w.text, w.steps = w.text[:textBefore], w.steps[:stepsBefore]
+		w.text, w.steps = w.text[:w.before.textBytes], w.steps[:w.before.stepsBytes]
 	}
 	return fits
 }
