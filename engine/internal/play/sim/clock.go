@@ -25,7 +25,11 @@ func (c *Cluster) Wait(ms int64) error {
 		if c.nowMs = max(c.nowMs, t.atMs); !stepMode {
 			c.operations += timerOperations
 		}
-		if err := t.fire(); err != nil {
+		err := t.fire()
+		if err == nil && !stepMode && c.endedFetches != nil {
+			err = c.poll() // answers a fetch command now, and not whenever the wait happens to end
+		}
+		if err != nil {
 			return err
 		}
 	}
