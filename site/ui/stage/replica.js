@@ -13,10 +13,10 @@ import { measure } from "./text.js";
 
 const ROLES = {
   "leader": { mark: "elect", colour: "indigo", fill: "sheet", border: { "stroke-width": 2 } },
-  "zombie": { mark: "zombie", colour: "differs", fill: "sheet",
+  "zombie": { mark: "elect", colour: "differs", fill: "sheet",
     border: { "stroke-width": 2, ...DASHED } },
   "in-sync": { mark: "ok", colour: "soft", fill: "floor", border: null },
-  "behind": { mark: "wait", colour: "ink", fill: "sheet", border: DASHED },
+  "behind": { mark: "wait", colour: "soft", fill: "sheet", border: DASHED },
   "eligible": { mark: "eligible", colour: "indigo", fill: "sheet", border: DASHED },
   "offline": { mark: "cross", colour: "soft", fill: "wash", border: null },
 };
@@ -57,13 +57,14 @@ export function replicaTile(t, role, end, box, list) {
   const wordX = hasGlyphAtWord ? left + 18 : left;
   const numberX = right - measure(`${end}`, size, 700) - 5;
   return [
-    rect(box, isTall ? 7 : 4, fill, border ? colour : "none", border ?? {}),
+    rect(box, isTall ? 7 : 4, fill, border ? colour : "none",
+      { ...border, ...!isTall && { "stroke-width": 1 } }),
     roleGlyph(role, left + 6.5, hasGlyphAtWord ? y - shift : y + shift),
     (isWide || isTall) && label(words, wordX, y - shift, { colour, anchor: "start",
       size: isWide && isTall ? 13 : 12, weight: role === "leader" || role === "zombie" ? 700 : 400,
       max: (isWide ? numberX : right) - wordX }),
-    hasGlyphAtWord && !isWide && label([t("cluster.overview.end"), ""], left, y + shift,
-      { colour: "soft", anchor: "start", max: numberX - left }),
+    hasGlyphAtWord && !isWide && label([t("cluster.overview.end.short"), ""], numberX, y + shift,
+      { colour: "soft", anchor: "end", max: numberX - left }),
     label(formsOf(end), right, y + shift, { size, anchor: "end", max: right - left - 14,
       colour: isOffline ? "soft" : "ink", weight: isOffline ? 400 : 700 }),
   ];

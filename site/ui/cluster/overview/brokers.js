@@ -98,7 +98,8 @@ function captionView(scene, box) {
   let right = rightOf(box);
   return /** @type {const} */ (["zombie", "eligible", "offline", "behind", "in-sync", "leader"])
     .filter((role) => roles.has(role)).map((role) => {
-      const word = t(`cluster.overview.role.${role}`);
+      const word = !layout.isWide && t(`cluster.overview.role.${role}.short`)
+        || t(`cluster.overview.role.${role}`);
       const x = right - measure(word, 12, 400) - 17;
       right = x - 12;
       return x >= box.x && [roleGlyph(role, x + 6, y), label(word, x + 17, y, style)];
@@ -114,7 +115,7 @@ export function rowsView(scene, canvas) {
   const { t, cast, state, layout, rows, bands, back, opens } = scene;
   const isThin = layout.isThin && !back;
   const heads = isThin && bands.map(({ box }) => [
-    rect({ ...box, y: box.y + 0.5, w: layout.tag, h: box.h - 1 }, 7, "sheet",
+    rect({ ...box, w: layout.tag, h: box.h - 2 }, 7, "sheet",
       opens ? "line" : "hair"),
     opens && glyph("plus", box.x + layout.tag - 10, middleOf(box), 12, "indigo")]);
   const tags = [...rows].map(([id, row]) => {

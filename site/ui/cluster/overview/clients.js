@@ -60,7 +60,8 @@ const countsView = (t, sender, box) => COUNTS.map((name, i) => {
  * Draws the blocked sends and the last exception, whose name may break between its words.
  * @type {(t: Translate, sender: StoryTables["senders"], box: Box) => Child}
  */
-function errorView(t, { blocked, lastError }, box) {
+function errorView(t, { blocked, full, lastError }, box) {
+  const colour = full || lastError ? "differs" : "soft"; // a first send waits for metadata
   const max = box.w - 17;
   const room = Math.round(box.h / LINE);
   const lines = blocked > 0 ? [t("cluster.overview.blocked", { n: blocked })] : [];
@@ -70,9 +71,9 @@ function errorView(t, { blocked, lastError }, box) {
     const isFull = measure(lines.at(-1) + word) > max * SQUEEZE && lines.length < room;
     lines.push(isFull ? word : lines.pop() + word);
   }
-  return lines.length > 0 && [glyph("error", box.x + 7, box.y + 7, 13, "differs"),
+  return lines.length > 0 && [glyph(lastError ? "error" : "wait", box.x + 7, box.y + 7, 13, colour),
     lines.map((text, i) => label([text, text.replace(/Exception$/, "")], box.x + 17,
-      box.y + 7 + i * LINE, { colour: "differs", weight: 600, anchor: "start", max }))];
+      box.y + 7 + i * LINE, { colour, weight: 600, anchor: "start", max }))];
 }
 
 /** @type {(scene: Scene, id: string, seat: ProducerSeat) => Child} */

@@ -91,8 +91,8 @@ export function groupControls(scene, controls, sliders) {
         "class": "fault wide", "disabled": add.disabled,
         "aria-label": layout.groups.size > 1 ? `${adds} (${name})` : adds,
         "vars": at({ ...buttons, w: buttons.w - (leave ? TARGET : 0) }) }),
-      buttons && leave && button([icon("minus", 16), t("cluster.overview.remove.short")],
-        () => leave.press(), { "class": "fault", "disabled": !newest || leave.disabled,
+      buttons && leave && button(icon("minus", 20), () => leave.press(),
+        { "class": "fault", "disabled": !newest || leave.disabled,
           "aria-label": removes, "title": removes,
           "vars": at({ ...buttons, x: rightOf(buttons) - TARGET, w: TARGET }) }),
     ];
@@ -109,8 +109,8 @@ export function groupControls(scene, controls, sliders) {
 export function rowControls({ t, cast, state, rows, bands, back }, open, enlarge) {
   const all = t("cluster.overview.all", { n: cast.partitions.length });
   return h("div", null, bands.map(({ ids, box }, i) => back
-    ? rows.has(ids[0] ?? "") && button([icon("back", 16), all], () => enlarge(null),
-      { "class": "fault wide back", "vars": at(back), "aria-label": all })
+    ? rows.has(ids[0] ?? "") && button([icon("back", 16), t("cluster.overview.all.short")],
+      () => enlarge(null), { "class": "fault", "vars": at(back), "aria-label": all })
     : button(null, () => enlarge(i), { "class": "cell", "vars": at(box), "aria-label":
       t("cluster.overview.enlarge", { list: ids.map((id) => cast.labelOf(id)).join(", ") }) })),
   (back || bands.length === 0) && [...rows].map(([id, box]) => state.partitions.has(id)

@@ -1,7 +1,7 @@
 // What the overview points at: the subject of an event, and the targets of a guess.
 
 import { h } from "../../dom.js";
-import { around, clamp, grow, rightOf } from "../../stage/geometry.js";
+import { around, grow } from "../../stage/geometry.js";
 import { flagWidth } from "../../stage/marks.js";
 import { DASHED, label, rect } from "../../stage/shapes.js";
 import { tileOf } from "./brokers.js";
@@ -56,8 +56,7 @@ export function saidView(scene, target) {
   if (!box) return null;
   const text = scene.t("stage.said");
   const w = flagWidth(text);
-  const x = scene.rows.has(target) ? box.x + w / 2 : clamp(box.x + box.w / 2, 0,
-    rightOf(box) - w / 2);
+  const x = box.x + (scene.rows.has(target) ? w : box.w) / 2;
   const y = Math.min(box.y + box.h + 1, scene.layout.height - 8);
   return h("g", { "data-said": target },
     rect(grow(box, 1), 10, "none", "indigo", { "stroke-width": 1.5, ...DASHED }),

@@ -79,27 +79,26 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title })
   const nameOf = (/** @type {Choice} */ choice) => `${wordOf(choice)} ${subject}`.trim();
   const isMenu = Boolean(title) || choices.length > 1;
   const isOpen = isMenu && menus.open === id;
+  const onblur = (/** @type {any} */ { target, relatedTarget: next }) => {
+    if (isOpen && next && !target.closest(".fault-menu").contains(next)) menus.set("");
+  };
   const items = () => choices.map((choice) => {
     const hint = t(`cluster.overview.hint.${choice.name}`);
     return button([icon(ICONS[choice.name] ?? ""),
       h("span", null, h("b", null, nameOf(choice)), " ", h("small", null, hint))], () => {
       menus.set("");
       choice.press();
-    }, { disabled: choice.disabled });
+    }, { disabled: choice.disabled, onblur });
   });
   // The focus goes to the opener before an item disappears. Safari gives none to a pressed button.
   const refocus = (/** @type {any} */ event) => event.currentTarget.firstElementChild.focus();
-  const onblur = (/** @type {any} */ { currentTarget, relatedTarget }) => {
-    if (menus.open === id && relatedTarget && !currentTarget.parentNode.contains(relatedTarget)) {
-      menus.set("");
-    }
-  };
-  return h("div", { onclick: refocus, onkeydown(/** @type {KeyboardEvent} */ event) {
+  const onkeydown = (/** @type {KeyboardEvent} */ event) => {
     if (event.key !== "Escape" || !isOpen) return;
     event.stopPropagation();
     refocus(event);
     menus.set("");
-  } },
+  };
+  return h("div", { class: "fault-menu", onclick: refocus, onkeydown },
   button(!title && [icon(ICONS[first.name] ?? ""), h("span", null, wordOf(first))],
     isMenu ? () => menus.set(isOpen ? "" : id) : first.press, {
       "class": title ? "cell opener" : box.w > 110 ? "fault wide" : "fault", "vars": at(box),

@@ -204,7 +204,7 @@ export function arrange(cast, needs, width, room) {
  * @param {string[]} partitions
  * @param {number | null} enlarged the index of a band
  */
-export function rowsOf({ grid, isThin }, partitions, enlarged) {
+export function rowsOf({ grid, tag, isThin }, partitions, enlarged) {
   /** @type {(ids: string[], pitch: number, gap: number) => Map<string, Box>} */
   const place = (ids, pitch, gap) => new Map(ids.map((id, i) =>
     [id, { ...grid, y: grid.y + i * pitch, h: pitch - gap }]));
@@ -215,12 +215,12 @@ export function rowsOf({ grid, isThin }, partitions, enlarged) {
   const pitch = (grid.h - slackOf(length)) / length;
   const bands = Array.from({ length: Math.ceil(length / BAND) }, (_, i) => ({
     ids: partitions.slice(i * BAND, (i + 1) * BAND),
-    box: { ...grid, y: grid.y + i * BAND * pitch - 1,
+    box: { ...grid, y: grid.y + i * BAND * pitch,
       h: Math.min(BAND * pitch, grid.h - i * BAND * pitch) } }));
   const chosen = bands[enlarged ?? -1];
   if (!chosen) return { rows: place(partitions, pitch, 2), bands, back: null };
   return { rows: placeFull(chosen.ids, Math.min((grid.h - TARGET) / BAND, 58)), bands,
-    back: { ...grid, y: grid.y + grid.h - TARGET, h: TARGET } };
+    back: { ...grid, y: grid.y + grid.h - TARGET, w: tag, h: TARGET } };
 }
 
 /**
@@ -232,9 +232,9 @@ export function seatsIn(list, members) {
   const { length } = members;
   const columns = list.w < GROUP_WIDTH || length < 2 ? 1 : length === 3 && list.w > 330 ? 3 : 2;
   const lines = Math.min(Math.ceil(length / columns), Math.floor(list.h / THIN + 0.01));
-  const [w, h] = [(list.w + 8) / columns, Math.min(list.h / lines, 64)];
+  const [w, h] = [(list.w + 16) / columns, Math.min(list.h / lines, 64)];
   const boxOf = (/** @type {number} */ i) =>
-    ({ x: list.x + i % columns * w, y: list.y + Math.floor(i / columns) * h, w: w - 8, h });
+    ({ x: list.x + i % columns * w, y: list.y + Math.floor(i / columns) * h, w: w - 16, h });
   const shown = length > lines * columns ? lines * columns - 1 : length;
   return { seats: new Map(members.slice(0, shown).map((id, i) => [id, boxOf(i)])),
     more: shown < length && { ...boxOf(shown), count: length - shown } };
