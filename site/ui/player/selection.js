@@ -18,6 +18,21 @@ const setterOf = (events, copy, field) => events.findLast((event) => event.chang
   (change) => change.table === "copies" && change.id === copy && change.set?.[field]));
 
 /**
+ * Selects a record at the copy that shows what became of it: a duplicate, or else its first.
+ * @param {Recording} recording
+ * @param {string} record
+ * @param {number} count how many events have happened
+ * @returns {Selected & { partition: string }}
+ */
+export function selectRecord(recording, record, count) {
+  const state = recording.stateAt(count);
+  const copies = [...state.copies].filter(([, row]) => row.record === record);
+  const [copy = null] = copies.find(([, row]) => row.duplicate && INTACT.includes(row.standing))
+    ?? copies[0] ?? [];
+  return { record, copy, partition: state.records.get(record)?.partition ?? "" };
+}
+
+/**
  * @param {Translate} t
  * @param {Recording} recording
  * @param {Selected} selected
@@ -47,7 +62,7 @@ export function accountOf(t, recording, selected, count) {
     // A follower's copy is a duplicate for the same reason as the leader's, which came first.
     const repeat = copies.find(([, row]) =>
       row.duplicate && (!copy || (copy.duplicate && row.offset === copy.offset)));
-    if (repeat) {
+    if (repeat && !record?.journey) {
       return t("player.duplicate", { name, cause: setterOf(past, repeat[0], "duplicate")?.text });
     }
     const reason = record?.unreadable ?? partition?.unreadable ?? record?.hidden;
@@ -64,5 +79,5 @@ export function accountOf(t, recording, selected, count) {
   }
 
   const journey = past.filter((event) => event.records.includes(selected.record));
-  return { name, text: explain().trim(), journey };
+  return { name, text: `${record.journey ?? ""} ${explain()}`.trim(), journey };
 }

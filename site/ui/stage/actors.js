@@ -29,16 +29,18 @@ export function brokerView(t, moment, id, card) {
   const { layout, cast, state } = moment;
   const { isCluster, isNarrow } = layout;
   const { up = true, isolated = false } = state.actors.get(id) ?? {};
-  const leads = isCluster && up && id === moment.leader && !moment.logs[0]?.partition.leaderless;
-  const colour = !up ? "cut" : leads || !isCluster ? "indigo" : "soft";
+  const role = moment.logs.find(({ row }) => row.broker === id)?.replica.role ?? "leader";
+  const leads = isCluster && up && id === moment.leader && role === "leader";
+  const isZombie = role === "zombie";
+  const colour = !up ? "cut" : isZombie ? "differs" : leads || !isCluster ? "indigo" : "soft";
   const status = brokerStatus(t, moment, id);
   const left = card.x + (isNarrow ? 7 : 12);
   const room = layout.buttons - left - 2;
   const title = t("stage.broker", { name: cast.nameOf(id) });
-  const mark = !up ? "cross" : leads ? "elect" : isolated ? "isolate" : "";
+  const mark = !up ? "cross" : leads || isZombie ? "elect" : isolated ? "isolate" : "";
   const middle = isCluster ? card.y + card.h / 2 : card.y + 27;
   return h("g", { "data-actor": id, "data-up": `${up}` },
-    rect(card, 10, up ? "sheet" : "floor", !up || leads ? colour : "hair",
+    rect(card, 10, up ? "sheet" : "floor", !up || leads || isZombie ? colour : "hair",
       { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),
     isCluster ? [
       glyph("broker", left + 10, middle - 9, 26, colour),

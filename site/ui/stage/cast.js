@@ -13,7 +13,9 @@ import { SQUEEZE, fitAmong, measure } from "./text.js";
 const AGES_FROM_MS = 3_600_000;
 /** The tables whose rows call for a mark of their own. */
 const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held", "effects",
-  "reads", "fetches"];
+  "reads", "fetches", "controllers"];
+/** The kinds of events that dropUnused asks about. */
+const TELLING = ["create", "fetch", "delete", "roll", "append"];
 /** @type {Actor} who sends, unless a script names a producer */
 const DEFAULT_PRODUCER = { id: "producer:app", role: "producer", name: "app" };
 
@@ -31,7 +33,14 @@ const topicOf = (partition) => partition.replace(/-\d+$/, "");
 export class Cast {
   /** @param {Recording} recording */
   constructor(recording) {
-    const { story, events } = recording;
+    /** @private */
+    this.events = recording.events;
+    /** @private how many of them it has read; -1 before the first time */
+    this.count = -1;
+    /** @private @type {Event[]} see TELLING */
+    this.telling = [];
+    /** @private @type {Set<string>} the partitions, used or not */
+    this.created = new Set();
     /** @type {Map<string, Actor>} */
     this.actors = new Map();
     /** @type {string[]} */
@@ -56,12 +65,36 @@ export class Cast {
     this.members = new Set();
     /** @private @type {Map<string, Event[]>} */
     this.byActor = new Map();
-    /** @private where a demo starts over */
-    this.setups = events.filter(({ kind }) => kind === "setup").map(({ index }) => index);
+    /** @private @type {number[]} where a demo starts over */
+    this.setups = [];
+    /** @type {Set<string>} */
+    this.topics = new Set();
+    /** @type {string[]} */
+    this.producers = [];
+    /** @type {string[]} */
+    this.brokers = [];
+    /** @type {string[]} */
+    this.consumers = [];
+    this.coordinator = "";
+    /** @type {Map<string, string>} a consumer, and the producer that has the same name */
+    this.applications = new Map();
+    /** @type {string[]} in the order in which records flow */
+    this.clients = [];
+    recording.story.setup.forEach((change) => this.note(change));
+    this.catchUp();
+  }
 
-    story.setup.forEach((change) => this.note(change));
-    for (const event of events) {
+  /** Reads the events that the recording has gained, and reports whether there were any. */
+  catchUp() {
+    const { events } = this;
+    if (this.count === events.length) return false;
+    if (this.actors.get(DEFAULT_PRODUCER.id) === DEFAULT_PRODUCER) {
+      this.actors.delete(DEFAULT_PRODUCER.id);
+    }
+    for (const event of events.slice(Math.max(this.count, 0))) {
       this.uses.add(event.kind);
+      if (event.kind === "setup") this.setups.push(event.index);
+      if (TELLING.includes(event.kind)) this.telling.push(event);
       event.changes.forEach((change) => this.note(change));
       for (const id of [event.from, event.to]) {
         if (id === null) continue;
@@ -71,9 +104,15 @@ export class Cast {
     }
     const elapsedMs = Number(events.at(-1)?.timeMs ?? 0) - Number(events[0]?.timeMs ?? 0);
     if (elapsedMs >= AGES_FROM_MS || this.uses.has("delete")) this.uses.add("ages");
-    this.dropUnused(events);
+    this.dropUnused(this.telling);
     this.topics = new Set(this.partitions.map(topicOf));
+    this.sortActors();
+    this.count = events.length;
+    return true;
+  }
 
+  /** @private */
+  sortActors() {
     if ([...this.actors.values()].every(({ role }) => role === "broker")) {
       this.actors.set(DEFAULT_PRODUCER.id, DEFAULT_PRODUCER);
     }
@@ -85,12 +124,10 @@ export class Cast {
     this.coordinator = named("coordinator")[0] ?? "";
     const seated = [...this.groups.values()].flat();
     for (const id of this.consumers) if (!seated.includes(id)) this.enrol("", id);
-    /** @type {Map<string, string>} a consumer, and the producer that has the same name */
     this.applications = new Map(this.consumers.flatMap((id) => this.producers
       .filter((other) => this.nameOf(other) === this.nameOf(id)).map((other) => [id, other])));
     const paired = [...this.applications].flat();
     const single = (/** @type {string[]} */ ids) => ids.filter((id) => !paired.includes(id));
-    /** in the order in which records flow */
     this.clients = [...single(this.producers), ...paired, ...single(this.consumers)];
   }
 
@@ -106,7 +143,7 @@ export class Cast {
     // The topic that every script starts with, if clients only use others.
     const wanted = new Set([...busy,
       ...ofKind("create", "fetch").flatMap(({ partitions }) => partitions.map(topicOf))]);
-    if (busy.size > 0) this.partitions = this.partitions.filter((id) => wanted.has(topicOf(id)));
+    this.partitions = [...this.created].filter((id) => busy.size === 0 || wanted.has(topicOf(id)));
     // The position of a consumer that gets all its records by single fetches.
     if (!["reads", "commits", "members"].some((name) => uses.has(name)) && ofKind("fetch")
       .some(({ to, records }) => records.length > 0 && this.groups.get("")?.includes(to ?? ""))) {
@@ -150,8 +187,8 @@ export class Cast {
     }
     if (table === "actors" && set.role) {
       this.actors.set(id, { id, role: set.role, name: set.name ?? "" });
-    } else if (table === "partitions" && set.topic && !this.partitions.includes(id)) {
-      this.partitions.push(id);
+    } else if (table === "partitions" && set.topic) {
+      this.created.add(id);
     } else if (table === "members" && set.group) {
       this.members.add(id);
       this.enrol(set.group, id);

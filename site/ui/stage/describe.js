@@ -5,6 +5,7 @@ import { isHeldBack } from "./clients.js";
 import { unreadOf } from "./overview.js";
 import { describeLookups } from "./lookup.js";
 import { describeFetches } from "./sizes.js";
+import { troublesOf } from "./status.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { State } from "../player/recording.js" */
@@ -38,13 +39,12 @@ function describeCopy(t, { records, actors }, copy) {
  * @param {StoryTables["replicas"]} replica
  */
 function describeLog(t, state, id, replica) {
-  const { name = "", up = true, isolated = false, killed } = state.actors.get(replica.actor) ?? {};
-  const { leader, leaderless, isr = [], epoch } = state.partitions.get(replica.partition) ?? {};
-  const status = [!up && t(killed ? "stage.status.killed" : state.controllers.size > 0
-    ? "stage.status.down" : "stage.status.off"), isolated && t("stage.status.isolated"),
-    replica.zombie ? t("stage.status.zombie") : leaderless ? t("stage.status.leaderless")
-      : leader === replica.actor ? t("stage.leader.long", { epoch })
-      : isr.includes(replica.actor) ? t("stage.follower.long") : t("stage.status.lagging")];
+  const { name = "", up = true, isolated = false } = state.actors.get(replica.actor) ?? {};
+  const { leader, isr = [], epoch } = state.partitions.get(replica.partition) ?? {};
+  const troubles = troublesOf(t, state, replica)?.text;
+  const status = [!up && !troubles && t("stage.status.off"), isolated && t("stage.status.isolated"),
+    troubles ?? (leader === replica.actor ? t("stage.leader.long", { epoch })
+      : isr.includes(replica.actor) ? t("stage.follower.long") : t("stage.status.lagging"))];
   const copies = [...state.copies.values()].filter((copy) => copy.replica === id)
     .sort((a, b) => Number(a.offset) - Number(b.offset));
   const listed = copies.slice(-MAX_RECORDS).map((copy) => describeCopy(t, state, copy));
@@ -115,6 +115,8 @@ export function describe(t, state) {
       + (request.minBytes ? ` (${t("stage.min-bytes", request)})` : "")),
     ...describePlacements(t, state), ...describeFetches(t, state), ...describeLookups(t, state),
     ...describeTransactions(t, state),
+    ...[...state.outgoing.values()].slice(0, MAX_RECORDS).map((batch) =>
+      t("stage.say.batch", { ...batch, name: nameOf(batch.actor) })),
     ...[...state.groups].map(([name, group]) => t("stage.say.group",
       { ...group, name, state: t(`stage.group.${group.state}`) })),
     ...[...state.members.values()].map(({ actor, group, status, frozen }) => t("stage.say.member", {

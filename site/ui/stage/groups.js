@@ -111,7 +111,7 @@ export function tile(spec, box) {
  * @param {Box} box
  */
 export function listsView(t, { state, recording, cast, count, reader }, { x, y, w, h: height }) {
-  if (!cast.uses.has("process")) return null;
+  if (!cast.uses.has("process") || cast.uses.has("load")) return null;
   const isLow = w > 3 * height;
   const most = Math.floor(isLow ? (w - LIST.title) / LIST.w : (height - LIST.head) / LIST.h);
   const done = cast.recent(reader, count, 200).reverse()
@@ -145,7 +145,8 @@ const plate = ({ records }, recording, record) =>
  * @param {string} id
  * @param {Box} tray
  */
-export function trayView(t, { state, recording }, id, tray) {
+export function trayView(t, { state, recording, isExcerpt }, id, tray) {
+  if (isExcerpt) return null;
   const done = [...timesOf(state, id)];
   const most = Math.floor(tray.h / LIST.h);
   const shown = done.length <= most ? done

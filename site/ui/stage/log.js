@@ -233,10 +233,11 @@ function nameView(t, moment, { row, replica }) {
  * @param {Moment} moment
  * @param {Log} log
  */
-function shortLogView(t, { layout, columns }, { row, copies }) {
-  const isHidden = copies.size > 0 && !layout.isCluster && layout.rows.length > 1
+function shortLogView(t, { layout, columns, isExcerpt }, { row, copies, replica }) {
+  const n = isExcerpt ? Number(replica.logEnd) : copies.size;
+  const isHidden = n > 0 && (isExcerpt || !layout.isCluster && layout.rows.length > 1)
     && [...copies.keys()].every((offset) => offset < (columns.shown[0]?.from ?? 0));
-  return isHidden && label(`‹ ${t("stage.earlier.short", { n: copies.size })}`, layout.start + 8,
+  return isHidden && label(`‹ ${t("stage.earlier.short", { n })}`, layout.start + 8,
     row.y + row.h / 2, { colour: "soft", weight: 600, anchor: "start" });
 }
 
@@ -273,7 +274,7 @@ export function axisView(t, { layout, columns }) {
     columns.shown.map(({ from, to }, slot) => {
       const text = from === to ? `${from}` : `${from}–${to}`;
       const named = `${word} ${text}`;
-      const isNamed = !hasMargin && slot === 0 && columns.all.length === layout.slots
+      const isNamed = !hasMargin && slot === 0 && columns.first === 0 && !columns.hasLater
         && measure(named) <= pitch - 8;
       return label(isNamed ? named : text, start + (slot + 0.5) * pitch, axis,
         { colour: "soft", weight: 600, max: pitch - 4 });

@@ -26,6 +26,7 @@ import { middleOf } from "./geometry.js";
  * @property {number | null} page
  * @property {number | null} first
  * @property {string | null} copy
+ * @property {string | null} partition
  * @property {boolean} isGuessing what comes next is an open question
  * @property {number | null} key the index of the event that a lesson points at
  * @property {boolean} isResting a step has ended, after that event or before a guess
@@ -73,9 +74,9 @@ export class Moment {
     // The producer's card has its own wires to where a send went.
     if (layout.isPlain && this.shown !== this.event && this.shown?.kind === "produce"
       && this.shown.fate === "delivered") this.shown = undefined;
-    const recent = recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
     const selected = state.copies.get(viewpoint.copy ?? "");
-    const active = state.replicas.get(selected?.replica ?? "")?.partition ?? this.key?.partitions[0]
+    const active = viewpoint.partition
+      ?? state.replicas.get(selected?.replica ?? "")?.partition ?? this.key?.partitions[0]
       ?? recording.events.findLast((event) => event.index <= index && event.partitions.length > 0)
         ?.partitions[0] ?? "";
 
@@ -89,7 +90,7 @@ export class Moment {
         each.broker === replica.actor && partitions[each.index] === replica.partition);
       const partition = state.partitions.get(replica.partition);
       if (row && partition) {
-        logs.set(id, { row, id, replica, partition, copies: new Map(), stray: strayOf(state, id) });
+        logs.set(id, { row, id, replica, partition, copies: new Map(), stray: 0 });
       }
     }
     this.logs = [...logs.values()];
@@ -105,26 +106,7 @@ export class Moment {
     /** where the reader is in that log, or else another consumer */
     this.place = places.find(({ actor }) => actor === this.reader) ?? places[0];
 
-    const records = new Set(this.key?.records.length ? this.key.records : recent.find((event) =>
-      event.records.length > 0 && event.step === this.event?.step)?.records);
-    const lookups = [...state.lookups.values()].flatMap(({ scanned }) => scanned);
-    /** @type {number[]} */
-    const focus = [];
-    for (const [id, copy] of state.copies) {
-      const copies = logs.get(copy.replica)?.copies;
-      const offset = Number(copy.offset);
-      const rival = copies?.get(offset);
-      if (!copies || rival && rival.standing !== "lost" && copy.standing === "lost") continue;
-      copies.set(offset, { ...copy, id });
-      if (records.has(copy.record) || lookups.includes(copy.batch ?? "")) focus.push(offset);
-    }
-    if (focus.length === 0 && this.place && cast.uses.has("assignments")
-      && recent.some(({ kind, step, from }) => step === this.event?.step
-        && from === this.place?.actor && AT_POSITION.includes(kind))) {
-      focus.push(Number(this.place.position) - 1);
-    }
-    this.columns = new Columns(layout, this.logs,
-      { focus: selected ? [Number(selected.offset)] : focus, first: viewpoint.first });
+    this.columns = this.fillLogs(viewpoint);
 
     /** @type {Map<string, Seat>} */
     this.seats = new Map(layout.seats(this));
@@ -133,6 +115,58 @@ export class Moment {
       && (layout.keepsCoordinator || [from, to].includes(cast.coordinator));
     /** the actor at which that event is now */
     this.active = to && count > index && fate !== "held" ? to : from;
+  }
+
+  /** Whether the logs and the reads have only what is in view. */
+  get isExcerpt() {
+    return false;
+  }
+
+  /**
+   * Gives the logs their copies, and returns which are in view.
+   * @param {Viewpoint} viewpoint
+   * @returns {Columns}
+   */
+  fillLogs(viewpoint) {
+    const { state, recording, cast, layout } = this;
+    const index = this.event?.index ?? -1;
+    const recent = recording.events.slice(Math.max(index - LOOK_BACK, 0), index + 1).reverse();
+    const selected = state.copies.get(viewpoint.copy ?? "");
+    for (const log of this.logs) log.stray = strayOf(state, log.id);
+    const records = new Set(this.key?.records.length ? this.key.records : recent.find((event) =>
+      event.records.length > 0 && event.step === this.event?.step)?.records);
+    const lookups = [...state.lookups.values()].flatMap(({ scanned }) => scanned);
+    /** @type {number[]} */
+    const focus = [];
+    for (const [id, copy] of state.copies) {
+      const isAbout = records.has(copy.record) || lookups.includes(copy.batch ?? "");
+      if (this.put(id, copy, viewpoint) && isAbout) focus.push(Number(copy.offset));
+    }
+    if (focus.length === 0 && this.place && cast.uses.has("assignments")
+      && recent.some(({ kind, step, from }) => step === this.event?.step
+        && from === this.place?.actor && AT_POSITION.includes(kind))) {
+      focus.push(Number(this.place.position) - 1);
+    }
+    return new Columns(layout, this.logs,
+      { focus: selected ? [Number(selected.offset)] : focus, first: viewpoint.first });
+  }
+
+  /**
+   * Adds a copy to its log, and reports whether it shows. A lost one gives way to the record that
+   * has taken its offset, unless it is selected.
+   * @protected
+   * @param {string} id
+   * @param {StoryTables["copies"]} copy
+   * @param {Viewpoint} viewpoint
+   */
+  put(id, copy, { copy: selected }) {
+    const copies = this.logs.find((log) => log.id === copy.replica)?.copies;
+    const rival = copies?.get(Number(copy.offset));
+    const givesWay = rival && id !== selected
+      && (rival.id === selected || rival.standing !== "lost" && copy.standing === "lost");
+    if (!copies || givesWay) return false;
+    copies.set(Number(copy.offset), { ...copy, id });
+    return true;
   }
 
   /**
@@ -147,7 +181,6 @@ export class Moment {
 
   /**
    * Returns the actor that took part in an event last; the first, if none has yet.
-   * @private
    * @param {string[]} actors
    */
   newest(actors) {

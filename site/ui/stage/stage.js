@@ -10,6 +10,7 @@ import {
   cellButtons, faultButtons, guessButtons, memberButtons, overviewButton, pageButtons,
   partitionCaption, partitionMenu,
 } from "./buttons.js";
+import { Canvas, zoomFor } from "./canvas.js";
 import { Cast } from "./cast.js";
 import { applicationsView } from "./clients.js";
 import { coordinatorView, outsideView } from "./coordinator.js";
@@ -25,7 +26,6 @@ import { Moment } from "./moment.js";
 import { OVERVIEW_HEIGHT, overviewView } from "./overview.js";
 import { panelView } from "./panel.js";
 import { rect } from "./shapes.js";
-import { useFontOf } from "./text.js";
 import { wiresView } from "./wires.js";
 
 /** @import { Recording } from "../player/recording.js" */
@@ -56,6 +56,7 @@ import { wiresView } from "./wires.js";
  * @property {(actor: string) => Fault[]} [faults]
  * @property {number | null} [keyEvent] the index of an event, whose subject gets a ring
  * @property {Guess | null} [guess]
+ * @property {string | null} [partition] the one to show, wherever events happen
  * @property {boolean} [isFitted] the picture is as large as the box allows, and may shrink for it
  */
 
@@ -63,51 +64,64 @@ import { wiresView } from "./wires.js";
 const SETTLES = 0.6;
 /** A box larger than this magnifies the picture, in eighths, and does not add empty room. */
 const FULL_SIZE = { width: 860, height: 320 };
-/** A fitted picture is laid out for this width, if it has the height. */
-const FITTED_WIDTH = 740;
-const MIN_ZOOM = 0.2;
 /** A log of this many offsets has an overview, if a consumer has a place in it. */
 const LONG_LOG = 12;
 
 /** @param {Cast} cast */
 const footOf = ({ extent, uses }) =>
-  extent >= LONG_LOG && uses.has("assignments") ? OVERVIEW_HEIGHT : 0;
+  extent >= LONG_LOG && uses.has("assignments") && !uses.has("buffer-panel") ? OVERVIEW_HEIGHT : 0;
 
-export class Stage {
+export class Stage extends Canvas {
   /**
    * @param {Translate} t
    * @param {() => void} update schedules a redraw
    */
   constructor(t, update) {
-    this.t = t;
-    this.update = update;
+    super(t, update);
     /** @private @type {{ recording: Recording, cast: Cast, arrange: Arranger } | null} */
     this.story = null;
     /** @private @type {Record<string, string>} */
     this.icons = {};
-    /** @private @type {Map<string, { inputs: unknown[], value: any }>} */
-    this.kept = new Map();
     /**
-     * Where the reader has paged to. It lasts until the event changes.
+     * Where the reader has paged to. It lasts until the event or the partition changes.
      * @private
-     * @type {{ index: number, page: number | null, first: number | null }}
+     * @type {{ place: string, page: number | null, first: number | null }}
      */
-    this.paging = { index: -1, page: null, first: null };
+    this.paging = { place: "", page: null, first: null };
     /** @private the broker whose faults are unfolded */
     this.unfolded = "";
   }
 
   /**
+   * Takes a recording, or the same one again after it has grown.
    * @param {Recording} recording
    * @param {{ icons?: Record<string, string>, hasBytes?: boolean }} [options] glyphs, by the name
    *   of a client or group; and whether to note the newest batch's size
    */
   load(recording, { icons = {}, hasBytes } = {}) {
-    const cast = new Cast(recording);
+    const cast = this.story?.recording === recording ? this.story.cast : new Cast(recording);
+    cast.catchUp();
+    this.adapt(cast);
     if (hasBytes) cast.uses.add("batch-bytes");
     this.story = { recording, cast, arrange: chooseArranger(cast) };
     this.icons = icons;
     this.kept.clear();
+  }
+
+  /**
+   * Lets a subclass ask for more marks.
+   * @type {(cast: Cast) => void}
+   */
+  adapt() {}
+
+  /** @type {(cast: Cast) => typeof Moment} */
+  momentFor() {
+    return Moment;
+  }
+
+  /** @param {Moment} moment */
+  panelView(moment) {
+    return panelView(this.t, moment);
   }
 
   /** @param {string} actor */
@@ -131,48 +145,15 @@ export class Stage {
       + arrange(cast, { width, height: 0, faults: 0, hasMemberButtons: false }).height);
   }
 
-  /**
-   * Returns the value that was made from the same inputs last time, or makes it.
-   * @private
-   * @template T
-   * @param {string} name
-   * @param {unknown[]} inputs
-   * @param {() => T} make
-   * @returns {T}
-   */
-  keep(name, inputs, make) {
-    const old = this.kept.get(name);
-    if (old && inputs.every((input, i) => input === old.inputs[i])) return old.value;
-    const value = make();
-    this.kept.set(name, { inputs, value });
-    return value;
-  }
-
-  /**
-   * Returns the picture's scale, and its least height before scaling.
-   * @private
-   * @param {Frame} frame
-   */
-  zoomFor({ width, height, isFitted }) {
-    if (!isFitted) {
-      const least = this.height(width);
-      const room = Math.min(width / FULL_SIZE.width, height / Math.max(least, FULL_SIZE.height));
-      return { least, zoom: Math.max(1, Math.floor(8 * room) / 8) };
-    }
-    let zoom = Math.max(1, width / FITTED_WIDTH);
-    while (zoom > MIN_ZOOM && zoom * this.height(width / zoom) > height) zoom *= 0.97;
-    return { zoom, least: this.height(width / zoom) };
-  }
-
   /** @param {Frame} frame */
   view(frame) {
     const { t, story } = this;
-    const { time, isCalm, selected, faults, guess, keyEvent: key = null } = frame;
+    const { time, isCalm, selected, faults, guess, keyEvent: key = null, partition = null } = frame;
     const said = guess?.targets[guess.said ?? -1];
     if (!story?.cast.brokers.length || frame.width <= 0) return h("div", { class: "scene" });
     const { recording, cast, arrange } = story;
     const { zoom, least } = this.keep("zoom", [frame.width, frame.height, frame.isFitted],
-      () => this.zoomFor(frame));
+      () => zoomFor(frame, (each) => this.height(each), FULL_SIZE));
     const [width, height] = [frame.width / zoom, Math.max(frame.height / zoom, least)];
     const foot = footOf(cast);
     const overview = foot > 0 && { x: 6, y: height - foot + 2, w: width - 12, h: foot - 6 };
@@ -189,13 +170,16 @@ export class Stage {
     // Routine is too brief to ease, which would redraw the logs on every frame.
     const settled = count === index || !event?.changes.length || event.weight === 0 ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
-    if (this.paging.index !== index) this.paging = { index, page: null, first: null };
+    const place = `${index} ${partition}`;
+    if (this.paging.place !== place) this.paging = { place, page: null, first: null };
     const isGuessing = Boolean(guess?.choose);
     const isResting = part === 1 && (key === null ? isGuessing : key < index)
       && recording.events[index + 1]?.step !== event?.step;
-    const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting };
+    const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting,
+      partition };
+    const Kind = this.momentFor(cast);
     const momentAt = (/** @type {number} */ applied) =>
-      new Moment(recording, cast, layout, { index, count: applied }, viewpoint);
+      new Kind(recording, cast, layout, { index, count: applied }, viewpoint);
 
     /** @type {Motion["before"]} */
     const before = settled === 1 ? new Map() : this.keep("before", [layout, index], () => {
@@ -204,7 +188,7 @@ export class Stage {
         offsets: new Map(flagsOf(t, old, log).map(({ id, offset }) => [id, offset])) }]));
     });
     const moment = this.keep("moment",
-      [layout, index, count, isGuessing, this.paging, viewpoint.copy, key, isResting],
+      [layout, index, count, isGuessing, this.paging, viewpoint.copy, key, isResting, partition],
       () => momentAt(count));
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
@@ -218,12 +202,12 @@ export class Stage {
           rect({ x: 0, y: height - foot, w: width, h: foot }, 0, "floor"),
           overviewView(t, moment, overview))),
         still,
-        frame.isFile && partitionCaption(t, moment),
+        frame.isFile && !cast.uses.has("overview") && partitionCaption(t, moment),
         this.keep("emphasis", [moment, said], () => h("g", null,
           keyEventView(t, moment, messages.chips), said && saidView(t, moment, said)))),
       flying,
       this.controls(frame, moment, overview),
-      h("span", { mount: (/** @type {Element} */ probe) => this.measureIn(probe) }));
+      this.fontProbe());
   }
 
   /**
@@ -247,7 +231,8 @@ export class Stage {
       update();
     };
     return [
-      h("div", null, partitionMenu(t, moment, (page) => look({ page }))),
+      h("div", null, !moment.cast.uses.has("overview")
+        && partitionMenu(t, moment, (page) => look({ page }))),
       this.keep("cells", [moment, selected?.copy, !onSelect], () => h("div", null,
         onSelect && cellButtons(t, moment, selected, onSelect),
         overview && overviewButton(t, moment, overview, (first) => look({ first })),
@@ -274,22 +259,9 @@ export class Stage {
       h("g", null, wiresView(moment)),
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
       h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
-      h("g", null, axisView(t, moment), panelView(t, moment)),
+      h("g", null, axisView(t, moment), this.panelView(moment)),
       moment.hasCoordinator && coordinatorView(t, moment),
       h("g", null, applicationsView(moment), outside && outsideView(t, moment, outside)),
       h("g", null, legend && legendView(t, legend, isCluster)), messages.resting);
-  }
-
-  /**
-   * Draws again if an author has set another font than the labels were measured in.
-   * @private
-   * @param {Element} probe
-   */
-  measureIn(probe) {
-    queueMicrotask(() => { // it is in the page by then
-      if (!useFontOf(probe)) return;
-      this.kept.clear();
-      this.update();
-    });
   }
 }

@@ -71,23 +71,42 @@ export function timesOf({ reads }, id) {
 }
 
 /**
+ * Says why a replica neither leads nor follows, in Kafka mode.
+ * @param {Translate} t
+ * @param {Moment["state"]} state
+ * @param {Moment["logs"][number]["replica"] | undefined} replica
+ * @returns {Words | null}
+ */
+export function troublesOf(t, { actors, partitions }, replica) {
+  const { actor = "", partition = "", role } = replica ?? {};
+  const { killed, stopped, fenced } = actors.get(actor) ?? {};
+  const { elr, leaderless } = partitions.get(partition) ?? {};
+  if (!elr || role === "leader" || role === "in-sync" && !leaderless) return null;
+  if (role === "zombie") return say(t, "status.zombie", "differs");
+  const isDown = role === "offline";
+  const [first = t("stage.status.lagging"), second] = [
+    isDown && (killed ? "killed" : stopped ? "stopped" : "off"), elr.includes(actor) && "eligible",
+    fenced && !stopped && "fenced", leaderless && !isDown && "leaderless",
+  ].flatMap((name) => name ? t(`stage.status.${name}`) : []);
+  return { ...strong(second ? `${first} · ${second}` : first, isDown ? "cut" : "differs"),
+    short: isDown && elr.includes(actor) ? [`${first} · ELR`, t("stage.status.eligible")] : first };
+}
+
+/**
  * @param {Translate} t
  * @param {Moment} moment
  * @param {string} id
  * @returns {Words}
  */
 export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
-  const { up = true, isolated = false, killed } = state.actors.get(id) ?? {};
-  if (killed) return strong(t("stage.status.killed"), "cut");
+  const { up = true, isolated = false } = state.actors.get(id) ?? {};
+  const troubles = troublesOf(t, state, logs.find(({ row }) => row.broker === id)?.replica);
+  if (troubles) return troubles;
   if (!up) {
     const cause = cast.recent(id, count, 50).find(({ kind }) => ["stop", "crash"].includes(kind));
     return strong(t(cause?.kind === "stop" ? "stage.status.stopped" : "stage.status.off"), "cut");
   }
   const partition = logs[0]?.partition;
-  if (logs.some(({ replica }) => replica.actor === id && replica.zombie)) {
-    return say(t, "status.zombie", "differs");
-  }
-  if (partition?.leaderless) return strong(t("stage.status.leaderless"), "differs");
   if (!partition || !layout.isCluster) {
     const name = cast.topics.size > 1 ? "" : partition?.topic ?? "";
     return { text: name && t("stage.topic", { name }), short: name, colour: "soft" };
@@ -111,7 +130,9 @@ export function brokerStatus(t, { state, cast, layout, logs, count }, id) {
  */
 export function clientStatus(t, moment, id) {
   const isKafkaMode = moment.state.controllers.size > 0;
-  const lines = moment.cast.producers.includes(id)
+  const isProducer = moment.cast.producers.includes(id);
+  if (isProducer && moment.isExcerpt) return counts(t, moment, id);
+  const lines = isProducer
     ? [losses(t, moment, id), ...isKafkaMode ? callbacks(t, moment, id) : [outcome(t, moment, id)]]
     : moment.state.members.has(id) ? membership(t, moment, id) : work(t, moment, id);
   return lines.filter((each) => each !== null);
@@ -180,6 +201,20 @@ function callbacks(t, moment, id) {
 }
 
 /**
+ * Counts a producer's records where they are too many to read. The totals are a lone producer's.
+ * @type {(t: Translate, moment: Moment, id: string) => Words[]}
+ */
+function counts(t, { state: { senders, totals } }, id) {
+  const { buffered = 0, inFlight = 0, retrying = 0, blocked = 0 } = senders.get(id) ?? {};
+  const own = senders.size === 1 && senders.has(id) ? totals.get("all") : undefined;
+  /** @type {(name: string, colour: string, n?: number) => Words[]} */
+  const line = (name, colour, n) => n ? [say(t, `status.${name}`, colour, { records: n, n })] : [];
+  return [...line("lost", "cut", own?.lost), ...line("failed", "differs", own?.failed),
+    ...line("pending", "ink", buffered + inFlight + retrying + blocked),
+    ...line("acked", "same", own?.acknowledged)];
+}
+
+/**
  * Says what a producer knows of its last request.
  * @type {(t: Translate, moment: Moment, id: string) => Words | null}
  */
@@ -200,6 +235,7 @@ function outcome(t, moment, id) {
 
 /** @type {(t: Translate, moment: Moment, id: string) => (Words | null)[]} */
 function work(t, moment, id) {
+  if (moment.isExcerpt) return [];
   const reads = [...moment.state.reads.values()].filter(({ actor }) => actor === id);
   const times = timesOf(moment.state, id);
   const repeated = [...times.keys()].filter((record) => (times.get(record) ?? 0) > 1);

@@ -27,9 +27,10 @@ const HEAD = 50;
  * Returns how many partitions a page has, and the height of their menu if they need one.
  * @param {Cast} cast
  */
-export function pagingOf({ brokers, partitions }) {
+export function pagingOf({ brokers, partitions, uses }) {
   const pageSize = brokers.length > 1 ? 1 : clamp(partitions.length, 1, MAX_ROWS);
-  return { isCluster: brokers.length > 1, pageSize, menu: partitions.length > pageSize ? MENU : 0 };
+  const hasMenu = partitions.length > pageSize && !uses.has("overview");
+  return { isCluster: brokers.length > 1, pageSize, menu: hasMenu ? MENU : 0 };
 }
 
 /**

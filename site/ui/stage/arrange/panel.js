@@ -3,7 +3,7 @@
 /** @import { Cast } from "../cast.js" */
 /** @import { Arranger } from "../layout.js" */
 
-const HEIGHTS = { lookup: 126, sizes: 90 };
+const HEIGHTS = { lookup: 126, sizes: 90, buffer: 72 };
 
 /**
  * Returns 0 if the story needs no panel. Min bytes of 1 gets one only on a quiet stage.
@@ -12,7 +12,7 @@ const HEIGHTS = { lookup: 126, sizes: 90 };
 export function panelHeight({ uses, brokers, partitions }) {
   const isQuiet = brokers.length === 1 && partitions.length === 1 && !uses.has("transactions")
     && !uses.has("members");
-  return uses.has("lookups") ? HEIGHTS.lookup
+  return uses.has("lookups") ? HEIGHTS.lookup : uses.has("buffer-panel") ? HEIGHTS.buffer
     : uses.has("fetch-limits") || uses.has("fetches") && isQuiet ? HEIGHTS.sizes : 0;
 }
 

@@ -1,0 +1,164 @@
+// Inside a producer: its batches, oldest first, and the records for which it has no room.
+
+import { h } from "../dom.js";
+import { partsOf } from "../stage/cast.js";
+import { rightOf } from "../stage/geometry.js";
+import { tintOf } from "../stage/marks.js";
+import { DASHED, glyph, label, rect } from "../stage/shapes.js";
+import { measure } from "../stage/text.js";
+import { indexOf } from "./long-moment.js";
+
+/** @import { StoryTables } from "../../embed/klog.mjs" */
+/** @import { Box } from "../stage/geometry.js" */
+/** @import { Moment } from "../stage/moment.js" */
+/** @import { Translate } from "../types.js" */
+
+/**
+ * @typedef {object} Card
+ * @property {keyof typeof LOOKS} state
+ * @property {string[]} records the first few
+ * @property {number} count
+ * @property {string} text
+ * @property {number} [filled] from 0 to 1
+ */
+
+const LOOKS = {
+  "filling": { icon: "plus", colour: "ink", isDashed: true },
+  "waiting": { icon: "wait", colour: "ink", isDashed: true },
+  "in-flight": { icon: "producer", colour: "indigo", isDashed: false },
+  "retrying": { icon: "restart", colour: "differs", isDashed: true },
+  "blocked": { icon: "wait", colour: "cut", isDashed: true },
+  "failed": { icon: "error", colour: "differs", isDashed: false },
+};
+const GAP = 5;
+/** The room for a card's icon and margins, and for the count of cards that are left out. */
+const [ICON, MORE] = [26, 34];
+/** Cards may need this much more room than there is, since their labels can be condensed. */
+const CROWDING = 1.12;
+const MAX_NAMED = 4;
+
+/** @type {(t: Translate, batch: StoryTables["outgoing"]) => Card} */
+function batchCard(t, batch) {
+  const { state, records, count, attempts, bytes, limit } = batch;
+  const key = state === "in-flight" && attempts > 1 ? "resent" : state;
+  return { state, records, count, text: t(`cluster.records.${key}`, batch),
+    ...state === "filling" && { filled: bytes / limit } };
+}
+
+/**
+ * Returns the cards of the records that are in no batch: the blocked, and the last that failed.
+ * @type {(t: Translate, moment: Moment, sender: StoryTables["senders"]) => Card[]}
+ */
+function outsideCards(t, { state: { records, totals }, recording }, { actor, blocked, full }) {
+  /** @type {Card[]} */
+  const cards = [];
+  if (blocked > 0) {
+    const from = records.size - blocked;
+    const named = indexOf(recording).records.slice(from, from + MAX_NAMED).filter((id) => {
+      const record = records.get(id);
+      return record?.producer === actor && !record.partition && !record.exception;
+    });
+    cards.push({ state: full ? "blocked" : "waiting", records: named, count: blocked,
+      text: t(full ? "cluster.records.blocked" : "cluster.records.metadata") });
+  }
+  const id = totals.get("all")?.failedRecord ?? "";
+  const { producer, exception = "" } = records.get(id) ?? {};
+  if (producer === actor) cards.push({ state: "failed", records: [id], count: 1, text: exception });
+  return cards;
+}
+
+/**
+ * Returns the plates of as many of a card's records as fit, and one that counts the others.
+ * @type {(moment: Moment, card: Card, room: number) => { text: string, tint: string, w: number }[]}
+ */
+function platesOf({ state, recording }, { records, count }, room) {
+  /** @param {string} text */
+  const plate = (text, tint = "none") => ({ text, tint, w: Math.min(measure(text) + 10, 80) });
+  const named = records.slice(0, MAX_NAMED)
+    .map((id) => plate(partsOf(state.records.get(id) ?? {})[1], tintOf(recording, id)));
+  for (; named.length > 0; named.pop()) {
+    const all = count > named.length ? [...named, plate(`+${count - named.length}`)] : named;
+    if (widthOf(all) <= room) return all;
+  }
+  return [plate(`× ${count}`)];
+}
+
+/** @param {{ w: number }[]} parts */
+const widthOf = (parts) => parts.reduce((sum, { w }) => sum + w, 0);
+
+/**
+ * @param {Moment} moment
+ * @param {Card} card
+ * @param {Box} box
+ */
+function cardView(moment, card, box) {
+  const { icon, colour, isDashed } = LOOKS[card.state];
+  const plates = platesOf(moment, card, box.w - 6);
+  return h("g", { "data-batch": card.state },
+    card.filled !== undefined && rect({ ...box, w: box.w * card.filled }, 6, "indigo-bg"),
+    rect(box, 6, "none", colour, { "stroke-width": 1.3, ...isDashed && DASHED }),
+    plates.map(({ text, tint, w }, i) => {
+      const x = box.x + 4 + widthOf(plates.slice(0, i));
+      return [rect({ x, y: box.y + 4, w: w - 2, h: 18 }, 4, tint),
+        label(text, x + w / 2 - 1, box.y + 13, { weight: 600, max: w - 6 })];
+    }),
+    glyph(icon, box.x + 11, box.y + 32, 12, colour),
+    label(card.text, box.x + 20, box.y + 32,
+      { colour, weight: 600, anchor: "start", max: box.w - 22 }));
+}
+
+/**
+ * Draws as many of the oldest batches as fit beside the other cards.
+ * @param {Moment} moment
+ * @param {Card[]} batches
+ * @param {Card[]} others
+ * @param {Box} box
+ */
+function rowView(moment, batches, others, box) {
+  /** @param {Card} card */
+  const sized = (card) => ({ card,
+    w: GAP + Math.max(measure(card.text) + ICON, widthOf(platesOf(moment, card, 180)) + 7) });
+  const [first, last] = [batches.slice(0, box.w / 60).map(sized), others.map(sized)];
+  const room = () => box.w + GAP - (first.length < batches.length ? MORE : 0);
+  while (first.length > 0 && widthOf([...first, ...last]) > room() * CROWDING) first.pop();
+  const scale = Math.min(room() / widthOf([...first, ...last]), 1);
+  /** @type {(cards: typeof first, left: number) => import("../dom.js").VNode[]} */
+  const draw = (cards, left) => cards.map(({ card, w }, i) => cardView(moment, card,
+    { ...box, x: left + scale * widthOf(cards.slice(0, i)), w: scale * w - GAP }));
+  return [draw(first, box.x),
+    first.length < batches.length && label(`+${batches.length - first.length}`,
+      box.x + scale * widthOf(first), box.y + box.h / 2,
+      { weight: 700, anchor: "start", max: MORE - 2 }),
+    draw(last, rightOf(box) + GAP - scale * widthOf(last))];
+}
+
+/**
+ * Draws the producer that was active last, with its batches for the partitions on the stage.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Box} panel
+ */
+export function bufferView(t, moment, panel) {
+  const { state, cast, logs } = moment;
+  const sender = state.senders.get(moment.newest([...state.senders.keys()]));
+  if (!sender) return null;
+  const batches = [...state.outgoing.values()].filter(({ actor, partition }) =>
+    actor === sender.actor && logs.some(({ replica }) => replica.partition === partition))
+    .sort((a, b) => a.number - b.number).map((batch) => batchCard(t, batch));
+  const others = outsideCards(t, moment, sender);
+  const row = { x: panel.x + 8, y: panel.y + 24, w: panel.w - 16, h: 42 };
+  const settings = t(sender.idempotent ? "cluster.records.idempotent" : "cluster.records.plain",
+    sender);
+  const title = t("cluster.records.title", { name: cast.fit(cast.nameOf(sender.actor), 70) });
+  const percent = Math.floor(100 * sender.bufferBytes / sender.bufferLimit);
+  const level = sender.full ? t("cluster.records.full") : `${percent}%`;
+  const titles = !sender.full && percent === 0 ? [title]
+    : [`${title}: ${level} ${t("cluster.records.bytes", sender)}`, `${title}: ${level}`];
+  return h("g", { "data-panel": "buffer" },
+    rect(panel, 10, "sheet", "hair", { "stroke-width": 1.3 }),
+    label(titles, row.x, panel.y + 12, { weight: 700, anchor: "start",
+      colour: sender.full ? "cut" : "ink", max: row.w - measure(settings, 12, 400) - 10 }),
+    label(settings, rightOf(row), panel.y + 12, { colour: "soft", anchor: "end" }),
+    batches.length + others.length > 0 ? rowView(moment, batches, others, row)
+      : label(t("cluster.records.empty"), row.x + row.w / 2, row.y + 20, { colour: "soft" }));
+}

@@ -1,0 +1,41 @@
+// The stage as the cluster view has it: with the producer's buffer, and quick under load.
+
+import { Stage } from "../stage/stage.js";
+import { bufferView } from "./buffer.js";
+import { LongMoment } from "./long-moment.js";
+
+/** Up to this many offsets, reading all of a log takes no time to speak of. */
+const SHORT_LOG = 200;
+
+export class Records extends Stage {
+  /**
+   * @override
+   * @type {Stage["adapt"]}
+   */
+  adapt({ uses, brokers }) {
+    const isKafkaMode = uses.has("controllers");
+    if (isKafkaMode || brokers.length > 1) uses.add("overview"); // which chooses the partition
+    // A few sends to several brokers are a story about the brokers, which need the room.
+    if (isKafkaMode && (brokers.length === 1 || uses.has("load"))) uses.add("buffer-panel");
+  }
+
+  /**
+   * @override
+   * @type {Stage["momentFor"]}
+   */
+  momentFor(cast) {
+    const { uses, extent } = cast;
+    return uses.has("load") || uses.has("controllers") && extent > SHORT_LOG ? LongMoment
+      : super.momentFor(cast);
+  }
+
+  /**
+   * @override
+   * @type {Stage["panelView"]}
+   */
+  panelView(moment) {
+    const { cast: { uses }, layout: { panel }, state } = moment;
+    return panel && uses.has("buffer-panel") && state.lookups.size === 0
+      ? bufferView(this.t, moment, panel) : super.panelView(moment);
+  }
+}
