@@ -123,6 +123,18 @@ func TestAStepRestsOnTheEnginesKeyEventOrItsOwn(t *testing.T) {
 	}
 }
 
+func TestAStepMayOpenAPartitionAndRestOnTheHeadline(t *testing.T) {
+	g, err := load(`"script": ["config mode=kafka replicas=3", "load 1/s"],
+		"steps": [{"run": ["kill A", "wait 12s"], "key": "headline", "open": "orders-0"}]`)
+	if err != nil {
+		t.Fatal(err)
+	}
+	events, key := g.Events(0, false)
+	if g.Steps[0].Open != "orders-0" || !strings.Contains(events[key].Text, "B leads") {
+		t.Errorf("step %+v rests on %+v", g.Steps[0], events[key])
+	}
+}
+
 func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 	const flip = `{"switch": "idempotent"}`
 	for _, c := range []struct{ fields, want string }{
@@ -141,6 +153,8 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{ofRetry(drop, `{"run": ["crash"]}`), `:2: found "crash", but the scenario continues with ` +
 			`"resend" at site/content/scenarios/retry.klog:6`},
 		{ofRetry(drop, `{"run": ["resend"], "key": "append 2"}`), `:2: step 2 has no event "append 2"`},
+		{ofRetry(drop, `{"run": ["resend"], "key": "headline"}`), `:2: step 2 has no event "headline"`},
+		{ofRetry(drop, `{"run": ["resend"], "open": "orders-1"}`), `:2: step 2 cannot open "orders-1"`},
 		{ofRetry(drop, guessing(`"choices": [""]`)), `:2: a guess needs "choices"`},
 		{ofRetry(drop, guessing(`"choices": ["", "crash"]`)), `:2: want an expect command`},
 		{ofRetry(drop, guessing(`"choices": ["", "expect log-end=2"]`)), `:2: 0 choices of the guess`},

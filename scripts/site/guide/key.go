@@ -1,6 +1,7 @@
 package guide
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,7 +19,10 @@ type Event struct {
 
 type change struct {
 	Table, ID string
-	Set       struct{ Name, Lead, Rest string }
+	Set       struct {
+		Name       string
+		Lead, Rest *string // of the headline; nil if unchanged
+	}
 }
 
 // Events returns what a step plays, and the index of its key event.
@@ -39,12 +43,14 @@ func (g *Guide) eventsOf(step int, track Track, played result) []Event {
 	if g.Steps[step].Key != "headline" || len(events) == 0 {
 		return events
 	}
-	for _, c := range slices.Backward(played.changes(to)) {
-		if c.Table == "headlines" {
-			return append(events, Event{Kind: "headline", Text: c.Set.Lead + " " + c.Set.Rest})
-		}
+	var lead, rest *string
+	for _, c := range played.changes(to) {
+		lead, rest = cmp.Or(c.Set.Lead, lead), cmp.Or(c.Set.Rest, rest)
 	}
-	return events
+	if lead == nil || rest == nil {
+		return events
+	}
+	return append(events, Event{Kind: "headline", Text: *lead + " " + *rest})
 }
 
 // keyEvent returns the index of the event that a Step's Key names, or -1. The player makes the

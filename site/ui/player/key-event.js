@@ -29,7 +29,8 @@ export function keyEventOf(events, name = "") {
  */
 export function headlineAfter({ setup, steps }, count) {
   const changes = [...setup, ...steps.slice(0, count).flat().flatMap((event) => event.changes)];
-  const { lead = "", rest = "" } = changes.findLast((each) => each.table === "headlines")?.set ?? {};
+  const { lead = "", rest = "" } = Object.assign({},
+    ...changes.filter(({ table }) => table === "headlines").map(({ set }) => set));
   return `${lead} ${rest}`.trim();
 }
 

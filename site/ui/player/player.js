@@ -62,6 +62,8 @@ export class Player {
     this.notice = "";
     /** it has a time axis in place of the lanes: the cluster view's does, in Kafka mode */
     this.isTimed = false;
+    /** what the cluster view shows: a partition, "overview", or "" for the story's default */
+    this.opened = "";
     /** @type {Set<string>} the ids of the notes on Kafka that the reader has closed */
     this.closedNotes = new Set();
     /** @private @type {Guess | null} */
@@ -91,7 +93,7 @@ export class Player {
       stage: new Surface({ class: "player-stage", part: "picture" },
         (width, height) => this.stageView(width, height), () => this.paperPicture()),
       sentence: new Surface({ class: "sentence" }, (width, height) => this.poster && !this.notice
-        ? h("div", { class: "invitation" }, this.empty) : sentenceView(this, width, height)),
+        ? h("div", { class: "invitation" }, this.empty) : this.sentenceView(width, height)),
       buttons: new Surface({ class: "transport-buttons" }, () => transportButtons(this)),
       scrubber: new Surface({ class: "scrubber" }, (width) => this.scrubber.view(width)),
       kafkaNotes: new Surface({ class: "kafka-notes", "aria-live": "polite" },
@@ -123,6 +125,10 @@ export class Player {
     return this.playhead.isPlaying;
   }
 
+  get speed() {
+    return getSpeed();
+  }
+
   get isAtEnd() {
     return this.playhead.position === this.playhead.beats.length;
   }
@@ -140,10 +146,15 @@ export class Player {
   load(story, { steps, ...options } = {}) {
     this.recording = new Recording(story, steps);
     this.poster = null;
-    this.playhead = new Playhead(this.recording, (beat) => sentenceOf(this.t, beat));
+    this.playhead = this.playheadFor(this.recording);
     this.tracks = tracksOf(this.recording, this.range);
     this.stage.load(this.recording, options);
     this.moved();
+  }
+
+  /** @param {Recording} recording */
+  playheadFor(recording) {
+    return new Playhead(recording, (beat) => sentenceOf(this.t, beat));
   }
 
   /**
@@ -205,9 +216,14 @@ export class Player {
    * @param {Parameters<Playhead["play"]>[2]} [chooseKey]
    */
   playTo(position, pace = PACES.watch, chooseKey = finaleOf) {
+    this.animate(() => this.playhead.play(position, pace, chooseKey));
+  }
+
+  /** @param {() => void} start sets the playhead in motion */
+  animate(start) {
     const { playhead, loop } = this;
     playhead.isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
-    playhead.play(position, pace, chooseKey);
+    start();
     loop.frameAt = performance.now();
     if (playhead.isPlaying && !loop.isRunning) {
       loop.isRunning = true;
@@ -236,7 +252,7 @@ export class Player {
    */
   view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess = null,
     isFitted = false, poster } = {}) {
-    const { stage, sentence, buttons, scrubber, kafkaNotes } = this.surfaces;
+    const { stage, sentence, kafkaNotes } = this.surfaces;
     this.faults = faults;
     this.empty = empty;
     this.poster = !this.recording && poster;
@@ -250,14 +266,25 @@ export class Player {
     if (this.isStale || !this.recording) this.draw();
     else stage.draw(); // its fault buttons are the element's
     const isUnplayed = this.playhead.count <= this.limits.first;
-    return h("div", { class: isUnplayed ? "player unplayed" : "player", onkeydown: this.onkeydown },
-      stage.view(), sentence.view(),
-      h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra), kafkaNotes.view());
+    const classes = `player${isUnplayed ? " unplayed" : ""}${this.isTimed ? " timed" : ""}`;
+    return h("div", { class: classes, onkeydown: this.onkeydown },
+      stage.view(), sentence.view(), this.transportView(extra), kafkaNotes.view());
+  }
+
+  /** @type {(width: number, height: number) => Child} */
+  sentenceView(width, height) {
+    return sentenceView(this, width, height);
+  }
+
+  /** @type {(extra: Child) => Child} */
+  transportView(extra) {
+    const { buttons, scrubber } = this.surfaces;
+    return h("div", { class: "transport" }, buttons.view(), scrubber.view(), extra);
   }
 
   lanesView() {
     const least = this.tracks.isCrowded ? CROWDED_HEIGHT : 0;
-    return this.surfaces.lanes.view({ vars: { least: `${least}px` } });
+    return this.isTimed ? null : this.surfaces.lanes.view({ vars: { least: `${least}px` } });
   }
 
   toolsView() {
@@ -291,9 +318,7 @@ export class Player {
 
   /**
    * The strut gives the box its least height. The picture fills the box, which a page may stretch.
-   * @private
-   * @param {number} width
-   * @param {number} height
+   * @type {(width: number, height: number) => Child}
    */
   stageView(width, height) {
     if (this.poster) return this.poster;
@@ -305,20 +330,17 @@ export class Player {
       !this.recording && h("div", { class: "empty" }, this.empty)];
   }
 
-  /**
-   * @private
-   * @param {number} now
-   */
+  /** @param {number} now */
   frame(now) {
     const { playhead, loop, surfaces } = this;
     if (playhead.isPlaying) {
       const { shown, told } = playhead;
-      const elapsed = Math.min(now - loop.frameAt, MAX_FRAME_MS) * getSpeed();
+      const elapsed = Math.min(now - loop.frameAt, MAX_FRAME_MS) * this.speed;
       loop.frameAt = now;
       playhead.advance(surfaces.stage.isDisplayed ? elapsed : Infinity);
       const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS
         && this.chores.length === 0;
-      const isAnimated = (playhead.timing?.moveMs ?? 0) / getSpeed() >= MIN_ANIMATED_MS;
+      const isAnimated = (playhead.timing?.moveMs ?? 0) / this.speed >= MIN_ANIMATED_MS;
       if (playhead.told !== told) surfaces.sentence.draw();
       if (!playhead.isPlaying) this.report();
       else if (isDue) this.reportGradually();
@@ -331,14 +353,12 @@ export class Player {
     if (loop.isRunning) requestAnimationFrame((next) => this.frame(next));
   }
 
-  /** @private */
   moved() {
     this.selected = this.account = null;
     this.notice = "";
     this.report();
   }
 
-  /** @private */
   report() {
     this.loop.reportAt = performance.now();
     this.loop.reported = this.playhead.count;

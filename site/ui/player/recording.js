@@ -21,17 +21,30 @@ export class Recording {
     this.steps = steps;
     /** @type {Event[]} */
     this.events = [];
-    /** how many events precede each step */
-    this.starts = story.steps.map((events, step) => {
-      const start = this.events.length;
-      for (const event of events) this.events.push({ ...event, index: this.events.length, step });
-      return start;
-    });
+    /** @type {number[]} how many events precede each step */
+    this.starts = [];
+    this.append(story, steps);
     /** @private @type {Record<string, Map<string, object>>} */
     this.tables = Object.fromEntries(TABLES.map((name) => [name, new Map()]));
     /** @private @type {(object | undefined)[][]} the rows that each applied event replaced */
     this.replaced = [];
     story.setup.forEach((change) => this.apply(change));
+  }
+
+  /**
+   * Takes the same story after it has grown at its end, and reads only what is new.
+   * @param {Story} story
+   * @param {PlayStep[]} steps
+   */
+  append(story, steps) {
+    const { events, starts } = this;
+    Object.assign(this, { story, steps });
+    for (let step = Math.max(0, starts.length - 1); step < story.steps.length; step++) {
+      const known = events.length - (starts[step] ??= events.length);
+      for (const event of story.steps[step]?.slice(known) ?? []) {
+        events.push({ ...event, index: events.length, step });
+      }
+    }
   }
 
   /** The story's clock at its start. A script's may have moved in its first event. */
@@ -40,8 +53,10 @@ export class Recording {
     return Math.min(first, Number(this.steps[0]?.nowMs ?? first));
   }
 
+  /** Time may have passed since the last event. */
   get endMs() {
-    return this.msAt(this.events.length);
+    const last = this.steps[this.starts.length - 1];
+    return Math.max(this.msAt(this.events.length), Number(last?.nowMs ?? 0));
   }
 
   /**

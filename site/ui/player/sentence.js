@@ -38,7 +38,7 @@ export const sentenceOf = (t, { event: { text }, sends }) =>
  * Returns the sentence, and the word at its start that is ringed.
  * @param {Player} player
  */
-function narration({ t, notice, account, recording, playhead: { told, count }, limits }) {
+export function narration({ t, notice, account, recording, playhead: { told, count }, limits }) {
   if (notice || !recording) return { mark: "", text: notice };
   if (account) {
     const { name, text } = account;
@@ -73,6 +73,11 @@ export function fittingSize(text, sizes, width, height) {
     ?? null;
 }
 
+/** @type {(text: string, width: number, height: number) => number} in a row beside the clock */
+export const sentenceSize = (text, width, height) => (width < NARROW
+  ? fittingSize(text, [14, 13], width - 64, height)
+  : fittingSize(text, [16, 15, 14, 13], width - 122, height)) ?? 12;
+
 /**
  * @param {Player} player
  * @param {number} width
@@ -81,13 +86,12 @@ export function fittingSize(text, sizes, width, height) {
 export function sentenceView(player, width, height) {
   const { t } = player;
   const { mark, text } = narration(player);
-  const size = width < NARROW ? fittingSize(mark + text, [14, 13, 12], width - 64, height)
-    : fittingSize(mark + text, [16, 15, 14, 13, 12], width - 122, height);
+  const size = sentenceSize(mark + text, width, height);
   return [
     h("span", { class: "clock", title: t("player.clock") },
       player.recording && [icon("clock", 16), clockText(t, elapsedMs(player))]),
-    h("p", { class: player.notice && "notice", vars: { size: `${size ?? 12}px` },
-      tabindex: width > 0 && text !== "" && (size ?? 12) === 12 && 0,
+    h("p", { class: player.notice && "notice", vars: { size: `${size}px` },
+      tabindex: width > 0 && text !== "" && size === 12 && 0,
       "aria-live": "polite", "aria-atomic": true },
     mark && h("mark", null, mark), text),
   ];

@@ -20,7 +20,7 @@ import { MARGIN, columnOf, leftOf, take } from "./lanes-layout.js";
  */
 
 /** About a README's column, in which wider pictures would have smaller text. */
-const WIDTH = 800;
+export const WIDTH = 800;
 const LANE_PITCH = 30;
 const MAX_LANES = 16;
 const ROW_GAP = 24;
@@ -61,7 +61,7 @@ function serialize(node, theme) {
  * @param {{ width: number, height: number, title: string, lines: string[] }} about
  * @param {Child} content
  */
-const fileOf = (theme, { width, height, title, lines }, content) => serialize(
+export const fileOf = (theme, { width, height, title, lines }, content) => serialize(
   h("svg", { "xmlns": "http://www.w3.org/2000/svg", width, height,
     "viewBox": `0 0 ${width} ${height}`, "role": "img", "lang": theme.lang,
     "xml:lang": theme.lang, "font-family": theme.font },

@@ -36,6 +36,8 @@ export class Tools {
   /** @param {Player} player */
   constructor(player) {
     this.player = player;
+    /** false where the transport has a speed of its own */
+    this.offersSpeed = true;
     /** @private */
     this.isStateShown = false;
   }
@@ -50,11 +52,11 @@ export class Tools {
     };
     return [
       h("div", { class: "row" },
-        select(t("player.speed"), String(getSpeed()),
+        this.offersSpeed && select(t("player.speed"), String(getSpeed()),
           SPEEDS.map((speed) => [String(speed), `${speed}×`]),
           (speed) => setSpeed(Number(speed))),
         this.downloadButton(t("player.stage-file"), "stage", stageFile),
-        this.downloadButton(t("player.timeline-file"), "timeline", timelineFile),
+        !player.isTimed && this.downloadButton(t("player.timeline-file"), "timeline", timelineFile),
         button([t("player.state"), icon("down", 14)], toggleState,
           { "class": "tool", disabled, "aria-expanded": isStateShown })),
       isStateShown && recording && h("ul", { "aria-label": t("player.state") },

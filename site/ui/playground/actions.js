@@ -1,13 +1,13 @@
 // The controls that change the scenario: buttons with their fields, switches, and the faults of
 // brokers and members. The engine decides what each one writes and whether it can work.
 
-import { range } from "../batch-view.js";
 import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
 import {
-  BUTTONS, CHOOSERS, FAULTS, FIELDS, MENUS, SWITCHES, TRANSACTIONS, hasChoice,
+  BUTTONS, CHOOSERS, FAULTS, FIELDS, KAFKA_ONLY, SWITCHES, TRANSACTIONS, hasChoice,
 } from "./action-tables.js";
+import { menuOf } from "./menus.js";
 
 /** @import { ControlState } from "../../runtime/internal.js" */
 /** @import { Child } from "../dom.js" */
@@ -74,7 +74,8 @@ export class Actions {
     const { playground } = this;
     const featured = this.featured.filter((name) => this.has(name));
     return [...new Set([...featured, ...playground.controls])].filter((name) =>
-      Object.hasOwn(BUTTONS, name) && name !== "send"
+      Object.hasOwn(BUTTONS, name) && name !== "send" && !playground.cluster?.draws(name)
+      && !(this.state?.isKafka === false && KAFKA_ONLY.includes(name))
       && !(playground.layout.hasStage && FAULTS.includes(name)));
   }
 
@@ -112,7 +113,7 @@ export class Actions {
     // both; the course's short bars do not.
     const isLong = names.length + Number(needsReplicate) > ROOM.wide;
     if (hasStage && (isLong || !playground.context.course) && this.has("crash")
-      && this.has("restart")) names.push("restart");
+      && this.has("restart") && !playground.cluster?.draws("restart")) names.push("restart");
     if (!this.hasChosenBroker) fields.broker = this.defaultBroker(names);
     const tools = names.map((name) => {
       const menu = this.chooser(name);
@@ -124,7 +125,7 @@ export class Actions {
       ...underHeading.length === 0 ? this.senderMenus() : [],
       this.has("records") && this.recordsField(), this.has("key") && this.field("key"),
       this.has("record") && this.recordField(),
-      this.has("acks") && select("acks", fields.acks,
+      this.has("acks") && !this.state?.isKafka && select("acks", fields.acks,
         [["", t("play.default")], ["0"], ["1"], ["all"]], (value) => this.set("acks", value)),
       this.has("send") && h("span", { class: "action send" },
         button(t("play.send"), () => this.press("send"), { "class": isFilled && "primary",
@@ -210,9 +211,10 @@ export class Actions {
   switches() {
     const { underHeading } = this;
     const names = SWITCHES.filter((name) => this.has(name) && !underHeading.includes(name));
-    if (names.length === 0) return null;
+    const settings = this.playground.cluster?.settingsView();
+    if (names.length === 0 && !settings) return null;
     return h("div", { "class": "switches", "data-unknown": !this.described?.on },
-      names.map((name) => this.switchFor(name)));
+      names.map((name) => this.switchFor(name)), settings);
   }
 
   /**
@@ -303,6 +305,7 @@ export class Actions {
   press(name) {
     const { playground, fields } = this;
     playground.presses.add({ ...fields, edit: "button", name,
+      ...this.state?.isKafka && { acks: "" }, // there it is a setting of the producer
       broker: this.has("broker") ? fields.broker : "", key: this.has("key") ? fields.key : "" });
     if (name === "add-member") fields.member = ""; // the menu follows the new one
     if (name === "txn-producer" || name === "second-producer") fields.producer = "";
@@ -324,7 +327,7 @@ export class Actions {
    * @param {Field} name
    */
   field(name) {
-    const menu = this.menu(name);
+    const menu = menuOf(name, this.state, this.isImplied(name));
     const label = this.t(`play.field.${name}`);
     if (!menu) {
       return h("label", { class: "field" }, label,
@@ -337,26 +340,6 @@ export class Actions {
     const value = menu.some(([each]) => each === chosen) ? chosen : fallback;
     return h("span", { class: `menu-${name}` },
       select(label, value, menu, (option) => this.set(name, option)));
-  }
-
-  /**
-   * @private
-   * @param {Field} field
-   */
-  menu(field) {
-    const { brokers = [{ name: FIELDS.broker }], consumers = [], producers = [], batches = [],
-      topics = [FIELDS.topic] } = this.state ?? {};
-    if (field === "member" || field === "producer") {
-      const clients = field === "member" ? consumers : producers;
-      return clients[0] ? clients.map(({ name }) => [name]) : [["", "–"]];
-    }
-    if (field === "topic") return topics.map((name) => [name]);
-    if (field === "broker") {
-      return [...this.isImplied(field) ? [["", "–"]] : [], ...brokers.map(({ name }) => [name])];
-    }
-    if (field !== "batch") return MENUS[field]?.map((value) => [value]);
-    return batches.length === 0 ? [[FIELDS.batch]] : batches.map(({ batch, firstSeq, lastSeq }) =>
-      [`${batch}`, firstSeq < 0 ? `${batch}` : `${batch} (seq ${range(firstSeq, lastSeq)})`]);
   }
 
   /**

@@ -27,7 +27,9 @@ export const stay = () => ({ range: null, isAnswered: true });
  * @param {import("../player/player.js").Player} player
  * @param {Range} range
  */
-export function playRange(player, { from = 0, to = Infinity, isFast = false, isInstant, key }) {
+export function playRange(player, range) {
+  const { from = 0, to = Infinity, isFast = false, isInstant, key, open } = range;
+  if (open !== undefined) player.opened = open;
   if (from === to) return player.seek(from);
   player.play(from, to, { isFast, key });
   if (isInstant) player.finish();

@@ -76,7 +76,7 @@ export class Playground {
     this.difference = null;
 
     this.player = new Player(this.t, () => this.moved());
-    /** @type {import("../cluster/index.js").Cluster | null} only with the view of that name */
+    /** @type {import("../cluster/cluster.js").Cluster | null} only with the view of that name */
     this.cluster = null;
     this.presses = new Presses(this);
     this.batches = new BatchReader(this);
@@ -204,6 +204,7 @@ export class Playground {
    * @param {string} script
    */
   type(script) {
+    this.cluster?.runner.pause();
     if (!this.typingTimer) this.history.remember();
     this.save(script);
     window.clearTimeout(this.typingTimer);
@@ -267,6 +268,7 @@ export class Playground {
 
   /** @param {Call} call */
   async run(call) {
+    this.cluster?.runner.pause(); // a script on the page has asked for this run
     const { script, cue, context: { controller } } = this;
     const isCurrent = cue?.isAnswered && this.answer?.script === script
       && (!this.isGuided || this.answer.controls.states.length > 1);
@@ -306,6 +308,7 @@ export class Playground {
 
   /** @param {Cue} cue */
   start(cue) {
+    this.cluster?.runner.pause();
     window.clearTimeout(this.typingTimer);
     this.typingTimer = 0;
     this.cue = cue;

@@ -22,13 +22,19 @@ export class Presses {
     return this.pending.length === 0;
   }
 
+  /** The cluster view's runner, which takes the answers in Kafka mode. */
+  get runner() {
+    return this.playground.player.isTimed ? this.playground.cluster?.runner : undefined;
+  }
+
   /** @param {PlaygroundEdit} edit */
   add(edit) {
     const { pending, playground } = this;
     playground.check.close();
     // Of several keystrokes only the last counts. The first press may be with the engine already.
     if (edit.edit === "records" && pending.slice(1).at(-1)?.edit === "records") pending.pop();
-    pending.push({ ...edit, steps: Math.min(playground.stepsBegun, Number.MAX_SAFE_INTEGER) });
+    pending.push({ ...edit, ...edit.edit !== "undo" && this.runner?.cut(),
+      steps: Math.min(playground.stepsBegun, Number.MAX_SAFE_INTEGER) });
     this.resume();
   }
 
@@ -44,6 +50,7 @@ export class Presses {
   resume() {
     const { playground } = this;
     if (this.isEmpty) return;
+    if (this.runner?.isRunning) return this.runner.wake();
     void playground.context.controller.run(async (call) => {
       const cue = this.isEmpty ? null : playground.cue;
       while (this.pending[0]) await this.apply(this.pending[0], call);
@@ -56,7 +63,6 @@ export class Presses {
 
   /**
    * Applies the first press. It is tried again if the script changes meanwhile.
-   * @private
    * @param {Presses["pending"][number]} first
    * @param {Call} call
    */
@@ -64,7 +70,8 @@ export class Presses {
     const { playground } = this;
     const { script, isGuided, player } = playground;
     const { steps, ...edit } = first;
-    const answer = await playground.call(isGuided ? { ...edit, steps } : edit, call)
+    const place = isGuided && edit.atMs === undefined ? { steps } : this.runner?.continuation();
+    const answer = await playground.call({ ...edit, ...place }, call)
       .catch((error) => {
         if (isKlogError(error) && BAD_INPUT.includes(error.code)) return { refusal: error.message };
         throw error;
@@ -72,7 +79,8 @@ export class Presses {
     call.signal.throwIfAborted();
     if (this.pending[0] !== first || playground.script !== script) return;
     this.pending.shift();
-    if ("refusal" in answer) {
+    if (this.runner) this.runner.accept(edit.edit, answer);
+    else if ("refusal" in answer) {
       player.pause();
       player.say(answer.refusal);
     } else playground.accept(edit.edit, answer);

@@ -1,0 +1,167 @@
+// A playground with the cluster view and the real engine, without a page. The tests give it frames.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { setImmediate as turn } from "node:timers/promises";
+
+import { createGoRuntime } from "../../runtime/go-runtime.js";
+import { Cluster } from "../../ui/cluster/cluster.js";
+import { gistOf, textOf } from "../../ui/cluster/legs.js";
+import { Controller } from "../../ui/controller.js";
+import { headlineAfter } from "../../ui/player/key-event.js";
+import { readingMs } from "../../ui/player/pacing.js";
+import { Playground } from "../../ui/playground/playground.js";
+import { makeGo, programBytes } from "../support/host.js";
+import "../support/messages.js";
+
+const FRAME_MS = 100;
+const START = "config mode=kafka replicas=3\nproducer till\nload 2/s\n";
+const FAILURE = `${START}wait 5s\ncrash A\nwait 35s\n`;
+
+const engine = createGoRuntime(await WebAssembly.compile(programBytes()), makeGo);
+Object.assign(globalThis, { window: globalThis, document: new EventTarget(),
+  matchMedia: () => ({ matches: false }), requestAnimationFrame() {},
+  IntersectionObserver: class { observe() {} disconnect() {} } });
+
+async function open(script, source) {
+  const [results, requests] = [[], []];
+  const controller = new Controller({ t: String, onChange() {}, onError: assert.ifError });
+  const playground = new Playground({ lang: "en", host: { dataset: {} }, controller,
+    addController() {}, update() {},
+    engine: { call(method, args) {
+      requests.push(args[1]);
+      return engine.call(method, args);
+    } },
+    async run() {
+      results.push(await controller.run((call) => playground.run(call)));
+      return results.at(-1);
+    } });
+  Object.assign(playground, { script,
+    source: { script, views: ["cluster"], controls: ["run"], ...source } });
+  const { player, runner } = playground.cluster = new Cluster(playground);
+  const act = async (action) => {
+    action();
+    await turn();
+  };
+  await act(() => playground.replay());
+  return { playground, player, runner, results, requests, act,
+    added: () => playground.script.slice(START.length).trim().replaceAll("\n", "; "),
+    press: (name, fields) => act(() => playground.presses.add({ edit: "button", name, ...fields })),
+    scrub: (ms) => player.scrubTo(player.recording.startMs + ms),
+    async watch(ms) {
+      for (let spent = 0; spent < ms; spent += FRAME_MS) {
+        player.playhead.advance(FRAME_MS * player.speed);
+        await act(() => runner.wake());
+      }
+    } };
+}
+
+test("Run continues one recording, has one result, and each stretch is one Undo", async () => {
+  const { playground, player, runner, results, act, added, press, watch } = await open(START);
+  const { recording } = player;
+  await act(() => runner.start());
+  await watch(2500);
+  await press("kill", { broker: "A" });
+  await watch(1500);
+  assert.equal(results.length, 1);
+  await act(() => runner.pause());
+  assert.equal(added(), "wait 3s; kill A; wait 2s");
+  assert.ok(player.recording === recording && player.isAtEnd);
+  assert.equal(results.length, 2);
+
+  const replay = await open(playground.script);
+  assert.equal(results[1].text, replay.results[0].text);
+  assert.deepEqual(recording.stateAt(Infinity).totals,
+    replay.player.recording.stateAt(Infinity).totals);
+  for (const earlier of ["wait 3s; kill A", "wait 3s", ""]) {
+    await act(() => playground.history.undo());
+    assert.equal(added(), earlier);
+  }
+});
+
+test("in the past, Run plays what was recorded, and a press cuts it off", async () => {
+  const { playground, runner, requests, act, added, press, scrub, watch } = await open(FAILURE);
+  scrub(1000);
+  await act(() => runner.start());
+  await watch(2500);
+  assert.equal(requests.length, 1);
+  await press("stop", { broker: "B" });
+  await watch(500);
+  assert.equal(added(), "wait 3s; stop B; wait 1s");
+  await act(() => playground.history.undo());
+  await act(() => playground.history.undo());
+  assert.equal(playground.script, FAILURE);
+  assert.equal(runner.isRunning, false);
+});
+
+test("while paused, a fault shows at once and waits for Run", async () => {
+  const { player, runner, press, results } = await open(`${START}wait 2s\n`);
+  await press("crash", { broker: "B" });
+  assert.equal(player.recording.stateAt(player.time).actors.get("broker:B").up, false);
+  assert.ok(runner.isAwaited && !player.isPlaying);
+  assert.match(results.at(-1).script, /crash B\n$/);
+});
+
+test("it runs on through a replay, and after another element has used the engine", async () => {
+  const { playground, player, runner, act, watch } = await open(START);
+  await act(() => runner.start());
+  await watch(1500);
+  await open("send tea\n");
+  await watch(1000);
+  assert.equal(player.clock.nowMs - player.recording.startMs, 2500);
+  await act(() =>
+    playground.presses.add({ edit: "setting", name: "min.insync.replicas", value: "2" }));
+  await watch(500);
+  assert.match(playground.script, /min.insync.replicas=2.*wait 4s\n$/s);
+});
+
+test("a tick that is under way is kept by Pause, and never overwrites typing", async () => {
+  const { playground, player, runner, act, added } = await open(START);
+  await act(() => [runner.start(), runner.pause()]);
+  assert.deepEqual([added(), player.isAtEnd], ["wait 1s", true]);
+  await act(() => [runner.start(), playground.type(`${START}kill`)]);
+  assert.deepEqual([added(), runner.isRunning], ["kill", false]);
+  await act(() => [playground.type(`${START}kil`), runner.start()]);
+  assert.match(player.notice, /kil/);
+});
+
+test("an exercise is judged on Pause, and quick presses do not cut each other short", async () => {
+  const { player, runner, results, act, added, press, watch } =
+    await open(START, { goal: "expect leader=B\n" });
+  await press("wait", { duration: "5s" });
+  await press("stop", { broker: "A" });
+  assert.equal(added(), "wait 5s; stop A");
+  await act(() => runner.start());
+  await watch(2500);
+  await act(() => runner.pause());
+  assert.deepEqual([results.at(-1).state, player.isAtEnd], ["solved", true]);
+});
+
+test("a press in a guide follows the step that has played", async () => {
+  const { playground, act, added, press } = await open(FAILURE);
+  await act(() => playground.show(FAILURE, { from: 3, to: 4, key: "", isInstant: true }));
+  await press("kill", { broker: "C" });
+  assert.equal(added(), "wait 5s; kill C");
+});
+
+test("an example and a guided step end on time, and every headline can be read", async () => {
+  const { player } = await open(FAILURE);
+  const { clock, recording } = player;
+  for (const [from, key, limitMs] of [[0, undefined, 18_000], [4, "headline", 6000]]) {
+    player.play(from, Infinity, { key });
+    let [shown, sinceMs, ms] = [clock.headline, 0, 0];
+    while (player.isPlaying) {
+      clock.advance(10);
+      ms += 10;
+      if (gistOf(clock.headline) === gistOf(shown)) continue;
+      assert.ok(ms - sinceMs + 10 >= readingMs(textOf(shown)), textOf(shown));
+      [shown, sinceMs] = [clock.headline, ms];
+    }
+    assert.ok(ms > limitMs / 2 && ms <= limitMs + 10, `${ms} ms`);
+    assert.equal(clock.told, undefined);
+    assert.equal(textOf(clock.headline), headlineAfter(recording.story, Infinity));
+  }
+  player.play(4, Infinity, { key: "elect" });
+  player.finish();
+  assert.equal(clock.told.event.kind, "elect");
+});

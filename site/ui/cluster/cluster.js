@@ -1,0 +1,40 @@
+// What the cluster view adds to a playground.
+
+import { h } from "../dom.js";
+import { ON_CLUSTER } from "../playground/action-tables.js";
+import { Controls } from "./controls.js";
+import { ClusterPlayer } from "./player.js";
+import { Runner } from "./runner.js";
+import { Settings } from "./settings.js";
+
+/** @import { Playground } from "../playground/playground.js" */
+
+export class Cluster {
+  /** @param {Playground} playground whose player it replaces */
+  constructor(playground) {
+    this.playground = playground;
+    this.runner = new Runner(this);
+    this.controls = new Controls(this);
+    this.settings = new Settings(playground);
+    this.player = new ClusterPlayer(this);
+    playground.player = this.player;
+  }
+
+  /**
+   * Reports whether the bar should leave a button to the overview, or to one that may yet come.
+   * @param {string} control
+   * @returns {boolean}
+   */
+  draws(control) {
+    const { recording, isTimed, stage } = this.player;
+    return ON_CLUSTER.includes(control) && (!recording || isTimed && stage.opensOnOverview);
+  }
+
+  /** The settings among an element's controls. The playground page has them in its header. */
+  settingsView() {
+    const { settings, player, playground } = this;
+    return player.isTimed && playground.controls.includes("settings")
+      ? h("div", { class: "settings-row" },
+        h("div", { class: "row" }, settings.button(), settings.summary), settings.panel()) : null;
+  }
+}

@@ -1,0 +1,55 @@
+// The clock and the sentence of a Kafka-mode story, which is mostly the engine's headline.
+
+import { h } from "../dom.js";
+import { clockText, narration, sentenceSize } from "../player/sentence.js";
+import { icon } from "../stage/marks.js";
+import { SILENCE, gistOf, textOf } from "./legs.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { ClusterPlayer } from "./player.js" */
+/** @import { ClockPlayhead } from "./playhead.js" */
+
+/**
+ * A running clock must be seen to move, so it keeps its seconds for an hour.
+ * @param {Translate} t
+ * @param {number} ms
+ */
+function timeText(t, ms) {
+  const seconds = Math.floor(ms / 1000);
+  return seconds < 120 || seconds >= 3600 ? clockText(t, ms)
+    : `+${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+}
+
+export class HeadlineRow {
+  /** @param {ClusterPlayer} player */
+  constructor(player) {
+    this.player = player;
+    /** @private what a screen reader was last told */
+    this.announced = SILENCE;
+  }
+
+  /**
+   * @param {ClockPlayhead} clock
+   * @param {number} width
+   * @param {number} height
+   */
+  view(clock, width, height) {
+    const { player } = this;
+    const { t, notice, account, limits, cluster: { runner } } = player;
+    const isTold = notice || account || clock.told && clock.count > limits.first;
+    const { mark = "", text = "" } = isTold ? narration(player) : {};
+    const words = isTold ? { lead: mark, rest: text.trim() } : clock.headline;
+    if (!clock.followsClock || gistOf(words) !== gistOf(this.announced)) this.announced = words;
+    const size = sentenceSize(textOf(words), width, height);
+    const ms = clock.nowMs - clock.recording.startMs;
+    return [
+      h("span", { class: "clock", title: t("player.clock") },
+        icon(runner.isAwaited ? "pause" : "clock", 16),
+        timeText(t, clock.followsClock ? ms - ms % 1000 : ms),
+        runner.isAwaited && h("small", null, t("cluster.player.paused"))),
+      h("p", { class: notice && "notice", vars: { size: `${size}px` }, tabindex: size === 12 && 0 },
+        words.lead && [h(mark ? "mark" : "b", null, words.lead), " "], words.rest),
+      h("span", { "class": "announced", "aria-live": "polite" }, textOf(this.announced)),
+    ];
+  }
+}

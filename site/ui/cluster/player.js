@@ -1,0 +1,178 @@
+// The player of the cluster view. In step mode only its stage differs; in Kafka mode it has a clock.
+
+import { HEADLINE } from "../player/key-event.js";
+import { PACES } from "../player/pacing.js";
+import { Player } from "../player/player.js";
+import { selectRecord } from "../player/selection.js";
+import { HeadlineRow } from "./headline.js";
+import { ClockPlayhead } from "./playhead.js";
+import { ClusterStage, STRIP } from "./stage.js";
+import { ClockTransport } from "./transport.js";
+
+/** @import { Cluster } from "./cluster.js" */
+
+export class ClusterPlayer extends Player {
+  /** @param {Cluster} cluster */
+  constructor(cluster) {
+    super(cluster.playground.t, cluster.playground.player.onMove);
+    this.cluster = cluster;
+    this.stage = new ClusterStage(this);
+    this.headlineRow = new HeadlineRow(this);
+    this.transport = new ClockTransport(this);
+    Object.assign(this.surfaces, { timeline: this.transport.surface });
+    /** @private the second and the headline that the sentence was last drawn for */
+    this.sentenceKey = "";
+  }
+
+  /** The playhead, in Kafka mode. */
+  get clock() {
+    return this.playhead instanceof ClockPlayhead ? this.playhead : null;
+  }
+
+  /**
+   * A few sends take milliseconds, and would be one point on a time axis.
+   * @returns {boolean}
+   */
+  get hasAxis() {
+    return this.cluster.runner.isOffered || Boolean(this.clock?.hasLoad);
+  }
+
+  /** @returns {boolean} */
+  get isCompact() {
+    const { layout, isSlide, authorGuide } = this.cluster.playground;
+    return layout.hasDrawers || isSlide || authorGuide !== null;
+  }
+
+  /**
+   * @override
+   * @returns {number}
+   */
+  get speed() {
+    return this.cluster.runner.isOffered ? this.cluster.runner.speed : super.speed;
+  }
+
+  /** @override */
+  get isAtEnd() {
+    return super.isAtEnd && this.clock?.nowMs === this.clock?.recording.endMs;
+  }
+
+  /**
+   * A replay has other events than the run that it replaces, so the playhead keeps its time.
+   * @override
+   * @type {Player["playheadFor"]}
+   */
+  playheadFor(recording) {
+    this.isTimed = recording.stateAt(0).controllers.size > 0;
+    this.tools.offersSpeed = !this.cluster.runner.isOffered;
+    if (!this.isTimed) return super.playheadFor(recording);
+    const playhead = new ClockPlayhead(recording);
+    if (this.clock) playhead.stopAt(this.clock.nowMs);
+    return playhead;
+  }
+
+  /**
+   * @override
+   * @type {Player["play"]}
+   */
+  play(fromStep, toStep = Infinity, options = {}) {
+    const { clock } = this;
+    const { key, isFast } = options;
+    const isWhole = key === undefined && (fromStep === 0 || isFast);
+    if (isWhole) this.opened = "";
+    const endsOnHeadline = key === HEADLINE || key === undefined && this.hasAxis;
+    if (!clock || !endsOnHeadline) return super.play(fromStep, toStep, options);
+    clock.cue(fromStep, toStep);
+    this.playTo(clock.positionOf(toStep), isWhole ? PACES.run : PACES.press, () => undefined);
+  }
+
+  /** Follows the clock until something stops the playhead. */
+  run() {
+    this.animate(() => this.clock?.run());
+  }
+
+  /** @override */
+  pause() {
+    const { clock } = this;
+    if (!clock?.followsClock) return super.pause();
+    // Run is a moment behind the engine, and stops where the script does.
+    this.scrubTo(clock.isRunning && this.cluster.runner.isLive ? Infinity : clock.nowMs);
+  }
+
+  /** @param {number} ms */
+  scrubTo(ms) {
+    this.clock?.stopAt(ms);
+    this.moved();
+  }
+
+  /**
+   * @override
+   * @type {Player["select"]}
+   */
+  select(selected) {
+    const { clock } = this;
+    if (!clock || !this.hasAxis) return super.select(selected);
+    this.pause();
+    const { nowMs, count } = clock;
+    super.select(selected);
+    clock.stopAt(nowMs, count);
+  }
+
+  /**
+   * Opens a record's partition, and says what became of it.
+   * @param {string} record
+   */
+  trace(record) {
+    const { recording, count } = this.playhead;
+    const { partition, ...selected } = selectRecord(recording, record, count);
+    if (partition) this.opened = partition;
+    this.select(selected);
+  }
+
+  /**
+   * @override
+   * @type {Player["stageView"]}
+   */
+  stageView(width, height) {
+    const strip = this.recording && this.stage.stripView();
+    return [strip, super.stageView(width, strip ? height - STRIP : height)];
+  }
+
+  /**
+   * @override
+   * @type {Player["sentenceView"]}
+   */
+  sentenceView(width, height) {
+    return this.clock ? this.headlineRow.view(this.clock, width, height)
+      : super.sentenceView(width, height);
+  }
+
+  /**
+   * @override
+   * @type {Player["transportView"]}
+   */
+  transportView(extra) {
+    const { transport, surfaces, hasAxis, isTimed } = this;
+    // The surfaces that have left the page are no longer drawn.
+    if (isTimed) surfaces.lanes.element = null;
+    if (hasAxis) surfaces.scrubber.element = surfaces.buttons.element = null;
+    transport.extra = extra;
+    transport.surface.draw();
+    return [!hasAxis && super.transportView(extra), isTimed && transport.surface.view()];
+  }
+
+  /**
+   * @override
+   * @param {number} now
+   */
+  frame(now) {
+    if (this.clock) this.clock.speed = this.speed;
+    super.frame(now);
+    this.cluster.runner.wake();
+    const { clock } = this;
+    if (!clock?.isPlaying) return;
+    this.transport.drawClock();
+    const key = [Math.floor(clock.nowMs / 1000), clock.headline.lead, clock.headline.rest].join();
+    if (key !== this.sentenceKey) this.surfaces.sentence.draw();
+    this.sentenceKey = key;
+  }
+}

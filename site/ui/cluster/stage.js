@@ -1,0 +1,104 @@
+// The two pictures of the cluster view: the overview, and the records of one partition.
+
+import { button } from "../controls.js";
+import { h } from "../dom.js";
+import { icon } from "../stage/marks.js";
+import { Overview } from "./overview/overview.js";
+import { Records } from "./records.js";
+
+/** @import { Stage } from "../stage/stage.js" */
+/** @import { ClusterPlayer } from "./player.js" */
+
+/** The height of the strip with the way back, as in player.css. */
+export const STRIP = 32;
+
+export class ClusterStage extends Records {
+  /** @param {ClusterPlayer} player */
+  constructor(player) {
+    super(player.t, () => player.surfaces.stage.draw());
+    this.player = player;
+    this.overview = new Overview(this.t, this.update);
+    /** @private @type {Set<string>} */
+    this.partitionIds = new Set();
+    /** @private */
+    this.isReplicated = false;
+  }
+
+  /**
+   * @override
+   * @type {Stage["load"]}
+   */
+  load(recording, options) {
+    super.load(recording, options);
+    this.overview.load(recording, options);
+    const { partitions, replicas } = recording.stateAt(Infinity);
+    this.partitionIds = new Set(partitions.keys());
+    this.isReplicated = replicas.size > partitions.size;
+  }
+
+  get opensOnOverview() {
+    const { isTimed, hasAxis } = this.player;
+    return hasAxis || this.partitionIds.size > 1 && (isTimed || this.isReplicated);
+  }
+
+  /** The partition that the reader or a guide has opened. */
+  get openPartition() {
+    return this.partitionIds.has(this.player.opened) ? this.player.opened : null;
+  }
+
+  get showsOverview() {
+    return this.player.opened === "overview" || !this.openPartition && this.opensOnOverview;
+  }
+
+  /**
+   * @override
+   * @param {number} width
+   */
+  height(width) {
+    const { isCompact, cluster: { controls } } = this.player;
+    return this.showsOverview ? this.overview.height(width, { isCompact, controls })
+      : super.height(width);
+  }
+
+  /**
+   * @override
+   * @type {Stage["view"]}
+   */
+  view(frame) {
+    const { isCompact, isPlaying, clock, cluster: { controls } } = this.player;
+    if (!this.showsOverview) {
+      const isCalm = Boolean(frame.isCalm || clock?.followsClock);
+      return super.view({ ...frame, isCalm, partition: this.openPartition });
+    }
+    return this.overview.view({ ...frame, isCompact, isRunning: isPlaying,
+      ...!frame.isFile && { controls, onOpen: this.onOpen } });
+  }
+
+  /** Returns the way back to the overview, if there is one. */
+  stripView() {
+    const { openPartition: id } = this;
+    if (this.showsOverview || !this.opensOnOverview && !(id && this.isReplicated)) return null;
+    return h("div", { class: "way-back" },
+      button([icon("down", 16), this.t("cluster.player.overview")],
+        () => this.turnTo("overview", `button[data-partition="${id}"]`), { class: "tool" }),
+      h("b", { translate: "no" }, id));
+  }
+
+  /** @private */
+  onOpen = (/** @type {string} */ partition) => this.turnTo(partition, ".way-back button");
+
+  /**
+   * @private
+   * @param {string} picture
+   * @param {string} selector of what takes the focus, since the pressed button goes
+   */
+  turnTo(picture, selector) {
+    const { player } = this;
+    const { element } = player.surfaces.stage;
+    player.opened = picture;
+    if (player.selected) player.select(null);
+    this.update();
+    /** @type {HTMLElement | null | undefined} */ (element?.querySelector(selector)
+      ?? element?.querySelector("button"))?.focus({ preventScroll: true });
+  }
+}

@@ -1,0 +1,104 @@
+// What stands under the sentence of a Kafka-mode story: its buttons, time axis, charts and totals.
+
+import { button } from "../controls.js";
+import { h } from "../dom.js";
+import { PAPER_WIDTH, Surface } from "../player/surface.js";
+import { transportButtons } from "../player/transport.js";
+import { icon } from "../stage/marks.js";
+import { totalsView } from "./charts/text.js";
+import { Timeline } from "./charts/timeline.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { ClusterPlayer } from "./player.js" */
+/** @import { Runner } from "./runner.js" */
+
+const SPEEDS = [0.5, 1, 2, 5, 10];
+/** Below this width a compact player has no height for a row of buttons. */
+const NARROW = 560;
+
+/** @param {Runner} runner */
+function runButtons(runner) {
+  const { playground } = runner;
+  const { t, player } = playground;
+  /** @type {(iconName: string, label: string, action: () => unknown) => Child} */
+  const main = (iconName, label, action) => button([icon(iconName, 18), t(label)], action,
+    { "class": "primary run", "data-awaited": runner.isAwaited });
+  if (runner.isAtLimit) return [main("restart", "cluster.player.again", () => playground.reset())];
+  return [
+    player.isPlaying ? main("pause", "player.pause", () => player.pause())
+      : main("play", "run.run", () => runner.start()),
+    h("select", { "class": "run-speed", "aria-label": t("player.speed"),
+      "onchange": (/** @type {any} */ { target }) => void (runner.speed = Number(target.value)) },
+    // Setting the value on each frame would disturb an open menu.
+    SPEEDS.map((speed) => h("option", { value: String(speed), selected: speed === runner.speed },
+      `${speed}×`)))];
+}
+
+export class ClockTransport {
+  /** @param {ClusterPlayer} player */
+  constructor(player) {
+    this.player = player;
+    /** @type {Child} the element's own buttons */
+    this.extra = null;
+    /** @private @type {{ buttons: Child, row: Child }} */
+    this.kept = { buttons: null, row: null };
+    /** @private */
+    this.isClockOnly = false;
+    this.surface = new Surface({ class: "player-timeline" }, (width) => this.view(width),
+      () => this.timelineView(PAPER_WIDTH, null, true));
+    this.timeline = new Timeline(player.t, () => this.surface.draw());
+  }
+
+  /** Moves the playhead on the axis, which happens on every frame. */
+  drawClock() {
+    this.isClockOnly = true;
+    this.surface.draw();
+    this.isClockOnly = false;
+  }
+
+  /**
+   * @private
+   * @param {number} width
+   */
+  view(width) {
+    if (!this.isClockOnly) this.kept = this.placeButtons(width);
+    const { buttons, row } = this.kept;
+    return [this.timelineView(width, buttons), row && h("div", { class: "transport" }, row)];
+  }
+
+  /**
+   * Shares the buttons between the timeline and a row under it.
+   * @private
+   * @param {number} width
+   */
+  placeButtons(width) {
+    const { player, extra } = this;
+    const { runner } = player.cluster;
+    if (!player.hasAxis) return { buttons: null, row: null };
+    const own = runner.isOffered ? runButtons(runner) : transportButtons(player);
+    if (runner.playground.isSlide) return { buttons: runner.isOffered && own[0], row: null };
+    if (!player.isCompact) return { buttons: [own, extra], row: null };
+    if (width < NARROW && !runner.isOffered) return { buttons: [own[1], extra], row: null };
+    return { buttons: null, row: [h("div", { class: "transport-buttons" }, own), extra] };
+  }
+
+  /**
+   * @private
+   * @param {number} width
+   * @param {Child} buttons
+   */
+  timelineView(width, buttons, isFile = false) {
+    const { player } = this;
+    const { t, clock, isCompact } = player;
+    if (!clock) return null;
+    const { recording, count, nowMs } = clock;
+    const onRecord = (/** @type {string} */ record) => player.trace(record);
+    if (!player.hasAxis) {
+      return h("div", { "class": "timeline", "data-form": "compact" },
+        totalsView(t, recording.stateAt(count).totals.get("all"), isFile ? null : onRecord));
+    }
+    return this.timeline.view({ recording, count, nowMs, width, isCompact, isFile, buttons,
+      startMs: recording.startMs, endMs: recording.endMs, onRecord,
+      onScrub: (ms) => player.scrubTo(ms) });
+  }
+}
