@@ -15,7 +15,7 @@ import (
 const solved = 0
 
 // attempts has, for each exercise, some presses and the number of the feedback that they get. A
-// press is BUTTON or BUTTON:FIELD=VALUE.
+// press is BUTTON, BUTTON:FIELD=VALUE or settings:NAME=VALUE.
 var attempts = map[string]map[string]int{
 	"exercise-log": {
 		"poll":                1,
@@ -62,6 +62,14 @@ var attempts = map[string]map[string]int{
 		"send send send send send": solved,
 		"roll restart":             1,
 		"roll send restart":        solved,
+	},
+	"exercise-producer": {
+		"settings:acks=all settings:linger.ms=100":   1,
+		"settings:acks=all settings:linger.ms=5000":  2,
+		"settings:linger.ms=1000":                    3,
+		"settings:linger.ms=1000 settings:retries=0": 4,
+		"settings:linger.ms=1000 settings:acks=0":    4,
+		"settings:linger.ms=1000 settings:acks=all":  solved,
 	},
 	"exercise-replication": {
 		"send":                         1,
@@ -115,9 +123,14 @@ func feedbackAfter(t *testing.T, p Preset, presses string) (feedback int) {
 	for press := range strings.FieldsSeq(presses) {
 		button, setting, _ := strings.Cut(press, ":")
 		field, value, _ := strings.Cut(setting, "=")
-		data, _ := scenario.Playground()([]byte(p.Script), map[string]string{"edit": "button",
-			"name": button, field: value, "setup": p.Setup, "commands": p.Commands,
-			"goal": strings.Join(goal, "\n")})
+		request := map[string]string{"setup": p.Setup, "commands": p.Commands,
+			"goal": strings.Join(goal, "\n")}
+		if button == "settings" {
+			request["edit"], request["name"], request["value"] = "setting", field, value
+		} else {
+			request["edit"], request["name"], request[field] = "button", button, value
+		}
+		data, _ := scenario.Playground()([]byte(p.Script), request)
 		var answer struct {
 			Script, Refusal string
 			Goal            struct {
