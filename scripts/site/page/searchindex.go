@@ -16,7 +16,7 @@ const (
 	// searchFile has the words of a reader who asks, in both languages: groups that mean the same
 	// ("synonyms"), those that ask for a definition ("defining"), those that say nothing ("ignored"),
 	// names that are looked up whole ("subjects"), and by "page#id" those that a section answers
-	// without using them ("keywords").
+	// without using them ("keywords") and the pieces of clients' messages that it explains ("logged").
 	searchFile    = "site/content/search.json"
 	questionsPage = "questions"
 	referencePage = "reference"
@@ -42,6 +42,7 @@ type SearchEntry struct {
 	Text    string   `json:"text"`
 	Names   []string `json:"names,omitempty"`  // what Kafka calls it
 	Hints   []string `json:"hints,omitempty"`  // its translated title, what it explains, keywords
+	Logged  []string `json:"logged,omitempty"` // pieces of the clients' messages that it explains
 	Script  string   `json:"script,omitempty"` // of an example
 }
 
@@ -50,10 +51,15 @@ func (s *Sources) SearchIndexes(assets Assets) (map[string]SearchIndex, error) {
 	c := s.newCourse(assets)
 	indexes := map[string]SearchIndex{}
 	err := c.run(c.loadEditions, c.loadProseData, c.parsePages, func() {
-		index, keywords := c.loadSearchWords()
+		index, byPlace := c.loadSearchWords()
 		for i, e := range c.editions {
 			index.Entries, index.Messages = e.searchEntries(c.editions[1-i]), e.searchMessages()
-			c.addKeywords(index.Entries, keywords)
+			for entry, words := range c.entriesAt(index.Entries, byPlace["keywords"]) {
+				entry.Hints = append(entry.Hints, words)
+			}
+			for entry, pieces := range c.entriesAt(index.Entries, byPlace["logged"]) {
+				entry.Logged = strings.Split(pieces, ", ")
+			}
 			indexes[e.Lang] = index
 		}
 	})
@@ -61,12 +67,15 @@ func (s *Sources) SearchIndexes(assets Assets) (map[string]SearchIndex, error) {
 }
 
 // loadSearchWords reads searchFile. The spellings that the glossary rules out are synonyms too.
-func (c *course) loadSearchWords() (index SearchIndex, keywords map[string]*source.Node) {
+func (c *course) loadSearchWords() (index SearchIndex, byPlace map[string]placeWords) {
 	file := source.ReadObject(c.repo, searchFile, c.errs)
-	if n := file.Fields["keywords"]; n != nil {
-		n.CheckFields(nil, n.Keys, nil, c.errs)
-		keywords = n.Fields
-		delete(file.Fields, "keywords")
+	byPlace = map[string]placeWords{}
+	for _, field := range []string{"keywords", "logged"} {
+		if n := file.Fields[field]; n != nil {
+			n.CheckFields(nil, n.Keys, nil, c.errs)
+			byPlace[field] = n.Fields
+			delete(file.Fields, field)
+		}
 	}
 	file.CheckFields(nil, nil, []string{"synonyms", "defining", "ignored", "subjects"}, c.errs)
 	lines := func(field string) (all [][]string) {
@@ -82,18 +91,24 @@ func (c *course) loadSearchWords() (index SearchIndex, keywords map[string]*sour
 			index.Synonyms = append(index.Synonyms, append(items(t.Fields["not"]), t.Get("term")))
 		}
 	}
-	return index, keywords
+	return index, byPlace
 }
 
-func (c *course) addKeywords(entries []SearchEntry, keywords map[string]*source.Node) {
-	for place, words := range keywords {
+// placeWords has a line of searchFile for each "page#id".
+type placeWords map[string]*source.Node
+
+// entriesAt returns the entry of each place, with its words.
+func (c *course) entriesAt(entries []SearchEntry, places placeWords) map[*SearchEntry]string {
+	found := map[*SearchEntry]string{}
+	for place, words := range places {
 		i := slices.IndexFunc(entries, func(e SearchEntry) bool { return e.Href == hrefOf(place) })
 		if i < 0 {
-			c.errs.Add(words.Pos, "keywords for %q: want a page, or a heading with prose under it", place)
+			c.errs.Add(words.Pos, "words for %q: want a page, or a heading with prose under it", place)
 			continue
 		}
-		entries[i].Hints = append(entries[i].Hints, words.Text)
+		found[&entries[i]] = words.Text
 	}
+	return found
 }
 
 // hrefOf returns the URL of "page" or "page#id".

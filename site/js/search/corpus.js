@@ -13,6 +13,7 @@ import { distance, isThai, stem, wordsOf } from "./words.js";
  * @property {string} text
  * @property {string[]} [names]
  * @property {string[]} [hints]
+ * @property {string[]} [logged]
  * @property {string} [script]
  */
 

@@ -59,7 +59,8 @@ export class Search {
     const asked = this.reader.read(query);
     const named = new Set(query.match(IDENTIFIER)?.map(nameKey));
     const isNamed = (/** @type {string[]} */ names) => names.some((name) => named.has(name));
-    const gap = this.entries.some(({ names }) => isNamed(names)) ? null
+    const explaining = this.explaining(typed);
+    const gap = explaining.length > 0 || this.entries.some(({ names }) => isNamed(names)) ? null
       : gapOf(this.corpus, this.subjects, query, asked);
     const concepts = gap?.concepts ?? asked;
     const scores = this.scores(concepts);
@@ -70,9 +71,22 @@ export class Search {
         * (isNamed(names) ? NAMED_WEIGHT : 1) }))
       .sort((a, b) => b.score - a.score).slice(0, MAX_RESULTS);
     const least = MIN_SHARE * (ranked[0]?.score ?? 0);
-    const found = ranked.filter(({ score }) => score > least)
-      .map(({ entry }) => ({ entry, snippet: snippet(entry, concepts) }));
+    const best = ranked.filter(({ score }) => score > least).map(({ entry }) => entry);
+    const found = [...new Set([...explaining, ...best])].slice(0, MAX_RESULTS)
+      .map((entry) => ({ entry, snippet: snippet(entry, concepts) }));
     return { found, gap };
+  }
+
+  /**
+   * Returns the entries that explain a pasted message. Ranking would miss them: most words of a
+   * log line are the reader's own, and a stack trace has its cause at the end.
+   * @private
+   * @param {string} pasted
+   */
+  explaining(pasted) {
+    const text = pasted.toLowerCase().replace(/\s+/g, " ");
+    return this.entries.map(({ entry }) => entry)
+      .filter(({ logged }) => logged?.some((piece) => text.includes(piece.toLowerCase())));
   }
 
   /**

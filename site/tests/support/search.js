@@ -20,6 +20,7 @@ export async function searchIndex(lang) {
 
 /**
  * Model-written queries by language, each with the pages or "page#id" that answer it.
+ * "pasted" has messages of the Java client, for both languages.
  * @type {Record<string, Record<string, string>>}
  */
 export const queries = JSON.parse(

@@ -45,6 +45,25 @@ for (const lang of ["en", "th"]) {
     }
   });
 
+  test(`${lang}: a client's message leads to its answer, also at the end of a stack trace`, () => {
+    const trace = `12:00:01 ERROR [xyz-7] ${"at com.acme.Billing.run(Billing.java:42) ".repeat(30)}`;
+    for (const [message, answer] of Object.entries(queries.pasted)) {
+      for (const query of [message, `${trace}Caused by: ${message.replaceAll(" ", "\n ")}`]) {
+        assert.equal(places(lang, query)[0], answer, message);
+        assert.equal(searches[lang].find(query).gap, null, message);
+      }
+    }
+  });
+
+  test(`${lang}: an exception's name alone finds a question about it`, () => {
+    const pasted = Object.entries(queries.pasted);
+    for (const name of new Set(pasted.join().match(/\w+Exception/g))) {
+      const first = places(lang, name).slice(0, 3);
+      assert.ok(pasted.some(([text, answer]) => text.startsWith(name) && first.includes(answer)),
+        `${name}: got ${first}`);
+    }
+  });
+
   test(`${lang}: a name leads to its row of the reference`, () => {
     for (const [query, id] of [
       ["max.poll.interval.ms", "setting-max-poll-interval-ms"],
