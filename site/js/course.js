@@ -4,6 +4,7 @@ import { start } from "../embed/element.js";
 import { getSession, setup } from "../embed/session.js";
 import { enableStepper } from "./stepper.js";
 import { translator } from "../ui/i18n.js";
+import { playgroundPage } from "../ui/player/kafka-notes.js";
 import { views as commonViews } from "../ui/views.js";
 import { all, find } from "./dom.js";
 import { enableFolds } from "./folds.js";
@@ -60,6 +61,8 @@ export function startPage({ tools = [], views = commonViews, single } = {}) {
   const language = lang === "th" ? "th" : "en";
   Object.assign(__KLOG_MESSAGES__[language], messages);
   Object.assign(__KLOG_CONTENT__, content);
+  const playground = language === "th" ? "playground.html" : "en/playground.html";
+  playgroundPage.url = single ? `#/${playground}` : at(playground);
   const savesData = Reflect.get(navigator, "connection")?.saveData === true;
   for (const element of all("klog-demo, klog-playground")) {
     element.setAttribute("loading", savesData ? "click" : "lazy");

@@ -66,6 +66,9 @@ async function checkBuild(page, author, build) {
   author.deploy("/course/", build);
   const seen = await watch(page, author.origin);
   await useAll(page, `${author.origin}/course/`, "blob");
+  await page.locator("klog-playground").evaluate((element) =>
+    Object.assign(element, { goal: null, preset: "cluster", loading: "eager" }));
+  await expect(page.locator(".timeline")).toBeVisible();
 
   author.deploy("/", copied());
   author.requests.length = 0;

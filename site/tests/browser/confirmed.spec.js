@@ -3,13 +3,12 @@
 import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
-import { playgroundOf } from "../support/playground.js";
+import { openStepMode } from "../support/playground.js";
 
 const MARK = /Confirmed on .*Kafka \d/;
 
 test("the playground marks a confirmed example until it is changed", async ({ page, site }) => {
-  await page.goto(`${site.url}en/playground.html`);
-  const play = playgroundOf(page.locator("#playground-full"));
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   const open = (name) =>
     play.element.getByRole("button", { name: play.t(`example.${name}.caption`) }).click();
   const marks = page.getByText(MARK).filter({ visible: true });
@@ -17,6 +16,7 @@ test("the playground marks a confirmed example until it is changed", async ({ pa
   await expect(marks).toHaveCount(1);
   await play.script.press("#");
   await expect(marks).toHaveCount(0);
+  await play.allExamples.click();
   await open("snapshots"); // Kafka gives another result
   await expect(play.script).toHaveValue(/snapshots=on/);
   await expect(marks).toHaveCount(0);

@@ -8,7 +8,7 @@ import { misfits } from "../support/fit.js";
 import { demoOn, identical, languages, sizes } from "../support/fixture.js";
 import { pattern, text } from "../support/messages.js";
 import { pages } from "../support/pages.js";
-import { playgroundOf } from "../support/playground.js";
+import { openStepMode, playgroundOf } from "../support/playground.js";
 import { exhaustiveIf, isExhaustive } from "../support/tier.js";
 import { settled, useAll } from "../support/use.js";
 
@@ -102,8 +102,7 @@ for (const what of pages.filter(({ file }) => /^en\/(recovery|http|playground)/.
 }
 
 test("the reader's script survives a page turn and a reload", async ({ page, disk }) => {
-  await page.goto(disk.singleURL("#/en/playground.html"));
-  const playground = playgroundOf(page.locator("#playground-full"));
+  const playground = await openStepMode(page, disk.singleURL("#/en/playground.html"));
   await playground.press("send", "crash");
   const work = await playground.script.inputValue();
   expect(work).toContain("crash");

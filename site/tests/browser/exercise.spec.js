@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
-import { openLesson, playgroundOf } from "../support/playground.js";
+import { openLesson, openStepMode, playgroundOf } from "../support/playground.js";
 
 test("the check plays on a button, or by itself once solved, and changes nothing @smoke",
   async ({ page, site }) => {
@@ -49,8 +49,7 @@ test("a solved exercise of the course leads to the next lesson", async ({ page, 
 
 test("with three brokers Replicate is in sight, on a phone too", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await page.goto(`${site.url}en/playground.html`);
-  const play = playgroundOf(page.locator("klog-playground"));
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.toggle("replicas").click();
   await play.press("send");
   await expect(play.button("play.replicate")).toBeInViewport();

@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
-import { openLesson, playgroundOf } from "../support/playground.js";
+import { openLesson, openStepMode } from "../support/playground.js";
 
 test("buttons send with a key, and add, freeze and thaw a member", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -37,10 +37,10 @@ test("buttons send with a key, and add, freeze and thaw a member", async ({ page
 });
 
 test("a group's example brings its buttons out from under More", async ({ page, site }) => {
-  await page.goto(`${site.url}en/playground.html`);
-  const play = playgroundOf(page.locator("#playground-full"));
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await expect(play.button("play.drop-ack")).toBeVisible();
   await expect(play.button("play.add-member")).toBeHidden();
+  await play.allExamples.click();
   await page.getByRole("button", { name: /^An idle member/ }).click();
   await expect(play.button("play.add-member")).toBeVisible();
 });

@@ -111,7 +111,7 @@ test("on a phone the text stays still while the engine loads", async ({ page, si
 test("the playground page shows an example where the reader chose it", async ({ page, site }) => {
   const play = await open({ page, site }, DESKTOP, "playground.html");
   const { sentence } = play;
-  await play.element.locator(".examples").waitFor();
+  await play.allExamples.click();
   const count = await play.element.locator(".examples .list button").count();
   await expect(play.element.locator(".examples .head")).toContainText(String(count));
   await play.element.getByRole("group", { name: play.t("example.subject.replication") })
@@ -122,8 +122,8 @@ test("the playground page shows an example where the reader chose it", async ({ 
   }
 
   await page.setViewportSize(PHONE);
-  await play.element.getByRole("combobox", { name: play.t("play.example") })
-    .selectOption({ label: play.t("example.torn-tail") });
+  await play.button("example.leader-failure").click();
+  await play.example("torn-tail").click();
   await expect(play.script).toHaveValue(/crash --keep/);
   for (const part of [play.stage, sentence, play.button("play.send")]) {
     await expect(part).toBeInViewport(WHOLE);

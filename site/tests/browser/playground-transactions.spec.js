@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
-import { openLesson, playgroundOf } from "../support/playground.js";
+import { openLesson, openStepMode } from "../support/playground.js";
 
 test("buttons abort an order, and make a zombie try to commit", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
@@ -33,8 +33,7 @@ test("buttons abort an order, and make a zombie try to commit", async ({ page, s
 });
 
 test("the free playground keeps them under their own heading", async ({ page, site }) => {
-  await page.goto(`${site.url}en/playground.html`);
-  const play = playgroundOf(page.locator("#playground-full"));
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.button("play.more").click();
   await expect(play.button("play.add-member")).toBeVisible();
   await expect(play.button("play.begin")).toBeHidden();

@@ -5,10 +5,10 @@ import { expect } from "@playwright/test";
 import { download } from "../support/download.js";
 import { listen, test } from "../support/fixture.js";
 import { pattern } from "../support/messages.js";
-import { openLesson, playgroundOf } from "../support/playground.js";
+import { openLesson, openStepMode, playgroundOf } from "../support/playground.js";
 import { usePrintStyles } from "../support/print.js";
 
-async function open({ page, site }, path = "en/playground.html", preset = "full") {
+async function open({ page, site }, path, preset) {
   await page.goto(site.url + path);
   return playgroundOf(page.locator(`#playground-${preset}`), path.startsWith("en/") ? "en" : "th");
 }
@@ -66,7 +66,7 @@ test("the presets show what snapshots and fencing buy", async ({ page, site }) =
 });
 
 test("an acknowledged record is lost, by keyboard alone", async ({ page, site }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.toggle("fsync-setting").press("Space");
   await play.field("textbox", "record").pressSequentially("<b>soi</b>\n");
   await play.toEnd();
@@ -77,7 +77,7 @@ test("an acknowledged record is lost, by keyboard alone", async ({ page, site })
 });
 
 test("faults sit on each broker, and no control moves", async ({ page, site }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.toggle("replicas").check();
   await expect(play.fault("elect", "A")).toBeDisabled();
   const places = () => play.element.locator(".bar :is(button, input, select), .switches input")
@@ -123,7 +123,7 @@ test("an embed with a stage can restart a running broker", async ({ page, site }
 });
 
 test("an error is shown at its line and in the sentence", async ({ page, site }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.script.fill("send tea\n");
   await play.expectCells("tea, offset 0 on A");
   await play.script.fill("send tea\nsned rice\n");
@@ -137,7 +137,7 @@ test("an error is shown at its line and in the sentence", async ({ page, site })
 });
 
 test("a note is shown at its line, and not in the transcript", async ({ page, site }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.script.fill("send tea\nsend rice acks=all\n");
   await expect(play.element.getByText("--acks all")).toHaveCount(1);
   await play.element.getByRole("button", { name: "Line 2" }).click();
@@ -146,7 +146,7 @@ test("a note is shown at its line, and not in the transcript", async ({ page, si
 });
 
 test("undo, reset and a reload lose nothing @firefox", async ({ page, site }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.press("send", "send", "send", "undo", "reset");
   await expect(play.script).toHaveValue("");
   await play.press("undo");
@@ -196,7 +196,7 @@ test("a guide opens silently, and a free press branches at the playhead", async 
 test("a share link opens the script, and a broken one keeps the reader's work", async ({
   page, site,
 }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await play.script.fill('send "ข้าวซอย"\n');
   await play.open("play.share");
   const link = await page.getByLabel(play.t("play.link"), { exact: true }).inputValue();
@@ -216,7 +216,7 @@ test("a share link opens the script, and a broken one keeps the reader's work", 
 });
 
 test("the script and the segment files can be downloaded", async ({ page, site }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   const save = async (button) => (await download(button)).data;
   await play.press("send");
   await play.open("play.download");
@@ -284,7 +284,7 @@ test("the log can be cut anywhere, and everywhere", async ({ page, site }) => {
 });
 
 test("a long run can be stopped, and the next one works", async ({ page, site }) => {
-  const play = await open({ page, site });
+  const play = await openStepMode(page, `${site.url}en/playground.html`);
   await expect(play.element).toHaveJSProperty("state", "own"); // or Stop might end the preload
   // Like a paste. fill() would type 9,000 lines one by one.
   await play.script.evaluate((editor) => {

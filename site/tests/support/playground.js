@@ -20,6 +20,8 @@ export function playgroundOf(element, lang = "en") {
     status: element.locator("[part=status]").getByRole("status").first(),
     alert: element.getByRole("alert"),
     sentence: element.locator(".sentence p"),
+    allExamples: element.locator(".examples > .head").getByRole("button"),
+    example: (name) => element.getByRole("button", { name: t(`example.${name}.caption`) }),
     field: (role, name) => element.getByRole(role, { name: t(`play.field.${name}`), exact: true }),
     toggle: (name) => element.getByRole("switch", { name: t(`play.${name}`) }),
     open: (key) => element.getByText(t(key), { exact: true }).filter({ visible: true }).click(),
@@ -45,6 +47,21 @@ export function playgroundOf(element, lang = "en") {
   };
 }
 
+/** Opens the playground page as a first visit does, in Kafka mode. */
+export async function openPlayground(page, url) {
+  await page.goto(url);
+  return playgroundOf(page.locator("#playground-full"), url.includes("/en/") ? "en" : "th");
+}
+
+/** Opens the playground page, and changes to step mode. */
+export async function openStepMode(page, url) {
+  const play = await openPlayground(page, url);
+  await play.button("cluster.window.steps").click();
+  await play.button("play.send").waitFor();
+  await play.settled();
+  return play;
+}
+
 /** Uses every playground of a page: runs its golden transcript or a button, and its sweep. */
 export async function usePlaygrounds(page, lang) {
   for (const element of await page.locator("klog-playground").all()) {
@@ -52,6 +69,12 @@ export async function usePlaygrounds(page, lang) {
     const first = element.locator(".bar .action button[aria-disabled=false]:visible").first();
     const result = () => element.evaluate(({ result }) => result && [result.script, result.errors]);
     await element.scrollIntoViewIfNeeded();
+    if (await element.getAttribute("data-layout") === "window") {
+      await button("run.run").click();
+      await button("player.pause").click();
+      await button("cluster.window.steps").click();
+      await expect.poll(result, { intervals: [20] }).toEqual(["", []]);
+    }
     if (await element.locator("[slot=expected]").count() > 0
       && await element.getAttribute("data-layout") !== "card") {
       await button("run.run").click();

@@ -1,8 +1,10 @@
 // The playground's script outside the engine: in an author's HTML, and in a share link.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
+import { NOTE_EXAMPLES } from "../../ui/player/kafka-notes.js";
 import { dedent } from "../../ui/playground/lesson.js";
 import { readShareLink, shareLink } from "../../ui/playground/persistence.js";
 import { sourceOf } from "../../ui/playground/source.js";
@@ -32,6 +34,15 @@ test("a share link carries any script, and no damaged one opens", () => {
   assert.equal(readShareLink("#top"), undefined);
   assert.match(shareLink(shareLink("file:///k.html#/en/p.html", "a"), "b"),
     /^file:\/\/\/k\.html#\/en\/p\.html#share=[^#]+$/);
+});
+
+test("each of the engine's notes on Kafka links to an example in Kafka mode", () => {
+  const read = (path) => readFileSync(new URL(`../../../${path}`, import.meta.url), "utf8");
+  const ids = read("engine/internal/view/kafkanote/messages.go").match(/(?<=message\{")[^"]+/g);
+  assert.deepEqual(Object.keys(NOTE_EXAMPLES).sort(), ids.sort());
+  for (const name of Object.values(NOTE_EXAMPLES)) {
+    assert.match(read(`site/content/scenarios/${name}.klog`), /mode=kafka/);
+  }
 });
 
 test("a link of format 1 opens", () => {

@@ -29,6 +29,7 @@ test("WebKitGTK", async (t) => {
   await t.test("runs embedded", () => run(`${server.origin}/lesson/`, "recovery"));
   await t.test("runs a playground", async () => {
     await browser.goto(`${server.origin}/en/playground.html`);
+    await browser.press("klog-playground", pattern("en", "cluster.window.steps"));
     await browser.press("klog-playground", pattern("en", "play.send"));
     await browser.expectText("klog-playground", ".sentence p", /^A appends/);
   });

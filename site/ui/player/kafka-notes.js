@@ -6,6 +6,21 @@ import { tool } from "./transport.js";
 
 /** @import { Player } from "./player.js" */
 
+/** @type {Record<string, string>} the example in Kafka mode that shows what each note says */
+export const NOTE_EXAMPLES = {
+  "no-failover": "leader-killed",
+  "restarted-leader": "leader-returns",
+  "restarted-leader-loss": "leader-returns",
+  "election-not-needed": "leader-returns",
+  "restarted-follower": "followers-down",
+  "dead-follower": "followers-down",
+  "dead-follower-min-isr": "followers-down",
+  "eligible-leader": "last-replica",
+};
+
+/** The course sets it. An author's site has no playground page, so its notes have no link. */
+export const playgroundPage = { url: "" };
+
 /** @param {Player} player */
 export function kafkaNotesView(player) {
   const { t, recording, step, closedNotes, surfaces } = player;
@@ -19,9 +34,11 @@ export function kafkaNotesView(player) {
     surfaces.kafkaNotes.draw();
   }
 
+  const link = (/** @type {string} */ id) => playgroundPage.url && h("a",
+    { href: `${playgroundPage.url}#example=${NOTE_EXAMPLES[id]}` }, t("player.kafka-example"));
   return h("div", { role: "note" },
     h("div", null,
       h("b", null, t("player.kafka-note"), " ", h("code", { translate: "no" }, noted.command)),
-      notes.map(({ id, message }) => h("p", { "data-note": id }, message))),
+      notes.map(({ id, message }) => h("p", { "data-note": id }, message, " ", link(id)))),
     tool("cross", t("player.close-note"), close));
 }

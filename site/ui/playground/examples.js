@@ -1,7 +1,6 @@
-// The example scripts, by subject: as a menu, and as a list with captions.
+// The example scripts, and their menu.
 
 import { h } from "../dom.js";
-import { card } from "../frame.js";
 
 /** @import { Playground } from "./playground.js" */
 
@@ -26,7 +25,7 @@ const FEATURED = {
  * @param {Playground} playground
  * @param {string} name
  */
-function open(playground, name) {
+export function openExample(playground, name) {
   const script = __KLOG_CONTENT__.examples[name];
   if (!script) return;
   const subject = __KLOG_CONTENT__.subjects.find(({ examples }) => examples.includes(name));
@@ -39,27 +38,11 @@ export function examplesMenu(playground) {
   const { t, script } = playground;
   return h("label", { class: "field examples-menu" }, t("play.example"),
     h("select", { value: exampleOf(script),
-      onchange: (/** @type {any} */ event) => open(playground, event.target.value) },
+      onchange: (/** @type {any} */ event) => openExample(playground, event.target.value) },
     h("option", { value: "" }, t("play.choose")),
     __KLOG_CONTENT__.subjects.map(({ name, examples }) =>
       h("optgroup", { label: t(`example.subject.${name}`) },
         examples.map((value) => h("option", { value }, t(`example.${value}`)))))));
-}
-
-/** @param {Playground} playground */
-export function examplesList(playground) {
-  const { t, script } = playground;
-  const { subjects } = __KLOG_CONTENT__;
-  const count = subjects.flatMap(({ examples }) => examples).length;
-  const current = exampleOf(script);
-  const item = (/** @type {string} */ name) => h("button", { type: "button",
-    "aria-current": name === current, onclick: () => open(playground, name) },
-  t(`example.${name}`), " ", h("small", null, t(`example.${name}.caption`)));
-  return card({ title: t("play.examples"), props: { class: "card examples" },
-    tools: h("small", null, t("play.example-count", { count })) },
-  h("div", { class: "list" }, subjects.map(({ name, examples: names }) =>
-    h("div", { role: "group", "aria-label": t(`example.subject.${name}`) },
-      h("p", { "aria-hidden": true }, t(`example.subject.${name}`)), names.map(item)))));
 }
 
 /**

@@ -12,7 +12,7 @@ import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
 import { editorView } from "./editor.js";
 import { embedView } from "./embed.js";
-import { confirmation, examplesList, examplesMenu } from "./examples.js";
+import { confirmation, examplesMenu } from "./examples.js";
 import { shareLink } from "./persistence.js";
 import { slideOf } from "./presentation.js";
 import { StandIn } from "./stand-in.js";
@@ -44,6 +44,8 @@ export class Layout {
     this.isSharing = false;
     /** @type {Record<string, (steps: Playground["steps"]) => Child>} */
     this.sweeps = {};
+    /** @type {import("../cluster/window.js").WindowLayout | null} on the playground page */
+    this.window = null;
   }
 
   /** Reports whether there are guided steps: the course's beside the element, or an author's. */
@@ -68,6 +70,7 @@ export class Layout {
   /** Until the engine has started, nothing but Run may show the author's script running. */
   get needsRun() {
     const { player, context: { host, controller } } = this.playground;
+    if (player.isTimed && this.has("run")) return false; // the player has its own
     if (this.has("play") && this.name !== "window") return true;
     if (host.loading === "click") return true;
     return !player.recording && (!this.name || ["failed", "stopped"].includes(controller.state));
@@ -92,7 +95,10 @@ export class Layout {
         details: [sweeps, embedView(playground, source)] });
     }
     if (playground.isSlide) return slideOf(playground, source, alert);
-    if (this.name === "window") return this.window(source, alert);
+    if (this.name === "window" && context.cluster) {
+      this.window ??= new context.cluster.WindowLayout(playground);
+      return this.window.render(source, alert);
+    }
     const { hasGuide, hasStage, hasDrawers } = this;
     const controls = this.controls();
     const extras = this.extras(source);
@@ -133,22 +139,10 @@ export class Layout {
   }
 
   /**
-   * The playground page: the player, and a sidebar with the examples and the script.
-   * @param {Source} source
-   * @param {Child} alert
+   * @param {boolean} hasScript
+   * @param {Child} [last] ends the transport
    */
-  window(source, alert) {
-    const { playground } = this;
-    return frame({
-      player: [examplesMenu(playground), this.controls(), this.player(false)],
-      lanes: [playground.player.lanesView(), this.extras(source)],
-      details: [alert, examplesList(playground), playground.bytes && this.bytes.view(),
-        this.script(this.verdict(), confirmation(playground)), this.paper()],
-    });
-  }
-
-  /** @param {boolean} hasScript */
-  player(hasScript) {
+  player(hasScript, last = fullScreenButton(this.t, this.playground.context)) {
     const { t, playground: { player, actions, context } } = this;
     /** @type {(name: "script" | "tools", label: string) => Child} */
     const opener = (name, label) => tool(name, label, () => {
@@ -163,7 +157,7 @@ export class Layout {
       guess: stageGuessOf(guide, context.host), ...start > 0 && { range: [start, Infinity] },
       isFitted, extra: !isFitted && [this.hasDrawers
         && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))],
-      fullScreenButton(t, context)] });
+      last] });
     return [view, this.hasStage && source && this.standIn.view(source)];
   }
 
@@ -182,19 +176,23 @@ export class Layout {
   }
 
   controls() {
-    const { t, playground, hasGuide } = this;
+    const { playground, hasGuide } = this;
     const { actions, authorGuide } = playground;
     if (authorGuide?.isCompiled === false) return null; // a press would not know where to branch
     const isGolden = playground.shows("expected");
-    const extra = [!isGolden && !hasGuide && this.needsRun && button(t("run.run"),
-      () => playground.replay({ from: 0, isFast: true }),
-      { part: "run", class: "tool", disabled: playground.script.trim() === "" }),
-    (playground.isSlide || !(hasGuide && this.hasScript)) && this.name !== "window"
-      && this.history()].flat();
+    const extra = [!isGolden && !hasGuide && this.needsRun && this.runButton(),
+      (playground.isSlide || !(hasGuide && this.hasScript)) && this.name !== "window"
+        && this.history()].flat();
     const bar = actions.view({ isFilled: !isGolden && !hasGuide,
       extra: extra.some(Boolean) ? extra : null });
     const switches = actions.switches();
     return (bar || switches) && h("div", { part: "controls", class: "controls" }, bar, switches);
+  }
+
+  runButton() {
+    const { t, playground } = this;
+    return button(t("run.run"), () => playground.replay({ from: 0, isFast: true }),
+      { part: "run", class: "tool", disabled: playground.script.trim() === "" });
   }
 
   /** Undo and Reset. */
@@ -204,8 +202,9 @@ export class Layout {
     return [
       (hasGuide || this.has("undo")) && button(t("play.undo"), () => playground.history.undo(),
         { class: "tool", disabled: !playground.history.canUndo }),
-      (hasGuide || this.has("reset")) && button(t("play.reset"), () => playground.reset(),
-        { part: "reset", class: "tool", disabled: !playground.canReset }),
+      (hasGuide || this.has("reset")) && (this.window?.resetButton()
+        ?? button(t("play.reset"), () => playground.reset(),
+          { part: "reset", class: "tool", disabled: !playground.canReset })),
     ];
   }
 

@@ -1,12 +1,23 @@
-// The share link that a page was opened with.
+// The link that a page was opened with: a shared script, or the name of an example.
 
 import { readShareLink, withSetup, withoutShare } from "./persistence.js";
 
 /** @import { Playground } from "./playground.js" */
 
 /** @param {Playground} playground */
-const linkedScript = ({ controls }) =>
-  controls.includes("share") ? readShareLink(location.hash) : undefined;
+const linkedExample = ({ layout }) =>
+  layout.name === "window" ? /#example=([^&#]*)/.exec(location.hash)?.[1] : undefined;
+
+/**
+ * Returns undefined if there is no link, and null if it is damaged.
+ * @param {Playground} playground
+ */
+function linkedScript(playground) {
+  const { examples } = __KLOG_CONTENT__;
+  const name = linkedExample(playground);
+  if (name !== undefined) return Object.keys(examples).includes(name) ? examples[name] : null;
+  return playground.controls.includes("share") ? readShareLink(location.hash) : undefined;
+}
 
 /**
  * Shows the link's script. It is only saved once the reader changes it.
@@ -19,12 +30,17 @@ export function openLink(playground) {
   if (!context.course) requestAnimationFrame(() => context.host.scrollIntoView());
   playground.warning = linked === null ? t("play.broken-link") : "";
   const script = linked === null ? playground.script : withSetup(setup, linked);
-  if (script !== playground.script) {
+  const isChanged = script !== playground.script;
+  if (isChanged) {
     playground.history.remember();
     playground.presses.clear();
     Object.assign(playground, { script, isGuided: false });
-    if (playground.answer) playground.replay();
   }
+  const mayLoad = playground.answer || context.host.loading !== "click";
+  if (linked && linkedExample(playground) && mayLoad) {
+    window.scrollTo(0, 0);
+    playground.replay({ from: 0 });
+  } else if (isChanged && playground.answer) playground.replay();
   context.update();
 }
 

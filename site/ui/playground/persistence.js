@@ -150,8 +150,10 @@ const write = (key, text) =>
 export function savedScriptOf({ host, course }, { script, goal, controls, views }) {
   const name = host.id
     || checksum(JSON.stringify({ script, goal, expected: null, controls, views }));
+  // The playground page is no lesson: a reader's script stays, whatever a first visit opens.
+  const lesson = host.dataset.layout === "window" ? "" : script;
   // The course's two languages share a script, and a goal has feedback in one of them.
   return new SavedScript(`${storagePrefix(course?.scope ?? location.pathname)} ${name}`,
-    checksum(course ? script : script + goal),
+    checksum(course ? lesson : script + goal),
     course ? "" : /^#!?\/[^?#]*/.exec(location.hash)?.[0] ?? "");
 }

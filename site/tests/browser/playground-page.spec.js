@@ -1,0 +1,112 @@
+// The playground page: its first visit, its two modes, and the ways to its examples.
+
+import { expect } from "@playwright/test";
+
+import { violations } from "../support/axe.js";
+import { saveData, test } from "../support/fixture.js";
+import { openPlayground, openStepMode, playgroundOf } from "../support/playground.js";
+
+const SCREENS = { desktop: { width: 1366, height: 768 }, phone: { width: 390, height: 844 } };
+const WHOLE = { ratio: 1 };
+const urlOf = (site) => `${site.url}en/playground.html`;
+
+/** What the sentence or the totals come to say, while each example plays. */
+const ANSWERS = {
+  "leader-killed": [/stalled/],
+  "rolling-restart": [/lost/],
+  "growing-lag": [/lag/i],
+};
+
+for (const [screen, viewport] of Object.entries(SCREENS)) {
+  test(`a first visit fits a ${screen}, and axe is clean in both modes`, async ({ page, site }) => {
+    await page.setViewportSize(viewport);
+    const play = await openPlayground(page, urlOf(site));
+    for (const part of ["[part=picture]", ".sentence", ".timeline"]) {
+      await expect(play.element.locator(part)).toBeInViewport(WHOLE);
+    }
+    await expect(play.button("run.run")).toBeInViewport(WHOLE);
+    expect(await violations(page)).toEqual([]);
+    await play.button("cluster.window.steps").click();
+    await play.script.fill("config replicas=3 partitions=3\nsend tea\n");
+    await expect(play.element.locator("[data-partition=orders-2]")).toBeVisible();
+    await play.settled();
+    expect(await violations(page)).toEqual([]);
+  });
+
+  test(`two presses answer each of a newcomer's questions on a ${screen}`, async ({
+    page, site,
+  }) => {
+    test.slow();
+    await page.setViewportSize(viewport);
+    const play = await openPlayground(page, urlOf(site));
+    // A sentence may pass between two looks, so all that were shown are kept.
+    const said = await play.element.locator(".sentence").evaluateHandle((row) => {
+      const all = [];
+      new MutationObserver(() => all.push(row.textContent))
+        .observe(row, { subtree: true, childList: true, characterData: true });
+      return all;
+    });
+    for (const [name, answers] of Object.entries(ANSWERS)) {
+      if (screen === "phone") await play.element.locator(".opens-examples").click();
+      await expect(play.example(name)).toBeInViewport(WHOLE);
+      await play.example(name).click();
+      await play.button("player.pause").waitFor();
+      await play.button("run.run").waitFor();
+      const sentences = await said.evaluate((all) => [...new Set(all.splice(0))].join("\n"));
+      for (const answer of answers) expect(sentences).toMatch(answer);
+      await expect(play.element.locator(".totals")).toHaveText(/failed\s*0\s*lost\s*0/);
+      await expect(play.element.locator(".totals")).toBeInViewport(WHOLE);
+    }
+  });
+}
+
+test("each mode keeps its script, through a typo and a reload @smoke", async ({ page, site }) => {
+  const play = await openStepMode(page, urlOf(site));
+  const mine = "config mode=kafka replicas=2\nwait 1s\n";
+  await play.press("send");
+  await play.script.fill(mine); // the mode follows the script
+  await play.button("cluster.window.steps").click();
+  await expect(play.script).toHaveValue("send tea\n");
+  await play.script.fill("sned rice\n");
+  await play.button("cluster.window.kafka").click();
+  await page.reload();
+  await expect(play.script).toHaveValue(mine);
+  await play.button("cluster.window.steps").click();
+  await expect(play.script).toHaveValue("sned rice\n");
+  await play.button("cluster.window.kafka").click();
+  await expect(play.script).toHaveValue(mine);
+});
+
+test("a note on Kafka leads to its example, and loses no script", async ({ page, site }) => {
+  const mine = "config replicas=2\ncrash A\nwait 1m\n";
+  const follow = async ({ script, element, t }) => {
+    await script.fill(mine);
+    await element.getByRole("link", { name: t("player.kafka-example") }).click();
+    await expect(play.script).toHaveValue(/\nkill A\n/);
+    await expect(play.button("player.pause")).toBeVisible();
+  };
+  const play = await openStepMode(page, urlOf(site));
+  await follow(play);
+  await play.button("cluster.window.steps").click();
+  await expect(play.script).toHaveValue(mine);
+
+  await page.goto(`${site.url}en/08-replication.html#playground-kill-leader`);
+  const chapter = playgroundOf(page.locator("#playground-kill-leader"));
+  await chapter.button("play.script").click();
+  await follow(chapter);
+  await page.goBack();
+  await expect(chapter.element.locator("#script")).toHaveValue(mine);
+
+  await page.goto(`${urlOf(site)}#example=constructor`);
+  await expect(play.alert).toHaveText(play.t("play.broken-link"));
+  await expect(play.script).toHaveValue(mine);
+});
+
+test("with Save-Data the cluster waits for a press", async ({ page, site }) => {
+  await saveData(page);
+  const play = await openPlayground(page, urlOf(site));
+  await play.button("play.start").waitFor();
+  expect(site.requests.filter((path) => path.endsWith(".wasm"))).toEqual([]);
+  await play.button("play.start").click();
+  await expect(play.element.locator(".timeline")).toBeVisible();
+});
