@@ -7,6 +7,8 @@ import { h } from "../dom.js";
 /** @import { Playground } from "./playground.js" */
 
 const MAX_LISTED = 5;
+/** Wrapping takes an element for each line. */
+const MAX_WRAPPED = 300;
 
 /**
  * Scrolls the editor to the playhead's line, unless the reader is typing in it.
@@ -19,6 +21,18 @@ const follow = (mark) => requestAnimationFrame(() => {
   editor.scrollTop = Math.min(top - height,
     Math.max(editor.scrollTop, top + 2 * height - editor.clientHeight));
 });
+
+/**
+ * Returns an invisible copy of the text, which wraps as the text area does, and so has each number
+ * and mark beside its line.
+ * @param {string[]} lines
+ * @param {{ line: number, kind: string }[]} marks
+ */
+const wrappedLines = (lines, marks) => h("span", { "aria-hidden": true }, lines.map((text, i) => {
+  const kind = marks.findLast(({ line }) => line === i + 1)?.kind;
+  return h("span", { "data-number": `${kind === "error" ? "!" : ""}${i + 1}`, "data-text": text,
+    ...kind === "current" && { key: text, mount: follow } }, kind && h("i", { class: kind }));
+}));
 
 /**
  * @param {Playground} playground
@@ -52,15 +66,20 @@ export function editorView(playground, isShown) {
     h("li", null, button(t("play.line", each), () => goTo(each.line), { class: "link" }),
       " ", each.message)));
   const widest = lines.reduce((most, line) => Math.max(most, line.length), 0);
+  const hasCurrent = !!current && errors.length === 0 && current <= lines.length;
+  // Kafka mode's lines are long, and the sidebar is narrow.
+  const wraps = playground.layout.name === "window" && player.isTimed
+    && lines.length <= MAX_WRAPPED;
+  if (wraps && hasCurrent) marks.unshift({ line: current, kind: "current" });
   return [
-    h("div", { class: "editor", tabindex: -1,
+    h("div", { class: wraps ? "editor wraps" : "editor", tabindex: -1,
       vars: { lines: Math.max(lines.length - locked, 3), columns: widest } },
     h("div", null, setup && h("i", { class: "locked", vars: { locked } }),
-      !!current && errors.length === 0 && current <= lines.length && h("i", { key: current,
+      !wraps && hasCurrent && h("i", { key: current,
         class: "current", vars: { "line-number": current }, mount: follow }),
-      h("span", null, marks.map(({ line, kind }) =>
+      wraps ? wrappedLines(lines, marks) : h("span", null, marks.map(({ line, kind }) =>
         h("i", { class: kind, vars: { "line-number": line } }))),
-      h("pre", { "aria-hidden": true }, numbers),
+      !wraps && h("pre", { "aria-hidden": true }, numbers),
       h("div", null,
         setup && h("pre", { part: "setup", class: "setup", role: "group", translate: "no",
           "aria-label": t("play.setup") }, setup),
@@ -68,6 +87,7 @@ export function editorView(playground, isShown) {
           spellcheck: "false", autocapitalize: "off", autocomplete: "off", translate: "no",
           placeholder: t(setup || commands ? "play.your-lines" : "play.placeholder"),
           "aria-invalid": errors.length > 0, "aria-describedby": "rules errors notes",
+          onfocus: () => playground.cluster?.runner.pause(), // Run would move the caret
           oninput: (/** @type {any} */ event) => playground.type(setup + event.target.value) })))),
     h("pre", { class: "paper", translate: "no" },
       setup && h("span", { class: "locked" }, setup), script.slice(setup.length)),

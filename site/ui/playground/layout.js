@@ -240,7 +240,8 @@ export class Layout {
     const status = isBeyond ? this.t("play.beyond") : controller.status;
     return h("div", { class: source?.goal ? "feedback of-goal" : "feedback" },
       statusLine({ state, status, alert }, hint() || idle),
-      this.playground.exercise.onwardView(), stopButton(controller));
+      this.playground.exercise.onwardView(),
+      stopButton(controller, controller.isBusy && !this.playground.cluster?.runner.isRunning));
   }
 
   /** Repeats a failure on the stage, because on a phone the verdict is below all the steps. */
