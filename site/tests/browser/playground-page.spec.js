@@ -10,11 +10,11 @@ const SCREENS = { desktop: { width: 1366, height: 768 }, phone: { width: 390, he
 const WHOLE = { ratio: 1 };
 const urlOf = (site) => `${site.url}en/playground.html`;
 
-/** What the sentence or the totals come to say, while each example plays. */
+/** What the sentence comes to say while each example plays. */
 const ANSWERS = {
-  "leader-killed": [/stalled/],
-  "rolling-restart": [/lost/],
-  "growing-lag": [/lag/i],
+  "leader-killed": /stalled for [\d.]+ s after A was killed.*no send failed/,
+  "rolling-restart": /A, B and C handed over.*Nothing is lost/,
+  "growing-lag": /6\/s arrive.*4\/s/,
 };
 
 for (const [screen, viewport] of Object.entries(SCREENS)) {
@@ -46,15 +46,15 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
         .observe(row, { subtree: true, childList: true, characterData: true });
       return all;
     });
-    for (const [name, answers] of Object.entries(ANSWERS)) {
+    for (const [name, answer] of Object.entries(ANSWERS)) {
       if (screen === "phone") await play.element.locator(".opens-examples").click();
       await expect(play.example(name)).toBeInViewport(WHOLE);
       await play.example(name).click();
       await play.button("player.pause").waitFor();
       await play.button("run.run").waitFor();
       const sentences = await said.evaluate((all) => [...new Set(all.splice(0))].join("\n"));
-      for (const answer of answers) expect(sentences).toMatch(answer);
-      await expect(play.element.locator(".totals")).toHaveText(/failed\s*0\s*lost\s*0/);
+      expect(sentences).toMatch(answer);
+      await expect(play.element.locator(".totals")).toHaveText(/\D0\s*failed\s*0\s*lost/);
       await expect(play.element.locator(".totals")).toBeInViewport(WHOLE);
     }
   });
