@@ -8,6 +8,7 @@ import { addHello } from "./hello.js";
 import { phoneHeights, wordCounts } from "./lengths.js";
 import { framesOnTime, pressTimes } from "./motion.js";
 import { scrollTo, timeClick, withColdPage } from "./probes.js";
+import { faultTimes, runningFrames } from "./running.js";
 import { firstPress, slowProxy } from "./slow-network.js";
 
 /**
@@ -85,6 +86,20 @@ async function lateFrames(button) {
 }
 
 /** @returns {Promise<Row[]>} */
+async function running() {
+  const url = `${site.url}en/playground.html`;
+  const onTime = await repeat(SLOW_ROUNDS, () =>
+    withColdPage(browser, url, (page) => runningFrames(page, WATCH_MS)));
+  const rows = [{ what: "late frames while a cluster runs", unit: "%", target: 5,
+    values: onTime.map((part) => 100 * (1 - part)) }];
+  for (const minutes of [1, 10]) {
+    rows.push({ what: `from a fault to its picture, after ${minutes} min`, unit: "ms", target: 100,
+      values: await withColdPage(browser, url, (page) => faultTimes(page, minutes, ROUNDS)) });
+  }
+  return rows;
+}
+
+/** @returns {Promise<Row[]>} */
 async function lengths() {
   return [
     { what: "the longest Thai lesson at 390 px", unit: "px", target: 30_000,
@@ -95,7 +110,7 @@ async function lengths() {
 }
 
 const rows = [...await slowNetwork(), await firstRun(), await press(), await lateFrames("Play"),
-  await lateFrames("Run"), ...await lengths()];
+  await lateFrames("Run"), ...await running(), ...await lengths()];
 await browser.close();
 await site.close();
 console.log(JSON.stringify(rows));

@@ -69,7 +69,7 @@ export async function framesOnTime(element, name, ms) {
     const frames = [];
     requestAnimationFrame(function frame(now) {
       frames.push(now);
-      if (pause.ariaLabel !== "Pause" || now - (frames[0] ?? 0) > limit) done(frames);
+      if (pause.textContent !== "Pause" || now - (frames[0] ?? 0) > limit) done(frames);
       else requestAnimationFrame(frame);
     });
   }), ms);

@@ -41,14 +41,16 @@ export class HeadlineRow {
     const words = isTold ? { lead: mark, rest: text.trim() } : clock.headline;
     if (!clock.followsClock || gistOf(words) !== gistOf(this.announced)) this.announced = words;
     const size = sentenceSize(textOf(words), width, height);
+    const mayScroll = width > 0 && size === 12;
     const ms = clock.nowMs - clock.recording.startMs;
     return [
       h("span", { class: "clock", title: t("player.clock") },
         icon(runner.isAwaited ? "pause" : "clock", 16),
         timeText(t, clock.followsClock ? ms - ms % 1000 : ms),
         runner.isAwaited && h("small", null, t("cluster.player.paused"))),
-      h("p", { class: notice && "notice", vars: { size: `${size}px` }, tabindex: size === 12 && 0 },
-        words.lead && [h(mark ? "mark" : "b", null, words.lead), " "], words.rest),
+      h("p", { class: notice && "notice", vars: { size: `${size}px` }, tabindex: mayScroll && 0,
+        "aria-hidden": !mayScroll },
+      words.lead && [h(mark ? "mark" : "b", null, words.lead), " "], words.rest),
       h("span", { "class": "announced", "aria-live": "polite" }, textOf(this.announced)),
     ];
   }

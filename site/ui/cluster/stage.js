@@ -99,6 +99,6 @@ export class ClusterStage extends Records {
     if (player.selected) player.select(null);
     this.update();
     /** @type {HTMLElement | null | undefined} */ (element?.querySelector(selector)
-      ?? element?.querySelector("button"))?.focus({ preventScroll: true });
+      ?? element?.querySelector("button"))?.focus();
   }
 }

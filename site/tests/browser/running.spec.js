@@ -1,0 +1,78 @@
+// Run and Pause in a page. unit/running.test.js has the rules.
+
+import { expect } from "@playwright/test";
+
+import { test } from "../support/fixture.js";
+import { openLesson } from "../support/playground.js";
+
+async function open(fixtures, attributes = "") {
+  const play = await openLesson(fixtures, `<klog-playground loading="eager" preset="cluster"
+    ${attributes}></klog-playground>${"<br>".repeat(100)}<p id="below">Below</p>`);
+  const named = (name) => play.element.getByRole("button", { name });
+  const axis = play.element.getByRole("slider", { name: play.t("player.clock") });
+  await axis.waitFor();
+  return { ...play, named, axis, run: play.button("run.run"), pause: play.button("player.pause") };
+}
+
+test("a fault acts during Run, and can be undone or moved @smoke", async ({ page, site }) => {
+  const { element, run, pause, script, named, axis, button } = await open({ page, site });
+  await run.click();
+  await named("Kill A").click();
+  await expect(script).toHaveValue(/kill A\nwait \d+s\n$/);
+  await expect(named("Restart A")).toBeVisible();
+  await pause.click();
+  await expect.poll(async () =>
+    await element.evaluate(({ result }) => result?.script) === await script.inputValue()).toBe(true);
+  await button("play.undo").click();
+  await expect(script).toHaveValue(/kill A\n$/);
+
+  await run.click();
+  await expect(pause).toBeVisible();
+  await axis.fill("4");
+  await expect(run).toBeVisible();
+  await named("Unplug A").click();
+  await expect(script).toHaveValue(/load 3\/s\nwait 4s\ncrash A\n$/);
+  await page.reload();
+  await expect(named("Plug in A")).toBeVisible();
+});
+
+test("it pauses when the reader cannot watch", async ({ page, site }) => {
+  const { element, run, pause, script, settled } = await open({ page, site });
+  for (const leave of [
+    () => script.focus(),
+    () => page.locator("#below").scrollIntoViewIfNeeded(),
+    () => element.evaluate(async (host) => {
+      host.remove();
+      await new Promise((resolve) => setTimeout(resolve, 50));
+      document.body.prepend(host);
+    }),
+    () => page.evaluate(() => {
+      Object.defineProperty(document, "hidden", { value: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    }),
+  ]) {
+    await run.click();
+    await expect(pause).toBeVisible();
+    await leave();
+    await expect(run).toBeVisible();
+    await settled();
+  }
+});
+
+test("the count of lost records leads to one of them, and back", async ({ page, site }) => {
+  const { sentence, named, button, cells } = await open({ page, site }, `script="
+    config mode=kafka replicas=3 partitions=2
+    producer till acks=1
+    load 1/s
+    wait 2s
+    isolate A --controller
+    wait 12s
+    heal
+    wait 5s"`);
+  await named(/\d lost/).click();
+  const name = await sentence.locator("mark").textContent();
+  await expect(cells.and(named(new RegExp(`${name},.*lost`)))).toBeVisible();
+  await button("cluster.player.overview").click();
+  await expect(named("Records of P0")).toBeFocused();
+  await expect(sentence.locator("mark")).toHaveCount(0);
+});
