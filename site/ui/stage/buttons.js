@@ -2,6 +2,7 @@
 
 import { button, select } from "../controls.js";
 import { h } from "../dom.js";
+import { at } from "./canvas.js";
 import { targetOf } from "./emphasis.js";
 import { clamp } from "./geometry.js";
 import { BUTTON } from "./layout.js";
@@ -14,9 +15,6 @@ import { icon, label } from "./shapes.js";
 /** @import { Box } from "./geometry.js" */
 /** @import { Moment } from "./moment.js" */
 /** @import { Fault, Frame } from "./stage.js" */
-
-/** @param {Box} box */
-const at = (box) => Object.fromEntries(Object.entries(box).map(([name, n]) => [name, `${n}px`]));
 
 /** @type {Record<string, number | undefined>} */
 const ARROWS = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 };

@@ -267,6 +267,10 @@ func TestTheStoryOfEachCourseScenarioAddsUpToTheFiles(t *testing.T) {
 			t.Fatal(err)
 		}
 		lines := append(strings.FieldsFunc(string(data), func(r rune) bool { return r == '\n' }), "")
+		if strings.Contains(string(data), "mode=kafka") {
+			checkKafkaStory(t, lines)
+			continue
+		}
 		told := checkStory(t, func(*Session) (line string) {
 			line, lines = lines[0], lines[1:]
 			return line

@@ -38,6 +38,7 @@ func expected(s *Session, name string) (string, bool) {
 }
 
 func TestTotalsAndSamplesAgreeWithExpect(t *testing.T) {
+	const names = "acknowledged failed acknowledged-lost duplicated lag slowest-ack"
 	seeds, harmed := uint64(150), map[string]bool{}
 	if testing.Short() {
 		seeds = 30
@@ -50,7 +51,7 @@ func TestTotalsAndSamplesAgreeWithExpect(t *testing.T) {
 		for _, line := range lines {
 			_, _ = s.RunLine(line) // an impossible command is a step too
 			now := map[string]string{}
-			for name := range strings.FieldsSeq("acknowledged failed acknowledged-lost duplicated lag slowest-ack") {
+			for name := range strings.FieldsSeq(names) {
 				if len(answers) < 2 {
 					break // the cluster starts after its config
 				} else if text, ok := expected(s, name); ok {
@@ -62,7 +63,8 @@ func TestTotalsAndSamplesAgreeWithExpect(t *testing.T) {
 			}
 		}
 		for step, state := range statesOf(storyOf(t, s)) {
-			err := cmp.Or(checkTotals(state, answers[step]), checkSamples(state, answers[step]), checkSenders(state))
+			err := cmp.Or(checkTotals(state, answers[step]), checkSamples(state, answers[step]),
+				checkSenders(state))
 			if err != nil {
 				t.Fatalf("seed %d, step %d: %v\n%s", seed, step, err, strings.Join(lines, "\n"))
 			}
@@ -169,21 +171,24 @@ func TestTheHeadlineNamesTheCause(t *testing.T) {
 		cook   = " --group g --rate 1/s; "
 		slow   = "consumer k1" + cook + "consumer k2" + cook
 	)
-	for script, want := range map[string]string{
-		busy + "kill A; wait 4s":                                       "Writes are waiting:|A",
-		busy + "kill A; wait 1m":                                       "after A was killed;|no send failed. Nothing is lost.",
-		busy + "crash A; wait 20s":                                     "Writes are waiting:|still waits for A to answer",
-		busy + "stop B; stop C; wait 9s":                               "Writes are waiting:|min.insync.replicas",
-		busy + "stop B; stop C; wait 3m":                               "TimeoutException|delivery.timeout.ms",
-		busy + "stop A; wait 5s; restart A; wait 5s; stop B; wait 30s": "A and B handed over|Nothing is lost",
-		zombie:                                    "A does not know that B leads P0|acks=1",
-		zombie + "; heal; wait 30s":               "acknowledged records lost|the new leader, B, has none",
-		slow + busy + "wait 10s":                  "The lag is growing|6/s arrive, and g handles only 2/s.",
-		slow + "load 2/s --keys 1; wait 20s":      "The lag is growing|k1 does not keep up",
-		slow + busy + "wait 10s; load 0; wait 5s": "g is catching up|2/s",
-		slow + "consumer k3" + cook + "consumer k4" + cook + busy + "wait 10s": "growing|left for k4",
-		"producer p acks=1; send tea --drop ack; wait 5s":                      "1 duplicate|without idempotence",
+	for _, c := range [][2]string{
+		{busy + "kill A; wait 4s", "Writes are waiting:|A"},
+		{busy + "kill A; wait 1m", "after A was killed;|no send failed. Nothing is lost."},
+		{busy + "crash A; wait 20s", "Writes are waiting:|still waits for A to answer"},
+		{busy + "stop B; stop C; wait 9s", "Writes are waiting:|min.insync.replicas"},
+		{busy + "stop B; stop C; wait 3m", "TimeoutException|delivery.timeout.ms"},
+		{busy + "stop A; wait 5s; restart A; wait 5s; stop B; wait 30s",
+			"A and B handed over|Nothing is lost"},
+		{zombie, "A does not know that B leads P0|acks=1"},
+		{zombie + "; heal; wait 30s", "acknowledged records lost|the new leader, B, has none"},
+		{slow + busy + "wait 10s", "The lag is growing|6/s arrive, and g handles only 2/s."},
+		{slow + "load 2/s --keys 1; wait 20s", "The lag is growing|k1 does not keep up"},
+		{slow + busy + "wait 10s; load 0; wait 5s", "g is catching up|2/s"},
+		{slow + "consumer k3" + cook + "consumer k4" + cook + busy + "wait 10s",
+			"growing|left for k4"},
+		{"producer p acks=1; send tea --drop ack; wait 5s", "1 duplicate|without idempotence"},
 	} {
+		script, want := c[0], c[1]
 		_, state := finalState(t, threeBrokers+script)
 		got := state["headlines"]["now"]
 		lead, rest, _ := strings.Cut(want, "|")
@@ -194,7 +199,8 @@ func TestTheHeadlineNamesTheCause(t *testing.T) {
 }
 
 func TestAutoCommitMakesNoTrend(t *testing.T) {
-	_, state := finalState(t, threeBrokers+"consumer k --group g --rate 9/s; wait 5s; load 7/s; wait 30s")
+	_, state := finalState(t, threeBrokers+
+		"consumer k --group g --rate 9/s; wait 5s; load 7/s; wait 30s")
 	var most int64
 	for _, sample := range state["samples"] {
 		if most = max(most, number(sample, "lag")); sample["trend"] != "steady" {
@@ -210,7 +216,8 @@ func TestSilentSecondsHaveSamplesWhereverWaitsEnd(t *testing.T) {
 	const start = threeBrokers + "consumer k --group g; load 3/s; wait 5s; crash A; wait 1s; load 0"
 	_, whole := finalState(t, start+"; wait 28s")
 	_, parts := finalState(t, start+strings.Repeat("; wait 700ms", 40))
-	if got := len(whole["samples"]); got != 34 || number(whole["samples"]["33"], "oldestWaitingMs") < 28000 {
+	if got := len(whole["samples"]); got != 34 ||
+		number(whole["samples"]["33"], "oldestWaitingMs") < 28000 {
 		t.Errorf("%d samples, ending in %v", got, whole["samples"]["33"])
 	}
 	for table := range whole {

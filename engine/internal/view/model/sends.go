@@ -52,7 +52,7 @@ func (m *Model) completed(e event.Completed) {
 	for _, id := range e.Records {
 		r := m.Record(id)
 		if r.Callback, r.CompletedMs = &e, m.NowMs; r.Failed() {
-			m.LastFailed = r
+			m.LastFailed = m.Record(e.Records[0]) // a batch expires by its first
 		} else if !r.Batch.Acknowledged {
 			r.Batch.Acknowledged = true
 			r.Batch.recount()

@@ -88,7 +88,8 @@ func (r *Reporter) observeLog(l *model.Log, what any) {
 		if what.Verdict == producer.Duplicate.String() {
 			r.tellOf(l.Incoming.Records, "duplicate", "{0} recognises the retry of {2} by its sequence "+
 				"number, and writes nothing.", "{0} รู้จากเลข seq ว่า {2} ถูกส่งซ้ำ จึงไม่เขียนอีก").Recurs = true
-		} else if what.Verdict == producer.OutOfOrder.String() && r.followedOf(l.Incoming.Records) != nil {
+		} else if what.Verdict == producer.OutOfOrder.String() &&
+			r.followedOf(l.Incoming.Records) != nil {
 			it := r.tellOf(l.Incoming.Records, "refuse", "{0} refuses {2}: its sequence number is not the "+
 				"next one.", "{0} ปฏิเสธ {2} เพราะเลข seq ไม่ต่อจากตัวก่อนหน้า")
 			it.Minor, it.Recurs = true, true

@@ -60,7 +60,12 @@ func (h *Headlines) Follow(e event.Event) {
 		if what.Rate > 0 {
 			h.begin("")
 		}
-	case event.ProducerStarted, event.ConsumerStarted, event.RateChanged:
+	case event.ControllerPower:
+		if !what.Up {
+			h.begin("")
+		}
+	case event.ProducerStarted, event.ConsumerStarted, event.ConsumerKilled, event.ConsumerExited,
+		event.RateChanged:
 		h.begin("")
 	case event.GroupChanged:
 		h.regroupedMs = e.TimeMs
@@ -93,8 +98,8 @@ func isStalled(r *model.Record, nowMs int64) bool {
 // At returns what matters most: harm, then what is wrong now, then how the episode has ended.
 func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 	p := pace{backlogs, nowMs-h.regroupedMs <= regroupMs}
-	return cmp.Or(h.zombieWrites(), h.loss(nowMs), h.duplicates(), h.failure(), h.stall(nowMs),
-		h.outage(), h.risingLag(p), h.outcome(), h.absence(), h.backlog(p), h.calm())
+	return cmp.Or(h.zombieWrites(), h.loss(), h.duplicates(), h.failure(), h.stall(nowMs),
+		h.outage(), h.risingLag(p), h.outcome(), h.absence(), h.backlog(p), h.keepingUp(), h.calm())
 }
 
 // headline takes each language's two parts with a | between them.
@@ -118,12 +123,12 @@ func (h *Headlines) zombieWrites() (none Headline) {
 	return none
 }
 
-func (h *Headlines) loss(nowMs int64) (none Headline) {
+func (h *Headlines) loss() (none Headline) {
 	r := h.lost.Example
 	if h.lost.Count <= h.lostBefore {
 		return none
-	} else if r.Batch.Appends == 0 && r.Outgoing.To.Up && !isStalled(r, nowMs) {
-		return none // with acks=0, it may still be on its way
+	} else if r.Batch.Attempts == 0 && r.Outgoing.To.Up {
+		return none // with acks=0, it is still on its way
 	}
 	return h.headline("{0:acknowledged record} lost:|{1}.", "record หาย {0} ตัวทั้งที่ส่งสำเร็จ:|{1}",
 		h.lost.Count, h.whyLost(r))
@@ -134,8 +139,9 @@ func (h *Headlines) duplicates() (none Headline) {
 		return none
 	}
 	r := h.duplicated.Example
-	return h.headline("{0:duplicate} in the log:|{1} retried {2}, which was stored already; {3}.",
-		"log มี record ซ้ำ {0} ตัว:|{1} retry {2} ที่เขียนไปแล้ว และ broker {3}",
+	return h.headline(
+		"{0:duplicate} in the log:|{1} retried {2}, and the leader stored it again; {3}.",
+		"log มี record ซ้ำ {0} ตัว:|{1} retry {2} แล้ว leader เขียนซ้ำเพราะ{3}",
 		h.duplicated.Count, r.From.Name, recordName(r), h.whyTwice(r.Batch.Producer))
 }
 
@@ -199,7 +205,7 @@ func (h *Headlines) outcome() (none Headline) {
 	switch slowest := h.roughly(h.slowestAckMs); {
 	case h.hasStalled:
 		return h.headline("Writes stalled for {0}{1};|the producer {2}, so no send failed.{3}",
-			"การเขียนค้างไป {0}{1}|producer {2} แอปจึงไม่เจอ error{3}", slowest, h.fault, coped, safe)
+			"การเขียนค้างไป {0}{1}|แต่ producer {2} แอปจึงไม่เจอ error{3}", slowest, h.fault, coped, safe)
 	case h.stopped != nil && h.slowestAckMs > 0:
 		return h.headline("{0} handed over before stopping:|no send failed, and the slowest ack took "+
 			"{1}.{2}", "{0} ส่งต่องานก่อนปิด|จึงไม่มี error รอ ack นานสุด {1}{2}",

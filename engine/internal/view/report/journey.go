@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"slices"
 
 	"kaenlog/engine/batch"
 	"kaenlog/engine/internal/event"
@@ -30,7 +31,8 @@ func (r *Reporter) Journey(of *model.Record, name string) string {
 	case o.Acks == partition.AcksNone:
 		text += r.say(" With acks=0, that counted as success.", " และถือว่าสำเร็จทันทีเพราะใช้ acks=0")
 	default:
-		text += r.say(" {0} acknowledged it after {1} (acks={2}).", " ได้ ack จาก {0} หลังรอ {1} (acks={2})",
+		text += r.say(" {0} acknowledged it after {1} (acks={2}).",
+			" ได้ ack จาก {0} หลังรอ {1} (acks={2})",
 			o.To.Name, waited, narration.Acks(o.Acks))
 	}
 	if of.Batch != nil && of.Batch.IsDuplicated() {
@@ -70,7 +72,8 @@ func (r *Reporter) whyLost(lost *model.Record) string {
 		return say("{1} became the leader although it was not in sync, and has no copy of {0}",
 			"{1} ขึ้นเป็น leader ทั้งที่ยังตามไม่ทัน จึงไม่มีสำเนาของ {0}")
 	}
-	return say("{2} took {0} with acks={3}, which waits for no copy, and the new leader, {1}, has none",
+	return say("{2} took {0} with acks={3}, which waits for no copy, and the new leader, "+
+		"{1}, has none",
 		"{2} รับ {0} ด้วย acks={3} ซึ่งไม่รอสำเนา และ leader ใหม่คือ {1} ไม่มี record นี้")
 }
 
@@ -91,6 +94,10 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 	case p.LacksLeader() && r.model.ControllerDown:
 		return say("{1} has lost its leader, {2}, and there is no controller to elect another",
 			"{1} เสีย leader คือ {2} ไป และไม่มี controller มาเลือกตัวใหม่")
+	case p.LacksLeader() && needsAll && holdsUpTopic(p):
+		return say("{1} has lost its leader, {2}, and the other partitions wait for its copy, until "+
+			"the controller notices",
+			"{1} เสีย leader คือ {2} ไป ส่วน partition อื่นก็รอสำเนาจาก {2} จนกว่า controller จะรู้")
 	case p.LacksLeader():
 		return say("{1} has lost its leader, {2}, and gets a new one only when the controller notices",
 			"{1} เสีย leader คือ {2} ไป และจะได้ตัวใหม่ก็ต่อเมื่อ controller รู้")
@@ -116,7 +123,14 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 	case isFlying:
 		return say("{0} has no answer from {2} yet", "{0} ยังไม่ได้คำตอบจาก {2}")
 	}
-	return say("the batch for {1} is still in the buffer of {0}", "batch ของ {1} ยังอยู่ใน buffer ของ {0}")
+	return say("the batch for {1} is still in the buffer of {0}",
+		"batch ของ {1} ยังอยู่ใน buffer ของ {0}")
+}
+
+// holdsUpTopic reports whether a partition's leader is in the ISR of others, and of them all.
+func holdsUpTopic(p *model.Partition) bool {
+	return len(p.Topic.Partitions) > 1 && !slices.ContainsFunc(p.Topic.Partitions,
+		func(other *model.Partition) bool { return !other.ISR.Has(p.Leader.ID) })
 }
 
 // absentFollower returns a broker in the ISR that does not fetch, or nil.

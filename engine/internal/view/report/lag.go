@@ -71,13 +71,13 @@ func (h *Headlines) whyBehind(g *model.Group, now pace) string {
 
 // backlog tells of a group that is behind, and falls no further.
 func (h *Headlines) backlog(now pace) (none Headline) {
-	const leastSeconds = 2 // of the load: less than that is work in progress
 	for _, c := range h.model.Consumers {
 		g, partitions := c.Group, model.PartitionsOf(c.Group.Topics)
 		_, capacity := workersOf(g)
 		load := h.loadOn(g.Topics)
-		switch isBehind := g.Backlog(partitions...)*event.RateScale > leastSeconds*load; {
-		case capacity > load && (now.Trend(g, partitions) == model.Falling || isBehind && now.hasRegrouped):
+		switch isBehind := h.isBehind(g); {
+		case capacity > load && isBehind &&
+			(now.Trend(g, partitions) == model.Falling || now.hasRegrouped):
 			return h.headline("{0} is catching up:|it can handle {1}/s, and {2}/s arrive{3}.",
 				"{0} กำลังไล่ทัน|เพราะทำได้วินาทีละ {1} และเข้ามาวินาทีละ {2}{3}",
 				g.Name, syntax.RateText(capacity), syntax.RateText(load), h.idleMember(g))
@@ -86,6 +86,27 @@ func (h *Headlines) backlog(now pace) (none Headline) {
 				"lag ไม่ลดลง|เพราะ {0} ทำได้วินาทีละ {1} เท่ากับที่เข้ามาพอดี{2}",
 				g.Name, syntax.RateText(load), h.idleMember(g))
 		}
+	}
+	return none
+}
+
+func (h *Headlines) isBehind(g *model.Group) bool {
+	const leastSeconds = 2 // of the load: less than that is work in progress
+	backlog := g.Backlog(model.PartitionsOf(g.Topics)...)
+	return backlog > 1 && backlog*event.RateScale > leastSeconds*h.loadOn(g.Topics)
+}
+
+func (h *Headlines) keepingUp() (none Headline) {
+	c := h.model.Consumer("")
+	if c == nil || h.isBehind(c.Group) {
+		return none
+	}
+	load := h.loadOn(c.Group.Topics)
+	if _, capacity := workersOf(c.Group); load > 0 && capacity >= load {
+		return h.headline(
+			"Writes are flowing, and {0} keeps up:|{1}/s arrive, and it can handle {2}/s{3}.",
+			"เขียนได้ตามปกติ และ {0} ทำทัน|เพราะเข้ามาวินาทีละ {1} และทำได้วินาทีละ {2}{3}",
+			c.Group.Name, syntax.RateText(load), syntax.RateText(capacity), h.idleMember(c.Group))
 	}
 	return none
 }

@@ -66,7 +66,8 @@ func (s *Story) showSample(e *entry) {
 	k, waitingMs := s.kafka, int64(0)
 	k.lag = groupLag{trend: model.Steady}
 	if c := s.model.Consumer(""); c != nil {
-		k.lag = groupLag{c.Group.TotalLag(), k.backlogs.Trend(c.Group, model.PartitionsOf(c.Group.Topics))}
+		k.lag = groupLag{c.Group.TotalLag(),
+			k.backlogs.Trend(c.Group, model.PartitionsOf(c.Group.Topics))}
 	}
 	if r := s.model.OldestWaiting(); r != nil {
 		waitingMs = s.nowMs - r.SentMs
@@ -140,6 +141,8 @@ func (s *Story) paceOf(m *member) []any {
 	if s.kafka == nil {
 		return nil
 	}
-	own := slices.DeleteFunc(m.Placed(), func(p *model.Partition) bool { return m.standing(p) != owned })
-	return []any{"rate", rateOf(m.Settings.Rate), "trend", string(s.kafka.backlogs.Trend(m.Group, own))}
+	own := slices.DeleteFunc(m.Placed(),
+		func(p *model.Partition) bool { return m.standing(p) != owned })
+	return []any{"rate", rateOf(m.Settings.Rate),
+		"trend", string(s.kafka.backlogs.Trend(m.Group, own))}
 }

@@ -14,8 +14,10 @@ func (s *Story) updateRows(e *entry, ev event.Event) {
 	p, b := s.partitions[ev.Partition], s.model.Broker(ev.Broker)
 	switch what := ev.What.(type) {
 	case event.Started, event.Stopped, event.Killed, event.PowerCut, event.Wiped:
-		e.loss = s.say("{0} lost it with its page cache or its disk",
-			"หายไปพร้อม page cache หรือ disk ของ {0}", b.Name)
+		e.loss = s.say("{0} lost it from its disk", "หายไปจาก disk ของ {0}", b.Name)
+		if _, isCut := what.(event.PowerCut); isCut {
+			e.loss = s.say("{0} lost power before it was on disk", "{0} ไฟดับก่อนจะเขียนลง disk", b.Name)
+		}
 		s.setUp(e, s.broker(b.ID), b.Up)
 		for _, l := range s.broker(b.ID).logs {
 			if b.Up || b.Wiped {

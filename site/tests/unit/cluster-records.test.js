@@ -1,0 +1,92 @@
+// The records of one partition in Kafka mode: the producer's buffer, long logs and journeys.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { Records } from "../../ui/cluster/records.js";
+import { translator } from "../../ui/i18n.js";
+import { Recording } from "../../ui/player/recording.js";
+import { accountOf, selectRecord } from "../../ui/player/selection.js";
+import "../support/messages.js";
+import { record } from "../support/recordings.js";
+import { readScene } from "../support/scene.js";
+
+const t = translator("en");
+const CLUSTER = "config replicas=3 partitions=3 min.insync.replicas=2; ";
+const LOST_ACK = "load 6/s; wait 2s; fault Produce,drop-response,once; wait 20s";
+const ZOMBIE = `${CLUSTER}producer p acks=1; load 6/s; wait 5s; isolate A --controller; wait 15s`;
+
+const play = (script) => record("config mode=kafka", script.split("; "));
+
+function draw(recording, frame, stage = new Records(t, () => {})) {
+  stage.load(recording);
+  return readScene(stage.view({ width: 900, height: 0, time: recording.events.length, ...frame }));
+}
+
+const words = ({ texts }, mark, value) =>
+  texts.filter(({ within }) => within[mark] === value).map(({ name }) => name).join(" ");
+
+test("a batch fills, flies, waits for its retry and flies again", async () => {
+  const recording = await play("send tea rice --drop request; wait 1s");
+  const at = (wanted) => words(draw(recording, { width: 360,
+    time: recording.events.findLast(({ kind }) => kind === wanted).index + 1 }), "panel", "buffer");
+  assert.match(at("buffer"), /idempotence on tea rice filling 82\/16,?384 B$/);
+  assert.match(at("batch"), /tea rice in flight$/);
+  assert.match(at("retry"), /tea rice will retry$/);
+  assert.match(at("resend"), /tea rice in flight, try 2$/);
+  assert.match(at("ack"), /no batch is waiting$/);
+});
+
+test("a full buffer shows the record that blocks, and then its exception", async () => {
+  const script = "producer till buffer.memory=32768 max.block.ms=2000; fault Produce,delay=9s; "
+    + "send tea; wait 1s; send rice; wait 1s; send soup";
+  const panel = async (lines) => words(draw(await play(lines), { width: 360 }), "panel", "buffer");
+  assert.match(await panel(script), /full.*tea in flight rice in flight soup send\(\) blocks$/);
+  assert.match(await panel(`${script}; wait 3s`), /tea in flight .*soup BufferExhaustedException$/);
+});
+
+test("each broker says what it is to the partition that is open", async () => {
+  const zombie = await play(ZOMBIE);
+  assert.match(words(draw(zombie, { partition: "orders-0" }), "actor", "broker:A"), /thinks it/);
+  assert.match(words(draw(zombie, { partition: "orders-1" }), "actor", "broker:A"), /fenced/);
+  const dark = draw(await play(`${CLUSTER}stop C; wait 1s; stop B; wait 1s; kill A; wait 12s; `
+    + "restart C; wait 3s"), { partition: "orders-0" });
+  assert.match(words(dark, "actor", "broker:A"), /killed.*ELR/);
+  assert.match(words(dark, "actor", "broker:B"), /stopped.*ELR/);
+  assert.match(words(dark, "actor", "broker:C"), /no leader/);
+});
+
+test("a growing recording is drawn like a whole one, without reading every record", async () => {
+  const whole = await play(`${CLUSTER}load 9/s; wait 5s; consumer cook --group g; wait 20s`);
+  const growing = new Recording({ ...whole.story, steps: [] });
+  const [stage, frame] = [new Records(t, () => {}), { partition: "orders-1" }];
+  for (const name of ["records", "copies", "batches", "reads"]) {
+    for (const method of [Symbol.iterator, "keys", "values"]) {
+      growing.stateAt(0)[name][method] = () => assert.fail(`reads all ${name}`);
+    }
+  }
+  for (const event of whole.events) {
+    if (growing.events.push(event) > 1) draw(growing, frame, stage);
+  }
+  assert.deepEqual(draw(growing, frame, stage).texts, draw(whole, frame).texts);
+  assert.match(words(draw(whole, frame), "log", "B/orders-1"), /n224/);
+});
+
+for (const [fate, script, sentence] of [
+  ["lost", `${ZOMBIE}; heal; wait 40s`, /A acknowledged it .* is lost.* no longer the leader/],
+  ["duplicated", `producer p acks=1; ${LOST_ACK}`,
+    /retried because the connection closed.*without idempotence.*duplicate at offset/],
+  ["failed", `producer p retries=0; ${LOST_ACK}`, /NetworkException.*is in the log/],
+]) {
+  test(`a ${fate} record of a load has its cell and its journey`, async () => {
+    const recording = await play(script);
+    const count = recording.events.length;
+    const id = recording.stateAt(count).totals.get("all")[`${fate}Record`];
+    const selected = selectRecord(recording, id, count);
+    const { name, text } = accountOf(t, recording, selected, count);
+    assert.ok(text.startsWith(`${name} was sent at `), text);
+    assert.match(text, sentence);
+    const scene = draw(recording, { selected, partition: selected.partition });
+    assert.match(words(scene, "copy", selected.copy), new RegExp(name));
+  });
+}
