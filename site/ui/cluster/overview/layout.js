@@ -33,7 +33,7 @@ const GAP = 6;
 /** With less for each broker, the clients stand above and below the brokers. */
 const MIN_COLUMN = 96;
 const MAX_COLUMN = 220;
-const MIN_WIRE = 24;
+const [MIN_WIRE, WIRE, MAX_WIRE] = [24, 43, 110];
 const MAX_LISTED = 12;
 
 /**
@@ -119,8 +119,9 @@ function stack(names, top, place) {
  * @param {Cast} cast
  * @param {boolean} hasGroups
  * @param {number} width
+ * @param {number} faults
  */
-function columnsOf(cast, hasGroups, width) {
+function columnsOf(cast, hasGroups, width, faults) {
   const n = cast.brokers.length;
   const longest = Math.max(...cast.partitions.map((id) => measure(cast.labelOf(id), 12, 700)));
   const margin = width < 360 ? 4 : width < 800 ? 8 : 12;
@@ -133,8 +134,11 @@ function columnsOf(cast, hasGroups, width) {
   if (between - wires * MIN_WIRE < n * MIN_COLUMN || width < 480) {
     return { isWide: false, margin, x: margin, tag, pitch: room / n, gap: 3 };
   }
-  const pitch = clamp((between - wires * 43) / n, MIN_COLUMN, MAX_COLUMN);
-  const wire = Math.min((between - n * pitch) / Math.max(wires, 1), 110);
+  // The wires give way if that lets the faults stand side by side.
+  const unfolded = faults * TARGET + GAP;
+  const least = between - wires * MIN_WIRE >= n * unfolded ? unfolded : 0;
+  const pitch = clamp(Math.max((between - wires * WIRE) / n, least), MIN_COLUMN, MAX_COLUMN);
+  const wire = Math.min((between - n * pitch) / Math.max(wires, 1), MAX_WIRE);
   const outer = margin + (between - n * pitch - wires * wire) / 2;
   return { isWide: true, margin: outer, x: outer + (left && left + wire * 1.2 - 5), tag, pitch,
     gap: GAP };
@@ -153,7 +157,7 @@ export function arrange(cast, needs, width, room) {
   const { isKafka, isCompact, faults } = needs;
   const { brokers, partitions: { length: count } } = cast;
   const names = cast.groups.size === 0 && needs.hasAdd ? [""] : [...cast.groups.keys()];
-  const { isWide, margin, x, tag, pitch, gap } = columnsOf(cast, names.length > 0, width);
+  const { isWide, margin, x, tag, pitch, gap } = columnsOf(cast, names.length > 0, width, faults);
   const isThin = count > MAX_FULL_ROWS;
   const isFolded = faults > 0
     && (!isWide || isCompact || isThin || brokers.length > 4 || pitch - gap < faults * TARGET);

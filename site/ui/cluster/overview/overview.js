@@ -39,7 +39,7 @@ import { describe, membersOf } from "./words.js";
  *   lists: Map<string, ReturnType<typeof seatsIn>>, members: Map<string, Box> }} Scene
  */
 
-const FULL_SIZE = { width: 1030, height: 330 };
+const FULL_SIZE = { width: 1000, height: 330 };
 
 /** @type {(story: Story, frame: Partial<Frame>) => Needs} */
 function needsOf({ cast, isKafka }, { controls, isCompact = false, isFile }) {
@@ -94,7 +94,7 @@ export class Overview extends Canvas {
    */
   needs(story, frame) {
     const { cast } = story;
-    cast.catchUp?.();
+    cast.catchUp();
     const needs = needsOf(story, frame);
     return this.keep("needs", [...Object.values(needs),
       `${[cast.partitions, cast.producers, ...cast.groups]}`], () => needs);
