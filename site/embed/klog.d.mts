@@ -839,7 +839,7 @@ export interface StoryTables {
     marker?: "commit" | "abort";
     /** In Kafka mode: when its callback came, and the Java exception in that, if any. */
     completedMs?: Integer; exception?: string;
-    /** In Kafka mode: its way from the send to the callback, unless it has simply arrived. */
+    /** In Kafka mode: its send, its callback and any loss or duplicate, unless it has simply arrived. */
     journey?: string;
   };
   /** A record stored at an offset of one replica. `batch` is null once it has left the file. */

@@ -59,7 +59,7 @@ function outsideCards(t, { state: { records, totals }, recording }, { actor, blo
       return record?.producer === actor && !record.partition && !record.exception;
     });
     cards.push({ state: full ? "blocked" : "waiting", records: named, count: blocked,
-      text: t(full ? "cluster.records.blocked" : "cluster.records.metadata") });
+      text: t(full ? "cluster.records.blocked" : "cluster.records.handed") });
   }
   const id = totals.get("all")?.failedRecord ?? "";
   const { producer, exception = "" } = records.get(id) ?? {};

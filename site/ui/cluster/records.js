@@ -12,11 +12,20 @@ export class Records extends Stage {
    * @override
    * @type {Stage["adapt"]}
    */
-  adapt({ uses, brokers }) {
+  adapt(cast) {
+    const { uses, brokers } = cast;
     const isKafkaMode = uses.has("controllers");
     if (isKafkaMode || brokers.length > 1) uses.add("overview"); // which chooses the partition
+    if (!isKafkaMode) return;
+    // Its frame looks like a batch, so it only appears where a retry needs it.
+    if (!uses.has("duplicate")) uses.delete("windows");
     // A few sends to several brokers are a story about the brokers, which need the room.
-    if (isKafkaMode && (brokers.length === 1 || uses.has("load"))) uses.add("buffer-panel");
+    if (brokers.length === 1 || uses.has("load")) uses.add("buffer-panel");
+    // The overview has the group. Here its flags under the log are enough.
+    if (brokers.length > 1 && uses.has("load")) {
+      uses.delete("members");
+      Object.assign(cast, { consumers: [], coordinator: "" });
+    }
   }
 
   /**

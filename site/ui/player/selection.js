@@ -7,6 +7,8 @@
 /** @typedef {{ name: string, text: string, journey: Event[] }} Account text starts with name */
 
 const INTACT = ["cached", "synced"];
+/** A record's `journey` already tells of these. */
+const MISSING = ["lost", "not-on-leader"];
 
 /**
  * Returns the last event that set a field of a copy.
@@ -52,6 +54,7 @@ export function accountOf(t, recording, selected, count) {
     && state.replicas.get(row.replica)?.actor === partition?.leader && row.committed);
 
   function explain() {
+    if (record?.journey && MISSING.includes(record.unreadable?.code ?? "")) return "";
     if (record?.unreadable?.code !== "uncommitted" && record?.unreadable) {
       return record.unreadable.text;
     }

@@ -82,6 +82,7 @@ const windowsOf = ({ state }, { id }) => [...state.windows.values()]
  */
 export function windowView(moment, log) {
   const { y, h } = log.row;
+  if (!moment.cast.uses.has("windows")) return [];
   // Every transactional producer has one, and it would only distract until a retry needs it.
   if (moment.cast.uses.has("transactions") && !moment.cast.uses.has("duplicate")) return [];
   const spans = windowsOf(moment, log).flatMap((batches) => {

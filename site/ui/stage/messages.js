@@ -50,7 +50,7 @@ function lastDropped({ recording, event, shown, layout }) {
   const recent = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end);
   const dropped = recent.findLast(({ fate }) => fate === "dropped");
   return recent.some(({ index, kind, request, records }) => dropped && index > dropped.index
-    && (kind === "setup" || kind === "produce" && request === null
+    && (kind === "setup" || kind === "send" || kind === "produce" && request === null
       && records[0] !== dropped.records[0])) ? undefined : dropped;
 }
 

@@ -196,7 +196,8 @@ function callbacks(t, moment, id) {
     if (producer === id) (exception ? failed : acknowledged ? acked : waiting).push(record);
   }
   return [about(t, moment, "status.failed", "differs", failed),
-    about(t, moment, "status.pending", "ink", waiting),
+    moment.cast.uses.has("buffer-panel") ? null
+      : about(t, moment, "status.pending", "ink", waiting),
     about(t, moment, "status.acked", "same", acked)];
 }
 

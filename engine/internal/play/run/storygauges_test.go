@@ -186,6 +186,7 @@ func TestTheHeadlineNamesTheCause(t *testing.T) {
 		{slow + busy + "wait 10s; load 0; wait 5s", "g is catching up|2/s"},
 		{slow + "consumer k3" + cook + "consumer k4" + cook + busy + "wait 10s",
 			"growing|left for k4"},
+		{slow + busy + "wait 5s; load 0; wait 1m", "grew while 6/s arrived and g handled 2/s|keeps up"},
 		{"producer p acks=1; send tea --drop ack; wait 5s", "1 duplicate|without idempotence"},
 	} {
 		script, want := c[0], c[1]

@@ -23,6 +23,7 @@ type Headlines struct {
 	episode
 	lost, duplicated model.Harm // after the last event
 	regroupedMs      int64      // when a group last changed
+	shortfall        shortfall
 }
 
 // episode is what has happened since the last fault or change of pace. Its outcome stays the
@@ -69,6 +70,8 @@ func (h *Headlines) Follow(e event.Event) {
 		h.begin("")
 	case event.GroupChanged:
 		h.regroupedMs = e.TimeMs
+	case event.Processed:
+		h.noteShortfall(h.model.Run(what.Consumer).Group)
 	case event.Completed:
 		if r := h.model.Record(what.Records[0]); !r.Failed() {
 			h.slowestAckMs = max(h.slowestAckMs, e.TimeMs-r.SentMs)

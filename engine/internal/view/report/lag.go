@@ -19,6 +19,22 @@ type pace struct {
 	hasRegrouped bool // within regroupMs
 }
 
+// shortfall is the rates at which a group last fell behind.
+type shortfall struct {
+	group          *model.Group
+	load, capacity int64
+}
+
+func (h *Headlines) noteShortfall(g *model.Group) {
+	if !h.isBehind(g) || h.model.NowMs-h.regroupedMs <= regroupMs {
+		return
+	}
+	load := h.loadOn(g.Topics)
+	if _, capacity := workersOf(g); capacity > 0 && load > capacity {
+		h.shortfall = shortfall{g, load, capacity}
+	}
+}
+
 func (h *Headlines) risingLag(now pace) (none Headline) {
 	for _, c := range h.model.Consumers {
 		if g := c.Group; now.Trend(g, model.PartitionsOf(g.Topics)) == model.Rising {
@@ -77,7 +93,7 @@ func (h *Headlines) backlog(now pace) (none Headline) {
 		load := h.loadOn(g.Topics)
 		switch isBehind := h.isBehind(g); {
 		case capacity > load && isBehind &&
-			(now.Trend(g, partitions) == model.Falling || now.hasRegrouped):
+			(now.Trend(g, partitions) == model.Falling || now.hasRegrouped && h.shortfall.group == g):
 			return h.headline("{0} is catching up:|it can handle {1}/s, and {2}/s arrive{3}.",
 				"{0} กำลังไล่ทัน|เพราะทำได้วินาทีละ {1} และเข้ามาวินาทีละ {2}{3}",
 				g.Name, syntax.RateText(capacity), syntax.RateText(load), h.idleMember(g))
@@ -102,7 +118,14 @@ func (h *Headlines) keepingUp() (none Headline) {
 		return none
 	}
 	load := h.loadOn(c.Group.Topics)
-	if _, capacity := workersOf(c.Group); load > 0 && capacity >= load {
+	switch _, capacity := workersOf(c.Group); {
+	case capacity > load && h.shortfall.group == c.Group:
+		return h.headline("The lag grew while {1}/s arrived and {0} handled {2}/s;|it keeps up now, with "+
+			"{3}/s arriving and room for {4}/s.",
+			"lag เพิ่มตอนที่เข้ามาวินาทีละ {1} แต่ {0} ทำได้แค่ {2}|ตอนนี้ทำทันแล้ว เพราะเข้ามา {3} และทำได้ {4}",
+			c.Group.Name, syntax.RateText(h.shortfall.load), syntax.RateText(h.shortfall.capacity),
+			syntax.RateText(load), syntax.RateText(capacity))
+	case load > 0 && capacity >= load:
 		return h.headline(
 			"Writes are flowing, and {0} keeps up:|{1}/s arrive, and it can handle {2}/s{3}.",
 			"เขียนได้ตามปกติ และ {0} ทำทัน|เพราะเข้ามาวินาทีละ {1} และทำได้วินาทีละ {2}{3}",

@@ -25,11 +25,13 @@ func (r *Reporter) observeNetwork(p *model.Partition, what any) {
 			r.tell("fault-rule", "All fault rules are lifted.", "ยกเลิกกฎ fault ทั้งหมดแล้ว")
 		} else {
 			r.tell("fault-rule", "A fault rule now applies to clients' requests: {3}.",
-				"เริ่มใช้กฎ fault กับ request ของ client: {3}", what.Rule)
+				"เริ่มใช้กฎ fault กับ request ของ client: {3}", what.Rule).
+				Caption = r.say("A fault is set up for coming requests.", "ตั้ง fault รอ request ถัดไปไว้แล้ว")
 		}
 	case event.FaultInjected:
 		r.actor = what.Client
-		r.injected(what).Recurs = true
+		it := r.injected(what)
+		it.Recurs, it.Caption = true, r.faultCaption(what)
 	case event.Disconnected:
 		r.actor = what.Client
 		r.disconnected(what).Recurs = true
@@ -69,6 +71,23 @@ func (r *Reporter) injected(f event.FaultInjected) *Item {
 	}
 	return r.tell("fault", "A fault rule holds up the {3} response to {0} for {4}.",
 		"กฎ fault หน่วง {3} response ของ {0} ไว้ {4}", f.API, duration(f.DelayMs))
+}
+
+// faultCaption tells a fault as the client meets it.
+func (r *Reporter) faultCaption(f event.FaultInjected) string {
+	say := func(en, th string) string {
+		return r.say(en, th, f.Client.Name, f.API, fault.CodeName(f.Err), duration(f.DelayMs))
+	}
+	switch {
+	case f.DropRequest:
+		return say("The network drops the {1} request of {0}.", "{1} request ของ {0} หายระหว่างทาง")
+	case f.DropResponse:
+		return say("The network will drop the {1} response to {0}.", "{1} response ของ {0} จะหายระหว่างทาง")
+	case f.Err != kerr.None:
+		return say("The broker refuses the {1} request of {0} with {2}.",
+			"broker ปฏิเสธ {1} request ของ {0} ด้วย {2}")
+	}
+	return say("The {1} response to {0} will take {3}.", "{1} response ของ {0} จะช้าไป {3}")
 }
 
 func (r *Reporter) disconnected(d event.Disconnected) *Item {

@@ -80,9 +80,9 @@ func (r *Reporter) batched(o *model.Outgoing, what any) {
 		it := r.tellOf(o.Records, "batch", "{0} sends a batch with {2} to {3}.",
 			"{0} ส่ง batch ที่มี {2} ไปที่ {3}", what.To)
 		if o.WasFull {
-			it.Aside = r.say(" It is full.", " เพราะ batch เต็มแล้ว")
+			it.Caption = it.Text() + r.say(" It is full.", " เพราะ batch เต็มแล้ว")
 		} else if r.model.NowMs >= o.OpenedMs+lingerMs {
-			it.Aside = r.say(" Its linger.ms is over.", " เพราะครบ linger.ms แล้ว")
+			it.Caption = it.Text() + r.say(" Its linger.ms is over.", " เพราะครบ linger.ms แล้ว")
 		}
 	case event.BatchResent:
 		if o.Attempts <= maxAttempts && r.followedOf(o.Records) != nil {
@@ -125,8 +125,10 @@ func (r *Reporter) handedOver(records []*model.Record) {
 			r.followed[each] = true
 		}
 	}
-	r.tellOf(records, "send", "{0} queues {2}; sending happens during a wait.",
+	it := r.tellOf(records, "send", "{0} queues {2}; sending happens during a wait.",
 		"{0} รับ {2} เข้าคิว และจะส่งจริงระหว่าง wait")
+	it.Caption = r.say("The application hands {1} to {0}.", "แอปเรียก send() ของ {0} เพื่อส่ง {1}",
+		r.actor.Name, recordNames(r.words, records))
 }
 
 func (r *Reporter) completed(c event.Completed) {

@@ -23,7 +23,9 @@ type Item struct {
 
 	Error string // the name of an exception, or of an error code
 	Java  string // a part of what Java's client says, to search for
-	Aside string // follows the sentence under a picture
+
+	// Caption takes the place of the sentence under a picture, whose reader may see no script.
+	Caption string
 
 	Recurs bool // it comes again and again for as long as its cause lasts
 	Minor  bool // only a picture needs it

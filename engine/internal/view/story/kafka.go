@@ -1,6 +1,7 @@
 package story
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -193,7 +194,7 @@ func (s *Story) tellNews(it *report.Item, what any) {
 			e.concern(s.record(r))
 		}
 	}
-	e.text, e.err, e.weight = it.Text()+it.Aside, it.Error, look.weight
+	e.text, e.err, e.weight = cmp.Or(it.Caption, it.Text()), it.Error, look.weight
 	if e.label = s.brief(look.en, look.th, e.records); it.Minor && it.Kind != "produce" {
 		e.weight = routine
 	}

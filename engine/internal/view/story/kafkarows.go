@@ -129,9 +129,17 @@ func (s *Story) showJourney(e *entry, r *record) {
 		return
 	}
 	isAbsent := isMissing(r.why) || r.why == model.Damaged || r.why == model.NotWritten
-	if r.Failed() || isAbsent || r.Outgoing.Attempts > 1 {
-		s.show(e, r.row(), "journey", s.kafka.reporter.Journey(r.Record, r.short))
+	if !r.Failed() && !isAbsent && r.Outgoing.Attempts == 1 && s.shown[r.row()] == nil {
+		return
 	}
+	text := s.kafka.reporter.Journey(r.Record, r.short)
+	switch why := s.words.Clause(r.loss); r.why {
+	case model.WasLost:
+		text += s.say(" It is lost: {0}.", " แต่หายเพราะ{0}", why)
+	case model.NotOnLeader:
+		text += s.say(" The leader lacks it: {0}.", " แต่ leader ไม่มีสำเนา เพราะ{0}", why)
+	}
+	s.show(e, r.row(), "journey", text)
 }
 
 func (s *Story) showSequences(e *entry, b *model.Batch) {
