@@ -23,7 +23,7 @@ const STEPS = [1, 2, 5, 10, 20, 50, 100, 200, 500, ...times(SECOND, [1, 2, 5, 10
 const SPANS = [50, 100, 200, 500, ...times(SECOND, [1, 2, 5, 10, 20, 30, 45, 60, 90]),
   ...times(MINUTE, [2, 3, 5, 10, 15, 30]), ...times(HOUR, [1, 2, 3, 6, 12]),
   ...times(DAY, [1, 2, 3, 5, 10])];
-const LEAST_CHARTED_MS = 10 * SECOND;
+const LEAST_CHARTED_MS = 30 * SECOND;
 const TICK_GAP = 64;
 const COLUMN_WIDTH = 3.5;
 const KEY_PRESSES = 60;
@@ -32,13 +32,14 @@ const KEY_PRESSES = 60;
 const roundUp = (choices, least) => choices.find((each) => each >= least) ?? least;
 
 /**
- * @param {{ startMs: number, endMs: number }} range
+ * @param {{ startMs: number, endMs: number, isCompact?: boolean }} range
  * @param {number} left
  * @param {number} right
  * @param {boolean} hasCharts
  */
-export function axisOf({ startMs, endMs }, left, right, hasCharts) {
-  const spanMs = roundUp(SPANS, Math.max(endMs - startMs, hasCharts ? LEAST_CHARTED_MS : 0));
+export function axisOf({ startMs, endMs, isCompact }, left, right, hasCharts) {
+  const leastMs = hasCharts && !isCompact ? LEAST_CHARTED_MS : 0;
+  const spanMs = roundUp(SPANS, Math.max(endMs - startMs, leastMs));
   const pixelMs = spanMs / Math.max(right - left, 1);
   return {
     startMs, spanMs, left, right,

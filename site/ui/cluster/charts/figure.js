@@ -37,7 +37,7 @@ function chartsOf({ hasLoad, hasConsumer, hasRisingLag }, isCompact) {
  * @param {Frame} frame
  */
 export function layoutOf(series, frame) {
-  const { isCompact = false, buttons } = frame;
+  const isCompact = Boolean(frame.isCompact && !frame.isFile); // paper has room for all
   const charts = chartsOf(series, isCompact);
   const hasCharts = charts.length > 0;
   const form = isCompact ? "compact" : frame.width >= WIDE_FROM && hasCharts ? "wide" : "narrow";
@@ -46,7 +46,7 @@ export function layoutOf(series, frame) {
   // Two charts share the height that the totals need beside them.
   const pitch = form === "wide" ? Math.floor(sizes.pitch * 3 / charts.length) : sizes.pitch;
   const bottom = sizes.top + charts.length * pitch;
-  const hasCorner = form === "wide" || isCompact && Boolean(buttons);
+  const hasCorner = form === "wide" || isCompact && Boolean(frame.buttons);
   const left = hasCorner ? sizes.left : hasCharts ? FORMS.narrow.left : 20;
   return { ...sizes, form, charts, width, pitch, bottom, left, height: bottom + sizes.foot,
     flagsLeft: hasCorner ? left - 8 : 4, axis: axisOf(frame, left, width - 20, hasCharts) };

@@ -15,6 +15,7 @@ import { SECOND, durationText, rounded } from "./axis.js";
 /** @typedef {(t: Translate, columns: Placed[], box: Box) => Child} Plot */
 
 const TEXT_HEIGHT = 13;
+const VALUE = { colour: "ink", weight: 700 };
 const MAX_PEAKS = 4;
 /** The least heights of the scales, so that a healthy cluster looks flat. */
 const LEAST_ACK_MS = 250;
@@ -97,15 +98,19 @@ class Labels {
   }
 
   /**
-   * Writes the values of the highest bars beside their tops.
+   * Writes the values of the highest bars beside their tops, or else near them.
    * @param {(Box & { value: number })[]} bars
    * @param {(value: number) => string} textOf
    */
   peaks(bars, textOf) {
     const lowest = this.box.y + this.box.h - TEXT_HEIGHT - 3;
-    return [...bars].sort((a, b) => b.value - a.value).slice(0, MAX_PEAKS).map((bar) =>
-      this.write(textOf(bar.value), (w) => [rightOf(bar) + 4, bar.x - 4 - w],
-        Math.min(bar.y - 2, lowest), { colour: "ink", weight: 700 }));
+    return [...bars].sort((a, b) => b.value - a.value).slice(0, MAX_PEAKS).map((bar) => {
+      const [text, above] = [textOf(bar.value), bar.y - TEXT_HEIGHT - 4];
+      const beside = (/** @type {number} */ w) => [rightOf(bar) + 4, bar.x - 4 - w];
+      return this.write(text, beside, Math.min(bar.y - 2, lowest), VALUE)
+        ?? (above < this.box.y ? this.write(text, beside, lowest + 1, VALUE)
+          : this.write(text, (w) => [rightOf(bar) - w], above, VALUE));
+    });
   }
 }
 
@@ -157,22 +162,26 @@ function slowest(t, columns, box) {
   const slowMs = Math.min(SECOND, Math.max(top / 4, 3 * medianAboveZero(values)));
   const slow = bars.filter(({ value }) => value >= slowMs);
   const bottom = box.y + box.h;
-  const yOf = (/** @type {Placed} */ column) => bottom - column.oldestWaitingMs / top * box.h;
+  const yOf = (/** @type {Placed | undefined} */ column) =>
+    bottom - (column?.oldestWaitingMs ?? 0) / top * box.h;
   const waits = runsOf(columns, (column) => column.oldestWaitingMs > SECOND / 2)
     .filter(({ members }) => members.some(isWaiting));
   const dashes = waits.map(({ left, members }) => `M${point(left, bottom)}`
     + members.map((column) => `L${point(column.right, yOf(column))}`).join(""));
-  const labels = new Labels(box, bars);
+  const segments = waits.flatMap(({ members }) => members.map((column, i) => {
+    const [from, to] = [yOf(members[i - 1]), yOf(column)];
+    return { x: column.left, y: Math.min(from, to), w: column.right - column.left,
+      h: Math.abs(from - to) + 1 };
+  }));
+  const labels = new Labels(box, [...bars, ...segments]);
   const peaks = labels.peaks(slow, (ms) => durationText(t, ms));
-  labels.taken.push(...columns.filter(isWaiting).map((column) =>
-    ({ x: column.left, y: yOf(column), w: column.right - column.left, h: 2 })));
   const text = t("cluster.charts.waiting");
   return [barsView(bars.filter(({ value }) => value < slowMs), "line"), barsView(slow, "indigo"),
     path(dashes.join(""), "none", "indigo", { "stroke-width": 1.5, ...DASHED }), peaks,
-    // Under the line, or else above its start.
-    waits.map(({ left, right }) =>
+    // Under the line, or else above it.
+    waits.map(({ right, members }) =>
       labels.write(text, (w) => [right - 4 - w], bottom - TEXT_HEIGHT - 2)
-      ?? labels.write(text, (w) => [left + 4, left - 4 - w], box.y))];
+      ?? labels.write(text, (w) => members.map(({ left }) => left - 2 - w).reverse(), box.y))];
 }
 
 /** @type {Plot} */
@@ -189,7 +198,7 @@ function lag(_, columns, box) {
     path(outline, "none", "indigo", { "stroke-width": 2, "stroke-linejoin": "round" }),
     most > 0 && new Labels(box, []).write(commas(most),
       (w) => [peak.right - w / 2, peak.right - w - 4, peak.right], yOf(most) - TEXT_HEIGHT - 1,
-      { colour: "ink", weight: 700 })];
+      VALUE)];
 }
 
 export const PLOTS = { acknowledged, slowest, lag };

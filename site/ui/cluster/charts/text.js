@@ -11,7 +11,7 @@ import { isWaiting, rateText } from "./plots.js";
 /** @import { Chart, Layout } from "./figure.js" */
 /** @import { Column, Mark } from "./series.js" */
 
-const TOTALS = /** @type {const} */ (
+export const TOTALS = /** @type {const} */ (
   ["sent", "acknowledged", "waiting", "failed", "lost", "duplicated"]);
 const NONE = "–";
 
@@ -41,8 +41,10 @@ export function tableView(t, { charts, axis }, columns, marks) {
   const rows = [];
   for (const column of columns) {
     const toMs = column === columns.at(-1) ? Infinity : column.toMs;
-    const cells = charts.map((chart) => readingOf(t, chart, column))
-      .map(([value, note]) => note ? `${value} (${note})` : value);
+    const cells = charts.map((chart) => {
+      const [value, note] = readingOf(t, chart, column);
+      return note && chart !== "lag" ? `${value} (${note})` : value;
+    });
     cells.push(marks.filter(({ timeMs }) => timeMs >= column.fromMs && timeMs < toMs)
       .map(({ label }) => label).join(", "));
     if (String(cells) === String(rows.at(-1)?.slice(1))) continue;
