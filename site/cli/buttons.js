@@ -20,6 +20,10 @@ import { pressesOf, sharedFields, takesText } from "./presses.js";
 /** How many presses are tried without getting any further in the solution. */
 const MAX_TRIES = 300;
 
+/** @type {(control: string) => string[]} */
+const writtenBy = (control) =>
+  control === "settings" ? ["config", "producer"] : commandsOf(control);
+
 /** @type {(context: Context, source: Source, places: Places) => Promise<void>} */
 export async function checkButtons({ engine, report }, source, places) {
   const { goal, solution, start, commands, views, steps } = source;
@@ -48,7 +52,7 @@ export async function checkButtons({ engine, report }, source, places) {
 
   // The search neither flips bytes nor branches in the middle of a guided step.
   const isProved = isExhausted && !canFlip && steps.length === 0 && !controls.some(takesText);
-  const written = [...commandsIn(start), ...controls.flatMap(commandsOf)];
+  const written = [...commandsIn(start), ...controls.flatMap(writtenBy)];
   const place = places.of("solution", solution, stuck.line);
   if (isProved || !written.includes(stuck.command)) report.warn(place, message);
   else report.note(place, `${message}. No other way was found, but not every one was tried`);
@@ -91,6 +95,7 @@ class Solver {
       const record = [...ids].flatMap((id) => records?.get(id) ?? [])
         .map(({ key, value }) => key === null ? `${value}` : `${key}=${value}`);
       const typed = { record, numbers: step.command.match(/\d+/g) ?? [],
+        ms: Number(step.nowMs) - Number((steps[index - 1] ?? step).nowMs),
         records: command === "send" ? [step.command.slice(command.length + 1)] : [] };
       this.lines.push({ text, line, command, typed });
     }
@@ -126,9 +131,8 @@ class Solver {
    */
   async *moves({ answer, done }, controls, seen) {
     const { command, typed } = /** @type {Line} */ (this.lines[done]);
-    const hasStage = this.source.views.some((view) => view === "picture" || view === "log");
-    const fits = (/** @type {string} */ name) => Number(commandsOf(name).includes(command));
-    const presses = pressesOf({ controls, hasStage }, answer, typed)
+    const fits = (/** @type {string} */ name) => Number(writtenBy(name).includes(command));
+    const presses = pressesOf({ controls, views: this.source.views }, answer, typed)
       .sort(([a], [b]) => fits(b) - fits(a));
     for (const [control, edit] of presses) {
       // The record field takes one record, so a line with several needs a press for each.
@@ -182,7 +186,7 @@ class Solver {
    */
   async remedy(from, controls, command) {
     const missing = (/** @type {string[]} */ set) => set.filter((name) => !controls.includes(name));
-    const sets = ACTIONS.filter((name) => commandsOf(name).includes(command)).flatMap((name) =>
+    const sets = ACTIONS.filter((name) => writtenBy(name).includes(command)).flatMap((name) =>
       sharedFields(name).reduce((all, field) => [...controls.includes(field) ? [] : all,
         ...all.map((set) => [...set, field])], [[name]]));
     // The records field takes any options, so it is the last resort.

@@ -151,7 +151,7 @@ async function checkPlayground(context, page, element) {
   const { setup, script, start, goal, solution, commands, steps, expected } = source;
   if (setup && files.src) context.parts.add(resolve(files.src));
   const places = new Places(page, element, source, files.src);
-  for (const { part, text, message } of exerciseWarnings(element, source)) {
+  for (const { part, text, message } of await exerciseWarnings(context, element, source)) {
     report.warn(places.of(part, text, 1), message);
   }
   // The page's own code may fill the element in later.

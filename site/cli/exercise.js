@@ -1,10 +1,12 @@
 // Warns of a lesson whose scripts play, but which a reader cannot use as its author meant.
 
-import { commandsOf } from "../ui/playground/action-tables.js";
+import { callPlay } from "../runtime/calls.js";
+import { KAFKA_ONLY, commandsOf, kafkaCommandsOf } from "../ui/playground/action-tables.js";
 import { namesIn } from "../ui/playground/lesson.js";
 import { descendants } from "./html.js";
 
 /** @import { Source } from "../ui/playground/source.js" */
+/** @import { Context } from "./check.js" */
 /** @import { Node } from "./html.js" */
 /** @typedef {{ part: string, text: string, message: string }} Warning `text` is in the part */
 
@@ -15,15 +17,34 @@ import { descendants } from "./html.js";
  */
 export const commandsIn = (script) => script.toLowerCase().match(/(?<=^\s*)[a-z]+/gm) ?? [];
 
-/** @type {(element: Node, source: Source) => Warning[]} */
-export const exerciseWarnings = (element, source) => [...uselessControls(element, source),
-  ...forgottenSlot(element, source)];
+/** @type {(context: Context, element: Node, source: Source) => Promise<Warning[]>} */
+export async function exerciseWarnings({ engine }, element, source) {
+  if (!("controls" in element.props)) return forgottenSlot(element, source);
+  const { story } = await callPlay(engine, source.script, { story: true });
+  const isKafka = Boolean(story?.setup.some(({ table }) => table === "controllers"));
+  // A script with a syntax error has no mode.
+  const hidden = story?.steps[0] ? hiddenControls(source, isKafka) : [];
+  return [...uselessControls(source, isKafka), ...hidden, ...forgottenSlot(element, source)];
+}
 
-/** @type {(element: Node, source: Source) => Warning[]} */
-function uselessControls({ props }, { commands, controls }) {
-  if (!commands || !("controls" in props)) return [];
+/** @type {(source: Source, isKafka: boolean) => Warning[]} */
+function hiddenControls({ controls, views }, isKafka) {
+  // With the editor or the examples, a reader may change the mode.
+  const mayBeKafka = isKafka || views.includes("script") || controls.includes("examples");
+  return controls.filter((control) => KAFKA_ONLY.includes(control)).flatMap((control) => {
+    const lacksView = ["run", "settings"].includes(control) && !views.includes("cluster");
+    const need = mayBeKafka ? lacksView && "cluster in views" : "config mode=kafka";
+    return !need ? []
+      : { part: "controls", text: control, message: `the control ${control} needs ${need}` };
+  });
+}
+
+/** @type {(source: Source, isKafka: boolean) => Warning[]} */
+function uselessControls({ commands, controls }, isKafka) {
+  if (!commands) return [];
   return controls.flatMap((control) => {
-    const missing = commandsOf(control).filter((name) => !namesIn(commands).includes(name));
+    const missing = (isKafka ? kafkaCommandsOf : commandsOf)(control)
+      .filter((name) => !namesIn(commands).includes(name));
     return missing.length === 0 ? [] : { part: "controls", text: control, message: "the control " +
       `${control} can never work: remove it, or add ${missing.join(" and ")} to commands` };
   });

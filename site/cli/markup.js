@@ -11,7 +11,7 @@ import { descendants } from "./html.js";
 export const GLOBAL = new RegExp("^(id|class(name)?|style|title|lang|dir|hidden|inert|role|" +
   "tabindex|translate|slot|(export)?parts?|key|ref|markdown|(data-|aria-|item|[vx]-|on|@).*|" +
   "suppresshydrationwarning|.*:.*)$");
-const OF_STEP = ["data-run", "data-expect", "data-key-event"];
+const OF_STEP = ["data-run", "data-expect", "data-key-event", "data-open"];
 const OF_CHOICE = ["data-expect", "data-on"];
 /** The slots of which the element reads only the first. */
 const SINGLE = ["setup", "goal", "solution", "expected"];

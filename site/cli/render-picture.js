@@ -8,6 +8,7 @@ import { stageFile, timelineFile } from "../ui/player/svg-export.js";
 import { tracksOf } from "../ui/player/tracks.js";
 import { Stage } from "../ui/stage/stage.js";
 import { useEstimate } from "../ui/stage/text.js";
+import { clusterFile } from "./render-cluster.js";
 import { FONT, estimateWidth } from "./render-font.js";
 
 /** @import { Recording } from "../ui/player/recording.js" */
@@ -16,12 +17,13 @@ import { FONT, estimateWidth } from "./render-font.js";
 /**
  * The numbers count commands.
  * @typedef {object} Shot
- * @property {"stage" | "timeline"} view
+ * @property {"stage" | "timeline" | "cluster"} view
  * @property {Lang} lang
  * @property {number} start where the timeline begins
  * @property {number} from where the step that has just played begins
  * @property {number} to where it ends
  * @property {string | undefined} [key] the author's choice of its key event
+ * @property {string | undefined} [open] what the cluster view shows, as in data-open
  * @property {Record<string, string>} [icons]
  */
 
@@ -31,9 +33,12 @@ import { FONT, estimateWidth } from "./render-font.js";
  * @param {Shot} shot
  * @param {string} tokens the text of tokens.css
  */
-export function pictureOf(recording, { view, lang, start, from, to, key, icons = {} }, tokens) {
+export function pictureOf(recording, shot, tokens) {
+  const { view, lang, start, from, to, key, icons = {} } = shot;
   useEstimate(estimateWidth);
   const t = translator(lang);
+  const theme = { lang, font: FONT, colourOf: lightColours(tokens) };
+  if (view === "cluster") return clusterFile(t, recording, shot, theme);
   const stage = new Stage(t, () => {});
   stage.load(recording, { icons });
 
@@ -48,7 +53,6 @@ export function pictureOf(recording, { view, lang, start, from, to, key, icons =
   const scene = { t, stage, playhead, selected: null,
     tracks: tracksOf(recording, [start, Infinity]),
     limits: { first: playhead.positionOf(start), last: playhead.count } };
-  const theme = { lang, font: FONT, colourOf: lightColours(tokens) };
   return (view === "stage" ? stageFile : timelineFile)(scene, theme);
 }
 

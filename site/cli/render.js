@@ -22,6 +22,8 @@ Markdown or HTML page with a <klog-playground>. PAGE#ID or PAGE#2 chooses one of
   --step N               draw the state after N commands, or after N of a lesson's guided
                          steps. 0 is the start, after a lesson's setup. By default the end
   --view stage|timeline  the actors and their logs, or the events so far. By default stage
+  --view cluster         all brokers and partitions, with charts under a load. The default for
+                         a script in Kafka mode, and for a lesson with that view
   --lang en|th           the language of the labels. By default the lesson's, or else en
 
 The exit status is 1 if FILE cannot be read or drawn or its script fails, and 2 for a wrong
@@ -74,7 +76,7 @@ function readCommand(words) {
     if (choice || value === undefined) return choice;
     throw new UsageError(`invalid --${name} "${value}": use ${choices.join(" or ")}`);
   };
-  return { path, step: values.step, view: oneOf("view", "stage", "timeline") ?? "stage",
+  return { path, step: values.step, view: oneOf("view", "stage", "timeline", "cluster"),
     lang: oneOf("lang", "en", "th") };
 }
 
@@ -84,7 +86,7 @@ function readCommand(words) {
  */
 async function draw(engine, command) {
   const { name, script, lesson, placeOf, lang: own } = await readInput(command.path);
-  const { view, lang = own } = command;
+  const { lang = own } = command;
   const { exit, errors, steps, story } = await callPlay(engine, script, { story: true, lang });
   // A lesson with an expected output may show a failure on purpose.
   if (!story || exit === 2 || exit === 1 && !lesson?.expected) {
@@ -108,8 +110,12 @@ async function draw(engine, command) {
     throw new Error(`${name}: the story is too long to draw: shorten the script` +
       (last > 0 ? `, or use --step ${last} or less` : ""));
   }
-  process.stdout.write(pictureOf(new Recording(story, steps), { view, lang, start, from, to,
-    key: lesson?.steps[number - 1]?.keyEvent, icons: lesson?.icons ?? {} }, tokens));
+  const recording = new Recording(story, steps);
+  const isCluster = lesson?.views.includes("cluster") ?? recording.stateAt(0).controllers.size > 0;
+  const view = command.view ?? (isCluster ? "cluster" : "stage");
+  const { keyEvent: key, open } = lesson?.steps[number - 1] ?? {};
+  process.stdout.write(pictureOf(recording, { view, lang, start, from, to, key,
+    open: command.view ? "overview" : open, icons: lesson?.icons ?? {} }, tokens));
   return 0;
 }
 

@@ -1,7 +1,7 @@
 // Checks an author's guided steps and their guesses.
 
 import { callPlay } from "../runtime/calls.js";
-import { keyEventOf } from "../ui/player/key-event.js";
+import { HEADLINE, keyEventOf } from "../ui/player/key-event.js";
 import { Recording } from "../ui/player/recording.js";
 import { commandsIn } from "./exercise.js";
 import { lineAt } from "./page.js";
@@ -18,7 +18,7 @@ import { suggestion } from "./scripts.js";
  * @param {Places} places
  * @param {PlayResult} run of the whole script
  */
-export async function checkSteps({ engine, report }, { script, steps }, places, run) {
+export async function checkSteps({ engine, report }, { script, steps, views }, places, run) {
   let end = script.length - steps.map((step) => step.run).join("").length;
   for (const [index, step] of steps.entries()) {
     const first = lineAt(script, end);
@@ -32,6 +32,10 @@ export async function checkSteps({ engine, report }, { script, steps }, places, 
     } else if (!keyEventOf(events, step.keyEvent)) {
       report.error(places.ofStep(index, "data-key-event", "", 1), `${name} has no event ` +
         `"${step.keyEvent}": use ${[...new Set(events.map(({ kind }) => kind))].join(", ")}`);
+    }
+
+    for (const [attribute, message] of run.story ? clusterErrors(step, views, run.story) : []) {
+      report.error(places.ofStep(index, attribute, "", 1), message);
     }
 
     /** @type {(what: string, lines: string, choice?: number) => Promise<boolean>} */
@@ -57,6 +61,27 @@ export async function checkSteps({ engine, report }, { script, steps }, places, 
           `the stage has no "${on}": use ${targets.join(", ")}`);
       }
     }
+  }
+}
+
+/**
+ * Checks what a step asks of the cluster view.
+ * @param {Source["steps"][number]} step
+ * @param {string[]} views
+ * @param {Story} story
+ * @returns {Generator<[attribute: string, message: string]>}
+ */
+function* clusterErrors({ open, keyEvent }, views, story) {
+  if (!open && keyEvent !== HEADLINE) return;
+  const { partitions, headlines } = new Recording(story).stateAt(Infinity);
+  const hasView = views.includes("cluster");
+  if (keyEvent === HEADLINE && !(hasView && headlines.size > 0)) {
+    yield ["data-key-event", "a headline needs config mode=kafka, and cluster in views"];
+  }
+  const pictures = ["overview", ...partitions.keys()];
+  if (open && !hasView) yield ["data-open", "data-open needs cluster in views"];
+  else if (open && !pictures.includes(open)) {
+    yield ["data-open", `there is no "${open}" to open: use ${pictures.join(", ")}`];
   }
 }
 

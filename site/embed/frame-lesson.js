@@ -3,7 +3,7 @@
 import { h } from "../ui/dom.js";
 
 const WORDS = ["task", "hint", "explanation"];
-const OF_STEP = ["run", "watch", "key-event", "question"];
+const OF_STEP = ["run", "watch", "key-event", "open", "question"];
 const OF_CHOICE = ["expect", "on"];
 
 /**
@@ -23,7 +23,8 @@ export function childrenOf(given) {
   }
   return [WORDS.map((slot) => given.getAll(slot).map((text) => h("p", { slot }, text))),
     steps.map(({ step, choices }) =>
-      h("p", { "slot": "step", "data-run": step.run, "data-key-event": step["key-event"] },
+      h("p", { "slot": "step", "data-run": step.run, "data-key-event": step["key-event"],
+        "data-open": step.open },
         h("b", null, step.label), " ",
         step.question && [h("span", { slot: "question" }, step.question), " "],
         choices.map(({ label, expect, on }) =>

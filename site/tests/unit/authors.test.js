@@ -43,7 +43,7 @@ test("the lessons in the guides pass kaen-log check, pasted into Markdown", () =
   const guides = ["en/authors.md", "th/authors.md", "../docs/embedding.md", "../embed/README.md"];
   const folder = makeFolder();
   const files = guides.map((path, index) => {
-    const lessons = read(path).match(/^<klog-playground[^]+?<\/klog-playground>/gm)
+    const lessons = read(path).match(/^<klog-playground[^]+?(<\/klog-playground>|\/>)/gm)
       .filter((lesson) => lesson.includes("slot="));
     const file = join(folder, `${index}.md`);
     writeFileSync(file, lessons.join("\n\n"));
@@ -51,5 +51,5 @@ test("the lessons in the guides pass kaen-log check, pasted into Markdown", () =
   });
   const { stdout, stderr } = spawnSync(process.execPath,
     [join(dist, "embed/klog-cli.mjs"), "check", ...files], { encoding: "utf8" });
-  assert.equal(stdout + stderr, "checked 12 playgrounds: 0 errors, 0 warnings\n");
+  assert.equal(stdout + stderr, "checked 15 playgrounds: 0 errors, 0 warnings\n");
 });

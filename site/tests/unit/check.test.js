@@ -155,3 +155,24 @@ test("a local poster must exist", () => {
     "c.html": [tag({ script: "sned", poster: "https://example.com/a.svg" }), /unknown command/],
   });
 });
+
+test("a lesson of the cluster view is solved with Run, its faults and its settings", () => {
+  const kafka = "config mode=kafka replicas=3";
+  const failover = (controls) => exercise(kafka, "kill wait", "isr=A,B", "kill C\nwait 12s",
+    { views: "cluster", controls });
+  const step = (data) => `<p slot="step" data-run="send a" ${data}><b>Send</b></p>`;
+  check({
+    "run.html": [failover("kill run")],
+    "no-fault.html": [failover("run"), /add kill to controls/],
+    "setting.html": [exercise(`${kafka} min.insync.replicas=3\nproducer p\nstop C\nwait 1s`,
+      "producer send wait", "log-end=1", "producer p acks=1\nsend tea\nwait 1s",
+      { views: "cluster", controls: "settings send run" })],
+    "member.html": [tag({ setup: kafka, commands: "consumer", controls: "add-member" })],
+    "preset.html": [tag({ preset: "cluster" })],
+    "view.html": [tag({ script: kafka, controls: "run" }), /run needs cluster in views/],
+    "mode.html": [tag({ script: "send a", views: "cluster", controls: "kill" }), /mode=kafka/],
+    "open.html": [tag({ views: "cluster" }, step('data-open="P0"')), /use overview, orders-0/],
+    "closed.html": [tag({}, step('data-open="overview"')), /needs cluster in views/],
+    "headline.html": [tag({}, step('data-key-event="headline"')), /a headline needs/],
+  });
+});

@@ -123,6 +123,15 @@ test("free play has the controls that its script uses, their menus, and its cast
     "record send drop-ack retry crash play undo reset");
 });
 
+test("free play has the controls and the views of its own mode", async () => {
+  const sorted = (names) => names.split(" ").sort();
+  const running = (await freePlay("config mode=kafka replicas=3\nload 1/s\nwait 2s")).attributes;
+  assert.deepEqual(sorted(running.controls), sorted(__KLOG_CONTENT__.presets.cluster.controls));
+  assert.match(running.views, /cluster/);
+  const { controls, views } = (await freePlay("send tea\nwait 1s\ncrash A")).attributes;
+  assert.doesNotMatch(`${controls} ${views}`, /run|settings|controller|cluster/);
+});
+
 test("a guide gives the story on the stage, with only the words that hold for it", () => {
   const story = (name, track) => {
     const { source, guide } = player(name);
@@ -140,7 +149,8 @@ test("a guide gives the story on the stage, with only the words that hold for it
 test("an author's lesson keeps its special characters, and no relative link", async () => {
   const run = 'send "</pre>&amp; *a* `b` {{c}}\t{% d"\n\n# _e_\nresend';
   const markup = h("klog-playground", { setup: run, script: run },
-    h("div", { "slot": "step", "data-run": run, "data-key-event": "append 1" }, h("b", null, "<b>"),
+    h("div", { "slot": "step", "data-run": run, "data-key-event": "append 1", "data-open": "t-0" },
+      h("b", null, "<b>"),
       h("p", { slot: "question" }, "A\n\n& B?"), h("i", { slot: "choice" }, "{{a}}"),
       h("i", { "slot": "choice", "data-expect": 'expect log="a"', "data-on": "A" }, "b"),
       h("pre", null, "x\n\ny"), h("a", { href: "next.html" }, "near"),

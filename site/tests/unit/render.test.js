@@ -136,3 +136,17 @@ test("bad input gets a reason, and no picture", () => {
     assert.deepEqual([status, stdout], [exit, ""], line);
   }
 });
+
+test("the cluster's picture has every replica, and the charts up to its step", async () => {
+  const recording = await record("config mode=kafka replicas=3 partitions=3", "load 3/s",
+    "wait 5s", "kill A", "wait 15s");
+  const [before, after] = [3, 5].map((step) => draw(recording, "cluster", step));
+  const { marks, totals, headlines } = recording.stateAt(Infinity);
+  const [{ label }] = marks.values();
+  for (const each of [label, String(totals.get("all").sent), headlines.get("now").lead]) {
+    assert.deepEqual([count(before, each), count(after, each) > 0], [0, true], each);
+  }
+  assert.deepEqual([count(after, "leader"), count(after, "offline")].map((n) => n >= 3),
+    [true, true]);
+  assert.match(draw(recording, "cluster", 5, { open: "orders-1" }), /high watermark|HW/);
+});

@@ -61,7 +61,8 @@ const textOf = (content) => write(content, "text").trim().replace(/ +/g, " ");
 
 /**
  * Writes a part of a lesson. A <p> cannot contain blocks.
- * @type {(slot: string, html: string, data?: Record<string, string>, tag?: string) => string}
+ * @type {(slot: string, html: string, data?: Record<string, string | undefined>,
+ *   tag?: string) => string}
  */
 function part(slot, html, data, tag = "p") {
   const name = html.match(/<\w+/g)?.some((each) => BLOCK.test(each.slice(1))) ? "div" : tag;
@@ -73,12 +74,13 @@ const pre = (slot, script) => compact(script) && `${startTag("pre", { slot })}${
   linesOf(script).map((line) => `\n    ${escape(line)}`).join("")}\n  </pre>`;
 
 /** @param {Step} step */
-const stepHTML = ({ label, note, run, expect, keyEvent, question, choices }) => part("step",
+const stepHTML = ({ label, note, run, expect, keyEvent, open, question, choices }) => part("step",
   [`<b>${htmlOf(label)}</b>`, choices[0] && part("question", htmlOf(question), {}, "span"),
     ...choices.map((choice) => part("choice", htmlOf(choice.label),
       { "data-on": choice.on, "data-expect": compact(choice.expect) }, "span")),
     htmlOf(note)].map((line) => line ? `\n    ${line}` : "").join(""),
-  { "data-key-event": keyEvent, "data-expect": compact(expect), "data-run": compact(run) });
+  { "data-key-event": keyEvent, "data-open": open, "data-expect": compact(expect),
+    "data-run": compact(run) });
 
 /**
  * Returns the HTML. Markdown leaves the inside of a <div> alone, and v-pre tells Vue to.
@@ -118,8 +120,8 @@ export function frameCode(embed, page) {
   for (const [slot, parts = []] of Object.entries({ task, hint, explanation })) {
     for (const { children } of parts) add({ [slot]: children });
   }
-  for (const { label: step, run, note: watch, keyEvent, question, choices } of embed.steps ?? []) {
-    add({ step, run, watch, "key-event": keyEvent, question });
+  for (const { label, run, note, keyEvent, open, question, choices } of embed.steps ?? []) {
+    add({ step: label, run, watch: note, "key-event": keyEvent, open, question });
     for (const { label: choice, expect, on } of choices) add({ choice, expect, on });
   }
   // Without allow-same-origin, WebKit blocks the frame's scripts under a policy of 'self'.

@@ -1,6 +1,6 @@
 // Decides what "Embed this" takes from a playground. It needs no DOM.
 
-import { CHOOSERS, commandsOf } from "./action-tables.js";
+import { CHOOSERS, KAFKA_ONLY, ON_CLUSTER, commandsOf } from "./action-tables.js";
 
 /** @import { ControlState } from "../../runtime/internal.js" */
 /** @import { RecordedRun } from "../types.js" */
@@ -11,6 +11,7 @@ import { CHOOSERS, commandsOf } from "./action-tables.js";
 
 /** These controls serve the page that the playground is in. */
 const OF_PAGE = ["embed", "share", "examples", "download"];
+const OF_CLUSTER = [...ON_CLUSTER, "undo", "reset"];
 
 /**
  * What else a script has if it uses a control, where the name of a command does not tell.
@@ -63,7 +64,7 @@ function storyOf({ plan, words }, script) {
   const last = first + bounds.length - 1;
   /** @type {Step[]} */
   let steps = [];
-  plan.steps.slice(first, last).forEach(({ switch: isSwitch, key = "", guess }, i) => {
+  plan.steps.slice(first, last).forEach(({ switch: isSwitch, key = "", open, guess }, i) => {
     const { label, note, question, choices } = /** @type {StepWords} */ (words[first + i]);
     /** @type {{ right?: number, on?: string[], expect?: string }} */
     const { right, on, expect = "" } = guess ?? {};
@@ -72,7 +73,7 @@ function storyOf({ plan, words }, script) {
         note: steps[n + 1] ? [] : [{ tag: "i", props: {}, children: label }, ": ", ...note] }));
     } else {
       steps.push({ label, note, question, run: lines(bounds[i], bounds[i + 1]), expect: "",
-        keyEvent: key, choices: choices.map((choice, n) => ({ label: choice,
+        keyEvent: key, ...open && { open }, choices: choices.map((choice, n) => ({ label: choice,
           on: on?.[n] ?? "", expect: n === right ? expect : "" })) });
     }
   });
@@ -100,16 +101,21 @@ export function embedOf(source, { script, shown }, guide) {
     ...lesson.steps.map((step) => step.run), ...played.map((step) => step.command), ""]
     .join("\n").replace(/\s#.*/g, "").replace(/\n\s*/g, " \n");
   const offered = source.controls.filter((name) => !OF_PAGE.includes(name));
-  const controls = isAuthors || source.task[0] || source.commands ? offered
-    : usedControls(offered, text, state);
+  const isLesson = isAuthors || source.task[0] || source.commands;
+  // A running cluster keeps all its faults, which take no room of their own.
+  const isRunning = offered.includes("run") && (!state || state.isKafka);
+  const controls = isLesson ? offered : isRunning ? offered.filter((it) => OF_CLUSTER.includes(it))
+    : usedControls(offered.filter((it) => state?.isKafka || !KAFKA_ONLY.includes(it)), text, state);
+  // With one broker in step mode, the cluster view would only add to the download.
+  const isPlain = state && !state.isKafka && !state.brokers[1] && source.views.includes("picture");
+  const unused = ["expected", story && "script", !isLesson && isPlain && "cluster"];
   // The engine also starts clients that no line names.
   const isInCast = (/** @type {string} */ name) =>
     ["\nproducer", "\nconsumer", "--group"].some((word) => text.includes(`${word} ${name} `))
     || [state?.producers, state?.consumers].flat().some((client) => client?.name === name)
       && !(source.goal && script.includes(` ${name}`));
   return { ...lesson, attributes: {
-    views: source.views.filter((name) => name !== "expected" && !(story && name === "script"))
-      .join(" ") || "transcript",
+    views: source.views.filter((name) => !unused.includes(name)).join(" ") || "transcript",
     commands: source.commands,
     controls: story || !text.trim() ? "" : controls.join(" ") || "none",
     icons: Object.entries(source.icons).filter(([name]) => isInCast(name))
