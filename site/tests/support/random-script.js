@@ -1,5 +1,7 @@
 // Random scenarios with every kind of actor, mark and fault. Some of their lines cannot run.
 
+import assert from "node:assert/strict";
+
 function dice(seed) {
   let state = seed * 2654435761 + 1 >>> 0;
   const below = (n) => (state = Math.imul(state, 1664525) + 1013904223 >>> 0, (state >>> 8) % n);
@@ -82,4 +84,37 @@ export function randomScript(seed) {
     + sometimes("fsync=off") + sometimes("partitions=2", "partitions=3", "partitions=8")
     + sometimes("segment.bytes=600 index.interval.bytes=50"),
   send(), ...Array.from({ length: 3 + below(8) }, lines), ""].join("\n");
+}
+
+/** Returns a script in Kafka mode that depends only on the seed. */
+export function randomKafkaScript(seed) {
+  const { below, one, sometimes } = dice(seed);
+  const brokers = [..."ABCDE"].slice(0, one(1, 2, 3, 3, 3, 4, 5, 5));
+  const producer = () => `producer ${one("till", "till", "a-producer-with-a-long-name")}`
+    + sometimes("acks=1", "linger.ms=900", "buffer.memory=20000",
+      "request.timeout.ms=1000 delivery.timeout.ms=3000");
+  const member = () => one("kitchen1", "kitchen2", "k3", "k4", "a-member-with-a-long-name");
+  const consumer = () => `consumer ${member()} --rate ${one(1, 5)}/s`
+    + one(" --group cooks", " --group cooks", " --group cooks", " --group the-back-office", "");
+  const lines = () => {
+    const broker = one(...brokers);
+    const down = `${one("stop", "kill", "crash")} ${broker}`;
+    return `${one(down, down, `${down}\nwait 10s\nrestart ${broker}`, `isolate ${broker}`,
+      "isolate A --controller", "crash controller", `${producer()}\nsend table1=ข้าวซอยไก่`,
+      consumer(), `${one("leave", "freeze")} ${member()}`, `load ${one(0, 1, 10)}/s`,
+      "topic a-long-topic-name partitions=2\nsend tea --topic a-long-topic-name",
+    )}\nwait ${one(1, 4, 11)}s`;
+  };
+  return [`config mode=kafka replicas=${brokers.length} partitions=${one(1, 2, 3, 3, 4, 5, 7, 12)}`
+    + ` min.insync.replicas=${1 + below(brokers.length)}`, producer(),
+  ...Array.from({ length: one(0, 1, 2, 3, 6) }, consumer), "load 2/s", "wait 4s",
+  ...Array.from({ length: 3 + below(4) }, lines), ""].join("\n");
+}
+
+/** Plays a script without the lines that cannot run. */
+export async function playable(klog, script, lang) {
+  const { story, errors: [error] } = await klog.play(script, { lang, story: true });
+  assert.notEqual(error?.code, "syntax", error?.message);
+  return error ? playable(klog, script.split("\n").toSpliced(error.line - 1, 1).join("\n"), lang)
+    : { script, story };
 }

@@ -1,14 +1,17 @@
 // Reads a frame of the stage, as h() describes it, back into boxes.
 
+import assert from "node:assert/strict";
+
 import { measure } from "../../ui/stage/text.js";
 
 const LISTS = Object.entries({ actor: "actors", chip: "chips", copy: "copies", gap: "gaps",
-  group: "groups", "key-event": "rings", said: "said" });
+  group: "groups", "key-event": "rings", said: "said", replica: "tiles", event: "marked" });
 
 function boxOf({ tag, props, children }) {
   if (tag === "rect") return { x: props.x, y: props.y, w: props.width, h: props.height };
-  if (tag === "button") {
-    return Object.fromEntries(Object.entries(props.vars).map(([name, n]) => [name, parseFloat(n)]));
+  if (tag !== "text") {
+    return Object.fromEntries(Object.entries(props.vars ?? {})
+      .map(([name, n]) => [name, parseFloat(n)]));
   }
   const size = props["font-size"];
   const w = props.textLength ?? measure(children[0], size, props["font-weight"]);
@@ -22,7 +25,7 @@ function boxOf({ tag, props, children }) {
  */
 export function readScene(root) {
   const scene = { texts: [], buttons: [], lines: [], actors: [], chips: [], copies: [], gaps: [],
-    groups: [], rings: [], said: [] };
+    groups: [], rings: [], said: [], tiles: [], marked: [], sliders: [] };
   const first = (node) => node.tag === "rect" ? node : node.children?.map(first).find(Boolean);
   const visit = (node, outer) => {
     if (typeof node === "string") return;
@@ -34,6 +37,10 @@ export function readScene(root) {
     if (tag === "button") {
       scene.buttons.push({ ...boxOf(node), ...props, name: props["aria-label"] });
       return;
+    }
+    if (props.class === "rate-slider") {
+      const input = children.at(-1).props;
+      scene.sliders.push({ ...boxOf(node), ...input, name: input["aria-label"] });
     }
     if (tag === "text" && children[0] !== "") {
       scene.texts.push({ ...boxOf(node), name: children[0], size: props["font-size"], within });
@@ -66,3 +73,11 @@ export const SLACK = 0.6;
 export const contains = (outer, inner) => inner.x >= outer.x - SLACK && inner.y >= outer.y - SLACK
   && inner.x + inner.w <= outer.x + outer.w + SLACK
   && inner.y + inner.h <= outer.y + outer.h + SLACK;
+
+export function apart(some, others = some) {
+  for (const a of some) {
+    for (const b of others) {
+      if (a !== b && gap(a, b) < -SLACK) assert.fail(`"${a.name}" overlaps "${b.name}"`);
+    }
+  }
+}

@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 
+import { Records } from "../../ui/cluster/records.js";
 import { translator } from "../../ui/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import { arrangeBus } from "../../ui/stage/arrange/bus.js";
@@ -16,10 +17,10 @@ import { Stage } from "../../ui/stage/stage.js";
 import { dist } from "../support/dist.js";
 import "../support/messages.js";
 import {
-  randomGroupScript, randomScript, randomTransactionScript,
+  playable, randomGroupScript, randomKafkaScript, randomScript, randomTransactionScript,
 } from "../support/random-script.js";
 import { examples } from "../support/scenarios.js";
-import { SLACK, contains, gap, readScene } from "../support/scene.js";
+import { apart, contains, gap, readScene } from "../support/scene.js";
 import { isExhaustive, isFull } from "../support/tier.js";
 
 const RANDOM = isExhaustive ? 200 : isFull ? 56 : 14;
@@ -35,14 +36,6 @@ before(async () => {
   klog = await loadKlog({ worker: false });
 });
 after(() => klog.stop());
-
-function apart(some, others = some) {
-  for (const a of some) {
-    for (const b of others) {
-      if (a !== b && gap(a, b) < -SLACK) assert.fail(`"${a.name}" overlaps "${b.name}"`);
-    }
-  }
-}
 
 function checkRoom({ texts, buttons, lines, actors, chips, copies, groups }, stage) {
   for (const each of [...texts, ...buttons, ...actors, ...chips, ...groups]) {
@@ -227,19 +220,11 @@ test("every demo", async () => {
   }
 });
 
-/** Plays a script without the lines that cannot run. */
-async function playable(script, lang) {
-  const { story, errors: [error] } = await klog.play(script, { lang, story: true });
-  assert.notEqual(error?.code, "syntax", error?.message);
-  return error ? playable(script.split("\n").toSpliced(error.line - 1, 1).join("\n"), lang)
-    : { script, story };
-}
-
 test(`${RANDOM} random scripts`, async () => {
   let events = 0;
   for (let seed = 0; seed < RANDOM; seed++) {
     const lang = seed % 2 ? "th" : "en";
-    const { script, story } = await playable(randomScript(seed), lang);
+    const { script, story } = await playable(klog, randomScript(seed), lang);
     events += checkStory(`seed ${seed}:\n${script}`, story,
       { lang, width: WIDTHS[seed % WIDTHS.length], buttons: (seed >> 1) % 4 });
   }
@@ -250,7 +235,7 @@ test("random scripts with groups", async () => {
   let joins = 0;
   for (let seed = 0; seed < (isFull ? 12 : 2); seed++) {
     const lang = seed % 2 ? "th" : "en";
-    const { script, story } = await playable(randomGroupScript(seed), lang);
+    const { script, story } = await playable(klog, randomGroupScript(seed), lang);
     checkStory(`seed ${seed}:\n${script}`, story,
       { lang, width: WIDTHS[(seed + 1) % WIDTHS.length], buttons: seed % 3 ? 1 : 0 });
     joins += story.steps.flat().filter(({ kind }) => kind === "join-group").length;
@@ -262,7 +247,7 @@ test("random scripts with transactions", async () => {
   let markers = 0;
   for (let seed = 0; seed < (isFull ? 12 : 2); seed++) {
     const lang = seed % 2 ? "th" : "en";
-    const { script, story } = await playable(randomTransactionScript(seed), lang);
+    const { script, story } = await playable(klog, randomTransactionScript(seed), lang);
     checkStory(`seed ${seed}:\n${script}`, story,
       { lang, width: WIDTHS[(seed + 1) % WIDTHS.length], buttons: seed % 3 });
     markers += story.steps.flat().filter(({ kind }) => kind === "write-marker").length;
@@ -270,9 +255,29 @@ test("random scripts with transactions", async () => {
   assert.ok(markers > 0);
 });
 
+test("a partition's records in random Kafka-mode scripts", async () => {
+  let copies = 0;
+  for (let seed = 0; seed < RANDOM / 7; seed++) {
+    const lang = seed % 2 ? "th" : "en";
+    const { script, story } = await playable(klog, randomKafkaScript(seed), lang);
+    const recording = new Recording(story);
+    const stage = new Records(translator(lang), () => {});
+    stage.load(recording);
+    const width = WIDTHS[seed % WIDTHS.length];
+    const height = stage.height(width);
+    for (let time = recording.events.length; time >= 0; time -= isExhaustive ? 1 : 5) {
+      const scene = readScene(stage.view({ width, height, time, partition: "orders-0" }));
+      assert.doesNotThrow(() => checkRoom(scene, { x: 0, y: 0, w: width, h: height }),
+        `seed ${seed} at ${width} px, event ${time}:\n${script}`);
+      copies += scene.copies.length;
+    }
+  }
+  assert.ok(copies > 100, `only ${copies} records`);
+});
+
 test("every arranger can stage the same story", async () => {
   for (const replicas of [1, 3]) {
-    const { story } = await playable([`config replicas=${replicas}`, "send tea --drop ack",
+    const { story } = await playable(klog, [`config replicas=${replicas}`, "send tea --drop ack",
       "resend", "replicate", "consumer cook", "poll", "commit", "consumer bar"].join("\n"), "en");
     for (const arrange of [arrangeCircles, arrangeRoster, arrangeBus]) {
       for (const width of [390, 930]) {
@@ -292,7 +297,7 @@ test("the drawing imports no arranger", () => {
 test("the largest cast", { skip: !isFull }, async () => {
   const members = Array.from({ length: 12 }, (_, i) => `consumer kitchen${i} --group g${i % 4}`);
   for (const [replicas, width] of [[1, 320], [3, 762]]) {
-    const { script, story } = await playable([`config partitions=12 replicas=${replicas}`,
+    const { script, story } = await playable(klog, [`config partitions=12 replicas=${replicas}`,
       ...members, "rebalance"].join("\n"), "en");
     checkStory(script, story, { lang: "en", width, buttons: 1 });
   }

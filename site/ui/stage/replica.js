@@ -47,11 +47,12 @@ export function replicaTile(t, role, end, box, list) {
   const word = t(`cluster.overview.role.${role}`);
   const words = [...list ? [`${word} · ${list}`, t("cluster.overview.listed", { list })] : [word],
     list || t(`cluster.overview.role.${role}.short`), ""];
-  const [isWide, isTall] = [box.w >= WORDS_FROM.w, box.h >= WORDS_FROM.h];
-  const pad = isWide ? 10 : box.w < 60 ? 3 : 6;
+  const [isRoomy, isTall] = [box.w >= WORDS_FROM.w, box.h >= WORDS_FROM.h];
+  const isWide = isRoomy || isTall && box.w >= 108 && end < 1000;
+  const pad = isRoomy ? 10 : box.w < 60 ? 3 : 6;
   const [left, right, y] = [box.x + pad, rightOf(box) - pad, middleOf(box)];
   const shift = isWide || !isTall ? 0 : box.h < 40 ? 7 : 9;
-  const size = !isTall || box.w < 60 ? 12 : isWide ? 16 : 14;
+  const size = !isTall || box.w < 60 || shift === 7 ? 12 : isRoomy ? 16 : 14;
   const isOffline = role === "offline";
   const hasGlyphAtWord = isWide || isTall && box.w >= 84;
   const wordX = hasGlyphAtWord ? left + 18 : left;
@@ -61,7 +62,7 @@ export function replicaTile(t, role, end, box, list) {
       { ...border, ...!isTall && { "stroke-width": 1 } }),
     roleGlyph(role, left + 6.5, hasGlyphAtWord ? y - shift : y + shift),
     (isWide || isTall) && label(words, wordX, y - shift, { colour, anchor: "start",
-      size: isWide && isTall ? 13 : 12, weight: role === "leader" || role === "zombie" ? 700 : 400,
+      size: isRoomy && isTall ? 13 : 12, weight: role === "leader" || role === "zombie" ? 700 : 400,
       max: (isWide ? numberX : right) - wordX }),
     hasGlyphAtWord && !isWide && label([t("cluster.overview.end.short"), ""], numberX, y + shift,
       { colour: "soft", anchor: "end", max: numberX - left }),

@@ -29,7 +29,7 @@ function brokerView(scene, id, card) {
   const trouble = troubleOf(scene, id);
   const isDown = state.actors.get(id)?.up === false;
   const colour = isDown ? "cut" : trouble ? "differs" : "soft";
-  const isRoomy = card.w > (isFolded ? 160 : 140);
+  const isRoomy = card.w > (isFolded ? 160 : 124);
   const pad = isRoomy ? 12 : card.w < 70 ? 3 : 9;
   const [left, right] = [card.x + pad, rightOf(card) - pad];
   const words = trouble
@@ -37,7 +37,7 @@ function brokerView(scene, id, card) {
       .filter(Boolean)
     : [isFolded ? t("stage.faults.short") : isRoomy ? t("cluster.overview.end") : ""];
   const style = { colour: isFolded && !trouble ? "indigo" : colour, weight: trouble ? 700 : 400 };
-  const y = card.y + head / 2 - (isRoomy || !words[0] ? 0 : 6);
+  const y = card.y + head / 2 - (isRoomy || !words[0] ? 0 : 5);
   const end = right - (isFolded ? 16 : 0);
   const size = isRoomy ? 22 : 15;
   return h("g", { "data-actor": id, "data-trouble": trouble },
@@ -46,7 +46,7 @@ function brokerView(scene, id, card) {
     label(cast.nameOf(id), left + size + Math.min(pad - 1, 5), y,
       { size: isRoomy ? 18 : 15, weight: 700, anchor: "start" }),
     isRoomy ? label(words, end, y, { ...style, anchor: "end", max: end - left - 46 })
-      : label(words, left, y + 15, { ...style, anchor: "start", max: right - left }),
+      : label(words, left, y + 14, { ...style, anchor: "start", max: right - left }),
     isFolded && glyph("down", right - 5, y, 12, "indigo"));
 }
 

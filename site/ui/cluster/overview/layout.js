@@ -163,7 +163,7 @@ export function arrange(cast, needs, width, room) {
     && (!isWide || isCompact || isThin || brokers.length > 4 || pitch - gap < faults * TARGET);
   const band = !isKafka || brokers.length === 1 && !needs.hasControllerMenu ? 0
     : isCompact && !needs.hasControllerMenu ? 36 : TARGET;
-  const head = isFolded || !isCompact ? TARGET : 34;
+  const head = isFolded || !isCompact ? TARGET : 38;
   const foot = faults > 0 && !isFolded ? TARGET + 8 : 3;
   const caption = isThin || isWide && !isCompact ? 20 : 0;
   const row = isCompact && count > 2 ? 35 : TARGET + 3;

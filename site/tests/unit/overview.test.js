@@ -1,0 +1,202 @@
+// The cluster's overview: its layout in random scripts, and what its controls do.
+
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
+
+import { Overview } from "../../ui/cluster/overview/overview.js";
+import { translator } from "../../ui/i18n.js";
+import { Recording } from "../../ui/player/recording.js";
+import { dist } from "../support/dist.js";
+import "../support/messages.js";
+import {
+  playable, randomGroupScript, randomKafkaScript, randomScript,
+} from "../support/random-script.js";
+import { apart, contains, readScene } from "../support/scene.js";
+import { isExhaustive, isFull } from "../support/tier.js";
+
+const RANDOM = isExhaustive ? 70 : isFull ? 21 : 7;
+/** Most events change only a number or two. */
+const STRIDE = isExhaustive ? 1 : 5;
+const WIDTHS = [288, 390, 1016, 320, 600, 762, 930];
+const CLUSTER = `config mode=kafka replicas=3 partitions=3 min.insync.replicas=2
+producer till\nconsumer k1 --group cooks --rate 2/s\nload 3/s\nwait 5s\n`;
+
+let klog;
+before(async () => {
+  const { loadKlog } = await import(pathToFileURL(join(dist, "klog.mjs")).href);
+  klog = await loadKlog({ worker: false });
+});
+after(() => klog.stop());
+
+/** Stages a story with every control but `elect`, and notes what they press. */
+function stage(story, { lang = "en", width = 1016, ...options } = {}) {
+  const recording = new Recording(story);
+  const overview = new Overview(translator(lang), () => {});
+  overview.load(recording);
+  const presses = [];
+  const get = (name, fields) => name === "elect" ? null
+    : { disabled: false, press: (more) => presses.push({ name, ...fields, ...more }) };
+  const frame = { width, controls: { get }, onOpen: (id) => presses.push(id), ...options };
+  const view = (more) =>
+    overview.view({ height: overview.height(width, frame), time: Infinity, ...frame, ...more });
+  const read = (more) => readScene(view(more));
+  const press = (label) => read().buttons.find(({ name }) => name === label).onclick();
+  return { recording, overview, presses, view, read, press,
+    box: { x: 0, y: 0, w: width, h: overview.height(width, frame) } };
+}
+
+async function play(script, options) {
+  const { story, errors } = await klog.play(script, { lang: "en", story: true });
+  assert.deepEqual(errors, []);
+  return stage(story, options);
+}
+
+const find = (node, name) => node.props?.class === name ? [node]
+  : node.children?.flatMap((child) => find(child, name)) ?? [];
+const wordsOf = ({ texts }, name, id) =>
+  texts.filter(({ within }) => within[name] === id).map((text) => text.name);
+
+function checkScene({ texts, buttons, sliders, actors, groups, tiles, chips }, box, state, least) {
+  const controls = [...buttons, ...sliders];
+  for (const each of [...texts, ...controls, ...actors, ...groups, ...tiles, ...chips]) {
+    assert.ok(contains(box, each), `"${each.name}" is clipped`);
+  }
+  for (const list of [texts, controls, actors, groups, tiles, chips]) apart(list);
+  apart(groups, actors.filter(({ within }) => !within.group));
+  apart(buttons.filter((each) => each.class.includes("fault")), texts);
+  apart(sliders.map((each) => ({ ...each, h: each.h - 4 })), texts); // the thumb ends there
+  for (const { name, w, h, "data-partition": isRow } of controls) {
+    assert.ok(w > 43.9 && h > (isRow ? least : 44) - 0.1, `"${name}" is ${w} by ${h}`);
+  }
+  assert.ok(texts.every(({ size }) => size >= 12));
+  for (const tile of tiles) {
+    const { role, logEnd } = state.replicas.get(tile.within.replica);
+    const own = texts.filter(({ within }) => within.replica === tile.within.replica);
+    assert.ok(own.every((text) => contains(tile, text)), `a text leaves ${tile.name}`);
+    assert.equal(own.at(-1).name, `${logEnd}`);
+    if (role) assert.equal(tile.within.role, role);
+  }
+}
+
+for (const [name, scriptOf, seeds] of [["Kafka mode", randomKafkaScript, RANDOM],
+  ["step mode", randomScript, RANDOM / 2], ["groups", randomGroupScript, RANDOM / 5]]) {
+  test(`nothing overlaps, is clipped or moves in random scripts: ${name}`, async () => {
+    let tiles = 0;
+    for (let seed = 0; seed < seeds; seed++) {
+      const lang = seed % 2 ? "th" : "en";
+      const { script, story } = await playable(klog, scriptOf(seed), lang);
+      const options = { lang, width: WIDTHS[seed % WIDTHS.length], isCompact: seed % 3 === 2,
+        ...seed % 5 > 2 && { controls: undefined } };
+      const { recording, read, box } = stage(story, options);
+      const places = ({ actors, sliders }) => [...actors.filter(({ within }) => !within.group),
+        ...sliders].map(({ x, y }) => [x, y]);
+      const fixed = places(read({ time: 0 }));
+      const check = (time) => {
+        const scene = read({ time });
+        try {
+          checkScene(scene, box, recording.stateAt(time), options.isCompact ? 32 : 44);
+          assert.deepEqual(places(scene), fixed);
+        } catch (error) {
+          assert.fail(`${error.message}, seed ${seed}, event ${time}, ${JSON.stringify(options)}`
+            + `\n${script}`);
+        }
+        tiles += scene.tiles.length;
+      };
+      for (let time = 0; time <= recording.events.length; time += STRIDE) check(time);
+      check(Infinity);
+      read().buttons.findLast((each) => each.class === "cell").onclick(); // enlarges thin rows
+      check(Infinity);
+    }
+    assert.ok(tiles > 20 * seeds, `only ${tiles} tiles`);
+  });
+}
+
+test("a broker says how it went down, and offers the remedy", async () => {
+  const { read, press, presses } = await play(`${CLUSTER}stop A\nwait 1s\nkill B\ncrash C`);
+  assert.deepEqual([..."ABC"].map((name) => wordsOf(read(), "actor", `broker:${name}`)[1]),
+    ["stopped", "killed", "power off"]);
+  press("Plug in C");
+  assert.deepEqual(presses, [{ name: "restart", broker: "C" }]);
+});
+
+test("a replaced leader is shown beside its successor, also as text", async () => {
+  const { read, overview } = await play(`${CLUSTER}isolate A --controller\nwait 12s`);
+  assert.equal(wordsOf(read(), "replica", "A/orders-0")[0], "thinks it leads");
+  assert.equal(wordsOf(read(), "replica", "B/orders-0")[0], "leader");
+  assert.match(overview.describe(Infinity).join("\n"),
+    /broker A: cut off; fenced\n[^]*P0: A thinks it leads, log end \d+; B leader/);
+});
+
+test("a partition without a leader names its eligible replicas", async () => {
+  const { overview } = await play(`${CLUSTER}stop C\nwait 1s\nstop B\nwait 1s\nkill A\nwait 12s`);
+  assert.match(overview.describe(Infinity).join("\n"),
+    /P0: no leader; .*B offline, in ELR, log end \d+; C offline, log end/);
+});
+
+test("on a phone the faults are in a menu, which fits the picture", async () => {
+  const { view, press, presses, box } = await play(CLUSTER, { width: 320, isCompact: true });
+  press("Faults of C");
+  const [{ props: { vars }, children }] = find(view(), "choices");
+  const [x, y, w, h] = [..."xywh"].map((name) => parseFloat(vars[name]));
+  assert.ok(contains(box, { x, y, w, h }));
+  for (const item of children) item.props.onclick();
+  assert.deepEqual(presses, ["stop", "kill", "crash", "isolate", "isolate-controller"]
+    .map((name) => ({ name, broker: "C" })));
+  assert.deepEqual(find(view(), "choices"), []);
+});
+
+test("three thin rows are one target, which enlarges them", async () => {
+  const { read, press, presses } = await play("config mode=kafka replicas=5 partitions=12");
+  press("Enlarge P3, P4, P5");
+  assert.equal(read().tiles.length, 15);
+  press("Records of P4");
+  assert.deepEqual(presses, ["orders-4"]);
+  press("All 12 partitions");
+  assert.equal(read().tiles.length, 60);
+});
+
+test("a slider stays where it is held, presses once, and goes back if refused", async (t) => {
+  const { read, presses } = await play(CLUSTER);
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const slider = (more) => read(more).sliders[0];
+  slider().oninput({ target: { value: "0" } });
+  t.mock.timers.runAll();
+  assert.deepEqual([slider({ time: 6 }).value, presses], ["0", []]);
+  slider().onchange({ target: { value: "0" } });
+  assert.deepEqual(presses, [{ name: "load", producer: "till", rate: "0" }]);
+  t.mock.timers.runAll();
+  assert.equal(slider()["aria-valuetext"], "3/s");
+});
+
+test("records travel only while it runs, and not with reduced motion", async () => {
+  const { view } = await play(CLUSTER);
+  const travels = (frame) => {
+    view({ time: 0 });
+    return find(view(frame), "pill").length > 0;
+  };
+  assert.deepEqual([{ isRunning: true }, {}, { isRunning: true, isCalm: true }].map(travels),
+    [true, false, false]);
+});
+
+test("the key event has a ring, and a guess has targets", async () => {
+  const { read, recording } = await play(`${CLUSTER}kill A\nwait 12s`);
+  const keyEvent = recording.events.findIndex(({ kind }) => kind === "elect");
+  const chosen = [];
+  const { rings, tiles, buttons } = read({ keyEvent, guess: { targets: ["B", "orders-1", ""],
+    labels: ["B", "P1", "none"], said: null, choose: (i) => chosen.push(i) } });
+  assert.deepEqual(tiles.filter((tile) => contains(rings[0], tile)).map(({ name }) => name),
+    ["replica B/orders-0"]);
+  buttons.filter((each) => each.class === "target").forEach((each) => each.onclick());
+  assert.deepEqual(chosen, [0, 1]);
+});
+
+test("a fitted picture fills its box, and a file has nothing but the picture", async () => {
+  const { view } = await play(CLUSTER);
+  for (const height of [200, 700]) {
+    const { props, children: [svg] } = view({ isFitted: true, height });
+    assert.equal(Math.round(svg.props.height * props.vars["stage-scale"]), height);
+  }
+  assert.deepEqual(view({ isFile: true }).children.flatMap(({ tag }) => tag ?? []), ["svg"]);
+});
