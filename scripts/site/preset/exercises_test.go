@@ -77,6 +77,17 @@ var attempts = map[string]map[string]int{
 		"send wait:duration=10s elect": 3,
 		"crash:broker=B send wait:duration=10s crash restart:broker=B elect-unclean": solved,
 	},
+	"exercise-failures": {
+		"stop:broker=A":                                     1,
+		"restart:broker=C stop:broker=A":                    2,
+		"stop:broker=A restart:broker=C":                    2,
+		"stop:broker=A wait:duration=3m restart:broker=C":   2,
+		"restart:broker=C wait:duration=1s stop:broker=A":   2,
+		"restart:broker=C wait:duration=10s kill:broker=A":  2,
+		"restart:broker=C wait:duration=10s crash:broker=A": 2,
+		"restart:broker=C wait:duration=10s stop:broker=B":  3,
+		"restart:broker=C wait:duration=10s stop:broker=A":  solved,
+	},
 	"exercise-correct-the-order": {
 		"send txn-abort":                   1,
 		"txn-abort begin send":             5,
