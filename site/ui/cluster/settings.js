@@ -37,12 +37,12 @@ export class Settings {
   }
 
   button() {
-    if (!this.controls?.settings) return null;
+    if (!this.controls?.settings?.some((each) => !each.isLocked)) return null;
     const onclick = (/** @type {any} */ { currentTarget }) =>
       this.opener ? this.close() : this.open(currentTarget);
     return h("button", { "type": "button", "class": "opens-settings", onclick,
       "aria-expanded": this.opener !== null },
-    icon("settings", 18), h("span", null, this.t("cluster.settings.title")));
+    icon("tools", 18), h("span", null, this.t("cluster.settings.title")));
   }
 
   panel() {
@@ -54,6 +54,7 @@ export class Settings {
       event.stopPropagation();
       this.close();
     };
+    const scopes = new Set(all.filter((each) => !each.isLocked).map((each) => each.scope));
     const group = (/** @type {string} */ scope) => h("fieldset", null,
       h("legend", null, h("b", null, t(`cluster.settings.${scope}`)), " ",
         h("small", null, t(`cluster.settings.${scope}-effect`))),
@@ -62,7 +63,7 @@ export class Settings {
       "aria-label": t("cluster.settings.title") },
     button(icon("cross", 18), () => this.close(),
       { "class": "tool close", "aria-label": t("cluster.settings.close") }),
-    h("div", null, group("producer"), group("cluster")));
+    h("div", null, [...scopes].map(group)));
   }
 
   /**
