@@ -116,8 +116,8 @@ export const WRITERS = {
     others: ["txn-offsets", "crash-commit", "delay-commit"] },
   config: { others: ["fsync-setting", "small-segments", "snapshots", "fencing", "replicas",
     "epochs", "round-robin", "cooperative", "txn-v2"] },
-  ...Object.fromEntries(["delete", "tear", "fsync", "heal", "roll", "retain",
-    "poll", "commit", "lookup", "leave", "freeze", "thaw", "deliver", "stop", "kill", "load", "rate"]
+  ...Object.fromEntries(["delete", "tear", "fsync", "heal", "roll", "retain", "poll", "commit",
+    "lookup", "leave", "freeze", "thaw", "deliver", "stop", "kill", "load", "rate"]
     .map((name) => [name, { offered: [name] }])),
 };
 

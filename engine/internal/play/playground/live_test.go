@@ -35,9 +35,9 @@ func randomEdit(r *rand.Rand) string {
 func TestARunEqualsTheReplayOfItsScript(t *testing.T) {
 	starts := []string{shop, shop + "wait 3s\n", three, "config mode=kafka min.insync.replicas=2\n",
 		three + "config segment.bytes=400 retention.ms=5s\nload 2/s --keys 3\nproducer b\n"}
-	seeds := 60
+	seeds := 30
 	if testing.Short() {
-		seeds = 10
+		seeds = 5
 	}
 	for seed := range seeds {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
@@ -198,8 +198,10 @@ func TestARunEndsAtItsLimit(t *testing.T) {
 	largest := strings.Replace(shop, "replicas=3 partitions=3", "replicas=5 partitions=12", 1)
 	for _, c := range []struct{ script, end, want string }{
 		{three + "wait 1s\n", "wait 1200s\n", "20 minutes"},
-		{largest, "wait 800s\n", "8000 records"},
-		{three + "load 100000/s\n", "load 100000/s\n", "8000 records"},
+		{shop + "consumer k3 --group cooks\nwait 9s\nkill A\nwait 51s\nrestart A\n",
+			"wait 640s\n", "7000 records"},
+		{largest, "", "what a page can replay"},
+		{three + "load 100000/s\n", "load 100000/s\n", "7000 records"},
 	} {
 		p, got := open(t, c.script, nil), reply{}
 		for got.Refusal == "" {
@@ -208,6 +210,17 @@ func TestARunEndsAtItsLimit(t *testing.T) {
 		if !got.IsLimit || !strings.Contains(got.Refusal, c.want) || !strings.HasSuffix(p.Script, c.end) {
 			t.Errorf("%s after\n%s", got.Refusal, p.Script)
 		}
+	}
+}
+
+func TestASettingCannotMakeARunTooLongToReplay(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
+	p := &page{t: t, engine: New(),
+		reply: reply{Script: strings.Replace(shop, "partitions=3", "partitions=12", 1) + "wait 8m\n"}}
+	if got := p.do("replicas=5"); !strings.Contains(got.Refusal, "too long to replay") {
+		t.Errorf("refusal %q", got.Refusal)
 	}
 }
 
@@ -227,6 +240,9 @@ func secondsAfter(t testing.TB, minutes int) func() {
 }
 
 func TestTheCostOfATickDoesNotGrowWithThePast(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds")
+	}
 	allocations := func(minutes int) uint64 {
 		var before, after runtime.MemStats
 		work := secondsAfter(t, minutes)

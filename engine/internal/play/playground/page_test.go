@@ -16,8 +16,8 @@ import (
 
 const shop = `config mode=kafka replicas=3 partitions=3 min.insync.replicas=2
 producer till
-consumer k1 --group cooks --rate 6/s
-consumer k2 --group cooks --rate 6/s
+consumer k1 --group cooks --rate 6/s auto.commit.interval.ms=1000
+consumer k2 --group cooks --rate 6/s auto.commit.interval.ms=1000
 load 10/s
 `
 

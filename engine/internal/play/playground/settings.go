@@ -17,6 +17,8 @@ var (
 	errLocked    = narration.Message{"This lesson fixes {0}.", "บทเรียนนี้ล็อกค่า {0} ไว้"}
 	errBreaks    = narration.Message{"With {0}={1}, the script would fail at “{2}”: {3}.",
 		"ถ้าใช้ {0}={1} script จะติดที่ “{2}”: {3}"}
+	errTooLong = narration.Message{"With {0}={1}, this run is too long to replay. Reset it first.",
+		"ถ้าใช้ {0}={1} รอบนี้จะยาวเกินกว่าจะรันใหม่ได้ ให้กดล้างค่าก่อน"}
 	errNamesBroker = narration.Message{
 		"The script has “{0}”, so it needs broker {1}. Undo or remove that line first.",
 		"ใน script มี “{0}” จึงต้องมี broker {1} ให้เอาบรรทัดนั้นออกก่อน"}
@@ -44,7 +46,11 @@ func (p *playground) setProducer() (refusal string) {
 	} else if refusal := p.whyNotLive(); refusal != "" {
 		return refusal
 	}
-	return p.write(p.state.ProducerLine(setting, p.request["value"]))
+	line := p.state.ProducerLine(setting, p.request["value"])
+	if _, err := p.Parser.Fork().Line(line); err != nil {
+		return err.Message // without the line, since the panel shows it beside the setting
+	}
+	return p.write(line)
 }
 
 // configure plays the script with the request's value of a fixed setting, or else returns why it
@@ -53,9 +59,11 @@ func (p *playground) configure(s control.Setting) (refusal string) {
 	own, _ := p.rules.Own(p.script)
 	value := p.request["value"]
 	p.script = p.rules.Setup() + s.Configure(own, value)
-	p.add(p.script)
+	fits := p.WithinRunLimit(func() { p.add(p.script) })
 	if p.isLocked(s, value) {
 		return p.words.Format(errLocked, s.Name)
+	} else if !fits {
+		return p.words.Format(errTooLong, s.Name, value)
 	} else if err := p.fatal(); err != nil {
 		line := p.lines[err.Line-1]
 		text := strings.TrimSpace(line.Text)

@@ -12,26 +12,27 @@ import (
 // The playground's Run changes the end of a Kafka-mode script without replaying it. The transcript
 // and the story's tables stay those of a replay. The story's events are only ever added to.
 
-// The limits of Run are far below a script's, since a phone has to replay the result for a link or
-// for Undo. The last three catch a run that is busy in other ways, such as by endless retries.
+// The limits of Run are far below a script's, since a link and Undo replay the result within the
+// element's timeout. The last three end a large or busy cluster's run after about as much work as
+// three brokers with three partitions have with those records.
 const (
 	maxRunMinutes    = 20
-	maxRunRecords    = 8000
-	maxRunEvents     = 600_000
-	maxRunOperations = 40_000_000
-	maxRunStoryBytes = 32 << 20
+	maxRunRecords    = 7000
+	maxRunEvents     = 260_000
+	maxRunOperations = 18_000_000
+	maxRunStoryBytes = 19 << 20
 )
 
 var (
 	errRunTime = message{"The run has reached its limit of {0} minutes. Go back in time, or reset.",
-		"รันครบขีดจำกัด {0} นาทีแล้ว ย้อนเวลากลับไปหรือเริ่มใหม่ได้"}
+		"รันครบขีดจำกัด {0} นาทีแล้ว ย้อนเวลากลับไป หรือกดล้างค่าเพื่อเริ่มใหม่"}
 	errRunRecords = message{"The run has reached its limit of {0} records. Go back in time, or reset.",
-		"รันถึงขีดจำกัด {0} record แล้ว ย้อนเวลากลับไปหรือเริ่มใหม่ได้"}
+		"รันถึงขีดจำกัด {0} record แล้ว ย้อนเวลากลับไป หรือกดล้างค่าเพื่อเริ่มใหม่"}
 
 	// ErrRunBusy is the message for any other limit.
 	ErrRunBusy = message{"The run has reached the limit of what a page can replay. " +
 		"Go back in time, or reset.",
-		"รันถึงขีดจำกัดที่หน้าเว็บจะเล่นซ้ำได้แล้ว ย้อนเวลากลับไปหรือเริ่มใหม่ได้"}
+		"รันถึงขีดจำกัดที่หน้าเว็บจะเล่นซ้ำได้แล้ว ย้อนเวลากลับไป หรือกดล้างค่าเพื่อเริ่มใหม่"}
 )
 
 // RoomToRun returns how much of some time fits within the limits of Run, or else which of them the
@@ -46,11 +47,24 @@ func (s *Session) RoomToRun(ms int64) (fitsMs int64, limit string) {
 	switch {
 	case ms <= 0:
 		return 0, s.say(errRunTime, maxRunMinutes)
-	case s.events > maxRunEvents, s.cluster.Operations() > maxRunOperations,
-		s.story.Size() > maxRunStoryBytes, !s.story.Complete():
+	case s.isTooBusyToRun():
 		return 0, s.say(ErrRunBusy)
 	}
 	return ms, ""
+}
+
+func (s *Session) isTooBusyToRun() bool {
+	return s.cluster != nil && (s.events > maxRunEvents || s.cluster.Operations() > maxRunOperations ||
+		s.story.Size() > maxRunStoryBytes || !s.story.Complete())
+}
+
+// WithinRunLimit calls a function that runs commands, and reports whether Run could have done as
+// much work. If not, the session ends early.
+func (s *Session) WithinRunLimit(play func()) bool {
+	s.hasRunLimit = true
+	play()
+	s.hasRunLimit = false
+	return !s.isTooBusyToRun()
 }
 
 // Tick is Run for a wait that Amend may make longer, so the story does not tell of its end.

@@ -70,7 +70,8 @@ type Session struct {
 	rejected bool         // nothing has run, because of Errors
 	exceeded *Error       // the limit that has ended the session
 
-	beforeLast senders // before the last command
+	beforeLast  senders // before the last command
+	hasRunLimit bool    // see WithinRunLimit
 }
 
 // New returns a session in which nothing has happened yet.
@@ -217,7 +218,7 @@ func (s *Session) observe(e event.Event) {
 	if s.events++; runtime.GOARCH == "wasm" && s.events%yieldEvery == 0 {
 		runtime.Gosched()
 	}
-	if s.hasTooManyEvents() && s.cluster != nil {
+	if s.hasTooManyEvents() && s.cluster != nil || s.hasRunLimit && s.isTooBusyToRun() {
 		s.cluster.Abandon()
 	}
 	s.story.Observe(s.model, e)
