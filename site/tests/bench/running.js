@@ -12,6 +12,7 @@ load 10/s
 `;
 /** No whole number of ticks, so that presses fall on all parts of one. */
 const BETWEEN_PRESSES_MS = 1130;
+const REPLAY_LIMIT_MS = 300_000;
 
 /**
  * @param {Page} page
@@ -20,9 +21,11 @@ const BETWEEN_PRESSES_MS = 1130;
 export async function clusterAfter(page, minutes) {
   const playground = page.locator("klog-playground");
   const script = `${CLUSTER}wait ${minutes}m\n`;
+  await playground.evaluate((element) => element.setAttribute("timeout", "0"));
   await playground.getByRole("textbox", { name: "Script", exact: true }).fill(script);
   await page.waitForFunction((text) => Reflect.get(
-    document.querySelector("klog-playground") ?? {}, "result")?.script === text, script);
+    document.querySelector("klog-playground") ?? {}, "result")?.script === text, script,
+  { timeout: REPLAY_LIMIT_MS, polling: 200 });
   return playground;
 }
 
