@@ -33,8 +33,9 @@ export class Cluster {
   /** The settings among an element's controls. The playground page has them in its header. */
   settingsView() {
     const { settings, player, playground } = this;
-    return player.isTimed && playground.controls.includes("settings")
-      ? h("div", { class: "settings-row" },
-        h("div", { class: "row" }, settings.button(), settings.summary), settings.panel()) : null;
+    if (!player.isTimed || !playground.controls.includes("settings")) return null;
+    return { panel: settings.panel(),
+      opener: h("span", { class: "action settings-opener" }, settings.button(),
+        h("small", null, settings.summary)) };
   }
 }

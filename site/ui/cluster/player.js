@@ -1,15 +1,20 @@
-// The player of the cluster view. In step mode only its stage differs; in Kafka mode it has a clock.
+// The player of the cluster view. In step mode only its stage differs.
 
 import { HEADLINE } from "../player/key-event.js";
 import { PACES } from "../player/pacing.js";
 import { Player } from "../player/player.js";
 import { selectRecord } from "../player/selection.js";
 import { HeadlineRow } from "./headline.js";
+import { textOf } from "./legs.js";
 import { ClockPlayhead } from "./playhead.js";
 import { ClusterStage, STRIP } from "./stage.js";
 import { ClockTransport } from "./transport.js";
 
 /** @import { Cluster } from "./cluster.js" */
+
+/** The least time between two drawings while it follows the clock. */
+const PICTURE_MS = 200;
+const AXIS_MS = 45;
 
 export class ClusterPlayer extends Player {
   /** @param {Cluster} cluster */
@@ -20,8 +25,8 @@ export class ClusterPlayer extends Player {
     this.headlineRow = new HeadlineRow(this);
     this.transport = new ClockTransport(this);
     Object.assign(this.surfaces, { timeline: this.transport.surface });
-    /** @private the second and the headline that the sentence was last drawn for */
-    this.sentenceKey = "";
+    /** @private @type {{ input: string, at: number }[]} for what and when each part was drawn */
+    this.drawn = [];
   }
 
   /** The playhead, in Kafka mode. */
@@ -162,17 +167,50 @@ export class ClusterPlayer extends Player {
 
   /**
    * @override
+   * @type {Player["advance"]}
+   */
+  advance(elapsedMs, now) {
+    const { clock } = this;
+    if (clock?.followsClock) {
+      clock.speed = this.speed;
+      clock.advance(Math.max(0, elapsedMs)); // a frame may have begun before the press
+      if (clock.isPlaying) this.drawOnePart(clock, now);
+      else this.report();
+    } else super.advance(elapsedMs, now);
+    this.cluster.runner.wake();
+  }
+
+  /**
+   * Of the parts that are out of date, draws the one that has waited longest. All at once would
+   * take longer than a frame on a slow phone.
+   * @private
+   * @param {ClockPlayhead} clock
    * @param {number} now
    */
-  frame(now) {
-    if (this.clock) this.clock.speed = this.speed;
-    super.frame(now);
+  drawOnePart({ recording, count, nowMs, headline, keyEvent, isRunning }, now) {
+    const { surfaces, transport, drawn } = this;
+    const pixelMs = (recording.endMs - recording.startMs) / transport.surface.width;
+    /** @type {[input: string, intervalMs: number, draw: () => void][]} */
+    const parts = [
+      [`${count}`, PICTURE_MS, () => surfaces.stage.draw()],
+      [`${count} ${Math.floor(nowMs / pixelMs)}`, AXIS_MS, () => transport.drawClock()],
+      [`${Math.floor(nowMs / 1000)} ${keyEvent} ${textOf(headline)}`, AXIS_MS,
+        () => surfaces.sentence.draw()],
+      [`${this.step} ${isRunning || this.stepsDone}`, PICTURE_MS, this.onMove],
+      [`${count}`, PICTURE_MS, () => surfaces.tools.draw()]];
+    const [due] = parts.map(([input, intervalMs, draw], i) =>
+      ({ input, intervalMs, draw, last: drawn[i] ??= { input: "", at: 0 } }))
+      .filter(({ input, intervalMs, last }) => input !== last.input && now - last.at >= intervalMs)
+      .sort((a, b) => a.last.at - b.last.at);
+    if (!due) return;
+    Object.assign(due.last, { input: due.input, at: now });
+    due.draw();
+  }
+
+  /** @override */
+  report() {
+    this.drawn = [];
+    super.report();
     this.cluster.runner.wake();
-    const { clock } = this;
-    if (!clock?.isPlaying) return;
-    this.transport.drawClock();
-    const key = [Math.floor(clock.nowMs / 1000), clock.headline.lead, clock.headline.rest].join();
-    if (key !== this.sentenceKey) this.surfaces.sentence.draw();
-    this.sentenceKey = key;
   }
 }

@@ -79,6 +79,11 @@ export class Runner {
     return answer === shown && answer?.script === script && !typingTimer;
   }
 
+  /** @private What keeps the script from going on, which a failed expectation does not. */
+  get error() {
+    return this.playground.errors.find(({ code }) => code !== "expect");
+  }
+
   async start() {
     const { playground, cluster: { player } } = this;
     playground.check.close();
@@ -86,7 +91,7 @@ export class Runner {
       const cue = playground.typingTimer ? { range: END } : playground.cue ?? stay();
       if (!await playground.start(cue)) return;
     }
-    const [error] = playground.errors;
+    const { error } = this;
     if (error) return player.say(playground.t("play.error", error));
     if (!this.isOffered || this.isRunning) return;
     this.isLive = this.isRemembered = false;
@@ -96,7 +101,6 @@ export class Runner {
 
   pause() {
     if (this.isRunning) this.playground.player.pause();
-    this.wake(); // a hidden tab has no frames
   }
 
   /**
@@ -151,7 +155,7 @@ export class Runner {
     this.take(reply);
     if (wasPausedAtEnd) player.clock?.stopAt(Infinity);
     if (!isRunning) player.report();
-    else if (!this.isRunning && playground.errors.length === 0) player.run(); // after a replay
+    else if (!this.isRunning && !this.error) player.run(); // after a replay
   }
 
   /** Returns the field of a request that lets the engine answer with only what is new. */
@@ -193,7 +197,7 @@ export class Runner {
     this.take(reply);
     const { steps } = player.playhead.recording;
     const takesTime = steps[reply.firstNew - 1]?.nowMs !== steps.at(-1)?.nowMs;
-    if (edit === "undo" || playground.errors.length > 0) return this.announce(END);
+    if (edit === "undo" || this.error) return this.announce(END);
     if (!isRunning && edit === "button" && (takesTime || !this.isOffered)) {
       return this.announce({ from: reply.firstNew });
     }

@@ -49,7 +49,7 @@ export class ClockTransport {
     this.timeline = new Timeline(player.t, () => this.surface.draw());
   }
 
-  /** Moves the playhead on the axis, which happens on every frame. */
+  /** Moves the playhead on the axis, and leaves the buttons as they are. */
   drawClock() {
     this.isClockOnly = true;
     this.surface.draw();

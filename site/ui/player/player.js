@@ -330,27 +330,30 @@ export class Player {
       !this.recording && h("div", { class: "empty" }, this.empty)];
   }
 
-  /** @param {number} now */
+  /** @private @param {number} now */
   frame(now) {
-    const { playhead, loop, surfaces } = this;
-    if (playhead.isPlaying) {
-      const { shown, told } = playhead;
-      const elapsed = Math.min(now - loop.frameAt, MAX_FRAME_MS) * this.speed;
-      loop.frameAt = now;
-      playhead.advance(surfaces.stage.isDisplayed ? elapsed : Infinity);
-      const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS
-        && this.chores.length === 0;
-      const isAnimated = (playhead.timing?.moveMs ?? 0) / this.speed >= MIN_ANIMATED_MS;
-      if (playhead.told !== told) surfaces.sentence.draw();
-      if (!playhead.isPlaying) this.report();
-      else if (isDue) this.reportGradually();
-      else {
-        if (playhead.shown !== shown && isAnimated) surfaces.stage.draw();
-        this.chores.shift()?.();
-      }
-    }
+    const { loop } = this;
+    if (this.isPlaying) this.advance(Math.min(now - loop.frameAt, MAX_FRAME_MS) * this.speed, now);
+    loop.frameAt = now;
     loop.isRunning = this.isPlaying;
     if (loop.isRunning) requestAnimationFrame((next) => this.frame(next));
+  }
+
+  /** @type {(elapsedMs: number, now: number) => void} */
+  advance(elapsedMs, now) {
+    const { playhead, loop, surfaces } = this;
+    const { shown, told } = playhead;
+    playhead.advance(surfaces.stage.isDisplayed ? elapsedMs : Infinity);
+    const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS
+      && this.chores.length === 0;
+    const isAnimated = (playhead.timing?.moveMs ?? 0) / this.speed >= MIN_ANIMATED_MS;
+    if (playhead.told !== told) surfaces.sentence.draw();
+    if (!playhead.isPlaying) this.report();
+    else if (isDue) this.reportGradually();
+    else {
+      if (playhead.shown !== shown && isAnimated) surfaces.stage.draw();
+      this.chores.shift()?.();
+    }
   }
 
   moved() {

@@ -132,6 +132,7 @@ export class Actions {
           "aria-disabled": Boolean(playground.source?.commands) && !this.isReady("send") }),
         needsReplicate && button(t("play.replicate"), () => this.press("replicate"),
           { "aria-disabled": !this.isReady("replicate") })),
+      playground.cluster?.settingsView()?.opener,
     ].filter(Boolean);
     if (first.length + tools.length === 0 && !extra) return null;
 
@@ -211,7 +212,7 @@ export class Actions {
   switches() {
     const { underHeading } = this;
     const names = SWITCHES.filter((name) => this.has(name) && !underHeading.includes(name));
-    const settings = this.playground.cluster?.settingsView();
+    const settings = this.playground.cluster?.settingsView()?.panel;
     if (names.length === 0 && !settings) return null;
     return h("div", { "class": "switches", "data-unknown": !this.described?.on },
       names.map((name) => this.switchFor(name)), settings);
@@ -256,9 +257,10 @@ export class Actions {
     if (!broker) return fault("freeze", ...pause);
     const power = broker.up ? ["crash", "restart"] : ["restart", "crash"];
     const link = broker.isolated ? ["heal", "isolate"] : ["isolate", "heal"];
+    const elect = player.isTimed ? [] : fault("elect", "elect");
     // A lone broker has no other to be cut off from, or to follow.
     return [...fault("power", ...power),
-      ...brokers.length > 1 ? [...fault("link", ...link), ...fault("elect", "elect")] : []];
+      ...brokers.length > 1 ? [...fault("link", ...link), ...elect] : []];
   }
 
   /**
