@@ -75,7 +75,11 @@ func (p *player) consumerWithID(id string) *consumer {
 }
 
 func (p *player) rate(s step) {
-	p.call(command{Op: "rate", Client: p.consumerNamed(s.subject()).id, Rate: perSecond(s.args[1])})
+	for _, c := range p.consumers {
+		if !c.ended && (c.name == s.subject() || c.group == s.subject()+p.suffix) {
+			p.call(command{Op: "rate", Client: c.id, Rate: perSecond(s.args[1])})
+		}
+	}
 }
 
 func (p *player) leave(s step) {
