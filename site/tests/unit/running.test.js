@@ -137,6 +137,16 @@ test("an exercise is judged on Pause, and quick presses do not cut each other sh
   assert.deepEqual([results.at(-1).state, player.isAtEnd], ["solved", true]);
 });
 
+test("Run ends at the engine's limit, with its message", async () => {
+  const { player, runner, act, scrub, watch } = await open("config mode=kafka\nwait 1199s\n");
+  await act(() => runner.start());
+  await watch(2000);
+  assert.ok(runner.isAtLimit);
+  assert.match(player.notice, /limit/);
+  scrub(0);
+  assert.ok(!runner.isAtLimit);
+});
+
 test("a press in a guide follows the step that has played", async () => {
   const { playground, act, added, press } = await open(FAILURE);
   await act(() => playground.show(FAILURE, { from: 3, to: 4, key: "", isInstant: true }));

@@ -42,6 +42,14 @@ export class ClusterPlayer extends Player {
     return this.cluster.runner.isOffered || Boolean(this.clock?.hasLoad);
   }
 
+  /**
+   * Run is the filled button, and has its own speed. Beside guided steps, the next step leads.
+   * @returns {boolean}
+   */
+  get leadsWithRun() {
+    return this.cluster.runner.isOffered && !this.cluster.playground.layout.hasGuide;
+  }
+
   /** @returns {boolean} */
   get isCompact() {
     const { layout, isSlide, authorGuide } = this.cluster.playground;
@@ -53,7 +61,7 @@ export class ClusterPlayer extends Player {
    * @returns {number}
    */
   get speed() {
-    return this.cluster.runner.isOffered ? this.cluster.runner.speed : super.speed;
+    return this.leadsWithRun ? this.cluster.runner.speed : super.speed;
   }
 
   /** @override */
@@ -68,7 +76,7 @@ export class ClusterPlayer extends Player {
    */
   playheadFor(recording) {
     this.isTimed = recording.stateAt(0).controllers.size > 0;
-    this.tools.offersSpeed = !this.cluster.runner.isOffered;
+    this.tools.offersSpeed = !this.leadsWithRun;
     if (!this.isTimed) return super.playheadFor(recording);
     const playhead = new ClockPlayhead(recording);
     if (this.clock) playhead.stopAt(this.clock.nowMs);

@@ -131,8 +131,8 @@ export class Runner {
 
   /** @private */
   get needsTick() {
-    const { clock } = this.cluster.player;
-    return clock !== null && clock.recording.endMs - clock.nowMs <= AHEAD_MS * this.speed;
+    const { clock, speed } = this.cluster.player;
+    return clock !== null && clock.recording.endMs - clock.nowMs <= AHEAD_MS * speed;
   }
 
   /**
@@ -142,7 +142,7 @@ export class Runner {
   async tick(signal) {
     const { playground, cluster: { player } } = this;
     const { script } = playground;
-    const ms = SECOND * Math.ceil(AHEAD_MS * this.speed / SECOND);
+    const ms = SECOND * Math.ceil(AHEAD_MS * player.speed / SECOND);
     this.isLive = true;
     const reply = await playground.call({ edit: "run", ms, ...this.continuation() }, { signal });
     signal.throwIfAborted();

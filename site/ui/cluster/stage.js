@@ -98,6 +98,7 @@ export class ClusterStage extends Records {
     player.opened = picture;
     if (player.selected) player.select(null);
     this.update();
+    player.transport.surface.draw();
     /** @type {HTMLElement | null | undefined} */ (element?.querySelector(selector)
       ?? element?.querySelector("button"))?.focus();
   }

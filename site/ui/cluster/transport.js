@@ -3,7 +3,7 @@
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { PAPER_WIDTH, Surface } from "../player/surface.js";
-import { transportButtons } from "../player/transport.js";
+import { tool, transportButtons } from "../player/transport.js";
 import { icon } from "../stage/marks.js";
 import { totalsView } from "./charts/text.js";
 import { Timeline } from "./charts/timeline.js";
@@ -18,16 +18,18 @@ const NARROW = 560;
 
 /** @param {Runner} runner */
 function runButtons(runner) {
-  const { playground } = runner;
-  const { t, player } = playground;
+  const { playground, player } = runner.cluster;
+  const { t } = player;
   /** @type {(iconName: string, label: string, action: () => unknown) => Child} */
-  const main = (iconName, label, action) => button([icon(iconName, 18), t(label)], action,
-    { "class": "primary run", "data-awaited": runner.isAwaited });
+  const main = (iconName, label, action) => player.leadsWithRun
+    ? button([icon(iconName, 18), t(label)], action,
+      { "class": "primary run", "data-awaited": runner.isAwaited })
+    : tool(iconName, t(label), action, { "data-awaited": runner.isAwaited });
   if (runner.isAtLimit) return [main("restart", "cluster.player.again", () => playground.reset())];
   return [
     player.isPlaying ? main("pause", "player.pause", () => player.pause())
       : main("play", "run.run", () => runner.start()),
-    h("select", { "class": "run-speed", "aria-label": t("player.speed"),
+    player.leadsWithRun && h("select", { "class": "run-speed", "aria-label": t("player.speed"),
       "onchange": (/** @type {any} */ { target }) => void (runner.speed = Number(target.value)) },
     // Setting the value on each frame would disturb an open menu.
     SPEEDS.map((speed) => h("option", { value: String(speed), selected: speed === runner.speed },
@@ -78,7 +80,9 @@ export class ClockTransport {
     const own = runner.isOffered ? runButtons(runner) : transportButtons(player);
     if (runner.playground.isSlide) return { buttons: runner.isOffered && own[0], row: null };
     if (!player.isCompact) return { buttons: [own, extra], row: null };
-    if (width < NARROW && !runner.isOffered) return { buttons: [own[1], extra], row: null };
+    if (width < NARROW && !player.leadsWithRun) {
+      return { buttons: [own[runner.isOffered ? 0 : 1], extra], row: null };
+    }
     return { buttons: null, row: [h("div", { class: "transport-buttons" }, own), extra] };
   }
 
@@ -93,7 +97,9 @@ export class ClockTransport {
     if (!clock) return null;
     const { recording, count, nowMs } = clock;
     const onRecord = (/** @type {string} */ record) => player.trace(record);
-    if (!player.hasAxis) {
+    // A slide has no height for both records and a chart.
+    const isCrowded = player.cluster.playground.isSlide && !player.stage.showsOverview && !buttons;
+    if (!player.hasAxis || isCrowded) {
       return h("div", { "class": "timeline", "data-form": "compact" },
         totalsView(t, recording.stateAt(count).totals.get("all"), isFile ? null : onRecord));
     }
