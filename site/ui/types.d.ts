@@ -85,6 +85,8 @@ export interface View {
   open(): Promise<unknown>;
   /** it has `present`, and a stage to present */
   readonly isSlide: boolean;
+  /** it has Run, whose scripts may take longer to replay than the default timeout */
+  readonly runsLong?: boolean;
   /** reads the author's input, if that has not been done */
   load?(call: Call): Promise<void>;
   /** the engine is about to be started ahead of use */

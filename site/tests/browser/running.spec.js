@@ -15,14 +15,14 @@ async function open(fixtures, attributes = "") {
 }
 
 test("a fault acts during Run, and can be undone or moved @smoke", async ({ page, site }) => {
-  const { element, run, pause, script, named, axis, button } = await open({ page, site });
+  const { element, run, pause, script, named, axis, button, settled } = await open({ page, site });
   await run.click();
   await named("Kill A").click();
   await expect(script).toHaveValue(/kill A\nwait \d+s\n$/);
   await expect(named("Restart A")).toBeVisible();
   await pause.click();
-  await expect.poll(async () =>
-    await element.evaluate(({ result }) => result?.script) === await script.inputValue()).toBe(true);
+  await settled();
+  await expect(script).toHaveValue(await element.evaluate(({ result }) => result.script));
   await button("play.undo").click();
   await expect(script).toHaveValue(/kill A\n$/);
 

@@ -74,8 +74,12 @@ test("Run continues one recording, has one result, and each stretch is one Undo"
   assert.deepEqual(recording.stateAt(Infinity).totals,
     replay.player.recording.stateAt(Infinity).totals);
   for (const earlier of ["wait 3s; kill A", "wait 3s", ""]) {
-    await act(() => playground.history.undo());
-    assert.equal(added(), earlier);
+    const picture = () =>
+      [player.clock.nowMs, player.recording.stateAt(player.time).actors.get("broker:A")];
+    playground.history.undo();
+    const beforeReplay = picture();
+    await turn();
+    assert.deepEqual([added(), picture()], [earlier, beforeReplay]);
   }
 });
 

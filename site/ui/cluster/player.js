@@ -111,9 +111,13 @@ export class ClusterPlayer extends Player {
     this.scrubTo(clock.isRunning && this.cluster.runner.isLive ? Infinity : clock.nowMs);
   }
 
-  /** @param {number} ms */
-  scrubTo(ms) {
-    this.clock?.stopAt(ms);
+  /**
+   * @param {number} ms
+   * @param {number} step it stops before this one, even if that has the same time
+   */
+  scrubTo(ms, step = Infinity) {
+    const { recording } = this.playhead;
+    this.clock?.stopAt(ms, Math.min(recording.countAt(ms), recording.startOf(step)));
     this.moved();
   }
 

@@ -148,7 +148,7 @@ export class Runner {
     signal.throwIfAborted();
     if (playground.script !== script || playground.cue?.range) return;
     if ("refusal" in reply) return this.refuse(reply);
-    if (!this.isRemembered) playground.history.remember();
+    if (!this.isRemembered) this.remember(reply);
     this.isRemembered = true;
     const { isRunning } = this;
     const wasPausedAtEnd = !isRunning && player.isAtEnd;
@@ -192,7 +192,7 @@ export class Runner {
       return edit === "setting" ? settings.refuse(reply.refusal) : this.refuse(reply);
     }
     const wasWatching = player.clock?.followsClock && !player.clock.isPress;
-    if (edit !== "undo" && reply.script !== playground.script) playground.history.remember();
+    if (edit !== "undo" && reply.script !== playground.script) this.remember(reply);
     Object.assign(this, { isRemembered: false, isLive: true });
     this.take(reply);
     const { steps } = player.playhead.recording;
@@ -217,6 +217,18 @@ export class Runner {
     if (isLimit) this.halt = { script, by: "limit" };
     player.pause();
     player.say(refusal);
+  }
+
+  /**
+   * A replay can take seconds. If a reply only adds to the story, Undo finds its picture there.
+   * @private
+   * @param {Reply} reply
+   */
+  remember(reply) {
+    const { player } = this.cluster;
+    const { endMs, steps: { length } } = player.playhead.recording;
+    this.playground.history.remember("from" in reply ? () => player.scrubTo(endMs, length)
+      : undefined);
   }
 
   /**

@@ -6,7 +6,8 @@ import { END, at } from "./cue.js";
 
 /**
  * What Undo returns to. For a guide's script, it has the playhead and the reader's own script.
- * @typedef {{ script: string, guided?: { step: number, saved: string | null } }} Earlier
+ * @typedef {{ script: string, guided?: { step: number, saved: string | null },
+ *   rewind?: (() => void) | undefined }} Earlier
  */
 
 export class History {
@@ -23,10 +24,11 @@ export class History {
       || !isGuided && script !== source?.script && script !== setup;
   }
 
-  remember() {
+  /** @param {() => void} [rewind] shows the present state again, ahead of the replay */
+  remember(rewind) {
     const { script, isGuided, saved, stepsBegun: step } = this.playground;
     this.entries.push(isGuided ? { script, guided: { step, saved: saved?.load() ?? null } }
-      : { script });
+      : { script, rewind });
   }
 
   /** After a reload there is no history, so the last line goes. */
@@ -35,7 +37,8 @@ export class History {
     if (playground.presses.undo()) return playground.context.update();
     const earlier = this.entries.pop();
     if (!earlier) return playground.presses.add({ edit: "undo" });
-    const { script, guided } = earlier;
+    const { script, guided, rewind } = earlier;
+    rewind?.();
     playground.save(script, guided?.saved);
     playground.isGuided = guided !== undefined;
     playground.start({ range: guided ? at(guided.step) : END, isAnswered: true });

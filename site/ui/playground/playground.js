@@ -95,6 +95,10 @@ export class Playground {
     return this.context.host.present && this.layout.hasStage;
   }
 
+  get runsLong() {
+    return this.controls.includes("run");
+  }
+
   get setup() {
     return this.source?.setup ?? "";
   }
@@ -325,8 +329,11 @@ export class Playground {
   call(edit, call, script = this.script) {
     const { engine, lang } = this.context;
     const { goal = "", setup = "", commands = "" } = this.source ?? {};
-    return callPlayground(engine, script, { ...edit, lang, goal, setup, commands,
+    const reply = callPlayground(engine, script, { ...edit, lang, goal, setup, commands,
       everyStep: this.isGuided && !edit, newest: this.shows("batch") }, call);
+    const isAwaited = edit || script !== this.shown?.script;
+    if (isAwaited) this.cluster?.player.headlineRow.waitFor(reply, edit?.edit === "run");
+    return reply;
   }
 
   /**
