@@ -213,6 +213,15 @@ func TestAutoCommitMakesNoTrend(t *testing.T) {
 	}
 }
 
+func TestAPowerCutDoesNotChangeTheLag(t *testing.T) {
+	const start = threeBrokers + "consumer k --group g; load 3/s; wait 20s"
+	_, before := finalState(t, start)
+	_, after := finalState(t, start+"; crash A")
+	if !reflect.DeepEqual(before["lags"], after["lags"]) {
+		t.Errorf("the lags go from %v to %v", before["lags"], after["lags"])
+	}
+}
+
 func TestSilentSecondsHaveSamplesWhereverWaitsEnd(t *testing.T) {
 	const start = threeBrokers + "consumer k --group g; load 3/s; wait 5s; crash A; wait 1s; load 0"
 	_, whole := finalState(t, start+"; wait 28s")

@@ -87,6 +87,9 @@ func (b *Broker) apply(what any) {
 }
 
 func (b *Broker) halt() {
+	for i := 0; !b.defunct && i < len(b.Logs); i++ {
+		b.Logs[i].lastServed = b.Logs[i].HighWatermark
+	}
 	b.Up, b.Stopping, b.Stopped, b.Killed, b.defunct = false, false, false, false, true
 	for _, l := range b.Logs {
 		l.Incoming, l.Knows = nil, meta.UnknownLeadership
@@ -123,6 +126,15 @@ type Partition struct {
 
 // LacksLeader reports whether, in Kafka mode, there is no leader or its process has ended.
 func (p *Partition) LacksLeader() bool { return p.Leaderless || p.Leader.defunct }
+
+// highWatermark returns the leader's. In Kafka mode, that of a dead leader is the last that it has
+// served, since nobody has seen what a power cut has left of it.
+func (p *Partition) highWatermark() int64 {
+	if p.Leader.defunct && p.Leader.model.Settings.KafkaMode {
+		return p.Leader.lastServed
+	}
+	return p.Leader.HighWatermark
+}
 
 // ShortName returns "P2", as on the stage, or "orders-2" if there are several topics.
 func (p *Partition) ShortName() string {

@@ -58,9 +58,9 @@ func (g *Group) Committed(p *Partition) int64 {
 // in Kafka's tool, it is negative if the offset is beyond the high watermark.
 func (g *Group) Lag(p *Partition) int64 {
 	if offset, ok := g.commits[p]; ok {
-		return p.Leader.HighWatermark - offset
+		return p.highWatermark() - offset
 	}
-	return p.Leader.HighWatermark - p.Leader.Start
+	return p.highWatermark() - p.Leader.Start
 }
 
 // TotalLag sums up the Lag in the group's topics.

@@ -60,6 +60,8 @@ type Log struct {
 	copying bool            // from a leader
 	judged  batch.Producer  // in the header of Incoming
 
+	lastServed int64 // the high watermark when its broker became defunct
+
 	// While a power cut has left a segment swap unfinished: see Files and Live.
 	midSwap   bool
 	listed    []event.Segment

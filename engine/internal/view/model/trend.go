@@ -22,7 +22,7 @@ const (
 // Backlog returns how many readable records the group has yet to process in some partitions.
 func (g *Group) Backlog(partitions ...*Partition) (records int64) {
 	for _, p := range partitions {
-		records += max(p.Leader.HighWatermark-max(g.progress[p].reached, p.Leader.Start), 0)
+		records += max(p.highWatermark()-max(g.progress[p].reached, p.Leader.Start), 0)
 	}
 	return records
 }

@@ -120,8 +120,9 @@ func (h *Headlines) keepingUp() (none Headline) {
 	load := h.loadOn(c.Group.Topics)
 	switch _, capacity := workersOf(c.Group); {
 	case capacity > load && h.shortfall.group == c.Group:
-		return h.headline("The lag grew while {1}/s arrived and {0} handled {2}/s;|it keeps up now, with "+
-			"{3}/s arriving and room for {4}/s.",
+		return h.headline(
+			"The lag grew while {1}/s arrived and {0} handled {2}/s;|it keeps up now, with "+
+				"{3}/s arriving and room for {4}/s.",
 			"lag เพิ่มตอนที่เข้ามาวินาทีละ {1} แต่ {0} ทำได้แค่ {2}|ตอนนี้ทำทันแล้ว เพราะเข้ามา {3} และทำได้ {4}",
 			c.Group.Name, syntax.RateText(h.shortfall.load), syntax.RateText(h.shortfall.capacity),
 			syntax.RateText(load), syntax.RateText(capacity))

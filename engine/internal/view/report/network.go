@@ -82,7 +82,8 @@ func (r *Reporter) faultCaption(f event.FaultInjected) string {
 	case f.DropRequest:
 		return say("The network drops the {1} request of {0}.", "{1} request ของ {0} หายระหว่างทาง")
 	case f.DropResponse:
-		return say("The network will drop the {1} response to {0}.", "{1} response ของ {0} จะหายระหว่างทาง")
+		return say("The network will drop the {1} response to {0}.",
+			"{1} response ของ {0} จะหายระหว่างทาง")
 	case f.Err != kerr.None:
 		return say("The broker refuses the {1} request of {0} with {2}.",
 			"broker ปฏิเสธ {1} request ของ {0} ด้วย {2}")

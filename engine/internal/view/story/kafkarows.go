@@ -36,6 +36,7 @@ func (s *Story) updateRows(e *entry, ev event.Event) {
 	case event.PartitionCreated, event.Learned, event.Isolation, event.Stopping, event.BrokerChanged,
 		event.ControllerPower:
 		s.showCluster(e)
+		s.showGroups(e)
 	case event.LeaderLearned:
 		a, leader := s.actor(e, what.Client), s.actors[event.Actor{Role: event.BrokerRole,
 			Name: what.Leader}]

@@ -17,7 +17,8 @@ func (s State) checkGroups() error {
 			if commit := s["commits"][name+"/"+partition]; commit != nil {
 				from = commit.number("offset")
 			}
-			if total += r.number("lag"); r.number("lag") != log.number("highWatermark")-from {
+			isServed := s["controllers"] == nil || log["role"] == "leader"
+			if total += r.number("lag"); isServed && r.number("lag") != log.number("highWatermark")-from {
 				return fmt.Errorf("the lag %v counts from %d in %v", r, from, log)
 			}
 		}
