@@ -30,13 +30,13 @@ before(async () => {
 });
 after(() => klog.stop());
 
-/** Stages a story with every control but `elect`, and notes what they press. */
-function stage(story, { lang = "en", width = 1016, ...options } = {}) {
+/** Stages a story with the controls that it is not `without`, and notes what they press. */
+function stage(story, { lang = "en", width = 1016, without = ["elect"], ...options } = {}) {
   const recording = new Recording(story);
   const overview = new Overview(translator(lang), () => {});
   overview.load(recording);
   const presses = [];
-  const get = (name, fields) => name === "elect" ? null
+  const get = (name, fields) => without.includes(name) ? null
     : { disabled: false, press: (more) => presses.push({ name, ...fields, ...more }) };
   const frame = { width, controls: { get }, onOpen: (id) => presses.push(id), ...options };
   const view = (more) =>
@@ -88,6 +88,7 @@ for (const [name, scriptOf, seeds] of [["Kafka mode", randomKafkaScript, RANDOM]
       const lang = seed % 2 ? "th" : "en";
       const { script, story } = await playable(klog, scriptOf(seed), lang);
       const options = { lang, width: WIDTHS[seed % WIDTHS.length], isCompact: seed % 3 === 2,
+        ...seed % 4 === 1 && { without: ["elect", "rate", "kill"] },
         ...seed % 5 > 2 && { controls: undefined } };
       const { recording, read, box } = stage(story, options);
       const places = ({ actors, sliders }) => [...actors.filter(({ within }) => !within.group),

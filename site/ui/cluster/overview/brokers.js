@@ -72,7 +72,9 @@ function controllerView({ t, state, layout }, box) {
       label(t(isUp ? "cluster.overview.controller" : "cluster.overview.controller.down"),
         box.x + 26 + room / 2, y, { size: isUp ? 13 : 12, weight: 700, colour, max: room }),
       layout.hasControllerMenu && glyph("down", rightOf(box) - 11, y, 12, "indigo")),
-    links.map(({ card, x, fenced }) => fenced && fencedTag(t, x, card.y - 5, card.w)),
+    // The tag is at the bend of its wire, unless the controller is in the way.
+    links.map(({ card, x, fenced }) => fenced
+      && fencedTag(t, x, Math.abs(x - middle) > box.w / 2 + 38 ? y : card.y - 6, card.w)),
   ];
 }
 

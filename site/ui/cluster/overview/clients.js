@@ -109,7 +109,7 @@ function memberView(scene, id, box) {
   if (partitions.length < 2) list.splice(1, 1);
   else list.splice(1, 0, t("cluster.overview.partitions", { n: partitions.length }));
   const strong = { ...SOFT, colour, weight: 700, max: w };
-  const tail = lines > 1 ? 0 : Math.min(measure(status.at(-1) ?? "", 12, 700), w * 0.55);
+  const tail = lines > 1 ? 0 : Math.min(measure(status[0] ?? "", 12, 700), w * 0.55);
   const named = Math.min(measure(cast.nameOf(id), size, 700), w - tail - 4);
   const top = y - (lines - 1) * 8;
   return h("g", { "data-actor": id }, rect(box, 0, "none"), mark,
@@ -136,7 +136,7 @@ export function groupView(scene, { name, box, list, hasTitle }) {
     [...seats].map(([id, seat]) => memberView(scene, id, seat)),
     seats.size === 0 && lag !== undefined
       && label(`${t("stage.group.Empty")} · ${t("stage.lag", { n: Number(lag) })}`, list.x,
-        list.y + 16, { ...SOFT, max: list.w }),
+        middleOf(list), { ...SOFT, max: list.w }),
     more && label(t("cluster.overview.more", { n: more.count }), more.x, middleOf(more), SOFT));
 }
 

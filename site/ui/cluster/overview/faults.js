@@ -131,9 +131,15 @@ export function faultsView(scene, controls, menus) {
           choices: slots.flat(), title: t("stage.faults", { name: subject }) });
       }
       const shown = slots.filter(({ length }) => length > 0);
-      const w = card.w / shown.length;
-      return slots.map((choices) => faultButton(scene, menus, { id, subject, choices,
-        box: { x: card.x + w * shown.indexOf(choices), y: card.y + card.h - TARGET - 6, w,
-          h: TARGET } }));
+      // Of four, the first two have short words, and leave the spare room to the others.
+      const short = shown.length === 4 ? 2 : 0;
+      const spare = (card.w - shown.length * TARGET) / (shown.length - short);
+      const edge = (/** @type {number} */ i) =>
+        card.x + i * TARGET + Math.max(i - short, 0) * spare;
+      return slots.map((choices) => {
+        const i = shown.indexOf(choices);
+        return faultButton(scene, menus, { id, subject, choices, box: { x: edge(i),
+          y: card.y + card.h - TARGET - 6, w: edge(i + 1) - edge(i), h: TARGET } });
+      });
     }));
 }

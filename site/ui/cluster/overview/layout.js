@@ -12,6 +12,7 @@ import { measure } from "../../stage/text.js";
  * @property {boolean} isKafka
  * @property {boolean} isCompact
  * @property {number} faults how many buttons a broker has
+ * @property {boolean} hasController
  * @property {boolean} hasControllerMenu
  * @property {boolean} hasLoad the producers have sliders
  * @property {boolean} hasRate so do the groups
@@ -27,14 +28,16 @@ export const THIN = 18;
 /** With more partitions the rows are thin, and a band of them is one target. */
 const MAX_FULL_ROWS = 4;
 const BAND = 3;
-const PRODUCER_WIDTH = 132;
+const PRODUCER_WIDTH = 126;
 const GROUP_WIDTH = 176;
 const GAP = 6;
 /** With less for each broker, the clients stand above and below the brokers. */
 const MIN_COLUMN = 96;
 const MAX_COLUMN = 220;
-const [MIN_WIRE, WIRE, MAX_WIRE] = [24, 43, 110];
+const [MIN_WIRE, WIRE, MAX_WIRE] = [24, 35, 110];
 const MAX_LISTED = 12;
+/** A list of members needs this width for a second column. */
+const TWO_COLUMNS = 250;
 
 /**
  * Places a producer as a card beside the brokers, or as a strip above them. `height` includes the
@@ -82,10 +85,13 @@ function groupAt(cast, needs, name, { x, y, w, h: room }) {
   const hasSlider = needs.hasRate && name !== "";
   const hasButtons = name === "" ? needs.hasAdd && [...cast.groups.keys()].every((each) => !each)
     : needs.hasAdd || needs.hasLeave;
-  const foot = TARGET * (isStrip ? Number(hasSlider || hasButtons)
+  const isBeside = hasButtons && !hasSlider && w > 2 * GROUP_WIDTH; // the members, of the buttons
+  const foot = TARGET * (isStrip ? Number(hasSlider || hasButtons && !isBeside)
     : Number(hasSlider) + Number(hasButtons));
   const head = !isStrip ? 30 : cast.groups.size > 1 ? 24 : 4;
-  const least = Math.max(size > 0 ? 38 : 0, THIN * (isStrip ? Math.ceil(size / 2) : size));
+  const listWidth = w - 20 - (isBeside ? GROUP_WIDTH : 0);
+  const least = Math.max(isBeside ? TARGET - 2 : size > Number(needs.isCompact) ? 38 : 0,
+    THIN * (listWidth < TWO_COLUMNS ? size : Math.ceil(size / 2)));
   const h = Math.max(room, head + least + foot + 4);
   const inner = { x: x + 10, w: w - 20 };
   const buttons = { x: x + w - GROUP_WIDTH + 2, y: y + h - TARGET - 2, w: GROUP_WIDTH - 4,
@@ -93,7 +99,7 @@ function groupAt(cast, needs, name, { x, y, w, h: room }) {
   const slider = { ...inner, y: y + h - foot - 2, h: TARGET,
     ...isStrip && hasButtons && { w: buttons.x - inner.x - 8 } };
   return { name, box: { x, y, w, h }, height: h, hasTitle: head > 4,
-    list: { ...inner, y: y + head, h: h - head - foot - 4 },
+    list: { ...inner, y: y + head, w: listWidth, h: h - head - foot - 4 },
     slider: hasSlider ? slider : null, buttons: hasButtons ? buttons : null };
 }
 
@@ -159,14 +165,13 @@ export function arrange(cast, needs, width, room) {
   const names = cast.groups.size === 0 && needs.hasAdd ? [""] : [...cast.groups.keys()];
   const { isWide, margin, x, tag, pitch, gap } = columnsOf(cast, names.length > 0, width, faults);
   const isThin = count > MAX_FULL_ROWS;
-  const isFolded = faults > 0
-    && (!isWide || isCompact || isThin || brokers.length > 4 || pitch - gap < faults * TARGET);
-  const band = !isKafka || brokers.length === 1 && !needs.hasControllerMenu ? 0
-    : isCompact && !needs.hasControllerMenu ? 36 : TARGET;
+  const isFolded = faults > 0 && (!isWide || isThin || isCompact && count > 2
+    || brokers.length > 4 || pitch - gap < faults * TARGET);
+  const band = !needs.hasController ? 0 : isCompact && !needs.hasControllerMenu ? 36 : TARGET;
   const head = isFolded || !isCompact ? TARGET : 38;
   const foot = faults > 0 && !isFolded ? TARGET + 8 : 3;
   const caption = isThin || isWide && !isCompact ? 20 : 0;
-  const row = isCompact && count > 2 ? 35 : TARGET + 3;
+  const row = isCompact && count > 1 ? 35 : TARGET + 3;
   const leastRows = isThin ? Math.max(count * THIN + slackOf(count), BAND * row + TARGET)
     : count * row;
 
@@ -234,7 +239,7 @@ export function rowsOf({ grid, tag, isThin }, partitions, enlarged) {
  */
 export function seatsIn(list, members) {
   const { length } = members;
-  const columns = list.w < GROUP_WIDTH || length < 2 ? 1 : length === 3 && list.w > 330 ? 3 : 2;
+  const columns = list.w < TWO_COLUMNS || length < 2 ? 1 : length === 3 && list.w > 330 ? 3 : 2;
   const lines = Math.min(Math.ceil(length / columns), Math.floor(list.h / THIN + 0.01));
   const [w, h] = [(list.w + 16) / columns, Math.min(list.h / lines, 64)];
   const boxOf = (/** @type {number} */ i) =>

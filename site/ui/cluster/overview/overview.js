@@ -44,11 +44,15 @@ const FULL_SIZE = { width: 1000, height: 330 };
 /** @type {(story: Story, frame: Partial<Frame>) => Needs} */
 function needsOf({ cast, isKafka }, { controls, isCompact = false, isFile }) {
   const has = (/** @type {string} */ name) => !isFile && Boolean(controls?.get(name, {}));
-  return { isKafka, isCompact, hasAdd: has("add-member"), hasLeave: has("leave"),
+  const isAlone = cast.brokers.length === 1;
+  const faults = !controls || isFile ? 0
+    : slotsOf(controls, cast.nameOf(cast.brokers[0] ?? ""), { isAlone }).length;
+  const hasControllerMenu = isKafka && OF_CONTROLLER.some(has);
+  const hasController = hasControllerMenu || cast.uses.has("controller-down")
+    || isKafka && !isAlone && (!isCompact || faults > 0 || cast.uses.has("fence-broker"));
+  return { isKafka, isCompact, faults, hasController, hasControllerMenu,
     hasLoad: isKafka && has("load"), hasRate: isKafka && has("rate"),
-    hasControllerMenu: isKafka && OF_CONTROLLER.some(has),
-    faults: !controls || isFile ? 0 : slotsOf(controls, cast.nameOf(cast.brokers[0] ?? ""),
-      { isAlone: cast.brokers.length === 1 }).length };
+    hasAdd: has("add-member"), hasLeave: has("leave") };
 }
 
 export class Overview extends Canvas {

@@ -9,8 +9,9 @@ import { wireOf } from "./clients.js";
 /** @import { Child } from "../../dom.js" */
 /** @import { Scene } from "./overview.js" */
 
-/** A wave of pills leaves within this time, and has arrived before the next but one starts. */
-const WAVE_MS = 850;
+/** A wave of pills has arrived after this time. Each is a layer, so there is one wave at most. */
+const WAVE_MS = 900;
+const STAGGER_MS = 150;
 const PER_SIDE = 3;
 /** After a jump, only the newest events count. */
 const MAX_EVENTS = 20;
@@ -37,16 +38,16 @@ export function pillsOf(scene, from) {
     const [[x, y], [toX, toY]] = ends;
     return h("span", { class: "pill", vars: { x: `${x}px`, y: `${y}px`, dx: `${toX - x}px`,
       dy: `${toY - y}px`, tint: `var(--${tintOf(recording, id)})`,
-      delay: `${i * 1000 / Math.min(side.length, PER_SIDE)}ms` } }, fit(record.name, 48));
+      delay: `${i * STAGGER_MS}ms` } }, fit(record.name, 48));
   }));
 }
 
 export class Pills {
   constructor() {
-    /** @private @type {Child[]} the last two, which take turns in their places */
-    this.waves = [];
+    /** @private @type {Child} */
+    this.wave = null;
     /** @private */
-    this.last = { number: 0, count: 0, atMs: -Infinity };
+    this.last = { count: 0, atMs: -Infinity };
   }
 
   /**
@@ -57,15 +58,14 @@ export class Pills {
     const { count } = scene;
     const atMs = performance.now();
     if (!isMoving || count < this.last.count) {
-      this.waves = [];
-      this.last = { number: 0, count, atMs: -Infinity };
+      this.wave = null;
+      this.last = { count, atMs: -Infinity };
     }
     const pills = atMs - this.last.atMs < WAVE_MS ? [] : pillsOf(scene, this.last.count);
     if (pills.length > 0) {
-      const { number } = this.last;
-      this.waves[number % 2] = h("div", { key: number }, pills);
-      this.last = { number: number + 1, count, atMs };
+      this.wave = h("div", { key: count }, pills);
+      this.last = { count, atMs };
     }
-    return h("div", { "class": "pills", "aria-hidden": true }, this.waves);
+    return h("div", { "class": "pills", "aria-hidden": true }, this.wave);
   }
 }
