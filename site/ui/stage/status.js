@@ -77,19 +77,20 @@ export function timesOf({ reads }, id) {
  * @param {Moment["logs"][number]["replica"] | undefined} replica
  * @returns {Words | null}
  */
-export function troublesOf(t, { actors, partitions }, replica) {
+export function troublesOf(t, { actors, partitions, replicas }, replica) {
   const { actor = "", partition = "", role } = replica ?? {};
   const { killed, stopped, fenced } = actors.get(actor) ?? {};
   const { elr, leaderless } = partitions.get(partition) ?? {};
   if (!elr || role === "leader" || role === "in-sync" && !leaderless) return null;
   if (role === "zombie") return say(t, "status.zombie", "differs");
+  const isEligible = elr.includes(actor) && replicas.size > partitions.size; // it has rivals
   const isDown = role === "offline";
   const [first = t("stage.status.lagging"), second] = [
-    isDown && (killed ? "killed" : stopped ? "stopped" : "off"), elr.includes(actor) && "eligible",
+    isDown && (killed ? "killed" : stopped ? "stopped" : "off"), isEligible && "eligible",
     fenced && !stopped && "fenced", leaderless && !isDown && "leaderless",
   ].flatMap((name) => name ? t(`stage.status.${name}`) : []);
   return { ...strong(second ? `${first} · ${second}` : first, isDown ? "cut" : "differs"),
-    short: isDown && elr.includes(actor) ? [`${first} · ELR`, t("stage.status.eligible")] : first };
+    short: isDown && isEligible ? [`${first} · ELR`, t("stage.status.eligible")] : first };
 }
 
 /**

@@ -179,6 +179,7 @@ func TestTheHeadlineNamesTheCause(t *testing.T) {
 		{busy + "stop B; stop C; wait 3m", "TimeoutException|delivery.timeout.ms"},
 		{busy + "stop A; wait 5s; restart A; wait 5s; stop B; wait 30s",
 			"A and B handed over|Nothing is lost"},
+		{busy + "stop A; wait 5s; restart A", "A is running, but is not in sync|caught up"},
 		{zombie, "A does not know that B leads P0|acks=1"},
 		{zombie + "; heal; wait 30s", "acknowledged records lost|the new leader, B, has none"},
 		{slow + busy + "wait 10s", "The lag is growing|6/s arrive, and g handles only 2/s."},

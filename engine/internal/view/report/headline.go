@@ -102,7 +102,8 @@ func isStalled(r *model.Record, nowMs int64) bool {
 func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 	p := pace{backlogs, nowMs-h.regroupedMs <= regroupMs}
 	return cmp.Or(h.zombieWrites(), h.loss(), h.duplicates(), h.failure(), h.stall(nowMs),
-		h.outage(), h.risingLag(p), h.outcome(), h.absence(), h.backlog(p), h.keepingUp(), h.calm())
+		h.outage(), h.risingLag(p), h.rejoining(), h.outcome(),
+		h.absence(), h.backlog(p), h.keepingUp(), h.calm())
 }
 
 // headline takes each language's two parts with a | between them.
@@ -192,6 +193,18 @@ func (h *Headlines) outage() (none Headline) {
 			return h.headline("{0} has too few in-sync replicas:|acks=all is refused, and nothing new "+
 				"becomes readable.",
 				"ISR ของ {0} เหลือน้อยเกินไป|จึงเขียนด้วย acks=all ไม่ได้ และยังอ่าน record ใหม่ไม่ได้", p.ShortName())
+		}
+	}
+	return none
+}
+
+func (h *Headlines) rejoining() (none Headline) {
+	isBehind := func(l *model.Log) bool { return l.Role() == model.Behind }
+	for _, b := range h.model.Brokers {
+		if b.Reachable() && !b.Stopping && slices.ContainsFunc(b.Logs, isBehind) {
+			return h.headline(
+				"{0} is running, but is not in sync yet:|its copies count once it has caught up.",
+				"{0} ทำงานอยู่ แต่ยังไม่กลับเข้า ISR|ต้องตามให้ทันก่อนจึงจะนับเป็นสำเนา", b.Name)
 		}
 	}
 	return none

@@ -29,7 +29,7 @@ var looks = []look{
 	{"resign", outcome, "steps down", "ลงจาก leader"},
 
 	{"append", action, "+ {0}", "+ {0}"}, {"high-watermark", routine, "HW", "HW"},
-	{"duplicate", surprise, "seen before", "เคยรับแล้ว"}, {"written-twice", harm, "again {0}", "ซ้ำ {0}"},
+	{"duplicate", surprise, "seen before", "เคยรับแล้ว"}, {"written-twice", harm, "{0} again", "{0} ซ้ำ"},
 	{"truncate", surprise, "truncate", "ตัด log"}, {"refuse", fault, "refused", "ปฏิเสธ"},
 	{"missing", harm, "at risk", "เสี่ยงหาย"}, {"lost", harm, "lost {0}", "{0} หาย"},
 
