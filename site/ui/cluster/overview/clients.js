@@ -109,7 +109,8 @@ function memberView(scene, id, box) {
   if (partitions.length < 2) list.splice(1, 1);
   else list.splice(1, 0, t("cluster.overview.partitions", { n: partitions.length }));
   const strong = { ...SOFT, colour, weight: 700, max: w };
-  const tail = lines > 1 ? 0 : Math.min(measure(status[0] ?? "", 12, 700), w * 0.55);
+  const brief = status.at(w > 240 ? 0 : -1) ?? ""; // which leaves room for the partitions
+  const tail = lines > 1 ? 0 : Math.min(measure(brief, 12, 700), w * 0.55);
   const named = Math.min(measure(cast.nameOf(id), size, 700), w - tail - 4);
   const top = y - (lines - 1) * 8;
   return h("g", { "data-actor": id }, rect(box, 0, "none"), mark,
