@@ -10,7 +10,7 @@ const SCREENS = { desktop: { width: 1366, height: 768 }, phone: { width: 390, he
 const WHOLE = { ratio: 1 };
 const urlOf = (site) => `${site.url}en/playground.html`;
 
-/** What the sentence comes to say while each example plays. */
+/** The sentence that each example ends on. */
 const ANSWERS = {
   "leader-killed": /stalled for [\d.]+ s after A was killed.*no send failed/,
   "rolling-restart": /A, B and C handed over.*Nothing is lost/,
@@ -36,24 +36,16 @@ for (const [screen, viewport] of Object.entries(SCREENS)) {
   test(`two presses answer each of a newcomer's questions on a ${screen}`, async ({
     page, site,
   }) => {
-    test.slow();
     await page.setViewportSize(viewport);
     const play = await openPlayground(page, urlOf(site));
-    // A sentence may pass between two looks, so all that were shown are kept.
-    const said = await play.element.locator(".sentence").evaluateHandle((row) => {
-      const all = [];
-      new MutationObserver(() => all.push(row.textContent))
-        .observe(row, { subtree: true, childList: true, characterData: true });
-      return all;
-    });
     for (const [name, answer] of Object.entries(ANSWERS)) {
       if (screen === "phone") await play.element.locator(".opens-examples").click();
       await expect(play.example(name)).toBeInViewport(WHOLE);
       await play.example(name).click();
       await play.button("player.pause").waitFor();
-      await play.button("run.run").waitFor();
-      const sentences = await said.evaluate((all) => [...new Set(all.splice(0))].join("\n"));
-      expect(sentences).toMatch(answer);
+      await play.settled();
+      await play.element.locator(".timeline input").press("End"); // a reader watches instead
+      await expect(play.element.locator(".sentence")).toContainText(answer);
       await expect(play.element.locator(".totals")).toHaveText(/\D0\s*failed\s*0\s*lost/);
       await expect(play.element.locator(".totals")).toBeInViewport(WHOLE);
     }

@@ -110,7 +110,8 @@ export class WindowLayout {
     const listed = subjects.flatMap(({ examples }) => examples);
     const few = new Set(FIRST_EXAMPLES[this.modes.current]);
     if (listed.includes(current)) few.add(current);
-    const all = button([t("cluster.window.all", { count: listed.length }), icon("down", 16)], () => {
+    const label = [t("cluster.window.all", { count: listed.length }), icon("down", 16)];
+    const all = button(label, () => {
       this.showsAll = !showsAll;
       playground.context.update();
     }, { "class": "tool", "aria-expanded": showsAll });
