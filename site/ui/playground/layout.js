@@ -179,6 +179,10 @@ export class Layout {
     const { playground, hasGuide } = this;
     const { actions, authorGuide } = playground;
     if (authorGuide?.isCompiled === false) return null; // a press would not know where to branch
+    if (this.name === "window" && playground.player.isTimed) { // its bar is step mode's
+      const settings = playground.cluster?.settings;
+      return h("div", { class: "controls" }, h("div", null, settings?.button()), settings?.panel());
+    }
     const isGolden = playground.shows("expected");
     const extra = [!isGolden && !hasGuide && this.needsRun && this.runButton(),
       (playground.isSlide || !(hasGuide && this.hasScript)) && this.name !== "window"
