@@ -180,8 +180,7 @@ export class Layout {
     const { actions, authorGuide } = playground;
     if (authorGuide?.isCompiled === false) return null; // a press would not know where to branch
     if (this.name === "window" && playground.player.isTimed) { // its bar is step mode's
-      const settings = playground.cluster?.settings;
-      return h("div", { class: "controls" }, h("div", null, settings?.button()), settings?.panel());
+      return h("div", { class: "controls" }, playground.cluster?.settingsView());
     }
     const isGolden = playground.shows("expected");
     const extra = [!isGolden && !hasGuide && this.needsRun && this.runButton(),
