@@ -207,7 +207,9 @@ export class Component {
       host: this.host, lang: this.lang, course: setup.course, controller: this.controller, cluster,
       engine: { call: async (method, args, call) => {
         const engine = await this.startEngine(/** @type {Call} */ (call));
-        return engine.call(method, args, { ...call, timeoutMs: this.host.timeout });
+        const isUnlimited = this.view?.runsLong && !this.host.hasAttribute("timeout");
+        const timeoutMs = isUnlimited ? 0 : this.host.timeout;
+        return engine.call(method, args, { ...call, timeoutMs });
       } },
       runningEngine: () => this.session?.engine?.rung ? this.session.engine : null,
       poster: () => this.posterView(),
