@@ -46,7 +46,7 @@ for (const lang of ["en", "th"]) {
   });
 
   test(`${lang}: a client's message leads to its answer, also at the end of a stack trace`, () => {
-    const trace = `12:00:01 ERROR [xyz-7] ${"at com.acme.Billing.run(Billing.java:42) ".repeat(30)}`;
+    const trace = `12:00 ERROR [xyz-7] ${"at com.acme.Billing.run(Billing.java:42) ".repeat(30)}`;
     for (const [message, answer] of Object.entries(queries.pasted)) {
       for (const query of [message, `${trace}Caused by: ${message.replaceAll(" ", "\n ")}`]) {
         assert.equal(places(lang, query)[0], answer, message);
