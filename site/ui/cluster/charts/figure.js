@@ -88,13 +88,15 @@ export function figureView(t, layout, columns, flags) {
 function legendView(t, { left, size }, chart, column, base) {
   const max = left - MARGIN - 6;
   const [value, note] = readingOf(t, chart, column);
+  // The headline may be about a slower ack in the past.
+  const now = chart === "slowest" && column?.acknowledged ? t("cluster.charts.now") : "";
   const used = measure(value, size, 700) + 4;
   const names = [t(`cluster.charts.name.${chart}`), t(`cluster.charts.short.${chart}`)];
   return [
     label(names.filter(Boolean), MARGIN, base - 10 - size,
       { anchor: "start", colour: "soft", max }),
     label(value, MARGIN, base - 8, { anchor: "start", size, weight: 700, max }),
-    label(note, MARGIN + used, base - 7, { anchor: "start", max: max - used })];
+    label(note || now, MARGIN + used, base - 7, { anchor: "start", max: max - used })];
 }
 
 /**

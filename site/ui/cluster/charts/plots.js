@@ -179,9 +179,9 @@ function slowest(t, columns, box) {
   return [barsView(bars.filter(({ value }) => value < slowMs), "line"), barsView(slow, "indigo"),
     path(dashes.join(""), "none", "indigo", { "stroke-width": 1.5, ...DASHED }), peaks,
     // Under the line, or else above it.
-    waits.map(({ right, members }) =>
-      labels.write(text, (w) => [right - 4 - w], bottom - TEXT_HEIGHT - 2)
-      ?? labels.write(text, (w) => members.map(({ left }) => left - 2 - w).reverse(), box.y))];
+    waits.filter(({ left, right }) => right - left > measure(text, 12, 400) + 6).map((wait) =>
+      labels.write(text, (w) => [wait.right - 4 - w], bottom - TEXT_HEIGHT - 2)
+      ?? labels.write(text, () => [wait.left + 3], box.y - 2))];
 }
 
 /** @type {Plot} */

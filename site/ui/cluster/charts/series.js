@@ -41,6 +41,8 @@ export class Series {
     this.recording = recording;
     /** @type {Mark[]} */
     this.marks = [];
+    /** @private @type {Map<string, Mark>} */
+    this.marksById = new Map();
     this.hasLoad = false;
     this.hasConsumer = false;
     this.hasRisingLag = false;
@@ -63,27 +65,39 @@ export class Series {
       this.hasLoad ||= kind === "load";
       for (const { table, id, set } of changes) {
         if (table === "actors") this.hasConsumer ||= set?.role === "consumer";
-        else if (table === "samples" && set) this.addSample(id, set);
-        else if (table === "marks" && set) {
-          this.marks.push(/** @type {Mark} */ ({ ...set, index }));
-        }
+        else if (table === "samples") this.addSample(id, set);
+        else if (table === "marks" && set) this.addMark(id, { ...set, index });
       }
     }
     this.count = events.length;
   }
 
   /**
+   * Later events of the same moment may reword a mark, which then shows from the last of them.
    * @private
    * @param {string} id
-   * @param {Partial<Sample>} fields
+   * @param {Partial<Mark>} fields
+   */
+  addMark(id, fields) {
+    const old = this.marksById.get(id);
+    const mark = /** @type {Mark} */ ({ ...old, ...fields });
+    if (old) this.marks.splice(this.marks.lastIndexOf(old), 1);
+    this.marks.push(mark);
+    this.marksById.set(id, mark);
+  }
+
+  /**
+   * @private
+   * @param {string} id
+   * @param {Partial<Sample> | null} fields null if the last second has turned out to be idle
    */
   addSample(id, fields) {
     const { samples, merged } = this;
     const old = id === this.lastId && samples.pop() || IDLE;
     merged.splice(samples.length);
-    samples.push({ ...old, ...fields });
-    this.lastId = id;
-    this.hasRisingLag ||= fields.trend === "rising";
+    if (fields) samples.push({ ...old, ...fields });
+    this.lastId = fields ? id : "";
+    this.hasRisingLag ||= fields?.trend === "rising";
   }
 
   /**

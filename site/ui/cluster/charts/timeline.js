@@ -2,6 +2,7 @@
 
 import { button } from "../../controls.js";
 import { h } from "../../dom.js";
+import { Canvas } from "../../stage/canvas.js";
 import { clamp } from "../../stage/geometry.js";
 import { SECOND, durationText } from "./axis.js";
 import { figureView, layoutOf } from "./figure.js";
@@ -32,24 +33,13 @@ import { tableView, totalsView } from "./text.js";
 /** A finger that has moved less than this sideways may be about to scroll the page. */
 const DRAG_FROM = 6;
 
-/** Returns a function that builds its result anew only when an input has changed. */
-function memo() {
-  /** @type {{ inputs: unknown[], result: any } | undefined} */
-  let kept;
-  return /** @type {<T>(inputs: unknown[], build: () => T) => T} */ ((inputs, build) => {
-    if (!kept?.inputs.every((input, i) => input === inputs[i])) kept = { inputs, result: build() };
-    return kept.result;
-  });
-}
-
-export class Timeline {
+export class Timeline extends Canvas {
   /**
    * @param {Translate} t
    * @param {() => void} [update] draws again
    */
   constructor(t, update = () => {}) {
-    this.t = t;
-    this.update = update;
+    super(t, update);
     /** @private @type {Series | undefined} */
     this.series = undefined;
     /** @private @type {Frame | undefined} the latest, for the handlers in kept views */
@@ -58,13 +48,11 @@ export class Timeline {
     this.isText = false;
     /** @private @type {{ x: number, isDragging: boolean } | null} */
     this.press = null;
-    /** @private */
-    this.kept = { flags: memo(), picture: memo(), totals: memo(), controls: memo() };
   }
 
   /** @param {Frame} frame */
   view(frame) {
-    const { t, kept } = this;
+    const { t } = this;
     const { recording, count, nowMs, endMs, isFile, buttons } = this.frame = frame;
     if (frame.width <= 0) return h("div", { class: "timeline" });
     const { layout, svg, table } = this.picture(frame);
@@ -76,10 +64,11 @@ export class Timeline {
     return h("div", { "class": "timeline", "data-form": form,
       "vars": { left: `${left}px`, track: `${trackY}px`, bottom: `${bottom}px` } }, bar,
     h("div", { class: "timeline-figure" }, svg, !isFile && [
-      kept.controls([layout, presses, endMs], () => this.controlsView(layout, presses, endMs)),
+      this.keep("controls", [layout, presses, endMs],
+        () => this.controlsView(layout, presses, endMs)),
       h("div", { class: "timeline-played" }, h("div", { moveTo })),
       h("div", { class: "timeline-playhead", moveTo }), table]),
-    kept.totals([totals, isFile], () =>
+    this.keep("totals", [totals, isFile], () =>
       totalsView(t, totals, isFile ? null : (record) => this.frame?.onRecord?.(record))));
   }
 
@@ -88,7 +77,7 @@ export class Timeline {
    * @param {Frame} frame
    */
   picture(frame) {
-    const { t, kept, isText } = this;
+    const { t, isText } = this;
     const { recording, count, nowMs, startMs } = frame;
     if (this.series?.recording !== recording) this.series = new Series(recording);
     const { series } = this;
@@ -96,14 +85,15 @@ export class Timeline {
     const layout = layoutOf(series, frame);
     const { axis, charts, width, height } = layout;
     const passed = countWhile(series.marks, ({ index }) => index < count);
-    const inputs = [series, passed, startMs, axis.spanMs, width, height, axis.left, charts[0]];
-    const { marks, flags } = kept.flags(inputs, () => {
+    const inputs = [series, series.marks[passed - 1], startMs, axis.spanMs, width, height,
+      axis.left, charts[0]];
+    const { marks, flags } = this.keep("flags", inputs, () => {
       const shown = series.marks.slice(0, passed).filter(({ timeMs }) => timeMs >= startMs);
       return { marks: shown, flags: placeFlags(shown, axis, layout.flagsLeft, width - 4) };
     });
     // The sample of the current second would tell what is still to come.
     const untilMs = nowMs - (nowMs - recording.startMs) % SECOND;
-    return kept.picture([flags, untilMs, isText], () => {
+    return this.keep("picture", [flags, untilMs, isText], () => {
       const columns = charts[0] ? series.columns(startMs, untilMs, axis.columnMs) : [];
       return { layout, marks, table: isText && charts[0] && tableView(t, layout, columns, marks),
         svg: h("svg", { width, height, "viewBox": `0 0 ${width} ${height}`, "role": "img",
