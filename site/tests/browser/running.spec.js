@@ -15,7 +15,8 @@ async function open(fixtures, attributes = "") {
 }
 
 test("a fault acts during Run, and can be undone or moved @smoke", async ({ page, site }) => {
-  const { element, run, pause, script, named, axis, button, settled } = await open({ page, site });
+  const { element, run, pause, script, named, axis, button, settled } = await open({ page, site },
+    `script="config mode=kafka replicas=3\nload 3/s\nwait 6s"`);
   await run.click();
   await named("Kill A").click();
   await expect(script).toHaveValue(/kill A\nwait \d+s\n$/);

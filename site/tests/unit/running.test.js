@@ -20,6 +20,7 @@ const FAILURE = `${START}wait 5s\ncrash A\nwait 35s\n`;
 
 const engine = createGoRuntime(await WebAssembly.compile(programBytes()), makeGo);
 Object.assign(globalThis, { window: globalThis, document: new EventTarget(),
+  __KLOG_CONTENT__: { examples: {} }, location: { hash: "" },
   matchMedia: () => ({ matches: false }), requestAnimationFrame() {},
   IntersectionObserver: class { observe() {} disconnect() {} } });
 
