@@ -13,7 +13,7 @@ import (
 	"kaenlog/engine/scenario"
 	"kaenlog/scripts/internal/recording"
 	"kaenlog/scripts/referee"
-	"kaenlog/scripts/referee/lessons"
+	"kaenlog/scripts/site/preset"
 )
 
 var suite = &referee.Suite{Name: "cluster", Kept: map[string]func(referee.Diff) bool{
@@ -73,7 +73,7 @@ func readScripts(t *testing.T) (scripts []script) {
 		must(t, err)
 		for _, file := range files {
 			text, err := os.ReadFile(file)
-			if must(t, err); from.prefix == "" || lessons.InKafkaMode(string(text)) {
+			if must(t, err); from.prefix == "" || preset.InKafkaMode(string(text)) {
 				name := from.prefix + strings.TrimSuffix(filepath.Base(file), ".klog")
 				scripts = append(scripts, script{name, string(text), turn(string(text))})
 			}

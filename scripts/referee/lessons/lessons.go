@@ -19,11 +19,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"regexp"
 	"slices"
 	"strings"
 
 	"kaenlog/scripts/internal/recording"
+	"kaenlog/scripts/site/preset"
 )
 
 // The folders of the recordings, relative to the repository root.
@@ -32,14 +32,9 @@ const (
 	kafkaModeDir = "scripts/referee/cluster/testdata/course"
 )
 
-var kafkaMode = regexp.MustCompile(`(?m)^config [^#\n]*\bmode=kafka\b`)
-
-// InKafkaMode reports whether one of the course's scenarios sets that mode.
-func InKafkaMode(script string) bool { return kafkaMode.MatchString(script) }
-
 // File returns the path of a scenario's recording.
 func File(name, script string) string {
-	if InKafkaMode(script) {
+	if preset.InKafkaMode(script) {
 		return kafkaModeDir + "/" + name + ".txt"
 	}
 	return Dir + "/" + name + ".txt"
@@ -82,7 +77,7 @@ func Confirmed(repo fs.FS, name, script string) (*Confirmation, error) {
 		Refetched: slices.ContainsFunc(r.Facts, func(f recording.Fact) bool {
 			return strings.HasSuffix(f.Key, ": "+fetches)
 		})}
-	if c.PlayedBy, _ = r.Facts.Get(playedBy); InKafkaMode(script) {
+	if c.PlayedBy, _ = r.Facts.Get(playedBy); preset.InKafkaMode(script) {
 		c.PlayedBy = byCluster
 	}
 	if !slices.Contains([]string{byBroker, byClasses, byCluster}, c.PlayedBy) {

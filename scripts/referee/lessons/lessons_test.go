@@ -75,7 +75,7 @@ func readScript(t *testing.T, dir, name string) string {
 func playedScenarios(t *testing.T) []string {
 	return slices.DeleteFunc(names(t, scenarioDir, ".klog"), func(name string) bool {
 		u, listed := unconfirmed[preset.Original(name)]
-		return listed && !u.played || InKafkaMode(readScript(t, scenarioDir, name))
+		return listed && !u.played || preset.InKafkaMode(readScript(t, scenarioDir, name))
 	})
 }
 
