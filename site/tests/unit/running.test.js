@@ -131,8 +131,8 @@ test("a tick that is under way is kept by Pause, and never overwrites typing", a
 });
 
 test("an exercise is judged on Pause, and quick presses do not cut each other short", async () => {
-  const { player, runner, results, act, added, press, watch } =
-    await open(START, { goal: "expect leader=B\n" });
+  const { playground, player, runner, results, act, added, press, watch } =
+    await open(START, { goal: "wait 2s\nexpect isr=B,C\n" });
   await press("wait", { duration: "5s" });
   await press("stop", { broker: "A" });
   assert.equal(added(), "wait 5s; stop A");
@@ -140,6 +140,10 @@ test("an exercise is judged on Pause, and quick presses do not cut each other sh
   await watch(2500);
   await act(() => runner.pause());
   assert.deepEqual([results.at(-1).state, player.isAtEnd], ["solved", true]);
+  playground.check.play();
+  await watch(6000);
+  assert.equal(player.clock.nowMs - player.recording.startMs, 10_000);
+  assert.equal(added(), "wait 5s; stop A; wait 3s");
 });
 
 test("Run ends at the engine's limit, with its message", async () => {

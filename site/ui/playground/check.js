@@ -3,6 +3,7 @@
 
 import { button } from "../controls.js";
 import { h } from "../dom.js";
+import { headlineAfter } from "../player/key-event.js";
 import { PACES, readingMs } from "../player/pacing.js";
 import { getSpeed } from "../player/speed.js";
 
@@ -44,7 +45,8 @@ export class Check {
     window.clearTimeout(this.timer);
     if (!this.isDue || player.isPlaying) return;
     this.isDue = player.isAtEnd && !player.selected;
-    const pauseMs = readingMs(player.playhead.told?.event.text ?? "") / getSpeed();
+    const { told, recording: { story } } = player.playhead;
+    const pauseMs = readingMs(told?.event.text ?? headlineAfter(story, Infinity)) / getSpeed();
     if (this.isDue) this.timer = window.setTimeout(() => this.play(), pauseMs);
   }
 
@@ -55,6 +57,7 @@ export class Check {
     this.isDue = false;
     this.shown = offered;
     playground.stage(offered);
+    if (player.isTimed) return player.play(offered.first);
     player.seek(offered.first);
     player.playTo(player.playhead.beats.length, PACES.press); // it rests on how the check ends
   }
