@@ -180,7 +180,8 @@ export class Layout {
     const { actions, authorGuide } = playground;
     if (authorGuide?.isCompiled === false) return null; // a press would not know where to branch
     if (this.name === "window" && playground.player.isTimed) { // its bar is step mode's
-      return h("div", { class: "controls" }, playground.cluster?.settingsView());
+      const settings = playground.cluster?.settingsView();
+      return h("div", { class: "controls" }, settings?.opener, settings?.panel);
     }
     const isGolden = playground.shows("expected");
     const extra = [!isGolden && !hasGuide && this.needsRun && this.runButton(),
