@@ -147,6 +147,9 @@ func checkStandings(state storytest.State) error {
 		}
 		log, b := state["replicas"][c.Text("replica")], state["batches"][c.Text("batch")]
 		committed := number(c, "offset") < number(log, "highWatermark")
+		if state["controllers"] != nil && log["role"] == "offline" {
+			committed = c["committed"] == true // as it was when the broker went down
+		}
 		synced := number(b, "pos")+number(b, "size") <=
 			number(state["segments"][b.Text("segment")], "synced")
 		if c["committed"] != committed || synced != (c["standing"] == "synced") {

@@ -237,3 +237,45 @@ func TestSilentSecondsHaveSamplesWhereverWaitsEnd(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLagIsNotNegativeWhileANewLeaderCatchesUp(t *testing.T) {
+	for _, fault := range []string{"kill A; wait 12s", "kill A; kill B; kill C; wait 12s; " +
+		"restart A; restart B; restart C; wait 5s"} {
+		events, _ := finalState(t, threeBrokers+
+			"consumer k --group g; load 3/s; wait 7100ms; "+fault)
+		state := storytest.State{}
+		for _, e := range events {
+			state.Apply(e.Changes)
+			for _, row := range state["lags"] {
+				if number(row, "lag") < 0 {
+					t.Fatalf("%s: got %v", fault, row)
+				}
+			}
+		}
+	}
+}
+
+func TestADeadBrokersCopiesStayAsCommittedAsTheyWere(t *testing.T) {
+	const lone = "config mode=kafka; send tea; wait 1s; kill A"
+	for script, want := range map[string]bool{
+		lone:                          true,
+		lone + "; wait 12s":           true,
+		lone + "; restart A; wait 1m": true,
+		threeBrokers + "kill B; kill C; send tea --partition 0; wait 1s; kill A": false,
+	} {
+		if _, state := finalState(t, script); state["copies"]["c1"]["committed"] != want {
+			t.Errorf("%s: got %v", script, state["copies"])
+		}
+	}
+}
+
+func TestTheHeadlineNamesAReplicaThatCatchesUp(t *testing.T) {
+	const start = "config mode=kafka replicas=3 min.insync.replicas=2 network.latency.ms=80 " +
+		"replica.fetch.max.bytes=100; load 1/s; stop C; wait 35s; restart C"
+	for _, more := range []string{"", "; wait 3s", "; stop A; wait 1s", "; stop A; wait 4s"} {
+		_, state := finalState(t, start+more)
+		if got := fmt.Sprint(state["headlines"]); !strings.Contains(got, "C is ") {
+			t.Errorf("%s: got %s", more, got)
+		}
+	}
+}

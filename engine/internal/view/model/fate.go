@@ -25,6 +25,16 @@ const (
 	HeldReadable
 )
 
+// IsCommitted reports whether the copy is below its log's high watermark. In Kafka mode a dead
+// broker has only an old checkpoint of that, so the last that it has served counts.
+func (c Copy) IsCommitted() bool {
+	l := c.Stored.Log
+	if !l.Up && l.model.Settings.KafkaMode {
+		return c.Offset() < l.lastServed
+	}
+	return c.Offset() < l.HighWatermark
+}
+
 // Holding returns what the copy is worth.
 func (c Copy) Holding() Holding {
 	switch standing, l := c.Standing(), c.Stored.Log; {
@@ -34,7 +44,7 @@ func (c Copy) Holding() Holding {
 		return HeldDamaged
 	case c.Offset() < l.Start:
 		return HeldBelowStart
-	case c.Offset() < l.HighWatermark:
+	case c.IsCommitted():
 		return HeldReadable
 	}
 	return HeldUncommitted

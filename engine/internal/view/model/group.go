@@ -55,9 +55,13 @@ func (g *Group) Committed(p *Partition) int64 {
 }
 
 // Lag returns the high watermark minus the group's offset or, without one, minus the log start. As
-// in Kafka's tool, it is negative if the offset is beyond the high watermark.
+// in Kafka's tool, it is negative if the offset is beyond the high watermark. In Kafka mode it
+// must be beyond the log too: a new leader's high watermark may be behind for a moment.
 func (g *Group) Lag(p *Partition) int64 {
 	if offset, ok := g.commits[p]; ok {
+		if p.Leader.model.Settings.KafkaMode && offset <= p.Leader.End {
+			return max(p.highWatermark()-offset, 0)
+		}
 		return p.highWatermark() - offset
 	}
 	return p.highWatermark() - p.Leader.Start

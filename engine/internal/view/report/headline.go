@@ -189,6 +189,10 @@ func (h *Headlines) outage() (none Headline) {
 		if p.Leaderless {
 			return h.headline("{0} has no leader:|no live replica is safe to elect.",
 				"{0} ไม่มี leader|เพราะไม่เหลือ replica ที่เลือกได้อย่างปลอดภัย", p.ShortName())
+		} else if l := catchingUp(p.Replicas); l != nil && p.ISR.Len() < p.MinISR() {
+			return h.headline(
+				"{0} has too few in-sync replicas:|{1} is still catching up, so acks=all is refused.",
+				"ISR ของ {0} เหลือน้อยเกินไป|{1} ยังตามไม่ทัน จึงเขียนด้วย acks=all ไม่ได้", p.ShortName(), l.Name)
 		} else if p.ISR.Len() < p.MinISR() {
 			return h.headline("{0} has too few in-sync replicas:|acks=all is refused, and nothing new "+
 				"becomes readable.",
@@ -198,10 +202,19 @@ func (h *Headlines) outage() (none Headline) {
 	return none
 }
 
+// catchingUp returns a replica that is on its way back into the ISR, or nil.
+func catchingUp(logs []*model.Log) *model.Log {
+	for _, l := range logs {
+		if l.Reachable() && !l.Stopping && l.Role() == model.Behind && !l.Partition.Leader.Isolated {
+			return l
+		}
+	}
+	return nil
+}
+
 func (h *Headlines) rejoining() (none Headline) {
-	isBehind := func(l *model.Log) bool { return l.Role() == model.Behind }
 	for _, b := range h.model.Brokers {
-		if b.Reachable() && !b.Stopping && slices.ContainsFunc(b.Logs, isBehind) {
+		if catchingUp(b.Logs) != nil {
 			return h.headline(
 				"{0} is running, but is not in sync yet:|its copies count once it has caught up.",
 				"{0} ทำงานอยู่ แต่ยังไม่กลับเข้า ISR|ต้องตามให้ทันก่อนจึงจะนับเป็นสำเนา", b.Name)

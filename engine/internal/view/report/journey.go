@@ -107,6 +107,10 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 	case !r.knowsLeader(event.ProducerRole, from, p):
 		return say("{2} leads {1} now, but {0} has not heard of that yet",
 			"{2} เป็น leader ของ {1} แล้ว แต่ {0} ยังไม่รู้")
+	case needsAll && p.ISR.Len() < p.MinISR() && catchingUp(p.Replicas) != nil:
+		other = catchingUp(p.Replicas).Broker
+		return say("{3} is still catching up, so {1} is below min.insync.replicas",
+			"{3} ยังตามไม่ทัน ISR ของ {1} จึงต่ำกว่า min.insync.replicas")
 	case needsAll && p.ISR.Len() < p.MinISR():
 		return say("{1} has fewer in-sync replicas than min.insync.replicas, which acks=all needs",
 			"ISR ของ {1} ต่ำกว่า min.insync.replicas จึงเขียนด้วย acks=all ไม่ได้")

@@ -24,6 +24,9 @@ func (s *Story) updateRows(e *entry, ev event.Event) {
 				l.swapStep = ""
 			}
 			s.set(e, l.row(), "swap", orNull(l.swapStep))
+			for _, c := range s.copiesBetween(l, l.Start, l.End) {
+				logRows{s}.update(c)
+			}
 			s.review(e, l.partition)
 		}
 		s.showCluster(e)

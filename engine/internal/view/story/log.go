@@ -181,8 +181,7 @@ func (s logRows) OffsetsMoved(in *model.Log, was event.Offsets, wasStable int64)
 	e, l := s.at(in)
 	if l.Offsets != was {
 		s.set(e, l.row(), "logStart", l.Start, "logEnd", l.End, "highWatermark", l.HighWatermark)
-		movesLag := l.HighWatermark != was.HighWatermark || l.Start != was.Start
-		if s.kafka == nil || movesLag && l == l.partition.leader {
+		if s.kafka == nil || l == l.partition.leader {
 			s.showGroups(e)
 		}
 	}
@@ -207,7 +206,7 @@ func (s logRows) update(c *recordCopy) {
 	if now := c.Standing(); now != c.standing {
 		c.standing, fields = now, append(fields, "standing", string(now))
 	}
-	if now := c.Offset() < l.HighWatermark; c.standing.IsIntact() && now != c.committed {
+	if now := c.IsCommitted(); c.standing.IsIntact() && now != c.committed {
 		c.committed, fields = now, append(fields, "committed", now)
 	}
 	if c.standing.IsGone() {

@@ -25,7 +25,7 @@ var looks = []look{
 	{"unfence-broker", action, "unfenced", "ปลด fence"}, {"elect", surprise, "elected", "เป็น leader"},
 	{"offline", surprise, "no leader", "ไม่มี leader"}, {"isr", fault, "ISR", "ISR"},
 	{"elr", outcome, "ELR", "ELR"}, {"min-isr", fault, "min ISR", "min ISR"},
-	{"zombie", surprise, "stale leader", "leader ตกข่าว"},
+	{"zombie", surprise, "zombie", "zombie"},
 	{"resign", outcome, "steps down", "ลงจาก leader"},
 
 	{"append", action, "+ {0}", "+ {0}"}, {"high-watermark", routine, "HW", "HW"},

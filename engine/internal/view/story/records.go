@@ -144,6 +144,9 @@ func (s *Story) explain(r *record) any {
 		if r.acknowledged {
 			text = s.say("{0} is lost, although it was acknowledged: {1}.",
 				"{0} หายทั้งที่ได้ ack แล้ว เพราะ{1}", r.name, s.words.Clause(r.loss+r.lastLoss))
+		} else if s.kafka != nil { // the totals do not count it as lost
+			text = s.say("{0} has no ack, and is no longer in the log: {1}.",
+				"{0} ยังไม่ได้ ack และไม่อยู่ใน log แล้ว เพราะ{1}", r.name, s.words.Clause(r.loss+r.lastLoss))
 		}
 	}
 	return reason(string(r.why), text)

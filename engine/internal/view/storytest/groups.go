@@ -18,7 +18,11 @@ func (s State) checkGroups() error {
 				from = commit.number("offset")
 			}
 			isServed := s["controllers"] == nil || log["role"] == "leader"
-			if total += r.number("lag"); isServed && r.number("lag") != log.number("highWatermark")-from {
+			want := log.number("highWatermark") - from
+			if s["controllers"] != nil && from <= log.number("logEnd") {
+				want = max(want, 0)
+			}
+			if total += r.number("lag"); isServed && r.number("lag") != want {
 				return fmt.Errorf("the lag %v counts from %d in %v", r, from, log)
 			}
 		}
