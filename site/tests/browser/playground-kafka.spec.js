@@ -5,7 +5,7 @@ import { expect } from "@playwright/test";
 import { test } from "../support/fixture.js";
 import { openLesson } from "../support/playground.js";
 
-test("the stage shows a stale leader, a kill and no leader @smoke", async ({ page, site }) => {
+test("the stage shows a zombie leader, a kill and no leader @smoke", async ({ page, site }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   const play = await openLesson({ page, site },
     `<klog-playground loading="eager" views="log script"></klog-playground>`);
@@ -21,7 +21,7 @@ test("the stage shows a stale leader, a kill and no leader @smoke", async ({ pag
   };
   await add("config mode=kafka replicas=3", "producer till acks=1", "send tea", "wait 1s",
     "isolate A --controller", "wait 12s", "send rice", "wait 1s");
-  await expect(broker("A")).toContainText(/thinks it leads|stale leader/);
+  await expect(broker("A")).toContainText(/zombie/);
   await expect(broker("B")).toContainText("leader");
   await add("kill B", "kill C", "wait 12s", "heal", "wait 3s");
   await expect(broker("A")).toContainText("no leader");

@@ -77,3 +77,25 @@ test("the count of lost records leads to one of them, and back", async ({ page, 
   await expect(named("Records of P0")).toBeFocused();
   await expect(sentence.locator("mark")).toHaveCount(0);
 });
+
+test("on a low phone a question fits under the tallest pinned player", async ({ page, site }) => {
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto(`${site.url}en/13-failures.html`);
+  const guide = page.locator("ol.guide").first();
+  await guide.locator(".guide-step").first().click();
+  const question = await guide.locator(".is-asking").boundingBox();
+  const player = await page.locator("#golden-leader-killed .deck").boundingBox();
+  expect(player.height + question.height).toBeLessThanOrEqual(700);
+});
+
+test("a phone shows all of a long journey", async ({ page, site }) => {
+  await page.setViewportSize({ width: 320, height: 700 });
+  const { element, axis } = await open({ page, site }, `script="config mode=kafka
+    producer p acks=1\nload 3/s\nwait 1s\nfault Produce,drop-response,once\nwait 2s"`);
+  await axis.press("End");
+  await element.locator("[data-total=duplicated] button").click();
+  const sentence = element.locator(".sentence");
+  await expect(sentence).toContainText("without idempotence");
+  expect(await sentence.evaluate((row) => row.querySelector("p").scrollHeight - row.clientHeight))
+    .toBeLessThanOrEqual(0);
+});

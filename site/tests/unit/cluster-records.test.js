@@ -7,9 +7,11 @@ import { Records } from "../../ui/cluster/records.js";
 import { translator } from "../../ui/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
 import { accountOf, selectRecord } from "../../ui/player/selection.js";
+import { linesView } from "../../ui/playground/transcript.js";
+import { describe } from "../../ui/stage/describe.js";
 import "../support/messages.js";
 import { record } from "../support/recordings.js";
-import { readScene } from "../support/scene.js";
+import { apart, contains, readScene } from "../support/scene.js";
 
 const t = translator("en");
 const CLUSTER = "config replicas=3 partitions=3 min.insync.replicas=2; ";
@@ -47,7 +49,7 @@ test("a full buffer shows the record that blocks, and then its exception", async
 
 test("each broker says what it is to the partition that is open", async () => {
   const zombie = await play(ZOMBIE);
-  assert.match(words(draw(zombie, { partition: "orders-0" }), "actor", "broker:A"), /thinks it/);
+  assert.match(words(draw(zombie, { partition: "orders-0" }), "actor", "broker:A"), /zombie/);
   assert.match(words(draw(zombie, { partition: "orders-1" }), "actor", "broker:A"), /fenced/);
   const dark = draw(await play(`${CLUSTER}stop C; wait 1s; stop B; wait 1s; kill A; wait 12s; `
     + "restart C; wait 3s"), { partition: "orders-0" });
@@ -90,3 +92,39 @@ for (const [fate, script, sentence] of [
     assert.match(words(scene, "copy", selected.copy), new RegExp(name));
   });
 }
+
+test("a copy reads lost only if the totals count its record", async () => {
+  for (const [script, lost, word] of [
+    ["config replicas=3; send tea; wait 1s; crash B", 0, "erased"],
+    ["config replicas=3; send tea; wait 1s; crash A", 0, "erased"],
+    ["fault Produce,delay=9s; send tea; wait 1s; crash A", 0, "erased"],
+    ["send tea; wait 1s; crash A", 1, "lost"],
+  ]) {
+    const recording = await play(script);
+    const state = recording.stateAt(Infinity);
+    const [id] = [...state.copies].find(([, { standing }]) => standing === "lost");
+    assert.equal(state.totals.get("all").lost, lost, script);
+    assert.equal(/\blost\b(?! power)/.test(describe(t, state).join(" ")), lost > 0, script);
+    assert.match(words(draw(recording), "copy", id), new RegExp(word), script);
+  }
+});
+
+test("a screen reader hears a batch's state in Thai", async () => {
+  const state = (await play("producer p linger.ms=5000; send tea; wait 1s")).stateAt(Infinity);
+  assert.match(describe(translator("th"), state).join("\n"), /1 record: กำลังเติม$/m);
+});
+
+test("a partition under load leaves a laptop's window room for the charts", async () => {
+  const stage = new Records(t, () => {});
+  const { texts } = draw(await play(`${CLUSTER}consumer k --group g; load 6/s; wait 9s; kill A; `
+    + "wait 4s"), { width: 1032, partition: "orders-0" }, stage);
+  assert.equal(stage.height(1032), 321);
+  for (const text of texts) assert.ok(contains({ x: 0, y: 0, w: 1032, h: 321 }, text), text.name);
+  apart(texts);
+});
+
+test("what Java says wraps like any other line of a transcript", async () => {
+  const [{ text }] = (await play("producer p acks=1")).steps.slice(-1);
+  assert.match(text, /Java says/);
+  assert.equal(linesView(t, text).at(-1).tag, "p");
+});

@@ -124,10 +124,10 @@ test("a broker says how it went down, and offers the remedy", async () => {
 
 test("a replaced leader is shown beside its successor, also as text", async () => {
   const { read, overview } = await play(`${CLUSTER}isolate A --controller\nwait 12s`);
-  assert.equal(wordsOf(read(), "replica", "A/orders-0")[0], "thinks it leads");
+  assert.equal(wordsOf(read(), "replica", "A/orders-0")[0], "zombie leader");
   assert.equal(wordsOf(read(), "replica", "B/orders-0")[0], "leader");
   assert.match(overview.describe(Infinity).join("\n"),
-    /broker A: cut off; fenced\n[^]*P0: A thinks it leads, log end \d+; B leader/);
+    /broker A: cut off; fenced\n[^]*P0: A zombie leader, log end \d+; B leader/);
 });
 
 test("a partition without a leader names its eligible replicas", async () => {
@@ -200,4 +200,14 @@ test("a fitted picture fills its box, and a file has nothing but the picture", a
     assert.equal(Math.round(svg.props.height * props.vars["stage-scale"]), height);
   }
   assert.deepEqual(view({ isFile: true }).children.flatMap(({ tag }) => tag ?? []), ["svg"]);
+});
+
+test("a window of 1280 px with a scrollbar has the faults side by side", async () => {
+  const { read } = await play(CLUSTER, { width: 929 });
+  assert.ok(read().buttons.some(({ name }) => name === "Kill A"));
+});
+
+test("a lone broker that is down is in no list", async () => {
+  const { read } = await play("config mode=kafka\nkill A\nwait 12s");
+  assert.equal(wordsOf(read(), "replica", "A/orders-0")[0], "offline");
 });

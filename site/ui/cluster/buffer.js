@@ -36,6 +36,8 @@ const [ICON, MORE] = [26, 34];
 /** Cards may need this much more room than there is, since their labels can be condensed. */
 const CROWDING = 1.12;
 const MAX_NAMED = 4;
+/** A panel below this height has its title beside the cards, in this width. */
+const BESIDE = { h: 60, w: 236 };
 
 /** @type {(t: Translate, batch: StoryTables["outgoing"]) => Card} */
 function batchCard(t, batch) {
@@ -146,7 +148,8 @@ export function bufferView(t, moment, panel) {
     actor === sender.actor && logs.some(({ replica }) => replica.partition === partition))
     .sort((a, b) => a.number - b.number).map((batch) => batchCard(t, batch));
   const others = outsideCards(t, moment, sender);
-  const row = { x: panel.x + 8, y: panel.y + 24, w: panel.w - 16, h: 42 };
+  const [x, side] = [panel.x + 8, panel.h < BESIDE.h ? BESIDE.w : 0];
+  const row = { x: x + side, y: panel.y + (side ? 3 : 24), w: panel.w - 16 - side, h: 42 };
   const settings = t(sender.idempotent ? "cluster.records.idempotent" : "cluster.records.plain",
     sender);
   const title = t("cluster.records.title", { name: cast.fit(cast.nameOf(sender.actor), 70) });
@@ -156,9 +159,11 @@ export function bufferView(t, moment, panel) {
     : [`${title}: ${level} ${t("cluster.records.bytes", sender)}`, `${title}: ${level}`];
   return h("g", { "data-panel": "buffer" },
     rect(panel, 10, "sheet", "hair", { "stroke-width": 1.3 }),
-    label(titles, row.x, panel.y + 12, { weight: 700, anchor: "start",
-      colour: sender.full ? "cut" : "ink", max: row.w - measure(settings, 12, 400) - 10 }),
-    label(settings, rightOf(row), panel.y + 12, { colour: "soft", anchor: "end" }),
+    label(titles, x, panel.y + 12, { weight: 700, anchor: "start",
+      colour: sender.full ? "cut" : "ink",
+      max: (side || row.w - measure(settings, 12, 400)) - 10 }),
+    side ? label(settings, x, panel.y + 32, { colour: "soft", anchor: "start" })
+      : label(settings, rightOf(row), panel.y + 12, { colour: "soft", anchor: "end" }),
     batches.length + others.length > 0 ? rowView(moment, batches, others, row)
       : label(t("cluster.records.empty"), row.x + row.w / 2, row.y + 20, { colour: "soft" }));
 }

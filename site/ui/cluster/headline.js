@@ -65,7 +65,8 @@ export class HeadlineRow {
     const words = this.overdue ? { lead: "", rest: t("cluster.player.working") }
       : isTold ? { lead: mark, rest: text.trim() } : clock.headline;
     if (!clock.followsClock || gistOf(words) !== gistOf(this.announced)) this.announced = words;
-    const size = sentenceSize(textOf(words), width, height);
+    // The row grows for a record's journey.
+    const size = mark ? 14 : sentenceSize(textOf(words), width, height);
     const mayScroll = width > 0 && size === 12;
     const ms = clock.nowMs - clock.recording.startMs;
     return [

@@ -23,6 +23,8 @@ const MAX_OWN_TEXT = 4000;
 const BLOCK = /(?: {4}.*\n?)+|.+\n?/g;
 /** An actor of one or two words, and what it does. */
 const EVENT = /^( {2}(?:\S+ \S+(?= {2})|\S+))(.*)/s;
+/** What Java says of the line before. It has no actor, but is no table. */
+const QUOTE = /^( {12})(\S.*"\n?)$/;
 
 /**
  * Puts each line's actor in a column of its own. Tables keep their columns, and scroll. No
@@ -30,8 +32,8 @@ const EVENT = /^( {2}(?:\S+ \S+(?= {2})|\S+))(.*)/s;
  * @param {Translate} t
  * @param {string} text
  */
-const linesView = (t, text) => text.match(BLOCK)?.map((block) => {
-  const [, actor, event] = EVENT.exec(block) ?? [];
+export const linesView = (t, text) => text.match(BLOCK)?.map((block) => {
+  const [, actor, event] = EVENT.exec(block) ?? QUOTE.exec(block) ?? [];
   if (actor) return h("p", null, h("b", null, actor), h("span", null, event));
   const pre = h("pre", { translate: "no", class: block.startsWith(">") && "command" }, block);
   return block.startsWith("    ") ? scroller(t("play.transcript"), pre) : pre;

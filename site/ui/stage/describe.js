@@ -5,7 +5,7 @@ import { isHeldBack } from "./clients.js";
 import { unreadOf } from "./overview.js";
 import { describeLookups } from "./lookup.js";
 import { describeFetches } from "./sizes.js";
-import { troublesOf } from "./status.js";
+import { standingWord, troublesOf } from "./status.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { State } from "../player/recording.js" */
@@ -19,11 +19,12 @@ const MAX_RECORDS = 20;
  * @param {State} state
  * @param {StoryTables["copies"]} copy
  */
-function describeCopy(t, { records, actors }, copy) {
+function describeCopy(t, state, copy) {
+  const { records, actors } = state;
   const { record, offset, standing, committed, duplicate, outcome } = copy;
   const { marker, producer = "" } = records.get(record) ?? {};
   const isIntact = standing === "synced" || standing === "cached";
-  const marks = [standing !== "synced" && t(`stage.cell.${standing}`),
+  const marks = [standing !== "synced" && standingWord(t, state, copy),
     isIntact && !committed && t("stage.legend.uncommitted"),
     duplicate && t("stage.cell.duplicate"), marker && t("stage.say.marker"),
     outcome && t(`stage.say.outcome.${outcome}`),
@@ -116,7 +117,8 @@ export function describe(t, state) {
     ...describePlacements(t, state), ...describeFetches(t, state), ...describeLookups(t, state),
     ...describeTransactions(t, state),
     ...[...state.outgoing.values()].slice(0, MAX_RECORDS).map((batch) =>
-      t("stage.say.batch", { ...batch, name: nameOf(batch.actor) })),
+      t("stage.say.batch", { ...batch, name: nameOf(batch.actor),
+        state: t(`stage.say.batch.${batch.state}`) })),
     ...[...state.groups].map(([name, group]) => t("stage.say.group",
       { ...group, name, state: t(`stage.group.${group.state}`) })),
     ...[...state.members.values()].map(({ actor, group, status, frozen }) => t("stage.say.member", {

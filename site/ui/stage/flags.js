@@ -56,10 +56,12 @@ function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
  */
 export function flagsOf(t, { state, cast, layout, event, reader }, { row, replica, partition }) {
   const leads = partition.leader === row.broker;
+  // In Kafka mode a dead broker has only an old checkpoint of its high watermark.
+  const isDead = state.controllers.size > 0 && replica.role === "offline";
   /** @type {Flag[]} */
   const flags = [];
   if (cast.uses.has("transactions") && leads) flags.push(...boundsOf(t, replica, layout.isCompact));
-  else if (layout.isCluster || event?.kind === "high-watermark"
+  else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
     && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
     const short = t("stage.flag.hw", { offset });

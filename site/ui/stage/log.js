@@ -7,6 +7,7 @@ import { flagsView, placeFlags } from "./flags.js";
 import { captionsOf, noteView, readsOf, windowView } from "./lessons.js";
 import { cell, tintOf } from "./marks.js";
 import { label, line, rect } from "./shapes.js";
+import { standingWord } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { Translate } from "../types.js" */
@@ -61,7 +62,7 @@ export function cellOf(t, { state, recording, cast }, copy) {
     isHollow: isIntact && !committed,
     isDuplicate: duplicate,
     word: isIntact && duplicate ? t("stage.cell.duplicate")
-      : standing === "synced" ? "" : t(`stage.cell.${standing}`),
+      : standing === "synced" ? "" : standingWord(t, state, copy),
   };
 }
 

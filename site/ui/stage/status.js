@@ -174,14 +174,28 @@ function membership(t, moment, id) {
   ];
 }
 
+/** @param {import("../../embed/klog.mjs").StoryTables["records"] | undefined} record */
+const isLost = (record) => record?.acknowledged && record.unreadable?.code === "lost";
+
+/**
+ * Names a copy's standing. Beside the totals, "lost" is only for a record that they count.
+ * @param {Translate} t
+ * @param {Moment["state"]} state
+ * @param {{ record: string, standing: string }} copy
+ */
+export function standingWord(t, { totals, records }, { record, standing }) {
+  const isErased = standing === "lost" && totals.size > 0 && !isLost(records.get(record));
+  return t(`stage.cell.${isErased ? "erased" : standing}`);
+}
+
 /**
  * Names the records that a producer believes to be safe, and that are lost.
  * @type {(t: Translate, moment: Moment, id: string) => Words | null}
  */
 function losses(t, moment, id) {
   const lost = [];
-  for (const [record, { producer, acknowledged, unreadable }] of moment.state.records) {
-    if (producer === id && acknowledged && unreadable?.code === "lost") lost.push(record);
+  for (const [record, row] of moment.state.records) {
+    if (row.producer === id && isLost(row)) lost.push(record);
   }
   return about(t, moment, "status.lost", "cut", lost);
 }

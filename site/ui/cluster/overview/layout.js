@@ -35,6 +35,8 @@ const GAP = 6;
 const MIN_COLUMN = 96;
 const MAX_COLUMN = 220;
 const [MIN_WIRE, WIRE, MAX_WIRE] = [24, 35, 110];
+/** The least spacing, which lets three brokers show their faults in a window of 1280 px. */
+const TIGHT = { margin: 4, gap: 3, wires: 26 };
 const MAX_LISTED = 12;
 /** A list of members needs this width for a second column. */
 const TWO_COLUMNS = 250;
@@ -143,6 +145,11 @@ function columnsOf(cast, hasGroups, width, faults) {
   // The wires give way if that lets the faults stand side by side.
   const unfolded = faults * TARGET + GAP;
   const least = between - wires * MIN_WIRE >= n * unfolded ? unfolded : 0;
+  const tight = (between + 2 * (margin - TIGHT.margin) - TIGHT.wires) / n;
+  if (least === 0 && wires === 2 && tight - TIGHT.gap >= faults * TARGET) {
+    return { isWide: true, margin: TIGHT.margin, x: TIGHT.margin + left + TIGHT.wires / 2, tag,
+      pitch: tight, gap: TIGHT.gap };
+  }
   const pitch = clamp(Math.max((between - wires * WIRE) / n, least), MIN_COLUMN, MAX_COLUMN);
   const wire = Math.min((between - n * pitch) / Math.max(wires, 1), MAX_WIRE);
   const outer = margin + (between - n * pitch - wires * wire) / 2;

@@ -29,7 +29,8 @@ export function troubleOf({ state }, id) {
 export function standingOf({ state }, { actor, partition, role: given }) {
   // In step mode, a lone broker's replicas have no role.
   const role = given ?? (state.actors.get(actor)?.up ? "leader" : "offline");
-  const { isr, elr } = role === "offline" && state.partitions.get(partition) || {};
+  const hasRivals = state.replicas.size > state.partitions.size;
+  const { isr, elr } = role === "offline" && hasRivals && state.partitions.get(partition) || {};
   return { role, list: isr?.includes(actor) ? "ISR" : elr?.includes(actor) ? "ELR" : "" };
 }
 

@@ -6,6 +6,7 @@
 import { clamp, detour, middleOf, rightOf } from "../geometry.js";
 import { BUTTON, STANDARD_HEIGHT } from "../layout.js";
 import { measure } from "../text.js";
+import { isTight } from "./panel.js";
 
 /** @import { Cast } from "../cast.js" */
 /** @import { Box, Point } from "../geometry.js" */
@@ -57,8 +58,9 @@ const shrink = ({ area, isNarrow }, h) =>
  * A card for each broker, with one log.
  * @type {(cast: Cast, plan: Plan) => Stack}
  */
-export function stackBrokers({ brokers, uses }, plan) {
-  const gap = plan.isNarrow ? 4 : 8;
+export function stackBrokers(cast, plan) {
+  const { brokers, uses } = cast;
+  const gap = plan.isNarrow || isTight(cast, plan.width) ? 4 : 8;
   const under = uses.has("assignments") ? 8 + FLAGS : 10;
   const pitch = Math.min((plan.area.h + gap) / brokers.length, 108 + gap);
   const area = shrink(plan, pitch * brokers.length - gap);

@@ -7,7 +7,7 @@ import {
   COMPACT_BELOW, cardsHeight, confine, pagingOf, placeCards, placeLog, stackBrokers,
   stackPartitions,
 } from "./cards.js";
-import { panelHeight } from "./panel.js";
+import { WIDE_FROM, isTight, panelHeight } from "./panel.js";
 
 /** @import { Cast } from "../cast.js" */
 /** @import { Box, Point } from "../geometry.js" */
@@ -16,7 +16,6 @@ import { panelHeight } from "./panel.js";
 
 /** @typedef {ReturnType<typeof placeCards>} Cards */
 
-const WIDE_FROM = 730;
 /** Over a panel: the least height, and that of a narrow card without flags or a note. */
 const LOW = { height: 206, card: 142 };
 /** A narrow stage has a line for each of this many consumers. */
@@ -29,14 +28,15 @@ export function arrangeCircles(cast, space) {
   const isNarrow = width < WIDE_FROM;
   const isCompact = pageSize > 1 && width < COMPACT_BELOW;
   const hasConsumers = cast.consumers.length > 0;
-  const isLow = panelHeight(cast) > 0 && !isCluster && pageSize === 1;
+  const tight = isTight(cast, width);
+  const isLow = tight || panelHeight(cast) > 0 && !isCluster && pageSize === 1;
   const lines = Math.min(cast.consumers.length, LINES.most);
-  const top = menu + (isNarrow ? (isLow || lines > 1 && !isCluster ? 54 : 66) : isCluster ? 28
-    : pageSize === 1 && !isLow ? 44 : 12);
-  const foot = isNarrow ? Math.max(5 + lines * LINES.h, 6) : cast.coordinator ? 40 : 12;
+  const top = menu + (isNarrow ? (isLow || lines > 1 && !isCluster ? 54 : 66)
+    : tight ? 18 : isCluster ? 28 : pageSize === 1 && !isLow ? 44 : 12);
+  const foot = isNarrow ? Math.max(5 + lines * LINES.h, 6) : cast.coordinator ? 40 : tight ? 4 : 12;
   const isBare = isLow && isNarrow
     && !["assignments", "ages", "windows", "swap"].some((name) => cast.uses.has(name));
-  const least = top + (isBare ? LOW.card : cardsHeight(cast, isNarrow, 48)) + foot;
+  const least = top + (isBare ? LOW.card : cardsHeight(cast, isNarrow || tight, 48)) + foot;
   const height = Math.max(space.height, isLow ? LOW.height : STANDARD_HEIGHT, least);
   const bottom = !isNarrow && height >= 340 ? 40 : foot;
   const side = clamp(Math.round(width * 0.28), 206, 250);

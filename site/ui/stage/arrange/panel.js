@@ -3,7 +3,8 @@
 /** @import { Cast } from "../cast.js" */
 /** @import { Arranger } from "../layout.js" */
 
-const HEIGHTS = { lookup: 126, sizes: 90, buffer: 72 };
+const HEIGHTS = { lookup: 126, sizes: 90, buffer: 72, strip: 48 };
+export const WIDE_FROM = 730;
 
 /**
  * Returns 0 if the story needs no panel. Min bytes of 1 gets one only on a quiet stage.
@@ -16,11 +17,19 @@ export function panelHeight({ uses, brokers, partitions }) {
     : uses.has("fetch-limits") || uses.has("fetches") && isQuiet ? HEIGHTS.sizes : 0;
 }
 
+/**
+ * Reports whether the buffer is a strip, and the margins are small: several brokers under load
+ * share a laptop's window with the charts.
+ * @type {(cast: Cast, width: number) => boolean}
+ */
+export const isTight = (cast, width) =>
+  width >= WIDE_FROM && cast.brokers.length > 1 && panelHeight(cast) === HEIGHTS.buffer;
+
 /** @type {(arrange: Arranger) => Arranger} */
 export const withPanel = (arrange) => (cast, space) => {
-  const h = panelHeight(cast);
+  const h = isTight(cast, space.width) ? HEIGHTS.strip : panelHeight(cast);
   if (h === 0) return arrange(cast, space);
-  const margin = space.width < 730 ? 6 : 12;
+  const margin = space.width < WIDE_FROM || h === HEIGHTS.strip ? 6 : 12;
   const layout = arrange(cast, { ...space, height: space.height - h - margin });
   return { ...layout, height: layout.height + h + margin,
     panel: { x: margin, y: layout.height, w: space.width - 2 * margin, h } };
