@@ -168,6 +168,7 @@ func TestTheHeadlineNamesTheCause(t *testing.T) {
 	const (
 		busy   = "load 6/s; wait 5s; "
 		zombie = "producer p acks=1; " + busy + "isolate A --controller; wait 15s"
+		dark   = busy + "kill A; kill B; kill C; "
 		cook   = " --group g --rate 1/s; "
 		slow   = "consumer k1" + cook + "consumer k2" + cook
 	)
@@ -180,14 +181,19 @@ func TestTheHeadlineNamesTheCause(t *testing.T) {
 		{busy + "stop A; wait 5s; restart A; wait 5s; stop B; wait 30s",
 			"A and B handed over|Nothing is lost"},
 		{busy + "stop A; wait 5s; restart A", "A is running, but is not in sync|caught up"},
+		{"kill A; kill B; kill C; wait 20s", "No broker is running|nothing can be written"},
+		{dark + "wait 20s", "Writes are waiting:|no broker is running"},
+		{dark + "wait 3m", " sends failed|No broker is running"},
+		{dark + "wait 3m; restart A; restart B; restart C; wait 20s", "flowing now| sends failed"},
+		{slow + "consumer x --group h; " + busy + "wait 10s", "growing|and group g handles"},
 		{zombie, "A does not know that B leads P0|acks=1"},
 		{zombie + "; heal; wait 30s", "acknowledged records lost|the new leader, B, has none"},
-		{slow + busy + "wait 10s", "The lag is growing|6/s arrive, and g handles only 2/s."},
+		{slow + busy + "wait 10s", "The lag is growing|6/s arrive, and the group handles only 2/s."},
 		{slow + "load 2/s --keys 1; wait 20s", "The lag is growing|k1 does not keep up"},
-		{slow + busy + "wait 10s; load 0; wait 5s", "g is catching up|2/s"},
+		{slow + busy + "wait 10s; load 0; wait 5s", "Catching up|the group can handle 2/s"},
 		{slow + "consumer k3" + cook + "consumer k4" + cook + busy + "wait 10s",
 			"growing|left for k4"},
-		{slow + busy + "wait 5s; load 0; wait 1m", "grew while 6/s arrived and g handled 2/s|keeps up"},
+		{slow + busy + "wait 5s; load 0; wait 1m", "6/s arrived and the group handled 2/s|keeps up"},
 		{"producer p acks=1; send tea --drop ack; wait 5s", "1 duplicate|without idempotence"},
 	} {
 		script, want := c[0], c[1]
@@ -196,6 +202,47 @@ func TestTheHeadlineNamesTheCause(t *testing.T) {
 		lead, rest, _ := strings.Cut(want, "|")
 		if !strings.Contains(got.Text("lead"), lead) || !strings.Contains(got.Text("rest"), rest) {
 			t.Errorf("%s: got %v, want %s", script, got, want)
+		}
+	}
+}
+
+func TestTheHeadlineCountsSkippedRecordsAsExpectDoes(t *testing.T) {
+	script := threeBrokers + "consumer k1 --group g --rate 2/s; consumer k2 --group g --rate 2/s; " +
+		"load 10/s; wait 23s"
+	for _, more := range []string{"; leave k2; wait 1s", "; leave k1; wait 9s"} {
+		script += more
+		_, state := finalState(t, script)
+		text, _ := expected(told(script, Options{}), "skipped")
+		got, want := state["headlines"]["now"], len(items(text, len(text)))
+		if got["lead"] != fmt.Sprint(want, " records skipped:") ||
+			!strings.Contains(got.Text("rest"), "auto-commit") {
+			t.Errorf("%s: got %v, want %d", more, got, want)
+		}
+	}
+}
+
+func TestTheLagNeverMovesAgainstItsTrend(t *testing.T) {
+	_, state := finalState(t, threeBrokers+"consumer k --group g --rate 4/s max.poll.records=2; "+
+		"load 6/s; wait 30s; load 2/s; wait 30s")
+	seen := map[any]bool{}
+	for second := 1; second < 60; second++ {
+		before, now := state["samples"][fmt.Sprint(second-1)], state["samples"][fmt.Sprint(second)]
+		moved, trend := number(now, "lag")-number(before, "lag"), now["trend"]
+		if seen[trend] = true; trend == "rising" && moved < 0 || trend == "falling" && moved > 0 {
+			t.Errorf("%v follows %v", now, before)
+		}
+	}
+	if !seen["rising"] || !seen["falling"] {
+		t.Errorf("got only %v", seen)
+	}
+}
+
+func TestAMarkNamesTheSettingThatChanged(t *testing.T) {
+	_, state := finalState(t, threeBrokers+"wait 1s; producer p; wait 1s; producer p retries=0; "+
+		"producer p retries=0 acks=1")
+	for _, want := range []string{"p starts", "p: retries=0", "p: acks=1"} {
+		if len(state.Where("marks", "label", want)) != 1 {
+			t.Errorf("got %v, want %s", state["marks"], want)
 		}
 	}
 }

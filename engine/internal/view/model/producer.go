@@ -17,6 +17,7 @@ type Producer struct {
 
 	// In Kafka mode.
 	Settings meta.ProducerSettings
+	Before   meta.ProducerSettings // of the run before, or zero
 	Buffer   Buffer
 	Loads    map[*Topic]int64
 }
@@ -49,7 +50,7 @@ func (m *Model) startProducer(e event.ProducerStarted) {
 	m.producers[e.Name], m.producers[""] = p, p
 	*p = Producer{Acks: e.Acks, TransactionalID: e.TransactionalID, ProducerState: event.ProducerState{
 		Name: e.Name, ID: batch.NoProducerID, Epoch: batch.NoProducer.Epoch},
-		Settings: e.Settings, Buffer: p.Buffer, Loads: p.Loads}
+		Settings: e.Settings, Before: p.Settings, Buffer: p.Buffer, Loads: p.Loads}
 	if e.TransactionalID != "" {
 		p.Phase, m.HasTransactions = event.Initializing, true
 	}

@@ -29,7 +29,7 @@ func (g *Group) Backlog(partitions ...*Partition) (records int64) {
 
 // Backlogs has those of the last seconds, newest first. The model does not keep them itself, since
 // seconds also pass without events.
-type Backlogs map[reading][TrendSeconds]int64
+type Backlogs map[reading][TrendSeconds]struct{ records, lag int64 }
 
 type reading struct {
 	group     *Group
@@ -42,9 +42,9 @@ func (old Backlogs) Next(m *Model) Backlogs {
 	next := Backlogs{}
 	for _, g := range m.groups {
 		for p := range g.progress {
-			var now [TrendSeconds]int64
+			now := next[reading{g, p}]
 			for i := range now {
-				now[i] = g.Backlog(p)
+				now[i].records, now[i].lag = g.Backlog(p), g.Lag(p)
 			}
 			if before, ok := old[reading{g, p}]; ok {
 				copy(now[1:], before[:])
@@ -59,8 +59,8 @@ func (old Backlogs) Next(m *Model) Backlogs {
 func (all Backlogs) Trend(g *Group, partitions []*Partition) Trend {
 	var sums [TrendSeconds]int64
 	for _, p := range partitions {
-		for i, records := range all[reading{g, p}] {
-			sums[i] += records
+		for i, second := range all[reading{g, p}] {
+			sums[i] += second.records
 		}
 	}
 	for stride := 1; stride <= maxStride; stride++ {
@@ -75,4 +75,17 @@ func (all Backlogs) Trend(g *Group, partitions []*Partition) Trend {
 		}
 	}
 	return Steady
+}
+
+// LagTrend is the Trend to show beside the lag: Steady if that has just moved the other way.
+func (all Backlogs) LagTrend(g *Group, partitions []*Partition) Trend {
+	var moved int64
+	for _, p := range partitions {
+		moved += g.Lag(p) - all[reading{g, p}][1].lag
+	}
+	trend := all.Trend(g, partitions)
+	if trend == Rising && moved < 0 || trend == Falling && moved > 0 {
+		return Steady
+	}
+	return trend
 }

@@ -34,8 +34,10 @@ type episode struct {
 
 	lostBefore, duplicatedBefore, failedBefore int
 
-	slowestAckMs           int64
-	hasStalled, hasRetried bool
+	skip Headline // see noteSkipped
+
+	slowestAckMs, lastAckMs int64
+	hasStalled, hasRetried  bool
 }
 
 // Follow must get each event after the model.
@@ -65,16 +67,22 @@ func (h *Headlines) Follow(e event.Event) {
 		if !what.Up {
 			h.begin("")
 		}
-	case event.ProducerStarted, event.ConsumerStarted, event.ConsumerKilled, event.ConsumerExited,
-		event.RateChanged:
+	case event.ProducerStarted, event.RateChanged:
 		h.begin("")
+	case event.ConsumerStarted:
+		h.begin("")
+		h.noteSkipped(h.model.Consumer(what.Name))
+	case event.ConsumerKilled:
+		h.consumerEnded(what.Consumer)
+	case event.ConsumerExited:
+		h.consumerEnded(what.Consumer)
 	case event.GroupChanged:
 		h.regroupedMs = e.TimeMs
 	case event.Processed:
 		h.noteShortfall(h.model.Run(what.Consumer).Group)
 	case event.Completed:
 		if r := h.model.Record(what.Records[0]); !r.Failed() {
-			h.slowestAckMs = max(h.slowestAckMs, e.TimeMs-r.SentMs)
+			h.slowestAckMs, h.lastAckMs = max(h.slowestAckMs, e.TimeMs-r.SentMs), e.TimeMs
 			h.hasStalled = h.hasStalled || isStalled(r, e.TimeMs)
 			h.hasRetried = h.hasRetried || r.Outgoing.Attempts > 1
 		}
@@ -90,6 +98,34 @@ func (h *Headlines) begin(fault string) {
 	}
 }
 
+// consumerEnded begins an episode, in which what other consumers have just skipped still counts.
+func (h *Headlines) consumerEnded(c event.Consumer) {
+	skipped := h.skip
+	h.begin("")
+	h.skip = skipped
+	h.noteSkipped(h.model.Consumer(c.Name))
+}
+
+// noteSkipped follows the end of a consumer's run. Counting reads whole logs, so At cannot do it.
+func (h *Headlines) noteSkipped(c *model.Consumer) {
+	if c.Skipped == nil {
+		return
+	}
+	count, commit := 0, "commit"
+	for _, p := range model.PartitionsOf(c.Group.Topics) {
+		count += len(c.Group.Skipped(p))
+	}
+	if c.AutoCommit {
+		commit = "auto-commit"
+	}
+	if count > 0 {
+		h.skip = h.headline("{0:record} skipped:|{1} stopped, and its {2} covered records that it "+
+			"had polled but not processed.",
+			"record ถูกข้ามไป {0} ตัว:|{1} หยุดไป โดย {2} รวม record ที่ poll มาแล้วแต่ยังไม่ได้ประมวลผล",
+			count, c.Name, commit)
+	}
+}
+
 func hasHandedOver(b *model.Broker) bool {
 	return !slices.ContainsFunc(b.Logs, func(l *model.Log) bool { return l.Partition.Leader == l })
 }
@@ -101,8 +137,8 @@ func isStalled(r *model.Record, nowMs int64) bool {
 // At returns what matters most: harm, then what is wrong now, then how the episode has ended.
 func (h *Headlines) At(nowMs int64, backlogs model.Backlogs) Headline {
 	p := pace{backlogs, nowMs-h.regroupedMs <= regroupMs}
-	return cmp.Or(h.zombieWrites(), h.loss(), h.duplicates(), h.failure(), h.stall(nowMs),
-		h.outage(), h.risingLag(p), h.rejoining(), h.outcome(),
+	return cmp.Or(h.zombieWrites(), h.loss(), h.duplicates(), h.failure(nowMs), h.stall(nowMs),
+		h.skip, h.outage(), h.risingLag(p), h.rejoining(), h.outcome(),
 		h.absence(), h.backlog(p), h.keepingUp(), h.calm())
 }
 
@@ -149,16 +185,34 @@ func (h *Headlines) duplicates() (none Headline) {
 		h.duplicated.Count, r.From.Name, recordName(r), h.whyTwice(r.Batch.Producer))
 }
 
-func (h *Headlines) failure() (none Headline) {
+func (h *Headlines) failure(nowMs int64) (none Headline) {
 	if h.model.Sends.Failed == h.failedBefore {
 		return none
 	}
-	r, anyway := h.model.LastFailed, ""
-	if isStored(r) {
-		anyway = h.say(" The log has the record anyway.", " แต่ record นั้นอยู่ใน log แล้ว")
+	r, count, more := h.model.LastFailed, h.model.Sends.Failed, ""
+	if h.isAllDown() {
+		more = h.say(" No broker is running.", " ตอนนี้ไม่มี broker ทำงานอยู่เลย")
+	} else if isStored(r) {
+		more = h.say(" The log has the record anyway.", " แต่ record นั้นอยู่ใน log แล้ว")
 	}
-	return h.headline("A send of {0} failed with {1}:|{2}.{3}", "{0} ส่งไม่สำเร็จ ได้ {1}|เพราะ{2}{3}",
-		r.From.Name, r.Callback.Exception.Name, h.words.Clause(h.cause(r.Callback.Exception)), anyway)
+	x := r.Callback.Exception
+	tell := func(en, th string) Headline {
+		return h.headline(en, th, r.From.Name, x.Name, h.words.Clause(h.cause(x)), more, count)
+	}
+	switch {
+	case h.lastAckMs-r.CompletedMs >= stallMs && h.loadOn(h.model.Topics) > 0 &&
+		cmp.Or(h.stall(nowMs), h.outage()) == none:
+		return tell("Writes are flowing now,|but {4:send} failed earlier ({1}).",
+			"ตอนนี้เขียนได้ตามปกติแล้ว|แต่ก่อนหน้านี้ส่งไม่สำเร็จ {4} record ({1})")
+	case count > 1:
+		return tell("{4} sends failed, the last with {1}:|{2}.{3}",
+			"ส่งไม่สำเร็จ {4} record ตัวล่าสุดได้ {1}|เพราะ{2}{3}")
+	}
+	return tell("A send of {0} failed with {1}:|{2}.{3}", "{0} ส่งไม่สำเร็จ ได้ {1}|เพราะ{2}{3}")
+}
+
+func (r *Reporter) isAllDown() bool {
+	return !slices.ContainsFunc(r.model.Brokers, func(b *model.Broker) bool { return b.Up })
 }
 
 func (h *Headlines) stall(nowMs int64) (none Headline) {
@@ -174,7 +228,10 @@ func (h *Headlines) stall(nowMs int64) (none Headline) {
 
 // outage tells of what is wrong with the cluster, whether or not a write has run into it.
 func (h *Headlines) outage() (none Headline) {
-	if h.model.ControllerDown {
+	if h.isAllDown() {
+		return h.headline("No broker is running,|so nothing can be written or read.",
+			"ไม่มี broker ทำงานอยู่เลย|จึงทั้งเขียนและอ่านไม่ได้")
+	} else if h.model.ControllerDown {
 		return h.headline("The controller is down:|running leaders carry on, but none can be replaced.",
 			"controller ดับอยู่|leader ที่ยังอยู่ทำงานต่อได้ แต่เลือกตัวใหม่ไม่ได้")
 	}

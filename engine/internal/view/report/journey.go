@@ -80,7 +80,9 @@ func (r *Reporter) whyLost(lost *model.Record) string {
 // whyWaiting is about a record without a callback.
 func (r *Reporter) whyWaiting(record *model.Record) string {
 	o, p, from := record.Outgoing, record.Partition, record.From.Name
-	if o == nil {
+	if r.isAllDown() {
+		return r.say("no broker is running", "ไม่มี broker ทำงานอยู่เลย")
+	} else if o == nil {
 		return r.say("{0} has no metadata from a broker yet", "{0} ยังไม่ได้ metadata จาก broker", from)
 	}
 	other := o.To

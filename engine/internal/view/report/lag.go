@@ -35,6 +35,17 @@ func (h *Headlines) noteShortfall(g *model.Group) {
 	}
 }
 
+// nameOf avoids a bare name, which reads as a typo: "cooks keeps up".
+func (h *Headlines) nameOf(g *model.Group) string {
+	switch {
+	case !slices.Contains(h.model.Groups, g): // a consumer on its own
+		return g.Name
+	case len(h.model.Groups) > 1:
+		return "group " + g.Name
+	}
+	return h.say("the group", "group")
+}
+
 func (h *Headlines) risingLag(now pace) (none Headline) {
 	for _, c := range h.model.Consumers {
 		if g := c.Group; now.Trend(g, model.PartitionsOf(g.Topics)) == model.Rising {
@@ -58,13 +69,14 @@ func (h *Headlines) whyBehind(g *model.Group, now pace) string {
 	switch load := h.loadOn(g.Topics); {
 	case g.State == group.PreparingRebalance || g.State == group.CompletingRebalance:
 		return h.say("{0} is rebalancing, which waits for every member to poll again",
-			"{0} กำลัง rebalance ซึ่งต้องรอให้ member ทุกตัว poll อีกครั้ง", g.Name)
+			"{0} กำลัง rebalance ซึ่งต้องรอให้ member ทุกตัว poll อีกครั้ง", h.nameOf(g))
 	case working == nil:
-		return h.say("no consumer of {0} is reading", "ไม่มี consumer ของ {0} อ่านอยู่เลย", g.Name)
+		return h.say("no consumer of {0} is reading",
+			"ไม่มี consumer ของ {0} อ่านอยู่เลย", h.nameOf(g))
 	case capacity != event.AtOnce && load > capacity:
 		return h.say("{0}/s arrive, and {1} handles only {2}/s{3}",
 			"เข้ามาวินาทีละ {0} แต่ {1} ทำได้แค่วินาทีละ {2}{3}",
-			syntax.RateText(load), g.Name, syntax.RateText(capacity), h.idleMember(g))
+			syntax.RateText(load), h.nameOf(g), syntax.RateText(capacity), h.idleMember(g))
 	case now.hasRegrouped:
 		return ""
 	}
@@ -94,13 +106,13 @@ func (h *Headlines) backlog(now pace) (none Headline) {
 		switch isBehind := h.isBehind(g); {
 		case capacity > load && isBehind &&
 			(now.Trend(g, partitions) == model.Falling || now.hasRegrouped && h.shortfall.group == g):
-			return h.headline("{0} is catching up:|it can handle {1}/s, and {2}/s arrive{3}.",
-				"{0} กำลังไล่ทัน|เพราะทำได้วินาทีละ {1} และเข้ามาวินาทีละ {2}{3}",
-				g.Name, syntax.RateText(capacity), syntax.RateText(load), h.idleMember(g))
+			return h.headline("Catching up:|{0} can handle {1}/s, and {2}/s arrive{3}.",
+				"กำลังไล่ทัน|เพราะ {0} ทำได้วินาทีละ {1} และเข้ามาวินาทีละ {2}{3}",
+				h.nameOf(g), syntax.RateText(capacity), syntax.RateText(load), h.idleMember(g))
 		case capacity == load && load > 0 && isBehind:
 			return h.headline("The lag does not drain:|{0} handles just the {1}/s that arrive{2}.",
 				"lag ไม่ลดลง|เพราะ {0} ทำได้วินาทีละ {1} เท่ากับที่เข้ามาพอดี{2}",
-				g.Name, syntax.RateText(load), h.idleMember(g))
+				h.nameOf(g), syntax.RateText(load), h.idleMember(g))
 		}
 	}
 	return none
@@ -124,13 +136,13 @@ func (h *Headlines) keepingUp() (none Headline) {
 			"The lag grew while {1}/s arrived and {0} handled {2}/s;|it keeps up now, with "+
 				"{3}/s arriving and room for {4}/s.",
 			"lag เพิ่มตอนที่เข้ามาวินาทีละ {1} แต่ {0} ทำได้แค่ {2}|ตอนนี้ทำทันแล้ว เพราะเข้ามา {3} และทำได้ {4}",
-			c.Group.Name, syntax.RateText(h.shortfall.load), syntax.RateText(h.shortfall.capacity),
+			h.nameOf(c.Group), syntax.RateText(h.shortfall.load), syntax.RateText(h.shortfall.capacity),
 			syntax.RateText(load), syntax.RateText(capacity))
 	case load > 0 && capacity >= load:
 		return h.headline(
 			"Writes are flowing, and {0} keeps up:|{1}/s arrive, and it can handle {2}/s{3}.",
 			"เขียนได้ตามปกติ และ {0} ทำทัน|เพราะเข้ามาวินาทีละ {1} และทำได้วินาทีละ {2}{3}",
-			c.Group.Name, syntax.RateText(load), syntax.RateText(capacity), h.idleMember(c.Group))
+			h.nameOf(c.Group), syntax.RateText(load), syntax.RateText(capacity), h.idleMember(c.Group))
 	}
 	return none
 }

@@ -67,7 +67,7 @@ func (s *Story) showSample(e *entry) {
 	k.lag = groupLag{trend: model.Steady}
 	if c := s.model.Consumer(""); c != nil {
 		k.lag = groupLag{c.Group.TotalLag(),
-			k.backlogs.Trend(c.Group, model.PartitionsOf(c.Group.Topics))}
+			k.backlogs.LagTrend(c.Group, model.PartitionsOf(c.Group.Topics))}
 	}
 	if r := s.model.OldestWaiting(); r != nil {
 		waitingMs = s.nowMs - r.SentMs
@@ -144,5 +144,5 @@ func (s *Story) paceOf(m *member) []any {
 	own := slices.DeleteFunc(m.Placed(),
 		func(p *model.Partition) bool { return m.standing(p) != owned })
 	return []any{"rate", rateOf(m.Settings.Rate),
-		"trend", string(s.kafka.backlogs.Trend(m.Group, own))}
+		"trend", string(s.kafka.backlogs.LagTrend(m.Group, own))}
 }

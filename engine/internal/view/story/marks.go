@@ -2,10 +2,14 @@ package story
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/play/syntax"
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/narration"
+	"kaenlog/engine/internal/view/model"
 	"kaenlog/engine/internal/view/report"
 )
 
@@ -38,7 +42,14 @@ func (s *Story) showMark(e *entry, it *report.Item, what any) {
 		return
 	}
 	at, object := row{"marks", itoa(s.nowMs-s.kafka.startMs) + "/" + it.Kind + "/" + it.Actor.Name}, ""
+	mark := marks[i]
 	switch what := what.(type) {
+	case event.ProducerStarted:
+		if object = changedSetting(s.model.Producer(what.Name)); object != "" {
+			name, _, _ := strings.Cut(object, "=")
+			at.id += "/" + name
+			mark.en, mark.th = "[{0}: ]{1}", "[{0}: ]{1}"
+		}
 	case event.Stopped: // its shutdown has the flag
 		return
 	case event.LoadChanged:
@@ -50,8 +61,33 @@ func (s *Story) showMark(e *entry, it *report.Item, what any) {
 			object = s.say("several", "หลาย partition")
 		}
 	}
-	before, rest, _ := strings.Cut(s.say(marks[i].en, marks[i].th, it.Actor.Name, object), "[")
+	before, rest, _ := strings.Cut(s.say(mark.en, mark.th, it.Actor.Name, object), "[")
 	optional, after, _ := strings.Cut(rest, "]")
 	s.show(e, at, "timeMs", s.nowMs, "kind", it.Kind, "label", before+optional+after,
-		"short", before+after, "weight", marks[i].weight)
+		"short", before+after, "weight", mark.weight)
+}
+
+// changedSetting returns the first setting in which a producer differs from its last run, or "".
+func changedSetting(p *model.Producer) string {
+	if p.Before == (meta.ProducerSettings{}) {
+		return ""
+	}
+	before := settingWords(p.Before)
+	for i, word := range settingWords(p.Settings) {
+		if word != before[i] {
+			return word
+		}
+	}
+	return ""
+}
+
+// settingWords ends with the two that Java may change because of another.
+func settingWords(s meta.ProducerSettings) []string {
+	return []string{"acks=" + narration.Acks(s.Acks), "retries=" + itoa(s.Retries),
+		"linger.ms=" + itoa(s.LingerMs), "batch.size=" + itoa(s.BatchSize),
+		"buffer.memory=" + itoa(s.BufferMemory), "max.block.ms=" + itoa(s.MaxBlockMs),
+		"max.request.size=" + itoa(s.MaxRequestSize), "max.in.flight…=" + itoa(s.MaxInFlight),
+		"request.timeout.ms=" + itoa(s.RequestTimeoutMs), "retry.backoff.ms=" + itoa(s.RetryBackoffMs),
+		"enable.idempotence=" + strconv.FormatBool(s.Idempotent),
+		"delivery.timeout.ms=" + itoa(s.DeliveryTimeoutMs)}
 }

@@ -22,7 +22,9 @@ export function readingOf(t, chart, column) {
   if (chart === "acknowledged") {
     return [rateText(t, rate), failed > 0 ? t("cluster.charts.failed", { failed }) : ""];
   }
-  if (chart === "lag") return [commas(lag), lag > 0 ? t(`cluster.charts.trend.${trend}`) : ""];
+  if (chart === "lag") {
+    return [commas(lag), lag > 0 && trend !== "steady" ? t(`cluster.charts.trend.${trend}`) : ""];
+  }
   if (isWaiting(column) && oldestWaitingMs > slowestAckMs) {
     return [durationText(t, oldestWaitingMs), t("cluster.charts.so-far")];
   }

@@ -61,10 +61,10 @@ export function memberWords({ t, cast, state }, id) {
       colour: ["crashed", "frozen", "out"].includes(standing) ? "cut" : "soft" };
   }
   const lag = t("stage.lag", { n: Number(member.lag) });
-  const { trend } = member;
+  const { trend = "steady" } = member;
   return { partitions, colour: trend === "rising" ? "differs" : "ink",
-    status: !trend ? [lag] : [t(`cluster.overview.trend.${trend}`, { lag }),
-      lag + { rising: " ↑", falling: " ↓", steady: "" }[trend]] };
+    status: trend === "steady" ? [lag] : [t(`cluster.overview.trend.${trend}`, { lag }),
+      lag + { rising: " ↑", falling: " ↓" }[trend]] };
 }
 
 /**
