@@ -2,7 +2,9 @@
 
 import { TOTALS } from "../ui/cluster/charts/text.js";
 import { Timeline } from "../ui/cluster/charts/timeline.js";
-import { ClusterStage } from "../ui/cluster/stage.js";
+import { choosePicture, shapeOf } from "../ui/cluster/choice.js";
+import { Overview } from "../ui/cluster/overview/overview.js";
+import { Records } from "../ui/cluster/records.js";
 import { h } from "../ui/dom.js";
 import { commas } from "../ui/i18n.js";
 import { WIDTH, fileOf } from "../ui/player/svg-export.js";
@@ -28,13 +30,14 @@ export function clusterFile(t, recording, { to, open = "", icons = {} }, theme) 
   const count = recording.startOf(to);
   const isTimed = recording.stateAt(0).controllers.size > 0;
   const hasAxis = recording.events.some(({ kind }) => kind === "load");
-  // The stage chooses its picture from these few facts about a player.
-  const player = /** @type {any} */ ({ t, isTimed, hasAxis, opened: open, cluster: {} });
-  const stage = new ClusterStage(player);
-  stage.load(recording, { icons });
+  const { showsOverview, partition } =
+    choosePicture(shapeOf(recording), { isTimed, hasAxis, opened: open });
+  const [overview, records] = [new Overview(t, () => {}), new Records(t, () => {})];
+  for (const each of [overview, records]) each.load(recording, { icons });
+  const stage = showsOverview ? overview : records;
   const stageHeight = Math.ceil(stage.height(WIDTH));
   const [picture] = /** @type {VNode[]} */ (stage.view({ width: WIDTH, height: stageHeight,
-    time: count, selected: null, isCalm: true, isFile: true }).children);
+    time: count, partition, selected: null, isCalm: true, isFile: true }).children);
 
   const { lead = "", rest = "" } = recording.stateAt(count).headlines.get("now") ?? {};
   const style = /** @type {const} */ ({ anchor: "start", size: 14, max: WIDTH - 2 * MARGIN });
@@ -42,7 +45,7 @@ export function clusterFile(t, recording, { to, open = "", icons = {} }, theme) 
   const charts = hasAxis ? chartsOf(t, recording, count) : null;
   const height = chartsTop + (charts?.height ?? 0);
   const title = `${lead} ${rest}`.trim() || recording.events[count - 1]?.text || t("player.start");
-  return fileOf(theme, { width: WIDTH, height, title, lines: stage.overview.describe(count) }, [
+  return fileOf(theme, { width: WIDTH, height, title, lines: overview.describe(count) }, [
     rect({ x: 0, y: 0, w: WIDTH, h: height }, 0, "sheet"),
     rect({ x: 0, y: 0, w: WIDTH, h: stageHeight }, 0, "floor"), picture?.children,
     label(lead, MARGIN, stageHeight + 20, { ...style, weight: 700 }),

@@ -27,7 +27,7 @@ export class Cluster {
    */
   draws(control) {
     const { recording, isTimed, stage } = this.player;
-    return ON_CLUSTER.includes(control) && (!recording || isTimed && stage.opensOnOverview);
+    return ON_CLUSTER.includes(control) && (!recording || isTimed && stage.choice.opensOnOverview);
   }
 
   /** The settings among an element's controls. The playground page has them in its header. */

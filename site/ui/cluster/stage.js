@@ -3,6 +3,7 @@
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
+import { choosePicture, shapeOf } from "./choice.js";
 import { Overview } from "./overview/overview.js";
 import { Records } from "./records.js";
 
@@ -18,10 +19,8 @@ export class ClusterStage extends Records {
     super(player.t, () => player.surfaces.stage.draw());
     this.player = player;
     this.overview = new Overview(this.t, this.update);
-    /** @private @type {Set<string>} */
-    this.partitionIds = new Set();
-    /** @private */
-    this.isReplicated = false;
+    /** @private @type {import("./choice.js").Shape} */
+    this.shape = { partitions: new Set(), isReplicated: false };
   }
 
   /**
@@ -31,23 +30,11 @@ export class ClusterStage extends Records {
   load(recording, options) {
     super.load(recording, options);
     this.overview.load(recording, options);
-    const { partitions, replicas } = recording.stateAt(Infinity);
-    this.partitionIds = new Set(partitions.keys());
-    this.isReplicated = replicas.size > partitions.size;
+    this.shape = shapeOf(recording);
   }
 
-  get opensOnOverview() {
-    const { isTimed, hasAxis } = this.player;
-    return hasAxis || this.partitionIds.size > 1 && (isTimed || this.isReplicated);
-  }
-
-  /** The partition that the reader or a guide has opened. */
-  get openPartition() {
-    return this.partitionIds.has(this.player.opened) ? this.player.opened : null;
-  }
-
-  get showsOverview() {
-    return this.player.opened === "overview" || !this.openPartition && this.opensOnOverview;
+  get choice() {
+    return choosePicture(this.shape, this.player);
   }
 
   /**
@@ -56,7 +43,7 @@ export class ClusterStage extends Records {
    */
   height(width) {
     const { isCompact, cluster: { controls } } = this.player;
-    return this.showsOverview ? this.overview.height(width, { isCompact, controls })
+    return this.choice.showsOverview ? this.overview.height(width, { isCompact, controls })
       : super.height(width);
   }
 
@@ -66,9 +53,9 @@ export class ClusterStage extends Records {
    */
   view(frame) {
     const { isCompact, isPlaying, clock, cluster: { controls } } = this.player;
-    if (!this.showsOverview) {
+    if (!this.choice.showsOverview) {
       const isCalm = Boolean(frame.isCalm || clock?.followsClock);
-      return super.view({ ...frame, isCalm, partition: this.openPartition });
+      return super.view({ ...frame, isCalm, partition: this.choice.partition });
     }
     return this.overview.view({ ...frame, isCompact, isRunning: isPlaying,
       ...!frame.isFile && { controls, onOpen: this.onOpen } });
@@ -76,8 +63,8 @@ export class ClusterStage extends Records {
 
   /** Returns the way back to the overview, if there is one. */
   stripView() {
-    const { openPartition: id } = this;
-    if (this.showsOverview || !this.opensOnOverview && !(id && this.isReplicated)) return null;
+    const { showsOverview, opensOnOverview, partition: id } = this.choice;
+    if (showsOverview || !opensOnOverview && !(id && this.shape.isReplicated)) return null;
     return h("div", { class: "way-back" },
       button([icon("down", 16), this.t("cluster.player.overview")],
         () => this.turnTo("overview", `button[data-partition="${id}"]`), { class: "tool" }),

@@ -98,7 +98,8 @@ export class ClockTransport {
     const { recording, count, nowMs } = clock;
     const onRecord = (/** @type {string} */ record) => player.trace(record);
     // A slide has no height for both records and a chart.
-    const isCrowded = player.cluster.playground.isSlide && !player.stage.showsOverview && !buttons;
+    const isCrowded = player.cluster.playground.isSlide && !player.stage.choice.showsOverview
+      && !buttons;
     if (!player.hasAxis || isCrowded) {
       return h("div", { "class": "timeline", "data-form": "compact" },
         totalsView(t, recording.stateAt(count).totals.get("all"), isFile ? null : onRecord));
