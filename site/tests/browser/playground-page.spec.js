@@ -74,10 +74,13 @@ test("a note on Kafka leads to its example, and loses no script", async ({ page,
   const follow = async ({ script, element, t }) => {
     await script.fill(mine);
     await element.getByRole("link", { name: t("player.kafka-example") }).click();
-    await expect(play.script).toHaveValue(/\nkill A\n/);
+    await expect(play.script).toHaveValue(/\nwait 5s\ncrash A\n/);
     await expect(play.button("player.pause")).toBeVisible();
   };
   const play = await openStepMode(page, urlOf(site));
+  await follow(play);
+  await page.goBack();
+  await expect(play.script).toHaveValue(mine);
   await follow(play);
   await play.button("cluster.window.steps").click();
   await expect(play.script).toHaveValue(mine);
@@ -92,6 +95,14 @@ test("a note on Kafka leads to its example, and loses no script", async ({ page,
   await page.goto(`${urlOf(site)}#example=constructor`);
   await expect(play.alert).toHaveText(play.t("play.broken-link"));
   await expect(play.script).toHaveValue(mine);
+});
+
+test("a typo at the end of a long script stays in view", async ({ page, site }) => {
+  await page.setViewportSize(SCREENS.desktop);
+  const play = await openPlayground(page, urlOf(site));
+  await play.button("run.run").waitFor();
+  await play.script.fill(`config mode=kafka\n${"wait 1s\n".repeat(30)}kil A`);
+  await expect(play.element.locator(".editor .error")).toBeInViewport({ ratio: 0.9 });
 });
 
 test("with Save-Data the cluster waits for a press", async ({ page, site }) => {

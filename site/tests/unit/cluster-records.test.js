@@ -76,7 +76,8 @@ test("a growing recording is drawn like a whole one, without reading every recor
 
 for (const [fate, script, sentence] of [
   ["lost", `${ZOMBIE}; heal; wait 40s`, /A acknowledged it .* is lost.* no longer the leader/],
-  ["duplicated", `producer p acks=1; ${LOST_ACK}`,
+  ["duplicated",
+    `producer p acks=1; consumer k --group g --rate 9/s auto.offset.reset=earliest; ${LOST_ACK}`,
     /retried because the connection closed.*without idempotence.*duplicate at offset/],
   ["failed", `producer p retries=0; ${LOST_ACK}`, /NetworkException.*is in the log/],
 ]) {

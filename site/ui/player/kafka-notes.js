@@ -8,7 +8,7 @@ import { tool } from "./transport.js";
 
 /** @type {Record<string, string>} the example in Kafka mode that shows what each note says */
 export const NOTE_EXAMPLES = {
-  "no-failover": "leader-killed",
+  "no-failover": "leader-unplugged",
   "restarted-leader": "leader-returns",
   "restarted-leader-loss": "leader-returns",
   "election-not-needed": "leader-returns",
@@ -26,7 +26,7 @@ export function kafkaNotesView(player) {
   const { t, recording, step, closedNotes, surfaces } = player;
   const noted = recording?.steps.filter((each, i) => each.kafkaNotes && i <= step).at(-1);
   const notes = noted?.kafkaNotes?.filter(({ id }) => !closedNotes.has(id)) ?? [];
-  if (!noted || notes.length === 0) return null;
+  if (!noted || !notes[0]) return null;
 
   function close() {
     for (const { id } of notes) closedNotes.add(id);
@@ -38,7 +38,10 @@ export function kafkaNotesView(player) {
     { href: `${playgroundPage.url}#example=${NOTE_EXAMPLES[id]}` }, t("player.kafka-example"));
   return h("div", { role: "note" },
     h("div", null,
-      h("b", null, t("player.kafka-note"), " ", h("code", { translate: "no" }, noted.command)),
-      notes.map(({ id, message }) => h("p", { "data-note": id }, message, " ", link(id)))),
+      h("div", { class: "note-head" }, // where the link costs no line of a low window
+        h("b", null, t("player.kafka-note"), " ", h("code", { translate: "no" }, noted.command)),
+        link(notes[0].id)),
+      notes.map(({ id, message }, i) =>
+        h("p", { "data-note": id }, message, i > 0 && [" ", link(id)]))),
     tool("cross", t("player.close-note"), close));
 }

@@ -72,11 +72,13 @@ export function accountOf(t, recording, selected, count) {
     if (reason) return reason.text;
     const workers = [...state.reads.values()].filter((read) => read.record === selected.record
       && read.repeated && state.members.has(read.actor));
-    if (workers.length > 0) {
-      return t("player.repeated", { name, n: workers.reduce((n, read) => n + read.processed, 0),
-        list: workers.map(({ actor }) => state.actors.get(actor)?.name).join(", ") });
-    }
     const [offset, again] = readable.map((row) => row.offset);
+    // A journey ends with the second write, so the two offsets say more than who read them.
+    if (workers.length > 0 && !(record?.journey && again !== undefined)) {
+      const names = new Set(workers.map(({ actor }) => state.actors.get(actor)?.name));
+      return t("player.repeated", { name, n: workers.reduce((n, read) => n + read.processed, 0),
+        list: [...names].join(", ") });
+    }
     return t(again === undefined ? "player.readable" : "player.readable-twice",
       { name, offset: offset ?? copy?.offset, again });
   }

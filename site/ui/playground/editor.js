@@ -11,12 +11,15 @@ const MAX_LISTED = 5;
 const MAX_WRAPPED = 300;
 
 /**
- * Scrolls the editor to the playhead's line, unless the reader is typing in it.
+ * Scrolls the editor to a marked line, unless the reader is typing in another.
  * @param {HTMLElement} mark
+ * @param {number} [line] of an error, whose message takes room from the editor
  */
-const follow = (mark) => requestAnimationFrame(() => {
+const follow = (mark, line) => requestAnimationFrame(() => {
   const editor = mark.closest(".editor");
-  if (!editor || editor.matches(":focus-within")) return;
+  const area = editor?.querySelector("textarea");
+  const caretLine = area?.value.slice(0, area.selectionStart).trimEnd().split("\n").length;
+  if (!editor || editor.matches(":focus-within") && caretLine !== line) return;
   const { offsetTop: top, offsetHeight: height } = mark;
   editor.scrollTop = Math.min(top - height,
     Math.max(editor.scrollTop, top + 2 * height - editor.clientHeight));
@@ -26,12 +29,13 @@ const follow = (mark) => requestAnimationFrame(() => {
  * Returns an invisible copy of the text, which wraps as the text area does, and so has each number
  * and mark beside its line.
  * @param {string[]} lines
- * @param {{ line: number, kind: string }[]} marks
+ * @param {{ line: number, kind: string, props?: object | false }[]} marks
  */
 const wrappedLines = (lines, marks) => h("span", { "aria-hidden": true }, lines.map((text, i) => {
-  const kind = marks.findLast(({ line }) => line === i + 1)?.kind;
+  const { kind, props } = marks.findLast(({ line }) => line === i + 1) ?? {};
   return h("span", { "data-number": `${kind === "error" ? "!" : ""}${i + 1}`, "data-text": text,
-    ...kind === "current" && { key: text, mount: follow } }, kind && h("i", { class: kind }));
+    ...kind === "current" && { key: text, mount: follow }, ...props },
+  kind && h("i", { class: kind }));
 }));
 
 /**
@@ -50,8 +54,11 @@ export function editorView(playground, isShown) {
   const failed = new Set(errors.map(({ line }) => line));
   // One text for all unmarked numbers: a script may have 10,000 lines.
   const numbers = lines.map((_, i) => failed.has(i + 1) ? `!${i + 1}` : i + 1).join("\n");
+  /** @type {Parameters<typeof wrappedLines>[1]} */
   const marks = [...notes.slice(0, MAX_LISTED).map(({ line }) => ({ line, kind: "noted" })),
-    ...[...failed].slice(0, MAX_LISTED).map((line) => ({ line, kind: "error" }))];
+    ...[...failed].slice(0, MAX_LISTED).map((line, i) => ({ line, kind: "error",
+      props: i === 0 && { key: `${line} ${lines[line - 1]} ${errors[0]?.message}`,
+        mount: (/** @type {HTMLElement} */ mark) => follow(mark, line - locked) } }))];
 
   /** @param {number} line */
   const goTo = (line) => {
@@ -77,8 +84,8 @@ export function editorView(playground, isShown) {
     h("div", null, setup && h("i", { class: "locked", vars: { locked } }),
       !wraps && hasCurrent && h("i", { key: current,
         class: "current", vars: { "line-number": current }, mount: follow }),
-      wraps ? wrappedLines(lines, marks) : h("span", null, marks.map(({ line, kind }) =>
-        h("i", { class: kind, vars: { "line-number": line } }))),
+      wraps ? wrappedLines(lines, marks) : h("span", null, marks.map(({ line, kind, props }) =>
+        h("i", { class: kind, vars: { "line-number": line }, ...props }))),
       !wraps && h("pre", { "aria-hidden": true }, numbers),
       h("div", null,
         setup && h("pre", { part: "setup", class: "setup", role: "group", translate: "no",

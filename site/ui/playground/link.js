@@ -20,6 +20,19 @@ function linkedScript(playground) {
 }
 
 /**
+ * Lets the browser's Back return to the present script. A change to the example takes its link out
+ * of the address, so there may be no hashchange.
+ * @param {Playground} playground
+ */
+function returnOnBack(playground) {
+  const { script, context: { host } } = playground;
+  const page = withoutShare(location.href);
+  window.addEventListener("popstate", () => {
+    if (host.isConnected && location.href === page) playground.edit(script);
+  }, { once: true });
+}
+
+/**
  * Shows the link's script. It is only saved once the reader changes it.
  * @param {Playground} playground
  */
@@ -32,6 +45,7 @@ export function openLink(playground) {
   const script = linked === null ? playground.script : withSetup(setup, linked);
   const isChanged = script !== playground.script;
   if (isChanged) {
+    if (playground.answer && linkedExample(playground)) returnOnBack(playground);
     playground.history.remember();
     playground.presses.clear();
     Object.assign(playground, { script, isGuided: false });
