@@ -12,10 +12,11 @@ export const CODE = { lang: "en", translate: "no" };
  * A disabled button only looks and reads as disabled, so that it keeps the focus.
  * @param {Child} label
  * @param {() => unknown} action
- * @param {{ disabled?: boolean, [attribute: string]: unknown }} [props]
+ * @param {{ disabled?: boolean, isSingle?: boolean, [attribute: string]: unknown }} [props]
  */
-export function button(label, action, { disabled = false, ...props } = {}) {
-  const onclick = () => void (disabled || action());
+export function button(label, action, { disabled = false, isSingle = false, ...props } = {}) {
+  // Where one button takes the place of another, a double-click must not press both.
+  const onclick = ({ detail = 0 } = {}) => void (disabled || isSingle && detail > 1 || action());
   return h("button", { type: "button", "aria-disabled": disabled, onclick, ...props }, label);
 }
 

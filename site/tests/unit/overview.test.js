@@ -148,6 +148,19 @@ test("on a phone the faults are in a menu, which fits the picture", async () => 
   assert.deepEqual(find(view(), "choices"), []);
 });
 
+test("the remedy is one press at any width, but not the second of a double-click", async () => {
+  for (const width of [390, 1016]) {
+    const { read, presses } = await play(`${CLUSTER}kill B\nwait 12s`, { width });
+    const { buttons, texts } = read();
+    const restart = buttons.find(({ name }) => name === "Restart B");
+    restart.onclick({ detail: 2 });
+    assert.deepEqual(presses, []);
+    restart.onclick({ detail: 1 });
+    assert.deepEqual(presses, [{ name: "restart", broker: "B" }]);
+    assert.ok(texts.some(({ name }) => name === "B fenced"));
+  }
+});
+
 test("three thin rows are one target, which enlarges them", async () => {
   const { read, press, presses } = await play("config mode=kafka replicas=5 partitions=12");
   press("Enlarge P3, P4, P5");

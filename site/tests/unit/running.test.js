@@ -99,6 +99,17 @@ test("in the past, Run plays what was recorded, and a press cuts it off", async 
   assert.equal(runner.isRunning, false);
 });
 
+test("a refused press says why for a while, and the run goes on", async (t) => {
+  const { player, runner, act, added, press, watch } = await open(`${START}kill A\n`);
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  await act(() => runner.start());
+  await press("kill", { broker: "A" });
+  await watch(1500);
+  assert.match(player.notice, /Not now/);
+  t.mock.timers.runAll();
+  assert.deepEqual([added(), runner.isRunning, player.notice], ["kill A; wait 2s", true, ""]);
+});
+
 test("while paused, a fault shows at once and waits for Run", async () => {
   const { player, runner, press, results } = await open(`${START}wait 2s\n`);
   await press("crash", { broker: "B" });

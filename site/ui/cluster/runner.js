@@ -15,6 +15,7 @@ import { END, stay } from "../playground/cue.js";
 const SECOND = 1000;
 /** How much of the reader's time the engine gets for a tick. */
 const AHEAD_MS = 200;
+const NOTICE_MS = 4000;
 
 /**
  * Calls leave when the reader can no longer see an element. Returns the function that ends this.
@@ -189,7 +190,8 @@ export class Runner {
   accept(edit, reply) {
     const { playground, isRunning, cluster: { player, settings } } = this;
     if ("refusal" in reply) {
-      return edit === "setting" ? settings.refuse(reply.refusal) : this.refuse(reply);
+      if (edit === "setting") return settings.refuse(reply.refusal);
+      return isRunning && !reply.isLimit ? this.mention(reply.refusal) : this.refuse(reply);
     }
     const wasWatching = player.clock?.followsClock && !player.clock.isPress;
     if (edit !== "undo" && reply.script !== playground.script) this.remember(reply);
@@ -217,6 +219,17 @@ export class Runner {
     if (isLimit) this.halt = { script, by: "limit" };
     player.pause();
     player.say(refusal);
+  }
+
+  /**
+   * Shows a notice while it runs on, and then the headline again.
+   * @private
+   * @param {string} text
+   */
+  mention(text) {
+    const { player } = this.playground;
+    player.say(text);
+    window.setTimeout(() => player.notice === text && player.say(""), NOTICE_MS);
   }
 
   /**

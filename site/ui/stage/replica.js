@@ -94,9 +94,10 @@ export function partitionTag(t, name, box, { isLeaderless, opens }) {
   ];
 }
 
-/** @type {(t: Translate, x: number, y: number, max: number) => Child} */
-export function fencedTag(t, x, y, max) {
-  const word = t("cluster.overview.fenced");
+/** @type {(t: Translate, x: number, y: number, max: number, broker?: string) => Child} */
+export function fencedTag(t, x, y, max, broker = "") {
+  const bare = t("cluster.overview.fenced");
+  const word = broker && measure(`${broker} ${bare}`) + 8 <= max ? `${broker} ${bare}` : bare;
   const hasGlyph = measure(word) + 26 <= max;
   const w = Math.min(measure(word) + (hasGlyph ? 26 : 8), max);
   return h("g", { "data-chip": "fenced" }, rect(around([x, y], w, 16), 4, "wash", "soft"),

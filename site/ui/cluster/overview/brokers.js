@@ -16,6 +16,8 @@ import { standingOf, troubleOf } from "./words.js";
 
 const GLYPHS = { "": "broker", "off": "power", "killed": "kill", "stopped": "stop",
   "stopping": "wait", "isolated": "isolate", "cut-off": "isolate" };
+/** Up to this width, a header with a menu has the status under the name. */
+export const TWO_LINES_UP_TO = 160;
 
 /** @type {(card: Box, row: Box) => Box} */
 export function tileOf(card, row) {
@@ -29,13 +31,13 @@ function brokerView(scene, id, card) {
   const trouble = troubleOf(scene, id);
   const isDown = state.actors.get(id)?.up === false;
   const colour = isDown ? "cut" : trouble ? "differs" : "soft";
-  const isRoomy = card.w > (isFolded ? 160 : 124);
+  const isRoomy = card.w > (isFolded ? TWO_LINES_UP_TO : 124);
   const pad = isRoomy ? 12 : card.w < 70 ? 3 : 9;
   const [left, right] = [card.x + pad, rightOf(card) - pad];
   const words = trouble
     ? [t(`cluster.overview.status.${trouble}`), t(`cluster.overview.status.${trouble}.short`)]
       .filter(Boolean)
-    : [isFolded ? t("stage.faults.short") : isRoomy ? t("cluster.overview.end") : ""];
+    : [isFolded ? t("cluster.player.faults") : isRoomy ? t("cluster.overview.end") : ""];
   const style = { colour: isFolded && !trouble ? "indigo" : colour, weight: trouble ? 700 : 400 };
   const y = card.y + head / 2 - (isRoomy || !words[0] ? 0 : 5);
   const end = right - (isFolded ? 16 : 0);
@@ -47,19 +49,19 @@ function brokerView(scene, id, card) {
       { size: isRoomy ? 18 : 15, weight: 700, anchor: "start" }),
     isRoomy ? label(words, end, y, { ...style, anchor: "end", max: end - left - 46 })
       : label(words, left, y + 14, { ...style, anchor: "start", max: right - left }),
-    isFolded && glyph("down", right - 5, y, 12, "indigo"));
+    isFolded && !isDown && glyph("down", right - 5, y, 12, "indigo"));
 }
 
 /**
  * Draws the controller with a wire to each broker, which is dashed while no heartbeat crosses it.
  * @type {(scene: Scene, box: Box) => Child}
  */
-function controllerView({ t, state, layout }, box) {
+function controllerView({ t, cast, state, layout }, box) {
   const isUp = state.controllers.get("controller")?.up !== false;
   const [middle, y] = [box.x + box.w / 2, middleOf(box)];
   const links = [...layout.cards].map(([id, card]) => {
     const { up, cutOff, fenced } = state.actors.get(id) ?? {};
-    return { card, x: card.x + card.w / 2, fenced, isLive: Boolean(isUp && up && !cutOff) };
+    return { id, card, x: card.x + card.w / 2, fenced, isLive: Boolean(isUp && up && !cutOff) };
   }).sort((a, b) => Number(a.isLive) - Number(b.isLive)); // a shared stretch is drawn as live
   const colour = isUp ? "ink" : "cut";
   const room = box.w - (layout.hasControllerMenu ? 44 : 36);
@@ -72,9 +74,8 @@ function controllerView({ t, state, layout }, box) {
       label(t(isUp ? "cluster.overview.controller" : "cluster.overview.controller.down"),
         box.x + 26 + room / 2, y, { size: isUp ? 13 : 12, weight: 700, colour, max: room }),
       layout.hasControllerMenu && glyph("down", rightOf(box) - 11, y, 12, "indigo")),
-    // The tag is at the bend of its wire, unless the controller is in the way.
-    links.map(({ card, x, fenced }) => fenced
-      && fencedTag(t, x, Math.abs(x - middle) > box.w / 2 + 38 ? y : card.y - 6, card.w)),
+    links.map(({ id, card, x, fenced }) => fenced
+      && fencedTag(t, x, card.y - 2, card.w, cast.nameOf(id))),
   ];
 }
 

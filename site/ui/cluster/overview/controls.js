@@ -115,7 +115,7 @@ export function rowControls({ t, cast, state, rows, bands, back }, open, enlarge
       t("cluster.overview.enlarge", { list: ids.map((id) => cast.labelOf(id)).join(", ") }) })),
   (back || bands.length === 0) && [...rows].map(([id, box]) => state.partitions.has(id)
     && button(null, () => open(id), { "class": "cell", "vars": at(box), "data-partition": id,
-      "aria-label": t("cluster.overview.open", { name: cast.labelOf(id) }) })));
+      "isSingle": true, "aria-label": t("cluster.overview.open", { name: cast.labelOf(id) }) })));
 }
 
 /** @type {(scene: Scene, guess: Guess) => Child} */

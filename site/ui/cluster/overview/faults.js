@@ -5,6 +5,7 @@ import { h } from "../../dom.js";
 import { at } from "../../stage/canvas.js";
 import { clamp } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";
+import { TWO_LINES_UP_TO } from "./brokers.js";
 import { TARGET } from "./layout.js";
 import { troubleOf } from "./words.js";
 
@@ -24,6 +25,8 @@ const ICONS = { "stop": "stop", "kill": "kill", "crash": "power", "restart": "re
 /** @type {Record<string, string>} what has brought a broker down */
 const CAUSES = { stopped: "stop", killed: "kill", off: "crash" };
 const ITEM_WIDTH = 224;
+/** A header of this width has room for a word beside the name. */
+const REMEDY_WORD_FROM = 92;
 
 /** @type {(controls: Controls, names: string[], fields?: Record<string, string>) => Choice[]} */
 const offered = (controls, names, fields = {}) => names.flatMap((name) => {
@@ -69,15 +72,17 @@ function menuBox({ width, height }, opener, count) {
  * Draws a button that opens its choices, or that is the only one.
  * @param {Scene} scene
  * @param {Menus} menus
- * @param {{ id: string, box: Box, choices: Choice[], subject: string, title?: string }} spec with a
- *   title it is a bare button over a header in the picture
+ * @param {{ id: string, box: Box, choices: Choice[], subject: string, title?: string,
+ *   isRemedy?: boolean }} spec with a title it lies over a header in the picture, and is bare
+ *   unless it is the remedy for a broker that is down
  */
-function faultButton({ t, layout }, menus, { id, box, choices, subject, title }) {
+function faultButton({ t, layout }, menus, { id, box, choices, subject, title, isRemedy }) {
   const [first] = choices;
   if (!first) return null;
   const wordOf = (/** @type {Choice} */ { name }) => t(`cluster.overview.do.${name}`);
   const nameOf = (/** @type {Choice} */ choice) => `${wordOf(choice)} ${subject}`.trim();
-  const isMenu = Boolean(title) || choices.length > 1;
+  const isHeading = Boolean(title) && !isRemedy;
+  const isMenu = isHeading || choices.length > 1;
   const isOpen = isMenu && menus.open === id;
   const onblur = (/** @type {any} */ { target, relatedTarget: next }) => {
     if (isOpen && next && !target.closest(".fault-menu").contains(next)) menus.set("");
@@ -88,7 +93,7 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title })
       h("span", null, h("b", null, nameOf(choice)), " ", h("small", null, hint))], () => {
       menus.set("");
       choice.press();
-    }, { disabled: choice.disabled, onblur });
+    }, { disabled: choice.disabled, isSingle: true, onblur });
   });
   // The focus goes to the opener before an item disappears. Safari gives none to a pressed button.
   const refocus = (/** @type {any} */ event) => event.currentTarget.firstElementChild.focus();
@@ -98,12 +103,14 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title })
     refocus(event);
     menus.set("");
   };
+  const [mark, word] = [icon(ICONS[first.name] ?? ""), h("span", null, wordOf(first))];
+  const hasRoom = box.w >= REMEDY_WORD_FROM && box.w <= TWO_LINES_UP_TO;
   return h("div", { class: "fault-menu", onclick: refocus, onkeydown },
-  button(!title && [icon(ICONS[first.name] ?? ""), h("span", null, wordOf(first))],
+  button(title ? isRemedy && (hasRoom ? word : mark) : [mark, word],
     isMenu ? () => menus.set(isOpen ? "" : id) : first.press, {
       "class": title ? "cell opener" : box.w > 110 ? "fault wide" : "fault", "vars": at(box),
-      "disabled": !title && choices.every(({ disabled }) => disabled), onblur,
-      "aria-label": title ?? nameOf(first), "aria-expanded": isMenu ? isOpen : null,
+      "disabled": !isHeading && choices.every(({ disabled }) => disabled), "isSingle": true, onblur,
+      "aria-label": isHeading ? title : nameOf(first), "aria-expanded": isMenu ? isOpen : null,
       "title": !isMenu && t(`cluster.overview.hint.${first.name}`) }),
   isOpen && [h("div", { class: "backdrop", onclick: () => menus.set("") }),
     h("div", { class: "choices", vars: at(menuBox(layout, box, choices.length)) }, items())]);
@@ -127,8 +134,11 @@ export function faultsView(scene, controls, menus) {
       const slots = slotsOf(controls, subject, { trouble: troubleOf(scene, id),
         isolated: state.actors.get(id)?.isolated, isAlone: cards.size === 1 });
       if (layout.isFolded) {
+        const choices = slots.flat();
+        const isRemedy = state.actors.get(id)?.up === false
+          && choices.every(({ name }) => name === "restart" || name === "plug");
         return faultButton(scene, menus, { id, subject, box: { ...card, h: head },
-          choices: slots.flat(), title: t("stage.faults", { name: subject }) });
+          choices, isRemedy, title: t("stage.faults", { name: subject }) });
       }
       const shown = slots.filter(({ length }) => length > 0);
       // Of four, the first two have short words, and leave the spare room to the others.
