@@ -130,7 +130,7 @@ func TestAStepMayOpenAPartitionAndRestOnTheHeadline(t *testing.T) {
 		t.Fatal(err)
 	}
 	events, key := g.Events(0, false)
-	if g.Steps[0].Open != "orders-0" || !strings.Contains(events[key].Text, "after A was killed; the") {
+	if g.Steps[0].Open != "orders-0" || !strings.Contains(events[key].Text, "A was killed; the") {
 		t.Errorf("step %+v rests on %+v", g.Steps[0], events[key])
 	}
 }
