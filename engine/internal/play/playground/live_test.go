@@ -272,3 +272,18 @@ func BenchmarkTenTicksAndTwoPresses(b *testing.B) {
 		})
 	}
 }
+
+func TestABatchAtTheEndOfARunIsReadWithoutAReplay(t *testing.T) {
+	p := open(t, shop, nil)
+	p.do("run;kill broker=B;run")
+	for steps, replays := range map[string]bool{"6": true, "8": false} {
+		got, session := p.engine([]byte(p.Script), request{"steps": steps})
+		want, _ := New()([]byte(p.Script), request{"steps": steps})
+		if string(got) != string(want) || string(got) == "null" {
+			t.Errorf("after %s steps: got %s, want %s", steps, got, want)
+		}
+		if replayed := session.Text() != ""; replayed != replays {
+			t.Errorf("after %s steps: replayed is %v", steps, replayed)
+		}
+	}
+}

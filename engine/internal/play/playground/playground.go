@@ -36,8 +36,12 @@ func New() func(script []byte, request map[string]string) (json []byte, s *run.S
 			return refuse(errs[0].Message), p.Session
 		case err == nil && edit == "":
 			commands := run.Commands(p.Parser.Lines(p.script))
-			p.runAll(commands[:min(max(steps, 0), len(commands))])
-			return jsonenc.Append(nil, bytesJSON(p.Started(), request)), p.Session
+			source := last // a long run takes seconds to replay
+			if last == nil || last.script != p.script || steps < len(commands) {
+				source = p
+				p.runAll(commands[:min(max(steps, 0), len(commands))])
+			}
+			return jsonenc.Append(nil, bytesJSON(source.Started(), request)), p.Session
 		case p.rules.Mistake() != "":
 			return refuse(p.rules.Mistake()), p.Session
 		case !hasSetup:
