@@ -38,7 +38,8 @@ export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
       [icon(fault.icon), !isBare && h("span", null, fault.label)], () => {
         menu.open("");
         fault.press();
-      }, { "class": "fault", "vars": at(box), "disabled": fault.disabled, "isSingle": true,
+      }, { "class": "fault", "vars": at(box), "disabled": fault.disabled,
+        "isSingle": cast.uses.has("overview"),
         "aria-label": `${fault.label} ${name}`, "title": isBare && fault.label });
     const row = (/** @type {number} */ x) => faults.map((fault, i) => faultButton(fault,
       { x: x + i * BUTTON.w, y: middle - BUTTON.h / 2, w: BUTTON.w - 2, h: BUTTON.h }));
@@ -71,7 +72,7 @@ export const memberButtons = ({ seats, cast, state }, faultsOf) =>
     const name = `${fault.label} ${cast.nameOf(id)}`;
     const isCompact = seat.button === seat.box;
     return button(!isCompact && [icon(fault.icon), h("span", null, fault.label)], fault.press,
-      { "class": isCompact ? "cell" : "fault", "vars": at(seat.button), "isSingle": true,
+      { "class": isCompact ? "cell" : "fault", "vars": at(seat.button),
         "key": id, "disabled": fault.disabled, "aria-label": name, "title": name });
   });
 
