@@ -164,7 +164,8 @@ func (s *session) goTests() error {
 	packages := slices.DeleteFunc(strings.Fields(list),
 		func(path string) bool { return !s.part.hasPackage(path) })
 	short := fmt.Sprintf("-short=%t", !s.full)
-	return s.show(program(append([]string{"go", "test", "-vet=off", short}, packages...)...))
+	const timeout = "-timeout=30m" // beside the browsers, a package may get a quarter of a core
+	return s.show(program(append([]string{"go", "test", "-vet=off", timeout, short}, packages...)...))
 }
 
 // compat compiles what it tests in subprocesses, so Go's test cache cannot tell when to rerun it.
