@@ -38,7 +38,7 @@ for (const lang of ["th", "en"]) {
     const policy = code("Content-Security-Policy: ").replace(/^.*?: /, "").replace(/\s+/g, " ");
     const add = (name, body) =>
       put(mine, `lesson/${name}`, body, { "content-security-policy": policy });
-    expect(files).toHaveLength(5);
+    expect(files).toHaveLength(6);
     for (const file of files) {
       add(`kaen-log/${file.split("/").at(-1)}`, await (await page.request.get(file)).body());
     }
