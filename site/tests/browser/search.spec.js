@@ -68,8 +68,8 @@ for (const [name, lang, urlOf] of [
     const { box, results } = searchOn(page);
     await box.fill(text(lang, "example.billed-twice"));
     await results.filter({ hasText: text(lang, "example.billed-twice.caption") }).click();
-    await expect(page.getByRole("combobox", { name: text(lang, "play.example") }))
-      .toHaveValue("billed-twice");
+    await expect(page.getByRole("button",
+      { name: text(lang, "example.billed-twice"), expanded: false })).toBeVisible();
     quiet(heard);
   });
 }
