@@ -142,7 +142,7 @@ export function pageButtons(t, { layout, columns }, show) {
       "class": "page", "disabled": step < 0 ? first === 0 : !hasLater,
       "aria-label": t(step < 0 ? "stage.page.earlier" : "stage.page.later"),
       "vars": at({ x: clamp(start + (step < 0 ? 0 : slots * pitch) - 12, 0, layout.width - 24),
-        y: axis - 14, w: 24, h: 24 }),
+        y: Math.max(axis - 14, 0), w: 24, h: 24 }),
     }));
 }
 
