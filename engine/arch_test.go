@@ -24,7 +24,11 @@ import (
 // layers lists the engine's packages from the top down. A package may import those in the lines
 // below its own. A package that is not here has no place yet.
 var layers = []string{
+	"audit",
 	"cli",
+	"internal/audit/search",
+	"internal/audit/settings",
+	"internal/audit/scan",
 	"picture power resend cut",
 	"scenario demo demo/golden kafkaapi",
 	"internal/play/playground",
@@ -103,6 +107,8 @@ const hackpadFix = "its pitfalls are known in engine/vfs alone: use vfs.FS"
 var tooBig = map[string]map[string]string{
 	"./wasm/lesson": {
 		"kaenlog/engine/codec": "pass a decoder in from a program that needs one",
+
+		"kaenlog/engine/internal/audit/scan": "a chapter reads no settings files",
 
 		"github.com/twmb/franz-go/pkg/kmsg": "keep it in engine/kafkaapi",
 

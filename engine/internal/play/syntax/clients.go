@@ -8,6 +8,7 @@ import (
 	"kaenlog/engine/internal/event"
 	"kaenlog/engine/internal/fault"
 	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/text/narration"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -145,13 +146,18 @@ func checkClient(p *Parser, c *Command) *Error {
 	return nil
 }
 
+// ConflictText says why Java refuses a producer, whose delivery timeout must be leastMs or more.
+func ConflictText(l narration.Language, c meta.ProducerConflict, leastMs int64) string {
+	return language{l}.say(conflicts[c], itoa(leastMs))
+}
+
 func checkJavaProducer(p *Parser, c *Command) *Error {
 	if acks := c.Get("--acks"); acks.N < -1 || acks.N > 1 {
 		return p.fail(acks.Column, errInvalid, acks.name, option.Quote(acks.Text), p.or("0|1|all"))
 	}
 	if s, conflict := c.ProducerSettings(); conflict != "" {
 		return p.fail(max(c.Get(string(conflict)).Column, c.Column), errJavaRefuses,
-			p.say(conflicts[conflict], itoa(s.LingerMs+s.RequestTimeoutMs)))
+			ConflictText(p.words, conflict, s.LingerMs+s.RequestTimeoutMs))
 	}
 	return checkClient(p, c)
 }

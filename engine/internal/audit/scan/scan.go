@@ -1,0 +1,167 @@
+// Package scan finds names and values in pasted text: properties, environment variables, YAML, the
+// output of Kafka's tools and clients, and source code. One text may mix them. Package settings
+// decides what the names mean.
+package scan
+
+import (
+	"errors"
+	"regexp"
+	"strings"
+)
+
+// The limits for all files together.
+const (
+	MaxBytes = 1 << 20
+
+	// For YAML, with its aliases expanded.
+	MaxNodes         = 200_000
+	MaxExpandedBytes = 16 << 20
+	MaxDepth         = 64
+)
+
+// The errors of Read.
+var (
+	ErrTooLarge = errors.New("input is too large")
+	ErrExpands  = errors.New("YAML expands too far")
+)
+
+// File is a text and its name, which is "" for a paste.
+type File struct {
+	Name string
+	Data []byte
+}
+
+// Position is a line of a file, counted from 1.
+type Position struct {
+	File string
+	Line int
+}
+
+// Form is how an entry was written.
+type Form int
+
+// The forms.
+const (
+	Property Form = iota
+	YAML
+	Variable   // of the environment
+	Logged     // by a client or a broker, which lists its defaults too
+	Tool       // in the arguments or the output of one of Kafka's
+	Literal    // in code, with a string as its name
+	Identifier // in code, with a constant, a field or a keyword argument as its name
+)
+
+// Side is what a setting configures. It is "" where the text does not say.
+type Side string
+
+// The sides.
+const (
+	Producer Side = "producer"
+	Consumer Side = "consumer"
+	Broker   Side = "broker"
+	Topic    Side = "topic"
+	Other    Side = "other"
+)
+
+// Entry is a name with a value. Either may be a secret.
+type Entry struct {
+	Position
+	Key, Value string // nested keys are joined by dots
+	IsComputed bool   // so the value is not in the text
+	Form       Form
+	Side       Side
+	Topic      string
+	Document   int // the same for all entries of one
+}
+
+// Result is what some files hold.
+type Result struct {
+	Entries    []Entry
+	Unreadable []Position // of invalid YAML, whose document has given no entries
+	Code       string     // the lines in no other format
+}
+
+// Read scans files in order.
+func Read(files []File) (Result, error) {
+	size := 0
+	for _, f := range files {
+		size += len(f.Data)
+	}
+	if size > MaxBytes {
+		return Result{}, ErrTooLarge
+	}
+	var s scanner
+	for _, f := range files {
+		s.file = f.Name
+		s.scan(decode(f.Data), 1)
+	}
+	s.Code = s.code.String()
+	return s.Result, s.err
+}
+
+type scanner struct {
+	Result
+	err  error
+	code strings.Builder
+
+	file                string
+	document, documents int
+	topic               string // the last that a tool has named
+
+	nodes, bytes, depth int // of expanded YAML
+}
+
+// A reader gets the remaining lines and the number of the first. It returns how many it has read,
+// or 0 if they do not start in its format.
+type reader func(lines []string, number int) int
+
+func (s *scanner) scan(text string, first int) {
+	s.nextDocument()
+	lines := strings.Split(text, "\n")
+	code := make([]string, len(lines)) // the others stay blank, which keeps the line numbers
+	readers := []reader{s.readGap, s.readLog, s.readDescription, s.readYAML, s.readCommand,
+		s.readVariable, s.readProperty}
+	for i, n := 0, 0; i < len(lines) && s.err == nil; i += n {
+		for _, read := range readers {
+			if n = read(lines[i:], first+i); n > 0 {
+				break
+			}
+		}
+		if n == 0 {
+			n = statementLength(lines[i:])
+			copy(code[i:], lines[i:i+n])
+		}
+	}
+	s.nextDocument()
+	s.readCode(strings.Join(code, "\n"), first)
+}
+
+func (s *scanner) nextDocument() {
+	s.documents++
+	s.document = s.documents
+}
+
+func (s *scanner) add(e Entry, line int) {
+	e.Position, e.Document = Position{s.file, line}, s.document
+	s.Entries = append(s.Entries, e)
+}
+
+// separator is that of YAML, of Spring's properties, or a Markdown fence.
+var separator = regexp.MustCompile("^([#!]---|---(\\s+#.*)?|\\.\\.\\.|```\\w*)$")
+
+func (s *scanner) readGap(lines []string, _ int) int {
+	switch line := strings.TrimSpace(lines[0]); {
+	case separator.MatchString(line):
+		s.nextDocument()
+	case !isBlankOrComment(line) && line[0] != '!':
+		return 0
+	}
+	return 1
+}
+
+func isBlankOrComment(line string) bool {
+	line = strings.TrimSpace(line)
+	return line == "" || line[0] == '#'
+}
+
+func indentOf(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }

@@ -1,0 +1,115 @@
+package scan
+
+import (
+	"cmp"
+	"regexp"
+	"strings"
+)
+
+var (
+	logHeading = regexp.MustCompile(`(\w+Config) values:\s*$`)
+	logLine    = regexp.MustCompile(`(?:^|[\s|])([a-z][a-z0-9.]*) =(?: (.*))?$`)
+
+	classSides = map[string]Side{"ProducerConfig": Producer, "ConsumerConfig": Consumer,
+		"KafkaConfig": Broker, "TopicConfig": Topic, "AdminClientConfig": Other, "StreamsConfig": Other}
+)
+
+// readLog reads the settings that a Java client or a broker logs, behind any prefix.
+func (s *scanner) readLog(lines []string, number int) int {
+	heading := logHeading.FindStringSubmatch(lines[0])
+	if heading == nil {
+		return 0
+	}
+	side, read := cmp.Or(classSides[heading[1]], Other), 1
+	for i := 1; i < len(lines) && !logHeading.MatchString(lines[i]); i++ {
+		match := logLine.FindStringSubmatch(lines[i])
+		// After a gap, such as a line of another process, only an indented setting belongs to it.
+		if match != nil && (i == read || strings.Contains(lines[i], "\t"+match[1])) {
+			s.add(Entry{Key: match[1], Value: strings.TrimSpace(match[2]), Form: Logged, Side: side},
+				number+i)
+			read = i + 1
+		} else if i-read == maxLogGap {
+			break
+		}
+	}
+	return read
+}
+
+const maxLogGap = 3
+
+var (
+	description = regexp.MustCompile(`^\s*(Topic|PartitionCount|ReplicationFactor|Configs):|` +
+		`^\s*(Dynamic c|All c|Default c|C)onfigs for |^\s*[\w.]+=.* sensitive=(true|false)`)
+	describedTopic  = regexp.MustCompile(`(?:Topic:\s*|onfigs for topic '?)([\w.-]+)`)
+	describedFactor = regexp.MustCompile(`ReplicationFactor:\s*(\d+)`)
+	describedPair   = regexp.MustCompile(`(?:^|[\s,:])([a-z][a-z0-9.]*)=(delete,compact|[^\s,]*)`)
+)
+
+// readDescription reads a line that kafka-topics or kafka-configs prints.
+func (s *scanner) readDescription(lines []string, number int) int {
+	if !description.MatchString(lines[0]) {
+		return 0
+	}
+	line, _, _ := strings.Cut(lines[0], " sensitive=") // the synonyms after it are overridden
+	if match := describedTopic.FindStringSubmatch(line); match != nil {
+		s.topic = match[1]
+	} else if strings.Contains(line, "onfigs for ") {
+		s.topic = ""
+	}
+	if match := describedFactor.FindStringSubmatch(line); match != nil {
+		s.addOfTopic("replication.factor", match[1], number)
+	}
+	s.addPairs(line, number)
+	return 1
+}
+
+func (s *scanner) addPairs(text string, number int) {
+	for _, match := range describedPair.FindAllStringSubmatch(text, -1) {
+		s.addOfTopic(match[1], match[2], number)
+	}
+}
+
+func (s *scanner) addOfTopic(key, value string, number int) {
+	e := Entry{Key: key, Value: value, Form: Tool, Side: Topic, Topic: s.topic}
+	if s.topic == "" && key != "replication.factor" {
+		e.Side = Broker
+	}
+	s.add(e, number)
+}
+
+var (
+	command      = regexp.MustCompile(`\b(kafka-(topics|configs|console-\w+)|docker run)\b`)
+	commandTopic = regexp.MustCompile(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
+	commandFlag  = regexp.MustCompile(`\s--?(replication-factor|(?:add-)?config|e|env|` +
+		`(?:producer|consumer)-property)[\s=]+([^\s;]+)`)
+)
+
+// readCommand reads the arguments of Kafka's tools, and the variables of docker run.
+func (s *scanner) readCommand(lines []string, number int) int {
+	if !command.MatchString(lines[0]) {
+		return 0
+	}
+	lines = lines[:logicalLength(lines)]
+	s.topic = ""
+	if match := commandTopic.FindStringSubmatch(strings.Join(lines, " ")); match != nil {
+		s.topic = match[1]
+	}
+	for i, line := range lines {
+		for _, match := range commandFlag.FindAllStringSubmatch(" "+line, -1) {
+			argument := unquote(match[2])
+			key, value, _ := strings.Cut(argument, "=")
+			switch flag := match[1]; flag {
+			case "replication-factor":
+				s.addOfTopic("replication.factor", argument, number+i)
+			case "config", "add-config":
+				s.addPairs(argument, number+i)
+			case "e", "env":
+				s.add(Entry{Key: key, Value: unquote(value), Form: Variable}, number+i)
+			default:
+				side := Side(strings.TrimSuffix(flag, "-property"))
+				s.add(Entry{Key: key, Value: unquote(value), Form: Tool, Side: side}, number+i)
+			}
+		}
+	}
+	return len(lines)
+}

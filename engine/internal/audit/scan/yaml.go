@@ -1,0 +1,195 @@
+package scan
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+var (
+	yamlStart = regexp.MustCompile(`^\s*(- |["']?[\w.\-/\[\]<%]+["']?(:\s|\s*:\s*$))`)
+	// notYAML matches a block of Python, a field of an object, and a continued property.
+	notYAML    = regexp.MustCompile(`^\s*(try|else|except|finally):|^[^#\[{]*[,;\\]\s*(#.*|//.*)?$`)
+	assignment = regexp.MustCompile(`^\s*[\w.-]+\s*=`)
+
+	// Helm's and Maven's templates are not valid YAML until they are filled in.
+	directive = regexp.MustCompile(`^\s*\{[{%].*[%}]\}\s*$`)
+	template  = regexp.MustCompile(`\{\{.*?\}\}|@[\w.-]+@`)
+
+	errorLine    = regexp.MustCompile(`^yaml: line (\d+)`)
+	embeddedFile = regexp.MustCompile(`(?i)(properties|ya?ml|config|command|entrypoint|args)$`)
+)
+
+func startsYAML(line string) bool {
+	return yamlStart.MatchString(line) && !notYAML.MatchString(line) && !description.MatchString(line)
+}
+
+// yamlLength returns the number of lines in the document that starts at the first.
+func yamlLength(lines []string) int {
+	indent, seen := indentOf(lines[0]), map[string]bool{}
+	for i, line := range lines {
+		key, _, _ := strings.Cut(strings.TrimSpace(line), ":")
+		switch {
+		case line == "#---":
+			return i
+		case isBlankOrComment(line), directive.MatchString(line), indentOf(line) > indent:
+		case key == "}", key == "]":
+		case indentOf(line) < indent, !startsYAML(line), seen[key]: // another file has been pasted
+			return i
+		case key[0] != '-':
+			seen[key] = true
+		}
+	}
+	return len(lines)
+}
+
+func (s *scanner) readYAML(lines []string, number int) int {
+	if !startsYAML(lines[0]) {
+		return 0
+	}
+	if len(lines) > 1 && strings.HasSuffix(lines[0], ":") && assignment.MatchString(lines[1]) {
+		return 1 // a heading over properties, such as "Producer:"
+	}
+	n := yamlLength(lines)
+	var text strings.Builder
+	for _, line := range lines[:n] {
+		if !directive.MatchString(line) && strings.TrimSpace(line) != "" {
+			text.WriteString(template.ReplaceAllLiteralString(line, "$_"))
+		}
+		text.WriteByte('\n')
+	}
+	var root yaml.Node
+	if err := yaml.Unmarshal([]byte(text.String()), &root); err != nil {
+		if match := errorLine.FindStringSubmatch(err.Error()); match != nil { // the rest may quote it
+			line, _ := strconv.Atoi(match[1])
+			number += min(line, n) - 1
+		}
+		s.Unreadable = append(s.Unreadable, Position{s.file, number})
+		return n
+	}
+	isNested := strings.Contains(text.String(), "\n ") // else these may be properties with colons
+	if isNested {
+		s.nextDocument()
+		defer s.nextDocument()
+	}
+	flattener{s, number - 1, strings.Contains(text.String(), "services:")}.walk(&root, "", "")
+	return n
+}
+
+// flattener turns a document's scalars into entries.
+type flattener struct {
+	*scanner
+	linesBefore int
+	isCompose   bool // so an "x-" key counts only where a service refers to it
+}
+
+// enter counts a node, and reports whether it is within the limits. leave must follow in any case.
+func (f flattener) enter(size int) bool {
+	f.nodes, f.bytes, f.depth = f.nodes+1, f.bytes+size, f.depth+1
+	if f.nodes > MaxNodes || f.bytes > MaxExpandedBytes || f.depth > MaxDepth {
+		f.err = ErrExpands
+	}
+	return f.err == nil
+}
+
+func (f flattener) leave() { f.depth-- }
+
+// walk visits a node, whose path ends in key.
+func (f flattener) walk(n *yaml.Node, path, key string) {
+	defer f.leave()
+	if !f.enter(len(path) + len(n.Value)) {
+		return
+	}
+	switch n.Kind {
+	case yaml.AliasNode:
+		f.walk(n.Alias, path, key)
+	case yaml.ScalarNode:
+		f.scalar(n, path, key)
+	case yaml.MappingNode:
+		if !f.containerVariable(n) {
+			f.merge(n, path, map[string]bool{})
+		}
+	default:
+		for _, item := range n.Content {
+			f.walk(item, path, key)
+		}
+	}
+}
+
+// merge visits a mapping's keys that are not yet taken, and then those that it inherits by "<<".
+func (f flattener) merge(n *yaml.Node, path string, taken map[string]bool) {
+	defer f.leave()
+	if !f.enter(len(n.Content)) {
+		return
+	}
+	var inherited []*yaml.Node
+	switch n.Kind {
+	case yaml.AliasNode:
+		inherited = append(inherited, n.Alias)
+	case yaml.SequenceNode:
+		inherited = n.Content
+	case yaml.MappingNode:
+		var own []string
+		for i := 0; i < len(n.Content) && f.err == nil; i += 2 {
+			if key := keyText(n.Content[i]); key == "<<" {
+				inherited = append(inherited, n.Content[i+1])
+			} else if !taken[key] && !(f.isCompose && strings.HasPrefix(key, "x-")) {
+				own = append(own, key)
+				f.walk(n.Content[i+1], strings.TrimPrefix(path+"."+key, "."), key)
+			}
+		}
+		for _, key := range own {
+			taken[key] = true
+		}
+	}
+	for _, parent := range inherited {
+		f.merge(parent, path, taken)
+	}
+}
+
+// keyText also takes Spring's [a.b] without quotes, which is a sequence.
+func keyText(n *yaml.Node) string {
+	if len(n.Content) == 1 {
+		return n.Content[0].Value
+	}
+	return n.Value
+}
+
+// containerVariable reads an item of a Kubernetes container's env, if the mapping is one.
+func (f flattener) containerVariable(n *yaml.Node) bool {
+	if len(n.Content) != 4 || n.Content[0].Value != "name" ||
+		!variableName.MatchString(n.Content[1].Value) {
+		return false
+	}
+	value := n.Content[3]
+	f.add(Entry{Key: n.Content[1].Value, Value: value.Value, Form: Variable,
+		IsComputed: value.Kind != yaml.ScalarNode}, f.linesBefore+value.Line)
+	return true
+}
+
+func (f flattener) scalar(n *yaml.Node, path, key string) {
+	line, text := f.linesBefore+n.Line, strings.TrimSpace(n.Value)
+	name, value, isPair := strings.Cut(text, "=")
+	isBlock := n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0
+	switch {
+	case variableName.MatchString(key) && !strings.HasPrefix(path, "spring."):
+		f.add(Entry{Key: key, Value: text, Form: Variable, IsComputed: n.Tag == "!!null"}, line)
+	case (key == "environment" || key == "") && variableName.MatchString(name):
+		f.add(Entry{Key: name, Value: unquote(value), Form: Variable, IsComputed: !isPair}, line)
+	case embeddedFile.MatchString(key) && !strings.Contains(path, "jaas"):
+		if isBlock {
+			line++
+		}
+		outer := f.document
+		f.nodes += len(text) / bytesPerNode
+		f.scan(n.Value, line)
+		f.document = outer
+	default:
+		f.add(Entry{Key: path, Value: text, Form: YAML}, line)
+	}
+}
+
+// bytesPerNode is how much of an embedded file takes as long to read as a node.
+const bytesPerNode = 8

@@ -1,0 +1,42 @@
+package settings
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
+)
+
+// clientDefaults are those that differ from Kafka 4.1's.
+var clientDefaults = map[Client]map[string]string{
+	Spring:     {Linger: "0"},
+	Librdkafka: {Idempotence: "false", InFlight: "1000000", DeliveryTimeout: "300000"},
+}
+
+var usesLibrdkafka = regexp.MustCompile(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|` +
+	`kafka\.ConfigMap`)
+
+func detectClient(entries []scan.Entry, code string) Client {
+	switch {
+	case slices.ContainsFunc(entries, isOfSpring), strings.Contains(code, "springframework.kafka"):
+		return Spring
+	case strings.Contains(code, "org.apache.kafka"):
+	case usesLibrdkafka.MatchString(code),
+		slices.ContainsFunc(entries, func(e scan.Entry) bool { return isOnlyOfLibrdkafka(e.Key) }):
+		return Librdkafka
+	}
+	return Java
+}
+
+// otherClient names a library that some code uses and that is no Client, or returns "".
+func otherClient(code string) string {
+	for _, sign := range [][2]string{{"kafkajs", "KafkaJS"}, {"sarama", "Sarama"},
+		{"segmentio/kafka-go", "kafka-go"}, {"kgo.", "franz-go"}, {"aiokafka", "aiokafka"},
+		{"from kafka ", "kafka-python"}, {"Producer(bootstrap_servers", "kafka-python"}} {
+		if strings.Contains(code, sign[0]) {
+			return sign[1]
+		}
+	}
+	return ""
+}

@@ -1,0 +1,75 @@
+package settings
+
+import (
+	"regexp"
+	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
+)
+
+// origin is how an entry's text has come about.
+type origin int
+
+const (
+	written  origin = iota
+	fallback        // the default of a placeholder
+	unresolved
+)
+
+// maxHops ends a cycle of placeholders.
+const maxHops = 8
+
+// Both have a name, a separator and a default. ${X:-1} is 1 in a shell, and -1 in Spring.
+var (
+	shellPlaceholder  = regexp.MustCompile(`^\$[{(]?(\w+)(?:(:?-)(.*)\}|:?\?.*\}|[})]?)$`)
+	springPlaceholder = regexp.MustCompile(`^\$\{([\w.-]+)(?:(:)(.*))?\}$`)
+
+	otherPlaceholder = regexp.MustCompile(`[$<{]|^[@%].*[@%]$|^ENC\(|^\[hidden\]$`)
+)
+
+func placeholderIn(e scan.Entry) []string {
+	switch {
+	case len(e.Value) > maxKeyLength:
+		return nil
+	case e.Form == scan.Variable || e.Form == scan.Tool:
+		return shellPlaceholder.FindStringSubmatch(e.Value)
+	case strings.HasPrefix(e.Value, "${file:"), strings.HasPrefix(e.Value, "${env:"):
+		return nil // one of Kafka's config providers
+	}
+	return springPlaceholder.FindStringSubmatch(e.Value)
+}
+
+func (r *reading) indexVariables(entries []scan.Entry) {
+	r.variables, r.isReferenced = map[string]scan.Entry{}, map[string]bool{}
+	for _, e := range entries {
+		key, match := squash(e.Key), placeholderIn(e)
+		if match != nil {
+			r.isReferenced[squash(match[1])] = true
+		}
+		passesOn := match != nil && squash(match[1]) == key // as in X: ${X:-1}
+		old, exists := r.variables[key]
+		if e.Form <= scan.Variable && !(exists && (passesOn || r.precedence(e) < r.precedence(old))) {
+			r.variables[key] = e
+		}
+	}
+}
+
+// expand resolves a value that is one placeholder, from the other entries.
+func (r *reading) expand(e scan.Entry) (string, origin) {
+	from := written
+	for range maxHops {
+		match := placeholderIn(e)
+		if match == nil {
+			break
+		}
+		if target, ok := r.variables[squash(match[1])]; ok && target.Value != e.Value {
+			e = target
+		} else if match[2] != "" {
+			e.Value, from = match[3], fallback
+		}
+	}
+	if e.IsComputed || len(e.Value) > maxKeyLength || otherPlaceholder.MatchString(e.Value) {
+		return "", unresolved
+	}
+	return strings.TrimSpace(e.Value), from
+}

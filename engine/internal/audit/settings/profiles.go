@@ -1,0 +1,127 @@
+package settings
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
+)
+
+var (
+	profileKeys = []string{"spring.config.activate.on-profile", "spring.profiles"}
+	profileFile = regexp.MustCompile(`application-([\w.-]+)\.(properties|ya?ml)$`)
+	profileName = regexp.MustCompile(`[\w.-]+`)
+	innerGroup  = regexp.MustCompile(`\([^()]*\)`)
+)
+
+// conditionOf returns the profile expression under which an entry applies, or "".
+func (r *reading) conditionOf(e scan.Entry) string {
+	doc := r.documents[e.Document]
+	condition := cmp.Or(doc[profileKeys[0]], doc[profileKeys[1]])
+	if condition == "" && strings.Contains(e.File, "application-") {
+		if match := profileFile.FindStringSubmatch(e.File); match != nil {
+			return match[1]
+		}
+	}
+	return condition[:min(len(condition), maxKeyLength)]
+}
+
+// precedence orders Spring's property sources: files, a profile's files, and the environment.
+func (r *reading) precedence(e scan.Entry) int {
+	if e.Form == scan.Variable {
+		return 2
+	}
+	return min(len(r.conditionOf(e)), 1)
+}
+
+// chooseProfiles returns the entries that apply with the active profiles.
+func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.Entry, error) {
+	choice := Choice{Name: ProfileChoice, Options: []string{"default"}}
+	var base []scan.Entry
+	applies := map[string]bool{} // by condition
+	for _, e := range entries {
+		if condition := r.conditionOf(e); condition == "" {
+			base = append(base, e)
+		} else if !applies[condition] {
+			applies[condition] = true
+			choice.Options = append(choice.Options, profileName.FindAllString(condition, -1)...)
+		}
+	}
+	slices.Sort(choice.Options)
+	choice.Options = slices.Compact(choice.Options)
+	choice.Chosen = profileName.FindAllString(chosen, -1)
+	isForeign := func(name string) bool { return !slices.Contains(choice.Options, name) }
+	switch {
+	case slices.ContainsFunc(choice.Chosen, isForeign):
+		return nil, r.notAmong(choice)
+	case len(applies) == 0:
+		return entries, nil
+	case chosen == "":
+		choice.Chosen = slices.DeleteFunc(r.activeProfiles(base, choice.Options), isForeign)
+		r.warn(candidate{name: ProfileChoice},
+			"The check uses the Spring profile {0}. For another, set profile to one of: {1}.",
+			"ตัวตรวจใช้ Spring profile {0} ถ้าจะใช้ตัวอื่น ให้กำหนด profile เป็นหนึ่งใน {1}",
+			cmp.Or(listed(choice.Chosen), "default"), listed(choice.Options))
+	}
+	r.Choices = append(r.Choices, choice)
+	for condition := range applies {
+		applies[condition] = holds(condition, choice.Chosen)
+	}
+	applies[""] = true
+	isInactive := func(e scan.Entry) bool { return !applies[r.conditionOf(e)] }
+	return slices.DeleteFunc(entries, isInactive), nil
+}
+
+// activeProfiles returns those that the entries without a profile activate.
+func (r *reading) activeProfiles(base []scan.Entry, options []string) (active []string) {
+	r.indexVariables(base)
+	add := func(key string) {
+		winner := r.variables[squash(key)]
+		for _, e := range base { // a list has several entries
+			if e.Key == winner.Key && e.Document == winner.Document && len(active) < maxListed {
+				text, _ := r.expand(e)
+				active = append(active, profileName.FindAllString(text, maxListed)...)
+			}
+		}
+	}
+	if add("spring.profiles.active"); active == nil {
+		add("spring.profiles.default")
+	}
+	add("spring.profiles.include")
+	for _, name := range active {
+		add("spring.profiles.group." + name)
+	}
+	switch {
+	case active != nil:
+		return active
+	case len(options) == 2 && !slices.ContainsFunc(base, isOfSpring): // one profile's file alone
+		return slices.DeleteFunc(slices.Clone(options),
+			func(name string) bool { return name == "default" })
+	}
+	return []string{"default"}
+}
+
+// holds evaluates an expression such as "prod & !(eu | us)". A comma also means "or".
+func holds(expression string, active []string) bool {
+	const yes, no = "+", "?"
+	for innerGroup.MatchString(expression) {
+		expression = innerGroup.ReplaceAllStringFunc(expression, func(group string) string {
+			if holds(group[1:len(group)-1], active) {
+				return yes
+			}
+			return no
+		})
+	}
+	fails := func(term string) bool {
+		name, isNegated := strings.CutPrefix(strings.TrimSpace(term), "!")
+		return isNegated == (name == yes || slices.Contains(active, name))
+	}
+	for terms := range strings.SplitSeq(strings.ReplaceAll(expression, ",", "|"), "|") {
+		if !slices.ContainsFunc(strings.Split(terms, "&"), fails) {
+			return true
+		}
+	}
+	return false
+}
