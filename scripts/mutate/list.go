@@ -27,13 +27,21 @@ var plugTests = []string{"./engine/power"}
 var mutations = slices.Concat(syncMutations, appendMutations, cleaningMutations, replicaMutations,
 	groupPropertyMutations, transactionMutations, recordingMutations, produceMutations)
 
+var writeDuplicates = []edit{{produceFile,
+	"\t\tcase producer.Duplicate:\n",
+	"\t\tcase producer.Duplicate + 7: // no verdict has this value\n"}}
+
 var produceMutations = []mutation{
 	{
-		name: "duplicates written",
-		edits: []edit{{produceFile,
-			"\t\tcase producer.Duplicate:\n",
-			"\t\tcase producer.Duplicate + 7: // no verdict has this value\n"}},
+		name:     "duplicates written",
+		edits:    writeDuplicates,
 		packages: []string{"./engine/partition", "./engine/demo"},
+	},
+	{
+		name:     "duplicates written, as an audit sees it",
+		edits:    writeDuplicates,
+		packages: []string{"./engine/internal/audit/search"},
+		run:      "VerdictsFollow",
 	},
 	{
 		name:     "window of 4",

@@ -1,0 +1,154 @@
+package search
+
+import (
+	"iter"
+	"slices"
+
+	"kaenlog/engine/internal/audit/settings"
+)
+
+// The space of the search. site/docs/audit.md describes it.
+
+type kind int
+
+const (
+	dropResponse kind = iota
+	dropRequest
+	refuseRequest
+
+	cutPower
+	killBroker
+	stopBroker
+	cutOff  // from the brokers and the controller
+	isolate // from the brokers only
+
+	killConsumer
+	pauseConsumer
+)
+
+func (k kind) isOfRequest() bool  { return k <= refuseRequest }
+func (k kind) isOfConsumer() bool { return k >= killConsumer }
+func (k kind) isOfBroker() bool   { return !k.isOfRequest() && !k.isOfConsumer() }
+
+type fault struct {
+	kind kind
+
+	nth          int  // of the Produce requests that two sends lead to, counted from 0
+	hitsFollower bool // the next in line, instead of the leader
+	lasts        bool // until the cluster has reacted; else the next thing happens a second later
+	interrupts   bool // a leader's response, or a consumer's work
+}
+
+// history is a list of faults that overlap. One that has ended and settled before the next would
+// leave the cluster as it was.
+type history struct {
+	faults     []fault
+	isFresh    bool // no record has been acknowledged or committed before
+	isReversed bool // the last broker to fail is the first to return
+	consumer   int  // of setup.consumers
+}
+
+func (h history) count(is func(kind) bool) (n int) {
+	for _, f := range h.faults {
+		if is(f.kind) {
+			n++
+		}
+	}
+	return n
+}
+
+func (h history) bearsOn(p Problem) bool {
+	if p.IsOfConsumer() {
+		return !h.isFresh || h.count(kind.isOfConsumer) > 0
+	}
+	return p != Unavailable && h.count(kind.isOfConsumer) == 0 && h.consumer == 0
+}
+
+// histories yields all with n faults. Fresh ones come last, so that a finding is only fresh if it
+// has to be.
+func (s *setup) histories(n int) iter.Seq[history] {
+	return func(yield func(history) bool) {
+		for _, isFresh := range []bool{false, true} {
+			if !s.extend(history{isFresh: isFresh}, n, yield) {
+				return
+			}
+		}
+	}
+}
+
+func (s *setup) extend(h history, n int, yield func(history) bool) bool {
+	if len(h.faults) < n {
+		for _, f := range s.nextFaults(h) {
+			longer := h
+			longer.faults = append(slices.Clone(h.faults), f)
+			if !s.extend(longer, n, yield) {
+				return false
+			}
+		}
+		return true
+	}
+	consumers := 1
+	if h.count(kind.isOfConsumer) > 0 {
+		consumers = len(s.consumers)
+	}
+	orderMatters := h.count(kind.isOfBroker) > 1 &&
+		slices.ContainsFunc(h.faults, func(f fault) bool { return f.lasts })
+	for h.consumer = range consumers {
+		reversed := h
+		reversed.isReversed = true
+		if !yield(h) || orderMatters && !yield(reversed) {
+			return false
+		}
+	}
+	return true
+}
+
+// nextFaults returns those that can follow a history's.
+func (s *setup) nextFaults(h history) (next []fault) {
+	isFirst := len(h.faults) == 0
+	var last fault
+	if !isFirst {
+		last = h.faults[len(h.faults)-1]
+	}
+	from := 0
+	if !isFirst && last.kind.isOfRequest() {
+		from = last.nth + 1
+	}
+	for nth := from; nth < from+2; nth++ {
+		for k := dropResponse; k.isOfRequest(); k++ {
+			next = append(next, fault{kind: k, nth: nth})
+		}
+	}
+	if !h.isFresh || h.count(kind.isOfRequest) == len(h.faults) {
+		next = append(next, s.brokerFaults(h)...)
+	}
+	if !h.isFresh || isFirst && !s.CommitsOnAssignment() {
+		for _, interrupts := range []bool{true, false} {
+			next = append(next, fault{kind: killConsumer, interrupts: interrupts},
+				fault{kind: pauseConsumer, interrupts: interrupts})
+		}
+	}
+	return next
+}
+
+func (s *setup) brokerFaults(h history) (all []fault) {
+	hasFollowers := s.Number(settings.Replicas) > 1
+	for k := cutPower; k.isOfBroker(); k++ {
+		if k == isolate && !hasFollowers {
+			continue
+		}
+		for _, lasts := range []bool{false, true} {
+			if !h.isFresh {
+				all = append(all, fault{kind: k, lasts: lasts})
+			}
+			// A killed follower stands for one that is stopped or cut off: it keeps what it has.
+			if !h.isFresh && hasFollowers && k != stopBroker && k != cutOff {
+				all = append(all, fault{kind: k, lasts: lasts, hitsFollower: true})
+			}
+			if k <= killBroker { // any other leader still answers
+				all = append(all, fault{kind: k, lasts: lasts, interrupts: true})
+			}
+		}
+	}
+	return all
+}
