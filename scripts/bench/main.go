@@ -29,6 +29,7 @@ var parts = map[string]func(*bench) ([]row, error){
 	"site":       nodeRows("bench-site.js"),
 	"scenarios":  (*bench).scenarios,
 	"kafka-mode": (*bench).kafkaMode,
+	"audit":      (*bench).audit,
 	"sizes":      (*bench).sizes,
 	"growth":     (*bench).growth,
 	"serve":      (*bench).serve,

@@ -1,0 +1,172 @@
+// Package audit is klog audit, which reads Kafka settings and searches for failures that they
+// allow. It is apart from package cli so that a lesson's engine links no reader of settings.
+package audit
+
+import (
+	"cmp"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/cli"
+	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/audit/scan"
+	"kaenlog/engine/internal/audit/search"
+	"kaenlog/engine/internal/audit/settings"
+	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/internal/text/narration"
+)
+
+const (
+	summary = "search for failures that your Kafka settings allow"
+	usage   = "usage: klog audit FILE... [--client NAME] [--set NAME=VALUE] [--faults N]\n" +
+		"                  [--fail-on ID,...] [--remedies] [--lang en|th] [--format text|json]\n"
+	problemIDs = "lost, duplicated, reordered, skipped, repeated or unavailable"
+)
+
+const help = "klog audit: " + summary + "\n\n" + usage + `
+flags:
+  --client NAME       java, spring or librdkafka; by default the text decides
+  --set NAME=VALUE    override a setting, or choose a topic or a profile; may be repeated
+  --faults N          the most faults in one history, from 0 to 3, default 2
+  --fail-on ID,...    exit 1 on ` + problemIDs + `
+  --remedies          also search for settings with which each problem takes more faults
+  --lang en|th        language of the report, default en
+  --format text|json  format of the report, default text
+  --help              show this help
+
+FILE has properties, YAML, environment variables, a client's log, the output of Kafka's tools,
+or code; - is standard input. The exit status is also 1 if the client would refuse to start, or
+if no setting is recognised.
+`
+
+var flags = []demo.Flag{
+	{Name: "client", Kind: demo.KindChoice, Choices: "java|spring|librdkafka"},
+	{Name: "set", Kind: demo.KindText, Use: "NAME=VALUE"},
+	{Name: "faults", Kind: demo.KindInt, Default: "2", Max: search.MaxFaults},
+	{Name: "fail-on", Kind: demo.KindText, Use: problemIDs},
+	{Name: "remedies", Kind: demo.KindBool},
+	{Name: "format", Kind: demo.KindChoice, Default: "text", Choices: "text|json"},
+	cli.PlayLang(),
+}
+
+// Command returns klog audit for cli.Env.Others. open opens a FILE, which may be "-".
+func Command(open func(path string) (io.ReadCloser, error)) cli.Other {
+	return cli.Other{Name: "audit", Summary: summary, Run: func(args []string) cli.Result {
+		paths, rest := splitPaths(args)
+		given, wantsHelp, err := cli.ParseFlags(flags, rest)
+		if wantsHelp {
+			return cli.Result{Stdout: []byte(help)}
+		}
+		r, invalid := newRequest(paths, given)
+		if err := cmp.Or(err, invalid); err != nil {
+			return wrong(err.Error())
+		}
+		out, err := r.run(open)
+		if mistake, ok := errors.AsType[settings.UsageError](err); ok {
+			return wrong("--set: " + string(mistake))
+		} else if err != nil {
+			return cli.Result{Exit: cli.ExitFailed, Stdout: out, Stderr: complaint(err.Error())}
+		}
+		return cli.Result{Stdout: out}
+	}}
+}
+
+func complaint(what string) string { return "klog: audit: " + cli.OneLine(what) + "\n" }
+
+func wrong(what string) cli.Result {
+	return cli.Result{Exit: cli.ExitWrong, Stderr: complaint(what) + usage}
+}
+
+// splitPaths separates the files from the flags and their values.
+func splitPaths(args []string) (paths, rest []string) {
+	isValue := false
+	for i, arg := range args {
+		switch {
+		case arg == "--":
+			return append(paths, args[i+1:]...), rest
+		case isValue || len(arg) > 1 && arg[0] == '-':
+			f, ok := demo.Spec{Flags: flags}.FlagOf(strings.TrimLeft(arg, "-"))
+			rest, isValue = append(rest, arg), !isValue && ok && f.Kind != demo.KindBool
+		default:
+			paths = append(paths, arg)
+		}
+	}
+	return paths, rest
+}
+
+type request struct {
+	paths   []string
+	flags   demo.Values
+	options settings.Options
+	failOn  []search.Problem
+}
+
+func newRequest(paths []string, given []demo.Set) (request, error) {
+	v, err := demo.Spec{Flags: flags}.Read(given)
+	r := request{paths: paths, flags: v, options: settings.Options{Set: map[string]string{},
+		Client: settings.Client(v["client"]), Language: narration.Language{Thai: v["lang"] == "th"}}}
+	for _, g := range given {
+		switch g.Name {
+		case "set":
+			name, value, ok := strings.Cut(g.Text, "=")
+			if !ok {
+				return r, errors.New("--set takes NAME=VALUE")
+			}
+			r.options.Set[strings.TrimSpace(name)] = strings.TrimSpace(value)
+		case "fail-on":
+			for id := range strings.SplitSeq(g.Text, ",") {
+				p := search.Problem(strings.TrimSpace(id))
+				if !slices.Contains(search.Problems, p) {
+					return r, errors.New("--fail-on takes a list of " + problemIDs)
+				}
+				r.failOn = append(r.failOn, p)
+			}
+		}
+	}
+	if err == nil && len(paths)+len(r.options.Set) == 0 {
+		err = errors.New("missing FILE")
+	}
+	return r, err
+}
+
+// run returns the report, if it comes to one, and the reason for exit status 1.
+func (r request) run(open func(string) (io.ReadCloser, error)) ([]byte, error) {
+	files, err := readFiles(r.paths, open)
+	if err != nil {
+		return nil, err
+	}
+	s, err := settings.Read(files, r.options)
+	if err != nil {
+		return nil, err
+	}
+	result, err := newReport(s, int(r.flags.Int("faults")), r.flags.Bool("remedies"))
+	if err != nil {
+		return nil, err
+	} else if r.flags["format"] == "json" {
+		return append(jsonenc.Append(nil, result.json()), '\n'), result.failure(r.failOn)
+	}
+	return []byte(result.text()), result.failure(r.failOn)
+}
+
+// readFiles reads at most one byte more than the limit.
+func readFiles(paths []string, open func(string) (io.ReadCloser, error)) ([]scan.File, error) {
+	var files []scan.File
+	room := scan.MaxBytes + 1
+	for _, path := range paths {
+		f, err := open(path)
+		if err != nil {
+			return nil, err
+		}
+		data, err := io.ReadAll(io.LimitReader(f, int64(room)))
+		if err := errors.Join(err, f.Close()); err != nil {
+			return nil, err
+		}
+		if path == "-" {
+			path = "<stdin>"
+		}
+		files, room = append(files, scan.File{Name: path, Data: data}), room-len(data)
+	}
+	return files, nil
+}
