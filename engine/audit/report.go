@@ -49,8 +49,8 @@ func (r *report) obstacle() string {
 		return r.Language.Say("The client would not start: {0}.", "client จะ start ไม่ขึ้น เพราะ {0}",
 			r.Refused)
 	case !r.Recognised:
-		return r.Language.Say("No setting was recognised. To check the defaults, set acks=all.",
-			"ไม่พบ setting ที่รู้จัก ถ้าจะตรวจค่า default ให้กำหนด acks=all")
+		return r.Language.Say("No setting was recognised. To check the defaults, use --set acks=all.",
+			"ไม่พบ setting ที่รู้จัก ถ้าจะตรวจค่า default ให้ใช้ --set acks=all")
 	}
 	return ""
 }

@@ -20,6 +20,10 @@ var titles = map[search.Problem]narration.Message{
 	search.Unavailable: {"Writes stop", "เขียนไม่ได้"},
 }
 
+var thaiSources = map[settings.Source]string{settings.FromFlag: "กำหนดเอง",
+	settings.Default: "ค่า default", settings.Implied: "เป็นผลจากค่าอื่น", settings.Assumed: "สมมติ",
+	settings.Unknown: "ไม่รู้ค่า"}
+
 func (r *report) text() string {
 	var b strings.Builder
 	l := r.Language
@@ -33,7 +37,8 @@ func (r *report) text() string {
 		b.WriteString(w.Message + "\n")
 	}
 	if r.warnings != nil {
-		b.WriteString("\n")
+		b.WriteString(l.Say("To set a value for the check, add --set NAME=VALUE.\n\n",
+			"กำหนดค่าให้ตัวตรวจได้ด้วย --set NAME=VALUE\n\n"))
 	}
 	if r.obstacle() != "" {
 		return b.String() + r.obstacle() + "\n"
@@ -48,10 +53,10 @@ func (r *report) text() string {
 		b.WriteString("\n")
 	}
 	return b.String() + l.Say(
-		"Found {0} of {1} problems. To watch one, save its script and run klog play FILE.\n"+
+		"Found {0} of {1} problems. klog play runs the script of any finding.\n"+
 			"\"Not found\" is no proof. The search has one partition and a few records, and leaves out\n"+
 			"lost disks, retention and a crash of the producer.\n",
-		"พบ {0} จาก {1} ปัญหา ถ้าอยากดู ให้บันทึก script แล้วรัน klog play FILE\n"+
+		"พบ {0} จาก {1} ปัญหา script ของปัญหาที่พบรันได้ด้วย klog play\n"+
 			"\"ไม่พบ\" ไม่ได้แปลว่าเกิดไม่ได้ การค้นหานี้ใช้ partition เดียวกับ record ไม่กี่ตัว\n"+
 			"และไม่รวมกรณี disk เสีย retention หรือ producer crash\n", found, len(r.verdicts))
 }
@@ -62,7 +67,7 @@ func (r *report) writeSettings(b *strings.Builder) {
 	table := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
 	for _, k := range settings.Keys {
 		v := r.Values[k.Name]
-		source := string(v.Source)
+		source := r.Language.Say(string(v.Source), thaiSources[v.Source])
 		if v.Source == settings.FromFile {
 			source = cli.OneLine(settings.Where(v.Position, r.Language))
 		}
@@ -90,7 +95,7 @@ func (r *report) verdict(v *search.Verdict) string {
 	switch isOutage := v.Problem == search.Unavailable; {
 	case isOutage && v.Finding != nil:
 		return say("yes, with {0:broker} down", "เกิดได้ เมื่อ broker ดับ {0} ตัว")
-	case isOutage:
+	case isOutage && v.Faults > 0:
 		return say("not found with up to {0:broker} down", "ไม่พบ เมื่อ broker ดับไม่เกิน {0} ตัว")
 	case v.Finding != nil:
 		return say("yes, with {0:fault}", "เกิดได้ ด้วย {0} fault")

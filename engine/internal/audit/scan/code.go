@@ -60,8 +60,8 @@ func (t token) isString() bool {
 	return last > 0 && (t.text[0] == '"' || t.text[0] == '\'') && t.text[last] == t.text[0]
 }
 
-// lookahead is the most tokens that follow a name: "]", "=", the value, and what ends it.
-const lookahead = 4
+// lookahead is the most tokens that are read after a name, as in NewTopic("t", 3, (short) 1).
+const lookahead = 10
 
 // tokenize pads the tokens with empty ones: two before, and lookahead after.
 func tokenize(text string, line int) []token {
@@ -81,6 +81,7 @@ func (s *scanner) readCode(text string, first int) {
 	tokens := tokenize(text, first)
 	for i := 2; i < len(tokens)-lookahead; i++ {
 		before, name, rest := tokens[i-1], tokens[i], tokens[i+1:]
+		s.readNewTopic(tokens[i:])
 		e, isConstant := nameOf(name)
 		isKey := e.Form == Literal || isConstant
 		switch pair := pairToken.FindStringSubmatch(name.text); {
@@ -105,6 +106,29 @@ func (s *scanner) readCode(text string, first int) {
 		}
 		i = len(tokens) - len(rest) // a value is not the next name
 	}
+}
+
+// readNewTopic reads the replication factor of Java's NewTopic, or of Spring's TopicBuilder.
+func (s *scanner) readNewTopic(t []token) {
+	if !t[1].is("(") {
+		return
+	}
+	if t[0].is("NewTopic", "TopicBuilder.name") {
+		s.topic = unquote(t[2].text)
+	}
+	switch {
+	case t[0].is("NewTopic") && t[7].is("short"):
+		t = t[9:]
+	case t[0].is("replicas") && s.topic != "" && !t[2].is(")"):
+		t = t[2:]
+	default:
+		return
+	}
+	value, isComputed := valueOf(t[0], t[1])
+	if isComputed {
+		value = unknownValue
+	}
+	s.addOfTopic("replication.factor", value, t[0].line)
 }
 
 // nameOf also reports whether the name is one of Java's constants.

@@ -10,7 +10,7 @@ import (
 var (
 	propertyStart = regexp.MustCompile(`^\s*([%\w][\w.\-\[\]\\]*)(\s*[=:]|\s+(\S+\s*$|.*\\$))`)
 	// likeCode matches a call, a literal object, or a line that is plainly part of a statement.
-	likeCode = regexp.MustCompile(`^[^$#]*(\w\(|[\s=][{(\[])|` +
+	likeCode = regexp.MustCompile(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require )|` +
 		`^\s*\w+(\b[^.]*[,:]|\s.*;)\s*(#.*|//.*)?$`)
 
 	variableName = regexp.MustCompile(`^[A-Z][A-Z0-9]*(_[A-Z0-9_]*)?$`)
@@ -55,8 +55,34 @@ func (s *scanner) readVariable(lines []string, number int) int {
 	if match == nil {
 		return 0
 	}
-	s.add(Entry{Key: match[1], Value: unquote(match[2]), Form: Variable}, number)
+	s.addVariable(match[1], unquote(match[2]), false, number)
 	return 1
+}
+
+// addVariable also reads the settings that a variable's value holds.
+func (s *scanner) addVariable(name, value string, isComputed bool, line int) {
+	s.add(Entry{Key: name, Value: value, Form: Variable, IsComputed: isComputed}, line)
+	s.addSystemProperties(value, line)
+	switch name {
+	case "SPRING_APPLICATION_JSON":
+		s.readYAML([]string{"<<: " + strings.ReplaceAll(value, "\n", " ")}, line)
+	case "KAFKA_CREATE_TOPICS":
+		for topic := range strings.SplitSeq(value, ",") {
+			if parts := strings.Split(strings.TrimSpace(topic), ":"); len(parts) > 2 {
+				s.topic = parts[0]
+				s.addOfTopic("replication.factor", parts[2], line)
+			}
+		}
+	}
+}
+
+var systemProperty = regexp.MustCompile(`-[D-](spring\.[\w.-]+)=([^\s"']*)`)
+
+// addSystemProperties adds Spring's as variables, since they too outrank its files.
+func (s *scanner) addSystemProperties(text string, line int) {
+	for _, match := range systemProperty.FindAllStringSubmatch(text, -1) {
+		s.add(Entry{Key: match[1], Value: match[2], Form: Variable}, line)
+	}
 }
 
 func unquote(text string) string { return strings.Trim(text, "\"'`") }

@@ -19,6 +19,9 @@ const (
 	MaxDepth         = 64
 )
 
+// unknownValue is a placeholder that nothing resolves.
+const unknownValue = "$_"
+
 // The errors of Read.
 var (
 	ErrTooLarge = errors.New("input is too large")

@@ -16,6 +16,14 @@ var (
 
 // readLog reads the settings that a Java client or a broker logs, behind any prefix.
 func (s *scanner) readLog(lines []string, number int) int {
+	if strings.Contains(lines[0], `Config values: \n`) { // in a JSON string
+		first := len(s.Entries)
+		s.readLog(strings.Split(strings.ReplaceAll(lines[0], `\t`, "\t"), `\n`), number)
+		for i := range s.Entries[first:] {
+			s.Entries[first+i].Line = number
+		}
+		return 1
+	}
 	heading := logHeading.FindStringSubmatch(lines[0])
 	if heading == nil {
 		return 0
@@ -75,41 +83,4 @@ func (s *scanner) addOfTopic(key, value string, number int) {
 		e.Side = Broker
 	}
 	s.add(e, number)
-}
-
-var (
-	command      = regexp.MustCompile(`\b(kafka-(topics|configs|console-\w+)|docker run)\b`)
-	commandTopic = regexp.MustCompile(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
-	commandFlag  = regexp.MustCompile(`\s--?(replication-factor|(?:add-)?config|e|env|` +
-		`(?:producer|consumer)-property)[\s=]+([^\s;]+)`)
-)
-
-// readCommand reads the arguments of Kafka's tools, and the variables of docker run.
-func (s *scanner) readCommand(lines []string, number int) int {
-	if !command.MatchString(lines[0]) {
-		return 0
-	}
-	lines = lines[:logicalLength(lines)]
-	s.topic = ""
-	if match := commandTopic.FindStringSubmatch(strings.Join(lines, " ")); match != nil {
-		s.topic = match[1]
-	}
-	for i, line := range lines {
-		for _, match := range commandFlag.FindAllStringSubmatch(" "+line, -1) {
-			argument := unquote(match[2])
-			key, value, _ := strings.Cut(argument, "=")
-			switch flag := match[1]; flag {
-			case "replication-factor":
-				s.addOfTopic("replication.factor", argument, number+i)
-			case "config", "add-config":
-				s.addPairs(argument, number+i)
-			case "e", "env":
-				s.add(Entry{Key: key, Value: unquote(value), Form: Variable}, number+i)
-			default:
-				side := Side(strings.TrimSuffix(flag, "-property"))
-				s.add(Entry{Key: key, Value: unquote(value), Form: Tool, Side: side}, number+i)
-			}
-		}
-	}
-	return len(lines)
 }

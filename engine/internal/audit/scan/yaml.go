@@ -56,7 +56,7 @@ func (s *scanner) readYAML(lines []string, number int) int {
 	var text strings.Builder
 	for _, line := range lines[:n] {
 		if !directive.MatchString(line) && strings.TrimSpace(line) != "" {
-			text.WriteString(template.ReplaceAllLiteralString(line, "$_"))
+			text.WriteString(template.ReplaceAllLiteralString(line, unknownValue))
 		}
 		text.WriteByte('\n')
 	}
@@ -159,25 +159,33 @@ func keyText(n *yaml.Node) string {
 
 // containerVariable reads an item of a Kubernetes container's env, if the mapping is one.
 func (f flattener) containerVariable(n *yaml.Node) bool {
-	if len(n.Content) != 4 || n.Content[0].Value != "name" ||
-		!variableName.MatchString(n.Content[1].Value) {
+	if len(n.Content) != 4 {
 		return false
 	}
-	value := n.Content[3]
-	f.add(Entry{Key: n.Content[1].Value, Value: value.Value, Form: Variable,
-		IsComputed: value.Kind != yaml.ScalarNode}, f.linesBefore+value.Line)
+	key, name, value := n.Content[0], n.Content[1], n.Content[3]
+	if key.Value != "name" {
+		key, name, value = n.Content[2], value, name
+	}
+	if key.Value != "name" || !variableName.MatchString(name.Value) {
+		return false
+	}
+	f.bytes += len(name.Value) + len(value.Value)
+	f.addVariable(name.Value, value.Value, value.Kind != yaml.ScalarNode, f.linesBefore+value.Line)
 	return true
 }
 
 func (f flattener) scalar(n *yaml.Node, path, key string) {
 	line, text := f.linesBefore+n.Line, strings.TrimSpace(n.Value)
+	if n.Tag == "!!int" {
+		text = strings.ReplaceAll(text, "_", "")
+	}
 	name, value, isPair := strings.Cut(text, "=")
 	isBlock := n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0
 	switch {
 	case variableName.MatchString(key) && !strings.HasPrefix(path, "spring."):
-		f.add(Entry{Key: key, Value: text, Form: Variable, IsComputed: n.Tag == "!!null"}, line)
+		f.addVariable(key, text, n.Tag == "!!null", line)
 	case (key == "environment" || key == "") && variableName.MatchString(name):
-		f.add(Entry{Key: name, Value: unquote(value), Form: Variable, IsComputed: !isPair}, line)
+		f.addVariable(name, unquote(value), !isPair, line)
 	case embeddedFile.MatchString(key) && !strings.Contains(path, "jaas"):
 		if isBlock {
 			line++

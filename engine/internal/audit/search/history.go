@@ -116,7 +116,9 @@ func (s *setup) nextFaults(h history) (next []fault) {
 	}
 	for nth := from; nth < from+2; nth++ {
 		for k := dropResponse; k.isOfRequest(); k++ {
-			next = append(next, fault{kind: k, nth: nth})
+			if k != dropResponse || s.Text(settings.Acks) != "0" {
+				next = append(next, fault{kind: k, nth: nth})
+			}
 		}
 	}
 	if !h.isFresh || h.count(kind.isOfRequest) == len(h.faults) {

@@ -30,17 +30,24 @@ func measures(s *settings.Settings) []measure {
 	if s.Number(settings.Retries) == 0 {
 		idempotence[settings.Retries] = "2147483647"
 	}
+	lateCommit := narration.Message{"your code must commit after the work, which a crash then repeats",
+		"โค้ดต้อง commit หลังทำงานเสร็จ และอาจทำงานซ้ำหลัง crash"}
+	if s.Client == settings.Librdkafka {
+		lateCommit = narration.Message{
+			"with enable.auto.offset.store=false, your code must store each offset after its work",
+			"ต้องตั้ง enable.auto.offset.store=false แล้วให้โค้ด store offset เองหลังทำงานเสร็จ"}
+	}
 	return []measure{
 		{[]Problem{Skipped}, set{settings.Reset: "earliest"}, narration.Message{
 			"a new group reads the whole topic", "group ใหม่จะอ่านตั้งแต่ต้น topic"}},
-		{[]Problem{Skipped}, set{settings.Commits: settings.AfterWork}, narration.Message{
-			"work is repeated after a crash", "หลัง crash จะมีงานที่ทำซ้ำ"}},
+		{[]Problem{Skipped}, set{settings.Commits: settings.AfterWork}, lateCommit},
 		{ofOrder, idempotence, narration.Message{
 			"it needs acks=all, which waits for the followers", "ต้องใช้ acks=all ซึ่งรอ follower"}},
 		{ofOrder, set{settings.InFlight: "1"}, narration.Message{
 			"less throughput on a slow network", "throughput ลดลงเมื่อ network ช้า"}},
 		{ofLog, set{settings.Acks: "all"}, narration.Message{
-			"each ack waits for the followers", "ทุก ack ต้องรอ follower"}},
+			"each ack waits for the followers, and writes stop below min.insync.replicas",
+			"ทุก ack ต้องรอ follower และเขียนไม่ได้เมื่อ ISR ต่ำกว่า min.insync.replicas"}},
 		{ofLog, set{settings.Unclean: "false"}, narration.Message{
 			"a partition stays offline until an up-to-date replica returns",
 			"partition จะ offline จนกว่า replica ที่ข้อมูลครบจะกลับมา"}},
@@ -49,6 +56,8 @@ func measures(s *settings.Settings) []measure {
 		{ofLog, set{settings.Replicas: atLeast(settings.Replicas, 3)}, moreCopies},
 		{ofLog, set{settings.MinISR: atLeast(settings.MinISR, 2)}, narration.Message{
 			"writes stop while only one replica is in sync", "เขียนไม่ได้เมื่อ ISR เหลือ replica เดียว"}},
+		{[]Problem{Unavailable}, set{settings.MinISR: itoa(min(s.Number(settings.MinISR), 2))},
+			narration.Message{"an ack may stand for only two copies", "ตอนได้ ack อาจมีสำเนาแค่สองชุด"}},
 		{[]Problem{Unavailable}, set{settings.Replicas: itoa(
 			max(s.Number(settings.Replicas)+1, s.Number(settings.MinISR)+1, 3))}, moreCopies},
 		{ofLog, set{settings.FlushMessages: "1"}, narration.Message{

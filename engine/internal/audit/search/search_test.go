@@ -187,6 +187,7 @@ func TestARemedyIsTheFirstChangeThatASearchConfirms(t *testing.T) {
 		{"acks=1", Duplicated, 1, "acks:all enable.idempotence:true"},
 		{"librdkafka", Skipped, 1, "auto.offset.reset:earliest consumer.commits:after-work"},
 		{"replication.factor=2 min.insync.replicas=2", Unavailable, 1, "replication.factor:3"},
+		{"min.insync.replicas=3", Unavailable, 1, "min.insync.replicas:2"},
 		{"", Repeated, 1, ""},
 		{"", Lost, 2, "min.insync.replicas:2"},
 		{"", Duplicated, 2, settings.InFlight + ":1"},

@@ -15,7 +15,7 @@ var clientDefaults = map[Client]map[string]string{
 }
 
 var usesLibrdkafka = regexp.MustCompile(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|` +
-	`kafka\.ConfigMap`)
+	`kafka\.ConfigMap|new (Producer|Consumer)Config(\(\))?\s*\{`)
 
 func detectClient(entries []scan.Entry, code string) Client {
 	switch {
@@ -27,6 +27,25 @@ func detectClient(entries []scan.Entry, code string) Client {
 		return Librdkafka
 	}
 	return Java
+}
+
+var hasImports = regexp.MustCompile(`(?m)^\s*(from \S+ )?import `)
+
+// withoutCounters drops a program's own variables and arguments that are called retries.
+func withoutCounters(entries []scan.Entry, code string) []scan.Entry {
+	isProgram, takesArguments := hasImports.MatchString(code), otherClient(code) != ""
+	hasSettings := map[int]bool{} // by document
+	for _, e := range entries {
+		if e.Form != scan.Literal && (e.Key == Acks || squash(e.Key) == "bootstrapservers") ||
+			e.Form == scan.Property && (!isProgram || strings.HasSuffix(e.File, ".properties") ||
+				e.Key != Retries && slices.Contains(knownNames, e.Key)) {
+			hasSettings[e.Document] = true
+		}
+	}
+	return slices.DeleteFunc(entries, func(e scan.Entry) bool {
+		return e.Key == Retries && !hasSettings[e.Document] &&
+			(e.Form == scan.Property || e.Form == scan.Identifier && !takesArguments)
+	})
 }
 
 // otherClient names a library that some code uses and that is no Client, or returns "".

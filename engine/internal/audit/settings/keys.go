@@ -150,7 +150,7 @@ func (k Key) usage(l language) string {
 	if k.choices != "" {
 		return option.Or(k.choices, l.Say("or", "หรือ"))
 	}
-	return l.Say("a whole number from {0} to {1}", "จำนวนเต็มตั้งแต่ {0} ถึง {1}", k.min, k.max)
+	return l.Say("a whole number from {0} to {1}", "{0} ถึง {1} (จำนวนเต็ม)", k.min, k.max)
 }
 
 func isOneOf(text, choices string) bool {

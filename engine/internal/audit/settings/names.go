@@ -24,9 +24,10 @@ var (
 
 	sidePrefix   = regexp.MustCompile(`^(producer|consumer)\.(?:override\.|properties\.)?`)
 	brokerPrefix = regexp.MustCompile(`^kafka\.(cfg\.)?`)
+	pascalCase   = regexp.MustCompile(`^([A-Z][a-z]+)+$`)
 	aboutKafka   = regexp.MustCompile(`kafka|producer|consumer|topic|messaging`)
 	ofInternals  = regexp.MustCompile(`(offsets?\.topic|state\.(log|topic)|storage|coordinator|` +
-		`confluent|zookeeper|quorum|remote|group|admin|controller)\.`)
+		`confluent|zookeeper|quorum|remote|group|admin|controller|healthcheck)\.`)
 )
 
 func listNames() (names []string, squashed map[string]string) {
@@ -36,7 +37,8 @@ func listNames() (names []string, squashed map[string]string) {
 	for _, table := range []map[string]string{unmodelled, brokerNames, librdkafkaNames} {
 		names = append(names, slices.Sorted(maps.Keys(table))...)
 	}
-	squashed = map[string]string{"minisr": MinISR}
+	squashed = map[string]string{"minisr": MinISR, "idempotent": Idempotence,
+		"maxinflightrequests": InFlight}
 	for _, name := range names {
 		squashed[squash(name)] = name
 	}
@@ -66,6 +68,8 @@ func (r *reading) identify(e scan.Entry) {
 	switch side := sidePrefix.FindStringSubmatch(key); {
 	case e.Form == scan.Identifier:
 		c.name = bySquashed[squash(key)]
+	case e.Form == scan.Literal && pascalCase.MatchString(key):
+		c.name = "" // .NET may bind it
 	case e.Form == scan.Variable:
 		c.name, c.Side = brokerPrefix.ReplaceAllString(key, ""), scan.Broker
 		if k, _ := findKey(c.name); c.name == key || k.isOfClient() || k.Name == Replicas {
@@ -73,7 +77,7 @@ func (r *reading) identify(e scan.Entry) {
 		}
 	case strings.HasPrefix(key, "spec."):
 		c = r.ofStrimzi(c)
-	case side != nil:
+	case side != nil && key != Commits:
 		c.name, c.Side = key[len(side[0]):], scan.Side(side[1])
 	}
 	isExact := e.Form == scan.Logged || e.Form == scan.Identifier

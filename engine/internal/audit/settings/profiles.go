@@ -9,6 +9,8 @@ import (
 	"kaenlog/engine/internal/audit/scan"
 )
 
+const groupPrefix = "spring.profiles.group."
+
 var (
 	profileKeys = []string{"spring.config.activate.on-profile", "spring.profiles"}
 	profileFile = regexp.MustCompile(`application-([\w.-]+)\.(properties|ya?ml)$`)
@@ -44,6 +46,9 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 	for _, e := range entries {
 		if condition := r.conditionOf(e); condition == "" {
 			base = append(base, e)
+			if name, ok := strings.CutPrefix(e.Key, groupPrefix); ok && plainName.MatchString(name) {
+				choice.Options = append(choice.Options, name)
+			}
 		} else if !applies[condition] {
 			applies[condition] = true
 			choice.Options = append(choice.Options, profileName.FindAllString(condition, -1)...)
@@ -58,8 +63,9 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 		return nil, r.notAmong(choice)
 	case len(applies) == 0:
 		return entries, nil
-	case chosen == "":
-		choice.Chosen = slices.DeleteFunc(r.activeProfiles(base, choice.Options), isForeign)
+	}
+	choice.Chosen = slices.DeleteFunc(r.activeProfiles(base, choice), isForeign)
+	if chosen == "" {
 		r.warn(candidate{name: ProfileChoice},
 			"The check uses the Spring profile {0}. For another, set profile to one of: {1}.",
 			"ตัวตรวจใช้ Spring profile {0} ถ้าจะใช้ตัวอื่น ให้กำหนด profile เป็นหนึ่งใน {1}",
@@ -74,8 +80,9 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 	return slices.DeleteFunc(entries, isInactive), nil
 }
 
-// activeProfiles returns those that the entries without a profile activate.
-func (r *reading) activeProfiles(base []scan.Entry, options []string) (active []string) {
+// activeProfiles returns the chosen ones, and those that entries without a profile activate.
+func (r *reading) activeProfiles(base []scan.Entry, c Choice) []string {
+	active, options := c.Chosen, c.Options
 	r.indexVariables(base)
 	add := func(key string) {
 		winner := r.variables[squash(key)]
@@ -86,12 +93,14 @@ func (r *reading) activeProfiles(base []scan.Entry, options []string) (active []
 			}
 		}
 	}
-	if add("spring.profiles.active"); active == nil {
-		add("spring.profiles.default")
+	for _, key := range []string{"spring.profiles.active", "spring.profiles.default"} {
+		if active == nil {
+			add(key)
+		}
 	}
 	add("spring.profiles.include")
 	for _, name := range active {
-		add("spring.profiles.group." + name)
+		add(groupPrefix + name)
 	}
 	switch {
 	case active != nil:

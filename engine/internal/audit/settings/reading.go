@@ -39,7 +39,7 @@ type reading struct {
 var yamlFile = regexp.MustCompile(`(?i)\.ya?ml$`)
 
 func interpret(text scan.Result, o Options) (*Settings, error) {
-	entries := slices.DeleteFunc(text.Entries,
+	entries := slices.DeleteFunc(withoutCounters(text.Entries, text.Code),
 		func(e scan.Entry) bool { return e.Key == "" || len(e.Key) > maxKeyLength })
 	r := &reading{Settings: &Settings{Language: o.Language, given: map[string]Value{},
 		Client: cmp.Or(o.Client, detectClient(entries, text.Code))}}
@@ -166,9 +166,13 @@ func (r *reading) valueOf(k Key, c candidate) Value {
 			v.note = l.Say("{0}={1} is a placeholder's default. The environment may override it.",
 				"{0}={1} เป็นค่า default ของ placeholder ซึ่ง environment อาจกำหนดทับ", k.Name, parsed)
 		}
-	case k.isOfClient() && c.Form != scan.Identifier || c.Side == k.Side && k.isOfClient():
+	case k.isOfClient() && (c.Form != scan.Identifier || c.Side == k.Side):
 		v.refusal = l.Say("{0} at {1} must be {2}", "{0} ที่ {1} ต้องเป็น {2}",
 			k.Name, Where(c.Position, l), k.usage(l))
+		if strings.ContainsAny(text, `#;/"'`) {
+			v.refusal += l.Say(", without quotes, a semicolon or a comment on its line",
+				" โดยไม่มีเครื่องหมายคำพูด semicolon หรือ comment ต่อท้าย")
+		}
 	default:
 		v.note = l.Say("{0} must be {1}.", "{0} ต้องเป็น {1}", k.Name, k.usage(l))
 	}
@@ -197,9 +201,9 @@ func (r *reading) noteBrokersDefault(entries []scan.Entry) {
 	})
 	if _, isGiven := r.given[Replicas]; i >= 0 && !isGiven {
 		r.given[Replicas] = Value{Source: Assumed, Position: entries[i].Position, note: r.Language.Say(
-			"This replication factor is only for an internal topic. Yours gets one replica, unless it "+
-				"is created with more.",
-			"replication factor นี้ใช้กับ internal topic เท่านั้น topic อื่นจะมี replica เดียว "+
-				"ถ้าไม่ได้ระบุตอนสร้าง")}
+			"This factor is only for an internal topic. The search assumes three replicas, but a "+
+				"broker's default is replication.factor=1.",
+			"ค่านี้ใช้กับ internal topic เท่านั้น การค้นหาสมมติว่ามี 3 replica "+
+				"แต่ค่า default ของ broker คือ replication.factor=1")}
 	}
 }

@@ -117,7 +117,7 @@ func (s *Settings) warnOfValues() {
 	switch {
 	case s.Number(MinISR) > s.Number(Replicas):
 		s.warn(MinISR, "min.insync.replicas is above the replication factor, so Kafka 4.1 uses {0}.",
-			"min.insync.replicas มากกว่า replication factor Kafka 4.1 จึงใช้ {0} แทน", s.Text(Replicas))
+			"min.insync.replicas มากกว่า replication factor ดังนั้น Kafka 4.1 จะใช้ {0} แทน", s.Text(Replicas))
 	case s.Number(MinISR) > 1 && s.Text(Acks) != "all":
 		s.warn(MinISR, "With acks={0}, an ack does not wait for min.insync.replicas.",
 			"เมื่อใช้ acks={0} การ ack จะไม่รอให้ครบ min.insync.replicas", s.Text(Acks))

@@ -159,6 +159,22 @@ conf['enable.auto.commit'] = False`,
 		"retries=3@1 linger.ms=8@1", ""},
 	{"an annotation", `@Listener(properties = {"max.poll.records=2", "retries=" + n})`,
 		"max.poll.records=2@1", ""},
+	{"an indexed constant", `p[ProducerConfig.LINGER_MS_CONFIG] = "1"`, "linger.ms=1@1", ""},
+	{"C#", "var c = new ProducerConfig { Acks = Acks.Leader };", "acks=1@1",
+		"librdkafka's|background"},
+	{".NET's JSON", `{"Kafka": {"Acks": "Leader"}}`, "", "looks like acks"},
+	{"a program's own retries", "import os\nretries = 0\n@task(retries=0)\nf({'linger.ms': 1})",
+		"linger.ms=1@4", ""},
+	{"topics in code", `new NewTopic("a", 3, (short) 1); TopicBuilder.name("b").replicas(1);`,
+		"replication.factor=1@1", ""},
+	{"two commands", "kafka-topics --topic a --replication-factor 2 && kafka-topics --topic b " +
+		"--replication-factor 1\nKAFKA_CREATE_TOPICS=c:1:1", "replication.factor=?",
+		"one of: a, b, c.|is unknown"},
+	{"settings inside variables", `- value: -Xmx1g -Dspring.kafka.producer.retries=2
+  name: JAVA_OPTS
+SPRING_APPLICATION_JSON='{"spring": {"kafka.consumer.max-poll-records": 1_000}}'`,
+		"retries=2@1 max.poll.records=1000@3", "ten times"},
+	{"a JSON log", `{"message":"ProducerConfig values: \n\tretries = 1\n"}`, "retries=1@1", ""},
 	{"another client", "from kafka import KafkaProducer\np = KafkaProducer(linger_ms=8)",
 		"linger.ms=8@2", "kafka-python is not modelled"},
 

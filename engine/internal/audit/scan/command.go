@@ -1,0 +1,57 @@
+package scan
+
+import (
+	"regexp"
+	"strings"
+)
+
+var (
+	command = regexp.MustCompile(
+		`\b(kafka-(topics|configs|console-\w+)|docker run)\b|^\W*java -|^\s*-[D-]spring\.`)
+	commandEnd   = regexp.MustCompile(`&&|\|\||;`)
+	commandTopic = regexp.MustCompile(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
+	commandFlag  = regexp.MustCompile(`\s--?(replication-factor|(?:add-|delete-)?config|e|env|` +
+		`request-required-acks|(?:producer|consumer)-property)[\s=]+(\S+)`)
+)
+
+// readCommand reads the arguments of Kafka's tools, of docker run and of java.
+func (s *scanner) readCommand(lines []string, number int) int {
+	if !command.MatchString(lines[0]) {
+		return 0
+	}
+	n := logicalLength(lines)
+	for _, text := range commandEnd.Split(strings.Join(lines[:n], "\n"), -1) {
+		s.topic = ""
+		if match := commandTopic.FindStringSubmatch(strings.ReplaceAll(text, `\`, "")); match != nil {
+			s.topic = match[1]
+		}
+		for i, line := range strings.Split(text, "\n") {
+			s.addSystemProperties(line, number+i)
+			for _, match := range commandFlag.FindAllStringSubmatch(" "+line, -1) {
+				s.addFlag(match[1], unquote(match[2]), number+i)
+			}
+		}
+		number += strings.Count(text, "\n")
+	}
+	return n
+}
+
+func (s *scanner) addFlag(flag, argument string, line int) {
+	switch key, value, _ := strings.Cut(argument, "="); flag {
+	case "replication-factor":
+		s.addOfTopic("replication.factor", argument, line)
+	case "config", "add-config":
+		s.addPairs(argument, line)
+	case "delete-config":
+		for name := range strings.SplitSeq(argument, ",") {
+			s.addOfTopic(name, unknownValue, line)
+		}
+	case "e", "env":
+		s.addVariable(key, unquote(value), false, line)
+	case "request-required-acks":
+		s.add(Entry{Key: "acks", Value: argument, Form: Tool, Side: Producer}, line)
+	default:
+		side := Side(strings.TrimSuffix(flag, "-property"))
+		s.add(Entry{Key: key, Value: unquote(value), Form: Tool, Side: side}, line)
+	}
+}
