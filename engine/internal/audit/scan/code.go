@@ -1,20 +1,19 @@
 package scan
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 )
 
 var (
-	opensBlock = regexp.MustCompile(`[{(\[,:=]\s*(#.*|//.*)?$`)
+	opensBlock = Pattern(`[{(\[,:=]\s*(#.*|//.*)?$`)
 
 	// codeToken fits the C family and Python. Its group is empty for a comment or a docstring.
-	codeToken = regexp.MustCompile(`(?s:/\*.*?(?:\*/|$)|""".*?"""|'''.*?''')|//.*|#.*|` +
+	codeToken = Pattern(`(?s:/\*.*?(?:\*/|$)|""".*?"""|'''.*?''')|//.*|#.*|` +
 		`("(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|[-=]>|[=!<>:]=|-?\w[\w.]*|\S)`)
-	numberToken = regexp.MustCompile(`^-?\d[\d_]*(\.\d+)?[Ll]?$`)
-	pairToken   = regexp.MustCompile(`^"([\w.-]+)=([\w-]+)"$`)
-	enumToken   = regexp.MustCompile(`^(?:Acks|AutoOffsetReset)\.(\w+)$`)
+	numberToken = Pattern(`^-?\d[\d_]*(\.\d+)?[Ll]?$`)
+	pairToken   = Pattern(`^"([\w.-]+)=([\w-]+)"$`)
+	enumToken   = Pattern(`^(?:Acks|AutoOffsetReset)\.(\w+)$`)
 
 	constants = map[string]string{"true": "true", "True": "true", "Boolean.TRUE": "true",
 		"false": "false", "False": "false", "Boolean.FALSE": "false", "Acks.None": "0",
@@ -34,7 +33,7 @@ func statementLength(lines []string) int {
 		}
 	}
 	n, indent := 1, indentOf(lines[0])
-	if !opensBlock.MatchString(first) || isHeading(first) {
+	if !opensBlock().MatchString(first) || isHeading(first) {
 		return n
 	}
 	for n < len(lines) && (isBlankOrComment(lines[n]) || indentOf(lines[n]) > indent) {
@@ -66,7 +65,7 @@ const lookahead = 10
 // tokenize pads the tokens with empty ones: two before, and lookahead after.
 func tokenize(text string, line int) []token {
 	tokens, at := make([]token, 2), 0
-	for _, match := range codeToken.FindAllStringSubmatchIndex(text, -1) {
+	for _, match := range codeToken().FindAllStringSubmatchIndex(text, -1) {
 		if start := match[2]; start >= 0 {
 			line, at = line+strings.Count(text[at:start], "\n"), start
 			tokens = append(tokens, token{text[start:match[3]], line})
@@ -84,7 +83,7 @@ func (s *scanner) readCode(text string, first int) {
 		s.readNewTopic(tokens[i:])
 		e, isConstant := nameOf(name)
 		isKey := e.Form == Literal || isConstant
-		switch pair := pairToken.FindStringSubmatch(name.text); {
+		switch pair := pairToken().FindStringSubmatch(name.text); {
 		case pair != nil:
 			s.add(Entry{Key: pair[1], Value: pair[2], Form: Literal}, name.line)
 			continue
@@ -145,11 +144,11 @@ func nameOf(t token) (_ Entry, isConstant bool) {
 func valueOf(value, next token) (text string, isComputed bool) {
 	isLast := next.is(",", ")", "}", "]", ";") ||
 		next.line != value.line && !next.is("+", "-", "*", "/", ".", "?", "|", "if")
-	switch enum := enumToken.FindStringSubmatch(value.text); {
+	switch enum := enumToken().FindStringSubmatch(value.text); {
 	case !isLast:
 	case value.isString():
 		return value.text[1 : len(value.text)-1], false
-	case numberToken.MatchString(value.text):
+	case numberToken().MatchString(value.text):
 		return strings.TrimRight(strings.ReplaceAll(value.text, "_", ""), "Ll"), false
 	case constants[value.text] != "":
 		return constants[value.text], false

@@ -1,33 +1,32 @@
 package scan
 
 import (
-	"regexp"
 	"strings"
 )
 
 var (
-	command = regexp.MustCompile(
+	command = Pattern(
 		`\b(kafka-(topics|configs|console-\w+)|docker run)\b|^\W*java -|^\s*-[D-]spring\.`)
-	commandEnd   = regexp.MustCompile(`&&|\|\||;`)
-	commandTopic = regexp.MustCompile(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
-	commandFlag  = regexp.MustCompile(`\s--?(replication-factor|(?:add-|delete-)?config|e|env|` +
+	commandEnd   = Pattern(`&&|\|\||;`)
+	commandTopic = Pattern(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
+	commandFlag  = Pattern(`\s--?(replication-factor|(?:add-|delete-)?config|e|env|` +
 		`request-required-acks|(?:producer|consumer)-property)[\s=]+(\S+)`)
 )
 
 // readCommand reads the arguments of Kafka's tools, of docker run and of java.
 func (s *scanner) readCommand(lines []string, number int) int {
-	if !command.MatchString(lines[0]) {
+	if !command().MatchString(lines[0]) {
 		return 0
 	}
 	n := logicalLength(lines)
-	for _, text := range commandEnd.Split(strings.Join(lines[:n], "\n"), -1) {
+	for _, text := range commandEnd().Split(strings.Join(lines[:n], "\n"), -1) {
 		s.topic = ""
-		if match := commandTopic.FindStringSubmatch(strings.ReplaceAll(text, `\`, "")); match != nil {
+		if match := commandTopic().FindStringSubmatch(strings.ReplaceAll(text, `\`, "")); match != nil {
 			s.topic = match[1]
 		}
 		for i, line := range strings.Split(text, "\n") {
 			s.addSystemProperties(line, number+i)
-			for _, match := range commandFlag.FindAllStringSubmatch(" "+line, -1) {
+			for _, match := range commandFlag().FindAllStringSubmatch(" "+line, -1) {
 				s.addFlag(match[1], unquote(match[2]), number+i)
 			}
 		}

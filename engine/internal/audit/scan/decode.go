@@ -3,13 +3,12 @@ package scan
 import (
 	"bytes"
 	"encoding/binary"
-	"regexp"
 	"strings"
 	"unicode/utf16"
 )
 
 var (
-	colourCode = regexp.MustCompile("\x1b\\[[0-9;]*m")
+	colourCode = Pattern("\x1b\\[[0-9;]*m")
 	plainText  = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\ufeff", "", "\u200b", "", "\x1a", "",
 		"\u00a0", " ", "\u0085", " ", "\u2028", " ", "\u2029", " ")
 )
@@ -24,7 +23,7 @@ func decode(data []byte) string {
 		}
 		text = string(utf16.Decode(units))
 	}
-	return plainText.Replace(colourCode.ReplaceAllString(strings.ToValidUTF8(text, "?"), ""))
+	return plainText.Replace(colourCode().ReplaceAllString(strings.ToValidUTF8(text, "?"), ""))
 }
 
 // utf16Order goes by the byte order mark, or else by a first character in ASCII.

@@ -1,37 +1,36 @@
 package scan
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/magiconair/properties"
 )
 
 var (
-	propertyStart = regexp.MustCompile(`^\s*([%\w][\w.\-\[\]\\]*)(\s*[=:]|\s+(\S+\s*$|.*\\$))`)
+	propertyStart = Pattern(`^\s*([%\w][\w.\-\[\]\\]*)(\s*[=:]|\s+(\S+\s*$|.*\\$))`)
 	// likeCode matches a call, a literal object, or a line that is plainly part of a statement.
-	likeCode = regexp.MustCompile(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require )|` +
+	likeCode = Pattern(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require )|` +
 		`^\s*\w+(\b[^.]*[,:]|\s.*;)\s*(#.*|//.*)?$`)
 
-	variableName = regexp.MustCompile(`^[A-Z][A-Z0-9]*(_[A-Z0-9_]*)?$`)
-	variableLine = regexp.MustCompile(
+	variableName = Pattern(`^[A-Z][A-Z0-9]*(_[A-Z0-9_]*)?$`)
+	variableLine = Pattern(
 		`^\s*(?:export\s+|ENV\s+|set\s+|\$env:)?([A-Z][A-Z0-9_]*)\s*=\s*` +
 			`("[^"]*"|'[^']*'|\$[^#]*?|[^\s({\[,]*)(?:\s+#.*|\s*\\?)$`)
 )
 
 // readProperty gives the library one logical line at a time, since it reports no line numbers.
 func (s *scanner) readProperty(lines []string, number int) int {
-	if !propertyStart.MatchString(lines[0]) {
+	if !propertyStart().MatchString(lines[0]) {
 		return 0
 	}
 	n := logicalLength(lines)
-	if n == 1 && likeCode.MatchString(lines[0]) {
+	if n == 1 && likeCode().MatchString(lines[0]) {
 		return 0
 	}
 	loader := properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}
 	parsed, err := loader.LoadBytes([]byte(strings.Join(lines[:n], "\n") + "\n"))
 	if err != nil {
-		s.add(Entry{Key: propertyStart.FindStringSubmatch(lines[0])[1], IsComputed: true}, number)
+		s.add(Entry{Key: propertyStart().FindStringSubmatch(lines[0])[1], IsComputed: true}, number)
 		return n
 	}
 	for _, key := range parsed.Keys() {
@@ -51,7 +50,7 @@ func logicalLength(lines []string) int {
 }
 
 func (s *scanner) readVariable(lines []string, number int) int {
-	match := variableLine.FindStringSubmatch(lines[0])
+	match := variableLine().FindStringSubmatch(lines[0])
 	if match == nil {
 		return 0
 	}
@@ -76,11 +75,11 @@ func (s *scanner) addVariable(name, value string, isComputed bool, line int) {
 	}
 }
 
-var systemProperty = regexp.MustCompile(`-[D-](spring\.[\w.-]+)=([^\s"']*)`)
+var systemProperty = Pattern(`-[D-](spring\.[\w.-]+)=([^\s"']*)`)
 
 // addSystemProperties adds Spring's as variables, since they too outrank its files.
 func (s *scanner) addSystemProperties(text string, line int) {
-	for _, match := range systemProperty.FindAllStringSubmatch(text, -1) {
+	for _, match := range systemProperty().FindAllStringSubmatch(text, -1) {
 		s.add(Entry{Key: match[1], Value: match[2], Form: Variable}, line)
 	}
 }

@@ -5,7 +5,6 @@ package scan
 
 import (
 	"errors"
-	"regexp"
 	"strings"
 )
 
@@ -150,11 +149,11 @@ func (s *scanner) add(e Entry, line int) {
 }
 
 // separator is that of YAML, of Spring's properties, or a Markdown fence.
-var separator = regexp.MustCompile("^([#!]---|---(\\s+#.*)?|\\.\\.\\.|```\\w*)$")
+var separator = Pattern("^([#!]---|---(\\s+#.*)?|\\.\\.\\.|```\\w*)$")
 
 func (s *scanner) readGap(lines []string, _ int) int {
 	switch line := strings.TrimSpace(lines[0]); {
-	case separator.MatchString(line):
+	case separator().MatchString(line):
 		s.nextDocument()
 	case !isBlankOrComment(line) && line[0] != '!':
 		return 0

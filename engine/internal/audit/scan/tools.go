@@ -2,13 +2,12 @@ package scan
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 )
 
 var (
-	logHeading = regexp.MustCompile(`(\w+Config) values:\s*$`)
-	logLine    = regexp.MustCompile(`(?:^|[\s|])([a-z][a-z0-9.]*) =(?: (.*))?$`)
+	logHeading = Pattern(`(\w+Config) values:\s*$`)
+	logLine    = Pattern(`(?:^|[\s|])([a-z][a-z0-9.]*) =(?: (.*))?$`)
 
 	classSides = map[string]Side{"ProducerConfig": Producer, "ConsumerConfig": Consumer,
 		"KafkaConfig": Broker, "TopicConfig": Topic, "AdminClientConfig": Other, "StreamsConfig": Other}
@@ -24,13 +23,13 @@ func (s *scanner) readLog(lines []string, number int) int {
 		}
 		return 1
 	}
-	heading := logHeading.FindStringSubmatch(lines[0])
+	heading := logHeading().FindStringSubmatch(lines[0])
 	if heading == nil {
 		return 0
 	}
 	side, read := cmp.Or(classSides[heading[1]], Other), 1
-	for i := 1; i < len(lines) && !logHeading.MatchString(lines[i]); i++ {
-		match := logLine.FindStringSubmatch(lines[i])
+	for i := 1; i < len(lines) && !logHeading().MatchString(lines[i]); i++ {
+		match := logLine().FindStringSubmatch(lines[i])
 		// After a gap, such as a line of another process, only an indented setting belongs to it.
 		if match != nil && (i == read || strings.Contains(lines[i], "\t"+match[1])) {
 			s.add(Entry{Key: match[1], Value: strings.TrimSpace(match[2]), Form: Logged, Side: side},
@@ -46,25 +45,25 @@ func (s *scanner) readLog(lines []string, number int) int {
 const maxLogGap = 3
 
 var (
-	description = regexp.MustCompile(`^\s*(Topic|PartitionCount|ReplicationFactor|Configs):|` +
+	description = Pattern(`^\s*(Topic|PartitionCount|ReplicationFactor|Configs):|` +
 		`^\s*(Dynamic c|All c|Default c|C)onfigs for |^\s*[\w.]+=.* sensitive=(true|false)`)
-	describedTopic  = regexp.MustCompile(`(?:Topic:\s*|onfigs for topic '?)([\w.-]+)`)
-	describedFactor = regexp.MustCompile(`ReplicationFactor:\s*(\d+)`)
-	describedPair   = regexp.MustCompile(`(?:^|[\s,:])([a-z][a-z0-9.]*)=(delete,compact|[^\s,]*)`)
+	describedTopic  = Pattern(`(?:Topic:\s*|onfigs for topic '?)([\w.-]+)`)
+	describedFactor = Pattern(`ReplicationFactor:\s*(\d+)`)
+	describedPair   = Pattern(`(?:^|[\s,:])([a-z][a-z0-9.]*)=(delete,compact|[^\s,]*)`)
 )
 
 // readDescription reads a line that kafka-topics or kafka-configs prints.
 func (s *scanner) readDescription(lines []string, number int) int {
-	if !description.MatchString(lines[0]) {
+	if !description().MatchString(lines[0]) {
 		return 0
 	}
 	line, _, _ := strings.Cut(lines[0], " sensitive=") // the synonyms after it are overridden
-	if match := describedTopic.FindStringSubmatch(line); match != nil {
+	if match := describedTopic().FindStringSubmatch(line); match != nil {
 		s.topic = match[1]
 	} else if strings.Contains(line, "onfigs for ") {
 		s.topic = ""
 	}
-	if match := describedFactor.FindStringSubmatch(line); match != nil {
+	if match := describedFactor().FindStringSubmatch(line); match != nil {
 		s.addOfTopic("replication.factor", match[1], number)
 	}
 	s.addPairs(line, number)
@@ -72,7 +71,7 @@ func (s *scanner) readDescription(lines []string, number int) int {
 }
 
 func (s *scanner) addPairs(text string, number int) {
-	for _, match := range describedPair.FindAllStringSubmatch(text, -1) {
+	for _, match := range describedPair().FindAllStringSubmatch(text, -1) {
 		s.addOfTopic(match[1], match[2], number)
 	}
 }

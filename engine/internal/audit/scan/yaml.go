@@ -1,7 +1,6 @@
 package scan
 
 import (
-	"regexp"
 	"strconv"
 	"strings"
 
@@ -9,21 +8,22 @@ import (
 )
 
 var (
-	yamlStart = regexp.MustCompile(`^\s*(- |["']?[\w.\-/\[\]<%]+["']?(:\s|\s*:\s*$))`)
+	yamlStart = Pattern(`^\s*(- |["']?[\w.\-/\[\]<%]+["']?(:\s|\s*:\s*$))`)
 	// notYAML matches a block of Python, a field of an object, and a continued property.
-	notYAML    = regexp.MustCompile(`^\s*(try|else|except|finally):|^[^#\[{]*[,;\\]\s*(#.*|//.*)?$`)
-	assignment = regexp.MustCompile(`^\s*[\w.-]+\s*=`)
+	notYAML    = Pattern(`^\s*(try|else|except|finally):|^[^#\[{]*[,;\\]\s*(#.*|//.*)?$`)
+	assignment = Pattern(`^\s*[\w.-]+\s*=`)
 
 	// Helm's and Maven's templates are not valid YAML until they are filled in.
-	directive = regexp.MustCompile(`^\s*\{[{%].*[%}]\}\s*$`)
-	template  = regexp.MustCompile(`\{\{.*?\}\}|@[\w.-]+@`)
+	directive = Pattern(`^\s*\{[{%].*[%}]\}\s*$`)
+	template  = Pattern(`\{\{.*?\}\}|@[\w.-]+@`)
 
-	errorLine    = regexp.MustCompile(`^yaml: line (\d+)`)
-	embeddedFile = regexp.MustCompile(`(?i)(properties|ya?ml|config|command|entrypoint|args)$`)
+	errorLine    = Pattern(`^yaml: line (\d+)`)
+	embeddedFile = Pattern(`(?i)(properties|ya?ml|config|command|entrypoint|args)$`)
 )
 
 func startsYAML(line string) bool {
-	return yamlStart.MatchString(line) && !notYAML.MatchString(line) && !description.MatchString(line)
+	return yamlStart().MatchString(line) && !notYAML().MatchString(line) &&
+		!description().MatchString(line)
 }
 
 // yamlLength returns the number of lines in the document that starts at the first.
@@ -34,7 +34,7 @@ func yamlLength(lines []string) int {
 		switch {
 		case line == "#---":
 			return i
-		case isBlankOrComment(line), directive.MatchString(line), indentOf(line) > indent:
+		case isBlankOrComment(line), directive().MatchString(line), indentOf(line) > indent:
 		case key == "}", key == "]":
 		case indentOf(line) < indent, !startsYAML(line), seen[key]: // another file has been pasted
 			return i
@@ -49,20 +49,20 @@ func (s *scanner) readYAML(lines []string, number int) int {
 	if !startsYAML(lines[0]) {
 		return 0
 	}
-	if len(lines) > 1 && strings.HasSuffix(lines[0], ":") && assignment.MatchString(lines[1]) {
+	if len(lines) > 1 && strings.HasSuffix(lines[0], ":") && assignment().MatchString(lines[1]) {
 		return 1 // a heading over properties, such as "Producer:"
 	}
 	n := yamlLength(lines)
 	var text strings.Builder
 	for _, line := range lines[:n] {
-		if !directive.MatchString(line) && strings.TrimSpace(line) != "" {
-			text.WriteString(template.ReplaceAllLiteralString(line, unknownValue))
+		if !directive().MatchString(line) && strings.TrimSpace(line) != "" {
+			text.WriteString(template().ReplaceAllLiteralString(line, unknownValue))
 		}
 		text.WriteByte('\n')
 	}
 	var root yaml.Node
 	if err := yaml.Unmarshal([]byte(text.String()), &root); err != nil {
-		if match := errorLine.FindStringSubmatch(err.Error()); match != nil { // the rest may quote it
+		if match := errorLine().FindStringSubmatch(err.Error()); match != nil { // the rest may quote it
 			line, _ := strconv.Atoi(match[1])
 			number += min(line, n) - 1
 		}
@@ -166,7 +166,7 @@ func (f flattener) containerVariable(n *yaml.Node) bool {
 	if key.Value != "name" {
 		key, name, value = n.Content[2], value, name
 	}
-	if key.Value != "name" || !variableName.MatchString(name.Value) {
+	if key.Value != "name" || !variableName().MatchString(name.Value) {
 		return false
 	}
 	f.bytes += len(name.Value) + len(value.Value)
@@ -182,11 +182,11 @@ func (f flattener) scalar(n *yaml.Node, path, key string) {
 	name, value, isPair := strings.Cut(text, "=")
 	isBlock := n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0
 	switch {
-	case variableName.MatchString(key) && !strings.HasPrefix(path, "spring."):
+	case variableName().MatchString(key) && !strings.HasPrefix(path, "spring."):
 		f.addVariable(key, text, n.Tag == "!!null", line)
-	case (key == "environment" || key == "") && variableName.MatchString(name):
+	case (key == "environment" || key == "") && variableName().MatchString(name):
 		f.addVariable(name, unquote(value), !isPair, line)
-	case embeddedFile.MatchString(key) && !strings.Contains(path, "jaas"):
+	case embeddedFile().MatchString(key) && !strings.Contains(path, "jaas"):
 		if isBlock {
 			line++
 		}

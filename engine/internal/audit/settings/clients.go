@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -14,7 +13,7 @@ var clientDefaults = map[Client]map[string]string{
 	Librdkafka: {Idempotence: "false", InFlight: "1000000", DeliveryTimeout: "300000"},
 }
 
-var usesLibrdkafka = regexp.MustCompile(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|` +
+var usesLibrdkafka = scan.Pattern(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|` +
 	`kafka\.ConfigMap|new (Producer|Consumer)Config(\(\))?\s*\{`)
 
 func detectClient(entries []scan.Entry, code string) Client {
@@ -22,18 +21,18 @@ func detectClient(entries []scan.Entry, code string) Client {
 	case slices.ContainsFunc(entries, isOfSpring), strings.Contains(code, "springframework.kafka"):
 		return Spring
 	case strings.Contains(code, "org.apache.kafka"):
-	case usesLibrdkafka.MatchString(code),
+	case usesLibrdkafka().MatchString(code),
 		slices.ContainsFunc(entries, func(e scan.Entry) bool { return isOnlyOfLibrdkafka(e.Key) }):
 		return Librdkafka
 	}
 	return Java
 }
 
-var hasImports = regexp.MustCompile(`(?m)^\s*(from \S+ )?import `)
+var hasImports = scan.Pattern(`(?m)^\s*(from \S+ )?import `)
 
 // withoutCounters drops a program's own variables and arguments that are called retries.
 func withoutCounters(entries []scan.Entry, code string) []scan.Entry {
-	isProgram, takesArguments := hasImports.MatchString(code), otherClient(code) != ""
+	isProgram, takesArguments := hasImports().MatchString(code), otherClient(code) != ""
 	hasSettings := map[int]bool{} // by document
 	for _, e := range entries {
 		if e.Form != scan.Literal && (e.Key == Acks || squash(e.Key) == "bootstrapservers") ||

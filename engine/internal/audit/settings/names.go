@@ -3,7 +3,6 @@ package settings
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -22,11 +21,11 @@ var (
 	// otherNames are Kafka's or librdkafka's own, although they are close to a known one.
 	otherNames = "socket.timeout.ms|queue.buffering.max.messages|fetch.ms|retry.backoff.max.ms"
 
-	sidePrefix   = regexp.MustCompile(`^(producer|consumer)\.(?:override\.|properties\.)?`)
-	brokerPrefix = regexp.MustCompile(`^kafka\.(cfg\.)?`)
-	pascalCase   = regexp.MustCompile(`^([A-Z][a-z]+)+$`)
-	aboutKafka   = regexp.MustCompile(`kafka|producer|consumer|topic|messaging`)
-	ofInternals  = regexp.MustCompile(`(offsets?\.topic|state\.(log|topic)|storage|coordinator|` +
+	sidePrefix   = scan.Pattern(`^(producer|consumer)\.(?:override\.|properties\.)?`)
+	brokerPrefix = scan.Pattern(`^kafka\.(cfg\.)?`)
+	pascalCase   = scan.Pattern(`^([A-Z][a-z]+)+$`)
+	aboutKafka   = scan.Pattern(`kafka|producer|consumer|topic|messaging`)
+	ofInternals  = scan.Pattern(`(offsets?\.topic|state\.(log|topic)|storage|coordinator|` +
 		`confluent|zookeeper|quorum|remote|group|admin|controller|healthcheck)\.`)
 )
 
@@ -65,13 +64,13 @@ func (r *reading) identify(e scan.Entry) {
 	if e.Side == scan.Other || r.identifySpring(c) {
 		return
 	}
-	switch side := sidePrefix.FindStringSubmatch(key); {
+	switch side := sidePrefix().FindStringSubmatch(key); {
 	case e.Form == scan.Identifier:
 		c.name = bySquashed[squash(key)]
-	case e.Form == scan.Literal && pascalCase.MatchString(key):
+	case e.Form == scan.Literal && pascalCase().MatchString(key):
 		c.name = "" // .NET may bind it
 	case e.Form == scan.Variable:
-		c.name, c.Side = brokerPrefix.ReplaceAllString(key, ""), scan.Broker
+		c.name, c.Side = brokerPrefix().ReplaceAllString(key, ""), scan.Broker
 		if k, _ := findKey(c.name); c.name == key || k.isOfClient() || k.Name == Replicas {
 			c.name = "" // the application's own, if anybody reads it
 		}
@@ -167,13 +166,13 @@ func (r *reading) warnOfTypo(c candidate) bool {
 // warnOfPrefix covers a known name that only an application or another framework would pass on.
 func (r *reading) warnOfPrefix(e scan.Entry, key string) {
 	key = strings.ToLower(key)
-	if ofInternals.MatchString(key) || r.isReferenced[squash(key)] {
+	if ofInternals().MatchString(key) || r.isReferenced[squash(key)] {
 		return
 	}
 	for tail, more := key, true; more; _, tail, more = strings.Cut(tail, ".") {
 		k, ok := findKey(canonical(bySquashed[squash(tail)]))
 		isCommonWord := k.Name == Retries || strings.HasSuffix(k.Name, ".ms")
-		if ok && (!isCommonWord || aboutKafka.MatchString(key)) {
+		if ok && (!isCommonWord || aboutKafka().MatchString(key)) {
 			r.warn(candidate{Entry: e, name: k.Name},
 				"This looks like {0}, but under a name that the check does not read. If it reaches "+
 					"Kafka, set {0} for the check.",

@@ -1,7 +1,6 @@
 package settings
 
 import (
-	"regexp"
 	"strings"
 
 	"kaenlog/engine/internal/audit/scan"
@@ -21,10 +20,10 @@ const maxHops = 8
 
 // Both have a name, a separator and a default. ${X:-1} is 1 in a shell, and -1 in Spring.
 var (
-	shellPlaceholder  = regexp.MustCompile(`^\$[{(]?(\w+)(?:(:?-)(.*)\}|:?\?.*\}|[})]?)$`)
-	springPlaceholder = regexp.MustCompile(`^\$\{([\w.-]+)(?:(:)(.*))?\}$`)
+	shellPlaceholder  = scan.Pattern(`^\$[{(]?(\w+)(?:(:?-)(.*)\}|:?\?.*\}|[})]?)$`)
+	springPlaceholder = scan.Pattern(`^\$\{([\w.-]+)(?:(:)(.*))?\}$`)
 
-	otherPlaceholder = regexp.MustCompile(`[$<{]|^[@%].*[@%]$|^ENC\(|^\[hidden\]$`)
+	otherPlaceholder = scan.Pattern(`[$<{]|^[@%].*[@%]$|^ENC\(|^\[hidden\]$`)
 )
 
 func placeholderIn(e scan.Entry) []string {
@@ -32,11 +31,11 @@ func placeholderIn(e scan.Entry) []string {
 	case len(e.Value) > maxKeyLength:
 		return nil
 	case e.Form == scan.Variable || e.Form == scan.Tool:
-		return shellPlaceholder.FindStringSubmatch(e.Value)
+		return shellPlaceholder().FindStringSubmatch(e.Value)
 	case strings.HasPrefix(e.Value, "${file:"), strings.HasPrefix(e.Value, "${env:"):
 		return nil // one of Kafka's config providers
 	}
-	return springPlaceholder.FindStringSubmatch(e.Value)
+	return springPlaceholder().FindStringSubmatch(e.Value)
 }
 
 func (r *reading) indexVariables(entries []scan.Entry) {
@@ -68,7 +67,7 @@ func (r *reading) expand(e scan.Entry) (string, origin) {
 			e.Value, from = match[3], fallback
 		}
 	}
-	if e.IsComputed || len(e.Value) > maxKeyLength || otherPlaceholder.MatchString(e.Value) {
+	if e.IsComputed || len(e.Value) > maxKeyLength || otherPlaceholder().MatchString(e.Value) {
 		return "", unresolved
 	}
 	return strings.TrimSpace(e.Value), from

@@ -2,7 +2,6 @@ package settings
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,9 +12,9 @@ const groupPrefix = "spring.profiles.group."
 
 var (
 	profileKeys = []string{"spring.config.activate.on-profile", "spring.profiles"}
-	profileFile = regexp.MustCompile(`application-([\w.-]+)\.(properties|ya?ml)$`)
-	profileName = regexp.MustCompile(`[\w.-]+`)
-	innerGroup  = regexp.MustCompile(`\([^()]*\)`)
+	profileFile = scan.Pattern(`application-([\w.-]+)\.(properties|ya?ml)$`)
+	profileName = scan.Pattern(`[\w.-]+`)
+	innerGroup  = scan.Pattern(`\([^()]*\)`)
 )
 
 // conditionOf returns the profile expression under which an entry applies, or "".
@@ -23,7 +22,7 @@ func (r *reading) conditionOf(e scan.Entry) string {
 	doc := r.documents[e.Document]
 	condition := cmp.Or(doc[profileKeys[0]], doc[profileKeys[1]])
 	if condition == "" && strings.Contains(e.File, "application-") {
-		if match := profileFile.FindStringSubmatch(e.File); match != nil {
+		if match := profileFile().FindStringSubmatch(e.File); match != nil {
 			return match[1]
 		}
 	}
@@ -46,17 +45,17 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 	for _, e := range entries {
 		if condition := r.conditionOf(e); condition == "" {
 			base = append(base, e)
-			if name, ok := strings.CutPrefix(e.Key, groupPrefix); ok && plainName.MatchString(name) {
+			if name, ok := strings.CutPrefix(e.Key, groupPrefix); ok && plainName().MatchString(name) {
 				choice.Options = append(choice.Options, name)
 			}
 		} else if !applies[condition] {
 			applies[condition] = true
-			choice.Options = append(choice.Options, profileName.FindAllString(condition, -1)...)
+			choice.Options = append(choice.Options, profileName().FindAllString(condition, -1)...)
 		}
 	}
 	slices.Sort(choice.Options)
 	choice.Options = slices.Compact(choice.Options)
-	choice.Chosen = profileName.FindAllString(chosen, -1)
+	choice.Chosen = profileName().FindAllString(chosen, -1)
 	isForeign := func(name string) bool { return !slices.Contains(choice.Options, name) }
 	switch {
 	case slices.ContainsFunc(choice.Chosen, isForeign):
@@ -89,7 +88,7 @@ func (r *reading) activeProfiles(base []scan.Entry, c Choice) []string {
 		for _, e := range base { // a list has several entries
 			if e.Key == winner.Key && e.Document == winner.Document && len(active) < maxListed {
 				text, _ := r.expand(e)
-				active = append(active, profileName.FindAllString(text, maxListed)...)
+				active = append(active, profileName().FindAllString(text, maxListed)...)
 			}
 		}
 	}
@@ -115,8 +114,8 @@ func (r *reading) activeProfiles(base []scan.Entry, c Choice) []string {
 // holds evaluates an expression such as "prod & !(eu | us)". A comma also means "or".
 func holds(expression string, active []string) bool {
 	const yes, no = "+", "?"
-	for innerGroup.MatchString(expression) {
-		expression = innerGroup.ReplaceAllStringFunc(expression, func(group string) string {
+	for innerGroup().MatchString(expression) {
+		expression = innerGroup().ReplaceAllStringFunc(expression, func(group string) string {
 			if holds(group[1:len(group)-1], active) {
 				return yes
 			}

@@ -3,7 +3,6 @@ package settings
 import (
 	"cmp"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -36,7 +35,7 @@ type reading struct {
 	isReferenced map[string]bool           // by a placeholder
 }
 
-var yamlFile = regexp.MustCompile(`(?i)\.ya?ml$`)
+var yamlFile = scan.Pattern(`(?i)\.ya?ml$`)
 
 func interpret(text scan.Result, o Options) (*Settings, error) {
 	entries := slices.DeleteFunc(withoutCounters(text.Entries, text.Code),
@@ -44,7 +43,7 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 	r := &reading{Settings: &Settings{Language: o.Language, given: map[string]Value{},
 		Client: cmp.Or(o.Client, detectClient(entries, text.Code))}}
 	for _, at := range text.Unreadable {
-		if yamlFile.MatchString(at.File) {
+		if yamlFile().MatchString(at.File) {
 			return nil, errors.New(r.Language.Say("{0}: invalid YAML near line {1}",
 				"{0}: YAML ผิดรูปแบบแถวบรรทัด {1}", at.File, at.Line))
 		}

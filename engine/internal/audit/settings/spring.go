@@ -2,7 +2,6 @@ package settings
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 	"time"
 
@@ -12,7 +11,7 @@ import (
 
 // Spring Boot 3.5, which brings Java's client 3.9.
 
-var springKey = regexp.MustCompile(
+var springKey = scan.Pattern(
 	`^spring\.kafka\.(?:(producer|consumer|listener|admin|streams)\.)?(properties\.)?(.*)`)
 
 // springFields are those that KafkaProperties binds, squashed. Anything else needs "properties".
@@ -36,7 +35,7 @@ func isOfSpring(e scan.Entry) bool { return strings.HasPrefix(dotted(e), "spring
 
 // identifySpring reports whether a candidate is under spring.kafka, and deals with it if so.
 func (r *reading) identifySpring(c candidate) bool {
-	match := springKey.FindStringSubmatch(c.name)
+	match := springKey().FindStringSubmatch(c.name)
 	if match == nil || match[1] == "admin" || match[1] == "streams" {
 		return match != nil
 	}

@@ -2,15 +2,16 @@ package settings
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
 )
 
 // maxListed is the most topics or profiles that a message names.
 const maxListed = 12
 
-var plainName = regexp.MustCompile(`^[\w.-]{1,249}$`)
+var plainName = scan.Pattern(`^[\w.-]{1,249}$`)
 
 func listed(names []string) string {
 	if len(names) > maxListed {
@@ -20,7 +21,7 @@ func listed(names []string) string {
 }
 
 func (r *reading) noteTopic(c *candidate) {
-	if !plainName.MatchString(c.Topic) {
+	if !plainName().MatchString(c.Topic) {
 		c.Topic = ""
 	} else {
 		r.topics = append(r.topics, c.Topic)
