@@ -37,7 +37,7 @@ var parts = map[string]func(*bench) ([]row, error){
 }
 
 func main() {
-	only := flag.String("only", "scenarios,kafka-mode,growth,serve",
+	only := flag.String("only", "scenarios,kafka-mode,audit,growth,serve",
 		"the parts to measure; the others are sizes, site and edge")
 	dir := flag.String("dir", "", "directory for temporary files, which selects the disk to "+
 		"measure (default: .build of the repository)")

@@ -64,7 +64,7 @@ func turn(script string) string {
 
 type script struct{ name, text, turn string }
 
-// readScripts returns this suite's own scripts, and the course's that are in Kafka mode.
+// readScripts returns this suite's own scripts, the course's in Kafka mode, and an audit's.
 func readScripts(t *testing.T) (scripts []script) {
 	for _, from := range []struct{ prefix, dir string }{
 		{"", "testdata"}, {"course/", "../../../site/content/scenarios"},
@@ -79,7 +79,7 @@ func readScripts(t *testing.T) (scripts []script) {
 			}
 		}
 	}
-	return scripts
+	return append(scripts, foundScripts(t)...)
 }
 
 func TestScriptsHoldOnKafkaAndOnOurEngine(t *testing.T) {

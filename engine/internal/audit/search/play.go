@@ -17,6 +17,9 @@ const (
 	spacingMs = 200
 )
 
+// marginMs follows a timer, so that a script also holds on a real cluster, where that may be late.
+const marginMs = 2 * second
+
 // commands has the line that causes each kind of fault, where % is the broker.
 var commands = map[kind]string{
 	dropResponse:  "fault Produce,drop-response",
@@ -68,6 +71,9 @@ func (t *trial) start(h history, hasConsumer bool) {
 		t.waitUntil(func() bool {
 			return t.isSettled() && (!hasConsumer || t.model.Group(groupName).TotalLag() == 0)
 		})
+		if hasConsumer {
+			t.wait(marginMs)
+		}
 	}
 }
 
@@ -131,6 +137,7 @@ func (t *trial) hitBroker(f fault, followsRequest bool) {
 	t.waitUntil(func() bool {
 		return l.Fenced || f.kind == isolate && (!p.ISR.Has(l.ID) || p.ISR.Len() == 1 || p.Leaderless)
 	})
+	t.wait(marginMs)
 	t.sendIfPossible()
 }
 
