@@ -177,6 +177,9 @@ func TestLimits(t *testing.T) {
 	}
 }
 
+// Invariants:
+//  1. Any text gives an error, or a valid value for each setting, with its line in the text.
+//  2. No message repeats a secret, unless that is the name of a topic or a profile.
 func FuzzRead(f *testing.F) {
 	for i, c := range samples {
 		f.Add(c.text, uint8(i))
