@@ -62,7 +62,7 @@ func (t *trial) start(h history, hasConsumer bool) {
 	t.do(t.config)
 	t.do(t.producer)
 	if hasConsumer {
-		// Somebody must have given a group its first offset, or none would throw at once.
+		// auto.offset.reset=none throws without a commit, so only a restarted consumer gets it.
 		t.do(strings.Replace(t.consumers[h.consumer], "reset=none", "reset=earliest", 1))
 	}
 	t.poll(min(second, t.Number(settings.CommitInterval)/2), t.isConsumed) // before any auto-commit
@@ -88,9 +88,12 @@ func (t *trial) addRule(f fault) {
 	t.do(rule + ",once")
 }
 
+// roundedLingerMs keeps a script's times round. The margins cover the remainder.
+func (t *trial) roundedLingerMs() int64 { return t.Number(settings.Linger) / 100 * 100 }
+
 // sendSlowly leaves a batch at the leader whose response is yet to come.
 func (t *trial) sendSlowly() {
-	lingerMs := t.Number(settings.Linger) / 100 * 100 // the margins cover the rest
+	lingerMs := t.roundedLingerMs()
 	t.take(step{isOptional: true,
 		line: "fault Produce,delay=" + narration.Duration(lingerMs+holdMs) + ",once"})
 	t.send(1)
@@ -106,8 +109,8 @@ func (t *trial) sendTwoSlowly() {
 func (t *trial) victim(f fault) *model.Log {
 	p := t.partition()
 	for _, l := range p.Replicas {
-		isAffected := l.Up && !l.Stopping && (!l.Isolated || l == p.Leader)
-		if (l == p.Leader) != f.hitsFollower && isAffected {
+		canFail := l.Up && !l.Stopping && (!l.Isolated || l == p.Leader)
+		if (l == p.Leader) != f.hitsFollower && canFail {
 			return l
 		}
 	}
@@ -181,7 +184,7 @@ func (t *trial) hitConsumer(f fault, replacement string) {
 	if f.interrupts { // the first of two records is done
 		t.do("rate " + consumerName + " 1/s")
 		t.send(2)
-		t.wait(t.Number(settings.Linger)/100*100 + 1500)
+		t.wait(t.roundedLingerMs() + 1500)
 	}
 	if c.Ended() {
 		return

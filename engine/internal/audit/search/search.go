@@ -10,7 +10,7 @@ import (
 	"kaenlog/engine/internal/audit/settings"
 )
 
-// MaxFaults bounds a search. Each fault multiplies the histories by about 40.
+// MaxFaults bounds a search. Each fault multiplies the histories by some tens.
 const MaxFaults = 3
 
 // Verdict is what a search has found out about a problem.
@@ -51,20 +51,13 @@ func New(s *settings.Settings, maxFaults int, problems ...Problem) *Search {
 	return search
 }
 
-// Progress says how far a search has come among the histories with some number of faults.
-type Progress struct{ Faults, Done, Total int }
-
-// Steps runs the search, and yields after each history. Verdicts is up to date at each.
-func (s *Search) Steps() iter.Seq[Progress] {
-	return func(yield func(Progress) bool) {
+// Steps runs the search, and yields each history's number of faults once Verdicts includes it.
+func (s *Search) Steps() iter.Seq[int] {
+	return func(yield func(int) bool) {
 		for n := 0; n <= s.maxFaults; n++ {
-			at, all := Progress{Faults: n}, s.setup.histories(n)
-			for range all {
-				at.Total++
-			}
 			s.tryOutage(n)
-			for h := range all {
-				if at.Done++; s.try(h) && !yield(at) || s.Err != nil {
+			for h := range s.setup.histories(n) {
+				if s.try(h) && !yield(n) || s.Err != nil {
 					return
 				}
 			}

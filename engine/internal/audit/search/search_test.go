@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/settings"
 	"kaenlog/engine/internal/play/run"
 )
@@ -97,6 +98,29 @@ func TestVerdictsFollowFromKafkasGuarantees(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// A script leaves out the settings that are at their defaults.
+func TestDefaultsAreThoseOfKafkaMode(t *testing.T) {
+	all := map[scan.Side]string{}
+	for _, k := range settings.Keys {
+		if k.Name != settings.Replicas && k.Name != settings.Commits {
+			all[k.Side] += " " + k.Name + "=" + k.Default
+		}
+	}
+	inEffect := func(given map[scan.Side]string) string {
+		s := run.Play([]byte("config mode=kafka"+given[scan.Topic]+given[scan.Broker]+"\nproducer p"+
+			given[scan.Producer]+"\nconsumer c --group g"+given[scan.Consumer]), run.Options{})
+		if s.Errors != nil {
+			t.Fatal(s.Errors)
+		}
+		m := s.Model()
+		return fmt.Sprintf("%+v %+v %+v", m.Settings, m.Producer("").Settings,
+			m.Consumer("").ConsumerStarted)
+	}
+	if got, want := inEffect(all), inEffect(nil); got != want {
+		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
 
@@ -213,8 +237,8 @@ func TestARemedyIsTheFirstChangeThatASearchConfirms(t *testing.T) {
 
 func TestAStoppedSearchClaimsOnlyWhatItHasFinished(t *testing.T) {
 	s := New(read(t, ""), 2, Lost, Repeated)
-	for at := range s.Steps() {
-		if at.Faults == 2 {
+	for faults := range s.Steps() {
+		if faults == 2 {
 			break
 		}
 	}

@@ -14,8 +14,8 @@ import (
 const (
 	second = 1000
 
-	// patienceMs ends a wait for what may never happen. It is longer than any timer in ranges.
-	patienceMs = 200 * second
+	// maxWaitMs ends a wait for what may never happen. It is longer than any timer in ranges.
+	maxWaitMs = 200 * second
 )
 
 var menu = strings.Fields("tea rice soup cake fish milk egg pie corn tofu jam bun")
@@ -71,7 +71,7 @@ func (t *trial) waitUntil(isDone func() bool) { t.poll(second, isDone) }
 
 // poll waits at least one interval, and looks less often as time passes.
 func (t *trial) poll(intervalMs int64, isDone func() bool) {
-	for waitedMs := int64(0); waitedMs < patienceMs && t.err == nil; {
+	for waitedMs := int64(0); waitedMs < maxWaitMs && t.err == nil; {
 		ms := intervalMs * (1 + waitedMs/(10*second))
 		t.wait(ms)
 		if waitedMs += ms; isDone() {

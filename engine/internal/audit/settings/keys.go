@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/audit/scan"
+	"kaenlog/engine/internal/server/meta"
 	"kaenlog/engine/internal/text/option"
 )
 
@@ -72,12 +73,12 @@ const (
 var Keys = []Key{
 	{Acks, scan.Producer, "all", "0|1|all", 0, 0},
 	{Idempotence, scan.Producer, "true", booleans, 0, 0},
-	{Retries, scan.Producer, itoa(maxInt), "", 0, maxInt},
-	{InFlight, scan.Producer, "5", "", 1, maxInt},
-	{Linger, scan.Producer, "5", "", 0, maxLong},
-	{RequestTimeout, scan.Producer, "30000", "", 0, maxInt},
-	{DeliveryTimeout, scan.Producer, "120000", "", 0, maxInt},
-	{RetryBackoff, scan.Producer, "100", "", 0, maxLong},
+	producerKey(Retries),
+	producerKey(InFlight),
+	producerKey(Linger),
+	producerKey(RequestTimeout),
+	producerKey(DeliveryTimeout),
+	producerKey(RetryBackoff),
 
 	{Replicas, scan.Topic, "1", "", 1, math.MaxInt16},
 	{MinISR, scan.Topic, "1", "", 1, maxInt},
@@ -120,6 +121,13 @@ var brokerNames = map[string]string{
 	"default.replication.factor": Replicas, "log.flush.interval.messages": FlushMessages,
 	"log.flush.interval.ms": "flush.ms", "log.cleanup.policy": "cleanup.policy",
 	"log.retention.ms": "retention.ms", "log.retention.bytes": "retention.bytes",
+}
+
+// producerKey returns a numeric setting with the default and the range of the simulated producer.
+func producerKey(name string) Key {
+	k := meta.ProducerKeys[slices.IndexFunc(meta.ProducerKeys,
+		func(k meta.ProducerKey) bool { return k.Name == name })]
+	return Key{name, scan.Producer, itoa(k.Default), "", k.Min, k.Max}
 }
 
 func findKey(name string) (Key, bool) {

@@ -10,7 +10,7 @@ import (
 type origin int
 
 const (
-	written  origin = iota
+	literal  origin = iota
 	fallback        // the default of a placeholder
 	unresolved
 )
@@ -55,7 +55,7 @@ func (r *reading) indexVariables(entries []scan.Entry) {
 
 // expand resolves a value that is one placeholder, from the other entries.
 func (r *reading) expand(e scan.Entry) (string, origin) {
-	from := written
+	from := literal
 	for range maxHops {
 		match := placeholderIn(e)
 		if match == nil {
