@@ -80,7 +80,7 @@ var mayImport = map[string]struct {
 		"the engine is given bytes and gives bytes back"},
 	"syscall": {[]string{"scripts/", "engine/vfs", "engine/internal/storage/oserr"},
 		"the engine runs on any file system; use vfs.FS"},
-	"syscall/js": {[]string{"wasm/bridge", "wasm/lesson", "wasm/edge", "wasm/inspector"},
+	"syscall/js": {[]string{"wasm/bridge", "wasm/internal/lesson", "wasm/edge", "wasm/inspector"},
 		"let wasm/bridge talk to JavaScript"},
 	"math/rand": {[]string{"scripts/"},
 		"a run is the same every time: no random source"},

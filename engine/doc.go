@@ -88,6 +88,10 @@
 // the logs, the groups and each record's fate. Expectations read that model, and so do
 // view/transcript, which writes the text, and view/story, which writes the messages and state
 // changes that a page draws, for scenarios and demos alike. scenario is the public API over them.
+// In Kafka mode, report picks the news out of the events for both.
+//
+// audit asks whether settings can lose data. It reads them with internal/audit/scan and settings,
+// and internal/audit/search plays scripts of faults until the model shows a problem.
 //
 // # Which file to read first
 //

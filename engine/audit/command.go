@@ -7,6 +7,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"strconv"
 	"strings"
 
 	"kaenlog/engine/cli"
@@ -24,6 +25,8 @@ const (
 		"                  [--fail-on ID,...] [--remedies] [--lang en|th] [--format text|json]\n"
 	problemIDs = "lost, duplicated, reordered, skipped, repeated or unavailable"
 )
+
+const defaultFaults = 2
 
 const help = "klog audit: " + summary + "\n\n" + usage + `
 flags:
@@ -44,7 +47,7 @@ if no setting is recognised.
 var flags = []demo.Flag{
 	{Name: "client", Kind: demo.KindChoice, Choices: "java|spring|librdkafka"},
 	{Name: "set", Kind: demo.KindText, Use: "NAME=VALUE"},
-	{Name: "faults", Kind: demo.KindInt, Default: "2", Max: search.MaxFaults},
+	{Name: "faults", Kind: demo.KindInt, Default: strconv.Itoa(defaultFaults), Max: search.MaxFaults},
 	{Name: "fail-on", Kind: demo.KindText, Use: problemIDs},
 	{Name: "remedies", Kind: demo.KindBool},
 	{Name: "format", Kind: demo.KindChoice, Default: "text", Choices: "text|json"},
@@ -141,9 +144,16 @@ func (r request) run(open func(string) (io.ReadCloser, error)) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	result, err := newReport(s, int(r.flags.Int("faults")), r.flags.Bool("remedies"))
-	if err != nil {
-		return nil, err
+	var wanted []search.Problem
+	if r.flags.Bool("remedies") {
+		wanted = search.Problems
+	}
+	result := newReport(s, int(r.flags.Int("faults")))
+	defer result.close()
+	for result.step(wanted) {
+	}
+	if result.err != nil {
+		return nil, result.err
 	} else if r.flags["format"] == "json" {
 		return append(jsonenc.Append(nil, result.json()), '\n'), result.failure(r.failOn)
 	}

@@ -10,25 +10,32 @@ import (
 type object = jsonenc.Object
 
 func (r *report) json() object {
-	var values, choices, problems object
-	var warnings jsonenc.List
+	var values, problems object
 	for _, k := range settings.Keys {
 		v := r.Values[k.Name]
 		values = append(values, k.Name,
 			located(object{"value", v.Text, "source", string(v.Source)}, v.Position))
 	}
+	for _, v := range r.verdicts {
+		problems = append(problems, string(v.Problem), r.verdictJSON(v))
+	}
+	return object{"client", string(r.Client), "settings", values, "choices", r.choicesJSON(),
+		"warnings", r.warningsJSON(), "refused", orNull(r.Refused), "problems", problems}
+}
+
+func (r *report) warningsJSON() (warnings jsonenc.List) {
 	for _, w := range r.warnings {
 		warnings = append(warnings,
 			located(object{"message", w.Message, "setting", orNull(w.Setting)}, w.Position))
 	}
+	return warnings
+}
+
+func (r *report) choicesJSON() (choices object) {
 	for _, c := range r.Choices {
 		choices = append(choices, c.Name, object{"options", c.Options, "chosen", c.Chosen})
 	}
-	for _, v := range r.verdicts {
-		problems = append(problems, string(v.Problem), r.verdictJSON(v))
-	}
-	return object{"client", string(r.Client), "settings", values, "choices", choices,
-		"warnings", warnings, "refused", orNull(r.Refused), "problems", problems}
+	return choices
 }
 
 func (r *report) verdictJSON(v *search.Verdict) object {

@@ -13,33 +13,17 @@ import (
 type report struct {
 	*settings.Settings
 	warnings []settings.Warning
-	verdicts []*search.Verdict
-	remedies map[search.Problem]*search.Remedy // of those that were sought; nil if none helps
+	*job
 }
 
-func newReport(s *settings.Settings, maxFaults int, withRemedies bool) (*report, error) {
-	r := &report{Settings: s, warnings: s.Warnings, remedies: map[search.Problem]*search.Remedy{}}
-	if r.obstacle() != "" {
-		return r, nil
+// newReport returns one whose job has yet to run.
+func newReport(s *settings.Settings, maxFaults int) *report {
+	r := &report{s, s.Warnings, &job{main: &task{isDone: true}}}
+	if r.obstacle() == "" {
+		all := search.New(s, maxFaults, search.Problems...)
+		r.warnings, r.job = slices.Concat(s.Warnings, all.Warnings), newJob(s, all)
 	}
-	all := search.New(s, maxFaults, search.Problems...)
-	r.warnings, r.verdicts = slices.Concat(s.Warnings, all.Warnings), all.Verdicts
-	err := all.Finish()
-	for _, v := range r.verdicts {
-		if err == nil && withRemedies && v.Finding != nil {
-			r.remedies[v.Problem], err = firstRemedy(s, v)
-		}
-	}
-	return r, err
-}
-
-func firstRemedy(s *settings.Settings, v *search.Verdict) (*search.Remedy, error) {
-	for remedy := range search.Remedies(s, v) {
-		if err := remedy.Finish(); err != nil || remedy.Helps() {
-			return remedy, err
-		}
-	}
-	return nil, nil
+	return r
 }
 
 // obstacle says why there is no search, or returns "".

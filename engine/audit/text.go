@@ -126,7 +126,12 @@ func (r *report) advice(v *search.Verdict) string {
 			strings.Join(changesOf(remedy), " "), r.verdict(remedy.Verdicts[0]), remedy.Cost)
 	case !wasSought:
 		return ""
-	case v.Problem == search.Repeated:
+	}
+	return r.noRemedy(v)
+}
+
+func (r *report) noRemedy(v *search.Verdict) string {
+	if v.Problem == search.Repeated {
 		return r.Language.Say("Make the work harmless to repeat: an earlier commit would skip records.",
 			"ควรทำให้งานทำซ้ำได้โดยไม่เสียหาย เพราะถ้า commit ก่อนทำงาน record จะถูกข้ามแทน")
 	}

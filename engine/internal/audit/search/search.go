@@ -17,6 +17,7 @@ const MaxFaults = 3
 type Verdict struct {
 	Problem   Problem
 	Histories int // that were judged for it
+	Completed int // those of them with up to Faults, while it has no Finding
 
 	// Faults is the number in the Finding. Without one, it is the most with which all histories have
 	// been played, or -1.
@@ -51,28 +52,28 @@ func New(s *settings.Settings, maxFaults int, problems ...Problem) *Search {
 	return search
 }
 
-// Steps runs the search, and yields each history's number of faults once Verdicts includes it.
-func (s *Search) Steps() iter.Seq[int] {
-	return func(yield func(int) bool) {
+// Progress counts the histories with one number of faults.
+type Progress struct{ Faults, Done, Total int }
+
+// Steps runs the search, and yields after each history that it plays, once Verdicts includes it.
+func (s *Search) Steps() iter.Seq[Progress] {
+	return func(yield func(Progress) bool) {
 		for n := 0; n <= s.maxFaults; n++ {
 			s.tryOutage(n)
+			progress := Progress{Faults: n}
+			for range s.setup.histories(n) {
+				progress.Total++
+			}
 			for h := range s.setup.histories(n) {
-				if s.try(h) && !yield(n) || s.Err != nil {
+				if progress.Done++; s.try(h) && !yield(progress) || s.Err != nil {
 					return
 				}
 			}
 			for _, v := range s.open(func(Problem) bool { return true }) {
-				v.Faults = n
+				v.Faults, v.Completed = n, v.Histories
 			}
 		}
 	}
-}
-
-// Finish runs the whole search.
-func (s *Search) Finish() error {
-	for range s.Steps() {
-	}
-	return s.Err
 }
 
 func (s *Search) open(isWanted func(Problem) bool) []*Verdict {

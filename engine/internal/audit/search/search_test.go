@@ -34,11 +34,17 @@ func read(t testing.TB, words string) *settings.Settings {
 	return s
 }
 
+func finish(s *Search) error {
+	for range s.Steps() {
+	}
+	return s.Err
+}
+
 // check compares the fewest faults for some problems, and plays each finding's script.
 func check(t *testing.T, words string, faults int, want map[Problem]int) []*Verdict {
 	t.Helper()
 	s := New(read(t, words), faults, slices.Sorted(maps.Keys(want))...)
-	if err := s.Finish(); err != nil {
+	if err := finish(s); err != nil {
 		t.Fatalf("%s: %v", words, err)
 	}
 	for _, v := range s.Verdicts {
@@ -224,7 +230,7 @@ func TestARemedyIsTheFirstChangeThatASearchConfirms(t *testing.T) {
 		for r := range Remedies(read(t, c.words), v) {
 			if r.Helps() {
 				t.Error("it helps before its search")
-			} else if r.Finish() == nil && r.Helps() {
+			} else if finish(r.Search) == nil && r.Helps() {
 				got = r.Changes
 				break
 			}
@@ -237,8 +243,8 @@ func TestARemedyIsTheFirstChangeThatASearchConfirms(t *testing.T) {
 
 func TestAStoppedSearchClaimsOnlyWhatItHasFinished(t *testing.T) {
 	s := New(read(t, ""), 2, Lost, Repeated)
-	for faults := range s.Steps() {
-		if faults == 2 {
+	for progress := range s.Steps() {
+		if progress.Faults == 2 {
 			break
 		}
 	}

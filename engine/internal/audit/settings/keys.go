@@ -138,6 +138,17 @@ func findKey(name string) (Key, bool) {
 	return allKeys[i], true
 }
 
+// Choices returns a setting's values, or none if it is a number.
+func (k Key) Choices() []string { return strings.Fields(strings.ReplaceAll(k.choices, "|", " ")) }
+
+// Changeable returns the client's Keys, and the settings that only bear on them if they are given.
+func (s *Settings) Changeable() []Key {
+	return slices.DeleteFunc(slices.Clone(allKeys), func(k Key) bool {
+		return s.Client.lacks(k.Name) ||
+			!slices.Contains(Keys, k) && s.Values[k.Name].Source == Default
+	})
+}
+
 func (k Key) isOfClient() bool { return k.Side == scan.Producer || k.Side == scan.Consumer }
 
 // parse returns a value's canonical spelling. It is as strict as Java's client.

@@ -21,6 +21,14 @@ func isOnlyOfLibrdkafka(name string) bool {
 	return librdkafkaNames[name] != "" || name == offsetStore
 }
 
+// lacks reports whether a setting is only another client's.
+func (c Client) lacks(name string) bool {
+	if c == Librdkafka {
+		return name == PollRecords
+	}
+	return isOnlyOfLibrdkafka(name)
+}
+
 func convertAsLibrdkafka(k Key, text string) string {
 	switch text = strings.ToLower(text); {
 	case k.Name == Reset:

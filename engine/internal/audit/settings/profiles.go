@@ -57,10 +57,13 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 	choice.Options = slices.Compact(choice.Options)
 	choice.Chosen = profileName().FindAllString(chosen, -1)
 	isForeign := func(name string) bool { return !slices.Contains(choice.Options, name) }
-	switch {
-	case slices.ContainsFunc(choice.Chosen, isForeign):
-		return nil, r.notAmong(choice)
-	case len(applies) == 0:
+	if slices.ContainsFunc(choice.Chosen, isForeign) {
+		if !r.dropsStaleChoices {
+			return nil, r.notAmong(choice)
+		}
+		chosen, choice.Chosen = "", nil
+	}
+	if len(applies) == 0 {
 		return entries, nil
 	}
 	choice.Chosen = slices.DeleteFunc(r.activeProfiles(base, choice), isForeign)

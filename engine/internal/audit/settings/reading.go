@@ -29,6 +29,8 @@ type reading struct {
 	candidates []candidate
 	topics     []string
 
+	dropsStaleChoices bool
+
 	documents    map[int]map[string]string // the values in each, by key
 	isOfBroker   map[int]bool              // by document
 	variables    map[string]scan.Entry     // for placeholders, by squashed key
@@ -41,7 +43,8 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 	entries := slices.DeleteFunc(withoutCounters(text.Entries, text.Code),
 		func(e scan.Entry) bool { return e.Key == "" || len(e.Key) > maxKeyLength })
 	r := &reading{Settings: &Settings{Language: o.Language, given: map[string]Value{},
-		Client: cmp.Or(o.Client, detectClient(entries, text.Code))}}
+		Client: cmp.Or(o.Client, detectClient(entries, text.Code))},
+		dropsStaleChoices: o.DropsStaleChoices}
 	for _, at := range text.Unreadable {
 		if yamlFile().MatchString(at.File) {
 			return nil, errors.New(r.Language.Say("{0}: invalid YAML near line {1}",
@@ -56,6 +59,7 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 			"ตัวตรวจไม่ได้จำลอง {0} ค่า default จริงอาจเสี่ยงกว่าที่แสดงไว้", name)
 	}
 	r.indexDocuments(entries)
+	all := slices.Clone(entries)
 	entries, err := r.chooseProfiles(entries, o.Set[ProfileChoice])
 	if err != nil {
 		return nil, err
@@ -69,7 +73,25 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 		return nil, err
 	}
 	r.noteBrokersDefault(entries)
+	r.listIgnored(all)
 	return r.Settings, nil
+}
+
+// selector matches the keys that say where others apply.
+var selector = scan.Pattern(
+	`^(spring\.(profiles|config\.activate)|(kind|metadata\.name|spec\.topicName)$)`)
+
+func (r *reading) listIgnored(entries []scan.Entry) {
+	isAccounted := map[scan.Position]bool{}
+	for _, v := range r.given {
+		isAccounted[v.Position] = v.Source != Assumed
+	}
+	for _, e := range entries {
+		if !isAccounted[e.Position] && !r.isReferenced[squash(e.Key)] &&
+			!selector().MatchString(dotted(e)) {
+			r.Ignored, isAccounted[e.Position] = append(r.Ignored, e.Position), true
+		}
+	}
 }
 
 func (r *reading) indexDocuments(entries []scan.Entry) {

@@ -74,6 +74,9 @@ type Options struct {
 	Client   Client            // or "" to let the text decide
 	Set      map[string]string // values and choices
 	Language language
+
+	// DropsStaleChoices asks again for a topic or a profile that an edit has taken out of the text.
+	DropsStaleChoices bool
 }
 
 // Settings are those in effect.
@@ -82,8 +85,9 @@ type Settings struct {
 	Values     map[string]Value
 	Warnings   []Warning
 	Choices    []Choice
-	Refused    string // why the client would not start, or ""
-	Recognised bool   // at least one setting
+	Ignored    []scan.Position // the lines with a name and a value that had no effect
+	Refused    string          // why the client would not start, or ""
+	Recognised bool            // at least one setting
 	Language   language
 
 	given           map[string]Value

@@ -196,6 +196,7 @@ func FuzzRead(f *testing.F) {
 				t.Errorf("%s is %+v", k.Name, v)
 			}
 		}
+		checkProperties(t, s)
 		for _, w := range append(s.Warnings, Warning{Message: s.Refused}) {
 			isChoice := w.Setting == TopicChoice || w.Setting == ProfileChoice
 			if !isChoice && strings.Contains(w.Message, "SECRET") {

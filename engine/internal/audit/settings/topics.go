@@ -34,11 +34,10 @@ func (r *reading) chooseTopic(chosen string) error {
 	all := slices.Compact(slices.Sorted(slices.Values(r.topics)))
 	topics := slices.DeleteFunc(slices.Clone(all), isInternal)
 	choice := Choice{Name: TopicChoice, Options: topics}
-	if chosen != "" {
-		if !slices.Contains(all, chosen) {
-			return r.notAmong(choice)
-		}
+	if slices.Contains(all, chosen) {
 		topics, choice.Chosen = []string{chosen}, []string{chosen}
+	} else if chosen != "" && !r.dropsStaleChoices {
+		return r.notAmong(choice)
 	}
 	if len(choice.Options) > 1 {
 		r.Choices = append(r.Choices, choice)

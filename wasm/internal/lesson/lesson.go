@@ -1,0 +1,306 @@
+//go:build js
+
+// Package lesson is the engine as a page runs it: GOOS=js, in a worker or wherever the host
+// starts it, on a memory file system that lives as long as the program.
+//
+// It puts its functions on an object klog of the global object that it was started with
+// (the host makes that one for it alone; the page's is never touched), calls klog.ready when
+// the host put such a function there, and waits for calls for ever. Where the host put a number
+// klog.steps there, and it is more than 0, no call does more steps (api.Limit), and each gives way
+// to the host's event loop now and then.
+//
+//	klog.demo(name, options)       -> Promise<{json: string, bytes: Uint8Array}>
+//	klog.run(words)                -> Promise<{json: string, bytes: Uint8Array, exit: number,
+//	                                           stderr: string}>
+//	klog.inspect(bytes, options)   -> Promise<{json: Uint8Array, bytes: Uint8Array, exit: number,
+//	                                           stderr: string}>
+//	klog.play(bytes, options)      -> as inspect
+//	klog.playground(bytes, request) -> as inspect; see scenario.Playground
+//	klog.files(bytes)              -> Promise<{json: string, bytes: Uint8Array}>
+//	klog.check(exercise)           -> Promise<{json: string, bytes: Uint8Array}>, no bytes
+//	klog.playLine(words, read)     -> as run: "klog play", for the package's command
+//	klog.draw(name, options)       -> Promise<{json: string, bytes: Uint8Array}>, no bytes
+//	klog.experiment(name, options) -> Promise<{json: string, bytes: Uint8Array}>, no bytes
+//	klog.version                   -> string
+//
+// The name is a demo's ("produce") or its function's ("produceDemo"), or an experiment's; options
+// are by JSON name; words are a command line as one string or as an array, without "klog".
+// Rejections are what package bridge says. The JSON of inspect may be large, and stays bytes.
+package lesson
+
+import (
+	"bytes"
+	"syscall/js"
+
+	"kaenlog/engine/cli"
+	"kaenlog/engine/demo"
+	"kaenlog/engine/scenario"
+	"kaenlog/wasm/api"
+	"kaenlog/wasm/bridge"
+)
+
+// Handler answers a call that has bytes and an object of texts, with JSON.
+type Handler func(data []byte, request map[string]string) []byte
+
+func (h Handler) call(args []js.Value) (any, error) {
+	request, err := textsOf(argument(args, 1))
+	if err != nil {
+		return nil, err
+	}
+	data, err := bridge.BytesOf(argument(args, 0), func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	json := string(h(data, request))
+	return bridge.Object(map[string]any{"json": json, "bytes": bridge.Bytes()}), nil
+}
+
+// Serve exports the engine's functions and some more, and never returns.
+func Serve(more map[string]Handler) {
+	host := js.Global().Get("klog")
+	if host.IsUndefined() {
+		host = bridge.Object(nil)
+		js.Global().Set("klog", host)
+	}
+	engine := api.New()
+	if steps := host.Get("steps"); steps.Type() == js.TypeNumber && steps.Int() > 0 {
+		engine.Limit(int64(steps.Int()), bridge.GiveWay())
+	}
+	host.Set("demo", bridge.Func("demo", func(args []js.Value) (any, error) {
+		return runDemo(engine, argument(args, 0), argument(args, 1))
+	}))
+	host.Set("run", bridge.Func("run", func(args []js.Value) (any, error) {
+		return runLine(engine, argument(args, 0))
+	}))
+	host.Set("inspect", bridge.Func("inspect", func(args []js.Value) (any, error) {
+		return inspect(argument(args, 0), argument(args, 1))
+	}))
+	host.Set("play", bridge.Func("play", func(args []js.Value) (any, error) {
+		return play(argument(args, 0), argument(args, 1))
+	}))
+	answer := scenario.Playground()
+	host.Set("playground", bridge.Func("playground", func(args []js.Value) (any, error) {
+		return playground(answer, argument(args, 0), argument(args, 1))
+	}))
+	host.Set("files", bridge.Func("files", func(args []js.Value) (any, error) {
+		return files(argument(args, 0))
+	}))
+	host.Set("check", bridge.Func("check", func(args []js.Value) (any, error) {
+		return check(argument(args, 0))
+	}))
+	host.Set("playLine", bridge.Func("playLine", func(args []js.Value) (any, error) {
+		return playLine(argument(args, 0), argument(args, 1))
+	}))
+	host.Set("experiment", bridge.Func("experiment", func(args []js.Value) (any, error) {
+		return drawn(argument(args, 0), argument(args, 1), api.Experiment)
+	}))
+	for name, handler := range more {
+		host.Set(name, bridge.Func(name, handler.call))
+	}
+	host.Set("version", api.Version())
+	if ready := host.Get("ready"); ready.Type() == js.TypeFunction {
+		ready.Invoke()
+	}
+	select {}
+}
+
+// runDemo runs a demo with the options given and returns its shape and its text.
+func runDemo(engine *api.API, name, options js.Value) (any, error) {
+	sets, err := named(name, options)
+	if err != nil {
+		return nil, err
+	}
+	result, err := engine.Demo(name.String(), sets)
+	if err != nil {
+		return nil, crossing(err)
+	}
+	return bridge.Object(map[string]any{
+		"json":  string(result.JSON),
+		"bytes": bridge.Bytes(result.Text),
+	}), nil
+}
+
+// drawn makes what has a name, with the options given, and returns its JSON, and no bytes.
+func drawn(
+	name, options js.Value, draw func(name string, given []demo.Set) ([]byte, error),
+) (any, error) {
+	sets, err := named(name, options)
+	if err != nil {
+		return nil, err
+	}
+	json, err := draw(name.String(), sets)
+	if err != nil {
+		return nil, crossing(err)
+	}
+	return bridge.Object(map[string]any{"json": string(json), "bytes": bridge.Bytes()}), nil
+}
+
+// named reads the options of a call that names a demo or an experiment.
+func named(name, options js.Value) ([]demo.Set, error) {
+	if name.Type() != js.TypeString {
+		return nil, &bridge.Error{Code: bridge.CodeUsage, Message: "the name must be a string"}
+	}
+	return setsOf(options)
+}
+
+// runLine runs a whole command line; a command that fails is no rejection, it has an exit
+// status and a line on stderr.
+func runLine(engine *api.API, line js.Value) (any, error) {
+	var result api.Result
+	if line.Type() == js.TypeString {
+		result = engine.RunLine(line.String())
+	} else {
+		words, err := bridge.Strings(line)
+		if err != nil {
+			return nil, err
+		}
+		result = engine.Run(words)
+	}
+	return bridge.Object(map[string]any{
+		"json":   string(result.JSON),
+		"bytes":  bridge.Bytes(result.Text),
+		"exit":   result.Exit,
+		"stderr": result.Stderr,
+	}), nil
+}
+
+// inspect tells what is in the bytes of a segment file; damage is no rejection.
+func inspect(v, options js.Value) (any, error) {
+	sets, err := setsOf(options)
+	if err != nil {
+		return nil, err
+	}
+	data, err := bridge.BytesOf(v, func(size int) error {
+		if size > api.MaxInspectBytes {
+			return crossing(api.TooManyBytes(int64(size)))
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	result, err := api.Inspect(data, sets)
+	if err != nil {
+		return nil, crossing(err)
+	}
+	return bridge.Object(map[string]any{
+		"json":   bridge.Bytes(result.JSON...),
+		"bytes":  bridge.Bytes(result.Text...),
+		"exit":   result.Exit,
+		"stderr": result.Stderr,
+	}), nil
+}
+
+// play plays a scenario; an error in the script is no rejection.
+func play(v, options js.Value) (any, error) {
+	sets, err := setsOf(options)
+	if err != nil {
+		return nil, err
+	}
+	script, err := bridge.BytesOf(v, func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	result, err := api.Play(script, sets)
+	if err != nil {
+		return nil, crossing(err)
+	}
+	return bridge.Object(map[string]any{
+		"json":   bridge.Bytes(result.JSON),
+		"bytes":  bridge.Bytes(result.Text),
+		"exit":   result.Exit,
+		"stderr": result.Stderr,
+	}), nil
+}
+
+// playground answers a request of <klog-playground>.
+func playground(
+	answer func([]byte, map[string]string) ([]byte, *scenario.Session), v, options js.Value,
+) (any, error) {
+	request, err := textsOf(options)
+	if err != nil {
+		return nil, err
+	}
+	script, err := bridge.BytesOf(v, func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	json, session := answer(script, request)
+	return bridge.Object(map[string]any{
+		"json":   bridge.Bytes(json),
+		"bytes":  bridge.Bytes([]byte(session.Text())),
+		"stderr": cli.PlayErrors("script", session),
+	}), nil
+}
+
+// files plays a scenario and returns the partition's files: their names and sizes as JSON, and
+// their data concatenated. A script that stops at an error has the files that it left.
+func files(v js.Value) (any, error) {
+	script, err := bridge.BytesOf(v, func(int) error { return nil })
+	if err != nil {
+		return nil, err
+	}
+	session := scenario.Play(script, scenario.Options{})
+	if session.Exit() == cli.ExitWrong {
+		return nil, session.Errors()[0]
+	}
+	list, err := session.Files()
+	if err != nil {
+		return nil, err
+	}
+	items, data := make([][]byte, len(list)), make([][]byte, len(list))
+	for i, f := range list {
+		items[i], data[i] = cli.AppendObject(nil, "name", f.Name, "size", len(f.Data)), f.Data
+	}
+	json := "[" + string(bytes.Join(items, []byte(","))) + "]"
+	return bridge.Object(map[string]any{"json": json, "bytes": bridge.Bytes(data...)}), nil
+}
+
+// check returns the problems of an exercise, whose parts are the fields of an object.
+func check(exercise js.Value) (any, error) {
+	part, err := textsOf(exercise)
+	if err != nil {
+		return nil, err
+	}
+	e := scenario.Exercise{Setup: part["setup"], Script: part["script"], Goal: part["goal"],
+		Solution: part["solution"], Commands: part["commands"]}
+	var items [][]byte
+	for _, p := range e.Check() {
+		items = append(items, cli.AppendObject(nil, "part", p.Part, "line", p.Line, "message", p.Message))
+	}
+	json := "[" + string(bytes.Join(items, []byte(","))) + "]"
+	return bridge.Object(map[string]any{"json": json, "bytes": bridge.Bytes()}), nil
+}
+
+// textsOf reads an object's fields as text.
+func textsOf(object js.Value) (map[string]string, error) {
+	given, err := bridge.Options(object)
+	texts := map[string]string{}
+	for _, o := range given {
+		texts[o.Name] = o.Text
+	}
+	return texts, err
+}
+
+// setsOf reads an options object.
+func setsOf(options js.Value) ([]demo.Set, error) {
+	given, err := bridge.Options(options)
+	sets := make([]demo.Set, len(given))
+	for i, o := range given {
+		sets[i] = demo.Set{Name: o.Name, Text: o.Text}
+	}
+	return sets, err
+}
+
+// crossing gives err in the form in which it crosses to JavaScript.
+func crossing(err error) error {
+	e := api.ErrorOf(err)
+	return &bridge.Error{Code: e.Code, Field: e.Field, Message: e.Message}
+}
+
+func argument(args []js.Value, i int) js.Value {
+	if i < len(args) {
+		return args[i]
+	}
+	return js.Undefined()
+}
