@@ -5,6 +5,7 @@ import { unpack } from "../runtime/unpack.js";
 import { withCluster } from "../ui/cluster/views.js";
 import { h, render } from "../ui/dom.js";
 import { views } from "../ui/views.js";
+import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
 import { enablePictureKey } from "./picture-key.js";
 import { Progress } from "./progress.js";
@@ -97,7 +98,8 @@ class Router {
     const { build = "" } = document.documentElement.dataset;
     const progress = this.progress ??= new Progress(new URL(".", location.href).pathname, build);
     progress.removeListeners();
-    startPage({ tools: [[".marks", enablePictureKey]], views: withCluster(views),
+    startPage({ tools: [[".marks", enablePictureKey], ["klog-audit", enableAudit]],
+      views: withCluster(views),
       single: { progress, client, startSearch, loadPacked: async () => this.engine } });
   }
 

@@ -67,8 +67,8 @@ export type FromHost =
 /** The exports of the lessons' wasm module. */
 export type LessonMethod = "demo" | "run" | "play" | "playground" | "files" | "inspect"
   | "experiment" | "check" | "playLine";
-/** An export of the lessons' module, the HTTP API or the inspector. */
-export type Method = LessonMethod | "fetch" | "report" | "batches" | "batch" | "sample";
+/** An export of the lessons' module, the audit, the HTTP API or the inspector. */
+export type Method = LessonMethod | "audit" | "fetch" | "report" | "batches" | "batch" | "sample";
 
 /** The result of an exported Go function. */
 export interface RawAnswer {

@@ -24,6 +24,7 @@ import (
 
 const (
 	lessonProgram    = "./wasm/lesson"
+	auditProgram     = "./wasm/audit"
 	inspectorProgram = "./wasm/inspector"
 	iconFiles        = "site/icons/*.png"
 	goldenFiles      = "engine/demo/golden/*.txt"
@@ -133,12 +134,11 @@ type builder struct {
 	npm         npm.Package
 	lessonTerms []byte // of what is shipped without the API
 
-	lessonWasm, edgeWasm, inspectorWasm wasmModule
+	lessonWasm, auditWasm, edgeWasm, inspectorWasm wasmModule
 
-	packedScript []byte // the chapters' module in a classic script
-	bundler      *bundle.Bundler
-	defines      defines // common to all bundles
-	err          error   // the first from bundling or adding a file
+	bundler *bundle.Bundler
+	defines defines // common to all bundles
+	err     error   // the first from bundling or adding a file
 }
 
 // load plays and checks the course's scripts.
@@ -183,7 +183,8 @@ func (b *builder) copies() error {
 	if err != nil {
 		return err
 	}
-	all, err := licences.ForSite(b.tools, b.inputs, lessonProgram, edgeProgram, inspectorProgram)
+	all, err := licences.ForSite(b.tools, b.inputs,
+		lessonProgram, auditProgram, edgeProgram, inspectorProgram)
 	if err != nil {
 		return err
 	}

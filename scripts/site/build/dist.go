@@ -10,7 +10,8 @@ import (
 const downloadsDir = "downloads/"
 
 // downloads adds the zip and the single file, each with a list of its contents. From a disk, a page
-// can load only styles and classic scripts, so both carry the engine as text.
+// can load only styles and classic scripts, so both carry the engine as text. It is the audit's
+// module, which can serve every page.
 func (b *builder) downloads() error {
 	for _, step := range []func() (download, error){b.zip, b.single} {
 		made, err := step()
@@ -36,5 +37,6 @@ func (b *builder) render(medium page.Medium, packed string) (output.Files, error
 		data["client"] = b.assets.Data["client"]
 	}
 	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS, JS: b.assets.JS,
-		ClusterJS: b.assets.ClusterJS, Search: b.assets.Search, Embed: b.assets.Embed, Data: data})
+		ClusterJS: b.assets.ClusterJS, ToolsJS: b.assets.ToolsJS, Search: b.assets.Search,
+		Embed: b.assets.Embed, Data: data})
 }

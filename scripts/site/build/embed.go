@@ -48,20 +48,20 @@ type embedFiles struct {
 func (b *builder) embed(worker []byte, client page.Client) {
 	b.assets.Embed = page.Embed{Version: b.npm.Version, Dir: embedDir}
 	wasm := b.lessonWasm.packed
-	packed := defines{"__KLOG_PACKED__": b.packedWasm()}
+	packed := defines{"__KLOG_PACKED__": b.lessonWasm.text()}
 	withoutCluster := defines{"__KLOG_MESSAGES__": client.MessagesWithoutCluster()}
 	views, cluster := b.classic("embed/views.js", withoutCluster), b.classic("embed/cluster.js", nil)
-	b.packedScript = b.classic("embed/packed.js", packed)
+	packedScript := b.classic("embed/packed.js", packed)
 	files := embedFiles{
 		Version: b.npm.Version,
 		Worker:  b.addEmbedHashed("klog-worker", ".js", worker),
 		Wasm:    b.addEmbedHashed("klog"+packedInfix, ".wasm", wasm),
 		Views:   b.addEmbedHashed("klog-views", ".js", views),
 		Cluster: b.addEmbedHashed("klog-cluster", ".js", cluster),
-		Packed:  b.addEmbedHashed("klog-packed", ".js", b.packedScript),
+		Packed:  b.addEmbedHashed("klog-packed", ".js", packedScript),
 
 		WasmSize: int64(len(wasm)), WasmSHA256: output.SHA256(wasm),
-		ViewsIntegrity: integrityOf(views), PackedIntegrity: integrityOf(b.packedScript),
+		ViewsIntegrity: integrityOf(views), PackedIntegrity: integrityOf(packedScript),
 		ClusterIntegrity: integrityOf(cluster), ClusterPresets: client.ClusterPresets(),
 	}
 	entry := defines{"__KLOG_FILES__": files, "__KLOG_MESSAGES__": entryMessages(client.Messages)}

@@ -1,6 +1,7 @@
 package build
 
 import (
+	"encoding/base64"
 	"path/filepath"
 	"sync"
 
@@ -14,18 +15,23 @@ const packedInfix = ".lzma"
 // wasmModule is a compiled module, and the compressed form that browsers download.
 type wasmModule struct{ raw, packed []byte }
 
+// text returns the module in the form that a script can hold.
+func (m wasmModule) text() string { return base64.StdEncoding.EncodeToString(m.packed) }
+
 // compile builds the wasm modules together.
 func (b *builder) compile() error {
-	raw, err := b.tools.Compile(lessonProgram, edgeProgram, inspectorProgram)
+	raw, err := b.tools.Compile(lessonProgram, auditProgram, edgeProgram, inspectorProgram)
 	if err != nil {
 		return err
 	}
-	b.lessonWasm.raw, b.edgeWasm.raw, b.inspectorWasm.raw = raw[0], raw[1], raw[2]
+	for i, m := range []*wasmModule{&b.lessonWasm, &b.auditWasm, &b.edgeWasm, &b.inspectorWasm} {
+		m.raw = raw[i]
+	}
 	return nil
 }
 
-// compress packs the modules side by side. Only the chapters' module is worth the best effort: each
-// of the others serves one page.
+// compress packs the modules side by side. Only those in every saved course are worth the best
+// effort.
 func (b *builder) compress() error {
 	others := b.effort
 	if others == lzma.Best {
@@ -33,7 +39,7 @@ func (b *builder) compress() error {
 	}
 	var all sync.WaitGroup
 	for module, effort := range map[*wasmModule]lzma.Effort{
-		&b.lessonWasm: b.effort, &b.edgeWasm: others, &b.inspectorWasm: others,
+		&b.lessonWasm: b.effort, &b.auditWasm: b.effort, &b.edgeWasm: others, &b.inspectorWasm: others,
 	} {
 		all.Go(func() { module.packed = b.pack(module.raw, effort) })
 	}

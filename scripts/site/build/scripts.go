@@ -1,7 +1,6 @@
 package build
 
 import (
-	"encoding/base64"
 	"errors"
 	"maps"
 	"strconv"
@@ -43,6 +42,7 @@ func (b *builder) scripts() error {
 	b.assets.HTTPDownloadMB = b.module("http-", "http", b.edgeWasm, b.must(b.bundler.PageWorker(
 		"edge/in-page.js", glue, defines{"__KLOG_EDGE__": edgeTable(output.Hash(b.edgeWasm.raw))})))
 	b.module("inspector-", "inspector", b.inspectorWasm, b.classic("js/inspector/worker.js", nil))
+	b.assets.AuditData = b.engineData("audit", b.auditWasm, worker)
 	data["build"] = output.Hash([]byte(strings.Join(b.out.Names(), " "))) // hashed names, so far
 
 	b.record(b.out.Add("klog.mjs", b.esm("embed/klog.js",
@@ -76,23 +76,25 @@ func (b *builder) pageScripts(client page.Client) {
 // module adds a wasm module and its worker, names them in the pages' data attributes, and returns
 // their download size in MB.
 func (b *builder) module(prefix, name string, wasm wasmModule, worker []byte) string {
-	data := b.assets.Data
-	data[prefix+"wasm"] = b.asset(name+packedInfix, ".wasm", wasm.packed)
+	data, own := b.assets.Data, b.engineData(name, wasm, worker)
 	data[prefix+"worker"] = b.asset(prefix+"worker", ".js", worker)
-	data[prefix+"size"] = strconv.Itoa(len(wasm.packed))
-	data[prefix+"sha256"] = output.SHA256(wasm.packed)
-	return megabytes(int64(len(wasm.packed)) + archive.GzipSize(worker))
+	for _, key := range []string{"wasm", "size", "sha256"} {
+		data[prefix+key] = own[key]
+	}
+	return own["download-mb"]
+}
+
+// engineData adds a wasm module, and returns the data attributes that make it a page's engine.
+func (b *builder) engineData(name string, wasm wasmModule, worker []byte) map[string]string {
+	return map[string]string{"wasm": b.asset(name+packedInfix, ".wasm", wasm.packed),
+		"size": strconv.Itoa(len(wasm.packed)), "sha256": output.SHA256(wasm.packed),
+		"download-mb": megabytes(int64(len(wasm.packed)) + archive.GzipSize(worker))}
 }
 
 // engineAssets tells klog.mjs where its files are.
 func (b *builder) engineAssets(wasm, worker string) defines {
 	return defines{"__KLOG_ASSETS__": map[string]any{"worker": worker, "wasm": wasm,
 		"wasmSize": len(b.lessonWasm.packed), "wasmSha256": output.SHA256(b.lessonWasm.packed)}}
-}
-
-// packedWasm returns the chapters' module in the form that a script can hold.
-func (b *builder) packedWasm() string {
-	return base64.StdEncoding.EncodeToString(b.lessonWasm.packed)
 }
 
 // The methods below keep their first error in b.err, so that a step can check once.

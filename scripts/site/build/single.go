@@ -41,7 +41,7 @@ func (b *builder) single() (download, error) {
 		all.Pages[name] = string(data)
 	}
 	made.holds["assets/page.css"], made.holds["assets/page.js"] = style, script
-	made.holds["assets/"+b.rawWasmName()] = b.lessonWasm.raw
+	made.holds["assets/klog."+output.Hash(b.auditWasm.raw)+".wasm"] = b.auditWasm.raw
 
 	// The script replaces the text of the shell's style element, so the policy allows both texts.
 	_, rest, _ := bytes.Cut(rendered[page.ShellName], []byte("<style>"))
@@ -54,7 +54,7 @@ func (b *builder) single() (download, error) {
 		{page.ShellIcon, encode(rendered[favicon])},
 		{page.ShellScript, string(script)},
 		{page.ShellPages, encode(b.pack(b.must(indented(all)), b.effort))},
-		{page.ShellEngine, b.packedWasm()},
+		{page.ShellEngine, b.auditWasm.text()},
 	})
 	if err != nil {
 		return made, err

@@ -27,16 +27,18 @@ const readFirstText = "Open index.html in a browser. It is in Thai; " +
 
 // zip makes the folder of pages that a reader unpacks and opens.
 func (b *builder) zip() (download, error) {
-	engine := "assets/engine." + output.Hash(b.packedScript) + ".js"
+	script := b.classic("embed/packed.js", defines{"__KLOG_PACKED__": b.auditWasm.text()})
+	engine := "assets/engine." + output.Hash(script) + ".js"
 	files, err := b.render(page.Zip, engine)
 	if err != nil {
 		return download{}, err
 	}
-	files[engine], files[readFirst] = b.packedScript, []byte(readFirstText)
+	files[engine], files[readFirst] = script, []byte(readFirstText)
 	for _, name := range []string{b.assets.CSS, b.assets.Data["client"], licences.FileName} {
 		files[name] = b.out[name]
 	}
-	for _, scripts := range []map[string]string{b.assets.JS, b.assets.ClusterJS, b.assets.Search} {
+	for _, scripts := range []map[string]string{b.assets.JS, b.assets.ClusterJS, b.assets.ToolsJS,
+		b.assets.Search} {
 		for _, name := range scripts {
 			files[name] = b.out[name]
 		}

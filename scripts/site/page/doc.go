@@ -17,6 +17,7 @@
 //	:::exercise PRESET … :::    a <klog-playground> with a task, feedback, hints and a solution
 //	:::key                      the stage's marks with captions
 //	:::inspector                a <klog-inspector>
+//	:::audit                    a <klog-audit>, which checks the reader's settings
 //	:::trace DEMO#NAME          a byte layout or a sketch: see diagrams
 //	:::http                     a form that sends requests to the HTTP API
 //	```go lesson=NAME           the code between //lesson:begin NAME and //lesson:end NAME

@@ -64,7 +64,7 @@ func (l *layout) block(n ast.Node) {
 }
 
 func (l *layout) directive(n *markdown.Directive) {
-	once := []string{"inspector", "key", "http", "references", "glossary", "deeper"}
+	once := []string{"inspector", "audit", "key", "http", "references", "glossary", "deeper"}
 	if slices.Contains(once, n.Name) && (n.Arg != "" || l.count[n.Name] > 1) {
 		l.errorf(n, ":::%s takes no argument and may appear once on a page", n.Name)
 		return
@@ -91,6 +91,9 @@ func (l *layout) directive(n *markdown.Directive) {
 	case "inspector":
 		l.Interactive = l.Interactive || l.assets.Medium == Site
 		l.add(n, block{kind: tool, wide: true, html: l.execute("inspector", l.assets.Medium == Site)})
+	case "audit":
+		l.Interactive = true
+		l.add(n, block{kind: tool, wide: true, html: l.execute("audit", nil)})
 	case "key":
 		l.add(n, block{kind: tool, wide: true, html: l.pictureKey()})
 	case "trace":
@@ -121,7 +124,7 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.errorf(n, "::: has nothing to close")
 	default:
 		l.errorf(n, "unknown directive %q: use golden, playground, guide, exercise, inspector, "+
-			"key, trace, http, quiz, predict, note, references, glossary, script, element or anchor",
+			"audit, key, trace, http, quiz, predict, note, references, glossary, script, element or anchor",
 			":::"+n.Name)
 	}
 }

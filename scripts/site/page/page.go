@@ -19,6 +19,7 @@ type Assets struct {
 	Search         map[string]string // by language: the script that the search box loads
 	ScriptsAllowed string            // the script that hides the blocked-scripts notice; "" for none
 	Data           map[string]string // written to <html> as data-KEY="value"
+	AuditData      map[string]string // overrides Data on a page with :::audit, for its own engine
 	Installable    bool              // pages link to a web app manifest and have NoCourseSize
 	Site           string            // the site's URL with a final slash; "" if unknown
 	Medium         Medium

@@ -1,7 +1,6 @@
 package page
 
 import (
-	"errors"
 	"maps"
 	"regexp"
 	"strings"
@@ -31,6 +30,7 @@ var widgetMessages = []struct {
 	{regexp.MustCompile(`<section class="http"`), []string{"http."}},
 	{regexp.MustCompile(`<klog-inspector`), []string{"inspect."}},
 	{regexp.MustCompile(`<div class="marks"`), []string{"key.", clusterMessages}},
+	{auditTag, []string{"audit.", clusterMessages}},
 	{clusterView, []string{clusterMessages}},
 }
 
@@ -42,6 +42,7 @@ var (
 	demoTag         = regexp.MustCompile(`<klog-demo demo="([^"]+)"`)
 	presetTag       = regexp.MustCompile(`<klog-playground [^>]*preset="([^"]+)"`)
 	toolTag         = regexp.MustCompile(`<klog-inspector|<section class="http"|<div class="marks"`)
+	auditTag        = regexp.MustCompile(`<klog-audit`)
 	examplesControl = regexp.MustCompile(`controls="[^"]*examples`)
 	windowLayout    = regexp.MustCompile(`data-layout="window"`)
 	scenarioAttrs   = []*regexp.Regexp{regexp.MustCompile(` preset="([^"]+)"`),
@@ -99,19 +100,14 @@ func (v *pageView) widgets() (presets map[string]preset.Preset, html string) {
 }
 
 // Script returns the path of the page's script.
-func (v *pageView) Script() (string, error) {
-	_, html := v.widgets()
-	hasTool := toolTag.MatchString(html)
-	hasCluster := clusterView.MatchString(html) || windowLayout.MatchString(html)
-	switch {
-	case hasTool && hasCluster:
-		return "", errors.New("a page with the cluster view cannot have :::http, :::inspector or :::key")
-	case hasCluster:
-		return v.Assets.ClusterJS[v.Lang], nil
-	case hasTool && v.Assets.ToolsJS != nil:
-		return v.Assets.ToolsJS[v.Lang], nil
+func (v *pageView) Script() string {
+	switch _, html := v.widgets(); {
+	case toolTag.MatchString(html) || auditTag.MatchString(html):
+		return v.Assets.ToolsJS[v.Lang]
+	case clusterView.MatchString(html) || windowLayout.MatchString(html):
+		return v.Assets.ClusterJS[v.Lang]
 	}
-	return v.Assets.JS[v.Lang], nil
+	return v.Assets.JS[v.Lang]
 }
 
 // Data returns the messages, demos, presets and examples of the widgets on this page.

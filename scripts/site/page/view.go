@@ -32,7 +32,7 @@ const (
 const minContents = 3
 
 // shortcuts are the pages with a link of their own in the header.
-var shortcuts = []string{"playground", "picture-key"}
+var shortcuts = []string{"playground", "check", "picture-key"}
 
 func (c *course) renderFiles() map[string][]byte {
 	icon, err := fs.ReadFile(c.repo, templateDir+"/"+favicon)
@@ -126,9 +126,13 @@ func (v *pageView) ContentsAt() int {
 
 // DataAttributes returns Assets.Data as attributes, whose names a template cannot compute.
 func (v *pageView) DataAttributes() template.HTMLAttr {
+	data := maps.Collect(maps.All(v.Assets.Data))
+	if auditTag.MatchString(v.content()) {
+		maps.Copy(data, v.Assets.AuditData)
+	}
 	var attributes []string
-	for _, key := range slices.Sorted(maps.Keys(v.Assets.Data)) {
-		attributes = append(attributes, string("data-"+escape(key)+`="`+escape(v.Assets.Data[key])+`"`))
+	for _, key := range slices.Sorted(maps.Keys(data)) {
+		attributes = append(attributes, string("data-"+escape(key)+`="`+escape(data[key])+`"`))
 	}
 	return template.HTMLAttr(strings.Join(attributes, " "))
 }

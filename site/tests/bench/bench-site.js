@@ -4,6 +4,7 @@ import { chromium } from "@playwright/test";
 
 import { chromium as settings } from "../../playwright.config.js";
 import { serve } from "../support/server.js";
+import { auditTimes } from "./audit.js";
 import { addHello } from "./hello.js";
 import { phoneHeights, wordCounts } from "./lengths.js";
 import { framesOnTime, pressTimes } from "./motion.js";
@@ -90,7 +91,18 @@ async function running() {
   const url = `${site.url}en/playground.html`;
   const onTime = await repeat(SLOW_ROUNDS, () =>
     withColdPage(browser, url, (page) => runningFrames(page, WATCH_MS)));
-  const rows = [{ what: "late frames while a cluster runs", unit: "%", target: 5,
+  /** @returns {Promise<Row[]>} */
+async function audit() {
+  const rounds = await repeat(SLOW_ROUNDS,
+    () => withColdPage(browser, `${site.url}en/check.html`, auditTimes));
+  return [
+    { what: "an audit, one fault", unit: "ms", target: 2000, values: rounds.map(({ one }) => one) },
+    { what: "an audit, two faults", unit: "ms", target: 30_000,
+      values: rounds.map(({ two }) => two) },
+  ];
+}
+
+const rows = [{ what: "late frames while a cluster runs", unit: "%", target: 5,
     values: onTime.map((part) => 100 * (1 - part)) }];
   for (const minutes of [1, 10]) {
     rows.push({ what: `from a fault to its picture, after ${minutes} min`, unit: "ms", target: 100,
@@ -110,7 +122,7 @@ async function lengths() {
 }
 
 const rows = [...await slowNetwork(), await firstRun(), await press(), await lateFrames("Play"),
-  await lateFrames("Run"), ...await running(), ...await lengths()];
+  await lateFrames("Run"), ...await running(), ...await audit(), ...await lengths()];
 await browser.close();
 await site.close();
 console.log(JSON.stringify(rows));

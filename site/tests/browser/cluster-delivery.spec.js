@@ -20,8 +20,9 @@ const viewScripts = ({ requests }) =>
 const hasCluster = (text) => /cluster\.(charts|window)\./.test(text);
 const expectCluster = (page) => expect(page.getByText("Slowest ack").first()).toBeVisible();
 
-test("only the pages that show a cluster carry its code and messages", () => {
-  for (const { file, html } of pages.filter((each) => !each.file.includes("picture-key"))) {
+test("only the pages that have a cluster or a tool carry its code and messages", () => {
+  const hasTool = /<klog-(audit|inspector)|<section class="http"|<div class="marks"/;
+  for (const { file, html } of pages.filter((each) => !hasTool.test(each.html))) {
     const script = readFileSync(join(dist, /assets\/page[\w.-]+\.js/.exec(html)[0]), "utf8");
     const shows = /<klog-playground [^>]*(views="[^"]*cluster|data-layout="window")/.test(html);
     expect([hasCluster(script), hasCluster(html)], file).toEqual([shows, shows]);

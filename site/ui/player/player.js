@@ -170,19 +170,23 @@ export class Player {
    * Plays the steps from fromStep up to, but not including, toStep.
    * @param {number} fromStep
    * @param {number} [toStep]
-   * @param {{ isFast?: boolean, key?: string | undefined }} [options] key: makes them one guided
-   *   step, which rests on the event of that name, or with "" on the engine's choice
+   * @param {{ isFast?: boolean, isStory?: boolean, key?: string | undefined }} [options] key: makes
+   *   them one guided step, which rests on the event of that name, or with "" on the engine's
+   *   choice. isStory gives that step time for more sentences
    */
-  play(fromStep, toStep = Infinity, { isFast = false, key } = {}) {
+  play(fromStep, toStep = Infinity, { isFast = false, isStory = false, key } = {}) {
     const { playhead } = this;
     playhead.cue(fromStep, toStep);
     const end = playhead.positionOf(toStep);
     const commands = playhead.recording.story.steps.slice(fromStep, toStep)
       .filter((events) => events.length > 0);
-    const isStory = key === undefined && commands.length > MAX_PRESS_COMMANDS;
+    const isLong = key === undefined && commands.length > MAX_PRESS_COMMANDS;
     if (isFast) this.playTo(end, PACES.run);
-    else if (isStory) this.playTo(end, PACES.story);
-    else this.playTo(end, PACES.press, (events) => keyEventOf(events, key) ?? keyEventOf(events));
+    else if (isLong) this.playTo(end, PACES.story);
+    else {
+      this.playTo(end, isStory ? PACES.story : PACES.press,
+        (events) => keyEventOf(events, key) ?? keyEventOf(events));
+    }
   }
 
   /** Skips to where playing would come to rest. */

@@ -3,7 +3,7 @@
 /**
  * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
  * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean,
- *   isInstant?: boolean, key?: string, open?: string }} Range
+ *   isStory?: boolean, isInstant?: boolean, key?: string, open?: string }} Range
  */
 /**
  * What a run is for.
@@ -28,9 +28,9 @@ export const stay = () => ({ range: null, isAnswered: true });
  * @param {Range} range
  */
 export function playRange(player, range) {
-  const { from = 0, to = Infinity, isFast = false, isInstant, key, open } = range;
+  const { from = 0, to = Infinity, isFast = false, isStory = false, isInstant, key, open } = range;
   if (open !== undefined) player.opened = open;
   if (from === to) return player.seek(from);
-  player.play(from, to, { isFast, key });
+  player.play(from, to, { isFast, isStory, key });
   if (isInstant) player.finish();
 }

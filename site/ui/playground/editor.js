@@ -8,7 +8,7 @@ import { h } from "../dom.js";
 
 const MAX_LISTED = 5;
 /** Wrapping takes an element for each line. */
-const MAX_WRAPPED = 300;
+export const MAX_WRAPPED = 300;
 
 /**
  * Scrolls the editor to a marked line, unless the reader is typing in another.
@@ -31,12 +31,14 @@ const follow = (mark, line) => requestAnimationFrame(() => {
  * @param {string[]} lines
  * @param {{ line: number, kind: string, props?: object | false }[]} marks
  */
-const wrappedLines = (lines, marks) => h("span", { "aria-hidden": true }, lines.map((text, i) => {
-  const { kind, props } = marks.findLast(({ line }) => line === i + 1) ?? {};
-  return h("span", { "data-number": `${kind === "error" ? "!" : ""}${i + 1}`, "data-text": text,
-    ...kind === "current" && { key: text, mount: follow }, ...props },
-  kind && h("i", { class: kind }));
-}));
+export function wrappedLines(lines, marks) {
+  return h("span", { "aria-hidden": true }, lines.map((text, i) => {
+    const { kind, props } = marks.findLast(({ line }) => line === i + 1) ?? {};
+    return h("span", { "data-number": `${kind === "error" ? "!" : ""}${i + 1}`, "data-text": text,
+      ...kind === "current" && { key: text, mount: follow }, ...props },
+    kind && h("i", { class: kind }));
+  }));
+}
 
 /**
  * @param {Playground} playground

@@ -1,0 +1,55 @@
+// A finding's script on the stage.
+
+import { h } from "../../ui/dom.js";
+import { playgroundPage } from "../../ui/player/kafka-notes.js";
+import { Guide, guides } from "../../ui/playground/guide.js";
+import { shareLink } from "../../ui/playground/persistence.js";
+
+/** @import { Playground } from "../../ui/playground/playground.js" */
+/** @import { Translate } from "../../ui/types.js" */
+/** @import { Finding } from "./answer.js" */
+
+/** A guide without steps. It tells the whole story once, and rests on the problem. */
+class FindingGuide extends Guide {
+  /**
+   * @param {Finding} finding
+   * @param {boolean} plays or else shows the end at once
+   */
+  constructor({ script, keyEvent }, plays) {
+    super({ steps: [], tracks: [{ script, first: 0, bounds: [0], commands: [] }] }, [],
+      { load: () => null, save() {} }, () => {});
+    this.tell = () =>
+      this.playground?.show(script, { key: keyEvent, isStory: true, isInstant: !plays });
+  }
+
+  /**
+   * @override
+   * @param {Playground} playground
+   */
+  attach(playground) {
+    this.playground = playground;
+  }
+}
+
+/**
+ * @param {Translate} t
+ * @param {Finding} finding
+ * @param {boolean} plays
+ */
+export function findingView(t, finding, plays) {
+  const { script } = finding;
+  const mount = (/** @type {HTMLElement} */ host) => {
+    const guide = new FindingGuide(finding, plays);
+    guides.set(host, guide);
+    host.addEventListener("klog-ready", guide.tell, { once: true });
+    if (!plays) return;
+    host.addEventListener("klog-result",
+      () => host.closest("li")?.scrollIntoView({ block: "nearest" }), { once: true });
+  };
+  return h("div", { class: "finding" },
+    h("klog-playground", { key: script, script, views: "cluster script", controls: "download",
+      loading: "eager", "data-layout": "card", mount }),
+    // In this tab, the way back would find the editor empty.
+    h("a", { href: shareLink(playgroundPage.url, script), target: "_blank" },
+      t("audit.playground")));
+}
