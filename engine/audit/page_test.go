@@ -111,7 +111,8 @@ func TestThePageSearchesNothingThatItCannotRead(t *testing.T) {
 		strings.Repeat("\n", 1<<20+1): "1 MiB"} {
 		for range 2 {
 			a := ask(text, "remedies=lost")
-			if a.Progress != nil || a.Headline != "" || !strings.Contains(a.Error+a.Refused, want) {
+			if a.Progress != nil || a.Headline != "" || len(a.Link) > 0 ||
+				!strings.Contains(a.Error+a.Refused, want) {
 				t.Errorf("%.20q gives %+v", text, a)
 			}
 		}

@@ -37,13 +37,17 @@ func (r *report) pageJSON(wanted []search.Problem) object {
 		}
 		rows = append(rows, row)
 	}
+	var link []string
+	if r.Refused == "" { // a refused value is not kept, so a link would get other verdicts
+		link = r.Properties()
+	}
 	var progress any
 	if t := r.due(wanted); t != nil {
 		progress = object{"faults", t.Faults, "done", t.Done, "total", t.Total, "isRemedy", t != r.main}
 	}
 	return object{"client", string(r.Client), "isRecognised", r.Recognised, "settings", keys,
 		"choices", r.choicesJSON(), "warnings", r.warningsJSON(), "ignored", ignored,
-		"link", r.Properties(), "refused", r.Refused, "headline", r.headline(), "rows", rows,
+		"link", link, "refused", r.Refused, "headline", r.headline(), "rows", rows,
 		"progress", progress}
 }
 
@@ -58,7 +62,8 @@ func (r *report) outcome(v *search.Verdict) object {
 	if f := v.Finding; f != nil {
 		_, need := r.need(v)
 		o = append(o, "finding", object{"story", strings.TrimSpace(f.Story + " " + need),
-			"script", f.Script, "keyEvent", keyEvents[v.Problem], "losesData", isLoss(v.Problem)})
+			"script", f.Script, "keyEvent", keyEvents[v.Problem],
+			"losesData", v.Problem == search.Lost || v.Problem == search.Skipped})
 	}
 	if remedy, wasSought := r.remedies[v.Problem]; remedy != nil {
 		o = append(o, "remedy", object{"set", changesOf(remedy), "cost", remedy.Cost})
@@ -68,29 +73,29 @@ func (r *report) outcome(v *search.Verdict) object {
 	return o
 }
 
-func isLoss(p search.Problem) bool { return p == search.Lost || p == search.Skipped }
-
 // headline answers whether data can be lost, or is "" while that is open.
 func (r *report) headline() string {
-	found, losesData := 0, false
+	var found []search.Problem
 	for _, v := range r.verdicts {
 		if v.Finding != nil {
-			found++
-			losesData = losesData || isLoss(v.Problem)
+			found = append(found, v.Problem)
 		}
 	}
-	say := func(en, th string) string { return r.Language.Say(en, th, found, len(r.verdicts)) }
+	say := func(en, th string) string { return r.Language.Say(en, th, len(found), len(r.verdicts)) }
+	count := say("We found {0} of these {1} problems.", "พบ {0} จาก {1} ปัญหา")
+	isOpen := r.verdicts == nil || !r.main.isDone
+	if isOpen {
+		count = say("{0} of {1} problems so far.", "ตอนนี้พบ {0} จาก {1} ปัญหา")
+	}
 	switch {
-	case losesData && r.main.isDone:
-		return say("Yes. We found {0} of these {1} problems.", "หายได้ พบ {0} จาก {1} ปัญหานี้")
-	case losesData:
-		return say("Yes. We found {0} of these {1} problems so far.",
-			"หายได้ ตอนนี้พบ {0} จาก {1} ปัญหา")
-	case r.verdicts == nil || !r.main.isDone:
+	case slices.Contains(found, search.Lost):
+		return say("Yes. ", "ข้อมูลหายได้: ") + count
+	case slices.Contains(found, search.Skipped):
+		return say("Yes, in the consumer. ", "ข้อมูลหายได้ที่ฝั่ง consumer: ") + count
+	case isOpen:
 		return ""
 	}
-	return say("No loss found. We found {0} of these {1} problems.",
-		"ไม่พบกรณีที่ข้อมูลหาย พบ {0} จาก {1} ปัญหานี้")
+	return say("No loss found. ", "ไม่พบกรณีที่ข้อมูลหาย: ") + count
 }
 
 func capitalised(text string) string {

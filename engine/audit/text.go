@@ -98,7 +98,7 @@ func (r *report) verdict(v *search.Verdict) string {
 	case isOutage && v.Faults > 0:
 		return say("not found with up to {0:broker} down", "ไม่พบ เมื่อ broker ดับไม่เกิน {0} ตัว")
 	case v.Finding != nil:
-		return say("yes, with {0:fault}", "เกิดได้ ด้วย {0} fault")
+		return say("yes, with {0:fault}", "เกิดได้ เมื่อมี fault {0} ครั้ง")
 	case v.Faults == 0:
 		return say("not found without faults", "ไม่พบ เมื่อไม่มี fault")
 	}

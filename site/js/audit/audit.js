@@ -10,7 +10,7 @@ import { withoutShare } from "../../ui/playground/persistence.js";
 import { views } from "../../ui/views.js";
 import { find } from "../dom.js";
 import { fragmentOf, readFragment } from "./link.js";
-import { pasteView } from "./paste.js";
+import { isOwnText, pasteView } from "./paste.js";
 import { jumpView, resultsView } from "./results.js";
 import { SettingsView } from "./settings.js";
 import { Audit } from "./state.js";
@@ -64,10 +64,13 @@ export function enableAudit(host, { t, session, downloadHint }) {
   adoptStyles(root, [shellStyles, withCluster(views).styles, styles]);
   session.users.add(ENGINE_USER);
   window.addEventListener("hashchange", openLink);
+  window.addEventListener("beforeunload", (event) => {
+    if (!link && isOwnText(audit.text)) event.preventDefault();
+  });
   const otherLanguage = find(document, "a.lang-switch");
   const otherPage = otherLanguage.getAttribute("href");
   otherLanguage.addEventListener("click", () => {
-    otherLanguage.href = otherPage + (audit.report?.isRecognised ? fragmentOf(audit.report) : "");
+    otherLanguage.href = otherPage + (audit.report?.link.length ? fragmentOf(audit.report) : "");
   });
   openLink();
   if (!downloadHint()) void audit.check();

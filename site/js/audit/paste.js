@@ -24,6 +24,12 @@ export function goToLine(root, line) {
   else area.scrollTop = area.scrollHeight * line / lines.length - area.clientHeight / 2;
 }
 
+/**
+ * Reports whether a text is the reader's, of which there is no copy.
+ * @param {string} text
+ */
+export const isOwnText = (text) => text.trim() !== "" && !Object.values(EXAMPLES).includes(text);
+
 /** @param {Audit} audit */
 function editor(audit) {
   const { t, text, report } = audit;
@@ -52,11 +58,13 @@ function editor(audit) {
  */
 export function pasteView(audit, root) {
   const { t, text } = audit;
-  // An example must never replace the reader's own text, of which there is no copy.
-  const offersExamples = text.trim() === "" || Object.values(EXAMPLES).includes(text);
   const clear = () => {
+    /** @type {HTMLTextAreaElement} */
+    const area = find(root, "#paste");
+    area.focus();
+    area.select();
+    document.execCommand("delete"); // no other way leaves the browser's Undo working
     void audit.load("");
-    find(root, "#paste").focus();
   };
   return [
     h("div", { class: "card paste" },
@@ -64,7 +72,7 @@ export function pasteView(audit, root) {
         h("small", null, t("audit.private")),
         button(t("audit.clear"), clear, { class: "tool", disabled: text === "" })),
       editor(audit)),
-    offersExamples && h("div", { class: "starters", role: "group", "aria-labelledby": "examples" },
+    !isOwnText(text) && h("div", { class: "starters", role: "group", "aria-labelledby": "examples" },
       h("small", { id: "examples" }, t("audit.examples")),
       Object.entries(EXAMPLES).map(([name, example]) => button(t(`audit.example.${name}`),
         () => audit.load(example), { "aria-pressed": text === example }))),

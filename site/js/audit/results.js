@@ -63,16 +63,20 @@ function conditionsView(audit, root) {
   const changes = Object.entries(audit.changes).map((pair) => pair.join("="));
   const unknown = report?.settings.filter(({ source }) => source === "unknown") ?? [];
   const warnings = report ? generalWarnings(report) : [];
+  const fieldLink = (/** @type {string} */ name, label = name) =>
+    button(label, () => root.getElementById(name)?.focus(), { class: "link" });
   return [
     warnings.length > 0 && h("div", { class: "condition warnings" },
       warnings.map((warning) => warningView(t, root, warning))),
-    changes.length > 0 && h("div", { class: "condition changed" },
+    Object.entries(report?.choices ?? {}).map(([name, { chosen }]) =>
+      h("div", { class: "condition" }, h("p", null, t(`audit.name.${name}`), ": ",
+        fieldLink(name, chosen.join(", ") || t("audit.choose"))))),
+    changes.length > 0 && h("div", { class: "condition overrides" },
       h("p", null, t("audit.changes"), " ", h("code", CODE, changes.join(", "))),
       button([icon("undo"), t("play.undo")], () => audit.undo(), { class: "tool" })),
     unknown.length > 0 && !report?.refused && h("div", { class: "condition" },
       h("p", { class: "caution" }, icon("error", 14), h("span", null, t("audit.unknown"),
-        unknown.map(({ name }) =>
-          [" ", button(name, () => root.getElementById(name)?.focus(), { class: "link" })])))),
+        unknown.map(({ name }) => [" ", fieldLink(name)])))),
   ];
 }
 

@@ -13,6 +13,10 @@ import { lineLink, warningView } from "./warnings.js";
 
 const MAX_LISTED = 100;
 
+/** @param {Element} element */
+const reveal = (element) =>
+  requestAnimationFrame(() => element.scrollIntoView({ block: "nearest" }));
+
 /**
  * Lets a long name break at its dots.
  * @param {string} name
@@ -65,7 +69,7 @@ export class SettingsView {
         () => h("p", { class: "row" },
           ignored.slice(0, MAX_LISTED).map((line) => lineLink(t, this.root, line)),
           ignored.length > MAX_LISTED && "…")),
-      report.link.length > 0 && !report.refused && this.link.render(t("audit.share"),
+      report.link.length > 0 && this.link.render(t("audit.share"),
         () => copyBox(t, t("audit.link"), withoutShare(location.href) + fragmentOf(report), 3)));
   }
 
@@ -77,7 +81,8 @@ export class SettingsView {
       h("label", { for: name, ...!label && CODE }, label || breakable(name)), this.field(setting),
       line ? button(h("span", { "data-source": source }, tag), () => goToLine(this.root, line),
         { class: "tool" }) : h("span", { "data-source": source }, tag),
-      invalid?.setting === name && h("p", { class: "caution", role: "alert" }, invalid.message),
+      invalid?.setting === name && h("p", { key: "invalid", class: "caution", role: "alert",
+        mount: reveal }, invalid.message),
       report?.warnings.filter((each) => each.setting === name)
         .map((warning) => warningView(t, this.root, warning, line)));
   }

@@ -66,6 +66,18 @@ test("the paste is not sent, stored or linked", async ({ page, site, context }) 
   await expect(page).toHaveURL(`${site.url}check.html`);
 });
 
+test("Clear can be undone, and leaving asks first", async ({ page, site }) => {
+  const { button, paste } = await openAudit(page, `${site.url}en/check.html`);
+  await paste.fill(PASTE);
+  await button("audit.clear").click();
+  await expect(paste).toHaveValue("");
+  await page.keyboard.press("ControlOrMeta+z");
+  await expectLoss(page);
+  await Promise.all([page.waitForEvent("dialog").then((dialog) => dialog.dismiss()),
+    page.getByRole("link", { name: "failing brokers" }).click({ noWaitAfter: true })]);
+  await expect(paste).toHaveValue(PASTE);
+});
+
 test("a stopped search claims only what it has tried, and continues", async ({ page, site }) => {
   const { button, row, answer, stop } = await openAudit(page, `${site.url}en/check.html`);
   await button("audit.example.careful").click();

@@ -89,7 +89,7 @@ func (s *Settings) imply(name, text string) bool {
 func (s *Settings) turnOffIdempotence(cause string) {
 	if s.imply(Idempotence, "false") {
 		s.warn(Idempotence, "{0}={1} silently turns idempotence off.",
-			"{0}={1} ทำให้ idempotence ถูกปิดไปเงียบ ๆ", cause, s.Text(cause))
+			"{0}={1} ทำให้ idempotence ถูกปิดไปเงียบๆ", cause, s.Text(cause))
 	}
 }
 

@@ -109,7 +109,7 @@ func (s *Settings) resolveSpring() {
 	}
 	s.warn("", "By default, Spring skips a record whose listener throws ten times. The search has "+
 		"no failing listener, and its retries follow the rules of Java's client 4.1.",
-		"โดย default Spring จะข้าม record ที่ listener throw ครบสิบครั้ง การค้นหานี้ไม่มี listener "+
+		"ปกติ Spring จะข้าม record ที่ listener throw ครบสิบครั้ง การค้นหานี้ไม่มี listener "+
 			"ที่ throw และ retry ตามกฎของ Java client 4.1")
 }
 
