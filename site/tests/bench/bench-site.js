@@ -91,7 +91,16 @@ async function running() {
   const url = `${site.url}en/playground.html`;
   const onTime = await repeat(SLOW_ROUNDS, () =>
     withColdPage(browser, url, (page) => runningFrames(page, WATCH_MS)));
-  /** @returns {Promise<Row[]>} */
+  const rows = [{ what: "late frames while a cluster runs", unit: "%", target: 5,
+    values: onTime.map((part) => 100 * (1 - part)) }];
+  for (const minutes of [1, 10]) {
+    rows.push({ what: `from a fault to its picture, after ${minutes} min`, unit: "ms", target: 100,
+      values: await withColdPage(browser, url, (page) => faultTimes(page, minutes, ROUNDS)) });
+  }
+  return rows;
+}
+
+/** @returns {Promise<Row[]>} */
 async function audit() {
   const rounds = await repeat(SLOW_ROUNDS,
     () => withColdPage(browser, `${site.url}en/check.html`, auditTimes));
@@ -100,15 +109,6 @@ async function audit() {
     { what: "an audit, two faults", unit: "ms", target: 30_000,
       values: rounds.map(({ two }) => two) },
   ];
-}
-
-const rows = [{ what: "late frames while a cluster runs", unit: "%", target: 5,
-    values: onTime.map((part) => 100 * (1 - part)) }];
-  for (const minutes of [1, 10]) {
-    rows.push({ what: `from a fault to its picture, after ${minutes} min`, unit: "ms", target: 100,
-      values: await withColdPage(browser, url, (page) => faultTimes(page, minutes, ROUNDS)) });
-  }
-  return rows;
 }
 
 /** @returns {Promise<Row[]>} */

@@ -185,7 +185,7 @@ func (r *reading) valueOf(k Key, c candidate) Value {
 	case isValid:
 		if v.Text, v.Source = parsed, FromFile; origin == fallback {
 			v.note = l.Say("{0}={1} is a placeholder's default. The environment may override it.",
-				"{0}={1} เป็นค่า default ของ placeholder ซึ่ง อาจถูก override ด้วย env", k.Name, parsed)
+				"{0}={1} เป็นค่า default ของ placeholder ซึ่งอาจถูก override ด้วย env", k.Name, parsed)
 		}
 	case k.isOfClient() && (c.Form != scan.Identifier || c.Side == k.Side):
 		v.refusal = l.Say("{0} at {1} must be {2}", "{0} ที่ {1} ต้องเป็น {2}",
