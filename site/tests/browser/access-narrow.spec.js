@@ -18,9 +18,7 @@ for (const lang of ["en", "th"]) {
         await page.goto(site.url + path);
         await unfold(page);
         await settled(page);
-        // A stage follows a new size two frames late, as when its recording arrives just now.
-        await expect.configure({ soft: true })
-          .poll(() => page.evaluate(misfits), `/${path}`).toEqual([]);
+        expect.soft(await page.evaluate(misfits), `/${path}`).toEqual([]);
       }
     });
 }

@@ -14,7 +14,7 @@ import { Scrubber } from "./scrubber.js";
 import { accountOf } from "./selection.js";
 import { sentenceOf, sentenceView } from "./sentence.js";
 import { getSpeed } from "./speed.js";
-import { PAPER_WIDTH, Surface } from "./surface.js";
+import { PAPER_WIDTH, Surface, measureSoon } from "./surface.js";
 import { Tools } from "./tools.js";
 import { tracksOf } from "./tracks.js";
 import { transportButtons } from "./transport.js";
@@ -150,6 +150,7 @@ export class Player {
     this.tracks = tracksOf(this.recording, this.range);
     this.stage.load(this.recording, options);
     this.moved();
+    measureSoon(this.surfaces.stage); // a story sets its height, which the observer reports late
   }
 
   /** @param {Recording} recording */

@@ -12,7 +12,7 @@ const pending = new Set();
  * a read after a change makes the browser lay out the page again.
  * @param {Surface} surface
  */
-function measureSoon(surface) {
+export function measureSoon(surface) {
   if (pending.size === 0) queueMicrotask(measurePending);
   pending.add(surface);
 }
