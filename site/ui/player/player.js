@@ -182,12 +182,10 @@ export class Player {
     const commands = playhead.recording.story.steps.slice(fromStep, toStep)
       .filter((events) => events.length > 0);
     const isLong = key === undefined && commands.length > MAX_PRESS_COMMANDS;
+    const pace = isStory ? PACES.story : PACES.press;
     if (isFast) this.playTo(end, PACES.run);
     else if (isLong) this.playTo(end, PACES.story);
-    else {
-      this.playTo(end, isStory ? PACES.story : PACES.press,
-        (events) => keyEventOf(events, key) ?? keyEventOf(events));
-    }
+    else this.playTo(end, pace, (events) => keyEventOf(events, key) ?? keyEventOf(events));
   }
 
   /** Skips to where playing would come to rest. */
