@@ -57,23 +57,38 @@ func (h history) count(is func(kind) bool) (n int) {
 	return n
 }
 
-func (h history) bearsOn(p Problem) bool {
-	if p.IsOfConsumer() {
-		return !h.isFresh || h.count(kind.isOfConsumer) > 0
-	}
-	return p != Unavailable && h.count(kind.isOfConsumer) == 0 && h.consumer == 0
-}
-
-// histories yields all with n faults. Fresh ones come last, so that a finding is only fresh if it
-// has to be.
-func (s *setup) histories(n int) iter.Seq[history] {
-	return func(yield func(history) bool) {
+// histories yields all with n faults, each with its index. Fresh ones come last, so that a finding
+// is only fresh if it has to be.
+func (s *setup) histories(n int) iter.Seq2[int, history] {
+	return func(yield func(int, history) bool) {
+		if s.scope == ofOutage {
+			yield(0, history{faults: slices.Repeat([]fault{{kind: stopBroker}}, n)})
+			return
+		}
+		index := -1
+		number := func(h history) bool {
+			if s.scope == ofConsumer && h.isFresh && h.count(kind.isOfConsumer) == 0 {
+				return true
+			}
+			index++
+			return yield(index, h)
+		}
 		for _, isFresh := range []bool{false, true} {
-			if !s.extend(history{isFresh: isFresh}, n, yield) {
+			if !s.extend(history{isFresh: isFresh}, n, number) {
 				return
 			}
 		}
 	}
+}
+
+// history returns the one with n faults at an index.
+func (s *setup) history(n, index int) history {
+	for i, h := range s.histories(n) {
+		if i == index {
+			return h
+		}
+	}
+	return history{}
 }
 
 func (s *setup) extend(h history, n int, yield func(history) bool) bool {
@@ -116,7 +131,7 @@ func (s *setup) nextFaults(h history) (next []fault) {
 	}
 	for nth := from; nth < from+2; nth++ {
 		for k := dropResponse; k.isOfRequest(); k++ {
-			if k != dropResponse || s.Text(settings.Acks) != "0" {
+			if k != dropResponse || s.Values[settings.Acks] != "0" {
 				next = append(next, fault{kind: k, nth: nth})
 			}
 		}
@@ -124,7 +139,7 @@ func (s *setup) nextFaults(h history) (next []fault) {
 	if !h.isFresh || h.count(kind.isOfRequest) == len(h.faults) {
 		next = append(next, s.brokerFaults(h)...)
 	}
-	if !h.isFresh || isFirst && !s.CommitsOnAssignment() {
+	if s.scope == ofConsumer && (!h.isFresh || isFirst && !s.CommitsOnAssignment) {
 		for _, interrupts := range []bool{true, false} {
 			next = append(next, fault{kind: killConsumer, interrupts: interrupts},
 				fault{kind: pauseConsumer, interrupts: interrupts})
@@ -134,7 +149,7 @@ func (s *setup) nextFaults(h history) (next []fault) {
 }
 
 func (s *setup) brokerFaults(h history) (all []fault) {
-	hasFollowers := s.Number(settings.Replicas) > 1
+	hasFollowers := s.number(settings.Replicas) > 1
 	for k := cutPower; k.isOfBroker(); k++ {
 		if k == isolate && !hasFollowers {
 			continue

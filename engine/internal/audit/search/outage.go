@@ -1,12 +1,8 @@
 package search
 
-// outage stops some brokers for good, and returns a finding if writes then fail.
-func (s *setup) outage(brokers int) (*Finding, error) {
-	t := s.newTrial()
-	if t.start(history{}, false); t.err != nil {
-		return nil, t.err
-	}
-	for _, b := range t.model.Brokers[:brokers] {
+// playOutage stops some brokers for good, and sets outageScript if writes then fail.
+func (t *trial) playOutage(brokers int) {
+	for _, b := range t.model.Brokers[:min(brokers, len(t.model.Brokers))] {
 		t.do("stop " + b.Name)
 		t.wait(second)
 	}
@@ -15,9 +11,10 @@ func (s *setup) outage(brokers int) (*Finding, error) {
 		t.send(1)
 		t.waitUntil(t.isAnswered)
 		records := t.model.Records()
-		switch last := records[len(records)-1]; {
+		last := records[len(records)-1]
+		switch {
 		case t.err != nil || last.Acknowledged():
-			return nil, t.err
+			return
 		case script != "":
 		case last.Failed():
 			script = t.script() + "expect failed=" + string(last.Value) + "\n"
@@ -25,8 +22,5 @@ func (s *setup) outage(brokers int) (*Finding, error) {
 			script = t.script() + "expect error=PENDING\n"
 		}
 	}
-	return &Finding{Script: script, Story: s.Language.Say(
-		"With {0} of {1:replica} left, no write is acknowledged.",
-		"เมื่อเหลือ replica {0} จาก {1} ตัว จะไม่มีการเขียนที่ได้ ack อีก",
-		len(t.model.Brokers)-brokers, len(t.model.Brokers))}, nil
+	t.outageScript = script
 }

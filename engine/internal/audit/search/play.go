@@ -31,19 +31,31 @@ var commands = map[kind]string{
 }
 
 // play runs a history to its end.
-func (s *setup) play(h history, hasConsumer bool) *trial {
+func (s *setup) play(h history) *trial {
 	t := s.newTrial()
-	if t.start(h, hasConsumer); t.err != nil {
-		return t
+	t.start(h)
+	switch {
+	case t.err != nil:
+	case s.scope == ofOutage:
+		t.playOutage(len(h.faults))
+	default:
+		t.playFaults(h)
 	}
+	return t
+}
+
+func (t *trial) playFaults(h history) {
+	t.excusesFailures = h.isFresh
 	for i, f := range h.faults {
-		switch rest := h.faults[i+1:]; {
+		rest := h.faults[i+1:]
+		switch {
 		case f.kind.isOfBroker():
 			t.hitBroker(f, i > 0 && h.faults[i-1].kind.isOfRequest())
 		case f.kind.isOfConsumer():
-			t.hitConsumer(f, s.consumers[h.consumer])
+			t.hitConsumer(f, t.consumers[h.consumer])
 		default:
-			if t.addRule(f); len(rest) == 0 || !rest[0].kind.isOfRequest() {
+			t.addRule(f)
+			if len(rest) == 0 || !rest[0].kind.isOfRequest() {
 				t.sendTwoSlowly()
 			}
 		}
@@ -55,17 +67,17 @@ func (s *setup) play(h history, hasConsumer bool) *trial {
 	t.waitUntil(t.isSettled)
 	t.send(1)
 	t.waitUntil(t.isSettled)
-	return t
 }
 
-func (t *trial) start(h history, hasConsumer bool) {
+func (t *trial) start(h history) {
+	hasConsumer := t.scope == ofConsumer
 	t.do(t.config)
 	t.do(t.producer)
 	if hasConsumer {
 		// auto.offset.reset=none throws without a commit, so only a restarted consumer gets it.
 		t.do(strings.Replace(t.consumers[h.consumer], "reset=none", "reset=earliest", 1))
 	}
-	t.poll(min(second, t.Number(settings.CommitInterval)/2), t.isConsumed) // before any auto-commit
+	t.poll(min(second, t.number(settings.CommitInterval)/2), t.isConsumed) // before any auto-commit
 	if !h.isFresh {
 		t.do("send " + t.nextValues(1))
 		t.waitUntil(func() bool {
@@ -79,7 +91,7 @@ func (t *trial) start(h history, hasConsumer bool) {
 
 func (t *trial) addRule(f fault) {
 	rule := commands[f.kind]
-	if f.kind == refuseRequest && t.Text(settings.Acks) != "all" {
+	if f.kind == refuseRequest && t.Values[settings.Acks] != "all" {
 		rule = "fault Produce,error=CORRUPT_MESSAGE" // only acks=all can lack replicas
 	}
 	if f.nth > 0 {
@@ -89,7 +101,7 @@ func (t *trial) addRule(f fault) {
 }
 
 // roundedLingerMs keeps a script's times round. The margins cover the remainder.
-func (t *trial) roundedLingerMs() int64 { return t.Number(settings.Linger) / 100 * 100 }
+func (t *trial) roundedLingerMs() int64 { return t.number(settings.Linger) / 100 * 100 }
 
 // sendSlowly leaves a batch at the leader whose response is yet to come.
 func (t *trial) sendSlowly() {
@@ -119,7 +131,7 @@ func (t *trial) victim(f fault) *model.Log {
 
 func (t *trial) hitBroker(f fault, followsRequest bool) {
 	if followsRequest { // the first response has come, and a retry has not
-		t.wait(holdMs - spacingMs + t.Number(settings.Linger) + t.Number(settings.RetryBackoff)/2)
+		t.wait(holdMs - spacingMs + t.number(settings.Linger) + t.number(settings.RetryBackoff)/2)
 	}
 	if f.interrupts {
 		t.sendSlowly()
@@ -142,6 +154,9 @@ func (t *trial) hitBroker(f fault, followsRequest bool) {
 	})
 	t.wait(marginMs)
 	t.sendIfPossible()
+	if p.Leaderless || t.Values[settings.Acks] == "all" && p.ISR.Len() < p.MinISR() {
+		t.excusesFailures = true
+	}
 }
 
 // sendIfPossible sends a record, and waits for it unless the partition takes no writes.
@@ -167,7 +182,8 @@ func (t *trial) repair(isReversed bool) {
 			t.waitUntil(func() bool { return !last.Fenced })
 			t.sendIfPossible()
 		}
-		if last = b; b.Isolated {
+		last = b
+		if b.Isolated {
 			t.do("heal " + name)
 		}
 		if !b.Up || b.Stopping {

@@ -18,13 +18,44 @@ const (
 	Skipped     Problem = "skipped"
 	Repeated    Problem = "repeated"
 	Unavailable Problem = "unavailable"
+	Failed      Problem = "failed"
 )
 
 // Problems lists them in the order of a report.
-var Problems = []Problem{Lost, Duplicated, Reordered, Skipped, Repeated, Unavailable}
+var Problems = []Problem{Lost, Duplicated, Reordered, Skipped, Repeated, Unavailable, Failed}
 
 // IsOfConsumer reports whether it takes a consumer to show the problem.
 func (p Problem) IsOfConsumer() bool { return p == Skipped || p == Repeated }
+
+// scope is a set of problems that are judged on the same histories.
+type scope int
+
+const (
+	ofProducer scope = iota // no consumer runs
+	ofConsumer
+	ofOutage // brokers stop for good
+)
+
+func (p Problem) scope() scope {
+	switch {
+	case p.IsOfConsumer():
+		return ofConsumer
+	case p == Unavailable:
+		return ofOutage
+	}
+	return ofProducer
+}
+
+// shows reports whether a trial has ended with a problem.
+func (t *trial) shows(p Problem) bool {
+	switch {
+	case p == Unavailable:
+		return t.outageScript != ""
+	case p == Failed && t.excusesFailures:
+		return false
+	}
+	return p.evidence(t.model) != ""
+}
 
 // evidence returns the expect line that shows the problem, or "" if the model does not have it.
 func (p Problem) evidence(m *model.Model) string {
@@ -41,6 +72,8 @@ func (p Problem) evidence(m *model.Model) string {
 			late = model.Harm{Count: late.Count + len(b.Records), Example: b.Records[0]}
 		}
 		return expectHarm("reordered", late)
+	case p == Failed:
+		return expectHarm("failed", model.Harm{Count: m.Sends.Failed, Example: m.LastFailed})
 	case p == Skipped:
 		if all := group.Skipped(partition); all != nil {
 			return expectHarm("--group "+groupName+" skipped", model.Harm{Count: len(all), Example: all[0]})

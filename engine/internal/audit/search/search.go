@@ -3,107 +3,202 @@
 package search
 
 import (
-	"errors"
-	"iter"
+	"fmt"
 	"slices"
-
-	"kaenlog/engine/internal/audit/settings"
 )
 
 // MaxFaults bounds a search. Each fault multiplies the histories by some tens.
 const MaxFaults = 3
 
-// Verdict is what a search has found out about a problem.
-type Verdict struct {
+// historiesPerTask keeps a round short, since a page cannot react to an edit during one.
+const historiesPerTask = 24
+
+// Query asks for the fewest faults, up to MaxFaults, with which a problem occurs.
+type Query struct {
+	Config    Config
 	Problem   Problem
-	Histories int // that were judged for it
-	Completed int // those of them with up to Faults, while it has no Finding
-
-	// Faults is the number in the Finding. Without one, it is the most with which all histories have
-	// been played, or -1.
-	Faults  int
-	Finding *Finding
+	MaxFaults int
 }
 
-// Finding is a history that shows a problem.
-type Finding struct {
-	Script  string // it ends with an expect that shows the problem
-	Story   string // its faults, in a sentence
-	IsFresh bool   // it needs a producer's first batch, or a group without a commit
-}
-
-// Search is one in progress.
-type Search struct {
-	Verdicts []*Verdict
-	Warnings []settings.Warning // where the simulation departs from the settings
-	Err      error              // a failure of the simulation, which has ended the search
-
-	setup     *setup
-	maxFaults int
-}
-
-// New prepares a search with settings that the client does not refuse.
-func New(s *settings.Settings, maxFaults int, problems ...Problem) *Search {
-	search := &Search{setup: newSetup(s), maxFaults: maxFaults}
-	search.Warnings = search.setup.warnings
-	for _, p := range problems {
-		search.Verdicts = append(search.Verdicts, &Verdict{Problem: p, Faults: -1})
-	}
-	return search
-}
-
-// Progress counts the histories with one number of faults.
+// Progress counts the histories with one number of faults, over all queries of a Find. Those that a
+// finding has made unnecessary count as done.
 type Progress struct{ Faults, Done, Total int }
 
-// Steps runs the search, and yields after each history that it plays, once Verdicts includes it.
-func (s *Search) Steps() iter.Seq[Progress] {
-	return func(yield func(Progress) bool) {
-		for n := 0; n <= s.maxFaults; n++ {
-			s.tryOutage(n)
-			progress := Progress{Faults: n}
-			for range s.setup.histories(n) {
-				progress.Total++
-			}
-			for h := range s.setup.histories(n) {
-				if progress.Done++; s.try(h) && !yield(progress) || s.Err != nil {
-					return
-				}
-			}
-			for _, v := range s.open(func(Problem) bool { return true }) {
-				v.Faults, v.Completed = n, v.Histories
+// Runner plays one round: it returns the result of Play for each task, in their order. The Progress
+// is that before the round. An error cancels the search.
+type Runner func(tasks []string, p Progress) (results []string, err error)
+
+// Searcher answers queries, and remembers how far each search has come.
+//
+// Concurrency: one goroutine at a time.
+type Searcher struct {
+	workers int
+	run     Runner
+	cursors map[question]*cursor
+	sizes   map[level]int
+}
+
+// subject is what searches must have in common to share their histories.
+type subject struct {
+	scope  scope
+	config string // see Config.encode
+}
+
+// level stands for a subject's histories with one number of faults. They have a fixed order.
+type level struct {
+	subject
+	faults int
+}
+
+type question struct {
+	subject
+	problem Problem
+}
+
+// cursor points at the first history that is not known to be free of a problem.
+type cursor struct {
+	level
+	problem Problem
+	index   int
+	isFound bool // in that history
+}
+
+// NewSearcher returns one whose rounds have a task for each worker, or fewer if little is left.
+func NewSearcher(workers int, run Runner) *Searcher {
+	return &Searcher{max(workers, 1), run, map[question]*cursor{}, map[level]int{}}
+}
+
+// Find returns a verdict for each query. It depends on nothing but that query.
+//
+// Errors: the Runner's, unwrapped; an invalid query or result; a failure of the simulation. The
+// rounds that were finished are remembered, and the Searcher stays usable.
+func (s *Searcher) Find(queries []Query) ([]Verdict, error) {
+	var cursors []*cursor
+	for _, q := range queries {
+		c, err := s.cursorOf(q)
+		if err != nil {
+			return nil, err
+		}
+		cursors = append(cursors, c)
+	}
+	for faults := range MaxFaults + 1 {
+		var wanted []*cursor
+		for i, c := range cursors {
+			if faults <= queries[i].MaxFaults && c.isOpen(faults) && !slices.Contains(wanted, c) {
+				wanted = append(wanted, c)
 			}
 		}
+		if err := s.finishLevel(wanted, faults); err != nil {
+			return nil, err
+		}
+	}
+	verdicts := make([]Verdict, len(queries))
+	for i, c := range cursors {
+		verdicts[i] = s.verdict(c, queries[i].MaxFaults)
+	}
+	return verdicts, nil
+}
+
+func (s *Searcher) cursorOf(q Query) (*cursor, error) {
+	if !slices.Contains(Problems, q.Problem) || q.MaxFaults < 0 || q.MaxFaults > MaxFaults {
+		return nil, fmt.Errorf("cannot search for %q with %d faults", q.Problem, q.MaxFaults)
+	}
+	if err := q.Config.check(); err != nil {
+		return nil, err
+	}
+	scope := q.Problem.scope()
+	key := question{subject{scope, q.Config.encode(scope)}, q.Problem}
+	if s.cursors[key] == nil {
+		s.cursors[key] = &cursor{level: level{subject: key.subject}, problem: q.Problem}
+	}
+	return s.cursors[key], nil
+}
+
+func (c *cursor) isOpen(faults int) bool { return !c.isFound && c.faults == faults }
+
+// size returns the number of a level's histories.
+func (s *Searcher) size(l level) int {
+	n, ok := s.sizes[l]
+	if !ok {
+		for range newSetup(l.subject).histories(l.faults) {
+			n++
+		}
+		s.sizes[l] = n
+	}
+	return n
+}
+
+// finishLevel plays rounds until each cursor has found its problem or has left the level.
+func (s *Searcher) finishLevel(open []*cursor, faults int) error {
+	total := 0
+	for len(open) > 0 {
+		spans := s.remaining(open)
+		left := countHistories(spans)
+		total = max(total, left)
+		spans = firstHistories(spans, s.workers*historiesPerTask)
+		hits, err := s.playRound(spans, Progress{faults, total - left, total})
+		if err != nil {
+			return err
+		}
+		for i, played := range spans {
+			for _, p := range played.problems {
+				s.advance(played, p, hits[i])
+			}
+		}
+		open = slices.DeleteFunc(open, func(c *cursor) bool { return !c.isOpen(faults) })
+	}
+	return nil
+}
+
+// remaining returns the histories that some cursors have yet to pass, in a span for each level.
+func (s *Searcher) remaining(open []*cursor) (spans []span) {
+	for _, c := range open {
+		i := slices.IndexFunc(spans, func(other span) bool { return other.level == c.level })
+		if i < 0 {
+			i = len(spans)
+			spans = append(spans, span{level: c.level, from: c.index, to: s.size(c.level)})
+		}
+		spans[i].from = min(spans[i].from, c.index)
+		spans[i].problems = append(spans[i].problems, c.problem)
+	}
+	return spans
+}
+
+// playRound returns the hits of each span.
+func (s *Searcher) playRound(spans []span, p Progress) ([]hits, error) {
+	tasks := encodeTasks(spans, min(s.workers, countHistories(spans)))
+	results, err := s.run(tasks, p)
+	if err != nil {
+		return nil, err
+	}
+	if len(results) != len(tasks) {
+		return nil, fmt.Errorf("the search got %d results for %d tasks", len(results), len(tasks))
+	}
+	return mergeResults(spans, results)
+}
+
+// advance moves a problem's cursor to its hit, or else past a span.
+func (s *Searcher) advance(played span, p Problem, found hits) {
+	c := s.cursors[question{played.subject, p}]
+	index, isFound := found[p]
+	switch {
+	case isFound:
+		c.index, c.isFound = index, true
+	case played.to == s.size(played.level):
+		c.faults, c.index = c.faults+1, 0
+	default:
+		c.index = max(c.index, played.to)
 	}
 }
 
-func (s *Search) open(isWanted func(Problem) bool) []*Verdict {
-	return slices.DeleteFunc(slices.Clone(s.Verdicts),
-		func(v *Verdict) bool { return v.Finding != nil || !isWanted(v.Problem) })
-}
-
-// try plays a history if it bears on an open problem, and reports whether it has.
-func (s *Search) try(h history) bool {
-	open := s.open(h.bearsOn)
-	if len(open) == 0 {
-		return false
+func (s *Searcher) verdict(c *cursor, maxFaults int) Verdict {
+	v := Verdict{Problem: c.problem, Faults: maxFaults}
+	if c.isFound && c.faults <= maxFaults {
+		v = Verdict{Problem: c.problem, Found: true, Faults: c.faults, Histories: c.index + 1,
+			subject: c.subject, index: c.index}
 	}
-	hasConsumer := slices.ContainsFunc(open, func(v *Verdict) bool { return v.Problem.IsOfConsumer() })
-	t := s.setup.play(h, hasConsumer)
-	s.Err = errors.Join(s.Err, t.err)
-	for _, v := range open {
-		if v.Histories++; t.err == nil && v.Problem.evidence(t.model) != "" {
-			v.Faults = len(h.faults)
-			v.Finding = &Finding{shrink(t, v.Problem), h.tell(t), h.isFresh}
-		}
+	for faults := range min(c.faults, maxFaults+1) {
+		v.Histories += s.size(level{c.subject, faults})
 	}
-	return true
-}
-
-func (s *Search) tryOutage(brokers int) {
-	for _, v := range s.open(func(p Problem) bool { return p == Unavailable }) {
-		v.Histories++
-		if v.Finding, s.Err = s.setup.outage(brokers); v.Finding != nil {
-			v.Faults = brokers
-		}
-	}
+	return v
 }

@@ -3,7 +3,6 @@ package search
 import (
 	"fmt"
 	"maps"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -11,56 +10,83 @@ import (
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/settings"
 	"kaenlog/engine/internal/play/run"
+	"kaenlog/engine/internal/text/narration"
 )
 
 // never stands for more faults than any test searches with.
 const never = 9
 
-// read takes NAME=VALUE words, after an optional client.
-func read(t testing.TB, words string) *settings.Settings {
-	t.Helper()
-	o := settings.Options{Set: map[string]string{}}
+const (
+	careful     = "min.insync.replicas=2 auto.offset.reset=earliest "
+	plain       = "enable.idempotence=false "
+	oneInFlight = settings.InFlight + "=1 "
+
+	spring     = "enable.auto.commit=false commits-on-assignment "
+	librdkafka = plain + settings.InFlight + "=1000000 delivery.timeout.ms=300000 " +
+		"max.poll.records=1 consumer.commits=before-work "
+)
+
+var english narration.Language
+
+// read changes Java's defaults, with three replicas, by NAME=VALUE words.
+func read(words string) Config {
+	c := Config{Values: map[string]string{}}
+	for _, k := range settings.Keys {
+		c.Values[k.Name] = k.Default
+	}
+	c.Values[settings.Replicas] = "3"
 	for word := range strings.FieldsSeq(words) {
-		if name, value, ok := strings.Cut(word, "="); ok {
-			o.Set[name] = value
-		} else {
-			o.Client = settings.Client(word)
+		name, value, _ := strings.Cut(word, "=")
+		switch {
+		case word == "commits-on-assignment":
+			c.CommitsOnAssignment = true
+		case c.Values[name] == "":
+			panic("unknown setting " + name)
+		default:
+			c.Values[name] = value
 		}
 	}
-	s, err := settings.Read(nil, o)
+	return c
+}
+
+func setupOf(words string, s scope) *setup { return newSetup(subject{s, read(words).encode(s)}) }
+
+func ask(words string, faults int, problems ...Problem) (queries []Query) {
+	for _, p := range problems {
+		queries = append(queries, Query{read(words), p, faults})
+	}
+	return queries
+}
+
+func find(t testing.TB, s *Searcher, queries []Query) []Verdict {
+	t.Helper()
+	verdicts, err := s.Find(queries)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s
-}
-
-func finish(s *Search) error {
-	for range s.Steps() {
-	}
-	return s.Err
+	return verdicts
 }
 
 // check compares the fewest faults for some problems, and plays each finding's script.
-func check(t *testing.T, words string, faults int, want map[Problem]int) []*Verdict {
+func check(t *testing.T, words string, faults int, want map[Problem]int) []Verdict {
 	t.Helper()
-	s := New(read(t, words), faults, slices.Sorted(maps.Keys(want))...)
-	if err := finish(s); err != nil {
-		t.Fatalf("%s: %v", words, err)
-	}
-	for _, v := range s.Verdicts {
-		if n := want[v.Problem]; (v.Finding != nil) != (n <= faults) || v.Faults != min(n, faults) {
-			t.Errorf("%s: want %s with %d faults, got %d and %+v", words, v.Problem, n, v.Faults, v.Finding)
+	queries := ask(words, faults, slices.Sorted(maps.Keys(want))...)
+	verdicts := find(t, NewSearcher(2, Parallel), queries)
+	for _, v := range verdicts {
+		n, script := want[v.Problem], v.Finding(english).Script
+		if v.Found != (n <= faults) || v.Faults != min(n, faults) {
+			t.Errorf("%s: want %d faults, got %+v\n%s", words, n, v, script)
 		}
-		if v.Finding == nil {
+		if !v.Found {
 			continue
 		}
-		lines := strings.Split(strings.TrimSpace(v.Finding.Script), "\n")
-		played := run.Play([]byte(v.Finding.Script), run.Options{})
+		lines := strings.Split(strings.TrimSpace(script), "\n")
+		played := run.Play([]byte(script), run.Options{})
 		if played.Exit() != 0 || len(lines) > 25 || !strings.HasPrefix(lines[len(lines)-1], "expect") {
-			t.Errorf("%s: %v in\n%s", words, played.Errors, v.Finding.Script)
+			t.Errorf("%s: %v in\n%s", words, played.Errors, script)
 		}
 	}
-	return s.Verdicts
+	return verdicts
 }
 
 func depth() int {
@@ -97,9 +123,7 @@ func TestVerdictsFollowFromKafkasGuarantees_CI(t *testing.T) {
 			for _, n := range [][2]int{{1, 1}, {2, 1}, {2, 2}, {3, 1}, {3, 2}, {3, 3}} {
 				words := fmt.Sprintf("acks=%s enable.idempotence=%t replication.factor=%d "+
 					"min.insync.replicas=%d", acks, isIdempotent, n[0], n[1])
-				if refused := read(t, words).Refused; (refused != "") != (isIdempotent && acks != "all") {
-					t.Errorf("%s: refused %q", words, refused)
-				} else if refused == "" {
+				if !isIdempotent || acks == "all" {
 					check(t, words, depth(), reasoned(acks, isIdempotent, n[0], n[1]))
 				}
 			}
@@ -131,12 +155,12 @@ func TestDefaultsAreThoseOfKafkaMode(t *testing.T) {
 }
 
 func TestOtherSettingsChangeTheVerdict_CI(t *testing.T) {
-	const earliest, one = " auto.offset.reset=earliest", " " + settings.InFlight + "=1"
+	const earliest = " auto.offset.reset=earliest"
 	for words, want := range map[string]map[Problem]int{
-		"retries=0":                             {Duplicated: never},
-		"enable.idempotence=false" + one:        {Duplicated: 1, Reordered: never},
-		one:                                     {Duplicated: never, Reordered: never},
-		"acks=1 linger.ms=60000":                {Lost: 1, Duplicated: 1, Reordered: 1},
+		plain + "retries=0":                     {Duplicated: never},
+		plain + oneInFlight:                     {Duplicated: 1, Reordered: never},
+		oneInFlight:                             {Duplicated: never, Reordered: never},
+		plain + "acks=1 linger.ms=60000":        {Lost: 1, Duplicated: 1, Reordered: 1},
 		"replication.factor=1 flush.messages=1": {Lost: never},
 		"flush.messages=1":                      {Lost: never},
 
@@ -150,13 +174,13 @@ func TestOtherSettingsChangeTheVerdict_CI(t *testing.T) {
 		"auto.commit.interval.ms=100":                  {Skipped: 1, Repeated: 1},
 		"min.insync.replicas=2" + earliest:             {Skipped: never, Repeated: 1},
 		"min.insync.replicas=2 auto.offset.reset=none": {Skipped: never, Repeated: 1},
-		"min.insync.replicas=2 spring":                 {Skipped: never, Repeated: 1},
-		"spring max.poll.records=1":                    {Repeated: 1},
-		"librdkafka" + earliest:                        {Skipped: 1, Repeated: 1, Duplicated: 1},
+		spring + "min.insync.replicas=2":               {Skipped: never, Repeated: 1},
+		spring + "max.poll.records=1":                  {Repeated: 1},
+		librdkafka + earliest:                          {Skipped: 1, Repeated: 1, Duplicated: 1},
 
-		"librdkafka min.insync.replicas=2 enable.auto.offset.store=false" + earliest: {Skipped: never},
+		librdkafka + "min.insync.replicas=2 consumer.commits=after-work" + earliest: {Skipped: never},
 
-		"spring consumer.commits=before-work min.insync.replicas=2": {Skipped: 1, Repeated: never},
+		spring + "consumer.commits=before-work min.insync.replicas=2": {Skipped: 1, Repeated: never},
 	} {
 		check(t, words, depth(), want)
 	}
@@ -164,10 +188,7 @@ func TestOtherSettingsChangeTheVerdict_CI(t *testing.T) {
 
 // A partition takes any sequence from a producer that it does not know.
 func TestDefaultsDuplicateAFirstBatch(t *testing.T) {
-	found := check(t, "replication.factor=1", 2, map[Problem]int{Duplicated: 2})[0].Finding
-	if found == nil {
-		return
-	}
+	found := check(t, "replication.factor=1", 2, map[Problem]int{Duplicated: 2})[0].Finding(english)
 	played := run.Play([]byte(found.Script+"expect log=rice,tea,rice"), run.Options{})
 	if !found.IsFresh || played.Exit() != 0 {
 		t.Errorf("got %+v", found)
@@ -176,7 +197,8 @@ func TestDefaultsDuplicateAFirstBatch(t *testing.T) {
 
 func TestOnlyAFindingThatNeedsItIsFresh(t *testing.T) {
 	for words, want := range map[string]bool{"": true, "consumer.commits=before-work": false} {
-		if got := check(t, words, 1, map[Problem]int{Skipped: 1})[0].Finding; got.IsFresh != want {
+		got := check(t, words, 1, map[Problem]int{Skipped: 1})[0].Finding(english)
+		if got.IsFresh != want {
 			t.Errorf("%q: got %+v", words, got)
 		}
 	}
@@ -184,7 +206,7 @@ func TestOnlyAFindingThatNeedsItIsFresh(t *testing.T) {
 
 // A history that ended early could miss a loss, or report one that a returning broker would undo.
 func TestEveryHistorySettlesAtTheEndsOfAllRanges_CI(t *testing.T) {
-	least, most := "heartbeat.interval.ms=0 delivery.timeout.ms=2", "min.insync.replicas=9"
+	least, most := "delivery.timeout.ms=2", "min.insync.replicas=9"
 	for name := range ranges {
 		least += " " + name + "=1"
 		if name != settings.Replicas {
@@ -192,81 +214,36 @@ func TestEveryHistorySettlesAtTheEndsOfAllRanges_CI(t *testing.T) {
 		}
 	}
 	for words, faults := range map[string]int{least: depth(), most: 1, "": depth(),
-		"librdkafka acks=0 replication.factor=2 message.timeout.ms=1": depth()} {
-		s := newSetup(read(t, words))
-		for h := range s.histories(faults) {
-			if played := s.play(h, true); played.err != nil || !played.isSettled() {
-				t.Errorf("%+v: %v\n%s", h, played.err, played.script())
-				break
+		librdkafka + "acks=0 replication.factor=2 delivery.timeout.ms=1": depth()} {
+		for _, s := range []*setup{setupOf(words, ofProducer), setupOf(words, ofConsumer)} {
+			for _, h := range s.histories(faults) {
+				played := s.play(h)
+				if played.err != nil || !played.isSettled() {
+					t.Errorf("%+v: %v\n%s", h, played.err, played.script())
+					break
+				}
 			}
 		}
 		check(t, words, 0, map[Problem]int{Lost: never, Duplicated: never, Reordered: never,
-			Skipped: never, Repeated: never, Unavailable: never})
+			Skipped: never, Repeated: never, Unavailable: never, Failed: never})
 	}
 }
 
-func TestARemedyIsTheFirstChangeThatASearchConfirms_CI(t *testing.T) {
-	for _, c := range []struct {
-		words   string
-		problem Problem
-		faults  int
-		want    string
-	}{
-		{"acks=1", Lost, 1, "acks:all"},
-		{"acks=1 replication.factor=1", Lost, 1, "acks:all replication.factor:3"},
-		{"acks=1", Duplicated, 1, "acks:all enable.idempotence:true"},
-		{"librdkafka", Skipped, 1, "auto.offset.reset:earliest consumer.commits:after-work"},
-		{"replication.factor=2 min.insync.replicas=2", Unavailable, 1, "replication.factor:3"},
-		{"min.insync.replicas=3", Unavailable, 1, "min.insync.replicas:2"},
-		{"", Repeated, 1, ""},
-		{"", Lost, 2, "min.insync.replicas:2"},
-		{"", Duplicated, 2, settings.InFlight + ":1"},
-	} {
-		if c.faults > depth() {
-			continue
-		}
-		var got map[string]string
-		v := check(t, c.words, c.faults, map[Problem]int{c.problem: c.faults})[0]
-		for r := range Remedies(read(t, c.words), v) {
-			if r.Helps() {
-				t.Error("it helps before its search")
-			} else if finish(r.Search) == nil && r.Helps() {
-				got = r.Changes
-				break
-			}
-		}
-		if fmt.Sprint(got) != "map["+c.want+"]" {
-			t.Errorf("%s, %s: got %v, want %s", c.words, c.problem, got, c.want)
-		}
-	}
+func TestASendWithoutRetriesFailsAfterOneFault(t *testing.T) {
+	check(t, careful+plain+"retries=0", 1, map[Problem]int{Failed: 1})
 }
 
-func TestAStoppedSearchClaimsOnlyWhatItHasFinished(t *testing.T) {
-	s := New(read(t, ""), 2, Lost, Repeated)
-	for progress := range s.Steps() {
-		if progress.Faults == 2 {
-			break
-		}
+func TestCarefulFaultsAreWhatASearchFinds_CI(t *testing.T) {
+	want := map[Problem]int{}
+	for _, p := range Problems {
+		want[p] = CarefulFaults(p)
 	}
-	if lost := s.Verdicts[0]; lost.Finding != nil || lost.Faults != 1 || s.Verdicts[1].Finding == nil {
-		t.Errorf("got %+v and %+v", lost, s.Verdicts[1])
-	}
+	check(t, careful, depth()+1, want)
 }
 
-func TestMemoryDoesNotGrowWithTheHistories_CI(t *testing.T) {
-	var heaps []uint64
-	played := 0
-	for range New(read(t, "min.insync.replicas=2"), 2, Lost).Steps() {
-		if played++; played%100 == 0 {
-			var m runtime.MemStats
-			runtime.GC()
-			runtime.ReadMemStats(&m)
-			if heaps = append(heaps, m.HeapObjects); len(heaps) == 3 {
-				break
-			}
-		}
-	}
-	if heaps[2] > heaps[0]+200 {
-		t.Errorf("live objects after each 100 histories: %v", heaps)
+// BenchmarkTwoFaults has settings with which most problems stay open, so it plays every history.
+func BenchmarkTwoFaults(b *testing.B) {
+	for b.Loop() {
+		find(b, NewSearcher(2, Parallel), ask(careful+oneInFlight, 2, Problems...))
 	}
 }

@@ -5,7 +5,6 @@ import (
 
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/settings"
-	"kaenlog/engine/internal/server/meta"
 )
 
 const (
@@ -13,24 +12,10 @@ const (
 	groupName    = "cooks"
 )
 
-// ranges are the values that the search can play in reasonable time, and in which its pauses and
-// its slow network are no fault.
-var ranges = map[string][2]int64{
-	settings.Linger:         {0, 1000},
-	settings.RequestTimeout: {1000, 120_000},
-	settings.RetryBackoff:   {50, 10_000},
-	settings.Replicas:       {1, meta.MaxScenarioBrokers},
-	settings.LagTime:        {5000, 120_000},
-	settings.BrokerSession:  {6000, 60_000},
-	settings.CommitInterval: {100, 60_000},
-	settings.PollInterval:   {6000, 1 << 31},
-	settings.Session:        {6000, 120_000},
-}
-
 // setup is the start that all histories share.
 type setup struct {
-	*settings.Settings // as they are simulated
-	warnings           []settings.Warning
+	Config // as it is simulated
+	scope  scope
 
 	config, producer string
 
@@ -39,15 +24,14 @@ type setup struct {
 	consumers []string
 }
 
-func newSetup(actual *settings.Settings) *setup {
-	s := &setup{}
-	s.simulate(actual)
-	s.config = "config mode=kafka replicas=" + s.Text(settings.Replicas) +
+func newSetup(of subject) *setup {
+	s := &setup{Config: decodeConfig(of.config).playable(), scope: of.scope}
+	s.config = "config mode=kafka replicas=" + s.Values[settings.Replicas] +
 		s.words(scan.Topic, settings.Replicas) + s.words(scan.Broker)
 	s.producer = "producer till" + s.words(scan.Producer)
 	consumer := "consumer " + consumerName + " --group " + groupName
-	isEarly := s.Text(settings.Commits) == settings.BeforeWork
-	if !isEarly || s.IsOn(settings.AutoCommit) {
+	isEarly := s.Values[settings.Commits] == settings.BeforeWork
+	if !isEarly || s.Values[settings.AutoCommit] == "true" {
 		s.consumers = append(s.consumers, consumer+s.words(scan.Consumer, settings.Commits))
 	}
 	if isEarly {
@@ -57,40 +41,11 @@ func newSetup(actual *settings.Settings) *setup {
 	return s
 }
 
-// simulate takes the nearest settings that the search can play, and warns of each change.
-func (s *setup) simulate(actual *settings.Settings) {
-	n := map[string]int64{}
-	for name, r := range ranges {
-		n[name] = min(max(actual.Number(name), r[0]), r[1])
-	}
-	// With fewer replicas, as many of them may fail as before.
-	least := min(actual.Number(settings.MinISR), actual.Number(settings.Replicas))
-	fewer := actual.Number(settings.Replicas) - n[settings.Replicas]
-	n[settings.MinISR] = max(least-fewer, min(least, 2))
-	// Unlike Java, librdkafka allows a request timeout that is longer than the delivery timeout.
-	deliveryMs := max(actual.Number(settings.DeliveryTimeout), n[settings.Linger]+second)
-	n[settings.DeliveryTimeout] = deliveryMs
-	n[settings.RequestTimeout] = min(n[settings.RequestTimeout], deliveryMs-n[settings.Linger])
-	n[settings.Linger] = min(n[settings.Linger], n[settings.RequestTimeout]-holdMs-spacingMs)
-
-	changes := map[string]string{}
-	for _, k := range settings.Keys {
-		if value, ok := n[k.Name]; ok && value != actual.Number(k.Name) {
-			changes[k.Name] = itoa(value)
-			s.warnings = append(s.warnings, settings.Warning{Setting: k.Name,
-				Position: actual.Values[k.Name].Position, Message: actual.Language.Say(
-					"The search uses {0}={1}, the nearest that it can play.",
-					"การค้นหาใช้ {0}={1} ซึ่งเป็นค่าใกล้สุดที่จำลองได้", k.Name, value)})
-		}
-	}
-	s.Settings = actual.With(changes)
-}
-
 // words returns a side's settings that differ from a script's defaults.
 func (s *setup) words(side scan.Side, except ...string) (text string) {
 	for _, k := range settings.Keys {
-		if k.Side == side && s.Text(k.Name) != k.Default && !slices.Contains(except, k.Name) {
-			text += " " + k.Name + "=" + s.Text(k.Name)
+		if k.Side == side && s.Values[k.Name] != k.Default && !slices.Contains(except, k.Name) {
+			text += " " + k.Name + "=" + s.Values[k.Name]
 		}
 	}
 	return text

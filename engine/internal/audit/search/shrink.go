@@ -10,8 +10,7 @@ import (
 func shrink(t *trial, p Problem) string {
 	without := func(i int) []step { return slices.Delete(slices.Clone(t.steps), i, i+1) }
 	for i := len(t.steps) - 1; i >= 0; i = min(i, len(t.steps)) - 1 {
-		s := t.steps[i]
-		if s.isOptional || !p.IsOfConsumer() && strings.HasPrefix(s.line, "consumer ") {
+		if t.steps[i].isOptional {
 			shorter := t.replay(without(i))
 			if shorter.err == nil && shorter.isSettled() && p.evidence(shorter.model) != "" {
 				t = shorter

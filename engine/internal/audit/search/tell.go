@@ -21,14 +21,19 @@ var sentences = map[kind]narration.Message{
 		"consumer ค้าง{1} จนหลุดจาก group"},
 }
 
-// tell lists a history's faults as a trial has played them.
-func (h history) tell(t *trial) string {
-	l, targets := t.Language, t.targets
+func tellOutage(l narration.Language, stopped, brokers int) string {
+	return l.Say("With {0} of {1:replica} left, no write is acknowledged.",
+		"เมื่อเหลือ replica {0} จาก {1} ตัว จะไม่มีการเขียนที่ได้ ack อีก", brokers-stopped, brokers)
+}
+
+// tell lists a history's faults, with the brokers that they have hit in a trial.
+func (h history) tell(l narration.Language, targets []string) string {
 	var all []string
 	for _, f := range h.faults {
 		who, when := "", ""
 		if f.kind.isOfBroker() {
-			if who = "leader " + targets[0]; f.hitsFollower {
+			who = "leader " + targets[0]
+			if f.hitsFollower {
 				who = "follower " + targets[0]
 			}
 			targets = targets[1:]

@@ -42,6 +42,13 @@ type trial struct {
 	steps   []step
 	targets []string // the broker that each fault of one has hit, or ""
 	err     error
+
+	outageScript string // see playOutage
+
+	// excusesFailures says that a failed send would tell nothing about the settings. Either the search
+	// has prolonged an outage, which outlasts any timeout if one waits long enough. Or the fault hit a
+	// first batch, which expires even with careful settings once another overtakes it (KAFKA-14359).
+	excusesFailures bool
 }
 
 func (s *setup) newTrial() *trial {
@@ -53,7 +60,8 @@ func (t *trial) take(s step) {
 	if t.err != nil {
 		return
 	}
-	if n := len(t.steps); s.line == "" && t.steps[n-1].line == "" {
+	n := len(t.steps)
+	if s.line == "" && t.steps[n-1].line == "" {
 		t.steps[n-1].waitMs += s.waitMs
 	} else {
 		t.steps = append(t.steps, s)
@@ -71,13 +79,15 @@ func (t *trial) waitUntil(isDone func() bool) { t.poll(second, isDone) }
 
 // poll waits at least one interval, and looks less often as time passes.
 func (t *trial) poll(intervalMs int64, isDone func() bool) {
-	for waitedMs := int64(0); waitedMs < maxWaitMs && t.err == nil; {
+	for waitedMs := int64(0); waitedMs < maxWaitMs; {
 		ms := intervalMs * (1 + waitedMs/(10*second))
 		t.wait(ms)
-		if waitedMs += ms; isDone() {
+		waitedMs += ms
+		if t.err != nil || isDone() {
 			return
 		}
 	}
+	t.excusesFailures = true
 }
 
 // nextValues names the next n records.
