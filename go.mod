@@ -7,7 +7,6 @@ require (
 	github.com/evanw/esbuild v0.28.2
 	github.com/hack-pad/hackpadfs v0.2.4
 	github.com/klauspost/compress v1.20.5
-	github.com/magiconair/properties v1.18.13
 	github.com/peterh/liner v1.2.3
 	github.com/pierrec/lz4/v4 v4.1.34
 	github.com/rogpeppe/go-internal v1.16.0

@@ -11,9 +11,7 @@ require (
 require (
 	github.com/hack-pad/hackpadfs v0.2.4 // indirect
 	github.com/klauspost/compress v1.20.5 // indirect
-	github.com/magiconair/properties v1.18.13 // indirect
 	github.com/pierrec/lz4/v4 v4.1.34 // indirect
-	go.yaml.in/yaml/v3 v3.0.6 // indirect
 )
 
 replace kaenlog => ../..

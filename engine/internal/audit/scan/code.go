@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -8,16 +9,20 @@ import (
 var (
 	opensBlock = Pattern(`[{(\[,:=]\s*(#.*|//.*)?$`)
 
-	// codeToken fits the C family and Python. Its group is empty for a comment or a docstring.
-	codeToken = Pattern(`(?s:/\*.*?(?:\*/|$)|""".*?"""|'''.*?''')|//.*|#.*|` +
-		`("(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|[-=]>|[=!<>:]=|-?\w[\w.]*|\S)`)
-	numberToken = Pattern(`^-?\d[\d_]*(\.\d+)?[Ll]?$`)
-	pairToken   = Pattern(`^"([\w.-]+)=([\w-]+)"$`)
-	enumToken   = Pattern(`^(?:Acks|AutoOffsetReset)\.(\w+)$`)
+	importLine = Pattern(`^\s*(import|from \S+ import|package|using|use)\s[^=(]*$`)
 
+	propertyName = Pattern(`^[a-z]+(\.[a-z]+)+$`)
+	newTopic     = Pattern(`(NewTopic(\.new)?|TopicBuilder\.name)$`)
+	numberToken  = Pattern(`^-?\d[\d_]*(\.\d+)?[Ll]?$`)
+	pairToken    = Pattern(`^"([\w.-]+)=([\w-]+)"$`)
+	enumToken    = Pattern(`^(?:Confluent\.Kafka\.)?(?:Acks|AutoOffsetReset)\.(\w+)$`)
+
+	enumAcks  = map[string]string{"None": "0", "Leader": "1"}
 	constants = map[string]string{"true": "true", "True": "true", "Boolean.TRUE": "true",
-		"false": "false", "False": "false", "Boolean.FALSE": "false", "Acks.None": "0",
-		"Acks.Leader": "1", "Integer.MAX_VALUE": "2147483647", "Int.MAX_VALUE": "2147483647"}
+		"false": "false", "False": "false", "Boolean.FALSE": "false",
+		"Integer.MAX_VALUE": "2147483647", "Int.MAX_VALUE": "2147483647",
+		"int.MaxValue": "2147483647", "math.MaxInt32": "2147483647",
+		"Number.MAX_SAFE_INTEGER": "2147483647"}
 )
 
 // statementLength counts a line of code and those that belong to it, whatever they look like.
@@ -36,7 +41,8 @@ func statementLength(lines []string) int {
 	if !opensBlock().MatchString(first) || isHeading(first) {
 		return n
 	}
-	for n < len(lines) && (isBlankOrComment(lines[n]) || indentOf(lines[n]) > indent) {
+	for n < len(lines) && (isBlankOrComment(lines[n]) || strings.HasPrefix(lines[n], "//") ||
+		indentOf(lines[n]) > indent) {
 		n++
 	}
 	return n
@@ -47,113 +53,182 @@ func isHeading(line string) bool {
 	return strings.HasSuffix(line, ":") && (line[0] < 'a' || line[0] > 'z') && line[0] != ')'
 }
 
-type token struct {
-	text string
-	line int
-}
+// maxValueTokens is the most that are read as one value.
+const maxValueTokens = 24
 
-func (t token) is(texts ...string) bool { return slices.Contains(texts, t.text) }
-
-func (t token) isString() bool {
-	last := len(t.text) - 1
-	return last > 0 && (t.text[0] == '"' || t.text[0] == '\'') && t.text[last] == t.text[0]
-}
-
-// lookahead is the most tokens that are read after a name, as in NewTopic("t", 3, (short) 1).
-const lookahead = 10
-
-// tokenize pads the tokens with empty ones: two before, and lookahead after.
-func tokenize(text string, line int) []token {
-	tokens, at := make([]token, 2), 0
-	for _, match := range codeToken().FindAllStringSubmatchIndex(text, -1) {
-		if start := match[2]; start >= 0 {
-			line, at = line+strings.Count(text[at:start], "\n"), start
-			tokens = append(tokens, token{text[start:match[3]], line})
-		}
-	}
-	return append(tokens, make([]token, lookahead)...)
-}
-
-// readCode finds pairs such as put(NAME, VALUE), NAME: VALUE and map[NAME] = VALUE.
+// readCode finds pairs such as put(NAME, VALUE), NAME: VALUE, map[NAME] = VALUE and NAME(VALUE).
 func (s *scanner) readCode(text string, first int) {
-	s.code.WriteString(text + "\n")
-	tokens := tokenize(text, first)
-	for i := 2; i < len(tokens)-lookahead; i++ {
-		before, name, rest := tokens[i-1], tokens[i], tokens[i+1:]
-		s.readNewTopic(tokens[i:])
-		e, isConstant := nameOf(name)
-		isKey := e.Form == Literal || isConstant
-		switch pair := pairToken().FindStringSubmatch(name.text); {
-		case pair != nil:
-			s.add(Entry{Key: pair[1], Value: pair[2], Form: Literal}, name.line)
-			continue
-		case before.is("(") && strings.Contains(strings.ToLower(tokens[i-2].text), "get"):
-			continue // what follows is a fallback
-		case isKey && rest[0].is("]") && rest[1].is("="):
-			rest = rest[2:]
-		case isKey && rest[0].is(",") && before.is("(", ",", "{"),
-			isKey && rest[0].is("to", "->", "=>"),
-			rest[0].is(":", "=") && (e.Form == Literal || before.is("(", "{", ",", "")):
-			rest = rest[1:]
-		default:
-			continue
+	tokens, text := tokenize(text, first)
+	if len(tokens) == 0 {
+		return
+	}
+	s.Code = append(s.Code, Fragment{Position: Position{s.file, first}, Document: s.document,
+		Text: text})
+	n := nesting{scanner: s, tokens: tokens, variables: map[string]int{},
+		branches: findBranches(text, first),
+		frames:   []frame{{block: s.newBlock(Block{}, 0), isBody: true}}}
+	n.addFragments(strings.Split(text, "\n"), first)
+	for i, t := range tokens {
+		n.advance(i)
+		switch {
+		case t.isString() && n.top().isMessage:
+			s.Fragments[t.fragment].Text = ""
+		case t.isString(), t.isWord():
+			n.readPair(i)
+			n.readNewTopic(i)
 		}
-		e.Value, e.IsComputed = valueOf(rest[0], rest[1])
-		s.add(e, name.line)
-		if rest[0].is("(", "{") {
-			continue
-		}
-		i = len(tokens) - len(rest) // a value is not the next name
 	}
 }
 
-// readNewTopic reads the replication factor of Java's NewTopic, or of Spring's TopicBuilder.
-func (s *scanner) readNewTopic(t []token) {
-	if !t[1].is("(") {
-		return
+// addFragments makes one of each string, and of each run of words. Imports get none.
+func (n *nesting) addFragments(lines []string, first int) {
+	isImport, canExtend := false, false
+	for i, t := range n.tokens {
+		if t.startsLine {
+			isImport, canExtend = importLine().MatchString(lines[t.line-first]), false
+		}
+		isText := !isImport && (t.isWord() || t.is("-"))
+		last := len(n.Fragments) - 1
+		switch {
+		case isText && canExtend && len(n.Fragments[last].Text) < MaxKeyLength:
+			if t.hasSpace {
+				n.Fragments[last].Text += " "
+			}
+			n.Fragments[last].Text += t.text
+		case isText, isQuote(t.text[0]):
+			n.addFragment(t.text, t.line)
+		}
+		canExtend = isText
+		n.tokens[i].fragment = max(len(n.Fragments)-1, 0)
 	}
-	if t[0].is("NewTopic", "TopicBuilder.name") {
-		s.topic = unquote(t[2].text)
-	}
-	switch {
-	case t[0].is("NewTopic") && t[7].is("short"):
-		t = t[9:]
-	case t[0].is("replicas") && s.topic != "" && !t[2].is(")"):
-		t = t[2:]
-	default:
-		return
-	}
-	value, isComputed := valueOf(t[0], t[1])
-	if isComputed {
-		value = unknownValue
-	}
-	s.addOfTopic("replication.factor", value, t[0].line)
 }
 
-// nameOf also reports whether the name is one of Java's constants.
-func nameOf(t token) (_ Entry, isConstant bool) {
+func (n *nesting) readPair(i int) {
+	before, name, next := n.at(i-1), n.at(i), n.at(i+1)
+	e, isKey := nameOf(name)
+	e.Block = n.top().block
+	startsItem := name.startsLine || before.is("(", "{", ",", ";")
+	switch pair := pairToken().FindStringSubmatch(name.text); {
+	case pair != nil:
+		e.Key, e.Value = pair[1], pair[2]
+		n.addOfCode(e, i, i)
+	case before.is("(") && strings.Contains(strings.ToLower(n.at(i-2).text), "get"):
+		// What follows is a fallback.
+	case isKey && next.is("]") && n.at(i+2).is("="):
+		n.addWithValue(e, i, i+3)
+	case isKey && next.is(",") && before.is("(", ",", "{"),
+		isKey && next.is("to", "->", "=>"),
+		next.is(":", "=", "=>") && (name.isString() || startsItem):
+		if e.Form == Identifier && next.is("=") && strings.Contains(name.text, ".") {
+			e.Block = n.receiver(name.text)
+		}
+		n.addWithValue(e, i, i+2)
+	case name.isWord() && next.is("("):
+		e.Form, e.Key = Call, name.text
+		if receiver := n.variables[withoutLastName(name.text)]; receiver != 0 {
+			e.Block = receiver
+		} else if before.is(".") {
+			e.Block = n.closed
+		}
+		n.addWithValue(e, i, i+2)
+	}
+}
+
+// readNewTopic reads the arguments of NewTopic(NAME, PARTITIONS, REPLICAS), and the name that
+// Spring's TopicBuilder gets.
+func (n *nesting) readNewTopic(i int) {
+	if !n.at(i-1).is("(") || !newTopic().MatchString(n.at(i-2).text) {
+		return
+	}
+	for _, key := range []string{"name", "partitions", "replicationFactor"} {
+		if n.at(i+1).is("=", ":") {
+			return
+		}
+		end := n.addWithValue(Entry{Key: key, Form: Identifier, Block: n.top().block}, i, i)
+		if !n.at(end).is(",") || n.at(end+1).is(")") {
+			return
+		}
+		i = end + 1
+	}
+}
+
+// addWithValue returns the index of the token after the value.
+func (n *nesting) addWithValue(e Entry, name, value int) int {
+	end := n.endOfValue(value)
+	for i := value; i < end; i++ {
+		if n.at(i).isWord() && n.at(i-1).isWord() && i > value {
+			e.Value += " "
+		}
+		e.Value += n.at(i).text[:min(len(n.at(i).text), MaxKeyLength)]
+	}
+	if end == value+1 && n.at(value).isString() {
+		e.Value = e.Value[1 : len(e.Value)-1]
+	} else {
+		e.Value, e.IsComputed = evaluate(e.Value)
+	}
+	n.addOfCode(e, name, end-1)
+	return end
+}
+
+func (n *nesting) addOfCode(e Entry, first, last int) {
+	line := n.at(first).line
+	e.Position, e.Document = Position{n.file, line}, n.document
+	e.FirstFragment, e.LastFragment = n.at(first).fragment, n.at(last).fragment
+	e.IsConditional = n.isConditional(line, e.Block)
+	n.Entries = append(n.Entries, e)
+}
+
+func (n *nesting) endOfValue(start int) int {
+	depth := 0
+	for i := start; ; i++ {
+		t := n.at(i)
+		endsLine := i > start && t.startsLine && !t.is("+", "-", "*", "/", ".", "?", "|", "&")
+		if t.is("if") && !n.top().isBody { // Python's conditional expression
+			endsLine = false
+		}
+		switch {
+		case t.is(""), i == start+maxValueTokens:
+			return i
+		case depth == 0 && (endsLine || t.is(",", ";", ")", "]", "}")):
+			return i
+		case t.is("(", "[", "{"):
+			depth++
+		case t.is(")", "]", "}"):
+			depth--
+		}
+	}
+}
+
+// nameOf also reports whether the name can be the key of a map: a string, or one of Java's
+// constants.
+func nameOf(t token) (_ Entry, isKey bool) {
 	if t.isString() {
-		return Entry{Key: unquote(t.text), Form: Literal}, false
+		return Entry{Key: unquote(t.text), Form: Literal}, true
+	}
+	if t.startsLine && propertyName().MatchString(t.text) { // in a here document
+		return Entry{Key: t.text, Form: Literal}, false
 	}
 	parts := strings.Split("."+t.text, ".")
 	class, name := parts[len(parts)-2], parts[len(parts)-1]
-	e := Entry{Key: strings.TrimSuffix(name, "_CONFIG"), Form: Identifier, Side: classSides[class]}
-	return e, e.Key != name || strings.HasPrefix(name, "MAX_IN_FLIGHT_")
+	key, isConstant := strings.CutSuffix(name, "_CONFIG")
+	if isConstant || strings.HasPrefix(name, "MAX_IN_FLIGHT_") {
+		key = strings.ReplaceAll(strings.ToLower(key), "_", ".")
+		key = strings.Replace(key, "in.sync", "insync", 1)
+		return Entry{Key: key, Form: Literal, Side: classSides[class]}, true
+	}
+	return Entry{Key: t.text, Form: Identifier}, false
 }
 
-func valueOf(value, next token) (text string, isComputed bool) {
-	isLast := next.is(",", ")", "}", "]", ";") ||
-		next.line != value.line && !next.is("+", "-", "*", "/", ".", "?", "|", "if")
-	switch enum := enumToken().FindStringSubmatch(value.text); {
-	case !isLast:
-	case value.isString():
-		return value.text[1 : len(value.text)-1], false
-	case numberToken().MatchString(value.text):
-		return strings.TrimRight(strings.ReplaceAll(value.text, "_", ""), "Ll"), false
-	case constants[value.text] != "":
-		return constants[value.text], false
+// evaluate returns the value of a number or a well-known constant, or else the expression.
+func evaluate(expression string) (text string, isComputed bool) {
+	bare := strings.TrimSuffix(strings.TrimPrefix(expression, "(short)"), ".toShort()")
+	switch enum := enumToken().FindStringSubmatch(expression); {
+	case numberToken().MatchString(bare):
+		return strings.TrimRight(strings.ReplaceAll(bare, "_", ""), "Ll"), false
+	case constants[expression] != "":
+		return constants[expression], false
 	case enum != nil:
-		return strings.ToLower(enum[1]), false
+		return cmp.Or(enumAcks[enum[1]], strings.ToLower(enum[1])), false
 	}
-	return "", true
+	return expression, true
 }

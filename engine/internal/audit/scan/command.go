@@ -15,21 +15,24 @@ var (
 
 // readCommand reads the arguments of Kafka's tools, of docker run and of java.
 func (s *scanner) readCommand(lines []string, number int) int {
-	if !command().MatchString(lines[0]) {
+	if !command().MatchString(lines[0]) || strings.HasPrefix(strings.TrimSpace(lines[0]), "//") {
 		return 0
 	}
 	n := logicalLength(lines)
 	for _, text := range commandEnd().Split(strings.Join(lines[:n], "\n"), -1) {
+		leave := s.enterBlock(number)
 		s.topic = ""
 		if match := commandTopic().FindStringSubmatch(strings.ReplaceAll(text, `\`, "")); match != nil {
 			s.topic = match[1]
 		}
 		for i, line := range strings.Split(text, "\n") {
-			s.addSystemProperties(line, number+i)
+			line = s.takeSystemProperties(line, number+i)
+			s.addFragment(commandFlag().ReplaceAllString(" "+line, ""), number+i)
 			for _, match := range commandFlag().FindAllStringSubmatch(" "+line, -1) {
 				s.addFlag(match[1], unquote(match[2]), number+i)
 			}
 		}
+		leave()
 		number += strings.Count(text, "\n")
 	}
 	return n
@@ -40,7 +43,7 @@ func (s *scanner) addFlag(flag, argument string, line int) {
 	case "replication-factor":
 		s.addOfTopic("replication.factor", argument, line)
 	case "config", "add-config":
-		s.addPairs(argument, line)
+		s.addFragment(s.takePairs(argument, line), line)
 	case "delete-config":
 		for name := range strings.SplitSeq(argument, ",") {
 			s.addOfTopic(name, unknownValue, line)

@@ -9,11 +9,12 @@ import (
 
 var (
 	colourCode = Pattern("\x1b\\[[0-9;]*m")
+	quoteMarks = Pattern(`(?m)^ {0,3}(> ?)+`)
 	plainText  = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\ufeff", "", "\u200b", "", "\x1a", "",
 		"\u00a0", " ", "\u0085", " ", "\u2028", " ", "\u2029", " ")
 )
 
-// decode undoes what editors, terminals and web pages do to a text.
+// decode undoes what editors, terminals, web pages and quoted messages do to a text.
 func decode(data []byte) string {
 	text := string(data)
 	if order := utf16Order(data); order != nil {
@@ -23,7 +24,8 @@ func decode(data []byte) string {
 		}
 		text = string(utf16.Decode(units))
 	}
-	return plainText.Replace(colourCode().ReplaceAllString(strings.ToValidUTF8(text, "?"), ""))
+	text = plainText.Replace(colourCode().ReplaceAllString(strings.ToValidUTF8(text, "?"), ""))
+	return quoteMarks().ReplaceAllString(text, "")
 }
 
 // utf16Order goes by the byte order mark, or else by a first character in ASCII.

@@ -1,16 +1,18 @@
 package scan
 
 import (
+	"strconv"
 	"strings"
-
-	"github.com/magiconair/properties"
 )
 
 var (
 	propertyStart = Pattern(`^\s*([%\w][\w.\-\[\]\\]*)(\s*[=:]|\s+(\S+\s*$|.*\\$))`)
 	// likeCode matches a call, a literal object, or a line that is plainly part of a statement.
 	likeCode = Pattern(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require )|` +
-		`^\s*\w+(\b[^.]*[,:]|\s.*;)\s*(#.*|//.*)?$`)
+		`^\s*\w+(\b[^.]*[,:]|\s.*;)\s*(#.*|//.*)?$|` +
+		`^\s*\w+(\s*(:=|=>)|\.[A-Z]\w*\s*=|[\w.]*\.(Producer|Consumer|Net)\.)`)
+	property = Pattern(`^((?:[^\s=:\\]|\\.)*)\s*[=:]?(.*)`)
+	escape   = Pattern(`\\(u[0-9a-fA-F]{4}|.)`)
 
 	variableName = Pattern(`^[A-Z][A-Z0-9]*(_[A-Z0-9_]*)?$`)
 	variableLine = Pattern(
@@ -18,7 +20,7 @@ var (
 			`("[^"]*"|'[^']*'|\$[^#]*?|[^\s({\[,]*)(?:\s+#.*|\s*\\?)$`)
 )
 
-// readProperty gives the library one logical line at a time, since it reports no line numbers.
+// readProperty reads one logical line in the format of java.util.Properties.
 func (s *scanner) readProperty(lines []string, number int) int {
 	if !propertyStart().MatchString(lines[0]) {
 		return 0
@@ -27,16 +29,29 @@ func (s *scanner) readProperty(lines []string, number int) int {
 	if n == 1 && likeCode().MatchString(lines[0]) {
 		return 0
 	}
-	loader := properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}
-	parsed, err := loader.LoadBytes([]byte(strings.Join(lines[:n], "\n") + "\n"))
-	if err != nil {
-		s.add(Entry{Key: propertyStart().FindStringSubmatch(lines[0])[1], IsComputed: true}, number)
-		return n
+	var logical strings.Builder
+	for _, line := range lines[:n] {
+		logical.WriteString(strings.TrimSuffix(strings.TrimLeft(line, " \t\f"), `\`))
 	}
-	for _, key := range parsed.Keys() {
-		s.add(Entry{Key: key, Value: strings.TrimSpace(parsed.GetString(key, ""))}, number)
+	match := property().FindStringSubmatch(logical.String())
+	if match[1] == "bootstrap.servers" {
+		if s.hasServers && (s.file == "" || s.file == Stdin) { // another client's file was pasted
+			s.nextDocument()
+		}
+		s.hasServers = true
 	}
+	s.add(Entry{Key: unescape(match[1]), Value: strings.TrimSpace(unescape(match[2]))}, number)
 	return n
+}
+
+func unescape(text string) string {
+	return escape().ReplaceAllStringFunc(text, func(sequence string) string {
+		r, _, _, err := strconv.UnquoteChar(sequence, 0)
+		if err != nil || !strings.Contains("tnrfu", sequence[1:2]) {
+			return sequence[1:]
+		}
+		return string(r)
+	})
 }
 
 // logicalLength counts the first line and those that backslashes join to it.
@@ -60,12 +75,13 @@ func (s *scanner) readVariable(lines []string, number int) int {
 
 // addVariable also reads the settings that a variable's value holds.
 func (s *scanner) addVariable(name, value string, isComputed bool, line int) {
+	if name == "SPRING_APPLICATION_JSON" && strings.HasPrefix(value, "{") &&
+		s.readYAML([]string{"<<: " + strings.ReplaceAll(value, "\n", " ")}, line) > 0 {
+		return
+	}
+	value = s.takeSystemProperties(value, line)
 	s.add(Entry{Key: name, Value: value, Form: Variable, IsComputed: isComputed}, line)
-	s.addSystemProperties(value, line)
-	switch name {
-	case "SPRING_APPLICATION_JSON":
-		s.readYAML([]string{"<<: " + strings.ReplaceAll(value, "\n", " ")}, line)
-	case "KAFKA_CREATE_TOPICS":
+	if name == "KAFKA_CREATE_TOPICS" {
 		for topic := range strings.SplitSeq(value, ",") {
 			if parts := strings.Split(strings.TrimSpace(topic), ":"); len(parts) > 2 {
 				s.topic = parts[0]
@@ -77,11 +93,13 @@ func (s *scanner) addVariable(name, value string, isComputed bool, line int) {
 
 var systemProperty = Pattern(`-[D-](spring\.[\w.-]+)=([^\s"']*)`)
 
-// addSystemProperties adds Spring's as variables, since they too outrank its files.
-func (s *scanner) addSystemProperties(text string, line int) {
+// takeSystemProperties adds Spring's as variables, since they too outrank its files. It returns the
+// rest of the text.
+func (s *scanner) takeSystemProperties(text string, line int) string {
 	for _, match := range systemProperty().FindAllStringSubmatch(text, -1) {
 		s.add(Entry{Key: match[1], Value: match[2], Form: Variable}, line)
 	}
+	return systemProperty().ReplaceAllString(text, "")
 }
 
 func unquote(text string) string { return strings.Trim(text, "\"'`") }

@@ -1,6 +1,9 @@
 // Package scan finds names and values in pasted text: properties, environment variables, YAML, the
 // output of Kafka's tools and clients, and source code. One text may mix them. Package settings
 // decides what the names mean.
+//
+// All text but comments also comes back as fragments, so that package settings can find a setting
+// that is written in a way which no reader here knows.
 package scan
 
 import (
@@ -18,6 +21,9 @@ const (
 	MaxDepth         = 64
 )
 
+// MaxKeyLength is that of the longest name or value that can be a setting.
+const MaxKeyLength = 200
+
 // unknownValue is a placeholder that nothing resolves.
 const unknownValue = "$_"
 
@@ -32,6 +38,9 @@ type File struct {
 	Name string
 	Data []byte
 }
+
+// Stdin is the name of standard input.
+const Stdin = "<stdin>"
 
 // Position is a line of a file, counted from 1.
 type Position struct {
@@ -49,9 +58,13 @@ const (
 	Variable   // of the environment
 	Logged     // by a client or a broker, which lists its defaults too
 	Tool       // in the arguments or the output of one of Kafka's
-	Literal    // in code, with a string as its name
-	Identifier // in code, with a constant, a field or a keyword argument as its name
+	Literal    // in code, with a string or one of Java's constants as its name
+	Identifier // in code, with a field or a keyword argument as its name
+	Call       // in code, a function and its first argument
 )
+
+// IsCode reports whether the form is one of those in code.
+func (f Form) IsCode() bool { return f >= Literal }
 
 // Side is what a setting configures. It is "" where the text does not say.
 type Side string
@@ -68,19 +81,34 @@ const (
 // Entry is a name with a value. Either may be a secret.
 type Entry struct {
 	Position
-	Key, Value string // nested keys are joined by dots
-	IsComputed bool   // so the value is not in the text
-	Form       Form
-	Side       Side
-	Topic      string
-	Document   int // the same for all entries of one
+	Key, Value    string // nested keys are joined by dots
+	IsComputed    bool   // so Value is at most an expression
+	IsConditional bool   // it applies only if a branch is taken
+	IsItem        bool   // of a YAML list
+	Form          Form
+	Side          Side
+	Topic         string
+	Service       string // of a Compose file
+	Document      int    // the same for all entries of one
+	Block         int
+
+	FirstFragment, LastFragment int // those that it was read from
+}
+
+// Fragment is a piece of a text. It may be a secret.
+type Fragment struct {
+	Position
+	Document int
+	Text     string
 }
 
 // Result is what some files hold.
 type Result struct {
 	Entries    []Entry
+	Blocks     []Block
+	Fragments  []Fragment
 	Unreadable []Position // of invalid YAML, whose document has given no entries
-	Code       string     // the lines in no other format
+	Code       []Fragment // for each file, the lines in no other format, without comments
 }
 
 // Read scans files in order.
@@ -92,22 +120,24 @@ func Read(files []File) (Result, error) {
 	if size > MaxBytes {
 		return Result{}, ErrTooLarge
 	}
-	var s scanner
+	s := scanner{Result: Result{Blocks: []Block{{}}}}
 	for _, f := range files {
 		s.file = f.Name
 		s.scan(decode(f.Data), 1)
 	}
-	s.Code = s.code.String()
 	return s.Result, s.err
 }
 
 type scanner struct {
 	Result
-	err  error
-	code strings.Builder
+	err error
 
 	file                string
 	document, documents int
+	block               int
+	service             string
+	hasServers          bool // the document has bootstrap.servers
+	isConditional       bool
 	topic               string // the last that a tool has named
 
 	nodes, bytes, depth int // of expanded YAML
@@ -141,11 +171,26 @@ func (s *scanner) scan(text string, first int) {
 func (s *scanner) nextDocument() {
 	s.documents++
 	s.document = s.documents
+	s.hasServers = false
 }
 
 func (s *scanner) add(e Entry, line int) {
 	e.Position, e.Document = Position{s.file, line}, s.document
+	e.Block, e.Service, e.IsConditional = s.block, s.service, s.isConditional
+	e.FirstFragment, e.LastFragment = len(s.Fragments), len(s.Fragments)
 	s.Entries = append(s.Entries, e)
+	s.addFragment(e.Key+"="+e.Value, line)
+}
+
+func (s *scanner) addFragment(text string, line int) {
+	s.Fragments = append(s.Fragments, Fragment{Position{s.file, line}, s.document, text})
+}
+
+// enterBlock starts a block for the next entries, and returns the function that ends it.
+func (s *scanner) enterBlock(line int) (leave func()) {
+	outer := s.block
+	s.block = s.newBlock(Block{Outer: outer}, line)
+	return func() { s.block = outer }
 }
 
 // separator is that of YAML, of Spring's properties, or a Markdown fence.

@@ -18,6 +18,7 @@ var (
 	template  = Pattern(`\{\{.*?\}\}|@[\w.-]+@`)
 
 	errorLine    = Pattern(`^yaml: line (\d+)`)
+	startsBroker = Pattern(`kafka-server-start|redpanda`) // all that is kept of a command
 	embeddedFile = Pattern(`(?i)(properties|ya?ml|config|command|entrypoint|args)$`)
 )
 
@@ -50,18 +51,33 @@ func (s *scanner) readYAML(lines []string, number int) int {
 		return 0
 	}
 	if len(lines) > 1 && strings.HasSuffix(lines[0], ":") && assignment().MatchString(lines[1]) {
+		s.addFragment(lines[0], number)
 		return 1 // a heading over properties, such as "Producer:"
 	}
 	n := yamlLength(lines)
 	var text strings.Builder
-	for _, line := range lines[:n] {
-		if !directive().MatchString(line) && strings.TrimSpace(line) != "" {
+	wasConditional := s.isConditional
+	defer func() { s.isConditional = wasConditional }()
+	for i, line := range lines[:n] {
+		for _, expression := range template().FindAllString(line, -1) {
+			if strings.ContainsAny(expression, `"'`) { // it may write a setting
+				s.addFragment(expression, number+i)
+			}
+		}
+		if directive().MatchString(line) {
+			s.isConditional = s.isConditional || strings.Contains(line, "else")
+		} else if strings.TrimSpace(line) != "" {
 			text.WriteString(template().ReplaceAllLiteralString(line, unknownValue))
 		}
 		text.WriteByte('\n')
 	}
 	var root yaml.Node
 	if err := yaml.Unmarshal([]byte(text.String()), &root); err != nil {
+		for i, line := range lines[:n] {
+			if !isBlankOrComment(line) {
+				s.addFragment(line, number+i)
+			}
+		}
 		if match := errorLine().FindStringSubmatch(err.Error()); match != nil { // the rest may quote it
 			line, _ := strconv.Atoi(match[1])
 			number += min(line, n) - 1
@@ -74,7 +90,8 @@ func (s *scanner) readYAML(lines []string, number int) int {
 		s.nextDocument()
 		defer s.nextDocument()
 	}
-	flattener{s, number - 1, strings.Contains(text.String(), "services:")}.walk(&root, "", "")
+	isCompose := strings.Contains(text.String(), "services:")
+	flattener{scanner: s, linesBefore: number - 1, isCompose: isCompose}.walk(&root, "", "")
 	return n
 }
 
@@ -83,6 +100,7 @@ type flattener struct {
 	*scanner
 	linesBefore int
 	isCompose   bool // so an "x-" key counts only where a service refers to it
+	isItem      bool // the node is in a list
 }
 
 // enter counts a node, and reports whether it is within the limits. leave must follow in any case.
@@ -102,16 +120,29 @@ func (f flattener) walk(n *yaml.Node, path, key string) {
 	if !f.enter(len(path) + len(n.Value)) {
 		return
 	}
+	if path == "services."+key {
+		f.service = key
+		defer func() { f.service = "" }()
+	}
+	if len(n.Content) == 0 && (n.Kind == yaml.MappingNode || n.Kind == yaml.SequenceNode) {
+		f.add(Entry{Key: path, Form: YAML, IsComputed: true}, f.linesBefore+n.Line)
+	}
 	switch n.Kind {
 	case yaml.AliasNode:
 		f.walk(n.Alias, path, key)
 	case yaml.ScalarNode:
 		f.scalar(n, path, key)
 	case yaml.MappingNode:
-		if !f.containerVariable(n) {
-			f.merge(n, path, map[string]bool{})
+		if f.containerVariable(n) {
+			return
 		}
+		if path != "" || f.isItem {
+			defer f.enterBlock(f.linesBefore + n.Line)()
+		}
+		f.isItem = false
+		f.merge(n, path, map[string]bool{})
 	default:
+		f.isItem = n.Kind == yaml.SequenceNode
 		for _, item := range n.Content {
 			f.walk(item, path, key)
 		}
@@ -187,6 +218,7 @@ func (f flattener) scalar(n *yaml.Node, path, key string) {
 	case (key == "environment" || key == "") && variableName().MatchString(name):
 		f.addVariable(name, unquote(value), !isPair, line)
 	case embeddedFile().MatchString(key) && !strings.Contains(path, "jaas"):
+		f.add(Entry{Key: path, Value: startsBroker().FindString(text), Form: YAML}, line)
 		if isBlock {
 			line++
 		}
@@ -195,7 +227,7 @@ func (f flattener) scalar(n *yaml.Node, path, key string) {
 		f.scan(n.Value, line)
 		f.document = outer
 	default:
-		f.add(Entry{Key: path, Value: text, Form: YAML}, line)
+		f.add(Entry{Key: path, Value: text, Form: YAML, IsItem: f.isItem}, line)
 	}
 }
 

@@ -1,0 +1,267 @@
+package scan
+
+import "strings"
+
+// Block keeps the entries of one object together. In code it is a pair of brackets or a variable.
+// Elsewhere it is a YAML mapping, a command, or one client's log. Block 0 stands for none.
+type Block struct {
+	Position
+	Document int
+	Outer    int // the brackets or the mapping around it
+
+	// The rest is only for code.
+	Head         string // what opens it, such as "kafka.Writer{" or "new KafkaProducer("
+	LastArgument string // the last name directly within it
+	IsVariable   bool
+	Name         string // of a variable
+	Owner        int    // the variable or the expression that it is part of
+	Uses         []int  // the variables that it names
+	Includes     []int  // the variables that are copied into it, and 0 for a source that is not shown
+}
+
+func (s *scanner) newBlock(b Block, line int) int {
+	b.Position, b.Document = Position{s.file, line}, s.document
+	s.Blocks = append(s.Blocks, b)
+	return len(s.Blocks) - 1
+}
+
+var (
+	setter = Pattern(`(?i)(^|\.)(put|set|add|with|update|load|insert|append|push)\w*$`)
+	copier = Pattern(`(?i)(^|\.)(putAll|update|load|bind|merge|assign|build\w+Properties)$`)
+	logger = Pattern(`(?i)(^|\.)_?(log|logger|logging|slog|console)\.|print(f|ln)?$|errorf$`)
+	branch = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b`)
+)
+
+// frame is an open bracket.
+type frame struct {
+	block     int
+	isBody    bool     // it holds statements, and not the parts of a value
+	isBranch  bool     // the body of an if or the like
+	isMessage bool     // within a call that logs or prints
+	target    int      // the variable that the current statement assigns to
+	locals    []string // the variables that end with it
+}
+
+// nesting follows brackets and variables through the tokens. It works out which object a setting
+// belongs to, and never what value a variable has.
+type nesting struct {
+	*scanner
+	tokens    []token
+	frames    []frame
+	variables map[string]int
+	closed    int         // the block that ended last
+	branches  map[int]int // for each line in a branch, the line on which that starts
+}
+
+// at returns an empty token beyond either end.
+func (n *nesting) at(i int) token {
+	if i < 0 || i >= len(n.tokens) {
+		return token{}
+	}
+	return n.tokens[i]
+}
+
+func (n *nesting) top() *frame { return &n.frames[len(n.frames)-1] }
+
+// advance takes in one token.
+func (n *nesting) advance(i int) {
+	t, top := n.at(i), n.top()
+	if t.is(";") || t.startsLine && !t.is(".", "{") && !n.at(i-1).is("=", ":=", ".") {
+		top.target = 0
+	}
+	switch {
+	case t.is("(", "[", "{"):
+		n.open(i)
+	case t.is(")", "]", "}") && len(n.frames) > 1:
+		n.close()
+	case t.is("=", ":=") && top.isBody:
+		n.assign(i)
+	case t.isWord() && !top.isBody && !n.at(i+1).is("=", ":"):
+		n.use(i)
+	}
+}
+
+// callee returns the index of the name before a bracket, which type arguments may follow.
+func (n *nesting) callee(bracket int) int {
+	closer := n.at(bracket - 1).text
+	if closer != ">" && (closer != "]" || !n.at(bracket).is("(")) {
+		return bracket - 1
+	}
+	depth := 0
+	for i := bracket - 1; i > bracket-maxValueTokens; i-- {
+		if n.at(i).is(">", "]") {
+			depth++
+		} else if n.at(i).is("<", "[") {
+			depth--
+		}
+		if depth == 0 {
+			return i - 1
+		}
+	}
+	return bracket - 1
+}
+
+func (n *nesting) open(i int) {
+	bracket, outer, callee := n.at(i), n.top(), n.callee(i)
+	name, before := n.at(callee), n.at(callee-1)
+	f := frame{isBranch: n.branches[name.line] == name.line}
+	if bracket.is("{") && name.is(")") && before.is("(") && n.at(i-4).is("new") {
+		n.frames = append(n.frames, frame{block: n.closed}) // C#'s new X() { … }
+		return
+	}
+	if bracket.is("{") {
+		isTyped := name.isWord() && (!bracket.hasSpace || before.is("new", "&", "=", ":="))
+		f.isBody = !isTyped && !name.is("", "=", ":=", ":", ",", "(", "[", "}", "?", "return")
+	}
+	b := Block{Outer: outer.block, Head: bracket.text}
+	isDeclaration := !name.startsLine &&
+		before.is("def", "class", "func", "function", "fn", "fun", "*", ")")
+	if name.isWord() && !f.isBody && !isDeclaration {
+		b.Head = name.text + bracket.text
+		if before.is("new") {
+			b.Head = "new " + b.Head
+		} else if before.is(".") {
+			b.Head = "." + b.Head
+		}
+	}
+	if !f.isBody || before.is(".") { // such as Kotlin's .apply { … }
+		b.Owner = n.ownerOf(callee, i)
+	}
+	if !f.isBody && name.isWord() && copier().MatchString(name.text) {
+		b.Includes = []int{n.variables[n.at(i+1).text]}
+	}
+	f.isMessage = !f.isBody && (outer.isMessage || name.isWord() && logger().MatchString(name.text))
+	f.block = n.newBlock(b, bracket.line)
+	n.frames = append(n.frames, f)
+}
+
+func (n *nesting) ownerOf(callee, bracket int) int {
+	name, outer := n.at(callee), n.top()
+	isSetter := name.isWord() && setter().MatchString(name.text)
+	switch {
+	case n.at(callee - 1).is("."):
+		return n.closed
+	case !outer.isBody:
+		return outer.block
+	case outer.target != 0:
+		return outer.target
+	case name.isWord() && n.at(bracket).is("[") && !name.is("return", "this"):
+		return n.variable(name.text)
+	case isSetter && strings.Contains(name.text, "."):
+		return n.receiver(name.text)
+	case strings.HasSuffix(name.text, "conf_set"): // C's rd_kafka_conf_set(conf, …)
+		return n.variable(n.at(bracket + 1).text)
+	case isSetter, name.is("this"):
+		return outer.block
+	}
+	return n.variables[withoutLastName(name.text)]
+}
+
+func (n *nesting) close() {
+	f := *n.top()
+	n.frames = n.frames[:len(n.frames)-1]
+	n.closed = f.block
+	if f.isBranch && len(n.frames) < MaxDepth {
+		n.top().locals = append(n.top().locals, f.locals...)
+		return
+	}
+	for _, name := range f.locals {
+		delete(n.variables, name)
+	}
+}
+
+// assign starts a new object, unless the statement extends the old one, as in x = append(x, y).
+func (n *nesting) assign(operator int) {
+	i := operator - 1
+	if n.at(i-1).is(",", ":") && !n.at(i).startsLine { // "x, err :=" or "x: Type ="
+		i -= 2
+	}
+	name, top := n.at(i), n.top()
+	if !name.isWord() {
+		return
+	}
+	if n.at(operator+3).is(name.text) || withoutLastName(n.at(operator+1).text) == name.text {
+		top.target = n.variable(name.text)
+		return
+	}
+	top.target = n.newBlock(Block{Outer: top.block, IsVariable: true, Name: name.text}, name.line)
+	n.variables[name.text] = top.target
+	if source := n.variables[strings.TrimSuffix(n.at(operator+1).text, ".copy")]; source != 0 {
+		n.Blocks[top.target].Uses = []int{source}
+	}
+	if n.at(operator).is(":=") || !name.startsLine {
+		top.locals = append(top.locals, name.text)
+	}
+}
+
+func (n *nesting) use(i int) {
+	b, variable := &n.Blocks[n.top().block], n.variables[n.at(i).text]
+	b.LastArgument = n.at(i).text
+	if variable != 0 {
+		b.Uses = append(b.Uses, variable)
+	}
+	isSpread := n.at(i-1).is("...", "**") && n.at(i-2).is("(", "{", ",")
+	if isSpread || n.at(i+1).is("...") {
+		b.Includes = append(b.Includes, variable)
+	}
+}
+
+// variable returns a variable's block. One that was not declared here, such as a parameter, gets a
+// block without a line.
+func (n *nesting) variable(name string) int {
+	if n.variables[name] == 0 {
+		top := n.top()
+		n.variables[name] = n.newBlock(Block{Outer: top.block, IsVariable: true, Name: name}, 0)
+		top.locals = append(top.locals, name)
+	}
+	return n.variables[name]
+}
+
+// receiver returns the variable at the start of a name such as config.Producer.Retry.Max.
+func (n *nesting) receiver(name string) int {
+	name = withoutLastName(name)
+	for n.variables[name] == 0 && endsInField(name) {
+		name = withoutLastName(name)
+	}
+	return n.variable(name)
+}
+
+func endsInField(name string) bool {
+	dot := strings.LastIndexByte(name, '.')
+	return dot > 0 && len(name) < MaxKeyLength && 'A' <= name[dot+1] && name[dot+1] <= 'Z'
+}
+
+func withoutLastName(name string) string { return name[:max(strings.LastIndexByte(name, '.'), 0)] }
+
+// isConditional reports whether a line may not run although its object exists.
+func (n *nesting) isConditional(line, block int) bool {
+	for range MaxDepth {
+		if n.Blocks[block].Owner == 0 {
+			break
+		}
+		block = n.Blocks[block].Owner
+	}
+	return n.branches[line] > n.Blocks[block].Line
+}
+
+// findBranches goes by indentation, which works with and without braces.
+func findBranches(text string, first int) map[int]int {
+	type header struct{ line, indent int }
+	var open []header
+	branches := map[int]int{}
+	for i, line := range strings.Split(text, "\n") {
+		if trimmed := strings.TrimSpace(line); trimmed == "" || trimmed == "{" {
+			continue
+		}
+		for len(open) > 0 && open[len(open)-1].indent >= indentOf(line) {
+			open = open[:len(open)-1]
+		}
+		if branch().MatchString(line) && !strings.Contains(line, "default.") {
+			open = append(open, header{first + i, indentOf(line)})
+		}
+		if len(open) > 0 {
+			branches[first+i] = open[len(open)-1].line
+		}
+	}
+	return branches
+}
