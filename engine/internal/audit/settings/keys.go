@@ -48,7 +48,10 @@ const (
 // Settings that only bear on others, or on whether the client starts.
 const (
 	heartbeat       = "heartbeat.interval.ms"
-	offsetStore     = "enable.auto.offset.store"
+	OffsetStore     = "enable.auto.offset.store"
+	Async           = "kafka-go.async"
+	completion      = "kafka-go.completion"
+	groupProtocol   = "group.protocol"
 	ackMode         = "spring.kafka.listener.ack-mode"
 	transactionalID = "transactional.id"
 )
@@ -99,7 +102,10 @@ var Keys = []Key{
 
 var allKeys = slices.Concat(Keys, []Key{
 	{heartbeat, scan.Consumer, "3000", "", 0, maxInt},
-	{offsetStore, scan.Consumer, "true", booleans, 0, 0},
+	{Async, scan.Producer, "false", booleans, 0, 0},
+	{completion, scan.Producer, "false", booleans, 0, 0},
+	{groupProtocol, scan.Consumer, "classic", "classic|consumer", 0, 0},
+	{OffsetStore, scan.Consumer, "true", booleans, 0, 0},
 	{ackMode, scan.Consumer, "batch", "record|batch|time|count|count_time|manual|manual_immediate",
 		0, 0},
 })
@@ -111,7 +117,7 @@ var assumptions = map[string]string{Replicas: "3", ELR: "1", Commits: AfterWork}
 // the values at which they change nothing.
 var unmodelled = map[string]string{
 	transactionalID: "", "processing.guarantee": "", "isolation.level": "read_uncommitted",
-	"group.protocol": "classic", "group.instance.id": "", "cleanup.policy": "delete",
+	groupProtocol: "classic", "group.instance.id": "", "cleanup.policy": "delete",
 	"retention.ms": "-1|604800000", "retention.bytes": "-1", "log.retention.hours": "-1|168",
 	"log.retention.minutes": "-1", "flush.ms": itoa(maxLong),
 }
@@ -141,12 +147,17 @@ func findKey(name string) (Key, bool) {
 // Choices returns a setting's values, or none if it is a number.
 func (k Key) Choices() []string { return strings.Fields(strings.ReplaceAll(k.choices, "|", " ")) }
 
-// Changeable returns the client's Keys, and the settings that only bear on them if they are given.
-func (s *Settings) Changeable() []Key {
-	return slices.DeleteFunc(slices.Clone(allKeys), func(k Key) bool {
-		return s.Client.lacks(k.Name) ||
-			!slices.Contains(Keys, k) && s.Values[k.Name].Source == Default
-	})
+// part returns the side of the parts that have the setting.
+func (k Key) part() scan.Side {
+	if k.Side == scan.Broker {
+		return scan.Topic
+	}
+	return k.Side
+}
+
+func keyOf(name string) Key {
+	k, _ := findKey(name)
+	return k
 }
 
 func (k Key) isOfClient() bool { return k.Side == scan.Producer || k.Side == scan.Consumer }
@@ -157,7 +168,7 @@ func (k Key) parse(text string) (string, bool) {
 	case k.choices == "":
 		n, err := strconv.ParseInt(text, 10, 64)
 		return itoa(n), err == nil && n >= k.min && n <= k.max
-	case k.choices == booleans:
+	case k.choices == booleans, k.Name == groupProtocol:
 		text = strings.ToLower(text)
 	case k.Name == Acks && text == "-1":
 		text = "all"

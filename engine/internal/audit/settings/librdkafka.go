@@ -4,10 +4,24 @@ import (
 	"cmp"
 	"strings"
 
-	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/audit/scan"
 )
 
 // librdkafka 2.15, after its CONFIGURATION.md and rdkafka_conf.c. It takes Java's names too.
+var librdkafka = &library{
+	id: Librdkafka, title: "librdkafka", style: byProperties,
+	sign: scan.Pattern(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|kafka\.ConfigMap|` +
+		`new (Producer|Consumer)Config(\(\))?\s*\{`),
+	constructors: bySide(
+		`^(new )?(\w*[Kk]afka\.)?(Serializing|Avro)?Producer\(|^\w*kafka\.NewProducer\(|`+
+			`^new ProducerConfig[({]`,
+		`^(new )?(\w*[Kk]afka\.(Kafka)?)?(Deserializing|Avro)?Consumer\(|^\w*kafka\.NewConsumer\(|`+
+			`^new ConsumerConfig[({]`),
+	defaults:        values{Idempotence: "false", InFlight: "1000000", DeliveryTimeout: "300000"},
+	lateCommit:      values{OffsetStore: "false"},
+	resolveProducer: resolveLibrdkafkaProducer,
+	resolveConsumer: resolveLibrdkafkaConsumer,
+}
 
 var librdkafkaNames = map[string]string{
 	"request.required.acks": Acks, "message.send.max.retries": Retries, "max.in.flight": InFlight,
@@ -18,15 +32,7 @@ var librdkafkaResets = map[string]string{"smallest": "earliest", "beginning": "e
 	"largest": "latest", "end": "latest", "error": "none"}
 
 func isOnlyOfLibrdkafka(name string) bool {
-	return librdkafkaNames[name] != "" || name == offsetStore
-}
-
-// lacks reports whether a setting is only another client's.
-func (c Client) lacks(name string) bool {
-	if c == Librdkafka {
-		return name == PollRecords
-	}
-	return isOnlyOfLibrdkafka(name)
+	return librdkafkaNames[name] != "" || name == OffsetStore
 }
 
 func convertAsLibrdkafka(k Key, text string) string {
@@ -45,29 +51,30 @@ func convertAsLibrdkafka(k Key, text string) string {
 	return text
 }
 
-func (s *Settings) resolveLibrdkafka() {
-	if s.isTransactional {
-		s.imply(Idempotence, "true")
+func resolveLibrdkafkaProducer(p *Part) {
+	if p.isTransactional {
+		p.imply(Idempotence, "true")
 	}
-	if s.IsOn(Idempotence) {
-		s.imply(InFlight, itoa(meta.MaxIdempotentInFlight))
-		_, conflict := meta.ResolveProducer(map[string]int64{Idempotence: 1, Acks: s.Number(Acks),
-			Retries: s.Number(Retries), InFlight: s.Number(InFlight)})
-		s.refuseConflict(conflict)
+	if p.IsOn(Idempotence) {
+		p.imply(InFlight, "5")
+		p.checkIdempotence()
 	}
-	if s.isSet(Linger) && s.Number(DeliveryTimeout) <= s.Number(Linger) {
-		s.refuse("message.timeout.ms must be above linger.ms", "message.timeout.ms ต้องมากกว่า linger.ms")
+	if p.isSet(Linger) && p.Number(DeliveryTimeout) <= p.Number(Linger) {
+		p.refuse("message.timeout.ms must be above linger.ms", "message.timeout.ms ต้องมากกว่า linger.ms")
 	}
-	if s.Number(PollInterval) < s.Number(Session) {
-		s.refuse("max.poll.interval.ms must be at least session.timeout.ms",
+}
+
+func resolveLibrdkafkaConsumer(p *Part) {
+	if p.isKnown(PollInterval, Session) && p.Number(PollInterval) < p.Number(Session) {
+		p.refuse("max.poll.interval.ms must be at least session.timeout.ms",
 			"max.poll.interval.ms ต้องไม่น้อยกว่า session.timeout.ms")
 	}
-	s.imply(PollRecords, "1")
-	if s.IsOn(AutoCommit) && s.IsOn(offsetStore) && s.imply(Commits, BeforeWork) {
-		s.warn(Commits, "Unless enable.auto.offset.store=false, librdkafka can commit a record in the "+
-			"background while it is being processed.",
-			"ถ้าไม่ตั้ง enable.auto.offset.store=false librdkafka อาจ commit record ที่ยังประมวลผลไม่เสร็จ")
+	if p.isSet(PollRecords) {
+		p.warn(PollRecords, "librdkafka uses max.poll.records only for share consumers.",
+			"librdkafka ใช้ max.poll.records กับ share consumer เท่านั้น")
 	}
-	s.warn("", "Names and defaults are librdkafka's, but retries follow the rules of Java's client.",
-		"ชื่อและค่า default เป็นของ librdkafka แต่การ retry เป็นไปตามกฎของ Java client")
+	p.Values[PollRecords] = Value{Text: "1", Source: Implied}
+	if p.IsOn(OffsetStore) {
+		commitInBackground(p)
+	}
 }

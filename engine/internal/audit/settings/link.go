@@ -1,35 +1,85 @@
 package settings
 
 import (
-	"maps"
 	"slices"
+
+	"kaenlog/engine/internal/audit/scan"
 )
 
-// Properties returns lines that give the same values when the same client reads them. They have
-// nothing else of the text, not even a topic's name.
-func (s *Settings) Properties() (lines []string) {
-	for _, k := range allKeys {
-		name, v := k.Name, s.Values[k.Name]
-		if isShared(name) || name == Retries { // alone, these may be somebody else's
+// A link has properties that give the same parts when they are read. With at most one part for each
+// side, and one client that takes Kafka's names, they are plain: acks=1. Otherwise each is under
+// its part's side, number and client: producer1.sarama.acks=1.
+
+var linkKey = scan.Pattern(`^(producer|topic|consumer)(\d+)\.([a-z-]+)\.(.*)`)
+
+// Link returns those properties, and the client to read them with. They have nothing else of the
+// text, not even a topic's name.
+func (s *Settings) Link() (lines []string, client Client) {
+	client = s.Parts[0].Client()
+	isPlain := len(s.Parts) == len(Sides) && s.Of(scan.Consumer)[0].Client() == client
+	if !slices.Contains([]Client{Java, Spring, Librdkafka}, client) {
+		client, isPlain = Java, false
+	}
+	for i, p := range s.Parts {
+		prefix := ""
+		if !isPlain {
+			owner := string(p.Client())
+			if p.Side == scan.Topic {
+				owner = "config"
+			}
+			prefix = string(p.Side) + itoa(int64(i+1)) + "." + owner + "."
+		}
+		if !p.IsAbsent {
+			lines = append(lines, p.properties(prefix)...)
+		}
+	}
+	return lines, client
+}
+
+func (p *Part) properties(prefix string) (lines []string) {
+	table := findLibrary(p.Client())
+	for _, k := range p.Keys() {
+		name, v := prefix+k.Name, p.Values[k.Name]
+		if prefix == "" && (isShared(name) || name == Retries) { // alone, these may be somebody else's
 			name = "producer." + name
 		}
+		isOtherDefault := v.Source == Default && v.Text != table.defaultOf(k)
+		isImpliedByText := v.Source == Implied && (v.Line > 0 || p.given[k.Name].Source == Implied ||
+			p.isPartial && k.Name == InFlight && p.library == sarama)
 		switch {
-		case s.Client.lacks(k.Name):
 		case v.Source == Unknown:
 			lines = append(lines, name+"=${unknown}")
-		case s.isSet(k.Name), v.Source == FromFile && k.Name != Idempotence:
+		case p.isSet(k.Name), v.Source == FromFile && k.Name != Idempotence, isOtherDefault,
+			isImpliedByText:
 			lines = append(lines, name+"="+v.Text)
 		}
 	}
-	if s.isTransactional {
-		lines = append(lines, transactionalID+"=hidden")
+	if p.isTransactional {
+		lines = append(lines, prefix+transactionalID+"=hidden")
+	}
+	if lines == nil { // it only has to show that the part is there
+		markers := map[scan.Side]string{scan.Producer: producerMarker + "=hidden",
+			scan.Consumer: "group.id=hidden", scan.Topic: Replicas + "=-1"}
+		lines = append(lines, prefix+markers[p.Side])
 	}
 	return lines
 }
 
-// SameAs reports whether a search would give the same results with other settings.
-func (s *Settings) SameAs(other *Settings) bool {
-	return s.Client == other.Client && s.Language == other.Language && s.Refused == other.Refused &&
-		s.Recognised == other.Recognised && slices.Equal(s.Properties(), other.Properties()) &&
-		maps.EqualFunc(s.Values, other.Values, func(a, b Value) bool { return a.Text == b.Text })
+// readLink reads a property that is under its part's side, number and client.
+func (r *reading) readLink(c candidate) bool {
+	match := linkKey().FindStringSubmatch(c.name)
+	if match == nil {
+		return false
+	}
+	side, lib := scan.Side(match[1]), findLibrary(Client(match[3]))
+	c.name, c.written = match[4], ""
+	switch {
+	case side == scan.Topic && match[3] == "config" && isOfCluster(c.name):
+		r.takeOfTopic(r.draft(java, side, "link "+match[2], c.Entry), c)
+	case lib != nil && sideOf(c.name) == side:
+		r.take(r.draft(lib, side, "link "+match[2], c.Entry), c)
+	default:
+		return false
+	}
+	return true
 }

@@ -20,13 +20,6 @@ var (
 
 	// otherNames are Kafka's or librdkafka's own, although they are close to a known one.
 	otherNames = "socket.timeout.ms|queue.buffering.max.messages|fetch.ms|retry.backoff.max.ms"
-
-	sidePrefix   = scan.Pattern(`^(producer|consumer)\.(?:override\.|properties\.)?`)
-	brokerPrefix = scan.Pattern(`^kafka\.(cfg\.)?`)
-	pascalCase   = scan.Pattern(`^([A-Z][a-z]+)+$`)
-	aboutKafka   = scan.Pattern(`kafka|producer|consumer|topic|messaging`)
-	ofInternals  = scan.Pattern(`(offsets?\.topic|state\.(log|topic)|storage|coordinator|` +
-		`confluent|zookeeper|quorum|remote|group|admin|controller|healthcheck)\.`)
 )
 
 func listNames() (names []string, squashed map[string]string) {
@@ -37,7 +30,7 @@ func listNames() (names []string, squashed map[string]string) {
 		names = append(names, slices.Sorted(maps.Keys(table))...)
 	}
 	squashed = map[string]string{"minisr": MinISR, "idempotent": Idempotence,
-		"maxinflightrequests": InFlight}
+		"maxinflightrequests": InFlight, "requiredacks": Acks}
 	for _, name := range names {
 		squashed[squash(name)] = name
 	}
@@ -57,76 +50,57 @@ func dotted(e scan.Entry) string {
 	return strings.ReplaceAll(key, "]", "")
 }
 
-// identify takes an entry as a candidate, warns of it, or ignores it.
-func (r *reading) identify(e scan.Entry) {
-	key := dotted(e)
-	c := candidate{Entry: e, name: key}
-	if e.Side == scan.Other || r.identifySpring(c) {
-		return
+// lastName returns what follows the last dot.
+func lastName(key string) string { return key[strings.LastIndexByte(key, '.')+1:] }
+
+// sideOf returns the side of a client's setting, also of one that is not modelled, or "".
+func sideOf(name string) scan.Side {
+	switch k := keyOf(name); {
+	case k.isOfClient():
+		return k.Side
+	case isOneOf(name, "transactional.id|key.serializer|value.serializer"):
+		return scan.Producer
+	case isOneOf(name, "group.id|group.instance.id|isolation.level|key.deserializer|value.deserializer"):
+		return scan.Consumer
 	}
-	switch side := sidePrefix().FindStringSubmatch(key); {
-	case e.Form == scan.Identifier:
-		c.name = bySquashed[squash(key)]
-	case e.Form == scan.Literal && pascalCase().MatchString(key):
-		c.name = "" // .NET may bind it
-	case e.Form == scan.Variable:
-		c.name, c.Side = brokerPrefix().ReplaceAllString(key, ""), scan.Broker
-		if k, _ := findKey(c.name); c.name == key || k.isOfClient() || k.Name == Replicas {
-			c.name = "" // the application's own, if anybody reads it
-		}
-	case strings.HasPrefix(key, "spec."):
-		c = r.ofStrimzi(c)
-	case side != nil && key != Commits:
-		c.name, c.Side = key[len(side[0]):], scan.Side(side[1])
-	}
-	isExact := e.Form == scan.Logged || e.Form == scan.Identifier
-	if !r.take(c) && !isExact && !r.warnOfTypo(c) && e.Form != scan.Tool {
-		r.warnOfPrefix(e, key)
-	}
+	return ""
 }
 
-func (r *reading) ofStrimzi(c candidate) candidate {
-	doc := r.documents[c.Document]
-	switch doc["kind"] {
-	case "Kafka":
-		c.name, c.Side = strings.TrimPrefix(c.name, "spec.kafka.config."), scan.Broker
-	case "KafkaTopic":
-		c.name, c.Side = strings.TrimPrefix(c.name, "spec.config."), scan.Topic
-		if c.Topic = cmp.Or(doc["spec.topicName"], doc["metadata.name"]); c.name == "spec.replicas" {
-			c.name = Replicas
-		}
-	}
-	return c
-}
-
-// take reports whether a candidate's name is known, and keeps it if it applies.
-func (r *reading) take(c candidate) bool {
-	r.noteTopic(&c)
-	if !slices.Contains(knownNames, c.name) {
-		return false
-	}
+// clientSetting gives a client's property its canonical name, and returns the side that it applies
+// to. For one that has no effect it returns "", and warns if that looks like a mistake.
+func (r *reading) clientSetting(lib *library, c *candidate) scan.Side {
 	written := c.name
 	c.name = canonical(written)
 	k, isModelled := findKey(c.name)
-	if c.Side == "" && r.isOfBroker[c.Document] && !k.isOfClient() || brokerNames[written] != "" {
-		c.Side = scan.Broker
-	}
+	side := sideOf(c.name)
 	switch {
-	case isOnlyOfLibrdkafka(written) && r.Client != Librdkafka:
-		r.warn(c, "{0} is librdkafka's name, so it has no effect in Java.",
+	case isOnlyOfLibrdkafka(written) && lib.isJava:
+		r.noteIneffective(*c)
+		r.warn(*c, "{0} is librdkafka's name, so it has no effect in Java.",
 			"{0} เป็นชื่อของ librdkafka จึงไม่มีผลใน Java", written)
-	case !isModelled:
-		r.candidates = append(r.candidates, c)
-	case c.Side == "" || c.Side == k.Side || c.Side == scan.Broker && k.Side == scan.Topic:
-		if !k.isOfClient() {
-			c.rank = map[scan.Side]int{scan.Broker: -1, scan.Topic: 1}[c.Side]
-		}
-		r.candidates = append(r.candidates, c)
-	case !isShared(c.name) && c.Form != scan.Logged:
+	case side != "" && (c.Side == "" || c.Side == side):
+		return side
+	case isModelled:
+		r.warnOfMisplaced(*c, k)
+	case slices.Contains(knownNames, written):
+		r.warnOfUnmodelled(*c)
+	case r.warnOfTypo(c) && lib.id == Librdkafka && keyOf(c.name).isOfClient():
+		c.isUnknownName = true
+		return sideOf(c.name)
+	}
+	return ""
+}
+
+func (r *reading) warnOfMisplaced(c candidate, k Key) {
+	if k.isOfClient() {
+		r.noteIneffective(c)
+	} else {
+		r.noteRead(c.Entry, c.name)
+	}
+	if !isShared(c.name) && c.Form != scan.Logged {
 		r.warn(c, "{0} belongs to the {1}, so it has no effect here.",
 			"{0} เป็น setting ของ {1} ใส่ตรงนี้จึงไม่มีผล", c.name, string(k.Side))
 	}
-	return true
 }
 
 // isShared reports whether others have a setting of the same name as the producer's.
@@ -134,7 +108,7 @@ func isShared(name string) bool { return name == RequestTimeout || name == Retry
 
 // meant returns the known name that a key is a misspelling of, or "".
 func meant(key string) string {
-	if name := bySquashed[squash(key)]; name != "" || isOneOf(key, otherNames) {
+	if name := bySquashed[squash(key)]; name != "" || key == "" || isOneOf(key, otherNames) {
 		return name
 	}
 	const maxEdits = 2
@@ -147,38 +121,30 @@ func meant(key string) string {
 	return cmp.Or(option.Near(key, alike)...)
 }
 
-func (r *reading) warnOfTypo(c candidate) bool {
-	name := meant(c.name)
-	if name == "" {
+// warnOfTypo reports whether a candidate's name is misspelt, and if so corrects it.
+func (r *reading) warnOfTypo(c *candidate) bool {
+	written, name := c.name, meant(c.name)
+	if name == "" || c.Form == scan.Logged {
 		return false
 	}
-	written := c.name
 	c.name = canonical(name)
-	r.warn(c, "{0} is not a setting, so it has no effect. Did you mean {1}?",
-		"ไม่มี setting ชื่อ {0} บรรทัดนี้จึงไม่มีผล หมายถึง {1} หรือเปล่า", option.Quote(written), name)
-	if k, _ := findKey(c.name); r.Client == Librdkafka && k.isOfClient() {
-		c.isUnknownName = true
-		r.candidates = append(r.candidates, c)
-	}
+	r.noteIneffective(*c)
+	r.warn(*c, "{0} is not the name of a setting. Did you mean {1}?",
+		"ไม่มี setting ชื่อ {0} หมายถึง {1} หรือเปล่า", option.Quote(written), name)
 	return true
 }
 
-// warnOfPrefix covers a known name that only an application or another framework would pass on.
-func (r *reading) warnOfPrefix(e scan.Entry, key string) {
-	key = strings.ToLower(key)
-	if ofInternals().MatchString(key) || r.isReferenced[squash(key)] {
-		return
+// warnOfUnmodelled reports whether a candidate turns on something that the search leaves out.
+func (r *reading) warnOfUnmodelled(c candidate) bool {
+	harmless, ok := unmodelled[c.name]
+	text := strings.ReplaceAll(strings.ToLower(c.Value), "-u", "_u")
+	if !ok || !c.IsComputed && isOneOf(text, harmless+"||null") {
+		return false
 	}
-	for tail, more := key, true; more; _, tail, more = strings.Cut(tail, ".") {
-		k, ok := findKey(canonical(bySquashed[squash(tail)]))
-		isCommonWord := k.Name == Retries || strings.HasSuffix(k.Name, ".ms")
-		if ok && (!isCommonWord || aboutKafka().MatchString(key)) {
-			r.warn(candidate{Entry: e, name: k.Name},
-				"This looks like {0}, but under a name that the check does not read. If it reaches "+
-					"Kafka, set {0} for the check.",
-				"ดูเหมือนเป็น {0} แต่ใช้ชื่อที่ตัวตรวจไม่อ่าน ถ้าค่านี้ไปถึง Kafka จริง ให้กำหนด {0} เอง",
-				k.Name)
-			return
-		}
+	r.Recognised = true
+	if !slices.ContainsFunc(r.Warnings, func(w Warning) bool { return w.Setting == c.name }) {
+		r.warn(c, "{0} is not modelled: the search runs as if it were not set.",
+			"ตัวตรวจไม่ได้จำลอง {0} จึงค้นหาเหมือนไม่ได้ตั้งค่านี้", c.name)
 	}
+	return true
 }

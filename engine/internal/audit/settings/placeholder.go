@@ -28,7 +28,7 @@ var (
 
 func placeholderIn(e scan.Entry) []string {
 	switch {
-	case len(e.Value) > maxKeyLength:
+	case e.IsComputed, len(e.Value) > scan.MaxKeyLength:
 		return nil
 	case e.Form == scan.Variable || e.Form == scan.Tool:
 		return shellPlaceholder().FindStringSubmatch(e.Value)
@@ -53,8 +53,8 @@ func (r *reading) indexVariables(entries []scan.Entry) {
 	}
 }
 
-// expand resolves a value that is one placeholder, from the other entries.
-func (r *reading) expand(e scan.Entry) (string, origin) {
+// expand resolves a setting's value that is one placeholder, from the other entries.
+func (r *reading) expand(e scan.Entry, setting string) (string, origin) {
 	from := literal
 	for range maxHops {
 		match := placeholderIn(e)
@@ -63,11 +63,12 @@ func (r *reading) expand(e scan.Entry) (string, origin) {
 		}
 		if target, ok := r.variables[squash(match[1])]; ok && target.Value != e.Value {
 			e = target
+			r.noteRead(e, setting)
 		} else if match[2] != "" {
 			e.Value, from = match[3], fallback
 		}
 	}
-	if e.IsComputed || len(e.Value) > maxKeyLength || otherPlaceholder().MatchString(e.Value) {
+	if e.IsComputed || len(e.Value) > scan.MaxKeyLength || otherPlaceholder().MatchString(e.Value) {
 		return "", unresolved
 	}
 	return strings.TrimSpace(e.Value), from

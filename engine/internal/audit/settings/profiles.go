@@ -19,14 +19,14 @@ var (
 
 // conditionOf returns the profile expression under which an entry applies, or "".
 func (r *reading) conditionOf(e scan.Entry) string {
-	doc := r.documents[e.Document]
+	doc := r.document(e.Document).values
 	condition := cmp.Or(doc[profileKeys[0]], doc[profileKeys[1]])
 	if condition == "" && strings.Contains(e.File, "application-") {
 		if match := profileFile().FindStringSubmatch(e.File); match != nil {
 			return match[1]
 		}
 	}
-	return condition[:min(len(condition), maxKeyLength)]
+	return condition[:min(len(condition), scan.MaxKeyLength)]
 }
 
 // precedence orders Spring's property sources: files, a profile's files, and the environment.
@@ -79,7 +79,23 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 	}
 	applies[""] = true
 	isInactive := func(e scan.Entry) bool { return !applies[r.conditionOf(e)] }
+	isUndecided := chosen == "" && slices.Equal(choice.Chosen, []string{"default"})
+	for _, e := range entries {
+		if isInactive(e) {
+			r.noteInactive(e, isUndecided)
+		}
+	}
 	return slices.DeleteFunc(entries, isInactive), nil
+}
+
+// noteInactive accounts for an entry of another profile. If nothing says which profile runs, a
+// risky value in any of them leaves its setting unknown.
+func (r *reading) noteInactive(e scan.Entry, isUndecided bool) {
+	for _, name := range mentionedSettings(e.Key + "=" + e.Value) {
+		if !isUndecided || isCareful(name, e.Value) {
+			r.noteRead(e, name)
+		}
+	}
 }
 
 // activeProfiles returns the chosen ones, and those that entries without a profile activate.
@@ -90,7 +106,7 @@ func (r *reading) activeProfiles(base []scan.Entry, c Choice) []string {
 		winner := r.variables[squash(key)]
 		for _, e := range base { // a list has several entries
 			if e.Key == winner.Key && e.Document == winner.Document && len(active) < maxListed {
-				text, _ := r.expand(e)
+				text, _ := r.expand(e, "")
 				active = append(active, profileName().FindAllString(text, maxListed)...)
 			}
 		}

@@ -10,116 +10,214 @@ import (
 )
 
 // resolve adds defaults and implied values to the given ones, as the client does when it starts.
-func (s *Settings) resolve() {
-	s.Values, s.Warnings, s.Refused = map[string]Value{}, slices.Clone(s.ofText), ""
+func (p *Part) resolve() {
+	p.Values, p.warnings, p.refused = map[string]Value{}, nil, ""
 	for _, k := range allKeys {
-		v := s.given[k.Name]
-		if v.note != "" {
-			s.Warnings = append(s.Warnings, Warning{v.note, k.Name, v.Position})
+		if k.part() == p.Side {
+			p.resolveValue(k)
 		}
-		if v.Source != FromFile && v.Source != Unknown {
-			v.Position = scan.Position{}
+	}
+	switch p.Side {
+	case scan.Topic:
+		p.resolveTopic()
+	case scan.Producer:
+		p.resolveProducer()
+	case scan.Consumer:
+		if p.library.resolveConsumer != nil {
+			p.library.resolveConsumer(p)
 		}
-		if assumptions[k.Name] != "" {
-			v.Source = cmp.Or(v.Source, Assumed)
+	}
+	for _, k := range allKeys {
+		if v := p.Values[k.Name]; v.Source == Unknown && v.Line > 0 && v.refusal+v.note == "" {
+			p.warn(k.Name, "The value of {0} is unknown.", "ไม่รู้ค่าของ {0}", k.Name)
 		}
-		v.Text = cmp.Or(v.Text, assumptions[k.Name], clientDefaults[s.Client][k.Name], k.Default)
-		v.Source = cmp.Or(v.Source, Default)
-		s.Values[k.Name], s.Refused = v, cmp.Or(s.Refused, v.refusal)
 	}
-	switch s.Client {
-	case Librdkafka:
-		s.resolveLibrdkafka()
-	case Spring:
-		s.resolveSpring()
-		s.resolveJava()
-	default:
-		s.resolveJava()
-	}
-	if s.isTransactional && !s.IsOn(Idempotence) {
-		s.refuse("transactional.id needs idempotence, and so acks=all and retries above 0",
-			"transactional.id ต้องใช้ idempotence จึงต้องตั้ง acks=all และ retries มากกว่า 0")
-	}
-	s.warnOfValues()
 }
 
-func (s *Settings) resolveJava() {
-	given := map[string]int64{}
-	for _, k := range Keys {
-		if k.Side == scan.Producer && (s.isSet(k.Name) || s.Text(k.Name) != k.Default) {
-			given[k.Name] = s.Number(k.Name)
+func (p *Part) resolveValue(k Key) {
+	v := p.given[k.Name]
+	if v.note != "" {
+		p.warnings = append(p.warnings, Warning{v.note, k.Name, v.Position})
+	}
+	isHidden := p.isPartial && slices.Contains(durabilitySettings, k.Name) && p.CanSet(k.Name)
+	switch {
+	case v.Source != "":
+	case isHidden, slices.Contains(p.library.unknown, k.Name):
+		v.Source = Unknown
+	case assumptions[k.Name] != "":
+		v.Source = Assumed
+	default:
+		v.Source = Default
+	}
+	v.Text = cmp.Or(v.Text, assumptions[k.Name], p.library.defaultOf(k))
+	p.Values[k.Name] = v
+	p.refused = cmp.Or(p.refused, v.refusal)
+}
+
+func (p *Part) resolveProducer() {
+	if p.IsOn(Idempotence) && p.isKnown(Idempotence) || p.isTransactional {
+		// A stand-in must not be the reason for a refusal.
+		for name, text := range p.idempotenceNeeds() {
+			if !p.isKnown(name) || p.isPartial {
+				p.imply(name, text)
+			}
 		}
 	}
+	if !p.isKnown(Idempotence) && p.IsOn(Idempotence) && len(p.idempotenceNeeds()) > 0 {
+		p.imply(Idempotence, "false")
+	}
+	if p.library.resolveProducer != nil {
+		p.library.resolveProducer(p)
+	}
+	if p.isTransactional && !p.IsOn(Idempotence) && p.isKnown(Idempotence) {
+		p.refuse("transactional.id needs idempotence, and so acks=all and retries above 0",
+			"transactional.id ต้องใช้ idempotence จึงต้องตั้ง acks=all และ retries มากกว่า 0")
+	}
+	if !p.library.isJava {
+		p.warn("", "In the search, retries follow the rules of Java's client.",
+			"ในการค้นหา การ retry เป็นไปตามกฎของ Java client")
+	}
+}
+
+// idempotenceNeeds returns the changes without which a producer cannot be idempotent.
+func (p *Part) idempotenceNeeds() values {
+	needs := values{}
+	if p.Text(Acks) != "all" {
+		needs[Acks] = "all"
+	}
+	if p.Number(Retries) == 0 {
+		needs[Retries] = p.library.enoughRetries()
+	}
+	if most := p.library.idempotentInFlight(); p.Number(InFlight) > most {
+		needs[InFlight] = itoa(most)
+	}
+	return needs
+}
+
+// checkIdempotence refuses an idempotent producer that lacks what it needs.
+func (p *Part) checkIdempotence() {
+	needs := p.idempotenceNeeds()
+	for _, name := range []string{Acks, Retries, InFlight} {
+		if p.IsOn(Idempotence) && needs[name] != "" {
+			p.refuse("idempotence does not work with {0}", "idempotence ใช้กับ {0} ไม่ได้",
+				p.Spell(name, p.Text(name)))
+		}
+	}
+}
+
+func resolveJavaProducer(p *Part) {
+	given := map[string]int64{}
+	for _, k := range Keys {
+		if k.Side == scan.Producer && (p.isSet(k.Name) || p.Text(k.Name) != k.Default) {
+			given[k.Name] = p.Number(k.Name)
+		}
+	}
+	if !p.isKnown(Linger, RequestTimeout) {
+		delete(given, DeliveryTimeout) // whether it is long enough cannot be told
+	}
 	producer, conflict := meta.ResolveProducer(given)
-	if s.refuseConflict(conflict); producer.IdempotenceOffBy != "" {
-		s.turnOffIdempotence(producer.IdempotenceOffBy)
+	if conflict != "" && p.refused == "" {
+		leastMs := min(p.Number(Linger), maxInt) + p.Number(RequestTimeout)
+		p.refused = syntax.ConflictText(p.language, conflict, leastMs)
+	}
+	if producer.IdempotenceOffBy != "" {
+		p.turnOffIdempotence(producer.IdempotenceOffBy)
 	}
 	if producer.DeliveryTimeoutRaised {
-		s.imply(DeliveryTimeout, itoa(producer.DeliveryTimeoutMs))
+		p.imply(DeliveryTimeout, itoa(producer.DeliveryTimeoutMs))
 	}
-	if s.Number(heartbeat) >= s.Number(Session) {
-		s.refuse("heartbeat.interval.ms must be below session.timeout.ms",
+	if p.Values[Acks].Source == Default && p.Text(Acks) == "all" && p.Client() != Connect {
+		p.warn(Acks, "The defaults are those of Java's client since 3.0. Older ones have acks=1.",
+			"ค่า default เป็นของ Java client ตั้งแต่ 3.0 รุ่นที่เก่ากว่านั้นใช้ acks=1")
+	}
+}
+
+// Source: ConsumerConfig.checkUnsupportedConfigsPostProcess, and Heartbeat.
+func resolveJavaConsumer(p *Part) {
+	for _, name := range []string{Session, heartbeat} {
+		if p.Text(groupProtocol) == "consumer" && p.isSet(name) && !p.Values[name].isLogged {
+			p.refuse("{0} cannot be used with group.protocol=consumer",
+				"{0} ใช้กับ group.protocol=consumer ไม่ได้", name)
+		}
+	}
+	if p.isKnown(heartbeat, Session) && p.Number(heartbeat) >= p.Number(Session) {
+		p.refuse("heartbeat.interval.ms must be below session.timeout.ms",
 			"heartbeat.interval.ms ต้องน้อยกว่า session.timeout.ms")
 	}
 }
 
+// commitInBackground is for a client whose auto-commit does not wait for the work.
+func commitInBackground(p *Part) {
+	if p.IsOn(AutoCommit) {
+		p.imply(Commits, BeforeWork)
+	}
+}
+
+func (p *Part) resolveTopic() {
+	// An override may stand for a cluster that has grown.
+	v, brokers := p.Values[Replicas], p.brokers.count
+	if brokers > 0 && p.Number(Replicas) > brokers && v.Source != FromFlag {
+		if v.Source == FromFile {
+			p.warn(Replicas, "With {0:broker}, a topic cannot have {1} replicas.",
+				"มี broker แค่ {0} ตัว topic จึงมี {1} replica ไม่ได้", brokers, v.Text)
+		}
+		if v.Source == FromFile || brokers == 1 {
+			v = Value{Source: Implied, Position: p.brokers.at}
+		}
+		v.Text = itoa(brokers)
+		p.Values[Replicas] = v
+	}
+	if p.Number(MinISR) > p.Number(Replicas) {
+		p.warn(MinISR, "min.insync.replicas is above the replication factor, so Kafka 4.1 uses {0}.",
+			"min.insync.replicas มากกว่า replication factor ดังนั้น Kafka 4.1 จะใช้ {0} แทน",
+			p.Text(Replicas))
+	}
+	if p.IsOn(Unclean) {
+		p.warn(Unclean, "With unclean elections, a replica that lacks acknowledged records can "+
+			"become the leader.",
+			"เมื่อเปิด unclean election ไว้ replica ที่ขาด record ซึ่ง ack ไปแล้วก็ขึ้นเป็น leader ได้")
+	}
+}
+
 // isSet reports whether the client is given a setting, which it then does not change by itself.
-func (s *Settings) isSet(name string) bool {
-	v := s.Values[name]
-	k, _ := findKey(name)
-	mayBeDefault := v.isLogged && k.Side == scan.Producer && v.Text == k.Default
+func (p *Part) isSet(name string) bool {
+	v := p.Values[name]
+	mayBeDefault := v.isLogged && p.Side == scan.Producer && v.Text == keyOf(name).Default
 	return v.Source == FromFlag || v.Source == FromFile && !mayBeDefault
 }
 
-func (s *Settings) asksForIdempotence() bool { return s.isSet(Idempotence) && s.IsOn(Idempotence) }
+func (p *Part) isKnown(names ...string) bool {
+	return !slices.ContainsFunc(names,
+		func(name string) bool { return p.Values[name].Source == Unknown })
+}
 
-// imply changes a value unless it is set, and reports whether it has.
-func (s *Settings) imply(name, text string) bool {
-	v := s.Values[name]
-	if s.isSet(name) {
+// imply changes a value unless it is set, and reports whether it has. An unknown one stays unknown.
+func (p *Part) imply(name, text string) bool {
+	v := p.Values[name]
+	if p.isSet(name) {
 		return false
 	} else if v.Source != Unknown {
 		v = Value{Source: Implied}
 	}
 	v.Text = text
-	s.Values[name] = v
+	p.Values[name] = v
 	return true
 }
 
-func (s *Settings) turnOffIdempotence(cause string) {
-	if s.imply(Idempotence, "false") {
-		s.warn(Idempotence, "{0}={1} silently turns idempotence off.",
-			"{0}={1} ทำให้ idempotence ถูกปิดไปเงียบๆ", cause, s.Text(cause))
+func (p *Part) turnOffIdempotence(cause string) {
+	if p.imply(Idempotence, "false") && p.isKnown(cause) {
+		p.warn(Idempotence, "{0}={1} silently turns idempotence off.",
+			"{0}={1} ทำให้ idempotence ถูกปิดไปเงียบๆ", cause, p.Text(cause))
 	}
 }
 
-func (s *Settings) refuse(en, th string) { s.Refused = cmp.Or(s.Refused, s.Language.Say(en, th)) }
-
-func (s *Settings) refuseConflict(c meta.ProducerConflict) {
-	if c != "" && s.Refused == "" {
-		leastMs := min(s.Number(Linger), maxInt) + s.Number(RequestTimeout)
-		s.Refused = syntax.ConflictText(s.Language, c, leastMs)
-	}
+func (p *Part) refuse(en, th string, args ...any) {
+	p.refused = cmp.Or(p.refused, p.language.Say(en, th, args...))
 }
 
-func (s *Settings) warn(name, en, th string, args ...any) {
-	s.Warnings = append(s.Warnings,
-		Warning{s.Language.Say(en, th, args...), name, s.Values[name].Position})
-}
-
-func (s *Settings) warnOfValues() {
-	for _, k := range allKeys {
-		if v := s.Values[k.Name]; v.Source == Unknown && v.refusal == "" {
-			s.warn(k.Name, "The value of {0} is unknown, so the search assumes {1}. Set it to yours.",
-				"ไม่รู้ค่าของ {0} จึงค้นหาโดยสมมติว่าเป็น {1} ให้กำหนดค่าที่ใช้จริง", k.Name, v.Text)
-		}
-	}
-	switch {
-	case s.Number(MinISR) > s.Number(Replicas):
-		s.warn(MinISR, "min.insync.replicas is above the replication factor, so Kafka 4.1 uses {0}.",
-			"min.insync.replicas มากกว่า replication factor ดังนั้น Kafka 4.1 จะใช้ {0} แทน", s.Text(Replicas))
-	case s.Number(MinISR) > 1 && s.Text(Acks) != "all":
-		s.warn(MinISR, "With acks={0}, an ack does not wait for min.insync.replicas.",
-			"เมื่อใช้ acks={0} การ ack จะไม่รอให้ครบ min.insync.replicas", s.Text(Acks))
+func (p *Part) warn(name, en, th string, args ...any) {
+	if !p.IsAbsent {
+		p.warnings = append(p.warnings,
+			Warning{p.language.Say(en, th, args...), name, p.Values[name].Position})
 	}
 }

@@ -1,13 +1,16 @@
-// Package settings works out a producer's, a topic's and a consumer's settings from scanned text,
-// and where each value comes from. A text may hold secrets, so nothing leaves this package but
-// valid values of known settings, and the names of topics and profiles.
+// Package settings works out the producers, topics and consumers in scanned text, their settings,
+// and where each value comes from.
+//
+// A value that was not understood is never taken for a default: see unread.go. A text may hold
+// secrets, so nothing leaves this package but valid values of known settings, and the names of
+// topics, channels and profiles.
 package settings
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"kaenlog/engine/internal/audit/scan"
@@ -16,16 +19,6 @@ import (
 )
 
 type language = narration.Language
-
-// Client is the library whose names, defaults and refusals apply.
-type Client string
-
-// The clients.
-const (
-	Java       Client = "java"
-	Spring     Client = "spring"
-	Librdkafka Client = "librdkafka"
-)
 
 // Source is where a value comes from.
 type Source string
@@ -37,7 +30,7 @@ const (
 	Default  Source = "default"
 	Implied  Source = "implied" // by another setting, or by the client
 	Assumed  Source = "assumed"
-	Unknown  Source = "unknown" // the text sets it to what cannot be read, so the default stands in
+	Unknown  Source = "unknown" // the text does not tell, so a likely value stands in
 )
 
 // Value is that of a setting.
@@ -46,6 +39,7 @@ type Value struct {
 	Source Source
 	scan.Position
 
+	written  string // the name that the text has for it, if that is no secret
 	isLogged bool   // so a default is no sign that somebody has set it
 	refusal  string // why the client would not start with what the text has
 	note     string // a warning that an override makes void
@@ -72,7 +66,9 @@ type Choice struct {
 // Options are what the user adds to the files.
 type Options struct {
 	Client   Client            // or "" to let the text decide
-	Set      map[string]string // values and choices
+	Set      map[string]string // choices, and values that override those of every part
+	Answers  map[string]string // values for the parts that do not show their own
+	Measures []string          // the settings of some Measures to apply
 	Language language
 
 	// DropsStaleChoices asks again for a topic or a profile that an edit has taken out of the text.
@@ -81,19 +77,19 @@ type Options struct {
 
 // Settings are those in effect.
 type Settings struct {
-	Client     Client
-	Values     map[string]Value
+	Parts      []*Part // at least one for each of Sides, in that order
 	Warnings   []Warning
 	Choices    []Choice
-	Ignored    []scan.Position // the lines with a name and a value that had no effect
-	Refused    string          // why the client would not start, or ""
-	Recognised bool            // at least one setting
+	Refused    string // why a client would not start, or ""
+	Recognised bool   // at least one setting, client or broker
 	Language   language
-
-	given           map[string]Value
-	ofText          []Warning
-	isTransactional bool
 }
+
+// Sides are those that a Part can have. A topic's part has the brokers' settings too.
+var Sides = []scan.Side{scan.Producer, scan.Topic, scan.Consumer}
+
+// MaxCombinations bounds the pairs of a client and a topic, each of which takes a search.
+const MaxCombinations = 200
 
 // UsageError is a mistake in Options.
 type UsageError string
@@ -102,10 +98,14 @@ func (e UsageError) Error() string { return string(e) }
 
 // Read returns the settings of some files.
 //
-// Errors: a UsageError; a limit of package scan; a YAML file that is invalid.
+// Errors: a UsageError; MaxCombinations or a limit of package scan; a YAML file that is invalid.
 func Read(files []scan.File, o Options) (*Settings, error) {
 	l := o.Language
-	overrides, err := parseOverrides(o)
+	overrides, err := parseValues(o.Set, l)
+	if err != nil {
+		return nil, err
+	}
+	answers, err := parseValues(o.Answers, l)
 	if err != nil {
 		return nil, err
 	}
@@ -122,12 +122,24 @@ func Read(files []scan.File, o Options) (*Settings, error) {
 	if err != nil {
 		return nil, err
 	}
-	return s.With(overrides), nil
+	s.override(overrides)
+	for i, p := range s.Parts {
+		s.Parts[i] = p.answer(answers).Apply(o.Measures)
+	}
+	s.mergeEqualParts()
+	topics := len(s.Of(scan.Topic))
+	if topics*(len(s.Parts)-topics) > MaxCombinations {
+		return nil, errors.New(l.Say(
+			"the input has over {0} combinations of different clients and topics: check fewer at a time",
+			"มีคู่ของ client กับ topic ที่ตั้งค่าต่างกันเกิน {0} คู่ ให้แบ่งตรวจทีละส่วน", MaxCombinations))
+	}
+	s.summarise()
+	return s, nil
 }
 
-func parseOverrides(o Options) (map[string]string, error) {
-	parsed, l := map[string]string{}, o.Language
-	for _, name := range slices.Sorted(maps.Keys(o.Set)) {
+func parseValues(values map[string]string, l language) (map[string]string, error) {
+	parsed := map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(values)) {
 		if name == TopicChoice || name == ProfileChoice {
 			continue
 		}
@@ -144,38 +156,98 @@ func parseOverrides(o Options) (map[string]string, error) {
 			return nil, UsageError(l.Say("unknown name: use {0}", "ไม่รู้จักชื่อนี้ ให้ใช้ {0}",
 				option.Or(strings.Join(names, "|"), l.Say("or", "หรือ"))))
 		}
-		if parsed[k.Name], ok = k.parse(o.Set[name]); !ok {
+		if parsed[k.Name], ok = k.parse(values[name]); !ok {
 			return nil, UsageError(l.Say("{0} takes {1}", "{0} ต้องเป็น {1}", k.Name, k.usage(l)))
 		}
 	}
 	return parsed, nil
 }
 
-// With returns the settings after some changes, which must be valid values of Keys.
-func (s *Settings) With(changes map[string]string) *Settings {
-	next := *s
-	next.given = maps.Clone(s.given)
-	for name, text := range changes {
-		next.given[name], next.Recognised = Value{Text: text, Source: FromFlag}, true
+// Of returns the parts of one side.
+func (s *Settings) Of(side scan.Side) (parts []*Part) {
+	for _, p := range s.Parts {
+		if p.Side == side {
+			parts = append(parts, p)
+		}
 	}
-	next.resolve()
-	return &next
+	return parts
 }
 
-// Text returns a setting's value.
-func (s *Settings) Text(name string) string { return s.Values[name].Text }
+// Has reports whether the input says anything about a side.
+func (s *Settings) Has(side scan.Side) bool { return !s.Of(side)[0].IsAbsent }
 
-// IsOn reports whether a setting is true.
-func (s *Settings) IsOn(name string) bool { return s.Text(name) == "true" }
-
-// Number returns a setting's value, with 1 for true and -1 for acks=all.
-func (s *Settings) Number(name string) int64 {
-	switch s.Text(name) {
-	case "all":
-		return -1
-	case "true":
-		return 1
+func (s *Settings) override(values map[string]string) {
+	s.Recognised = s.Recognised || len(values) > 0
+	for _, k := range allKeys {
+		parts := s.Of(k.part())
+		if values[k.Name] == "" || len(parts) == 1 {
+			continue
+		}
+		for _, p := range parts { // the user may have meant only one of them
+			if v := p.Values[k.Name]; v.Source == FromFile && v.Text != values[k.Name] {
+				s.addWarning(Warning{s.Language.Say("The check uses your value of {0} here too.",
+					"ตัวตรวจใช้ค่า {0} ที่คุณกำหนดกับบรรทัดนี้ด้วย", k.Name), k.Name, v.Position})
+			}
+		}
 	}
-	n, _ := strconv.ParseInt(s.Text(name), 10, 64) // 0 for false
-	return n
+	for i, p := range s.Parts {
+		s.Parts[i] = p.With(values)
+	}
+}
+
+func (s *Settings) mergeEqualParts() {
+	var distinct []*Part
+	byValues := map[string]*Part{}
+	for _, p := range s.Parts {
+		key := p.fingerprint()
+		if byValues[key] == nil {
+			byValues[key] = p
+			distinct = append(distinct, p)
+		}
+		byValues[key].Equal = append(byValues[key].Equal, p)
+	}
+	s.Parts = distinct
+}
+
+// summarise collects the warnings and the first refusal of all parts.
+func (s *Settings) summarise() {
+	for _, first := range s.Parts {
+		for _, p := range first.Equal {
+			s.Refused = cmp.Or(s.Refused, p.refused)
+			for _, w := range p.warnings {
+				s.addWarning(w)
+			}
+		}
+	}
+	hasMinimum := slices.ContainsFunc(s.Of(scan.Topic),
+		func(p *Part) bool { return p.Number(MinISR) > 1 })
+	for _, p := range s.Of(scan.Producer) {
+		if v := p.Values[Acks]; hasMinimum && v.Text != "all" && v.Source != Unknown {
+			s.addWarning(Warning{Setting: MinISR, Message: s.Language.Say(
+				"With acks={0}, an ack does not wait for min.insync.replicas.",
+				"เมื่อใช้ acks={0} การ ack จะไม่รอให้ครบ min.insync.replicas", v.Text)})
+		}
+	}
+}
+
+// maxWarnings is followed by one that says so.
+const maxWarnings = 50
+
+func (s *Settings) addWarning(w Warning) {
+	switch {
+	case len(s.Warnings) > maxWarnings, slices.Contains(s.Warnings, w):
+		return
+	case len(s.Warnings) == maxWarnings:
+		w = Warning{Message: s.Language.Say("Further warnings are left out.",
+			"ยังมีคำเตือนอื่นอีกที่ไม่ได้แสดง")}
+	}
+	s.Warnings = append(s.Warnings, w)
+}
+
+// Where names a position.
+func Where(at scan.Position, l language) string {
+	if at.File == "" {
+		return l.Say("line {0}", "บรรทัด {0}", at.Line)
+	}
+	return at.File + ":" + itoa(int64(at.Line))
 }

@@ -1,0 +1,109 @@
+package settings
+
+import (
+	"cmp"
+	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
+)
+
+var brokerPrefix = scan.Pattern(`^kafka\.(cfg\.)?`)
+
+// readBrokerVariable reads the variables of Kafka's images. Any other is the application's own.
+func (r *reading) readBrokerVariable(c candidate) bool {
+	if c.Form != scan.Variable {
+		return false
+	}
+	prefix := brokerPrefix().FindString(c.name)
+	c.name, c.Side = c.name[len(prefix):], scan.Broker
+	if k := keyOf(canonical(meant(c.name))); prefix != "" && !k.isOfClient() && c.name != Replicas {
+		r.takeAsDefault(c)
+	}
+	return true
+}
+
+// brokerCount is the size of a cluster, or 0 if the input does not show it.
+type brokerCount struct {
+	count  int64
+	at     scan.Position // of the first broker
+	prefix string        // of its variables
+}
+
+// service is one of a Compose file.
+type service struct {
+	brokerCount
+	document                               int
+	image, roles                           string
+	hasCommand, isConfigured, startsBroker bool
+}
+
+var (
+	brokerImage = scan.Pattern(`(^|/)((cp-|cp-enterprise-)?kafka(-native|-kraft)?|cp-server|` +
+		`confluent-local|redpanda|fast-data-dev)([:@]|$)`)
+	toolImage      = scan.Pattern(`-ui|kafdrop|akhq|manager|exporter|connect|registry|rest|console`)
+	brokerVariable = scan.Pattern(`^(KAFKA_(?:CFG_)?)(BROKER_ID|NODE_ID|PROCESS_ROLES|LISTENERS|` +
+		`ADVERTISED_\w+|ZOOKEEPER_CONNECT|DEFAULT_REPLICATION_FACTOR|MIN_INSYNC_REPLICAS)$`)
+)
+
+func (s *service) read(e scan.Entry) {
+	if match := brokerVariable().FindStringSubmatch(e.Key); match != nil {
+		s.prefix = match[1]
+		// A container that creates topics may be given ZooKeeper's address, or dummy values.
+		s.isConfigured = s.isConfigured || match[2] != "ZOOKEEPER_CONNECT" && e.Value != "ignored"
+		if match[2] == "PROCESS_ROLES" {
+			s.roles = e.Value
+		}
+	}
+	switch strings.TrimPrefix(e.Key, "services."+e.Service+".") {
+	case "image":
+		s.image, s.at = e.Value, e.Position
+	case "command", "entrypoint":
+		s.hasCommand = true
+		s.startsBroker = s.startsBroker || e.Value != ""
+	case "deploy.replicas", "scale":
+		s.count = max(number(e.Value), 1)
+	}
+}
+
+func (s *service) isBroker() bool {
+	if s.roles == "controller" {
+		return false
+	} else if brokerImage().MatchString(s.image) {
+		return s.isConfigured || s.startsBroker || !s.hasCommand
+	}
+	return s.isConfigured && !toolImage().MatchString(s.image)
+}
+
+// countBrokers returns the smallest cluster among the Compose files and Strimzi's resources.
+func (r *reading) countBrokers(entries []scan.Entry) (smallest brokerCount) {
+	var services []*service
+	var last scan.Entry
+	for _, e := range entries {
+		isOfStrimzi := r.document(e.Document).values["kind"] == "Kafka"
+		if isOfStrimzi && e.Key == "spec.kafka.replicas" && number(e.Value) > 0 {
+			services = append(services, &service{document: e.Document, isConfigured: true,
+				brokerCount: brokerCount{count: number(e.Value), at: e.Position}})
+		}
+		if e.Service == "" {
+			continue
+		}
+		if e.Service != last.Service || e.File != last.File {
+			services = append(services, &service{document: e.Document,
+				brokerCount: brokerCount{count: 1, at: e.Position, prefix: "KAFKA_"}})
+		}
+		services[len(services)-1].read(e)
+		last = e
+	}
+	counts := map[int]int64{} // by document
+	for _, s := range services {
+		if s.isBroker() {
+			counts[s.document] += min(s.count, maxInt)
+		}
+	}
+	for _, s := range services {
+		if s.isBroker() && counts[s.document] < cmp.Or(smallest.count, maxLong) {
+			smallest = brokerCount{counts[s.document], s.at, s.prefix}
+		}
+	}
+	return smallest
+}

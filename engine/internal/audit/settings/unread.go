@@ -1,0 +1,117 @@
+package settings
+
+import (
+	"slices"
+
+	"kaenlog/engine/internal/audit/scan"
+)
+
+// The rule that an audit rests on: text that names a durability setting has either been read, or
+// makes that setting unknown. Each reader notes what it has understood, and findUnread searches all
+// the rest. So a form that no reader knows cannot pass as a default.
+
+// mention is a setting's name in one of the text's fragments.
+type mention struct {
+	fragment int
+	setting  string
+}
+
+type unreadLine struct {
+	scan.Position
+	setting string
+}
+
+// noteRead accounts for what an entry says about a setting.
+func (r *reading) noteRead(e scan.Entry, setting string) {
+	for i := e.FirstFragment; i <= e.LastFragment; i++ {
+		r.isRead[mention{i, setting}] = true
+		if setting == Commits { // franz-go's GreedyAutoCommit
+			r.isRead[mention{i, AutoCommit}] = true
+		}
+	}
+}
+
+// noteIneffective accounts for a line that should have no effect, such as one with a misspelt name.
+// The application may still pass it on, so only a careful value can be left out without risk.
+func (r *reading) noteIneffective(c candidate) {
+	if isCareful(c.name, c.Value) {
+		r.noteRead(c.Entry, c.name)
+	}
+}
+
+func (r *reading) noteUnread(at scan.Position, setting string) {
+	line := unreadLine{at, setting}
+	if len(r.unread) == 0 || r.unread[len(r.unread)-1] != line {
+		r.unread = append(r.unread, line)
+	}
+}
+
+var podCount = scan.Pattern(`(?i)(^|\.)((min|max|ready|available|updated)?replicas|replicaCount)$`)
+
+// countsPods reports whether an entry's "replicas" are plainly those of a workload.
+func (r *reading) countsPods(e scan.Entry) bool {
+	kind := r.document(e.Document).values["kind"]
+	isPlaced := kind != "" || e.Key != "replicas" && e.Key != "spec.replicas"
+	return e.Form == scan.YAML && isPlaced && podCount().MatchString(e.Key) &&
+		(e.Service != "" || !aboutTopics().MatchString(kind+e.Key))
+}
+
+func (r *reading) findUnread(entries []scan.Entry) {
+	for _, e := range entries {
+		if r.countsPods(e) {
+			r.noteRead(e, Replicas)
+		}
+	}
+	for i, f := range r.text.Fragments {
+		for _, setting := range mentionedSettings(f.Text) {
+			if !r.isRead[mention{i, setting}] {
+				r.noteUnread(f.Position, setting)
+			}
+		}
+	}
+}
+
+// applyUnread makes the settings of the unread lines unknown.
+func (r *reading) applyUnread() {
+	isApplied := map[unreadLine]bool{} // by file
+	for _, line := range r.unread {
+		note := r.Language.Say("This line names {0}, but we could not read it.",
+			"บรรทัดนี้พูดถึง {0} แต่ตัวตรวจอ่านไม่ออก", line.setting)
+		r.addWarning(Warning{note, line.setting, line.Position})
+		key := unreadLine{scan.Position{File: line.File}, line.setting}
+		if !isApplied[key] {
+			isApplied[key] = true
+			r.makeUnknown(line.setting, Value{Source: Unknown, Position: line.Position, note: note})
+		}
+	}
+}
+
+// makeUnknown gives an unknown value to the parts that an unread line can belong to.
+func (r *reading) makeUnknown(name string, unknown Value) {
+	parts := slices.DeleteFunc(r.Of(keyOf(name).part()), func(p *Part) bool { return !p.CanSet(name) })
+	isElsewhere := func(p *Part) bool { return p.File != unknown.File }
+	if near := slices.DeleteFunc(slices.Clone(parts), isElsewhere); len(near) > 0 {
+		parts = near
+	}
+	var nearest *Part
+	isTaken := false
+	for _, p := range parts {
+		if source := p.given[name].Source; source == "" || source == Default {
+			p.given[name], p.IsAbsent = unknown, false
+		}
+		isTaken = isTaken || p.given[name].Source == Unknown
+		if nearest == nil || p.Line <= unknown.Line {
+			nearest = p
+		}
+	}
+	if isTaken || nearest == nil {
+		return
+	}
+	// All have a value that was read, which the line may override. A risky one still counts.
+	unknown.Text = nearest.given[name].Text
+	if !isCareful(name, unknown.Text) {
+		nearest = nearest.clone()
+		r.Parts = append(r.Parts, nearest)
+	}
+	nearest.given[name] = unknown
+}

@@ -1,0 +1,158 @@
+package settings
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
+)
+
+// alternatives has the values that count for each setting. There are several if the input
+// disagrees with itself, and does not say which one wins.
+type alternatives map[string][]Value
+
+// maxAlternatives is the most for one setting. With more, the last is unknown.
+const maxAlternatives = 6
+
+func (r *reading) alternativesOf(d *draft) alternatives {
+	byName, all := map[string][]candidate{}, alternatives{}
+	for _, c := range d.candidates {
+		isOn := r.warnOfUnmodelled(c)
+		if isOn && c.name == transactionalID && !c.IsComputed && !c.IsConditional {
+			all[transactionalID] = []Value{{Source: FromFile}}
+		}
+		usesBrokersDefault := c.name == Replicas && c.Value == "-1"
+		if _, isModelled := findKey(c.name); isModelled && !usesBrokersDefault {
+			byName[c.name] = append(byName[c.name], c)
+		}
+	}
+	for name, candidates := range byName {
+		all[name] = r.valuesOf(d.library, keyOf(name), candidates)
+	}
+	return all
+}
+
+// replaces reports whether a candidate is known to override an earlier one of the same rank.
+func (r *reading) replaces(c, earlier candidate) bool {
+	switch {
+	case c.Form.IsCode() || earlier.Form.IsCode():
+		return false
+	case c.Form == scan.Tool && earlier.Form == scan.Tool: // a topic is created, and then altered
+		return c.File == earlier.File && c.Topic != "" && c.name != Replicas
+	}
+	hasProfiles := r.conditionOf(c.Entry) != "" && c.File == earlier.File
+	return hasProfiles || scopeOf(c.Entry) == scopeOf(earlier.Entry)
+}
+
+func (r *reading) valuesOf(lib *library, k Key, candidates []candidate) (all []Value) {
+	top := slices.MaxFunc(candidates, func(a, b candidate) int { return a.rank - b.rank }).rank
+	var conditional []Value
+	var last candidate
+	for _, c := range candidates {
+		v := r.valueOf(lib, k, c)
+		switch {
+		case c.isUnknownName:
+			return []Value{v}
+		case c.rank < top:
+			continue
+		case c.IsConditional:
+			conditional = append(conditional, v)
+			continue
+		case all != nil && r.replaces(c, last):
+			all[len(all)-1] = r.replace(k, all[len(all)-1], v)
+		default:
+			all = append(all, v)
+		}
+		last = c
+	}
+	return r.withConditional(lib, k, distinct(all), conditional)
+}
+
+func (r *reading) replace(k Key, old, v Value) Value {
+	if v.note == "" && v.Text != old.Text {
+		v.note = r.Language.Say("{0} has another value at {1}. The last one counts.",
+			"{0} มีอีกค่าหนึ่งที่ {1} ตัวตรวจใช้ค่าหลังสุด", k.Name, Where(old.Position, r.Language))
+	}
+	v.note = cmp.Or(v.note, old.note)
+	return v
+}
+
+func distinct(all []Value) (kept []Value) {
+	for _, v := range all {
+		if slices.ContainsFunc(kept, func(other Value) bool { return other.Text == v.Text }) {
+			continue
+		}
+		if len(kept) == maxAlternatives-1 {
+			return append(kept, Value{Source: Unknown, Position: v.Position})
+		}
+		kept = append(kept, v)
+	}
+	return kept
+}
+
+// withConditional makes a value unknown if a line that may not apply would change it. The first
+// risky value stands in.
+func (r *reading) withConditional(lib *library, k Key, all, conditional []Value) []Value {
+	if conditional == nil {
+		return all
+	}
+	if all == nil {
+		all = []Value{{Text: lib.defaultOf(k), Source: Default}}
+		if !k.isOfClient() || slices.Contains(lib.unknown, k.Name) {
+			all[0] = Value{Source: Unknown}
+		}
+	}
+	last := len(all) - 1
+	i := slices.IndexFunc(conditional, func(v Value) bool { return v.Text != all[last].Text })
+	if i < 0 {
+		return all
+	}
+	unknown := Value{Source: Unknown, Text: conditional[i].Text, Position: conditional[i].Position,
+		note: r.Language.Say("We cannot tell whether this line applies, so {0} is unknown.",
+			"บอกไม่ได้ว่าบรรทัดนี้มีผลหรือไม่ จึงไม่รู้ค่าของ {0}", k.Name)}
+	for _, v := range slices.Concat(all[last:], conditional) {
+		if v.Text != "" && !isCareful(k.Name, v.Text) {
+			unknown.Text = v.Text
+			break
+		}
+	}
+	return append(all[:last], unknown)
+}
+
+func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
+	l := r.Language
+	v := Value{Source: Unknown, Position: c.Position, written: c.written,
+		isLogged: c.Form == scan.Logged}
+	text, origin := r.expand(c.Entry, k.Name)
+	if c.isConverted {
+		text = convertAsSpring(k, text)
+	} else if (lib == librdkafka || lib == otherClient) && k.isOfClient() {
+		text = convertAsLibrdkafka(k, text)
+	}
+	reachesClientAsIs := k.isOfClient() && lib.style == byProperties && c.Form != scan.Identifier &&
+		!r.document(c.Document).isProgram
+	switch parsed, isValid := k.parse(text); {
+	case c.isUnknownName:
+		v = Value{Source: Default, refusal: l.Say("librdkafka does not know the name at {0}",
+			"librdkafka ไม่รู้จักชื่อ setting ที่ {0}", Where(c.Position, l))}
+	case origin == unresolved, c.IsItem, strings.HasPrefix(text, "by_duration:"):
+	case isValid:
+		v.Text, v.Source = parsed, FromFile
+		if origin == fallback {
+			v.note = l.Say("{0}={1} is a placeholder's default. The environment may override it.",
+				"{0}={1} เป็นค่า default ของ placeholder ซึ่งอาจถูก override ด้วย env", k.Name, parsed)
+		}
+	case reachesClientAsIs:
+		v.refusal = l.Say("{0} at {1} must be {2}", "{0} ที่ {1} ต้องเป็น {2}",
+			k.Name, Where(c.Position, l), k.usage(l))
+		if strings.ContainsAny(text, `#;/"'`) {
+			v.refusal += l.Say(", without quotes, a semicolon or a comment on its line",
+				" โดยไม่มีเครื่องหมายคำพูด semicolon หรือ comment ต่อท้าย")
+		}
+	default:
+		v.note = l.Say("The value of {0} is unknown: we can only read {1}.",
+			"ไม่รู้ค่าของ {0} เพราะตัวตรวจอ่านได้เฉพาะ {1}", k.Name, k.usage(l))
+	}
+	return v
+}
