@@ -26,6 +26,7 @@ import (
 var layers = []string{
 	"audit",
 	"cli",
+	"internal/audit/judge",
 	"internal/audit/search",
 	"internal/audit/settings",
 	"internal/audit/scan",
@@ -118,6 +119,7 @@ var tooBig = map[string]map[string]string{
 		"crypto/sha256": "compare bytes; the page has crypto.subtle for a digest",
 		"log/slog":      "return the error",
 	},
+	"./wasm/audit":     {"net/http": "a paste is never sent"},
 	"./wasm/inspector": {"net/http": "the files are never uploaded"},
 	"./wasm/edge": {
 		"encoding/json": "use engine/internal/text/jsonenc",

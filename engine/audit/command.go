@@ -6,12 +6,14 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
 
 	"kaenlog/engine/cli"
 	"kaenlog/engine/demo"
+	"kaenlog/engine/internal/audit/judge"
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
@@ -22,33 +24,35 @@ import (
 const (
 	summary = "search for failures that your Kafka settings allow"
 	usage   = "usage: klog audit FILE... [--client NAME] [--set NAME=VALUE] [--faults N]\n" +
-		"                  [--fail-on ID,...] [--remedies] [--lang en|th] [--format text|json]\n"
-	problemIDs = "lost, duplicated, reordered, skipped, repeated or unavailable"
+		"                  [--fail-on ID,...] [--strict] [--remedies] [--lang en|th] [--format text|json]\n"
+	problemIDs = "lost, duplicated, reordered, skipped, repeated, unavailable or failed"
 )
 
 const defaultFaults = 2
 
 const help = "klog audit: " + summary + "\n\n" + usage + `
 flags:
-  --client NAME       java, spring or librdkafka; by default the text decides
+  --client NAME       such as java, spring or librdkafka; by default the text decides
   --set NAME=VALUE    override a setting, or choose a topic or a profile; may be repeated
   --faults N          the most faults in one history, from 0 to 3, default 2
   --fail-on ID,...    exit 1 on ` + problemIDs + `
-  --remedies          also search for settings with which each problem takes more faults
+  --strict            also exit 1 if one of those depends on a value that we cannot tell
+  --remedies          add the remedy to the JSON; the text always has it
   --lang en|th        language of the report, default en
   --format text|json  format of the report, default text
   --help              show this help
 
 FILE has properties, YAML, environment variables, a client's log, the output of Kafka's tools,
 or code; - is standard input. The exit status is also 1 if the client would refuse to start, or
-if no setting is recognised.
+if no setting is recognised. In CI, use: klog audit FILE... --fail-on lost --strict
 `
 
 var flags = []demo.Flag{
-	{Name: "client", Kind: demo.KindChoice, Choices: "java|spring|librdkafka"},
+	{Name: "client", Kind: demo.KindChoice, Choices: strings.Join(settings.Clients(), "|")},
 	{Name: "set", Kind: demo.KindText, Use: "NAME=VALUE"},
 	{Name: "faults", Kind: demo.KindInt, Default: strconv.Itoa(defaultFaults), Max: search.MaxFaults},
 	{Name: "fail-on", Kind: demo.KindText, Use: problemIDs},
+	{Name: "strict", Kind: demo.KindBool},
 	{Name: "remedies", Kind: demo.KindBool},
 	{Name: "format", Kind: demo.KindChoice, Default: "text", Choices: "text|json"},
 	cli.PlayLang(),
@@ -66,13 +70,13 @@ func Command(open func(path string) (io.ReadCloser, error)) cli.Other {
 		if err := cmp.Or(err, invalid); err != nil {
 			return wrong(err.Error())
 		}
-		out, err := r.run(open)
+		result, err := r.run(open)
 		if mistake, ok := errors.AsType[settings.UsageError](err); ok {
 			return wrong("--set: " + string(mistake))
 		} else if err != nil {
-			return cli.Result{Exit: cli.ExitFailed, Stdout: out, Stderr: complaint(err.Error())}
+			return cli.Result{Exit: cli.ExitFailed, Stderr: complaint(err.Error())}
 		}
-		return cli.Result{Stdout: out}
+		return r.print(result)
 	}}
 }
 
@@ -134,8 +138,7 @@ func newRequest(paths []string, given []demo.Set) (request, error) {
 	return r, err
 }
 
-// run returns the report, if it comes to one, and the reason for exit status 1.
-func (r request) run(open func(string) (io.ReadCloser, error)) ([]byte, error) {
+func (r request) run(open func(string) (io.ReadCloser, error)) (*report, error) {
 	files, err := readFiles(r.paths, open)
 	if err != nil {
 		return nil, err
@@ -144,20 +147,32 @@ func (r request) run(open func(string) (io.ReadCloser, error)) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	var wanted []search.Problem
-	if r.flags.Bool("remedies") {
-		wanted = search.Problems
+	result := &report{Settings: s, asked: r.failOn, faults: int(r.flags.Int("faults")), isFinal: true}
+	if !result.canSearch() {
+		return result, nil
 	}
-	result := newReport(s, int(r.flags.Int("faults")))
-	defer result.close()
-	for result.step(wanted) {
+	problems := result.shownProblems()
+	if r.wantsJSON() {
+		problems = ranked
 	}
-	if result.err != nil {
-		return nil, result.err
-	} else if r.flags["format"] == "json" {
-		return append(jsonenc.Append(nil, result.json()), '\n'), result.failure(r.failOn)
+	j := judge.Judge{Settings: s, Searcher: search.NewSearcher(runtime.GOMAXPROCS(0), search.Parallel)}
+	result.outcomes = j.Assess(problems, result.faults)
+	if !r.wantsJSON() || r.flags.Bool("remedies") {
+		result.remedy = j.Remedy(result.outcomes, result.faults)
 	}
-	return []byte(result.text()), result.failure(r.failOn)
+	return result, j.Err
+}
+
+func (r request) wantsJSON() bool { return r.flags["format"] == "json" }
+
+func (r request) print(result *report) (out cli.Result) {
+	out.Exit, out.Stderr = result.exit(r.flags.Bool("strict"))
+	if r.wantsJSON() {
+		out.Stdout = append(jsonenc.Append(nil, result.json()), '\n')
+	} else {
+		out.Stdout = []byte(result.text())
+	}
+	return out
 }
 
 // readFiles reads at most one byte more than the limit.
@@ -174,7 +189,7 @@ func readFiles(paths []string, open func(string) (io.ReadCloser, error)) ([]scan
 			return nil, err
 		}
 		if path == "-" {
-			path = "<stdin>"
+			path = scan.Stdin
 		}
 		files, room = append(files, scan.File{Name: path, Data: data}), room-len(data)
 	}

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"kaenlog/engine/internal/audit/judge"
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/audit/search"
 	"kaenlog/engine/internal/audit/settings"
@@ -10,21 +11,33 @@ import (
 type object = jsonenc.Object
 
 func (r *report) json() object {
+	worst := r.outcome(search.Lost).Worst.With(r.outcome(search.Skipped).Worst.Consumer)
 	var values, problems object
 	for _, k := range settings.Keys {
-		v := r.Values[k.Name]
+		v := worst.Value(k.Name)
 		values = append(values, k.Name,
 			located(object{"value", v.Text, "source", string(v.Source)}, v.Position))
 	}
-	for _, v := range r.verdicts {
-		problems = append(problems, string(v.Problem), r.verdictJSON(v))
+	for _, p := range search.Problems {
+		if r.outcomes != nil {
+			problems = append(problems, string(p), r.outcomeJSON(r.outcome(p)))
+		}
 	}
-	return object{"client", string(r.Client), "settings", values, "choices", r.choicesJSON(),
-		"warnings", r.warningsJSON(), "refused", orNull(r.Refused), "problems", problems}
+	var questions jsonenc.List
+	for _, q := range r.questions() {
+		questions = append(questions, located(object{"setting", q.Setting}, placeOf(q)))
+	}
+	client := worst.Producer.Client()
+	if worst.Producer.IsAbsent {
+		client = worst.Consumer.Client()
+	}
+	return object{"client", string(client), "settings", values, "choices", r.choicesJSON(),
+		"warnings", r.warningsJSON(), "refused", orNull(r.Refused), "problems", problems,
+		"questions", questions}
 }
 
 func (r *report) warningsJSON() (warnings jsonenc.List) {
-	for _, w := range r.warnings {
+	for _, w := range r.warnings() {
 		warnings = append(warnings,
 			located(object{"message", w.Message, "setting", orNull(w.Setting)}, w.Position))
 	}
@@ -38,20 +51,28 @@ func (r *report) choicesJSON() (choices object) {
 	return choices
 }
 
-func (r *report) verdictJSON(v *search.Verdict) object {
-	o := object{"found", v.Finding != nil, "faults", v.Faults, "histories", v.Histories,
-		"verdict", r.verdict(v)}
-	if v.Finding != nil {
-		id, _ := r.need(v)
-		o = append(o, "story", v.Finding.Story, "needs", orNull(id), "script", v.Finding.Script)
+func (r *report) outcomeJSON(o *judge.Outcome) object {
+	var causes jsonenc.List
+	for _, at := range o.Lines {
+		causes = append(causes, located(nil, at))
 	}
-	if remedy, wasSought := r.remedies[v.Problem]; remedy != nil {
-		o = append(o, "remedy", object{"set", changesOf(remedy), "cost", remedy.Cost,
-			"histories", remedy.Verdicts[0].Histories})
-	} else if wasSought {
-		o = append(o, "remedy", nil)
+	fields := object{"found", o.Found, "faults", o.Faults, "histories", o.Histories,
+		"verdict", r.verdict(o.Verdict), "group", orNull(string(o.Group)), "causes", causes}
+	if !o.Found {
+		return fields
 	}
-	return o
+	f := o.Finding(r.Language)
+	id, _ := r.need(o.Problem, f)
+	fields = append(fields, "story", f.Story, "needs", orNull(id), "script", f.Script)
+	if r.remedy == nil {
+		return fields
+	}
+	after, wasSearched := r.remedy.After[o.Problem]
+	if !wasSearched || judge.Needed(after) <= o.Faults {
+		return append(fields, "remedy", nil)
+	}
+	set, cost := r.remedyAsFlags()
+	return append(fields, "remedy", object{"set", set, "cost", cost, "histories", after.Histories})
 }
 
 func located(o object, at scan.Position) object {

@@ -1,104 +1,130 @@
 package audit
 
 import (
+	"maps"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
-	"kaenlog/engine/internal/audit/search"
+	"kaenlog/engine/internal/audit/judge"
 	"kaenlog/engine/internal/audit/settings"
 	"kaenlog/engine/internal/text/jsonenc"
 )
 
-// mainSettings are shown even at their defaults.
-var mainSettings = []string{settings.Acks, settings.Idempotence, settings.InFlight,
-	settings.MinISR, settings.Reset}
-
-// keyEvents are the kinds of story event on which a finding rests. One script may show several.
-var keyEvents = map[search.Problem]string{search.Lost: "lost", search.Duplicated: "written-twice",
-	search.Reordered: "reordered", search.Skipped: "skip", search.Repeated: "repeat",
-	search.Unavailable: "fail"}
-
-func (r *report) pageJSON(wanted []search.Problem) object {
-	var keys, rows, ignored jsonenc.List
-	for _, k := range r.Changeable() {
-		v := r.Values[k.Name]
-		keys = append(keys, object{"name", k.Name, "value", v.Text, "source", string(v.Source),
-			"line", v.Line, "options", k.Choices(),
-			"isMain", v.Source != settings.Default || slices.Contains(mainSettings, k.Name)})
+// pageJSON returns the fields of site/js/audit/answer.d.ts, apart from those about progress.
+func (r *report) pageJSON() object {
+	var parts, asked jsonenc.List
+	for _, p := range r.Parts {
+		parts = append(parts, r.partJSON(p))
 	}
-	for _, at := range r.Ignored {
-		ignored = append(ignored, at.Line)
+	for _, q := range r.questions() {
+		asked = append(asked, r.questionJSON(q))
 	}
-	for i, p := range search.Problems {
-		row := object{"id", string(p), "title", r.Language.Format(titles[p])}
-		if r.verdicts != nil {
-			row = append(row, r.outcome(r.verdicts[i])...)
+	link, client := r.Link()
+	if r.Refused != "" { // a refused value is not kept, so a link would get other verdicts
+		link = nil
+	}
+	return object{"headline", r.headline(), "advice", r.advice(), "bounds", r.bounds(),
+		"fix", r.groupJSON(judge.Fix), "remedy", r.remedyJSON(),
+		"undecided", r.groupJSON(judge.Undecided), "questions", asked,
+		"careful", r.groupJSON(judge.Careful), "parts", parts, "choices", r.choicesJSON(),
+		"warnings", r.warningsJSON(), "marks", r.marksJSON(), "link", link, "client", string(client)}
+}
+
+func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
+	for _, o := range r.group(g) {
+		var lines jsonenc.List
+		for _, at := range o.Lines[:min(len(o.Lines), maxNamed)] {
+			lines = append(lines, at.Line)
 		}
-		rows = append(rows, row)
+		var finding any
+		if g != judge.Undecided {
+			f := shownVerdict(o).Finding(r.Language)
+			finding = object{"story", r.story(o.Problem, f), "script", f.Script,
+				"keyEvent", problems[o.Problem].keyEvent}
+		}
+		all = append(all, object{"id", string(o.Problem), "title", r.title(o.Problem),
+			"detail", r.detail(o), "lines", lines, "lesson", problems[o.Problem].lesson,
+			"finding", finding})
 	}
-	var link []string
-	if r.Refused == "" { // a refused value is not kept, so a link would get other verdicts
-		link = r.Properties()
-	}
-	var progress any
-	if t := r.due(wanted); t != nil {
-		progress = object{"faults", t.Faults, "done", t.Done, "total", t.Total, "isRemedy", t != r.main}
-	}
-	return object{"client", string(r.Client), "isRecognised", r.Recognised, "settings", keys,
-		"choices", r.choicesJSON(), "warnings", r.warningsJSON(), "ignored", ignored,
-		"link", link, "refused", r.Refused, "headline", r.headline(), "rows", rows,
-		"progress", progress}
+	return all
 }
 
-func (r *report) outcome(v *search.Verdict) object {
-	o := object{"faults", v.Faults}
-	if v.Finding != nil || r.main.isDone {
-		o = append(o, "verdict", capitalised(r.verdict(v)))
-	} else if v.Faults > 0 {
-		o = append(o, "interim", capitalised(r.verdict(&search.Verdict{Problem: v.Problem,
-			Faults: v.Faults, Histories: v.Completed})))
+func (r *report) remedyJSON() any {
+	if !r.hasRemedy() {
+		return nil
 	}
-	if f := v.Finding; f != nil {
-		_, need := r.need(v)
-		o = append(o, "finding", object{"story", strings.TrimSpace(f.Story + " " + need),
-			"script", f.Script, "keyEvent", keyEvents[v.Problem],
-			"losesData", v.Problem == search.Lost || v.Problem == search.Skipped})
+	var edits jsonenc.List
+	for _, e := range r.edits() {
+		edits = append(edits, object{"place", r.describe(e.part), "remove", e.Remove, "add", e.Add})
 	}
-	if remedy, wasSought := r.remedies[v.Problem]; remedy != nil {
-		o = append(o, "remedy", object{"set", changesOf(remedy), "cost", remedy.Cost})
-	} else if wasSought || v.Finding != nil && v.Problem == search.Repeated {
-		o = append(o, "advice", r.noRemedy(v))
+	var request object
+	for _, measure := range r.remedy.Measures {
+		request = append(request, tryPrefix+measure, "true")
 	}
-	return o
+	return object{"title", r.remedyTitle(), "edits", edits, "cost", r.costOf(r.changes()),
+		"note", r.remedyNote(), "request", request, "summary", strings.Join(asPairs(r.changes()), ", ")}
 }
 
-// headline answers whether data can be lost, or is "" while that is open.
-func (r *report) headline() string {
-	var found []search.Problem
-	for _, v := range r.verdicts {
-		if v.Finding != nil {
-			found = append(found, v.Problem)
+func (r *report) questionJSON(q judge.Question) object {
+	var answers jsonenc.List
+	for _, value := range questions[q.Setting].answers {
+		label := value
+		if q.Setting == settings.Retries || q.Setting == settings.Commits {
+			label = r.plainValue(q.Setting, value)
+		}
+		answers = append(answers, object{"label", label, "summary", q.Setting + "=" + value,
+			"request", object{answerPrefix + q.Setting, value}})
+	}
+	return object{"setting", q.Setting, "title", r.questionTitle(q), "detail", r.questionDetail(q),
+		"line", placeOf(q).Line, "answers", answers, "help", r.questionHelp(q)}
+}
+
+func (r *report) partJSON(p *settings.Part) object {
+	var all jsonenc.List
+	for _, k := range p.Keys() {
+		v := p.Values[k.Name]
+		label, isMain := mainSettings[k.Name]
+		if !isMain {
+			label = message{k.Name, k.Name}
+		}
+		display := r.plainValue(k.Name, v.Text)
+		if p.IsOpen(k.Name) {
+			display, v.Source = r.Language.Say("unknown", "ไม่รู้ค่า"), settings.Unknown
+		}
+		if p.CanSet(k.Name) {
+			all = append(all, object{"name", k.Name, "value", v.Text, "label", r.Language.Format(label),
+				"display", display, "source", string(v.Source), "line", v.Line, "options", k.Choices(),
+				"isMain", isMain || v.Line > 0 || v.Source == settings.FromFlag})
 		}
 	}
-	say := func(en, th string) string { return r.Language.Say(en, th, len(found), len(r.verdicts)) }
-	count := say("We found {0} of these {1} problems.", "พบ {0} จาก {1} ปัญหา")
-	isOpen := r.verdicts == nil || !r.main.isDone
-	if isOpen {
-		count = say("{0} of {1} problems so far.", "ตอนนี้พบ {0} จาก {1} ปัญหา")
-	}
-	switch {
-	case slices.Contains(found, search.Lost):
-		return say("Yes. ", "ข้อมูลหายได้: ") + count
-	case slices.Contains(found, search.Skipped):
-		return say("Yes, in the consumer. ", "ข้อมูลหายได้ที่ฝั่ง consumer: ") + count
-	case isOpen:
-		return ""
-	}
-	return say("No loss found. ", "ไม่พบกรณีที่ข้อมูลหาย: ") + count
+	return object{"side", string(p.Side), "name", r.nameOf(p), "line", p.Line,
+		"absent", r.absence(p), "settings", all}
 }
 
-func capitalised(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	return strings.ToUpper(string(first)) + text[size:]
+// marksJSON gives each line the most urgent kind that applies to it.
+func (r *report) marksJSON() (marks jsonenc.List) {
+	kinds := map[int]string{}
+	for _, first := range r.Parts {
+		for _, p := range first.Equal {
+			for _, at := range p.Lines() {
+				kinds[at.Line] = "read"
+			}
+		}
+	}
+	for _, w := range r.warnings() {
+		kinds[w.Line] = "warning"
+	}
+	for _, q := range r.questions() {
+		kinds[placeOf(q).Line] = "question"
+	}
+	for _, o := range r.group(judge.Fix) {
+		for _, at := range o.Lines {
+			kinds[at.Line] = "fix"
+		}
+	}
+	delete(kinds, 0)
+	for _, line := range slices.Sorted(maps.Keys(kinds)) {
+		marks = append(marks, object{"line", line, "kind", kinds[line]})
+	}
+	return marks
 }

@@ -1,0 +1,138 @@
+package audit
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/audit/judge"
+	"kaenlog/engine/internal/audit/search"
+	"kaenlog/engine/internal/audit/settings"
+)
+
+// The lines and the sentences of the remedy.
+
+var lateCommit = message{"Your code must commit after its work, which a crash can then repeat.",
+	"โค้ดต้อง commit หลังทำงานเสร็จ และอาจทำงานซ้ำหลัง crash"}
+
+var longerWait = message{"In an outage, a send waits longer before it fails.",
+	"ช่วงที่ระบบล่ม การส่งจะรอนานขึ้นก่อนแจ้ง error"}
+
+// costs has that of changing each setting to its careful value.
+var costs = map[string]message{
+	settings.Acks: {"Each write waits for the followers.", "ทุกการเขียนต้องรอ follower"},
+	settings.Async: {"A write blocks until its batch is sent.",
+		"การเขียนจะ block จนกว่า batch จะส่งเสร็จ"},
+	settings.Retries:         longerWait,
+	settings.DeliveryTimeout: longerWait,
+	settings.Idempotence: {"The producer asks for an id before its first write.",
+		"producer ต้องขอ id ก่อนเขียนครั้งแรก"},
+	settings.InFlight: {"Throughput drops on a slow network.", "throughput ลดลงเมื่อ network ช้า"},
+	settings.Replicas: {"It needs three brokers, and more disk space.",
+		"ต้องมี broker สามตัว และใช้ disk มากขึ้น"},
+	settings.MinISR: {"Writes stop while fewer replicas than the minimum are in sync.",
+		"เขียนไม่ได้เมื่อ replica ที่ in sync มีน้อยกว่าขั้นต่ำ"},
+	settings.Unclean: {"A partition stays offline until an up-to-date replica returns.",
+		"partition จะ offline จนกว่า replica ที่ข้อมูลครบจะกลับมา"},
+	settings.ELR: {"The cluster needs Kafka 4 and a feature upgrade.",
+		"ต้องใช้ Kafka 4 และ upgrade feature"},
+	settings.Reset:      {"A new group reads the whole topic.", "group ใหม่จะอ่านตั้งแต่ต้น topic"},
+	settings.Commits:    lateCommit,
+	settings.AutoCommit: lateCommit,
+	settings.OffsetStore: {"Your code must store each offset after its work.",
+		"โค้ดต้อง store offset เองหลังทำงานเสร็จ"},
+}
+
+func (r *report) hasRemedy() bool { return r.remedy != nil && len(r.remedy.Measures) > 0 }
+
+// edit is the remedy for a part and its equals.
+type edit struct {
+	settings.Edit
+	part *settings.Part
+}
+
+func (r *report) edits() (all []edit) {
+	for _, p := range r.Parts {
+		if e := p.Edit(r.remedy.Measures); len(e.Set) > 0 {
+			all = append(all, edit{e, p})
+		}
+	}
+	return all
+}
+
+// changes returns the remedy's values by Java's names.
+func (r *report) changes() map[string]string {
+	all := map[string]string{}
+	for _, e := range r.edits() {
+		maps.Copy(all, e.Set)
+	}
+	return all
+}
+
+// assumed returns what the remedy's search has taken for the values that are still asked for.
+func (r *report) assumed() map[string]string {
+	all := map[string]string{}
+	for _, q := range r.questions() {
+		if p := q.Parts[0].Apply(r.remedy.Measures); p.IsOpen(q.Setting) {
+			all[q.Setting] = p.Careful().Text(q.Setting)
+		}
+	}
+	return all
+}
+
+func asPairs(values map[string]string) (pairs []string) {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		pairs = append(pairs, name+"="+values[name])
+	}
+	return pairs
+}
+
+func (r *report) costOf(changes map[string]string) string {
+	var all []string
+	for _, name := range slices.Sorted(maps.Keys(changes)) {
+		if cost := r.Language.Format(costs[name]); !slices.Contains(all, cost) {
+			all = append(all, cost)
+		}
+	}
+	return strings.Join(all, " ")
+}
+
+// remedyAsFlags returns the values for --set that repeat the remedy's search, and their cost.
+func (r *report) remedyAsFlags() (set []string, cost string) {
+	all := r.assumed()
+	maps.Copy(all, r.changes())
+	return asPairs(all), r.costOf(all)
+}
+
+// isLeft reports whether a problem is worse than with careful settings even after the remedy.
+func (r *report) isLeft(o *judge.Outcome) bool {
+	return judge.Needed(r.remedy.After[o.Problem]) < search.CarefulFaults(o.Problem)
+}
+
+func (r *report) remedyTitle() string {
+	switch fix := r.group(judge.Fix); {
+	case slices.ContainsFunc(fix, r.isLeft):
+		return r.Language.Say("A partial remedy", "วิธีแก้ที่ช่วยได้บางส่วน")
+	case len(fix) == 1:
+		return r.Language.Say("The remedy", "วิธีแก้")
+	case len(fix) == 2:
+		return r.Language.Say("One remedy covers both", "แก้ครั้งเดียวได้ทั้งสองข้อ")
+	}
+	return r.Language.Say("One remedy covers them all", "แก้ครั้งเดียวได้ทุกข้อ")
+}
+
+// remedyNote says what the remedy's search assumed, and which problems it leaves or brings.
+func (r *report) remedyNote() string {
+	var all []string
+	if assumed := asPairs(r.assumed()); assumed != nil {
+		all = append(all, r.Language.Say("We tested it with {0}.", "เราทดสอบโดยสมมติว่า {0}",
+			strings.Join(assumed, ", ")))
+	}
+	for _, o := range r.outcomes {
+		if r.isLeft(o) && !o.HasNoRemedy {
+			all = append(all, r.Language.Say("With it, {0}.", "หลังแก้แล้ว {0}",
+				strings.ToLower(r.title(o.Problem))))
+		}
+	}
+	return strings.Join(all, " ")
+}
