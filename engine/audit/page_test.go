@@ -12,15 +12,26 @@ import (
 )
 
 type answer struct {
-	Invalid, Error, Refused, Headline string
+	Invalid, Error, Advice, Headline, Bounds, Round, Result string
 
-	Link     []string
-	Progress *struct{ Faults, Done int }
-	Rows     []struct {
-		ID, Verdict, Interim string
+	Link, Tasks  []string
+	Progress     *struct{ Faults, Done int }
+	Fix, Careful []struct {
+		ID      string
+		Finding struct{ Script, KeyEvent string }
+	}
+	Remedy    *change
+	Questions []struct{ Answers []change }
+}
 
-		Finding *struct{ Script, KeyEvent string }
-		Remedy  *struct{ Set []string }
+type change struct{ Request map[string]string }
+
+// finish repeats a call until the audit has ended.
+func finish(ask func(string, ...string) answer, text string, pairs ...string) answer {
+	for {
+		if a := ask(text, pairs...); a.Progress == nil {
+			return a
+		}
 	}
 }
 
@@ -42,47 +53,69 @@ func openPage(t *testing.T) func(text string, pairs ...string) answer {
 	}
 }
 
-func TestThePageGivesTheCommandsVerdicts(t *testing.T) {
-	ask := openPage(t)
-	a := ask("")
-	for more := true; more; more = a.Progress != nil {
-		a = ask(string(files["app.properties"].Data), "replication.factor=2",
-			"consumer.commits=before-work", "remedies=lost")
-	}
+func TestWorkersGiveThePageTheCommandsFindings_CI(t *testing.T) {
+	pairs := []string{"replication.factor=2", "min.insync.replicas=1", "retries=1",
+		"consumer.commits=before-work"}
 	var command struct {
-		Problems map[string]struct{ Verdict, Script string }
+		Problems map[string]struct{ Script string }
 	}
-	out := audit("app.properties --faults 2 --format json --set replication.factor=2 " +
-		"--set consumer.commits=before-work").Stdout
+	out := audit("app.properties --faults 2 --format json --set " + strings.Join(pairs, " --set ")).Stdout
 	if err := json.Unmarshal(out, &command); err != nil {
 		t.Fatal(err)
 	}
-	if a.Headline != "Yes. We found 6 of these 6 problems." {
-		t.Fatal(a.Headline)
-	}
-	for _, row := range a.Rows {
-		want := command.Problems[row.ID]
-		if row.Verdict != capitalised(want.Verdict) || row.Finding.Script != want.Script ||
-			(row.Remedy != nil) != (row.ID == "lost") {
-			t.Errorf("got %+v, want %+v", row, want)
+	ask, worker, text := openPage(t), openPage(t), string(files["app.properties"].Data)
+	a := ask(text, append(pairs, "workers=3")...)
+	for a.Progress != nil {
+		var results []string
+		for _, task := range a.Tasks {
+			results = append(results, worker("", "play="+task).Result)
 		}
-		story := scenario.Play([]byte(want.Script), scenario.Options{JSON: true, Story: true}).JSON()
-		if !strings.Contains(string(story), `"kind":"`+row.Finding.KeyEvent+`"`) {
-			t.Errorf("%s: its story has no %s", row.ID, row.Finding.KeyEvent)
+		a = ask(text, append(pairs, "round="+a.Round, "results="+strings.Join(results, "\n"))...)
+	}
+	found := slices.Concat(a.Fix, a.Careful)
+	if len(found) != len(command.Problems) || a.Remedy == nil {
+		t.Fatalf("got %+v", a)
+	}
+	for _, p := range found {
+		if want := command.Problems[p.ID].Script; p.Finding.Script != want {
+			t.Errorf("got %+v, want %s", p, want)
+		}
+		story := scenario.Play([]byte(p.Finding.Script), scenario.Options{JSON: true, Story: true}).JSON()
+		if !strings.Contains(string(story), `"kind":"`+p.Finding.KeyEvent+`"`) {
+			t.Errorf("%s: its story has no %s", p.ID, p.Finding.KeyEvent)
 		}
 	}
 }
 
+func TestAnAnswerAndThenTheRemedyLeaveNothingToFix_CI(t *testing.T) {
+	ask, text := openPage(t), "acks=${SECRET}\nreplication.factor=3\nmin.insync.replicas=2"
+	a := finish(ask, text)
+	if len(a.Fix) != 0 || len(a.Questions) != 1 || !strings.Contains(a.Headline, "cannot tell") {
+		t.Fatalf("got %+v", a)
+	}
+	pairs := asPairs(a.Questions[0].Answers[1].Request)
+	a = finish(ask, text, pairs...)
+	if len(a.Questions) != 0 || a.Remedy == nil {
+		t.Fatalf("after %s: %+v", pairs, a)
+	}
+	a = ask(text, slices.Concat(pairs, asPairs(a.Remedy.Request))...)
+	if a.Headline != "We found no way to lose a record." || a.Progress != nil {
+		t.Errorf("the remedy, which has been searched, gives %+v", a)
+	}
+}
+
 func TestOnlyAChangedValueRestartsTheSearch(t *testing.T) {
-	const text = "auto.offset.reset=earliest\n"
+	const text = "replication.factor=3\nmin.insync.replicas=2\n"
 	ask := openPage(t)
 	a := ask(text)
 	for a.Progress.Faults < 2 {
 		a = ask(text)
 	}
-	if lost := a.Rows[0]; a.Headline != "" || lost.Verdict != "" ||
-		!strings.HasSuffix(lost.Interim, "up to 1 fault") {
-		t.Errorf("an unfinished search says %q and %+v", a.Headline, lost)
+	if a.Headline != "" || !strings.Contains(a.Bounds, "up to 1 fault") {
+		t.Errorf("an unfinished search says %+v", a)
+	}
+	if got := ask(text, "round=0", "results=late"); got.Round != a.Round {
+		t.Errorf("stale results give %+v", got)
 	}
 	if got := ask(text, "retries=SECRET"); !strings.Contains(got.Invalid, "retries takes") {
 		t.Errorf("an invalid change gives %+v", got)
@@ -90,7 +123,7 @@ func TestOnlyAChangedValueRestartsTheSearch(t *testing.T) {
 	if got := ask("# SECRET\n" + text); *got.Progress != *a.Progress {
 		t.Errorf("a comment moves the search from %v to %v", a.Progress, got.Progress)
 	}
-	if got := ask(text, "acks=1"); got.Progress.Faults != 0 || got.Rows[0].Interim != "" {
+	if got := ask(text, "acks=1"); got.Progress.Faults != 0 || got.Bounds != "" {
 		t.Errorf("another value keeps %+v", got)
 	}
 }
@@ -107,12 +140,12 @@ func TestAnAbandonedSearchEnds(t *testing.T) {
 
 func TestThePageSearchesNothingThatItCannotRead(t *testing.T) {
 	ask := openPage(t)
-	for text, want := range map[string]string{"SECRET": "", "acks=SECRET": "acks",
+	for text, want := range map[string]string{"SECRET": "Config values", "acks=SECRET": "acks",
 		strings.Repeat("\n", 1<<20+1): "1 MiB"} {
 		for range 2 {
 			a := ask(text, "remedies=lost")
-			if a.Progress != nil || a.Headline != "" || len(a.Link) > 0 ||
-				!strings.Contains(a.Error+a.Refused, want) {
+			if a.Progress != nil || a.Bounds != "" || len(a.Link) > 0 ||
+				!strings.Contains(a.Error+a.Advice, want) {
 				t.Errorf("%.20q gives %+v", text, a)
 			}
 		}

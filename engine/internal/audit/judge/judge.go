@@ -130,39 +130,3 @@ func linesOf(c Case, measures []string) (lines []scan.Position) {
 	}
 	return lines
 }
-
-// Question asks for a setting's value, which is open in some parts.
-type Question struct {
-	Setting string
-	Parts   []*settings.Part
-}
-
-// Questions returns the open values that bear on the undecided problems. For a problem to fix, it
-// adds the unknown ones that a remedy would depend on.
-func Questions(s *settings.Settings, outcomes []*Outcome) (all []Question) {
-	for _, p := range s.Parts {
-		for _, k := range p.Keys() {
-			isMoot := k.Name == settings.MinISR && p.Careful().Number(settings.Replicas) == 1
-			matters := func(o *Outcome) bool {
-				isUnknown := p.Values[k.Name].Source == settings.Unknown
-				return o.Group == Undecided && bearsOn(k.Name, o.Problem) ||
-					o.Group == Fix && o.Problem == search.Lost && isUnknown && worstForLog[k.Name] != ""
-			}
-			if !p.IsOpen(k.Name) || isMoot || !slices.ContainsFunc(outcomes, matters) {
-				continue
-			}
-			i := slices.IndexFunc(all, func(q Question) bool { return q.Setting == k.Name })
-			if i < 0 {
-				i = len(all)
-				all = append(all, Question{Setting: k.Name})
-			}
-			all[i].Parts = append(all[i].Parts, p.Equal...)
-		}
-	}
-	return all
-}
-
-func bearsOn(setting string, p search.Problem) bool {
-	return slices.Contains(against[p], setting) ||
-		slices.ContainsFunc(worstValues[p], func(v values) bool { return v[setting] != "" })
-}

@@ -127,7 +127,8 @@ func (n *nesting) open(i int) {
 	if !f.isBody || before.is(".") { // such as Kotlin's .apply { … }
 		b.Owner = n.ownerOf(callee, i)
 	}
-	if !f.isBody && name.isWord() && copier().MatchString(name.text) {
+	if !f.isBody && name.isWord() && copier().MatchString(name.text) &&
+		!n.at(i+1).is("{", "Map.of", "mapOf") {
 		b.Includes = []int{n.variables[n.at(i+1).text]}
 	}
 	f.isMessage = !f.isBody && (outer.isMessage || name.isWord() && logger().MatchString(name.text))
@@ -197,11 +198,16 @@ func (n *nesting) assign(operator int) {
 func (n *nesting) use(i int) {
 	b, variable := &n.Blocks[n.top().block], n.variables[n.at(i).text]
 	b.LastArgument = n.at(i).text
-	if variable != 0 {
+	isWholeItem := n.at(i-1).is("(", "[", "{", ",", "&", "*", "**", "...") &&
+		n.at(i+1).is(")", "]", "}", ",", "...")
+	if variable != 0 && isWholeItem {
 		b.Uses = append(b.Uses, variable)
 	}
 	isSpread := n.at(i-1).is("...", "**") && n.at(i-2).is("(", "{", ",")
 	if isSpread || n.at(i+1).is("...") {
+		if !isWholeItem { // such as **config["kafka"]
+			variable = 0
+		}
 		b.Includes = append(b.Includes, variable)
 	}
 }

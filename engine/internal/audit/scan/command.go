@@ -10,7 +10,7 @@ var (
 	commandEnd   = Pattern(`&&|\|\||;`)
 	commandTopic = Pattern(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
 	commandFlag  = Pattern(`\s--?(replication-factor|(?:add-|delete-)?config|e|env|` +
-		`request-required-acks|(?:producer|consumer)-property)[\s=]+(\S+)`)
+		`request-required-acks|(?:producer|consumer)-property)[\s=]+(\S+)(\s+(?:[\w?*+/]|-\s))?`)
 )
 
 // readCommand reads the arguments of Kafka's tools, of docker run and of java.
@@ -27,8 +27,11 @@ func (s *scanner) readCommand(lines []string, number int) int {
 		}
 		for i, line := range strings.Split(text, "\n") {
 			line = s.takeSystemProperties(line, number+i)
-			s.addFragment(commandFlag().ReplaceAllString(" "+line, ""), number+i)
+			s.addFragment(commandFlag().ReplaceAllString(" "+line, "$3"), number+i)
 			for _, match := range commandFlag().FindAllStringSubmatch(" "+line, -1) {
+				if match[1] == "replication-factor" && match[3] != "" && !strings.Contains(line, " 2>") {
+					match[2] = unknownValue // more than a number follows
+				}
 				s.addFlag(match[1], unquote(match[2]), number+i)
 			}
 		}

@@ -58,9 +58,9 @@ var (
 	description = Pattern(`^\s*(Topic|PartitionCount|ReplicationFactor|Configs):|` +
 		`^\s*(Dynamic c|All c|Default c|C)onfigs for |^\s*[\w.]+=.* sensitive=(true|false)`)
 	describedTopic    = Pattern(`(?:Topic:\s*|onfigs for topic '?)([\w.-]+)`)
-	describedFactor   = Pattern(`ReplicationFactor:\s*(\d+)`)
+	describedFactor   = Pattern(`ReplicationFactor:\s*(\d+)\s*($|[A-Z]\w+:)`)
 	describedReplicas = Pattern(`Partition:.*?\sReplicas:\s*([\d,]+)`)
-	describedField    = Pattern(`Topic:\s*\S+|ReplicationFactor:\s*\d+|Replicas:\s*[\d,]+|ing Replicas:`)
+	describedField    = Pattern(`Topic:\s*\S+|Partition:.*?\sReplicas:\s*[\d,]+|ing Replicas:`)
 	describedPair     = Pattern(`(?:^|[\s,:])([a-z][a-z0-9.]*)=(delete,compact|[^\s,]*)`)
 )
 
@@ -78,6 +78,7 @@ func (s *scanner) readDescription(lines []string, number int) int {
 	}
 	if match := describedFactor().FindStringSubmatch(line); match != nil {
 		s.addOfTopic("replication.factor", match[1], number)
+		line = strings.Replace(line, match[0], match[2], 1)
 	} else if match := describedReplicas().FindStringSubmatch(line); match != nil && s.topic != last {
 		s.addOfTopic("replication.factor", strconv.Itoa(strings.Count(match[1], ",")+1), number)
 	}

@@ -1,6 +1,7 @@
 package scan
 
 import (
+	"cmp"
 	"strconv"
 	"strings"
 
@@ -166,7 +167,7 @@ func (f flattener) merge(n *yaml.Node, path string, taken map[string]bool) {
 		for i := 0; i < len(n.Content) && f.err == nil; i += 2 {
 			if key := keyText(n.Content[i]); key == "<<" {
 				inherited = append(inherited, n.Content[i+1])
-			} else if !taken[key] && !(f.isCompose && strings.HasPrefix(key, "x-")) {
+			} else if !taken[key] && !(f.isCompose && path == "" && strings.HasPrefix(key, "x-")) {
 				own = append(own, key)
 				f.walk(n.Content[i+1], strings.TrimPrefix(path+"."+key, "."), key)
 			}
@@ -182,10 +183,11 @@ func (f flattener) merge(n *yaml.Node, path string, taken map[string]bool) {
 
 // keyText also takes Spring's [a.b] without quotes, which is a sequence.
 func keyText(n *yaml.Node) string {
-	if len(n.Content) == 1 {
-		return n.Content[0].Value
+	var parts []string
+	for _, part := range n.Content {
+		parts = append(parts, keyText(part))
 	}
-	return n.Value
+	return cmp.Or(strings.Join(parts, " "), n.Value, n.Anchor)
 }
 
 // containerVariable reads an item of a Kubernetes container's env, if the mapping is one.
@@ -209,6 +211,9 @@ func (f flattener) scalar(n *yaml.Node, path, key string) {
 	line, text := f.linesBefore+n.Line, strings.TrimSpace(n.Value)
 	if n.Tag == "!!int" {
 		text = strings.ReplaceAll(text, "_", "")
+	}
+	if !strings.HasPrefix(n.Tag, "!!") { // a function, such as CloudFormation's !Ref
+		text = unknownValue + " " + text
 	}
 	name, value, isPair := strings.Cut(text, "=")
 	isBlock := n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0

@@ -32,31 +32,38 @@ type brokerCount struct {
 // service is one of a Compose file.
 type service struct {
 	brokerCount
-	document                               int
-	image, roles                           string
-	hasCommand, isConfigured, startsBroker bool
+	document                          int
+	image, roles                      string
+	isConfigured, hasDefaults         bool
+	hasCommand, startsBroker, isBuilt bool
 }
 
 var (
 	brokerImage = scan.Pattern(`(^|/)((cp-|cp-enterprise-)?kafka(-native|-kraft)?|cp-server|` +
 		`confluent-local|redpanda|fast-data-dev)([:@]|$)`)
-	toolImage      = scan.Pattern(`-ui|kafdrop|akhq|manager|exporter|connect|registry|rest|console`)
-	brokerVariable = scan.Pattern(`^(KAFKA_(?:CFG_)?)(BROKER_ID|NODE_ID|PROCESS_ROLES|LISTENERS|` +
-		`ADVERTISED_\w+|ZOOKEEPER_CONNECT|DEFAULT_REPLICATION_FACTOR|MIN_INSYNC_REPLICAS)$`)
+	toolImage = scan.Pattern(`-ui|kafdrop|akhq|manager|exporter|connect|registry|rest|console`)
+
+	// brokerVariable matches those that only a broker has. An application may have one of topicDefault.
+	brokerVariable = scan.Pattern(`^KAFKA_(CFG_\w+|BROKER_ID|NODE_ID|PROCESS_ROLES|LISTENERS|` +
+		`ADVERTISED_\w+|OFFSETS_TOPIC_REPLICATION_FACTOR)$`)
+	topicDefault = scan.Pattern(`^KAFKA_(DEFAULT_REPLICATION_FACTOR|MIN_INSYNC_REPLICAS)$`)
 )
 
 func (s *service) read(e scan.Entry) {
-	if match := brokerVariable().FindStringSubmatch(e.Key); match != nil {
-		s.prefix = match[1]
-		// A container that creates topics may be given ZooKeeper's address, or dummy values.
-		s.isConfigured = s.isConfigured || match[2] != "ZOOKEEPER_CONNECT" && e.Value != "ignored"
-		if match[2] == "PROCESS_ROLES" {
-			s.roles = e.Value
-		}
+	// A container that only creates topics may be given dummy values.
+	s.isConfigured = s.isConfigured || brokerVariable().MatchString(e.Key) && e.Value != "ignored"
+	s.hasDefaults = s.hasDefaults || topicDefault().MatchString(e.Key)
+	if strings.HasPrefix(e.Key, "KAFKA_CFG_") {
+		s.prefix = "KAFKA_CFG_"
+	}
+	if strings.HasSuffix(e.Key, "_PROCESS_ROLES") {
+		s.roles = e.Value
 	}
 	switch strings.TrimPrefix(e.Key, "services."+e.Service+".") {
 	case "image":
 		s.image, s.at = e.Value, e.Position
+	case "build", "build.context":
+		s.isBuilt = true
 	case "command", "entrypoint":
 		s.hasCommand = true
 		s.startsBroker = s.startsBroker || e.Value != ""
@@ -71,7 +78,8 @@ func (s *service) isBroker() bool {
 	} else if brokerImage().MatchString(s.image) {
 		return s.isConfigured || s.startsBroker || !s.hasCommand
 	}
-	return s.isConfigured && !toolImage().MatchString(s.image)
+	isExcerpt := s.image == "" && !s.isBuilt
+	return s.isConfigured && !toolImage().MatchString(s.image) || s.hasDefaults && isExcerpt
 }
 
 // countBrokers returns the smallest cluster among the Compose files and Strimzi's resources.

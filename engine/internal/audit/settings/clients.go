@@ -5,7 +5,6 @@ import (
 	"maps"
 	"regexp"
 	"slices"
-	"strings"
 
 	"kaenlog/engine/internal/audit/scan"
 	"kaenlog/engine/internal/server/meta"
@@ -68,6 +67,9 @@ const (
 	byCalls                   // in the constructor's arguments, and later on the client
 )
 
+// hasOwnObject reports whether settings are built up apart from the client, often in another function.
+func (s style) hasOwnObject() bool { return s == byProperties || s == byFields }
+
 // library is the table of one client.
 type library struct {
 	id     Client
@@ -76,6 +78,7 @@ type library struct {
 
 	// How it is recognised in code.
 	sign         pattern
+	startsFresh  pattern               // code that configures it from its defaults, even without a constructor
 	constructors map[scan.Side]pattern // for a scan.Block's Head
 	uses         map[scan.Side]pattern // code that has this side; by default, anyUse
 
@@ -94,17 +97,6 @@ type library struct {
 	resolveProducer, resolveConsumer func(*Part)
 }
 
-// clientOption is a client's name for a setting.
-type clientOption struct {
-	name, setting string
-
-	// spellings has pairs of the client's value and ours. A remedy uses the first that fits.
-	spellings []string
-	means     string // the value, if it is enough that the option is there
-	isCall    bool
-	offset    int64 // what the client's number has more than ours
-}
-
 func bySide(producer, consumer string) map[scan.Side]pattern {
 	return map[scan.Side]pattern{scan.Producer: scan.Pattern(producer),
 		scan.Consumer: scan.Pattern(consumer)}
@@ -112,8 +104,8 @@ func bySide(producer, consumer string) map[scan.Side]pattern {
 
 var clientSides = []scan.Side{scan.Producer, scan.Consumer}
 
-var anyUse = bySide(`(?i)produce|publish|\bsink|\boutputs?\b|exporter|writer|deliver_message`,
-	`(?i)consum|subscri|\binputs?\b|receiver|kafka_?source|readStream|group.?id`)
+var anyUse = bySide(`(?i)produce|publish|\bsink|\boutputs?\b|exporter|writer|deliver_message|\backs|_acks|kafka.retries`,
+	`(?i)consum|subscri|\binputs?\b|receiver|kafka_?source|readStream|group.?id|offset.?reset`)
 
 // use returns the pattern of code that has a side of this client.
 func (lib *library) use(side scan.Side) *regexp.Regexp {
@@ -121,32 +113,6 @@ func (lib *library) use(side scan.Side) *regexp.Regexp {
 		return anyUse[side]()
 	}
 	return lib.uses[side]()
-}
-
-// java is Kafka's own client, 4.1, whose defaults are those of Keys.
-var java = &library{
-	id: Java, title: "Java", style: byProperties, isJava: true,
-	sign: scan.Pattern(`org\.apache\.kafka\.clients|Kafka(Producer|Consumer)[<\[]|` +
-		`(Producer|Consumer)Config\.[A-Z]+_`),
-	constructors:    bySide(`\bKafkaProducer\(`, `\bKafkaConsumer\(`),
-	uses:            bySide(`ProducerRecord|KafkaProducer`, `ConsumerRecord|KafkaConsumer`),
-	resolveProducer: resolveJavaProducer,
-	resolveConsumer: resolveJavaConsumer,
-}
-
-// otherClient stands for any that has no table. Its sign lists only those that could be taken for
-// one of the others, or be overlooked beside one: see findOtherClients for the rest.
-var otherClient = &library{
-	id: OtherClient, style: byArguments,
-	sign: scan.Pattern(`org\.apache\.(flink|spark|camel|storm|beam|kafka\.streams)|kafka\.javaapi|` +
-		`io\.micronaut|@confluentinc/kafka-javascript|kafka-node|pykafka|[Kk]arafka|watermill|` +
-		`lovoo/goka|KafkaFlow|MassTransit|faststream|output\s*\{\s*kafka\b`),
-	unknown: []string{Acks, Idempotence, Retries, InFlight, AutoCommit, Reset, Commits},
-	resolveProducer: func(p *Part) {
-		if p.IsOn(Idempotence) && p.Text(Acks) != "all" { // which of the two wins is not known
-			p.Values[Idempotence] = Value{Text: "false", Source: Implied}
-		}
-	},
 }
 
 func (lib *library) defaultOf(k Key) string { return cmp.Or(lib.defaults[k.Name], k.Default) }
@@ -166,88 +132,6 @@ func (lib *library) isKinOf(other *library) bool {
 func (p *Part) CanSet(name string) bool {
 	return p.library.options == nil || name == Commits || slices.ContainsFunc(p.library.options,
 		func(o clientOption) bool { return o.setting == name })
-}
-
-// qualifier matches a package's name, which an import may change, and a conversion to a number.
-var (
-	qualifier  = scan.Pattern(`\b[a-z]\w*\.`)
-	conversion = scan.Pattern(`^(?:int\d*|RequiredAcks)\((.*)\)$`)
-	goDuration = scan.Pattern(`^(?:(\d{1,9})\*)?(Millisecond|Second|Minute)(?:\*(\d{1,4}))?$`)
-)
-
-var unitsMs = map[string]int64{"Millisecond": 1, "Second": 1000, "Minute": 60_000}
-
-// translate turns a candidate in the client's own name and value into Kafka's, if it is an option.
-func (lib *library) translate(c *candidate) bool {
-	i := slices.IndexFunc(lib.options, func(o clientOption) bool {
-		return o.isCall == (c.Form == scan.Call) && strings.HasSuffix("."+c.Key, "."+o.name)
-	})
-	if i < 0 {
-		return false
-	}
-	o := lib.options[i]
-	c.name = o.setting
-	text := conversion().ReplaceAllString(qualifier().ReplaceAllString(c.Value, ""), "$1")
-	duration := goDuration().FindStringSubmatch(text)
-	switch {
-	case o.means != "" && c.Value != "nil":
-		c.Value, c.IsComputed = o.means, false
-	case duration != nil:
-		units := number(cmp.Or(duration[1], "1")) * number(cmp.Or(duration[3], "1"))
-		c.Value, c.IsComputed = itoa(units*unitsMs[duration[2]]), false
-	case text == itoa(number(text)):
-		c.Value, c.IsComputed = itoa(number(text)-o.offset), false
-	}
-	for pair := range slices.Chunk(o.spellings, 2) {
-		isString := strings.HasPrefix(pair[0], `"`)
-		spelling := strings.Trim(qualifier().ReplaceAllString(pair[0], ""), `"`)
-		if text == spelling && !(isString && c.IsComputed) {
-			c.Value, c.IsComputed = pair[1], false
-			break
-		}
-	}
-	return true
-}
-
-// spell returns "" for a value that one gets by leaving an option out.
-func (lib *library) spell(setting, text string) string {
-	line := setting + "=" + text
-	for _, o := range lib.options {
-		switch {
-		case o.setting != setting:
-		case o.means == text && strings.HasSuffix(lib.format, ")"):
-			return strings.NewReplacer("NAME", o.name, "VALUE", "").Replace(lib.format)
-		case o.means == text:
-			return o.name + "(ctx)"
-		case o.means != "":
-			line = ""
-		default:
-			return strings.NewReplacer("NAME", o.name, "VALUE", o.spell(text)).Replace(lib.format)
-		}
-	}
-	return line
-}
-
-func (o clientOption) spell(text string) string {
-	for pair := range slices.Chunk(o.spellings, 2) {
-		if pair[1] == text && o.offset == 0 {
-			return pair[0]
-		}
-	}
-	switch {
-	case o.offset != 0:
-		return itoa(number(text) + o.offset)
-	case o.isCall && strings.HasSuffix(o.setting, ".ms"):
-		return text + " * time.Millisecond"
-	}
-	return text
-}
-
-func (lib *library) lineEnd(setting string) string {
-	if lib.isInList && setting != Commits {
-		return ","
-	}
-	return ""
 }
 
 // variant returns a copy of the table, in which some defaults and options take precedence.

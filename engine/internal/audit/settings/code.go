@@ -17,6 +17,8 @@ type codeReader struct {
 	sides       map[draftKey]bool     // whether a document uses a side
 }
 
+var topicCreation = scan.Pattern(`(?i)\.create_?topics?(async)?$`)
+
 func (r *reading) readCode(entries []scan.Entry) {
 	cr := codeReader{reading: r, objects: newObjects(r.text.Blocks, entries),
 		isClaimed: map[scan.Entry]bool{}, constructed: map[draftKey][]*draft{}, sides: map[draftKey]bool{}}
@@ -30,10 +32,22 @@ func (r *reading) readCode(entries []scan.Entry) {
 	for _, c := range cr.findConstructors() {
 		cr.readConstructor(c)
 	}
+	var ofTopics []scan.Entry // they come last, since they depend on what is beside them
 	for _, e := range entries {
-		if !cr.isClaimed[e] {
+		switch {
+		case cr.isClaimed[e]:
+		case e.Form == scan.Literal && isOfCluster(e.Key):
+			ofTopics = append(ofTopics, e)
+		case e.Form == scan.Call && topicCreation().MatchString(e.Key) && len(r.topicBlocks) == 0:
+			r.noteUnread(e.Position, Replicas, message{
+				"This line creates a topic, but we could not read its replicas.",
+				"บรรทัดนี้สร้าง topic แต่ตัวตรวจอ่านจำนวน replica ไม่ออก"})
+		default:
 			cr.readLoose(e)
 		}
+	}
+	for _, e := range ofTopics {
+		cr.readLooseOfTopic(newCandidate(e))
 	}
 }
 
@@ -100,32 +114,42 @@ func (r codeReader) readConstructor(call constructor) {
 		entries, _ = r.contents(r.holderOf(call.block), isOwn)
 	}
 	for _, e := range entries {
-		table := lib
-		if e.Block == call.block {
-			table = d.library
-		}
-		c, side := r.candidateOf(table, e)
-		isIgnored := lib == kafkaJS && c.name == Acks && r.blocks[e.Block].Owner == call.block
-		if isIgnored {
-			r.noteIneffective(c)
-			r.warn(c, "KafkaJS takes acks in send(), so it has no effect here.",
-				"KafkaJS รับ acks ที่ send() ใส่ตรงนี้จึงไม่มีผล")
-		} else if side == d.side {
-			r.take(d, c)
-			d.isPartial = d.isPartial || lib.style <= byFields && e.Block != call.block && r.isOfLoaded(e) &&
-				r.objectOf(e.Block) != r.holderOf(call.block)
-		}
-		isMisplaced := lib.style == byProperties && keyOf(c.name).part() == scan.Topic
-		if side == d.side || isMisplaced || side != "" && c.isAmbiguous() {
-			r.isClaimed[e] = true
-		}
+		r.readArgument(call, d, e)
 	}
+}
+
+// readArgument reads an entry that reaches a constructor, or the client that it returns.
+func (r codeReader) readArgument(call constructor, d *draft, e scan.Entry) {
+	lib := call.library
+	if e.Block == call.block {
+		lib = d.library // its variant, if it has one
+	}
+	c, side := r.candidateOf(lib, e)
+	isMisplaced := lib.style == byProperties && keyOf(c.name).part() == scan.Topic
+	if side == d.side || isMisplaced || side != "" && c.isAmbiguous() {
+		r.isClaimed[e] = true
+	}
+	if side != d.side {
+		return
+	}
+	if lib == kafkaJS && c.name == Acks && r.blocks[e.Block].Owner == call.block {
+		r.noteIneffective(c)
+		r.warn(c, "KafkaJS takes acks in send(), so it has no effect here.",
+			"KafkaJS รับ acks ที่ send() ใส่ตรงนี้จึงไม่มีผล")
+		return
+	}
+	if object := r.objectOf(e.Block); r.blocks[object].IsVariable && object != r.holderOf(call.block) {
+		d.isPartial = d.isPartial || lib.style.hasOwnObject() && r.isOfLoaded(e)
+		isTooLate := lib.style != byCalls && e.Line > d.at.Line && r.blocks[object].Line < d.at.Line
+		c.IsConditional = c.IsConditional || isTooLate && isCareful(c.name, c.Value)
+	}
+	r.take(d, c)
 }
 
 // hidesSettings reports whether a constructor gets its settings in an object that is not shown.
 func (r codeReader) hidesSettings(call constructor, entries []scan.Entry) bool {
 	argument := r.blocks[call.block].LastArgument
-	if call.library.style > byFields && call.library != kafkaJS || isOneOf(argument, "|nil") {
+	if !call.library.style.hasOwnObject() && call.library != kafkaJS || isOneOf(argument, "|nil") {
 		return false
 	}
 	isSetting := func(e scan.Entry) bool { return e.Form != scan.Call }
@@ -170,10 +194,6 @@ func (r codeReader) candidateOf(lib *library, e scan.Entry) (candidate, scan.Sid
 // readLoose reads an entry that is not seen to reach a constructor.
 func (r codeReader) readLoose(e scan.Entry) {
 	doc := r.document(e.Document)
-	if e.Form == scan.Literal && isOfCluster(e.Key) {
-		r.readLooseOfTopic(newCandidate(e))
-		return
-	}
 	for _, lib := range doc.libraries {
 		c, side := r.candidateOf(lib, e)
 		if side == "" {
@@ -185,7 +205,7 @@ func (r codeReader) readLoose(e scan.Entry) {
 			clients = r.constructed[draftKey{client: lib.id, side: side}]
 		}
 		switch {
-		case lib.style <= byFields:
+		case lib.style.hasOwnObject():
 			r.addToObject(lib, side, c)
 		case clients == nil && c.isAmbiguous() && r.byOwner[key] == nil:
 		case clients == nil:
@@ -226,7 +246,7 @@ func (r codeReader) readLooseOfTopic(c candidate) {
 	doc := r.document(c.Document)
 	owner := scope{c.Document, r.objectOf(c.Block)}.String()
 	isBesideProducer := r.byOwner[draftKey{doc.libraries[0].id, scan.Producer, owner}] != nil
-	isMapOfClient := isBesideProducer && !strings.HasSuffix(r.blocks[c.Block].Head, "{")
+	isMapOfClient := isBesideProducer && r.blocks[c.Block].Owner != 0 // and not a bare list
 	switch {
 	case c.Side == scan.Other:
 	case isMapOfClient, (doc.hasSigns || doc.isOfClient) && !doc.createsTopics && !doc.isOfBroker:

@@ -14,6 +14,7 @@ type document struct {
 	values map[string]string // by key
 
 	isOfBroker, isOfClient, isOfStreams bool
+	listsConsumer                       bool // by Kafka's own names
 	isList                              bool // of YAML mappings, each with its own settings
 	isProgram                           bool // its "properties" are the variables of some code
 	isInfrastructure                    bool // such as a Compose file or a manifest
@@ -58,6 +59,7 @@ func (r *reading) indexDocuments(entries []scan.Entry) {
 		if e.Form != scan.Logged {
 			doc.classify(e)
 		}
+		r.hasBroker = r.hasBroker || doc.isOfBroker
 	}
 }
 
@@ -70,6 +72,12 @@ func (doc *document) classify(e scan.Entry) {
 		doc.isOfClient = true
 	case "application.id":
 		doc.isOfStreams = true
+	}
+	if e.Form == scan.Variable && brokerVariable().MatchString(e.Key) {
+		doc.isOfBroker = true
+	}
+	if e.Key != ackMode && sideOf(e.Key) == scan.Consumer {
+		doc.listsConsumer = true
 	}
 	if e.Service != "" || e.Key == "kind" || e.Form == scan.Tool {
 		doc.isInfrastructure = true

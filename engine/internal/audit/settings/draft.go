@@ -131,16 +131,6 @@ func (r *reading) buildClients() {
 	}
 }
 
-func (p *Part) doubtDefaults(oldClient scan.Position) {
-	for _, name := range []string{Acks, Idempotence} {
-		if p.given[name].Source == "" && p.given[Idempotence].Text != "true" {
-			p.given[name] = Value{Source: Unknown, Position: oldClient, note: p.language.Say(
-				"This looks like a client from before Kafka 3.0, whose default for {0} is weaker.",
-				"ดูเหมือนเป็น client รุ่นก่อน Kafka 3.0 ซึ่งค่า default ของ {0} เสี่ยงกว่ารุ่นปัจจุบัน", name)}
-		}
-	}
-}
-
 // sources are the drafts from which a partial one may get the rest of its settings: a file, or a map
 // that no constructor is seen to use. They are listed by document, and all of them under 0.
 type sources map[int][]*draft

@@ -9,6 +9,7 @@ var noLimit = itoa(maxInt)
 var sarama = &library{
 	id: Sarama, title: "Sarama", style: byFields, format: "config.NAME = VALUE",
 	sign:         scan.Pattern(`sarama[."]|\.Producer\.(RequiredAcks|Idempotent|Return\.\w+)\s*=`),
+	startsFresh:  scan.Pattern(`\.NewConfig\(\)`),
 	constructors: bySide(`sarama\.New(Sync|Async)Producer`, `sarama\.NewConsumerGroup`),
 	uses:         bySide(`\.Producer\.|ProducerMessage|yncProducer`, `\.Consumer\.|sarama\.\w*Consumer`),
 	options: []clientOption{

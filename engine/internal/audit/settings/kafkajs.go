@@ -7,6 +7,7 @@ import "kaenlog/engine/internal/audit/scan"
 var kafkaJS = &library{
 	id: KafkaJS, title: "KafkaJS", style: byCalls, format: "NAME: VALUE", isInList: true,
 	sign:         scan.Pattern(`kafkajs|new Kafka\(\{|Transport\.KAFKA|ClientKafka`),
+	startsFresh:  scan.Pattern(`Transport\.KAFKA,\s*options:\s*\{`),
 	constructors: bySide(`\.producer\(`, `\.consumer\(`),
 	uses: bySide(`(?i)producer|ClientKafka|ClientsModule`,
 		`(?i)consumer|@(Message|Event)Pattern`),

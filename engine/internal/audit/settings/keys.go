@@ -176,6 +176,11 @@ func (k Key) parse(text string) (string, bool) {
 	return text, isOneOf(text, k.choices)
 }
 
+func isValid(name, text string) bool {
+	_, ok := keyOf(name).parse(text)
+	return ok
+}
+
 func (k Key) usage(l language) string {
 	if k.choices != "" {
 		return option.Or(k.choices, l.Say("or", "หรือ"))

@@ -12,6 +12,7 @@ var librdkafka = &library{
 	id: Librdkafka, title: "librdkafka", style: byProperties,
 	sign: scan.Pattern(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|kafka\.ConfigMap|` +
 		`new (Producer|Consumer)Config(\(\))?\s*\{`),
+	startsFresh: scan.Pattern(`["'](bootstrap\.servers|metadata\.broker\.list)["']`),
 	constructors: bySide(
 		`^(new )?(\w*[Kk]afka\.)?(Serializing|Avro)?Producer\(|^\w*kafka\.NewProducer\(|`+
 			`^new ProducerConfig[({]`,

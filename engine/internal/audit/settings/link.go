@@ -44,8 +44,7 @@ func (p *Part) properties(prefix string) (lines []string) {
 			name = "producer." + name
 		}
 		isOtherDefault := v.Source == Default && v.Text != table.defaultOf(k)
-		isImpliedByText := v.Source == Implied && (v.Line > 0 || p.given[k.Name].Source == Implied ||
-			p.isPartial && k.Name == InFlight && p.library == sarama)
+		isImpliedByText := v.Source == Implied && (v.Line > 0 || p.given[k.Name].Source == Implied)
 		switch {
 		case v.Source == Unknown:
 			lines = append(lines, name+"=${unknown}")

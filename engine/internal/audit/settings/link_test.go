@@ -1,34 +1,53 @@
 package settings
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
 
-func checkProperties(t *testing.T, s *Settings) {
+// meaning lists what a search would use of each part. A link does not keep a stand-in.
+func meaning(s *Settings) (all []string) {
+	for _, p := range s.Parts {
+		if p.IsAbsent {
+			continue
+		}
+		text, careful := string(p.Client()), p.Careful()
+		for _, k := range Keys {
+			if p.IsOpen(k.Name) {
+				text += " " + k.Name + "=?"
+			} else if k.part() == p.Side {
+				text += " " + k.Name + "=" + careful.Text(k.Name)
+			}
+		}
+		all = append(all, text)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+func checkLink(t *testing.T, s *Settings) {
 	t.Helper()
 	if s.Refused != "" {
 		return
 	}
-	text := strings.Join(s.Properties(), "\n")
-	again := mustPaste(t, text, Options{Client: s.Client})
+	lines, client := s.Link()
+	text := strings.Join(lines, "\n")
+	again := mustPaste(t, text, Options{Client: client})
 	if again.Refused != "" || strings.Contains(text, "SECRET") {
-		t.Errorf("%s, refused %q:\n%s", s.Client, again.Refused, text)
+		t.Errorf("%s, refused %q:\n%s", client, again.Refused, text)
 	}
-	for _, k := range s.Changeable() {
-		got, want := again.Values[k.Name], s.Values[k.Name]
-		if got.Text != want.Text || (got.Source == Unknown) != (want.Source == Unknown) {
-			t.Errorf("%s, %s: got %+v, want %+v from\n%s", s.Client, k.Name, got, want, text)
-		}
+	if got, want := meaning(again), meaning(s); !slices.Equal(got, want) {
+		t.Errorf("%s:\ngot  %q\nwant %q\nfrom %q", client, got, want, text)
 	}
 }
 
-func TestPropertiesGiveTheSameValues(t *testing.T) {
+func TestALinkGivesTheSameValues(t *testing.T) {
 	for _, client := range []Client{"", Java, Spring, Librdkafka} {
 		for _, c := range samples {
-			checkProperties(t, mustPaste(t, c.text, Options{Client: client}))
+			checkLink(t, mustPaste(t, c.text, Options{Client: client}))
 		}
-		for _, k := range mustPaste(t, "", Options{Client: client}).Changeable() {
+		for _, k := range allKeys {
 			values := k.Choices()
 			if len(values) == 0 {
 				values = []string{"2", "40000"}
@@ -36,7 +55,7 @@ func TestPropertiesGiveTheSameValues(t *testing.T) {
 			for _, value := range values {
 				o := Options{Client: client, Set: map[string]string{k.Name: value}}
 				if s, err := paste("", o); err == nil {
-					checkProperties(t, s)
+					checkLink(t, s)
 				}
 			}
 		}

@@ -17,6 +17,7 @@ var mentionPatterns = map[string]pattern{
 		`\bisr min`),
 	Replicas: scan.Pattern(`repl(ica|ication)? ?factor|replicas\b|replicas? ?(assignment|count)|` +
 		`\b(replication|rf) ?(=|\d|$)`),
+	Retries: scan.Pattern(`(kafka|producer)( max)? retries`), // alone, the word is too common
 	Unclean: scan.Pattern(`unclean ?(leader|election)`),
 	Acks: scan.Pattern(`(\b|required?|producer|kafka|request|set|with)acks|` +
 		`(required?|producer|leader|\bno) ?ack(nowledge?ments?)?\b|\back (level|policy)|` +
@@ -30,7 +31,7 @@ var mentionPatterns = map[string]pattern{
 var (
 	// stems are in every match of those patterns. They spare most text the slower test.
 	stems = []string{"ack", "repl", "sync", "isr", "rf", "unclean", "idempot", "commit", "offset",
-		"beginning", "require", "wait", "response", "seek"}
+		"beginning", "require", "wait", "response", "seek", "retries"}
 
 	// separateNames handles an escape or a flag that touches a name.
 	separateNames = strings.NewReplacer(`\t`, " ", `\n`, " ", "-Dacks", " acks", "-Xacks", " acks",
@@ -75,7 +76,7 @@ func mentionedSettings(text string) (names []string) {
 		return nil
 	}
 	words := somethingElse().ReplaceAllString(asWords(separateNames.Replace(text)), "=")
-	for _, name := range durabilitySettings {
+	for _, name := range slices.Concat(durabilitySettings, []string{Retries}) {
 		if rest := mentionPatterns[name]().ReplaceAllString(words, "="); rest != words {
 			names, words = append(names, name), rest
 		}

@@ -78,7 +78,8 @@ func (o *objects) contents(start int, isOwn func(block int) bool) (all []scan.En
 		if o.budget < 0 {
 			return nil, true
 		}
-		isPartial = isPartial || slices.ContainsFunc(b.Includes, o.isLoaded)
+		isOption := id != start && strings.HasPrefix(b.Head, "kgo.") // kgo.SeedBrokers(list...)
+		isPartial = isPartial || !isOption && slices.ContainsFunc(b.Includes, o.isLoaded)
 		all = append(all, o.entries[id]...)
 		pending = append(pending, o.children[id]...)
 		pending = append(pending, b.Uses...)

@@ -80,7 +80,8 @@ func number(text string) int64 {
 func (p *Part) Keys() (keys []Key) {
 	for _, k := range allKeys {
 		isListed := slices.Contains(Keys, k) || p.Values[k.Name].Source != Default
-		if k.part() == p.Side && isListed {
+		isForeign := p.IsJava() && isOnlyOfLibrdkafka(k.Name)
+		if k.part() == p.Side && isListed && !isForeign {
 			keys = append(keys, k)
 		}
 	}

@@ -92,8 +92,11 @@ func (r *reading) chooseProfiles(entries []scan.Entry, chosen string) ([]scan.En
 // risky value in any of them leaves its setting unknown.
 func (r *reading) noteInactive(e scan.Entry, isUndecided bool) {
 	for _, name := range mentionedSettings(e.Key + "=" + e.Value) {
-		if !isUndecided || isCareful(name, e.Value) {
-			r.noteRead(e, name)
+		r.noteRead(e, name)
+		if isUndecided && !isCareful(name, e.Value) {
+			r.noteUnread(e.Position, name, message{
+				"We cannot tell whether this profile is active, so {0} is unknown until you choose one.",
+				"บอกไม่ได้ว่า profile นี้ active หรือไม่ จึงไม่รู้ค่าของ {0} จนกว่าจะเลือก profile"})
 		}
 	}
 }

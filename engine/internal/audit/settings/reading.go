@@ -36,6 +36,7 @@ type reading struct {
 	connectors      map[scope]*draft
 	topicBlocks     map[int]*draft
 	hasApplications bool // several of Spring
+	hasBroker       bool
 	hasSmallRye     bool
 
 	// What the entries give.
@@ -109,7 +110,8 @@ func (r *reading) readEntries(entries []scan.Entry) {
 	r.findConnectors(entries)
 	r.findTopicBlocks(entries)
 	readers := []func(candidate) bool{r.readLink, r.readStrimzi, r.readTopicBlock, r.readSpring,
-		r.readCloudStream, r.readSmallRye, r.readConnect, r.readBrokerVariable, r.readProperty}
+		r.readCloudStream, r.readSmallRye, r.readConnect, r.readBrokerVariable,
+		r.readShipper, r.readProperty}
 	var code []scan.Entry
 	for _, e := range entries {
 		c := newCandidate(e)
@@ -141,7 +143,8 @@ func (r *reading) readProperty(c candidate) bool {
 	switch {
 	case c.Side == scan.Other:
 		r.noteInactive(c.Entry, false)
-	case c.name == Retries && doc.isProgram: // a variable of its own
+	case doc.isProgram && c.Form == scan.Property &&
+		(c.name == Retries || !isValid(c.name, c.Value)): // a variable of its own
 	case c.Side == "" && isShared(c.name) && doc.isOfBroker && !doc.isOfClient:
 	case c.Side == scan.Topic && c.Form == scan.Tool:
 		r.takeOfTopic(r.topic(c.Topic, c.Entry), c)

@@ -5,8 +5,6 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/audit/scan"
-	"kaenlog/engine/internal/play/syntax"
-	"kaenlog/engine/internal/server/meta"
 )
 
 // resolve adds defaults and implied values to the given ones, as the client does when it starts.
@@ -39,10 +37,9 @@ func (p *Part) resolveValue(k Key) {
 	if v.note != "" {
 		p.warnings = append(p.warnings, Warning{v.note, k.Name, v.Position})
 	}
-	isHidden := p.isPartial && slices.Contains(durabilitySettings, k.Name) && p.CanSet(k.Name)
 	switch {
 	case v.Source != "":
-	case isHidden, slices.Contains(p.library.unknown, k.Name):
+	case p.hides(k.Name):
 		v.Source = Unknown
 	case assumptions[k.Name] != "":
 		v.Source = Assumed
@@ -54,11 +51,18 @@ func (p *Part) resolveValue(k Key) {
 	p.refused = cmp.Or(p.refused, v.refusal)
 }
 
+// hides reports whether a setting that the input does not show may still differ from its default.
+func (p *Part) hides(name string) bool {
+	goesWithIdempotence := name == InFlight && p.Client() == Sarama
+	matters := slices.Contains(durabilitySettings, name) || goesWithIdempotence
+	return p.isPartial && matters && p.CanSet(name) || slices.Contains(p.library.unknown, name)
+}
+
 func (p *Part) resolveProducer() {
 	if p.IsOn(Idempotence) && p.isKnown(Idempotence) || p.isTransactional {
 		// A stand-in must not be the reason for a refusal.
 		for name, text := range p.idempotenceNeeds() {
-			if !p.isKnown(name) || p.isPartial {
+			if !p.isKnown(name) {
 				p.imply(name, text)
 			}
 		}
@@ -102,47 +106,6 @@ func (p *Part) checkIdempotence() {
 			p.refuse("idempotence does not work with {0}", "idempotence ใช้กับ {0} ไม่ได้",
 				p.Spell(name, p.Text(name)))
 		}
-	}
-}
-
-func resolveJavaProducer(p *Part) {
-	given := map[string]int64{}
-	for _, k := range Keys {
-		if k.Side == scan.Producer && (p.isSet(k.Name) || p.Text(k.Name) != k.Default) {
-			given[k.Name] = p.Number(k.Name)
-		}
-	}
-	if !p.isKnown(Linger, RequestTimeout) {
-		delete(given, DeliveryTimeout) // whether it is long enough cannot be told
-	}
-	producer, conflict := meta.ResolveProducer(given)
-	if conflict != "" && p.refused == "" {
-		leastMs := min(p.Number(Linger), maxInt) + p.Number(RequestTimeout)
-		p.refused = syntax.ConflictText(p.language, conflict, leastMs)
-	}
-	if producer.IdempotenceOffBy != "" {
-		p.turnOffIdempotence(producer.IdempotenceOffBy)
-	}
-	if producer.DeliveryTimeoutRaised {
-		p.imply(DeliveryTimeout, itoa(producer.DeliveryTimeoutMs))
-	}
-	if p.Values[Acks].Source == Default && p.Text(Acks) == "all" && p.Client() != Connect {
-		p.warn(Acks, "The defaults are those of Java's client since 3.0. Older ones have acks=1.",
-			"ค่า default เป็นของ Java client ตั้งแต่ 3.0 รุ่นที่เก่ากว่านั้นใช้ acks=1")
-	}
-}
-
-// Source: ConsumerConfig.checkUnsupportedConfigsPostProcess, and Heartbeat.
-func resolveJavaConsumer(p *Part) {
-	for _, name := range []string{Session, heartbeat} {
-		if p.Text(groupProtocol) == "consumer" && p.isSet(name) && !p.Values[name].isLogged {
-			p.refuse("{0} cannot be used with group.protocol=consumer",
-				"{0} ใช้กับ group.protocol=consumer ไม่ได้", name)
-		}
-	}
-	if p.isKnown(heartbeat, Session) && p.Number(heartbeat) >= p.Number(Session) {
-		p.refuse("heartbeat.interval.ms must be below session.timeout.ms",
-			"heartbeat.interval.ms ต้องน้อยกว่า session.timeout.ms")
 	}
 }
 

@@ -4,7 +4,10 @@ package settings
 // NAME=? for each unknown one, in the order of Keys. warns has parts of warnings.
 type sample struct{ name, text, want, warns string }
 
-const inFlight = " " + InFlight
+const (
+	inFlight        = " " + InFlight
+	unknownProducer = "acks=? enable.idempotence=? retries=?" + inFlight + "=?"
+)
 
 var samples = []sample{
 	{"properties", `# a comment
@@ -20,7 +23,8 @@ path=/*
 acks = -1`, "acks=all@11 retries=3@3 linger.ms=9@4 request.timeout.ms=8000@6",
 		"another value at line 2"},
 	{"typos", "ack=SECRET\nenable.idempotent=true\nmin.in.sync.replicas=2\nLinger_Ms=1\nretries=1",
-		"retries=1@5", "mean acks?|mean enable.idempotence?|mean min.insync.replicas?|mean linger.ms?"},
+		"acks=? retries=1@5",
+		"may still pass|mean acks?|mean enable.idempotence?|mean min.insync.replicas?|mean linger.ms?"},
 	{"a broker", `node.id=1
 default.replication.factor=4
 unclean.leader.election.enable=TRUE
@@ -29,7 +33,7 @@ group.coordinator.append.linger.ms=3
 request.timeout.ms=5
 log.flush.interval.messages=1
 log.retention.hours=168`,
-		"replication.factor=4@2 unclean.leader.election.enable=true@3 flush.messages=1@7", ""},
+		"replication.factor=4@2 unclean.leader.election.enable=true@3 flush.messages=1@7", "unclean elections"},
 	{"a consumer", "group.id=g\nrequest.timeout.ms=305000\nmax.poll.records=7",
 		"max.poll.records=7@3", ""},
 	{"unmodelled", "transactional.id=SECRET\nisolation.level=read_uncommitted", "",
@@ -56,9 +60,11 @@ spring.kafka:
     enable-idempotence: false
   consumer:
     enableAutoCommit: on
-    auto-commit-interval: 2S`, "acks=all@11 retries=6@16 linger.ms=7@13 request.timeout.ms=? " +
+    auto-commit-interval: 2S`, "acks=all@11 enable.idempotence=? " +
+		"retries=6@16 linger.ms=7@13 request.timeout.ms=? " +
 		"enable.auto.commit=true@19 auto.commit.interval.ms=2000@20 max.poll.records=3@8",
-		"properties.enable.idempotence instead|placeholder's default|ten times|is unknown"},
+		"properties.enable.idempotence instead|placeholder's default|keeps throwing|ms is unknown|" +
+			"may still pass"},
 	{"Spring's variables", `export SPRING_KAFKA_PRODUCER_RETRIES="2"
 SPRING_KAFKA_CONSUMER_AUTO_OFFSET_RESET=none
 spring.kafka.producer.retries=5
@@ -66,10 +72,10 @@ spring.kafka.producer.properties[linger.ms]=4
 spring.kafka.consumer.max.poll.records=1
 spring.kafka.producer.properties.min.insync.replicas=2`,
 		"retries=2@1 linger.ms=4@4 auto.offset.reset=none@2",
-		"Spring ignores|belongs to the topic|ten times"},
-	{"profiles", profiles, "retries=2@5", "profile prod. For another|ten times"},
-	{"an application's own names", "shop:\n  kafka:\n    acks: 1\nKAFKA_RETRIES=0", "",
-		"looks like acks|looks like retries"},
+		"Spring ignores|belongs to the topic|keeps throwing"},
+	{"profiles", profiles, "retries=2@5", "profile prod. For another"},
+	{"an application's own names", "shop:\n  kafka:\n    acks: 1\nKAFKA_RETRIES=0", unknownProducer,
+		"names acks|names retries|rules of Java's"},
 
 	{"Compose", `x-base: &base
   KAFKA_MIN_INSYNC_REPLICAS: ${ISR:-2}
@@ -77,17 +83,16 @@ spring.kafka.producer.properties.min.insync.replicas=2`,
 services:
   one:
     environment:
-      KAFKA_DEFAULT_REPLICATION_FACTOR: 4
+      KAFKA_DEFAULT_REPLICATION_FACTOR: 2
       <<: *base
     healthcheck: {retries: 5}
   two:
     environment:
       - KAFKA_CFG_UNCLEAN_LEADER_ELECTION_ENABLE=true
       - KAFKA_SSL_KEY_PASSWORD=SECRET`,
-		"replication.factor=4@7 min.insync.replicas=2@2 unclean.leader.election.enable=true@12",
-		"placeholder's default"},
-	{"internal topics", "docker run -d \\\n -e KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 kafka", "",
-		"only for an internal topic"},
+		"replication.factor=2@7 min.insync.replicas=2@2 unclean.leader.election.enable=true@12",
+		"placeholder's default|unclean elections"},
+	{"internal topics", "docker run -d \\\n -e KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 kafka", "", ""},
 	{"Strimzi", `kind: KafkaTopic
 metadata: {name: bills}
 spec:
@@ -120,13 +125,13 @@ env:
 		"app | \ttransactional.id = null\napp | \n" +
 		"app | AdminClientConfig values:\napp | \tretries = 1\n" +
 		"ConsumerConfig values:\n\trequest.timeout.ms = 1\n\tenable.auto.commit = false\n\nlinger.ms = 2",
-		"acks=all@2 linger.ms=2@14 request.timeout.ms=300000@5 enable.auto.commit=false@12", ""},
+		"acks=all@2 request.timeout.ms=300000@5 | linger.ms=2@14 enable.auto.commit=false@12", ""},
 	{"kafka-configs", `Dynamic configs for topic bills are:
   min.insync.replicas=2 sensitive=false synonyms={DEFAULT_CONFIG:min.insync.replicas=1}
 All configs for broker 1 are:
   min.insync.replicas=3 sensitive=false synonyms={}`, "min.insync.replicas=2@2", ""},
-	{"kafka-topics", topics, "replication.factor=3@1 min.insync.replicas=?",
-		"one of: bills, orders.|is unknown"},
+	{"kafka-topics", topics, "replication.factor=3@1 min.insync.replicas=2@1 | replication.factor=3@4",
+		""},
 	{"a command", "$ kafka-topics.sh --create --topic t \\\n --replication-factor 2 " +
 		"--config min.insync.replicas=2", "replication.factor=2@2 min.insync.replicas=2@2", ""},
 
@@ -161,28 +166,28 @@ conf['enable.auto.commit'] = False`,
 		"max.poll.records=2@1", ""},
 	{"an indexed constant", `p[ProducerConfig.LINGER_MS_CONFIG] = "1"`, "linger.ms=1@1", ""},
 	{"C#", "var c = new ProducerConfig { Acks = Acks.Leader };", "acks=1@1",
-		"librdkafka's|background"},
-	{".NET's JSON", `{"Kafka": {"Acks": "Leader"}}`, "", "looks like acks"},
+		"rules of Java's"},
+	{".NET's JSON", `{"Kafka": {"Acks": "Leader"}}`, unknownProducer, "names acks|rules of Java's"},
 	{"a program's own retries", "import os\nretries = 0\n@task(retries=0)\nf({'linger.ms': 1})",
 		"linger.ms=1@4", ""},
 	{"topics in code", `new NewTopic("a", 3, (short) 1); TopicBuilder.name("b").replicas(1);`,
 		"replication.factor=1@1", ""},
 	{"two commands", "kafka-topics --topic a --replication-factor 2 && kafka-topics --topic b " +
-		"--replication-factor 1\nKAFKA_CREATE_TOPICS=c:1:1", "replication.factor=?",
-		"one of: a, b, c.|is unknown"},
+		"--replication-factor 1\nKAFKA_CREATE_TOPICS=c:1:1", "replication.factor=2@1 | replication.factor=1@1",
+		""},
 	{"settings inside variables", `- value: -Xmx1g -Dspring.kafka.producer.retries=2
   name: JAVA_OPTS
 SPRING_APPLICATION_JSON='{"spring": {"kafka.consumer.max-poll-records": 1_000}}'`,
-		"retries=2@1 max.poll.records=1000@3", "ten times"},
+		"retries=2@1 max.poll.records=1000@3", "keeps throwing"},
 	{"a JSON log", `{"message":"ProducerConfig values: \n\tretries = 1\n"}`, "retries=1@1", ""},
 	{"another client", "from kafka import KafkaProducer\np = KafkaProducer(linger_ms=8)",
-		"linger.ms=8@2", "kafka-python is not modelled"},
+		"acks=? enable.idempotence=? linger.ms=8@2", "rules of Java's"},
 
 	{"a mixture", "Here is what we run:\n```yaml\nspring:\n  kafka.producer.retries: 2\n" +
 		"Topic: t  ReplicationFactor: 2\nConfigs: min.insync.replicas=2\n```\nConsumer:\n" +
 		"  max.poll.records=4\np.put(\"linger.ms\", 3);",
-		"retries=2@4 linger.ms=3@10 replication.factor=2@5 min.insync.replicas=2@6 max.poll.records=4@9",
-		"ten times"},
+		"retries=2@4 | linger.ms=3@10 replication.factor=2@5 min.insync.replicas=2@6 max.poll.records=4@9",
+		"keeps throwing"},
 	{"invalid YAML", "a:\n  b: *SECRET\nretries=1", "retries=1@3", "YAML near this line is invalid"},
 }
 

@@ -18,7 +18,10 @@ import (
 	"kaenlog/engine/internal/text/option"
 )
 
-type language = narration.Language
+type (
+	language = narration.Language
+	message  = narration.Message
+)
 
 // Source is where a value comes from.
 type Source string

@@ -3,6 +3,7 @@ package settings
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf16"
@@ -20,24 +21,37 @@ func mustPaste(t *testing.T, text string, o Options) *Settings {
 	if err != nil {
 		t.Fatalf("%v in\n%s", err, text)
 	}
-	if all := fmt.Sprint(*s); strings.Contains(all, "SECRET") {
+	all := fmt.Sprint(s.Warnings, s.Refused, s.Choices)
+	for _, p := range s.Parts {
+		all += fmt.Sprint(*p, p.Edit(Measures))
+	}
+	if strings.Contains(all, "SECRET") {
 		t.Errorf("a secret in %s", all)
 	}
 	return s
 }
 
+// summary lists the values that were read or are unknown, with a bar between parts of one side.
 func summary(s *Settings) string {
 	var all []string
-	for _, k := range Keys {
-		switch v := s.Values[k.Name]; v.Source {
-		case FromFile:
-			all = append(all, fmt.Sprintf("%s=%s@%d", k.Name, v.Text, v.Line))
-		case Unknown:
-			all = append(all, k.Name+"=?")
+	for i, p := range s.Parts {
+		if i > 0 && s.Parts[i-1].Side == p.Side {
+			all = append(all, "|")
+		}
+		for _, k := range Keys {
+			switch v := p.Values[k.Name]; v.Source {
+			case FromFile:
+				all = append(all, fmt.Sprintf("%s=%s@%d", k.Name, v.Text, v.Line))
+			case Unknown:
+				all = append(all, k.Name+"=?")
+			}
 		}
 	}
 	return strings.Join(all, " ")
 }
+
+// firstValue returns a setting's value in the first part that has it.
+func firstValue(s *Settings, name string) Value { return s.Of(keyOf(name).part())[0].Values[name] }
 
 func inUTF16(text string, order binary.AppendByteOrder) string {
 	var data []byte
@@ -53,6 +67,7 @@ func asSaved(text string) map[string]string {
 		"CR": strings.ReplaceAll(text, "\n", "\r"), "Latin-1": text + "\n# caf\xe9",
 		"UTF-16LE":        inUTF16("\ufeff"+windows, binary.LittleEndian),
 		"UTF-16BE":        inUTF16(text, binary.BigEndian),
+		"quoted":          "> " + strings.ReplaceAll(text, "\n", "\n> "),
 		"indented":        "  " + strings.ReplaceAll(text, "\n", "\n  "),
 		"no-break spaces": strings.ReplaceAll(text, " ", "\u00a0")}
 }
@@ -62,6 +77,8 @@ func TestEachFormatHoweverItWasSaved(t *testing.T) {
 		for how, text := range asSaved(c.text) {
 			s := mustPaste(t, text, Options{})
 			parts := strings.FieldsFunc(c.warns, func(r rune) bool { return r == '|' })
+			s.Warnings = slices.DeleteFunc(s.Warnings,
+				func(w Warning) bool { return strings.Contains(w.Message, "since 3.0") })
 			ok := summary(s) == c.want && s.Refused == "" && len(s.Warnings) == len(parts)
 			for _, part := range parts {
 				ok = ok && strings.Contains(fmt.Sprint(s.Warnings), part)
@@ -105,7 +122,7 @@ func TestAProfilesFileCountsIfItIsActiveOrAlone(t *testing.T) {
 		retries + "1\nSPRING_PROFILES_ACTIVE=prod": "2"} {
 		s, err := Read([]scan.File{{Name: "application-prod.properties", Data: []byte(retries + "2")},
 			{Name: "application.properties", Data: []byte(base)}}, Options{})
-		if err != nil || s.Text(Retries) != want {
+		if err != nil || firstValue(s, Retries).Text != want {
 			t.Errorf("beside %q: got %v, %v", base, s, err)
 		}
 	}
@@ -121,7 +138,11 @@ func TestWhatEachClientImpliesAndRefuses(t *testing.T) {
 		{Java, "retries=0", "enable.idempotence=false implied"},
 		{Java, "acks=1 enable.idempotence=${X}", "enable.idempotence=false unknown"},
 		{Java, "linger.ms=100000", "delivery.timeout.ms=130000 implied"},
-		{Java, "request.required.acks=1", "acks=all default"},
+		{Java, "request.required.acks=1", "acks=all unknown"},
+		{Java, "request.required.acks=-1", "acks=all default"},
+		{Java, "group.protocol=CONSUMER session.timeout.ms=30000", "cannot be used with"},
+		{Java, "group.protocol=consumer", "session.timeout.ms=45000 default"},
+		{Librdkafka, "max.poll.records=50", "max.poll.records=1 implied"},
 		{Java, "acks=1", "replication.factor=3 assumed"},
 		{Java, "acks=1 enable.idempotence=true", "needs acks=all"},
 		{Java, "acks=1 transactional.id=t", "transactional.id needs"},
@@ -140,16 +161,16 @@ func TestWhatEachClientImpliesAndRefuses(t *testing.T) {
 		{Spring, "enable.auto.commit=true " + ackMode + "=MANUAL", "manual ack-mode"},
 		{Librdkafka, "acks=all", "enable.idempotence=false default"},
 		{Librdkafka, "acks=all", "consumer.commits=before-work implied"},
-		{Librdkafka, offsetStore + "=false", "consumer.commits=after-work assumed"},
+		{Librdkafka, OffsetStore + "=false", "consumer.commits=after-work assumed"},
 		{Librdkafka, "enable.idempotence=true", InFlight + "=5 implied"},
 		{Librdkafka, "message.timeout.ms=5000", "delivery.timeout.ms=5000 file"},
-		{Librdkafka, "enable.idempotence=true max.in.flight=6", "above 5"},
+		{Librdkafka, "enable.idempotence=true max.in.flight=6", "does not work with"},
 		{Librdkafka, "ack=1 acks=all", "does not know the name at line 1"},
 	} {
 		s := mustPaste(t, strings.ReplaceAll(c.text, " ", "\n"), Options{Client: c.client})
 		got := s.Refused
 		if name, _, _ := strings.Cut(c.want, "="); got == "" {
-			got = fmt.Sprint(name, "=", s.Text(name), " ", s.Values[name].Source)
+			got = fmt.Sprint(name, "=", firstValue(s, name).Text, " ", firstValue(s, name).Source)
 		}
 		if !strings.Contains(got, c.want) || s.Refused == "" && got != c.want {
 			t.Errorf("%s, %s: got %q, want %q", c.client, c.text, got, c.want)
@@ -172,7 +193,7 @@ func TestLimits(t *testing.T) {
 		}
 	}
 	s := mustPaste(t, strings.Repeat("ack=1\n", 500)+"acks=${a}\na=${acks}", Options{})
-	if len(s.Warnings) != maxWarnings+2 || summary(s) != "acks=?" {
+	if len(s.Warnings) != maxWarnings+1 || summary(s) != "acks=?" {
 		t.Errorf("%d warnings, and %s", len(s.Warnings), summary(s))
 	}
 }
@@ -184,19 +205,24 @@ func FuzzRead(f *testing.F) {
 	for i, c := range samples {
 		f.Add(c.text, uint8(i))
 	}
+	for _, c := range programs {
+		f.Add(c.text, uint8(0))
+	}
 	f.Fuzz(func(t *testing.T, text string, mode uint8) {
 		s, err := paste(text, Options{Client: []Client{"", Java, Spring, Librdkafka}[mode%4],
 			Language: language{Thai: mode&4 > 0}})
 		if err != nil {
 			return
 		}
-		for _, k := range Keys {
-			v := s.Values[k.Name]
-			if parsed, ok := k.parse(v.Text); !ok || parsed != v.Text || v.Source == FromFile && v.Line < 1 {
-				t.Errorf("%s is %+v", k.Name, v)
+		for _, p := range s.Parts {
+			for _, k := range p.Keys() {
+				v := p.Values[k.Name]
+				if parsed, ok := k.parse(v.Text); !ok || parsed != v.Text || v.Source == FromFile && v.Line < 1 {
+					t.Errorf("%s is %+v", k.Name, v)
+				}
 			}
 		}
-		checkProperties(t, s)
+		checkLink(t, s)
 		for _, w := range append(s.Warnings, Warning{Message: s.Refused}) {
 			isChoice := w.Setting == TopicChoice || w.Setting == ProfileChoice
 			if !isChoice && strings.Contains(w.Message, "SECRET") {

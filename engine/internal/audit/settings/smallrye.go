@@ -60,7 +60,9 @@ func (r *reading) readSmallRye(c candidate) bool {
 	d := r.draft(smallRye, c.Side, applicationOf(c.Entry)+" "+match[3], c.Entry)
 	d.name, d.prefix = match[3], match[1]
 	if squash(c.name) == "waitforwritecompletion" && c.Value != "true" {
-		r.noteUnread(c.Position, Acks) // a message then counts as sent before Kafka has answered
+		r.noteUnread(c.Position, Acks, message{
+			"With this line, a message may count as sent before Kafka has answered, as with acks=0.",
+			"บรรทัดนี้อาจทำให้ถือว่าส่งสำเร็จก่อนที่ Kafka จะตอบ เหมือน acks=0"})
 	}
 	if r.clientSetting(smallRye, &c) != "" {
 		r.take(d, c)

@@ -74,12 +74,20 @@ func hasSeveralApplications(entries []scan.Entry) bool {
 	return false
 }
 
+// springLibrary returns the one for entries under spring.kafka, which the user can overrule.
+func (r *reading) springLibrary() *library {
+	if r.chosen == java || r.chosen == librdkafka {
+		return r.chosen
+	}
+	return spring
+}
+
 func (r *reading) springDraft(e scan.Entry, side scan.Side) *draft {
 	owner := ""
 	if r.hasApplications {
 		owner = applicationOf(e)
 	}
-	d := r.draft(spring, side, "application "+owner, e)
+	d := r.draft(r.springLibrary(), side, "application "+owner, e)
 	d.prefix = "spring.kafka." + string(side) + ".properties."
 	return d
 }
@@ -87,11 +95,11 @@ func (r *reading) springDraft(e scan.Entry, side scan.Side) *draft {
 // readSpring reads an entry under spring.kafka.
 func (r *reading) readSpring(c candidate) bool {
 	match := springKey().FindStringSubmatch(c.name)
-	if match == nil {
+	if match == nil || c.Key == ackMode && r.document(c.Document).listsConsumer { // as in a link
 		return false
 	}
 	section, rest := match[1], match[3]
-	r.noteConfigured(spring, c.Entry)
+	r.noteConfigured(r.springLibrary(), c.Entry)
 	if section == "admin" || section == "streams" {
 		return true
 	}

@@ -85,90 +85,6 @@ func (r *reading) readStrimzi(c candidate) bool {
 	return true
 }
 
-// blockOf returns an entry's block, or the first in its chain of calls.
-func (r *reading) blockOf(e scan.Entry) int {
-	id := e.Block
-	for range scan.MaxDepth {
-		if !strings.HasPrefix(r.text.Blocks[id].Head, ".") {
-			break
-		}
-		id = r.text.Blocks[id].Owner
-	}
-	return id
-}
-
-var (
-	replicasField = scan.Pattern(`^(replicationfactor|replicas|replication)$`)
-	nameField     = scan.Pattern(`^(name|topic|topicname)$`)
-	aboutTopics   = scan.Pattern(`(?i)topic`)
-	topicBuilder  = scan.Pattern(`(NewTopic|TopicBuilder\.name)\($`)
-)
-
-// findTopicBlocks finds the objects that describe a topic, in code, YAML, JSON or Terraform.
-func (r *reading) findTopicBlocks(entries []scan.Entry) {
-	names, hasPartitions := map[int]string{}, map[int]bool{}
-	var firsts []scan.Entry
-	for _, e := range entries {
-		e.Block = r.blockOf(e)
-		field, b := squash(lastName(e.Key)), r.text.Blocks[e.Block]
-		switch {
-		case b.Line == 0, e.Form == scan.Variable, r.document(e.Document).values["kind"] == "KafkaTopic":
-		case nameField().MatchString(field):
-			if !e.IsComputed {
-				names[e.Block] = e.Value
-			}
-			if topicBuilder().MatchString(b.Head) {
-				firsts = append(firsts, e)
-			}
-		case strings.Contains(field, "partition"):
-			hasPartitions[e.Block] = true
-		case replicasField().MatchString(field) && (field == "replication" || mentionedSettings(e.Key) != nil):
-			firsts = append(firsts, e)
-		}
-	}
-	for _, e := range firsts {
-		isNamedFactor := names[e.Block] != "" && strings.HasSuffix(squash(e.Key), "factor")
-		isTopic := hasPartitions[e.Block] || isNamedFactor ||
-			aboutTopics().MatchString(r.text.Blocks[e.Block].Head+e.Key)
-		if isTopic && r.topicBlocks[e.Block] == nil && e.Service == "" {
-			doc := r.document(e.Document)
-			r.topicBlocks[e.Block] = r.topic(names[e.Block], e)
-			doc.topics = append(doc.topics, r.topicBlocks[e.Block])
-		}
-	}
-}
-
-// maxTopicDepth is how deep in a topic's block its settings may be.
-const maxTopicDepth = 3
-
-// readTopicBlock reads a topic's setting within the object that describes the topic.
-func (r *reading) readTopicBlock(c candidate) bool {
-	id := r.blockOf(c.Entry)
-	if d := r.topicBlocks[id]; d != nil && replicasField().MatchString(squash(lastName(c.Key))) {
-		c.name, c.written = Replicas, lastName(c.Key)
-		r.take(d, c)
-		return true
-	}
-	for range maxTopicDepth {
-		if r.topicBlocks[id] == nil {
-			id = r.blockOf(scan.Entry{Block: r.text.Blocks[id].Outer})
-		}
-	}
-	if r.topicBlocks[id] == nil || sidePrefixWithin().MatchString(c.Key) {
-		return false
-	}
-	for tail, more := c.name, true; more; _, tail, more = strings.Cut(tail, ".") {
-		if name := bySquashed[squash(tail)]; isOfCluster(name) {
-			c.name, c.written = name, tail
-			r.takeOfTopic(r.topicBlocks[id], c)
-			return true
-		}
-	}
-	return false
-}
-
-var sidePrefixWithin = scan.Pattern(`(?i)(producer|consumer)[-.]?(properties|config|min)`)
-
 // buildTopics turns the drafts of topics into parts. Without any, the defaults describe one.
 func (r *reading) buildTopics(entries []scan.Entry, chosen string) error {
 	topics, err := r.chooseTopics(chosen)
@@ -176,7 +92,7 @@ func (r *reading) buildTopics(entries []scan.Entry, chosen string) error {
 		return err
 	}
 	defaults, brokers := r.sharedDraft(java, scan.Topic), r.countBrokers(entries)
-	isAbsent := len(topics)+len(defaults.candidates) == 0 && brokers.count == 0
+	isAbsent := len(topics)+len(defaults.candidates) == 0 && brokers.count == 0 && !r.hasBroker
 	r.Recognised = r.Recognised || !isAbsent
 	if len(topics) == 0 {
 		d := &draft{library: java, side: scan.Topic, at: brokers.at, prefix: brokers.prefix}

@@ -19,6 +19,7 @@ type mention struct {
 type unreadLine struct {
 	scan.Position
 	setting string
+	reason  message
 }
 
 // noteRead accounts for what an entry says about a setting.
@@ -34,13 +35,17 @@ func (r *reading) noteRead(e scan.Entry, setting string) {
 // noteIneffective accounts for a line that should have no effect, such as one with a misspelt name.
 // The application may still pass it on, so only a careful value can be left out without risk.
 func (r *reading) noteIneffective(c candidate) {
-	if isCareful(c.name, c.Value) {
-		r.noteRead(c.Entry, c.name)
+	r.noteRead(c.Entry, c.name)
+	if slices.Contains(durabilitySettings, c.name) && !isCareful(c.name, c.Value) {
+		r.noteUnread(c.Position, c.name, message{
+			"Your application may still pass this value on, so {0} is unknown.",
+			"application อาจส่งค่านี้ต่อเอง จึงไม่รู้ค่าของ {0}"})
 	}
 }
 
-func (r *reading) noteUnread(at scan.Position, setting string) {
-	line := unreadLine{at, setting}
+// noteUnread takes a reason in which {0} is the setting.
+func (r *reading) noteUnread(at scan.Position, setting string, reason message) {
+	line := unreadLine{at, setting, reason}
 	if len(r.unread) == 0 || r.unread[len(r.unread)-1] != line {
 		r.unread = append(r.unread, line)
 	}
@@ -65,7 +70,8 @@ func (r *reading) findUnread(entries []scan.Entry) {
 	for i, f := range r.text.Fragments {
 		for _, setting := range mentionedSettings(f.Text) {
 			if !r.isRead[mention{i, setting}] {
-				r.noteUnread(f.Position, setting)
+				r.noteUnread(f.Position, setting, message{"This line names {0}, but we could not read it.",
+					"บรรทัดนี้พูดถึง {0} แต่ตัวตรวจอ่านไม่ออก"})
 			}
 		}
 	}
@@ -75,10 +81,9 @@ func (r *reading) findUnread(entries []scan.Entry) {
 func (r *reading) applyUnread() {
 	isApplied := map[unreadLine]bool{} // by file
 	for _, line := range r.unread {
-		note := r.Language.Say("This line names {0}, but we could not read it.",
-			"บรรทัดนี้พูดถึง {0} แต่ตัวตรวจอ่านไม่ออก", line.setting)
+		note := r.Language.Format(line.reason, line.setting)
 		r.addWarning(Warning{note, line.setting, line.Position})
-		key := unreadLine{scan.Position{File: line.File}, line.setting}
+		key := unreadLine{Position: scan.Position{File: line.File}, setting: line.setting}
 		if !isApplied[key] {
 			isApplied[key] = true
 			r.makeUnknown(line.setting, Value{Source: Unknown, Position: line.Position, note: note})

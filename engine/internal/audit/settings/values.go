@@ -125,17 +125,16 @@ func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 	v := Value{Source: Unknown, Position: c.Position, written: c.written,
 		isLogged: c.Form == scan.Logged}
 	text, origin := r.expand(c.Entry, k.Name)
-	if c.isConverted {
+	if c.isConverted || k.Name == ackMode {
 		text = convertAsSpring(k, text)
 	} else if (lib == librdkafka || lib == otherClient) && k.isOfClient() {
 		text = convertAsLibrdkafka(k, text)
 	}
-	reachesClientAsIs := k.isOfClient() && lib.style == byProperties && c.Form != scan.Identifier &&
-		!r.document(c.Document).isProgram
+	reachesClientAsIs := k.isOfClient() && lib.style == byProperties && c.Form != scan.Identifier
 	switch parsed, isValid := k.parse(text); {
 	case c.isUnknownName:
-		v = Value{Source: Default, refusal: l.Say("librdkafka does not know the name at {0}",
-			"librdkafka ไม่รู้จักชื่อ setting ที่ {0}", Where(c.Position, l))}
+		v.refusal = l.Say("librdkafka does not know the name at {0}",
+			"librdkafka ไม่รู้จักชื่อ setting ที่ {0}", Where(c.Position, l))
 	case origin == unresolved, c.IsItem, strings.HasPrefix(text, "by_duration:"):
 	case isValid:
 		v.Text, v.Source = parsed, FromFile
