@@ -91,22 +91,26 @@ func (r *report) bounds() string {
 	if r.outcomes == nil {
 		return ""
 	}
-	all := []string{r.Language.Say(
-		"We tried up to {0:fault} at a time, on one partition. Other failures are possible.",
-		"เราลอง fault พร้อมกันไม่เกิน {0} อย่าง บน partition เดียว จึงยังอาจมีปัญหาแบบอื่นอีก", r.faults)}
 	assumes := func(name string) bool {
 		return slices.ContainsFunc(r.Parts,
 			func(p *settings.Part) bool { return p.Values[name].Source == settings.Assumed })
 	}
+	var assumed []string
 	if assumes(settings.ELR) {
-		all = append(all, r.Language.Say("We assumed Kafka 4.1 with eligible leader replicas.",
-			"โดยสมมติว่าเป็น Kafka 4.1 ที่เปิด eligible leader replicas"))
+		assumed = append(assumed, r.Language.Say("the cluster has eligible leader replicas (Kafka 4.1)",
+			"cluster เปิด eligible leader replicas (Kafka 4.1)"))
 	}
 	if assumes(settings.Commits) && r.Has(scan.Consumer) {
-		all = append(all, r.Language.Say("We assumed that your code finishes its work before the commit.",
-			"และสมมติว่าโค้ดทำงานเสร็จก่อน commit"))
+		assumed = append(assumed, r.Language.Say("your code finishes its work before a commit",
+			"code ทำงานเสร็จก่อน commit"))
 	}
-	return strings.Join(all, " ")
+	text := r.Language.Say("We tried up to {0:fault} at a time, on one partition. ",
+		"เราลองไม่เกิน {0} fault พร้อมกันบน partition เดียว ", r.faults)
+	if assumed != nil {
+		text += r.Language.Say("We assumed that {0}. ", "โดยสมมติว่า {0} ",
+			strings.Join(assumed, r.Language.Say(", and that ", " และ ")))
+	}
+	return text + r.Language.Say("Other failures are possible.", "จึงยังอาจมีปัญหาแบบอื่นอีก")
 }
 
 // detail says why a problem happens, and what it takes.
@@ -115,6 +119,7 @@ func (r *report) detail(o *judge.Outcome) string {
 	for _, cause := range o.Causes {
 		all = append(all, r.Language.Format(reason(cause, o)))
 	}
+	all = slices.Compact(all)
 	if o.HasNoRemedy {
 		all = append(all, r.Language.Say("{0} has no idempotence, so no setting prevents this.",
 			"{0} ไม่มี idempotence จึงไม่มี setting ที่กันได้", o.Worst.Producer.ClientTitle()))
@@ -126,6 +131,11 @@ func (r *report) detail(o *judge.Outcome) string {
 			"เกิดเมื่อ broker ดับ {0} ตัว", v.Faults))
 	case v.Faults != 1 || len(all) == 0:
 		all = append(all, r.Language.Say("It takes {0:fault}.", "ต้องเกิด fault {0} อย่าง", v.Faults))
+	}
+	if o.Group == judge.Careful && isOfRetries(o.Problem) &&
+		o.Worst.Producer.IsOn(settings.Idempotence) && o.Finding(r.Language).IsFresh {
+		all = append(all, r.Language.Say("Idempotence does not cover a producer's first batches.",
+			"เพราะ idempotence ไม่ครอบคลุม batch แรกๆ ของ producer"))
 	}
 	if o.Problem == search.Repeated {
 		all = append(all, r.Language.Say("Make the work harmless to repeat.",
@@ -153,21 +163,25 @@ var reasons = map[string]message{
 	settings.Reset: {"A group without a valid commit starts at the end of the log.",
 		"group ที่ไม่มี commit ที่ใช้ได้จะเริ่มอ่านที่ท้าย log"},
 	settings.Commits: {"The client can commit a record before your code has processed it.",
-		"client อาจ commit record ก่อนที่โค้ดจะประมวลผลเสร็จ"},
+		"client อาจ commit record ก่อนที่ code จะประมวลผลเสร็จ"},
 }
+
+func isOfRetries(p search.Problem) bool { return p == search.Duplicated || p == search.Reordered }
 
 func reason(cause string, o *judge.Outcome) message {
 	producer, topic := o.Culprit.Producer.Careful(), o.Culprit.Topic.Careful()
-	isOfOrder := o.Problem == search.Duplicated || o.Problem == search.Reordered
 	switch {
-	case isOfOrder && cause == settings.Acks:
+	case o.Problem == search.Reordered && (cause == settings.Acks || cause == settings.Idempotence):
+		return message{"Without idempotence, a retry can land behind a later write.",
+			"เมื่อไม่มี idempotence การเขียนครั้งหลังอาจแซง retry"}
+	case o.Problem == search.Duplicated && cause == settings.Acks:
 		return message{"Without acks=all, idempotence is off, and a retry looks like a new write.",
 			"เมื่อไม่ใช้ acks=all idempotence จะปิด broker จึงมอง retry เป็นการเขียนครั้งใหม่"}
-	case isOfOrder && cause == settings.Retries:
+	case isOfRetries(o.Problem) && cause == settings.Retries:
 		return message{"Without retries, idempotence is off.", "เมื่อไม่มี retry idempotence จะปิด"}
 	case cause == settings.Acks && producer.Values[settings.Acks].Source == settings.Implied:
 		return message{"The writer returns at once, and nothing reads its errors.",
-			"writer คืนค่าทันที และไม่มีโค้ดรับ error"}
+			"writer คืนค่าทันที และไม่มี code รับ error"}
 	case cause == settings.Acks && producer.Text(settings.Acks) == "0":
 		return message{"The producer reports success without waiting for any broker.",
 			"producer ถือว่าส่งสำเร็จโดยไม่รอ broker ตอบ"}

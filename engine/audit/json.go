@@ -32,12 +32,12 @@ func (r *report) json() object {
 		client = worst.Consumer.Client()
 	}
 	return object{"client", string(client), "settings", values, "choices", r.choicesJSON(),
-		"warnings", r.warningsJSON(), "refused", orNull(r.Refused), "problems", problems,
+		"warnings", warningsJSON(r.warnings()), "refused", orNull(r.Refused), "problems", problems,
 		"questions", questions}
 }
 
-func (r *report) warningsJSON() (warnings jsonenc.List) {
-	for _, w := range r.warnings() {
+func warningsJSON(all []settings.Warning) (warnings jsonenc.List) {
+	for _, w := range all {
 		warnings = append(warnings,
 			located(object{"message", w.Message, "setting", orNull(w.Setting)}, w.Position))
 	}

@@ -73,6 +73,7 @@ var errCancelled = errors.New("the input has changed")
 
 func (p *page) answer(text []byte, request map[string]string) (object, error) {
 	options := maps.Clone(request)
+	// A released caller may ask for "remedies", which every answer now has.
 	for _, name := range []string{"workers", "round", "results", "remedies"} {
 		delete(options, name)
 	}
@@ -128,10 +129,10 @@ func (p *page) audit(wait func(round) bool) {
 		r.outcomes = j.Assess(r.shownProblems(), faults)
 		r.faults, r.isFinal = faults, faults == defaultFaults
 		publish()
-	}
-	if r.group(judge.Fix) != nil {
-		r.remedy = j.Remedy(r.outcomes, defaultFaults)
-		publish()
+		if r.group(judge.Fix) != nil {
+			r.remedy = j.Remedy(r.outcomes, faults)
+			publish()
+		}
 	}
 }
 

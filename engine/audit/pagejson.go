@@ -14,7 +14,9 @@ import (
 func (r *report) pageJSON() object {
 	var parts, asked jsonenc.List
 	for _, p := range r.Parts {
-		parts = append(parts, r.partJSON(p))
+		if r.canSearch() || r.Refused != "" {
+			parts = append(parts, r.partJSON(p))
+		}
 	}
 	for _, q := range r.questions() {
 		asked = append(asked, r.questionJSON(q))
@@ -27,7 +29,7 @@ func (r *report) pageJSON() object {
 		"fix", r.groupJSON(judge.Fix), "remedy", r.remedyJSON(),
 		"undecided", r.groupJSON(judge.Undecided), "questions", asked,
 		"careful", r.groupJSON(judge.Careful), "parts", parts, "choices", r.choicesJSON(),
-		"warnings", r.warningsJSON(), "marks", r.marksJSON(), "link", link, "client", string(client)}
+		"warnings", warningsJSON(r.pageWarnings()), "marks", r.marksJSON(), "link", link, "client", string(client)}
 }
 
 func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {
@@ -84,7 +86,9 @@ func (r *report) partJSON(p *settings.Part) object {
 	for _, k := range p.Keys() {
 		v := p.Values[k.Name]
 		label, isMain := mainSettings[k.Name]
-		if !isMain {
+		if k.Name == settings.Async {
+			label = message{"Async", "Async"}
+		} else if !isMain {
 			label = message{k.Name, k.Name}
 		}
 		display := r.plainValue(k.Name, v.Text)
@@ -99,6 +103,13 @@ func (r *report) partJSON(p *settings.Part) object {
 	}
 	return object{"side", string(p.Side), "name", r.nameOf(p), "line", p.Line,
 		"absent", r.absence(p), "settings", all}
+}
+
+// pageWarnings leaves out those that only repeat a row which says "unknown".
+func (r *report) pageWarnings() []settings.Warning {
+	return slices.DeleteFunc(r.warnings(), func(w settings.Warning) bool {
+		return w.Message == r.Language.Format(settings.ValueIsUnknown, w.Setting)
+	})
 }
 
 // marksJSON gives each line the most urgent kind that applies to it.

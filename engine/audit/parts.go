@@ -94,13 +94,14 @@ var mainSettings = map[string]message{
 
 // plainValues are by NAME=VALUE.
 var plainValues = map[string]message{
-	"acks=0":                       {"0, no answer", "0 ไม่รอคำตอบ"},
-	"acks=1":                       {"1, the leader only", "1 รอแค่ leader"},
-	"enable.idempotence=true":      {"on", "เปิด"},
-	"enable.idempotence=false":     {"off", "ปิด"},
-	"retries=2147483647":           {"no limit", "ไม่จำกัด"},
-	"consumer.commits=after-work":  {"after the work", "หลังทำงาน"},
-	"consumer.commits=before-work": {"before the work", "ก่อนทำงาน"},
+	"acks=0":                             {"0, no answer", "0 (ไม่รอคำตอบ)"},
+	"acks=1":                             {"1, the leader only", "1 (รอแค่ leader)"},
+	"enable.idempotence=true":            {"on", "เปิด"},
+	"enable.idempotence=false":           {"off", "ปิด"},
+	"flush.messages=9223372036854775807": {"no limit", "ไม่จำกัด"},
+	"retries=2147483647":                 {"no limit", "ไม่จำกัด"},
+	"consumer.commits=after-work":        {"after the work", "หลังทำงาน"},
+	"consumer.commits=before-work":       {"before the work", "ก่อนทำงาน"},
 }
 
 func (r *report) plainValue(name, text string) string {

@@ -18,7 +18,7 @@ var questions = map[string]struct {
 		"With 0 or 1, a write counts before a second broker has it.",
 		"ถ้าเป็น 0 หรือ 1 จะถือว่าเขียนสำเร็จก่อนที่ broker ตัวที่สองจะได้รับ"}},
 	settings.Async: {trueOrFalse, message{"If it is true, your code does not see a failed write.",
-		"ถ้าเป็น true โค้ดจะไม่รู้ว่าเขียนไม่สำเร็จ"}},
+		"ถ้าเป็น true code จะไม่รู้ว่าเขียนไม่สำเร็จ"}},
 	settings.Idempotence: {trueOrFalse, message{"If it is false, a retry looks like a new write.",
 		"ถ้าเป็น false broker จะมอง retry เป็นการเขียนครั้งใหม่"}},
 	settings.Retries: {[]string{"0", "3", "10", "2147483647"}, message{
@@ -34,7 +34,7 @@ var questions = map[string]struct {
 		"ค่า default ของ Kafka คือ 1 ซึ่งไม่มีสำเนาสำรอง"}},
 	settings.MinISR: {[]string{"1", "2", "3"}, message{
 		"If it is 1, a lone leader still acknowledges writes.",
-		"ถ้าเป็น 1 leader ที่เหลือตัวเดียวก็ยัง ack การเขียน"}},
+		"ถ้าตั้งไว้ที่ 1 แม้เหลือ leader ตัวเดียวก็ยังตอบ ack"}},
 	settings.Unclean: {trueOrFalse, message{"If it is true, a replica that lacks records can lead.",
 		"ถ้าเป็น true replica ที่ข้อมูลไม่ครบก็เป็น leader ได้"}},
 	settings.ELR: {[]string{"0", "1"}, message{"Clusters created before Kafka 4.1 usually have 0.",
@@ -99,5 +99,5 @@ func (r *report) questionHelp(q judge.Question) string {
 	}
 	return r.Language.Say("Print the value that your code passes. If it passes none, look up the "+
 		"default of your client's version.",
-		"ลอง print ค่าที่โค้ดส่งให้ client ถ้าไม่ได้ส่ง ให้ดูค่า default ของ client รุ่นที่ใช้")
+		"ลอง print ค่าที่ code ส่งให้ client ถ้าไม่ได้ส่ง ให้ดูค่า default ของ client รุ่นที่ใช้")
 }

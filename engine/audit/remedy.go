@@ -13,7 +13,7 @@ import (
 // The lines and the sentences of the remedy.
 
 var lateCommit = message{"Your code must commit after its work, which a crash can then repeat.",
-	"โค้ดต้อง commit หลังทำงานเสร็จ และอาจทำงานซ้ำหลัง crash"}
+	"code ต้อง commit หลังทำงานเสร็จ และอาจทำงานซ้ำหลัง crash"}
 
 var longerWait = message{"In an outage, a send waits longer before it fails.",
 	"ช่วงที่ระบบล่ม การส่งจะรอนานขึ้นก่อนแจ้ง error"}
@@ -40,7 +40,7 @@ var costs = map[string]message{
 	settings.Commits:    lateCommit,
 	settings.AutoCommit: lateCommit,
 	settings.OffsetStore: {"Your code must store each offset after its work.",
-		"โค้ดต้อง store offset เองหลังทำงานเสร็จ"},
+		"code ต้อง store offset เองหลังทำงานเสร็จ"},
 }
 
 func (r *report) hasRemedy() bool { return r.remedy != nil && len(r.remedy.Measures) > 0 }
@@ -111,6 +111,8 @@ func (r *report) isLeft(o *judge.Outcome) bool {
 
 func (r *report) remedyTitle() string {
 	switch fix := r.group(judge.Fix); {
+	case !r.isRemedyFinal():
+		return r.Language.Say("The remedy so far", "วิธีแก้เบื้องต้น")
 	case slices.ContainsFunc(fix, r.isLeft):
 		return r.Language.Say("A partial remedy", "วิธีแก้ที่ช่วยได้บางส่วน")
 	case len(fix) == 1:
@@ -124,15 +126,21 @@ func (r *report) remedyTitle() string {
 // remedyNote says what the remedy's search assumed, and which problems it leaves or brings.
 func (r *report) remedyNote() string {
 	var all []string
-	if assumed := asPairs(r.assumed()); assumed != nil {
-		all = append(all, r.Language.Say("We tested it with {0}.", "เราทดสอบโดยสมมติว่า {0}",
-			strings.Join(assumed, ", ")))
-	}
 	for _, o := range r.outcomes {
 		if r.isLeft(o) && !o.HasNoRemedy {
-			all = append(all, r.Language.Say("With it, {0}.", "หลังแก้แล้ว {0}",
+			all = append(all, r.Language.Say("After the change, {0}.", "หลังแก้แล้ว {0}",
 				strings.ToLower(r.title(o.Problem))))
 		}
 	}
+	if assumed := asPairs(r.assumed()); assumed != nil {
+		all = append(all, r.Language.Say("We tested the remedy with {0}.", "เราทดสอบวิธีแก้โดยสมมติว่า {0}",
+			strings.Join(assumed, r.Language.Say(" and ", " และ "))))
+	}
+	if !r.isRemedyFinal() {
+		all = append(all, r.Language.Say("So far it has been tested with {0:fault}.",
+			"ตอนนี้ทดสอบแล้วกับ {0} fault", r.remedy.Faults))
+	}
 	return strings.Join(all, " ")
 }
+
+func (r *report) isRemedyFinal() bool { return r.isFinal && r.remedy.Faults == r.faults }

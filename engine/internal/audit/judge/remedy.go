@@ -50,13 +50,14 @@ func (j *Judge) causes(found *probe, applied []string) []string {
 // Remedy is one set of measures for all that is to fix. Its search takes open values to be careful.
 type Remedy struct {
 	Measures []string // none if nothing is to fix, or if nothing helps
+	Faults   int      // the most that its search has tried
 	After    map[search.Problem]search.Verdict
 }
 
 // Remedy starts from the causes, and adds measures while any problem is still worse than with
 // careful settings. That includes a problem which the remedy itself brings, as retries do.
 func (j *Judge) Remedy(outcomes []*Outcome, maxFaults int) *Remedy {
-	r := &Remedy{After: map[search.Problem]search.Verdict{}}
+	r := &Remedy{Faults: maxFaults, After: map[search.Problem]search.Verdict{}}
 	var problems []search.Problem
 	for _, o := range outcomes {
 		r.Measures = append(r.Measures, o.Causes...)

@@ -8,7 +8,7 @@ import (
 var (
 	propertyStart = Pattern(`^\s*([%\w][\w.\-\[\]\\]*)(\s*[=:]|\s+(\S+\s*$|.*\\$))`)
 	// likeCode matches a call, a literal object, or a line that is plainly part of a statement.
-	likeCode = Pattern(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require )|` +
+	likeCode = Pattern(`^[^$#]*(\w\(|[\s=][{(\[])|^\s*(\w+\[|import |require |package )|` +
 		`^\s*\w+(\b[^.]*[,:]|\s.*;)\s*(#.*|//.*)?$|` +
 		`^\s*\w+(\s*(:=|=>)|\.[A-Z]\w*\s*=|[\w.]*\.(Producer|Consumer|Net)\.)`)
 	property = Pattern(`^((?:[^\s=:\\]|\\.)*)\s*[=:]?(.*)`)

@@ -15,6 +15,8 @@ type codeReader struct {
 	isClaimed   map[scan.Entry]bool
 	constructed map[draftKey][]*draft // by document, and all of them under ""
 	sides       map[draftKey]bool     // whether a document uses a side
+
+	readsWithoutGroup bool // so kafka-go never commits
 }
 
 var topicCreation = scan.Pattern(`(?i)\.create_?topics?(async)?$`)
@@ -29,6 +31,10 @@ func (r *reading) readCode(entries []scan.Entry) {
 			}
 		}
 	}
+	has := func(field string) bool {
+		return slices.ContainsFunc(entries, func(e scan.Entry) bool { return lastName(e.Key) == field })
+	}
+	cr.readsWithoutGroup = has("Partition") && has("NewReader") && !has("GroupID")
 	for _, c := range cr.findConstructors() {
 		cr.readConstructor(c)
 	}
@@ -124,6 +130,9 @@ func (r codeReader) readArgument(call constructor, d *draft, e scan.Entry) {
 	if e.Block == call.block {
 		lib = d.library // its variant, if it has one
 	}
+	if d.syntax == "" && e.Form != scan.Call {
+		d.syntax = e.Syntax
+	}
 	c, side := r.candidateOf(lib, e)
 	isMisplaced := lib.style == byProperties && keyOf(c.name).part() == scan.Topic
 	if side == d.side || isMisplaced || side != "" && c.isAmbiguous() {
@@ -170,6 +179,12 @@ func (r codeReader) candidateOf(lib *library, e scan.Entry) (candidate, scan.Sid
 	case lib.options != nil:
 		if !lib.translate(&c) {
 			return c, ""
+		}
+		if lib == kafkaGo && c.name == Commits {
+			c.IsConditional = false // a poll loop is full of branches
+			if r.readsWithoutGroup {
+				c.Value = AfterWork
+			}
 		}
 	case e.Form == scan.Call, e.Side == scan.Other, e.Form == scan.Literal && isDotNet:
 		return c, ""
@@ -231,9 +246,12 @@ func (r codeReader) addToObject(lib *library, side scan.Side, c candidate) {
 }
 
 // addToClients handles a setting that may be for any of some clients. It is only taken as certain
-// if there is one client, and if a mistake would not clear that client.
+// if there is one client, and if a mistake would not clear that client. A call that commits
+// counts for all of them.
 func (r codeReader) addToClients(clients []*draft, c candidate) {
-	if len(clients) > 1 || isCareful(c.name, c.Value) || c.name == completion {
+	isInSubscribe := strings.HasSuffix(r.blocks[r.blocks[c.Block].Owner].Head, ".subscribe(")
+	couldClear := isCareful(c.name, c.Value) && !isInSubscribe || c.name == completion
+	if c.name != Commits && (len(clients) > 1 || couldClear) {
 		c.IsConditional = true
 	}
 	for _, d := range clients[:min(len(clients), maxListed)] {

@@ -18,6 +18,7 @@ type draft struct {
 	document     int
 	owner        string
 	name, prefix string
+	syntax       string
 	candidates   []candidate
 
 	isConstructed bool // it is a constructor's call, and not only some settings
@@ -35,7 +36,8 @@ type draftKey struct {
 func (r *reading) draft(lib *library, side scan.Side, owner string, e scan.Entry) *draft {
 	key := draftKey{lib.id, side, owner}
 	if r.byOwner[key] == nil {
-		r.byOwner[key] = &draft{library: lib, side: side, at: e.Position, document: e.Document, owner: owner}
+		r.byOwner[key] = &draft{library: lib, side: side, at: e.Position, document: e.Document,
+			owner: owner, syntax: e.Syntax}
 		r.drafts = append(r.drafts, r.byOwner[key])
 	}
 	if side == scan.Topic {
@@ -170,7 +172,7 @@ func (r *reading) addParts(d *draft, inherited alternatives) {
 	}
 	for i := range count {
 		p := &Part{Side: d.side, Name: d.name, Position: d.at, library: d.library, language: r.Language,
-			prefix: d.prefix, isPartial: d.isPartial, given: map[string]Value{}}
+			prefix: d.prefix, syntax: d.syntax, isPartial: d.isPartial, given: map[string]Value{}}
 		for name, list := range all {
 			p.given[name] = list[min(i, len(list)-1)]
 		}

@@ -57,6 +57,7 @@ var kafkaGo = &library{
 	defaults: values{Acks: "0", Idempotence: "false", Retries: "9", InFlight: "1",
 		DeliveryTimeout: noLimit, Reset: "earliest", AutoCommit: "false", PollRecords: "1",
 		Session: "30000"},
+	unknown:     []string{Commits}, // until the code shows how it reads
 	manyRetries: "99",
 	resolveProducer: func(p *Part) {
 		if p.discardsErrors() {

@@ -12,7 +12,7 @@ var librdkafka = &library{
 	id: Librdkafka, title: "librdkafka", style: byProperties,
 	sign: scan.Pattern(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|kafka\.ConfigMap|` +
 		`new (Producer|Consumer)Config(\(\))?\s*\{`),
-	startsFresh: scan.Pattern(`["'](bootstrap\.servers|metadata\.broker\.list)["']`),
+	startsFresh: scan.Pattern(`["'](bootstrap\.servers|metadata\.broker\.list)["']|BootstrapServers\s*=`),
 	constructors: bySide(
 		`^(new )?(\w*[Kk]afka\.)?(Serializing|Avro)?Producer\(|^\w*kafka\.NewProducer\(|`+
 			`^new ProducerConfig[({]`,
@@ -34,6 +34,23 @@ var librdkafkaResets = map[string]string{"smallest": "earliest", "beginning": "e
 
 func isOnlyOfLibrdkafka(name string) bool {
 	return librdkafkaNames[name] != "" || name == OffsetStore
+}
+
+const dotNetSyntax = "NAME = VALUE"
+
+// Those of Confluent.Kafka's classes, which a remedy can change.
+var (
+	dotNetNames = values{Acks: "Acks", Idempotence: "EnableIdempotence", InFlight: "MaxInFlight",
+		Retries: "MessageSendMaxRetries", DeliveryTimeout: "MessageTimeoutMs",
+		Reset: "AutoOffsetReset", OffsetStore: "EnableAutoOffsetStore"}
+	dotNetEnums = map[string]values{
+		Acks:  {"0": "Acks.None", "1": "Acks.Leader", "all": "Acks.All"},
+		Reset: {"earliest": "AutoOffsetReset.Earliest", "latest": "AutoOffsetReset.Latest"},
+	}
+)
+
+func spellInDotNet(name, text string) string {
+	return fill(dotNetSyntax, cmp.Or(dotNetNames[name], name), cmp.Or(dotNetEnums[name][text], text))
 }
 
 func convertAsLibrdkafka(k Key, text string) string {

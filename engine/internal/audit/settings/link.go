@@ -43,6 +43,9 @@ func (p *Part) properties(prefix string) (lines []string) {
 		if prefix == "" && (isShared(name) || name == Retries) { // alone, these may be somebody else's
 			name = "producer." + name
 		}
+		if k.Name == Acks && p.discardsErrors() { // which hides the value that a remedy must see
+			v = p.With(values{Async: "false"}).Values[Acks]
+		}
 		isOtherDefault := v.Source == Default && v.Text != table.defaultOf(k)
 		isImpliedByText := v.Source == Implied && (v.Line > 0 || p.given[k.Name].Source == Implied)
 		switch {

@@ -114,14 +114,22 @@ func (p *Part) Edit(measures []string) Edit {
 
 // Spell writes a setting as the part's client takes it, or returns "" if it is to be left out.
 func (p *Part) Spell(name, text string) string {
-	switch written := p.given[name].written; {
+	written, syntax := p.given[name].written, p.given[name].syntax
+	switch {
 	case p.library.options != nil:
 		return p.library.spell(name, text)
+	case p.Client() == Librdkafka && p.syntax == dotNetSyntax:
+		return spellInDotNet(name, text)
 	case written != "":
-		return written + "=" + text
 	case p.Side == scan.Topic && p.prefix != "": // the variables of a broker's container
 		name = cmp.Or(values{Replicas: "default.replication.factor"}[name], name)
-		return p.prefix + strings.ToUpper(strings.ReplaceAll(name, ".", "_")) + "=" + text
+		written, syntax = p.prefix+strings.ToUpper(strings.ReplaceAll(name, ".", "_")), p.syntax
+	default:
+		written, syntax = p.prefix+name, p.syntax
 	}
-	return p.prefix + name + "=" + text
+	return fill(cmp.Or(syntax, "NAME=VALUE"), written, text)
+}
+
+func fill(template, name, value string) string {
+	return strings.NewReplacer("NAME", name, "VALUE", value).Replace(template)
 }

@@ -25,7 +25,7 @@ var mentionPatterns = map[string]pattern{
 	Idempotence: scan.Pattern(`idempoten(ce|t)|enable ?idempotency`),
 	AutoCommit:  scan.Pattern(`auto ?commit`),
 	Reset: scan.Pattern(`offset ?reset|reset ?offset\b|from ?beginning|offsets ?initial|` +
-		`(start(ing)?|initial) ?offset|offset ?newest|seek ?to ?end`),
+		`(start(ing)?|initial) ?offset|offset ?(newest|oldest)|seek ?to ?end`),
 }
 
 var (
@@ -47,7 +47,7 @@ var (
 			`offsets commit required acks|(throttled|eligible leader|offline) replicas|` +
 			`(datasource|hikari|jdbc|hibernate|conn|connection|db)( \w+){0,3} auto ?commit|` +
 			`auto ?commit (interval|threshold|on error|callback)|log start offset|` +
-			`idempotent (consumer|key|handler|repository|receiver)|acks late`)
+			`idempotent (producer|consumer|key|handler|repository|receiver)|acks late`)
 )
 
 // asWords writes a text in lower case, with one space in the place of each separator and each hump.

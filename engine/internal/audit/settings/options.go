@@ -67,13 +67,13 @@ func (lib *library) spell(setting, text string) string {
 		switch {
 		case o.setting != setting:
 		case o.means == text && strings.HasSuffix(lib.format, ")"):
-			return strings.NewReplacer("NAME", o.name, "VALUE", "").Replace(lib.format)
+			return fill(lib.format, o.name, "")
 		case o.means == text:
 			return o.name + "(ctx)"
 		case o.means != "":
 			line = ""
 		default:
-			return strings.NewReplacer("NAME", o.name, "VALUE", o.spell(text)).Replace(lib.format)
+			return fill(lib.format, o.name, o.spell(text))
 		}
 	}
 	return line

@@ -24,6 +24,7 @@ type Part struct {
 	library         *library
 	language        language
 	prefix          string // of its properties, in a framework
+	syntax          string // for a line that a remedy adds
 	given           map[string]Value
 	brokers         brokerCount
 	isTransactional bool

@@ -92,6 +92,10 @@ var programs = []struct{ name, text, want string }{
 		"kafka-go all false"},
 	{"ReadMessage", "r := kafka.NewReader(kafka.ReaderConfig{GroupID: g, MaxAttempts: 1})\n" +
 		"m, _ := r.ReadMessage(ctx)", "kafka-go earliest before"},
+	{"a reader whose loop is not shown", "kafka.NewReader(kafka.ReaderConfig{GroupID: g})",
+		"kafka-go earliest ?"},
+	{"a reader without a group", "r := kafka.NewReader(kafka.ReaderConfig{Partition: 0})\n" +
+		"m, _ := r.ReadMessage(ctx)", "kafka-go earliest after"},
 	{"FetchMessage", "r := kafka.NewReader(kafka.ReaderConfig{GroupID: g})\n" +
 		"m, _ := s.reader.FetchMessage(ctx)", "kafka-go earliest after"},
 
@@ -238,7 +242,13 @@ func TestARemedyIsInTheClientsOwnNames(t *testing.T) {
 			"[kgo.RequiredAcks(kgo.AllISRAcks()),]",
 		"AIOKafkaProducer()":              `[] [acks="all", enable_idempotence=True,]`,
 		"mp.messaging.outgoing.a.topic=a": "[] [mp.messaging.outgoing.a.acks=all]",
-		"connector.class=A":               "[] [producer.override.enable.idempotence=true]",
+		`p.put(ACKS_CONFIG, "1");`:        `[put("acks", "1")] [put("acks", "all")]`,
+		"spring.kafka.producer:\n  acks: 1": "" +
+			"[spring.kafka.producer.acks: 1] [spring.kafka.producer.acks: all]",
+		"confluent_kafka.Producer({'client.id': 'SECRET'})": `[] ["enable.idempotence": "true",]`,
+		"new ProducerConfig { Acks = Acks.Leader }": "" +
+			"[Acks = Acks.Leader] [Acks = Acks.All EnableIdempotence = true]",
+		"connector.class=A": "[] [producer.override.enable.idempotence=true]",
 		"SPRING_KAFKA_PRODUCER_ACKS=${SECRET:-1}": "" +
 			"[SPRING_KAFKA_PRODUCER_ACKS=1] [SPRING_KAFKA_PRODUCER_ACKS=all]",
 	} {

@@ -7,6 +7,9 @@ import (
 	"kaenlog/engine/internal/audit/scan"
 )
 
+// ValueIsUnknown is the warning for a line whose value is computed or unresolved.
+var ValueIsUnknown = message{"The value of {0} is unknown.", "ไม่รู้ค่าของ {0}"}
+
 // resolve adds defaults and implied values to the given ones, as the client does when it starts.
 func (p *Part) resolve() {
 	p.Values, p.warnings, p.refused = map[string]Value{}, nil, ""
@@ -27,7 +30,7 @@ func (p *Part) resolve() {
 	}
 	for _, k := range allKeys {
 		if v := p.Values[k.Name]; v.Source == Unknown && v.Line > 0 && v.refusal+v.note == "" {
-			p.warn(k.Name, "The value of {0} is unknown.", "ไม่รู้ค่าของ {0}", k.Name)
+			p.warn(k.Name, ValueIsUnknown[0], ValueIsUnknown[1], k.Name)
 		}
 	}
 }
@@ -79,7 +82,7 @@ func (p *Part) resolveProducer() {
 	}
 	if !p.library.isJava {
 		p.warn("", "In the search, retries follow the rules of Java's client.",
-			"ในการค้นหา การ retry เป็นไปตามกฎของ Java client")
+			"ตัวตรวจจำลอง retry ตามกฎของ Java client")
 	}
 }
 

@@ -76,6 +76,7 @@ func (r *reading) readStrimzi(c candidate) bool {
 		return false
 	}
 	at := scan.Entry{Position: c.Position, Document: c.Document}
+	at.Syntax, c.written = c.Syntax, strings.TrimPrefix(c.name[len("spec."):], "config.")
 	d := r.topic(cmp.Or(doc["spec.topicName"], doc["metadata.name"]), at)
 	c.name = strings.TrimPrefix(c.name, "spec.config.")
 	if c.name == "spec.replicas" {
@@ -95,7 +96,8 @@ func (r *reading) buildTopics(entries []scan.Entry, chosen string) error {
 	isAbsent := len(topics)+len(defaults.candidates) == 0 && brokers.count == 0 && !r.hasBroker
 	r.Recognised = r.Recognised || !isAbsent
 	if len(topics) == 0 {
-		d := &draft{library: java, side: scan.Topic, at: brokers.at, prefix: brokers.prefix}
+		d := &draft{library: java, side: scan.Topic, at: brokers.at, prefix: brokers.prefix,
+			syntax: brokers.syntax}
 		if len(defaults.candidates) > 0 {
 			d.at = defaults.candidates[0].Position
 		}

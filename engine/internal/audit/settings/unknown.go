@@ -41,7 +41,8 @@ func (p *Part) answer(answers values) *Part {
 	next := p.clone()
 	for name, text := range answers {
 		if v := p.Values[name]; p.IsOpen(name) {
-			next.given[name] = Value{Text: text, Source: FromFlag, Position: v.Position, written: v.written}
+			v.Text, v.Source, v.note, v.refusal = text, FromFlag, "", ""
+			next.given[name] = v
 			next.IsAbsent = false
 		}
 	}

@@ -122,7 +122,7 @@ func (r *reading) withConditional(lib *library, k Key, all, conditional []Value)
 
 func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 	l := r.Language
-	v := Value{Source: Unknown, Position: c.Position, written: c.written,
+	v := Value{Source: Unknown, Position: c.Position, written: c.written, syntax: c.Syntax,
 		isLogged: c.Form == scan.Logged}
 	text, origin := r.expand(c.Entry, k.Name)
 	if c.isConverted || k.Name == ackMode {
