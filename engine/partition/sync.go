@@ -23,7 +23,9 @@ type syncer struct {
 	durable atomic.Int64 // offsets below are durable; changed under mu
 
 	// waiters is not global, since a channel belongs to the testing/synctest bubble that made it.
-	waiters sync.Pool
+	// It is a pointer, since the runtime holds a used pool for two collections, and would otherwise
+	// hold a discarded partition too, with all that it refers to.
+	waiters *sync.Pool
 
 	mu      sync.Mutex
 	running bool // somebody leads, or was told to
@@ -48,7 +50,7 @@ const idleYields = 256
 func newSyncer(log *segment.Log, appending sync.Locker, emit func(trace.Event),
 	stop func(error)) *syncer {
 	return &syncer{log: log, appending: appending, emit: emit, stop: stop,
-		waiters: sync.Pool{New: func() any { return &waiter{woken: make(chan bool, 1)} }}}
+		waiters: &sync.Pool{New: func() any { return &waiter{woken: make(chan bool, 1)} }}}
 }
 
 // reset says that everything below end is durable, as after opening.
