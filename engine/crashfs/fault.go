@@ -42,15 +42,11 @@ func (f *FS) Waiting() bool {
 }
 
 // Calls tells how many calls there were since the file system was made.
-func (f *FS) Calls() int {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return f.calls
-}
+func (f *FS) Calls() int { return int(f.calls.Load()) }
 
 // call counts one call and gives the failure whose turn it is, or nil. The lock is held.
 func (f *FS) call() *fault {
-	f.calls++
+	f.calls.Add(1)
 	if f.fault == nil {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"path"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/hack-pad/hackpadfs"
@@ -18,7 +19,7 @@ type FS struct {
 	root   *node
 	seq    int // of the last change
 	clock  int64
-	calls  int
+	calls  atomic.Int64 // read without the lock, since a simulation asks at every timer
 	fault  *fault
 	origin func() string // says of which crash it is what was left; nil for none
 }

@@ -108,7 +108,8 @@ func ReadSnapshot(r *io.SectionReader, visit func(Producer)) error {
 	if n, err := r.ReadAt(header, 0); n < headerSize {
 		return err
 	}
-	if _, err := io.Copy(sum, io.NewSectionReader(r, posCount, r.Size()-posCount)); err != nil {
+	body := io.NewSectionReader(r, posCount, r.Size()-posCount)
+	if _, err := io.CopyBuffer(sum, body, make([]byte, min(r.Size(), 32<<10))); err != nil {
 		return err
 	}
 	if stored := uint32(int32At(header, posCRC)); stored != sum.Sum32() {

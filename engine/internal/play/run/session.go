@@ -33,7 +33,7 @@ const maxOperations = 50_000_000
 // grows past any limit.
 const yieldEvery = 16
 
-// Options control a run. See scenario.Options for all but the last two.
+// Options control a run. See scenario.Options for all but the last three.
 type Options struct {
 	Thai, JSON, Story bool
 	MaxBytes          int64
@@ -41,6 +41,10 @@ type Options struct {
 
 	// Unwatched builds no transcript and no notes, for a caller that wants only Errors and Model.
 	Unwatched bool
+
+	// CallerYields is for a caller that plays many short scenarios, and yields to the scheduler
+	// between them: see yieldEvery. Each yield unwinds the whole stack in wasm.
+	CallerYields bool
 
 	// Playground adds feedback and the check's story to the goal's JSON, and leaves out the commands
 	// that a story offers. It allows Tick and Amend.
@@ -139,6 +143,13 @@ func (s *Session) RunLine(line string) (string, *Error) {
 	return s.out.LastStep(), nil
 }
 
+// Wait has the effect of a wait command on an Unwatched session in Kafka mode that has started. It
+// saves a caller that polls the model the cost of a command, and reports an exceeded limit only with
+// the next one.
+//
+// Errors: only failures of the simulation.
+func (s *Session) Wait(ms int64) error { return s.cluster.Wait(ms) }
+
 // Run runs a command and adds it to the output. It returns the error that ends a script, if any;
 // a failed expectation does not.
 func (s *Session) Run(c *command) *Error {
@@ -217,7 +228,8 @@ func (s *Session) start() error {
 
 // observe gets every event of the cluster.
 func (s *Session) observe(e event.Event) {
-	if s.events++; runtime.GOARCH == "wasm" && s.events%yieldEvery == 0 {
+	s.events++
+	if runtime.GOARCH == "wasm" && !s.options.CallerYields && s.events%yieldEvery == 0 {
 		runtime.Gosched()
 	}
 	if s.hasTooManyEvents() && s.cluster != nil || s.hasRunLimit && s.isTooBusyToRun() {

@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"container/heap"
 	"errors"
 	"math"
 )
@@ -20,12 +19,13 @@ func (c *Cluster) Wait(ms int64) error {
 	if c.untilMs = c.nowMs + ms; stepMode {
 		c.brokers.Set(c.nowMs)
 	}
-	for c.timers.Len() > 0 && c.timers.timers[0].atMs <= c.untilMs && !c.Exhausted() {
-		t := heap.Pop(&c.timers).(*Timer)
-		if c.nowMs = max(c.nowMs, t.atMs); !stepMode {
+	for c.timers.hasDue(c.untilMs) && !c.Exhausted() {
+		atMs, fire := c.timers.pop()
+		c.nowMs = max(c.nowMs, atMs)
+		if !stepMode {
 			c.operations += timerOperations
 		}
-		err := t.fire()
+		err := fire()
 		if err == nil && !stepMode && c.endedFetches != nil {
 			err = c.poll() // answers a fetch command now, and not whenever the wait happens to end
 		}
@@ -47,7 +47,7 @@ func (c *Cluster) Wait(ms int64) error {
 
 // After calls a function once, when a wait has advanced the clock by so much.
 func (c *Cluster) After(ms int64, fire func() error) {
-	c.NewTimer(BrokersTurn, fire).Set(c.nowMs + ms)
+	c.timers.once(c.nowMs+ms, fire)
 }
 
 // transmit calls a function when a message that is sent now has crossed the network.
