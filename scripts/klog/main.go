@@ -32,6 +32,9 @@ func main() {
 		// Their heap is a few large buffers: cheap to collect, and costly to let double.
 		debug.SetGCPercent(25)
 	}
+	if os.Getenv("GOGC") == "" && len(args) > 0 && args[0] == "audit" {
+		debug.SetGCPercent(400) // a search allocates much and keeps almost nothing
+	}
 	if os.Getenv("GOMEMLIMIT") == "" && len(args) > 0 && args[0] == "play" {
 		debug.SetMemoryLimit(400 << 20) // a scenario near its limits would let the heap double
 	}

@@ -57,17 +57,18 @@ func (h history) count(is func(kind) bool) (n int) {
 	return n
 }
 
-// histories yields all with n faults, each with its index. Fresh ones come last, so that a finding
-// is only fresh if it has to be.
-func (s *setup) histories(n int) iter.Seq2[int, history] {
+// histories yields those with n faults for a focus, each with its index. Fresh ones come last, so
+// that a finding is only fresh if it has to be. Each history overwrites the faults of the last.
+func (s *setup) histories(n int, focus Problem) iter.Seq2[int, history] {
 	return func(yield func(int, history) bool) {
 		if s.scope == ofOutage {
 			yield(0, history{faults: slices.Repeat([]fault{{kind: stopBroker}}, n)})
 			return
 		}
 		index := -1
+		isPlayed := s.filter(focus)
 		number := func(h history) bool {
-			if s.scope == ofConsumer && h.isFresh && h.count(kind.isOfConsumer) == 0 {
+			if !isPlayed(h) || s.scope == ofConsumer && h.isFresh && h.count(kind.isOfConsumer) == 0 {
 				return true
 			}
 			index++
@@ -81,21 +82,12 @@ func (s *setup) histories(n int) iter.Seq2[int, history] {
 	}
 }
 
-// history returns the one with n faults at an index.
-func (s *setup) history(n, index int) history {
-	for i, h := range s.histories(n) {
-		if i == index {
-			return h
-		}
-	}
-	return history{}
-}
-
 func (s *setup) extend(h history, n int, yield func(history) bool) bool {
 	if len(h.faults) < n {
+		longer := h
+		longer.faults = append(slices.Clip(h.faults), fault{})
 		for _, f := range s.nextFaults(h) {
-			longer := h
-			longer.faults = append(slices.Clone(h.faults), f)
+			longer.faults[len(h.faults)] = f
 			if !s.extend(longer, n, yield) {
 				return false
 			}

@@ -10,8 +10,7 @@ func (t *trial) playOutage(brokers int) {
 	for range 2 { // the first may fail only because the producer knows the old leader
 		t.send(1)
 		t.waitUntil(t.isAnswered)
-		records := t.model.Records()
-		last := records[len(records)-1]
+		last := t.lastRecord()
 		switch {
 		case t.err != nil || last.Acknowledged():
 			return

@@ -181,6 +181,9 @@ func (t *trial) repair(isReversed bool) {
 		if last != nil && b.Fenced {
 			t.waitUntil(func() bool { return !last.Fenced })
 			t.sendIfPossible()
+			if t.lastRecord().Failed() { // the next repair has waited for that
+				t.excusesFailures = true
+			}
 		}
 		last = b
 		if b.Isolated {

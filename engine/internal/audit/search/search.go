@@ -11,7 +11,7 @@ import (
 const MaxFaults = 3
 
 // historiesPerTask keeps a round short, since a page cannot react to an edit during one.
-const historiesPerTask = 24
+const historiesPerTask = 16
 
 // Query asks for the fewest faults, up to MaxFaults, with which a problem occurs.
 type Query struct {
@@ -48,6 +48,7 @@ type subject struct {
 type level struct {
 	subject
 	faults int
+	focus  Problem // see Problem.focus
 }
 
 type question struct {
@@ -55,10 +56,14 @@ type question struct {
 	problem Problem
 }
 
+func (q question) level(faults int) level {
+	return level{q.subject, faults, q.problem.focus(faults)}
+}
+
 // cursor points at the first history that is not known to be free of a problem.
 type cursor struct {
-	level
-	problem Problem
+	question
+	faults  int
 	index   int
 	isFound bool // in that history
 }
@@ -109,7 +114,7 @@ func (s *Searcher) cursorOf(q Query) (*cursor, error) {
 	scope := q.Problem.scope()
 	key := question{subject{scope, q.Config.encode(scope)}, q.Problem}
 	if s.cursors[key] == nil {
-		s.cursors[key] = &cursor{level: level{subject: key.subject}, problem: q.Problem}
+		s.cursors[key] = &cursor{question: key}
 	}
 	return s.cursors[key], nil
 }
@@ -120,7 +125,7 @@ func (c *cursor) isOpen(faults int) bool { return !c.isFound && c.faults == faul
 func (s *Searcher) size(l level) int {
 	n, ok := s.sizes[l]
 	if !ok {
-		for range newSetup(l.subject).histories(l.faults) {
+		for range newSetup(l.subject).histories(l.faults, l.focus) {
 			n++
 		}
 		s.sizes[l] = n
@@ -153,10 +158,11 @@ func (s *Searcher) finishLevel(open []*cursor, faults int) error {
 // remaining returns the histories that some cursors have yet to pass, in a span for each level.
 func (s *Searcher) remaining(open []*cursor) (spans []span) {
 	for _, c := range open {
-		i := slices.IndexFunc(spans, func(other span) bool { return other.level == c.level })
+		l := c.level(c.faults)
+		i := slices.IndexFunc(spans, func(other span) bool { return other.level == l })
 		if i < 0 {
 			i = len(spans)
-			spans = append(spans, span{level: c.level, from: c.index, to: s.size(c.level)})
+			spans = append(spans, span{level: l, from: c.index, to: s.size(l)})
 		}
 		spans[i].from = min(spans[i].from, c.index)
 		spans[i].problems = append(spans[i].problems, c.problem)
@@ -198,7 +204,7 @@ func (s *Searcher) verdict(c *cursor, maxFaults int) Verdict {
 			subject: c.subject, index: c.index}
 	}
 	for faults := range min(c.faults, maxFaults+1) {
-		v.Histories += s.size(level{c.subject, faults})
+		v.Histories += s.size(c.level(faults))
 	}
 	return v
 }

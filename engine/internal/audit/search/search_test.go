@@ -180,6 +180,8 @@ func TestOtherSettingsChangeTheVerdict_CI(t *testing.T) {
 
 		librdkafka + "min.insync.replicas=2 consumer.commits=after-work" + earliest: {Skipped: never},
 
+		"session.timeout.ms=10000 consumer.commits=before-work": {Skipped: 1, Repeated: 1},
+
 		spring + "consumer.commits=before-work min.insync.replicas=2": {Skipped: 1, Repeated: never},
 	} {
 		check(t, words, depth(), want)
@@ -216,7 +218,7 @@ func TestEveryHistorySettlesAtTheEndsOfAllRanges_CI(t *testing.T) {
 	for words, faults := range map[string]int{least: depth(), most: 1, "": depth(),
 		librdkafka + "acks=0 replication.factor=2 delivery.timeout.ms=1": depth()} {
 		for _, s := range []*setup{setupOf(words, ofProducer), setupOf(words, ofConsumer)} {
-			for _, h := range s.histories(faults) {
+			for _, h := range s.histories(faults, "") {
 				played := s.play(h)
 				if played.err != nil || !played.isSettled() {
 					t.Errorf("%+v: %v\n%s", h, played.err, played.script())
@@ -231,6 +233,34 @@ func TestEveryHistorySettlesAtTheEndsOfAllRanges_CI(t *testing.T) {
 
 func TestASendWithoutRetriesFailsAfterOneFault(t *testing.T) {
 	check(t, careful+plain+"retries=0", 1, map[Problem]int{Failed: 1})
+}
+
+func TestASendFailsOnlyIfTheProducerGivesUpEarly_CI(t *testing.T) {
+	for words, want := range map[string]int{
+		"":                                         never,
+		plain + "acks=0":                           never,
+		plain + "acks=1":                           never,
+		"replication.factor=1":                     never,
+		"min.insync.replicas=3":                    never,
+		careful + "retries=3":                      2,
+		careful + "retries=5":                      never,
+		careful + "retries=100":                    never,
+		careful + oneInFlight + "retries=3":        2,
+		careful + oneInFlight + "retries=9":        never,
+		careful + "delivery.timeout.ms=5000":       1,
+		careful + "delivery.timeout.ms=30005":      1,
+		careful + "delivery.timeout.ms=2147483647": never,
+	} {
+		check(t, words, depth(), map[Problem]int{Failed: want})
+	}
+}
+
+func TestAnOutageThatTheSearchProlongsIsNoFailedSend(t *testing.T) {
+	h := history{faults: []fault{{kind: cutPower, hitsFollower: true}, {kind: isolate, lasts: true}}}
+	played := setupOf("min.insync.replicas=3", ofProducer).play(h)
+	if played.model.Sends.Failed == 0 || played.shows(Failed) {
+		t.Errorf("%d sends have failed in\n%s", played.model.Sends.Failed, played.script())
+	}
 }
 
 func TestCarefulFaultsAreWhatASearchFinds_CI(t *testing.T) {

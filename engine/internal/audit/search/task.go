@@ -95,7 +95,10 @@ func decodeSpan(text string) (s span, step int, err error) {
 		s.problems = append(s.problems, Problem(name))
 	}
 	s.scope = s.problems[0].scope()
-	isForeign := func(p Problem) bool { return !slices.Contains(Problems, p) || p.scope() != s.scope }
+	s.focus = s.problems[0].focus(s.faults)
+	isForeign := func(p Problem) bool {
+		return !slices.Contains(Problems, p) || p.scope() != s.scope || p.focus(s.faults) != s.focus
+	}
 	if s.faults > MaxFaults || step == 0 || slices.ContainsFunc(s.problems, isForeign) {
 		return span{}, 0, errTask
 	}
@@ -128,7 +131,7 @@ func playSpan(text string) ([]string, error) {
 	}
 	setup := newSetup(s.subject)
 	words := slices.Repeat([]string{noHit}, len(s.problems))
-	for index, h := range setup.histories(s.faults) {
+	for index, h := range setup.histories(s.faults, s.focus) {
 		if index >= s.to || !slices.Contains(words, noHit) {
 			break
 		}

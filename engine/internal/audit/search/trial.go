@@ -1,7 +1,9 @@
 package search
 
 import (
+	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"strconv"
 	"strings"
@@ -52,7 +54,8 @@ type trial struct {
 }
 
 func (s *setup) newTrial() *trial {
-	session := run.New(run.Options{Unwatched: true})
+	runtime.Gosched()
+	session := run.New(run.Options{Unwatched: true, CallerYields: true})
 	return &trial{setup: s, session: session, model: session.Model()}
 }
 
@@ -66,9 +69,19 @@ func (t *trial) take(s step) {
 	} else {
 		t.steps = append(t.steps, s)
 	}
-	if _, err := t.session.RunLine(s.String()); err != nil {
-		t.err = fmt.Errorf("the simulation failed: %s, in:\n%s", err.Message, t.script())
+	if err := t.run(s); err != nil {
+		t.err = fmt.Errorf("the simulation failed: %w, in:\n%s", err, t.script())
 	}
+}
+
+func (t *trial) run(s step) error {
+	if s.line == "" {
+		return t.session.Wait(s.waitMs)
+	}
+	if _, err := t.session.RunLine(s.line); err != nil {
+		return errors.New(err.Message)
+	}
+	return nil
 }
 
 func (t *trial) do(line string) { t.take(step{line: line}) }
@@ -116,6 +129,11 @@ func (t *trial) script() string {
 }
 
 func (t *trial) partition() *model.Partition { return t.model.Partitions[0] }
+
+func (t *trial) lastRecord() *model.Record {
+	records := t.model.Records()
+	return records[len(records)-1]
+}
 
 func (t *trial) isAnswered() bool { return t.model.OldestWaiting() == nil }
 

@@ -7,7 +7,7 @@ type Verdict struct {
 	Problem   Problem
 	Found     bool
 	Faults    int // that it needs, or else the most that were tried
-	Histories int // that were judged for it, up to the first that shows it
+	Histories int // that were played for it, up to the first that shows it
 
 	subject subject
 	index   int // of that history in its level
@@ -27,7 +27,7 @@ func (v Verdict) Finding(l narration.Language) Finding {
 		return Finding{}
 	}
 	s := newSetup(v.subject)
-	h := s.history(v.Faults, v.index)
+	h := v.history(s)
 	t := s.play(h)
 	if v.Problem == Unavailable {
 		return Finding{Script: t.outageScript, Story: tellOutage(l, v.Faults, len(t.model.Brokers))}
@@ -41,7 +41,17 @@ func (v Verdict) IsOfBrokers() bool {
 	if !v.Found || v.Faults == 0 {
 		return false
 	}
-	return newSetup(v.subject).history(v.Faults, v.index).count(kind.isOfBroker) == v.Faults
+	return v.history(newSetup(v.subject)).count(kind.isOfBroker) == v.Faults
+}
+
+// history returns the one that shows the problem.
+func (v Verdict) history(s *setup) history {
+	for i, h := range s.histories(v.Faults, v.Problem.focus(v.Faults)) {
+		if i == v.index {
+			return h
+		}
+	}
+	return history{}
 }
 
 // carefulFaults saves every audit a search, which a test repeats.
