@@ -44,6 +44,18 @@ func (s *session) clientTests() error {
 	return s.withClients("1", "-run=^TestClients")
 }
 
+// producerTests needs none of the system's clients: the test installs its own releases with pip.
+func (s *session) producerTests() error {
+	err := errors.Join(s.require(pip), s.needNpm())
+	if err != nil {
+		return err
+	}
+	test := program("go", "test", "./scripts/klog", "-vet=off", "-count=1",
+		"-run=^TestAuditReadsWhatProducersSend$")
+	test.env = []string{"KLOG_TEST_CLIENTS=1"}
+	return s.show(test)
+}
+
 func (s *session) groupClients() error {
 	if err := s.needClients(); err != nil {
 		return err

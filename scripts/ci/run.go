@@ -26,7 +26,7 @@ func (s *session) isInSiteLane(check string) bool {
 // dependents lists, for a check, the later ones that use what it leaves behind.
 var dependents = map[string][]string{
 	"npm": {"js", "node", "browser", "firefox", "webkit", "generators", "edge", "clients",
-		"install"},
+		"producers", "install"},
 	"build": {"node", "browser", "firefox", "webkit", "generators", "install"},
 }
 

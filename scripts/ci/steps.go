@@ -48,6 +48,7 @@ var slowChecks = []step{
 	{"generators", "the examples for site generators", (*session).generatorTests},
 	{"edge", "the Cloudflare worker in workerd", (*session).edgeTests},
 	{"clients", "kcat and the Python and Node clients against klog serve", (*session).clientTests},
+	{"producers", "klog audit against what six clients send", (*session).producerTests},
 	{"go-js", "Go tests compiled to wasm, in Node", (*session).jsTests},
 	{"bench", "tests of the benchmark module", (*session).benchTests},
 	{"install", "make install, make package and the git-URL install", (*session).installTests},

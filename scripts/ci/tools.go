@@ -43,12 +43,23 @@ var (
 			"python3-confluent-kafka"},
 		"install kafka-python, its codecs and confluent-kafka, or set KAFKA_PYTHON to a Python " +
 			"that has them"}
+	pip = need{"pip", (*session).hasPip, []string{"python3-pip"},
+		"install Python 3.11 or later with pip, or set KAFKA_PYTHON to one"}
 )
+
+func chosenPython() string { return cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3") }
+
+// hasPip also checks that Python is new enough for aiokafka.
+func (s *session) hasPip() bool {
+	const check = "import pip, sys; sys.exit(sys.version_info < (3, 11))"
+	_, err := s.ask(program(chosenPython(), "-c", check))
+	return err == nil
+}
 
 // python returns a Python that has both clients, or "". Debian's may not be the first on the PATH.
 func (s *session) python() string {
 	const imports = "import kafka, lz4, snappy, zstandard, confluent_kafka"
-	for _, name := range []string{cmp.Or(os.Getenv("KAFKA_PYTHON"), "python3"), "/usr/bin/python3"} {
+	for _, name := range []string{chosenPython(), "/usr/bin/python3"} {
 		if _, err := s.ask(program(name, "-c", imports)); err == nil {
 			return name
 		}
@@ -79,7 +90,7 @@ func (s *session) installTools() error {
 		needs = append(needs, compiler, thaiFonts)
 	}
 	if s.full {
-		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython)
+		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython, pip)
 	}
 	return s.install(needs...)
 }

@@ -48,6 +48,8 @@ type proxy struct {
 	versions map[kmsg.Key]map[int16]bool
 	requests map[kmsg.Key]int
 	trap     *trap // the next request that reaches its moment takes it
+
+	lastProduce []byte // the frame of the latest Produce request
 }
 
 // A trap holds one request until it is released, and then closes the request's connection.
@@ -197,6 +199,9 @@ func (p *proxy) observe(request []byte) (api kmsg.Key, seen bool) {
 		p.versions[api] = map[int16]bool{}
 	}
 	p.versions[api][version] = true
+	if api == kmsg.Produce {
+		p.lastProduce = request
+	}
 	return api, true
 }
 
