@@ -96,6 +96,7 @@
 //
 // audit asks whether settings can lose data. It reads them with internal/audit/scan and settings,
 // and internal/audit/search plays scripts of faults until the model shows a problem.
+// internal/audit/judge turns those verdicts into the answer.
 //
 // # Which file to read first
 //

@@ -1,27 +1,46 @@
 package main
 
 import (
+	"fmt"
 	"strings"
 	"time"
 )
 
-// audit measures settings with which four problems stay open, so that every history is played.
+// auditedClients leave nothing unknown and nothing to fix, and most problems stay unfound. So each
+// kind of topic takes one whole search, and there is no remedy.
+const auditedClients = "auto.offset.reset=earliest\nmax.in.flight.requests.per.connection=1\n"
+
+// auditInput has the clients, and topics of up to three kinds.
+func auditInput(topics int) string {
+	kinds := []struct{ replicas, minISR int }{{3, 2}, {4, 2}, {4, 3}}
+	text := auditedClients
+	for i := range topics {
+		k := kinds[i%len(kinds)]
+		text += fmt.Sprintf("Topic: t%d ReplicationFactor: %d Configs: min.insync.replicas=%d\n",
+			i, k.replicas, k.minISR)
+	}
+	return text
+}
+
 func (b *bench) audit() ([]row, error) {
-	const args = "audit --set min.insync.replicas=2 --set auto.offset.reset=earliest " +
-		"--set max.in.flight.requests.per.connection=1"
 	binaries, err := b.buildKlog()
 	if err != nil {
 		return nil, err
 	}
-	all, err := sample(b.ctx, 3, binaries, func(klog string) (cost, error) {
+	inputs := []string{auditInput(1), auditInput(50)}
+	each, err := sampleEach(b.ctx, 5, inputs, binaries, func(input, klog string) (cost, error) {
+		cmd := b.command(b.dir, klog, "audit", "-")
+		cmd.Stdin = strings.NewReader(input)
 		start := time.Now()
-		err := b.command(b.dir, klog, strings.Fields(args)...).Run()
+		err := cmd.Run()
 		return cost{ms: msSince(start)}, err
 	})
 	if err != nil {
 		return nil, err
 	}
-	r := compared("`klog audit`, two faults", "ms", all.ms)
-	r.GoalOfRelease = 1.0 / 3
-	return []row{r}, nil
+	one := compared("`klog audit`, two faults", "ms", each[0].ms)
+	one.GoalOfRelease = 1.0 / 3
+	// The release does not search each kind of topic, so it is no measure for this row.
+	many := row{What: "with 50 topics of three kinds", Unit: "ms", Values: each[1].ms[0]}
+	return []row{one, many.beside("one topic", one.Values, 4)}, nil
 }
