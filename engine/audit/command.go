@@ -24,7 +24,8 @@ import (
 const (
 	summary = "search for failures that your Kafka settings allow"
 	usage   = "usage: klog audit FILE... [--client NAME] [--set NAME=VALUE] [--faults N]\n" +
-		"                  [--fail-on ID,...] [--strict] [--remedies] [--lang en|th] [--format text|json]\n"
+		"                  [--fail-on ID,...] [--strict] [--remedies] [--lang en|th]\n" +
+		"                  [--format text|json]\n"
 	problemIDs = "lost, duplicated, reordered, skipped, repeated, unavailable or failed"
 )
 

@@ -13,13 +13,15 @@ import (
 
 var files = fstest.MapFS{
 	"app.properties": {Data: []byte("ssl.key.password=SECRET\nacks=1\n")},
-	"cluster":        {Data: []byte("node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n")},
-	"unknown":        {Data: []byte("acks=${SECRET}\n")},
-	"two.java":       {Data: []byte("a.put(\"acks\", \"all\");\nb.put(\"acks\", \"1\");\nc.put(\"acks\", \"0\");")},
-	"notes.txt":      {Data: []byte("SECRET\n")},
-	"broken.yml":     {Data: []byte("a:\n  b: SECRET\n c: [\n")},
-	"half":           {Data: make([]byte, 600_000)},
-	"-":              {Data: []byte("acks=SECRET\n")},
+	"cluster": {Data: []byte(
+		"node.id=1\ndefault.replication.factor=3\nmin.insync.replicas=2\n")},
+	"unknown": {Data: []byte("acks=${SECRET}\n")},
+	"two.java": {Data: []byte(
+		"a.put(\"acks\", \"all\");\nb.put(\"acks\", \"1\");\nc.put(\"acks\", \"0\");")},
+	"notes.txt":  {Data: []byte("SECRET\n")},
+	"broken.yml": {Data: []byte("a:\n  b: SECRET\n c: [\n")},
+	"half":       {Data: make([]byte, 600_000)},
+	"-":          {Data: []byte("acks=SECRET\n")},
 }
 
 func audit(line string) cli.Result {
@@ -81,7 +83,8 @@ func TestTheJSONHasTheFirstOfTheWorstProducers(t *testing.T) {
 func TestTheFirstScreenHasTheAnswer(t *testing.T) {
 	out := string(audit("app.properties cluster").Stdout)
 	screen := strings.Join(strings.Split(out, "\n")[:24], "\n")
-	for _, want := range []string{"Yes. One broker failure", "app.properties:2: The leader", "+ acks=all"} {
+	for _, want := range []string{"Yes. One broker failure", "app.properties:2: The leader",
+		"+ acks=all"} {
 		if !strings.Contains(screen, want) {
 			t.Errorf("no %q in\n%s", want, screen)
 		}
@@ -112,7 +115,8 @@ func TestJSON(t *testing.T) {
 	}
 	for id, p := range got.Problems {
 		played := scenario.Play([]byte(p.Script), scenario.Options{})
-		if p.Found != (id != "unavailable" && id != "failed") || p.Found != (p.Script != "") || played.Exit() != 0 {
+		if p.Found != (id != "unavailable" && id != "failed") || p.Found != (p.Script != "") ||
+			played.Exit() != 0 {
 			t.Errorf("%s: %+v", id, p)
 		}
 	}

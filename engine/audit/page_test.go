@@ -59,7 +59,8 @@ func TestWorkersGiveThePageTheCommandsFindings_CI(t *testing.T) {
 	var command struct {
 		Problems map[string]struct{ Script string }
 	}
-	out := audit("app.properties --faults 2 --format json --set " + strings.Join(pairs, " --set ")).Stdout
+	out := audit("app.properties --faults 2 --format json --set " +
+		strings.Join(pairs, " --set ")).Stdout
 	if err := json.Unmarshal(out, &command); err != nil {
 		t.Fatal(err)
 	}

@@ -29,7 +29,8 @@ func (r *report) pageJSON() object {
 		"fix", r.groupJSON(judge.Fix), "remedy", r.remedyJSON(),
 		"undecided", r.groupJSON(judge.Undecided), "questions", asked,
 		"careful", r.groupJSON(judge.Careful), "parts", parts, "choices", r.choicesJSON(),
-		"warnings", warningsJSON(r.pageWarnings()), "marks", r.marksJSON(), "link", link, "client", string(client)}
+		"warnings", warningsJSON(r.pageWarnings()), "marks", r.marksJSON(),
+		"link", link, "client", string(client)}
 }
 
 func (r *report) groupJSON(g judge.Group) (all jsonenc.List) {

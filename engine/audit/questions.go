@@ -74,7 +74,8 @@ func (r *report) questionDetail(q judge.Question) string {
 	p, why := q.Parts[0], r.Language.Format(questions[q.Setting].why)
 	changedIn3 := q.Setting == settings.Acks || q.Setting == settings.Idempotence
 	if p.Client() == settings.KafkaPython && changedIn3 && p.Values[q.Setting].Line == 0 {
-		why = r.Language.Say("kafka-python 2 defaults to acks=1 without idempotence, and 3 to all with it.",
+		why = r.Language.Say(
+			"kafka-python 2 defaults to acks=1 without idempotence, and 3 to all with it.",
 			"default ของ kafka-python 2 คือ acks=1 ไม่มี idempotence ส่วนรุ่น 3 คือ all และมี idempotence")
 	}
 	if len(q.Parts) > 1 {
@@ -94,7 +95,8 @@ func (r *report) questionHelp(q judge.Question) string {
 		return r.Language.Say("Add the output of: kafka-configs --describe --all --topic NAME",
 			"วางผลของคำสั่งนี้เพิ่ม: kafka-configs --describe --all --topic NAME")
 	case p.IsJava():
-		return r.Language.Say(`Look under "Config values" in the log that the client writes as it starts.`,
+		return r.Language.Say(
+			`Look under "Config values" in the log that the client writes as it starts.`,
 			`ดูใต้ "Config values" ใน log ตอน client start`)
 	}
 	return r.Language.Say("Print the value that your code passes. If it passes none, look up the "+

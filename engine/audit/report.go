@@ -35,7 +35,8 @@ func (r *report) isShown(p search.Problem) bool {
 }
 
 func (r *report) shownProblems() []search.Problem {
-	return slices.DeleteFunc(slices.Clone(ranked), func(p search.Problem) bool { return !r.isShown(p) })
+	return slices.DeleteFunc(slices.Clone(ranked),
+		func(p search.Problem) bool { return !r.isShown(p) })
 }
 
 // outcome returns an empty one for a problem that was not searched.

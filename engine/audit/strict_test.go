@@ -25,12 +25,14 @@ var lossyInputs = []lossy{
 	{"services:\n  a:\n    environment:\n      @", "%s: %s", "SPRING_KAFKA_PRODUCER_ACKS", "0", "all"},
 	{"kind: KafkaTopic\nspec:\n  partitions: 1\n  @", "%s: %s", "replicas", "1", "3"},
 	{"topics:\n  - name: a\n    @", "%s: %s", "replicationFactor", "1", "3"},
-	{"resource \"kafka_topic\" \"a\" {\n  partitions = 1\n  @\n}", "%s = %s", "replication_factor", "1", "3"},
+	{"resource \"kafka_topic\" \"a\" {\n  partitions = 1\n  @\n}", "%s = %s", "replication_factor",
+		"1", "3"},
 	{"kafka-topics --create --topic a \\\n  @", "--%s %s", "replication-factor", "1", "3"},
 	{"Topic: a PartitionCount: 1 @", "%s: %s", "ReplicationFactor", "1", "3"},
 	{"ProducerConfig values:\n\t@\n\tlinger.ms = 5", "%s = %s", "acks", "1", "-1"},
 	{"{\n  \"connector.class\": \"A\",\n  @\n}", `"%s": "%s"`, "producer.override.acks", "1", "all"},
-	{"kafka.acks=all\nmp.messaging.outgoing.a.topic=a\n@", "%s=%s", "mp.messaging.outgoing.a.acks", "1", "all"},
+	{"kafka.acks=all\nmp.messaging.outgoing.a.topic=a\n@", "%s=%s", "mp.messaging.outgoing.a.acks",
+		"1", "all"},
 	{"void f() {\n  var p = new Properties();\n  @\n  new KafkaProducer<>(p);\n}", `p.put(%s, "%s");`,
 		"ProducerConfig.ACKS_CONFIG", "1", "all"},
 	{"from confluent_kafka import Producer\nProducer({\n  @\n})", "'%s': %s,", "acks", "1", "-1"},
@@ -49,9 +51,11 @@ func (in lossy) rewrite(t *rapid.T) string {
 	pick := func(from ...string) string { return rapid.SampledFrom(from).Draw(t, "") }
 	name := pick(in.name, in.name, strings.ToUpper(in.name), strings.ToLower(in.name),
 		strings.ReplaceAll(in.name, ".", "_"), strings.ReplaceAll(in.name, ".", "-"))
-	name = pick("", "", "", "my.", "shop_", "x-", "rdkafka.", "a/") + name + pick("", "", "", "_level", "[0]", ".value")
+	name = pick("", "", "", "my.", "shop_", "x-", "rdkafka.", "a/") + name +
+		pick("", "", "", "_level", "[0]", ".value")
 	value := pick(in.risky, "${X}", "level", "f("+in.risky+")", "one", "", "<%= x %>", "{{ x }}", "[]",
-		in.careful+" if x else "+in.risky, "x ? "+in.careful+" : "+in.risky, "["+in.risky+", "+in.careful+"]",
+		in.careful+" if x else "+in.risky, "x ? "+in.careful+" : "+in.risky,
+		"["+in.risky+", "+in.careful+"]",
 		in.careful+" - 2", "*x", "!Ref X", "หนึ่ง")
 	noise := rapid.StringMatching(`[ :=>|~(\[{"',@&*+\-]{1,4}`).Draw(t, "noise")
 	return fmt.Sprintf(pick(in.line, in.line, in.line, "%s"+noise+"%s", noise+in.line, "set(%s, %s)",
@@ -61,7 +65,8 @@ func (in lossy) rewrite(t *rapid.T) string {
 
 // passesStrictly is klog audit --faults 1 --fail-on lost --strict, without repeating a search.
 func passesStrictly(searcher *search.Searcher, in lossy, line string) bool {
-	s, err := settings.Read([]scan.File{{Name: "a", Data: []byte(strings.Replace(in.around, "@", line, 1))},
+	s, err := settings.Read([]scan.File{{Name: "a",
+		Data: []byte(strings.Replace(in.around, "@", line, 1))},
 		{Name: "cluster", Data: files["cluster"].Data}}, settings.Options{})
 	if err != nil {
 		return false

@@ -80,13 +80,15 @@ func TestEachGroup(t *testing.T) {
 func TestCausesQuestionsAndRemedies_CI(t *testing.T) {
 	const librdkafka = "from confluent_kafka import *\n"
 	check(t, 1, map[string]string{
-		"acks=all":             "lost:undecided unavailable:undecided replication.factor? min.insync.replicas?",
+		"acks=all": "lost:undecided unavailable:undecided replication.factor? " +
+			"min.insync.replicas?",
 		"retries=0" + topic:    "failed:fix@1 +retries",
 		"retries=${X}" + topic: "failed:undecided retries?",
 
 		"replication.factor=2\nmin.insync.replicas=2": "unavailable:fix@1 +replication.factor",
 		"replication.factor=3\nmin.insync.replicas=3": "unavailable:fix@2 +min.insync.replicas",
-		"acks=0\nreplication.factor=1":                "lost:fix@1@2 unavailable:fix@2 +acks +replication.factor",
+		"acks=0\nreplication.factor=1": "lost:fix@1@2 unavailable:fix@2 +acks " +
+			"+replication.factor",
 
 		// The worst decides, and the remedy also covers the others.
 		"- acks: all\n- retries: 0\n- acks: 0" + topic: "lost:fix@3 failed:fix@2 +acks +retries",
@@ -105,6 +107,7 @@ func TestTwoFaults_CI(t *testing.T) {
 		careful: "duplicated:careful reordered:careful repeated:careful unavailable:careful",
 
 		"replication.factor=3\nmin.insync.replicas=1": "lost:fix@2 +min.insync.replicas",
-		"replication.factor=3":                        "lost:undecided unavailable:undecided min.insync.replicas?",
+		"replication.factor=3": "lost:undecided unavailable:undecided " +
+			"min.insync.replicas?",
 	})
 }

@@ -16,10 +16,11 @@ var (
 // against lists the measures that are worth trying for each problem, the likeliest cause first.
 // None is against Repeated: to commit before the work would only skip records instead.
 var against = map[search.Problem][]string{
-	search.Lost:        ofLog,
-	search.Duplicated:  ofRetries,
-	search.Reordered:   ofRetries,
-	search.Failed:      {settings.Retries, settings.DeliveryTimeout, settings.Replicas, settings.MinISR},
+	search.Lost:       ofLog,
+	search.Duplicated: ofRetries,
+	search.Reordered:  ofRetries,
+	search.Failed: {settings.Retries, settings.DeliveryTimeout, settings.Replicas,
+		settings.MinISR},
 	search.Skipped:     slices.Concat([]string{settings.Commits, settings.Reset}, ofLog),
 	search.Unavailable: {settings.Replicas, settings.MinISR},
 }

@@ -45,7 +45,24 @@ func statementLength(lines []string) int {
 		indentOf(lines[n]) > indent) {
 		n++
 	}
-	return n
+	return throughClosingBracket(lines, n)
+}
+
+// maxUnindented is how many lines a closing bracket may come after the end of an indented block.
+const maxUnindented = 60
+
+// throughClosingBracket extends a block that has lost some of its indentation. One that never
+// closes is an excerpt, and keeps its length.
+func throughClosingBracket(lines []string, length int) int {
+	depth := 0
+	for i, line := range lines[:min(len(lines), length+maxUnindented)] {
+		depth += strings.Count(line, "{") + strings.Count(line, "(")
+		depth -= strings.Count(line, "}") + strings.Count(line, ")")
+		if i+1 >= length && depth <= 0 {
+			return max(i, length) // the closing line may open the next block
+		}
+	}
+	return length
 }
 
 // isHeading tells "My settings:" from a block of Python.

@@ -43,7 +43,8 @@ var (
 		`confluent-local|redpanda|fast-data-dev)([:@]|$)`)
 	toolImage = scan.Pattern(`-ui|kafdrop|akhq|manager|exporter|connect|registry|rest|console`)
 
-	// brokerVariable matches those that only a broker has. An application may have one of topicDefault.
+	// brokerVariable matches those that only a broker has. An application may have one of
+	// topicDefault.
 	brokerVariable = scan.Pattern(`^KAFKA_(CFG_\w+|BROKER_ID|NODE_ID|PROCESS_ROLES|LISTENERS|` +
 		`ADVERTISED_\w+|OFFSETS_TOPIC_REPLICATION_FACTOR)$`)
 	topicDefault = scan.Pattern(`^KAFKA_(DEFAULT_REPLICATION_FACTOR|MIN_INSYNC_REPLICAS)$`)

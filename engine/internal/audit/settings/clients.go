@@ -67,7 +67,8 @@ const (
 	byCalls                   // in the constructor's arguments, and later on the client
 )
 
-// hasOwnObject reports whether settings are built up apart from the client, often in another function.
+// hasOwnObject reports whether settings are built up apart from the client, often in another
+// function.
 func (s style) hasOwnObject() bool { return s == byProperties || s == byFields }
 
 // library is the table of one client.
@@ -78,7 +79,7 @@ type library struct {
 
 	// How it is recognised in code.
 	sign         pattern
-	startsFresh  pattern               // code that configures it from its defaults, even without a constructor
+	startsFresh  pattern               // code that starts from its defaults
 	constructors map[scan.Side]pattern // for a scan.Block's Head
 	uses         map[scan.Side]pattern // code that has this side; by default, anyUse
 
@@ -104,7 +105,8 @@ func bySide(producer, consumer string) map[scan.Side]pattern {
 
 var clientSides = []scan.Side{scan.Producer, scan.Consumer}
 
-var anyUse = bySide(`(?i)produce|publish|\bsink|\boutputs?\b|exporter|writer|deliver_message|\backs|_acks|kafka.retries`,
+var anyUse = bySide(`(?i)produce|publish|\bsink|\boutputs?\b|exporter|writer|`+
+	`deliver_message|\backs|_acks|kafka.retries`,
 	`(?i)consum|subscri|\binputs?\b|receiver|kafka_?source|readStream|group.?id|offset.?reset`)
 
 // use returns the pattern of code that has a side of this client.

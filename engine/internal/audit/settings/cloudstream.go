@@ -133,7 +133,8 @@ func (r *reading) sideOfBinding(c candidate, binding string) scan.Side {
 // mergeBootIntoBinder hands spring.kafka.* to the binder, which reads those properties too.
 func (r *reading) mergeBootIntoBinder() {
 	for _, side := range clientSides {
-		if r.hasApplications || !r.hasDraft(side, func(lib *library) bool { return lib.id == CloudStream }) {
+		if r.hasApplications ||
+			!r.hasDraft(side, func(lib *library) bool { return lib.id == CloudStream }) {
 			continue
 		}
 		boot := r.byOwner[draftKey{Spring, side, "application "}]

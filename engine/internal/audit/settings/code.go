@@ -23,7 +23,8 @@ var topicCreation = scan.Pattern(`(?i)\.create_?topics?(async)?$`)
 
 func (r *reading) readCode(entries []scan.Entry) {
 	cr := codeReader{reading: r, objects: newObjects(r.text.Blocks, entries),
-		isClaimed: map[scan.Entry]bool{}, constructed: map[draftKey][]*draft{}, sides: map[draftKey]bool{}}
+		isClaimed: map[scan.Entry]bool{}, constructed: map[draftKey][]*draft{},
+		sides: map[draftKey]bool{}}
 	for _, code := range r.text.Code {
 		for _, lib := range r.document(code.Document).libraries {
 			for _, side := range clientSides {
@@ -110,7 +111,8 @@ func (r codeReader) readConstructor(call constructor) {
 	if lib == kafkaGo && strings.HasSuffix(b.Head, "WriterConfig{") {
 		d.library = kafkaGoByConfig
 	}
-	for _, key := range []draftKey{inDocument(lib, d.side, b.Document), {client: lib.id, side: d.side}} {
+	for _, key := range []draftKey{inDocument(lib, d.side, b.Document),
+		{client: lib.id, side: d.side}} {
 		r.constructed[key] = append(r.constructed[key], d)
 	}
 	isOwn := func(block int) bool { return block == call.block || !r.isConstructor[block] }

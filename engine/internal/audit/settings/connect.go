@@ -17,10 +17,11 @@ var connect = &library{
 
 var (
 	connectorClass = scan.Pattern(`(^|\.)connector\.class$`)
-	workerKey      = scan.Pattern(`^(connect\.|spec\.config\.)?offset\.storage\.(topic|file\.filename)$`)
-	overrideKey    = scan.Pattern(`(?:^|config\.)((producer|consumer)\.override\.(.*))`)
-	workersClient  = scan.Pattern(`^(?:connect\.|spec\.config\.)?(producer|consumer)\.(.*)`)
-	createdTopic   = scan.Pattern(`topic\.creation\.[\w-]+\.(.*)`)
+	workerKey      = scan.Pattern(
+		`^(connect\.|spec\.config\.)?offset\.storage\.(topic|file\.filename)$`)
+	overrideKey   = scan.Pattern(`(?:^|config\.)((producer|consumer)\.override\.(.*))`)
+	workersClient = scan.Pattern(`^(?:connect\.|spec\.config\.)?(producer|consumer)\.(.*)`)
+	createdTopic  = scan.Pattern(`topic\.creation\.[\w-]+\.(.*)`)
 )
 
 // scope is a document, or a block in one.

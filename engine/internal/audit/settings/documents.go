@@ -36,10 +36,13 @@ func (r *reading) document(id int) *document {
 }
 
 var (
-	hasImports       = scan.Pattern(`(?m)^\s*(from \S+ )?import `)
-	importsKafka     = scan.Pattern(`(?im)^\s*(from|import|using|use|#include) .*kafka|require\b.*kafka`)
-	readsSpringFiles = scan.Pattern(`build(Producer|Consumer)Properties|\$\{spring\.kafka\.\w+\.(acks|auto)`)
-	createsTopics    = scan.Pattern(`(?i)(new|create_?)topic|topic(builder|spec|detail)|alter_?configs`)
+	hasImports   = scan.Pattern(`(?m)^\s*(from \S+ )?import `)
+	importsKafka = scan.Pattern(
+		`(?im)^\s*(from|import|using|use|#include) .*kafka|require\b.*kafka`)
+	readsSpringFiles = scan.Pattern(
+		`build(Producer|Consumer)Properties|\$\{spring\.kafka\.\w+\.(acks|auto)`)
+	createsTopics = scan.Pattern(
+		`(?i)(new|create_?)topic|topic(builder|spec|detail)|alter_?configs`)
 )
 
 func (r *reading) indexDocuments(entries []scan.Entry) {

@@ -133,8 +133,8 @@ func (r *reading) buildClients() {
 	}
 }
 
-// sources are the drafts from which a partial one may get the rest of its settings: a file, or a map
-// that no constructor is seen to use. They are listed by document, and all of them under 0.
+// sources are the drafts from which a partial one may get the rest of its settings: a file, or a
+// map that no constructor is seen to use. They are listed by document, and all of them under 0.
 type sources map[int][]*draft
 
 func (r *reading) sourcesOf(side scan.Side) sources {
@@ -144,7 +144,8 @@ func (r *reading) sourcesOf(side scan.Side) sources {
 			continue
 		}
 		for _, key := range []int{d.document, 0} {
-			if !slices.ContainsFunc(all[key], func(other *draft) bool { return other.library == d.library }) {
+			if !slices.ContainsFunc(all[key],
+				func(other *draft) bool { return other.library == d.library }) {
 				all[key] = append(all[key], d)
 			}
 		}

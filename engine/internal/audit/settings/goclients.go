@@ -11,7 +11,8 @@ var sarama = &library{
 	sign:         scan.Pattern(`sarama[."]|\.Producer\.(RequiredAcks|Idempotent|Return\.\w+)\s*=`),
 	startsFresh:  scan.Pattern(`\.NewConfig\(\)`),
 	constructors: bySide(`sarama\.New(Sync|Async)Producer`, `sarama\.NewConsumerGroup`),
-	uses:         bySide(`\.Producer\.|ProducerMessage|yncProducer`, `\.Consumer\.|sarama\.\w*Consumer`),
+	uses: bySide(`\.Producer\.|ProducerMessage|yncProducer`,
+		`\.Consumer\.|sarama\.\w*Consumer`),
 	options: []clientOption{
 		{name: "Producer.RequiredAcks", setting: Acks, spellings: []string{
 			"sarama.NoResponse", "0", "sarama.WaitForLocal", "1", "sarama.WaitForAll", "all"}},

@@ -12,7 +12,8 @@ var librdkafka = &library{
 	id: Librdkafka, title: "librdkafka", style: byProperties,
 	sign: scan.Pattern(`confluent[-_]kafka|Confluent\.Kafka|[Rr]d_?[Kk]afka|kafka\.ConfigMap|` +
 		`new (Producer|Consumer)Config(\(\))?\s*\{`),
-	startsFresh: scan.Pattern(`["'](bootstrap\.servers|metadata\.broker\.list)["']|BootstrapServers\s*=`),
+	startsFresh: scan.Pattern(
+		`["'](bootstrap\.servers|metadata\.broker\.list)["']|BootstrapServers\s*=`),
 	constructors: bySide(
 		`^(new )?(\w*[Kk]afka\.)?(Serializing|Avro)?Producer\(|^\w*kafka\.NewProducer\(|`+
 			`^new ProducerConfig[({]`,

@@ -57,7 +57,8 @@ func (p *Part) Apply(measures []string) *Part {
 	return p
 }
 
-// Causes returns the lines that a measure corrects, or the part's own line if a default is at fault.
+// Causes returns the lines that a measure corrects, or the part's own line if a default is at
+// fault.
 func (p *Part) Causes(measure string) (lines []scan.Position) {
 	names := []string{measure}
 	if measure == Commits {

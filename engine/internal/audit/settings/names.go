@@ -60,7 +60,8 @@ func sideOf(name string) scan.Side {
 		return k.Side
 	case isOneOf(name, "transactional.id|key.serializer|value.serializer"):
 		return scan.Producer
-	case isOneOf(name, "group.id|group.instance.id|isolation.level|key.deserializer|value.deserializer"):
+	case isOneOf(name,
+		"group.id|group.instance.id|isolation.level|key.deserializer|value.deserializer"):
 		return scan.Consumer
 	}
 	return ""

@@ -65,7 +65,7 @@ var emptyObject = scan.Pattern(`^new |^[A-Z]\w*\(|(^dict|^make|^append|^array|Of
 
 // contents returns the entries in a block and in all that it is built from, in the order of the
 // text. It also reports whether some of its settings come from code or files that are not shown.
-func (o *objects) contents(start int, isOwn func(block int) bool) (all []scan.Entry, isPartial bool) {
+func (o *objects) contents(start int, isOwn func(int) bool) (all []scan.Entry, isPartial bool) {
 	seen := map[int]bool{}
 	for pending := []int{start}; len(pending) > 0; pending = pending[1:] {
 		id := pending[0]

@@ -25,12 +25,14 @@ var otherClient = &library{
 var (
 	// kafkaInCode tells code from a sentence about Kafka.
 	kafkaInCode = scan.Pattern(`(?i)kafka\w*(\(|\s?[{=]|(\.|::)\w|["'/\]])|[:/@_]kafka|:9092\b|` +
-		`@type\s+\w*kafka|(import|require|using|use|from) \S*kafka|\bbrod[.:]|producer(\(|\s=|\.(send|produce))`)
+		`@type\s+\w*kafka|(import|require|using|use|from) \S*kafka|\bbrod[.:]|producer(\(|\s=|` +
+		`\.(send|produce))`)
 	terraform     = scan.Pattern(`(?m)^(resource|module|provider|variable|output|data) "`)
 	kafkaInConfig = scan.Pattern(`(?i)kafka|:9092\b`)
 
 	// Log shippers and the like have Kafka as one of their outputs or inputs.
-	shipperSides = bySide(`(?i)^name=kafka$|(name|@type)\s+kafka|\b(outputs?|sinks?|exporters?)\..*kafka`,
+	shipperSides = bySide(
+		`(?i)^name=kafka$|(name|@type)\s+kafka|\b(outputs?|sinks?|exporters?)\..*kafka`,
 		`(?i)\b(inputs?|sources?|receivers?)\..*kafka`)
 )
 

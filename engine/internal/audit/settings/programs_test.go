@@ -8,8 +8,8 @@ import (
 	"kaenlog/engine/internal/audit/scan"
 )
 
-// brief has a phrase for each part: a producer's client, acks and idempotence; a topic's replicas and
-// minimum; a consumer's client, reset and commits. An open value is "?".
+// brief has a phrase for each part: a producer's client, acks and idempotence; a topic's
+// replicas and minimum; a consumer's client, reset and commits. An open value is "?".
 func brief(s *Settings) string {
 	if s.Refused != "" {
 		return "refused"
@@ -62,7 +62,8 @@ const (
 )
 
 var programs = []struct{ name, text, want string }{
-	{"Sarama's defaults", newSarama + "p, err := sarama.NewSyncProducer(brokers, c)", "sarama 1 false"},
+	{"Sarama's defaults", newSarama + "p, err := sarama.NewSyncProducer(brokers, c)",
+		"sarama 1 false"},
 	{"Sarama without a config", "p, _ := sarama.NewAsyncProducer(brokers, nil)", "sarama 1 false"},
 	{"Sarama with a config from elsewhere", "p, _ := sarama.NewSyncProducer(b, load())", "sarama ? ?"},
 	{"careful Sarama", newSarama + "c.Producer.RequiredAcks = sarama.WaitForAll\n" +
@@ -90,6 +91,8 @@ var programs = []struct{ name, text, want string }{
 	{"Async", "w := &kafka.Writer{RequiredAcks: -1, Async: true}", "kafka-go 0 false"},
 	{"Async with a completion", "w := &kafka.Writer{RequiredAcks: -1, Async: true, Completion: done}",
 		"kafka-go all false"},
+	{"code without its indentation", "w := &kafka.Writer{\nRequiredAcks: -1,\nAsync: true,\n" +
+		"Completion: func(_ []kafka.Message, err error) { log.Print(err) },\n}", "kafka-go all false"},
 	{"ReadMessage", "r := kafka.NewReader(kafka.ReaderConfig{GroupID: g, MaxAttempts: 1})\n" +
 		"m, _ := r.ReadMessage(ctx)", "kafka-go earliest before"},
 	{"a reader whose loop is not shown", "kafka.NewReader(kafka.ReaderConfig{GroupID: g})",
@@ -140,10 +143,12 @@ var programs = []struct{ name, text, want string }{
 		"var k = new KafkaProducer<>(p);", "java ? ?"},
 	{"that file", importJava + "var p = new Properties();\np.load(in);\n" +
 		"var k = new KafkaProducer<>(p);\n== p.properties\nacks=all", "java all true"},
-	{"an old client", "linger.ms=1\n== build.gradle\nimplementation(\"org.apache.kafka:kafka-clients:2.8.1\")",
+	{"an old client",
+		"linger.ms=1\n== build.gradle\nimplementation(\"org.apache.kafka:kafka-clients:2.8.1\")",
 		"java ? ?"},
 	{"Rust", "use rdkafka::ClientConfig;\nlet p: FutureProducer = ClientConfig::new()\n" +
-		"    .set(\"bootstrap.servers\", b)\n    .set(\"acks\", \"1\")\n    .create();", "librdkafka 1 false"},
+		"    .set(\"bootstrap.servers\", b)\n    .set(\"acks\", \"1\")\n    .create();",
+		"librdkafka 1 false"},
 	{"Rust's defaults", "use rdkafka::ClientConfig;\n" +
 		`let p: FutureProducer = ClientConfig::new().set("bootstrap.servers", b).create();`,
 		"librdkafka all false"},
@@ -154,8 +159,9 @@ var programs = []struct{ name, text, want string }{
 
 	{"a factory beside the YAML", `new DefaultKafkaProducerFactory<>(Map.of(ACKS_CONFIG, "1"));` +
 		carefulYAML, "spring all true; spring 1 false; spring earliest after"},
-	{"a factory that reads the YAML", "new DefaultKafkaConsumerFactory<>(p.buildConsumerProperties());" +
-		carefulYAML, "spring all true; spring earliest after"},
+	{"a factory that reads the YAML",
+		"new DefaultKafkaConsumerFactory<>(p.buildConsumerProperties());" +
+			carefulYAML, "spring all true; spring earliest after"},
 	{"two applications", "\n== a/application.yml\nspring.kafka.producer.acks: 0" + carefulYAML,
 		"spring 0 false; spring all true; spring earliest after"},
 	{"a profile that may be the one", "\n== application-prod.yml\nspring.kafka.producer.acks: 0" +
@@ -176,7 +182,8 @@ var programs = []struct{ name, text, want string }{
 		"== b\nconnector.class=B\nproducer.override.acks=0\n== c\nconnector.class=FileSink",
 		"connect 1 false; connect 0 false; connect earliest after"},
 
-	{"a client in no table", "require 'kafka'\nk = Kafka.new(b)\nk.producer.produce(m)", "unknown ? ?"},
+	{"a client in no table", "require 'kafka'\nk = Kafka.new(b)\nk.producer.produce(m)",
+		"unknown ? ?"},
 	{"Logstash", "output {\n  kafka {\n    acks => \"1\"\n  }\n}", "unknown 1 ?"},
 	{"Filebeat", "output.kafka:\n  required_acks: 1", "unknown 1 ?"},
 	{"a shipper's defaults", "[OUTPUT]\n    Name kafka\n\nnode.id=1\nmin.insync.replicas=2",
@@ -200,7 +207,8 @@ var programs = []struct{ name, text, want string }{
 		`TopicBuilder.name("b").build();`, "topic 3 2; topic ? ?"},
 	{"replicas as an argument", "admin.CreateTopic(ctx, 3, 1, nil, name)\n== b\n" +
 		"default.replication.factor=3", "topic ? ?"},
-	{"one broker among other services", oneBroker + "  init:\n    image: apache/kafka\n    command: sleep\n" +
+	{"one broker among other services", oneBroker +
+		"  init:\n    image: apache/kafka\n    command: sleep\n" +
 		"  ui:\n    image: provectuslabs/kafka-ui\n    deploy: {replicas: 2}\n" +
 		"  c:\n    image: apache/kafka\n    environment: [KAFKA_PROCESS_ROLES=controller]\n" +
 		"== b\nTopic: a ReplicationFactor: 3", "topic 1 ?"},

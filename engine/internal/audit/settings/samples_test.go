@@ -33,7 +33,8 @@ group.coordinator.append.linger.ms=3
 request.timeout.ms=5
 log.flush.interval.messages=1
 log.retention.hours=168`,
-		"replication.factor=4@2 unclean.leader.election.enable=true@3 flush.messages=1@7", "unclean elections"},
+		"replication.factor=4@2 unclean.leader.election.enable=true@3 flush.messages=1@7",
+		"unclean elections"},
 	{"a consumer", "group.id=g\nrequest.timeout.ms=305000\nmax.poll.records=7",
 		"max.poll.records=7@3", ""},
 	{"unmodelled", "transactional.id=SECRET\nisolation.level=read_uncommitted", "",
@@ -92,7 +93,8 @@ services:
       - KAFKA_SSL_KEY_PASSWORD=SECRET`,
 		"replication.factor=2@7 min.insync.replicas=2@2 unclean.leader.election.enable=true@12",
 		"placeholder's default|unclean elections"},
-	{"internal topics", "docker run -d \\\n -e KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 kafka", "", ""},
+	{"internal topics", "docker run -d \\\n -e KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=1 kafka", "",
+		""},
 	{"Strimzi", `kind: KafkaTopic
 metadata: {name: bills}
 spec:
@@ -173,7 +175,8 @@ conf['enable.auto.commit'] = False`,
 	{"topics in code", `new NewTopic("a", 3, (short) 1); TopicBuilder.name("b").replicas(1);`,
 		"replication.factor=1@1", ""},
 	{"two commands", "kafka-topics --topic a --replication-factor 2 && kafka-topics --topic b " +
-		"--replication-factor 1\nKAFKA_CREATE_TOPICS=c:1:1", "replication.factor=2@1 | replication.factor=1@1",
+		"--replication-factor 1\nKAFKA_CREATE_TOPICS=c:1:1",
+		"replication.factor=2@1 | replication.factor=1@1",
 		""},
 	{"settings inside variables", `- value: -Xmx1g -Dspring.kafka.producer.retries=2
   name: JAVA_OPTS
@@ -186,7 +189,8 @@ SPRING_APPLICATION_JSON='{"spring": {"kafka.consumer.max-poll-records": 1_000}}'
 	{"a mixture", "Here is what we run:\n```yaml\nspring:\n  kafka.producer.retries: 2\n" +
 		"Topic: t  ReplicationFactor: 2\nConfigs: min.insync.replicas=2\n```\nConsumer:\n" +
 		"  max.poll.records=4\np.put(\"linger.ms\", 3);",
-		"retries=2@4 | linger.ms=3@10 replication.factor=2@5 min.insync.replicas=2@6 max.poll.records=4@9",
+		"retries=2@4 | linger.ms=3@10 replication.factor=2@5 min.insync.replicas=2@6 " +
+			"max.poll.records=4@9",
 		"keeps throwing"},
 	{"invalid YAML", "a:\n  b: *SECRET\nretries=1", "retries=1@3", "YAML near this line is invalid"},
 }

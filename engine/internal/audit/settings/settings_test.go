@@ -217,7 +217,8 @@ func FuzzRead(f *testing.F) {
 		for _, p := range s.Parts {
 			for _, k := range p.Keys() {
 				v := p.Values[k.Name]
-				if parsed, ok := k.parse(v.Text); !ok || parsed != v.Text || v.Source == FromFile && v.Line < 1 {
+				if parsed, ok := k.parse(v.Text); !ok || parsed != v.Text || v.Source == FromFile &&
+					v.Line < 1 {
 					t.Errorf("%s is %+v", k.Name, v)
 				}
 			}
