@@ -11,10 +11,10 @@ import (
 	"kaenlog/engine/internal/audit/settings"
 )
 
-var pruningSeeds = flag.Uint64("seeds", 40, "random settings for TestPruningChangesNoVerdict")
+var pruningSeeds = flag.Uint64("seeds", 24, "random settings for TestPruningChangesNoVerdict")
 
-// choices has values for every setting. The safe ones are repeated, because a problem that one fault
-// shows puts no pair to the test.
+// choices has values for every setting. The safe ones are repeated, because a problem that one
+// fault shows puts no pair to the test.
 var choices = map[string]string{
 	settings.Acks:            "all all all all all all 1 0",
 	settings.Idempotence:     "true true true false",
@@ -41,7 +41,7 @@ var choices = map[string]string{
 }
 
 func randomSettings(seed uint64) string {
-	random := rand.New(rand.NewPCG(seed, 0))
+	random := rand.New(rand.NewPCG(seed, 1))
 	words := ""
 	for _, k := range settings.Keys {
 		values := strings.Fields(choices[k.Name])

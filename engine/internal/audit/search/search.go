@@ -11,7 +11,7 @@ import (
 const MaxFaults = 3
 
 // historiesPerTask keeps a round short, since a page cannot react to an edit during one.
-const historiesPerTask = 16
+const historiesPerTask = 12
 
 // Query asks for the fewest faults, up to MaxFaults, with which a problem occurs.
 type Query struct {

@@ -145,7 +145,7 @@ func TestOnlyAValueOutOfRangeIsAdjusted(t *testing.T) {
 	}
 }
 
-// What survives one collection delays the next, so with a high GOGC the heap would grow without end.
+// What survives one collection delays the next, so with a high GOGC the heap would keep growing.
 func TestOneCollectionFreesAHistory(t *testing.T) {
 	played := weak.Make(setupOf("", ofConsumer).play(history{}).model)
 	runtime.GC()

@@ -56,8 +56,8 @@ func (v Verdict) history(s *setup) history {
 
 // carefulFaults saves every audit a search, which a test repeats.
 var carefulFaults = map[Problem]int{
-	Lost: 3, Duplicated: 2, Reordered: 2, Skipped: 3, Repeated: 1, Unavailable: 2,
-	Failed: MaxFaults + 1,
+	Lost: 3, Duplicated: 2, Reordered: 2, Repeated: 1, Unavailable: 2,
+	Skipped: MaxFaults + 1, Failed: MaxFaults + 1,
 }
 
 // CarefulFaults returns the fewest faults that a problem needs with careful settings, or

@@ -144,8 +144,8 @@ func (s *Session) RunLine(line string) (string, *Error) {
 }
 
 // Wait has the effect of a wait command on an Unwatched session in Kafka mode that has started. It
-// saves a caller that polls the model the cost of a command, and reports an exceeded limit only with
-// the next one.
+// saves a caller that polls the model the cost of a command, and reports an exceeded limit only
+// with the next one.
 //
 // Errors: only failures of the simulation.
 func (s *Session) Wait(ms int64) error { return s.cluster.Wait(ms) }
