@@ -159,6 +159,7 @@ func TestMemoryDoesNotGrowWithTheHistories_CI(t *testing.T) {
 	measure := func(tasks []string, p Progress) ([]string, error) {
 		var m runtime.MemStats
 		runtime.GC()
+		runtime.GC() // the second frees what sync.Pool holds
 		runtime.ReadMemStats(&m)
 		heaps = append(heaps, m.HeapObjects)
 		return []string{Play(tasks[0])}, nil
