@@ -48,7 +48,7 @@ func (r *report) headline() string {
 		return say("We could not read this.", "เราอ่านข้อความนี้ไม่ออก")
 	case lost.Group == judge.Fix && lost.AtBest.Faults > 1:
 		return say("Yes. {0} faults at once can lose your records.",
-			"หายได้ ถ้าเกิด fault {0} อย่างพร้อมกัน", lost.AtBest.Faults)
+			"หายได้ ถ้าเกิด fault ซ้อนกัน {0} ครั้ง", lost.AtBest.Faults)
 	case lost.Group == judge.Fix && lost.AtBest.IsOfBrokers():
 		return say("Yes. One broker failure can lose your records.", "หายได้ แค่ broker ล่มตัวเดียว")
 	case lost.Group == judge.Fix:
@@ -105,7 +105,7 @@ func (r *report) bounds() string {
 			"code ทำงานเสร็จก่อน commit"))
 	}
 	text := r.Language.Say("We tried up to {0:fault} at a time, on one partition. ",
-		"เราลองไม่เกิน {0} fault พร้อมกันบน partition เดียว ", r.faults)
+		"เราลอง fault ไม่เกิน {0} ครั้งต่อกรณี บน partition เดียว ", r.faults)
 	if assumed != nil {
 		text += r.Language.Say("We assumed that {0}. ", "โดยสมมติว่า {0} ",
 			strings.Join(assumed, r.Language.Say(", and that ", " และ ")))
@@ -130,7 +130,7 @@ func (r *report) detail(o *judge.Outcome) string {
 		all = append(all, r.Language.Say("It happens with {0:broker} down.",
 			"เกิดเมื่อ broker ดับ {0} ตัว", v.Faults))
 	case v.Faults != 1 || len(all) == 0:
-		all = append(all, r.Language.Say("It takes {0:fault}.", "ต้องเกิด fault {0} อย่าง", v.Faults))
+		all = append(all, r.Language.Say("It takes {0:fault}.", "ต้องเกิด fault {0} ครั้ง", v.Faults))
 	}
 	if o.Group == judge.Careful && isOfRetries(o.Problem) &&
 		o.Worst.Producer.IsOn(settings.Idempotence) && o.Finding(r.Language).IsFresh {
@@ -206,7 +206,7 @@ func (r *report) verdict(v search.Verdict) string {
 		return say("not found without faults", "ไม่พบ เมื่อไม่มี fault")
 	}
 	return say("not found in {1} histories of up to {0:fault}",
-		"ไม่พบ หลังลอง {1} กรณีที่มีไม่เกิน {0} fault")
+		"ไม่พบ หลังลอง {1} กรณีที่มี fault ไม่เกิน {0} ครั้ง")
 }
 
 // need returns the id and the sentence for what a finding needs besides its faults, if anything.

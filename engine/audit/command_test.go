@@ -52,6 +52,7 @@ func TestExitStatusAndMessage_CI(t *testing.T) {
 		{"cluster --set retries=0 --fail-on failed", 1, "found failed"},
 		{"cluster --client sarama --fail-on lost", 1, "sarama.WaitForAll"},
 		{"two.java --set acks=all", 0, "two.java:2: The check uses your value of acks here too"},
+		{"cluster notes.txt", 0, "notes.txt:1: We found no setting"},
 		{"notes.txt", 1, "kafka-topics --describe"},
 		{"notes.txt", 1, "no setting was recognised"},
 		{"app.properties broken.yml", 1, "broken.yml: invalid YAML near line"},

@@ -138,7 +138,7 @@ func (r *report) remedyNote() string {
 	}
 	if !r.isRemedyFinal() {
 		all = append(all, r.Language.Say("So far it has been tested with {0:fault}.",
-			"ตอนนี้ทดสอบแล้วกับ {0} fault", r.remedy.Faults))
+			"ตอนนี้ทดสอบแล้วกับ fault {0} ครั้ง", r.remedy.Faults))
 	}
 	return strings.Join(all, " ")
 }

@@ -97,7 +97,7 @@ func (p *printer) writeUndecided() {
 	asked, heading := p.questions(), p.Language.Say("We cannot tell", "ยังบอกไม่ได้")
 	if ids != nil {
 		heading += " (" + strings.Join(ids, ", ") + ")"
-	} else if asked == nil {
+	} else if len(asked) == 0 {
 		return
 	}
 	p.WriteString("\n" + heading + "\n")
@@ -169,7 +169,8 @@ var thaiSources = map[settings.Source]string{settings.FromFlag: "กำหนด
 
 func (p *printer) writeSettings() {
 	for _, part := range p.Parts {
-		if part.IsAbsent {
+		isAssumed := part.Side == scan.Topic && p.outcomes != nil
+		if part.IsAbsent && !isAssumed {
 			continue
 		}
 		p.WriteString("\n")

@@ -16,6 +16,7 @@ type Block struct {
 	Name         string // of a variable
 	Owner        int    // the variable or the expression that it is part of
 	Uses         []int  // the variables that it names
+	IncludedAt   int    // the fragment of the last of Includes
 	Includes     []int  // the variables that are copied into it, and 0 for a source that is not shown
 }
 
@@ -26,20 +27,22 @@ func (s *scanner) newBlock(b Block, line int) int {
 }
 
 var (
-	setter = Pattern(`(?i)(^|\.)(put|set|add|with|update|load|insert|append|push)\w*$`)
-	copier = Pattern(`(?i)(^|\.)(putAll|update|load|bind|merge|assign|build\w+Properties)$`)
-	logger = Pattern(`(?i)(^|\.)_?(log|logger|logging|slog|console)\.|print(f|ln)?$|errorf$`)
-	branch = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b`)
+	setter     = Pattern(`(?i)(^|\.)(put|set|add|with|update|load|insert|append|push)\w*$`)
+	copier     = Pattern(`(?i)(^|\.)(putAll|update|load|bind|merge|assign|build\w+Properties)$`)
+	mapLiteral = Pattern(`^(\{|\w*[mM]apOf\()$`)
+	logger     = Pattern(`(?i)(^|\.)_?(log|logger|logging|slog|console)\.|print(f|ln)?$|errorf$`)
+	branch     = Pattern(`^[\s}]*(if|else|elif|elsif|unless|switch|case|default|when|match)\b`)
 )
 
 // frame is an open bracket.
 type frame struct {
-	block     int
-	isBody    bool     // it holds statements, and not the parts of a value
-	isBranch  bool     // the body of an if or the like
-	isMessage bool     // within a call that logs or prints
-	target    int      // the variable that the current statement assigns to
-	locals    []string // the variables that end with it
+	block       int
+	isBody      bool     // it holds statements, and not the parts of a value
+	isBranch    bool     // the body of an if or the like
+	isCondition bool     // within that of an if, where C and C++ set a value and test the result
+	isMessage   bool     // within a call that logs or prints
+	target      int      // the variable that the current statement assigns to
+	locals      []string // the variables that end with it
 }
 
 // nesting follows brackets and variables through the tokens. It works out which object a setting
@@ -76,6 +79,9 @@ func (n *nesting) advance(i int) {
 		n.close()
 	case t.is("=", ":=") && top.isBody:
 		n.assign(i)
+	case t.is("+", "|") && n.at(i-1).is(")", "}") && n.at(i+1).isWord() &&
+		mapLiteral().MatchString(n.Blocks[n.closed].Head):
+		n.noteCopy(&n.Blocks[n.closed], n.at(i+1), n.at(i+1))
 	case t.isWord() && !top.isBody && !n.at(i+1).is("=", ":"):
 		n.use(i)
 	}
@@ -127,13 +133,24 @@ func (n *nesting) open(i int) {
 	if !f.isBody || before.is(".") { // such as Kotlin's .apply { … }
 		b.Owner = n.ownerOf(callee, i)
 	}
-	if !f.isBody && name.isWord() && copier().MatchString(name.text) &&
-		!n.at(i+1).is("{", "Map.of", "mapOf") {
-		b.Includes = []int{n.variables[n.at(i+1).text]}
+	if !f.isBody && name.isWord() && copier().MatchString(name.text) {
+		n.noteCopy(&b, name, n.at(i+1))
 	}
+	f.isCondition = !f.isBody && (name.is("if") || outer.isCondition)
 	f.isMessage = !f.isBody && (outer.isMessage || name.isWord() && logger().MatchString(name.text))
 	f.block = n.newBlock(b, bracket.line)
 	n.frames = append(n.frames, f)
+}
+
+// noteCopy records a call that copies settings into an object.
+func (n *nesting) noteCopy(call *Block, name, argument token) {
+	source := n.variables[argument.text]
+	if strings.HasSuffix(name.text, "Bind") && source != 0 { // .NET fills in the argument
+		call, source = &n.Blocks[source], 0
+	}
+	if !argument.is("{", "Map.of", "mapOf") {
+		call.Includes, call.IncludedAt = append(call.Includes, source), name.fragment
+	}
 }
 
 func (n *nesting) ownerOf(callee, bracket int) int {
@@ -142,7 +159,7 @@ func (n *nesting) ownerOf(callee, bracket int) int {
 	switch {
 	case n.at(callee - 1).is("."):
 		return n.closed
-	case !outer.isBody:
+	case !outer.isBody && n.Blocks[outer.block].Head != "if(":
 		return outer.block
 	case outer.target != 0:
 		return outer.target
@@ -208,7 +225,7 @@ func (n *nesting) use(i int) {
 		if !isWholeItem { // such as **config["kafka"]
 			variable = 0
 		}
-		b.Includes = append(b.Includes, variable)
+		b.Includes, b.IncludedAt = append(b.Includes, variable), n.at(i).fragment
 	}
 }
 
@@ -247,7 +264,7 @@ func (n *nesting) isConditional(line, block int) bool {
 		}
 		block = n.Blocks[block].Owner
 	}
-	return n.branches[line] > n.Blocks[block].Line
+	return !n.top().isCondition && n.branches[line] > n.Blocks[block].Line
 }
 
 // findBranches goes by indentation, which works with and without braces.

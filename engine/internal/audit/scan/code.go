@@ -15,7 +15,9 @@ var (
 	newTopic     = Pattern(`(NewTopic(\.new)?|TopicBuilder\.name)$`)
 	numberToken  = Pattern(`^-?\d[\d_]*(\.\d+)?[Ll]?$`)
 	pairToken    = Pattern(`^"([\w.-]+)=([\w-]+)"$`)
-	enumToken    = Pattern(`^(?:Confluent\.Kafka\.)?(?:Acks|AutoOffsetReset)\.(\w+)$`)
+	enumToken    = Pattern(
+		`^(?::|(?:Confluent\.Kafka\.)?(?:Acks|AutoOffsetReset|OffsetResetStrategy)\.)` +
+			`(\w+)(?:\.toString\(\)|\.name\(\)\.toLowerCase\(\))?$`)
 
 	enumAcks  = map[string]string{"None": "0", "Leader": "1"}
 	constants = map[string]string{"true": "true", "True": "true", "Boolean.TRUE": "true",
@@ -261,11 +263,12 @@ func nameOf(t token) (_ Entry, isKey bool) {
 // evaluate returns the value of a number or a well-known constant, or else the expression.
 func evaluate(expression string) (text string, isComputed bool) {
 	bare := strings.TrimSuffix(strings.TrimPrefix(expression, "(short)"), ".toShort()")
+	bare = strings.TrimSuffix(bare, ".toString()")
 	switch enum := enumToken().FindStringSubmatch(expression); {
 	case numberToken().MatchString(bare):
 		return strings.TrimRight(strings.ReplaceAll(bare, "_", ""), "Ll"), false
-	case constants[expression] != "":
-		return constants[expression], false
+	case constants[bare] != "":
+		return constants[bare], false
 	case enum != nil:
 		return cmp.Or(enumAcks[enum[1]], strings.ToLower(enum[1])), false
 	}

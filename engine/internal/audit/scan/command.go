@@ -10,7 +10,8 @@ var (
 	commandEnd   = Pattern(`&&|\|\||;`)
 	commandTopic = Pattern(`(?:--topic|topics\s+--entity-name)[\s=]+["']?([\w.${}-]+)`)
 	commandFlag  = Pattern(`\s--?(replication-factor|(?:add-|delete-)?config|e|env|` +
-		`request-required-acks|(?:producer|consumer)-property)[\s=]+(\S+)(\s+(?:[\w?*+/]|-\s))?`)
+		`producer\.config|request-required-acks|` +
+		`(?:producer|consumer)-property)[\s=]+(\S+)(\s+(?:[\w?*+/]|-\s))?`)
 )
 
 // readCommand reads the arguments of Kafka's tools, of docker run and of java.
@@ -45,6 +46,7 @@ func (s *scanner) addFlag(flag, argument string, line int) {
 	switch key, value, _ := strings.Cut(argument, "="); flag {
 	case "replication-factor":
 		s.addOfTopic("replication.factor", argument, line)
+		s.Entries[len(s.Entries)-1].Syntax = "--replication-factor VALUE"
 	case "config", "add-config":
 		s.addFragment(s.takePairs(argument, line), line)
 	case "delete-config":
@@ -53,8 +55,11 @@ func (s *scanner) addFlag(flag, argument string, line int) {
 		}
 	case "e", "env":
 		s.addVariable(key, unquote(value), false, line)
+	case "producer.config": // a file that we cannot open
+		s.add(Entry{Key: "acks", IsComputed: true, Form: Tool, Side: Producer}, line)
 	case "request-required-acks":
-		s.add(Entry{Key: "acks", Value: argument, Form: Tool, Side: Producer}, line)
+		s.add(Entry{Key: "acks", Value: argument, Form: Tool, Side: Producer,
+			Syntax: "--request-required-acks VALUE"}, line)
 	default:
 		side := Side(strings.TrimSuffix(flag, "-property"))
 		s.add(Entry{Key: key, Value: unquote(value), Form: Tool, Side: side}, line)

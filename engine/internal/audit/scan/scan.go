@@ -200,10 +200,16 @@ func (s *scanner) enterBlock(line int) (leave func()) {
 // separator is that of YAML, of Spring's properties, or a Markdown fence.
 var separator = Pattern("^([#!]---|---(\\s+#.*)?|\\.\\.\\.|```\\w*)$")
 
+// section matches the heading of one in an INI or TOML file.
+var section = Pattern(`^\[\[?[\w. "-]+\]\]?$`)
+
 func (s *scanner) readGap(lines []string, _ int) int {
 	switch line := strings.TrimSpace(lines[0]); {
 	case separator().MatchString(line):
 		s.nextDocument()
+	case section().MatchString(line):
+		s.nextDocument()
+		return 0
 	case !isBlankOrComment(line) && line[0] != '!':
 		return 0
 	}

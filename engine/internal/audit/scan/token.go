@@ -78,7 +78,7 @@ type commentFinder struct {
 
 // lengthAt returns the length of the comment or docstring that starts at a position, or 0.
 func (c commentFinder) lengthAt(at int, last token, line int) int {
-	if at > 0 && !strings.Contains(" \t\n;,(){}", c.text[at-1:at]) {
+	if at > 0 && !strings.Contains(" \t\n;,(){}>", c.text[at-1:at]) {
 		return 0 // part of a URL or a glob
 	}
 	rest := c.text[at:]

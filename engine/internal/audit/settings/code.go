@@ -39,6 +39,7 @@ func (r *reading) readCode(entries []scan.Entry) {
 	for _, c := range cr.findConstructors() {
 		cr.readConstructor(c)
 	}
+	cr.findHiddenKafkaJSOptions()
 	var ofTopics []scan.Entry // they come last, since they depend on what is beside them
 	for _, e := range entries {
 		switch {
@@ -116,9 +117,14 @@ func (r codeReader) readConstructor(call constructor) {
 		r.constructed[key] = append(r.constructed[key], d)
 	}
 	isOwn := func(block int) bool { return block == call.block || !r.isConstructor[block] }
-	entries, isPartial := r.contents(call.block, isOwn)
-	d.isPartial = isPartial && lib != kafkaGo || r.hidesSettings(call, entries)
-	if lib.style == byCalls || strings.Contains(b.Head, "Config") {
+	start := call.block
+	if lib == librdkafka && strings.Contains(b.Head, "Config") { // it is filled in afterwards
+		start = r.holderOf(call.block)
+	}
+	entries, hiddenAt := r.contents(start, isOwn)
+	d.isPartial = hiddenAt >= 0 && lib != kafkaGo || r.hidesSettings(call, entries)
+	d.includedAt = hiddenAt
+	if lib.style == byCalls {
 		entries, _ = r.contents(r.holderOf(call.block), isOwn)
 	}
 	for _, e := range entries {
@@ -141,12 +147,6 @@ func (r codeReader) readArgument(call constructor, d *draft, e scan.Entry) {
 		r.isClaimed[e] = true
 	}
 	if side != d.side {
-		return
-	}
-	if lib == kafkaJS && c.name == Acks && r.blocks[e.Block].Owner == call.block {
-		r.noteIneffective(c)
-		r.warn(c, "KafkaJS takes acks in send(), so it has no effect here.",
-			"KafkaJS รับ acks ที่ send() ใส่ตรงนี้จึงไม่มีผล")
 		return
 	}
 	if object := r.objectOf(e.Block); r.blocks[object].IsVariable && object != r.holderOf(call.block) {
@@ -178,8 +178,13 @@ func (r codeReader) candidateOf(lib *library, e scan.Entry) (candidate, scan.Sid
 	c := newCandidate(e)
 	isDotNet := pascalCase().MatchString(lastName(e.Key))
 	switch {
+	case lib == kafkaJS:
+		if !r.translateKafkaJS(&c) {
+			return c, ""
+		}
 	case lib.options != nil:
-		if !lib.translate(&c) {
+		isOfWebSocket := lastName(e.Key) == "ReadMessage" && e.Value == ""
+		if isOfWebSocket || !lib.translate(&c) {
 			return c, ""
 		}
 		if lib == kafkaGo && c.name == Commits {
@@ -239,10 +244,10 @@ func (r codeReader) addToObject(lib *library, side scan.Side, c candidate) {
 	object := r.objectOf(c.Block)
 	d := r.draft(lib, side, scope{c.Document, object}.String(), c.Entry)
 	if len(d.candidates) == 0 {
-		_, includesMore := r.contents(object, func(int) bool { return true })
+		_, d.includedAt = r.contents(object, func(int) bool { return true })
 		isOfListener := strings.HasPrefix(r.blocks[r.blocks[object].Owner].Head, "KafkaListener") ||
 			strings.HasPrefix(r.blocks[object].Head, "KafkaListener")
-		d.isPartial = includesMore || isOfListener || r.isOfLoaded(c.Entry)
+		d.isPartial = d.includedAt >= 0 || isOfListener || r.isOfLoaded(c.Entry)
 	}
 	r.take(d, c)
 }
@@ -251,7 +256,7 @@ func (r codeReader) addToObject(lib *library, side scan.Side, c candidate) {
 // if there is one client, and if a mistake would not clear that client. A call that commits
 // counts for all of them.
 func (r codeReader) addToClients(clients []*draft, c candidate) {
-	isInSubscribe := strings.HasSuffix(r.blocks[r.blocks[c.Block].Owner].Head, ".subscribe(")
+	isInSubscribe := r.methodOf(c.Block) == "subscribe"
 	couldClear := isCareful(c.name, c.Value) && !isInSubscribe || c.name == completion
 	if c.name != Commits && (len(clients) > 1 || couldClear) {
 		c.IsConditional = true

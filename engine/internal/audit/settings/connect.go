@@ -65,7 +65,7 @@ func (r *reading) readConnect(c candidate) bool {
 		return false
 	}
 	if match := createdTopic().FindStringSubmatch(c.name); match != nil {
-		c.name, c.written = match[1], ""
+		c.name, c.written = match[1], "topic.creation.default."+match[1]
 		r.takeOfTopic(r.topic("", c.Entry), c)
 	} else if match := overrideKey().FindStringSubmatch(c.name); match != nil && d != nil {
 		c.written, c.Side, c.name, c.rank = match[1], scan.Side(match[2]), match[3], ownProperties

@@ -151,5 +151,9 @@ func (r *reading) librariesIn(code string) (found []*library) {
 			found = append(found, lib)
 		}
 	}
+	if found == nil && r.chosen == nil && librdkafkaExcerpt().MatchString(code) &&
+		!importsKafka().MatchString(code) {
+		return []*library{librdkafka}
+	}
 	return found
 }

@@ -23,6 +23,8 @@ type draft struct {
 
 	isConstructed bool // it is a constructor's call, and not only some settings
 	isPartial     bool // it also gets settings from elsewhere
+	includedAt    int  // the fragment at which it last does so
+	isInVariables bool
 	isDropped     bool
 }
 
@@ -37,7 +39,7 @@ func (r *reading) draft(lib *library, side scan.Side, owner string, e scan.Entry
 	key := draftKey{lib.id, side, owner}
 	if r.byOwner[key] == nil {
 		r.byOwner[key] = &draft{library: lib, side: side, at: e.Position, document: e.Document,
-			owner: owner, syntax: e.Syntax}
+			owner: owner, syntax: e.Syntax, isInVariables: e.Form == scan.Variable}
 		r.drafts = append(r.drafts, r.byOwner[key])
 	}
 	if side == scan.Topic {
@@ -109,10 +111,12 @@ func (r *reading) buildClients() {
 			base := r.sharedDraft(d.library, side)
 			if source := sources.find(d); source != nil {
 				base, d.isPartial = source, false
+				r.warnOfSource(d, source)
 				if len(d.candidates) == 0 && d.library == source.library {
 					continue // the source's own part stands for it
 				}
 			}
+			d.doubtOverridden()
 			if inherited[base] == nil {
 				inherited[base] = r.alternativesOf(base)
 			}
@@ -130,6 +134,23 @@ func (r *reading) buildClients() {
 		if oldClient.Line > 0 && (p.library == java || p.library == spring) {
 			p.doubtDefaults(oldClient)
 		}
+	}
+}
+
+// doubtOverridden makes a careful value unknown if settings that are not shown come after it.
+func (d *draft) doubtOverridden() {
+	for i, c := range d.candidates {
+		if d.isPartial && c.LastFragment < d.includedAt && isCareful(c.name, c.Value) {
+			d.candidates[i].mayBeOverridden = true
+		}
+	}
+}
+
+func (r *reading) warnOfSource(d, source *draft) {
+	if d.at.File != source.at.File && d.library != spring {
+		r.addWarning(Warning{Position: d.at, Message: r.Language.Say(
+			"We assume that this client gets its other settings from {0}.",
+			"เราสมมติว่า client นี้รับ setting ที่เหลือจาก {0}", source.at.File)})
 	}
 }
 
@@ -173,12 +194,14 @@ func (r *reading) addParts(d *draft, inherited alternatives) {
 	}
 	for i := range count {
 		p := &Part{Side: d.side, Name: d.name, Position: d.at, library: d.library, language: r.Language,
-			prefix: d.prefix, syntax: d.syntax, isPartial: d.isPartial, given: map[string]Value{}}
+			prefix: d.prefix, syntax: d.syntax, isInVariables: d.isInVariables,
+			isPartial: d.isPartial, given: map[string]Value{}}
 		for name, list := range all {
 			p.given[name] = list[min(i, len(list)-1)]
 		}
 		p.isTransactional = p.given[transactionalID].Source == FromFile
-		if acks := p.given[Acks]; len(all[Acks]) > 1 && acks.Text != "all" {
+		needsAll := p.isTransactional || p.given[Idempotence].Text == "true"
+		if needsAll && len(all[Acks]) > 1 && p.given[Acks].Text != "all" {
 			// These are different producers, and the idempotent one is another.
 			p.given[Idempotence] = Value{Text: "false", Source: Implied}
 			p.isTransactional = false

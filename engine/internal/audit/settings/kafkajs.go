@@ -1,22 +1,28 @@
 package settings
 
-import "kaenlog/engine/internal/audit/scan"
+import (
+	"slices"
+	"strings"
+
+	"kaenlog/engine/internal/audit/scan"
+)
 
 // Source: tulios/kafkajs 2.2.4, src/index.js, src/producer and src/consumer. NestJS passes its
 // options on to it.
 var kafkaJS = &library{
-	id: KafkaJS, title: "KafkaJS", style: byCalls, format: "NAME: VALUE", isInList: true,
+	id: KafkaJS, title: "KafkaJS", style: byCalls, format: "producer({ NAME: VALUE })",
 	sign:         scan.Pattern(`kafkajs|new Kafka\(\{|Transport\.KAFKA|ClientKafka`),
 	startsFresh:  scan.Pattern(`Transport\.KAFKA,\s*options:\s*\{`),
 	constructors: bySide(`\.producer\(`, `\.consumer\(`),
 	uses: bySide(`(?i)producer|ClientKafka|ClientsModule`,
 		`(?i)consumer|@(Message|Event)Pattern`),
 	options: []clientOption{
-		{name: "acks", setting: Acks, spellings: []string{"-1", "all"}},
+		{name: "acks", setting: Acks, format: "send({ NAME: VALUE })",
+			spellings: []string{"-1", "all"}},
 		{name: "idempotent", setting: Idempotence},
-		{name: "retries", setting: Retries},
+		{name: "retries", setting: Retries, format: "producer({ retry: { NAME: VALUE } })"},
 		{name: "maxInFlightRequests", setting: InFlight},
-		{name: "fromBeginning", setting: Reset,
+		{name: "fromBeginning", setting: Reset, format: "subscribe({ NAME: VALUE })",
 			spellings: []string{"true", "earliest", "false", "latest"}},
 		{name: "autoCommit", setting: AutoCommit},
 		{name: "sessionTimeout", setting: Session},
@@ -26,4 +32,49 @@ var kafkaJS = &library{
 	maxInFlight:     maxInt,
 	manyRetries:     "100",
 	resolveProducer: (*Part).checkIdempotence,
+}
+
+// methodOf returns the name of the call that gets an object, or "".
+func (r codeReader) methodOf(object int) string {
+	return strings.TrimSuffix(lastName(r.blocks[r.blocks[object].Owner].Head), "(")
+}
+
+// translateKafkaJS also looks at the call that gets an option, since each call has its own.
+func (r codeReader) translateKafkaJS(c *candidate) bool {
+	if c.Form == scan.Call && lastName(c.Key) == "subscribe" && onlyTopics().MatchString(c.Value) {
+		c.name, c.Value, c.written = Reset, "latest", ""
+		c.IsComputed, c.isImplied = false, true
+		return true
+	}
+	if !kafkaJS.translate(c) {
+		return false
+	}
+	method := r.methodOf(c.Block)
+	isIgnored := isOneOf(method, "send|sendBatch") != (c.name == Acks) &&
+		isOneOf(method, "send|sendBatch|producer") || method == "consumer" && c.name == Reset
+	if isIgnored {
+		r.noteIneffective(*c)
+		r.warn(*c, "KafkaJS does not take {0} in {1}(), so it has no effect here.",
+			"KafkaJS ไม่รับ {0} ใน {1}() ใส่ตรงนี้จึงไม่มีผล", c.written, method)
+	}
+	return !isIgnored
+}
+
+// onlyTopics matches the argument of a subscription that has no other option.
+var onlyTopics = scan.Pattern(`^\{topics?(:(\[[^\]]*\]|[^,]*))?,?\}$`)
+
+// findHiddenKafkaJSOptions covers calls such as send({ topic, ...options }).
+func (r codeReader) findHiddenKafkaJSOptions() {
+	for id, b := range r.blocks {
+		if !slices.ContainsFunc(b.Includes, r.isLoaded) ||
+			!slices.Contains(r.document(b.Document).libraries, kafkaJS) {
+			continue
+		}
+		setting := values{"send": Acks, "sendBatch": Acks, "subscribe": Reset}[r.methodOf(id)]
+		if setting != "" {
+			r.noteUnread(b.Position, setting, message{
+				"This call gets options that we cannot see, so {0} is unknown.",
+				"call นี้รับ option ที่ตัวตรวจมองไม่เห็น จึงไม่รู้ค่าของ {0}"})
+		}
+	}
 }

@@ -25,6 +25,10 @@ var librdkafka = &library{
 	resolveConsumer: resolveLibrdkafkaConsumer,
 }
 
+// librdkafkaExcerpt matches code for one of its bindings that was pasted without the imports.
+var librdkafkaExcerpt = scan.Pattern(
+	`ClientConfig::new|conf->set\(|= (Producer|Consumer)\((\{|conf)`)
+
 var librdkafkaNames = map[string]string{
 	"request.required.acks": Acks, "message.send.max.retries": Retries, "max.in.flight": InFlight,
 	"queue.buffering.max.ms": Linger, "message.timeout.ms": DeliveryTimeout,

@@ -118,15 +118,21 @@ func (p *Part) Spell(name, text string) string {
 	written, syntax := p.given[name].written, p.given[name].syntax
 	switch {
 	case p.library.options != nil:
-		return p.library.spell(name, text)
+		return p.library.spell(name, written, text)
 	case p.Client() == Librdkafka && p.syntax == dotNetSyntax:
 		return spellInDotNet(name, text)
 	case written != "":
-	case p.Side == scan.Topic && p.prefix != "": // the variables of a broker's container
+	case p.isInVariables:
 		name = cmp.Or(values{Replicas: "default.replication.factor"}[name], name)
-		written, syntax = p.prefix+strings.ToUpper(strings.ReplaceAll(name, ".", "_")), p.syntax
+		written, syntax = strings.ToUpper(strings.ReplaceAll(p.prefix+name, ".", "_")), p.syntax
 	default:
 		written, syntax = p.prefix+name, p.syntax
+		if !strings.Contains(syntax, "NAME") { // it is that of one particular flag
+			syntax = ""
+		}
+	}
+	if p.Client() == OtherClient && text == "all" {
+		text = "-1" // the protocol's own value, which needs no quotes in any language
 	}
 	return fill(cmp.Or(syntax, "NAME=VALUE"), written, text)
 }

@@ -16,8 +16,9 @@ var mentionPatterns = map[string]pattern{
 	MinISR: scan.Pattern(`in ?sync ?replica\w*|min(imum)? ?(isr|in ?sync( ?replica\w*)?)|` +
 		`\bisr min`),
 	Replicas: scan.Pattern(`repl(ica|ication)? ?factor|replicas\b|replicas? ?(assignment|count)|` +
-		`\b(replication|rf) ?(=|\d|$)`),
+		`\b(replication|rf) ?(=|\d|$)|rpk topic create`),
 	Retries: scan.Pattern(`(kafka|producer)( max)? retries`), // alone, the word is too common
+	Commits: scan.Pattern(`receive atmost once|strategy pre processing`),
 	Unclean: scan.Pattern(`unclean ?(leader|election)`),
 	Acks: scan.Pattern(`(\b|required?|producer|kafka|request|set|with)acks|` +
 		`(required?|producer|leader|\bno) ?ack(nowledge?ments?)?\b|\back (level|policy)|` +
@@ -31,7 +32,7 @@ var mentionPatterns = map[string]pattern{
 var (
 	// stems are in every match of those patterns. They spare most text the slower test.
 	stems = []string{"ack", "repl", "sync", "isr", "rf", "unclean", "idempot", "commit", "offset",
-		"beginning", "require", "wait", "response", "seek", "retries"}
+		"beginning", "require", "wait", "response", "seek", "retries", "atmost", "pre_processing", "rpk"}
 
 	// separateNames handles an escape or a flag that touches a name.
 	separateNames = strings.NewReplacer(`\t`, " ", `\n`, " ", "-Dacks", " acks", "-Xacks", " acks",
@@ -47,7 +48,7 @@ var (
 			`offsets commit required acks|(throttled|eligible leader|offline) replicas|` +
 			`(datasource|hikari|jdbc|hibernate|conn|connection|db)( \w+){0,3} auto ?commit|` +
 			`auto ?commit (interval|threshold|on error|callback)|log start offset|` +
-			`idempotent (producer|consumer|key|handler|repository|receiver)|acks late`)
+			`idempotent (producer|consumer|key|handler|repository|receiver)|acks late|async ?acks`)
 )
 
 // asWords writes a text in lower case, with one space in the place of each separator and each hump.
@@ -76,7 +77,7 @@ func mentionedSettings(text string) (names []string) {
 		return nil
 	}
 	words := somethingElse().ReplaceAllString(asWords(separateNames.Replace(text)), "=")
-	for _, name := range slices.Concat(durabilitySettings, []string{Retries}) {
+	for _, name := range slices.Concat(durabilitySettings, []string{Retries, Commits}) {
 		if rest := mentionPatterns[name]().ReplaceAllString(words, "="); rest != words {
 			names, words = append(names, name), rest
 		}

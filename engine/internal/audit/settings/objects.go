@@ -64,8 +64,9 @@ var emptyObject = scan.Pattern(`^new |^[A-Z]\w*\(|(^dict|^make|^append|^array|Of
 	`sarama\.NewConfig|\.builder|\.copy)\($|[{\[]$`)
 
 // contents returns the entries in a block and in all that it is built from, in the order of the
-// text. It also reports whether some of its settings come from code or files that are not shown.
-func (o *objects) contents(start int, isOwn func(int) bool) (all []scan.Entry, isPartial bool) {
+// text. It also returns the last fragment at which it takes in settings that are not shown, or -1.
+func (o *objects) contents(start int, isOwn func(int) bool) (all []scan.Entry, hiddenAt int) {
+	hiddenAt = -1
 	seen := map[int]bool{}
 	for pending := []int{start}; len(pending) > 0; pending = pending[1:] {
 		id := pending[0]
@@ -76,16 +77,18 @@ func (o *objects) contents(start int, isOwn func(int) bool) (all []scan.Entry, i
 		b := o.blocks[id]
 		o.budget -= 1 + len(o.entries[id]) + len(o.children[id]) + len(b.Uses)
 		if o.budget < 0 {
-			return nil, true
+			return nil, 0
 		}
 		isOption := id != start && strings.HasPrefix(b.Head, "kgo.") // kgo.SeedBrokers(list...)
-		isPartial = isPartial || !isOption && slices.ContainsFunc(b.Includes, o.isLoaded)
+		if !isOption && slices.ContainsFunc(b.Includes, o.isLoaded) {
+			hiddenAt = max(hiddenAt, b.IncludedAt)
+		}
 		all = append(all, o.entries[id]...)
 		pending = append(pending, o.children[id]...)
 		pending = append(pending, b.Uses...)
 	}
 	slices.SortStableFunc(all, func(a, b scan.Entry) int { return a.FirstFragment - b.FirstFragment })
-	return all, isPartial
+	return all, hiddenAt
 }
 
 // isLoaded reports whether a variable starts with settings that the code does not show.

@@ -15,6 +15,7 @@ type clientOption struct {
 	// spellings has pairs of the client's value and ours. A remedy uses the first that fits.
 	spellings []string
 	means     string // the value, if it is enough that the option is there
+	format    string // if it is not the library's
 	isCall    bool
 	offset    int64 // what the client's number has more than ours
 }
@@ -37,7 +38,7 @@ func (lib *library) translate(c *candidate) bool {
 		return false
 	}
 	o := lib.options[i]
-	c.name = o.setting
+	c.name, c.written = o.setting, o.name
 	text := conversion().ReplaceAllString(qualifier().ReplaceAllString(c.Value, ""), "$1")
 	duration := goDuration().FindStringSubmatch(text)
 	switch {
@@ -61,7 +62,7 @@ func (lib *library) translate(c *candidate) bool {
 }
 
 // spell returns "" for a value that one gets by leaving an option out.
-func (lib *library) spell(setting, text string) string {
+func (lib *library) spell(setting, written, text string) string {
 	line := setting + "=" + text
 	for _, o := range lib.options {
 		switch {
@@ -72,8 +73,8 @@ func (lib *library) spell(setting, text string) string {
 			return o.name + "(ctx)"
 		case o.means != "":
 			line = ""
-		default:
-			return fill(lib.format, o.name, o.spell(text))
+		case written == "", written == o.name, slices.Contains(knownNames, written):
+			return fill(cmp.Or(o.format, lib.format), o.name, o.spell(text))
 		}
 	}
 	return line

@@ -27,6 +27,7 @@ type Part struct {
 	syntax          string // for a line that a remedy adds
 	given           map[string]Value
 	brokers         brokerCount
+	isInVariables   bool // of the environment
 	isTransactional bool
 	isPartial       bool // it also gets settings that the input does not show
 

@@ -100,7 +100,7 @@ var programs = []struct{ name, text, want string }{
 	{"a reader without a group", "r := kafka.NewReader(kafka.ReaderConfig{Partition: 0})\n" +
 		"m, _ := r.ReadMessage(ctx)", "kafka-go earliest after"},
 	{"FetchMessage", "r := kafka.NewReader(kafka.ReaderConfig{GroupID: g})\n" +
-		"m, _ := s.reader.FetchMessage(ctx)", "kafka-go earliest after"},
+		"m, _ := s.reader.FetchMessage(ctx)\nsocket.ReadMessage()", "kafka-go earliest after"},
 
 	{"franz-go's options", "opts := []kgo.Opt{kgo.SeedBrokers(b...), kgo.DisableIdempotentWrite()}\n" +
 		"opts = append(opts, kgo.RequiredAcks(kgo.LeaderAck()))\nc, _ := kgo.NewClient(opts...)",
@@ -119,6 +119,14 @@ var programs = []struct{ name, text, want string }{
 		"    await this.#c.subscribe({ fromBeginning: true })\n  }\n}", "kafkajs earliest after"},
 	{"a send in another file", "\n== a.js\n" + importKafkaJS + "export const p = k.producer()\n" +
 		"== b.js\np.send({ acks: 1 })", "kafkajs 1 false"},
+	{"two subscriptions", importKafkaJS + "const c = k.consumer({ groupId: 'g' })\n" +
+		"c.subscribe({ topic: 'a', fromBeginning: true })\nc.subscribe({ topic: 'b' })",
+		"kafkajs earliest after; kafkajs latest after"},
+	{"an option in the wrong call", importKafkaJS + "k.producer().send({ idempotent: true })",
+		"kafkajs all false"},
+	{"a send with options from elsewhere", importKafkaJS + "const p = k.producer()\n" +
+		"p.send({ topic, ...more })",
+		"kafkajs ? false"},
 	{"a shorthand property", importKafkaJS + "k.producer().send({ topic, acks })", "kafkajs ? false"},
 
 	{"kafka-python's versions differ", "from kafka import KafkaProducer\nKafkaProducer()",
@@ -152,6 +160,18 @@ var programs = []struct{ name, text, want string }{
 	{"Rust's defaults", "use rdkafka::ClientConfig;\n" +
 		`let p: FutureProducer = ClientConfig::new().set("bootstrap.servers", b).create();`,
 		"librdkafka all false"},
+	{"librdkafka without its import", `c = Consumer({"group.id": "g"})`, "librdkafka latest before"},
+	{"C", `if (rd_kafka_conf_set(c, "acks", "all", e, n) != OK) { return 1; }` + "\n" +
+		`if (rd_kafka_conf_set(c, "enable.idempotence", "true", e, n) != OK) { return 1; }`,
+		"librdkafka all true"},
+	{"overrides that come last", `p.put("acks", "all"); p.putAll(overrides);`, "java ? ?"},
+	{"overrides that come first", `p.putAll(common); p.put("acks", "all");`, "java all ?"},
+	{"a sum of maps", `val p = mapOf("acks" to "all") + overrides`, "java ? ?"},
+	{".NET's binding", "using Confluent.Kafka;\nvar c = new ProducerConfig();\nsection.Bind(c);",
+		"librdkafka ? ?"},
+	{"an imported file", "spring.config.import=a.yml\nspring.kafka.producer.retries=9", "spring ? ?"},
+	{"a tool's file", "kafka-console-producer --producer.config a.properties", "java ? true"},
+	{"sections", "[a]\nacks=1\n[b]\nacks=all", "java 1 false; java all true"},
 	{"two files", "acks=0\n== second\nacks=all", "java 0 false; java all true"},
 	{"two logs", "ProducerConfig values:\n\tacks = 1\nProducerConfig values:\n\tacks = -1",
 		"java 1 false; java all true"},
@@ -256,6 +276,9 @@ func TestARemedyIsInTheClientsOwnNames(t *testing.T) {
 		"confluent_kafka.Producer({'client.id': 'SECRET'})": `[] ["enable.idempotence": "true",]`,
 		"new ProducerConfig { Acks = Acks.Leader }": "" +
 			"[Acks = Acks.Leader] [Acks = Acks.All EnableIdempotence = true]",
+		"MP_MESSAGING_OUTGOING_A_TOPIC=a": "[] [MP_MESSAGING_OUTGOING_A_ACKS=all]",
+		importKafkaJS + "k.producer({ retry: { retries: 100 } }).send({ acks: 1 })": "" +
+			"[send({ acks: 1 })] [send({ acks: -1 }) producer({ idempotent: true })]",
 		"connector.class=A": "[] [producer.override.enable.idempotence=true]",
 		"SPRING_KAFKA_PRODUCER_ACKS=${SECRET:-1}": "" +
 			"[SPRING_KAFKA_PRODUCER_ACKS=1] [SPRING_KAFKA_PRODUCER_ACKS=all]",

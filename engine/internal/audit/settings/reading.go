@@ -10,11 +10,13 @@ import (
 // candidate is an entry that sets a known setting, unless another outranks it.
 type candidate struct {
 	scan.Entry
-	name          string
-	written       string // its name in the text, for a remedy
-	rank          int
-	isConverted   bool // by Spring, which takes more spellings than the client
-	isUnknownName bool // to librdkafka, which refuses it
+	name            string
+	written         string // its name in the text, for a remedy
+	rank            int
+	isConverted     bool // by Spring, which takes more spellings than the client
+	isImplied       bool // by a call that leaves it out
+	mayBeOverridden bool
+	isUnknownName   bool // to librdkafka, which refuses it
 }
 
 func newCandidate(e scan.Entry) candidate {
@@ -81,6 +83,7 @@ func interpret(text scan.Result, o Options) (*Settings, error) {
 	}
 	r.findUnread(entries)
 	r.applyUnread()
+	r.warnOfUnusedFiles()
 	slices.SortStableFunc(r.Parts, func(a, b *Part) int {
 		return slices.Index(Sides, a.Side) - slices.Index(Sides, b.Side)
 	})

@@ -88,6 +88,7 @@ func (r *reading) springDraft(e scan.Entry, side scan.Side) *draft {
 		owner = applicationOf(e)
 	}
 	d := r.draft(r.springLibrary(), side, "application "+owner, e)
+	d.isPartial = r.hasKey("spring.config.import") && !r.hasApplications
 	d.prefix = "spring.kafka." + string(side) + ".properties."
 	return d
 }

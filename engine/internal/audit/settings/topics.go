@@ -97,7 +97,7 @@ func (r *reading) buildTopics(entries []scan.Entry, chosen string) error {
 	r.Recognised = r.Recognised || !isAbsent
 	if len(topics) == 0 {
 		d := &draft{library: java, side: scan.Topic, at: brokers.at, prefix: brokers.prefix,
-			syntax: brokers.syntax}
+			syntax: brokers.syntax, isInVariables: brokers.prefix != ""}
 		if len(defaults.candidates) > 0 {
 			d.at = defaults.candidates[0].Position
 		}

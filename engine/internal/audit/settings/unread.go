@@ -120,3 +120,24 @@ func (r *reading) makeUnknown(name string, unknown Value) {
 	}
 	nearest.given[name] = unknown
 }
+
+// warnOfUnusedFiles keeps a file that gave nothing from seeming to have been checked.
+func (r *reading) warnOfUnusedFiles() {
+	isUsed := map[string]bool{}
+	for m := range r.isRead {
+		isUsed[r.text.Fragments[m.fragment].File] = true
+	}
+	for _, w := range r.Warnings {
+		isUsed[w.File] = true
+	}
+	for _, p := range r.Parts {
+		isUsed[p.File], isUsed[p.brokers.at.File] = true, true
+	}
+	for _, f := range r.text.Fragments {
+		if r.Recognised && !isUsed[f.File] {
+			isUsed[f.File] = true
+			r.addWarning(Warning{Position: f.Position, Message: r.Language.Say(
+				"We found no setting in this file.", "ไม่พบ setting ในไฟล์นี้")})
+		}
+	}
+}

@@ -138,7 +138,12 @@ func (r *reading) valueOf(lib *library, k Key, c candidate) Value {
 	case origin == unresolved, c.IsItem, strings.HasPrefix(text, "by_duration:"):
 	case isValid:
 		v.Text, v.Source = parsed, FromFile
-		if origin == fallback {
+		if c.isImplied {
+			v.Source = Implied
+		} else if c.mayBeOverridden {
+			v.Source, v.note = Unknown, l.Say("Settings that we cannot see may override this {0}.",
+				"ค่า {0} นี้อาจถูก override ด้วย setting ที่ตัวตรวจมองไม่เห็น", k.Name)
+		} else if origin == fallback {
 			v.note = l.Say("{0}={1} is a placeholder's default. The environment may override it.",
 				"{0}={1} เป็นค่า default ของ placeholder ซึ่งอาจถูก override ด้วย env", k.Name, parsed)
 		}
