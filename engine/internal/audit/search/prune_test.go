@@ -87,7 +87,8 @@ func TestPruningChangesNoVerdict_CI(t *testing.T) {
 	all := []string{spring}
 	if !testing.Short() {
 		all = append(all, careful, careful+oneInFlight, careful+"retries=100", careless+spring,
-			plain+"acks=0", librdkafka, "min.insync.replicas=3", "replication.factor=1")
+			plain+"acks=0", librdkafka, "min.insync.replicas=3", "replication.factor=1",
+			"replication.factor=1 auto.offset.reset=none linger.ms=500 retries=1")
 		for seed := range *pruningSeeds {
 			all = append(all, randomSettings(seed))
 		}

@@ -62,6 +62,9 @@ func (p *Part) properties(prefix string) (lines []string) {
 	if lines == nil { // it only has to show that the part is there
 		markers := map[scan.Side]string{scan.Producer: producerMarker + "=hidden",
 			scan.Consumer: "group.id=hidden", scan.Topic: Replicas + "=-1"}
+		if prefix == "" && p.Side == scan.Producer {
+			prefix = "producer." // a bare serializer would make this a client's file
+		}
 		lines = append(lines, prefix+markers[p.Side])
 	}
 	return lines

@@ -17,7 +17,7 @@ var otherClient = &library{
 	unknown: []string{Acks, Idempotence, Retries, InFlight, AutoCommit, Reset, Commits},
 	resolveProducer: func(p *Part) {
 		if p.IsOn(Idempotence) && p.Text(Acks) != "all" { // which of the two wins is not known
-			p.Values[Idempotence] = Value{Text: "false", Source: Implied}
+			p.Values[Idempotence] = Value{Text: "false", Source: Unknown}
 		}
 	},
 }

@@ -232,6 +232,10 @@ var programs = []struct{ name, text, want string }{
 		"  ui:\n    image: provectuslabs/kafka-ui\n    deploy: {replicas: 2}\n" +
 		"  c:\n    image: apache/kafka\n    environment: [KAFKA_PROCESS_ROLES=controller]\n" +
 		"== b\nTopic: a ReplicationFactor: 3", "topic 1 ?"},
+	{"brokers in invalid YAML", oneBroker + "   a: [\n== b\nacks=all\nreplication.factor=3",
+		"java all true; topic ? ?"},
+	{"a producer at its defaults", "key.serializer=a\n== b\nreplication.factor=3",
+		"java all true; topic 3 ?"},
 	{"two brokers", oneBroker + "  l:\n    image: apache/kafka", "topic ? ?"},
 	{"no broker", "services:\n  a:\n    image: shop\n== b\nreplication.factor=3", "topic 3 ?"},
 	{"lines that are something else", "acks=all\nspring.datasource.hikari.auto-commit=true\n" +

@@ -2,6 +2,7 @@ package settings
 
 import (
 	"slices"
+	"strings"
 
 	"kaenlog/engine/internal/audit/scan"
 )
@@ -68,6 +69,11 @@ func (r *reading) findUnread(entries []scan.Entry) {
 		}
 	}
 	for i, f := range r.text.Fragments {
+		if strings.Contains(f.Text, "image: ") && strings.Contains(f.Text, "kafka") { // in invalid YAML
+			r.noteUnread(f.Position, Replicas, message{
+				"We could not count the brokers here, so {0} is unknown.",
+				"นับจำนวน broker ตรงนี้ไม่ได้ จึงไม่รู้ค่าของ {0}"})
+		}
 		for _, setting := range mentionedSettings(f.Text) {
 			if !r.isRead[mention{i, setting}] {
 				r.noteUnread(f.Position, setting, message{"This line names {0}, but we could not read it.",
