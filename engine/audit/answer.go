@@ -150,7 +150,7 @@ var reasons = map[string]message{
 		"leader ตอบก่อนที่ broker ตัวอื่นจะมีสำเนา"},
 	settings.Retries: {"The producer runs out of retries.", "producer ใช้ retry จนหมดก่อน"},
 	settings.Idempotence: {"Without idempotence, a retry looks like a new write.",
-		"เมื่อไม่มี idempotence broker จะมอง retry เป็นการเขียนครั้งใหม่"},
+		"ไม่มี idempotence ทำให้ retry ดูเหมือนการเขียนครั้งใหม่"},
 	settings.DeliveryTimeout: {"The producer gives up before the cluster has recovered.",
 		"producer เลิกรอก่อนที่ cluster จะกลับมาปกติ"},
 	settings.Replicas: {"The topic has only one replica.", "topic มี replica เดียว"},
@@ -176,9 +176,9 @@ func reason(cause string, o *judge.Outcome) message {
 			"เมื่อไม่มี idempotence การเขียนครั้งหลังอาจแซง retry"}
 	case o.Problem == search.Duplicated && cause == settings.Acks:
 		return message{"Without acks=all, idempotence is off, and a retry looks like a new write.",
-			"เมื่อไม่ใช้ acks=all idempotence จะปิด broker จึงมอง retry เป็นการเขียนครั้งใหม่"}
+			"ถ้าไม่ใช้ acks=all ก็ไม่มี idempotence ทำให้ retry ดูเหมือนการเขียนครั้งใหม่"}
 	case isOfRetries(o.Problem) && cause == settings.Retries:
-		return message{"Without retries, idempotence is off.", "เมื่อไม่มี retry idempotence จะปิด"}
+		return message{"Without retries, idempotence is off.", "ถ้าไม่มี retry ก็ไม่มี idempotence"}
 	case cause == settings.Acks && producer.Values[settings.Acks].Source == settings.Implied:
 		return message{"The writer returns at once, and nothing reads its errors.",
 			"writer คืนค่าทันที และไม่มี code รับ error"}

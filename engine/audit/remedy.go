@@ -69,12 +69,23 @@ func (r *report) changes() map[string]string {
 	return all
 }
 
-// assumed returns what the remedy's search has taken for the values that are still asked for.
+// assumed returns what the remedy's search has taken for the open values: those that are asked
+// for, and the main ones of each part that it changes and of the topic.
 func (r *report) assumed() map[string]string {
 	all := map[string]string{}
+	note := func(p *settings.Part, name string) {
+		p = p.Apply(r.remedy.Measures)
+		if p.IsOpen(name) {
+			all[name] = p.Careful().Text(name)
+		}
+	}
 	for _, q := range r.questions() {
-		if p := q.Parts[0].Apply(r.remedy.Measures); p.IsOpen(q.Setting) {
-			all[q.Setting] = p.Careful().Text(q.Setting)
+		note(q.Parts[0], q.Setting)
+	}
+	for _, e := range r.edits() {
+		for name := range mainSettings {
+			note(e.part, name)
+			note(judge.FirstCase(r.Settings).Topic, name)
 		}
 	}
 	return all
@@ -94,7 +105,7 @@ func (r *report) costOf(changes map[string]string) string {
 			all = append(all, cost)
 		}
 	}
-	return strings.Join(all, " ")
+	return strings.Join(all, r.Language.Say(" ", "; "))
 }
 
 // remedyAsFlags returns the values for --set that repeat the remedy's search, and their cost.

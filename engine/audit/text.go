@@ -85,7 +85,7 @@ func (p *printer) writeFix() {
 			p.WriteString("    + " + line + "\n")
 		}
 	}
-	p.paragraph("  ", p.Language.Say("The cost: {0}", "ข้อเสีย: {0}", p.costOf(p.changes())))
+	p.paragraph("  ", p.Language.Say("The cost: {0}", "สิ่งที่ต้องแลก: {0}", p.costOf(p.changes())))
 	p.paragraph("  ", p.remedyNote())
 }
 

@@ -85,6 +85,8 @@ func TestCausesQuestionsAndRemedies_CI(t *testing.T) {
 		"retries=0" + topic:    "failed:fix@1 +retries",
 		"retries=${X}" + topic: "failed:undecided retries?",
 
+		"delivery.timeout.ms=${X}" + topic: "failed:undecided delivery.timeout.ms?",
+
 		"replication.factor=2\nmin.insync.replicas=2": "unavailable:fix@1 +replication.factor",
 		"replication.factor=3\nmin.insync.replicas=3": "unavailable:fix@2 +min.insync.replicas",
 		"acks=0\nreplication.factor=1": "lost:fix@1@2 unavailable:fix@2 +acks " +

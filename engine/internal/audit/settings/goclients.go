@@ -52,8 +52,9 @@ var kafkaGo = &library{
 		{name: "StartOffset", setting: Reset, spellings: []string{
 			"kafka.FirstOffset", "earliest", "kafka.LastOffset", "latest"}},
 		{name: "SessionTimeout", setting: Session},
-		{name: "ReadMessage", setting: Commits, isCall: true, means: BeforeWork},
-		{name: "FetchMessage", setting: Commits, isCall: true, means: AfterWork},
+		{name: "ReadMessage", setting: Commits, isCall: true, means: BeforeWork, format: "NAME(ctx)"},
+		{name: "FetchMessage", setting: Commits, isCall: true, means: AfterWork,
+			format: "NAME(ctx) // work, then CommitMessages"},
 	},
 	defaults: values{Acks: "0", Idempotence: "false", Retries: "9", InFlight: "1",
 		DeliveryTimeout: noLimit, Reset: "earliest", AutoCommit: "false", PollRecords: "1",

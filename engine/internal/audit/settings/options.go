@@ -67,10 +67,8 @@ func (lib *library) spell(setting, written, text string) string {
 	for _, o := range lib.options {
 		switch {
 		case o.setting != setting:
-		case o.means == text && strings.HasSuffix(lib.format, ")"):
-			return fill(lib.format, o.name, "")
 		case o.means == text:
-			return o.name + "(ctx)"
+			return fill(cmp.Or(o.format, lib.format), o.name, "")
 		case o.means != "":
 			line = ""
 		case written == "", written == o.name, slices.Contains(knownNames, written):

@@ -120,9 +120,12 @@ func commitInBackground(p *Part) {
 }
 
 func (p *Part) resolveTopic() {
-	// An override may stand for a cluster that has grown.
 	v, brokers := p.Values[Replicas], p.brokers.count
-	if brokers > 0 && p.Number(Replicas) > brokers && v.Source != FromFlag {
+	lacksBrokers := brokers > 0 && p.Number(Replicas) > brokers
+	if lacksBrokers && v.Source == FromFlag { // the user's value may be for a larger cluster
+		p.warn(Replicas, "The input has {0:broker}, but the check uses your {1} replicas.",
+			"ในข้อมูลมี broker {0} ตัว แต่ตัวตรวจใช้ {1} replica ตามที่คุณกำหนด", brokers, v.Text)
+	} else if lacksBrokers {
 		if v.Source == FromFile {
 			p.warn(Replicas, "With {0:broker}, a topic cannot have {1} replicas.",
 				"มี broker แค่ {0} ตัว topic จึงมี {1} replica ไม่ได้", brokers, v.Text)
