@@ -60,6 +60,8 @@ export class Engine {
     this.stopping = new AbortController();
     /** @private */
     this.nextID = 1;
+    /** set by a caller that keeps state in the module, which a change of strategy would lose */
+    this.keepsFallback = false;
   }
 
   /** The worker strategy in use, or null if the engine is not running. */
@@ -109,6 +111,20 @@ export class Engine {
       const limitMs = call.timeoutMs ?? this.timeoutMs;
       return this.invoke(link, { method, args, limitMs }, reporter, signal);
     });
+  }
+
+  /**
+   * Returns another engine for the module that this one has compiled, or null if this one has no
+   * worker or cannot share its module. The new engine never falls back to the current thread.
+   */
+  fork() {
+    if (!this.rung || this.rung === "main" || !this.program.module) return null;
+    const createHost = () => {
+      throw klogError("worker-failed", "cannot start another worker");
+    };
+    const engine = new Engine({ ...this.workerOptions, createHost, program: { ...this.program } });
+    engine.workerOptions.skip = new Map(this.workerOptions.skip);
+    return engine;
   }
 
   /** Terminates the worker. Pending calls reject with code "stopped". */
@@ -170,7 +186,8 @@ export class Engine {
    */
   async connect(reporter, signal) {
     // Drop a fallback that was caused by a transient failure, to retry the preferred strategy.
-    if (this.reasons.some(({ code }) => code !== "worker-forbidden")) this.disconnect();
+    const isTransient = this.reasons.some(({ code }) => code !== "worker-forbidden");
+    if (isTransient && !this.keepsFallback) this.disconnect();
     if (this.session) return this.session;
     reporter.phase("loading");
     signal.throwIfAborted(); // onPhase may have aborted
