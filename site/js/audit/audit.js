@@ -10,8 +10,8 @@ import { withoutShare } from "../../ui/playground/persistence.js";
 import { views } from "../../ui/views.js";
 import { find } from "../dom.js";
 import { fragmentOf, readFragment } from "./link.js";
-import { isOwnText, pasteView } from "./paste.js";
-import { jumpView, resultsView } from "./results.js";
+import { PasteView, isOwnText } from "./paste.js";
+import { ResultsView } from "./results.js";
 import { SettingsView } from "./settings.js";
 import { Audit } from "./state.js";
 
@@ -28,7 +28,9 @@ export function enableAudit(host, { t, session, downloadHint }) {
   const root = host.attachShadow({ mode: "open" });
   const audit = new Audit(t,
     { lang: languageOf(host), loadEngine: session.loadEngine, onChange: update });
-  const settings = new SettingsView(audit, root);
+  const paste = new PasteView(audit, root);
+  const results = new ResultsView(audit, paste, root);
+  const settings = new SettingsView(audit, paste);
   /** @type {ReturnType<typeof readFragment>} until the reader departs from it */
   let link;
 
@@ -39,13 +41,13 @@ export function enableAudit(host, { t, session, downloadHint }) {
       history.replaceState(history.state, "", withoutShare(location.href));
     }
     const focused = root.activeElement;
-    const region = focused?.closest("[tabindex='-1']");
+    const region = focused?.closest("section[tabindex='-1']");
     render(root, h("div", { class: "ui audit" },
       h("div", { class: "inputs" }, h("slot", { name: "title" }),
         link === null && !audit.text
           && h("p", { class: "alert", role: "alert" }, t("audit.broken-link")),
-        pasteView(audit, root), jumpView(audit, root), settings.view()),
-      resultsView(audit, root, downloadHint())));
+        paste.view()),
+      results.view(downloadHint()), settings.view()));
     // A button that has done its work must not take the focus with it.
     if (!focused?.isConnected && region instanceof HTMLElement) {
       region.focus({ preventScroll: true });
@@ -54,7 +56,7 @@ export function enableAudit(host, { t, session, downloadHint }) {
 
   function openLink() {
     link = readFragment(location.hash);
-    if (link) void audit.load(link.text, link.client);
+    if (link) paste.load(link.text, link.client);
     update();
   }
 

@@ -26,6 +26,15 @@ consumer = Consumer({
     "auto.offset.reset": "earliest",
 })`,
 
+  go: `import "github.com/segmentio/kafka-go"
+
+w := &kafka.Writer{
+  Addr:         kafka.TCP("kafka:9092"),
+  Topic:        "orders",
+  RequiredAcks: kafka.RequireOne,
+  Async:        true,
+}`,
+
   careful: `# producer
 acks=all
 enable.idempotence=true

@@ -11,15 +11,11 @@ import { shareLink } from "../../ui/playground/persistence.js";
 
 /** A guide without steps. It tells the whole story once, and rests on the problem. */
 class FindingGuide extends Guide {
-  /**
-   * @param {Finding} finding
-   * @param {boolean} plays or else shows the end at once
-   */
-  constructor({ script, keyEvent }, plays) {
+  /** @param {Finding} finding */
+  constructor({ script, keyEvent }) {
     super({ steps: [], tracks: [{ script, first: 0, bounds: [0], commands: [] }] }, [],
       { load: () => null, save() {} }, () => {});
-    this.tell = () =>
-      this.playground?.show(script, { key: keyEvent, isStory: true, isInstant: !plays });
+    this.tell = () => this.playground?.show(script, { key: keyEvent, isStory: true });
   }
 
   /**
@@ -34,19 +30,18 @@ class FindingGuide extends Guide {
 /**
  * @param {Translate} t
  * @param {Finding} finding
- * @param {boolean} plays
  */
-export function findingView(t, finding, plays) {
+export function findingView(t, finding) {
   const { script } = finding;
   const mount = (/** @type {HTMLElement} */ host) => {
-    const guide = new FindingGuide(finding, plays);
+    const guide = new FindingGuide(finding);
     guides.set(host, guide);
     host.addEventListener("klog-ready", guide.tell, { once: true });
-    if (!plays) return;
     host.addEventListener("klog-result",
       () => host.closest("li")?.scrollIntoView({ block: "nearest" }), { once: true });
   };
   return h("div", { class: "finding" },
+    h("p", null, finding.story),
     h("klog-playground", { key: script, script, views: "cluster script", controls: "download",
       loading: "eager", "data-layout": "card", mount }),
     // In this tab, the way back would find the editor empty.

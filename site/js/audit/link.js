@@ -3,7 +3,7 @@
 
 /** @import { Report } from "./answer.js" */
 
-export const CLIENTS = ["java", "spring", "librdkafka"];
+const CLIENTS = ["java", "spring", "librdkafka"];
 
 /** @param {Report} report */
 export const fragmentOf = ({ link, client }) =>

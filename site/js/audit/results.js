@@ -1,100 +1,167 @@
-// The answer: a headline, the search's progress, and a row for each problem.
+// The answer: a headline, the three groups of problems, and the bounds of the search.
 
-import { CODE, button } from "../../ui/controls.js";
+import { Disclosure, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
+import { playgroundPage } from "../../ui/player/kafka-notes.js";
 import { icon } from "../../ui/stage/marks.js";
 import { find } from "../dom.js";
-import { rowView } from "./row.js";
-import { generalWarnings, warningView } from "./warnings.js";
+import { findingView } from "./finding.js";
+import { progressView } from "./progress.js";
+import { remedyView } from "./remedy.js";
 
+/** @import { Child } from "../../ui/dom.js" */
+/** @import { Change, Problem, Question, Report } from "./answer.js" */
+/** @import { PasteView } from "./paste.js" */
 /** @import { Audit } from "./state.js" */
 
 /** @param {Audit} audit */
-const isEmpty = ({ text, steps }) => text.trim() === "" && steps.length === 0;
-
-/** @param {Audit} audit */
-function headlineOf(audit) {
-  const { t, report, error, isStale, controller: { state } } = audit;
+function headlineOf({ t, report, error, isStale, isEmpty, controller: { state } }) {
   if (state === "failed" || error && !isStale) return t("audit.error");
-  if (isEmpty(audit)) return t("audit.idle");
-  const pending = t(state === "stopped" ? "audit.stopped" : "audit.checking");
-  if (!report || isStale) return pending;
-  if (report.refused) return t("audit.refused");
-  return report.isRecognised ? report.headline || pending : t("audit.unrecognised");
+  if (isEmpty) return t("audit.idle");
+  if (report?.headline && !isStale) return report.headline;
+  return t(state === "stopped" ? "audit.stopped" : "audit.checking");
 }
 
 /**
- * On a phone the results are far below the text.
- * @param {Audit} audit
- * @param {ShadowRoot} root
+ * The lessons are beside the playground, also in the single file.
+ * @param {string} lesson
  */
-export function jumpView(audit, root) {
-  return !isEmpty(audit) && button([h("span", null, headlineOf(audit),
-    h("small", null, audit.t("audit.jump"))), icon("down")], () => {
-    find(root, ".verdicts").scrollIntoView();
-    find(root, ".verdicts").focus({ preventScroll: true });
-  }, { class: "jump" });
-}
+const lessonURL = (lesson) => playgroundPage.url.replace(/[^/]+$/, `${lesson}.html`);
 
-/** @param {Audit} audit */
-function progressView(audit) {
-  const { t, controller, controller: { state, status, isBusy } } = audit;
-  const progress = state === "running" && audit.report?.progress;
-  if (!isBusy) {
-    return (state === "stopped" || state === "failed") && h("div", { class: "working" }, null,
-      button(t(state === "failed" ? "audit.retry" : "audit.continue"), () => audit.check(),
-        { isSingle: true }));
+/** @type {(id: string, heading: Child, ...content: Child[]) => Child} */
+const groupView = (id, heading, ...content) =>
+  h("div", { class: "group", role: "group", "aria-labelledby": id },
+    h("h3", { id }, heading), content);
+
+export class ResultsView {
+  /**
+   * @param {Audit} audit
+   * @param {PasteView} paste
+   * @param {ShadowRoot} root
+   */
+  constructor(audit, paste, root) {
+    this.audit = audit;
+    this.paste = paste;
+    this.root = root;
+    this.careful = new Disclosure(audit.page.onChange);
+    /** the key of the question whose help is shown */
+    this.unsure = "";
   }
-  return h("div", { class: "working" },
-    progress && progress.faults > 0
-      ? h("label", null, t(progress.isRemedy ? "audit.testing" : "audit.progress", progress),
-        h("progress", { max: progress.total, value: progress.done }))
-      : h("small", null, status),
-    button(t("run.stop"), () => controller.stop(), { isSingle: true }));
-}
 
-/**
- * What the verdicts depend on besides the text.
- * @param {Audit} audit
- * @param {ShadowRoot} root
- */
-function conditionsView(audit, root) {
-  const { t, report } = audit;
-  const changes = Object.entries(audit.changes).map((pair) => pair.join("="));
-  const unknown = report?.settings.filter(({ source }) => source === "unknown") ?? [];
-  const warnings = report ? generalWarnings(report) : [];
-  const fieldLink = (/** @type {string} */ name, label = name) =>
-    button(label, () => root.getElementById(name)?.focus(), { class: "link" });
-  return [
-    warnings.length > 0 && h("div", { class: "condition warnings" },
-      warnings.map((warning) => warningView(t, root, warning))),
-    Object.entries(report?.choices ?? {}).map(([name, { chosen }]) =>
-      h("div", { class: "condition" }, h("p", null, t(`audit.name.${name}`), ": ",
-        fieldLink(name, chosen.join(", ") || t("audit.choose"))))),
-    changes.length > 0 && h("div", { class: "condition overrides" },
-      h("p", null, t("audit.changes"), " ", h("code", CODE, changes.join(", "))),
-      button([icon("undo"), t("play.undo")], () => audit.undo(), { class: "tool" })),
-    unknown.length > 0 && !report?.refused && h("div", { class: "condition" },
-      h("p", { class: "caution" }, icon("error", 14), h("span", null, t("audit.unknown"),
-        unknown.map(({ name }) => [" ", fieldLink(name)])))),
-  ];
-}
+  /** @param {string} hint warns of the engine's download */
+  view(hint) {
+    const { audit, audit: { t, report, isStale, controller } } = this;
+    const alert = controller.alert || !isStale && audit.error;
+    const advice = audit.isEmpty ? t("audit.about") : !isStale && report?.advice;
+    // A reader who turns to the answer has finished typing.
+    const onclick = () => this.paste.fold();
+    return h("section", { class: "verdicts", tabindex: -1, "aria-labelledby": "answer", onclick,
+      "data-state": isStale ? "stale" : controller.state },
+    h("div", { class: "card" },
+      h("div", { class: "headline" },
+        h("h2", { id: "answer", "aria-live": "polite" }, headlineOf(audit)),
+        advice && h("p", null, advice),
+        hint && h("p", null, hint),
+        h("div", { class: "alert", role: "alert", hidden: !alert }, alert)),
+      this.changesView(),
+      report && h("div", { class: "groups" },
+        this.fixGroup(report), this.undecidedGroup(report), this.carefulGroup(report)),
+      progressView(audit)),
+    !isStale && report?.bounds && h("p", { class: "bounds" }, icon("search", 16), report.bounds));
+  }
 
-/**
- * @param {Audit} audit
- * @param {ShadowRoot} root
- * @param {string} hint warns of the engine's download
- */
-export function resultsView(audit, root, hint) {
-  const { t, report, isStale, controller } = audit;
-  const alert = controller.alert || !isStale && (audit.error || report?.refused);
-  return h("section", { class: "card verdicts", tabindex: -1, "aria-labelledby": "answer",
-    "data-state": isStale ? "stale" : controller.state },
-  h("div", { class: "bar" }, h("h2", { id: "answer", "aria-live": "polite" }, headlineOf(audit)),
-    progressView(audit), hint && h("small", null, hint),
-    report?.isRecognised === false && !isStale && !isEmpty(audit)
-      && button(t("audit.defaults"), () => audit.checkDefaults())),
-  h("div", { class: "alert", role: "alert", hidden: !alert }, alert),
-  conditionsView(audit, root),
-  h("ol", { hidden: !report }, report?.rows.map((row) => rowView(audit, row))));
+  changesView() {
+    const { audit, audit: { t, steps } } = this;
+    return steps.length > 0 && h("div", { class: "overrides" },
+      h("p", null, t("audit.changes"), " ",
+        h("b", { translate: "no" }, steps.map(({ summary }) => summary).join("; "))),
+      button([icon("undo"), t("play.undo")], () => audit.undo(), { class: "tool" }));
+  }
+
+  /** @param {Report} report */
+  fixGroup({ fix, remedy }) {
+    const { t } = this.audit;
+    const chipsOf = (/** @type {Problem} */ { lines }) =>
+      lines.map((line) => [this.paste.chip(line), " "]);
+    return fix.length > 0 && groupView("fix", [icon("error"), t("audit.fix")],
+      h("ul", null, fix.map((problem) =>
+        this.problemView(problem, "h4", [chipsOf(problem), problem.detail]))),
+      remedy && remedyView(t, remedy, this.changeButton(t("audit.try"), remedy, "primary")));
+  }
+
+  /** @param {Report} report */
+  undecidedGroup({ undecided, questions }) {
+    const { t } = this.audit;
+    if (undecided.length === 0 && questions.length === 0) return null;
+    return groupView("undecided", [icon("ask"), t("audit.undecided")],
+      h("ul", null, questions.map((question, index) => this.questionView(question, index))),
+      undecided.length > 0 && h("small", null, t("audit.depends"), " ",
+        undecided.map(({ title }) => title).join(" · ")));
+  }
+
+  /** @param {Report} report */
+  carefulGroup({ careful }) {
+    const { t } = this.audit;
+    // In this tab, the way back would find the editor empty.
+    const linkOf = (/** @type {Problem} */ { id, lesson }) => lesson && h("a",
+      { href: lessonURL(lesson), target: "_blank", "aria-describedby": id }, t("audit.lesson"));
+    return careful.length > 0 && this.careful.render(t("audit.careful"),
+      () => h("ul", null, careful.map((problem) =>
+        this.problemView(problem, "h3", [problem.detail, " ", linkOf(problem)]))),
+      { class: "careful" });
+  }
+
+  /**
+   * @param {Problem} problem
+   * @param {"h3" | "h4"} heading
+   * @param {Child} explanation
+   */
+  problemView({ id, title, finding }, heading, explanation) {
+    const { audit, audit: { t } } = this;
+    const isOpen = audit.watched === id;
+    const label = isOpen ? [icon("cross"), t("audit.close")] : [icon("play"), t("audit.watch")];
+    return h("li", { key: id, class: "problem" },
+      h(heading, { id }, title),
+      h("p", null, explanation),
+      finding && button(label, () => audit.watch(isOpen ? "" : id),
+        { class: "tool", "aria-expanded": isOpen, "aria-describedby": id }),
+      finding && isOpen && findingView(t, finding));
+  }
+
+  /**
+   * @param {Question} question
+   * @param {number} index
+   */
+  questionView({ setting, title, detail, line, answers, help }, index) {
+    const { t, page } = this.audit;
+    const id = `question-${index}`;
+    const key = `${setting} ${line}`;
+    const isUnsure = this.unsure === key;
+    const toggleHelp = () => {
+      this.unsure = isUnsure ? "" : key;
+      page.onChange();
+    };
+    // A question may quote the paste, which a translation service must not get.
+    return h("li", { key, class: "problem", translate: "no" },
+      h("h4", { id }, title),
+      h("p", null, this.paste.chip(line), " ", detail),
+      h("div", { class: "answers", role: "group", "aria-labelledby": id },
+        answers.map((answer) => this.changeButton(answer.label, answer)),
+        button(t("audit.unsure"), toggleHelp, { "aria-expanded": isUnsure })),
+      isUnsure && h("div", { class: "how" }, help));
+  }
+
+  /**
+   * A button that checks again with a change, and brings the new headline into view.
+   * @param {string} label
+   * @param {Change} change
+   * @param {string} [className]
+   */
+  changeButton(label, change, className) {
+    const apply = () => {
+      void this.audit.change(change);
+      find(this.root, ".headline").scrollIntoView({ block: "nearest" });
+    };
+    return button(label, apply, { class: className, isSingle: true, disabled: this.audit.isStale });
+  }
 }

@@ -1,112 +1,114 @@
-// "What we read": each value with its source and its warnings, as a field that overrides it.
+// "What we read": the values of each producer, topic and consumer, and the warnings about them.
 
 import { CODE, Disclosure, button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
 import { copyBox } from "../../ui/export.js";
 import { withoutShare } from "../../ui/playground/persistence.js";
-import { CLIENTS, fragmentOf } from "./link.js";
-import { goToLine } from "./paste.js";
-import { lineLink, warningView } from "./warnings.js";
+import { Fields } from "./fields.js";
+import { fragmentOf } from "./link.js";
 
-/** @import { Report, Setting } from "./answer.js" */
+/** @import { Part, Report, Setting, Warning } from "./answer.js" */
+/** @import { PasteView } from "./paste.js" */
 /** @import { Audit } from "./state.js" */
 
-const MAX_LISTED = 100;
-
-/** @param {Element} element */
-const reveal = (element) =>
-  requestAnimationFrame(() => element.scrollIntoView({ block: "nearest" }));
-
-/**
- * Lets a long name break at its dots.
- * @param {string} name
- */
-export const breakable = (name) => name.split(/(?=\.)/).map((part) => [h("wbr"), part]);
-
-/**
- * Returns the client, the topic and the profile as settings.
- * @param {Audit} audit
- * @param {Report} report
- * @returns {Setting[]}
- */
-function choicesOf({ changes }, { client, choices }) {
-  return Object.entries({ client: { options: CLIENTS, chosen: [client] }, ...choices })
-    .map(([name, { options, chosen }]) => ({ name, options, value: chosen.join(), line: 0,
-      source: chosen.includes(changes[name] ?? "") ? "flag" : chosen[0] ? "assumed" : "unknown",
-      isMain: true }));
-}
+/** Further warnings about lines are folded with the general ones. */
+const MAX_WARNINGS = 20;
 
 export class SettingsView {
   /**
    * @param {Audit} audit
-   * @param {ShadowRoot} root
+   * @param {PasteView} paste
    */
-  constructor(audit, root) {
+  constructor(audit, paste) {
     this.audit = audit;
-    this.root = root;
+    this.paste = paste;
+    this.fields = new Fields(audit);
     this.more = new Disclosure(audit.page.onChange);
-    this.ignored = new Disclosure(audit.page.onChange);
+    this.notes = new Disclosure(audit.page.onChange);
     this.link = new Disclosure(audit.page.onChange);
-    /** @type {Record<string, string>} numbers that are being typed, while the search redraws */
-    this.drafts = {};
+    /** the values are shown as fields */
+    this.isChanging = false;
   }
 
   view() {
-    const { audit, audit: { t, report, text } } = this;
-    if (!report || !report.isRecognised && text.trim() === "") return null;
-    const { warnings, ignored } = report;
-    const all = [...choicesOf(audit, report), ...report.settings];
-    const shown = all.filter(({ name, isMain }) =>
-      isMain || warnings.some(({ setting }) => setting === name));
-    const folded = all.filter((setting) => !shown.includes(setting));
+    const { isChanging, audit: { t, report, page } } = this;
+    if (!report) return null;
+    const { parts, warnings, choices, link } = report;
+    if (parts.length + warnings.length + Object.keys(choices).length === 0) return null;
+    const settings = parts.flatMap((part) => part.settings);
+    const otherCount = settings.filter(({ isMain }) => !isMain).length;
+    const shown = warnings.filter(({ line }) => line).slice(0, MAX_WARNINGS);
+    const folded = warnings.filter((warning) => !shown.includes(warning));
+    const toggle = () => {
+      this.isChanging = !isChanging;
+      page.onChange();
+    };
     return h("section", { class: "card values", tabindex: -1, "aria-labelledby": "values" },
-      h("div", { class: "bar" }, h("h2", { id: "values" }, t("audit.read")),
-        h("small", null, t("audit.press"))),
-      h("ul", null, shown.map((setting) => this.row(setting))),
-      this.more.render(t("audit.more", { count: folded.length }),
-        () => h("ul", null, folded.map((setting) => this.row(setting)))),
-      ignored.length > 0 && this.ignored.render(t("audit.ignored", { count: ignored.length }),
-        () => h("p", { class: "row" },
-          ignored.slice(0, MAX_LISTED).map((line) => lineLink(t, this.root, line)),
-          ignored.length > MAX_LISTED && "…")),
-      report.link.length > 0 && this.link.render(t("audit.share"),
+      h("div", { class: "card-top" }, h("h2", { id: "values" }, t("audit.read")),
+        settings.length > 0
+          && button(t(isChanging ? "audit.done" : "audit.change"), toggle, { class: "tool" })),
+      isChanging && h("small", null, t("audit.change-help")),
+      this.fields.otherError(),
+      this.choicesView(choices),
+      this.partsView(parts, true),
+      shown.length > 0 && this.warningsView(shown),
+      otherCount > 0 && this.more.render(t("audit.more", { count: otherCount }),
+        () => this.partsView(parts, false)),
+      folded.length > 0 && this.notes.render(t("audit.notes", { count: folded.length }),
+        () => this.warningsView(folded)),
+      link.length > 0 && this.link.render(t("audit.share"),
         () => copyBox(t, t("audit.link"), withoutShare(location.href) + fragmentOf(report), 3)));
   }
 
-  /** @param {Setting} setting */
-  row(setting) {
-    const [{ t, report, invalid }, { name, source, line }] = [this.audit, setting];
-    const [label, tag] = [t(`audit.name.${name}`), t(`audit.source.${source}`, { line })];
-    return h("li", { key: name, class: "value" },
-      h("label", { for: name, ...!label && CODE }, label || breakable(name)), this.field(setting),
-      line ? button(h("span", { "data-source": source }, tag), () => goToLine(this.root, line),
-        { class: "tool" }) : h("span", { "data-source": source }, tag),
-      invalid?.setting === name && h("p", { key: "invalid", class: "caution", role: "alert",
-        mount: reveal }, invalid.message),
-      report?.warnings.filter((each) => each.setting === name)
-        .map((warning) => warningView(t, this.root, warning, line)));
+  /** @param {Report["choices"]} choices */
+  choicesView(choices) {
+    const { t } = this.audit;
+    const rows = Object.entries(choices).map(([name, { options, chosen }]) =>
+      this.fields.view(name, t(`audit.name.${name}`), { name, options, value: chosen.join(", ") }));
+    return rows.length > 0 && h("ul", { class: "choices" }, rows);
+  }
+
+  /**
+   * @param {Part[]} parts
+   * @param {boolean} isMain whether to show their main settings, or the others
+   */
+  partsView(parts, isMain) {
+    const { t } = this.audit;
+    return h("div", null, parts.map(({ side, name, line, absent, settings }, index) => {
+      const rows = settings.filter((setting) => setting.isMain === isMain);
+      const hasSiblings = parts[index - 1]?.side === side || parts[index + 1]?.side === side;
+      return (isMain || rows.length > 0) && h("div", { class: "side" },
+        h("div", { class: "side-name" }, h("h3", null, t(`audit.side.${side}`)),
+          h("small", { translate: "no" }, name), hasSiblings && this.paste.chip(line)),
+        h("div", null, isMain && absent && h("p", { class: "absent" }, absent),
+          h("ul", null, rows.map((setting) =>
+            this.isChanging ? this.fieldView(setting, index) : this.valueView(setting)))));
+    }));
   }
 
   /** @param {Setting} setting */
-  field({ name, value: read, source, options }) {
-    const { audit, drafts, audit: { t } } = this;
-    const value = drafts[name]
-      ?? (audit.isStale && audit.changes[name] || (source === "unknown" ? "" : read));
-    const onchange = (/** @type {any} */ { target }) => {
-      delete drafts[name];
-      void audit.change({ [name]: target.value.trim() });
-    };
-    const vars = { letters: (t(`audit.value.${value}`) || value || t("audit.choose")).length };
-    if (options.length === 0) {
-      return h("input", { id: name, value, vars, inputmode: "numeric", autocomplete: "off",
-        placeholder: "?", onchange,
-        oninput: (/** @type {any} */ { target }) => void (drafts[name] = target.value),
-        onblur: () => void delete drafts[name] });
-    }
-    return h("select", { id: name, value, vars, autocomplete: "off", translate: "no", onchange },
-      !options.includes(value)
-        && h("option", { value, disabled: true }, value || t("audit.choose")),
-      options.map((option) =>
-        h("option", { value: option }, t(`audit.value.${option}`) || option)));
+  valueView({ name, label, display, source, line }) {
+    const tag = this.audit.t(`audit.source.${source}`);
+    const isWritten = source === "file" || source === "flag" || source === "unknown";
+    return h("li", { key: name, class: "value" },
+      h("span", null, label, ": ", isWritten ? h("b", null, display) : display),
+      tag && h("small", null, tag),
+      source !== "default" && this.paste.chip(line));
+  }
+
+  /**
+   * @param {Setting} setting
+   * @param {number} partIndex
+   */
+  fieldView({ name, label, value, source, options }, partIndex) {
+    return this.fields.view(`${partIndex}-${name}`,
+      [label, " ", label !== name && h("small", CODE, name)],
+      { name, options, value: source === "unknown" ? "" : value });
+  }
+
+  /** @param {Warning[]} warnings */
+  warningsView(warnings) {
+    return h("ul", { class: "warnings", translate: "no" },
+      warnings.map(({ line, message }) => h("li", null, this.paste.chip(line), " ", message)));
   }
 }

@@ -2,12 +2,16 @@
 // in memory only.
 
 import { Controller } from "../../ui/controller.js";
+import { WorkerPool, callAudit } from "./pool.js";
 
 /** @import { Session } from "../../embed/session.js" */
+/** @import { Engine } from "../../runtime/engine.js" */
 /** @import { Call, Outcome, Translate } from "../../ui/types.js" */
-/** @import { Answer, Report } from "./answer.js" */
+/** @import { Answer, Change, Report } from "./answer.js" */
 
 const TYPING_MS = 300;
+/** Drawing takes a core from the workers, so progress is drawn only this often. */
+const REDRAW_MS = 250;
 
 export class Audit {
   /**
@@ -21,26 +25,34 @@ export class Audit {
     this.text = "";
     /** that of a link, whose text does not tell */
     this.client = "";
-    /** @type {Record<string, string>[]} one for each Undo */
+    /** @type {Change[]} one for each Undo */
     this.steps = [];
-    /** @type {string[]} the problems for which a remedy is asked, the latest first */
-    this.wanted = [];
     /** @type {Report | null} */
     this.report = null;
+    /** @type {Report["marks"]} the report's, until an edit moves the lines */
+    this.marks = [];
     /** the report is about earlier input */
     this.isStale = false;
     this.error = "";
-    /** @type {{ setting: string, message: string } | null} a change that the engine refused */
+    /** @type {{ change: Change, message: string } | null} a change that the engine refused */
     this.invalid = null;
-    /** @type {{ id: string, plays: boolean } | null} the open row; null until one opens itself */
-    this.open = null;
+    /** the id of the problem whose player is open */
+    this.watched = "";
+    /** @private @type {WorkerPool | null} */
+    this.pool = null;
     /** @private @type {ReturnType<typeof setTimeout> | undefined} */
     this.typingTimer = undefined;
+    /** @private @type {ReturnType<typeof setTimeout> | undefined} */
+    this.redrawTimer = undefined;
   }
 
   /** @returns {Record<string, string>} */
   get changes() {
-    return Object.assign({}, ...this.steps);
+    return Object.assign({}, ...this.steps.map(({ request }) => request));
+  }
+
+  get isEmpty() {
+    return this.text.trim() === "";
   }
 
   /**
@@ -49,34 +61,29 @@ export class Audit {
    */
   load(text, client = "") {
     this.forget();
-    Object.assign(this, { text, client });
+    Object.assign(this, { text, client, marks: [] });
     this.invalidate();
     return this.check();
   }
 
   /** Drops what the reader has added to the text. */
   forget() {
-    Object.assign(this, { client: "", steps: [], open: null });
+    Object.assign(this, { client: "", steps: [] });
   }
 
   /** @param {string} text */
   type(text) {
-    this.text = text;
+    Object.assign(this, { text, marks: [] });
+    if (this.isEmpty) this.forget();
     this.invalidate();
     this.typingTimer = setTimeout(() => this.check(), TYPING_MS);
   }
 
-  /** @param {Record<string, string>} values */
-  change(values) {
-    this.steps.push(values);
+  /** @param {Change} change */
+  change(change) {
+    this.steps.push(change);
     this.invalidate();
     return this.check();
-  }
-
-  /** One setting, even at its default, is enough for a search. */
-  checkDefaults() {
-    const [first] = this.report?.settings ?? [];
-    return first && this.change({ [first.name]: first.value });
   }
 
   undo() {
@@ -85,16 +92,10 @@ export class Audit {
     return this.check();
   }
 
-  /** @param {string} id of a problem, or "" to close the open row */
+  /** @param {string} id of a problem, or "" to close the player */
   watch(id) {
-    this.open = { id, plays: true };
+    this.watched = id;
     this.page.onChange();
-  }
-
-  /** @param {string} id of a problem */
-  seekRemedy(id) {
-    this.wanted.unshift(id);
-    return this.check();
   }
 
   /** Starts or continues the search. */
@@ -107,8 +108,7 @@ export class Audit {
   /** @private */
   invalidate() {
     clearTimeout(this.typingTimer);
-    Object.assign(this, { isStale: true, wanted: [], invalid: null });
-    if (this.open) this.open.plays = false;
+    Object.assign(this, { isStale: true, invalid: null, watched: "" });
     this.page.onChange();
   }
 
@@ -120,42 +120,74 @@ export class Audit {
   async search(call) {
     const { page, controller } = this;
     const engine = await page.loadEngine();
+    engine.keepsFallback = true;
     if (!engine.rung) await engine.start(call);
+    call.signal.throwIfAborted();
+    this.pool ??= new WorkerPool(engine, navigator.hardwareConcurrency || 1);
     const isCurrent = () => !call.signal.aborted && !controller.hasWaitingTask && !this.typingTimer;
-    for (let hasMore = true; hasMore && isCurrent();) {
-      controller.set("running");
-      const bytes = new TextEncoder().encode(this.text); // a call transfers them
-      // A call is short, and to abort it would end the worker, which also plays the findings.
-      const { json } = await engine.call("audit", [bytes, { client: this.client, ...this.changes,
-        lang: page.lang, remedies: this.wanted.join(" ") }]);
-      if (engine.rung === "main") await new Promise((resolve) => void setTimeout(resolve));
-      hasMore = isCurrent() && this.accept(JSON.parse(`${json}`));
+    controller.set("running");
+    try {
+      await this.playRounds(engine, this.pool, isCurrent);
+    } finally {
+      this.pool.release();
     }
     return { state: "idle", words: "" };
+  }
+
+  /**
+   * Asks for a report and plays its tasks, until the report is complete or the input changes.
+   * @private
+   * @param {Engine} engine
+   * @param {WorkerPool} pool
+   * @param {() => boolean} isCurrent
+   */
+  async playRounds(engine, pool, isCurrent) {
+    /** @type {Record<string, string>} */
+    let played = {};
+    while (isCurrent()) {
+      /** @type {Answer} */
+      const answer = await callAudit(engine, this.text, { client: this.client, ...this.changes,
+        lang: this.page.lang, workers: String(pool.size), ...played });
+      if (!isCurrent()) return;
+      const hasMore = this.accept(answer);
+      if (!hasMore) return;
+      played = {};
+      if ("tasks" in answer && answer.tasks.length > 0) {
+        const results = await pool.play(answer.tasks, isCurrent);
+        if (results) played = { round: answer.round, results: results.join("\n") };
+      }
+    }
   }
 
   /**
    * Takes an answer, and reports whether to ask again.
    * @private
    * @param {Answer} answer
+   * @returns {boolean}
    */
   accept(answer) {
     if ("invalid" in answer) {
-      const [setting = ""] = Object.keys(this.steps.pop() ?? {});
-      this.invalid = { setting, message: answer.invalid };
-      return setting !== "";
-    }
-    this.isStale = false;
-    [this.report, this.error] = "error" in answer ? [null, answer.error] : [answer, ""];
-    const { rows = [], progress = null } = this.report ?? {};
-    // Once one fault has been tried, a finding opens and asks for its remedy.
-    const first = rows.find(({ finding }) => finding?.losesData)
-      ?? rows.find(({ finding }) => finding);
-    if (!this.open && first && rows.every(({ verdict, interim }) => verdict ?? interim)) {
-      this.open = { id: first.id, plays: false };
-      this.wanted.push(first.id);
+      const change = this.steps.pop();
+      if (!change) return this.accept({ error: answer.invalid });
+      this.invalid = { change, message: answer.invalid };
       return true;
     }
-    return progress !== null;
+    const report = "error" in answer || this.isEmpty ? null : answer;
+    const isNewStage = this.isStale || report?.progress?.faults !== this.report?.progress?.faults;
+    this.isStale = false;
+    this.report = report;
+    this.marks = report?.marks ?? [];
+    this.error = "error" in answer ? answer.error : "";
+    if (isNewStage) this.page.onChange();
+    else this.redrawSoon();
+    return Boolean(report?.progress);
+  }
+
+  /** @private */
+  redrawSoon() {
+    this.redrawTimer ??= setTimeout(() => {
+      this.redrawTimer = undefined;
+      this.page.onChange();
+    }, REDRAW_MS);
   }
 }

@@ -2,10 +2,15 @@
 
 /** @import { Page } from "@playwright/test" */
 
-/** Four problems stay open, so that every history is played. As in scripts/bench/audit.go. */
-const SETTINGS = `min.insync.replicas=2
+/** One search that plays every history, and needs no remedy. As in scripts/bench/audit.go. */
+const SETTINGS = `replication.factor=3
+min.insync.replicas=2
 auto.offset.reset=earliest
 max.in.flight.requests.per.connection=1`;
+
+const IDLE = ".verdicts[data-state=idle]";
+/** The second selector is for the release that the benchmark compares this page with. */
+const ONE_FAULT_DONE = "progress[data-faults='2'], [data-id=lost] .verdict";
 
 /** @type {(page: Page, selector: string) => Promise<unknown>} */
 const appears = (page, selector) => page.waitForFunction((within) =>
@@ -17,11 +22,11 @@ const appears = (page, selector) => page.waitForFunction((within) =>
  * @param {Page} page
  */
 export async function auditTimes(page) {
-  await appears(page, ".problem");
+  await appears(page, IDLE);
   const start = performance.now();
   await page.locator("#paste").fill(SETTINGS);
-  await appears(page, "[data-id=lost] .verdict");
+  await appears(page, ONE_FAULT_DONE);
   const one = performance.now() - start;
-  await appears(page, ".verdicts[data-state=idle]");
+  await appears(page, IDLE);
   return { one, two: performance.now() - start };
 }

@@ -3,157 +3,195 @@
 import { expect } from "@playwright/test";
 
 import { EXAMPLES } from "../../js/audit/examples.js";
+import { PASTE, openAudit } from "../support/audit.js";
 import { violations } from "../support/axe.js";
-import { test as fromDisk } from "../support/disk.js";
 import { misfits } from "../support/fit.js";
 import { languages, listen, test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
-import { save, test as withSaving } from "../support/offline.js";
-import { pages } from "../support/pages.js";
 
-/** With one broker the search is short. */
-const PASTE = "ssl.key.password=SECRET\nacks=1\nreplication.factor=1";
+const open = (page, site, hash = "") => openAudit(page, `${site.url}en/check.html${hash}`);
+const unfold = (page, key) => page.locator("summary", { hasText: text("en", key) }).click();
 
-async function openAudit(page, url, lang = "en") {
-  await page.goto(url);
-  const button = (key, within = page) =>
-    within.getByRole("button", { name: text(lang, key), exact: true });
-  return { button, paste: page.locator("#paste"), answer: page.locator("#answer"),
-    verdicts: page.locator(".verdicts"), row: (id) => page.locator(`.problem[data-id=${id}]`),
-    value: (name) => page.locator(".value", { has: page.locator(`[id="${name}"]`) }),
-    stop: () => button("run.stop", page.locator(".working")).click() };
-}
+test("a finding names its line, and plays @smoke @fast @firefox", async ({ page, site }) => {
+  const messages = listen(page);
+  const { button, headline, fix, listing, watchLoss } = await open(page, site);
+  await button("audit.example.spring").click();
+  await expect(headline).toHaveText(/^Yes/);
+  await fix.getByRole("button", { name: "line 5" }).first().click();
+  await expect(listing.getByRole("listitem").filter({ hasText: "acks: 1" })).toBeFocused();
+  await watchLoss();
+  expect(messages.filter((message) => /error/i.test(message))).toEqual([]);
+});
 
-const expectLoss = (page) => expect(page.locator(".is-open").getByText(/^LOST: /).first())
-  .toBeVisible();
+test("a remedy can be copied, tried and undone @smoke", async ({ page, site, context }) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const { button, paste, fix, remedy, values, verdicts, finished } = await open(page, site);
+  const settings = "acks=1\nreplication.factor=3\nmin.insync.replicas=2";
+  await paste.fill(settings);
+  await finished();
+  await expect(remedy.getByRole("deletion")).toHaveText(["acks=1"]);
+  await expect(remedy).toContainText(/acks=all.*The cost: /);
+  const added = await remedy.getByRole("insertion").allTextContents();
+  await button("copy.button", remedy).click();
+  await expect(remedy.getByRole("status")).toHaveText(text("en", "copy.done"));
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(added.join("\n"));
 
-test("a finding plays, and its remedy can be tried and undone @smoke @fast @firefox",
-  async ({ page, site }) => {
-    const messages = listen(page);
-    const { button, paste, row, value } = await openAudit(page, `${site.url}en/check.html`);
-    await button("audit.example.spring").click();
-    await expectLoss(page);
-    await expect(value("acks")).toContainText("from line 5");
-    await expect(row("lost").locator(".remedy")).toContainText(/acks=all.*Cost: /);
-    await button("audit.try").click();
-    await expect(row("lost")).toContainText(/Not found in \d+ histories of up to/);
-    await expect(value("acks")).toContainText("changed");
-    await expect(paste).toHaveValue(EXAMPLES.spring);
-    await button("play.undo").click();
-    await expectLoss(page);
-    expect(messages.filter((message) => /error/i.test(message))).toEqual([]);
-  });
+  await button("audit.try").press("Enter");
+  await finished();
+  await expect(verdicts).toContainText("We found no way to lose a record");
+  await expect(verdicts).toBeFocused();
+  await expect(fix).toBeHidden();
+  await expect(values).toContainText(text("en", "audit.source.flag"));
+  await button("audit.edit").click();
+  await expect(paste).toHaveValue(settings);
+  await button("play.undo").click();
+  await expect(fix).toBeVisible();
+});
+
+test("a question offers help, and its answer checks again", async ({ page, site }) => {
+  const { button, paste, undecided, headline } = await open(page, site);
+  await paste.fill("acks=${ACKS}\nreplication.factor=3\nmin.insync.replicas=2");
+  const before = await undecided.getByRole("listitem").innerText();
+  await button("audit.unsure").click();
+  expect((await undecided.getByRole("listitem").innerText()).length).toBeGreaterThan(before.length);
+  await undecided.getByRole("button", { name: /^1/ }).click();
+  await expect(headline).toHaveText(/^Yes/);
+  await expect(undecided).toBeHidden();
+  await button("play.undo").click();
+  await expect(undecided).toBeVisible();
+});
+
+test("a paste folds when the reader is done, and not while typing", async ({ page, site }) => {
+  const { button, paste, listing, fix } = await open(page, site);
+  const settings = `# first\n${"# more\n".repeat(29)}replication.factor=1`;
+  await paste.fill(settings);
+  await expect(fix).toBeVisible();
+  await page.keyboard.type("\nacks=1");
+  await expect(paste).toHaveValue(`${settings}\nacks=1`);
+  await button("audit.done").click();
+  await expect(listing.getByRole("img", { name: "Causes a problem" }).first()).toBeVisible();
+  await expect(listing).not.toContainText("# first");
+  await listing.getByRole("button", { name: "Show lines 1 to 27" }).click();
+  await expect(listing.getByRole("listitem")).toHaveCount(32);
+  await button("audit.edit").click();
+  await page.keyboard.type(" line");
+  await expect(paste).toHaveValue(/^# first line\n/);
+});
 
 test("the paste is not sent, stored or linked", async ({ page, site, context }) => {
   const sent = [];
   context.on("request", (request) => sent.push(request.url(), request.postData()));
-  const { paste } = await openAudit(page, `${site.url}en/check.html`);
+  const { paste, values, watchLoss } = await open(page, site);
   await paste.fill(PASTE);
-  await expectLoss(page);
-  await page.getByText(text("en", "audit.share")).click();
+  await watchLoss();
+  await unfold(page, "audit.share");
   const link = "check.html#acks=1&replication.factor=1&client=java";
-  await expect(page.locator(".values textarea")).toHaveValue(`${site.url}en/${link}`);
+  await expect(values.getByRole("textbox")).toHaveValue(`${site.url}en/${link}`);
   const kept = await page.evaluate(() =>
     [location.href, history.state, { ...globalThis.sessionStorage }]);
   expect(JSON.stringify([sent, kept, await context.storageState({ indexedDB: true })]))
     .not.toMatch(/SECRET|acks/);
-  expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);
 
   await page.locator("a.lang-switch").click();
   await expect(page).toHaveURL(site.url + link);
-  await expect(paste).toHaveValue("acks=1\nreplication.factor=1");
-  await paste.fill("acks=0");
+  await page.getByRole("button", { name: text("th", "audit.edit") }).click();
+  const thaiPaste = page.getByRole("textbox", { name: text("th", "audit.paste") });
+  await expect(thaiPaste).toHaveValue("acks=1\nreplication.factor=1");
+  await thaiPaste.fill("acks=0");
   await expect(page).toHaveURL(`${site.url}check.html`);
 });
 
 test("Clear can be undone, and leaving asks first", async ({ page, site }) => {
-  const { button, paste } = await openAudit(page, `${site.url}en/check.html`);
+  const { button, paste, fix } = await open(page, site);
   await paste.fill(PASTE);
   await button("audit.clear").click();
   await expect(paste).toHaveValue("");
   await page.keyboard.press("ControlOrMeta+z");
-  await expectLoss(page);
+  await expect(fix).toBeVisible();
   await Promise.all([page.waitForEvent("dialog").then((dialog) => dialog.dismiss()),
     page.getByRole("link", { name: "failing brokers" }).click({ noWaitAfter: true })]);
   await expect(paste).toHaveValue(PASTE);
 });
 
 test("a stopped search claims only what it has tried, and continues", async ({ page, site }) => {
-  const { button, row, answer, stop } = await openAudit(page, `${site.url}en/check.html`);
+  const { button, verdicts, fix, undecided, finished } = await open(page, site);
   await button("audit.example.careful").click();
-  await expect(row("lost")).toContainText("up to 1 fault");
-  await stop();
-  await expect(answer).toHaveText(text("en", "audit.stopped"));
-  await expect(row("lost")).toContainText(/up to 1 faultNot finished/);
+  await verdicts.getByRole("progressbar", { name: "2 faults" }).waitFor();
+  await button("run.stop", verdicts).click();
+  await expect(verdicts).toContainText(text("en", "audit.stopped"));
+  await expect(verdicts).not.toContainText(/up to (2|two) faults/);
   await button("audit.continue").click();
-  await expect(page.locator(".working")).toContainText("2-fault histories");
+  await finished();
+  await expect(verdicts).toContainText(/We found no way.*up to (2|two) faults/);
+  await expect(fix.or(undecided)).toHaveCount(0);
 });
 
 test("bad input is explained, and kept", async ({ page, site }) => {
-  const { paste, verdicts, value } = await openAudit(page, `${site.url}en/check.html#acks=1&cli`);
+  const { paste, verdicts, values } = await open(page, site, "#acks=1&cli");
   await expect(page.getByText(text("en", "audit.broken-link"))).toBeVisible();
-  for (const [input, words] of [["SECRET", "no setting"], ["a:\n  b: SECRET\n c: [", "YAML"],
+  for (const [input, words] of [["SECRET", "could not read"], ["a:\n  b: SECRET\n c: [", "YAML"],
     ["acks=1\nenable.idempotence=true", "would not start"], ["SECRET ".repeat(150_000), "1 MiB"]]) {
     await paste.fill(input);
-    await expect(verdicts).toContainText(words);
-    await expect(verdicts).not.toContainText(/SECRET|Not found/);
+    await expect(verdicts.or(values).getByText(words).first()).toBeVisible();
+    await expect(verdicts.or(values).getByText(/SECRET|no way/)).toHaveCount(0);
     expect(await paste.inputValue() === input).toBe(true);
   }
-  await paste.fill("acks=${ACKS}");
-  await expect(verdicts).toContainText("a guess for: acks");
-  await value("acks").getByRole("combobox").selectOption("1");
-  await expect(verdicts).not.toContainText("a guess");
-  const replicas = value("replication.factor");
-  await replicas.getByRole("textbox").fill("many");
-  await page.keyboard.press("Enter");
-  await expect(replicas.getByRole("alert")).toBeVisible();
-  await expect(replicas.getByRole("textbox")).toHaveValue("3");
+});
+
+test("a value can be changed, and an invalid one is refused", async ({ page, site }) => {
+  const { button, paste, values, verdicts } = await open(page, site);
+  await paste.fill(PASTE);
+  await button("audit.change").click();
+  await values.getByRole("combobox", { name: "acks" }).selectOption("0");
+  await expect(verdicts).toContainText("With your changes: acks=0");
+  const replicas = values.getByRole("textbox", { name: "replication.factor" });
+  await replicas.fill("many");
+  await replicas.press("Enter");
+  await expect(values.getByRole("alert")).toBeVisible();
+  await expect(replicas).toHaveValue("1");
+  await paste.fill("acks=all");
+  await expect(button("play.undo")).toBeHidden();
+});
+
+test("one of several topics can be chosen", async ({ page, site }) => {
+  const { paste, values } = await open(page, site);
+  await paste.fill("Topic: orders  PartitionCount: 1  ReplicationFactor: 3  Configs:\n"
+    + "Topic: clicks  PartitionCount: 1  ReplicationFactor: 1  Configs:");
+  await expect(values.getByRole("heading", { name: "Topic" })).toHaveCount(2);
+  await values.getByRole("combobox", { name: "Topic" }).selectOption("clicks");
+  await expect(values.getByRole("heading", { name: "Topic" })).toHaveCount(1);
+  await expect(values).toContainText("Replicas: 1");
 });
 
 test("each example is read without a doubt", async ({ page, site }) => {
-  const { button, verdicts } = await openAudit(page, `${site.url}en/check.html`);
+  const { button, verdicts, values, listing } = await open(page, site);
   for (const name of Object.keys(EXAMPLES)) {
     await button(`audit.example.${name}`).click();
-    await expect(verdicts.locator(".is-open")).toBeVisible();
-    await expect(page.locator("[data-source=unknown], .warnings .caution")).toHaveCount(0);
+    await expect(verdicts).toContainText("We tried");
+    await expect(values).not.toContainText("unknown");
+    await expect(listing.getByRole("img", { name: "Has a warning" })).toHaveCount(0);
   }
 });
 
 for (const [lang, width, colorScheme] of [["th", 320, "dark"], ["en", 1366, "light"]]) {
   test(`results fit and are accessible: ${lang}, ${width} px`, async ({ page, site }) => {
+    const faults = async () => [...await violations(page), ...await page.evaluate(misfits)];
     await page.setViewportSize({ width, height: 800 });
     await page.emulateMedia({ colorScheme });
-    const { paste, verdicts } =
+    const { button, paste, finished, watchLoss } =
       await openAudit(page, `${site.url}${languages[lang].path}check.html`, lang);
-    await paste.fill(PASTE);
-    await expectLoss(page);
-    await expect(verdicts).toHaveAttribute("data-state", "idle");
-    expect([...await violations(page), ...await page.evaluate(misfits)]).toEqual([]);
+    await paste.fill(`${"#\n".repeat(20)}${PASTE}\nauto.offset.reset=\${RESET}`);
+    await finished();
+    for (const fold of await page.locator("klog-audit summary").all()) await fold.click();
+    await button("audit.unsure").first().click();
+    await watchLoss();
+    expect(await faults()).toEqual([]);
+    await button("audit.edit").click();
+    await button("audit.change").click();
+    expect(await faults()).toEqual([]);
     for (const wider of [640, 896, 1000]) { // where the header gains a part
       await page.setViewportSize({ width: wider, height: 800 });
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(wider);
     }
   });
 }
-
-test("no other page loads the readers", () => {
-  expect(pages.filter(({ html }) => html.includes("assets/audit.")).map(({ file }) => file).sort())
-    .toEqual(["check.html", "en/check.html"]);
-});
-
-withSaving("it works in the saved course", async ({ page, server }) => {
-  await save(page, `${server.origin}/en/index.html`, "en");
-  await server.goDown();
-  await (await openAudit(page, `${server.origin}/en/check.html`)).paste.fill(PASTE);
-  await expectLoss(page);
-});
-
-fromDisk("a link works in the zip and the single file", async ({ page, disk }) => {
-  for (const url of [disk.urlOf("en/check.html"), disk.singleURL("#/en/check.html")]) {
-    const { paste, answer } = await openAudit(page, `${url}#acks=1&client=java`);
-    await expectLoss(page);
-    await page.locator("a.lang-switch").click();
-    await expect(answer).toContainText("หายได้");
-    await expect(paste).toHaveValue("acks=1");
-  }
-});

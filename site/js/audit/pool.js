@@ -1,0 +1,113 @@
+// Plays a search's tasks on the page's engine, and on extra workers where they can start.
+
+/** @import { Engine } from "../../runtime/engine.js" */
+/** @import { Played } from "./answer.js" */
+
+/** Each worker has its own Go heap. */
+const MAX_WORKERS = 4;
+/** Extra workers outlive a search by this long, since the reader's next change starts another. */
+const IDLE_MS = 5000;
+
+/**
+ * Calls the audit. A call is short, and takes no signal: to abort it would end the worker, which
+ * holds the search and also plays the findings.
+ * @param {Engine} engine
+ * @param {string} text
+ * @param {Record<string, string>} request
+ */
+export async function callAudit(engine, text, request) {
+  const { json } = await engine.call("audit", [new TextEncoder().encode(text), request]);
+  // Without a worker, the page can only draw and take input between calls.
+  if (engine.rung === "main") await new Promise((resolve) => void setTimeout(resolve));
+  return JSON.parse(`${json}`);
+}
+
+export class WorkerPool {
+  /**
+   * @param {Engine} engine the page's, which the pool never stops
+   * @param {number} cores
+   */
+  constructor(engine, cores) {
+    /** @private */
+    this.engine = engine;
+    /** how many workers play tasks; it shrinks when one cannot start, or dies */
+    this.size = Math.min(cores, MAX_WORKERS);
+    /** @private @type {Set<Engine>} */
+    this.extras = new Set();
+    /** @private @type {ReturnType<typeof setTimeout> | undefined} */
+    this.idleTimer = undefined;
+  }
+
+  /**
+   * Returns the tasks' results in order, or null if they are no longer wanted.
+   *
+   * Errors: those of the page's engine. If an extra worker fails, the others play its task.
+   * @param {string[]} tasks
+   * @param {() => boolean} isWanted
+   */
+  async play(tasks, isWanted) {
+    /** @type {string[]} */
+    const results = [];
+    const queue = [...tasks.entries()];
+    const drain = async (/** @type {Engine} */ engine) => {
+      while (isWanted()) {
+        const next = queue.shift();
+        if (!next) return;
+        const [index, task] = next;
+        try {
+          /** @type {Played} */
+          const { result } = await callAudit(engine, "", { play: task });
+          results[index] = result;
+        } catch (error) {
+          if (engine === this.engine) throw error;
+          queue.push(next);
+          this.drop(engine);
+          return;
+        }
+      }
+    };
+    this.grow();
+    while (queue.length > 0 && isWanted()) {
+      const started = [...this.extras].filter((engine) => engine.rung);
+      await Promise.all([this.engine, ...started].map(drain));
+    }
+    return isWanted() ? results : null;
+  }
+
+  /** Ends the extra workers, unless more tasks come soon. */
+  release() {
+    clearTimeout(this.idleTimer);
+    this.idleTimer = setTimeout(() => {
+      for (const engine of this.extras) engine.stop();
+      this.extras.clear();
+    }, IDLE_MS);
+  }
+
+  /**
+   * Starts the missing workers, and does not wait for them.
+   * @private
+   */
+  grow() {
+    clearTimeout(this.idleTimer);
+    while (1 + this.extras.size < this.size) {
+      const engine = this.engine.fork();
+      if (!engine) {
+        this.size = 1 + this.extras.size;
+        return;
+      }
+      this.extras.add(engine);
+      engine.start().catch(() => this.drop(engine));
+    }
+  }
+
+  /**
+   * @private
+   * @param {Engine} engine an extra worker that has failed
+   */
+  drop(engine) {
+    if (!this.extras.has(engine)) return; // it was released
+    this.extras.delete(engine);
+    this.size--;
+    engine.stop();
+  }
+}

@@ -1,0 +1,76 @@
+// "Check my settings" with and without workers, offline, and from a disk.
+
+import { expect } from "@playwright/test";
+
+import { PASTE, openAudit } from "../support/audit.js";
+import { test as fromDisk } from "../support/disk.js";
+import { test } from "../support/fixture.js";
+import { text } from "../support/messages.js";
+import { save, test as withSaving } from "../support/offline.js";
+import { pages } from "../support/pages.js";
+
+/** Called in the page: gives it eight cores, and lets only so many workers start. */
+function limitWorkers(limit) {
+  Object.defineProperty(navigator, "hardwareConcurrency", { value: 8 });
+  let count = 0;
+  window.Worker = class extends Worker {
+    constructor(...args) {
+      count++;
+      if (count > limit) throw new Error("too many workers");
+      super(...args);
+    }
+  };
+}
+
+test("four workers, one and none give the same answer, from one download",
+  async ({ context, site }) => {
+    test.slow();
+    const answers = new Set();
+    for (const [limit, expected] of [[8, 4], [1, 1], [0, 0]]) {
+      const page = await context.newPage();
+      const started = [];
+      page.on("worker", (worker) => started.push(worker));
+      await page.addInitScript(limitWorkers, limit);
+      site.requests.length = 0;
+      const { paste, verdicts, finished } = await openAudit(page, `${site.url}en/check.html`);
+      await paste.fill(PASTE);
+      await finished();
+      answers.add(await verdicts.innerText());
+      expect(started).toHaveLength(expected);
+      expect(site.requests.filter((path) => path.endsWith(".wasm"))).toHaveLength(1);
+      await expect.poll(() => page.workers().length).toBe(Math.min(expected, 1));
+      await page.close();
+    }
+    expect([...answers]).toEqual([expect.stringMatching(/^Yes/)]);
+  });
+
+test("no other page loads the readers", () => {
+  expect(pages.filter(({ html }) => html.includes("assets/audit.")).map(({ file }) => file).sort())
+    .toEqual(["check.html", "en/check.html"]);
+});
+
+withSaving("it works in the saved course", async ({ page, server }) => {
+  await save(page, `${server.origin}/en/index.html`, "en");
+  await server.goDown();
+  const { paste, watchLoss } = await openAudit(page, `${server.origin}/en/check.html`);
+  await paste.fill(PASTE);
+  await watchLoss();
+});
+
+fromDisk("links to values and to lessons work in the zip and the single file",
+  async ({ page, disk }) => {
+    for (const url of [disk.urlOf("en/check.html"), disk.singleURL("#/en/check.html")]) {
+      const { headline, verdicts, watchLoss } =
+        await openAudit(page, `${url}#acks=1&enable.auto.commit=false&client=java`);
+      await watchLoss();
+      await verdicts.getByText(text("en", "audit.careful")).click();
+      const [lesson] = await Promise.all([page.waitForEvent("popup"),
+        verdicts.getByRole("link", { name: text("en", "audit.lesson") }).first().click()]);
+      await expect(lesson.locator("html[lang=en]")).toHaveAttribute("data-page", /^\d\d-/);
+      await lesson.close();
+      await page.locator("a.lang-switch").click();
+      await expect(headline).toContainText("หาย");
+      await expect(page.getByRole("list", { name: text("th", "audit.paste") }))
+        .toContainText("acks=1");
+    }
+  });
