@@ -6,6 +6,7 @@
 // new input reads it. While the report has `tasks`, the page plays each on any worker, with the
 // request `{ play: task }`. It then repeats the call, and adds `round` and `results` (the results
 // in order, one to a line). If a repeated call has no results, the engine plays the tasks itself.
+// If they are for another round, it repeats its answer.
 
 /** `invalid` is about a change, and `error` about the text or the search. */
 export type Answer = Report | { invalid: string } | { error: string };

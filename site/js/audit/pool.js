@@ -83,13 +83,10 @@ export class WorkerPool {
     }, IDLE_MS);
   }
 
-  /**
-   * Starts the missing workers, and does not wait for them.
-   * @private
-   */
+  /** Starts the missing workers, and does not wait for them. */
   grow() {
     clearTimeout(this.idleTimer);
-    while (1 + this.extras.size < this.size) {
+    while (this.engine.rung && 1 + this.extras.size < this.size) {
       const engine = this.engine.fork();
       if (!engine) {
         this.size = 1 + this.extras.size;

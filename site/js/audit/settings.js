@@ -35,8 +35,7 @@ export class SettingsView {
     if (!report) return null;
     const { parts, warnings, choices, link } = report;
     if (parts.length + warnings.length + Object.keys(choices).length === 0) return null;
-    const settings = parts.flatMap((part) => part.settings);
-    const otherCount = settings.filter(({ isMain }) => !isMain).length;
+    const otherCount = parts.flatMap((part) => this.rowsOf(part, false)).length;
     const shown = warnings.filter(({ line }) => line).slice(0, MAX_WARNINGS);
     const folded = warnings.filter((warning) => !shown.includes(warning));
     const toggle = () => {
@@ -45,7 +44,7 @@ export class SettingsView {
     };
     return h("section", { class: "card values", tabindex: -1, "aria-labelledby": "values" },
       h("div", { class: "card-top" }, h("h2", { id: "values" }, t("audit.read")),
-        settings.length > 0
+        parts.length > 0
           && button(t(isChanging ? "audit.done" : "audit.change"), toggle, { class: "tool" })),
       isChanging && h("small", null, t("audit.change-help")),
       this.fields.otherError(),
@@ -74,8 +73,9 @@ export class SettingsView {
    */
   partsView(parts, isMain) {
     const { t } = this.audit;
-    return h("div", null, parts.map(({ side, name, line, absent, settings }, index) => {
-      const rows = settings.filter((setting) => setting.isMain === isMain);
+    return h("div", null, parts.map((part, index) => {
+      const { side, name, line, absent } = part;
+      const rows = this.rowsOf(part, isMain);
       const hasSiblings = parts[index - 1]?.side === side || parts[index + 1]?.side === side;
       return (isMain || rows.length > 0) && h("div", { class: "side" },
         h("div", { class: "side-name" }, h("h3", null, t(`audit.side.${side}`)),
@@ -84,6 +84,16 @@ export class SettingsView {
           h("ul", null, rows.map((setting) =>
             this.isChanging ? this.fieldView(setting, index) : this.valueView(setting)))));
     }));
+  }
+
+  /**
+   * A side that was not pasted shows only the values that the reader has set, or is about to set.
+   * @param {Part} part
+   * @param {boolean} isMain
+   */
+  rowsOf({ absent, settings }, isMain) {
+    const rows = settings.filter((setting) => setting.isMain === isMain);
+    return absent && !this.isChanging ? rows.filter(({ source }) => source === "flag") : rows;
   }
 
   /** @param {Setting} setting */

@@ -12,6 +12,8 @@ import { WorkerPool, callAudit } from "./pool.js";
 const TYPING_MS = 300;
 /** Drawing takes a core from the workers, so progress is drawn only this often. */
 const REDRAW_MS = 250;
+/** Asks for the current round's tasks, which the engine would otherwise play in one long call. */
+const NOTHING_PLAYED = { round: "", results: "" };
 
 export class Audit {
   /**
@@ -76,6 +78,7 @@ export class Audit {
     Object.assign(this, { text, marks: [] });
     if (this.isEmpty) this.forget();
     this.invalidate();
+    this.pool?.grow(); // the workers start while we wait for more typing
     this.typingTimer = setTimeout(() => this.check(), TYPING_MS);
   }
 
@@ -142,8 +145,7 @@ export class Audit {
    * @param {() => boolean} isCurrent
    */
   async playRounds(engine, pool, isCurrent) {
-    /** @type {Record<string, string>} */
-    let played = {};
+    let played = NOTHING_PLAYED;
     while (isCurrent()) {
       /** @type {Answer} */
       const answer = await callAudit(engine, this.text, { client: this.client, ...this.changes,
@@ -151,7 +153,7 @@ export class Audit {
       if (!isCurrent()) return;
       const hasMore = this.accept(answer);
       if (!hasMore) return;
-      played = {};
+      played = NOTHING_PLAYED;
       if ("tasks" in answer && answer.tasks.length > 0) {
         const results = await pool.play(answer.tasks, isCurrent);
         if (results) played = { round: answer.round, results: results.join("\n") };

@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { PASTE, openAudit } from "../support/audit.js";
+import { CONSUMER, PASTE, openAudit } from "../support/audit.js";
 import { test as fromDisk } from "../support/disk.js";
 import { test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
@@ -24,7 +24,6 @@ function limitWorkers(limit) {
 
 test("four workers, one and none give the same answer, from one download",
   async ({ context, site }) => {
-    test.slow();
     const answers = new Set();
     for (const [limit, expected] of [[8, 4], [1, 1], [0, 0]]) {
       const page = await context.newPage();
@@ -33,7 +32,7 @@ test("four workers, one and none give the same answer, from one download",
       await page.addInitScript(limitWorkers, limit);
       site.requests.length = 0;
       const { paste, verdicts, finished } = await openAudit(page, `${site.url}en/check.html`);
-      await paste.fill(PASTE);
+      await paste.fill(CONSUMER);
       await finished();
       answers.add(await verdicts.innerText());
       expect(started).toHaveLength(expected);

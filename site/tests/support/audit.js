@@ -6,6 +6,8 @@ import { text } from "./messages.js";
 
 /** With one broker the search is short. */
 export const PASTE = "ssl.key.password=SECRET\nacks=1\nreplication.factor=1";
+/** Without a producer or a topic, the search of the remedy is short too. */
+export const CONSUMER = "enable.auto.commit=false\nauto.offset.reset=latest";
 
 /**
  * @param {import("@playwright/test").Page} page
