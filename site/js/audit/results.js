@@ -71,10 +71,13 @@ export class ResultsView {
   }
 
   changesView() {
-    const { audit, audit: { t, steps } } = this;
+    const { audit, audit: { t, steps, changes } } = this;
+    const inEffect = steps.filter(({ request }) =>
+      Object.entries(request).some(([name, value]) => changes[name] === value));
+    const summaries = new Set(inEffect.map(({ summary }) => summary));
     return steps.length > 0 && h("div", { class: "overrides" },
       h("p", null, t("audit.changes"), " ",
-        h("b", { translate: "no" }, steps.map(({ summary }) => summary).join("; "))),
+        h("b", { translate: "no" }, [...summaries].join("; "))),
       button([icon("undo"), t("play.undo")], () => audit.undo(), { class: "tool" }));
   }
 
