@@ -2,7 +2,7 @@
 
 import { expect } from "@playwright/test";
 
-import { CONSUMER, PASTE, openAudit } from "../support/audit.js";
+import { PASTE, TOPIC, openAudit } from "../support/audit.js";
 import { test as fromDisk } from "../support/disk.js";
 import { test } from "../support/fixture.js";
 import { text } from "../support/messages.js";
@@ -32,7 +32,7 @@ test("four workers, one and none give the same answer, from one download",
       await page.addInitScript(limitWorkers, limit);
       site.requests.length = 0;
       const { paste, verdicts, finished } = await openAudit(page, `${site.url}en/check.html`);
-      await paste.fill(CONSUMER);
+      await paste.fill(TOPIC);
       await finished();
       answers.add(await verdicts.innerText());
       expect(started).toHaveLength(expected);

@@ -3,7 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { EXAMPLES } from "../../js/audit/examples.js";
-import { CONSUMER, PASTE, openAudit } from "../support/audit.js";
+import { PASTE, TOPIC, openAudit } from "../support/audit.js";
 import { violations } from "../support/axe.js";
 import { misfits } from "../support/fit.js";
 import { languages, listen, test } from "../support/fixture.js";
@@ -15,10 +15,10 @@ const unfold = (page, key) => page.locator("summary", { hasText: text("en", key)
 test("a finding names its line, and plays @smoke @fast @firefox", async ({ page, site }) => {
   const messages = listen(page);
   const { button, headline, fix, listing, watchLoss } = await open(page, site);
-  await button("audit.example.spring").click();
+  await button("audit.example.compose").click();
   await expect(headline).toHaveText(/^Yes/);
-  await fix.getByRole("button", { name: "line 5" }).first().click();
-  await expect(listing.getByRole("listitem").filter({ hasText: "acks: 1" })).toBeFocused();
+  await fix.getByRole("button", { name: "line 6" }).first().click();
+  await expect(listing.getByRole("listitem").filter({ hasText: "FACTOR: 1" })).toBeFocused();
   await watchLoss();
   expect(messages.filter((message) => /error/i.test(message))).toEqual([]);
 });
@@ -26,10 +26,10 @@ test("a finding names its line, and plays @smoke @fast @firefox", async ({ page,
 test("a remedy can be copied, tried and undone @smoke", async ({ page, site, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const { button, paste, fix, remedy, values, verdicts, finished } = await open(page, site);
-  await paste.fill(CONSUMER);
+  await paste.fill(TOPIC);
   await finished();
-  await expect(remedy.getByRole("deletion")).toHaveText(["auto.offset.reset=latest"]);
-  await expect(remedy).toContainText(/=earliest.*The cost: /);
+  await expect(remedy.getByRole("deletion")).toHaveText([TOPIC]);
+  await expect(remedy).toContainText(/factor=3.*The cost: /);
   const added = await remedy.getByRole("insertion").allTextContents();
   await button("copy.button", remedy).click();
   await expect(remedy.getByRole("status")).toHaveText(text("en", "copy.done"));
@@ -42,7 +42,7 @@ test("a remedy can be copied, tried and undone @smoke", async ({ page, site, con
   await expect(fix).toBeHidden();
   await expect(values).toContainText(text("en", "audit.source.flag"));
   await button("audit.edit").click();
-  await expect(paste).toHaveValue(CONSUMER);
+  await expect(paste).toHaveValue(TOPIC);
   await button("play.undo").click();
   await expect(fix).toBeVisible();
 });
@@ -80,9 +80,10 @@ test("a paste folds when the reader is done, and not while typing", async ({ pag
 test("the paste is not sent, stored or linked", async ({ page, site, context }) => {
   const sent = [];
   context.on("request", (request) => sent.push(request.url(), request.postData()));
-  const { paste, values, watchLoss } = await open(page, site);
+  const { button, paste, values, fix } = await open(page, site);
   await paste.fill(PASTE);
-  await watchLoss();
+  await button("audit.watch").first().click();
+  await expect(fix.getByText(/^LOST: /).first()).toBeVisible();
   await unfold(page, "audit.share");
   const link = "check.html#acks=1&replication.factor=1&client=java";
   await expect(values.getByRole("textbox")).toHaveValue(`${site.url}en/${link}`);
@@ -120,8 +121,7 @@ test("a stopped search claims only what it has tried, and continues", async ({ p
   await expect(verdicts).toContainText(text("en", "audit.stopped"));
   await expect(verdicts).not.toContainText(/up to (2|two) faults/);
   await button("audit.continue").click();
-  const progress = verdicts.getByRole("progressbar", { name: "2 faults" });
-  await expect(progress).not.toHaveAttribute("value", await progress.getAttribute("value") ?? "0");
+  await expect(verdicts).toContainText(/We found no way.*up to (2|two) faults/);
   await expect(fix.or(undecided)).toHaveCount(0);
 });
 
@@ -141,6 +141,7 @@ test("a value can be changed, and an invalid one is refused", async ({ page, sit
   const { button, paste, values, verdicts } = await open(page, site);
   await paste.fill(PASTE);
   await button("audit.change").click();
+  await values.getByRole("combobox", { name: "acks" }).selectOption("all");
   await values.getByRole("combobox", { name: "acks" }).selectOption("0");
   await expect(verdicts).toContainText("With your changes: acks=0");
   const replicas = values.getByRole("textbox", { name: "replication.factor" });

@@ -6,8 +6,8 @@ import { text } from "./messages.js";
 
 /** With one broker the search is short. */
 export const PASTE = "ssl.key.password=SECRET\nacks=1\nreplication.factor=1";
-/** Without a producer or a topic, the search of the remedy is short too. */
-export const CONSUMER = "enable.auto.commit=false\nauto.offset.reset=latest";
+/** Without a client, fewer problems are searched. */
+export const TOPIC = "replication.factor=1";
 
 /**
  * @param {import("@playwright/test").Page} page
@@ -30,11 +30,13 @@ export async function openAudit(page, url, lang = "en") {
     paste: byRole("textbox", "audit.paste"),
     listing: byRole("list", "audit.paste"),
     values: byRole("region", "audit.read"),
-    finished: () => expect(verdicts).toHaveAttribute("data-state", "idle", { timeout: 150_000 }),
+    finished: () => expect(verdicts).toHaveAttribute("data-state", "idle"),
     async watchLoss() {
-      await page.emulateMedia({ reducedMotion: "reduce" });
       await button("audit.watch", fix).first().click();
-      await expect(fix.getByText(/^LOST: /).first()).toBeVisible();
+      await button("player.pause", fix).click();
+      await byRole("slider", "player.timeline", fix).press("End");
+      const name = new RegExp(`^[1-9] ${text(lang, "cluster.charts.total.lost")}$`);
+      await expect(fix.getByRole("button", { name })).toBeVisible();
     },
   };
 }
