@@ -4,7 +4,7 @@ import { h } from "../../ui/dom.js";
 
 /** @import { Child } from "../../ui/dom.js" */
 /** @import { Change, Setting } from "./answer.js" */
-/** @import { Audit } from "./state.js" */
+/** @import { Audit, Step } from "./state.js" */
 
 /** @typedef {Pick<Setting, "name" | "value" | "options">} Field */
 
@@ -56,7 +56,8 @@ export class Fields {
     const value = drafts.get(id) ?? pending ?? reported;
     const onchange = (/** @type {any} */ { target }) => {
       const entered = target.value.trim();
-      const change = { request: { [name]: entered }, summary: `${name}=${entered}` };
+      /** @type {Step} */
+      const change = { kind: "field", request: { [name]: entered }, summary: `${name}=${entered}` };
       drafts.delete(id);
       this.last = { id, change };
       void audit.change(change);

@@ -10,9 +10,9 @@ import { progressView } from "./progress.js";
 import { remedyView } from "./remedy.js";
 
 /** @import { Child } from "../../ui/dom.js" */
-/** @import { Change, Problem, Question, Report } from "./answer.js" */
+/** @import { Problem, Question, Report } from "./answer.js" */
 /** @import { PasteView } from "./paste.js" */
-/** @import { Audit } from "./state.js" */
+/** @import { Audit, Step } from "./state.js" */
 
 /** @param {Audit} audit */
 function headlineOf({ t, report, error, isStale, isEmpty, controller: { state } }) {
@@ -71,11 +71,11 @@ export class ResultsView {
   }
 
   changesView() {
-    const { audit, audit: { t, steps, changes } } = this;
-    const inEffect = steps.filter(({ request }) =>
+    const { audit, audit: { t, activeSteps, changes } } = this;
+    const inEffect = activeSteps.filter(({ request }) =>
       Object.entries(request).some(([name, value]) => changes[name] === value));
     const summaries = new Set(inEffect.map(({ summary }) => summary));
-    return steps.length > 0 && h("div", { class: "overrides" },
+    return summaries.size > 0 && h("div", { class: "overrides" },
       h("p", null, t("audit.changes"), " ",
         h("b", { translate: "no" }, [...summaries].join("; "))),
       button([icon("undo"), t("play.undo")], () => audit.undo(), { class: "tool" }));
@@ -89,7 +89,8 @@ export class ResultsView {
     return fix.length > 0 && groupView("fix", [icon("error"), t("audit.fix")],
       h("ul", null, fix.map((problem) =>
         this.problemView(problem, "h4", [chipsOf(problem), problem.detail]))),
-      remedy && remedyView(t, remedy, this.changeButton(t("audit.try"), remedy, "primary")));
+      remedy && remedyView(t, remedy,
+        this.changeButton(t("audit.try"), { ...remedy, kind: "remedy" }, "primary")));
   }
 
   /** @param {Report} report */
@@ -157,7 +158,7 @@ export class ResultsView {
   /**
    * A button that checks again with a change, and brings the new headline into view.
    * @param {string} label
-   * @param {Change} change
+   * @param {Step} change
    * @param {string} [className]
    */
   changeButton(label, change, className) {

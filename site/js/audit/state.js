@@ -9,6 +9,8 @@ import { WorkerPool, callAudit } from "./pool.js";
 /** @import { Call, Outcome, Translate } from "../../ui/types.js" */
 /** @import { Answer, Change, Report } from "./answer.js" */
 
+/** @typedef {Change & { kind?: "remedy" | "field" }} Step */
+
 const TYPING_MS = 300;
 /** Drawing takes a core from the workers, so progress is drawn only this often. */
 const REDRAW_MS = 250;
@@ -27,7 +29,7 @@ export class Audit {
     this.text = "";
     /** that of a link, whose text does not tell */
     this.client = "";
-    /** @type {Change[]} one for each Undo */
+    /** @type {Step[]} one for each Undo */
     this.steps = [];
     /** @type {Report | null} */
     this.report = null;
@@ -48,9 +50,15 @@ export class Audit {
     this.redrawTimer = undefined;
   }
 
+  /** A remedy overrides every value, so a later change in a field has to set it aside. */
+  get activeSteps() {
+    const lastField = this.steps.findLastIndex(({ kind }) => kind === "field");
+    return this.steps.filter(({ kind }, index) => kind !== "remedy" || index > lastField);
+  }
+
   /** @returns {Record<string, string>} */
   get changes() {
-    return Object.assign({}, ...this.steps.map(({ request }) => request));
+    return Object.assign({}, ...this.activeSteps.map(({ request }) => request));
   }
 
   get isEmpty() {
@@ -82,7 +90,7 @@ export class Audit {
     this.typingTimer = setTimeout(() => this.check(), TYPING_MS);
   }
 
-  /** @param {Change} change */
+  /** @param {Step} change */
   change(change) {
     this.steps.push(change);
     this.invalidate();

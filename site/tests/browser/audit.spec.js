@@ -153,6 +153,19 @@ test("a value can be changed, and an invalid one is refused", async ({ page, sit
   await expect(button("play.undo")).toBeHidden();
 });
 
+test("a remedy does not hide a value that is changed after it", async ({ page, site }) => {
+  const { button, values, headline } = await open(page, site);
+  await button("audit.example.spring").click();
+  await button("audit.try").click();
+  await button("audit.change").click();
+  const acks = values.getByRole("combobox", { name: "acks" });
+  await acks.selectOption("0");
+  await expect(headline).toHaveText(/^Yes/);
+  await expect(acks).toHaveValue("0");
+  await button("play.undo").click();
+  await expect(acks).toHaveValue("all");
+});
+
 test("one of several topics can be chosen", async ({ page, site }) => {
   const { paste, values } = await open(page, site);
   await paste.fill("Topic: orders  PartitionCount: 1  ReplicationFactor: 3  Configs:\n"
