@@ -15,8 +15,10 @@ var (
 	assignment = Pattern(`^\s*[\w.-]+\s*=`)
 
 	// Helm's and Maven's templates are not valid YAML until they are filled in.
-	directive = Pattern(`^\s*\{[{%].*[%}]\}\s*$`)
-	template  = Pattern(`\{\{.*?\}\}|@[\w.-]+@`)
+	directive   = Pattern(`^\s*\{[{%].*[%}]\}\s*$`)
+	controlFlow = Pattern(`^\s*\{\{-?\s*(if|else|range|with)\b[^}]*\}\}\s*$`)
+	afterKey    = Pattern(`\w["']?(: |=)`)
+	template    = Pattern(`\{\{.*?\}\}|@[\w.-]+@`)
 
 	errorLine    = Pattern(`^yaml: line (\d+)`)
 	startsBroker = Pattern(`kafka-server-start|redpanda`) // all that is kept of a command
@@ -60,11 +62,7 @@ func (s *scanner) readYAML(lines []string, number int) int {
 	wasConditional := s.isConditional
 	defer func() { s.isConditional = wasConditional }()
 	for i, line := range lines[:n] {
-		for _, expression := range template().FindAllString(line, -1) {
-			if strings.ContainsAny(expression, `"'`) { // it may write a setting
-				s.addFragment(expression, number+i)
-			}
-		}
+		s.addTemplates(line, number+i)
 		if directive().MatchString(line) {
 			s.isConditional = s.isConditional || strings.Contains(line, "else")
 		} else if strings.TrimSpace(line) != "" {
@@ -94,6 +92,21 @@ func (s *scanner) readYAML(lines []string, number int) int {
 	isCompose := strings.Contains(text.String(), "services:")
 	flattener{scanner: s, linesBefore: number - 1, isCompose: isCompose}.walk(&root, "", "")
 	return n
+}
+
+// addTemplates keeps the expressions of a line that may write a setting's name: those with a
+// string, and those that stand in the place of a key.
+func (s *scanner) addTemplates(line string, number int) {
+	if isBlankOrComment(line) || controlFlow().MatchString(line) {
+		return
+	}
+	for _, at := range template().FindAllStringIndex(line, -1) {
+		expression := line[at[0]:at[1]]
+		isValue := afterKey().MatchString(line[:min(at[0], MaxKeyLength)])
+		if !isValue || strings.ContainsAny(expression, `"'`) {
+			s.addFragment(expression, number)
+		}
+	}
 }
 
 // flattener turns a document's scalars into entries.
@@ -220,7 +233,7 @@ func (f flattener) scalar(n *yaml.Node, path, key string) {
 	switch {
 	case variableName().MatchString(key) && !strings.HasPrefix(path, "spring."):
 		first := len(f.Entries)
-		f.addVariable(key, text, n.Tag == "!!null", line)
+		f.addVariable(key, text, n.Tag == "!!null" || f.isItem, line)
 		if len(f.Entries) == first+1 {
 			f.Entries[first].Syntax = YAMLSyntax
 		}
