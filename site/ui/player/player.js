@@ -62,6 +62,10 @@ export class Player {
     this.notice = "";
     /** it has a time axis in place of the lanes: the cluster view's does, in Kafka mode */
     this.isTimed = false;
+    /** it is in the lesson layout: one large picture, one sentence and one row of buttons */
+    this.isLesson = false;
+    /** @type {Recording[]} a slider's runs at both of its ends, for which the axes leave room */
+    this.peers = [];
     /** what the cluster view shows: a partition, "overview", or "" for the story's default */
     this.opened = "";
     /** @type {Set<string>} the ids of the notes on Kafka that the reader has closed */
