@@ -152,7 +152,7 @@ export class Player {
     this.poster = null;
     this.playhead = this.playheadFor(this.recording);
     this.tracks = tracksOf(this.recording, this.range);
-    this.stage.load(this.recording, options);
+    this.stage.load(this.recording, { ...options, peers: this.peers });
     this.moved();
     measureSoon(this.surfaces.stage); // a story sets its height, which the observer reports late
   }
