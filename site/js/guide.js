@@ -31,7 +31,7 @@ export function enableGuide(list, { t, progress }) {
   const host = find(document, `#${player}`);
   /** @type {HTMLDetailsElement | null} */
   const answer = document.querySelector(`.answer[data-player="${player}"]`);
-  const words = all(":scope > li", list).map(wordsOf);
+  const words = all(":scope > li:not(.guide-slider)", list).map(wordsOf);
   const guide = new Guide(JSON.parse(host.dataset.guide ?? ""), words, {
     load: (id) => progress.answer(`guess#${id}`),
     save: (id, choice) => progress.keepAnswer(`guess#${id}`, choice),

@@ -71,7 +71,7 @@ func (g *Guide) addTrack(s *story, rest script, written []*step, errs *source.Er
 		case g.Steps[i].Track != len(g.Tracks): // its key and its guess are about its own track
 		case step.key != "" && keyEvent(events, step.key) < 0:
 			errs.Add(step.Pos, "step %d has no event %q: `site steps -events` lists them", i+1, step.key)
-		case step.open != "" && step.open != "overview" && !played.hasPartition(step.open):
+		case !played.canOpen(step.open):
 			errs.Add(step.Pos, `step %d cannot open %q: use "overview" or a partition`, i+1, step.open)
 		case step.guess != nil:
 			step.guess.checkTargets(played, errs)

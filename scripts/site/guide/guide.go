@@ -22,9 +22,11 @@ type Guide struct {
 	Preset     string `json:"-"` // whose place the guide takes; "" for none
 	Controls   string `json:"-"`
 	Views      string `json:"-"`
+	Timeline   bool   `json:"-"` // the lanes are open at first
 
 	Steps  []Step  `json:"steps"`
 	Tracks []Track `json:"tracks"`
+	Slider *Slider `json:"slider,omitempty"`
 }
 
 // Step is a button or a switch.
@@ -71,6 +73,7 @@ func Load(repo fs.FS, presets map[string]preset.Preset, scenarios map[string]str
 			if steps, ok := read(n, scenarios, errs); ok {
 				g.compile(steps, errs)
 				g.configure(n, presets, scenarios, errs)
+				g.Slider = loadSlider(n.Fields["slider"], errs)
 			}
 		}
 	}
@@ -96,8 +99,8 @@ type step struct {
 
 // read returns a guide's steps, with a scenario's lines shared out among them.
 func read(n *source.Node, scenarios map[string]string, errs *source.Errors) ([]*step, bool) {
-	without(n, "steps").CheckFields(nil, []string{"scenario", "preset", "controls", "views"},
-		[]string{"script"}, errs)
+	without(n, "steps", "slider", "timeline").CheckFields(nil,
+		[]string{"scenario", "preset", "controls", "views"}, []string{"script"}, errs)
 	list := n.Fields["steps"]
 	if list == nil || len(list.Items) == 0 {
 		errs.Add(n.Pos, `a guide needs "steps": a list of objects`)
@@ -159,6 +162,10 @@ func (g *Guide) configure(n *source.Node, presets map[string]preset.Preset,
 	}
 	if p.Goal != "" {
 		errs.Add(n.Fields["preset"].Pos, "preset %q is an exercise: use :::exercise", g.Preset)
+	}
+	g.Timeline = n.Fields["timeline"] != nil
+	if g.Timeline && !n.Fields["timeline"].IsTrue {
+		errs.Add(n.Fields["timeline"].Pos, `"timeline" must be true, or be left out`)
 	}
 	controls := strings.Fields(cmp.Or(n.Get("controls"), p.Controls))
 	for _, s := range g.Steps { // a step's switch is not drawn twice

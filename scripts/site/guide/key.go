@@ -33,18 +33,23 @@ func (g *Guide) Events(step int, isThai bool) (events []Event, key int) {
 	return events, keyEvent(events, g.Steps[step].Key)
 }
 
-// eventsOf returns what a step plays. If it rests on the headline, that counts as its last event.
+// eventsOf returns what a step plays.
 func (g *Guide) eventsOf(step int, track Track, played result) []Event {
 	from, to := track.Bounds[step-track.First], track.Bounds[step-track.First+1]
 	if g.Steps[step].Switch != "" {
 		from = track.Bounds[0]
 	}
-	events := slices.Concat(played.Story.Steps[from:to]...)
-	if g.Steps[step].Key != "headline" || len(events) == 0 {
+	return played.events(from, to, g.Steps[step].Key)
+}
+
+// events returns those of some commands. If they rest on the headline, that counts as the last.
+func (r result) events(from, to int, key string) []Event {
+	events := slices.Concat(r.Story.Steps[from:to]...)
+	if key != "headline" || len(events) == 0 {
 		return events
 	}
 	var lead, rest *string
-	for _, c := range played.changes(to) {
+	for _, c := range r.changes(to) {
 		lead, rest = cmp.Or(c.Set.Lead, lead), cmp.Or(c.Set.Rest, rest)
 	}
 	if lead == nil || rest == nil {

@@ -92,7 +92,11 @@ func (r result) changes(commands int) []change {
 	return changes
 }
 
-func (r result) hasPartition(id string) bool {
+// canOpen reports whether the cluster view can show what a step's "open" names.
+func (r result) canOpen(id string) bool {
+	if id == "" || id == "overview" {
+		return true
+	}
 	return slices.ContainsFunc(r.changes(len(r.Story.Steps)), func(c change) bool {
 		return c.Table == "partitions" && c.ID == id
 	})

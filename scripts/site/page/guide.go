@@ -39,11 +39,12 @@ func (l *layout) guide(n *markdown.Directive) {
 	if err != nil {
 		l.errorf(n, "%v", err)
 	}
+	steps, slider := l.guideList(n, g)
 	l.add(n, block{kind: player, html: l.execute("guide", fields{"ID": id, "Anchor": anchor,
 		"Guide": g, "Preset": cmp.Or(g.Preset, g.Scenario), "Script": g.Tracks[0].Script,
 		"JSON": string(data), "Layout": l.playerLayout(), "Text": text,
 		"Runs": l.record(n.Arg, g), "Mark": l.markText(g.Scenario)}),
-		steps: l.execute("guide-steps", fields{"ID": id, "Steps": l.guideSteps(n, g)})})
+		steps: l.execute("guide-steps", fields{"ID": id, "Steps": steps, "Slider": slider})})
 }
 
 // playerID returns the id of a guide's element, under which the reader's script is saved.
@@ -83,21 +84,31 @@ type guideStep struct {
 	Choices         []template.HTML
 }
 
-// guideSteps reads the directive's list: in each item, the label, any guess, and what happened.
-func (l *layout) guideSteps(n *markdown.Directive, g *guide.Guide) (steps []guideStep) {
+// guideList reads the directive's list: an item for each step, and a last one for any slider.
+func (l *layout) guideList(n *markdown.Directive, g *guide.Guide) ([]guideStep, *guideSlider) {
 	list, ok := n.FirstChild().(*ast.List)
 	if !ok || !list.IsOrdered() || n.ChildCount() != 1 {
 		l.errorf(n, "a guide must contain one numbered list, with each step's text indented")
-		return nil
+		return nil, nil
 	}
-	if list.ChildCount() != len(g.Steps) {
-		l.errorf(n, "the list has %d steps, but %s has %d", list.ChildCount(), g.Pos, len(g.Steps))
-		return nil
+	items := markdown.Children(list)
+	var slider *guideSlider
+	if g.Slider != nil {
+		slider = l.guideSlider(list.LastChild(), g.Slider)
+		items = items[:len(items)-1]
 	}
-	for i, item := range markdown.Children(list) {
+	if len(items) != len(g.Steps) {
+		l.errorf(n, "the list has %d steps, but %s has %d", len(items), g.Pos, len(g.Steps))
+		return nil, nil
+	}
+	return l.guideSteps(n, items, g), slider
+}
+
+// guideSteps reads each item's label, any guess, and what happened.
+func (l *layout) guideSteps(n ast.Node, items []ast.Node, g *guide.Guide) (steps []guideStep) {
+	for i, item := range items {
 		blocks := markdown.Children(item)
-		if len(blocks) == 0 ||
-			blocks[0].Kind() != ast.KindParagraph && blocks[0].Kind() != ast.KindTextBlock {
+		if len(blocks) == 0 || !isParagraph(blocks[0]) {
 			l.errorf(n, "step %d must begin with its label", i+1)
 			continue
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	east "github.com/yuin/goldmark/extension/ast"
 
+	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
 )
@@ -203,7 +204,7 @@ func (d *document) searchText(n ast.Node) (text string) {
 	case east.KindTableCell:
 		return markdown.PlainText(n, d.src) + " · "
 	case ast.KindParagraph, ast.KindTextBlock:
-		text = markdown.PlainText(n, d.src)
+		text = strings.ReplaceAll(markdown.PlainText(n, d.src), guide.ValueMark, "N")
 		if d.Lang == "en" && text == strings.TrimRight(text, ".?!:") {
 			text += "." // a step's label
 		}

@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/markdown"
 )
 
@@ -44,19 +45,32 @@ func (s *Sources) ListSteps(w io.Writer, list StepList) error {
 func (d *document) listSteps(w io.Writer, n *markdown.Directive, allEvents bool) {
 	fmt.Fprintf(w, "%s: %s\n", d.Name, n.Arg)
 	g := d.guides[n.Arg]
-	for i, item := range markdown.Children(n.FirstChild()) {
+	for i, item := range markdown.Children(n.FirstChild())[:len(g.Steps)] {
 		events, key := g.Events(i, d.Lang == "th")
 		label := item.FirstChild()
 		fmt.Fprintf(w, "  %d. %s (%d)\n", i+1, markdown.PlainText(label, d.src), len(events))
 		if g.Steps[i].Guess != nil {
 			fmt.Fprintf(w, "     ? %s\n", markdown.PlainText(label.NextSibling(), d.src))
 		}
-		for j, e := range events {
-			if j == key {
-				fmt.Fprintf(w, "     > %s: %s\n", e.Kind, e.Text)
-			} else if allEvents {
-				fmt.Fprintf(w, "       %s: %s\n", e.Kind, e.Text)
-			}
+		listEvents(w, events, key, allEvents)
+	}
+	if g.Slider == nil {
+		return
+	}
+	label := markdown.PlainText(n.FirstChild().LastChild().FirstChild(), d.src)
+	for _, value := range g.Slider.Values {
+		events, key := g.Slider.Events(value, d.Lang == "th")
+		fmt.Fprintf(w, "  %s = %d (%d)\n", label, value, len(events))
+		listEvents(w, events, key, allEvents)
+	}
+}
+
+func listEvents(w io.Writer, events []guide.Event, key int, allEvents bool) {
+	for i, e := range events {
+		if i == key {
+			fmt.Fprintf(w, "     > %s: %s\n", e.Kind, e.Text)
+		} else if allEvents {
+			fmt.Fprintf(w, "       %s: %s\n", e.Kind, e.Text)
 		}
 	}
 }

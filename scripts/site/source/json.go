@@ -9,10 +9,11 @@ import (
 	"strings"
 )
 
-// Node is a JSON value with its position. Numbers, booleans and null have only a position.
+// Node is a JSON value with its position. Numbers, false and null have only a position.
 type Node struct {
 	Pos
 	Text   string           // of a string
+	IsTrue bool             // it is the value true
 	Keys   []string         // of an object, in file order
 	Fields map[string]*Node // not nil for an object
 	Items  []*Node          // not nil for an array
@@ -54,6 +55,7 @@ func readNode(dec *json.Decoder, pos func() Pos, errs *Errors) *Node {
 		}
 	default:
 		n.Text, _ = token.(string)
+		n.IsTrue, _ = token.(bool)
 		if i := strings.IndexFunc(n.Text, unprintable); i >= 0 {
 			errs.Add(n.Pos, "unprintable character %U", []rune(n.Text[i:])[0])
 		}
