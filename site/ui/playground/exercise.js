@@ -41,6 +41,20 @@ export class Exercise {
     return opening;
   }
 
+  /** The goal is unmet only because the reader has not changed the author's script yet. */
+  get awaitsFirstMove() {
+    const { answer, source, isGuided, context } = this.playground;
+    const unmet = answer?.goal?.unmet;
+    if (!unmet || unmet.code === "syntax" || isGuided) return false;
+    return context.controller.state === "own" && answer.script === source?.script;
+  }
+
+  /** The status to show. Feedback waits for the first move, but a run's result always has it. */
+  get status() {
+    const { t, context } = this.playground;
+    return this.awaitsFirstMove ? t("play.your-move") : context.controller.status;
+  }
+
   get isPlayingSolution() {
     const { isGuided, script, setup, source } = this.playground;
     return isGuided && this.isSolutionShown && script === setup + source?.solution;
@@ -80,6 +94,7 @@ export class Exercise {
 
   /** What goes beside the verdict: the check's button and, in the course, the way on. */
   onwardView() {
+    if (this.awaitsFirstMove) return null;
     const { t, check, outcome, context } = this.playground;
     const next = context.course && outcome.state === "solved"
       && document.querySelector("a.turn-next");
