@@ -45,7 +45,10 @@ export class Component {
     this.kind = kind;
     this.root = host.attachShadow({ mode: "open" });
     this.states = host.attachInternals?.().states;
-    this.styles = [shellStyles];
+    /** @type {Views | null} */
+    this.views = null;
+    /** @type {string[]} the style sheets that the root has adopted */
+    this.styles = [];
     this.identity = "";
     /** @type {Context["lang"]} */
     this.lang = "en";
@@ -117,7 +120,7 @@ export class Component {
     this.session?.users.add(this);
     updateClicker(host);
     window.addEventListener("hashchange", this.onHashChange);
-    adoptStyles(this.root, this.styles);
+    this.styles = []; // an element loses its style sheets when it moves to another document
     this.showView();
     this.watch();
     this.render();
@@ -177,7 +180,7 @@ export class Component {
     const views = await this.session?.load(this.kind.needsCluster?.(this.host));
     call.signal.throwIfAborted();
     if (!this.view) {
-      adoptStyles(this.root, this.styles = [shellStyles, views.styles]);
+      this.views = views;
       this.view = this.kind.createView(views, this.context(views));
     }
     const { view } = this;
@@ -187,6 +190,7 @@ export class Component {
 
   /** @param {Call} call */
   async startEngine(call) {
+    await this.view?.prepare?.();
     const engine = await /** @type {Session} */ (this.session).loadEngine();
     if (engine.rung === null) await engine.start(call);
     call.signal.throwIfAborted();
@@ -213,6 +217,7 @@ export class Component {
       } },
       runningEngine: () => this.session?.engine?.rung ? this.session.engine : null,
       poster: () => this.posterView(),
+      controls: () => this.controls(),
       addController: () => {
         const controller = this.createController(false);
         this.others.push(controller);
@@ -339,8 +344,10 @@ export class Component {
         this.states?.add(controller.state);
       }
     } catch { /* old browsers have no custom states */ }
+    this.updateStyles();
     const content = this.view?.render() ?? null;
-    const hasControls = kind.isDemo && !this.view?.isSlide || !content;
+    const viewHasControls = this.view?.isSlide || this.view?.placesControls;
+    const hasControls = kind.isDemo && !viewHasControls || !content;
     const poster = hasControls && this.posterView();
     const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", lang,
@@ -355,6 +362,15 @@ export class Component {
       focusNearButton(focused);
     }
     this.fit();
+  }
+
+  /** A module that is loaded on demand may bring a style sheet. */
+  updateStyles() {
+    const { views } = this;
+    const styles = views ? [shellStyles, views.styles, ...views.loadedStyles()] : [shellStyles];
+    if (styles.every((text, i) => text === this.styles[i])) return;
+    this.styles = styles;
+    adoptStyles(this.root, styles);
   }
 
   posterView() {

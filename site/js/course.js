@@ -76,6 +76,7 @@ export function startPage({ tools = [], views = commonViews, single } = {}) {
     loadPacked: single?.loadPacked ?? null,
     course: {
       toggleFullScreen,
+      loadCluster: async () => (await import("../ui/cluster/index.js")).cluster,
       scope: root.pathname + name,
       downloadMB: data.downloadMb ?? "",
       recordedRuns: async (host) => getSession().engine?.rung ? [] : recordedRuns(host),

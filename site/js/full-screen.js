@@ -1,5 +1,7 @@
 // Presents one of the course's players on the whole screen.
 
+import { lazySlide } from "../ui/present/slide.js";
+
 /** @import { KlogElement } from "../embed/element.mjs" */
 
 /** @param {KlogElement} host */
@@ -8,7 +10,9 @@ export async function toggleFullScreen(host) {
   const [{ layout }, { scrollY }] = [host.dataset, window];
   const focus = (/** @type {string} */ selector) => /** @type {HTMLElement | null | undefined} */ (
     host.shadowRoot?.querySelector(selector))?.focus({ preventScroll: true });
-  host.onfullscreenchange = () => {
+  const slideLoaded = lazySlide.load().catch(() => {}); // the element shows the error
+  host.onfullscreenchange = async () => {
+    await slideLoaded;
     const isOn = document.fullscreenElement === host;
     if (isOn) delete host.dataset.layout;
     else if (layout) host.dataset.layout = layout;

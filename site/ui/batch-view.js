@@ -1,5 +1,6 @@
 // A batch as named bytes, for the playground and the inspector.
 
+import { HEADER_SIZE, range } from "./batch-format.js";
 import { CODE } from "./controls.js";
 import { h } from "./dom.js";
 import { shorten } from "./i18n.js";
@@ -14,7 +15,7 @@ import { shorten } from "./i18n.js";
 const MAX_BYTES = 1024;
 /** The CRC covers a batch from this byte on. */
 const CRC_START = 21;
-export const HEADER_SIZE = 61;
+export { HEADER_SIZE };
 
 /** @type {[group: string, fields: RegExp][]} who writes each field; the rest is payload */
 const GROUPS = [
@@ -25,13 +26,6 @@ const GROUPS = [
   ["counts", /Count$|offsetDelta$/i],
   ["framing", /length$|magic|attributes$/i],
 ];
-
-/**
- * Formats a range of offsets or sequences.
- * @param {number | string} first
- * @param {number | string} last
- */
-export const range = (first, last) => first === last ? `${first}` : `${first}..${last}`;
 
 /**
  * Scrolls to newly opened bytes if they are below the window, as on a phone.

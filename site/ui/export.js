@@ -2,7 +2,7 @@
 
 import { CODE, Disclosure, button } from "./controls.js";
 import { h } from "./dom.js";
-import { elementCode, frameCode } from "./playground/embed-code.js";
+import { Lazy } from "./lazy.js";
 
 /** @import { Embed } from "./playground/embed-code.js" */
 /** @import { Context, Translate } from "./types.js" */
@@ -39,30 +39,18 @@ export function copyBox(t, label, text, rows = 4) {
     h("span", { role: "status" }));
 }
 
-/**
- * On a phone, the panel opens below the edge of its drawer.
- * @param {Element} element
- */
-const reveal = (element) => queueMicrotask(() =>
-  element.closest("details:focus-within") && element.scrollIntoView({ block: "nearest" }));
+const lazyEmbed = new Lazy(() => import("./embed-this.js"));
 
 /** The "Embed this" panel. */
 export class EmbedPanel extends Disclosure {
   /**
    * @param {Translate} t
    * @param {Context} context
-   * @param {() => Embed} describe
+   * @param {(module: typeof import("./embed-this.js")) => Embed} describe
    */
-  view(t, { host, course, lang }, describe) {
-    return this.render(t("embed.title"), () => {
-      const [site, embed] = [course?.embed, describe()];
-      embed.attributes = { loading: "lazy", lang, ...embed.attributes };
-      return [embed.excerpt && h("p", { class: "note" }, t("guide.excerpt", embed.excerpt)),
-        copyBox(t, t("embed.tag"),
-          elementCode(host.localName, embed, site ?? { script: `${host.base}klog-demo.js` }), 6),
-        h("div", { mount: reveal }),
-        site && [copyBox(t, t("embed.frame"), frameCode(embed, site.frame), 2),
-          h("p", { class: "note" }, t("embed.version"))]];
-    }, { part: "embed" });
+  view(t, context, describe) {
+    const content = () => lazyEmbed.view(t, context.update,
+      (module) => module.embedCodeView(t, context, describe(module)));
+    return this.render(t("embed.title"), content, { part: "embed" });
   }
 }

@@ -33,6 +33,8 @@ export interface Course {
   downloadMB: string;
   /** the build's runs of an element's guide; none once the engine has loaded */
   recordedRuns(host: HTMLElement): Promise<RecordedRun[]>;
+  /** downloads the cluster view, for an element whose Context lacks it */
+  loadCluster(): Promise<typeof import("./cluster/index.js").cluster>;
   toggleFullScreen(host: KlogElement): Promise<void>;
 }
 
@@ -52,6 +54,8 @@ export interface Context {
   runningEngine(): Pick<Engine, "call"> | null;
   /** the author's picture, unless there is none or it failed to load */
   poster(): Child;
+  /** Run, the status line and a demo's flags, for a view that places them itself */
+  controls(): Child;
   controller: Controller;
   /** returns a controller for a separate task, with a status line of its own */
   addController(): Controller;
@@ -79,6 +83,10 @@ export interface Walk {
 }
 
 export interface View {
+  /** it draws Context.controls itself */
+  placesControls?: boolean;
+  /** downloads what it needs to show a run; called before the engine starts */
+  prepare?(): Promise<void>;
   /** null until the steps are known */
   walk(): Walk | null;
   /** runs the input, and stops before its first step */

@@ -1,6 +1,6 @@
 // Draws a segment's batches and damage in file order, and the bytes of a torn batch.
 
-import { range } from "../../ui/batch-view.js";
+import { range } from "../../ui/batch-format.js";
 import { h } from "../../ui/dom.js";
 
 /** @import { FaultItem } from "../../embed/klog.mjs" */

@@ -5,6 +5,7 @@ import { test } from "node:test";
 
 import { valueView } from "../../ui/batch-view.js";
 import { translator } from "../../ui/i18n.js";
+import { ActionBar } from "../../ui/playground/action-bar.js";
 import { Actions } from "../../ui/playground/actions.js";
 import "../support/messages.js";
 
@@ -15,8 +16,10 @@ const all = (node, tag) =>
 function actionsOf(...controls) {
   const brokers = [{ actor: "A", name: "A", up: false, ready: ["restart"] },
     { actor: "B", name: "B", up: true, ready: ["restart", "fsync", "elect-unclean"] }];
-  return new Actions({ t, controls, presses: new Set(), player: {}, layout: { hasStage: true },
-    context: { course: true, update() {} }, answer: { controls: { states: [{ brokers }] } } });
+  const playground = { t, controls, presses: new Set(), player: {}, layout: { hasStage: true },
+    context: { course: true, update() {} }, answer: { controls: { states: [{ brokers }] } } };
+  playground.actions = new Actions(playground);
+  return new ActionBar(playground);
 }
 
 test("the unclean election's menu shows a broker that can win, until the reader chooses", () => {
@@ -32,7 +35,7 @@ test("the unclean election's menu shows a broker that can win, until the reader 
 });
 
 test("only a broker that is off offers to be switched on", () => {
-  const labels = ["A", "B"].map((actor) => actionsOf("restart").faults(actor)[0].label);
+  const labels = ["A", "B"].map((actor) => actionsOf("restart").actions.faults(actor)[0].label);
   assert.deepEqual(labels, ["เปิดเครื่อง", "restart"]);
 });
 

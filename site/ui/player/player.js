@@ -1,11 +1,11 @@
 // Plays a story: the stage, a sentence, the transport and the lanes, all following one playhead.
 
 import { h } from "../dom.js";
+import { Lazy } from "../lazy.js";
 import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
 import { kafkaNotesView } from "./kafka-notes.js";
 import { finaleOf, keyEventOf } from "./key-event.js";
-import { lanesPicture } from "./lanes.js";
 import { CROWDED_HEIGHT } from "./lanes-layout.js";
 import { PACES } from "./pacing.js";
 import { Playhead } from "./playhead.js";
@@ -15,7 +15,6 @@ import { accountOf } from "./selection.js";
 import { sentenceOf, sentenceView } from "./sentence.js";
 import { getSpeed } from "./speed.js";
 import { PAPER_WIDTH, Surface, measureSoon } from "./surface.js";
-import { Tools } from "./tools.js";
 import { tracksOf } from "./tracks.js";
 import { transportButtons } from "./transport.js";
 
@@ -41,6 +40,9 @@ const MAX_FRAME_MS = 250;
 /** More commands with events than this are a story, and not what one press does. */
 const MAX_PRESS_COMMANDS = 3;
 const PAPER_LANES_HEIGHT = 132;
+
+const lazyLanes = new Lazy(() => import("./lanes.js"));
+const lazyTools = new Lazy(() => import("./tools.js"));
 
 export class Player {
   /**
@@ -91,7 +93,8 @@ export class Player {
 
     this.stage = new Stage(t, () => this.surfaces.stage.draw());
     this.scrubber = new Scrubber(this);
-    this.tools = new Tools(this);
+    /** offersSpeed is false where the transport has a speed of its own */
+    this.tools = { offersSpeed: true, isStateShown: false };
     /** @type {Record<Part, Surface>} */
     this.surfaces = {
       stage: new Surface({ class: "player-stage", part: "picture" },
@@ -103,9 +106,9 @@ export class Player {
       kafkaNotes: new Surface({ class: "kafka-notes", "aria-live": "polite" },
         () => kafkaNotesView(this)),
       lanes: new Surface({ class: "lanes", tabindex: -1, onkeydown: this.onkeydown },
-        (width, height) => lanesPicture(this, width, height), () => lanesPicture(this, PAPER_WIDTH,
+        (width, height) => this.lanesContent(width, height), () => this.lanesContent(PAPER_WIDTH,
           this.tracks.isCrowded ? CROWDED_HEIGHT : PAPER_LANES_HEIGHT)),
-      tools: new Surface({ class: "player-tools" }, () => this.tools.view()),
+      tools: new Surface({ class: "player-tools" }, () => this.toolsContent()),
     };
   }
 
@@ -297,6 +300,20 @@ export class Player {
   toolsView() {
     return this.surfaces.tools.view();
   }
+
+  /** @private @type {(width: number, height: number) => Child} */
+  lanesContent(width, height) {
+    return lazyLanes.view(this.t, this.redraw,
+      ({ lanesPicture }) => lanesPicture(this, width, height));
+  }
+
+  /** @private @returns {Child} */
+  toolsContent() {
+    return lazyTools.view(this.t, this.redraw, ({ toolsView }) => toolsView(this));
+  }
+
+  /** @private */
+  redraw = () => this.draw();
 
   /** @private */
   onkeydown = (/** @type {KeyboardEvent} */ event) => {

@@ -32,53 +32,43 @@ function withThemeOf(parent, write) {
   return file;
 }
 
-export class Tools {
-  /** @param {Player} player */
-  constructor(player) {
-    this.player = player;
-    /** false where the transport has a speed of its own */
-    this.offersSpeed = true;
-    /** @private */
-    this.isStateShown = false;
-  }
+/** @param {Player} player */
+export function toolsView(player) {
+  const { t, recording, tools } = player;
+  const { isStateShown } = tools;
+  const disabled = recording === null;
+  const toggleState = () => {
+    tools.isStateShown = !isStateShown;
+    player.surfaces.tools.draw();
+  };
+  return [
+    h("div", { class: "row" },
+      tools.offersSpeed && select(t("player.speed"), String(getSpeed()),
+        SPEEDS.map((speed) => [String(speed), `${speed}×`]),
+        (speed) => setSpeed(Number(speed))),
+      downloadButton(player, t("player.stage-file"), "stage", stageFile),
+      !player.isTimed
+        && downloadButton(player, t("player.timeline-file"), "timeline", timelineFile),
+      button([t("player.state"), icon("down", 14)], toggleState,
+        { "class": "tool", disabled, "aria-expanded": isStateShown })),
+    isStateShown && recording && h("ul", { "aria-label": t("player.state") },
+      describe(t, recording.stateAt(Math.floor(player.time))).map((line) => h("li", null, line))),
+  ];
+}
 
-  view() {
-    const { player, isStateShown } = this;
-    const { t, recording } = player;
-    const disabled = recording === null;
-    const toggleState = () => {
-      this.isStateShown = !isStateShown;
-      player.surfaces.tools.draw();
-    };
-    return [
-      h("div", { class: "row" },
-        this.offersSpeed && select(t("player.speed"), String(getSpeed()),
-          SPEEDS.map((speed) => [String(speed), `${speed}×`]),
-          (speed) => setSpeed(Number(speed))),
-        this.downloadButton(t("player.stage-file"), "stage", stageFile),
-        !player.isTimed && this.downloadButton(t("player.timeline-file"), "timeline", timelineFile),
-        button([t("player.state"), icon("down", 14)], toggleState,
-          { "class": "tool", disabled, "aria-expanded": isStateShown })),
-      isStateShown && recording && h("ul", { "aria-label": t("player.state") },
-        describe(t, recording.stateAt(Math.floor(player.time))).map((line) => h("li", null, line))),
-    ];
-  }
-
-  /**
-   * @private
-   * @param {string} label
-   * @param {string} name
-   * @param {typeof stageFile} file
-   */
-  downloadButton(label, name, file) {
-    const { player } = this;
-    const save = () => {
-      const { element } = player.surfaces.tools;
-      if (!element) return;
-      download(`kaen-log-${name}.svg`,
-        withThemeOf(element, (theme) => file(player, theme, player.surfaces.stage.width)));
-    };
-    return button([icon("download"), label], save, { "class": "tool", "disabled": !player.recording,
-      "aria-label": player.t("player.download", { label }) });
-  }
+/**
+ * @param {Player} player
+ * @param {string} label
+ * @param {string} name
+ * @param {typeof stageFile} file
+ */
+function downloadButton(player, label, name, file) {
+  const save = () => {
+    const { element } = player.surfaces.tools;
+    if (!element) return;
+    download(`kaen-log-${name}.svg`,
+      withThemeOf(element, (theme) => file(player, theme, player.surfaces.stage.width)));
+  };
+  return button([icon("download"), label], save, { "class": "tool", "disabled": !player.recording,
+    "aria-label": player.t("player.download", { label }) });
 }

@@ -1,21 +1,24 @@
 // The bytes of the selected batch, with the button that flips one, and those of the newest batch.
 
-import { bytesView, dumpView, valueView } from "../batch-view.js";
 import { button } from "../controls.js";
 import { h } from "../dom.js";
 import { card } from "../frame.js";
+import { Lazy } from "../lazy.js";
 
 /** @import { Playground } from "./playground.js" */
+
+const lazyBatchView = new Lazy(() => import("../batch-view.js"));
 
 /**
  * @param {Playground} playground
  * @param {boolean} isFixed it keeps one height and scrolls, because Run stands below it
  */
-export const newestView = ({ t, batches: { newest: [bytes, previous] } }, isFixed) =>
+export const newestView = ({ t, context, batches: { newest: [bytes, previous] } }, isFixed) =>
   (bytes || isFixed)
   && h("div", { part: "batch", class: isFixed ? "newest fixed" : "newest", role: "group",
     "aria-label": t("play.newest"), tabindex: isFixed && 0 },
-  bytes ? dumpView(t, bytes, previous) : h("p", { class: "note" }, t("play.no-batch")));
+  bytes ? lazyBatchView.view(t, context.update, ({ dumpView }) => dumpView(t, bytes, previous))
+    : h("p", { class: "note" }, t("play.no-batch")));
 
 export class SelectedBytes {
   /** @param {Playground} playground */
@@ -49,11 +52,12 @@ export class SelectedBytes {
     const [, copy] = [...recording?.stateAt(Math.ceil(time)).copies ?? []].find(([id, each]) =>
       selected?.copy ? id === selected.copy : each.record === selected?.record) ?? [];
     const pick = bytes.canFlip && { pos, set };
+    const fields = lazyBatchView.view(t, context.update, ({ valueView, bytesView }) =>
+      [pick && valueView(t, bytes, Number(copy?.offset), pick), bytesView(t, bytes, pick)]);
     return card({ title: t("play.bytes"),
       tools: button(t("play.close"), leave(() => player.select(null)), { class: "tool" }),
       props: { part: "bytes", class: "card bytes", role: "group", "aria-label": t("play.bytes") } },
-    h("div", { class: "body" }, pick && valueView(t, bytes, Number(copy?.offset), pick),
-      bytesView(t, bytes, pick),
+    h("div", { class: "body" }, fields,
       bytes.canFlip ? h("div", { class: "flip" },
         button(t("play.flip"), flip, { disabled: pos === null }),
         h("small", null, t(pos === null ? "play.select-byte" : "play.selected-byte", { pos })))

@@ -5,12 +5,12 @@ import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel, copyBox } from "../export.js";
 import { card, frame, layoutOf } from "../frame.js";
+import { Lazy } from "../lazy.js";
 import { tool } from "../player/transport.js";
 import { fullScreenButton } from "../present/slide.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
-import { editorView } from "./editor.js";
 import { embedView } from "./embed.js";
 import { confirmation, examplesMenu } from "./examples.js";
 import { shareLink } from "./persistence.js";
@@ -28,6 +28,9 @@ const STAGES = ["picture", "log", "cluster"];
 /** The views that show the script's run. A sweep has a run of its own. */
 const LIVE = [...STAGES, "script", "transcript", "expected", "batch"];
 
+const lazyActionBar = new Lazy(() => import("./action-bar.js"));
+const lazyEditor = new Lazy(() => import("./editor.js"));
+
 export class Layout {
   /** @param {Playground} playground */
   constructor(playground) {
@@ -42,6 +45,8 @@ export class Layout {
     /** @type {"script" | "tools" | "" | null} what covers the lanes; null until the first render */
     this.drawer = null;
     this.isSharing = false;
+    /** @type {import("./action-bar.js").ActionBar | null} */
+    this.actionBar = null;
     /** @type {Record<string, (steps: Playground["steps"]) => Child>} */
     this.sweeps = {};
     /** @type {import("../cluster/window.js").WindowLayout | null} on the playground page */
@@ -177,7 +182,7 @@ export class Layout {
 
   controls() {
     const { playground, hasGuide } = this;
-    const { actions, authorGuide } = playground;
+    const { t, context, authorGuide } = playground;
     if (authorGuide?.isCompiled === false) return null; // a press would not know where to branch
     if (this.name === "window" && playground.player.isTimed) { // its bar is step mode's
       const settings = playground.cluster?.settingsView();
@@ -187,10 +192,13 @@ export class Layout {
     const extra = [!isGolden && !hasGuide && this.needsRun && this.runButton(),
       (playground.isSlide || !(hasGuide && this.hasScript)) && this.name !== "window"
         && this.history()].flat();
-    const bar = actions.view({ isFilled: !isGolden && !hasGuide,
-      extra: extra.some(Boolean) ? extra : null });
-    const switches = actions.switches();
-    return (bar || switches) && h("div", { part: "controls", class: "controls" }, bar, switches);
+    return lazyActionBar.view(t, context.update, ({ ActionBar }) => {
+      this.actionBar ??= new ActionBar(playground);
+      const bar = this.actionBar.view({ isFilled: !isGolden && !hasGuide,
+        extra: extra.some(Boolean) ? extra : null });
+      const switches = this.actionBar.switches();
+      return (bar || switches) && h("div", { part: "controls", class: "controls" }, bar, switches);
+    });
   }
 
   runButton() {
@@ -221,7 +229,8 @@ export class Layout {
       tools: [(this.hasGuide || isWindow) && this.history(), isWindow && this.shareButton()],
       props: { part: "script", class: hasRules ? "card script has-rules" : "card script" } },
     isWindow && this.shareBox(),
-    editorView(playground, !this.hasDrawers || this.drawer === "script"), notes);
+    lazyEditor.view(t, playground.context.update, ({ editorView }) =>
+      editorView(playground, !this.hasDrawers || this.drawer === "script")), notes);
   }
 
   shareButton() {

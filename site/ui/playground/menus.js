@@ -1,6 +1,6 @@
 // The items of the menus beside a playground's buttons.
 
-import { range } from "../batch-view.js";
+import { range } from "../batch-format.js";
 import { FIELDS, KAFKA_DURATIONS, MENUS } from "./action-tables.js";
 
 /**

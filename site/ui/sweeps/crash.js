@@ -31,7 +31,7 @@ function outcomeOf(story) {
 /** @param {Outcome} outcome */
 const losesAck = ({ isAcknowledged, isMissing }) => isAcknowledged && isMissing;
 
-/** @type {import("./sweeps.js").Sweep} */
+/** @type {import("./sweep-views.js").Sweep} */
 export function crashSweep(t) {
   /** @type {{ on: Row[], off: Row[] } | null} by the setting fsync */
   let results = null;

@@ -1,13 +1,13 @@
 // The recovery demo's log, cut at any byte.
 
-import { range } from "../batch-view.js";
+import { range } from "../batch-format.js";
 import { table } from "../controls.js";
 import { h } from "../dom.js";
 import { commas } from "../i18n.js";
 
 /** @import { CutShape, EveryCutShape } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
-/** @import { Sweep } from "./sweeps.js" */
+/** @import { Sweep } from "./sweep-views.js" */
 
 /**
  * @param {Translate} t

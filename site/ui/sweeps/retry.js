@@ -4,7 +4,7 @@ import { table } from "../controls.js";
 
 /** @import { ResendShape } from "../../embed/klog.mjs" */
 
-/** @type {import("./sweeps.js").Sweep} */
+/** @type {import("./sweep-views.js").Sweep} */
 export function retrySweep(t) {
   /** @type {ResendShape[]} */
   let cases = [];

@@ -1,63 +1,23 @@
-// Views that run an experiment over all of its cases, which one script cannot do.
+// The sweeps by name. Their views are loaded on demand.
 
-import { callExperiment, callPlay } from "../../runtime/calls.js";
-import { button, statusLine, stopButton } from "../controls.js";
-import { h } from "../dom.js";
-import { crashSweep } from "./crash.js";
-import { cutAppend, cutSweep } from "./cut.js";
-import { retrySweep } from "./retry.js";
+import { Lazy } from "../lazy.js";
 
-/** @import { ExperimentName, ExperimentResult, PlayStep, Story } from "../../embed/klog.mjs" */
+/** @import { PlayStep } from "../../embed/klog.mjs" */
 /** @import { Child } from "../dom.js" */
 /** @import { Context, Translate } from "../types.js" */
+/** @typedef {(steps: PlayStep[] | null) => Child} SweepView */
 
-/**
- * @typedef {<Name extends ExperimentName>(name: Name, options: object)
- *   => Promise<ExperimentResult<Name>>} Experiment
- */
-/**
- * @typedef {object} Runner
- * @property {Experiment} experiment
- * @property {(lines: string[]) => Promise<Story>} play after the playground's own config lines
- */
-/**
- * Creates a sweep. Its `run` returns a summary; it may call `rerun` when its input changes.
- * @typedef {(t: Translate, rerun: () => void, update: () => void)
- *   => { run(runner: Runner): Promise<string>, render(): Child }} Sweep
- */
+const NAMES = ["retry-sweep", "crash-sweep", "cut-append", "cut-sweep"];
+const lazyViews = new Lazy(() => import("./sweep-views.js"));
 
-/**
- * Adds the button, Stop and the status line to a sweep.
- * @param {string} name
- * @param {Sweep} create
- * @returns {(t: Translate, context: Context) => (steps: PlayStep[] | null) => Child}
- */
-const withControls = (name, create) => (t, context) => {
-  const { engine, lang } = context;
-  const controller = context.addController();
-  /** @type {PlayStep[]} of the playground's script */
-  let script = [];
-  const run = () => void controller.run(async (call) => {
-    const settings = script.map(({ command }) => command)
-      .filter((command) => command.startsWith("config "));
-    const words = await sweep.run({
-      experiment: (experiment, options) => callExperiment(engine, experiment, options, call),
-      play: async (lines) => /** @type {Story} */ ((await callPlay(engine,
-        [...settings, ...lines].join("\n"), { lang, story: true }, call)).story),
-    });
-    return { state: "own", words };
+/** @type {(name: string) => (t: Translate, context: Context) => SweepView} */
+const lazySweep = (name) => (t, context) => {
+  /** @type {SweepView | undefined} */
+  let view;
+  return (steps) => lazyViews.view(t, context.update, ({ SWEEP_VIEWS }) => {
+    view ??= SWEEP_VIEWS[name]?.(t, context);
+    return view?.(steps);
   });
-  const sweep = create(t, run, context.update);
-  return (steps) => {
-    script = steps ?? [];
-    return h("div", { part: "sweep", class: "sweep task", role: "group",
-      "aria-label": t(`${name}.run`) },
-    h("div", { class: "row" }, button(t(`${name}.run`), run)), sweep.render(),
-    h("div", { class: "feedback" }, statusLine(controller), stopButton(controller)));
-  };
 };
 
-export const SWEEPS = Object.fromEntries(Object.entries({
-  "retry-sweep": retrySweep, "crash-sweep": crashSweep, "cut-append": cutAppend,
-  "cut-sweep": cutSweep,
-}).map(([name, create]) => [name, withControls(name, create)]));
+export const SWEEPS = Object.fromEntries(NAMES.map((name) => [name, lazySweep(name)]));
