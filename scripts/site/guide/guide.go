@@ -18,6 +18,7 @@ const Dir = "site/content/guides"
 // Guide is a list of steps and the scripts that they play. Its JSON form goes into the page.
 type Guide struct {
 	source.Pos `json:"-"`
+	ID         string `json:"-"` // of its element, if it was released under another than the default
 	Scenario   string `json:"-"` // whose golden output the first track prints; "" for none
 	Preset     string `json:"-"` // whose place the guide takes; "" for none
 	Controls   string `json:"-"`
@@ -68,7 +69,7 @@ func Load(repo fs.FS, presets map[string]preset.Preset, scenarios map[string]str
 			if other := guides[name]; other != nil {
 				errs.Add(n.Pos, "guide %q is already defined at %s", name, other.Pos)
 			}
-			g := &Guide{Pos: n.Pos, Scenario: n.Get("scenario"), Preset: n.Get("preset")}
+			g := &Guide{Pos: n.Pos, ID: n.Get("id"), Scenario: n.Get("scenario"), Preset: n.Get("preset")}
 			guides[name] = g
 			if steps, ok := read(n, scenarios, errs); ok {
 				g.compile(steps, errs)
@@ -100,7 +101,7 @@ type step struct {
 // read returns a guide's steps, with a scenario's lines shared out among them.
 func read(n *source.Node, scenarios map[string]string, errs *source.Errors) ([]*step, bool) {
 	without(n, "steps", "slider", "timeline").CheckFields(nil,
-		[]string{"scenario", "preset", "controls", "views"}, []string{"script"}, errs)
+		[]string{"id", "scenario", "preset", "controls", "views"}, []string{"script"}, errs)
 	list := n.Fields["steps"]
 	if list == nil || len(list.Items) == 0 {
 		errs.Add(n.Pos, `a guide needs "steps": a list of objects`)
@@ -162,6 +163,9 @@ func (g *Guide) configure(n *source.Node, presets map[string]preset.Preset,
 	}
 	if p.Goal != "" {
 		errs.Add(n.Fields["preset"].Pos, "preset %q is an exercise: use :::exercise", g.Preset)
+	}
+	if g.ID != "" {
+		source.CheckID(n.Pos, g.ID, errs)
 	}
 	g.Timeline = n.Fields["timeline"] != nil
 	if g.Timeline && !n.Fields["timeline"].IsTrue {

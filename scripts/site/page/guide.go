@@ -50,6 +50,8 @@ func (l *layout) guide(n *markdown.Directive) {
 // playerID returns the id of a guide's element, under which the reader's script is saved.
 func playerID(name string, g *guide.Guide) string {
 	switch {
+	case g.ID != "":
+		return g.ID
 	case g.Preset != "":
 		return "playground-" + g.Preset
 	case g.Scenario != "":

@@ -42,6 +42,15 @@ func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
 		part+`<h3 id="sub">`, `id="playground-free"`)
 }
 
+func TestAGuideCanKeepItsReleasedID(t *testing.T) {
+	guide := strings.Replace(testGuide, `"preset"`, `"id": "guide-old", "preset"`, 1)
+	page, err := renderGuide(t, guide, testSteps)
+	if err != nil {
+		t.Fatal(err)
+	}
+	wants(t, page, `<klog-playground id="guide-old"`, `data-player="guide-old"`)
+}
+
 func TestMistakesInAGuidesMarkdown(t *testing.T) {
 	for body, want := range map[string]string{
 		"Text.\n":                         `guides/tea.json:1: no page shows the guide "tea"`,
