@@ -49,6 +49,28 @@ function assertFits(frame, lang, name) {
   });
 }
 
+const LESSON = { isLesson: true, isCompact: true, width: 380 };
+
+test("a lesson's axis has the longest wait and the fault, and no totals or table", () => {
+  const frame = frameAt(killed, Infinity, LESSON);
+  const [slowestAck] = labelsOf(frameAt(killed, Infinity), "slowest").slice(3);
+  assert.deepEqual(labelsOf(frame, "slowest"), ["Longest wait", slowestAck]);
+  const view = timeline().view(frame);
+  assert.deepEqual(all(view, "title").map(words), ["A killed"]);
+  assert.deepEqual([...all(view, "button"), ...all(view, "ul")], []);
+  for (const lang of ["en", "th"]) {
+    for (const width of [200, 316, 500]) assertFits({ ...frame, width }, lang, "a lesson");
+  }
+});
+
+test("the runs of a slider share both axes of a lesson's chart", async () => {
+  const short = await record([...START, "kill A", "wait 4s"]);
+  const pictureOf = (recording, peers) =>
+    timeline().picture(frameAt(recording, 13_000, { ...LESSON, peers })).svg;
+  assert.deepEqual(pictureOf(short, [killed]), pictureOf(killed));
+  assert.notDeepEqual(pictureOf(short), pictureOf(killed));
+});
+
 test("a stall is named, and the spikes after it have their values", () => {
   const samples = [...killed.stateAt(Infinity).samples.values()];
   const most = (field) => Math.max(...samples.map((each) => each[field]));

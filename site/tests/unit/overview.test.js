@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 
+import { RunHistory } from "../../ui/cluster/overview/history.js";
 import { Overview } from "../../ui/cluster/overview/overview.js";
 import { translator } from "../../ui/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
@@ -20,6 +21,8 @@ const STRIDE = isExhaustive ? 1 : 5;
 const WIDTHS = [288, 390, 1016, 320, 600, 762, 930];
 const CLUSTER = `config mode=kafka replicas=3 partitions=3 min.insync.replicas=2
 producer till\nconsumer k1 --group cooks --rate 2/s\nload 3/s\nwait 5s\n`;
+const LESSON = { isLesson: true, isCompact: true, width: 762,
+  without: ["elect", "load", "rate", "add-member", "leave"] };
 
 let klog;
 before(async () => {
@@ -28,10 +31,11 @@ before(async () => {
 after(() => klog.stop());
 
 /** Stages a story with the controls that it is not `without`, and notes what they press. */
-function stage(story, { lang = "en", width = 1016, without = ["elect"], ...options } = {}) {
+function stage(story, { lang = "en", width = 1016, without = ["elect"], peers,
+  ...options } = {}) {
   const recording = new Recording(story);
   const overview = new Overview(translator(lang), () => {});
-  overview.load(recording);
+  overview.load(recording, { peers });
   const presses = [];
   const get = (name, fields) => without.includes(name) ? null
     : { disabled: false, press: (more) => presses.push({ name, ...fields, ...more }) };
@@ -111,10 +115,72 @@ for (const [name, scriptOf, seeds] of [["Kafka mode", randomKafkaScript, RANDOM]
   });
 }
 
+const LESSON_STORIES = {
+  "a killed leader": `${CLUSTER}kill A\nwait 11s`,
+  "the most clients": `${CLUSTER}producer payments-gateway acks=1\nload 2/s
+    consumer k2 --group cooks\nconsumer kitchen-of-the-day --group cooks
+    isolate A --controller\nwait 11s\nheal A\nwait 2s`,
+  "too many partitions for portraits": `config mode=kafka partitions=6
+    producer till acks=1\nsend tea --drop ack\nwait 1s`,
+};
+
+for (const [name, script] of Object.entries(LESSON_STORIES)) {
+  ciTest(`nothing overlaps or is clipped in a lesson: ${name}`, async () => {
+    const { story } = (await play(script)).recording;
+    for (const [width, lang] of [[320, "en"], [390, "th"], [640, "th"], [762, "en"]]) {
+      const { recording, read, box } = stage(story, { ...LESSON, width, lang });
+      for (let time = recording.events.length; time >= 0; time -= STRIDE) {
+        checkScene(read({ time }), box, recording.stateAt(time), 44);
+      }
+    }
+  });
+}
+
+test("waiting records pile up at the producer, which then says how many waited", async () => {
+  const { read, recording, overview } = await play(`${CLUSTER}kill A\nwait 11s`, LESSON);
+  const wordsAt = (time) => wordsOf(read({ time }), "actor", "producer:till").slice(2);
+  const elected = recording.events.findIndex(({ kind }) => kind === "elect");
+  const { waiting } = recording.stateAt(elected).totals.get("all");
+  assert.deepEqual(wordsAt(recording.countAt(recording.startMs + 5000)), ["sends 3/s"]);
+  assert.deepEqual(wordsAt(elected), ["sends 3/s", `${waiting} records`, "waiting"]);
+  assert.deepEqual(wordsAt(Infinity), [`all ${waiting} acked`, `${waiting} records`, "waited"]);
+  assert.ok(overview.describe(Infinity).join().includes(`${waiting} records waited`));
+});
+
+test("a lesson's picture shows a failed record, and never calls it acked", async () => {
+  const { read, recording } = await play(`config mode=kafka
+    producer till request.timeout.ms=1000 delivery.timeout.ms=3000
+    send tea\nwait 1s\nkill A\nsend rice\nwait 4s\nrestart A`, LESSON);
+  assert.deepEqual(wordsOf(read({ time: 0 }), "chip", "harm"), []);
+  const time = recording.events.findLastIndex(({ kind }) => kind === "start");
+  assert.deepEqual(wordsOf(read({ time }), "chip", "harm"), ["1 failed"]);
+  assert.equal(new RunHistory(recording).finishedWaitAt("producer:till", time).hasFailure, true);
+});
+
+test("a leader is new until the next fault or remedy", async () => {
+  const { read, recording } = await play(`${CLUSTER}stop A\nwait 1s\nrestart A`, LESSON);
+  const restarted = recording.startOf(recording.starts.length - 1);
+  const roles = (time) => ["B/orders-0", "B/orders-1"]
+    .map((id) => wordsOf(read({ time }), "replica", id)[0]);
+  assert.deepEqual(roles(restarted), ["new leader", "leader"]);
+  assert.deepEqual(roles(Infinity), ["leader", "leader"]);
+});
+
+test("the runs of a slider share the scales of their logs and piles", async () => {
+  const runWith = (seconds, peers) => play(`config mode=kafka replicas=3
+    config broker.session.timeout.ms=${seconds}000
+    load 2/s\nwait 2s\nkill A\nwait ${seconds}s\nwait 2s`, { ...LESSON, peers });
+  const earlyPicture = ({ view, recording }) =>
+    view({ time: recording.countAt(recording.startMs + 4000) }).children[0];
+  const long = await runWith(18);
+  assert.deepEqual(earlyPicture(await runWith(6, [long.recording])), earlyPicture(long));
+  assert.notDeepEqual(earlyPicture(await runWith(6)), earlyPicture(long));
+});
+
 test("a broker says how it went down, and offers the remedy", async () => {
   const { read, press, presses } = await play(`${CLUSTER}stop A\nwait 1s\nkill B\ncrash C`);
   assert.deepEqual([..."ABC"].map((name) => wordsOf(read(), "actor", `broker:${name}`)[1]),
-    ["stopped", "killed", "power off"]);
+    ["stopped", "killed", "unplugged"]);
   press("Plug in C");
   assert.deepEqual(presses, [{ name: "restart", broker: "C" }]);
 });
@@ -122,7 +188,7 @@ test("a broker says how it went down, and offers the remedy", async () => {
 test("a replaced leader is shown beside its successor, also as text", async () => {
   const { read, overview } = await play(`${CLUSTER}isolate A --controller\nwait 12s`);
   assert.equal(wordsOf(read(), "replica", "A/orders-0")[0], "zombie leader");
-  assert.equal(wordsOf(read(), "replica", "B/orders-0")[0], "leader");
+  assert.equal(wordsOf(read(), "replica", "B/orders-0")[0], "new leader");
   assert.match(overview.describe(Infinity).join("\n"),
     /broker A: cut off; fenced\n[^]*P0: A zombie leader, log end \d+; B leader/);
 });

@@ -6,6 +6,7 @@ import { Player } from "../player/player.js";
 import { selectRecord } from "../player/selection.js";
 import { HeadlineRow } from "./headline.js";
 import { textOf } from "./legs.js";
+import { LessonRow } from "./lesson-row.js";
 import { ClockPlayhead } from "./playhead.js";
 import { ClusterStage, STRIP } from "./stage.js";
 import { ClockTransport } from "./transport.js";
@@ -24,7 +25,10 @@ export class ClusterPlayer extends Player {
     this.stage = new ClusterStage(this);
     this.headlineRow = new HeadlineRow(this);
     this.transport = new ClockTransport(this);
-    Object.assign(this.surfaces, { timeline: this.transport.surface });
+    this.lessonRow = new LessonRow(this);
+    const { buttons, axis, details } = this.lessonRow;
+    Object.assign(this.surfaces,
+      { timeline: this.transport.surface, lessonButtons: buttons, axis, details });
     /** @private @type {{ input: string, at: number }[]} for what and when each part was drawn */
     this.drawn = [];
   }
@@ -50,10 +54,19 @@ export class ClusterPlayer extends Player {
     return this.cluster.runner.isOffered && !this.cluster.playground.layout.hasGuide;
   }
 
+  /**
+   * A slide and a showcase have no "Timeline" to put the totals behind.
+   * @returns {boolean}
+   */
+  get hasLessonRow() {
+    const { isSlide, layout } = this.cluster.playground;
+    return this.isLesson && !isSlide && layout.name !== "showcase";
+  }
+
   /** @returns {boolean} */
   get isCompact() {
     const { layout, isSlide, authorGuide } = this.cluster.playground;
-    return layout.hasDrawers || isSlide || authorGuide !== null;
+    return this.isLesson || layout.hasDrawers || isSlide || authorGuide !== null;
   }
 
   /**
@@ -174,7 +187,17 @@ export class ClusterPlayer extends Player {
     if (hasAxis) surfaces.scrubber.element = surfaces.buttons.element = null;
     transport.extra = extra;
     transport.surface.draw();
-    return [!hasAxis && super.transportView(extra), isTimed && transport.surface.view()];
+    const row = hasAxis ? this.hasLessonRow && this.lessonRow.view(extra)
+      : super.transportView(extra);
+    return [row, isTimed && transport.surface.view()];
+  }
+
+  /**
+   * @override
+   * @type {Player["lanesView"]}
+   */
+  lanesView() {
+    return this.isTimed && this.hasLessonRow ? this.lessonRow.details.view() : super.lanesView();
   }
 
   /**
@@ -200,8 +223,10 @@ export class ClusterPlayer extends Player {
    * @param {number} now
    */
   drawOnePart({ recording, count, nowMs, headline, keyEvent, isRunning }, now) {
-    const { surfaces, transport, drawn } = this;
-    const pixelMs = (recording.endMs - recording.startMs) / transport.surface.width;
+    const { surfaces, drawn, hasLessonRow } = this;
+    const transport = hasLessonRow ? this.lessonRow : this.transport;
+    const axis = hasLessonRow ? this.lessonRow.axis : this.transport.surface;
+    const pixelMs = (recording.endMs - recording.startMs) / axis.width;
     /** @type {[input: string, intervalMs: number, draw: () => void][]} */
     const parts = [
       [`${count}`, PICTURE_MS, () => surfaces.stage.draw()],

@@ -33,18 +33,26 @@ export class ClusterStage extends Records {
     this.shape = shapeOf(recording);
   }
 
+  /**
+   * @private
+   * @returns {Partial<import("./overview/overview.js").Frame>}
+   */
+  get overviewOptions() {
+    const { isCompact, isLesson, cluster: { controls, runner } } = this.player;
+    return { isCompact, isLesson, controls, offersRun: runner.isOffered };
+  }
+
   get choice() {
     return choosePicture(this.shape, this.player);
   }
 
   /**
    * @override
-   * @param {number} width
+   * @type {Stage["height"]}
    */
-  height(width) {
-    const { isCompact, cluster: { controls } } = this.player;
-    return this.choice.showsOverview ? this.overview.height(width, { isCompact, controls })
-      : super.height(width);
+  height(width, ...rest) {
+    if (!this.choice.showsOverview) return super.height(width, ...rest);
+    return this.overview.height(width, this.overviewOptions);
   }
 
   /**
@@ -52,13 +60,13 @@ export class ClusterStage extends Records {
    * @type {Stage["view"]}
    */
   view(frame) {
-    const { isCompact, isPlaying, clock, cluster: { controls } } = this.player;
+    const { isPlaying, clock } = this.player;
     if (!this.choice.showsOverview) {
       const isCalm = Boolean(frame.isCalm || clock?.followsClock);
       return super.view({ ...frame, isCalm, partition: this.choice.partition });
     }
-    return this.overview.view({ ...frame, isCompact, isRunning: isPlaying,
-      ...!frame.isFile && { controls, onOpen: this.onOpen } });
+    return this.overview.view({ ...frame, ...this.overviewOptions, isRunning: isPlaying,
+      ...!frame.isFile && { onOpen: this.onOpen } });
   }
 
   /** Returns the way back to the overview, if there is one. */

@@ -10,6 +10,7 @@ import { Timeline } from "./charts/timeline.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { ClusterPlayer } from "./player.js" */
+/** @import { ClockPlayhead } from "./playhead.js" */
 /** @import { Runner } from "./runner.js" */
 
 const SPEEDS = [0.5, 1, 2, 5, 10];
@@ -17,7 +18,7 @@ const SPEEDS = [0.5, 1, 2, 5, 10];
 const NARROW = 560;
 
 /** @param {Runner} runner */
-function runButtons(runner) {
+export function runButtons(runner) {
   const { playground, player } = runner.cluster;
   const { t } = player;
   /** @type {(iconName: string, label: string, action: () => unknown) => Child} */
@@ -34,6 +35,29 @@ function runButtons(runner) {
     // Setting the value on each frame would disturb an open menu.
     SPEEDS.map((speed) => h("option", { value: String(speed), selected: speed === runner.speed },
       `${speed}×`)))];
+}
+
+/**
+ * Returns what every timeline of a player shows, and what pressing it does.
+ * @param {ClusterPlayer} player
+ * @param {ClockPlayhead} clock
+ */
+export function frameOf(player, { recording, count, nowMs }) {
+  const { startMs, endMs } = recording;
+  return { recording, count, nowMs, startMs, endMs, peers: player.peers,
+    onRecord: (/** @type {string} */ record) => player.trace(record),
+    onScrub: (/** @type {number} */ ms) => player.scrubTo(ms) };
+}
+
+/**
+ * Draws the totals without any chart.
+ * @param {ClusterPlayer} player
+ * @param {ClockPlayhead} clock
+ */
+export function totalsRow(player, { recording, count }, isFile = false) {
+  const totals = recording.stateAt(count).totals.get("all");
+  return h("div", { "class": "timeline", "data-form": "compact" },
+    totalsView(player.t, totals, isFile ? null : (record) => player.trace(record)));
 }
 
 export class ClockTransport {
@@ -63,6 +87,7 @@ export class ClockTransport {
    * @param {number} width
    */
   view(width) {
+    if (this.player.hasLessonRow) return null; // it is there for paper
     if (!this.isClockOnly) this.kept = this.placeButtons(width);
     const { buttons, row } = this.kept;
     return [this.timelineView(width, buttons), row && h("div", { class: "transport" }, row)];
@@ -76,7 +101,8 @@ export class ClockTransport {
   placeButtons(width) {
     const { player, extra } = this;
     const { runner } = player.cluster;
-    if (!player.hasAxis) return { buttons: null, row: null };
+    const hasOwnButtons = runner.playground.layout.name === "showcase";
+    if (!player.hasAxis || hasOwnButtons) return { buttons: null, row: null };
     const own = runner.isOffered ? runButtons(runner) : transportButtons(player);
     if (runner.playground.isSlide) return { buttons: runner.isOffered && own[0], row: null };
     if (!player.isCompact) return { buttons: [own, extra], row: null };
@@ -93,19 +119,12 @@ export class ClockTransport {
    */
   timelineView(width, buttons, isFile = false) {
     const { player } = this;
-    const { t, clock, isCompact } = player;
+    const { clock, isCompact } = player;
     if (!clock) return null;
-    const { recording, count, nowMs } = clock;
-    const onRecord = (/** @type {string} */ record) => player.trace(record);
     // A slide has no height for both records and a chart.
     const isCrowded = player.cluster.playground.isSlide && !player.stage.choice.showsOverview
       && !buttons;
-    if (!player.hasAxis || isCrowded) {
-      return h("div", { "class": "timeline", "data-form": "compact" },
-        totalsView(t, recording.stateAt(count).totals.get("all"), isFile ? null : onRecord));
-    }
-    return this.timeline.view({ recording, count, nowMs, width, isCompact, isFile, buttons,
-      startMs: recording.startMs, endMs: recording.endMs, onRecord,
-      onScrub: (ms) => player.scrubTo(ms) });
+    if (!player.hasAxis || isCrowded) return totalsRow(player, clock, isFile);
+    return this.timeline.view({ ...frameOf(player, clock), width, isCompact, isFile, buttons });
   }
 }

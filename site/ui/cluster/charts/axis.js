@@ -25,6 +25,7 @@ const SPANS = [50, 100, 200, 500, ...times(SECOND, [1, 2, 5, 10, 20, 30, 45, 60,
   ...times(DAY, [1, 2, 3, 5, 10])];
 const LEAST_CHARTED_MS = 30 * SECOND;
 const TICK_GAP = 64;
+const LESSON_TICK_GAP = 50;
 const COLUMN_WIDTH = 3.5;
 const KEY_PRESSES = 60;
 
@@ -32,18 +33,18 @@ const KEY_PRESSES = 60;
 const roundUp = (choices, least) => choices.find((each) => each >= least) ?? least;
 
 /**
- * @param {{ startMs: number, endMs: number, isCompact?: boolean }} range
+ * @param {{ startMs: number, endMs: number, isCompact?: boolean, isLesson?: boolean }} range
  * @param {number} left
  * @param {number} right
  * @param {boolean} hasCharts
  */
-export function axisOf({ startMs, endMs, isCompact }, left, right, hasCharts) {
+export function axisOf({ startMs, endMs, isCompact, isLesson }, left, right, hasCharts) {
   const leastMs = hasCharts && !isCompact ? LEAST_CHARTED_MS : 0;
   const spanMs = roundUp(SPANS, Math.max(endMs - startMs, leastMs));
   const pixelMs = spanMs / Math.max(right - left, 1);
   return {
     startMs, spanMs, left, right,
-    tickMs: roundUp(STEPS, TICK_GAP * pixelMs),
+    tickMs: roundUp(STEPS, (isLesson ? LESSON_TICK_GAP : TICK_GAP) * pixelMs),
     columnMs: roundUp(STEPS, Math.max(SECOND, COLUMN_WIDTH * pixelMs)),
     keyMs: roundUp(STEPS, Math.max(hasCharts ? SECOND : 0, spanMs / KEY_PRESSES)),
     xOf: (/** @type {number} */ ms) => left + clamp(ms - startMs, 0, spanMs) / pixelMs,

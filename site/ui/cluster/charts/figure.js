@@ -3,8 +3,8 @@
 import { h } from "../../dom.js";
 import { label, line, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
-import { axisOf, durationText } from "./axis.js";
-import { flagView } from "./flags.js";
+import { SECOND, axisOf, durationText } from "./axis.js";
+import { flagView, widthOf } from "./flags.js";
 import { PLOTS, stallsOf } from "./plots.js";
 import { readingOf } from "./text.js";
 
@@ -23,33 +23,49 @@ const FORMS = {
   wide: { left: 196, side: 186, flagY: 22, trackY: 46, top: 61, pitch: 49, foot: 26, size: 15 },
   narrow: { left: 112, side: 0, flagY: 16, trackY: 39, top: 46, pitch: 40, foot: 20, size: 14 },
   compact: { left: 148, side: 0, flagY: 13, trackY: 34, top: 42, pitch: 36, foot: 18, size: 13 },
+  lesson: { left: 20, side: 0, flagY: 69, trackY: 52, top: 52, pitch: 0, foot: 26, size: 12 },
 };
 
-/** @type {(series: Series, isCompact: boolean) => Chart[]} */
-function chartsOf({ hasLoad, hasConsumer, hasRisingLag }, isCompact) {
-  if (!hasLoad) return [];
-  if (isCompact) return [hasRisingLag ? "lag" : "slowest"];
+/** @type {(runs: Series[], hasOneChart: boolean) => Chart[]} */
+function chartsOf(runs, hasOneChart) {
+  if (!runs.some((run) => run.hasLoad)) return [];
+  if (hasOneChart) {
+    const isAboutLag = runs.some((run) => run.hasRisingLag && run.longestWaitMs < SECOND);
+    return [isAboutLag ? "lag" : "slowest"];
+  }
+  const hasConsumer = runs.some((run) => run.hasConsumer);
   return hasConsumer ? ["acknowledged", "slowest", "lag"] : ["acknowledged", "slowest"];
 }
 
+/** @type {(frame: Frame, hasCharts: boolean) => keyof typeof FORMS} */
+function formOf({ isLesson, isCompact, isFile, width }, hasCharts) {
+  if (isLesson) return "lesson";
+  if (isCompact && !isFile) return "compact";
+  return width >= WIDE_FROM && hasCharts ? "wide" : "narrow";
+}
+
 /**
- * @param {Series} series
+ * @param {Series[]} runs the frame's own, and those of its peers
  * @param {Frame} frame
  */
-export function layoutOf(series, frame) {
+export function layoutOf(runs, frame) {
   const isCompact = Boolean(frame.isCompact && !frame.isFile); // paper has room for all
-  const charts = chartsOf(series, isCompact);
+  const charts = chartsOf(runs, isCompact);
   const hasCharts = charts.length > 0;
-  const form = isCompact ? "compact" : frame.width >= WIDE_FROM && hasCharts ? "wide" : "narrow";
+  const form = formOf(frame, hasCharts);
   const sizes = FORMS[form];
   const width = frame.width - sizes.side;
   // Two charts share the height that the totals need beside them.
   const pitch = form === "wide" ? Math.floor(sizes.pitch * 3 / charts.length) : sizes.pitch;
   const bottom = sizes.top + charts.length * pitch;
   const hasCorner = form === "wide" || isCompact && Boolean(frame.buttons);
-  const left = hasCorner ? sizes.left : hasCharts ? FORMS.narrow.left : 20;
+  const left = hasCorner || form === "lesson" ? sizes.left : hasCharts ? FORMS.narrow.left : 20;
+  const peerEnds = frame.peers?.map((peer) => frame.startMs + peer.endMs - peer.startMs) ?? [];
+  const range = { ...frame, endMs: Math.max(frame.endMs, ...peerEnds) };
+  const peaks = runs.map((run) => charts[0] === "lag" ? run.highestLag : run.longestWaitMs);
   return { ...sizes, form, charts, width, pitch, bottom, left, height: bottom + sizes.foot,
-    flagsLeft: hasCorner ? left - 8 : 4, axis: axisOf(frame, left, width - 20, hasCharts) };
+    highest: Math.max(...peaks), // the top of a lesson's chart
+    flagsLeft: hasCorner ? left - 8 : 4, axis: axisOf(range, left, width - 20, hasCharts) };
 }
 
 /**
@@ -102,11 +118,17 @@ function legendView(t, { left, size }, chart, column, base) {
 /**
  * @param {Translate} t
  * @param {Layout} layout
+ * @param {Flag[]} [flags] in the same row, which take the place of the ticks under them
  */
-function ticksView(t, { axis: { startMs, spanMs, tickMs, xOf }, width, bottom, foot }) {
+export function ticksView(t, layout, flags = []) {
+  const { axis: { startMs, spanMs, tickMs, xOf }, form, width, bottom, foot, flagY } = layout;
+  const y = form === "lesson" ? flagY : bottom + foot / 2 + 1;
   return h("g", null, Array.from({ length: Math.floor(spanMs / tickMs) + 1 }, (_, i) => {
     const text = durationText(t, i * tickMs, tickMs >= 200 ? Math.max(tickMs, 1000) : tickMs);
-    const x = Math.min(xOf(startMs + i * tickMs), width - 2 - measure(text, 12, 400) / 2);
-    return label(text, x, bottom + foot / 2 + 1, { colour: "soft" });
+    const half = measure(text, 12, 400) / 2;
+    const x = Math.min(xOf(startMs + i * tickMs), width - 2 - half);
+    const isCovered = flags.some((flag) =>
+      x + half > flag.left && x - half < flag.left + widthOf(flag));
+    return !isCovered && label(text, x, y, { colour: "soft" });
   }));
 }

@@ -30,7 +30,18 @@ const LOOKS = {
   "lost": [HARM, "cross"], "skip": [HARM, "cross"],
 };
 
-const widthOf = (/** @type {Flag} */ { text }) => text ? measure(text) + 27 : HEIGHT;
+export const widthOf = (/** @type {Flag} */ { text }) => text ? measure(text) + 27 : HEIGHT;
+
+/**
+ * Returns the few marks that a lesson shows: the faults and their harm. A story without those has
+ * the changes that came after its start.
+ * @param {Mark[]} marks
+ * @param {number} startMs
+ */
+export function mainMarks(marks, startMs) {
+  const faults = marks.filter(({ kind }) => [FAULT, HARM].includes(LOOKS[kind]?.[0] ?? NOTE));
+  return faults.length > 0 ? faults : marks.filter(({ timeMs }) => timeMs > startMs);
+}
 
 /**
  * Returns the flags side by side, each near its moment; null if there is no room for that.
@@ -70,6 +81,21 @@ export function placeFlags(marks, axis, from, to) {
   for (const mark of ranked) row = rowWith(mark, mark.short) ?? rowWith(mark, "") ?? row;
   for (const mark of ranked) row = rowWith(mark, mark.label) ?? row;
   return row;
+}
+
+/**
+ * Draws a flag without a box, under the track.
+ * @param {Flag} flag
+ * @param {number} y its middle
+ * @param {number} trackY
+ */
+export function plainFlagView({ mark, x, text, left }, y, trackY) {
+  const [look, icon] = LOOKS[mark.kind] ?? [NOTE, "clock"];
+  const colour = look === HARM ? "cut" : "ink";
+  return h("g", { "data-mark": mark.kind }, h("title", null, mark.label),
+    line([[x, trackY + 2], [x, trackY + 8]], colour),
+    glyph(icon, left + 10, y, 14, colour),
+    label(text, left + 20, y, { anchor: "start", colour }));
 }
 
 /**

@@ -19,7 +19,7 @@ const VALUE = { colour: "ink", weight: 700 };
 const MAX_PEAKS = 4;
 /** The least heights of the scales, so that a healthy cluster looks flat. */
 const LEAST_ACK_MS = 250;
-const LEAST_LAG = 30;
+export const LEAST_LAG = 30;
 
 /** @type {(t: Translate, rate: number) => string} */
 export const rateText = (t, rate) => t("cluster.charts.rate",

@@ -42,6 +42,20 @@ const merge = (earlier, later) => ({ ...later,
   failed: earlier.failed + later.failed,
   slowestAckMs: Math.max(earlier.slowestAckMs, later.slowestAckMs) });
 
+/** @type {WeakMap<Recording, Series>} */
+const seriesByRecording = new WeakMap();
+
+/**
+ * Returns a recording's series, brought up to date.
+ * @param {Recording} recording
+ */
+export function seriesOf(recording) {
+  const series = seriesByRecording.get(recording) ?? new Series(recording);
+  seriesByRecording.set(recording, series);
+  series.catchUp();
+  return series;
+}
+
 export class Series {
   /** @param {Recording} recording */
   constructor(recording) {
@@ -53,6 +67,8 @@ export class Series {
     this.hasLoad = false;
     this.hasConsumer = false;
     this.hasRisingLag = false;
+    this.longestWaitMs = 0;
+    this.highestLag = 0;
     /** @private @type {Sample[]} */
     this.samples = [];
     /** @private @type {Stretch[]} each sample merged with the earlier ones of its column */
@@ -105,6 +121,9 @@ export class Series {
     if (fields) samples.push({ ...old, ...fields });
     this.lastId = fields ? id : "";
     this.hasRisingLag ||= fields?.trend === "rising";
+    const { slowestAckMs = 0, oldestWaitingMs = 0, lag } = fields ?? {};
+    this.longestWaitMs = Math.max(this.longestWaitMs, slowestAckMs, oldestWaitingMs);
+    this.highestLag = Math.max(this.highestLag, lag ?? 0);
   }
 
   /**

@@ -6,8 +6,9 @@ import { Canvas } from "../../stage/canvas.js";
 import { clamp } from "../../stage/geometry.js";
 import { SECOND, durationText } from "./axis.js";
 import { figureView, layoutOf } from "./figure.js";
-import { placeFlags } from "./flags.js";
-import { Series, countWhile } from "./series.js";
+import { mainMarks, placeFlags } from "./flags.js";
+import { lessonFigureView } from "./lesson-figure.js";
+import { countWhile, seriesOf } from "./series.js";
 import { tableView, totalsView } from "./text.js";
 
 /** @import { Child } from "../../dom.js" */
@@ -24,6 +25,8 @@ import { tableView, totalsView } from "./text.js";
  * @property {number} endMs how far the reader can scrub
  * @property {number} width
  * @property {boolean} [isCompact] with one chart at most
+ * @property {boolean} [isLesson] if compact: that chart stands on the scrubber, without totals
+ * @property {Recording[]} [peers] other runs, for which the axes leave room
  * @property {boolean} [isFile] without anything to press
  * @property {(ms: number) => void} [onScrub]
  * @property {(record: string) => void} [onRecord]
@@ -40,8 +43,6 @@ export class Timeline extends Canvas {
    */
   constructor(t, update = () => {}) {
     super(t, update);
-    /** @private @type {Series | undefined} */
-    this.series = undefined;
     /** @private @type {Frame | undefined} the latest, for the handlers in kept views */
     this.frame = undefined;
     /** @private */
@@ -68,7 +69,7 @@ export class Timeline extends Canvas {
         () => this.controlsView(layout, presses, endMs)),
       h("div", { class: "timeline-played" }, h("div", { moveTo })),
       h("div", { class: "timeline-playhead", moveTo }), table]),
-    this.keep("totals", [totals, isFile], () =>
+    !frame.isLesson && this.keep("totals", [totals, isFile], () =>
       totalsView(t, totals, isFile ? null : (record) => this.frame?.onRecord?.(record))));
   }
 
@@ -78,27 +79,27 @@ export class Timeline extends Canvas {
    */
   picture(frame) {
     const { t, isText } = this;
-    const { recording, count, nowMs, startMs } = frame;
-    if (this.series?.recording !== recording) this.series = new Series(recording);
-    const { series } = this;
-    series.catchUp();
-    const layout = layoutOf(series, frame);
+    const { recording, count, nowMs, startMs, isLesson, peers = [] } = frame;
+    const series = seriesOf(recording);
+    const layout = layoutOf([series, ...peers.map(seriesOf)], frame);
     const { axis, charts, width, height } = layout;
     const passed = countWhile(series.marks, ({ index }) => index < count);
     const inputs = [series, series.marks[passed - 1], startMs, axis.spanMs, width, height,
       axis.left, charts[0]];
     const { marks, flags } = this.keep("flags", inputs, () => {
       const shown = series.marks.slice(0, passed).filter(({ timeMs }) => timeMs >= startMs);
-      return { marks: shown, flags: placeFlags(shown, axis, layout.flagsLeft, width - 4) };
+      const flagged = isLesson ? mainMarks(shown, startMs) : shown;
+      return { marks: shown, flags: placeFlags(flagged, axis, layout.flagsLeft, width - 4) };
     });
     // The sample of the current second would tell what is still to come.
     const untilMs = nowMs - (nowMs - recording.startMs) % SECOND;
-    return this.keep("picture", [flags, untilMs, isText], () => {
+    const draw = isLesson ? lessonFigureView : figureView;
+    return this.keep("picture", [flags, untilMs, isText, isLesson && layout.highest], () => {
       const columns = charts[0] ? series.columns(startMs, untilMs, axis.columnMs) : [];
       return { layout, marks, table: isText && charts[0] && tableView(t, layout, columns, marks),
         svg: h("svg", { width, height, "viewBox": `0 0 ${width} ${height}`, "role": "img",
           "aria-label": [t("player.timeline"), ...flags.map(({ mark }) => mark.label)].join(", "),
-        }, figureView(t, layout, columns, flags)) };
+        }, draw(t, layout, columns, flags)) };
     });
   }
 
@@ -118,12 +119,13 @@ export class Timeline extends Canvas {
       this.isText = !isText;
       this.update();
     };
+    const hasTable = layout.charts.length > 0 && layout.form !== "lesson";
     return [
       h("input", { "type": "range", "min": 0, "max": Math.ceil((endMs - startMs) / keyMs),
         "value": String(presses), oninput, "aria-label": t("player.clock"),
         "aria-valuetext": durationText(t, Math.min(presses * keyMs, endMs - startMs), keyMs) }),
       h("div", { class: "timeline-drag", ...this.dragHandlers(layout) }),
-      layout.charts[0] && button(t(isText ? "cluster.charts.as-charts" : "cluster.charts.as-text"),
+      hasTable && button(t(isText ? "cluster.charts.as-charts" : "cluster.charts.as-text"),
         toggle, { class: "timeline-toggle" })];
   }
 

@@ -3,53 +3,22 @@
 import { h } from "../../dom.js";
 import { elbow, middleOf, rightOf } from "../../stage/geometry.js";
 import {
-  WORDS_FROM, fencedTag, partitionTag, replicaTile, roleGlyph,
+  WORDS_FROM, fencedTag, partitionBadge, partitionTag, partitionTint, replicaTile, roleGlyph,
 } from "../../stage/replica.js";
 import { DASHED, glyph, label, line, rect } from "../../stage/shapes.js";
 import { measure } from "../../stage/text.js";
-import { standingOf, troubleOf } from "./words.js";
+import { brokerView } from "./broker-card.js";
+import { standingOf } from "./words.js";
 
 /** @import { Child } from "../../dom.js" */
 /** @import { Canvas } from "../../stage/canvas.js" */
 /** @import { Box } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */
 
-const GLYPHS = { "": "broker", "off": "power", "killed": "kill", "stopped": "stop",
-  "stopping": "wait", "isolated": "isolate", "cut-off": "isolate" };
-/** Up to this width, a header with a menu has the status under the name. */
-export const TWO_LINES_UP_TO = 160;
-
 /** @type {(card: Box, row: Box) => Box} */
 export function tileOf(card, row) {
-  const pad = card.w > 150 ? 8 : 3;
+  const pad = card.w > 150 || card.w > 136 && row.h > 52 ? 8 : 3;
   return { ...row, x: card.x + pad, w: card.w - 2 * pad };
-}
-
-/** @type {(scene: Scene, id: string, card: Box) => Child} */
-function brokerView(scene, id, card) {
-  const { t, cast, state, layout: { head, isFolded } } = scene;
-  const trouble = troubleOf(scene, id);
-  const isDown = state.actors.get(id)?.up === false;
-  const colour = isDown ? "cut" : trouble ? "differs" : "soft";
-  const isRoomy = card.w > (isFolded ? TWO_LINES_UP_TO : 124);
-  const pad = isRoomy ? 12 : card.w < 70 ? 3 : 9;
-  const [left, right] = [card.x + pad, rightOf(card) - pad];
-  const words = trouble
-    ? [t(`cluster.overview.status.${trouble}`), t(`cluster.overview.status.${trouble}.short`)]
-      .filter(Boolean)
-    : [isFolded ? t("cluster.player.faults") : isRoomy ? t("cluster.overview.end") : ""];
-  const style = { colour: isFolded && !trouble ? "indigo" : colour, weight: trouble ? 700 : 400 };
-  const y = card.y + head / 2 - (isRoomy || !words[0] ? 0 : 5);
-  const end = right - (isFolded ? 16 : 0);
-  const size = isRoomy ? 22 : 15;
-  return h("g", { "data-actor": id, "data-trouble": trouble },
-    rect(card, 10, isDown ? "floor" : "sheet", trouble ? colour : "hair", isDown ? DASHED : {}),
-    glyph(GLYPHS[trouble], left + size / 2, y, size, colour),
-    label(cast.nameOf(id), left + size + Math.min(pad - 1, 5), y,
-      { size: isRoomy ? 18 : 15, weight: 700, anchor: "start" }),
-    isRoomy ? label(words, end, y, { ...style, anchor: "end", max: end - left - 46 })
-      : label(words, left, y + 14, { ...style, anchor: "start", max: right - left }),
-    isFolded && !isDown && glyph("down", right - 5, y, 12, "indigo"));
 }
 
 /**
@@ -65,6 +34,11 @@ function controllerView({ t, cast, state, layout }, box) {
   }).sort((a, b) => Number(a.isLive) - Number(b.isLive)); // a shared stretch is drawn as live
   const colour = isUp ? "ink" : "cut";
   const room = box.w - (layout.hasControllerMenu ? 44 : 36);
+  // The tag sits on the wire if that is long enough, and otherwise on the card's edge.
+  const tagY = (/** @type {Box} */ card) => {
+    const wire = card.y - box.y - box.h;
+    return card.y - (wire > 24 ? wire / 2 : 5);
+  };
   return [
     links.map(({ card, x, isLive }) => line(elbow([middle, y], [x, y], [x, card.y]),
       isLive ? "line" : "cut", 1.2, isLive ? {} : DASHED)),
@@ -75,7 +49,7 @@ function controllerView({ t, cast, state, layout }, box) {
         box.x + 26 + room / 2, y, { size: isUp ? 13 : 12, weight: 700, colour, max: room }),
       layout.hasControllerMenu && glyph("down", rightOf(box) - 11, y, 12, "indigo")),
     links.map(({ id, card, x, fenced }) => fenced
-      && fencedTag(t, x, card.y - 2, card.w, cast.nameOf(id))),
+      && fencedTag(t, x, tagY(card), card.w, cast.nameOf(id))),
   ];
 }
 
@@ -115,7 +89,7 @@ function captionView(scene, box) {
  * @param {Canvas} canvas
  */
 export function rowsView(scene, canvas) {
-  const { t, cast, state, layout, rows, bands, back, opens } = scene;
+  const { t, cast, state, layout, rows, bands, back, opens, history, scales, count } = scene;
   const isThin = layout.isThin && !back;
   const heads = isThin && bands.map(({ box }) => [
     rect({ ...box, w: layout.tag, h: box.h - 2 }, 7, "sheet",
@@ -123,16 +97,24 @@ export function rowsView(scene, canvas) {
     opens && glyph("plus", box.x + layout.tag - 10, middleOf(box), 12, "indigo")]);
   const tags = [...rows].map(([id, row]) => {
     const partition = state.partitions.get(id);
+    const box = { ...row, w: layout.tag };
     return partition && canvas.keep(`tag ${id}`, [row, partition, opens], () => h("g", null,
-      partitionTag(t, cast.fit(cast.labelOf(id), layout.tag - 20), { ...row, w: layout.tag },
-        { isLeaderless: partition.leaderless, opens: opens && !isThin })));
+      layout.portraits.size > 0
+        ? partitionBadge(cast.labelOf(id), box, partition.leaderless)
+        : partitionTag(t, cast.fit(cast.labelOf(id), layout.tag - 20), box,
+          { isLeaderless: partition.leaderless, opens: opens && !isThin })));
   });
+  const newlyLed = history.newlyLedAt(count);
   const tiles = [...state.replicas].map(([id, replica]) => {
     const [card, row] = [layout.cards.get(replica.actor), rows.get(replica.partition)];
     const { role, list } = standingOf(scene, replica);
-    return card && row && canvas.keep(`tile ${id}`, [row, role, list, replica.logEnd], () =>
+    const look = { list, start: Number(replica.logStart), capacity: scales.log,
+      isNew: role === "leader" && newlyLed.includes(replica.partition),
+      tint: partitionTint(cast.partitions.indexOf(replica.partition)) };
+    const inputs = [row, role, replica.logEnd, ...Object.values(look)];
+    return card && row && canvas.keep(`tile ${id}`, inputs, () =>
       h("g", { "data-replica": id, "data-role": role },
-        replicaTile(t, role, Number(replica.logEnd), tileOf(card, row), list)));
+        replicaTile(t, role, Number(replica.logEnd), tileOf(card, row), look)));
   });
   return h("g", null, heads, tags, tiles, layout.caption && captionView(scene, layout.caption));
 }

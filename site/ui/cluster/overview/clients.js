@@ -6,6 +6,7 @@ import { formsOf } from "../../stage/replica.js";
 import { DASHED, arrow, glyph, label, line, rect } from "../../stage/shapes.js";
 import { SQUEEZE, measure } from "../../stage/text.js";
 import { assignmentLine } from "../../stage/wires.js";
+import { portraitWire } from "./portraits.js";
 import { COUNTS, memberWords, rateText } from "./words.js";
 
 /** @import { StoryTables } from "../../../embed/klog.mjs" */
@@ -164,20 +165,22 @@ export function groupView(scene, { name, box, list, hasTitle }) {
 }
 
 /**
- * Returns the ends of the wire that records take between a client and a partition, if it is drawn.
- * @type {(scene: Scene, client: string, partition: string) => [Point, Point] | undefined}
+ * Returns the path that records take between a client and a partition, if it is drawn.
+ * @type {(scene: Scene, client: string, partition: string) => Point[] | undefined}
  */
 export function wireOf({ layout, rows, members }, client, partition) {
   const { isWide, producers, grid, tag } = layout;
   const [row, member] = [rows.get(partition), members.get(client)];
   const producer = producers.get(client)?.box;
   if (!row) return undefined;
+  const portrait = layout.portraits.get(client);
+  if (portrait) return portraitWire(portrait, row);
   if (!isWide) {
     const last = producer && [...producers.values()].at(-1)?.box;
     return last && [[grid.x + tag / 2, last.y + last.h], [grid.x + tag / 2, grid.y - 3]];
   }
-  return producer ? [[rightOf(producer), middleOf(producer)], [row.x, middleOf(row)]]
-    : member && [[rightOf(row), middleOf(row)], [member.x - 2, middleOf(member)]];
+  return producer ? curve([rightOf(producer), middleOf(producer)], [row.x, middleOf(row)])
+    : member && curve([rightOf(row), middleOf(row)], [member.x - 2, middleOf(member)]);
 }
 
 /** @param {Scene} scene */
@@ -185,14 +188,15 @@ export function sendingView(scene) {
   const { cast, layout, rows } = scene;
   const wires = cast.producers.flatMap((id) =>
     [...rows.keys()].map((partition) => wireOf(scene, id, partition)));
-  return h("g", null, layout.isWide ? wires.map((ends) => ends && line(curve(...ends), "line", 1.2))
+  const reachesRows = layout.isWide || layout.portraits.size > 0;
+  return h("g", null, reachesRows ? wires.map((wire) => wire && line(wire, "line", 1.2))
     : wires[0] && arrow(wires[0], "line"));
 }
 
 /** @param {Scene} scene */
 export const assignmentsView = (scene) => h("g", null, [...scene.state.assignments.values()]
   .map(({ actor, partition, standing }) => {
-    const ends = wireOf(scene, actor, partition);
-    return ends && h("g", { "data-wire": `${actor} ${partition}`, "data-standing": standing },
-      assignmentLine(curve(...ends), standing));
+    const wire = wireOf(scene, actor, partition);
+    return wire && h("g", { "data-wire": `${actor} ${partition}`, "data-standing": standing },
+      assignmentLine(wire, standing));
   }));

@@ -13,7 +13,8 @@ import { tileOf } from "./brokers.js";
 
 /** @type {(scene: Scene, id: string) => Box | undefined} */
 const boxOf = ({ layout, members }, id) =>
-  layout.cards.get(id) ?? layout.producers.get(id)?.box ?? members.get(id);
+  layout.cards.get(id) ?? layout.producers.get(id)?.box ?? members.get(id)
+    ?? layout.portraits.get(id)?.disc;
 
 /**
  * Returns the replicas whose role an event changes. Without those it is about its clients and its

@@ -5,7 +5,6 @@ import { h } from "../../dom.js";
 import { at } from "../../stage/canvas.js";
 import { clamp } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";
-import { TWO_LINES_UP_TO } from "./brokers.js";
 import { TARGET } from "./layout.js";
 import { troubleOf } from "./words.js";
 
@@ -25,8 +24,6 @@ const ICONS = { "stop": "stop", "kill": "kill", "crash": "power", "restart": "re
 /** @type {Record<string, string>} what has brought a broker down */
 const CAUSES = { stopped: "stop", killed: "kill", off: "crash" };
 const ITEM_WIDTH = 224;
-/** A header of this width has room for a word beside the name. */
-const REMEDY_WORD_FROM = 92;
 
 /** @type {(controls: Controls, names: string[], fields?: Record<string, string>) => Choice[]} */
 const offered = (controls, names, fields = {}) => names.flatMap((name) => {
@@ -73,8 +70,8 @@ function menuBox({ width, height }, opener, count) {
  * @param {Scene} scene
  * @param {Menus} menus
  * @param {{ id: string, box: Box, choices: Choice[], subject: string, title?: string,
- *   isRemedy?: boolean }} spec with a title it lies over a header in the picture, and is bare
- *   unless it is the remedy for a broker that is down
+ *   isRemedy?: boolean }} spec with a title it lies over a header in the picture, which draws it.
+ *   The remedy for a broker that is down takes one press, and has no menu
  */
 function faultButton({ t, layout }, menus, { id, box, choices, subject, title, isRemedy }) {
   const [first] = choices;
@@ -82,6 +79,7 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title, i
   const wordOf = (/** @type {Choice} */ { name }) => t(`cluster.overview.do.${name}`);
   const nameOf = (/** @type {Choice} */ choice) => `${wordOf(choice)} ${subject}`.trim();
   const isHeading = Boolean(title) && !isRemedy;
+  const name = isHeading ? title : nameOf(first);
   const isMenu = isHeading || choices.length > 1;
   const isOpen = isMenu && menus.open === id;
   const onblur = (/** @type {any} */ { target, relatedTarget: next }) => {
@@ -104,14 +102,13 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title, i
     menus.set("");
   };
   const [mark, word] = [icon(ICONS[first.name] ?? ""), h("span", null, wordOf(first))];
-  const hasRoom = box.w >= REMEDY_WORD_FROM && box.w <= TWO_LINES_UP_TO;
   return h("div", { class: "fault-menu", onclick: refocus, onkeydown },
-  button(title ? isRemedy && (hasRoom ? word : mark) : [mark, word],
+  button(!title && [mark, word],
     isMenu ? () => menus.set(isOpen ? "" : id) : first.press, {
       "class": title ? "cell opener" : box.w > 110 ? "fault wide" : "fault", "vars": at(box),
       "disabled": !isHeading && choices.every(({ disabled }) => disabled), "isSingle": true, onblur,
-      "aria-label": isHeading ? title : nameOf(first), "aria-expanded": isMenu ? isOpen : null,
-      "title": !isMenu && t(`cluster.overview.hint.${first.name}`) }),
+      "aria-label": name, "aria-expanded": isMenu ? isOpen : null,
+      "title": title ? name : !isMenu && t(`cluster.overview.hint.${first.name}`) }),
   isOpen && [h("div", { class: "backdrop", onclick: () => menus.set("") }),
     h("div", { class: "choices", vars: at(menuBox(layout, box, choices.length)) }, items())]);
 }

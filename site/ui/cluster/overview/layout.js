@@ -6,11 +6,15 @@ import { measure } from "../../stage/text.js";
 
 /** @import { Cast } from "../../stage/cast.js" */
 /** @import { Box } from "../../stage/geometry.js" */
+/** @import { Portrait } from "./lesson-layout.js" */
 
 /**
  * @typedef {object} Needs
  * @property {boolean} isKafka
  * @property {boolean} isCompact
+ * @property {boolean} isLesson
+ * @property {boolean} hasHarm the picture has a row for lost and failed records
+ * @property {boolean} hasRestart
  * @property {number} faults how many buttons a broker has
  * @property {boolean} hasController
  * @property {boolean} hasControllerMenu
@@ -26,7 +30,8 @@ import { measure } from "../../stage/text.js";
 export const TARGET = 44;
 export const THIN = 18;
 /** With more partitions the rows are thin, and a band of them is one target. */
-const MAX_FULL_ROWS = 4;
+export const MAX_FULL_ROWS = 4;
+export const HARM_HEIGHT = 22;
 const BAND = 3;
 const PRODUCER_WIDTH = 126;
 const GROUP_WIDTH = 176;
@@ -192,7 +197,8 @@ export function arrange(cast, needs, width, room) {
   const [sending, reading] = [producersAt(0).height, groupsAt(0).height];
   const above = isWide ? 0 : sending + (band ? -GAP : 0);
   const fixed = above + band + head + foot + caption + (isWide ? 0 : reading) + 2 * GAP;
-  const height = Math.max(room, fixed + leastRows, Math.max(sending, reading) + 2 * GAP);
+  const harm = needs.hasHarm ? HARM_HEIGHT : 0;
+  const height = Math.max(room - harm, fixed + leastRows, Math.max(sending, reading) + 2 * GAP);
   const rows = clamp(count * (isThin ? 30 : 58), leastRows, height - fixed);
   const top = GAP + (height - fixed - rows) / 2;
   const card = { y: top + above + band, w: pitch - gap, h: head + rows + foot };
@@ -201,7 +207,10 @@ export function arrange(cast, needs, width, room) {
   const centred = (middle, size) => clamp(middle - (size - GAP) / 2, GAP, height - size);
   const tall = names.length === 1 ? card.h : 0;
   return {
-    ...needs, width, height, isWide, isThin, isFolded, grid, tag, head,
+    ...needs, width, height: height + harm, isWide, isThin, isFolded, grid, tag, head,
+    rowGap: 7,
+    harm: needs.hasHarm ? { ...across, y: height, h: harm } : null,
+    portraits: /** @type {Map<string, Portrait>} */ (new Map()),
     cards: new Map(brokers.map((id, i) => [id, { ...card, x: x + tag + gap + i * pitch }])),
     controller: band === 0 ? null : { x: (x + tag + gap + rightOf(grid)) / 2 - 64,
       y: card.y - band + (band < TARGET ? 2 : 5), w: 128, h: band < TARGET ? 20 : 24 },
@@ -220,12 +229,12 @@ export function arrange(cast, needs, width, room) {
  * @param {string[]} partitions
  * @param {number | null} enlarged the index of a band
  */
-export function rowsOf({ grid, tag, isThin }, partitions, enlarged) {
+export function rowsOf({ grid, tag, isThin, rowGap }, partitions, enlarged) {
   /** @type {(ids: string[], pitch: number, gap: number) => Map<string, Box>} */
   const place = (ids, pitch, gap) => new Map(ids.map((id, i) =>
     [id, { ...grid, y: grid.y + i * pitch, h: pitch - gap }]));
   /** @type {(ids: string[], pitch: number) => Map<string, Box>} */
-  const placeFull = (ids, pitch) => place(ids, pitch, clamp(pitch - TARGET, 3, 7));
+  const placeFull = (ids, pitch) => place(ids, pitch, clamp(pitch - TARGET, 3, rowGap));
   const { length } = partitions;
   if (!isThin) return { rows: placeFull(partitions, grid.h / length), bands: [], back: null };
   const pitch = (grid.h - slackOf(length)) / length;

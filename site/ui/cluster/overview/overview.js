@@ -13,8 +13,12 @@ import {
 } from "./controls.js";
 import { ringsView, saidView } from "./emphasis.js";
 import { OF_CONTROLLER, faultsView, slotsOf } from "./faults.js";
+import { harmView } from "./harm.js";
+import { RunHistory } from "./history.js";
 import { arrange, rowsOf, seatsIn } from "./layout.js";
+import { arrangeLesson, fitsLesson } from "./lesson-layout.js";
 import { Pills } from "./pills.js";
+import { portraitsView } from "./portraits.js";
 import { describe, membersOf } from "./words.js";
 
 /** @import { Recording, State } from "../../player/recording.js" */
@@ -26,31 +30,60 @@ import { describe, membersOf } from "./words.js";
 /** @typedef {{ disabled: boolean, press(fields?: Record<string, string>): void }} Control */
 /** @typedef {{ get(name: string, fields: Record<string, string>): Control | null }} Controls */
 /**
- * @typedef {StageFrame & { isCompact?: boolean, isRunning?: boolean, controls?: Controls,
- *   onOpen?: (partition: string) => void }} Frame
+ * @typedef {StageFrame & { isCompact?: boolean, isLesson?: boolean, isRunning?: boolean,
+ *   offersRun?: boolean, controls?: Controls, onOpen?: (partition: string) => void }} Frame
  */
+/** @typedef {{ cast: Cast, history: RunHistory }} Run */
 /**
- * @typedef {{ recording: Recording, cast: Cast, icons: Record<string, string>,
- *   isKafka: boolean }} Story
+ * @typedef {Run & { recording: Recording, icons: Record<string, string>, isKafka: boolean,
+ *   runs: Run[] }} Story runs: this one, and those at the ends of its slider
  */
 /** @typedef {Story & { t: Translate, state: State, count: number }} Facts after count events */
 /**
  * @typedef {Facts & ReturnType<typeof rowsOf> & { layout: Layout, opens: boolean,
- *   lists: Map<string, ReturnType<typeof seatsIn>>, members: Map<string, Box> }} Scene
+ *   lists: Map<string, ReturnType<typeof seatsIn>>, members: Map<string, Box>,
+ *   scales: ReturnType<typeof scalesOf> }} Scene
  */
 
 const FULL_SIZE = { width: 1000, height: 330 };
+const FULL_LESSON_SIZE = { width: 762, height: 400 };
+const MIN_LOG_SCALE = 20;
+
+/** @type {(recording: Recording) => Run} */
+const runOf = (recording) => ({ cast: new Cast(recording), history: new RunHistory(recording) });
+
+/**
+ * Returns how many records fill a little log, and a stack of a pile. The log's scale grows in
+ * steps, so that the logs of a running cluster are seen to grow.
+ * @param {Run[]} runs
+ */
+function scalesOf(runs) {
+  const longestLog = Math.max(...runs.map(({ cast }) => cast.extent));
+  let log = MIN_LOG_SCALE;
+  while (log < longestLog) log = Math.ceil(log * 1.5);
+  return { log, pile: Math.max(...runs.map(({ history }) => history.tallestPile)) };
+}
+
+/** @type {typeof arrange} */
+function layoutOf(cast, needs, width, room) {
+  const hasPortraits = needs.isLesson && fitsLesson(cast, needs, width);
+  return hasPortraits ? arrangeLesson(cast, needs, width, room) : arrange(cast, needs, width, room);
+}
 
 /** @type {(story: Story, frame: Partial<Frame>) => Needs} */
-function needsOf({ cast, isKafka }, { controls, isCompact = false, isFile }) {
+function needsOf({ cast, isKafka, runs }, frame) {
+  const { controls, isCompact = false, isLesson = false, isFile } = frame;
   const has = (/** @type {string} */ name) => !isFile && Boolean(controls?.get(name, {}));
   const isAlone = cast.brokers.length === 1;
   const faults = !controls || isFile ? 0
     : slotsOf(controls, cast.nameOf(cast.brokers[0] ?? ""), { isAlone }).length;
   const hasControllerMenu = isKafka && OF_CONTROLLER.some(has);
+  const mayFence = faults > 0 || isLesson && Boolean(frame.offersRun)
+    || runs.some((run) => run.cast.uses.has("fence-broker"));
   const hasController = hasControllerMenu || cast.uses.has("controller-down")
-    || isKafka && !isAlone && (!isCompact || faults > 0 || cast.uses.has("fence-broker"));
-  return { isKafka, isCompact, faults, hasController, hasControllerMenu,
+    || isKafka && !isAlone && (!isCompact || mayFence);
+  return { isKafka, isCompact, isLesson, faults, hasController, hasControllerMenu,
+    hasHarm: isLesson && runs.some(({ history }) => history.hasHarm), hasRestart: has("restart"),
     hasLoad: isKafka && has("load"), hasRate: isKafka && has("rate"),
     hasAdd: has("add-member"), hasLeave: has("leave") };
 }
@@ -79,14 +112,16 @@ export class Overview extends Canvas {
 
   /**
    * @param {Recording} recording which may grow afterwards
-   * @param {{ icons?: Record<string, string> }} [options] glyphs, by the name of a client or group
+   * @param {{ icons?: Record<string, string>, peers?: Recording[] }} [options] icons: glyphs, by
+   *   the name of a client or group. peers: other runs, for which the scales leave room
    */
-  load(recording, { icons = {} } = {}) {
+  load(recording, { icons = {}, peers = [] } = {}) {
     if (recording === this.story?.recording) return;
-    const cast = new Cast(recording);
+    const run = runOf(recording);
+    const { cast } = run;
     if (`${cast.partitions}` !== `${this.story?.cast.partitions}`) this.enlarged = null;
     const isKafka = recording.story.setup.some(({ table }) => table === "controllers");
-    this.story = { recording, cast, icons, isKafka };
+    this.story = { ...run, recording, icons, isKafka, runs: [run, ...peers.map(runOf)] };
     this.kept.clear();
   }
 
@@ -99,6 +134,7 @@ export class Overview extends Canvas {
   needs(story, frame) {
     const { cast } = story;
     cast.catchUp();
+    story.history.catchUp();
     const needs = needsOf(story, frame);
     return this.keep("needs", [...Object.values(needs),
       `${[cast.partitions, cast.producers, ...cast.groups]}`], () => needs);
@@ -112,7 +148,8 @@ export class Overview extends Canvas {
     const { story } = this;
     if (!story) return STANDARD_HEIGHT;
     const needs = this.needs(story, frame);
-    return this.keep("height", [needs, width], () => arrange(story.cast, needs, width, 0).height);
+    return this.keep("height", [needs, width], () =>
+      Math.max(...story.runs.map(({ cast }) => layoutOf(cast, needs, width, 0).height)));
   }
 
   /**
@@ -132,8 +169,9 @@ export class Overview extends Canvas {
     const needs = this.needs(story, frame);
     const { zoom, layout } = this.keep("layout", [needs, frame.width, frame.height, frame.isFitted],
       () => {
-        const { zoom } = zoomFor(frame, (width) => this.height(width, frame), FULL_SIZE);
-        return { zoom, layout: arrange(cast, needs, frame.width / zoom, frame.height / zoom) };
+        const full = needs.isLesson ? FULL_LESSON_SIZE : FULL_SIZE;
+        const { zoom } = zoomFor(frame, (width) => this.height(width, frame), full);
+        return { zoom, layout: layoutOf(cast, needs, frame.width / zoom, frame.height / zoom) };
       });
     const opens = Boolean(frame.onOpen) && !frame.isFile;
     const enlarged = opens ? this.enlarged : null;
@@ -145,7 +183,7 @@ export class Overview extends Canvas {
       const lists = new Map([...layout.groups].map(([name, { list }]) =>
         [name, seatsIn(list, membersOf(facts, name))]));
       const members = new Map([...lists.values()].flatMap(({ seats }) => [...seats]));
-      return { ...facts, ...rows, layout, opens, lists, members };
+      return { ...facts, ...rows, layout, opens, lists, members, scales: scalesOf(story.runs) };
     });
     return h("div", { class: "scene overview", key: this, vars: { "stage-scale": zoom } },
       h("svg", { "width": layout.width, "height": layout.height, "aria-hidden": true },
@@ -174,7 +212,9 @@ export class Overview extends Canvas {
       rowsView(scene, this),
       [...layout.producers].map(([id, seat]) =>
         this.keep(id, [seat, state.senders.get(id)], () => producerView(scene, id, seat))),
-      [...layout.groups.values()].map((seat) => groupView(scene, seat)));
+      [...layout.groups.values()].map((seat) => groupView(scene, seat)),
+      portraitsView(scene, this),
+      layout.harm && harmView(scene, layout.harm));
   }
 
   /**

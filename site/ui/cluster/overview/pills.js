@@ -2,7 +2,8 @@
 // CSS moves them, so they cost nothing between two drawings.
 
 import { h } from "../../dom.js";
-import { tintOf } from "../../stage/marks.js";
+import { along } from "../../stage/geometry.js";
+import { partitionTint } from "../../stage/replica.js";
 import { fit } from "../../stage/text.js";
 import { wireOf } from "./clients.js";
 
@@ -22,7 +23,9 @@ const MAX_EVENTS = 20;
  * @param {number} from
  */
 export function pillsOf(scene, from) {
-  const { recording, state, count } = scene;
+  const { recording, cast, state, count, layout } = scene;
+  // On a phone, a lesson's wires run along the picture's edges, where a name would be cut.
+  const hasNames = layout.isWide || layout.portraits.size === 0;
   const [sent, read] = /** @type {[string[][], string[][]]} */ ([[], []]);
   for (const { changes } of recording.events.slice(Math.max(from, count - MAX_EVENTS), count)) {
     for (const { table, id, set } of changes) {
@@ -33,12 +36,13 @@ export function pillsOf(scene, from) {
   }
   return [sent, read].flatMap((side) => side.slice(-PER_SIDE).flatMap(([id = "", reader], i) => {
     const record = state.records.get(id);
-    const ends = record && wireOf(scene, reader ?? record.producer, record.partition);
-    if (!ends) return [];
-    const [[x, y], [toX, toY]] = ends;
+    const wire = record && wireOf(scene, reader ?? record.producer, record.partition);
+    if (!wire) return [];
+    const [[x, y], [toX, toY]] = [along(wire, 0), along(wire, 1)];
+    const tint = partitionTint(cast.partitions.indexOf(record.partition));
     return h("span", { class: "pill", vars: { x: `${x}px`, y: `${y}px`, dx: `${toX - x}px`,
-      dy: `${toY - y}px`, tint: `var(--${tintOf(recording, id)})`,
-      delay: `${i * STAGGER_MS}ms` } }, fit(record.name, 48));
+      dy: `${toY - y}px`, tint: `var(--${tint})`,
+      delay: `${i * STAGGER_MS}ms` } }, hasNames && fit(record.name, 48));
   }));
 }
 

@@ -1,5 +1,8 @@
 // What the overview says about each actor, in the picture and to a screen reader.
 
+import { harmText } from "./harm.js";
+import { pileOf, pileWords } from "./pile.js";
+
 /** @import { StoryTables } from "../../../embed/klog.mjs" */
 /** @import { Translate } from "../../types.js" */
 /** @import { Facts } from "./overview.js" */
@@ -82,6 +85,12 @@ export function describe(facts) {
       list && t("cluster.overview.listed", { list }),
       `${t("cluster.overview.end")} ${replica.logEnd}`].filter(Boolean).join(", ");
   };
+  const pastWaitOf = (/** @type {string} */ producer) => {
+    const pile = pileOf(facts, producer);
+    const { amount, verb } = pileWords(facts, producer, pile);
+    return pile.isPast && `${amount} ${verb}`;
+  };
+  const harm = harmText(facts);
   return [
     ...[...state.controllers.values()].map(({ up }) => entry(t("cluster.overview.controller"),
       t(up ? "cluster.overview.status.up" : "stage.status.down"))),
@@ -95,11 +104,12 @@ export function describe(facts) {
       `${t("stage.role.producer")} ${cast.nameOf(id)}`, rateText(t, sender.rate),
       ...COUNTS.map((name) => `${t(`cluster.overview.count.${name}`)} ${sender[name]}`),
       sender.blocked > 0 && t("cluster.overview.blocked", { n: sender.blocked }),
-      sender.lastError)),
+      sender.lastError, pastWaitOf(id))),
     ...[...cast.groups.keys()].flatMap((name) => membersOf(facts, name).map((id) => {
       const { partitions, status } = memberWords(facts, id);
       return entry(`${t("stage.role.consumer")} ${cast.nameOf(id)}`,
         name && t("stage.group", { name }), partitions.join(", "), status[0]);
     })),
+    ...harm ? [entry(t("cluster.charts.totals"), harm)] : [],
   ];
 }

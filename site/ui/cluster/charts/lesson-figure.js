@@ -1,0 +1,95 @@
+// A lesson's scrubber: the story's one chart stands on its track, and the faults are marked below.
+
+import { h } from "../../dom.js";
+import { commas } from "../../i18n.js";
+import { clamp } from "../../stage/geometry.js";
+import { label, line, path, rect } from "../../stage/shapes.js";
+import { measure } from "../../stage/text.js";
+import { SECOND, durationText } from "./axis.js";
+import { ticksView } from "./figure.js";
+import { plainFlagView } from "./flags.js";
+import { LEAST_LAG } from "./plots.js";
+
+/** @import { Point } from "../../stage/geometry.js" */
+/** @import { Translate } from "../../types.js" */
+/** @import { Layout } from "./figure.js" */
+/** @import { Flag } from "./flags.js" */
+/** @import { Column } from "./series.js" */
+
+/** @typedef {{ ms: number, value: number }} Reading */
+
+/** The y of the scale's highest value. The caption stands above it. */
+const CHART_TOP = 19;
+
+/**
+ * Returns the age of the oldest waiting record over time. It rises until that record has its ack.
+ * @param {Column[]} columns
+ * @returns {Reading[]}
+ */
+function waitReadings(columns) {
+  return columns.flatMap(({ fromMs, toMs, slowestAckMs, oldestWaitingMs }, i) => {
+    const ageBefore = columns[i - 1]?.oldestWaitingMs ?? 0;
+    const end = { ms: toMs, value: oldestWaitingMs };
+    if (slowestAckMs <= Math.max(ageBefore, oldestWaitingMs)) return [end];
+    const ackMs = Math.min(fromMs + slowestAckMs - ageBefore, toMs);
+    const ageAfter = Math.max(0, oldestWaitingMs - (toMs - ackMs));
+    return [{ ms: ackMs, value: slowestAckMs }, { ms: ackMs, value: ageAfter }, end];
+  });
+}
+
+/**
+ * Writes a chart's name and its highest value above a point.
+ * @param {string} name
+ * @param {string} value
+ * @param {Point} peak
+ * @param {number} width of the figure
+ */
+function captionView(name, value, [peakX, peakY], width) {
+  const nameWidth = measure(name, 12, 400) + 5;
+  const whole = nameWidth + measure(value, 12, 700);
+  const x = clamp(peakX + 16 - whole, 12, width - whole - 2);
+  const y = Math.min(peakY - 10, CHART_TOP + 14); // clear of the playhead
+  return [label(name, x, y, { anchor: "start", colour: "soft" }),
+    label(value, x + nameWidth, y, { anchor: "start", weight: 700 })];
+}
+
+/**
+ * @param {Translate} t
+ * @param {Layout} layout
+ * @param {Column[]} columns
+ */
+function chartView(t, { charts: [chart], highest, axis, trackY, width }, columns) {
+  const isLag = chart === "lag";
+  const readings = isLag ? columns.map(({ toMs, peakLag }) => ({ ms: toMs, value: peakLag }))
+    : waitReadings(columns);
+  const most = Math.max(...readings.map(({ value }) => value));
+  const peak = readings.find(({ value }) => value === most);
+  if (!peak) return null;
+  const top = Math.max(highest, isLag ? LEAST_LAG : SECOND);
+  const base = trackY - 1;
+  /** @type {(reading: Reading) => Point} */
+  const pointOf = ({ ms, value }) =>
+    [Math.round(axis.xOf(ms)), base - Math.max(value, 0) / top * (base - CHART_TOP)];
+  const outline = [{ ms: axis.startMs, value: 0 }, ...readings].map(pointOf);
+  const value = isLag ? commas(most) : durationText(t, most);
+  return h("g", { "data-chart": chart },
+    path(`M${outline.join("L")}V${base}z`, "indigo-bg"),
+    line(outline, "indigo", 2),
+    captionView(t(`cluster.charts.peak.${chart}`), value, pointOf(peak), width));
+}
+
+/**
+ * @param {Translate} t
+ * @param {Layout} layout
+ * @param {Column[]} columns
+ * @param {Flag[]} flags
+ */
+export function lessonFigureView(t, layout, columns, flags) {
+  const { axis: { left, right }, trackY, flagY } = layout;
+  return [
+    chartView(t, layout, columns),
+    rect({ x: left - 2, y: trackY - 2, w: right - left + 4, h: 4 }, 2, "hair"),
+    ticksView(t, layout, flags),
+    h("g", null, flags.map((flag) => plainFlagView(flag, flagY, trackY))),
+  ];
+}
