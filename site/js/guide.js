@@ -2,12 +2,15 @@
 
 import { render } from "../ui/dom.js";
 import { Guide, guides } from "../ui/playground/guide.js";
+import { Slider } from "../ui/playground/slider.js";
+import { sliderItem } from "../ui/playground/slider-item.js";
 import { markupOf } from "../ui/playground/source.js";
 import { stepItems } from "../ui/playground/step-list.js";
 import { all, find } from "./dom.js";
 
 /** @import { KlogPlaygroundElement } from "../embed/element.mjs" */
 /** @import { StepWords } from "../ui/playground/guide.js" */
+/** @import { SliderWords } from "../ui/playground/slider.js" */
 /** @import { Page } from "./course.js" */
 
 /**
@@ -19,6 +22,21 @@ function wordsOf(item) {
     all(selector, item).map((element) => markupOf(element).children);
   return { label: contents(".guide-label").flat(), intro: [], note: contents(".guide-note").flat(),
     question: contents(".guess-question").flat(), choices: contents(".guess li") };
+}
+
+/**
+ * @param {HTMLElement} item
+ * @returns {SliderWords}
+ */
+function sliderWordsOf(item) {
+  return {
+    label: markupOf(find(item, ".guide-label")).children,
+    unit: find(item, ".slider-unit").textContent ?? "",
+    notes: all("[data-values]", item).map((note) => ({
+      values: JSON.parse(note.dataset.values ?? ""),
+      words: [...markupOf(note).children, " "],
+    })),
+  };
 }
 
 /**
@@ -36,10 +54,13 @@ export function enableGuide(list, { t, progress }) {
     load: (id) => progress.answer(`guess#${id}`),
     save: (id, choice) => progress.keepAnswer(`guess#${id}`, choice),
   }, update);
+  if (guide.plan.slider) {
+    guide.slider = new Slider(guide, guide.plan.slider, sliderWordsOf(find(list, ".guide-slider")));
+  }
   let downloaded = "";
 
   function update() {
-    render(list, stepItems(t, guide, downloaded));
+    render(list, [stepItems(t, guide, downloaded), sliderItem(t, guide, downloaded)]);
     if (answer && guide.isAnswered) answer.open = true;
   }
 

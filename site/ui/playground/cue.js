@@ -2,8 +2,10 @@
 
 /**
  * The steps to play: from up to, but not including, to. If they are equal, the playhead only moves.
+ * With fromGuideStart they begin where the guide's timeline does, which only the run can tell.
  * @typedef {{ from?: number | undefined, to?: number | undefined, isFast?: boolean,
- *   isStory?: boolean, isInstant?: boolean, key?: string, open?: string }} Range
+ *   isStory?: boolean, isInstant?: boolean, key?: string, open?: string,
+ *   fromGuideStart?: boolean }} Range
  */
 /**
  * What a run is for.
@@ -24,11 +26,12 @@ export const notBefore = (step, { from = 0, to = Infinity }) =>
 export const stay = () => ({ range: null, isAnswered: true });
 
 /**
- * @param {import("../player/player.js").Player} player
+ * @param {import("./playground.js").Playground} playground
  * @param {Range} range
  */
-export function playRange(player, range) {
-  const { from = 0, to = Infinity, isFast = false, isStory = false, isInstant, key, open } = range;
+export function playRange({ player, guide }, range) {
+  const { to = Infinity, isFast = false, isStory = false, isInstant, key, open } = range;
+  const from = (range.fromGuideStart ? guide?.start : range.from) ?? 0;
   if (open !== undefined) player.opened = open;
   if (from === to) return player.seek(from);
   player.play(from, to, { isFast, isStory, key });

@@ -18,6 +18,9 @@
 export function placeOf(playground, tracks) {
   const start = { track: 0, done: 0, hasBegun: () => false };
   if (!playground) return start;
+  if (playground.guide?.slider?.chosen) { // it comes after every step
+    return { ...start, track: tracks.length - 1, done: Infinity };
+  }
   const { player, cue, script, shown, context } = playground;
   const awaited = tracks.findIndex((each) => each.script === script);
   if (awaited >= 0 && cue?.range && context.controller.isBusy) {

@@ -8,12 +8,14 @@ import { textOf } from "./lesson.js";
 /** @import { Guess } from "../stage/emphasis.js" */
 /** @import { Content } from "./lesson.js" */
 /** @import { Playground } from "./playground.js" */
+/** @import { Slider, SliderPlan } from "./slider.js" */
 
 /**
  * A guide as scripts/site/guide compiles it, which explains the fields.
  * @typedef {object} Plan
  * @property {PlanStep[]} steps
  * @property {Track[]} tracks
+ * @property {SliderPlan} [slider]
  */
 /**
  * @typedef {{ track: number, switch?: string, wasOn?: boolean, key?: string, open?: string,
@@ -69,6 +71,8 @@ export class Guide {
     this.onChange = onChange;
     /** @type {Playground | null} */
     this.playground = null;
+    /** @type {Slider | null} */
+    this.slider = null;
     /** @private @type {(number | null)[]} */
     this.choices = [];
     /** @private @type {(number | null)[]} the choices, which stay when a question is asked again */
@@ -99,6 +103,18 @@ export class Guide {
     return Boolean(this.outcomes.at(this.plan.steps.findLastIndex(({ guess }) => guess)));
   }
 
+  /** A question has been neither answered, skipped nor played over. */
+  get hasOpenGuess() {
+    return this.states()
+      .some(({ step, choice, outcome }) => step.guess && choice === null && !outcome);
+  }
+
+  /** Closes the open questions, for this visit only. */
+  skipGuesses() {
+    this.choices = this.choices.map((choice) => choice ?? SKIPPED);
+    this.posed = null;
+  }
+
   /** @param {Playground} playground */
   attach(playground) {
     this.playground = playground;
@@ -107,6 +123,7 @@ export class Guide {
 
   /** The command at which the timeline starts: after the setup, in any of the guide's scripts. */
   get start() {
+    if (this.slider?.isActive) return this.slider.start;
     const shown = this.playground?.shown;
     return this.plan.tracks.find(({ script }) => script === shown?.script)?.bounds[0] ?? 0;
   }
@@ -175,7 +192,7 @@ export class Guide {
    * @returns {Guess | null}
    */
   stageGuess() {
-    if (!this.playground?.isGuided) return null;
+    if (!this.playground?.isGuided || this.slider?.isActive) return null;
     const states = this.states();
     // Only a question that is answered on the stage may replace the last step's drawing.
     const isFree = this.playground.player.playhead.keyEvent === null;

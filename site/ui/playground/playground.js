@@ -19,6 +19,7 @@ import { walkOf } from "./presentation.js";
 import { Presses } from "./presses.js";
 import { confirms, isRecorded, showRecorded } from "./recorded.js";
 import { Results } from "./results.js";
+import { SliderPeers } from "./slider-peers.js";
 import { readSource } from "./source.js";
 import { AuthorGuide, commandsIn } from "./steps.js";
 import { verdictOf } from "./verdict.js";
@@ -83,6 +84,7 @@ export class Playground {
     this.actions = new Actions(this);
     this.exercise = new Exercise(this);
     this.check = new Check(this);
+    this.sliderPeers = new SliderPeers(this);
     this.layout = new Layout(this);
     guides.get(context.host)?.attach(this);
   }
@@ -146,6 +148,7 @@ export class Playground {
     this.isGuided = this.opening !== null && this.script === source.script;
     this.results = new Results(this);
     this.openLink();
+    this.guide?.slider?.resume();
   }
 
   openLink() {
@@ -278,6 +281,7 @@ export class Playground {
     const isCurrent = cue?.isAnswered && this.answer?.script === script
       && (!this.isGuided || this.answer.controls.states.length > 1);
     const answer = isCurrent && this.answer || await this.ask(call);
+    await this.sliderPeers.prepare(script, call);
     const isOvertaken = this.cue !== cue && this.cue?.range === null && isRecorded(this.shown);
     // A run that waited for the engine takes the newest cue, whose own run has yet to follow.
     if (this.cue === cue) this.cue = cue && controller.hasWaitingTask ? stay() : null;
@@ -371,7 +375,7 @@ export class Playground {
       if (!isSame) this.stage(answer);
     }
     if (isRejected) player.pause();
-    else if (range) playRange(player, range);
+    else if (range) playRange(this, range);
     if (errors[0] && !player.isPlaying) player.say(t("play.error", errors[0]));
     this.context.update();
   }
@@ -379,6 +383,7 @@ export class Playground {
   /** @param {Pick<RecordedRun, "story" | "steps">} run what the player is to show */
   stage({ story, steps }) {
     const hasBytes = this.shows("batch");
+    this.player.peers = this.guide?.slider?.isActive ? this.sliderPeers.recordings : [];
     if (story) this.player.load(story, { steps, icons: this.source?.icons ?? {}, hasBytes });
   }
 

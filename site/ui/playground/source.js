@@ -8,9 +8,11 @@ import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { ACTIONS, SETTINGS_COMMANDS, WRITERS, menusFor } from "./action-tables.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
+import { readSlider, sliderMistake } from "./slider-markup.js";
 
 /** @import { Preset, Translate } from "../types.js" */
 /** @import { Lesson, Markup } from "./lesson.js" */
+/** @import { SliderSource } from "./slider-markup.js" */
 
 const KNOWN = {
   controls: [...ACTIONS, "play", "undo", "reset", "examples", "share", "download", "embed"],
@@ -59,6 +61,7 @@ function presetOf(name) {
  *   not among the controls, whose checksum names a reader's saved script
  * @property {string[]} views
  * @property {Record<string, string>} icons glyphs, by the names of clients and groups
+ * @property {SliderSource | null} slider
  */
 /** @typedef {Omit<Lesson, "expected"> & Settings} Source */
 
@@ -100,6 +103,8 @@ export async function sourceOf(t, markup, file) {
   if (number > 0) throw klogError("usage", t("play.bad-step", { number }), {}, "data-run");
   const unsound = steps.findIndex(hasUnsoundGuess) + 1;
   if (unsound > 0) throw klogError("usage", t("guide.bad-guess", { number: unsound }), {}, "slot");
+  const mistake = sliderMistake(t, markup);
+  if (mistake) throw klogError("usage", mistake.message, {}, mistake.attribute);
   // A preset's controls suit its own commands, but not the author's.
   const fits = attribute("commands") === undefined && preset?.controls !== undefined;
   /** @type {{ controls?: string, views?: string }} */
@@ -121,7 +126,7 @@ export async function sourceOf(t, markup, file) {
     return [pair.slice(0, equals), glyph];
   }));
   return {
-    ...lesson, controls, views, icons, start: script,
+    ...lesson, controls, views, icons, start: script, slider: readSlider(markup),
     menus: implied.controls && attribute("controls") === undefined
       ? impliedMenus(lesson.commands, controls) : [],
     script: setup + script + steps.map(({ run }) => run).join(""),

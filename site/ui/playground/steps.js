@@ -5,6 +5,8 @@ import { read, tryWrite } from "../storage.js";
 import { Guide } from "./guide.js";
 import { textOf } from "./lesson.js";
 import { checksum } from "./persistence.js";
+import { Slider } from "./slider.js";
+import { sliderItem } from "./slider-item.js";
 import { stepItems } from "./step-list.js";
 
 /** @import { PlaygroundAnswer } from "../../runtime/internal.js" */
@@ -57,13 +59,14 @@ export class AuthorGuide extends Guide {
    * @param {string} storageKey
    */
   constructor(source, storageKey) {
-    const { script, steps } = source;
+    const { script, steps, slider, setup } = source;
     const track = { script, first: 0, bounds: [...steps.keys(), steps.length],
       commands: /** @type {string[]} */ ([]) };
     super({ steps: steps.map(planOf), tracks: [track] }, steps.map(wordsOf), {
       load: (id) => Number(read(`${storageKey} guess ${id}`) ?? NaN),
       save: (id, choice) => tryWrite(`${storageKey} guess ${id}`, String(choice)),
     }, () => {});
+    this.slider = slider && new Slider(this, slider.plan, slider.words, setup);
     this.track = track;
     this.source = source;
     this.isCompiled = false;
@@ -89,6 +92,7 @@ export class AuthorGuide extends Guide {
 
   /** @param {Translate} t */
   view(t) {
-    return h("ol", { part: "steps", class: "guide words" }, stepItems(t, this));
+    return h("ol", { part: "steps", class: "guide words" },
+      stepItems(t, this), sliderItem(t, this));
   }
 }

@@ -43,3 +43,6 @@ export function stepWriting(host, index) {
     question: writingOf(host, slotted(step, "question")[0] ?? step),
     choices: slotted(step, "choice").map((choice) => writingOf(host, choice)) };
 }
+
+/** @param {Element} host */
+export const sliderWriting = (host) => writingOf(host, slotted(host, "slider")[0]);

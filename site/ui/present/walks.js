@@ -3,6 +3,7 @@
 import { h } from "../dom.js";
 import { keyEventOf } from "../player/key-event.js";
 import { PACES } from "../player/pacing.js";
+import { sliderItem } from "../playground/slider-item.js";
 import { stepItems } from "../playground/step-list.js";
 
 /** @import { Child } from "../dom.js" */
@@ -12,24 +13,34 @@ import { stepItems } from "../playground/step-list.js";
 /** @import { Translate, Walk } from "../types.js" */
 
 /**
- * In a presentation, a step's question takes a press of its own.
+ * In a presentation, a step's question takes a press of its own. A slider is the last step.
  * @param {Translate} t
  * @param {Guide} guide
  * @returns {Walk}
  */
 export function guideWalk(t, guide) {
-  const { begun, posed, plan: { steps } } = guide;
+  const { posed, slider, plan: { steps } } = guide;
+  const count = slider ? steps.length + 1 : steps.length;
+  const begun = slider?.chosen ? count : guide.begun;
   const isPosed = posed === begun;
   const step = isPosed ? begun + 1 : begun;
   const asks = guide.isPresented && steps[begun]?.guess && !isPosed;
   return {
-    step, count: steps.length, hasNext: begun < steps.length,
-    next: () => asks ? guide.pose(begun) : guide.advance(begun),
-    seek: (count) => guide.restAfter(count),
-    // All are there, for paper.
-    view: () => h("ol", { part: "steps", class: "guide words" }, stepItems(t, guide)
-      .map(({ props, children }, i) =>
-        h("li", { ...props, "data-shown": i === step - 1 }, children))),
+    step, count, hasNext: begun < count,
+    next() {
+      if (begun === steps.length) slider?.move(slider.value);
+      else if (asks) guide.pose(begun);
+      else guide.advance(begun);
+    },
+    seek(target) {
+      if (target > steps.length) slider?.move(slider.value);
+      else guide.restAfter(target);
+    },
+    view() {
+      const items = [...stepItems(t, guide), sliderItem(t, guide)]; // all are there, for paper
+      return h("ol", { part: "steps", class: "guide words" }, items.map((item, i) =>
+        item && h("li", { ...item.props, "data-shown": i === step - 1 }, item.children)));
+    },
   };
 }
 

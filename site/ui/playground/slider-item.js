@@ -1,0 +1,102 @@
+// The last item of a guide's list: its slider.
+
+import { h } from "../dom.js";
+import { plain } from "./guide.js";
+import { describeValues, fillWords } from "./slider-notation.js";
+import { sliderWriting } from "./writing.js";
+
+/** @import { Translate } from "../types.js" */
+/** @import { Guide } from "./guide.js" */
+/** @import { Slider } from "./slider.js" */
+
+/** @type {(slider: Slider, value: number | string | undefined) => string} */
+const withUnit = ({ words }, value) => `${value} ${words.unit}`.trim();
+
+/**
+ * Returns null for a guide without a slider. While a guess is open the slider is locked, because
+ * its picture would give the answer away.
+ * @param {Translate} t
+ * @param {Guide} guide
+ * @param {string} [progress] of the download
+ */
+export function sliderItem(t, guide, progress = "") {
+  const { slider, playground } = guide;
+  if (!slider) return null;
+  const { values } = slider.plan;
+  const isLocked = guide.hasOpenGuess;
+  const isCurrent = guide.states().every(({ status }) => status === "done");
+  const isNoteInPlayer = playground?.player.isLesson && !playground.isSlide;
+  const writing = playground?.authorGuide && sliderWriting(playground.context.host);
+  const lang = playground?.context.lang;
+  const widest = `${withUnit(slider, values.at(-1)).length}ch`;
+  const hint = isLocked ? t("slider.locked") : t("slider.drag");
+  const status = slider.isLoading && `${t("guide.loading")} ${progress}`;
+
+  return h("li", { "class": "guide-slider", "data-current": isCurrent, ...writing },
+    h("div", { class: "slider-head" },
+      h("span", { class: "slider-title" },
+        h("span", { class: "guide-label" }, slider.words.label), " ",
+        h("span", { class: "slider-value", vars: { widest } }, withUnit(slider, slider.value))),
+      h("span", { class: "slider-hint", lang }, status || hint)),
+    h("div", { class: "slider-track" },
+      h("span", { "aria-hidden": true }, withUnit(slider, values[0])),
+      rangeInput(slider, isLocked),
+      h("span", { "aria-hidden": true }, withUnit(slider, values.at(-1))),
+      isLocked && unlockButton(t, slider, lang)),
+    !isNoteInPlayer && h("div", { "class": "slider-note", "aria-live": "polite" }, slider.note),
+    // An author's handout keeps its answers back, while the course prints all of them.
+    !(isLocked && playground?.authorGuide) && paperNotes(slider));
+}
+
+/**
+ * The input counts the stops, since the values need not be evenly spaced.
+ * @param {Slider} slider
+ * @param {boolean} isLocked
+ */
+function rangeInput(slider, isLocked) {
+  const { values } = slider.plan;
+  const index = values.indexOf(slider.value);
+  const max = values.length - 1;
+  const loadPeers = () => void slider.guide.playground?.sliderPeers.load();
+  return h("input", {
+    "type": "range", "min": 0, max, "value": String(index), "disabled": isLocked,
+    "aria-label": plain(slider.words.label),
+    "aria-valuetext": withUnit(slider, slider.value),
+    "vars": { filled: `${100 * index / max}%` },
+    "onpointerenter": loadPeers,
+    "onfocus": loadPeers,
+    oninput(/** @type {{ target: HTMLInputElement }} */ { target }) {
+      slider.move(values[Number(target.value)] ?? slider.value);
+    },
+    onclick() { // a press on the thumb changes no value, but should show it
+      if (!slider.chosen) slider.move(slider.value);
+    },
+  });
+}
+
+/**
+ * @param {Translate} t
+ * @param {Slider} slider
+ * @param {string | undefined} lang
+ */
+function unlockButton(t, slider, lang) {
+  const onclick = (/** @type {{ currentTarget: HTMLElement }} */ { currentTarget }) => {
+    const input = currentTarget.parentElement?.querySelector("input");
+    slider.move(slider.value);
+    queueMicrotask(() => input?.focus()); // after the render that enables it
+  };
+  return h("button", { type: "button", class: "tool", lang, onclick }, t("slider.unlock"));
+}
+
+/**
+ * Paper cannot be dragged, so it lists every note with its values.
+ * @param {Slider} slider
+ */
+function paperNotes(slider) {
+  const all = slider.plan.values;
+  return h("div", { class: "slider-notes" }, slider.words.notes.map(({ values, words }) => {
+    if (values.length === all.length) return fillWords(words, String(slider.value));
+    const range = describeValues(values, all);
+    return h("p", null, h("b", null, withUnit(slider, range), ": "), fillWords(words, range));
+  }));
+}
