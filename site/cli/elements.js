@@ -8,6 +8,7 @@ import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { translator } from "../ui/i18n.js";
 import { textOf } from "../ui/playground/lesson.js";
+import { sliderMistake } from "../ui/playground/slider-markup.js";
 import { sourceOf } from "../ui/playground/source.js";
 import { checkButtons } from "./buttons.js";
 import { commandsIn, exerciseWarnings } from "./exercise.js";
@@ -18,6 +19,7 @@ import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
 import { lineAt } from "./page.js";
 import { Places } from "./places.js";
 import { checkScript, differenceOf, reportKafkaNotes, suggestion } from "./scripts.js";
+import { checkSlider } from "./slider.js";
 import { WORDS, checkIcons, checkText } from "./slips.js";
 import { checkSteps } from "./steps.js";
 
@@ -27,6 +29,7 @@ import { checkSteps } from "./steps.js";
 
 /** The attributes that decide what a lesson plays. */
 const PLAYED = /^(script|src|preset|setup|goal|solution|commands|expected|data-run|data-expect)$/;
+const PLAYED_BY_SLIDER = /^data-(script|values?)$/;
 const REMOTE = /^\s*(\w+:|\/\/)/;
 /** The engine's problems with an exercise that is too easy, but works. */
 const TOO_EASY = /^the goal (is met by|passes once)/;
@@ -56,6 +59,11 @@ export async function checkElement(context, page, element) {
   const isDemo = element.tag === "klog-demo";
   report.checked[isDemo ? "demo" : "playground"]++;
   const unsound = guessErrors(element);
+  const mistake = sliderMistake(t, element);
+  if (mistake) {
+    const { places, start } = /** @type {Node} */ (mistake.node);
+    unsound.push({ offset: places[mistake.attribute] ?? start, message: mistake.message });
+  }
   for (const { offset, message } of unsound) report.error(at(offset), message);
   if (unsound.length > 0) return;
   try {
@@ -86,7 +94,7 @@ function noFile(name, url, { base }) {
  */
 function hasComputedPart(node) {
   if (typeof node === "string") return false;
-  const isWords = [...WORDS, "question", "choice"].includes(node.props.slot ?? "") &&
+  const isWords = [...WORDS, "question", "choice", "note"].includes(node.props.slot ?? "") &&
     !descendants(node).some(({ props }) => props.slot);
   return !isWords && (node.isComputed || node.children.some(hasComputedPart));
 }
@@ -106,7 +114,9 @@ export function whyUnknown(element) {
       if (key.startsWith("{") || key === "v-bind") return "a template computes its attributes";
       const name = key.replace(/^(v-bind)?:/, "");
       if (name === "poster" || name === "present") continue;
-      if (!PLAYED.test(name) && (node !== element || GLOBAL.test(name))) continue;
+      const isOfSlider = ["slider", "note"].includes(node.props.slot ?? "");
+      const isPlayed = PLAYED.test(name) || isOfSlider && PLAYED_BY_SLIDER.test(name);
+      if (!isPlayed && (node !== element || GLOBAL.test(name))) continue;
       if (name !== key || node.templated.includes(key)) return `a template computes ${name}`;
       if (/^(src|expected)$/.test(name) && node === element && REMOTE.test(value)) {
         return `${name} is on another site`;
@@ -187,6 +197,7 @@ async function checkPlayground(context, page, element) {
   const run = await checkScript(context, script, (line) => places.inScript(line));
   if (!run.ok) return;
   await checkSteps(context, source, places, run);
+  await checkSlider(context, source, places);
 
   // The course's build has checked its own presets.
   const isOwn = (/** @type {string} */ name) => PLAYED.test(name) && name !== "preset";

@@ -13,6 +13,8 @@ export const GLOBAL = new RegExp("^(id|class(name)?|style|title|lang|dir|hidden|
   "suppresshydrationwarning|.*:.*)$");
 const OF_STEP = ["data-run", "data-expect", "data-key-event", "data-open"];
 const OF_CHOICE = ["data-expect", "data-on"];
+const OF_SLIDER = ["data-values", "data-value", "data-unit", "data-script", ...OF_STEP];
+const OF_NOTE = ["data-values", "data-expect"];
 /** The slots of which the element reads only the first. */
 const SINGLE = ["setup", "goal", "solution", "expected"];
 /** What generators and test tools add to any element. */
@@ -61,13 +63,17 @@ export function markupErrors(element) {
       add(start, `the element already has its ${name}, and ignores this one: merge them`);
     }
   }
+  const hasSlider = descendants(element).some(({ props }) => props.slot === "slider");
   for (const { props, places, start } of [element, ...descendants(element)]) {
     const { slot } = props;
     if (slot && start !== element.start && !slots.includes(slot)) {
       add(start, `unknown slot "${slot}": use ${slots.join(", ") || "none"}`);
-    } else if (slot !== "step") {
+    } else if (slot === "note" && !hasSlider) {
+      add(start, 'slot="note" works only inside a slot="slider"');
+    } else if (slot !== "step" && slot !== "slider") {
+      const takesExpect = slot === "choice" || slot === "note";
       const name = OF_STEP.find((each) =>
-        each in props && (slot !== "choice" || each !== "data-expect"));
+        each in props && (!takesExpect || each !== "data-expect"));
       if (name) add(places[name] ?? start, `${name} works only on a child with slot="step"`);
     }
   }
@@ -94,7 +100,8 @@ function wantedOf(name, type, value) {
  * @returns {Pitfall[]}
  */
 export const markupWarnings = (element) => [...ignoredBy(element, "step", OF_STEP),
-  ...ignoredBy(element, "choice", OF_CHOICE), ...forgottenSlots(element)];
+  ...ignoredBy(element, "choice", OF_CHOICE), ...ignoredBy(element, "slider", OF_SLIDER),
+  ...ignoredBy(element, "note", OF_NOTE), ...forgottenSlots(element)];
 
 /**
  * Fallback content comes before or after a lesson's parts, so words among them are a part too.

@@ -48,7 +48,15 @@ export class Places {
     /** @type {(parent: Node, slot: string, nth: number) => Node} */
     const child = (parent, slot, nth) =>
       descendants(parent).filter(({ props }) => props.slot === slot)[nth] ?? parent;
-    const { places, start, inside } = child(child(this.element, "step", index), "choice", choice);
+    const node = child(child(this.element, "step", index), "choice", choice);
+    return this.inAttribute(node, attribute, text, line);
+  }
+
+  /**
+   * Finds a line of a child's attribute.
+   * @type {(node: Node, attribute: string, text: string, line: number) => Place}
+   */
+  inAttribute({ places, start, inside }, attribute, text, line) {
     return find(this.page, places[attribute] ?? start, inside, text, line);
   }
 

@@ -13,8 +13,8 @@ import { rendersMarkdown } from "./pitfalls.js";
 /** @import { Node } from "./html.js" */
 /** @import { Places } from "./places.js" */
 
-const SCRIPTS = ["script", "setup", "goal", "solution", "data-run", "data-expect"];
-export const WORDS = ["task", "step", "hint", "explanation"];
+const SCRIPTS = ["script", "setup", "goal", "solution", "data-script", "data-run", "data-expect"];
+export const WORDS = ["task", "step", "slider", "hint", "explanation"];
 const MARKS = /(?<![\w*])\*\*[^\s*](?:[^*]*[^\s*])?\*\*(?![\w*])|`[^\s`](?:[^`]*[^\s`])?`/g;
 /** The commands that can bring a new client or group onto the stage. */
 const STARTERS = ["producer", "consumer", "send", "delete", "fetch", "txn"];

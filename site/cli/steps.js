@@ -66,12 +66,12 @@ export async function checkSteps({ engine, report }, { script, steps, views }, p
 
 /**
  * Checks what a step asks of the cluster view.
- * @param {Source["steps"][number]} step
+ * @param {{ open?: string, keyEvent: string }} step
  * @param {string[]} views
  * @param {Story} story
  * @returns {Generator<[attribute: string, message: string]>}
  */
-function* clusterErrors({ open, keyEvent }, views, story) {
+export function* clusterErrors({ open, keyEvent }, views, story) {
   if (!open && keyEvent !== HEADLINE) return;
   const { partitions, headlines } = new Recording(story).stateAt(Infinity);
   const hasView = views.includes("cluster");

@@ -12,6 +12,7 @@ import { END, at, notBefore, playRange, stay } from "./cue.js";
 import { Exercise } from "./exercise.js";
 import { guides } from "./guide.js";
 import { History } from "./history.js";
+import { isPlayingIntro, playIntro } from "./intro.js";
 import { Layout } from "./layout.js";
 import { closeLink, openLink } from "./link.js";
 import { savedScriptOf, withSetup } from "./persistence.js";
@@ -368,6 +369,7 @@ export class Playground {
     this.check.close();
     this.errors = errors;
     this.notes = story?.notes ?? [];
+    const isFirstPicture = !this.shown;
     const isRejected = exit === 2;
     if (story && answer !== this.shown && !(isRejected && this.shown)) { // a typo keeps the picture
       const isSame = confirms(answer, this.shown);
@@ -376,6 +378,7 @@ export class Playground {
     }
     if (isRejected) player.pause();
     else if (range) playRange(this, range);
+    if (isFirstPicture) playIntro(this);
     if (errors[0] && !player.isPlaying) player.say(t("play.error", errors[0]));
     this.context.update();
   }
@@ -390,7 +393,8 @@ export class Playground {
   /** @private */
   moved() {
     // Playing the opening state is the reader's first press.
-    if (this.player.isPlaying && !this.hasRun && !this.cue) this.start(stay());
+    const isFirstPress = this.player.isPlaying && !this.hasRun && !this.cue;
+    if (isFirstPress && !isPlayingIntro(this)) this.start(stay());
     this.batches.follow();
     this.check.follow();
     this.context.update();

@@ -30,7 +30,7 @@ export class Results {
   /** @returns {KlogLessonResult} */
   current() {
     const { guide, source, shown, errors } = this.playground;
-    if (guide && shown && errors.length === 0) {
+    if (guide && !guide.slider?.chosen && shown && errors.length === 0) {
       this.stepsFinished = Math.max(this.stepsFinished, guide.begun);
     }
     const hints = source?.hints.length ?? 0;

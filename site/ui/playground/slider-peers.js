@@ -46,10 +46,11 @@ export class SliderPeers {
   async runEnds(engine) {
     const { guide, context: { lang, host } } = this.playground;
     const stops = guide?.slider?.stops ?? [];
-    const options = { lang, story: true, timeoutMs: host.timeout };
+    const options = { lang, story: true };
+    const call = { timeoutMs: host.timeout };
     try {
       for (const { script } of [...stops.slice(0, 1), ...stops.slice(-1)]) {
-        const { story, steps } = await callPlay(engine, script, options);
+        const { story, steps } = await callPlay(engine, script, options, call);
         if (story) this.recordings.push(new Recording(story, steps));
       }
     } catch (error) {
