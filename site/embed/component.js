@@ -50,6 +50,7 @@ export class Component {
     /** @type {string[]} the style sheets that the root has adopted */
     this.styles = [];
     this.identity = "";
+    this.label = "";
     /** @type {Context["lang"]} */
     this.lang = "en";
     /** @type {Session | null} */
@@ -107,6 +108,7 @@ export class Component {
     const { host, kind } = this;
     reclaimContent(host);
     this.poster.read(host);
+    this.label = kind.label(host);
     const lang = languageOf(host);
     const identity = JSON.stringify([lang, host.base, host.workerUrl, kind.identity(host)]);
     if (identity !== this.identity) {
@@ -351,7 +353,7 @@ export class Component {
     const poster = hasControls && this.posterView();
     const focused = this.root.activeElement;
     render(this.root, h("div", { role: "group", lang,
-      class: host.present ? "frame presenting" : "frame", "aria-label": kind.label(host) },
+      class: host.present ? "frame presenting" : "frame", "aria-label": this.label },
     hasControls && this.controls(),
     poster ? h("div", { class: "ui opening" }, poster) : !content && !setup.course
       && h("p", { class: "ui paper" }, translator(lang)("run.unprinted")),

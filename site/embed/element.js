@@ -3,6 +3,7 @@
 
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { refetch, reloading } from "../ui/reload.js";
+import { headingBefore } from "./accessible-name.js";
 import { Component } from "./component.js";
 import { restoreScenario } from "./host-page.js";
 import { setup } from "./session.js";
@@ -15,6 +16,8 @@ const TIMEOUT_MS = 30_000;
 
 /** @type {Parser} */
 const text = (value) => value;
+/** @type {Parser} */
+const boolean = (value) => value !== null && value !== "false";
 /** @type {(...names: string[]) => Parser} the first name is the default */
 const oneOf = (...names) => (value) =>
   names.find((name) => name === value?.toLowerCase()) ?? names[0];
@@ -31,7 +34,7 @@ const url = (suffix, fallback) => (value, { baseURI }) => {
 const COMMON = {
   loading: (value, host) =>
     oneOf("click", "lazy", "eager")(value ?? (Reflect.get(host, "present") ? "eager" : null), host),
-  present: (value) => value !== null && value !== "false",
+  present: boolean,
   timeout: (value) => /^\d+$/.test(value ?? "") ? Number(value) : TIMEOUT_MS,
   theme: oneOf("auto", "light", "dark"),
   base: url("/", () => setup.home),
@@ -164,7 +167,7 @@ function reflect(prototype, parsers) {
 export const KlogDemoElement = elementClass({
   isDemo: true,
   createView: (views, context) => views.demo(context),
-  label: (host) => `Demo ${host.demo}`,
+  label: (host) => [`Demo ${host.demo}`, headingBefore(host)].filter(Boolean).join(": "),
   identity: (host) => [host.demo, host.section, host.icons],
   input: (host) => ({ demo: host.demo, options: Object.fromEntries(Object.keys(FLAGS)
     .map((name) => [name, host.getAttribute(attributeOf(name))])
@@ -177,14 +180,18 @@ export const KlogDemoElement = elementClass({
 
 export const KlogPlaygroundElement = elementClass({
   createView: (views, context) => views.playground(context),
-  label: () => "Playground",
+  label: (host) => headingBefore(host) || "Playground",
   identity: (host) => [host.textContent, SOURCE.map((name) => host[name]),
     [...host.querySelectorAll("[data-run]")].map((step) => step.dataset.run)],
   input: (host) => ({ script: host.script ?? "" }),
   showsView: () => true,
   needsCluster: ({ views, preset }) => views === null
     ? setup.files.clusterPresets?.includes(preset) ?? false : /\bcluster\b/i.test(views),
-}, Object.fromEntries(SOURCE.map((name) => [name, text])));
+}, {
+  ...Object.fromEntries(SOURCE.map((name) => [name, text])),
+  layout: oneOf("default", "lesson"),
+  timeline: boolean,
+});
 
 /**
  * Defines <klog-demo>, under another name if one is given, unless the name is taken.

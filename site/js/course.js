@@ -61,8 +61,11 @@ export function startPage({ tools = [], views = commonViews, single } = {}) {
   const language = lang === "th" ? "th" : "en";
   Object.assign(__KLOG_MESSAGES__[language], messages);
   Object.assign(__KLOG_CONTENT__, content);
-  const playground = language === "th" ? "playground.html" : "en/playground.html";
-  playgroundPage.url = single ? `#/${playground}` : at(playground);
+  const pageURL = (/** @type {string} */ file) => {
+    const path = language === "th" ? file : `en/${file}`;
+    return single ? `#/${path}` : at(path);
+  };
+  playgroundPage.url = pageURL("playground.html");
   const savesData = Reflect.get(navigator, "connection")?.saveData === true;
   for (const element of all("klog-demo, klog-playground")) {
     element.setAttribute("loading", savesData ? "click" : "lazy");
@@ -78,6 +81,7 @@ export function startPage({ tools = [], views = commonViews, single } = {}) {
       toggleFullScreen,
       loadCluster: async () => (await import("../ui/cluster/index.js")).cluster,
       scope: root.pathname + name,
+      pictureKey: pageURL("picture-key.html"),
       downloadMB: data.downloadMb ?? "",
       recordedRuns: async (host) => getSession().engine?.rung ? [] : recordedRuns(host),
       embed: data.embedIntegrity ? { script: at("embed/klog-demo.js"), frame: at("embed.html"),

@@ -62,7 +62,7 @@ function revealStage({ target }) {
 }
 
 /**
- * Scrolls to what a pressed step unfolds: its note, and then the next step with its question. The
+ * Scrolls to the step after a pressed one, and to the question that it unfolds. The pressed
  * step itself stays in view, and a reader who has scrolled since is left alone.
  * @param {HTMLElement} list
  */
@@ -117,8 +117,7 @@ const pinnedOf = (element) =>
 
 /** @param {Element} element */
 const playerOf = (element) =>
-  [...pinnedOf(element)?.shadowRoot?.querySelectorAll(".deck, .player-box") ?? []]
-    .find(({ clientHeight }) => clientHeight > 0);
+  pinnedOf(element)?.shadowRoot?.querySelector(":not(.demo) > .player-box");
 
 /**
  * Returns the pinned player of an element's section, if the element has scrolled under it.
@@ -130,9 +129,9 @@ function coverOf(element) {
   if (!player || player.contains(element) || element.closest(".exhibits")) return null;
   const [cover, box] = [player.getBoundingClientRect(), element.getBoundingClientRect()];
   const isBeside = box.right <= cover.left;
-  // A demo's Run button may stand above its player.
-  const isBefore = host === pinned ? element.closest(".ui.task") && box.top < cover.top
-    : pinned?.compareDocumentPosition(element) === element.DOCUMENT_POSITION_PRECEDING;
+  // The steps come before their player in the tab order, but stand under it.
+  const isBefore = host !== pinned && !element.closest(".steps")
+    && pinned?.compareDocumentPosition(element) === element.DOCUMENT_POSITION_PRECEDING;
   return isBeside || isBefore || box.top >= cover.bottom - 1 ? null : player;
 }
 

@@ -11,6 +11,16 @@ import { h } from "./dom.js";
 export const layoutOf = (host) => host.dataset.layout ?? "";
 
 /**
+ * Reports whether an element has the lesson layout. A slide has a layout of its own.
+ * @param {HTMLElement} host
+ */
+export function hasLessonLayout(host) {
+  if (Reflect.get(host, "present")) return false;
+  const isInChapter = !["", "window"].includes(layoutOf(host));
+  return isInChapter || Reflect.get(host, "layout") === "lesson";
+}
+
+/**
  * Keeps a spacer as high as the box before it. Beside guided steps on a phone, that box spans
  * the whole section so that it can stick, and the spacer holds its place.
  * @param {HTMLElement} spacer
@@ -31,15 +41,13 @@ function matchPrevious(spacer) {
  * @param {Child} [boxes.lanes] the rest of the player's card
  * @param {Child} boxes.details
  * @param {string} [boxes.state] classes for the style sheet
- * @param {{ lanes: number } | false} [boxes.deck] beside the course's steps, the player and its
- *   lanes are one box
+ * @param {boolean} [boxes.isBesideSteps] the page has the element's guided steps
  */
-export function frame({ head, player, lanes, details, state = "", deck }) {
-  const both = [player && h("div", { class: "player-box" }, player),
-    lanes && h("div", { class: "lanes-box" }, lanes)];
-  return h("div", { class: `boxes ${state}` }, head,
-    deck ? [h("div", { class: "deck", vars: deck }, both),
-      h("div", { class: "spacer", mount: matchPrevious })] : both,
+export function frame({ head, player, lanes, details, state = "", isBesideSteps }) {
+  return h("div", { class: `boxes ${state}${isBesideSteps ? " beside-steps" : ""}` }, head,
+    player && h("div", { class: "player-box" }, player),
+    isBesideSteps && h("div", { class: "spacer", mount: matchPrevious }),
+    lanes && h("div", { class: "lanes-box" }, lanes),
     h("div", { class: "details" }, details));
 }
 

@@ -31,6 +31,8 @@ export interface Course {
   embed: { script: string; integrity: string; frame: string } | null;
   /** the size of the engine; "" if it needs no download */
   downloadMB: string;
+  /** the URL of the page that explains the picture's marks */
+  pictureKey: string;
   /** the build's runs of an element's guide; none once the engine has loaded */
   recordedRuns(host: HTMLElement): Promise<RecordedRun[]>;
   /** downloads the cluster view, for an element whose Context lacks it */

@@ -43,7 +43,7 @@ export function findingView(t, finding) {
   return h("div", { class: "finding" },
     h("p", null, finding.story),
     h("klog-playground", { key: script, script, views: "cluster script", controls: "download",
-      loading: "eager", "data-layout": "card", mount }),
+      loading: "eager", timeline: true, "data-layout": "card", mount }),
     // In this tab, the way back would find the editor empty.
     h("a", { href: shareLink(playgroundPage.url, script), target: "_blank" },
       t("audit.playground")));

@@ -1,7 +1,9 @@
 // The clock and the sentence of a Kafka-mode story, which is mostly the engine's headline.
 
 import { h } from "../dom.js";
-import { clockText, narration, sentenceSize } from "../player/sentence.js";
+import {
+  captionIn, clockText, narration, sentenceSize, spaceForCaptions,
+} from "../player/sentence.js";
 import { icon } from "../stage/marks.js";
 import { SILENCE, gistOf, textOf } from "./legs.js";
 
@@ -67,6 +69,7 @@ export class HeadlineRow {
     if (!clock.followsClock || gistOf(words) !== gistOf(this.announced)) this.announced = words;
     // The row grows for a record's journey.
     const size = mark ? 14 : sentenceSize(textOf(words), width, height);
+    const caption = this.overdue ? null : captionIn(player);
     const mayScroll = width > 0 && size === 12;
     const ms = clock.nowMs - clock.recording.startMs;
     return [
@@ -74,10 +77,13 @@ export class HeadlineRow {
         icon(this.overdue ? "wait" : runner.isAwaited ? "pause" : "clock", 16),
         timeText(t, clock.followsClock ? ms - ms % 1000 : ms),
         runner.isAwaited && h("small", null, t("cluster.player.paused"))),
-      h("p", { class: !this.overdue && notice && "notice", vars: { size: `${size}px` },
-        tabindex: mayScroll && 0, "aria-hidden": !mayScroll },
-      words.lead && [h(mark ? "mark" : "b", null, words.lead), " "], words.rest),
-      h("span", { "class": "announced", "aria-live": "polite" }, textOf(this.announced)),
+      caption ? h("p", { class: "caption" }, caption.content)
+        : h("p", { class: !this.overdue && notice && "notice", vars: { size: `${size}px` },
+          tabindex: mayScroll && 0, "aria-hidden": !mayScroll },
+        words.lead && [h(mark ? "mark" : "b", null, words.lead), " "], words.rest),
+      h("span", { "class": "announced", "aria-live": "polite" },
+        caption?.text ?? textOf(this.announced)),
+      spaceForCaptions(player),
     ];
   }
 }

@@ -65,8 +65,8 @@ export class ClusterPlayer extends Player {
 
   /** @returns {boolean} */
   get isCompact() {
-    const { layout, isSlide, authorGuide } = this.cluster.playground;
-    return this.isLesson || layout.hasDrawers || isSlide || authorGuide !== null;
+    const { isSlide, authorGuide } = this.cluster.playground;
+    return this.isLesson || isSlide || authorGuide !== null;
   }
 
   /**

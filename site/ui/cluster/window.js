@@ -45,7 +45,7 @@ export class WindowLayout {
     return frame({
       state: isTimed ? "in-kafka-mode" : "",
       player: [this.header(isTimed), isTimed ? retry : layout.controls(),
-        layout.player(false, isTimed ? this.phoneButtons() : undefined)],
+        layout.player(isTimed ? this.phoneButtons() : undefined)],
       lanes: [!isTimed && player.lanesView(), layout.extras(source)],
       details: [alert, this.examples(), playground.bytes && layout.bytes.view(),
         layout.script(layout.verdict(), confirmation(playground)), layout.paper()],

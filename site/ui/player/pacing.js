@@ -13,6 +13,7 @@
  * @property {Beat} beat
  * @property {number} moveMs
  * @property {number} holdMs how long its end state then stands
+ * @property {number} [noteAtMs] from when a caption's note shows, counted from the beat's start
  * @property {Beat | undefined} told the beat whose sentence shows meanwhile
  */
 
@@ -53,6 +54,17 @@ function naturalMs(beat, isCalm) {
   return isRoutine ? 250 : 600;
 }
 
+/**
+ * Reports whether a beat sets other records in motion than those that a sentence is about.
+ * @param {Beat} beat
+ * @param {Beat} told
+ */
+function changesSubject({ event: { to, records } }, told) {
+  const subject = told.event.records;
+  if (!to || records.length === 0 || subject.length === 0) return false;
+  return !records.some((record) => subject.includes(record));
+}
+
 /** @param {Timing[]} timings */
 const lengthOf = (timings) => timings.reduce((sum, each) => sum + each.moveMs + each.holdMs, 0);
 
@@ -77,6 +89,10 @@ export function schedule(beats, { motionMs, totalMs }, { key, isCalm, sentenceOf
     let unreadMs = 0;
     return beats.map((beat) => {
       const isKey = beat === key;
+      if (speaking && speaking.beat !== key && changesSubject(beat, speaking.beat)) {
+        speaking.holdMs = Math.max(0, unreadMs);
+        speaking = undefined;
+      }
       /** @type {Timing} */
       const timing = { beat, told: speaking?.beat, holdMs: isKey && !isCalm ? KEY_HOLD_MS : 0,
         moveMs: isKey ? KEY_MS : msOf(beat) };

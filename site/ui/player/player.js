@@ -31,6 +31,13 @@ import { transportButtons } from "./transport.js";
  * @typedef {"stage" | "sentence" | "buttons" | "scrubber" | "kafkaNotes" | "lanes" | "tools"} Part
  */
 
+/**
+ * `extra` ends the transport. `empty` stands on the stage, or under the poster, until there is a
+ * story.
+ * @typedef {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child,
+ *   guess?: Guess | null, isFitted?: boolean, poster?: Child }} ViewOptions
+ */
+
 /** When events pass faster than this, only the stage keeps up with every one. */
 const MIN_REPORT_MS = 200;
 /** Briefer events would only flicker, so the stage too is drawn at that interval. */
@@ -66,6 +73,10 @@ export class Player {
     this.isTimed = false;
     /** it is in the lesson layout: one large picture, one sentence and one row of buttons */
     this.isLesson = false;
+    /** @type {() => import("./captions.js").Caption[]} an author's words for the story */
+    this.captions = () => [];
+    /** the sentence's box has room for this text */
+    this.longestCaption = "";
     /** @type {Recording[]} a slider's runs at both of its ends, for which the axes leave room */
     this.peers = [];
     /** what the cluster view shows: a partition, "overview", or "" for the story's default */
@@ -233,6 +244,7 @@ export class Player {
   animate(start) {
     const { playhead, loop } = this;
     playhead.isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
+    playhead.captions = this.captions();
     start();
     loop.frameAt = performance.now();
     if (playhead.isPlaying && !loop.isRunning) {
@@ -255,14 +267,21 @@ export class Player {
     this.report();
   }
 
-  /**
-   * @param {{ faults?: Faults, extra?: Child, range?: number[], empty?: Child,
-   *   guess?: Guess | null, isFitted?: boolean, poster?: Child }} [options] extra ends the
-   *   transport; empty stands on the stage, or under the poster, until there is a story
-   */
-  view({ faults = () => [], extra, range = [0, Infinity], empty = null, guess = null,
-    isFitted = false, poster } = {}) {
+  /** @param {ViewOptions} [options] */
+  view(options = {}) {
     const { stage, sentence, kafkaNotes } = this.surfaces;
+    this.prepare(options);
+    return this.box(stage.view(), sentence.view(), this.transportView(options.extra),
+      kafkaNotes.view());
+  }
+
+  /**
+   * Takes what the element around the player decides, and brings the surfaces up to date.
+   * @param {ViewOptions} [options]
+   */
+  prepare({ faults = () => [], range = [0, Infinity], empty = null, guess = null,
+    isFitted = false, poster } = {}) {
+    this.playhead.captions = this.captions();
     this.faults = faults;
     this.empty = empty;
     this.poster = !this.recording && poster;
@@ -274,11 +293,14 @@ export class Player {
       this.isStale = true;
     }
     if (this.isStale || !this.recording) this.draw();
-    else stage.draw(); // its fault buttons are the element's
+    else this.surfaces.stage.draw(); // its fault buttons are the element's
+  }
+
+  /** @param {...Child} parts of the player */
+  box(...parts) {
     const isUnplayed = this.playhead.count <= this.limits.first;
     const classes = `player${isUnplayed ? " unplayed" : ""}${this.isTimed ? " timed" : ""}`;
-    return h("div", { class: classes, onkeydown: this.onkeydown },
-      stage.view(), sentence.view(), this.transportView(extra), kafkaNotes.view());
+    return h("div", { class: classes, onkeydown: this.onkeydown }, parts);
   }
 
   /** @type {(width: number, height: number) => Child} */
@@ -366,12 +388,12 @@ export class Player {
   /** @type {(elapsedMs: number, now: number) => void} */
   advance(elapsedMs, now) {
     const { playhead, loop, surfaces } = this;
-    const { shown, told } = playhead;
+    const { shown, told, caption } = playhead;
     playhead.advance(surfaces.stage.isDisplayed ? elapsedMs : Infinity);
     const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS
       && this.chores.length === 0;
     const isAnimated = (playhead.timing?.moveMs ?? 0) / this.speed >= MIN_ANIMATED_MS;
-    if (playhead.told !== told) surfaces.sentence.draw();
+    if ((playhead.caption ?? playhead.told) !== (caption ?? told)) surfaces.sentence.draw();
     if (!playhead.isPlaying) this.report();
     else if (isDue) this.reportGradually();
     else {

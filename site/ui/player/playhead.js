@@ -1,11 +1,22 @@
 // Where a story is, and how fast it moves. It has no clock of its own: advance() moves it.
 
 import { beatsOf, beatsWithin } from "./beats.js";
-import { schedule } from "./pacing.js";
+import { addReadingTime, captionOf, noteAfter } from "./captions.js";
+import { PACES, schedule } from "./pacing.js";
 
 /** @import { Beat } from "./beats.js" */
+/** @import { Caption } from "./captions.js" */
 /** @import { Pace, Timing } from "./pacing.js" */
 /** @import { Event, Recording } from "./recording.js" */
+
+/**
+ * What play() has set in motion.
+ * @typedef {object} Plan
+ * @property {number} first the index of its first beat
+ * @property {Timing[]} timings
+ * @property {Beat | undefined} key
+ * @property {Caption[]} captions those that tell it
+ */
 
 /** Far enough into a beat for it to be the current one. */
 const BEGUN = 1e-6;
@@ -25,7 +36,9 @@ export class Playhead {
     this.target = 0;
     /** reduced motion: a beat shows its end state for as long as it lasts */
     this.isCalm = false;
-    /** @private @type {{ first: number, timings: Timing[], key: Beat | undefined } | null} */
+    /** @type {Caption[]} */
+    this.captions = [];
+    /** @private @type {Plan | null} */
     this.plan = null;
     /** it stands between two steps, where cue() has put it */
     this.isCued = false;
@@ -74,6 +87,15 @@ export class Playhead {
     return key ? beats[beatsWithin(beats, key.index)] : beat;
   }
 
+  /** The author's words for this moment; null where the engine's sentence shows. */
+  get caption() {
+    const { beat, plan, timing } = this;
+    if (!this.isPlaying) return noteAfter(this.captions, this.time);
+    const current = beat && plan && captionOf(plan.captions, beat);
+    if (!current) return null;
+    return this.spentMs >= (timing?.noteAtMs ?? Infinity) ? current.note : current.label;
+  }
+
   /** The index of the key event, once it has been played. */
   get keyEvent() {
     const key = this.plan?.key;
@@ -116,7 +138,7 @@ export class Playhead {
    * @param {(events: Event[]) => Event | undefined} chooseKey among the events to be played
    */
   play(target, pace, chooseKey) {
-    const { position, recording, isCalm, sentenceOf } = this;
+    const { position, recording, isCalm } = this;
     this.target = Math.max(position, Math.min(target, this.beats.length));
     if (!this.isPlaying) return;
     const first = Math.floor(position);
@@ -124,7 +146,14 @@ export class Playhead {
     const event = chooseKey(recording.events.slice(beats[0]?.event.index, beats.at(-1)?.end));
     const key = event ? beats[beatsWithin(beats, event.index)] : beats.at(-1);
     this.isCued = false;
-    this.plan = { first, key, timings: schedule(beats, pace, { key, isCalm, sentenceOf }) };
+    const isWatched = pace === PACES.watch;
+    // Next plays one event, and the reader who presses it wants to hear about that event.
+    const captions = isWatched && beats.length === 1 ? [] : this.captions;
+    const sentenceOf = (/** @type {Beat} */ beat) =>
+      captionOf(captions, beat)?.label ? "" : this.sentenceOf(beat);
+    const timings = schedule(beats, pace, { key, isCalm, sentenceOf });
+    addReadingTime(timings, captions, isWatched);
+    this.plan = { first, key, timings, captions };
     this.position += BEGUN;
     this.spentMs = (position - first) * (this.timing?.moveMs ?? 0);
     this.advance(0);

@@ -48,8 +48,25 @@ export function narration({ t, notice, account, recording, playhead: { told, cou
   return { mark: "", text: told ? sentenceOf(t, told) : "" };
 }
 
-/** @param {Player} player */
-function elapsedMs({ playhead: { recording: { events, steps }, beats, time }, limits }) {
+/**
+ * Returns the author's words, unless the player has something more urgent to say.
+ * @param {Player} player
+ */
+export const captionIn = ({ notice, account, playhead }) =>
+  notice || account ? null : playhead.caption;
+
+/**
+ * An unseen copy of the longest caption, which gives the sentence's box its height.
+ * @param {Player} player
+ */
+export const spaceForCaptions = ({ isLesson, longestCaption }) =>
+  isLesson && h("span", { "class": "longest", "data-text": longestCaption });
+
+/**
+ * @param {Player} player
+ * @param {number} time counted in events
+ */
+function elapsedMs({ playhead: { recording: { events, steps }, beats }, limits }, time) {
   const opening = beats[limits.first]?.event;
   const now = events[Math.ceil(time) - 1];
   if (!opening || !now) return 0;
@@ -84,15 +101,19 @@ export const sentenceSize = (text, width, height) => (width < NARROW
  * @param {number} height
  */
 export function sentenceView(player, width, height) {
-  const { t } = player;
+  const { t, playhead, limits } = player;
+  const caption = captionIn(player);
   const { mark, text } = narration(player);
   const size = sentenceSize(mark + text, width, height);
+  const doesTimePass = elapsedMs(player, playhead.beats[limits.last - 1]?.end ?? 0) > 0;
+  const live = { "aria-live": "polite", "aria-atomic": true };
   return [
-    h("span", { class: "clock", title: t("player.clock") },
-      player.recording && [icon("clock", 16), clockText(t, elapsedMs(player))]),
-    h("p", { class: player.notice && "notice", vars: { size: `${size}px` },
-      tabindex: width > 0 && text !== "" && size === 12 && 0,
-      "aria-live": "polite", "aria-atomic": true },
-    mark && h("mark", null, mark), text),
+    (doesTimePass || !player.isLesson) && h("span", { class: "clock", title: t("player.clock") },
+      player.recording && [icon("clock", 16), clockText(t, elapsedMs(player, playhead.time))]),
+    caption ? h("p", { class: "caption", ...live }, caption.content)
+      : h("p", { class: player.notice && "notice", vars: { size: `${size}px` },
+        tabindex: width > 0 && text !== "" && size === 12 && 0, ...live },
+      mark && h("mark", null, mark), text),
+    spaceForCaptions(player),
   ];
 }

@@ -40,17 +40,14 @@ export function wrappedLines(lines, marks) {
   }));
 }
 
-/**
- * @param {Playground} playground
- * @param {boolean} isShown a hidden editor cannot scroll, so it marks no line
- */
-export function editorView(playground, isShown) {
+/** @param {Playground} playground */
+export function editorView(playground) {
   const { t, script, errors, notes, player } = playground;
   const { setup = "", commands = "" } = playground.source ?? {};
   const locked = setup.split("\n").length - 1;
   const played = player.recording?.steps[player.step]?.line ?? 0;
   // At rest in the setup, the reader's first line matters more.
-  const current = isShown && !playground.check.shown
+  const current = !playground.check.shown
     && (setup && played <= locked && !player.isPlaying ? locked + 1 : played);
   const lines = script.split("\n");
   const failed = new Set(errors.map(({ line }) => line));

@@ -128,7 +128,7 @@ export class Exercise {
    */
   paperView({ goal, setup, start, steps }) {
     const { t, layout, actions, script } = this.playground;
-    const isPrintedElsewhere = layout.hasScript || layout.standIn.printsScript;
+    const isPrintedElsewhere = layout.hasScript && !layout.isLesson || layout.standIn.printsScript;
     if (isPrintedElsewhere || !goal && !actions.has("settings")) return null;
     // The steps' lines would give away what their questions ask.
     const lines = steps.length > 0 ? setup + start : script;

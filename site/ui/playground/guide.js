@@ -325,7 +325,6 @@ export class Guide {
 
   /**
    * Reports whether a track plays a step with a later switch flipped.
-   * @private
    * @param {number} index
    * @param {number} track
    */

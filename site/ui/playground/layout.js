@@ -4,15 +4,16 @@ import { button, statusLine, stopButton } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel, copyBox } from "../export.js";
-import { card, frame, layoutOf } from "../frame.js";
+import { card, frame, hasLessonLayout, layoutOf } from "../frame.js";
 import { Lazy } from "../lazy.js";
-import { tool } from "../player/transport.js";
 import { fullScreenButton } from "../present/slide.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
 import { SelectedBytes, newestView } from "./bytes.js";
 import { Downloads } from "./downloads.js";
 import { embedView } from "./embed.js";
 import { confirmation, examplesMenu } from "./examples.js";
+import { captionsOf } from "./lesson-captions.js";
+import { LessonLayout } from "./lesson-layout.js";
 import { shareLink } from "./persistence.js";
 import { slideOf } from "./presentation.js";
 import { StandIn } from "./stand-in.js";
@@ -42,8 +43,8 @@ export class Layout {
     this.bytes = new SelectedBytes(playground);
     this.downloads = new Downloads(playground);
     this.embedPanel = new EmbedPanel(playground.context.update);
-    /** @type {"script" | "tools" | "" | null} what covers the lanes; null until the first render */
-    this.drawer = null;
+    /** @type {LessonLayout | null} */
+    this.lesson = null;
     this.isSharing = false;
     /** @type {import("./action-bar.js").ActionBar | null} */
     this.actionBar = null;
@@ -62,14 +63,21 @@ export class Layout {
     return STAGES.some((view) => this.playground.shows(view));
   }
 
-  /** The course's guides always have a script, in a drawer. */
+  /** The course's guides always have a script, in the menu. */
   get hasScript() {
     return this.playground.shows("script") || this.hasGuide && !this.playground.authorGuide;
   }
 
-  /** Reports whether the script and the tools open from the transport, to save room. */
-  get hasDrawers() {
-    return this.hasStage && (this.name === "pinned" || this.name === "card");
+  /** @returns {boolean} */
+  get isLesson() {
+    return this.hasStage && hasLessonLayout(this.playground.context.host);
+  }
+
+  /** Tells the player its layout, which changes when a lesson goes full screen. */
+  configurePlayer() {
+    const { playground, isLesson } = this;
+    playground.player.isLesson = isLesson;
+    playground.player.captions = () => isLesson ? captionsOf(playground) : [];
   }
 
   /** Until the engine has started, nothing but Run may show the author's script running. */
@@ -90,7 +98,7 @@ export class Layout {
   render(source) {
     const { t, playground } = this;
     const { context, warning, difference, authorGuide, exercise } = playground;
-    this.drawer ??= source.goal && playground.shows("script") ? "script" : "";
+    this.configurePlayer();
     const sweeps = Object.entries(SWEEPS).map(([name, create]) =>
       playground.shows(name) && (this.sweeps[name] ??= create(t, context))(playground.steps));
     const alert = [h("div", { class: "alert", role: "alert", hidden: !warning }, warning),
@@ -104,11 +112,15 @@ export class Layout {
       this.window ??= new context.cluster.WindowLayout(playground);
       return this.window.render(source, alert);
     }
-    const { hasGuide, hasStage, hasDrawers } = this;
+    if (this.isLesson) {
+      this.lesson ??= new LessonLayout(this);
+      return this.lesson.render(source, alert, sweeps);
+    }
+    const { hasGuide, hasStage } = this;
     const controls = this.controls();
     const extras = this.extras(source);
     const script = this.hasScript && this.script();
-    const isGolden = playground.shows("expected") && this.name !== "card";
+    const isGolden = playground.shows("expected");
     const verdict = this.verdict(isGolden ? t("play.ready") : "");
     // An exercise's verdict must be in sight of its buttons, and a guide's errors of its steps.
     const isNear = hasStage && !isGolden && (hasGuide || source.goal !== "");
@@ -119,51 +131,43 @@ export class Layout {
     const areBytesNear = hasStage && source.goal !== ""; // flipping one may be the solution
     return frame({
       state: [hasGuide && !source.goal && "guided", steps && "with-steps", !hasStage && "plain",
-        hasDrawers && `drawer-${this.drawer}`, sweeps.some(Boolean) && "with-sweep",
         playground.check.shown && "checking"]
         .filter(Boolean).join(" "),
       head: [task, exercise.paperView(source)],
       player: hasStage && [examples, !hasGuide && controls, playground.check.labelView(),
-        this.player(Boolean(script)), isNear ? verdict : hasGuide && this.failure(),
-        areBytesNear && bytes, hasDrawers && script],
+        this.player(), isNear ? verdict : hasGuide && this.failure(),
+        areBytesNear && bytes],
       lanes: hasStage && [steps, steps && controls, help,
         playground.shows("picture") && playground.player.lanesView(),
-        hasGuide && !steps && controls, hasDrawers && extras],
+        hasGuide && !steps && controls],
       details: [alert,
-        !hasStage && [examples, steps, controls, this.has("play") && this.player(false)],
+        !hasStage && [examples, steps, controls, this.has("play") && this.player()],
         this.has("examples") && confirmation(playground),
         !isGolden && [!isNear && verdict, difference && differenceView(t, difference)],
         !hasStage && help,
         playground.shows("batch") && newestView(playground, isGolden),
         isGolden && this.transcript.expectedView(source.expected, verdict),
-        exercise.goalView(source), !hasDrawers && script,
+        exercise.goalView(source), script,
         !areBytesNear && bytes,
-        sweeps, !hasDrawers && extras, this.paper()],
-      deck: hasGuide && hasDrawers && { lanes: playground.player.tracks.actors.length },
+        sweeps, extras, this.paper()],
     });
   }
 
-  /**
-   * @param {boolean} hasScript
-   * @param {Child} [last] ends the transport
-   */
-  player(hasScript, last = fullScreenButton(this.t, this.playground.context)) {
-    const { t, playground: { player, actions, context } } = this;
-    /** @type {(name: "script" | "tools", label: string) => Child} */
-    const opener = (name, label) => tool(name, label, () => {
-      this.drawer = this.drawer === name ? "" : name;
-      context.update();
-    }, { "aria-expanded": this.drawer === name, "data-opens": name });
-    const { guide, check, shown, setup, source, isSlide: isFitted } = this.playground;
+  /** @param {Child} [last] ends the transport */
+  player(last = fullScreenButton(this.t, this.playground.context)) {
+    const { player, source, isSlide } = this.playground;
+    return [player.view({ ...this.playerOptions(), extra: !isSlide && last }),
+      this.hasStage && source && this.standIn.view(source)];
+  }
+
+  /** @returns {import("../player/player.js").ViewOptions} */
+  playerOptions() {
+    const { actions, context, guide, check, shown, setup, isSlide: isFitted } = this.playground;
     const start = check.shown?.first ?? guide?.start
       ?? (isFitted && shown ? commandsIn(shown, setup) : 0);
-    const view = player.view({ faults: (id) => actions.faults(id), empty: this.emptyStage(),
-      poster: context.poster(),
-      guess: stageGuessOf(guide, context.host), ...start > 0 && { range: [start, Infinity] },
-      isFitted, extra: !isFitted && [this.hasDrawers
-        && [hasScript && opener("script", t("play.script")), opener("tools", t("play.tools"))],
-      last] });
-    return [view, this.hasStage && source && this.standIn.view(source)];
+    return { faults: (id) => actions.faults(id), empty: this.emptyStage(), isFitted,
+      poster: context.poster(), guess: stageGuessOf(guide, context.host),
+      ...start > 0 && { range: [start, Infinity] } };
   }
 
   /** Says why there is no picture yet: the engine is loading, or waits to be asked for. */
@@ -230,7 +234,7 @@ export class Layout {
       props: { part: "script", class: hasRules ? "card script has-rules" : "card script" } },
     isWindow && this.shareBox(),
     lazyEditor.view(t, playground.context.update, ({ editorView }) =>
-      editorView(playground, !this.hasDrawers || this.drawer === "script")), notes);
+      editorView(playground)), notes);
   }
 
   shareButton() {
@@ -245,12 +249,18 @@ export class Layout {
     return this.isSharing && copyBox(t, t("play.link"), shareLink(location.href, script), 3);
   }
 
-  verdict(idle = "") {
-    const { context: { controller, hint }, isGuided, source } = this.playground;
-    const { state, alert } = controller;
+  /** Returns what the last run came to, or why it was not compared with the expected output. */
+  get status() {
+    const { context, isGuided, source, guide, exercise } = this.playground;
+    if (context.controller.state !== "own" || !source?.expected) return exercise.status;
     // In a guide's what-if, the reader has changed nothing.
-    const isBeyond = state === "own" && isGuided && source?.expected && this.name !== "card";
-    const status = isBeyond ? this.t("play.beyond") : controller.status;
+    if (isGuided) return this.t(guide?.slider?.isActive ? "lesson.own-run" : "play.beyond");
+    return exercise.status;
+  }
+
+  verdict(idle = "") {
+    const { status, playground: { context: { controller, hint }, source } } = this;
+    const { state, alert } = controller;
     return h("div", { class: source?.goal ? "feedback of-goal" : "feedback" },
       statusLine({ state, status, alert }, hint() || idle),
       this.playground.exercise.onwardView(),

@@ -141,7 +141,7 @@ export class Playground {
     if (this.source) return;
     const source = this.source = await readSource(this.t, this.context.host, signal);
     if (this.shows("cluster")) this.cluster = this.context.cluster?.create(this) ?? null;
-    this.player.isLesson = this.layout.hasDrawers;
+    this.layout.configurePlayer();
     this.saved = savedScriptOf(this.context, source);
     if (source.steps.length > 0) this.authorGuide = new AuthorGuide(source, this.saved.key);
     this.authorGuide?.attach(this);

@@ -40,7 +40,7 @@ export function slideOf(playground, source, alert) {
     playground.shows("bytes") && layout.bytes.view(),
     playground.shows("script") && layout.script()]
     : [controls, batch, layout.name === "window" && layout.script()];
-  const player = [playground.check.labelView(), layout.player(false), alert,
+  const player = [playground.check.labelView(), layout.player(), alert,
     !source.goal && layout.verdict()];
   return slide(t, context, { player, walk: walkOf(playground), intro: !source.goal && task,
     side: side.some(Boolean) && side });

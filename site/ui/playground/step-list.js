@@ -34,22 +34,49 @@ export function stepItems(t, guide, progress) {
   const states = itemsOf(guide);
   const latest = states.findLastIndex(({ status }) => status === "done");
   const unanswered = states.findIndex(({ step, outcome }) => step.guess && !outcome);
+  // The course's list is drawn before its playground is there.
+  const isFolded = guide.playground?.layout.isLesson ?? true;
   return states.map((state, index) => {
-    const { words: { intro, note }, step: { guess }, status, isAsking, outcome, writing } = state;
-    const look = isAsking ? "asking" : guess && index === latest ? "latest" : status;
+    const { words: { intro }, step: { guess }, status, isAsking, writing } = state;
+    const look = isAsking ? "asking" : guess && index === latest && !isFolded ? "latest" : status;
     const awaitsAnswer = unanswered >= 0 && index >= unanswered;
-    return h("li", { "class": `is-${look}`, "data-awaits-answer": awaitsAnswer, ...writing?.step },
-      stepButton(t, guide, index, state, progress),
-      intro.length > 0 && noteView(!awaitsAnswer, intro),
-      guess && guessView(t, guide, index, state),
-      guess || note.length > 0
-        ? h("div", { "aria-live": guess && "polite" }, noteView(Boolean(outcome),
-          guess && !state.wasAsked && recapView(t, guide, index, state),
-          outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "),
-          guess && verdict(t, state, guess.right), note))
-        : outcome?.sentence
-          && h("p", { class: "guide-note guide-sentence", ...writing?.ours }, outcome.sentence));
+    return h("li", { "class": isFolded ? `is-${look} is-folded` : `is-${look}`,
+      "data-awaits-answer": awaitsAnswer, ...writing?.step },
+    stepButton(t, guide, index, state, progress),
+    intro.length > 0 && noteView(!awaitsAnswer && !isFolded, intro),
+    guess && guessView(t, guide, index, state),
+    isFolded ? foldedOutcome(t, guide, index, state, index === latest)
+      : outcomeView(t, guide, index, state));
   });
+}
+
+/**
+ * What a step came to, under its button.
+ * @type {(t: Translate, guide: Guide, index: number, state: Item) => Child}
+ */
+function outcomeView(t, guide, index, state) {
+  const { words: { note }, step: { guess }, outcome, wasAsked, writing } = state;
+  if (!guess && note.length === 0) {
+    return outcome?.sentence
+      && h("p", { class: "guide-note guide-sentence", ...writing?.ours }, outcome.sentence);
+  }
+  return h("div", { "aria-live": "polite" }, noteView(Boolean(outcome),
+    guess && !wasAsked && recapView(t, guide, index, state),
+    outcome?.isSwitched && h("i", { class: "guide-before" }, t("guide.before"), " "),
+    guess && verdict(t, state, guess.right), note));
+}
+
+/**
+ * In a lesson the note is under the picture, and the list keeps it for find-in-page and paper. A
+ * question that was not asked on this visit shows while its step is the latest.
+ * @type {(t: Translate, guide: Guide, index: number, state: Item, isLatest: boolean) => Child}
+ */
+function foldedOutcome(t, guide, index, state, isLatest) {
+  const { words: { note }, step: { guess }, wasAsked } = state;
+  const answer = guess && verdict(t, state, guess.right);
+  return h("div", null, noteView(false, answer, note),
+    guess && isLatest && !wasAsked
+      && h("div", { class: "guide-note guide-recap" }, recapView(t, guide, index, state), answer));
 }
 
 /** @type {(isShown: boolean, ...words: Child[]) => Child} */

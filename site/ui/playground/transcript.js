@@ -3,10 +3,9 @@
 import { Disclosure, button, scroller } from "../controls.js";
 import { differenceView } from "../difference.js";
 import { h } from "../dom.js";
-import { card, layoutOf } from "../frame.js";
+import { card, hasLessonLayout } from "../frame.js";
 import { icon } from "../stage/marks.js";
 import { confirmation, exampleOf } from "./examples.js";
-import { guides } from "./guide.js";
 
 /** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
@@ -55,7 +54,7 @@ export class Transcript {
   /** @param {Playground} playground */
   constructor(playground) {
     this.playground = playground;
-    /** under a pinned player, the reader has asked for all of it */
+    /** in a lesson, the reader has asked for all of it */
     this.isWhole = false;
     /** the reader has pressed the badge of Kafka's confirmation */
     this.explainsMark = false;
@@ -93,13 +92,12 @@ export class Transcript {
     const { text, count, steps } = this.parsed ??= this.parse(expected ?? new Uint8Array());
     const departure = difference ? -1
       : player.recording?.steps.findIndex((step, i) => steps[i]?.text !== step.text) ?? -1;
-    // Beside the course's steps, only what has been played shows, whichever script that is.
-    const isCut = opening !== null && layoutOf(context.host) !== "" && !this.isWhole;
+    const isLesson = hasLessonLayout(context.host);
+    // Beside a lesson's steps, only what has been played shows, whichever script that is.
+    const isCut = opening !== null && isLesson && !this.isWhole;
     const isOther = isCut && departure >= 0 && departure < steps.length;
     const example = exampleOf(source?.script ?? "");
-    // An example's title often says how it ends.
-    const isUntold = isCut && guides.get(context.host)?.isAnswered === false;
-    const title = isOther ? t("play.transcript-other") : isUntold ? t("play.transcript")
+    const title = isLesson ? t("lesson.golden")
       : example ? t("play.transcript-of", { title: t(`example.${example.replace(/^shop-/, "")}`) })
         : t("play.expected");
     const mark = !isOther && __KLOG_CONTENT__.confirmed[example];
@@ -107,8 +105,10 @@ export class Transcript {
       this[name] = !this[name];
       context.update();
     };
+    const classes = ["card transcript", isLesson && "golden", this.isWhole && "is-whole",
+      isCut && "is-cut"];
     return card({
-      props: { class: `card transcript${this.isWhole ? " is-whole" : isCut ? " is-cut" : ""}` },
+      props: { class: classes.filter(Boolean).join(" ") },
       title,
       head: [mark && button(t("confirmed.badge", { version: mark.version }), toggle("explainsMark"),
         { "class": "badge", "aria-expanded": this.explainsMark }), verdict],

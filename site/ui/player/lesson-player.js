@@ -1,0 +1,153 @@
+// The player as a lesson shows it: one picture, one sentence and one row of buttons. The lanes wait
+// behind Timeline, and everything else behind the menu.
+
+import { h } from "../dom.js";
+import { fullScreenButton } from "../present/slide.js";
+import { icon } from "../stage/marks.js";
+import { read, tryWrite } from "../storage.js";
+import { tool } from "./transport.js";
+
+/** @import { Child } from "../dom.js" */
+/** @import { Context, Translate } from "../types.js" */
+/** @import { Player } from "./player.js" */
+
+/** @typedef {"script" | "tools"} PanelName */
+/** @typedef {Partial<Record<PanelName, (() => Child) | false>>} Panels built only while open */
+
+const TIMELINE_KEY = "kaen-log timeline";
+/** @type {PanelName[]} */
+const PANELS = ["script", "tools"];
+
+/** @type {Set<WeakRef<LessonPlayer>>} */
+const onPage = new Set();
+
+/**
+ * Scrolls what has just opened into the window.
+ * @param {HTMLElement} marker its last child
+ */
+const reveal = (marker) => requestAnimationFrame(() =>
+  marker.parentElement?.scrollIntoView({ block: "nearest" }));
+
+export class LessonPlayer {
+  /**
+   * @param {Translate} t
+   * @param {Context} context
+   */
+  constructor(t, context) {
+    this.t = t;
+    this.context = context;
+    /** @private what the reader chose last, on any player */
+    this.prefersTimeline = read(TIMELINE_KEY) === "open";
+    /** @private @type {boolean | null} what the reader has chosen on this one */
+    this.timelineChoice = null;
+    /** @private */
+    this.isMenuOpen = false;
+    /** @type {PanelName | null} */
+    this.panel = null;
+    onPage.add(new WeakRef(this));
+  }
+
+  get isTimelineOpen() {
+    const isAuthorsChoice = Reflect.get(this.context.host, "timeline") === true;
+    return this.timelineChoice ?? (isAuthorsChoice || this.prefersTimeline);
+  }
+
+  /**
+   * Returns the player in two parts, because on a phone only the first sticks to the window.
+   * @param {Player} player
+   * @param {Parameters<Player["view"]>[0]} options
+   * @param {Panels} panels
+   */
+  view(player, options, panels) {
+    const { t, panel } = this;
+    const { stage, sentence, kafkaNotes } = player.surfaces;
+    player.prepare(options);
+    const buttons = [
+      tool("lanes", t("lesson.timeline"), () => this.toggleTimeline(),
+        { "class": "tool opener", "aria-expanded": this.isTimelineOpen }),
+      tool("more", t("lesson.menu"), () => this.toggleMenu(), { "class": "tool opener menu-button",
+        "title": t("lesson.menu"), "aria-expanded": this.isMenuOpen }),
+    ];
+    const content = panel && panels[panel];
+    return {
+      scene: player.box(stage.view(), sentence.view()),
+      transport: h("div", { class: "lesson-transport" },
+        player.box(player.transportView(buttons), kafkaNotes.view()),
+        this.isMenuOpen && this.menuView(panels),
+        content && h("div", { class: `lesson-panel of-${panel}`, key: panel },
+          content(), h("i", { mount: reveal })),
+        this.isTimelineOpen && this.timelineView(player)),
+    };
+  }
+
+  /**
+   * @private
+   * @param {Player} player
+   */
+  timelineView(player) {
+    const vars = { lanes: player.tracks.actors.length };
+    return h("div", { class: "lesson-timeline", vars }, player.lanesView());
+  }
+
+  /**
+   * @private
+   * @param {Panels} panels
+   */
+  menuView(panels) {
+    const { t, context } = this;
+    const pictureKey = context.course?.pictureKey;
+    const openers = PANELS.filter((name) => panels[name]).map((name) =>
+      tool(name, t(`play.${name}`), () => this.togglePanel(name),
+        { "class": "tool opener", "aria-expanded": this.panel === name }));
+    const onkeydown = (/** @type {KeyboardEvent} */ { key }) => {
+      if (key === "Escape") this.leaveMenu();
+    };
+    return h("div", { "class": "lesson-menu", "role": "group", "aria-label": t("lesson.menu"),
+      onkeydown },
+    openers, fullScreenButton(t, context),
+    pictureKey && h("a", { href: pictureKey }, icon("help", 20), t("lesson.picture-key")));
+  }
+
+  /**
+   * The players further down the page follow. One further up would move the page under the reader.
+   * @private
+   */
+  toggleTimeline() {
+    const { host } = this.context;
+    const isOpen = !this.isTimelineOpen;
+    this.timelineChoice = isOpen;
+    tryWrite(TIMELINE_KEY, isOpen ? "open" : "closed");
+    this.context.update();
+    for (const reference of onPage) {
+      const other = reference.deref();
+      if (!other) onPage.delete(reference);
+      else if (host.compareDocumentPosition(other.context.host) === host.DOCUMENT_POSITION_FOLLOWING) {
+        other.prefersTimeline = isOpen;
+        other.context.update();
+      }
+    }
+  }
+
+  /** @private */
+  toggleMenu() {
+    this.isMenuOpen = !this.isMenuOpen;
+    this.panel = null;
+    this.context.update();
+  }
+
+  /** @private */
+  leaveMenu() {
+    const button = this.context.host.shadowRoot?.querySelector(".menu-button");
+    if (button instanceof HTMLElement) button.focus();
+    this.toggleMenu();
+  }
+
+  /**
+   * @private
+   * @param {PanelName} name
+   */
+  togglePanel(name) {
+    this.panel = this.panel === name ? null : name;
+    this.context.update();
+  }
+}
