@@ -1,6 +1,5 @@
 // "Embed this" for a playground.
 
-import { embedOf } from "./embed-lesson.js";
 import { guides } from "./guide.js";
 
 /** @import { Playground } from "./playground.js" */
@@ -14,5 +13,5 @@ export function embedView(playground, source) {
   const { t, context, layout: { embedPanel } } = playground;
   const guide = guides.get(context.host);
   return (guide || source.controls.includes("embed")) && context.course?.embed !== null
-    && embedPanel.view(t, context, () => embedOf(source, playground, guide));
+    && embedPanel.view(t, context, ({ embedOf }) => embedOf(source, playground, guide));
 }

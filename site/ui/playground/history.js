@@ -1,4 +1,4 @@
-// A playground's Undo.
+// A playground's Undo and Reset.
 
 import { END, at } from "./cue.js";
 
@@ -9,6 +9,9 @@ import { END, at } from "./cue.js";
  * @typedef {{ script: string, guided?: { step: number, saved: string | null },
  *   rewind?: (() => void) | undefined }} Earlier
  */
+
+/** @type {import("../types.js").Outcome} of a playground that has not run */
+export const IDLE = { state: "idle", words: "" };
 
 export class History {
   /** @param {Playground} playground */
@@ -29,6 +32,24 @@ export class History {
     const { script, isGuided, saved, stepsBegun: step } = this.playground;
     this.entries.push(isGuided ? { script, guided: { step, saved: saved?.load() ?? null } }
       : { script, rewind });
+  }
+
+  reset() {
+    const { playground } = this;
+    const { source, opening, context } = playground;
+    if (!source) return;
+    const isChanged = playground.script !== source.script;
+    if (isChanged) this.remember();
+    playground.presses.clear();
+    playground.save(source.script);
+    playground.exercise.isResumed = false;
+    playground.isGuided = opening !== null;
+    if (context.host.present) return void playground.open();
+    if (isChanged) return playground.replay(playground.waitsForReader ? at(opening ?? 0) : END);
+    if (!playground.waitsForReader) return void (playground.answer && playground.replay());
+    Object.assign(playground, { hasRun: false, outcome: IDLE, difference: null });
+    context.invalidate();
+    playground.player.seek(opening ?? 0);
   }
 
   /** After a reload there is no history, so the last line goes. */

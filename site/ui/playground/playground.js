@@ -8,10 +8,11 @@ import { Player } from "../player/player.js";
 import { Actions } from "./actions.js";
 import { BatchReader } from "./batch-reader.js";
 import { Check } from "./check.js";
+import { loadCluster } from "./cluster-loader.js";
 import { END, at, notBefore, playRange, stay } from "./cue.js";
 import { Exercise } from "./exercise.js";
 import { guides } from "./guide.js";
-import { History } from "./history.js";
+import { History, IDLE } from "./history.js";
 import { isPlayingIntro, playIntro } from "./intro.js";
 import { Layout } from "./layout.js";
 import { closeLink, openLink } from "./link.js";
@@ -28,14 +29,12 @@ import { verdictOf } from "./verdict.js";
 /** @import { PlayError, PlayStep, PlayStory } from "../../embed/klog.mjs" */
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../../runtime/internal.js" */
 /** @import { Difference } from "../compare.js" */
-/** @import { Call, Context, Outcome, RecordedRun, View } from "../types.js" */
+/** @import { Call, Context, RecordedRun, View } from "../types.js" */
 /** @import { Cue, Range } from "./cue.js" */
 /** @import { SavedScript } from "./persistence.js" */
 /** @import { Source } from "./source.js" */
 
 const TYPING_MS = 300;
-/** @type {Outcome} */
-const IDLE = { state: "idle", words: "" };
 
 /** @implements {View} */
 export class Playground {
@@ -152,6 +151,10 @@ export class Playground {
     this.guide?.slider?.resume();
   }
 
+  prepare() {
+    return loadCluster(this);
+  }
+
   openLink() {
     openLink(this);
   }
@@ -246,20 +249,7 @@ export class Playground {
   }
 
   reset() {
-    const { source, opening, context } = this;
-    if (!source) return;
-    const isChanged = this.script !== source.script;
-    if (isChanged) this.history.remember();
-    this.presses.clear();
-    this.save(source.script);
-    this.exercise.isResumed = false;
-    this.isGuided = opening !== null;
-    if (context.host.present) return void this.open();
-    if (isChanged) return this.replay(this.waitsForReader ? at(opening ?? 0) : END);
-    if (!this.waitsForReader) return void (this.answer && this.replay());
-    Object.assign(this, { hasRun: false, outcome: IDLE, difference: null });
-    context.invalidate();
-    this.player.seek(opening ?? 0);
+    this.history.reset();
   }
 
   clear() {

@@ -22,7 +22,13 @@ export const confirms = (run, shown) =>
 export async function showRecorded(playground) {
   const { cue, context: { host, course } } = playground;
   if (playground.answer || !course) return;
-  const run = (await course.recordedRuns(host)).find(({ script }) => script === playground.script);
+  const runs = course.recordedRuns(host);
+  try {
+    await playground.prepare();
+  } catch {
+    return; // the engine's run reports it
+  }
+  const run = (await runs).find(({ script }) => script === playground.script);
   if (!run || playground.answer || cue !== playground.cue || !cue && playground.shown) return;
   const step = playground.opening ?? 0;
   playground.display(run, cue ? cue.range : { from: step, to: step });
