@@ -11,11 +11,13 @@ import (
 )
 
 // playground renders ":::playground NAME [wide [OLD]]". With OLD the element keeps the id that it
-// had with that preset, and so its links and saved scripts.
+// had with that preset, and so its links and saved scripts. ":::playground NAME showcase" is the
+// front page's running cluster.
 func (l *layout) playground(n *markdown.Directive) block {
 	args := strings.Fields(n.Arg)
 	wide := (len(args) == 2 || len(args) == 3) && args[1] == "wide"
-	if len(args) != 1 && !wide {
+	showcase := len(args) == 2 && args[1] == "showcase"
+	if len(args) != 1 && !wide && !showcase {
 		l.errorf(n, "want :::playground NAME or :::playground NAME wide, found %q", n.Arg)
 		return block{}
 	}
@@ -37,6 +39,9 @@ func (l *layout) playground(n *markdown.Directive) block {
 	layout := l.playerLayout()
 	if wide {
 		layout = "window"
+	}
+	if showcase {
+		layout = "showcase"
 	}
 	script := cmp.Or(l.scenarios[name], l.scenarios[p.Example], p.Script)
 	transcript := scenario.Play([]byte(script), scenario.Options{Thai: l.Lang == "th"}).Text()

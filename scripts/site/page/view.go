@@ -32,7 +32,7 @@ const (
 const minContents = 3
 
 // shortcuts are the pages with a link of their own in the header.
-var shortcuts = []string{"playground", "check", "picture-key"}
+var shortcuts = []string{"playground", "check", "questions"}
 
 func (c *course) renderFiles() map[string][]byte {
 	icon, err := fs.ReadFile(c.repo, templateDir+"/"+favicon)
