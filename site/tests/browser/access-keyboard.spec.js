@@ -47,13 +47,13 @@ async function tabTo(page, wanted, key = "Tab") {
 test("the keyboard leads from the front page to the last question", async ({ page, site }) => {
   test.slow();
   await page.goto(site.url);
-  const { element, button } = playgroundOf(page.locator("klog-playground"), "th");
+  const { element, button } = playgroundOf(page.locator("klog-playground").first(), "th");
   const step = page.locator("ol.guide").getByRole("button").first();
   await tabTo(page, step);
   await page.keyboard.press("Enter");
   await expect(button("player.pause")).toBeVisible();
   await expect(step).toBeFocused();
-  await tabTo(page, element.getByRole("slider"), "Shift+Tab");
+  await tabTo(page, element.getByRole("slider"));
   await page.keyboard.press("End");
   await tabTo(page, element.locator(".cell[tabindex='0']"), "Shift+Tab");
   await page.keyboard.press("Enter");

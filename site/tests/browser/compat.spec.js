@@ -31,7 +31,11 @@ async function openPlace({ page, site }, { path, html, selector }) {
   else await page.goto(site.url + path);
   const element = page.locator(selector);
   await element.scrollIntoViewIfNeeded();
-  return playgroundOf(element, html || path.startsWith("en/") ? "en" : "th");
+  const play = playgroundOf(element, html || path.startsWith("en/") ? "en" : "th");
+  await element.locator(".boxes").waitFor({ state: "attached" });
+  const isScriptInMenu = await play.button("lesson.menu").count() > await play.script.count();
+  if (isScriptInMenu) await play.choose("play.script");
+  return play;
 }
 
 /** Returns the guesses of the guides on the open page: where each is, and its right choice. */

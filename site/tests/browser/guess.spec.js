@@ -14,7 +14,8 @@ async function open({ page, site }) {
   await page.goto(`${site.url}en/09-partitions.html`);
   const guide = guideOf(page, "golden-same-key");
   return { ...guide, question: guide.list.getByRole("group"),
-    verdict: guide.list.locator(".guess-verdict"), answer: page.locator(".answer > p").first() };
+    verdict: guide.list.locator(".guess-verdict").last(),
+    answer: page.locator(".answer > p").first() };
 }
 
 test("a guess by keyboard plays its step, says why, and is remembered until cleared @smoke",
@@ -29,25 +30,26 @@ test("a guess by keyboard plays its step, says why, and is remembered until clea
     await hasStatuses("done done done next");
     await expect(steps.nth(2)).toBeFocused();
     await expect(question).toBeHidden();
-    await expect(element.locator(".sentence p")).toContainText("soup");
+    await expect(element.locator(".sentence p"))
+      .toContainText(text("en", "lesson.wrong", { answer: "P0" }));
     await expect(element.locator("[data-key-event]").first()).toBeVisible();
     await expect(answer).toBeVisible();
 
     await page.reload();
-    await expect(verdict).toHaveText(text("en", "guide.other", { said: "P1", answer: "P0" }));
-    await expect(verdict).toBeVisible();
     await steps.nth(2).click();
     await hasStatuses("done done done next");
+    await expect(verdict).toHaveText(text("en", "guide.other", { said: "P1", answer: "P0" }));
+    await expect(verdict).toBeVisible();
     await page.getByRole("button", { name: text("en", "progress.clear") }).click();
     await expect(verdict).toBeHidden();
     await expect(answer).toBeHidden();
   });
 
 test("a guess can be pressed on the stage", async ({ page, site }) => {
-  const { element, steps, verdict } = await open({ page, site });
+  const { element, steps, sentence } = await open({ page, site });
   await steps.nth(2).click();
   await element.locator("button.target").first().click();
-  await expect(verdict).toHaveText(text("en", "guide.right", { answer: "P0" }));
+  await expect(sentence).toContainText(text("en", "lesson.right"));
   await expect(element.locator("[data-said]")).toBeVisible();
   await expect(steps.nth(2)).toBeFocused();
 });

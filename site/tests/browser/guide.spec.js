@@ -21,7 +21,7 @@ const saved = (page) => page.evaluate((key) => localStorage.getItem(key), KEY);
 
 test("the steps follow presses, the scrubber, free play, Undo and Run @smoke",
   async ({ page, site }) => {
-    const { list, steps, timeline, status, button, fault, hasStatuses } =
+    const { list, steps, timeline, status, button, choose, fault, hasStatuses } =
       await open({ page, site });
     await hasStatuses("next later later later later later");
     await steps.nth(2).click(); // out of order
@@ -33,7 +33,7 @@ test("the steps follow presses, the scrubber, free play, Undo and Run @smoke",
     await fault("crash").click();
     await expect.poll(() => saved(page)).toMatch(/send rice --acks 1\ncrash A\n$/);
     await hasStatuses("done done done next later later");
-    await button("play.script").click();
+    await choose("play.script");
     await button("play.undo").click();
     await expect.poll(() => saved(page)).toBeNull();
     await expect(status).toHaveText(pattern("en", "play.same")); // the guide's story is back
@@ -116,10 +116,10 @@ test("a merged section keeps its anchors and the script that release 2 saved",
     const mine = "config replicas=2\nsend mango\n";
     await page.goto(site.url);
     await page.evaluate((item) => localStorage.setItem(...item), [KEY, mine]);
-    const { steps, script, status, button, hasStatuses } = await open({ page, site });
+    const { steps, script, status, button, choose, hasStatuses } = await open({ page, site });
     await expect(page.locator(".part:has(#playground-kill-leader) #golden-leader-failure"))
       .toBeAttached();
-    await button("play.script").click();
+    await choose("play.script");
     await expect(script).toHaveValue(mine);
     await hasStatuses("next later later later later later");
 

@@ -55,31 +55,31 @@ test("golden output ends at the playhead, keeps its bytes, and is whole on reque
     await expect(player.locator("[part=status]")).toHaveText(pattern("en", "play.same"));
     await expect(last).toBeHidden();
     const title = player.locator(".transcript .head b");
-    await expect(title).toHaveText("Transcript");
+    await expect(title).toHaveText("Golden output");
     await page.emulateMedia({ media: "print" });
     await expect(last).toBeVisible();
     await page.emulateMedia({ media: "screen" });
     await button(/^All \d+ lines/).click();
-    await expect(title).toHaveText("Transcript: A key keeps its partition");
+    await expect(title).toHaveText("Golden output");
     await expect(last).toBeVisible();
   });
 
-test("a switch takes the golden output's title and badge away", async ({ page, site }) => {
+test("a switch takes the golden output's badge away", async ({ page, site }) => {
   const { player, guide, button } = await open({ page, site }, LAPTOP, "07-idem.html");
   await button("Confirmed on Kafka").click();
   await expect(player.locator(".note.confirmed")).toBeVisible();
   const step = guide.locator("li").filter({ has: page.getByRole("switch") }).first();
   await step.getByRole("switch").click();
   if (await step.locator(".guess-skip").isVisible()) await step.locator(".guess-skip").click();
-  await expect(player.locator(".transcript .head b"))
-    .toHaveText(text("en", "play.transcript-other"));
+  await expect(player.locator(".transcript")).toContainText(text("en", "play.beyond"));
   await expect(button("Confirmed on Kafka")).toHaveCount(0);
 });
 
 test("a phone has the player, the steps, the explanation and then a few lines of output",
   async ({ page, site }) => {
     const { player, guide, lines, button } = await open({ page, site }, PHONE);
-    const boxes = await Promise.all([player.locator(".player"), guide,
+    const boxes = await Promise.all([player.locator(".player-box"),
+      player.locator(".lesson-transport"), guide,
       page.locator(".after").first(), player.locator(".transcript")].map((e) => e.boundingBox()));
     for (const [i, { y }] of boxes.slice(1).entries()) {
       const gap = y - boxes[i].y - boxes[i].height;
@@ -88,7 +88,7 @@ test("a phone has the player, the steps, the explanation and then a few lines of
     }
     expect((await lines.boundingBox()).height).toBeLessThan(150);
     await expect(player.locator(".lanes")).toBeHidden();
-    await button(text("en", "play.tools")).click();
+    await button(text("en", "lesson.timeline")).click();
     await expect(player.locator(".lanes")).toBeInViewport();
   });
 
@@ -103,10 +103,11 @@ for (const [width, height] of [[683, 384], [455, 360]]) {
 }
 
 test("the lanes stay below a tall stage, which grows at 1920 px", async ({ page, site }) => {
-  const { player, stage } = await open({ page, site }, LAPTOP, "10-groups.html");
+  const { player, stage, button } = await open({ page, site }, LAPTOP, "10-groups.html");
+  await button(text("en", "lesson.timeline")).click();
   await page.evaluate(() => scrollTo(0, 150));
-  const above = await player.locator(".player").boundingBox();
-  expect((await player.locator(".lanes").boundingBox()).y).toBeCloseTo(above.y + above.height, 0);
+  const above = await player.locator(".player-box").boundingBox();
+  expect((await player.locator(".lanes").boundingBox()).y).toBeGreaterThan(above.y + above.height);
   await page.setViewportSize({ width: 1920, height: 960 });
   await expect.poll(async () => (await stage.boundingBox()).width / above.width)
     .toBeGreaterThan(1.2);

@@ -32,7 +32,8 @@ test("the transcript follows the pinned player, and Run brings its script back",
   }
   await expect(play.output.getByText("> send tea")).not.toBeInViewport();
 
-  await play.press("script", "send");
+  await play.choose("play.script");
+  await play.press("send");
   await expect(play.script).toBeInViewport();
   await expect(play.status).toHaveText(play.t("play.changed"));
   await play.button("run.run").click();
@@ -46,8 +47,8 @@ test("on a phone the stage stays above the steps, and hides neither focus nor an
   page, site,
 }) => {
   const play = await open({ page, site }, PHONE, "08-replication.html");
-  const gapTo = async (locator, timeline = play.timeline) => {
-    const [above, below] = [await timeline.boundingBox(), await locator.boundingBox()];
+  const gapTo = async (locator, sentence = play.sentence) => {
+    const [above, below] = [await sentence.boundingBox(), await locator.boundingBox()];
     return below.y - above.y - above.height;
   };
   await play.button("run.run").focus();
@@ -62,14 +63,14 @@ test("on a phone the stage stays above the steps, and hides neither focus nor an
     await expect.poll(() => gapTo(play.step(name))).toBeGreaterThanOrEqual(0);
   }
 
-  await play.press("script");
+  await play.choose("play.script");
   await expect(play.script).toBeInViewport();
   await expect(play.button("play.reset")).toBeInViewport(WHOLE);
 
   const part = page.locator(".has-steps:has(.after > p [id])").first();
   const citation = part.locator(".after > p [id]").first();
   await page.goto(`${page.url()}#${await citation.getAttribute("id")}`);
-  await expect.poll(() => gapTo(citation, part.getByRole("slider"))).toBeGreaterThanOrEqual(0);
+  await expect.poll(() => gapTo(citation, part.locator(".sentence"))).toBeGreaterThanOrEqual(0);
   await expect(citation).toBeInViewport();
 });
 

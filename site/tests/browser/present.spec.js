@@ -112,8 +112,8 @@ test("a chapter's player goes to full screen, and comes back where it has got to
   async ({ page, site }) => {
     await page.goto(`${site.url}en/07-idem.html`);
     const id = await page.locator("[data-guide]").first().getAttribute("id");
-    const { element, button, hasStatuses } = guideOf(page, id);
-    await button("player.full-screen").click();
+    const { element, button, choose, hasStatuses } = guideOf(page, id);
+    await choose("player.full-screen");
     await expect(button("player.next-step")).toBeFocused();
     const press = await clickerOn(page);
     expect(await press(...Array(10).fill("PageDown"))).toEqual([]);

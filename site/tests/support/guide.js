@@ -47,8 +47,8 @@ async function places(list) {
     });
   const root = host.shadowRoot;
   // On a phone the steps, which grow, stand between these boxes.
-  return [[".player", ".transport :is(button, input)"], [".transcript", "[part=run]"],
-    ["[part=controls]", "[part=controls] :is(button, input)"]]
+  return [[".player-box", ".sentence"], [".lesson-transport", ".transport :is(button, input)"],
+    [".transcript", "[part=run]"], ["[part=controls]", "[part=controls] :is(button, input)"]]
     .map(([box, controls]) => from(root.querySelector(box), root.querySelectorAll(controls)));
 }
 

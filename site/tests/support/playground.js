@@ -25,6 +25,12 @@ export function playgroundOf(element, lang = "en") {
     field: (role, name) => element.getByRole(role, { name: t(`play.field.${name}`), exact: true }),
     toggle: (name) => element.getByRole("switch", { name: t(`play.${name}`) }),
     open: (key) => element.getByText(t(key), { exact: true }).filter({ visible: true }).click(),
+    /** Presses an item of a lesson's menu, such as "play.script". */
+    async choose(key) {
+      const menu = button("lesson.menu");
+      if (await menu.getAttribute("aria-expanded") === "false") await menu.click();
+      await button(key).click();
+    },
     /** Presses the buttons of these controls in turn. A fault on the stage is broker A's. */
     async press(...controls) {
       for (const control of controls) {

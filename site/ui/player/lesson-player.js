@@ -28,6 +28,10 @@ const onPage = new Set();
 const reveal = (marker) => requestAnimationFrame(() =>
   marker.parentElement?.scrollIntoView({ block: "nearest" }));
 
+/** @type {(node: Node, other: Node) => boolean} */
+const isAfter = (node, other) =>
+  other.compareDocumentPosition(node) === node.DOCUMENT_POSITION_FOLLOWING;
+
 export class LessonPlayer {
   /**
    * @param {Translate} t
@@ -121,7 +125,7 @@ export class LessonPlayer {
     for (const reference of onPage) {
       const other = reference.deref();
       if (!other) onPage.delete(reference);
-      else if (host.compareDocumentPosition(other.context.host) === host.DOCUMENT_POSITION_FOLLOWING) {
+      else if (isAfter(other.context.host, host)) {
         other.prefersTimeline = isOpen;
         other.context.update();
       }

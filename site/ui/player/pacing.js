@@ -20,7 +20,7 @@
 /** @satisfies {Record<string, Pace>} */
 export const PACES = {
   press: { motionMs: 4400, totalMs: 6000 },
-  run: { motionMs: 13_400, totalMs: 6000 },
+  run: { motionMs: 13_400, totalMs: 15_000 },
   story: { motionMs: 20_000, totalMs: 30_000 },
   watch: { motionMs: Infinity, totalMs: Infinity },
 };

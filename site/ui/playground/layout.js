@@ -76,8 +76,11 @@ export class Layout {
   /** Tells the player its layout, which changes when a lesson goes full screen. */
   configurePlayer() {
     const { playground, isLesson } = this;
-    playground.player.isLesson = isLesson;
-    playground.player.captions = () => isLesson ? captionsOf(playground) : [];
+    const { player } = playground;
+    if (player.isLesson === isLesson) return;
+    player.isLesson = isLesson;
+    player.captions = () => isLesson ? captionsOf(playground) : [];
+    if (player.recording) player.report();
   }
 
   /** Until the engine has started, nothing but Run may show the author's script running. */
