@@ -18,6 +18,7 @@ const rendered = new WeakMap();
  * - `key`: a new value replaces the element
  * - `vars`: custom properties, which a strict CSP allows through the CSSOM
  * - `moveTo`: x and y in pixels, for an element that moves on every frame; `vars` would be slower
+ * - `fadeTo`: the opacity of such an element
  * - `mount`: called with a new element, which is never updated afterwards
  * @param {string} tag
  * @param {VNode["props"] | null} [props]
@@ -115,6 +116,9 @@ function setProps(element, old, props) {
     } else if (name === "moveTo") {
       // eslint-disable-next-line no-restricted-properties
       element.style.transform = value ? `translate(${value[0]}px, ${value[1]}px)` : "";
+    } else if (name === "fadeTo") {
+      // eslint-disable-next-line no-restricted-properties
+      element.style.opacity = value ?? "";
     } else if (name.startsWith("aria-") && typeof value === "boolean") {
       element.setAttribute(name, String(value));
     } else if (value === false || value === null || value === undefined) {

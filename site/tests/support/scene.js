@@ -53,7 +53,7 @@ export function readScene(root) {
       if (value) scene[list].push({ ...boxOf(first(node)), name: `${name} ${value}`, within });
     }
     for (const child of children) visit(child, within);
-    if (props.moveTo) {
+    if (props.moveTo && within.message) {
       const chip = scene.chips.at(-1);
       chip.x += props.moveTo[0];
       chip.y += props.moveTo[1];

@@ -51,6 +51,7 @@ function checkRoom({ texts, buttons, lines, actors, chips, copies, groups }, sta
   const cards = actors.filter(({ within }) => within.actor.startsWith("broker:"));
   const tiles = actors.filter(({ within }) => within.look);
   apart(cards, groups);
+  apart(cards, texts.filter(({ within }) => within.strip || within.position));
   for (const each of [...copies, ...faults, ...texts.filter(({ within: { log, look } }) =>
     log || look)]) {
     assert.ok([...cards, ...tiles].some((card) => contains(card, each)),
@@ -151,12 +152,12 @@ function checkTransactions({ copies, texts }, state) {
   }
 }
 
-function checkStory(name, story, { lang, width, buttons, arrange }) {
-  const recording = new Recording(story);
+function checkStory(name, story, { lang, width, buttons, arrange, isLesson }) {
+  const recording = new Recording(story, story.steps.map(() => ({})));
   const stage = new Stage(translator(lang), () => {});
-  stage.load(recording);
+  stage.load(recording, { isLesson });
   if (arrange) stage.story.arrange = arrange;
-  const height = stage.height(width);
+  const height = Math.max(stage.height(width), isLesson && width > 600 ? 400 : 0);
   const members = new Set(recording.stateAt(Infinity).members.keys());
   const faults = (id) => id.startsWith("broker")
     ? Array(buttons).fill({ label: "Unplug", icon: "power" })
@@ -203,7 +204,8 @@ ciTest(isFull ? "every example" : "every third example", async () => {
     // An example's two languages get different widths.
     const isNarrow = (file.length % 2 === 1) === (lang === "en");
     for (const width of isExhaustive ? [320, 762] : [isNarrow ? 320 : 762]) {
-      assert.ok(checkStory(file, story, { lang, width, buttons: 2 }) > 0);
+      const isLesson = file.length % 4 < 2;
+      assert.ok(checkStory(file, story, { lang, width, buttons: isLesson ? 0 : 2, isLesson }) > 0);
     }
   }
 });
@@ -223,7 +225,8 @@ ciTest(`${RANDOM} random scripts`, async () => {
     const lang = seed % 2 ? "th" : "en";
     const { script, story } = await playable(klog, randomScript(seed), lang);
     events += checkStory(`seed ${seed}:\n${script}`, story,
-      { lang, width: WIDTHS[seed % WIDTHS.length], buttons: (seed >> 1) % 4 });
+      { lang, width: WIDTHS[seed % WIDTHS.length], buttons: (seed >> 1) % 4,
+        isLesson: seed % 3 === 0 });
   }
   assert.ok(events > 20 * RANDOM, `only ${events} events`);
 });

@@ -2,7 +2,7 @@
 
 import { h } from "../dom.js";
 import { partsOf } from "../stage/cast.js";
-import { rightOf } from "../stage/geometry.js";
+import { grow, middleOf, rightOf } from "../stage/geometry.js";
 import { tintOf } from "../stage/marks.js";
 import { DASHED, glyph, label, rect } from "../stage/shapes.js";
 import { measure } from "../stage/text.js";
@@ -38,6 +38,8 @@ const CROWDING = 1.12;
 const MAX_NAMED = 4;
 /** A panel below this height has its title beside the cards, in this width. */
 const BESIDE = { h: 60, w: 236 };
+/** A panel of this height stacks its cards, each of which is between two heights. */
+const PILE = { from: 120, least: 42, most: 66 };
 
 /** @type {(t: Translate, batch: StoryTables["outgoing"]) => Card} */
 function batchCard(t, batch) {
@@ -51,7 +53,8 @@ function batchCard(t, batch) {
  * Returns the cards of the records that are in no batch: the blocked, and the last that failed.
  * @type {(t: Translate, moment: Moment, sender: StoryTables["senders"]) => Card[]}
  */
-function outsideCards(t, { state: { records, totals }, recording }, { actor, blocked, full }) {
+function outsideCards(t, moment, { actor, blocked, full }) {
+  const { state: { records, totals }, recording, isExcerpt } = moment;
   /** @type {Card[]} */
   const cards = [];
   if (blocked > 0) {
@@ -64,18 +67,26 @@ function outsideCards(t, { state: { records, totals }, recording }, { actor, blo
       text: t(full ? "cluster.records.blocked" : "cluster.records.handed") });
   }
   const id = totals.get("all")?.failedRecord ?? "";
-  const { producer, exception = "" } = records.get(id) ?? {};
-  if (producer === actor) cards.push({ state: "failed", records: [id], count: 1, text: exception });
+  const { producer, exception = "", completedMs } = records.get(id) ?? {};
+  // Among single sends, a failure makes way for the next one.
+  const isOld = !isExcerpt && [...records.values()]
+    .some((record) => record.producer === actor && Number(record.timeMs) > Number(completedMs));
+  if (producer === actor && !isOld) {
+    cards.push({ state: "failed", records: [id], count: 1, text: exception });
+  }
   return cards;
 }
 
 /**
  * Returns the plates of as many of a card's records as fit, and one that counts the others.
- * @type {(moment: Moment, card: Card, room: number) => { text: string, tint: string, w: number }[]}
+ * @param {Moment} moment
+ * @param {Card} card
+ * @param {number} room
  */
-function platesOf({ state, recording }, { records, count }, room) {
+function platesOf({ state, recording }, { records, count }, room, size = 12) {
   /** @param {string} text */
-  const plate = (text, tint = "none") => ({ text, tint, w: Math.min(measure(text) + 10, 80) });
+  const plate = (text, tint = "none") =>
+    ({ text, tint, w: Math.min(measure(text, size) + (size > 12 ? 18 : 10), 80) });
   const named = records.slice(0, MAX_NAMED)
     .map((id) => plate(partsOf(state.records.get(id) ?? {})[1], tintOf(recording, id)));
   for (; named.length > 0; named.pop()) {
@@ -95,17 +106,21 @@ const widthOf = (parts) => parts.reduce((sum, { w }) => sum + w, 0);
  */
 function cardView(moment, card, box) {
   const { icon, colour, isDashed } = LOOKS[card.state];
-  const plates = platesOf(moment, card, box.w - 6);
+  const plateHeight = box.h - 24;
+  const size = plateHeight >= 28 ? 15 : 12;
+  const foot = box.y + box.h - 10;
+  const plates = platesOf(moment, card, box.w - 6, size);
   return h("g", { "data-batch": card.state },
+    rect(box, 6, "sheet"),
     card.filled !== undefined && rect({ ...box, w: box.w * card.filled }, 6, "indigo-bg"),
     rect(box, 6, "none", colour, { "stroke-width": 1.3, ...isDashed && DASHED }),
     plates.map(({ text, tint, w }, i) => {
       const x = box.x + 4 + widthOf(plates.slice(0, i));
-      return [rect({ x, y: box.y + 4, w: w - 2, h: 18 }, 4, tint),
-        label(text, x + w / 2 - 1, box.y + 13, { weight: 600, max: w - 6 })];
+      return [rect({ x, y: box.y + 4, w: w - 2, h: plateHeight }, 4, tint),
+        label(text, x + w / 2 - 1, box.y + 4 + plateHeight / 2, { size, weight: 600, max: w - 6 })];
     }),
-    glyph(icon, box.x + 11, box.y + 32, 12, colour),
-    label(card.text, box.x + 20, box.y + 32,
+    glyph(icon, box.x + 11, foot, 12, colour),
+    label(card.text, box.x + 20, foot,
       { colour, weight: 600, anchor: "start", max: box.w - 22 }));
 }
 
@@ -135,6 +150,27 @@ function rowView(moment, batches, others, box) {
 }
 
 /**
+ * Piles the cards up from the bottom, the oldest first. Batches that do not fit are counted.
+ * @param {Moment} moment
+ * @param {Card[]} batches
+ * @param {Card[]} others
+ * @param {Box} box
+ */
+function pileView(moment, batches, others, box) {
+  const places = Math.floor((box.h + GAP) / (PILE.least + GAP));
+  const fitsAll = batches.length + others.length <= places;
+  const shown = fitsAll ? batches : batches.slice(0, Math.max(places - others.length - 1, 0));
+  const pile = [...shown, ...fitsAll ? [] : [null], ...others];
+  const pitch = Math.min((box.h + GAP) / pile.length, PILE.most + GAP);
+  return pile.map((card, i) => {
+    const place = { ...box, y: box.y + box.h + GAP - (i + 1) * pitch, h: pitch - GAP };
+    return card ? cardView(moment, card, place)
+      : label(`+${batches.length - shown.length}`, box.x + box.w / 2, middleOf(place),
+        { size: 15, weight: 700 });
+  });
+}
+
+/**
  * Draws the producer that was active last, with its batches for the partitions on the stage.
  * @param {Translate} t
  * @param {Moment} moment
@@ -157,13 +193,24 @@ export function bufferView(t, moment, panel) {
   const level = sender.full ? t("cluster.records.full") : `${percent}%`;
   const titles = !sender.full && percent === 0 ? [title]
     : [`${title}: ${level} ${t("cluster.records.bytes", sender)}`, `${title}: ${level}`];
+  const isEmpty = batches.length + others.length === 0;
+  const colour = sender.full ? "cut" : "ink";
+  const emptyView = (/** @type {Box} */ box) =>
+    label(t("cluster.records.empty"), box.x + box.w / 2, middleOf(box), { colour: "soft" });
+  if (panel.h >= PILE.from) {
+    const well = { x, y: panel.y + 40, w: row.w, h: panel.h - 48 };
+    return h("g", { "data-panel": "buffer" },
+      label(settings, x, panel.y + 8, { colour: "soft", anchor: "start", max: well.w }),
+      label(titles, x, panel.y + 28,
+        { size: 13, weight: 700, anchor: "start", colour, max: well.w }),
+      rect(well, 8, "floor"),
+      isEmpty ? emptyView(well) : pileView(moment, batches, others, grow(well, -4)));
+  }
   return h("g", { "data-panel": "buffer" },
-    rect(panel, 10, "sheet", "hair", { "stroke-width": 1.3 }),
-    label(titles, x, panel.y + 12, { weight: 700, anchor: "start",
-      colour: sender.full ? "cut" : "ink",
+    !moment.layout.buffer && rect(panel, 10, "sheet", "hair", { "stroke-width": 1.3 }),
+    label(titles, x, panel.y + 12, { weight: 700, anchor: "start", colour,
       max: (side || row.w - measure(settings, 12, 400)) - 10 }),
     side ? label(settings, x, panel.y + 32, { colour: "soft", anchor: "start" })
       : label(settings, rightOf(row), panel.y + 12, { colour: "soft", anchor: "end" }),
-    batches.length + others.length > 0 ? rowView(moment, batches, others, row)
-      : label(t("cluster.records.empty"), row.x + row.w / 2, row.y + 20, { colour: "soft" }));
+    isEmpty ? emptyView(row) : rowView(moment, batches, others, row));
 }

@@ -21,7 +21,7 @@ export class Records extends Stage {
     if (!uses.has("duplicate")) uses.delete("windows");
     // A few sends to several brokers are a story about the brokers, which need the room.
     if (brokers.length === 1 || uses.has("load")) uses.add("buffer-panel");
-    // The overview has the group. Here its flags under the log are enough.
+    // The overview has the group. Here its committed offsets are enough.
     if (brokers.length > 1 && uses.has("load")) {
       uses.delete("members");
       Object.assign(cast, { consumers: [], coordinator: "" });
@@ -43,7 +43,8 @@ export class Records extends Stage {
    * @type {Stage["panelView"]}
    */
   panelView(moment) {
-    const { cast: { uses }, layout: { panel }, state } = moment;
+    const { cast: { uses }, layout: { panel, buffer }, state } = moment;
+    if (buffer) return bufferView(this.t, moment, buffer);
     return panel && uses.has("buffer-panel") && state.lookups.size === 0
       ? bufferView(this.t, moment, panel) : super.panelView(moment);
   }

@@ -3,21 +3,25 @@
 import { h } from "../dom.js";
 import { chainView } from "./chain.js";
 import { tileView } from "./clients.js";
-import { trayView } from "./groups.js";
+import { middleOf } from "./geometry.js";
 import { chip, chipOf, chipWidth, fitChip } from "./marks.js";
+import { part } from "./parts.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
 import { brokerStatus, clientStatus, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
-/** @import { Seat } from "./layout.js" */
+/** @import { Layout, Seat } from "./layout.js" */
+/** @import { Words } from "./lessons.js" */
 /** @import { Moment } from "./moment.js" */
 
 /** The events at a broker that its log shows well enough without a chip. */
 const ON_LOG = ["append", "fsync", "high-watermark", "park"];
 /** A lower head has one line of text. */
 const TWO_LINES_FROM = 44;
+/** So has a client's caption, and its glyph then has no circle. */
+const ONE_LINE_BELOW = 30;
 
 /**
  * @param {Translate} t
@@ -27,24 +31,38 @@ const TWO_LINES_FROM = 44;
  */
 export function brokerView(t, moment, id, card) {
   const { layout, cast, state } = moment;
-  const { isCluster, isNarrow } = layout;
   const { up = true, isolated = false } = state.actors.get(id) ?? {};
   const role = moment.logs.find(({ row }) => row.broker === id)?.replica.role ?? "leader";
-  const leads = isCluster && up && id === moment.leader && role === "leader";
-  const isZombie = role === "zombie";
+  const leads = layout.isCluster && up && id === moment.leader && role === "leader";
+  const spec = { name: cast.nameOf(id), status: brokerStatus(t, moment, id), up, isolated, leads,
+    isZombie: role === "zombie" };
+  const hasHead = !layout.isCluster && layout.head >= TWO_LINES_FROM;
+  return h("g", { "data-actor": id, "data-up": `${up}` },
+    part(layout, id, brokerCard, t, layout, spec, card), hasHead && headView(t, moment, card));
+}
+
+/**
+ * @param {Translate} t
+ * @param {Layout} layout
+ * @param {{ name: string, status: Words, up: boolean, isolated: boolean, leads: boolean,
+ *   isZombie: boolean }} spec
+ * @param {Box} card
+ */
+function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, card) {
+  const { isCluster, isNarrow } = layout;
+  const size = isNarrow ? 15 : 17;
   const colour = !up ? "cut" : isZombie ? "differs" : leads || !isCluster ? "indigo" : "soft";
-  const status = brokerStatus(t, moment, id);
   const left = card.x + (isNarrow ? 7 : 12);
   const room = layout.buttons - left - 2;
-  const title = t("stage.broker", { name: cast.nameOf(id) });
+  const title = t("stage.broker", { name });
   const mark = !up ? "cross" : leads || isZombie ? "elect" : isolated ? "isolate" : "";
   const middle = isCluster ? card.y + card.h / 2 : card.y + 27;
-  return h("g", { "data-actor": id, "data-up": `${up}` },
+  return [
     rect(card, 10, up ? "sheet" : "floor", !up || leads || isZombie ? colour : "hair",
       { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),
     isCluster ? [
       glyph("broker", left + 10, middle - 9, 26, colour),
-      label(cast.nameOf(id), left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
+      label(name, left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
       mark && glyph(mark, left + 53, middle - 10, 16, colour, leads ? colour : "none"),
       wordsView(status, left, middle + 15, "start", room),
     ] : layout.head < TWO_LINES_FROM && !isNarrow ? [
@@ -57,11 +75,10 @@ export function brokerView(t, moment, id, card) {
         { weight: 700, anchor: "start", colour: up ? "ink" : "cut", max: card.w - 34 }),
     ] : [
       glyph(up ? "broker" : "cross", left + 12, middle, 28, colour),
-      label(measure(title, 15, 700) <= room - 30 ? title : cast.nameOf(id), left + 30, middle - 8,
-        { size: 15, weight: 700, anchor: "start", max: room - 30 }),
+      label([title, name], left + 30, middle - 8,
+        { size, weight: 700, anchor: "start", max: room - 30 }),
       wordsView(status, left + 30, middle + 10, "start", room - 30),
-      headView(t, moment, card),
-    ]);
+    ]];
 }
 
 /**
@@ -75,9 +92,13 @@ function headView(t, { event, layout, columns, recording, cast, count, leader },
   const [right, y] = [card.x + card.w - 12, card.y + 26];
   const room = right - layout.buttonsEnd - 6;
   if (room < 60) return null;
-  const done = cast.recent(leader, count)
-    .find(({ to, kind, step }) => to === null && step === event?.step && !ON_LOG.includes(kind));
-  if (done) {
+  const local = cast.recent(leader, count)
+    .filter(({ to, step }) => to === null && step === event?.step);
+  const done = local.find(({ kind }) => !ON_LOG.includes(kind));
+  // A refusal or a fault is over once the broker has appended again.
+  const isOver = done && ["error", "fault"].includes(chipOf(done, recording).kind)
+    && local.some(({ kind, index }) => kind === "append" && index > done.index);
+  if (done && !isOver) {
     const spec = fitChip(chipOf(done, recording), room);
     return chip(spec, right - chipWidth(spec) / 2, y);
   }
@@ -94,51 +115,79 @@ function headView(t, { event, layout, columns, recording, cast, count, leader },
  * @param {Record<string, string>} icons by name
  */
 export function clientView(t, moment, id, seat, icons) {
-  const { box, caption: text, tray, others = 0 } = seat;
-  const { cast, layout: { isNarrow } } = moment;
+  const { box, face, caption, align = "middle", others = 0 } = seat;
+  const { cast, layout, state } = moment;
   const { name = "", role = "producer" } = cast.actors.get(id) ?? {};
   const icon = cast.iconOf(id, icons);
   if (seat.hasChain) return chainView(t, moment, id, box, icon);
-  if (!text) return tileView(t, moment, id, seat, icon);
-  const r = box.w / 2;
-  const [x, y] = [box.x + r, box.y + r];
-  const isActive = id === moment.active;
-  const isDown = moment.state.actors.get(id)?.up === false;
-  const most = Math.floor((text.h - 16) / 15);
-  const status = clientStatus(t, moment, id).slice(0, most);
-  const showsRole = name !== role && status.length < (isNarrow ? 1 : most);
-  const lines = showsRole
-    ? [{ text: t(`stage.role.${role}`), colour: "soft", isStrong: false }, ...status] : status;
+  if (!caption) return tileView(t, moment, id, seat, icon);
+  const most = Math.max(Math.floor((caption.h - 16) / 15), 1);
+  const lines = clientStatus(t, moment, id).slice(0, most);
+  const showsRole = name !== role && lines.length < (layout.isNarrow ? 1 : most);
+  if (showsRole) lines.unshift({ text: t(`stage.role.${role}`), colour: "soft" });
   const more = others > 0 ? ` +${others}` : "";
-  const anchor = isNarrow ? "end" : "middle";
-  const at = text.x + text.w / (isNarrow ? 1 : 2);
-  const top = isNarrow ? y - 7.5 * lines.length : text.y + 9;
+  const room = caption.h < ONE_LINE_BELOW ? caption.w / 2 : caption.w;
+  const title = cast.fit(name, room - measure(more, 15, 700), 15) + more;
+  const look = { icon, isActive: id === moment.active, isDown: state.actors.get(id)?.up === false };
   return h("g", { "data-actor": id },
+    face && rect(box, 10, "sheet", "hair", { "stroke-width": 1.3 }),
+    part(layout, id, faceView, look, face ?? box),
+    part(layout, `caption ${id}`, captionView, title, lines, caption, align));
+}
+
+/**
+ * @param {{ icon: string, isActive: boolean, isDown: boolean }} look
+ * @param {Box} box
+ */
+function faceView({ icon, isActive, isDown }, box) {
+  const r = box.w / 2;
+  const [x, y] = [box.x + r, box.y + r - 1];
+  if (box.h < ONE_LINE_BELOW) return glyph(isDown ? "cross" : icon, x, y, box.w, "indigo");
+  return [
     rect(box, r, "sheet", isDown ? "cut" : isActive ? "indigo" : "hair",
       { "stroke-width": isActive ? 2 : 1.3, ...isDown && DASHED }),
-    glyph(icon, x, y - 1, r * 1.3, "indigo"),
-    label(cast.fit(name, text.w - measure(more, 15, 700), 15) + more, at, top,
-      { size: 15, weight: 700, anchor, max: text.w }),
-    lines.map((each, i) => wordsView(each, at, top + 16 + i * 15, anchor, text.w)),
-    tray && trayView(t, moment, id, tray));
+    glyph(icon, x, y, r * 1.3, "indigo"),
+  ];
+}
+
+/**
+ * Draws a client's name, with its status under it, or in a low box beside it.
+ * @param {string} title
+ * @param {Words[]} lines
+ * @param {Box} box
+ * @param {NonNullable<Seat["align"]>} anchor
+ */
+function captionView(title, lines, box, anchor) {
+  const x = box.x + box.w * { start: 0, middle: 0.5, end: 1 }[anchor];
+  const style = { size: 15, weight: 700, anchor, max: box.w };
+  if (box.h < ONE_LINE_BELOW) {
+    const indent = measure(title, 15, 700) + 8;
+    return [label(title, x, middleOf(box), style),
+      lines[0] && wordsView(lines[0], x + indent, middleOf(box) + 1, anchor, box.w - indent)];
+  }
+  const top = anchor === "middle" ? box.y + 9 : middleOf(box) - 7.5 * lines.length;
+  return [label(title, x, top, style),
+    lines.map((each, i) => wordsView(each, x, top + 16 + i * 15, anchor, box.w))];
 }
 
 /**
  * Explains the looks of a record that last longer than the sentence about them.
  * @param {Translate} t
  * @param {Box} box
- * @param {boolean} isCluster
+ * @param {{ hasDisk: boolean, isCluster: boolean }} story
  */
-export function legendView(t, { x, y, w }, isCluster) {
-  const swatch = (/** @type {number} */ i) => ({ x, y: y + 3 + i * 19, w: 16, h: 11 });
-  return [
-    rect({ ...swatch(0), h: 9 }, 2, "tint-0", "soft"),
-    rect({ x, y: y + 14, w: 16, h: 2 }, 1, "soft"),
-    rect(swatch(1), 2, "tint-0", "soft", { "stroke-dasharray": "3 2" }),
-    isCluster && [rect(swatch(2), 2, "sheet"), rect({ ...swatch(2), w: 4 }, 1, "tint-0"),
-      rect(swatch(2), 2, "none", "soft")],
-    ["disk", "cache", ...isCluster ? ["uncommitted"] : []].map((name, i) => label(
-      t(`stage.legend.${name}`), x + 24, y + 9 + i * 19,
-      { colour: "soft", anchor: "start", max: w - 24 })),
-  ];
+export function legendView(t, { x, y, w }, { hasDisk, isCluster }) {
+  const names = [...hasDisk ? ["disk", "cache"] : [], ...isCluster ? ["uncommitted"] : []];
+  return names.map((name, i) => {
+    const swatch = { x, y: y + 3 + i * 19, w: 16, h: 11 };
+    return [
+      name === "disk" && [rect({ ...swatch, h: 9 }, 2, "tint-0", "soft"),
+        rect({ ...swatch, y: swatch.y + 11, h: 2 }, 1, "soft")],
+      name === "cache" && rect(swatch, 2, "tint-0", "soft", { "stroke-dasharray": "3 2" }),
+      name === "uncommitted" && [rect(swatch, 2, "sheet"), rect({ ...swatch, w: 4 }, 1, "tint-0"),
+        rect(swatch, 2, "none", "soft")],
+      label(t(`stage.legend.${name}`), x + 24, swatch.y + 6,
+        { colour: "soft", anchor: "start", max: w - 24 }),
+    ];
+  });
 }

@@ -3,10 +3,10 @@
 import { button, select } from "../controls.js";
 import { h } from "../dom.js";
 import { at } from "./canvas.js";
+import { cellOf, copyAt } from "./cells.js";
 import { targetOf } from "./emphasis.js";
 import { clamp } from "./geometry.js";
 import { BUTTON } from "./layout.js";
-import { cellOf, copyAt } from "./log.js";
 import { icon, label } from "./shapes.js";
 
 /** @import { Child } from "../dom.js" */

@@ -13,7 +13,7 @@ import { SQUEEZE, fitAmong, measure } from "./text.js";
 const AGES_FROM_MS = 3_600_000;
 /** The tables whose rows call for a mark of their own. */
 const MARKED = ["assignments", "commits", "windows", "lookups", "members", "held", "effects",
-  "reads", "fetches", "controllers"];
+  "reads", "fetches", "controllers", "pendingCommits"];
 /** The kinds of events that dropUnused asks about. */
 const TELLING = ["create", "fetch", "delete", "roll", "append"];
 /** @type {Actor} who sends, unless a script names a producer */
@@ -31,8 +31,18 @@ export const partsOf = ({ key, value, name = "" }) => key && name.startsWith(`${
 const topicOf = (partition) => partition.replace(/-\d+$/, "");
 
 export class Cast {
-  /** @param {Recording} recording */
-  constructor(recording) {
+  /**
+   * @param {Recording} recording
+   * @param {Recording[]} [peers] other runs of the story, for which the layout must have room too
+   */
+  constructor(recording, peers = []) {
+    this.peers = [...peers];
+    /** @type {Set<string>} the actors that only the peers have */
+    this.absent = new Set();
+    /** @type {Set<number>} the steps in which a broker recognises a retry */
+    this.dedupSteps = new Set();
+    /** the highest min bytes of a fetch */
+    this.minBytes = 0;
     /** @private */
     this.events = recording.events;
     /** @private how many of them it has read; -1 before the first time */
@@ -80,8 +90,24 @@ export class Cast {
     this.applications = new Map();
     /** @type {string[]} in the order in which records flow */
     this.clients = [];
+    // The peers come first, so that the order of the seats is the same in every run.
+    for (const peer of peers) {
+      peer.story.setup.forEach((change) => this.note(change));
+      peer.events.forEach((event) => this.noteEvent(event));
+    }
+    this.absent = new Set(this.actors.keys());
     recording.story.setup.forEach((change) => this.note(change));
     this.catchUp();
+  }
+
+  /**
+   * @private
+   * @param {Event} event
+   */
+  noteEvent(event) {
+    this.uses.add(event.kind);
+    if (TELLING.includes(event.kind)) this.telling.push(event);
+    event.changes.forEach((change) => this.note(change));
   }
 
   /** Reads the events that the recording has gained, and reports whether there were any. */
@@ -92,10 +118,9 @@ export class Cast {
       this.actors.delete(DEFAULT_PRODUCER.id);
     }
     for (const event of events.slice(Math.max(this.count, 0))) {
-      this.uses.add(event.kind);
+      this.noteEvent(event);
       if (event.kind === "setup") this.setups.push(event.index);
-      if (TELLING.includes(event.kind)) this.telling.push(event);
-      event.changes.forEach((change) => this.note(change));
+      if (event.kind === "duplicate") this.dedupSteps.add(event.step);
       for (const id of [event.from, event.to]) {
         if (id === null) continue;
         if (!this.byActor.has(id)) this.byActor.set(id, []);
@@ -186,6 +211,7 @@ export class Cast {
       this.read.set(set.partition, new Set(this.read.get(set.partition)).add(set.group ?? ""));
     }
     if (table === "actors" && set.role) {
+      this.absent.delete(id);
       this.actors.set(id, { id, role: set.role, name: set.name ?? "" });
     } else if (table === "partitions" && set.topic) {
       this.created.add(id);
@@ -203,6 +229,7 @@ export class Cast {
     } else if (table === "segments" && Number(set.baseOffset) > 0) this.uses.add("segments");
     else if (table === "fetches" && (set.maxBytes !== null || Number(set.minBytes) > 1)) {
       this.uses.add("fetch-limits");
+      this.minBytes = Math.max(this.minBytes, set.minBytes ?? 0);
     } else if (table === "records" && !set.marker && this.names.size < 50) {
       for (const name of partsOf(set)) this.names.add(name);
     }

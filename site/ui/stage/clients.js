@@ -3,6 +3,7 @@
 import { h } from "../dom.js";
 import { middleOf, rightOf } from "./geometry.js";
 import { tile } from "./groups.js";
+import { part } from "./parts.js";
 import { glyph, rect } from "./shapes.js";
 import { clientStatus, say, strong } from "./status.js";
 
@@ -99,8 +100,9 @@ export function tileView(t, moment, id, seat, icon) {
   const half = seat.glyph === "left" && [...cast.applications].flat().includes(id)
     ? ` ${t(cast.applications.has(id) ? "stage.half.reads" : "stage.half.writes")}` : "";
   return h("g", { "data-actor": id, "data-look": look, "opacity": look === "unstarted" && 0.5 },
-    tile({ name: cast.nameOf(id), cast, look, lines: linesOf(t, moment, id), isSteady,
-      more: others ? ` +${others}` : half, isActive: id === moment.active, ...icons }, box));
+    part(moment.layout, id, tile, { name: cast.nameOf(id), cast, look, isSteady,
+      lines: linesOf(t, moment, id), more: others ? ` +${others}` : half,
+      isActive: id === moment.active, ...icons }, box));
 }
 
 /**

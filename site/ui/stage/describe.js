@@ -5,7 +5,7 @@ import { isHeldBack } from "./clients.js";
 import { unreadOf } from "./overview.js";
 import { describeLookups } from "./lookup.js";
 import { describeFetches } from "./sizes.js";
-import { standingWord, troublesOf } from "./status.js";
+import { isSentAgain, standingWord, troublesOf } from "./status.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { State } from "../player/recording.js" */
@@ -15,11 +15,25 @@ import { standingWord, troublesOf } from "./status.js";
 const MAX_RECORDS = 20;
 
 /**
+ * Lists the records that each consumer holds, or has skipped.
+ * @type {(t: Translate, state: State, field: "polled" | "skipped") => string[]}
+ */
+function describeReads(t, { actors, reads, records }, field) {
+  const marked = [...reads.values()].filter((read) => read[field]);
+  return [...actors].flatMap(([id, { name }]) => {
+    const own = marked.filter(({ actor }) => actor === id).slice(-MAX_RECORDS);
+    const list = own.map(({ record }) => records.get(record)?.name).join(", ");
+    return own.length > 0 ? t(`stage.say.${field}`, { name, list }) : [];
+  });
+}
+
+/**
  * @param {Translate} t
  * @param {State} state
  * @param {StoryTables["copies"]} copy
+ * @param {StoryTables["copies"][]} copies of its log
  */
-function describeCopy(t, state, copy) {
+function describeCopy(t, state, copy, copies) {
   const { records, actors } = state;
   const { record, offset, standing, committed, duplicate, outcome } = copy;
   const { marker, producer = "" } = records.get(record) ?? {};
@@ -27,6 +41,7 @@ function describeCopy(t, state, copy) {
   const marks = [standing !== "synced" && standingWord(t, state, copy),
     isIntact && !committed && t("stage.legend.uncommitted"),
     duplicate && t("stage.cell.duplicate"), marker && t("stage.say.marker"),
+    isSentAgain(state, copy, copies) && t("stage.cell.resent"),
     outcome && t(`stage.say.outcome.${outcome}`),
     (marker || outcome) && t("stage.say.owner", { name: actors.get(producer)?.name }),
   ].filter(Boolean).join(", ");
@@ -48,7 +63,7 @@ function describeLog(t, state, id, replica) {
       : isr.includes(replica.actor) ? t("stage.follower.long") : t("stage.status.lagging"))];
   const copies = [...state.copies.values()].filter((copy) => copy.replica === id)
     .sort((a, b) => Number(a.offset) - Number(b.offset));
-  const listed = copies.slice(-MAX_RECORDS).map((copy) => describeCopy(t, state, copy));
+  const listed = copies.slice(-MAX_RECORDS).map((copy) => describeCopy(t, state, copy, copies));
   const segments = [...state.segments.values()].filter((segment) => segment.replica === id);
   const windows = [...state.windows.values()].filter((window) => window.replica === id);
   return [
@@ -140,6 +155,7 @@ export function describe(t, state) {
           `${state.records.get(record)?.name}${processed > 1 ? ` × ${processed}` : ""}`);
       return done.length > 0 ? t("stage.say.processed", { name, list: done.join(", ") }) : [];
     }),
+    ...describeReads(t, state, "polled"), ...describeReads(t, state, "skipped"),
     ...[...state.records.values()].flatMap(({ unreadable }) =>
       unreadable?.code === "lost" ? unreadable.text : []).slice(-MAX_RECORDS),
   ];

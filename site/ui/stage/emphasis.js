@@ -1,11 +1,12 @@
 // What a lesson points at: the subject of its key event, and the targets of a guess.
 
 import { h } from "../dom.js";
+import { copyAt } from "./cells.js";
 import { placeFlags } from "./flags.js";
 import { around, grow, middleOf, rightOf } from "./geometry.js";
-import { copyAt } from "./log.js";
-import { flagWidth } from "./marks.js";
+import { flagHeight, flagWidth } from "./marks.js";
 import { DASHED, label, rect } from "./shapes.js";
+import { marksOf, placePosition } from "./strip.js";
 
 /** @import { Event } from "../player/recording.js" */
 /** @import { Translate } from "../types.js" */
@@ -25,8 +26,38 @@ import { DASHED, label, rect } from "./shapes.js";
 function outlineOf(moment, id) {
   const box = (id !== moment.cast.coordinator || moment.hasCoordinator) && moment.boxOf(id);
   if (!box) return undefined;
-  return moment.seats.get(id)?.caption ? { ...grow(box, 3), r: box.w / 2 + 3 }
+  const { caption, face } = moment.seats.get(id) ?? {};
+  return caption && !face ? { ...grow(box, 3), r: box.w / 2 + 3 }
     : { ...grow(box, 1), r: 10 };
+}
+
+/**
+ * Returns a box around each run of marked slots in a row.
+ * @type {(moment: Moment, row: { y: number, h: number }, marked: boolean[]) => Box[]}
+ */
+const runsOf = (moment, row, marked) => marked.flatMap((isMarked, slot) => {
+  if (!isMarked || marked[slot - 1]) return [];
+  const first = moment.cellBox(row, slot);
+  const last = moment.cellBox(row, [...marked, false].indexOf(false, slot) - 1);
+  return { ...first, w: rightOf(last) - first.x };
+});
+
+/** @type {(flag: { left: number, y: number, w: number, size?: number }) => Outline} */
+const bannerOutline = ({ left, y, w, size }) =>
+  ({ ...grow(around([left + w / 2, y], w, flagHeight(size)), 3), r: 5 });
+
+/**
+ * Outlines what a consumer has changed on its strip.
+ * @type {(t: Translate, moment: Moment, event: Event) => Outline[]}
+ */
+function stripOutlines(t, moment, { kind, from, records }) {
+  const id = from ?? "";
+  const strips = moment.seats.get(id)?.strips ?? [];
+  return strips.flatMap((strip) => {
+    if (kind === "seek") return placePosition(t, moment, id, strip).map(bannerOutline);
+    const marked = marksOf(moment, id, strip).map((mark) => records.includes(mark?.record ?? ""));
+    return runsOf(moment, strip, marked).map((box) => ({ ...grow(box, 2), r: 9 }));
+  });
 }
 
 /**
@@ -45,19 +76,17 @@ function cellsOf(moment, { records, changes, from, to }) {
       return copy !== undefined && (changed.length > 0
         ? changed.some(({ replica, offset }) => replica === log.id && offset === copy.offset)
         : records.includes(copy.record) && log.row.broker === broker);
-    }).concat(false);
-    return marked.flatMap((isMarked, slot) => {
-      if (!isMarked || marked[slot - 1]) return [];
-      const { x, y, h: height } = moment.cellBox(log.row, slot);
-      const right = rightOf(moment.cellBox(log.row, marked.indexOf(false, slot) - 1));
-      const top = Math.max(y - 5, (log.row.over ?? 0) + 7); // below a flag's text
-      return { x: x - 3, y: top, w: right - x + 6, h: y + height + 7 - top, r: 7 };
+    });
+    const [lift, bar] = moment.cast.uses.has("disk") ? [5, 7] : [3, 3];
+    return runsOf(moment, log.row, marked).map(({ x, y, w, h: height }) => {
+      const top = Math.max(y - lift, (log.row.over ?? 0) + 7); // below a flag's text
+      return { x: x - 3, y: top, w: w + 6, h: y + height + bar - top, r: 8 };
     });
   });
 }
 
 /**
- * Outlines the flags that a seek, a commit or a new high watermark has set.
+ * Outlines the flags that a commit or a new high watermark has set.
  * @type {(t: Translate, moment: Moment, event: Event) => Outline[]}
  */
 function bannersOf(t, moment, { kind, from, to, partitions }) {
@@ -67,11 +96,9 @@ function bannersOf(t, moment, { kind, from, to, partitions }) {
   return logs.flatMap((log) => {
     const flags = placeFlags(t, moment, log).filter(({ text }) => text);
     const own = flags.filter((each) => !each.isAbove && each.group === group);
-    const flag = kind === "seek" ? own.find(({ isSolid }) => isSolid)
-      : kind === "offset-commit" ? own.at(-1)
-        : kind === "high-watermark" && log.row.broker === from
-          && flags.find(({ id }) => id === "hw");
-    return flag ? { ...grow({ x: flag.left, y: flag.y - 8, w: flag.w, h: 16 }, 3), r: 5 } : [];
+    const flag = kind === "offset-commit" ? own.at(-1)
+      : kind === "high-watermark" && log.row.broker === from && flags.find(({ id }) => id === "hw");
+    return flag ? bannerOutline(flag) : [];
   });
 }
 
@@ -99,8 +126,11 @@ function subjectOf({ seats, recording, cast }, { kind, from, to, changes, partit
 export function keyEventView(t, moment, chips) {
   const { key, layout } = moment;
   if (!key) return null;
-  const onLog = key.fate !== "dropped" && !key.error
-    && [bannersOf(t, moment, key), cellsOf(moment, key)].find(({ length }) => length > 0);
+  // The broker never hears of what a consumer does by itself.
+  const isAtConsumer = key.to === null && moment.cast.consumers.includes(key.from ?? "");
+  const candidates = isAtConsumer ? [stripOutlines(t, moment, key)]
+    : [bannersOf(t, moment, key), cellsOf(moment, key)];
+  const onLog = key.fate !== "dropped" && !key.error && candidates.find(({ length }) => length > 0);
   const chip = chips.get(key.index);
   const actor = subjectOf(moment, key);
   // Around the whole card, it would look like the border of a leader.

@@ -1,11 +1,14 @@
-// The flags on a log: the broker's above it, and the consumers' below.
+// The flags: the broker's above a log, committed offsets below it, and a consumer's position.
 
-import { clamp, mix, rightOf } from "./geometry.js";
+import { clamp, rightOf } from "./geometry.js";
 import { flag, flagWidth } from "./marks.js";
+import { part } from "./parts.js";
 
+/** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
 /** @import { Columns } from "./columns.js" */
 /** @import { Log, Moment } from "./moment.js" */
+/** @import { Motion } from "./motion.js" */
 
 /**
  * @typedef {object} Flag
@@ -17,6 +20,7 @@ import { flag, flagWidth } from "./marks.js";
  * @property {string} colour
  * @property {boolean} isSolid
  * @property {boolean} [isDashed]
+ * @property {number} [size] of its text
  * @property {string} [group] whose offset it is
  */
 
@@ -54,7 +58,7 @@ function boundsOf(t, { lastStable, highWatermark, logEnd }, isCompact) {
  * @param {Moment} moment
  * @param {Log} log
  */
-export function flagsOf(t, { state, cast, layout, event, reader }, { row, replica, partition }) {
+export function flagsOf(t, { state, cast, layout, event }, { row, replica, partition }) {
   const leads = partition.leader === row.broker;
   // In Kafka mode a dead broker has only an old checkpoint of its high watermark.
   const isDead = state.controllers.size > 0 && replica.role === "offline";
@@ -62,7 +66,7 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
   const flags = [];
   if (cast.uses.has("transactions") && leads) flags.push(...boundsOf(t, replica, layout.isCompact));
   else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
-    && event.partitions.includes(replica.partition)) {
+    && cast.uses.has("watermark") && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
     const short = t("stage.flag.hw", { offset });
     flags.push({ id: "hw", offset, side: -1, isAbove: true, colour: leads ? "ink" : "soft",
@@ -71,51 +75,28 @@ export function flagsOf(t, { state, cast, layout, event, reader }, { row, replic
   if (!leads || !cast.uses.has("assignments")) return flags;
 
   const here = (/** @type {{ partition: string }} */ each) => each.partition === replica.partition;
-  const positions = [...state.assignments.values()].filter(here)
-    .filter(({ position }) => layout.isPlain ? position && row.flags[0] : position !== null)
-    .sort((a, b) => Number(b.actor === reader) - Number(a.actor === reader));
-  const commits = new Map([...state.commits.values()].filter(here)
-    .map(({ group, offset }) => [group, Number(offset)]));
-  // Where one group reads a log, the lines say whose position it is: only a stale one needs a name.
-  const isOneGroup = cast.read.get(replica.partition)?.size === 1;
-  /**
-   * @type {(kind: string, group: string, name: string, offset: number, isStale?: boolean) => void}
-   */
-  const add = (kind, group, name, offset, isStale = false) => {
-    const [text, short] = [t(`stage.flag.${kind}`, { offset }),
-      t(`stage.flag.${kind}.short`, { offset })];
-    const isSolid = kind !== "committed";
-    const isNamed = cast.consumers.length > 1 && (isStale || !isOneGroup || !layout.groups);
-    const named = (/** @type {string | number} */ each) =>
-      isNamed ? `${cast.fit(name, NAME)}: ${each}` : `${each}`;
-    const texts = [named(text), named(short),
-      ...isOneGroup && !isStale || !isNamed ? [text, short]
-        : [named(kind === "both" ? t("stage.flag.committed.short", { offset }) : short),
-          named(offset)]];
-    flags.push({ id: `${isSolid} ${name}`, offset, side: isSolid ? 1 : -1, isAbove: false,
-      colour: isStale ? "cut" : "indigo", isSolid, group,
-      texts: [...texts, short, `${offset}`] });
-  };
   for (const { group, offset } of [...state.pendingCommits.values()].filter(here)) {
     flags.push({ id: `pending ${group}`, offset: Number(offset), side: 1, isAbove: false,
       colour: "indigo", isSolid: false, isDashed: true, group,
       texts: [t("stage.flag.pending", { offset })] });
   }
-  for (const { actor, group, position, standing } of positions) {
-    if (standing === "stale") {
-      add("position", group, cast.nameOf(actor), Number(position), true);
-      continue;
-    }
-    const committed = commits.get(group);
-    commits.delete(group);
-    add(committed === Number(position) ? "both" : "position", group, cast.nameOf(actor),
-      Number(position));
-    if (committed !== undefined && committed !== Number(position)) {
-      add("committed", group, group, committed);
-    }
+  const hasSeveralGroups = Number(cast.read.get(replica.partition)?.size) > 1;
+  for (const { group, offset } of [...state.commits.values()].filter(here)) {
+    const forms = [t("stage.flag.committed", { offset }),
+      t("stage.flag.committed.short", { offset }), `${offset}`];
+    const named = hasSeveralGroups ? forms.map((form) => `${cast.fit(group, NAME)}: ${form}`) : [];
+    flags.push({ id: `committed ${group}`, offset: Number(offset), side: -1, isAbove: false,
+      colour: "indigo", isSolid: false, group, texts: [...named, ...forms] });
   }
-  commits.forEach((offset, group) => add("committed", group, group, offset));
   return flags;
+}
+
+/** @type {(t: Translate, assignment: StoryTables["assignments"]) => Flag} */
+export function positionFlag(t, { position, standing }) {
+  const offset = Number(position);
+  const texts = [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })];
+  return { id: "position", offset, texts, side: 1, isAbove: false, isSolid: true,
+    colour: standing === "stale" ? "cut" : "indigo" };
 }
 
 /**
@@ -159,7 +140,7 @@ export function lineUp(flags, boundary, from, to) {
       const words = each.texts[level] ?? each.texts.at(-1) ?? "";
       const text = i >= flags.length - (level - last) ? ""
         : side < 0 ? `‹ ${words}` : side > 0 ? `${words} ›` : words;
-      return { ...each, x, text, left: x, w: flagWidth(text) };
+      return { ...each, x, text, left: x, w: flagWidth(text, each.size) };
     });
     const banners = placed.filter(({ text }) => text);
     spread(banners, from, to);
@@ -173,7 +154,7 @@ export function lineUp(flags, boundary, from, to) {
 }
 
 /**
- * Places a log's flags on its lines, each of which is at y and runs between from and to.
+ * Places a log's flags on its lines. A pole runs from foot to y.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Log} log
@@ -192,23 +173,33 @@ export function placeFlags(t, moment, log) {
     const from = (n === 0 ? row.overStart : !layout.isCluster && row.card.x + 3)
       || layout.start - 2;
     const to = y === null ? from : rightOf(row.card) - 3;
+    const foot = row.y + row.h + (n === 0 ? 4 : -6);
     return lineUp(flags.filter((each) => lineOf(each) === n), (offset) => columns.boundary(offset),
-      from, to).map((each) => ({ ...each, y: y ?? row.y - 4, from, to }));
+      from, to).map((each) => ({ ...each, y: y ?? row.y - 4, foot }));
   });
 }
 
-/**
- * Draws a log's flags. Those that have moved are part of the way from their old offsets.
- * @param {Moment} moment
- * @param {Log} log
- * @param {ReturnType<typeof placeFlags>} flags
- * @param {{ offsets: Map<string, number> | undefined, settled: number }} motion
- */
-export function flagsView({ columns }, { row }, flags, { offsets, settled }) {
-  const drawn = flags.map((each) => {
-    const x = mix(columns.boundary(offsets?.get(each.id) ?? each.offset).x, each.x, settled);
-    return flag(each, { x, foot: row.y + row.h + (each.isAbove ? 4 : -6), y: each.y,
-      left: clamp(each.left + x - each.x, each.from, each.to - each.w) });
-  });
+/** @param {ReturnType<typeof placeFlags>} flags */
+function drawFlags(flags) {
+  const drawn = flags.map((each) => flag(each, each));
   return [drawn.map(({ pole }) => pole), drawn.map(({ banner }) => banner)];
+}
+
+/**
+ * Draws the flags that stand still. Those that the event has moved slide from their old offsets.
+ * @param {Moment} moment
+ * @param {string} owner a log or a consumer
+ * @param {ReturnType<typeof placeFlags>} flags
+ * @param {Motion} motion
+ */
+export function flagsView({ columns, layout }, owner, flags, motion) {
+  const still = [];
+  for (const each of flags) {
+    const old = motion.before?.offsets.get(`${owner} ${each.id}`) ?? each.offset;
+    const shift = clamp(columns.boundary(old).x - each.x, layout.area.x - each.left,
+      rightOf(layout.area) - each.left - each.w);
+    if (old === each.offset) still.push(each);
+    else motion.add(drawFlags([each]), [each.x, each.y], { shift });
+  }
+  return part(layout, `flags ${owner}`, drawFlags, still);
 }

@@ -1,9 +1,9 @@
-// Draws the groups' boxes, the shape of a tile, and a lone consumer's lists and pile.
+// Draws the groups' boxes, the shape of a tile, and a lone consumer's lists.
 
 import { h } from "../dom.js";
 import { chip, chipWidth, fitChip, tintOf } from "./marks.js";
 import { DASHED, DOTTED, glyph, label, rect } from "./shapes.js";
-import { timesOf, wordsView } from "./status.js";
+import { wordsView } from "./status.js";
 import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
@@ -82,24 +82,29 @@ export function groupView(t, name, group, box, cast) {
 export function tile(spec, box) {
   const { name, look, lines, icon, corner, more = "", isActive, isSteady, reserved = 0 } = spec;
   const [fill, outline, dashes, mark] = LOOKS[look];
-  const left = box.x + (icon ? 36 : 5);
+  const isLarge = box.h >= 70 && box.w - reserved >= 170;
+  const pitch = isLarge ? 17 : box.h >= 64 ? 15 : 14;
+  const inset = isLarge ? 46 : 36;
+  const left = box.x + (icon ? inset : 5);
   const max = box.x + box.w - reserved - left - 3;
-  const most = Math.floor((box.h - 19) / 14);
+  const most = Math.floor((box.h - 19) / pitch);
   const shown = lines.slice(0, most);
-  const top = box.y + box.h / 2 - 7 * (isSteady ? most : shown.length) - 0.5;
+  const top = box.y + box.h / 2 - pitch / 2 * (isSteady ? most : shown.length) - 0.5;
   const small = icon ? "" : mark || corner;
-  const size = icon ? 14 : 13;
+  const size = isLarge ? 16 : icon ? 14 : 13;
   const colour = look === "plain" ? "indigo" : outline;
   const room = max - (small ? 14 : 0);
   const title = spec.cast?.fit(name, room - measure(more, size, 700), size) ?? name;
   return [
     rect(box, 8, fill, isActive ? colour : outline,
       { "stroke-width": isActive ? 2.2 : 1.2, ...dashes }),
-    icon && glyph(mark || icon, box.x + 19, box.y + box.h / 2, mark ? 20 : 27, colour),
+    icon && glyph(mark || icon, box.x + inset / 2 + 1, box.y + box.h / 2,
+      mark ? 20 : inset * 0.75, colour),
     small && glyph(small, box.x + box.w - 10, box.y + 10, 13, colour),
     label(title + more, left, top,
       { size, weight: 700, anchor: "start", colour: look === "off" ? "soft" : "ink", max: room }),
-    shown.map((words, i) => wordsView(words, left, top + 15 + i * 14, "start", max)),
+    shown.map((words, i) =>
+      wordsView(words, left, top + 1 + (i + 1) * pitch, "start", max, isLarge ? 13 : 12)),
   ];
 }
 
@@ -136,27 +141,3 @@ export function listsView(t, { state, recording, cast, count, reader }, { x, y, 
 /** @type {(state: Moment["state"], recording: Moment["recording"], record: string) => Chip} */
 const plate = ({ records }, recording, record) =>
   ({ kind: "append", label: records.get(record)?.name ?? "", tint: tintOf(recording, record) });
-
-/**
- * Stacks what a consumer has processed, with how many times. Of too many records it shows the
- * repeated and the newest, on a count of the rest.
- * @param {Translate} t
- * @param {Moment} moment
- * @param {string} id
- * @param {Box} tray
- */
-export function trayView(t, { state, recording, isExcerpt }, id, tray) {
-  if (isExcerpt) return null;
-  const done = [...timesOf(state, id)];
-  const most = Math.floor(tray.h / LIST.h);
-  const shown = done.length <= most ? done
-    : [...done].sort(([, a], [, b]) => a - b).slice(1 - most);
-  const chips = done.filter((each) => shown.includes(each)).map(([record, n]) => {
-    const spec = fitChip(plate(state, recording, record), tray.w - (n > 1 ? 24 : 0), 12);
-    return n > 1 ? { ...spec, label: `${spec.label} ×${n}` } : spec;
-  }).map((spec) => fitChip(spec, tray.w, 12));
-  const n = done.length - shown.length;
-  if (n > 0) chips.unshift(fitChip({ kind: "note", label: t("stage.more", { n }) }, tray.w, 12));
-  return chips.map((spec, i) =>
-    chip(spec, tray.x + tray.w / 2, tray.y + tray.h - 10 - i * LIST.h, 12));
-}

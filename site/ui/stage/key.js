@@ -1,11 +1,11 @@
 // The picture key: each mark, drawn as the stage draws it, with its meaning.
 
 import { h } from "../dom.js";
+import { verdictsOf } from "./cells.js";
 import { chosen, linkView } from "./chain.js";
 import { applicationFrame } from "./clients.js";
 import { entriesView, outsideBox, transactionEntries } from "./coordinator.js";
 import { groupView, tile } from "./groups.js";
-import { verdictsOf } from "./log.js";
 import { indexView, spanView } from "./lookup.js";
 import { cell, chip, flag, flagWidth } from "./marks.js";
 import { overviewBar } from "./overview.js";
@@ -13,6 +13,7 @@ import { fencedTag, partitionTag, replicaTile } from "./replica.js";
 import { DOTTED, arrow, glyph, label, line, rect } from "./shapes.js";
 import { barsView, limitsOf } from "./sizes.js";
 import { say } from "./status.js";
+import { markView } from "./strip.js";
 import { assignmentLine } from "./wires.js";
 
 /** @import { Child } from "../dom.js" */
@@ -20,6 +21,7 @@ import { assignmentLine } from "./wires.js";
 /** @import { Tile } from "./groups.js" */
 /** @import { Words } from "./lessons.js" */
 /** @import { Cell, Chip } from "./marks.js" */
+/** @import { Mark } from "./strip.js" */
 
 const [WIDTH, HEIGHT] = [140, 84];
 const [X, Y] = [WIDTH / 2, HEIGHT / 2];
@@ -54,6 +56,29 @@ const broker = (colour, mark, more) => [
   glyph("broker", X - 26, Y, 26, colour), label("A", X - 2, Y, { size: 18, weight: 700 }),
   glyph(mark, X + 20, Y - 1, 16, colour, mark === "elect" ? colour : "none"),
 ];
+
+/**
+ * @param {Translate} t
+ * @returns {Record<string, Child>}
+ */
+function consumerMarks(t) {
+  const card = { x: 2, y: 8, w: WIDTH - 4, h: HEIGHT - 16 };
+  /** @type {(...marks: Mark[]) => Child} */
+  const strip = (...marks) => [rect(card, 10, "sheet", "line"),
+    marks.map((mark, i) => markView(t, mark, { x: X - 63 + 66 * i, y: 18, w: 60, h: 30 }))];
+  const text = t("stage.flag.position", { offset: 1 });
+  const { pole, banner } = flag({ text, colour: "indigo", isSolid: true },
+    { x: X, foot: 15, y: 62, left: WIDTH - 6 - flagWidth(text) });
+  return {
+    position: [strip({ kind: "processed" }, { kind: "next" }), pole, banner],
+    reads: strip({ kind: "processed" }, { kind: "polled", tint: "tint-1" }),
+    redone: strip({ kind: "repeated", times: 2 }, { kind: "again" }),
+    skipped: strip({ kind: "skipped" }, { kind: "dropped" }),
+    card: tile({ name: "k1", look: "plain", icon: "consumer", lines: [
+      { text, colour: "indigo", isFlag: true }, say(t, "status.processed", "same", { n: 1 }),
+    ] }, card),
+  };
+}
 
 /**
  * @param {Translate} t
@@ -173,30 +198,26 @@ function clusterMarks(t) {
 function marks(t) {
   /** @type {(kind: Chip["kind"], text: string) => Child} */
   const message = (kind, text) => chip({ kind, label: text, tint: "tint-0" }, X, Y);
-  /** @type {(texts: string[], colours: string[]) => Child} */
-  const captioned = (texts, colours) => [pair(), texts.map((text, i) =>
-    label(text, X - 28 + 56 * i, Y + 31, { colour: colours[i] ?? "ink", weight: 700, max: 56 }))];
   /** @type {[number, number][]} */
   const wire = [[16, Y], [WIDTH - 16, Y]];
   return {
     records: {
+      record: record({ look: "plain" }),
       disk: record(),
       cache: record({ look: "cached", word: t("stage.cell.cached") }),
       uncommitted: record({ isHollow: true }),
       duplicate: record({ isDuplicate: true, word: t("stage.cell.duplicate") }),
+      resent: record({ isDuplicate: true, word: t("stage.cell.resent") }),
       lost: record({ look: "lost", word: t("stage.cell.lost") }),
       torn: record({ look: "damaged", word: t("stage.cell.torn") }),
       removed: record({ look: "ghost", word: t("stage.cell.compacted") }),
       above: record({ above: "seq 4" }),
-      done: record({ isDone: true }),
-      redone: record({ isDuplicate: true, word: t("stage.read.repeated", { n: 2 }) }),
       selected: [record(), rect({ x: X - 37, y: Y - 32, w: 74, h: 58 }, 8, "none", "ink",
         { "stroke-width": 3 })],
     },
     log: {
       watermark: flagged(t("stage.flag.watermark", { offset: 2 }), "ink", true, -1),
       follower: flagged(t("stage.flag.hw", { offset: 2 }), "soft", false, -1),
-      position: flagged(t("stage.flag.position", { offset: 1 }), "indigo", true, 1),
       committed: flagged(t("stage.flag.committed", { offset: 1 }), "indigo", false, 1),
       overview: overviewBar({ end: 100, kept: [0, 100], unread: [30, 100], shown: [85, 100],
         flags: [{ id: "", offset: 30, texts: [t("stage.flag.position", { offset: 30 })], side: 1,
@@ -208,8 +229,8 @@ function marks(t) {
         t("stage.segment.short", { offset: 1 }), X + 5, Y - 30,
         { colour: "soft", weight: 600, anchor: "start" })],
       window: [rect({ x: X - 57, y: Y - 22, w: 114, h: 44 }, 8, "indigo-bg", "indigo"), pair()],
-      reads: captioned([t("stage.read.processed"), t("stage.read.polled")], ["same", "indigo"]),
     },
+    consumers: consumerMarks(t),
     messages: {
       data: message("data", "tea"),
       request: message("request", "fetch 2"),
@@ -225,8 +246,6 @@ function marks(t) {
       coordinator: [rect({ x: X - 62, y: Y - 14, w: 124, h: 28 }, 8, "sheet", "line"),
         glyph("coordinator", X - 45, Y, 18, "indigo"),
         label(t("stage.role.coordinator"), X + 10, Y, { weight: 700 })],
-      pile: ["tea ×2", "rice", "soup"].map((text, i) =>
-        chip({ kind: "append", label: text, tint: `tint-${i}` }, X, Y + 23 - i * 23, 12)),
       isolated: [line(wire, "line"), rect({ x: X - 11, y: Y - 4, w: 22, h: 8 }, 0, "sheet"),
         glyph("cross", X, Y, 15, "differs")],
       unanswered: line(wire, "line", 1.5, DOTTED),

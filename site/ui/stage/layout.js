@@ -22,7 +22,7 @@
  * @property {boolean} isNarrow records flow down, and not to the right
  * @property {boolean} isCompact margins and words are at their smallest
  * @property {boolean} isCluster
- * @property {boolean} [isPlain] no lines between logs, and a position only once it has moved
+ * @property {boolean} [isPlain] no lines between logs
  *
  * @property {Map<string, Box>} cards by broker
  * @property {Box} area all the cards together
@@ -44,6 +44,7 @@
  * @property {Box | null} [lists] the order in which records were sent, and processed
  * @property {Box | null} [outside] what has happened outside Kafka
  * @property {Box | null} [legend]
+ * @property {Box} [buffer] within the producer's card
  * @property {Box} [panel] batches to scale, for a fetch or a lookup
  *
  * @property {(moment: Moment) => Wire[]} wires all but the followers'
@@ -68,13 +69,26 @@
  * @property {number} h their height
  * @property {number | null} over the broker's flags, and the names of segments
  * @property {number} [overStart] where that line begins, if not with the cells
- * @property {number[]} flags the consumers'
- * @property {number | null} captions one for each cell
+ * @property {number[]} flags the committed offsets
+ * @property {number | null} captions the age of each record
  * @property {number | null} note
  */
 
 /**
- * A client's place: a circle with a caption, or else a tile that has its words inside.
+ * The lines of a consumer's strip, which has the columns of the log.
+ * @typedef {object} Strip
+ * @property {number} index of its partition among those of the page
+ * @property {Box} [card] its own, with the name of a consumer that is drawn elsewhere
+ * @property {number} y the top of the marks
+ * @property {number} h their height
+ * @property {number} flag the line of the position
+ * @property {number} flagSize of its text
+ * @property {number | null} note
+ * @property {[top: number, bottom: number] | null} guides dotted lines from the log
+ */
+
+/**
+ * A client's place: a circle with a caption, a card that contains both, or else a tile.
  * @typedef {object} Seat
  * @property {Box} box
  * @property {(card: Box, y: number) => Point[]} toBroker given the level of the log in question
@@ -82,7 +96,11 @@
  * @property {number} [others] how many more clients share it
  * @property {boolean} [hasChain] it is a card that shows how a producer picks partitions
  * @property {Box} [caption]
- * @property {Box | null} [tray] for the records that it has processed
+ * @property {"start" | "middle" | "end"} [align] of the caption; "middle" is under the circle
+ * @property {Box} [face] the circle, if the box is a card
+ * @property {Strip[] | undefined} [strips] one for each partition on the stage
+ * @property {(w: number, coordinator: Box | null) => Point[]} [track] the way of a chip from here
+ *   to the broker or the coordinator, where its wire has no room for it
  * @property {Point} [rest] where its messages wait, if not half way
  * @property {Box | null} [button] a member's fault: a part of the box, or the box itself
  * @property {"left" | "corner" | null} [glyph] its place in a tile
@@ -94,6 +112,7 @@
  * @property {Point[] | null} path null if an end is not on the stage
  * @property {string} [name]
  * @property {string} [colour]
+ * @property {"start" | "end"} [head] where an arrowhead shows which way records flow
  * @property {boolean} [isDown]
  * @property {StoryTables["assignments"]["standing"]} [standing] if it shows an assignment
  */

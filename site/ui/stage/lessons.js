@@ -1,6 +1,6 @@
-// The marks of single lessons: reads, ages, the dedup window, an interrupted swap, a batch's size.
+// The marks of single lessons: ages, the dedup window, an interrupted swap, a batch's size.
 
-import { HEADER_SIZE } from "../batch-view.js";
+import { HEADER_SIZE } from "../batch-format.js";
 import { label, rect } from "./shapes.js";
 
 /** @import { Translate } from "../types.js" */
@@ -8,7 +8,12 @@ import { label, rect } from "./shapes.js";
 /** @import { Log, Moment } from "./moment.js" */
 
 /**
- * @typedef {{ text: string, short?: string | string[], colour: string, isStrong?: boolean }} Words
+ * @typedef {object} Words
+ * @property {string} text
+ * @property {string | string[]} [short]
+ * @property {string} colour
+ * @property {boolean} [isStrong]
+ * @property {boolean} [isFlag] it is a consumer's position, and looks like that flag
  */
 
 /** @type {[unit: string, ms: number][]} */
@@ -23,48 +28,10 @@ function age(t, ms) {
   return size ? t(`stage.age.${unit}`, { n: Math.floor(ms / size) }) : t("stage.age.new");
 }
 
-/**
- * Returns the function that says what the active consumer, or all of its group, did with a copy.
- * @param {Moment} moment
- */
-export function readsOf(moment) {
-  const { state, reader } = moment;
-  const group = moment.groupOf(reader);
-  const reads = [...state.reads.values()].filter(({ actor }) =>
-    actor === reader || group && state.members.get(actor)?.group === group);
-  return (/** @type {Copy} */ { record, offset }) => {
-    const own = reads.filter((read) => read.record === record && read.offset === offset);
-    const some = (/** @type {"polled" | "skipped" | "repeated"} */ field) =>
-      own.some((read) => read[field]);
-    return { polled: some("polled"), skipped: some("skipped"), repeated: some("repeated"),
-      processed: own.reduce((sum, read) => sum + read.processed, 0) };
-  };
-}
-
-/**
- * Returns the function that gives a cell its caption.
- * @param {Translate} t
- * @param {Moment} moment
- * @returns {(copy: Copy) => Words | null}
- */
-export function captionsOf(t, moment) {
-  const { state, cast, event } = moment;
-  const readOf = readsOf(moment);
-  return (copy) => {
-    const { polled, processed, skipped, repeated } = readOf(copy);
-    if (polled) return { text: t("stage.read.polled"), colour: "indigo", isStrong: true };
-    if (skipped) return { text: t("stage.read.skipped"), colour: "cut", isStrong: true };
-    if (processed > 1) {
-      const text = t("stage.read.repeated", { n: processed });
-      return { text, colour: "differs", isStrong: true };
-    }
-    if (processed > 0) {
-      return { text: t("stage.read.processed"), colour: repeated ? "differs" : "same" };
-    }
-    const sentMs = state.records.get(copy.record)?.timeMs;
-    return cast.uses.has("ages") && event && sentMs !== undefined
-      ? { text: age(t, Number(event.timeMs) - Number(sentMs)), colour: "soft" } : null;
-  };
+/** @type {(t: Translate, moment: Moment, copy: Copy) => string} */
+export function ageOf(t, { state, event }, copy) {
+  const sentMs = state.records.get(copy.record)?.timeMs;
+  return event && sentMs !== undefined ? age(t, Number(event.timeMs) - Number(sentMs)) : "";
 }
 
 /**
@@ -82,7 +49,7 @@ const windowsOf = ({ state }, { id }) => [...state.windows.values()]
  */
 export function windowView(moment, log) {
   const { y, h } = log.row;
-  if (!moment.cast.uses.has("windows")) return [];
+  if (!moment.cast.uses.has("windows") || !moment.showsSequences) return [];
   // Every transactional producer has one, and it would only distract until a retry needs it.
   if (moment.cast.uses.has("transactions") && !moment.cast.uses.has("duplicate")) return [];
   const spans = windowsOf(moment, log).flatMap((batches) => {
@@ -110,7 +77,7 @@ export function windowView(moment, log) {
  */
 export function noteOf(t, moment, log) {
   if (log.replica.swap) return { text: t(`stage.swap.${log.replica.swap}`) };
-  if (!moment.cast.uses.has("windows")) {
+  if (!moment.cast.uses.has("windows") || !moment.showsSequences) {
     const newest = log.copies.get(Number(log.replica.logEnd) - 1)?.batch ?? "";
     const size = moment.cast.uses.has("batch-bytes") && moment.state.batches.get(newest)?.size;
     return !size ? null

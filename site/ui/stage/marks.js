@@ -162,10 +162,10 @@ export function chip(spec, x, y, size = 13) {
  * @property {string} [above] the key, or else the sequence number or the leader epoch
  * @property {string} [inline] for a cell that is too low for two lines, if it fits
  * @property {string} tint
- * @property {"synced" | "cached" | "damaged" | "lost" | "ghost"} look
+ * @property {"plain" | "synced" | "cached" | "damaged" | "lost" | "ghost"} look "plain" says
+ *   nothing about the disk
  * @property {boolean} [isHollow] above the high watermark
  * @property {boolean} [isDuplicate]
- * @property {boolean} [isDone] has a tick
  * @property {string} [word] for the band at the foot
  * @property {"open" | "committed" | "aborted"} [outcome] of its transaction
  * @property {string[]} [verdicts] the outcome's words, from the longest, if the band is free
@@ -210,74 +210,78 @@ function markerCell({ marker, value, above, look, isHollow }, box) {
  * Draws a record in a box. The bar that it rests on, and its lift, are outside the box.
  * @param {Cell} spec
  * @param {Box} box
- * @param {number} [sunk] how far it has sunk to the disk, from 0 to 1
  */
-export function cell(spec, box, sunk = spec.look === "cached" ? 0 : 1) {
+export function cell(spec, box) {
   const { look, tint, isHollow, isDuplicate } = spec;
   const { x, w, h: height } = box;
-  const y = box.y - 3 * (1 - sunk);
+  const y = box.y - (look === "cached" ? 3 : 0);
   const isBroken = look === "lost" || look === "damaged";
   const isGhost = look === "ghost";
-  const bar = sunk > 0 && look !== "lost" && !isGhost
-    && rect({ x, y: box.y + height + 2, w: w * sunk, h: 3 }, 1.5, "soft");
+  const isSettled = look === "plain" || look === "synced";
+  const bar = (look === "synced" || look === "damaged")
+    && rect({ x, y: box.y + height + 2, w, h: 3 }, 1.5, "soft");
   if (spec.marker && !isBroken && !isGhost) return [markerCell(spec, { ...box, y }), bar];
   const outcome = isBroken || isGhost ? undefined : spec.outcome;
   const isAborted = outcome === "aborted";
   const verdict = outcome && !isDuplicate && (spec.verdicts?.find((each) =>
     measure(each, 12, 400) <= (w - 2) * SQUEEZE) ?? spec.verdicts?.at(-1));
   const word = verdict || spec.word;
-  const band = word && height >= BAND_FROM ? (height > 54 ? 18 : 15) : 0;
+  const band = word && height >= BAND_FROM ? (height > 76 ? 24 : height > 54 ? 18 : 15) : 0;
   const body = height - band;
   const alarm = isBroken ? "cut" : isDuplicate && !isGhost ? "differs" : "";
   const above = body >= 29 && spec.above;
   const room = w - (isHollow ? 12 : w < 46 ? 3 : 6);
   const value = !above && spec.inline && measure(spec.inline) <= room ? spec.inline : spec.value;
-  const size = [15, 14, 13].find((each) => each * (above ? 2.4 : 1.5) <= body
-    && measure(value, each) <= room - 4) ?? 12;
+  const largest = Math.max(Math.min(w / 4.5, height / 3.6), 15);
+  const size = [22, 19, 17, 15, 14, 13].find((each) => each <= largest
+    && each * (above ? 2.4 : 1.5) <= body && measure(value, each) <= room - 4) ?? 12;
+  const smallSize = largest >= 19 ? 14 : 12;
+  const spread = largest >= 17 ? 10 : 7;
   const middle = x + w / 2 + (isHollow ? 3 : 0);
   const colour = isGhost ? "soft" : "ink";
   const [bandFill, bandText = colour] = alarm ? [alarm, "sheet"] : verdict ? OUTCOMES[outcome] : [];
-  const valueY = y + body / 2 + (above ? 7 : 0);
+  const valueY = y + body / 2 + (above ? spread : 0);
   const strike = Math.min(measure(value, size) + 8, w - 4) / 2;
   return [
     rect({ x, y, w, h: height }, 6,
       isBroken ? "cut-bg" : isGhost || isHollow || isAborted ? "sheet" : tint),
     isBroken ? [hatch({ x: x + 2, y: y + 2, w: w - 4, h: height - 4 }),
       rect(around([middle, y + body / 2], Math.min(room, measure(value, size) + 6),
-        above ? 26 : 15), 3, "cut-bg")]
+        size + (above ? 2 * spread : 2)), 3, "cut-bg")]
       : isHollow && !isGhost && path(`M${x} ${y + 6}q0-6 6-6v${height}q-6 0-6-6z`, tint),
     band > 0 && bandFill
       && path(`M${x} ${y + body}h${w}v${band - 6}q0 6-6 6h${12 - w}q-6 0-6-6z`, bandFill),
     rect({ x, y, w, h: height }, 6, "none", alarm || "soft", {
-      "stroke-width": look === "synced" && !alarm ? 1 : alarm && !band ? 2.5 : 1.6,
+      "stroke-width": isSettled && !alarm ? 1 : alarm && !band ? 2.5 : 1.6,
       ...look === "cached" ? DASHED : isGhost && DOTTED }),
-    above && label(above, middle, y + body / 2 - 7, { colour, max: w - (w < 46 ? 2 : 7) }),
+    above && label(above, middle, y + body / 2 - spread,
+      { size: smallSize, colour, max: w - (w < 46 ? 2 : 7) }),
     label(value, middle, valueY,
       { size, colour, weight: isGhost || isAborted ? 400 : 600, max: room }),
     isAborted && line([[middle - strike, valueY + 1], [middle + strike, valueY + 1]], "ink", 1.2),
     band > 0 && label(word ?? "", x + w / 2, y + body + band / 2 - 1,
-      { colour: bandText, max: w - 2 }),
+      { size: band > 18 ? smallSize : 12, colour: bandText, max: w - 2 }),
     bar,
-    spec.isDone && [rect(around([x + w - 6, y + height - 1], 13, 13), 7, "same", "sheet"),
-      glyph("ok", x + w - 6, y + height - 1, 10, "sheet")],
   ];
 }
 
 /** @param {string} text */
-export const flagWidth = (text) => measure(text) + 12;
+export const flagWidth = (text, size = 12) => measure(text, size) + (size > 12 ? 20 : 12);
+export const flagHeight = (size = 12) => size > 12 ? 26 : 16;
 
 /**
  * Draws a flag on a pole, which stands at x from foot to y. The flag starts at left.
- * @param {{ text: string, colour: string, isSolid: boolean, isDashed?: boolean }} spec text is ""
- *   for a bare pole
+ * @param {{ text: string, colour: string, isSolid: boolean, isDashed?: boolean, size?: number }}
+ *   spec text is "" for a bare pole
  * @param {{ x: number, foot: number, y: number, left: number }} at
  */
-export function flag({ text, colour, isSolid, isDashed }, { x, foot, y, left }) {
-  const w = flagWidth(text);
+export function flag({ text, colour, isSolid, isDashed, size = 12 }, { x, foot, y, left }) {
+  const w = flagWidth(text, size);
+  const height = flagHeight(size);
   return {
     pole: line([[x, foot], [x, y], [text ? left + w / 2 : x, y]], colour, 2),
-    banner: text && [rect({ x: left, y: y - 8, w, h: 16 }, 2, isSolid ? colour : "sheet", colour,
-      isDashed ? DASHED : {}),
-      label(text, left + w / 2, y, { colour: isSolid ? "sheet" : colour, weight: 600 })],
+    banner: text && [rect({ x: left, y: y - height / 2, w, h: height }, 3,
+      isSolid ? colour : "sheet", colour, isDashed ? DASHED : {}),
+      label(text, left + w / 2, y, { size, colour: isSolid ? "sheet" : colour, weight: 600 })],
   };
 }

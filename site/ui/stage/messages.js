@@ -3,6 +3,8 @@
 import { h } from "../dom.js";
 import { along, around, between, distance, ease, overlap, resample } from "./geometry.js";
 import { ARRIVES, chip, chipHeight, chipOf, chipWidth, fitChip } from "./marks.js";
+import { spriteImage, spriteView } from "./motion.js";
+import { part, reuse } from "./parts.js";
 import { arrow, line } from "./shapes.js";
 import { measure } from "./text.js";
 
@@ -29,10 +31,10 @@ const ARROWS = { ok: "same", error: "differs" };
  */
 function solidsOf({ layout, seats, cast, hasCoordinator }) {
   return [...layout.solids, layout.legend, layout.outside, hasCoordinator && layout.coordinator,
-    ...[...seats].flatMap(([id, { box, caption, tray, others = 0 }]) => {
-      if (!caption || layout.isNarrow) return [box, tray, caption];
+    ...[...seats].flatMap(([id, { box, caption, face, others = 0 }]) => {
+      if (!caption || face || layout.isNarrow) return [box, caption];
       const w = Math.min(measure(cast.nameOf(id), 15, 700) + (others && 30), caption.w);
-      return [box, tray, { ...caption, x: box.x + box.w / 2 - w / 2, w },
+      return [box, { ...caption, x: box.x + box.w / 2 - w / 2, w },
         { ...caption, y: caption.y + 17, h: caption.h - 17 }];
     }),
   ].flatMap((box) => box || []);
@@ -97,7 +99,7 @@ export class Messages {
     if (parked && moment.key?.kind === "park") {
       this.chips.set(moment.key.index, this.box(parked.spec, parked.at, parked.size));
     }
-    this.resting = [wreck && !isDropping && wreckView(wreck, wreck.at, 1),
+    this.resting = [wreck && !isDropping && wreckView(wreck),
       parked && chip(parked.spec, ...parked.at, parked.size), hanging];
   }
 
@@ -137,14 +139,15 @@ export class Messages {
    * the middle to get past the clients' names.
    * @private
    * @param {Point} point
-   * @param {Chip} spec
+   * @param {number} across the size of the chip with its margin
+   * @param {number} down
    * @param {number} margin
    */
-  pass(point, spec, margin) {
+  pass(point, across, down, margin) {
     const { area, isNarrow, confine } = this.moment.layout;
-    const at = confine(point, chipWidth(spec, this.size));
+    const at = confine(point, across - 2 * margin);
     for (const solid of isNarrow ? [] : this.solids) {
-      const box = this.box(spec, at, this.size, margin);
+      const box = around(at, across, down);
       if (!overlap(box, solid)) continue;
       if (solid.x + solid.w < area.x) at[0] = solid.x + solid.w + box.w / 2 + 0.1;
       else if (solid.x > area.x + area.w) at[0] = solid.x - box.w / 2 - 0.1;
@@ -163,19 +166,37 @@ export class Messages {
     const { partitions } = event;
     const path = moment.route(from, to,
       partitions.length === 1 || event.kind !== "produce" ? partitions[0] : undefined);
-    const ends = [from, to].flatMap((id) => moment.boxOf(id) ?? []);
     if (!path) return null;
-    const points = resample(path, 4);
     const whole = chipOf(event, moment.recording, true);
     const widest = fitChip(whole, WIDTHS[0] ?? 0, size);
     const flight = moment.layout.flight?.(event, path, chipWidth(widest, size));
     if (flight) return { spec: widest, ...flight };
+    const { seats, cast, layout } = moment;
+    const coordinator = [from, to].includes(cast.coordinator) ? layout.coordinator : null;
+    const track = (seats.get(from) ?? seats.get(to))?.track?.(chipWidth(widest, size), coordinator);
+    if (track) return { spec: widest, path, track: seats.has(from) ? track : track.reverse() };
+    const ends = [from, to].flatMap((id) => moment.boxOf(id) ?? []);
+    return reuse(layout, `flight ${from} ${to}`, [whole, path, [...solids]],
+      () => this.search(whole, path, ends));
+  }
+
+  /**
+   * Shortens a chip until it can travel from near one end of its wire to near the other.
+   * @private
+   * @param {Chip} whole
+   * @param {Point[]} path
+   * @param {Box[]} ends
+   */
+  search(whole, path, ends) {
+    const { size, solids } = this;
+    const points = resample(path, 4);
     for (const max of this.widths) {
       const spec = fitChip(whole, max, size);
       for (const margin of [10, 2]) {
-        const centres = points.map((point) => this.pass(point, spec, margin));
-        const isFree = centres.map((at) =>
-          !solids.some((solid) => overlap(this.box(spec, at, size, margin), solid)));
+        const { w: across, h: down } = this.box(spec, [0, 0], size, margin);
+        const centres = points.map((point) => this.pass(point, across, down, margin));
+        const isFree = centres.map((at) => around(at, across, down))
+          .map((box) => !solids.some((solid) => overlap(box, solid)));
         const [first, last] = [isFree.indexOf(true), isFree.lastIndexOf(true)];
         const track = centres.slice(first, last + 1);
         const [w, height] = [chipWidth(spec, size) + 2 * REACH, chipHeight(size) + 2 * REACH];
@@ -221,36 +242,37 @@ export class Messages {
   /**
    * Draws the current message, part of the way through its event. Its chip is apart while it
    * travels, in a layer that the browser moves without painting the stage again.
-   * @param {number} part from 0 to 1
+   * @param {number} progress from 0 to 1
    * @returns {{ still?: Child, flying?: Child }}
    */
-  view(part) {
-    const { flight, fall, size, moment: { shown: event } } = this;
+  view(progress) {
+    const { flight, fall, size, moment: { shown: event, layout } } = this;
     if (!flight || !event) return {};
     const { spec, path, track } = flight;
     const props = { "data-message": event.id };
     const isDropped = event.fate === "dropped";
     const gaps = isDropped ? track.map((at) => distance(at, fall?.half ?? along(path, 0.5))) : [];
     const way = isDropped ? track.slice(0, gaps.indexOf(Math.min(...gaps)) + 1) : track;
-    const [x, y] = along(way, ease(Math.min(part / ARRIVES, 1)));
+    const at = along(way, ease(Math.min(progress / ARRIVES, 1)));
     const isHeld = event.fate === "held";
-    if (isHeld && part >= ARRIVES) return {}; // it hangs, like those before it
-    const wire = !isDropped && !isHeld && arrow(path, ARROWS[spec.kind] ?? "indigo", 2.5);
-    if (part < ARRIVES) {
-      return { still: h("g", props, wire), flying: h("div",
-        { "class": "flying", "aria-hidden": true, "moveTo": [x, y], ...props },
-        h("svg", { width: 1, height: 1 }, chip(spec, 0, 0, size))) };
+    if (isHeld && progress >= ARRIVES) return {}; // it hangs, like those before it
+    const wire = !isDropped && !isHeld
+      && part(layout, "arrow", arrow, path, ARROWS[spec.kind] ?? "indigo", 2.5);
+    if (progress === 1) {
+      const landed = isDropped ? fall && wreckView(fall) : chip(spec, ...at, size);
+      return { still: h("g", props, wire, landed) };
     }
-    const fallen = ease((part - ARRIVES) / (1 - ARRIVES));
-    return { still: h("g", props, wire, !isDropped ? chip(spec, x, y, size)
-      : fall && wreckView(fall, between([x, y], fall.at, fallen), fallen)) };
+    const still = h("g", props, wire);
+    if (fall && progress >= ARRIVES) {
+      const image = reuse(layout, "wreck", [fall], () => spriteImage(wreckView(fall), fall.at));
+      const fallen = ease((progress - ARRIVES) / (1 - ARRIVES));
+      return { still, flying: spriteView(image, between(at, fall.at, fallen), props) };
+    }
+    const image = reuse(layout, "chip", [spec], () => spriteImage(chip(spec, 0, 0, size)));
+    return { still, flying: spriteView(image, at, props) };
   }
 }
 
-/**
- * @param {{ spec: Chip, size: number }} wreck
- * @param {Point} at
- * @param {number} fallen
- */
-const wreckView = ({ spec, size }, [x, y], fallen) =>
-  h("g", { transform: `rotate(${-5 * fallen} ${x} ${y})` }, chip(spec, x, y, size));
+/** @param {{ spec: Chip, size: number, at: Point }} wreck */
+const wreckView = ({ spec, size, at: [x, y] }) =>
+  h("g", { transform: `rotate(-5 ${x} ${y})` }, chip(spec, x, y, size));

@@ -65,6 +65,8 @@ export class Moment {
     this.count = count;
     this.isGuessing = viewpoint.isGuessing;
     this.event = recording.events[index];
+    /** whether sequence numbers and dedup windows matter now */
+    this.showsSequences = cast.uses.has("sequences") || cast.dedupSteps.has(this.event?.step ?? -1);
     /** the event to mark, once it has happened */
     this.key = viewpoint.key !== null && viewpoint.key < count
       ? recording.events[viewpoint.key] : undefined;
@@ -96,7 +98,7 @@ export class Moment {
     this.logs = [...logs.values()];
     /** the broker that the wires lead to */
     this.leader = this.logs[0]?.partition.leader ?? cast.brokers[0] ?? "";
-    /** the consumer whose reads are marked on the log */
+    /** the consumer that was active last */
     this.reader = this.newest(cast.consumers);
     const leaders = this.logs.filter(({ row }) => row.broker === this.leader);
     /** the leader's log of the partition that was active last */
@@ -109,7 +111,7 @@ export class Moment {
     this.columns = this.fillLogs(viewpoint);
 
     /** @type {Map<string, Seat>} */
-    this.seats = new Map(layout.seats(this));
+    this.seats = new Map(layout.seats(this).filter(([id]) => !cast.absent.has(id)));
     const { from, to, fate } = this.shown ?? {};
     this.hasCoordinator = cast.coordinator !== ""
       && (layout.keepsCoordinator || [from, to].includes(cast.coordinator));
@@ -261,7 +263,7 @@ export class Moment {
 
   /**
    * Returns the box of the cell in a slot of a row.
-   * @param {Row} row
+   * @param {Pick<Row, "y" | "h">} row
    * @param {number} slot
    */
   cellBox({ y, h }, slot) {

@@ -1,7 +1,7 @@
 // A long log as one bar at the foot of the stage: the part in view, and how far a consumer has got.
 
 import { h } from "../dom.js";
-import { flagsOf, lineUp } from "./flags.js";
+import { flagsOf, lineUp, positionFlag } from "./flags.js";
 import { clamp, rightOf } from "./geometry.js";
 import { flag } from "./marks.js";
 import { label, rect } from "./shapes.js";
@@ -64,11 +64,12 @@ export function overviewView(t, moment, box) {
   const unread = place
     && t("stage.overview.unread", { n, name: cast.fit(cast.nameOf(place.actor), max / 2) });
   const titles = [whole, short].map((each) => [each, unread].filter(Boolean).join(" · "));
+  const commits = flagsOf(t, moment, log).filter(({ isAbove }) => !isAbove);
   return h("g", { "data-overview": partition }, rect(box, 10, "sheet", "hair"),
     label(titles, bar.x, box.y + 11, { weight: 600, anchor: "start", max }),
     label(end, rightOf(bar), box.y + 11, { colour: "soft", anchor: "end" }),
     overviewBar({ end: Number(logEnd), kept: [logStart, logEnd].map(Number),
       unread: [Number(highWatermark) - n, Number(highWatermark)],
       shown: [shown[0]?.from ?? 0, (shown.at(-1)?.to ?? 0) + 1],
-      flags: flagsOf(t, moment, log).filter(({ isAbove }) => !isAbove) }, bar));
+      flags: place ? [positionFlag(t, place), ...commits] : commits }, bar));
 }

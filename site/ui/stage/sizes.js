@@ -46,10 +46,11 @@ function verdictOf(t, { waiting }, fetch) {
  * @param {Bar[]} bars
  * @param {{ texts: string[], bytes: number }[]} limits
  * @param {Box} box
+ * @param {number} [leastSpan] in bytes
  */
-export function barsView(bars, limits, box) {
+export function barsView(bars, limits, box, leastSpan = 0) {
   const sum = bars.reduce((bytes, { size }) => bytes + size, 0);
-  const span = Math.max(sum, SPAN.least,
+  const span = Math.max(sum, SPAN.least, leastSpan,
     ...limits.map(({ bytes }) => Math.min(bytes * 1.1, Math.max(4 * sum, SPAN.most))));
   const xOf = (/** @type {number} */ bytes) => box.x + box.w * Math.min(bytes / span, 1);
   const cuts = limits.map(({ bytes }) => xOf(bytes));
@@ -89,7 +90,7 @@ export const limitsOf = (t, fetch) => Object.entries({ min: fetch?.minBytes, max
  * @type {(t: Translate, moment: Moment, box: Box) => Child}
  */
 export function sizesView(t, moment, box) {
-  const { state, recording, logs, leader } = moment;
+  const { state, recording, logs, leader, cast } = moment;
   const [next, last] = [nextEvent(moment), state.fetches.get("last")];
   const coming = next?.request === null && rowSetBy(next, "fetches");
   const fetch = coming && (moment.isGuessing || !last && coming.maxBytes) ? coming : last;
@@ -115,7 +116,8 @@ export function sizesView(t, moment, box) {
     : bytes > 0 && had === 0 ? whole // the log has lost those batches since
       : [...had > MOST ? whole : barsOf(batches.slice(0, had), look),
         ...barsOf(batches.slice(had, Math.max(had + 1, few)), isAsked ? "plain" : "left")];
-  return [barsView(bars, limitsOf(t, fetch), { ...box, y: box.y + 28, h: 34 }),
+  const leastSpan = cast.peers.length > 0 ? cast.minBytes * 1.25 : 0;
+  return [barsView(bars, limitsOf(t, fetch), { ...box, y: box.y + 28, h: 34 }, leastSpan),
     words ? wordsView(words, box.x, box.y + 77, "start", box.w)
       : label(t("stage.sizes.title"), box.x, box.y + 13, { colour: "soft", anchor: "start" })];
 }

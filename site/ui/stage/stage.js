@@ -1,7 +1,8 @@
 // The stage: the actors, their logs and the messages between them, at one moment of a recording.
 //
 // A frame takes three steps: a layout from the cast and the size, the moment from the state, and
-// the drawing. Each is kept until its input changes, so that most frames only move one chip.
+// the drawing. Each is kept until its input changes, so that most frames only move sprites
+// (motion.js). A new moment draws only the parts that differ (parts.js).
 
 import { h } from "../dom.js";
 import { brokerView, clientView, legendView } from "./actors.js";
@@ -14,6 +15,7 @@ import { Canvas, zoomFor } from "./canvas.js";
 import { Cast } from "./cast.js";
 import { applicationsView } from "./clients.js";
 import { coordinatorView, outsideView } from "./coordinator.js";
+import { chooseDetail } from "./detail.js";
 import { keyEventView, saidView } from "./emphasis.js";
 import { flagsOf } from "./flags.js";
 import { clamp, ease } from "./geometry.js";
@@ -23,9 +25,11 @@ import { axisView, logView } from "./log.js";
 import { ARRIVES } from "./marks.js";
 import { Messages } from "./messages.js";
 import { Moment } from "./moment.js";
+import { Motion } from "./motion.js";
 import { OVERVIEW_HEIGHT, overviewView } from "./overview.js";
 import { panelView } from "./panel.js";
 import { rect } from "./shapes.js";
+import { placePosition, stripView } from "./strip.js";
 import { wiresView } from "./wires.js";
 
 /** @import { Recording } from "../player/recording.js" */
@@ -33,7 +37,7 @@ import { wiresView } from "./wires.js";
 /** @import { Guess } from "./emphasis.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Arranger } from "./layout.js" */
-/** @import { Motion } from "./log.js" */
+/** @import { Before } from "./motion.js" */
 
 /** @typedef {{ record: string, copy: string | null }} Selection */
 /**
@@ -66,10 +70,30 @@ const SETTLES = 0.6;
 const FULL_SIZE = { width: 860, height: 320 };
 /** A log of this many offsets has an overview, if a consumer has a place in it. */
 const LONG_LOG = 12;
+/** The least height of a lesson's picture with consumers. */
+const LESSON_HEIGHT = 340;
 
 /** @param {Cast} cast */
 const footOf = ({ extent, uses }) =>
   extent >= LONG_LOG && uses.has("assignments") && !uses.has("buffer-panel") ? OVERVIEW_HEIGHT : 0;
+
+/**
+ * Notes where a moment's cells and flags are, so that the next can move them from there.
+ * @type {(t: Translate, moment: Moment) => Before}
+ */
+function snapshotOf(t, moment) {
+  const offsets = new Map();
+  for (const log of moment.logs) {
+    for (const { id, offset } of flagsOf(t, moment, log)) offsets.set(`${log.id} ${id}`, offset);
+  }
+  for (const [client, { strips = [] }] of moment.seats) {
+    for (const strip of strips) {
+      const [flag] = placePosition(t, moment, client, strip);
+      if (flag) offsets.set(`${client} ${strip.index} ${flag.id}`, flag.offset);
+    }
+  }
+  return { offsets, copies: new Map(moment.logs.map(({ id, copies }) => [id, copies])) };
+}
 
 export class Stage extends Canvas {
   /**
@@ -82,6 +106,8 @@ export class Stage extends Canvas {
     this.story = null;
     /** @private @type {Record<string, string>} */
     this.icons = {};
+    /** @private */
+    this.isLesson = false;
     /**
      * Where the reader has paged to. It lasts until the event or the partition changes.
      * @private
@@ -95,12 +121,20 @@ export class Stage extends Canvas {
   /**
    * Takes a recording, or the same one again after it has grown.
    * @param {Recording} recording
-   * @param {{ icons?: Record<string, string>, hasBytes?: boolean }} [options] glyphs, by the name
-   *   of a client or group; and whether to note the newest batch's size
+   * @param {object} [options]
+   * @param {Record<string, string>} [options.icons] glyphs, by the name of a client or group
+   * @param {boolean} [options.hasBytes] notes the size of the newest batch
+   * @param {Recording[]} [options.peers] other runs that must get the same layout
+   * @param {boolean} [options.isLesson] leaves out what the story is not about
    */
-  load(recording, { icons = {}, hasBytes } = {}) {
-    const cast = this.story?.recording === recording ? this.story.cast : new Cast(recording);
+  load(recording, { icons = {}, hasBytes, peers = [], isLesson = false } = {}) {
+    const old = this.story?.recording === recording ? this.story.cast : null;
+    const isSame = old?.peers.length === peers.length && isLesson === this.isLesson
+      && peers.every((peer) => old.peers.includes(peer));
+    const cast = isSame ? old : new Cast(recording, peers);
     cast.catchUp();
+    this.isLesson = isLesson;
+    chooseDetail(cast, recording, isLesson);
     this.adapt(cast);
     if (hasBytes) cast.uses.add("batch-bytes");
     this.story = { recording, cast, arrange: chooseArranger(cast) };
@@ -141,8 +175,9 @@ export class Stage extends Canvas {
   height(width) {
     if (!this.story) return STANDARD_HEIGHT;
     const { cast, arrange } = this.story;
+    const height = this.isLesson && cast.consumers.length > 0 ? LESSON_HEIGHT - footOf(cast) : 0;
     return this.keep("height", [width], () => footOf(cast)
-      + arrange(cast, { width, height: 0, faults: 0, hasMemberButtons: false }).height);
+      + arrange(cast, { width, height, faults: 0, hasMemberButtons: false }).height);
   }
 
   /** @param {Frame} frame */
@@ -167,7 +202,7 @@ export class Stage extends Canvas {
     const event = recording.events[index];
     const isMessage = Boolean(event?.to);
     const count = isMessage && part < ARRIVES ? index : index + 1;
-    // Routine is too brief to ease, which would redraw the logs on every frame.
+    // Routine is too brief to ease.
     const settled = count === index || !event?.changes.length || event.weight === 0 ? 1
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     const place = `${index} ${partition}`;
@@ -181,23 +216,20 @@ export class Stage extends Canvas {
     const momentAt = (/** @type {number} */ applied) =>
       new Kind(recording, cast, layout, { index, count: applied }, viewpoint);
 
-    /** @type {Motion["before"]} */
-    const before = settled === 1 ? new Map() : this.keep("before", [layout, index], () => {
-      const old = momentAt(index);
-      return new Map(old.logs.map((log) => [log.id, { copies: log.copies,
-        offsets: new Map(flagsOf(t, old, log).map(({ id, offset }) => [id, offset])) }]));
-    });
+    const before = settled === 1 ? null
+      : this.keep("before", [layout, index], () => snapshotOf(t, momentAt(index)));
     const moment = this.keep("moment",
       [layout, index, count, isGuessing, this.paging, viewpoint.copy, key, isResting, partition],
       () => momentAt(count));
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
     const { still, flying } = messages.view(part);
+    const { records, motion } = this.keep("records", [moment, before, selected?.record],
+      () => this.records(moment, before, selected?.record));
     return h("div", { class: "scene", vars: { "stage-scale": zoom } },
       h("svg", { width, height, "aria-hidden": true },
         this.keep("actors", [moment], () => this.actors(moment, messages)),
-        this.keep("logs", [moment, settled, selected?.record], () => h("g", null, moment.logs
-          .map((log) => logView(t, moment, log, selected?.record, { before, settled })))),
+        records,
         overview && this.keep("overview", [moment], () => h("g", null,
           rect({ x: 0, y: height - foot, w: width, h: foot }, 0, "floor"),
           overviewView(t, moment, overview))),
@@ -206,8 +238,25 @@ export class Stage extends Canvas {
         this.keep("emphasis", [moment, said], () => h("g", null,
           keyEventView(t, moment, messages.chips), said && saidView(t, moment, said)))),
       flying,
+      h("div", null, motion.view(settled)),
       this.controls(frame, moment, overview),
       this.fontProbe());
+  }
+
+  /**
+   * Draws the logs and the strips, apart from what moves in them.
+   * @private
+   * @param {Moment} moment
+   * @param {Before | null} before
+   * @param {string | undefined} selected a record
+   */
+  records(moment, before, selected) {
+    const { t } = this;
+    const motion = new Motion(before);
+    const strips = [...moment.seats]
+      .map(([id, seat]) => seat.strips?.map((strip) => stripView(t, moment, id, strip, motion)));
+    const logs = moment.logs.map((log) => logView(t, moment, log, selected, motion));
+    return { records: h("g", null, h("g", null, logs), strips), motion };
   }
 
   /**
@@ -262,6 +311,8 @@ export class Stage extends Canvas {
       h("g", null, axisView(t, moment), this.panelView(moment)),
       moment.hasCoordinator && coordinatorView(t, moment),
       h("g", null, applicationsView(moment), outside && outsideView(t, moment, outside)),
-      h("g", null, legend && legendView(t, legend, isCluster)), messages.resting);
+      legend && this.keep("legend", [legend], () => h("g", null,
+        legendView(t, legend, { isCluster, hasDisk: moment.cast.uses.has("disk") }))),
+      messages.resting);
   }
 }

@@ -1,7 +1,10 @@
 // The few words under each actor's name.
 
-import { label } from "./shapes.js";
+import { h } from "../dom.js";
+import { label, rect } from "./shapes.js";
+import { measure } from "./text.js";
 
+/** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Translate } from "../types.js" */
 /** @import { Words } from "./lessons.js" */
 /** @import { Moment } from "./moment.js" */
@@ -26,9 +29,34 @@ export const say = (t, key, colour, values) => {
  * @param {"start" | "middle" | "end"} anchor
  * @param {number} max
  */
-export function wordsView({ text, short = text, colour, isStrong }, x, y, anchor, max) {
+export function wordsView(words, x, y, anchor, max, size = 12) {
+  const { text, short = text, colour, isStrong, isFlag } = words;
+  const forms = [text, short].flat();
   const weight = isStrong ? 700 : 400;
-  return label([text, short].flat(), x, y, { colour, weight, anchor, max });
+  if (!isFlag) return label(forms, x, y, { size, colour, weight, anchor, max });
+  const shown = forms.find((form) => measure(form, size) + 4 <= max) ?? forms.at(-1) ?? "";
+  const w = Math.min(measure(shown, size) + 10, max);
+  const left = x - w * { start: 0, middle: 0.5, end: 1 }[anchor];
+  return h("g", { "data-position": text },
+    rect({ x: left, y: y - size / 2 - 0.5, w, h: size + 2.5 }, 3, colour),
+    label(shown, left + w / 2, y, { size, colour: "sheet", weight: 600, max: w - 4 }));
+}
+
+/**
+ * Returns the positions of a consumer that has no strip to show them on.
+ * @type {(t: Translate, moment: Moment, id: string) => Words | null}
+ */
+function positions(t, { state, cast, seats }, id) {
+  const own = [...state.assignments.values()]
+    .filter(({ actor, position }) => actor === id && position !== null)
+    .sort((a, b) => cast.partitions.indexOf(a.partition) - cast.partitions.indexOf(b.partition));
+  if (own.length === 0 || seats.get(id)?.strips || !cast.uses.has("assignments")) return null;
+  const bare = own.map(({ position }) => position).join(", ");
+  const named = own.map((each) => `${cast.labelOf(each.partition)}: ${each.position}`).join(", ");
+  const [text = "", ...short] = (own.length > 1 ? [named, bare] : [bare]).flatMap((offset) =>
+    [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })]);
+  const isStale = own.some(({ standing }) => standing === "stale");
+  return { text, short, colour: isStale ? "cut" : "indigo", isStrong: true, isFlag: true };
 }
 
 /**
@@ -61,7 +89,7 @@ function about(t, { state }, key, colour, records) {
  * @param {Moment["state"]} state
  * @param {string} id
  */
-export function timesOf({ reads }, id) {
+function timesOf({ reads }, id) {
   /** @type {Map<string, number>} */
   const times = new Map();
   for (const { actor, record, processed } of reads.values()) {
@@ -174,7 +202,7 @@ function membership(t, moment, id) {
   ];
 }
 
-/** @param {import("../../embed/klog.mjs").StoryTables["records"] | undefined} record */
+/** @param {StoryTables["records"] | undefined} record */
 const isLost = (record) => record?.acknowledged && record.unreadable?.code === "lost";
 
 /**
@@ -186,6 +214,23 @@ const isLost = (record) => record?.acknowledged && record.unreadable?.code === "
 export function standingWord(t, { totals, records }, { record, standing }) {
   const isErased = standing === "lost" && totals.size > 0 && !isLost(records.get(record));
   return t(`stage.cell.${isErased ? "erased" : standing}`);
+}
+
+/**
+ * Reports whether a copy repeats an earlier one, whose send failed although it was written. To the
+ * broker they are two records, but the application has sent the same key and value twice.
+ * @param {Moment["state"]} state
+ * @param {StoryTables["copies"]} copy
+ * @param {StoryTables["copies"][]} copies of the same log
+ */
+export function isSentAgain({ records }, copy, copies) {
+  const { producer, key, value } = records.get(copy.record) ?? {};
+  return copies.some(({ record, offset, standing }) => {
+    const earlier = records.get(record);
+    if (!earlier?.exception || record === copy.record || standing === "lost") return false;
+    return Number(offset) < Number(copy.offset) && earlier.producer === producer
+      && earlier.key === key && earlier.value === value;
+  });
 }
 
 /**
@@ -251,7 +296,7 @@ function outcome(t, moment, id) {
 
 /** @type {(t: Translate, moment: Moment, id: string) => (Words | null)[]} */
 function work(t, moment, id) {
-  if (moment.isExcerpt) return [];
+  if (moment.isExcerpt) return [positions(t, moment, id)];
   const reads = [...moment.state.reads.values()].filter(({ actor }) => actor === id);
   const times = timesOf(moment.state, id);
   const repeated = [...times.keys()].filter((record) => (times.get(record) ?? 0) > 1);
@@ -261,7 +306,7 @@ function work(t, moment, id) {
     `${moment.cast.uses.has("transactions") ? "reader" : "status"}.${name}`, colour, records);
   const again = about(t, moment, "status.repeats", "differs", repeated);
   const first = moment.state.records.get(repeated[0] ?? "")?.name;
-  /** @param {"skipped" | "polled" | "processed" | "dropped"} field */
+  /** @param {"skipped" | "polled" | "processed" | "dropped" | "repeated"} field */
   const having = (field) => reads.filter((read) => read[field]).map(({ record }) => record);
   const [last, before] = moment.cast.recent(id, moment.count, 2);
   const dropped = last?.kind === "filter" ? last.records : [];
@@ -271,8 +316,12 @@ function work(t, moment, id) {
     again && repeated.length === 1 ? { ...again, short: [again.text, again.short ?? []].flat(),
       text: t(n === 2 ? "stage.status.twice" : "stage.status.repeated", { records: first, n }) }
     : again,
-    count("skipped", "cut", having("skipped")), count("polled", "indigo", having("polled")),
+    // Another member of its group has processed these as well.
+    again ? null : about(t, moment, "status.shared", "differs", having("repeated")),
+    count("skipped", "cut", having("skipped")),
     answer?.error ? strong(answer.label, "differs") : null,
+    positions(t, moment, id),
+    count("polled", "indigo", having("polled")),
     // A single fetch leaves no reads, only its events.
     reads.length > 0 ? null
       : count("read", "same", answer?.records.filter((record) => !dropped.includes(record))),

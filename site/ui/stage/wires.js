@@ -2,7 +2,8 @@
 
 import { h } from "../dom.js";
 import { along, around, lengthOf } from "./geometry.js";
-import { DASHED, DOTTED, glyph, line, rect } from "./shapes.js";
+import { part } from "./parts.js";
+import { DASHED, DOTTED, arrow, glyph, line, rect } from "./shapes.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
 /** @import { Point } from "./geometry.js" */
@@ -21,9 +22,13 @@ export const assignmentLine = (path, standing) => [
 ];
 
 /** @param {Wire} wire */
-const wireView = ({ path, name, isDown, standing, colour = "line" }) => path && (standing
-  ? h("g", { "data-wire": name, "data-standing": standing }, assignmentLine(path, standing))
-  : line(path, colour, 1.5, { ...name && { "data-wire": name }, ...isDown && DOTTED }));
+function wireView({ path, name, isDown, standing, head, colour = "line" }) {
+  if (!path) return null;
+  const props = { "data-wire": name, "data-standing": standing };
+  if (standing) return h("g", props, assignmentLine(path, standing));
+  if (!head || isDown) return h("g", props, line(path, colour, 1.5, isDown ? DOTTED : {}));
+  return h("g", props, arrow(head === "end" ? path : [...path].reverse(), colour));
+}
 
 /**
  * Draws a wire from each running follower to the leader, and then the layout's own.
@@ -38,8 +43,9 @@ export function wiresView(moment) {
     if (moment.log?.partition.leaderless) return null;
     const stub = 20 / lengthOf(wire.path);
     const gap = [id, leader].some(isCutOff) && along(wire.path, isCutOff(id) ? stub : 1 - stub);
-    return [wireView(wire),
-      gap && [rect(around(gap, 20, 5), 0, "floor"), glyph("cross", ...gap, 15, "differs")]];
+    return h("g", null, part(layout, `wire ${id}`, wireView, wire),
+      gap && [rect(around(gap, 20, 5), 0, "floor"), glyph("cross", ...gap, 15, "differs")]);
   });
-  return [followers, layout.wires(moment).map(wireView)];
+  const others = layout.wires(moment).map((wire, i) => part(layout, `wire ${i}`, wireView, wire));
+  return [followers, others];
 }

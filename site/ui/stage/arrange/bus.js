@@ -4,18 +4,20 @@
 
 import { along, clamp, elbow, middleOf, rightOf } from "../geometry.js";
 import {
-  CLUSTER_BESIDE_FROM, COMPACT_BELOW, FLAGS, confine, pagingOf, placeCards, stackBrokers,
+  CLUSTER_BESIDE_FROM, COMPACT_BELOW, FLAGS, confine, hasCommits, pagingOf, placeCards,
+  stackBrokers,
 } from "./cards.js";
+import { stripIn } from "./strips.js";
 
 /** @import { Event } from "../../player/recording.js" */
 /** @import { Cast } from "../cast.js" */
 /** @import { Box, Point } from "../geometry.js" */
-/** @import { Arranger, Flight, Space } from "../layout.js" */
+/** @import { Arranger, Flight, Space, Strip } from "../layout.js" */
 /** @import { Moment } from "../moment.js" */
 /** @import { Stack } from "./cards.js" */
 
-/** The heights of a stage with a group, compact and not. */
-const HEIGHTS = { compact: 316, roomy: 319 };
+/** The heights of a stage with a group, compact and not, and of one with large tiles. */
+const HEIGHTS = { compact: 316, roomy: 319, lesson: 390 };
 /** A log's row: the broker's flags, the least cell, and its foot with flags and without. */
 const ROW = { over: 19, cell: 34, flags: 24, bare: 7 };
 /** The head of a lone broker's card, with buttons and without, and the axis under it. */
@@ -26,6 +28,8 @@ const HANGER = 21;
 const GUTTER = { w: 84, lane: 72 };
 const LEAST_COORDINATOR = 146;
 const OUTSIDE = 70;
+/** The consumers' strips under a single log, each with the gap over it. */
+const STRIP = { most: 2, h: 52, gap: 6 };
 const MIN_SEATS = 4;
 const MAX_TILE = 190;
 const TILE_GAP = 4;
@@ -36,7 +40,7 @@ const PLAIN_SHARE = 0.7;
 
 /** @type {Arranger} */
 export function arrangeBus(cast, space) {
-  const { plan, row, network, coordinator, outside } = divide(cast, space);
+  const { plan, row, network, coordinator, outside, strips } = divide(cast, space);
   const { width, height, area, isCompact } = plan;
   const { isCluster } = pagingOf(cast);
   const head = space.faults > 0 ? CARD.head : CARD.bareHead;
@@ -71,6 +75,7 @@ export function arrangeBus(cast, space) {
     keepsCoordinator: true,
     seats: (moment) => tilesOf(moment, row).map(({ id, box, others }) => [id, {
       box, others, isSteady: true, glyph: box.w >= GLYPH_FROM ? "left" : "corner",
+      strips: strips.get(id),
       button: space.hasMemberButtons ? box : null,
       toBroker: routeFrom(box), toCoordinator: routeFrom(box) }]),
     wires: (moment) => [{ path: [[row.x, y], [rightOf(row), y]] },
@@ -90,6 +95,17 @@ export function arrangeBus(cast, space) {
 }
 
 /**
+ * Returns the consumers that get a strip: all or none. Their names stand under the coordinator.
+ * @param {Cast} cast
+ */
+function stripOwners({ uses, brokers, partitions, consumers, clients, coordinator }) {
+  const hasOneLog = brokers.length === 1 && partitions.length === 1;
+  const hasRoom = consumers.length <= STRIP.most && clients.length <= MIN_SEATS
+    && coordinator !== "" && !uses.has("effects");
+  return hasOneLog && hasRoom && uses.has("assignments") ? consumers : [];
+}
+
+/**
  * Divides the stage between the row of tiles, the network, the cards and the coordinator's column.
  * @param {Cast} cast
  * @param {Space} space
@@ -99,13 +115,18 @@ function divide(cast, space) {
   const { isCluster, pageSize, menu } = pagingOf(cast);
   const isCompact = width < COMPACT_BELOW;
   const isBelow = isCluster && width < CLUSTER_BESIDE_FROM;
-  const [margin, tiles, network] = isCompact ? [3, 62, 28] : [8, 66, 40];
+  const [margin, network] = isCompact ? [3, 28] : [10, 40];
+  const readers = stripOwners(cast);
+  const positionLine = cast.uses.has("assignments") && readers.length === 0 ? 18 : 0;
+  const isRoomy = !isCompact && space.height >= HEIGHTS.lesson && pageSize < 3 && !isCluster
+    && readers.length < 2;
+  const tiles = (isRoomy ? 80 : 64) + positionLine;
   const row = { x: margin, y: menu + margin, w: width - 2 * margin, h: tiles };
   const top = row.y + tiles + network + (cast.uses.has("held") ? HANGER : 0) + (isCluster ? 17 : 0);
   const effects = cast.uses.has("effects") ? OUTSIDE + 4 : 0;
   const h = (cast.coordinator ? LEAST_COORDINATOR : 0) + effects;
-  const bottom = margin + (isBelow ? h + 6 : 0);
-  const read = Math.min(cast.read.size, pageSize);
+  const bottom = margin + (isBelow ? h + 6 : 0) + readers.length * (STRIP.h + STRIP.gap);
+  const read = hasCommits(cast) ? Math.min(cast.read.size, pageSize) : 0;
   const cards = isCluster ? cast.brokers.length * (read > 0 ? 87 : 68)
     : CARD.head + CARD.axis + pageSize * (ROW.over + ROW.cell + ROW.bare)
       + (menu > 0 && read > 0 ? pageSize : read) * (ROW.flags - ROW.bare);
@@ -118,13 +139,18 @@ function divide(cast, space) {
   const area = { x: margin, y: top, w: width - margin - right, h: height - top - bottom };
   const column = isBelow ? { ...area, y: height - bottom + 6, h }
     : { ...area, x: width - margin - side, w: side };
-  return { plan: { ...space, height, isNarrow: true, isCompact, area }, row, network,
+  /** @type {Map<string, Strip[]>} */
+  const strips = new Map(readers.map((id, i) => {
+    const card = { ...row, y: height - bottom + STRIP.gap + i * (STRIP.h + STRIP.gap), h: STRIP.h };
+    return [id, [{ ...stripIn(card, null), card }]];
+  }));
+  return { plan: { ...space, height, isNarrow: true, isCompact, area }, row, network, strips,
     coordinator: { ...column, h: column.h - effects },
     outside: effects ? { ...column, y: column.y + column.h - OUTSIDE, h: OUTSIDE } : null };
 }
 
 /**
- * One card in which every log has the broker's flags, and the consumers' if it has any. Under
+ * One card in which every log has the broker's flags, and any committed offsets. Under
  * a single log each group gets a line, as far as the room goes.
  * @type {(cast: Cast, card: Box, head: number) => Stack}
  */
@@ -135,10 +161,10 @@ function stackFlagged(cast, card, head) {
   const lines = pageSize > 1 ? 1 : clamp(groups?.size ?? 1, 1,
     Math.floor((card.h - head - ROW.over - ROW.bare - 48) / FLAGS));
   const unders = cast.partitions.slice(0, pageSize).map((id) =>
-    (menu > 0 ? cast.read.size > 0 : cast.read.has(id))
+    hasCommits(cast) && (menu > 0 ? cast.read.size > 0 : cast.read.has(id))
       ? ROW.flags + (lines - 1) * FLAGS : ROW.bare);
   const each = (card.h - head - unders.reduce((a, b) => a + b, 0)) / pageSize - ROW.over;
-  const h = Math.min(each, pageSize > 1 ? 52 : 66);
+  const h = Math.min(each, pageSize > 1 || card.w < 400 ? 68 : 96);
   const air = Math.min((each - h) / 2, 24);
   let top = card.y + head;
   const rows = unders.map((under, index) => {

@@ -4,7 +4,7 @@
 // mark does not move them.
 
 import { clamp, detour, middleOf, rightOf } from "../geometry.js";
-import { BUTTON, STANDARD_HEIGHT } from "../layout.js";
+import { BUTTON } from "../layout.js";
 import { measure } from "../text.js";
 import { isTight } from "./panel.js";
 
@@ -13,7 +13,7 @@ import { isTight } from "./panel.js";
 /** @import { Layout, Space } from "../layout.js" */
 
 /** @typedef {Space & Pick<Layout, "isNarrow" | "isCompact" | "area">} Plan the cards' room */
-/** @typedef {Pick<Layout, "area" | "axis" | "rows">} Stack */
+/** @typedef {Pick<Layout, "area" | "axis" | "rows"> & { head?: number }} Stack */
 /** @typedef {{ least: number, most: number, names?: number }} Widths of a slot, and of names */
 
 export const COMPACT_BELOW = 600;
@@ -23,6 +23,40 @@ export const FLAGS = 19;
 const MENU = 48;
 const MAX_ROWS = 6;
 const HEAD = 50;
+/** A head without buttons can be one line. */
+const LOW_HEAD = 30;
+/** The tallest card among several brokers. */
+const MAX_BROKER = 136;
+
+/**
+ * Reports whether the logs need a line for committed offsets.
+ * @param {Cast} cast
+ */
+export const hasCommits = ({ uses }) => uses.has("commits") || uses.has("pendingCommits");
+
+/**
+ * Returns the heights of the lines around a lone log, and their sum with its axis and its foot.
+ * @param {Cast} cast
+ */
+function linesOf(cast) {
+  const has = (/** @type {string[]} */ ...names) => names.some((name) => cast.uses.has(name));
+  const over = has("segments", "watermark") ? 16 : 0;
+  const captions = has("ages") ? 17 : 0;
+  const flags = hasCommits(cast) ? FLAGS + 3 : 0;
+  const note = has("windows", "swap", "batch-bytes") ? 22 : 0;
+  return { over, captions, flags, note, sum: over + captions + flags + note + 30 };
+}
+
+/**
+ * Returns the most height that the cards can use.
+ * @param {Cast} cast
+ * @param {boolean} isModest they are not the only large thing on the stage
+ */
+export function tallestCards(cast, isModest) {
+  const { isCluster, pageSize } = pagingOf(cast);
+  if (isCluster) return cast.brokers.length * (MAX_BROKER + 8) - 8;
+  return pageSize > 1 ? Infinity : HEAD + linesOf(cast).sum + (isModest ? 112 : 168);
+}
 
 /**
  * Returns how many partitions a page has, and the height of their menu if they need one.
@@ -41,10 +75,11 @@ export function pagingOf({ brokers, partitions, uses }) {
 export function cardsHeight(cast, isNarrow, row) {
   const { pageSize } = pagingOf(cast);
   const brokers = cast.brokers.length;
-  const flags = cast.uses.has("assignments") ? FLAGS : 0;
+  const flags = hasCommits(cast) ? FLAGS : 0;
   const gap = isNarrow ? 4 : 8;
   if (brokers > 1) return brokers * ((brokers > 3 ? 52 : 60) + flags + gap) - gap;
-  return pageSize > 1 ? HEAD + 18 + pageSize * ((pageSize > 4 ? 34 : row) + flags) : 172;
+  if (pageSize === 1) return HEAD + linesOf(cast).sum + 38;
+  return HEAD + 18 + pageSize * ((pageSize > 4 ? 34 : row) + flags);
 }
 
 /**
@@ -59,14 +94,14 @@ const shrink = ({ area, isNarrow }, h) =>
  * @type {(cast: Cast, plan: Plan) => Stack}
  */
 export function stackBrokers(cast, plan) {
-  const { brokers, uses } = cast;
+  const { brokers } = cast;
   const gap = plan.isNarrow || isTight(cast, plan.width) ? 4 : 8;
-  const under = uses.has("assignments") ? 8 + FLAGS : 10;
-  const pitch = Math.min((plan.area.h + gap) / brokers.length, 108 + gap);
+  const under = hasCommits(cast) ? 8 + FLAGS : 10;
+  const pitch = Math.min((plan.area.h + gap) / brokers.length, MAX_BROKER + gap);
   const area = shrink(plan, pitch * brokers.length - gap);
   const rows = brokers.map((broker, i) => {
     const card = { ...area, y: area.y + i * pitch, h: pitch - gap };
-    const h = Math.min(card.h - 20 - under, 54);
+    const h = Math.min(card.h - 20 - under, plan.isNarrow ? 62 : 80);
     const y = card.y + 20 + (card.h - 20 - under - h) / 2;
     return { broker, index: 0, card, y, h, over: y - 10, captions: null, note: null,
       flags: under > 10 ? [y + h + 16] : [] };
@@ -81,8 +116,8 @@ export function stackBrokers(cast, plan) {
 export function stackPartitions(cast, plan, { overFrom, gap }) {
   const [broker = ""] = cast.brokers;
   const { pageSize } = pagingOf(cast);
-  const under = cast.uses.has("assignments") ? 7 + FLAGS : 8;
-  const pitch = Math.min((plan.area.h - HEAD - 18) / pageSize, 84 + under);
+  const under = hasCommits(cast) ? 7 + FLAGS : 8;
+  const pitch = Math.min((plan.area.h - HEAD - 18) / pageSize, 104 + under);
   const over = pitch - under >= overFrom ? 20 : gap;
   const card = shrink(plan, HEAD + 18 + pitch * pageSize);
   const rows = Array.from({ length: pageSize }, (_, index) => {
@@ -96,25 +131,23 @@ export function stackPartitions(cast, plan, { overFrom, gap }) {
 
 /**
  * One card with one log, and as many lines under it as its lesson needs.
- * @type {(cast: Cast, plan: Plan, fillsArea?: boolean) => Stack}
+ * @type {(cast: Cast, plan: Plan) => Stack}
  */
-export function placeLog({ brokers: [broker = ""], uses }, { area, height, isNarrow }, fillsArea) {
-  const card = { ...area };
-  const has = (/** @type {string[]} */ ...names) => names.some((name) => uses.has(name));
-  const captions = has("assignments", "ages") ? 17 : 0;
-  const flags = has("assignments") ? FLAGS : 0;
-  const above = HEAD + (isNarrow ? 38 : 42);
-  const spare = card.h - above - 8 - captions - flags;
-  const note = has("windows", "swap", "batch-bytes") && spare >= 40 + 22 ? 22 : 0;
-  const h = Math.min(spare - note, height > 340 ? 72 : 60);
-  if (!isNarrow) card.y += Math.max(height - STANDARD_HEIGHT, 0) / 2.5;
-  if (!fillsArea) card.h = Math.min(card.h, above + h + 16 + captions + flags + note);
-  const y = card.y + above;
+export function placeLog(cast, { area, isNarrow, faults }) {
+  const [broker = ""] = cast.brokers;
+  const { over, captions, flags, note, sum } = linesOf(cast);
+  const card = { ...area, h: Math.min(area.h, tallestCards(cast, isNarrow)) };
+  const isCramped = isNarrow && faults === 0 && card.h - sum - HEAD < 56;
+  const head = isCramped ? LOW_HEAD : HEAD;
+  const room = card.h - head - sum;
+  const padding = Math.max(room - 56, 0) / 4.5;
+  const h = room - 2 * padding;
+  const y = card.y + head + padding + over + 21;
   const under = y + h + 6;
-  const row = { broker, index: 0, card, y, h, over: y - (isNarrow ? 29 : 31),
-    captions: captions ? under + 9 : null, flags: flags ? [under + captions + 10] : [],
+  const row = { broker, index: 0, card, y, h, over: over ? y - 29 : null,
+    captions: captions ? under + 9 : null, flags: flags ? [under + captions + 12] : [],
     note: note ? under + captions + flags + 12 : null };
-  return { area: card, rows: [row], axis: y - (isNarrow ? 14 : 15) };
+  return { area: card, rows: [row], axis: y - 14, head };
 }
 
 /**
@@ -124,7 +157,7 @@ export function placeLog({ brokers: [broker = ""], uses }, { area, height, isNar
  * @param {Stack} stack
  * @param {Widths} widths
  */
-export function placeCards(cast, plan, { area, rows, axis }, widths) {
+export function placeCards(cast, plan, { area, rows, axis, head = HEAD }, widths) {
   const { width, height, faults, isNarrow, isCompact } = plan;
   const { isCluster, pageSize, menu } = pagingOf(cast);
   const title = isCluster ? (isNarrow ? 76 : 114)
@@ -137,12 +170,15 @@ export function placeCards(cast, plan, { area, rows, axis }, widths) {
     : widths.names ?? (cast.topics.size > 1 ? topicsWidth(cast, width) : isCompact ? 37 : 50);
   const start = isCluster ? buttonsEnd + (isNarrow ? 2 : 8) : area.x + names;
   const room = rightOf(area) - start - (isCompact || isCluster && isNarrow ? 4 : 14);
-  const slots = slotsFor(cast, room, isCompact, widths);
+  // Tall cells may be wide as well, but a short log keeps spare slots, which spoil no guess.
+  const square = isNarrow && width < COMPACT_BELOW ? 0 : (rows[0]?.h ?? 0) * 1.05;
+  const most = Math.max(isCluster ? 60 : widths.most, Math.min(square, room / 4));
+  const slots = slotsFor(cast, room, isCompact, { ...widths, most });
   const cards = new Map(cast.brokers.map((id, i) => [id, rows[i]?.card ?? area]));
   const solids = [area];
   if (isCluster) solids.push({ ...area, y: area.y - 17, h: 17 });
   if (menu > 0) solids.push({ x: 0, y: 0, w: width, h: menu });
-  return { width, height, isNarrow, isCompact, isCluster, cards, area, head: HEAD, buttons,
+  return { width, height, isNarrow, isCompact, isCluster, cards, area, head, buttons,
     buttonsEnd, isFolded, rows, pageSize, axis, slots, start, pitch: room / slots, solids,
     route: betweenBrokers([...cards.values()], isNarrow) };
 }
@@ -165,7 +201,7 @@ function slotsFor({ names, uses, extent, brokers }, room, isCompact, widths) {
     uses.has("duplicates") ? 66 : hasLongWords ? 59 : widths.least, 76);
   // An empty segment, or a position at the log end, needs the slot after the last record.
   const wanted = extent + (uses.has("segments") || uses.has("assignments") ? 1 : 0);
-  const most = Math.max(least, brokers.length > 1 ? 60 : widths.most);
+  const most = Math.max(least, widths.most);
   return Math.max(2, clamp(wanted, Math.floor(room / most), Math.floor(room / least)));
 }
 

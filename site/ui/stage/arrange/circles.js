@@ -1,70 +1,119 @@
-// The plain layout, in which clients are circles. A wide stage has producers, brokers and
-// consumers from left to right; a narrow one, from top to bottom.
+// The plain layout. Producers are at the left of the brokers, or on a narrow stage above them.
+// Consumers with a position have strips under the brokers, and any other client is a circle.
 
 import { around, clamp, curve, detour, elbow, middleOf, rightOf } from "../geometry.js";
 import { STANDARD_HEIGHT } from "../layout.js";
 import {
   COMPACT_BELOW, cardsHeight, confine, pagingOf, placeCards, placeLog, stackBrokers,
-  stackPartitions,
+  stackPartitions, tallestCards,
 } from "./cards.js";
-import { WIDE_FROM, isTight, panelHeight } from "./panel.js";
+import { WIDE_FROM, hasPile, isTight, panelHeight } from "./panel.js";
+import { GUTTER, PILE, pileSeat, stripSeats, stripSizes, stripsHeight } from "./strips.js";
 
 /** @import { Cast } from "../cast.js" */
 /** @import { Box, Point } from "../geometry.js" */
-/** @import { Arranger, Seat, Wire } from "../layout.js" */
+/** @import { Arranger, Seat, Space, Wire } from "../layout.js" */
 /** @import { Moment } from "../moment.js" */
 
 /** @typedef {ReturnType<typeof placeCards>} Cards */
 
-/** Over a panel: the least height, and that of a narrow card without flags or a note. */
-const LOW = { height: 206, card: 142 };
-/** A narrow stage has a line for each of this many consumers. */
+/** The least height over a panel. */
+const LOW_HEIGHT = 206;
+/** A narrow stage has a line for each of this many producers, and of as many consumers. */
 const LINES = { most: 2, h: 45 };
 
 /** @type {Arranger} */
 export function arrangeCircles(cast, space) {
-  const { width } = space;
   const { isCluster, pageSize, menu } = pagingOf(cast);
-  const isNarrow = width < WIDE_FROM;
-  const isCompact = pageSize > 1 && width < COMPACT_BELOW;
-  const hasConsumers = cast.consumers.length > 0;
-  const tight = isTight(cast, width);
-  const isLow = tight || panelHeight(cast) > 0 && !isCluster && pageSize === 1;
-  const lines = Math.min(cast.consumers.length, LINES.most);
-  const top = menu + (isNarrow ? (isLow || lines > 1 && !isCluster ? 54 : 66)
-    : tight ? 18 : isCluster ? 28 : pageSize === 1 && !isLow ? 44 : 12);
-  const foot = isNarrow ? Math.max(5 + lines * LINES.h, 6) : cast.coordinator ? 40 : tight ? 4 : 12;
-  const isBare = isLow && isNarrow
-    && !["assignments", "ages", "windows", "swap"].some((name) => cast.uses.has(name));
-  const least = top + (isBare ? LOW.card : cardsHeight(cast, isNarrow || tight, 48)) + foot;
-  const height = Math.max(space.height, isLow ? LOW.height : STANDARD_HEIGHT, least);
-  const bottom = !isNarrow && height >= 340 ? 40 : foot;
-  const side = clamp(Math.round(width * 0.28), 206, 250);
-  const left = isCompact ? 3 : isNarrow ? 6 : side;
-  const right = isNarrow ? (isCluster ? 84 : 6) : hasConsumers ? side : isCluster ? 112 : 24;
-  const plan = { ...space, height, isNarrow, isCompact,
-    area: { x: left, y: top, w: width - left - right, h: height - top - bottom } };
+  const { plan, strips } = divide(cast, space);
+  const { width, height, isNarrow, isCompact } = plan;
   const stack = isCluster ? stackBrokers(cast, plan)
-    : pageSize > 1 ? stackPartitions(cast, plan, { overFrom: 54, gap: 4 })
-      : placeLog(cast, plan, isNarrow && hasConsumers);
+    : pageSize > 1 ? stackPartitions(cast, plan, { overFrom: 54, gap: 4 }) : placeLog(cast, plan);
   const cards = placeCards(cast, plan, stack,
     { least: cast.uses.has("assignments") ? 59 : isCompact ? 39 : 48, most: 78 });
 
-  const { producers, chipsFrom, legend } = producerSide(cast, cards);
-  const consumers = circles(cards, menu, cast.consumers.length, false);
-  const { x, y, w, h } = cards.area;
+  const hasStrips = strips.count > 0;
+  // Several strips reach under the producers.
+  const floor = strips.count > 1 ? cards.area.y + cards.area.h + strips.gap : height;
+  const side = producerSide(cast, { ...cards, height: floor });
+  const pile = hasPile(cast) ? pileSeat(cards) : null;
+  const producers = pile ? [pile.seat] : side.producers;
+  const consumers = hasStrips ? stripSeats(cards, strips)
+    : circles(cards, menu, cast.consumers.length, false);
   return {
     ...cards,
-    legend,
-    coordinator: isNarrow ? { x: width - 96, y: y + h + 11, w: 90, h: 30 }
-      : { x: x + w - 124, y: y + h + 6, w: 124, h: 28 },
+    ...pile ? { buffer: pile.buffer } : { legend: side.legend },
+    coordinator: placeCoordinator(cards, menu, hasStrips),
     keepsCoordinator: !isNarrow && cast.uses.has("commits"),
     seats: (moment) =>
       [...moment.share(cast.producers, producers), ...moment.share(cast.consumers, consumers)],
     wires: (moment) => [...moment.seats.keys()].flatMap((id) => wiresOf(moment, id)),
-    confine: (at, chip) => confine(at, chip, chipsFrom, width, height),
+    confine: (at, chip) => confine(at, chip, side.chipsFrom, width, height),
     fall: isNarrow ? 26 : 30,
   };
+}
+
+/** @type {(cards: Cards, menu: number, hasStrips: boolean) => Box} */
+function placeCoordinator({ width, area, isNarrow, isCluster }, menu, hasStrips) {
+  const foot = area.y + area.h;
+  if (isNarrow && hasStrips) return { x: area.x, y: foot + 3, w: 90, h: 24 };
+  if (isNarrow) return { x: width - 96, y: foot + 11, w: 90, h: 30 };
+  if (hasStrips) return { x: width - 138, y: isCluster ? menu + 4 : area.y, w: 124, h: 28 };
+  return { x: rightOf(area) - 124, y: foot + 6, w: 124, h: 28 };
+}
+
+/**
+ * Returns the least room around the cards and the strips.
+ * @param {Cast} cast
+ * @param {number} width
+ * @param {boolean} hasStrips
+ */
+function marginsOf(cast, width, hasStrips) {
+  const { isCluster, pageSize } = pagingOf(cast);
+  const circleCount = hasStrips ? 0 : cast.consumers.length;
+  if (width < WIDE_FROM) {
+    const extraLines = clamp(cast.producers.length, 1, LINES.most) - 1;
+    return {
+      top: hasPile(cast) ? PILE.h + 39 : (isCluster ? 66 : 52) + extraLines * LINES.h,
+      bottom: 5 + Math.min(circleCount, LINES.most) * LINES.h,
+      left: pageSize > 1 && width < COMPACT_BELOW ? 3 : 6,
+      right: isCluster ? 84 : hasStrips ? GUTTER : 6,
+    };
+  }
+  const side = clamp(Math.round(width * 0.25), 192, 250);
+  const margins = { top: isCluster ? 26 : 12, bottom: 12, left: side, right: isCluster ? 112 : 24 };
+  if (hasPile(cast)) margins.left = PILE.w + 104;
+  if (hasStrips) margins.right = 156;
+  if (circleCount > 0) margins.right = isCluster ? side + 14 : side;
+  if (isTight(cast, width)) Object.assign(margins, { top: 18, bottom: 4 });
+  if (cast.coordinator && !hasStrips) margins.bottom = 40;
+  return margins;
+}
+
+/**
+ * Shares the height between the cards and the strips, and centres them in what is left.
+ * @param {Cast} cast
+ * @param {Space} space
+ */
+function divide(cast, space) {
+  const { width } = space;
+  const { isCluster, pageSize, menu } = pagingOf(cast);
+  const isNarrow = width < WIDE_FROM;
+  const isCompact = pageSize > 1 && width < COMPACT_BELOW;
+  const fitsStrips = cast.uses.has("assignments") && pageSize === 1 && !(isCluster && isNarrow);
+  const readers = fitsStrips ? cast.consumers.length : 0;
+  const { top, bottom, left, right } = marginsOf(cast, width, readers > 0);
+
+  const least = menu + top + cardsHeight(cast, isNarrow || isTight(cast, width), 48)
+    + stripsHeight(stripSizes(readers, isNarrow, 0)) + bottom;
+  const standard = panelHeight(cast) > 0 ? LOW_HEIGHT : STANDARD_HEIGHT;
+  const height = Math.max(space.height, standard, least);
+  const strips = stripSizes(readers, isNarrow, (height - least) * (isCluster ? 0.15 : 0.56));
+  const room = height - menu - top - bottom - stripsHeight(strips);
+  const h = Math.min(room, tallestCards(cast, readers > 0 || isNarrow));
+  const y = menu + top + (isNarrow ? 0 : (room - h) / 2);
+  const area = { x: left, y, w: width - left - right, h };
+  return { plan: { ...space, height, isNarrow, isCompact, area }, strips };
 }
 
 /**
@@ -73,9 +122,12 @@ export function arrangeCircles(cast, space) {
  */
 function wiresOf(moment, id) {
   const { cast, layout, leader, reader, hasCoordinator } = moment;
-  if (cast.producers.includes(id) || !hasCoordinator) return [moment.wire(id, leader)];
+  const isProducer = cast.producers.includes(id);
+  /** @type {Wire} */
+  const toLeader = { ...moment.wire(id, leader), head: isProducer ? "end" : "start" };
+  if (isProducer || !hasCoordinator) return [toLeader];
   return [...id === reader && !layout.isCluster ? [moment.wire(id, cast.coordinator)] : [],
-    ...layout.isNarrow ? [] : [moment.wire(id, leader)]];
+    ...layout.isNarrow ? [] : [toLeader]];
 }
 
 /**
@@ -86,7 +138,8 @@ function wiresOf(moment, id) {
 export function producerSide(cast, cards) {
   const { isCluster, menu } = pagingOf(cast);
   const producers = circles(cards, menu, cast.producers.length, true);
-  const legend = !cards.isNarrow && producers.length < 2 && (isCluster || cast.uses.has("crash"))
+  const hasRoom = !cards.isNarrow && producers.every(({ box }) => box.y >= menu + 66);
+  const legend = hasRoom && (isCluster || cast.uses.has("crash"))
     ? { x: 14, y: menu + 10, w: 120, h: 56 } : null;
   const chipsFrom = cards.isCompact && producers[0] ? rightOf(producers[0].box) : 0;
   return { producers, legend, chipsFrom };
@@ -100,13 +153,14 @@ function circles(cards, menu, clients, isProducer) {
   const { width, height, area, rows, isNarrow, isCluster } = cards;
   if (clients === 0) return [];
   if (isNarrow) {
-    return Array.from({ length: isProducer ? 1 : Math.min(clients, LINES.most) },
+    const lines = isProducer ? Math.floor((area.y - menu) / LINES.h) : LINES.most;
+    return Array.from({ length: Math.min(clients, lines) },
       (_, i) => narrowCircle(cards, (isProducer ? menu : area.y + area.h) + 26 + i * LINES.h));
   }
-  const count = Math.min(clients, 3);
+  const count = Math.min(clients, 3, Math.floor((height - menu) / 90));
   const x = isProducer ? 58 : width - 58;
   const pitch = (height - menu - 12) / count;
-  const r = [28, 22, 17][count - 1] ?? 17;
+  const r = [32, 24, 17][count - 1] ?? 17;
   const lines = count === 1 ? 70 : Math.min(pitch - 2 * r - 8, 70);
   const middle = middleOf(rows.length === 1 && rows[0] || area);
   const lane = rightOf(area) + (isCluster ? 88 : 48); // clear of the followers' wires
@@ -117,7 +171,7 @@ function circles(cards, menu, clients, isProducer) {
     return {
       box: around([x, y], 2 * r, 2 * r),
       caption: { x: x - 54, y: y + r + 4, w: 108, h: Math.min(lines, height - y - r - 8) },
-      tray: count === 1 && !isProducer ? { x: x - 50, y: y - r - 74, w: 100, h: 70 } : null,
+      align: "middle",
       toBroker: (card, level) => curve(port, [isProducer ? card.x : rightOf(card), level]),
       toCoordinator: (box) => detour(port, lane, [rightOf(box), middleOf(box)]),
     };
@@ -135,6 +189,7 @@ export function narrowCircle({ width, area, isCompact, isCluster }, y) {
   return {
     box,
     caption: { x: 4, y: y - 23, w: x - 30, h: 46 },
+    align: "end",
     rest: [(x + width - 20) / 2, y],
     toBroker: (card) => isCluster ? pastFollowers(port, card)
       : elbow(port, [lane, y], [lane, clamp(y, card.y, card.y + card.h)]),

@@ -7,10 +7,21 @@ const HEIGHTS = { lookup: 126, sizes: 90, buffer: 72, strip: 48 };
 export const WIDE_FROM = 730;
 
 /**
+ * Reports whether the producer's own card has room for its buffer, which then needs no panel.
+ * @param {Cast} cast
+ */
+export const hasPile = ({ uses, brokers, partitions, clients }) =>
+  uses.has("buffer-panel") && brokers.length === 1 && partitions.length === 1
+  && clients.length === 1 && !["assignments", "members", "transactions", "lookups"]
+    .some((name) => uses.has(name));
+
+/**
  * Returns 0 if the story needs no panel. Min bytes of 1 gets one only on a quiet stage.
  * @param {Cast} cast
  */
-export function panelHeight({ uses, brokers, partitions }) {
+export function panelHeight(cast) {
+  const { uses, brokers, partitions } = cast;
+  if (hasPile(cast)) return 0;
   const isQuiet = brokers.length === 1 && partitions.length === 1 && !uses.has("transactions")
     && !uses.has("members");
   return uses.has("lookups") ? HEIGHTS.lookup : uses.has("buffer-panel") ? HEIGHTS.buffer

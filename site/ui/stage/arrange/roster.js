@@ -32,9 +32,8 @@ export function arrangeRoster(cast, space) {
   const { width, height, isNarrow, isCompact } = plan;
   const stack = isCluster ? stackBrokers(cast, plan)
     : pageSize > 1 ? stackPartitions(cast, plan, { overFrom: 72, gap: 5 }) : placeLog(cast, plan);
-  const hasCaptions = cast.uses.has("assignments") && cast.partitions.length === 1;
   const cards = placeCards(cast, plan, stack,
-    { least: hasCaptions ? 59 : isCompact ? 39 : 54, most: isCompact ? 60 : 76 });
+    { least: isCompact ? 39 : 54, most: isCompact ? 60 : 76 });
   const { producers, chipsFrom, legend } = producerSide(cast, cards);
   const { sections, lists } = fillColumn(cast, column, aisle, space.hasMemberButtons);
   const edge = rightOf(cards.area);
@@ -90,14 +89,15 @@ function divide(cast, space) {
   const isNarrow = width < WIDE_FROM;
   const isBeside = !isCluster || width >= CLUSTER_BESIDE_FROM;
   const isCompact = isBeside && width < COMPACT_BELOW;
-  const margin = isCompact ? 3 : isNarrow ? 6 : 12;
+  const margin = isCompact ? 3 : width < COMPACT_BELOW ? 6 : 12;
   const { tiles, rest } = contentsOf(cast);
   const places = cast.uses.has("members") ? Math.max(tiles, MIN_SEATS) : tiles;
   const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 58);
   const w = isCompact ? clamp(Math.round(width * 0.26), 96, 140)
-    : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : 200;
+    : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : 216;
 
-  const top = menu + (isNarrow ? (isCluster ? 66 : 50) : isCluster ? 28 : pageSize === 1 ? 44 : 12);
+  const hasProducerAbove = isNarrow && cast.producers.length > 0;
+  const top = menu + (hasProducerAbove ? 50 : margin) + (isCluster ? 16 : 0);
   const bottom = isBeside ? margin : h + 2 * margin;
   const least = top + cardsHeight(cast, isNarrow, 46) + bottom;
   const height = Math.max(space.height, STANDARD_HEIGHT, least, menu + h + 2 * margin);
@@ -125,7 +125,7 @@ function fillColumn(cast, column, aisle, hasButtons) {
   const places = hasLists ? MIN_SEATS : Math.max(tiles, hasButtons ? MIN_SEATS : 1);
   const pitch = Math.max(room / places, Math.min(room / tiles, 52));
   const isCompact = column.w < 160; // no room for a glyph or a separate button
-  const h = Math.min(pitch - (pitch > 56 ? 4 : 3), 66);
+  const h = Math.min(pitch - (pitch > 56 ? 6 : 3), 104);
   /** @type {(y: number, inset: number) => Seat} */
   const seatAt = (y, inset) => {
     const box = { x: column.x + inset, y: y - h / 2, w: column.w - 2 * inset, h };

@@ -1,0 +1,32 @@
+// Which of a broker's inner workings the stage draws. A lesson shows only those that its story is
+// about, because the reader may not have met the others.
+
+/** @import { Recording } from "../player/recording.js" */
+/** @import { Cast } from "./cast.js" */
+
+/** The kinds of events whose outcome depends on what is on disk. */
+const ABOUT_DISK = ["crash", "damage", "wipe"];
+
+/**
+ * Reports whether a step appends and does not fsync, so that the reader sees the page cache.
+ * @param {Recording} recording
+ */
+const leavesCached = ({ story }) => story.steps.some((events) =>
+  events.findLast(({ kind }) => kind === "append" || kind === "fsync")?.kind === "append");
+
+/**
+ * Adds "disk" (the bar and the page cache), "watermark" and "sequences" to what a cast uses.
+ * @param {Cast} cast
+ * @param {Recording} recording
+ * @param {boolean} isLesson
+ */
+export function chooseDetail({ uses, brokers }, recording, isLesson) {
+  const isKafkaMode = uses.has("controllers");
+  const isDemo = recording.steps.length === 0 && recording.events.length > 0;
+  const hasDisk = !isLesson || isDemo || ABOUT_DISK.some((kind) => uses.has(kind))
+    || !isKafkaMode && leavesCached(recording);
+  if (hasDisk) uses.add("disk");
+  if (hasDisk || brokers.length > 1 || uses.has("transactions")) uses.add("watermark");
+  // In step mode a script asks for sequence numbers. In Kafka mode they are the default.
+  if (!isKafkaMode || uses.has("refuse")) uses.add("sequences");
+}
