@@ -148,7 +148,11 @@ func (r *replicas) run(s step) {
 		r.produce(r.nextBatch())
 	case "resend":
 		r.produce(r.sent[r.count(len(r.sent))-1])
-	case "consumer": // only a name for fetch --from
+	case "consumer": // it cannot commit here, so it starts at offset 0
+		r.consumer = &consumer{name: s.args[0]}
+	case "poll":
+		r.connect()
+		r.poll(r.consumer)
 	case "fetch":
 		r.connect()
 		r.fetch()

@@ -28,6 +28,7 @@ var unconfirmed = map[string]struct {
 }{
 	"kip-101-loss":    {reason: "it needs a truncation rule that Kafka 0.11 replaced"},
 	"sparse-index":    {reason: "it expects the bytes that our lookup reads; Kafka counts none"},
+	"index-jump":      {reason: "it expects the bytes that our lookup reads; Kafka counts none"},
 	"torn-tail":       {reason: "Kafka has no --no-truncate: it always removes a torn tail"},
 	"between-markers": {reason: "Kafka cannot be stopped between two markers"},
 	"snapshots": {played: true,

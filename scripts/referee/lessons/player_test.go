@@ -188,7 +188,7 @@ func (p *player) run(s step) {
 		p.transmit(p.sent[p.count(len(p.sent))-1])
 	case "fetch":
 		p.fetch()
-	case "consumer", "poll", "process", "commit":
+	case "consumer", "poll", "process", "commit", "seek":
 		p.consume()
 	case "expect":
 		p.expect()
@@ -332,7 +332,7 @@ func bytesOf(text *string) []byte {
 // transmit sends a batch. A dropped ack changes nothing in Kafka, and expect sees its result.
 func (p *player) transmit(b sentBatch) {
 	r, stage := produced{lost, "NONE", -1}, p.option("--crash-after", "")
-	if !slices.Contains([]string{"", "page-cache", "sync"}, stage) {
+	if !slices.Contains([]string{"", "page-cache", "sync", "publish", "answer"}, stage) {
 		p.unsupported("a crash after " + stage)
 	}
 	if p.option("--drop", "") != "request" && p.up {
@@ -353,6 +353,8 @@ func (p *player) transmit(b sentBatch) {
 	}
 	if stage != "" {
 		p.crash()
+	}
+	if stage != "" && stage != "answer" {
 		r.err, r.baseOffset = lost, -1
 	}
 	p.produced, p.lastError = r, &p.produced.err

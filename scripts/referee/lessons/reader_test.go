@@ -128,7 +128,20 @@ func (c *consumer) hasProcessed(r record) bool {
 	})
 }
 
+// selectConsumer makes the consumer that --from names the current one, until restore is called.
+func (p *player) selectConsumer() (restore func()) {
+	name := p.option("--from", "")
+	if name == "" {
+		return func() {}
+	}
+	current := p.consumer
+	p.consumer = p.consumers[name]
+	return func() { p.consumer = current }
+}
+
 func (p *player) consume() {
+	restore := p.selectConsumer()
+	defer restore()
 	if p.step.name == "consumer" {
 		p.startConsumer(p.step.args[0])
 	} else if p.consumer == nil {
@@ -146,6 +159,8 @@ func (p *player) consume() {
 			c.processed = append(c.processed, r)
 		}
 		c.polled = c.polled[n:]
+	case "seek":
+		c.position = int64(p.count(0))
 	case "commit":
 		as[*broker](p).commit(c.name, c.position)
 	}
@@ -183,6 +198,8 @@ func (p *player) poll(c *consumer) {
 }
 
 func (p *player) expect() {
+	restore := p.selectConsumer()
+	defer restore()
 	p.collectFetch()
 	for _, e := range p.step.expectations() {
 		p.facts.Add(e.key, p.observe(e.name))
