@@ -23,7 +23,7 @@ import { getSession, setup } from "./session.js";
 /**
  * What differs between the elements.
  * @typedef {object} Kind
- * @property {(views: Views, context: Context) => View} createView
+ * @property {(views: Required<Views>, context: Context) => View} createView
  * @property {(host: any) => string} label
  * @property {(host: any) => unknown[]} identity the view starts again when any of these changes
  * @property {(host: any) => object} input the detail of klog-run before the view has loaded
@@ -123,9 +123,27 @@ export class Component {
     updateClicker(host);
     window.addEventListener("hashchange", this.onHashChange);
     this.styles = []; // an element loses its style sheets when it moves to another document
+    if (this.waitsToBeSeen) this.loadWhenSeen();
+    else this.load();
+    this.render();
+  }
+
+  /** The front page's cluster is large, and many readers never scroll to it. */
+  get waitsToBeSeen() {
+    return this.host.dataset.layout === "showcase" && !this.view;
+  }
+
+  loadWhenSeen() {
+    this.observer?.disconnect();
+    this.observer = new IntersectionObserver((entries) => {
+      if (entries.some(({ isIntersecting }) => isIntersecting)) this.load();
+    });
+    this.observer.observe(this.host);
+  }
+
+  load() {
     this.showView();
     this.watch();
-    this.render();
   }
 
   disconnect() {
@@ -178,12 +196,14 @@ export class Component {
 
   /** @param {Call} call */
   async loadView(call) {
-    /** @type {Views} */
-    const views = await this.session?.load(this.kind.needsCluster?.(this.host));
+    const { host, kind, session } = this;
+    /** @type {Required<Views>} has at least the view of this kind */
+    const views = await (setup.course?.loadViewsOf(host)
+      ?? session?.load(kind.needsCluster?.(host)));
     call.signal.throwIfAborted();
     if (!this.view) {
       this.views = views;
-      this.view = this.kind.createView(views, this.context(views));
+      this.view = kind.createView(views, this.context(views));
     }
     const { view } = this;
     await view.load?.(call);

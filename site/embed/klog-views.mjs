@@ -1,5 +1,6 @@
 // What the elements load on demand: their views, and the engine's client.
 
+import { Demo } from "../ui/demo/demo.js";
 import { loadAll } from "../ui/lazy.js";
 import { views as elementViews } from "../ui/views.js";
 import { client } from "./client.js";
@@ -7,6 +8,7 @@ import { EmbeddedPlayground } from "./empty-notice.js";
 
 void loadAll();
 
-/** @type {typeof elementViews & typeof client} */
+/** @type {import("./session.js").Views} */
 export const views = { ...elementViews, ...client,
+  demo: (context) => new Demo(context),
   playground: (context) => new EmbeddedPlayground(context) };

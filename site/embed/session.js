@@ -2,13 +2,15 @@
 
 import { STALL_MS } from "../runtime/stall-timeout.js";
 import { serverOrigin } from "../runtime/trusted-types.js";
+import { once, retryURL } from "./once.js";
 import { loadScript } from "./script-loader.js";
 
 /** @import { Engine } from "../runtime/engine.js" */
-/** @import { Context, Course } from "../ui/types.js" */
+/** @import { Context, Course, View } from "../ui/types.js" */
 /** @typedef {typeof import("./client.js").client} Client */
 /** @typedef {typeof import("../ui/views.js").views} CommonViews */
-/** @typedef {CommonViews & Partial<Client & Pick<Context, "cluster">>} Views */
+/** @typedef {{ demo: (context: Context) => View }} DemoView */
+/** @typedef {CommonViews & Partial<DemoView & Client & Pick<Context, "cluster">>} Views */
 
 /** Where an entry point finds things. It fills this in before it defines the elements. */
 export const setup = {
@@ -22,6 +24,8 @@ export const setup = {
   loadViews: null,
   /** @type {(() => Promise<Views>) | null} replaces files.cluster, if loadViews lacks that view */
   loadCluster: null,
+  /** @type {(() => Promise<Client>) | null} if the engine's client is not with the views */
+  loadClient: null,
   /** @type {(() => Promise<string>) | null} replaces the engine's files in home */
   loadPacked: null,
   /** @type {Course | null} */
@@ -56,8 +60,7 @@ export class Session {
     const canCheck = !isOpaque || new URL(base).origin !== serverOrigin();
     /** @type {(name: string, integrity: string) => (failures: number) => Promise<any>} */
     const script = (name, integrity) => (failures) => setup.loadScript(
-      // A new URL avoids both a stalled request and a bad cached response.
-      new URL(failures ? `${name}?again=${failures}` : name, base).href,
+      retryURL(name, base, failures),
       { integrity: canCheck ? integrity : "", nonce: setup.nonce, stallMs });
 
     const isBundled = setup.loadPacked !== null && (base === setup.home || !files.wasm);
@@ -74,12 +77,11 @@ export class Session {
     /** @type {(needsCluster?: boolean) => Promise<any>} resolves to Views */
     this.load = async (needsCluster) =>
       loaded = await (needsCluster ? loadCluster() : loaded ?? loadViews());
-    // The course keeps the client apart, so that its guided steps play sooner.
-    const loadClient = files.client ? script(files.client, "") : () => this.load();
+    const loadClient = setup.loadClient ?? this.load;
     /** @type {() => Promise<Engine>} */
-    this.loadEngine = once(async (failures) => {
+    this.loadEngine = once(async () => {
       /** @type {Client} */
-      const client = await loadClient(failures);
+      const client = await loadClient();
       return this.engine = client.createEngine({ files, base, stallMs, workerURL: workerURL
         ?? (files.worker && !isBundled ? new URL(files.worker, base).href : null) }, loadPacked);
     });
@@ -99,20 +101,4 @@ export class Session {
   leave(user) {
     if (this.users.delete(user) && this.users.size === 0) this.engine?.stop();
   }
-}
-
-/**
- * Caches a promise until it rejects.
- * @template T
- * @param {(failures: number) => Promise<T>} load
- */
-function once(load) {
-  /** @type {Promise<T> | null} */
-  let promise = null;
-  let failures = 0;
-  return () => promise ??= load(failures).catch((error) => {
-    promise = null;
-    failures++;
-    throw error;
-  });
 }

@@ -5,14 +5,15 @@ import { getSession, setup } from "../embed/session.js";
 import { enableStepper } from "./stepper.js";
 import { translator } from "../ui/i18n.js";
 import { playgroundPage } from "../ui/player/kafka-notes.js";
-import { views as commonViews } from "../ui/views.js";
+import { views } from "../ui/views.js";
+import { loadCourseScript } from "./course-script.js";
+import { loadCluster, loadViewsOf } from "./course-views.js";
 import { all, find } from "./dom.js";
 import { enableFolds } from "./folds.js";
 import { toggleFullScreen } from "./full-screen.js";
 import { enableGuide } from "./guide.js";
 import { enableLanguageLink } from "./language-link.js";
-import { loadPart } from "./load-part.js";
-import { enableSaving } from "./offline/saver.js";
+import { enableSaving } from "./offline/save-button.js";
 import { enablePagesMenu } from "./pages-menu.js";
 import { enablePrediction } from "./predict.js";
 import { openForPrint } from "./print.js";
@@ -24,7 +25,7 @@ import { enableSearch } from "./search/box.js";
 import { enableStickyColumns } from "./sticky-columns.js";
 import { enableTerms } from "./terms.js";
 
-/** @import { Client, Session, Views } from "../embed/session.js" */
+/** @import { Session } from "../embed/session.js" */
 /** @import { Translate } from "../ui/types.js" */
 
 /**
@@ -43,15 +44,13 @@ import { enableTerms } from "./terms.js";
 /**
  * The generator describes the build in the data attributes of the html element.
  * @param {object} [options]
- * @param {Part[]} [options.tools] the parts that only this page's script has
- * @param {Views} [options.views]
+ * @param {Part[]} [options.tools] the parts that differ between the site and the single file
  * @param {object} [options.single] what the single file supplies in place of files
  * @param {() => Promise<string>} options.single.loadPacked
- * @param {Client} options.single.client
  * @param {Progress} options.single.progress
  * @param {Parameters<typeof enableSearch>[2]} options.single.startSearch
  */
-export function startPage({ tools = [], views = commonViews, single } = {}) {
+export function startPage({ tools = [], single } = {}) {
   const { lang, dataset: data } = document.documentElement;
   const root = new URL(single ? "." : data.root || ".", document.baseURI);
   const name = data.page ?? "";
@@ -72,14 +71,16 @@ export function startPage({ tools = [], views = commonViews, single } = {}) {
   }
   start(root.href, {
     files: { ...setup.files, wasm: data.wasm ?? "", wasmSize: Number(data.size ?? 0),
-      worker: data.worker ?? "", packed: data.packed ?? "", client: data.client ?? "" },
+      worker: data.worker ?? "", packed: data.packed ?? "" },
     stallMs: Number(data.stallMs ?? setup.stallMs),
-    loadScript: loadPart,
-    loadViews: async () => ({ ...views, ...single?.client }),
+    loadScript: loadCourseScript,
+    loadViews: async () => views,
+    loadClient: async () => (await import("../embed/client.js")).client,
     loadPacked: single?.loadPacked ?? null,
     course: {
       toggleFullScreen,
-      loadCluster: async () => (await import("../ui/cluster/index.js")).cluster,
+      loadCluster,
+      loadViewsOf,
       scope: root.pathname + name,
       pictureKey: pageURL("picture-key.html"),
       downloadMB: data.downloadMb ?? "",

@@ -48,3 +48,26 @@ export function mountTask(insert, hooks, view) {
   const controller = new Controller({ ...hooks, onChange: update });
   return { controller, update };
 }
+
+/**
+ * Waits for a module. Meanwhile a notice says that it is loading, or offers to try again.
+ * @template Module
+ * @param {import("../ui/lazy.js").Lazy<Module>} lazy
+ * @param {import("../ui/types.js").Translate} t
+ * @param {(notice: HTMLElement) => void} insert puts the notice into the page
+ * @returns {Promise<Module>}
+ */
+export function whenLoaded(lazy, t, insert) {
+  const notice = document.createElement("div");
+  notice.className = "task";
+  insert(notice);
+  return new Promise((resolve) => {
+    const finish = (/** @type {Module} */ module) => {
+      notice.remove();
+      resolve(module);
+      return null;
+    };
+    const update = () => render(notice, lazy.view(t, update, finish));
+    update();
+  });
+}

@@ -8,3 +8,12 @@ export function serviceWorkers() {
     return undefined;
   }
 }
+
+/**
+ * Returns the registration of this copy of the site, ignoring those of parent folders.
+ * @param {string} scope
+ */
+export async function ownRegistration(scope) {
+  const found = await serviceWorkers()?.getRegistration(scope).catch(() => undefined);
+  return found?.scope === scope ? found : null;
+}

@@ -1,10 +1,8 @@
 // The script of the single file: it unpacks the pages, and shows the one that the fragment names.
 
-import { client } from "../embed/client.js";
 import { unpack } from "../runtime/unpack.js";
-import { withCluster } from "../ui/cluster/views.js";
 import { h, render } from "../ui/dom.js";
-import { views } from "../ui/views.js";
+import { loadAll } from "../ui/lazy.js";
 import { enableAudit } from "./audit/audit.js";
 import { startPage } from "./course.js";
 import { enablePictureKey } from "./picture-key.js";
@@ -99,8 +97,7 @@ class Router {
     const progress = this.progress ??= new Progress(new URL(".", location.href).pathname, build);
     progress.removeListeners();
     startPage({ tools: [[".marks", enablePictureKey], ["klog-audit", enableAudit]],
-      views: withCluster(views),
-      single: { progress, client, startSearch, loadPacked: async () => this.engine } });
+      single: { progress, startSearch, loadPacked: async () => this.engine } });
   }
 
   /**
@@ -162,6 +159,7 @@ async function open() {
     showNotice("damaged");
     return;
   }
+  await loadAll();
   new Router(pack, textOf("engine")).route();
 }
 

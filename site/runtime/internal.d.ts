@@ -30,8 +30,6 @@ export interface Files {
   cluster: string;
   clusterIntegrity: string;
   clusterPresets?: string[];
-  /** the script with the engine's client, unless that comes with the views */
-  client?: string;
   /** the wasm module embedded in a script, for pages that cannot fetch */
   packed: string;
   packedIntegrity: string;

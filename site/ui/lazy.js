@@ -56,7 +56,7 @@ export class Lazy {
     const start = () => this.load().catch(() => {}); // the next drawing shows the error
     if (!this.error) {
       void start();
-      return h("p", { class: "lazy note", role: "status" }, t("run.loading"));
+      return h("p", { class: "lazy", role: "status" }, t("run.loading"));
     }
     // The button stays during the next attempt, so that it keeps the focus.
     const isRetrying = this.loading !== null;

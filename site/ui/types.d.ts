@@ -35,6 +35,8 @@ export interface Course {
   pictureKey: string;
   /** the build's runs of an element's guide; none once the engine has loaded */
   recordedRuns(host: HTMLElement): Promise<RecordedRun[]>;
+  /** downloads the views that an element needs for its first render */
+  loadViewsOf(host: HTMLElement): Promise<import("../embed/session.js").Views>;
   /** downloads the cluster view, for an element whose Context lacks it */
   loadCluster(): Promise<typeof import("./cluster/index.js").cluster>;
   toggleFullScreen(host: KlogElement): Promise<void>;
@@ -142,6 +144,8 @@ export type Preset = Partial<Record<
   "setup" | "script" | "goal" | "solution" | "commands" | "controls" | "views", string>>;
 
 declare global {
+  /** only in js/page.js, which the build cuts into parts */
+  const __KLOG_LINKER__: import("../js/parts.js").Linker;
   /** the catalogues, or the part of them that a bundle uses */
   /** The search index of each language, packed. */
   const __KLOG_SEARCH__: Record<string, string>;

@@ -1,7 +1,6 @@
-// The elements' views, and their styles.
+// The view and the styles that every page has. The demo's and the cluster's are added to them.
 
 import styles from "./css/views.css";
-import { Demo } from "./demo/demo.js";
 import { loadedStyles } from "./lazy.js";
 import { Playground } from "./playground/playground.js";
 
@@ -10,8 +9,6 @@ import { Playground } from "./playground/playground.js";
 export const views = {
   styles,
   loadedStyles,
-  /** @type {(context: Context) => View} */
-  demo: (context) => new Demo(context),
   /** @type {(context: Context) => View} */
   playground: (context) => new Playground(context),
 };

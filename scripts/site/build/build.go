@@ -135,6 +135,7 @@ type builder struct {
 
 	sources     *page.Sources
 	assets      page.Assets
+	pageFiles   []string // the pages' script, its messages and its parts
 	npm         npm.Package
 	lessonTerms []byte // of what is shipped without the API
 

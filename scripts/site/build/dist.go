@@ -33,10 +33,6 @@ func (b *builder) downloads() error {
 // render returns the pages of a download. packed is the path of the engine's script, if it has one.
 func (b *builder) render(medium page.Medium, packed string) (output.Files, error) {
 	data := map[string]string{"build": b.assets.Data["build"], "packed": packed}
-	if medium == page.Zip {
-		data["client"] = b.assets.Data["client"]
-	}
 	return b.sources.Render(page.Assets{Medium: medium, CSS: b.assets.CSS, JS: b.assets.JS,
-		ClusterJS: b.assets.ClusterJS, ToolsJS: b.assets.ToolsJS, Search: b.assets.Search,
-		Embed: b.assets.Embed, Data: data})
+		Messages: b.assets.Messages, Search: b.assets.Search, Embed: b.assets.Embed, Data: data})
 }

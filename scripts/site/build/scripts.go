@@ -10,7 +10,6 @@ import (
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
-	"kaenlog/scripts/site/page"
 	"kaenlog/scripts/site/toolchain"
 )
 
@@ -36,6 +35,7 @@ func (b *builder) scripts() error {
 		b.classic("js/scripts-allowed.js", nil))
 	b.assets.CSS = b.asset("page", ".css", b.must(b.bundler.Style("css/page.css")))
 	b.assets.Data = map[string]string{}
+	b.assets.RunsDir = runsDir
 	b.pageScripts(client)
 	data := b.assets.Data
 	data["download-mb"] = b.module("", "klog", b.lessonWasm, worker)
@@ -53,25 +53,6 @@ func (b *builder) scripts() error {
 
 // runsDir has the guides' recorded runs. A saved course has the engine, and leaves them out.
 const runsDir = "assets/runs/"
-
-// pageScripts adds the pages' scripts in each language, and the engine's client, which they load on
-// demand. A page brings the rest of its data itself.
-func (b *builder) pageScripts(client page.Client) {
-	inEachLanguage := func(name string) map[string]string {
-		paths := map[string]string{}
-		for _, lang := range page.Languages() {
-			script := b.must(b.bundler.ClassicUTF8("js/"+name+".js", b.with(defines{
-				"__KLOG_CONTENT__":  page.NoContent(),
-				"__KLOG_MESSAGES__": map[string]any{lang: client.CommonMessages(lang)}})))
-			paths[lang] = b.asset(name+"."+lang, ".js", script)
-		}
-		return paths
-	}
-	b.assets.JS, b.assets.ToolsJS = inEachLanguage("page"), inEachLanguage("page-tools")
-	b.assets.ClusterJS = inEachLanguage("page-cluster")
-	b.assets.Data["client"] = b.asset("client", ".js", b.classic("js/client.js", nil))
-	b.assets.RunsDir = runsDir
-}
 
 // module adds a wasm module and its worker, names them in the pages' data attributes, and returns
 // their download size in MB.

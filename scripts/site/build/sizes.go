@@ -4,16 +4,14 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"path"
-	"regexp"
 
 	"kaenlog/scripts/site/archive"
 	"kaenlog/scripts/site/archive/lzma"
-	"kaenlog/scripts/site/output"
 	"kaenlog/scripts/site/toolchain"
 )
 
-// Sizes prints a line for each size and its target, which scripts/bench reads.
+// Sizes prints a line for each size and its target, which scripts/bench reads. What a chapter
+// downloads is decided in the browser, so site/tests/bench/weight.js measures that.
 func Sizes(ctx context.Context, root string, stdout io.Writer) error {
 	b, err := assemble(ctx, root, "", lzma.Best, io.Discard, (*builder).downloads)
 	if err != nil {
@@ -23,14 +21,12 @@ func Sizes(ctx context.Context, root string, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	name, chapter := largestChapter(b.out)
 	engine := len(b.out[b.assets.Data["wasm"]]) + len(b.out[b.assets.Data["worker"]])
 	for _, row := range []struct {
 		what           string
 		size, targetKB int64
 	}{
 		{"the chapters' engine, without HTTP compression", int64(engine), 2150},
-		{"the largest chapter (`" + name + "`) before the engine, gzip", chapter, 150},
 		{"an element's entry script, gzip", archive.GzipSize(b.out[embedDir+elementScript]), 20},
 		{"the saved course", max(courseBytes(b.out, "th"), courseBytes(b.out, "en")), 9000},
 		{"the single-file course, gzip", archive.GzipSize(b.out[downloadsDir+singleName]), 3600},
@@ -49,28 +45,4 @@ func (b *builder) edgeSize() (int64, error) {
 	}
 	script, err := workerScript(b.bundler, edgeEntry, glue, b.edgeWasm.raw)
 	return archive.GzipSize(b.edgeWasm.raw) + archive.GzipSize(script), err
-}
-
-// chapterPage matches a numbered chapter, or the one on recovery.
-var chapterPage = regexp.MustCompile(`^(en/)?(\d\d-\w+|recovery)\.html$`)
-
-// subresource matches the files that a browser loads with a page.
-var subresource = regexp.MustCompile(
-	`<(?:script|link rel="(?:stylesheet|icon)")[^>]* (?:src|href)="([^"]+)"`)
-
-// largestChapter returns the chapter that transfers the most gzip bytes, and that number.
-func largestChapter(site output.Files) (largest string, largestSize int64) {
-	for _, name := range site.Names() {
-		if !chapterPage.MatchString(name) {
-			continue
-		}
-		size := archive.GzipSize(site[name])
-		for _, match := range subresource.FindAllSubmatch(site[name], -1) {
-			size += archive.GzipSize(site[path.Join(path.Dir(name), string(match[1]))])
-		}
-		if size > largestSize {
-			largest, largestSize = name, size
-		}
-	}
-	return largest, largestSize
 }

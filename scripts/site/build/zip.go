@@ -34,14 +34,11 @@ func (b *builder) zip() (download, error) {
 		return download{}, err
 	}
 	files[engine], files[readFirst] = script, []byte(readFirstText)
-	for _, name := range []string{b.assets.CSS, b.assets.Data["client"], licences.FileName} {
+	for _, name := range append([]string{b.assets.CSS, licences.FileName}, b.pageFiles...) {
 		files[name] = b.out[name]
 	}
-	for _, scripts := range []map[string]string{b.assets.JS, b.assets.ClusterJS, b.assets.ToolsJS,
-		b.assets.Search} {
-		for _, name := range scripts {
-			files[name] = b.out[name]
-		}
+	for _, name := range b.assets.Search {
+		files[name] = b.out[name]
 	}
 	return zipOf(files, b.tools.Root, b.tools.GOROOT)
 }

@@ -55,15 +55,6 @@ func (b *Bundler) ClassicWith(entry string, define map[string]any) ([]byte, erro
 	return b.buildWith(o, define)
 }
 
-// ClassicUTF8 is ClassicWith without escapes, which halves the size of Thai text. A byte order mark
-// makes a browser read the file as UTF-8, whatever its page and its server say.
-func (b *Bundler) ClassicUTF8(entry string, define map[string]any) ([]byte, error) {
-	o := b.options(entry)
-	o.Format, o.Platform, o.Charset = api.FormatIIFE, api.PlatformBrowser, api.CharsetUTF8
-	script, err := b.buildWith(o, define)
-	return append([]byte("\ufeff"), script...), err
-}
-
 // Module bundles entry as an ES module for browsers and Node, with define as in ClassicWith.
 // Imports of the external paths are left as they are.
 func (b *Bundler) Module(entry string, define map[string]any, external ...string) ([]byte, error) {
@@ -95,44 +86,56 @@ func (b *Bundler) stylePlugin() api.Plugin {
 }
 
 func (b *Bundler) buildWith(o api.BuildOptions, define map[string]any) ([]byte, error) {
-	o.Define = map[string]string{}
-	for name, value := range define {
-		text, err := json.Marshal(value)
-		if err != nil {
-			return nil, err
-		}
-		o.Define[name] = string(text)
+	if err := setDefines(&o, define); err != nil {
+		return nil, err
 	}
 	return b.build(o)
 }
 
-func (b *Bundler) build(o api.BuildOptions) ([]byte, error) {
-	result := api.Build(o)
-	return b.bundled(o.EntryPoints[0], &result)
+func setDefines(o *api.BuildOptions, define map[string]any) error {
+	o.Define = map[string]string{}
+	for name, value := range define {
+		text, err := json.Marshal(value)
+		if err != nil {
+			return err
+		}
+		o.Define[name] = string(text)
+	}
+	return nil
 }
 
-// bundled gives the one file that came out of a build, and remembers what went into it.
-func (b *Bundler) bundled(entry string, result *api.BuildResult) ([]byte, error) {
-	if len(result.Errors)+len(result.Warnings) > 0 {
-		all := slices.Concat(result.Errors, result.Warnings)
-		return nil, fmt.Errorf("bundle site/%s:\n%s", entry, strings.Join(messages(all), "\n"))
+// build returns the one file that comes out of a build.
+func (b *Bundler) build(o api.BuildOptions) ([]byte, error) {
+	entry := o.EntryPoints[0]
+	result := api.Build(o)
+	if err := b.accept(entry, &result); err != nil {
+		return nil, err
 	}
 	if len(result.OutputFiles) != 1 {
 		return nil, fmt.Errorf("bundle site/%s: got %d output files, want 1", entry,
 			len(result.OutputFiles))
 	}
+	return result.OutputFiles[0].Contents, nil
+}
+
+// accept returns a build's errors and warnings, or else remembers what went into it.
+func (b *Bundler) accept(entry string, result *api.BuildResult) error {
+	if len(result.Errors)+len(result.Warnings) > 0 {
+		all := slices.Concat(result.Errors, result.Warnings)
+		return fmt.Errorf("bundle site/%s:\n%s", entry, strings.Join(messages(all), "\n"))
+	}
 	var meta struct {
 		Inputs map[string]struct{} `json:"inputs"`
 	}
 	if err := json.Unmarshal([]byte(result.Metafile), &meta); err != nil {
-		return nil, fmt.Errorf("bundle site/%s: metafile: %w", entry, err)
+		return fmt.Errorf("bundle site/%s: metafile: %w", entry, err)
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	for name := range meta.Inputs {
 		b.Inputs[filepath.ToSlash(name)] = true
 	}
-	return result.OutputFiles[0].Contents, nil
+	return nil
 }
 
 // messages gives what esbuild found, a line each: place and text.
@@ -207,6 +210,12 @@ func asFunction(name, module string) (string, error) {
 		return "", fmt.Errorf("the module must end with one export to become a function:\n%s",
 			module)
 	}
+	return "export function " + name + "() {\n" + body + "return " + exportsObject(list) +
+		";\n}\n", nil
+}
+
+// exportsObject turns the list of an export statement, "a as b,c", into "{b:a,c:c}".
+func exportsObject(list string) string {
 	var members []string
 	for member := range strings.SplitSeq(list, ",") {
 		local, exported, renamed := strings.Cut(member, " as ")
@@ -215,8 +224,7 @@ func asFunction(name, module string) (string, error) {
 		}
 		members = append(members, exported+":"+local)
 	}
-	return "export function " + name + "() {\n" + body + "return {" +
-		strings.Join(members, ",") + "};\n}\n", nil
+	return "{" + strings.Join(members, ",") + "}"
 }
 
 // ownOfWasmExec are properties that wasm_exec.js keeps for itself; their names are shortened. Of

@@ -2,19 +2,15 @@ package page
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
 	"kaenlog/scripts/site/preset"
 )
 
-// The cluster view is large, so each script that has views is built with and without it. A separate
-// part would need a second copy of the modules that it shares with them.
+// The cluster view is large, so the elements' views are built with and without it.
 
 const clusterMessages = "cluster."
-
-var clusterView = regexp.MustCompile(`views="[^"]*\bcluster\b`)
 
 // inKafkaMode returns the names of the scenarios that are in Kafka mode.
 func inKafkaMode(scenarios map[string]string) []string {

@@ -12,9 +12,8 @@ import (
 // Assets describes the rest of the build. Paths are relative to the site root.
 type Assets struct {
 	CSS            string
-	JS             map[string]string // by language
-	ToolsJS        map[string]string // in its place, on a page with a part of js/page-tools.js
-	ClusterJS      map[string]string // in its place, on a page with the cluster view
+	JS             string
+	Messages       map[string]string // by language: the script with the messages that JS needs
 	RunsDir        string            // the folder for the guides' recorded runs; "" for none
 	Search         map[string]string // by language: the script that the search box loads
 	ScriptsAllowed string            // the script that hides the blocked-scripts notice; "" for none

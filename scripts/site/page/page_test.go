@@ -100,7 +100,8 @@ func TestAssetsAreRelativeToThePage(t *testing.T) {
 		"03-produce.html": "", "en/03-produce.html": "../"} {
 		lang := map[string]string{"": "th", "../": "en"}[root]
 		for _, want := range []string{
-			`href="` + root + testAssets.CSS + `"`, `src="` + root + testAssets.JS[lang] + `"`,
+			`href="` + root + testAssets.CSS + `"`, `src="` + root + testAssets.JS + `"`,
+			`src="` + root + testAssets.Messages[lang] + `"`,
 			` data-root="` + root + `" data-page="` + strings.TrimSuffix(path.Base(name), ".html") +
 				`" data-wasm="assets/klog.c6d7e8f9.wasm" data-wasm-size="2990000">`,
 			`href="` + root + `favicon.svg"`,

@@ -27,11 +27,6 @@ var widgetMessages = []struct {
 	{regexp.MustCompile(`views="[^"]*retry-sweep`), []string{"retry-sweep."}},
 	{regexp.MustCompile(`views="[^"]*crash-sweep`), []string{"crash-sweep."}},
 	{regexp.MustCompile(`views="[^"]*cut-`), []string{"cut.", "cut-append.", "cut-sweep."}},
-	{regexp.MustCompile(`<section class="http"`), []string{"http."}},
-	{regexp.MustCompile(`<klog-inspector`), []string{"inspect."}},
-	{regexp.MustCompile(`<div class="marks"`), []string{"key.", clusterMessages}},
-	{auditTag, []string{"audit.", clusterMessages}},
-	{clusterView, []string{clusterMessages}},
 }
 
 var exampleMessages = []string{"example.", "confirmed."}
@@ -41,7 +36,6 @@ var exampleMessages = []string{"example.", "confirmed."}
 var (
 	demoTag         = regexp.MustCompile(`<klog-demo demo="([^"]+)"`)
 	presetTag       = regexp.MustCompile(`<klog-playground [^>]*preset="([^"]+)"`)
-	toolTag         = regexp.MustCompile(`<klog-inspector|<section class="http"|<div class="marks"`)
 	auditTag        = regexp.MustCompile(`<klog-audit`)
 	examplesControl = regexp.MustCompile(`controls="[^"]*examples`)
 	windowLayout    = regexp.MustCompile(`data-layout="window"`)
@@ -49,7 +43,8 @@ var (
 		regexp.MustCompile(` data-scenario="([^"]+)"`)}
 )
 
-// CommonMessages returns those of a language's messages that every page's script has.
+// CommonMessages returns those of a language's messages that go with the pages' script or its
+// parts, and not with single pages.
 func (c Client) CommonMessages(lang string) map[string]string {
 	common := maps.Clone(c.Messages[lang])
 	for _, widget := range widgetMessages {
@@ -97,17 +92,6 @@ func (v *pageView) widgets() (presets map[string]preset.Preset, html string) {
 		}
 	}
 	return presets, html
-}
-
-// Script returns the path of the page's script.
-func (v *pageView) Script() string {
-	switch _, html := v.widgets(); {
-	case toolTag.MatchString(html) || auditTag.MatchString(html):
-		return v.Assets.ToolsJS[v.Lang]
-	case clusterView.MatchString(html) || windowLayout.MatchString(html):
-		return v.Assets.ClusterJS[v.Lang]
-	}
-	return v.Assets.JS[v.Lang]
 }
 
 // Data returns the messages, demos, presets and examples of the widgets on this page.

@@ -21,8 +21,9 @@ const (
 
 // testAssets are names as a build gives them.
 var testAssets = Assets{CSS: "assets/page.0a1b2c3d.css",
-	JS:   map[string]string{"th": "assets/page.th.4e5f6071.js", "en": "assets/page.en.8293a4b5.js"},
-	Data: map[string]string{"wasm": "assets/klog.c6d7e8f9.wasm", "wasm-size": "2990000"}}
+	JS:       "assets/page.4e5f6071.js",
+	Messages: map[string]string{"th": "assets/messages.th.1.js", "en": "assets/messages.en.2.js"},
+	Data:     map[string]string{"wasm": "assets/klog.c6d7e8f9.wasm", "wasm-size": "2990000"}}
 
 type lang struct{ code, dir string }
 

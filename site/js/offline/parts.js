@@ -3,8 +3,7 @@
 import { wantParts, wantedParts } from "../../sw/parts.js";
 import { button } from "../../ui/controls.js";
 import { h } from "../../ui/dom.js";
-import { serviceWorkers } from "../service.js";
-import { ownRegistration } from "./registration.js";
+import { ownRegistration, serviceWorkers } from "../service.js";
 
 /** @import { Part } from "../../sw/scope.js" */
 /** @import { Translate } from "../../ui/types.js" */

@@ -1,24 +1,14 @@
-// Finds, registers and queries the service worker from a page.
+// Registers and queries the service worker from a page.
 
 import { formatError, serializeError } from "../../runtime/error.js";
 import { scriptURL } from "../../runtime/trusted-types.js";
 import { fetchFile } from "../../runtime/fetch-file.js";
-import { serviceWorkers } from "../service.js";
 
 /** @import { Saved, ToWorker } from "../../sw/scope.js" */
 /** @import { SaveError } from "./saver.js" */
 
 /** A worker that takes longer to reply is not ours. */
 const REPLY_TIMEOUT_MS = 5000;
-
-/**
- * Returns the registration of this copy of the site, ignoring those of parent folders.
- * @param {string} scope
- */
-export async function ownRegistration(scope) {
-  const found = await serviceWorkers()?.getRegistration(scope).catch(() => undefined);
-  return found?.scope === scope ? found : null;
-}
 
 /**
  * Registers the worker.

@@ -1,15 +1,13 @@
 // The footer's button that saves the course for offline use, shows progress, and removes it; and
 // the buttons that add what it leaves out.
 
-import { cachePrefix, cachesOf } from "../../sw/names.js";
+import { cachesOf } from "../../sw/names.js";
 import { button } from "../../ui/controls.js";
-import { h } from "../../ui/dom.js";
-import { find, mount } from "../dom.js";
-import { serviceWorkers } from "../service.js";
+import { h, render } from "../../ui/dom.js";
+import { find } from "../dom.js";
+import { ownRegistration, serviceWorkers } from "../service.js";
 import { addPart, checkSupport, leftOutView, megabytes } from "./parts.js";
-import {
-  isSavingEnabled, ownRegistration, post, query, register, waitForInstall,
-} from "./registration.js";
+import { isSavingEnabled, post, query, register, waitForInstall } from "./registration.js";
 import { RunLock } from "./run-lock.js";
 import { UpdateNotice } from "./update-notice.js";
 
@@ -33,16 +31,14 @@ const FAULT_TIMEOUT_MS = 2000;
  * @typedef {"none" | "saving" | "part" | "saved" | "removing"} State
  */
 
-/** @type {(footer: HTMLElement, page: Page) => Saver} */
-export const enableSaving = (footer, page) => new Saver(footer, page);
-
 /** The button that saves the course, and its status line. */
-class Saver {
+export class Saver {
   /**
-   * @param {HTMLElement} footer
+   * @param {{ footer: HTMLElement, container: HTMLElement, channel: BroadcastChannel }} place
+   *   what it takes over from save-button.js
    * @param {Page} page
    */
-  constructor(footer, { t, root: { href: scope } }) {
+  constructor({ footer, container, channel }, { t, root: { href: scope } }) {
     const { lang, dataset: { offlineMb } } = document.documentElement;
     /** @private @type {Part} */
     this.language = lang === "th" ? "th" : "en";
@@ -68,7 +64,7 @@ class Saver {
     /** @private */
     this.text = { status: "", alert: "" };
     /** @private */
-    this.render = mount((container) => footer.append(container), () => [
+    this.render = () => render(container, [
       h("p", null, button(t(`save.button.${this.state}`, { mb: offlineMb }), () => this.press(),
         { id: "save-course" }), " ", h("span", { role: "status" }, this.text.status)),
       leftOutView(t, this.state === "saved" && this.saved?.leftOut || [], (part, bytes) => {
@@ -81,7 +77,7 @@ class Saver {
     /** @private */
     this.notice = new UpdateNotice(footer, t, new RunLock(scope));
     /** @private */
-    this.channel = new BroadcastChannel(`${cachePrefix({ scope })}saver`);
+    this.channel = channel;
     this.channel.addEventListener("message", () => this.refresh());
     this.listen();
     /** @private */

@@ -6,7 +6,7 @@ import { errorText } from "../../ui/error-text.js";
 import { languageOf, translator } from "../../ui/i18n.js";
 import { suggestsUpdate, withReload } from "../../ui/reload.js";
 import { find } from "../dom.js";
-import { loadPart } from "../load-part.js";
+import { loadCourseScript } from "../course-script.js";
 
 /**
  * @param {HTMLElement} box
@@ -25,7 +25,8 @@ export function enableSearch(box, root, startSearch) {
     status.textContent = loading;
     try {
       const options = { integrity: "", nonce: "", stallMs: setup.stallMs };
-      await (startSearch ?? await loadPart(new URL(script, root).href, options))(box);
+      const start = startSearch ?? await loadCourseScript(new URL(script, root).href, options);
+      await start(box);
     } catch (error) {
       reportError(error);
       const t = translator(languageOf(box));

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 /** @import { Browser } from "@playwright/test" */
 
 /** @type {string[]} */
-const lessons = JSON.parse(readFileSync(new URL("../../content/pages.json", import.meta.url),
+export const lessons = JSON.parse(readFileSync(new URL("../../content/pages.json", import.meta.url),
   "utf8")).flatMap((/** @type {{ lessons?: string[] }} */ entry) => entry.lessons ?? []);
 
 /**

@@ -5,6 +5,8 @@ import { Cluster } from "./cluster.js";
 
 /** @import { Playground } from "../playground/playground.js" */
 
+export { styles };
+
 export const cluster = {
   styles,
   create: (/** @type {Playground} */ playground) => new Cluster(playground),

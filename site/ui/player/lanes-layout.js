@@ -17,8 +17,6 @@ const MAX_CHIP = 128;
 const MIN_COLUMN = 44;
 const MAX_STRETCH = 1.2;
 const [MIN_PITCH, MAX_PITCH] = [21, 38];
-/** With a group or transactions there are lanes for a broker, the coordinator and five clients. */
-export const CROWDED_HEIGHT = 7 * MIN_PITCH + 6;
 
 /**
  * Returns where the lanes begin, after the actors' icons and names.

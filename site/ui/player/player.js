@@ -6,7 +6,6 @@ import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
 import { kafkaNotesView } from "./kafka-notes.js";
 import { finaleOf, keyEventOf } from "./key-event.js";
-import { CROWDED_HEIGHT } from "./lanes-layout.js";
 import { PACES } from "./pacing.js";
 import { Playhead } from "./playhead.js";
 import { Recording } from "./recording.js";
@@ -47,6 +46,8 @@ const MAX_FRAME_MS = 250;
 /** More commands with events than this are a story, and not what one press does. */
 const MAX_PRESS_COMMANDS = 3;
 const PAPER_LANES_HEIGHT = 132;
+/** With a group or transactions: lanes of 21 px for a broker, the coordinator and five clients. */
+const CROWDED_HEIGHT = 7 * 21 + 6;
 
 const lazyLanes = new Lazy(() => import("./lanes.js"));
 const lazyTools = new Lazy(() => import("./tools.js"));

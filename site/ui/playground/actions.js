@@ -7,6 +7,15 @@ import { BUTTONS, hasChoice } from "./action-tables.js";
 /** @import { Fault } from "../stage/stage.js" */
 /** @import { Playground } from "./playground.js" */
 
+/**
+ * The keys are written out, so that the build can leave the other controls' messages to the bar.
+ * @type {Record<string, string>}
+ */
+const FAULT_LABELS = {
+  crash: "play.crash", restart: "play.restart", isolate: "play.isolate", heal: "play.heal",
+  elect: "play.elect", freeze: "play.freeze", thaw: "play.thaw",
+};
+
 export class Actions {
   /** @param {Playground} playground */
   constructor(playground) {
@@ -54,8 +63,10 @@ export class Actions {
     /** @type {(name: string, ...controls: string[]) => Fault[]} in order of preference */
     const fault = (name, ...controls) => {
       const control = controls.find((each) => this.has(each));
+      if (!control) return [];
       const isReboot = control === "restart" && broker?.up;
-      return !control ? [] : [{ name, label: this.t(isReboot ? "play.reboot" : `play.${control}`),
+      const label = this.t(isReboot ? "play.reboot" : FAULT_LABELS[control] ?? "");
+      return [{ name, label,
         icon: BUTTONS[control]?.[0] ?? "", disabled: isRewound || !target.ready.includes(control),
         press: () => this.playground.presses.add({ edit: "button", name: control,
           [broker ? "broker" : "member"]: target.name }) }];

@@ -13,7 +13,7 @@ export const lazySlide = new Lazy(() => import("./slide-frame.js"));
  */
 export function fullScreenButton(t, { host, course }) {
   const name = host.present ? "exit-full-screen" : "full-screen";
-  const label = t(`player.${name}`);
+  const label = t(host.present ? "player.exit-full-screen" : "player.full-screen");
   return course && document.fullscreenEnabled && tool(name, label,
     () => course.toggleFullScreen(host), { class: "tool full-screen", title: label });
 }

@@ -1,0 +1,36 @@
+// Downloads the views that only some elements of the course need.
+
+import { layoutOf } from "../ui/frame.js";
+import { Lazy } from "../ui/lazy.js";
+import { views } from "../ui/views.js";
+
+const lazyCluster = new Lazy(() => import("../ui/cluster/index.js"));
+
+export const loadCluster = async () => (await lazyCluster.load()).cluster;
+
+/**
+ * Returns the views from which an element can be created. A lesson's cluster view comes later.
+ * @param {HTMLElement} host
+ * @returns {Promise<import("../embed/session.js").Views>}
+ */
+export async function loadViewsOf(host) {
+  if (host.localName === "klog-demo") {
+    const { Demo } = await import("../ui/demo/demo.js");
+    return { ...views, demo: (context) => new Demo(context) };
+  }
+  if (layoutOf(host) === "showcase") {
+    const { withShowcase } = await import("../ui/cluster/showcase-views.js");
+    return withShowcase(views);
+  }
+  if (layoutOf(host) === "window") {
+    // The playground page shows all of these at once, so none should wait for the first render.
+    const [{ withCluster }] = await Promise.all([
+      import("../ui/cluster/views.js"),
+      import("../ui/playground/action-bar.js"),
+      import("../ui/playground/editor.js"),
+      import("../ui/player/tools.js"),
+    ]);
+    return withCluster(views);
+  }
+  return views;
+}

@@ -1,0 +1,41 @@
+// The footer's Save button, until the code that saves is needed: when the button is pressed, or
+// when this browser has a saved course.
+
+import { cachePrefix } from "../../sw/names.js";
+import { button } from "../../ui/controls.js";
+import { h, render } from "../../ui/dom.js";
+import { Lazy } from "../../ui/lazy.js";
+import { whenLoaded } from "../dom.js";
+import { ownRegistration, serviceWorkers } from "../service.js";
+
+const lazySaver = new Lazy(() => import("./saver.js"));
+
+/**
+ * @param {HTMLElement} footer
+ * @param {import("../course.js").Page} page
+ */
+export async function enableSaving(footer, page) {
+  const { t, root: { href: scope } } = page;
+  const container = footer.appendChild(document.createElement("div"));
+  container.className = "task";
+  const channel = new BroadcastChannel(`${cachePrefix({ scope })}saver`);
+  let isPressed = false;
+
+  await new Promise((resolve) => {
+    const press = () => {
+      isPressed = true;
+      resolve(null);
+    };
+    const label = t("save.button.none", { mb: document.documentElement.dataset.offlineMb });
+    // The saver draws the same elements, so the button keeps the focus.
+    render(container, h("p", null,
+      button(label, press, { id: "save-course" }), " ", h("span", { role: "status" })));
+    channel.addEventListener("message", resolve); // another tab has saved the course
+    serviceWorkers()?.addEventListener("controllerchange", resolve);
+    void ownRegistration(scope).then((registration) => registration && resolve(null));
+  });
+
+  const { Saver } = await whenLoaded(lazySaver, t, (notice) => container.after(notice));
+  const saver = new Saver({ footer, container, channel }, page);
+  if (isPressed) await saver.press();
+}

@@ -1,0 +1,15 @@
+// The views of the front page's running cluster.
+
+import { cluster } from "./index.js";
+import styles from "./showcase.css";
+import { Showcase } from "./showcase.js";
+
+/** @import { Views } from "../../embed/session.js" */
+
+/** @type {(views: Views) => Views} */
+export const withShowcase = (views) => ({
+  ...views,
+  playground: (context) => new Showcase(context),
+  // The playground adds the cluster view itself, and its styles with it. These must come later.
+  loadedStyles: () => [...views.loadedStyles(), cluster.styles, styles],
+});
