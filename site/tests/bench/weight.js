@@ -5,7 +5,8 @@ import { gzipSync } from "node:zlib";
 /** @import { Browser, Response } from "@playwright/test" */
 
 /** The wasm module, its worker and its client. */
-const ENGINE = /\.wasm|\/(worker|client|part-client)\.\w+\.js/;
+const ENGINE = /\.wasm|\/(worker|client|part-client|part-engine)\.\w+\.js/;
+const QUIET_MS = 1000;
 
 /**
  * Opens a page on a desktop, and presses nothing. Returns the gzip bytes of each file that it
@@ -19,7 +20,13 @@ export async function unaskedBytes(browser, url) {
   /** @type {Response[]} */
   const responses = [];
   page.on("response", (response) => responses.push(response));
-  await page.goto(url, { waitUntil: "networkidle" });
+  await page.goto(url);
+  // One download may lead to another, and a busy machine is slow to ask for it.
+  for (let count = 0; count < responses.length;) {
+    count = responses.length;
+    await page.evaluate(() => new Promise((resolve) => window.requestIdleCallback(resolve)));
+    await page.waitForTimeout(QUIET_MS);
+  }
 
   /** @type {Map<string, number>} */
   const sizes = new Map();
