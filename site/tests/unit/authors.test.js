@@ -53,5 +53,5 @@ ciTest("the lessons in the guides pass kaen-log check, pasted into Markdown and 
   });
   const { stdout, stderr } = spawnSync(process.execPath,
     [join(dist, "embed/klog-cli.mjs"), "check", ...files], { encoding: "utf8" });
-  assert.equal(stdout + stderr, "checked 30 playgrounds: 0 errors, 0 warnings\n");
+  assert.equal(stdout + stderr, "checked 36 playgrounds: 0 errors, 0 warnings\n");
 });

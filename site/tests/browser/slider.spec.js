@@ -1,0 +1,88 @@
+// The slider that ends a guide, in an author's lesson and in the course.
+
+import { expect } from "@playwright/test";
+
+import { test } from "../support/fixture.js";
+import { guideOf } from "../support/guide.js";
+import { pattern, text } from "../support/messages.js";
+import { openLesson } from "../support/playground.js";
+import { gate } from "../support/server.js";
+import { SLIDER_LESSON } from "../support/slider.js";
+
+const UNLOCK = { name: text("en", "slider.unlock") };
+
+async function open({ page, site }, lesson = SLIDER_LESSON) {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const playground = await openLesson({ page, site }, lesson);
+  return { ...playground, slider: page.getByRole("slider", { name: "Tea" }),
+    note: page.locator(".slider-note") };
+}
+
+test("a slider waits for the guess, keeps the saved script, and gives way to a step",
+  async ({ page, site }) => {
+    const { slider, note, cells } = await open({ page, site });
+    const storage = () => page.evaluate(() => JSON.stringify(localStorage));
+    await expect(slider).toBeDisabled();
+    await page.getByRole("button", { name: "Zero" }).click();
+    await page.getByRole("button", { name: "Send", exact: true }).click();
+    await expect.poll(storage).toContain("send tea");
+    const saved = await storage();
+
+    await slider.press("ArrowRight");
+    await expect(slider).toHaveAttribute("aria-valuetext", "3 cups");
+    await expect(note).toHaveText("The log has 3 records.");
+    await expect(cells).toHaveCount(3);
+    expect(await storage()).toBe(saved);
+
+    await page.getByRole("button", { name: /^1? ?Order/ }).click();
+    await expect(slider).toHaveAttribute("aria-valuetext", "2 cups");
+    await expect(note).toBeEmpty();
+    await expect(cells).toHaveCount(1);
+  });
+
+test("a slider moves while the engine loads, and its last value is shown",
+  async ({ page, site }) => {
+    const wasm = gate();
+    site.spoil(/\.wasm/, wasm.hold);
+    const { slider, note } = await open({ page, site });
+    await page.getByRole("button", UNLOCK).click();
+    await expect(slider).toBeFocused();
+    await slider.press("End");
+    await slider.press("Home");
+    await expect(page.locator(".slider-hint")).toHaveText(text("en", "guide.loading"));
+    wasm.letGo();
+    await expect(note).toHaveText("The log has one record.");
+  });
+
+test("a slider is the last step of a slide, and paper lists its notes", async ({ page, site }) => {
+  const lesson = SLIDER_LESSON.replace("setup=", 'present loading="eager" setup=');
+  const { slider, note } = await open({ page, site }, lesson);
+  const next = page.getByRole("button", { name: text("en", "player.next-step") });
+  for (let presses = 0; presses < 3; presses++) await next.click();
+  await expect(next).toBeDisabled();
+  await slider.press("End");
+  await expect(note).toHaveText("The log has 8 records.");
+  await page.keyboard.press("PageUp");
+  await expect(slider).toBeHidden();
+  await page.emulateMedia({ media: "print" });
+  await expect(page.getByText("2–8 cups: 2–8 records.")).toBeVisible();
+});
+
+test("the element explains a mistake in its slider", async ({ page, site }) => {
+  await open({ page, site }, SLIDER_LESSON.replace("1..3 8", "1-8"));
+  await expect(page.getByRole("alert")).toContainText('data-values="1-8"');
+});
+
+test("in a chapter, Run returns from the slider to the golden output", async ({ page, site }) => {
+  await page.goto(`${site.url}en/09-partitions.html`);
+  const id = await page.locator("ol:has(.guide-slider)").first().getAttribute("data-player");
+  const { element, list, status } = guideOf(page, id);
+  const slider = list.getByRole("slider");
+  const start = await slider.inputValue();
+  await list.getByRole("button", UNLOCK).click();
+  await slider.press("End");
+  await expect(element).toHaveJSProperty("state", "own");
+  await element.getByRole("button", { name: "Run", exact: true }).click();
+  await expect(status).toHaveText(pattern("en", "play.same"));
+  await expect(slider).toHaveValue(start);
+});
