@@ -33,11 +33,17 @@ var unconfirmed = map[string]struct {
 	"between-markers": {reason: "Kafka cannot be stopped between two markers"},
 	"snapshots": {played: true,
 		reason: "after a restart, Kafka knows only a producer's latest batch, and refuses the retry"},
+	"three-fetches": {played: true,
+		reason: "in Kafka, a follower learns the new high watermark one fetch sooner"},
 }
 
 var suite = &referee.Suite{Name: "lessons", Kept: map[string]func(referee.Diff) bool{
 	"read-across-segments": func(d referee.Diff) bool {
 		return strings.HasSuffix(d.Key, ": "+fetches) && d.Ours == referee.Absent
+	},
+	"follower-high-watermark": func(d referee.Diff) bool {
+		isFollowersValue := d.Case == "three-fetches" && d.Key == "13 expect high-watermark=0"
+		return isFollowersValue && d.Kafka == "1"
 	},
 	"window-after-restart": func(d referee.Diff) bool {
 		const refused = "OUT_OF_ORDER_SEQUENCE_NUMBER"
