@@ -70,7 +70,7 @@ export class Showcase extends Playground {
     const progress = controller.isBusy ? controller.status : hint();
     const row = h("div", { class: "showcase-buttons" }, this.mainButton(), this.pauseButton());
     return frame({
-      state: "showcase",
+      state: "showcase lesson",
       player: [row, this.player.view({ empty: h("p", null, progress) })],
       details: controller.state === "failed" && statusLine(controller),
     });

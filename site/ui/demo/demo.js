@@ -7,7 +7,7 @@ import { CODE, Disclosure, button, scroller, statusLine, toggle } from "../contr
 import { differenceText, differenceView } from "../difference.js";
 import { h } from "../dom.js";
 import { EmbedPanel } from "../export.js";
-import { frame, layoutOf } from "../frame.js";
+import { frame, hasLessonLayout } from "../frame.js";
 import { shorten, translator } from "../i18n.js";
 import { fullScreenButton, slide } from "../present/slide.js";
 import { hexDump, sectionsView } from "./output.js";
@@ -101,6 +101,11 @@ export class Demo {
     return this.host.present && this.player !== null;
   }
 
+  /** In the course, Run and the flags are in the heading of the golden output. */
+  get placesControls() {
+    return hasLessonLayout(this.host);
+  }
+
   /** Refuses an unknown demo or section, so that the default is not mistaken for it. */
   checkNames() {
     const known = { demo: Object.keys(__KLOG_CONTENT__.demos),
@@ -186,30 +191,75 @@ export class Demo {
     if (!this.outputs && !host.preview) return null;
     const output = this.outputs?.[tab]
       ?? (this.previews[tab] ??= compareOutput(data, tab, host.section));
+    return this.placesControls ? this.lessonView(output) : this.embeddedView(output);
+  }
+
+  /**
+   * The course's layout. The stage has its place before it has a story, so that Run never moves.
+   * @private
+   * @param {Output} output
+   */
+  lessonView(output) {
+    const { t, context } = this;
+    const tools = () => this.toolsView(output);
+    const boxes = this.player?.lessonView(context, tools);
+    const golden = h("div", { class: "card printed" },
+      h("div", { class: "printed-head" }, h("b", null, t("lesson.golden")), context.controls()),
+      this.outputView(output), this.tabsView());
+    return frame({ player: boxes?.scene, lanes: boxes?.transport,
+      details: [golden, !boxes && tools()], state: "demo lesson" });
+  }
+
+  /**
+   * @private
+   * @param {Output} output
+   */
+  embeddedView(output) {
+    const player = this.player?.isLoaded ? this.player : null;
+    const printed = h("div", { class: "card printed" }, this.tabsView(), this.outputView(output));
+    return frame({ player: player?.view({ extra: fullScreenButton(this.t, this.context) }),
+      lanes: player?.lanesView(), details: [printed, this.toolsView(output)], state: "demo" });
+  }
+
+  /** @private Chooses the output's language, and whether it is shown as exact text. */
+  tabsView() {
+    const { t, tab, context } = this;
     const change = (/** @type {Partial<Demo>} */ values) => {
       Object.assign(this, values);
       context.update();
     };
-    // In the course Run is under the stage, which therefore has its place before it has a story.
-    const player = layoutOf(host) || this.player?.isLoaded ? this.player : null;
-    const printed = h("div", { class: "card printed" },
-      h("div", { class: "tabs" },
-        context.lang !== "th" && h("div", { role: "group", "aria-label": t("demo.language") },
-          /** @type {Lang[]} */ ([context.lang, "th"]).map((lang) => button(t(`demo.tab.${lang}`),
-            () => change({ tab: lang }), { "aria-pressed": lang === tab }))),
-        toggle(t("demo.exact"), this.isExact, (isExact) => change({ isExact }))),
-      output.difference && differenceView(t, output.difference),
+    return h("div", { class: "tabs" },
+      context.lang !== "th" && h("div", { role: "group", "aria-label": t("demo.language") },
+        /** @type {Lang[]} */ ([context.lang, "th"]).map((lang) => button(t(`demo.tab.${lang}`),
+          () => change({ tab: lang }), { "aria-pressed": lang === tab }))),
+      toggle(t("demo.exact"), this.isExact, (isExact) => change({ isExact })));
+  }
+
+  /**
+   * @private
+   * @param {Output} output
+   */
+  outputView(output) {
+    const { t, tab, context } = this;
+    const text = this.isExact
+      ? scroller(t("demo.exact"), h("pre", null, new TextDecoder().decode(output.bytes)))
+      : sectionsView(t, output, context.lang);
+    return [output.difference && differenceView(t, output.difference),
       h("div", { part: "output", class: "output", role: "group", "aria-label": t("demo.output"),
-        lang: tab, translate: "no", key: this.runs }, this.isExact
-        ? scroller(t("demo.exact"), h("pre", null, new TextDecoder().decode(output.bytes)))
-        : sectionsView(t, output, context.lang)));
-    const extras = h("div", { class: "extras" }, player?.toolsView(),
+        lang: tab, translate: "no", key: this.runs }, text)];
+  }
+
+  /**
+   * @private
+   * @param {Output} output
+   */
+  toolsView(output) {
+    const { t, context, player } = this;
+    return h("div", { class: "extras" }, player?.isLoaded && player.toolsView(),
       this.outputs && this.bytesPanel.render(t("demo.bytes"), () =>
         scroller(t("demo.bytes"), h("pre", CODE, hexDump(output.bytes))), { part: "bytes" }),
       context.course?.embed && this.embedPanel.view(t, context,
         () => ({ attributes: { ...this.attributes(), preview: "true" } })));
-    return frame({ player: player?.view({ extra: fullScreenButton(t, context) }),
-      lanes: player?.lanesView(), details: [printed, extras], state: "demo" });
   }
 
   /** Returns the attributes that reproduce the reader's flags. */

@@ -1,10 +1,12 @@
 // Shows a demo's story in a player: one section, or all of them.
 
+import { LessonPlayer } from "../player/lesson-player.js";
 import { Player } from "../player/player.js";
 import { storyWalk } from "../present/walks.js";
 
 /** @import { DemoResult, Story } from "../../embed/klog.mjs" */
-/** @import { Translate } from "../types.js" */
+/** @import { Child } from "../dom.js" */
+/** @import { Context, Translate } from "../types.js" */
 
 /** @typedef {{ result: DemoResult, flags: string }} Run flags: the options, as JSON */
 
@@ -18,6 +20,8 @@ export class DemoPlayer {
     this.t = t;
     this.section = section;
     this.player = new Player(t, update);
+    /** @type {LessonPlayer | null} only in the course */
+    this.lesson = null;
     /** @type {Run | null} with the flags that the element started with */
     this.opening = null;
     /** @type {Run | null} */
@@ -90,7 +94,18 @@ export class DemoPlayer {
 
   /** @param {Parameters<Player["view"]>[0]} options */
   view(options) {
+    this.player.isLesson = false;
     return this.player.view({ ...options, range: this.range });
+  }
+
+  /**
+   * @param {Context} context
+   * @param {() => Child} tools what the menu's Tools opens
+   */
+  lessonView(context, tools) {
+    this.player.isLesson = true;
+    this.lesson ??= new LessonPlayer(this.t, context);
+    return this.lesson.view(this.player, { range: this.range }, { tools });
   }
 
   lanesView() {
