@@ -8,12 +8,12 @@ import shellStyles from "../ui/css/shell.css";
 import { h, render } from "../ui/dom.js";
 import { mainThreadNotice } from "../ui/error-text.js";
 import { languageOf, translator } from "../ui/i18n.js";
-import { suggestsUpdate } from "../ui/reload.js";
 import { Poster, fallbackView } from "./fallback.js";
 import { adoptStyles, availableHeight, onShown } from "./host-page.js";
 import { isolateKey, updateClicker } from "./keys.js";
 import { reclaimContent } from "./markdown-repair.js";
 import { Moves } from "./moves.js";
+import { Preloader } from "./preloader.js";
 import { getSession, setup } from "./session.js";
 
 /** @import { Call, Context, Outcome, View } from "../ui/types.js" */
@@ -69,8 +69,7 @@ export class Component {
     /** klog-ready was dispatched */
     this.isReady = false;
     this.isDirty = false;
-    /** @type {IntersectionObserver | null} */
-    this.observer = null;
+    this.preloader = new Preloader(this);
     this.flagsPanel = new Disclosure(() => {
       this.showView();
       this.update();
@@ -123,65 +122,16 @@ export class Component {
     updateClicker(host);
     window.addEventListener("hashchange", this.onHashChange);
     this.styles = []; // an element loses its style sheets when it moves to another document
-    if (this.waitsToBeSeen) this.loadWhenSeen();
-    else this.load();
+    this.preloader.start();
     this.render();
-  }
-
-  /** The front page's cluster is large, and many readers never scroll to it. */
-  get waitsToBeSeen() {
-    return this.host.dataset.layout === "showcase" && !this.view;
-  }
-
-  loadWhenSeen() {
-    this.observer?.disconnect();
-    this.observer = new IntersectionObserver((entries) => {
-      if (entries.some(({ isIntersecting }) => isIntersecting)) this.load();
-    });
-    this.observer.observe(this.host);
-  }
-
-  load() {
-    this.showView();
-    this.watch();
   }
 
   disconnect() {
     this.stop();
-    this.observer?.disconnect();
+    this.preloader.cancel();
     window.removeEventListener("hashchange", this.onHashChange);
     this.session?.leave(this);
     updateClicker(this.host);
-  }
-
-  /** Starts the engine now, or when the element nears the window, as `loading` says. */
-  watch() {
-    const { host } = this;
-    this.observer?.disconnect();
-    if (this.isReady || host.loading === "click") return;
-    const preload = async () => {
-      this.observer?.disconnect();
-      if (this.running || this.isReady) return;
-      await this.controller.run(async (call) => {
-        (await this.loadView(call)).preloading?.();
-        await this.startEngine(call).catch((error) => {
-          // Nobody has asked for the engine yet, so the reader is told only if the stage needs it.
-          if (this.kind.isDemo ? host.present : !host.dataset.runs || suggestsUpdate(error)) {
-            throw error;
-          }
-          if (!call.signal.aborted) this.emitError(error);
-        });
-        return IDLE;
-      });
-      if (this.isReady && !this.running) this.view?.preloaded?.();
-    };
-    if (host.loading === "eager") void preload();
-    else {
-      this.observer = new IntersectionObserver((entries) => {
-        if (entries.some(({ isIntersecting }) => isIntersecting)) void preload();
-      }, { rootMargin: "100%" });
-      this.observer.observe(host);
-    }
   }
 
   /** Loads the view if it is needed before a run. A busy controller is loading it already. */
@@ -260,7 +210,7 @@ export class Component {
     if (!host.isConnected || !this.emit("klog-run", this.view?.input() ?? kind.input(host))) {
       return null;
     }
-    this.observer?.disconnect(); // a later preload would wipe this run's error
+    this.preloader.cancel(); // a later preload would wipe this run's error
     this.result = null;
     this.hasInput = false;
     const end = () => {

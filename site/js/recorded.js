@@ -1,6 +1,7 @@
 // The runs that the build has recorded of each guide, which play until the engine has loaded.
 
 import { fetchFile } from "../runtime/fetch-file.js";
+import { serviceWorkers } from "./service.js";
 
 /** @import { RecordedRun } from "../ui/types.js" */
 
@@ -19,13 +20,7 @@ export function recordedRuns(host) {
   return runs ?? Promise.resolve([]);
 }
 
-function isSaved() {
-  try {
-    return Boolean(navigator.serviceWorker?.controller);
-  } catch { // in a sandboxed frame
-    return false;
-  }
-}
+const isSaved = () => Boolean(serviceWorkers()?.controller);
 
 /**
  * @param {string} path

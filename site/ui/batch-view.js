@@ -15,7 +15,6 @@ import { shorten } from "./i18n.js";
 const MAX_BYTES = 1024;
 /** The CRC covers a batch from this byte on. */
 const CRC_START = 21;
-export { HEADER_SIZE };
 
 /** @type {[group: string, fields: RegExp][]} who writes each field; the rest is payload */
 const GROUPS = [

@@ -27,6 +27,7 @@ var widgetMessages = []struct {
 	{regexp.MustCompile(`views="[^"]*retry-sweep`), []string{"retry-sweep."}},
 	{regexp.MustCompile(`views="[^"]*crash-sweep`), []string{"crash-sweep."}},
 	{regexp.MustCompile(`views="[^"]*cut-`), []string{"cut.", "cut-append.", "cut-sweep."}},
+	{regexp.MustCompile(`<section class="http"`), []string{"http."}},
 }
 
 var exampleMessages = []string{"example.", "confirmed."}
@@ -92,6 +93,21 @@ func (v *pageView) widgets() (presets map[string]preset.Preset, html string) {
 		}
 	}
 	return presets, html
+}
+
+var runsAttr = regexp.MustCompile(` data-runs="([^"]+)"`)
+
+// OpeningRuns returns the URL of the recording that plays as the page opens, or "". Only the front
+// page has one.
+func (v *pageView) OpeningRuns() string {
+	if v.Name != homePage {
+		return ""
+	}
+	match := runsAttr.FindStringSubmatch(v.content())
+	if match == nil {
+		return ""
+	}
+	return match[1]
 }
 
 // Data returns the messages, demos, presets and examples of the widgets on this page.

@@ -4,6 +4,7 @@ import { h } from "../dom.js";
 import { Lazy } from "../lazy.js";
 import { STANDARD_HEIGHT } from "../stage/layout.js";
 import { Stage } from "../stage/stage.js";
+import { FrameLoop } from "./frame-loop.js";
 import { kafkaNotesView } from "./kafka-notes.js";
 import { finaleOf, keyEventOf } from "./key-event.js";
 import { PACES } from "./pacing.js";
@@ -37,12 +38,6 @@ import { transportButtons } from "./transport.js";
  *   guess?: Guess | null, isFitted?: boolean, poster?: Child }} ViewOptions
  */
 
-/** When events pass faster than this, only the stage keeps up with every one. */
-const MIN_REPORT_MS = 200;
-/** Briefer events would only flicker, so the stage too is drawn at that interval. */
-const MIN_ANIMATED_MS = 80;
-/** A longer frame is a stall or a hidden tab, and does not count as watched. */
-const MAX_FRAME_MS = 250;
 /** More commands with events than this are a story, and not what one press does. */
 const MAX_PRESS_COMMANDS = 3;
 const PAPER_LANES_HEIGHT = 132;
@@ -99,9 +94,7 @@ export class Player {
     /** @private the playhead or the selection has changed since everything was drawn */
     this.isStale = false;
     /** @private */
-    this.loop = { isRunning: false, frameAt: 0, reportAt: 0, reported: 0, steps: "" };
-    /** @private @type {(() => void)[]} what the next frames bring up to date, one each */
-    this.chores = [];
+    this.loop = new FrameLoop(this);
 
     this.stage = new Stage(t, () => this.surfaces.stage.draw());
     this.scrubber = new Scrubber(this);
@@ -167,7 +160,7 @@ export class Player {
     this.poster = null;
     this.playhead = this.playheadFor(this.recording);
     this.tracks = tracksOf(this.recording, this.range);
-    this.stage.load(this.recording, { ...options, peers: this.peers });
+    this.stage.load(this.recording, { ...options, peers: this.peers, isLesson: this.isLesson });
     this.moved();
     measureSoon(this.surfaces.stage); // a story sets its height, which the observer reports late
   }
@@ -247,11 +240,7 @@ export class Player {
     playhead.isCalm = window.matchMedia("(prefers-reduced-motion: reduce)").matches;
     playhead.captions = this.captions();
     start();
-    loop.frameAt = performance.now();
-    if (playhead.isPlaying && !loop.isRunning) {
-      loop.isRunning = true;
-      requestAnimationFrame((now) => this.frame(now));
-    }
+    loop.start();
     this.moved();
   }
 
@@ -377,30 +366,9 @@ export class Player {
       !this.recording && h("div", { class: "empty" }, this.empty)];
   }
 
-  /** @private @param {number} now */
-  frame(now) {
-    const { loop } = this;
-    if (this.isPlaying) this.advance(Math.min(now - loop.frameAt, MAX_FRAME_MS) * this.speed, now);
-    loop.frameAt = now;
-    loop.isRunning = this.isPlaying;
-    if (loop.isRunning) requestAnimationFrame((next) => this.frame(next));
-  }
-
   /** @type {(elapsedMs: number, now: number) => void} */
   advance(elapsedMs, now) {
-    const { playhead, loop, surfaces } = this;
-    const { shown, told, caption } = playhead;
-    playhead.advance(surfaces.stage.isDisplayed ? elapsedMs : Infinity);
-    const isDue = playhead.count !== loop.reported && now - loop.reportAt >= MIN_REPORT_MS
-      && this.chores.length === 0;
-    const isAnimated = (playhead.timing?.moveMs ?? 0) / this.speed >= MIN_ANIMATED_MS;
-    if ((playhead.caption ?? playhead.told) !== (caption ?? told)) surfaces.sentence.draw();
-    if (!playhead.isPlaying) this.report();
-    else if (isDue) this.reportGradually();
-    else {
-      if (playhead.shown !== shown && isAnimated) surfaces.stage.draw();
-      this.chores.shift()?.();
-    }
+    this.loop.advance(elapsedMs, now);
   }
 
   moved() {
@@ -410,33 +378,16 @@ export class Player {
   }
 
   report() {
-    this.loop.reportAt = performance.now();
-    this.loop.reported = this.playhead.count;
-    this.loop.steps = "";
+    this.loop.noteReport();
     this.isStale = true;
     this.onMove();
     // A press loads and then plays, and its element renders too. All of that is drawn once.
     queueMicrotask(() => this.isStale && this.draw());
   }
 
-  /**
-   * Drawing everything at once would take longer than a frame on a slow phone.
-   * @private
-   */
-  reportGradually() {
-    const { stage, lanes, ...others } = this.surfaces;
-    Object.assign(this.loop, { reportAt: performance.now(), reported: this.playhead.count });
-    stage.draw();
-    this.chores = [() => lanes.draw(),
-      () => Object.values(others).forEach((surface) => surface.draw())];
-    const steps = `${this.step} ${this.stepsDone}`;
-    if (steps !== this.loop.steps) this.chores.push(this.onMove);
-    this.loop.steps = steps;
-  }
-
   /** @private */
   draw() {
-    this.chores = [];
+    this.loop.chores = [];
     this.isStale = false;
     for (const surface of Object.values(this.surfaces)) surface.draw();
   }

@@ -1,0 +1,91 @@
+// Loads an element's view and the engine before the reader asks for them.
+
+import { suggestsUpdate } from "../ui/reload.js";
+
+/** @import { Call, Outcome } from "../ui/types.js" */
+/** @import { Component } from "./component.js" */
+
+/** How far from the window an element may be. */
+const MARGINS = { near: "100%", inView: "0px" };
+
+export class Preloader {
+  /** @param {Component} component */
+  constructor(component) {
+    this.component = component;
+    /** @private @type {IntersectionObserver[]} */
+    this.observers = [];
+  }
+
+  start() {
+    const { host, view } = this.component;
+    this.cancel();
+    // The front page's cluster is large, and many readers never scroll to it.
+    if (host.dataset.layout === "showcase" && !view) this.when("inView", () => this.load());
+    else this.load();
+  }
+
+  /** Stops waiting for the reader to scroll. */
+  cancel() {
+    for (const observer of this.observers.splice(0)) observer.disconnect();
+  }
+
+  /**
+   * Starts the engine now, or when the element nears the window, as `loading` says.
+   * @private
+   */
+  load() {
+    const { component } = this;
+    const { loading } = component.host;
+    component.showView();
+    if (component.isReady || loading === "click") return;
+    if (loading === "eager") void this.preload();
+    else this.when("near", () => this.preload());
+  }
+
+  /** @private */
+  async preload() {
+    const { component } = this;
+    if (component.running || component.isReady) return;
+    await component.controller.run((call) => this.loadViewAndEngine(call));
+    if (component.isReady && !component.running) component.view?.preloaded?.();
+  }
+
+  /**
+   * @private
+   * @param {Call} call
+   * @returns {Promise<Outcome>}
+   */
+  async loadViewAndEngine(call) {
+    const { component } = this;
+    const { host, kind } = component;
+    const view = await component.loadView(call);
+    // A recorded run only stands in for the engine, which may well arrive before the reader does.
+    this.when("inView", () => view.preloading?.());
+    await view.prepare?.();
+    try {
+      await component.startEngine(call);
+    } catch (error) {
+      // Nobody has asked for the engine yet, so the reader is told only if the stage needs it.
+      const canPlayRecorded = host.dataset.runs && !suggestsUpdate(error);
+      const isNeeded = kind.isDemo ? host.present : !canPlayRecorded;
+      if (isNeeded) throw error;
+      if (!call.signal.aborted) component.emitError(error);
+    }
+    return { state: "idle", words: "" };
+  }
+
+  /**
+   * @private
+   * @param {keyof typeof MARGINS} place
+   * @param {() => unknown} action called once, when the element is in that place
+   */
+  when(place, action) {
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
+      observer.disconnect();
+      action();
+    }, { rootMargin: MARGINS[place] });
+    observer.observe(this.component.host);
+    this.observers.push(observer);
+  }
+}
