@@ -47,6 +47,46 @@ test("a full buffer shows the record that blocks, and then its exception", async
   assert.match(await panel(`${script}; wait 3s`), /tea in flight .*soup BufferExhaustedException$/);
 });
 
+test("waiting batches pile up in the producer's card, the oldest at the bottom", async () => {
+  const { texts, actors } =
+    draw(await play("fault Produce,delay=9s; send tea; wait 1s; send rice; wait 1s"));
+  const card = actors.find(({ name }) => name.includes("producer"));
+  const [tea, rice] = ["tea", "rice"]
+    .map((dish) => texts.find(({ name, within }) => within.batch && name === dish));
+  assert.ok(contains(card, tea) && contains(card, rice));
+  assert.ok(rice.y < tea.y);
+});
+
+test("sequence numbers show where they decide, and a refusal ends with an append", async () => {
+  const logOf = (scene) => words(scene, "log", "A/orders-0");
+  assert.doesNotMatch(logOf(draw(await play("send tea; wait 1s"))), /seq/);
+  assert.match(logOf(draw(await play("send tea --drop ack; wait 1s"))), /seq 0/);
+  const recording = await play("send tea; wait 1s; fault Produce,error=NOT_ENOUGH_REPLICAS,once; "
+    + "fault Produce,delay=1500ms,once; send rice; wait 500ms; send soup; wait 3s");
+  const time = recording.events.findLastIndex(({ kind }) => kind === "refuse") + 1;
+  assert.match(words(draw(recording, { time }), "actor", "broker:A"), /refused/);
+  assert.doesNotMatch(words(draw(recording), "actor", "broker:A"), /refused/);
+  assert.match(logOf(draw(recording)), /seq 2 soup/);
+});
+
+test("an order that is sent again is marked only if its first send failed", async () => {
+  for (const [option, isMarked] of [[" --drop ack", true], ["", false]]) {
+    const recording =
+      await play(`producer p retries=0; send rice${option}; wait 1s; send rice; wait 1s`);
+    const scene = draw(recording);
+    assert.equal(words(scene, "offset", 1).includes("sent again"), isMarked);
+    assert.equal(describe(t, recording.stateAt(Infinity))[0].includes("sent again"), isMarked);
+    assert.doesNotMatch(words(scene, "panel", "buffer"), /Exception/);
+  }
+});
+
+test("a phone draws both of two producers", async () => {
+  const recording = await play("config replicas=3; producer till; producer kiosk");
+  const scene = draw(recording, { width: 390 });
+  assert.match(words(scene, "actor", "producer:till"), /^till/);
+  assert.match(words(scene, "actor", "producer:kiosk"), /^kiosk/);
+});
+
 test("each broker says what it is to the partition that is open", async () => {
   const zombie = await play(ZOMBIE);
   assert.match(words(draw(zombie, { partition: "orders-0" }), "actor", "broker:A"), /zombie/);

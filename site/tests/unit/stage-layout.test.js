@@ -189,9 +189,9 @@ function checkStory(name, story, { lang, width, buttons, arrange, isLesson }) {
       }
       if (event === recording.events.at(-1)) checkState(scene, finalState(story));
     } catch (error) {
-      error.message = `${name}\nat ${width} px in ${lang} with ${buttons} faults, `
+      const message = `${name}\nat ${width} px in ${lang} with ${buttons} faults, `
         + `event ${event.id} (${event.text}): ${error.message}`;
-      throw error;
+      throw new Error(message, { cause: error });
     }
   }
   return recording.events.length;

@@ -9,7 +9,7 @@ import { lineUp } from "../../ui/stage/flags.js";
 import { Stage } from "../../ui/stage/stage.js";
 import "../support/messages.js";
 import { record } from "../support/recordings.js";
-import { contains, readScene } from "../support/scene.js";
+import { apart, contains, readScene } from "../support/scene.js";
 
 const t = translator("en");
 
@@ -134,12 +134,62 @@ test("records that share a name, or are named by a number, are counted", async (
   }
 });
 
-test("a consumer's pile accounts for all its work", async () => {
-  for (const [dishes, pile] of [["tea rice soup", ["tea ×2", "rice ×2", "soup"]],
-    ["tea rice soup cake pie", ["3 more", "tea ×2", "rice ×2"]]]) {
-    const { view } = await play(`send ${dishes}`, "consumer kitchen", "poll", "process 2",
-      "consumer kitchen", "poll", "process");
-    assert.deepEqual(view().words("chip"), pile);
+test("a consumer's strip accounts for all its work", async () => {
+  for (const [marks, ...lines] of [
+    [["done", "polled", "next"], "poll 2", "process 1"],
+    [["done ×2", "done ×2", "done"], "poll", "process 2", "consumer kitchen", "poll", "process"],
+    [["done", "skipped", "next"], "poll 2", "commit", "process 1", "consumer kitchen"],
+    [["done", "again"], "seek 3", "send pie --drop ack", "resend", "poll", "process"],
+  ]) {
+    const { view } = await play("send tea rice soup", "consumer kitchen", lines);
+    assert.deepEqual(view().words("read"), marks);
+  }
+});
+
+test("in every arrangement a consumer's position and work are outside the broker", async () => {
+  for (const lines of [["consumer k"], ["consumer other", "consumer k"],
+    ["config partitions=2", "consumer k"], ["config partitions=4", "consumer k"],
+    ["consumer k --group g", "rebalance"], ["config replicas=2", "consumer k"],
+    ["consumer k --isolation read_committed"]]) {
+    const { view, last } = await play(lines, "send tea --partition 0", "wait 1s", "poll",
+      "process");
+    for (const width of [320, 762]) {
+      const { texts, actors, rings } = view({ width, keyEvent: last("process") });
+      const known = texts.filter(({ name }) => /^(pos|done|did|processed)/.test(name));
+      assert.ok(known.some(({ name }) => name.startsWith("pos")), `${lines} at ${width} px`);
+      apart(actors.filter(({ name }) => name.includes("broker")), [...known, ...rings]);
+    }
+  }
+});
+
+test("a lesson draws the page cache and the high watermark only where they matter", async () => {
+  for (const [isLesson, more, isDrawn] of
+    [[true, [], false], [true, ["crash"], true], [false, [], true]]) {
+    const { view, stage, recording, last } = await play("send tea", more);
+    stage.load(recording, { isLesson });
+    const after = (kind) => view({ time: last(kind) + 1 }).words();
+    assert.equal(after("append").includes("cache"), isDrawn);
+    assert.equal(after("high-watermark").includes("high watermark 1"), isDrawn);
+  }
+});
+
+test("runs with the same peers have the same layout, and only their own actors", async () => {
+  const members = (n) => Array.from({ length: n }, (_, i) => `consumer k${i} --group g`);
+  for (const scriptFor of [
+    (n) => [`config partitions=${n}`, "send tea --partition 0"],
+    (n) => ["config partitions=3", "send tea --partition 0", ...members(n), "rebalance"],
+    (n) => ["send tea", ...sends(n)],
+  ]) {
+    const runs = [await play(scriptFor(1)), await play(scriptFor(2)), await play(scriptFor(5))];
+    const peers = [runs[0].recording, runs[2].recording];
+    const layouts = runs.map(({ stage, recording, view }) => {
+      const alone = view().actors.length;
+      stage.load(recording, { peers });
+      const { actors, copies } = view();
+      assert.equal(actors.length, alone);
+      return [stage.height(390), stage.height(762), actors.slice(0, 3), copies[0]];
+    });
+    assert.deepEqual(layouts.slice(1), [layouts[0], layouts[0]]);
   }
 });
 

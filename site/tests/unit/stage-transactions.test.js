@@ -164,11 +164,10 @@ test("a phone has room for two transactions in each of two topics", async () => 
   assert.equal(at(events.length, 358).cells.length, 8);
 });
 
-test("on a phone it is no higher than a group of three partitions", async () => {
-  const group = await play("config partitions=3", "consumer ann --group g", "rebalance");
+test("on a phone it is at most 340 px high", async () => {
   for (const lines of [["producer till", "send tea", `${KITCHEN} --topic bills`, ...ROUND],
     [TILL, KITCHEN, "txn begin", "send tea", "txn commit --delay"]]) {
     const { stage } = await play("topic bills", lines);
-    for (const width of [288, 390]) assert.ok(stage.height(width) <= group.stage.height(width));
+    for (const width of [288, 390]) assert.ok(stage.height(width) <= 340);
   }
 });

@@ -41,9 +41,13 @@ const sends = (count, record = () => "tea") =>
 test("a message travels, and changes nothing until it arrives", async () => {
   const { at, last } = await play("send tea", "consumer kitchen", "poll");
   const response = last("fetch");
-  const x = (part, more) => at(response + part, more).chips.find(({ within }) => within.message).x;
-  assert.ok(x(0.1) < x(0.4) && x(0.4) < x(0.7) && x(0.7) < x(1));
-  assert.equal(x(0.1, { isCalm: true }), x(1));
+  const progress = (part, more) => {
+    const { x, y } = at(response + part, more).chips.find(({ within }) => within.message);
+    return x + y; // its wire leads to the right and then down
+  };
+  assert.ok(progress(0.1) < progress(0.4) && progress(0.4) < progress(0.7));
+  assert.ok(progress(0.7) < progress(1));
+  assert.equal(progress(0.1, { isCalm: true }), progress(1));
   shows(at(response + 0.74), "position 0");
   shows(at(response + 0.75), "position 1", "polled");
 });
@@ -160,7 +164,7 @@ test("a frozen member keeps its claim, has its work repeated and its commit refu
     KITCHENS(2), "rebalance", "poll --from k2", "process --from k2", "freeze k2", "wait 46s",
     "rebalance", "poll --from k1", "process --from k1", "thaw k2", "commit --from k2");
   const count = recording.startOf(12);
-  shows(at(count), "frozen", "out of the group", "thinks it has P1", "done ×2");
+  shows(at(count), "frozen", "out of the group", "thinks it has P1", "tea repeated");
   shows(end, "commit refused");
   const text = describe(translator("en"), recording.stateAt(count));
   for (const line of ["k2, of group cooks: out of the group, frozen.",

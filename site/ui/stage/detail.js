@@ -5,7 +5,7 @@
 /** @import { Cast } from "./cast.js" */
 
 /** The kinds of events whose outcome depends on what is on disk. */
-const ABOUT_DISK = ["crash", "damage", "wipe"];
+const ABOUT_DISK = ["damage", "wipe"];
 
 /**
  * Reports whether a step appends and does not fsync, so that the reader sees the page cache.
@@ -23,7 +23,9 @@ const leavesCached = ({ story }) => story.steps.some((events) =>
 export function chooseDetail({ uses, brokers }, recording, isLesson) {
   const isKafkaMode = uses.has("controllers");
   const isDemo = recording.steps.length === 0 && recording.events.length > 0;
-  const hasDisk = !isLesson || isDemo || ABOUT_DISK.some((kind) => uses.has(kind))
+  // Among brokers that fsync every write, a power cut is a story about leaders.
+  const hasPowerCut = uses.has("crash") && (isKafkaMode || brokers.length === 1);
+  const hasDisk = !isLesson || isDemo || hasPowerCut || ABOUT_DISK.some((kind) => uses.has(kind))
     || !isKafkaMode && leavesCached(recording);
   if (hasDisk) uses.add("disk");
   if (hasDisk || brokers.length > 1 || uses.has("transactions")) uses.add("watermark");

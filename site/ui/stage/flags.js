@@ -174,8 +174,10 @@ export function placeFlags(t, moment, log) {
       || layout.start - 2;
     const to = y === null ? from : rightOf(row.card) - 3;
     const foot = row.y + row.h + (n === 0 ? 4 : -6);
-    return lineUp(flags.filter((each) => lineOf(each) === n), (offset) => columns.boundary(offset),
-      from, to).map((each) => ({ ...each, y: y ?? row.y - 4, foot }));
+    const size = n === 0 ? 12 : row.flagSize ?? 12;
+    const own = flags.filter((each) => lineOf(each) === n).map((each) => ({ ...each, size }));
+    return lineUp(own, (offset) => columns.boundary(offset), from, to)
+      .map((each) => ({ ...each, y: y ?? row.y - 4, foot }));
   });
 }
 

@@ -70,6 +70,7 @@
  * @property {number | null} over the broker's flags, and the names of segments
  * @property {number} [overStart] where that line begins, if not with the cells
  * @property {number[]} flags the committed offsets
+ * @property {number} [flagSize] of their text
  * @property {number | null} captions the age of each record
  * @property {number | null} note
  */

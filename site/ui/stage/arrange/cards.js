@@ -50,12 +50,13 @@ function linesOf(cast) {
 /**
  * Returns the most height that the cards can use.
  * @param {Cast} cast
- * @param {boolean} isModest they are not the only large thing on the stage
+ * @param {boolean} isNarrow
  */
-export function tallestCards(cast, isModest) {
+export function tallestCards(cast, isNarrow) {
   const { isCluster, pageSize } = pagingOf(cast);
   if (isCluster) return cast.brokers.length * (MAX_BROKER + 8) - 8;
-  return pageSize > 1 ? Infinity : HEAD + linesOf(cast).sum + (isModest ? 112 : 168);
+  const hasWideCells = !isNarrow && cast.consumers.length === 0 && cast.extent <= 6;
+  return pageSize > 1 ? Infinity : HEAD + linesOf(cast).sum + (hasWideCells ? 168 : 112);
 }
 
 /**
@@ -144,8 +145,11 @@ export function placeLog(cast, { area, isNarrow, faults }) {
   const h = room - 2 * padding;
   const y = card.y + head + padding + over + 21;
   const under = y + h + 6;
+  const hasLargeFlags = padding >= 7 && note === 0 && !isNarrow;
+  const flagLine = under + captions + (hasLargeFlags ? 15 : 12);
   const row = { broker, index: 0, card, y, h, over: over ? y - 29 : null,
-    captions: captions ? under + 9 : null, flags: flags ? [under + captions + 12] : [],
+    captions: captions ? under + 9 : null, flags: flags ? [flagLine] : [],
+    flagSize: hasLargeFlags ? 14 : 12,
     note: note ? under + captions + flags + 12 : null };
   return { area: card, rows: [row], axis: y - 14, head };
 }

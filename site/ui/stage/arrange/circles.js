@@ -110,7 +110,7 @@ function divide(cast, space) {
   const height = Math.max(space.height, standard, least);
   const strips = stripSizes(readers, isNarrow, (height - least) * (isCluster ? 0.15 : 0.56));
   const room = height - menu - top - bottom - stripsHeight(strips);
-  const h = Math.min(room, tallestCards(cast, readers > 0 || isNarrow));
+  const h = Math.min(room, tallestCards(cast, isNarrow));
   const y = menu + top + (isNarrow ? 0 : (room - h) / 2);
   const area = { x: left, y, w: width - left - right, h };
   return { plan: { ...space, height, isNarrow, isCompact, area }, strips };
@@ -162,7 +162,8 @@ function circles(cards, menu, clients, isProducer) {
   const pitch = (height - menu - 12) / count;
   const r = [32, 24, 17][count - 1] ?? 17;
   const lines = count === 1 ? 70 : Math.min(pitch - 2 * r - 8, 70);
-  const middle = middleOf(rows.length === 1 && rows[0] || area);
+  const lowest = height - r - 40; // leaves room for the name and a line
+  const middle = Math.min(middleOf(rows.length === 1 && rows[0] || area), lowest);
   const lane = rightOf(area) + (isCluster ? 88 : 48); // clear of the followers' wires
   return Array.from({ length: count }, (_, i) => {
     const y = count === 1 ? middle : menu + 6 + (i + 0.5) * pitch - lines / 2;

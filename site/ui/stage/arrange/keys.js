@@ -15,8 +15,8 @@ const WIDE_FROM = 730;
 const CONSUMER = { w: 90, h: 50 };
 const LISTS = 50;
 const AXIS = 16;
-/** On a wide stage the consumer has a strip for each of a few partitions. */
-const STRIP = { most: 3, h: 48, gap: 14 };
+/** On a wide stage the consumer has a strip for each partition, while the cells stay large. */
+const STRIP = { most: 2, h: 48, gap: 14 };
 
 /** @type {Arranger} */
 export function arrangeKeys(cast, space) {
@@ -93,7 +93,7 @@ function divide(cast, space) {
   // Buttons take their room from the cells, since the height is chosen without them.
   const head = faults > 0 ? 54 : isNarrow ? 28 : 38;
   const least = (isNarrow ? 28 : 38) + AXIS + 2
-    + pageSize * (under + (pageSize > 3 || hasStrips ? 32 : isNarrow ? 38 : 46));
+    + pageSize * (under + (pageSize > 3 ? 32 : isNarrow ? 38 : 46));
   const height = Math.max(space.height, STANDARD_HEIGHT,
     top + least + bottom, isNarrow ? 0 : top + 250 + foot + listsHeight);
   const h = height - top - bottom;

@@ -85,7 +85,7 @@ function contentsOf({ groups, coordinator }) {
  */
 function divide(cast, space) {
   const { width } = space;
-  const { isCluster, pageSize, menu } = pagingOf(cast);
+  const { isCluster, menu } = pagingOf(cast);
   const isNarrow = width < WIDE_FROM;
   const isBeside = !isCluster || width >= CLUSTER_BESIDE_FROM;
   const isCompact = isBeside && width < COMPACT_BELOW;
