@@ -118,6 +118,7 @@ func keysNamedIn(code string) (named namedKeys) {
 		key, continuation := match[1], match[2]
 		if continuation == "" {
 			named.whole = append(named.whole, key)
+			named.prefixes = append(named.prefixes, key+".") // as in `${key}.short`
 		} else {
 			named.prefixes = append(named.prefixes, key)
 		}

@@ -7,11 +7,13 @@ import { chromium } from "@playwright/test";
 import { chromium as settings } from "../../playwright.config.js";
 import { serve } from "../support/server.js";
 import { auditTimes } from "./audit.js";
-import { phoneHeights } from "./lengths.js";
-import { framesOnTime, pressTimes } from "./motion.js";
+import { lessons, phoneHeights } from "./lengths.js";
+import { lateFrames, pressTimes } from "./motion.js";
 import { scrollTo, timeClick, withColdPage } from "./probes.js";
 import { faultTimes, runningFrames } from "./running.js";
+import { sliderTimes } from "./slider.js";
 import { firstPress, slowProxy } from "./slow-network.js";
+import { unaskedBytes } from "./weight.js";
 
 /**
  * As in scripts/bench/results.go.
@@ -75,20 +77,22 @@ async function press() {
  * @param {number} goal in percent
  * @returns {Promise<Row[]>}
  */
-async function lateFrames(button, goal) {
-  const onTime = await repeat(SLOW_ROUNDS, () =>
+async function framesAfter(button, goal) {
+  const rounds = await repeat(SLOW_ROUNDS, () =>
     withColdPage(browser, `${site.url}en/08-replication.html`,
-      (page) => framesOnTime(page.locator("#playground-kill-leader"), button, WATCH_MS)));
-  return [{ what: `late frames after ${button}`, unit: "%", goal,
-    values: onTime.map((part) => 100 * (1 - part)) }];
+      (page) => lateFrames(page.locator("#playground-kill-leader"), button, WATCH_MS)));
+  return [
+    { what: `late frames after ${button}`, unit: "%", goal, values: rounds.map(({ all }) => all) },
+    { what: `late frames after ${button}, while the stage changes`, unit: "%",
+      values: rounds.map(({ moving }) => moving) },
+  ];
 }
 
 /** @returns {Promise<Row[]>} */
 async function running() {
-  const onTime = await repeat(SLOW_ROUNDS, () => withColdPage(browser,
+  const values = await repeat(SLOW_ROUNDS, () => withColdPage(browser,
     `${site.url}en/playground.html`, (page) => runningFrames(page, WATCH_MS)));
-  return [{ what: "late frames while a cluster runs", unit: "%", goal: 10,
-    values: onTime.map((part) => 100 * (1 - part)) }];
+  return [{ what: "late frames while a cluster runs", unit: "%", goal: 10, values }];
 }
 
 /**
@@ -118,13 +122,45 @@ async function lessonHeight() {
     values: [Math.max(...await phoneHeights(browser, site.url))] }];
 }
 
+/** @returns {Promise<Row[]>} */
+async function weight() {
+  const chapters = [];
+  for (const name of lessons) {
+    const sizes = await unaskedBytes(browser, `${site.url}${name}.html`);
+    chapters.push({ name, kB: [...sizes.values()].reduce((sum, size) => sum + size) / 1000 });
+  }
+  const largest = chapters.reduce((a, b) => b.kB > a.kB ? b : a);
+  return [
+    { what: `the largest chapter (\`${largest.name}.html\`) before the engine, gzip`, unit: "kB",
+      goal: 150, values: [largest.kB] },
+    { what: "the median chapter", unit: "kB", values: chapters.map(({ kB }) => kB) },
+  ];
+}
+
+/**
+ * @param {string} mode
+ * @param {string} chapter whose first slider is in that mode
+ * @param {number} goal in milliseconds
+ * @returns {Promise<Row[]>} none for a site without sliders
+ */
+async function slider(mode, chapter, goal) {
+  return withColdPage(browser, `${site.url}en/${chapter}.html`, async (page) => {
+    if (await page.locator(".guide-slider").count() === 0) return [];
+    const values = await sliderTimes(page);
+    return [{ what: `from a slider to its picture, in ${mode}`, unit: "ms", goal, values }];
+  });
+}
+
 /** @type {Record<string, () => Promise<Row[]>>} */
 const MEASUREMENTS = {
+  weight,
   slowNetwork,
   firstRun,
   press,
-  framesAfterPlay: () => lateFrames("Play", 5),
-  framesAfterRun: () => lateFrames("Run", 10),
+  stepSlider: () => slider("step mode", "09-partitions", 150),
+  kafkaSlider: () => slider("Kafka mode", "13-failures", 500),
+  framesAfterPlay: () => framesAfter("Play", 5),
+  framesAfterRun: () => framesAfter("Run", 10),
   running,
   earlyFaults: () => faults(1),
   lateFaults: () => faults(10),

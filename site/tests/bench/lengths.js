@@ -4,9 +4,10 @@ import { readFileSync } from "node:fs";
 
 /** @import { Browser } from "@playwright/test" */
 
+const PAGES = new URL("../../content/pages.json", import.meta.url);
 /** @type {string[]} */
-export const lessons = JSON.parse(readFileSync(new URL("../../content/pages.json", import.meta.url),
-  "utf8")).flatMap((/** @type {{ lessons?: string[] }} */ entry) => entry.lessons ?? []);
+export const lessons = JSON.parse(readFileSync(PAGES, "utf8"))
+  .flatMap((/** @type {{ lessons?: string[] }} */ entry) => entry.lessons ?? []);
 
 /**
  * Returns the height of each Thai lesson on a phone, once its players are drawn.
@@ -17,7 +18,7 @@ export async function phoneHeights(browser, url) {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 } });
   const heights = [];
   for (const name of lessons) {
-    await page.goto(`${url}${name}.html`);
+    await page.goto(`${url}${name}.html`, { waitUntil: "networkidle" });
     for (const stage of await page.locator("main > .part .player-stage").all()) {
       await stage.scrollIntoViewIfNeeded();
       await stage.locator(".canvas").waitFor();

@@ -51,28 +51,54 @@ export async function pressTimes(page, lines, count) {
   return times;
 }
 
+/** @typedef {{ ms: number, changesStage: boolean }} Frame */
+
 /**
- * Plays a story with the CPU slowed four times, and returns the part of the display's frames that
- * got a new picture.
+ * Runs in the page, until the story pauses or the time is up.
+ * @type {(pause: Element, limitMs: number) => Promise<Frame[]>}
+ */
+async function watchFrames(pause, limitMs) {
+  const root = /** @type {ShadowRoot} */ (pause.getRootNode());
+  let changesStage = false;
+  const observer = new MutationObserver(() => {
+    changesStage = true;
+  });
+  observer.observe(/** @type {Element} */ (root.querySelector(".player-stage")),
+    { subtree: true, childList: true, attributes: true, characterData: true });
+
+  const frames = [];
+  const start = await new Promise(requestAnimationFrame);
+  let now = start;
+  while (pause.textContent === "Pause" && now - start <= limitMs) {
+    // The player asked for this frame first, so it has drawn by now.
+    const hasDrawn = changesStage;
+    changesStage = false;
+    const next = await new Promise(requestAnimationFrame);
+    frames.push({ ms: next - now, changesStage: hasDrawn });
+    now = next;
+  }
+  return frames;
+}
+
+/** @param {Frame[]} frames */
+function percentLate(frames) {
+  const due = Math.round(frames.reduce((sum, { ms }) => sum + ms, 0) / FRAME_MS);
+  return 100 * (1 - frames.length / due);
+}
+
+/**
+ * Plays a story with the CPU slowed four times. Returns the percentage of the display's frames
+ * that were missed: of all, and without the pauses for reading, in which the stage stands still.
  * @param {Locator} element
  * @param {string} name of the button that plays
  * @param {number} ms the longest to watch
  */
-export async function framesOnTime(element, name, ms) {
+export async function lateFrames(element, name, ms) {
   await scrollTo(element);
   const session = await element.page().context().newCDPSession(element.page());
   await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
   await buttonOf(element, name).click();
-  /** @type {number[]} */
-  const times = await buttonOf(element, "Pause").evaluate((pause, limit) => new Promise((done) => {
-    /** @type {number[]} */
-    const frames = [];
-    requestAnimationFrame(function frame(now) {
-      frames.push(now);
-      if (pause.textContent !== "Pause" || now - (frames[0] ?? 0) > limit) done(frames);
-      else requestAnimationFrame(frame);
-    });
-  }), ms);
-  const due = Math.round(((times.at(-1) ?? 0) - (times[0] ?? 0)) / FRAME_MS);
-  return (times.length - 1) / due;
+  const frames = await buttonOf(element, "Pause").evaluate(watchFrames, ms);
+  const moving = frames.filter(({ changesStage }) => changesStage);
+  return { all: percentLate(frames), moving: percentLate(moving) };
 }

@@ -1,6 +1,6 @@
 // Measurements of the running cluster on the playground page, at 10 records a second.
 
-import { framesOnTime } from "./motion.js";
+import { lateFrames } from "./motion.js";
 
 /** @import { Page } from "@playwright/test" */
 
@@ -31,7 +31,7 @@ export async function clusterAfter(page, minutes) {
 
 /** @type {(page: Page, ms: number) => Promise<number>} */
 export const runningFrames = async (page, ms) =>
-  framesOnTime(await clusterAfter(page, 1), "Run", ms);
+  (await lateFrames(await clusterAfter(page, 1), "Run", ms)).all;
 
 /**
  * Kills and restarts a broker by turns while the cluster runs. Each press is timed until the

@@ -20,12 +20,11 @@ const viewScripts = ({ requests }) =>
 const hasCluster = (text) => /cluster\.(charts|window)\./.test(text);
 const expectCluster = (page) => expect(page.getByText("Slowest ack").first()).toBeVisible();
 
-test("only the pages that have a cluster or a tool carry its code and messages", () => {
-  const hasTool = /<klog-(audit|inspector)|<section class="http"|<div class="marks"/;
-  for (const { file, html } of pages.filter((each) => !hasTool.test(each.html))) {
-    const script = readFileSync(join(dist, /assets\/page[\w.-]+\.js/.exec(html)[0]), "utf8");
-    const shows = /<klog-playground [^>]*(views="[^"]*cluster|data-layout="window")/.test(html);
-    expect([hasCluster(script), hasCluster(html)], file).toEqual([shows, shows]);
+test("no page carries its code or messages, and nor do the scripts that every page loads", () => {
+  for (const { file, html } of pages) {
+    const scripts = html.match(/assets\/(page|messages)\.[\w.]+\.js/g)
+      .map((path) => readFileSync(join(dist, path), "utf8"));
+    expect([html, ...scripts].map(hasCluster), file).toEqual([false, false, false]);
   }
   for (const name of ["klog-demo.js", "klog-views.mjs", fileOf("klog-views", ".js")]) {
     expect(hasCluster(bytesOf(name)), name).toBe(false);
