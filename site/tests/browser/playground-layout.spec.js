@@ -79,7 +79,7 @@ for (const viewport of [DESKTOP, PHONE]) {
     page, site,
   }) => {
     const { hold, letGo } = gate();
-    site.spoil(/assets\/page\.en\.\w+\.js$/, hold);
+    site.spoil(/assets\/page\.\w+\.js$/, hold);
     await page.setViewportSize(viewport);
     await page.goto(`${site.url}en/08-replication.html`, { waitUntil: "commit" });
     const steps = page.getByRole("list").filter({ hasText: "B fetches" }).first();

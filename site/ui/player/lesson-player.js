@@ -15,18 +15,24 @@ import { tool } from "./transport.js";
 /** @typedef {Partial<Record<PanelName, (() => Child) | false>>} Panels built only while open */
 
 const TIMELINE_KEY = "kaen-log timeline";
-/** @type {PanelName[]} */
-const PANELS = ["script", "tools"];
+/** @type {[name: PanelName, label: string][]} */
+const PANELS = [["script", "play.script"], ["tools", "play.tools"]];
 
 /** @type {Set<WeakRef<LessonPlayer>>} */
 const onPage = new Set();
 
 /**
- * Scrolls what has just opened into the window.
+ * Keeps a panel that has just opened in the window, until all of its parts have loaded.
  * @param {HTMLElement} marker its last child
  */
-const reveal = (marker) => requestAnimationFrame(() =>
-  marker.parentElement?.scrollIntoView({ block: "nearest" }));
+function reveal(marker) {
+  const observer = new ResizeObserver(() => {
+    const panel = marker.parentElement;
+    panel?.scrollIntoView({ block: "nearest" });
+    if (!panel?.querySelector(".lazy")) observer.disconnect();
+  });
+  queueMicrotask(() => marker.parentElement && observer.observe(marker.parentElement));
+}
 
 /** @type {(node: Node, other: Node) => boolean} */
 const isAfter = (node, other) =>
@@ -100,8 +106,8 @@ export class LessonPlayer {
   menuView(panels) {
     const { t, context } = this;
     const pictureKey = context.course?.pictureKey;
-    const openers = PANELS.filter((name) => panels[name]).map((name) =>
-      tool(name, t(`play.${name}`), () => this.togglePanel(name),
+    const openers = PANELS.filter(([name]) => panels[name]).map(([name, label]) =>
+      tool(name, t(label), () => this.togglePanel(name),
         { "class": "tool opener", "aria-expanded": this.panel === name }));
     const onkeydown = (/** @type {KeyboardEvent} */ { key }) => {
       if (key === "Escape") this.leaveMenu();

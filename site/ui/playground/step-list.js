@@ -32,7 +32,7 @@ function itemsOf(guide) {
  */
 export function stepItems(t, guide, progress) {
   const states = itemsOf(guide);
-  const latest = states.findLastIndex(({ status }) => status === "done");
+  const { latest } = guide;
   const unanswered = states.findIndex(({ step, outcome }) => step.guess && !outcome);
   // The course's list is drawn before its playground is there.
   const isFolded = guide.playground?.layout.isLesson ?? true;
