@@ -7,6 +7,7 @@ import { FILES, integrityOf, put, shared } from "../support/element.js";
 import { demoOn, identical, languages, test } from "../support/fixture.js";
 import { guideOf } from "../support/guide.js";
 import { pattern, text } from "../support/messages.js";
+import { playgroundOf } from "../support/playground.js";
 import { serve } from "../support/server.js";
 
 test("Run verifies its own section, which gets a check mark in the contents @smoke",
@@ -71,6 +72,18 @@ test("a link to a heading shows the buttons of the demo beside it", async ({ pag
   await expect(demoOn(page, "th", "produce").run).toBeInViewport({ ratio: 0.99 });
 });
 
+test("a demo's picture and its whole golden table share the window before any press",
+  async ({ page, site }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const { element, output } = (await openChapter({ page, site }, "en")).section("acks");
+    await element.evaluate((demo) => demo.closest(".part").scrollIntoView());
+    await playgroundOf(element).cells.first().waitFor();
+    const title = element.getByText(text("en", "lesson.golden"), { exact: true });
+    for (const part of [element.locator("[part=picture]"), title, output.getByRole("table")]) {
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    }
+  });
+
 test("a demo stays beside its long prose", async ({ page, site }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const { section } = await openChapter({ page, site }, "en");
@@ -107,6 +120,7 @@ for (const [kind, lang] of [["tag", "th"], ["frame", "en"]]) {
       await run.click();
       await expect(status).toHaveText(pattern(lang, "demo.own"));
       const verdict = await status.textContent();
+      await playgroundOf(element, lang).choose("play.tools");
       await element.getByText(text(lang, "embed.title")).click();
       const code = await element.getByRole("textbox", { name: text(lang, `embed.${kind}`) })
         .inputValue();

@@ -3,6 +3,7 @@
 import { expect } from "@playwright/test";
 
 import { test } from "../support/fixture.js";
+import { pattern } from "../support/messages.js";
 import { openLesson, openStepMode, playgroundOf } from "../support/playground.js";
 
 test("the check plays on a button, or by itself once solved, and changes nothing @smoke",
@@ -36,15 +37,28 @@ test("the check plays on a button, or by itself once solved, and changes nothing
     expect(await results.jsonValue()).toEqual([["solved", "send tea\nsend rice\n"]]);
   });
 
+test("feedback waits for the first move, also after Reset, but the result has it",
+  async ({ page, site }) => {
+    const play = await openLesson({ page, site }, `<klog-playground commands="send" loading="eager"
+      goal="send cake&#10;expect log=tea,rice,cake"></klog-playground>`);
+    const unsolved = pattern("en", "play.unsolved");
+    await expect(play.status).toHaveText(play.t("play.your-move"));
+    expect(await play.element.evaluate(({ result }) => result.words)).toMatch(unsolved);
+    await play.press("send");
+    await expect(play.status).toHaveText(unsolved);
+    await play.press("reset");
+    await expect(play.status).toHaveText(play.t("play.your-move"));
+  });
+
 test("a solved exercise of the course leads to the next lesson", async ({ page, site }) => {
   await page.goto(`${site.url}en/09-partitions.html#exercise`);
   const play = playgroundOf(page.locator("#playground-exercise-partitions"));
-  const next = play.element.getByRole("link", { name: "Next: Fetching records", exact: true });
+  const next = play.element.getByRole("link", { name: "Next: Committed offsets", exact: true });
   await play.press("poll");
   await expect(next).toBeHidden();
   await play.press("add-partition");
   await next.click();
-  await expect(page).toHaveURL(/04-fetch\.html$/);
+  await expect(page).toHaveURL(/05-offsets\.html$/);
 });
 
 test("with three brokers Replicate is in sight, on a phone too", async ({ page, site }) => {

@@ -2,9 +2,26 @@
 
 import { expect } from "@playwright/test";
 
-import { test } from "../support/fixture.js";
-import { text } from "../support/messages.js";
+import { saveData, test } from "../support/fixture.js";
+import { guideOf } from "../support/guide.js";
+import { pattern, text } from "../support/messages.js";
 import { playgroundOf } from "../support/playground.js";
+import { gate, missing } from "../support/server.js";
+
+const WASM = /\.wasm$/;
+
+const savedScripts = (page) => page.evaluate(() =>
+  Object.keys(localStorage).filter((key) => key.startsWith("kaen-log playground")));
+
+/** Opens the front page, and scrolls to its running cluster. */
+async function openCluster({ page, site }) {
+  await page.goto(`${site.url}en/index.html#cluster`);
+  const cluster = playgroundOf(page.locator("#playground-kill-a-broker"));
+  const name = pattern("en", "cluster.showcase.restart");
+  return { ...cluster, kill: cluster.button("cluster.showcase.kill"),
+    bringBack: cluster.element.getByRole("button", { name }),
+    play: cluster.button("player.play"), pause: cluster.button("player.pause") };
+}
 
 test.use({ reducedMotion: "reduce" });
 
@@ -33,6 +50,87 @@ for (const [path, width, height] of [["en/", 1366, 768], ["", 390, 844]]) {
     });
 }
 
+test("the first orders travel before the engine has loaded, and a press overtakes them",
+  async ({ page, site }) => {
+    const wasm = gate();
+    site.spoil(WASM, wasm.hold);
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await page.goto(`${site.url}en/index.html`);
+    const guide = guideOf(page, "playground-retry");
+    await expect(guide.button("player.pause")).toBeVisible();
+    await expect(guide.cells.first()).toHaveAccessibleName(/^khao soi/);
+    await expect(guide.sentence).toHaveText(guide.t("player.ready"));
+    await expect(page.locator(":focus")).toHaveCount(0);
+    await guide.hasStatuses("next later later");
+
+    await guide.steps.first().click();
+    await guide.hasStatuses("now later later");
+    expect(await savedScripts(page)).toEqual([]);
+    wasm.letGo();
+  });
+
+test("the story opens at rest with reduced motion, and with the reader's own script",
+  async ({ page, site }) => {
+    await page.goto(`${site.url}en/index.html`);
+    const guide = guideOf(page, "playground-retry");
+    await guide.cells.first().waitFor();
+    expect(await guide.button("player.pause").count()).toBe(0);
+
+    await guide.choose("play.script");
+    await guide.script.fill("send cake\n");
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    await page.reload();
+    await expect(guide.cells).toHaveAccessibleName(/^cake/);
+    expect(await guide.button("player.pause").count()).toBe(0);
+  });
+
+test("the cluster runs only while it is in view, until the reader pauses it",
+  async ({ page, site }) => {
+    await page.emulateMedia({ reducedMotion: "no-preference" });
+    const { element, play, pause, settled } = await openCluster({ page, site });
+    async function leaveAndReturn() {
+      await page.locator("h1").scrollIntoViewIfNeeded();
+      await expect(element).not.toBeInViewport();
+      await expect(play).toBeVisible();
+      await element.scrollIntoViewIfNeeded();
+      await expect(element).toBeInViewport();
+    }
+    await pause.waitFor();
+    await leaveAndReturn();
+    await pause.click();
+    await leaveAndReturn();
+    await settled();
+    await expect(play).toBeVisible();
+  });
+
+test("with reduced motion the cluster waits; its button kills a broker and brings it back",
+  async ({ page, site }) => {
+    const { kill, bringBack, play, sentence, settled } = await openCluster({ page, site });
+    await expect(sentence).toContainText("Writes are flowing");
+    await settled();
+    await expect(play).toBeVisible();
+    await kill.press("Enter");
+    await expect(sentence).toContainText("Writes are waiting");
+    await expect(bringBack).toBeFocused();
+    await bringBack.press("Enter");
+    await expect(kill).toBeFocused();
+    expect(await savedScripts(page)).toEqual([]);
+  });
+
+test("with Save-Data the cluster's button loads the engine, and tries again after a failure",
+  async ({ page, site }) => {
+    await saveData(page);
+    site.spoil(WASM, missing);
+    const { element, kill, bringBack, alert } = await openCluster({ page, site });
+    await expect(element.locator("[part=picture]")).toHaveText(pattern("en", "run.download"));
+    expect(site.requests.filter((path) => WASM.test(path))).toEqual([]);
+    await kill.click();
+    await expect(alert).toBeVisible();
+    site.mend();
+    await kill.click();
+    await expect(bringBack).toBeVisible();
+  });
+
 test("the menu of pages closes on Escape and leads to the picture key", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await page.goto(`${site.url}en/glossary.html`);
@@ -43,7 +141,7 @@ test("the menu of pages closes on Escape and leads to the picture key", async ({
   await expect(menu).toBeHidden();
   await expect(opener).toBeFocused();
   await opener.click();
-  await menu.getByRole("link", { name: text("en", "page.shortcut.picture-key") }).click();
+  await menu.getByRole("link", { name: "Picture key" }).click();
   await expect(page.getByRole("region", { name: text("en", "key.records") }).locator("svg").first())
     .toBeVisible();
 });

@@ -8,7 +8,7 @@ import { tool } from "../player/transport.js";
 import { END } from "../playground/cue.js";
 import { Playground } from "../playground/playground.js";
 
-/** @import { Call, Context } from "../types.js" */
+/** @import { Context } from "../types.js" */
 
 export class Showcase extends Playground {
   /** @param {Context} context */
@@ -36,15 +36,6 @@ export class Showcase extends Playground {
    */
   get controls() {
     return ["run"];
-  }
-
-  /**
-   * @override
-   * @param {Call} call
-   */
-  async load(call) {
-    await super.load(call);
-    this.player.isLesson = true;
   }
 
   /** @override */
@@ -135,7 +126,8 @@ export class Showcase extends Playground {
   async play() {
     this.runsInView = true;
     await this.showOpening();
-    if (this.shown) await this.cluster?.runner.start();
+    const runner = this.cluster?.runner;
+    if (this.shown && !runner?.isRunning) await runner?.start();
   }
 
   /** @private */

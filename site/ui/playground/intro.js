@@ -5,7 +5,7 @@ import { layoutOf } from "../frame.js";
 
 /** @import { Playground } from "./playground.js" */
 
-/** Motion that starts by itself ends within five seconds (WCAG 2.2.2). It has no sentences. */
+/** It has no sentences, and so no pauses for reading. */
 const PACE = { motionMs: 4800, totalMs: 0 };
 
 /**
@@ -19,9 +19,8 @@ export function playIntro(playground) {
   if (!isFrontPage || !isUntouched) return;
   if (window.matchMedia("(prefers-reduced-motion: reduce)").matches) return;
 
-  const noKeyEvent = () => undefined;
   player.seek(0);
-  player.playTo(endOfIntro(playground), PACE, noKeyEvent);
+  player.playTo(endOfIntro(playground), PACE, (events) => events.at(-1));
 }
 
 /**
