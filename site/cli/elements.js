@@ -219,13 +219,17 @@ async function checkPlayground(context, page, element) {
   if (problems.every(({ message }) => TOO_EASY.test(message))) {
     await checkButtons(context, source, places);
   }
-  if (solution) {
-    const before = lineAt(setup, Infinity) - 1;
-    reportKafkaNotes(report, await callPlay(engine, setup + solution), (line) =>
-      line > before ? places.of("solution", solution, line - before) : places.inScript(line));
-  }
+  if (solution) await reportSolutionNotes(context, places);
   if (goal && !solution) {
     report.warn(places.of("goal", goal, 1),
       "nobody has checked that this goal can be met: add a solution");
   }
+}
+
+/** @type {(context: Context, places: Places) => Promise<void>} */
+async function reportSolutionNotes({ engine, report }, places) {
+  const { setup, solution } = places.source;
+  const before = lineAt(setup, Infinity) - 1;
+  reportKafkaNotes(report, await callPlay(engine, setup + solution), (line) =>
+    line > before ? places.of("solution", solution, line - before) : places.inScript(line));
 }

@@ -101,7 +101,14 @@ function wantedOf(name, type, value) {
  */
 export const markupWarnings = (element) => [...ignoredBy(element, "step", OF_STEP),
   ...ignoredBy(element, "choice", OF_CHOICE), ...ignoredBy(element, "slider", OF_SLIDER),
-  ...ignoredBy(element, "note", OF_NOTE), ...forgottenSlots(element)];
+  ...ignoredBy(element, "note", OF_NOTE), ...forgottenSlots(element), ...unusedTimeline(element)];
+
+/** @type {(element: Node) => Pitfall[]} */
+function unusedTimeline({ props, places }) {
+  const hasLayout = props.layout?.toLowerCase() === "lesson" || "data-layout" in props;
+  if (places.timeline === undefined || hasLayout) return [];
+  return [{ offset: places.timeline, message: 'timeline works only with layout="lesson"' }];
+}
 
 /**
  * Fallback content comes before or after a lesson's parts, so words among them are a part too.

@@ -134,6 +134,8 @@ export class KlogPlaygroundElement extends HTMLElement {
   preset: string | null;
   controls: string | null;
   views: string | null;
+  layout: "default" | "lesson";
+  timeline: boolean;
   goal: string | null;
   setup: string | null;
   solution: string | null;
@@ -181,7 +183,7 @@ type DemoAttributes = CommonAttributes & Pick<KlogDemoElement, "demo" | "section
   & Record<"acks" | "batches" | "pid" | "now-ms", number | string>
   & Record<"truncate-tail" | "resend" | "preview", boolean | "true" | "false">;
 
-type PlaygroundAttributes = CommonAttributes
+type PlaygroundAttributes = CommonAttributes & Pick<KlogPlaygroundElement, "layout" | "timeline">
   & Record<"script" | "src" | "preset" | "controls" | "views" | "goal" | "expected" | "icons"
     | "setup" | "solution" | "commands", string>;
 

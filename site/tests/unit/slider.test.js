@@ -62,6 +62,8 @@ const MISTAKES = [
   ["1..3 8", "0..3 8", /:6: with the slider at 0: there is no event "append"/],
   ["log-end=%n%", "log-end=1..3", /:6: with the slider at 8: log-end/],
   ['values="1"', 'values="1..2"', /:9: with the slider at 2: log/],
+  ["setup=", 'layout="calm" setup=', /:1: invalid layout="calm": use default, lesson/],
+  ["setup=", "timeline setup=", /:1: warning: timeline works only with layout="lesson"/],
   ["controls=", 'commands="send wait" controls=', /:8: with the slider at 1: .*fetch/],
 ];
 

@@ -85,6 +85,8 @@ export class Guide {
     this.last = null;
     /** @type {number | null} the step whose question that press asked */
     this.posed = null;
+    /** the last step that is done. A drag leaves it, so that the list keeps its height */
+    this.latest = -1;
     this.recall();
   }
 
@@ -167,6 +169,7 @@ export class Guide {
     const { track, done, hasBegun } = placeOf(this.playground, this.plan.tracks);
     const { first, bounds } = this.trackAt(track);
     const passed = bounds.slice(1).filter((end) => end <= done).length;
+    if (!this.slider?.chosen) this.latest = first + passed - 1;
     /** @type {Status} */
     let current = "next";
     if (passed < bounds.length - 1 && hasBegun(bounds[passed] ?? 0)) {
@@ -225,7 +228,7 @@ export class Guide {
 
   /**
    * Plays a step from its start, or flips its switch and replays the story up to it. A step whose
-   * question is still open stops at its start.
+   * question is still open stops at its start. In a lesson, an earlier step shows its end at once.
    * @param {number} index
    */
   press(index) {
@@ -235,7 +238,12 @@ export class Guide {
       this.choices[index] ??= SKIPPED;
       this.play(index, this.isFlipped(index, shown) ? step.track - 1 : step.track);
     } else if (step.guess && this.choices[index] === null) this.pose(index);
-    else this.play(index, this.isSwitched(index, shown) ? shown : step.track);
+    else {
+      const track = this.isSwitched(index, shown) ? shown : step.track;
+      const returns = this.playground?.player.isLesson
+        && (this.slider?.chosen || this.begun > index + 1);
+      this.play(index, track, returns ? { isInstant: true } : {});
+    }
   }
 
   /** @param {number} index of a step with a guess */

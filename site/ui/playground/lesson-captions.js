@@ -2,7 +2,7 @@
 
 import { h } from "../dom.js";
 import { SKIPPED, plain } from "./guide.js";
-import { stepWriting } from "./writing.js";
+import { sliderWriting, stepWriting } from "./writing.js";
 
 /** @import { Caption, Words } from "../player/captions.js" */
 /** @import { Translate } from "../types.js" */
@@ -63,7 +63,8 @@ function noteOf(t, state, writing) {
 export function captionsOf({ t, guide, authorGuide, shown, player: { recording }, context }) {
   if (!guide || !recording) return [];
   if (guide.slider?.isActive) {
-    return [{ from: 0, to: recording.events.length, label: null, note: wordsOf(guide.slider.note) }];
+    const note = wordsOf(guide.slider.note, authorGuide ? sliderWriting(context.host) : undefined);
+    return [{ from: 0, to: recording.events.length, label: null, note }];
   }
   const index = guide.plan.tracks.findIndex(({ script }) => script === shown?.script);
   const track = guide.plan.tracks[index];
@@ -88,5 +89,7 @@ export function captionsOf({ t, guide, authorGuide, shown, player: { recording }
 export function longestCaption({ t, guide }) {
   const notes = guide?.states().map((state) =>
     noteOf(t, { ...state, wasAsked: true, choice: state.labels.length })?.text ?? "") ?? [];
+  const slider = guide?.slider;
+  if (slider) notes.push(...slider.plan.values.map((value) => plain(slider.noteAt(value))));
   return notes.reduce((longest, text) => text.length > longest.length ? text : longest, "");
 }

@@ -25,7 +25,7 @@ export function sliderItem(t, guide, progress = "") {
   const { values } = slider.plan;
   const isLocked = guide.hasOpenGuess;
   const isCurrent = guide.states().every(({ status }) => status === "done");
-  const isNoteInPlayer = playground?.player.isLesson && !playground.isSlide;
+  const isNoteInPlayer = playground?.layout.isLesson;
   const writing = playground?.authorGuide && sliderWriting(playground.context.host);
   const lang = playground?.context.lang;
   const widest = `${withUnit(slider, values.at(-1)).length}ch`;

@@ -82,9 +82,13 @@ export class Slider {
    */
   get note() {
     const { shown } = this;
-    if (!shown) return [];
-    const notes = this.words.notes.filter(({ values }) => values.includes(shown.value));
-    const words = fillWords(notes.flatMap((note) => note.words), String(shown.value));
+    return shown ? this.noteAt(shown.value) : [];
+  }
+
+  /** @param {number} value */
+  noteAt(value) {
+    const notes = this.words.notes.filter(({ values }) => values.includes(value));
+    const words = fillWords(notes.flatMap((note) => note.words), String(value));
     return words.some((node) => textOf(node).trim()) ? words : [];
   }
 

@@ -66,6 +66,7 @@ export class AuthorGuide extends Guide {
       load: (id) => Number(read(`${storageKey} guess ${id}`) ?? NaN),
       save: (id, choice) => tryWrite(`${storageKey} guess ${id}`, String(choice)),
     }, () => {});
+    /** @type {Slider | null} */
     this.slider = slider && new Slider(this, slider.plan, slider.words, setup);
     this.track = track;
     this.source = source;
