@@ -121,6 +121,7 @@ type Partition struct {
 
 	appends   []leaderAppend
 	originals map[span][]*Stored // see original.go
+	written   []*Stored          // by any replica, oldest first, in Kafka mode
 	cleaned   []*Stored          // the originals of what retention or compaction has removed
 	harm      [allReplicas + 1]tallies
 }

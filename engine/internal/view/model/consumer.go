@@ -197,6 +197,7 @@ func (m *Model) processed(e event.Processed) {
 		}
 		g.histories[r.Record] = history
 		g.seen.add(r)
+		g.advanceFinished(r.Record.Batch.Partition)
 		g.reach(r.Record.Batch.Partition, r.Offset+1)
 		g.work[r.Record.Batch.Partition]++
 		c.Totals.add(c.Done[i])

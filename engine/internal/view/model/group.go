@@ -27,6 +27,7 @@ type Group struct {
 	work      map[*Partition]int64 // how often it has processed a record
 	seen      readSet              // processed at least once
 	histories map[*Record]History
+	finished  map[*Partition]int // it has processed the first so many of Partition.written
 }
 
 // Listing is a member's entry at the coordinator.
@@ -42,7 +43,7 @@ func (l Listing) IsStale() bool { return l.ID != l.Member.memberID }
 func newGroup(name string) *Group {
 	return &Group{Name: name, State: group.Dead, commits: map[*Partition]int64{},
 		seen: newReadSet(), histories: map[*Record]History{}, progress: map[*Partition]progress{},
-		work: map[*Partition]int64{}}
+		work: map[*Partition]int64{}, finished: map[*Partition]int{}}
 }
 
 // Group returns the one of that name, or nil.

@@ -19,10 +19,11 @@ type span struct {
 	base, last int64
 }
 
-// index lets the batch's header lead to its original.
+// index lets the batch's header lead to its original, and lists the batch as written.
 func (b *Stored) index() {
 	if p, at := b.Log.Partition, (span{b.Epoch, b.Base, b.Last}); b.Log.model.Settings.KafkaMode {
 		p.originals[at] = include(p.originals[at], b.original)
+		p.written = append(p.written, b)
 	}
 }
 

@@ -28,12 +28,7 @@ func (g *Group) Skipped(p *Partition) (skipped []*Record) {
 	if !hasStarted {
 		return nil
 	}
-	end, settled := g.passed(p), map[*Record]bool{}
-	for _, c := range g.Consumers {
-		for _, held := range c.Polled {
-			settled[held.Record] = true
-		}
-	}
+	end, settled := g.passed(p), g.held()
 	for _, l := range p.Candidates() {
 		for c := range copiesOf(l.history(), start.first, end) {
 			if r := c.Record; !settled[r] && g.histories[r].Times == 0 && r.cleaned != Compacted {
@@ -44,7 +39,45 @@ func (g *Group) Skipped(p *Partition) (skipped []*Record) {
 	return skipped
 }
 
-// skippedCount caches the result of Model.Skipped, which has to read whole logs.
+// held returns the records that the group's consumers have polled, and not processed yet.
+func (g *Group) held() map[*Record]bool {
+	held := map[*Record]bool{}
+	for _, c := range g.Consumers {
+		for _, read := range c.Polled {
+			held[read.Record] = true
+		}
+	}
+	return held
+}
+
+// advanceFinished moves Group.finished past the batches whose records are all processed.
+func (g *Group) advanceFinished(p *Partition) {
+	for _, b := range p.written[g.finished[p]:] {
+		for _, r := range slices.Backward(b.Batch.Records) { // the last is the likeliest to be left
+			if g.histories[r].Times == 0 {
+				return
+			}
+		}
+		g.finished[p]++
+	}
+}
+
+// mayHaveSkipped returns false only if Group.Skipped would find nothing, in Kafka mode. It reads
+// just the batches that the group has not finished, so a long run does not make it slower.
+func (g *Group) mayHaveSkipped(p *Partition) bool {
+	end, held := g.passed(p), g.held()
+	for _, b := range p.written[g.finished[p]:] {
+		for _, r := range b.Batch.Records {
+			isPassed := Copy{b, r}.Offset() < end
+			if isPassed && !held[r] && g.histories[r].Times == 0 {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// skippedCount caches the result of Model.Skipped, which may have to read whole logs.
 type skippedCount struct {
 	Harm
 	isCurrent bool
@@ -72,8 +105,10 @@ func (m *Model) Skipped() Harm {
 	count := skippedCount{isCurrent: true}
 	for _, g := range m.groups {
 		for p := range g.progress {
-			for _, r := range g.Skipped(p) {
-				count.include(1, r)
+			if g.mayHaveSkipped(p) {
+				for _, r := range g.Skipped(p) {
+					count.include(1, r)
+				}
 			}
 			if g.passed(p) > p.Leader.End {
 				count.isCurrent = false // the group will also miss the next records of the log
