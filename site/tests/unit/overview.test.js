@@ -257,6 +257,15 @@ test("records travel only while it runs, and not with reduced motion", async () 
     [true, false, false]);
 });
 
+test("a second of traffic leaves the fault buttons alone, and a fault does not", async () => {
+  const { view, recording } = await play(`${CLUSTER}kill A`);
+  const buttonAt = (ms) =>
+    find(view({ time: recording.countAt(recording.startMs + ms) }), "fault-menu")[0];
+  const first = buttonAt(3000);
+  assert.equal(buttonAt(4000), first);
+  assert.notEqual(buttonAt(5000), first);
+});
+
 test("the key event has a ring, and a guess has targets", async () => {
   const { read, recording } = await play(`${CLUSTER}kill A\nwait 12s`);
   const keyEvent = recording.events.findIndex(({ kind }) => kind === "elect");

@@ -37,6 +37,9 @@ const LOG_FROM = { w: 70, h: 44 };
 const MIN_CELL_PITCH = 3.8;
 const TINTS = 6;
 
+/** @param {number} value */
+const round = (value) => Math.round(value * 10) / 10;
+
 /** @param {number} index of a partition's row */
 export const partitionTint = (index) => `tint-${index % TINTS}`;
 
@@ -47,7 +50,7 @@ export const partitionTint = (index) => `tint-${index % TINTS}`;
  */
 export function cellsView(cells, tint) {
   const outlines = cells.map(({ x, y, w, h: height }) =>
-    `M${x.toFixed(1)} ${y.toFixed(1)}h${w.toFixed(1)}v${height.toFixed(1)}h-${w.toFixed(1)}z`);
+    `M${round(x)} ${round(y)}h${round(w)}v${round(height)}h${-round(w)}z`);
   return path(outlines.join(""), tint, "soft", { "stroke-width": 0.5 });
 }
 

@@ -61,7 +61,8 @@ export class Timeline extends Canvas {
     const totals = recording.stateAt(count).totals.get("all");
     const presses = (nowMs < endMs ? Math.floor : Math.ceil)((nowMs - axis.startMs) / axis.keyMs);
     const moveTo = [Math.round(axis.xOf(nowMs) - left), 0]; // so that most frames repaint nothing
-    const bar = !isFile && buttons && h("div", { class: "timeline-buttons" }, buttons);
+    const bar = !isFile && buttons && this.keep("buttons", [buttons],
+      () => h("div", { class: "timeline-buttons" }, buttons));
     return h("div", { "class": "timeline", "data-form": form,
       "vars": { left: `${left}px`, track: `${trackY}px`, bottom: `${bottom}px` } }, bar,
     h("div", { class: "timeline-figure" }, svg, !isFile && [

@@ -15,6 +15,8 @@ import { troubleOf } from "./words.js";
 /** @typedef {{ name: string, disabled: boolean, press(): void }} Choice */
 /** @typedef {{ open: string, set(id: string): void }} Menus which one is open */
 
+const OF_BROKER =
+  ["stop", "kill", "crash", "restart", "isolate", "isolate-controller", "heal", "elect"];
 export const OF_CONTROLLER = ["crash-controller", "restart-controller", "elect-preferred"];
 /** @type {Record<string, string>} */
 const ICONS = { "stop": "stop", "kill": "kill", "crash": "power", "restart": "restart",
@@ -111,6 +113,17 @@ function faultButton({ t, layout }, menus, { id, box, choices, subject, title, i
       "title": title ? name : !isMenu && t(`cluster.overview.hint.${first.name}`) }),
   isOpen && [h("div", { class: "backdrop", onclick: () => menus.set("") }),
     h("div", { class: "choices", vars: at(menuBox(layout, box, choices.length)) }, items())]);
+}
+
+/**
+ * Returns a text that changes whenever the buttons of a layout do.
+ * @type {(scene: Scene, controls: Controls, menus: Menus) => string}
+ */
+export function faultsKey({ cast, state }, controls, menus) {
+  const brokers = cast.brokers.map((id) =>
+    [state.actors.get(id), offered(controls, OF_BROKER, { broker: cast.nameOf(id) })]);
+  const controller = [state.controllers.get("controller"), offered(controls, OF_CONTROLLER)];
+  return JSON.stringify([menus.open, controller, brokers]);
 }
 
 /** @type {(scene: Scene, controls: Controls, menus: Menus) => Child} */

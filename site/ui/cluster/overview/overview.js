@@ -12,7 +12,7 @@ import {
   Sliders, groupControls, guessControls, producerControls, rowControls,
 } from "./controls.js";
 import { ringsView, saidView } from "./emphasis.js";
-import { OF_CONTROLLER, faultsView, slotsOf } from "./faults.js";
+import { OF_CONTROLLER, faultsKey, faultsView, slotsOf } from "./faults.js";
 import { harmView } from "./harm.js";
 import { RunHistory } from "./history.js";
 import { arrange, rowsOf, seatsIn } from "./layout.js";
@@ -244,8 +244,10 @@ export class Overview extends Canvas {
     };
     return [
       controls && producerControls(scene, controls, this.sliders),
-      onOpen && !isGuessing && rowControls(scene, onOpen, enlarge),
-      controls && faultsView(scene, controls, this.menus),
+      onOpen && !isGuessing && this.keep("row controls", [scene.rows, scene.state.partitions.size],
+        () => rowControls(scene, onOpen, enlarge)),
+      controls && this.keep("faults", [scene.layout, faultsKey(scene, controls, this.menus)],
+        () => faultsView(scene, controls, this.menus)),
       controls && groupControls(scene, controls, this.sliders),
       guess && guessControls(scene, guess),
     ];

@@ -1,5 +1,5 @@
 // A few of the records that were just acknowledged or processed, travelling along their wires.
-// CSS moves them, so they cost nothing between two drawings.
+// The browser moves them, so no script runs between two drawings.
 
 import { h } from "../../dom.js";
 import { along } from "../../stage/geometry.js";
@@ -8,14 +8,37 @@ import { fit } from "../../stage/text.js";
 import { wireOf } from "./clients.js";
 
 /** @import { Child } from "../../dom.js" */
+/** @import { Point } from "../../stage/geometry.js" */
 /** @import { Scene } from "./overview.js" */
 
 /** A wave of pills has arrived after this time. Each is a layer, so there is one wave at most. */
 const WAVE_MS = 900;
-const STAGGER_MS = 150;
+/** A moving pill makes every frame slower, so it sets off once the new second has been drawn. */
+const DELAY_MS = 150;
+const TRIP_MS = 500;
+/** The parts of a wire's length at which a pill has a keyframe. */
+const STOPS = [0, 0.15, 0.4, 0.6, 0.85, 1];
 const PER_SIDE = 3;
 /** After a jump, only the newest events count. */
 const MAX_EVENTS = 20;
+
+/**
+ * Moves a pill along a wire, and then hides it, which frees its layer.
+ * @param {HTMLElement} pill
+ * @param {Point[]} wire
+ */
+function travel(pill, wire) {
+  const keyframes = STOPS.map((offset) => {
+    const [x, y] = along(wire, offset);
+    return { offset, transform: `translate(${x}px, ${y}px)` };
+  });
+  window.setTimeout(() => {
+    pill.hidden = false;
+    pill.animate(keyframes, { duration: TRIP_MS, fill: "forwards" }).onfinish = () => {
+      pill.hidden = true;
+    };
+  }, DELAY_MS);
+}
 
 /**
  * Draws pills for the events from one count up to the scene's.
@@ -24,8 +47,8 @@ const MAX_EVENTS = 20;
  */
 export function pillsOf(scene, from) {
   const { recording, cast, state, count, layout } = scene;
-  // On a phone, a lesson's wires run along the picture's edges, where a name would be cut.
-  const hasNames = layout.isWide || layout.portraits.size === 0;
+  // A load's records have only numbers, and a lesson's wires have no room for a name.
+  const hasNames = !cast.uses.has("load") && layout.portraits.size === 0;
   const [sent, read] = /** @type {[string[][], string[][]]} */ ([[], []]);
   for (const { changes } of recording.events.slice(Math.max(from, count - MAX_EVENTS), count)) {
     for (const { table, id, set } of changes) {
@@ -34,15 +57,14 @@ export function pillsOf(scene, from) {
       if (row) read.push([row.record, row.actor]);
     }
   }
-  return [sent, read].flatMap((side) => side.slice(-PER_SIDE).flatMap(([id = "", reader], i) => {
+  return [sent, read].flatMap((side) => side.slice(-PER_SIDE).flatMap(([id = "", reader]) => {
     const record = state.records.get(id);
     const wire = record && wireOf(scene, reader ?? record.producer, record.partition);
     if (!wire) return [];
-    const [[x, y], [toX, toY]] = [along(wire, 0), along(wire, 1)];
     const tint = partitionTint(cast.partitions.indexOf(record.partition));
-    return h("span", { class: "pill", vars: { x: `${x}px`, y: `${y}px`, dx: `${toX - x}px`,
-      dy: `${toY - y}px`, tint: `var(--${tint})`,
-      delay: `${i * STAGGER_MS}ms` } }, hasNames && fit(record.name, 48));
+    const mount = (/** @type {HTMLElement} */ pill) => travel(pill, wire);
+    return h("span", { class: "pill", hidden: true, vars: { tint: `var(--${tint})` }, mount },
+      hasNames && fit(record.name, 48));
   }));
 }
 
