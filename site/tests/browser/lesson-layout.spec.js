@@ -29,6 +29,15 @@ test("a step's note is the announced sentence, and a finished step leads back to
     await expect(element.locator(".clock")).toHaveCount(0); // no time passes in this story
   });
 
+test("a story in Kafka mode also ends each step on its note", async ({ page, site }) => {
+  await page.goto(`${site.url}en/13-failures.html`);
+  const { element, list, steps, sentence } = guideOf(page, "golden-leader-killed");
+  await steps.first().click();
+  const note = await list.locator(".guide-note").first().textContent();
+  await expect(sentence).toHaveText(note);
+  await expect(element.locator(".sentence [aria-live]")).toHaveText(note);
+});
+
 test("the first step is the first button after the header", async ({ page, site }) => {
   const { steps } = await open({ page, site });
   await steps.first().waitFor();

@@ -6,8 +6,7 @@ export async function loadCluster(playground) {
   if (playground.cluster || !context.course || !playground.shows("cluster")) return;
   const view = await context.course.loadCluster();
   if (playground.cluster) return; // another call was first
-  const { isLesson } = playground.player;
   playground.cluster = view.create(playground); // which replaces the player
-  playground.player.isLesson = isLesson;
+  playground.layout.configurePlayer();
   context.update();
 }
