@@ -73,7 +73,8 @@ export async function settled(page) {
   await page.evaluate(() =>
     Promise.allSettled([document, ...[...document.querySelectorAll("*")]
       .flatMap(({ shadowRoot }) => shadowRoot ?? [])]
-      .flatMap((root) => root.getAnimations()).map(({ finished }) => finished)));
+      .flatMap((root) => root.getAnimations())
+      .filter(({ playState }) => playState === "running").map(({ finished }) => finished)));
 }
 
 /**

@@ -205,7 +205,7 @@ ciTest(isFull ? "every example" : "every third example", async () => {
     const isNarrow = (file.length % 2 === 1) === (lang === "en");
     for (const width of isExhaustive ? [320, 762] : [isNarrow ? 320 : 762]) {
       const isLesson = file.length % 4 < 2;
-      assert.ok(checkStory(file, story, { lang, width, buttons: isLesson ? 0 : 2, isLesson }) > 0);
+      assert.ok(checkStory(file, story, { lang, width, buttons: 2, isLesson }) > 0);
     }
   }
 });

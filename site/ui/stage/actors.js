@@ -53,10 +53,10 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
   const size = isNarrow ? 15 : 17;
   const colour = !up ? "cut" : isZombie ? "differs" : leads || !isCluster ? "indigo" : "soft";
   const left = card.x + (isNarrow ? 7 : 12);
-  const room = layout.buttons - left - 2;
+  const room = layout.titleEnd - left - 2;
   const title = t("stage.broker", { name });
   const mark = !up ? "cross" : leads || isZombie ? "elect" : isolated ? "isolate" : "";
-  const middle = isCluster ? card.y + card.h / 2 : card.y + 27;
+  const middle = isCluster ? middleOf(card) - layout.titleLift : card.y + 27;
   return [
     rect(card, 10, up ? "sheet" : "floor", !up || leads || isZombie ? colour : "hair",
       { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),

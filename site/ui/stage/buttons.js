@@ -30,7 +30,7 @@ export const faultButtons = (t, { layout, cast }, faultsOf, menu) =>
   [...layout.cards].map(([id, card]) => {
     const faults = faultsOf(id);
     const name = cast.nameOf(id);
-    const middle = card.y + (layout.isCluster ? card.h / 2 : 27);
+    const middle = card.y + (layout.isCluster ? card.h / 2 + layout.titleLift : 27);
     const folded = { x: layout.buttons, y: middle - BUTTON.folded / 2, w: BUTTON.folded,
       h: BUTTON.folded };
     /** @type {(fault: Fault, box: Box, isBare?: boolean) => Child} */

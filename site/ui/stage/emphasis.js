@@ -135,8 +135,8 @@ export function keyEventView(t, moment, chips) {
   const actor = subjectOf(moment, key);
   // Around the whole card, it would look like the border of a leader.
   const card = layout.isCluster && layout.cards.get(actor);
-  const title = card
-    && { x: card.x + 3, y: middleOf(card) - 26, w: layout.buttons - card.x - 1, h: 52, r: 8 };
+  const title = card && { x: card.x + 3, y: middleOf(card) - layout.titleLift - 26,
+    w: layout.titleEnd - card.x - 1, h: 52, r: 8 };
   const rings = onLog
     || [chip ? { ...grow(chip, 3), r: 12 } : title || outlineOf(moment, actor)];
   return rings.map((ring) => ring

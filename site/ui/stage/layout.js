@@ -27,6 +27,8 @@
  * @property {Map<string, Box>} cards by broker
  * @property {Box} area all the cards together
  * @property {number} head the height of a lone broker's title
+ * @property {number} titleEnd its right edge
+ * @property {number} titleLift how far it is above the middle of a card, and the buttons below
  * @property {number} buttons the left edge of a broker's faults
  * @property {number} buttonsEnd
  * @property {boolean} isFolded one button opens them

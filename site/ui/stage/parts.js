@@ -6,9 +6,8 @@
 import { h } from "../dom.js";
 
 /** @import { Child } from "../dom.js" */
-/** @import { Layout } from "./layout.js" */
 
-/** @type {WeakMap<Layout, Map<string, { inputs: unknown[], value: any }>>} */
+/** @type {WeakMap<object, Map<string, { inputs: unknown[], value: any }>>} */
 const caches = new WeakMap();
 
 /**
@@ -28,7 +27,7 @@ function isEqual(a, b) {
 /**
  * Returns the value that was last made under a name if the inputs are equal, or else makes it.
  * @template T
- * @param {Layout} layout owns the cache, so a new story, size or font starts afresh
+ * @param {object} layout owns the cache, so a new story, size or font starts afresh
  * @param {string} name unique in the picture
  * @param {unknown[]} inputs never changed afterwards
  * @param {() => T} make
@@ -47,7 +46,7 @@ export function reuse(layout, name, inputs, make) {
 /**
  * Returns a group with what `draw` makes of the arguments.
  * @template {unknown[]} Args
- * @param {Layout} layout
+ * @param {object} layout
  * @param {string} name
  * @param {(...args: Args) => Child} draw
  * @param {Args} args

@@ -27,6 +27,8 @@ const HEAD = 50;
 const LOW_HEAD = 30;
 /** The tallest card among several brokers. */
 const MAX_BROKER = 136;
+/** Buttons under a title: the least height of the card, their width, and the shift of each. */
+const STACKED = { from: 108, title: 134, lift: 26 };
 
 /**
  * Reports whether the logs need a line for committed offsets.
@@ -164,12 +166,17 @@ export function placeLog(cast, { area, isNarrow, faults }) {
 export function placeCards(cast, plan, { area, rows, axis, head = HEAD }, widths) {
   const { width, height, faults, isNarrow, isCompact } = plan;
   const { isCluster, pageSize, menu } = pagingOf(cast);
-  const title = isCluster ? (isNarrow ? 76 : 114)
+  // A tall card has two buttons under its title, which leaves more width for the log.
+  const isStacked = isCluster && !isNarrow && faults > 0 && faults <= 2
+    && Number(rows[0]?.card.h) >= STACKED.from;
+  const title = isStacked ? STACKED.title : isCluster ? (isNarrow ? 76 : 114)
     : Math.min(isNarrow ? 116 : 136, area.w - faults * BUTTON.w - 2);
-  const isFolded = faults > 0 && (!isCluster ? title < 60
+  const isFolded = faults > 0 && !isStacked && (!isCluster ? title < 60
     : isNarrow || area.w - title - faults * BUTTON.w < 170);
-  const buttons = area.x + (isFolded && !isCluster ? area.w - BUTTON.folded - 4 : title);
-  const buttonsEnd = buttons + (isFolded ? BUTTON.folded + 2 : faults * BUTTON.w);
+  const titleEnd = area.x + (isFolded && !isCluster ? area.w - BUTTON.folded - 4 : title);
+  const buttons = isStacked ? area.x + 10 : titleEnd;
+  const buttonsEnd = isStacked ? titleEnd
+    : buttons + (isFolded ? BUTTON.folded + 2 : faults * BUTTON.w);
   const names = pageSize === 1 ? (isCompact ? 4 : 14)
     : widths.names ?? (cast.topics.size > 1 ? topicsWidth(cast, width) : isCompact ? 37 : 50);
   const start = isCluster ? buttonsEnd + (isNarrow ? 2 : 8) : area.x + names;
@@ -184,6 +191,7 @@ export function placeCards(cast, plan, { area, rows, axis, head = HEAD }, widths
   if (menu > 0) solids.push({ x: 0, y: 0, w: width, h: menu });
   return { width, height, isNarrow, isCompact, isCluster, cards, area, head, buttons,
     buttonsEnd, isFolded, rows, pageSize, axis, slots, start, pitch: room / slots, solids,
+    titleEnd, titleLift: isStacked ? STACKED.lift : 0,
     route: betweenBrokers([...cards.values()], isNarrow) };
 }
 
