@@ -74,7 +74,7 @@ test("the element explains a mistake in its slider", async ({ page, site }) => {
 });
 
 test("in a chapter, Run returns from the slider to the golden output", async ({ page, site }) => {
-  await page.goto(`${site.url}en/09-partitions.html`);
+  await page.goto(`${site.url}en/13-failures.html`);
   const id = await page.locator("ol:has(.guide-slider)").first().getAttribute("data-player");
   const { element, list, status } = guideOf(page, id);
   const slider = list.getByRole("slider");
@@ -82,6 +82,7 @@ test("in a chapter, Run returns from the slider to the golden output", async ({ 
   await list.getByRole("button", UNLOCK).click();
   await slider.press("End");
   await expect(element).toHaveJSProperty("state", "own");
+  await expect(element.locator(".sentence .caption").first()).toContainText("18 seconds");
   await element.getByRole("button", { name: "Run", exact: true }).click();
   await expect(status).toHaveText(pattern("en", "play.same"));
   await expect(slider).toHaveValue(start);

@@ -25,6 +25,7 @@ function guideAt({ script, commands }, time, state) {
     player: { recording, time, stepsDone: Math.floor(time), isPlaying: false },
     show: (...call) => shows.push(call), ...state });
   return {
+    shows,
     get start() {
       return guide.start;
     },
@@ -52,6 +53,16 @@ test("the statuses follow the playhead", () => {
   ]) {
     assert.equal(guideAt(script, time).statuses, statuses, `${script.commands[0]} at ${time}`);
   }
+});
+
+test("in a lesson an earlier step shows its end at once, and the latest one replays", () => {
+  const { press, shows } = guideAt(PLAIN, 4, {
+    player: { isLesson: true, time: 4, stepsDone: 4, recording: { startOf: (step) => step },
+      playhead: { target: 4, positionOf: (step) => step } },
+  });
+  press(0);
+  press(1);
+  assert.deepEqual(shows.map(([, range]) => Boolean(range.isInstant)), [true, false]);
 });
 
 test("the reader's own script keeps the steps that it begins with", () => {
