@@ -57,6 +57,15 @@ test("waiting batches pile up in the producer's card, the oldest at the bottom",
   assert.ok(rice.y < tea.y);
 });
 
+test("beside a pile the log names its batches, and no words overlap", async () => {
+  const recording = await play("send tea; wait 1s; send rice soup; wait 1s; "
+    + `fault Produce,delay=20s${"; send pie; wait 1s".repeat(7)}`);
+  assert.equal(words(draw(recording), "bracket", 2), "one batch of 2");
+  for (const [width, height] of [[320, 0], [762, 0], [762, 400]]) {
+    for (const time of recording.starts) apart(draw(recording, { width, height, time }).texts);
+  }
+});
+
 test("sequence numbers show where they decide, and a refusal ends with an append", async () => {
   const logOf = (scene) => words(scene, "log", "A/orders-0");
   assert.doesNotMatch(logOf(draw(await play("send tea; wait 1s"))), /seq/);

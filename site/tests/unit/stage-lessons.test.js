@@ -173,6 +173,17 @@ test("a lesson draws the page cache and the high watermark only where they matte
   }
 });
 
+test("a lesson on sharing partitions leaves out lag and generation", async () => {
+  const work = ["config partitions=2", "consumer ann --group g", "rebalance", "send tea", "poll",
+    "process", "commit"];
+  for (const [more, hasLag] of [[[], true], [["consumer bo --group g", "rebalance"], false]]) {
+    const { view, stage, recording } = await play(work, more);
+    stage.load(recording, { isLesson: true });
+    assert.equal(view().words().includes("lag 0"), hasLag);
+    assert.doesNotMatch(view().words().join(), /gen/);
+  }
+});
+
 test("runs with the same peers have the same layout, and only their own actors", async () => {
   const members = (n) => Array.from({ length: n }, (_, i) => `consumer k${i} --group g`);
   for (const scriptFor of [

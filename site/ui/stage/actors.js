@@ -22,6 +22,8 @@ const ON_LOG = ["append", "fsync", "high-watermark", "park"];
 const TWO_LINES_FROM = 44;
 /** So has a client's caption, and its glyph then has no circle. */
 const ONE_LINE_BELOW = 30;
+/** The lowest head that has room for a chip. */
+const CHIP_FROM = 30;
 
 /**
  * @param {Translate} t
@@ -34,11 +36,14 @@ export function brokerView(t, moment, id, card) {
   const { up = true, isolated = false } = state.actors.get(id) ?? {};
   const role = moment.logs.find(({ row }) => row.broker === id)?.replica.role ?? "leader";
   const leads = layout.isCluster && up && id === moment.leader && role === "leader";
-  const spec = { name: cast.nameOf(id), status: brokerStatus(t, moment, id), up, isolated, leads,
-    isZombie: role === "zombie" };
-  const hasHead = !layout.isCluster && layout.head >= TWO_LINES_FROM;
+  const isLow = layout.head < TWO_LINES_FROM;
+  const hasHead = !layout.isCluster && (!isLow || layout.head >= CHIP_FROM && layout.isNarrow);
+  const head = hasHead && headView(t, moment, card);
+  // A low head has room for only one of the two.
+  const status = head && isLow ? { text: "", colour: "soft" } : brokerStatus(t, moment, id);
+  const spec = { name: cast.nameOf(id), status, up, isolated, leads, isZombie: role === "zombie" };
   return h("g", { "data-actor": id, "data-up": `${up}` },
-    part(layout, id, brokerCard, t, layout, spec, card), hasHead && headView(t, moment, card));
+    part(layout, id, brokerCard, t, layout, spec, card), head);
 }
 
 /**
@@ -55,6 +60,8 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
   const left = card.x + (isNarrow ? 7 : 12);
   const room = layout.titleEnd - left - 2;
   const title = t("stage.broker", { name });
+  const hasLongTitle = room >= 120;
+  const titleWidth = Math.min(measure(hasLongTitle ? title : name, 17, 700), room - 46);
   const mark = !up ? "cross" : leads || isZombie ? "elect" : isolated ? "isolate" : "";
   const middle = isCluster ? middleOf(card) - layout.titleLift : card.y + 27;
   return [
@@ -62,8 +69,9 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
       { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),
     isCluster ? [
       glyph("broker", left + 10, middle - 9, 26, colour),
-      label(name, left + 27, middle - 9, { size: 18, weight: 700, anchor: "start" }),
-      mark && glyph(mark, left + 53, middle - 10, 16, colour, leads ? colour : "none"),
+      label(hasLongTitle ? title : name, left + 27, middle - 9,
+        { size: 17, weight: 700, anchor: "start", max: titleWidth }),
+      mark && glyph(mark, left + 38 + titleWidth, middle - 10, 16, colour, leads ? colour : "none"),
       wordsView(status, left, middle + 15, "start", room),
     ] : layout.head < TWO_LINES_FROM && !isNarrow ? [
       glyph(up ? "broker" : "cross", left + 12, card.y + 22, 26, colour),
@@ -89,7 +97,8 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
  * @param {Box} card
  */
 function headView(t, { event, layout, columns, recording, cast, count, leader }, card) {
-  const [right, y] = [card.x + card.w - 12, card.y + 26];
+  const size = layout.head < TWO_LINES_FROM ? 12 : 13;
+  const [right, y] = [card.x + card.w - 12, card.y + layout.head / 2 + 1];
   const room = right - layout.buttonsEnd - 6;
   if (room < 60) return null;
   const local = cast.recent(leader, count)
@@ -99,8 +108,8 @@ function headView(t, { event, layout, columns, recording, cast, count, leader },
   const isOver = done && ["error", "fault"].includes(chipOf(done, recording).kind)
     && local.some(({ kind, index }) => kind === "append" && index > done.index);
   if (done && !isOver) {
-    const spec = fitChip(chipOf(done, recording), room);
-    return chip(spec, right - chipWidth(spec) / 2, y);
+    const spec = fitChip(chipOf(done, recording), room, size);
+    return chip(spec, right - chipWidth(spec, size) / 2, y, size);
   }
   return columns.first > 0 && layout.rows.length === 1 && label(
     t("stage.earlier", { n: columns.shown[0]?.from }), right, y,
@@ -171,13 +180,26 @@ function captionView(title, lines, box, anchor) {
 }
 
 /**
- * Explains the looks of a record that last longer than the sentence about them.
+ * Explains the looks of a record that last longer than the sentence about them. A lesson explains
+ * a hollow cell only while there is one.
  * @param {Translate} t
+ * @param {Moment} moment
  * @param {Box} box
- * @param {{ hasDisk: boolean, isCluster: boolean }} story
  */
-export function legendView(t, { x, y, w }, { hasDisk, isCluster }) {
-  const names = [...hasDisk ? ["disk", "cache"] : [], ...isCluster ? ["uncommitted"] : []];
+export function legendView(t, { layout, cast: { uses }, logs }, box) {
+  const hasHollow = logs.some(({ copies }) => [...copies.values()]
+    .some(({ committed, standing }) => !committed && standing !== "lost"));
+  const names = uses.has("disk") ? ["disk", "cache"] : [];
+  if (layout.isCluster && (hasHollow || !uses.has("lesson"))) names.push("uncommitted");
+  return part(layout, "legend", swatchesView, t, names, box);
+}
+
+/**
+ * @param {Translate} t
+ * @param {string[]} names
+ * @param {Box} box
+ */
+function swatchesView(t, names, { x, y, w }) {
   return names.map((name, i) => {
     const swatch = { x, y: y + 3 + i * 19, w: 16, h: 11 };
     return [

@@ -41,8 +41,8 @@ export class Cast {
     this.absent = new Set();
     /** @type {Set<number>} the steps in which a broker recognises a retry */
     this.dedupSteps = new Set();
-    /** the highest min bytes of a fetch */
-    this.minBytes = 0;
+    /** the highest min bytes or max bytes of a fetch */
+    this.fetchLimit = 0;
     /** @private */
     this.events = recording.events;
     /** @private how many of them it has read; -1 before the first time */
@@ -229,7 +229,7 @@ export class Cast {
     } else if (table === "segments" && Number(set.baseOffset) > 0) this.uses.add("segments");
     else if (table === "fetches" && (set.maxBytes !== null || Number(set.minBytes) > 1)) {
       this.uses.add("fetch-limits");
-      this.minBytes = Math.max(this.minBytes, set.minBytes ?? 0);
+      this.fetchLimit = Math.max(this.fetchLimit, set.minBytes ?? 0, set.maxBytes ?? 0);
     } else if (table === "records" && !set.marker && this.names.size < 50) {
       for (const name of partsOf(set)) this.names.add(name);
     }

@@ -140,7 +140,7 @@ export function cellsView(t, moment, log, selected, motion) {
   /** @param {Copy} copy */
   const extrasOf = (copy) => {
     const pointer = isPointing && event?.records.includes(copy.record) ? "indigo" : "";
-    const hasAge = row.captions !== null && !isRemoved(copy);
+    const hasAge = moment.cast.uses.has("ages") && row.captions !== null && !isRemoved(copy);
     return { ring: copy.record === selected ? "ink" : pointer,
       age: hasAge ? ageOf(t, moment, copy) : "", ageY: row.captions ?? 0 };
   };

@@ -36,6 +36,9 @@ const hollow = (text) => ({ text, fill: "sheet", stroke: "line" });
 const number = (text) => ({ text, fill: "floor" });
 /** @type {(text: string) => Link} */
 export const chosen = (text) => ({ text, fill: "indigo-bg", stroke: "indigo", colour: "indigo" });
+/** @type {(t: Translate, key: string | null, tint: string) => Link} */
+const keyLink = (t, key, tint) => key === null ? hollow(t("stage.chain.keyless"))
+  : { text: key || '""', fill: tint, stroke: "soft" };
 /** @type {(text: string) => Chain} */
 const unknown = (text) =>
   ({ key: hollow(text), hash: hollow(text), remainder: hollow(text), result: hollow(text) });
@@ -70,13 +73,23 @@ function chainsOf(t, { state, recording }, send, isAsked) {
         hash: number(by === "hash" ? `${hash}` : t(`stage.chain.by.${by}`)),
         remainder: number(indexOf(partition)) },
       ...by !== "hash" && { remainder: null },
-      key: key === null ? hollow(t("stage.chain.keyless"))
-        : { text: key || '""', fill: tintOf(recording, record), stroke: "soft" },
+      key: keyLink(t, key, tintOf(recording, record)),
       value: send.records.length === 1 && value || "",
       before: before && { count: before.count, remainder: faded(indexOf(before.partition)),
         result: faded(`P${indexOf(before.partition)}`) },
     };
   }) ?? [];
+}
+
+/**
+ * Returns a blank chain, unless the producer has sent to the only partition that there is.
+ * @type {(t: Translate, moment: Moment, id: string) => Chain}
+ */
+function chainWithoutChoice(t, { state, recording }, id) {
+  const [record, last] = [...state.records].findLast(([, { producer }]) => producer === id) ?? [];
+  if (!last || state.partitions.size > 1) return unknown("");
+  return { key: keyLink(t, last.key, tintOf(recording, record)), remainder: null,
+    hash: number(t("stage.chain.only")), result: chosen("P0"), partition: last.partition };
 }
 
 /**
@@ -159,7 +172,8 @@ export function chainView(t, moment, id, card, icon) {
   const { count = cast.topics.size > 1 ? "N" : state.partitions.size, total = 0, actor = id } =
     rowSetBy(send, "placements") ?? {};
   const chains = send ? chainsOf(t, moment, send, isAsked)
-    .slice(0, isNarrow ? CHAIN.most : Math.floor((card.h - 60) / 38)) : [unknown("")];
+    .slice(0, isNarrow ? CHAIN.most : Math.floor((card.h - 60) / 38))
+    : [chainWithoutChoice(t, moment, id)];
   const inner = { ...card, x: card.x + 8, y: card.y + (isNarrow ? CHAIN.head : 66),
     w: card.w - 16 };
   const { shapes, ends } = !isNarrow && chains.length === 1 && chains[0]

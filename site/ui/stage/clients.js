@@ -23,8 +23,8 @@ function producerLines(t, moment, id) {
   const [last] = moment.cast.recent(id, moment.count, 1);
   return [
     epoch !== null && { text: `id ${transactionalId} · ${short}`, short, colour: "ink" },
-    zombie && say(t, "txn.zombie", "cut"),
-    say(t, `txn.${status}`, status === "fenced" || status === "failed" ? "cut"
+    zombie && say(t, "stage.txn.zombie", "cut"),
+    say(t, `stage.txn.${status}`, status === "fenced" || status === "failed" ? "cut"
       : status === "idle" ? "soft" : "indigo", { n }),
     ...last?.error && last.fate !== "dropped" ? [strong(last.label, "differs")]
       : usual.filter(({ colour }) => colour === "cut" || colour === "differs"),
@@ -54,7 +54,7 @@ function consumerLines(t, moment, id) {
     moment.cast.transactional.size === 0 // the short form would seem to be about offsets
       ? { text: isolation, short: t("stage.role.consumer"), colour: "soft" }
       : { text: isolation, short: isolation.replace("read_", ""), colour: "ink" },
-    isHeldBack(state, id) && say(t, "reader.held", "differs"),
+    isHeldBack(state, id) && say(t, "stage.reader.held", "differs"),
     // A member's partitions matter less here than what it has read.
     ...usual.sort((a, b) => Number(!a.isStrong) - Number(!b.isStrong)),
   ];
@@ -66,7 +66,7 @@ function linesOf(t, moment, id) {
   const actor = state.actors.get(id);
   if (!actor) return [];
   if (!cast.uses.has("transactions")) return clientStatus(t, moment, id);
-  if (!actor.up && !state.members.has(id)) return [say(t, "member.crashed", "soft")];
+  if (!actor.up && !state.members.has(id)) return [say(t, "stage.member.crashed", "soft")];
   const lines = (cast.producers.includes(id) ? producerLines : consumerLines)(t, moment, id);
   return lines.flatMap((each) => each || []);
 }

@@ -1,4 +1,4 @@
-// Which of a broker's inner workings the stage draws. A lesson shows only those that its story is
+// Which of Kafka's inner workings the stage draws. A lesson shows only those that its story is
 // about, because the reader may not have met the others.
 
 /** @import { Recording } from "../player/recording.js" */
@@ -15,7 +15,8 @@ const leavesCached = ({ story }) => story.steps.some((events) =>
   events.findLast(({ kind }) => kind === "append" || kind === "fsync")?.kind === "append");
 
 /**
- * Adds "disk" (the bar and the page cache), "watermark" and "sequences" to what a cast uses.
+ * Adds "disk" (the bar and the page cache), "watermark", "sequences", "lag" and "generation" to
+ * what a cast uses, and "lesson" for the arrangers.
  * @param {Cast} cast
  * @param {Recording} recording
  * @param {boolean} isLesson
@@ -31,4 +32,10 @@ export function chooseDetail({ uses, brokers }, recording, isLesson) {
   if (hasDisk || brokers.length > 1 || uses.has("transactions")) uses.add("watermark");
   // In step mode a script asks for sequence numbers. In Kafka mode they are the default.
   if (!isKafkaMode || uses.has("refuse")) uses.add("sequences");
+  // A group's story is about its progress, about how it shares the work, or about its protocol.
+  const isAboutProgress = uses.has("commits") && !uses.has("revoke");
+  const isAboutProtocol = !uses.has("process") || uses.has("evict");
+  if (!isLesson || isKafkaMode || isAboutProgress) uses.add("lag");
+  if (!isLesson || isAboutProtocol) uses.add("generation");
+  if (isLesson) uses.add("lesson");
 }

@@ -70,7 +70,7 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
     const offset = Number(replica.highWatermark);
     const short = t("stage.flag.hw", { offset });
     flags.push({ id: "hw", offset, side: -1, isAbove: true, colour: leads ? "ink" : "soft",
-      isSolid: leads, texts: leads ? [t("stage.flag.watermark", { offset }), short] : [short] });
+      isSolid: leads, texts: [t("stage.flag.watermark", { offset }), short] });
   }
   if (!leads || !cast.uses.has("assignments")) return flags;
 

@@ -46,7 +46,9 @@ export function groupView(t, name, group, box, cast) {
   const isCompact = box.w < 160;
   const inset = isCompact ? 5 : 8;
   const [left, right] = [box.x + inset, box.x + box.w - inset];
-  const generation = group ? t(`stage.generation.${box.w < 200 ? "short" : "long"}`, group) : "";
+  const shows = (/** @type {string} */ detail) => cast?.uses.has(detail) ?? true;
+  const generation = group && shows("generation")
+    ? t(`stage.generation.${box.w < 190 ? "short" : "long"}`, group) : "";
   const state = group && fitChip(stateChip(t, group.state), box.w - 2 * inset, 12);
   const detail = { colour: "soft", anchor: /** @type {const} */ ("end") };
   const max = right - left - measure(generation, 12, 400) - 4;
@@ -57,7 +59,7 @@ export function groupView(t, name, group, box, cast) {
     label(generation, right, box.y + 11, detail),
     state && [chip(state, isCompact ? box.x + box.w / 2 : left + chipWidth(state, 12) / 2,
       box.y + 30, 12),
-    !isCompact && label(t("stage.lag", { n: group.lag }), right, box.y + 30,
+    !isCompact && shows("lag") && label(t("stage.lag", { n: group.lag }), right, box.y + 30,
       { ...detail, max: right - left - chipWidth(state, 12) - 4 })]);
 }
 
@@ -82,12 +84,12 @@ export function groupView(t, name, group, box, cast) {
 export function tile(spec, box) {
   const { name, look, lines, icon, corner, more = "", isActive, isSteady, reserved = 0 } = spec;
   const [fill, outline, dashes, mark] = LOOKS[look];
-  const isLarge = box.h >= 70 && box.w - reserved >= 170;
+  const isLarge = box.h >= 78 && box.w - reserved >= 170;
   const pitch = isLarge ? 17 : box.h >= 64 ? 15 : 14;
   const inset = isLarge ? 46 : 36;
   const left = box.x + (icon ? inset : 5);
   const max = box.x + box.w - reserved - left - 3;
-  const most = Math.floor((box.h - 19) / pitch);
+  const most = Math.floor((box.h - (isLarge ? 26 : 19)) / pitch);
   const shown = lines.slice(0, most);
   const top = box.y + box.h / 2 - pitch / 2 * (isSteady ? most : shown.length) - 0.5;
   const small = icon ? "" : mark || corner;

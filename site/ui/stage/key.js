@@ -75,7 +75,7 @@ function consumerMarks(t) {
     redone: strip({ kind: "repeated", times: 2 }, { kind: "again" }),
     skipped: strip({ kind: "skipped" }, { kind: "dropped" }),
     card: tile({ name: "k1", look: "plain", icon: "consumer", lines: [
-      { text, colour: "indigo", isFlag: true }, say(t, "status.processed", "same", { n: 1 }),
+      { text, colour: "indigo", isFlag: true }, say(t, "stage.status.processed", "same", { n: 1 }),
     ] }, card),
   };
 }
@@ -120,7 +120,7 @@ function transactionMarks(t) {
   /** @type {(name: string, look: Tile["look"], ...lines: Words[]) => Child} */
   const client = (name, look, ...lines) => tile({ name, look, lines }, box);
   const epoch = { text: t("stage.epoch", { epoch: 0 }), colour: "ink" };
-  const open = say(t, "txn.open", "indigo", { n: 1 });
+  const open = say(t, "stage.txn.open", "indigo", { n: 1 });
   const [left, right] = [{ ...box, w: box.w / 2 - 5 }, { ...box, x: X + 5, w: box.w / 2 - 5 }];
   return {
     open: ending("open"),
@@ -132,9 +132,10 @@ function transactionMarks(t) {
     stable: flagged(["lso", "hw", "end"].map((name) => t(`stage.bound.${name}.short`))
       .join(" = ").concat(" 2"), "ink", true, -1),
     isolation: client("kitchen", "plain", { text: "read_committed", colour: "ink" },
-      say(t, "reader.held", "differs"), say(t, "reader.dropped", "cut", { records: "tea", n: 1 })),
+      say(t, "stage.reader.held", "differs"),
+      say(t, "stage.reader.dropped", "cut", { records: "tea", n: 1 })),
     transactional: client("till", "plain", epoch, open),
-    zombie: client("till", "out", epoch, say(t, "txn.zombie", "cut"), open),
+    zombie: client("till", "out", epoch, say(t, "stage.txn.zombie", "cut"), open),
     state: [rect({ ...box, y: 2, h: HEIGHT - 4 }, 10, "sheet", "line"),
       entriesView(transactionEntries(t, "till", { state: "PrepareCommit", epoch: 1,
         partitions: ["orders-0", "bills-0"], marked: ["orders-0"], offsets: "none" }),
@@ -217,7 +218,7 @@ function marks(t) {
     },
     log: {
       watermark: flagged(t("stage.flag.watermark", { offset: 2 }), "ink", true, -1),
-      follower: flagged(t("stage.flag.hw", { offset: 2 }), "soft", false, -1),
+      follower: flagged(t("stage.flag.watermark", { offset: 2 }), "soft", false, -1),
       committed: flagged(t("stage.flag.committed", { offset: 1 }), "indigo", false, 1),
       overview: overviewBar({ end: 100, kept: [0, 100], unread: [30, 100], shown: [85, 100],
         flags: [{ id: "", offset: 30, texts: [t("stage.flag.position", { offset: 30 })], side: 1,

@@ -73,7 +73,7 @@
  * @property {number} [overStart] where that line begins, if not with the cells
  * @property {number[]} flags the committed offsets
  * @property {number} [flagSize] of their text
- * @property {number | null} captions the age of each record
+ * @property {number | null} captions the age of each record, or else the name of its batch
  * @property {number | null} note
  */
 

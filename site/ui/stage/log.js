@@ -16,19 +16,30 @@ import { measure } from "./text.js";
 /** @import { Motion } from "./motion.js" */
 
 /**
- * Draws a bracket over each batch of two or more records in view.
+ * Draws a bracket over each batch of two or more records in view. Beside a producer's buffer,
+ * where batches are the subject, every batch has a named bracket under it.
+ * @param {Translate} t
  * @param {Moment} moment
  * @param {Log} log
  */
-function batchesView({ state, columns, layout }, log) {
+function batchesView(t, { state, columns, layout, cast }, log) {
   const y = log.row.y - (layout.rows.length > 1 ? 4 : 7);
+  const captionY = cast.uses.has("ages") ? null : log.row.captions;
   const ids = new Set(columns.shown.map((column) => copyAt(log, column)?.batch ?? ""));
   return [...ids].map((id) => {
     const batch = state.batches.get(id);
-    if (!batch || batch.baseOffset === batch.lastOffset) return null;
+    if (!batch) return null;
     const from = columns.boundary(Number(batch.baseOffset)).x + 6;
     const to = columns.boundary(Number(batch.lastOffset) + 1).x - 6;
-    return line([[from, y + 3], [from, y], [to, y], [to, y + 3]], "line");
+    const n = Number(batch.lastOffset) - Number(batch.baseOffset) + 1;
+    if (captionY === null) {
+      return n > 1 && line([[from, y + 3], [from, y], [to, y], [to, y + 3]], "line");
+    }
+    const foot = captionY - 4;
+    const names = [...n > 1 ? [t("stage.batch.of", { n })] : [], t("stage.batch.one")];
+    return h("g", { "data-bracket": n },
+      line([[from, foot - 4], [from, foot], [to, foot], [to, foot - 4]], "indigo", 2),
+      label(names, (from + to) / 2, foot + 10, { colour: "indigo", weight: 600, max: to - from }));
   });
 }
 
@@ -82,7 +93,8 @@ function nameView(t, moment, { row, replica }) {
     ({ ...commit, lag: Math.max(Number(replica.highWatermark) - Number(commit.offset), 0) }))]
     .filter(({ partition }) => partition === replica.partition);
   const n = (lags.find((each) => each.group === group) ?? lags[0])?.lag;
-  const lag = n !== undefined && (!cast.uses.has("transactions") || cast.uses.has("members"))
+  const lag = n !== undefined && cast.uses.has("lag")
+    && (!cast.uses.has("transactions") || cast.uses.has("members"))
     && (height >= 30 || row.flags.length > 0) && t("stage.lag", { n });
   const middle = y + Math.max(height / 2, lag ? 14 : 0);
   const border = (row.over ?? y + 4) - 9;
@@ -119,7 +131,7 @@ function shortLogView(t, { layout, columns, isExcerpt }, { row, copies, replica 
 export function logView(t, moment, log, selected, motion) {
   const placed = placeFlags(t, moment, log);
   const layers = [nameView(t, moment, log), windowView(moment, log),
-    segmentsView(t, moment, log, placed), batchesView(moment, log),
+    segmentsView(t, moment, log, placed), batchesView(t, moment, log),
     cellsView(t, moment, log, selected, motion), shortLogView(t, moment, log),
     flagsView(moment, log.id, placed, motion), noteView(t, moment, log)];
   return h("g", { "data-log": log.id }, layers.map((layer) => layer && h("g", null, layer)));

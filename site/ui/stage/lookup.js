@@ -126,7 +126,7 @@ export function lookupView(t, { batches, segments }, lookup, isDone, box) {
         { ...strip, x: span.x + 1, w: Math.max(span.end - span.x - 2, 2) });
     }),
     isDone && [pathView(t, lookup, strip, xOf(entries[entry ?? -1]?.pos ?? 0), (x + end) / 2),
-      wordsView(say(t, "index.read", "indigo", lookup), meter.x - 6, box.y + 13, "end",
+      wordsView(say(t, "stage.index.read", "indigo", lookup), meter.x - 6, box.y + 13, "end",
         meter.x - box.x - measure(title, 12, 700) - 12),
       rect(meter, 3, "sheet", "indigo"),
       rect({ ...meter, w: meter.w * Math.min(bytesRead / segmentBytes, 1) }, 3, "indigo"),

@@ -37,7 +37,7 @@ function verdictOf(t, { waiting }, fetch) {
   const name = fetch.outcome ?? (parked ? "waiting" : "asked");
   const colour = name === "oversized" || name === "expired" ? "differs" : "indigo";
   return { bytes, isAsked: name === "asked",
-    words: say(t, `sizes.${name}`, colour, { ...fetch, bytes }) };
+    words: say(t, `stage.sizes.${name}`, colour, { ...fetch, bytes }) };
 }
 
 /**
@@ -116,7 +116,7 @@ export function sizesView(t, moment, box) {
     : bytes > 0 && had === 0 ? whole // the log has lost those batches since
       : [...had > MOST ? whole : barsOf(batches.slice(0, had), look),
         ...barsOf(batches.slice(had, Math.max(had + 1, few)), isAsked ? "plain" : "left")];
-  const leastSpan = cast.peers.length > 0 ? cast.minBytes * 1.25 : 0;
+  const leastSpan = cast.peers.length > 0 ? Math.min(cast.fetchLimit * 1.25, SPAN.most) : 0;
   return [barsView(bars, limitsOf(t, fetch), { ...box, y: box.y + 28, h: 34 }, leastSpan),
     words ? wordsView(words, box.x, box.y + 77, "start", box.w)
       : label(t("stage.sizes.title"), box.x, box.y + 13, { colour: "soft", anchor: "start" })];

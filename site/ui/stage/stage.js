@@ -70,7 +70,7 @@ const SETTLES = 0.6;
 const FULL_SIZE = { width: 860, height: 320 };
 /** A log of this many offsets has an overview, if a consumer has a place in it. */
 const LONG_LOG = 12;
-/** The least height of a lesson's picture with consumers. */
+/** The least height of a lesson's picture with consumers, or with several brokers. */
 const LESSON_HEIGHT = 340;
 
 /** @param {Cast} cast */
@@ -175,7 +175,8 @@ export class Stage extends Canvas {
   height(width) {
     if (!this.story) return STANDARD_HEIGHT;
     const { cast, arrange } = this.story;
-    const height = this.isLesson && cast.consumers.length > 0 ? LESSON_HEIGHT - footOf(cast) : 0;
+    const isTall = cast.consumers.length > 0 || cast.brokers.length > 1;
+    const height = this.isLesson && isTall ? LESSON_HEIGHT - footOf(cast) : 0;
     return this.keep("height", [width], () => footOf(cast)
       + arrange(cast, { width, height, faults: 0, hasMemberButtons: false }).height);
   }
@@ -300,7 +301,7 @@ export class Stage extends Canvas {
    */
   actors(moment, messages) {
     const { t, icons } = this;
-    const { width, height, cards, legend, isCluster, groups, lists, outside } = moment.layout;
+    const { width, height, cards, legend, groups, lists, outside } = moment.layout;
     return h("g", null, rect({ x: 0, y: 0, w: width, h: height }, 0, "floor"),
       h("g", null, groups?.map(({ group, box }) =>
         groupView(t, group, moment.state.groups.get(group), box, moment.cast)),
@@ -311,8 +312,7 @@ export class Stage extends Canvas {
       h("g", null, axisView(t, moment), this.panelView(moment)),
       moment.hasCoordinator && coordinatorView(t, moment),
       h("g", null, applicationsView(moment), outside && outsideView(t, moment, outside)),
-      legend && this.keep("legend", [legend], () => h("g", null,
-        legendView(t, legend, { isCluster, hasDisk: moment.cast.uses.has("disk") }))),
+      legend && legendView(t, moment, legend),
       messages.resting);
   }
 }

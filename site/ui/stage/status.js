@@ -17,8 +17,8 @@ export const strong = (text, colour) => ({ text, colour, isStrong: true });
  * @type {(t: Translate, key: string, colour: string, values?: object) => Words}
  */
 export const say = (t, key, colour, values) => {
-  const text = t(`stage.${key}`, values);
-  return { ...strong(text, colour), short: t(`stage.${key}.short`, values) || text };
+  const text = t(key, values);
+  return { ...strong(text, colour), short: t(`${key}.short`, values) || text };
 };
 
 /**
@@ -34,7 +34,7 @@ export function wordsView(words, x, y, anchor, max, size = 12) {
   const forms = [text, short].flat();
   const weight = isStrong ? 700 : 400;
   if (!isFlag) return label(forms, x, y, { size, colour, weight, anchor, max });
-  const shown = forms.find((form) => measure(form, size) + 4 <= max) ?? forms.at(-1) ?? "";
+  const shown = forms.find((form) => measure(form, size) + 14 <= max) ?? forms.at(-1) ?? "";
   const w = Math.min(measure(shown, size) + 10, max);
   const left = x - w * { start: 0, middle: 0.5, end: 1 }[anchor];
   return h("g", { "data-position": text },
@@ -73,15 +73,15 @@ function about(t, { state }, key, colour, records) {
   const n = records.length;
   if (n === 0) return null;
   const names = [...new Set(records.map((id) => state.records.get(id)?.name ?? ""))];
-  const isShared = names.length === 1 && (n > 1 || key.startsWith("reader")
+  const isShared = names.length === 1 && (n > 1 || key.includes(".reader.")
     && [...state.records.values()].filter(({ name }) => name === names[0]).length > 1);
   const [text = "", ...short] = [
     !names.some((name) => /^\d/.test(name))
       && (isShared ? `${n} × ${names[0]}` : n <= 2 && names.join(", ")),
     t(n === 1 ? "stage.status.one" : "stage.status.several", { n }),
-  ].flatMap((each) => each ? t(`stage.${key}`, { records: each, n }) : []);
+  ].flatMap((each) => each ? t(key, { records: each, n }) : []);
   return { ...strong(text, colour),
-    short: [...short, t(`stage.${key}.short`, { n }) || t(`stage.${key}`, { records: n, n })] };
+    short: [...short, t(`${key}.short`, { n }) || t(key, { records: n, n })] };
 }
 
 /**
@@ -110,7 +110,7 @@ export function troublesOf(t, { actors, partitions, replicas }, replica) {
   const { killed, stopped, fenced } = actors.get(actor) ?? {};
   const { elr, leaderless } = partitions.get(partition) ?? {};
   if (!elr || role === "leader" || role === "in-sync" && !leaderless) return null;
-  if (role === "zombie") return say(t, "status.zombie", "differs");
+  if (role === "zombie") return say(t, "stage.status.zombie", "differs");
   const isEligible = elr.includes(actor) && replicas.size > partitions.size; // it has rivals
   const isDown = role === "offline";
   const [first = t("stage.status.lagging"), second] = [
@@ -176,7 +176,7 @@ function membership(t, moment, id) {
   const { status, frozen, lag, group = "" } = state.members.get(id) ?? {};
   const recent = cast.recent(id, count);
   /** @type {(name: string, colour: string, list?: string) => Words} */
-  const member = (name, colour, list) => say(t, `member.${name}`, colour, { list });
+  const member = (name, colour, list) => say(t, `stage.member.${name}`, colour, { list });
   if (!state.actors.get(id)?.up) {
     const end = recent.find(({ kind }) => kind === "stop" || kind === "kill");
     return [member(end?.kind === "stop" ? "left" : "crashed", "soft")];
@@ -185,6 +185,7 @@ function membership(t, moment, id) {
   const [owned, moving, stale] = ["owned", "moving", "stale"].map((standing) =>
     assignments.filter((each) => each.standing === standing)
       .map(({ partition }) => cast.labelOf(partition)).sort().join(" "));
+  const lagText = cast.uses.has("lesson") ? "" : ` · ${t("stage.lag", { n: lag })}`;
   const commit = recent.find(({ kind, step }) =>
     ["offset-commit", "refuse"].includes(kind) && step === recent[0]?.step);
   return [
@@ -192,8 +193,7 @@ function membership(t, moment, id) {
     status === "out" ? member("out", "cut") : null,
     stale ? member("stale", "cut", stale) : null,
     frozen ? member("frozen", "indigo") : null,
-    owned ? { text: `${owned} · ${t("stage.lag", { n: lag })}`, short: owned, colour: "ink" }
-    : null,
+    owned ? { text: owned + lagText, short: owned, colour: "ink" } : null,
     moving ? member("moving", "ink", moving)
       : status === "waiting" && state.groups.get(group)?.state === "CompletingRebalance"
         ? member("syncing", "ink") : status === "waiting" || status === "idle" || status === "new"
@@ -242,7 +242,7 @@ function losses(t, moment, id) {
   for (const [record, row] of moment.state.records) {
     if (row.producer === id && isLost(row)) lost.push(record);
   }
-  return about(t, moment, "status.lost", "cut", lost);
+  return about(t, moment, "stage.status.lost", "cut", lost);
 }
 
 /**
@@ -255,10 +255,10 @@ function callbacks(t, moment, id) {
   for (const [record, { producer, acknowledged, exception }] of moment.state.records) {
     if (producer === id) (exception ? failed : acknowledged ? acked : waiting).push(record);
   }
-  return [about(t, moment, "status.failed", "differs", failed),
+  return [about(t, moment, "stage.status.failed", "differs", failed),
     moment.cast.uses.has("buffer-panel") ? null
-      : about(t, moment, "status.pending", "ink", waiting),
-    about(t, moment, "status.acked", "same", acked)];
+      : about(t, moment, "stage.status.pending", "ink", waiting),
+    about(t, moment, "stage.status.acked", "same", acked)];
 }
 
 /**
@@ -269,7 +269,8 @@ function counts(t, { state: { senders, totals } }, id) {
   const { buffered = 0, inFlight = 0, retrying = 0, blocked = 0 } = senders.get(id) ?? {};
   const own = senders.size === 1 && senders.has(id) ? totals.get("all") : undefined;
   /** @type {(name: string, colour: string, n?: number) => Words[]} */
-  const line = (name, colour, n) => n ? [say(t, `status.${name}`, colour, { records: n, n })] : [];
+  const line = (name, colour, n) =>
+    n ? [say(t, `stage.status.${name}`, colour, { records: n, n })] : [];
   return [...line("lost", "cut", own?.lost), ...line("failed", "differs", own?.failed),
     ...line("pending", "ink", buffered + inFlight + retrying + blocked),
     ...line("acked", "same", own?.acknowledged)];
@@ -289,8 +290,8 @@ function outcome(t, moment, id) {
     && ![...state.waiting.values()].some(({ from }) => from === id);
   if (last.fate === "dropped" || isOver) return strong(t("stage.status.unanswered"), "ink");
   if (last.error !== null) return strong(last.label, "differs");
-  if (last.request !== null) return about(t, moment, "status.acked", "same", last.records);
-  const sent = about(t, moment, "status.sent", "ink", last.records);
+  if (last.request !== null) return about(t, moment, "stage.status.acked", "same", last.records);
+  const sent = about(t, moment, "stage.status.sent", "ink", last.records);
   return sent && { ...sent, isStrong: false };
 }
 
@@ -303,8 +304,9 @@ function work(t, moment, id) {
   const n = times.get(repeated[0] ?? "");
   /** @type {(name: string, colour: string, records?: string[]) => Words | null} */
   const count = (name, colour, records = []) => about(t, moment,
-    `${moment.cast.uses.has("transactions") ? "reader" : "status"}.${name}`, colour, records);
-  const again = about(t, moment, "status.repeats", "differs", repeated);
+    moment.cast.uses.has("transactions") ? `stage.reader.${name}` : `stage.status.${name}`,
+    colour, records);
+  const again = about(t, moment, "stage.status.repeats", "differs", repeated);
   const first = moment.state.records.get(repeated[0] ?? "")?.name;
   /** @param {"skipped" | "polled" | "processed" | "dropped" | "repeated"} field */
   const having = (field) => reads.filter((read) => read[field]).map(({ record }) => record);
@@ -317,7 +319,7 @@ function work(t, moment, id) {
       text: t(n === 2 ? "stage.status.twice" : "stage.status.repeated", { records: first, n }) }
     : again,
     // Another member of its group has processed these as well.
-    again ? null : about(t, moment, "status.shared", "differs", having("repeated")),
+    again ? null : about(t, moment, "stage.status.shared", "differs", having("repeated")),
     count("skipped", "cut", having("skipped")),
     answer?.error ? strong(answer.label, "differs") : null,
     positions(t, moment, id),

@@ -6,7 +6,7 @@
 import { clamp, detour, middleOf, rightOf } from "../geometry.js";
 import { BUTTON } from "../layout.js";
 import { measure } from "../text.js";
-import { isTight } from "./panel.js";
+import { hasPile, isTight } from "./panel.js";
 
 /** @import { Cast } from "../cast.js" */
 /** @import { Box, Point } from "../geometry.js" */
@@ -26,7 +26,7 @@ const HEAD = 50;
 /** A head without buttons can be one line. */
 const LOW_HEAD = 30;
 /** The tallest card among several brokers. */
-const MAX_BROKER = 136;
+const MAX_BROKER = 160;
 /** Buttons under a title: the least height of the card, their width, and the shift of each. */
 const STACKED = { from: 108, title: 134, lift: 26 };
 
@@ -43,7 +43,7 @@ export const hasCommits = ({ uses }) => uses.has("commits") || uses.has("pending
 function linesOf(cast) {
   const has = (/** @type {string[]} */ ...names) => names.some((name) => cast.uses.has(name));
   const over = has("segments", "watermark") ? 16 : 0;
-  const captions = has("ages") ? 17 : 0;
+  const captions = has("ages") ? 17 : hasPile(cast) ? 23 : 0;
   const flags = hasCommits(cast) ? FLAGS + 3 : 0;
   const note = has("windows", "swap", "batch-bytes") ? 22 : 0;
   return { over, captions, flags, note, sum: over + captions + flags + note + 30 };
@@ -104,7 +104,7 @@ export function stackBrokers(cast, plan) {
   const area = shrink(plan, pitch * brokers.length - gap);
   const rows = brokers.map((broker, i) => {
     const card = { ...area, y: area.y + i * pitch, h: pitch - gap };
-    const h = Math.min(card.h - 20 - under, plan.isNarrow ? 62 : 80);
+    const h = Math.min(card.h - 20 - under, plan.isNarrow ? 62 : 92);
     const y = card.y + 20 + (card.h - 20 - under - h) / 2;
     return { broker, index: 0, card, y, h, over: y - 10, captions: null, note: null,
       flags: under > 10 ? [y + h + 16] : [] };
@@ -169,7 +169,8 @@ export function placeCards(cast, plan, { area, rows, axis, head = HEAD }, widths
   // A tall card has two buttons under its title, which leaves more width for the log.
   const isStacked = isCluster && !isNarrow && faults > 0 && faults <= 2
     && Number(rows[0]?.card.h) >= STACKED.from;
-  const title = isStacked ? STACKED.title : isCluster ? (isNarrow ? 76 : 114)
+  const hasWideTitle = isStacked || isCluster && !isNarrow && faults === 0;
+  const title = hasWideTitle ? STACKED.title : isCluster ? (isNarrow ? 76 : 114)
     : Math.min(isNarrow ? 116 : 136, area.w - faults * BUTTON.w - 2);
   const isFolded = faults > 0 && !isStacked && (!isCluster ? title < 60
     : isNarrow || area.w - title - faults * BUTTON.w < 170);
@@ -183,7 +184,8 @@ export function placeCards(cast, plan, { area, rows, axis, head = HEAD }, widths
   const room = rightOf(area) - start - (isCompact || isCluster && isNarrow ? 4 : 14);
   // Tall cells may be wide as well, but a short log keeps spare slots, which spoil no guess.
   const square = isNarrow && width < COMPACT_BELOW ? 0 : (rows[0]?.h ?? 0) * 1.05;
-  const most = Math.max(isCluster ? 60 : widths.most, Math.min(square, room / 4));
+  const fewest = rows.length > 1 ? 3 : 4;
+  const most = Math.max(isCluster ? 60 : widths.most, Math.min(square, room / fewest));
   const slots = slotsFor(cast, room, isCompact, { ...widths, most });
   const cards = new Map(cast.brokers.map((id, i) => [id, rows[i]?.card ?? area]));
   const solids = [area];

@@ -80,7 +80,7 @@ function marginsOf(cast, width, hasStrips) {
       right: isCluster ? 84 : hasStrips ? GUTTER : 6,
     };
   }
-  const side = clamp(Math.round(width * 0.25), 192, 250);
+  const side = clamp(Math.round(width * 0.25), 196, 250);
   const margins = { top: isCluster ? 26 : 12, bottom: 12, left: side, right: isCluster ? 112 : 24 };
   if (hasPile(cast)) margins.left = PILE.w + 104;
   if (hasStrips) margins.right = 156;
@@ -158,7 +158,7 @@ function circles(cards, menu, clients, isProducer) {
       (_, i) => narrowCircle(cards, (isProducer ? menu : area.y + area.h) + 26 + i * LINES.h));
   }
   const count = Math.min(clients, 3, Math.floor((height - menu) / 90));
-  const x = isProducer ? 58 : width - 58;
+  const x = isProducer ? 64 : width - 64;
   const pitch = (height - menu - 12) / count;
   const r = [32, 24, 17][count - 1] ?? 17;
   const lines = count === 1 ? 70 : Math.min(pitch - 2 * r - 8, 70);

@@ -16,6 +16,7 @@ import { pastFollowers, producerSide } from "./circles.js";
 /** @import { Moment } from "../moment.js" */
 
 const WIDE_FROM = 860;
+const SHORT_WIDE_FROM = 750;
 const MEMBER_BUTTON = 56;
 const HEADER = 42;
 const COORDINATOR = 28;
@@ -86,23 +87,27 @@ function contentsOf({ groups, coordinator }) {
 function divide(cast, space) {
   const { width } = space;
   const { isCluster, menu } = pagingOf(cast);
-  const isNarrow = width < WIDE_FROM;
+  // A lesson's few records leave room for the producer beside the broker.
+  const isShort = cast.uses.has("lesson") && !isCluster && cast.extent <= 3
+    && cast.producers.length > 0 && width >= SHORT_WIDE_FROM;
+  const isNarrow = width < WIDE_FROM && !isShort;
   const isBeside = !isCluster || width >= CLUSTER_BESIDE_FROM;
   const isCompact = isBeside && width < COMPACT_BELOW;
-  const margin = isCompact ? 3 : width < COMPACT_BELOW ? 6 : 12;
+  const margin = isCompact ? 3 : width < COMPACT_BELOW ? 6 : 16;
   const { tiles, rest } = contentsOf(cast);
   const places = cast.uses.has("members") ? Math.max(tiles, MIN_SEATS) : tiles;
   const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 58);
   const w = isCompact ? clamp(Math.round(width * 0.26), 96, 140)
-    : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : 216;
+    : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : isShort ? 196 : 216;
 
   const hasProducerAbove = isNarrow && cast.producers.length > 0;
   const top = menu + (hasProducerAbove ? 50 : margin) + (isCluster ? 16 : 0);
   const bottom = isBeside ? margin : h + 2 * margin;
   const least = top + cardsHeight(cast, isNarrow, 46) + bottom;
   const height = Math.max(space.height, STANDARD_HEIGHT, least, menu + h + 2 * margin);
-  const aisle = !isBeside ? 0 : isCluster ? 150 : clamp(Math.round(width * 0.18), 56, 116);
-  const left = isNarrow ? margin : 190;
+  const widestAisle = isShort ? 96 : 116;
+  const aisle = !isBeside ? 0 : isCluster ? 150 : clamp(Math.round(width * 0.18), 56, widestAisle);
+  const left = isNarrow ? margin : 180;
   const right = isBeside ? aisle + w + margin : 84;
   const area = { x: left, y: top, w: width - left - right, h: height - top - bottom };
   const column = isBeside
