@@ -93,7 +93,7 @@ for (const [prefix, views] of Object.entries(VIEWS)) {
       .filter((name) => name !== "flags" || prefix === "KlogDemo");
     assert.deepEqual(namesOf(element.cssParts), parts);
     assert.deepEqual(namesOf(element.slots),
-      ["", ...matches(source, /\b(?:slotted\(|lines\(|slot === )"(\w+)"/g)]);
+      ["", ...matches(source, /\b(?:slotted\((?:element, )?|lines\(|slot === )"(\w+)"/g)]);
   });
 
   test(`${tag}: custom properties are those that the style sheets read`, () => {
