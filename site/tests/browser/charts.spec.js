@@ -36,3 +36,21 @@ test("dragging the charts scrubs, and the keys go on from there", async ({ page,
   await element.getByRole("button", { name: /\d duplicated/ }).click();
   await expect(element.locator(".sentence mark")).toHaveText(/tea|n1/);
 });
+
+test("a lesson has one chart, and its totals behind Timeline", async ({ page, site }) => {
+  const { element, t, button } = await openLesson({ page, site },
+    `<klog-playground loading="eager" layout="lesson" views="cluster" controls="run"><pre>
+      config mode=kafka
+      load 2/s
+      wait 5s</pre></klog-playground>`);
+  const totals = element.getByRole("list", { name: t("cluster.charts.totals") });
+  const axis = element.getByRole("slider", { name: t("player.clock") }).first();
+  await axis.press("End");
+  await expect(element.getByText(t("cluster.charts.peak.slowest"))).toBeVisible();
+  await expect(totals).toBeHidden();
+  await button("lesson.timeline").click();
+  await expect(totals).toContainText("10 sent");
+  await axis.press("ArrowLeft");
+  await expect(totals).toContainText("8 sent");
+  expect(await violations(page, "klog-playground")).toEqual([]);
+});

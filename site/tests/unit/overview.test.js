@@ -157,6 +157,14 @@ test("a lesson's picture shows a failed record, and never calls it acked", async
   assert.equal(new RunHistory(recording).finishedWaitAt("producer:till", time).hasFailure, true);
 });
 
+test("a lesson names a consumer's rate and lag only if it falls behind", async () => {
+  const wordsAfter = async (script) =>
+    wordsOf((await play(script, LESSON)).read(), "actor", "consumer:k1").join("; ");
+  const start = "config mode=kafka\nconsumer k1 --group cooks --rate 2/s max.poll.records=1\n";
+  assert.equal(await wordsAfter(`${start}load 1/s\nwait 15s`), "k1; consumer");
+  assert.match(await wordsAfter(`${start}load 5/s\nwait 15s`), /^k1; handles 2\/s; lag \d+/);
+});
+
 test("a leader is new until the next fault or remedy", async () => {
   const { read, recording } = await play(`${CLUSTER}stop A\nwait 1s\nrestart A`, LESSON);
   const restarted = recording.startOf(recording.starts.length - 1);

@@ -1,5 +1,5 @@
-// A lesson's transport in Kafka mode: one row with the buttons and the time axis. The totals and the
-// other charts are behind "Timeline".
+// A lesson's transport in Kafka mode: one row with the buttons and the time axis. The totals and
+// the other charts are behind "Timeline".
 
 import { h } from "../dom.js";
 import { Surface } from "../player/surface.js";

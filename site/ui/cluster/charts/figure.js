@@ -26,13 +26,12 @@ const FORMS = {
   lesson: { left: 20, side: 0, flagY: 69, trackY: 52, top: 52, pitch: 0, foot: 26, size: 12 },
 };
 
-/** @type {(runs: Series[], hasOneChart: boolean) => Chart[]} */
-function chartsOf(runs, hasOneChart) {
+/** @type {(runs: Series[], frame: Frame) => Chart[]} */
+function chartsOf(runs, { isLesson, isCompact, isFile }) {
   if (!runs.some((run) => run.hasLoad)) return [];
-  if (hasOneChart) {
-    const isAboutLag = runs.some((run) => run.hasRisingLag && run.longestWaitMs < SECOND);
-    return [isAboutLag ? "lag" : "slowest"];
-  }
+  // A lag that rises after a stall is only a consequence of it.
+  if (isLesson && runs.some((run) => run.longestWaitMs >= SECOND)) return ["slowest"];
+  if (isCompact && !isFile) return [runs.some((run) => run.hasRisingLag) ? "lag" : "slowest"];
   const hasConsumer = runs.some((run) => run.hasConsumer);
   return hasConsumer ? ["acknowledged", "slowest", "lag"] : ["acknowledged", "slowest"];
 }
@@ -40,7 +39,7 @@ function chartsOf(runs, hasOneChart) {
 /** @type {(frame: Frame, hasCharts: boolean) => keyof typeof FORMS} */
 function formOf({ isLesson, isCompact, isFile, width }, hasCharts) {
   if (isLesson) return "lesson";
-  if (isCompact && !isFile) return "compact";
+  if (isCompact && !isFile) return "compact"; // paper has room for all charts
   return width >= WIDE_FROM && hasCharts ? "wide" : "narrow";
 }
 
@@ -49,8 +48,7 @@ function formOf({ isLesson, isCompact, isFile, width }, hasCharts) {
  * @param {Frame} frame
  */
 export function layoutOf(runs, frame) {
-  const isCompact = Boolean(frame.isCompact && !frame.isFile); // paper has room for all
-  const charts = chartsOf(runs, isCompact);
+  const charts = chartsOf(runs, frame);
   const hasCharts = charts.length > 0;
   const form = formOf(frame, hasCharts);
   const sizes = FORMS[form];
@@ -58,7 +56,7 @@ export function layoutOf(runs, frame) {
   // Two charts share the height that the totals need beside them.
   const pitch = form === "wide" ? Math.floor(sizes.pitch * 3 / charts.length) : sizes.pitch;
   const bottom = sizes.top + charts.length * pitch;
-  const hasCorner = form === "wide" || isCompact && Boolean(frame.buttons);
+  const hasCorner = form === "wide" || form === "compact" && Boolean(frame.buttons);
   const left = hasCorner || form === "lesson" ? sizes.left : hasCharts ? FORMS.narrow.left : 20;
   const peerEnds = frame.peers?.map((peer) => frame.startMs + peer.endMs - peer.startMs) ?? [];
   const range = { ...frame, endMs: Math.max(frame.endMs, ...peerEnds) };

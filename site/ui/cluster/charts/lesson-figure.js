@@ -38,6 +38,16 @@ function waitReadings(columns) {
 }
 
 /**
+ * Keeps the tenths of a second up to a minute, so that it agrees with the headline above it.
+ * @param {Translate} t
+ * @param {number} ms
+ */
+function waitText(t, ms) {
+  if (ms < SECOND || ms >= 60 * SECOND) return durationText(t, ms);
+  return t("cluster.charts.unit.s", { amount: Math.round(ms / 100) / 10 });
+}
+
+/**
  * Writes a chart's name and its highest value above a point.
  * @param {string} name
  * @param {string} value
@@ -71,7 +81,7 @@ function chartView(t, { charts: [chart], highest, axis, trackY, width }, columns
   const pointOf = ({ ms, value }) =>
     [Math.round(axis.xOf(ms)), base - Math.max(value, 0) / top * (base - CHART_TOP)];
   const outline = [{ ms: axis.startMs, value: 0 }, ...readings].map(pointOf);
-  const value = isLag ? commas(most) : durationText(t, most);
+  const value = isLag ? commas(most) : waitText(t, most);
   return h("g", { "data-chart": chart },
     path(`M${outline.join("L")}V${base}z`, "indigo-bg"),
     line(outline, "indigo", 2),

@@ -31,7 +31,7 @@ function buttonView(box, mark, word) {
 }
 
 /**
- * Returns the glyph and the word on a header's button. A lesson's has no word, since its steps lead.
+ * Returns the glyph and the word on a header's button. A lesson's is quiet, without a word.
  * @type {(scene: Scene, id: string, card: Box) => { mark: string, word: string }}
  */
 function buttonOf(scene, id, card) {

@@ -41,6 +41,7 @@ export class RunHistory {
     this.tallestPile = 0;
     /** one of the HARMS happens at some time */
     this.hasHarm = false;
+    this.hasRisingLag = false;
     /** @private */
     this.events = recording.events;
     /** @private how many events have been read */
@@ -99,6 +100,8 @@ export class RunHistory {
         this.pending.delete(id);
       } else if (table === "totals") {
         this.hasHarm ||= HARMS.some((name) => set?.[name]);
+      } else if (table === "members") {
+        this.hasRisingLag ||= set?.trend === "rising";
       } else if (table === "records" && set?.exception) {
         for (const wait of this.openWaits.values()) wait.hasFailure = true;
       }

@@ -9,7 +9,7 @@ import { countByPartition } from "./history.js";
 
 /** @typedef {ReturnType<typeof pileOf>} Pile */
 
-/** The room for one slip along its stack. With less than the least, it stands for several orders. */
+/** The room for one slip along its stack. In a tall pile, a slip stands for several orders. */
 const MIN_PITCH = 3.5;
 const MAX_PITCH = 10;
 const MAX_STACK_WIDTH = 36;

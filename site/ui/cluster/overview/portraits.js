@@ -88,21 +88,24 @@ function producerView(scene, id, portrait, pile, room) {
 }
 
 /**
+ * Returns the two lines under a consumer's name. Its rate and its lag would distract from a story
+ * in which it always keeps up.
  * @param {Scene} scene
  * @param {string} id
- * @param {Portrait} portrait
- * @param {ReturnType<typeof memberWords>} words
  */
-function consumerView(scene, id, portrait, { status, colour }) {
-  const { t, state } = scene;
+function consumerWords(scene, id) {
+  const { t, state, runs, isKafka } = scene;
+  const { status, colour } = memberWords(scene, id);
+  const isWell = colour === "ink";
+  const showsLag = !isKafka || runs.some(({ history }) => history.hasRisingLag);
   const rate = state.members.get(id)?.rate;
   const pace = rateText(t, rate);
-  const role = rate ? [t("cluster.overview.handling", { rate: pace }), pace]
-    : t("stage.role.consumer");
-  const style = colour === "ink" ? { colour: "soft" } : { colour, weight: 700 };
-  return [faceView(scene, id, portrait, portrait.words.w),
-    lineView(portrait, 1, role, { colour: "soft" }),
-    lineView(portrait, 2, status, style)];
+  return {
+    role: showsLag && rate ? [t("cluster.overview.handling", { rate: pace }), pace]
+      : t("stage.role.consumer"),
+    status: isWell && !showsLag ? "" : status,
+    look: isWell ? { colour: "soft" } : { colour, weight: 700 },
+  };
 }
 
 /**
@@ -123,9 +126,9 @@ export function portraitsView(scene, canvas) {
         () => producerView(scene, id, portrait, pile, room));
     }
     if (!present.includes(id)) return null;
-    const words = memberWords(scene, id);
-    return keep([words, state.members.get(id)?.rate],
-      () => consumerView(scene, id, portrait, words));
+    const { role, status, look } = consumerWords(scene, id);
+    return keep([role, status, look], () => [faceView(scene, id, portrait, portrait.words.w),
+      lineView(portrait, 1, role, { colour: "soft" }), lineView(portrait, 2, status, look)]);
   });
 }
 
