@@ -58,7 +58,7 @@ for (const lang of ["th", "en"]) {
     await expect.poll(() => own.element.evaluate(({ result }) => result?.text))
       .toContain("DUPLICATE");
     await exercise.element.scrollIntoViewIfNeeded();
-    await expect(exercise.status).toHaveText(pattern(lang, "play.unsolved"));
+    await expect(exercise.status).toHaveText(pattern(lang, "play.your-move"));
     await exercise.press("retry");
     await expect(exercise.status).toHaveText(exercise.t("play.solved"));
     await guided.element.getByRole("listitem").last().getByRole("button").click();

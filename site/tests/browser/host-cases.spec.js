@@ -27,13 +27,13 @@ test("an exercise about settings has Settings, and prints them @smoke", async ({
       setup="config mode=kafka replicas=3\nproducer checkout acks=1\nload 2/s\nwait 2s"
       goal="isolate A --controller\nwait 20s\nheal A\nwait 40s\nexpect acknowledged-lost=">
       <p slot="task">Lose nothing.</p></klog-playground>`);
-  await expect(status).toHaveText(pattern("en", "play.unsolved"));
+  await expect(status).toHaveText(pattern("en", "play.your-move"));
   await expect(button("play.txn-producer")).toHaveCount(0);
   await button("cluster.settings.title").click();
   await element.getByRole("combobox", { name: /^acks/ }).selectOption("all");
   await expect(status).toHaveText(t("play.solved"));
   await button("play.reset").click();
-  await expect(status).toHaveText(pattern("en", "play.unsolved"));
+  await expect(status).toHaveText(pattern("en", "play.your-move"));
 
   await usePrintStyles(page);
   await expect(element.getByText("producer checkout acks=1")).toBeVisible();
