@@ -73,7 +73,8 @@ export function derived(from, edit) {
     }
   }
   for (const [path, bytes] of next) {
-    if (!/\.(html|mjs)$/.test(path)) continue;
+    const namesOtherFiles = /\.(html|mjs)$|^assets\/page\.\w+\.js$/.test(path);
+    if (!namesOtherFiles) continue;
     next.set(path, Buffer.from(renamed.reduce((text, [a, b]) => text.replaceAll(a, b),
       bytes.toString())));
   }
