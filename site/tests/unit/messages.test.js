@@ -29,6 +29,7 @@ const literals = [
 /** The fixed starts of built keys, like `play.field.${name}`. */
 const prefixes = [
   ...captures(scripts, /\bt\(\s*`([^`$]+)\$\{/g),
+  ...captures(scripts, /`(stage\.[\w.-]+)\$\{/g), // the stage passes keys to helpers
   ...captures(templates, /\bT \(print "([^"]+)"/g),
 ];
 /** The fixed ends of keys that start with a variable, like `${name}.run`. */

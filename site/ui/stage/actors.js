@@ -69,7 +69,7 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
       { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),
     isCluster ? [
       glyph("broker", left + 10, middle - 9, 26, colour),
-      label(hasLongTitle ? title : name, left + 27, middle - 9,
+      label(hasLongTitle ? [title, name] : name, left + 27, middle - 9,
         { size: 17, weight: 700, anchor: "start", max: titleWidth }),
       mark && glyph(mark, left + 38 + titleWidth, middle - 10, 16, colour, leads ? colour : "none"),
       wordsView(status, left, middle + 15, "start", room),
