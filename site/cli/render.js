@@ -5,6 +5,7 @@ import { parseArgs } from "node:util";
 
 import { callPlay } from "../runtime/calls.js";
 import tokens from "../ui/css/tokens.css";
+import { loadAll } from "../ui/lazy.js";
 import { Recording } from "../ui/player/recording.js";
 import { boundsOf, commandsIn } from "../ui/playground/steps.js";
 import { UsageError, readInput } from "./render-input.js";
@@ -114,6 +115,7 @@ async function draw(engine, command) {
   const isCluster = lesson?.views.includes("cluster") ?? recording.stateAt(0).controllers.size > 0;
   const view = command.view ?? (isCluster ? "cluster" : "stage");
   const { keyEvent: key, open } = lesson?.steps[number - 1] ?? {};
+  await loadAll(); // some drawings are loaded on demand
   process.stdout.write(pictureOf(recording, { view, lang, start, from, to, key,
     open: command.view ? "overview" : open, icons: lesson?.icons ?? {} }, tokens));
   return 0;

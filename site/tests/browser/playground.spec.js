@@ -233,7 +233,7 @@ test("the script and the segment files can be downloaded", async ({ page, site }
 
 test("a chapter's exercise says what is missing, and prints its hints", async ({ page, site }) => {
   const play = await open({ page, site }, "en/03-produce.html#exercise", "exercise-produce");
-  await expect(play.status).toHaveText(/^Not solved yet: The kitchen must have cooked/);
+  await expect(play.status).toHaveText(play.t("play.your-move"));
   await play.press("send", "poll", "process");
   await expect(play.status).toHaveText(/^Not solved yet: The broker has not lost/);
   const copy = page.locator(".exercise-help summary").first();
@@ -244,7 +244,7 @@ test("a chapter's exercise says what is missing, and prints its hints", async ({
 
 test("flipping a byte solves the recovery exercise", async ({ page, site }) => {
   const play = await open({ page, site }, "en/recovery.html#exercise", "exercise-recovery");
-  await expect(play.status).toHaveText(pattern("en", "play.unsolved"));
+  await expect(play.status).toHaveText(play.t("play.your-move"));
   await play.element.getByRole("button", { name: "rice, offset 1" }).click();
   await expect(play.element.getByRole("listitem").filter({ hasText: /^crc/ })).toBeVisible();
   await play.element.getByRole("radio", { name: /^Byte 138, value/ }).check();
