@@ -1,6 +1,6 @@
 // A batch as named bytes, for the playground and the inspector.
 
-import { HEADER_SIZE, range } from "./batch-format.js";
+import { HEADER_SIZE } from "./batch-format.js";
 import { CODE } from "./controls.js";
 import { h } from "./dom.js";
 import { shorten } from "./i18n.js";
