@@ -2,7 +2,10 @@
 
 import assert from "node:assert/strict";
 
+import { lazyExtras } from "../../ui/stage/lazy-extras.js";
 import { measure } from "../../ui/stage/text.js";
+
+await lazyExtras.load();
 
 const LISTS = Object.entries({ actor: "actors", chip: "chips", copy: "copies", gap: "gaps",
   group: "groups", "key-event": "rings", said: "said", replica: "tiles", event: "marked" });

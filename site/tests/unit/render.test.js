@@ -8,11 +8,14 @@ import { test } from "node:test";
 
 import { estimateWidth } from "../../cli/render-font.js";
 import { pictureOf } from "../../cli/render-picture.js";
+import { loadAll } from "../../ui/lazy.js";
 import { dist } from "../support/dist.js";
 import { text } from "../support/messages.js";
 import { makeFolder } from "../support/pack.js";
 import { record } from "../support/recordings.js";
 import { ciTest } from "../support/tier.js";
+
+await loadAll();
 
 const site = new URL("../../", import.meta.url);
 const read = (path) => readFileSync(new URL(path, site), "utf8");

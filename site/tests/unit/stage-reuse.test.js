@@ -4,9 +4,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { translator } from "../../ui/i18n.js";
+import { lazyExtras } from "../../ui/stage/lazy-extras.js";
 import { Stage } from "../../ui/stage/stage.js";
 import "../support/messages.js";
 import { record } from "../support/recordings.js";
+
+await lazyExtras.load();
 
 const SCRIPT = ["config replicas=3", "consumer kitchen", "send tea", "replicate", "poll", "process",
   "commit", "send rice --drop ack", "replicate", "crash A", "elect B"];

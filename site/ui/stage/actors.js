@@ -1,9 +1,9 @@
 // Draws the actors: a card for each broker, and a circle with a few words for each client.
 
 import { h } from "../dom.js";
-import { chainView } from "./chain.js";
 import { tileView } from "./clients.js";
 import { middleOf } from "./geometry.js";
+import { lazyExtras } from "./lazy-extras.js";
 import { chip, chipOf, chipWidth, fitChip } from "./marks.js";
 import { part } from "./parts.js";
 import { DASHED, glyph, label, rect } from "./shapes.js";
@@ -128,7 +128,7 @@ export function clientView(t, moment, id, seat, icons) {
   const { cast, layout, state } = moment;
   const { name = "", role = "producer" } = cast.actors.get(id) ?? {};
   const icon = cast.iconOf(id, icons);
-  if (seat.hasChain) return chainView(t, moment, id, box, icon);
+  if (seat.hasChain) return lazyExtras.module?.chainView(t, moment, id, box, icon);
   if (!caption) return tileView(t, moment, id, seat, icon);
   const most = Math.max(Math.floor((caption.h - 16) / 15), 1);
   const lines = clientStatus(t, moment, id).slice(0, most);

@@ -6,7 +6,7 @@
 
 import { h } from "../dom.js";
 import { brokerView, clientView, legendView } from "./actors.js";
-import { chooseArranger } from "./arrange/choose.js";
+import { arrangeStory, needsExtras } from "./arrange/choose.js";
 import {
   cellButtons, faultButtons, guessButtons, memberButtons, overviewButton, pageButtons,
   partitionCaption, partitionMenu,
@@ -14,20 +14,19 @@ import {
 import { Canvas, zoomFor } from "./canvas.js";
 import { Cast } from "./cast.js";
 import { applicationsView } from "./clients.js";
-import { coordinatorView, outsideView } from "./coordinator.js";
 import { chooseDetail } from "./detail.js";
 import { keyEventView, saidView } from "./emphasis.js";
 import { flagsOf } from "./flags.js";
 import { clamp, ease } from "./geometry.js";
 import { groupView, listsView } from "./groups.js";
 import { STANDARD_HEIGHT } from "./layout.js";
+import { lazyExtras } from "./lazy-extras.js";
 import { axisView, logView } from "./log.js";
 import { ARRIVES } from "./marks.js";
 import { Messages } from "./messages.js";
 import { Moment } from "./moment.js";
 import { Motion } from "./motion.js";
 import { OVERVIEW_HEIGHT, overviewView } from "./overview.js";
-import { panelView } from "./panel.js";
 import { rect } from "./shapes.js";
 import { placePosition, stripView } from "./strip.js";
 import { wiresView } from "./wires.js";
@@ -137,7 +136,7 @@ export class Stage extends Canvas {
     chooseDetail(cast, recording, isLesson);
     this.adapt(cast);
     if (hasBytes) cast.uses.add("batch-bytes");
-    this.story = { recording, cast, arrange: chooseArranger(cast) };
+    this.story = { recording, cast, arrange: arrangeStory };
     this.icons = icons;
     this.kept.clear();
   }
@@ -155,7 +154,7 @@ export class Stage extends Canvas {
 
   /** @param {Moment} moment */
   panelView(moment) {
-    return panelView(this.t, moment);
+    return lazyExtras.module?.panelView(this.t, moment);
   }
 
   /** @param {string} actor */
@@ -177,7 +176,7 @@ export class Stage extends Canvas {
     const { cast, arrange } = this.story;
     const isTall = cast.consumers.length > 0 || cast.brokers.length > 1;
     const height = this.isLesson && isTall ? LESSON_HEIGHT - footOf(cast) : 0;
-    return this.keep("height", [width], () => footOf(cast)
+    return this.keep("height", [width, lazyExtras.module], () => footOf(cast)
       + arrange(cast, { width, height, faults: 0, hasMemberButtons: false }).height);
   }
 
@@ -188,6 +187,9 @@ export class Stage extends Canvas {
     const said = guess?.targets[guess.said ?? -1];
     if (!story?.cast.brokers.length || frame.width <= 0) return h("div", { class: "scene" });
     const { recording, cast, arrange } = story;
+    if (!lazyExtras.module && needsExtras(cast)) {
+      return h("div", { class: "scene" }, lazyExtras.view(t, this.update, () => null));
+    }
     const { zoom, least } = this.keep("zoom", [frame.width, frame.height, frame.isFitted],
       () => zoomFor(frame, (each) => this.height(each), FULL_SIZE));
     const [width, height] = [frame.width / zoom, Math.max(frame.height / zoom, least)];
@@ -301,6 +303,7 @@ export class Stage extends Canvas {
    */
   actors(moment, messages) {
     const { t, icons } = this;
+    const extras = lazyExtras.module;
     const { width, height, cards, legend, groups, lists, outside } = moment.layout;
     return h("g", null, rect({ x: 0, y: 0, w: width, h: height }, 0, "floor"),
       h("g", null, groups?.map(({ group, box }) =>
@@ -310,8 +313,8 @@ export class Stage extends Canvas {
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
       h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
       h("g", null, axisView(t, moment), this.panelView(moment)),
-      moment.hasCoordinator && coordinatorView(t, moment),
-      h("g", null, applicationsView(moment), outside && outsideView(t, moment, outside)),
+      moment.hasCoordinator && extras?.coordinatorView(t, moment),
+      h("g", null, applicationsView(moment), outside && extras?.outsideView(t, moment, outside)),
       legend && legendView(t, moment, legend),
       messages.resting);
   }

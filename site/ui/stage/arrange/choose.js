@@ -1,20 +1,32 @@
 // The one place that knows which layouts there are.
 
-import { arrangeBus } from "./bus.js";
+import { lazyExtras } from "../lazy-extras.js";
 import { arrangeCircles } from "./circles.js";
-import { arrangeKeys } from "./keys.js";
-import { withPanel } from "./panel.js";
-import { arrangeRoster } from "./roster.js";
+import { panelHeight, withPanel } from "./panel.js";
 
-/** @param {import("../cast.js").Cast} cast */
-export const chooseArranger = (cast) => withPanel(arrangerOf(cast));
+/** @import { Cast } from "../cast.js" */
+/** @import { Arranger } from "../layout.js" */
 
-/** @param {import("../cast.js").Cast} cast */
-function arrangerOf({ uses, brokers, partitions, producers, consumers }) {
-  if (uses.has("transactions")) return arrangeBus;
+/** @param {Cast} cast */
+export const needsExtras = (cast) =>
+  extraArrangerOf(cast) !== null || cast.coordinator !== "" || panelHeight(cast) > 0;
+
+/**
+ * Until the extras have loaded, every story gets the plain layout, which is only used for a height.
+ * @type {Arranger}
+ */
+export const arrangeStory = withPanel((cast, space) => {
+  const name = extraArrangerOf(cast);
+  const arrange = name && lazyExtras.module ? lazyExtras.module[name] : arrangeCircles;
+  return arrange(cast, space);
+});
+
+/** @param {Cast} cast */
+function extraArrangerOf({ uses, brokers, partitions, producers, consumers }) {
+  if (uses.has("transactions")) return "arrangeBus";
   const hasSeveral = brokers.length === 1 && partitions.length > 1;
   const isAboutReaders = uses.has("members") || uses.has("commits") || consumers.length > 1;
-  if (hasSeveral && producers.length > 0 && !isAboutReaders) return arrangeKeys;
+  if (hasSeveral && producers.length > 0 && !isAboutReaders) return "arrangeKeys";
   const readsSeveral = hasSeveral && uses.has("assignments");
-  return uses.has("members") || readsSeveral ? arrangeRoster : arrangeCircles;
+  return uses.has("members") || readsSeveral ? "arrangeRoster" : null;
 }
