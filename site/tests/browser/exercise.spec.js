@@ -61,6 +61,16 @@ test("a solved exercise of the course leads to the next lesson", async ({ page, 
   await expect(page).toHaveURL(/04-fetch\.html$/);
 });
 
+test("a hint that opens below the window comes into view", async ({ page, site }) => {
+  await page.goto(`${site.url}en/09-partitions.html#exercise`);
+  const { element, status, t } = playgroundOf(page.locator("#playground-exercise-partitions"));
+  await expect(status).toHaveText(t("play.your-move"));
+  const hint = element.getByRole("button", { name: pattern("en", "play.hint") });
+  await hint.evaluate((button) => button.scrollIntoView({ block: "end" }));
+  await hint.click();
+  await expect(element.locator("[part=help] .words")).toBeInViewport({ ratio: 0.9 });
+});
+
 test("with three brokers Replicate is in sight, on a phone too", async ({ page, site }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   const play = await openStepMode(page, `${site.url}en/playground.html`);

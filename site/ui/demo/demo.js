@@ -19,6 +19,18 @@ import { compareOutput } from "./verdict.js";
 /** @import { Call, Context, DemoData, Flag, Lang, State, View } from "../types.js" */
 /** @import { Output } from "./verdict.js" */
 
+/**
+ * Scrolls to the section that the URL names. The browser could not, because a section's anchor has
+ * no place until this view has loaded. After a reload or Back, the reader's own position wins.
+ * @param {HTMLElement} host
+ */
+function showLinkedSection(host) {
+  const [visit] = /** @type {PerformanceNavigationTiming[]} */ (
+    performance.getEntriesByType("navigation"));
+  if (visit?.type !== "navigate") return;
+  requestAnimationFrame(() => host.querySelector(":target")?.scrollIntoView());
+}
+
 /** @implements {View} */
 export class Demo {
   /** @param {Context} context */
@@ -203,7 +215,7 @@ export class Demo {
     const { t, context } = this;
     const tools = () => this.toolsView(output);
     const boxes = this.player?.lessonView(context, tools);
-    const golden = h("div", { class: "card printed" },
+    const golden = h("div", { class: "card printed", mount: () => showLinkedSection(this.host) },
       h("div", { class: "printed-head" }, h("b", null, t("lesson.golden")), context.controls()),
       this.outputView(output), this.tabsView());
     return frame({ player: boxes?.scene, lanes: boxes?.transport,

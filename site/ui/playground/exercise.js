@@ -80,7 +80,7 @@ export class Exercise {
   }
 
   /**
-   * On a slide, what has opened may be below the edge of its box.
+   * What has opened may be below the edge of a slide's box, or in a lesson of the window.
    * @private
    * @param {string} opened a selector, within the help
    */
@@ -88,7 +88,8 @@ export class Exercise {
     const { results, context } = this.playground;
     results?.recordHelp();
     context.update();
-    queueMicrotask(() => context.host.shadowRoot?.querySelector(`.slide .help > ${opened}`)
+    const selector = `:is(.slide, .lesson) .help > ${opened}`;
+    queueMicrotask(() => context.host.shadowRoot?.querySelector(selector)
       ?.scrollIntoView({ block: "nearest" }));
   }
 
