@@ -4,13 +4,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { translator } from "../../ui/i18n.js";
-import { lazyExtras } from "../../ui/stage/lazy-extras.js";
 import { Stage } from "../../ui/stage/stage.js";
 import "../support/messages.js";
 import { record } from "../support/recordings.js";
 
-await lazyExtras.load();
-
+// No test here loads extras.js, so they also check that a story of one partition draws without it.
 const SCRIPT = ["config replicas=3", "consumer kitchen", "send tea", "replicate", "poll", "process",
   "commit", "send rice --drop ack", "replicate", "crash A", "elect B"];
 

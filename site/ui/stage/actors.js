@@ -10,6 +10,7 @@ import { DASHED, glyph, label, rect } from "./shapes.js";
 import { brokerStatus, clientStatus, wordsView } from "./status.js";
 import { measure } from "./text.js";
 
+/** @import { Child } from "../dom.js" */
 /** @import { Translate } from "../types.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Layout, Seat } from "./layout.js" */
@@ -177,6 +178,32 @@ function captionView(title, lines, box, anchor) {
   const top = anchor === "middle" ? box.y + 9 : middleOf(box) - 7.5 * lines.length;
   return [label(title, x, top, style),
     lines.map((each, i) => wordsView(each, x, top + 16 + i * 15, anchor, box.w))];
+}
+
+/**
+ * Draws the coordinator: its ledger if the box has room for an entry, or else only its name.
+ * @param {Translate} t
+ * @param {Moment} moment
+ */
+export function coordinatorView(t, moment) {
+  const { layout: { coordinator: box }, cast, state, active } = moment;
+  const { up = true } = state.actors.get(cast.coordinator) ?? {};
+  const isActive = active === cast.coordinator;
+  const hasRoom = box.h >= TWO_LINES_FROM;
+  return h("g", { "data-actor": cast.coordinator, "data-up": `${up}` },
+    rect(box, hasRoom ? 10 : 8, up ? "sheet" : "floor", !up ? "cut" : isActive ? "indigo" : "hair",
+      { "stroke-width": isActive ? 2 : 1.3, ...!up && DASHED }),
+    hasRoom ? lazyExtras.module?.ledgerView(t, moment, up) : nameView(t, box, up));
+}
+
+/** @type {(t: Translate, box: Box, up: boolean) => Child} */
+function nameView(t, box, up) {
+  const hasGlyph = box.w >= 120;
+  const [x, y] = [box.x + box.w / 2 + (hasGlyph ? 10 : 0), box.y + box.h / 2];
+  return [
+    hasGlyph && glyph(up ? "coordinator" : "cross", box.x + 17, y, 18, up ? "indigo" : "cut"),
+    label(t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off"), x, y,
+      { weight: 700, colour: up ? "ink" : "cut", max: box.w - (hasGlyph ? 34 : 6) })];
 }
 
 /**

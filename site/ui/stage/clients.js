@@ -80,7 +80,8 @@ function lookOf({ actors, members, producers }, id) {
   const actor = actors.get(id);
   if (!actor?.up) return actor ? "off" : "unstarted";
   if (producers.get(id)?.zombie) return "out";
-  return frozen ? "frozen" : status === "out" || status === "waiting" ? status : "plain";
+  if (frozen) return "frozen";
+  return status === "out" || status === "idle" || status === "waiting" ? status : "plain";
 }
 
 /**

@@ -1,10 +1,10 @@
-// Draws the coordinator with what it knows, and what happened outside Kafka.
+// Draws what the coordinator knows, and what happened outside Kafka.
 
 import { h } from "../dom.js";
 import { around } from "./geometry.js";
 import { stateChip } from "./groups.js";
 import { chip, chipWidth, fitChip, octagon, tintOf } from "./marks.js";
-import { DASHED, glyph, label, line, rect } from "./shapes.js";
+import { glyph, label, line, rect } from "./shapes.js";
 import { measure } from "./text.js";
 
 /** @import { StoryTables } from "../../embed/klog.mjs" */
@@ -110,36 +110,10 @@ export function entriesView(entries, box) {
 }
 
 /**
- * Draws the coordinator: its ledger if the box has room for an entry, or else only its name.
- * @param {Translate} t
- * @param {Moment} moment
- */
-export function coordinatorView(t, moment) {
-  const { layout: { coordinator: box }, cast, state, active } = moment;
-  const { up = true } = state.actors.get(cast.coordinator) ?? {};
-  const isActive = active === cast.coordinator;
-  const hasRoom = box.h >= HEAD + RULE + LINE;
-  return h("g", { "data-actor": cast.coordinator, "data-up": `${up}` },
-    rect(box, hasRoom ? 10 : 8, up ? "sheet" : "floor", !up ? "cut" : isActive ? "indigo" : "hair",
-      { "stroke-width": isActive ? 2 : 1.3, ...!up && DASHED }),
-    hasRoom ? ledgerView(t, moment, up) : nameView(t, box, up));
-}
-
-/** @type {(t: Translate, box: Box, up: boolean) => Child} */
-function nameView(t, box, up) {
-  const hasGlyph = box.w >= 120;
-  const [x, y] = [box.x + box.w / 2 + (hasGlyph ? 10 : 0), box.y + box.h / 2];
-  return [
-    hasGlyph && glyph(up ? "coordinator" : "cross", box.x + 17, y, 18, up ? "indigo" : "cut"),
-    label(t(up || hasGlyph ? "stage.role.coordinator" : "stage.status.off"), x, y,
-      { weight: 700, colour: up ? "ink" : "cut", max: box.w - (hasGlyph ? 34 : 6) })];
-}
-
-/**
  * If the ledger is too full, what concerns the current event comes first.
  * @type {(t: Translate, moment: Moment, up: boolean) => Child}
  */
-function ledgerView(t, moment, up) {
+export function ledgerView(t, moment, up) {
   const { layout: { coordinator: box, isCompact }, state, event } = moment;
   const actors = [event?.from ?? "", event?.to ?? ""];
   const groups = new Set([...state.groups.keys(),

@@ -5,5 +5,5 @@ export { arrangeBus } from "./arrange/bus.js";
 export { arrangeKeys } from "./arrange/keys.js";
 export { arrangeRoster } from "./arrange/roster.js";
 export { chainView } from "./chain.js";
-export { coordinatorView, outsideView } from "./coordinator.js";
+export { ledgerView, outsideView } from "./coordinator.js";
 export { panelView } from "./panel.js";

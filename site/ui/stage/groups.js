@@ -21,6 +21,7 @@ const STATES = { Empty: "note", PreparingRebalance: "waiting", CompletingRebalan
 /** @satisfies {Record<string, [fill: string, outline: string, dashes: object, mark: string]>} */
 const LOOKS = {
   plain: ["sheet", "line", {}, ""],
+  idle: ["wash", "soft", {}, "minus"],
   waiting: ["sheet", "ink", DASHED, "wait"],
   frozen: ["indigo-bg", "indigo", {}, "freeze"],
   out: ["cut-bg", "cut", {}, "error"],

@@ -18,6 +18,8 @@ import { label, rect } from "./shapes.js";
 
 /** @type {[unit: string, ms: number][]} */
 const UNITS = [["days", 86_400_000], ["hours", 3_600_000], ["minutes", 60_000], ["seconds", 1000]];
+/** Batches up to this size share one scale, so that the header is seen to stay the same. */
+const BAR_BYTES = 120;
 
 /**
  * @param {Translate} t
@@ -73,7 +75,7 @@ export function windowView(moment, log) {
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Log} log
- * @returns {{ text: string, isWindow?: boolean } | null}
+ * @returns {{ text: string, isWindow?: boolean, size?: number } | null}
  */
 export function noteOf(t, moment, log) {
   if (log.replica.swap) return { text: t(`stage.swap.${log.replica.swap}`) };
@@ -81,7 +83,7 @@ export function noteOf(t, moment, log) {
     const newest = log.copies.get(Number(log.replica.logEnd) - 1)?.batch ?? "";
     const size = moment.cast.uses.has("batch-bytes") && moment.state.batches.get(newest)?.size;
     return !size ? null
-      : { text: t("stage.batch-bytes", { header: HEADER_SIZE, n: size - HEADER_SIZE }) };
+      : { text: t("stage.batch-bytes", { header: HEADER_SIZE, n: size - HEADER_SIZE }), size };
   }
   const windows = windowsOf(moment, log).filter((each) => each.length > 0);
   if (windows[1]) return { text: t("stage.window.several", { n: windows.length }), isWindow: true };
@@ -101,7 +103,8 @@ export function noteView(t, moment, log) {
   const { note: y, card } = log.row;
   const note = y !== null && noteOf(t, moment, log);
   if (!note) return null;
-  const { text, isWindow } = note;
+  const { text, isWindow, size } = note;
+  const { slots, pitch } = moment.layout;
   const x = moment.layout.start + 3;
   const mark = { x, y: y - 5, w: isWindow ? 16 : 0, h: 10 };
   const left = x + mark.w + (mark.w && 8);
@@ -109,5 +112,22 @@ export function noteView(t, moment, log) {
     isWindow && rect(mark, 3, "indigo-bg", "indigo"),
     label(text, left, y, { colour: "indigo", weight: 600, anchor: "start",
       max: card.x + card.w - 6 - left }),
+    size !== undefined && bytesBar(size, { x, y: y + 11, w: slots * pitch - 6, h: 20 }),
   ];
+}
+
+/**
+ * Draws a batch's header and its records to scale.
+ * @param {number} size of the batch
+ * @param {import("./geometry.js").Box} box
+ */
+function bytesBar(size, box) {
+  const scale = box.w / Math.max(size, BAR_BYTES);
+  const spans = [{ from: 0, bytes: HEADER_SIZE, fill: "wash" },
+    { from: HEADER_SIZE, bytes: size - HEADER_SIZE, fill: "indigo-bg" }];
+  return spans.map(({ from, bytes, fill }) => {
+    const span = { ...box, x: box.x + from * scale, w: bytes * scale };
+    return [rect(span, 3, fill, "soft"), label([`${bytes} B`, `${bytes}`, ""], span.x + span.w / 2,
+      box.y + box.h / 2, { weight: 600, max: span.w - 2 })];
+  });
 }

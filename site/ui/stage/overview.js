@@ -27,11 +27,31 @@ export function unreadOf({ replicas, partitions }, { partition, position }) {
 }
 
 /**
+ * Returns the spans of a partition's offsets whose records were processed more than once.
+ * @param {State} state
+ * @param {string} partition
+ */
+function repeatedSpans({ reads, records }, partition) {
+  const offsets = [...reads.values()]
+    .filter(({ repeated, record }) => repeated && records.get(record)?.partition === partition)
+    .map(({ offset }) => Number(offset)).sort((a, b) => a - b);
+  /** @type {[number, number][]} */
+  const spans = [];
+  for (const offset of offsets) {
+    const last = spans.at(-1);
+    if (last && offset <= last[1]) last[1] = offset + 1;
+    else spans.push([offset, offset + 1]);
+  }
+  return spans;
+}
+
+/**
  * Draws a bar for the offsets from 0 to the end, with flags under it. Spans are [from, to).
- * @param {{ end: number, kept: number[], unread: number[], shown: number[], flags: Flag[] }} spec
+ * @param {{ end: number, kept: number[], unread: number[], shown: number[], flags: Flag[],
+ *   repeated: number[][] }} spec
  * @param {Box} bar
  */
-export function overviewBar({ end, kept, unread, shown, flags }, bar) {
+export function overviewBar({ end, kept, unread, shown, repeated, flags }, bar) {
   const xOf = (/** @type {number} */ offset) => bar.x + bar.w * clamp(offset / (end || 1), 0, 1);
   const span = (/** @type {number[]} */ [from = 0, to = 0]) =>
     ({ ...bar, x: xOf(from), w: xOf(to) - xOf(from) });
@@ -39,6 +59,7 @@ export function overviewBar({ end, kept, unread, shown, flags }, bar) {
   const drawn = lineUp(flags, (offset) => ({ x: xOf(offset), side: 0 }), bar.x, rightOf(bar))
     .map((each) => flag(each, { ...each, foot: bar.y, y: bar.y + bar.h + 13 }));
   return [rect(span(kept), 2, "wash"), rect(span(unread), 2, "tint-0"),
+    repeated.map((each) => rect({ ...span(each), y: bar.y + 3, h: bar.h - 6 }, 0, "differs")),
     rect(bar, 2, "none", "line"),
     rect({ x: frame.x - 2, y: bar.y - 3, w: frame.w + 4, h: bar.h + 6 }, 3, "none", "ink",
       { "stroke-width": 2 }),
@@ -70,6 +91,7 @@ export function overviewView(t, moment, box) {
     label(end, rightOf(bar), box.y + 11, { colour: "soft", anchor: "end" }),
     overviewBar({ end: Number(logEnd), kept: [logStart, logEnd].map(Number),
       unread: [Number(highWatermark) - n, Number(highWatermark)],
+      repeated: moment.isExcerpt ? [] : repeatedSpans(state, partition),
       shown: [shown[0]?.from ?? 0, (shown.at(-1)?.to ?? 0) + 1],
       flags: place ? [positionFlag(t, place), ...commits] : commits }, bar));
 }

@@ -5,7 +5,7 @@
 // (motion.js). A new moment draws only the parts that differ (parts.js).
 
 import { h } from "../dom.js";
-import { brokerView, clientView, legendView } from "./actors.js";
+import { brokerView, clientView, coordinatorView, legendView } from "./actors.js";
 import { arrangeStory, needsExtras } from "./arrange/choose.js";
 import {
   cellButtons, faultButtons, guessButtons, memberButtons, overviewButton, pageButtons,
@@ -313,7 +313,7 @@ export class Stage extends Canvas {
       h("g", null, [...cards].map(([id, card]) => brokerView(t, moment, id, card))),
       h("g", null, [...moment.seats].map(([id, seat]) => clientView(t, moment, id, seat, icons))),
       h("g", null, axisView(t, moment), this.panelView(moment)),
-      moment.hasCoordinator && extras?.coordinatorView(t, moment),
+      moment.hasCoordinator && coordinatorView(t, moment),
       h("g", null, applicationsView(moment), outside && extras?.outsideView(t, moment, outside)),
       legend && legendView(t, moment, legend),
       messages.resting);

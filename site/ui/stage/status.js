@@ -46,13 +46,17 @@ export function wordsView(words, x, y, anchor, max, size = 12) {
  * Returns the positions of a consumer that has no strip to show them on.
  * @type {(t: Translate, moment: Moment, id: string) => Words | null}
  */
-function positions(t, { state, cast, seats }, id) {
+function positions(t, { state, cast, seats, layout }, id) {
   const own = [...state.assignments.values()]
     .filter(({ actor, position }) => actor === id && position !== null)
     .sort((a, b) => cast.partitions.indexOf(a.partition) - cast.partitions.indexOf(b.partition));
   if (own.length === 0 || seats.get(id)?.strips || !cast.uses.has("assignments")) return null;
+  // A story about keys names only the positions that have moved.
+  const listed = layout.isPlain ? own.filter(({ position }) => Number(position) > 0) : own;
+  if (listed.length === 0) return null;
   const bare = own.map(({ position }) => position).join(", ");
-  const named = own.map((each) => `${cast.labelOf(each.partition)}: ${each.position}`).join(", ");
+  const named = listed.map((each) => `${cast.labelOf(each.partition)}: ${each.position}`)
+    .join(", ");
   const [text = "", ...short] = (own.length > 1 ? [named, bare] : [bare]).flatMap((offset) =>
     [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })]);
   const isStale = own.some(({ standing }) => standing === "stale");

@@ -174,7 +174,8 @@ function stackFlagged(cast, card, head) {
     return { broker, index, card, y, h, over: y - 11, overStart: card.x + 3, captions: null,
       note: null, flags: under > ROW.bare ? flags : [] };
   });
-  return { area: card, rows, axis: card.y + head - 7 + air };
+  const axisLift = head > CARD.head ? 7 : 10; // buttons leave it less room
+  return { area: card, rows, axis: card.y + head - axisLift + air };
 }
 
 /**

@@ -45,7 +45,7 @@ function linesOf(cast) {
   const over = has("segments", "watermark") ? 16 : 0;
   const captions = has("ages") ? 17 : hasPile(cast) ? 23 : 0;
   const flags = hasCommits(cast) ? FLAGS + 3 : 0;
-  const note = has("windows", "swap", "batch-bytes") ? 22 : 0;
+  const note = has("batch-bytes") ? 46 : has("windows", "swap") ? 22 : 0;
   return { over, captions, flags, note, sum: over + captions + flags + note + 30 };
 }
 

@@ -8,8 +8,7 @@ import { panelHeight, withPanel } from "./panel.js";
 /** @import { Arranger } from "../layout.js" */
 
 /** @param {Cast} cast */
-export const needsExtras = (cast) =>
-  extraArrangerOf(cast) !== null || cast.coordinator !== "" || panelHeight(cast) > 0;
+export const needsExtras = (cast) => extraArrangerOf(cast) !== null || panelHeight(cast) > 0;
 
 /**
  * Until the extras have loaded, every story gets the plain layout, which is only used for a height.
