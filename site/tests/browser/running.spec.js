@@ -84,7 +84,7 @@ test("on a low phone a question fits under the tallest pinned player", async ({ 
   const guide = page.locator("ol.guide").first();
   await guide.locator(".guide-step").first().click();
   const question = await guide.locator(".is-asking").boundingBox();
-  const player = await page.locator("#golden-leader-killed .deck").boundingBox();
+  const player = await page.locator("#golden-leader-killed .player-box").boundingBox();
   expect(player.height + question.height).toBeLessThanOrEqual(700);
 });
 

@@ -150,7 +150,7 @@ test("the cluster's picture has every replica, and the charts up to its step", a
   for (const each of [label, String(totals.get("all").sent), headlines.get("now").lead]) {
     assert.deepEqual([count(before, each), count(after, each) > 0], [0, true], each);
   }
-  assert.deepEqual([count(after, "leader"), count(after, "offline")].map((n) => n >= 3),
-    [true, true]);
+  assert.deepEqual(["leader", "new leader", "offline"].map((word) => count(after, word)),
+    [2, 1, 3]);
   assert.match(draw(recording, "cluster", 5, { open: "orders-1" }), /high watermark|HW/);
 });

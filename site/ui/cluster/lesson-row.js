@@ -46,7 +46,8 @@ export class LessonRow {
     const { player, player: { clock } } = this;
     if (!clock) return null;
     const frame = frameOf(player, clock);
-    return this.scrubber.view({ ...frame, width, isCompact: true, isLesson: true });
+    const isFinished = !player.cluster.runner.isOffered;
+    return this.scrubber.view({ ...frame, width, isFinished, isCompact: true, isLesson: true });
   }
 
   /**

@@ -33,14 +33,16 @@ const KEY_PRESSES = 60;
 const roundUp = (choices, least) => choices.find((each) => each >= least) ?? least;
 
 /**
- * @param {{ startMs: number, endMs: number, isCompact?: boolean, isLesson?: boolean }} range
+ * @param {{ startMs: number, endMs: number, isCompact?: boolean, isLesson?: boolean,
+ *   isFinished?: boolean }} range
  * @param {number} left
  * @param {number} right
  * @param {boolean} hasCharts
  */
-export function axisOf({ startMs, endMs, isCompact, isLesson }, left, right, hasCharts) {
+export function axisOf({ startMs, endMs, isCompact, isLesson, isFinished }, left, right, hasCharts) {
   const leastMs = hasCharts && !isCompact ? LEAST_CHARTED_MS : 0;
-  const spanMs = roundUp(SPANS, Math.max(endMs - startMs, leastMs));
+  const spanMs = isFinished ? Math.max(endMs - startMs, SECOND)
+    : roundUp(SPANS, Math.max(endMs - startMs, leastMs));
   const pixelMs = spanMs / Math.max(right - left, 1);
   return {
     startMs, spanMs, left, right,

@@ -26,6 +26,7 @@ import { tableView, totalsView } from "./text.js";
  * @property {number} width
  * @property {boolean} [isCompact] with one chart at most
  * @property {boolean} [isLesson] if compact: that chart stands on the scrubber, without totals
+ * @property {boolean} [isFinished] Run cannot extend the story, so the axis ends where it does
  * @property {Recording[]} [peers] other runs, for which the axes leave room
  * @property {boolean} [isFile] without anything to press
  * @property {(ms: number) => void} [onScrub]

@@ -34,7 +34,7 @@ const CONSUMER_COLUMN = { words: 100, whole: 124 };
 const WORDS_HEIGHT = 54;
 /** Above the brokers: the height of each client, and the distance between two clients' wires. */
 const PRODUCER_ROW = 68;
-const CONSUMER_ROW = 58;
+const CONSUMER_ROW = 66;
 const WIRE_PITCH = 5;
 
 /**
@@ -97,7 +97,7 @@ function portraitsBeside({ producers, consumers }, grid, width, height) {
   });
 
   const size = consumers.length < MAX_CONSUMERS ? 64 : TARGET;
-  const pitch = Math.min(size + WORDS_HEIGHT + 16, height / consumers.length);
+  const pitch = Math.min(size + WORDS_HEIGHT + 24, height / consumers.length);
   const centredTop = middleOf(grid) - (consumers.length - 1) * pitch / 2 - size / 2;
   const top = clamp(centredTop, 2, height - consumers.length * pitch);
   consumers.forEach((id, i) => {
