@@ -57,6 +57,7 @@ export class Demo {
     this.bytesPanel = new Disclosure(context.update);
     this.embedPanel = new EmbedPanel(context.update);
     this.reset();
+    if (context.course) showLinkedSection(this.host);
   }
 
   input() {
@@ -215,7 +216,7 @@ export class Demo {
     const { t, context } = this;
     const tools = () => this.toolsView(output);
     const boxes = this.player?.lessonView(context, tools);
-    const golden = h("div", { class: "card printed", mount: () => showLinkedSection(this.host) },
+    const golden = h("div", { class: "card printed" },
       h("div", { class: "printed-head" }, h("b", null, t("lesson.golden")), context.controls()),
       this.outputView(output), this.tabsView());
     return frame({ player: boxes?.scene, lanes: boxes?.transport,
