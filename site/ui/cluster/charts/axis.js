@@ -39,7 +39,8 @@ const roundUp = (choices, least) => choices.find((each) => each >= least) ?? lea
  * @param {number} right
  * @param {boolean} hasCharts
  */
-export function axisOf({ startMs, endMs, isCompact, isLesson, isFinished }, left, right, hasCharts) {
+export function axisOf(range, left, right, hasCharts) {
+  const { startMs, endMs, isCompact, isLesson, isFinished } = range;
   const leastMs = hasCharts && !isCompact ? LEAST_CHARTED_MS : 0;
   const spanMs = isFinished ? Math.max(endMs - startMs, SECOND)
     : roundUp(SPANS, Math.max(endMs - startMs, leastMs));

@@ -23,7 +23,7 @@ const MIN_CARD_WIDTH = 72;
 const MAX_CARD_WIDTH = 280;
 /** From this width the clients stand beside the brokers, and below it above them. */
 const WIDE_FROM = 640;
-const MIN_WIDE_HEIGHT = 340;
+const MIN_WIDE_HEIGHT = 360;
 
 /** tag: the width of a partition's name. band: the height that the controller takes. */
 const WIDE = { tag: 44, gap: 8, head: 52, minRow: 54, maxRow: 112, band: 78, margin: 20 };
