@@ -31,12 +31,13 @@ func TestAPlayerStaysBesideTheProseAroundIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	const part = `<div class="part goes-on has-player">` + "\n" + `<div class="words">` + "\n"
-	wants(t, page, `has-heading has-player has-steps">`, "<p>Before.</p>", `<div class="exhibits">`,
-		`<klog-playground id="playground-retry" preset="retry" script="send egg`, `data-layout="card"`,
-		`data-guide="{"steps":`, "> resend", "</klog-playground>",
+	wants(t, page, `has-heading has-player has-steps">`, "<p>Before.</p>",
 		`<div class="words steps">`, `<ol class="guide" data-player="playground-retry">`,
 		`<span class="guide-label">Send <code`, `</span></p><div class="guide-note"><p>Watch.</p>`,
 		`<p class="guide-step is-switch"><span class="guide-label">Idempotent</span>`,
+		`<div class="exhibits">`,
+		`<klog-playground id="playground-retry" preset="retry" script="send egg`, `data-layout="card"`,
+		`data-guide="{"steps":`, "> resend", "</klog-playground>",
 		`<div class="words after">`, "<p>After.</p>",
 		part+"<p>Introduction.</p>", `data-layout="pinned"`, "<p>More.</p>",
 		part+`<h3 id="sub">`, `id="playground-free"`)
@@ -48,7 +49,7 @@ func TestAGuideCanKeepItsReleasedID(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wants(t, page, `<klog-playground id="guide-old"`, `data-player="guide-old"`)
+	wants(t, page, `data-player="guide-old"`, `<klog-playground id="guide-old"`)
 }
 
 func TestMistakesInAGuidesMarkdown(t *testing.T) {
@@ -81,7 +82,7 @@ func TestAPageMustAgreeWithItsGuess(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wants(t, page, `"right":1`, "How many?", "<li>One</li><li>Two</li>", "Answer: Two", "Why.",
+	wants(t, page, "How many?", "<li>One</li><li>Two</li>", "Answer: Two", "Why.", `"right":1`,
 		`<details class="answer" data-player="guide-tea" open>`, "Twice.")
 	for _, c := range [][3]string{
 		{"[ ] One", "[x] One", "the engine finds that choice 2 is right"},

@@ -16,10 +16,11 @@ func TestASliderListsItsNotesWithoutScripts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wants(t, page, ` timeline data-guide=`, `"slider":{"values":[1,2,3],"value":2`,
+	wants(t, page,
 		`<span class="guide-label">Tea</span>`, `1–3 <span class="slider-unit">cups</span>`,
 		`<p><span data-values="[1,2,3]">Sent <var>2</var>.`,
-		`<b>2–3 cups:</b> <span data-values="[2,3]">All <var>2–3</var>.`)
+		`<b>2–3 cups:</b> <span data-values="[2,3]">All <var>2–3</var>.`,
+		` timeline data-guide=`, `"slider":{"values":[1,2,3],"value":2`)
 
 	_, err = renderGuide(t, guide, strings.Replace(body, "   - One.\n", "", 1))
 	if err == nil || !strings.Contains(err.Error(), "and then 2 bullets") {

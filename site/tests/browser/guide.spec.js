@@ -131,6 +131,20 @@ test("a merged section keeps its anchors and the script that release 2 saved",
     await expect(script).toHaveValue(mine);
   });
 
+test("a story that has gained golden output restores the script that release 4 saved",
+  async ({ page, site }) => {
+    const mine = "producer till\nsend mango\n";
+    const key = "kaen-log playground /primer guide-first-read";
+    await page.goto(site.url);
+    await page.evaluate((items) => Object.assign(localStorage, items),
+      { [key]: mine, [`${key} for`]: "5ffcda79 " });
+    await page.goto(`${site.url}en/primer.html`);
+    const { script, button, choose } = guideOf(page, "guide-first-read");
+    await button("play.restore").click();
+    await choose("play.script");
+    await expect(script).toHaveValue(mine);
+  });
+
 test("in print the steps are a numbered list", async ({ page, site }) => {
   const { list, hasStatuses } = await open({ page, site }, "playground-old-truncation");
   await hasStatuses(/^next/);
