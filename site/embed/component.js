@@ -353,6 +353,11 @@ export class Component {
     const { controller, kind: { isDemo }, view } = this;
     const t = translator(this.lang);
     const isRunning = this.running !== null;
+    // The course's view puts the buttons elsewhere, so a press could be lost as it arrives.
+    const awaitsView = setup.course && !view && this.kind.showsView(this.host);
+    if (awaitsView && !isRunning && controller.state !== "failed") {
+      return h("div", { class: "ui task" }, statusLine(controller));
+    }
     return h("div", { part: "controls", class: "ui task" },
       h("div", { part: "buttons", class: "row" },
         button(t("run.run"), () => this.run(),
