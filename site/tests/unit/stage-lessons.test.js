@@ -184,6 +184,19 @@ test("a lesson on sharing partitions leaves out lag and generation", async () =>
   }
 });
 
+test("a lesson flags the last stable offset only while a transaction is open", async () => {
+  const { view, stage, recording } = await play("producer till --transactional", "txn begin",
+    "send tea", "txn commit");
+  stage.load(recording, { isLesson: true });
+  assert.ok(view({ time: recording.startOf(3) }).words().includes("last stable offset 0"));
+  assert.doesNotMatch(view().words().join(), /stable|watermark|epoch/);
+});
+
+test("a lost record is not also listed as acknowledged", async () => {
+  const { view } = await play("config fsync=off", "send tea", "crash", "restart");
+  assert.deepEqual(view().words("actor", "producer:app"), ["app", "producer", "acked, lost: tea"]);
+});
+
 test("runs with the same peers have the same layout, and only their own actors", async () => {
   const members = (n) => Array.from({ length: n }, (_, i) => `consumer k${i} --group g`);
   for (const scriptFor of [

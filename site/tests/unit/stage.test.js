@@ -68,7 +68,7 @@ test("a doubled order and a lost one stay on the stage", async () => {
   shows((await play("consumer kitchen", "send tea --drop ack", "resend", "poll", "process")).end,
     "ack lost", "duplicate", "did tea twice");
   shows((await play("config replicas=2", "send rice", "crash A", "elect B", "send soup",
-    "restart A", "replicate")).end, "lost: rice");
+    "restart A", "replicate")).end, "acked, lost: rice");
 });
 
 test("each lesson's idea is on the log", async () => {

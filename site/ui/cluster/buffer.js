@@ -68,9 +68,9 @@ function outsideCards(t, moment, { actor, blocked, full }) {
   }
   const id = totals.get("all")?.failedRecord ?? "";
   const { producer, exception = "", completedMs } = records.get(id) ?? {};
-  // Among single sends, a failure makes way for the next one.
-  const isOld = !isExcerpt && [...records.values()]
-    .some((record) => record.producer === actor && Number(record.timeMs) > Number(completedMs));
+  // Among single sends, a failure makes way for the next send or callback.
+  const isOld = !isExcerpt && [...records.values()].some((record) => record.producer === actor
+    && Number(record.completedMs ?? record.timeMs) > Number(completedMs));
   if (producer === actor && !isOld) {
     cards.push({ state: "failed", records: [id], count: 1, text: exception });
   }
@@ -120,7 +120,7 @@ function cardView(moment, card, box) {
         label(text, x + w / 2 - 1, box.y + 4 + plateHeight / 2, { size, weight: 600, max: w - 6 })];
     }),
     glyph(icon, box.x + 11, foot, 12, colour),
-    label(card.text, box.x + 20, foot,
+    label([card.text, card.text.replace(/Exception$/, "")], box.x + 20, foot,
       { colour, weight: 600, anchor: "start", max: box.w - 22 }));
 }
 

@@ -22,7 +22,8 @@ function producerLines(t, moment, id) {
   const short = t("stage.epoch", { epoch });
   const [last] = moment.cast.recent(id, moment.count, 1);
   return [
-    epoch !== null && { text: `id ${transactionalId} · ${short}`, short, colour: "ink" },
+    epoch !== null && moment.cast.uses.has("epochs")
+      && { text: `id ${transactionalId} · ${short}`, short, colour: "ink" },
     zombie && say(t, "stage.txn.zombie", "cut"),
     say(t, `stage.txn.${status}`, status === "fenced" || status === "failed" ? "cut"
       : status === "idle" ? "soft" : "indigo", { n }),

@@ -62,11 +62,12 @@ const owed = (name, mark) => ({ h: LINE + 1, draw: ({ x, y, w }) =>
  * @param {string} id
  * @param {Omit<Transaction, "producer" | "producerId" | "deadlineMs">} transaction
  */
-export function transactionEntries(t, id, { state, epoch, partitions, marked, offsets }) {
+export function transactionEntries(t, id, transaction, hasEpoch = true) {
+  const { state, epoch, partitions, marked, offsets } = transaction;
   const mark = state.endsWith("Abort") ? "cross" : "ok";
   const [n, all] = [marked.length, partitions.length];
   return [
-    ends(id, t("stage.epoch", { epoch }), 700),
+    ends(id, hasEpoch ? t("stage.epoch", { epoch }) : "", 700),
     chipped({ kind: STATES[state] ?? "note", label: state }),
     ...all > MAX_LISTED ? [owed(t("stage.markers", { n, all }), n === all ? mark : "")]
       : partitions.map((name) => owed(name, marked.includes(name) ? mark : "")),
@@ -114,13 +115,13 @@ export function entriesView(entries, box) {
  * @type {(t: Translate, moment: Moment, up: boolean) => Child}
  */
 export function ledgerView(t, moment, up) {
-  const { layout: { coordinator: box, isCompact }, state, event } = moment;
+  const { layout: { coordinator: box, isCompact }, state, event, cast } = moment;
   const actors = [event?.from ?? "", event?.to ?? ""];
   const groups = new Set([...state.groups.keys(),
     ...[...state.commits.values(), ...state.pendingCommits.values()].map(({ group }) => group)]);
   const blocks = [
     ...[...state.transactions].map(([id, row]) => ({ props: { "data-transaction": id,
-      "data-state": row.state }, entries: transactionEntries(t, id, row),
+      "data-state": row.state }, entries: transactionEntries(t, id, row, cast.uses.has("epochs")),
     isCurrent: actors.includes(row.producer) || row.state.startsWith("Prepare") })),
     ...[...groups].map((name) => ({ props: { "data-offsets": name },
       entries: groupEntries(t, moment, name),

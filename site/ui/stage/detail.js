@@ -15,8 +15,8 @@ const leavesCached = ({ story }) => story.steps.some((events) =>
   events.findLast(({ kind }) => kind === "append" || kind === "fsync")?.kind === "append");
 
 /**
- * Adds "disk" (the bar and the page cache), "watermark", "sequences", "lag" and "generation" to
- * what a cast uses, and "lesson" for the arrangers.
+ * Adds "disk" (the bar and the page cache), "watermark", "sequences", "lag", "generation" and
+ * "epochs" to what a cast uses, and "lesson" for the arrangers.
  * @param {Cast} cast
  * @param {Recording} recording
  * @param {boolean} isLesson
@@ -37,5 +37,6 @@ export function chooseDetail({ uses, brokers }, recording, isLesson) {
   const isAboutProtocol = !uses.has("process") || uses.has("evict");
   if (!isLesson || isKafkaMode || isAboutProgress) uses.add("lag");
   if (!isLesson || isAboutProtocol) uses.add("generation");
+  if (!isLesson || uses.has("fence") || uses.has("held")) uses.add("epochs");
   if (isLesson) uses.add("lesson");
 }

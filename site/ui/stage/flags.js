@@ -64,8 +64,12 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
   const isDead = state.controllers.size > 0 && replica.role === "offline";
   /** @type {Flag[]} */
   const flags = [];
-  if (cast.uses.has("transactions") && leads) flags.push(...boundsOf(t, replica, layout.isCompact));
-  else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
+  if (cast.uses.has("transactions") && leads) {
+    // A lesson with one broker has these flags only while a transaction holds readers back.
+    const isHeldBack = Number(replica.lastStable) < Number(replica.highWatermark);
+    const isLesson = cast.uses.has("lesson") && !layout.isCluster;
+    if (isHeldBack || !isLesson) flags.push(...boundsOf(t, replica, layout.isCompact || isLesson));
+  } else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
     && cast.uses.has("watermark") && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
     const short = t("stage.flag.hw", { offset });

@@ -57,8 +57,10 @@ function positions(t, { state, cast, seats, layout }, id) {
   const bare = own.map(({ position }) => position).join(", ");
   const named = listed.map((each) => `${cast.labelOf(each.partition)}: ${each.position}`)
     .join(", ");
-  const [text = "", ...short] = (own.length > 1 ? [named, bare] : [bare]).flatMap((offset) =>
-    [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })]);
+  const formsOf = (/** @type {string} */ offset) =>
+    [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })];
+  const [text = "", ...short] = own.length === 1 ? formsOf(bare)
+    : [...formsOf(named), named, ...formsOf(bare)];
   const isStale = own.some(({ standing }) => standing === "stale");
   return { text, short, colour: isStale ? "cut" : "indigo", isStrong: true, isFlag: true };
 }
@@ -246,8 +248,17 @@ function losses(t, moment, id) {
   for (const [record, row] of moment.state.records) {
     if (row.producer === id && isLost(row)) lost.push(record);
   }
-  return about(t, moment, "stage.status.lost", "cut", lost);
+  const brief = about(t, moment, "stage.status.lost", "cut", lost);
+  const whole = about(t, moment, "stage.status.acked-lost", "cut", lost);
+  return brief && whole && { ...whole, short: [brief.text, brief.short ?? []].flat() };
 }
+
+/**
+ * Names acknowledged records, apart from the lost ones, which have their own line.
+ * @type {(t: Translate, moment: Moment, records: string[]) => Words | null}
+ */
+const safelyAcked = (t, moment, records) => about(t, moment, "stage.status.acked", "same",
+  records.filter((id) => !isLost(moment.state.records.get(id))));
 
 /**
  * Sorts a producer's records by their callbacks, in Kafka mode.
@@ -262,7 +273,7 @@ function callbacks(t, moment, id) {
   return [about(t, moment, "stage.status.failed", "differs", failed),
     moment.cast.uses.has("buffer-panel") ? null
       : about(t, moment, "stage.status.pending", "ink", waiting),
-    about(t, moment, "stage.status.acked", "same", acked)];
+    safelyAcked(t, moment, acked)];
 }
 
 /**
@@ -294,7 +305,7 @@ function outcome(t, moment, id) {
     && ![...state.waiting.values()].some(({ from }) => from === id);
   if (last.fate === "dropped" || isOver) return strong(t("stage.status.unanswered"), "ink");
   if (last.error !== null) return strong(last.label, "differs");
-  if (last.request !== null) return about(t, moment, "stage.status.acked", "same", last.records);
+  if (last.request !== null) return safelyAcked(t, moment, last.records);
   const sent = about(t, moment, "stage.status.sent", "ink", last.records);
   return sent && { ...sent, isStrong: false };
 }

@@ -45,8 +45,9 @@ export function arrangeBus(cast, space) {
   const { isCluster } = pagingOf(cast);
   const head = space.faults > 0 ? CARD.head : CARD.bareHead;
   const stack = isCluster ? stackBrokers(cast, plan) : stackFlagged(cast, area, head + CARD.axis);
+  const most = cast.uses.has("lesson") ? 128 : 78;
   const cards = placeCards(cast, plan, stack, isCompact
-    ? { least: 43, most: 60, names: cast.topics.size > 1 ? 46 : 26 } : { least: 62, most: 78 });
+    ? { least: 43, most: 60, names: cast.topics.size > 1 ? 46 : 26 } : { least: 62, most });
   const y = row.y + row.h + network / 2;
   /** @type {Point} */
   const hanger = [width * 0.22, y + network / 2 + HANGER / 2 - 3];
@@ -115,7 +116,7 @@ function divide(cast, space) {
   const { isCluster, pageSize, menu } = pagingOf(cast);
   const isCompact = width < COMPACT_BELOW;
   const isBelow = isCluster && width < CLUSTER_BESIDE_FROM;
-  const [margin, network] = isCompact ? [3, 28] : [10, 40];
+  const [margin, network] = isCompact ? [3, 28] : [14, 36];
   const readers = stripOwners(cast);
   const positionLine = cast.uses.has("assignments") && readers.length === 0 ? 18 : 0;
   const isRoomy = !isCompact && space.height >= HEIGHTS.lesson && pageSize < 3 && !isCluster

@@ -105,7 +105,7 @@ function divide(cast, space) {
   const bottom = isBeside ? margin : h + 2 * margin;
   const least = top + cardsHeight(cast, isNarrow, 46) + bottom;
   const height = Math.max(space.height, STANDARD_HEIGHT, least, menu + h + 2 * margin);
-  const widestAisle = isShort ? 96 : 116;
+  const widestAisle = isShort ? 104 : 116;
   const aisle = !isBeside ? 0 : isCluster ? 150 : clamp(Math.round(width * 0.18), 56, widestAisle);
   const left = isNarrow ? margin : 180;
   const right = isBeside ? aisle + w + margin : 84;
@@ -127,7 +127,8 @@ function fillColumn(cast, column, aisle, hasButtons) {
   const { sections, tiles, rest } = contentsOf(cast);
   const hasLists = !cast.uses.has("members") && tiles === 1;
   const room = column.h - rest;
-  const places = hasLists ? MIN_SEATS : Math.max(tiles, hasButtons ? MIN_SEATS : 1);
+  const keepsSpareSeats = hasButtons && !cast.uses.has("lesson");
+  const places = hasLists ? MIN_SEATS : Math.max(tiles, keepsSpareSeats ? MIN_SEATS : 1);
   const pitch = Math.max(room / places, Math.min(room / tiles, 52));
   const isCompact = column.w < 160; // no room for a glyph or a separate button
   const h = Math.min(pitch - (pitch > 56 ? 6 : 3), 104);
