@@ -3,7 +3,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
+import { noteAfter } from "../../ui/player/captions.js";
 import { Guide, SKIPPED } from "../../ui/playground/guide.js";
+import { captionsOf } from "../../ui/playground/lesson-captions.js";
 
 const track = (first, bounds, ...commands) =>
   ({ script: commands.join("\n"), first, bounds, commands });
@@ -152,4 +154,18 @@ test("a step keeps its key sentence, and knows when a switch has changed its sto
   assert.deepEqual(state().outcome, { sentence: "resend", isSwitched: false });
   guide.press(2);
   assert.equal(state().outcome.isSwitched, true);
+});
+
+test("a lesson keeps a step's note and drawing, until the next question is posed", () => {
+  const { guide, playground } = guessing();
+  guide.words = WORDS.map((words, i) =>
+    ({ ...words, label: [], intro: [], question: [`Question ${i}`], note: [`Note ${i}`] }));
+  for (const [step, sentence, keepsDrawing] of [[0, "Note 0", true], [1, "Question 1", false]]) {
+    guide.press(step);
+    playground.player.isLesson = true;
+    const captions = captionsOf({ ...playground, guide });
+    assert.equal(noteAfter(captions, playground.player.time).text, sentence);
+    assert.equal(guide.stageGuess().keepsDrawing, keepsDrawing);
+    assert.ok(guide.stageGuess().choose);
+  }
 });

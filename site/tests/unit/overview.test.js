@@ -312,3 +312,8 @@ test("a long name takes its glyph's room, and a second line, before it is cut", 
     assert.ok(read().texts.map((text) => text.name).join("").includes(name), name);
   }
 });
+
+test("on a phone, a producer's role gives way to its name", async () => {
+  const { read } = await play(CLUSTER.replace("till", "scanner"), { ...LESSON, width: 288 });
+  assert.equal(wordsOf(read(), "actor", "producer:scanner")[0], "scanner");
+});

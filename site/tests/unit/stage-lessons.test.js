@@ -138,7 +138,7 @@ test("a consumer's strip accounts for all its work", async () => {
   for (const [marks, ...lines] of [
     [["done", "polled", "next"], "poll 2", "process 1"],
     [["done ×2", "done ×2", "done"], "poll", "process 2", "consumer kitchen", "poll", "process"],
-    [["done", "skipped", "next"], "poll 2", "commit", "process 1", "consumer kitchen"],
+    [["earlier", "skipped", "next"], "poll 2", "commit", "process 1", "consumer kitchen"],
     [["done", "again"], "seek 3", "send pie --drop ack", "resend", "poll", "process"],
   ]) {
     const { view } = await play("send tea rice soup", "consumer kitchen", lines);
@@ -307,4 +307,44 @@ test("a stage about bytes splits the newest batch into header and records", asyn
   assert.equal(note(), undefined);
   stage.load(recording, { hasBytes: true });
   assert.equal(note(), "last batch: header 61 B + records 21 B");
+});
+
+test("a guess that keeps the last drawing still has its targets", async () => {
+  const { view, recording } = await play("config partitions=3", "send a=tea", "send b=rice");
+  for (const keepsDrawing of [true, false]) {
+    const guess = { targets: ["orders-0"], labels: ["P0"], said: null, choose() {}, keepsDrawing };
+    const { words, buttons } = view({ guess, time: recording.startOf(2) });
+    assert.equal(words().includes("?"), !keepsDrawing);
+    assert.ok(buttons.some(({ name }) => name.includes("P0")));
+  }
+});
+
+test("a dropped message names its attempt once a retry has been answered", async () => {
+  for (const [expected, ...lines] of [
+    ["ack lost", "send tea --drop ack"],
+    ["1st ack lost", "send tea --drop ack", "resend"],
+    ["1st request lost", "send tea --drop request", "resend"],
+    ["ack lost", "send tea --drop ack", "resend --drop ack"],
+    ["earlier ack lost", "send tea --drop ack", "resend --drop ack", "resend"],
+  ]) {
+    const { view } = await play("consumer kitchen", lines, "poll");
+    assert.deepEqual(view({ width: 390 }).words("chip", "dropped"), [expected]);
+  }
+});
+
+test("a consumer says that it has restarted, and which work is from before", async () => {
+  const { view, recording } = await play("send tea", "consumer k", "poll", "process", "commit",
+    "consumer k", "send rice", "poll", "process");
+  for (const [steps, marks, hasRestarted] of [[2, ["next"], false], [5, ["done"], false],
+    [6, ["earlier"], true], [9, ["earlier", "done"], false]]) {
+    const { words } = view({ width: 390, time: recording.startOf(steps) });
+    assert.deepEqual(words("read"), marks);
+    assert.equal(words().includes("restarted"), hasRestarted);
+  }
+});
+
+test("a narrow tile says once a position that all its partitions share", async () => {
+  const { view } = await play("config partitions=3", "send table1=a table4=b table2=c",
+    "consumer k --group cooks", "rebalance", "poll");
+  assert.deepEqual(view({ width: 390 }).words("position"), ["position 1"]);
 });

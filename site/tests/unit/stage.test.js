@@ -66,7 +66,7 @@ test("only what the script uses is drawn", async () => {
 
 test("a doubled order and a lost one stay on the stage", async () => {
   shows((await play("consumer kitchen", "send tea --drop ack", "resend", "poll", "process")).end,
-    "ack lost", "duplicate", "did tea twice");
+    "1st ack lost", "duplicate", "did tea twice");
   shows((await play("config replicas=2", "send rice", "crash A", "elect B", "send soup",
     "restart A", "replicate")).end, "acked, lost: rice");
 });

@@ -204,7 +204,10 @@ export class Guide {
     const state = states[index];
     if (!state?.step.guess) return null;
     const { labels, choice, isAsking } = state;
+    // A lesson still shows the last step's note, which needs that step's drawing.
+    const keepsDrawing = this.playground.player.isLesson && index > 0 && this.posed !== index;
     return { targets: state.step.guess.on ?? [], labels, said: choice === SKIPPED ? null : choice,
+      keepsDrawing,
       choose: isAsking && choice === null ? (chosen) => this.choose(index, chosen) : null };
   }
 

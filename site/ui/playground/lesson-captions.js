@@ -70,15 +70,19 @@ export function captionsOf({ t, guide, authorGuide, shown, player: { recording }
   const track = guide.plan.tracks[index];
   if (!track) return [];
   const { first, bounds } = track;
-  return guide.states().slice(first, first + bounds.length - 1).map((state, i) => {
+  return guide.states().slice(first, first + bounds.length - 1).flatMap((state, i) => {
     const writing = authorGuide ? stepWriting(context.host, first + i) : null;
     // With a later switch flipped, the step may end otherwise than its note says.
     const holds = !guide.isSwitched(first + i, index);
     const note = holds ? noteOf(t, state, writing?.step) : null;
     // Without a note, the step ends on a sentence of the engine, which then tells all of it.
     const label = note || !holds ? wordsOf(state.words.label, writing?.label) : null;
-    return { from: recording.startOf(bounds[i] ?? 0), to: recording.startOf(bounds[i + 1] ?? 0),
-      label, note };
+    const from = recording.startOf(bounds[i] ?? 0);
+    const caption = { from, to: recording.startOf(bounds[i + 1] ?? 0), label, note };
+    if (guide.posed !== first + i || !state.isAsking) return [caption];
+    // The picture poses the question, so the question replaces the note of the step before.
+    const question = wordsOf(state.words.question, writing?.step);
+    return [{ from, to: from, label: null, note: question }, caption];
   });
 }
 
@@ -89,6 +93,7 @@ export function captionsOf({ t, guide, authorGuide, shown, player: { recording }
 export function longestCaption({ t, guide }) {
   const notes = guide?.states().map((state) =>
     noteOf(t, { ...state, wasAsked: true, choice: state.labels.length })?.text ?? "") ?? [];
+  notes.push(...guide?.words.map(({ question }) => plain(question)) ?? []);
   const slider = guide?.slider;
   if (slider) notes.push(...slider.plan.values.map((value) => plain(slider.noteAt(value))));
   return notes.reduce((longest, text) => text.length > longest.length ? text : longest, "");

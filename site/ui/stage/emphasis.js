@@ -18,6 +18,7 @@ import { marksOf, placePosition } from "./strip.js";
  * @property {string[]} targets for each choice: a partition, an actor's name, or ""
  * @property {string[]} labels
  * @property {number | null} said
+ * @property {boolean} [keepsDrawing] the last step's drawing stays, in place of the question's
  * @property {((choice: number) => void) | null} choose
  */
 /** @typedef {Box & { r: number }} Outline r is the radius of its corners */

@@ -56,6 +56,26 @@ function lastDropped({ recording, event, shown, layout }) {
       && records[0] !== dropped.records[0])) ? undefined : dropped;
 }
 
+/**
+ * Says what was dropped. Once a retry has been answered, the whole form says which attempt it was.
+ * @param {Translate} t
+ * @param {Moment} moment
+ * @param {Event} dropped
+ */
+function droppedWords(t, { recording, count }, dropped) {
+  const isRequest = dropped.request === null;
+  const short = t(isRequest ? "stage.dropped.request" : "stage.dropped", dropped);
+  if (dropped.kind !== "produce") return { whole: short, short };
+  const related = recording.events.filter(({ index, kind, records }) =>
+    index < count && kind === "produce" && records[0] === dropped.records[0]);
+  const isAnswered = related.some(({ index, request, fate }) =>
+    index > dropped.index && request !== null && fate === "delivered");
+  if (!isAnswered) return { whole: short, short };
+  const isFirst = related[0]?.id === (dropped.request ?? dropped.id);
+  const label = isRequest ? "request" : dropped.label;
+  return { whole: t(isFirst ? "stage.dropped.first" : "stage.dropped.earlier", { label }), short };
+}
+
 export class Messages {
   /**
    * @param {Translate} t
@@ -82,11 +102,11 @@ export class Messages {
     const dropped = lastDropped(moment);
     // Nobody waits for the answer to a late request. What matters is whether it was refused.
     const isRefusal = moment.cast.uses.has("transactions") && dropped?.error;
+    const words = dropped && !isRefusal ? droppedWords(t, moment, dropped) : null;
     const wreck = dropped && this.park(dropped.from ?? "", dropped.to ?? "", {
       kind: isRefusal ? "error" : "dropped",
-      label: isRefusal ? dropped.label
-        : t(dropped.request === null ? "stage.dropped.request" : "stage.dropped", dropped),
-    }, layout.fall, layout.isNarrow ? 12 : this.size);
+      label: words?.whole ?? dropped.label,
+    }, layout.fall, layout.isNarrow ? 12 : this.size, words?.short);
     if (wreck) this.chips.set(dropped.index, this.box(wreck.spec, wreck.at, wreck.size, 2));
     /** where the current message falls */
     this.fall = isDropping && wreck || null;
@@ -216,8 +236,9 @@ export class Messages {
    * @param {Chip} whole
    * @param {number} below
    * @param {number} size
+   * @param {string} [short] replaces a label that would be cut
    */
-  park(from, to, whole, below, size) {
+  park(from, to, whole, below, size, short = whole.label) {
     const { moment } = this;
     const { layout } = moment;
     const path = moment.route(from, to);
@@ -227,7 +248,8 @@ export class Messages {
     const points = [half, ...resample(path, 6), ...resample(layout.parking ?? [], 6)]
       .sort((a, b) => distance(a, half) - distance(b, half));
     for (const max of this.widths.slice(0, -1)) {
-      const spec = fitChip(whole, max, size);
+      const fits = fitChip(whole, max, size).label === whole.label;
+      const spec = fitChip(fits ? whole : { ...whole, label: short }, max, size);
       for (const drop of layout.fall === 0 ? [0] : [below, below + 8, 0, -30]) {
         const at = points.map(([x, y]) => layout.confine([x, y + drop], chipWidth(spec, size)))
           .find((each) => !this.solids.some((box) => overlap(this.box(spec, each, size, 2), box)));

@@ -210,7 +210,7 @@ export class Stage extends Canvas {
       : ease(clamp(isMessage ? (part - ARRIVES) / (1 - ARRIVES) : part / SETTLES, 0, 1));
     const place = `${index} ${partition}`;
     if (this.paging.place !== place) this.paging = { place, page: null, first: null };
-    const isGuessing = Boolean(guess?.choose);
+    const isGuessing = Boolean(guess?.choose) && !guess?.keepsDrawing;
     const isResting = part === 1 && (key === null ? isGuessing : key < index)
       && recording.events[index + 1]?.step !== event?.step;
     const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting,

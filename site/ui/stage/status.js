@@ -1,6 +1,7 @@
 // The few words under each actor's name.
 
 import { h } from "../dom.js";
+import { eventsSinceRestart } from "./restart.js";
 import { label, rect } from "./shapes.js";
 import { measure } from "./text.js";
 
@@ -54,7 +55,9 @@ function positions(t, { state, cast, seats, layout }, id) {
   // A story about keys names only the positions that have moved.
   const listed = layout.isPlain ? own.filter(({ position }) => Number(position) > 0) : own;
   if (listed.length === 0) return null;
-  const bare = own.map(({ position }) => position).join(", ");
+  const offsets = own.map(({ position }) => `${position}`);
+  // A position that all its partitions share is said once.
+  const bare = new Set(offsets).size === 1 ? offsets[0] ?? "" : offsets.join(", ");
   const named = listed.map((each) => `${cast.labelOf(each.partition)}: ${each.position}`)
     .join(", ");
   const formsOf = (/** @type {string} */ offset) =>
@@ -329,13 +332,17 @@ function work(t, moment, id) {
   const dropped = last?.kind === "filter" ? last.records : [];
   const answer = [dropped.length > 0 ? before : last]
     .find((event) => event?.kind === "fetch" && event.request !== null);
+  const skipped = count("skipped", "cut", having("skipped"));
+  const hasJustRestarted = eventsSinceRestart(moment, id)?.every(({ kind }) => kind !== "fetch");
   return [
+    // There may be room for only one line, and what the restart skipped matters more.
+    hasJustRestarted && !skipped ? strong(t("stage.status.restarted"), "ink") : null,
     again && repeated.length === 1 ? { ...again, short: [again.text, again.short ?? []].flat(),
       text: t(n === 2 ? "stage.status.twice" : "stage.status.repeated", { records: first, n }) }
     : again,
     // Another member of its group has processed these as well.
     again ? null : about(t, moment, "stage.status.shared", "differs", having("repeated")),
-    count("skipped", "cut", having("skipped")),
+    skipped,
     answer?.error ? strong(answer.label, "differs") : null,
     positions(t, moment, id),
     count("polled", "indigo", having("polled")),

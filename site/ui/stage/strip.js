@@ -6,6 +6,7 @@ import { flagsView, lineUp, positionFlag } from "./flags.js";
 import { middleOf, rightOf } from "./geometry.js";
 import { tintOf } from "./marks.js";
 import { part } from "./parts.js";
+import { eventsSinceRestart } from "./restart.js";
 import { DOTTED, glyph, label, line, rect } from "./shapes.js";
 import { SQUEEZE, measure } from "./text.js";
 
@@ -28,6 +29,7 @@ const LOOKS = {
   next: { fill: "floor", outline: "none", colour: "soft", icon: "" },
   polled: { fill: "indigo-bg", outline: "soft", colour: "ink", icon: "" },
   processed: { fill: "same-bg", outline: "none", colour: "same", icon: "ok" },
+  earlier: { fill: "sheet", outline: "hair", colour: "soft", icon: "ok" },
   repeated: { fill: "differs", outline: "none", colour: "sheet", icon: "error" },
   again: { fill: "differs", outline: "none", colour: "sheet", icon: "error" },
   skipped: { fill: "cut-bg", outline: "cut", colour: "cut", icon: "cross" },
@@ -83,6 +85,8 @@ export function marksOf(moment, id, strip) {
   const position = Number(assignment?.position ?? NaN);
   const reads = [...state.reads.values()].filter(({ actor, record }) =>
     actor === id && state.records.get(record)?.partition === log?.replica.partition);
+  const doneSinceRestart = eventsSinceRestart(moment, id)
+    ?.flatMap(({ kind, records }) => kind === "process" ? records : []);
   return columns.shown.map(({ from, to }) => {
     if (from < to) return null;
     const read = reads.findLast(({ offset }) => Number(offset) === from);
@@ -93,7 +97,9 @@ export function marksOf(moment, id, strip) {
     if (times > 1) return { kind: "repeated", record, times };
     if (times === 1) {
       const first = reads.find((each) => each.record === record && each.processed > 0);
-      return { kind: first === read ? "processed" : "again", record };
+      if (first !== read) return { kind: "again", record };
+      const isEarlier = doneSinceRestart && !doneSinceRestart.includes(record);
+      return { kind: isEarlier ? "earlier" : "processed", record };
     }
     const standing = log?.copies.get(from)?.standing;
     if (standing !== "synced" && standing !== "cached") return null;

@@ -79,13 +79,16 @@ function producerView(scene, id, portrait, pile, room) {
       pile.total > 0 && [label(amount, x, top - 28, { size: 14, weight: 700, max: words.w }),
         label(verb, x, top - 11, { colour: "soft", max: words.w })]];
   }
-  const nameWidth = Math.min(measure(cast.nameOf(id), NAME_SIZE, 700), words.w * 0.45);
   const hasPile = pile.total > 0;
+  // The name gives way only to the pile's count.
+  const reserved = hasPile ? measure(`${pile.total}`) + 8 : 0;
+  const nameWidth = Math.min(measure(cast.nameOf(id), NAME_SIZE, 700), words.w - reserved);
+  const rest = Math.max(words.w - nameWidth - 8, 0);
   const beside = hasPile ? [`${amount} ${verb}`, `${pile.total} ${verb}`, `${pile.total}`]
     : [t("stage.role.producer"), ""];
   return [faceView(scene, id, portrait, nameWidth), view,
     label(beside, words.x + nameWidth + 8, words.y + 10,
-      { anchor: "start", colour: hasPile ? "ink" : "soft", max: words.w - nameWidth - 8 }),
+      { anchor: "start", colour: hasPile ? "ink" : "soft", max: rest }),
     lineView(portrait, hasPile ? 3 : 1, forms, style)];
 }
 
