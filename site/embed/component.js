@@ -333,6 +333,10 @@ export class Component {
     if (focused?.matches(".stop[hidden]")) {
       focusNearButton(focused);
     }
+    // A view that has just loaded may have a Run button in another place.
+    if (focused?.matches("[part=run]") && !focused.isConnected) {
+      /** @type {HTMLElement | null} */ (this.root.querySelector("[part=run]"))?.focus();
+    }
     this.fit();
   }
 

@@ -65,6 +65,7 @@ test("the keyboard leads from the front page to the last question", async ({ pag
   const chapter = chapterOn(page, "th");
 
   const { run, status } = chapter.section("offsets");
+  await page.locator("klog-demo[section=offsets] .printed").waitFor();
   await tabTo(page, run);
   await page.keyboard.press("Enter");
   await expect(status).toHaveText(identical("th"));
