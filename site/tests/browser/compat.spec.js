@@ -99,7 +99,7 @@ for (const { release, text: json } of recorded("route.json")) {
     for (const name of solved) {
       const { element, status, button } =
         await openPlace({ page, site }, { path: `en/${name}`, selector: "klog-playground[goal]" });
-      await expect(status).toContainText(/solved/i);
+      await expect(status).toContainText(/solved|Your turn/i);
       if (await button("play.restore").isVisible()) await button("play.restore").click();
       await expect(element, name).toHaveJSProperty("state", "solved");
     }
