@@ -2,7 +2,7 @@
 
 import { callCheck, callPlay } from "../runtime/calls.js";
 import { keyEventOf } from "../ui/player/key-event.js";
-import { dedent } from "../ui/playground/lesson.js";
+import { dedent, textOf } from "../ui/playground/lesson.js";
 import { valuesOfNote } from "../ui/playground/slider-markup.js";
 import { expandLines } from "../ui/playground/slider-notation.js";
 import { descendants } from "./html.js";
@@ -20,6 +20,8 @@ import { clusterErrors } from "./steps.js";
 /** @typedef {{ text: string, place: Place }} Line */
 /** @typedef {{ place: Place, message: string }} Problem */
 
+const MISTYPED_MARK = /%n\b(?!%)|\{n\}|%i%/;
+
 /** @param {Line[]} lines */
 const scriptOf = (lines) => lines.map(({ text }) => `${text}\n`).join("");
 
@@ -34,6 +36,7 @@ export async function checkSlider({ engine, report }, source, places) {
   if (!node || !source.slider) return;
   const { plan } = source.slider;
   const check = new SliderCheck(engine, places, node, plan);
+  for (const { place, message } of check.wordProblems()) report.error(place, message);
   const reported = new Set();
   for (const value of plan.values) {
     for await (const { place, message } of check.problemsAt(value)) {
@@ -57,6 +60,23 @@ class SliderCheck {
     this.plan = plan;
     this.source = places.source;
     this.setupLines = this.source.setup.split("\n").length - 1;
+  }
+
+  /**
+   * Finds words that would show otherwise than their author meant.
+   * @returns {Generator<Problem>}
+   */
+  * wordProblems() {
+    const { node, places } = this;
+    for (const child of descendants(node)) {
+      if (child.props["data-values"] === undefined || child.props.slot === "note") continue;
+      const place = places.inAttribute(child, "data-values", "", 1);
+      yield { place, message: 'these words show at every value: add slot="note"' };
+    }
+    const mistyped = MISTYPED_MARK.exec(textOf(node));
+    if (mistyped) {
+      yield this.inAttribute("slot", `"${mistyped[0]}" shows as written: use %n% for the value`);
+    }
   }
 
   /**

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"html/template"
 	"regexp"
-	"strconv"
 	"strings"
 
 	"github.com/yuin/goldmark/ast"
@@ -45,7 +44,7 @@ func (l *layout) guideSlider(item ast.Node, s *guide.Slider) *guideSlider {
 	}
 	blocks = blocks[1:]
 	if isParagraph(blocks[0]) {
-		text := l.noteText(blocks[0], strconv.Itoa(s.Value))
+		text := l.noteText(blocks[0], slider.Range)
 		slider.Notes = append(slider.Notes, sliderNote{Values: jsonList(s.Values), Text: text})
 		blocks = blocks[1:]
 	}

@@ -18,7 +18,7 @@ func TestASliderListsItsNotesWithoutScripts(t *testing.T) {
 	}
 	wants(t, page,
 		`<span class="guide-label">Tea</span>`, `1–3 <span class="slider-unit">cups</span>`,
-		`<p><span data-values="[1,2,3]">Sent <var>2</var>.`,
+		`<p><span data-values="[1,2,3]">Sent <var>1–3</var>.`,
 		`<b>2–3 cups:</b> <span data-values="[2,3]">All <var>2–3</var>.`,
 		` timeline data-guide=`, `"slider":{"values":[1,2,3],"value":2`)
 

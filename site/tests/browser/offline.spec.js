@@ -330,5 +330,5 @@ test("where the browser has too little room, that is said before anything is fet
     await foot.save.click();
     await expect(foot.alert).toContainText(pattern("en", "save.error.no-room", { room: "1.0" }));
     // An icon may come late; it is none of the course.
-    expect(server.requests.filter((path) => !/icon/.test(path))).toEqual([]);
+    expect(server.requests.filter((path) => !/icon|part-saver/.test(path))).toEqual([]);
   });

@@ -33,6 +33,9 @@ for (const [what, from, readMs, topMs, to] of /** @type {const} */ ([
   test(what, async ({ page, site }) => {
     await page.clock.install();
     await page.goto(site.url + from);
+    await page.locator("klog-demo .printed").last().waitFor();
+    // Otherwise the time that a busy machine takes would count as reading.
+    await page.clock.pauseAt(Date.now() + 60_000);
     await scroll(page, "differences");
     await page.clock.runFor(readMs);
     await scroll(page, "");

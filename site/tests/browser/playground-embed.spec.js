@@ -90,6 +90,7 @@ test("“Embed this” gives a tag and an iframe of an unsolved exercise", async
   await page.goto(`${site.url}en/03-produce.html`);
   const source = playgroundOf(page.locator("#playground-exercise-produce"));
   const script = 'send tea # "<&>"\n\npoll\nprocess\ncrash\nrestart\n';
+  await source.choose("play.script");
   const start = await source.script.inputValue();
   await source.script.fill(script);
   await source.button("play.tools").click();

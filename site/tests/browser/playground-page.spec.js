@@ -90,7 +90,7 @@ test("a note on Kafka leads to its example, and loses no script", async ({ page,
 
   await page.goto(`${site.url}en/08-replication.html#playground-kill-leader`);
   const chapter = playgroundOf(page.locator("#playground-kill-leader"));
-  await chapter.button("play.script").click();
+  await chapter.choose("play.script");
   await follow(chapter);
   await page.goBack();
   await expect(chapter.element.locator("#script")).toHaveValue(mine);

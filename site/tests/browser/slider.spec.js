@@ -65,7 +65,7 @@ test("a slider is the last step of a slide, and paper lists its notes", async ({
   await page.keyboard.press("PageUp");
   await expect(slider).toBeHidden();
   await page.emulateMedia({ media: "print" });
-  await expect(page.getByText("2–8 cups: 2–8 records.")).toBeVisible();
+  await expect(page.getByText("2–8 cups: The log has 2–8 records.")).toBeVisible();
 });
 
 test("the element explains a mistake in its slider", async ({ page, site }) => {

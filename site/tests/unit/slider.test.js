@@ -57,6 +57,8 @@ const MISTAKES = [
   ["2..8", "4..7", /:10: Invalid data-values="4..7" on a note/],
   ["The log has", "<ul></ul>", /:9: .* outside the slider/],
   ["one record.</span>", "one record.", /:9: .* close its tag/],
+  ['slot="note" data-values="2', 'data-values="2', /:10: .* add slot="note"/],
+  ["The log has", "After %n", /:5: "%n" shows as written/],
   ["fetch 0", "ftech 0", /:8: with the slider at 1: .*ftech/],
   ["wait 1s", "config mode=kafka", /:7: .* continues the setup/],
   ["1..3 8", "0..3 8", /:6: with the slider at 0: there is no event "append"/],

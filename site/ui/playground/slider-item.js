@@ -2,7 +2,7 @@
 
 import { h } from "../dom.js";
 import { plain } from "./guide.js";
-import { describeValues, fillWords } from "./slider-notation.js";
+import { describeValues } from "./slider-notation.js";
 import { sliderWriting } from "./writing.js";
 
 /** @import { Translate } from "../types.js" */
@@ -89,14 +89,21 @@ function unlockButton(t, slider, lang) {
 }
 
 /**
- * Paper cannot be dragged, so it lists every note with its values.
+ * Paper cannot be dragged, so it lists each whole sentence with the values at which it shows.
  * @param {Slider} slider
  */
 function paperNotes(slider) {
-  const all = slider.plan.values;
-  return h("div", { class: "slider-notes" }, slider.words.notes.map(({ values, words }) => {
-    if (values.length === all.length) return fillWords(words, String(slider.value));
-    const range = describeValues(values, all);
-    return h("p", null, h("b", null, withUnit(slider, range), ": "), fillWords(words, range));
+  const { plan, words: { notes } } = slider;
+  /** @type {Map<string, number[]>} by which of the notes show */
+  const groups = new Map();
+  for (const value of plan.values) {
+    const key = notes.map(({ values }) => values.includes(value)).join();
+    groups.set(key, [...groups.get(key) ?? [], value]);
+  }
+  return h("div", { class: "slider-notes" }, [...groups.values()].map((values) => {
+    const range = describeValues(values, plan.values);
+    const sentence = slider.noteAt(values[0] ?? plan.value, range);
+    if (sentence.length === 0) return null;
+    return h("p", null, h("b", null, withUnit(slider, range), ": "), sentence);
   }));
 }

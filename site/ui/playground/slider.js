@@ -85,10 +85,13 @@ export class Slider {
     return shown ? this.noteAt(shown.value) : [];
   }
 
-  /** @param {number} value */
-  noteAt(value) {
+  /**
+   * @param {number} value
+   * @param {string} text stands for the value in the words
+   */
+  noteAt(value, text = String(value)) {
     const notes = this.words.notes.filter(({ values }) => values.includes(value));
-    const words = fillWords(notes.flatMap((note) => note.words), String(value));
+    const words = fillWords(notes.flatMap((note) => note.words), text);
     return words.some((node) => textOf(node).trim()) ? words : [];
   }
 
