@@ -185,7 +185,7 @@ test("a guide opens silently, and a free press branches at the playhead", async 
   const opening = ["khao soi, offset 0 on A", "rice, offset 1 on A"];
   await play.expectCells(...opening.map((name) => expect.stringContaining(name)));
   expect(await events()).toEqual([]);
-  await play.button("play.script").click();
+  await play.choose("play.script");
   const guide = await play.script.inputValue();
   await play.press("retry");
   await expect(play.script).toHaveValue(/^producer till\n[^-]*\nprocess\nresend\n$/);
@@ -249,6 +249,7 @@ test("flipping a byte solves the recovery exercise", async ({ page, site }) => {
   await expect(play.element.getByRole("listitem").filter({ hasText: /^crc/ })).toBeVisible();
   await play.element.getByRole("radio", { name: /^Byte 138, value/ }).check();
   await play.press("flip");
+  await play.choose("play.script");
   await expect(play.script).toHaveValue(/crash\nflip 138\nrestart\n$/);
   await expect(play.status).toHaveText(play.t("play.solved"));
 });

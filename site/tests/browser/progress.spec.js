@@ -43,10 +43,13 @@ test("progress survives a reload, in both languages, until it is cleared",
     await work(await openChapter({ page, site }, "en"), "en");
     const chapter = await openChapter({ page, site }, "th");
     await expectWork(chapter, "th");
-    const { script, press } = playgroundOf(page.locator("#playground-exercise-produce"), "th");
+    const { script, press, choose } =
+      playgroundOf(page.locator("#playground-exercise-produce"), "th");
+    await choose("play.script");
     const initial = await script.inputValue();
     await press("send");
     await page.reload();
+    await choose("play.script");
     await expect(script).not.toHaveValue(initial);
 
     await chapter.clear.click();
@@ -58,6 +61,7 @@ test("progress survives a reload, in both languages, until it is cleared",
     await expect(script).toHaveValue(initial);
     await page.reload();
     await expectBlank(chapter);
+    await choose("play.script");
     await expect(script).toHaveValue(initial);
   });
 
