@@ -235,8 +235,10 @@ test("the keyboard alone leads from the first page to a run @smoke", async ({ pa
   const tabTo = async (/** @type {string} */ selector) => {
     for (let presses = 0; presses < 150; presses++) {
       await page.keyboard.press("Tab");
-      const isThere = await page.evaluate((wanted) =>
-        document.activeElement?.matches(wanted) ?? false, selector);
+      const isThere = await page.evaluate((wanted) => {
+        const outer = document.activeElement;
+        return (outer?.shadowRoot?.activeElement ?? outer)?.matches(wanted) ?? false;
+      }, selector);
       if (isThere) return;
     }
     throw new Error(`Tab does not come to ${selector}`);
@@ -248,7 +250,7 @@ test("the keyboard alone leads from the first page to a run @smoke", async ({ pa
   await page.keyboard.press("Enter");
   await expectPage(page, sitePage(`${path}demos.html`));
   await expect(page.getByRole("heading", { level: 1 })).toBeFocused();
-  await tabTo("klog-demo"); // its first control is Run
+  await tabTo("[part=run]");
   await page.keyboard.press("Enter");
   const demo = demoOn(page, lang, "produce");
   await expect(demo.status).toHaveText(identical(lang, sizes.produce));

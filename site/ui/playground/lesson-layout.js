@@ -29,13 +29,14 @@ export class LessonLayout {
     const { authorGuide, exercise, check, difference } = playground;
     const isExercise = source.goal !== "";
     const isGolden = playground.shows("expected");
+    const hasBatch = playground.shows("batch");
     // Beside steps, the free controls are with the script. Otherwise they are the way to play.
     const hidesControls = hasGuide && !isExercise;
     const { scene, transport } = this.playerView(source, hidesControls);
     const verdict = layout.verdict(isGolden ? t("play.ready") : "");
     const bytes = playground.shows("bytes") && layout.bytes.view();
     const state = ["lesson", hidesControls && "guided", authorGuide && "with-steps",
-      sweeps.some(Boolean) && "with-sweep", check.shown && "checking"];
+      hasBatch && "with-batch", sweeps.some(Boolean) && "with-sweep", check.shown && "checking"];
     return frame({
       state: state.filter(Boolean).join(" "),
       isBesideSteps: hasGuide && !authorGuide,
@@ -48,8 +49,8 @@ export class LessonLayout {
       details: [alert, layout.has("examples") && confirmation(playground),
         !isGolden && [!hasGuide && !isExercise && verdict,
           difference && differenceView(t, difference)],
-        playground.shows("batch") && newestView(playground, isGolden),
         isGolden && layout.transcript.expectedView(source.expected, verdict),
+        hasBatch && newestView(playground, isGolden),
         exercise.goalView(source), !isExercise && bytes, sweeps, layout.paper()],
     });
   }
