@@ -93,7 +93,8 @@ test("a note on Kafka leads to its example, and loses no script", async ({ page,
   await chapter.choose("play.script");
   await follow(chapter);
   await page.goBack();
-  await expect(chapter.element.locator("#script")).toHaveValue(mine);
+  await chapter.choose("play.script");
+  await expect(chapter.script).toHaveValue(mine);
 
   await page.goto(`${urlOf(site)}#example=constructor`);
   await expect(play.alert).toHaveText(play.t("play.broken-link"));

@@ -122,7 +122,9 @@ export class Playground {
   get stepsBegun() {
     const { cue, player } = this;
     if (cue?.range) return cue.range.to ?? Infinity;
-    return this.shown ? Math.max(player.stepsDone, player.step + 1) : this.opening ?? 0;
+    if (!this.shown) return this.opening ?? 0;
+    // The front page plays a guide's setup, which a press must not cut short.
+    return Math.max(player.stepsDone, player.step + 1, this.guide?.start ?? 0);
   }
 
   /** The script is the author's, and is only drawn until the reader presses something. */
