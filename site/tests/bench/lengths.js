@@ -19,9 +19,10 @@ export async function phoneHeights(browser, url) {
   const heights = [];
   for (const name of lessons) {
     await page.goto(`${url}${name}.html`, { waitUntil: "networkidle" });
-    for (const stage of await page.locator("main > .part .player-stage").all()) {
-      await stage.scrollIntoViewIfNeeded();
-      await stage.locator(".canvas").waitFor();
+    // A stage is replaced when the cluster view arrives, but the box around it stays.
+    for (const box of await page.locator("main > .part .player-box").all()) {
+      await box.scrollIntoViewIfNeeded();
+      await box.locator(".canvas").waitFor();
     }
     heights.push(await page.evaluate(() => document.documentElement.scrollHeight));
   }
