@@ -210,6 +210,14 @@ ciTest(isFull ? "every example" : "every third example", async () => {
   }
 });
 
+fullTest("every example as a lesson on a phone", async () => {
+  for (const { file, lang, script } of examples) {
+    const { story } = await klog.play(script, { lang, story: true });
+    const [width, buttons] = [lang === "en" ? 390 : 320, file.length % 3];
+    assert.ok(checkStory(file, story, { lang, width, buttons, isLesson: true }) > 0);
+  }
+});
+
 test("every demo", async () => {
   for (const demo of ["produceDemo", "dedupDemo", "recoveryDemo"]) {
     const { story } = await klog[demo]({ story: true, lang: "en" });
@@ -250,6 +258,8 @@ ciTest("random scripts with transactions", async () => {
     const { script, story } = await playable(klog, randomTransactionScript(seed), lang);
     checkStory(`seed ${seed}:\n${script}`, story,
       { lang, width: WIDTHS[(seed + 1) % WIDTHS.length], buttons: seed % 3 });
+    checkStory(`seed ${seed} as a lesson:\n${script}`, story,
+      { lang, width: seed % 4 < 2 ? 390 : 320, buttons: seed % 3, isLesson: true });
     markers += story.steps.flat().filter(({ kind }) => kind === "write-marker").length;
   }
   assert.ok(markers > 0);

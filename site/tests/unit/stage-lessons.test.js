@@ -162,6 +162,15 @@ test("in every arrangement a consumer's position and work are outside the broker
   }
 });
 
+test("a section opens on the records of the one before, without its last error", async () => {
+  const { view, events } = await play("send tea", "send rice --acks 2");
+  const alarms = (scene) => scene.words().filter((word) => /error|refused/.test(word));
+  assert.equal(alarms(view()).length, 3);
+  const opening = view({ firstStep: events.at(-1).step + 1 });
+  assert.deepEqual(alarms(opening), []);
+  assert.equal(opening.copies.length, 1);
+});
+
 test("a lesson draws the page cache and the high watermark only where they matter", async () => {
   for (const [isLesson, more, isDrawn] of
     [[true, [], false], [true, ["crash"], true], [false, [], true]]) {

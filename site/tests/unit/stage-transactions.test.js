@@ -107,7 +107,7 @@ test("a zombie believes in its transaction until it is fenced", async () => {
   const { at, end, recording } = await play(TILL, "txn begin", "send tea",
     "producer till2 --transactional --id till", "txn commit --from till");
   assert.deepEqual(at(recording.startOf(4)).words("actor", "producer:till"),
-    ["till", "id till · epoch 0", "zombie", "txn 1 is open"]);
+    ["till", "id till · epoch 0", "zombie", "in transaction 1"]);
   assert.ok(end.words("actor", "producer:till").includes("fenced"));
 });
 
@@ -137,7 +137,7 @@ test("a producer's tile does not show a refusal that never reaches it", async ()
     "txn begin", "send rice", "deliver");
   assert.equal(events.at(-1).error, "PRODUCER_FENCED");
   assert.deepEqual(end.words("actor", "producer:till"),
-    ["till", "id till · epoch 1", "txn 2 is open"]);
+    ["till", "id till · epoch 1", "in transaction 2"]);
 });
 
 const ROUND = ["consumer app --isolation read_committed", "producer app --transactional", "poll",

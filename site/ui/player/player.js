@@ -339,8 +339,8 @@ export class Player {
   stagePicture(width, height) {
     const { time, selected, faults, guess, isFitted, playhead: { keyEvent, isCalm } } = this;
     const onSelect = (/** @type {Selected | null} */ record) => this.select(record);
-    return this.stage.view(
-      { width, height, time, isCalm, selected, onSelect, faults, keyEvent, guess, isFitted });
+    return this.stage.view({ width, height, time, isCalm, selected, onSelect, faults, keyEvent,
+      guess, isFitted, firstStep: this.range[0] });
   }
 
   /** The stage at rest and without its buttons, as a picture that scales. */

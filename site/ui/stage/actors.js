@@ -61,20 +61,13 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
   const left = card.x + (isNarrow ? 7 : 12);
   const room = layout.titleEnd - left - 2;
   const title = t("stage.broker", { name });
-  const hasLongTitle = room >= 120;
-  const titleWidth = Math.min(measure(hasLongTitle ? title : name, 17, 700), room - 46);
   const mark = !up ? "cross" : leads || isZombie ? "elect" : isolated ? "isolate" : "";
-  const middle = isCluster ? middleOf(card) - layout.titleLift : card.y + 27;
+  const middle = card.y + 27;
   return [
     rect(card, 10, up ? "sheet" : "floor", !up || leads || isZombie ? colour : "hair",
       { "stroke-width": leads ? 2 : 1.3, ...!up && { "stroke-dasharray": "6 4" } }),
-    isCluster ? [
-      glyph("broker", left + 10, middle - 9, 26, colour),
-      label(hasLongTitle ? [title, name] : name, left + 27, middle - 9,
-        { size: 17, weight: 700, anchor: "start", max: titleWidth }),
-      mark && glyph(mark, left + 38 + titleWidth, middle - 10, 16, colour, leads ? colour : "none"),
-      wordsView(status, left, middle + 15, "start", room),
-    ] : layout.head < TWO_LINES_FROM && !isNarrow ? [
+    isCluster ? titleBesideLog(layout, { title, name, status, mark, colour, leads }, card)
+    : layout.head < TWO_LINES_FROM && !isNarrow ? [
       glyph(up ? "broker" : "cross", left + 12, card.y + 22, 26, colour),
       label(title, left + 30, card.y + 22, { size: 15, weight: 700, anchor: "start" }),
       wordsView(status, card.x + card.w - 12, card.y + 22, "end", card.w - 136),
@@ -91,13 +84,41 @@ function brokerCard(t, layout, { name, status, up, isolated, leads, isZombie }, 
 }
 
 /**
+ * Draws the title of one broker among several. A narrow stage has no room for both the word
+ * "broker" and its glyph.
+ * @param {Layout} layout
+ * @param {{ title: string, name: string, status: Words, mark: string, colour: string,
+ *   leads: boolean }} spec
+ * @param {Box} card
+ */
+function titleBesideLog({ isNarrow, titleEnd, titleLift }, spec, card) {
+  const { title, name, status, mark, colour, leads } = spec;
+  const hasWord = titleEnd - card.x >= (isNarrow ? 100 : 130);
+  const hasGlyph = !isNarrow || !hasWord;
+  const left = card.x + (!isNarrow ? 12 : hasGlyph ? 7 : 10);
+  const start = left + (hasGlyph ? 27 : 0);
+  const size = hasGlyph ? 17 : 15;
+  const max = Math.min(measure(hasWord ? title : name, size, 700), titleEnd - start - 21);
+  const middle = middleOf(card) - titleLift;
+  return [
+    hasGlyph && glyph("broker", left + 10, middle - 9, 26, colour),
+    label(hasWord ? [title, name] : name, start, middle - 9,
+      { size, weight: 700, anchor: "start", max }),
+    mark && glyph(mark, start + max + 11, middle - 10, 16, colour, leads ? colour : "none"),
+    wordsView(status, left, middle + (hasGlyph ? 15 : 7), "start",
+      titleEnd - left - (hasGlyph ? 2 : 6)),
+  ];
+}
+
+/**
  * Fills the rest of a lone broker's head: with what it has done in this step, or else with the
  * number of offsets out of view.
  * @param {Translate} t
  * @param {Moment} moment
  * @param {Box} card
  */
-function headView(t, { event, layout, columns, recording, cast, count, leader }, card) {
+function headView(t, moment, card) {
+  const { event, layout, columns, recording, cast, count, leader, isOpening } = moment;
   const size = layout.head < TWO_LINES_FROM ? 12 : 13;
   const [right, y] = [card.x + card.w - 12, card.y + layout.head / 2 + 1];
   const room = right - layout.buttonsEnd - 6;
@@ -108,7 +129,7 @@ function headView(t, { event, layout, columns, recording, cast, count, leader },
   // A refusal or a fault is over once the broker has appended again.
   const isOver = done && ["error", "fault"].includes(chipOf(done, recording).kind)
     && local.some(({ kind, index }) => kind === "append" && index > done.index);
-  if (done && !isOver) {
+  if (done && !isOver && !isOpening) {
     const spec = fitChip(chipOf(done, recording), room, size);
     return chip(spec, right - chipWidth(spec, size) / 2, y, size);
   }

@@ -34,7 +34,8 @@ function smallLineOf({ state, cast, showsSequences }, copy) {
   const [key] = partsOf(record ?? {});
   // Whose transaction it is matters more than its key, once there is more than one answer.
   const needsOwner = (copy.outcome || record?.marker) && (!key || cast.transactional.size > 1);
-  if (needsOwner) return cast.nameOf(record?.producer ?? "");
+  const isObvious = cast.uses.has("lesson") && cast.transactional.size === 1;
+  if (needsOwner && !isObvious) return cast.nameOf(record?.producer ?? "");
   if (key) return key;
   const sequence = record?.sequence ?? null;
   if (sequence !== null && showsSequences && !cast.uses.has("transactions")) {

@@ -149,7 +149,7 @@ function acrossView(t, chains, mod, box, pitch) {
     : ["key", "hash", ...isTight ? ["", first] : [first, gap < 28 ? "" : "partition"]];
   return { ends: chains.map((_, i) => [rightOf(box), middleOf(at(3, before ? 1 : i))]), shapes: [
     names.map((name, i) => label(name,
-      Math.min(at(i, 0).x + at(i, 0).w / 2, rightOf(box) + 5 - measure(name, 12, 400) / 2),
+      Math.min(at(i, 0).x + at(i, 0).w / 2, rightOf(box) + 1 - measure(name, 12, 400) / 2),
       box.y - 10, { colour: "soft" })),
     chains.map((chain) => ({ ...chain, ...before }))
       .map(({ key, hash, remainder, result }, i) => lineView([key, hash, remainder, result], i)),

@@ -1,7 +1,7 @@
 // Draws what the coordinator knows, and what happened outside Kafka.
 
 import { h } from "../dom.js";
-import { around } from "./geometry.js";
+import { around, middleOf, rightOf } from "./geometry.js";
 import { stateChip } from "./groups.js";
 import { chip, chipWidth, fitChip, octagon, tintOf } from "./marks.js";
 import { glyph, label, line, rect } from "./shapes.js";
@@ -15,7 +15,8 @@ import { measure } from "./text.js";
 /** @import { Moment } from "./moment.js" */
 
 /** @typedef {StoryTables["transactions"]} Transaction */
-/** @typedef {{ h: number, draw: (box: Box) => Child }} Entry one line of the card */
+/** @typedef {{ w: number, h: number, draw: (box: Box) => Child }} Entry one line of the card */
+/** @typedef {{ props: object, entries: Entry[], isCurrent: boolean }} Block */
 
 /** @type {Record<Transaction["state"], Chip["kind"]>} */
 const STATES = { Empty: "note", Ongoing: "open", PrepareCommit: "waiting",
@@ -23,6 +24,8 @@ const STATES = { Empty: "note", Ongoing: "open", PrepareCommit: "waiting",
 const HEAD = 23;
 const LINE = 15;
 const RULE = 5;
+/** A lower box is a band, in which things stand side by side. */
+const BAND_BELOW = 60;
 /** More partitions than this are only counted. */
 const MAX_LISTED = 3;
 
@@ -32,13 +35,18 @@ const MAX_LISTED = 3;
  * @param {string} right
  * @returns {Entry}
  */
-const ends = (left, right, weight = 400, colour = "ink") => ({ h: LINE, draw: ({ x, y, w }) => [
-  label(left, x, y + 7, { anchor: "start", weight, colour, max: w - measure(right, 12, 400) - 3 }),
-  label(right, x + w, y + 7, { anchor: "end", colour }),
-] });
+const ends = (left, right, weight = 400, colour = "ink") => ({
+  w: measure(left, 12, weight) + measure(right, 12, 400) + (right ? 6 : 3),
+  h: LINE,
+  draw: ({ x, y, w }) => [
+    label(left, x, y + 7,
+      { anchor: "start", weight, colour, max: w - measure(right, 12, 400) - 3 }),
+    label(right, x + w, y + 7, { anchor: "end", colour }),
+  ],
+});
 
 /** @type {(spec: Chip) => Entry} */
-const chipped = (spec) => ({ h: 23, draw: ({ x, y, w }) => {
+const chipped = (spec) => ({ w: measure(spec.label) + 8, h: 23, draw: ({ x, y, w }) => {
   // The state's name matters more than its icon.
   const shown = { ...spec, isTight: chipWidth(spec, 12) > w + 4, room: w };
   return chip(shown, x - 4 + chipWidth(shown, 12) / 2, y + 11, 12);
@@ -50,7 +58,7 @@ const chipped = (spec) => ({ h: 23, draw: ({ x, y, w }) => {
  * @param {"" | "ok" | "cross"} mark
  * @returns {Entry}
  */
-const owed = (name, mark) => ({ h: LINE + 1, draw: ({ x, y, w }) =>
+const owed = (name, mark) => ({ w: measure(name, 12, 700) + 19, h: LINE + 1, draw: ({ x, y, w }) =>
   h("g", { "data-owed": name, "data-marked": `${mark !== ""}` },
     octagon(around([x + 7, y + 8], 14, 14), mark ? "ink" : "sheet", "ink",
       mark ? {} : { "stroke-dasharray": "2 2" }),
@@ -111,25 +119,82 @@ export function entriesView(entries, box) {
 }
 
 /**
- * If the ledger is too full, what concerns the current event comes first.
- * @type {(t: Translate, moment: Moment, up: boolean) => Child}
+ * Returns the entries of each transaction and each group. If isBrief, a group without members
+ * gives way to a transaction, since the flags under the logs show its offsets.
+ * @type {(t: Translate, moment: Moment, isBrief: boolean) => Block[]}
  */
-export function ledgerView(t, moment, up) {
-  const { layout: { coordinator: box, isCompact }, state, event, cast } = moment;
+function blocksOf(t, moment, isBrief) {
+  const { state, event, cast } = moment;
   const actors = [event?.from ?? "", event?.to ?? ""];
-  const groups = new Set([...state.groups.keys(),
-    ...[...state.commits.values(), ...state.pendingCommits.values()].map(({ group }) => group)]);
-  const blocks = [
+  const commits = isBrief && state.transactions.size > 0 ? []
+    : [...state.commits.values(), ...state.pendingCommits.values()];
+  const groups = new Set([...state.groups.keys(), ...commits.map(({ group }) => group)]);
+  return [
     ...[...state.transactions].map(([id, row]) => ({ props: { "data-transaction": id,
       "data-state": row.state }, entries: transactionEntries(t, id, row, cast.uses.has("epochs")),
     isCurrent: actors.includes(row.producer) || row.state.startsWith("Prepare") })),
     ...[...groups].map((name) => ({ props: { "data-offsets": name },
       entries: groupEntries(t, moment, name),
       isCurrent: actors.some((id) => state.members.get(id)?.group === name) })),
-  ].map((block) => ({ ...block, h: block.entries.reduce((sum, each) => sum + each.h, RULE) }));
-  if (blocks.reduce((sum, each) => sum + each.h, HEAD) > box.h) {
-    blocks.sort((a, b) => Number(b.isCurrent) - Number(a.isCurrent));
-  }
+  ];
+}
+
+/** @type {(a: Block, b: Block) => number} */
+const currentFirst = (a, b) => Number(b.isCurrent) - Number(a.isCurrent);
+
+/**
+ * If the ledger is too full, what concerns the current event comes first.
+ * @type {(t: Translate, moment: Moment, up: boolean) => Child}
+ */
+export function ledgerView(t, moment, up) {
+  const isBand = moment.layout.coordinator.h < BAND_BELOW;
+  const title = t(up ? "stage.role.coordinator" : "stage.status.off");
+  const draw = isBand ? bandView : columnView;
+  return draw(title, blocksOf(t, moment, isBand), moment.layout, up);
+}
+
+/**
+ * Sets the blocks' entries like words, on as many lines as they need.
+ * @param {Block[]} blocks
+ * @param {number} indent of the first line
+ * @param {number} width
+ */
+function wrap(blocks, indent, width) {
+  let [end, row] = [indent, 0];
+  return blocks.flatMap(({ props, entries }) => entries.map((entry) => {
+    if (end + entry.w > width) [end, row] = [0, row + 1];
+    const x = end;
+    end += entry.w + 7;
+    return { props, entry, x, row };
+  }));
+}
+
+/** @type {(title: string, blocks: Block[], layout: Moment["layout"], up: boolean) => Child} */
+function bandView(title, blocks, { coordinator: box }, up) {
+  const [left, width] = [box.x + 10, box.w - 22];
+  const indent = measure(title, 12, 700) + 34;
+  const fits = (/** @type {{ row: number }} */ { row }) => row < 2;
+  let placed = wrap(blocks, indent, width);
+  if (!placed.every(fits)) placed = wrap([...blocks].sort(currentFirst), indent, width);
+  const top = placed.some(({ row }) => row > 0) ? box.y + 13 : middleOf(box);
+  const pitch = 21;
+  const rule = left + indent - 7;
+  return [
+    glyph(up ? "coordinator" : "cross", left + 7, top, 16, up ? "indigo" : "cut"),
+    label(title, left + 20, top, { weight: 700, anchor: "start", colour: up ? "ink" : "cut" }),
+    placed.length > 0 && line([[rule, top - 8], [rule, top + 8]], "line", 1),
+    placed.filter(fits).map(({ props, entry, x, row }) => h("g", { ...props, opacity: !up && 0.7 },
+      entry.draw({ x: left + x, y: top + row * pitch - Math.floor(entry.h / 2),
+        w: Math.min(entry.w, width), h: entry.h }))),
+    !placed.every(fits) && label("…", rightOf(box) - 7, top + pitch),
+  ];
+}
+
+/** @type {typeof bandView} */
+function columnView(title, all, { coordinator: box, isCompact }, up) {
+  const blocks = all.map((block) =>
+    ({ ...block, h: block.entries.reduce((sum, each) => sum + each.h, RULE) }));
+  if (blocks.reduce((sum, each) => sum + each.h, HEAD) > box.h) blocks.sort(currentFirst);
   const inset = isCompact ? 6 : 10;
   const foot = box.y + box.h;
   let top = box.y + HEAD;
@@ -140,7 +205,7 @@ export function ledgerView(t, moment, up) {
   return [
     (!isCompact || !up) && glyph(up ? "coordinator" : "cross", left - 13, box.y + 12, 16,
       up ? "indigo" : "cut"),
-    label(t(up ? "stage.role.coordinator" : "stage.status.off") + more, left, box.y + 12,
+    label(title + more, left, box.y + 12,
       { weight: 700, anchor: "start", colour: up ? "ink" : "cut", max: box.x + box.w - left - 2 }),
     shown.map(({ props, entries, y }) => h("g", { ...props, opacity: !up && 0.7 },
       line([[box.x + 1, y], [box.x + box.w - 1, y]], "hair", 1),
@@ -155,15 +220,19 @@ export function ledgerView(t, moment, up) {
  * @param {Box} box
  */
 export function outsideBox(t, effects, box, isActive = false) {
-  const x = box.x + box.w / 2;
+  const isBand = box.h < BAND_BELOW;
+  const w = isBand ? box.w / 3 : box.w;
+  /** @type {(i: number) => [number, number]} the middle of the title, and then of each effect */
+  const at = (i) => isBand ? [box.x + (i + 0.5) * w, middleOf(box)]
+    : [box.x + w / 2, box.y + Math.max(9 + i * 23, 11)];
   const more = effects.length > 2 ? ` +${effects.length - 2}` : "";
   return h("g", { "data-outside": effects.length },
     rect(box, 10, "none", isActive ? "indigo" : "line",
       { "stroke-width": isActive ? 2 : 1.3, "stroke-dasharray": "6 4" }),
-    label(t("stage.outside") + more, x, box.y + 11, { weight: 700, max: box.w - 4 }),
+    label(t("stage.outside") + more, ...at(0), { weight: 700, max: w - 4 }),
     effects.slice(-2).map((each, i) => chip(fitChip({ kind: each.repeated ? "repeat" : "effect",
       label: each.repeated ? t("stage.effect.again", each) : each.label, tint: each.tint },
-    box.w - 6, 12), x, box.y + 32 + i * 23, 12)));
+    w - 6, 12), ...at(i + 1), 12)));
 }
 
 /**

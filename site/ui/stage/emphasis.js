@@ -136,8 +136,9 @@ export function keyEventView(t, moment, chips) {
   const actor = subjectOf(moment, key);
   // Around the whole card, it would look like the border of a leader.
   const card = layout.isCluster && layout.cards.get(actor);
-  const title = card && { x: card.x + 3, y: middleOf(card) - layout.titleLift - 26,
-    w: layout.titleEnd - card.x - 1, h: 52, r: 8 };
+  const [above, below] = layout.isNarrow && layout.titleLift > 0 ? [20, 16] : [26, 26];
+  const title = card && { x: card.x + 3, y: middleOf(card) - layout.titleLift - above,
+    w: layout.titleEnd - card.x - 1, h: above + below, r: 8 };
   const rings = onLog
     || [chip ? { ...grow(chip, 3), r: 12 } : title || outlineOf(moment, actor)];
   return rings.map((ring) => ring

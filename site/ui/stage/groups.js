@@ -45,7 +45,7 @@ export const stateChip = (t, state) =>
  */
 export function groupView(t, name, group, box, cast) {
   const isCompact = box.w < 160;
-  const inset = isCompact ? 5 : 8;
+  const inset = box.w < 116 ? 5 : 8;
   const [left, right] = [box.x + inset, box.x + box.w - inset];
   const shows = (/** @type {string} */ detail) => cast?.uses.has(detail) ?? true;
   const generation = group && shows("generation")
@@ -88,10 +88,12 @@ export function tile(spec, box) {
   const isLarge = box.h >= 78 && box.w - reserved >= 170;
   const pitch = isLarge ? 17 : box.h >= 64 ? 15 : 14;
   const inset = isLarge ? 46 : 36;
-  const left = box.x + (icon ? inset : 5);
-  const max = box.x + box.w - reserved - left - 3;
+  const padding = box.w >= 104 ? 7 : 5;
+  const left = box.x + (icon ? inset : padding);
+  const max = box.x + box.w - reserved - left - padding + 2;
   const most = Math.floor((box.h - (isLarge ? 26 : 19)) / pitch);
-  const shown = lines.slice(0, most);
+  const split = lines.flatMap((words) => words.split ?? words);
+  const shown = split.length <= most ? split : lines.slice(0, most);
   const top = box.y + box.h / 2 - pitch / 2 * (isSteady ? most : shown.length) - 0.5;
   const small = icon ? "" : mark || corner;
   const size = isLarge ? 16 : icon ? 14 : 13;

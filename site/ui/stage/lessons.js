@@ -14,6 +14,7 @@ import { label, rect } from "./shapes.js";
  * @property {string} colour
  * @property {boolean} [isStrong]
  * @property {boolean} [isFlag] it is a consumer's position, and looks like that flag
+ * @property {Words[]} [split] several lines that say the same, for a tile that has the room
  */
 
 /** @type {[unit: string, ms: number][]} */

@@ -45,9 +45,9 @@ function solidsOf({ layout, seats, cast, hasCoordinator }) {
  * off its wire would lie in the way of all others, so it goes with its event.
  * @param {Moment} moment
  */
-function lastDropped({ recording, event, shown, layout }) {
+function lastDropped({ recording, event, shown, layout, isOpening }) {
   if (shown?.fate === "dropped") return shown;
-  if (layout.fall === 0) return undefined;
+  if (layout.fall === 0 || isOpening) return undefined;
   const end = (event?.index ?? -1) + 1;
   const recent = recording.events.slice(Math.max(end - WRECK_EVENTS, 0), end);
   const dropped = recent.findLast(({ fate }) => fate === "dropped");
@@ -88,6 +88,7 @@ export class Messages {
     this.widths = [...WIDTHS, ...layout.clearance ? [layout.clearance] : []].sort((a, b) => b - a);
     /** what is in the way of the next chip */
     this.solids = solidsOf(moment);
+    const hanging = this.hanging(t);
     this.flight = event?.to ? this.plan(event) : null;
     const isDropping = event?.fate === "dropped";
     /** @type {Map<number, Box>} where messages come to rest, by the index of their events */
@@ -98,7 +99,6 @@ export class Messages {
       this.chips.set(event.index, box);
     }
 
-    const hanging = this.hanging(t);
     const dropped = lastDropped(moment);
     // Nobody waits for the answer to a late request. What matters is whether it was refused.
     const isRefusal = moment.cast.uses.has("transactions") && dropped?.error;

@@ -30,6 +30,7 @@ import { middleOf } from "./geometry.js";
  * @property {boolean} isGuessing what comes next is an open question
  * @property {number | null} key the index of the event that a lesson points at
  * @property {boolean} isResting a step has ended, after that event or before a guess
+ * @property {boolean} isOpening the events so far have only set the scene
  */
 
 /** An event without records keeps the view of one at most this far back. */
@@ -64,6 +65,7 @@ export class Moment {
     this.layout = layout;
     this.count = count;
     this.isGuessing = viewpoint.isGuessing;
+    this.isOpening = viewpoint.isOpening;
     this.event = recording.events[index];
     /** whether sequence numbers and dedup windows matter now */
     this.showsSequences = cast.uses.has("sequences") || cast.dedupSteps.has(this.event?.step ?? -1);
@@ -73,6 +75,7 @@ export class Moment {
     /** the event that is acted out: at rest the key event, in place of routine after it */
     this.shown = viewpoint.isResting && (this.event?.fate ?? "delivered") === "delivered"
       ? this.key : this.event;
+    if (this.isOpening) this.shown = undefined;
     // The producer's card has its own wires to where a send went.
     if (layout.isPlain && this.shown !== this.event && this.shown?.kind === "produce"
       && this.shown.fate === "delivered") this.shown = undefined;

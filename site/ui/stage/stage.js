@@ -52,6 +52,7 @@ import { wiresView } from "./wires.js";
  * @property {number} width
  * @property {number} height
  * @property {number} time in events: 7.4 is 40 % into the eighth
+ * @property {number | undefined} [firstStep] earlier steps only set the scene
  * @property {boolean} [isCalm] nothing travels
  * @property {boolean} [isFile] only the picture will be kept, without the controls over it
  * @property {Selection | null} [selected]
@@ -213,17 +214,17 @@ export class Stage extends Canvas {
     const isGuessing = Boolean(guess?.choose) && !guess?.keepsDrawing;
     const isResting = part === 1 && (key === null ? isGuessing : key < index)
       && recording.events[index + 1]?.step !== event?.step;
+    const isOpening = event !== undefined && event.step < (frame.firstStep ?? 0);
     const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting,
-      partition };
+      partition, isOpening };
     const Kind = this.momentFor(cast);
     const momentAt = (/** @type {number} */ applied) =>
       new Kind(recording, cast, layout, { index, count: applied }, viewpoint);
 
     const before = settled === 1 ? null
       : this.keep("before", [layout, index], () => snapshotOf(t, momentAt(index)));
-    const moment = this.keep("moment",
-      [layout, index, count, isGuessing, this.paging, viewpoint.copy, key, isResting, partition],
-      () => momentAt(count));
+    const moment = this.keep("moment", [layout, index, count, isGuessing, this.paging,
+      viewpoint.copy, key, isResting, partition, isOpening], () => momentAt(count));
     recording.stateAt(count); // the moment reads its tables, and others move them
     const messages = this.keep("messages", [moment], () => new Messages(t, moment));
     const { still, flying } = messages.view(part);

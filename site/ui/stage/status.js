@@ -35,7 +35,7 @@ export function wordsView(words, x, y, anchor, max, size = 12) {
   const forms = [text, short].flat();
   const weight = isStrong ? 700 : 400;
   if (!isFlag) return label(forms, x, y, { size, colour, weight, anchor, max });
-  const shown = forms.find((form) => measure(form, size) + 14 <= max) ?? forms.at(-1) ?? "";
+  const shown = forms.find((form) => measure(form, size) + 8 <= max) ?? forms.at(-1) ?? "";
   const w = Math.min(measure(shown, size) + 10, max);
   const left = x - w * { start: 0, middle: 0.5, end: 1 }[anchor];
   return h("g", { "data-position": text },
@@ -55,17 +55,22 @@ function positions(t, { state, cast, seats, layout }, id) {
   // A story about keys names only the positions that have moved.
   const listed = layout.isPlain ? own.filter(({ position }) => Number(position) > 0) : own;
   if (listed.length === 0) return null;
-  const offsets = own.map(({ position }) => `${position}`);
-  // A position that all its partitions share is said once.
-  const bare = new Set(offsets).size === 1 ? offsets[0] ?? "" : offsets.join(", ");
-  const named = listed.map((each) => `${cast.labelOf(each.partition)}: ${each.position}`)
-    .join(", ");
+  const colour = own.some(({ standing }) => standing === "stale") ? "cut" : "indigo";
+  /** @type {(forms: string[]) => Words} */
+  const flag = ([text = "", ...short]) => ({ text, short, colour, isStrong: true, isFlag: true });
   const formsOf = (/** @type {string} */ offset) =>
     [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })];
-  const [text = "", ...short] = own.length === 1 ? formsOf(bare)
-    : [...formsOf(named), named, ...formsOf(bare)];
-  const isStale = own.some(({ standing }) => standing === "stale");
-  return { text, short, colour: isStale ? "cut" : "indigo", isStrong: true, isFlag: true };
+  const offsets = own.map(({ position }) => `${position}`);
+  // A position that all its partitions share is said once.
+  const isShared = new Set(offsets).size === 1;
+  const bare = formsOf(isShared ? offsets[0] ?? "" : offsets.join(", "));
+  if (own.length === 1) return flag(bare);
+  const places = listed.map(({ partition, position }) =>
+    ({ partition: cast.labelOf(partition), offset: position }));
+  const named = places.map(({ partition, offset }) => `${partition}: ${offset}`).join(", ");
+  const whole = flag([...formsOf(named), named, ...bare]);
+  return { ...whole, split: places.map((place) =>
+    flag([t("stage.flag.position.in", place), t("stage.flag.position.in.short", place)])) };
 }
 
 /**
@@ -194,7 +199,8 @@ function membership(t, moment, id) {
   const [owned, moving, stale] = ["owned", "moving", "stale"].map((standing) =>
     assignments.filter((each) => each.standing === standing)
       .map(({ partition }) => cast.labelOf(partition)).sort().join(" "));
-  const lagText = cast.uses.has("lesson") ? "" : ` · ${t("stage.lag", { n: lag })}`;
+  const owns = cast.uses.has("lesson") ? t("stage.member.owns", { list: owned })
+    : `${owned} · ${t("stage.lag", { n: lag })}`;
   const commit = recent.find(({ kind, step }) =>
     ["offset-commit", "refuse"].includes(kind) && step === recent[0]?.step);
   return [
@@ -202,7 +208,7 @@ function membership(t, moment, id) {
     status === "out" ? member("out", "cut") : null,
     stale ? member("stale", "cut", stale) : null,
     frozen ? member("frozen", "indigo") : null,
-    owned ? { text: owned + lagText, short: owned, colour: "ink" } : null,
+    owned ? { text: owns, short: owned, colour: "ink" } : null,
     moving ? member("moving", "ink", moving)
       : status === "waiting" && state.groups.get(group)?.state === "CompletingRebalance"
         ? member("syncing", "ink") : status === "waiting" || status === "idle" || status === "new"
@@ -302,7 +308,7 @@ function outcome(t, moment, id) {
   const { cast, count, recording, state } = moment;
   const last = cast.recent(id, count, 4)
     .find(({ kind }) => ["produce", "timeout", "start"].includes(kind));
-  if (!last || last.kind === "start") return null;
+  if (!last || last.kind === "start" || moment.isOpening) return null;
   if (last.kind === "timeout") return strong(t("stage.status.timeout"), "differs");
   const isOver = last.request === null && count >= recording.startOf(last.step + 1)
     && ![...state.waiting.values()].some(({ from }) => from === id);

@@ -1,6 +1,7 @@
 // The layout of a story with transactions, in which everyone talks to the coordinator. The clients
 // are tiles in a row, the logs and the coordinator stand under them, and one line between the two
 // is the network. That leaves a phone most of its width for the logs, where markers take offsets.
+// A lesson is high enough to leave them all of it: the coordinator is then a band over the logs.
 
 import { along, clamp, elbow, middleOf, rightOf } from "../geometry.js";
 import {
@@ -14,7 +15,7 @@ import { stripIn } from "./strips.js";
 /** @import { Box, Point } from "../geometry.js" */
 /** @import { Arranger, Flight, Space, Strip } from "../layout.js" */
 /** @import { Moment } from "../moment.js" */
-/** @import { Stack } from "./cards.js" */
+/** @import { Stack, Widths } from "./cards.js" */
 
 /** The heights of a stage with a group, compact and not, and of one with large tiles. */
 const HEIGHTS = { compact: 316, roomy: 319, lesson: 390 };
@@ -28,6 +29,8 @@ const HANGER = 21;
 const GUTTER = { w: 84, lane: 72 };
 const LEAST_COORDINATOR = 146;
 const OUTSIDE = 70;
+/** The heights of the bands, the gap beside them, and the room for messages to pass them. */
+const BAND = { coordinator: 48, outside: 30, gap: 5, passage: 80 };
 /** The consumers' strips under a single log, each with the gap over it. */
 const STRIP = { most: 2, h: 52, gap: 6 };
 const MIN_SEATS = 4;
@@ -40,14 +43,14 @@ const PLAIN_SHARE = 0.7;
 
 /** @type {Arranger} */
 export function arrangeBus(cast, space) {
-  const { plan, row, network, coordinator, outside, strips } = divide(cast, space);
-  const { width, height, area, isCompact } = plan;
   const { isCluster } = pagingOf(cast);
+  const hasBands = cast.uses.has("lesson") && !isCluster && space.width < COMPACT_BELOW;
+  const { plan, row, network, coordinator, outside, strips } =
+    hasBands ? divideIntoBands(cast, space) : divide(cast, space);
+  const { width, height, area, isCompact } = plan;
   const head = space.faults > 0 ? CARD.head : CARD.bareHead;
   const stack = isCluster ? stackBrokers(cast, plan) : stackFlagged(cast, area, head + CARD.axis);
-  const most = cast.uses.has("lesson") ? 128 : 78;
-  const cards = placeCards(cast, plan, stack, isCompact
-    ? { least: 43, most: 60, names: cast.topics.size > 1 ? 46 : 26 } : { least: 62, most });
+  const cards = placeCards(cast, plan, stack, widthsOf(cast, isCompact, hasBands));
   const y = row.y + row.h + network / 2;
   /** @type {Point} */
   const hanger = [width * 0.22, y + network / 2 + HANGER / 2 - 3];
@@ -59,7 +62,10 @@ export function arrangeBus(cast, space) {
       const lane = rightOf(area) + GUTTER.lane;
       return [[rightOf(area), middleOf(box)], [lane, middleOf(box)], [lane, y]];
     }
-    const x = box.x + box.w * (box === coordinator ? 0.75 : 0.65);
+    // A band has its wire at its end, clear of a request that hangs over it.
+    const share = box !== coordinator ? 0.65 : hasBands ? 0.95 : 0.75;
+    const passesBand = hasBands && box !== coordinator;
+    const x = passesBand ? rightOf(coordinator) + BAND.passage / 2 : box.x + box.w * share;
     return [[x, box.y], [x, y]];
   };
   /** @type {(from: Box) => (to: Box) => Point[]} */
@@ -68,6 +74,9 @@ export function arrangeBus(cast, space) {
     const isSameLane = out.at(-1)?.[0] === back[0]?.[0];
     return elbow(...isSameLane ? [...out.slice(0, -1), ...back.slice(1)] : [...out, ...back]);
   };
+  /** @type {(event: Event) => boolean} its chip must find a way past other cards */
+  const leavesNetwork = ({ from, to }) =>
+    isCluster || hasBands && cast.brokers.some((id) => id === from || id === to);
   return {
     ...cards,
     head,
@@ -90,9 +99,28 @@ export function arrangeBus(cast, space) {
     fall: 0,
     parking: [[0, y], [width, y]],
     hanger: [[hanger[0], y], hanger],
-    flight: (event, path, w) => isCluster && event.fate !== "held" ? null
+    flight: (event, path, w) => leavesNetwork(event) && event.fate !== "held" ? null
       : flightOf(event, path, w, hanger, (x) => confine([x, y], w, 0, width, height)),
   };
+}
+
+/** @type {(cast: Cast, isCompact: boolean, hasBands: boolean) => Widths} */
+function widthsOf({ uses, topics }, isCompact, hasBands) {
+  if (hasBands) return { least: 68, most: 90 };
+  if (isCompact) return { least: 43, most: 60, names: topics.size > 1 ? 46 : 26 };
+  return { least: 62, most: uses.has("lesson") ? 128 : 78 };
+}
+
+/**
+ * Returns the least height of the brokers' cards.
+ * @param {Cast} cast
+ */
+function leastCards(cast) {
+  const { isCluster, pageSize, menu } = pagingOf(cast);
+  const read = hasCommits(cast) ? Math.min(cast.read.size, pageSize) : 0;
+  if (isCluster) return cast.brokers.length * (read > 0 ? 87 : 68);
+  return CARD.head + CARD.axis + pageSize * (ROW.over + ROW.cell + ROW.bare)
+    + (menu > 0 && read > 0 ? pageSize : read) * (ROW.flags - ROW.bare);
 }
 
 /**
@@ -127,11 +155,7 @@ function divide(cast, space) {
   const effects = cast.uses.has("effects") ? OUTSIDE + 4 : 0;
   const h = (cast.coordinator ? LEAST_COORDINATOR : 0) + effects;
   const bottom = margin + (isBelow ? h + 6 : 0) + readers.length * (STRIP.h + STRIP.gap);
-  const read = hasCommits(cast) ? Math.min(cast.read.size, pageSize) : 0;
-  const cards = isCluster ? cast.brokers.length * (read > 0 ? 87 : 68)
-    : CARD.head + CARD.axis + pageSize * (ROW.over + ROW.cell + ROW.bare)
-      + (menu > 0 && read > 0 ? pageSize : read) * (ROW.flags - ROW.bare);
-  const height = Math.max(space.height, top + Math.max(cards, isBelow ? 0 : h) + bottom,
+  const height = Math.max(space.height, top + Math.max(leastCards(cast), isBelow ? 0 : h) + bottom,
     isCompact ? HEIGHTS.compact : HEIGHTS.roomy);
 
   const side = h === 0 || isBelow ? 0
@@ -148,6 +172,26 @@ function divide(cast, space) {
   return { plan: { ...space, height, isNarrow: true, isCompact, area }, row, network, strips,
     coordinator: { ...column, h: column.h - effects },
     outside: effects ? { ...column, y: column.y + column.h - OUTSIDE, h: OUTSIDE } : null };
+}
+
+/**
+ * Stacks the tiles, the network, the coordinator, the broker and what is outside Kafka.
+ * @type {typeof divide}
+ */
+function divideIntoBands(cast, space) {
+  const { uses } = cast;
+  const [margin, network] = [6, 28];
+  const row = { x: margin, y: pagingOf(cast).menu + margin, w: space.width - 2 * margin,
+    h: uses.has("assignments") ? 82 : 64 };
+  const coordinator = { x: margin, y: row.y + row.h + network + (uses.has("held") ? HANGER : 0),
+    w: row.w - BAND.passage, h: BAND.coordinator };
+  const top = coordinator.y + (cast.coordinator ? coordinator.h + BAND.gap : 0);
+  const bottom = margin + (uses.has("effects") ? BAND.outside + BAND.gap : 0);
+  const height = Math.max(space.height, top + leastCards(cast) + bottom);
+  const area = { ...row, y: top, h: height - top - bottom };
+  const outside = { ...row, y: height - margin - BAND.outside, h: BAND.outside };
+  return { plan: { ...space, height, isNarrow: true, isCompact: true, area }, row, network,
+    strips: new Map(), coordinator, outside: uses.has("effects") ? outside : null };
 }
 
 /**

@@ -4,9 +4,9 @@
 // mark does not move them.
 
 import { clamp, detour, middleOf, rightOf } from "../geometry.js";
-import { BUTTON } from "../layout.js";
 import { measure } from "../text.js";
 import { hasPile, isTight } from "./panel.js";
+import { placeTitle } from "./title.js";
 
 /** @import { Cast } from "../cast.js" */
 /** @import { Box, Point } from "../geometry.js" */
@@ -27,8 +27,6 @@ const HEAD = 50;
 const LOW_HEAD = 30;
 /** The tallest card among several brokers. */
 const MAX_BROKER = 160;
-/** Buttons under a title: the least height of the card, their width, and the shift of each. */
-const STACKED = { from: 108, title: 134, lift: 26 };
 
 /**
  * Reports whether the logs need a line for committed offsets.
@@ -164,24 +162,14 @@ export function placeLog(cast, { area, isNarrow, faults }) {
  * @param {Widths} widths
  */
 export function placeCards(cast, plan, { area, rows, axis, head = HEAD }, widths) {
-  const { width, height, faults, isNarrow, isCompact } = plan;
+  const { width, height, isNarrow, isCompact } = plan;
   const { isCluster, pageSize, menu } = pagingOf(cast);
-  // A tall card has two buttons under its title, which leaves more width for the log.
-  const isStacked = isCluster && !isNarrow && faults > 0 && faults <= 2
-    && Number(rows[0]?.card.h) >= STACKED.from;
-  const hasWideTitle = isStacked || isCluster && !isNarrow && faults === 0;
-  const title = hasWideTitle ? STACKED.title : isCluster ? (isNarrow ? 76 : 114)
-    : Math.min(isNarrow ? 116 : 136, area.w - faults * BUTTON.w - 2);
-  const isFolded = faults > 0 && !isStacked && (!isCluster ? title < 60
-    : isNarrow || area.w - title - faults * BUTTON.w < 170);
-  const titleEnd = area.x + (isFolded && !isCluster ? area.w - BUTTON.folded - 4 : title);
-  const buttons = isStacked ? area.x + 10 : titleEnd;
-  const buttonsEnd = isStacked ? titleEnd
-    : buttons + (isFolded ? BUTTON.folded + 2 : faults * BUTTON.w);
-  const names = pageSize === 1 ? (isCompact ? 4 : 14)
+  const title = placeTitle(cast, plan, rows[0]?.card ?? area);
+  const padding = cast.uses.has("lesson") ? 7 : 4;
+  const names = pageSize === 1 ? (isCompact ? padding : 14)
     : widths.names ?? (cast.topics.size > 1 ? topicsWidth(cast, width) : isCompact ? 37 : 50);
-  const start = isCluster ? buttonsEnd + (isNarrow ? 2 : 8) : area.x + names;
-  const room = rightOf(area) - start - (isCompact || isCluster && isNarrow ? 4 : 14);
+  const start = isCluster ? title.buttonsEnd + (isNarrow ? 2 : 8) : area.x + names;
+  const room = rightOf(area) - start - (isCompact || isCluster && isNarrow ? padding : 14);
   // Tall cells may be wide as well, but a short log keeps spare slots, which spoil no guess.
   const square = isNarrow && width < COMPACT_BELOW ? 0 : (rows[0]?.h ?? 0) * 1.05;
   const fewest = rows.length > 1 ? 3 : 4;
@@ -191,9 +179,8 @@ export function placeCards(cast, plan, { area, rows, axis, head = HEAD }, widths
   const solids = [area];
   if (isCluster) solids.push({ ...area, y: area.y - 17, h: 17 });
   if (menu > 0) solids.push({ x: 0, y: 0, w: width, h: menu });
-  return { width, height, isNarrow, isCompact, isCluster, cards, area, head, buttons,
-    buttonsEnd, isFolded, rows, pageSize, axis, slots, start, pitch: room / slots, solids,
-    titleEnd, titleLift: isStacked ? STACKED.lift : 0,
+  return { ...title, width, height, isNarrow, isCompact, isCluster, cards, area, head, rows,
+    pageSize, axis, slots, start, pitch: room / slots, solids,
     route: betweenBrokers([...cards.values()], isNarrow) };
 }
 

@@ -25,7 +25,7 @@ const LINES = { most: 2, h: 45 };
 /** @type {Arranger} */
 export function arrangeCircles(cast, space) {
   const { isCluster, pageSize, menu } = pagingOf(cast);
-  const { plan, strips } = divide(cast, space);
+  const { plan, strips, air } = divide(cast, space);
   const { width, height, isNarrow, isCompact } = plan;
   const stack = isCluster ? stackBrokers(cast, plan)
     : pageSize > 1 ? stackPartitions(cast, plan, { overFrom: 54, gap: 4 }) : placeLog(cast, plan);
@@ -35,7 +35,7 @@ export function arrangeCircles(cast, space) {
   const hasStrips = strips.count > 0;
   // Several strips reach under the producers.
   const floor = strips.count > 1 ? cards.area.y + cards.area.h + strips.gap : height;
-  const side = producerSide(cast, { ...cards, height: floor });
+  const side = producerSide(cast, { ...cards, height: floor }, air);
   const pile = hasPile(cast) ? pileSeat(cards) : null;
   const producers = pile ? [pile.seat] : side.producers;
   const consumers = hasStrips ? stripSeats(cards, strips)
@@ -111,9 +111,12 @@ function divide(cast, space) {
   const strips = stripSizes(readers, isNarrow, (height - least) * (isCluster ? 0.15 : 0.56));
   const room = height - menu - top - bottom - stripsHeight(strips);
   const h = Math.min(room, tallestCards(cast, isNarrow));
-  const y = menu + top + (isNarrow ? 0 : (room - h) / 2);
+  const spare = (room - h) / 2;
+  // On a narrow stage the producers move down with the cards, and only in a lesson.
+  const air = isNarrow && cast.uses.has("lesson") && !hasPile(cast) ? spare : 0;
+  const y = menu + top + (isNarrow ? air : spare);
   const area = { x: left, y, w: width - left - right, h };
-  return { plan: { ...space, height, isNarrow, isCompact, area }, strips };
+  return { plan: { ...space, height, isNarrow, isCompact, area }, strips, air };
 }
 
 /**
@@ -134,10 +137,11 @@ function wiresOf(moment, id) {
  * Returns the producers' seats, the legend over them, and how far to the left a chip may go.
  * @param {Cast} cast
  * @param {Cards} cards
+ * @param {number} [air] the empty room over them
  */
-export function producerSide(cast, cards) {
+export function producerSide(cast, cards, air = 0) {
   const { isCluster, menu } = pagingOf(cast);
-  const producers = circles(cards, menu, cast.producers.length, true);
+  const producers = circles(cards, menu + air, cast.producers.length, true);
   const hasRoom = !cards.isNarrow && producers.every(({ box }) => box.y >= menu + 66);
   const legend = hasRoom && (isCluster || cast.uses.has("crash"))
     ? { x: 14, y: menu + 10, w: 120, h: 56 } : null;
@@ -147,26 +151,26 @@ export function producerSide(cast, cards) {
 
 /**
  * Returns the seats of one side, which may be fewer than its clients.
- * @type {(cards: Cards, menu: number, clients: number, isProducer: boolean) => Seat[]}
+ * @type {(cards: Cards, top: number, clients: number, isProducer: boolean) => Seat[]}
  */
-function circles(cards, menu, clients, isProducer) {
+function circles(cards, top, clients, isProducer) {
   const { width, height, area, rows, isNarrow, isCluster } = cards;
   if (clients === 0) return [];
   if (isNarrow) {
-    const lines = isProducer ? Math.floor((area.y - menu) / LINES.h) : LINES.most;
+    const lines = isProducer ? Math.floor((area.y - top) / LINES.h) : LINES.most;
     return Array.from({ length: Math.min(clients, lines) },
-      (_, i) => narrowCircle(cards, (isProducer ? menu : area.y + area.h) + 26 + i * LINES.h));
+      (_, i) => narrowCircle(cards, (isProducer ? top : area.y + area.h) + 26 + i * LINES.h));
   }
-  const count = Math.min(clients, 3, Math.floor((height - menu) / 90));
+  const count = Math.min(clients, 3, Math.floor((height - top) / 90));
   const x = isProducer ? 64 : width - 64;
-  const pitch = (height - menu - 12) / count;
+  const pitch = (height - top - 12) / count;
   const r = [32, 24, 17][count - 1] ?? 17;
   const lines = count === 1 ? 70 : Math.min(pitch - 2 * r - 8, 70);
   const lowest = height - r - 40; // leaves room for the name and a line
   const middle = Math.min(middleOf(rows.length === 1 && rows[0] || area), lowest);
   const lane = rightOf(area) + (isCluster ? 88 : 48); // clear of the followers' wires
   return Array.from({ length: count }, (_, i) => {
-    const y = count === 1 ? middle : menu + 6 + (i + 0.5) * pitch - lines / 2;
+    const y = count === 1 ? middle : top + 6 + (i + 0.5) * pitch - lines / 2;
     /** @type {Point} */
     const port = [isProducer ? x + r + 4 : x - r - 4, y];
     return {
@@ -189,7 +193,7 @@ export function narrowCircle({ width, area, isCompact, isCluster }, y) {
   const port = [rightOf(box) + 3, y];
   return {
     box,
-    caption: { x: 4, y: y - 23, w: x - 30, h: 46 },
+    caption: { x: 8, y: y - 23, w: x - 34, h: 46 },
     align: "end",
     rest: [(x + width - 20) / 2, y],
     toBroker: (card) => isCluster ? pastFollowers(port, card)

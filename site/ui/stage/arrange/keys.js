@@ -103,7 +103,8 @@ function divide(cast, space) {
   const x = isNarrow ? margin : rightOf(chain) + aisle;
   const right = isNarrow ? aisle : consumers.length > 0 ? aisle + CONSUMER.w : margin;
   const area = { x, y: top, w: width - x - right, h };
-  const span = hasStrips ? { x: margin, w: x - 2 * margin } : { x, w: width - x - margin };
+  const span = hasStrips ? { x: margin, w: x - 2 * margin }
+    : { x: x + 6, w: width - x - margin - 6 };
   const lists = listsHeight > 0
     ? { ...span, y: height - LISTS - (isNarrow ? 0 : 4), h: LISTS - 2 } : null;
   return { plan: { ...space, height, isNarrow, isCompact, area }, chain, aisle, head, under,

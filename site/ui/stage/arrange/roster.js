@@ -17,6 +17,7 @@ import { pastFollowers, producerSide } from "./circles.js";
 
 const WIDE_FROM = 860;
 const SHORT_WIDE_FROM = 750;
+const AIRY_FROM = 375;
 const MEMBER_BUTTON = 56;
 const HEADER = 42;
 const COORDINATOR = 28;
@@ -93,11 +94,13 @@ function divide(cast, space) {
   const isNarrow = width < WIDE_FROM && !isShort;
   const isBeside = !isCluster || width >= CLUSTER_BESIDE_FROM;
   const isCompact = isBeside && width < COMPACT_BELOW;
-  const margin = isCompact ? 3 : width < COMPACT_BELOW ? 6 : 16;
+  // A lesson's few records leave room for wider tiles.
+  const isAiry = cast.uses.has("lesson") && width >= AIRY_FROM;
+  const margin = isCompact && !isAiry ? 3 : width < COMPACT_BELOW ? 6 : 16;
   const { tiles, rest } = contentsOf(cast);
   const places = cast.uses.has("members") ? Math.max(tiles, MIN_SEATS) : tiles;
   const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 58);
-  const w = isCompact ? clamp(Math.round(width * 0.26), 96, 140)
+  const w = isCompact ? clamp(Math.round(width * (isAiry ? 0.31 : 0.26)), 96, 140)
     : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : isShort ? 196 : 216;
 
   const hasProducerAbove = isNarrow && cast.producers.length > 0;
@@ -106,7 +109,8 @@ function divide(cast, space) {
   const least = top + cardsHeight(cast, isNarrow, 46) + bottom;
   const height = Math.max(space.height, STANDARD_HEIGHT, least, menu + h + 2 * margin);
   const widestAisle = isShort ? 104 : 116;
-  const aisle = !isBeside ? 0 : isCluster ? 150 : clamp(Math.round(width * 0.18), 56, widestAisle);
+  const aisle = !isBeside ? 0 : isCluster ? 150
+    : clamp(Math.round(width * (isAiry && isCompact ? 0.16 : 0.18)), 56, widestAisle);
   const left = isNarrow ? margin : 180;
   const right = isBeside ? aisle + w + margin : 84;
   const area = { x: left, y: top, w: width - left - right, h: height - top - bottom };
@@ -156,7 +160,7 @@ function fillColumn(cast, column, aisle, hasButtons) {
     const box = { ...column, y: top, h: first - top + count * pitch + spare };
     top = first + count * pitch + (group ? GAP : 0);
     return { group, actors, box, seats: Array.from({ length: count }, (_, n) =>
-      seatAt(first + (n + 0.5) * pitch - 1, !group ? 0 : isCompact ? 3 : 6)) };
+      seatAt(first + (n + 0.5) * pitch - 1, !group ? 0 : column.w < 116 ? 3 : 5)) };
   });
   const lists = hasLists ? { ...column, y: top, h: room - pitch - GAP } : null;
   return { sections: placed, lists };
