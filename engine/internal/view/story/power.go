@@ -36,8 +36,8 @@ func (s *Story) started(a *actor) {
 	switch l := a.logs[0]; {
 	case len(a.logs) > 1:
 	case !l.Leads():
-		e.text = s.say("{0} comes back as a follower, with a log that ends at offset {1}.",
-			"{0} กลับมาเป็น follower โดยมี log ที่จบที่ offset {1}", a.name, l.End)
+		e.text = s.say("{0} comes back as a follower. It has not fetched yet, and its next offset is {1}.",
+			"{0} กลับมาเป็น follower แต่ยังไม่ได้ fetch โดย offset ถัดไปคือ {1}", a.name, l.End)
 	case l.TornBytes() > 0:
 		e.text = s.say("{0} starts, but its log still ends in {1:damaged byte}.",
 			"{0} เปิดขึ้นมาแล้ว แต่ท้าย log ยังมีส่วนที่เสียค้างอยู่ {1} byte", a.name, l.TornBytes())
@@ -46,8 +46,8 @@ func (s *Story) started(a *actor) {
 	case l.hadWindow:
 		e.text = s.rebuilt(l)
 	default:
-		e.text = s.say("{0} starts, and finds that its log ends at offset {1}.",
-			"{0} เปิดขึ้นมาและพบว่า log จบที่ offset {1}", a.name, l.End)
+		e.text = s.say("{0} starts, and reads its log. The next offset is {1}.",
+			"{0} เปิดขึ้นมาและอ่าน log โดย offset ถัดไปคือ {1}", a.name, l.End)
 	}
 }
 
@@ -152,7 +152,7 @@ func (s *Story) crashed(a *actor) {
 		}
 	default:
 		e.weight = action
-		e.text = s.say("{0} loses power, but every record is safe on its disk.",
+		e.text = s.say("{0} loses power, but all of its own log is safe on its disk.",
 			"{0} ไฟดับ แต่ไม่มี record หาย เพราะทั้ง log อยู่บน disk แล้ว", a.name)
 	}
 }
