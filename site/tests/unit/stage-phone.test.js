@@ -42,8 +42,23 @@ test("the coordinator stands over the logs, and still lists what is owed a marke
   const { box, words } = await lastScene(["config partitions=2", "producer till --transactional",
     "txn begin", "send tea --partition 0", "send rice --partition 1"]);
   assert.deepEqual(words("coordinator"),
-    ["coordinator", "till", "Ongoing", "orders-0", "orders-1"]);
+    ["coordinator", "till", "open", "orders-0", "orders-1"]);
   assert.ok(box("broker:A").w > 0.95 * PHONE.width);
+});
+
+test("a lesson flags only the last stable offset, from its own boundary on", async () => {
+  const { texts, copies } =
+    await lastScene(["producer till --transactional", "txn begin", "send tea"]);
+  const flags = texts.filter(({ name }) => /stable|watermark|HW/.test(name));
+  assert.deepEqual(flags.map(({ name }) => name), ["last stable offset 0"]);
+  assert.ok(Math.abs(flags[0].x - copies[0].x) < 8);
+});
+
+test("a member names its work, and the till's count does not pass for a total", async () => {
+  const { words } = await lastScene(["producer till", "send tea", "send rice soup cake",
+    "consumer kitchen --group cooks", "rebalance", "poll 1", "process"]);
+  assert.equal(words("kitchen").at(-1), "did tea");
+  assert.equal(words("till").at(-1), "last 3 acked");
 });
 
 test("a short picture stands in the middle", async () => {

@@ -49,7 +49,7 @@ test("cells say whose transaction they are in and how it ended, and markers take
 test("the last stable offset has its own flag only while it is behind", async () => {
   const { at, end, recording, events } = await play(TILL, "txn begin", "send tea rice",
     "txn commit");
-  assert.deepEqual(at(recording.startOf(3), 390).flags, ["last stable offset 0", "HW 2"]);
+  assert.deepEqual(at(recording.startOf(3), 390).flags, ["LSO 0", "HW 2"]);
   assert.deepEqual(at(events.length, 390).flags, ["last stable offset 3"]);
   assert.deepEqual(end.flags, ["last stable offset = high watermark = log end 3"]);
 });

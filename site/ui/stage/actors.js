@@ -106,7 +106,7 @@ function titleBesideLog({ isNarrow, titleEnd, titleLift }, spec, card) {
       { size, weight: 700, anchor: "start", max }),
     mark && glyph(mark, start + max + 11, middle - 10, 16, colour, leads ? colour : "none"),
     wordsView(status, left, middle + (hasGlyph ? 15 : 7), "start",
-      titleEnd - left - (hasGlyph ? 2 : 6)),
+      titleEnd - left - (hasGlyph ? 2 : 7)),
   ];
 }
 

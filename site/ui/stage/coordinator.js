@@ -69,14 +69,16 @@ const owed = (name, mark) => ({ w: measure(name, 12, 700) + 19, h: LINE + 1, dra
  * @param {Translate} t
  * @param {string} id
  * @param {Omit<Transaction, "producer" | "producerId" | "deadlineMs">} transaction
+ * @param {Set<string>} [uses] of the cast. A lesson has plain words for Kafka's states
  */
-export function transactionEntries(t, id, transaction, hasEpoch = true) {
+export function transactionEntries(t, id, transaction, uses = new Set(["epochs"])) {
   const { state, epoch, partitions, marked, offsets } = transaction;
   const mark = state.endsWith("Abort") ? "cross" : "ok";
   const [n, all] = [marked.length, partitions.length];
   return [
-    ends(id, hasEpoch ? t("stage.epoch", { epoch }) : "", 700),
-    chipped({ kind: STATES[state] ?? "note", label: state }),
+    ends(id, uses.has("epochs") ? t("stage.epoch", { epoch }) : "", 700),
+    chipped({ kind: STATES[state] ?? "note",
+      label: uses.has("lesson") ? t(`stage.transaction.${state}`) : state }),
     ...all > MAX_LISTED ? [owed(t("stage.markers", { n, all }), n === all ? mark : "")]
       : partitions.map((name) => owed(name, marked.includes(name) ? mark : "")),
     ...offsets === "none" ? [] : [owed(t("stage.offsets"), offsets === "marked" ? mark : "")],
@@ -131,7 +133,7 @@ function blocksOf(t, moment, isBrief) {
   const groups = new Set([...state.groups.keys(), ...commits.map(({ group }) => group)]);
   return [
     ...[...state.transactions].map(([id, row]) => ({ props: { "data-transaction": id,
-      "data-state": row.state }, entries: transactionEntries(t, id, row, cast.uses.has("epochs")),
+      "data-state": row.state }, entries: transactionEntries(t, id, row, cast.uses),
     isCurrent: actors.includes(row.producer) || row.state.startsWith("Prepare") })),
     ...[...groups].map((name) => ({ props: { "data-offsets": name },
       entries: groupEntries(t, moment, name),

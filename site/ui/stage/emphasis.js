@@ -138,7 +138,7 @@ export function keyEventView(t, moment, chips) {
   const card = layout.isCluster && layout.cards.get(actor);
   const [above, below] = layout.isNarrow && layout.titleLift > 0 ? [20, 16] : [26, 26];
   const title = card && { x: card.x + 3, y: middleOf(card) - layout.titleLift - above,
-    w: layout.titleEnd - card.x - 1, h: above + below, r: 8 };
+    w: layout.titleEnd - card.x - (layout.titleLift > 0 ? 6 : 1), h: above + below, r: 8 };
   const rings = onLog
     || [chip ? { ...grow(chip, 3), r: 12 } : title || outlineOf(moment, actor)];
   return rings.map((ring) => ring

@@ -65,10 +65,12 @@ export function flagsOf(t, { state, cast, layout, event }, { row, replica, parti
   /** @type {Flag[]} */
   const flags = [];
   if (cast.uses.has("transactions") && leads) {
-    // A lesson with one broker has these flags only while a transaction holds readers back.
-    const isHeldBack = Number(replica.lastStable) < Number(replica.highWatermark);
     const isLesson = cast.uses.has("lesson") && !layout.isCluster;
-    if (isHeldBack || !isLesson) flags.push(...boundsOf(t, replica, layout.isCompact || isLesson));
+    const bounds = boundsOf(t, replica, layout.isCompact || isLesson);
+    // A lesson with one broker flags only the place where a transaction holds readers back.
+    const isHeldBack = Number(replica.lastStable) < Number(replica.highWatermark);
+    if (!isLesson) flags.push(...bounds);
+    else if (isHeldBack && bounds[0]) flags.push({ ...bounds[0], side: 1 });
   } else if (layout.isCluster && !isDead || event?.kind === "high-watermark"
     && cast.uses.has("watermark") && event.partitions.includes(replica.partition)) {
     const offset = Number(replica.highWatermark);
@@ -127,6 +129,10 @@ function spread(flags, from, to) {
   }
 }
 
+/** @type {(banner: Placed, pole: Placed) => boolean} at another offset than its own */
+const standsOn = ({ text, x, left, w }, pole) =>
+  text !== "" && pole.x !== x && left <= pole.x && pole.x <= left + w;
+
 /**
  * Gives the flags of one line their longest texts with which they all fit; failing that, their
  * shortest, and a bare pole to the least important.
@@ -148,9 +154,10 @@ export function lineUp(flags, boundary, from, to) {
     });
     const banners = placed.filter(({ text }) => text);
     spread(banners, from, to);
-    // A banner may leave its pole, but not stand on that of another offset in its place.
-    const isClear = (/** @type {Placed} */ { x, left, w }) => Math.abs(x - left - w / 2) < w / 2 + 9
-      || placed.every((other) => other.x === x || other.x < left || other.x > left + w);
+    // A banner may leave its pole, unless either would then seem to belong to another offset.
+    const isClear = (/** @type {Placed} */ each) =>
+      Math.abs(each.x - each.left - each.w / 2) < each.w / 2 + 9
+      || placed.every((other) => !standsOn(each, other) && !standsOn(other, each));
     if (banners.every((each) => each.left >= from && (level >= last || isClear(each)))) {
       return placed;
     }

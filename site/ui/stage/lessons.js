@@ -113,22 +113,31 @@ export function noteView(t, moment, log) {
     isWindow && rect(mark, 3, "indigo-bg", "indigo"),
     label(text, left, y, { colour: "indigo", weight: 600, anchor: "start",
       max: card.x + card.w - 6 - left }),
-    size !== undefined && bytesBar(size, { x, y: y + 11, w: slots * pitch - 6, h: 20 }),
+    size !== undefined && bytesBar(t, size, { x, y: y + 12, w: slots * pitch - 6, h: 46 }),
   ];
 }
 
 /**
  * Draws a batch's header and its records to scale.
+ * @param {Translate} t
  * @param {number} size of the batch
  * @param {import("./geometry.js").Box} box
  */
-function bytesBar(size, box) {
+function bytesBar(t, size, box) {
   const scale = box.w / Math.max(size, BAR_BYTES);
-  const spans = [{ from: 0, bytes: HEADER_SIZE, fill: "wash" },
-    { from: HEADER_SIZE, bytes: size - HEADER_SIZE, fill: "indigo-bg" }];
-  return spans.map(({ from, bytes, fill }) => {
+  const spans = [
+    { name: "header", from: 0, bytes: HEADER_SIZE, fill: "wash", colour: "ink" },
+    { name: "records", from: HEADER_SIZE, bytes: size - HEADER_SIZE, fill: "indigo",
+      colour: "sheet" },
+  ];
+  return spans.map(({ name, from, bytes, fill, colour }) => {
     const span = { ...box, x: box.x + from * scale, w: bytes * scale };
-    return [rect(span, 3, fill, "soft"), label([`${bytes} B`, `${bytes}`, ""], span.x + span.w / 2,
-      box.y + box.h / 2, { weight: 600, max: span.w - 2 })];
+    const x = span.x + span.w / 2;
+    const style = { colour, max: span.w - 4 };
+    return [
+      rect(span, 4, fill, "soft"),
+      label([t(`stage.batch-bytes.${name}`), ""], x, box.y + 13, style),
+      label([`${bytes} B`, `${bytes}`, ""], x, box.y + 31, { ...style, size: 15, weight: 700 }),
+    ];
   });
 }

@@ -29,7 +29,7 @@ import { middleOf } from "./geometry.js";
  * @property {string | null} partition
  * @property {boolean} isGuessing what comes next is an open question
  * @property {number | null} key the index of the event that a lesson points at
- * @property {boolean} isResting a step has ended, after that event or before a guess
+ * @property {boolean} isResting a step has ended, with that event in it or before a guess
  * @property {boolean} isOpening the events so far have only set the scene
  */
 
@@ -75,7 +75,11 @@ export class Moment {
     /** the event that is acted out: at rest the key event, in place of routine after it */
     this.shown = viewpoint.isResting && (this.event?.fate ?? "delivered") === "delivered"
       ? this.key : this.event;
-    if (this.isOpening) this.shown = undefined;
+    // At rest, the coordinator's "ok" would lie across the lines that show who reads what.
+    const isInTheWay = viewpoint.isResting && layout.groups && cast.uses.has("lesson")
+      && this.shown?.fate === "delivered" && !this.shown.error
+      && [this.shown.from, this.shown.to].includes(cast.coordinator);
+    if (this.isOpening || isInTheWay) this.shown = undefined;
     // The producer's card has its own wires to where a send went.
     if (layout.isPlain && this.shown !== this.event && this.shown?.kind === "produce"
       && this.shown.fate === "delivered") this.shown = undefined;

@@ -212,7 +212,7 @@ export class Stage extends Canvas {
     const place = `${index} ${partition}`;
     if (this.paging.place !== place) this.paging = { place, page: null, first: null };
     const isGuessing = Boolean(guess?.choose) && !guess?.keepsDrawing;
-    const isResting = part === 1 && (key === null ? isGuessing : key < index)
+    const isResting = part === 1 && (key === null ? isGuessing : key <= index)
       && recording.events[index + 1]?.step !== event?.step;
     const isOpening = event !== undefined && event.step < (frame.firstStep ?? 0);
     const viewpoint = { ...this.paging, isGuessing, copy: selected?.copy ?? null, key, isResting,

@@ -62,13 +62,11 @@ function positions(t, { state, cast, seats, layout }, id) {
     [t("stage.flag.position", { offset }), t("stage.flag.position.short", { offset })];
   const offsets = own.map(({ position }) => `${position}`);
   // A position that all its partitions share is said once.
-  const isShared = new Set(offsets).size === 1;
-  const bare = formsOf(isShared ? offsets[0] ?? "" : offsets.join(", "));
-  if (own.length === 1) return flag(bare);
+  if (new Set(offsets).size === 1) return flag(formsOf(offsets[0] ?? ""));
   const places = listed.map(({ partition, position }) =>
     ({ partition: cast.labelOf(partition), offset: position }));
   const named = places.map(({ partition, offset }) => `${partition}: ${offset}`).join(", ");
-  const whole = flag([...formsOf(named), named, ...bare]);
+  const whole = flag([...formsOf(named), named, ...formsOf(offsets.join(", "))]);
   return { ...whole, split: places.map((place) =>
     flag([t("stage.flag.position.in", place), t("stage.flag.position.in.short", place)])) };
 }
@@ -81,9 +79,10 @@ function positions(t, { state, cast, seats, layout }, id) {
  * @param {string} key
  * @param {string} colour
  * @param {string[]} records
+ * @param {string} [countKey] the message that counts several
  * @returns {Words | null}
  */
-function about(t, { state }, key, colour, records) {
+function about(t, { state }, key, colour, records, countKey = "stage.status.several") {
   const n = records.length;
   if (n === 0) return null;
   const names = [...new Set(records.map((id) => state.records.get(id)?.name ?? ""))];
@@ -92,7 +91,7 @@ function about(t, { state }, key, colour, records) {
   const [text = "", ...short] = [
     !names.some((name) => /^\d/.test(name))
       && (isShared ? `${n} × ${names[0]}` : n <= 2 && names.join(", ")),
-    t(n === 1 ? "stage.status.one" : "stage.status.several", { n }),
+    t(n === 1 ? "stage.status.one" : countKey, { n }),
   ].flatMap((each) => each ? t(key, { records: each, n }) : []);
   return { ...strong(text, colour),
     short: [...short, t(`${key}.short`, { n }) || t(key, { records: n, n })] };
@@ -264,10 +263,10 @@ function losses(t, moment, id) {
 
 /**
  * Names acknowledged records, apart from the lost ones, which have their own line.
- * @type {(t: Translate, moment: Moment, records: string[]) => Words | null}
+ * @type {(t: Translate, moment: Moment, records: string[], countKey?: string) => Words | null}
  */
-const safelyAcked = (t, moment, records) => about(t, moment, "stage.status.acked", "same",
-  records.filter((id) => !isLost(moment.state.records.get(id))));
+const safelyAcked = (t, moment, records, countKey) => about(t, moment, "stage.status.acked", "same",
+  records.filter((id) => !isLost(moment.state.records.get(id))), countKey);
 
 /**
  * Sorts a producer's records by their callbacks, in Kafka mode.
@@ -314,7 +313,11 @@ function outcome(t, moment, id) {
     && ![...state.waiting.values()].some(({ from }) => from === id);
   if (last.fate === "dropped" || isOver) return strong(t("stage.status.unanswered"), "ink");
   if (last.error !== null) return strong(last.label, "differs");
-  if (last.request !== null) return safelyAcked(t, moment, last.records);
+  if (last.request !== null) {
+    // A bare count would read as a total.
+    const isAll = last.records.length === state.records.size;
+    return safelyAcked(t, moment, last.records, isAll ? undefined : "stage.status.latest");
+  }
   const sent = about(t, moment, "stage.status.sent", "ink", last.records);
   return sent && { ...sent, isStrong: false };
 }
@@ -326,10 +329,12 @@ function work(t, moment, id) {
   const times = timesOf(moment.state, id);
   const repeated = [...times.keys()].filter((record) => (times.get(record) ?? 0) > 1);
   const n = times.get(repeated[0] ?? "");
+  // These layouts have no strip on which to see which records those are.
+  const { uses } = moment.cast;
+  const namesRecords = uses.has("transactions") || uses.has("lesson") && uses.has("members");
   /** @type {(name: string, colour: string, records?: string[]) => Words | null} */
   const count = (name, colour, records = []) => about(t, moment,
-    moment.cast.uses.has("transactions") ? `stage.reader.${name}` : `stage.status.${name}`,
-    colour, records);
+    namesRecords ? `stage.reader.${name}` : `stage.status.${name}`, colour, records);
   const again = about(t, moment, "stage.status.repeats", "differs", repeated);
   const first = moment.state.records.get(repeated[0] ?? "")?.name;
   /** @param {"skipped" | "polled" | "processed" | "dropped" | "repeated"} field */

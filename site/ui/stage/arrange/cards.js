@@ -43,7 +43,7 @@ function linesOf(cast) {
   const over = has("segments", "watermark") ? 16 : 0;
   const captions = has("ages") ? 17 : hasPile(cast) ? 23 : 0;
   const flags = hasCommits(cast) ? FLAGS + 3 : 0;
-  const note = has("batch-bytes") ? 46 : has("windows", "swap") ? 22 : 0;
+  const note = has("batch-bytes") ? 74 : has("windows", "swap") ? 22 : 0;
   return { over, captions, flags, note, sum: over + captions + flags + note + 30 };
 }
 
@@ -102,7 +102,7 @@ export function stackBrokers(cast, plan) {
   const area = shrink(plan, pitch * brokers.length - gap);
   const rows = brokers.map((broker, i) => {
     const card = { ...area, y: area.y + i * pitch, h: pitch - gap };
-    const h = Math.min(card.h - 20 - under, plan.isNarrow ? 62 : 92);
+    const h = Math.min(card.h - 20 - under, plan.isNarrow ? 84 : 92);
     const y = card.y + 20 + (card.h - 20 - under - h) / 2;
     return { broker, index: 0, card, y, h, over: y - 10, captions: null, note: null,
       flags: under > 10 ? [y + h + 16] : [] };

@@ -99,7 +99,8 @@ function divide(cast, space) {
   const { width } = space;
   const { isCluster, pageSize, menu } = pagingOf(cast);
   const isNarrow = width < WIDE_FROM;
-  const isCompact = pageSize > 1 && width < COMPACT_BELOW;
+  const isCompact = (pageSize > 1 || cast.uses.has("lookups") && !isCluster)
+    && width < COMPACT_BELOW;
   const fitsStrips = cast.uses.has("assignments") && pageSize === 1 && !(isCluster && isNarrow);
   const readers = fitsStrips ? cast.consumers.length : 0;
   const { top, bottom, left, right } = marginsOf(cast, width, readers > 0);
@@ -124,10 +125,12 @@ function divide(cast, space) {
  * @type {(moment: Moment, id: string) => Wire[]}
  */
 function wiresOf(moment, id) {
-  const { cast, layout, leader, reader, hasCoordinator } = moment;
+  const { cast, layout, leader, reader, hasCoordinator, shown } = moment;
   const isProducer = cast.producers.includes(id);
-  /** @type {Wire} */
-  const toLeader = { ...moment.wire(id, leader), head: isProducer ? "end" : "start" };
+  const toLeader = moment.wire(id, leader);
+  // A message on the wire has its own arrowhead, which may be at the other end.
+  const isBusy = [shown?.from, shown?.to].every((end) => end === id || end === leader);
+  if (!isBusy) toLeader.head = isProducer ? "end" : "start";
   if (isProducer || !hasCoordinator) return [toLeader];
   return [...id === reader && !layout.isCluster ? [moment.wire(id, cast.coordinator)] : [],
     ...layout.isNarrow ? [] : [toLeader]];
