@@ -127,6 +127,7 @@ function divide(cast, space) {
 function wiresOf(moment, id) {
   const { cast, layout, leader, reader, hasCoordinator, shown } = moment;
   const isProducer = cast.producers.includes(id);
+  /** @type {Wire} */
   const toLeader = moment.wire(id, leader);
   // A message on the wire has its own arrowhead, which may be at the other end.
   const isBusy = [shown?.from, shown?.to].every((end) => end === id || end === leader);
