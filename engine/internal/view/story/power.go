@@ -36,7 +36,8 @@ func (s *Story) started(a *actor) {
 	switch l := a.logs[0]; {
 	case len(a.logs) > 1:
 	case !l.Leads():
-		e.text = s.say("{0} comes back as a follower. It has not fetched yet, and its next offset is {1}.",
+		e.text = s.say(
+			"{0} comes back as a follower. It has not fetched yet, and its next offset is {1}.",
 			"{0} กลับมาเป็น follower แต่ยังไม่ได้ fetch โดย offset ถัดไปคือ {1}", a.name, l.End)
 	case l.TornBytes() > 0:
 		e.text = s.say("{0} starts, but its log still ends in {1:damaged byte}.",
