@@ -156,7 +156,7 @@ export function ledgerView(t, moment, up) {
 }
 
 /**
- * Sets the blocks' entries like words, on as many lines as they need.
+ * Places the blocks' entries from left to right, and starts a new line when one does not fit.
  * @param {Block[]} blocks
  * @param {number} indent of the first line
  * @param {number} width

@@ -129,7 +129,10 @@ function spread(flags, from, to) {
   }
 }
 
-/** @type {(banner: Placed, pole: Placed) => boolean} at another offset than its own */
+/**
+ * Reports whether a banner covers the pole of another offset.
+ * @type {(banner: Placed, pole: Placed) => boolean}
+ */
 const standsOn = ({ text, x, left, w }, pole) =>
   text !== "" && pole.x !== x && left <= pole.x && pole.x <= left + w;
 

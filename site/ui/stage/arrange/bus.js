@@ -1,7 +1,7 @@
 // The layout of a story with transactions, in which everyone talks to the coordinator. The clients
 // are tiles in a row, the logs and the coordinator stand under them, and one line between the two
 // is the network. That leaves a phone most of its width for the logs, where markers take offsets.
-// A lesson is high enough to leave them all of it: the coordinator is then a band over the logs.
+// In a lesson on a phone, the logs get the whole width, and the coordinator is a band above them.
 
 import { along, clamp, elbow, middleOf, rightOf } from "../geometry.js";
 import {

@@ -25,7 +25,7 @@ const LINES = { most: 2, h: 45 };
 /** @type {Arranger} */
 export function arrangeCircles(cast, space) {
   const { isCluster, pageSize, menu } = pagingOf(cast);
-  const { plan, strips, air } = divide(cast, space);
+  const { plan, strips, topGap } = divide(cast, space);
   const { width, height, isNarrow, isCompact } = plan;
   const stack = isCluster ? stackBrokers(cast, plan)
     : pageSize > 1 ? stackPartitions(cast, plan, { overFrom: 54, gap: 4 }) : placeLog(cast, plan);
@@ -35,7 +35,7 @@ export function arrangeCircles(cast, space) {
   const hasStrips = strips.count > 0;
   // Several strips reach under the producers.
   const floor = strips.count > 1 ? cards.area.y + cards.area.h + strips.gap : height;
-  const side = producerSide(cast, { ...cards, height: floor }, air);
+  const side = producerSide(cast, { ...cards, height: floor }, topGap);
   const pile = hasPile(cast) ? pileSeat(cards) : null;
   const producers = pile ? [pile.seat] : side.producers;
   const consumers = hasStrips ? stripSeats(cards, strips)
@@ -113,11 +113,11 @@ function divide(cast, space) {
   const room = height - menu - top - bottom - stripsHeight(strips);
   const h = Math.min(room, tallestCards(cast, isNarrow));
   const spare = (room - h) / 2;
-  // On a narrow stage the producers move down with the cards, and only in a lesson.
-  const air = isNarrow && cast.uses.has("lesson") && !hasPile(cast) ? spare : 0;
-  const y = menu + top + (isNarrow ? air : spare);
+  // A narrow stage is centred only in a lesson. The producers then move down with the cards.
+  const topGap = isNarrow && cast.uses.has("lesson") && !hasPile(cast) ? spare : 0;
+  const y = menu + top + (isNarrow ? topGap : spare);
   const area = { x: left, y, w: width - left - right, h };
-  return { plan: { ...space, height, isNarrow, isCompact, area }, strips, air };
+  return { plan: { ...space, height, isNarrow, isCompact, area }, strips, topGap };
 }
 
 /**
@@ -141,11 +141,11 @@ function wiresOf(moment, id) {
  * Returns the producers' seats, the legend over them, and how far to the left a chip may go.
  * @param {Cast} cast
  * @param {Cards} cards
- * @param {number} [air] the empty room over them
+ * @param {number} [topGap] the empty room over them
  */
-export function producerSide(cast, cards, air = 0) {
+export function producerSide(cast, cards, topGap = 0) {
   const { isCluster, menu } = pagingOf(cast);
-  const producers = circles(cards, menu + air, cast.producers.length, true);
+  const producers = circles(cards, menu + topGap, cast.producers.length, true);
   const hasRoom = !cards.isNarrow && producers.every(({ box }) => box.y >= menu + 66);
   const legend = hasRoom && (isCluster || cast.uses.has("crash"))
     ? { x: 14, y: menu + 10, w: 120, h: 56 } : null;

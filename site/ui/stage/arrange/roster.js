@@ -17,7 +17,7 @@ import { pastFollowers, producerSide } from "./circles.js";
 
 const WIDE_FROM = 860;
 const SHORT_WIDE_FROM = 750;
-const AIRY_FROM = 375;
+const WIDER_TILES_FROM = 375;
 const MEMBER_BUTTON = 56;
 const HEADER = 42;
 const COORDINATOR = 28;
@@ -95,12 +95,12 @@ function divide(cast, space) {
   const isBeside = !isCluster || width >= CLUSTER_BESIDE_FROM;
   const isCompact = isBeside && width < COMPACT_BELOW;
   // A lesson's few records leave room for wider tiles.
-  const isAiry = cast.uses.has("lesson") && width >= AIRY_FROM;
-  const margin = isCompact && !isAiry ? 3 : width < COMPACT_BELOW ? 6 : 16;
+  const hasWiderTiles = cast.uses.has("lesson") && width >= WIDER_TILES_FROM;
+  const margin = isCompact && !hasWiderTiles ? 3 : width < COMPACT_BELOW ? 6 : 16;
   const { tiles, rest } = contentsOf(cast);
   const places = cast.uses.has("members") ? Math.max(tiles, MIN_SEATS) : tiles;
   const h = rest + places * (width < COMPACT_BELOW || tiles > MIN_SEATS ? 52 : 58);
-  const w = isCompact ? clamp(Math.round(width * (isAiry ? 0.31 : 0.26)), 96, 140)
+  const w = isCompact ? clamp(Math.round(width * (hasWiderTiles ? 0.31 : 0.26)), 96, 140)
     : space.hasMemberButtons ? 160 + MEMBER_BUTTON : isCluster ? 168 : isShort ? 196 : 216;
 
   const hasProducerAbove = isNarrow && cast.producers.length > 0;
@@ -110,7 +110,7 @@ function divide(cast, space) {
   const height = Math.max(space.height, STANDARD_HEIGHT, least, menu + h + 2 * margin);
   const widestAisle = isShort ? 104 : 116;
   const aisle = !isBeside ? 0 : isCluster ? 150
-    : clamp(Math.round(width * (isAiry && isCompact ? 0.16 : 0.18)), 56, widestAisle);
+    : clamp(Math.round(width * (hasWiderTiles && isCompact ? 0.16 : 0.18)), 56, widestAisle);
   const left = isNarrow ? margin : 180;
   const right = isBeside ? aisle + w + margin : 84;
   const area = { x: left, y: top, w: width - left - right, h: height - top - bottom };
