@@ -33,12 +33,12 @@ const defaultFaults = 2
 
 const help = "klog audit: " + summary + "\n\n" + usage + `
 flags:
-  --client NAME       such as java, spring or librdkafka; by default the text decides
+  --client NAME       your client library, such as java or librdkafka; detected by default
   --set NAME=VALUE    override a setting, or choose a topic or a profile; may be repeated
-  --faults N          the most faults in one history, from 0 to 3, default 2
+  --faults N          the most faults in one simulated run, from 0 to 3, default 2
   --fail-on ID,...    exit 1 on ` + problemIDs + `
-  --strict            also exit 1 if one of those depends on a value that we cannot tell
-  --remedies          add the remedy to the JSON; the text always has it
+  --strict            also exit 1 if a --fail-on problem depends on an unknown value
+  --remedies          add the recommended changes to the JSON; a text report always has them
   --lang en|th        language of the report, default en
   --format text|json  format of the report, default text
   --help              show this help

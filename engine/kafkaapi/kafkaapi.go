@@ -5,7 +5,7 @@
 // Use it to learn Kafka and to test clients. They can produce, consume alone or in groups, use
 // transactions, and manage topics and their settings, with the protocol versions of Kafka 4.1.
 // Fault rules drop, delay or fail chosen requests: see Broker.AddFault. There is no replication or
-// authentication. site/docs/serve.md lists the APIs and the differences from Kafka.
+// authentication. site/docs/serve.md lists the APIs, and differences.md how they differ from Kafka.
 package kafkaapi
 
 import (

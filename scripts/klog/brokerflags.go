@@ -27,7 +27,7 @@ flags:
   --advertise HOST:PORT  the address to give to clients, behind a proxy or a port mapping
   --dir DATA             store records in this directory; by default they are in memory
   --partitions N         the number of partitions for new topics, default 1
-  --fault RULE           inject a fault, as described below; may be repeated
+  --fault RULE           drop, delay or fail the requests that match RULE; may be repeated
   --drop-ack N           short for --fault Produce,drop-response,every=N
   --drop-request N       short for --fault Produce,drop-request,every=N
   --quiet                print only the address and warnings, not what clients do
