@@ -75,8 +75,8 @@ browsers: ## run all browser tests (Chromium, Firefox, WebKit) and the site gene
 	@go run ./scripts/ci -exhaustive \
 		-only tools,npm,build,node,browser,firefox,webkit,generators
 
-lint: ## run the static checks: gofmt, go vet, staticcheck, tsc and ESLint
-	@go run ./scripts/ci -only npm,gofmt,vet,staticcheck,js
+lint: ## run the static checks: gofmt, go vet, staticcheck, tsc, ESLint, ruff and mypy
+	@go run ./scripts/ci -only npm,gofmt,vet,staticcheck,js,python
 
 bench: ## benchmark klog, Kafka and the site into site/docs/performance.md (BENCH=go: the engine)
 	@go run ./scripts/ci bench -only $(BENCH)

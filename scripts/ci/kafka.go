@@ -13,6 +13,8 @@ var kafkaChecks = []step{
 	{"suites", "wire, files, repairs, lessons and tools against Kafka", (*session).kafkaSuites},
 	{"consumer", "Java's consumer, transactions and Streams against klog serve",
 		(*session).javaClients},
+	{"programs", "lint the lessons' Java programs, and run them against klog serve",
+		(*session).javaPrograms},
 }
 
 // clusterChecks are `make test-cluster`.

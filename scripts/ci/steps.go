@@ -31,6 +31,7 @@ var ciChecks = []step{
 	{"npm", "install the development tools of site/", (*session).installNpm},
 	{"gofmt", "Go formatting", (*session).gofmt},
 	{"js", "JavaScript types and lint", (*session).jsCheck},
+	{"python", "types and lint of the lessons' Python programs", (*session).pythonLint},
 	{"build", "build the site", (*session).build},
 	{"vet", "go vet, native and wasm", (*session).vet},
 	{"staticcheck", "staticcheck, native and wasm", (*session).staticcheck},
@@ -49,6 +50,7 @@ var slowChecks = []step{
 	{"edge", "the Cloudflare worker in workerd", (*session).edgeTests},
 	{"clients", "kcat and the Python and Node clients against klog serve", (*session).clientTests},
 	{"producers", "klog audit against what six clients send", (*session).producerTests},
+	{"programs", "the lessons' Python programs against klog serve", (*session).pythonPrograms},
 	{"go-js", "Go tests compiled to wasm, in Node", (*session).jsTests},
 	{"bench", "tests of the benchmark module", (*session).benchTests},
 	{"install", "make install, make package and the git-URL install", (*session).installTests},
@@ -72,7 +74,7 @@ var benchmarks = []step{
 }
 
 // goCode is all Go code of this repository; ./... would also take in what npm packages bring.
-var goCode = []string{"./engine/...", "./wasm/...", "./scripts/..."}
+var goCode = []string{"./engine/...", "./wasm/...", "./scripts/...", "./" + programsDir + "/..."}
 
 // concurrent lists the packages that start goroutines or promise to be safe in several.
 var concurrent = []string{"./engine/trace", "./engine/vfs", "./engine/crashfs", "./engine/segment",
@@ -162,6 +164,9 @@ var tooling = regexp.MustCompile(`^kaenlog/(engine|scripts/(ci|mutate|site)(/.*)
 
 // hasPackage reports whether the go check tests a package in this part.
 func (p part) hasPackage(path string) bool {
+	if strings.HasPrefix(path, modulePrefix+programsDir) {
+		return false // their tests are in scripts/klog
+	}
 	return path != compat && (p != fastPart || !tooling.MatchString(path))
 }
 
@@ -199,7 +204,7 @@ func (s *session) raceTests() error {
 	if err := s.require(compiler); err != nil {
 		return err
 	}
-	flags := []string{"-race", "-short", "-skip=" + sequentialSweeps}
+	flags := []string{"-race", "-short", "-skip=" + sequentialSweeps + "|" + programTests}
 	return s.goTest([]string{"CGO_ENABLED=1"}, append(flags, concurrent...)...)
 }
 

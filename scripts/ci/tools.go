@@ -90,7 +90,7 @@ func (s *session) installTools() error {
 		needs = append(needs, compiler, thaiFonts)
 	}
 	if s.full {
-		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython, pip)
+		needs = append(needs, firefox.need("firefox-esr"), webkit, hugo, kcat, kafkaPython, pip, venv)
 	}
 	return s.install(needs...)
 }
