@@ -54,7 +54,7 @@ func TestEveryLessonWithCommandsIsTested(t *testing.T) {
 	}
 }
 
-func TestCommandsShowWhatTheLessonSays(t *testing.T) {
+func TestCommandsShowWhatTheLessonSays_CI(t *testing.T) {
 	bin := installPrograms(t)
 	for name, says := range lessons {
 		dir := t.TempDir()
