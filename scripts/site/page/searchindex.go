@@ -14,11 +14,6 @@ import (
 )
 
 const (
-	// searchFile has the words of a reader who asks, in both languages: groups that mean the same
-	// ("synonyms"), those that ask for a definition ("defining"), those that say nothing ("ignored"),
-	// names that are looked up whole ("subjects"), and by "page#id" those that a section answers
-	// without using them ("keywords") and the pieces of clients' messages that it explains ("logged").
-	searchFile    = "site/content/search.json"
 	questionsPage = "questions"
 	referencePage = "reference"
 	examplesPage  = "playground"
@@ -26,12 +21,10 @@ const (
 
 // SearchIndex is what the search of one language works on. See site/js/search/corpus.js.
 type SearchIndex struct {
-	Entries  []SearchEntry     `json:"entries"`
-	Synonyms [][]string        `json:"synonyms"`
-	Defining []string          `json:"defining"`
-	Ignored  []string          `json:"ignored"`
-	Subjects []string          `json:"subjects"`
-	Messages map[string]string `json:"messages"` // "page.search.KEY", by KEY
+	SearchWords
+	Entries   []SearchEntry     `json:"entries"`
+	Uncovered []SearchSubject   `json:"uncovered"`
+	Messages  map[string]string `json:"messages"` // "page.search.KEY", by KEY
 }
 
 // SearchEntry is a place that a search can find.
@@ -42,7 +35,8 @@ type SearchEntry struct {
 	Context string   `json:"context,omitempty"` // the page or the subject that it belongs to
 	Text    string   `json:"text"`
 	Names   []string `json:"names,omitempty"`  // what Kafka calls it
-	Hints   []string `json:"hints,omitempty"`  // its translated title, what it explains, keywords
+	Hints   []string `json:"hints,omitempty"`  // its translated title, and the names that it explains
+	Asks    []string `json:"asks,omitempty"`   // other ways to ask for it
 	Logged  []string `json:"logged,omitempty"` // pieces of the clients' messages that it explains
 	Script  string   `json:"script,omitempty"` // of an example
 }
@@ -52,64 +46,24 @@ func (s *Sources) SearchIndexes(assets Assets) (map[string]SearchIndex, error) {
 	c := s.newCourse(assets)
 	indexes := map[string]SearchIndex{}
 	err := c.run(c.loadEditions, c.loadProseData, c.parsePages, func() {
-		index, byPlace := c.loadSearchWords()
+		words := c.loadSearchWords()
 		for i, e := range c.editions {
-			index.Entries, index.Messages = e.searchEntries(c.editions[1-i]), e.searchMessages()
-			for entry, words := range c.entriesAt(index.Entries, byPlace["keywords"]) {
-				entry.Hints = append(entry.Hints, words)
+			entries := e.searchEntries(c.editions[1-i])
+			for entry, asks := range c.phrasesByEntry("asks.json", entries) {
+				entry.Asks = asks
 			}
-			for entry, pieces := range c.entriesAt(index.Entries, byPlace["logged"]) {
-				entry.Logged = strings.Split(pieces, ", ")
+			for entry, pieces := range c.phrasesByEntry("logged.json", entries) {
+				entry.Logged = pieces
 			}
-			indexes[e.Lang] = index
+			indexes[e.Lang] = SearchIndex{
+				SearchWords: words,
+				Entries:     entries,
+				Uncovered:   c.loadUncovered(e.Lang, entries),
+				Messages:    e.searchMessages(),
+			}
 		}
 	})
 	return indexes, err
-}
-
-// loadSearchWords reads searchFile. The spellings that the glossary rules out are synonyms too.
-func (c *course) loadSearchWords() (index SearchIndex, byPlace map[string]placeWords) {
-	file := source.ReadObject(c.repo, searchFile, c.errs)
-	byPlace = map[string]placeWords{}
-	for _, field := range []string{"keywords", "logged"} {
-		if n := file.Fields[field]; n != nil {
-			n.CheckFields(nil, n.Keys, nil, c.errs)
-			byPlace[field] = n.Fields
-			delete(file.Fields, field)
-		}
-	}
-	file.CheckFields(nil, nil, []string{"synonyms", "defining", "ignored", "subjects"}, c.errs)
-	lines := func(field string) (all [][]string) {
-		for _, line := range items(file.Fields[field]) {
-			all = append(all, strings.Split(line, ", "))
-		}
-		return all
-	}
-	index = SearchIndex{Synonyms: lines("synonyms"), Defining: slices.Concat(lines("defining")...),
-		Ignored: slices.Concat(lines("ignored")...), Subjects: slices.Concat(lines("subjects")...)}
-	for _, id := range slices.Sorted(maps.Keys(c.terms)) {
-		if t := c.terms[id]; len(items(t.Fields["not"])) > 0 {
-			index.Synonyms = append(index.Synonyms, append(items(t.Fields["not"]), t.Get("term")))
-		}
-	}
-	return index, byPlace
-}
-
-// placeWords has a line of searchFile for each "page#id".
-type placeWords map[string]*source.Node
-
-// entriesAt returns the entry of each place, with its words.
-func (c *course) entriesAt(entries []SearchEntry, places placeWords) map[*SearchEntry]string {
-	found := map[*SearchEntry]string{}
-	for place, words := range places {
-		i := slices.IndexFunc(entries, func(e SearchEntry) bool { return e.Href == hrefOf(place) })
-		if i < 0 {
-			c.errs.Add(words.Pos, "words for %q: want a page, or a heading with prose under it", place)
-			continue
-		}
-		found[&entries[i]] = words.Text
-	}
-	return found
 }
 
 // hrefOf returns the URL of "page" or "page#id".

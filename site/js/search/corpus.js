@@ -1,7 +1,9 @@
-// The text of all entries, and where a phrase occurs in it. English is looked up by its stems. Thai
-// is found as a substring, so a match does not depend on where a dictionary ends a word.
+// The inverted index of all entries, and the score of each entry for the terms of a query.
 
-import { distance, isThai, stem, wordsOf } from "./words.js";
+import { detailsOf } from "./analyzer.js";
+
+/** @import { Analyzer, Token } from "./analyzer.js" */
+/** @import { Subject } from "./coverage.js" */
 
 /**
  * What the build writes: see SearchEntry in scripts/site/page/searchindex.go.
@@ -13,6 +15,7 @@ import { distance, isThai, stem, wordsOf } from "./words.js";
  * @property {string} text
  * @property {string[]} [names]
  * @property {string[]} [hints]
+ * @property {string[]} [asks]
  * @property {string[]} [logged]
  * @property {string} [script]
  */
@@ -21,131 +24,196 @@ import { distance, isThai, stem, wordsOf } from "./words.js";
  * @typedef {object} Index
  * @property {Entry[]} entries
  * @property {string[][]} synonyms
+ * @property {string[][]} aliases
  * @property {string[]} defining
  * @property {string[]} ignored
- * @property {string[] | null} [subjects]
+ * @property {string[]} common
+ * @property {string[]} clients
+ * @property {Subject[]} uncovered
  * @property {Record<string, string>} messages
  */
 
-/** @typedef {string} Phrase Thai text, or English stems with spaces between them */
+/** @typedef {{ terms: Set<string>, details: Set<string> }} Phrasing a query, a title or an ask */
 
-/**
- * The fields of BM25F: what a match in each is worth, and how much a long field discounts it.
- * @type {{ of: (entry: Entry) => string, weight: number, b: number }[]}
- */
-const FIELDS = [
-  { of: (entry) => entry.title, weight: 5, b: 0.3 },
-  { of: (entry) => entry.names?.join(" ") ?? "", weight: 3, b: 0.3 },
-  { of: (entry) => entry.hints?.join(" ") ?? "", weight: 2, b: 0.1 },
-  { of: (entry) => entry.context ?? "", weight: 0.7, b: 0 },
-  { of: (entry) => entry.text, weight: 0.8, b: 0.5 },
-];
-
-/** @typedef {{ entry: number, worth: number, isTitle: boolean, isText: boolean }} Field */
+/** What one occurrence counts in each field of BM25F. */
+const FIELD_WEIGHT = { title: 3, ask: 1.2, hint: 1.5, context: 0.6, text: 0.5 };
+/** BM25's k1: the frequency at which a term has half its worth. */
+const SATURATION = 1.5;
+/** BM25's b: how much a long text is discounted. */
+const LENGTH_DISCOUNT = 0.5;
+/** For a pair of terms, or the very word that was typed. */
+const DETAIL_WEIGHT = 0.25;
+/** The weight of a term that no title or ask has. Such a word is rare here only by chance. */
+const INCIDENTAL_WEIGHT = 3;
+/** The weight of a word that any question may have, such as "message". */
+const COMMON_WEIGHT = 1.4;
+/** Keeps a term of one entry from weighing much more than a term of three. */
+const RARITY_DAMPING = 3;
+/** The part of a score that comes from the closest phrasing. The rest comes from BM25F. */
+const PHRASING_SHARE = 0.5;
 
 export class Corpus {
-  /** @param {Entry[]} entries */
-  constructor(entries) {
-    /** @private @type {string[]} of all fields in a row, with "" after each field */
-    this.stems = [];
-    /** @private @type {Map<string, { at: number, field: Field }[]>} each stem's places */
-    this.places = new Map();
-    /** @private @type {{ text: string, field: Field }[]} the fields that have Thai */
-    this.thai = [];
-    /** @private @type {Map<string, string>} each English word's stem */
-    this.vocabulary = new Map();
-    for (const [i, { of, weight, b }] of FIELDS.entries()) {
-      const texts = entries.map(of);
-      const average = texts.join("").length / texts.filter(Boolean).length;
-      texts.forEach((text, entry) => this.add(text, { entry, isTitle: i === 0,
-        isText: i === FIELDS.length - 1, worth: weight / (1 - b + b * text.length / average) }));
+  /**
+   * @param {Index} index
+   * @param {Analyzer} analyzer
+   */
+  constructor({ entries, common }, analyzer) {
+    /** @private */
+    this.analyzer = analyzer;
+    /** @private @type {Map<string, Map<Entry, number>>} weighted counts of each term and detail */
+    this.frequencies = new Map();
+    /** @private @type {Map<Entry, Phrasing[]>} */
+    this.phrasings = new Map();
+    for (const entry of entries) this.addHeadings(entry);
+
+    // The weights are fixed before the prose is added, because the shop's stories would make
+    // a word such as "order" look worthless.
+    /** @private @type {Map<string, number>} inverse document frequencies */
+    this.weights = new Map();
+    for (const [term, { size }] of this.frequencies) {
+      this.weights.set(term, Math.log(1 + entries.length / (size + RARITY_DAMPING)));
     }
+    for (const { term } of common.flatMap((word) => analyzer.read(word))) {
+      this.weights.set(term, COMMON_WEIGHT);
+    }
+
+    const averageLength = sum(entries, ({ text }) => text.length) / entries.length;
+    for (const entry of entries) {
+      const discount = 1 - LENGTH_DISCOUNT + LENGTH_DISCOUNT * entry.text.length / averageLength;
+      this.addProse(entry, entry.text, FIELD_WEIGHT.text / discount);
+      this.addProse(entry, entry.context ?? "", FIELD_WEIGHT.context);
+    }
+  }
+
+  /** @param {string} term */
+  has(term) {
+    return this.frequencies.has(term);
+  }
+
+  /**
+   * Scores the entries that have any of a query's terms. A perfect match scores about 1.
+   * @param {Token[]} tokens
+   */
+  score(tokens) {
+    const query = phrasingOf(tokens);
+    const queryWeight = this.weigh(query.terms);
+    /** @type {Map<Entry, number>} */
+    const bm25 = new Map();
+    for (const key of [...query.terms, ...query.details]) {
+      const weight = this.weigh([key]) * (query.terms.has(key) ? 1 : DETAIL_WEIGHT);
+      for (const [entry, frequency] of this.frequencies.get(key) ?? []) {
+        increase(bm25, entry, weight * frequency / (frequency + SATURATION));
+      }
+    }
+    return Array.from(bm25, ([entry, total]) => {
+      const phrasings = this.phrasings.get(entry) ?? [];
+      const closest = Math.max(...phrasings.map((each) => this.similarity(query, each)));
+      const score = PHRASING_SHARE * closest + (1 - PHRASING_SHARE) * total / queryWeight;
+      return { entry, score };
+    });
+  }
+
+  /**
+   * Returns 1 for the same terms in the same order, and 0 if no term is shared.
+   * @private
+   * @param {Phrasing} query
+   * @param {Phrasing} phrasing
+   */
+  similarity(query, phrasing) {
+    const shared = this.weigh([...phrasing.terms].filter((term) => query.terms.has(term)));
+    if (shared === 0) return 0;
+    const ofQuery = shared / this.weigh(query.terms);
+    const ofPhrasing = shared / this.weigh(phrasing.terms);
+    const missing = [...phrasing.details].filter((detail) => !query.details.has(detail));
+    const penalty = DETAIL_WEIGHT * missing.length / (phrasing.details.size + 1);
+    // People add words of their own, so extra words in the query cost less than missing ones.
+    return Math.sqrt(ofQuery) * ofPhrasing * (1 - penalty);
   }
 
   /**
    * @private
+   * @param {Iterable<string>} terms
+   */
+  weigh(terms) {
+    return sum(terms, (term) => this.weights.get(term) ?? INCIDENTAL_WEIGHT);
+  }
+
+  /**
+   * Adds the fields that say what an entry is about.
+   * @private
+   * @param {Entry} entry
+   */
+  addHeadings(entry) {
+    const { title, names = [], asks = [], hints = [] } = entry;
+    const phrasings = [];
+    for (const text of [title, ...names]) phrasings.push(this.add(entry, text, FIELD_WEIGHT.title));
+    for (const text of asks) phrasings.push(this.add(entry, text, FIELD_WEIGHT.ask));
+    for (const text of hints) this.add(entry, text, FIELD_WEIGHT.hint);
+    this.phrasings.set(entry, phrasings.map(phrasingOf));
+  }
+
+  /**
+   * Counts a text's terms and details for an entry, and returns the text's tokens.
+   * @private
+   * @param {Entry} entry
    * @param {string} text
-   * @param {Field} field
+   * @param {number} weight
    */
-  add(text, field) {
-    if (isThai(text)) this.thai.push({ text, field });
-    for (const { word } of wordsOf(text)) {
-      if (isThai(word)) {
-        this.stems.push("");
-        continue;
-      }
-      const key = this.learn(word);
-      if (!this.places.has(key)) this.places.set(key, []);
-      this.places.get(key)?.push({ at: this.stems.push(key) - 1, field });
-    }
-    this.stems.push("");
+  add(entry, text, weight) {
+    const tokens = this.analyzer.read(text);
+    for (const { term } of tokens) this.count(entry, term, weight);
+    for (const detail of detailsOf(tokens)) this.count(entry, detail, weight);
+    return tokens;
   }
 
   /**
-   * Adds an English word to the vocabulary, and returns its stem.
-   * @param {string} word
+   * Counts only the terms. The details of all the prose would make the index many times larger.
+   * @private
+   * @param {Entry} entry
+   * @param {string} text
+   * @param {number} weight
    */
-  learn(word) {
-    let key = this.vocabulary.get(word);
-    if (key === undefined) this.vocabulary.set(word, key = stem(word));
-    return key;
-  }
-
-  /**
-   * Returns the field of each occurrence of a phrase.
-   * @param {Phrase} phrase
-   */
-  find(phrase) {
-    if (isThai(phrase)) {
-      /** @type {Field[]} */
-      const found = [];
-      for (const { text, field } of this.thai) {
-        for (let at = -1; (at = text.indexOf(phrase, at + 1)) >= 0;) found.push(field);
-      }
-      return found;
-    }
-    const [first = "", ...rest] = phrase.split(" ");
-    return (this.places.get(first) ?? [])
-      .filter(({ at }) => rest.every((key, i) => this.stems[at + 1 + i] === key))
-      .map(({ field }) => field);
-  }
-
-  /** @param {string} word */
-  knows(word) {
-    return this.vocabulary.has(word) || this.places.has(stem(word));
-  }
-
-  /**
-   * Returns the stem of the most frequent word that begins like this, if there is one.
-   * @param {string} start
-   */
-  completion(start) {
-    return this.mostFrequent((word) => word.startsWith(start));
-  }
-
-  /**
-   * Returns the stem of the word that was most likely meant, if one is near.
-   * @param {string} typed
-   */
-  correction(typed) {
-    const most = typed.length < 4 ? 0 : typed.length < 8 ? 1 : 2;
-    for (let limit = 1; limit <= most; limit++) {
-      const best = this.mostFrequent((word) =>
-        word[0] === typed[0] && distance(typed, word, limit) <= limit);
-      if (best) return best;
-    }
-    return undefined;
+  addProse(entry, text, weight) {
+    for (const { term } of this.analyzer.read(text)) this.count(entry, term, weight);
   }
 
   /**
    * @private
-   * @param {(word: string) => boolean} isWanted
+   * @param {Entry} entry
+   * @param {string} key a term or a detail
+   * @param {number} weight
    */
-  mostFrequent(isWanted) {
-    /** @type {Set<string>} */
-    const found = new Set();
-    this.vocabulary.forEach((key, word) => isWanted(word) && found.add(key));
-    const count = (/** @type {string} */ key) => this.places.get(key)?.length ?? 0;
-    return [...found].sort((a, b) => count(b) - count(a))[0];
+  count(entry, key, weight) {
+    const byEntry = this.frequencies.get(key) ?? new Map();
+    increase(byEntry, entry, weight);
+    this.frequencies.set(key, byEntry);
   }
+}
+
+/**
+ * @param {Token[]} tokens
+ * @returns {Phrasing}
+ */
+function phrasingOf(tokens) {
+  return { terms: new Set(tokens.map(({ term }) => term)), details: new Set(detailsOf(tokens)) };
+}
+
+/**
+ * @param {Map<Entry, number>} totals
+ * @param {Entry} entry
+ * @param {number} amount
+ */
+function increase(totals, entry, amount) {
+  totals.set(entry, (totals.get(entry) ?? 0) + amount);
+}
+
+/**
+ * @template T
+ * @param {Iterable<T>} items
+ * @param {(item: T) => number} valueOf
+ */
+function sum(items, valueOf) {
+  let total = 0;
+  for (const item of items) total += valueOf(item);
+  return total;
 }

@@ -1,60 +1,66 @@
-// Finds what a query asks about and the course lacks, so that near misses do not pass for answers.
+// Recognises the subjects that the course leaves out. Only a listed subject is ever named, because
+// a word that is missing from the text proves nothing.
 
-import { isThai, respell, stem, wordsOf } from "./words.js";
+import { Phrases } from "./phrases.js";
 
-/** @import { Corpus } from "./corpus.js" */
-/** @import { Concept } from "./query.js" */
-
-/**
- * @typedef {object} Gap
- * @property {string[]} words as they were typed
- * @property {Concept[]} concepts what is still worth looking for
- * @property {boolean} isMentioned the text has the words, but only in passing
- */
-
-/** A word that no title has is mentioned in passing, if the text has it at most this often. */
-const MAX_MENTIONS = 4;
-const MAX_WORDS = 3;
-/** A shorter unknown piece of Thai may come from a wrong cut between words. */
-const MIN_THAI = 5;
+/** @import { Analyzer } from "./analyzer.js" */
+/** @import { Query } from "./query.js" */
 
 /**
- * @param {Corpus} corpus
- * @param {string[]} subjects names that are looked up whole: Kafka Connect is not about connecting
- * @param {string} query
- * @param {Concept[]} concepts of the query
- * @returns {Gap | null}
+ * @typedef {object} Subject
+ * @property {string} id
+ * @property {string} name in the page's language
+ * @property {string[]} words that always mean this subject
+ * @property {string[]} hints that mean it only if no entry matches well
+ * @property {string[]} see the links of the entries that touch on it
  */
-export function gapOf(corpus, subjects, query, concepts) {
-  const places = (/** @type {Concept} */ { phrase, others }) =>
-    [phrase, ...others].flatMap((each) => corpus.find(each));
-  const isSlight = (/** @type {Concept} */ concept) =>
-    places(concept).every(({ isText }, i) => isText && i < MAX_MENTIONS);
-  for (const name of subjects) {
-    const pattern = isThai(name) ? name : `\\b${name.replaceAll(" ", "[ -]?")}s?\\b`;
-    const [typed] = respell(query).match(new RegExp(pattern, "i")) ?? [];
-    const concept = { phrase: name.split(" ").map(stem).join(" "), others: [], weight: 1 };
-    if (typed && isSlight(concept)) {
-      return { words: [typed], concepts: [concept], isMentioned: places(concept).length > 0 };
+
+/** The subject that a client's name, or a name from its API, hints at. */
+const LIBRARY = "library";
+/** An entry with this score is better evidence than a hint. */
+const OVERRULES_HINT = 0.52;
+/** People name their library in any kind of question, so that hint is the weakest. */
+const OVERRULES_LIBRARY = 0.42;
+
+export class Coverage {
+  /**
+   * @param {Subject[]} subjects
+   * @param {Analyzer} analyzer
+   */
+  constructor(subjects, analyzer) {
+    /** @private */
+    this.subjects = subjects;
+    /** @private @type {Phrases<Subject>} */
+    this.hints = new Phrases();
+    /** @private @type {Phrases<Subject>} */
+    this.words = new Phrases();
+    for (const subject of subjects) {
+      for (const hint of subject.hints) this.hints.add(analyzer.words(hint), subject);
+      for (const word of subject.words) this.words.add(unstemmed(analyzer.words(word)), subject);
     }
   }
-  const asked = concepts.filter(({ isBonus, phrase }) => !isBonus && !/\d/.test(phrase));
-  const absent = asked.filter((concept) => places(concept).length === 0
-    && (!isThai(concept.phrase) || concept.phrase.length >= MIN_THAI));
-  const isMentioned = absent.length === 0;
-  const words = (isMentioned && asked.every(isSlight) ? asked : absent)
-    .map(({ phrase }) => asTyped(query, phrase));
-  return words.length === 0 ? null
-    : { words: [...new Set(words)].slice(0, MAX_WORDS), concepts, isMentioned };
+
+  /**
+   * Returns the subject that a query is about. Of several, the one that is listed first wins.
+   * @param {Query} query
+   * @param {number} confidence the score of the best entry
+   */
+  uncovered(query, confidence) {
+    const named = this.words.findAll(unstemmed(query.typed));
+    const subject = this.subjects.find((each) => named.includes(each));
+    if (subject || confidence >= OVERRULES_HINT) return subject;
+    const hinted = this.hints.findAll(query.typed).map(({ id }) => id);
+    if (query.namesLibrary) hinted.push(LIBRARY);
+    const first = this.subjects.find(({ id }) => hinted.includes(id));
+    const isOverruled = first?.id === LIBRARY && confidence >= OVERRULES_LIBRARY;
+    return isOverruled ? undefined : first;
+  }
 }
 
 /**
- * Returns the word of a query that a stem came from.
- * @param {string} query
- * @param {string} phrase
+ * Keeps every ending but the plural: a Kafka connection is not Kafka Connect.
+ * @param {import("./words.js").Word[]} words
  */
-function asTyped(query, phrase) {
-  const found = !isThai(phrase)
-    && wordsOf(query).find(({ word }) => stem(word) === phrase || word.includes(phrase));
-  return found ? query.slice(found.start, found.end) : isThai(phrase) ? phrase : query.trim();
+function unstemmed(words) {
+  return words.map((word) => ({ ...word, stem: word.text.replace(/(...)s$/, "$1") }));
 }

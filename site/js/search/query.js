@@ -1,167 +1,133 @@
-// Turns what a reader has typed into the concepts to look for.
+// Reads what was typed: drops noise, translates other clients' names, and corrects typos.
 
-import { isThai, respell, splitThai, stem, wordsOf } from "./words.js";
+import { Phrases } from "./phrases.js";
+import { distance, respell, stem } from "./words.js";
 
-/** @import { Corpus, Index, Phrase } from "./corpus.js" */
+/** @import { Analyzer, Token } from "./analyzer.js" */
+/** @import { Corpus, Index } from "./corpus.js" */
+/** @import { Word } from "./words.js" */
 
 /**
- * @typedef {object} Concept
- * @property {Phrase} phrase as it was typed
- * @property {Phrase[]} others its synonyms
- * @property {number} weight
- * @property {boolean} [isBonus] an entry that lacks it is no worse for that
+ * @typedef {object} Query
+ * @property {Word[]} typed every word, as it was typed
+ * @property {Word[]} words without noise and clients' names, and with Java's names for things
+ * @property {Token[]} tokens of those words
+ * @property {boolean} asksForDefinition
+ * @property {boolean} namesLibrary it has a client's name, or what looks like a name from an API
  */
 
-const MAX_WORDS = 24;
-const MAX_SYNONYM_WORDS = 6;
-/** One that the course lacks is no typo: ACLs are not acks. */
-const ACRONYM = /\b[A-Z]{3,4}s?\b/g;
+/** Bounds the time that a pasted stack trace takes. */
+const MAX_LENGTH = 400;
 
-/** @param {string[]} keys */
-const phraseOf = (keys) => keys.join(keys.some(isThai) ? "" : " ");
+const NOISE = [
+  /^\s*(?:\[[^\]]{0,24}\]\s*)+(?=\S)/g, // tags, such as [Question]
+  /\bhttps?:\S+/g,
+  /\bat [\w.$]+\([^)]*\)/g, // a frame of a stack trace
+  /\b(?:org|com|java|io)\.(?:[a-z]+\.)+/g, // a Java package
+  /\bv?\d+(?:[.:-][\dx]+)+/g, // a version, an address or a time
+];
+/** A call, or a name in camelCase or snake_case. */
+const API_NAME = /\w\(\)|\w::\w|[a-z][A-Z][a-z]|[a-z]_[a-z]/;
+/** A number after one of these words is a name. Any other number is the reader's own. */
+const NUMBERED = new Set(["error", "code", "kip", "acks"]);
+/** "What is the best way to ..." has more terms than this, and wants no definition. */
+const MAX_DEFINED_TERMS = 2;
+/** A shorter unknown word is more often another word than a typo: ACLs are not acks. */
+const MIN_TYPO_LENGTH = 5;
+const MIN_LENGTH_FOR_TWO_TYPOS = 10;
 
 export class QueryReader {
   /**
    * @param {Index} index
+   * @param {Analyzer} analyzer
    * @param {Corpus} corpus
    */
-  constructor({ synonyms, defining, ignored }, corpus) {
-    const learn = (/** @type {string} */ text) =>
-      phraseOf(wordsOf(text).map(({ word }) => isThai(word) ? word : corpus.learn(word)));
+  constructor(index, analyzer, corpus) {
+    /** @private */
+    this.analyzer = analyzer;
     /** @private */
     this.corpus = corpus;
     /** @private */
-    this.ignored = new Set(ignored.map(learn));
-    /** @private @type {Map<Phrase, Phrase[]>} */
-    this.synonyms = new Map();
-    for (const group of synonyms.map((texts) => texts.map(learn))) {
-      for (const phrase of group) {
-        this.synonyms.set(phrase, [...new Set([...this.synonyms.get(phrase) ?? [], ...group])]);
-      }
+    this.defining = index.defining;
+    /** @private */
+    this.vocabulary = vocabularyOf(index);
+    /** @private @type {Phrases<Word[]>} a client's name is replaced by no words */
+    this.replacements = new Phrases();
+    for (const client of index.clients) this.replacements.add(analyzer.words(client), []);
+    for (const [name = "", ...aliases] of index.aliases) {
+      const javaName = analyzer.words(name);
+      for (const alias of aliases) this.replacements.add(analyzer.words(alias), javaName);
     }
-    // Loanwords are not in the browser's dictionary, which then cuts their neighbours wrongly too.
-    const long = [...this.synonyms.keys()].filter((phrase) => /^[ก-๎]{5,}$/.test(phrase));
-    /** @private */
-    this.thaiPhrases = new RegExp(`(${long.sort((a, b) => b.length - a.length).join("|")})`);
-    /** @private */
-    this.defining = defining;
-  }
-
-  /** @param {string} query */
-  asksForDefinition(query) {
-    return this.defining.some((words) => query.toLowerCase().includes(words));
   }
 
   /**
-   * @param {string} query
-   * @returns {Concept[]}
+   * @param {string} input
+   * @returns {Query}
    */
-  read(query) {
-    const text = respell(query).replace(/[a-z]+/gi, (name) => // such as the class of an exception
-      this.corpus.knows(name.toLowerCase()) ? name : name.replace(/([a-z])([A-Z])/g, "$1 $2"));
-    const words = wordsOf(text).flatMap(({ word }) => !isThai(word) ? word
-      : word.split(this.thaiPhrases).flatMap((piece, i) => i % 2 ? piece : splitThai(piece)));
-    const unfinished = /[a-z]$/i.test(query) ? words.length - 1 : -1;
-    const acronyms = query.match(ACRONYM)?.map((word) => word.toLowerCase());
-    const keys = words.slice(0, MAX_WORDS).map((word, i) =>
-      acronyms?.includes(word) ? stem(word) : this.keyOf(word, i === unfinished));
-    const concepts = [...this.pairs(keys), ...this.concepts(keys)];
-    if (concepts.length === 0) return keys.map((phrase) => ({ phrase, others: [], weight: 1 }));
-    concepts.sort((a, b) => a.weight - b.weight); // of two with one phrase, the later stays
-    return [...new Map(concepts.map((concept) => [concept.phrase, concept])).values()];
+  read(input) {
+    const text = respell(input.slice(0, MAX_LENGTH));
+    const cleaned = NOISE.reduce((rest, noise) => rest.replace(noise, " "), text);
+    const parts = this.replacements.split(this.analyzer.words(cleaned));
+    const words = parts.flatMap((part) => part.value ?? part.words)
+      .map((word) => this.corrected(word, word.end === cleaned.length));
+    const typed = this.analyzer.words(text);
+    const tokens = withoutOwnNumbers(this.analyzer.tokens(words));
+    const isDefining = this.defining.some((phrase) => text.toLowerCase().includes(phrase));
+    return {
+      typed,
+      words,
+      // A client's name or a number is looked up if the query has nothing else.
+      tokens: tokens.length > 0 ? tokens : this.analyzer.tokens(typed),
+      asksForDefinition: isDefining && tokens.length <= MAX_DEFINED_TERMS,
+      namesLibrary: API_NAME.test(cleaned) || parts.some(({ value }) => value?.length === 0),
+    };
   }
 
   /**
-   * Counts the words that matter in a text of the corpus.
-   * @param {string} text
-   */
-  length(text) {
-    return wordsOf(text).flatMap(({ word }) => isThai(word) ? splitThai(word) : stem(word))
-      .filter((key) => this.matters(key)).length;
-  }
-
-  /**
-   * Returns a word's stem. An unknown word is taken for the start of a known one, or for a typo.
+   * Takes an unknown English word for the start of a known one, or for a typo.
    * @private
-   * @param {string} word
+   * @param {Word} word
    * @param {boolean} isUnfinished
+   * @returns {Word}
    */
-  keyOf(word, isUnfinished) {
-    const { corpus } = this;
-    if (isThai(word)) return word;
-    if (corpus.knows(word) || /\d/.test(word)) return stem(word);
-    const completion = isUnfinished || word.length > 3 ? corpus.completion(word) : undefined;
-    return completion ?? corpus.correction(word) ?? stem(word);
-  }
-
-  /**
-   * Yields the longest phrases that have synonyms, and the other words that matter.
-   * @private
-   * @param {string[]} keys
-   * @returns {Generator<Concept>}
-   */
-  *concepts(keys) {
-    for (let rest = keys; rest.length > 0;) {
-      // One word may stand inside a phrase: "read it again", "อ่านข้อมูลไม่ได้".
-      const [first = "", second = "", ...others] = rest;
-      const [whole, parted] = [this.longestListed(rest), this.longestListed([first, ...others])];
-      const isParted = whole.length === 1 && parted.length > 1
-        && this.synonyms.has(phraseOf(parted));
-      const parts = isParted ? parted : whole;
-      rest = isParted ? [second, ...rest.slice(parts.length + 1)] : rest.slice(parts.length);
-      const phrase = phraseOf(parts);
-      if (this.matters(phrase)) yield this.concept(phrase, 1);
-      if (parts.length === 1 || isThai(phrase)) continue;
-      for (const part of parts.filter((key) => this.matters(key))) {
-        yield { ...this.concept(part, 0.3), isBonus: true };
-      }
-    }
-  }
-
-  /**
-   * Returns the longest start of some words that has synonyms or is ignored, or else the first.
-   * @private
-   * @param {string[]} keys
-   */
-  longestListed(keys) {
-    const isListed = (/** @type {Phrase} */ p) => this.synonyms.has(p) || this.ignored.has(p);
-    const start = keys.slice(0, MAX_SYNONYM_WORDS);
-    while (start.length > 1 && !isListed(phraseOf(start))) start.pop();
-    return start;
-  }
-
-  /**
-   * Yields the neighbouring words, which are worth more where they stand together.
-   * @private
-   * @param {string[]} keys
-   * @returns {Generator<Concept>}
-   */
-  *pairs(keys) {
-    for (let i = 2; i <= keys.length; i++) {
-      const pair = keys.slice(i - 2, i);
-      const phrase = phraseOf(pair);
-      if (pair.every((key) => this.matters(key) && isThai(key) === isThai(phrase))
-        && !this.synonyms.has(phrase)) yield { phrase, others: [], weight: 0.3, isBonus: true };
-    }
+  corrected(word, isUnfinished) {
+    const isKnown = this.analyzer.tokens([word]).every(({ term }) => this.corpus.has(term));
+    if (isKnown || this.vocabulary.includes(word.text)) return word;
+    const completion = isUnfinished && this.vocabulary.find((each) => each.startsWith(word.text));
+    const text = completion || this.nearest(word.text);
+    return { ...word, text, stem: stem(text) };
   }
 
   /**
    * @private
-   * @param {Phrase} phrase
-   * @param {number} weight
+   * @param {string} typed
    */
-  concept(phrase, weight) {
-    const group = this.synonyms.get(phrase) ?? [];
-    return { phrase, weight, others: group.filter((other) => other !== phrase) };
+  nearest(typed) {
+    if (typed.length < MIN_TYPO_LENGTH) return typed;
+    const limit = typed.length < MIN_LENGTH_FOR_TWO_TYPOS ? 1 : 2;
+    const candidates = this.vocabulary.filter((word) => word[0] === typed[0]);
+    return candidates.find((word) => distance(typed, word, limit) <= limit) ?? typed;
   }
+}
 
-  /**
-   * @private
-   * @param {Phrase} phrase
-   */
-  matters(phrase) {
-    // Two Thai letters are more often a piece of a loanword than a word, and occur everywhere.
-    const isShort = phrase.length < (isThai(phrase) ? 3 : 2) && !/\d/.test(phrase);
-    return !this.ignored.has(phrase) && (!isShort || this.synonyms.has(phrase));
-  }
+/** @param {Token[]} tokens */
+function withoutOwnNumbers(tokens) {
+  return tokens.filter(({ term }, i) => {
+    const before = tokens[i - 1]?.words[0]?.text ?? "";
+    return !/^\d/.test(term) || NUMBERED.has(before);
+  });
+}
+
+/**
+ * Returns the English words that a reader is likely to mean, the most frequent first.
+ * @param {Index} index
+ */
+function vocabularyOf({ entries, synonyms, uncovered }) {
+  const headings = entries.flatMap(({ title, asks = [] }) => [title, ...asks]);
+  const subjects = uncovered.flatMap(({ words }) => words);
+  const text = [...headings, ...synonyms.flat(), ...subjects].join(" ").toLowerCase();
+  /** @type {Map<string, number>} */
+  const counts = new Map();
+  for (const word of text.match(/[a-z]+/g) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return [...counts].sort((a, b) => b[1] - a[1]).map(([word]) => word);
 }

@@ -1,150 +1,132 @@
-// Ranks the entries for a query, by BM25F. It has no DOM, so Node can test and time it.
+// Answers a query with the best entries and a notice. It has no DOM, so Node can test it.
+// See docs/search.md.
 
+import { Analyzer } from "./analyzer.js";
 import { Corpus } from "./corpus.js";
-import { gapOf } from "./coverage.js";
+import { Coverage } from "./coverage.js";
+import { Names } from "./names.js";
 import { QueryReader } from "./query.js";
 import { snippet } from "./snippet.js";
 
-/** @import { Field, Index } from "./corpus.js" */
-/** @import { Concept } from "./query.js" */
+/** @import { Entry, Index } from "./corpus.js" */
+/** @import { Subject } from "./coverage.js" */
+/** @import { Query } from "./query.js" */
 
-/** Bounds the time that a pasted stack trace takes. */
-const MAX_QUERY = 400;
 const MAX_RESULTS = 10;
+/** How many entries are offered when none is known to answer. */
+const MAX_NEAREST = 3;
 /** A result needs this share of the best one's score. */
-const MIN_SHARE = 0.15;
-/** BM25's k1: the frequency at which a concept has half its worth. */
-const SATURATION = 2;
-const SYNONYM_WEIGHT = 0.85;
-/** For a word that no title or table has: in a text this short, it is rare only by chance. */
-const INCIDENTAL_WEIGHT = 0.6;
-/** For an entry whose name the query spells out, as in max.poll.interval.ms. */
-const NAMED_WEIGHT = 4;
+const MIN_SHARE = 0.4;
+/** From this score on, the best entry usually answers the query. */
+const GOOD_SCORE = 0.46;
+/** Beside a subject that the course leaves out, an entry below this score would only mislead. */
+const NEAR_SCORE = 0.33;
+/** A setting or an error that a longer question names has at most this many results above it. */
+const MAX_ABOVE_NAMED = 2;
 
 /** @type {Record<string, number>} an answer or a lesson helps more than a row of a table */
-const KIND_WEIGHT = { question: 1.4, term: 0.85, example: 0.75, command: 0.7, error: 0.6,
-  option: 0.6, expectation: 0.4 };
-const DEFINITION_WEIGHT = 1.5;
-
-/** An option, a setting, a constant, or a class without its package. */
-const IDENTIFIER = /--[a-z-]+|\b(?:[A-Z][a-z]+){2,}|[A-Z_.]{5,}\b|[a-z]+(?:[._][a-z]+)+/g;
-
-/**
- * Spells a name so that NOT_COORDINATOR and NotCoordinatorException are the same.
- * @param {string} name
- */
-const nameKey = (name) => name.toLowerCase().replace(/[._]|exception$/g, "");
+const KIND_WEIGHT = {
+  question: 1,
+  page: 0.92,
+  section: 0.92,
+  term: 0.7,
+  setting: 0.65,
+  error: 0.6,
+  example: 0.6,
+  command: 0.35,
+  option: 0.35,
+  expectation: 0.3,
+};
+/** For a term of the glossary, when the query is that term or asks what something is. */
+const DEFINITION_WEIGHT = 1.05;
+/** For a section that has no asks, such as an exercise or a detail of this site. */
+const UNASKED_WEIGHT = 0.72;
 
 export class Search {
   /** @param {Index} index */
   constructor(index) {
     /** @private */
-    this.corpus = new Corpus(index.entries);
+    this.index = index;
     /** @private */
-    this.reader = new QueryReader(index, this.corpus);
+    this.analyzer = new Analyzer(index);
     /** @private */
-    this.subjects = index.subjects ?? [];
+    this.corpus = new Corpus(index, this.analyzer);
     /** @private */
-    this.entries = index.entries.map((entry) => ({ entry,
-      names: [entry.title, ...entry.names ?? []].map(nameKey),
-      titleLength: this.reader.length(entry.title) || 1 }));
+    this.reader = new QueryReader(index, this.analyzer, this.corpus);
+    /** @private */
+    this.names = new Names(index.entries, this.analyzer);
+    /** @private */
+    this.coverage = new Coverage(index.uncovered, this.analyzer);
   }
 
   /**
-   * Returns the best entries, each with a snippet of its text, and what the course lacks.
-   * @param {string} typed
+   * Returns the best entries, each with a snippet, and the sentence to show above them.
+   * @param {string} input
    */
-  find(typed) {
-    const query = typed.slice(0, MAX_QUERY);
-    const asked = this.reader.read(query);
-    const named = new Set(query.match(IDENTIFIER)?.map(nameKey));
-    const isNamed = (/** @type {string[]} */ names) => names.some((name) => named.has(name));
-    const explaining = this.explaining(typed);
-    const gap = explaining.length > 0 || this.entries.some(({ names }) => isNamed(names)) ? null
-      : gapOf(this.corpus, this.subjects, query, asked);
-    const concepts = gap?.concepts ?? asked;
-    const scores = this.scores(concepts);
-    const weights = this.reader.asksForDefinition(query)
-      ? { ...KIND_WEIGHT, term: DEFINITION_WEIGHT } : KIND_WEIGHT;
-    const ranked = this.entries.map(({ entry, names }, i) => ({ entry,
-      score: (scores[i] ?? 0) * (weights[entry.kind] ?? 1)
-        * (isNamed(names) ? NAMED_WEIGHT : 1) }))
-      .sort((a, b) => b.score - a.score).slice(0, MAX_RESULTS);
-    const least = MIN_SHARE * (ranked[0]?.score ?? 0);
-    const best = ranked.filter(({ score }) => score > least).map(({ entry }) => entry);
-    const found = [...new Set([...explaining, ...best])].slice(0, MAX_RESULTS)
-      .map((entry) => ({ entry, snippet: snippet(entry, concepts) }));
-    return { found, gap };
-  }
+  find(input) {
+    const query = this.reader.read(input);
+    const ranked = this.rank(query);
+    const explaining = this.names.explaining(input);
+    const named = this.names.rowOf(input, query);
+    const bestScore = ranked[0]?.score ?? 0;
+    const confidence = explaining.length > 0 || named ? 1 : bestScore;
+    const uncovered = this.coverage.uncovered(query, confidence);
 
-  /**
-   * Returns the entries that explain a pasted message. Ranking would miss them: most words of a
-   * log line are the reader's own, and a stack trace has its cause at the end.
-   * @private
-   * @param {string} pasted
-   */
-  explaining(pasted) {
-    const text = pasted.toLowerCase().replace(/\s+/g, " ");
-    return this.entries.map(({ entry }) => entry)
-      .filter(({ logged }) => logged?.some((piece) => text.includes(piece.toLowerCase())));
-  }
-
-  /**
-   * Returns each entry's score. It rises with how much of the query the entry has, and doubles if
-   * its title says the same as the query.
-   * @private
-   * @param {Concept[]} concepts
-   */
-  scores(concepts) {
-    const totals = this.entries.map(({ titleLength }) =>
-      ({ score: 0, covered: 0, inTitle: 0, titleWords: 0, titleLength }));
-    let whole = Number.EPSILON;
-    for (const { phrase, others, weight, isBonus } of concepts) {
-      const own = this.corpus.find(phrase);
-      const all = own.concat(...others.map((other) => this.corpus.find(other)));
-      const [typed, any] = [frequencies(own), frequencies(all)];
-      const titles = new Set(all.filter(({ isTitle }) => isTitle).map(({ entry }) => entry));
-      const isIncidental = others.length === 0 && all.every(({ isText }) => isText);
-      const idf = this.idf(any.size) * (isIncidental ? INCIDENTAL_WEIGHT : 1);
-      // An everyday word that happens to be rare here must not outweigh the term that it means.
-      const typedIDF = Math.min(this.idf(typed.size), 1.3 * idf);
-      const share = isBonus || any.size === 0 ? 0 : idf;
-      whole += share;
-      for (const [i, frequency] of any) {
-        const total = totals[i];
-        if (!total) continue;
-        total.score += weight * Math.max(typedIDF * saturated(typed.get(i) ?? 0),
-          SYNONYM_WEIGHT * idf * saturated(frequency));
-        total.covered += share;
-        if (share === 0 || !titles.has(i)) continue;
-        total.inTitle += share;
-        total.titleWords += phrase.split(" ").length;
-      }
+    const minScore = uncovered ? NEAR_SCORE : MIN_SHARE * bestScore;
+    const matching = ranked.filter(({ score }) => score >= minScore).map(({ entry }) => entry);
+    const touching = this.index.entries.filter(({ href }) => uncovered?.see.includes(href));
+    const entries = [...new Set([...explaining, ...touching, ...matching])];
+    if (named) {
+      const position = named.isAlone ? explaining.length : MAX_ABOVE_NAMED;
+      entries.splice(position, 0, named.row);
     }
-    return totals.map(({ score, covered, inTitle, titleWords, titleLength }) =>
-      score * (0.3 + 0.7 * covered / whole)
-        * (1 + inTitle / whole * Math.min(1, titleWords / titleLength)));
+
+    const isAnswered = confidence >= GOOD_SCORE && !uncovered;
+    const shown = [...new Set(entries)].slice(0, isAnswered ? MAX_RESULTS : MAX_NEAREST);
+    const found = shown.map((entry) => ({ entry, snippet: snippet(entry, query, this.analyzer) }));
+    const notice = this.notice(found.length, isAnswered, uncovered);
+    return { found, notice, isAnswered, uncovered };
   }
 
   /**
    * @private
-   * @param {number} count of the entries that have a concept
+   * @param {Query} query
    */
-  idf(count) {
-    return Math.log(1 + (this.entries.length - count + 0.5) / (count + 0.5));
+  rank(query) {
+    return this.corpus.score(query.tokens)
+      .map(({ entry, score }) => ({ entry, score: score * weightOf(entry, query) }))
+      .sort((a, b) => b.score - a.score);
+  }
+
+  /**
+   * @private
+   * @param {number} count of the results
+   * @param {boolean} isAnswered
+   * @param {Subject | undefined} uncovered
+   */
+  notice(count, isAnswered, uncovered) {
+    const message = (/** @type {string} */ key) => this.index.messages[key] ?? "";
+    if (uncovered) {
+      const sentence = message("uncovered").replace("{subject}", uncovered.name);
+      return count === 0 ? sentence : `${sentence} ${message("nearest")}`;
+    }
+    if (count === 0) return message("none");
+    if (!isAnswered) return `${message("unsure")} ${message("nearest")}`;
+    return message(count === 1 ? "one" : "many").replace("{count}", String(count));
   }
 }
 
 /**
- * Sums the worth of some occurrences for each entry.
- * @param {Field[]} found
+ * @param {Entry} entry
+ * @param {Query} query
  */
-function frequencies(found) {
-  /** @type {Map<number, number>} */
-  const byEntry = new Map();
-  for (const { entry, worth } of found) byEntry.set(entry, (byEntry.get(entry) ?? 0) + worth);
-  return byEntry;
+function weightOf({ kind, title, asks }, query) {
+  if (kind === "term") {
+    const name = title.replace(/ \(.*/, "").toLowerCase();
+    const typed = query.words.map(({ text }) => text).join(" ");
+    const isWholeQuery = typed === name || typed === `${name}s`;
+    if (isWholeQuery || query.asksForDefinition) return DEFINITION_WEIGHT;
+  }
+  if (kind === "section" && !asks) return UNASKED_WEIGHT;
+  return KIND_WEIGHT[kind] ?? 1;
 }
-
-/** @param {number} frequency */
-const saturated = (frequency) => frequency / (frequency + SATURATION);

@@ -36,11 +36,9 @@ export async function startSearch(box) {
     .map((entry) => ({ entry, snippet: [] }));
   const update = () => {
     const isEmpty = input.value.trim() === "";
-    const { found, gap } = search.find(input.value);
-    const key = isEmpty ? "suggestions" : !gap ? ["none", "one"][found.length] ?? "many"
-      : found.length === 0 ? "absent" : gap.isMentioned ? "mentioned" : "partly";
-    status.textContent = messages[key]?.replace("{count}", String(found.length))
-      .replace("{words}", () => `“${gap?.words.join("”, “")}”`) ?? "";
+    const { found, notice, isAnswered } = search.find(input.value);
+    status.textContent = isEmpty ? messages.suggestions ?? "" : notice;
+    status.classList.toggle("is-caveat", !isEmpty && !isAnswered);
     render(list, (isEmpty ? suggestions : found).map(({ entry, snippet }) =>
       resultView(entry, snippet, box.dataset.base ?? "", messages)));
     list.parentElement?.scrollTo(0, 0);

@@ -1,55 +1,96 @@
 // Splits text into words, and reduces an English word to what its forms have in common.
 
-/** A Latin word, a number, or a run of Thai letters and the marks above them. */
-const WORD = /[a-z]+(?:['’][a-z]+)?|\d+|(?:[ก-ฮะ-ๅ]|[็-๎])+/gi;
-const NEGATION = /^(?:\w+n['’]t|cannot|(?:ca|do|does|did|is|are|was|wo)nt)$/;
+/**
+ * @typedef {object} Word
+ * @property {string} text in lower case
+ * @property {string} stem
+ * @property {number} start
+ * @property {number} end
+ */
 
-/** @param {string} word */
-export const isThai = (word) => /[ก-๛]/.test(word);
+/** An acronym, a Latin word or one hump of a camelCase name, a number, or a run of Thai. */
+const WORD = /[A-Z]{2,}s?(?![a-z])|[A-Za-z][a-z]*(?:['’][a-z]+)?|\d+|(?:[ก-ฮะ-ๅ]|[็-๎])+/g;
+const NEGATION = /^(?:\w+n['’]t|cannot|(?:ca|could|do|does|did|is|are|was|wo)nt)$/;
+
+/** @param {string} text */
+export const isThai = (text) => /[ก-๛]/.test(text);
 
 /**
- * Returns the words of a text in lower case, with where each starts and ends. Thai, which has no
- * spaces, stays in runs.
  * @param {string} text
+ * @param {(run: string) => string[]} splitRun cuts Thai, which has no spaces, into words
+ * @returns {Word[]}
  */
-export function wordsOf(text) {
-  return Array.from(text.matchAll(WORD), ({ 0: word, index }) =>
-    ({ word: word.toLowerCase(), start: index, end: index + word.length }));
+export function wordsOf(text, splitRun) {
+  const words = [];
+  for (const match of text.matchAll(WORD)) {
+    const pieces = isThai(match[0]) ? splitRun(match[0]) : [match[0].toLowerCase()];
+    let start = match.index;
+    for (const piece of pieces) {
+      const end = start + piece.length;
+      words.push({ text: piece, stem: stem(piece), start, end });
+      start = end;
+    }
+  }
+  return words;
 }
 
 /**
  * Respells Thai that looks right, but was typed with other keys or in another order.
  * @param {string} text
  */
-export const respell = (text) => text.replaceAll("เเ", "แ").replace(/ํ([่-๋]?)า/g, "$1ำ")
-  .replace(/ำ([่-๋])/g, "$1ำ").replace(/([่-๋])([ัิ-ู])/g, "$2$1");
+export function respell(text) {
+  return text.replaceAll("เเ", "แ")
+    .replace(/ํ([่-๋]?)า/g, "$1ำ")
+    .replace(/ำ([่-๋])/g, "$1ำ")
+    .replace(/([่-๋])([ัิ-ู])/g, "$2$1");
+}
 
 /** @type {Intl.Segmenter | undefined} */
 let segmenter;
 
 /**
- * Splits a run of Thai into words, or into short pieces if the browser has no dictionary.
+ * Splits a run of Thai into words, or into letters if the browser has no dictionary.
  * @param {string} run
+ * @returns {string[]}
  */
 export function splitThai(run) {
-  if (!Intl.Segmenter) return run.match(/(?:.\p{M}*){1,3}/gu) ?? [];
+  if (!Intl.Segmenter) return run.match(/[เ-ไ]?.[\p{M}ะาำ]*/gu) ?? [];
   segmenter ??= new Intl.Segmenter("th", { granularity: "word" });
   return Array.from(segmenter.segment(run), ({ segment }) => segment);
 }
+
+/** A cache. It starts with the words that the rules would turn into another word. */
+const stems = new Map(Object.entries({
+  note: "note",
+  notes: "note",
+  nothing: "nothing",
+  setting: "setting",
+  settings: "setting",
+}));
 
 /**
  * Removes an English word's ending: "duplicates", "duplicated" and "duplication" are "duplicat".
  * @param {string} word in lower case
  */
 export function stem(word) {
-  if (NEGATION.test(word)) return "not";
-  return word.replace(/['’].*/, "")
+  let found = stems.get(word);
+  if (found === undefined) {
+    found = NEGATION.test(word) ? "not" : withoutEnding(word);
+    stems.set(word, found);
+  }
+  return found;
+}
+
+/** @param {string} word */
+function withoutEnding(word) {
+  const singular = word.replace(/['’].*/, "")
     .replace(/(..)ie[sd]$/, "$1y")
-    .replace(/(..[^siu])s$/, "$1")
-    .replace(/^(.*[aeiouy].*?)(?:ing|([^e])ed)$/, (all, start, last = "") =>
-      word === "nothing" || all.length < 5 ? all : start + last)
+    .replace(/(..[^siu])s$/, "$1");
+  const verb = singular.replace(/^(?=.{5})(.*[aeiouy].*?)(?:ing|([^e])ed)$/, "$1$2");
+  return verb.replace(/(.{4})ly$/, "$1")
     .replace(/(.{4}t)ion$/, "$1")
     .replace(/(...)e$/, "$1")
+    .replace(/(...)i[sz](?:at)?$/, "$1is")
     .replace(/(..)([bdgmnprt])\2$/, "$1$2");
 }
 

@@ -25,11 +25,14 @@ test("the search loads on demand, survives a failure, and works by keyboard @smo
     await expect(status).toHaveText(text("en", "page.search.failed"));
 
     await page.keyboard.type("xylophone");
-    await expect(status).toHaveText(text("en", "page.search.absent", { words: "“xylophone”" }));
+    await expect(status).toHaveText(text("en", "page.search.none"));
     await expect(page.getByRole("search").getByRole("link", { name: "Glossary" })).toBeVisible();
     await page.keyboard.press("Escape");
     await expect(status).toBeHidden();
     await expect(box).toHaveValue("xylophone");
+
+    await box.fill("How do I set up SASL?");
+    await expect(status).toContainText("does not cover security");
 
     await box.fill("max.poll.interval.ms");
     for (const key of ["Enter", "ArrowDown", "ArrowUp"]) await page.keyboard.press(key);

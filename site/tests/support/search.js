@@ -20,7 +20,8 @@ export async function searchIndex(lang) {
 
 /**
  * Model-written queries by language, each with the pages or "page#id" that answer it.
- * "pasted" has messages of the Java client, for both languages.
+ * For both languages, "pasted" has clients' messages, and "first" has questions whose answer must
+ * be the first result.
  * @type {Record<string, Record<string, string>>}
  */
 export const queries = JSON.parse(

@@ -14,6 +14,8 @@ const searches = { en: new Search(en), th: new Search(th) };
 const places = (lang, query) =>
   searches[lang].find(query).found.map(({ entry }) => entry.href.replace(".html", ""));
 
+const uncovered = (lang, query) => searches[lang].find(query).uncovered?.id;
+
 // The prose changes, so a few answers may slip without failing the test.
 for (const lang of ["en", "th"]) {
   ciTest(`${lang}: nine in ten questions have their answer among the first three results`, () => {
@@ -24,25 +26,37 @@ for (const lang of ["en", "th"]) {
       `${query}: want ${answers}, got ${places(lang, query).slice(0, 3)}`).join("\n"));
   });
 
-  ciTest(`${lang}: hardly any of those questions is told that the course lacks its subject`, () => {
+  ciTest(`${lang}: none of those questions is called uncovered, and few get a caveat`, () => {
     const all = Object.keys(queries[lang]);
-    const told = all.filter((query) => searches[lang].find(query).gap);
-    assert.ok(told.length <= all.length / 30, told.join("\n"));
+    const doubted = all.filter((query) => !searches[lang].find(query).isAnswered);
+    assert.deepEqual(doubted.filter((query) => uncovered(lang, query)), []);
+    assert.ok(doubted.length <= all.length / 10, doubted.join("\n"));
+  });
+
+  test(`${lang}: a frequent question finds its answer first`, () => {
+    for (const [query, answer] of Object.entries(queries.first)) {
+      assert.equal(places(lang, query)[0], answer, query);
+    }
   });
 
   test(`${lang}: a subject that is not covered is named, however it is asked about`, () => {
-    for (const subject of ["Kafka Connect", "kafka-connect", "schema registry", "ACLs", "acl",
-      "MirrorMaker", "Kafka Streams", "Debezium", "kubernetes", "ksqlDB", "RBAC", "เข้ารหัส"]) {
-      for (const form of ["_", "how do I use _ with a topic?", "_ คืออะไร", "ตั้งค่า_ยังไง"]) {
-        const query = form.replace("_", subject);
-        assert.deepEqual(searches[lang].find(query).gap?.words, [subject], query);
-      }
+    const subjects = {
+      connect: ["Kafka Connect", "kafka-connect", "Debezium"],
+      schemas: ["schema registry"],
+      security: ["ACLs", "acl", "SASL_SSL", "RBAC", "เข้ารหัส"],
+      mirroring: ["MirrorMaker"],
+      streams: ["Kafka Streams", "ksqlDB"],
+      kubernetes: ["kubernetes", "k8s"],
+    };
+    const forms = ["_", "how do I use _ with a topic?", "_ คืออะไร", "ตั้งค่า_ยังไง"];
+    for (const [id, names] of Object.entries(subjects)) {
+      const asked = names.flatMap((name) => forms.map((form) => form.replace("_", name)));
+      for (const query of asked) assert.equal(uncovered(lang, query), id, query);
     }
-    assert.deepEqual(places(lang, "how do I use Kafka Connect?"), []);
-    assert.equal(searches[lang].find("SASL").gap?.isMentioned, true);
+    assert.equal(places(lang, "how do I use Kafka Connect?")[0], "questions#ecosystem");
     for (const query of ["kafka connection refused", "cannot connect to kafka", "ISR", "tomstone",
-      "RecordTooLargeException at com.acme.Xylophone"]) {
-      assert.equal(searches[lang].find(query).gap, null, query);
+      "I am losing messages", "RecordTooLargeException at com.acme.Xylophone"]) {
+      assert.equal(uncovered(lang, query), undefined, query);
     }
   });
 
@@ -51,7 +65,7 @@ for (const lang of ["en", "th"]) {
     for (const [message, answer] of Object.entries(queries.pasted)) {
       for (const query of [message, `${trace}Caused by: ${message.replaceAll(" ", "\n ")}`]) {
         assert.equal(places(lang, query)[0], answer, message);
-        assert.equal(searches[lang].find(query).gap, null, message);
+        assert.equal(searches[lang].find(query).isAnswered, true, message);
       }
     }
   });
@@ -72,6 +86,8 @@ for (const lang of ["en", "th"]) {
       ["log.retention.hours=1", "setting-retention-ms"],
       ["enable.idempotence", "setting-enable-idempotence"],
       ["group.instance.id", "option-instance"],
+      ["MaxPollIntervalMs", "setting-max-poll-interval-ms"],
+      ["queue.buffering.max.ms", "setting-linger-ms"],
       ["--crash-after", "option-crash-after"],
       ["เจอ NOT_ENOUGH_REPLICAS", "error-not-enough-replicas"],
       ["org.apache.kafka.common.errors.OffsetOutOfRangeException: at", "error-offset-out-of-range"],
@@ -79,6 +95,52 @@ for (const lang of ["en", "th"]) {
     ]) assert.equal(places(lang, query)[0], `reference#${id}`, query);
   });
 }
+
+test("filler, tags, versions and a client's name do not change the results", () => {
+  const noisy = "[Question] Sarama v1.38.1: is it possible to be able to delay a message, please?";
+  assert.deepEqual(places("en", noisy), places("en", "delay message"));
+});
+
+test("a hint names a subject only if no entry matches well", () => {
+  assert.equal(uncovered("en", "docker volume ownership"), "docker");
+  assert.equal(uncovered("en", "cannot connect from outside docker"), undefined);
+  assert.equal(uncovered("en", "kafkajs middleware hooks"), "library");
+  assert.equal(uncovered("en", "kafkajs duplicate messages"), undefined);
+});
+
+test("a poor match gets a caveat and the nearest entries, and no claim about its words", () => {
+  const { notice, found } = searches.en.find("xylophone trombone bassoon partition");
+  assert.equal(notice, `${en.messages.unsure} ${en.messages.nearest}`);
+  assert.equal(found.length, 3);
+});
+
+test("a script command is among the first results only for its exact name", () => {
+  const hasCommand = (query) =>
+    searches.en.find(query).found.slice(0, 3).some(({ entry }) => entry.kind === "command");
+  for (const name of ["commit", "seek", "send", "rebalance"]) {
+    assert.ok(hasCommand(name), name);
+    assert.ok(!hasCommand(`how do I ${name}?`), name);
+  }
+});
+
+ciTest("every question finds itself, and is not called uncovered", () => {
+  for (const [lang, { entries }] of Object.entries({ en, th })) {
+    for (const entry of entries.filter(({ kind }) => kind === "question")) {
+      const { found, uncovered: subject } = searches[lang].find(entry.title);
+      assert.ok(found.slice(0, 3).some((each) => each.entry === entry), entry.title);
+      assert.ok(!subject || subject.see.includes(entry.href), `${entry.title}: ${subject?.id}`);
+    }
+  }
+});
+
+ciTest("no heading or ask is about a subject that is listed as uncovered", () => {
+  for (const { title, href, asks = [] } of en.entries.filter((entry) => entry.asks)) {
+    const typed = searches.en.analyzer.words([title, ...asks].join(" and "));
+    const subject = searches.en.coverage.uncovered({ typed }, 1);
+    assert.ok(!subject || subject.see.includes(href),
+      `${href} covers "${subject?.id}": edit uncovered.json`);
+  }
+});
 
 test("a word is found from its start, and despite a typo", () => {
   for (const typed of ["tombst", "tombstnoe", "tomstone", "TOMBSTONES"]) {
@@ -96,8 +158,8 @@ test("what the course lacks finds nothing, and odd input does no harm", () => {
 
 test("a snippet starts at the sentence with the match, and marks it", () => {
   const text = `${"Nothing to see here. ".repeat(20)}A retry writes it twice. ซ้ำอีก`;
-  const search = new Search({ entries: [{ kind: "section", href: "a", title: "A", text }],
-    synonyms: [["duplicate", "twice", "ซ้"]], defining: [], ignored: [], messages: {} });
+  const entries = [{ kind: "section", href: "a", title: "A", text }];
+  const search = new Search({ ...en, entries });
   const [{ snippet }] = search.find("duplicates").found;
   assert.deepEqual(snippet.slice(1), ["twice", ". ", "ซ้ำ", "อีก"]);
   assert.match(snippet[0], /^(Nothing to see here\. ){0,4}A retry writes it $/);
