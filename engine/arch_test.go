@@ -71,7 +71,8 @@ var mayImport = map[string]struct {
 	who []string
 	fix string
 }{
-	"os": {[]string{"scripts/", "wasm/lesson", "wasm/edge", "engine/vfs"}, // vfs: file locks
+	"os": {[]string{"scripts/", "site/content/programs/", "wasm/lesson", "wasm/edge",
+		"engine/vfs"}, // vfs: file locks
 		"the engine takes its file system and its words as parameters; use vfs.FS"},
 	"os/": {[]string{"scripts/", "wasm/lesson", "wasm/edge"},
 		"the engine takes its file system and its words as parameters; use vfs.FS"},

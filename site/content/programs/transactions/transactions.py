@@ -27,7 +27,8 @@ def main() -> None:
     # Any error ends this program. The coordinator aborts an open transaction when it times out,
     # or when the till next calls init_transactions(). A till that carries on must abort first.
     with Producer(config) as till:
-        till.init_transactions(15)  # seconds
+        till.list_topics("orders", timeout=15)  # fails if no broker is running
+        till.init_transactions()
         sell(till, "tea", paid=False)
         sell(till, "rice", paid=True)
     read_log("read_uncommitted")
