@@ -17,6 +17,7 @@ import { enableSaving } from "./offline/save-button.js";
 import { enablePagesMenu } from "./pages-menu.js";
 import { enablePrediction } from "./predict.js";
 import { openForPrint } from "./print.js";
+import { rememberProgramTab } from "./program.js";
 import { showProgress } from "./progress-view.js";
 import { Progress } from "./progress.js";
 import { enableQuiz } from "./quiz.js";
@@ -101,6 +102,7 @@ export function startPage({ tools = [], single } = {}) {
     ["ol.guide", enableGuide],
     ["section.quiz", enableQuiz],
     ["section.predict", enablePrediction],
+    ["section.program", rememberProgramTab],
     ...tools,
     ["figure.picture", enablePicture],
     [".colophon", showProgress],

@@ -99,7 +99,7 @@ func checkLinks(t *testing.T, site map[string][]byte) {
 		for _, m := range reference.FindAllSubmatch(tags, -1) {
 			target := string(m[2])
 			if strings.HasPrefix(target, "https://") || strings.HasPrefix(target, "#") ||
-				target == "data:," { // no icon
+				strings.HasPrefix(target, "data:") { // an empty icon, or a program to download
 				continue
 			}
 			found++

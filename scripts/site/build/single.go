@@ -115,7 +115,7 @@ func withinOneFile(name string, html []byte, pages output.Files) ([]byte, error)
 	made := anchor.ReplaceAllFunc(html, func(link []byte) []byte {
 		m := anchor.FindSubmatch(link)
 		target := string(m[2])
-		if strings.HasPrefix(target, "https://") {
+		if strings.HasPrefix(target, "https://") || strings.HasPrefix(target, "data:") {
 			return link
 		}
 		file, id, hasID := strings.Cut(target, "#")

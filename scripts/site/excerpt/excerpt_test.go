@@ -25,7 +25,7 @@ func find(code string) (map[string]Excerpt, error) {
 }
 
 func TestExcerptsComeFromGoCommentsAndAreDedented(t *testing.T) {
-	thai := "// " + strings.Repeat("ก", maxColumns-3)
+	thai := "// " + strings.Repeat("ก", goFormat.maxColumns-3)
 	all, err := find(begin + "\n\t\tif x {\n\t\t\ty() // a\tb\n\n\t\t}\n\t\t" + thai + "\n\n" + end +
 		`var s = "//lesson:begin in-a-string"`)
 	want := "if x {\n    y() // a    b\n\n}\n" + thai + "\n"
@@ -55,7 +55,7 @@ func TestBadMarkersAreReported(t *testing.T) {
 }
 
 func TestCodeIsHighlightedAndEscaped(t *testing.T) {
-	html, err := Highlight("func f(n int64) string { return \"<\" + s[3] } // &\n")
+	html, err := Highlight("a.go", "func f(n int64) string { return \"<\" + s[3] } // &\n")
 	if err != nil {
 		t.Fatal(err)
 	}

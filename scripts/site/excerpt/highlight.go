@@ -1,7 +1,9 @@
 package excerpt
 
 import (
+	"fmt"
 	"html/template"
+	"path"
 	"strings"
 
 	"github.com/alecthomas/chroma/v2"
@@ -22,9 +24,13 @@ var classes = []struct {
 	{chroma.Comment, "c"},
 }
 
-// Highlight returns Go code as HTML, with its tokens in spans.
-func Highlight(code string) (template.HTML, error) {
-	tokens, err := chroma.Coalesce(lexers.Get("go")).Tokenise(nil, code)
+// Highlight returns code as HTML, with its tokens in spans. The file's extension is its language.
+func Highlight(file, code string) (template.HTML, error) {
+	lexer := lexers.Get(strings.TrimPrefix(path.Ext(file), "."))
+	if lexer == nil {
+		return "", fmt.Errorf("cannot highlight %q: unknown language", file)
+	}
+	tokens, err := chroma.Coalesce(lexer).Tokenise(nil, code)
 	if err != nil {
 		return "", err
 	}

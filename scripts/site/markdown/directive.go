@@ -19,7 +19,7 @@ type Directive struct {
 	offset    int
 }
 
-var containers = []string{"quiz", "predict", "note", "guide", "answer", "exercise"}
+var containers = []string{"quiz", "predict", "note", "guide", "answer", "exercise", "code"}
 
 var kindDirective = ast.NewNodeKind("Directive")
 

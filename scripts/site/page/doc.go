@@ -3,7 +3,7 @@
 // Everything that a page shows about the engine comes from running the engine during the build.
 // The build fails, with file and line, if a run differs from its golden file, a translation differs
 // in structure, a link is broken, an exercise is unsolvable or has a shortcut, a guided step breaks
-// its promise, or a reference, excerpt or guide is unused.
+// its promise, or a reference, excerpt, program or guide is unused.
 //
 // A page is a sequence of parts (part.go). A part has prose, and may have exhibits that are shown
 // beside it. The first five are players. A player is the only exhibit of its part, so diagrams and
@@ -27,6 +27,8 @@
 // Prose may contain:
 //
 //	:::answer … :::             after a guide: the paragraph that is folded until it has played
+//	:::code NAME … :::          "In your code": excerpts of a program, which package program reads
+//	:::setup LANGUAGE           how to install that language's Kafka client
 //	:::quiz ID … :::            a question, then "- [ ] answer" items with feedback; one is [x]
 //	:::predict ID DEMO FLAGS = section.line.value
 //	                            a question, a line "---", an explanation and a line ":::"

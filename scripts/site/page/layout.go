@@ -88,6 +88,10 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, block{html: l.guideAnswer(n)})
 	case "exercise":
 		l.add(n, l.exercise(n))
+	case "code":
+		l.add(n, block{html: l.program(n)})
+	case "setup":
+		l.add(n, block{html: l.languageSetup(n)})
 	case "inspector":
 		l.Interactive = l.Interactive || l.assets.Medium == Site
 		l.add(n, block{kind: tool, wide: true, html: l.execute("inspector", l.assets.Medium == Site)})
@@ -124,8 +128,8 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.errorf(n, "::: has nothing to close")
 	default:
 		l.errorf(n, "unknown directive %q: use golden, playground, guide, exercise, inspector, "+
-			"audit, key, trace, http, quiz, predict, note, references, glossary, script, element or anchor",
-			":::"+n.Name)
+			"audit, key, trace, http, quiz, predict, note, references, glossary, script, element, "+
+			"code, setup or anchor", ":::"+n.Name)
 	}
 }
 
@@ -186,9 +190,10 @@ func (l *layout) excerpt(n ast.Node, name string) template.HTML {
 	x, ok := l.excerpts[name]
 	if !ok {
 		l.errorf(n, "no //lesson:begin %s in engine/, wasm/ or scripts/", name)
+		return ""
 	}
 	l.used[x.Pos] = true
-	code, err := excerpt.Highlight(x.Code)
+	code, err := excerpt.Highlight(x.File, x.Code)
 	if err != nil {
 		l.errorf(n, "%v", err)
 	}

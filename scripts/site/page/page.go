@@ -60,7 +60,7 @@ type course struct {
 	terms      map[string]*source.Node
 	references map[string]*source.Node
 	runs       map[string][]byte   // the files of recorded runs, by path
-	used       map[source.Pos]bool // references, excerpts and guides that a page uses
+	used       map[source.Pos]bool // references, excerpts, programs and guides that a page uses
 
 	misspellings []misspelling // of the terms
 }

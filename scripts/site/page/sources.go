@@ -6,6 +6,7 @@ import (
 	"kaenlog/scripts/site/excerpt"
 	"kaenlog/scripts/site/guide"
 	"kaenlog/scripts/site/preset"
+	"kaenlog/scripts/site/program"
 	"kaenlog/scripts/site/source"
 )
 
@@ -19,6 +20,8 @@ type Sources struct {
 	marks     map[string]Mark                   // of the scenarios that Kafka has confirmed
 	demosIn   map[string]map[string]*goldenDemo // by language and demo name
 	excerpts  map[string]excerpt.Excerpt
+	programs  map[string]program.Program
+	languages []program.Language // of the programs
 }
 
 // Load reads a file system that is rooted at the repository.
@@ -34,6 +37,7 @@ func Load(repo fs.FS) (*Sources, error) {
 	}, func() {
 		s.guides = guide.Load(repo, s.presets, s.scenarios, c.errs)
 		s.excerpts = excerpt.Find(repo, c.errs)
+		s.programs, s.languages = program.Load(repo, c.errs)
 	})
 	if err != nil {
 		return nil, err

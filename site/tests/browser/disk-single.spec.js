@@ -162,7 +162,7 @@ test("every link leads to a page and a place that are there", async ({ page, dis
       all.map((each) => each.getAttribute("href") ?? ""));
     expect(links.length).toBeGreaterThan(5);
     for (const link of new Set(links)) {
-      if (link.startsWith("https:")) continue;
+      if (link.startsWith("https:") || link.startsWith("data:")) continue;
       const [, file = "", id] = /^#\/([^#]+)(?:#(.+))?$/.exec(link) ?? [];
       if (file === "licenses.txt") continue;
       const html = pages.find((each) => each.file === file)?.html ?? "";

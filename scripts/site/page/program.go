@@ -1,0 +1,111 @@
+package page
+
+import (
+	"html/template"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/yuin/goldmark/ast"
+
+	"kaenlog/scripts/site/excerpt"
+	"kaenlog/scripts/site/markdown"
+	"kaenlog/scripts/site/program"
+)
+
+// setupPage says how to install klog and the clients. It has a section for each variant's id.
+const setupPage = "code"
+
+// programTab is the data of one tab in the "program" template.
+type programTab struct {
+	program.Variant
+	Code      []programLine
+	Caption   template.HTML
+	Download  download
+	SetupHref string
+}
+
+type programLine struct {
+	excerpt.Line
+	HTML template.HTML
+}
+
+// download is the data of the "download" template. The link holds the file itself, so it also works
+// offline, from a folder on disk and in the single file.
+type download struct {
+	Name string
+	Href template.URL
+}
+
+func newDownload(name, contents string) download {
+	return download{name, template.URL("data:application/octet-stream," + url.PathEscape(contents))}
+}
+
+// program renders ":::code NAME": a bullet for each tab, a line "---", and what the program does.
+func (l *layout) program(n *markdown.Directive) template.HTML {
+	p, ok := l.programs[n.Arg]
+	if !ok {
+		l.errorf(n, "unknown program %q: want a folder of %s", n.Arg, program.Dir)
+		return ""
+	}
+	l.used[p.Pos] = true
+	sections := splitAtRules(n)
+	if len(sections) != 2 || len(sections[0]) == 0 || len(sections[1]) == 0 {
+		l.errorf(n, "want the captions, a line ---, and what the program does")
+		return ""
+	}
+	captions := listItems(sections[0], false)
+	if len(captions) != len(p.Variants) {
+		l.errorf(n, "want the captions as %d bullets, one for each tab", len(p.Variants))
+		return ""
+	}
+	var tabs []programTab
+	for i, v := range p.Variants {
+		tabs = append(tabs, l.programTab(v, captions[i]))
+	}
+	id := "code-" + n.Arg
+	l.addID(n, id)
+	about := l.html(sections[1]...)
+	return l.execute("program", fields{"ID": id, "Serve": p.Serve, "Tabs": tabs, "About": about})
+}
+
+func (l *layout) programTab(v program.Variant, caption ast.Node) programTab {
+	tab := programTab{
+		Variant:   v,
+		Caption:   l.html(markdown.Children(caption)...),
+		Download:  newDownload(v.File, v.Whole),
+		SetupHref: l.href(mention{l.pos(caption), setupPage + "#" + v.ID}),
+	}
+	for _, line := range v.Lines {
+		html, err := excerpt.Highlight(v.File, line.Text+"\n")
+		if err != nil {
+			l.errorf(caption, "%v", err)
+		}
+		tab.Code = append(tab.Code, programLine{line, html})
+	}
+	return tab
+}
+
+// languageSetup renders ":::setup LANGUAGE": what a reader does once, before running a program.
+func (l *layout) languageSetup(n *markdown.Directive) template.HTML {
+	i := slices.IndexFunc(l.languages, func(each program.Language) bool { return each.ID == n.Arg })
+	if i < 0 {
+		l.errorf(n, "unknown language %q: want an id in %s/languages.json", n.Arg, program.Dir)
+		return ""
+	}
+	language := l.languages[i]
+	var files []download
+	for _, name := range language.Files {
+		files = append(files, newDownload(name, language.Contents[name]))
+	}
+	commands := strings.Join(language.Setup, "\n")
+	return l.execute("setup", fields{"Client": language.Client, "Files": files, "Commands": commands})
+}
+
+func (c *course) checkProgramsAreUsed() {
+	for name, p := range c.programs {
+		if !c.used[p.Pos] {
+			c.errs.Add(p.Pos, "no page shows the program %q", name)
+		}
+	}
+}

@@ -1,0 +1,124 @@
+package page
+
+import (
+	"html"
+	"net/url"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+)
+
+const programLesson = `:::code tea
+- Java waits.
+- Go waits too.
+
+---
+
+It orders tea.
+:::
+`
+
+const programSetup = `---
+title: Set-up
+description: How to run a program
+---
+
+# Set-up {#top}
+
+## Java {#java}
+
+:::setup java
+
+## Go {#go}
+
+:::setup go
+`
+
+const teaProgram = `// 100% "ชา" #1 + a?
+//lesson:begin tea
+//lesson:mark
+send(a < b);
+//lesson:end tea
+`
+
+// addProgram gives the test site a program, a lesson that shows it, and the set-up page.
+func addProgram(t *testing.T, site fstest.MapFS) {
+	for name, text := range map[string]string{
+		"programs/languages.json": `[
+			{"id": "java", "name": "Java", "files": ["pom.xml"], "setup": ["mvn"], "run": "java FILE"},
+			{"id": "go", "name": "Go", "setup": ["go mod init", "go get"], "run": "go run FILE"}]`,
+		"programs/pom.xml":           "<project/>",
+		"programs/tea/Tea.java":      teaProgram,
+		"programs/tea/tea.go":        teaProgram,
+		"programs/tea/serve.txt":     "klog serve --drop-ack 2\n",
+		"programs/tea/output.txt":    "one tea\n",
+		"programs/tea/output.go.txt": "two teas\n",
+		"en/code.md":                 programSetup,
+		"th/code.md":                 programSetup,
+	} {
+		site["content/"+name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	edit(t, site, pageList, `"glossary"`, `"code", "glossary"`)
+	both("lesson", playground, programLesson)(t, site)
+}
+
+func renderProgram(t *testing.T, page string) string {
+	site := copySite(t)
+	addProgram(t, site)
+	pages, err := render(site, testAssets, sampleRepo())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(pages[page])
+}
+
+func TestEachTabOfAProgramHasItsCodeCommandsAndOutput(t *testing.T) {
+	wants(t, renderProgram(t, "en/lesson.html"),
+		`value="java" checked>`, `value="go">`,
+		"<mark>send(a &lt; b);\n</mark>", "Java waits.", "Go waits too.", "It orders tea.",
+		`href="code.html#java"`, ">klog serve --drop-ack 2<", ">java Tea.java<", ">one tea\n<",
+		`href="code.html#go"`, ">go run tea.go<", ">two teas\n<")
+}
+
+func TestTheSetupPageHasEachLanguagesFilesAndCommands(t *testing.T) {
+	wants(t, renderProgram(t, "en/code.html"), `download="pom.xml"`, ">mvn<", ">go mod init\ngo get<")
+}
+
+func TestADownloadLinkHoldsTheProgramWithoutMarkers(t *testing.T) {
+	link := regexp.MustCompile(`download="Tea.java" href="data:[^,]*,([^"]*)"`)
+	match := link.FindStringSubmatch(renderProgram(t, "en/lesson.html"))
+	if match == nil {
+		t.Fatal("the lesson has no download link")
+	}
+	data, _, _ := strings.Cut(html.UnescapeString(match[1]), "#") // as a browser reads it
+	got, err := url.PathUnescape(data)
+	const want = "// 100% \"ชา\" #1 + a?\nsend(a < b);\n"
+	if err != nil || got != want {
+		t.Errorf("got %q and %v, want %q", got, err, want)
+	}
+}
+
+func TestBadProgramsAreRefused(t *testing.T) {
+	with := func(old, new string) func(*testing.T, fstest.MapFS) {
+		return func(t *testing.T, site fstest.MapFS) {
+			addProgram(t, site)
+			both("lesson", old, new)(t, site)
+		}
+	}
+	const dir = "content/programs/tea"
+	without := func(file string) func(*testing.T, fstest.MapFS) {
+		return func(t *testing.T, site fstest.MapFS) {
+			addProgram(t, site)
+			delete(site, dir+"/"+file)
+		}
+	}
+	checkFaults(t, []faultCase{
+		{"an unknown name", with("code tea", "code rice"), enLesson, ":::code", "unknown program"},
+		{"too few captions", with("- Go waits too.\n", ""), enLesson, ":::code", "as 2 bullets"},
+		{"no description", with("It orders tea.", ""), enLesson, ":::code", "what the program does"},
+		{"a program on no page", with(programLesson, ""), dir, "", "no page shows the program"},
+		{"a missing language", without("tea.go"), dir + "/tea.go", "", "does not exist"},
+		{"no output", without("output.txt"), dir, "", "want what Tea.java prints"},
+	})
+}

@@ -1,0 +1,116 @@
+// Package program reads the example programs that lessons show under "In your code".
+//
+// Each folder of Dir has one program in every language of languages.json, or else the commands of
+// klog and of Kafka's tools. site/docs/programs.md describes the files.
+package program
+
+import (
+	"io/fs"
+	"path"
+	"strings"
+
+	"kaenlog/scripts/site/excerpt"
+	"kaenlog/scripts/site/source"
+)
+
+// Dir is the folder of all programs, from the repository's root.
+const Dir = "site/content/programs"
+
+// Program is one example in all its variants.
+type Program struct {
+	source.Pos
+	Serve    string // the command that starts its broker; "" if the variants are shell commands
+	Variants []Variant
+}
+
+// Variant is a program in one language, or the commands of one tool. It is a tab on the page.
+type Variant struct {
+	excerpt.Listing
+	ID, Name string // "java" and "Java"
+	File     string // without its folder
+	Run      string // the command that runs File; "" for shell commands
+	Output   string // what it prints; may be "" for shell commands
+}
+
+// tools are the variants of a program that consists of shell commands.
+var tools = []Variant{
+	{ID: "klog", Name: "klog", File: "klog.sh"},
+	{ID: "kafka", Name: "Kafka", File: "kafka.sh"},
+}
+
+// Load returns the programs by name, and their languages. A site may have no programs.
+func Load(repo fs.FS, errs *source.Errors) (map[string]Program, []Language) {
+	if !exists(repo, Dir) {
+		return nil, nil
+	}
+	entries, err := fs.ReadDir(repo, Dir)
+	if err != nil {
+		errs.Add(source.Start(Dir), "%v", err)
+	}
+	languages := loadLanguages(repo, errs)
+	programs := map[string]Program{}
+	for _, entry := range entries {
+		// Linters leave their caches in hidden folders.
+		if entry.IsDir() && !strings.HasPrefix(entry.Name(), ".") {
+			f := folder{repo, path.Join(Dir, entry.Name()), errs}
+			programs[entry.Name()] = f.program(languages)
+		}
+	}
+	return programs, languages
+}
+
+func exists(repo fs.FS, name string) bool {
+	_, err := fs.Stat(repo, name)
+	return err == nil
+}
+
+// folder reads the files of one directory, and reports those that are missing.
+type folder struct {
+	repo fs.FS
+	dir  string
+	errs *source.Errors
+}
+
+func (f folder) has(name string) bool { return exists(f.repo, path.Join(f.dir, name)) }
+
+func (f folder) read(name string) string {
+	file := path.Join(f.dir, name)
+	data, err := fs.ReadFile(f.repo, file)
+	if err != nil {
+		f.errs.Add(source.Start(file), "%v", err)
+	}
+	return string(data)
+}
+
+func (f folder) program(languages []Language) Program {
+	p := Program{Pos: source.Start(f.dir)}
+	if f.has(tools[0].File) {
+		for _, tool := range tools {
+			p.Variants = append(p.Variants, f.withFiles(tool))
+		}
+		return p
+	}
+	p.Serve = strings.TrimSpace(f.read("serve.txt"))
+	for _, language := range languages {
+		file := language.fileOf(path.Base(f.dir))
+		run := strings.ReplaceAll(language.Run, "FILE", file)
+		v := f.withFiles(Variant{ID: language.ID, Name: language.Name, File: file, Run: run})
+		if v.Output == "" {
+			f.errs.Add(p.Pos, "want what %s prints in output.txt or output.%s.txt", file, v.ID)
+		}
+		p.Variants = append(p.Variants, v)
+	}
+	return p
+}
+
+// withFiles returns a variant with its listing and its output.
+func (f folder) withFiles(v Variant) Variant {
+	v.Listing = excerpt.NewListing(path.Join(f.dir, v.File), f.read(v.File), f.errs)
+	for _, name := range []string{"output." + v.ID + ".txt", "output.txt"} {
+		if f.has(name) {
+			v.Output = f.read(name)
+			break
+		}
+	}
+	return v
+}
