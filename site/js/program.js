@@ -1,6 +1,7 @@
 // Remembers the tab that a reader chose under "In your code". CSS shows and hides the tabs.
 
 import { read, tryWrite } from "../ui/storage.js";
+import { all } from "./dom.js";
 
 /** @import { Page } from "./course.js" */
 
@@ -11,9 +12,21 @@ import { read, tryWrite } from "../ui/storage.js";
 export function rememberProgramTab(box, { root }) {
   // A choice between klog and Kafka's tools does not replace the choice of a language.
   const key = `kaen-log ${box.dataset.choice} ${root.pathname}`;
-  const saved = read(key);
-  for (const tab of box.querySelectorAll("input")) {
-    if (tab.value === saved) tab.checked = true;
-    tab.addEventListener("change", () => tryWrite(key, tab.value));
+  selectEverywhere(read(key));
+  box.addEventListener("change", (event) => {
+    const { value } = /** @type {HTMLInputElement} */ (event.target);
+    tryWrite(key, value);
+    selectEverywhere(value);
+  });
+}
+
+/**
+ * Selects a tab in every box of the page that has it.
+ * @param {string | null} value
+ */
+function selectEverywhere(value) {
+  const tabs = /** @type {HTMLInputElement[]} */ (all(".program-tabs input"));
+  for (const tab of tabs) {
+    if (tab.value === value) tab.checked = true;
   }
 }
