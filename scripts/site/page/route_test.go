@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
-	route := strings.Fields(`primer 09-partitions 04-fetch 05-offsets 10-groups
+	route := strings.Fields(`primer 09-partitions 05-offsets 10-groups 04-fetch
 		03-produce 07-idem 12-producer 08-replication 13-failures 11-transactions
 		01-batch 02-segments 06-compaction recovery`)
 	pages := renderSite(t)
@@ -35,7 +35,7 @@ func TestTheCardsTheMenuAndNextFollowTheRoute(t *testing.T) {
 		`<span>Next · Basics, lesson 1 of 5</span>`)
 	wants(t, string(pages["en/09-partitions.html"]), `<div class="crumb">Basics, lesson 2 of 5`,
 		`<i data-pip="09-partitions" class="is-current">`, `<small>ch. 9</small>`, `<h1`, ` goal="`,
-		`<a class="onward" href="04-fetch.html">`, `Going deeper</h2>`)
+		`<a class="onward" href="05-offsets.html">`, `Going deeper</h2>`)
 }
 
 func TestAMistakeInTheRouteIsReported(t *testing.T) {

@@ -53,12 +53,12 @@ test("feedback waits for the first move, also after Reset, but the result has it
 test("a solved exercise of the course leads to the next lesson", async ({ page, site }) => {
   await page.goto(`${site.url}en/09-partitions.html#exercise`);
   const play = playgroundOf(page.locator("#playground-exercise-partitions"));
-  const next = play.element.getByRole("link", { name: "Next: Fetching records", exact: true });
+  const next = play.element.getByRole("link", { name: "Next: Committed offsets", exact: true });
   await play.press("poll");
   await expect(next).toBeHidden();
   await play.press("add-partition");
   await next.click();
-  await expect(page).toHaveURL(/04-fetch\.html$/);
+  await expect(page).toHaveURL(/05-offsets\.html$/);
 });
 
 test("a hint that opens below the window comes into view", async ({ page, site }) => {

@@ -178,7 +178,7 @@ test("on a phone an exercise shows every button, and says when it has saved work
     const note = exercise.element.getByText(text("en", "play.resumed-reset"));
     await expect(exercise.button("play.consumer")).toBeVisible();
     await exercise.press("poll", "process", "consumer", "poll", "process");
-    await expect(exercise.status).toContainText("committed but lost in a restart");
+    await expect(exercise.status).toContainText("Exactly one other order must be lost");
     await expect(note).toBeHidden();
     await page.reload();
     await expect(note).toBeVisible();

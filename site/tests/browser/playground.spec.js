@@ -235,7 +235,7 @@ test("a chapter's exercise says what is missing, and prints its hints", async ({
   const play = await open({ page, site }, "en/03-produce.html#exercise", "exercise-produce");
   await expect(play.status).toHaveText(play.t("play.your-move"));
   await play.press("send", "poll", "process");
-  await expect(play.status).toHaveText(/^Not solved yet: The broker has not lost/);
+  await expect(play.status).toHaveText(/^Not solved yet: The kitchen has cooked the tea/);
   const copy = page.locator(".exercise-help summary").first();
   await expect(copy).toBeHidden();
   await usePrintStyles(page);
