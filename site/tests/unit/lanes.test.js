@@ -136,7 +136,8 @@ test("a selected record is explained as of the playhead", async () => {
   assert.equal(accountOf(t, failover, { record: "r3", copy: null }, 3), null);
 
   const retry = await record("send tea --drop ack", "resend");
-  assert.match(explain(retry, "tea", { offset: 1 }).text, /^tea is a duplicate\. A cannot tell/);
+  assert.match(explain(retry, "tea", { offset: 1 }).text,
+    /^tea is a duplicate\. Broker A cannot tell/);
   assert.match(explain(retry, "tea", { offset: 0 }).text, /offset 0, .* duplicate at offset 1/);
 
   const torn = await record("config replicas=2", "send tea", "replicate", "crash B",

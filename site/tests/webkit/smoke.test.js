@@ -31,7 +31,7 @@ test("WebKitGTK", async (t) => {
     await browser.goto(`${server.origin}/en/playground.html`);
     await browser.press("klog-playground", pattern("en", "cluster.window.steps"));
     await browser.press("klog-playground", pattern("en", "play.send"));
-    await browser.expectText("klog-playground", ".sentence p", /^A appends/);
+    await browser.expectText("klog-playground", ".sentence p", /^Broker A appends/);
   });
   await t.test("runs offline", async () => {
     await browser.goto(`${server.origin}/en/`);

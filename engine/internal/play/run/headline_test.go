@@ -26,8 +26,8 @@ func TestTheHeadlineSaysWhyWritesWait(t *testing.T) {
 		dark = busy + "kill A; kill B; kill C; "
 	)
 	checkHeadlineCases(t, threeBrokers, []headlineCase{
-		{busy + "kill A; wait 4s", "Writes are waiting:", "the silent A"},
-		{busy + "crash A; wait 20s", "Writes to P0 are waiting:", "still waits for A to answer"},
+		{busy + "kill A; wait 4s", "Writes are waiting:", "the silent broker A"},
+		{busy + "crash A; wait 20s", "Writes to P0 are waiting:", "still waits for broker A to answer"},
 		{busy + "stop B; stop C; wait 9s", "Writes are waiting:", "min.insync.replicas"},
 		{busy + "stop B; stop C; wait 125s", "TimeoutException", "delivery.timeout.ms"},
 		{busy + "stop A; wait 2s; restart A", "Broker A is running, but is not in sync", "caught up"},
@@ -59,8 +59,8 @@ func TestTheHeadlineSaysHowARecordWasLost(t *testing.T) {
 		zombie = "producer p acks=1; load 1/s; wait 2s; isolate A --controller; wait 15s"
 	)
 	checkHeadlineCases(t, "config mode=kafka replicas=3 min.insync.replicas=2; ", []headlineCase{
-		{zombie, "records lost", "broker A does not know that B leads P0"},
-		{zombie + "; heal; wait 5s", "records lost", "the new leader, B, has none"},
+		{zombie, "records lost", "broker A does not know that broker B leads P0"},
+		{zombie + "; heal; wait 5s", "records lost", "the new leader, broker B, has none"},
 		{zombie + "; heal; wait 5s; load 2/s; wait 2s", "Writes are flowing", "This run has lost"},
 		{tea + "crash A; crash B; crash C; restart A; restart B; restart C; wait 40s",
 			"1 acknowledged record lost", "brokers A, B and C had tea only in their page caches"},
@@ -104,7 +104,7 @@ func TestOnlyCommitsShowThatAGroupKeepsUp(t *testing.T) {
 		{cook + "; load 1/s; wait 10s", "the group keeps up", "its commits follow"},
 		{cook + "; load 1/s; wait 10s; kill k", "Writes are flowing,", "every partition has a leader"},
 		{"consumer k --group g; load 1/s; wait 9s; fault OffsetCommit,drop-request; wait 15s",
-			"The commits of the group are behind", "it has read on"},
+			"The commits of the group are behind", "it has read further"},
 		{backlog + cook + " max.poll.records=2; wait 10s", "Catching up", "the group processes 2/s"},
 		{backlog + cook + "; wait 10s", "A backlog of", "the group processes 2/s"},
 		{backlog + cook + " max.poll.interval.ms=5000; wait 10s", "overran max.poll.interval.ms", "5 s"},

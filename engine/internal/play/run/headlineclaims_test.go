@@ -28,7 +28,7 @@ var (
 )
 
 const (
-	aGroup   = `(?:the group|group (\w+)|(\w+))`
+	aGroup   = `(?:the group|group (\w+)|consumer (\w+))`
 	someOfUs = `((?:[A-C], )*(?:[A-C] and )?[A-C])`
 )
 
@@ -58,7 +58,7 @@ var harmClaims = []headlineClaim{
 		func(w *witness, words []string) bool {
 			return w.endedBy("stored", words[0])+w.endedBy("truncate", words[0]) == ""
 		}),
-	claim(`(\w+) (?:only in|with) .*There was a copy on `+someOfUs,
+	claim(`(\w+) (?:only in|with) .*There was a copy on (.*), but followers`,
 		func(w *witness, words []string) bool {
 			others := w.endedBy("stored", words[0]) + " " + w.endedBy("truncate", words[0])
 			return namesIn(others) == namesIn(words[1])
@@ -66,21 +66,23 @@ var harmClaims = []headlineClaim{
 	claim(`broker (\w) cut (\w+) off its log`, func(w *witness, words []string) bool {
 		return w.copies[words[1]][words[0]] == "truncate"
 	}),
-	claim(`broker (\w) took (\w+) with acks=[01], .* new leader, (\w),`,
+	claim(`broker (\w) took (\w+) with acks=[01], .* new leader, broker (\w),`,
 		func(w *witness, words []string) bool {
 			return w.copies[words[1]][words[0]] != "" && w.copies[words[1]][words[2]] == ""
 		}),
 	claim(`broker (\w) became the leader although it was not in sync, and has no copy of (\w+)`,
 		func(w *witness, words []string) bool { return w.copies[words[1]][words[0]] == "" }),
-	claim(`broker (\w) does not know that (\w) leads P(\d)`, func(w *witness, words []string) bool {
-		p := w.partition(words[2])
-		return w.state["replicas"][words[0]+"/orders-"+words[2]]["zombie"] == true &&
-			p["leader"] == "broker:"+words[1] && p["leaderless"] == false
-	}),
+	claim(`broker (\w) does not know that broker (\w) leads P(\d)`,
+		func(w *witness, words []string) bool {
+			p := w.partition(words[2])
+			return w.state["replicas"][words[0]+"/orders-"+words[2]]["zombie"] == true &&
+				p["leader"] == "broker:"+words[1] && p["leaderless"] == false
+		}),
 	claim(`(\d+) duplicates? in the log`, func(w *witness, words []string) bool {
 		return toInt(words[0]) == w.total("duplicated")
 	}),
-	claim(`A send of \w+ failed`, func(w *witness, _ []string) bool { return w.total("failed") == 1 }),
+	claim(`A send of producer \w+ failed`,
+		func(w *witness, _ []string) bool { return w.total("failed") == 1 }),
 	claim(`(\d+) sends? failed`, func(w *witness, words []string) bool {
 		return toInt(words[0]) == w.total("failed")
 	}),
@@ -150,7 +152,7 @@ var writeClaims = []headlineClaim{
 		func(w *witness, words []string) bool {
 			return w.broker(words[0])["up"] == true && w.broker(words[0])["fenced"] == true
 		}),
-	claim(`P(\d) has lost its leader, (\w)`, func(w *witness, words []string) bool {
+	claim(`P(\d) has lost its leader, broker (\w)`, func(w *witness, words []string) bool {
 		return w.partition(words[0])["leader"] == "broker:"+words[1] &&
 			w.state["replicas"][words[1]+"/orders-"+words[0]]["role"] != "leader"
 	}),

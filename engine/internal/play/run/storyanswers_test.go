@@ -76,14 +76,15 @@ func TestTheStorySaysWhyARecordIsNotReadable(t *testing.T) {
 		{"send rice", ""},
 		{"send rice --drop request", "not-written: rice is not in the log: the request was dropped."},
 		{"send rice --drop request; resend", ""},
-		{"config max.message.bytes=1; send rice", "not-written: rice is not in the log: A refused it"},
+		{"config max.message.bytes=1; send rice",
+			"not-written: rice is not in the log: broker A refused it"},
 		{two + "replicate", ""},
 		{two + "replicate B", "uncommitted: rice is not readable yet"},
 		{two + "crash A; elect B", "not-on-leader: rice is not readable, although a follower has a copy"},
 		{two + "crash A; elect B; restart A; replicate", "lost: rice is lost, although it was " +
-			"acknowledged: B became the leader without it, and A cut off the last copy."},
+			"acknowledged: broker B became the leader without it, and broker A cut off the last copy."},
 		{"config fsync=off; send rice --drop ack; crash", "lost: rice is lost, and was never " +
-			"acknowledged: it was only in the page cache of A when the power failed."},
+			"acknowledged: it was only in the page cache of broker A when the power failed."},
 		{"send rice; crash; flip 70", "damaged"},
 		{"send rice; crash; flip 70; flip 70", ""},
 		{"send rice; crash; tear 1; restart", "lost: rice is lost, although it was acknowledged: recov"},

@@ -12,7 +12,9 @@ func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
 	const till, compact = "producer till --idempotent; ", "; roll; compact"
 	for _, c := range []struct{ script, kind, label, text string }{
 		{till + "send bill=90 table1=tea --drop request", "produce", "bill=90, tea",
-			"till sends bill=90 and tea (seq 0..1) to A"},
+			"Producer till sends bill=90 and tea (seq 0..1) to broker A"},
+		{`send "broker down" --acks 0`, "high-watermark", "HW 1", "broker down is stored"},
+		{"producer producer; send a", "produce", "ack", "so the producer knows"},
 		{"send tea rice soup cake pie", "append", "+ 5 records", "tea, rice and 3 more"},
 		{"send stir-fried-noodles", "append", "+ stir-fried-…", "stir-fried-noodles"},
 		{"send a --drop ack; wait 31s", "clock", "+1 s", "After 31 seconds, a is 31 seconds old"},
@@ -24,7 +26,7 @@ func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
 		{till + "send a; roll; send b; restart", "start", "start", "it remembers 1 batch."},
 		{till + "send a; roll; producer app; send b; restart", "start", "start", "remembers no producer"},
 		{"config fsync=off; send a", "produce", "ack", "without waiting for the disk"},
-		{"send a --acks 0", "high-watermark", "HW 1", "with acks=0 A sends no ack"},
+		{"send a --acks 0", "high-watermark", "HW 1", "with acks=0 broker A sends no ack"},
 		{"send a --drop ack; resend", "produce", "ack", "the new copy of a, at offset 1"},
 		{"send a --crash-after page-cache --keep 40", "crash", "power off", "only 40 bytes"},
 		{"send a; roll", "roll", "roll", "closes its segment"},
@@ -32,7 +34,7 @@ func TestAnEventHasAShortLabelAndGivesItsReason(t *testing.T) {
 		{"config segment.bytes=100 replicas=2; send a; send b; replicate", "roll", "roll: full",
 			"B starts a new segment at offset 1: 69 + 69 bytes"},
 		{"send a; wait 8d; send b", "roll", "roll: too old", "older than segment.ms, 7 d"},
-		{"send a; wait 8d; retain", "roll", "roll", "retention can delete only a closed one"},
+		{"send a; wait 8d; retain", "roll", "roll", "retention can delete only a closed segment"},
 		{"send a; wait 8d; retain", "delete", "delete", "older than 7 days"},
 		{"send k=tea k=rice" + compact, "compact", "compact", "its key, k, has the newer value rice"},
 		{"send k=tea; delete k" + compact, "compact", "compact", "a tombstone has deleted its key"},

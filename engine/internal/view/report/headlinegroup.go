@@ -112,7 +112,7 @@ func (h *Headlines) isFallingBehind(g *model.Group, now moment) bool {
 func (h *Headlines) nameOf(g *model.Group) string {
 	switch {
 	case !slices.Contains(h.model.Groups, g): // a consumer on its own
-		return g.Name
+		return "consumer " + g.Name
 	case len(h.model.Groups) > 1:
 		return "group " + g.Name
 	}
@@ -138,14 +138,15 @@ func (h *Headlines) pollOverrun() (none Headline) {
 	}
 	if o.times > 1 && o.run.Group.Repeated > o.repeatedBefore {
 		return Headline{
-			Lead: say("Consumer {0} is stuck in a loop:", "{0} วนทำงานเดิมไม่จบ:"),
+			Lead: say("Consumer {0} is stuck in a loop:", "consumer {0} วนทำงานเดิมไม่จบ:"),
 			Rest: say("it has overrun max.poll.interval.ms {2} times. Each time it loses its place in "+
 				"the group before it commits, and the work starts again.",
 				"ทำงานเกิน max.poll.interval.ms มา {2} รอบ ทุกรอบหลุดจาก group ก่อนจะได้ commit จึงต้องเริ่มทำใหม่"),
 		}
 	}
 	return Headline{
-		Lead: say("Consumer {0} overran max.poll.interval.ms:", "{0} ทำงานเกิน max.poll.interval.ms:"),
+		Lead: say("Consumer {0} overran max.poll.interval.ms:",
+			"consumer {0} ทำงานเกิน max.poll.interval.ms:"),
 		Rest: say("it did not poll for {1}, and lost its place in the group before it committed.",
 			"ไม่ได้ poll นาน {1} จึงหลุดจาก group ก่อนจะได้ commit"),
 	}
@@ -187,8 +188,8 @@ func (h *Headlines) whyUnread(g *model.Group) string {
 		case c == nil:
 			return h.whyNoReader(g, p)
 		case len(c.Polled) == 0 && (p.LacksLeader() || !h.knowsLeader(event.ConsumerRole, c.Name, p)):
-			return h.say("{0} has yet to find the new leader of {1}",
-				"{0} ยังหา leader ใหม่ของ {1} ไม่เจอ", c.Name, p.ShortName())
+			return h.say("consumer {0} has yet to find the new leader of {1}",
+				"consumer {0} ยังหา leader ใหม่ของ {1} ไม่เจอ", c.Name, p.ShortName())
 		}
 	}
 	return ""
@@ -202,8 +203,9 @@ func (h *Headlines) awaitedMember(g *model.Group, p *model.Partition) string {
 		isNeeded := slices.Contains(awaited, l.Member) ||
 			p != nil && slices.Contains(l.Partitions, p.Name)
 		if isNeeded && (l.Member.Ended() || l.Member.Frozen) {
-			return h.say("{0} is silent, and the group waits for it until session.timeout.ms is over",
-				"{0} เงียบไป และ group ต้องรอจนครบ session.timeout.ms", l.Member.Name)
+			return h.say(
+				"consumer {0} is silent, and the group waits for it until session.timeout.ms is over",
+				"consumer {0} เงียบไป และ group ต้องรอจนครบ session.timeout.ms", l.Member.Name)
 		}
 	}
 	if awaited == nil {
@@ -218,7 +220,8 @@ func (h *Headlines) whyNoReader(g *model.Group, p *model.Partition) string {
 		return why
 	}
 	if !slices.Contains(h.model.Groups, g) {
-		return h.say("{0} is not reading {1}", "{0} ไม่ได้อ่าน {1} อยู่", g.Name, p.ShortName())
+		return h.say("consumer {0} is not reading {1}", "consumer {0} ไม่ได้อ่าน {1} อยู่",
+			g.Name, p.ShortName())
 	}
 	if !slices.ContainsFunc(g.Consumers, func(c *model.Consumer) bool { return !c.Ended() }) {
 		return h.say("no member of {0} is running", "{0} ไม่เหลือ member ที่ทำงานอยู่", h.nameOf(g))
@@ -237,8 +240,9 @@ func (h *Headlines) hotMember(g *model.Group, now moment) string {
 	}
 	for _, c := range g.Consumers {
 		if own := c.Placed(); !c.Ended() && !hasTime(c) && now.Trend(g, own) == model.Rising {
-			return h.say("{0} falls behind, and no other member may read the {1:partition} that it owns",
-				"{0} ทำ {1} partition ของตัวเองไม่ทัน และ member อื่นช่วยอ่านไม่ได้", c.Name, len(own))
+			return h.say(
+				"consumer {0} falls behind, and no other member may read the {1:partition} that it owns",
+				"consumer {0} ทำ {1} partition ของตัวเองไม่ทัน และ member อื่นช่วยอ่านไม่ได้", c.Name, len(own))
 		}
 	}
 	return ""
@@ -282,7 +286,7 @@ func (h *Headlines) backlog(now moment) (none Headline) {
 		if pace.Seconds == model.PaceSeconds && overdue > g.Backlog(g.Started()...) {
 			return Headline{
 				Lead: h.say("The commits of {0} are behind:", "commit ของ {0} ตามหลังอยู่:", h.nameOf(g)),
-				Rest: h.say("it has read on, but the lag is {0:record}.",
+				Rest: h.say("it has read further, but the lag is {0:record}.",
 					"อ่านเลยไปแล้ว แต่ lag ยังเป็น {0} record", g.TotalLag()),
 			}
 		}

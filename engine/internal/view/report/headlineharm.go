@@ -44,13 +44,14 @@ func (r *Reporter) whyLost(lost *model.Record) string {
 		return say("broker {1} became the leader although it was not in sync, and has no copy of {0}",
 			"broker {1} ขึ้นเป็น leader ทั้งที่ยังตามไม่ทัน จึงไม่มีสำเนาของ {0}")
 	case receiver.Role() == model.Zombie:
-		return say("broker {2} does not know that {1} leads {4} now. With acks={3}, records that "+
-			"only {2} has still count as written",
-			"broker {2} ไม่รู้ว่า {1} เป็น leader ของ {4} แล้ว และ acks={3} ก็นับว่าสำเร็จแม้ record จะมีแค่ใน {2}")
+		return say("broker {2} does not know that broker {1} leads {4} now. With acks={3}, "+
+			"records that only broker {2} has still count as written",
+			"broker {2} ไม่รู้ว่า broker {1} เป็น leader ของ {4} แล้ว "+
+				"และ acks={3} ก็นับว่าสำเร็จแม้ record จะมีแค่ใน broker {2}")
 	}
 	return say("broker {2} took {0} with acks={3}, which waits for no copy, and the new leader, "+
-		"{1}, has none",
-		"broker {2} รับ {0} ด้วย acks={3} ซึ่งไม่รอสำเนา และ leader ใหม่คือ {1} ไม่มี record นี้")
+		"broker {1}, has none",
+		"broker {2} รับ {0} ด้วย acks={3} ซึ่งไม่รอสำเนา และ leader ใหม่คือ broker {1} ไม่มี record นี้")
 }
 
 // destructions tells how copies have ended. {0} is the record, and {1} the brokers.
@@ -93,6 +94,9 @@ func (r *Reporter) destroyedCopies(lost *model.Record) string {
 	text := strings.Join(clauses, r.say("; ", " และ "))
 	overruled := slices.Concat(brokers[model.StillStored], brokers[model.LostToTruncation])
 	slices.Sort(overruled)
+	for i, name := range overruled {
+		overruled[i] = "broker " + name
+	}
 	switch {
 	case overruled != nil:
 		return r.say("{0}. There was a copy on {1}, but followers must match the leader's log",
@@ -114,8 +118,8 @@ func (h *Headlines) noteDropped(c *model.Consumer) {
 	}
 	h.lastHarmMs = h.model.NowMs
 	h.whySkipped = h.say(
-		"{0} stopped, and its {1} covered records that it had polled but not processed.",
-		"{0} หยุดไป แต่ {1} เลยผ่าน record ที่ poll มาแล้วและยังไม่ได้ประมวลผล", c.Name, commit)
+		"consumer {0} stopped, and its {1} covered records that it had polled but not processed.",
+		"consumer {0} หยุดไป แต่ {1} เลยผ่าน record ที่ poll มาแล้วและยังไม่ได้ประมวลผล", c.Name, commit)
 }
 
 // noteLeap follows a consumer's new position, which may be ahead of its group's work.
@@ -126,14 +130,15 @@ func (h *Headlines) noteLeap(p *model.Partition, at event.Positioned) {
 	say := func(en, th string) string { return h.say(en, th, at.Consumer.Name, p.ShortName()) }
 	switch at.Origin {
 	case event.FromReset:
-		h.whySkipped = say("{0} found no commit for {1}, so auto.offset.reset moved it ahead.",
-			"{0} ไม่พบ commit ของ {1} auto.offset.reset จึงพากระโดดไปข้างหน้า")
+		h.whySkipped = say("consumer {0} found no commit for {1}, so auto.offset.reset moved it ahead.",
+			"consumer {0} ไม่พบ commit ของ {1} auto.offset.reset จึงพากระโดดไปข้างหน้า")
 	case event.FromOutOfRange:
 		h.whySkipped = say(
 			"the position of {0} was outside the log of {1}, so auto.offset.reset moved it ahead.",
 			"position ของ {0} อยู่นอกช่วงของ {1} auto.offset.reset จึงพากระโดดไปข้างหน้า")
 	case event.FromSeek:
-		h.whySkipped = say("{0} used seek to move ahead in {1}.", "{0} ใช้ seek กระโดดไปข้างหน้าใน {1}")
+		h.whySkipped = say("consumer {0} used seek to move ahead in {1}.",
+			"consumer {0} ใช้ seek กระโดดไปข้างหน้าใน {1}")
 	default:
 		return
 	}
@@ -157,8 +162,8 @@ func (h *Headlines) duplicates() (none Headline) {
 	r := h.duplicated.Example
 	return Headline{
 		Lead: h.say("{0:duplicate} in the log:", "log มี record ซ้ำ {0} ตัว:", h.duplicated.Count),
-		Rest: h.say("{0} retried {1}, and the leader stored it again; {2}.",
-			"{0} retry {1} แล้ว leader เขียนซ้ำเพราะ{2}",
+		Rest: h.say("producer {0} retried {1}, and the leader stored it again; {2}.",
+			"producer {0} retry {1} แล้ว leader เขียนซ้ำเพราะ{2}",
 			r.From.Name, recordName(r), h.whyTwice(r.Batch.Producer)),
 	}
 }
@@ -179,7 +184,8 @@ func (h *Headlines) failure(nowMs int64) (none Headline) {
 				"แต่ก่อนหน้านี้ส่งไม่สำเร็จ {0} record ({1})", count, x.Name),
 		}
 	}
-	lead := h.say("A send of {0} failed with {1}:", "{0} ส่งไม่สำเร็จ ได้ {1}", r.From.Name, x.Name)
+	lead := h.say("A send of producer {0} failed with {1}:", "producer {0} ส่งไม่สำเร็จ ได้ {1}",
+		r.From.Name, x.Name)
 	if count > 1 {
 		lead = h.say("{0} sends failed, the last with {1}:", "ส่งไม่สำเร็จ {0} record ตัวล่าสุดได้ {1}",
 			count, x.Name)

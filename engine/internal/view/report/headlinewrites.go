@@ -236,7 +236,7 @@ func (h *Headlines) absence() (none Headline) {
 			return Headline{
 				Lead: h.say("Broker {0} is cut off from the other brokers,",
 					"broker {0} ติดต่อ broker อื่นไม่ได้", b.Name),
-				Rest: h.say("but clients still reach it.", "แต่ client ยังติดต่อ {0} ได้", b.Name),
+				Rest: h.say("but clients still reach it.", "แต่ client ยังติดต่อ broker {0} ได้", b.Name),
 			}
 		}
 	}

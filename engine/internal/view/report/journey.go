@@ -31,8 +31,8 @@ func (r *Reporter) Journey(of *model.Record, name string) string {
 	case o.Acks == partition.AcksNone:
 		text += r.say(" With acks=0, that counted as success.", " และถือว่าสำเร็จทันทีเพราะใช้ acks=0")
 	default:
-		text += r.say(" {0} acknowledged it after {1} (acks={2}).",
-			" ได้ ack จาก {0} หลังรอ {1} (acks={2})",
+		text += r.say(" Broker {0} acknowledged it after {1} (acks={2}).",
+			" ได้ ack จาก broker {0} หลังรอ {1} (acks={2})",
 			o.To.Name, waited, narration.Acks(o.Acks))
 	}
 	if of.Batch != nil && of.Batch.IsDuplicated() {
@@ -55,7 +55,7 @@ func (r *Reporter) whyTwice(by batch.Producer) string {
 
 // whyWaiting is about a record without a callback.
 func (r *Reporter) whyWaiting(record *model.Record) string {
-	o, p, from := record.Outgoing, record.Partition, record.From.Name
+	o, p, from := record.Outgoing, record.Partition, "producer "+record.From.Name
 	if r.isAllDown() {
 		return r.say("no broker is running", "ไม่มี broker ทำงานอยู่เลย")
 	} else if o == nil {
@@ -63,7 +63,8 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 	}
 	other := o.To
 	say := func(en, th string) string {
-		return r.say(en, th, from, p.ShortName(), p.Leader.Name, cmp.Or(other, p.Leader.Broker).Name)
+		return r.say(en, th, from, p.ShortName(), "broker "+p.Leader.Name,
+			"broker "+cmp.Or(other, p.Leader.Broker).Name)
 	}
 	switch isFlying, needsAll := o.State == model.InFlight, o.Acks == partition.AcksAll; {
 	case p.Leaderless:
@@ -82,7 +83,7 @@ func (r *Reporter) whyWaiting(record *model.Record) string {
 	case isFlying && o.To != p.Leader.Broker:
 		return say("{2} leads {1} now, but {0} still waits for {3} to answer, up to request.timeout.ms",
 			"{2} เป็น leader ของ {1} แล้ว แต่ {0} ยังรอคำตอบจาก {3} จนกว่าจะครบ request.timeout.ms")
-	case !r.knowsLeader(event.ProducerRole, from, p):
+	case !r.knowsLeader(event.ProducerRole, record.From.Name, p):
 		return say("{2} leads {1} now, but {0} has not heard of that yet",
 			"{2} เป็น leader ของ {1} แล้ว แต่ {0} ยังไม่รู้")
 	case needsAll && p.ISR.Len() < p.MinISR() && catchingUp(p.Replicas) != nil:

@@ -72,7 +72,7 @@ func (s *Story) endWait(step []*entry) {
 func (s *Story) pendingMember() string {
 	for _, g := range s.groups {
 		for _, run := range g.listed() {
-			switch name := s.runName(run); {
+			switch name := s.runTitle(run); {
 			case slices.Contains(g.joins, run):
 			case run.Frozen || run.Ended():
 				return s.say("{0} is silent but still a member: its session lasts {1}",
@@ -97,7 +97,7 @@ func (s *Story) pendingMember() string {
 func (s *Story) pendingRequest() string {
 	if e := s.unanswered; e != nil {
 		return s.say("{0} still has no ack for {1}", "{0} ยังไม่ได้ ack ของ {1}",
-			e.from.name, s.names(e.records))
+			e.from.title, s.names(e.records))
 	}
 	for _, p := range s.model.Partitions {
 		if slices.ContainsFunc(s.partitions[p.Name].leader.fetches,
@@ -116,10 +116,10 @@ func (s *Story) pendingTransaction() string {
 		case t.State == txn.Ongoing:
 			return s.say("the transaction of {0} is still open: its timeout is {1}",
 				"transaction ของ {0} ยังเปิดอยู่ เพราะยังไม่ครบ timeout {1}",
-				t.author.name, s.duration(int64(t.TimeoutMs)))
+				t.author.title, s.duration(int64(t.TimeoutMs)))
 		case len(t.marked) < len(t.partitions):
 			return s.say("the transaction of {0} still waits for a marker",
-				"transaction ของ {0} ยังเขียน marker ไม่ครบ", t.author.name)
+				"transaction ของ {0} ยังเขียน marker ไม่ครบ", t.author.title)
 		}
 	}
 	return ""
@@ -129,12 +129,12 @@ func (s *Story) pendingReplica() string {
 	for _, p := range s.model.Partitions {
 		if !p.Leader.Up {
 			return s.say("{0} is still down, and no broker has taken over",
-				"{0} ยังดับอยู่ และยังไม่มี broker มารับช่วง", p.Leader.Name)
+				"{0} ยังดับอยู่ และยังไม่มี broker มารับช่วง", s.brokerTitle(p.Leader.Name))
 		}
 		for _, l := range p.Replicas {
 			if !l.Leads() && !l.Reachable() && p.ISR.Has(l.ID) {
 				return s.say("{0} cannot fetch, but still counts as in sync",
-					"{0} มา fetch ไม่ได้ แต่ยังนับว่าอยู่ใน ISR", l.Name)
+					"{0} มา fetch ไม่ได้ แต่ยังนับว่าอยู่ใน ISR", s.brokerTitle(l.Name))
 			}
 		}
 	}

@@ -17,6 +17,7 @@ var roles = []event.Role{event.ProducerRole, event.BrokerRole, event.Coordinator
 // actor is a row of the table of that name, and what it is doing.
 type actor struct {
 	id, name string
+	title    title
 	role     event.Role
 	handling *entry // the message that it has just received
 
@@ -53,6 +54,7 @@ func (s *Story) actor(e *entry, who event.Actor) *actor {
 	if a == nil {
 		a = &actor{id: ActorID(who), name: cmp.Or(who.Name, string(who.Role)), role: who.Role,
 			producerID: -1}
+		a.title = s.titleOf(a.role, a.name)
 		s.actors[who], s.cast = a, append(s.cast, a)
 		s.add(e, a.row(), "role", string(a.role), "name", a.name, "up", true, "isolated", false,
 			"producerId", nil)
@@ -133,7 +135,7 @@ func (s *Story) whyClosed(p *partition) any {
 		return nil
 	}
 	return reason(leaderDown, s.say("Nothing in {0} can be read while its leader, {1}, is down.",
-		"อ่าน {0} ไม่ได้เลยระหว่างที่ leader คือ {1} ดับอยู่", p.id, p.leader.Name))
+		"อ่าน {0} ไม่ได้เลยระหว่างที่ leader คือ {1} ดับอยู่", p.id, p.leader.broker.title))
 }
 
 // in names a partition in a sentence, unless it is the only one.
@@ -164,11 +166,11 @@ func (s *Story) created(m *model.Partition) {
 func (s *Story) isolated(a *actor, isolated bool) {
 	e := s.tell("heal", a)
 	e.label, e.text = s.say("reconnected", "ต่อกลับ"), s.say("{0} can reach the other brokers again.",
-		"{0} กลับมาติดต่อ broker อื่นได้แล้ว", a.name)
+		"{0} กลับมาติดต่อ broker อื่นได้แล้ว", a.title)
 	if isolated {
 		e.kind, e.label = "isolate", s.say("isolated", "ขาดการติดต่อ")
 		e.text = s.say("{0} is cut off from the other brokers, although clients still reach it.",
-			"{0} ติดต่อ broker อื่นไม่ได้ แต่ client ยังติดต่อ {0} ได้", a.name)
+			"{0} ติดต่อ broker อื่นไม่ได้ แต่ client ยังติดต่อ {0} ได้", a.title)
 	}
 	s.set(e, a.row(), "isolated", isolated)
 }
@@ -183,7 +185,7 @@ func (s *Story) elected(p *partition, elected event.Elected) {
 	s.showRoles(e, p)
 	s.showGroups(e)
 	e.loss = s.say("{0} became the leader without it",
-		"{0} ขึ้นเป็น leader โดยไม่มีสำเนา", now.Name)
+		"{0} ขึ้นเป็น leader โดยไม่มีสำเนา", now.broker.title)
 	e.records = s.review(e, p)
 	how, lacks := "", s.say(", and begins epoch {0}", " และเริ่ม epoch {0}", int64(elected.Epoch))
 	if elected.Unclean {
@@ -194,18 +196,17 @@ func (s *Story) elected(p *partition, elected event.Elected) {
 		lacks = s.say(", but it does not have {0}", " แต่ไม่มี {0} อยู่ใน log", s.names(e.records))
 	}
 	e.text = s.say("{0} becomes the leader{1}{2}{3}.", "{0} ขึ้นเป็น leader{1}{2}{3}",
-		now.Name, s.in(p), how, lacks)
+		now.broker.title, s.in(p), how, lacks)
 	if old == now {
 		e.label = "epoch " + itoa(int64(elected.Epoch))
 		e.weight = detail
 		e.text = s.say("{0} stays the leader{1}, and begins epoch {2} at offset {3}.",
 			"{0} ยังเป็น leader{1} และเริ่ม epoch {2} ที่ offset {3}",
-			now.Name, s.in(p), int64(elected.Epoch), elected.Offset)
+			now.broker.title, s.in(p), int64(elected.Epoch), elected.Offset)
 	}
 }
 
 func (s *Story) isrChanged(p *partition, change event.ISRChanged) {
-	list := func(set replica.Set) string { return s.list(set.Names()) }
 	joined := change.To &^ change.From
 	if joined == 0 {
 		s.rest()
@@ -217,10 +218,11 @@ func (s *Story) isrChanged(p *partition, change event.ISRChanged) {
 	if joined != 0 {
 		e.weight = outcome
 		e.text = s.say("{0} has caught up{1}, and is an in-sync replica again.",
-			"{0} ตามทันแล้ว{1} จึงกลับเข้า ISR", list(joined), s.in(p))
+			"{0} ตามทันแล้ว{1} จึงกลับเข้า ISR", s.brokersTitle(joined), s.in(p))
 		return
 	}
 	e.text = s.say("{0} drops {1} from the in-sync replicas{2}, for lagging more than {3}.",
-		"{0} เอา {1} ออกจาก ISR{2} เพราะตามไม่ทันนานเกิน {3}", p.leader.Name,
-		list(change.From&^change.To), s.in(p), s.duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
+		"{0} เอา {1} ออกจาก ISR{2} เพราะตามไม่ทันนานเกิน {3}", p.leader.broker.title,
+		s.brokersTitle(change.From&^change.To), s.in(p),
+		s.duration(p.Topic.Settings.ReplicaLagTimeMaxMs))
 }

@@ -36,8 +36,8 @@ func (s *Story) consumerStarted(started event.ConsumerStarted) {
 		s.showGroups(e)
 	} else if started.ReadCommitted && e.label != "restart" {
 		e.weight = detail
-		e.text = s.say("{0} starts as a consumer with read_committed, so it skips what was aborted.",
-			"{0} เริ่มทำงานเป็น consumer แบบ read_committed จึงจะข้าม record ที่ถูก abort", a.name)
+		e.text = s.say("{0} starts with read_committed, so it skips aborted records.",
+			"{0} เริ่มทำงานแบบ read_committed จึงจะข้าม record ที่ถูก abort", a.title)
 	}
 	s.setIsolation(e, a, started.ReadCommitted)
 }
@@ -47,17 +47,18 @@ func (s *Story) tellStart(name string) *entry {
 	again, e := s.consumer(name) != nil, s.tell("start", nil)
 	a := s.actor(e, event.Actor{Role: event.ConsumerRole, Name: name})
 	e.from, e.label = a, s.say("start", "เริ่ม")
-	e.text = s.say("{0} starts as a consumer.", "{0} เริ่มทำงานเป็น consumer", name)
+	e.text = s.say("{0} starts.", "{0} เริ่มทำงาน", a.title)
 	if s.resetConsumer(e, a); !again {
 		return e
 	}
 	e.label = "restart"
 	e.weight = detail
-	e.text = s.say("{0} restarts, and forgets its position.", "{0} restart จึงลืม position เดิม", name)
+	e.text = s.say("{0} restarts, and forgets its position.", "{0} restart จึงลืม position เดิม",
+		a.title)
 	if len(e.records) > 0 {
 		e.weight = action
 		e.text = s.say("{0} restarts before it has processed {1}, and forgets its position.",
-			"{0} restart ทั้งที่ยังไม่ได้ประมวลผล {1} และลืม position เดิม", name, s.names(e.records))
+			"{0} restart ทั้งที่ยังไม่ได้ประมวลผล {1} และลืม position เดิม", a.title, s.names(e.records))
 	}
 	return e
 }
@@ -79,7 +80,7 @@ func (s *Story) positioned(p *partition, at event.Positioned) {
 		s.showGroups(s.last())
 		return
 	}
-	e, name, end := s.tell("seek", a), a.name, s.say("the start of the log", "ต้น log")
+	e, name, end := s.tell("seek", a), a.title, s.say("the start of the log", "ต้น log")
 	e.partitions, e.label = []*partition{p}, "position "+itoa(at.Offset)
 	if s.setPosition(e, a, p, at.Offset); at.Latest {
 		end = s.say("the end of the log", "ท้าย log")
@@ -124,7 +125,7 @@ func assignment(a *actor, p *partition) row { return row{"assignments", a.id + "
 
 // skipped tells of the records that a consumer has dropped, and its group will never process.
 func (s *Story) skipped(a *actor) {
-	name, all := a.name, s.model.Consumer(a.name).Skipped
+	name, all := a.title, s.model.Consumer(a.name).Skipped
 	if all == nil {
 		return
 	}
@@ -158,7 +159,7 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 		e.label = "fetch " + itoa(f.Offset)
 		e.text = s.say("{0} asks for the records from offset {2}{3}, but {1} is down.",
 			"{0} ขอ record ตั้งแต่ offset {2}{3} แต่ {1} ดับอยู่",
-			e.from.name, e.to.name, f.Offset, s.in(p))
+			e.from.title, e.to.title, f.Offset, s.in(p))
 	case e.request == nil:
 		e.label, e.text = "fetch "+itoa(f.Offset), s.asksFor(e, p, f.Offset)
 	case f.Err != kerr.None:
@@ -175,17 +176,17 @@ func (s *Story) fetch(e *entry, f event.Fetch) {
 		e.weight = outcome
 		e.text = s.say("The max wait of {2} is over, so {0} answers {1} with no records.",
 			"ครบ max wait {2} ก็ยังไม่มี record ใหม่ {0} จึงส่งคำตอบเปล่าให้ {1}",
-			e.from.name, e.to.name, s.duration(f.MaxWaitMs))
+			e.from.title, e.to.title, s.duration(f.MaxWaitMs))
 	case len(f.Batches) == 0 && f.Offset >= p.leader.End:
 		e.label = s.say("nothing", "ไม่มี")
 		e.text = s.say("{0} gets nothing new{1}: offset {2} is the end of the log.",
-			"{0} ไม่ได้อะไรเพิ่ม เพราะ offset {2}{1} คือท้าย log แล้ว", e.to.name, s.in(p), f.Offset)
+			"{0} ไม่ได้อะไรเพิ่ม เพราะ offset {2}{1} คือท้าย log แล้ว", e.to.title, s.in(p), f.Offset)
 	case len(f.Batches) == 0:
 		e.label = s.say("nothing", "ไม่มี")
 		e.weight = outcome
 		e.text = s.say("{0} gets nothing{1}: the log has more, but not below the high watermark, {2}.",
 			"{0} ยังไม่ได้อะไร{1} แม้ใน log จะมีแล้ว เพราะ high watermark ยังอยู่ที่ {2}",
-			e.to.name, s.in(p), f.Offsets.HighWatermark)
+			e.to.title, s.in(p), f.Offsets.HighWatermark)
 	case f.IsPoll: // a poll may take only a few records of a long log
 		e.to.reader.responses[p] = e
 		s.returns(e, nil)
@@ -211,17 +212,17 @@ func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
 		e.weight = outcome
 		e.text = s.say("{0} sends whole batches, so {1} skips {2} to read {3}.",
 			"{0} ส่งทั้ง batch เสมอ ทำให้ {1} ต้องข้าม {2} ก่อนจะอ่าน {3}",
-			e.from.name, e.to.name, s.names(before), s.names(e.records))
+			e.from.title, e.to.title, s.names(before), s.names(e.records))
 	} else if len(first) > f.MaxBytes {
 		e.weight = outcome
 		e.text = s.say("{0} sends the first batch whole, although its {1} bytes exceed max bytes, {2}.",
 			"{0} ส่ง batch แรกให้ทั้งก้อน แม้ขนาด {1} byte จะเกิน max bytes ที่ขอไว้ {2}",
-			e.from.name, len(first), f.MaxBytes)
+			e.from.title, len(first), f.MaxBytes)
 	} else if isFull(l, f) {
 		e.weight = outcome
 		e.text = s.say("{0} gets only {1}: the next batch would exceed max bytes, {2}.",
 			"{0} ได้แค่ {1} เพราะถ้ารวม batch ถัดไปจะเกิน max bytes ที่ขอไว้ {2}",
-			e.to.name, s.names(e.records), f.MaxBytes)
+			e.to.title, s.names(e.records), f.MaxBytes)
 	}
 }
 
@@ -229,7 +230,7 @@ func (s *Story) sayWholeBatch(e *entry, l *log, f event.Fetch) {
 func (s *Story) returns(e *entry, copies []*recordCopy) {
 	e.records, e.weight = recordsOf(copies), action
 	e.label = s.brief("{0}", "{0}", e.records)
-	to, from, names := e.to.name, e.from.name, s.names(e.records)
+	to, from, names := e.to.title, e.from.title, s.names(e.records)
 	i := slices.IndexFunc(copies, func(c *recordCopy) bool { return c.IsDuplicate() })
 	switch waited := e.request.parked; {
 	case len(copies) == 0:
@@ -258,7 +259,7 @@ func (s *Story) returns(e *entry, copies []*recordCopy) {
 			"มีข้อมูล {3} byte ซึ่งถึง min bytes แล้ว {1} จึงส่ง {2} ให้ {0} ทันที", to, from, names, waited.bytes)
 	default:
 		e.weight = outcome
-		e.text = s.say("The max wait is over, so {1} sends {0} what it has: {2}.",
+		e.text = s.say("The max wait is over, so {1} answers {0} with what it has: {2}.",
 			"รอครบ max wait แล้ว {1} จึงส่งเท่าที่มีให้ {0} คือ {2}", to, from, names)
 	}
 }
@@ -306,18 +307,18 @@ func (s *Story) processed(what event.Processed) {
 		s.sentSMS(e, done)
 	}
 	e.label = s.brief("process {0}", "ทำ {0}", e.records)
-	e.text = s.say("{0} processes {1}.", "{0} ประมวลผล {1} เสร็จแล้ว", name, s.names(e.records))
+	e.text = s.say("{0} processes {1}.", "{0} ประมวลผล {1} เสร็จแล้ว", a.title, s.names(e.records))
 	switch p, last := e.partitions[0], done[count-1]; {
 	case len(e.partitions) > 1:
 		e.text = s.say("{0} processes {1} in that order, partition by partition.",
-			"{0} ประมวลผล {1} ตามลำดับนี้ เพราะอ่านมาทีละ partition", name, s.names(e.records))
+			"{0} ประมวลผล {1} ตามลำดับนี้ เพราะอ่านมาทีละ partition", a.title, s.names(e.records))
 	case s.model.HasTransactions:
 	case a.member != nil && a.member.Group.Lag(p.Partition) >= p.leader.HighWatermark-last.Offset:
 		e.text = s.say("{0} processes {1}, which the group counts only after a commit.",
-			"{0} ประมวลผล {1} เสร็จแล้ว แต่ group จะนับก็ต่อเมื่อ commit", name, s.names(e.records))
+			"{0} ประมวลผล {1} เสร็จแล้ว แต่ group จะนับก็ต่อเมื่อ commit", a.title, s.names(e.records))
 	case len(a.reader.reads) == 1 && last.Record.HeldBy(p.leader.ID) > model.HeldDamaged:
 		e.text = s.say("{0} processes {1}, and the record stays in the log.",
-			"{0} ประมวลผล {1} เสร็จแล้ว แต่ record ยังอยู่ใน log", name, s.names(e.records))
+			"{0} ประมวลผล {1} เสร็จแล้ว แต่ record ยังอยู่ใน log", a.title, s.names(e.records))
 	}
 	if repeated == nil {
 		return
@@ -328,7 +329,7 @@ func (s *Story) processed(what event.Processed) {
 		e.label = s.brief("redo {0}", "ทำซ้ำ {0}", repeated)
 	}
 	e.text = s.say("{0} processes {1} again: {2}.", "{0} ประมวลผล {1} ซ้ำอีกรอบ เพราะ{2}",
-		name, s.names(repeated), why)
+		a.title, s.names(repeated), why)
 }
 
 // whyRepeated ends a sentence about a record that is processed again.
@@ -344,10 +345,10 @@ func (s *Story) whyRepeated(a *actor, again model.Work) string {
 		return s.say("it has gone back to an earlier offset", "ย้อนกลับไปอ่าน offset เดิม")
 	case first.By.Name != a.name && a.member.standing(again.Record.Batch.Partition) != owned:
 		return s.say("it does not know that {0} has taken over", "ไม่รู้ว่า {0} รับช่วงไปทำแล้ว",
-			first.By.Name)
+			s.consumerTitle(first.By.Name))
 	}
 	return s.say("{0} did that work, but never committed it", "{0} ทำไปแล้วแต่ยังไม่ได้ commit",
-		first.By.Name)
+		s.consumerTitle(first.By.Name))
 }
 
 func (s *Story) offsetFetch(e *entry, f event.OffsetFetch) {
@@ -357,7 +358,7 @@ func (s *Story) offsetFetch(e *entry, f event.OffsetFetch) {
 		}
 		e.label = s.say("offset?", "ขอ offset")
 		e.text = s.say("{0} asks the coordinator what it has committed.",
-			"{0} ถาม coordinator ว่าเคย commit ไว้ถึงไหน", e.from.name)
+			"{0} ถาม coordinator ว่าเคย commit ไว้ถึงไหน", e.from.title)
 		return
 	}
 	var found []string
@@ -370,18 +371,19 @@ func (s *Story) offsetFetch(e *entry, f event.OffsetFetch) {
 	if slices.Contains(f.Unstable, true) {
 		e.fail(kerr.UnstableOffsetCommit)
 		e.text = s.say("The coordinator answers {0} with {1}: a transaction has an offset pending.",
-			"coordinator ตอบ {0} ด้วย {1} เพราะมี offset ของ transaction รออยู่", e.to.name, e.err)
+			"coordinator ตอบ {0} ด้วย {1} เพราะมี offset ของ transaction รออยู่", e.to.title, e.err)
 		return
 	}
 	if len(found) == 0 {
 		e.label = s.say("none", "ไม่มี")
-		e.text = s.say("The coordinator has no commit of {0}.", "coordinator ไม่มี commit ของ {0}",
-			e.to.name)
+		e.text = s.say("The coordinator has no committed offset for {0}.",
+			"coordinator ไม่มี commit ของ {0}",
+			e.to.title)
 		return
 	}
 	if len(found) > 1 {
 		e.label = s.say("{0:offset}", "{0} offset", len(found))
 	}
 	e.text = s.say("The coordinator tells {0} that it committed {1}.",
-		"coordinator ตอบ {0} ว่า commit ไว้ที่ {1}", e.to.name, strings.Join(found, ", "))
+		"coordinator ตอบ {0} ว่า commit ไว้ที่ {1}", e.to.title, strings.Join(found, ", "))
 }

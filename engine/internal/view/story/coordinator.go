@@ -67,7 +67,7 @@ func (s *Story) evicted(what event.GroupChanged) {
 	label := s.say("drops {0}", "ตัด {0}", what.Subject.Member.Name)
 	e := s.tellCoordinator("evict", clip(label, maxLabel))
 	e.cause = nil
-	name, settings := s.runName(s.model.Run(what.Subject.Member)), s.consumerSettings()
+	name, settings := s.runTitle(s.model.Run(what.Subject.Member)), s.consumerSettings()
 	switch what.Cause {
 	case group.SessionExpired:
 		e.text = s.say("After {1} without a heartbeat, the coordinator drops {0} from the group.",
@@ -92,7 +92,7 @@ func (s *Story) rebalanceStarted(g *consumerGroup, what event.GroupChanged, was 
 	if len(g.Listed) == 0 || was == group.Empty { // there is nobody else to tell
 		return
 	}
-	e, name := s.tellCoordinator("group", "rebalance"), s.runName(s.model.Run(what.Subject.Member))
+	e, name := s.tellCoordinator("group", "rebalance"), s.runTitle(s.model.Run(what.Subject.Member))
 	switch what.Cause {
 	case group.Joined:
 		e.text = s.say("The coordinator starts a rebalance, to share the partitions with {0}.",
@@ -119,7 +119,7 @@ func (s *Story) generationStarted(g *consumerGroup) {
 		names = s.say("{0} members", "member {0} ตัว", len(g.Listed))
 	}
 	e.weight = routine
-	e.text = s.say("The coordinator has its list of members, {1}, and numbers it generation {0}.",
+	e.text = s.say("The coordinator begins generation {0} of the group, with {1}.",
 		"coordinator ได้ member ครบแล้วคือ {1} จึงเริ่ม generation {0}", int64(g.Generation), names)
 }
 
@@ -160,12 +160,12 @@ func (s *Story) parkAtCoordinator(m event.Message, request *entry) {
 		case len(absent) > 0:
 			e = s.tellCoordinator("park", s.say("waits", "รอ"))
 			e.text = s.say("The coordinator keeps {0} waiting until {1} {2} joined again.",
-				"coordinator ให้ {0} รอจนกว่า {1} จะ join ใหม่", request.from.name, s.runNames(absent),
+				"coordinator ให้ {0} รอจนกว่า {1} จะ join ใหม่", request.from.title, s.runNames(absent),
 				plural(len(absent), "has", "have"))
 		default:
 			e = s.tellCoordinator("park", s.say("waits", "รอ"))
 			e.text = s.say("The coordinator keeps {0} waiting a moment, in case others are starting too.",
-				"coordinator ให้ {0} รอสักครู่ เผื่อมีตัวอื่นกำลังเริ่มพร้อมกัน", request.from.name)
+				"coordinator ให้ {0} รอสักครู่ เผื่อมีตัวอื่นกำลังเริ่มพร้อมกัน", request.from.title)
 		}
 	}
 	s.addWaiting(e, request, nil, nil)

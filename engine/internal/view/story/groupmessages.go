@@ -19,13 +19,13 @@ func (s *Story) isAnswered(e *entry, member event.Consumer, err kerr.Code) bool 
 		}
 		e.weight = detail
 		e.text = s.say("The coordinator answers {0}, which no longer waits for that answer.",
-			"coordinator ตอบ {0} ซึ่งไม่ได้รอคำตอบนี้แล้ว", s.runName(to))
+			"coordinator ตอบ {0} ซึ่งไม่ได้รอคำตอบนี้แล้ว", s.runTitle(to))
 	case err != kerr.None:
 		s.sayError(e, err)
 	case to.Frozen:
 		e.label = s.say("unread", "ยังไม่อ่าน")
 		e.text = s.say("The coordinator answers {0}, which is frozen and does not read it.",
-			"coordinator ตอบ {0} แล้ว แต่ {0} ค้างอยู่จึงยังไม่ได้อ่าน", to.Name)
+			"coordinator ตอบ {0} แล้ว แต่ {0} ค้างอยู่จึงยังไม่ได้อ่าน", s.consumerTitle(to.Name))
 	default:
 		return true
 	}
@@ -34,7 +34,7 @@ func (s *Story) isAnswered(e *entry, member event.Consumer, err kerr.Code) bool 
 
 func (s *Story) joinGroup(e *entry, j event.JoinGroup) {
 	e.kind = "join-group"
-	name, generation := j.Member.Name, int64(j.Generation)
+	name, generation := s.consumerTitle(j.Member.Name), int64(j.Generation)
 	switch {
 	case e.request == nil:
 		e.from.member.hasAsked, e.from.member.isJoining = true, true
@@ -52,10 +52,10 @@ func (s *Story) joinGroup(e *entry, j event.JoinGroup) {
 }
 
 func (s *Story) whyJoins(j event.JoinGroup) string {
-	name := j.Member.Name
+	name := s.consumerTitle(j.Member.Name)
 	switch j.Reason {
 	case event.JoinFirst:
-		return s.say("{0} asks the coordinator, which manages groups, to let it join {1}.",
+		return s.say("{0} asks the coordinator, which manages groups, to let it join group {1}.",
 			"{0} ขอ join group {1} กับ coordinator ซึ่งเป็นผู้ดูแล group", name, s.model.Run(j.Member).Group.Name)
 	case event.JoinRevoked:
 		return s.say("{0} joins once more, so that what it has given up can be handed out.",
@@ -90,25 +90,26 @@ func (s *Story) syncGroup(e *entry, sync event.SyncGroup) {
 	switch {
 	case e.request == nil && sync.Plan != nil:
 		e.text = s.say("{0} sends its plan to the coordinator, which tells each member its share.",
-			"{0} ส่งแผนให้ coordinator ไปบอก member แต่ละตัวว่าได้ partition ไหน", m.Name)
+			"{0} ส่งแผนให้ coordinator ไปบอก member แต่ละตัวว่าได้ partition ไหน", s.consumerTitle(m.Name))
 	case e.request == nil:
 		e.text = s.say("{0} asks the coordinator which partitions it gets.",
-			"{0} ถาม coordinator ว่าตัวเองได้ partition ไหน", m.Name)
+			"{0} ถาม coordinator ว่าตัวเองได้ partition ไหน", s.consumerTitle(m.Name))
 	case !s.isAnswered(e, m, sync.Err):
 	case len(sync.Assigned) > 0:
 		e.partitions = s.partitionsOf(sync.Assigned)
 		e.label = s.partitionLabel(e.partitions)
 		e.text = s.say("The coordinator tells {0} that its share is {1}.",
-			"coordinator บอก {0} ว่ารอบนี้ได้ {1}", m.Name, s.partitionNames(e.partitions))
+			"coordinator บอก {0} ว่ารอบนี้ได้ {1}", s.consumerTitle(m.Name), s.partitionNames(e.partitions))
 	case hasUnassigned(s.model.Run(m)):
 		e.label = s.say("none yet", "ยังไม่ได้")
-		e.text = s.say("{0} gets nothing yet: another round follows once the owners have let go.",
-			"{0} ยังไม่ได้ partition ต้องรอรอบถัดไป หลังจากเจ้าของเดิมคืนแล้ว", m.Name)
+		e.text = s.say("{0} gets nothing yet: the other members must first give up partitions.",
+			"{0} ยังไม่ได้ partition ต้องรอรอบถัดไป หลังจากเจ้าของเดิมคืนแล้ว", s.consumerTitle(m.Name))
 	default:
 		e.label = s.say("none", "ไม่ได้")
 		e.weight = outcome
 		e.text = s.say("{0} stays idle: every partition already has its one reader in this group.",
-			"{0} ว่างงาน เพราะแต่ละ partition มีผู้อ่านใน group ได้ตัวเดียว และแบ่งไปหมดแล้ว", m.Name)
+			"{0} ว่างงาน เพราะแต่ละ partition มีผู้อ่านใน group ได้ตัวเดียว และแบ่งไปหมดแล้ว",
+			s.consumerTitle(m.Name))
 	}
 }
 
@@ -125,19 +126,19 @@ func hasUnassigned(m *model.Run) bool {
 func (s *Story) heartbeat(e *entry, h event.Heartbeat) {
 	if e.kind, e.label = "heartbeat", "heartbeat"; e.request == nil {
 		e.text = s.say("{0} sends its regular heartbeat, to show that it is alive.",
-			"{0} ส่ง heartbeat ตามรอบ เพื่อบอกว่ายังทำงานอยู่", h.Member.Name)
+			"{0} ส่ง heartbeat ตามรอบ เพื่อบอกว่ายังทำงานอยู่", s.consumerTitle(h.Member.Name))
 		return
 	}
 	if s.sayError(e, h.Err); h.Err == kerr.RebalanceInProgress {
 		e.weight = routine
 		e.text = s.say("The coordinator answers {1}, which tells {0} to join again at its next poll.",
-			"coordinator ตอบด้วย {1} เป็นการบอกให้ {0} join ใหม่ตอน poll ครั้งถัดไป", e.to.name, e.err)
+			"coordinator ตอบด้วย {1} เป็นการบอกให้ {0} join ใหม่ตอน poll ครั้งถัดไป", e.to.title, e.err)
 	}
 }
 
 func (s *Story) leaveGroup(e *entry, l event.LeaveGroup) {
 	e.kind, e.label = "leave-group", "leave"
-	switch name := l.Member.Name; {
+	switch name := s.consumerTitle(l.Member.Name); {
 	case e.request == nil && l.PollTimedOut:
 		e.text = s.say("{0} leaves the group, so that a member that does poll can take its partitions.",
 			"{0} ขอออกจาก group เพื่อให้ตัวที่ยัง poll อยู่รับ partition ไปแทน", name)
@@ -162,7 +163,7 @@ func (s *Story) commit(e *entry, c event.Commit) {
 		e.fail(code)
 		e.weight = surprise
 		e.text = s.say("The commit of {0} fails with {1}: {2}.", "commit ของ {0} ไม่ผ่าน ({1}) เพราะ{2}",
-			e.to.name, e.err, s.words.Clause(s.errorText(code)))
+			e.to.title, e.err, s.words.Clause(s.errorText(code)))
 		return
 	}
 	stored := e.request // the offsets change when it arrives, unless other events lie between
@@ -175,7 +176,7 @@ func (s *Story) commit(e *entry, c event.Commit) {
 	s.showGroups(stored)
 	e.label = "ok"
 	e.text = s.say("The coordinator has stored the offset; a restart of {0} would resume there.",
-		"coordinator เก็บ offset ไว้แล้ว ถ้า {0} restart ก็จะอ่านต่อจากตรงนั้น", e.to.name)
+		"coordinator เก็บ offset ไว้แล้ว ถ้า {0} restart ก็จะอ่านต่อจากตรงนั้น", e.to.title)
 	if m := e.to.member; m != nil && len(e.partitions) == 1 && !c.Auto {
 		e.weight = action
 		e.text = s.say("The coordinator has stored {0}, so the lag there is now {1}.",
@@ -217,11 +218,11 @@ func (s *Story) askCommit(e *entry, c event.Commit) {
 	e.weight = action
 	e.text = s.say("{0} commits {1}: everything before {2} counts as done.",
 		"{0} commit {1} เพื่อบอกว่าทุกอย่างก่อนหน้านั้นทำเสร็จแล้ว",
-		e.from.name, what, plural(len(offsets), "it", "those"))
+		e.from.title, what, plural(len(offsets), "it", "those"))
 	if c.Auto {
 		e.weight = action
 		e.text = s.say("{0} auto-commits {1}: all that it has polled counts as done.",
-			"{0} auto-commit {1} ทุก record ที่ poll มาจึงนับว่าทำเสร็จแล้ว", e.from.name, what)
+			"{0} auto-commit {1} ทุก record ที่ poll มาจึงนับว่าทำเสร็จแล้ว", e.from.title, what)
 	}
 }
 
@@ -233,10 +234,10 @@ func (s *Story) committed(c event.Committed) {
 	e := s.tellAlone("refuse", s.consumer(c.Consumer.Name), s.say("no commit", "commit ไม่ได้"))
 	e.partitions = s.partitionsOf(c.Partitions)
 	e.text = s.say("{0} cannot commit, because it knows that it is out of the group.",
-		"{0} commit ไม่ได้ เพราะรู้ตัวว่าไม่ได้อยู่ใน group แล้ว", e.from.name)
+		"{0} commit ไม่ได้ เพราะรู้ตัวว่าไม่ได้อยู่ใน group แล้ว", e.from.title)
 	if c.Err == kerr.RebalanceInProgress {
 		e.text = s.say("{0} cannot commit in the middle of a rebalance.",
-			"{0} commit ไม่ได้ระหว่างที่ rebalance ยังไม่จบ", e.from.name)
+			"{0} commit ไม่ได้ระหว่างที่ rebalance ยังไม่จบ", e.from.title)
 	}
 }
 

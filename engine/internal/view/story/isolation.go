@@ -47,7 +47,7 @@ func (s *Story) deliveryOf(f event.Fetch, end int64) (d delivery) {
 // sayDelivery rewrites the sentence of a response that a transaction has a part in, and tells of
 // the records that the consumer drops.
 func (s *Story) sayDelivery(e *entry, f event.Fetch, d delivery) {
-	from, to, in := e.from.name, e.to.name, s.in(e.partitions[0])
+	from, to, in := e.from.title, e.to.title, s.in(e.partitions[0])
 	i := slices.IndexFunc(d.kept, func(c *recordCopy) bool {
 		return c.Stored.Outcome == isolation.Open || c.Stored.Outcome == isolation.Aborted
 	})
@@ -80,10 +80,10 @@ func (s *Story) filter(response *entry, d delivery, isPoll bool) {
 	e.cause, e.partitions, e.records = response, response.partitions, recordsOf(d.dropped)
 	e.label = s.brief("drop {0}", "ทิ้ง {0}", e.records)
 	e.text = s.say("{0} drops the aborted {1}, so its application gets nothing.",
-		"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว application จึงไม่ได้อะไรเลย", a.name, s.located(d.dropped))
+		"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว application จึงไม่ได้อะไรเลย", a.title, s.located(d.dropped))
 	if d.kept != nil {
 		e.text = s.say("{0} drops the aborted {1}, and keeps only {2}.",
-			"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว เหลือแค่ {2}", a.name, s.located(d.dropped), s.located(d.kept))
+			"{0} ทิ้ง {1} ซึ่ง abort ไปแล้ว เหลือแค่ {2}", a.title, s.located(d.dropped), s.located(d.kept))
 	}
 	for i := 0; isPoll && i < len(d.dropped); i++ {
 		s.set(e, s.readOf(e, a, d.dropped[i], false).row(), "dropped", true)
@@ -117,7 +117,7 @@ func (s *Story) sayHeldUp(e *entry, l *log) {
 	e.weight = outcome
 	e.text = s.say("{0} gets nothing{1}: read_committed cannot pass {2}.",
 		"{0} ยังไม่ได้ record{1} เพราะ read_committed ติด{2}",
-		e.to.name, s.in(l.partition), s.words.Clause(s.obstacle(l)))
+		e.to.title, s.in(l.partition), s.words.Clause(s.obstacle(l)))
 }
 
 func (s *Story) unstable(p *partition, u event.Unstable) {
@@ -126,7 +126,7 @@ func (s *Story) unstable(p *partition, u event.Unstable) {
 	e.text = s.say(
 		"{0} cannot start{1} yet: an open transaction may still move the committed offset.",
 		"{0} ยังเริ่มอ่าน record{1} ไม่ได้ เพราะ transaction ที่เปิดอยู่อาจเปลี่ยน offset ที่ commit ไว้",
-		e.from.name, s.in(p))
+		e.from.title, s.in(p))
 }
 
 // sentSMS tells of an SMS for each record that a consumer has just processed.
@@ -142,12 +142,12 @@ func (s *Story) sentSMS(work *entry, done []model.Work) {
 			"repeated", done[i].RepeatsSMS)
 	}
 	e.text = s.say("{0} sends an SMS about {1}, outside Kafka.", "{0} ส่ง SMS เรื่อง {1} ออกไปนอก Kafka",
-		e.from.name, s.names(e.records))
+		e.from.title, s.names(e.records))
 	if repeated != nil {
 		e.label = s.say("SMS again", "SMS ซ้ำ")
 		e.weight = harm
 		e.text = s.say("{0} sends the SMS about {1} again: a transaction covers only what is in Kafka.",
 			"{0} ส่ง SMS เรื่อง {1} ซ้ำอีกครั้ง เพราะ transaction ครอบคลุมแค่สิ่งที่อยู่ใน Kafka",
-			e.from.name, s.names(repeated))
+			e.from.title, s.names(repeated))
 	}
 }

@@ -14,9 +14,10 @@ func (s *Story) updateRows(e *entry, ev event.Event) {
 	p, b := s.partitions[ev.Partition], s.model.Broker(ev.Broker)
 	switch what := ev.What.(type) {
 	case event.Started, event.Stopped, event.Killed, event.PowerCut, event.Wiped:
-		e.loss = s.say("{0} lost it from its disk", "หายไปจาก disk ของ {0}", b.Name)
+		e.loss = s.say("{0} lost it from its disk", "หายไปจาก disk ของ {0}", s.brokerTitle(b.Name))
 		if _, isCut := what.(event.PowerCut); isCut {
-			e.loss = s.say("{0} lost power before it was on disk", "{0} ไฟดับก่อนจะเขียนลง disk", b.Name)
+			e.loss = s.say("{0} lost power before it was on disk", "{0} ไฟดับก่อนจะเขียนลง disk",
+				s.brokerTitle(b.Name))
 		}
 		s.setUp(e, s.broker(b.ID), b.Up)
 		for _, l := range s.broker(b.ID).logs {
@@ -32,7 +33,8 @@ func (s *Story) updateRows(e *entry, ev event.Event) {
 		s.showCluster(e)
 	case event.PartitionChanged:
 		p.leader = p.replicas[p.Leader.ID]
-		e.loss = s.say("{0} became the leader without it", "{0} ขึ้นเป็น leader โดยไม่มีสำเนา", p.Leader.Name)
+		e.loss = s.say("{0} became the leader without it", "{0} ขึ้นเป็น leader โดยไม่มีสำเนา",
+			s.brokerTitle(p.Leader.Name))
 		s.set(e, p.row(), "unreadable", s.whyClosed(p))
 		s.showCluster(e)
 		s.showGroups(e)
@@ -48,10 +50,10 @@ func (s *Story) updateRows(e *entry, ev event.Event) {
 	case trace.Written:
 		if l := p.replicas[b.ID]; !l.IsCopying() && !l.Leads() {
 			e.loss = s.say("{0} wrote it when it was no longer the leader",
-				"{0} เขียนไว้ตอนที่ไม่ได้เป็น leader แล้ว", b.Name)
+				"{0} เขียนไว้ตอนที่ไม่ได้เป็น leader แล้ว", s.brokerTitle(b.Name))
 		}
 	case trace.Truncated, trace.SegmentDeleted, replica.Truncated:
-		e.loss = s.say("{0} cut it off its log", "{0} ตัดออกจาก log", b.Name)
+		e.loss = s.say("{0} cut it off its log", "{0} ตัดออกจาก log", s.brokerTitle(b.Name))
 	default:
 		s.updateProducer(e, p, ev.What)
 		s.updateConsumer(e, p, ev.What)

@@ -16,18 +16,18 @@ func (s *Story) lookedUp(l *log, k event.LookedUp) {
 		entry = k.Entry
 		e.text = s.say("{0} jumps by the index to offset {4}, and scans {3:batch header} to find "+
 			"offset {2}{1}.", "{0} ใช้ index กระโดดไปที่ offset {4} แล้วไล่อ่าน header {3} อันจนเจอ offset {2}{1}",
-			l.Name, s.in(l.partition), k.Offset, len(k.Scanned), k.Entries[k.Entry].Offset)
+			l.broker.title, s.in(l.partition), k.Offset, len(k.Scanned), k.Entries[k.Entry].Offset)
 		if len(k.Scanned) == 1 {
 			e.text = s.say("The index takes {0} straight to offset {2}{1}, so it scans 1 batch header.",
 				"index พา {0} ไปถึง offset {2}{1} พอดี จึงอ่าน header แค่อันเดียว",
-				l.Name, s.in(l.partition), k.Offset)
+				l.broker.title, s.in(l.partition), k.Offset)
 		}
 	} else {
 		e.text = s.say(
 			"No index entry helps, so {0} scans {3:batch header} from the segment's start "+
 				"to find offset {2}{1}.",
 			"index ช่วยไม่ได้ {0} จึงไล่อ่าน header {3} อันจากต้น segment จนเจอ offset {2}{1}",
-			l.Name, s.in(l.partition), k.Offset, len(k.Scanned))
+			l.broker.title, s.in(l.partition), k.Offset, len(k.Scanned))
 	}
 	var entries jsonenc.Array
 	for _, each := range k.Entries {

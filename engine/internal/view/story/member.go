@@ -22,7 +22,7 @@ func (s *Story) memberEvent(what event.MemberEvent) {
 	case event.MemberFrozen:
 		e := s.tellAlone("freeze", a, s.say("frozen", "ค้าง"))
 		e.text = s.say("{0} freezes, so its heartbeats stop, but nobody knows that yet.",
-			"{0} ค้างจนไม่ส่งแม้แต่ heartbeat แต่ยังไม่มีใครรู้", a.name)
+			"{0} ค้างจนไม่ส่งแม้แต่ heartbeat แต่ยังไม่มีใครรู้", a.title)
 	case event.MemberThawed:
 		s.thawed(a)
 	case event.PollTimedOut:
@@ -72,16 +72,16 @@ func (s *Story) memberStarted(a *actor, run *model.Run) {
 	switch {
 	case i < 0 && len(e.records) > 0: // the sentence about its unprocessed records stays
 	case i < 0:
-		e.text = s.say("{0} starts as a consumer for the group {1}, and has no partition until it joins.",
-			"{0} เริ่มทำงานเป็น consumer ของ group {1} แต่จะยังไม่ได้ partition จนกว่าจะ join", a.name, g.Name)
+		e.text = s.say("{0} starts, and has no partition until it joins the group {1}.",
+			"{0} เริ่มทำงาน แต่จะยังไม่ได้ partition จนกว่าจะ join group {1}", a.title, g.Name)
 	case run.InstanceID != "" && run.InstanceID == g.Listed[i].Member.InstanceID:
 		e.weight = action
 		e.text = s.say("{0} restarts, and the group keeps its place, because it has an instance id.",
-			"{0} restart โดย group ยังเก็บที่ไว้ให้ เพราะมี instance id", a.name)
+			"{0} restart โดย group ยังเก็บที่ไว้ให้ เพราะมี instance id", a.title)
 	default:
 		e.weight = fault
-		e.text = s.say("{0} crashes and restarts; the old {0} stays listed until its session ends.",
-			"{0} crash แล้วเริ่มใหม่ แต่ group ยังนับ {0} ตัวเก่าอยู่จนกว่า session จะหมดอายุ", a.name)
+		e.text = s.say("{0} crashes and restarts; its old run stays a member until the session ends.",
+			"{0} crash แล้วเริ่มใหม่ แต่ group ยังนับ {0} ตัวเก่าอยู่จนกว่า session จะหมดอายุ", a.title)
 	}
 }
 
@@ -105,13 +105,13 @@ func (s *Story) memberEnded(a *actor, isFenced bool) {
 	case isFenced:
 		e.weight = surprise
 		e.text = s.say("{0} stops, because another consumer has taken over its instance id.",
-			"{0} หยุดทำงาน เพราะมี consumer ตัวอื่นมาใช้ instance id เดียวกันแล้ว", a.name)
+			"{0} หยุดทำงาน เพราะมี consumer ตัวอื่นมาใช้ instance id เดียวกันแล้ว", a.title)
 	case a.member.isListed() && a.member.InstanceID != "":
 		e.weight = outcome
 		e.text = s.say("{0} stops without leaving: it has an instance id, so the group keeps its place.",
-			"{0} ปิดไปโดยไม่ออกจาก group เพราะมี instance id ทำให้ group ยังเก็บที่ไว้ให้", a.name)
+			"{0} ปิดไปโดยไม่ออกจาก group เพราะมี instance id ทำให้ group ยังเก็บที่ไว้ให้", a.title)
 	default:
-		e.text = s.say("{0} stops, and reads no more.", "{0} ปิดตัวลงและไม่อ่านต่อแล้ว", a.name)
+		e.text = s.say("{0} stops, and reads no more.", "{0} ปิดตัวลงและไม่อ่านต่อแล้ว", a.title)
 	}
 }
 
@@ -120,15 +120,15 @@ func (s *Story) thawed(a *actor) {
 	switch e.partitions = s.partitionsOf(m.Owned); {
 	case m.isListed() || !m.hasAsked || m.State == event.Unjoined:
 		e.text = s.say("{0} thaws, and goes on where it stopped.", "{0} หายค้างแล้วทำงานต่อจากจุดเดิม",
-			a.name)
+			a.title)
 	case len(m.Owned) > 0:
 		e.weight = outcome
 		e.text = s.say("{0} thaws, and still believes that it owns {1}, but the group has dropped it.",
 			"{0} หายค้างและยังเชื่อว่าตัวเองเป็นเจ้าของ {1} ทั้งที่หลุดจาก group ไปแล้ว",
-			a.name, s.partitionNames(e.partitions))
+			a.title, s.partitionNames(e.partitions))
 	default:
 		e.text = s.say("{0} thaws, and does not know that the group has dropped it.",
-			"{0} หายค้าง แต่ยังไม่รู้ว่าตัวเองหลุดจาก group ไปแล้ว", a.name)
+			"{0} หายค้าง แต่ยังไม่รู้ว่าตัวเองหลุดจาก group ไปแล้ว", a.title)
 	}
 }
 
@@ -141,7 +141,7 @@ func (s *Story) pollTimedOut(a *actor) {
 	}
 	e.text = s.say("{0} sends heartbeats, but has not polled for {1}, so it {2}.",
 		"{0} ยังส่ง heartbeat อยู่ แต่ไม่ได้ poll นาน {1} จึง{2}",
-		a.name, s.duration(s.consumerSettings().MaxPollIntervalMs), then)
+		a.title, s.duration(s.consumerSettings().MaxPollIntervalMs), then)
 }
 
 // planned tells of a leader that has run the assignor.
@@ -173,16 +173,17 @@ func (s *Story) planned(a *actor, plan []event.Share) {
 	e.label = s.say("assign", "แบ่งงาน")
 	switch assignor := s.consumerSettings().Assignor; {
 	case len(withheld) > 0:
-		e.text = s.say("{0}, the leader, gives {1} to nobody yet: a partition must be given up before "+
-			"it moves.", "{0} ซึ่งเป็น leader ยังไม่ยก {1} ให้ใคร เพราะเจ้าของเดิมต้องคืนก่อนจึงจะย้ายได้",
-			a.name, s.partitionNames(withheld))
+		e.text = s.say("{0}, the group leader, gives {1} to nobody yet: a partition must be given "+
+			"up before it moves.",
+			"{0} ซึ่งเป็น group leader ยังไม่ยก {1} ให้ใคร เพราะเจ้าของเดิมต้องคืนก่อนจึงจะย้ายได้",
+			a.title, s.partitionNames(withheld))
 	case len(plan) > maxShares:
-		e.text = s.say("{0}, the leader, divides {2:partition} among {3} members, by {1}.",
-			"{0} ซึ่งเป็น leader แบ่ง {2} partition ให้ member {3} ตัวแบบ {1}",
-			a.name, assignor, len(e.partitions), len(plan))
+		e.text = s.say("{0}, the group leader, divides {2:partition} among {3} members, by {1}.",
+			"{0} ซึ่งเป็น group leader แบ่ง {2} partition ให้ member {3} ตัวแบบ {1}",
+			a.title, assignor, len(e.partitions), len(plan))
 	default:
-		e.text = s.say("{0}, the leader, divides the partitions by {1}: {2}.",
-			"{0} ซึ่งเป็น leader แบ่ง partition แบบ {1} โดย {2}", a.name, assignor,
+		e.text = s.say("{0}, the group leader, divides the partitions by {1}: {2}.",
+			"{0} ซึ่งเป็น group leader แบ่ง partition แบบ {1} โดย {2}", a.title, assignor,
 			strings.Join(shares, s.say("; ", ", ")))
 	}
 }
@@ -198,20 +199,20 @@ func (s *Story) revoked(a *actor, what event.MemberEvent) {
 	case what.Kind == event.PartitionsLost && a.member.Generation < 0:
 		e.label = s.say("lost {0}", "เสีย {0}", s.partitionLabel(e.partitions))
 		e.text = s.say("{0} forgets {1}, because it has lost its place in the group.",
-			"{0} ทิ้ง {1} เพราะรู้แล้วว่าตัวเองหลุดจาก group", a.name, names)
+			"{0} ทิ้ง {1} เพราะรู้แล้วว่าตัวเองหลุดจาก group", a.title, names)
 	case what.Kind == event.PartitionsLost || !a.member.isJoining:
-		e.text = s.say("{0} gives up {1} as it closes.", "{0} คืน {1} ก่อนปิดตัว", a.name, names)
+		e.text = s.say("{0} gives up {1} as it closes.", "{0} คืน {1} ก่อนปิดตัว", a.title, names)
 	case len(what.Kept) > 0:
 		e.weight = action
 		e.text = s.say("{0} gives up only {1}, which must move, and goes on reading {2}.",
-			"{0} คืนเฉพาะ {1} ที่ต้องย้าย และยังอ่าน {2} ต่อได้", a.name, names,
+			"{0} คืนเฉพาะ {1} ที่ต้องย้าย และยังอ่าน {2} ต่อได้", a.title, names,
 			s.partitionNames(s.partitionsOf(what.Kept)))
 	case assignor.IsCooperative(s.consumerSettings().Assignor):
 		e.text = s.say("{0} gives up {1}, so that another member can take over.",
-			"{0} คืน {1} เพื่อให้ member ตัวอื่นรับไปได้", a.name, names)
+			"{0} คืน {1} เพื่อให้ member ตัวอื่นรับไปได้", a.title, names)
 	default:
 		e.text = s.say("{0} stops reading {1}: an eager rebalance first takes all partitions back.",
-			"{0} หยุดอ่าน {1} เพราะ rebalance แบบ eager ให้ทุกตัวคืน partition ทั้งหมดก่อน", a.name, names)
+			"{0} หยุดอ่าน {1} เพราะ rebalance แบบ eager ให้ทุกตัวคืน partition ทั้งหมดก่อน", a.title, names)
 	}
 }
 
@@ -254,7 +255,7 @@ func (s *Story) taken(a *actor, added []*partition) {
 	m.taking = t
 	e.partitions, e.label = added, s.say("take {0}", "รับ {0}", s.partitionLabel(added))
 	e.weight = action
-	e.text = s.say("{0} takes {1}.", "{0} รับ {1}", a.name, s.partitionNames(added))
+	e.text = s.say("{0} takes {1}.", "{0} รับ {1}", a.title, s.partitionNames(added))
 }
 
 // deliverLast returns the SyncGroup response that a member is handling, unless it has acted on it
@@ -304,19 +305,32 @@ func (s *Story) startsAt(a *actor, p *partition, at event.Positioned) {
 	case t.isMoved:
 		e.weight = outcome
 		e.text = s.say("{1} {3} to {0}, which will start at {2}.", "{1} ย้ายไปอยู่กับ {0} ซึ่งจะเริ่มอ่านที่{2}",
-			a.name, names, where, plural(len(t.partitions), "moves", "move"))
+			a.title, names, where, plural(len(t.partitions), "moves", "move"))
 	case t.isBack:
 		e.text = s.say("{0} gets {1} back, and will start at {2}.", "{0} ได้ {1} กลับมา และจะเริ่มอ่านที่{2}",
-			a.name, names, where)
+			a.title, names, where)
 	default:
 		e.text = s.say("{0} takes {1}, and will start at {2}.", "{0} รับ {1} และจะเริ่มอ่านที่{2}",
-			a.name, names, where)
+			a.title, names, where)
 	}
 }
 
-// runName returns a member's name, or "the old NAME" for a run that a restart has replaced.
+// isReplaced reports whether a restart has replaced a run of a member.
+func (s *Story) isReplaced(run *model.Run) bool {
+	m := s.consumer(run.Name).member
+	return m == nil || m.Run != run
+}
+
+func (s *Story) runTitle(run *model.Run) title {
+	if s.isReplaced(run) {
+		return s.oldTitle(s.consumerTitle(run.Name))
+	}
+	return s.consumerTitle(run.Name)
+}
+
+// runName is runTitle without the role, for a list of members.
 func (s *Story) runName(run *model.Run) string {
-	if m := s.consumer(run.Name).member; m == nil || m.Run != run {
+	if s.isReplaced(run) {
 		return s.say("the old {0}", "{0} (ตัวเก่า)", run.Name)
 	}
 	return run.Name

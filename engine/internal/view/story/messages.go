@@ -141,13 +141,9 @@ func (s *Story) sayError(e *entry, code kerr.Code) {
 	if e.request.refusal != "" && len(e.partitions) == 1 {
 		why = e.request.refusal
 	}
-	to := e.to.name
-	if e.to.role == event.CoordinatorRole {
-		to = s.say("the coordinator", "coordinator")
-	}
 	e.fail(code)
 	e.text = s.say("{0} answers {1} with {2}: {3}.", "{0} ตอบ {1} ว่า {2} เพราะ{3}",
-		e.from.name, to, e.err, s.words.Clause(why))
+		e.from.title, e.to.title, e.err, s.words.Clause(why))
 	if e.from.role == event.CoordinatorRole && !s.words.Thai {
 		e.text = "The " + e.text
 	}
@@ -174,10 +170,10 @@ func (s *Story) park(m event.Message) {
 	e.label, e.partitions, e.records = s.say("waits", "รอ"), request.partitions, request.records
 	e.weight = outcome
 	e.text = s.say("With acks=all, {0} holds the ack back until every in-sync replica has {1}.",
-		"{0} ยังไม่ส่ง ack เพราะ acks=all ต้องรอให้ทุกตัวใน ISR มี {1} ก่อน", a.name, s.names(e.records))
+		"{0} ยังไม่ส่ง ack เพราะ acks=all ต้องรอให้ทุกตัวใน ISR มี {1} ก่อน", a.title, s.names(e.records))
 	if request.kind == "write-marker" {
 		e.text = s.say("{0} holds its answer back until every in-sync replica has the marker.",
-			"{0} ยังไม่ตอบ เพราะต้องรอให้ทุกตัวใน ISR มี marker ก่อน", a.name)
+			"{0} ยังไม่ตอบ เพราะต้องรอให้ทุกตัวใน ISR มี marker ก่อน", a.title)
 	}
 	var bytes, minBytes any
 	if f, ok := m.Body.(event.Fetch); ok {
@@ -191,7 +187,7 @@ func (s *Story) park(m event.Message) {
 		bytes, minBytes = p.bytes, p.minBytes
 		e.text = s.say("{0} has {1} of the {2:byte} wanted, so the fetch waits for up to {3}.",
 			"{0} มีข้อมูล {1} จาก {2} byte ที่ขอ จึงให้ fetch รอได้ไม่เกิน {3}",
-			a.name, bytes, minBytes, s.duration(f.MaxWaitMs))
+			a.title, bytes, minBytes, s.duration(f.MaxWaitMs))
 		if p.bytes == 0 && s.isHeldUp(f, l) {
 			e.text = s.say("The fetch waits, because read_committed cannot pass {0}.",
 				"fetch ต้องรอ เพราะ read_committed ติด{0}", s.words.Clause(s.obstacle(l)))
@@ -200,7 +196,7 @@ func (s *Story) park(m event.Message) {
 				"high watermark ยังไม่ผ่าน {0} ทำให้ fetch ต้องรอ", next[0].name)
 		} else if p.minBytes == 1 {
 			e.text = s.say("{0} has nothing new, so it holds the fetch for up to {1}.",
-				"{0} ยังไม่มี record ใหม่ จึงให้ fetch รอได้ไม่เกิน {1}", a.name, s.duration(f.MaxWaitMs))
+				"{0} ยังไม่มี record ใหม่ จึงให้ fetch รอได้ไม่เกิน {1}", a.title, s.duration(f.MaxWaitMs))
 		}
 	}
 	s.addWaiting(e, request, bytes, minBytes)
@@ -250,7 +246,7 @@ func (s *Story) replicaFetch(e *entry, m event.Message, f event.ReplicaFetch) {
 		e.weight = detail
 		e.text = s.say("{0} answers that in its log epoch {1} ends at offset {2}, so their logs differ.",
 			"{0} ตอบว่าใน log ของตัวเอง epoch {1} จบที่ offset {2} แปลว่า log ของสองตัวไม่ตรงกัน",
-			leader.Name, int64(f.Epoch), f.EpochEnd)
+			leader.broker.title, int64(f.Epoch), f.EpochEnd)
 	case f.Err != kerr.None:
 		s.sayError(e, f.Err)
 	case f.Batches > 0:
@@ -258,18 +254,18 @@ func (s *Story) replicaFetch(e *entry, m event.Message, f event.ReplicaFetch) {
 		e.records = s.recordsIn(leader, batches[0].Base, batches[f.Batches-1].Last+1)
 		e.label = s.brief("{0}", "{0}", e.records)
 		e.text = s.say("{0} answers the fetch of {1} with {2}.", "{0} ตอบ fetch ของ {1} ด้วย {2}",
-			leader.Name, e.to.name, s.names(e.records))
+			leader.broker.title, e.to.title, s.names(e.records))
 	default:
 		e.label = "HW " + itoa(f.Leader.HighWatermark)
 		e.text = s.say("{0} has no new record for {1}, and reports a high watermark of {2}.",
 			"{0} ไม่มี record ใหม่ให้ {1} และบอกว่า high watermark เป็น {2}",
-			leader.Name, e.to.name, f.Leader.HighWatermark)
+			leader.broker.title, e.to.title, f.Leader.HighWatermark)
 	}
 	if f.Diverges || f.Err != kerr.None {
 		e.request.records, e.request.weight = nil, routine
 		e.request.text = s.say("{0} asks {1} for offset {2}{3}, and says that its log ends in epoch {4}.",
 			"{0} ขอ offset {2}{3} จาก {1} พร้อมบอกว่า log ของตัวเองจบใน epoch {4}",
-			e.to.name, leader.Name, offset, s.in(p), int64(f.Request.LastEpoch))
+			e.to.title, leader.broker.title, offset, s.in(p), int64(f.Request.LastEpoch))
 		if f.Request.LastEpoch == replica.NoEpoch {
 			e.request.text = s.asksFor(e.request, p, offset)
 		}
@@ -285,7 +281,7 @@ func (s *Story) askLeader(e *entry, p *partition, f replica.Fetch) {
 		e.weight = detail
 		e.text = s.say("{0} asks for offset {2}{3}, which tells {1} that it has {4}.",
 			"{0} ขอ offset {2}{3} ทำให้ {1} รู้ว่า {0} มี {4} แล้ว",
-			e.from.name, e.to.name, f.Offset, s.in(p), s.names(e.records))
+			e.from.title, e.to.title, f.Offset, s.in(p), s.names(e.records))
 	}
 }
 
@@ -295,14 +291,14 @@ func (s *Story) sayWhoLacks(request *entry, p *partition, offset int64) {
 		if len(request.records) > 0 && p.ISR.Has(l.ID) && l.End < offset {
 			request.text = s.say("{0} reports that it has {1}, but {2} still waits for {3}.",
 				"{0} แจ้งว่ามี {1} แล้ว แต่ {2} ยังต้องรอ {3}",
-				request.from.name, s.names(request.records), p.leader.Name, l.Name)
+				request.from.title, s.names(request.records), p.leader.broker.title, l.broker.title)
 		}
 	}
 }
 
 func (s *Story) asksFor(e *entry, p *partition, offset int64) string {
 	return s.say("{0} asks {1} for the records from offset {2}{3}.",
-		"{0} ขอ record ตั้งแต่ offset {2}{3} จาก {1}", e.from.name, e.to.name, offset, s.in(p))
+		"{0} ขอ record ตั้งแต่ offset {2}{3} จาก {1}", e.from.title, e.to.title, offset, s.in(p))
 }
 
 // fetched leaves out a follower's idle fetch, and tells of a response that it could not use.
@@ -318,5 +314,5 @@ func (s *Story) fetched(l *log, f event.Replicated) {
 	e := s.tellAt("refuse", l)
 	e.label = s.say("cannot copy", "เขียนต่อไม่ได้")
 	e.text = s.say("{0} cannot append the leader's batches to its own log{1}, and stays behind.",
-		"{0} เขียน batch ของ leader ต่อท้าย log{1} ไม่ได้ จึงค้างอยู่ที่เดิม", l.Name, s.in(l.partition))
+		"{0} เขียน batch ของ leader ต่อท้าย log{1} ไม่ได้ จึงค้างอยู่ที่เดิม", l.broker.title, s.in(l.partition))
 }

@@ -27,14 +27,14 @@ func (s *Story) producerStarted(started event.ProducerStarted) {
 		e.label = "restart"
 		e.weight = action
 		e.text = s.say("{0} restarts, and remembers nothing of its last run.",
-			"{0} restart และจำอะไรจากรอบก่อนไม่ได้เลย", a.name)
+			"{0} restart และจำอะไรจากรอบก่อนไม่ได้เลย", a.title)
 	case started.Idempotent:
 		e.weight = detail
-		e.text = s.say("{0} starts as an idempotent producer, which numbers its records.",
-			"{0} เริ่มทำงานเป็น idempotent producer ซึ่งใส่เลข seq ให้ทุก record", a.name)
+		e.text = s.say("{0} starts with idempotence, so it numbers its records.",
+			"{0} เริ่มทำงานโดยเปิด idempotence จึงใส่เลข seq ให้ทุก record", a.title)
 	default:
-		e.text = s.say("{0} starts as a plain producer, which does not number its records.",
-			"{0} เริ่มทำงานเป็น producer ธรรมดา ซึ่งไม่ใส่เลขลำดับให้ record", a.name)
+		e.text = s.say("{0} starts, and does not number its records.",
+			"{0} เริ่มทำงาน โดยไม่ใส่เลขลำดับให้ record", a.title)
 	}
 	s.transactorStarted(e, s.model.Producer(started.Name), again)
 }
@@ -54,13 +54,13 @@ func (s *Story) initProducerID(e *entry, body event.InitProducerID) {
 	if e.kind = "init-producer-id"; e.request == nil {
 		e.label = s.say("id?", "ขอ id")
 		e.text = s.say("{0} asks {1} for a producer id.", "{0} ขอ producer id จาก {1}",
-			e.from.name, e.to.name)
+			e.from.title, e.to.title)
 		return
 	}
 	s.setProducerID(e, e.to, body.ID)
 	e.label = "id " + itoa(body.ID)
 	e.text = s.say("{0} gives {1} the new producer id {2}.", "{0} ออก producer id ใหม่ให้ {1} คือ {2}",
-		e.from.name, e.to.name, body.ID)
+		e.from.title, e.to.title, body.ID)
 }
 
 func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
@@ -73,7 +73,7 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 		e.weight = fault
 		e.text = s.say("{0} sends {2:byte} that are not a whole request, so {1} closes the connection.",
 			"{0} ส่งมา {2} byte ซึ่งไม่ครบหนึ่ง request ทำให้ {1} ปิด connection",
-			e.from.name, e.to.name, r.FrameSize)
+			e.from.title, e.to.title, r.FrameSize)
 		return
 	}
 	again, knownID := "", e.from.producerID
@@ -132,11 +132,11 @@ func (s *Story) produce(e *entry, m event.Message, r event.Produce) {
 		s.unanswered = e
 	}
 	e.text = s.say("{0} sends {2} to {1}{3}{4}.", "{0} ส่ง {2} ไปที่ {1}{3}{4}",
-		e.from.name, e.to.name, names, again, how)
+		e.from.title, e.to.title, names, again, how)
 	if e.isLate && e.fate == delivered {
 		e.label = s.brief("late {0}", "{0} มาช้า", e.records)
 		e.text = s.say("The old request of {0} with {2} reaches {1} at last.",
-			"request เก่าของ {0} ที่มี {2} เพิ่งมาถึง {1}", e.from.name, e.to.name, names)
+			"request เก่าของ {0} ที่มี {2} เพิ่งมาถึง {1}", e.from.title, e.to.title, names)
 	} else if again == "" && m.Fate == event.Delivered {
 		s.explainPartitions(e)
 	}
@@ -154,13 +154,13 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 		if b.Err != kerr.None {
 			code = cmp.Or(code, b.Err)
 			s.leaveUnwritten(e, records, s.say("{0} refused it with error {1}",
-				"{0} ปฏิเสธด้วย error {1}", e.from.name, int64(b.Err)))
+				"{0} ปฏิเสธด้วย error {1}", e.from.title, int64(b.Err)))
 		} else if e.fate == delivered {
 			s.acknowledge(e, records)
 		}
 		copied = copied && (len(records) == 0 || records[0].why != model.Uncommitted)
 	}
-	from, to, names := e.from.name, e.to.name, s.names(e.records)
+	from, to, names := e.from.title, e.to.title, s.names(e.records)
 	switch {
 	case e.request.isLate:
 		if code != kerr.None {
@@ -204,7 +204,7 @@ func (s *Story) answerProduce(e *entry, r event.Produce) {
 			"ISR เหลือแค่ {0} ถึงจะใช้ acks=all ก็ได้ ack ของ {1} จากสำเนาเดียว", from, names)
 	case e.request.parked != nil:
 		e.weight = outcome
-		e.text = s.say("Every in-sync replica now has {2}, so {0} sends {1} the ack.",
+		e.text = s.say("Every in-sync replica now has {2}, so {0} sends the ack to {1}.",
 			"ทุกตัวใน ISR มี {2} แล้ว {0} จึงส่ง ack ให้ {1}", from, to, names)
 	default:
 		e.text = s.say("{0} acknowledges {2}, so {1} knows that the write succeeded.",
@@ -226,7 +226,7 @@ func (s *Story) timedOut(messageID int) {
 	e.label = s.say("timeout", "หมดเวลา")
 	e.text = s.say("After {0} without an answer, {1} gives up, and cannot tell what became of {2}.",
 		"{1} รอคำตอบจนครบ {0} จึงเลิกรอ โดยไม่รู้ว่าเกิดอะไรขึ้นกับ {2}",
-		s.duration(e.timeMs-request.timeMs), e.from.name, s.names(e.records))
+		s.duration(e.timeMs-request.timeMs), e.from.title, s.names(e.records))
 }
 
 // keyIn is a key in a topic.
@@ -241,7 +241,7 @@ func (s *Story) explainPartitions(e *entry) {
 	if !s.isPartitioning || len(e.records) == 0 {
 		return
 	}
-	first, from, names := e.records[0], e.from.name, s.names(e.records)
+	first, from, names := e.records[0], e.from.title, s.names(e.records)
 	topic, to := first.partition.Topic, s.partitionNames(e.partitions)
 	count := len(topic.Partitions)
 	lands := plural(len(e.records), "lands", "land")

@@ -31,7 +31,8 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 			"ถึงไม่มี segment นี้ log ก็ยังเต็ม retention.bytes ที่ตั้งไว้ {0}", limits.Bytes)
 	}
 	if l.rolling != nil && l.rolling.id == 0 { // in this step
-		need := s.say("retention can delete only a closed one", "retention ลบได้เฉพาะ segment ที่ปิดแล้ว")
+		need := s.say("retention can delete only a closed segment",
+			"retention ลบได้เฉพาะ segment ที่ปิดแล้ว")
 		if len(l.Segments) > 2 {
 			need = s.say("retention needs a snapshot first", "retention ต้องมี snapshot ก่อนลบ")
 		}
@@ -50,7 +51,7 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 		which = s.say("with {0}", "ที่มี {0}", s.names(e.records))
 	}
 	e.text = s.say("{0} deletes the segment {2}{1}: {3}.", "{0} ลบ segment {2}{1} เพราะ{3}",
-		l.Name, s.in(l.partition), which, why)
+		l.broker.title, s.in(l.partition), which, why)
 }
 
 // compacted finishes the event of a compaction.
@@ -86,7 +87,7 @@ func (s *Story) compacted(l *log) {
 	}
 	e.label = "compact"
 	if s.model.IsReplicated() {
-		does += s.say(" at {0}", " ที่ {0}", l.Name)
+		does += s.say(" at {0}", " ที่ {0}", l.broker.title)
 	}
 	e.text = s.say("{0}{1}{2}.", "{0}{1}{2}", does, s.in(l.partition), removes)
 }
@@ -147,9 +148,11 @@ func (s *Story) truncation(l *log) *entry {
 	if l.cutting == nil {
 		l.cutting = s.tellAt("truncate", l)
 		l.cutting.label = s.say("truncate", "ตัด log")
-		l.cutting.text = s.say("{0} truncates its log{1}.", "{0} ตัด log{1}", l.Name, s.in(l.partition))
-		l.cutting.loss = s.say("{0} cut it off its log", "{0} ตัดออกจาก log", l.Name)
-		l.cutting.lastLoss = s.say(", and {0} cut off the last copy", " แล้ว {0} ก็ตัดสำเนาสุดท้ายทิ้ง", l.Name)
+		l.cutting.text = s.say("{0} truncates its log{1}.", "{0} ตัด log{1}",
+			l.broker.title, s.in(l.partition))
+		l.cutting.loss = s.say("{0} cut it off its log", "{0} ตัดออกจาก log", l.broker.title)
+		l.cutting.lastLoss = s.say(", and {0} cut off the last copy", " แล้ว {0} ก็ตัดสำเนาสุดท้ายทิ้ง",
+			l.broker.title)
 		l.allWindows = l.cutting
 	}
 	return l.cutting
@@ -159,11 +162,12 @@ func (s *Story) cutFile(l *log) {
 	e := s.truncation(l)
 	if len(l.Tail) > 0 {
 		e.loss = s.say("recovery cut off the damaged end of the log of {0}",
-			"ตอนกู้ log {0} ตัดส่วนท้ายที่เสียทิ้ง", l.Name)
+			"ตอนกู้ log {0} ตัดส่วนท้ายที่เสียทิ้ง", l.broker.title)
 	}
 	s.apply(e)
 	e.text = s.say("Recovery at {0}{1} cuts the log at the first damaged batch{2}.",
-		"recovery ของ {0}{1} ตัด log ทิ้งตั้งแต่ batch แรกที่เสีย{2}", l.Name, s.in(l.partition), s.toll(e, l))
+		"recovery ของ {0}{1} ตัด log ทิ้งตั้งแต่ batch แรกที่เสีย{2}",
+		l.broker.title, s.in(l.partition), s.toll(e, l))
 }
 
 func (s *Story) truncated(l *log, t replica.Truncated) {
@@ -183,7 +187,7 @@ func (s *Story) truncated(l *log, t replica.Truncated) {
 		template = [2]string{"{0} discards its log{1}, and starts again at offset {2}{3}.",
 			"{0} ทิ้ง log{1} ทั้งหมด แล้วเริ่มใหม่ที่ offset {2}{3}"}
 	}
-	e.text = s.say(template[0], template[1], l.Name, s.in(l.partition), t.To, s.toll(e, l))
+	e.text = s.say(template[0], template[1], l.broker.title, s.in(l.partition), t.To, s.toll(e, l))
 }
 
 // toll ends the sentence of a truncation with what it has cost.
@@ -221,7 +225,7 @@ func (s *Story) kept(l *log, cause model.IdleCause) {
 	e, limit := s.tellAt("keep", l), l.Partition.Topic.Settings.Retention.Ms
 	e.label = s.say("keeps all", "ไม่ลบ")
 	e.text = s.say("The cleaner of {0} removes nothing{1} ({2}).",
-		"cleaner ของ {0} ไม่ได้ลบอะไร{1} ({2})", l.Name, s.in(l.partition),
+		"cleaner ของ {0} ไม่ได้ลบอะไร{1} ({2})", l.broker.title, s.in(l.partition),
 		transcript.WhyIdle(s.words, l.Log, cause))
 	if cause != model.WithinLimits || limit < 0 {
 		return
@@ -233,6 +237,6 @@ func (s *Story) kept(l *log, cause model.IdleCause) {
 	if newest >= 0 {
 		e.text = s.say("{0} deletes nothing{1}: its oldest segment is {2} old, and the limit is {3}.",
 			"{0} ยังไม่ลบอะไร{1} เพราะ segment แรกมีอายุ {2} ยังไม่เกิน {3}",
-			l.Name, s.in(l.partition), s.duration(s.nowMs-newest), s.duration(limit))
+			l.broker.title, s.in(l.partition), s.duration(s.nowMs-newest), s.duration(limit))
 	}
 }

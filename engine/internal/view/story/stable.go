@@ -85,20 +85,21 @@ func (s *Story) sayTransactional(e *entry, l *log, b *model.Stored) {
 		e.weight = harm
 		e.text = s.say("{0} cannot tell that {1} is late, so it joins the open transaction, at {2}.",
 			"{0} ไม่รู้ว่า {1} มาช้า จึงเขียนที่ {2} รวมเข้ากับ transaction ที่เปิดอยู่ตอนนี้",
-			l.Name, s.names(e.records), at)
+			l.broker.title, s.names(e.records), at)
 	case b.Marker() == "":
 		e.text = s.say("{0} appends {1} at {2} right away, although the transaction is still open.",
-			"{0} เขียน {1} ต่อท้ายที่ {2} ทันที แม้ transaction จะยังเปิดอยู่", l.Name, s.names(e.records), at)
+			"{0} เขียน {1} ต่อท้ายที่ {2} ทันที แม้ transaction จะยังเปิดอยู่",
+			l.broker.title, s.names(e.records), at)
 	case ended == nil:
 		e.text = s.say("{0} appends the marker at {1}; no record is waiting for it, so it does no harm.",
-			"{0} เขียน marker ที่ {1} ซึ่งไม่มี record ไหนรออยู่ จึงไม่มีผลอะไร", l.Name, at)
+			"{0} เขียน marker ที่ {1} ซึ่งไม่มี record ไหนรออยู่ จึงไม่มีผลอะไร", l.broker.title, at)
 	case b.Marker() == "commit":
 		e.text = s.say("{0} appends the commit marker at {1}, which makes {2} count.",
-			"{0} เขียน commit marker ที่ {1} ทำให้ {2} มีผล", l.Name, at, s.names(ended))
+			"{0} เขียน commit marker ที่ {1} ทำให้ {2} มีผล", l.broker.title, at, s.names(ended))
 	default:
 		e.text = s.say("{0} appends the abort marker at {1}: {2} {3} in the log, but as aborted.",
 			"{0} เขียน abort marker ที่ {1} โดย {2} ยังอยู่ใน log แต่ถือว่า abort แล้ว",
-			l.Name, at, s.names(ended), plural(len(ended), "stays", "stay"))
+			l.broker.title, at, s.names(ended), plural(len(ended), "stays", "stay"))
 	}
 }
 

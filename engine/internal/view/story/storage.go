@@ -53,12 +53,13 @@ func (s *Story) observeLog(l *log, e any) {
 		discarded.label = s.say("discard", "ทิ้งสำเนา")
 		discarded.text = s.say(
 			"{0} deletes the unfinished .cleaned copy{1}, and keeps the old segments.",
-			"{0} ทิ้งสำเนา .cleaned ที่ยังไม่เสร็จ{1} และใช้ segment เดิมต่อ", l.Name, s.in(l.partition))
+			"{0} ทิ้งสำเนา .cleaned ที่ยังไม่เสร็จ{1} และใช้ segment เดิมต่อ", l.broker.title, s.in(l.partition))
 	case trace.SnapshotWritten:
 		saved := s.tellAt("snapshot", l)
 		saved.label = "snapshot"
 		saved.text = s.say("{0} saves what it knows of {2:producer}{1} in a snapshot.",
-			"{0} เก็บ window ของ producer {2} ตัว{1} ลง snapshot", l.Name, s.in(l.partition), e.Producers)
+			"{0} เก็บ window ของ producer {2} ตัว{1} ลง snapshot",
+			l.broker.title, s.in(l.partition), e.Producers)
 	case trace.ProducerExpired:
 		s.expired(l, e.Producer)
 	case event.Rewritten:
@@ -130,15 +131,15 @@ func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
 	case !l.Leads():
 		e.weight = detail
 		e.text = s.say("{0} copies {1} from the leader into its own log{2}.",
-			"{0} คัดลอก {1} จาก leader ลง log ของตัวเอง{2}", l.Name, names, s.in(l.partition))
+			"{0} คัดลอก {1} จาก leader ลง log ของตัวเอง{2}", l.broker.title, names, s.in(l.partition))
 	case duplicate && sender.ID < 0:
 		e.weight = harm
 		e.text = s.say("{0} cannot tell a retry from new data, so it appends {1} again, at {2}.",
-			"{0} แยกไม่ออกว่าเป็นการส่งซ้ำ จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+			"{0} แยกไม่ออกว่าเป็นการส่งซ้ำ จึงเขียน {1} อีกครั้งที่ {2}", l.broker.title, names, at)
 	case duplicate:
 		e.weight = harm
 		e.text = s.say("{0} no longer remembers this batch, so it appends {1} again, at {2}.",
-			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.Name, names, at)
+			"{0} จำ batch นี้ไม่ได้แล้ว จึงเขียน {1} อีกครั้งที่ {2}", l.broker.title, names, at)
 	case b.Batch.Transactional:
 		s.sayTransactional(e, l, b)
 	case e.cause != nil && e.cause.landing != "" && len(e.cause.partitions) == 1:
@@ -150,34 +151,35 @@ func (s *Story) sayAppend(e *entry, l *log, b *model.Stored, duplicate bool) {
 		e.weight = surprise
 		e.text = s.say("{0} knows nothing of this producer, so it accepts seq {3}, and appends {1}{2}.",
 			"{0} ยังไม่รู้จัก producer นี้ จึงยอมรับ seq {3} และเขียน {1}{2}",
-			l.Name, names, s.in(l.partition), int64(sender.BaseSequence))
+			l.broker.title, names, s.in(l.partition), int64(sender.BaseSequence))
 	case isKnown && sender.Epoch > window.epoch:
 		e.weight = outcome
 		e.text = s.say("Epoch {3} starts a new window, so {0} appends {1} as new, at {2}.",
 			"epoch {3} เริ่ม window ใหม่ {0} จึงเขียน {1} เป็นของใหม่ที่ {2}",
-			l.Name, names, at, int64(sender.Epoch))
+			l.broker.title, names, at, int64(sender.Epoch))
 	case e.cause != nil && e.cause.isRetry:
 		e.weight = outcome
 		e.text = s.say("{0} did not have {1}, so the retry writes the only copy, at {2}.",
-			"{0} ยังไม่มี {1} การส่งซ้ำครั้งนี้จึงลง log เป็นชุดเดียวที่ {2}", l.Name, names, at)
+			"{0} ยังไม่มี {1} การส่งซ้ำครั้งนี้จึงลง log เป็นชุดเดียวที่ {2}", l.broker.title, names, at)
 	case sender.ID >= 0 && !isKnown && len(l.windows) > 0:
 		e.weight = outcome
 		e.text = s.say("{0} does not know producer id {3}, so it appends {1} as new, at {2}.",
 			"{0} ยังไม่รู้จัก producer id {3} จึงถือว่า {1} เป็นของใหม่ และเขียนที่ {2}",
-			l.Name, names, at, sender.ID)
+			l.broker.title, names, at, sender.ID)
 	case sender.ID >= 0 && sender.Epoch > 0:
 		e.text = s.say("In epoch {4}, {3} is new to {0}, so it appends {1} at {2}.",
 			"ใน epoch {4} นี้ {0} ยังไม่เคยเห็น {3} จึงเขียน {1} ที่ {2}",
-			l.Name, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()), int64(sender.Epoch))
+			l.broker.title, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()),
+			int64(sender.Epoch))
 	case sender.ID >= 0:
 		e.text = s.say("{0} appends {1} at {2}, and remembers the producer's number: {3}.",
 			"{0} เขียน {1} ต่อท้ายที่ {2} และจำเลข {3} ของ producer ไว้",
-			l.Name, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()))
+			l.broker.title, names, at, sequences(sender.BaseSequence, b.Batch.LastSequence()))
 	case s.model.IsReplicated() || s.model.HasTransactions || len(s.groups) > 0:
-		e.text = s.say("{0} appends {1} at {2}.", "{0} เขียน {1} ต่อท้ายที่ {2}", l.Name, names, at)
+		e.text = s.say("{0} appends {1} at {2}.", "{0} เขียน {1} ต่อท้ายที่ {2}", l.broker.title, names, at)
 	default:
 		e.text = s.say("{0} appends {1} at {2}, and the log grows by {3} bytes.",
-			"{0} เขียน {1} ต่อท้ายที่ {2} ทำให้ log โตขึ้น {3} byte", l.Name, names, at, b.Size)
+			"{0} เขียน {1} ต่อท้ายที่ {2} ทำให้ log โตขึ้น {3} byte", l.broker.title, names, at, b.Size)
 	}
 }
 
@@ -200,13 +202,14 @@ func (s *Story) judged(l *log, j trace.Judged) {
 			"seq ไปซ้ำกับ batch ก่อนหน้า"))
 		e.label = s.say("seen before", "เคยรับแล้ว")
 		e.text = s.say("{0} recognises the retry of {1} by its number, {2}, and writes nothing{3}.",
-			"{0} จำ {1} ได้จากเลข {2} จึงไม่เขียนซ้ำ{3}", l.Name, s.names(e.records), seq, s.in(l.partition))
+			"{0} จำ {1} ได้จากเลข {2} จึงไม่เขียนซ้ำ{3}",
+			l.broker.title, s.names(e.records), seq, s.in(l.partition))
 		stored := s.recordsIn(l, j.BaseOffset, j.LastOf+1)
 		if len(stored) == len(e.records) && s.names(stored) != s.names(e.records) {
 			e.weight = harm
 			e.text = s.say("Both have {3}, so {0} mistakes {1} for a retry of {2}, and writes nothing.",
 				"{0} เห็น {3} ซ้ำ จึงเข้าใจผิดว่า {1} คือ {2} ที่ส่งมาอีกรอบ และไม่เขียน",
-				l.Name, s.names(e.records), s.names(stored), seq)
+				l.broker.title, s.names(e.records), s.names(stored), seq)
 		}
 		return
 	case producer.Fenced.String():
@@ -230,13 +233,13 @@ func (s *Story) refused(l *log, r trace.Refused) {
 }
 
 func (s *Story) refuse(l *log, why string) {
-	e := s.rejects("refuse", l, s.say("{0} refused it", "{0} ปฏิเสธ", l.Name))
+	e := s.rejects("refuse", l, s.say("{0} refused it", "{0} ปฏิเสธ", l.broker.title))
 	if e.cause != nil {
 		e.cause.refusal = why
 	}
 	e.label = s.say("refused", "ปฏิเสธ")
 	e.text = s.say("{0} refuses {1}{2}: {3}.", "{0} ปฏิเสธ {1}{2} เพราะ{3}",
-		l.Name, s.names(e.records), s.in(l.partition), s.words.Clause(why))
+		l.broker.title, s.names(e.records), s.in(l.partition), s.words.Clause(why))
 }
 
 func (s *Story) synced(l *log, upTo int64) {
@@ -248,7 +251,7 @@ func (s *Story) synced(l *log, upTo int64) {
 	e.label = "fsync"
 	e.text = s.say("fsync copies {1}{2} from the page cache to the disk of {0}.",
 		"fsync เขียน {1}{2} จาก page cache ลง disk ของ {0} แล้ว",
-		l.Name, s.names(e.records), s.in(l.partition))
+		l.broker.title, s.names(e.records), s.in(l.partition))
 }
 
 func (s *Story) published(l *log, to int64) {
@@ -268,15 +271,16 @@ func (s *Story) published(l *log, to int64) {
 	switch in := s.in(l.partition); {
 	case !l.Leads():
 		e.text = s.say("{0} learns from the leader that the high watermark{1} is now {2}.",
-			"{0} เพิ่งรู้จาก leader ว่า high watermark{1} เป็น {2} แล้ว", l.Name, in, to)
+			"{0} เพิ่งรู้จาก leader ว่า high watermark{1} เป็น {2} แล้ว", l.broker.title, in, to)
 	case to < from || len(e.records) == 0:
 		e.text = s.say("{0} moves the high watermark{1} to {2}.", "{0} เลื่อน high watermark{1} ไปที่ {2}",
-			l.Name, in, to)
+			l.broker.title, in, to)
 	case l.isAppending() && l.broker.handling.wantsNoAck:
 		e.weight = outcome
 		e.text = s.say("{3} {4} stored{1}, but with acks=0 {0} sends no ack, so {2} cannot know.",
 			"{3} ลง log แล้ว{1} แต่ {2} ไม่รู้ผล เพราะเมื่อใช้ acks=0 จะไม่มี ack จาก {0}",
-			l.Name, in, e.cause.from.name, s.names(e.records), plural(len(e.records), "is", "are"))
+			l.broker.title, in, e.cause.from.title, s.names(e.records), plural(len(e.records), "is",
+				"are"))
 	case len(l.fetches) == 1 && l.fetches[0].bytes < l.fetches[0].minBytes:
 		e.weight = outcome
 		e.text = s.say("{3} {4} readable{1}, but the waiting fetch has only {0} of its {2} bytes.",
@@ -286,11 +290,11 @@ func (s *Story) published(l *log, to int64) {
 		e.weight = action
 		e.text = s.say("Every in-sync replica has {3}, so {0} raises the high watermark{1} to {2}.",
 			"ทุกตัวใน ISR มี {3} แล้ว {0} จึงเลื่อน high watermark{1} ขึ้นเป็น {2}",
-			l.Name, in, to, s.names(e.records))
+			l.broker.title, in, to, s.names(e.records))
 	default:
 		e.text = s.say("{0} raises the high watermark{1} to {2}, so consumers can read {3}.",
 			"{0} เลื่อน high watermark{1} ขึ้นเป็น {2} ทำให้ consumer อ่าน {3} ได้แล้ว",
-			l.Name, in, to, s.names(e.records))
+			l.broker.title, in, to, s.names(e.records))
 	}
 }
 
@@ -303,7 +307,7 @@ func (s *Story) expired(l *log, id int64) {
 	e.label = s.say("forget id", "ลืม id")
 	e.text = s.say("{0} forgets producer id {2}{1}, idle for over producer.id.expiration.ms.",
 		"{0} ลืม producer id {2}{1} เพราะเงียบไปนานเกิน producer.id.expiration.ms",
-		l.Name, s.in(l.partition), id)
+		l.broker.title, s.in(l.partition), id)
 }
 
 func (s *Story) rolled(l *log) {
@@ -328,10 +332,11 @@ func (l *log) isAppending() bool {
 func (s *Story) sayRoll(e *entry, l *log, why string) {
 	e.text = s.say("{0} starts a new segment{1} at offset {2}: {3}.",
 		"{0} เริ่ม segment ใหม่ที่ offset {2}{1} เพราะ{3}",
-		l.Name, s.in(l.partition), l.Active().Base, s.words.Clause(why))
+		l.broker.title, s.in(l.partition), l.Active().Base, s.words.Clause(why))
 	if why == "" {
 		e.text = s.say("{0} closes its segment{1}, and starts a new one at offset {2}.",
-			"{0} ปิด segment เดิม{1} แล้วเริ่มอันใหม่ที่ offset {2}", l.Name, s.in(l.partition), l.Active().Base)
+			"{0} ปิด segment เดิม{1} แล้วเริ่มอันใหม่ที่ offset {2}",
+			l.broker.title, s.in(l.partition), l.Active().Base)
 	}
 }
 
@@ -345,9 +350,10 @@ func (s *Story) whyFull(l *log) (label, why string) {
 			"{0} + {1} bytes would exceed segment.bytes, {2}",
 			"{0} + {1} byte จะเกิน segment.bytes ที่ตั้งไว้ {2}", l.Active().Size, size, limits.SegmentBytes)
 	case len(batches) > 0 && s.nowMs-slices.Max(batches[0].Batch.TimesMs) > limits.SegmentMs:
-		return s.say("roll: too old", "roll: เก่าเกิน"), s.say("the last is older than segment.ms, {0}",
-			"อันเดิมมีอายุเกิน segment.ms ที่ตั้งไว้ {0}", s.duration(limits.SegmentMs))
+		return s.say("roll: too old",
+				"roll: เก่าเกิน"), s.say("the previous segment is older than segment.ms, {0}",
+				"อันเดิมมีอายุเกิน segment.ms ที่ตั้งไว้ {0}", s.duration(limits.SegmentMs))
 	}
 	return "roll: index",
-		s.say("the index of the active one is full", "index ของอันเดิมเต็มแล้ว")
+		s.say("the index of the previous segment is full", "index ของอันเดิมเต็มแล้ว")
 }

@@ -284,8 +284,6 @@ func (s *Story) weigh() {
 	s.spend(leastEventBytes * len(kept))
 }
 
-func (s *Story) say(en, th string, args ...any) string { return s.words.Say(en, th, args...) }
-
 func (s *Story) newID(prefix string) string {
 	s.serials[prefix]++
 	return prefix + strconv.Itoa(s.serials[prefix])

@@ -64,13 +64,13 @@ func (s *Story) transactorStarted(e *entry, run *model.Producer, isRestart bool)
 	e.weight = detail
 	e.text = s.say("{0} starts with the transactional id {1}, a name that outlives any restart.",
 		"{0} เริ่มทำงานด้วย transactional id {1} ซึ่งเป็นชื่อที่ไม่เปลี่ยนแม้จะ restart",
-		a.name, run.TransactionalID)
+		a.title, run.TransactionalID)
 	if t := s.transactions[run.TransactionalID]; t != nil && t.owner != a {
 		e.text = s.say("{0} starts with the transactional id {1}, which {2} is using too.",
-			"{0} เริ่มทำงานด้วย transactional id {1} ซึ่ง {2} ก็ใช้อยู่", a.name, t.ID, t.owner.name)
+			"{0} เริ่มทำงานด้วย transactional id {1} ซึ่ง {2} ก็ใช้อยู่", a.title, t.ID, t.owner.title)
 	} else if isRestart {
 		e.text = s.say("{0} crashes and restarts, and keeps only its transactional id, {1}.",
-			"{0} crash แล้วเริ่มใหม่ โดยเหลือแค่ transactional id คือ {1}", a.name, run.TransactionalID)
+			"{0} crash แล้วเริ่มใหม่ โดยเหลือแค่ transactional id คือ {1}", a.title, run.TransactionalID)
 	}
 }
 
@@ -96,35 +96,35 @@ func (s *Story) called(c event.Call) {
 	case c.Awaits != "":
 		e = s.tellAlone("park", a, s.say("waits", "รอ"))
 		e.text = s.say("{0} waits, and will ask again, because a marker is still to be written.",
-			"{0} ต้องรอแล้วขอใหม่ เพราะยังเขียน marker ไม่ครบ", a.name)
+			"{0} ต้องรอแล้วขอใหม่ เพราะยังเขียน marker ไม่ครบ", a.title)
 		if c.Awaits == event.AwaitsAcks {
 			e.text = s.say("{0} waits for the acks of its batches before it ends the transaction.",
-				"{0} รอ ack ของทุก batch ให้ครบก่อนจะจบ transaction", a.name)
+				"{0} รอ ack ของทุก batch ให้ครบก่อนจะจบ transaction", a.title)
 		}
 	case c.Sent:
 		e = s.lastKept()
 	case c.Err != kerr.None:
 		e = s.tellAlone("refuse", a, s.say("refused", "ปฏิเสธ"))
 		e.text = s.say("{0} refuses the call itself, with {1}, because it can only abort.",
-			"{0} ปฏิเสธคำสั่งนี้เองด้วย {1} เพราะตอนนี้ทำได้แค่ abort", a.name, c.Err.String())
+			"{0} ปฏิเสธคำสั่งนี้เองด้วย {1} เพราะตอนนี้ทำได้แค่ abort", a.title, c.Err.String())
 		if c.Phase == event.Fatal {
 			e.text = s.say("{0} refuses the call itself, because it has stopped for good after {1}.",
-				"{0} ปฏิเสธคำสั่งนี้เอง เพราะหยุดทำงานถาวรไปแล้วหลังได้ {1}", a.name,
+				"{0} ปฏิเสธคำสั่งนี้เอง เพราะหยุดทำงานถาวรไปแล้วหลังได้ {1}", a.title,
 				c.Err.String())
 		}
 	case c.Kind == event.CallBegin:
 		a.txn.count, a.txn.isTorn = a.txn.count+1, false
 		e = s.tellAlone("begin", a, "begin")
 		e.text = s.say("{0} begins a transaction: what it sends now counts together, or not at all.",
-			"{0} เริ่ม transaction ทุกอย่างที่ส่งต่อจากนี้จะมีผลพร้อมกัน หรือไม่มีผลเลย", a.name)
+			"{0} เริ่ม transaction ทุกอย่างที่ส่งต่อจากนี้จะมีผลพร้อมกัน หรือไม่มีผลเลย", a.title)
 	case c.Kind == event.CallOffsets:
 		e = s.tellAlone("begin", a, s.say("no offsets", "ไม่มี offset"))
 		e.text = s.say("The consumer has no position, so {0} has no offset to add.",
-			"consumer ยังไม่มี position ทำให้ {0} ไม่มี offset ให้ใส่", a.name)
+			"consumer ยังไม่มี position ทำให้ {0} ไม่มี offset ให้ใส่", a.title)
 	default:
 		e = s.tellAlone("begin", a, s.say("empty txn", "txn ว่าง"))
 		e.text = s.say("{0} ends an empty transaction, which the coordinator never heard of.",
-			"{0} จบ transaction ที่ว่างเปล่า ซึ่ง coordinator ไม่เคยรู้ว่ามี", a.name)
+			"{0} จบ transaction ที่ว่างเปล่า ซึ่ง coordinator ไม่เคยรู้ว่ามี", a.title)
 	}
 	s.showProducer(e, a)
 }
@@ -137,15 +137,15 @@ func (s *Story) transactionFailed(f event.TxnFailed) {
 	case !f.Fatal:
 		e.label = s.say("must abort", "ต้อง abort")
 		e.text = s.say("After {1}, the transaction of {0} may lack a part, so it can only abort.",
-			"เมื่อได้ {1} แล้ว transaction ของ {0} อาจไม่ครบ จึงทำได้แค่ abort", a.name, name)
+			"เมื่อได้ {1} แล้ว transaction ของ {0} อาจไม่ครบ จึงทำได้แค่ abort", a.title, name)
 	case a.txn.isZombie:
 		e.weight = surprise
 		e.text = s.say("{0} learns that {1} has replaced it, and stops for good.",
-			"{0} รู้แล้วว่า {1} มาแทนที่ จึงหยุดทำงานถาวร", a.name,
-			s.transactions[a.txn.TransactionalID].owner.name)
+			"{0} รู้แล้วว่า {1} มาแทนที่ จึงหยุดทำงานถาวร", a.title,
+			s.transactions[a.txn.TransactionalID].owner.title)
 	default:
 		e.text = s.say("{0} cannot recover from {1}, and does nothing more until it is restarted.",
-			"{0} ไปต่อหลัง {1} ไม่ได้ และจะไม่ทำอะไรอีกจนกว่าจะ restart", a.name, name)
+			"{0} ไปต่อหลัง {1} ไม่ได้ และจะไม่ทำอะไรอีกจนกว่าจะ restart", a.title, name)
 	}
 }
 
@@ -189,9 +189,9 @@ func (s *Story) transfer(e *entry, t *transaction, to *actor) {
 }
 
 func (s *Story) fence(t *transaction, by *actor, before txn.Description) *entry {
-	e, old := s.tellCoordinator("fence", "epoch "+itoa(int64(t.Producer.Epoch))), t.owner.name
+	e, old := s.tellCoordinator("fence", "epoch "+itoa(int64(t.Producer.Epoch))), t.owner.title
 	if t.owner == by {
-		old = s.say("the old {0}", "{0} (ตัวเก่า)", old)
+		old = s.oldTitle(old)
 	}
 	e.text = s.say("The coordinator raises the epoch to {1}, which shuts out {0} and its epoch {2}.",
 		"coordinator ขึ้น epoch เป็น {1} ทำให้ {0} ที่ยังถือ epoch {2} ใช้ id นี้ไม่ได้อีก",
@@ -215,7 +215,7 @@ func (s *Story) prepared(t *transaction, cause txn.Cause, request *entry,
 		e = s.tellCoordinator("txn-timeout", s.say("timeout", "หมดเวลา"))
 		e.text = s.say("The transaction of {0} times out after {1}, so the coordinator aborts it.",
 			"transaction ของ {0} เปิดค้างจนครบ {1} จึงโดน coordinator สั่ง abort",
-			t.author.name, s.duration(int64(t.TimeoutMs)))
+			t.author.title, s.duration(int64(t.TimeoutMs)))
 	default:
 		decision := event.Decision(t.State == txn.PrepareCommit)
 		e = s.tellCoordinator("transaction", s.say("will {0}", "จะ {0}", decision))
@@ -254,7 +254,7 @@ func (s *Story) completed(t *transaction) *entry {
 	case p == nil || !p.isTorn:
 	case p.Phase == event.InTransaction:
 		e.text = s.say("The late {1} is complete, but {0} believes its transaction is still open.",
-			"{1} ที่มาช้าทำเสร็จแล้ว ทั้งที่ {0} ยังเชื่อว่า transaction เปิดอยู่", t.author.name, decision)
+			"{1} ที่มาช้าทำเสร็จแล้ว ทั้งที่ {0} ยังเชื่อว่า transaction เปิดอยู่", t.author.title, decision)
 	default:
 		e.weight = harm
 		e.text = s.say("The transaction is torn: the {0} covers only what came after the late request.",
@@ -307,7 +307,7 @@ func (s *Story) reloaded(e *entry, all []txn.Description) {
 			if e.partitions == nil {
 				e.text = s.say("The coordinator starts, and finds on its disk that the transaction of {0} "+
 					"is still open.", "coordinator เปิดขึ้นมาและพบใน disk ว่า transaction ของ {0} ยังเปิดอยู่",
-					t.owner.name)
+					t.owner.title)
 			}
 		}
 	}

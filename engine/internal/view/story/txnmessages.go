@@ -34,7 +34,7 @@ func (s *Story) txnMessage(e *entry, m event.Message, body event.TxnMessage) {
 
 // sayRequestFate rewrites the sentence of a request that does not simply arrive.
 func (s *Story) sayRequestFate(e *entry, m event.Message, h event.TxnMessage) {
-	from, what := e.from.name, s.words.Clause(e.subject)
+	from, what := e.from.title, s.words.Clause(e.subject)
 	switch {
 	case e.from.role != event.ProducerRole:
 	case e.isLate:
@@ -75,17 +75,17 @@ func (s *Story) sayResponseFate(e *entry, h event.TxnMessage) {
 	case e.fate != dropped:
 	case e.to.role == event.ProducerRole:
 		e.text = s.say("The answer never arrives, so {0} cannot know what the coordinator has done.",
-			"คำตอบไปไม่ถึง {0} จึงไม่รู้ว่า coordinator ทำอะไรไปแล้ว", e.to.name)
+			"คำตอบไปไม่ถึง {0} จึงไม่รู้ว่า coordinator ทำอะไรไปแล้ว", e.to.title)
 	default:
 		e.text = s.say("{0} answers, but the coordinator has restarted and no longer waits for that.",
-			"{0} ตอบกลับ แต่ coordinator restart ไปแล้วและไม่ได้รอคำตอบนี้", e.from.name)
+			"{0} ตอบกลับ แต่ coordinator restart ไปแล้วและไม่ได้รอคำตอบนี้", e.from.title)
 	}
 }
 
 // sayLateAnswer tells the response to a request that its producer has given up.
 func (s *Story) sayLateAnswer(e *entry) {
 	e.text = s.say("The late request succeeds, but {0} no longer waits for it, and never finds out.",
-		"request ที่มาช้าทำสำเร็จ แต่ {0} เลิกรอไปแล้ว จึงไม่รู้เรื่องนี้เลย", e.to.name)
+		"request ที่มาช้าทำสำเร็จ แต่ {0} เลิกรอไปแล้ว จึงไม่รู้เรื่องนี้เลย", e.to.title)
 	if e.err != "" {
 		e.weight = surprise
 		e.text = s.say("The late request is refused with {0}: {1}.",
@@ -127,19 +127,19 @@ func (s *Story) initTransactions(e *entry, body event.TxnMessage) {
 	if e.kind = "init-producer-id"; e.request != nil {
 		e.label = "epoch " + itoa(int64(body.Result.Epoch))
 		e.text = s.say(
-			"The coordinator gives {0} producer id {1} and epoch {2}; only the newest epoch may write.",
+			"The coordinator gives {0} the id {1} and epoch {2}; only the newest epoch may write.",
 			"{0} ได้ producer id {1} กับ epoch {2} จาก coordinator และมีแค่ epoch ล่าสุดที่เขียนได้",
-			e.to.name, body.Result.ID, int64(body.Result.Epoch))
+			e.to.title, body.Result.ID, int64(body.Result.Epoch))
 		return
 	}
 	e.label, e.isFirst = s.say("id?", "ขอ id"), body.Producer.ID < 0
 	e.subject = s.say("use the transactional id {0}", "ใช้ transactional id {0}", body.ID)
 	e.text = s.say("{0} registers its id with the coordinator, which keeps track of transactions.",
-		"{0} ลงทะเบียน id ของตัวเองกับ coordinator ซึ่งเป็นผู้ดูแล transaction", e.from.name)
+		"{0} ลงทะเบียน id ของตัวเองกับ coordinator ซึ่งเป็นผู้ดูแล transaction", e.from.title)
 	if !e.isFirst {
 		e.label = s.say("new epoch?", "ขอ epoch")
 		e.text = s.say("{0} asks for a new epoch, so that the batches that failed can never be written.",
-			"{0} ขอ epoch ใหม่ เพื่อไม่ให้ batch ที่ส่งไม่สำเร็จมาลง log ทีหลังได้", e.from.name)
+			"{0} ขอ epoch ใหม่ เพื่อไม่ให้ batch ที่ส่งไม่สำเร็จมาลง log ทีหลังได้", e.from.title)
 	}
 }
 
@@ -156,7 +156,7 @@ func (s *Story) addPartitions(e *entry, body event.TxnMessage) {
 	e.subject = s.say("add {0}", "เพิ่ม {0}", names)
 	e.text = s.say("{0} first adds {1} to its transaction, so that the coordinator knows where a "+
 		"marker must go.", "{0} ขอเพิ่ม {1} เข้า transaction ก่อน coordinator จะได้รู้ว่าต้องส่ง marker ไปที่ไหน",
-		e.from.name, names)
+		e.from.title, names)
 }
 
 func (s *Story) addOffsets(e *entry, body event.TxnMessage) {
@@ -169,7 +169,7 @@ func (s *Story) addOffsets(e *entry, body event.TxnMessage) {
 	e.label = s.say("add offsets", "เพิ่ม offset")
 	e.subject = s.say("add the offsets of {0}", "เพิ่ม offset ของ {0}", body.Group)
 	e.text = s.say("{0} tells the coordinator that its transaction will include offsets of {1}.",
-		"{0} บอก coordinator ว่า transaction นี้จะมี offset ของ {1} ด้วย", e.from.name, body.Group)
+		"{0} บอก coordinator ว่า transaction นี้จะมี offset ของ {1} ด้วย", e.from.title, body.Group)
 }
 
 func (s *Story) txnOffsetCommit(e *entry, c event.TxnMessage) {
@@ -192,7 +192,7 @@ func (s *Story) txnOffsetCommit(e *entry, c event.TxnMessage) {
 	e.subject = s.say("add {0}", "เพิ่ม {0}", what)
 	e.text = s.say("{0} adds the consumer's progress, {1}, so reading and writing count together.",
 		"{0} ใส่ตำแหน่งที่ consumer อ่านถึง คือ {1} ลงใน transaction การอ่านกับการเขียนจะได้มีผลพร้อมกัน",
-		e.from.name, what)
+		e.from.title, what)
 }
 
 func (s *Story) endTxn(e *entry, body event.TxnMessage) {
@@ -200,7 +200,7 @@ func (s *Story) endTxn(e *entry, body event.TxnMessage) {
 	if e.kind = "end-txn"; e.request == nil {
 		e.label, e.subject = decision, decision
 		e.text = s.say("{0} asks the coordinator to {1} its transaction.",
-			"{0} ขอให้ coordinator {1} transaction", e.from.name, decision)
+			"{0} ขอให้ coordinator {1} transaction", e.from.title, decision)
 		return
 	}
 	e.label = "ok"
@@ -214,11 +214,11 @@ func (s *Story) endTxn(e *entry, body event.TxnMessage) {
 		e.label = "ok, epoch " + itoa(epoch)
 		e.text = s.say("The coordinator confirms the {0}, and gives {1} epoch {2} for its next "+
 			"transaction.", "coordinator ยืนยันการ {0} และให้ {1} ใช้ epoch {2} กับ transaction ถัดไป",
-			decision, e.to.name, epoch)
+			decision, e.to.title, epoch)
 	default:
 		e.text = s.say("The coordinator confirms the {0}; under version 1, {1} keeps epoch {2} for its "+
 			"next transaction.", "coordinator ยืนยันการ {0} โดยใน version 1 นั้น {1} ยังใช้ epoch {2} "+
-			"เดิมกับ transaction ถัดไป", decision, e.to.name, epoch)
+			"เดิมกับ transaction ถัดไป", decision, e.to.title, epoch)
 	}
 }
 
@@ -228,14 +228,14 @@ func (s *Story) checkTxn(e *entry, body event.TxnMessage) {
 	switch {
 	case e.request == nil && body.Adds:
 		e.cause, e.label = e.from.handling, s.say("add {0}", "เพิ่ม {0}", s.partitionLabel(e.partitions))
-		e.text = s.say("Before it writes, {0} has the coordinator add {1} to the transaction, so that a "+
-			"marker will come.", "ก่อนเขียน {0} ขอให้ coordinator เพิ่ม {1} เข้า transaction "+
-			"เพื่อให้มี marker มาปิดท้าย", e.from.name, names)
+		e.text = s.say("Before it writes, {0} asks the coordinator to add {1} to the transaction, "+
+			"so that a marker will come.", "ก่อนเขียน {0} ขอให้ coordinator เพิ่ม {1} เข้า transaction "+
+			"เพื่อให้มี marker มาปิดท้าย", e.from.title, names)
 	case e.request == nil:
 		e.cause, e.label = e.from.handling, s.say("in txn?", "อยู่ใน txn?")
 		e.text = s.say("Before it writes, {0} checks that the transaction includes {1}, or no marker "+
 			"would come.", "ก่อนเขียน {0} ตรวจว่า {1} อยู่ใน transaction จริง ไม่อย่างนั้นจะไม่มี marker มาปิดท้าย",
-			e.from.name, names)
+			e.from.title, names)
 	case body.Err != kerr.None:
 		e.request.cause.refusal = s.errorText(body.Err)
 	default:
@@ -250,9 +250,9 @@ func (s *Story) writeMarker(e *entry, m event.Message, body event.TxnMessage) {
 	if e.kind, e.partitions = "write-marker", []*partition{p}; e.request != nil {
 		e.label, e.records = "ok", e.request.records
 		e.text = s.say("{0} confirms that {1} has its marker.", "{0} ยืนยันว่า {1} มี marker แล้ว",
-			e.from.name, p.ShortName())
+			e.from.title, p.ShortName())
 		if body.Err != kerr.None {
-			s.leaveUnwritten(e, e.records, s.say("{0} refused it", "{0} ปฏิเสธ", e.from.name))
+			s.leaveUnwritten(e, e.records, s.say("{0} refused it", "{0} ปฏิเสธ", e.from.title))
 		} else if e.fate == delivered {
 			s.acknowledge(e, e.records)
 			t.marked = append(t.marked, p)
@@ -267,7 +267,7 @@ func (s *Story) writeMarker(e *entry, m event.Message, body event.TxnMessage) {
 	case e.fate == dropped:
 		s.leaveUnwritten(e, e.records, s.say("the leader was down", "leader ดับอยู่"))
 		e.text = s.say("The marker for {1} cannot reach {0}, which is down, so the {2} stays unfinished.",
-			"marker ของ {1} ไปไม่ถึง {0} ที่ดับอยู่ การ {2} จึงยังไม่เสร็จ", e.to.name, to, decision)
+			"marker ของ {1} ไปไม่ถึง {0} ที่ดับอยู่ การ {2} จึงยังไม่เสร็จ", e.to.title, to, decision)
 	case t.isReloaded:
 		e.text = s.say("The coordinator finishes the {1} from its log, and sends the marker for {0}.",
 			"coordinator ทำ {1} ต่อให้เสร็จตามที่จดไว้ใน log โดยส่ง marker ไปที่ {0}", to, decision)

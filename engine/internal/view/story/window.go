@@ -56,7 +56,7 @@ func (s *Story) showWindow(e *entry, l *log, id int64) {
 		e.weight = outcome
 		e.text = s.say("{0} appends {1}{2}, which pushes {3} out of its window of {4} batches.",
 			"{0} เขียน {1} ต่อท้าย{2} ทำให้ {3} หลุดจาก window ที่จำได้แค่ {4} batch",
-			l.Name, s.names(e.records), s.in(l.partition), old.oldest, old.count)
+			l.broker.title, s.names(e.records), s.in(l.partition), old.oldest, old.count)
 	}
 }
 
@@ -74,11 +74,11 @@ func (s *Story) rebuilt(l *log) string {
 	}
 	if count == 0 {
 		return s.say("{0} starts, and remembers no producer: it finds none in {1}.",
-			"{0} เปิดขึ้นมาโดยจำ producer ไม่ได้เลย เพราะไม่พบใน {1}", l.Name, source)
+			"{0} เปิดขึ้นมาโดยจำ producer ไม่ได้เลย เพราะไม่พบใน {1}", l.broker.title, source)
 	}
 	return s.say("{0} starts, and from {1} it remembers {2} {3}.",
 		"{0} เปิดขึ้นมาและจำได้ {2} batch จาก {1}",
-		l.Name, source, count, plural(count, "batch", "batches"))
+		l.broker.title, source, count, plural(count, "batch", "batches"))
 }
 
 func (s *Story) forgetWindow(e *entry, l *log, id int64) {

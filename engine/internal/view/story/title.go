@@ -1,0 +1,56 @@
+package story
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/replica"
+)
+
+// title is what a sentence calls an actor: its role and its name, such as "broker A" or "producer
+// till". A name alone could be read as an ordinary word. Labels have no room for titles.
+type title string
+
+func (s *Story) titleOf(role event.Role, name string) title {
+	if name == string(role) {
+		return title(s.say("the {0}", "{0}", name))
+	}
+	return title(string(role) + " " + name)
+}
+
+func (s *Story) brokerTitle(name string) title { return s.titleOf(event.BrokerRole, name) }
+
+func (s *Story) consumerTitle(name string) title { return s.titleOf(event.ConsumerRole, name) }
+
+// brokersTitle returns "broker B" or "brokers B and C".
+func (s *Story) brokersTitle(set replica.Set) title {
+	noun := s.say(plural(set.Len(), "broker", "brokers"), "broker")
+	return title(noun + " " + s.list(set.Names()))
+}
+
+// oldTitle names the run of an actor that a restart has replaced.
+func (s *Story) oldTitle(current title) title {
+	bare := strings.TrimPrefix(string(current), "the ")
+	return title(s.say("the old {0}", "{0} (ตัวเก่า)", bare))
+}
+
+// say fills in a template, as narration.Language.Say does. An argument may also be a title, which
+// gets a capital letter where it opens an English sentence. A record's name never gets one.
+func (s *Story) say(en, th string, args ...any) string {
+	args = slices.Clone(args)
+	opensWithTitle := false
+	for i, arg := range args {
+		if t, isTitle := arg.(title); isTitle {
+			args[i] = string(t)
+			opensWithTitle = opensWithTitle || strings.HasPrefix(en, "{"+strconv.Itoa(i)+"}")
+		}
+	}
+	text := s.words.Say(en, th, args...)
+	isSentence := strings.HasSuffix(en, ".")
+	if opensWithTitle && isSentence && !s.words.Thai {
+		return strings.ToUpper(text[:1]) + text[1:]
+	}
+	return text
+}
