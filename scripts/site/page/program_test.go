@@ -76,9 +76,9 @@ func renderProgram(t *testing.T, page string) string {
 func TestEachTabOfAProgramHasItsCodeCommandsAndOutput(t *testing.T) {
 	wants(t, renderProgram(t, "en/lesson.html"),
 		`value="java" checked>`, `value="go">`,
-		"<mark>send(a &lt; b);\n</mark>", "Java waits.", "Go waits too.", "It orders tea.",
+		"<mark>send(a &lt; b);\n</mark>", "Java waits.", "Go waits too.",
 		`href="code.html#java"`, ">klog serve --drop-ack 2<", ">java Tea.java<", ">one tea\n<",
-		`href="code.html#go"`, ">go run tea.go<", ">two teas\n<")
+		`href="code.html#go"`, ">go run tea.go<", ">two teas\n<", "It orders tea.")
 }
 
 func TestTheSetupPageHasEachLanguagesFilesAndCommands(t *testing.T) {

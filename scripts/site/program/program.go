@@ -28,6 +28,7 @@ type Variant struct {
 	excerpt.Listing
 	ID, Name string // "java" and "Java"
 	File     string // without its folder
+	Client   string // the Kafka client that File uses; "" for shell commands
 	Run      string // the command that runs File; "" for shell commands
 	Output   string // what it prints; may be "" for shell commands
 }
@@ -93,8 +94,13 @@ func (f folder) program(languages []Language) Program {
 	p.Serve = strings.TrimSpace(f.read("serve.txt"))
 	for _, language := range languages {
 		file := language.fileOf(path.Base(f.dir))
-		run := strings.ReplaceAll(language.Run, "FILE", file)
-		v := f.withFiles(Variant{ID: language.ID, Name: language.Name, File: file, Run: run})
+		v := f.withFiles(Variant{
+			ID:     language.ID,
+			Name:   language.Name,
+			File:   file,
+			Client: language.Client,
+			Run:    strings.ReplaceAll(language.Run, "FILE", file),
+		})
 		if v.Output == "" {
 			f.errs.Add(p.Pos, "want what %s prints in output.txt or output.%s.txt", file, v.ID)
 		}
