@@ -36,7 +36,6 @@ func run(ctx context.Context) error {
 
 func send(ctx context.Context, order, acks string) error {
 	// This client accepts acks=0 and acks=1 only with idempotence off.
-	//
 	//lesson:begin acks
 	acksByName := map[string]kgo.Acks{
 		"0":   kgo.NoAck(),

@@ -23,7 +23,6 @@ var brokers = cmp.Or(os.Getenv("BOOTSTRAP_SERVERS"), "127.0.0.1:9092")
 
 func run(ctx context.Context) error {
 	// The timeout must be longer than a change of leader takes, and so must the deadline of ctx.
-	//
 	//lesson:begin failover
 	till, err := connect(ctx, "till",
 		//lesson:mark

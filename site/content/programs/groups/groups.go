@@ -52,7 +52,6 @@ func openKitchen(ctx context.Context, name string) (kitchen, error) {
 	// A callback must not block, so this channel has room for all the rebalances of this demo.
 	assigned := make(chan []int32, 10)
 	// The range balancer divides the partitions as Java's consumer does by default.
-	//
 	//lesson:begin groups
 	onAssigned := func(_ context.Context,
 		_ *kgo.Client, topics map[string][]int32) {

@@ -23,7 +23,6 @@ var brokers = cmp.Or(os.Getenv("BOOTSTRAP_SERVERS"), "127.0.0.1:9092")
 
 func run(ctx context.Context) error {
 	// AllISRAcks is acks=all.
-	//
 	//lesson:begin replicas
 	till, err := connect(ctx, "till",
 		//lesson:mark

@@ -23,7 +23,6 @@ var brokers = cmp.Or(os.Getenv("BOOTSTRAP_SERVERS"), "127.0.0.1:9092")
 func run(ctx context.Context) error {
 	// Each attempt gets the sum of the first two timeouts. Without the last option, the client
 	// keeps retrying an order that may have been written, even after the delivery timeout.
-	//
 	//lesson:begin timeouts
 	till, err := connect(ctx, "till",
 		kgo.ProduceRequestTimeout(time.Second),
