@@ -27,6 +27,7 @@ type SearchSubject struct {
 	Name  string   `json:"name"`
 	Words []string `json:"words"`
 	Hints []string `json:"hints"`
+	Asks  []string `json:"asks"`
 	See   []string `json:"see"`
 }
 
@@ -73,12 +74,13 @@ func (c *course) loadUncovered(lang string, entries []SearchEntry) []SearchSubje
 	subjects := []SearchSubject{}
 	for _, id := range file.Keys {
 		node := file.Fields[id]
-		node.CheckFields(Languages(), nil, []string{"words", "hints", "see"}, c.errs)
+		node.CheckFields(Languages(), nil, []string{"words", "hints", "asks", "see"}, c.errs)
 		subject := SearchSubject{
 			ID:    id,
 			Name:  node.Get(lang),
 			Words: phrases(node.Fields["words"]),
 			Hints: phrases(node.Fields["hints"]),
+			Asks:  phrases(node.Fields["asks"]),
 			See:   []string{},
 		}
 		for _, place := range items(node.Fields["see"]) {

@@ -106,11 +106,19 @@ export class Corpus {
       }
     }
     return Array.from(bm25, ([entry, total]) => {
-      const phrasings = this.phrasings.get(entry) ?? [];
-      const closest = Math.max(...phrasings.map((each) => this.similarity(query, each)));
+      const closest = this.closest(query, this.phrasings.get(entry) ?? []);
       const score = PHRASING_SHARE * closest + (1 - PHRASING_SHARE) * total / queryWeight;
-      return { entry, score };
+      return { entry, score, closest };
     });
+  }
+
+  /**
+   * Returns the similarity of a query to the closest of some phrasings.
+   * @param {Phrasing} query
+   * @param {Phrasing[]} phrasings
+   */
+  closest(query, phrasings) {
+    return Math.max(0, ...phrasings.map((each) => this.similarity(query, each)));
   }
 
   /**
@@ -194,7 +202,7 @@ export class Corpus {
  * @param {Token[]} tokens
  * @returns {Phrasing}
  */
-function phrasingOf(tokens) {
+export function phrasingOf(tokens) {
   return { terms: new Set(tokens.map(({ term }) => term)), details: new Set(detailsOf(tokens)) };
 }
 

@@ -1,9 +1,11 @@
 // Recognises the subjects that the course leaves out. Only a listed subject is ever named, because
 // a word that is missing from the text proves nothing.
 
+import { phrasingOf } from "./corpus.js";
 import { Phrases } from "./phrases.js";
 
 /** @import { Analyzer } from "./analyzer.js" */
+/** @import { Corpus } from "./corpus.js" */
 /** @import { Query } from "./query.js" */
 
 /**
@@ -12,6 +14,7 @@ import { Phrases } from "./phrases.js";
  * @property {string} name in the page's language
  * @property {string[]} words that always mean this subject
  * @property {string[]} hints that mean it only if no entry matches well
+ * @property {string[]} asks questions about it that are made of the course's own words
  * @property {string[]} see the links of the entries that touch on it
  */
 
@@ -21,13 +24,21 @@ const LIBRARY = "library";
 const OVERRULES_HINT = 0.52;
 /** People name their library in any kind of question, so that hint is the weakest. */
 const OVERRULES_LIBRARY = 0.42;
+/** How similar a query must be to one of a subject's asks. */
+const MIN_SIMILARITY = 0.6;
 
 export class Coverage {
   /**
    * @param {Subject[]} subjects
    * @param {Analyzer} analyzer
+   * @param {Corpus} corpus
    */
-  constructor(subjects, analyzer) {
+  constructor(subjects, analyzer, corpus) {
+    /** @private */
+    this.corpus = corpus;
+    /** @private */
+    this.asks = new Map(subjects.map((subject) =>
+      [subject, subject.asks.map((ask) => phrasingOf(analyzer.read(ask)))]));
     /** @private */
     this.subjects = subjects;
     /** @private @type {Phrases<Subject>} */
@@ -41,14 +52,39 @@ export class Coverage {
   }
 
   /**
-   * Returns the subject that a query is about. Of several, the one that is listed first wins.
+   * Returns the first subject that the query has a word of.
+   * @param {Query} query
+   */
+  named(query) {
+    const found = this.words.findAll(unstemmed(query.typed));
+    return this.subjects.find((subject) => found.includes(subject));
+  }
+
+  /**
+   * Returns the subject with an ask that is closer to the query than the course's answers are.
+   * @param {Query} query
+   * @param {number} closestAnswer the best similarity to an entry's title or ask
+   */
+  asked(query, closestAnswer) {
+    const phrasing = phrasingOf(query.tokens);
+    let found;
+    let best = Math.max(MIN_SIMILARITY, closestAnswer);
+    for (const [subject, asks] of this.asks) {
+      const similarity = this.corpus.closest(phrasing, asks);
+      if (similarity <= best) continue;
+      best = similarity;
+      found = subject;
+    }
+    return found;
+  }
+
+  /**
+   * Returns the first subject that the query hints at, unless an entry matches well.
    * @param {Query} query
    * @param {number} confidence the score of the best entry
    */
-  uncovered(query, confidence) {
-    const named = this.words.findAll(unstemmed(query.typed));
-    const subject = this.subjects.find((each) => named.includes(each));
-    if (subject || confidence >= OVERRULES_HINT) return subject;
+  hinted(query, confidence) {
+    if (confidence >= OVERRULES_HINT) return undefined;
     const hinted = this.hints.findAll(query.typed).map(({ id }) => id);
     if (query.namesLibrary) hinted.push(LIBRARY);
     const first = this.subjects.find(({ id }) => hinted.includes(id));

@@ -124,7 +124,7 @@ function withoutOwnNumbers(tokens) {
  */
 function vocabularyOf({ entries, synonyms, uncovered }) {
   const headings = entries.flatMap(({ title, asks = [] }) => [title, ...asks]);
-  const subjects = uncovered.flatMap(({ words }) => words);
+  const subjects = uncovered.flatMap(({ words, hints, asks }) => [...words, ...hints, ...asks]);
   const text = [...headings, ...synonyms.flat(), ...subjects].join(" ").toLowerCase();
   /** @type {Map<string, number>} */
   const counts = new Map();

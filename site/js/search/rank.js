@@ -13,6 +13,7 @@ import { snippet } from "./snippet.js";
 /** @import { Query } from "./query.js" */
 
 const MAX_RESULTS = 10;
+const SUGGESTIONS = 6;
 /** How many entries are offered when none is known to answer. */
 const MAX_NEAREST = 3;
 /** A result needs this share of the best one's score. */
@@ -20,7 +21,7 @@ const MIN_SHARE = 0.4;
 /** From this score on, the best entry usually answers the query. */
 const GOOD_SCORE = 0.46;
 /** Beside a subject that the course leaves out, an entry below this score would only mislead. */
-const NEAR_SCORE = 0.33;
+const NEAR_SCORE = 0.3;
 /** A setting or an error that a longer question names has at most this many results above it. */
 const MAX_ABOVE_NAMED = 2;
 
@@ -56,7 +57,7 @@ export class Search {
     /** @private */
     this.names = new Names(index.entries, this.analyzer);
     /** @private */
-    this.coverage = new Coverage(index.uncovered, this.analyzer);
+    this.coverage = new Coverage(index.uncovered, this.analyzer, this.corpus);
   }
 
   /**
@@ -68,9 +69,15 @@ export class Search {
     const ranked = this.rank(query);
     const explaining = this.names.explaining(input);
     const named = this.names.rowOf(input, query);
+    if (query.tokens.length === 0 && explaining.length === 0 && !named) return this.suggestions();
+
     const bestScore = ranked[0]?.score ?? 0;
-    const confidence = explaining.length > 0 || named ? 1 : bestScore;
-    const uncovered = this.coverage.uncovered(query, confidence);
+    const isRecognised = explaining.length > 0 || named !== undefined;
+    const confidence = isRecognised ? 1 : bestScore;
+    const closest = ranked.slice(0, MAX_NEAREST).map((result) => result.closest);
+    const uncovered = this.coverage.named(query)
+      ?? this.coverage.asked(query, isRecognised ? 1 : Math.max(...closest))
+      ?? this.coverage.hinted(query, confidence);
 
     const minScore = uncovered ? NEAR_SCORE : MIN_SHARE * bestScore;
     const matching = ranked.filter(({ score }) => score >= minScore).map(({ entry }) => entry);
@@ -89,12 +96,23 @@ export class Search {
   }
 
   /**
+   * Offers some questions while the box is empty, or has only filler such as "why does".
+   * @private
+   */
+  suggestions() {
+    const questions = this.index.entries.filter(({ kind }) => kind === "question");
+    const found = questions.slice(0, SUGGESTIONS).map((entry) => ({ entry, snippet: [] }));
+    const notice = this.index.messages.suggestions ?? "";
+    return { found, notice, isAnswered: true, uncovered: undefined };
+  }
+
+  /**
    * @private
    * @param {Query} query
    */
   rank(query) {
     return this.corpus.score(query.tokens)
-      .map(({ entry, score }) => ({ entry, score: score * weightOf(entry, query) }))
+      .map((result) => ({ ...result, score: result.score * weightOf(result.entry, query) }))
       .sort((a, b) => b.score - a.score);
   }
 

@@ -7,9 +7,6 @@ import { Search } from "./rank.js";
 
 /** @import { Entry, Index } from "./corpus.js" */
 
-/** How many questions an empty box suggests. */
-const SUGGESTIONS = 6;
-
 /** @type {Map<string, { index: Index, search: Search }>} by language; the single file has both */
 const loaded = new Map();
 
@@ -29,17 +26,14 @@ async function load(lang) {
  * @param {HTMLElement} box
  */
 export async function startSearch(box) {
-  const { index: { entries, messages }, search } = await load(document.documentElement.lang);
+  const { index: { messages }, search } = await load(document.documentElement.lang);
   const [input, status, list] = /** @type {[HTMLInputElement, HTMLElement, HTMLElement]} */ (
     ["input", "[role=status]", "ol"].map((selector) => box.querySelector(selector)));
-  const suggestions = entries.filter(({ kind }) => kind === "question").slice(0, SUGGESTIONS)
-    .map((entry) => ({ entry, snippet: [] }));
   const update = () => {
-    const isEmpty = input.value.trim() === "";
     const { found, notice, isAnswered } = search.find(input.value);
-    status.textContent = isEmpty ? messages.suggestions ?? "" : notice;
-    status.classList.toggle("is-caveat", !isEmpty && !isAnswered);
-    render(list, (isEmpty ? suggestions : found).map(({ entry, snippet }) =>
+    status.textContent = notice;
+    status.classList.toggle("is-caveat", !isAnswered);
+    render(list, found.map(({ entry, snippet }) =>
       resultView(entry, snippet, box.dataset.base ?? "", messages)));
     list.parentElement?.scrollTo(0, 0);
   };

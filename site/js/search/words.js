@@ -66,6 +66,7 @@ const stems = new Map(Object.entries({
   nothing: "nothing",
   setting: "setting",
   settings: "setting",
+  windows: "windows",
 }));
 
 /**

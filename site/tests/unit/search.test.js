@@ -108,6 +108,11 @@ test("a hint names a subject only if no entry matches well", () => {
   assert.equal(uncovered("en", "kafkajs duplicate messages"), undefined);
 });
 
+test("a question in the course's own words can be uncovered", () => {
+  assert.equal(uncovered("en", "how can we remove a consumer group?"), "admin");
+  assert.equal(uncovered("en", "why was my consumer removed from its group?"), undefined);
+});
+
 test("a poor match gets a caveat and the nearest entries, and no claim about its words", () => {
   const { notice, found } = searches.en.find("xylophone trombone bassoon partition");
   assert.equal(notice, `${en.messages.unsure} ${en.messages.nearest}`);
@@ -136,7 +141,7 @@ ciTest("every question finds itself, and is not called uncovered", () => {
 ciTest("no heading or ask is about a subject that is listed as uncovered", () => {
   for (const { title, href, asks = [] } of en.entries.filter((entry) => entry.asks)) {
     const typed = searches.en.analyzer.words([title, ...asks].join(" and "));
-    const subject = searches.en.coverage.uncovered({ typed }, 1);
+    const subject = searches.en.coverage.named({ typed });
     assert.ok(!subject || subject.see.includes(href),
       `${href} covers "${subject?.id}": edit uncovered.json`);
   }
@@ -150,8 +155,9 @@ test("a word is found from its start, and despite a typo", () => {
 });
 
 test("what the course lacks finds nothing, and odd input does no harm", () => {
-  for (const query of ["xylophone", "พิซซ่า", "", "?!", "🙂", "(.*)+["]) {
-    assert.deepEqual(places("en", query), [], query);
+  for (const query of ["xylophone", "พิซซ่า"]) assert.deepEqual(places("en", query), [], query);
+  for (const query of ["", "?!", "🙂", "(.*)+[", "why does my"]) {
+    assert.equal(searches.en.find(query).notice, en.messages.suggestions, query);
   }
   assert.ok(places("en", "lag ".repeat(10_000)).includes("questions#lag"));
 });
