@@ -35,7 +35,7 @@ type SearchEntry struct {
 	Context string   `json:"context,omitempty"` // the page or the subject that it belongs to
 	Text    string   `json:"text"`
 	Names   []string `json:"names,omitempty"`  // what Kafka calls it
-	Hints   []string `json:"hints,omitempty"`  // its translated title, and the names that it explains
+	Hints   []string `json:"hints,omitempty"`  // its translated title, and what it explains
 	Asks    []string `json:"asks,omitempty"`   // other ways to ask for it
 	Logged  []string `json:"logged,omitempty"` // pieces of the clients' messages that it explains
 	Script  string   `json:"script,omitempty"` // of an example
@@ -95,7 +95,8 @@ func (e *edition) WaysOn() (pages []*document) {
 func (e *edition) searchMessages() map[string]string {
 	all := map[string]string{}
 	for key, m := range e.messages.Fields {
-		if name, ok := strings.CutPrefix(key, "page.search."); ok {
+		name, ok := strings.CutPrefix(key, "page.search.")
+		if ok {
 			all[name] = m.Text
 		}
 	}
@@ -121,12 +122,15 @@ func (e *edition) searchEntries(other *edition) []SearchEntry {
 // sectionEntries returns an entry for each heading that has prose under it.
 func (d *document) sectionEntries() (all []SearchEntry) {
 	for _, n := range markdown.Children(d.root) {
-		h, isHeading := n.(*ast.Heading)
-		if dir, ok := n.(*markdown.Directive); ok && dir.Name == "references" {
+		dir, isDirective := n.(*markdown.Directive)
+		if isDirective && dir.Name == "references" {
 			all[len(all)-1].Text = "" // it only introduces the list
 			continue
-		} else if !isHeading {
-			if last := &all[len(all)-1]; !strings.HasSuffix(last.Href, "#questions") { // the quizzes
+		}
+		h, isHeading := n.(*ast.Heading)
+		if !isHeading {
+			last := &all[len(all)-1]
+			if !strings.HasSuffix(last.Href, "#questions") { // the quizzes
 				last.Text += d.searchText(n)
 			}
 			continue
@@ -150,8 +154,9 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 // searchText returns a block's prose. It leaves out quizzes and exercises, since a snippet could
 // show a wrong answer or give the right one away.
 func (d *document) searchText(n ast.Node) (text string) {
-	if dir, ok := n.(*markdown.Directive); ok &&
-		!slices.Contains([]string{"guide", "answer", "note"}, dir.Name) || isChoiceList(n) {
+	dir, isDirective := n.(*markdown.Directive)
+	hasProse := !isDirective || slices.Contains([]string{"guide", "answer", "note"}, dir.Name)
+	if !hasProse || isChoiceList(n) {
 		return ""
 	}
 	switch n.Kind() {
