@@ -35,7 +35,7 @@ test("the scrubber, Back and Next move by events @smoke", async ({ page, site })
   await expect(back).toBeDisabled();
   await scrubber.press("ArrowRight");
   await scrubber.press("ArrowRight");
-  await expect(sentence).toContainText("app sends tea to A");
+  await expect(sentence).toContainText("Producer app sends tea to broker A");
   await expect(scrubber).toHaveAttribute("aria-valuetext", "Event 2 of 11");
   await next.click();
   await expect(sentence).toContainText("A appends tea");

@@ -27,7 +27,7 @@ test("buttons send with a key, and add, freeze and thaw a member", async ({ page
   await press("wait-session");
   await play.fault("thaw", "k1").click();
   await press("commit");
-  await expect(play.sentence).toContainText("The commit of k1 fails");
+  await expect(play.sentence).toContainText("The commit of consumer k1 fails");
   await play.toggle("cooperative").click();
   await expect(play.script).toHaveValue([
     "config partition.assignment.strategy=cooperative-sticky", "topic orders partitions=2",
