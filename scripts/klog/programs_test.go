@@ -4,7 +4,7 @@ package main
 
 import (
 	"context"
-	"encoding/json"
+	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -14,40 +14,55 @@ import (
 	"time"
 
 	"kaenlog/scripts/internal/procgroup"
+	"kaenlog/scripts/site/program"
+	"kaenlog/scripts/site/source"
 )
 
-// lessonProgramsDir has a folder for each program that a lesson shows under "In your code".
-const lessonProgramsDir = "../../site/content/programs"
-
-// programLanguage is an entry of languages.json.
-type programLanguage struct {
-	ID, Client, Run string
-	Files, Setup    []string
+// lessonPrograms is what the lessons offer in one language under "In your code".
+type lessonPrograms struct {
+	program.Language
+	byName map[string]lessonProgram
 }
 
-func (l programLanguage) fileName(program string) string {
-	switch l.ID {
-	case "java":
-		return strings.ToUpper(program[:1]) + program[1:] + ".java"
-	case "python":
-		return program + ".py"
+type lessonProgram struct {
+	program.Variant
+	serve string
+}
+
+// loadLessonPrograms reads the programs as the site's build does, so that the tests run the very
+// files and commands that a reader gets.
+func loadLessonPrograms(t *testing.T, languageID string) lessonPrograms {
+	var errs source.Errors
+	programs, languages := program.Load(os.DirFS("../.."), &errs)
+	if err := errs.Err(); err != nil {
+		t.Fatal(err)
 	}
-	return program + "." + l.ID
-}
-
-func (l programLanguage) runCommand(program string) string {
-	return strings.ReplaceAll(l.Run, "FILE", l.fileName(program))
+	found := lessonPrograms{byName: map[string]lessonProgram{}}
+	for _, language := range languages {
+		if language.ID == languageID {
+			found.Language = language
+		}
+	}
+	for name, p := range programs {
+		for _, variant := range p.Variants {
+			if variant.ID == languageID {
+				found.byName[name] = lessonProgram{variant, p.Serve}
+			}
+		}
+	}
+	if len(found.byName) == 0 {
+		t.Fatalf("%s has no programs in %s", program.Dir, languageID)
+	}
+	return found
 }
 
 func TestLessonProgramsNameTheirCommands(t *testing.T) {
-	for _, language := range programLanguages(t) {
-		for _, program := range clientPrograms(t) {
-			file := language.fileName(program)
-			header, _, _ := strings.Cut(readProgramFile(t, program, file), "\nimport ")
-			serve := strings.TrimSpace(readProgramFile(t, program, "serve.txt"))
-			for _, command := range []string{serve, language.runCommand(program)} {
+	for _, language := range []string{"java", "python", "go"} {
+		for _, p := range loadLessonPrograms(t, language).byName {
+			header, _, _ := strings.Cut(p.Whole, "\nimport ")
+			for _, command := range []string{p.serve, p.Run} {
 				if !strings.Contains(header, command+"\n") {
-					t.Errorf("the header of %s must have the command: %s", file, command)
+					t.Errorf("the header of %s must have the command: %s", p.File, command)
 				}
 			}
 		}
@@ -55,28 +70,30 @@ func TestLessonProgramsNameTheirCommands(t *testing.T) {
 }
 
 func TestLessonProgramsNameTheClientsThatAreTested(t *testing.T) {
-	languages := programLanguages(t)
-	pins := []struct{ language, place, text, pattern string }{
-		{"java", "pom.xml", readProgramFile(t, "pom.xml"), "<version>VERSION</version>"},
-		{"python", "its setup", strings.Join(languages["python"].Setup, "\n"), "==VERSION"},
-		{"go", "its setup", strings.Join(languages["go"].Setup, "\n"), "@vVERSION"},
-		{"go", "go.mod", readProgramFile(t, "../../../go.mod"), "/franz-go vVERSION\n"},
+	java := loadLessonPrograms(t, "java")
+	python := loadLessonPrograms(t, "python")
+	golang := loadLessonPrograms(t, "go")
+	pins := []struct{ client, place, text, pattern string }{
+		{java.Client, "pom.xml", java.Contents["pom.xml"], "<version>VERSION</version>"},
+		{python.Client, "its setup", strings.Join(python.Setup, "\n"), "==VERSION"},
+		{golang.Client, "its setup", strings.Join(golang.Setup, "\n"), "@vVERSION"},
+		{golang.Client, "go.mod", readRootFile(t, "go.mod"), "/franz-go vVERSION\n"},
 	}
 	for _, pin := range pins {
-		client := languages[pin.language].Client
-		_, version, _ := strings.Cut(client, " ")
+		_, version, _ := strings.Cut(pin.client, " ")
 		if !strings.Contains(pin.text, strings.ReplaceAll(pin.pattern, "VERSION", version)) {
-			t.Errorf("languages.json names %s, but %s has another version", client, pin.place)
+			t.Errorf("languages.json names %s, but %s has another version", pin.client, pin.place)
 		}
 	}
 }
 
 func TestLessonProgramsRunInGo_CI(t *testing.T) {
-	language := programLanguages(t)["go"]
+	language := loadLessonPrograms(t, "go")
 	if testing.Short() {
 		// A reader's setup needs the network. The repository's module has the same client.
 		language.Setup = nil
-		language.Files = []string{"../../../go.mod", "../../../go.sum"}
+		language.Contents["go.mod"] = readRootFile(t, "go.mod")
+		language.Contents["go.sum"] = readRootFile(t, "go.sum")
 	}
 	runLessonPrograms(t, language, setUpReaderFolder(t, language))
 }
@@ -85,7 +102,7 @@ func TestLessonProgramsRunInPython(t *testing.T) {
 	if os.Getenv("KLOG_TEST_CLIENTS") == "" {
 		t.Skip("run: go run ./scripts/ci -all -only tools,programs")
 	}
-	language := programLanguages(t)["python"]
+	language := loadLessonPrograms(t, "python")
 	runLessonPrograms(t, language, setUpReaderFolder(t, language))
 }
 
@@ -93,27 +110,23 @@ func TestLessonProgramsRunInJava(t *testing.T) {
 	if !allClients() {
 		t.Skip("run: go run ./scripts/ci kafka -only java,programs")
 	}
-	language := programLanguages(t)["java"]
+	language := loadLessonPrograms(t, "java")
 	dir := setUpReaderFolder(t, language)
 	runAsReader(t, dir, `javac --release 17 -Xlint -Werror -cp "target/dependency/*" -d lint *.java`)
 	runLessonPrograms(t, language, dir)
 }
 
 // setUpReaderFolder returns a new folder with a language's client and all of its programs.
-func setUpReaderFolder(t *testing.T, language programLanguage) string {
+func setUpReaderFolder(t *testing.T, language lessonPrograms) string {
+	downloads := maps.Clone(language.Contents)
+	for _, p := range language.byName {
+		downloads[p.File] = p.Whole
+	}
 	dir := t.TempDir()
-	download := func(path string) {
-		text := readProgramFile(t, path)
-		err := os.WriteFile(filepath.Join(dir, filepath.Base(path)), []byte(text), 0o644)
-		if err != nil {
+	for name, text := range downloads {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
-	}
-	for _, file := range language.Files {
-		download(file)
-	}
-	for _, program := range clientPrograms(t) {
-		download(filepath.Join(program, language.fileName(program)))
 	}
 	for _, command := range language.Setup {
 		runAsReader(t, dir, command)
@@ -121,22 +134,20 @@ func setUpReaderFolder(t *testing.T, language programLanguage) string {
 	return dir
 }
 
-func runLessonPrograms(t *testing.T, language programLanguage, dir string) {
-	for _, program := range clientPrograms(t) {
-		t.Run(program, func(t *testing.T) {
+func runLessonPrograms(t *testing.T, language lessonPrograms, dir string) {
+	for name, p := range language.byName {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			flags, isServe := strings.CutPrefix(readProgramFile(t, program, "serve.txt"), "klog serve")
+			flags, isServe := strings.CutPrefix(p.serve, "klog serve")
 			if !isServe {
 				t.Fatal("serve.txt must start with klog serve")
 			}
 			broker := serveBroker(t, strings.Fields(flags)...)
-			command := language.runCommand(program)
-			stdout, stderr := runAsReader(t, dir, command, "BOOTSTRAP_SERVERS="+broker.addr)
+			stdout, stderr := runAsReader(t, dir, p.Run, "BOOTSTRAP_SERVERS="+broker.addr)
 			brokerLines := broker.stop(t)
 
-			want := programOutput(t, program, language)
-			if stdout != want {
-				t.Errorf("the program printed:\n%s\nbut its output file has:\n%s", stdout, want)
+			if stdout != p.Output {
+				t.Errorf("the program printed:\n%s\nbut its output file has:\n%s", stdout, p.Output)
 			}
 			for line := range strings.Lines(stderr) {
 				// The JVM says so when the machine gives it options in JAVA_TOOL_OPTIONS or the like.
@@ -144,7 +155,7 @@ func runLessonPrograms(t *testing.T, language programLanguage, dir string) {
 					t.Errorf("the program printed on standard error: %s", line)
 				}
 			}
-			checkBrokerClaims(t, program, brokerLines)
+			checkBrokerClaims(t, name, brokerLines)
 			if t.Failed() {
 				t.Logf("the broker printed:\n%s", brokerLines)
 			}
@@ -172,44 +183,9 @@ func runAsReader(t *testing.T, dir, command string, env ...string) (stdout, stde
 	return output.String(), errorOutput.String()
 }
 
-func programOutput(t *testing.T, program string, language programLanguage) string {
-	own := "output." + language.ID + ".txt"
-	_, err := os.Stat(filepath.Join(lessonProgramsDir, program, own))
-	if err == nil {
-		return readProgramFile(t, program, own)
-	}
-	return readProgramFile(t, program, "output.txt")
-}
-
-// clientPrograms lists the folders that have a serve.txt. The other folders have shell commands.
-func clientPrograms(t *testing.T) []string {
-	paths, err := filepath.Glob(filepath.Join(lessonProgramsDir, "*", "serve.txt"))
-	if err != nil || len(paths) == 0 {
-		t.Fatalf("no programs in %s: %v", lessonProgramsDir, err)
-	}
-	var programs []string
-	for _, path := range paths {
-		programs = append(programs, filepath.Base(filepath.Dir(path)))
-	}
-	return programs
-}
-
-func programLanguages(t *testing.T) map[string]programLanguage {
-	var list []programLanguage
-	err := json.Unmarshal([]byte(readProgramFile(t, "languages.json")), &list)
-	if err != nil {
-		t.Fatal(err)
-	}
-	byID := map[string]programLanguage{}
-	for _, language := range list {
-		byID[language.ID] = language
-	}
-	return byID
-}
-
-func readProgramFile(t *testing.T, path ...string) string {
+func readRootFile(t *testing.T, name string) string {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join(lessonProgramsDir, filepath.Join(path...)))
+	data, err := os.ReadFile(filepath.Join("../..", name))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,5 +1,5 @@
-// Package excerpt extracts and highlights the code that lessons show: the lines between the
-// comments "//lesson:begin NAME" and "//lesson:end NAME".
+// Package excerpt extracts the code that lessons show: the lines between the comments
+// "//lesson:begin NAME" and "//lesson:end NAME".
 package excerpt
 
 import (

@@ -8,7 +8,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	east "github.com/yuin/goldmark/extension/ast"
 
-	"kaenlog/scripts/site/excerpt"
+	"kaenlog/scripts/site/highlight"
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/source"
 )
@@ -193,7 +193,7 @@ func (l *layout) excerpt(n ast.Node, name string) template.HTML {
 		return ""
 	}
 	l.used[x.Pos] = true
-	code, err := excerpt.Highlight(x.File, x.Code)
+	code, err := highlight.HTML(x.File, x.Code)
 	if err != nil {
 		l.errorf(n, "%v", err)
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 
 	"kaenlog/scripts/site/excerpt"
+	"kaenlog/scripts/site/highlight"
 	"kaenlog/scripts/site/markdown"
 	"kaenlog/scripts/site/program"
 )
@@ -77,7 +78,7 @@ func (l *layout) programTab(v program.Variant, caption ast.Node) programTab {
 		SetupHref: l.href(mention{l.pos(caption), setupPage + "#" + v.ID}),
 	}
 	for _, line := range v.Lines {
-		html, err := excerpt.Highlight(v.File, line.Text+"\n")
+		html, err := highlight.HTML(v.File, line.Text+"\n")
 		if err != nil {
 			l.errorf(caption, "%v", err)
 		}

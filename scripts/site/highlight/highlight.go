@@ -1,4 +1,5 @@
-package excerpt
+// Package highlight colours the code that lessons show.
+package highlight
 
 import (
 	"fmt"
@@ -24,8 +25,8 @@ var classes = []struct {
 	{chroma.Comment, "c"},
 }
 
-// Highlight returns code as HTML, with its tokens in spans. The file's extension is its language.
-func Highlight(file, code string) (template.HTML, error) {
+// HTML returns code as HTML, with its tokens in spans. The file's extension is its language.
+func HTML(file, code string) (template.HTML, error) {
 	lexer := lexers.Get(strings.TrimPrefix(path.Ext(file), "."))
 	if lexer == nil {
 		return "", fmt.Errorf("cannot highlight %q: unknown language", file)
