@@ -89,7 +89,7 @@ func (l *layout) directive(n *markdown.Directive) {
 	case "exercise":
 		l.add(n, l.exercise(n))
 	case "code":
-		l.add(n, block{html: l.program(n)})
+		l.add(n, block{html: l.program(n), isProgram: true})
 	case "setup":
 		l.add(n, block{html: l.languageSetup(n)})
 	case "inspector":

@@ -74,7 +74,7 @@ func withPrefix(messages map[string]string, prefixes []string) map[string]string
 func (v *pageView) content() string {
 	var html strings.Builder
 	for _, p := range v.Parts {
-		html.WriteString(string(p.Prose + p.Exhibits + p.Steps + p.After))
+		html.WriteString(string(p.Prose + p.Exhibits + p.Steps + p.After + p.Program))
 	}
 	return html.String()
 }

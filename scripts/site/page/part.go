@@ -11,6 +11,7 @@ type block struct {
 	html        template.HTML
 	level       int // of a heading
 	isParagraph bool
+	isProgram   bool // "In your code"
 	wide        bool
 	folds       bool // an h2 after ":::deeper"
 
@@ -31,6 +32,7 @@ const (
 type part struct {
 	Prose, Exhibits, Steps, After template.HTML
 	Summary                       template.HTML // its h2, if that folds the section
+	Program                       template.HTML // "In your code", if that ends a part with steps
 
 	level           int // of the h1 or h2 that it starts with; 0 for neither
 	wide, hasPlayer bool
@@ -47,6 +49,9 @@ func (p *part) Classes() string {
 	}
 	if p.Steps != "" {
 		classes += " has-steps"
+	}
+	if p.Program != "" {
+		classes += " has-program"
 	}
 	if p.wide {
 		classes += " wide"
@@ -106,7 +111,7 @@ func newPart(blocks []block) *part {
 	if blocks[0].level <= 2 {
 		p.level = blocks[0].level
 	}
-	for _, b := range blocks {
+	for i, b := range blocks {
 		p.wide = p.wide || b.wide
 		switch {
 		case b.folds:
@@ -114,6 +119,8 @@ func newPart(blocks []block) *part {
 		case b.kind == player, b.kind != prose && !p.hasPlayer:
 			p.Exhibits += b.html
 			p.Steps, p.After = b.steps, b.footnote
+		case b.isProgram && p.Steps != "" && i == len(blocks)-1:
+			p.Program = b.html
 		case p.Exhibits != "":
 			p.After += b.html
 		default:

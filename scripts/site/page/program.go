@@ -66,8 +66,13 @@ func (l *layout) program(n *markdown.Directive) template.HTML {
 	}
 	id := "code-" + n.Arg
 	l.addID(n, id)
-	about := l.html(sections[1]...)
-	return l.execute("program", fields{"ID": id, "Serve": p.Serve, "Tabs": tabs, "About": about})
+	return l.execute("program", fields{
+		"ID":       id,
+		"Serve":    p.Serve,
+		"Tabs":     tabs,
+		"About":    l.html(sections[1]...),
+		"HelpHref": l.href(mention{l.pos(n), setupPage + "#other-output"}),
+	})
 }
 
 func (l *layout) programTab(v program.Variant, caption ast.Node) programTab {

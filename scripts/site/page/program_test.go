@@ -33,6 +33,8 @@ description: How to run a program
 ## Go {#go}
 
 :::setup go
+
+## Help {#other-output}
 `
 
 const teaProgram = `// 100% "ชา" #1 + a?

@@ -43,6 +43,16 @@ test("the boxes of one lesson change their language together", async ({ page, si
   await expect(page.getByRole("group", { name: "Go", exact: true })).toHaveCount(2);
 });
 
+test("on a phone the picture does not cover the code", async ({ page, site }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`${site.url}en/07-idem.html`);
+  const picture = page.locator("klog-playground [part=picture]").first();
+  await expect(picture).toBeInViewport();
+  await boxOn(page).evaluate((box) => box.scrollIntoView());
+  await expect(boxOn(page)).toBeInViewport({ ratio: 0.99 });
+  await expect(picture).not.toBeInViewport();
+});
+
 test("the whole program downloads, and the open box is accessible", async ({ page, site }) => {
   await page.goto(`${site.url}en/primer.html`);
   await expectDownload(page);

@@ -38,7 +38,6 @@ def send(order: str, acks: str) -> None:
     # lesson:mark
     config["acks"] = acks
     # lesson:end acks
-    config["log_level"] = 2  # only for this demo: hide the log lines about closed connections
     with Producer(config) as till:
         till.list_topics("orders", timeout=15)  # fails if no broker is running
         # lesson:begin acks
@@ -48,7 +47,11 @@ def send(order: str, acks: str) -> None:
 
 
 def till_config() -> dict[str, Any]:
-    return {"bootstrap.servers": BROKERS, "client.id": "till"}
+    return {
+        "bootstrap.servers": BROKERS,
+        "client.id": "till",
+        "log_level": 2,  # only for this demo: hide the log line for each failed connection
+    }
 
 
 if __name__ == "__main__":

@@ -65,7 +65,11 @@ def text(record: Message) -> str:
 
 
 def till_config() -> dict[str, Any]:
-    return {"bootstrap.servers": BROKERS, "client.id": "till"}
+    return {
+        "bootstrap.servers": BROKERS,
+        "client.id": "till",
+        "log_level": 2,  # only for this demo: hide the log line for each failed connection
+    }
 
 
 def consumer_config(name: str) -> dict[str, Any]:

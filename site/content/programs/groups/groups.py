@@ -74,6 +74,7 @@ def consumer_config(name: str) -> dict[str, Any]:
         "bootstrap.servers": BROKERS,
         "client.id": name,
         "auto.offset.reset": "earliest",  # a new reader starts at the oldest record
+        "log_level": 2,  # only for this demo: hide the log line for each failed connection
     }
 
 

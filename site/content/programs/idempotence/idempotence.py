@@ -37,7 +37,6 @@ def run_till(orders: list[str], idempotent: bool) -> None:
     # lesson:mark
     config["enable.idempotence"] = idempotent
     # lesson:end idempotence
-    config["log_level"] = 2  # only for this demo: hide the log lines about closed connections
     with Producer(config) as till:
         till.list_topics("orders", timeout=15)  # fails if no broker is running
         # Waiting for each ack gives each order a request of its own.
@@ -73,7 +72,11 @@ def text(record: Message) -> str:
 
 
 def till_config() -> dict[str, Any]:
-    return {"bootstrap.servers": BROKERS, "client.id": "till"}
+    return {
+        "bootstrap.servers": BROKERS,
+        "client.id": "till",
+        "log_level": 2,  # only for this demo: hide the log line for each failed connection
+    }
 
 
 def consumer_config(name: str) -> dict[str, Any]:

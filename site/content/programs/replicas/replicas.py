@@ -50,7 +50,11 @@ def report(error: KafkaError | None, record: Message) -> None:
 
 
 def till_config() -> dict[str, Any]:
-    return {"bootstrap.servers": BROKERS, "client.id": "till"}
+    return {
+        "bootstrap.servers": BROKERS,
+        "client.id": "till",
+        "log_level": 2,  # only for this demo: hide the log line for each failed connection
+    }
 
 
 if __name__ == "__main__":

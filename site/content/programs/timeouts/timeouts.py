@@ -20,7 +20,6 @@ BROKERS = os.environ.get("BOOTSTRAP_SERVERS", "127.0.0.1:9092")
 
 def main() -> None:
     config = till_config()
-    config["log_level"] = 2  # only for this demo: hide the log lines about timeouts
     # lesson:begin timeouts
     config["enable.idempotence"] = True
     # lesson:mark
@@ -73,7 +72,11 @@ def text(record: Message) -> str:
 
 
 def till_config() -> dict[str, Any]:
-    return {"bootstrap.servers": BROKERS, "client.id": "till"}
+    return {
+        "bootstrap.servers": BROKERS,
+        "client.id": "till",
+        "log_level": 2,  # only for this demo: hide the log line for each failed connection
+    }
 
 
 def consumer_config(name: str) -> dict[str, Any]:
