@@ -115,6 +115,7 @@ func (e *edition) searchEntries(other *edition) []SearchEntry {
 			s.Hints = slices.Concat(s.Hints, []string{translated[s.Href]}, explained[s.Href])
 			all = append(all, s)
 		}
+		all = append(all, e.pages[name].codeEntries()...)
 	}
 	return slices.Concat(all, names, e.exampleEntries(other))
 }
@@ -149,6 +150,32 @@ func (d *document) sectionEntries() (all []SearchEntry) {
 		all[i].Text = strings.Join(strings.Fields(all[i].Text), " ")
 	}
 	return slices.DeleteFunc(all, func(s SearchEntry) bool { return s.Text == "" })
+}
+
+// codeEntries returns an entry for each "In your code" box, named after the heading above it.
+func (d *document) codeEntries() (all []SearchEntry) {
+	heading := ""
+	for _, n := range markdown.Children(d.root) {
+		if n.Kind() == ast.KindHeading {
+			heading = markdown.PlainText(n, d.src)
+		}
+		box, isDirective := n.(*markdown.Directive)
+		if !isDirective || box.Name != "code" {
+			continue
+		}
+		entry := SearchEntry{
+			Kind:    "code",
+			Href:    d.Name + ".html#code-" + box.Arg,
+			Title:   heading,
+			Context: d.Heading,
+		}
+		// The rest of the box tells what the program prints, which may give a guess away.
+		for _, captions := range splitAtRules(box)[0] {
+			entry.Text += d.searchText(captions)
+		}
+		all = append(all, entry)
+	}
+	return all
 }
 
 // searchText returns a block's prose. It leaves out quizzes and exercises, since a snippet could

@@ -17,18 +17,20 @@ type SearchWords struct {
 	Aliases  [][]string `json:"aliases"`  // a name in Java, and then other clients' names for it
 	Defining []string   `json:"defining"` // phrases that ask for a definition
 	Ignored  []string   `json:"ignored"`
-	Common   []string   `json:"common"` // words that count little
-	Clients  []string   `json:"clients"`
+	Common   []string   `json:"common"`  // words that count little
+	Clients  []string   `json:"clients"` // those that the lessons have code for
 }
 
 // SearchSubject is a subject that the course leaves out. See site/js/search/coverage.js.
 type SearchSubject struct {
-	ID    string   `json:"id"`
-	Name  string   `json:"name"`
-	Words []string `json:"words"`
-	Hints []string `json:"hints"`
-	Asks  []string `json:"asks"`
-	See   []string `json:"see"`
+	ID        string   `json:"id"`
+	Name      string   `json:"name"`
+	Words     []string `json:"words"`
+	Except    []string `json:"except"`
+	Platforms []string `json:"platforms"`
+	Hints     []string `json:"hints"`
+	Asks      []string `json:"asks"`
+	See       []string `json:"see"`
 }
 
 // loadSearchWords reads words.json. The spellings that the glossary rules out are synonyms too.
@@ -71,17 +73,20 @@ func (c *course) phrasesByEntry(name string, entries []SearchEntry) map[*SearchE
 // loadUncovered reads uncovered.json, and names its subjects in one language.
 func (c *course) loadUncovered(lang string, entries []SearchEntry) []SearchSubject {
 	file := source.ReadObject(c.repo, searchDir+"uncovered.json", c.errs)
+	lists := []string{"words", "except", "platforms", "hints", "asks", "see"}
 	subjects := []SearchSubject{}
 	for _, id := range file.Keys {
 		node := file.Fields[id]
-		node.CheckFields(Languages(), nil, []string{"words", "hints", "asks", "see"}, c.errs)
+		node.CheckFields(Languages(), nil, lists, c.errs)
 		subject := SearchSubject{
-			ID:    id,
-			Name:  node.Get(lang),
-			Words: phrases(node.Fields["words"]),
-			Hints: phrases(node.Fields["hints"]),
-			Asks:  phrases(node.Fields["asks"]),
-			See:   []string{},
+			ID:        id,
+			Name:      node.Get(lang),
+			Words:     phrases(node.Fields["words"]),
+			Except:    phrases(node.Fields["except"]),
+			Platforms: phrases(node.Fields["platforms"]),
+			Hints:     phrases(node.Fields["hints"]),
+			Asks:      phrases(node.Fields["asks"]),
+			See:       []string{},
 		}
 		for _, place := range items(node.Fields["see"]) {
 			entry := c.entryAt(entries, place, node.Pos)

@@ -51,6 +51,10 @@ const COMMON_WEIGHT = 1.4;
 const RARITY_DAMPING = 3;
 /** The part of a score that comes from the closest phrasing. The rest comes from BM25F. */
 const PHRASING_SHARE = 0.5;
+/** The weight of a query of about four terms. No entry has all the terms of a much longer one. */
+const USUAL_QUERY_WEIGHT = 12;
+/** The exponent by which the scores of a longer query are raised. */
+const LENGTH_ALLOWANCE = 0.35;
 
 export class Corpus {
   /**
@@ -91,6 +95,14 @@ export class Corpus {
   }
 
   /**
+   * Tells whether a query has only words that any question may have.
+   * @param {Token[]} tokens
+   */
+  isVague(tokens) {
+    return tokens.every(({ term }) => this.weigh([term]) <= COMMON_WEIGHT);
+  }
+
+  /**
    * Scores the entries that have any of a query's terms. A perfect match scores about 1.
    * @param {Token[]} tokens
    */
@@ -105,10 +117,11 @@ export class Corpus {
         increase(bm25, entry, weight * frequency / (frequency + SATURATION));
       }
     }
+    const allowance = Math.max(1, queryWeight / USUAL_QUERY_WEIGHT) ** LENGTH_ALLOWANCE;
     return Array.from(bm25, ([entry, total]) => {
       const closest = this.closest(query, this.phrasings.get(entry) ?? []);
       const score = PHRASING_SHARE * closest + (1 - PHRASING_SHARE) * total / queryWeight;
-      return { entry, score, closest };
+      return { entry, score: score * allowance, closest };
     });
   }
 

@@ -13,12 +13,14 @@ import { Phrases } from "./phrases.js";
  * @property {string} id
  * @property {string} name in the page's language
  * @property {string[]} words that always mean this subject
+ * @property {string[]} except longer phrases in which those words mean something else
+ * @property {string[]} platforms that may only say where a question about Kafka arose
  * @property {string[]} hints that mean it only if no entry matches well
  * @property {string[]} asks questions about it that are made of the course's own words
  * @property {string[]} see the links of the entries that touch on it
  */
 
-/** The subject that a client's name, or a name from its API, hints at. */
+/** The subject that a name from an API hints at. */
 const LIBRARY = "library";
 /** An entry with this score is better evidence than a hint. */
 const OVERRULES_HINT = 0.52;
@@ -44,10 +46,14 @@ export class Coverage {
     /** @private @type {Phrases<Subject>} */
     this.hints = new Phrases();
     /** @private @type {Phrases<Subject>} */
+    this.platforms = new Phrases();
+    /** @private @type {Phrases<Subject | null>} an exception has no subject */
     this.words = new Phrases();
     for (const subject of subjects) {
       for (const hint of subject.hints) this.hints.add(analyzer.words(hint), subject);
       for (const word of subject.words) this.words.add(unstemmed(analyzer.words(word)), subject);
+      for (const phrase of subject.except) this.words.add(unstemmed(analyzer.words(phrase)), null);
+      for (const name of subject.platforms) this.platforms.add(analyzer.words(name), subject);
     }
   }
 
@@ -61,9 +67,18 @@ export class Coverage {
   }
 
   /**
+   * Returns the first subject that the query names a platform of.
+   * @param {Query} query
+   */
+  platform(query) {
+    const found = this.platforms.findAll(query.typed);
+    return this.subjects.find((subject) => found.includes(subject));
+  }
+
+  /**
    * Returns the subject with an ask that is closer to the query than the course's answers are.
    * @param {Query} query
-   * @param {number} closestAnswer the best similarity to an entry's title or ask
+   * @param {number} closestAnswer the best score or similarity of an entry
    */
   asked(query, closestAnswer) {
     const phrasing = phrasingOf(query.tokens);
@@ -84,9 +99,12 @@ export class Coverage {
    * @param {number} confidence the score of the best entry
    */
   hinted(query, confidence) {
+    const platform = this.platform(query);
+    if (platform && this.corpus.isVague(query.tokens)) return platform;
     if (confidence >= OVERRULES_HINT) return undefined;
     const hinted = this.hints.findAll(query.typed).map(({ id }) => id);
-    if (query.namesLibrary) hinted.push(LIBRARY);
+    if (platform) hinted.push(platform.id);
+    if (query.hasApiName) hinted.push(LIBRARY);
     const first = this.subjects.find(({ id }) => hinted.includes(id));
     const isOverruled = first?.id === LIBRARY && confidence >= OVERRULES_LIBRARY;
     return isOverruled ? undefined : first;

@@ -10,17 +10,18 @@ import { distance, respell, stem } from "./words.js";
 /**
  * @typedef {object} Query
  * @property {Word[]} typed every word, as it was typed
- * @property {Word[]} words without noise and clients' names, and with Java's names for things
+ * @property {Word[]} words without noise, clients and platforms, and with Java's names for things
  * @property {Token[]} tokens of those words
  * @property {boolean} asksForDefinition
- * @property {boolean} namesLibrary it has a client's name, or what looks like a name from an API
+ * @property {boolean} asksForCode it asks for an example, or names a client of the lessons
+ * @property {boolean} hasApiName it has what looks like a name from a library's API
  */
 
 /** Bounds the time that a pasted stack trace takes. */
 const MAX_LENGTH = 400;
 
 const NOISE = [
-  /^\s*(?:\[[^\]]{0,24}\]\s*)+(?=\S)/g, // tags, such as [Question]
+  /^\s*(?:\[[^\]]{0,40}\]\s*)+(?=\S)/g, // tags, such as [Question]
   /\bhttps?:\S+/g,
   /\bat [\w.$]+\([^)]*\)/g, // a frame of a stack trace
   /\b(?:org|com|java|io)\.(?:[a-z]+\.)+/g, // a Java package
@@ -35,6 +36,9 @@ const MAX_DEFINED_TERMS = 2;
 /** A shorter unknown word is more often another word than a typo: ACLs are not acks. */
 const MIN_TYPO_LENGTH = 5;
 const MIN_LENGTH_FOR_TWO_TYPOS = 10;
+/** @type {Word[]} replaces the name of a client that the lessons have code for */
+const CLIENT = [];
+const EXAMPLE = stem("example");
 
 export class QueryReader {
   /**
@@ -51,9 +55,11 @@ export class QueryReader {
     this.defining = index.defining;
     /** @private */
     this.vocabulary = vocabularyOf(index);
-    /** @private @type {Phrases<Word[]>} a client's name is replaced by no words */
+    /** @private @type {Phrases<Word[]>} a client or a platform is replaced by no words */
     this.replacements = new Phrases();
-    for (const client of index.clients) this.replacements.add(analyzer.words(client), []);
+    const platforms = index.uncovered.flatMap((subject) => subject.platforms);
+    for (const name of platforms) this.replacements.add(analyzer.words(name), []);
+    for (const name of index.clients) this.replacements.add(analyzer.words(name), CLIENT);
     for (const [name = "", ...aliases] of index.aliases) {
       const javaName = analyzer.words(name);
       for (const alias of aliases) this.replacements.add(analyzer.words(alias), javaName);
@@ -73,13 +79,15 @@ export class QueryReader {
     const typed = this.analyzer.words(text);
     const tokens = withoutOwnNumbers(this.analyzer.tokens(words));
     const isDefining = this.defining.some((phrase) => text.toLowerCase().includes(phrase));
+    const namesClient = parts.some(({ value }) => value === CLIENT);
     return {
       typed,
       words,
       // A client's name or a number is looked up if the query has nothing else.
       tokens: tokens.length > 0 ? tokens : this.analyzer.tokens(typed),
       asksForDefinition: isDefining && tokens.length <= MAX_DEFINED_TERMS,
-      namesLibrary: API_NAME.test(cleaned) || parts.some(({ value }) => value?.length === 0),
+      asksForCode: namesClient || tokens.some(({ term }) => term === EXAMPLE),
+      hasApiName: API_NAME.test(cleaned),
     };
   }
 
@@ -124,7 +132,8 @@ function withoutOwnNumbers(tokens) {
  */
 function vocabularyOf({ entries, synonyms, uncovered }) {
   const headings = entries.flatMap(({ title, asks = [] }) => [title, ...asks]);
-  const subjects = uncovered.flatMap(({ words, hints, asks }) => [...words, ...hints, ...asks]);
+  const subjects = uncovered.flatMap(({ words, platforms, hints, asks }) =>
+    [...words, ...platforms, ...hints, ...asks]);
   const text = [...headings, ...synonyms.flat(), ...subjects].join(" ").toLowerCase();
   /** @type {Map<string, number>} */
   const counts = new Map();

@@ -30,6 +30,7 @@ const KIND_WEIGHT = {
   question: 1,
   page: 0.92,
   section: 0.92,
+  code: 0.7,
   term: 0.7,
   setting: 0.65,
   error: 0.6,
@@ -40,6 +41,8 @@ const KIND_WEIGHT = {
 };
 /** For a term of the glossary, when the query is that term or asks what something is. */
 const DEFINITION_WEIGHT = 1.05;
+/** For example code, when the query asks for code. */
+const CODE_WEIGHT = 1.1;
 /** For a section that has no asks, such as an exercise or a detail of this site. */
 const UNASKED_WEIGHT = 0.72;
 
@@ -76,7 +79,7 @@ export class Search {
     const confidence = isRecognised ? 1 : bestScore;
     const closest = ranked.slice(0, MAX_NEAREST).map((result) => result.closest);
     const uncovered = this.coverage.named(query)
-      ?? this.coverage.asked(query, isRecognised ? 1 : Math.max(...closest))
+      ?? this.coverage.asked(query, Math.max(confidence, ...closest))
       ?? this.coverage.hinted(query, confidence);
 
     const minScore = uncovered ? NEAR_SCORE : MIN_SHARE * bestScore;
@@ -91,7 +94,7 @@ export class Search {
     const isAnswered = confidence >= GOOD_SCORE && !uncovered;
     const shown = [...new Set(entries)].slice(0, isAnswered ? MAX_RESULTS : MAX_NEAREST);
     const found = shown.map((entry) => ({ entry, snippet: snippet(entry, query, this.analyzer) }));
-    const notice = this.notice(found.length, isAnswered, uncovered);
+    const notice = this.notice(found.length, isAnswered, uncovered, this.coverage.platform(query));
     return { found, notice, isAnswered, uncovered };
   }
 
@@ -121,8 +124,9 @@ export class Search {
    * @param {number} count of the results
    * @param {boolean} isAnswered
    * @param {Subject | undefined} uncovered
+   * @param {Subject | undefined} platform
    */
-  notice(count, isAnswered, uncovered) {
+  notice(count, isAnswered, uncovered, platform) {
     const message = (/** @type {string} */ key) => this.index.messages[key] ?? "";
     if (uncovered) {
       const sentence = message("uncovered").replace("{subject}", uncovered.name);
@@ -130,6 +134,7 @@ export class Search {
     }
     if (count === 0) return message("none");
     if (!isAnswered) return `${message("unsure")} ${message("nearest")}`;
+    if (platform) return message("general").replace("{subject}", platform.name);
     return message(count === 1 ? "one" : "many").replace("{count}", String(count));
   }
 }
@@ -145,6 +150,7 @@ function weightOf({ kind, title, asks }, query) {
     const isWholeQuery = typed === name || typed === `${name}s`;
     if (isWholeQuery || query.asksForDefinition) return DEFINITION_WEIGHT;
   }
+  if (kind === "code" && query.asksForCode) return CODE_WEIGHT;
   if (kind === "section" && !asks) return UNASKED_WEIGHT;
   return KIND_WEIGHT[kind] ?? 1;
 }

@@ -109,7 +109,7 @@ test("a hint names a subject only if no entry matches well", () => {
 });
 
 test("a question in the course's own words can be uncovered", () => {
-  assert.equal(uncovered("en", "how can we remove a consumer group?"), "admin");
+  assert.equal(uncovered("en", "how can we remove one of our brokers?"), "operations");
   assert.equal(uncovered("en", "why was my consumer removed from its group?"), undefined);
 });
 
