@@ -8,7 +8,7 @@ import { violations } from "../support/axe.js";
 import { test } from "../support/disk.js";
 import { download } from "../support/download.js";
 
-const boxOn = (page) => page.getByRole("region", { name: /In your|ใน code/ }).first();
+const boxOn = (page) => page.getByRole("group", { name: /In your|ใน code/ }).first();
 const tab = (page, name) => boxOn(page).getByRole("radio", { name });
 const excerpt = (page, name) => boxOn(page).getByRole("group", { name, exact: true });
 
