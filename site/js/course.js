@@ -115,6 +115,15 @@ export function startPage({ tools = [], single } = {}) {
     ["main", enableStickyColumns],
     ["main", openForPrint],
   ];
+  enableParts(parts, page);
+  data.scripts = "allowed"; // see scripts-allowed.js
+}
+
+/**
+ * @param {Part[]} parts
+ * @param {Page} page
+ */
+function enableParts(parts, page) {
   for (const [selector, enable] of parts) {
     for (const element of all(selector)) {
       try {
@@ -124,7 +133,6 @@ export function startPage({ tools = [], single } = {}) {
       }
     }
   }
-  data.scripts = "allowed"; // see scripts-allowed.js
 }
 
 /**

@@ -46,6 +46,7 @@ func TestPagesObeyAStrictPolicy(t *testing.T) {
 			continue
 		}
 		page = bytes.ReplaceAll(page, []byte(`<a href="https://github.com/apache/kafka/blob/`), nil)
+		page = bytes.ReplaceAll(page, []byte(`href="data:application/octet-stream,`), nil) // a download
 		for what, re := range forbidden {
 			if m := re.Find(page); m != nil {
 				t.Errorf("%s has %s: %s", name, what, m)

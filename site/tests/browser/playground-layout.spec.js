@@ -57,7 +57,9 @@ test("on a phone the stage stays above the steps, and hides neither focus nor an
   expect(await play.output.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
 
   await play.step("A comes back").focus();
-  for (const name of ["Send soup", "Unplug broker A, elect broker B", "Send rice", "B fetches", "Send tea"]) {
+  const labels = ["Send soup", "Unplug broker A, elect broker B", "Send rice", "Broker B fetches",
+    "Send tea"];
+  for (const name of labels) {
     await page.keyboard.press("Shift+Tab");
     await expect(play.step(name)).toBeFocused();
     await expect.poll(() => gapTo(play.step(name))).toBeGreaterThanOrEqual(0);
