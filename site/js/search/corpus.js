@@ -45,6 +45,8 @@ const LENGTH_DISCOUNT = 0.5;
 const DETAIL_WEIGHT = 0.25;
 /** The weight of a term that no title or ask has. Such a word is rare here only by chance. */
 const INCIDENTAL_WEIGHT = 3;
+/** For all such terms together: the story around a question does not make its answer worse. */
+const MAX_INCIDENTAL_WEIGHT = 6;
 /** The weight of a word that any question may have, such as "message". */
 const COMMON_WEIGHT = 1.4;
 /** Keeps a term of one entry from weighing much more than a term of three. */
@@ -156,7 +158,9 @@ export class Corpus {
    * @param {Iterable<string>} terms
    */
   weigh(terms) {
-    return sum(terms, (term) => this.weights.get(term) ?? INCIDENTAL_WEIGHT);
+    const incidental = sum(terms, (term) => this.weights.has(term) ? 0 : INCIDENTAL_WEIGHT);
+    const known = sum(terms, (term) => this.weights.get(term) ?? 0);
+    return known + Math.min(incidental, MAX_INCIDENTAL_WEIGHT);
   }
 
   /**

@@ -55,7 +55,8 @@ for (const lang of ["en", "th"]) {
     }
     assert.equal(places(lang, "how do I use Kafka Connect?")[0], "questions#ecosystem");
     for (const query of ["kafka connection refused", "cannot connect to kafka", "ISR", "tomstone",
-      "I am losing messages", "RecordTooLargeException at com.acme.Xylophone"]) {
+      "Kafka connect timeout", "I am losing messages",
+      "RecordTooLargeException at com.acme.Xylophone"]) {
       assert.equal(uncovered(lang, query), undefined, query);
     }
   });
@@ -106,6 +107,37 @@ test("a hint names a subject only if no entry matches well", () => {
   assert.equal(uncovered("en", "cannot connect from outside docker"), undefined);
   assert.equal(uncovered("en", "kafkajs middleware hooks"), "library");
   assert.equal(uncovered("en", "kafkajs duplicate messages"), undefined);
+});
+
+test("a question about Kafka is answered although it names a platform", () => {
+  for (const [query, answer] of [
+    ["duplicates after rebalance on AWS MSK", "questions#duplicates"],
+    ["consumer lag in Django", "questions#lag"],
+  ]) {
+    assert.equal(places("en", query)[0], answer);
+    assert.match(searches.en.find(query).notice, /^These results are about Kafka in general/);
+  }
+  assert.equal(uncovered("en", "MSK pricing"), "hosted");
+});
+
+test("a request for code finds the lesson's code box", () => {
+  for (const [lang, query, box] of [
+    ["en", "python consumer example", "primer#code-readers"],
+    ["en", "franz-go transaction example", "11-transactions#code-transactions"],
+    ["en", "how to commit in confluent-kafka", "05-offsets#code-commits"],
+    ["en", "CommitUncommittedOffsets in franz-go", "05-offsets#code-commits"],
+    ["th", "ขอตัวอย่างโค้ด consumer ภาษา python", "primer#code-readers"],
+  ]) {
+    assert.ok(places(lang, query).slice(0, 3).includes(box), query);
+    assert.ok(searches[lang].find(query).isAnswered, query);
+  }
+});
+
+test("a long question gets no caveat over its answer", () => {
+  const query = "Our nightly invoice importer sees duplicate messages whenever the billing team " +
+    "ships a hotfix";
+  assert.equal(places("en", query)[0], "questions#duplicates");
+  assert.ok(searches.en.find(query).isAnswered);
 });
 
 test("a question in the course's own words can be uncovered", () => {
