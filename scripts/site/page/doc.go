@@ -41,6 +41,8 @@
 //	:::script KINDS             the commands, options, settings, expectations or errors: the
 //	                            engine's table, joined with site/content/script/KINDS.json
 //	:::deeper                   the end of a lesson: the sections after it fold (deeper.go)
+//	:::subject NAME             before an h2: begins a group in the table of contents, whose
+//	                            title is the message page.subject.NAME
 //	:::anchor ID…               link targets, attached to the next block or else the last
 //	{{demo:section.line.value}} a value of the golden run; line[2] is the third line with that
 //	                            id, and ",id" after the value omits thousands separators

@@ -43,6 +43,7 @@ type mention struct {
 type section struct {
 	ID, Title string
 	Golden    string // the golden sections under it: "dedup#resend dedup#gap"
+	Subject   string // if it begins a group in the table of contents: that group's title
 	hasNote   bool
 }
 

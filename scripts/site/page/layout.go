@@ -122,6 +122,8 @@ func (l *layout) directive(n *markdown.Directive) {
 		l.add(n, block{html: l.routeMap(n)})
 	case "deeper":
 		l.deeper(n)
+	case "subject":
+		l.subject(n)
 	case "anchor":
 		l.anchor(n)
 	case "":
@@ -129,7 +131,7 @@ func (l *layout) directive(n *markdown.Directive) {
 	default:
 		l.errorf(n, "unknown directive %q: use golden, playground, guide, exercise, inspector, "+
 			"audit, key, trace, http, quiz, predict, note, references, glossary, script, element, "+
-			"code, setup or anchor", ":::"+n.Name)
+			"code, setup, subject or anchor", ":::"+n.Name)
 	}
 }
 
@@ -170,6 +172,16 @@ func (l *layout) anchor(n *markdown.Directive) {
 		l.addID(n, id)
 		l.anchors += `<span id="` + escape(id) + `"></span>`
 	}
+}
+
+// subject begins a group in the table of contents, with the h2 that follows.
+func (l *layout) subject(n *markdown.Directive) {
+	heading, ok := n.NextSibling().(*ast.Heading)
+	if !ok || heading.Level != 2 {
+		l.errorf(n, ":::subject must come directly before an h2")
+		return
+	}
+	l.sectionByID(markdown.HeadingID(heading)).Subject = l.T("page.subject." + n.Arg)
 }
 
 func (l *layout) note(n *markdown.Directive) template.HTML {

@@ -176,3 +176,13 @@ func TestHeadingsGoDownOneLevelAtATime(t *testing.T) {
 		}
 	}
 }
+
+func TestASubjectBeginsAGroupInTheContents(t *testing.T) {
+	wants(t, string(renderSite(t)["en/questions.html"]),
+		`<strong class="toc-subject">Consumer groups</strong><a href="#more-consumers">`,
+		`<li><a href="#consumer-dies">`)
+	checkFaults(t, []faultCase{
+		{"no heading follows", both("lesson", playground, ":::subject groups\n\nText.\n"),
+			enLesson, ":::subject", "directly before an h2"},
+	})
+}
