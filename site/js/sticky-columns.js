@@ -97,6 +97,12 @@ function revealFocus() {
     if (!focused?.matches(":focus-visible")) return;
     const { top, bottom } = focused.getBoundingClientRect();
     if (bottom <= 0 || top >= window.innerHeight || coverOf(focused)) show(focused, "nearest");
+    // A column that sticks may hang below the window, until its section ends.
+    const column = activeElement?.closest(".has-steps > .sticks");
+    const isSticky = column && getComputedStyle(column).position === "sticky";
+    if (isSticky && focused.getBoundingClientRect().bottom > window.innerHeight + 1) {
+      column.parentElement?.scrollIntoView({ block: "end" });
+    }
   });
 }
 

@@ -113,6 +113,12 @@ test("the lanes stay below a tall stage, which grows at 1920 px", async ({ page,
     .toBeGreaterThan(1.2);
 });
 
+test("the picture stays on the page in a wide, low window", async ({ page, site }) => {
+  const { stage } = await open({ page, site }, { width: 1280, height: 500 });
+  await page.locator(".sticks").first().waitFor();
+  await expect(stage).toBeInViewport({ ratio: 0.9 });
+});
+
 test("a demo's values line up in both languages", async ({ page, site }) => {
   for (const path of ["", "en/"]) {
     await page.goto(`${site.url}${path}index.html#resend`);
