@@ -76,9 +76,12 @@ func (l *layout) program(n *markdown.Directive) template.HTML {
 }
 
 func (l *layout) programTab(v program.Variant, caption ast.Node) programTab {
+	if caption.ChildCount() > 1 {
+		l.errorf(caption, "a caption is one paragraph")
+	}
 	tab := programTab{
 		Variant:   v,
-		Caption:   l.html(markdown.Children(caption)...),
+		Caption:   l.html(markdown.Children(caption.FirstChild())...),
 		Download:  newDownload(v.File, v.Whole),
 		SetupHref: l.href(mention{l.pos(caption), setupPage + "#" + v.ID}),
 	}

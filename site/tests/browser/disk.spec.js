@@ -29,7 +29,7 @@ test("every page's links and files are there", async ({ disk }) => {
       .map(([, link]) => new URL(link, disk.urlOf(file)).href);
     expect(links.length, file).toBeGreaterThan(5);
     for (const link of new Set(links)) {
-      if (link.startsWith("https:")) continue;
+      if (link.startsWith("https:") || link.startsWith("data:")) continue;
       const target = fileOf(link);
       const isOutside = relative(disk.folder, target).split(sep)[0] === "..";
       const ids = idsIn.get(target) ?? new Set(existsSync(target)

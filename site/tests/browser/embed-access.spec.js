@@ -47,6 +47,7 @@ test("a run is announced once", async ({ page, write }) => {
       const live = new Set();
       for (const { target } of changes) {
         const within = target instanceof Element ? target : target.parentElement;
+        if (within?.closest(".sentence")) continue; // the story, which plays after the run
         const region = within?.closest("[role=status], [role=alert], [role=log], [aria-live]");
         if (region && region.getAttribute("aria-live") !== "off") live.add(region);
       }

@@ -61,7 +61,12 @@ function missing(goldenLines) {
   }
   if (outputs.length > 0) want(all("noscript .no-script").slice(0, 1), 1, "that scripts are off");
   if (all(".script-notice").some(isSeen)) faults.push("the host is blamed for it");
-  want(all(`main :is(h1, h2, h3), main p:not(.script-notice)${notHelp}`), 2, "headings and prose");
+  const prose = `main :is(h1, h2, h3), main p:not(.script-notice, [data-tab] *)${notHelp}`;
+  want(all(prose), 2, "headings and prose");
+  for (const tab of all(".program-tabs input")) {
+    tab.click();
+    want(all(`[data-tab=${tab.value}] :is(p, pre)`, tab.closest(".program")), 2, "a tab of code");
+  }
   for (const picture of all("figure.picture")) {
     const steps = all(".picture-steps li", picture);
     want(steps, 3, "a picture's steps");
@@ -83,7 +88,7 @@ function missing(goldenLines) {
   for (const http of all("section.http")) {
     want(all("details tbody :is(th, td)", http), 24, "the answers' table");
   }
-  for (const field of all("main button, main input")) {
+  for (const field of all("main button, main input:not(.program-tabs *)")) {
     const { width } = field.getBoundingClientRect();
     if (width > 0) faults.push(`does nothing: ${near(field)}`);
   }

@@ -12,13 +12,17 @@ const boxOn = (page) => page.getByRole("group", { name: /In your|ใน code/ })
 const tab = (page, name) => boxOn(page).getByRole("radio", { name });
 const excerpt = (page, name) => boxOn(page).getByRole("group", { name, exact: true });
 
+function withoutMarkers(file) {
+  const source = new URL(`../../content/programs/${file}`, import.meta.url);
+  return readFileSync(source, "utf8").replace(/^ *# lesson:.*\n/gm, "");
+}
+
 async function expectDownload(page) {
   await tab(page, "Python").check();
   await boxOn(page).getByText("Run the whole program").click();
   const file = await download(boxOn(page).getByRole("link", { name: "readers.py" }));
-  const source = new URL("../../content/programs/readers/readers.py", import.meta.url);
   expect(file.name).toBe("readers.py");
-  expect(String(file.data)).toBe(readFileSync(source, "utf8").replace(/^ *# lesson:.*\n/gm, ""));
+  expect(String(file.data)).toBe(withoutMarkers("readers/readers.py"));
 }
 
 test("the language is remembered in other lessons, whichever tool is chosen",
@@ -51,6 +55,14 @@ test("on a phone the picture does not cover the code", async ({ page, site }) =>
   await boxOn(page).evaluate((box) => box.scrollIntoView());
   await expect(boxOn(page)).toBeInViewport({ ratio: 0.99 });
   await expect(picture).not.toBeInViewport();
+});
+
+test("selected commands have the line breaks of their script", async ({ page, site }) => {
+  await page.goto(`${site.url}en/06-compaction.html`);
+  await tab(page, "Kafka").check();
+  await excerpt(page, "Kafka").selectText();
+  const selected = await page.evaluate(() => String(getSelection()));
+  expect(selected.trim()).toBe(withoutMarkers("compaction/kafka.sh").trim());
 });
 
 test("the whole program downloads, and the open box is accessible", async ({ page, site }) => {
