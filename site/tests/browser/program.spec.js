@@ -57,7 +57,7 @@ test("on a phone the picture does not cover the code", async ({ page, site }) =>
   await expect(picture).not.toBeInViewport();
 });
 
-test("selected commands have the line breaks of their script", async ({ page, site }) => {
+test("selected commands have the line breaks of their script @firefox", async ({ page, site }) => {
   await page.goto(`${site.url}en/06-compaction.html`);
   await tab(page, "Kafka").check();
   await excerpt(page, "Kafka").selectText();
