@@ -17,7 +17,7 @@ func TestAnElectionCoversAllPartitionsAlthoughItsWinnerCrashes(t *testing.T) {
 	if s.Exit() != 0 {
 		t.Fatal(s.Errors())
 	}
-	const want = "orders-1 can be read while its leader, A,"
+	const want = "orders-1 can be read while its leader, broker A,"
 	if !strings.Contains(string(s.JSON()), want) {
 		t.Errorf("the story lacks %q", want)
 	}
