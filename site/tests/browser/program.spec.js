@@ -61,7 +61,7 @@ test("selected commands have the line breaks of their script @firefox", async ({
   await page.goto(`${site.url}en/06-compaction.html`);
   await tab(page, "Kafka").check();
   await excerpt(page, "Kafka").selectText();
-  const selected = await page.evaluate(() => String(getSelection()));
+  const selected = await page.evaluate(() => String(window.getSelection()));
   expect(selected.trim()).toBe(withoutMarkers("compaction/kafka.sh").trim());
 });
 
