@@ -13,9 +13,14 @@ import (
 
 	"kaenlog/scripts/internal/realkafka"
 	"kaenlog/scripts/referee"
+	"kaenlog/scripts/site/program"
+	"kaenlog/scripts/site/source"
 )
 
-const programsDir = "../../../site/content/programs"
+const (
+	repoDir     = "../../.."
+	programsDir = repoDir + "/" + program.Dir
+)
 
 // lesson has what a lesson says, as a regular expression for the output of each script.
 type lesson struct {
@@ -55,14 +60,19 @@ func TestEveryLessonWithCommandsIsTested(t *testing.T) {
 }
 
 func TestCommandsShowWhatTheLessonSays_CI(t *testing.T) {
+	var errs source.Errors
+	programs, _ := program.Load(os.DirFS(repoDir), &errs)
+	if err := errs.Err(); err != nil {
+		t.Fatal(err)
+	}
 	bin := installPrograms(t)
 	for name, says := range lessons {
 		dir := t.TempDir()
 		t.Run(name, func(t *testing.T) {
-			output := runScript(t, bin, dir, readScript(t, name, "klog"))
+			output := runScript(t, bin, dir, shownCommands(programs[name], "klog"))
 			checkOutput(t, name, "klog", output, says.klog)
 			if referee.Live() {
-				script := withTestBroker(t, readScript(t, name, "kafka"))
+				script := withTestBroker(t, shownCommands(programs[name], "kafka"))
 				output = runScript(t, bin, dir, script)
 				checkOutput(t, name, "kafka", output, says.kafka)
 			}
@@ -85,18 +95,18 @@ func installPrograms(t *testing.T) string {
 	return bin
 }
 
-var markerLine = regexp.MustCompile(`(?m)^# lesson:.*\n`)
-
-// readScript returns only the commands that the page shows, since a reader gets no download.
-func readScript(t *testing.T, name, tab string) string {
-	path := filepath.Join(programsDir, name, tab+".sh")
-	content, err := os.ReadFile(path)
-	if err != nil {
-		t.Fatal(err)
+// shownCommands returns only the lines that a tab shows, since a reader gets no download.
+func shownCommands(p program.Program, tab string) string {
+	var script strings.Builder
+	for _, variant := range p.Variants {
+		if variant.ID != tab {
+			continue
+		}
+		for _, line := range variant.Lines {
+			script.WriteString(line.Text + "\n")
+		}
 	}
-	_, excerpt, _ := strings.Cut(string(content), "# lesson:begin "+name+"\n")
-	excerpt, _, _ = strings.Cut(excerpt, "# lesson:end "+name+"\n")
-	return markerLine.ReplaceAllString(excerpt, "")
+	return script.String()
 }
 
 // withTestBroker starts a broker if the script needs one, and returns the script with that
