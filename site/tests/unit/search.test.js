@@ -30,7 +30,7 @@ for (const lang of ["en", "th"]) {
     const all = Object.keys(queries[lang]);
     const doubted = all.filter((query) => !searches[lang].find(query).isAnswered);
     assert.deepEqual(doubted.filter((query) => uncovered(lang, query)), []);
-    assert.ok(doubted.length <= all.length / 10, doubted.join("\n"));
+    assert.ok(doubted.length <= all.length / 30, doubted.join("\n"));
   });
 
   test(`${lang}: a frequent question finds its answer first`, () => {
