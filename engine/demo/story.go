@@ -47,6 +47,7 @@ func (e *env) storyJSON() []byte {
 type teller struct {
 	*story.Story
 	cluster *sim.Cluster
+	model   *model.Model // of cluster
 }
 
 // pause brings the story up to date.
@@ -62,16 +63,29 @@ func (t *teller) Skip() {
 	t.Story.Skip()
 }
 
+// observe applies an event to the model of its cluster. The story only sees the events of the
+// cluster that it follows.
+func (t *teller) observe(m *model.Model, e event.Event) {
+	var follower *story.Story
+	if m == t.model {
+		follower = t.Story
+	}
+	follower.Before(e)
+	m.Apply(e, follower.LogObserver())
+	follower.After(e)
+}
+
 // newCluster returns a cluster, and a function that follows it from then on.
 func (t *teller) newCluster(cfg sim.Config) (_ *sim.Cluster, follow func()) {
 	m := model.New()
 	if t.Story != nil {
-		cfg.Observe = func(e event.Event) { t.Observe(m, e) }
+		cfg.Observe = func(e event.Event) { t.observe(m, e) }
 	}
 	c := sim.New(cfg)
 	return c, func() {
 		t.pause()
 		t.cluster = c
+		t.model = m
 		t.Begin(m)
 	}
 }

@@ -41,7 +41,9 @@ func TestEventsAloneTellTheSameStory_CI(t *testing.T) {
 				if !isPlain(reflect.ValueOf(e)) {
 					t.Fatalf("%s: %T holds a reference", file, e.What)
 				}
-				again.Observe(m, e)
+				again.Before(e)
+				m.Apply(e, again.LogObserver())
+				again.After(e)
 				if _, isPaused := e.What.(event.Paused); isPaused && !begun {
 					again.Begin(m)
 					begun = true

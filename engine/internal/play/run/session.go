@@ -89,7 +89,7 @@ func New(o Options) *Session {
 		producers: map[string]*client.Producer{}, consumers: map[string]*client.Consumer{},
 		config: sim.Config{NowMs: sim.StartMs, Observe: s.observe, Settings: meta.Defaults(meta.Scenario),
 			MaxWork: workFactor * o.MaxBytes, MaxOperations: maxOperations}}
-	if m.Apply(event.Event{TimeMs: sim.StartMs, What: event.Paused{}}); !o.Unwatched {
+	if m.Apply(event.Event{TimeMs: sim.StartMs, What: event.Paused{}}, nil); !o.Unwatched {
 		s.out, s.watcher = transcript.New(m, words, o.JSON, o.MaxBytes), kafkanote.New(m, words)
 		if o.Playground {
 			s.out.AllowAmending()
@@ -235,7 +235,9 @@ func (s *Session) observe(e event.Event) {
 	if s.hasTooManyEvents() && s.cluster != nil || s.hasRunLimit && s.isTooBusyToRun() {
 		s.cluster.Abandon()
 	}
-	s.story.Observe(s.model, e)
+	s.story.Before(e)
+	s.model.Apply(e, s.story.LogObserver())
+	s.story.After(e)
 	if member, ok := e.What.(event.MemberEvent); ok && member.Kind == event.Revoked {
 		s.revoked = append(s.revoked, member)
 	}

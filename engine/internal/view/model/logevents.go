@@ -59,8 +59,8 @@ func (l *Log) apply(what any) {
 	}
 }
 
-// ApplyLog takes one of an event's Logs, for a view that needs to tell their changes apart.
-func (m *Model) ApplyLog(s event.LogState) {
+// applyLog takes one of an event's Logs.
+func (m *Model) applyLog(s event.LogState) {
 	l := m.Log(s.Broker, s.Partition)
 	if s.Segments != nil {
 		l.endWith(s.Segments[len(s.Segments)-1])

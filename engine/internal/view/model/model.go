@@ -44,8 +44,8 @@ type Model struct {
 	Transactions    []*Transaction // by id
 	SMS             []*Record      // one for each that has gone out
 
-	observer  LogObserver
-	records   []*Record // by id, as are batches and runs
+	observer  LogObserver // of the current event
+	records   []*Record   // by id, as are batches and runs
 	batches   []*Batch
 	runs      []*Run
 	markers   map[int]*Batch // by the request that has yet to be answered
@@ -56,16 +56,28 @@ type Model struct {
 
 // New returns a model that has had no event.
 func New() *Model {
-	return &Model{observer: unobserved{}, markers: map[int]*Batch{},
+	return &Model{markers: map[int]*Batch{},
 		producers: map[string]*Producer{}, consumers: map[string]*Consumer{},
 		groups: map[string]*Group{}}
 }
 
-// Apply takes the next event.
-func (m *Model) Apply(e event.Event) {
+// Apply takes the next event, and reports each change of a log to the observer, which may be nil.
+// Only the driver of a cluster calls it. Views read the model.
+func (m *Model) Apply(e event.Event, observer LogObserver) {
+	m.observer = observer
+	if observer == nil {
+		m.observer = unobserved{}
+	}
 	m.NowMs = e.TimeMs
 	m.copyEnd = copyEndOf(e.What)
 	m.skipped.observe(e.What)
+	m.applyWhat(e)
+	for _, state := range e.Logs {
+		m.applyLog(state)
+	}
+}
+
+func (m *Model) applyWhat(e event.Event) {
 	switch what := e.What.(type) {
 	case event.Message:
 		m.message(what)
@@ -126,9 +138,6 @@ func (m *Model) Apply(e event.Event) {
 		if e.Broker != "" && e.Partition != "" {
 			m.Log(e.Broker, e.Partition).apply(what)
 		}
-	}
-	for _, state := range e.Logs {
-		m.ApplyLog(state)
 	}
 }
 

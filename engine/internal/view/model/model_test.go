@@ -56,7 +56,7 @@ func play(t *testing.T, m *model.Model, block string) string {
 			break
 		}
 		if !strings.HasPrefix(line, "#") {
-			m.Apply(parseEvent(line))
+			m.Apply(parseEvent(line), nil)
 		}
 	}
 	return strings.Join(lines, "\n")

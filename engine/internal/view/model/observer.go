@@ -18,13 +18,6 @@ type LogObserver interface {
 	OffsetsMoved(l *Log, was event.Offsets, wasStable int64)
 }
 
-// SetObserver replaces the observer, which may be nil.
-func (m *Model) SetObserver(o LogObserver) {
-	if m.observer = o; o == nil {
-		m.observer = unobserved{}
-	}
-}
-
 type unobserved struct{}
 
 func (unobserved) SegmentAdded(*Log, event.Segment)        {}

@@ -20,8 +20,8 @@ func (s *Story) tellCoordinator(kind, label string) *entry {
 // last request, such as adding a member, has no event of its own.
 func (s *Story) groupChanged(what event.GroupChanged) {
 	g := s.groupNamed(what.Group.Name)
-	was := g.State
-	switch s.apply(nil); what.Kind {
+	was := s.before.group
+	switch what.Kind {
 	case group.MemberReplaced:
 		s.unlisted(g, s.model.Run(what.Replaced.Member))
 	case group.MemberRemoved:

@@ -58,11 +58,15 @@ func (s *Story) publish(e *entry, count int) {
 		}
 	}
 	for _, c := range merged {
-		if len(c.fields) == 0 {
-			s.remove(e, c.row)
-		} else {
-			s.change(e, c.row, jsonenc.Raw("{"+string(bytes.Join(c.fields, []byte(",")))+"}"))
-		}
+		s.write(e, *c)
 	}
 	s.kafka.changed = slices.Delete(s.kafka.changed, 0, count)
+}
+
+func (s *Story) write(e *entry, c rowChange) {
+	if len(c.fields) == 0 {
+		s.remove(e, c.row)
+	} else {
+		s.change(e, c.row, jsonenc.Raw("{"+string(bytes.Join(c.fields, []byte(",")))+"}"))
+	}
 }

@@ -31,6 +31,7 @@ type entry struct {
 	weight      int
 	isKey       bool
 	changes     jsonenc.Array
+	draft       *draft // takes its changes, if not nil
 
 	refusal    string  // of a request: why the broker has written nothing
 	landing    string  // of a request: the sentence of its append, about its partition
@@ -68,9 +69,9 @@ func (s *Story) change(e *entry, r row, fields any) {
 	if s.full {
 		return
 	}
-	if s.kafka != nil && e == &s.kafka.entry {
+	if e.draft != nil {
 		set, _ := fields.(jsonenc.Object)
-		s.kafka.add(r, set)
+		e.draft.add(r, set)
 		return
 	}
 	before := len(e.changes)

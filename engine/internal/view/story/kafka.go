@@ -37,23 +37,20 @@ type kafkaMode struct {
 func (s *Story) beginKafka(setup *entry) {
 	k := &kafkaMode{reporter: report.New(s.model, s.words), seen: map[string]bool{}}
 	s.kafka, k.startMs, k.headlines = k, s.nowMs, report.NewHeadlines(k.reporter)
+	k.entry.draft = &k.draft
 	s.showCluster(setup)
 	s.showGauges(setup)
 }
 
-// observeKafka is Observe in Kafka mode.
+// observeKafka is After in Kafka mode.
 func (s *Story) observeKafka(e event.Event) {
 	k := s.kafka
-	s.waitedMs += e.TimeMs - s.nowMs
-	if s.passSeconds(e.TimeMs); s.isAboutFiles(e.What) {
-		s.endTraffic()
+	if s.isAboutFiles(e.What) {
 		s.observeFiles(e)
 		k.headlines.Follow(e)
 		return
 	}
-	before := len(k.changed)
-	s.target, k.records = &k.entry, k.records[:0]
-	s.model.Apply(e)
+	before := s.before.changes
 	s.updateRows(&k.entry, e)
 	s.showGroupMark(&k.entry, e.What)
 	k.total.Add(s.model, e.What)

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"cmp"
 	"math"
 
 	"kaenlog/engine/internal/event"
@@ -21,6 +20,9 @@ type log struct {
 	stale     []*record // see record.touch
 	fetches   []*parked
 	asked     int64 // the offset of a follower's last fetch
+
+	unclaimed   draft
+	shownStable int64
 
 	swapStep string // of a segment swap that has not finished
 	resumed  bool   // the swap is being finished by a restart
@@ -91,12 +93,15 @@ type logRows struct{ *Story }
 
 // at returns the entry that gets a log's changes, and the log.
 func (s logRows) at(l *model.Log) (*entry, *log) {
-	if s.target == nil && s.kafka != nil {
-		s.target = &s.kafka.entry
-	} else if s.target == nil {
-		s.target = cmp.Or(s.lastKept(), &entry{})
+	shown := s.logOf(l)
+	if s.target != nil {
+		return s.target, shown
 	}
-	return s.target, s.logOf(l)
+	if shown.unclaimed.entry.draft == nil {
+		shown.unclaimed.entry.draft = &shown.unclaimed
+		s.changedLogs = append(s.changedLogs, shown)
+	}
+	return &shown.unclaimed.entry, shown
 }
 
 func (s logRows) SegmentAdded(in *model.Log, seg event.Segment) {

@@ -231,7 +231,7 @@ func (s *Story) fillFetches(e *entry, l *log, from int64) {
 }
 
 func (s *Story) replicaFetch(e *entry, m event.Message, f event.ReplicaFetch) {
-	p := s.partitions[s.unapplied.Partition]
+	p := s.partitions[s.current.Partition]
 	e.kind, e.partitions = "replica-fetch", []*partition{p}
 	e.idle = func() bool { return false } // fetched will know
 	leader, offset := p.leader, f.Request.Offset

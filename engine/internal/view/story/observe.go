@@ -1,32 +1,79 @@
 package story
 
 import (
-	"slices"
+	"cmp"
 
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/view/model"
 )
 
-// Observe applies an event to a model, and tells of it if that is the model of Begin. It has to do
-// both, because a sentence may need the state before the event, and its changes that after it.
-func (s *Story) Observe(m *model.Model, e event.Event) {
-	if s.isOff() || m != s.model {
-		m.SetObserver(nil)
-		m.Apply(e)
+// Before looks at the model before the driver applies an event to it.
+func (s *Story) Before(e event.Event) {
+	if s == nil {
+		return
+	}
+	s.isFollowing = !s.isOff()
+	if !s.isFollowing {
+		return
+	}
+	s.target = nil
+	if s.kafka != nil {
+		s.waitedMs += e.TimeMs - s.nowMs
+		s.passSeconds(e.TimeMs)
+		if !s.isAboutFiles(e.What) {
+			s.before.changes = len(s.kafka.changed)
+			s.target, s.kafka.records = &s.kafka.entry, s.kafka.records[:0]
+			return
+		}
+		s.endTraffic()
+	} else if _, isEnd := e.What.(event.Paused); !isEnd { // EndStep tells the rest of the time
+		s.tick(e.TimeMs)
+	}
+	if changed, ok := e.What.(event.GroupChanged); ok {
+		s.before.group = s.groupNamed(changed.Group.Name).State
+	}
+	if p := s.partitions[e.Partition]; p != nil && e.Broker != "" {
+		l := p.replicas[s.model.Broker(e.Broker).ID]
+		s.before = snapshot{active: l.Active(), segments: len(l.Segments),
+			highWatermark: l.HighWatermark, hasTail: len(l.Tail) > 0}
+		if _, ok := e.What.(event.Rewritten); ok {
+			s.before.emptyBatches = l.emptyBatches()
+		}
+	}
+}
+
+// snapshot is what sentences need to know of the state before an event.
+type snapshot struct {
+	active                          event.Segment
+	segments, emptyBatches, changes int
+	highWatermark                   int64
+	hasTail                         bool
+	group                           group.State
+}
+
+// LogObserver returns the observer to pass to Model.Apply between Before and After. It may be nil.
+func (s *Story) LogObserver() model.LogObserver {
+	if s == nil || !s.isFollowing {
+		return nil
+	}
+	return logRows{s}
+}
+
+// After describes an event that the driver has applied to the model.
+func (s *Story) After(e event.Event) {
+	if s == nil || !s.isFollowing {
 		return
 	}
 	if s.kafka != nil {
 		s.observeKafka(e)
-		return
+	} else {
+		s.observe(e)
 	}
-	if _, isEnd := e.What.(event.Paused); !isEnd { // EndStep tells the rest of the time
-		s.tick(e.TimeMs)
-	}
-	s.observe(e)
 }
 
 func (s *Story) observe(e event.Event) {
-	s.unapplied = e
+	s.current = e
 	switch p := s.partitions[e.Partition]; e.What.(type) {
 	case event.Message, event.Parked, event.GroupChanged, event.MemberEvent, event.Elected,
 		event.TxnChanged, event.OffsetsMarked, event.Call, event.TxnFailed, event.Unstable:
@@ -41,17 +88,35 @@ func (s *Story) observe(e event.Event) {
 			s.observeLog(p.replicas[id], e.What)
 		}
 	}
-	if s.apply(nil); len(s.unapplied.Logs) > 0 {
+	if len(e.Logs) > 0 {
 		s.settle()
 	}
+	s.flush()
 }
 
-// apply has the model take the event, unless it has already. The changes to logs go to an entry.
-func (s *Story) apply(target *entry) {
-	if e := s.unapplied; e.What != nil {
-		s.target, s.unapplied.What, e.Logs = target, nil, nil
-		s.model.Apply(e)
+// claim moves the changes that the current event has made to a log to an entry.
+func (s *Story) claim(e *entry, l *log) {
+	for _, c := range l.unclaimed.changed {
+		if e.draft != nil {
+			e.draft.changed = append(e.draft.changed, c)
+		} else {
+			s.write(e, c)
+		}
 	}
+	e.records = append(e.records, l.unclaimed.records...)
+	l.unclaimed, l.shownStable = draft{}, l.LastStable
+}
+
+// flush moves the changes that no entry has claimed to the last entry.
+func (s *Story) flush() {
+	for _, l := range s.changedLogs {
+		if s.kafka != nil {
+			s.claim(&s.kafka.entry, l)
+		} else {
+			s.claim(cmp.Or(s.lastKept(), &entry{}), l)
+		}
+	}
+	s.changedLogs = s.changedLogs[:0]
 }
 
 // observeCluster tells an event that is not one broker's.
@@ -60,7 +125,7 @@ func (s *Story) observeCluster(p *partition, what any) {
 		s.groupChanged(changed)
 		return
 	}
-	switch s.apply(nil); what := what.(type) {
+	switch what := what.(type) {
 	case event.Message:
 		s.message(what)
 	case event.Parked:
@@ -68,7 +133,7 @@ func (s *Story) observeCluster(p *partition, what any) {
 	case event.TimedOut:
 		s.timedOut(what.MessageID)
 	case event.PartitionCreated:
-		s.created(s.model.Partition(s.unapplied.Partition))
+		s.created(s.model.Partition(s.current.Partition))
 	case event.Elected:
 		s.elected(p, what)
 	case event.ISRChanged:
@@ -114,7 +179,7 @@ func (s *Story) observeCluster(p *partition, what any) {
 }
 
 func (s *Story) observeBroker(a *actor, what any) {
-	switch s.apply(nil); what := what.(type) {
+	switch what := what.(type) {
 	case event.Isolation:
 		s.isolated(a, what.Isolated)
 	case event.Starting:
@@ -136,22 +201,14 @@ func (s *Story) touch(e *entry, l *log) {
 	l.latest = e
 }
 
-// settle applies the states of logs that the event brings, each to the entry that touched it last.
+// settle shows the states of logs that the event brings, each to the entry that touched it last.
 func (s *Story) settle() {
-	states := slices.Clone(s.unapplied.Logs)
-	s.unapplied.Logs = nil
 	for _, l := range s.touched {
-		e, wasStable := l.latest, l.LastStable
+		e, wasStable := l.latest, l.shownStable
 		if l.latest = nil; e == nil {
 			continue
 		}
-		i := slices.IndexFunc(states, func(state event.LogState) bool {
-			return state.Broker == l.Name && state.Partition == l.partition.id
-		})
-		if s.target = e; i >= 0 {
-			s.model.ApplyLog(states[i])
-			states = slices.Delete(states, i, i+1)
-		}
+		s.claim(e, l)
 		if s.model.HasTransactions && e.kind == "high-watermark" && l.Leads() {
 			s.sayStable(e, l, wasStable)
 		}
@@ -164,8 +221,6 @@ func (s *Story) settle() {
 		l.appends, l.allWindows, l.cutting = l.appends[:0], nil, nil
 		s.review(e, l.partition)
 	}
-	s.touched, s.target = s.touched[:0], nil
-	for _, state := range states {
-		s.model.ApplyLog(state)
-	}
+	s.touched = s.touched[:0]
+	s.flush()
 }

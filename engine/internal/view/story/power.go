@@ -198,8 +198,8 @@ func (s *Story) damaged(l *log) {
 	e := s.tellAt("damage", l)
 	e.loss = s.say("the file was damaged on the disk of {0}", "file บน disk ของ {0} เสีย",
 		l.broker.title)
-	before := l.Active()
-	s.apply(e)
+	before := s.before.active
+	s.claim(e, l)
 	s.settle()
 	spoils := ""
 	if len(e.records) > 0 {

@@ -22,7 +22,7 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 	why, limits := s.belowLogStart(), l.Partition.Topic.Settings.Retention
 	switch d.Reason {
 	case "truncation":
-		s.apply(s.truncation(l))
+		s.claim(s.truncation(l), l)
 		return
 	case "retention.ms":
 		why = s.say("all of it is older than {0}", "ทุก record ในนั้นเก่ากว่า {0}", s.duration(limits.Ms))
@@ -33,14 +33,14 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 	if l.rolling != nil && l.rolling.id == 0 { // in this step
 		need := s.say("retention can delete only a closed segment",
 			"retention ลบได้เฉพาะ segment ที่ปิดแล้ว")
-		if len(l.Segments) > 2 {
+		if s.before.segments > 2 {
 			need = s.say("retention needs a snapshot first", "retention ต้องมี snapshot ก่อนลบ")
 		}
 		s.sayRoll(l.rolling, l, need)
 	}
 	l.rolling = nil
 	e := s.tellAt("delete", l)
-	s.apply(e)
+	s.claim(e, l)
 	for _, r := range e.records {
 		r.cleaning = why
 	}
@@ -58,8 +58,8 @@ func (s *Story) segmentDeleted(l *log, d trace.SegmentDeleted) {
 func (s *Story) compacted(l *log) {
 	e := l.compaction
 	l.compaction = nil
-	empty := l.emptyBatches()
-	s.apply(e)
+	empty := s.before.emptyBatches
+	s.claim(e, l)
 	replaced, newer := s.explainCompaction(l, e.records)
 	s.review(e, l.partition)
 	does := s.say("Compaction", "compaction")
@@ -160,11 +160,11 @@ func (s *Story) truncation(l *log) *entry {
 
 func (s *Story) cutFile(l *log) {
 	e := s.truncation(l)
-	if len(l.Tail) > 0 {
+	if s.before.hasTail {
 		e.loss = s.say("recovery cut off the damaged end of the log of {0}",
 			"ตอนกู้ log {0} ตัดส่วนท้ายที่เสียทิ้ง", l.broker.title)
 	}
-	s.apply(e)
+	s.claim(e, l)
 	e.text = s.say("Recovery at {0}{1} cuts the log at the first damaged batch{2}.",
 		"recovery ของ {0}{1} ตัด log ทิ้งตั้งแต่ batch แรกที่เสีย{2}",
 		l.broker.title, s.in(l.partition), s.toll(e, l))
@@ -175,7 +175,7 @@ func (s *Story) truncated(l *log, t replica.Truncated) {
 		return
 	}
 	e := s.truncation(l)
-	s.apply(e)
+	s.claim(e, l)
 	e.label = s.say("cut to {0}", "ตัดที่ {0}", t.To)
 	template := [2]string{"{0} cuts its log{1} to match the leader{3}.",
 		"{0} ตัด log{1} ให้ตรงกับ leader{3}"}

@@ -28,7 +28,7 @@ func (s *Story) showLastStable(e *entry, l *log, from int64) {
 		c.record.touch()
 	}
 	for _, p := range l.fetches {
-		if p.readsCommitted && !p.isOver {
+		if p.readsCommitted && !p.isOver && l.Up {
 			p.bytes = l.BytesIn(p.offset, to)
 			s.set(e, p.row(), "bytes", p.bytes)
 		}

@@ -19,7 +19,7 @@ func (s *Story) observeLog(l *log, e any) {
 	case event.Damaged:
 		s.damaged(l)
 	}
-	if len(l.Segments) == 0 { // it is being created
+	if s.before.segments == 0 { // it is being created
 		return
 	}
 	switch e := e.(type) {
@@ -109,7 +109,7 @@ func (s *Story) extend(kind string, l *log) *entry {
 func (s *Story) written(l *log) {
 	e := s.extend("append", l)
 	l.cutting = nil
-	s.apply(e)
+	s.claim(e, l)
 	b := l.Batches[len(l.Batches)-1]
 	duplicate := l.Leads() && b.HasDuplicates()
 	if duplicate && e.cause != nil {
@@ -243,11 +243,11 @@ func (s *Story) refuse(l *log, why string) {
 }
 
 func (s *Story) synced(l *log, upTo int64) {
-	if upTo <= l.Active().Synced || l.broker.starting != nil {
+	if upTo <= s.before.active.Synced || l.broker.starting != nil {
 		return
 	}
 	e := s.tellAt("fsync", l)
-	s.apply(e)
+	s.claim(e, l)
 	e.label = "fsync"
 	e.text = s.say("fsync copies {1}{2} from the page cache to the disk of {0}.",
 		"fsync เขียน {1}{2} จาก page cache ลง disk ของ {0} แล้ว",
@@ -255,16 +255,16 @@ func (s *Story) synced(l *log, upTo int64) {
 }
 
 func (s *Story) published(l *log, to int64) {
-	from := l.HighWatermark
+	from := s.before.highWatermark
 	if to == from || l.broker.starting != nil {
 		return
 	}
 	if e := l.cutting; e != nil {
-		s.apply(e)
+		s.claim(e, l)
 		return
 	}
 	e := s.tellAt("high-watermark", l)
-	s.apply(e)
+	s.claim(e, l)
 	e.label, e.records = "HW "+itoa(to), recordsOf(s.copiesBetween(l, from, to))
 	s.review(e, l.partition)
 	s.fillFetches(e, l, from)
@@ -318,7 +318,7 @@ func (s *Story) rolled(l *log) {
 		l.rolling, e.weight = nil, outcome
 		e.label, why = s.whyFull(l)
 	}
-	s.apply(e)
+	s.claim(e, l)
 	s.sayRoll(e, l, why)
 }
 
@@ -343,12 +343,13 @@ func (s *Story) sayRoll(e *entry, l *log, why string) {
 // whyFull says which limit keeps the incoming batch out of the active segment. The released trace
 // event has no reason, so this follows segment.Log.shouldRoll.
 func (s *Story) whyFull(l *log) (label, why string) {
-	size, limits, batches := l.NextSize(), l.Partition.Topic.Settings, l.From(l.Active().Base)
+	old := s.before.active
+	size, limits, batches := l.NextSize(), l.Partition.Topic.Settings, l.From(old.Base)
 	switch {
-	case l.Active().Size+size > limits.SegmentBytes:
+	case old.Size+size > limits.SegmentBytes:
 		return s.say("roll: full", "roll: เต็ม"), s.say(
 			"{0} + {1} bytes would exceed segment.bytes, {2}",
-			"{0} + {1} byte จะเกิน segment.bytes ที่ตั้งไว้ {2}", l.Active().Size, size, limits.SegmentBytes)
+			"{0} + {1} byte จะเกิน segment.bytes ที่ตั้งไว้ {2}", old.Size, size, limits.SegmentBytes)
 	case len(batches) > 0 && s.nowMs-slices.Max(batches[0].Batch.TimesMs) > limits.SegmentMs:
 		return s.say("roll: too old",
 				"roll: เก่าเกิน"), s.say("the previous segment is older than segment.ms, {0}",

@@ -66,8 +66,11 @@ type world struct {
 	unanswered *entry // the last produce request, while its producer waits for the answer
 
 	// Of the event that is being told.
-	unapplied event.Event
-	target    *entry // gets the changes that the model reports
+	current     event.Event
+	before      snapshot
+	changedLogs []*log
+	isFollowing bool
+	target      *entry // gets the changes that the model reports
 
 	isPartitioning bool                // the producer has chosen the partitions of its last records
 	homes          map[keyIn]*record   // the last of each key
@@ -127,7 +130,6 @@ func (s *Story) Begin(m *model.Model) {
 	if m.Settings.KafkaMode {
 		s.beginKafka(e)
 	}
-	m.SetObserver(logRows{s})
 	s.Skip()
 }
 
