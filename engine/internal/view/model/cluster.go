@@ -138,6 +138,9 @@ func (p *Partition) HighWatermark() int64 {
 	return p.Leader.HighWatermark
 }
 
+// IsOnly reports whether the cluster has no other partition.
+func (p *Partition) IsOnly() bool { return !p.Leader.model.IsPartitioned() }
+
 // ShortName returns "P2", as on the stage, or "orders-2" if there are several topics.
 func (p *Partition) ShortName() string {
 	if len(p.Topic.Partitions) < len(p.Leader.model.Partitions) {

@@ -7,151 +7,202 @@ import (
 
 	"kaenlog/engine/internal/server/group"
 	"kaenlog/engine/internal/server/txn"
+	"kaenlog/engine/internal/view/model"
 )
 
-type timeUnit struct {
-	ms             int64
-	symbol, en, th string
+// clockNarrator describes the time that passes in a step.
+type clockNarrator struct {
+	words    wording
+	timeline *timeline
+
+	waitedMs int64 // how long the current step has lasted
 }
 
-var timeUnits = []timeUnit{{86_400_000, "d", "{0:day}", "{0} วัน"},
-	{3_600_000, "h", "{0:hour}", "{0} ชั่วโมง"}, {60_000, "min", "{0:minute}", "{0} นาที"},
-	{1000, "s", "{0:second}", "{0} วินาที"}}
-
-// unitOf returns the largest unit that a time is a multiple of.
-func unitOf(ms int64) timeUnit {
-	for _, unit := range timeUnits {
-		if ms > 0 && ms%unit.ms == 0 {
-			return unit
-		}
+func newClockNarrator(c *common) *clockNarrator {
+	return &clockNarrator{
+		words:    c.words,
+		timeline: c.timeline,
 	}
-	return timeUnit{1, "ms", "{0} ms", "{0} ms"}
 }
 
-// duration writes a time for a sentence.
-func (s *Story) duration(ms int64) string {
-	unit := unitOf(ms)
-	return s.say(unit.en, unit.th, ms/unit.ms)
-}
-
-// tick tells of the time that has passed.
-func (s *Story) tick(nowMs int64) {
-	passed := nowMs - s.nowMs
+// tick moves the story's clock, and adds an entry if any time has passed.
+func (n *clockNarrator) tick(nowMs int64) {
+	passed := nowMs - n.timeline.nowMs
 	if passed == 0 {
 		return
 	}
-	s.rest()
-	s.weigh()
-	s.nowMs, s.waitedMs = nowMs, s.waitedMs+passed
-	e := s.tellClock(passed)
-	e.text = s.say("The wait has lasted {0} so far.", "รอมาแล้ว {0}", s.duration(s.waitedMs))
+	n.timeline.clearCauses()
+	n.timeline.dropIdle()
+	n.timeline.nowMs = nowMs
+	n.waitedMs += passed
+	e := n.add(passed)
+	e.text = n.words.say(
+		"The wait has lasted {0} so far.",
+		"รอมาแล้ว {0}",
+		n.words.duration(n.waitedMs))
 }
 
-func (s *Story) tellClock(passedMs int64) *entry {
-	e, unit := s.tell("clock", nil), unitOf(passedMs)
-	e.label = "+" + s.say("{0} "+unit.symbol, unit.th, passedMs/unit.ms)
+// add adds an entry of the clock. The caller writes its sentence.
+func (n *clockNarrator) add(passedMs int64) *entry {
+	e := n.timeline.add("clock", nil)
+	unit := unitOf(passedMs)
+	e.label = "+" + n.words.say("{0} "+unit.symbol, unit.th, passedMs/unit.ms)
 	return e
 }
 
-// endWait has a step that ends on the clock say what is still pending, or else why nothing is.
-func (s *Story) endWait(step []*entry) {
-	waited := s.waitedMs
-	if s.waitedMs = 0; s.kafka != nil || len(step) == 0 || step[len(step)-1].kind != "clock" {
+// waitNarrator says what is still pending when a wait ends in step mode.
+type waitNarrator struct {
+	model        *model.Model
+	words        wording
+	timeline     *timeline
+	actors       *actorRows
+	partitions   *partitionRows
+	groups       *groupRows
+	producers    *producerNarrator
+	transactions *transactionNarrator
+}
+
+func newWaitNarrator(
+	c *common,
+	producers *producerNarrator,
+	transactions *transactionNarrator,
+) *waitNarrator {
+	return &waitNarrator{
+		model:        c.model,
+		words:        c.words,
+		timeline:     c.timeline,
+		actors:       c.actors,
+		partitions:   c.partitions,
+		groups:       c.groups,
+		producers:    producers,
+		transactions: transactions,
+	}
+}
+
+// sumUp rewrites the last entry of a step that ends on the clock. The sentence says what is still
+// pending, or why nothing is. Each of the methods below returns such a clause, or "".
+func (n *waitNarrator) sumUp(step []*entry, waitedMs int64) {
+	if len(step) == 0 || step[len(step)-1].kind != "clock" {
 		return
 	}
 	e := step[len(step)-1]
-	state := cmp.Or(s.pendingMember(), s.pendingRequest(), s.pendingTransaction(), s.pendingReplica())
+	state := cmp.Or(n.pendingMember(), n.pendingRequest(), n.pendingTransaction(), n.pendingReplica())
 	if state == "" {
-		state = s.whyQuiet()
+		state = n.whyQuiet()
 	} else if !slices.ContainsFunc(step, func(e *entry) bool { return e.kind != "clock" }) {
 		e.weight = action
 	}
-	e.text = s.say("After {0}, {1}.", "ผ่านไป {0} {1}", s.duration(waited), state)
+	e.text = n.words.say("After {0}, {1}.", "ผ่านไป {0} {1}", n.words.duration(waitedMs), state)
 }
 
-func (s *Story) pendingMember() string {
-	for _, g := range s.groups {
+func (n *waitNarrator) pendingMember() string {
+	for _, g := range n.groups.all {
 		for _, run := range g.listed() {
-			switch name := s.runTitle(run); {
+			name := n.actors.runTitle(run)
+			switch {
 			case slices.Contains(g.joins, run):
 			case run.Frozen || run.Ended():
-				return s.say("{0} is silent but still a member: its session lasts {1}",
+				return n.words.say(
+					"{0} is silent but still a member: its session lasts {1}",
 					"{0} เงียบไปแต่ยังอยู่ใน group เพราะยังไม่ครบ session timeout {1}",
-					name, s.duration(s.consumerSettings().SessionTimeoutMs))
+					name, n.words.duration(n.model.Settings.Consumers.SessionTimeoutMs))
 			case g.State == group.PreparingRebalance:
-				return s.say("the rebalance still waits for {0} to poll and join again",
-					"rebalance ยังรอให้ {0} มา poll และ join ใหม่", name)
-			case len(s.model.Consumer(run.Name).Polled) > 0:
-				return s.say("{0} is busy but still a member: polls may be {1} apart",
+				return n.words.say(
+					"the rebalance still waits for {0} to poll and join again",
+					"rebalance ยังรอให้ {0} มา poll และ join ใหม่",
+					name)
+			case len(n.model.Consumer(run.Name).Polled) > 0:
+				return n.words.say(
+					"{0} is busy but still a member: polls may be {1} apart",
 					"{0} ยังทำงานไม่เสร็จแต่ยังอยู่ใน group เพราะเว้นช่วง poll ได้ถึง {1}",
-					name, s.duration(s.consumerSettings().MaxPollIntervalMs))
+					name, n.words.duration(n.model.Settings.Consumers.MaxPollIntervalMs))
 			}
 		}
 		if len(g.joins) > 0 {
-			return s.say("the coordinator still waits for more members", "coordinator ยังรอ member ตัวอื่นอยู่")
+			return n.words.say(
+				"the coordinator still waits for more members",
+				"coordinator ยังรอ member ตัวอื่นอยู่")
 		}
 	}
 	return ""
 }
 
-func (s *Story) pendingRequest() string {
-	if e := s.unanswered; e != nil {
-		return s.say("{0} still has no ack for {1}", "{0} ยังไม่ได้ ack ของ {1}",
-			e.from.title, s.names(e.records))
+func (n *waitNarrator) pendingRequest() string {
+	e := n.producers.unanswered
+	if e != nil {
+		return n.words.say(
+			"{0} still has no ack for {1}",
+			"{0} ยังไม่ได้ ack ของ {1}",
+			e.from.title, n.words.names(e.records))
 	}
-	for _, p := range s.model.Partitions {
-		if slices.ContainsFunc(s.partitions[p.Name].leader.fetches,
-			func(f *parked) bool { return !f.isOver }) {
-			return s.say("the fetch still waits for data: its max wait is not over",
+	stillWaits := func(f *parked) bool { return !f.isOver }
+	for _, p := range n.model.Partitions {
+		if slices.ContainsFunc(n.partitions.named(p.Name).leader.fetches, stillWaits) {
+			return n.words.say(
+				"the fetch still waits for data: its max wait is not over",
 				"fetch ยังรอข้อมูลอยู่ เพราะยังไม่ครบ max wait")
 		}
 	}
 	return ""
 }
 
-func (s *Story) pendingTransaction() string {
-	for _, each := range s.model.Transactions {
-		switch t := s.transactions[each.ID]; {
+func (n *waitNarrator) pendingTransaction() string {
+	for _, each := range n.model.Transactions {
+		t := n.transactions.find(each.ID)
+		switch {
 		case t == nil:
 		case t.State == txn.Ongoing:
-			return s.say("the transaction of {0} is still open: its timeout is {1}",
+			return n.words.say(
+				"the transaction of {0} is still open: its timeout is {1}",
 				"transaction ของ {0} ยังเปิดอยู่ เพราะยังไม่ครบ timeout {1}",
-				t.author.title, s.duration(int64(t.TimeoutMs)))
+				t.author.title, n.words.duration(int64(t.TimeoutMs)))
 		case len(t.marked) < len(t.partitions):
-			return s.say("the transaction of {0} still waits for a marker",
-				"transaction ของ {0} ยังเขียน marker ไม่ครบ", t.author.title)
+			return n.words.say(
+				"the transaction of {0} still waits for a marker",
+				"transaction ของ {0} ยังเขียน marker ไม่ครบ",
+				t.author.title)
 		}
 	}
 	return ""
 }
 
-func (s *Story) pendingReplica() string {
-	for _, p := range s.model.Partitions {
+func (n *waitNarrator) pendingReplica() string {
+	for _, p := range n.model.Partitions {
 		if !p.Leader.Up {
-			return s.say("{0} is still down, and no broker has taken over",
-				"{0} ยังดับอยู่ และยังไม่มี broker มารับช่วง", s.brokerTitle(p.Leader.Name))
+			return n.words.say(
+				"{0} is still down, and no broker has taken over",
+				"{0} ยังดับอยู่ และยังไม่มี broker มารับช่วง",
+				n.words.brokerTitle(p.Leader.Name))
 		}
 		for _, l := range p.Replicas {
 			if !l.Leads() && !l.Reachable() && p.ISR.Has(l.ID) {
-				return s.say("{0} cannot fetch, but still counts as in sync",
-					"{0} มา fetch ไม่ได้ แต่ยังนับว่าอยู่ใน ISR", s.brokerTitle(l.Name))
+				return n.words.say(
+					"{0} cannot fetch, but still counts as in sync",
+					"{0} มา fetch ไม่ได้ แต่ยังนับว่าอยู่ใน ISR",
+					n.words.brokerTitle(l.Name))
 			}
 		}
 	}
 	return ""
 }
 
-func (s *Story) whyQuiet() string {
-	if slices.ContainsFunc(s.groups, func(g *consumerGroup) bool { return len(g.Listed) > 0 }) {
-		return s.say("heartbeats still keep each member in its group",
+func (n *waitNarrator) whyQuiet() string {
+	if slices.ContainsFunc(n.groups.all, func(g *consumerGroup) bool { return len(g.Listed) > 0 }) {
+		return n.words.say(
+			"heartbeats still keep each member in its group",
 			"member ยังอยู่ใน group ต่อ เพราะยังส่ง heartbeat อยู่")
 	}
-	for _, p := range s.model.Partitions {
-		if first := s.copiesIn(s.partitions[p.Name].leader, 0, math.MaxInt64, 1); len(first) > 0 {
+	for _, p := range n.model.Partitions {
+		first := n.partitions.named(p.Name).leader.copiesIn(0, math.MaxInt64, 1)
+		if len(first) > 0 {
 			r := first[0].record
-			return s.say("{0} is {1} old, and still in the log", "{0} มีอายุ {1} และยังอยู่ใน log",
-				r.name, s.duration(s.nowMs-r.Batch.TimesMs[r.Index]))
+			return n.words.say(
+				"{0} is {1} old, and still in the log",
+				"{0} มีอายุ {1} และยังอยู่ใน log",
+				r.name, n.words.duration(n.timeline.nowMs-r.Batch.TimesMs[r.Index]))
 		}
 	}
-	return s.say("the log is empty, and no timeout is due", "log ยังว่าง และไม่มีอะไรถึงกำหนด timeout")
+	return n.words.say(
+		"the log is empty, and no timeout is due",
+		"log ยังว่าง และไม่มีอะไรถึงกำหนด timeout")
 }

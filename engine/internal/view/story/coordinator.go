@@ -8,149 +8,185 @@ import (
 	"kaenlog/engine/internal/view/model"
 )
 
-// tellCoordinator adds a local event of the coordinator.
-func (s *Story) tellCoordinator(kind, label string) *entry {
-	e := s.tell(kind, nil)
-	e.from, e.label = s.actor(e, event.Actor{Role: event.CoordinatorRole}), label
-	e.cause = e.from.handling
-	return e
+// coordinatorNarrator describes what the group coordinator decides, and its restart.
+type coordinatorNarrator struct {
+	model        *model.Model
+	words        wording
+	timeline     *timeline
+	actors       *actorRows
+	waiting      *waitingRows
+	brokers      *brokerRows
+	groups       *groupRows
+	transactions *transactionNarrator
 }
 
-// groupChanged tells of a change that the coordinator has made. One that only carries out the
-// last request, such as adding a member, has no event of its own.
-func (s *Story) groupChanged(what event.GroupChanged) {
-	g := s.groupNamed(what.Group.Name)
-	was := s.before.group
+func newCoordinatorNarrator(c *common, transactions *transactionNarrator) *coordinatorNarrator {
+	return &coordinatorNarrator{
+		model:        c.model,
+		words:        c.words,
+		timeline:     c.timeline,
+		actors:       c.actors,
+		waiting:      c.waiting,
+		brokers:      c.brokers,
+		groups:       c.groups,
+		transactions: transactions,
+	}
+}
+
+// groupChanged describes a change that the coordinator has made. was is the group's state before
+// it. A change that only carries out the last request, such as adding a member, has no entry of its
+// own.
+func (n *coordinatorNarrator) groupChanged(what event.GroupChanged, was group.State) {
+	g := n.groups.named(what.Group.Name)
 	switch what.Kind {
 	case group.MemberReplaced:
-		s.unlisted(g, s.model.Run(what.Replaced.Member))
+		n.unlisted(g, n.model.Run(what.Replaced.Member))
 	case group.MemberRemoved:
-		s.unlisted(g, s.model.Run(what.Subject.Member))
-		s.evicted(what)
+		n.unlisted(g, n.model.Run(what.Subject.Member))
+		n.evicted(what)
 	case group.RebalanceStarted:
-		s.rebalanceStarted(g, what, was)
+		n.rebalanceStarted(g, what, was)
 	case group.GenerationStarted:
-		s.generationStarted(g)
+		n.generationStarted(g)
 	}
-	s.showGroups(s.lastKept())
+	n.groups.show(n.timeline.lastKept())
 }
 
-// withoutOne removes one entry of a run. A restarted coordinator may list it under two ids.
+// withoutOne removes one occurrence of a run. A restarted coordinator may list it under two ids.
 func withoutOne(runs []*model.Run, run *model.Run) []*model.Run {
-	if i := slices.Index(runs, run); i >= 0 {
+	i := slices.Index(runs, run)
+	if i >= 0 {
 		return slices.Delete(runs, i, i+1)
 	}
 	return runs
 }
 
-func (g *consumerGroup) listed() (runs []*model.Run) {
-	for _, l := range g.Listed {
-		runs = append(runs, l.Member)
-	}
-	return runs
-}
-
-func (s *Story) unlisted(g *consumerGroup, run *model.Run) {
+// unlisted ends the join of a run, unless the coordinator still lists it under another id.
+func (n *coordinatorNarrator) unlisted(g *consumerGroup, run *model.Run) {
 	if g.Lists(run) {
 		return
 	}
 	g.joins = withoutOne(g.joins, run)
-	if m := s.consumer(run.Name).member; m != nil && m.Run == run {
-		m.isJoining, m.incoming = false, nil
+	m := n.actors.consumer(run.Name).member
+	if m != nil && m.Run == run {
+		m.isJoining = false
+		m.incoming = nil
 	}
 }
 
-func (s *Story) evicted(what event.GroupChanged) {
+func (n *coordinatorNarrator) evicted(what event.GroupChanged) {
 	if what.Cause == group.Left {
 		return
 	}
-	label := s.say("drops {0}", "ตัด {0}", what.Subject.Member.Name)
-	e := s.tellCoordinator("evict", clip(label, maxLabel))
+	label := n.words.say("drops {0}", "ตัด {0}", what.Subject.Member.Name)
+	e := n.actors.addCoordinatorEntry("evict", clip(label, maxLabel))
 	e.cause = nil
-	name, settings := s.runTitle(s.model.Run(what.Subject.Member)), s.consumerSettings()
+	name := n.actors.runTitle(n.model.Run(what.Subject.Member))
+	settings := n.model.Settings.Consumers
 	switch what.Cause {
 	case group.SessionExpired:
-		e.text = s.say("After {1} without a heartbeat, the coordinator drops {0} from the group.",
+		e.text = n.words.say(
+			"After {1} without a heartbeat, the coordinator drops {0} from the group.",
 			"{0} ไม่ส่ง heartbeat นาน {1} จึงโดน coordinator ตัดออกจาก group",
-			name, s.duration(settings.SessionTimeoutMs))
+			name, n.words.duration(settings.SessionTimeoutMs))
 	case group.NotRejoined:
-		e.text = s.say(
+		e.text = n.words.say(
 			"The rebalance has waited {1} for {0} to join again, so the coordinator drops it.",
 			"{0} ไม่มา join ใหม่ภายใน {1} จึงโดน coordinator ตัดออกจาก group",
-			name, s.duration(settings.MaxPollIntervalMs))
+			name, n.words.duration(settings.MaxPollIntervalMs))
 	default:
-		e.text = s.say("For {1}, {0} has not asked for its partitions, so the coordinator drops it.",
+		e.text = n.words.say(
+			"For {1}, {0} has not asked for its partitions, so the coordinator drops it.",
 			"{0} ไม่มาขอ partition ภายใน {1} coordinator จึงตัดออกจาก group",
-			name, s.duration(settings.MaxPollIntervalMs))
+			name, n.words.duration(settings.MaxPollIntervalMs))
 	}
 }
 
-func (s *Story) rebalanceStarted(g *consumerGroup, what event.GroupChanged, was group.State) {
+func (n *coordinatorNarrator) rebalanceStarted(
+	g *consumerGroup,
+	what event.GroupChanged,
+	was group.State,
+) {
 	for _, a := range g.members {
 		a.member.incoming = nil
 	}
 	if len(g.Listed) == 0 || was == group.Empty { // there is nobody else to tell
 		return
 	}
-	e, name := s.tellCoordinator("group", "rebalance"), s.runTitle(s.model.Run(what.Subject.Member))
+	e := n.actors.addCoordinatorEntry("group", "rebalance")
+	name := n.actors.runTitle(n.model.Run(what.Subject.Member))
 	switch what.Cause {
 	case group.Joined:
-		e.text = s.say("The coordinator starts a rebalance, to share the partitions with {0}.",
-			"coordinator เริ่ม rebalance เพื่อแบ่ง partition กันใหม่ให้ {0} ด้วย", name)
+		e.text = n.words.say(
+			"The coordinator starts a rebalance, to share the partitions with {0}.",
+			"coordinator เริ่ม rebalance เพื่อแบ่ง partition กันใหม่ให้ {0} ด้วย",
+			name)
 	case group.Rejoined, group.SubscriptionChanged:
-		e.text = s.say("The coordinator starts a rebalance, because {0} has asked for one.",
-			"coordinator เริ่ม rebalance เพราะ {0} ขอให้แบ่ง partition ใหม่", name)
+		e.text = n.words.say(
+			"The coordinator starts a rebalance, because {0} has asked for one.",
+			"coordinator เริ่ม rebalance เพราะ {0} ขอให้แบ่ง partition ใหม่",
+			name)
 	default:
-		e.text = s.say("The coordinator starts a rebalance, to divide the partitions without {0}.",
-			"coordinator เริ่ม rebalance เพื่อแบ่ง partition กันใหม่โดยไม่มี {0}", name)
+		e.text = n.words.say(
+			"The coordinator starts a rebalance, to divide the partitions without {0}.",
+			"coordinator เริ่ม rebalance เพื่อแบ่ง partition กันใหม่โดยไม่มี {0}",
+			name)
 	}
 }
 
-func (s *Story) generationStarted(g *consumerGroup) {
-	e := s.tellCoordinator("group", "gen "+itoa(int64(g.Generation)))
-	if g.joins = nil; g.State == group.Empty {
-		e.label = s.say("empty", "group ว่าง")
-		e.text = s.say("The group {0} has no members left, but its committed offsets stay.",
-			"group {0} ไม่เหลือ member แล้ว แต่ offset ที่ commit ไว้ยังอยู่", g.Name)
+func (n *coordinatorNarrator) generationStarted(g *consumerGroup) {
+	e := n.actors.addCoordinatorEntry("group", "gen "+itoa(int64(g.Generation)))
+	g.joins = nil
+	if g.State == group.Empty {
+		e.label = n.words.say("empty", "group ว่าง")
+		e.text = n.words.say(
+			"The group {0} has no members left, but its committed offsets stay.",
+			"group {0} ไม่เหลือ member แล้ว แต่ offset ที่ commit ไว้ยังอยู่",
+			g.Name)
 		return
 	}
-	names := s.runNames(g.listed())
+	names := n.actors.runNames(g.listed())
 	if len(g.Listed) > maxShares {
-		names = s.say("{0} members", "member {0} ตัว", len(g.Listed))
+		names = n.words.say("{0} members", "member {0} ตัว", len(g.Listed))
 	}
 	e.weight = routine
-	e.text = s.say("The coordinator begins generation {0} of the group, with {1}.",
-		"coordinator ได้ member ครบแล้วคือ {1} จึงเริ่ม generation {0}", int64(g.Generation), names)
+	e.text = n.words.say(
+		"The coordinator begins generation {0} of the group, with {1}.",
+		"coordinator ได้ member ครบแล้วคือ {1} จึงเริ่ม generation {0}",
+		int64(g.Generation), names)
 }
 
-func (s *Story) coordinatorRestarted(what event.CoordinatorRestarted) {
-	s.rest()
-	e := s.tellCoordinator("crash", s.say("power off", "ไฟดับ"))
-	e.text = s.say("The coordinator loses power, and with it all that was only in its memory.",
+// restarted adds two entries: the coordinator's power cut, and its start.
+func (n *coordinatorNarrator) restarted(what event.CoordinatorRestarted) {
+	n.timeline.clearCauses()
+	e := n.actors.addCoordinatorEntry("crash", n.words.say("power off", "ไฟดับ"))
+	e.text = n.words.say(
+		"The coordinator loses power, and with it all that was only in its memory.",
 		"coordinator ไฟดับ สิ่งที่อยู่แค่ใน memory จึงหายหมด")
-	s.setUp(e, e.from, false)
-	e = s.tellCoordinator("start", s.say("start", "เปิดเครื่อง"))
+	n.brokers.setUp(e, e.from, false)
+	e = n.actors.addCoordinatorEntry("start", n.words.say("start", "เปิดเครื่อง"))
 	e.weight = fault
-	e.text = s.say("The coordinator starts, and reads the groups and commits back from its disk.",
+	e.text = n.words.say(
+		"The coordinator starts, and reads the groups and commits back from its disk.",
 		"coordinator เปิดขึ้นมา แล้วอ่าน group กับ offset ที่ commit ไว้กลับมาจาก disk")
-	s.setUp(e, e.from, true)
-	for _, g := range s.groups {
+	n.brokers.setUp(e, e.from, true)
+	for _, g := range n.groups.all {
 		g.joins = nil
 		for _, a := range g.members {
 			a.member.incoming = nil
 		}
 	}
-	s.reloaded(e, what.Transactions)
-	s.showGroups(e)
+	n.transactions.reloaded(e, what.Transactions)
+	n.groups.show(e)
 }
 
-// parkAtCoordinator tells of a JoinGroup or a SyncGroup that waits. Only the first JoinGroup of a
-// rebalance has an event for that.
-func (s *Story) parkAtCoordinator(m event.Message, request *entry) {
-	e := s.lastKept()
+// parked describes a JoinGroup or a SyncGroup that waits. Only the first JoinGroup of a rebalance
+// gets an entry for that.
+func (n *coordinatorNarrator) parked(m event.Message, request *entry) {
+	e := n.timeline.lastKept()
 	if join, ok := m.Body.(event.JoinGroup); ok {
 		g := request.from.member.group
-		g.joins = append(g.joins, s.model.Run(join.Member))
+		g.joins = append(g.joins, n.model.Run(join.Member))
 		absent := g.listed()
 		for _, run := range g.joins {
 			absent = withoutOne(absent, run)
@@ -158,15 +194,18 @@ func (s *Story) parkAtCoordinator(m event.Message, request *entry) {
 		switch {
 		case len(g.joins) > 1:
 		case len(absent) > 0:
-			e = s.tellCoordinator("park", s.say("waits", "รอ"))
-			e.text = s.say("The coordinator keeps {0} waiting until {1} {2} joined again.",
-				"coordinator ให้ {0} รอจนกว่า {1} จะ join ใหม่", request.from.title, s.runNames(absent),
-				plural(len(absent), "has", "have"))
+			e = n.actors.addCoordinatorEntry("park", n.words.say("waits", "รอ"))
+			e.text = n.words.say(
+				"The coordinator keeps {0} waiting until {1} {2} joined again.",
+				"coordinator ให้ {0} รอจนกว่า {1} จะ join ใหม่",
+				request.from.title, n.actors.runNames(absent), plural(len(absent), "has", "have"))
 		default:
-			e = s.tellCoordinator("park", s.say("waits", "รอ"))
-			e.text = s.say("The coordinator keeps {0} waiting a moment, in case others are starting too.",
-				"coordinator ให้ {0} รอสักครู่ เผื่อมีตัวอื่นกำลังเริ่มพร้อมกัน", request.from.title)
+			e = n.actors.addCoordinatorEntry("park", n.words.say("waits", "รอ"))
+			e.text = n.words.say(
+				"The coordinator keeps {0} waiting a moment, in case others are starting too.",
+				"coordinator ให้ {0} รอสักครู่ เผื่อมีตัวอื่นกำลังเริ่มพร้อมกัน",
+				request.from.title)
 		}
 	}
-	s.addWaiting(e, request, nil, nil)
+	n.waiting.add(e, request, nil, nil)
 }

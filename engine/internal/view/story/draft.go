@@ -7,29 +7,84 @@ import (
 	"kaenlog/engine/internal/text/jsonenc"
 )
 
-// draft holds changes in Kafka mode until it is known which entry they belong to. A record's way
-// through the cluster changes the same rows many times, and an entry keeps only the result.
+// draft holds changes of rows until it is known which entry they belong to.
 type draft struct {
-	entry   // stands for that entry meanwhile
-	changed []rowChange
-}
+	entry   *entry // a placeholder, whose changes go to this draft
+	changes []rowChange
 
-// rowChange has the encoded fields of a change, as in `"size":71`, or none if it removes the row.
-type rowChange struct {
-	row
+	// The changes are slices of these buffers, which are reused once the draft is empty.
+	data   []byte
 	fields [][]byte
 }
 
-func (d *draft) add(r row, fields jsonenc.Object) {
-	c, data := rowChange{r, make([][]byte, 0, len(fields)/2)}, make([]byte, 0, 12*len(fields))
-	for i := 0; i < len(fields); i += 2 {
-		start := len(data)
-		data = jsonenc.Append(append(jsonenc.Append(data, fields[i]), ':'), fields[i+1])
-		c.fields = append(c.fields, data[start:])
-	}
-	d.changed = append(d.changed, c)
+// rowChange is one change of a row.
+type rowChange struct {
+	row    row
+	fields [][]byte // each is encoded, as in `"size":71`
 }
 
+func newDraft() *draft {
+	d := &draft{}
+	d.entry = &entry{draft: d}
+	return d
+}
+
+// add adds a change, whose fields are names and values in turn.
+func (d *draft) add(r row, fields []any) {
+	first := len(d.fields)
+	for i := 0; i < len(fields); i += 2 {
+		start := len(d.data)
+		d.data = jsonenc.Append(d.data, fields[i])
+		d.data = append(d.data, ':')
+		d.data = jsonenc.Append(d.data, fields[i+1])
+		d.fields = append(d.fields, d.data[start:])
+	}
+	d.changes = append(d.changes, rowChange{r, slices.Clip(d.fields[first:])})
+}
+
+// addCopy adds a change of another draft.
+func (d *draft) addCopy(c rowChange) {
+	copied := rowChange{row: c.row}
+	for _, field := range c.fields {
+		copied.fields = append(copied.fields, bytes.Clone(field))
+	}
+	d.changes = append(d.changes, copied)
+}
+
+// drop removes the first count changes, which must not be used afterwards.
+func (d *draft) drop(count int) {
+	d.changes = slices.Delete(d.changes, 0, count)
+	if len(d.changes) == 0 {
+		d.data = d.data[:0]
+		d.fields = d.fields[:0]
+	}
+}
+
+// merge combines those of the first count changes that are about the same row, and returns the
+// results. It works in place, so the caller must drop those changes afterwards.
+func (d *draft) merge(count int) (merged []*rowChange) {
+	latest := map[row]*rowChange{}
+	for i := range count {
+		c := &d.changes[i]
+		earlier := latest[c.row]
+		switch {
+		case earlier != nil && c.isRemoval():
+			earlier.fields = nil // most batches come and go within one entry
+		case earlier != nil && !earlier.isRemoval():
+			for _, field := range c.fields {
+				earlier.set(field)
+			}
+		default:
+			latest[c.row] = c
+			merged = append(merged, c)
+		}
+	}
+	return merged
+}
+
+func (c *rowChange) isRemoval() bool { return len(c.fields) == 0 }
+
+// set adds an encoded field, or replaces the one with the same name.
 func (c *rowChange) set(field []byte) {
 	name := field[:bytes.IndexByte(field, ':')+1]
 	for i, old := range c.fields {
@@ -41,32 +96,14 @@ func (c *rowChange) set(field []byte) {
 	c.fields = append(c.fields, field)
 }
 
-// publish moves the first count changes of the draft to an entry.
-func (s *Story) publish(e *entry, count int) {
-	var merged []*rowChange
-	open := map[row]*rowChange{}
-	for i := range count {
-		c := &s.kafka.changed[i]
-		if first := open[c.row]; first != nil && len(first.fields) > 0 && len(c.fields) > 0 {
-			for _, field := range c.fields {
-				first.set(field)
-			}
-		} else if first != nil && len(c.fields) == 0 {
-			first.fields = nil // most batches come and go within one entry
-		} else {
-			open[c.row], merged = c, append(merged, c)
+// appendObject appends the fields as a JSON object.
+func (c *rowChange) appendObject(dst []byte) []byte {
+	dst = append(dst, '{')
+	for i, field := range c.fields {
+		if i > 0 {
+			dst = append(dst, ',')
 		}
+		dst = append(dst, field...)
 	}
-	for _, c := range merged {
-		s.write(e, *c)
-	}
-	s.kafka.changed = slices.Delete(s.kafka.changed, 0, count)
-}
-
-func (s *Story) write(e *entry, c rowChange) {
-	if len(c.fields) == 0 {
-		s.remove(e, c.row)
-	} else {
-		s.change(e, c.row, jsonenc.Raw("{"+string(bytes.Join(c.fields, []byte(",")))+"}"))
-	}
+	return append(dst, '}')
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"kaenlog/engine/internal/text/jsonenc"
+	"kaenlog/engine/kerr"
 )
 
 // The fates of a message.
@@ -15,92 +16,93 @@ const (
 	delayed   = "held"    // a request that stays in the network
 )
 
-// entry is an event of the story: a message, or something that happens at one actor.
+// entry is one item of the story: a message, or something that happens at one actor.
 type entry struct {
-	id       int // from 1; 0 until its step ends
-	timeMs   int64
-	kind     string
-	from, to *actor // to is nil for a local event, and from too for the clock
+	id         int // counts from 1, and is 0 until the step ends
+	timeMs     int64
+	kind       string
+	from       *actor // nil for the clock and for routine traffic
+	to         *actor // nil unless the entry is a message
+	cause      *entry // the message that led to this entry
+	partitions []*partition
+	records    []*record
+	label      string
+	text       string
+	weight     int
+	isKey      bool
+	changes    jsonenc.Array
+	draft      *draft // if not nil, the entry is a placeholder, and its changes go to this draft
 
-	fate, err      string // of a message
-	request, cause *entry // the request that a response answers; the message that led to this
+	// Only a message has these fields.
+	fate    string
+	err     string
+	request *entry // the request that this response answers
+	requestDetails
 
-	partitions  []*partition
-	records     []*record
-	label, text string
-	weight      int
-	isKey       bool
-	changes     jsonenc.Array
-	draft       *draft // takes its changes, if not nil
+	// If this entry takes a record from the leader, loss is the clause that explains why. If it takes
+	// the last copy from a follower, lastLoss is added to that explanation.
+	loss     string
+	lastLoss string
 
-	refusal    string  // of a request: why the broker has written nothing
-	landing    string  // of a request: the sentence of its append, about its partition
-	isRetry    bool    // of a request: its producer has sent the batch before
-	isDoubled  bool    // of a request: the broker has written its records a second time
-	parked     *parked // of a request that waits
-	wantsNoAck bool    // of a request with acks=0
-
-	held    row    // of a request that stays in the network
-	isLate  bool   // of a request: it was held, and arrives now
-	isFirst bool   // of a request for a producer id: the producer has none yet
-	subject string // of a transaction's request: what it asks to do
-
-	loss     string      // why a record is lost, if the leader no longer has it after this event
-	lastLoss string      // the end of that sentence, if this event takes the last copy from a follower
-	idle     func() bool // if it reports true when the step ends, the event is left out
+	// If idle reports true when the step ends, the entry is left out. It may be nil.
+	idle func() bool
 }
 
-// row identifies a row of the state.
-type row struct{ table, id string }
-
-// add makes a row. Fields are names and values in turn.
-func (s *Story) add(e *entry, r row, fields ...any) {
-	s.rows = append(s.rows, r)
-	s.set(e, r, fields...)
+// requestDetails is what later entries need to know about a request.
+type requestDetails struct {
+	refusal    string  // why the broker has refused it
+	landing    string  // the sentence for its append, which explains the choice of partition
+	subject    string  // what a transaction's request asks to do
+	parked     *parked // nil unless it has had to wait for its response
+	held       row     // its row while it is held up in the network
+	isRetry    bool    // its producer has sent the batch before
+	isDoubled  bool    // the broker has written its records a second time
+	wantsNoAck bool    // it has acks=0
+	isLate     bool    // it arrives after it was held up
+	isFirst    bool    // it asks for a producer id, and the producer has none yet
 }
 
-// set changes some fields of a row.
-func (s *Story) set(e *entry, r row, fields ...any) { s.change(e, r, jsonenc.Object(fields)) }
-
-func (s *Story) remove(e *entry, r row) { s.change(e, r, nil) }
-
-// change encodes at once, so that even one huge step stays within the limit.
-func (s *Story) change(e *entry, r row, fields any) {
-	if s.full {
-		return
-	}
-	if e.draft != nil {
-		set, _ := fields.(jsonenc.Object)
-		e.draft.add(r, set)
-		return
-	}
-	before := len(e.changes)
-	e.changes.Add(jsonenc.Object{"table", r.table, "id", r.id, "set", fields})
-	s.spend(len(e.changes) - before)
-}
-
-// spend counts bytes of the current step against the limit.
-func (s *Story) spend(bytes int) {
-	s.pendingBytes += bytes
-	s.full = int64(len(s.setup)+len(s.steps)+s.pendingBytes) > s.maxBytes
-}
+func (e *entry) isIdle() bool { return e.idle != nil && e.idle() }
 
 func (e *entry) json() jsonenc.Object {
-	return jsonenc.Object{"id", e.id, "timeMs", e.timeMs, "kind", e.kind,
-		"from", e.from.ref(), "to", e.to.ref(), "fate", orNull(e.fate), "error", orNull(e.err),
-		"request", e.request.ref(), "cause", e.cause.ref(), "partitions", partitionIDs(e.partitions),
-		"records", recordIDs(e.records), "label", e.label, "text", e.text,
-		"weight", e.weight, "key", e.isKey, "changes", e.changes}
+	return jsonenc.Object{
+		"id", e.id,
+		"timeMs", e.timeMs,
+		"kind", e.kind,
+		"from", e.from.ref(),
+		"to", e.to.ref(),
+		"fate", orNull(e.fate),
+		"error", orNull(e.err),
+		"request", e.request.ref(),
+		"cause", e.cause.ref(),
+		"partitions", partitionIDs(e.partitions),
+		"records", recordIDs(e.records),
+		"label", e.label,
+		"text", e.text,
+		"weight", e.weight,
+		"key", e.isKey,
+		"changes", e.changes,
+	}
 }
 
-// concern adds a record and its partition to an event.
+// concern adds a record and its partition to the entry.
 func (e *entry) concern(r *record) {
-	if e.records = append(e.records, r); !slices.Contains(e.partitions, r.partition) {
+	e.records = append(e.records, r)
+	if !slices.Contains(e.partitions, r.partition) {
 		e.partitions = append(e.partitions, r.partition)
 	}
 }
 
-// ref returns the event's id, or null if there is no event or it was left out.
+// fail marks a response that has an error. One that is dropped keeps that fate.
+func (e *entry) fail(code kerr.Code) {
+	e.err = code.String()
+	e.label = "error " + itoa(int64(code))
+	if e.fate == delivered {
+		e.fate = failed
+	}
+}
+
+// ref returns the entry's id, or null if there is no entry or it was left out.
 func (e *entry) ref() any {
 	if e == nil || e.id == 0 {
 		return nil

@@ -7,9 +7,9 @@ import (
 	"kaenlog/engine/kerr"
 )
 
-// showFetch reports a fetch that sets max bytes or min bytes, and what decided the size of its
+// showSize shows a fetch that sets max bytes or min bytes, and what decided the size of its
 // response. Any other fetch, and one that fails, removes the row.
-func (s *Story) showFetch(e *entry, f event.Fetch) {
+func (n *fetchNarrator) showSize(e *entry, f event.Fetch) {
 	r := row{"fetches", "last"}
 	var minBytes, maxBytes, outcome any
 	least := min(f.MinBytes, f.MaxBytes)
@@ -20,10 +20,12 @@ func (s *Story) showFetch(e *entry, f event.Fetch) {
 		maxBytes = f.MaxBytes
 	}
 	if minBytes == nil && maxBytes == nil || f.Err != kerr.None || e.fate == dropped {
-		s.hide(e, r)
+		n.tables.hide(e, r)
 		return
 	}
-	l, consumer, bytes := e.partitions[0].replicas[s.model.Broker(f.Broker).ID], e.from, 0
+	l := e.partitions[0].replicas[n.model.Broker(f.Broker).ID]
+	consumer := e.from
+	bytes := 0
 	if e.request != nil {
 		consumer = e.to
 		for _, b := range f.Batches {
@@ -42,10 +44,17 @@ func (s *Story) showFetch(e *entry, f event.Fetch) {
 			outcome = "enough"
 		}
 	}
-	fields := []any{"actor", consumer.id, "replica", l.id, "offset", f.Offset, "minBytes", minBytes,
-		"maxBytes", maxBytes, "bytes", bytes, "outcome", outcome}
-	s.shown[r] = fields // every change has the whole row, so that a picture can look ahead
-	s.add(e, r, fields...)
+	fields := []any{
+		"actor", consumer.id,
+		"replica", l.id,
+		"offset", f.Offset,
+		"minBytes", minBytes,
+		"maxBytes", maxBytes,
+		"bytes", bytes,
+		"outcome", outcome,
+	}
+	// Every change has the whole row, so that a picture can look ahead.
+	n.tables.showWhole(e, r, fields...)
 }
 
 // isFull reports whether a response with batches has left out one that could be read.

@@ -13,32 +13,32 @@ import (
 // till". A name alone could be read as an ordinary word. Labels have no room for titles.
 type title string
 
-func (s *Story) titleOf(role event.Role, name string) title {
+func (w wording) titleOf(role event.Role, name string) title {
 	if name == string(role) {
-		return title(s.say("the {0}", "{0}", name))
+		return title(w.say("the {0}", "{0}", name))
 	}
 	return title(string(role) + " " + name)
 }
 
-func (s *Story) brokerTitle(name string) title { return s.titleOf(event.BrokerRole, name) }
+func (w wording) brokerTitle(name string) title { return w.titleOf(event.BrokerRole, name) }
 
-func (s *Story) consumerTitle(name string) title { return s.titleOf(event.ConsumerRole, name) }
+func (w wording) consumerTitle(name string) title { return w.titleOf(event.ConsumerRole, name) }
 
 // brokersTitle returns "broker B" or "brokers B and C".
-func (s *Story) brokersTitle(set replica.Set) title {
-	noun := s.say(plural(set.Len(), "broker", "brokers"), "broker")
-	return title(noun + " " + s.list(set.Names()))
+func (w wording) brokersTitle(set replica.Set) title {
+	noun := w.say(plural(set.Len(), "broker", "brokers"), "broker")
+	return title(noun + " " + w.list(set.Names()))
 }
 
 // oldTitle names the run of an actor that a restart has replaced.
-func (s *Story) oldTitle(current title) title {
+func (w wording) oldTitle(current title) title {
 	bare := strings.TrimPrefix(string(current), "the ")
-	return title(s.say("the old {0}", "{0} (ตัวเก่า)", bare))
+	return title(w.say("the old {0}", "{0} (ตัวเก่า)", bare))
 }
 
 // say fills in a template, as narration.Language.Say does. An argument may also be a title, which
 // gets a capital letter where it opens an English sentence. A record's name never gets one.
-func (s *Story) say(en, th string, args ...any) string {
+func (w wording) say(en, th string, args ...any) string {
 	args = slices.Clone(args)
 	opensWithTitle := false
 	for i, arg := range args {
@@ -47,9 +47,9 @@ func (s *Story) say(en, th string, args ...any) string {
 			opensWithTitle = opensWithTitle || strings.HasPrefix(en, "{"+strconv.Itoa(i)+"}")
 		}
 	}
-	text := s.words.Say(en, th, args...)
+	text := w.Say(en, th, args...)
 	isSentence := strings.HasSuffix(en, ".")
-	if opensWithTitle && isSentence && !s.words.Thai {
+	if opensWithTitle && isSentence && !w.Thai {
 		return strings.ToUpper(text[:1]) + text[1:]
 	}
 	return text

@@ -1,7 +1,7 @@
 package story
 
-// The weights say how telling an event is. An event has the weight of its kind or its fate, unless
-// the code that words a special case gives it another.
+// The weights say how important an entry is. An entry has the weight of its kind or its fate,
+// unless its narrator sets another.
 const (
 	usual    = iota - 1 // see usualWeight
 	routine             // it happens all the time
@@ -15,22 +15,45 @@ const (
 
 // kindWeights lists the kinds that are not routine.
 var kindWeights = map[string]int{
-	"roll": detail, "seek": detail, "group": detail, "revoke": detail,
-	"transaction": detail, "setup": detail, "stop": detail,
-
-	"append": action, "process": action, "create": action, "begin": action, "heal": action,
-	"thaw": action, "keep": action, "park": action, "take": action,
-
-	"lookup": outcome, "delete": outcome, "compact": outcome, "effect": outcome, "freeze": outcome,
-	"isolate": outcome,
-
-	"crash": fault, "damage": fault, "timeout": fault,
-	"elect": fault, "isr": fault, "expire": fault, "unstable": fault, "txn-failed": fault,
-
-	"duplicate": surprise, "refuse": surprise, "truncate": surprise, "evict": surprise,
-	"poll-timeout": surprise, "txn-timeout": surprise, "fence": surprise, "filter": surprise,
-
-	"skip": harm,
+	"roll":         detail,
+	"seek":         detail,
+	"group":        detail,
+	"revoke":       detail,
+	"transaction":  detail,
+	"setup":        detail,
+	"stop":         detail,
+	"append":       action,
+	"process":      action,
+	"create":       action,
+	"begin":        action,
+	"heal":         action,
+	"thaw":         action,
+	"keep":         action,
+	"park":         action,
+	"take":         action,
+	"lookup":       outcome,
+	"delete":       outcome,
+	"compact":      outcome,
+	"effect":       outcome,
+	"freeze":       outcome,
+	"isolate":      outcome,
+	"crash":        fault,
+	"damage":       fault,
+	"timeout":      fault,
+	"elect":        fault,
+	"isr":          fault,
+	"expire":       fault,
+	"unstable":     fault,
+	"txn-failed":   fault,
+	"duplicate":    surprise,
+	"refuse":       surprise,
+	"truncate":     surprise,
+	"evict":        surprise,
+	"poll-timeout": surprise,
+	"txn-timeout":  surprise,
+	"fence":        surprise,
+	"filter":       surprise,
+	"skip":         harm,
 }
 
 func (e *entry) usualWeight() int {
@@ -40,19 +63,26 @@ func (e *entry) usualWeight() int {
 	return kindWeights[e.kind]
 }
 
-// chooseKey settles the weights of a step's events, and marks the last of the heaviest. That one is
-// the step's subject, and so never routine.
-func chooseKey(events []*entry) {
-	var key *entry
-	for _, e := range events {
+// resolveWeights sets the weight of each entry whose narrator has set none.
+func resolveWeights(step []*entry) {
+	for _, e := range step {
 		if e.weight == usual {
 			e.weight = e.usualWeight()
 		}
+	}
+}
+
+// chooseKey marks the last of a step's heaviest entries. That entry is the step's subject, so it is
+// never routine.
+func chooseKey(step []*entry) {
+	var key *entry
+	for _, e := range step {
 		if key == nil || e.weight >= key.weight {
 			key = e
 		}
 	}
 	if key != nil {
-		key.isKey, key.weight = true, max(key.weight, detail)
+		key.isKey = true
+		key.weight = max(key.weight, detail)
 	}
 }

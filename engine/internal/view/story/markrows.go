@@ -36,20 +36,45 @@ var marks = []look{
 	{"fence-broker", detail, "[{0} ]fenced", "[{0} ]ถูก fence"},
 }
 
-// showMark makes one row for all that an actor does of one kind at one time.
-func (s *Story) showMark(e *entry, it *report.Item, what any) {
+// markRows keeps the table marks: the flags on the time axis in Kafka mode.
+type markRows struct {
+	model    *model.Model
+	words    wording
+	timeline *timeline
+	tables   *tables
+}
+
+func newMarkRows(c *common) *markRows {
+	return &markRows{
+		model:    c.model,
+		words:    c.words,
+		timeline: c.timeline,
+		tables:   c.tables,
+	}
+}
+
+// rowNow returns the row of a flag at the current time.
+func (mr *markRows) rowNow(name string) row {
+	return row{"marks", itoa(mr.timeline.nowMs-mr.timeline.startMs) + "/" + name}
+}
+
+// showNews flags an item of news. All items of one kind, actor and time share a row.
+func (mr *markRows) showNews(e *entry, it *report.Item, what any) {
 	i := slices.IndexFunc(marks, func(l look) bool { return l.kind == it.Kind })
-	if i < 0 || s.nowMs == s.kafka.startMs {
+	if i < 0 || mr.timeline.nowMs == mr.timeline.startMs {
 		return
 	}
-	at, object := row{"marks", itoa(s.nowMs-s.kafka.startMs) + "/" + it.Kind + "/" + it.Actor.Name}, ""
+	at := mr.rowNow(it.Kind + "/" + it.Actor.Name)
+	object := ""
 	mark := marks[i]
 	switch what := what.(type) {
 	case event.ProducerStarted:
-		if object = changedSetting(s.model.Producer(what.Name)); object != "" {
+		object = changedSetting(mr.model.Producer(what.Name))
+		if object != "" {
 			name, _, _ := strings.Cut(object, "=")
 			at.id += "/" + name
-			mark.en, mark.th = "[{0}: ]{1}", "[{0}: ]{1}"
+			mark.en = "[{0}: ]{1}"
+			mark.th = "[{0}: ]{1}"
 		}
 	case event.Stopped: // its shutdown has the flag
 		return
@@ -58,18 +83,23 @@ func (s *Story) showMark(e *entry, it *report.Item, what any) {
 	case event.RateChanged:
 		object = syntax.RateText(what.Rate)
 	case event.PartitionChanged:
-		if object = it.Partitions[0].ShortName(); s.shown[at] != nil {
-			object = s.say("several", "หลาย partition")
+		object = it.Partitions[0].ShortName()
+		if mr.tables.isShown(at) {
+			object = mr.words.say("several", "หลาย partition")
 		}
 	}
-	s.showFlag(e, at, mark, it.Actor.Name, object)
+	mr.showFlag(e, at, mark, it.Actor.Name, object)
 }
 
-func (s *Story) showFlag(e *entry, at row, mark look, args ...any) {
-	before, rest, _ := strings.Cut(s.say(mark.en, mark.th, args...), "[")
+func (mr *markRows) showFlag(e *entry, at row, mark look, args ...any) {
+	before, rest, _ := strings.Cut(mr.words.say(mark.en, mark.th, args...), "[")
 	optional, after, _ := strings.Cut(rest, "]")
-	s.show(e, at, "timeMs", s.nowMs, "kind", mark.kind, "label", before+optional+after,
-		"short", before+after, "weight", mark.weight)
+	mr.tables.show(e, at,
+		"timeMs", mr.timeline.nowMs,
+		"kind", mark.kind,
+		"label", before+optional+after,
+		"short", before+after,
+		"weight", mark.weight)
 }
 
 // These marks follow the totals, and not the news: a record can count as lost long before the last
@@ -85,31 +115,31 @@ type harmFlags struct {
 	roseMs int64 // when it last rose, or 0
 }
 
-// showHarmMark flags the end of a second in which a total has risen. While the total goes on
-// rising, the first flag is enough.
-func (s *Story) showHarmMark(e *entry, flags *harmFlags, mark look, count int) {
+// showHarm flags the end of a second in which a total has risen. While the total goes on rising,
+// the first flag is enough.
+func (mr *markRows) showHarm(e *entry, flags *harmFlags, mark look, count int) {
 	const quietMs = 10_000
 	if count > flags.count {
-		if flags.roseMs == 0 || s.nowMs-flags.roseMs > quietMs {
-			s.showFlag(e, row{"marks", itoa(s.nowMs-s.kafka.startMs) + "/" + mark.kind}, mark)
+		if flags.roseMs == 0 || mr.timeline.nowMs-flags.roseMs > quietMs {
+			mr.showFlag(e, mr.rowNow(mark.kind), mark)
 		}
-		flags.roseMs = s.nowMs
+		flags.roseMs = mr.timeline.nowMs
 	}
 	flags.count = count
 }
 
-// showGroupMark flags the moment at which a group gets its first assignment. Until then
-// its lag rises, because it waits for group.initial.rebalance.delay.ms.
-func (s *Story) showGroupMark(e *entry, what any) {
+// showGroupStart flags the moment at which a group gets its first assignment. Until then its lag
+// rises, because it waits for group.initial.rebalance.delay.ms.
+func (mr *markRows) showGroupStart(e *entry, what any) {
 	changed, ok := what.(event.GroupChanged)
 	if !ok || changed.Kind != group.Assigned || changed.Group.Generation != 1 {
 		return
 	}
-	if s.model.Settings.Groups.InitialRebalanceDelayMs == 0 {
+	if mr.model.Settings.Groups.InitialRebalanceDelayMs == 0 {
 		return
 	}
-	at := row{"marks", itoa(s.nowMs-s.kafka.startMs) + "/group/" + changed.Group.Name}
-	s.showFlag(e, at, look{"group", detail, "group starts[ reading]", "group เริ่ม[อ่าน]"})
+	at := mr.rowNow("group/" + changed.Group.Name)
+	mr.showFlag(e, at, look{"group", detail, "group starts[ reading]", "group เริ่ม[อ่าน]"})
 }
 
 // changedSetting returns the first setting in which a producer differs from its last run, or "".
@@ -126,13 +156,21 @@ func changedSetting(p *model.Producer) string {
 	return ""
 }
 
-// settingWords ends with the two that Java may change because of another.
+// settingWords lists a producer's settings as name=value. The last two are those that Java may
+// change because of another setting.
 func settingWords(s meta.ProducerSettings) []string {
-	return []string{"acks=" + narration.Acks(s.Acks), "retries=" + itoa(s.Retries),
-		"linger.ms=" + itoa(s.LingerMs), "batch.size=" + itoa(s.BatchSize),
-		"buffer.memory=" + itoa(s.BufferMemory), "max.block.ms=" + itoa(s.MaxBlockMs),
-		"max.request.size=" + itoa(s.MaxRequestSize), "max.in.flight…=" + itoa(s.MaxInFlight),
-		"request.timeout.ms=" + itoa(s.RequestTimeoutMs), "retry.backoff.ms=" + itoa(s.RetryBackoffMs),
+	return []string{
+		"acks=" + narration.Acks(s.Acks),
+		"retries=" + itoa(s.Retries),
+		"linger.ms=" + itoa(s.LingerMs),
+		"batch.size=" + itoa(s.BatchSize),
+		"buffer.memory=" + itoa(s.BufferMemory),
+		"max.block.ms=" + itoa(s.MaxBlockMs),
+		"max.request.size=" + itoa(s.MaxRequestSize),
+		"max.in.flight…=" + itoa(s.MaxInFlight),
+		"request.timeout.ms=" + itoa(s.RequestTimeoutMs),
+		"retry.backoff.ms=" + itoa(s.RetryBackoffMs),
 		"enable.idempotence=" + strconv.FormatBool(s.Idempotent),
-		"delivery.timeout.ms=" + itoa(s.DeliveryTimeoutMs)}
+		"delivery.timeout.ms=" + itoa(s.DeliveryTimeoutMs),
+	}
 }
