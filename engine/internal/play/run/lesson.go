@@ -89,7 +89,7 @@ func (r Rules) Own(script string) (string, bool) {
 }
 
 // onlyLooks reports whether a command changes nothing, so that it is always allowed.
-func onlyLooks(name string) bool { return name == "expect" || name == "show" }
+func onlyLooks(name string) bool { return slices.Contains(syntax.ReadOnlyCommands, name) }
 
 // whyNot returns why the reader may not write a line, or "".
 func (r Rules) whyNot(line syntax.Line) string {

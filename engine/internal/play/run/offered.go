@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"kaenlog/engine/internal/event"
+	"kaenlog/engine/internal/play/syntax"
 	"kaenlog/engine/internal/text/jsonenc"
 	"kaenlog/engine/internal/view/story"
 )
@@ -13,25 +14,7 @@ import (
 // group have no limit of their own.
 const maxOfferedConsumers = 2 * maxMembers
 
-// offered are the lines that the story answers for. {broker} and {consumer} stand for each of
-// those, and for none. A test checks that every command that acts is here.
-var offered = []string{
-	"topic new", "producer " + defaultProducer, "send tea", "delete table1", "resend",
-	"txn begin", "txn commit", "txn abort", "txn offsets", "deliver",
-	"fetch earliest", "lookup 0 --on {broker}",
-	"consumer " + defaultConsumer, "poll --from {consumer}", "process --from {consumer}",
-	"commit --from {consumer}", "seek earliest --from {consumer}", "rebalance",
-	"leave {consumer}", "freeze {consumer}", "thaw {consumer}", "restart coordinator",
-	"fsync {broker}", "roll {broker}", "retain {broker}", "compact {broker}", "wait 1s",
-	"crash {broker}", "tear 1 --on {broker}", "flip 0 --on {broker}", "restart {broker}",
-	"replicate {broker}", "isolate {broker}", "heal {broker}",
-	"elect {broker}", "elect {broker} --unclean", "elect --preferred",
-	"load 1/s", "load 0", "rate {consumer} 1/s", "fault Produce,drop-response,once", "fault off",
-	"stop {broker}", "kill {broker}", "kill {consumer}", "restart {broker} --blank",
-	"isolate {broker} --controller", "crash controller", "restart controller",
-}
-
-// commandsJSON asks the checks that a run would make about each offered line.
+// commandsJSON asks the checks that a run would make about each sample line.
 func (s *Session) commandsJSON() (all jsonenc.Array) {
 	tried := map[string]bool{}
 	try := func(line string, actor, partition any) {
@@ -50,7 +33,7 @@ func (s *Session) commandsJSON() (all jsonenc.Array) {
 		all.Add(jsonenc.Object{"line", line, "name", c.Name(), "actor", actor, "partition", partition,
 			"impossible", impossible})
 	}
-	for _, template := range offered {
+	for _, template := range syntax.Samples() {
 		lines, actors := s.forActors(template)
 		for i, line := range lines {
 			if try(line, actors[i], nil); !s.model.IsPartitioned() {
