@@ -7,57 +7,48 @@ import (
 	"kaenlog/engine/internal/text/narration"
 )
 
-// kafkaButtons are those that only Kafka mode has, and those that differ in it. The engine and
-// obstacles say when they can work.
-var kafkaButtons = []button{
-	{"stop", nil, func(p press) string { return "stop" + p.on() }},
-	{"kill", nil, func(p press) string { return "kill" + p.on() }},
-	{"crash", nil, func(p press) string { return "crash" + p.on() }},
-	{"isolate-controller", nil,
-		func(p press) string { return "isolate " + p.broker().Name + " --controller" }},
-	{"crash-controller", nil, fixed("crash controller")},
-	{"restart-controller", nil, fixed("restart controller")},
-	{"elect-preferred", nil, fixed("elect --preferred")},
-	{"elect-unclean", nil, fixed("elect --unclean")},
-	{"add-member", nil, func(p press) string { return p.memberLike(p.fields) }},
-	{"load", nil, press.load},
-	{"rate", nil, press.rate},
-}
-
-var allKafkaButtons = append(slices.DeleteFunc(slices.Clone(buttons),
-	func(b button) bool { return findButton(kafkaButtons, b.name) != nil }), kafkaButtons...)
-
 // obstacle is a state of Kafka mode in which a button's line would do nothing.
 type obstacle struct {
 	holds func(press) bool
 	why   narration.Message // {0} is the broker
 }
 
+var alreadyCutOff = narration.Message{"{0} is already cut off", "{0} ถูกตัดสายอยู่แล้ว"}
+
 var (
-	noController = obstacle{func(p press) bool { return p.ControllerDown },
-		narration.Message{"an election needs the controller, which is down",
-			"การเลือก leader ต้องใช้ controller ซึ่งดับอยู่"}}
-	isCutOff = narration.Message{"{0} is already cut off", "{0} ถูกตัดสายอยู่แล้ว"}
+	brokerStopping = obstacle{
+		holds: func(p press) bool { return p.broker().Stopping },
+		why:   narration.Message{"{0} is already shutting down", "{0} กำลังปิดตัวอยู่แล้ว"},
+	}
+	brokerIsolated = obstacle{
+		holds: func(p press) bool { return p.broker().Isolated },
+		why:   alreadyCutOff,
+	}
+	brokerCutOff = obstacle{
+		holds: func(p press) bool { return p.broker().CutOff },
+		why:   alreadyCutOff,
+	}
+	brokerConnected = obstacle{
+		holds: func(p press) bool { return !p.broker().Isolated },
+		why:   narration.Message{"{0} is not cut off", "{0} ไม่ได้ถูกตัดสาย"},
+	}
+	controllerUp = obstacle{
+		holds: func(p press) bool { return !p.ControllerDown },
+		why:   narration.Message{"the controller is already running", "controller ทำงานอยู่แล้ว"},
+	}
+	controllerDown = obstacle{
+		holds: func(p press) bool { return p.ControllerDown },
+		why: narration.Message{"an election needs the controller, which is down",
+			"การเลือก leader ต้องใช้ controller ซึ่งดับอยู่"},
+	}
+	noConsumer = obstacle{
+		holds: func(p press) bool { return p.reader() == "" },
+		why:   narration.Message{"no consumer is running", "ไม่มี consumer ที่ทำงานอยู่"},
+	}
 )
 
-var obstacles = map[string]obstacle{
-	"stop": {func(p press) bool { return p.broker().Stopping },
-		narration.Message{"{0} is already shutting down", "{0} กำลังปิดตัวอยู่แล้ว"}},
-	"isolate":            {func(p press) bool { return p.broker().Isolated }, isCutOff},
-	"isolate-controller": {func(p press) bool { return p.broker().CutOff }, isCutOff},
-	"heal": {func(p press) bool { return !p.broker().Isolated },
-		narration.Message{"{0} is not cut off", "{0} ไม่ได้ถูกตัดสาย"}},
-	"restart-controller": {func(p press) bool { return !p.ControllerDown },
-		narration.Message{"the controller is already running", "controller ทำงานอยู่แล้ว"}},
-	"elect-preferred": noController,
-	"elect-unclean":   noController,
-	"rate": {func(p press) bool { return p.reader() == "" },
-		narration.Message{"no consumer is running", "ไม่มี consumer ที่ทำงานอยู่"}},
-}
-
-func (p press) isBlocked(button string) bool {
-	o, ok := obstacles[button]
-	return ok && p.KafkaMode && o.holds(p)
+func (p press) isBlocked(button *control) bool {
+	return p.KafkaMode && button.obstacle != nil && button.obstacle.holds(p)
 }
 
 // load keeps the topic and the keys of the producer's last load.

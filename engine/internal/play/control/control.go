@@ -1,7 +1,11 @@
-// Package control holds the rules of the playground's controls: the line that a button appends to
-// a script and when it can (this file, record.go, group.go, transaction.go, cluster.go), and the
-// edits that switches and other controls make (switch.go, edit.go, panel.go). It runs nothing:
-// package playground describes a run to it as a State.
+// Package control describes the playground's controls, and holds their rules.
+//
+// One table lists them (table.go, with its rows in table*.go). A row says what a button appends to
+// a script and when it can, or what a switch rewrites (switch.go). The site's JavaScript gets the
+// table from describe.go, and learns from outline.go which controls a script uses. edit.go and
+// panel.go make the other edits.
+//
+// The package runs nothing: package playground describes a run to it as a State.
 package control
 
 import (
@@ -105,148 +109,66 @@ type press struct {
 	fields Fields
 }
 
-// button is a control that appends a line.
-type button struct {
-	name string
-	can  func(press) bool // nil: always
-	line func(press) string
-}
-
-var buttons = []button{
-	writing("send", nil, press.send),
-	writing("delete", func(p press) bool { return p.key() != "" },
-		func(p press) string { return "delete " + quote(p.key()) + p.route() }),
-	writing("drop-request", nil, func(p press) string { return p.send() + " --drop request" }),
-	writing("drop-ack", nil, func(p press) string { return p.send() + " --drop ack" }),
-	{"new-epoch", func(p press) bool { return !p.isTransactional() },
-		func(p press) string { return p.send() + " --epoch " + itoa(p.Epoch+1) }},
-	{"retry", func(p press) bool { return p.hasBatch }, fixed("resend")},
-	{"retry-any", func(p press) bool { return p.Batches > 0 }, press.resend},
-	writing("crash-after", press.isLeaderUp,
-		func(p press) string { return p.send() + " --crash-after " + p.fields["stage"] }),
-	{"replicate", func(p press) bool { return p.isCluster() && p.Leader.isReachable() },
-		fixed("replicate")},
-	{"replicate-one", func(p press) bool { return p.Leader.isReachable() && p.follower(false) != "" },
-		func(p press) string { return "replicate " + p.follower(false) }},
-	{"crash", press.isUp, func(p press) string { return "crash" + p.on() }},
-	{"tear", func(p press) bool { return !p.Leader.Up },
-		func(p press) string { return "tear " + p.fields["bytes"] }},
-	{"restart", nil, func(p press) string { return "restart" + p.on() }},
-	{"restart-no-truncate", nil,
-		func(p press) string { return "restart" + p.on() + " --no-truncate" }},
-	{"fsync", press.isUp, func(p press) string { return "fsync" + p.on() }},
-	{"isolate", func(p press) bool { return p.isCluster() && !p.broker().Isolated },
-		func(p press) string { return "isolate " + p.broker().Name }},
-	{"heal", func(p press) bool { return p.broker().Isolated },
-		func(p press) string { return "heal " + p.broker().Name }},
-	{"elect", func(p press) bool { return p.follower(true) != "" },
-		func(p press) string { return "elect " + p.follower(true) }},
-	{"elect-unclean", func(p press) bool { return p.follower(false) != "" },
-		func(p press) string { return "elect " + p.follower(false) + " --unclean" }},
-	{"roll", press.isLeaderUp, fixed("roll")},
-	{"compact", press.canCompact, fixed("compact")},
-	{"compact-crash", press.canCompact,
-		func(p press) string { return "compact --crash-after " + p.fields["step"] }},
-	{"retain", press.isLeaderUp, fixed("retain")},
-	{"fetch", nil, func(p press) string { return "fetch " + itoa(p.LogStart) + p.fetcher(false) }},
-	{"fetch-from", press.hasLeader, func(p press) string {
-		return "fetch " + p.fields["offset"] + p.option("max-bytes") + p.fetcher(false)
-	}},
-	{"fetch-wait", press.hasLeader, func(p press) string {
-		return "fetch " + itoa(p.HighWatermark) + " --min-bytes " + p.fields["min-bytes"] +
-			" --max-wait 10s" + p.fetcher(false)
-	}},
-	{"poll", press.isRunning, from("poll")},
-	{"process", press.canProcess, from("process")},
-	{"commit", press.isRunning, from("commit")},
-	{"consumer", nil, press.restartConsumer},
-	{"lookup", press.isLeaderUp, func(p press) string { return "lookup " + p.fields["offset"] }},
-	{"wait", nil, func(p press) string { return "wait " + p.fields["duration"] }},
-	{"add-partition", func(p press) bool { return p.CanAddPartition },
-		func(p press) string { return "topic orders partitions=" + strconv.Itoa(p.Partitions+1) }},
-	{"add-member", func(p press) bool { return p.CanAddMember }, press.addMember},
-	{"rebalance", press.hasMembers, fixed("rebalance")},
-	{"replay", func(p press) bool { return p.isRunning() && !p.consumer().OwnsNothing },
-		from("seek earliest")},
-	{"leave", press.isRunningMember, naming("leave")},
-	{"freeze", press.isRunningMember, naming("freeze")},
-	{"thaw", func(p press) bool { return p.consumer().Frozen }, naming("thaw")},
-	{"wait-session", nil, func(p press) string { return waitPast(p.SessionTimeoutMs) }},
-	{"wait-poll", nil, func(p press) string { return waitPast(p.PollIntervalMs) }},
-	{"restart-coordinator", func(p press) bool { return len(p.Consumers) > 0 || p.hasTransactions() },
-		fixed("restart coordinator")},
-	{"txn-producer", func(p press) bool { return p.runs(p.startTransactional()) },
-		press.startTransactional},
-	{"second-producer", func(p press) bool { return p.isTransactional() && p.runs(p.startRival()) },
-		press.startRival},
-	{"begin", func(p press) bool { return p.runs(firstLine(p.begin())) }, press.begin},
-	txn("txn-commit", "commit", ""),
-	txn("txn-abort", "abort", ""),
-	{"txn-offsets", func(p press) bool { return p.isTransactional() && p.runs(p.addOffsets()) },
-		press.addOffsets},
-	txn("crash-commit", "commit", " --crash-after marker"),
-	txn("delay-commit", "commit", " --delay"),
-	writing("delay-send", nil, func(p press) string { return p.send() + " --delay" }),
-	{"deliver", func(p press) bool { return p.runs("deliver") }, fixed("deliver")},
-	{"wait-txn", nil, func(p press) string { return waitPast(p.TransactionTimeoutMs) }},
-	{"fetch-committed", nil, fetchAll(readCommitted)},
-	{"fetch-uncommitted", nil, fetchAll(readUncommitted)},
-	{"process-sms", press.canProcess, from("process --sms")},
-}
-
-// buttons returns those of the script's mode.
-func (s *State) buttons() []button {
-	if s.KafkaMode {
-		return allKafkaButtons
-	}
-	return buttons
-}
-
-func findButton(among []button, name string) *button {
-	if i := slices.IndexFunc(among, func(b button) bool { return b.name == name }); i >= 0 {
-		return &among[i]
-	}
-	return nil
-}
-
 // Line returns the line that a button appends, or "" if it cannot work in this state or is unknown.
 // The line does not parse if a field has a bad value.
 func (s *State) Line(name string, fields Fields) string {
-	if b, p := findButton(s.buttons(), name), (press{s, fields}); b != nil && b.isReady(p) {
-		return b.line(p)
+	p := press{s, fields}
+	button := find(buttons, name)
+	if button == nil || !p.isReady(button) {
+		return ""
 	}
-	return ""
+	return p.lines(button)
 }
 
 // Refusal returns the engine's reason why a button cannot work in this state, or "" if only the
 // button's own rule forbids it.
 func (s *State) Refusal(name string, fields Fields, words narration.Language) string {
-	b, p := cmp.Or(findButton(s.buttons(), name), findButton(kafkaButtons, name)), press{s, fields}
-	if b == nil {
+	p := press{s, fields}
+	button := find(buttons, name)
+	switch {
+	case button == nil:
 		return ""
-	} else if p.isBlocked(name) {
-		return words.Format(obstacles[name].why, p.broker().Name)
-	}
-	if name == "second-producer" && !p.isTransactional() { // it has no id to take
+	case p.isBlocked(button):
+		return words.Format(button.obstacle.why, p.broker().Name)
+	case name == "second-producer" && !p.isTransactional(): // there is no id for it to take
 		return s.WhyNot("txn begin" + p.sender())
 	}
-	return s.WhyNot(firstLine(b.line(p)))
+	return s.WhyNot(firstLine(p.lines(button)))
 }
 
 // Ready returns the names of the buttons that can work in this state.
 func (s *State) Ready(fields Fields) (names []string) {
-	for _, b := range s.buttons() {
-		if b.isReady(press{s, fields}) {
-			names = append(names, b.name)
+	p := press{s, fields}
+	for i := range buttons {
+		if p.isReady(&buttons[i]) {
+			names = append(names, buttons[i].name)
 		}
 	}
 	return names
 }
 
-// isReady also asks the engine in Kafka mode, which refuses much of what the buttons write.
-func (b button) isReady(p press) bool {
-	return (b.can == nil || b.can(p)) && !p.isBlocked(b.name) &&
-		(!p.KafkaMode || p.runs(firstLine(b.line(p))))
+// isReady reports whether a button can work. In Kafka mode it always asks the engine too, because
+// that mode rejects much of what the buttons write.
+func (p press) isReady(button *control) bool {
+	switch {
+	case button.isKafkaOnly && !p.KafkaMode:
+		return false
+	case button.can != nil && !button.can(p):
+		return false
+	case p.isBlocked(button):
+		return false
+	case p.KafkaMode, button.asksEngine, button.beginsTxn && p.isTransactional():
+		return p.runs(firstLine(p.lines(button)))
+	}
+	return true
+}
+
+// lines returns all that a button appends.
+func (p press) lines(button *control) string {
+	if button.beginsTxn && p.isTransactional() && p.runs(p.begin()) {
+		return p.begin() + "\n" + button.line(p)
+	}
+	return button.line(p)
 }
 
 func fixed(line string) func(press) string { return func(press) string { return line } }
@@ -281,6 +203,27 @@ func (p press) resend() string {
 		n = 1
 	}
 	return "resend " + strconv.Itoa(n)
+}
+
+func (p press) fetchFromOffset() string {
+	return "fetch " + p.fields["offset"] + p.option("max-bytes") + p.fetcher(false)
+}
+
+func (p press) fetchAndWait() string {
+	limits := " --min-bytes " + p.fields["min-bytes"] + " --max-wait 10s"
+	return "fetch " + itoa(p.HighWatermark) + limits + p.fetcher(false)
+}
+
+func (p press) addPartition() string {
+	return "topic orders partitions=" + strconv.Itoa(p.Partitions+1)
+}
+
+// electUnclean names no broker in Kafka mode, where the controller chooses one.
+func (p press) electUnclean() string {
+	if p.KafkaMode {
+		return "elect --unclean"
+	}
+	return "elect " + p.follower(false) + " --unclean"
 }
 
 // chosen returns the broker that the reader chose, if there is one of that name.

@@ -93,7 +93,13 @@ func (p press) restartConsumer() string {
 	return firstConsumer
 }
 
-func (p press) addMember() string { return p.NextMember() + "\nrebalance" }
+// addMember also rebalances in step mode. In Kafka mode, the group does that by itself.
+func (p press) addMember() string {
+	if p.KafkaMode {
+		return p.memberLike(p.fields)
+	}
+	return p.NextMember() + "\nrebalance"
+}
 
 // NextMember returns the line that starts another member like the newest one.
 func (s *State) NextMember() string { return s.memberLike(nil) }

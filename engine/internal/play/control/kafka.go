@@ -9,40 +9,37 @@ import (
 	"kaenlog/engine/internal/play/syntax"
 )
 
-// kafkaOptions replace options in Kafka mode, where two are settings that are on by default.
-var kafkaOptions = []option{
-	clientSwitch("idempotent", "producer app", "enable.idempotence", func(c *syntax.Command) bool {
-		settings, _ := c.ProducerSettings()
-		return settings.Idempotent
-	}),
-	clientSwitch("auto-commit", "consumer "+firstMember+" --group "+firstGroup, "enable.auto.commit",
-		(*syntax.Command).AutoCommits),
-	readCommittedSwitch,
+func hasIdempotence(producer *syntax.Command) bool {
+	settings, _ := producer.ProducerSettings()
+	return settings.Idempotent
 }
 
-// clientSwitch is on unless a client has its setting off. Without any client of its kind, turning
-// it off starts the first.
-func clientSwitch(control, first, setting string, isOn func(*syntax.Command) bool) option {
-	command, _, _ := strings.Cut(first, " ")
+// clientSwitch returns a switch for a client's setting that is on by default in Kafka mode, and
+// that flag also turns on. The switch is on unless some client has the setting off. If the script
+// has no client of that kind, turning the switch off adds the line firstClient.
+func clientSwitch(flag, firstClient, setting string, isOn func(*syntax.Command) bool) *option {
+	command, _, _ := strings.Cut(firstClient, " ")
 	starts := func(l syntax.Line) bool { return l.Command != nil && l.Name == command }
 	isOff := func(l syntax.Line) bool { return starts(l) && !isOn(l.Command) }
-	return option{control,
-		func(lines []syntax.Line) bool { return !slices.ContainsFunc(lines, isOff) },
-		func(lines []syntax.Line, on bool) []syntax.Line {
-			if !slices.ContainsFunc(lines, starts) {
-				lines = slices.Insert(lines, headerLength(lines), syntax.Lines(first)...)
+	set := func(lines []syntax.Line, on bool) []syntax.Line {
+		if !slices.ContainsFunc(lines, starts) {
+			lines = slices.Insert(lines, headerLength(lines), syntax.Lines(firstClient)...)
+		}
+		for i, line := range lines {
+			if !starts(line) {
+				continue
 			}
-			for i, line := range lines {
-				if !starts(line) {
-					continue
-				}
-				for _, name := range []string{setting, "--" + control} {
-					line = syntax.Lines(line.Without(name))[0]
-				}
-				lines[i].Text = line.With(setting+"="+strconv.FormatBool(on), "NAME")
+			for _, name := range []string{setting, flag} {
+				line = syntax.Lines(line.Without(name))[0]
 			}
-			return lines
-		}}
+			lines[i].Text = line.With(setting+"="+strconv.FormatBool(on), "NAME")
+		}
+		return lines
+	}
+	return &option{
+		isOn: func(lines []syntax.Line) bool { return !slices.ContainsFunc(lines, isOff) },
+		set:  set,
+	}
 }
 
 // loopWords returns the words of a consumer command that only Kafka mode has, each after a space.

@@ -9,57 +9,44 @@ import (
 
 // option is a switch that adds or removes an option.
 type option struct {
-	control string
-	isOn    func(lines []syntax.Line) bool
-	set     func(lines []syntax.Line, isOn bool) []syntax.Line
+	isOn func(lines []syntax.Line) bool
+	set  func(lines []syntax.Line, isOn bool) []syntax.Line
 }
 
-var options = []option{
-	{"idempotent",
-		anyLine(func(l syntax.Line) bool { return has(l, "--idempotent") || has(l, "--transactional") }),
-		setIdempotent},
-	{"auto-commit", anyLine(func(l syntax.Line) bool { return has(l, "--auto-commit") }),
-		setAutoCommit},
-	readCommittedSwitch,
+func isIdempotent(line syntax.Line) bool {
+	return has(line, "--idempotent") || has(line, "--transactional")
 }
 
-var readCommittedSwitch = option{"read-committed", anyLine(readsCommitted), setReadCommitted}
+func autoCommits(line syntax.Line) bool { return has(line, "--auto-commit") }
 
 func anyLine(says func(syntax.Line) bool) func([]syntax.Line) bool {
 	return func(lines []syntax.Line) bool { return slices.ContainsFunc(lines, says) }
 }
 
-func optionsOf(lines []syntax.Line) []option {
-	if Settings(lines).KafkaMode {
-		return kafkaOptions
+// optionIn returns a switch's option for the mode of a script.
+func (c *control) optionIn(inEffect meta.Settings) *option {
+	if inEffect.KafkaMode && c.kafkaOption != nil {
+		return c.kafkaOption
 	}
-	return options
+	return c.option
+}
+
+// isOn reports whether a switch is on in a script with these lines and settings.
+func (c *control) isOn(lines []syntax.Line, inEffect meta.Settings) bool {
+	if c.setting != nil {
+		return c.setting.isOn(inEffect)
+	}
+	return c.optionIn(inEffect).isOn(lines)
 }
 
 // setting is a switch that adds or removes one setting of config.
 type setting struct {
-	control, name, value string
-	isOn                 func(meta.Settings) bool
+	name  string
+	value string // moves the switch from its default position in step mode
+	isOn  func(meta.Settings) bool
 }
 
 var defaults = meta.Defaults(meta.Scenario)
-
-// settings have the value that moves the switch from its default position in step mode.
-var settings = []setting{
-	{"fsync-setting", "fsync", "off", func(s meta.Settings) bool { return s.SyncsBeforeAck() }},
-	{"small-segments", "segment.bytes", "200",
-		func(s meta.Settings) bool { return s.SegmentBytes < defaults.SegmentBytes }},
-	{"snapshots", "snapshots", "on", func(s meta.Settings) bool { return s.Snapshots }},
-	{"fencing", "fencing", "on", func(s meta.Settings) bool { return s.Fencing }},
-	{"replicas", "replicas", "3", func(s meta.Settings) bool { return s.Replicas == 3 }},
-	{"epochs", "truncation", "high-watermark",
-		func(s meta.Settings) bool { return !s.TruncateToHighWatermark }},
-	{"round-robin", "partition.assignment.strategy", "roundrobin",
-		func(s meta.Settings) bool { return s.Consumers.Assignor == "roundrobin" }},
-	{"cooperative", "partition.assignment.strategy", "cooperative-sticky",
-		func(s meta.Settings) bool { return s.Consumers.Assignor == "cooperative-sticky" }},
-	{"txn-v2", "transaction.version", "1", func(s meta.Settings) bool { return s.Txns.Version == 2 }},
-}
 
 // Settings returns those that a script's config lines give.
 func Settings(lines []syntax.Line) meta.Settings {
@@ -74,15 +61,10 @@ func Settings(lines []syntax.Line) meta.Settings {
 
 // SwitchesOn returns the names of the switches that are on in a script.
 func SwitchesOn(lines []syntax.Line) (names []string) {
-	for _, o := range optionsOf(lines) {
-		if o.isOn(lines) {
-			names = append(names, o.control)
-		}
-	}
 	inEffect := Settings(lines)
-	for _, s := range settings {
-		if s.isOn(inEffect) {
-			names = append(names, s.control)
+	for i := range switches {
+		if switches[i].isOn(lines, inEffect) {
+			names = append(names, switches[i].name)
 		}
 	}
 	return names
@@ -96,18 +78,17 @@ func IsOn(script, name string) bool {
 // SetSwitch returns a script with a switch in the given position, or false for an unknown switch.
 func SetSwitch(script, name string, isOn bool) (string, bool) {
 	lines := syntax.Lines(script)
-	options := optionsOf(lines)
-	i := slices.IndexFunc(settings, func(s setting) bool { return s.control == name })
-	o := slices.IndexFunc(options, func(o option) bool { return o.control == name })
+	inEffect := Settings(lines)
+	c := find(switches, name)
 	switch {
-	case i < 0 && o < 0:
+	case c == nil:
 		return script, false
-	case slices.Contains(SwitchesOn(lines), name) == isOn:
+	case c.isOn(lines, inEffect) == isOn:
 		return script, true
-	case i < 0:
-		return join(options[o].set(lines, isOn)), true
+	case c.setting != nil:
+		return join(c.setting.set(lines, isOn)), true
 	}
-	return join(settings[i].set(lines, isOn)), true
+	return join(c.optionIn(inEffect).set(lines, isOn)), true
 }
 
 func (s setting) set(lines []syntax.Line, isOn bool) (edited []syntax.Line) {

@@ -65,12 +65,6 @@ func (p press) topic() (chosen Topic, option string) {
 	return p.Topics[0], ""
 }
 
-// txn returns a button for a command of the chosen producer. The engine says when it can run.
-func txn(name, verb, options string) button {
-	line := func(p press) string { return "txn " + verb + p.sender() + options }
-	return button{name, func(p press) bool { return p.isTransactional() && p.runs(line(p)) }, line}
-}
-
 func (p press) runs(line string) bool { return p.WhyNot(line) == "" }
 
 func (p press) hasTransactions() bool {
@@ -83,19 +77,6 @@ func (p press) begin() string {
 		return p.startTransactional() + "\ntxn begin"
 	}
 	return "txn begin" + p.sender()
-}
-
-// writing returns a button that sends records. Between transactions it begins the next one.
-func writing(name string, can func(press) bool, line func(press) string) button {
-	lines := func(p press) string {
-		if p.isTransactional() && p.runs(p.begin()) {
-			return p.begin() + "\n" + line(p)
-		}
-		return line(p)
-	}
-	return button{name, func(p press) bool {
-		return (can == nil || can(p)) && (!p.isTransactional() || p.runs(firstLine(lines(p))))
-	}, lines}
 }
 
 func firstLine(lines string) string {

@@ -26,6 +26,12 @@ func New() func(script []byte, request map[string]string) (json []byte, s *run.S
 	var last *playground // a press on the script that ran last runs only its own lines
 	return func(data []byte, request map[string]string) ([]byte, *run.Session) {
 		p := newPlayground(string(data), request)
+		switch request["describe"] {
+		case "controls":
+			return jsonenc.Append(nil, control.Describe()), p.Session
+		case "script":
+			return jsonenc.Append(nil, control.OutlineOf(p.script).JSON()), p.Session
+		}
 		edit := request["edit"]
 		steps, err := strconv.Atoi(request["steps"])
 		_, hasSetup := p.rules.Own(p.script)
