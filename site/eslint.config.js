@@ -4,9 +4,9 @@ import js from "@eslint/js";
 
 /** What the browser, workers and Node share, and what only some of them have. */
 const globals = Object.fromEntries([
-  "__COURSE__", "__KLOG_ASSETS__", "__KLOG_CONTENT__", "__KLOG_EDGE__", "__KLOG_FILES__",
-  "__KLOG_LINKER__", "__KLOG_MESSAGES__", "__KLOG_PACKED__", "__KLOG_SEARCH__", "customElements",
-  "AbortController", "AbortSignal", "atob", "btoa", "Blob", "File",
+  "__COURSE__", "__KLOG_ASSETS__", "__KLOG_CONTENT__", "__KLOG_CONTROLS__", "__KLOG_EDGE__",
+  "__KLOG_FILES__", "__KLOG_LINKER__", "__KLOG_MESSAGES__", "__KLOG_PACKED__", "__KLOG_SEARCH__",
+  "customElements", "AbortController", "AbortSignal", "atob", "btoa", "Blob", "File",
   "BroadcastChannel", "Buffer", "caches", "clearTimeout", "console", "createImageBitmap", "crypto",
   "CustomEvent", "DecompressionStream", "document", "DOMException", "Element", "fetch",
   "CSSStyleSheet", "getComputedStyle", "Headers", "IntersectionObserver", "queueMicrotask",

@@ -23,8 +23,8 @@ func FlipSwitch(script, name string) (flipped string, isOn bool, err error) {
 
 // Playground returns a function that answers the requests of the element <klog-playground>: it
 // applies an edit to the script, plays the result, and describes the controls. It exists for the
-// wasm module. The request and the JSON, which site/runtime/internal.d.ts describes, may change
-// with any release: use Play instead.
+// wasm module and the site's build. The request and the JSON, which site/runtime/internal.d.ts
+// describes, may change with any release: use Play instead.
 //
 // Concurrency: one call at a time. The session is valid until the next call.
 func Playground() func(script []byte, request map[string]string) (json []byte, s *Session) {

@@ -1,15 +1,14 @@
 // Solves an exercise as a reader without the script editor must: by the engine's button edits.
 // A press takes the place of some lines of the solution if the rest of it still meets the goal.
 
-import { callPlay, callPlayground } from "../runtime/calls.js";
+import { callOutline, callPlay, callPlayground } from "../runtime/calls.js";
 import { Recording } from "../ui/player/recording.js";
 import {
-  ACTIONS, SETTINGS_COMMANDS, commandsOf, givesWayToSettings, hasChoice,
-} from "../ui/playground/action-tables.js";
+  commandsOf, controlNames, controlOf, givesWayToSettings, hasChoice, isReadOnlyStep, nameOfStep,
+} from "../ui/playground/control-table.js";
 import { namesIn } from "../ui/playground/lesson.js";
-import { commandsIn } from "./exercise.js";
 import { lineAt } from "./page.js";
-import { pressesOf, sharedFields, takesText } from "./presses.js";
+import { pressesOf, takesText } from "./presses.js";
 
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../runtime/internal.js" */
 /** @import { Source } from "../ui/playground/source.js" */
@@ -23,7 +22,8 @@ import { pressesOf, sharedFields, takesText } from "./presses.js";
 const MAX_TRIES = 300;
 
 /** @type {(control: string) => string[]} */
-const writtenBy = (control) => control === "settings" ? SETTINGS_COMMANDS : commandsOf(control);
+const writtenBy = (control) =>
+  control === "settings" ? controlOf(control).serves : commandsOf(control);
 
 /** @type {(context: Context, source: Source, places: Places) => Promise<void>} */
 export async function checkButtons({ engine, report }, source, places) {
@@ -31,7 +31,8 @@ export async function checkButtons({ engine, report }, source, places) {
   if (!goal || !solution || views.includes("script")) return;
   const canFlip = views.some((view) => view === "bytes" || view === "batch") &&
     (!commands || namesIn(commands).includes("flip"));
-  if (canFlip && commandsIn(solution).includes("flip")) {
+  const ofSolution = await callOutline(engine, solution);
+  if (canFlip && ofSolution.commands.includes("flip")) {
     return report.note(places.of("solution", "flip", 1),
       "not tried with the controls, because the solution flips a byte");
   }
@@ -58,7 +59,8 @@ export async function checkButtons({ engine, report }, source, places) {
 
   // The search neither flips bytes nor branches in the middle of a guided step.
   const isProved = isExhausted && !canFlip && steps.length === 0 && !controls.some(takesText);
-  const written = [...commandsIn(start), ...controls.flatMap(writtenBy)];
+  const ofStart = await callOutline(engine, start);
+  const written = [...ofStart.commands, ...controls.flatMap(writtenBy)];
   const place = places.of("solution", solution, stuck.line);
   if (isProved || !written.includes(stuck.command)) report.warn(place, message);
   else report.note(place, `${message}. No other way was found, but not every one was tried`);
@@ -95,8 +97,8 @@ class Solver {
     for (const [index, step] of steps.entries()) {
       const line = step.line - lineAt(setup, Infinity) + 1;
       const text = solution.split("\n")[line - 1]?.trim() ?? "";
-      const [command = ""] = commandsIn(step.command);
-      if (line < 1 || command === "expect" || command === "show") continue;
+      const command = nameOfStep(step.command);
+      if (line < 1 || isReadOnlyStep(step.command)) continue;
       const ids = new Set(story?.steps[index]?.flatMap((event) => event.records));
       const record = [...ids].flatMap((id) => records?.get(id) ?? [])
         .map(({ key, value }) => key === null ? `${value}` : `${key}=${value}`);
@@ -209,8 +211,9 @@ class Solver {
    */
   async remedy(from, controls, command) {
     const missing = (/** @type {string[]} */ set) => set.filter((name) => !controls.includes(name));
-    const sets = ACTIONS.filter((name) => writtenBy(name).includes(command)).flatMap((name) =>
-      sharedFields(name).reduce((all, field) => [...controls.includes(field) ? [] : all,
+    const writers = controlNames().filter((name) => writtenBy(name).includes(command));
+    const sets = writers.flatMap((name) =>
+      controlOf(name).inputs.reduce((all, field) => [...controls.includes(field) ? [] : all,
         ...all.map((set) => [...set, field])], [[name]]));
     // The records field takes any options, so it is the last resort.
     const cost = (/** @type {string[]} */ set) => set[0] === "records" ? 9 : missing(set).length;

@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 
 import { emptyReason } from "../embed/empty-notice.js";
-import { callCheck, callDemo, callPlay } from "../runtime/calls.js";
+import { callCheck, callDemo, callOutline, callPlay } from "../runtime/calls.js";
 import { isKlogError, klogError } from "../runtime/error.js";
 import { attributeOf, isOn } from "../ui/attributes.js";
 import { translator } from "../ui/i18n.js";
@@ -11,14 +11,14 @@ import { textOf } from "../ui/playground/lesson.js";
 import { sliderMistake } from "../ui/playground/slider-markup.js";
 import { sourceOf } from "../ui/playground/source.js";
 import { checkButtons } from "./buttons.js";
-import { commandsIn, exerciseWarnings } from "./exercise.js";
+import { exerciseWarnings } from "./exercise.js";
 import { fileAt, isOutside, readBytes } from "./files.js";
 import { guessErrors } from "./guesses.js";
 import { descendants } from "./html.js";
 import { GLOBAL, markupErrors, markupWarnings } from "./markup.js";
 import { lineAt } from "./page.js";
 import { Places } from "./places.js";
-import { checkScript, differenceOf, reportKafkaNotes, suggestion } from "./scripts.js";
+import { checkScript, differenceOf, hasExpect, reportKafkaNotes, suggestion } from "./scripts.js";
 import { checkSlider } from "./slider.js";
 import { WORDS, checkIcons, checkText } from "./slips.js";
 import { checkSteps } from "./steps.js";
@@ -167,11 +167,12 @@ async function checkPlayground(context, page, element) {
   const { setup, script, start, goal, solution, commands, steps, expected } = source;
   if (setup && files.src) context.parts.add(resolve(files.src));
   const places = new Places(page, element, source, files.src);
-  for (const { part, text, message } of await exerciseWarnings(context, element, source)) {
+  const outline = await callOutline(engine, script);
+  for (const { part, text, message } of exerciseWarnings(element, source, outline)) {
     report.warn(places.of(part, text, 1), message);
   }
   // The page's own code may fill the element in later.
-  const empty = emptyReason(source, props.src ?? null, commandsIn(script).length > 0);
+  const empty = emptyReason(source, props.src ?? null, outline.commands.length > 0);
   if (empty) report.note(places.of("script", "", 1), t(empty, { file: props.src }));
   await checkIcons(context, source, places);
 
@@ -213,7 +214,7 @@ async function checkPlayground(context, page, element) {
     const place = part === "script" ? places.inScript(lineAt(setup, Infinity) - 1 + line)
       : places.of(part, parts[part], line);
     const advice = part === "goal" && (await suggestion(engine, goal, line) ||
-      !commandsIn(goal).includes("expect") && "the goal checks nothing: add an expect line");
+      !await hasExpect(engine, goal) && "the goal checks nothing: add an expect line");
     report[!advice && TOO_EASY.test(message) ? "flaw" : "error"](place, advice || message);
   }
   if (problems.every(({ message }) => TOO_EASY.test(message))) {

@@ -1,53 +1,53 @@
 // Warns of a lesson whose scripts play, but which a reader cannot use as its author meant.
 
-import { callPlay } from "../runtime/calls.js";
-import { KAFKA_ONLY, commandsOf, kafkaCommandsOf } from "../ui/playground/action-tables.js";
+import { controlOf } from "../ui/playground/control-table.js";
 import { namesIn } from "../ui/playground/lesson.js";
 import { descendants } from "./html.js";
 
+/** @import { Outline } from "../runtime/internal.js" */
 /** @import { Source } from "../ui/playground/source.js" */
-/** @import { Context } from "./check.js" */
 /** @import { Node } from "./html.js" */
 /** @typedef {{ part: string, text: string, message: string }} Warning `text` is in the part */
 
 /**
- * Returns the first word of each line that is no comment.
- * @param {string} script
- * @returns {string[]}
+ * @param {Node} element
+ * @param {Source} source
+ * @param {Outline} outline of the lesson's script
+ * @returns {Warning[]}
  */
-export const commandsIn = (script) => script.toLowerCase().match(/(?<=^\s*)[a-z]+/gm) ?? [];
-
-/** @type {(context: Context, element: Node, source: Source) => Promise<Warning[]>} */
-export async function exerciseWarnings({ engine }, element, source) {
-  if (!("controls" in element.props)) return forgottenSlot(element, source);
-  const { story } = await callPlay(engine, source.script, { story: true });
-  const isKafka = Boolean(story?.setup.some(({ table }) => table === "controllers"));
-  // A script with a syntax error has no mode.
-  const hidden = story?.steps[0] ? hiddenControls(source, isKafka) : [];
-  return [...uselessControls(source, isKafka), ...hidden, ...forgottenSlot(element, source)];
+export function exerciseWarnings(element, source, { mode }) {
+  const listed = "controls" in element.props ? source.controls : [];
+  const ofControls = [whyUseless, whyHidden].flatMap((why) => listed.flatMap((control) => {
+    const reason = why(control, source, mode);
+    if (!reason) return [];
+    return { part: "controls", text: control, message: `the control ${control} ${reason}` };
+  }));
+  return [...ofControls, ...forgottenSlot(element, source)];
 }
 
-/** @type {(source: Source, isKafka: boolean) => Warning[]} */
-function hiddenControls({ controls, views }, isKafka) {
-  // With the editor or the examples, a reader may change the mode.
-  const mayBeKafka = isKafka || views.includes("script") || controls.includes("examples");
-  return controls.filter((control) => KAFKA_ONLY.includes(control)).flatMap((control) => {
-    const lacksView = ["run", "settings"].includes(control) && !views.includes("cluster");
-    const need = mayBeKafka ? lacksView && "cluster in views" : "config mode=kafka";
-    return !need ? []
-      : { part: "controls", text: control, message: `the control ${control} needs ${need}` };
-  });
+/**
+ * Returns why the lesson's commands rule a control out, or "".
+ * @type {(control: string, source: Source, mode: Outline["mode"]) => string}
+ */
+function whyUseless(control, source, mode) {
+  const allowed = namesIn(source.commands);
+  const { commands, kafkaCommands = commands } = controlOf(control);
+  const needed = mode === "kafka" ? kafkaCommands : commands;
+  const missing = needed.filter((name) => !allowed.includes(name));
+  if (allowed.length === 0 || missing.length === 0) return "";
+  return `can never work: remove it, or add ${missing.join(" and ")} to commands`;
 }
 
-/** @type {(source: Source, isKafka: boolean) => Warning[]} */
-function uselessControls({ commands, controls }, isKafka) {
-  if (!commands) return [];
-  return controls.flatMap((control) => {
-    const missing = (isKafka ? kafkaCommandsOf : commandsOf)(control)
-      .filter((name) => !namesIn(commands).includes(name));
-    return missing.length === 0 ? [] : { part: "controls", text: control, message: "the control " +
-      `${control} can never work: remove it, or add ${missing.join(" and ")} to commands` };
-  });
+/**
+ * Returns why the page never draws a control, or "".
+ * @type {(control: string, source: Source, mode: Outline["mode"]) => string}
+ */
+function whyHidden(control, { controls, views }, mode) {
+  const { kind, isKafkaOnly } = controlOf(control);
+  if (!isKafkaOnly || !mode) return "";
+  const canChangeMode = views.includes("script") || controls.includes("examples");
+  if (mode !== "kafka" && !canChangeMode) return "needs config mode=kafka";
+  return kind === "panel" && !views.includes("cluster") ? "needs cluster in views" : "";
 }
 
 /** @type {(element: Node, source: Source) => Warning[]} */

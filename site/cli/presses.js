@@ -1,8 +1,6 @@
 // The edits that a reader can ask of the engine with a lesson's controls.
 
-import {
-  BUTTONS, CHOOSERS, FAULTS, FIELDS, MENUS, KAFKA_DURATIONS, ON_CLUSTER, SWITCHES, commandsOf,
-} from "../ui/playground/action-tables.js";
+import { choicesOf, controlOf, initialFields } from "../ui/playground/control-table.js";
 
 /** @import { PlaygroundAnswer, PlaygroundEdit } from "../runtime/internal.js" */
 /** @typedef {{ controls: string[], views: string[] }} Offer */
@@ -24,16 +22,27 @@ export function pressesOf({ controls, views }, { controls: { states, on, setting
   const names = (/** @type {{ name: string }[]} */ actors) =>
     actors.length > 0 ? actors.map(({ name }) => name) : [""];
   /** @type {Record<string, string[]>} */
-  const choices = { ...MENUS, broker: ["", ...names(brokers)], member: names(consumers),
-    topic: topics, producer: names(producers), batch: batches.map(({ batch }) => `${batch}`),
-    acks: ["", "0", "1", "all"], record: [...typed.record, ""],
-    ...isKafka && { duration: KAFKA_DURATIONS } };
+  const fromScript = {
+    broker: ["", ...names(brokers)],
+    member: names(consumers),
+    topic: topics,
+    producer: names(producers),
+    batch: batches.map(({ batch }) => `${batch}`),
+    record: [...typed.record, ""],
+  };
+  const initial = initialFields();
+  const valuesOf = (/** @type {string} */ field) => {
+    const menu = choicesOf(field, isKafka);
+    if (menu.length > 0) return menu;
+    return fromScript[field] ?? [...typed.numbers, initial[field]];
+  };
   const hasStage = views.some((view) => ["picture", "log", "cluster"].includes(view));
   const isRunnable = isKafka && views.includes("cluster");
 
   /** @type {(name: string) => PlaygroundEdit[]} */
   const editsOf = (name) => {
-    if (SWITCHES.includes(name)) return [{ edit: "switch", name, on: !on.includes(name) }];
+    const { kind, fields, inputs, isOnStage, isOnCluster } = controlOf(name);
+    if (kind === "switch") return [{ edit: "switch", name, on: !on.includes(name) }];
     if (name === "records") return typed.records.map((records) => ({ edit: "records", records }));
     if (name === "record" && !controls.includes("send")) return editsOf("send"); // by Enter
     if (name === "run" && isRunnable) {
@@ -44,13 +53,12 @@ export function pressesOf({ controls, views }, { controls: { states, on, setting
         .filter((value) => !setting.isLocked && value !== setting.value)
         .map((value) => ({ edit: /** @type {const} */ ("setting"), name: setting.name, value })));
     }
-    if (!BUTTONS[name]) return [];
-    const [, ...own] = BUTTONS[name];
-    const isOnActor = hasStage && FAULTS.includes(name) || isRunnable && ON_CLUSTER.includes(name);
-    const shared = sharedFields(name).filter((field) => isOnActor || controls.includes(field));
-    let edits = [{ ...FIELDS, broker: "", key: "", edit: /** @type {const} */ ("button"), name }];
-    for (const field of [...own, ...shared]) {
-      const values = choices[field] ?? [...typed.numbers, FIELDS[field]];
+    if (kind !== "button") return [];
+    const isOnActor = hasStage && isOnStage || isRunnable && isOnCluster;
+    const shared = inputs.filter((field) => isOnActor || controls.includes(field));
+    let edits = [{ ...initial, broker: "", key: "", edit: /** @type {const} */ ("button"), name }];
+    for (const field of [...fields, ...shared]) {
+      const values = valuesOf(field);
       edits = edits.flatMap((edit) => values.map((value) => ({ ...edit, [field]: value })));
     }
     return edits;
@@ -60,24 +68,8 @@ export function pressesOf({ controls, views }, { controls: { states, on, setting
 }
 
 /**
- * Returns the fields that change what a button writes, and are controls of their own.
- * @param {string} name
- * @returns {(keyof typeof FIELDS)[]}
- */
-export function sharedFields(name) {
-  const [command] = commandsOf(name);
-  if (command === "send" || command === "delete") {
-    return ["producer", "topic", "acks", "record", "key"];
-  }
-  if (command === "fetch") return ["member", "topic"];
-  if (name === "txn-offsets") return ["producer", "member"];
-  return /** @type {const} */ (["broker", "member", "producer"])
-    .filter((menu) => CHOOSERS[menu].includes(name));
-}
-
-/**
  * Reports whether a control takes text or time, so that nobody can try all that it writes.
  * @param {string} name
  */
 export const takesText = (name) => ["record", "records", "run"].includes(name) ||
-  Boolean(BUTTONS[name]?.slice(1).some((field) => field !== "batch" && !MENUS[field]));
+  controlOf(name).fields.some((field) => field !== "batch" && choicesOf(field).length === 0);

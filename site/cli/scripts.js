@@ -2,7 +2,7 @@
 
 import { existsSync } from "node:fs";
 
-import { callPlay } from "../runtime/calls.js";
+import { callOutline, callPlay } from "../runtime/calls.js";
 import { compare, showInvisibles } from "../ui/compare.js";
 import { readBytes } from "./files.js";
 
@@ -87,4 +87,13 @@ export function differenceOf(want, got) {
 export async function suggestion(engine, text, line) {
   const fixed = `expect ${text.split("\n")[line - 1]?.trim() ?? ""}`;
   return (await callPlay(engine, fixed)).exit === 2 ? "" : `not a command: write \`${fixed}\``;
+}
+
+/**
+ * Reports whether some lines check anything.
+ * @type {(engine: Context["engine"], lines: string) => Promise<boolean>}
+ */
+export async function hasExpect(engine, lines) {
+  const { commands } = await callOutline(engine, lines);
+  return commands.includes("expect");
 }

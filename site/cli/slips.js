@@ -2,7 +2,7 @@
 
 import { callPlay } from "../runtime/calls.js";
 import { Recording } from "../ui/player/recording.js";
-import { commandsOf } from "../ui/playground/action-tables.js";
+import { commandsOf, startsClient } from "../ui/playground/control-table.js";
 import { namesIn } from "../ui/playground/lesson.js";
 import { descendants } from "./html.js";
 import { lineAt } from "./page.js";
@@ -16,8 +16,6 @@ import { rendersMarkdown } from "./pitfalls.js";
 const SCRIPTS = ["script", "setup", "goal", "solution", "data-script", "data-run", "data-expect"];
 export const WORDS = ["task", "step", "slider", "hint", "explanation"];
 const MARKS = /(?<![\w*])\*\*[^\s*](?:[^*]*[^\s*])?\*\*(?![\w*])|`[^\s`](?:[^`]*[^\s`])?`/g;
-/** The commands that can bring a new client or group onto the stage. */
-const STARTERS = ["producer", "consumer", "send", "delete", "fetch", "txn"];
 
 /** @type {(context: Context, page: Page, element: Node) => Promise<void>} */
 export async function checkText({ engine, report }, page, element) {
@@ -84,11 +82,12 @@ export async function checkIcons({ engine, report }, source, places) {
   }
   const known = [...new Set(clients.flat())];
   const advice = known.length > 0 ? `: use ${known.join(", ")}` : "";
-  const usable = views.includes("script") ? commands ? namesIn(commands) : STARTERS
-    : controls.flatMap(commandsOf);
+  const canStartClient = views.includes("script")
+    ? !commands || namesIn(commands).some(startsClient)
+    : controls.flatMap(commandsOf).some(startsClient);
   // A spare icon does no harm, and neither does one for a client that the reader starts.
   const isMistake = clients.some((names) => !names.some((name) => icons[name])) &&
-    !controls.includes("examples") && !usable.some((name) => STARTERS.includes(name));
+    !controls.includes("examples") && !canStartClient;
   for (const name of Object.keys(icons).filter((each) => !known.includes(each))) {
     report[isMistake ? "warn" : "note"](places.of("icons", name, 1), `icons has "${name}", which ` +
       `is no client or group of the lesson's scripts${advice}`);

@@ -3,9 +3,8 @@
 import { callPlay } from "../runtime/calls.js";
 import { HEADLINE, keyEventOf } from "../ui/player/key-event.js";
 import { Recording } from "../ui/player/recording.js";
-import { commandsIn } from "./exercise.js";
 import { lineAt } from "./page.js";
-import { suggestion } from "./scripts.js";
+import { hasExpect, suggestion } from "./scripts.js";
 
 /** @import { PlayResult, Story } from "../embed/klog.mjs" */
 /** @import { Source } from "../ui/playground/source.js" */
@@ -51,7 +50,7 @@ export async function checkSteps({ engine, report }, { script, steps, views }, p
     if (step.expect) await holds("after", step.expect);
     for (const [choice, { expect, on }] of step.choices.entries()) {
       if (expect && await holds("the right choice of", expect, choice)
-        && !commandsIn(expect).includes("expect")) {
+        && !await hasExpect(engine, expect)) {
         report.error(places.ofStep(index, "data-expect", expect, 1, choice),
           `the right choice of ${name} checks nothing: add an expect line`);
       }

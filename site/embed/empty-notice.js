@@ -2,7 +2,7 @@
 // own script may yet fill the element or run it. The course's build rules all of this out.
 
 import { h } from "../ui/dom.js";
-import { ACTIONS, SWITCHES, WRITERS, commandsOf } from "../ui/playground/action-tables.js";
+import { commandsOf, controlNames, isSwitch } from "../ui/playground/control-table.js";
 import { namesIn } from "../ui/playground/lesson.js";
 import { Playground } from "../ui/playground/playground.js";
 import { SWEEPS } from "../ui/sweeps/sweeps.js";
@@ -31,12 +31,15 @@ function markupFault(host) {
  * @param {ControlState} [state] until the engine has answered, any control may work
  */
 function canBegin({ controls, views, commands }, state) {
-  const ready = state ? [...state.ready, ...state.readyWithRecord, ...SWITCHES,
-    ...state.brokers.flatMap((broker) => broker.ready)] : ACTIONS;
+  const all = controlNames();
+  const ready = state ? [...state.ready, ...state.readyWithRecord, ...all.filter(isSwitch),
+    ...state.brokers.flatMap((broker) => broker.ready)] : all;
   if (controls.some((control) => control === "examples" || ready.includes(control))) return true;
   const usable = ready.flatMap(commandsOf);
-  return views.includes("script")
-    && (!commands || namesIn(commands).some((name) => usable.includes(name) || !WRITERS[name]));
+  const withControl = all.flatMap(commandsOf);
+  /** @param {string} command nothing is known about one that no control writes */
+  const mayRun = (command) => usable.includes(command) || !withControl.includes(command);
+  return views.includes("script") && (!commands || namesIn(commands).some(mayRun));
 }
 
 /**

@@ -8,7 +8,7 @@ import { plainEntries, callUserCode, parseCallOptions } from "./arguments.js";
 /** @import { DumpShape, ExperimentName, ExperimentResult, Experiments } from "../embed/klog.mjs" */
 /** @import { InspectResult, PlayResult, PlayShape, RunShape } from "../embed/klog.mjs" */
 /** @import { PlaygroundAnswer, PlaygroundRequest, Refusal } from "./internal.js" */
-/** @import { ReplicaPlace, StoredBatch } from "./internal.js" */
+/** @import { Outline, ReplicaPlace, StoredBatch } from "./internal.js" */
 /** @import { Engine } from "./engine.js" */
 
 /** @typedef {Pick<Engine, "call">} Caller an engine, or a lazy wrapper around one */
@@ -107,6 +107,18 @@ export async function callPlayground(engine, script, request, call) {
   const { json, bytes, stderr = "", elapsedMs } =
     await engine.call("playground", [scriptBytes(script), validateOptions(request)], call);
   return { ...parseJSON(json), bytes, stderr, elapsedMs };
+}
+
+/**
+ * Parses a script, or a part of one, without running it.
+ * @param {Caller} engine
+ * @param {string} script
+ * @returns {Promise<Outline>}
+ */
+export async function callOutline(engine, script) {
+  const args = [scriptBytes(script), { describe: "script" }];
+  const { json } = await engine.call("playground", args, {});
+  return parseJSON(json);
 }
 
 /**

@@ -132,6 +132,56 @@ export interface ReplicaPlace {
   partition: string;
 }
 
+/** A row of the engine's table of controls: see engine/internal/play/control/table.go. */
+export interface Control {
+  kind: "input" | "button" | "switch" | "panel" | "";
+  /** a lesson must allow all of these, or the control cannot work */
+  commands: string[];
+  /** replaces `commands` in Kafka mode */
+  kafkaCommands?: string[];
+  /** the commands that it helps to write, but does not depend on */
+  serves: string[];
+  icon: string;
+  /** the fields that stand beside a button */
+  fields: string[];
+  /** the menu that chooses who acts */
+  actor?: "broker" | "member" | "producer";
+  /** the controls of the kind "input" that change what a button writes */
+  inputs: string[];
+  isKafkaOnly?: true;
+  /** a lesson that lists its command, and no controls, gets it */
+  isBasic?: true;
+  isOnStage?: true;
+  isOnCluster?: true;
+  isUnderTransactions?: true;
+}
+
+/** The engine's answer to the playground request `{ describe: "controls" }`. */
+export interface ControlTable {
+  /** a row leaves out what is empty, and `inputs` if it has only the actor */
+  controls: Record<string, Partial<Control>>;
+  fields: Record<string, { initial: string; choices?: string[]; kafkaChoices?: string[] }>;
+  readOnlyCommands: string[];
+  /** the commands that can bring a new client or group onto the stage */
+  clientCommands: string[];
+}
+
+/** The values of the fields and menus. The named ones are those that the page's code reads. */
+export type Fields = Record<string, string>
+  & Record<"acks" | "batch" | "broker" | "key" | "topic", string>;
+
+/** The engine's answer to the playground request `{ describe: "script" }`, which runs nothing. */
+export interface Outline {
+  /** "" if the script has no command or does not parse */
+  mode: "step" | "kafka" | "";
+  /** the name of each line's command, without blank lines and comments; "" for an unknown one */
+  commands: string[];
+  /** the producers and consumers that it starts, and the groups that it names */
+  clients: string[];
+  /** the controls that could have written it, and the inputs that serve any command */
+  controls: string[];
+}
+
 /** A change that the engine makes to the playground's script. */
 export type PlaygroundEdit = (
   | { edit: "button"; name: string; [field: string]: string | number }

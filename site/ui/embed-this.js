@@ -4,7 +4,7 @@ import { h } from "./dom.js";
 import { copyBox } from "./export.js";
 import { elementCode, frameCode } from "./playground/embed-code.js";
 
-export { embedOf } from "./playground/embed-lesson.js";
+export { currentEmbed } from "./playground/embed-current.js";
 
 /** @import { Embed } from "./playground/embed-code.js" */
 /** @import { Context, Translate } from "./types.js" */

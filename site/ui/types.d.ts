@@ -150,6 +150,7 @@ declare global {
   /** The search index of each language, packed. */
   const __KLOG_SEARCH__: Record<string, string>;
   const __KLOG_MESSAGES__: Record<Lang, Record<string, string>>;
+  const __KLOG_CONTROLS__: import("../runtime/internal.js").ControlTable;
   const __KLOG_CONTENT__: {
     demos: Record<string, DemoData>;
     presets: Record<string, Preset>;

@@ -10,6 +10,7 @@ import (
 	"kaenlog/scripts/site/bundle"
 	"kaenlog/scripts/site/npm"
 	"kaenlog/scripts/site/output"
+	"kaenlog/scripts/site/page"
 	"kaenlog/scripts/site/toolchain"
 )
 
@@ -27,8 +28,12 @@ func (b *builder) scripts() error {
 	}
 	b.npm = pkg
 	b.bundler = &bundle.Bundler{Site: b.site, WasmExec: wasmExec, Inputs: b.inputs}
-	b.defines = defines{"__KLOG_MESSAGES__": client.Messages, "__KLOG_CONTENT__": client.Content,
-		"__KLOG_FILES__": embedFiles{Version: pkg.Version}}
+	b.defines = defines{
+		"__KLOG_MESSAGES__": client.Messages,
+		"__KLOG_CONTENT__":  client.Content,
+		"__KLOG_CONTROLS__": page.ControlTable(),
+		"__KLOG_FILES__":    embedFiles{Version: pkg.Version},
+	}
 
 	worker := b.classic("embed/worker.js", nil)
 	b.assets.ScriptsAllowed = b.asset("scripts-allowed", ".js",

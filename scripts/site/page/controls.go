@@ -7,6 +7,13 @@ import (
 	"kaenlog/scripts/site/preset"
 )
 
+// ControlTable returns the engine's description of the playground's controls. The scripts contain
+// it, because an element draws its controls before its engine loads.
+func ControlTable() json.RawMessage {
+	table, _ := scenario.Playground()(nil, map[string]string{"describe": "controls"})
+	return table
+}
+
 // Positions is what a script makes the playground's switches and its records field show.
 type Positions struct {
 	On      []string `json:"on"`

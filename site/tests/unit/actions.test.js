@@ -7,6 +7,7 @@ import { valueView } from "../../ui/batch-view.js";
 import { translator } from "../../ui/i18n.js";
 import { ActionBar } from "../../ui/playground/action-bar.js";
 import { Actions } from "../../ui/playground/actions.js";
+import "../support/controls.js";
 import "../support/messages.js";
 
 const t = translator("th");

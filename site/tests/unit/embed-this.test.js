@@ -9,14 +9,14 @@ import { test } from "node:test";
 import { descendants, parseElement } from "../../cli/html.js";
 import { childrenOf } from "../../embed/frame-lesson.js";
 import { callPlayground } from "../../runtime/calls.js";
-import { createGoRuntime } from "../../runtime/go-runtime.js";
 import { h } from "../../ui/dom.js";
 import { elementCode, frameCode } from "../../ui/playground/embed-code.js";
-import { embedOf } from "../../ui/playground/embed-lesson.js";
+import { currentEmbed } from "../../ui/playground/embed-current.js";
+import { embedOf, outlinesOf, scriptsOf } from "../../ui/playground/embed-lesson.js";
 import { readLesson, textOf } from "../../ui/playground/lesson.js";
 import { sourceOf } from "../../ui/playground/source.js";
+import { engine } from "../support/controls.js";
 import { dist } from "../support/dist.js";
-import { makeGo, programBytes } from "../support/host.js";
 import { makeFolder } from "../support/pack.js";
 import { pages } from "../support/pages.js";
 import { examples } from "../support/scenarios.js";
@@ -28,7 +28,6 @@ const scripts = Object.fromEntries(examples.map(({ file, script }) => [file.slic
 globalThis.__KLOG_CONTENT__ = { examples: scripts, kafkaMode: [],
   presets: Object.assign({}, ...readdirSync(folder)
   .map((file) => JSON.parse(readFileSync(new URL(file, folder), "utf8"), joinLines))) };
-const engine = createGoRuntime(await WebAssembly.compile(programBytes()), makeGo);
 
 const read = (markup) => sourceOf(String, markup, () => null);
 const parse = (html, start = "<klog-playground") => parseElement(html, html.indexOf(start));
@@ -55,9 +54,15 @@ const players = await Promise.all(pages.flatMap(({ html, lang, file }) =>
   })));
 const player = (name) => players.find((each) => each.name === `en-${name}`);
 
+/** Returns the embed as it is once the engine has answered. */
+async function outlined(source, playground, guide) {
+  const outlines = await outlinesOf(engine, scriptsOf(source, playground.script, guide));
+  return embedOf(source, playground, guide, outlines);
+}
+
 async function freePlay(script) {
   const shown = await callPlayground(engine, script, {}, {});
-  return embedOf(player("playground.html-playground-full").source, { script, shown });
+  return outlined(player("playground.html-playground-full").source, { script, shown });
 }
 
 /** A lesson without its formatting. */
@@ -89,13 +94,13 @@ ciTest("every guide, exercise and example reads back, and passes check --strict"
   for (const { name, lang, source, guide } of sample(players)) {
     const types = lang === "en" ? [".md", ".mdx"] : [".html"];
     for (const [i, { script, commands }] of guide?.plan.tracks.entries() ?? []) {
-      const copy = await paste(`${name}-${i}`, embedOf(source, { script }, guide), ...types);
+      const copy = await paste(`${name}-${i}`, await outlined(source, { script }, guide), ...types);
       const [got, want] = [linesOf(copy.script), actionsOf(commands)];
       assert.deepEqual(got.slice(0, want.length), want, name);
     }
     if (guide) continue;
     const script = source.goal ? source.setup + source.solution : source.script;
-    const copy = await paste(name, embedOf(source, { script }), ...types);
+    const copy = await paste(name, await outlined(source, { script }), ...types);
     for (const part of ["setup", "script", "goal", "solution", "commands"]) {
       assert.deepEqual(linesOf(copy[part]), linesOf(source[part]), name);
     }
@@ -121,6 +126,27 @@ test("free play has the controls that its script uses, their menus, and its cast
   assert.equal(attributes.icons, "app=till cooks=bowl");
   assert.equal((await freePlay("send tea --drop ack\nresend\ncrash")).attributes.controls,
     "record send drop-ack retry crash play undo reset");
+});
+
+test("the panel has all controls without an engine, and the used ones with it", async () => {
+  const source = await read(h("klog-playground", { controls: "send crash undo embed" }));
+  const context = { runningEngine: () => null };
+  const playground = { context, script: "send tea\n" };
+  const controls = () => currentEmbed(playground, source).attributes.controls;
+  const afterRedraw = () => new Promise((resolve) => {
+    context.update = () => resolve(controls());
+    controls();
+  });
+  assert.equal(controls(), "send crash undo");
+
+  context.runningEngine = () => engine;
+  assert.equal(await afterRedraw(), "send undo");
+  playground.script = "crash\n";
+  assert.equal(await afterRedraw(), "crash undo");
+
+  context.runningEngine = () => ({ call: () => Promise.reject(new Error("stopped")) });
+  playground.script = "send rice\n";
+  assert.equal(await afterRedraw(), "send crash undo");
 });
 
 test("free play has the controls and the views of its own mode", async () => {

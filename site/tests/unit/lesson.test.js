@@ -7,6 +7,7 @@ import { h } from "../../ui/dom.js";
 import { readLesson, textOf } from "../../ui/playground/lesson.js";
 import { SavedScript, withSetup } from "../../ui/playground/persistence.js";
 import { sourceOf } from "../../ui/playground/source.js";
+import "../support/controls.js";
 
 const element = (props, ...children) => h("klog-playground", props, children);
 

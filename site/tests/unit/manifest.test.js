@@ -11,6 +11,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { ts } from "@custom-elements-manifest/analyzer";
 
 import { sourceOf as readMarkup } from "../../ui/playground/source.js";
+import "../support/controls.js";
 import { dist } from "../support/dist.js";
 import { makeFolder } from "../support/pack.js";
 

@@ -7,6 +7,7 @@ import { RunHistory } from "../../ui/cluster/overview/history.js";
 import { Overview } from "../../ui/cluster/overview/overview.js";
 import { translator } from "../../ui/i18n.js";
 import { Recording } from "../../ui/player/recording.js";
+import "../support/controls.js";
 import { loadEngine } from "../support/engine.js";
 import "../support/messages.js";
 import {

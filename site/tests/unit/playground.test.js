@@ -8,6 +8,7 @@ import { NOTE_EXAMPLES } from "../../ui/player/kafka-notes.js";
 import { dedent } from "../../ui/playground/lesson.js";
 import { readShareLink, shareLink } from "../../ui/playground/persistence.js";
 import { sourceOf } from "../../ui/playground/source.js";
+import "../support/controls.js";
 
 test("icons name a glyph for each client, and a wrong one is an error", async () => {
   globalThis.__KLOG_CONTENT__ = { presets: {}, examples: {} };

@@ -1,7 +1,7 @@
 // What the cluster view adds to a playground.
 
 import { h } from "../dom.js";
-import { ON_CLUSTER } from "../playground/action-tables.js";
+import { controlOf } from "../playground/control-table.js";
 import { Controls } from "./controls.js";
 import { ClusterPlayer } from "./player.js";
 import { Runner } from "./runner.js";
@@ -27,7 +27,8 @@ export class Cluster {
    */
   draws(control) {
     const { recording, isTimed, stage } = this.player;
-    return ON_CLUSTER.includes(control) && (!recording || isTimed && stage.choice.opensOnOverview);
+    if (!controlOf(control).isOnCluster) return false;
+    return !recording || isTimed && stage.choice.opensOnOverview;
   }
 
   /** The settings among an element's controls. The playground page has them in its header. */

@@ -1,6 +1,6 @@
 // The faults and sliders that the overview may draw, and what pressing them does.
 
-import { FAULTS } from "../playground/action-tables.js";
+import { controlOf } from "../playground/control-table.js";
 
 /** @import { Cluster } from "./cluster.js" */
 
@@ -19,7 +19,7 @@ export class Controls {
    */
   get(name, fields = {}) {
     const { playground: { actions, presses }, player } = this.cluster;
-    if (!actions.has(name) || (player.isTimed ? name === "elect" : !FAULTS.includes(name))) {
+    if (!actions.has(name) || (player.isTimed ? name === "elect" : !controlOf(name).isOnStage)) {
       return null;
     }
     return { disabled: !this.isReady(name, fields), press: (more = {}) =>

@@ -5,12 +5,11 @@ import { button, select, toggle } from "../controls.js";
 import { h } from "../dom.js";
 import { icon } from "../stage/marks.js";
 import {
-  BUTTONS, CHOOSERS, FAULTS, FIELDS, KAFKA_ONLY, SWITCHES, TRANSACTIONS, givesWayToSettings,
-} from "./action-tables.js";
+  choicesOf, controlNames, controlOf, givesWayToSettings, initialFields, isSwitch,
+} from "./control-table.js";
 import { menuOf } from "./menus.js";
 
 /** @import { Child } from "../dom.js" */
-/** @import { Field } from "./action-tables.js" */
 /** @import { Playground } from "./playground.js" */
 
 /** How many tools a narrow bar and a wide one show without folding, and a wide one if it folds. */
@@ -33,7 +32,7 @@ export class ActionBar {
     this.playground = playground;
     this.actions = playground.actions;
     this.t = playground.t;
-    this.fields = { ...FIELDS };
+    this.fields = initialFields();
     this.hasChosenBroker = false;
     this.isOpen = false;
     this.showsTransactions = false;
@@ -58,10 +57,10 @@ export class ActionBar {
     // Until the engine has said, a lesson with the cluster view may well be in Kafka mode.
     const mayBeKafka = this.state ? this.state.isKafka : Boolean(playground.cluster);
     return [...new Set([...featured, ...playground.controls])].filter((name) =>
-      Object.hasOwn(BUTTONS, name) && name !== "send" && !playground.cluster?.draws(name)
-      && !(this.state?.isKafka === false && KAFKA_ONLY.includes(name))
+      controlOf(name).kind === "button" && name !== "send" && !playground.cluster?.draws(name)
+      && !(this.state?.isKafka === false && controlOf(name).isKafkaOnly)
       && !(mayBeKafka && givesWayToSettings(name, playground.source?.menus ?? []))
-      && !(playground.layout.hasStage && FAULTS.includes(name)));
+      && !(playground.layout.hasStage && controlOf(name).isOnStage));
   }
 
   /**
@@ -77,9 +76,9 @@ export class ActionBar {
    * @private
    */
   get underHeading() {
-    const isLong = this.buttons.filter((name) => !TRANSACTIONS.includes(name)).length > ROOM.wide;
-    return isLong && this.mayFold
-      ? this.playground.controls.filter((name) => TRANSACTIONS.includes(name)) : [];
+    const belongs = (/** @type {string} */ name) => controlOf(name).isUnderTransactions;
+    const isLong = this.buttons.filter((name) => !belongs(name)).length > ROOM.wide;
+    return isLong && this.mayFold ? this.playground.controls.filter(belongs) : [];
   }
 
   /**
@@ -111,7 +110,8 @@ export class ActionBar {
       this.has("records") && this.recordsField(), this.has("key") && this.field("key"),
       this.has("record") && this.recordField(),
       this.has("acks") && !this.state?.isKafka && select("acks", fields.acks,
-        [["", t("play.default")], ["0"], ["1"], ["all"]], (value) => this.set("acks", value)),
+        choicesOf("acks").map((value) => [value, value || t("play.default")]),
+        (value) => this.set("acks", value)),
       this.has("send") && h("span", { class: "action send" },
         button(t("play.send"), () => this.press("send"), { "class": isFilled && "primary",
           "aria-disabled": Boolean(playground.source?.commands) && !this.isReady("send") }),
@@ -144,7 +144,8 @@ export class ActionBar {
     if (this.actions.isImplied("broker")) return ""; // the engine's choice, as without a menu
     const [only, ...others] = names.filter((name) => this.chooser(name) === "broker");
     return only === "elect-unclean" && others.length === 0
-      && this.state?.brokers.find(({ ready }) => ready.includes(only))?.name || FIELDS.broker;
+      && this.state?.brokers.find(({ ready }) => ready.includes(only))?.name
+      || initialFields().broker;
   }
 
   /**
@@ -153,7 +154,7 @@ export class ActionBar {
    * @param {Child} [menu]
    */
   action(name, menu) {
-    const [iconName = "", ...before] = BUTTONS[name] ?? [];
+    const { icon: iconName, fields: before } = controlOf(name);
     const isClean = this.playground.layout.hasStage && name === "restart";
     return h("span", { class: "action" }, menu, before.map((field) => this.field(field)),
       tool(iconName, this.t(isClean ? "play.restart-cleanly" : `play.${name}`),
@@ -188,15 +189,16 @@ export class ActionBar {
     const names = this.underHeading.filter((name) => !this.actions.featured.includes(name));
     return h("span", { "class": "far section", "role": "group",
       "aria-label": this.t("play.transactions") },
-    names.filter((name) => !SWITCHES.includes(name)).map((name) => this.action(name)),
+    names.filter((name) => !isSwitch(name)).map((name) => this.action(name)),
     this.senderMenus(),
-    names.filter((name) => SWITCHES.includes(name)).map((name) => this.switchFor(name)));
+    names.filter(isSwitch).map((name) => this.switchFor(name)));
   }
 
   /** Returns the switches, or null if there are none. */
   switches() {
     const { underHeading } = this;
-    const names = SWITCHES.filter((name) => this.has(name) && !underHeading.includes(name));
+    const names = controlNames()
+      .filter((name) => isSwitch(name) && this.has(name) && !underHeading.includes(name));
     const settings = this.playground.cluster?.settingsView()?.panel;
     if (names.length === 0 && !settings) return null;
     return h("div", { "class": "switches", "data-unknown": !this.described?.on },
@@ -233,8 +235,8 @@ export class ActionBar {
    * @param {string} name
    */
   chooser(name) {
-    return /** @type {const} */ (["broker", "member", "producer"])
-      .find((menu) => this.has(menu) && CHOOSERS[menu].includes(name));
+    const { actor } = controlOf(name);
+    return actor && this.has(actor) ? actor : undefined;
   }
 
   /**
@@ -267,7 +269,7 @@ export class ActionBar {
 
   /**
    * @private
-   * @param {Field} name
+   * @param {string} name
    * @param {string} value
    */
   set(name, value) {
@@ -278,7 +280,7 @@ export class ActionBar {
 
   /**
    * @private
-   * @param {Field} name
+   * @param {string} name
    */
   field(name) {
     const menu = menuOf(name, this.state, this.actions.isImplied(name));
@@ -287,10 +289,10 @@ export class ActionBar {
       return h("label", { class: "field" }, label,
         this.input(name, { type: "number", min: 0, inputmode: "numeric" }));
     }
-    const chosen = this.fields[name];
-    /** @type {Partial<Record<Field, string | undefined>>} */
+    const chosen = this.fields[name] ?? "";
+    /** @type {Record<string, string | undefined>} */
     const current = { member: this.state?.consumer, producer: this.state?.producer };
-    const fallback = current[name] ?? FIELDS[name];
+    const fallback = current[name] ?? initialFields()[name] ?? "";
     const value = menu.some(([each]) => each === chosen) ? chosen : fallback;
     return h("span", { class: `menu-${name}` },
       select(label, value, menu, (option) => this.set(name, option)));
@@ -298,7 +300,7 @@ export class ActionBar {
 
   /**
    * @private
-   * @param {Field} name
+   * @param {string} name
    * @param {object} props
    */
   input(name, props) {

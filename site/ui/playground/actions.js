@@ -1,7 +1,7 @@
 // The controls that a scenario offers, and the faults of its brokers and members. The stage draws
 // the faults, and action-bar.js the other controls.
 
-import { BUTTONS, hasChoice } from "./action-tables.js";
+import { controlOf, hasChoice } from "./control-table.js";
 
 /** @import { ControlState } from "../../runtime/internal.js" */
 /** @import { Fault } from "../stage/stage.js" */
@@ -67,7 +67,7 @@ export class Actions {
       const isReboot = control === "restart" && broker?.up;
       const label = this.t(isReboot ? "play.reboot" : FAULT_LABELS[control] ?? "");
       return [{ name, label,
-        icon: BUTTONS[control]?.[0] ?? "", disabled: isRewound || !target.ready.includes(control),
+        icon: controlOf(control).icon, disabled: isRewound || !target.ready.includes(control),
         press: () => this.playground.presses.add({ edit: "button", name: control,
           [broker ? "broker" : "member"]: target.name }) }];
     };

@@ -1,55 +1,26 @@
 // Decides what "Embed this" takes from a playground. It needs no DOM.
 
-import { CHOOSERS, KAFKA_ONLY, ON_CLUSTER, commandsOf } from "./action-tables.js";
+import { callOutline } from "../../runtime/calls.js";
+import { ACTOR_MENUS, controlOf, hasChoice, isReadOnlyStep, menusFor } from "./control-table.js";
 
-/** @import { ControlState } from "../../runtime/internal.js" */
+/** @import { Caller } from "../../runtime/calls.js" */
+/** @import { ControlState, Outline } from "../../runtime/internal.js" */
 /** @import { RecordedRun } from "../types.js" */
 /** @import { Embed } from "./embed-code.js" */
 /** @import { Guide, StepWords, Track } from "./guide.js" */
 /** @import { Step } from "./lesson.js" */
 /** @import { Source } from "./source.js" */
+/** @typedef {{ script: string, shown: RecordedRun | null }} Current a playground's state */
+/** @typedef {Pick<Guide, "plan" | "words">} CourseGuide */
+/** @typedef {{ lesson: Outline, answer: Outline }} Outlines see scriptsOf */
 
 /** These controls serve the page that the playground is in. */
 const OF_PAGE = ["embed", "share", "examples", "download"];
-const OF_CLUSTER = [...ON_CLUSTER, "undo", "reset"];
-
-/**
- * What else a script has if it uses a control, where the name of a command does not tell.
- * @type {Record<string, string>}
- */
-const TRACES = {
-  "record": "send ", "drop-ack": "--drop ack", "drop-request": "--drop request",
-  "add-partition": "partitions=", "wait-session": "--group", "wait-txn": "txn begin",
-  "txn-producer": "--transactional", "second-producer": "--id ", "txn-commit": "txn commit",
-  "txn-abort": "txn abort", "txn-offsets": "txn offsets", "crash-commit": "commit --crash-after",
-  "delay-commit": "commit --delay", "fetch-committed": "read_committed",
-  "fetch-uncommitted": "read_uncommitted", "read-committed": "read_committed",
-  "idempotent": "--idempotent", "fsync-setting": "fsync=", "replicas": " replicas=",
-  "cooperative": "cooperative-sticky", "txn-v2": "transaction.version",
-};
-
-/**
- * Returns the controls that could have written a script, and the menus that they need.
- * @param {string[]} controls
- * @param {string} text the script, with a line break before each command and a space after it
- * @param {ControlState | undefined} state after the script
- */
-function usedControls(controls, text, state) {
-  const used = controls.filter((name) => text.includes(TRACES[name] ?? "")
-    && commandsOf(name).every((command) => text.includes(`\n${command} `)));
-  /** @type {Record<string, [buttons: string[], options: unknown[] | undefined]>} */
-  const menus = { broker: [CHOOSERS.broker, state?.brokers], topic: [["send"], state?.topics],
-    member: [CHOOSERS.member, state?.consumers], producer: [CHOOSERS.producer, state?.producers] };
-  return used.filter((name) => {
-    const [buttons, options] = menus[name] ?? [];
-    return !buttons || buttons.some((each) => used.includes(each)) && (!options || options[1]);
-  });
-}
 
 /**
  * Returns the story that a course's guide is showing, as an author's steps, which have one script
  * and no switch; or null if the script is the reader's own.
- * @param {Pick<Guide, "plan" | "words">} guide
+ * @param {CourseGuide} guide
  * @param {string} script
  */
 function storyOf({ plan, words }, script) {
@@ -60,7 +31,7 @@ function storyOf({ plan, words }, script) {
     && !plan.steps.find(({ track }) => track > shown)?.switch) shown++;
   const { first, bounds, commands } = /** @type {Track} */ (plan.tracks[shown]);
   const lines = (from = 0, to = 0) => commands.slice(from, to)
-    .map((line) => /^(expect|show) /.test(line) ? "" : `${line}\n`).join("");
+    .map((line) => isReadOnlyStep(line) ? "" : `${line}\n`).join("");
   const last = first + bounds.length - 1;
   /** @type {Step[]} */
   let steps = [];
@@ -83,42 +54,105 @@ function storyOf({ plan, words }, script) {
 }
 
 /**
+ * Returns the lesson to embed: a guide's story, the author's lesson, or the reader's script.
  * @param {Source} source
- * @param {{ script: string, shown: RecordedRun | null }} playground
- * @param {Pick<Guide, "plan" | "words">} [guide] the course's
+ * @param {string} script
+ * @param {CourseGuide} [guide]
+ */
+function lessonOf(source, script, guide) {
+  const story = guide && storyOf(guide, script);
+  // An exercise starts as its author wrote it, because the reader's script may be the answer.
+  const isAuthors = Boolean(source.goal) || source.steps.length > 0 && script === source.script;
+  const start = isAuthors ? { script: source.start }
+    : { script: script.slice(source.setup.length), steps: [] };
+  return {
+    lesson: { ...source, ...story ?? start },
+    isStory: Boolean(story),
+    isFreePlay: !isAuthors && source.task.length === 0 && !source.commands,
+  };
+}
+
+/**
+ * Returns the texts that the engine has to parse: all lines of the lesson to embed, and the
+ * reader's answer to an exercise, which is left out of it.
+ * @param {Source} source
+ * @param {string} script
+ * @param {CourseGuide} [guide]
+ */
+export function scriptsOf(source, script, guide) {
+  const { lesson } = lessonOf(source, script, guide);
+  const runs = lesson.steps.map((step) => step.run);
+  return {
+    lesson: [lesson.setup, lesson.script, ...runs, lesson.solution, lesson.goal].join("\n"),
+    answer: source.goal ? script : "",
+  };
+}
+
+/** @type {(engine: Caller, scripts: ReturnType<typeof scriptsOf>) => Promise<Outlines>} */
+export const outlinesOf = async (engine, { lesson, answer }) => ({
+  lesson: await callOutline(engine, lesson),
+  answer: await callOutline(engine, answer),
+});
+
+/**
+ * Returns the controls that free play keeps: those that could have written its script, and the
+ * menus that they need.
+ * @param {string[]} offered
+ * @param {ControlState | undefined} state after the script
+ * @param {Outline | undefined} outline
+ */
+function freePlayControls(offered, state, outline) {
+  // A running cluster keeps all its faults, which take no room of their own.
+  if (offered.includes("run") && (!state || state.isKafka)) {
+    const history = ["undo", "reset"];
+    return offered.filter((name) => controlOf(name).isOnCluster || history.includes(name));
+  }
+  const used = offered.filter((name) => {
+    const { kind, isKafkaOnly } = controlOf(name);
+    if (isKafkaOnly && !state?.isKafka) return false;
+    return !kind || !outline || outline.controls.includes(name);
+  });
+  const menus = menusFor(used).filter((menu) => !state || hasChoice(state, menu));
+  return used.filter((name) => !ACTOR_MENUS.includes(name) || menus.includes(name));
+}
+
+/**
+ * Returns the names of the embedded lesson's clients and groups.
+ * @param {Outlines} outlines
+ * @param {ControlState | undefined} state after the script
+ */
+function castOf({ lesson, answer }, state) {
+  // The engine also starts clients that no line names.
+  const running = state ? [...state.producers, ...state.consumers].map(({ name }) => name) : [];
+  return [...lesson.clients, ...running.filter((name) => !answer.clients.includes(name))];
+}
+
+/**
+ * @param {Source} source
+ * @param {Current} playground
+ * @param {CourseGuide} [guide]
+ * @param {Outlines} [outlines] without them, the embed keeps its unused controls and icons
  * @returns {Embed}
  */
-export function embedOf(source, { script, shown }, guide) {
-  const story = guide && storyOf(guide, script);
-  // An exercise starts as its author wrote it: the reader's script may be the answer.
-  const isAuthors = source.goal || source.steps[0] && script === source.script;
-  const lesson = { ...source, ...story ?? (isAuthors ? { script: source.start }
-    : { script: script.slice(source.setup.length), steps: [] }) };
-  // The engine repeats each command in one spelling.
-  const run = shown?.script === script ? shown : null;
-  const [played, state] = [!source.goal && run?.steps || [], run?.controls.states.at(-1)];
-  const text = ["", lesson.setup, lesson.script, lesson.goal, lesson.solution,
-    ...lesson.steps.map((step) => step.run), ...played.map((step) => step.command), ""]
-    .join("\n").replace(/\s#.*/g, "").replace(/\n\s*/g, " \n");
+export function embedOf(source, { script, shown }, guide, outlines) {
+  const { lesson, isStory, isFreePlay } = lessonOf(source, script, guide);
+  const state = shown?.script === script ? shown.controls.states.at(-1) : undefined;
+
   const offered = source.controls.filter((name) => !OF_PAGE.includes(name));
-  const isLesson = isAuthors || source.task[0] || source.commands;
-  // A running cluster keeps all its faults, which take no room of their own.
-  const isRunning = offered.includes("run") && (!state || state.isKafka);
-  const controls = isLesson ? offered : isRunning ? offered.filter((it) => OF_CLUSTER.includes(it))
-    : usedControls(offered.filter((it) => state?.isKafka || !KAFKA_ONLY.includes(it)), text, state);
+  const controls = isFreePlay ? freePlayControls(offered, state, outlines?.lesson) : offered;
+  const isEmpty = outlines ? outlines.lesson.commands.length === 0 : isFreePlay && !script;
+
   // With one broker in step mode, the cluster view would only add to the download.
   const isPlain = state && !state.isKafka && !state.brokers[1] && source.views.includes("picture");
-  const unused = ["expected", story && "script", !isLesson && isPlain && "cluster"];
-  // The engine also starts clients that no line names.
-  const isInCast = (/** @type {string} */ name) =>
-    ["\nproducer", "\nconsumer", "--group"].some((word) => text.includes(`${word} ${name} `))
-    || [state?.producers, state?.consumers].flat().some((client) => client?.name === name)
-      && !(source.goal && script.includes(` ${name}`));
+  const unusedViews = ["expected", isStory && "script", isFreePlay && isPlain && "cluster"];
+  const views = source.views.filter((name) => !unusedViews.includes(name));
+
+  const cast = outlines && castOf(outlines, state);
+  const icons = Object.entries(source.icons).filter(([name]) => !cast || cast.includes(name));
   return { ...lesson, attributes: {
-    views: source.views.filter((name) => !unused.includes(name)).join(" ") || "transcript",
+    views: views.join(" ") || "transcript",
     commands: source.commands,
-    controls: story || !text.trim() ? "" : controls.join(" ") || "none",
-    icons: Object.entries(source.icons).filter(([name]) => isInCast(name))
-      .map((pair) => pair.join("=")).join(" "),
+    controls: isStory || isEmpty ? "" : controls.join(" ") || "none",
+    icons: icons.map((pair) => pair.join("=")).join(" "),
   } };
 }

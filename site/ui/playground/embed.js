@@ -13,5 +13,5 @@ export function embedView(playground, source) {
   const { t, context, layout: { embedPanel } } = playground;
   const guide = guides.get(context.host);
   return (guide || source.controls.includes("embed")) && context.course?.embed !== null
-    && embedPanel.view(t, context, ({ embedOf }) => embedOf(source, playground, guide));
+    && embedPanel.view(t, context, ({ currentEmbed }) => currentEmbed(playground, source, guide));
 }

@@ -1,5 +1,7 @@
 // Where a playground's script and playhead are among a guide's tracks.
 
+import { nameOfStep } from "./control-table.js";
+
 /** @import { Track } from "./guide.js" */
 /** @import { Playground } from "./playground.js" */
 
@@ -59,7 +61,7 @@ function branch(tracks, commands, done) {
  * @param {string[]} commands
  */
 function follow(track, commands) {
-  const isAction = (/** @type {string} */ command) => !command.startsWith("expect ");
+  const isAction = (/** @type {string} */ command) => nameOfStep(command) !== "expect";
   const actions = commands.filter(isAction);
   let [shared, reached] = [0, 0];
   for (const command of track.commands) {

@@ -1,17 +1,18 @@
 // The items of the menus beside a playground's buttons.
 
 import { range } from "../batch-format.js";
-import { FIELDS, KAFKA_DURATIONS, MENUS } from "./action-tables.js";
+import { choicesOf, initialFields } from "./control-table.js";
 
 /**
  * Returns each item's value, and its label if that differs; undefined for a field that is typed.
- * @param {import("./action-tables.js").Field} field
+ * @param {string} field
  * @param {import("../../runtime/internal.js").ControlState | undefined} state
  * @param {boolean} isOptional the engine chooses a broker if the reader does not
  */
 export function menuOf(field, state, isOptional) {
-  const { brokers = [{ name: FIELDS.broker }], consumers = [], producers = [], batches = [],
-    topics = [FIELDS.topic] } = state ?? {};
+  const initial = initialFields();
+  const { brokers = [{ name: initial.broker }], consumers = [], producers = [], batches = [],
+    topics = [initial.topic] } = state ?? {};
   if (field === "member" || field === "producer") {
     const clients = field === "member" ? consumers : producers;
     return clients[0] ? clients.map(({ name }) => [name]) : [["", "–"]];
@@ -20,8 +21,10 @@ export function menuOf(field, state, isOptional) {
   if (field === "broker") {
     return [...isOptional ? [["", "–"]] : [], ...brokers.map(({ name }) => [name])];
   }
-  if (field === "duration" && state?.isKafka) return KAFKA_DURATIONS.map((value) => [value]);
-  if (field !== "batch") return MENUS[field]?.map((value) => [value]);
-  return batches.length === 0 ? [[FIELDS.batch]] : batches.map(({ batch, firstSeq, lastSeq }) =>
+  if (field !== "batch") {
+    const choices = choicesOf(field, state?.isKafka);
+    return choices.length > 0 ? choices.map((value) => [value]) : undefined;
+  }
+  return batches.length === 0 ? [[initial.batch]] : batches.map(({ batch, firstSeq, lastSeq }) =>
     [`${batch}`, firstSeq < 0 ? `${batch}` : `${batch} (seq ${range(firstSeq, lastSeq)})`]);
 }

@@ -6,7 +6,7 @@ import { absolute } from "../attributes.js";
 import { shorten } from "../i18n.js";
 import { CLIENT_ICONS } from "../stage/marks.js";
 import { SWEEPS } from "../sweeps/sweeps.js";
-import { ACTIONS, SETTINGS_COMMANDS, WRITERS, menusFor } from "./action-tables.js";
+import { controlNames, controlOf, menusFor } from "./control-table.js";
 import { hasUnsoundGuess, namesIn, readLesson } from "./lesson.js";
 import { readSlider, sliderMistake } from "./slider-markup.js";
 
@@ -14,30 +14,35 @@ import { readSlider, sliderMistake } from "./slider-markup.js";
 /** @import { Lesson, Markup } from "./lesson.js" */
 /** @import { SliderSource } from "./slider-markup.js" */
 
-const KNOWN = {
-  controls: [...ACTIONS, "play", "undo", "reset", "examples", "share", "download", "embed"],
-  views: ["picture", "log", "cluster", "script", "transcript", "expected", "bytes", "batch",
-    ...Object.keys(SWEEPS)],
-};
+/** The controls that the page carries out, and so the engine's table does not list. */
+const PAGE_CONTROLS = ["play", "undo", "reset", "examples", "share", "download", "embed"];
+const VIEWS = ["picture", "log", "cluster", "script", "transcript", "expected", "bytes", "batch",
+  ...Object.keys(SWEEPS)];
 const DEFAULTS = {
   controls: "record send drop-ack retry crash restart play undo reset",
   views: "picture script bytes",
 };
 const GUIDED_DEFAULTS = { controls: "none", views: "picture" };
 
+/** @param {string} command */
+const basicControlsOf = (command) => controlNames().filter((name) => {
+  const { isBasic, commands, serves } = controlOf(name);
+  return isBasic && [...commands, ...serves].includes(command);
+});
+
 /**
  * Returns the controls of a lesson that lists only its commands.
  * @param {string} commands
  */
 const controlsFor = (commands) => [...new Set(namesIn(commands))]
-  .flatMap((name) => WRITERS[name]?.offered ?? []).concat("play", "undo", "reset").join(" ");
+  .flatMap(basicControlsOf).concat("play", "undo", "reset").join(" ");
 
 /**
  * Returns the menus of such a lesson. The settings panel counts as one.
  * @type {(commands: string, controls: string[]) => string[]}
  */
 function impliedMenus(commands, controls) {
-  const hasSettings = namesIn(commands).some((name) => SETTINGS_COMMANDS.includes(name));
+  const hasSettings = namesIn(commands).some((name) => controlOf("settings").serves.includes(name));
   return [...menusFor(controls), ...hasSettings ? ["settings"] : []];
 }
 
@@ -112,7 +117,8 @@ export async function sourceOf(t, markup, file) {
   const list = (/** @type {"controls" | "views"} */ kind) => {
     const names = namesIn(attribute(kind) ?? implied[kind] ?? preset?.[kind]
       ?? (steps.length > 0 ? GUIDED_DEFAULTS : DEFAULTS)[kind]);
-    for (const each of names) check(kind, each, [...KNOWN[kind], "none"]);
+    const known = kind === "views" ? VIEWS : [...controlNames(), ...PAGE_CONTROLS];
+    for (const each of names) check(kind, each, [...known, "none"]);
     return names;
   };
   const [controls, views] = [list("controls"), list("views")];

@@ -3,7 +3,7 @@
 import { table } from "../controls.js";
 import { h } from "../dom.js";
 import { Recording } from "../player/recording.js";
-import { STAGES } from "../playground/action-tables.js";
+import { choicesOf } from "../playground/control-table.js";
 
 /** @import { Story } from "../../embed/klog.mjs" */
 
@@ -46,7 +46,8 @@ export function crashSweep(t) {
 
   return {
     async run({ play }) {
-      const sweep = (/** @type {string} */ fsync) => Promise.all(STAGES.map(async (stage) => {
+      const stages = choicesOf("stage");
+      const sweep = (/** @type {string} */ fsync) => Promise.all(stages.map(async (stage) => {
         const crash = async (/** @type {string} */ acks, keep = 0) => outcomeOf(await play(
           [`config fsync=${fsync}`, `send tea --acks ${acks} --crash-after ${stage} --keep ${keep}`,
             "restart"]));
@@ -57,7 +58,7 @@ export function crashSweep(t) {
       const losses = (/** @type {Row[]} */ rows) =>
         rows.flatMap(({ byAcks }) => byAcks).filter(losesAck).length;
       return t("crash-sweep.summary",
-        { cases: STAGES.length * ACKS.length, on: losses(on), off: losses(off) });
+        { cases: stages.length * ACKS.length, on: losses(on), off: losses(off) });
     },
     render: () => results && [
       Object.entries(results).map(([mode, rows]) => table(t(`crash-sweep.${mode}`),

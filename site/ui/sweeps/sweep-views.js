@@ -3,6 +3,7 @@
 import { callExperiment, callPlay } from "../../runtime/calls.js";
 import { button, statusLine, stopButton } from "../controls.js";
 import { h } from "../dom.js";
+import { nameOfStep } from "../playground/control-table.js";
 import { crashSweep } from "./crash.js";
 import { cutAppend, cutSweep } from "./cut.js";
 import { retrySweep } from "./retry.js";
@@ -41,7 +42,7 @@ const withControls = (name, create) => (t, context) => {
   let script = [];
   const run = () => void controller.run(async (call) => {
     const settings = script.map(({ command }) => command)
-      .filter((command) => command.startsWith("config "));
+      .filter((command) => nameOfStep(command) === "config");
     const words = await sweep.run({
       experiment: (experiment, options) => callExperiment(engine, experiment, options, call),
       play: async (lines) => /** @type {Story} */ ((await callPlay(engine,

@@ -7,7 +7,7 @@ import (
 )
 
 // control is a row of the table of controls. A list of names is one string, with spaces between
-// them. The tests of package playground compare each row with what the control really writes.
+// them. Tests here and in package playground compare each row with what it really writes.
 type control struct {
 	name string
 

@@ -2,7 +2,7 @@
 
 import { button } from "../../controls.js";
 import { h } from "../../dom.js";
-import { MENUS } from "../../playground/action-tables.js";
+import { choicesOf } from "../../playground/control-table.js";
 import { at } from "../../stage/canvas.js";
 import { rightOf } from "../../stage/geometry.js";
 import { icon } from "../../stage/shapes.js";
@@ -36,7 +36,7 @@ export class Sliders {
    * @param {{ id: string, box: Box, word: string, name: string, rate: number | null }} spec
    */
   view(control, { id, box, word, name, rate: actual }) {
-    const stops = (MENUS.rate ?? []).map(Number);
+    const stops = choicesOf("rate").map(Number);
     const max = stops.length - 1;
     const rate = this.held?.id === id ? this.held.rate : actual;
     const place = rate === null ? max : stops.findLastIndex((stop) => stop <= rate);
