@@ -64,6 +64,17 @@ type requestDetails struct {
 
 func (e *entry) isIdle() bool { return e.idle != nil && e.idle() }
 
+// takeChanges moves the encoded changes of another entry to the end of this one's.
+func (e *entry) takeChanges(from *entry) {
+	if len(e.changes) == 0 {
+		e.changes = from.changes
+	} else if len(from.changes) > 0 {
+		e.changes = append(e.changes, ',')
+		e.changes = append(e.changes, from.changes...)
+	}
+	from.changes = nil
+}
+
 func (e *entry) json() jsonenc.Object {
 	return jsonenc.Object{
 		"id", e.id,

@@ -80,6 +80,7 @@ func newKafkaMode(c *common) *kafkaMode {
 			c.groups.show(e)
 		}
 	}
+	c.logRows.usesDrafts = true
 	c.logs.fallback = func() *entry { return traffic.draft.entry }
 	c.records.onReview = m.senders.showJourney
 	c.records.unacknowledgedLoss = goneWithoutAck

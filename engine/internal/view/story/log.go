@@ -18,7 +18,7 @@ type log struct {
 	batchIDs    map[*model.Stored]string
 	copies      map[model.Copy]*recordCopy
 	lost        map[model.Read]*recordCopy // a lost copy keeps its row until the record is back
-	unclaimed   *draft                     // the changes of the current event that are in no entry yet
+	unclaimed   entry                      // a placeholder for the changes of the current event
 	isChanged   bool                       // the log is in logRows.changed
 	shownStable int64                      // the last stable offset without the unclaimed changes
 
@@ -45,7 +45,6 @@ func newLog(m *model.Log, broker *actor, p *partition) *log {
 		batchIDs:  map[*model.Stored]string{},
 		copies:    map[model.Copy]*recordCopy{},
 		lost:      map[model.Read]*recordCopy{},
-		unclaimed: newDraft(),
 		windows:   map[int64]window{},
 	}
 }

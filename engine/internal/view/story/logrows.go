@@ -7,7 +7,7 @@ import (
 
 // logRows keeps the tables segments, batches and copies, and the offsets of each replica. It
 // implements model.LogObserver, so it learns of a change before any narrator has made an entry for
-// it. Each log therefore holds its changes in a draft, until an entry claims them.
+// it. Each log therefore holds its changes until an entry claims them.
 type logRows struct {
 	model      *model.Model
 	tables     *tables
@@ -17,6 +17,10 @@ type logRows struct {
 	target          *entry // if not nil, it takes all changes at once, and nothing needs claiming
 	changed         []*log // the logs that may have unclaimed changes
 	showsLastStable bool
+
+	// usesDrafts must be set if a draft may claim changes. Without it, changes are encoded at once,
+	// which is faster.
+	usesDrafts bool
 
 	// onOffsetsMoved is called when a log's start, end or high watermark moves. The mode sets it.
 	onOffsetsMoved func(*entry, *log)
@@ -42,18 +46,17 @@ func (lr *logRows) destination(in *model.Log) (*entry, *log) {
 		l.isChanged = true
 		lr.changed = append(lr.changed, l)
 	}
-	return l.unclaimed.entry, l
+	if lr.usesDrafts && l.unclaimed.draft == nil {
+		l.unclaimed.draft = newDraft()
+	}
+	return &l.unclaimed, l
 }
 
 // claim moves a log's unclaimed changes to an entry, and adds the records that they affect.
 func (lr *logRows) claim(e *entry, l *log) {
-	d := l.unclaimed
-	for _, c := range d.changes {
-		lr.tables.write(e, c)
-	}
-	d.drop(len(d.changes))
-	e.records = append(e.records, d.entry.records...)
-	d.entry.records = d.entry.records[:0]
+	lr.tables.move(e, &l.unclaimed)
+	e.records = append(e.records, l.unclaimed.records...)
+	l.unclaimed.records = l.unclaimed.records[:0]
 	l.shownStable = l.LastStable
 }
 

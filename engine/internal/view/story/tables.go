@@ -62,6 +62,18 @@ func (t *tables) removeAll(e *entry) {
 	clear(t.shown)
 }
 
+// move moves all changes of one entry to another. Only a draft's changes can move to a draft.
+func (t *tables) move(to, from *entry) {
+	if from.draft == nil {
+		to.takeChanges(from)
+		return
+	}
+	for _, c := range from.draft.changes {
+		t.write(to, c)
+	}
+	from.draft.drop(len(from.draft.changes))
+}
+
 // write copies a change from a draft to an entry.
 func (t *tables) write(e *entry, c rowChange) {
 	switch {

@@ -76,10 +76,7 @@ func (t *timeline) addSetup(nowMs int64) *entry {
 func (t *timeline) mergeIntoSetup() *entry {
 	setup := t.pending[t.setupIndex]
 	for _, e := range t.pending[t.setupIndex+1:] {
-		if len(e.changes) > 0 {
-			setup.changes = append(setup.changes, ',')
-			setup.changes = append(setup.changes, e.changes...)
-		}
+		setup.takeChanges(e)
 	}
 	t.pending = t.pending[:t.setupIndex+1]
 	return setup
