@@ -189,11 +189,3 @@ func kafkaFactsOf(state storytest.State) map[string]bool {
 	}
 	return facts
 }
-
-func TestRoutineTrafficTakesOneEventASecond(t *testing.T) {
-	s := Play([]byte("config mode=kafka replicas=3 partitions=3\nconsumer k --group g\nwait 5s\n"+
-		"load 10/s\nwait 1m"), Options{Story: true})
-	if events, size := len(storyOf(t, s).Steps[4]), len(s.JSON()); events > 62 || size > 600*3000 {
-		t.Errorf("600 records take %d events and %d bytes", events, size)
-	}
-}

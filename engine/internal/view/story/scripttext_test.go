@@ -1,4 +1,4 @@
-package run
+package story_test
 
 import (
 	"slices"

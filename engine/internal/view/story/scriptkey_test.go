@@ -1,20 +1,21 @@
-package run
+package story_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
+	"kaenlog/engine/internal/play/run"
 	"kaenlog/engine/internal/view/storytest"
 )
 
 // Story.Replay checks of every script, also the random ones, that each step has one key event.
 
-func lastStepOf(t *testing.T, script string, o Options) []storytest.Event {
+func lastStepOf(t *testing.T, script string, o run.Options) []storytest.Event {
 	t.Helper()
-	s := told(script, o)
+	s := play(script, o)
 	if s.Exit() != 0 {
-		t.Fatalf("%s: %v", script, errorsOf(s))
+		t.Fatalf("%s: %v", script, s.Errors)
 	}
 	steps := storyOf(t, s).Steps
 	return steps[len(steps)-1]
@@ -96,7 +97,7 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 		{member + "consumer k2 --group g; poll; wait 9s", "clock", "waits for consumer k to poll"},
 		{open + "wait 59s", "clock", "still open: its timeout is 1 minute"},
 	} {
-		step := lastStepOf(t, c.script, Options{})
+		step := lastStepOf(t, c.script, run.Options{})
 		key := step[slices.IndexFunc(step, func(e storytest.Event) bool { return e.Key })]
 		if key.Kind != c.kind || !strings.Contains(key.Text, c.text) {
 			t.Errorf("%s: %s %q; want %s %q", c.script, key.Kind, key.Text, c.kind, c.text)
@@ -105,9 +106,13 @@ func TestTheKeyEventOfTheLastCommand(t *testing.T) {
 }
 
 func TestAllButTheKeyEventOfAPlainCommandIsRoutine(t *testing.T) {
-	for _, script := range []string{"send tea", "consumer k", "send tea; poll; commit",
-		"config partitions=3; send tea; consumer k; poll"} {
-		for _, e := range lastStepOf(t, script, Options{}) {
+	for _, script := range []string{
+		"send tea",
+		"consumer k",
+		"send tea; poll; commit",
+		"config partitions=3; send tea; consumer k; poll",
+	} {
+		for _, e := range lastStepOf(t, script, run.Options{}) {
 			if !e.Key && e.Weight != 0 {
 				t.Errorf("%s: %q weighs %d", script, e.Text, e.Weight)
 			}
@@ -116,7 +121,7 @@ func TestAllButTheKeyEventOfAPlainCommandIsRoutine(t *testing.T) {
 }
 
 func TestAThaiDurationHasAThaiUnit(t *testing.T) {
-	e := lastStepOf(t, "wait 8d", Options{Thai: true})[0]
+	e := lastStepOf(t, "wait 8d", run.Options{Thai: true})[0]
 	if e.Label != "+8 วัน" || !strings.HasPrefix(e.Text, "ผ่านไป 8 วัน ") {
 		t.Errorf("%q, %q", e.Label, e.Text)
 	}
