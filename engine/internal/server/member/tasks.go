@@ -1,0 +1,38 @@
+package member
+
+import (
+	"cmp"
+
+	"kaenlog/engine/internal/server/meta"
+	"kaenlog/engine/internal/server/replica"
+)
+
+// Kafka's defaults.
+const (
+	checkpointIntervalMs = 5000    // replica.high.watermark.checkpoint.interval.ms
+	cleanerIntervalMs    = 15_000  // log.cleaner.backoff.ms
+	retentionIntervalMs  = 300_000 // log.retention.check.interval.ms
+	expirationIntervalMs = 600_000 // producer.id.expiration.check.interval.ms
+)
+
+// TaskIntervals says how often a broker runs each background task on its replicas.
+type TaskIntervals struct {
+	CheckLagMs        int64 // a leader proposes to remove the followers that are out of sync
+	CheckpointMs      int64 // the high watermark is saved
+	RetentionMs       int64 // old segments are deleted
+	CompactionMs      int64 // the cleaner runs
+	ExpireProducersMs int64 // idle producers are forgotten
+}
+
+// IntervalsFor returns the intervals of a broker with these settings.
+func IntervalsFor(s *meta.Settings) TaskIntervals {
+	maxLagMs := cmp.Or(s.ReplicaLagTimeMaxMs, replica.DefaultLagTimeMaxMs)
+	retentionMs := cmp.Or(s.CleanIntervalMs, retentionIntervalMs)
+	return TaskIntervals{
+		CheckLagMs:        max(maxLagMs/2, 1),
+		CheckpointMs:      checkpointIntervalMs,
+		RetentionMs:       retentionMs,
+		CompactionMs:      min(cleanerIntervalMs, retentionMs),
+		ExpireProducersMs: expirationIntervalMs,
+	}
+}
